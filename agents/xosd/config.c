@@ -12,6 +12,7 @@
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
+#include <common/env/io/threads.h>
 #include <frontends/discovery/sources.h>
 #include <overlay/ring/ring.h>
 #include <select/lang/query.h>
@@ -30,6 +31,12 @@ static const char *check_expr(const char *value)
 		return NULL;
 	query_error_format(&err, text, sizeof(text));
 	return text;
+}
+
+static const char *check_io_threads(const char *value)
+{
+	_Static_assert(IO_THREADS_MAX == 16, "the message has the limit");
+	return io_threads_parse(value) < 0 ? "expected auto or a number from 0 to 16" : NULL;
 }
 
 #define CONFIG_STRUCT struct xosd_config
@@ -196,6 +203,9 @@ const struct config_option xosd_options[] = {
 		"maximum number of grid members that this node tracks"),
 	RESTART("limits", "connections", CONFIG_UINT, conns_max, "1024", 8, 65536, NULL,
 		"maximum number of connections to other agents"),
+	RESTART("limits", "io-threads", CONFIG_STRING, io_threads, "auto", 1, 0, check_io_threads,
+		"threads for the sockets and TLS of Redis clients, HTTP clients and other agents, up to 16;"
+		" auto starts none below 4 usable CPUs, 1 with 4, 2 with 6, 3 with 8, and 4 with 10 or more"),
 	LIVE("limits", "client-mib", CONFIG_MIB, client_mib, "1024", 128, 1048576, NULL,
 	     "maximum memory for the requests and replies of all Redis, HTTP and libxos clients, in MiB"),
 	RESTART("limits", "large-mib", CONFIG_MIB, large_mib, "512", 64, 65536, NULL,

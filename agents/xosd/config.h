@@ -68,6 +68,7 @@
  * @ops_max: operations of clients at once
  * @known_max: members of the grid remembered
  * @conns_max: connections of peers at once
+ * @io_threads: their number, or "auto"
  * @client_mib: memory for the requests and replies of clients, in MiB
  * @large_mib: memory for large values and large transactions, in MiB
  * @pending_mib: data of the store that is not yet in its database, in MiB
@@ -131,6 +132,7 @@ struct xosd_config {
 	uint64_t ops_max;
 	uint64_t known_max;
 	uint64_t conns_max;
+	char io_threads[CONFIG_TEXT_MAX];
 	uint64_t client_mib;
 	uint64_t large_mib;
 	uint64_t pending_mib;

@@ -19,6 +19,7 @@
 #include <common/daemon/control.h>
 #include <common/daemon/log.h>
 #include <common/daemon/probe/padding.h>
+#include <common/env/io/threads.h>
 #include <common/secure/pki/join.h>
 #include <common/secure/proof.h>
 
@@ -217,6 +218,19 @@ static int setup_network(struct xosd *x)
 	kernel_reads_init(&x->reads, a->env, &x->kernel, (uint32_t)x->config.kernel_items);
 	err = privs_keep_only(CAP_NET_BIND_SERVICE);
 	return err ? agent_fail_errno("privileges", err) : 0;
+}
+
+/* After setup_network(), because a thread keeps the capabilities that it starts with. */
+static int setup_io_threads(struct xosd *x)
+{
+	int n = io_threads_parse(x->config.io_threads);
+	int err = n < 0 ? n : io_threads_start(x->agent.env, (uint32_t)n);
+
+	if (err)
+		return agent_fail_errno("cannot start the threads of limits.io-threads", err);
+	if (n)
+		log_say(ENV_INFO, "I/O threads: %d", n);
+	return 0;
 }
 
 static void recv_message(void *ctx, const struct env_peer *from, enum env_channel channel,
@@ -580,7 +594,7 @@ static int run(struct xosd *x)
 	int status;
 
 	agent_begin(&x->agent, &x->config.agent, PROGRAM);
-	if (setup_identity(x) || setup_network(x) ||
+	if (setup_identity(x) || setup_network(x) || setup_io_threads(x) ||
 	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024,
 			x->config.sqlite_mib * 1024 * 1024) ||
 	    setup_node(x) || setup_hub(x) || setup_roster(x) ||

@@ -14,14 +14,11 @@
 #include <string.h>
 
 #include <common/base/assert.h>
-#include <common/base/siphash.h>
 #include <common/env/descriptors.h>
+#include <common/env/io/link.h>
+#include <common/env/io/threads.h>
 #include <common/env/socket.h>
 
-#define BACKOFF_MIN_MS	     50
-#define BACKOFF_DOUBLE_MAX   6 /* 50 ms << 6 = 3.2 s */
-/* A datagram after this much silence ends the backoff. A steady flow may just pass a firewall. */
-#define SILENCE_MS	     500
 #define TCP_USER_TIMEOUT_MS  10000
 /* A connection that carries datagrams' keys only must notice that its peer started anew. */
 #define TCP_KEEPALIVE_S	     5
@@ -57,6 +54,7 @@ struct waiting {
  * @flushing: @out has to be written before the loop waits
  * @writing: @write is under way
  * @session: the guard's end
+ * @link: an I/O thread has the socket and encrypts @out; or NULL
  * @slot: peer whose messages go here; NULL: only receives
  * @addr: the address it was opened to or came from
  * @peer: who it is, when open
@@ -81,6 +79,7 @@ struct net_conn {
 	bool flushing;
 	bool writing;
 	struct env_session *session;
+	struct io_link *link;
 	struct net_peer *slot;
 	struct xos_addr addr;
 	struct env_peer peer;
@@ -92,77 +91,6 @@ struct net_conn {
 	struct queue written;
 	struct queue kept;
 };
-
-/* --- peers ------------------------------------------------------------------- */
-
-static struct cds_list_head *peer_bucket(struct env_uv *e, const struct xos_addr *addr)
-{
-	uint8_t key[18];
-
-	memcpy(key, addr->ip, sizeof(addr->ip));
-	memcpy(key + 16, &addr->port, 2);
-	return &e->buckets[siphash(e->hash_key, key, sizeof(key)) & e->bucket_mask];
-}
-
-static struct net_peer *peer_find(struct env_uv *e, const struct xos_addr *addr)
-{
-	struct cds_list_head *bucket = peer_bucket(e, addr);
-	struct net_peer *p;
-
-	cds_list_for_each_entry(p, bucket, hash) {
-		if (xos_addr_eq(&p->addr, addr))
-			return p;
-	}
-	return NULL;
-}
-
-/* A new entry, in the place of one that is of no use any more when all are taken. */
-static struct net_peer *peer_add(struct env_uv *e, const struct xos_addr *addr)
-{
-	struct net_peer *p = NULL;
-
-	if (e->peers_n < e->config.peers_max) {
-		p = &e->peers[e->peers_n++];
-	} else {
-		uint64_t now = env_now(&e->env);
-
-		for (uint32_t i = 0; i < e->peers_n; i++) {
-			if (!e->peers[i].conn && e->peers[i].retry_ns <= now) {
-				p = &e->peers[i];
-				break;
-			}
-		}
-		if (!p)
-			return NULL;
-		cds_list_del(&p->hash);
-	}
-	*p = (struct net_peer){ .addr = *addr };
-	cds_list_add(&p->hash, peer_bucket(e, addr));
-	return p;
-}
-
-static void peer_failed(struct env_uv *e, struct net_peer *p)
-{
-	uint64_t delay = BACKOFF_MIN_MS * ENV_MS;
-
-	if (p->failures < BACKOFF_DOUBLE_MAX)
-		p->failures++;
-	delay <<= p->failures - 1;
-	/* Half of it is drawn, so that peers do not come back all at once. */
-	p->retry_ns = env_now(&e->env) + delay / 2 + env_random_below(&e->env, delay / 2);
-}
-
-void env_stream_heard(struct env_uv *e, const struct xos_addr *from)
-{
-	struct net_peer *p = peer_find(e, from);
-	uint64_t now = env_now(&e->env);
-
-	if (!p)
-		return;
-	if (now - p->heard_ns >= SILENCE_MS * ENV_MS)
-		p->retry_ns = 0;
-	p->heard_ns = now;
-}
 
 /* --- life of a connection ---------------------------------------------------- */
 
@@ -180,12 +108,21 @@ static void conn_freed(uv_handle_t *handle)
 	free(c);
 }
 
+static void conn_release(void *ctx)
+{
+	struct net_conn *c = ctx;
+
+	uv_close((uv_handle_t *)&c->tcp, conn_freed);
+}
+
 /* What is queued goes out, too, if there is room for it. */
 static void try_write(struct net_conn *c)
 {
 	uv_buf_t out = uv_buf_init((char *)c->out.data, (unsigned int)c->out.len);
 
-	if (c->out.len && !c->writing)
+	if (c->link)
+		io_link_send(c->link, queue_bytes(&c->out));
+	else if (c->out.len && !c->writing)
 		uv_try_write((uv_stream_t *)&c->tcp, &out, 1);
 }
 
@@ -217,7 +154,7 @@ static void conn_close(struct net_conn *c)
 	if (c->slot) {
 		c->slot->conn = NULL;
 		if (c->state != NET_OPEN)
-			peer_failed(e, c->slot);
+			env_peer_failed(e, c->slot);
 		c->slot = NULL;
 	}
 	e->counters.msgs_lost += c->wait_n;
@@ -226,7 +163,10 @@ static void conn_close(struct net_conn *c)
 	if (c->flushing)
 		cds_list_del(&c->flush);
 	c->flushing = false;
-	uv_close((uv_handle_t *)&c->tcp, conn_freed);
+	if (c->link)
+		io_link_close(c->link);
+	else
+		conn_release(c);
 }
 
 static void conn_fail(struct net_conn *c, const char *what, int err)
@@ -350,9 +290,9 @@ static int on_opened(void *ctx, const struct env_peer *peer)
 		e->counters.connected++;
 	} else {
 		slot_release(&c->handshake);
-		p = peer_find(e, &c->peer.addr);
+		p = env_peer_find(e, &c->peer.addr);
 		if (!p)
-			p = peer_add(e, &c->peer.addr);
+			p = env_peer_add(e, &c->peer.addr);
 		if (p && !p->conn) {
 			p->conn = c;
 			c->slot = p;
@@ -381,6 +321,49 @@ static void on_end(void *ctx)
 	conn_fail(ctx, "closed by the security layer", -EACCES);
 }
 
+static void link_ready(void *ctx)
+{
+	struct net_conn *c = ctx;
+	const struct io_status *status = io_link_status(c->link);
+	struct bytes in = io_link_input(c->link);
+
+	if (in.len) {
+		int err = c->e->guard->ops->session_feed(c->session, in);
+
+		c->used_ns = env_now(&c->e->env);
+		if (err)
+			conn_fail(c, "connection refused", err);
+		else if (c->state == NET_OPEN)
+			io_link_consume(c->link, in.len);
+	} else if (status->ended) {
+		c->e->guard->ops->session_cut(c->session);
+		conn_fail(c, "connection ended", status->read_err);
+	} else if (status->write_err) {
+		conn_fail(c, "cannot write", status->write_err);
+	}
+}
+
+static void conn_write(struct net_conn *c);
+
+/* Move an open connection to an I/O thread, once the socket has taken all that was encrypted here. */
+static void conn_offload(struct net_conn *c)
+{
+	const struct io_owner owner = { link_ready, conn_release, c, .peer = true };
+	uv_os_fd_t fd;
+
+	if (!c->e->io || c->state != NET_OPEN || c->writing)
+		return;
+	if (c->out.len)
+		conn_write(c);
+	if (c->state != NET_OPEN || c->writing || uv_fileno((uv_handle_t *)&c->tcp, &fd))
+		return;
+	c->link = io_link_new(c->e, fd, &owner);
+	if (!c->link)
+		return;
+	uv_read_stop((uv_stream_t *)&c->tcp);
+	c->e->guard->ops->session_offload(c->session, c->link);
+}
+
 static void conn_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *buf)
 {
 	struct net_conn *c = handle->data;
@@ -403,8 +386,10 @@ static void conn_read(uv_stream_t *stream, ssize_t len, const uv_buf_t *buf)
 	c->used_ns = env_now(&c->e->env);
 	c->e->counters.bytes_in += (uint64_t)len;
 	err = c->e->guard->ops->session_feed(c->session, bytes_of(buf->base, (size_t)len));
-	if (!err)
+	if (!err) {
+		conn_offload(c);
 		return;
+	}
 	/* An alert that says why goes out if it can. */
 	if (c->state != NET_CLOSED && c->state != NET_OPEN)
 		try_write(c);
@@ -609,8 +594,6 @@ static struct net_conn *conn_open(struct env_uv *e, struct net_peer *p)
 
 /* --- output ------------------------------------------------------------------ */
 
-static void conn_write(struct net_conn *c);
-
 static void conn_written(uv_write_t *req, int status)
 {
 	struct net_conn *c = req->data;
@@ -623,6 +606,18 @@ static void conn_written(uv_write_t *req, int status)
 		conn_fail(c, "cannot write", status);
 	else if (c->out.len)
 		conn_write(c);
+	conn_offload(c);
+}
+
+static void link_write(struct net_conn *c)
+{
+	int err = io_link_send(c->link, queue_bytes(&c->out));
+
+	c->used_ns = env_now(&c->e->env);
+	explicit_bzero(c->out.data, c->out.len);
+	queue_drop(&c->out, &c->e->spare);
+	if (err)
+		conn_fail(c, "cannot write", err);
 }
 
 static void conn_write(struct net_conn *c)
@@ -666,9 +661,12 @@ void env_stream_flush(struct env_uv *e)
 		}
 		cds_list_del(&c->flush);
 		c->flushing = false;
-		if (!c->writing && c->out.len)
+		if (c->link && c->out.len)
+			link_write(c);
+		else if (!c->writing && c->out.len)
 			conn_write(c);
 	}
+	io_threads_flush(e);
 }
 
 /* Short messages are sealed together, those of a turn of the loop; a long one has nothing to gain. */
@@ -691,6 +689,8 @@ static int conn_send(struct net_conn *c, const struct xos_id *meant, struct byte
 	size_t queued = c->wait.len + c->kept.len + c->out.len + c->written.len;
 	int err;
 
+	if (c->link)
+		queued += io_link_status(c->link)->unsent;
 	if (queued + msg.len > e->config.send_queue_max) {
 		e->counters.queue_full++;
 		return -ENOBUFS;
@@ -732,7 +732,7 @@ static struct net_conn *conn_for(struct net_peer *p, const struct xos_id *meant)
 
 int env_stream_send(struct env_uv *e, const struct env_peer *to, struct bytes msg)
 {
-	struct net_peer *p = peer_find(e, &to->addr);
+	struct net_peer *p = env_peer_find(e, &to->addr);
 	struct net_conn *c = conn_for(p, &to->id);
 
 	if (c && c->state == NET_OPEN && !is_meant(c, &to->id)) {
@@ -742,7 +742,7 @@ int env_stream_send(struct env_uv *e, const struct env_peer *to, struct bytes ms
 	if (c)
 		return conn_send(c, &to->id, msg);
 	if (!p)
-		p = peer_add(e, &to->addr);
+		p = env_peer_add(e, &to->addr);
 	if (!p || e->conns_n >= e->config.conns_max) {
 		e->counters.peers_full++;
 		return -ENOBUFS;
@@ -761,13 +761,13 @@ int env_stream_send(struct env_uv *e, const struct env_peer *to, struct bytes ms
 void env_stream_meet(struct env_uv *e, const struct xos_addr *to)
 {
 	uint64_t now_ns = env_now(&e->env);
-	struct net_peer *p = peer_find(e, to);
+	struct net_peer *p = env_peer_find(e, to);
 
 	if (now_ns < e->meet_ns || (p && (p->conn || p->retry_ns > now_ns)))
 		return;
 	e->meet_ns = now_ns + ENV_MEET_NS;
 	if (!p)
-		p = peer_add(e, to);
+		p = env_peer_add(e, to);
 	if (p && conn_open(e, p))
 		e->counters.met++;
 }
@@ -775,20 +775,9 @@ void env_stream_meet(struct env_uv *e, const struct xos_addr *to)
 int env_stream_setup(struct env_uv *e)
 {
 	const struct slots_policy policy = { handshake_age_ns, ENV_SEC, handshake_refuse };
-	uint32_t buckets = 16;
 
 	slots_init(&e->handshakes, e->config.handshakes_max, &policy);
-	/* One for four peers: it is memory in use from the beginning, a peer is not. */
-	while (buckets < e->config.peers_max / 4)
-		buckets *= 2;
-	e->buckets = calloc(buckets, sizeof(*e->buckets));
-	e->peers = calloc(e->config.peers_max, sizeof(*e->peers));
-	if (!e->buckets || !e->peers)
-		return -ENOMEM;
-	e->bucket_mask = buckets - 1;
-	for (uint32_t i = 0; i < buckets; i++)
-		CDS_INIT_LIST_HEAD(&e->buckets[i]);
-	return 0;
+	return env_peers_setup(e);
 }
 
 void env_stream_teardown(struct env_uv *e)

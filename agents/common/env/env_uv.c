@@ -12,6 +12,7 @@
 
 #include <common/base/assert.h>
 #include <common/env/env_uv_impl.h>
+#include <common/env/io/threads.h>
 
 #define TIMERS_MAX	   65536
 #define CONNS_MAX	   1024
@@ -335,6 +336,7 @@ void env_uv_destroy(struct env_uv *e)
 	if (!e)
 		return;
 	env_stream_teardown(e);
+	io_threads_stop(e);
 	uv_walk(&e->loop, close_walk, e);
 	while (uv_loop_close(&e->loop))
 		uv_run(&e->loop, UV_RUN_DEFAULT);
@@ -476,12 +478,19 @@ static void poll_ready(uv_poll_t *uv, int status, int events)
 
 	if (status) {
 		/* libuv has stopped it: what the descriptor reports once must not be its last word. */
-		events = UV_READABLE | UV_WRITABLE;
+		events = UV_READABLE | UV_WRITABLE |
+			 (p->events & ENV_UV_HANGUP ? UV_DISCONNECT : 0);
 		poll_start(p);
 	}
 	env_uv_event(e, true);
 	p->ready(p->ctx, (events & UV_READABLE ? ENV_UV_READ : 0) |
-				 (events & UV_WRITABLE ? ENV_UV_WRITE : 0));
+				 (events & UV_WRITABLE ? ENV_UV_WRITE : 0) |
+				 (events & UV_DISCONNECT ? ENV_UV_HANGUP : 0));
+	env_uv_socket_served(e);
+}
+
+void env_uv_socket_served(struct env_uv *e)
+{
 	env_uv_event(e, false);
 	if (++e->unflushed == ENV_UV_FLUSH_EVENTS)
 		events_flush(e);
@@ -490,7 +499,8 @@ static void poll_ready(uv_poll_t *uv, int status, int events)
 static void poll_start(struct env_uv_poll *p)
 {
 	int events = (p->events & ENV_UV_READ ? UV_READABLE : 0) |
-		     (p->events & ENV_UV_WRITE ? UV_WRITABLE : 0);
+		     (p->events & ENV_UV_WRITE ? UV_WRITABLE : 0) |
+		     (p->events & ENV_UV_HANGUP ? UV_DISCONNECT : 0);
 
 	if (events)
 		uv_poll_start(&p->uv, events, poll_ready);

@@ -83,6 +83,9 @@ struct env_uv_config {
  * @met: streams opened because a datagram was sealed with a key that is not known
  * @wrong_peer: messages not sent, somebody else than was meant is at that address
  * @idle_closed: connections closed because nothing used them
+ * @io_connections: connections given to I/O threads
+ * @io_batches: batches collected from them
+ * @io_input_waits: times that one stopped reading a connection at its limit
  */
 struct env_uv_counters {
 	uint64_t dgrams_in;
@@ -104,6 +107,9 @@ struct env_uv_counters {
 	uint64_t met;
 	uint64_t wrong_peer;
 	uint64_t idle_closed;
+	uint64_t io_connections;
+	uint64_t io_batches;
+	uint64_t io_input_waits;
 };
 
 /**
@@ -233,15 +239,17 @@ const struct env_uv_counters *env_uv_counters(const struct env_uv *e);
  */
 uint32_t env_uv_conns(const struct env_uv *e);
 
-#define ENV_UV_READ  1
-#define ENV_UV_WRITE 2
+#define ENV_UV_READ   1
+#define ENV_UV_WRITE  2
+/* The other end has closed or vanished, even if input is still unread. */
+#define ENV_UV_HANGUP 4
 
 /**
  * env_uv_poll_add() - watch a foreign descriptor (netlink, control socket)
  * @e: environment
  * @fd: non-blocking descriptor, which stays with the caller
- * @events: ENV_UV_READ, ENV_UV_WRITE or both; 0: none until env_uv_poll_events()
- * @ready: called with the events there are; an error or hangup counts as both
+ * @events: any of the ENV_UV_ events; 0: none until env_uv_poll_events()
+ * @ready: called with the events there are; an error counts as all of them
  * @ctx: argument of @ready
  * @out: result
  *

@@ -62,6 +62,7 @@ struct net_peer {
  * @conns: all connections
  * @flush: connections with output to write
  * @conns_n: those of @conns that are not closed
+ * @io: I/O threads, or NULL
  * @spare: memory for what connections have to send
  * @handshakes: incoming ones that are not authenticated
  * @client_memory: see env_uv_client_memory()
@@ -108,6 +109,7 @@ struct env_uv {
 	struct cds_list_head conns;
 	struct cds_list_head flush;
 	uint32_t conns_n;
+	struct io_threads *io;
 	struct queue_spares spare;
 	struct slots handshakes;
 	struct client_memory client_memory;
@@ -140,6 +142,9 @@ static inline void env_uv_event(struct env_uv *e, bool begins)
 	e->in_event = begins;
 	e->event_now = e->event_wall = 0;
 }
+
+/* End the event of a socket, and flush after every ENV_UV_FLUSH_EVENTS of them. */
+void env_uv_socket_served(struct env_uv *e);
 
 /**
  * env_uv_deliver() - hand a message to whom env_uv_recv() has named
@@ -183,6 +188,15 @@ int env_dgram_open(struct env_uv *e, const struct xos_addr *addr);
  * Return: as env_send_peer().
  */
 int env_dgram_send(struct env_uv *e, const struct env_peer *to, struct bytes msg);
+
+/* Allocate the table of peers. Return: 0 or -ENOMEM. */
+int env_peers_setup(struct env_uv *e);
+/* Return: NULL if @addr is unknown. */
+struct net_peer *env_peer_find(struct env_uv *e, const struct xos_addr *addr);
+/* Return: NULL if the table is full. */
+struct net_peer *env_peer_add(struct env_uv *e, const struct xos_addr *addr);
+/* An attempt to connect has failed: delay the next one. */
+void env_peer_failed(struct env_uv *e, struct net_peer *p);
 
 /**
  * env_stream_setup() - tables of peers and connections

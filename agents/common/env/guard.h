@@ -18,6 +18,7 @@
 
 struct env_guard;
 struct env_session;
+struct io_link;
 
 /**
  * struct env_session_owner - what a session calls; never from inside @write
@@ -59,6 +60,9 @@ struct env_session_owner {
  *	follows
  * @session_cut: the connection ended without that from the other end (counted and logged by
  *	the guard); only @session_free follows
+ * @session_offload: start @link with the encryption of an open session. From then on @session_feed
+ *	and the owner's @output carry plaintext, and @session_cut follows any end of the link's input.
+ *	Only needed with I/O threads
  * @session_free: forget a session; never from inside its callbacks
  */
 struct env_guard_ops {
@@ -75,6 +79,7 @@ struct env_guard_ops {
 	bool (*session_needed)(struct env_session *session);
 	void (*session_close)(struct env_session *session);
 	void (*session_cut)(struct env_session *session);
+	void (*session_offload)(struct env_session *session, struct io_link *link);
 	void (*session_free)(struct env_session *session);
 };
 

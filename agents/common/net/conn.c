@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <common/net/conn.h>
+#include <common/net/conn_impl.h>
 
 #include <errno.h>
 #include <netinet/in.h>
@@ -7,8 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/env/io/threads.h>
 #include <common/secure/tls_io.h>
 
 /* --- buffers --------------------------------------------------------------------------- */
@@ -112,7 +114,7 @@ static void woken(void *ctx)
 {
 	struct conn *c = ctx;
 
-	c->ready(c->ctx, 0);
+	c->ready(c->ctx, c->link ? conn_link_events(c) : 0);
 }
 
 void conn_init(struct conn *c, struct conn_pool *pool, int fd, void (*ready)(void *ctx, int events),
@@ -142,7 +144,7 @@ static int tls_output(void *ctx, struct bytes data)
 	return output_add(c, &c->sealed, data) ? 0 : -ENOBUFS;
 }
 
-static int tls_input(void *ctx, struct bytes data)
+int conn_input_add(void *ctx, struct bytes data)
 {
 	struct conn *c = ctx;
 
@@ -159,14 +161,14 @@ static void tls_revoked(void *ctx)
 
 int conn_tls(struct conn *c, struct secure *secure, const struct xos_addr *from)
 {
-	const struct guest_owner owner = { tls_output, tls_input, tls_revoked, c };
+	const struct guest_owner owner = { tls_output, conn_input_add, tls_revoked, c };
 
 	return guest_new(secure, from, &owner, &c->guest);
 }
 
 int conn_tls_site(struct conn *c, const struct guest_site *site, const struct xos_addr *from)
 {
-	const struct guest_owner owner = { tls_output, tls_input, tls_revoked, c };
+	const struct guest_owner owner = { tls_output, conn_input_add, tls_revoked, c };
 
 	return guest_new_site(site, from, &owner, &c->guest);
 }
@@ -174,31 +176,45 @@ int conn_tls_site(struct conn *c, const struct guest_site *site, const struct xo
 int conn_tls_import(struct conn *c, struct secure *secure, const struct xos_addr *from,
 		    struct bytes state)
 {
-	const struct guest_owner owner = { tls_output, tls_input, tls_revoked, c };
+	const struct guest_owner owner = { tls_output, conn_input_add, tls_revoked, c };
 
 	return guest_import(secure, from, &owner, state, &c->guest);
 }
 
 int conn_restore(struct conn *c, struct bytes in, struct bytes sealed)
 {
-	if (in.len && tls_input(c, in))
+	if (in.len && conn_input_add(c, in))
 		return -ENOBUFS;
 	return !sealed.len || output_add(c, c->guest ? &c->sealed : &c->out, sealed) ? 0 : -ENOBUFS;
 }
 
 int conn_start(struct conn *c)
 {
+	if (c->pool->limits->threaded && io_threads_running(c->pool->env))
+		return conn_link_start(c);
 	return env_uv_poll_add(c->pool->env, c->fd, ENV_UV_READ, c->ready, c->ctx, &c->poll);
 }
 
 void conn_exit(struct conn *c)
 {
+	xassert(!c->link);
 	env_timer_cancel(env_uv_env(c->pool->env), &c->wake);
 	env_uv_poll_del(c->poll);
 	guest_free(c->guest);
 	queue_free(&c->in, &c->pool->in_held);
 	queue_free(&c->out, &c->pool->out_held);
 	queue_free(&c->sealed, &c->pool->out_held);
+}
+
+void conn_close(struct conn *c)
+{
+	bool linked = c->link;
+
+	if (linked)
+		conn_link_close(c);
+	conn_exit(c);
+	if (!linked)
+		close(c->fd);
 }
 
 void conn_wake(struct conn *c)
@@ -221,14 +237,21 @@ void conn_abort(struct conn *c)
 
 void conn_end(struct conn *c)
 {
+	xassert(!c->unsent);
 	c->ended = true;
 	shutdown(c->fd, SHUT_WR);
 }
 
 void conn_watch(struct conn *c, bool read, bool write)
 {
+	int events = (read ? ENV_UV_READ : 0) | (write ? ENV_UV_WRITE : 0) |
+		     (!read && c->wants_hangup ? ENV_UV_HANGUP : 0);
+
 	env_timer_cancel(env_uv_env(c->pool->env), &c->wake);
-	env_uv_poll_events(c->poll, (read ? ENV_UV_READ : 0) | (write ? ENV_UV_WRITE : 0));
+	if (!c->link)
+		env_uv_poll_events(c->poll, events);
+	else if (events & conn_link_events(c))
+		conn_wake(c);
 }
 
 /* --- output ---------------------------------------------------------------------------- */
@@ -237,6 +260,11 @@ void conn_write(struct conn *c, struct bytes data)
 {
 	if (!c->dead)
 		output_add(c, &c->out, data);
+}
+
+void conn_output_consume(struct conn *c, size_t len)
+{
+	queue_consume(c, &c->out, len, &c->pool->out_held);
 }
 
 /* Return: whether the socket took any of it. */
@@ -267,14 +295,17 @@ struct bytes conn_seal(struct conn *c)
 		return out;
 	if (out.len && guest_write(c->guest, out))
 		conn_kill(c);
-	queue_consume(c, &c->out, out.len, &c->pool->out_held);
+	conn_output_consume(c, out.len);
 	return conn_queued(&c->sealed);
 }
 
 bool conn_flush(struct conn *c)
 {
-	bool sent = queue_send(c, c->guest ? &c->sealed : &c->out);
+	bool sent;
 
+	if (c->link)
+		return conn_link_flush(c);
+	sent = queue_send(c, c->guest ? &c->sealed : &c->out);
 	while (c->guest && !c->sealed.len && c->out.len && !c->dead) {
 		struct bytes piece = conn_output(c);
 
@@ -284,7 +315,7 @@ bool conn_flush(struct conn *c)
 			c->dead = true;
 			break;
 		}
-		queue_consume(c, &c->out, piece.len, &c->pool->out_held);
+		conn_output_consume(c, piece.len);
 		sent = queue_send(c, &c->sealed) || sent;
 	}
 	return sent;
@@ -301,7 +332,7 @@ bool conn_can_read(const struct conn *c)
 	return !c->dead && !c->eof && (c->ended || l->in_max - queue_len(&c->in) >= most);
 }
 
-static void input_ended(struct conn *c)
+void conn_input_ended(struct conn *c)
 {
 	c->eof = true;
 	c->dead = c->dead || !c->pool->limits->half_close;
@@ -313,7 +344,7 @@ static size_t receive(struct conn *c, void *to, size_t size)
 	ssize_t n = recv(c->fd, to, size, MSG_DONTWAIT);
 
 	if (!n)
-		input_ended(c);
+		conn_input_ended(c);
 	else if (n < 0 && errno != EAGAIN && errno != EINTR)
 		c->dead = true;
 	return n > 0 ? (size_t)n : 0;
@@ -326,7 +357,7 @@ static bool decrypt(struct conn *c, struct bytes records)
 	int err = guest_feed(c->guest, records);
 
 	if (err == -ECONNRESET) {
-		input_ended(c);
+		conn_input_ended(c);
 	} else if (err) {
 		/* An alert may say why. */
 		queue_send(c, &c->sealed);
@@ -340,6 +371,8 @@ bool conn_read(struct conn *c)
 	size_t size = c->pool->limits->buffer_min, n;
 	uint8_t data[CONN_READ_MAX];
 
+	if (c->link)
+		return conn_link_read(c);
 	if (c->ended || c->guest) {
 		n = receive(c, data, size);
 		return n && !c->ended && decrypt(c, bytes_of(data, n));

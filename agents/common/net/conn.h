@@ -24,6 +24,8 @@
  * @in_max: input of one connection that was not consumed
  * @out_max: output of one connection that was not sent
  * @half_close: the end of the input sets @eof of the connection instead of @dead
+ * @threaded: use the I/O threads, if there are any. The owner then neither reads nor writes the socket
+ *	itself, does not move the connection, and ends it with conn_close()
  */
 struct conn_limits {
 	size_t buffer_min;
@@ -32,6 +34,7 @@ struct conn_limits {
 	size_t in_max;
 	size_t out_max;
 	bool half_close;
+	bool threaded;
 };
 
 /**
@@ -68,7 +71,11 @@ struct conn_queue {
  * @dead: the owner must close it
  * @eof: the client sends no more, but may still read
  * @ended: conn_end() was called; input is discarded
- * @poll: watches @fd
+ * @wants_hangup: set by the owner: conn_watch() includes ENV_UV_HANGUP while it does not read
+ * @poll: watches @fd, unless there is a @link
+ * @link: an I/O thread has @fd and runs @guest; or NULL
+ * @unread: memory of the input in @link
+ * @unsent: memory of the output in @link
  * @wake: calls @ready in this iteration of the loop
  * @in: input, decrypted
  * @out: output, not encrypted
@@ -83,7 +90,11 @@ struct conn {
 	bool dead;
 	bool eof;
 	bool ended;
+	bool wants_hangup;
 	struct env_uv_poll *poll;
+	struct conn_link *link;
+	size_t unread;
+	size_t unsent;
 	struct env_timer wake;
 	struct conn_queue in;
 	struct conn_queue out;
@@ -119,6 +130,9 @@ int conn_start(struct conn *c);
 /* Free everything. The socket stays open. */
 void conn_exit(struct conn *c);
 
+/* Free everything, and close the socket. */
+void conn_close(struct conn *c);
+
 /* Have @ready called soon. */
 void conn_wake(struct conn *c);
 
@@ -142,13 +156,13 @@ static inline struct bytes conn_queued(const struct conn_queue *q)
 /* Bytes of its buffers that are in use. */
 static inline size_t conn_buffered(const struct conn *c)
 {
-	return c->in.len + c->out.len + c->sealed.len;
+	return c->in.len + c->out.len + c->sealed.len + c->unread + c->unsent;
 }
 
 /* Queue output; nothing is sent before conn_flush(). With TLS the handshake must be complete. */
 void conn_write(struct conn *c, struct bytes data);
 
-/* Send as much output as the socket takes. Return: whether it took any. */
+/* Send as much output as the socket takes. Return: whether it took any since the last call. */
 bool conn_flush(struct conn *c);
 
 /* The output that was neither sent nor encrypted yet. */
@@ -157,10 +171,10 @@ static inline struct bytes conn_output(const struct conn *c)
 	return conn_queued(&c->out);
 }
 
-/* Is there anything for conn_flush() to send? */
+/* Is there output that the socket has not taken? */
 static inline bool conn_sending(const struct conn *c)
 {
-	return c->out.len || c->sealed.len;
+	return c->out.len || c->sealed.len || c->unsent;
 }
 
 /* Can more input come, and is there buffer space for what one conn_read() can bring? */

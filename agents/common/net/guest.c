@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <common/env/io/link.h>
 #include <common/net/hello.h>
 #include <common/secure/secure_impl.h>
+#include <common/secure/server/client_trust.h>
 #include <common/secure/tls_record.h>
 #include <common/wire/generated/service.h>
 
@@ -19,10 +21,17 @@
  * @from: where the client is
  * @owner: callbacks
  * @io: TLS; nothing is left in @io.in between calls
+ * @link: if set, its I/O thread runs TLS. The protocol thread reads the results of the handshake only
+ *	after the link has reported its end, and changes only @node, @known and @ended
+ * @linked_s: the time for that handshake, in seconds since 1970
  * @keys: what the agent shows
+ * @browser_keys: what it shows to browsers
  * @who: the client, when @known
  * @issuer: who signed its certificate, when @has_issuer
- * @known: it has shown a certificate
+ * @verdict: about its certificate
+ * @misplaced: that is bound to other addresses
+ * @verified: it has shown a valid certificate
+ * @known: the protocol thread has accepted that
  * @has_issuer: an issuer signed it
  * @open: the handshake is done
  * @ended: the owner was told to close
@@ -39,9 +48,15 @@ struct guest {
 	struct xos_addr from;
 	struct guest_owner owner;
 	struct tls_io io;
+	struct io_link *link;
+	int64_t linked_s;
 	struct member_keys *keys;
+	struct member_keys *browser_keys;
 	struct cert_who who;
 	struct cert_who issuer;
+	enum trust_verdict verdict;
+	bool misplaced;
+	bool verified;
 	bool known;
 	bool has_issuer;
 	bool open;
@@ -57,22 +72,14 @@ static int output(void *ctx, struct bytes data)
 {
 	struct guest *g = ctx;
 
-	return g->owner.output(g->owner.ctx, data);
+	return g->link ? io_codec_send(g->link, data) : g->owner.output(g->owner.ctx, data);
 }
 
 static int choose_chain(struct guest *g, gnutls_session_t tls, const gnutls_datum_t *hello)
 {
-	struct member_keys *keys;
-	int err;
-
 	if (!browser_hello(hello))
 		return 0;
-	keys = server_keys_get(g->secure, true);
-	err = gnutls_credentials_set(tls, GNUTLS_CRD_CERTIFICATE, keys->tls);
-	member_keys_put(err ? keys : g->keys);
-	if (!err)
-		g->keys = keys;
-	return err;
+	return gnutls_credentials_set(tls, GNUTLS_CRD_CERTIFICATE, g->browser_keys->tls);
 }
 
 static int site_choose(struct guest *g, gnutls_session_t tls, const struct tls_hello *hello)
@@ -132,6 +139,7 @@ static int guest_alloc(struct secure *s, const struct xos_addr *from,
 	CDS_INIT_LIST_HEAD(&g->node);
 	if (s) {
 		g->keys = server_keys_get(s, false);
+		g->browser_keys = server_keys_get(s, true);
 		cds_list_add(&g->node, &s->member->guests);
 	}
 	g->io = (struct tls_io){ .output = output, .ctx = g };
@@ -197,6 +205,7 @@ void guest_free(struct guest *g)
 	cds_list_del(&g->node);
 	tls_io_exit(&g->io);
 	member_keys_put(g->keys);
+	member_keys_put(g->browser_keys);
 	gnutls_free(g->der[0].data);
 	gnutls_free(g->der[1].data);
 	free(g);
@@ -217,30 +226,14 @@ const char *guest_failure(const struct guest *g)
 	return g->failure;
 }
 
-static void fail(struct guest *g, const char *why)
-{
-	g->failure = why;
-	if (g->secure)
-		secure_refuse(g->secure, &g->secure->counters.guest_refused, "client", why);
-}
-
-static int refuse(struct guest *g, enum trust_verdict v)
-{
-	trust_refuse(g->secure, v, &g->who);
-	g->secure->counters.guest_refused++;
-	if (g->io.tls)
-		member_alert(g->io.tls, v);
-	return -EACCES;
-}
+/* --- TLS; with a link this runs on its I/O thread, and so changes nothing outside of the guest --- */
 
 /* Browsers cannot build a chain through an Ed25519 issuer, and send only their own certificate. */
-static uint32_t chain_complete(const struct credentials *c, gnutls_x509_crt_t *chain, uint32_t n)
+static uint32_t chain_complete(const struct client_trust *t, gnutls_x509_crt_t *chain, uint32_t n)
 {
-	const gnutls_x509_crt_t known[] = { c->issuer, c->chain_n > 1 ? c->chain[1] : NULL };
-
-	for (int i = 0; i < 2 && n == 1; i++) {
-		if (known[i] && gnutls_x509_crt_check_issuer(chain[0], known[i]) == 1)
-			n += !sign_crt_copy(known[i], &chain[1]);
+	for (int i = 0; i < CLIENT_TRUST_ISSUERS && n == 1; i++) {
+		if (t->issuers[i] && gnutls_x509_crt_check_issuer(chain[0], t->issuers[i]) == 1)
+			n += !sign_crt_copy(t->issuers[i], &chain[1]);
 	}
 	return n;
 }
@@ -248,39 +241,37 @@ static uint32_t chain_complete(const struct credentials *c, gnutls_x509_crt_t *c
 /* A certificate is not needed, but one that is shown has to be good. */
 static int check_who(struct guest *g, const gnutls_datum_t *raw, unsigned int shown)
 {
-	const struct trust *trust;
 	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];
+	struct client_trust t;
 	enum trust_verdict v;
-	bool there = true;
 	uint32_t n;
 
 	if (!g->secure || !raw || !shown)
 		return 0;
-	trust = &g->secure->member->credentials.trust;
 	n = member_chain_import(raw, shown, chain);
-	n = chain_complete(&g->secure->member->credentials, chain, n);
-	v = trust_check(trust, chain, n, secure_wall_s(g->secure), &g->who);
+	t = g->link ? client_trust_lock(g->secure) : client_trust_current(g->secure);
+	n = chain_complete(&t, chain, n);
+	v = trust_check(t.trust, chain, n, g->link ? g->linked_s : secure_wall_s(g->secure),
+			&g->who);
+	if (g->link)
+		client_trust_unlock(g->secure);
 	g->has_issuer = n == 2 && !cert_read(chain[1], &g->issuer);
 	if (v == TRUST_GOOD && g->who.role != SECURE_ROLE_CLIENT &&
 	    g->who.role != SECURE_ROLE_ADMIN)
 		v = TRUST_ROLE;
 	/* The address of a connection that has moved here was checked during its handshake. */
-	if (v == TRUST_GOOD && g->io.tls)
-		there = member_may_be_at(g->secure, g->io.tls, chain[0], &g->from);
-	for (uint32_t i = 0; g->io.record && i < n && i < 2; i++)
-		there = there &&
-			!gnutls_x509_crt_export2(chain[i], GNUTLS_X509_FMT_DER, &g->der[i]);
+	g->misplaced = v == TRUST_GOOD && g->io.tls && !cert_at(chain[0], &g->from);
+	g->verdict = g->misplaced ? TRUST_ROLE : v;
+	for (uint32_t i = 0; g->io.record && i < n && i < 2; i++) {
+		if (gnutls_x509_crt_export2(chain[i], GNUTLS_X509_FMT_DER, &g->der[i]))
+			g->failure = "out of memory";
+	}
 	while (n)
 		gnutls_x509_crt_deinit(chain[--n]);
-	if (v != TRUST_GOOD)
-		return refuse(g, v);
-	if (!there) {
-		g->secure->counters.guest_refused++;
-		return -EACCES;
-	}
-	g->known = true;
-	renewal_user_seen(g->secure, &g->who);
-	return 0;
+	if (g->verdict != TRUST_GOOD && g->io.tls)
+		member_alert(g->io.tls, g->verdict);
+	g->verified = g->verdict == TRUST_GOOD && !g->failure;
+	return g->verified ? 0 : -EACCES;
 }
 
 static int handshake(struct guest *g)
@@ -295,7 +286,7 @@ static int handshake(struct guest *g)
 	if (err < 0) {
 		if (g->io.output_err)
 			return g->io.output_err;
-		fail(g, gnutls_strerror(err));
+		g->failure = gnutls_strerror(err);
 		return -EACCES;
 	}
 	raw = gnutls_certificate_get_peers(g->io.tls, &shown);
@@ -303,13 +294,14 @@ static int handshake(struct guest *g)
 	if (err)
 		return err;
 	g->open = true;
-	if (g->secure)
-		g->secure->counters.guest_opened++;
 	/* The record layer of a movable guest has all that it needs. */
 	if (g->io.record) {
 		gnutls_deinit(g->io.tls);
 		g->io.tls = NULL;
 	}
+	if (!g->link)
+		return guest_admit(g);
+	io_codec_opened(g->link);
 	return 0;
 }
 
@@ -320,7 +312,10 @@ static int read_records(struct guest *g)
 	int err;
 
 	while ((n = tls_io_recv(&g->io, plain, sizeof(plain))) > 0) {
-		err = g->owner.input(g->owner.ctx, bytes_of(plain, (size_t)n));
+		struct bytes data = bytes_of(plain, (size_t)n);
+
+		err = g->link ? io_codec_deliver(g->link, data) :
+				g->owner.input(g->owner.ctx, data);
 		if (err)
 			return err;
 	}
@@ -328,21 +323,20 @@ static int read_records(struct guest *g)
 		return 0;
 	/* 0: the client closed properly. */
 	if (n)
-		fail(g, gnutls_strerror((int)n));
+		g->failure = gnutls_strerror((int)n);
 	return -ECONNRESET;
 }
 
-int guest_feed(struct guest *g, struct bytes data)
+static int decode(void *ctx, struct bytes data)
 {
+	struct guest *g = ctx;
 	int err = 0;
 
 	xassert(!g->io.in.len);
-	if (g->ended)
-		return -EACCES;
 	if (!g->open) {
 		g->early += data.len;
 		if (g->early > GUEST_EARLY_MAX) {
-			fail(g, "the handshake is too long");
+			g->failure = "the handshake is too long";
 			return -EACCES;
 		}
 	}
@@ -353,6 +347,91 @@ int guest_feed(struct guest *g, struct bytes data)
 		err = read_records(g);
 	g->io.in = bytes_of(NULL, 0);
 	return err;
+}
+
+static int encode(void *ctx, struct bytes data)
+{
+	return guest_write(ctx, data);
+}
+
+/* --- the protocol thread ----------------------------------------------------------------- */
+
+void guest_report(struct guest *g)
+{
+	struct secure *s = g->secure;
+
+	if (!s)
+		return;
+	if (g->misplaced)
+		member_refuse_address(s);
+	else if (g->verdict != TRUST_GOOD)
+		trust_refuse(s, g->verdict, &g->who);
+	else if (g->failure)
+		secure_refuse(s, &s->counters.guest_refused, "client", g->failure);
+	s->counters.guest_refused += g->verdict != TRUST_GOOD;
+}
+
+static bool still_good(struct guest *g)
+{
+	enum trust_verdict v =
+		member_still_good(g->secure, &g->who, g->has_issuer ? &g->issuer : NULL);
+
+	if (v != TRUST_GOOD)
+		trust_refuse(g->secure, v, &g->who);
+	return v == TRUST_GOOD;
+}
+
+static void identify(struct guest *g)
+{
+	g->known = g->verified;
+	if (g->known)
+		renewal_user_seen(g->secure, &g->who);
+}
+
+int guest_admit(struct guest *g)
+{
+	if (!g->secure)
+		return 0;
+	/* A revocation may have arrived since the I/O thread read its snapshot. */
+	if (g->link && g->verified && !still_good(g)) {
+		g->secure->counters.guest_refused++;
+		return -EACCES;
+	}
+	identify(g);
+	g->secure->counters.guest_opened++;
+	return 0;
+}
+
+int guest_feed(struct guest *g, struct bytes data)
+{
+	int err;
+
+	if (g->ended)
+		return -EACCES;
+	err = decode(g, data);
+	if (err)
+		guest_report(g);
+	return err;
+}
+
+int guest_prepare_link(struct guest *g)
+{
+	xassert(g->secure && !g->early && !g->io.record);
+	g->linked_s = secure_wall_s(g->secure);
+	return client_trust_publish(g->secure);
+}
+
+void guest_start_link(struct guest *g, struct io_link *link)
+{
+	static const struct io_codec codec = { decode, encode, NULL };
+
+	g->link = link;
+	io_link_start(link, &codec, g);
+}
+
+void guest_disown(struct guest *g)
+{
+	g->ended = true;
 }
 
 int guest_write(struct guest *g, struct bytes data)
@@ -423,10 +502,12 @@ int guest_import(struct secure *s, const struct xos_addr *from, const struct gue
 	if (!err)
 		err = check_who(g, raw, m.has_certificate + m.has_issuer);
 	if (err) {
+		guest_report(g);
 		guest_free(g);
 		return err;
 	}
 	g->open = true;
+	identify(g);
 	*out = g;
 	return 0;
 }
@@ -435,15 +516,12 @@ void guests_recheck(struct secure *s)
 {
 	struct guest *g;
 
+	/* If this fails, guest_admit() still enforces revocations. */
+	if (s->member->server.snapshot)
+		client_trust_publish(s);
 	cds_list_for_each_entry(g, &s->member->guests, node) {
-		enum trust_verdict v;
-
-		if (!g->known || g->ended)
+		if (!g->known || g->ended || still_good(g))
 			continue;
-		v = member_still_good(s, &g->who, g->has_issuer ? &g->issuer : NULL);
-		if (v == TRUST_GOOD)
-			continue;
-		trust_refuse(s, v, &g->who);
 		s->counters.guest_closed++;
 		g->ended = true;
 		g->owner.end(g->owner.ctx);

@@ -114,6 +114,21 @@ const char *guest_failure(const struct guest *g);
 /* Output close_notify, once, if the handshake is done. */
 void guest_end(struct guest *g);
 
+/* After guest_new(): publish what an I/O thread needs for the handshake. Return: 0 or -ENOMEM. */
+int guest_prepare_link(struct guest *g);
+
+/* Then run TLS on @link, in place of guest_feed() and guest_write(). Only the owner's @end is called. */
+void guest_start_link(struct guest *g, struct io_link *link);
+
+/* The link has completed the handshake; call this before using its input. Return: 0 or -EACCES. */
+int guest_admit(struct guest *g);
+
+/* The link's input has ended: count and log a refusal, if that was the cause. */
+void guest_report(struct guest *g);
+
+/* The link is closing: make no more calls to the owner. */
+void guest_disown(struct guest *g);
+
 /* Before the handshake: allow guest_export(). Return: 0 or -ENOMEM. */
 int guest_movable(struct guest *g);
 

@@ -24,7 +24,8 @@
 static const struct conn_limits limits = { .buffer_min = 4096,
 					   .buffer_keep = 4096,
 					   .in_max = PAGES_AHEAD_MAX,
-					   .out_max = PAGES_OUTPUT_MAX };
+					   .out_max = PAGES_OUTPUT_MAX,
+					   .threaded = true };
 
 struct pages {
 	struct pages_config config;
@@ -94,8 +95,7 @@ static void page_close(struct page *p)
 	if (p->cancel)
 		p->cancel(p->ctx);
 	env_timer_cancel(env_of(p), &p->timer);
-	conn_exit(&p->conn);
-	close(p->conn.fd);
+	conn_close(&p->conn);
 	web_reader_free(p->reader);
 	budget_return(&p->memory);
 	cds_list_del(&p->node);

@@ -14,6 +14,7 @@
 #include <common/base/mutant.h>
 #include <common/base/siphash.h>
 #include <common/secure/pki/lifetime.h>
+#include <common/secure/server/client_trust.h>
 
 #define ALPN_PEER "xos/1"
 #define ALPN_JOIN "xos-join/1"
@@ -146,6 +147,7 @@ void member_destroy(struct secure *s)
 		return;
 	joins_destroy(m);
 	grid_exit(s);
+	client_trust_exit(s);
 	server_exit(&m->server);
 	member_forget_tickets(s);
 	keyring_exit(&m->keyring);
@@ -454,13 +456,18 @@ static bool may_be_peer(struct env_session *session)
 	return false;
 }
 
-bool member_may_be_at(struct secure *s, gnutls_session_t tls, gnutls_x509_crt_t crt,
-		      const struct xos_addr *addr)
+void member_refuse_address(struct secure *s)
+{
+	secure_refuse(s, &s->counters.stream_name, "stream",
+		      "the certificate does not name the address that it is used at");
+}
+
+static bool member_may_be_at(struct secure *s, gnutls_session_t tls, gnutls_x509_crt_t crt,
+			     const struct xos_addr *addr)
 {
 	if (cert_at(crt, addr))
 		return true;
-	secure_refuse(s, &s->counters.stream_name, "stream",
-		      "the certificate does not name the address that it is used at");
+	member_refuse_address(s);
 	member_alert(tls, TRUST_ROLE);
 	return false;
 }

@@ -25,6 +25,7 @@ static const struct env_guard_ops secure_ops = {
 	.session_needed = secure_session_needed,
 	.session_close = secure_session_close,
 	.session_cut = secure_session_cut,
+	.session_offload = secure_session_offload,
 	.session_free = secure_session_free,
 };
 

@@ -195,6 +195,8 @@ enum session_step { STEP_HANDSHAKE, STEP_JOIN, STEP_LAPSED, STEP_GRANTED, STEP_H
  * @addr: where the other end is
  * @client: this end opened the stream
  * @io: TLS
+ * @link: if set, its I/O thread owns @io and @record_err
+ * @record_err: the error of GnuTLS that has ended the input there, or 0
  * @keys: what it authenticates with; NULL in insecure mode
  * @pair: keys of datagrams with the other end
  * @dgrams: counters of @pair when secure_session_needed() was called last
@@ -221,6 +223,8 @@ struct env_session {
 	struct xos_addr addr;
 	bool client;
 	struct tls_io io;
+	struct io_link *link;
+	int record_err;
 	struct member_keys *keys;
 	struct pair pair;
 	uint64_t dgrams;
@@ -290,9 +294,8 @@ uint32_t member_chain_import(const gnutls_datum_t *raw, unsigned int n,
 /* Tell the other end why it is refused. */
 void member_alert(gnutls_session_t tls, enum trust_verdict v);
 
-/* May the holder of a certificate be at an address? Otherwise it is counted, and the other end told. */
-bool member_may_be_at(struct secure *s, gnutls_session_t tls, gnutls_x509_crt_t crt,
-		      const struct xos_addr *addr);
+/* Count and log a certificate that is bound to other addresses. */
+void member_refuse_address(struct secure *s);
 
 /* Is a certificate that was good still good, and its issuer's, if there is one? */
 enum trust_verdict member_still_good(const struct secure *s, const struct cert_who *who,
@@ -382,6 +385,7 @@ int secure_session_write(struct env_session *session, struct bytes msgs);
 bool secure_session_needed(struct env_session *session);
 void secure_session_close(struct env_session *session);
 void secure_session_cut(struct env_session *session);
+void secure_session_offload(struct env_session *session, struct io_link *link);
 void secure_session_free(struct env_session *session);
 
 #endif

@@ -12,6 +12,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
+#include <common/env/io/link.h>
 #include <common/wire/generated/peer.h>
 #include <common/wire/wire.h>
 
@@ -78,7 +79,7 @@ void secure_session_free(struct env_session *s)
 
 int session_send(struct env_session *s, struct bytes msgs)
 {
-	return tls_io_send(&s->io, msgs);
+	return s->link ? output(s, msgs) : tls_io_send(&s->io, msgs);
 }
 
 static int hello_send(struct env_session *s)
@@ -289,6 +290,57 @@ static int frames(struct env_session *s)
 	return err;
 }
 
+/* These three run on the I/O thread. */
+static int link_decode(void *ctx, struct bytes data)
+{
+	struct env_session *s = ctx;
+	uint8_t plain[TLS_RECORD_MAX];
+	ssize_t n;
+
+	s->io.in = data;
+	while ((n = tls_io_recv(&s->io, plain, sizeof(plain))) > 0) {
+		int err = io_codec_deliver(s->link, bytes_of(plain, (size_t)n));
+
+		explicit_bzero(plain, (size_t)n);
+		if (err)
+			return err;
+	}
+	if (n == GNUTLS_E_AGAIN)
+		return 0;
+	s->record_err = (int)n;
+	return -ECONNRESET;
+}
+
+static int link_encode(void *ctx, struct bytes data)
+{
+	return tls_io_send(&((struct env_session *)ctx)->io, data);
+}
+
+static void link_finish(void *ctx)
+{
+	tls_io_end(&((struct env_session *)ctx)->io);
+}
+
+void secure_session_offload(struct env_session *s, struct io_link *link)
+{
+	static const struct io_codec codec = { link_decode, link_encode, link_finish };
+
+	xassert(s->step == STEP_OPEN && !s->link && !s->io.in.len);
+	s->link = link;
+	s->io.output = io_codec_send;
+	s->io.ctx = link;
+	io_link_start(link, &codec, s);
+}
+
+static int plaintext_feed(struct env_session *s, struct bytes in)
+{
+	int err = queue_add(&s->plain, &s->secure->spare, in.data, in.len) ?: frames(s);
+
+	if (!s->plain.len)
+		queue_drop(&s->plain, &s->secure->spare);
+	return err;
+}
+
 int secure_session_feed(struct env_session *s, struct bytes in)
 {
 	struct secure *sec = s->secure;
@@ -296,6 +348,8 @@ int secure_session_feed(struct env_session *s, struct bytes in)
 	ssize_t n;
 	int err;
 
+	if (s->link)
+		return plaintext_feed(s, in);
 	xassert(!s->io.in.len);
 	if (s->step != STEP_OPEN && s->early > EARLY_MAX) {
 		secure_refuse(sec, &sec->counters.stream_auth, "stream",
@@ -345,7 +399,7 @@ out:
 
 void secure_session_close(struct env_session *s)
 {
-	if (s->step == STEP_OPEN)
+	if (s->step == STEP_OPEN && !s->link)
 		tls_io_end(&s->io);
 }
 
@@ -356,7 +410,10 @@ void secure_session_cut(struct env_session *s)
 
 	if (s->step != STEP_OPEN)
 		sec->counters.stream_cut++;
-	else if (!s->ended)
+	else if (s->record_err)
+		secure_refuse(sec, &sec->counters.stream_record, "stream",
+			      gnutls_strerror(s->record_err));
+	else if (!s->ended && !(s->link && io_link_status(s->link)->codec_err))
 		secure_refuse(sec, &sec->counters.stream_cut, "stream",
 			      "the peer closed the connection without a TLS close_notify");
 }

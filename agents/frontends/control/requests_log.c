@@ -74,6 +74,9 @@ static void say_net(const struct counters_request *req, const struct env_uv_coun
 	SAY(req, "net", c, met);
 	SAY(req, "net", c, wrong_peer);
 	SAY(req, "net", c, idle_closed);
+	SAY(req, "net", c, io_connections);
+	SAY(req, "net", c, io_batches);
+	SAY(req, "net", c, io_input_waits);
 }
 
 static void say_secure(const struct counters_request *req, const struct secure_counters *c)

@@ -469,6 +469,7 @@ static bool block_park(struct work *w, uint32_t at, int status)
 	}
 	if (status || !req || !req->n)
 		return false;
+	cmd->client->closing |= cmd->client->hung_up;
 	if (cmd->client->closing) {
 		cmd->reply.len = 0;
 		client_drop_unstarted(cmd->client);

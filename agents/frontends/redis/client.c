@@ -378,7 +378,8 @@ static void pump(struct redis_client *c)
 	} while (progress && c->next);
 	c->pumping = false;
 	client_charge(c);
-	if (c->blocked && !c->feeding && room(c)) {
+	/* A blocked command of a client that has hung up ends without a reply to wake the owner. */
+	if (!c->feeding && ((c->blocked && room(c)) || (c->hung_up && redis_client_closing(c)))) {
 		c->blocked = false;
 		c->owner.ready(c->owner.ctx);
 	}
@@ -524,6 +525,13 @@ void redis_client_end(struct redis_client *c)
 		client_drop_unstarted(c);
 		block_end(c->blocked_cmd, "");
 	}
+}
+
+void redis_client_hangup(struct redis_client *c)
+{
+	c->hung_up = true;
+	if (c->blocked_cmd)
+		redis_client_end(c);
 }
 
 void redis_client_abandon(struct redis_client *c)

@@ -370,6 +370,9 @@ ssize_t redis_client_feed(struct redis_client *c, uint8_t *data, size_t len);
  */
 void redis_client_end(struct redis_client *c);
 
+/* The client has closed or vanished. Its unread commands still run, up to one that blocks. */
+void redis_client_hangup(struct redis_client *c);
+
 /* As redis_client_end(), but commands that have not started fail, and none keeps blocking. */
 void redis_client_abandon(struct redis_client *c);
 

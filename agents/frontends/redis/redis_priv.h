@@ -478,6 +478,7 @@ enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
  * @authenticated: may give commands
  * @must_log_in: see redis_client_new()
  * @closing: QUIT
+ * @hung_up: see redis_client_hangup()
  * @paused: does not read
  * @blocked: its owner waits for @ready
  * @feeding: inside redis_client_feed()
@@ -539,6 +540,7 @@ struct redis_client {
 	bool authenticated;
 	bool must_log_in;
 	bool closing;
+	bool hung_up;
 	bool paused;
 	bool blocked;
 	bool feeding;

@@ -146,8 +146,7 @@ static int udp_open(struct dns_server *s, const struct xos_addr *addr)
 static void client_close(struct dns_client *c)
 {
 	env_timer_cancel(c->s->env, &c->idle);
-	conn_exit(&c->conn);
-	close(c->conn.fd);
+	conn_close(&c->conn);
 	slot_release(&c->slot);
 	cds_list_del(&c->node);
 	free(c);

@@ -52,6 +52,7 @@ struct server_cert {
  * @key: key of the certificate that is being requested
  * @ask_at: earliest time to ask an issuer again, seconds of uptime
  * @dial_at: earliest time to ask a seed node again
+ * @snapshot: for I/O threads (client_trust.h), or NULL
  */
 struct server {
 	struct secure_server_config config;
@@ -65,6 +66,7 @@ struct server {
 	gnutls_x509_privkey_t key;
 	int64_t ask_at;
 	int64_t dial_at;
+	struct trust_snapshot *_Atomic snapshot;
 };
 
 /* Returns 0 or -EIO; @server is to be given to server_exit() either way. */

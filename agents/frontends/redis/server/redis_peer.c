@@ -41,8 +41,7 @@ static void peer_close(struct redis_peer *p)
 {
 	env_timer_cancel(env_uv_env(p->s->env), &p->timer);
 	redis_client_free(p->client);
-	conn_exit(&p->conn);
-	close(p->conn.fd);
+	conn_close(&p->conn);
 	cds_list_del(&p->node);
 	free(p);
 }
@@ -220,8 +219,12 @@ static bool peer_finish(struct redis_peer *p)
 static void peer_ready(void *ctx, int events)
 {
 	struct redis_peer *p = ctx;
-	bool sent = conn_sending(&p->conn) && conn_flush(&p->conn);
+	bool sent = conn_flush(&p->conn);
 
+	if (events & ENV_UV_HANGUP) {
+		p->conn.wants_hangup = false;
+		redis_client_hangup(p->client);
+	}
 	peer_pace(p);
 	peer_feed(p);
 	if (events & ENV_UV_READ && peer_reads(p))
@@ -291,6 +294,7 @@ void redis_peer_new(struct redis_server *s, int fd, const struct xos_addr *from,
 	p->s = s;
 	p->accepted_ns = env_now(env_uv_env(s->env));
 	conn_init(&p->conn, &s->pool, fd, peer_ready, p);
+	p->conn.wants_hangup = true;
 	cds_list_add_tail(&p->node, &s->peers);
 	peer_local(p);
 	if (!tls)

@@ -21,7 +21,8 @@ static const struct conn_limits limits = { .buffer_min = CONN_READ_MAX,
 					   .keep_all_max = REDIS_OUTPUT_SCARCE / 4,
 					   .in_max = 3 * (size_t)REDIS_REQUEST_MAX,
 					   .out_max = REDIS_OUTPUT_MAX,
-					   .half_close = true };
+					   .half_close = true,
+					   .threaded = true };
 
 static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 {
