@@ -10,7 +10,7 @@
 #include <vnode/order/backup.h>
 #include <vnode/order/order.h>
 #include <common/store/log_file.h>
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 #include <common/suspect/suspect.h>
 #include <vnode/container/vnode.h>
 #include <common/wire/generated/vctl.h>

@@ -5,7 +5,7 @@
  * may be acknowledged to anybody before that report.
  *
  * Implementations: SQLite in WAL mode with a writer thread that commits all
- * batches of a tick in one transaction (store_sqlite.c), memory with fault
+ * batches of a tick in one transaction (database.c), memory with fault
  * injection for the simulator (store_mem.c). A failed sync is final: the
  * implementation reports it and refuses everything after it, because nobody
  * knows what is on the disk; the daemon then ends.

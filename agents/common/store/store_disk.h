@@ -14,7 +14,7 @@
 #include <common/store/log_file.h>
 #include <common/store/repair/scrub.h>
 #include <common/store/rocksdb/rocks.h>
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 
 struct store_disk;
 

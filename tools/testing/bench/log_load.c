@@ -24,7 +24,7 @@
 #include <vnode/order/order.h>
 #include <common/secure/secure.h>
 #include <common/store/log_file.h>
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 
 #define MEMBERS	    3
 #define GROUP	    1

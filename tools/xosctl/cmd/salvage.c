@@ -21,7 +21,7 @@
 #include <kv/api/chunk.h>
 #include <overlay/ring/transfer/page.h>
 #include <common/store/store_disk.h>
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dht.h>
 

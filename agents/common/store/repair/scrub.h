@@ -3,7 +3,7 @@
 #ifndef _XOS_STORE_REPAIR_SCRUB_H
 #define _XOS_STORE_REPAIR_SCRUB_H
 
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 
 /**
  * struct store_scrub - zero at first

@@ -5,7 +5,7 @@
 #include <pthread.h>
 #include <stdio.h>
 
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 
 /* The Makefile gives the name that belongs to the installed headers. */
 #ifndef ROCKSDB_SONAME

@@ -17,7 +17,7 @@
 #include <common/store/rocksdb/chain.h>
 #include <common/store/rocksdb/library.h>
 #include <common/store/space.h>
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 
 /* A file with this many deletes among twice as many adjacent rows is compacted, level by level. */
 #define DELETES_DENSE 128

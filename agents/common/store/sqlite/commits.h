@@ -13,7 +13,7 @@
 #include <sqlite3.h>
 
 #include <common/store/page_sum.h>
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 
 struct kv_db;
 

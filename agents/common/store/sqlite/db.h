@@ -6,7 +6,7 @@
 #include <common/store/map.h>
 #include <common/store/sqlite/commits.h>
 #include <common/store/sqlite/long_values.h>
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 
 /* The file has no rows: they are in RocksDB (rocksdb/rocks.h). Its journal may have patches. */
 #define ROCKSDB_FORMAT 6

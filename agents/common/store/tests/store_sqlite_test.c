@@ -16,7 +16,7 @@
 #include <common/base/rng.h>
 #include <common/store/page_sum.h>
 #include <common/store/store_mem.h>
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 
 #include "test_disk.h"
 

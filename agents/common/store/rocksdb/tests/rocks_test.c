@@ -14,7 +14,7 @@
 #include <cmocka.h>
 
 #include <common/store/rocksdb/rocks.h>
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 
 #define MIB	(1024ULL * 1024)
 #define KEYS	5000

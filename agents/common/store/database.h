@@ -9,8 +9,8 @@
  * A store with a journal can move its rows to RocksDB (store_sqlite_convert()). The file then
  * only records that, and the interface stays the same.
  */
-#ifndef _XOS_STORE_STORE_SQLITE_H
-#define _XOS_STORE_STORE_SQLITE_H
+#ifndef _XOS_STORE_DATABASE_H
+#define _XOS_STORE_DATABASE_H
 
 #include <common/env/env.h>
 #include <common/store/store.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <common/store/store_sqlite.h>
+#include <common/store/database.h>
 
 #include <errno.h>
 #include <limits.h>
