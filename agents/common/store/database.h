@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The durable store: SQLite in WAL mode with synchronous = FULL, one table
- * WITHOUT ROWID. A thread of its own commits all batches that were submitted
- * while it was committing the last ones, in one transaction. What is submitted
- * and not committed lies in a map in front of the database, so that reads see
- * it. Every row carries a CRC-32C of key and value.
+ * A durable store over a storage engine (engine.h). A thread of its own commits, in one transaction,
+ * all batches that were submitted during its last commit. Until then they are in a map in front of
+ * the engine, so that reads see them.
  *
- * A store with a journal can move its rows to RocksDB (store_sqlite_convert()). The file then
- * only records that, and the interface stays the same.
+ * Every database begins with SQLite. One with a journal can be converted to RocksDB (convert.h).
  */
 #ifndef _XOS_STORE_DATABASE_H
 #define _XOS_STORE_DATABASE_H

@@ -8,7 +8,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include <common/store/rocksdb/rocks.h>
 #include <common/store/writer.h>
 
 #define COPY_SUFFIX ".compact"
@@ -17,14 +16,16 @@
 #define TRIM_BYTES  (64LL * 1024 * 1024)
 
 /*
- * @copy has exactly the rows before @next, or all rows if it is @complete. In a conversion they are in
- * @rocks instead, whose directory is @temporary until the file refers to it.
+ * @rows, which @sink fills, has exactly the rows before @next, or all rows if it is @complete. It is the new
+ * file @copy, or the destination of @convert.
  */
 struct compaction {
 	const char *target;
 	struct kv_db *copy;
-	struct rocks *rocks;
-	bool temporary;
+	const struct compact_export *convert;
+	const struct compact_sink *sink;
+	void *rows;
+	bool installed;
 	bool complete;
 	size_t next_len;
 	uint8_t next[STORE_KEY_MAX];
@@ -42,16 +43,54 @@ void compact_clean(const char *path)
 	}
 }
 
-static int conversion_begin(struct compaction *c, char *reason)
+/* The log may have patches as soon as @from has their format, so the copy needs it too. */
+static int file_begin(void *rows, const struct kv_db *from)
+{
+	struct kv_db *copy = rows;
+	int err = from->format == LONG_VALUES_FORMAT ? kv_db_convert(copy, UINT64_MAX) : 0;
+
+	return err ?: kv_db_run(copy, copy->begin);
+}
+
+static int file_put(void *rows, const struct kv_row *row)
+{
+	return kv_db_put(rows, row);
+}
+
+static int file_write(void *rows, const struct store_item *item)
+{
+	return kv_db_write(rows, item);
+}
+
+static int file_commit(void *rows)
+{
+	struct kv_db *copy = rows;
+
+	return kv_db_run(copy, copy->commit);
+}
+
+static uint64_t file_bytes(void *rows)
+{
+	return kv_db_number(rows, "PRAGMA page_count") * kv_db_number(rows, "PRAGMA page_size");
+}
+
+static const struct compact_sink file_sink = { file_begin, file_put, file_write, file_commit,
+					       file_bytes };
+
+static int conversion_begin(struct compaction *c, const struct compact_export *convert,
+			    char *reason)
 {
 	char sql[32];
 
-	c->temporary = true;
-	snprintf(sql, sizeof(sql), "PRAGMA user_version = %d", ROCKSDB_FORMAT);
-	return kv_db_exec(c->copy, sql) ?: rocks_open(c->target, true, &c->rocks, reason);
+	c->convert = convert;
+	c->sink = &convert->sink;
+	c->rows = NULL;
+	snprintf(sql, sizeof(sql), "PRAGMA user_version = %d", EXPORTED_FORMAT);
+	return kv_db_exec(c->copy, sql) ?: convert->create(c->target, &c->rows, reason);
 }
 
-int compact_begin(const struct store_sqlite_config *config, bool convert, struct compaction **out)
+int compact_begin(const struct store_sqlite_config *config, const struct compact_export *convert,
+		  struct compaction **out)
 {
 	struct compaction *c = calloc(1, sizeof(*c));
 	struct store_sqlite_config copy = *config;
@@ -65,8 +104,10 @@ int compact_begin(const struct store_sqlite_config *config, bool convert, struct
 	copy.path = c->path;
 	/* Rows of an earlier copy that could not be deleted must not return. */
 	err = access(c->path, F_OK) ? kv_db_open(&copy, KV_DB_SCRATCH, &c->copy, reason) : -EEXIST;
+	c->sink = &file_sink;
+	c->rows = c->copy;
 	if (!err && convert)
-		err = conversion_begin(c, reason);
+		err = conversion_begin(c, convert, reason);
 	if (err)
 		compact_end(c);
 	else
@@ -74,37 +115,9 @@ int compact_begin(const struct store_sqlite_config *config, bool convert, struct
 	return err;
 }
 
-/* The log may have patches as soon as @from has their format, so the copy needs it too. */
 static int copy_begin(struct compaction *c, const struct kv_db *from)
 {
-	int err = 0;
-
-	if (c->rocks)
-		return 0;
-	if (from->format == LONG_VALUES_FORMAT)
-		err = kv_db_convert(c->copy, UINT64_MAX);
-	return err ?: kv_db_run(c->copy, c->copy->begin);
-}
-
-static int copy_put(struct compaction *c, const struct kv_row *row)
-{
-	if (!c->rocks)
-		return kv_db_put(c->copy, row);
-	rocks_put(c->rocks, row->key, row->value);
-	return 0;
-}
-
-static int copy_write(struct compaction *c, const struct store_item *item)
-{
-	if (!c->rocks)
-		return kv_db_write(c->copy, item);
-	rocks_write(c->rocks, item);
-	return 0;
-}
-
-static int copy_commit(struct compaction *c)
-{
-	return c->rocks ? rocks_commit(c->rocks) : kv_db_run(c->copy, c->copy->commit);
+	return c->sink->begin ? c->sink->begin(c->rows, from) : 0;
 }
 
 /* Return: -ENOENT after the last row of @from, or 0 with the key of the next one in @row. */
@@ -116,7 +129,7 @@ static int rows_copy(struct compaction *c, struct kv_db *from, uint64_t end_ns, 
 		err = kv_db_value(from, from->scan, row);
 		if (err)
 			return err;
-		if (copy_put(c, row))
+		if (c->sink->put(c->rows, row))
 			return -EIO;
 		bytes += row->key.len + row->value.len;
 		err = kv_db_next(from, from->scan, row);
@@ -143,7 +156,7 @@ static int part_copy(struct compaction *c, struct kv_db *from, uint64_t end_ns)
 	kv_db_reset(from, from->scan);
 	if (err && !c->complete)
 		return err;
-	return copy_commit(c) ? -EIO : 0;
+	return c->sink->commit(c->rows) ? -EIO : 0;
 }
 
 int compact_step(struct compaction *c, struct kv_db *from, uint64_t end_ns)
@@ -167,17 +180,14 @@ int compact_mirror(struct compaction *c, const struct kv_db *from, struct store_
 	for (uint32_t i = 0; i < n && !err; i++) {
 		if (c->complete ||
 		    bytes_cmp(store_item_key(items[i]), bytes_of(c->next, c->next_len)) < 0)
-			err = copy_write(c, items[i]);
+			err = c->sink->write(c->rows, items[i]);
 	}
-	return err ?: copy_commit(c);
+	return err ?: c->sink->commit(c->rows);
 }
 
 uint64_t compact_bytes(struct compaction *c)
 {
-	if (c->rocks)
-		return rocks_bytes(c->rocks);
-	return kv_db_number(c->copy, "PRAGMA page_count") *
-	       kv_db_number(c->copy, "PRAGMA page_size");
+	return c->sink->bytes(c->rows);
 }
 
 /* The new file inherits the write-ahead log. Pages of the old one must not reappear there after a crash. */
@@ -216,11 +226,11 @@ int compact_install(struct compaction *c, struct kv_db *from)
 						   kv_db_exec(c->copy, "PRAGMA journal_mode = WAL");
 	kv_db_close(c->copy);
 	c->copy = NULL;
-	if (err || (c->rocks && compact_sync_directory(c->target)) || wal_empty(from))
+	if (err || (c->convert && compact_sync_directory(c->target)) || wal_empty(from))
 		return -EIO;
 	if (rename(c->path, c->target))
 		return -errno;
-	c->temporary = false;
+	c->installed = true;
 	return 0;
 }
 
@@ -248,8 +258,7 @@ void compact_end(struct compaction *c)
 		return;
 	kv_db_close(c->copy);
 	compact_clean(c->target);
-	rocks_close(c->rocks);
-	if (c->temporary)
-		rocks_remove(c->target);
+	if (c->convert)
+		c->convert->close(c->target, c->rows, c->installed);
 	free(c);
 }

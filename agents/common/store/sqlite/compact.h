@@ -4,7 +4,7 @@
  * file then takes its name. Changes of keys that have been copied go to both files. All of it runs on
  * the writer's thread. After any error the caller ends the compaction, and the database is as it was.
  *
- * A conversion is a compaction that copies the rows to RocksDB. Its new file only records that.
+ * A conversion is a compaction that copies the rows to another engine. Its new file only records that.
  */
 #ifndef _XOS_STORE_COMPACT_H
 #define _XOS_STORE_COMPACT_H
@@ -13,11 +13,42 @@
 
 struct compaction;
 
+/**
+ * struct compact_sink - takes the rows of a compaction; errors are negative errnos
+ * @begin: start a transaction with rows of @from; may be NULL
+ * @put: add a row
+ * @write: set or delete the key of an item
+ * @commit: make the transaction durable
+ * @bytes: size of the copy so far
+ */
+struct compact_sink {
+	int (*begin)(void *rows, const struct kv_db *from);
+	int (*put)(void *rows, const struct kv_row *row);
+	int (*write)(void *rows, const struct store_item *item);
+	int (*commit)(void *rows);
+	uint64_t (*bytes)(void *rows);
+};
+
+/**
+ * struct compact_export - the destination of a conversion
+ * @sink: fills it
+ * @create: make an empty one beside @file
+ * @close: also after @create has failed; deletes it unless it is @installed
+ * @spared: disk space that must remain besides the copy
+ */
+struct compact_export {
+	struct compact_sink sink;
+	int (*create)(const char *file, void **rows, char *reason);
+	void (*close)(const char *file, void *rows, bool installed);
+	uint64_t spared;
+};
+
 /* Delete the copy that a crash may have left beside the database @path. */
 void compact_clean(const char *path);
 
-/* @config must outlast the compaction. Return: 0 or a negative errno. */
-int compact_begin(const struct store_sqlite_config *config, bool convert, struct compaction **out);
+/* @config must outlast the compaction. @convert may be NULL. Return: 0 or a negative errno. */
+int compact_begin(const struct store_sqlite_config *config, const struct compact_export *convert,
+		  struct compaction **out);
 
 /*
  * Copy at least one row of @from, and further ones until CLOCK_MONOTONIC reaches @end_ns.

@@ -236,8 +236,8 @@ static int db_format(struct kv_db *db, const struct store_sqlite_config *config,
 		return kv_db_fail(db, config->path, reason);
 	if (config->journal && db_reserve(db, -1) == PAGE_SUM_LEN)
 		wanted = version < FORMAT_UNPATCHED ? FORMAT_SUMMED : LONG_VALUES_FORMAT;
-	if (config->journal && version == ROCKSDB_FORMAT)
-		wanted = ROCKSDB_FORMAT;
+	if (config->journal && version == EXPORTED_FORMAT)
+		wanted = EXPORTED_FORMAT;
 	db->format = wanted;
 	db->had_journal = version > FORMAT_PLAIN;
 	empty = !app && !version && !pages;

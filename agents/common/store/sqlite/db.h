@@ -8,8 +8,8 @@
 #include <common/store/sqlite/long_values.h>
 #include <common/store/database.h>
 
-/* The file has no rows: they are in RocksDB (rocksdb/rocks.h). Its journal may have patches. */
-#define ROCKSDB_FORMAT 6
+/* The file has no rows: another engine has them (convert.h). Its journal may have patches. */
+#define EXPORTED_FORMAT 6
 
 /**
  * enum kv_db_role - what a connection is for

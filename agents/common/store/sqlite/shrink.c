@@ -2,7 +2,6 @@
 #include <common/store/sqlite/shrink.h>
 
 #include <common/base/minmax.h>
-#include <common/store/rocksdb/rocks.h>
 #include <common/store/space.h>
 #include <common/store/writer.h>
 
@@ -87,7 +86,7 @@ static enum shrink_result pages_release(struct kv_db *db, struct shrink_size siz
 /* Has the disk space for the rest of a copy? One that has begun may use half of what was spared. */
 static bool copy_fits(const struct shrink *s, const struct shrink_size *size)
 {
-	uint64_t spared = s->converting ? 2 * ROCKS_RESERVE : min_u64(size->used, SPACE_SPARED);
+	uint64_t spared = s->converting ? s->converting->spared : min_u64(size->used, SPACE_SPARED);
 	uint64_t copied = s->compaction ? compact_bytes(s->compaction) : 0;
 	uint64_t rest = size->used > copied ? size->used - copied : 0;
 
@@ -97,12 +96,12 @@ static bool copy_fits(const struct shrink *s, const struct shrink_size *size)
 /* Shall a compaction begin? This also decides whether it is a conversion. */
 static bool compaction_due(struct shrink *s, const struct shrink_size *size, uint64_t now_ns)
 {
-	s->converting = atomic_exchange(&s->convert, false);
+	s->converting = atomic_exchange(&s->convert, NULL);
 	if (now_ns < s->retry_ns)
 		return false;
 	if (s->converting && !copy_fits(s, size)) {
 		s->convert_error = -ENOSPC;
-		s->converting = false;
+		s->converting = NULL;
 	}
 	return s->converting || (compaction_pays(size) && copy_fits(s, size));
 }

@@ -2,7 +2,7 @@
 /*
  * Gives the free pages of an SQLite database back to the file system, in steps between its writes. A few
  * are released in place. For many, or in a file of an older release, the database is compacted.
- * A conversion to RocksDB runs in the same steps.
+ * A conversion to another engine runs in the same steps.
  */
 #ifndef _XOS_STORE_SHRINK_H
 #define _XOS_STORE_SHRINK_H
@@ -29,8 +29,8 @@ struct shrink_size {
  * @step_ns: a step starts no further work after this time
  * @next_ns: CLOCK_MONOTONIC before which no step runs
  * @compaction: the one in progress, or NULL
- * @converting: that one is a conversion
- * @convert: the next step shall try to begin a conversion; any thread may set this
+ * @converting: its destination if it is a conversion, or NULL
+ * @convert: the next step shall try to begin a conversion to this; any thread may set this
  * @convert_error: why the last conversion did not begin or was abandoned, or 0; any thread may read this
  * @retry_ns: none begins before this time
  * @failures: compactions that have failed in a row
@@ -42,8 +42,8 @@ struct shrink {
 	uint64_t step_ns;
 	uint64_t next_ns;
 	struct compaction *compaction;
-	bool converting;
-	_Atomic bool convert;
+	const struct compact_export *converting;
+	const struct compact_export *_Atomic convert;
 	_Atomic int convert_error;
 	uint64_t retry_ns;
 	uint32_t failures;

@@ -6,6 +6,7 @@
 #include <sys/wait.h>
 
 #include <common/base/rng.h>
+#include <common/store/convert.h>
 #include <common/store/rocksdb/rocks.h>
 #include <common/store/sqlite/shrink.h>
 #include <common/store/tests/test_disk.h>
@@ -361,7 +362,7 @@ static bool rocksdb_exists(void)
 
 static void conversion_begin(void)
 {
-	shrink.convert = true;
+	shrink.convert = &convert_to_rocksdb;
 	assert_int_equal(step(), SHRINK_OK);
 	assert_true(rocksdb_exists());
 }
@@ -419,7 +420,7 @@ static void test_writes_during_conversion(void **state)
 	}
 	assert_true(steps > KEYS / 2);
 	reopen_compacted();
-	assert_int_equal(db->format, ROCKSDB_FORMAT);
+	assert_int_equal(db->format, EXPORTED_FORMAT);
 	assert_int_equal(kv_db_number(db, "SELECT count(*) FROM kv"), 0);
 	store_open();
 	assert_written();
@@ -439,7 +440,7 @@ static void test_conversion_leaves_the_reserve(void **state)
 {
 	fill("", 0);
 	disk_free = 2 * ROCKS_RESERVE;
-	shrink.convert = true;
+	shrink.convert = &convert_to_rocksdb;
 	assert_int_equal(step(), SHRINK_OK);
 	assert_false(rocksdb_exists());
 	assert_int_equal(shrink.convert_error, -ENOSPC);
