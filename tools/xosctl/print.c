@@ -6,19 +6,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/json_writer.h>
 #include <common/base/textfile.h>
 
 #include "progress.h"
 #include "stream.h"
 
-#define DEPTH_MAX 16
-
 struct print_options print_options;
-
-static struct {
-	int depth;
-	bool has_members[DEPTH_MAX];
-} json;
 
 static const char *const color_on[] = {
 	[COLOR_NONE] = "",	  [COLOR_GOOD] = "\033[32m", [COLOR_WARN] = "\033[33m",
@@ -35,110 +29,52 @@ static bool to_text(enum print_type type)
 	return !print_options.json && type != PRINT_JSON;
 }
 
-static void json_indent(void)
+static struct json_writer *json(void)
 {
-	if (!print_options.pretty)
-		return;
-	putchar('\n');
-	for (int i = 0; i < json.depth; i++)
-		fputs("    ", stdout);
-}
+	static struct json_writer w = { .output = jsonw_to_file, .terminal = true };
 
-static void json_text(FILE *to, const char *text)
-{
-	struct bytes s = bytes_str(text);
-	uint32_t c;
-	size_t n;
-
-	fputc('"', to);
-	for (; s.len; s = bytes_of(s.data + n, s.len - n)) {
-		n = utf8_next(s, &c);
-		if (!n)
-			fputs("\\ufffd", to);
-		else if (c == '"' || c == '\\')
-			fprintf(to, "\\%c", (char)c);
-		else if (c == '\n')
-			fputs("\\n", to);
-		else if (c < 0x20 || c == 0x7f)
-			fprintf(to, "\\u%04x", c);
-		else
-			fwrite(s.data, 1, n, to);
-		n += !n;
-	}
-	fputc('"', to);
+	w.ctx = stdout;
+	w.pretty = print_options.pretty;
+	return &w;
 }
 
 void print_json_error(const char *message, int status, const char *file, unsigned int line)
 {
-	fputs("{\"error\":", stderr);
-	json_text(stderr, message);
-	fprintf(stderr, ",\"status\":%d", status);
+	struct json_writer w = { .output = jsonw_to_file, .ctx = stderr, .terminal = true };
+
+	jsonw_open(&w, NULL, '{');
+	jsonw_string(&w, "error", message);
+	jsonw_int(&w, "status", status);
 	if (line) {
-		fputs(",\"file\":", stderr);
-		json_text(stderr, file);
-		fprintf(stderr, ",\"line\":%u", line);
+		jsonw_string(&w, "file", file);
+		jsonw_uint(&w, "line", line);
 	}
-	fputs("}\n", stderr);
-}
-
-static void json_key(const char *key)
-{
-	if (json.has_members[json.depth])
-		putchar(',');
-	if (json.depth)
-		json_indent();
-	json.has_members[json.depth] = true;
-	if (!key)
-		return;
-	json_text(stdout, key);
-	fputs(print_options.pretty ? ": " : ":", stdout);
-}
-
-static void json_open(const char *key, char bracket)
-{
-	json_key(key);
-	putchar(bracket);
-	if (json.depth + 1 >= DEPTH_MAX)
-		abort();
-	json.has_members[++json.depth] = false;
-}
-
-static void json_close(char bracket)
-{
-	bool had = json.has_members[json.depth--];
-
-	if (had)
-		json_indent();
-	putchar(bracket);
-	if (!json.depth) {
-		putchar('\n');
-		json.has_members[0] = false;
-	}
+	jsonw_close(&w, '}');
 }
 
 void print_open_object(const char *key)
 {
 	progress_clear();
 	if (print_options.json)
-		json_open(key, '{');
+		jsonw_open(json(), key, '{');
 }
 
 void print_close_object(void)
 {
 	if (print_options.json)
-		json_close('}');
+		jsonw_close(json(), '}');
 }
 
 void print_open_array(const char *key)
 {
 	if (print_options.json)
-		json_open(key, '[');
+		jsonw_open(json(), key, '[');
 }
 
 void print_close_array(void)
 {
 	if (print_options.json)
-		json_close(']');
+		jsonw_close(json(), ']');
 }
 
 void print_nl(void)
@@ -165,8 +101,7 @@ void print_color_string(enum print_type type, enum print_color color, const char
 			const char *fmt, const char *value)
 {
 	if (to_json(type)) {
-		json_key(key);
-		json_text(stdout, value);
+		jsonw_string(json(), key, value);
 	} else if (to_text(type) && fmt) {
 		bool on = print_options.color && color != COLOR_NONE;
 
@@ -191,8 +126,7 @@ void print_uint(enum print_type type, const char *key, const char *fmt, uint64_t
 	char text[24];
 
 	if (to_json(type)) {
-		json_key(key);
-		printf("%" PRIu64, value);
+		jsonw_uint(json(), key, value);
 		return;
 	}
 	snprintf(text, sizeof(text), "%" PRIu64, value);
@@ -204,8 +138,7 @@ void print_int(enum print_type type, const char *key, const char *fmt, int64_t v
 	char text[24];
 
 	if (to_json(type)) {
-		json_key(key);
-		printf("%" PRId64, value);
+		jsonw_int(json(), key, value);
 		return;
 	}
 	snprintf(text, sizeof(text), "%" PRId64, value);
@@ -215,8 +148,7 @@ void print_int(enum print_type type, const char *key, const char *fmt, int64_t v
 void print_bool(enum print_type type, const char *key, const char *fmt, bool value)
 {
 	if (to_json(type)) {
-		json_key(key);
-		fputs(value ? "true" : "false", stdout);
+		jsonw_bool(json(), key, value);
 		return;
 	}
 	print_string(type, key, fmt, value ? "yes" : "no");

@@ -4,6 +4,8 @@
 #include <jansson.h>
 #include <stdlib.h>
 
+#include <common/net/json_body.h>
+
 static const struct scraped {
 	const char *agent;
 	const char *port[2];
@@ -60,7 +62,7 @@ void targets_show(const struct settings_reports *reports, struct page *page)
 {
 	struct machine_report *m;
 	json_t *list;
-	char *text;
+	struct bytes line;
 
 	/* After an error Prometheus keeps its previous list. */
 	if (!reports->roster->count.walks) {
@@ -70,11 +72,10 @@ void targets_show(const struct settings_reports *reports, struct page *page)
 	list = json_array();
 	cds_list_for_each_entry(m, &reports->machines, node)
 		add_machine(list, reports, m, !page_who(page));
-	text = json_dumps(list, JSON_COMPACT);
-	if (text)
-		page_show(page, 200, PAGE_JSON, bytes_str(text));
+	line = json_body_line(list);
+	if (line.len)
+		page_show(page, 200, PAGE_JSON, bytes_of(line.data, line.len - 1));
 	else
 		page_refuse(page, 507, "out of memory");
-	free(text);
-	json_decref(list);
+	free((void *)line.data);
 }

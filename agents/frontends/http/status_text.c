@@ -2,9 +2,8 @@
 /* The status of xosd as JSON. */
 #include "status.h"
 
-#include <inttypes.h>
-
 #include <common/base/escape.h>
+#include <common/base/json_writer.h>
 #include <common/daemon/health.h>
 
 const char *status_key_text(const struct ring_key *k, char text[STATUS_KEY_TEXT_MAX])
@@ -16,106 +15,104 @@ const char *status_key_text(const struct ring_key *k, char text[STATUS_KEY_TEXT_
 	return text;
 }
 
-static void json(FILE *f, const char *name, struct bytes text)
+static void json_identity(struct json_writer *w, const struct xos_id *id,
+			  const struct xos_addr *addr)
 {
-	fprintf(f, "\"%s\":\"", name);
-	for (size_t i = 0; i < text.len; i++) {
-		uint8_t c = text.data[i];
+	char hex[2 * XOS_ID_LEN + 1], text[XOS_ADDR_STR_MAX];
 
-		if (c < ' ')
-			fprintf(f, "\\u%04x", c);
-		else
-			fprintf(f, c == '"' || c == '\\' ? "\\%c" : "%c", c);
-	}
-	fputs("\",", f);
-}
-
-static void json_id(FILE *f, const struct xos_id *id)
-{
-	fputs("\"id\":\"", f);
 	for (int i = 0; i < XOS_ID_LEN; i++)
-		fprintf(f, "%02x", id->b[i]);
-	fputs("\",", f);
+		snprintf(hex + 2 * i, 3, "%02x", id->b[i]);
+	jsonw_string(w, "id", hex);
+	jsonw_string(w, "addr", xos_addr_format(addr, text));
 }
 
-static const char *truth(bool b)
+static void json_member(struct json_writer *w, const struct status_view *v,
+			const struct ring_member *m)
 {
-	return b ? "true" : "false";
-}
+	char key[STATUS_KEY_TEXT_MAX];
 
-static void json_member(FILE *f, const struct status_view *v, const struct ring_member *m)
-{
-	char addr[XOS_ADDR_STR_MAX], key[STATUS_KEY_TEXT_MAX];
-
-	fprintf(f, "{\"class\":%u,", m->arc.class);
-	json(f, "machine", bytes_str(m->machine));
-	json(f, "rack", bytes_str(m->rack));
-	json_id(f, &m->id);
-	json(f, "addr", bytes_str(xos_addr_format(&m->addr, addr)));
-	json(f, "level", bytes_str("up"));
+	jsonw_open(w, NULL, '{');
+	jsonw_uint(w, "class", m->arc.class);
+	jsonw_string(w, "machine", m->machine);
+	jsonw_string(w, "rack", m->rack);
+	json_identity(w, &m->id, &m->addr);
+	jsonw_string(w, "level", "up");
 	if (m->arc.start.len)
-		json(f, "start", bytes_str(status_key_text(&m->arc.start, key)));
+		jsonw_string(w, "start", status_key_text(&m->arc.start, key));
 	if (!m->arc.open)
-		json(f, "end", bytes_str(status_key_text(&m->arc.end, key)));
-	fprintf(f, "\"items\":%" PRIu64 ",\"epoch\":%" PRIu64 ",", m->items, m->arc.epoch);
-	fprintf(f, "\"requests\":%" PRIu64 ",", m->requests);
-	fprintf(f, "\"self\":%s,\"leased\":%s,\"claiming\":%s,\"repairing\":%s}",
-		truth(xos_id_eq(&m->id, &v->node.id)), truth(m->leased), truth(m->claiming),
-		truth(m->behind));
+		jsonw_string(w, "end", status_key_text(&m->arc.end, key));
+	jsonw_uint(w, "items", m->items);
+	jsonw_uint(w, "epoch", m->arc.epoch);
+	jsonw_uint(w, "requests", m->requests);
+	jsonw_bool(w, "self", xos_id_eq(&m->id, &v->node.id));
+	jsonw_bool(w, "leased", m->leased);
+	jsonw_bool(w, "claiming", m->claiming);
+	jsonw_bool(w, "repairing", m->behind);
+	jsonw_close(w, '}');
 }
 
 /* As in "xosctl -j status", the key is absent when there is no problem. */
-static void json_problems(FILE *f, const struct roster *r)
+static void json_problems(struct json_writer *w, const struct roster *r)
 {
 	struct bytes value;
-	bool any = false;
 	uint32_t pos = 0;
 	struct problem p;
 
-	while (roster_machine_problem(r, &pos, &p)) {
-		fputs(any ? ",{" : "\"problems\":[{", f);
-		any = true;
+	if (!roster_machine_problem(r, &pos, &p))
+		return;
+	jsonw_open(w, "problems", '[');
+	do {
+		jsonw_open(w, NULL, '{');
 		for (int i = 0; i < PROBLEM_FIELDS; i++) {
 			const char *key = problem_field(&p, i, &value);
 
-			json(f, key, value);
+			jsonw_text(w, key, value);
 		}
-		fprintf(f, "\"" PROBLEM_KEY_CRITICAL "\":%s}", truth(p.critical));
+		jsonw_bool(w, PROBLEM_KEY_CRITICAL, p.critical);
+		jsonw_close(w, '}');
+	} while (roster_machine_problem(r, &pos, &p));
+	jsonw_close(w, ']');
+}
+
+static void json_ring(struct json_writer *w, const struct status_view *v)
+{
+	jsonw_open(w, "ring", '{');
+	jsonw_open(w, "nodes", '[');
+	for (uint32_t i = 0; i < v->roster->n; i++) {
+		if (v->roster->members[i]->state == ROSTER_UP)
+			json_member(w, v, &v->roster->members[i]->ring);
 	}
-	if (any)
-		fputs("],", f);
+	jsonw_close(w, ']');
+	jsonw_uint(w, "count", v->walk->count);
+	jsonw_uint(w, "replicas", v->walk->replicas);
+	jsonw_bool(w, "complete", v->walk->complete);
+	jsonw_close(w, '}');
 }
 
 void status_json(FILE *f, const struct status_view *v)
 {
+	struct json_writer w = { .output = jsonw_to_file, .ctx = f, .terminal = true };
 	const struct wire_ctl_status_item *s = &v->node;
-	char addr[XOS_ADDR_STR_MAX];
 
-	fputc('{', f);
-	json(f, "program", s->program);
-	json(f, "version", s->version);
-	json(f, "grid", s->grid);
-	json(f, "state", s->state);
-	json(f, "machine", s->machine);
-	json_id(f, &s->id);
-	json(f, "addr", bytes_str(xos_addr_format(&s->addr, addr)));
-	json(f, "kernel-lookup", bytes_str(s->kernel_lookup ? "kernel" : "agent"));
-	fprintf(f, "\"nodes-up\":%u,\"nodes-known\":%u,\"class\":%u,\"replicas\":%u,", s->nodes_up,
-		s->nodes_known, s->class, s->replicas);
-	fprintf(f, "\"items\":%" PRIu64 ",\"uptime-ms\":%" PRIu64 ",", s->items, s->uptime_ms);
+	jsonw_open(&w, NULL, '{');
+	jsonw_text(&w, "program", s->program);
+	jsonw_text(&w, "version", s->version);
+	jsonw_text(&w, "grid", s->grid);
+	jsonw_text(&w, "state", s->state);
+	jsonw_text(&w, "machine", s->machine);
+	json_identity(&w, &s->id, &s->addr);
+	jsonw_string(&w, "kernel-lookup", s->kernel_lookup ? "kernel" : "agent");
+	jsonw_uint(&w, "nodes-up", s->nodes_up);
+	jsonw_uint(&w, "nodes-known", s->nodes_known);
+	jsonw_uint(&w, "class", s->class);
+	jsonw_uint(&w, "replicas", s->replicas);
+	jsonw_uint(&w, "items", s->items);
+	jsonw_uint(&w, "uptime-ms", s->uptime_ms);
 	if (s->has_credentials_until)
-		fprintf(f, "\"credentials-until\":%" PRIu64 ",", s->credentials_until);
+		jsonw_uint(&w, "credentials-until", s->credentials_until);
 	if (s->insecure)
-		fputs("\"insecure\":true,", f);
-	json_problems(f, v->roster);
-	fputs("\"ring\":{\"nodes\":[", f);
-	for (uint32_t i = 0, n = 0; i < v->roster->n; i++) {
-		if (v->roster->members[i]->state != ROSTER_UP)
-			continue;
-		if (n++)
-			fputc(',', f);
-		json_member(f, v, &v->roster->members[i]->ring);
-	}
-	fprintf(f, "],\"count\":%u,\"replicas\":%u,\"complete\":%s}}\n", v->walk->count,
-		v->walk->replicas, truth(v->walk->complete));
+		jsonw_bool(&w, "insecure", true);
+	json_problems(&w, v->roster);
+	json_ring(&w, v);
+	jsonw_close(&w, '}');
 }

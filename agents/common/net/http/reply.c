@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include <common/base/assert.h>
+#include <common/base/json_writer.h>
 #include <common/net/http/web.h>
 
 static const char *const types[] = {
@@ -95,6 +96,23 @@ static void put_soap(const struct web_fault *f, struct buf *b)
 	put(b, "</soap:Fault></soap:Body></soap:Envelope>\n");
 }
 
+static void put_text(void *buf, struct bytes text)
+{
+	put(buf, "%.*s", (int)text.len, (const char *)text.data);
+}
+
+static void put_problem(const struct web_fault *f, struct buf *b)
+{
+	struct json_writer w = { .output = put_text, .ctx = b };
+
+	jsonw_open(&w, NULL, '{');
+	jsonw_string(&w, "title", http_status_str((enum http_status)f->status));
+	jsonw_int(&w, "status", f->status);
+	jsonw_string(&w, "detail", f->why);
+	jsonw_string(&w, "executed", f->executed);
+	jsonw_close(&w, '}');
+}
+
 void web_fault_write(const struct web_reply *r, const struct web_fault *f, struct buf *out)
 {
 	char text[768];
@@ -107,8 +125,7 @@ void web_fault_write(const struct web_reply *r, const struct web_fault *f, struc
 		put_soap(f, &b);
 		whole.status = 500;
 	} else {
-		put(&b, "{\"title\":\"%s\",\"status\":%d,\"detail\":\"%s\",\"executed\":\"%s\"}\n",
-		    http_status_str((enum http_status)f->status), f->status, f->why, f->executed);
+		put_problem(f, &b);
 	}
 	whole.data = buf_bytes(&b);
 	write_reply(&whole, r->form == WEB_SOAP ? types[WEB_SOAP] : "application/problem+json",

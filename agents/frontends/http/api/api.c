@@ -9,6 +9,7 @@
 
 #include <common/env/queue.h>
 #include <common/env/ratelimit.h>
+#include <common/net/json_body.h>
 #include <frontends/control/access/access.h>
 #include <frontends/control/access/permit.h>
 
@@ -138,18 +139,6 @@ static void call_free(void *ctx)
 	free(c);
 }
 
-/* Serialise and release @v. Return: a line from the heap, or no data without memory. */
-static struct bytes line_of(json_t *v)
-{
-	char *text = v ? json_dumps(v, JSON_COMPACT) : NULL;
-	size_t len = text ? strlen(text) + 1 : 0;
-
-	json_decref(v);
-	if (text)
-		text[len - 1] = '\n';
-	return bytes_of(text, len);
-}
-
 static void respond(void *ctx)
 {
 	struct call *c = ctx;
@@ -197,7 +186,7 @@ static void render(void *ctx)
 	if (!c->status)
 		c->status = api_body_render(&c->request, c->route, items, response, &c->output);
 	if (c->status)
-		c->output = line_of(problem_of(c, response));
+		c->output = json_body_line(problem_of(c, response));
 	json_decref(response);
 }
 
@@ -227,7 +216,7 @@ static int stream_item(struct call *c, const struct api_item *item, struct bytes
 	struct wire_ctl_topic_read *read = c->request.m;
 	json_t *object = json_pack("{ss}", "type", item->name);
 	int err = api_to_json(item->msg, msg, object);
-	struct bytes line = line_of(object);
+	struct bytes line = json_body_line(object);
 	struct wire_ctl_topic_next position;
 
 	quota_spend(&c->api->users, c->user, 0, line.len);
@@ -498,7 +487,7 @@ void api_serve(void *ctx, struct page *page, struct bytes path)
 	CDS_INIT_LIST_HEAD(&c->node);
 	page_later(page, call_free, c);
 	if (bytes_eq(name, bytes_str("openapi.json"))) {
-		c->output = line_of(api_describe());
+		c->output = json_body_line(api_describe());
 		respond(c);
 	} else if (!c->route) {
 		finish(c, api_fail(&c->request, -ENXIO,

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include <common/base/be.h>
+#include <common/net/json_body.h>
 
 #define TEXT_MAX (PAGES_OUTPUT_MAX - WEB_REPLY_MAX)
 
@@ -105,54 +106,13 @@ int api_body_summary(const struct api_route *route, struct bytes messages, json_
 	return err ?: messages.len ? -EPROTO : 0;
 }
 
-/* Text that grows. Nothing is added after an error. */
-struct output {
-	struct buf text;
-	int err;
-};
-
-static int output_add(const char *data, size_t len, void *ctx)
-{
-	struct output *out = ctx;
-	struct buf *b = &out->text;
-
-	if (!out->err && len > TEXT_MAX - b->len)
-		out->err = -E2BIG;
-	if (!out->err && len > b->cap - b->len) {
-		size_t cap = 2 * b->cap + len + 256;
-		uint8_t *grown = realloc(b->data, cap);
-
-		if (grown) {
-			b->data = grown;
-			b->cap = cap;
-		} else {
-			out->err = -ENOMEM;
-		}
-	}
-	return out->err ? -1 : buf_append(b, data, len);
-}
-
-static void output_text(struct output *out, const char *text)
-{
-	output_add(text, strlen(text), out);
-}
-
-static void output_json(struct output *out, const json_t *v, size_t flags)
-{
-	if (!out->err && json_dump_callback(v, output_add, out, JSON_COMPACT | flags))
-		out->err = out->err ?: -ENOMEM;
-}
-
-static void output_array(struct output *out, const struct api_route *route,
+static void output_array(struct json_body *out, const struct api_route *route,
 			 const struct api_item *wanted, struct bytes messages)
 {
 	const struct api_item *item;
-	const char *separator = "";
 	struct bytes msg;
 
-	output_text(out, out->text.len > 1 ? ",\"" : "\"");
-	output_text(out, wanted->name);
-	output_text(out, "\":[");
+	jsonw_open(&out->writer, wanted->name, '[');
 	while (!out->err && (item = item_next(route, &messages, &msg))) {
 		json_t *object;
 
@@ -160,28 +120,25 @@ static void output_array(struct output *out, const struct api_route *route,
 			continue;
 		object = json_object();
 		out->err = api_to_json(item->msg, msg, object);
-		output_text(out, separator);
-		output_json(out, object, 0);
+		json_body_value(out, NULL, object);
 		json_decref(object);
-		separator = ",";
 	}
-	output_text(out, "]");
+	jsonw_close(&out->writer, ']');
 }
 
 int api_body_render(struct api_request *r, const struct api_route *route, struct bytes messages,
 		    const json_t *summary, struct bytes *text)
 {
-	struct output out = { 0 };
+	struct json_body out;
 
-	output_text(&out, "{");
+	json_body_init(&out, TEXT_MAX);
+	jsonw_open(&out.writer, NULL, '{');
 	for (const struct api_item *i = route->items; i < route->items + API_ITEMS_MAX; i++) {
 		if (i->name && !route->stream)
 			output_array(&out, route, i, messages);
 	}
-	if (out.text.len > 1 && json_object_size(summary))
-		output_text(&out, ",");
-	output_json(&out, summary, JSON_EMBED);
-	output_text(&out, "}\n");
+	json_body_members(&out, summary);
+	jsonw_close(&out.writer, '}');
 	if (!out.err) {
 		*text = buf_bytes(&out.text);
 		return 0;
