@@ -304,8 +304,10 @@ $(O)/libxos.so.0: $(call obj,$(LIBXOS_SRC)) $(LAYER_LIBS) agents/libxos/libxos.m
 		-Wl,--version-script=agents/libxos/libxos.map -o $@ $(filter %.o,$^) \
 		-Wl,--start-group $(LAYER_LIBS) -Wl,--end-group $(PKG_LIBS)
 
-# The only test that is built with ThreadSanitizer; that build need not compile the rest.
+# The tests that are built with ThreadSanitizer; that build need not compile the rest.
 LIBS_vnode_host_test := $(VNHOST_LIBS) $(O)/agents/vnoded.a $(O)/agents/common/daemon.a
+LIBS_io_threads_test := $(patsubst %,$(O)/agents/%.a,common/base common/wire common/net \
+			  $(filter common/env% common/secure%,$(LIB_DIRS)))
 define test_rule
 $(O)/tests/$(basename $(notdir $(1))): $(O)/$(basename $(1)).o $(or $(LIBS_$(basename $(notdir $(1)))),$(ALL_LIBS))
 	@mkdir -p $$(@D)

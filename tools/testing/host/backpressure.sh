@@ -8,6 +8,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 . "$(dirname "$0")/lib/flood.sh"
 
+export XOS_IO_THREADS=${XOS_IO_THREADS:-2}
 plan 43
 grid_built
 flood_build -fsanitize=address,undefined

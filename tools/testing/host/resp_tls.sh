@@ -7,6 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
+export XOS_IO_THREADS=${XOS_IO_THREADS:-2}
 plan 74
 
 grid_built

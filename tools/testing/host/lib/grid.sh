@@ -7,7 +7,7 @@
 . "$(dirname "${BASH_SOURCE[0]}")/../../selftests/xos/lib.sh"
 
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
-export XOS_BIN=$top/build/asan/bin
+export XOS_BIN=$top/build/${XOS_VARIANT:-asan}/bin
 g=$XOS_TMP/grid
 # shellcheck disable=SC2016
 at_exit '[ -f "$g/nodes" ] && "$top/scripts/grid" down --dir "$g"'
