@@ -31,7 +31,7 @@ install-agents: agents
 	$(INSTALL_DATA) agents/libxos/xos_sched.h $(D)$(includedir)/xos_sched.h
 	$(INSTALL_DATA) agents/libxos/xos_service.h $(D)$(includedir)/xos_service.h
 	$(INSTALL_DATA) agents/libxos/xos_vnode.h $(D)$(includedir)/xos_vnode.h
-	install -d $(D)$(pkgconfigdir) $(D)$(sysconfdir)/xos
+	install -d $(D)$(pkgconfigdir) $(D)$(sysconfdir)/xos/probes.d
 	printf '%s\n' 'libdir=$(libdir)' 'includedir=$(includedir)' '' 'Name: libxos' \
 		'Description: client library of XOS grids' 'Version: $(VERSION)' \
 		'Libs: -L$${libdir} -lxos' 'Cflags: -I$${includedir}' >$(D)$(pkgconfigdir)/libxos.pc

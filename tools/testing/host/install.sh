@@ -5,7 +5,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 26
+plan 28
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 root=$XOS_TMP/root
@@ -60,5 +60,7 @@ is "$(shown "$root/opt/xos/lib/xos/xos-vnhost" | grep -v -e ^xos_vnode_ -e ^_ZNS
 	comm -23 - <(shown "$(gcc -print-file-name=libc.so.6)"))" "" \
 	"services see nothing of their host but that and what it replaces"
 run_ok "the units name the programs" grep -q "ExecStart=/opt/xos/sbin/xosd" "$root/lib/systemd/system/xosd.service"
+run_ok "xosd starts the timer of the probes" grep -q '^Wants=.*xos-probe.timer' "$root/lib/systemd/system/xosd.service"
+run_ok "whose directory exists" test -d "$root/etc/xos/probes.d"
 run_ok "make uninstall" make -s -C "$top" uninstall DESTDIR="$root" prefix=/opt/xos libdir=/opt/xos/lib
 is "$(find "$root" -type f ! -path '*/etc/xos/*' | wc -l)" 0 "leaves nothing but the configuration"

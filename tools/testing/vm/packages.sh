@@ -90,6 +90,7 @@ line=$(grep '^xosctl join ' "$XOS_TMP/init") || bail "init failed"
 matches "$(on gamma "$line -w 300000" 2>&1)" "runs xosd at 192.0.2.3|keeps trying" "gamma joins with it"
 matches "$(on beta "$line -w 300000 listen beta.example" 2>&1)" "runs xosd at beta.example|keeps trying" \
 	"and beta, with a host name"
+on beta 'cd /etc/xos/probes.d && { echo "#!/bin/sh"; echo "echo licences = 4"; } >site && chmod 755 site'
 run_ok "all three serve" wait_until 300 serves alpha
 run_ok "the grid stores a key" wait_until 300 on gamma xosctl key put greeting hello
 is "$(ps -o uid= -C xosd | sort -u | xargs)" "$(on beta id -u xos)" "xosd runs as xos"
@@ -102,6 +103,10 @@ run_ok "the journal records the join" grep -aq 'audit: .*beta' "$XOS_TMP/traces"
 run_fail "and no error of the unit" grep -aE 'xos_lookup/parameters|Unknown (key|section)' "$XOS_TMP/traces"
 run_fail "no secret is in a log, a configuration file or an argument list" \
 	grep -aqF -e "${line:40:60}" -e "$passphrase" "$XOS_TMP/traces"
+
+probed() { on beta xosctl attr show | grep -q '^licences  *4$'; }
+run_ok "a probe adds an attribute" wait_until 300 probed
+on beta rm /etc/xos/probes.d/site
 
 # --- services, without editing or copying a file ---------------------------------------------
 run_ok "one command opens the Redis and DNS ports" ctl gamma config set redis.tls-port 6380 dns.port 53
