@@ -9,7 +9,7 @@
 plan 7
 
 grid_built
-run_ok "a grid of three comes up" grid up 3
+run_ok "a grid of five comes up" grid up 5
 REDIS_HOST=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 export REDIS_HOST PYTHONPATH=$top/tools/testing/host/lib PYTHONDONTWRITEBYTECODE=1 C_FORCE_ROOT=1
 kill_node=("$top/scripts/grid" kill 0 --dir "$g")
@@ -20,7 +20,7 @@ scenario() { # name, arguments
 	local status
 	for _ in 1 2 3; do
 		ctl 0 status >/dev/null 2>&1 || grid start 0
-		wait_until 120 complete 1 3
+		wait_until 120 complete 1 5
 		status=0
 		/usr/bin/python3 "$PYTHONPATH/redis_apps.py" "$@" >"$XOS_TMP/out" 2>&1 || status=$?
 		[ $status != 0 ] || return 0

@@ -15,7 +15,7 @@ export PYTHONDONTWRITEBYTECODE=1
 lib=$top/tools/testing/host/lib
 read -ra size <<<"${XOS_DIFF:-0 2 200}"
 
-run_ok "a grid of three comes up" grid up 3
+run_ok "a grid of five comes up" grid up 5
 host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 spawn redis-server --bind "$host" --port 8399 --save '' --appendonly no --daemonize no \
 	--protected-mode no --dir "$XOS_TMP" --logfile "$XOS_TMP/redis.log"

@@ -13,7 +13,7 @@ import redis
 import redis.sentinel
 
 HOST = os.environ["REDIS_HOST"]
-PORTS = [8400, 8401, 8402]
+PORTS = [8400, 8403, 8404, 8401, 8402]
 JOBS = 30
 PATIENCE = 90
 # A broken connection, or TIMEOUT, TRYAGAIN and CLUSTERDOWN on a busy machine.
