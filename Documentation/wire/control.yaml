@@ -198,6 +198,8 @@ messages:
       - { name: key, type: binary, max-len: ctl-key-max, required: true, doc: Key. }
       - { name: value, type: binary, max-len: ctl-large-max, required: true, doc: Value. }
       - { name: version, type: u64, required: true, doc: Version counter of the value. }
+      - { name: counter, type: u64, doc: "The same, under its name in an expect step." }
+      - { name: writer, type: u64, doc: "The second part of the version. Of ranges, only those of the HTTP API have these two." }
 
   - name: ctl-select
     doc: Find machines. Answered by ctl-select-item messages and a ctl-select-summary.

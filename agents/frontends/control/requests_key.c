@@ -142,7 +142,8 @@ static void op_done(struct dht_op *op)
 		op->status = request_decode(&k->req, op->key, &op->value);
 	if (!op->status && op->kind == DHT_GET)
 		REQUEST_SAY(&k->req, ctl_key_item, .key = op->key, .value = op->value,
-			    .version = op->version.counter);
+			    .version = op->version.counter, .counter = op->version.counter,
+			    .has_counter = true, .writer = op->version.writer, .has_writer = true);
 	request_end(&k->req, op->status, request_key_text(op->status));
 }
 
@@ -238,6 +239,8 @@ static void range_done(struct dht_op *op)
 	}
 	while ((!k->limited || k->left) && k->bytes_left > 0 && dht_op_item(op, &pos, &item)) {
 		int err = request_decode(&k->req, item.key, &item.value);
+		/* Backups store the items of other clients verbatim. */
+		bool api = control_client_local(k->req.client);
 
 		k->omits |= err != 0;
 		if (!key_in_backup(item.key, admin) || err == -ENOENT || err == -ENOSTR)
@@ -247,7 +250,8 @@ static void range_done(struct dht_op *op)
 			return;
 		}
 		REQUEST_SAY(&k->req, ctl_key_item, .key = item.key, .value = item.value,
-			    .version = item.version.counter);
+			    .version = item.version.counter, .counter = item.version.counter,
+			    .has_counter = api, .writer = item.version.writer, .has_writer = api);
 		k->left -= k->limited;
 		k->bytes_left -= (int64_t)(item.key.len + item.value.len);
 	}

@@ -743,12 +743,26 @@ static const struct wire_field ctl_key_item_fields[] = {
 		.offset = offsetof(struct wire_ctl_key_item, version),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "counter",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ctl_key_item, counter),
+		.has = offsetof(struct wire_ctl_key_item, has_counter),
+	},
+	[5] = {
+		.name = "writer",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ctl_key_item, writer),
+		.has = offsetof(struct wire_ctl_key_item, has_writer),
+	},
 };
 
 const struct wire_set wire_ctl_key_item_set = {
 	.name = "ctl-key-item",
 	.fields = ctl_key_item_fields,
-	.n = 4,
+	.n = 6,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_ctl_key_item),
 };

@@ -465,12 +465,21 @@ extern const struct wire_set wire_ctl_key_range_set;
  * @key: Key (at most 1024 bytes)
  * @value: Value (at most 16781312 bytes)
  * @version: Version counter of the value
+ * @counter: The same, under its name in an expect step
+ * @writer: The second part of the version. Of ranges, only those of the HTTP API have
+ *   these two
+ * @has_counter: is @counter there?
+ * @has_writer: is @writer there?
  */
 struct wire_ctl_key_item {
 	uint32_t seq;
 	struct bytes key;
 	struct bytes value;
 	uint64_t version;
+	uint64_t counter;
+	uint64_t writer;
+	bool has_counter;
+	bool has_writer;
 };
 
 extern const struct wire_set wire_ctl_key_item_set;

@@ -62,6 +62,13 @@ static void add_property(json_t *properties, const struct wire_field *f, const c
 			  json_sprintf("Instead of '%s', for bytes that are not UTF-8.", name)));
 }
 
+/* A request may also have numbers and booleans as attributes. Responses have only strings. */
+static json_t *request_pairs(void)
+{
+	return json_pack("{ss s{s[ooo]}}", "type", "object", "additionalProperties", "oneOf",
+			 typed("string"), typed("number"), typed("boolean"));
+}
+
 /* The schema of a request, or of an element in it. */
 static json_t *object_of(const struct wire_set *set, const struct api_field *fields,
 			 const json_t *defaults)
@@ -71,7 +78,8 @@ static json_t *object_of(const struct wire_set *set, const struct api_field *fie
 	for (; fields->name; fields++) {
 		const struct wire_field *f =
 			api_attr(set, fields->attr ? fields->attr : fields->name);
-		json_t *schema = schema_of(f, fields->members);
+		json_t *schema = api_form(f) == API_PAIRS ? request_pairs() :
+							    schema_of(f, fields->members);
 		/* A schema would reject the base64 form of a required member. */
 		bool either = fields->required && f->kind == WIRE_K_BYTES;
 

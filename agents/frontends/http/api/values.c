@@ -38,6 +38,10 @@ int api_values_encode(struct api_request *r)
 
 		if (s->kind == WIRE_CTL_TXN_KIND_WRITE || s->kind == WIRE_CTL_TXN_KIND_TEST_SET)
 			err = string_encode(r, s->key, &s->value);
+		else if (s->kind == WIRE_CTL_TXN_KIND_EXPECT && s->counter && !s->has_writer)
+			err = api_fail(
+				r, -EINVAL,
+				"'writer' is missing; 'expect' needs both 'counter' and 'writer' of the read");
 	}
 	return err;
 }

@@ -14,7 +14,7 @@ TYPES = {"object": dict, "array": list, "string": str, "integer": int, "boolean"
 
 
 class Client:
-    """One connection. Every response is checked against the OpenAPI description."""
+    """One connection. Requests and responses are checked against the OpenAPI description."""
 
     def __init__(self, user=None):
         if user:
@@ -39,6 +39,8 @@ class Client:
         status, result = self.raw(operation, json.dumps(body))
         assert status == 200, (operation, result)
         conforms(result, schema_of(operation))
+        request = SPEC["paths"][f"/v1/{operation}"]["post"]["requestBody"]["content"]
+        conforms(body, request["application/json"]["schema"])
         return result
 
     def fails(self, status, text, operation, **body):
@@ -57,6 +59,10 @@ def schema_of(operation):
 
 
 def conforms(value, schema):
+    if "oneOf" in schema:
+        name = {str: "string", int: "number", float: "number", bool: "boolean"}[type(value)]
+        assert {"type": name} in schema["oneOf"], (value, schema)
+        return
     assert type(value) is TYPES[schema["type"]], (value, schema)
     assert value in schema.get("enum", [value])
     for element in value if isinstance(value, list) else []:
@@ -91,6 +97,14 @@ def keys():
                "writer": read["writer"]}, {"kind": "write", "key": k + "text", "value": "new"}]
     c.ok("txn/run", steps=expect)
     c.fails(409, "ECANCELED", "txn/run", steps=expect)
+    for read, name in ((c.ok("keys/get", key=k + "text"), "version"),
+                       (c.ok("keys/range", limit=1, **{"from": k})["items"][0], "counter")):
+        expect = [{"kind": "expect", "key": read["key"], name: read[name]},
+                  {"kind": "write", "key": read["key"], "value": "newer"}]
+        c.fails(400, "'writer' is missing", "txn/run", steps=expect)
+        expect[0]["writer"] = read["writer"]
+        c.ok("txn/run", steps=expect)
+        c.fails(409, "ECANCELED", "txn/run", steps=expect)
     assert c.conn.sock is first, "the connection was not kept"
 
 
