@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 39
+plan 53
 
 grid_built
 
@@ -49,6 +49,29 @@ gives "m2" "a claim that fails keeps what the job held" renewed best 1h
 ctl 2 claim release best >/dev/null
 gives "" "a release frees it" claims 0
 matches "$(ctl 1 claim renew best 1h 2>&1; echo "status $?")" "status 2" "then a renewal fails"
+
+# Every list format, with every kind of query.
+for i in 0 1 2; do ctl $i attr set cores 32; done
+formats() {
+	local as
+	for as in hosts slurm hostfile; do ctl 0 select as $as "$@" 2>/dev/null | sort; done | paste -sd ' '
+}
+lists() { gives "m1 m2 m[1-2] m1 slots=$1 m2 slots=$1" "lists of: ${*:2}" formats "${@:2}"; }
+lists 32 'speed > 10 show cpu-flags, speed'
+lists 32 true where 'queue < 25 show queue'
+lists 32 'order by speed desc limit 2' where 'queue > 0 show queue'
+lists 32 'speed > 10' from offers where 'price > 0 show price'
+lists 32 'speed > 10 limit 2 claim 1h as mpi'
+lists 32 'true renew 1h as mpi'
+lists 1 'speed > 10 limit 2 claim 1h as mpi take memory = 1MiB'
+lists 2 'speed > 10 limit 2 claim 1h as mpi take slots = 2'
+lists 6 true where 'queue < 25 limit 2 claim 1h as mpi take cores = 6, slots = 1'
+lists 4 'speed > 10 limit 2 claim 1h as mpi take slots = 1, cores = 4 show speed'
+lists 4 'true renew 1h as mpi'
+lists 4 'true claims of mpi'
+gives "" "a count lists nothing" formats count
+released() { ctl 0 select as hostfile 'true release mpi' >/dev/null; claims 0; }
+gives "" "a release can be listed" released
 
 # 12 slots, 15 jobs, at three nodes at once.
 pids=()

@@ -8,12 +8,14 @@
 
 #include "agent.h"
 #include "hostlist.h"
+#include "select_slots.h"
 #include "select_where.h"
 #include "text.h"
 
 struct list {
 	enum select_list kind;
 	struct hostlist hosts;
+	struct slots slots;
 	/* Machines that came, and whether it is a count of machines instead. */
 	size_t n;
 	bool counted;
@@ -32,21 +34,10 @@ enum select_list select_list_named(const char *name)
 	return LIST_NONE;
 }
 
-/* The last attribute that is shown: select_list_run() asked for it. */
-static struct bytes cores_of(const struct wire_ctl_select_item *m)
-{
-	struct wire_ctl_shown shown, last = { .value = { 0 } };
-	size_t pos = 0;
-
-	while (wire_ctl_shown_list_next(&m->shown, &pos, &shown))
-		last = shown;
-	return last.value;
-}
-
 static int say_machine(struct list *l, struct bytes msg)
 {
 	struct wire_ctl_select_item m;
-	char name[CLIENT_TEXT_MAX], cores[CLIENT_TEXT_MAX];
+	char name[CLIENT_TEXT_MAX];
 
 	if (wire_ctl_select_item_decode(msg, &m))
 		return -EPROTO;
@@ -54,8 +45,8 @@ static int say_machine(struct list *l, struct bytes msg)
 	if (l->kind == LIST_SLURM)
 		return hostlist_add(&l->hosts, m.machine);
 	fputs(text_of(m.machine, name, sizeof(name)), stdout);
-	if (l->kind == LIST_HOSTFILE && cores_of(&m).len)
-		printf(" slots=%s", text_of(cores_of(&m), cores, sizeof(cores)));
+	if (l->kind == LIST_HOSTFILE)
+		slots_print(&l->slots, &m);
 	putchar('\n');
 	return 0;
 }
@@ -82,25 +73,21 @@ static int list_item(void *ctx, uint16_t type, struct bytes msg)
 		return say_machine(ctx, msg);
 	if (type == WIRE_CTL_SELECT_SUMMARY)
 		return say_end(ctx, msg);
-	return type == WIRE_CTL_SELECT_CLAUSE ? 0 : -EPROTO;
+	return type == WIRE_CTL_SELECT_CLAUSE || type == WIRE_SCTL_CLAIM ? 0 : -EPROTO;
 }
 
 int select_list_run(enum select_list kind, char query[QUERY_MAX], size_t len)
 {
-	static const char cores[] = " show cores";
 	struct list l = { .kind = kind };
-	int status;
+	int status = EXIT_OK;
 
 	if (print_options.json)
 		return fail(EXIT_SYNTAX, "'as' cannot be combined with -j");
-	if (kind == LIST_HOSTFILE) {
-		if (len + sizeof(cores) > QUERY_MAX)
-			return fail(EXIT_SYNTAX, "the query is longer than %d bytes",
-				    QUERY_MAX - (int)sizeof(cores));
-		memcpy(query + len, cores, sizeof(cores));
-		len += sizeof(cores) - 1;
-	}
-	status = select_ask(bytes_of(query, len), list_item, &l);
+	if (kind == LIST_HOSTFILE)
+		status = slots_prepare(&l.slots, query, &len);
+	if (status == EXIT_OK)
+		status = select_ask(bytes_of(query, len), list_item, &l);
+	slots_free(&l.slots);
 	hostlist_free(&l.hosts);
 	if (status == EXIT_OK && l.counted)
 		return fail(EXIT_SYNTAX, "'count' and 'explain' list no machines");

@@ -53,11 +53,19 @@ void select_warn(struct bytes warnings)
 	print_close_array();
 }
 
+struct bytes select_where_text(void)
+{
+	return bytes_of(second.text, second.space ? second.len : 0);
+}
+
 int select_ask(struct bytes query, client_item_fn item, void *ctx)
 {
-	if (!second.space)
+	const char *space = second.space;
+
+	/* The next command of a batch may have no words that would reset it. */
+	second.space = NULL;
+	if (!space)
 		return AGENT_REQUEST(AGENT_XOSD, ctl_select, item, ctx, .query = query);
 	return AGENT_REQUEST(AGENT_XOSD, dctl_select, item, ctx, .query = query,
-			     .space = bytes_str(second.space),
-			     .where = bytes_of(second.text, second.len));
+			     .space = bytes_str(space), .where = bytes_of(second.text, second.len));
 }

@@ -30,4 +30,7 @@ int select_ask(struct bytes query, client_item_fn item, void *ctx);
  */
 void select_warn(struct bytes warnings);
 
+/* What follows "where" on the command line; empty if there is no second step. */
+struct bytes select_where_text(void);
+
 #endif
