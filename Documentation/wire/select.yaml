@@ -38,7 +38,7 @@ definitions:
     doc: Conditions whose effect is counted.
   - name: select-reserved-bytes
     type: const
-    value: 196608
+    value: 512000
     doc: Bytes of the claims on one machine.
   - name: select-releases-bytes
     type: const
@@ -147,7 +147,7 @@ attribute-sets:
   - name: select-reservations
     doc: The claims on a machine.
     attributes:
-      - { name: claims, type: nest, multi-attr: true, max-count: 320, nested-attributes: select-reservation, doc: "Claims, oldest first. A stored job has several while it is being resized." }
+      - { name: claims, type: nest, multi-attr: true, max-count: 832, nested-attributes: select-reservation, doc: "Claims, oldest first. A stored job has several while it is being resized." }
   - name: select-release
     doc: A release that may not have reached every machine.
     attributes:

@@ -183,7 +183,7 @@ const struct config_option xosd_options[] = {
 	  " writes them"),
 	LIVE("select", "packages", CONFIG_STRING, packages, NULL, 0, 0, NULL,
 	     "space-separated patterns; each installed Debian package that matches becomes an"
-	     " attribute package.NAME with its version, up to 32 packages"),
+	     " attribute package.NAME with its version, up to 96 packages"),
 	LIVE("directory", "publish", CONFIG_BOOL, directory_publish, "yes", 0, 0, NULL,
 	     "publish this machine's load, free memory and free disk space in the directory"),
 	LIVE("directory", "namespace", CONFIG_STRING, directory_space, "nodes", 1, 32, NULL,

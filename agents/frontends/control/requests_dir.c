@@ -11,7 +11,8 @@
 #include <kv/acl/acl.h>
 #include <kv/api/txn.h>
 
-_Static_assert(WIRE_DCTL_SPACES_MAX == DIR_SPACES_TEXT && WIRE_DCTL_ATTRS_MAX == ATTR_SET_MAX &&
+_Static_assert(WIRE_DCTL_SPACES_MAX == DIR_SPACES_TEXT &&
+		       WIRE_DCTL_ATTRS_MAX == WIRE_DIR_ATTRS_MAX &&
 		       WIRE_DCTL_KEY_MAX == DIR_KEY_MAX && WIRE_DCTL_SPACE_MAX == DIR_SPACE_MAX,
 	       "sizes of the directory");
 

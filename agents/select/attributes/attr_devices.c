@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #define FILE_BYTES    4096
-#define FILES_MAX     64
+#define FILES_MAX     ATTR_SET_MAX
 #define CLASS_DISPLAY 0x03
 
 /* Makers of GPUs by PCI number; others have consoles of servers and of virtual machines. */

@@ -9,7 +9,7 @@
 
 #define DPKG_STATUS  "/var/lib/dpkg/status"
 /* Packages that are told; further ones are counted as refused. */
-#define PACKAGES_MAX 32
+#define PACKAGES_MAX 96
 
 /**
  * struct attr_packages - what the list said when it was last read

@@ -17,7 +17,7 @@
 #define ATTR_NAME_MAX 64
 #define ATTR_STR_MAX  4000
 /* Attributes of one machine, and the bytes of all their strings together. */
-#define ATTR_SET_MAX  64
+#define ATTR_SET_MAX  192
 #define ATTR_TEXT_MAX 16384
 
 /**

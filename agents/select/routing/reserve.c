@@ -9,6 +9,10 @@
 #include <common/base/mutant.h>
 #include <select/lang/eval.h>
 
+_Static_assert(RESERVE_ENTRIES_MAX == WIRE_SELECT_RESERVATIONS_CLAIMS_COUNT_MAX &&
+		       WIRE_SELECT_RESERVED_BYTES + 1024 < SELECT_MSG_MAX,
+	       "a full table fits in a message");
+
 struct job {
 	struct bytes name;
 	struct bytes owner;

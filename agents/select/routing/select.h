@@ -21,7 +21,7 @@
 /* Queries that claim, at once; further ones are refused and counted. */
 #define SELECT_CLAIMS_MAX   44
 /* Jobs that hold parts of this machine; further ones are refused and counted. */
-#define SELECT_RESERVED_MAX 256
+#define SELECT_RESERVED_MAX 768
 /* Time that a query may take; then the answer is partial. */
 #define SELECT_BUDGET_NS    (20 * ENV_SEC)
 

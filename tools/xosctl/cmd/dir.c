@@ -388,7 +388,7 @@ static int send_change(struct wire_dctl_update *m)
 
 static int provide(struct args *args)
 {
-	struct wire_ctl_shown attrs[ATTR_SET_MAX];
+	struct wire_ctl_shown attrs[WIRE_DCTL_ATTRS_MAX];
 	struct wire_dctl_update m = { .attrs.v = attrs };
 	int status = take_place(args, &m.space, &m.key);
 
@@ -403,9 +403,9 @@ static int provide(struct args *args)
 		sign = strchr(word, '=');
 		if (!sign)
 			return fail(EXIT_SYNTAX, "'%s' is no NAME=VALUE", word);
-		if (m.attrs.n == ATTR_SET_MAX)
+		if (m.attrs.n == WIRE_DCTL_ATTRS_MAX)
 			return fail(EXIT_SYNTAX, "a record has at most %d attributes",
-				    ATTR_SET_MAX);
+				    WIRE_DCTL_ATTRS_MAX);
 		attrs[m.attrs.n].name = bytes_of(word, (size_t)(sign - word));
 		attrs[m.attrs.n++].value = bytes_str(sign + 1);
 	}

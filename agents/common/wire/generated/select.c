@@ -358,7 +358,7 @@ static const struct wire_field select_reservations_fields[] = {
 		.set = &wire_select_reservation_set,
 		.offset = offsetof(struct wire_select_reservations, claims),
 		.has = WIRE_HAS_NONE,
-		.count_max = 320,
+		.count_max = 832,
 		.list = 0,
 	},
 };
@@ -782,7 +782,7 @@ static const struct wire_field select_claim_answer_fields[] = {
 	[2] = {
 		.name = "claims",
 		.kind = WIRE_K_BYTES,
-		.max = 196608ULL,
+		.max = 512000ULL,
 		.offset = offsetof(struct wire_select_claim_answer, claims),
 		.has = offsetof(struct wire_select_claim_answer, has_claims),
 	},
@@ -911,7 +911,7 @@ static const struct wire_field select_claim_file_fields[] = {
 		.name = "claims",
 		.kind = WIRE_K_BYTES,
 		.flags = WIRE_F_REQUIRED,
-		.max = 196608ULL,
+		.max = 512000ULL,
 		.offset = offsetof(struct wire_select_claim_file, claims),
 		.has = WIRE_HAS_NONE,
 	},

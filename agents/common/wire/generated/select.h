@@ -35,7 +35,7 @@
 #define WIRE_SELECT_TALLY_MAX 32
 
 /* Bytes of the claims on one machine. */
-#define WIRE_SELECT_RESERVED_BYTES 196608
+#define WIRE_SELECT_RESERVED_BYTES 512000
 
 /* Bytes of one bucket of the release log. */
 #define WIRE_SELECT_RELEASES_BYTES 16384
@@ -445,12 +445,12 @@ static inline bool wire_select_reservation_list_next(const struct wire_select_re
 	return wire_list_next(l, pos, &elem, out);
 }
 
-#define WIRE_SELECT_RESERVATIONS_CLAIMS_COUNT_MAX 320
+#define WIRE_SELECT_RESERVATIONS_CLAIMS_COUNT_MAX 832
 
 /**
  * struct wire_select_reservations - The claims on a machine
  * @claims: Claims, oldest first. A stored job has several while it is being resized (at
- *   most 320 elements)
+ *   most 832 elements)
  */
 struct wire_select_reservations {
 	struct wire_select_reservation_list claims;
@@ -695,13 +695,13 @@ struct wire_select_claim {
 
 extern const struct wire_set wire_select_claim_set;
 
-#define WIRE_SELECT_CLAIM_ANSWER_CLAIMS_LEN_MAX 196608
+#define WIRE_SELECT_CLAIM_ANSWER_CLAIMS_LEN_MAX 512000
 
 /**
  * struct wire_select_claim_answer - Whether the machine is reserved now
  * @ask_id: From the question
  * @given: It is; else it does not match, or another job has it
- * @claims: Of a listing: a select-reservations (at most 196608 bytes)
+ * @claims: Of a listing: a select-reservations (at most 512000 bytes)
  * @token: Nothing was done; repeat the request with this token
  * @provisional: The job also keeps what it held until the grant is confirmed
  * @confirmed: The response to a confirmation
@@ -778,14 +778,14 @@ struct wire_select_demand {
 extern const struct wire_set wire_select_demand_set;
 
 #define WIRE_SELECT_CLAIM_FILE_BOOT_LEN_MAX   36
-#define WIRE_SELECT_CLAIM_FILE_CLAIMS_LEN_MAX 196608
+#define WIRE_SELECT_CLAIM_FILE_CLAIMS_LEN_MAX 512000
 
 /**
  * struct wire_select_claim_file - Stored as the file "claims" of the data directory;
  *   never sent
  * @boot: The kernel's boot id; zeros if unknown (36 bytes)
  * @uptime_ns: CLOCK_BOOTTIME when it was written
- * @claims: A select-reservations (at most 196608 bytes)
+ * @claims: A select-reservations (at most 512000 bytes)
  * @checksum: CRC-32C of the three values above. Release 0.2.0 wrote none
  * @has_checksum: is @checksum there?
  */
@@ -969,7 +969,7 @@ static inline int wire_select_claim_body_decode(const struct wire_header *h,
 }
 
 /* A whole select-claim-answer message is never longer. */
-#define WIRE_SELECT_CLAIM_ANSWER_SIZE_MAX 196676
+#define WIRE_SELECT_CLAIM_ANSWER_SIZE_MAX 512068
 
 extern const struct wire_msg wire_select_claim_answer_msg;
 
@@ -1188,7 +1188,7 @@ static inline int wire_select_demand_body_decode(const struct wire_header *h,
 }
 
 /* A whole select-claim-file message is never longer. */
-#define WIRE_SELECT_CLAIM_FILE_SIZE_MAX 196696
+#define WIRE_SELECT_CLAIM_FILE_SIZE_MAX 512088
 
 extern const struct wire_msg wire_select_claim_file_msg;
 

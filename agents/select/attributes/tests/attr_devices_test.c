@@ -131,7 +131,7 @@ static void test_keep(void **state)
 	assert_int_equal(attr_files_keep(folder, name, &lines, reason), -EINVAL);
 	assert_int_equal(attr_files_keep(folder, name, &flag, reason), -EINVAL);
 	/* No more than are read again. */
-	for (int i = 1; i < 64; i++) {
+	for (int i = 1; i < ATTR_SET_MAX; i++) {
 		char more[16];
 
 		snprintf(more, sizeof(more), "more%d", i);
