@@ -11,6 +11,7 @@
 #include <common/net/resolve.h>
 
 #include "cmd/cmd.h"
+#include "lines.h"
 #include "options.h"
 #include "usage.h"
 #include "progress.h"
@@ -297,6 +298,8 @@ static int run_command(const struct object *object, const struct command *comman
 		return run_help(object);
 	if (xosctl.batch && !xosctl.batch_line)
 		return fail(EXIT_SYNTAX, "-b takes its commands from the file only");
+	if (object->verbatim && xosctl.inner_quotes)
+		return fail(EXIT_SYNTAX, "%s", LINES_INNER_QUOTES);
 	running_usage = command->usage;
 	return command->run(args);
 }

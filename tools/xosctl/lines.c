@@ -11,6 +11,7 @@
 #include "xosctl.h"
 
 #define BLANKS " \t"
+#define QUOTES "\"'"
 
 int lines_open(struct lines *l, const char *path)
 {
@@ -77,30 +78,57 @@ static int read_chunk(struct lines *l)
 	return l->error ? -1 : 1;
 }
 
+/* Is quoted text between these characters an operand, as in a="x y" or ("x","y")? */
+static bool is_operand(char before, char after)
+{
+	return strchr("=<>~(,.:", before) && strchr(BLANKS "),.", after);
+}
+
+/* Remove the quotes from the word at *@at, and move past it. Return: 0 or -1. */
+static int unquote(struct lines *l, char **at)
+{
+	char *p = *at, *to = p, before = 0;
+	int depth = 0;
+
+	while (*p && !strchr(BLANKS, *p)) {
+		char *close;
+		size_t len;
+
+		if (!strchr(QUOTES, *p)) {
+			depth += (*p == '{' || *p == '[') - (depth && (*p == '}' || *p == ']'));
+			before = *to++ = *p++;
+			continue;
+		}
+		close = strchr(p + 1, *p);
+		if (!close)
+			return failed(l, "a quote is not closed");
+		/* Quotes of alternating kinds may follow each other, as in 'it'"'"'s'. */
+		if (!depth && (before || close[1] == *p || !strchr(BLANKS QUOTES, close[1]))) {
+			if (!is_operand(before, close[1]))
+				return failed(l, LINES_INNER_QUOTES);
+			l->inner_quotes = true;
+		}
+		len = (size_t)(close - p) + (depth ? 1 : -1);
+		memmove(to, p + !depth, len);
+		to += len;
+		p = close + 1;
+	}
+	*at = p + (*p != 0);
+	*to = 0;
+	return 0;
+}
+
 static int split(struct lines *l, char *p, char **words)
 {
 	int n = 0;
 
+	l->inner_quotes = false;
 	for (p += strspn(p, BLANKS); *p && *p != '#'; p += strspn(p, BLANKS)) {
-		char *to = p;
-
 		if (n == LINE_WORDS_MAX)
 			return failed(l, "too many words");
 		words[n++] = p;
-		while (*p && !strchr(BLANKS, *p)) {
-			char quote = *p++;
-
-			if (quote != '"' && quote != '\'') {
-				*to++ = quote;
-				continue;
-			}
-			while (*p && *p != quote)
-				*to++ = *p++;
-			if (!*p++)
-				return failed(l, "a quote is not closed");
-		}
-		p += *p != 0;
-		*to = 0;
+		if (unquote(l, &p))
+			return -1;
 	}
 	return n;
 }

@@ -11,10 +11,15 @@
 /* Bytes that are held at once: one line, or a whole file that is UTF-16 or has no LF. */
 #define LINES_CHUNK_MAX (64UL * 1024 * 1024)
 
+#define LINES_INNER_QUOTES \
+	"quotes inside a word are ambiguous; put the whole word in the other kind of quotes, or write them as \\x22 or \\x27"
+
 /**
  * struct lines - an open file
  * @number: of the line that was read last
  * @error: why lines_next() failed
+ * @inner_quotes: quotes were removed inside a word of the line, as in a="x y". That is wrong if
+ *	the word is user data, so the caller then fails with LINES_INNER_QUOTES
  * @in: the stream
  * @raw: the current chunk, as read
  * @raw_size: size of that buffer
@@ -24,6 +29,7 @@
 struct lines {
 	unsigned int number;
 	const char *error;
+	bool inner_quotes;
 	FILE *in;
 	char *raw;
 	size_t raw_size;
@@ -47,6 +53,7 @@ int lines_open(struct lines *l, const char *path);
  *
  * Words are separated by blanks, except within single or double quotes. A '#' at the start of a
  * word begins a comment. A line from a pipe is returned without waiting for the next one.
+ * Quotes within braces or brackets are kept, so that JSON needs no further quoting.
  *
  * Return: the number of words; 0 at the end; -1 with @l->error set.
  */

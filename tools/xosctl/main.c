@@ -24,6 +24,7 @@ static int run_batch(const char *path)
 		xosctl.batch_line = lines.number;
 		xosctl.help = xosctl.version = false;
 		print_options = shared;
+		xosctl.inner_quotes = lines.inner_quotes;
 		if (n < 0)
 			status = fail(EXIT_SYNTAX, "%s:%u: %s", path, lines.number, lines.error);
 		else

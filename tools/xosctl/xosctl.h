@@ -58,6 +58,7 @@ struct command {
  *	the object alone means
  * @direct: the words after the object are arguments of the only command
  * @exact: the name cannot be abbreviated, because released abbreviations mean other objects
+ * @verbatim: its arguments are user data, so a batch must not drop quotes inside them
  */
 struct object {
 	const char *name;
@@ -65,6 +66,7 @@ struct object {
 	const struct command *commands;
 	bool direct;
 	bool exact;
+	bool verbatim;
 };
 
 extern const struct object *const objects[];
@@ -79,6 +81,7 @@ extern const struct object *const objects[];
  * @version: print the version instead
  * @batch: the file of -b, or NULL
  * @batch_line: number of its line that is running; 0 outside a batch
+ * @inner_quotes: of that line, as in struct lines
  */
 struct xosctl {
 	const char *run_dir;
@@ -87,6 +90,7 @@ struct xosctl {
 	bool version;
 	const char *batch;
 	unsigned int batch_line;
+	bool inner_quotes;
 };
 
 extern struct xosctl xosctl;

@@ -5,7 +5,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 49
+plan 64
 
 bin=$(cd "$(dirname "$0")/../../.." && pwd)/build/asan/bin
 d=$XOS_TMP
@@ -86,6 +86,22 @@ run_fail_with 'Is a directory' "an unreadable batch fails" ctl -b .
 is "$(printf 'key get k -j\nkey get k\n' | ctl -b - | cut -c1 | tr -d '\n')" '{v' "an option holds for its line"
 is "$(printf '\nkey get gone\n' | ctl -j -b - 2>&1 | jq .line)" 2 "a JSON error has the line"
 is "$(printf 'txn run\nwrite a 5\n' | ctl -b - >/dev/null; value a)" 5 "a script may follow in the batch's own input"
+
+for json in '{"id":7,"tags":["a b","#c"]}' "[\"it's\",'']"; do
+	echo "write a $json" | ctl txn >/dev/null
+	echo "key put b $json" | ctl -b -
+	is "$(value a) $(value b)" "$json $json" "JSON keeps its quotes"
+done
+for word in 'href="x"' '5"x7"' "rock'n'roll" '"say ""no"""' '"{"a":1}"'; do
+	run_fail_with 'line 1: quotes inside a word' "a script refuses $word" ctl txn <<<"write a $word"
+	run_fail_with 'quotes inside a word' "so does a batch" ctl -b - <<<"key put a $word"
+done
+ctl txn >/dev/null <<'END'
+write a 'it'"'"'s "so"'
+END
+is "$(value a)" "it's \"so\"" "quotes of both kinds can be combined"
+run_ok "the value of an attribute may be quoted" ctl -b - <<<'dir provide nodes r title="a b" spec={"n":1}'
+is "$(ctl -j dir get nodes r | jq -r '.records[0].attributes | .title + .spec')" 'a b{"n":1}' "or be JSON"
 
 # --- libxos --------------------------------------------------------------------------------
 open_default() {

@@ -62,6 +62,8 @@ static int key_item(void *ctx, uint16_t type, struct bytes msg)
 	print_bytes(PRINT_ANY, "value", "%s", m.value);
 	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "version", "\tversion %s",
 		   m.version);
+	if (m.has_writer)
+		print_uint(PRINT_JSON, "writer", NULL, m.writer);
 	print_close_object();
 	print_nl();
 	return 0;
@@ -269,6 +271,7 @@ static const struct command commands[] = {
 
 const struct object object_key = {
 	.name = "key",
+	.verbatim = true,
 	.help = "keys and values; non-text bytes are written \\xHH",
 	.commands = commands,
 };

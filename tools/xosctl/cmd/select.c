@@ -244,6 +244,7 @@ static const struct command attr_commands[] = {
 
 const struct object object_attr = {
 	.name = "attr",
+	.verbatim = true,
 	.help = "this machine's attributes for select",
 	.commands = attr_commands,
 };

@@ -200,6 +200,7 @@ static const struct command commands[] = {
 
 const struct object object_topic = {
 	.name = "topic",
+	.verbatim = true,
 	.help = "topics: publish and subscribe",
 	.commands = commands,
 };

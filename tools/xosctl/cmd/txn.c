@@ -168,8 +168,11 @@ static int script_read(struct script *script, const char *path)
 	while (status == EXIT_OK && (n = lines_next(&lines, word))) {
 		snprintf(where, sizeof(where), "%.200s%s%u", path ? path : "line", path ? ":" : " ",
 			 lines.number);
-		status = n < 0 ? fail(EXIT_SYNTAX, "%s: %s", where, lines.error) :
-				 step_read(script, word, n, where);
+		if (n < 0 || lines.inner_quotes)
+			status = fail(EXIT_SYNTAX, "%s: %s", where,
+				      n < 0 ? lines.error : LINES_INNER_QUOTES);
+		else
+			status = step_read(script, word, n, where);
 	}
 	lines_close(&lines);
 	if (status == EXIT_OK && !script->n)
