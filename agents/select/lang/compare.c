@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <select/lang/compare.h>
 
-#include <select/lang/version.h>
+#include <common/base/assert.h>
 
 static size_t skip_digits(struct bytes t, size_t i)
 {
@@ -76,26 +76,43 @@ static int decimal_cmp(struct bytes a, struct bytes b)
 	return 0;
 }
 
+struct bytes compare_spelling(const struct attr *a, struct bytes version,
+			      uint8_t out[COMPARE_VERSION_MAX])
+{
+	xassert(version.len <= ATTR_STR_MAX);
+	return bytes_has_prefix(a->name, bytes_str("package.")) ? version :
+								  version_pad(version, out);
+}
+
+int compare_versions(const struct attr *a, struct bytes value)
+{
+	uint8_t left[COMPARE_VERSION_MAX], right[COMPARE_VERSION_MAX];
+
+	return version_cmp(compare_spelling(a, a->text, left), compare_spelling(a, value, right));
+}
+
 static bool units_fit(enum attr_unit unit, const struct query_node *v)
 {
 	return v->numeric && (v->num.unit == ATTR_COUNT || v->num.unit == unit);
 }
 
 /* Compare a text as a decimal or a version; false unless both sides look like one. */
-static bool digits_cmp(struct bytes text, const struct compare_value *v, int *out)
+static bool digits_cmp(const struct attr *a, const struct compare_value *v, int *out)
 {
+	struct bytes text = a->text;
 	bool decimals = compare_is_decimal(text) && compare_is_decimal(v->text);
 	bool versions = compare_is_version(text) && compare_is_version(v->text);
 
 	if (versions && (!decimals || (v->versions && has_point(text) && has_point(v->text))))
-		*out = version_cmp(text, v->text);
+		*out = compare_versions(a, v->text);
 	else if (decimals)
 		*out = decimal_cmp(text, v->text);
 	return decimals || versions;
 }
 
-static enum compare_result string_cmp(struct bytes text, const struct compare_value *v, int *out)
+static enum compare_result string_cmp(const struct attr *a, const struct compare_value *v, int *out)
 {
+	struct bytes text = a->text;
 	struct number n;
 
 	*out = bytes_cmp(text, v->text);
@@ -107,7 +124,7 @@ static enum compare_result string_cmp(struct bytes text, const struct compare_va
 			*out = number_cmp(n.value, &v->node->num);
 			return COMPARE_OK;
 		}
-		if (digits_cmp(text, v, out))
+		if (digits_cmp(a, v, out))
 			return COMPARE_OK;
 		if (!v->node->quoted && !compare_is_plain(v->text))
 			return COMPARE_AS_TEXT;
@@ -126,8 +143,7 @@ static enum compare_result int_cmp(const struct attr *a, const struct compare_va
 		*out = bytes_cmp(a->text, v->text);
 		return COMPARE_OK;
 	}
-	if (untyped && (v->versions || (v->ordered && !v->node->numeric)) &&
-	    digits_cmp(a->text, v, out))
+	if (untyped && (v->versions || (v->ordered && !v->node->numeric)) && digits_cmp(a, v, out))
 		return COMPARE_OK;
 	if (fits) {
 		*out = a->unit == ATTR_MILLI ? number_cmp_milli(a->num, &v->node->num) :
@@ -167,9 +183,9 @@ enum compare_result compare_attr(const struct attr *a, const struct compare_valu
 			*out = 0;
 			return COMPARE_OK;
 		}
-		return string_cmp(a->text, v, out);
+		return string_cmp(a, v, out);
 	case ATTR_VERSION:
-		*out = version_cmp(a->text, v->text);
+		*out = compare_versions(a, v->text);
 		return COMPARE_OK;
 	case ATTR_BOOL:
 		return bool_cmp(a, v, out);

@@ -11,6 +11,10 @@
 #define _XOS_SELECT_COMPARE_H
 
 #include <select/lang/query.h>
+#include <select/lang/version.h>
+
+/* Bytes of a version after compare_spelling(). */
+#define COMPARE_VERSION_MAX (ATTR_STR_MAX + VERSION_PAD_MAX)
 
 /**
  * enum compare_result - outcome of a comparison
@@ -43,6 +47,13 @@ struct compare_value {
  * Return: whether and how they were compared.
  */
 enum compare_result compare_attr(const struct attr *a, const struct compare_value *v, int *out);
+
+/* A version of the attribute @a as it is compared: padded, except that packages follow dpkg. */
+struct bytes compare_spelling(const struct attr *a, struct bytes version,
+			      uint8_t out[COMPARE_VERSION_MAX]);
+
+/* Compare the text of @a with @value as versions. Return: -1, 0 or 1. */
+int compare_versions(const struct attr *a, struct bytes value);
 
 /* Is the text an optional '-', digits, and optionally a point and any number of digits? */
 bool compare_is_decimal(struct bytes text);

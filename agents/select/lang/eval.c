@@ -159,10 +159,15 @@ static enum tri tri_of(bool b)
 static enum tri eval_about(const struct test *t)
 {
 	struct bytes text = value_text(t, t->n->a);
+	uint8_t padded[COMPARE_VERSION_MAX];
+	int order;
 
 	if (t->a.type != ATTR_VERSION && !compare_is_version(t->a.text))
 		return TRI_UNKNOWN;
-	return tri_of(version_cmp(t->a.text, text) >= 0 && version_same(t->a.text, text));
+	order = compare_versions(&t->a, text);
+	return tri_of(!order || (order > 0 &&
+				 (version_same(t->a.text, text) ||
+				  version_same(compare_spelling(&t->a, t->a.text, padded), text))));
 }
 
 static enum tri eval_cmp(struct test *t)

@@ -58,6 +58,36 @@ int version_cmp(struct bytes a, struct bytes b)
 	return 0;
 }
 
+#define PAD_PARTS 3
+
+struct bytes version_pad(struct bytes v, uint8_t *out)
+{
+	size_t at = 0, len = 0, parts = 0, start;
+
+	while (version_weight(v, at))
+		at++;
+	if (at == v.len)
+		return v;
+	for (;; at++) {
+		bool zero = !version_number(v, &at, &start);
+
+		if (++parts <= PAD_PARTS || !zero)
+			len = at;
+		if (at + 1 >= v.len || v.data[at] != '.' || !is_digit(v.data[at + 1]))
+			break;
+	}
+	/* Such a suffix, or the colon of an epoch, sorts after any further component. */
+	if (version_weight(v, at) >= '.' + 256)
+		return v;
+	memcpy(out, v.data, len);
+	for (; parts < PAD_PARTS; parts++) {
+		out[len++] = '.';
+		out[len++] = '0';
+	}
+	memcpy(out + len, v.data + at, v.len - at);
+	return bytes_of(out, len + v.len - at);
+}
+
 /* Of a run of non-digits: '~', the end, letters, all others; each a byte, in that order. */
 static uint8_t version_byte(struct bytes v, size_t i)
 {

@@ -24,6 +24,22 @@
  */
 int version_cmp(struct bytes a, struct bytes b);
 
+/* version_pad() adds at most this many bytes. */
+#define VERSION_PAD_MAX 4
+
+/**
+ * version_pad() - spell a version so that missing trailing components count as zero
+ * @v: version
+ * @out: @v.len + VERSION_PAD_MAX bytes
+ *
+ * Zeros are added to or removed from its first dotted numbers until there are three, or the last
+ * is not zero: 12-5 and 12.0.0.0-5 both become 12.0.0-5. With three, most versions keep the sort
+ * key that older nodes compute.
+ *
+ * Return: @v, or text in @out.
+ */
+struct bytes version_pad(struct bytes v, uint8_t *out);
+
 /**
  * version_same() - do versions agree but for the last number of one?
  * @v: version

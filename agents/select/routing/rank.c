@@ -11,9 +11,6 @@
 #include <select/lang/scalar.h>
 #include <select/lang/version.h>
 
-/* First byte of a value in a key, by type; the highest one of all for none. */
-#define KEY_MISSING 0xff
-
 static const uint64_t group_key[2] = { 0x78732d73656c6563ULL, 0x742d67726f757000ULL };
 
 void rank_of_query(const struct query *q, struct rank *out)
@@ -97,6 +94,13 @@ static bool put_decimal(struct buf *b, struct bytes text)
 	return true;
 }
 
+static void put_version(struct buf *b, const struct attr *a)
+{
+	uint8_t padded[COMPARE_VERSION_MAX];
+
+	version_key(compare_spelling(a, a->text, padded), b);
+}
+
 static void put_value(struct buf *b, const struct attr *a)
 {
 	if (a->type == ATTR_STRING && compare_point(a->text) < a->text.len) {
@@ -104,7 +108,7 @@ static void put_value(struct buf *b, const struct attr *a)
 			return;
 		if (compare_is_version(a->text)) {
 			put(b, ATTR_VERSION);
-			version_key(a->text, b);
+			put_version(b, a);
 			return;
 		}
 	}
@@ -112,7 +116,7 @@ static void put_value(struct buf *b, const struct attr *a)
 	if (a->type == ATTR_STRING) {
 		put_text(b, a->text);
 	} else if (a->type == ATTR_VERSION) {
-		version_key(a->text, b);
+		put_version(b, a);
 	} else {
 		put_number(b, a);
 	}
@@ -134,7 +138,7 @@ uint32_t rank_key(const struct query *q, const struct attr_set *set, uint64_t ch
 		size_t start = b.len;
 
 		if (!scalar_eval(q, q->order[i].scalar, set, room, &a)) {
-			put(&b, KEY_MISSING);
+			put(&b, RANK_MISSING);
 			continue;
 		}
 		put_value(&b, &a);

@@ -15,7 +15,9 @@
 #include <select/lang/query.h>
 
 /* Machines of one ordered answer; a cursor continues behind them. */
-#define RANK_MAX 1024
+#define RANK_MAX     1024
+/* A value in a sort key begins with its enum attr_type, or is this byte if it is missing. */
+#define RANK_MISSING 0xff
 
 /**
  * struct rank - what is kept

@@ -46,6 +46,10 @@ static void machine(void)
 	put("load", "1000");
 	put("link", "10Gbit/s");
 	put("load1", "int:0.52");
+	put("suite", "version:12");
+	put("cuda", "11.8.0");
+	put("kubelet", "v1.28");
+	put("package.zlib", "version:1.2");
 }
 
 static const struct {
@@ -62,6 +66,27 @@ static const struct {
 	{ "arch in (aarch64, x86_64)", TRI_TRUE },
 	{ "arch in (aarch64, riscv64)", TRI_FALSE },
 	{ "arch not in (aarch64, riscv64)", TRI_TRUE },
+	{ "suite >= 12.0", TRI_TRUE },
+	{ "suite == 12.0.0.0", TRI_TRUE },
+	{ "suite < 12.0", TRI_FALSE },
+	{ "suite != 12.0", TRI_FALSE },
+	{ "suite in (11.0, 12.0)", TRI_TRUE },
+	{ "suite in 11..<12.0", TRI_FALSE },
+	{ "suite < 12.0.0.1", TRI_TRUE },
+	{ "suite > \"12.0~rc1\"", TRI_TRUE },
+	{ "suite ~> 12.0", TRI_TRUE },
+	{ "suite ~> 12.0.0", TRI_TRUE },
+	{ "kernel ~> 6.0", TRI_TRUE },
+	{ "kernel ~> 6.0.0", TRI_FALSE },
+	{ "kernel == 6.1-25", TRI_TRUE },
+	{ "kernel > 6.1", TRI_TRUE },
+	{ "os-version >= 12.5.0", TRI_TRUE },
+	{ "version(cores) == 16.0", TRI_TRUE },
+	{ "cuda <= 11.8", TRI_TRUE },
+	{ "version(kubelet) == v1.28.0", TRI_TRUE },
+	{ "package.zlib >= 1.2.0", TRI_FALSE },
+	{ "version(package.zlib) == 1.2.0", TRI_FALSE },
+	{ "package.zlib ~> 1.2.0", TRI_FALSE },
 	{ "load1 < 0.6", TRI_TRUE },
 	{ "load1 < 0.5", TRI_FALSE },
 	{ "load1 == 0.52", TRI_TRUE },
