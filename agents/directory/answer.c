@@ -22,13 +22,18 @@ int answer_check(const struct query *q, struct query_error *err)
 	return -EINVAL;
 }
 
-bool record_matches(const struct query *q, const struct wire_dir_record *m, struct attr_set *set)
+void record_attrs(const struct wire_dir_record *m, struct attr_set *set)
 {
 	struct attr a = { .name = bytes_str("key"), .type = ATTR_STRING, .text = m->key }, own;
 
 	dir_record_attrs(m, set);
 	if (!attr_set_get(set, a.name, &own))
 		(void)attr_set_put(set, &a);
+}
+
+bool record_matches(const struct query *q, const struct wire_dir_record *m, struct attr_set *set)
+{
+	record_attrs(m, set);
 	return query_eval(q, set) == TRI_TRUE;
 }
 
@@ -42,6 +47,27 @@ void answer_begin(struct dir_task *t)
 	if (t->after.ranked != t->ranked || (t->ranked && t->after.len < RANKED_POS_LEN))
 		t->after.len = 0;
 	t->seed = t->ranked && t->after.len ? be64_load(t->after.pos) : env_random(t->d->env);
+	t->keyed = q->orders_n == 1 && ordered_index(t) >= 0 && (!t->after.len || t->after.keyed);
+	answer_restart(t);
+}
+
+void answer_restart(struct dir_task *t)
+{
+	dir_map_clear(&t->found);
+	t->uncollected = 0;
+	t->worst.key_len = 0;
+	t->stopped = false;
+}
+
+struct bytes answer_first_key(const struct dir_task *t)
+{
+	return bytes_of(t->after.pos + RANKED_POS_LEN,
+			t->after.len ? t->after.len - RANKED_POS_LEN : 0);
+}
+
+static struct bytes key_of(const struct found_extra *e)
+{
+	return bytes_of(e->key, e->key_len);
 }
 
 /* Records in this page at most. */
@@ -62,6 +88,8 @@ static void put_key(const struct dir_task *t, const struct wire_dir_record *m, u
 
 	if (q->orders_n || q->prefers_n || (q->limit && t->ranked)) {
 		e->key_len = (uint8_t)rank_key(q, &t->d->set, siphash(seed, "", 0), e->key);
+		if (t->keyed)
+			ordered_break_tie(t, m, e);
 		return;
 	}
 	e->key_len = (uint8_t)len;
@@ -85,8 +113,7 @@ static bool place(const struct dir_task *t, const struct wire_dir_record *m, uin
 	put_key(t, m, id, e);
 	if (!t->ranked || !c->len)
 		return true;
-	order = bytes_cmp(bytes_of(e->key, e->key_len),
-			  bytes_of(c->pos + RANKED_POS_LEN, c->len - RANKED_POS_LEN));
+	order = bytes_cmp(key_of(e), answer_first_key(t));
 	return order ? order > 0 : id > be64_load(c->pos + 8);
 }
 
@@ -182,8 +209,16 @@ static void explain(void *ctx, struct bytes text)
 
 void answer_explain(struct dir_task *t)
 {
-	if (t->query.mode == QUERY_EXPLAIN)
-		dir_plan_explain(&t->space, &t->query, &t->plan, explain, t->op);
+	int index = ordered_index(t);
+
+	if (t->query.mode != QUERY_EXPLAIN)
+		return;
+	dir_plan_explain(&t->space, &t->query, &t->plan, explain, t->op);
+	if (index >= 0) {
+		explain(t->op, bytes_str("pages are read in the order of index "));
+		explain(t->op, bytes_str(t->space.index[index]));
+		explain(t->op, bytes_str("\n"));
+	}
 }
 
 static void keep(struct dir_task *t, const struct wire_dir_record *m,
@@ -212,12 +247,27 @@ static void prune(struct dir_task *t)
 	uint32_t n = choose(t, &l, false);
 
 	t->uncollected += l.count - n;
+	if (n == page_size(t) && !t->query.spread.len && !t->query.same.len)
+		t->worst = *t->d->ranked[n - 1]->extra;
 	for (struct found_piece *p = l.first; p; p = p->next) {
 		for (uint32_t i = 0; i < p->n; i++) {
 			if (p->v[i].drop)
 				dir_map_del(&t->found, be64_load(p->v[i].peer.id.b));
 		}
 	}
+}
+
+struct bytes answer_last_key(struct dir_task *t)
+{
+	uint32_t page = page_size(t);
+
+	/* Small results are counted to their end. */
+	if (t->ordered.items <= t->d->cfg.page_max ||
+	    (!t->op->given && t->found.n + t->uncollected < t->query.min))
+		return bytes_of(NULL, 0);
+	if (t->found.n > page + (t->worst.key_len ? page / 8 : 0))
+		prune(t);
+	return key_of(&t->worst);
 }
 
 /* A result without an order is the first records read. Small results are counted to their end. */
@@ -255,7 +305,8 @@ void answer_take(struct dir_task *t, const struct wire_dir_record *m,
 	}
 	if (!matches || (t->ranked && !place(t, m, dir_record_id(m), &e)))
 		return;
-	if (q->mode != QUERY_FIND) {
+	if (q->mode != QUERY_FIND ||
+	    (t->ranked && t->worst.key_len && bytes_cmp(key_of(&e), key_of(&t->worst)) > 0)) {
 		t->uncollected++;
 	} else if (!t->ranked) {
 		take_next(t, m, held, pos);
@@ -297,6 +348,7 @@ static void give_cursor(struct dir_task *t, const struct found *last)
 	if (q->spread.len || q->same.len)
 		return;
 	t->last.ranked = t->ranked;
+	t->last.keyed = t->keyed;
 	if (t->ranked) {
 		be64_store(t->last.pos, t->seed);
 		memcpy(t->last.pos + 8, last->peer.id.b, 8);

@@ -7,6 +7,9 @@
 #include <common/base/hex.h>
 
 #define CHECK_LEN 4
+/* Flags in the byte after the checksum. */
+#define RANKED	  1
+#define KEYED	  2
 
 _Static_assert(2 * (CHECK_LEN + 1 + CURSOR_POS_MAX) < DIRECTORY_CURSOR_MAX, "a cursor fits");
 
@@ -54,6 +57,8 @@ static uint32_t checksum(const struct dir_task *t, const uint8_t *pos, size_t le
 
 	/* A ranked result without an order is sorted by key, but with a limit at random. */
 	sum ^= pos[0] && q->limit && !q->orders_n && !q->prefers_n;
+	/* Release 0.2.0 orders equal values differently, so it must refuse such a cursor. */
+	sum ^= pos[0] & KEYED;
 	if (q->clauses && q->clauses <= expression.len)
 		expression.len = q->clauses - 1u;
 	expression = without_blanks(expression);
@@ -77,7 +82,8 @@ bool cursor_decode(struct dir_task *t, struct bytes text)
 			return false;
 		raw[i] = (uint8_t)(high << 4 | low);
 	}
-	t->after.ranked = raw[CHECK_LEN];
+	t->after.ranked = raw[CHECK_LEN] & RANKED;
+	t->after.keyed = raw[CHECK_LEN] & KEYED;
 	t->after.len = (uint16_t)(len - CHECK_LEN - 1);
 	memcpy(t->after.pos, raw + CHECK_LEN + 1, t->after.len);
 	return be32_load(raw) == checksum(t, raw + CHECK_LEN, len - CHECK_LEN);
@@ -89,7 +95,7 @@ void cursor_encode(struct dir_task *t)
 	uint8_t raw[CHECK_LEN + 1 + CURSOR_POS_MAX];
 	size_t len = CHECK_LEN + 1u + t->last.len;
 
-	raw[CHECK_LEN] = t->last.ranked;
+	raw[CHECK_LEN] = (t->last.ranked ? RANKED : 0) | (t->last.keyed ? KEYED : 0);
 	memcpy(raw + CHECK_LEN + 1, t->last.pos, t->last.len);
 	be32_store(raw, checksum(t, raw + CHECK_LEN, len - CHECK_LEN));
 	for (size_t i = 0; i < len; i++) {

@@ -8,6 +8,7 @@
 #include <directory/index.h>
 #include <directory/kad/own.h>
 #include <directory/kad/pht.h>
+#include <directory/ring/ordered.h>
 #include <select/routing/rank.h>
 #include <kv/runner/retry.h>
 
@@ -311,6 +312,11 @@ uint32_t ring_dir_left(const struct directory *d, const struct wire_dir_record *
 void ring_dir_read(struct dir_task *t, uint32_t limit, void (*done)(struct dht_op *op));
 /* The task of a read that has ended; NULL if the read failed, which ends the task. */
 struct dir_task *ring_dir_reader(struct dht_op *op);
+/* Decode an item of a range. Return: false if it is malformed or has expired. */
+bool ring_dir_record(struct dir_task *t, const struct dht_item *item, struct wire_dir_record *m,
+		     struct wire_dir_held *held);
+/* Read all ranges of @t->plan. */
+void ring_dir_scan(struct dir_task *t);
 void ring_dir_change(struct dir_task *t);
 void ring_dir_query(struct dir_task *t);
 void ring_dir_stop(struct dir_task *t);
@@ -337,11 +343,13 @@ void changes_recv(struct directory *d, struct bytes msg);
 /**
  * struct dir_cursor - the last record of a page
  * @ranked: @pos is a place in the order of the query; otherwise in the order of reading
+ * @keyed: records with equal values are ordered by their keys, as in an index
  * @len: bytes of @pos; 0: there is no cursor
  * @pos: meaning depends on @ranked and on the backend
  */
 struct dir_cursor {
 	bool ranked;
+	bool keyed;
 	uint16_t len;
 	uint8_t pos[CURSOR_POS_MAX];
 };
@@ -369,6 +377,9 @@ void cursor_encode(struct dir_task *t);
  * @after: where the result begins
  * @last: where the page ends
  * @ranked: all records are read and the best are kept; otherwise the first ones read
+ * @keyed: as in struct dir_cursor
+ * @worst: no record with a higher sort key is in the page; empty until the page has overflowed
+ * @ordered: reads an index in the order of the query
  * @seed: of the random order
  * @stopped: enough records have been read
  * @crowded: pruning frees no memory
@@ -398,6 +409,9 @@ struct dir_task {
 	struct dir_cursor after;
 	struct dir_cursor last;
 	bool ranked;
+	bool keyed;
+	struct found_extra worst;
+	struct dir_ordered ordered;
 	uint64_t seed;
 	bool stopped;
 	bool crowded;
@@ -443,12 +457,20 @@ void answer_begin(struct dir_task *t);
  */
 void answer_take(struct dir_task *t, const struct wire_dir_record *m,
 		 const struct wire_dir_held *held, struct bytes pos);
+/* Discard what was taken, in order to read the records in another way. */
+void answer_restart(struct dir_task *t);
+/* The sort key of the cursor of a ranked result; empty on the first page. */
+struct bytes answer_first_key(const struct dir_task *t);
+/* Records with a higher sort key need not be read. Empty if all are still needed. */
+struct bytes answer_last_key(struct dir_task *t);
 /* Pass a record to the client. @item has the fields that the record does not determine. */
 void answer_item(struct dir_task *t, const struct wire_dir_record *m, struct directory_item item);
 /* Describe the plan, if the query has "explain". */
 void answer_explain(struct dir_task *t);
 
-/* Does a record match? @set is filled with its attributes, and its key as "key". */
+/* Fill @set with the attributes of a record, and its key as "key". */
+void record_attrs(const struct wire_dir_record *m, struct attr_set *set);
+/* Does a record match? Calls record_attrs(). */
 bool record_matches(const struct query *q, const struct wire_dir_record *m, struct attr_set *set);
 
 /* --- names.c: the namespaces as this node knows them ---------------------------------------- */

@@ -235,6 +235,8 @@ struct directory_config {
  * @unplaced: of these, times that nobody took it
  * @cleaned: expired records removed from the key store
  * @crowded: records of answers that found no room
+ * @range_reads: Range reads of the key store for queries and watches.
+ * @items_read: Records, index entries and changes that these reads returned.
  * @evicted: withdrawn records that were discarded early to free a slot
  * @denied: operations refused because the user lacks permission for the namespace
  * @over_quota: records refused because their namespace had reached its quota
@@ -255,6 +257,8 @@ struct directory_counters {
 	uint64_t unplaced;
 	uint64_t cleaned;
 	uint64_t crowded;
+	uint64_t range_reads;
+	uint64_t items_read;
 	uint64_t evicted;
 	uint64_t denied;
 	uint64_t over_quota;

@@ -103,6 +103,11 @@ static size_t prefix_len(const struct dir_space *s)
 	return 2 + 1 + strlen(s->name) + 1;
 }
 
+uint16_t dir_index_key_at(const struct dir_space *s)
+{
+	return (uint16_t)prefix_len(s);
+}
+
 uint16_t dir_index_expiry(const struct dir_space *s, uint64_t end_ms, struct bytes record_key,
 			  uint8_t out[RING_DIR_KEY_MAX])
 {
@@ -237,6 +242,24 @@ uint16_t dir_index_place(const struct dir_space *s, uint32_t i, const struct wir
 }
 
 /* --- ranges ----------------------------------------------------------------------------- */
+
+void dir_range_raise(struct dir_range *r, struct bytes from)
+{
+	xassert(from.len <= sizeof(r->from));
+	if (bytes_cmp(from, dir_range_from(r)) > 0) {
+		memcpy(r->from, from.data, from.len);
+		r->from_len = (uint16_t)from.len;
+	}
+}
+
+void dir_range_lower(struct dir_range *r, struct bytes to)
+{
+	xassert(to.len <= sizeof(r->to));
+	if (bytes_cmp(to, dir_range_to(r)) < 0) {
+		memcpy(r->to, to.data, to.len);
+		r->to_len = (uint16_t)to.len;
+	}
+}
 
 /**
  * struct bounds - values that a condition allows, ends included

@@ -22,6 +22,25 @@ struct dir_range {
 	uint16_t to_len;
 };
 
+static inline struct bytes dir_range_from(const struct dir_range *r)
+{
+	return bytes_of(r->from, r->from_len);
+}
+
+static inline struct bytes dir_range_to(const struct dir_range *r)
+{
+	return bytes_of(r->to, r->to_len);
+}
+
+static inline bool dir_range_empty(const struct dir_range *r)
+{
+	return bytes_cmp(dir_range_from(r), dir_range_to(r)) >= 0;
+}
+
+/* Drop the keys below @from, or those from @to on. */
+void dir_range_raise(struct dir_range *r, struct bytes from);
+void dir_range_lower(struct dir_range *r, struct bytes to);
+
 /**
  * struct dir_term - an interval of an index, ends included
  * @index: number of the index
@@ -78,6 +97,8 @@ uint16_t dir_index_expiry(const struct dir_space *s, uint64_t end_ms, struct byt
 /* The reverse: the key of the record that @key of the expiry index stands for; 0 if malformed. */
 uint16_t dir_index_expiring(const struct dir_space *s, struct bytes key, uint64_t *end_ms,
 			    uint8_t out[RING_DIR_KEY_MAX]);
+/* Offset of what identifies a record in its key. Its index keys end in the same bytes. */
+uint16_t dir_index_key_at(const struct dir_space *s);
 /* Offset of the value in the keys of an index. Its first byte is its kind (DIR_RANGE_*) plus 1. */
 uint16_t dir_index_value_at(const struct dir_space *s, uint32_t i);
 /* The number of the index on an attribute, or -1. */

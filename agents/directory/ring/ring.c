@@ -47,6 +47,10 @@ struct dir_task *ring_dir_reader(struct dht_op *op)
 	struct dir_task *t = op->ctx;
 
 	t->ring.reading = false;
+	if (!op->status && op->kind == DHT_RANGE && !t->cleaning) {
+		t->d->count.range_reads++;
+		t->d->count.items_read += op->count;
+	}
 	if (!op->status || op->status == -ENOENT)
 		return task_progress(t) ? t : NULL;
 	task_end(t, op->status);
@@ -92,6 +96,7 @@ void ring_dir_change(struct dir_task *t)
 /* --- queries --------------------------------------------------------------------------- */
 
 static void page_read(struct dht_op *op);
+static void probe_further(struct dir_task *t);
 
 static void read_page(struct dir_task *t)
 {
@@ -139,10 +144,11 @@ static bool read_range(struct dir_task *t)
 	return false;
 }
 
-static void scan(struct dir_task *t)
+void ring_dir_scan(struct dir_task *t)
 {
 	struct dir_ring *r = &t->ring;
 
+	answer_restart(t);
 	r->probe_limit = 0;
 	r->range_at = resumes(t) ? be16_load(t->after.pos + 2) : 0;
 	answer_explain(t);
@@ -153,6 +159,7 @@ static void scan(struct dir_task *t)
 /*
  * There are no statistics, so the records of each candidate plan are counted up to a limit, which
  * grows until one plan has fewer. That costs a bounded multiple of reading the best one.
+ * An index on the sort attribute competes too: it is read up to the same limit.
  */
 static void probe_next(struct dir_task *t, uint16_t after)
 {
@@ -170,6 +177,10 @@ static void probe_next(struct dir_task *t, uint16_t after)
 			dir_plan_make(&t->space, &t->query, r->best, &t->plan);
 			break;
 		}
+		if (t->ordered.active && r->probe_limit < UINT32_MAX / PROBE_STEP) {
+			ordered_read(t, r->probe_limit, probe_further);
+			return;
+		}
 		if (r->probe_limit >= PROBE_MAX) {
 			dir_plan_best(&t->space, &t->query, &t->plan);
 			break;
@@ -177,7 +188,13 @@ static void probe_next(struct dir_task *t, uint16_t after)
 		r->probe_limit *= PROBE_STEP;
 		after = 0;
 	}
-	scan(t);
+	ring_dir_scan(t);
+}
+
+static void probe_further(struct dir_task *t)
+{
+	t->ring.probe_limit *= PROBE_STEP;
+	probe_next(t, 0);
 }
 
 static void plan_probed(struct dir_task *t)
@@ -185,7 +202,7 @@ static void plan_probed(struct dir_task *t)
 	struct dir_ring *r = &t->ring;
 
 	if (!r->probed) {
-		scan(t);
+		ring_dir_scan(t);
 		return;
 	}
 	if (r->probed < r->probe_limit) {
@@ -195,20 +212,26 @@ static void plan_probed(struct dir_task *t)
 	probe_next(t, t->plan.condition);
 }
 
+bool ring_dir_record(struct dir_task *t, const struct dht_item *item, struct wire_dir_record *m,
+		     struct wire_dir_held *held)
+{
+	if (item->key.len > RING_DIR_KEY_MAX || item->value.len > DIR_RECORD_MAX ||
+	    wire_dir_record_decode(item->value, m)) {
+		t->d->count.malformed++;
+		return false;
+	}
+	*held = (struct wire_dir_held){ .record = item->value, .left_ms = ring_dir_left(t->d, m) };
+	return held->left_ms;
+}
+
 static void take_item(struct dir_task *t, const struct dht_item *item)
 {
-	struct wire_dir_held held = { .record = item->value };
 	const struct dir_ring *r = &t->ring;
 	uint8_t pos[CURSOR_POS_MAX];
+	struct wire_dir_held held;
 	struct wire_dir_record m;
 
-	if (item->key.len > RING_DIR_KEY_MAX || item->value.len > DIR_RECORD_MAX ||
-	    wire_dir_record_decode(item->value, &m)) {
-		t->d->count.malformed++;
-		return;
-	}
-	held.left_ms = ring_dir_left(t->d, &m);
-	if (!held.left_ms)
+	if (!ring_dir_record(t, item, &m, &held))
 		return;
 	/* A record in several ranges counts in the first. */
 	if (t->plan.n > 1 || (t->plan.n && t->plan.term[0].index == DIR_INDEX_KEY)) {
@@ -253,19 +276,31 @@ static void page_read(struct dht_op *op)
 		task_end(t, 0);
 }
 
+static void choose_plan(struct dir_task *t)
+{
+	bool ordered = ordered_begin(t);
+	uint32_t plans = dir_plan_best(&t->space, &t->query, &t->plan);
+
+	/* The ordered read already keeps to an interval of its own index. */
+	if (ordered && plans == 1 && t->plan.n == 1 && t->plan.term->index == t->ordered.index)
+		plans = 0;
+	if (plans + ordered > 1) {
+		t->ring.best = 0;
+		t->ring.probe_limit = PROBE_FIRST;
+		probe_next(t, 0);
+	} else if (ordered) {
+		ordered_read(t, 0, NULL);
+	} else {
+		ring_dir_scan(t);
+	}
+}
+
 void ring_dir_query(struct dir_task *t)
 {
-	struct dir_ring *r = &t->ring;
-
-	if (t->op->by_key) {
-		dir_plan_make(&t->space, &t->query, 0, &t->plan);
-	} else if (resumes(t)) {
-		dir_plan_make(&t->space, &t->query, be16_load(t->after.pos), &t->plan);
-	} else if (dir_plan_best(&t->space, &t->query, &t->plan) > 1) {
-		r->best = 0;
-		r->probe_limit = PROBE_FIRST;
-		probe_next(t, 0);
+	if (!t->op->by_key && !resumes(t)) {
+		choose_plan(t);
 		return;
 	}
-	scan(t);
+	dir_plan_make(&t->space, &t->query, t->op->by_key ? 0 : be16_load(t->after.pos), &t->plan);
+	ring_dir_scan(t);
 }

@@ -213,6 +213,8 @@ static void say_directory(const struct counters_request *req, const struct direc
 	SAY(req, "directory", c, unplaced);
 	SAY(req, "directory", c, cleaned);
 	SAY(req, "directory", c, crowded);
+	SAY(req, "directory", c, range_reads);
+	SAY(req, "directory", c, items_read);
 	SAY(req, "directory", c, evicted);
 	SAY(req, "directory", c, denied);
 	SAY(req, "directory", c, over_quota);

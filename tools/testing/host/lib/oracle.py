@@ -133,11 +133,36 @@ def check(rows: dict[str, Row], text: str, test: Test, clause: str) -> None:
         sys.exit(f"seed {seed}: '{text} {clause}' finds {answer['found']}; {len(want)} match")
 
 
+def check_cost(rows: dict[str, Row], query: str) -> None:
+    """Two pages that an index orders read few records, however many there are."""
+    def counters() -> dict[str, int]:
+        return dict(json.loads(ctl(0, "-j", "-s", "status"))["counters"])
+
+    after = ""
+    for _ in range(2):
+        # The counters include attempts that were repeated.
+        for _ in range(TRIES):
+            before = counters()
+            page = json.loads(ctl(0, "-j", "dir", "query", space, query + after, query=True))
+            now = counters()
+            items, reads = (now[name] - before.get(name, 0)
+                            for name in ("directory_items_read", "directory_range_reads"))
+            if items < min(len(rows) * 0.8, 8000):
+                break
+        else:
+            sys.exit(f"'{query}' reads {items} of {len(rows)} records")
+        print(f"# {items} records in {reads} reads: {query}", flush=True)
+        after = f" after {page['cursor']}"
+
+
 def main() -> None:
     rows = set_machines() if space == "select" else load(int(sys.argv[6]))
     clauses = ["", "count", "order by n desc limit 3", "count"]
     check(rows, "n >= -50", lambda row: True, "")
     check(rows, "n >= -50", lambda row: True, "order by n desc limit 1100")
+    if space == "ring":
+        for query in "order by n", "order by n desc", "n > 500 order by n desc, price":
+            check_cost(rows, f"{query} limit 10")
     for i in range(QUERIES):
         check(rows, *any_expression(2), clauses[i % len(clauses)])
 

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <select/routing/rank.h>
 
 #define NODES	  6
 #define ROWS	  96
@@ -20,7 +21,7 @@
 /* Providers have found the holders again by then. */
 #define REPAIR_NS (70 * ENV_SEC)
 
-static const char spaces[] = "ring backend=ring index=a,b\n"
+static const char spaces[] = "ring backend=ring index=a,b,m,key\n"
 			     "plain parts=3\n"
 			     "trie index=a,b parts=2 availability=0.9999\n";
 
@@ -37,6 +38,8 @@ struct oracle {
 	uint32_t found_n;
 	bool ordered;
 	int32_t last;
+	struct query query;
+	struct found_extra previous;
 	char text[512];
 };
 
@@ -54,6 +57,31 @@ static int32_t any_value(struct oracle *o, int field)
 	return field == B ? below(o, 3) : below(o, 60) - 10;
 }
 
+/* Attribute m has values of every type, with ties and long common prefixes, or is missing. */
+static void add_mixed(struct oracle *o, struct attr_set *set)
+{
+	static const char *const starts[] = {
+		"",	      "-",
+		"7.",	      "17000000",
+		"job-",	      "2026-",
+		"2026/",      "20a",
+		"version:1.", "a-long-path-that-fills-more-than-the-whole-sort-key/"
+	};
+	static const char *const rare[] = { "7.00001", "-7.00001", "2026.1.1", "20.5.0",
+					    "yes",     "no",	   "string:" };
+	int32_t form = below(o, 12);
+	char text[80];
+	struct attr a;
+
+	if (form == 11)
+		return;
+	if (form == 10)
+		(void)snprintf(text, sizeof(text), "%s", rare[below(o, 7)]);
+	else
+		(void)snprintf(text, sizeof(text), "%s%d", starts[form], below(o, 12));
+	xassert(!dir_attr_parse(bytes_str("m"), bytes_str(text), &a) && !attr_set_put(set, &a));
+}
+
 static void change(struct oracle *o, uint32_t row, bool withdraw)
 {
 	static const char *const names[FIELDS] = { "a", "b", "c" };
@@ -69,6 +97,7 @@ static void change(struct oracle *o, uint32_t row, bool withdraw)
 		xassert(!dir_attr_parse(bytes_str(names[f]), bytes_str(text), &a));
 		xassert(o->value[row][f] == ABSENT || !attr_set_put(&set, &a));
 	}
+	add_mixed(o, &set);
 	(void)snprintf(key, sizeof(key), "%u", row);
 	o->w->op = (struct directory_op){ .kind = withdraw ? DIRECTORY_WITHDRAW : DIRECTORY_PROVIDE,
 					  .space = bytes_str(o->space),
@@ -116,6 +145,22 @@ static void any_expression(struct oracle *o, int depth, bool out[ROWS])
 	}
 }
 
+/* An index must give the order that sorting all records gives. */
+static bool is_in_order(struct oracle *o, const struct directory_item *item)
+{
+	const struct attr key = { .name = bytes_str("key"),
+				  .type = ATTR_STRING,
+				  .text = item->key };
+	struct found_extra before = o->previous, *e = &o->previous;
+	static struct attr_set set;
+
+	set = *item->attrs;
+	xassert(!attr_set_put(&set, &key));
+	e->key_len = (uint8_t)rank_key(&o->query, &set, 0, e->key);
+	return memcmp(before.key, e->key,
+		      before.key_len < e->key_len ? before.key_len : e->key_len) <= 0;
+}
+
 static void found(struct directory_op *op, const struct directory_item *item)
 {
 	static const char name[] = "c";
@@ -127,7 +172,7 @@ static void found(struct directory_op *op, const struct directory_item *item)
 		row = row * 10 + (item->key.data[i] - '0');
 	xassert(row < ROWS && attr_set_get(item->attrs, bytes_str(name), &c));
 	if (!o->matches[row] || o->found[row] || c.num != o->value[row][C] ||
-	    (o->ordered && c.num > o->last))
+	    (o->ordered && c.num > o->last) || !is_in_order(o, item))
 		dir_fail(o->w, "dir-true", "%s: '%s' returns %u wrongly", o->space, o->text, row);
 	o->found[row] = true;
 	o->found_n++;
@@ -144,6 +189,8 @@ static uint32_t read_pages(struct oracle *o)
 	memset(o->found, 0, sizeof(o->found));
 	o->found_n = 0;
 	o->last = INT32_MAX;
+	o->previous.key_len = 0;
+	xassert(!query_parse(bytes_str(o->text), &o->query, &(struct query_error){ 0 }));
 	do {
 		w->op = (struct directory_op){ .found = found,
 					       .kind = DIRECTORY_QUERY,
@@ -161,17 +208,26 @@ static uint32_t read_pages(struct oracle *o)
 
 static void query(struct oracle *o)
 {
-	int form = below(o, 4);
+	static const char *const indexed[] = { "a", "b", "m", "m", "key" };
+	int form = below(o, strcmp(o->space, "ring") ? 4 : 12);
 	uint32_t want = 0, got;
 
 	o->text[0] = 0;
-	any_expression(o, 2, o->matches);
+	memcpy(o->matches, o->exists, sizeof(o->matches));
+	if (form < 9)
+		any_expression(o, 2, o->matches);
 	o->ordered = form == 1;
 	SAY(o, "%s",
 	    form == 0 ? " count" :
 	    form == 1 ? " order by c desc" :
 	    form == 2 ? " limit 5" :
 			"");
+	if (form >= 4) {
+		SAY(o, " order by %s", indexed[below(o, 5)]);
+		SAY(o, "%s", below(o, 2) ? " desc" : "");
+		SAY(o, "%s", below(o, 3) ? "" : ", c");
+		SAY(o, "%s", below(o, 3) ? "" : " limit 3");
+	}
 	for (uint32_t i = 0; i < ROWS; i++)
 		want += o->matches[i];
 	got = read_pages(o);
