@@ -2,174 +2,188 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A job scheduler that uses only the HTTP API of XOS. See Documentation/scheduler.rst.
 
-It keeps no state of its own. Any number of copies may run, and any of them may be killed.
+All its state is in the grid. Any number of copies may run, and any of them may be killed.
 """
 import argparse
-import http.client
 import json
 import re
-import ssl
 import sys
 import time
-import urllib.error
-import urllib.request
-from typing import Any, Optional
+from collections import deque
 
-Json = dict[str, Any]
-QUEUE = {"topic": "jobs", "group": "scheduler"}
+from xos_http import Grid, Json, Refused, log
+
+INBOX = {"topic": "jobs", "group": "scheduler"}
 SPACE = "jobs"
+ENDED = "done", "rejected"
+# Followed by the number of a run, which is that of the message that submitted it.
+WAITING = "scheduler/waiting/"
 
 
-class Refused(Exception):
-    """The grid has given a final answer. `name` is an errno name such as ENOENT."""
+class Scheduler:
+    def __init__(self, grid: Grid, claim_s: int) -> None:
+        self.grid, self.claim_s = grid, claim_s
+        # A cache of the waiting jobs. Those that need the same share a queue, oldest first.
+        self.queues: dict[str, deque[Json]] = {}
+        self.untried: set[str] = set()
 
-    def __init__(self, problem: Json) -> None:
-        super().__init__(problem.get("detail"))
-        self.name = str(problem.get("error"))
+    def read(self, name: str) -> tuple[Json, int]:
+        """The record of a job, and its version."""
+        for found in self.grid.call("directory/query", space=SPACE, key=name)["records"]:
+            return {"run": 0, **found["attrs"]}, found["version"]
+        return {"run": 0, "state": "done"}, 0
 
+    def write(self, name: str, record: Json, version: int) -> bool:
+        """Replace the record if it still has this version."""
+        return bool(self.grid.call(
+            "directory/provide", tolerate="EEXIST", space=SPACE, key=name, if_version=version,
+            owned=True, permanent=True, attrs={k: f"string:{v}" for k, v in record.items()}))
 
-class Grid:
-    """Sends requests, and moves to the next node when one fails."""
+    def announce(self, event: Json, lost: str, *steps: Json) -> None:
+        """Publish an event once: the steps fail with `lost` if they were committed before."""
+        publish = {"kind": "publish", "topic": "job-events", "message": json.dumps(event)}
+        if self.grid.call("txn/run", tolerate=lost, steps=[*steps, publish]):
+            print(publish["message"], flush=True)
 
-    def __init__(self, urls: list[str], tls: Optional[ssl.SSLContext]) -> None:
-        self.urls = urls
-        self.tls = tls
-
-    def call(self, operation: str, tolerate: str = "", **body: Any) -> Json:
-        """Every request of this program can be repeated. The error `tolerate` returns {}."""
+    def submit(self, name: str, job: Json, message: Json, ack: Json) -> None:
+        run, count = message["number"], int(job.get("machines", 1))
+        take = f"take {job['take']}" if "take" in job else ""
+        query = (f"({job.get('needs', 'true')}) where order by load1 / cores "
+                 f"limit {count} min {count} {take}")
         while True:
-            request = urllib.request.Request(
-                f"{self.urls[0]}/v1/{operation}", json.dumps(body).encode(),
-                {"Content-Type": "application/json"})
+            record, version = self.read(name)
+            if record["state"] in ENDED and run > int(record.get("ended", record["run"])):
+                if self.write(name, {"run": run, "state": "waiting"}, version):
+                    break
+            elif run <= int(record["run"]):
+                break
+            elif message["deliveries"] > 1:
+                raise ValueError("an earlier job of this name had not ended")
+            else:
+                # Another scheduler may be ending that job right now.
+                self.grid.call("groups/ack", tolerate="EALREADY", numbers=[run], retry_ms=2000,
+                               **INBOX)
+                return
+        entry = {"name": name, "run": run, "query": query}
+        self.grid.call("txn/run", tolerate="EALREADY", steps=[
+            ack, {"kind": "write", "key": f"{WAITING}{run}", "value": json.dumps(entry)}])
+        self.queues.setdefault(query, deque()).append(entry)
+
+    def finish(self, name: str, ack: Json) -> None:
+        while True:
+            record, version = self.read(name)
+            if ack["number"] < max(int(record["run"]), int(record.get("ended", 0))):
+                # This message is about an earlier run.
+                self.announce({"name": name, "state": "done"}, "EALREADY", ack)
+                return
+            # Release first: once the record is written, the next run may claim under this name.
+            self.grid.call("claims/release", tolerate="ENOENT", job=name)
+            record.update(state="done", ended=str(ack["number"]))
+            if self.write(name, record, version):
+                break
+        self.announce({"name": name, **record}, "EALREADY", ack,
+                      {"kind": "delete", "key": f"{WAITING}{record['run']}"})
+
+    def handle(self, message: Json) -> None:
+        name, ack = None, {"kind": "ack", "number": message["number"], **INBOX}
+        try:
+            job = json.loads(message["message"])
+            if not re.fullmatch(r"[\w.-]{1,63}", name := job["name"], re.ASCII):
+                raise ValueError("a name has 1 to 63 letters, digits, dots and dashes")
+            if job.get("done"):
+                self.finish(name, ack)
+            else:
+                self.submit(name, job, message, ack)
+        except (ValueError, KeyError, TypeError, OverflowError, RecursionError) as e:
+            event = {"name": name and str(name)[:99], "state": "rejected", "reason": repr(e)[:200]}
+            self.announce(event, "EALREADY", ack)
+
+    def place(self, entry: Json) -> bool:
+        """Return False if too few machines are free."""
+        name, run = entry["name"], str(entry["run"])
+        record, version = self.read(name)
+        if record == {"run": run, "state": "waiting"}:
             try:
-                with urllib.request.urlopen(request, timeout=40, context=self.tls) as response:
-                    return dict(json.load(response))
-            except urllib.error.HTTPError as e:
-                if e.code < 500 and e.code != 429:
-                    problem = json.load(e)
-                    if "warnings" in problem:
-                        log(f"{body.get('query')}: {problem['warnings'].strip()}")
-                    refused = Refused(problem)
-                    if refused.name == tolerate:
-                        return {}
-                    raise refused from None
-                log(f"{self.urls[0]}: {operation}: {e}")
-            except (OSError, http.client.HTTPException) as e:
-                log(f"{self.urls[0]}: {operation}: {e}")
-            self.urls.append(self.urls.pop(0))
-            time.sleep(0.3)
+                # After a crash this returns the machines that the job holds already.
+                found = self.grid.call("select", tolerate="ENOENT", query=(
+                    f'{entry["query"]} claim {self.claim_s}s as "{name}"'))
+                if not found:
+                    return False
+                machines = ",".join(sorted(m["machine"] for m in found["machines"]))
+                self.write(name, {**record, "state": "running", "machines": machines}, version)
+            except Refused as e:
+                if e.name not in ("EINVAL", "EMSGSIZE"):
+                    raise
+                record.update(state="rejected", machines="", reason=ascii(e)[:200])
+                self.write(name, record, version)
+            record, _ = self.read(name)
+            if record["state"] in ENDED:
+                self.grid.call("claims/release", tolerate="ENOENT", job=name)
+        if record["run"] != run or record["state"] == "done":
+            self.grid.call("keys/delete", tolerate="ENOENT", key=WAITING + run)
+            return True
+        claim = {"kind": "test-set", "key": WAITING + run, "expect": json.dumps(entry), "value": ""}
+        self.announce({"name": name, **record}, "EEXIST", claim,
+                      {"kind": "delete", "key": WAITING + run})
+        return True
 
+    def place_some(self) -> None:
+        """For 0.1 s, place the oldest jobs. If one does not fit, skip the rest of its queue."""
+        self.untried = self.untried & self.queues.keys() or set(self.queues)
+        until = time.monotonic() + 0.1
+        while self.untried and time.monotonic() < until:
+            query = min(self.untried, key=lambda q: int(self.queues[q][0]["run"]))
+            if not self.place(self.queues[query][0]):
+                self.untried.remove(query)
+            elif self.queues[query].popleft() and not self.queues[query]:
+                self.untried.remove(query)
+                del self.queues[query]
 
-def log(text: str) -> None:
-    print(text, file=sys.stderr, flush=True)
+    def reload(self) -> None:
+        self.queues = {}
+        for item in self.grid.items(WAITING, WAITING + "~"):
+            entry = json.loads(item["value"])
+            self.queues.setdefault(entry["query"], deque()).append(entry)
 
-
-def record_of(grid: Grid, name: str) -> Optional[Json]:
-    records = grid.call("directory/query", space=SPACE, key=name)["records"]
-    return dict(records[0]["attrs"]) if records else None
-
-
-def write_record(grid: Grid, name: str, attrs: Json, **condition: int) -> None:
-    # The record belongs to the user, not to a node, so it outlives both node and scheduler.
-    grid.call("directory/provide", tolerate="EEXIST", space=SPACE, key=name, owned=True,
-              permanent=True, attrs={k: f"string:{v}" for k, v in attrs.items()}, **condition)
-
-
-def place(grid: Grid, job: Json, claim_s: int) -> Optional[Json]:
-    """Return the job's record, or None if too few machines are free."""
-    name, count = job["name"], int(job.get("machines", 1))
-    record = record_of(grid, name)
-    if record:
-        return record
-    # After a crash this returns the machines that the job holds already.
-    take = f"take {job['take']}" if "take" in job else ""
-    found = grid.call("select", tolerate="ENOENT", query=(
-        f"({job.get('needs', 'true')}) where order by load1 / cores "
-        f'limit {count} min {count} claim {claim_s}s as "{name}" {take}'))
-    if not found:
-        return None
-    machines = ",".join(sorted(m["machine"] for m in found["machines"]))
-    # Only the first writer succeeds, so the job is placed once even if two schedulers have it.
-    write_record(grid, name, {"state": "running", "machines": machines}, if_version=0)
-    return record_of(grid, name)
-
-
-def finish(grid: Grid, name: str) -> Json:
-    record = {**(record_of(grid, name) or {}), "state": "done"}
-    write_record(grid, name, record)
-    grid.call("claims/release", tolerate="ENOENT", job=name)
-    return record
-
-
-def handle(grid: Grid, message: Json, claim_s: int) -> None:
-    name = None
-    try:
-        job = json.loads(message["message"])
-        name = job["name"]
-        if not re.fullmatch(r"[\w.-]{1,63}", name, re.ASCII):
-            raise ValueError("a name has 1 to 63 letters, digits, dots and dashes")
-        record = finish(grid, name) if job.get("done") else place(grid, job, claim_s)
-    except (ValueError, KeyError, TypeError, OverflowError, RecursionError, Refused) as e:
-        if isinstance(e, Refused) and e.name not in ("EINVAL", "EMSGSIZE"):
-            raise
-        record = {"state": "rejected", "reason": repr(e)}
-    if record is None:
-        grid.call("groups/ack", tolerate="EALREADY", numbers=[message["number"]], retry_ms=2000,
-                  **QUEUE)
-        return
-    # Only one acknowledgement succeeds, so the event is published exactly once.
-    event = json.dumps({"name": name, **record})
-    if grid.call("txn/run", tolerate="EALREADY", steps=[
-            {"kind": "ack", "number": message["number"], **QUEUE},
-            {"kind": "publish", "topic": "job-events", "message": event}]):
-        print(event, flush=True)
-
-
-def renew_claims(grid: Grid, claim_s: int) -> None:
-    after = None
-    while True:
-        page = grid.call("directory/query", space=SPACE, query="state == running", after=after)
-        for record in page["records"]:
+    def renew_claims(self) -> None:
+        for record in self.grid.records(SPACE, "state == running"):
             name, placed = record["key"], set(record["attrs"]["machines"].split(","))
-            renewed = grid.call("claims/renew", tolerate="ENOENT", job=name, ttl_ms=claim_s * 1000)
+            renewed = self.grid.call("claims/renew", tolerate="ENOENT", job=name,
+                                     ttl_ms=self.claim_s * 1000)
             held = {m["machine"] for m in renewed.get("machines", [])}
+            if held == placed or self.read(name)[1] != record["version"]:
+                continue
             # Left over from an attempt that lost against another one.
             for machine in held - placed:
-                grid.call("claims/release", tolerate="ENOENT", job=name, machine=machine)
+                self.grid.call("claims/release", tolerate="ENOENT", job=name, machine=machine)
             if placed - held:
                 log(f"{name}: cannot renew the claim on {','.join(sorted(placed - held))}")
-        after = page.get("cursor")
-        if not after:
-            return
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("url", nargs="+", help="the HTTP or HTTPS ports of some nodes")
-    parser.add_argument("--cacert", help="the grid's root certificate")
-    parser.add_argument("--cert", help="client certificate")
-    parser.add_argument("--key", help="its key")
+    Grid.add_arguments(parser)
     parser.add_argument("--claim", type=int, default=300, help="lifetime of a claim, in seconds")
-    parser.add_argument("--redeliver", type=int, default=30, help="seconds to handle one job")
+    parser.add_argument("--redeliver", type=int, default=30, help="seconds until a takeover")
     parser.add_argument("--renew", type=int, default=60, help="seconds between renewals")
     args = parser.parse_args()
-    tls = ssl.create_default_context(cafile=args.cacert) if args.cert else None
-    if tls:
-        tls.load_cert_chain(args.cert, args.key)
-    grid = Grid(args.url, tls)
-    renewal = 0.0
+    s, due = Scheduler(Grid(args), args.claim), [0.0, 0.0]
+    periodic = (s.renew_claims, args.renew), (s.reload, args.redeliver)
     while True:
         try:
-            if time.monotonic() >= renewal:
-                renew_claims(grid, args.claim)
-                renewal = time.monotonic() + args.renew
-            batch = grid.call("groups/fetch", wait_ms=2000, ack_ms=args.redeliver * 1000, **QUEUE)
+            for i, (task, period) in enumerate(periodic):
+                if time.monotonic() >= due[i]:
+                    task()
+                    due[i] = time.monotonic() + period
+            s.place_some()
+            batch = s.grid.call("groups/fetch", count=32, wait_ms=0 if s.untried else 2000,
+                                ack_ms=args.redeliver * 1000, **INBOX)
             if batch["lost"]:
-                log("the topic has discarded jobs before they were placed")
+                log("the topic has discarded messages before they were read; raise topics.messages")
             for message in batch["messages"]:
-                handle(grid, message, args.claim)
+                s.handle(message)
         except Refused as e:
-            # After a conflict the job is redelivered.
+            # After a conflict the message is redelivered, or the job stays in its queue.
             if e.name != "ECANCELED":
                 sys.exit(f"scheduler: {e}")
 
