@@ -131,6 +131,20 @@ attribute-sets:
         type: string
         max-len: 63
         doc: The user who created it. Releases before 0.3.0 omit it.
+      - name: packed
+        type: binary
+        max-len: 409600
+        doc: >-
+          Of a consumer group with more than 1024 unacknowledged messages - three LEB128 numbers for
+          each, newest first. They are the distance from the previous message, the zigzag-encoded change
+          of the redelivery time in milliseconds, and the deliveries. The attribute pending then has
+          one entry with back 0, so that release 0.2.0 refuses the group instead of dropping them.
+      - name: packed-count
+        type: u32
+        doc: The number of messages in packed.
+      - name: new-first
+        type: flag
+        doc: Of a consumer group - the next fetch prefers new messages to overdue ones.
 
 messages:
   - name: pubsub-news

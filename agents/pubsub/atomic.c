@@ -34,16 +34,26 @@ static size_t steps_size(const struct pubsub_txn *t)
 	return (t->run->steps_n + (size_t)ACTION_STEPS * t->actions_n) * sizeof(struct txn_step);
 }
 
+/* Only acknowledgements need a decoded group. */
+static size_t group_size(const struct pubsub_txn *t)
+{
+	for (uint32_t i = 0; i < t->actions_n; i++) {
+		if (t->actions[i].verb == PUBSUB_ACK)
+			return sizeof(struct group);
+	}
+	return 0;
+}
+
 size_t pubsub_txn_size(const struct pubsub_txn *t)
 {
-	size_t size = steps_size(t) + sizeof(struct group) + PUBSUB_KEY_MAX + MEMBERS_ROOM;
+	size_t size = steps_size(t) + group_size(t) + PUBSUB_KEY_MAX + MEMBERS_ROOM;
 
 	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		if (a->verb == PUBSUB_PUBLISH)
 			size += PUBSUB_STAGE_MEM + a->data.len;
 		if (first_of(t, a) == a)
 			size += 2 * PUBSUB_KEY_MAX +
-				(a->verb == PUBSUB_PUBLISH ? MEMBERS_ROOM : GROUP_ITEM_MAX);
+				(a->verb == PUBSUB_PUBLISH ? MEMBERS_ROOM : GROUP_ENCODE_MEM);
 	}
 	return size;
 }
@@ -218,7 +228,7 @@ static int stage_group(struct pubsub_txn *t, struct pubsub_action *first,
 
 		if (a->first != first)
 			continue;
-		p = group_find(g, a->number);
+		p = group_lookup(g, a->number);
 		a->status = p ? 0 : -EALREADY;
 		if (!pubsub_may_use(&a->user, bytes_str(g->owner)))
 			a->status = PUBSUB_FOREIGN;
@@ -226,7 +236,7 @@ static int stage_group(struct pubsub_txn *t, struct pubsub_action *first,
 			return a->status;
 		group_remove(g, p);
 	}
-	first->value = group_encode(g, &t->priv.mem);
+	first->value = group_serialize(g, &t->priv.mem);
 	return 0;
 }
 
@@ -326,7 +336,7 @@ static int action_check(const struct pubsub_action *a)
 int pubsub_txn_start(struct pubsub *p, struct pubsub_txn *t)
 {
 	uint64_t timeout_ns = t->run->options.timeout_ns;
-	size_t head = steps_size(t) + sizeof(struct group);
+	size_t head = steps_size(t) + group_size(t);
 
 	if (!t->actions_n || t->actions_n > PUBSUB_ACTIONS_MAX)
 		return -E2BIG;

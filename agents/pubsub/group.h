@@ -17,9 +17,15 @@
 #define GROUP_MARK_LEN	  2
 #define GROUP_NAME_MAX	  (PUBSUB_NAME_MAX - GROUP_MARK_LEN)
 /* Unacknowledged messages of a group; at this limit only they are delivered. */
-#define GROUP_PENDING_MAX 1024
+#define GROUP_PENDING_MAX 16384
+/* The same limit in release 0.2.0. A group with more is stored in a packed form. */
+#define GROUP_LISTED_MAX  1024
+/* Bytes of that form at worst. A message usually takes 3 or 4. */
+#define GROUP_PACKED_MAX  (25 * GROUP_PENDING_MAX)
 /* Bytes of a stored group. */
-#define GROUP_ITEM_MAX	  (64 * 1024)
+#define GROUP_ITEM_MAX	  (GROUP_PACKED_MAX + 256)
+/* Free bytes that group_serialize() needs. */
+#define GROUP_ENCODE_MEM  (GROUP_ITEM_MAX + GROUP_PACKED_MAX)
 /* Messages of one fetch, and their bytes. */
 #define GROUP_FETCH_MAX	  256
 #define GROUP_FETCH_BYTES (2 * PUBSUB_MESSAGE_MAX)
@@ -29,6 +35,7 @@
  * @next: first message that was never delivered
  * @losses: how often retention removed unacknowledged messages
  * @owner: the user who created it; empty if that was before release 0.3.0
+ * @new_first: the last message was delivered for at least the third time, so new ones are next
  * @n: entries of @pending
  * @pending: unacknowledged messages in ascending order, with the hybrid time of their redelivery
  */
@@ -36,6 +43,7 @@ struct group {
 	uint64_t next;
 	uint64_t losses;
 	char owner[USER_NAME_MAX + 1];
+	bool new_first;
 	uint32_t n;
 	struct group_pending {
 		uint64_t number;
@@ -54,10 +62,10 @@ void group_init(struct group *g, struct bytes owner);
 int group_decode(struct group *g, struct bytes value);
 
 /* Append at most GROUP_ITEM_MAX bytes to @mem, and return them. */
-struct bytes group_encode(const struct group *g, struct buf *mem);
+struct bytes group_serialize(const struct group *g, struct buf *mem);
 
 /* Return: NULL if the message is not pending. */
-struct group_pending *group_find(struct group *g, uint64_t number);
+struct group_pending *group_lookup(struct group *g, uint64_t number);
 
 void group_remove(struct group *g, struct group_pending *p);
 
@@ -73,7 +81,7 @@ struct group_memory {
 	uint8_t data[GROUP_FETCH_BYTES];
 	uint8_t key[PUBSUB_KEY_MAX];
 	struct group group;
-	uint8_t item[GROUP_ITEM_MAX];
+	uint8_t item[GROUP_ENCODE_MEM];
 };
 
 /* What the oldest call of a group keeps for all calls of that group at this node. */
@@ -86,6 +94,7 @@ struct group_round {
 	bool is_new;
 	bool changed;
 	bool delivers;
+	uint64_t fallback;
 	struct dht_version version;
 	struct txn_run run;
 	struct txn_step step[2];
@@ -106,13 +115,14 @@ struct group_round {
  * @numbers: the messages to acknowledge, all or none; NULL for a fetch. Borrowed until @done
  * @retry: leave @numbers pending, and set the time of their redelivery
  * @latest: (fetch) a new group starts with the next message instead of the oldest
+ * @legacy: (fetch) a node of an older release runs, so do not exceed GROUP_LISTED_MAX
  * @count: entries of @numbers, or the most messages to take; 1 to GROUP_FETCH_MAX
  * @wait_ns: (fetch) how long to wait if there is none
  * @ack_ns: time until the messages are redelivered
  * @status: result: 0, also without messages; -EALREADY, -ENOMEM, PUBSUB_FOREIGN, or as struct txn_run
  * @missing: result, with -EALREADY: the message that is not pending
  * @lost: result: retention removed messages that the group had not acknowledged
- * @n: result: messages in @mem->v, overdue ones first
+ * @n: result: messages in @mem->v, in ascending order
  * @priv: private
  */
 struct group_call {
@@ -127,6 +137,7 @@ struct group_call {
 	const uint64_t *numbers;
 	bool retry;
 	bool latest;
+	bool legacy;
 	uint32_t count;
 	uint64_t wait_ns;
 	uint64_t ack_ns;
@@ -152,6 +163,9 @@ void group_call_stop(struct group_call *c);
 /* group_apply.c: what the calls do to the decoded group. Each returns whether that has changed. */
 bool group_acknowledge(struct group *g, struct group_call *c, uint64_t now_us);
 bool group_skip_lost(struct group *g, uint64_t first, uint64_t now_us);
+
+/* Must this fetch leave new messages alone until some are acknowledged? */
+bool group_is_full(const struct group *g, const struct group_call *c);
 
 /* Offer a message to a fetch. Return: false if the message is due but @c has no room for it. */
 bool group_offer(struct group *g, struct group_call *c, struct pubsub_message m, uint64_t now_us);

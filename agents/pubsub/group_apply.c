@@ -17,14 +17,14 @@ static bool repeats(const uint64_t *numbers, uint32_t at)
 bool group_acknowledge(struct group *g, struct group_call *c, uint64_t now_us)
 {
 	for (uint32_t i = 0; i < c->count; i++) {
-		if (!group_find(g, c->numbers[i]) || (!c->retry && repeats(c->numbers, i))) {
+		if (!group_lookup(g, c->numbers[i]) || (!c->retry && repeats(c->numbers, i))) {
 			c->status = -EALREADY;
 			c->missing = c->numbers[i];
 			return false;
 		}
 	}
 	for (uint32_t i = 0; i < c->count; i++) {
-		struct group_pending *p = group_find(g, c->numbers[i]);
+		struct group_pending *p = group_lookup(g, c->numbers[i]);
 
 		if (c->retry)
 			p->until_us = now_us + c->ack_ns / 1000;
@@ -38,15 +38,16 @@ bool group_acknowledge(struct group *g, struct group_call *c, uint64_t now_us)
 bool group_skip_lost(struct group *g, uint64_t first, uint64_t now_us)
 {
 	bool lost = g->next < first;
+	uint32_t kept = 0;
 
 	if (lost)
 		g->next = first;
-	for (uint32_t i = g->n; i--;) {
+	for (uint32_t i = 0; i < g->n; i++) {
 		if (g->pending[i].number >= first || g->pending[i].until_us > now_us)
-			continue;
-		group_remove(g, &g->pending[i]);
-		lost = true;
+			g->pending[kept++] = g->pending[i];
 	}
+	lost |= kept < g->n;
+	g->n = kept;
 	g->losses += lost;
 	return lost;
 }
@@ -70,10 +71,15 @@ static uint8_t *room_for(struct group_call *c, size_t len)
 	return buf_reserve(&c->priv.data, len);
 }
 
+bool group_is_full(const struct group *g, const struct group_call *c)
+{
+	return g->n >= (c->legacy ? GROUP_LISTED_MAX : GROUP_PENDING_MAX);
+}
+
 bool group_offer(struct group *g, struct group_call *c, struct pubsub_message m, uint64_t now_us)
 {
-	struct group_pending *p = m.number < g->next ? group_find(g, m.number) : NULL;
-	bool due = p ? p->until_us <= now_us : m.number == g->next && g->n < GROUP_PENDING_MAX;
+	struct group_pending *p = m.number < g->next ? group_lookup(g, m.number) : NULL;
+	bool due = p ? p->until_us <= now_us : m.number == g->next && !group_is_full(g, c);
 	uint8_t *copy = due ? room_for(c, m.data.len) : NULL;
 
 	if (!copy)
@@ -84,6 +90,7 @@ bool group_offer(struct group *g, struct group_call *c, struct pubsub_message m,
 	}
 	p->until_us = now_us + c->ack_ns / 1000;
 	p->deliveries++;
+	g->new_first = p->deliveries > 2;
 	if (m.data.len)
 		memcpy(copy, m.data.data, m.data.len);
 	m.data.data = copy;

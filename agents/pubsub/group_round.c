@@ -14,6 +14,7 @@
 #define FULL_NS (250 * ENV_MS)
 
 static void round_begin(void *ctx);
+static void log_read(struct pubsub_read *read);
 
 static struct group_call *leader_of(struct group_round *r)
 {
@@ -140,8 +141,8 @@ static void commit(struct group_round *r)
 		return;
 	}
 	r->step[0] = (struct txn_step){ .kind = TXN_EXPECT, .version = r->version };
-	r->step[1] =
-		(struct txn_step){ .kind = TXN_WRITE, .value = group_encode(&mem->group, &item) };
+	r->step[1] = (struct txn_step){ .kind = TXN_WRITE,
+					.value = group_serialize(&mem->group, &item) };
 	run(r, 2, committed);
 }
 
@@ -183,10 +184,26 @@ static void share(struct group_round *r, struct group_call *c)
 	r->changed |= r->is_new || r->delivers;
 }
 
+static void read_from(struct group_round *r, uint64_t from, bool latest, uint64_t wait_ns)
+{
+	int err;
+
+	r->read = (struct pubsub_read){ .done = log_read,
+					.ctx = r,
+					.topic = leader_of(r)->topic,
+					.oldest = !latest,
+					.confirm = from,
+					.wait_ns = wait_ns };
+	err = pubsub_read(r->p, &r->read);
+	if (err)
+		failed(r, err);
+}
+
 static void log_read(struct pubsub_read *read)
 {
 	struct group_round *r = read->ctx;
 	int err = read->status ? read->status : txn_time_status(r->p->home.txns);
+	uint64_t fallback = r->fallback;
 	struct group_call *c;
 
 	if (err) {
@@ -200,7 +217,11 @@ static void log_read(struct pubsub_read *read)
 	c = next_fetch(r, &r->calls);
 	if (c)
 		share(r, c);
-	commit(r);
+	r->fallback = 0;
+	if (c && fallback && !r->delivers)
+		read_from(r, fallback, false, 0);
+	else
+		commit(r);
 }
 
 /* How long the round may wait for a message. It also has to notice changes by other nodes. */
@@ -218,38 +239,37 @@ static uint64_t patience_ns(struct group_round *r)
 	return until_ns - now;
 }
 
-/* Wait at most until a message becomes overdue. */
-static void read_log(struct group_round *r, bool latest)
+/*
+ * Read from the message that has been overdue longest, or wait at most until one becomes overdue.
+ * Messages that keep coming back alternate with new ones, so that neither kind starves.
+ */
+static void read_log(struct group_round *r, const struct group_call *c)
 {
 	uint64_t now_us = txn_now(r->p->home.txns), wait_ns = patience_ns(r);
+	const struct group_pending *due = NULL;
 	const struct group *g = group_of(r);
-	uint64_t from = g->next;
-	int err;
+	bool full = group_is_full(g, c);
 
 	for (const struct group_pending *p = g->pending; p < g->pending + g->n; p++) {
-		if (p->until_us <= now_us)
-			from = p->number < from ? p->number : from;
-		else if (p->until_us - now_us < wait_ns / 1000)
-			wait_ns = (p->until_us - now_us) * 1000;
+		if (!due || p->until_us < due->until_us)
+			due = p;
 	}
-	if (from == g->next && g->n == GROUP_PENDING_MAX) {
-		r->full = wait_ns > 0;
-		if (r->full)
-			txn_retry_after(&r->retry, wait_ns < FULL_NS ? wait_ns : FULL_NS,
-					round_begin);
-		else
-			commit(r);
-		return;
+	if (due && due->until_us > now_us) {
+		if (due->until_us - now_us < wait_ns / 1000)
+			wait_ns = (due->until_us - now_us) * 1000;
+		due = NULL;
 	}
-	r->read = (struct pubsub_read){ .done = log_read,
-					.ctx = r,
-					.topic = leader_of(r)->topic,
-					.oldest = !latest,
-					.confirm = from,
-					.wait_ns = wait_ns };
-	err = pubsub_read(r->p, &r->read);
-	if (err)
-		failed(r, err);
+	if (due && g->new_first && !full) {
+		r->fallback = due->number;
+		read_from(r, g->next, false, 0);
+	} else if (due || !full) {
+		read_from(r, due ? due->number : g->next, c->latest, wait_ns);
+	} else if (wait_ns) {
+		r->full = true;
+		txn_retry_after(&r->retry, wait_ns < FULL_NS ? wait_ns : FULL_NS, round_begin);
+	} else {
+		commit(r);
+	}
 }
 
 static void group_read(struct txn_run *t)
@@ -276,7 +296,7 @@ static void group_read(struct txn_run *t)
 	}
 	c = next_fetch(r, &r->calls);
 	if (c)
-		read_log(r, c->latest);
+		read_log(r, c);
 	else
 		commit(r);
 }
@@ -291,6 +311,7 @@ static void round_begin(void *ctx)
 		result_reset(c, 0);
 	}
 	r->full = r->changed = r->delivers = false;
+	r->fallback = 0;
 	r->step[0] = (struct txn_step){ .kind = TXN_READ };
 	run(r, 1, group_read);
 }

@@ -4,6 +4,7 @@
 
 #include <node/tune.h>
 #include <pubsub/atomic.h>
+#include <pubsub/retain.h>
 
 #define MANY   60
 #define TOPICS 1000
@@ -366,6 +367,108 @@ static void test_failed_round_delivers_nothing(void **state)
 	assert_int_equal(received, 0);
 }
 
+static void on_posted_many(struct pubsub_post *post)
+{
+	assert_int_equal(post->status, 0);
+	ended++;
+}
+
+/* Publish a multiple of 64 messages. Return: the number of the first. */
+static uint64_t publish_many(uint32_t n)
+{
+	static struct pubsub_post post[64];
+
+	for (uint32_t i = 0; i < n; i++) {
+		post[i % 64] = (struct pubsub_post){ .done = on_posted_many,
+						     .topic = name(0),
+						     .data = name(0) };
+		assert_int_equal(pubsub_publish(topics(0), &post[i % 64]), 0);
+		if (i % 64 == 63)
+			await_ended(64);
+	}
+	return post[63].number + 1 - n;
+}
+
+static uint32_t fetch_page(bool legacy)
+{
+	CALL(0, 1, .count = GROUP_FETCH_MAX, .legacy = legacy);
+	await_ended(1);
+	assert_int_equal(call->status, 0);
+	return call->n;
+}
+
+/* The consumer gives every message back at once, so some message is always overdue. */
+static void test_postponed_messages_starve_none(void **state)
+{
+	uint32_t deliveries[8] = { 0 };
+	uint64_t first, number;
+
+	begin();
+	first = publish(0, 8) - 7;
+	for (uint32_t i = 0; i < 48; i++) {
+		CALL(0, i % 3, .wait_ns = 0);
+		await_ended(1);
+		assert_int_equal(call->n, 1);
+		number = memory->v->m.number;
+		assert_int_equal(memory->v->deliveries, ++deliveries[number - first]);
+		CALL(0, i % 3, .numbers = &number, .retry = true);
+		await_ended(1);
+		pass(ENV_MS);
+	}
+	for (uint32_t i = 0; i < 8; i++)
+		assert_true(deliveries[i] >= 3);
+}
+
+static void test_backlog_of_pending_messages(void **state)
+{
+	uint64_t number, numbers[GROUP_FETCH_MAX];
+
+	begin();
+	for (uint32_t i = 0; i < 3; i++)
+		pubsub_retention_set(topics(i), NULL, true);
+	number = publish_many(GROUP_PENDING_MAX + 64);
+	while (fetch_page(true))
+		continue;
+	assert_int_equal(received, GROUP_LISTED_MAX);
+	while (fetch_page(false))
+		continue;
+	assert_int_equal(received, GROUP_PENDING_MAX);
+	/* Alternating redelivery times make the item so long that it is stored in chunks. */
+	for (uint32_t i = 0; i < GROUP_PENDING_MAX / 2;) {
+		for (uint32_t k = 0; k < GROUP_FETCH_MAX; k++)
+			numbers[k] = number + 2 * i++;
+		CALL(0, 2, .numbers = numbers, .count = GROUP_FETCH_MAX, .retry = true);
+		await_ended(1);
+		assert_int_equal(call->status, 0);
+	}
+	assert_true(fetch_page(false) > 1);
+	assert_int_equal(memory->v[1].m.number, number + 2);
+	CALL(0, 0, .numbers = &number);
+	CALL(1, 0, .numbers = &number);
+	await_ended(2);
+	assert_int_equal(call[0].status, 0);
+	assert_int_equal(call[1].status, -EALREADY);
+}
+
+static void test_largest_group_is_stored_whole(void **state)
+{
+	struct buf item = buf_of(memory->item, sizeof(memory->item));
+	struct group *g = &memory[0].group, *back = &memory[1].group;
+
+	group_init(g, name(0));
+	g->next = UINT64_MAX;
+	for (uint64_t i = 1; i <= GROUP_PENDING_MAX; i++)
+		g->pending[g->n++] =
+			(struct group_pending){ i << 49, (i % 2 << 53) * 1000, (uint32_t)-i };
+	assert_int_equal(group_decode(back, group_serialize(g, &item)), 0);
+	assert_int_equal(back->n, g->n);
+	for (uint32_t i = 0; i < g->n; i++) {
+		assert_ptr_equal(group_lookup(back, g->pending[i].number), &back->pending[i]);
+		assert_int_equal(back->pending[i].until_us, g->pending[i].until_us);
+		assert_int_equal(back->pending[i].deliveries, g->pending[i].deliveries);
+	}
+}
+
 static void on_committed(struct txn_run *run)
 {
 	assert_int_equal(run->status, 0);
@@ -413,6 +516,9 @@ int main(void)
 		SCENARIO(test_calls_outlive_their_leader),
 		SCENARIO(test_idle_consumers_write_nothing),
 		SCENARIO(test_failed_round_delivers_nothing),
+		SCENARIO(test_postponed_messages_starve_none),
+		SCENARIO(test_backlog_of_pending_messages),
+		cmocka_unit_test(test_largest_group_is_stored_whole),
 		SCENARIO(test_transactions_take_turns),
 	};
 

@@ -28,8 +28,8 @@ struct wire_ring_peer;
 #define RING_FINGER_MAX 32
 /* Addresses to join through. */
 #define RING_SEEDS_MAX	16
-/* Feature level that this node reports. 1: values in chunks, anchored transactions. */
-#define RING_LEVEL	1
+/* Feature level of this node. 1: values in chunks, anchored transactions. 2: release 0.3.0. */
+#define RING_LEVEL	2
 /* Longest name of a grid, machine or rack, with its NUL. */
 #define RING_NAME_MAX	64
 

@@ -237,12 +237,32 @@ static const struct wire_field pubsub_cursor_fields[] = {
 		.offset = offsetof(struct wire_pubsub_cursor, owner),
 		.has = offsetof(struct wire_pubsub_cursor, has_owner),
 	},
+	[4] = {
+		.name = "packed",
+		.kind = WIRE_K_BYTES,
+		.max = 409600ULL,
+		.offset = offsetof(struct wire_pubsub_cursor, packed),
+		.has = offsetof(struct wire_pubsub_cursor, has_packed),
+	},
+	[5] = {
+		.name = "packed-count",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_pubsub_cursor, packed_count),
+		.has = offsetof(struct wire_pubsub_cursor, has_packed_count),
+	},
+	[6] = {
+		.name = "new-first",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_pubsub_cursor, new_first),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_pubsub_cursor_set = {
 	.name = "pubsub-cursor",
 	.fields = pubsub_cursor_fields,
-	.n = 4,
+	.n = 7,
 	.required = 0x1ULL,
 	.size = sizeof(struct wire_pubsub_cursor),
 };

@@ -180,6 +180,7 @@ static inline bool wire_pubsub_pending_list_next(const struct wire_pubsub_pendin
 
 #define WIRE_PUBSUB_CURSOR_PENDING_COUNT_MAX 1024
 #define WIRE_PUBSUB_CURSOR_OWNER_LEN_MAX     63
+#define WIRE_PUBSUB_CURSOR_PACKED_LEN_MAX    409600
 
 /**
  * struct wire_pubsub_cursor - Stored - how far a subscriber with a name has come in a
@@ -191,16 +192,30 @@ static inline bool wire_pubsub_pending_list_next(const struct wire_pubsub_pendin
  * @losses: Of a consumer group - how often retention removed unacknowledged messages
  * @owner: The user who created it. Releases before 0.3.0 omit it (at most 63 bytes,
  *   UTF-8)
+ * @packed: Of a consumer group with more than 1024 unacknowledged messages - three LEB128
+ *   numbers for each, newest first. They are the distance from the previous message, the
+ *   zigzag-encoded change of the redelivery time in milliseconds, and the deliveries. The
+ *   attribute pending then has one entry with back 0, so that release 0.2.0 refuses the
+ *   group instead of dropping them (at most 409600 bytes)
+ * @packed_count: The number of messages in packed
+ * @new_first: Of a consumer group - the next fetch prefers new messages to overdue ones
  * @has_losses: is @losses there?
  * @has_owner: is @owner there?
+ * @has_packed: is @packed there?
+ * @has_packed_count: is @packed_count there?
  */
 struct wire_pubsub_cursor {
 	uint64_t next;
 	struct wire_pubsub_pending_list pending;
 	uint64_t losses;
 	struct bytes owner;
+	struct bytes packed;
+	uint32_t packed_count;
+	bool new_first;
 	bool has_losses;
 	bool has_owner;
+	bool has_packed;
+	bool has_packed_count;
 };
 
 extern const struct wire_set wire_pubsub_cursor_set;
