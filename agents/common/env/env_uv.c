@@ -101,10 +101,23 @@ static uint64_t op_random(struct env *env)
 	return v;
 }
 
+/* Each waiting request of a client has a timer, and only memory limits those. */
+static void timers_grow(struct timers *t)
+{
+	struct timers_entry *heap = realloc(t->heap, (2 * (size_t)t->limit + 1) * sizeof(*heap));
+
+	if (!heap)
+		return;
+	t->heap = heap;
+	t->limit *= 2;
+}
+
 static void op_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
 {
 	uint64_t now = op_now(env);
 
+	if (env_of(env)->timers.count == env_of(env)->timers.limit)
+		timers_grow(&env_of(env)->timers);
 	timers_set(&env_of(env)->timers, timer,
 		   delay_ns > UINT64_MAX - now ? UINT64_MAX : now + delay_ns);
 }
