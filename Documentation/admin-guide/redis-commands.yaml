@@ -67,6 +67,6 @@ differences:
     ``commandstats`` has the time from the start of a command to its reply, does not separate
     subcommands, and omits the commands of scripts.
   function: Only ``LIST`` and ``FLUSH``. No library can be loaded.
-  client: No ``PAUSE`` or ``TRACKING``.
+  client: No ``PAUSE``.
   flushdb flushall: Atomic only inside ``MULTI``.
   swapdb: Limited to the size of a transaction.

@@ -23,6 +23,7 @@ definitions:
     type: const
     value: 512
     doc: Greatest number of nodes that are told of what is published in a topic.
+  - { name: pubsub-label-len, type: const, value: 8192, doc: "Greatest length of a stored name of an alias, in bytes." }
 
 attribute-sets:
   - name: pubsub-member
@@ -48,6 +49,14 @@ attribute-sets:
         type: binary
         max-len: pubsub-topic-len
         doc: Of the list of patterns - topics that they want.
+      - name: session
+        type: u64
+        doc: >-
+          Incarnation of the node. The entry of a topic that has it is valid only while the list of
+          patterns has an entry of the node with this number and without a pattern.
+      - name: covers
+        type: u32
+        doc: The pattern stands for this many patterns, which the node matches itself.
   - name: pubsub-topic
     doc: >-
       Stored - a topic. Messages are numbered without gaps; a topic that is made
@@ -76,7 +85,7 @@ attribute-sets:
       - name: since
         type: u64
         required: true
-        doc: No message that is kept is older than this hybrid time, in microseconds.
+        doc: No message that is kept is older than this hybrid time, in microseconds. An empty topic is kept until then.
   - name: pubsub-members
     doc: Stored - the nodes with subscribers of a topic, or of patterns.
     attributes:
@@ -86,6 +95,7 @@ attribute-sets:
         max-count: pubsub-nodes
         nested-attributes: pubsub-member
         doc: The nodes.
+      - { name: label, type: binary, max-len: pubsub-label-len, doc: "If the topic is an alias, the name that it stands for." }
   - name: pubsub-batch
     doc: >-
       Stored - messages that were published together, under the number of the
@@ -172,3 +182,15 @@ messages:
         max-count: pubsub-nodes
         nested-attributes: node
         doc: Nodes that the receiver is to tell.
+      - { name: stamp, type: u64, doc: "Commit time. Releases before 0.3.0 omit it." }
+  - name: pubsub-count
+    doc: To a node whose listed pattern stands for others. Requests the number of those subscriptions that match.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
+      - { name: op, type: u64, required: true, doc: Returned in the response. }
+      - { name: topic, type: binary, max-len: pubsub-topic-len, required: true, doc: Topic. }
+  - name: pubsub-counted
+    doc: The response.
+    attributes:
+      - { name: op, type: u64, required: true, doc: From the request. }
+      - { name: count, type: u32, required: true, doc: Subscriptions. }

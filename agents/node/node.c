@@ -9,6 +9,7 @@
 #include <common/base/mutant.h>
 #include <common/suspect/suspect.h>
 #include <kv/replica/repair/repair.h>
+#include <kv/api/changes.h>
 #include <kv/gc/retention.h>
 #include <kv/api/node_txn.h>
 #include <kv/runner/runner.h>
@@ -141,9 +142,10 @@ static struct pubsub_config pubsub_config_fill(const struct node_config *cfg)
 		.outboxes_max = ops < 16     ? 4 :
 				ops / 4 < 32 ? ops / 4 :
 					       32,
-		.posts_max = ops * 64,
-		.feeds_max = ops * 32,
-		.reads_max = ops * 32,
+		.memory = dht_config_fill(cfg).heap_bytes / 2,
+		.discard = cfg->discard,
+		.leases_max = ops < OPS_MAX ? ops * 2 : OPS_MAX * 2,
+		.quiet_max = ops < OPS_MAX ? ops * 32 : ops * 512,
 		.cursors_max = ops < 16 ? 8 : ops / 2,
 		.ranges_max = 1 + topic_ranges(ops),
 		.keep = cfg->keep_messages ? cfg->keep_messages : PUBSUB_KEEP_MESSAGES,
@@ -211,6 +213,7 @@ static void node_dispatch(struct node *node, const struct env_peer *from,
 		witness_received(node->witness, from);
 	else if (!suspect_recv(&node->suspect, from, h) && !pubsub_recv(node->pubsub, from, h) &&
 		 !gc_recv(node->gc, from, h) && !hot_recv(node->hot, from, h) &&
+		 !dht_changes_recv(node->dht, from, h) &&
 		 !(node->frontend && node->frontend(node->frontend_ctx, from, h)))
 		node->unknown++;
 }
@@ -707,6 +710,7 @@ static void pubsub_counters_show(const struct pubsub_counters *c, node_counter_f
 	SHOW("pubsub_heard", c->heard);
 	SHOW("pubsub_delivered", c->delivered);
 	SHOW("pubsub_loose", c->loose);
+	SHOW("pubsub_reordered", c->reordered);
 	SHOW("pubsub_missed", c->missed);
 	SHOW("pubsub_lost", c->lost);
 	SHOW("pubsub_queued", c->queued);

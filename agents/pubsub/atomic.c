@@ -132,7 +132,7 @@ static void committed(struct txn_run *run)
 	}
 	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		if (a->verb == PUBSUB_PUBLISH && !run->repeated)
-			pubsub_announce(t->priv.p, &a->staged);
+			pubsub_announce(t->priv.p, &a->staged, run->version.counter);
 	}
 	t->run->repeated = run->repeated;
 	t->run->version = run->version;

@@ -79,9 +79,18 @@ static void change_attempt(void *ctx)
 		change_stall(c);
 }
 
+void change_init(struct change *c, struct pubsub *p, void (*begin)(struct change *c),
+		 void (*end)(struct change *c, int status), void *ctx)
+{
+	c->p = p;
+	c->begin = begin;
+	c->end = end;
+	c->ctx = ctx;
+}
+
 void change_start(struct change *c)
 {
-	xassert(!c->active && c->begin && c->got && c->end);
+	xassert(!c->active && c->begin && c->end);
 	c->active = true;
 	c->retry = (struct txn_retry){ .own = true };
 	txn_retry_init(&c->retry, c->p->home.env, c);
@@ -140,39 +149,83 @@ static void committed(struct txn_commit *commit)
 		change_over(c, -ECANCELED);
 }
 
-static void write_done(struct txn_step *step)
+static void step_done(struct txn_step *step);
+
+static void steps_start(struct change *c)
+{
+	struct change_steps *s = &c->steps;
+
+	for (; s->started < s->n; s->started++) {
+		s->step[s->started].done = step_done;
+		s->step[s->started].ctx = c;
+		if (txn_do(c->txn, &s->step[s->started]))
+			break;
+	}
+	if (s->ended == s->n)
+		s->then(c);
+	else if (s->ended == s->started)
+		change_stall(c);
+}
+
+static void step_done(struct txn_step *step)
 {
 	struct change *c = step->ctx;
+	struct change_steps *s = &c->steps;
+	int err = step->status;
 
-	xassert(c->txn && c->left);
-	if (step->status) {
-		change_give_up(c, step->status);
-		return;
-	}
-	if (--c->left)
-		return;
+	s->ended++;
+	if (step->kind == TXN_READ && (!err || err == -ENOENT))
+		err = s->each(c, (uint32_t)(step - s->step), err ? NULL : &step->result);
+	if (err)
+		change_give_up(c, err);
+	else
+		steps_start(c);
+}
+
+void change_steps(struct change *c, struct txn_step *step, uint32_t n, change_each_fn each,
+		  void (*then)(struct change *c))
+{
+	c->steps = (struct change_steps){ .step = step, .n = n, .each = each, .then = then };
+	steps_start(c);
+}
+
+static void commit_start(struct change *c)
+{
 	c->commit = (struct txn_commit){ .done = committed, .ctx = c };
 	xassert(!txn_commit(c->txn, &c->commit));
+}
+
+void change_commit_steps(struct change *c, struct txn_step *step, uint32_t n)
+{
+	if (n)
+		change_steps(c, step, n, NULL, commit_start);
+	else
+		change_give_up(c, 0);
+}
+
+struct txn_step change_step(struct bytes key, struct bytes value)
+{
+	return (struct txn_step){ .kind = value.data ? TXN_WRITE : TXN_DELETE,
+				  .key = key,
+				  .value = value };
+}
+
+bool change_fits(uint32_t topics, size_t names_len)
+{
+	const size_t key_cost = BATCH_KEY_EXTRA + 16;
+
+	return topics <= CHANGE_TOPICS_MAX &&
+	       2 * (topics * key_cost + names_len) <= TXN_SMALL_KEY_BYTES;
 }
 
 void change_write(struct change *c, struct bytes key, struct bytes value)
 {
 	xassert(c->n < CHANGE_KEYS);
-	c->write[c->n++] = (struct txn_step){ .done = write_done,
-					      .ctx = c,
-					      .kind = value.data ? TXN_WRITE : TXN_DELETE,
-					      .key = key,
-					      .value = value };
+	c->write[c->n++] = change_step(key, value);
 }
 
 void change_commit(struct change *c)
 {
 	xassert(c->txn && c->n);
-	c->left = c->n;
-	for (uint32_t i = 0; i < c->n; i++) {
-		if (!txn_do(c->txn, &c->write[i]))
-			continue;
-		change_stall(c);
-		return;
-	}
+	change_commit_steps(c, c->write, c->n);
 }

@@ -4,61 +4,47 @@
  * publishes tells a few, each with a part of the others to pass it on to. So no
  * node sends more than NEWS_FAN times, whatever number of nodes there are.
  */
-#include <pubsub/pubsub_priv.h>
+#include <pubsub/feed/feed.h>
 
 #include <common/net/resp/resp.h>
-#include <pubsub/staged.h>
 
-#define LEASE_US (LEASE_NS / 1000)
-
-/* Is it what this node has said of a feed? */
-static bool is_own(const struct pubsub *p, const struct wire_pubsub_member *m,
-		   const struct pubsub_feed *feed)
+bool member_is_own(const struct pubsub *p, const struct wire_pubsub_member *m)
 {
-	return xos_id_eq(&m->id, &p->home.link->self.id) &&
-	       (!feed->pattern || bytes_eq(m->pattern, name_bytes(&feed->name)));
+	return xos_id_eq(&m->id, &p->home.link->self.id);
 }
 
-int members_make(struct pubsub *p, struct bytes old, const struct pubsub_feed *feed, uint32_t count,
-		 struct buf *out, bool *changed)
+int members_others(struct pubsub *p, struct bytes stored, struct wire_pubsub_members *list,
+		   struct wire_pubsub_member *own)
 {
 	uint64_t now = txn_now(p->home.txns);
-	struct wire_pubsub_members list;
 	struct wire_pubsub_member m;
-	uint32_t n = 0, had = 0;
+	uint32_t n = 0;
 	size_t pos = 0;
 
-	if (wire_set_decode(&wire_pubsub_members_set, old, &list))
+	*own = (struct wire_pubsub_member){ 0 };
+	if (wire_set_decode(&wire_pubsub_members_set, stored, list))
 		return -EBADMSG;
-	while (wire_pubsub_member_list_next(&list.members, &pos, &m)) {
-		if (is_own(p, &m, feed))
-			had = m.count;
+	while (wire_pubsub_member_list_next(&list->members, &pos, &m)) {
+		if (member_is_own(p, &m))
+			*own = m;
 		else if (m.until > now && n < WIRE_PUBSUB_NODES)
 			p->member[n++] = m;
 	}
-	if (count && n == WIRE_PUBSUB_NODES) {
-		p->count.unlisted++;
-		/* Who follows a topic and is not told looks for itself. */
-		if (feed->pattern)
-			return -EUSERS;
-		count = had;
-	} else if (count) {
-		p->member[n] = (struct wire_pubsub_member){
-			.id = p->home.link->self.id,
-			.addr = p->home.link->self.addr,
-			.until = now + LEASE_US,
-			.count = count,
-			.has_pattern = feed->pattern,
-		};
-		if (feed->pattern)
-			p->member[n].pattern = name_bytes(&feed->name);
-		n++;
-	}
-	*changed = had != count;
-	list = (struct wire_pubsub_members){ .members = { .v = p->member, .n = n } };
-	if (wire_set_encode(&wire_pubsub_members_set, &list, out))
-		return -EUSERS;
-	return (int)n;
+	list->members = (struct wire_pubsub_member_list){ .v = p->member, .n = n };
+	return 0;
+}
+
+struct wire_pubsub_member *members_add_own(struct pubsub *p, struct wire_pubsub_members *list,
+					   uint32_t count, uint64_t lease_ns)
+{
+	xassert(list->members.n < WIRE_PUBSUB_NODES);
+	p->member[list->members.n] =
+		(struct wire_pubsub_member){ .id = p->home.link->self.id,
+					     .addr = p->home.link->self.addr,
+					     .until = txn_now(p->home.txns) + lease_ns / 1000,
+					     .count = count,
+					     .session = p->session };
+	return &p->member[list->members.n++];
 }
 
 uint64_t members_until(struct bytes list)
@@ -107,82 +93,119 @@ static uint32_t told_add(struct pubsub *p, uint32_t n, const struct wire_pubsub_
 	return n + 1;
 }
 
-/* This node knows of its own subscribers before the list does. */
-static uint32_t member_count(struct pubsub *p, const struct wire_pubsub_member *m,
-			     struct bytes topic)
+/* For its first LEASE_NS an entry needs no session, which a cached list may not have yet. */
+static bool member_is_live(struct pubsub *p, const struct wire_pubsub_member *m,
+			   const struct wire_pubsub_members *patterns)
 {
-	if (!xos_id_eq(&m->id, &p->home.link->self.id))
-		return m->count;
-	return feed_subscribers(p, m->has_pattern ? m->pattern : topic, m->has_pattern);
-}
-
-uint32_t members_find(struct pubsub *p, struct bytes topic, struct bytes members,
-		      struct bytes patterns, uint32_t *nodes)
-{
-	struct bytes lists[] = { members, patterns };
 	uint64_t now = txn_now(p->home.txns);
-	struct wire_pubsub_members all;
-	struct wire_pubsub_member m;
-	uint32_t n = 0, subs = 0;
+	struct wire_pubsub_member s;
+	size_t pos = 0;
 
-	for (int i = 0; i < (pubsub_is_exact(topic) ? 1 : 2); i++) {
-		size_t pos = 0;
-
-		if (wire_set_decode(&wire_pubsub_members_set, lists[i], &all))
-			continue;
-		while (wire_pubsub_member_list_next(&all.members, &pos, &m)) {
-			if (m.until <= now || (i && !resp_glob(m.pattern, topic)))
-				continue;
-			subs += member_count(p, &m, topic);
-			n = told_add(p, n, &m);
-		}
-	}
-	*nodes = n;
-	return subs;
-}
-
-uint32_t pubsub_subscribers(struct pubsub *p, struct bytes topic, struct bytes members,
-			    struct bytes patterns)
-{
-	uint32_t nodes;
-
-	return members_find(p, topic, members, patterns, &nodes);
-}
-
-bool pubsub_pattern_next(struct pubsub *p, struct bytes patterns, size_t *pos,
-			 struct bytes *pattern)
-{
-	struct wire_pubsub_members all;
-	struct wire_pubsub_member m;
-
-	if (wire_set_decode(&wire_pubsub_members_set, patterns, &all))
+	if (m->until <= now)
 		return false;
-	while (wire_pubsub_member_list_next(&all.members, pos, &m)) {
-		*pattern = m.pattern;
-		if (m.until > txn_now(p->home.txns) && member_count(p, &m, m.pattern))
-			return true;
+	if (!m->has_session || m->until - now > (LONG_LEASE_NS - LEASE_NS) / 1000)
+		return true;
+	/* An older release that rewrites the list drops the number of the session. */
+	while (wire_pubsub_member_list_next(&patterns->members, &pos, &s)) {
+		if (!s.has_pattern && xos_id_eq(&s.id, &m->id))
+			return s.until > now && (!s.has_session || s.session == m->session);
 	}
 	return false;
 }
 
-void members_send(struct pubsub *p, struct bytes topic, struct bytes batch, uint32_t nodes)
+bool member_matches(struct pubsub *p, const struct wire_pubsub_member *m, struct bytes topic,
+		    struct bytes name)
 {
-	struct wire_pubsub_news news = { .grid = ring_grid(p->home.ring), .topic = topic };
-
-	xassert(!wire_set_decode(&wire_pubsub_batch_set, batch, &news.batch));
-	/* A value in chunks does not fit in a notification. */
-	if (batch.len > DHT_INLINE_MAX)
-		news.batch.messages = (struct wire_bytes_list){ 0 };
-	p->count.told += nodes;
-	news_send(p, &news, p->told, nodes);
+	return m->has_pattern && pubsub_patterns_apply(topic) && resp_glob(m->pattern, name) &&
+	       m->until > txn_now(p->home.txns);
 }
 
-uint32_t members_tell(struct pubsub *p, const struct outbox *o)
+/* This node knows of its own subscribers before the list does. */
+static uint32_t member_count(struct pubsub *p, const struct wire_pubsub_member *m,
+			     struct bytes name)
 {
-	struct bytes topic = name_bytes(&o->topic);
-	uint32_t nodes, subs = members_find(p, topic, bytes_of(o->members, o->members_len),
-					    bytes_of(p->list, p->list_len), &nodes);
+	const struct pubsub_feed *f;
 
-	members_send(p, topic, bytes_of(o->batch, o->batch_len), nodes);
-	return subs;
+	if (!member_is_own(p, m))
+		return m->count;
+	if (m->has_covers)
+		return patterns_count(p, name);
+	f = feed_find(p, m->has_pattern ? m->pattern : name, m->has_pattern);
+	/* It may be a cover whose mark an older release has dropped. */
+	if (!f && m->has_pattern)
+		return listing_covers(p) ? patterns_count(p, name) : 0;
+	return f ? f->subs_n : 0;
+}
+
+/* A damaged list counts as empty. */
+static struct wire_pubsub_members members_of(struct bytes stored)
+{
+	struct wire_pubsub_members list;
+
+	return wire_set_decode(&wire_pubsub_members_set, stored, &list) ?
+		       (struct wire_pubsub_members){ 0 } :
+		       list;
+}
+
+void members_find(struct pubsub *p, struct audience *a)
+{
+	struct wire_pubsub_members members = members_of(a->members),
+				   patterns = members_of(a->patterns);
+	struct wire_pubsub_member m;
+
+	for (size_t pos = 0; wire_pubsub_member_list_next(&members.members, &pos, &m);) {
+		if (!member_is_live(p, &m, &patterns))
+			continue;
+		a->subscribers += member_count(p, &m, a->topic);
+		a->nodes = told_add(p, a->nodes, &m);
+	}
+	for (size_t pos = 0;
+	     a->name.data && wire_pubsub_member_list_next(&patterns.members, &pos, &m);) {
+		if (!member_matches(p, &m, a->topic, a->name))
+			continue;
+		a->subscribers += member_count(p, &m, a->name);
+		a->nodes = told_add(p, a->nodes, &m);
+	}
+}
+
+uint32_t pubsub_subscribers(struct pubsub *p, struct bytes topic, struct bytes name,
+			    struct bytes members, struct bytes patterns)
+{
+	struct audience a = {
+		.topic = topic, .name = name, .members = members, .patterns = patterns
+	};
+
+	members_find(p, &a);
+	return a.subscribers;
+}
+
+uint32_t pubsub_pattern_next(struct pubsub *p, struct bytes patterns, size_t *pos,
+			     struct bytes *pattern)
+{
+	struct wire_pubsub_members all = members_of(patterns);
+	struct wire_pubsub_member m;
+
+	while (wire_pubsub_member_list_next(&all.members, pos, &m)) {
+		uint32_t n = m.has_covers ? m.covers : 1;
+
+		if (member_is_own(p, &m))
+			n = m.has_covers ? listing_covers(p) : !!feed_find(p, m.pattern, true);
+		*pattern = m.pattern;
+		if (n && m.has_pattern && m.until > txn_now(p->home.txns))
+			return n;
+	}
+	return 0;
+}
+
+void members_send(struct pubsub *p, const struct audience *a, const struct wire_pubsub_batch *batch,
+		  uint64_t stamp)
+{
+	struct wire_pubsub_news news = { .grid = ring_grid(p->home.ring),
+					 .topic = a->topic,
+					 .batch = *batch,
+					 .stamp = stamp,
+					 .has_stamp = true };
+
+	p->count.told += a->nodes;
+	news_send(p, &news, p->told, a->nodes);
 }

@@ -1,97 +1,77 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * From a client to the grid, and to the nodes that have subscribers. Messages of
- * one topic that have come together are stored by one transaction.
+ * Groups messages into transactions, and stores them. Messages share a transaction if they share a
+ * topic or a sender. Each topic and each sender is in at most one transaction at a time, which
+ * keeps the order of both.
  */
-#include <pubsub/pubsub_priv.h>
+#include <pubsub/outbox.h>
 
-/* What a message takes in a batch besides its bytes; what the batch takes. */
-#define MESSAGE_COST 8
-#define BATCH_COST   64
+/* Waiting messages that are examined at once. */
+#define SCAN_MAX 16384
 
-static void outbox_go(struct outbox *o);
-
-/* --- messages ------------------------------------------------------------------------ */
-
-static void post_end(struct pubsub *p, struct pubsub_post *post, int status, uint32_t receivers)
+static struct topic_slot *slot_of(struct publisher *all, const struct pubsub_post *post)
 {
-	cds_list_del(&post->node);
-	post->node.next = NULL;
-	p->posts_n--;
-	p->count.published += !status;
-	p->count.failed += !!status;
-	post->status = status;
-	post->receivers = receivers;
-	post->done(post);
+	return &all->topic[post->hash % PUBLISH_SLOTS];
 }
 
-/* Those that were taken along are over; what their callers publish now comes behind. */
-static void outbox_end(struct outbox *o, int status, uint32_t receivers)
+static struct lane *sender_lane(struct publisher *all, const struct pubsub_post *post)
 {
-	while (o->taken) {
-		o->taken--;
-		post_end(o->p, cds_list_first_entry(&o->posts, struct pubsub_post, node), status,
-			 receivers);
-	}
-	outbox_go(o);
+	return post->sender ? &all->sender[post->sender % PUBLISH_SLOTS] :
+			      &slot_of(all, post)->lane;
 }
 
-/* Also those that no attempt had come to take: the next one would not fare better. */
-static void outbox_fail(struct outbox *o, int status)
+static void dispatch_soon(struct pubsub *p)
 {
-	struct pubsub_post *post;
-
-	if (status) {
-		o->taken = 0;
-		cds_list_for_each_entry(post, &o->posts, node)
-			o->taken++;
-	}
-	outbox_end(o, status, 0);
+	if (!env_timer_armed(&p->publisher->timer) && !cds_list_empty(&p->publisher->waiting))
+		env_timer_set(p->home.env, &p->publisher->timer, 0);
 }
 
-/* --- storing ------------------------------------------------------------------------- */
-
-static void outbox_begin(struct change *c)
+/* The next attempt would fare no better, and would overtake a message whose outcome is open. */
+static void followers_take(struct outbox *o)
 {
-	struct outbox *o = c->ctx;
+	struct publisher *all = o->change.p->publisher;
+	struct pubsub_post *post, *next;
 
-	if (MUTANT(pubsub_number_reused) && o->head.next) {
-		struct buf text = buf_of(o->text, sizeof(o->text));
+	cds_list_for_each_entry_safe(post, next, &all->waiting, node) {
+		const struct lane *topic = &slot_of(all, post)->lane,
+				  *sender = sender_lane(all, post);
 
-		xassert(!wire_set_encode(&wire_pubsub_topic_set, &o->head, &text));
-		c->got(c, 0, buf_bytes(&text));
-		return;
+		if ((topic->owner == o && topic->id == post->hash) ||
+		    (sender->owner == o && sender->id == post->sender)) {
+			cds_list_del(&post->node);
+			cds_list_add_tail(&post->node, &o->posts);
+		}
 	}
-	change_read(c, 't', name_bytes(&o->topic), bytes_of(NULL, 0));
+}
+
+void outbox_end(struct outbox *o, int status)
+{
+	struct pubsub *p = o->change.p;
+
+	if (status)
+		followers_take(o);
+	while (!cds_list_empty(&o->posts)) {
+		struct pubsub_post *post =
+			cds_list_first_entry(&o->posts, struct pubsub_post, node);
+
+		pubsub_publish_stop(p, post);
+		p->count.published += !status;
+		p->count.failed += !!status;
+		post->status = status;
+		post->receivers = status ? 0 : slot_of(p->publisher, post)->part->receivers;
+		post->done(post);
+	}
+	while (o->lanes_n)
+		o->lane[--o->lanes_n]->owner = NULL;
+	o->state = OUTBOX_FREE;
+	p->publisher->busy--;
+	dispatch_soon(p);
 }
 
 bool batch_fits(uint32_t messages, size_t bytes)
 {
 	return messages <= WIRE_PUBSUB_BATCH &&
 	       BATCH_COST + messages * MESSAGE_COST + bytes <= DHT_INLINE_MAX;
-}
-
-/* Encode as many as fit. Returns their bytes. */
-static size_t take_posts(struct outbox *o, uint64_t now)
-{
-	struct wire_pubsub_batch b = { .first = o->head.next, .time = now };
-	struct buf out = buf_of(o->batch, sizeof(o->batch));
-	struct bytes v[WIRE_PUBSUB_BATCH];
-	struct pubsub_post *post;
-	size_t bytes = 0;
-
-	o->taken = 0;
-	cds_list_for_each_entry(post, &o->posts, node) {
-		if (!batch_fits(o->taken + 1, bytes + post->data.len))
-			break;
-		post->number = o->head.next + o->taken;
-		bytes += post->data.len;
-		v[o->taken++] = post->data;
-	}
-	b.messages = (struct wire_bytes_list){ .v = v, .n = o->taken };
-	xassert(!wire_set_encode(&wire_pubsub_batch_set, &b, &out));
-	o->batch_len = out.len;
-	return bytes;
 }
 
 int topic_open(struct pubsub *p, uint64_t now, const struct bytes *stored,
@@ -110,241 +90,205 @@ int topic_open(struct pubsub *p, uint64_t now, const struct bytes *stored,
 	return 0;
 }
 
-static void outbox_got(struct change *c, int status, struct bytes value)
+static int head_read(struct change *c, uint32_t i, const struct bytes *stored)
+{
+	struct part *t = &((struct outbox *)c->ctx)->part[i];
+	uint64_t last = t->head.next;
+	int err = topic_open(c->p, txn_now(c->p->home.txns), stored, &t->head);
+
+	if (MUTANT(pubsub_number_reused) && last)
+		t->head.next = last;
+	return err;
+}
+
+/* Number the messages of a topic, and encode them in @mem. Return: false if all were stopped. */
+static bool part_encode(struct outbox *o, struct part *t, struct buf *mem)
+{
+	struct bytes v[WIRE_PUBSUB_BATCH];
+	struct wire_pubsub_batch b = { .first = t->head.next,
+				       .time = t->head.time,
+				       .messages.v = v };
+	struct pubsub_post *post;
+
+	cds_list_for_each_entry(post, &o->posts, node) {
+		if (slot_of(o->change.p->publisher, post) != t->slot)
+			continue;
+		post->number = t->head.next++;
+		t->head.bytes += post->data.len;
+		v[b.messages.n++] = post->data;
+	}
+	t->batch = pubsub_encode(&wire_pubsub_batch_set, &b, mem);
+	return b.messages.n;
+}
+
+static void batches_write(struct change *c)
 {
 	struct outbox *o = c->ctx;
-	struct buf text = buf_of(o->text, sizeof(o->text));
-	struct wire_pubsub_topic *head = &o->head;
+	struct buf mem = buf_of(o->mem, sizeof(o->mem));
+	struct pubsub_post *post;
+	uint32_t n = 0;
 
-	if (topic_open(o->p, txn_now(o->p->home.txns), status ? NULL : &value, head)) {
-		change_give_up(c, -EBADMSG);
-		return;
-	}
-	head->bytes += take_posts(o, head->time);
-	if (!o->taken) {
-		change_give_up(c, 0);
-		return;
-	}
-	head->next += o->taken;
-	xassert(!wire_set_encode(&wire_pubsub_topic_set, head, &text));
-	change_write(c, pubsub_key(change_key(c), 't', name_bytes(&o->topic), bytes_of(NULL, 0)),
-		     buf_bytes(&text));
-	change_write(c, key_batch(change_key(c), name_bytes(&o->topic), head->next - 1),
-		     bytes_of(o->batch, o->batch_len));
-	change_commit(c);
-}
-
-/* --- telling ------------------------------------------------------------------------- */
-
-static void list_read(struct dht_op *op)
-{
-	struct pubsub *p = op->ctx;
-
-	p->list_reading = false;
-	if (!op->status || op->status == -ENOENT) {
-		p->list_len = op->status ? 0 : op->value.len;
-		if (p->list_len)
-			memcpy(p->list, op->value.data, p->list_len);
-		p->list_ns = p->list_began_ns;
-	}
-	for (uint32_t i = 0; i < p->cfg.outboxes_max; i++) {
-		struct outbox *o = &p->outbox[i];
-
-		if (!o->waits)
+	o->messages = 0;
+	cds_list_for_each_entry(post, &o->posts, node)
+		o->order[o->messages++] = slot_of(c->p->publisher, post)->part;
+	for (struct part *t = o->part; t < o->part + o->parts; t++) {
+		if (!part_encode(o, t, &mem))
 			continue;
-		o->waits = false;
-		outbox_end(o, 0, members_tell(p, o));
+		o->step[n++] = change_step(t->head_key,
+					   pubsub_encode(&wire_pubsub_topic_set, &t->head, &mem));
+		o->step[n++] = change_step(key_batch(t->key_mem, part_topic(t), t->head.next - 1),
+					   t->batch);
 	}
+	change_commit_steps(c, o->step, n);
 }
 
-/* Who publishes knows the patterns as they were lately; see chore.c for the other side. */
-static bool list_is_fresh(struct pubsub *p)
+static void attempt_begin(struct change *c)
 {
-	uint64_t now = env_now(p->home.env);
+	struct outbox *o = c->ctx;
 
-	if (p->list_ns && now - p->list_ns < PATTERNS_NS)
-		return true;
-	if (p->list_reading)
-		return false;
-	p->list_op =
-		(struct dht_op){ .done = list_read, .ctx = p, .kind = DHT_GET, .key = p->list_key };
-	p->list_reading = true;
-	dht_op_start(p->home.dht, &p->list_op);
-	p->list_began_ns = now;
-	return false;
-}
-
-static void outbox_tell(struct outbox *o)
-{
-	if (list_is_fresh(o->p))
-		outbox_end(o, 0, members_tell(o->p, o));
-	else
-		o->waits = true;
-}
-
-static void members_read(struct dht_op *op)
-{
-	struct outbox *o = op->ctx;
-
-	if (!op->status || op->status == -ENOENT) {
-		o->members_len = op->status ? 0 : op->value.len;
-		if (o->members_len)
-			memcpy(o->members, op->value.data, o->members_len);
-		o->members_of = o->head.changes;
-		o->members_until = members_until(bytes_of(o->members, o->members_len));
-	}
-	outbox_tell(o);
+	for (uint32_t i = 0; i < o->parts; i++)
+		o->step[i] = (struct txn_step){ .kind = TXN_READ, .key = o->part[i].head_key };
+	change_steps(c, o->step, o->parts, head_read, batches_write);
 }
 
 static void outbox_stored(struct change *c, int status)
 {
 	struct outbox *o = c->ctx;
-	struct pubsub *p = o->p;
 
-	if (status || !o->taken) {
-		outbox_fail(o, status);
+	if (status || !o->messages) {
+		outbox_end(o, status);
 		return;
 	}
-	p->count.batches++;
-	if (topic_is_full(p, &o->head))
-		topic_trim(p, name_bytes(&o->topic));
-	if (o->members_of == o->head.changes && o->members_until > txn_now(p->home.txns)) {
-		outbox_tell(o);
-		return;
+	c->p->count.batches++;
+	for (struct part *t = o->part; t < o->part + o->parts; t++) {
+		if (topic_is_full(c->p, &t->head))
+			topic_trim(c->p, part_topic(t));
 	}
-	o->op = (struct dht_op){ .done = members_read, .ctx = o, .kind = DHT_GET };
-	o->op.key = pubsub_key(o->key, 'm', name_bytes(&o->topic), bytes_of(NULL, 0));
-	dht_op_start(p->home.dht, &o->op);
+	outbox_announce(o);
 }
 
-/* --- outboxes ------------------------------------------------------------------------ */
-
-static void outbox_use(struct outbox *o, struct bytes topic)
+static struct outbox *outbox_open(struct pubsub *p)
 {
-	xassert(!o->busy && cds_list_empty(&o->posts));
-	if (bytes_eq(name_bytes(&o->topic), topic))
+	struct outbox *o = p->publisher->outbox;
+
+	if (p->publisher->busy == p->cfg.outboxes_max)
+		return NULL;
+	while (o->state != OUTBOX_FREE)
+		o++;
+	p->publisher->busy++;
+	o->state = OUTBOX_FILLING;
+	o->opened_ns = env_now(p->home.env);
+	o->parts = o->messages = 0;
+	o->bytes = o->names_len = 0;
+	CDS_INIT_LIST_HEAD(&o->posts);
+	change_init(&o->change, p, attempt_begin, outbox_stored, o);
+	return o;
+}
+
+static void lane_take(struct outbox *o, struct lane *lane, uint64_t id)
+{
+	if (lane->owner)
 		return;
-	name_set(&o->topic, topic);
-	o->members_of = 0;
-	o->head.next = 0;
-	o->members_len = 0;
+	lane->owner = o;
+	lane->id = id;
+	o->lane[o->lanes_n++] = lane;
 }
 
-/* The outbox of a topic, or one that nobody needs; NULL: all are in use. */
-static struct outbox *outbox_find(struct pubsub *p, struct bytes topic)
+static bool part_add(struct outbox *o, struct topic_slot *slot, const struct pubsub_post *post)
 {
-	struct outbox *idle = NULL;
+	struct part *t = o->part + o->parts;
 
-	for (uint32_t i = 0; i < p->cfg.outboxes_max; i++) {
-		struct outbox *o = &p->outbox[i];
-
-		if (bytes_eq(name_bytes(&o->topic), topic))
-			return o;
-		if (!o->busy && (!idle || o->used_ns < idle->used_ns))
-			idle = o;
-	}
-	return idle;
+	if (slot->lane.owner)
+		return bytes_eq(part_topic(slot->part), post->topic);
+	if (!change_fits(o->parts + 1, o->names_len + post->topic.len))
+		return false;
+	o->parts++;
+	o->names_len += post->topic.len;
+	t->outbox = o;
+	t->slot = slot;
+	t->head_key = pubsub_key(t->head_key_mem, 't', post->topic, bytes_of(NULL, 0));
+	slot->part = t;
+	if (slot->lane.id != post->hash)
+		slot_clear(o->change.p, slot);
+	lane_take(o, &slot->lane, post->hash);
+	return true;
 }
 
-static void outbox_start(struct outbox *o)
+/* Return: false if the message has to wait. */
+static bool post_assign(struct pubsub *p, struct pubsub_post *post)
 {
-	o->busy = true;
-	o->used_ns = env_now(o->p->home.env);
-	change_start(&o->change);
+	struct publisher *all = p->publisher;
+	struct topic_slot *slot = slot_of(all, post);
+	struct lane *sender = sender_lane(all, post);
+	struct outbox *o;
+
+	if (slot->lane.blocked == all->round || sender->blocked == all->round)
+		return false;
+	o = slot->lane.owner ?: sender->owner ?: outbox_open(p);
+	if (!o || o->state != OUTBOX_FILLING || (sender->owner && sender->owner != o) ||
+	    !batch_fits(o->messages + 1, o->bytes + post->data.len) || !part_add(o, slot, post))
+		return false;
+	lane_take(o, sender, post->sender);
+	o->messages++;
+	o->bytes += post->data.len;
+	cds_list_del(&post->node);
+	cds_list_add_tail(&post->node, &o->posts);
+	return true;
 }
 
-/* Move messages of one topic, in their order, from those that wait to an outbox. */
-static void outbox_refill(struct outbox *o)
+static void dispatch(void *ctx)
 {
+	struct pubsub *p = ctx;
+	struct publisher *all = p->publisher;
 	struct pubsub_post *post, *next;
-	struct pubsub *p = o->p;
+	uint32_t n = 0;
 
-	if (cds_list_empty(&p->waiting))
+	if (all->busy == p->cfg.outboxes_max)
 		return;
-	post = cds_list_first_entry(&p->waiting, struct pubsub_post, node);
-	outbox_use(o, post->topic);
-	cds_list_for_each_entry_safe(post, next, &p->waiting, node) {
-		if (!bytes_eq(post->topic, name_bytes(&o->topic)))
+	all->round++;
+	cds_list_for_each_entry_safe(post, next, &all->waiting, node) {
+		if (n++ == SCAN_MAX)
+			break;
+		if (post_assign(p, post))
 			continue;
-		cds_list_del(&post->node);
-		cds_list_add_tail(&post->node, &o->posts);
+		slot_of(all, post)->lane.blocked = all->round;
+		sender_lane(all, post)->blocked = all->round;
+	}
+	for (struct outbox *o = all->outbox; o < all->outbox + p->cfg.outboxes_max; o++) {
+		if (o->state != OUTBOX_FILLING)
+			continue;
+		o->state = OUTBOX_STORING;
+		change_start(&o->change);
 	}
 }
 
-/* What comes next for an outbox that has done its work. */
-static void outbox_go(struct outbox *o)
+size_t publisher_arena_size(const struct pubsub_config *cfg)
 {
-	o->busy = false;
-	if (cds_list_empty(&o->posts))
-		outbox_refill(o);
-	if (!cds_list_empty(&o->posts))
-		outbox_start(o);
+	return sizeof(struct publisher) + cfg->outboxes_max * sizeof(struct outbox);
 }
 
-void outboxes_init(struct pubsub *p, struct arena *arena)
+void publisher_init(struct pubsub *p, struct arena *arena)
 {
-	p->outbox = arena_alloc(arena, p->cfg.outboxes_max * sizeof(*p->outbox));
-	p->list_key = pubsub_key(p->list_mem, 'p', bytes_of(NULL, 0), bytes_of(NULL, 0));
-	CDS_INIT_LIST_HEAD(&p->waiting);
-	for (uint32_t i = 0; i < p->cfg.outboxes_max; i++) {
-		struct outbox *o = &p->outbox[i];
-
-		o->p = p;
-		/* The rest of it is zero, and costs no memory until it is used. */
-		o->change.p = p;
-		o->change.begin = outbox_begin;
-		o->change.got = outbox_got;
-		o->change.end = outbox_stored;
-		o->change.ctx = o;
-		CDS_INIT_LIST_HEAD(&o->posts);
-	}
+	p->publisher = arena_alloc(arena, publisher_arena_size(&p->cfg));
+	CDS_INIT_LIST_HEAD(&p->publisher->waiting);
+	p->publisher->timer = (struct env_timer){ .fire = dispatch, .ctx = p };
 }
 
 int pubsub_publish(struct pubsub *p, struct pubsub_post *post)
 {
-	struct outbox *o;
-
 	if (!post->topic.len)
 		return -EINVAL;
 	if (post->topic.len > PUBSUB_TOPIC_MAX || post->data.len > PUBSUB_MESSAGE_MAX)
 		return -EMSGSIZE;
-	if (p->posts_n == p->cfg.posts_max) {
-		p->count.refused++;
-		return -ENOBUFS;
-	}
-	p->posts_n++;
-	o = outbox_find(p, post->topic);
-	if (!o) {
-		cds_list_add_tail(&post->node, &p->waiting);
-		return 0;
-	}
-	if (!o->busy)
-		outbox_use(o, post->topic);
-	cds_list_add_tail(&post->node, &o->posts);
-	if (!o->busy)
-		outbox_start(o);
+	post->hash = pubsub_hash(p, post->topic);
+	cds_list_add_tail(&post->node, &p->publisher->waiting);
+	dispatch_soon(p);
 	return 0;
 }
 
 void pubsub_publish_stop(struct pubsub *p, struct pubsub_post *post)
 {
-	struct pubsub_post *other;
-
-	if (!post->node.next)
-		return;
-	for (uint32_t i = 0; i < p->cfg.outboxes_max; i++) {
-		struct outbox *o = &p->outbox[i];
-		uint32_t at = 0;
-
-		cds_list_for_each_entry(other, &o->posts, node) {
-			if (at++ >= o->taken)
-				break;
-			o->taken -= other == post;
-			if (other == post)
-				break;
-		}
-	}
-	cds_list_del(&post->node);
+	if (post->node.next)
+		cds_list_del(&post->node);
 	post->node.next = NULL;
-	p->posts_n--;
 }

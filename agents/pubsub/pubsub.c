@@ -1,18 +1,29 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <pubsub/pubsub_priv.h>
+#include <pubsub/feed/feed.h>
 
 #include <common/base/siphash.h>
+#include <pubsub/outbox.h>
+
+uint64_t pubsub_hash(const struct pubsub *p, struct bytes name)
+{
+	return siphash(p->hash_key, name.data, name.len);
+}
 
 uint32_t pubsub_bucket(const struct pubsub *p, struct bytes name)
 {
-	return siphash(p->hash_key, name.data, name.len) % BUCKETS;
+	return pubsub_hash(p, name) % BUCKETS;
+}
+
+void *subscriber_alloc(struct pubsub *p, size_t len)
+{
+	return slab_alloc_within(&p->memory, len, p->cfg.memory / 4 * 3);
 }
 
 size_t pubsub_arena_size(const struct pubsub_config *cfg)
 {
-	return sizeof(struct pubsub) + cfg->outboxes_max * sizeof(struct outbox) +
-	       cfg->feeds_max * (sizeof(struct pubsub_feed) + 16) +
-	       cfg->reads_max * (sizeof(struct reading) + 16) +
+	return sizeof(struct pubsub) + heap_arena_size(cfg->memory) + publisher_arena_size(cfg) +
+	       feeds_arena_size(cfg) + registrar_arena_size() + patterns_arena_size(cfg) +
+	       listing_arena_size() + inbox_arena_size() + poller_arena_size() +
 	       cfg->cursors_max * (sizeof(struct change) + 16) + 256;
 }
 
@@ -21,16 +32,21 @@ struct pubsub *pubsub_init(struct arena *arena, const struct pubsub_home *home,
 {
 	struct pubsub *p = arena_alloc(arena, sizeof(*p));
 
-	xassert(cfg->outboxes_max && cfg->posts_max && cfg->feeds_max && cfg->reads_max);
+	xassert(cfg->outboxes_max && cfg->quiet_max);
 	p->home = *home;
 	p->cfg = *cfg;
 	for (int i = 0; i < 2; i++)
 		p->hash_key[i] = env_random(home->env);
-	outboxes_init(p, arena);
+	p->session = pubsub_hash(p, bytes_str("session"));
+	slab_init(&p->memory, arena, cfg->memory, cfg->discard);
+	publisher_init(p, arena);
 	feeds_init(p, arena);
-	chores_init(p);
+	registrar_init(p, arena);
+	patterns_init(p, arena);
+	listing_init(p, arena);
+	inbox_init(p, arena);
+	poller_init(p, arena);
 	budget_init(&p->trimmers, home->env, TRIMMERS_MAX, &p->count.queued);
-	pool_init(&p->readings, arena, sizeof(struct reading), cfg->reads_max);
 	pool_init(&p->cursors, arena, sizeof(struct change), cfg->cursors_max);
 	budget_init(&p->cursor_turns, home->env, cfg->cursors_max, &p->count.queued);
 	budget_init(&p->gets, home->env, LOOKS_MAX, &p->count.queued);
@@ -60,20 +76,38 @@ static void pass_on(struct pubsub *p, struct wire_pubsub_news *news)
 	news_send(p, news, p->told, n);
 }
 
+static bool count_recv(struct pubsub *p, const struct env_peer *from, const struct wire_header *h)
+{
+	struct wire_pubsub_counted response;
+	struct wire_pubsub_count request;
+
+	if (h->type == WIRE_PUBSUB_COUNTED && !wire_pubsub_counted_body_decode(h, &response)) {
+		outbox_counted(p, &response);
+		return true;
+	}
+	if (h->type != WIRE_PUBSUB_COUNT || wire_pubsub_count_body_decode(h, &request) ||
+	    request.grid != ring_grid(p->home.ring))
+		return false;
+	response = (struct wire_pubsub_counted){ .op = request.op,
+						 .count = patterns_count(p, request.topic) };
+	ring_link_send(p->home.link, &wire_pubsub_counted_msg, &response, from, true);
+	return true;
+}
+
 bool pubsub_recv(struct pubsub *p, const struct env_peer *from, const struct wire_header *h)
 {
 	struct wire_pubsub_news news;
 
 	xassert(from);
 	if (h->type != WIRE_PUBSUB_NEWS)
-		return false;
+		return count_recv(p, from, h);
 	if (wire_pubsub_news_body_decode(h, &news) || news.grid != ring_grid(p->home.ring)) {
 		p->count.strange++;
 		return true;
 	}
 	p->count.heard++;
 	pass_on(p, &news);
-	feeds_take(p, news.topic, &news.batch);
+	inbox_recv(p, &news);
 	return true;
 }
 

@@ -31,8 +31,10 @@ struct pubsub;
 struct reading;
 struct wire_header;
 
-/* Longest topic or pattern, in bytes. */
+/* Longest topic, in bytes. */
 #define PUBSUB_TOPIC_MAX   512
+/* Longest pattern, and longest name that has an alias (alias.h). */
+#define PUBSUB_CHANNEL_MAX (128 * 1024)
 /* Longest name of a subscriber, in bytes. */
 #define PUBSUB_NAME_MAX	   128
 /* Longest message, in bytes. */
@@ -76,10 +78,12 @@ struct pubsub_message {
  * @ctx: of the caller
  * @topic: topic, 1 to PUBSUB_TOPIC_MAX bytes; borrowed until @done
  * @data: message, at most PUBSUB_MESSAGE_MAX bytes; borrowed until @done
+ * @sender: messages with the same number here keep their order across topics; 0: none
  * @status: result: 0, or as struct txn_commit; -ETIMEDOUT: it may, or may not, be published
  * @number: result: its number in the topic
  * @receivers: result: subscribers that the grid knows of: one with several matching
  *	patterns counts several times
+ * @hash: private
  * @node: private
  */
 struct pubsub_post {
@@ -87,9 +91,11 @@ struct pubsub_post {
 	void *ctx;
 	struct bytes topic;
 	struct bytes data;
+	uint64_t sender;
 	int status;
 	uint64_t number;
 	uint32_t receivers;
+	uint64_t hash;
 	struct cds_list_head node;
 };
 
@@ -100,12 +106,14 @@ struct pubsub_post {
  * @message: a message; nothing of this interface may be called from inside
  * @ctx: of the caller
  * @topic: topic, or pattern (resp_glob()); borrowed until the end
+ * @label: if @topic is an alias, its name; borrowed until the end
  * @pattern: @topic is a pattern
  * @counted: it begins only when other nodes count it as a subscriber
  * @lingers: another one is likely to follow it
  * @node: private
  * @feed: private
- * @from: private: number of the first message for it
+ * @serial: private: rises with each subscription of the node
+ * @begins_ns: private: of a pattern: when all publishers know of it
  * @begun: private: @ready was called
  */
 struct pubsub_sub {
@@ -113,14 +121,26 @@ struct pubsub_sub {
 	void (*message)(struct pubsub_sub *sub, const struct pubsub_message *m);
 	void *ctx;
 	struct bytes topic;
+	struct bytes label;
 	bool pattern;
 	bool counted;
 	bool lingers;
 	struct cds_list_head node;
 	struct pubsub_feed *feed;
-	uint64_t from;
+	uint64_t serial;
+	uint64_t begins_ns;
 	bool begun;
 };
+
+/* What all keys or channels begin with that a pattern matches. */
+static inline struct bytes glob_start(struct bytes pattern)
+{
+	size_t len = 0;
+
+	while (len < pattern.len && !memchr("*?[\\", pattern.data[len], 4))
+		len++;
+	return bytes_of(pattern.data, len);
+}
 
 /* The status for a named subscriber or a consumer group of another user. */
 #define PUBSUB_FOREIGN (-EKEYREJECTED)
@@ -188,11 +208,12 @@ struct pubsub_read_pos {
 
 /**
  * struct pubsub_config - limits
- * @outboxes_max: topics that messages are published in at the same time; others wait
- * @posts_max: messages that are being published, or wait for it
- * @feeds_max: topics and patterns that this node follows
- * @reads_max: calls of pubsub_read() at once, including those that wait for a message
- * @cursors_max: those that read or store their position at once; others wait
+ * @memory: bytes for subscriptions, calls of pubsub_read() and messages that wait for delivery
+ * @discard: returns freed parts of it to the system; may be NULL
+ * @outboxes_max: transactions that publish at the same time; other messages wait
+ * @leases_max: subscribed topics that are renewed and polled one by one
+ * @quiet_max: topics that are tracked only for patterns
+ * @cursors_max: calls of pubsub_read() that read or store their position at once; others wait
  * @ranges_max: ranges that are read for them and for retention at once; others wait
  * @keep: messages that a topic keeps. This and the next two may be exceeded by an eighth, and for
  *	the time that it takes to remove something
@@ -200,10 +221,11 @@ struct pubsub_read_pos {
  * @keep_ns: ... for how long
  */
 struct pubsub_config {
+	size_t memory;
+	heap_discard_fn discard;
 	uint32_t outboxes_max;
-	uint32_t posts_max;
-	uint32_t feeds_max;
-	uint32_t reads_max;
+	uint32_t leases_max;
+	uint32_t quiet_max;
 	uint32_t cursors_max;
 	uint32_t ranges_max;
 	uint64_t keep;
@@ -215,7 +237,7 @@ struct pubsub_config {
  * struct pubsub_counters - since start
  * @published: messages published here
  * @failed: ... that could not be
- * @refused: messages and subscriptions refused because of a limit
+ * @refused: subscriptions refused for lack of memory
  * @queued: times that an operation waited for its turn
  * @batches: transactions that published some
  * @conflicts: attempts that lost against another node
@@ -223,7 +245,8 @@ struct pubsub_config {
  * @passed: ... for somebody else
  * @heard: how often this node was told
  * @delivered: messages given to subscribers
- * @loose: messages given to patterns whose topic there was no room to follow
+ * @loose: topics that were no longer tracked for patterns because of a limit
+ * @reordered: times that other topics stopped waiting for a missing message
  * @missed: how often a message was not told of, and read from the grid
  * @lost: how often messages were no longer kept when they were to be read
  * @unlisted: times that a topic had too many nodes to be told of what is published
@@ -243,6 +266,7 @@ struct pubsub_counters {
 	uint64_t heard;
 	uint64_t delivered;
 	uint64_t loose;
+	uint64_t reordered;
 	uint64_t missed;
 	uint64_t lost;
 	uint64_t unlisted;
@@ -307,10 +331,10 @@ bool pubsub_recv(struct pubsub *p, const struct env_peer *from, const struct wir
  * @p: topics
  * @post: message, @done is set
  *
- * Messages of one topic keep the order in which they are given here.
+ * Messages of one topic or sender keep the order in which they are given here.
  *
  * Return: 0 (then @post->done follows, later); -EINVAL no topic; -EMSGSIZE topic or message
- * too long; -ENOBUFS too many at once.
+ * too long.
  */
 int pubsub_publish(struct pubsub *p, struct pubsub_post *post);
 
@@ -326,8 +350,8 @@ void pubsub_publish_stop(struct pubsub *p, struct pubsub_post *post);
  * @p: topics
  * @sub: subscription, callbacks set
  *
- * Return: 0 (then @sub->ready follows, later); -EINVAL, -EMSGSIZE bad topic; -ENOBUFS this node
- * follows too many.
+ * Return: 0 (then @sub->ready follows, later); -EINVAL, -EMSGSIZE bad topic; -ENOBUFS no
+ * memory.
  */
 int pubsub_follow(struct pubsub *p, struct pubsub_sub *sub);
 

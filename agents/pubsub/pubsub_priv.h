@@ -7,35 +7,56 @@
 
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
+#include <common/base/slab.h>
 #include <pubsub/pubsub.h>
 #include <common/wire/generated/pubsub.h>
 #include <kv/runner/retry.h>
 
 /* Time for a change of the grid, all attempts. */
-#define CHANGE_NS    (5 * ENV_SEC)
+#define CHANGE_NS	  (5 * ENV_SEC)
 /* The same for a change that keeps losing to the consumers and publishers of other nodes. */
-#define CONTENDED_NS (30 * ENV_SEC)
+#define CONTENDED_NS	  (30 * ENV_SEC)
 /* Keys that one change writes. */
-#define CHANGE_KEYS  18
+#define CHANGE_KEYS	  18
 /* Nodes that a node tells of a message itself; they tell the others. */
-#define NEWS_FAN     8
+#define NEWS_FAN	  32
 /* A node says so long that it has subscribers, and says it again after a third of this. */
-#define LEASE_NS     (60 * ENV_SEC)
+#define LEASE_NS	  (60 * ENV_SEC)
+/* The lease of an entry that depends on the session of its node. */
+#define LONG_LEASE_NS	  (24 * 3600 * ENV_SEC)
 /* What a node knows of the patterns of others is at most so old when it publishes. */
-#define PATTERNS_NS  (200 * ENV_MS)
+#define PATTERNS_NS	  (200 * ENV_MS)
 /* How often a node looks at each topic that it follows, for messages that it was not told of. */
-#define POLL_NS	     (2 * ENV_SEC)
-#define TICK_NS	     (100 * ENV_MS)
+#define POLL_NS		  (2 * ENV_SEC)
+#define TICK_NS		  (100 * ENV_MS)
 /* Topics looked at, or read from, at once. */
-#define LOOKS_MAX    16
+#define LOOKS_MAX	  16
 /* Buckets of topics. */
-#define BUCKETS	     256
-/* Changes of subscriptions at once. */
-#define CHORES_MAX   4
+#define BUCKETS		  256
+/* Topics that one transaction publishes to or registers. */
+#define CHANGE_TOPICS_MAX 32
+/* What a message takes in a batch besides its bytes; what the batch takes. */
+#define MESSAGE_COST	  8
+#define BATCH_COST	  64
 /* Topics that are trimmed at once. */
-#define TRIMMERS_MAX 8
+#define TRIMMERS_MAX	  8
 /* Bytes of a list of nodes. */
-#define MEMBERS_ROOM (DHT_INLINE_MAX)
+#define MEMBERS_ROOM	  (DHT_INLINE_MAX)
+
+struct change;
+
+/* Step @i has read a value, or with NULL found none. Return: 0, or an error that ends the change. */
+typedef int (*change_each_fn)(struct change *c, uint32_t i, const struct bytes *stored);
+
+/* The arguments and the progress of change_steps(). */
+struct change_steps {
+	struct txn_step *step;
+	uint32_t n;
+	uint32_t started;
+	uint32_t ended;
+	change_each_fn each;
+	void (*then)(struct change *c);
+};
 
 /**
  * struct change - a transaction that reads some of the grid's items and writes others,
@@ -48,8 +69,8 @@
  * @txn: attempt under way
  * @read: a read
  * @n: writes
- * @left: ... that have not been taken yet
  * @write: they
+ * @steps: those in progress
  * @key: their keys, and that of @read
  * @commit: the end of an attempt
  * @retry: the attempts
@@ -64,8 +85,8 @@ struct change {
 	struct txn *txn;
 	struct txn_step read;
 	uint32_t n;
-	uint32_t left;
 	struct txn_step write[CHANGE_KEYS];
+	struct change_steps steps;
 	uint8_t key[CHANGE_KEYS + 1][PUBSUB_KEY_MAX];
 	struct txn_commit commit;
 	struct txn_retry retry;
@@ -106,120 +127,6 @@ static inline void name_set(struct name *n, struct bytes from)
 	n->len = (uint16_t)from.len;
 	memcpy(n->b, from.data, from.len);
 }
-
-/**
- * struct outbox - messages of one topic on their way to the grid
- * @p: topics
- * @change: stores them
- * @topic: topic; its length is 0 when the outbox was never used
- * @posts: messages, in order
- * @taken: of them, those that the attempt under way stores
- * @busy: not idle
- * @waits: for the list of patterns
- * @op: reads the list of nodes
- * @key: where it lies
- * @head: topic as the last transaction left it
- * @text: it, encoded
- * @batch: messages, encoded
- * @batch_len: its length
- * @members: list of nodes, encoded
- * @members_len: its length
- * @members_of: struct wire_pubsub_topic.changes that it belongs to
- * @members_until: hybrid time at which the first of them ends
- * @used_ns: when it was last used
- */
-struct outbox {
-	struct pubsub *p;
-	struct change change;
-	struct name topic;
-	struct cds_list_head posts;
-	uint32_t taken;
-	bool busy;
-	bool waits;
-	struct dht_op op;
-	uint8_t key[PUBSUB_KEY_MAX];
-	struct wire_pubsub_topic head;
-	uint8_t text[128];
-	uint8_t batch[DHT_INLINE_MAX];
-	size_t batch_len;
-	uint8_t members[MEMBERS_ROOM];
-	size_t members_len;
-	uint64_t members_of;
-	uint64_t members_until;
-	uint64_t used_ns;
-};
-
-/**
- * struct pubsub_feed - a topic or a pattern that this node follows
- * @p: topics
- * @node: in its bucket, or in the list of patterns
- * @name: topic or pattern
- * @pattern: which of them
- * @subs: subscriptions
- * @subs_n: how many
- * @known: @next is known: the topic is being followed
- * @next: number of the next message for the subscribers
- * @want: there are messages up to before this one
- * @said: subscribers as the grid knows them
- * @said_ns: when it was told; 0: never
- * @begins_ns: of a pattern: from then on every publisher knows of it
- * @linger_ns: it stays registered until then, even without subscriptions
- * @chore: the grid is being told
- * @looking: @op is under way
- * @fetching: ... and reads messages, not the topic
- * @looked_ns: when the topic was last looked at
- * @heard_ns: a topic that only patterns want: when a message came last
- * @op: reads the topic, or messages
- * @from: key that @op begins with
- * @to: key that it ends at
- */
-struct pubsub_feed {
-	struct pubsub *p;
-	struct cds_list_head node;
-	struct name name;
-	bool pattern;
-	struct cds_list_head subs;
-	uint32_t subs_n;
-	bool known;
-	uint64_t next;
-	uint64_t want;
-	uint32_t said;
-	uint64_t said_ns;
-	uint64_t begins_ns;
-	uint64_t linger_ns;
-	bool chore;
-	bool looking;
-	bool fetching;
-	uint64_t looked_ns;
-	uint64_t heard_ns;
-	struct dht_op op;
-	uint8_t from[PUBSUB_KEY_MAX];
-	uint8_t to[PUBSUB_KEY_MAX];
-};
-
-/**
- * struct chore - tell the grid how many subscribers a feed has here
- * @change: does it
- * @feed: feed
- * @count: how many, as it was when the attempt began
- * @head: topic
- * @exists: it is there
- * @read: it was read in this attempt
- * @text: it, encoded
- * @members: list of nodes, encoded
- * @busy: in use
- */
-struct chore {
-	struct change change;
-	struct pubsub_feed *feed;
-	uint32_t count;
-	struct wire_pubsub_topic head;
-	bool exists;
-	bool read;
-	uint8_t text[128];
-	uint8_t members[MEMBERS_ROOM];
-	bool busy;
-};
 
 /**
  * struct old - a batch that may be removed
@@ -307,12 +214,11 @@ struct sweep {
  * @next: number of the next message for it
  * @get: reads messages, or the topic
  * @expects: there should be messages, so the log is read before the topic
- * @from: first key of @get
- * @to: and the one behind the last
  * @sub: tells of new messages while there are none
  * @woken: it has, or has just begun to
  * @timer: next look
  * @until_ns: it waits no longer
+ * @keys: the two bounds of @get
  */
 struct reading {
 	struct pubsub *p;
@@ -325,12 +231,11 @@ struct reading {
 	uint64_t next;
 	struct queued_op get;
 	bool expects;
-	uint8_t from[PUBSUB_KEY_MAX];
-	uint8_t to[PUBSUB_KEY_MAX];
 	struct pubsub_sub sub;
 	bool woken;
 	struct env_timer timer;
 	uint64_t until_ns;
+	uint8_t keys[];
 };
 
 /* Transactions on the topics and groups of one bucket take turns (atomic.c). */
@@ -343,36 +248,26 @@ struct item_turns {
  * struct pubsub - topics as a node sees them
  * @home: what it stands on
  * @cfg: limits
- * @outbox: see struct outbox
- * @waiting: messages for whose topic there is no outbox yet
- * @posts_n: messages under way
- * @bucket: topics that are followed
- * @patterns: patterns that are followed
- * @feeds: memory of both
- * @chore: see struct chore
+ * @memory: for subscriptions, waiting notifications and cached lists
+ * @session: random; identifies this incarnation of the node
+ * @serial: of the newest subscription
+ * @publisher: see outbox.h
+ * @feeds: see feed/follow.c
+ * @registrar: see feed/register.c
+ * @patterns: see feed/patterns.c
+ * @listing: see feed/listing.c
+ * @inbox: see feed/inbox.c
+ * @poller: see feed/fetch.c
  * @trimmer: see struct trimmer
  * @trimmers: turns for them
  * @sweep: see struct sweep
- * @readings: see struct reading
- * @cursors: their changes
+ * @cursors: the changes of struct reading
  * @cursor_turns: for @cursors
  * @gets: for struct queued_op
  * @ranges: the same
  * @rounds: of consumer groups, by topic
  * @items: see struct item_turns
- * @tick: looks after what is followed
- * @first_bucket: where @tick begins; it rotates, so that no feed always comes last
- * @chores_wait: a feed has found no free chore
- * @looks: feeds that are looking
  * @hash_key: random, for the buckets
- * @list: patterns of all nodes, encoded
- * @list_len: its length
- * @list_ns: when the reading of it began; 0: it was never read
- * @list_op: reads it
- * @list_mem: its key
- * @list_key: the same
- * @list_reading: ... is under way
- * @list_began_ns: since when
  * @told: nodes to be told, while a message is being spread
  * @member: a list of nodes, while it is being changed
  * @count: counters
@@ -380,48 +275,48 @@ struct item_turns {
 struct pubsub {
 	struct pubsub_home home;
 	struct pubsub_config cfg;
-	struct outbox *outbox;
-	struct cds_list_head waiting;
-	uint32_t posts_n;
-	struct cds_list_head bucket[BUCKETS];
-	struct cds_list_head patterns;
-	struct pool feeds;
-	struct chore chore[CHORES_MAX];
+	struct slab memory;
+	uint64_t session;
+	uint64_t serial;
+	struct publisher *publisher;
+	struct feeds *feeds;
+	struct registrar *registrar;
+	struct patterns *patterns;
+	struct listing *listing;
+	struct inbox *inbox;
+	struct poller *poller;
 	struct trimmer trimmer[TRIMMERS_MAX];
 	struct budget trimmers;
 	struct sweep sweep;
-	struct pool readings;
 	struct pool cursors;
 	struct budget cursor_turns;
 	struct budget gets;
 	struct budget ranges;
 	struct cds_list_head rounds[BUCKETS];
 	struct item_turns items[BUCKETS];
-	struct env_timer tick;
-	uint32_t first_bucket;
-	bool chores_wait;
-	uint32_t looks;
 	uint64_t hash_key[2];
-	uint8_t list[MEMBERS_ROOM];
-	size_t list_len;
-	uint64_t list_ns;
-	struct dht_op list_op;
-	uint8_t list_mem[PUBSUB_KEY_MAX];
-	struct bytes list_key;
-	bool list_reading;
-	uint64_t list_began_ns;
 	struct wire_node told[WIRE_PUBSUB_NODES];
 	struct wire_pubsub_member member[WIRE_PUBSUB_NODES];
 	struct pubsub_counters count;
 };
 
+/* Zeroed memory of p->memory, or NULL. A quarter is kept for the delivery of messages. */
+void *subscriber_alloc(struct pubsub *p, size_t len);
+/* Append a value to @mem, which must have the capacity. */
+struct bytes pubsub_encode(const struct wire_set *set, const void *value, struct buf *mem);
+uint64_t pubsub_hash(const struct pubsub *p, struct bytes name);
 /* Return: below BUCKETS. */
 uint32_t pubsub_bucket(const struct pubsub *p, struct bytes name);
 
 /* --- change.c --------------------------------------------------------------------- */
 
+/* Bytes of the key of a batch besides its topic: prefix, letter, length and number. */
+#define BATCH_KEY_EXTRA (PUBSUB_PREFIX_LEN + 1 + 2 + 8)
+
 struct bytes key_batch(uint8_t *mem, struct bytes topic, uint64_t last);
 
+void change_init(struct change *c, struct pubsub *p, void (*begin)(struct change *c),
+		 void (*end)(struct change *c, int status), void *ctx);
 void change_start(struct change *c);
 void change_read(struct change *c, char letter, struct bytes topic, struct bytes more);
 /* Forget it, whatever became of it. */
@@ -431,6 +326,14 @@ void change_write(struct change *c, struct bytes key, struct bytes value);
 /* Memory for the key of the next write. */
 uint8_t *change_key(struct change *c);
 void change_commit(struct change *c);
+/* Run the caller's steps concurrently, and call @then after the last. */
+void change_steps(struct change *c, struct txn_step *step, uint32_t n, change_each_fn each,
+		  void (*then)(struct change *c));
+/* As change_write() and change_commit(), with the caller's steps. */
+struct txn_step change_step(struct bytes key, struct bytes value);
+void change_commit_steps(struct change *c, struct txn_step *step, uint32_t n);
+/* Do two keys of each of these topics fit in a transaction that every release accepts? */
+bool change_fits(uint32_t topics, size_t names_len);
 /* End now, without having changed anything. */
 void change_give_up(struct change *c, int status);
 
@@ -440,22 +343,34 @@ void queued_op_stop(struct queued_op *q);
 
 /* --- members.c: lists of nodes ------------------------------------------------------ */
 
-/*
- * A list in which this node has @count subscribers of a feed, and from which who has not said
- * for long that it has some is gone. @changed: who looks at it has to know. Returns how many
- * nodes are in it, or a negative errno.
- */
-int members_make(struct pubsub *p, struct bytes old, const struct pubsub_feed *feed, uint32_t count,
-		 struct buf *out, bool *changed);
+/* Decode the live entries of other nodes into p->member. @own is zeroed if there is none. */
+int members_others(struct pubsub *p, struct bytes stored, struct wire_pubsub_members *list,
+		   struct wire_pubsub_member *own);
+/* Add an entry of this node to such a list. */
+struct wire_pubsub_member *members_add_own(struct pubsub *p, struct wire_pubsub_members *list,
+					   uint32_t count, uint64_t lease_ns);
+bool member_is_own(const struct pubsub *p, const struct wire_pubsub_member *m);
+/* Is it a live pattern that matches the @name of @topic? */
+bool member_matches(struct pubsub *p, const struct wire_pubsub_member *m, struct bytes topic,
+		    struct bytes name);
 /* When does the first of a list end? */
 uint64_t members_until(struct bytes list);
-/* Tell all nodes that have subscribers of a topic. Returns how many subscribers that are. */
-uint32_t members_tell(struct pubsub *p, const struct outbox *o);
-/* Put the *@nodes nodes with subscribers of a topic into p->told. Return: the subscribers. */
-uint32_t members_find(struct pubsub *p, struct bytes topic, struct bytes members,
-		      struct bytes patterns, uint32_t *nodes);
-/* Send a stored batch to the first @nodes nodes of p->told. */
-void members_send(struct pubsub *p, struct bytes topic, struct bytes batch, uint32_t nodes);
+
+/* The arguments of pubsub_subscribers(), and the results of members_find(), which start at 0. */
+struct audience {
+	struct bytes topic;
+	struct bytes name;
+	struct bytes members;
+	struct bytes patterns;
+	uint32_t subscribers;
+	uint32_t nodes;
+};
+
+/* Put the nodes with subscribers into p->told. */
+void members_find(struct pubsub *p, struct audience *a);
+/* Notify them of messages that were committed at @stamp. */
+void members_send(struct pubsub *p, const struct audience *a, const struct wire_pubsub_batch *batch,
+		  uint64_t stamp);
 /* Prepare @head for new messages; @stored is NULL for a new topic. Return: 0 or -EBADMSG. */
 int topic_open(struct pubsub *p, uint64_t now, const struct bytes *stored,
 	       struct wire_pubsub_topic *head);
@@ -465,27 +380,6 @@ bool batch_fits(uint32_t messages, size_t bytes);
 /* Send a message to nodes, each of which passes it on to some of the others. */
 void news_send(struct pubsub *p, struct wire_pubsub_news *news, const struct wire_node *to,
 	       uint32_t n);
-
-/* --- publish.c ---------------------------------------------------------------------- */
-void outboxes_init(struct pubsub *p, struct arena *arena);
-
-/* --- follow.c ----------------------------------------------------------------------- */
-void feeds_init(struct pubsub *p, struct arena *arena);
-uint32_t feed_subscribers(struct pubsub *p, struct bytes name, bool pattern);
-/* This node was told of messages. */
-void feeds_take(struct pubsub *p, struct bytes topic, const struct wire_pubsub_batch *b);
-/*
- * Give the subscribers what they have not had. False: something before it is missing, and
- * nobody got anything.
- */
-bool feed_deliver(struct pubsub *p, struct pubsub_feed *f, const struct wire_pubsub_batch *b);
-/* The grid was told, or could not be. */
-void feed_said(struct pubsub *p, struct pubsub_feed *f, int status, const struct chore *k);
-
-/* --- chore.c ------------------------------------------------------------------------ */
-void chores_init(struct pubsub *p);
-/* Tell the grid how many subscribers there are. False: there is no room for it now. */
-bool chore_start(struct pubsub *p, struct pubsub_feed *f);
 
 /* --- read.c ------------------------------------------------------------------------- */
 /* A read that is in progress ends as soon as it finds no message. */
@@ -499,10 +393,5 @@ bool topic_trim(struct pubsub *p, struct bytes topic);
 
 /* --- sweep.c ------------------------------------------------------------------------ */
 void sweep_start(struct pubsub *p);
-
-/* --- fetch.c ------------------------------------------------------------------------ */
-/* Look whether there is more than this node was told of; read what is missing. */
-void feed_look(struct pubsub *p, struct pubsub_feed *f);
-void feed_look_stop(struct pubsub *p, struct pubsub_feed *f);
 
 #endif

@@ -5,6 +5,7 @@
  */
 #include <pubsub/pubsub_priv.h>
 
+#include <common/base/minmax.h>
 #include <pubsub/group.h>
 
 /* Batches in one answer. */
@@ -32,7 +33,7 @@ static void reading_free(struct reading *g)
 	env_timer_cancel(p->home.env, &g->timer);
 	queued_op_stop(&g->get);
 	cursor_release(g);
-	pool_put(&p->readings, g);
+	slab_free(&p->memory, g);
 }
 
 /* What was found is in the memory of @g->get, or of nobody. */
@@ -244,7 +245,8 @@ static void wait_for_more(struct reading *g)
 		if (pubsub_follow(p, &g->sub))
 			g->sub.feed = NULL;
 	}
-	arm(g, g->woken ? 0 : g->until_ns - now < POLL_NS ? g->until_ns - now : POLL_NS);
+	/* A subscription finds lost notifications by itself. */
+	arm(g, g->woken ? 0 : min_u64(g->until_ns - now, g->sub.feed ? UINT64_MAX : POLL_NS));
 }
 
 static void head_read(struct dht_op *op)
@@ -275,7 +277,7 @@ static void read_head(struct reading *g)
 {
 	struct dht_op op = { .done = head_read, .ctx = g, .kind = DHT_GET };
 
-	op.key = pubsub_key(g->from, 't', g->read->topic, bytes_of(NULL, 0));
+	op.key = pubsub_key(g->keys, 't', g->read->topic, bytes_of(NULL, 0));
 	queued_op_start(g->p, &g->get, &op);
 }
 
@@ -304,8 +306,8 @@ static void read_log(struct reading *g)
 	struct dht_op op = { .done = log_read, .ctx = g, .kind = DHT_RANGE, .own = true };
 
 	op.limit = READ_ITEMS;
-	op.key = key_batch(g->from, g->read->topic, g->next);
-	op.to = key_batch(g->to, g->read->topic, UINT64_MAX);
+	op.key = key_batch(g->keys, g->read->topic, g->next);
+	op.to = key_batch(g->keys + op.key.len, g->read->topic, UINT64_MAX);
 	queued_op_start(g->p, &g->get, &op);
 }
 
@@ -349,7 +351,7 @@ int pubsub_read(struct pubsub *p, struct pubsub_read *read)
 		return -EINVAL;
 	if (read->topic.len > PUBSUB_TOPIC_MAX || read->name.len > PUBSUB_NAME_MAX)
 		return -EMSGSIZE;
-	g = pool_get(&p->readings);
+	g = subscriber_alloc(p, sizeof(*g) + 2 * (BATCH_KEY_EXTRA + read->topic.len));
 	if (!g) {
 		p->count.refused++;
 		return -ENOBUFS;

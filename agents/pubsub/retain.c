@@ -28,6 +28,9 @@ bool topic_is_full(const struct pubsub *p, const struct wire_pubsub_topic *head)
 {
 	uint64_t now = txn_now(p->home.txns), old = p->cfg.keep_ns / 1000;
 
+	/* See topic_spare(). */
+	if (head->first == head->next && head->since > now)
+		return false;
 	return head->next - head->first > p->cfg.keep + p->cfg.keep / 8 ||
 	       head->bytes > p->cfg.keep_bytes + p->cfg.keep_bytes / 8 ||
 	       (head->first == head->next ? head->time : head->since) + old < now;
@@ -104,6 +107,18 @@ static void write_head(struct trimmer *t, bool keep)
 		     keep ? buf_bytes(&text) : none);
 }
 
+/* Keep an empty topic out of the sweeps for a while, if it is one of very many with subscribers. */
+static void topic_spare(struct trimmer *t, const struct wire_pubsub_member *m)
+{
+	if (!m->has_session) {
+		change_give_up(&t->change, 0);
+		return;
+	}
+	t->head.since = m->until;
+	write_head(t, true);
+	change_commit(&t->change);
+}
+
 /* Nobody published for long: the topic goes when nobody listens either. */
 static void remove_topic(struct trimmer *t, struct bytes members)
 {
@@ -118,7 +133,7 @@ static void remove_topic(struct trimmer *t, struct bytes members)
 	while (wire_pubsub_member_list_next(&all.members, &pos, &m)) {
 		if (m.until <= txn_now(t->p->home.txns))
 			continue;
-		change_give_up(&t->change, 0);
+		topic_spare(t, &m);
 		return;
 	}
 	t->p->count.removed++;

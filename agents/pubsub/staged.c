@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <pubsub/staged.h>
 
+#include <pubsub/alias.h>
 #include <pubsub/pubsub_priv.h>
 
-static struct bytes encode(const struct wire_set *set, const void *value, struct buf *mem)
+struct bytes pubsub_encode(const struct wire_set *set, const void *value, struct buf *mem)
 {
 	struct buf b = buf_of(mem->data + mem->len, mem->cap - mem->len);
 
@@ -12,11 +13,20 @@ static struct bytes encode(const struct wire_set *set, const void *value, struct
 	return buf_bytes(&b);
 }
 
+static struct audience audience_of(struct pubsub *p, const struct pubsub_staged *s)
+{
+	struct audience a = { .topic = s->topic, .members = s->members, .patterns = s->patterns };
+	struct bytes data = s->data;
+
+	a.name = pubsub_alias_unwrap(s->topic, &data);
+	members_find(p, &a);
+	return a;
+}
+
 int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem)
 {
 	struct wire_pubsub_batch batch = { .messages = { .v = &s->data, .n = 1 } };
 	struct wire_pubsub_topic head;
-	uint32_t nodes;
 
 	xassert(mem->cap - mem->len >= PUBSUB_STAGE_MEM + s->data.len);
 	if (topic_open(p, s->now_us, s->head.len ? &s->head : NULL, &head))
@@ -25,9 +35,9 @@ int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem)
 	batch.time = head.time;
 	head.bytes += s->data.len;
 	s->batch_key = key_batch(buf_reserve(mem, PUBSUB_KEY_MAX), s->topic, batch.first);
-	s->batch = encode(&wire_pubsub_batch_set, &batch, mem);
-	s->head = encode(&wire_pubsub_topic_set, &head, mem);
-	s->receivers = members_find(p, s->topic, s->members, s->patterns, &nodes);
+	s->batch = pubsub_encode(&wire_pubsub_batch_set, &batch, mem);
+	s->head = pubsub_encode(&wire_pubsub_topic_set, &head, mem);
+	s->receivers = audience_of(p, s).subscribers;
 	return 0;
 }
 
@@ -52,15 +62,19 @@ uint32_t pubsub_merge(const struct pubsub_staged *const *s, uint32_t n, struct b
 	return taken;
 }
 
-void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s)
+void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s, uint64_t stamp)
 {
+	struct audience to = audience_of(p, s);
+	struct wire_pubsub_batch batch;
 	struct wire_pubsub_topic head;
-	uint32_t nodes;
 
 	p->count.published++;
 	p->count.batches++;
-	members_find(p, s->topic, s->members, s->patterns, &nodes);
-	members_send(p, s->topic, s->batch, nodes);
+	xassert(!wire_set_decode(&wire_pubsub_batch_set, s->batch, &batch));
+	/* A value in chunks does not fit in a notification. */
+	if (s->batch.len > DHT_INLINE_MAX)
+		batch.messages = (struct wire_bytes_list){ 0 };
+	members_send(p, &to, &batch, stamp);
 	xassert(!wire_set_decode(&wire_pubsub_topic_set, s->head, &head));
 	if (topic_is_full(p, &head))
 		topic_trim(p, s->topic);

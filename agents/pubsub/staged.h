@@ -60,15 +60,21 @@ int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem);
  */
 uint32_t pubsub_merge(const struct pubsub_staged *const *s, uint32_t n, struct buf *out);
 
-/* After the commit: notify the nodes that have subscribers. */
-void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s);
+/* Notify the nodes that have subscribers. @stamp is the counter of the commit's version. */
+void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s, uint64_t stamp);
 
-/* The subscribers of a topic in the whole grid, from its item 'm' and the item 'p' or nothing. */
-uint32_t pubsub_subscribers(struct pubsub *p, struct bytes topic, struct bytes members,
-			    struct bytes patterns);
+/*
+ * The subscribers of a topic in the whole grid, from its item 'm' and the item 'p'. They include
+ * those of the patterns that match @name, if that has data. Another node's cover counts as one.
+ */
+uint32_t pubsub_subscribers(struct pubsub *p, struct bytes topic, struct bytes name,
+			    struct bytes members, struct bytes patterns);
 
-/* The next pattern with subscribers in the item 'p', once for each node. @pos is 0 at first. */
-bool pubsub_pattern_next(struct pubsub *p, struct bytes patterns, size_t *pos,
-			 struct bytes *pattern);
+/*
+ * The next pattern with subscribers in the item 'p', once for each node. @pos is 0 at first.
+ * Return: the number of patterns that it stands for; 0 at the end.
+ */
+uint32_t pubsub_pattern_next(struct pubsub *p, struct bytes patterns, size_t *pos,
+			     struct bytes *pattern);
 
 #endif

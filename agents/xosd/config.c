@@ -209,7 +209,7 @@ const struct config_option xosd_options[] = {
 	LIVE("limits", "client-mib", CONFIG_MIB, client_mib, "1024", 128, 1048576, NULL,
 	     "maximum memory for the requests and replies of all Redis, HTTP and libxos clients, in MiB"),
 	RESTART("limits", "large-mib", CONFIG_MIB, large_mib, "512", 64, 65536, NULL,
-		"maximum memory for large values and large transactions in flight, in MiB"),
+		"maximum memory for large values and large transactions in flight, in MiB; subscriptions may use half as much again"),
 	RESTART("limits", "pending-mib", CONFIG_MIB, pending_mib, "64", 1, 4096, NULL,
 		"maximum size of the writes held in memory until they reach the database, in MiB"),
 	RESTART("limits", "sqlite-mib", CONFIG_MIB, sqlite_mib, "128", 0, 1048576, NULL,

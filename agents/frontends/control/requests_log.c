@@ -174,6 +174,9 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, damaged);
 	SAY(req, "redis", c, messages);
 	SAY(req, "redis", c, messages_lost);
+	SAY(req, "redis", c, invalidations);
+	SAY(req, "redis", c, tracking_flushes);
+	SAY(req, "redis", c, tracking_evicted);
 	SAY(req, "redis", c, expired);
 	SAY(req, "redis", c, evicted);
 	SAY(req, "redis", c, collected);

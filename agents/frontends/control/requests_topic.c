@@ -17,7 +17,6 @@
  * struct topic_request - one of the requests
  * @req: request
  * @post: publish
- * @read: read
  * @removal: delete
  * @op: list: reads topics
  * @from: list: key that @op begins with
@@ -27,7 +26,6 @@
 struct topic_request {
 	struct request req;
 	struct pubsub_post post;
-	struct pubsub_read read;
 	struct pubsub_removal removal;
 	struct dht_op op;
 	uint8_t from[DHT_KEY_MAX];
@@ -41,7 +39,6 @@ static void cancel_topic(struct request *req)
 	struct pubsub *p = node_pubsub(req->all->node);
 
 	pubsub_publish_stop(p, &t->post);
-	pubsub_read_stop(p, &t->read);
 	pubsub_delete_stop(p, &t->removal);
 	if (t->op.state)
 		dht_op_stop(node_dht(req->all->node), &t->op);
@@ -90,14 +87,27 @@ void handle_topic_publish(struct requests *all, struct control_client *client, s
 	t->post = (struct pubsub_post){
 		.done = published, .ctx = t, .topic = m.topic, .data = m.message
 	};
+	t->post.sender = (uintptr_t)client;
 	err = pubsub_publish(node_pubsub(all->node), &t->post);
 	if (err)
 		refuse(t, err);
 }
 
+/* These wait for long, so only the memory for subscriptions limits their number. */
+struct read_request {
+	struct request req;
+	struct pubsub_read read;
+	uint8_t names[];
+};
+
+static void cancel_read(struct request *req)
+{
+	pubsub_read_stop(node_pubsub(req->all->node), &((struct read_request *)req)->read);
+}
+
 static void has_read(struct pubsub_read *read)
 {
-	struct topic_request *t = read->ctx;
+	struct read_request *t = read->ctx;
 	struct pubsub_read_pos pos = { 0 };
 	struct pubsub_message m;
 
@@ -113,21 +123,26 @@ void handle_topic_read(struct requests *all, struct control_client *client, stru
 {
 	const struct xos_user *user = control_client_user(client);
 	struct wire_ctl_topic_read m;
-	struct topic_request *t;
+	struct read_request *t;
+	struct buf names;
 	int err;
 
 	if (wire_ctl_topic_read_decode(msg, &m)) {
 		control_undecoded(client, msg);
 		return;
 	}
-	t = topic_start(all, client, m.seq, msg);
-	if (!t || wire_ctl_topic_read_decode(bytes_of(t->msg, msg.len), &m))
+	t = request_new(all, client, m.seq, sizeof(*t) + m.topic.len + m.name.len, cancel_read,
+			false);
+	if (!t)
 		return;
+	names = buf_of(t->names, m.topic.len + m.name.len);
+	buf_append(&names, m.topic.data, m.topic.len);
+	buf_append(&names, m.name.data, m.name.len);
 	t->read = (struct pubsub_read){
 		.done = has_read,
 		.ctx = t,
-		.topic = m.topic,
-		.name = m.name,
+		.topic = bytes_of(t->names, m.topic.len),
+		.name = bytes_of(t->names + m.topic.len, m.name.len),
 		.user = { bytes_str(user->name), user->admin },
 		.oldest = m.oldest,
 		.confirm = m.confirm,
@@ -140,7 +155,10 @@ void handle_topic_read(struct requests *all, struct control_client *client, stru
 		request_end(&t->req, err,
 			    "the topic is empty, or the name has the reserved prefix \\x00g");
 	else if (err)
-		refuse(t, err);
+		request_end(&t->req, err,
+			    err == -ENOBUFS ?
+				    "no memory for more subscribers; raise limits.large-mib" :
+				    NULL);
 }
 
 static void list_page(void *ctx);

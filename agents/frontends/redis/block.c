@@ -16,6 +16,8 @@
 #define BLOCK_RENEW_NS	   (DHT_WATCH_NS / 3)
 /* One renewal in this many reads the key instead, which finds new owners. */
 #define BLOCK_REREAD_EVERY 3
+/* Watches that are renewed at a time. With more keys, the node opens a change stream. */
+#define BLOCK_WATCHES_MAX  512
 /* Commands of one queue that run at a time. */
 #define BLOCK_WAKE_MAX	   64
 
@@ -330,18 +332,37 @@ static void blocks_serve(void *ctx)
 	combine_unplug(&r->combiner);
 }
 
+/* Return: true if the change stream has reported every write since the last call. */
+static bool stream_suffices(struct redis *r)
+{
+	struct redis_blocks *all = &r->blocks;
+
+	if (all->by_key.n > BLOCK_WATCHES_MAX)
+		dht_changes_open(r->config.dht, &all->changes);
+	else if (all->by_key.n < BLOCK_WATCHES_MAX / 2)
+		dht_changes_close(&all->changes);
+	if (!all->missed)
+		return all->changes.complete;
+	all->missed--;
+	return false;
+}
+
 static void blocks_renew(void *ctx)
 {
 	struct redis *r = ctx;
-	struct wait_queue *q;
+	bool streams = stream_suffices(r);
 
 	combine_plug(&r->combiner);
-	cds_list_for_each_entry(q, &r->blocks.all, node) {
+	for (uint32_t i = 0; i < r->blocks.by_key.n && (!streams || i < BLOCK_WATCHES_MAX); i++) {
+		struct wait_queue *q =
+			cds_list_first_entry(&r->blocks.all, struct wait_queue, node);
 		struct block *first = cds_list_first_entry(&q->waiters, struct waiter, node)->block;
 
+		cds_list_del(&q->node);
+		cds_list_add_tail(&q->node, &r->blocks.all);
 		q->watched = false;
 		queue_touch(r, q);
-		if (++q->renewals % BLOCK_REREAD_EVERY == 0 && first->idle)
+		if (!streams && ++q->renewals % BLOCK_REREAD_EVERY == 0 && first->idle)
 			block_wake(first);
 	}
 	if (!cds_list_empty(&r->blocks.all)) {
@@ -358,6 +379,22 @@ static void key_changed(void *ctx, struct bytes key, const struct dht_version *v
 
 	if (q)
 		queue_learn(ctx, q, &(struct key_state){ .version = *version });
+}
+
+static void changes_lost(void *ctx)
+{
+	((struct redis *)ctx)->blocks.missed = BLOCK_REREAD_EVERY;
+}
+
+struct dht_changes key_changes(struct redis *r, dht_changed_fn changed, void (*lost)(void *r))
+{
+	static const uint8_t bound[] = { 0, REDIS_HIDDEN };
+
+	return (struct dht_changes){ .changed = changed,
+				     .lost = lost,
+				     .ctx = r,
+				     .from = bytes_of(bound, 1),
+				     .to = bytes_of(bound + 1, 1) };
 }
 
 void block_free(struct cmd *cmd)
@@ -513,11 +550,13 @@ void blocks_init(struct redis *r)
 	CDS_INIT_LIST_HEAD(&r->blocks.touched);
 	r->blocks.serve = (struct env_timer){ .fire = blocks_serve, .ctx = r };
 	r->blocks.renew = (struct env_timer){ .fire = blocks_renew, .ctx = r };
+	r->blocks.changes = key_changes(r, key_changed, changes_lost);
 	dht_watch_set(r->config.dht, key_changed, r);
 }
 
 void blocks_exit(struct redis *r)
 {
+	dht_changes_close(&r->blocks.changes);
 	dht_watch_set(r->config.dht, NULL, NULL);
 	env_timer_cancel(r->config.env, &r->blocks.serve);
 	env_timer_cancel(r->config.env, &r->blocks.renew);

@@ -11,6 +11,8 @@
 
 #include <stdio.h>
 
+#include <frontends/redis/push/push.h>
+
 /* Arguments that a client's parser has capacity for at first, and keeps between requests. */
 #define ARGS_FIRST 16
 #define ARGS_KEEP  4096
@@ -224,6 +226,7 @@ static void start(struct redis_client *c, struct cmd *cmd)
 	}
 	cmd->ran = true;
 	cmd->started_ns = env_now(c->r->config.env);
+	tracking_start(c, cmd);
 	if (is_exec(cmd) && !exec_prepare(c, cmd))
 		return;
 	if (cmd->def->flags & CMD_LOCAL) {
@@ -259,7 +262,8 @@ void cmd_hold(struct cmd *cmd, size_t reply_len)
 
 void client_charge(struct redis_client *c)
 {
-	account_set(&c->account, c->held + c->multi_bytes + c->buffered +
+	account_set(&c->account, c->held + c->multi_bytes + c->buffered + c->registered +
+					 c->watch_bytes +
 					 c->parser.args_cap * sizeof(*c->parser.args));
 }
 
@@ -302,12 +306,14 @@ static bool flush(struct redis_client *c)
 			break;
 		quota_spend(&c->r->users, c->user, 0, cmd->reply.len);
 		stats_count(cmd);
+		tracking_replied(c, cmd);
 		hold(c, cmd, 0);
 		cds_list_del(&cmd->node);
 		c->cmds_n--;
 		cmd_free(cmd);
 		sent = true;
 	}
+	tracking_send(c);
 	return sent;
 }
 
@@ -534,6 +540,14 @@ void redis_client_hangup(struct redis_client *c)
 		redis_client_end(c);
 }
 
+void client_disconnect(struct redis_client *c)
+{
+	c->killed = true;
+	client_drop_unstarted(c);
+	redis_client_end(c);
+	c->owner.ready(c->owner.ctx);
+}
+
 void redis_client_abandon(struct redis_client *c)
 {
 	redis_client_end(c);
@@ -647,6 +661,7 @@ void redis_client_free(struct redis_client *c)
 	struct cmd *cmd, *next, *sub;
 
 	client_subs_drop(c);
+	tracking_client_free(c);
 	upload_end(c);
 	c->r->held -= c->held;
 	cds_list_for_each_entry_safe(cmd, next, &c->cmds, node) {

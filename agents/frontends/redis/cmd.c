@@ -132,6 +132,10 @@ void cmd_free(struct cmd *cmd)
 	cds_list_for_each_entry_safe(sub, next, &cmd->queue, node)
 		cmd_free(sub);
 	block_free(cmd);
+	if (cmd->tracked) {
+		free(cmd->reads.data);
+		cmd->reads = (struct resp_reply){ 0 };
+	}
 	if (cmd->watch)
 		watches_free(cmd->watch, cmd->watches_n);
 	if (r->spare_n == SPARE_MAX || cmd->mem_cap > KEEP_MAX || cmd->reply.cap > KEEP_MAX) {
@@ -152,6 +156,8 @@ void cmd_free(struct cmd *cmd)
 	cmd->sent = 0;
 	cmd->ran = false;
 	cmd->more_replies = false;
+	cmd->prefetched = false;
+	cmd->tracked = false;
 	cmd->silent = false;
 	cmd->db = 0;
 	cmd->blocks = NULL;

@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include <common/base/be.h>
+#include <frontends/redis/push/push.h>
 
 enum call_result call_error(struct call *c, const char *text)
 {
@@ -87,6 +88,8 @@ static enum call_result load(struct call *c, struct bytes key, bool whole, struc
 		return CALL_WAIT;
 	if (!res)
 		res = (whole ? work_get : work_get_brief)(w, db_key(c->db, key, room), &item);
+	if (!res)
+		tracking_read(c, key, item);
 	if (res || !item->exists)
 		return res;
 	redis_value_decode(item->now, v);

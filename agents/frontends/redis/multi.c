@@ -65,6 +65,7 @@ void client_unwatch(struct redis_client *c)
 	watches_free(c->watch, c->watches_n);
 	c->watch = NULL;
 	c->watches_n = 0;
+	c->watch_bytes = 0;
 	c->watch_refused = false;
 }
 
@@ -135,6 +136,7 @@ bool exec_prepare(struct redis_client *c, struct cmd *cmd)
 	cmd->watch = c->watch;
 	cmd->watches_n = c->watches_n;
 	c->watch = NULL;
+	c->watch_bytes = 0;
 	c->watches_n = 0;
 	return true;
 }
@@ -181,32 +183,64 @@ static bool is_over(struct work *w, const struct item *item)
 	return work_expired(w, &v);
 }
 
+/* The array of watches is also a chained hash table. Its capacity is a power of two. */
+static uint32_t *watch_bucket(struct redis_client *c, uint64_t hash)
+{
+	return &c->watch[hash & (c->watches_cap - 1)].bucket;
+}
+
+static void watch_link(struct redis_client *c, uint32_t i)
+{
+	uint32_t *bucket = watch_bucket(c, c->watch[i].hash);
+
+	c->watch[i].next = *bucket;
+	*bucket = i + 1;
+}
+
+static bool watches_grow(struct redis_client *c)
+{
+	uint32_t cap = c->watches_n ? 2 * c->watches_n : 4;
+	struct watch *grown = realloc(c->watch, cap * sizeof(*grown));
+
+	if (!grown)
+		return false;
+	c->watch = grown;
+	c->watches_cap = cap;
+	for (uint32_t i = 0; i < cap; i++)
+		grown[i].bucket = 0;
+	for (uint32_t i = 0; i < c->watches_n; i++)
+		watch_link(c, i);
+	return true;
+}
+
 /* Remember the version of a key; of a key that is watched already that of the first time. */
 static bool watch_add(struct redis_client *client, struct bytes key, const struct item *item,
 		      bool over, uint64_t hash)
 {
-	struct watch *grown;
+	struct watch *watch;
 	uint8_t *copy;
 
-	for (uint32_t i = 0; i < client->watches_n; i++) {
-		if (bytes_eq(client->watch[i].key, key))
+	if ((!client->watch || client->watches_n == client->watches_cap) && !watches_grow(client))
+		return false;
+	for (uint32_t i = *watch_bucket(client, hash); i; i = client->watch[i - 1].next) {
+		if (bytes_eq(client->watch[i - 1].key, key))
 			return true;
 	}
 	if (client->watches_n == WATCH_MAX)
 		return false;
-	grown = realloc(client->watch, (client->watches_n + 1) * sizeof(*grown));
-	if (!grown)
-		return false;
-	client->watch = grown;
 	copy = malloc(key.len ? key.len : 1);
 	if (!copy)
 		return false;
 	memcpy(copy, key.data, key.len);
-	client->watch[client->watches_n++] = (struct watch){ .key = bytes_of(copy, key.len),
-							     .over = over,
-							     .hash = hash,
-							     .absent = !item->found,
-							     .version = item->version };
+	watch = &client->watch[client->watches_n];
+	*watch = (struct watch){ .key = bytes_of(copy, key.len),
+				 .over = over,
+				 .hash = hash,
+				 .absent = !item->found,
+				 .version = item->version,
+				 .bucket = watch->bucket };
+	watch_link(client, client->watches_n++);
+	client->watch_bytes += sizeof(*watch) + key.len;
 	return true;
 }
 
@@ -229,7 +263,7 @@ enum call_result cmd_watch(struct call *c)
 		res = work_get_brief(c->work, db_key(c->db, c->argv[i], room), &item);
 		if (!res && !watch_add(client, item->key, item, is_over(c->work, item),
 				       cmd_hash(c->r, c->argv[i]) + c->db))
-			return call_refuse(c, "ERR too many keys are watched: the limit is 4096");
+			return call_refuse(c, "ERR too many keys are watched: the limit is 100000");
 	}
 	if (!res)
 		resp_simple(c->reply, "OK");

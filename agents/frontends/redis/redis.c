@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <frontends/redis/redis_priv.h>
 
+#include <frontends/redis/push/push.h>
+
 int redis_create(const struct redis_config *config, struct redis **out)
 {
 	struct redis *r = calloc(1, sizeof(*r));
@@ -72,6 +74,8 @@ void redis_destroy(struct redis *r)
 	works_free(r);
 	throttle_exit(r);
 	posts_free(r);
+	index_clear(&r->subs);
+	tracking_exit(r);
 	remotes_free(r);
 	census_exit(r);
 	bucket_maps_free(r);

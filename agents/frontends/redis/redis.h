@@ -174,6 +174,9 @@ struct redis_config {
  * @damaged: commands that found a hash, list or set whose elements do not match its length
  * @messages: messages of channels given to clients
  * @messages_lost: ... that could not be, for want of memory
+ * @invalidations: Keys invalidated in the caches of clients that use CLIENT TRACKING.
+ * @tracking_flushes: Times that the whole cache of such a client was invalidated.
+ * @tracking_evicted: Keys invalidated because the node tracked too many.
  * @expired: keys removed because their time was over
  * @evicted: Keys deleted to keep the data within maxmemory.
  * @collected: elements removed whose key had gone
@@ -228,6 +231,9 @@ struct redis_counters {
 	uint64_t damaged;
 	uint64_t messages;
 	uint64_t messages_lost;
+	uint64_t invalidations;
+	uint64_t tracking_flushes;
+	uint64_t tracking_evicted;
 	uint64_t expired;
 	uint64_t evicted;
 	uint64_t collected;

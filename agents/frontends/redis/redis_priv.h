@@ -11,12 +11,14 @@
 #include <frontends/redis/index.h>
 #include <frontends/redis/keyspace/evict.h>
 #include <frontends/redis/keyspace/keyspace.h>
+#include <frontends/redis/push/channels.h>
 #include <frontends/redis/redis.h>
 #include <frontends/redis/sched/admission.h>
 #include <frontends/redis/sched/buffers.h>
 #include <frontends/redis/value.h>
 #include <frontends/redis/keyspace/throttle.h>
 #include <frontends/redis/work.h>
+#include <frontends/redis/block.h>
 #include <common/net/resp/resp.h>
 
 /* The version of Redis whose replies these are. */
@@ -59,15 +61,13 @@
 #define REAP_PAUSE_NS	   (10 * ENV_SEC)
 /* One search in so many is of all keys. */
 #define REAP_ALL_EVERY	   256
-/* Channels and patterns of a client. */
-#define SUBS_MAX	   4096
 /* So often it is looked whether subscribers may still be that. */
 #define SUBS_LOOK_NS	   (ACL_FRESH_NS / 2)
 /* Slots of the index of commands by name: a power of two, and at least twice their number. */
 #define COMMAND_SLOTS	   1024
 /* Different codes in INFO errorstats. */
 #define ERROR_CODES_MAX	   128
-#define WATCH_MAX	   4096
+#define WATCH_MAX	   TXN_KEYS_MAX
 #define REDIS_DATABASES	   16
 #define NOPERM_KEYS \
 	"NOPERM this user has no permissions to access one of the keys used as arguments"
@@ -208,6 +208,9 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @started_ns: when its turn came
  * @ran: it was neither refused nor queued
  * @more_replies: its transaction replies to the next command of its client at the same time
+ * @prefetched: its subscriptions were started before its turn
+ * @tracked: CLIENT TRACKING applies to what it reads
+ * @reads: those keys, of the last pass (push/keys.c)
  * @silent: CLIENT REPLY has turned its reply off
  */
 struct cmd {
@@ -245,6 +248,9 @@ struct cmd {
 	uint64_t started_ns;
 	bool ran;
 	bool more_replies;
+	bool prefetched;
+	bool tracked;
+	struct resp_reply reads;
 	bool silent;
 };
 
@@ -258,22 +264,6 @@ struct cursor {
 	uint64_t number;
 	uint16_t len;
 	uint8_t key[DHT_KEY_MAX];
-};
-
-/**
- * struct redis_blocks - the keys that commands wait for (block.c)
- * @by_key: their queues
- * @all: the same as a list
- * @touched: queues whose commands may have to run
- * @serve: looks at these
- * @renew: renews the watches
- */
-struct redis_blocks {
-	struct index by_key;
-	struct cds_list_head all;
-	struct cds_list_head touched;
-	struct env_timer serve;
-	struct env_timer renew;
 };
 
 /* Calls of one command and their time from start to reply; error replies by their first word. */
@@ -372,6 +362,8 @@ struct redis_census {
  * @stats: since CONFIG RESETSTAT
  * @census: for INFO
  * @remotes: CLIENT commands that wait for other nodes
+ * @tracking: NULL until the first CLIENT TRACKING
+ * @subs: subscriptions of all clients
  * @subs_timer: next look at the rights of subscribers, when there are any
  * @sliced_n: transactions that run in slices
  * @busy_reply_ms: CONFIG SET busy-reply-threshold
@@ -438,6 +430,8 @@ struct redis {
 	struct redis_stats stats;
 	struct redis_census census;
 	struct cds_list_head remotes;
+	struct tracking *tracking;
+	struct index subs;
 	struct env_timer subs_timer;
 	struct resp_reply push;
 	uint32_t sliced_n;
@@ -490,13 +484,17 @@ enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
  * @multi: they
  * @watch: keys watched, on the heap
  * @watches_n: how many
+ * @watches_cap: capacity of @watch
+ * @watch_bytes: their memory
  * @watch_refused: a WATCH failed, so the next EXEC must not run
  * @subs: channels and patterns
  * @subs_n: how many
  * @subs_told: ... of which the client knows that they have begun
- * @subs_wait: ... that have not begun, of those that @subscribing waits for
+ * @subs_rules: identifies the permissions that they were last checked against
  * @subs_confirmed: arguments of @subscribing that have been confirmed
  * @subscribing: SUBSCRIBE or PSUBSCRIBE under way
+ * @tracker: for CLIENT TRACKING, or NULL
+ * @registered: memory of its subscriptions and tracked prefixes
  * @parser: of requests
  * @admitted: client_admit() has succeeded
  * @slot: in struct admission
@@ -552,13 +550,17 @@ struct redis_client {
 	struct cds_list_head multi;
 	struct watch *watch;
 	uint32_t watches_n;
+	uint32_t watches_cap;
+	size_t watch_bytes;
 	bool watch_refused;
 	struct cds_list_head subs;
 	uint32_t subs_n;
 	uint32_t subs_told[SUB_KINDS];
-	uint32_t subs_wait;
+	uint64_t subs_rules;
 	uint32_t subs_confirmed;
 	struct cmd *subscribing;
+	struct tracker *tracker;
+	size_t registered;
 	struct resp_parser parser;
 	bool admitted;
 	struct slot slot;
@@ -596,48 +598,12 @@ void reply_grow(struct resp_reply *reply, size_t need);
 /* Append raw bytes to a buffer that the caller frees. Return: false, and sets @to->full, if not. */
 bool reply_append(struct resp_reply *to, struct bytes more);
 
-/* block.c */
-void blocks_init(struct redis *r);
-void blocks_exit(struct redis *r);
-/* A transaction has ended: wake waiters, and replace its commands that block with NULL. */
-void blocks_follow(struct work *w, int status);
-/*
- * @cmd is about to run and may add to its keys. Append the next blocked consumer of each key to
- * @batches, so that one transaction both adds and takes the element.
- */
-void blocks_anticipate(const struct cmd *cmd, struct cds_list_head *batches);
-/* End the wait with @error; NULL: as a timeout; "": without a reply. The command may be freed. */
-void block_end(struct cmd *cmd, const char *error);
-void block_free(struct cmd *cmd);
-/* Is it waiting, outside of any transaction? */
-bool block_idle(const struct cmd *cmd);
-/* Has its client disconnected? */
-bool block_ended(const struct cmd *cmd);
-
-/* topic.c */
-/* What all keys or channels begin with that a pattern matches. */
-struct bytes glob_start(struct bytes pattern);
-/* The topic of a channel, in @room if it differs. Return: 0, -EINVAL, -EMSGSIZE or -EPERM. */
-int channel_topic(enum sub_kind kind, struct bytes name, uint8_t room[static PUBSUB_TOPIC_MAX],
-		  struct bytes *topic);
-/* The reverse. */
-enum sub_kind topic_channel(struct bytes topic, struct bytes *name);
-/* Publish with the transaction if the topic has subscribers. Return: CALL_DONE or CALL_WAIT. */
-enum call_result topic_notify(struct call *c, struct bytes topic, struct bytes data);
-void client_subs_drop(struct redis_client *c);
-void posts_free(struct redis *r);
-/* Store its messages in few items, or trimming would fall behind. Return: false without memory. */
-bool staged_merge(struct work *w);
-/* The transaction was committed: notify the subscribers of what it published. */
-void staged_announce(struct work *w);
-/* Subscriptions last: those that the rules do not allow any more are ended. */
-void subs_look(void *r);
-bool cmd_topics_allowed(const struct redis_client *c, const struct cmd *cmd);
-
 /* client.c */
 void client_cmd_ready(struct cmd *cmd);
 /* A wait of the client @ctx has ended. */
 void client_resume(void *ctx);
+/* Close the connection, as CLIENT KILL does. */
+void client_disconnect(struct redis_client *c);
 /* Discard the commands whose turn has not come. */
 void client_drop_unstarted(struct redis_client *c);
 

@@ -180,7 +180,7 @@ static const struct command *variant_of(const struct command *def, uint32_t argc
 		if (arg_is(argv[i], "keyspace"))
 			return &command_info_keyspace;
 	}
-	if (def && def->exec == cmd_publish && argc == 3 && argv[2].len > PUBSUB_MESSAGE_MAX)
+	if (def && def->exec == cmd_publish && argc == 3 && publish_needs_transaction(argv))
 		return &publish_large[arg_is(name, "spublish")];
 	return def;
 }

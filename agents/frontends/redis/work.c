@@ -13,6 +13,7 @@
 
 #include <common/base/mutant.h>
 #include <common/base/poison.h>
+#include <frontends/redis/push/push.h>
 
 /* Pause between two slices of a pass. */
 #define SLICE_GAP_NS (ENV_MS / 10)
@@ -214,14 +215,8 @@ void work_error(struct resp_reply *reply, int status)
 			"ERR values above 64 KiB and transactions above 128 items or 512 KiB need all "
 			"nodes upgraded, and a node runs an older release");
 		break;
-	case -EINVAL:
-		resp_error(reply, "ERR a channel needs a name");
-		break;
 	case -EMSGSIZE:
 		resp_error(reply, "ERR this is too long for a channel");
-		break;
-	case -EPERM:
-		resp_error(reply, "ERR channels that begin with these bytes are reserved");
 		break;
 	case -ENOBUFS:
 		resp_error(reply, "TRYAGAIN this node has too many requests in flight");
@@ -263,6 +258,7 @@ static void work_committed(struct work *w)
 		undeclared_note(w);
 	holds_added(w);
 	staged_announce(w);
+	tracking_committed(w);
 	r->counters.aborted += w->refusal != NULL;
 	r->counters.damaged += w->exec.damaged;
 	r->counters.expired += w->effects.expired;
@@ -521,6 +517,7 @@ static size_t work_call(struct work *w, struct cmd *cmd)
 
 	cmd->reply.len = 0;
 	cmd->reply.full = false;
+	cmd->reads.len = 0;
 	cmd->blocks = NULL;
 	cmd->resume_room = w->resume_room;
 	/* It would take an element that no client receives. */

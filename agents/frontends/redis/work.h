@@ -195,12 +195,16 @@ struct span {
  * @version: seen by WATCH
  * @absent: the key did not exist
  * @over: its time was over by then
+ * @bucket: first entry, counted from 1, of the hash chain with the index of this one
+ * @next: the next entry in its own chain
  */
 struct watch {
 	struct bytes key;
 	bool over;
 	bool absent;
 	uint64_t hash;
+	uint32_t bucket;
+	uint32_t next;
 	struct dht_version version;
 };
 

@@ -16,6 +16,7 @@
  * @known: @now was read, at @read_ns
  * @failed: the last attempt to read was in vain
  * @read_ns: when
+ * @version: see acl_version()
  * @counters: counters
  */
 struct acl {
@@ -29,6 +30,7 @@ struct acl {
 	bool known;
 	bool failed;
 	uint64_t read_ns;
+	uint64_t version;
 	struct acl_counters counters;
 };
 
@@ -83,6 +85,7 @@ static void take_rules(struct acl *a, struct bytes text)
 	}
 	a->fresh = a->now;
 	a->now = rules;
+	a->version = a->op.version.counter ^ a->op.version.writer;
 	a->known = true;
 	a->failed = false;
 	a->read_ns = env_now(a->config.env);
@@ -144,6 +147,11 @@ void acl_outdate(struct acl *a)
 	read_start(a);
 	if (!a->reading)
 		a->config.ready(a->config.ctx);
+}
+
+uint64_t acl_version(const struct acl *a)
+{
+	return a->version;
 }
 
 bool acl_allows(const struct acl *a, const char *who, enum acl_right right, struct bytes key)

@@ -252,6 +252,9 @@ enum acl_state acl_state(struct acl *a);
 /* The rules may have changed: read them again before the next request is served. */
 void acl_outdate(struct acl *a);
 
+/* A number that changes with the rules. */
+uint64_t acl_version(const struct acl *a);
+
 /**
  * acl_allows() - may a user do this?
  * @a: acl in state ACL_READY

@@ -2,6 +2,7 @@
 /* Topics with many readers and consumers, and many topics (Documentation/design/pubsub.rst). */
 #include "script_rig.h"
 
+#include <common/wire/generated/changes.h>
 #include <node/tune.h>
 #include <pubsub/atomic.h>
 #include <pubsub/retain.h>
@@ -129,8 +130,15 @@ static void test_many_topics_are_registered_and_polled(void **state)
 	drop(ALL, ALL, WIRE_PUBSUB_NEWS);
 	for (uint32_t i = 0; i < TOPICS; i += 10)
 		publish(i, 1);
-	pass(14 * ENV_SEC);
+	pass(4 * ENV_SEC);
 	assert_int_equal(received, TOPICS / 10);
+	/* The owners' reports are lost too. */
+	drop(ALL, ALL, WIRE_CHANGES_REPORT);
+	publish(TOPICS - 1, 1);
+	pass(100 * ENV_MS);
+	heal();
+	pass(5 * ENV_SEC);
+	assert_int_equal(received, TOPICS / 10 + 1);
 }
 
 /* The publisher has just cached the empty list of patterns. */

@@ -8,6 +8,7 @@
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
 #include <common/base/rng.h>
+#include <overlay/ring/arc_wire.h>
 #include <overlay/ring/call.h>
 #include <overlay/ring/drift.h>
 #include <overlay/ring/link.h>
@@ -604,8 +605,6 @@ void ring_complete_heard(struct ring *ring, bool complete);
 bool ring_find_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
 
 /* arc.c */
-struct wire_ring_arc ring_arc_wire(const struct ring_arc *a);
-void ring_arc_get(struct ring_arc *out, const struct wire_ring_arc *in);
 uint64_t ring_arc_width(const struct ring_arc *a);
 bool ring_arc_without(struct ring_arc *a, const struct ring_arc *part);
 bool ring_arc_cut_at(struct ring *ring, uint64_t n, bool round_up, struct ring_key *at);

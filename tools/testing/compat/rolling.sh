@@ -26,6 +26,8 @@ acknowledged() { wc -l <acknowledged; }
 reached() { [ "$(acknowledged)" -ge "$1" ]; }
 load_advances() { eventually reached $(($(acknowledged) + 4)); }
 
+push() { python3 -B "$top/tools/testing/host/lib/redis_push.py" "$(grid_address)" "$@"; }
+
 upgrade_node() { # kind, node
 	must "$1: node $2 stops" grid_stop TERM "$2"
 	must "$1: the others serve without it" load_advances
@@ -49,6 +51,10 @@ rolling_upgrade() { # kind
 	must "$kind: it stores a data set" write_set new 1 mixed
 	must "$kind: and reads it" record_set new 1 mixed
 	check_set old 0 mixed "$kind: an old node reads what the new node wrote"
+	must "$kind: an old node publishes to many channels of the new one" push many subscribe 500 1 0
+	must "$kind: and to many patterns" push many psubscribe 200 1 0
+	must "$kind: the new node publishes to an old one" push many subscribe 3 2 1
+	must "$kind: old nodes leave no client's cache stale" push cache 1 1 1
 	# In a secure grid node 0, still old, issues its certificate.
 	must "$kind: a new node joins through an old one" grid new add
 	must "$kind: and takes its share" eventually grid_serves

@@ -43,12 +43,26 @@ static const struct wire_field pubsub_member_fields[] = {
 		.offset = offsetof(struct wire_pubsub_member, pattern),
 		.has = offsetof(struct wire_pubsub_member, has_pattern),
 	},
+	[5] = {
+		.name = "session",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_member, session),
+		.has = offsetof(struct wire_pubsub_member, has_session),
+	},
+	[6] = {
+		.name = "covers",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_pubsub_member, covers),
+		.has = offsetof(struct wire_pubsub_member, has_covers),
+	},
 };
 
 const struct wire_set wire_pubsub_member_set = {
 	.name = "pubsub-member",
 	.fields = pubsub_member_fields,
-	.n = 5,
+	.n = 7,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_pubsub_member),
 };
@@ -123,12 +137,19 @@ static const struct wire_field pubsub_members_fields[] = {
 		.count_max = 512,
 		.list = 0,
 	},
+	[1] = {
+		.name = "label",
+		.kind = WIRE_K_BYTES,
+		.max = 8192ULL,
+		.offset = offsetof(struct wire_pubsub_members, label),
+		.has = offsetof(struct wire_pubsub_members, has_label),
+	},
 };
 
 const struct wire_set wire_pubsub_members_set = {
 	.name = "pubsub-members",
 	.fields = pubsub_members_fields,
-	.n = 1,
+	.n = 2,
 	.size = sizeof(struct wire_pubsub_members),
 };
 
@@ -303,14 +324,83 @@ static const struct wire_field pubsub_news_fields[] = {
 		.count_max = 512,
 		.list = 0,
 	},
+	[4] = {
+		.name = "stamp",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_news, stamp),
+		.has = offsetof(struct wire_pubsub_news, has_stamp),
+	},
 };
 
 const struct wire_set wire_pubsub_news_set = {
 	.name = "pubsub-news",
 	.fields = pubsub_news_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_pubsub_news),
+};
+
+static const struct wire_field pubsub_count_fields[] = {
+	[0] = {
+		.name = "grid",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_count, grid),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "op",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_count, op),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "topic",
+		.kind = WIRE_K_BYTES,
+		.flags = WIRE_F_REQUIRED,
+		.max = 512ULL,
+		.offset = offsetof(struct wire_pubsub_count, topic),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_pubsub_count_set = {
+	.name = "pubsub-count",
+	.fields = pubsub_count_fields,
+	.n = 3,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_pubsub_count),
+};
+
+static const struct wire_field pubsub_counted_fields[] = {
+	[0] = {
+		.name = "op",
+		.kind = WIRE_K_U64,
+		.flags = WIRE_F_REQUIRED,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_pubsub_counted, op),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "count",
+		.kind = WIRE_K_U32,
+		.flags = WIRE_F_REQUIRED,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_pubsub_counted, count),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_pubsub_counted_set = {
+	.name = "pubsub-counted",
+	.fields = pubsub_counted_fields,
+	.n = 2,
+	.required = 0x3ULL,
+	.size = sizeof(struct wire_pubsub_counted),
 };
 
 const struct wire_msg wire_pubsub_news_msg = {
@@ -318,4 +408,18 @@ const struct wire_msg wire_pubsub_news_msg = {
 	.doc = "Messages were published",
 	.set = &wire_pubsub_news_set,
 	.type = WIRE_PUBSUB_NEWS,
+};
+
+const struct wire_msg wire_pubsub_count_msg = {
+	.name = "pubsub-count",
+	.doc = "To a node whose listed pattern stands for others",
+	.set = &wire_pubsub_count_set,
+	.type = WIRE_PUBSUB_COUNT,
+};
+
+const struct wire_msg wire_pubsub_counted_msg = {
+	.name = "pubsub-counted",
+	.doc = "The response",
+	.set = &wire_pubsub_counted_set,
+	.type = WIRE_PUBSUB_COUNTED,
 };

@@ -24,6 +24,9 @@
 /* Greatest number of nodes that are told of what is published in a topic. */
 #define WIRE_PUBSUB_NODES 512
 
+/* Greatest length of a stored name of an alias, in bytes. */
+#define WIRE_PUBSUB_LABEL_LEN 8192
+
 #define WIRE_PUBSUB_MEMBER_PATTERN_LEN_MAX 512
 
 /**
@@ -33,7 +36,12 @@
  * @until: Hybrid time, in microseconds, up to which this holds
  * @count: Subscribers there
  * @pattern: Of the list of patterns - topics that they want (at most 512 bytes)
+ * @session: Incarnation of the node. The entry of a topic that has it is valid only while
+ *   the list of patterns has an entry of the node with this number and without a pattern
+ * @covers: The pattern stands for this many patterns, which the node matches itself
  * @has_pattern: is @pattern there?
+ * @has_session: is @session there?
+ * @has_covers: is @covers there?
  */
 struct wire_pubsub_member {
 	struct xos_id id;
@@ -41,7 +49,11 @@ struct wire_pubsub_member {
 	uint64_t until;
 	uint32_t count;
 	struct bytes pattern;
+	uint64_t session;
+	uint32_t covers;
 	bool has_pattern;
+	bool has_session;
+	bool has_covers;
 };
 
 extern const struct wire_set wire_pubsub_member_set;
@@ -86,7 +98,8 @@ static inline bool wire_pubsub_member_list_next(const struct wire_pubsub_member_
  * @bytes: Bytes of the messages that are kept
  * @time: Hybrid time of the newest message, in microseconds
  * @changes: Changes whenever a node is added to, or leaves, the list of nodes
- * @since: No message that is kept is older than this hybrid time, in microseconds
+ * @since: No message that is kept is older than this hybrid time, in microseconds. An
+ *   empty topic is kept until then
  */
 struct wire_pubsub_topic {
 	uint64_t first;
@@ -100,14 +113,19 @@ struct wire_pubsub_topic {
 extern const struct wire_set wire_pubsub_topic_set;
 
 #define WIRE_PUBSUB_MEMBERS_MEMBERS_COUNT_MAX 512
+#define WIRE_PUBSUB_MEMBERS_LABEL_LEN_MAX     8192
 
 /**
  * struct wire_pubsub_members - Stored - the nodes with subscribers of a topic, or of
  *   patterns
  * @members: The nodes (at most 512 elements)
+ * @label: If the topic is an alias, the name that it stands for (at most 8192 bytes)
+ * @has_label: is @label there?
  */
 struct wire_pubsub_members {
 	struct wire_pubsub_member_list members;
+	struct bytes label;
+	bool has_label;
 };
 
 extern const struct wire_set wire_pubsub_members_set;
@@ -230,15 +248,47 @@ extern const struct wire_set wire_pubsub_cursor_set;
  * @batch: The messages. If there are none, the first one is too large and must be read
  *   from the store
  * @pass: Nodes that the receiver is to tell (at most 512 elements)
+ * @stamp: Commit time. Releases before 0.3.0 omit it
+ * @has_stamp: is @stamp there?
  */
 struct wire_pubsub_news {
 	uint64_t grid;
 	struct bytes topic;
 	struct wire_pubsub_batch batch;
 	struct wire_node_list pass;
+	uint64_t stamp;
+	bool has_stamp;
 };
 
 extern const struct wire_set wire_pubsub_news_set;
+
+#define WIRE_PUBSUB_COUNT_TOPIC_LEN_MAX 512
+
+/**
+ * struct wire_pubsub_count - To a node whose listed pattern stands for others
+ * @grid: Identity of the grid
+ * @op: Returned in the response
+ * @topic: Topic (at most 512 bytes)
+ */
+struct wire_pubsub_count {
+	uint64_t grid;
+	uint64_t op;
+	struct bytes topic;
+};
+
+extern const struct wire_set wire_pubsub_count_set;
+
+/**
+ * struct wire_pubsub_counted - The response
+ * @op: From the request
+ * @count: Subscriptions
+ */
+struct wire_pubsub_counted {
+	uint64_t op;
+	uint32_t count;
+};
+
+extern const struct wire_set wire_pubsub_counted_set;
 
 /* A whole pubsub-news message is never longer. */
 #define WIRE_PUBSUB_NEWS_SIZE_MAX 1048576
@@ -280,6 +330,91 @@ static inline int wire_pubsub_news_body_decode(const struct wire_header *h,
 					       struct wire_pubsub_news *m)
 {
 	return wire_body_decode(&wire_pubsub_news_msg, h, m);
+}
+
+/* A whole pubsub-count message is never longer. */
+#define WIRE_PUBSUB_COUNT_SIZE_MAX 562
+
+extern const struct wire_msg wire_pubsub_count_msg;
+
+/**
+ * wire_pubsub_count_encode() - append a whole message: To a node whose listed pattern
+ *   stands for others
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_pubsub_count_encode(const struct wire_pubsub_count *m, struct buf *out)
+{
+	return wire_encode(&wire_pubsub_count_msg, m, out);
+}
+
+/**
+ * wire_pubsub_count_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_pubsub_count_decode(struct bytes in, struct wire_pubsub_count *m)
+{
+	return wire_decode(&wire_pubsub_count_msg, in, m);
+}
+
+/**
+ * wire_pubsub_count_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_pubsub_count_body_decode(const struct wire_header *h,
+						struct wire_pubsub_count *m)
+{
+	return wire_body_decode(&wire_pubsub_count_msg, h, m);
+}
+
+/* A whole pubsub-counted message is never longer. */
+#define WIRE_PUBSUB_COUNTED_SIZE_MAX 40
+
+extern const struct wire_msg wire_pubsub_counted_msg;
+
+/**
+ * wire_pubsub_counted_encode() - append a whole message: The response
+ * @m: its contents
+ * @out: where to; unchanged on failure
+ *
+ * Return: as wire_encode().
+ */
+static inline int wire_pubsub_counted_encode(const struct wire_pubsub_counted *m, struct buf *out)
+{
+	return wire_encode(&wire_pubsub_counted_msg, m, out);
+}
+
+/**
+ * wire_pubsub_counted_decode() - decode a whole message
+ * @in: exactly one message; @m borrows it
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_pubsub_counted_decode(struct bytes in, struct wire_pubsub_counted *m)
+{
+	return wire_decode(&wire_pubsub_counted_msg, in, m);
+}
+
+/**
+ * wire_pubsub_counted_body_decode() - decode a message whose header is decoded
+ * @h: from wire_header_decode(); @m borrows its body
+ * @m: result; undefined on failure
+ *
+ * Return: as wire_decode().
+ */
+static inline int wire_pubsub_counted_body_decode(const struct wire_header *h,
+						  struct wire_pubsub_counted *m)
+{
+	return wire_body_decode(&wire_pubsub_counted_msg, h, m);
 }
 
 #endif

@@ -5,13 +5,14 @@
  */
 #include <common/wire/generated/types.h>
 
+#include <common/wire/generated/overlay.h>
+#include <common/wire/generated/changes.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dctl.h>
 #include <common/wire/generated/vnhost.h>
 #include <common/wire/generated/vnode.h>
 #include <common/wire/generated/deploy.h>
 #include <common/wire/generated/desired.h>
-#include <common/wire/generated/overlay.h>
 #include <common/wire/generated/dht.h>
 #include <common/wire/generated/directory.h>
 #include <common/wire/generated/dserver.h>
@@ -644,6 +645,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_mip_refresh_msg;
 	case WIRE_PUBSUB_NEWS:
 		return &wire_pubsub_news_msg;
+	case WIRE_PUBSUB_COUNT:
+		return &wire_pubsub_count_msg;
+	case WIRE_PUBSUB_COUNTED:
+		return &wire_pubsub_counted_msg;
 	case WIRE_DIR_RECORD:
 		return &wire_dir_record_msg;
 	case WIRE_DIR_ASK:
@@ -840,6 +845,16 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_gw_segment_msg;
 	case WIRE_GW_HTTP:
 		return &wire_gw_http_msg;
+	case WIRE_CHANGES_REQUEST:
+		return &wire_changes_request_msg;
+	case WIRE_CHANGES_REPORT:
+		return &wire_changes_report_msg;
+	case WIRE_CHANGES_INVALIDATE:
+		return &wire_changes_invalidate_msg;
+	case WIRE_CHANGES_TARGET:
+		return &wire_changes_target_msg;
+	case WIRE_CHANGES_FLUSH:
+		return &wire_changes_flush_msg;
 	default:
 		return NULL;
 	}

@@ -377,6 +377,8 @@
  * @WIRE_MIP_LEAVE: Member to contact node
  * @WIRE_MIP_REFRESH: Contact node to member
  * @WIRE_PUBSUB_NEWS: Messages were published
+ * @WIRE_PUBSUB_COUNT: To a node whose listed pattern stands for others
+ * @WIRE_PUBSUB_COUNTED: The response
  * @WIRE_DIR_RECORD: A record, as it is stored and handed on
  * @WIRE_DIR_ASK: Who is nearest to a place, and what is there? Without a place, only
  *   whether the receiver is there
@@ -490,6 +492,12 @@
  * @WIRE_RUN_FAILED: The program cannot start or has ended
  * @WIRE_GW_SEGMENT: Part of a client's connection, between its gateway and the primary's
  * @WIRE_GW_HTTP: State of an HTTP connection at a vip, for a copy or a move
+ * @WIRE_CHANGES_REQUEST: Start or renew a stream of reports
+ * @WIRE_CHANGES_REPORT: Versions that were committed at an owner since its previous
+ *   report
+ * @WIRE_CHANGES_INVALIDATE: For CLIENT TRACKING with REDIRECT to a client of another node
+ * @WIRE_CHANGES_TARGET: The response to a heartbeat
+ * @WIRE_CHANGES_FLUSH: FLUSHDB or FLUSHALL invalidates the caches of all clients
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -794,6 +802,8 @@ enum wire_type {
 	WIRE_MIP_LEAVE = 0x1304,
 	WIRE_MIP_REFRESH = 0x1305,
 	WIRE_PUBSUB_NEWS = 0x1401,
+	WIRE_PUBSUB_COUNT = 0x1402,
+	WIRE_PUBSUB_COUNTED = 0x1403,
 	WIRE_DIR_RECORD = 0x1601,
 	WIRE_DIR_ASK = 0x1602,
 	WIRE_DIR_ANSWER = 0x1603,
@@ -892,6 +902,11 @@ enum wire_type {
 	WIRE_RUN_FAILED = 0x2710,
 	WIRE_GW_SEGMENT = 0x2711,
 	WIRE_GW_HTTP = 0x2712,
+	WIRE_CHANGES_REQUEST = 0x2d01,
+	WIRE_CHANGES_REPORT = 0x2d02,
+	WIRE_CHANGES_INVALIDATE = 0x2d03,
+	WIRE_CHANGES_TARGET = 0x2d04,
+	WIRE_CHANGES_FLUSH = 0x2d05,
 };
 
 #endif

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 
 #include <common/base/be.h>
+#include <frontends/redis/push/push.h>
 
 #define ID_LEN sizeof(uint64_t)
 
@@ -51,19 +52,20 @@ static enum call_result type_parse(struct call *c, struct bytes type, struct wir
 static void client_line(struct resp_reply *text, const struct redis_client *c)
 {
 	uint64_t now = env_now(c->r->config.env);
-	const char *flags = c->blocked_cmd ? "b" : c->subs_n ? "P" : c->in_multi ? "x" : "N";
+	const char *flags = c->blocked_cmd ? "b" : c->subs_n ? "P" : c->in_multi ? "x" : "";
+	const char *tracked = *flags || *tracking_letters(c) ? tracking_letters(c) : "N";
 
 	text_add(text,
 		 "id=%" PRIu64 " addr=%s laddr=%s fd=-1 name=%s age=%" PRIu64 " idle=%" PRIu64
-		 " flags=%s db=%u sub=%u psub=%u ssub=%u multi=%d qbuf=0 qbuf-free=0 argv-mem=0"
+		 " flags=%s%s db=%u sub=%u psub=%u ssub=%u multi=%d qbuf=0 qbuf-free=0 argv-mem=0"
 		 " multi-mem=%zu rbs=0 rbp=0 obl=0 oll=0 omem=0 tot-mem=%zu events=r cmd=%s user=%s"
-		 " redir=-1 resp=%u\n",
+		 " redir=%" PRId64 " resp=%u\n",
 		 c->id, c->addr, c->local, c->name, (uint64_t)((now - c->since_ns) / ENV_SEC),
-		 (uint64_t)((now - c->active_ns) / ENV_SEC), flags, c->db,
+		 (uint64_t)((now - c->active_ns) / ENV_SEC), flags, tracked, c->db,
 		 c->subs_told[SUB_CHANNEL], c->subs_told[SUB_PATTERN], c->subs_told[SUB_SHARD],
 		 c->in_multi ? (int)c->multi_n : -1, c->multi_bytes,
 		 sizeof(*c) + c->held + c->multi_bytes, c->last_command ? c->last_command : "NULL",
-		 client_user(c), c->proto);
+		 client_user(c), tracking_redirect(c), c->proto);
 }
 
 static enum call_result client_info(struct call *c)
@@ -83,12 +85,13 @@ static bool action_apply(uint8_t action, struct redis_client *c, bool is_caller,
 		client_line(text, c);
 		return true;
 	case WIRE_REDIS_ACTION_KILL:
+		if (!is_caller) {
+			client_disconnect(c);
+			return true;
+		}
 		/* The caller still gets its reply. */
-		c->killed = !is_caller;
 		client_drop_unstarted(c);
 		redis_client_end(c);
-		if (c->killed)
-			c->owner.ready(c->owner.ctx);
 		return true;
 	case WIRE_REDIS_ACTION_UNBLOCK:
 	case WIRE_REDIS_ACTION_UNBLOCK_ERROR:
@@ -323,6 +326,11 @@ static enum call_result cmd_client(struct call *c)
 		  "KILL <ip:port> | (ID|TYPE|ADDR|LADDR|USER|SKIPME) <value> ..." },
 		{ "unblock", client_unblock, -3, "UNBLOCK <id> [TIMEOUT|ERROR]" },
 		{ "reply", client_reply, 3, "REPLY (ON|OFF|SKIP)" },
+		{ "tracking", client_tracking, -3,
+		  "TRACKING (ON|OFF) [REDIRECT <id>] [BCAST] [PREFIX <prefix> ...] [OPTIN] [OPTOUT] [NOLOOP]" },
+		{ "caching", client_caching, 3, "CACHING (YES|NO)" },
+		{ "getredir", client_getredir, 2, "GETREDIR" },
+		{ "trackinginfo", client_trackinginfo, 2, "TRACKINGINFO" },
 		{ "no-evict", client_no_evict, 3, "NO-EVICT (ON|OFF)" },
 		{ 0 },
 	};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Commands that open, identify and close a connection. */
 #include <frontends/redis/admin/admin.h>
+#include <frontends/redis/push/push.h>
 
 enum call_result cmd_ping(struct call *c)
 {
@@ -42,6 +43,7 @@ enum call_result cmd_reset(struct call *c)
 	client_multi_drop(client);
 	client_unwatch(client);
 	client_subs_drop(client);
+	tracking_stop(client);
 	client->proto = 2;
 	client->db = 0;
 	client->replies_off = false;

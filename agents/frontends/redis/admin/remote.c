@@ -2,6 +2,8 @@
 /* Requests of CLIENT to the other nodes. All are sent at once; a long list comes in pages. */
 #include <frontends/redis/admin/remote.h>
 
+#include <frontends/redis/push/push.h>
+
 /* The command replies without the nodes that have not responded for this time. */
 #define REMOTE_WAIT_NS (2 * ENV_SEC)
 
@@ -138,6 +140,8 @@ bool redis_recv(struct redis *r, struct ring_link *link, const struct env_peer *
 	struct wire_redis_clients request;
 	struct wire_redis_load load;
 
+	if (r && tracking_recv(r, from, h))
+		return true;
 	if (h->type == WIRE_REDIS_CLIENTS && !wire_redis_clients_body_decode(h, &request))
 		request_recv(r, link, from, &request);
 	else if (r && h->type == WIRE_REDIS_CLIENTS_ANSWER &&

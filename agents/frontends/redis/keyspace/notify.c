@@ -91,12 +91,12 @@ enum call_result notify_setting_set(struct call *c, uint32_t flags)
 static void notify_channel(struct call *c, const char *kind, uint8_t db, struct bytes name,
 			   struct bytes data)
 {
-	char topic[CHANNEL_HEAD_MAX + DHT_KEY_MAX];
-	size_t len = (size_t)snprintf(topic, CHANNEL_HEAD_MAX, "__%s@%u__:", kind, db);
+	char *topic = work_mem(c->work, &c->work->scratch, CHANNEL_HEAD_MAX + name.len);
+	size_t len;
 
-	/* No client can subscribe to a longer channel by name. */
-	if (len + name.len > PUBSUB_TOPIC_MAX)
+	if (!topic)
 		return;
+	len = (size_t)snprintf(topic, CHANNEL_HEAD_MAX, "__%s@%u__:", kind, db);
 	memcpy(topic + len, name.data, name.len);
 	if (topic_notify(c, bytes_of(topic, len + name.len), data))
 		c->work->wait = true;

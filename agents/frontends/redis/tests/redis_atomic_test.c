@@ -78,7 +78,7 @@ static void test_exec_limits(void **state)
 		"RANGE a b COUNT 5000",
 		"GET future",
 		"PUBLISH news @16800000",
-		"PUBLISH @513 m",
+		"PUBLISH @131073 m",
 	};
 	uint64_t version = grid.version;
 	size_t n = sizeof(refused) / sizeof(*refused);

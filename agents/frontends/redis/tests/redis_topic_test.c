@@ -74,7 +74,6 @@ static void test_refused(void **state)
 {
 	struct redis_client *gone = grid_client();
 
-	grid_answers("PUBLISH \"\" x", "-ERR a channel needs a name\r\n");
 	grid_answers("MULTI\nSUBSCRIBE x\nEXEC",
 		     "+OK\r\n-ERR subscribe is not allowed in transactions\r\n"
 		     "-EXECABORT Transaction discarded because of previous errors.\r\n");

@@ -363,6 +363,11 @@ void gc_expiry_set(struct gc *gc, gc_expiry_fn expiry)
 	fail();
 }
 
+uint64_t acl_version(const struct acl *a)
+{
+	return grid.deny;
+}
+
 bool acl_allows(const struct acl *a, const char *who, enum acl_right right, struct bytes key)
 {
 	return right != grid.deny || bytes_has_prefix(key, bytes_str("free"));
@@ -430,7 +435,7 @@ int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem)
 	return 0;
 }
 
-void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s)
+void pubsub_announce(struct pubsub *p, const struct pubsub_staged *s, uint64_t stamp)
 {
 	grid.announced++;
 }

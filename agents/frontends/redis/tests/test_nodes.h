@@ -120,12 +120,13 @@ static inline void flatten(struct conn *c)
 	long n = strtol(line + 1, NULL, 10);
 
 	c->at += (size_t)(end - line) + 2;
-	if (strchr("$*", *line) && n < 0) {
+	n *= *line == '%' ? 2 : 1;
+	if (*line == '_' || (strchr("$*", *line) && n < 0)) {
 		append(&c->text, "nil", 3);
 	} else if (*line == '$') {
 		append(&c->text, end + 2, (size_t)n);
 		c->at += (size_t)n + 2;
-	} else if (*line == '*') {
+	} else if (strchr("*>~%", *line)) {
 		append(&c->text, "[", 1);
 		for (long i = 0; i < n; i++) {
 			append(&c->text, " ", i > 0);

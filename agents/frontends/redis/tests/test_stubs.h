@@ -34,6 +34,14 @@ uint32_t dht_grouped(const struct dht *dht)
 	return 0;
 }
 
+void dht_changes_open(struct dht *dht, struct dht_changes *changes)
+{
+}
+
+void dht_changes_close(struct dht_changes *changes)
+{
+}
+
 void dht_watch_set(struct dht *dht, dht_changed_fn changed, void *ctx)
 {
 }
@@ -136,16 +144,16 @@ uint32_t pubsub_merge(const struct pubsub_staged *const *s, uint32_t n, struct b
 	return 1;
 }
 
-uint32_t pubsub_subscribers(struct pubsub *p, struct bytes topic, struct bytes members,
-			    struct bytes patterns)
+uint32_t pubsub_subscribers(struct pubsub *p, struct bytes topic, struct bytes name,
+			    struct bytes members, struct bytes patterns)
 {
 	return 0;
 }
 
-bool pubsub_pattern_next(struct pubsub *p, struct bytes patterns, size_t *pos,
-			 struct bytes *pattern)
+uint32_t pubsub_pattern_next(struct pubsub *p, struct bytes patterns, size_t *pos,
+			     struct bytes *pattern)
 {
-	return false;
+	return 0;
 }
 
 #endif

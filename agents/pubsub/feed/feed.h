@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The subscribers' side of a node. Each file of this directory owns one member of struct pubsub. */
+#ifndef _XOS_PUBSUB_FEED_FEED_H
+#define _XOS_PUBSUB_FEED_FEED_H
+
+#include <urcu/hlist.h>
+
+#include <pubsub/alias.h>
+#include <pubsub/pubsub_priv.h>
+
+/* A missing message is read from the store if its notification is this late. */
+#define GAP_NS		    (2 * ENV_SEC)
+/* Pause before a failed registration is repeated. A lingering subscription ends as much later. */
+#define DELAY_NS	    (500 * ENV_MS)
+/* Notifications wait at most this long for an earlier message. */
+#define INBOX_HOLD_NS	    (10 * ENV_SEC)
+/* Patterns that a node lists one by one. With more, it lists one that covers them all. */
+#define PATTERNS_LISTED_MAX 128
+/* Longest name of an alias that PUBSUB CHANNELS can report. */
+#define LABEL_MAX	    WIRE_PUBSUB_LABEL_LEN
+
+/* A place in a queue whose entries all have the same delay, and are thus in order of @due_ns. */
+struct due {
+	struct cds_list_head node;
+	uint64_t due_ns;
+};
+
+static inline void due_set(struct due *d, struct cds_list_head *queue, uint64_t due_ns)
+{
+	d->due_ns = due_ns;
+	cds_list_del(&d->node);
+	cds_list_add_tail(&d->node, queue);
+}
+
+/* Return: the first entry if it is due, after removing it; else NULL. */
+static inline struct due *due_take(struct cds_list_head *queue, uint64_t now)
+{
+	struct due *d = cds_list_first_entry(queue, struct due, node);
+
+	if (cds_list_empty(queue) || d->due_ns > now)
+		return NULL;
+	cds_list_del_init(&d->node);
+	return d;
+}
+
+/**
+ * struct pubsub_feed - a topic or a pattern that this node follows
+ * @by_name: in the hash table of all feeds
+ * @by_anchor: of a pattern: in the index of patterns.c
+ * @subs: subscriptions that have begun
+ * @waiting: of a topic: the others, oldest first
+ * @queued: of a topic: in the queue for registration. Of a pattern: in the list of all
+ * @check: when follow.c examines it next
+ * @lease: when its registration is renewed; or, if it is @quiet, when it is discarded
+ * @poll: when its topic is read next
+ * @read: the read in flight, or NULL
+ * @first: number of the first message that it has tracked; 0 until that is known
+ * @next: number of the next message for the subscribers
+ * @want: the messages before this one are read from the store
+ * @from: number of the first message after its registration
+ * @stamp: commit time of the newest version of the topic that this node has accounted for
+ * @changed: commit time of the newest version that an owner has reported
+ * @polled_ns: when its last successful poll began
+ * @since_ns: of a pattern: its creation. Of a @quiet topic: its last notification
+ * @subs_n: subscriptions of both lists
+ * @listed: their number in the store
+ * @len: bytes of @name
+ * @failures: consecutive registrations that have failed
+ * @pattern: it is a pattern
+ * @quiet: only patterns want this topic
+ * @stale: it must be registered even if @listed is right
+ * @registering: that transaction is in flight
+ * @suspect: @poll is in the queue of topics that may have missed a notification
+ * @name: topic or pattern
+ */
+struct pubsub_feed {
+	struct cds_hlist_node by_name;
+	struct cds_hlist_node by_anchor;
+	struct cds_list_head subs;
+	struct cds_list_head waiting;
+	struct cds_list_head queued;
+	struct due check;
+	struct due lease;
+	struct due poll;
+	struct feed_read *read;
+	uint64_t first;
+	uint64_t next;
+	uint64_t want;
+	uint64_t from;
+	uint64_t stamp;
+	uint64_t changed;
+	uint64_t polled_ns;
+	uint64_t since_ns;
+	uint32_t subs_n;
+	uint32_t listed;
+	uint32_t len;
+	uint8_t failures;
+	bool pattern;
+	bool quiet;
+	bool stale;
+	bool registering;
+	bool suspect;
+	uint8_t name[];
+};
+
+static inline struct bytes feed_name(const struct pubsub_feed *f)
+{
+	return bytes_of(f->name, f->len);
+}
+
+/* Buckets of a hash table of feeds. */
+static inline size_t feed_buckets(const struct pubsub_config *cfg)
+{
+	return 1 + cfg->memory / 2048;
+}
+
+/* follow.c */
+size_t feeds_arena_size(const struct pubsub_config *cfg);
+void feeds_init(struct pubsub *p, struct arena *arena);
+struct pubsub_feed *feed_find(struct pubsub *p, struct bytes name, bool pattern);
+/* The feed for a notification of message @first. Return: NULL if the topic is not tracked. */
+struct pubsub_feed *feed_notified(struct pubsub *p, struct bytes topic, uint64_t first);
+/* Examine the feed in this event-loop iteration, or after DELAY_NS. */
+void feed_check(struct pubsub *p, struct pubsub_feed *f, bool delayed);
+/* Call the subscription's @ready. An error ends it. */
+void sub_begin(struct pubsub *p, struct pubsub_sub *sub, int status);
+/* The same for those of a list up to struct pubsub_sub.serial @last. */
+void subs_begin(struct pubsub *p, struct cds_list_head *waiting, uint64_t last, int status);
+
+/* register.c */
+size_t registrar_arena_size(void);
+void registrar_init(struct pubsub *p, struct arena *arena);
+void registrar_add(struct pubsub *p, struct pubsub_feed *f);
+/* Start the registrations that are queued, and the renewals that are due. */
+void registrar_run(struct pubsub *p);
+/* Count a failed registration. Return: true if its subscriptions fail; false if they wait. */
+bool registration_fails(uint8_t *failures, int status);
+
+/* patterns.c */
+size_t patterns_arena_size(const struct pubsub_config *cfg);
+void patterns_init(struct pubsub *p, struct arena *arena);
+void patterns_add(struct pubsub *p, struct pubsub_feed *f);
+void patterns_remove(struct pubsub *p, struct pubsub_feed *f);
+
+/* Zeroed at first. */
+struct pattern_walk {
+	uint32_t shapes_done;
+	struct cds_hlist_node *next;
+};
+
+/* Return: the next pattern of this node that matches @name, or NULL. */
+struct pubsub_feed *patterns_next(struct pubsub *p, struct bytes name, struct pattern_walk *walk);
+/* Return: the subscriptions of those patterns. */
+uint32_t patterns_count(struct pubsub *p, struct bytes name);
+
+/* listing.c */
+size_t listing_arena_size(void);
+void listing_init(struct pubsub *p, struct arena *arena);
+void listing_add(struct pubsub *p, struct pubsub_feed *pattern);
+void listing_remove(struct pubsub *p, struct pubsub_feed *pattern);
+/* A pattern has gained the subscription @sub, or with NULL has lost one. */
+void listing_changed(struct pubsub *p, struct pubsub_sub *sub);
+/* Return: the oldest pattern, or NULL. */
+const struct pubsub_feed *listing_oldest(const struct pubsub *p);
+/* Return: the number of patterns if a cover stands for them, else 0. */
+uint32_t listing_covers(const struct pubsub *p);
+/* Set whether this node needs a session. Return: true if it has one in the store. */
+bool listing_session(struct pubsub *p, bool wanted);
+
+/* inbox.c */
+size_t inbox_arena_size(void);
+void inbox_init(struct pubsub *p, struct arena *arena);
+void inbox_recv(struct pubsub *p, const struct wire_pubsub_news *news);
+/* A poll has found that the version @stamp of a topic has the messages before @end. */
+void inbox_expect(struct pubsub *p, struct bytes topic, uint64_t end, uint64_t stamp);
+/* Deliver what no longer has to wait. */
+void inbox_run(struct pubsub *p);
+/* Deliver the messages from @f->next up to before @end. The batch must leave no gap. */
+void feed_deliver(struct pubsub *p, struct pubsub_feed *f, const struct wire_pubsub_batch *b,
+		  uint64_t end);
+
+/* fetch.c */
+size_t poller_arena_size(void);
+void poller_init(struct pubsub *p, struct arena *arena);
+void poller_tick(struct pubsub *p);
+/* Set whether the owners are to report changed topics, because there are too many to poll. */
+void poller_stream(struct pubsub *p, bool wanted);
+/* Track the topic from message @first on. */
+void feed_track(struct pubsub *p, struct pubsub_feed *f, uint64_t first);
+void feed_untrack(struct pubsub *p, struct pubsub_feed *f);
+/* Read the messages before @f->want, or else the topic. Return: false if it cannot start now. */
+bool feed_read(struct pubsub *p, struct pubsub_feed *f);
+/* The same after DELAY_NS, unless the messages have arrived by then. */
+void feed_suspect(struct pubsub *p, struct pubsub_feed *f);
+
+#endif

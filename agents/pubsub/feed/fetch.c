@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Finds the messages whose notification was lost, and reads them from the store.
+ *
+ * The node polls its topics in turn, at a fixed rate. With many topics a turn would take too long,
+ * so their owners report each change instead. If such a report may have been lost, the node polls
+ * all topics once, quickly.
+ */
+#include <pubsub/feed/feed.h>
+
+#include <common/base/minmax.h>
+#include <kv/api/changes.h>
+
+/* Batches in one read. */
+#define FETCH_ITEMS  32
+/* Polls per tick: without reports, with them, and after they were interrupted. */
+#define POLLS	     8
+#define POLLS_STREAM 1
+#define POLLS_RESYNC 500
+
+/* A read of the topic or the messages of @feed; free if that is NULL. */
+struct feed_read {
+	struct pubsub *p;
+	struct pubsub_feed *feed;
+	/* The time, and the feed's members of these names, when the topic was requested. */
+	uint64_t began_ns;
+	uint64_t want;
+	uint64_t changed;
+	struct dht_op op;
+	uint8_t from[PUBSUB_KEY_MAX];
+	uint8_t to[PUBSUB_KEY_MAX];
+};
+
+/**
+ * struct poller - the state
+ * @turns: topics, least recently polled first
+ * @suspects: topics that may have missed a notification
+ * @credit: polls left in this tick
+ * @resync_ns: the topics that are due until then may have missed a report
+ * @changes: the reports
+ * @reads_n: reads in flight
+ * @read: those
+ */
+struct poller {
+	struct cds_list_head turns;
+	struct cds_list_head suspects;
+	uint32_t credit;
+	uint64_t resync_ns;
+	struct dht_changes changes;
+	uint32_t reads_n;
+	struct feed_read read[LOOKS_MAX];
+};
+
+static void read_messages(struct feed_read *r);
+
+static void poll_later(struct pubsub *p, struct pubsub_feed *f)
+{
+	f->suspect = false;
+	due_set(&f->poll, &p->poller->turns, env_now(p->home.env) + POLL_NS);
+}
+
+void feed_suspect(struct pubsub *p, struct pubsub_feed *f)
+{
+	if (!f->suspect)
+		due_set(&f->poll, &p->poller->suspects, env_now(p->home.env) + DELAY_NS);
+	f->suspect = true;
+}
+
+/* Is the feed known to lag behind the store? */
+static bool feed_lags(const struct pubsub_feed *f)
+{
+	return f->want > f->next || f->changed > f->stamp;
+}
+
+/* One read is left to the inbox. */
+static void polls_start(struct pubsub *p)
+{
+	uint64_t now = env_now(p->home.env);
+	struct poller *all = p->poller;
+
+	while (all->reads_n < LOOKS_MAX - 1 && !MUTANT(pubsub_never_looks)) {
+		struct due *d = due_take(&all->suspects, now);
+		struct pubsub_feed *f;
+		bool needed;
+
+		if (!d && all->credit) {
+			all->credit--;
+			d = due_take(&all->turns, now);
+		}
+		if (!d)
+			return;
+		f = cds_list_entry(d, struct pubsub_feed, poll);
+		needed = !f->suspect || feed_lags(f) || f->polled_ns + POLL_NS <= all->resync_ns;
+		poll_later(p, f);
+		if (needed && !feed_read(p, f))
+			feed_suspect(p, f);
+	}
+}
+
+static void read_release(struct feed_read *r)
+{
+	r->feed->read = NULL;
+	r->feed = NULL;
+	r->p->poller->reads_n--;
+}
+
+/* @end: the topic has the messages before this one, or 0. */
+static void read_end(struct feed_read *r, uint64_t end)
+{
+	struct pubsub_feed *f = r->feed;
+	struct pubsub *p = r->p;
+
+	read_release(r);
+	if (feed_lags(f) || f->polled_ns + POLL_NS <= p->poller->resync_ns)
+		feed_suspect(p, f);
+	/* Their notifications may be in flight, and have to sort before this one. */
+	if (end > f->next && end > f->want)
+		inbox_expect(p, feed_name(f), end, r->op.version.counter + 1);
+	inbox_run(p);
+	polls_start(p);
+}
+
+static void topic_read(struct dht_op *op)
+{
+	struct feed_read *r = op->ctx;
+	struct pubsub_feed *f = r->feed;
+	struct wire_pubsub_topic head = { .first = r->want, .next = r->want };
+	bool trimmed;
+
+	if (op->status ? op->status != -ENOENT :
+			 wire_set_decode(&wire_pubsub_topic_set, op->value, &head)) {
+		r->p->count.strange += !op->status;
+		read_end(r, 0);
+		return;
+	}
+	f->polled_ns = r->began_ns;
+	if (f->stamp < r->changed)
+		f->stamp = r->changed;
+	trimmed = head.first > f->next;
+	if (trimmed) {
+		r->p->count.lost++;
+		f->next = head.first;
+	}
+	if (trimmed && f->want > f->next) {
+		f->want = head.next;
+		read_messages(r);
+	} else {
+		read_end(r, head.next);
+	}
+}
+
+static void read_start(struct feed_read *r)
+{
+	int err = dht_op_start(r->p->home.dht, &r->op);
+
+	/* It waits for a slot, and the keys are valid. */
+	xassert(!err);
+}
+
+static void read_topic(struct feed_read *r)
+{
+	r->want = r->feed->want;
+	r->changed = r->feed->changed;
+	r->began_ns = env_now(r->p->home.env);
+	r->op = (struct dht_op){ .done = topic_read, .ctx = r, .kind = DHT_GET };
+	r->op.key = pubsub_key(r->from, 't', feed_name(r->feed), bytes_of(NULL, 0));
+	read_start(r);
+}
+
+static void messages_read(struct dht_op *op)
+{
+	struct feed_read *r = op->ctx;
+	struct pubsub_feed *f = r->feed;
+	struct wire_pubsub_batch b;
+	uint64_t before = f->next;
+	struct dht_item item;
+	size_t pos = 0;
+
+	while (!op->status && dht_op_item(op, &pos, &item)) {
+		if (wire_set_decode(&wire_pubsub_batch_set, item.value, &b)) {
+			r->p->count.strange++;
+			break;
+		}
+		if (b.first > f->next)
+			break;
+		feed_deliver(r->p, f, &b, f->want);
+	}
+	if (op->status || f->next >= f->want)
+		read_end(r, 0);
+	else if (f->next > before)
+		read_messages(r);
+	else
+		read_topic(r);
+}
+
+static void read_messages(struct feed_read *r)
+{
+	const struct pubsub_feed *f = r->feed;
+
+	r->op = (struct dht_op){ .done = messages_read, .ctx = r, .kind = DHT_RANGE, .own = true };
+	r->op.limit = (uint32_t)min_u64(f->want - f->next, FETCH_ITEMS);
+	r->op.key = key_batch(r->from, feed_name(f), f->next);
+	r->op.to = key_batch(r->to, feed_name(f), UINT64_MAX);
+	read_start(r);
+}
+
+bool feed_read(struct pubsub *p, struct pubsub_feed *f)
+{
+	struct feed_read *r = p->poller->read;
+
+	if (f->read || p->poller->reads_n == LOOKS_MAX)
+		return false;
+	while (r->feed)
+		r++;
+	p->poller->reads_n++;
+	r->p = p;
+	r->feed = f;
+	f->read = r;
+	if (f->want > f->next)
+		read_messages(r);
+	else
+		read_topic(r);
+	return true;
+}
+
+void feed_track(struct pubsub *p, struct pubsub_feed *f, uint64_t first)
+{
+	f->first = first;
+	f->next = first;
+	f->polled_ns = env_now(p->home.env);
+	poll_later(p, f);
+	if (feed_lags(f))
+		feed_suspect(p, f);
+}
+
+void feed_untrack(struct pubsub *p, struct pubsub_feed *f)
+{
+	cds_list_del(&f->poll.node);
+	if (!f->read)
+		return;
+	dht_op_stop(p->home.dht, &f->read->op);
+	read_release(f->read);
+}
+
+void poller_tick(struct pubsub *p)
+{
+	struct poller *all = p->poller;
+
+	if (!all->changes.complete || cds_list_empty(&all->turns))
+		all->credit = POLLS;
+	else if (cds_list_first_entry(&all->turns, struct due, node)->due_ns <= all->resync_ns)
+		all->credit = POLLS_RESYNC;
+	else
+		all->credit = POLLS_STREAM;
+	polls_start(p);
+}
+
+static void topic_changed(void *ctx, struct bytes key, const struct dht_version *version)
+{
+	struct pubsub_feed *f = feed_find(ctx, pubsub_topic_of(key), false);
+
+	if (!f || version->counter <= f->changed)
+		return;
+	f->changed = version->counter;
+	if (f->first && feed_lags(f))
+		feed_suspect(ctx, f);
+}
+
+static void reports_lost(void *ctx)
+{
+	struct pubsub *p = ctx;
+
+	if (p->poller->changes.complete)
+		p->poller->resync_ns = env_now(p->home.env) + POLL_NS;
+}
+
+void poller_stream(struct pubsub *p, bool wanted)
+{
+	if (wanted)
+		dht_changes_open(p->home.dht, &p->poller->changes);
+	else
+		dht_changes_close(&p->poller->changes);
+}
+
+size_t poller_arena_size(void)
+{
+	return sizeof(struct poller);
+}
+
+void poller_init(struct pubsub *p, struct arena *arena)
+{
+	struct poller *all = p->poller = arena_alloc(arena, poller_arena_size());
+
+	CDS_INIT_LIST_HEAD(&all->turns);
+	CDS_INIT_LIST_HEAD(&all->suspects);
+	all->changes =
+		(struct dht_changes){ .changed = topic_changed,
+				      .lost = reports_lost,
+				      .ctx = p,
+				      .from = bytes_of(PUBSUB_PREFIX "t", PUBSUB_PREFIX_LEN + 1),
+				      .to = bytes_of(PUBSUB_PREFIX "u", PUBSUB_PREFIX_LEN + 1) };
+}

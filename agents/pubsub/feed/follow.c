@@ -1,0 +1,308 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Subscriptions of this node. Those of one topic or pattern share a feed. A topic that only
+ * patterns want gets a quiet feed with its first message, so that later ones are not missed.
+ * All work comes from queues; nothing visits an idle feed.
+ */
+#include <pubsub/feed/feed.h>
+
+/* A quiet feed is discarded after this time without a message. */
+#define QUIET_NS (60 * ENV_SEC)
+
+/**
+ * struct feeds - all feeds
+ * @n: their number
+ * @quiet_n: the number of quiet ones
+ * @quiet: those, least recently used first
+ * @touched: feeds to examine now
+ * @delayed: and after DELAY_NS
+ * @soon: for @touched
+ * @tick: for the other queues, while there are feeds
+ * @bucket: by name
+ */
+struct feeds {
+	uint32_t n;
+	uint32_t quiet_n;
+	struct cds_list_head quiet;
+	struct cds_list_head touched;
+	struct cds_list_head delayed;
+	struct env_timer soon;
+	struct env_timer tick;
+	struct cds_hlist_head bucket[];
+};
+
+static struct cds_hlist_head *bucket_of(struct pubsub *p, struct bytes name)
+{
+	return &p->feeds->bucket[pubsub_hash(p, name) % feed_buckets(&p->cfg)];
+}
+
+struct pubsub_feed *feed_find(struct pubsub *p, struct bytes name, bool pattern)
+{
+	for (struct cds_hlist_node *n = bucket_of(p, name)->next; n; n = n->next) {
+		struct pubsub_feed *f = cds_list_entry(n, struct pubsub_feed, by_name);
+
+		if (f->pattern == pattern && bytes_eq(feed_name(f), name))
+			return f;
+	}
+	return NULL;
+}
+
+static void quiet_end(struct pubsub *p, struct pubsub_feed *f)
+{
+	if (!f->quiet)
+		return;
+	f->quiet = false;
+	p->feeds->quiet_n--;
+	cds_list_del_init(&f->lease.node);
+}
+
+static void feed_free(struct pubsub *p, struct pubsub_feed *f)
+{
+	xassert(!f->registering && !f->subs_n && !f->listed);
+	if (f->pattern) {
+		patterns_remove(p, f);
+		listing_remove(p, f);
+	}
+	quiet_end(p, f);
+	feed_untrack(p, f);
+	cds_list_del(&f->check.node);
+	cds_hlist_del(&f->by_name);
+	p->feeds->n--;
+	slab_free(&p->memory, f);
+}
+
+static void quiet_evict(struct pubsub *p)
+{
+	p->count.loose++;
+	feed_free(p, cds_list_first_entry(&p->feeds->quiet, struct pubsub_feed, lease.node));
+}
+
+static void quiet_renew(struct pubsub *p, struct pubsub_feed *f)
+{
+	if (!f->quiet && p->feeds->quiet_n == p->cfg.quiet_max)
+		quiet_evict(p);
+	p->feeds->quiet_n += !f->quiet;
+	f->quiet = true;
+	f->since_ns = env_now(p->home.env);
+	due_set(&f->lease, &p->feeds->quiet, f->since_ns + QUIET_NS);
+}
+
+static struct pubsub_feed *feed_new(struct pubsub *p, struct bytes name, bool pattern)
+{
+	struct pubsub_feed *f;
+
+	while (!(f = subscriber_alloc(p, sizeof(*f) + name.len)) && p->feeds->quiet_n)
+		quiet_evict(p);
+	if (!f)
+		return NULL;
+	f->pattern = pattern;
+	f->len = (uint32_t)name.len;
+	if (name.len)
+		memcpy(f->name, name.data, name.len);
+	f->since_ns = env_now(p->home.env);
+	CDS_INIT_LIST_HEAD(&f->subs);
+	CDS_INIT_LIST_HEAD(&f->waiting);
+	CDS_INIT_LIST_HEAD(&f->queued);
+	CDS_INIT_LIST_HEAD(&f->check.node);
+	CDS_INIT_LIST_HEAD(&f->lease.node);
+	CDS_INIT_LIST_HEAD(&f->poll.node);
+	cds_hlist_add_head(&f->by_name, bucket_of(p, name));
+	if (pattern) {
+		patterns_add(p, f);
+		listing_add(p, f);
+	}
+	p->feeds->n++;
+	if (!env_timer_armed(&p->feeds->tick))
+		env_timer_set(p->home.env, &p->feeds->tick, TICK_NS);
+	return f;
+}
+
+/* Has a pattern wanted the topic since @since_ns? An alias does not show its name, so any may. */
+static bool wanted_since(struct pubsub *p, struct bytes topic, uint64_t since_ns)
+{
+	const struct pubsub_feed *pattern = listing_oldest(p);
+	struct pattern_walk walk = { 0 };
+
+	if (!pattern || !pubsub_patterns_apply(topic))
+		return false;
+	if (pubsub_is_alias(topic))
+		return pattern->since_ns <= since_ns;
+	while ((pattern = patterns_next(p, topic, &walk)) && pattern->since_ns > since_ns)
+		;
+	return pattern;
+}
+
+/* A quiet feed that has outlived its patterns would give old messages to new subscribers. */
+static struct pubsub_feed *feed_current(struct pubsub *p, struct bytes name, bool pattern)
+{
+	struct pubsub_feed *f = feed_find(p, name, pattern);
+
+	if (!f || !f->quiet || wanted_since(p, name, f->since_ns))
+		return f;
+	feed_free(p, f);
+	return NULL;
+}
+
+struct pubsub_feed *feed_notified(struct pubsub *p, struct bytes topic, uint64_t first)
+{
+	struct pubsub_feed *f = feed_current(p, topic, false);
+	bool quiet = !f || f->quiet;
+
+	if (!f && wanted_since(p, topic, UINT64_MAX)) {
+		f = feed_new(p, topic, false);
+		p->count.loose += !f;
+	}
+	if (f && quiet)
+		quiet_renew(p, f);
+	if (f && !f->first)
+		feed_track(p, f, first);
+	return f;
+}
+
+void feed_check(struct pubsub *p, struct pubsub_feed *f, bool delayed)
+{
+	struct feeds *all = p->feeds;
+
+	if (!delayed) {
+		due_set(&f->check, &all->touched, 0);
+		if (!env_timer_armed(&all->soon))
+			env_timer_set(p->home.env, &all->soon, 0);
+	} else if (cds_list_empty(&f->check.node)) {
+		due_set(&f->check, &all->delayed, env_now(p->home.env) + DELAY_NS);
+	}
+}
+
+void sub_begin(struct pubsub *p, struct pubsub_sub *sub, int status)
+{
+	sub->begun = true;
+	cds_list_del(&sub->node);
+	cds_list_add_tail(&sub->node, &sub->feed->subs);
+	if (status)
+		pubsub_leave(p, sub);
+	sub->ready(sub, status);
+}
+
+void subs_begin(struct pubsub *p, struct cds_list_head *waiting, uint64_t last, int status)
+{
+	while (!cds_list_empty(waiting)) {
+		struct pubsub_sub *sub = cds_list_first_entry(waiting, struct pubsub_sub, node);
+
+		if (sub->serial > last)
+			return;
+		sub_begin(p, sub, status);
+	}
+}
+
+static bool may_begin(struct pubsub_feed *f)
+{
+	if (cds_list_empty(&f->waiting))
+		return false;
+	if (!f->listed)
+		return MUTANT(pubsub_begins_early);
+	return f->subs_n == f->listed ||
+	       !cds_list_first_entry(&f->waiting, struct pubsub_sub, node)->counted;
+}
+
+static void topic_examine(struct pubsub *p, struct pubsub_feed *f)
+{
+	if (f->registering)
+		return;
+	while (may_begin(f))
+		sub_begin(p, cds_list_first_entry(&f->waiting, struct pubsub_sub, node), 0);
+	if (f->subs_n != f->listed || f->stale) {
+		registrar_add(p, f);
+		return;
+	}
+	cds_list_del_init(&f->queued);
+	if (f->subs_n)
+		return;
+	if (f->first && wanted_since(p, feed_name(f), UINT64_MAX))
+		quiet_renew(p, f);
+	else
+		feed_free(p, f);
+}
+
+static void feeds_examine(void *ctx)
+{
+	struct pubsub *p = ctx;
+	uint64_t now = env_now(p->home.env);
+	struct due *d;
+
+	while ((d = due_take(&p->feeds->touched, now) ?: due_take(&p->feeds->delayed, now)))
+		topic_examine(p, cds_list_entry(d, struct pubsub_feed, check));
+	registrar_run(p);
+}
+
+static void tick(void *ctx)
+{
+	struct pubsub *p = ctx;
+	struct due *d;
+
+	while ((d = due_take(&p->feeds->quiet, env_now(p->home.env))))
+		feed_free(p, cds_list_entry(d, struct pubsub_feed, lease));
+	feeds_examine(p);
+	poller_tick(p);
+	if (p->feeds->n)
+		env_timer_set(p->home.env, &p->feeds->tick, TICK_NS);
+}
+
+size_t feeds_arena_size(const struct pubsub_config *cfg)
+{
+	return sizeof(struct feeds) + feed_buckets(cfg) * sizeof(struct cds_hlist_head);
+}
+
+void feeds_init(struct pubsub *p, struct arena *arena)
+{
+	struct feeds *all = p->feeds = arena_alloc(arena, feeds_arena_size(&p->cfg));
+
+	CDS_INIT_LIST_HEAD(&all->quiet);
+	CDS_INIT_LIST_HEAD(&all->touched);
+	CDS_INIT_LIST_HEAD(&all->delayed);
+	all->soon = (struct env_timer){ .fire = feeds_examine, .ctx = p };
+	all->tick = (struct env_timer){ .fire = tick, .ctx = p };
+}
+
+int pubsub_follow(struct pubsub *p, struct pubsub_sub *sub)
+{
+	struct pubsub_feed *f;
+
+	if (!sub->topic.len && !sub->pattern)
+		return -EINVAL;
+	if (sub->topic.len > (sub->pattern ? PUBSUB_CHANNEL_MAX : PUBSUB_TOPIC_MAX))
+		return -EMSGSIZE;
+	f = feed_current(p, sub->topic, sub->pattern) ?: feed_new(p, sub->topic, sub->pattern);
+	if (!f) {
+		p->count.refused++;
+		return -ENOBUFS;
+	}
+	sub->begun = false;
+	sub->feed = f;
+	sub->serial = ++p->serial;
+	f->subs_n++;
+	if (f->pattern) {
+		listing_changed(p, sub);
+		return 0;
+	}
+	quiet_end(p, f);
+	cds_list_add_tail(&sub->node, &f->waiting);
+	feed_check(p, f, false);
+	return 0;
+}
+
+void pubsub_leave(struct pubsub *p, struct pubsub_sub *sub)
+{
+	struct pubsub_feed *f = sub->feed;
+
+	if (!f)
+		return;
+	cds_list_del(&sub->node);
+	sub->feed = NULL;
+	f->subs_n--;
+	if (!f->pattern) {
+		feed_check(p, f, sub->lingers);
+		return;
+	}
+	listing_changed(p, NULL);
+	if (!f->subs_n)
+		feed_free(p, f);
+}

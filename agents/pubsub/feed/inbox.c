@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Delivers notifications in order, across topics too.
+ *
+ * A publisher's node sends them in order, but one may have to wait: for an earlier message of its
+ * topic, or because it is large and must be read. All later ones then queue by commit time. That
+ * time rises both within a topic and within a connection, so a missing notification sorts before
+ * the one that waits for it, and after those that its connection sent earlier.
+ */
+#include <pubsub/feed/feed.h>
+
+/**
+ * struct notice - a notification
+ * @node: in the queue
+ * @topic: its topic
+ * @batch: its messages; none if it is from a poll, or announces a large message
+ * @end: it is complete when the messages before this one have been delivered
+ * @stamp: commit time
+ * @since_ns: when it arrived
+ * @size: its memory
+ * @fetched: the missing messages have been requested from the store
+ * @mem: of @topic and @batch, if it is queued
+ */
+struct notice {
+	struct cds_list_head node;
+	struct bytes topic;
+	struct wire_pubsub_batch batch;
+	uint64_t end;
+	uint64_t stamp;
+	uint64_t since_ns;
+	size_t size;
+	bool fetched;
+	uint8_t mem[];
+};
+
+struct inbox {
+	struct cds_list_head queue;
+	size_t bytes;
+	struct env_timer timer;
+};
+
+static void subs_deliver(struct pubsub *p, struct pubsub_feed *f, const struct pubsub_message *m)
+{
+	struct pubsub_sub *sub;
+
+	cds_list_for_each_entry(sub, &f->subs, node) {
+		p->count.delivered++;
+		sub->message(sub, m);
+	}
+}
+
+/* To the subscribers of @f, which may be NULL, and to those of patterns. */
+static void message_deliver(struct pubsub *p, struct pubsub_feed *f, struct pubsub_message m)
+{
+	bool patterns = pubsub_patterns_apply(m.topic);
+	struct pattern_walk walk = { 0 };
+
+	m.topic = pubsub_alias_unwrap(m.topic, &m.data);
+	if (f && m.number >= f->from)
+		subs_deliver(p, f, &m);
+	while (patterns && (f = patterns_next(p, m.topic, &walk)))
+		subs_deliver(p, f, &m);
+}
+
+void feed_deliver(struct pubsub *p, struct pubsub_feed *f, const struct wire_pubsub_batch *b,
+		  uint64_t end)
+{
+	struct pubsub_message m = { .topic = feed_name(f), .number = b->first, .time_us = b->time };
+	size_t pos = 0;
+
+	for (; m.number < end && wire_bytes_list_next(&b->messages, &pos, &m.data); m.number++) {
+		if (m.number < f->next && !MUTANT(pubsub_gives_again))
+			continue;
+		f->next = m.number + 1;
+		message_deliver(p, f, m);
+	}
+}
+
+/* No feed has tracked these messages, so patterns have not received them. */
+static void deliver_untracked(struct pubsub *p, const struct notice *n)
+{
+	struct pubsub_message m = { .topic = n->topic,
+				    .number = n->batch.first,
+				    .time_us = n->batch.time };
+	size_t pos = 0;
+
+	for (; wire_bytes_list_next(&n->batch.messages, &pos, &m.data); m.number++)
+		message_deliver(p, NULL, m);
+}
+
+/* Return: NULL if it is complete, else the feed that lacks messages. */
+static struct pubsub_feed *notice_deliver(struct pubsub *p, const struct notice *n)
+{
+	struct pubsub_feed *f = feed_notified(p, n->topic, n->batch.first);
+
+	if (!f || n->end <= f->first) {
+		p->count.lost += f && !n->batch.messages.n && n->end > n->batch.first;
+		deliver_untracked(p, n);
+		return NULL;
+	}
+	if (MUTANT(pubsub_gap_ignored) && n->batch.first > f->next)
+		f->next = n->batch.first;
+	if (n->batch.first <= f->next)
+		feed_deliver(p, f, &n->batch, n->end);
+	if (f->next < n->end)
+		return f;
+	if (f->stamp < n->stamp)
+		f->stamp = n->stamp;
+	return NULL;
+}
+
+/* The topic catches up by itself from now on, without holding up the others. */
+static void notice_abandon(struct pubsub *p, const struct notice *n, struct pubsub_feed *f)
+{
+	p->count.reordered++;
+	if (f->want < n->end)
+		f->want = n->end;
+	feed_suspect(p, f);
+}
+
+/* Return: false if it cannot wait any longer. */
+static bool notice_wait(struct pubsub *p, struct notice *n, struct pubsub_feed *f)
+{
+	uint64_t waited_ns = env_now(p->home.env) - n->since_ns;
+	bool gap = n->batch.first > f->next;
+
+	if (waited_ns >= INBOX_HOLD_NS || (n->fetched && !f->read) ||
+	    p->inbox->bytes > p->cfg.memory / 8 || MUTANT(pubsub_topics_overtake))
+		return false;
+	if (gap && waited_ns < GAP_NS) {
+		env_timer_set(p->home.env, &p->inbox->timer, GAP_NS - waited_ns);
+		return true;
+	}
+	if (f->want < n->end)
+		f->want = n->end;
+	if (!n->fetched && feed_read(p, f)) {
+		n->fetched = true;
+		p->count.missed += gap;
+	}
+	env_timer_set(p->home.env, &p->inbox->timer, TICK_NS);
+	return true;
+}
+
+void inbox_run(struct pubsub *p)
+{
+	struct notice *n, *next;
+
+	cds_list_for_each_entry_safe(n, next, &p->inbox->queue, node) {
+		struct pubsub_feed *f = notice_deliver(p, n);
+
+		if (f && notice_wait(p, n, f))
+			return;
+		if (f)
+			notice_abandon(p, n, f);
+		cds_list_del(&n->node);
+		p->inbox->bytes -= n->size;
+		slab_free(&p->memory, n);
+	}
+}
+
+static struct notice *notice_copy(struct pubsub *p, const struct notice *n)
+{
+	size_t len = n->topic.len + BATCH_COST, pos = 0;
+	struct notice *copy;
+	struct bytes data;
+	struct buf batch;
+
+	while (wire_bytes_list_next(&n->batch.messages, &pos, &data))
+		len += MESSAGE_COST + data.len;
+	copy = slab_alloc(&p->memory, sizeof(*n) + len);
+	if (!copy)
+		return NULL;
+	*copy = *n;
+	copy->size = sizeof(*n) + len;
+	copy->since_ns = env_now(p->home.env);
+	copy->topic.data = memcpy(copy->mem, n->topic.data, n->topic.len);
+	batch = buf_of(copy->mem + n->topic.len, len - n->topic.len);
+	if (!wire_set_encode(&wire_pubsub_batch_set, &n->batch, &batch) &&
+	    !wire_set_decode(&wire_pubsub_batch_set, buf_bytes(&batch), &copy->batch))
+		return copy;
+	slab_free(&p->memory, copy);
+	return NULL;
+}
+
+static void inbox_add(struct pubsub *p, const struct notice *n)
+{
+	struct cds_list_head *queue = &p->inbox->queue, *after = queue->prev;
+	struct pubsub_feed *f;
+	struct notice *copy;
+
+	if (cds_list_empty(queue) && !notice_deliver(p, n))
+		return;
+	copy = notice_copy(p, n);
+	if (!copy) {
+		f = notice_deliver(p, n);
+		if (f)
+			notice_abandon(p, n, f);
+		return;
+	}
+	if (after != queue && cds_list_first_entry(queue, struct notice, node)->stamp > n->stamp)
+		after = queue;
+	while (after != queue && cds_list_entry(after, struct notice, node)->stamp > n->stamp)
+		after = after->prev;
+	cds_list_add(&copy->node, after);
+	p->inbox->bytes += copy->size;
+	inbox_run(p);
+}
+
+void inbox_recv(struct pubsub *p, const struct wire_pubsub_news *news)
+{
+	inbox_add(p, &(struct notice){ .topic = news->topic,
+				       .batch = news->batch,
+				       .end = news->batch.first + (news->batch.messages.n ?: 1),
+				       .stamp = news->has_stamp ? news->stamp : news->batch.time });
+}
+
+void inbox_expect(struct pubsub *p, struct bytes topic, uint64_t end, uint64_t stamp)
+{
+	uint8_t name[PUBSUB_TOPIC_MAX];
+
+	/* The feed that holds the name may be replaced. */
+	topic.data = memcpy(name, topic.data, topic.len);
+	inbox_add(p, &(struct notice){
+			     .topic = topic, .batch.first = end, .end = end, .stamp = stamp });
+}
+
+static void timer_fired(void *ctx)
+{
+	inbox_run(ctx);
+}
+
+size_t inbox_arena_size(void)
+{
+	return sizeof(struct inbox);
+}
+
+void inbox_init(struct pubsub *p, struct arena *arena)
+{
+	p->inbox = arena_alloc(arena, inbox_arena_size());
+	CDS_INIT_LIST_HEAD(&p->inbox->queue);
+	p->inbox->timer = (struct env_timer){ .fire = timer_fired, .ctx = p };
+}

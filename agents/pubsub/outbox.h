@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Messages on their way to the store (publish.c), and then to the subscribers' nodes (announce.c). */
+#ifndef _XOS_PUBSUB_OUTBOX_H
+#define _XOS_PUBSUB_OUTBOX_H
+
+#include <pubsub/pubsub_priv.h>
+
+/* Topics or senders that share a slot take turns. A prime, because a sender may be an address. */
+#define PUBLISH_SLOTS 2039
+
+/**
+ * struct lane - orders the messages of a topic or a sender
+ * @owner: the outbox that has its oldest messages, or NULL
+ * @id: the hash of the topic, or the sender, that used it last
+ * @blocked: the last struct publisher.round in which one of its messages had to wait
+ */
+struct lane {
+	struct outbox *owner;
+	uint64_t id;
+	uint64_t blocked;
+};
+
+/**
+ * struct topic_slot - a topic that was published to recently
+ * @lane: its order
+ * @part: its place in @lane.owner
+ * @members: cached list of nodes, in struct pubsub.memory
+ * @changes: struct wire_pubsub_topic.changes that the list belongs to
+ * @until: hybrid time at which its first entry expires; 0: there is no list
+ */
+struct topic_slot {
+	struct lane lane;
+	struct part *part;
+	struct buf members;
+	uint64_t changes;
+	uint64_t until;
+};
+
+/* A topic of an outbox. @key_mem has the key of @batch, and then that of @op, which reads the nodes. */
+struct part {
+	struct outbox *outbox;
+	struct topic_slot *slot;
+	struct wire_pubsub_topic head;
+	struct bytes head_key;
+	struct bytes batch;
+	uint32_t receivers;
+	struct dht_op op;
+	uint8_t head_key_mem[PUBSUB_KEY_MAX];
+	uint8_t key_mem[PUBSUB_KEY_MAX];
+};
+
+enum outbox_state {
+	OUTBOX_FREE,
+	OUTBOX_FILLING,
+	OUTBOX_STORING,
+	OUTBOX_AWAITS_PATTERNS,
+	OUTBOX_COUNTING,
+};
+
+/**
+ * struct outbox - the messages of one transaction
+ * @state: where it is
+ * @opened_ns: its messages were submitted before this time
+ * @posts: the messages, in order. A caller may withdraw one at any time
+ * @messages: their number
+ * @bytes: their size
+ * @parts: their topics
+ * @names_len: bytes of those names
+ * @lanes_n: lanes that it owns
+ * @pending: reads of lists, or requests for counts, in flight
+ * @count_op: identifies those requests; the index of the part is added
+ * @timer: ends the wait for them
+ * @change: the transaction
+ * @order: the topic of each stored message
+ * @lane: see @lanes_n
+ * @part: see @parts
+ * @step: of @change
+ * @mem: the values that it writes
+ */
+struct outbox {
+	enum outbox_state state;
+	uint64_t opened_ns;
+	struct cds_list_head posts;
+	uint32_t messages;
+	size_t bytes;
+	uint32_t parts;
+	size_t names_len;
+	uint32_t lanes_n;
+	uint32_t pending;
+	uint64_t count_op;
+	struct env_timer timer;
+	struct change change;
+	struct part *order[WIRE_PUBSUB_BATCH];
+	struct lane *lane[WIRE_PUBSUB_BATCH + CHANGE_TOPICS_MAX];
+	struct part part[CHANGE_TOPICS_MAX];
+	struct txn_step step[2 * CHANGE_TOPICS_MAX];
+	uint8_t mem[DHT_INLINE_MAX + CHANGE_TOPICS_MAX * 256];
+};
+
+/* The grid's list of patterns, as of @read_ns (0: never). @op is in flight since @reading_ns. */
+struct pattern_cache {
+	uint64_t read_ns;
+	uint64_t reading_ns;
+	bool reading;
+	struct dht_op op;
+	uint8_t key[PUBSUB_KEY_MAX];
+	size_t len;
+	uint8_t list[MEMBERS_ROOM];
+};
+
+/**
+ * struct publisher - the publishers' side of a node
+ * @waiting: messages that are in no outbox yet
+ * @timer: assigns them
+ * @round: counts those passes
+ * @busy: outboxes in use
+ * @count_ops: last struct outbox.count_op
+ * @counts_paused_ns: no counts are requested until then, because a node has not responded
+ * @patterns: see struct pattern_cache
+ * @topic: by hash
+ * @sender: by struct pubsub_post.sender
+ * @outbox: struct pubsub_config.outboxes_max of them
+ */
+struct publisher {
+	struct cds_list_head waiting;
+	struct env_timer timer;
+	uint64_t round;
+	uint32_t busy;
+	uint64_t count_ops;
+	uint64_t counts_paused_ns;
+	struct pattern_cache patterns;
+	struct topic_slot topic[PUBLISH_SLOTS];
+	struct lane sender[PUBLISH_SLOTS];
+	struct outbox outbox[];
+};
+
+static inline struct bytes part_topic(const struct part *t)
+{
+	return pubsub_topic_of(t->head_key);
+}
+
+size_t publisher_arena_size(const struct pubsub_config *cfg);
+void publisher_init(struct pubsub *p, struct arena *arena);
+/* Reply to the callers, and free the outbox. */
+void outbox_end(struct outbox *o, int status);
+
+/* The messages are stored: notify the subscribers' nodes, then call outbox_end(). */
+void outbox_announce(struct outbox *o);
+void outbox_counted(struct pubsub *p, const struct wire_pubsub_counted *m);
+/* Discard the cached list. */
+void slot_clear(struct pubsub *p, struct topic_slot *slot);
+
+#endif
