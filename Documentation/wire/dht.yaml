@@ -285,6 +285,7 @@ messages:
       - { name: age, type: u64, doc: "With waits: of the transaction that reads in order to write; these take turns." }
       - { name: chunks, type: flag, doc: "The sender can read values that are stored in chunks. Without it the replica refuses the head of such a value." }
       - { name: value-max, type: u32, doc: "Leave the value out if it is longer; another replica is asked for it." }
+      - { name: turn-us, type: u32, doc: "With age: the sender is distant, so keep the key for its write this many microseconds longer." }
   - name: dht-read-answer
     doc: Answer to dht-read.
     attributes:

@@ -5,7 +5,6 @@
 
 #include <common/base/assert.h>
 #include <common/wire/generated/overlay.h>
-#include <common/wire/generated/txn.h>
 #include <common/base/mutant.h>
 #include <common/suspect/suspect.h>
 #include <kv/replica/repair/repair.h>
@@ -124,7 +123,7 @@ static struct txn_config txn_config_fill(const struct node_config *cfg)
 	return (struct txn_config){
 		.txns_max = ops < 16 ? 16 : ops,
 		.steps_max = ops * 8,
-		.legs_max = ops * 64 < 512 ? 512 : ops * 64,
+		.legs_max = ops < OPS_MAX ? (ops < 8 ? 512 : ops * 64) : ops * 256,
 		.votes_max = ops < OPS_MAX ? VOTES_FEW : VOTES_MAX,
 		.writes_max = ops < OPS_MAX ? (ops < 8 ? 64 : ops * 8) : ops * 32,
 		.commit_bytes = ops < OPS_MAX ? COMMIT_BYTES / OPS_MAX / 4 * ops : COMMIT_BYTES,
@@ -231,19 +230,14 @@ static void batch_recv(void *ctx, const struct env_peer *from, struct bytes mess
 	bool heard = false;
 	size_t pos = 0;
 
-	for (size_t at = 0; ring_batch_next(messages, &pos, &h); at = pos) {
+	while (ring_batch_next(messages, &pos, &h)) {
 		node->received++;
 		if (witness_recv(node->witness, from, ENV_STREAM, &h))
 			continue;
 		if (!heard)
 			node_heard(node, from);
 		heard = true;
-		if (h.type != WIRE_TXN_ASK) {
-			node_dispatch(node, from, &h);
-			continue;
-		}
-		pos = at;
-		node->received += txns_recv_asks(node->txns, from, messages, &pos) - 1;
+		node_dispatch(node, from, &h);
 	}
 	node->refused += pos < messages.len;
 }
@@ -299,8 +293,8 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 		     SUSPECT_WATCH_MAX);
 	ring_link_init(&node->link, arena, env, &self);
 	node->link.deliver = batch_recv;
-	if (cfg->batch_off)
-		node->link.flags = 0;
+	if (cfg->wire != NODE_WIRE_CURRENT)
+		node->link.flags = cfg->wire == NODE_WIRE_0_2 ? WIRE_FLAG_BATCHES : 0;
 	node->link.ctx = node;
 	err = ring_init(arena, env, store, &node->link, &node->suspect, &ring, &node->ring);
 	if (err)
@@ -602,6 +596,10 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_grouped_reads", c->grouped_reads);
 	SHOW("dht_ungrouped_reads", c->ungrouped_reads);
 	SHOW("dht_groups_full", c->groups_full);
+	SHOW("dht_batches", c->batches);
+	SHOW("dht_batch_entries", c->batch_entries);
+	SHOW("dht_batches_full", c->batches_full);
+	SHOW("dht_legacy_requests", c->legacy_requests);
 	SHOW("dht_searches_deferred", c->searches_deferred);
 	SHOW("dht_line_full", c->line_full);
 	SHOW("dht_turns_unused", c->turns_unused);

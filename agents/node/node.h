@@ -24,6 +24,9 @@ struct node;
 #define NODE_KNOWN_MAX	  1024
 #define NODE_LARGE_PER_OP ((size_t)4 * 1024 * 1024)
 
+/* The encodings of requests to replicas: those of this release, or only those of an older one. */
+enum node_wire { NODE_WIRE_CURRENT, NODE_WIRE_0_2, NODE_WIRE_0_1 };
+
 /**
  * struct node_config - what a node is told at start
  * @id: identity; zero: the one in the store or, at the first start, a new one
@@ -61,7 +64,7 @@ struct node;
  * @collect_ns: how long a tombstone stays before it is collected, 0 for the default (30 s)
  * @collect_off: collect no tombstones
  * @ids_ns: how long an idempotency record stays, 0 for the default (10 minutes)
- * @batch_off: neither send nor ask for batches of messages, like a node of release 0.1.0
+ * @wire: for tests: the encodings that the node offers and sends
  * @listen_ns: how long to listen for an existing grid before founding one
  * @accept_copy: see struct witness_config
  * @hot: for reads that kernels answer; zero: the node takes no part in them
@@ -101,7 +104,7 @@ struct node_config {
 	uint64_t collect_ns;
 	bool collect_off;
 	uint64_t ids_ns;
-	bool batch_off;
+	enum node_wire wire;
 	uint64_t listen_ns;
 	bool accept_copy;
 	struct hot_host hot;

@@ -8,6 +8,7 @@
 #include <common/daemon/log.h>
 #include <common/store/store_disk.h>
 #include <overlay/ring/repair/repair.h>
+#include <overlay/ring/quorum.h>
 
 #include "recover.h"
 
@@ -31,7 +32,7 @@ int damage_open(struct damage *d, struct agent *a, uint64_t table_max, uint64_t 
 /* A rebuild takes the node out of service, so it waits while a quorum needs the node. */
 static void damaged_report(struct damage *d, const struct ring_view *view)
 {
-	if (view->state != RING_OWNER || view->leases > view->replicas / 2)
+	if (view->state != RING_OWNER || view->leases >= quorum_majority(view->replicas))
 		env_uv_stop(d->agent->env, 1);
 	else
 		health_report(

@@ -130,12 +130,14 @@ struct wire_msg {
 #define WIRE_FLAG_BATCHES 1
 /* Header flag: the last attribute is a stamp (overlay/ring/witness/progress.h). */
 #define WIRE_FLAG_STAMP	  2
+/* Header flag: the sender accepts kv-requests. */
+#define WIRE_FLAG_ENTRIES 4
 
 /**
  * struct wire_header - a message whose header was found good
  * @type: enum wire_type, or a number that this version does not know
  * @version: of the sender, at least 1
- * @flags: WIRE_FLAG_BATCHES, WIRE_FLAG_STAMP
+ * @flags: WIRE_FLAG_BATCHES, WIRE_FLAG_STAMP, WIRE_FLAG_ENTRIES
  * @body: the attributes
  */
 struct wire_header {

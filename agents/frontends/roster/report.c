@@ -7,6 +7,7 @@
 #include <common/base/escape.h>
 #include <common/daemon/health.h>
 #include <common/daemon/place.h>
+#include <overlay/ring/quorum.h>
 
 /* Absent members that the problem names; the rest are counted. */
 #define NAMED_MAX    3
@@ -65,7 +66,7 @@ static const char *quote(const struct ring_key *key, const char *none, char out[
 
 static const char *consequence(uint8_t up, uint8_t replicas)
 {
-	if (up <= replicas / 2)
+	if (up < quorum_majority(replicas))
 		return "they are unavailable until a majority is back; start the missing nodes";
 	return "start the missing nodes or add machines, unless another node is already taking "
 	       "them over (\"xosctl ring show\")";

@@ -288,9 +288,13 @@ struct dht_config {
  * @watch_notices: notifications sent to nodes that watch a key
  * @hints_full: watches and guards dropped, or guarded ranges widened, because a table was full
  * @peeks: keys read from this node's own replica and validated later
- * @grouped_reads: reads that shared their requests with other reads
- * @ungrouped_reads: grouped reads that had to be repeated singly
- * @groups_full: reads that were not grouped because all groups were in use
+ * @grouped_reads: reads of clients that ended after one round trip to the replicas asked first
+ * @ungrouped_reads: requests of reads to further replicas, because the first ones were late or refused
+ * @groups_full: reads that found all slots for short values in use
+ * @batches: messages with requests that were sent to replicas
+ * @batch_entries: requests in those messages
+ * @batches_full: batches that were sent early because too many nodes had one
+ * @legacy_requests: requests sent singly, to a node of an older release or one not heard from lately
  * @searches_deferred: times that a request waited because many searches for its owner had not succeeded
  * @line_full: reads that could not wait at a key because too many did
  * @turns_unused: times that a key was kept for somebody who did not write it
@@ -332,6 +336,10 @@ struct dht_counters {
 	uint64_t grouped_reads;
 	uint64_t ungrouped_reads;
 	uint64_t groups_full;
+	uint64_t batches;
+	uint64_t batch_entries;
+	uint64_t batches_full;
+	uint64_t legacy_requests;
 	uint64_t searches_deferred;
 	uint64_t line_full;
 	uint64_t turns_unused;
@@ -379,14 +387,6 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
  * @dht: dht
  */
 void dht_start(struct dht *dht);
-
-/**
- * dht_doubt_set() - who is told of reads that meet an undecided transaction
- * @dht: dht
- * @doubt: called for each
- * @ctx: argument of @doubt
- */
-void dht_doubt_set(struct dht *dht, void (*doubt)(void *ctx, struct bytes key), void *ctx);
 
 /**
  * dht_owner_find() - who owned a key when it was last heard of

@@ -101,9 +101,6 @@ const struct hot_counters *hot_counters(const struct hot *hot);
 
 /* Inside of the dht. */
 
-/* Should the next read stay out of a group? Only @eager makes it so, for every second read. */
-bool hot_takes_precedence(struct dht *dht);
-
 /* Try a new read in the kernels. Return: true if it will end, or be restarted, from here. */
 bool hot_read_begin(struct dht_task *task);
 

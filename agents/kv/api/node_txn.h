@@ -40,13 +40,13 @@
  * @crowded: times that the limit of commits that read crowded keys was halved
  * @readers_deferred: read locks refused because an older transaction waited to write the key
  * @writers_full: waiting writers that got no reservation because the table was full
- * @bulk_keys: keys that were locked or released by bulk requests alone
- * @bulk_retries: keys of bulk requests that continued with single requests
- * @bulks_full: bulk requests not sent or not served because too many were in flight
- * @thrifty: writes that asked only a majority for votes
- * @thrifty_aborts: those of them that were aborted
- * @installs_refused: their results that another owner has not stored
- * @late_votes: votes cast in the recovery of such a write
+ * @bulk_keys: requests of transactions that were served from batches
+ * @bulk_retries: unused
+ * @bulks_full: bulk requests of release 0.2.0 that were refused because too many were in flight
+ * @thrifty: unused
+ * @thrifty_aborts: unused
+ * @installs_refused: unused
+ * @late_votes: votes cast in the recovery of a thrifty write of release 0.2.0
  */
 struct txn_counters {
 	uint64_t begun;
@@ -140,18 +140,6 @@ void txns_start(struct txns *t);
  * Return: true when the message was one of this family.
  */
 bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h);
-
-/**
- * txns_recv_asks() - take consecutive txn-ask messages of a batch, and read their keys together
- * @t: transactions
- * @from: sender
- * @messages: the batch
- * @pos: position of the first one; result: of the first message that was not taken
- *
- * Return: messages taken.
- */
-uint32_t txns_recv_asks(struct txns *t, const struct env_peer *from, struct bytes messages,
-			size_t *pos);
 
 /**
  * txn_put_start() - write or delete one key

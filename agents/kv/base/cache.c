@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Arcs of other nodes, as these said themselves. Only hints: the owner checks each request. */
-#include <kv/coordinator/read/dht_priv.h>
+#include <kv/base/context.h>
 
 #include <common/base/crc32c.h>
 
@@ -8,15 +8,64 @@
 #define GAP_SEARCHES 64
 #define GAP_NS	     (100 * ENV_MS)
 
+size_t dht_cache_size(const struct dht_config *cfg)
+{
+	return cfg->cache_max * (sizeof(struct dht_cached) + sizeof(struct dht_cached *)) + 32;
+}
+
+void dht_cache_init(struct dht *dht, struct arena *arena)
+{
+	dht->cache.entry = arena_alloc(arena, dht->cfg.cache_max * sizeof(struct dht_cached));
+	dht->cache.sorted = arena_alloc(arena, dht->cfg.cache_max * sizeof(struct dht_cached *));
+}
+
+/* The position in @cache->sorted after the arcs of @class that start at or before @key. */
+static uint32_t sorted_after(const struct dht_cache *cache, uint8_t class, struct bytes key)
+{
+	uint32_t low = cache->first[class], high = cache->first[class + 1];
+
+	while (low < high) {
+		uint32_t middle = (low + high) / 2;
+
+		if (bytes_cmp(ring_key_bytes(&cache->sorted[middle]->arc.start), key) <= 0)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+/* Remove the free entries and @c from the index, and insert @c at its new place. */
+static void sorted_insert(struct dht_cache *cache, struct dht_cached *c)
+{
+	uint32_t n = 0, at = 0;
+
+	for (uint32_t next = 1; next <= RING_CLASSES_MAX; next++) {
+		for (; at < cache->first[next]; at++) {
+			if (cache->sorted[at]->used && cache->sorted[at] != c)
+				cache->sorted[n++] = cache->sorted[at];
+		}
+		cache->first[next] = n;
+	}
+	at = sorted_after(cache, c->arc.class, ring_key_bytes(&c->arc.start));
+	memmove(cache->sorted + at + 1, cache->sorted + at, (n - at) * sizeof(struct dht_cached *));
+	cache->sorted[at] = c;
+	for (uint32_t next = c->arc.class + 1; next <= RING_CLASSES_MAX; next++)
+		cache->first[next]++;
+}
+
 const struct dht_cached *dht_cache_find(struct dht *dht, uint8_t class, struct bytes key)
 {
-	xassert(class < RING_CLASSES_MAX);
-	for (uint32_t i = 0; i < dht->cfg.cache_max; i++) {
-		struct dht_cached *c = &dht->cached[i];
+	struct dht_cache *cache = &dht->cache;
 
-		if (!c->used || c->arc.class != class || !ring_arc_has(&c->arc, key))
+	xassert(class < RING_CLASSES_MAX);
+	/* The first candidate matches, unless the key's arc is unknown or contains a stale one. */
+	for (uint32_t i = sorted_after(cache, class, key); i > cache->first[class]; i--) {
+		struct dht_cached *c = cache->sorted[i - 1];
+
+		if (!c->used || (!c->arc.open && bytes_cmp(key, ring_key_bytes(&c->arc.end)) >= 0))
 			continue;
-		c->used = ++dht->cache_use;
+		c->used = ++cache->uses;
 		return c;
 	}
 	return NULL;
@@ -33,7 +82,7 @@ bool dht_arc_meets(const struct ring_arc *arc, struct bytes first, struct bytes 
 const struct dht_cached *dht_cache_next(const struct dht *dht, const struct dht_cached *c,
 					struct bytes first, struct bytes last)
 {
-	for (c = c ? c + 1 : dht->cached; c < dht->cached + dht->cfg.cache_max; c++) {
+	for (c = c ? c + 1 : dht->cache.entry; c < dht->cache.entry + dht->cfg.cache_max; c++) {
 		if (c->used && dht_arc_meets(&c->arc, first, last))
 			return c;
 	}
@@ -42,10 +91,11 @@ const struct dht_cached *dht_cache_next(const struct dht *dht, const struct dht_
 
 static struct dht_gap *gap_of(struct dht *dht, uint8_t class, struct bytes key)
 {
-	struct dht_gap *gap = &dht->first_gap[class];
+	struct dht_gap *gap = &dht->cache.first_gap[class];
 	struct bytes best = bytes_of(NULL, 0);
 
-	for (struct dht_cached *c = dht->cached; c < dht->cached + dht->cfg.cache_max; c++) {
+	for (struct dht_cached *c = dht->cache.entry; c < dht->cache.entry + dht->cfg.cache_max;
+	     c++) {
 		struct bytes start;
 
 		if (!c->used || c->arc.class != class)
@@ -87,27 +137,28 @@ static bool arcs_overlap(const struct ring_arc *a, const struct wire_ring_arc *b
 
 void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc)
 {
-	struct dht_cached *c = &dht->cached[0];
+	struct dht_cached *c = &dht->cache.entry[0];
 
 	xassert(owner && arc);
 	dht_cache_drop(dht, &owner->id);
 	for (uint32_t i = 0; i < dht->cfg.cache_max; i++) {
 		/* Its owner has been replaced, and may never reply to say so. */
-		if (dht->cached[i].used && dht->cached[i].arc.epoch < arc->epoch &&
-		    arcs_overlap(&dht->cached[i].arc, arc))
-			dht->cached[i].used = 0;
-		if (dht->cached[i].used < c->used)
-			c = &dht->cached[i];
+		if (dht->cache.entry[i].used && dht->cache.entry[i].arc.epoch < arc->epoch &&
+		    arcs_overlap(&dht->cache.entry[i].arc, arc))
+			dht->cache.entry[i].used = 0;
+		if (dht->cache.entry[i].used < c->used)
+			c = &dht->cache.entry[i];
 	}
 	gap_of(dht, arc->class, arc->start)->searches = 0;
 	c->gap.searches = 0;
 	c->owner = *owner;
-	c->used = ++dht->cache_use;
+	c->used = ++dht->cache.uses;
 	c->arc.class = arc->class;
 	c->arc.epoch = arc->epoch;
 	c->arc.open = !arc->has_end;
 	ring_key_set(&c->arc.start, arc->start);
 	ring_key_set(&c->arc.end, arc->has_end ? arc->end : bytes_of(NULL, 0));
+	sorted_insert(&dht->cache, c);
 }
 
 static void sought(struct ring_route *route, int status, const struct env_peer *from,
@@ -120,19 +171,20 @@ static void sought(struct ring_route *route, int status, const struct env_peer *
 /* Look for an owner that nobody waits for; one at a time. */
 void dht_cache_seek(struct dht *dht, uint8_t class, struct bytes key)
 {
-	if (dht->seek.active)
+	if (dht->cache.seek.active)
 		return;
-	ring_key_set(&dht->seek_key, key);
-	ring_route_init(&dht->seek, dht->ring, sought, dht);
-	ring_route_start(&dht->seek, class, ring_key_bytes(&dht->seek_key), false, NULL);
+	ring_key_set(&dht->cache.seek_key, key);
+	ring_route_init(&dht->cache.seek, dht->ring, sought, dht);
+	ring_route_start(&dht->cache.seek, class, ring_key_bytes(&dht->cache.seek_key), false,
+			 NULL);
 }
 
 void dht_cache_drop(struct dht *dht, const struct xos_id *owner)
 {
 	xassert(owner);
 	for (uint32_t i = 0; i < dht->cfg.cache_max; i++) {
-		if (dht->cached[i].used && xos_id_eq(&dht->cached[i].owner.id, owner))
-			dht->cached[i].used = 0;
+		if (dht->cache.entry[i].used && xos_id_eq(&dht->cache.entry[i].owner.id, owner))
+			dht->cache.entry[i].used = 0;
 	}
 }
 
@@ -174,7 +226,7 @@ void dht_owner_silent(struct dht *dht, const struct xos_id *owner, uint8_t class
 
 	dht_cache_drop(dht, owner);
 	while ((c = dht_cache_find(dht, class, key)))
-		dht->cached[c - dht->cached].used = 0;
+		dht->cache.entry[c - dht->cache.entry].used = 0;
 }
 
 void dht_owner_drop(struct dht *dht, const struct xos_id *owner)

@@ -299,7 +299,7 @@ static bool op_guess(struct txn_op *op)
 	return true;
 }
 
-/* Reads that enter wait queues cannot be grouped, so a first attempt enters only those of its first keys. */
+/* Reads that enter wait queues go to all replicas, so a first attempt enters only those of its first keys. */
 static uint64_t read_age(const struct txn *txn)
 {
 	bool first_keys = txn->key_n + txn->reading < TXN_READS_MAX;

@@ -2,10 +2,8 @@
 /* Transactions of this node: their slots, their beginning and their end. */
 #include <kv/coordinator/txn_priv.h>
 
-#include <kv/coordinator/bulk/bulk.h>
 #include <kv/api/node_txn.h>
-#include <kv/coordinator/thrifty/thrifty.h>
-#include <overlay/ring/items/prefetch.h>
+#include <kv/coordinator/read/dht_priv.h>
 
 /* What a set of the scope takes besides its key; later versions have more attributes. */
 #define SCOPE_SET_ROOM 64
@@ -22,14 +20,10 @@ size_t txn_arena_size(const struct txn_config *cfg)
 	xassert(cfg->txns_max && cfg->steps_max && cfg->legs_max && cfg->votes_max);
 	return sizeof(struct txns) +
 	       cfg->txns_max * (sizeof(struct txn) + sizeof(uint16_t) + SLOT_STRIDE) +
-	       TXN_GROUPS_MAX * sizeof(struct txn_group) +
-	       TXN_WRITERS_MAX * sizeof(struct txn_writer) + DHT_INLINE_MAX +
+	       DHT_INLINE_MAX +
 	       cfg->legs_max * (sizeof(struct txn_leg) + sizeof(struct ring_route) + 32) +
-	       steps_total(cfg) * (sizeof(struct txn_op) + 16) +
-	       cfg->writes_max * (sizeof(struct txn_write) + 16) +
-	       cfg->votes_max * (sizeof(struct txn_held) + 2 * sizeof(uint32_t)) +
-	       TXN_HELD_BUCKETS * sizeof(uint32_t) + 2 * PAGE_RECORD_MAX + 512 +
-	       txn_bulks_size(cfg) + txn_bulk_owner_size(cfg);
+	       steps_total(cfg) * (sizeof(struct txn_op) + 16) + replica_votes_size(cfg) +
+	       rpc_size(cfg) + 512;
 }
 
 /* An eighth of the slots is reserved for recovery. */
@@ -44,6 +38,10 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 		       const struct txn_config *cfg)
 {
 	struct txns *t = arena_alloc(arena, sizeof(*t));
+	const struct replica_recovery recovery = txn_recovery_of(t);
+	const struct rpc_client client = {
+		.txns = t, .count = &t->count, .txn = txn_leg_answer, .read = dht_leg_read_answer
+	};
 
 	xassert(cfg->txns_max && cfg->txns_max <= UINT16_MAX);
 	t->env = home->env;
@@ -60,32 +58,21 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	/* Numbers of questions of an earlier life are not met again. */
 	t->hash_key[0] = env_random(t->env);
 	t->gen = t->hash_key[0] >> 20;
-	t->group = arena_alloc(arena, TXN_GROUPS_MAX * sizeof(*t->group));
-	t->writer = arena_alloc(arena, TXN_WRITERS_MAX * sizeof(*t->writer));
 	t->chunk = arena_alloc(arena, DHT_INLINE_MAX);
 	pool_init(&t->legs, arena, sizeof(struct txn_leg), cfg->legs_max);
 	txn_legs_setup(t, arena);
 	pool_init(&t->ops, arena, sizeof(struct txn_op), steps_total(cfg));
 	for (uint32_t i = 0; i < TXN_QUEUES; i++)
 		CDS_INIT_LIST_HEAD(&t->queue[i].waiting);
-	pool_init(&t->writes, arena, sizeof(struct txn_write), cfg->writes_max);
-	t->held = arena_alloc(arena, cfg->votes_max * sizeof(*t->held));
-	t->held_mark = arena_alloc(arena, cfg->votes_max * sizeof(*t->held_mark));
-	t->held_next = arena_alloc(arena, cfg->votes_max * sizeof(*t->held_next));
-	t->held_bucket = arena_alloc(arena, TXN_HELD_BUCKETS * sizeof(*t->held_bucket));
-	t->in = arena_alloc(arena, PAGE_RECORD_MAX);
-	t->out = arena_alloc(arena, PAGE_RECORD_MAX);
-	txn_bulks_init(t, arena);
-	txn_bulk_owner_init(t, arena);
-	txn_held_init(t);
+	replica_votes_init(t->dht, arena, cfg, &t->count, &recovery);
+	rpc_init(t->dht, arena, cfg, &client);
 	waitq_init(&t->waiters, t->env, slot_free, t);
 	return t;
 }
 
 void txns_start(struct txns *t)
 {
-	xassert(t->sweep.fire);
-	env_timer_set(t->env, &t->sweep, TXN_SWEEP_NS);
+	replica_votes_start(t->dht->replica);
 }
 
 static bool probe_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h)
@@ -98,81 +85,15 @@ static bool probe_recv(struct txns *t, const struct env_peer *from, const struct
 	if (!wire_txn_probe_body_decode(h, &q))
 		txn_probe_recv(t, from, &q);
 	else if (!wire_txn_probe_answer_body_decode(h, &a))
-		txn_probe_answered(t, &a);
+		txn_probe_answered(t->dht->replica, &a);
 	else
 		t->count.strange++;
 	return true;
-}
-
-static void answer_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h)
-{
-	struct wire_txn_answer a;
-
-	if (wire_txn_answer_body_decode(h, &a) || a.more_parts >= TXN_BATCH_KEYS) {
-		t->count.strange++;
-		return;
-	}
-	/* Only the result of a thrifty transaction is sent without a number. */
-	if (!a.op && a.what == WIRE_TXN_WHAT_DECIDE) {
-		thrifty_install_refused(t, from, a.status);
-		return;
-	}
-	for (uint32_t i = 0; i <= a.more_parts; i++, a.part++)
-		txn_leg_answer(t, from, &a);
-}
-
-uint32_t txns_recv_asks(struct txns *t, const struct env_peer *from, struct bytes messages,
-			size_t *pos)
-{
-	struct wire_txn_ask q[STORE_PREFETCH_MAX];
-	struct page_prefetch ahead;
-	uint32_t n = 0, taken = 0;
-	struct wire_header h;
-	size_t next = *pos;
-
-	page_prefetch_init(&ahead);
-	while (n < STORE_PREFETCH_MAX && ring_batch_next(messages, &next, &h) &&
-	       h.type == WIRE_TXN_ASK) {
-		*pos = next;
-		taken++;
-		if (wire_txn_ask_body_decode(&h, &q[n])) {
-			t->count.strange++;
-		} else if (!q[n].grid || q[n].grid == ring_grid(t->ring)) {
-			/* The record of a final decision was written a moment ago. */
-			if (!q[n].final)
-				page_prefetch_add(&ahead, q[n].class, q[n].key);
-			n++;
-		}
-	}
-	page_prefetch_run(&ahead, t->store);
-	for (uint32_t i = 0; i < n; i++)
-		txn_owner_ask(t, from, &q[i]);
-	return taken;
 }
 
 bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h)
 {
-	struct wire_txn_ask q;
-
-	xassert(from && h);
-	if (h->type == WIRE_TXN_ASK) {
-		if (wire_txn_ask_body_decode(h, &q))
-			t->count.strange++;
-		else if (!q.grid || q.grid == ring_grid(t->ring))
-			txn_owner_ask(t, from, &q);
-		return true;
-	}
-	if (h->type == WIRE_TXN_ANSWER) {
-		answer_recv(t, from, h);
-		return true;
-	}
-	if (h->type == WIRE_TXN_BULK)
-		txn_bulk_serve(t, from, h);
-	else if (h->type == WIRE_TXN_BULK_ANSWER)
-		txn_bulk_answered(t, from, h);
-	else
-		return probe_recv(t, from, h);
-	return true;
+	return rpc_recv(t->dht->rpc, from, h) || probe_recv(t, from, h);
 }
 
 bool txn_clock_near(const struct txns *t, uint64_t counter)
@@ -263,6 +184,7 @@ struct txn *txn_find(struct txns *t, const struct dht_version *id)
 void txn_put(struct txn *txn)
 {
 	xassert(txn->used && !txn->commit);
+	txn_leave_wave(txn, false);
 	txn_steps_stop(txn);
 	txn_legs_put(txn);
 	env_timer_cancel(txn->txns->env, &txn->timer);
@@ -306,6 +228,7 @@ void txn_tell(struct txn *txn, int status)
 	txn->commit = NULL;
 	if (!commit)
 		return;
+	txn_leave_wave(txn, !status && !txn->lazy);
 	histogram_add(&txn->txns->latency, env_now(txn->txns->env) - txn->started_ns);
 	if (!status)
 		txn_progressed(txn);
@@ -504,7 +427,7 @@ void txn_abandon(struct txn *txn)
 	txn->patience_ns = 0;
 	if (!voting || env_now(txn->txns->env) >= txn->deadline_ns)
 		txn_put(txn);
-	else if (txn->part->leg[0]) /* Otherwise its bulk request continues it. */
+	else
 		txn_arm(txn);
 }
 

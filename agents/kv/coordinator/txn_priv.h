@@ -12,45 +12,28 @@
 #include <kv/rpc/rpc.h>
 #include <kv/base/votes.h>
 #include <overlay/ring/link.h>
-#include <overlay/ring/transfer/page.h>
 #include <overlay/ring/route.h>
 #include <kv/api/node_txn.h>
-#include <kv/replica/owner.h>
 #include <kv/api/attempt.h>
 #include <kv/api/txn.h>
-#include <overlay/ring/repair/repair.h>
 #include <common/wire/generated/txn.h>
 
 /* First pause before a locked key is asked for again; it doubles five times. */
 #define TXN_LOCKED_NS	(2 * ENV_MS)
 /* Times that a range, or a key of a run that only reads, is found locked before the attempt ends. */
 #define TXN_LOCKED_MAX	5
-/* A vote whose transaction is undecided for so long makes its owner take over; up to double. */
-#define TXN_TAKEOVER_NS (1500 * ENV_MS)
-/*
- * A manager that has not decided so long after it began to ask for votes no
- * longer says that nothing was done; and an owner keeps what it knows of a
- * decision that it did not hear of its manager for longer than that, by any clock.
- */
-#define TXN_CLAIM_NS	(5 * ENV_SEC)
-#define TXN_RETAIN_NS	(20 * ENV_SEC)
 /* Votes that are not there in this time are no longer waited for: the manager aborts. */
 #define TXN_PATIENCE_NS (2 * ENV_SEC)
 /* How long the decision is repeated for those who have not confirmed it. */
 #define TXN_DECIDE_NS	(5 * ENV_SEC)
 /* The last owner may take as long as the others took, and this much. */
 #define TXN_GRACE_NS	(5 * ENV_MS)
-/* How often votes are looked through. */
-#define TXN_SWEEP_NS	(200 * ENV_MS)
 
 /* Steps that a transaction can always have in flight: that of its idempotency ID, and one more. */
 #define TXN_STEPS_RESERVED 2
 
 /* Entries of the table of crowded keys. */
 #define TXN_LEADS	64
-/* Key of the anchor of a large transaction: this, and the transaction's identity. */
-#define TXN_ANCHOR	DHT_ANCHOR
-#define TXN_ANCHOR_LEN	(sizeof(TXN_ANCHOR) - 1 + 16)
 /* Memory in the slot of a transaction, and what it may take from the heap besides. */
 #define TXN_SLOT_BYTES	((size_t)512 * 1024)
 #define TXN_MEMORY_MAX	((size_t)256 * 1024 * 1024)
@@ -60,7 +43,6 @@
 #define TXN_BATCH_KEYS	256
 
 struct txn_part;
-struct txn_vote_scan;
 
 /**
  * struct txn_items - what a range has found
@@ -179,7 +161,7 @@ struct txn_delta {
  * @refused: a majority of its owners will never accept to commit
  * @balloted: its owners may have promised or accepted something
  * @split: its value, if that is large, has been replaced by a head (split.c)
- * @shard: number of its set of owners, while the transaction uses bulk requests
+ * @epochs_differ: not all replies for it have had the same epochs
  * @clears: chunks of its value that the transaction writes or deletes
  * @old_chunks: chunks of the value that it replaces, as far as that is known
  * @chunk_of: it is a chunk of a value of this length, and @value lacks the header
@@ -206,7 +188,7 @@ struct txn_part {
 	bool balloted;
 	bool refused;
 	bool split;
-	uint8_t shard;
+	bool epochs_differ;
 	uint16_t clears;
 	uint16_t old_chunks;
 	uint32_t chunk_of;
@@ -291,14 +273,14 @@ enum txn_phase {
  * @guessed: it has done so: what it has read holds only if it commits
  * @chunked: it writes or deletes chunks
  * @regrow: an owner has reported more chunks than a part clears
- * @unthrifty: it has failed to commit thriftily
  * @conflict: an owner has reported a lock of another transaction
  * @starved: the heap had no memory for it
  * @reads_only: it is an attempt of a run that writes nothing
  * @lazy: no client waits for the owners' responses
  * @batching: @part holds a batch of the keys of a large transaction
- * @members: its places in the bulk requests of this phase, if it uses them
- * @bulks_awaited: those requests that have not ended
+ * @in_wave: its requests wait for the next wave (rpc_wave_join())
+ * @classes: replica classes, once it has requests
+ * @majority: of these
  * @large: it is not small (large.c); NULL before its commit
  * @queue: where its commit waits or was admitted; NULL: it needs no admission
  * @queue_bytes: what it counts there
@@ -378,14 +360,14 @@ struct txn {
 	bool own;
 	bool chunked;
 	bool regrow;
-	bool unthrifty;
 	bool conflict;
 	bool starved;
 	bool reads_only;
 	bool lazy;
 	bool batching;
-	struct bulk_member *members;
-	uint32_t bulks_awaited;
+	bool in_wave;
+	uint32_t classes;
+	uint32_t majority;
 	struct txn_large *large;
 	struct txn_queue *queue;
 	size_t queue_bytes;
@@ -504,12 +486,6 @@ struct txns {
 	uint32_t settlers[2];
 	struct txn_queue queue[TXN_QUEUES];
 	struct txn_level level;
-	struct txn_group *group;
-	uint32_t group_n;
-	uint32_t group_last;
-	bool groups_full;
-	struct txn_writer *writer;
-	uint32_t writer_n;
 	uint16_t *spare;
 	uint32_t spare_n;
 	struct waitq waiters;
@@ -521,47 +497,14 @@ struct txns {
 	struct txn_upcalls up;
 	struct txn_hot crowded[TXN_LEADS];
 	struct txn_missed missed[RING_CLASSES_MAX];
-	struct pool writes;
-	struct {
-		uint64_t paused_until_ns;
-		uint64_t seek_ns;
-	} thrifty;
-	struct txn_bulks *bulks;
-	struct txn_bulk_owner *bulk_owner;
-	/* The request that is being served, and the last write that is still to be answered. */
-	const struct wire_txn_ask *ask;
-	struct txn_write *answering;
-	struct txn_held *held;
-	uint32_t *held_mark;
-	uint32_t *held_next;
-	uint32_t *held_bucket;
-	uint32_t held_n;
-	uint32_t held_ranges;
-	uint32_t held_reading;
-	uint32_t held_swept;
-	bool held_for;
-	uint64_t held_changes;
-	uint8_t held_class;
-	bool held_full;
-	struct env_timer sweep;
-	uint8_t *in;
-	uint8_t *out;
-	struct txn_record record;
-	struct txn_record other;
 	struct txn_counters count;
 	struct histogram latency;
 };
 
-static inline bool txn_id_eq(const struct dht_version *a, const struct dht_version *b)
+/* Do other transactions compete for its keys? */
+static inline bool txn_contended(const struct txn *txn)
 {
-	return a->counter == b->counter && a->writer == b->writer;
-}
-
-static inline int txn_version_cmp(const struct dht_version *a, const struct dht_version *b)
-{
-	if (a->counter != b->counter)
-		return a->counter < b->counter ? -1 : 1;
-	return a->writer < b->writer ? -1 : a->writer > b->writer;
+	return txn->conflict || txn->again || txn->reads_first;
 }
 
 static inline struct txn_part *txn_part_at(struct txn *txn, uint32_t i)
@@ -569,99 +512,51 @@ static inline struct txn_part *txn_part_at(struct txn *txn, uint32_t i)
 	return txn->pages ? &txn->pages[i / TXN_SMALL_KEYS][i % TXN_SMALL_KEYS] : &txn->part[i];
 }
 
-/* record.c */
-int txn_record_parse(struct txn_record *r, struct bytes in);
-int txn_record_take(struct txns *t, const struct store_read *read, struct txn_record *r);
-int txn_record_op(struct txn_record *r, struct buf *out, struct store_op *op);
-void txn_record_count(struct txns *t, bool existed, const struct store_op *op);
-int txn_record_load(struct txns *t, uint8_t class, struct bytes key, struct txn_record *r);
-int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w);
-struct wire_dht_vote *txn_record_vote(struct txn_record *r, const struct dht_version *id);
-struct wire_dht_vote *txn_record_add(struct txn_record *r, const struct dht_version *id);
-void txn_vote_commit(struct wire_dht_vote *v, bool managed);
-void txn_record_drop(struct txn_record *r, struct wire_dht_vote *v);
-struct wire_dht_vote *txn_record_aborted(struct txn_record *r, uint32_t *n);
-void txn_record_shut(struct txn_record *r, struct wire_dht_vote *v);
-void txn_record_lose(struct txn_record *r, struct wire_dht_vote *v);
-bool txn_record_ended(const struct txn_record *r, const struct dht_version *id);
-void txn_record_end(struct txn_record *r, const struct dht_version *id);
-void txn_record_unend(struct txn_record *r, const struct dht_version *id);
-int txn_record_encode(struct txn_record *r, struct buf *out);
-
-/* answer.c */
-struct txn_write *txn_write_new(struct txns *t, const struct env_peer *to,
-				const struct wire_txn_answer *a, bool silent);
-void txn_write_submitted(struct txn_write *w);
-
-/* merge.c */
-bool txn_vote_counts(uint32_t majority, const struct wire_dht_vote *v);
-int txn_merge(struct txn_merge *m);
-int txn_record_merge(void *ctx, const struct ring_copy *copy, struct bytes have, struct bytes other,
-		     struct buf *out);
-
-/* held.c */
-void txn_held_sync(struct txns *t);
-void txn_held_follow(struct txns *t, struct bytes key, const struct wire_dht_vote *votes,
-		     uint32_t n);
-const struct txn_held *txn_held_youngest(const struct txns *t, const struct bytes *key);
-const struct txn_held *txn_held_conflict(const struct txns *t, const struct wire_txn_ask *q);
-uint64_t txn_held_nonce(struct txns *t, struct bytes key, const struct dht_version *id);
-void txn_held_init(struct txns *t);
-void txn_held_crowded(struct txns *t);
-void txn_held_doubt(void *ctx, struct bytes key);
-
-/* judge.c */
-uint8_t txn_answer_locked(struct txns *t, struct wire_txn_answer *a, uint64_t age, uint64_t writer);
-uint8_t txn_owner_judge(struct txns *t, const struct wire_txn_ask *q, const struct txn_record *r,
-			struct wire_txn_answer *a);
-
-/* owner.c */
-bool txn_owner_install(struct txns *t, const struct wire_txn_ask *q);
-bool txn_owner_vote(struct txns *t, const struct wire_txn_ask *q, struct wire_dht_vote *v,
-		    struct bytes value, bool grouped);
-bool txn_owner_apply(struct txns *t, const struct wire_txn_ask *q, const struct wire_dht_vote *v);
-void txn_line_tell(struct txns *t, struct bytes key, const struct wire_dht_vote *votes, uint32_t n);
-void txn_owner_ask(struct txns *t, const struct env_peer *from, const struct wire_txn_ask *q);
-
 /* delta.c */
 void txn_delta_find(struct txn_part *p);
 void txn_delta_put(const struct txn_delta *d, struct wire_txn_ask *m);
-bool txn_delta_apply(struct txns *t, const struct wire_txn_ask *q, struct bytes old,
-		     struct bytes *value);
-
-/* digest.c */
-int txn_range_sum(struct txns *t, const struct wire_txn_ask *q, struct txn_range_sum *sum);
-uint64_t txn_digest_add(uint64_t digest, struct bytes key, const struct dht_version *v);
 
 /* leg.c */
 void txn_legs_setup(struct txns *t, struct arena *arena);
 int txn_legs_get(struct txn *txn);
 void txn_legs_put(struct txn *txn);
 void txn_leg_ask(struct txn_leg *leg, uint8_t what);
-void txn_leg_adopt(struct txn_leg *leg, uint8_t what, const struct env_peer *owner,
-		   const struct ring_epochs *epochs);
-void txn_leg_skip(struct txn_leg *leg);
+void txn_leg_forget(const struct txn_leg *leg);
 int txn_leg_final(struct txn_leg *leg);
 void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wire_txn_answer *a);
 
-/* agree.c; what owners may have answered to a question for a promise, besides enum wire_txn_state */
+/**
+ * struct txn_tally - what the owners of one key have answered
+ * @prepared: those who are prepared, and agree about the epochs
+ * @done: those who have done what was asked, and agree
+ * @refused: those who never will, and agree
+ * @against: those who have answered and are not prepared
+ * @committed: somebody knows that it was committed
+ * @aborted: somebody knows that it was aborted
+ * @overtaken: somebody has promised a higher ballot
+ */
+struct txn_tally {
+	uint32_t prepared;
+	uint32_t done;
+	uint32_t refused;
+	uint32_t against;
+	bool committed;
+	bool aborted;
+	bool overtaken;
+};
+
+/* tally.c; what owners may have answered to a question for a promise, besides enum wire_txn_state */
 #define TXN_PROMISED (-1)
 #define TXN_UNVOTED  (-2)
 uint32_t txn_agreed(const struct txn *txn, uint32_t part, int answer);
 uint32_t txn_agreed_count(const struct txn *txn, uint32_t part, int answer);
+struct txn_tally txn_tally(const struct txn *txn, uint32_t part);
+uint32_t txn_answered(const struct txn *txn, uint32_t part);
 bool txn_disagreed(struct txn_leg *leg);
 
 /* absent.c */
-bool txn_grace_over(const struct txn *txn);
-bool txn_owner_missed(const struct txns *t, uint8_t class, const struct xos_id *id);
+bool txn_grace_over(struct txn *txn);
 void txn_owner_present(struct txns *t, uint8_t class, const struct xos_id *id);
-
-/* writers.c */
-void txn_writer_blocked(struct txns *t, const struct wire_txn_ask *q);
-void txn_writer_done(struct txns *t, struct bytes key);
-/* Return: the age of an older writer that the read lock of @q would keep out, or 0. */
-uint64_t txn_writer_ahead(struct txns *t, const struct wire_txn_ask *q);
-void txn_writers_sweep(struct txns *t);
 
 /* admit.c */
 bool txn_admit(struct txn *txn);
@@ -675,15 +570,12 @@ void txn_locate(struct txn *txn);
 void txn_fire(void *ctx);
 void txn_manage(struct txn *txn);
 void txn_step_on(struct txn *txn);
-void txn_settle(struct txns *t, struct bytes key, const struct wire_dht_vote *v, bool forget);
 void txn_phase_set(struct txn *txn, enum txn_phase phase);
+void txn_leave_wave(struct txn *txn, bool returns);
 void txn_arm(struct txn *txn);
-void txn_decision_set(struct txn *txn, bool abort);
 void txn_decide(struct txn *txn, bool abort);
 int txn_ask(struct txn *txn, uint8_t what);
 void txn_ask_all(struct txn *txn, uint8_t what);
-uint32_t txn_answered(const struct txn *txn, uint32_t part);
-void txn_final_sent(struct txn *txn);
 size_t txn_scopes_bytes(struct txn *txn);
 uint64_t txn_slack_ns(const struct txn *txn);
 bool txn_votes_overdue(const struct txn *txn);
@@ -693,27 +585,12 @@ void txn_replied(struct txn *txn, bool usual);
 int txn_large_start(struct txn *txn, bool writes);
 void txn_large_resume(struct txn *txn);
 void txn_large_batch_done(struct txn *txn);
-void txn_large_all_done(struct txn *txn);
 void txn_large_refused(struct txn *txn, uint32_t bad);
 void txn_large_release(struct txn *txn, int status);
 void txn_large_late(struct txn *txn);
 void txn_large_abandon(struct txn *txn);
-void txn_large_settle(struct txn *txn, struct bytes from, struct bytes last);
-
-/* anchored.c */
-bool txn_scope_anchored(struct bytes key, struct bytes encoded);
-bool txn_groups_full(struct txns *t, const struct dht_version *id);
-void txn_group_add(struct txns *t, struct bytes key, const struct dht_version *id, uint64_t age,
-		   const struct env_peer *manager);
-void txn_group_drop(struct txns *t, const struct dht_version *id);
-void txn_groups_reset(struct txns *t);
-void txn_groups_prune(struct txns *t);
-void txn_groups_doubt(struct txns *t, struct bytes key);
-void txn_groups_sweep(struct txns *t);
-void txn_probe_recv(struct txns *t, const struct env_peer *from, const struct wire_txn_probe *q);
-void txn_probe_answered(struct txns *t, const struct wire_txn_probe_answer *a);
-struct txn_vote_scan *txn_vote_scan_new(struct txn *txn, struct bytes from, struct bytes last);
-bool txn_vote_scan_fill(struct txn *txn, struct txn_vote_scan *s, uint32_t keys);
+void txn_large_settle(struct txn *txn);
+bool txn_large_paced(const struct txn *txn);
 
 /* split.c */
 int txn_split(struct txn *txn);
@@ -721,13 +598,21 @@ int txn_part_split(struct txn *txn, struct txn_part *p);
 struct bytes txn_part_item(struct txns *t, const struct txn_part *p);
 
 /* settle.c */
-bool txn_recovery_fits(struct txns *t, bool anchored);
-struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64_t age,
-			    bool anchored);
+struct replica_recovery txn_recovery_of(struct txns *t);
+void txn_probe_recv(struct txns *t, const struct env_peer *from, const struct wire_txn_probe *q);
 void txn_promise(struct txn *txn, uint64_t round);
 void txn_promise_step(struct txn *txn);
 void txn_accept(struct txn *txn, bool abort, uint32_t part);
 void txn_accept_step(struct txn *txn);
+
+/* thrifty.c */
+/*
+ * What a ballot may propose. @promised: a majority. @accepted: the value of the highest ballot, or -1.
+ * Return: 1 to commit, 0 to abort, -1 if it is not known yet.
+ */
+int thrifty_value(struct txn *txn, uint32_t promised, int accepted);
+/* Add the request for a late vote to a promise, if this node holds the key for the transaction. */
+void thrifty_offer(const struct txn_leg *leg, struct wire_txn_ask *m);
 
 /* step.c */
 int txn_step_add(struct txn *txn, struct txn_step *step);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* An owner's validation of a range that a transaction has read. */
-#include <kv/coordinator/txn_priv.h>
+#include <kv/replica/owner.h>
 
 #include <common/base/siphash.h>
 #include <overlay/ring/items/zones.h>
@@ -45,7 +45,7 @@ static bool digest_visit(void *ctx, struct bytes key, struct bytes value)
 }
 
 /* @to: empty for the end of the class. */
-static int digest_scan(struct txns *t, uint8_t class, struct bytes from, struct bytes to,
+static int digest_scan(struct replica *rp, uint8_t class, struct bytes from, struct bytes to,
 		       struct txn_range_sum *sum)
 {
 	uint8_t from_mem[PAGE_KEY_MAX], to_mem[PAGE_KEY_MAX];
@@ -55,19 +55,19 @@ static int digest_scan(struct txns *t, uint8_t class, struct bytes from, struct 
 		return 0;
 	if (!to.len)
 		to_mem[1] = (uint8_t)(class + 1);
-	return store_scan(zones_view(t->store, ZONE_VISIBLE), page_key(class, from, from_mem), last,
-			  digest_visit, sum);
+	return store_scan(zones_view(rp->store, ZONE_VISIBLE), page_key(class, from, from_mem),
+			  last, digest_visit, sum);
 }
 
 /* Sum up the range of a request, without reading the reserved keys that lie in it. Return: 0 or -EIO. */
-int txn_range_sum(struct txns *t, const struct wire_txn_ask *q, struct txn_range_sum *sum)
+int txn_range_sum(struct replica *rp, const struct wire_txn_ask *q, struct txn_range_sum *sum)
 {
 	struct bytes gap = bytes_of(DHT_RESERVED, DHT_RESERVED_LEN);
 	struct bytes after = bytes_of(DHT_RESERVED_END, DHT_RESERVED_LEN);
 	struct bytes end = q->has_end ? q->end : bytes_of(NULL, 0);
 
 	*sum = (struct txn_range_sum){ .id = { q->counter, q->writer } };
-	return digest_scan(t, q->class, q->key, end.len && bytes_cmp(end, gap) < 0 ? end : gap, sum) ?:
-		       digest_scan(t, q->class, bytes_cmp(q->key, after) > 0 ? q->key : after, end,
+	return digest_scan(rp, q->class, q->key, end.len && bytes_cmp(end, gap) < 0 ? end : gap, sum) ?:
+		       digest_scan(rp, q->class, bytes_cmp(q->key, after) > 0 ? q->key : after, end,
 				   sum);
 }

@@ -4,7 +4,7 @@
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
-#include <kv/coordinator/read/dht_priv.h>
+#include <kv/replica/items.h>
 
 /* Ranges of a guard; further ones widen the last. */
 #define RANGES_MAX 16
@@ -170,4 +170,13 @@ void guard_recv(struct dht *dht, const struct env_peer *from, const struct wire_
 		return;
 	guard_fill(g, m);
 	env_timer_set(dht->env, &g->expiry, DHT_GUARD_NS);
+}
+
+void guard_span_add(struct guard_span *s, struct bytes start, struct bytes end)
+{
+	if (!s->set || bytes_cmp(start, ring_key_bytes(&s->start)) < 0)
+		ring_key_set(&s->start, start);
+	if (!s->set || !end.len || (s->end.len && bytes_cmp(end, ring_key_bytes(&s->end)) > 0))
+		ring_key_set(&s->end, end);
+	s->set = true;
 }

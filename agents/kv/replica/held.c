@@ -5,19 +5,19 @@
  * from the store whenever the arc has changed.
  */
 #include <common/base/crc32c.h>
-#include <kv/coordinator/txn_priv.h>
+#include <kv/replica/owner.h>
 #include <overlay/ring/items/zones.h>
 
 /* Who waits for an old vote makes its owner take over sooner. */
 #define DOUBT_NS (400 * ENV_MS)
 
-static uint64_t due_of(struct txns *t, uint8_t state)
+static uint64_t due_of(struct replica *rp, uint8_t state)
 {
-	uint64_t now = env_now(t->env);
+	uint64_t now = env_now(rp->env);
 
 	if (state == WIRE_DHT_VOTE_STATE_COMMITTED || state == WIRE_DHT_VOTE_STATE_ABORTED)
-		return now + TXN_RETAIN_NS + env_random_below(t->env, TXN_RETAIN_NS / 4);
-	return now + TXN_TAKEOVER_NS + env_random_below(t->env, TXN_TAKEOVER_NS);
+		return now + TXN_RETAIN_NS + env_random_below(rp->env, TXN_RETAIN_NS / 4);
+	return now + TXN_TAKEOVER_NS + env_random_below(rp->env, TXN_TAKEOVER_NS);
 }
 
 /* Keys are compared for each message, and most are others: a number tells them apart. */
@@ -26,78 +26,79 @@ static uint32_t mark_of(struct bytes key)
 	return crc32c(0, key.data, key.len);
 }
 
-static bool held_at(const struct txns *t, uint32_t i, uint32_t mark, struct bytes key)
+static bool held_at(const struct replica *rp, uint32_t i, uint32_t mark, struct bytes key)
 {
-	return t->held_mark[i] == mark && bytes_eq(ring_key_bytes(&t->held[i].key), key);
+	return rp->held_mark[i] == mark && bytes_eq(ring_key_bytes(&rp->held[i].key), key);
 }
 
 /* Votes whose keys share a bucket are chained. A link is the position of a vote plus 1, or 0. */
-static uint32_t *held_bucket(const struct txns *t, uint32_t mark)
+static uint32_t *held_bucket(const struct replica *rp, uint32_t mark)
 {
-	return &t->held_bucket[mark % TXN_HELD_BUCKETS];
+	return &rp->held_bucket[mark % TXN_HELD_BUCKETS];
 }
 
-static uint32_t *held_link(const struct txns *t, uint32_t i)
+static uint32_t *held_link(const struct replica *rp, uint32_t i)
 {
-	uint32_t *link = held_bucket(t, t->held_mark[i]);
+	uint32_t *link = held_bucket(rp, rp->held_mark[i]);
 
 	while (*link != i + 1)
-		link = &t->held_next[*link - 1];
+		link = &rp->held_next[*link - 1];
 	return link;
 }
 
-static void held_fill(struct txns *t, struct txn_held *h, const struct wire_dht_vote *v)
+static void held_fill(struct replica *rp, struct txn_held *h, const struct wire_dht_vote *v)
 {
 	xassert(v->counter == h->id.counter);
 	if (!h->due_ns || h->state != v->state)
-		h->due_ns = due_of(t, v->state);
+		h->due_ns = due_of(rp, v->state);
 	h->age = v->age;
 	h->state = v->state;
 	h->managed = v->managed;
 	h->write = v->write;
-	t->held_ranges += v->range - h->range;
+	rp->held_ranges += v->range - h->range;
 	h->range = v->range;
 	/* It lies in other cache lines, and is read only for a range. */
 	if (v->range)
 		ring_key_set(&h->end, v->has_end ? v->end : bytes_of(NULL, 0));
 }
 
-static void held_add(struct txns *t, struct bytes key, uint32_t mark, const struct wire_dht_vote *v)
+static void held_add(struct replica *rp, struct bytes key, uint32_t mark,
+		     const struct wire_dht_vote *v)
 {
 	struct txn_held *h;
 
-	xassert(t->held_n <= t->cfg.votes_max);
-	if (t->held_n == t->cfg.votes_max) {
-		t->held_full = true;
+	xassert(rp->held_n <= rp->cfg.votes_max);
+	if (rp->held_n == rp->cfg.votes_max) {
+		rp->held_full = true;
 		return;
 	}
-	t->held_mark[t->held_n] = mark;
-	t->held_next[t->held_n] = *held_bucket(t, mark);
-	*held_bucket(t, mark) = t->held_n + 1;
-	h = &t->held[t->held_n++];
+	rp->held_mark[rp->held_n] = mark;
+	rp->held_next[rp->held_n] = *held_bucket(rp, mark);
+	*held_bucket(rp, mark) = rp->held_n + 1;
+	h = &rp->held[rp->held_n++];
 	h->id = (struct dht_version){ v->counter, v->writer };
 	h->due_ns = 0;
 	h->nonce = 0;
 	h->range = false;
 	h->awaited = false;
-	h->reading = t->held_reading;
+	h->reading = rp->held_reading;
 	ring_key_set(&h->key, key);
-	held_fill(t, h, v);
+	held_fill(rp, h, v);
 }
 
-static void held_remove(struct txns *t, uint32_t i)
+static void held_remove(struct replica *rp, uint32_t i)
 {
-	struct txn_held *h = &t->held[i], *last = &t->held[t->held_n - 1];
+	struct txn_held *h = &rp->held[i], *last = &rp->held[rp->held_n - 1];
 
-	xassert(i < t->held_n);
-	t->held_ranges -= h->range;
-	*held_link(t, i) = t->held_next[i];
-	t->held_n--;
+	xassert(i < rp->held_n);
+	rp->held_ranges -= h->range;
+	*held_link(rp, i) = rp->held_next[i];
+	rp->held_n--;
 	if (h == last)
 		return;
-	*held_link(t, t->held_n) = i + 1;
-	t->held_next[i] = t->held_next[t->held_n];
-	t->held_mark[i] = t->held_mark[t->held_n];
+	*held_link(rp, rp->held_n) = i + 1;
+	rp->held_next[i] = rp->held_next[rp->held_n];
+	rp->held_mark[i] = rp->held_mark[rp->held_n];
 	/* Of the keys only what is in use. */
 	memcpy(h, last, offsetof(struct txn_held, key));
 	ring_key_set(&h->key, ring_key_bytes(&last->key));
@@ -112,51 +113,51 @@ static bool held_alone(struct bytes key, const struct wire_dht_vote *v)
 }
 
 /* The record of @key goes to the store with these votes: remember them, and no other ones. */
-void txn_held_follow(struct txns *t, struct bytes key, const struct wire_dht_vote *votes,
+void txn_held_follow(struct replica *rp, struct bytes key, const struct wire_dht_vote *votes,
 		     uint32_t n)
 {
-	uint32_t had = t->held_n, known = 0, mark = mark_of(key);
+	uint32_t had = rp->held_n, known = 0, mark = mark_of(key);
 
 	_Static_assert(WIRE_DHT_VOTES <= 32, "a bit for each vote");
-	for (uint32_t at = *held_bucket(t, mark); at;) {
+	for (uint32_t at = *held_bucket(rp, mark); at;) {
 		uint32_t i = at - 1, v = 0;
 
-		at = t->held_next[i];
-		if (!held_at(t, i, mark, key))
+		at = rp->held_next[i];
+		if (!held_at(rp, i, mark, key))
 			continue;
-		while (v < n && (votes[v].counter != t->held[i].id.counter ||
-				 votes[v].writer != t->held[i].id.writer))
+		while (v < n && (votes[v].counter != rp->held[i].id.counter ||
+				 votes[v].writer != rp->held[i].id.writer))
 			v++;
 		if (v < n) {
-			held_fill(t, &t->held[i], &votes[v]);
+			held_fill(rp, &rp->held[i], &votes[v]);
 			known |= 1u << v;
 		} else {
 			/* The last vote moves to this position. */
-			at = at == t->held_n ? i + 1 : at;
-			held_remove(t, i);
+			at = at == rp->held_n ? i + 1 : at;
+			held_remove(rp, i);
 		}
 	}
 	/* There is room for some that were left out. */
-	if (t->held_full && t->held_n < had)
-		t->held_for = false;
+	if (rp->held_full && rp->held_n < had)
+		rp->held_for = false;
 	for (uint32_t i = 0; i < n; i++) {
 		if (!(known >> i & 1) && held_alone(key, &votes[i]))
-			held_add(t, key, mark, &votes[i]);
+			held_add(rp, key, mark, &votes[i]);
 	}
-	xassert(t->held_n <= t->cfg.votes_max);
+	xassert(rp->held_n <= rp->cfg.votes_max);
 }
 
 /* The youngest transaction that has a vote here; @key: for that key. Return: NULL when there is none. */
-const struct txn_held *txn_held_youngest(const struct txns *t, const struct bytes *key)
+const struct txn_held *txn_held_youngest(const struct replica *rp, const struct bytes *key)
 {
 	const struct txn_held *best = NULL;
 	uint32_t mark = key ? mark_of(*key) : 0;
 
-	xassert(t->held_n <= t->cfg.votes_max);
-	for (uint32_t i = 0; i < t->held_n; i++) {
-		const struct txn_held *h = &t->held[i];
+	xassert(rp->held_n <= rp->cfg.votes_max);
+	for (uint32_t i = 0; i < rp->held_n; i++) {
+		const struct txn_held *h = &rp->held[i];
 
-		if (key && !held_at(t, i, mark, *key))
+		if (key && !held_at(rp, i, mark, *key))
 			continue;
 		if (!best || h->age > best->age ||
 		    (h->age == best->age && h->id.writer > best->id.writer))
@@ -165,41 +166,41 @@ const struct txn_held *txn_held_youngest(const struct txns *t, const struct byte
 	return best;
 }
 
-static struct txn_held *held_find(const struct txns *t, struct bytes key, uint32_t mark,
+static struct txn_held *held_find(const struct replica *rp, struct bytes key, uint32_t mark,
 				  const struct dht_version *id)
 {
-	for (uint32_t at = *held_bucket(t, mark); at; at = t->held_next[at - 1]) {
-		if (held_at(t, at - 1, mark, key) && txn_id_eq(&t->held[at - 1].id, id))
-			return &t->held[at - 1];
+	for (uint32_t at = *held_bucket(rp, mark); at; at = rp->held_next[at - 1]) {
+		if (held_at(rp, at - 1, mark, key) && txn_id_eq(&rp->held[at - 1].id, id))
+			return &rp->held[at - 1];
 	}
 	return NULL;
 }
 
 /* A number that stays the same only while the vote has been here without a break. Return: 0 without one. */
-uint64_t txn_held_nonce(struct txns *t, struct bytes key, const struct dht_version *id)
+uint64_t txn_held_nonce(struct replica *rp, struct bytes key, const struct dht_version *id)
 {
-	struct txn_held *h = held_find(t, key, mark_of(key), id);
+	struct txn_held *h = held_find(rp, key, mark_of(key), id);
 
 	if (h && !h->nonce)
-		h->nonce = env_random(t->env) | 1;
+		h->nonce = env_random(rp->env) | 1;
 	return h ? h->nonce : 0;
 }
 
 /* A vote that was read from the store. One that is known keeps its time: arcs may change all the time. */
-static void held_meet(struct txns *t, struct bytes key, uint32_t mark,
+static void held_meet(struct replica *rp, struct bytes key, uint32_t mark,
 		      const struct wire_dht_vote *v)
 {
 	struct txn_held *h =
-		held_find(t, key, mark, &(struct dht_version){ v->counter, v->writer });
+		held_find(rp, key, mark, &(struct dht_version){ v->counter, v->writer });
 
-	xassert(t->held_n <= t->cfg.votes_max);
+	xassert(rp->held_n <= rp->cfg.votes_max);
 	if (!h) {
-		held_add(t, key, mark, v);
+		held_add(rp, key, mark, v);
 		return;
 	}
-	h->reading = t->held_reading;
+	h->reading = rp->held_reading;
 	h->nonce = 0;
-	held_fill(t, h, v);
+	held_fill(rp, h, v);
 }
 
 static bool held_visit(void *ctx, struct bytes key, struct bytes value)
@@ -207,7 +208,7 @@ static bool held_visit(void *ctx, struct bytes key, struct bytes value)
 	struct bytes client = bytes_of(key.data + 2, key.len - 2);
 	struct wire_dht_stored s;
 	struct wire_dht_vote v;
-	struct txns *t = ctx;
+	struct replica *rp = ctx;
 	size_t pos = 0;
 
 	xassert(key.len >= 2);
@@ -216,54 +217,54 @@ static bool held_visit(void *ctx, struct bytes key, struct bytes value)
 		return true;
 	while (wire_dht_vote_list_next(&s.votes, &pos, &v)) {
 		if (txn_scope_anchored(client, v.scope))
-			txn_group_add(t, client, &(struct dht_version){ v.counter, v.writer },
+			txn_group_add(rp, client, &(struct dht_version){ v.counter, v.writer },
 				      v.age, NULL);
 		if (held_alone(client, &v))
-			held_meet(t, client, mark_of(client), &v);
+			held_meet(rp, client, mark_of(client), &v);
 	}
 	return true;
 }
 
 /* Has the arc changed since the votes in it were read? Then read them again. */
-void txn_held_sync(struct txns *t)
+void txn_held_sync(struct replica *rp)
 {
-	const struct ring_arc *a = ring_arc(t->ring);
+	const struct ring_arc *a = ring_arc(rp->ring);
 	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
 	struct bytes last;
 	bool gone = false;
 
 	if (!a) {
-		while (t->held_n)
-			held_remove(t, t->held_n - 1);
-		t->group_n = 0;
-		t->held_for = false;
+		while (rp->held_n)
+			held_remove(rp, rp->held_n - 1);
+		rp->group_n = 0;
+		rp->held_for = false;
 		return;
 	}
-	if (t->held_for && t->held_changes == ring_changes(t->ring))
+	if (rp->held_for && rp->held_changes == ring_changes(rp->ring))
 		return;
-	t->held_reading++;
-	t->held_full = false;
-	txn_groups_reset(t);
+	rp->held_reading++;
+	rp->held_full = false;
+	txn_groups_reset(rp);
 	last = page_key(a->class, ring_key_bytes(&a->end), to);
 	if (a->open) {
 		to[1] = (uint8_t)(a->class + 1);
 		last.len = 2;
 	}
-	if (store_scan(zones_view(t->store, ZONE_VOTES),
-		       page_key(a->class, ring_key_bytes(&a->start), from), last, held_visit, t))
-		t->held_full = true;
-	for (uint32_t i = t->held_n; i--;) {
-		if (t->held[i].reading == t->held_reading)
+	if (store_scan(zones_view(rp->store, ZONE_VOTES),
+		       page_key(a->class, ring_key_bytes(&a->start), from), last, held_visit, rp))
+		rp->held_full = true;
+	for (uint32_t i = rp->held_n; i--;) {
+		if (rp->held[i].reading == rp->held_reading)
 			continue;
-		held_remove(t, i);
+		held_remove(rp, i);
 		gone = true;
 	}
 	/* Those that are gone may have taken the room of others. */
-	t->held_for = !t->held_full || !gone;
-	txn_groups_prune(t);
-	t->held_changes = ring_changes(t->ring);
-	t->held_class = a->class;
-	xassert(t->held_n <= t->cfg.votes_max);
+	rp->held_for = !rp->held_full || !gone;
+	txn_groups_prune(rp);
+	rp->held_changes = ring_changes(rp->ring);
+	rp->held_class = a->class;
+	xassert(rp->held_n <= rp->cfg.votes_max);
 }
 
 /*
@@ -271,13 +272,13 @@ void txn_held_sync(struct txns *t)
  * wait for: a range over a key that is to be written, or a key in a range that
  * is to be read.
  */
-const struct txn_held *txn_held_conflict(const struct txns *t, const struct wire_txn_ask *q)
+const struct txn_held *txn_held_conflict(const struct replica *rp, const struct wire_txn_ask *q)
 {
 	xassert(q->write || q->range || q->read);
-	if (!q->range && (!t->held_ranges || dht_key_internal(q->key)))
+	if (!q->range && (!rp->held_ranges || dht_key_internal(q->key)))
 		return NULL;
-	for (uint32_t i = 0; i < t->held_n; i++) {
-		const struct txn_held *h = &t->held[i];
+	for (uint32_t i = 0; i < rp->held_n; i++) {
+		const struct txn_held *h = &rp->held[i];
 		struct bytes at = ring_key_bytes(&h->key);
 
 		if (!dht_vote_holds(h->state) ||
@@ -293,104 +294,103 @@ const struct txn_held *txn_held_conflict(const struct txns *t, const struct wire
 }
 
 /* A read, or another transaction, waits for what holds this key. */
-void txn_held_doubt(void *ctx, struct bytes key)
+void txn_held_doubt(struct replica *rp, struct bytes key)
 {
-	struct txns *t = ctx;
-	uint64_t sooner = env_now(t->env) + DOUBT_NS;
+	uint64_t sooner = env_now(rp->env) + DOUBT_NS;
 	uint32_t mark = mark_of(key);
 
-	xassert(t->held_n <= t->cfg.votes_max);
-	for (uint32_t at = *held_bucket(t, mark); at; at = t->held_next[at - 1]) {
-		struct txn_held *h = &t->held[at - 1];
+	xassert(rp->held_n <= rp->cfg.votes_max);
+	for (uint32_t at = *held_bucket(rp, mark); at; at = rp->held_next[at - 1]) {
+		struct txn_held *h = &rp->held[at - 1];
 
-		if (!held_at(t, at - 1, mark, key) || h->state == WIRE_DHT_VOTE_STATE_COMMITTED ||
+		if (!held_at(rp, at - 1, mark, key) || h->state == WIRE_DHT_VOTE_STATE_COMMITTED ||
 		    h->state == WIRE_DHT_VOTE_STATE_ABORTED)
 			continue;
 		h->awaited = true;
 		if (h->due_ns > sooner)
 			h->due_ns = sooner;
 	}
-	txn_groups_doubt(t, key);
+	txn_groups_doubt(rp, key);
 }
 
 /* There is no room for a vote. Those that their managers would have removed need not be retained. */
-void txn_held_crowded(struct txns *t)
+void txn_held_crowded(struct replica *rp)
 {
-	uint64_t sooner = env_now(t->env) + DOUBT_NS;
+	uint64_t sooner = env_now(rp->env) + DOUBT_NS;
 
-	for (uint32_t i = 0; i < t->held_n; i++) {
-		if (t->held[i].managed && t->held[i].due_ns > sooner)
-			t->held[i].due_ns = sooner;
+	for (uint32_t i = 0; i < rp->held_n; i++) {
+		if (rp->held[i].managed && rp->held[i].due_ns > sooner)
+			rp->held[i].due_ns = sooner;
 	}
 }
 
 /* May the arc be split at @key? Not inside of a range that somebody has a vote for. */
 static bool held_guard(void *ctx, struct bytes key)
 {
-	struct txns *t = ctx;
+	struct replica *rp = ctx;
 
-	txn_held_sync(t);
-	for (uint32_t i = 0; i < t->held_n; i++) {
-		const struct txn_held *h = &t->held[i];
+	txn_held_sync(rp);
+	for (uint32_t i = 0; i < rp->held_n; i++) {
+		const struct txn_held *h = &rp->held[i];
 
 		if (h->range && !bytes_eq(ring_key_bytes(&h->key), key) &&
 		    bytes_in_range(key, ring_key_bytes(&h->key), ring_key_bytes(&h->end)))
 			return true;
 	}
-	return t->held_full;
+	return rp->held_full;
 }
 
-static void held_recover(struct txns *t, struct txn_held *h)
+static void held_recover(struct replica *rp, struct txn_held *h)
 {
 	struct wire_dht_vote *v;
 
 	h->awaited = false;
-	h->due_ns = due_of(t, h->state == WIRE_DHT_VOTE_STATE_ABORTED ?
-				      h->state :
-				      WIRE_DHT_VOTE_STATE_PREPARED);
-	if (txn_record_load(t, t->held_class, ring_key_bytes(&h->key), &t->record))
+	h->due_ns = due_of(rp, h->state == WIRE_DHT_VOTE_STATE_ABORTED ?
+				       h->state :
+				       WIRE_DHT_VOTE_STATE_PREPARED);
+	if (txn_record_load(rp, rp->held_class, ring_key_bytes(&h->key), &rp->record))
 		return;
-	v = txn_record_vote(&t->record, &h->id);
+	v = txn_record_vote(&rp->record, &h->id);
 	xassert(!v || v->state == h->state);
-	if (v && !txn_scope_anchored(t->record.key, v->scope))
-		txn_settle(t, t->record.key, v, v->state == WIRE_DHT_VOTE_STATE_COMMITTED);
+	if (v && !txn_scope_anchored(rp->record.key, v->scope))
+		rp->recovery.small(rp->recovery.ctx, rp->record.key, v);
 }
 
 /* Look for votes that have been there for too long, and settle what they belong to. */
 static void held_sweep(void *ctx)
 {
-	struct txns *t = ctx;
-	uint64_t now = env_now(t->env);
+	struct replica *rp = ctx;
+	uint64_t now = env_now(rp->env);
 
-	txn_held_sync(t);
-	txn_writers_sweep(t);
-	env_timer_set(t->env, &t->sweep, TXN_SWEEP_NS);
-	if (!ring_complete(t->ring) || MUTANT(txn_never_settles))
+	txn_held_sync(rp);
+	txn_writers_sweep(rp);
+	env_timer_set(rp->env, &rp->sweep, TXN_SWEEP_NS);
+	if (!ring_complete(rp->ring) || MUTANT(txn_never_settles))
 		return;
 	/* Votes that block a request go first, and may use any slot. */
-	for (uint32_t i = 0; i < t->held_n && t->spare_n; i++) {
-		if (t->held[i].awaited && t->held[i].due_ns <= now)
-			held_recover(t, &t->held[i]);
+	for (uint32_t i = 0; i < rp->held_n; i++) {
+		if (rp->held[i].awaited && rp->held[i].due_ns <= now &&
+		    rp->recovery.fits(rp->recovery.ctx, REPLICA_AWAITED))
+			held_recover(rp, &rp->held[i]);
 	}
-	txn_groups_sweep(t);
+	txn_groups_sweep(rp);
 	/* A sweep continues where the last one stopped, so undecidable votes cannot starve the rest. */
-	for (uint32_t i = 0; i < t->held_n; i++, t->held_swept++) {
-		struct txn_held *h = &t->held[t->held_swept % t->held_n];
+	for (uint32_t i = 0; i < rp->held_n; i++, rp->held_swept++) {
+		struct txn_held *h = &rp->held[rp->held_swept % rp->held_n];
 
 		if (h->due_ns > now)
 			continue;
-		if (!txn_recovery_fits(t, false))
+		if (!rp->recovery.fits(rp->recovery.ctx, REPLICA_OVERDUE))
 			return;
-		held_recover(t, h);
+		held_recover(rp, h);
 	}
 }
 
-void txn_held_init(struct txns *t)
+void txn_held_init(struct replica *rp)
 {
-	xassert(t->held);
-	t->sweep.fire = held_sweep;
-	t->sweep.ctx = t;
-	ring_guard_set(t->ring, held_guard, t);
-	ring_merge_set(t->ring, txn_record_merge, t);
-	dht_doubt_set(t->dht, txn_held_doubt, t);
+	xassert(rp->held);
+	rp->sweep.fire = held_sweep;
+	rp->sweep.ctx = rp;
+	ring_guard_set(rp->ring, held_guard, rp);
+	ring_merge_set(rp->ring, txn_record_merge, rp);
 }

@@ -1,20 +1,22 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <kv/replica/line.h>
 
-#include <kv/coordinator/read/dht_priv.h>
+#include <kv/replica/items.h>
 
 /**
  * struct place - a read in the line
  * @from: who asks
  * @q: its question; the key is in @key
  * @turn: it was answered, and the key is kept for its write
+ * @since_ns: when it arrived
  * @until_ns: end of its wait, or of its turn
  * @key: key
  */
 struct place {
-	struct env_peer from;
+	struct replica_origin from;
 	struct wire_dht_read q;
 	bool turn;
+	uint64_t since_ns;
 	uint64_t until_ns;
 	struct ring_key key;
 };
@@ -41,7 +43,7 @@ static void place_answer(struct dht *dht, struct place *p)
 	xassert(!p->turn);
 	p->q.key = ring_key_bytes(&p->key);
 	p->q.waits = false;
-	dht_replica_read(dht, &p->from, &p->q);
+	replica_read_resume(dht, &p->from, &p->q);
 }
 
 /* Answer if that is still to be done, and give the place to the last one. */
@@ -95,37 +97,77 @@ static void line_fire(void *ctx)
 	line_arm(dht);
 }
 
-bool dht_line_taken(const struct dht *dht, struct bytes key, uint64_t age)
+static struct place *turn_find(struct dht_line *l, struct bytes key)
 {
-	const struct dht_line *l = dht->line;
-
-	for (uint32_t i = 0; i < l->n; i++) {
-		if (l->place[i].turn && place_at(&l->place[i], key))
-			return l->place[i].q.age != age;
+	for (struct place *p = l->place; p < l->place + l->n; p++) {
+		if (p->turn && place_at(p, key))
+			return p;
 	}
-	return false;
+	return NULL;
 }
 
-/* @held: there is a vote to write the key. Return: true when the read is answered later. */
-bool line_join(struct dht *dht, const struct env_peer *from, const struct wire_dht_read *q,
+bool dht_line_taken(const struct dht *dht, struct bytes key, uint64_t age)
+{
+	const struct place *turn = turn_find(dht->line, key);
+
+	return turn && turn->q.age != age;
+}
+
+/* A writer that left the queue during a long grant would overtake its holder. */
+static void wait_extend(struct place *p, const struct place *turn)
+{
+	p->until_ns = min_u64(max_u64(p->until_ns, turn->until_ns),
+			      p->since_ns + DHT_LINE_WAIT_NS + DHT_TURN_FAR_NS);
+}
+
+static void turn_grant(struct dht *dht, struct place *turn)
+{
+	struct dht_line *l = dht->line;
+
+	place_answer(dht, turn);
+	turn->turn = true;
+	turn->until_ns = env_now(dht->env) + DHT_TURN_NS +
+			 min_u64(1000 * (uint64_t)turn->q.turn_us, DHT_TURN_FAR_NS);
+	for (struct place *p = l->place; turn->q.turn_us && p < l->place + l->n; p++) {
+		if (p != turn && place_at(p, ring_key_bytes(&turn->key)))
+			wait_extend(p, turn);
+	}
+	line_arm(dht);
+}
+
+/*
+ * @held: there is a vote to write the key. A distant writer also queues for a free key, and takes the grant
+ * of a younger one: nearer writers would always change the key before its request for a vote arrives.
+ *
+ * Return: true if the queue has taken over the read.
+ */
+bool line_join(struct dht *dht, const struct replica_origin *from, const struct wire_dht_read *q,
 	       bool held)
 {
 	struct dht_line *l = dht->line;
-	struct place *p;
+	struct place *p, *turn = q->waits && q->age ? turn_find(l, q->key) : NULL;
+	bool claims = q->age && q->turn_us && !held && (!turn || q->age <= turn->q.age);
 
-	if (!q->waits || !(held || (q->age && dht_line_taken(dht, q->key, q->age))))
+	if (!q->waits || !(held || claims || (turn && turn->q.age != q->age)))
 		return false;
 	if (l->n == DHT_LINE_MAX) {
 		dht->count.line_full++;
 		return false;
 	}
-	dht->count.line_waits++;
-	p = &l->place[l->n++];
+	p = claims && turn ? turn : &l->place[l->n++];
 	p->from = *from;
 	p->q = *q;
 	p->turn = false;
-	p->until_ns = env_now(dht->env) + DHT_LINE_WAIT_NS;
+	p->since_ns = env_now(dht->env);
+	p->until_ns = p->since_ns + DHT_LINE_WAIT_NS;
 	ring_key_set(&p->key, q->key);
+	if (claims) {
+		turn_grant(dht, p);
+		return true;
+	}
+	dht->count.line_waits++;
+	if (turn)
+		wait_extend(p, turn);
 	line_arm(dht);
 	return true;
 }
@@ -162,12 +204,8 @@ void dht_line_free(struct dht *dht, struct bytes key)
 		if (!next || p->q.age < next->q.age)
 			next = p;
 	}
-	if (!next)
-		return;
-	place_answer(dht, next);
-	next->turn = true;
-	next->until_ns = env_now(dht->env) + DHT_TURN_NS;
-	line_arm(dht);
+	if (next)
+		turn_grant(dht, next);
 }
 
 size_t line_size(void)

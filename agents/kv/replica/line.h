@@ -10,8 +10,7 @@
 #ifndef _XOS_KV_REPLICA_LINE_H
 #define _XOS_KV_REPLICA_LINE_H
 
-#include <kv/api/dht.h>
-#include <common/wire/generated/dht.h>
+#include <kv/replica/replica.h>
 
 /* Reads that wait at a node, and turns; further ones are answered at once. */
 #define DHT_LINE_MAX	 128
@@ -19,6 +18,8 @@
 #define DHT_LINE_WAIT_NS (50 * ENV_MS)
 /* How long a turn lasts that nobody writes in. */
 #define DHT_TURN_NS	 (5 * ENV_MS)
+/* The most that a distant coordinator can add to both, with dht-read.turn-us. */
+#define DHT_TURN_FAR_NS	 (600 * ENV_MS)
 
 /**
  * dht_line_held() - an owner has a vote to write a key: a turn there is over
@@ -41,14 +42,14 @@ void dht_line_free(struct dht *dht, struct bytes key);
  * @key: key
  * @age: of the one that asks
  *
- * Return: true when it is, for DHT_TURN_NS at most.
+ * Return: true when it is.
  */
 bool dht_line_taken(const struct dht *dht, struct bytes key, uint64_t age);
 
 /* Inside of the dht. */
 size_t line_size(void);
 void line_init(struct dht *dht, struct arena *arena);
-bool line_join(struct dht *dht, const struct env_peer *from, const struct wire_dht_read *q,
+bool line_join(struct dht *dht, const struct replica_origin *from, const struct wire_dht_read *q,
 	       bool held);
 
 #endif

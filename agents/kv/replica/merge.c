@@ -10,9 +10,7 @@
  *  - a vote of another owner holds the key here as well, but it is no vote of
  *    this owner: that would make a majority of one.
  */
-#include <kv/coordinator/txn_priv.h>
-
-#include <kv/coordinator/thrifty/thrifty.h>
+#include <kv/replica/owner.h>
 
 /* Is it as good as a vote of this owner? Its own, or those of a majority of the others. */
 bool txn_vote_counts(uint32_t majority, const struct wire_dht_vote *v)
@@ -49,13 +47,13 @@ static void ballots_merge(struct wire_dht_vote *v, const struct wire_dht_vote *o
 	struct dht_version a = { v->round, v->proposer }, b = { o->round, o->proposer };
 
 	xassert(v->counter == o->counter);
-	if (txn_version_cmp(&b, &a) > 0) {
+	if (dht_version_cmp(&b, &a) > 0) {
 		v->round = o->round;
 		v->proposer = o->proposer;
 	}
 	a = (struct dht_version){ v->accepted_round, v->accepted_proposer };
 	b = (struct dht_version){ o->accepted_round, o->accepted_proposer };
-	if (!o->has_accepted_round || (v->has_accepted_round && txn_version_cmp(&b, &a) <= 0))
+	if (!o->has_accepted_round || (v->has_accepted_round && dht_version_cmp(&b, &a) <= 0))
 		return;
 	v->accepted_round = o->accepted_round;
 	v->accepted_proposer = o->accepted_proposer;
@@ -82,7 +80,7 @@ static void item_take(struct wire_dht_stored *item, const struct wire_dht_vote *
 	struct dht_version id = { v->counter, v->writer }, have = { item->counter, item->writer };
 
 	xassert(dht_vote_holds(v->state));
-	if (!v->write || txn_version_cmp(&have, &id) >= 0)
+	if (!v->write || dht_version_cmp(&have, &id) >= 0)
 		return;
 	item->counter = v->counter;
 	item->writer = v->writer;
@@ -171,7 +169,7 @@ static void item_merge(struct wire_dht_stored *h, const struct wire_dht_stored *
 {
 	struct dht_version hv = { h->counter, h->writer }, ov = { o->counter, o->writer };
 
-	if (txn_version_cmp(&ov, &hv) > 0) {
+	if (dht_version_cmp(&ov, &hv) > 0) {
 		h->counter = o->counter;
 		h->writer = o->writer;
 		h->tombstone = o->tombstone;
@@ -256,25 +254,25 @@ int txn_merge(struct txn_merge *m)
 int txn_record_merge(void *ctx, const struct ring_copy *copy, struct bytes have, struct bytes other,
 		     struct buf *out)
 {
-	struct txns *t = ctx;
-	struct txn_record *h = &t->record;
+	struct replica *rp = ctx;
+	struct txn_record *h = &rp->record;
 	struct txn_merge m = {
-		.majority = ring_replicas(t->ring) / 2 + 1,
+		.majority = quorum_majority(ring_replicas(rp->ring)),
 		.copy = *copy,
 		.have = h,
-		.other = &t->other,
+		.other = &rp->other,
 	};
 	int err;
 
 	xassert(copy->class < RING_CLASSES_MAX);
-	if (txn_record_parse(h, have) || txn_record_parse(&t->other, other))
+	if (txn_record_parse(h, have) || txn_record_parse(&rp->other, other))
 		return -EBADMSG;
 	err = txn_merge(&m);
 	if (err)
 		return err;
-	t->count.unsure += m.unsure;
+	rp->count->unsure += m.unsure;
 	/* What this node remembers of its votes is no longer what is stored. */
 	if (h->vote_n)
-		t->held_for = false;
+		rp->held_for = false;
 	return txn_record_encode(h, out);
 }

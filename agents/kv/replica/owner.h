@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the owner of a key keeps of transactions: records, votes, and answers that wait for the store. */
+/* What the owner of a key keeps of transactions: records and votes. Private to kv/replica. */
 #ifndef _XOS_KV_REPLICA_OWNER_H
 #define _XOS_KV_REPLICA_OWNER_H
 
-#include <common/wire/generated/txn.h>
-#include <kv/base/votes.h>
-#include <kv/api/txn.h>
+#include <kv/replica/items.h>
+#include <overlay/ring/repair/repair.h>
 #include <overlay/ring/transfer/page.h>
 
 /* Aborted transactions that the record of a key remembers until all owners know... */
@@ -27,28 +26,10 @@
 #define TXN_GROUPS_MAX	    256
 /* Bytes of keys that it remembers for each; with more, recovery searches the store. */
 #define TXN_GROUP_KEY_BYTES 4096
-/* The holder of a key that is guarded or reserved, and not locked. Those of transactions are odd. */
-#define TXN_RESERVED	    0
+/* How often votes are looked through. */
+#define TXN_SWEEP_NS	    (200 * ENV_MS)
 /* Keys that an owner reserves for waiting writers at once. */
 #define TXN_WRITERS_MAX	    64
-
-/**
- * struct txn_write - a change of a record that waits for the store
- * @ticket: of the store
- * @txns: transactions
- * @to: who asked
- * @answer: what it gets to hear
- * @epochs: memory of the answer
- * @silent: nothing
- */
-struct txn_write {
-	struct store_ticket ticket;
-	struct txns *txns;
-	struct env_peer to;
-	struct wire_txn_answer answer;
-	uint8_t epochs[RING_EPOCHS_LEN];
-	bool silent;
-};
 
 /**
  * struct txn_record - a stored record, taken apart
@@ -98,7 +79,7 @@ struct txn_merge {
  * @age: when its client began
  * @due_ns: when to take over, or to forget
  * @nonce: see txn_held_nonce(); 0 until one is needed
- * @reading: when it was last met in the store, see txns.held_reading
+ * @reading: when it was last met in the store, see replica.held_reading
  * @state: enum wire_dht_vote_state
  * @awaited: a request has waited for it since recovery last began
  * @managed: it is committed, and its manager knows that
@@ -181,5 +162,148 @@ struct txn_writer {
 	uint64_t until_ns;
 	struct ring_key key;
 };
+
+struct replica {
+	struct env *env;
+	struct store *store;
+	struct ring *ring;
+	struct dht *dht;
+	struct txn_config cfg;
+	struct txn_counters *count;
+	struct replica_recovery recovery;
+
+	/* serve.c; the tables below do not include the @staged records of the round yet. */
+	struct txn_round *round;
+	uint32_t staged;
+
+	/* held.c */
+	struct txn_held *held;
+	uint32_t *held_mark;
+	uint32_t *held_next;
+	uint32_t *held_bucket;
+	uint32_t held_n;
+	uint32_t held_ranges;
+	uint32_t held_reading;
+	uint32_t held_swept;
+	bool held_for;
+	uint64_t held_changes;
+	uint8_t held_class;
+	bool held_full;
+	struct env_timer sweep;
+
+	/* anchored.c */
+	struct txn_group *group;
+	uint32_t group_n;
+	uint32_t group_last;
+	bool groups_full;
+
+	/* writers.c */
+	struct txn_writer *writer;
+	uint32_t writer_n;
+
+	/* Buffers: a value made from a delta, a record, and two parsed records. */
+	uint8_t *patched;
+	uint8_t *in;
+	struct txn_record record;
+	struct txn_record other;
+};
+
+/* What a change of a record means for the counters and for struct txn_group. */
+enum txn_effect { TXN_VOTE_CAST = 1, TXN_GROUP_JOINED = 2, TXN_GROUP_LEFT = 4 };
+
+/* serve.c */
+size_t txn_round_size(const struct txn_config *cfg);
+void txn_round_init(struct replica *rp, struct arena *arena);
+/* Add @rp->record to the round's write, for which the result then waits. Return: 0, -EMSGSIZE, -ENOBUFS. */
+int txn_stage(struct replica *rp, uint32_t effects);
+/* The same. Return: @state, or txn_answer_busy(). */
+uint8_t txn_answer_stored(struct replica *rp, struct wire_txn_answer *a, uint8_t state);
+uint8_t txn_answer_busy(struct wire_txn_answer *a);
+
+/* vote.c, ballot.c, decide.c: the rules for a request about @rp->record. Return: enum wire_txn_state. */
+uint8_t txn_owner_prepare(struct replica *rp, const struct wire_txn_ask *q,
+			  struct wire_txn_answer *a);
+uint8_t txn_owner_promise(struct replica *rp, const struct wire_txn_ask *q,
+			  struct wire_txn_answer *a);
+uint8_t txn_owner_accept(struct replica *rp, const struct wire_txn_ask *q,
+			 struct wire_txn_answer *a);
+uint8_t txn_owner_decide(struct replica *rp, const struct wire_txn_ask *q,
+			 struct wire_txn_answer *a);
+uint8_t txn_owner_forget(struct replica *rp, const struct wire_txn_ask *q,
+			 struct wire_txn_answer *a);
+
+bool txn_owner_vote(struct replica *rp, const struct wire_txn_ask *q, struct wire_dht_vote *v,
+		    struct bytes value, bool grouped);
+void txn_owner_shut(struct replica *rp, const struct wire_txn_ask *q);
+
+/* record.c */
+int txn_record_parse(struct txn_record *r, struct bytes in);
+int txn_record_take(struct replica *rp, const struct store_read *read, struct txn_record *r);
+int txn_record_op(struct txn_record *r, struct buf *out, struct store_op *op);
+void txn_record_count(struct replica *rp, bool existed, const struct store_op *op);
+int txn_record_load(struct replica *rp, uint8_t class, struct bytes key, struct txn_record *r);
+struct wire_dht_vote *txn_record_vote(struct txn_record *r, const struct dht_version *id);
+struct wire_dht_vote *txn_record_add(struct txn_record *r, const struct dht_version *id);
+void txn_vote_commit(struct wire_dht_vote *v, bool managed);
+void txn_record_drop(struct txn_record *r, struct wire_dht_vote *v);
+struct wire_dht_vote *txn_record_aborted(struct txn_record *r, uint32_t *n);
+void txn_record_shut(struct txn_record *r, struct wire_dht_vote *v);
+void txn_record_lose(struct txn_record *r, struct wire_dht_vote *v);
+bool txn_record_ended(const struct txn_record *r, const struct dht_version *id);
+void txn_record_end(struct txn_record *r, const struct dht_version *id);
+void txn_record_unend(struct txn_record *r, const struct dht_version *id);
+uint8_t txn_record_outcome(const struct txn_record *r, const struct wire_dht_vote *v,
+			   const struct dht_version *id);
+int txn_record_encode(struct txn_record *r, struct buf *out);
+
+/* merge.c */
+bool txn_vote_counts(uint32_t majority, const struct wire_dht_vote *v);
+int txn_merge(struct txn_merge *m);
+int txn_record_merge(void *ctx, const struct ring_copy *copy, struct bytes have, struct bytes other,
+		     struct buf *out);
+
+/* held.c */
+void txn_held_sync(struct replica *rp);
+void txn_held_follow(struct replica *rp, struct bytes key, const struct wire_dht_vote *votes,
+		     uint32_t n);
+const struct txn_held *txn_held_youngest(const struct replica *rp, const struct bytes *key);
+const struct txn_held *txn_held_conflict(const struct replica *rp, const struct wire_txn_ask *q);
+uint64_t txn_held_nonce(struct replica *rp, struct bytes key, const struct dht_version *id);
+void txn_held_init(struct replica *rp);
+void txn_held_crowded(struct replica *rp);
+
+/* judge.c */
+uint8_t txn_answer_locked(struct replica *rp, struct wire_txn_answer *a, uint64_t age,
+			  uint64_t writer);
+uint8_t txn_owner_judge(struct replica *rp, const struct wire_txn_ask *q,
+			const struct txn_record *r, struct wire_txn_answer *a);
+
+/* digest.c */
+int txn_range_sum(struct replica *rp, const struct wire_txn_ask *q, struct txn_range_sum *sum);
+
+/* writers.c */
+void txn_writer_blocked(struct replica *rp, const struct wire_txn_ask *q);
+void txn_writer_done(struct replica *rp, struct bytes key);
+/* Return: the age of an older writer that the read lock of @q would keep out, or 0. */
+uint64_t txn_writer_ahead(struct replica *rp, const struct wire_txn_ask *q);
+void txn_writers_sweep(struct replica *rp);
+
+/* anchored.c */
+bool txn_scope_anchored(struct bytes key, struct bytes encoded);
+bool txn_groups_full(struct replica *rp, const struct dht_version *id);
+void txn_group_add(struct replica *rp, struct bytes key, const struct dht_version *id, uint64_t age,
+		   const struct env_peer *manager);
+void txn_group_drop(struct replica *rp, const struct dht_version *id);
+void txn_groups_reset(struct replica *rp);
+void txn_groups_prune(struct replica *rp);
+void txn_groups_doubt(struct replica *rp, struct bytes key);
+void txn_groups_sweep(struct replica *rp);
+
+/* thrifty.c */
+/* Complete the answer to a promise about @v in rp->record, and cast a late vote if @q allows one. */
+void thrifty_promise(struct replica *rp, const struct wire_txn_ask *q, struct wire_dht_vote *v,
+		     struct wire_txn_answer *a);
+/* The voters that a copy of @v from @class shows to have voted, besides that class itself. */
+uint8_t thrifty_copied_voters(const struct wire_dht_vote *v, uint8_t class);
 
 #endif

@@ -3,7 +3,7 @@
 #ifndef _XOS_KV_REPLICA_PIN_H
 #define _XOS_KV_REPLICA_PIN_H
 
-#include <kv/coordinator/read/dht_priv.h>
+#include <kv/replica/items.h>
 #include <kv/api/snapshot.h>
 
 /* Memory that pins_init() takes. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Serving one's own arc: reads, writes and scans that coordinators ask for. */
-#include <kv/coordinator/read/dht_priv.h>
+#include <kv/replica/items.h>
 
 #include <kv/api/guard.h>
 #include <kv/replica/line.h>
@@ -11,9 +11,51 @@
 #include <overlay/ring/items/zones.h>
 #include <kv/api/watch.h>
 #include <overlay/ring/transfer/page.h>
+#include <overlay/ring/items/prefetch.h>
 
 /* Store key of a batch that only waits for those before it. */
 #define BARRIER_KEY "d/barrier"
+/* Classes of keys whose unsynced writes are counted together. */
+#define DHT_BUCKETS 256
+
+/**
+ * struct dht_write - a write that waits for the store
+ * @ticket: of the store
+ * @dht: dht
+ * @to: who asked
+ * @answer: what it gets to hear
+ * @bucket: where it counts as unsynced
+ * @epochs: memory of the answer
+ */
+struct dht_write {
+	struct store_ticket ticket;
+	struct dht *dht;
+	struct env_peer to;
+	struct wire_dht_write_answer answer;
+	uint32_t bucket;
+	uint8_t epochs[RING_EPOCHS_LEN];
+};
+
+/* The write-backs that wait for the store: @unsynced in all, and their number for each class of keys. */
+struct dht_write_backs {
+	struct pool writes;
+	uint32_t unsynced;
+	uint32_t bucket[DHT_BUCKETS];
+};
+
+static const struct replica_span any_key;
+
+size_t write_backs_size(const struct dht_config *cfg)
+{
+	return sizeof(struct dht_write_backs) + cfg->writes_max * (sizeof(struct dht_write) + 16) +
+	       32;
+}
+
+void write_backs_init(struct dht *dht, struct arena *arena)
+{
+	dht->write_backs = arena_alloc(arena, sizeof(*dht->write_backs));
+	pool_init(&dht->write_backs->writes, arena, sizeof(struct dht_write), dht->cfg.writes_max);
+}
 
 static uint32_t bucket_of(struct bytes key)
 {
@@ -27,33 +69,18 @@ static uint32_t bucket_of(struct bytes key)
 
 static bool is_unsynced(const struct dht *dht, struct bytes key)
 {
-	return dht->unsynced && dht->bucket[bucket_of(key)];
+	return dht->write_backs->unsynced && dht->write_backs->bucket[bucket_of(key)];
 }
 
 /* May this node act? Return: enum wire_dht_status. */
-static uint8_t replica_check(struct dht *dht, uint8_t class, struct bytes key, bool write,
-			     uint64_t want, uint64_t *epoch)
+static uint8_t replica_check(struct dht *dht, const struct replica_span *span, uint8_t class,
+			     struct bytes key, bool write, uint64_t want, uint64_t *epoch)
 {
-	enum ring_access access = ring_access(dht->ring, class, key, write, epoch);
+	enum ring_access access = replica_access(span, dht->ring, class, key, write, epoch);
+	uint8_t status = replica_status(access, want, *epoch);
 
-	xassert(class < RING_CLASSES_MAX);
-	if (access == RING_ACCESS_OK && (!want || want == *epoch))
-		return WIRE_DHT_STATUS_OK;
-	dht->count.replica_refused++;
-	switch (access) {
-	case RING_ACCESS_OK:
-		return WIRE_DHT_STATUS_STALE;
-	case RING_ACCESS_INCOMPLETE:
-		return WIRE_DHT_STATUS_INCOMPLETE;
-	case RING_ACCESS_MOVING:
-		return WIRE_DHT_STATUS_MOVING;
-	case RING_ACCESS_NO_LEASE:
-		return WIRE_DHT_STATUS_NO_LEASE;
-	case RING_ACCESS_RECOVERING:
-		return WIRE_DHT_STATUS_RECOVERING;
-	default:
-		return WIRE_DHT_STATUS_NOT_OWNER;
-	}
+	dht->count.replica_refused += status != WIRE_DHT_STATUS_OK;
+	return status;
 }
 
 /* Is a transaction about to write the key? With a snapshot (@at), one that belongs to it? */
@@ -85,21 +112,10 @@ struct wire_dht_record dht_stored_item(const struct wire_dht_stored *s)
 	};
 }
 
-/* What this node knows of the key's epochs at the moment it acts. */
-static struct bytes replica_epochs(const struct dht *dht, struct bytes key, uint8_t *mem)
-{
-	struct ring_epochs e;
-
-	ring_epochs(dht->ring, key, &e);
-	xassert(e.n);
-	return ring_epochs_put(&e, mem);
-}
-
 /* Read the stored record of a key. Return: 0, -ENOENT, -EIO. */
-static int record_read(struct dht *dht, uint8_t class, struct bytes key, uint8_t *record,
-		       struct wire_dht_stored *r)
+static int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct wire_dht_stored *r)
 {
-	struct buf b = buf_of(record, PAGE_RECORD_MAX);
+	struct buf b = buf_of(dht->record, PAGE_RECORD_MAX);
 	uint8_t mem[PAGE_KEY_MAX];
 	int err = store_get(zones_base(dht->store), page_key(class, key, mem), &b);
 
@@ -109,36 +125,11 @@ static int record_read(struct dht *dht, uint8_t class, struct bytes key, uint8_t
 	return wire_set_decode(&wire_dht_stored_set, buf_bytes(&b), r) ? -EIO : 0;
 }
 
-static int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct wire_dht_stored *r)
-{
-	return record_read(dht, class, key, dht->record, r);
-}
-
 /* Is the item durable and not in doubt, so that it counts for a read without further steps? */
 static bool stored_settled(const struct dht *dht, struct bytes key, const struct wire_dht_stored *s)
 {
 	return (!stored_doubt(s, 0) || MUTANT(hot_admits_in_doubt)) && !dht_given_up(s) &&
 	       (!is_unsynced(dht, key) || MUTANT(hot_admits_unsynced));
-}
-
-/* Read a record into @mem. Return: false unless it can count for a read without further steps. */
-bool dht_replica_settled(struct dht *dht, uint8_t class, struct bytes key, uint8_t *mem,
-			 struct dht_settled *out)
-{
-	uint64_t epoch;
-	int err;
-
-	if (ring_access(dht->ring, class, key, false, &epoch) != RING_ACCESS_OK)
-		return false;
-	err = record_read(dht, class, key, mem, &out->item);
-	if (err == -ENOENT)
-		out->item = (struct wire_dht_stored){ 0 };
-	else if (err || !stored_settled(dht, key, &out->item))
-		return false;
-	dht->count.replica_reads++;
-	ring_requested(dht->ring, key);
-	ring_epochs(dht->ring, key, &out->epochs);
-	return true;
 }
 
 int dht_replica_own(struct dht *dht, struct bytes key, struct wire_dht_stored *r)
@@ -185,7 +176,9 @@ int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *i
 	return s.counter && !s.tombstone ? 0 : -ENOENT;
 }
 
-void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct wire_dht_read *q)
+static void read_serve(struct dht *dht, const struct replica_origin *from,
+		       const struct wire_dht_read *q, const struct replica_span *span,
+		       enum replica_wait wait)
 {
 	struct wire_dht_read_answer a = { .op = q->op, .class = q->class };
 	struct buf kept = buf_of(dht->stored, DHT_PAGE_ROOM);
@@ -193,13 +186,13 @@ void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct
 	uint8_t epochs[RING_EPOCHS_LEN];
 	int err = -ENOENT;
 
-	a.status = replica_check(dht, q->class, q->key, false, q->epoch, &a.epoch);
+	a.status = replica_check(dht, span, q->class, q->key, false, q->epoch, &a.epoch);
 	if (a.status == WIRE_DHT_STATUS_OK) {
 		err = replica_get(dht, q->class, q->key, &s);
 		a.in_doubt = !err && stored_doubt(&s, q->at);
 		if (a.in_doubt) {
 			dht->count.replica_doubts++;
-			dht->doubt(dht->doubt_ctx, q->key);
+			txn_held_doubt(dht->replica, q->key);
 		}
 		if (line_join(dht, from, q, a.in_doubt))
 			return;
@@ -221,7 +214,7 @@ void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct
 			a.record =
 				(struct wire_dht_record){ .counter = q->at + 1, .tombstone = true };
 		a.has_record = a.record.counter;
-		a.epochs = replica_epochs(dht, q->key, epochs);
+		a.epochs = replica_epochs(span, dht->ring, q->key, epochs);
 		a.has_epochs = true;
 	} else if (a.status == WIRE_DHT_STATUS_NOT_OWNER) {
 		a.has_hint = ring_hint(dht->ring, q->class, q->key, &a.hint);
@@ -238,7 +231,30 @@ void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct
 		a.record.value = bytes_of(NULL, 0);
 	}
 	xassert(!a.has_record || a.status == WIRE_DHT_STATUS_OK);
-	ring_link_send(dht->link, &wire_dht_read_answer_msg, &a, from, true);
+	from->sink->read(from, &a, wait);
+}
+
+void replica_read(struct dht *dht, const struct replica_origin *from, const struct wire_dht_read *q,
+		  uint32_t n)
+{
+	struct replica_span span = { 0 };
+	struct page_prefetch ahead;
+
+	page_prefetch_init(&ahead);
+	for (uint32_t i = 0; i < n; i++) {
+		page_prefetch_add(&ahead, q[i].class, q[i].key);
+		replica_span_add(&span, q[i].key);
+	}
+	page_prefetch_run(&ahead, dht->store);
+	replica_span_check(&span, dht->ring, q->class);
+	for (uint32_t i = 0; i < n; i++)
+		read_serve(dht, from, &q[i], &span, REPLICA_AT_ONCE);
+}
+
+void replica_read_resume(struct dht *dht, const struct replica_origin *from,
+			 const struct wire_dht_read *q)
+{
+	read_serve(dht, from, q, &any_key, REPLICA_DEFERRED);
 }
 
 static void write_stored(void *ctx, int status)
@@ -246,20 +262,20 @@ static void write_stored(void *ctx, int status)
 	struct dht_write *w = ctx;
 	struct dht *dht = w->dht;
 
-	xassert(dht->bucket[w->bucket] && dht->unsynced);
-	dht->bucket[w->bucket]--;
-	dht->unsynced--;
+	xassert(dht->write_backs->bucket[w->bucket] && dht->write_backs->unsynced);
+	dht->write_backs->bucket[w->bucket]--;
+	dht->write_backs->unsynced--;
 	/* After a failed sync nothing is acknowledged; the store is at its end. */
 	if (!status)
 		ring_link_send(dht->link, &wire_dht_write_answer_msg, &w->answer, &w->to, true);
-	pool_put(&dht->writes, w);
+	pool_put(&dht->write_backs->writes, w);
 }
 
 /* Submit one operation and answer when it, and all before it, are durable. */
 static int write_submit(struct dht *dht, const struct store_op *op, const struct env_peer *from,
 			const struct wire_dht_write_answer *a, uint32_t bucket)
 {
-	struct dht_write *w = pool_get(&dht->writes);
+	struct dht_write *w = pool_get(&dht->write_backs->writes);
 	int err;
 
 	if (!w) {
@@ -278,12 +294,12 @@ static int write_submit(struct dht *dht, const struct store_op *op, const struct
 	err = store_submit(dht->store, op, 1, &w->ticket);
 	if (err) {
 		dht->count.writes_refused++;
-		pool_put(&dht->writes, w);
+		pool_put(&dht->write_backs->writes, w);
 		return err;
 	}
-	dht->bucket[bucket]++;
-	dht->unsynced++;
-	xassert(dht->unsynced <= dht->cfg.writes_max);
+	dht->write_backs->bucket[bucket]++;
+	dht->write_backs->unsynced++;
+	xassert(dht->write_backs->unsynced <= dht->cfg.writes_max);
 	return 0;
 }
 
@@ -326,7 +342,7 @@ static int replica_store(struct dht *dht, const struct env_peer *from,
 		return -ESTALE;
 	dht_pins_offer(dht, q->key, &r, &new);
 	if (dht_version_cmp(&new, &old) <= 0 && !MUTANT(dht_older_write_wins)) {
-		if (!dht->bucket[bucket]) {
+		if (!dht->write_backs->bucket[bucket]) {
 			ring_link_send(dht->link, &wire_dht_write_answer_msg, a, from, true);
 			return 0;
 		}
@@ -358,9 +374,9 @@ static void replica_write(struct dht *dht, const struct env_peer *from,
 	struct wire_dht_write_answer a = { .op = q->op, .class = q->class };
 	uint8_t epochs[RING_EPOCHS_LEN];
 
-	a.status = replica_check(dht, q->class, q->key, true, q->epoch, &a.epoch);
+	a.status = replica_check(dht, &any_key, q->class, q->key, true, q->epoch, &a.epoch);
 	if (a.status == WIRE_DHT_STATUS_OK) {
-		a.epochs = replica_epochs(dht, q->key, epochs);
+		a.epochs = replica_epochs(&any_key, dht->ring, q->key, epochs);
 		a.has_epochs = true;
 		if (q->record.counter && !replica_store(dht, from, q, &a))
 			return;
@@ -477,11 +493,11 @@ static void replica_scan(struct dht *dht, const struct env_peer *from,
 	uint8_t epochs[RING_EPOCHS_LEN];
 
 	a.items.v = items;
-	a.status = replica_check(dht, q->class, q->from, false, q->epoch, &a.epoch);
+	a.status = replica_check(dht, &any_key, q->class, q->from, false, q->epoch, &a.epoch);
 	if (a.status == WIRE_DHT_STATUS_OK) {
 		dht->count.replica_scans++;
 		ring_requested(dht->ring, q->from);
-		a.epochs = replica_epochs(dht, q->from, epochs);
+		a.epochs = replica_epochs(&any_key, dht->ring, q->from, epochs);
 		a.has_epochs = true;
 		if (scan_fill(dht, q, items, &a)) {
 			a.items.n = 0;
@@ -504,7 +520,6 @@ static bool grid_ok(const struct dht *dht, uint64_t grid)
 bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h)
 {
 	union {
-		struct wire_dht_read read;
 		struct wire_dht_write write;
 		struct wire_dht_scan scan;
 		struct wire_dht_pin pin;
@@ -514,11 +529,6 @@ bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct
 
 	xassert(from && h);
 	switch (h->type) {
-	case WIRE_DHT_READ:
-		err = wire_dht_read_body_decode(h, &m.read);
-		if (!err && grid_ok(dht, m.read.grid))
-			dht_replica_read(dht, from, &m.read);
-		break;
 	case WIRE_DHT_WRITE:
 		err = wire_dht_write_body_decode(h, &m.write);
 		if (!err && grid_ok(dht, m.write.grid))

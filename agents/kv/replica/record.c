@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The record of a key at its owner: the item, and the votes for it. */
-#include <kv/coordinator/txn_priv.h>
+#include <kv/replica/owner.h>
 
 #include <common/base/be.h>
 #include <common/wire/codec.h>
@@ -89,9 +89,9 @@ int txn_record_encode(struct txn_record *r, struct buf *out)
 }
 
 /* Take apart the result of a read. Return: 0 (an empty record when there is none) or -EIO. */
-int txn_record_take(struct txns *t, const struct store_read *read, struct txn_record *r)
+int txn_record_take(struct replica *rp, const struct store_read *read, struct txn_record *r)
 {
-	uint64_t floor = ring_horizon(t->ring)->floor;
+	uint64_t floor = ring_horizon(rp->ring)->floor;
 	int err;
 
 	r->class = read->key.data[1];
@@ -106,16 +106,16 @@ int txn_record_take(struct txns *t, const struct store_read *read, struct txn_re
 }
 
 /* Read and take apart the record of a key. Return: as txn_record_take(). */
-int txn_record_load(struct txns *t, uint8_t class, struct bytes key, struct txn_record *r)
+int txn_record_load(struct replica *rp, uint8_t class, struct bytes key, struct txn_record *r)
 {
-	struct buf b = buf_of(t->in, PAGE_RECORD_MAX);
+	struct buf b = buf_of(rp->in, PAGE_RECORD_MAX);
 	uint8_t mem[PAGE_KEY_MAX];
 	struct store_read read = { .key = page_key(class, key, mem) };
 	int err;
 
 	xassert(class < RING_CLASSES_MAX);
-	store_read_copies(t->store, &read, 1, &b);
-	err = txn_record_take(t, &read, r);
+	store_read_copies(rp->store, &read, 1, &b);
+	err = txn_record_take(rp, &read, r);
 	r->key = key;
 	return err;
 }
@@ -160,40 +160,12 @@ int txn_record_op(struct txn_record *r, struct buf *out, struct store_op *op)
 }
 
 /* The store has accepted @op: count the record that it adds or removes. */
-void txn_record_count(struct txns *t, bool existed, const struct store_op *op)
+void txn_record_count(struct replica *rp, bool existed, const struct store_op *op)
 {
 	if (!op->del && !existed)
-		ring_items_add(t->ring);
+		ring_items_add(rp->ring);
 	else if (op->del && existed)
-		ring_items_drop(t->ring);
-}
-
-/*
- * Put a record together and submit it; @w is answered when it is durable, and
- * given back in any case. Return: 0, -EMSGSIZE it is too long, or why the store refuses it.
- */
-int txn_record_save(struct txns *t, struct txn_record *r, struct txn_write *w)
-{
-	struct buf b = buf_of(t->out, PAGE_RECORD_MAX - r->spare);
-	uint8_t mem[PAGE_KEY_MAX];
-	struct store_op op = { .key = page_key(r->class, r->key, mem) };
-	int err = txn_record_op(r, &b, &op);
-
-	if (!err)
-		err = store_submit(t->store, &op, 1, &w->ticket);
-	if (err) {
-		t->count.writes_refused += err != -EMSGSIZE || !r->spare;
-		pool_put(&t->writes, w);
-		return err;
-	}
-	txn_record_count(t, r->exists, &op);
-	r->exists = !op.del;
-	if (MUTANT(txn_answer_before_sync) && !w->silent) {
-		w->silent = true;
-		ring_link_send(t->link, &wire_txn_answer_msg, &w->answer, &w->to, true);
-	}
-	txn_write_submitted(w);
-	return 0;
+		ring_items_drop(rp->ring);
 }
 
 struct wire_dht_vote *txn_record_vote(struct txn_record *r, const struct dht_version *id)
@@ -303,10 +275,10 @@ void txn_record_end(struct txn_record *r, const struct dht_version *id)
 		return;
 	}
 	for (uint32_t i = 1; i < r->ended_n; i++) {
-		if (txn_version_cmp(&r->ended[i], &r->ended[oldest]) < 0)
+		if (dht_version_cmp(&r->ended[i], &r->ended[oldest]) < 0)
 			oldest = i;
 	}
-	if (txn_version_cmp(id, &r->ended[oldest]) > 0) {
+	if (dht_version_cmp(id, &r->ended[oldest]) > 0) {
 		gone = r->ended[oldest];
 		r->ended[oldest] = *id;
 	}
@@ -321,4 +293,14 @@ void txn_record_lose(struct txn_record *r, struct wire_dht_vote *v)
 {
 	txn_record_end(r, &(struct dht_version){ v->counter, v->writer });
 	txn_record_shut(r, v);
+}
+
+/* @v: the vote of @id, or NULL. Return: the decision if it is known here, else WIRE_TXN_STATE_NONE. */
+uint8_t txn_record_outcome(const struct txn_record *r, const struct wire_dht_vote *v,
+			   const struct dht_version *id)
+{
+	if (v ? v->state == WIRE_DHT_VOTE_STATE_ABORTED : txn_record_ended(r, id))
+		return WIRE_TXN_STATE_ABORTED;
+	return v && v->state == WIRE_DHT_VOTE_STATE_COMMITTED ? WIRE_TXN_STATE_COMMITTED :
+								WIRE_TXN_STATE_NONE;
 }

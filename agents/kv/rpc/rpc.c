@@ -1,183 +1,111 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <kv/rpc/rpc.h>
+/* Received batches: requests go to the replica, and results to the coordinator. */
+#include <kv/rpc/rpc_priv.h>
 
-#include <kv/coordinator/read/dht_priv.h>
-#include <kv/api/hot.h>
-
-/* The pause after a refusal grows by DHT_AGAIN_NS with each attempt, up to this many times. */
-#define BACKOFF_STEPS 8
-/* First pause while the ring changes, which usually takes milliseconds. It doubles with each attempt. */
-#define SOON_NS	      (4 * ENV_MS)
-/* Attempts that follow a wrong owner without a pause. */
-#define REDIRECTS_MAX 3
-/* Pause while others search for the owner. It has no jitter, so the keys of a batch share one wake-up. */
-#define DEFER_NS      (20 * ENV_MS)
-
-void dht_rpc_pause(struct dht_rpc *rpc, uint64_t ns)
+static void asks_serve(struct rpc *rpc, const struct replica_origin *from, struct entry_reader *in)
 {
-	struct env *env = rpc->user->dht->env;
+	struct wire_txn_ask q[REPLICA_ROUND_MAX];
+	uint32_t n = 0;
 
-	xassert(rpc->state != RPC_ROUTING);
-	rpc->state = RPC_WAIT;
-	rpc->due_ns = env_now(env) + ns / 2 + env_random_below(env, ns);
-}
-
-static uint64_t backoff_ns(const struct dht_rpc *rpc)
-{
-	return DHT_AGAIN_NS * (rpc->tries < BACKOFF_STEPS ? rpc->tries + 1 : BACKOFF_STEPS);
-}
-
-void dht_rpc_backoff(struct dht_rpc *rpc)
-{
-	dht_rpc_pause(rpc, backoff_ns(rpc));
-}
-
-void dht_rpc_retry_soon(struct dht_rpc *rpc)
-{
-	uint64_t ns = SOON_NS << (rpc->tries < BACKOFF_STEPS ? rpc->tries : BACKOFF_STEPS);
-
-	dht_rpc_pause(rpc, ns < backoff_ns(rpc) ? ns : backoff_ns(rpc));
-}
-
-void dht_rpc_sending(struct dht_rpc *rpc)
-{
-	const struct dht *dht = rpc->user->dht;
-
-	xassert(rpc->state != RPC_ROUTING);
-	rpc->state = RPC_ASKED;
-	rpc->due_ns = env_now(dht->env) + dht->cfg.ask_ns;
-	rpc->tries++;
-}
-
-void dht_rpc_sent(struct dht_rpc *rpc, int err)
-{
-	/* A full queue drains soon, and says nothing about the owner. */
-	if (err == -ENOBUFS)
-		dht_rpc_backoff(rpc);
-	else if (err == -EHOSTUNREACH)
-		rpc->due_ns = env_now(rpc->user->dht->env) + backoff_ns(rpc);
-}
-
-static void routed(struct ring_route *route, int status, const struct env_peer *from,
-		   const struct wire_ring_find_answer *a)
-{
-	struct dht_rpc *rpc = route->ctx;
-
-	xassert(rpc->state == RPC_ROUTING);
-	rpc->state = RPC_IDLE;
-	if (status) {
-		rpc->tries++;
-		dht_rpc_retry_soon(rpc);
-		rpc->user->rearm(rpc);
-		return;
+	while (n < REPLICA_ROUND_MAX && entry_next(in) == ENTRY_ASK && entry_take(in, &q[n])) {
+		if (replica_ask_valid(&q[n]))
+			n++;
+		else
+			rpc->client.count->strange++;
 	}
-	dht_cache_add(rpc->user->dht, from, &a->arc);
-	rpc->owner = *from;
-	rpc->epoch = a->arc.epoch;
-	rpc->user->found(rpc, true);
+	rpc->client.count->bulk_keys += n;
+	if (n)
+		replica_serve(rpc->dht->replica, from, q, n);
 }
 
-/* @through: a node that is said to be nearer to the owner, or NULL. */
-static void search(struct dht_rpc *rpc, const struct xos_addr *through)
+static void reads_serve(struct rpc *rpc, const struct replica_origin *from, struct entry_reader *in)
 {
-	if (!rpc->route) {
-		rpc->route = pool_get(&rpc->user->routes);
-		ring_route_init(rpc->route, rpc->user->dht->ring, routed, rpc);
+	struct wire_dht_read q[REPLICA_ROUND_MAX];
+	uint32_t n = 0;
+
+	while (n < REPLICA_ROUND_MAX && entry_next(in) == ENTRY_READ && entry_take(in, &q[n]))
+		n++;
+	if (n)
+		replica_read(rpc->dht, from, q, n);
+}
+
+/* Return: false if the message is malformed. The entries before the error have been served. */
+static bool requests_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_header *h)
+{
+	struct replica_origin origin = { .peer = *from, .sink = &rpc_batch_sink, .ctx = rpc };
+	struct entry_reader in = { 0 };
+	struct wire_kv_requests m;
+
+	if (wire_kv_requests_body_decode(h, &m))
+		return false;
+	if (m.grid != ring_grid(rpc->dht->ring))
+		return true;
+	if (!xos_id_eq(&from->id, &rpc->dht->link->self.id))
+		rpc_wave_shared(rpc);
+	origin.sent_ns = m.sent;
+	for (in.rest = m.entries; in.rest.len;) {
+		if (entry_next(&in) == ENTRY_ASK)
+			asks_serve(rpc, &origin, &in);
+		else if (entry_next(&in) == ENTRY_READ)
+			reads_serve(rpc, &origin, &in);
+		else
+			return false;
 	}
-	rpc->state = RPC_ROUTING;
-	ring_route_start(rpc->route, rpc->class, rpc->key, false, through);
+	return !in.bad;
 }
 
-void dht_rpc_search(struct dht_rpc *rpc, struct bytes key)
+static bool results_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_header *h)
 {
-	dht_rpc_stop(rpc);
-	rpc->key = key;
-	search(rpc, NULL);
-}
+	struct wire_dht_read_answer item;
+	struct entry_reader in = { 0 };
+	struct wire_txn_answer answer;
+	struct wire_kv_results m;
 
-static void search_or_defer(struct dht_rpc *rpc, struct bytes key)
-{
-	struct dht *dht = rpc->user->dht;
-
-	dht_rpc_stop(rpc);
-	rpc->key = key;
-	if (!dht_cache_may_search(dht, rpc->class, key)) {
-		rpc->state = RPC_WAIT;
-		rpc->due_ns = env_now(dht->env) + DEFER_NS;
-		return;
+	if (wire_kv_results_body_decode(h, &m))
+		return false;
+	rpc_peer_answered(rpc, from, m.served, m.synced);
+	for (in.rest = m.entries; in.rest.len;) {
+		if (entry_next(&in) == ENTRY_ANSWER && entry_take(&in, &answer))
+			rpc->client.txn(rpc->client.txns, from, &answer);
+		else if (entry_next(&in) == ENTRY_READ_ANSWER && entry_take(&in, &item))
+			rpc->client.read(rpc->dht, from, &item);
+		else
+			return false;
 	}
-	if (!rpc->tries)
-		hot_owner_find(dht, rpc->class, key);
-	search(rpc, NULL);
+	return true;
 }
 
-void dht_rpc_start(struct dht_rpc *rpc, struct bytes key)
+bool rpc_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_header *h)
 {
-	const struct dht_cached *c = dht_cache_find(rpc->user->dht, rpc->class, key);
+	bool valid;
 
-	if (!c) {
-		search_or_defer(rpc, key);
-		return;
-	}
-	dht_rpc_stop(rpc);
-	rpc->key = key;
-	rpc->owner = c->owner;
-	rpc->epoch = c->arc.epoch;
-	rpc->user->found(rpc, false);
-}
-
-/* The node no longer owns the key, or its arc has changed. */
-static void redirect(struct dht_rpc *rpc, const struct wire_ring_peer *hint)
-{
-	if (rpc->tries >= REDIRECTS_MAX)
-		dht_rpc_retry_soon(rpc);
-	else if (hint)
-		search(rpc, &hint->addr);
+	if (h->type == WIRE_KV_REQUESTS)
+		valid = requests_recv(rpc, from, h);
+	else if (h->type == WIRE_KV_RESULTS)
+		valid = results_recv(rpc, from, h);
 	else
-		dht_rpc_start(rpc, rpc->key);
+		return legacy_recv(rpc, from, h);
+	rpc->client.count->strange += !valid;
+	return true;
 }
 
-void dht_rpc_refused(struct dht_rpc *rpc, uint8_t status, const struct wire_ring_peer *hint)
+size_t rpc_size(const struct txn_config *cfg)
 {
-	xassert(rpc->state == RPC_ASKED && status != WIRE_DHT_STATUS_OK);
-	switch (status) {
-	case WIRE_DHT_STATUS_NOT_OWNER:
-	case WIRE_DHT_STATUS_STALE:
-		dht_cache_drop(rpc->user->dht, &rpc->owner.id);
-		redirect(rpc, hint);
-		break;
-	case WIRE_DHT_STATUS_NO_LEASE:
-		/* The node may have been replaced by now. */
-		dht_cache_drop(rpc->user->dht, &rpc->owner.id);
-		dht_rpc_retry_soon(rpc);
-		break;
-	case WIRE_DHT_STATUS_MOVING:
-		dht_rpc_retry_soon(rpc);
-		break;
-	default:
-		dht_rpc_backoff(rpc);
-	}
+	return sizeof(struct rpc) + 16 + rpc_peers_size(cfg) + rpc_batches_size(cfg) +
+	       legacy_bulk_size(cfg);
 }
 
-void dht_rpc_due(struct dht_rpc *rpc)
+void rpc_init(struct dht *dht, struct arena *arena, const struct txn_config *cfg,
+	      const struct rpc_client *client)
 {
-	xassert(dht_rpc_timed(rpc));
-	if (rpc->state == RPC_ASKED)
-		dht_owner_silent(rpc->user->dht, &rpc->owner.id, rpc->class, rpc->key);
-	dht_rpc_start(rpc, rpc->key);
-}
+	struct rpc *rpc = arena_alloc(arena, sizeof(*rpc));
 
-void dht_rpc_stop(struct dht_rpc *rpc)
-{
-	if (rpc->state == RPC_ROUTING)
-		ring_route_stop(rpc->route);
-	rpc->state = RPC_IDLE;
-}
-
-void dht_rpc_release(struct dht_rpc *rpc)
-{
-	dht_rpc_stop(rpc);
-	if (rpc->route)
-		pool_put(&rpc->user->routes, rpc->route);
-	rpc->route = NULL;
+	dht->rpc = rpc;
+	rpc->dht = dht;
+	rpc->env = dht->env;
+	rpc->client = *client;
+	rpc_peers_init(rpc, arena, cfg);
+	rpc_batches_init(rpc, arena, cfg);
+	rpc_waves_init(rpc);
+	legacy_bulk_init(rpc, arena, cfg);
 }

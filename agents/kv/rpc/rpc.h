@@ -1,102 +1,73 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A request to the owner of a key in one replica class: finding the owner, following its hints, and
- * retrying with backoff. Reads and transactions embed it, encode the request, and own the timer.
+ * Requests from a coordinator to replicas, and their results. Each is an entry about one key. The entries
+ * for one node share a message, whichever reads and transactions they belong to, and keep their order.
+ * Load changes only when a message is sent. See Documentation/design/datapath.rst.
  */
 #ifndef _XOS_KV_RPC_RPC_H
 #define _XOS_KV_RPC_RPC_H
 
-#include <kv/api/dht.h>
-#include <overlay/ring/route.h>
+#include <kv/replica/replica.h>
+#include <kv/rpc/request.h>
+
+/* Nodes whose distances differ by less than this count as equally near. */
+#define RPC_NEAR_NS (5 * ENV_MS)
 
 /**
- * enum dht_rpc_state - how far a request is
- * @RPC_IDLE: not sent
- * @RPC_ROUTING: the owner is being searched for
- * @RPC_ASKED: sent
- * @RPC_WAIT: in a pause before the next attempt
- * @RPC_DONE: the owner has replied
+ * enum rpc_when - how long an entry may wait for others
+ * @RPC_READS: until the next wave of reads
+ * @RPC_VOTES: until the next wave of requests for votes
+ * @RPC_DECISIONS: likewise, but only if such a wave is expected
+ * @RPC_LATER: likewise, or some milliseconds
+ * @RPC_NOW: until the end of this event-loop iteration
+ *
+ * The first two also name the waves, and the round-trip times without and with a sync.
  */
-enum dht_rpc_state { RPC_IDLE, RPC_ROUTING, RPC_ASKED, RPC_WAIT, RPC_DONE };
+enum rpc_when { RPC_READS, RPC_VOTES, RPC_DECISIONS, RPC_LATER, RPC_NOW };
 
-struct dht_rpc;
-
-/**
- * struct dht_rpc_user - a layer that sends requests
- * @dht: dht
- * @found: the owner is known, so send the request. @searched: this is a new event, after a search
- * @rearm: a search has failed, and &dht_rpc.due_ns is set
- * @routes: a struct ring_route for each of its requests; most need none
- */
-struct dht_rpc_user {
-	struct dht *dht;
-	void (*found)(struct dht_rpc *rpc, bool searched);
-	void (*rearm)(struct dht_rpc *rpc);
-	struct pool routes;
+/* The coordinator, which gets the results. */
+struct rpc_client {
+	struct txns *txns;
+	struct txn_counters *count;
+	void (*txn)(struct txns *t, const struct env_peer *from, const struct wire_txn_answer *a);
+	void (*read)(struct dht *dht, const struct env_peer *from,
+		     const struct wire_dht_read_answer *a);
 };
 
+size_t rpc_size(const struct txn_config *cfg);
+void rpc_init(struct dht *dht, struct arena *arena, const struct txn_config *cfg,
+	      const struct rpc_client *client);
+/* Take a message with requests or results, in any encoding. Return: false if it is another one. */
+bool rpc_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_header *h);
+
+/* Queue a request, which is copied. Return: as ring_link_send(). */
+int rpc_ask(struct rpc *rpc, const struct env_peer *to, const struct wire_txn_ask *q,
+	    enum rpc_when when);
+int rpc_read(struct rpc *rpc, const struct env_peer *to, const struct wire_dht_read *q,
+	     enum rpc_when when);
+/* Send a scan or a write-back, after the entries that are queued for @to. */
+int rpc_send(struct rpc *rpc, const struct env_peer *to, const struct wire_msg *msg, const void *m);
+
+/* An operation begins its first round trip, with entries for @wave. */
+void rpc_wave_join(struct rpc *rpc, enum rpc_when wave);
+/* That round trip is over. @returns: its client is likely to begin another operation at once. */
+void rpc_wave_leave(struct rpc *rpc, enum rpc_when wave, bool returns);
+
 /**
- * struct dht_rpc - a request; zero at first, except for @user and @class
- * @user: its sender
- * @route: the search for the owner; NULL until one is needed
- * @key: key
- * @state: how far it is
- * @class: replica class
- * @tries: attempts
- * @due_ns: end of RPC_ASKED and RPC_WAIT, when the user calls dht_rpc_due()
- * @owner: the owner
- * @epoch: epoch of its arc
- * @epochs: RPC_DONE: epochs in its reply
+ * struct rpc_estimate - the recent round trips to a node; zero where nothing is known
+ * @distance_ns: the shortest
+ * @usual_ns: their moving average
+ * @timeout_ns: a result that takes longer from when its request is queued is late
+ * @silent_ns: if a result is late, the time for which the node has sent none
  */
-struct dht_rpc {
-	struct dht_rpc_user *user;
-	struct ring_route *route;
-	struct bytes key;
-	enum dht_rpc_state state;
-	uint8_t class;
-	uint32_t tries;
-	uint64_t due_ns;
-	struct env_peer owner;
-	uint64_t epoch;
-	struct ring_epochs epochs;
+struct rpc_estimate {
+	uint64_t distance_ns;
+	uint64_t usual_ns;
+	uint64_t timeout_ns;
+	uint64_t silent_ns;
 };
 
-/* Find the owner of @key, in the cache if it is there. @key is borrowed until the request stops. */
-void dht_rpc_start(struct dht_rpc *rpc, struct bytes key);
-
-/* The same, but the owner must confirm its arc. */
-void dht_rpc_search(struct dht_rpc *rpc, struct bytes key);
-
-/* The user is about to send the request. */
-void dht_rpc_sending(struct dht_rpc *rpc);
-/* The result of sending it. After an error it is repeated sooner than a request that gets no reply. */
-void dht_rpc_sent(struct dht_rpc *rpc, int err);
-
-/* Pause for about @ns, or for longer with each attempt. A reply that has come no longer counts. */
-void dht_rpc_pause(struct dht_rpc *rpc, uint64_t ns);
-void dht_rpc_backoff(struct dht_rpc *rpc);
-/* The same with shorter first pauses, while the owners renew leases, learn an epoch or end a transfer. */
-void dht_rpc_retry_soon(struct dht_rpc *rpc);
-
-/* The owner has replied with an enum wire_dht_status other than OK. @hint may be NULL. */
-void dht_rpc_refused(struct dht_rpc *rpc, uint8_t status, const struct wire_ring_peer *hint);
-
-/* The time for the reply, or the pause, is over: try again. */
-void dht_rpc_due(struct dht_rpc *rpc);
-
-/* Make it idle. dht_rpc_release() also returns its memory. */
-void dht_rpc_stop(struct dht_rpc *rpc);
-void dht_rpc_release(struct dht_rpc *rpc);
-
-/* Does @rpc->due_ns apply? */
-static inline bool dht_rpc_timed(const struct dht_rpc *rpc)
-{
-	return rpc->state == RPC_ASKED || rpc->state == RPC_WAIT;
-}
-
-static inline bool dht_rpc_awaits(const struct dht_rpc *rpc, const struct env_peer *from)
-{
-	return rpc->state == RPC_ASKED && xos_id_eq(&rpc->owner.id, &from->id);
-}
+struct rpc_estimate rpc_estimate(struct rpc *rpc, const struct env_peer *node, enum rpc_when wave,
+				 uint64_t now);
 
 #endif

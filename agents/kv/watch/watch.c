@@ -3,7 +3,7 @@
 
 #include <common/base/list.h>
 #include <common/base/siphash.h>
-#include <kv/coordinator/read/dht_priv.h>
+#include <kv/replica/items.h>
 #include <kv/api/guard.h>
 #include <kv/watch/changes_priv.h>
 

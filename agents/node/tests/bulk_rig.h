@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Bulk requests that a scripted scenario makes itself. */
+/* A scenario as a coordinator of release 0.2.0, which sends txn-bulk. */
 #ifndef _XOS_NODE_BULK_RIG_H
 #define _XOS_NODE_BULK_RIG_H
 
 #include "large_rig.h"
 
 #include <common/base/be.h>
-#include <kv/coordinator/txn_priv.h>
 
 /* Flags of an entry that begins a transaction and writes. */
 #define FIRST_WRITE 5

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Bulk requests: many keys in one message, and the return to single requests. */
+/* Commits that share messages, the txn-bulk of release 0.2.0, and the recovery of many votes. */
 #include "bulk_rig.h"
 
 #define MANY 6
@@ -7,12 +7,10 @@
 static const char *const keys[MANY] = { "a", "b", "c", "d", "e", "f" };
 static struct asked writes[MANY];
 
-/* Node 0 knows the owners afterwards. It asks all of them; node_thrifty_test.c has the other case. */
+/* Node 0 knows the owners afterwards. */
 static void start_bulk(uint32_t nodes)
 {
-	script.g->batches = true;
 	start(nodes);
-	node_txns(node_at(0))->thrifty.paused_until_ns = UINT64_MAX;
 	for (uint32_t i = 0; i < MANY; i++)
 		put_settled(0, keys[i], "old");
 }
@@ -29,42 +27,6 @@ static void writes_finish(void)
 		WAIT_UNTIL(writes[i].done);
 		assert_int_equal(writes[i].op.status, 0);
 	}
-}
-
-static void test_writes_share_a_request(void **state)
-{
-	uint64_t received, before;
-
-	start_bulk(3);
-	before = counters_of(0)->bulk_keys;
-	received = counters_of(1)->votes;
-	drop(ALL, ALL, WIRE_TXN_ASK);
-	writes_start();
-	writes_finish();
-	pass(3 * ENV_MS);
-	assert_int_equal(counters_of(0)->bulk_keys - before, MANY);
-	assert_int_equal(counters_of(1)->votes - received, MANY);
-	assert_int_equal(script.caught, 0);
-	for (uint32_t i = 0; i < 3 * MANY; i++) {
-		assert_true(stores(i % 3, keys[i / 3], "new"));
-		assert_int_equal(voter_at(i % 3, keys[i / 3]), 0);
-	}
-}
-
-static void test_large_transaction_in_bulk(void **state)
-{
-	uint64_t before;
-
-	start_bulk(3);
-	bulk_write(0, 300, "first");
-	pass(50 * ENV_MS);
-	before = counters_of(0)->bulk_keys;
-	bulk_write(0, 300, "second");
-	pass(50 * ENV_MS);
-	/* Each key is locked and released; the anchor is written and deleted. */
-	assert_int_equal(counters_of(0)->bulk_keys - before, 2 * 300 + 2);
-	for (uint32_t i = 0; i < 3; i++)
-		assert_true(stores(i, "k0000", "second") && stores(i, "k0299", "second"));
 }
 
 static void test_answer_waits_for_sync(void **state)
@@ -102,14 +64,12 @@ static void test_silent_owner_costs_milliseconds(void **state)
 	writes_start();
 	writes_finish();
 	assert_in_range(script.g->now_ns - since_ns, 0, 20 * ENV_MS);
-	assert_int_equal(counters_of(0)->bulk_retries, MANY);
-	/* Once it is known to be silent it is not waited for, and the others are still asked in bulk. */
+	/* Once it is known to be silent it is not waited for. */
 	pass(100 * ENV_MS);
 	since_ns = script.g->now_ns;
 	writes_start();
 	writes_finish();
 	assert_in_range(script.g->now_ns - since_ns, 0, 4 * ENV_MS);
-	assert_int_equal(counters_of(0)->bulk_retries, 2 * MANY);
 	assert_reads(1, "f", "new");
 }
 
@@ -127,91 +87,13 @@ static void test_majority_needs_a_second_round(void **state)
 	assert_false(writes[0].done);
 }
 
-/* Many clients have just been answered, after a round trip that took long. */
-static void start_slow_round(void)
-{
-	start_bulk(3);
-	delay(ALL, ALL, WIRE_TXN_BULK_ANSWER);
-	writes_start();
-	pass(100 * ENV_MS);
-	heal();
-	deliver_delayed();
-	writes_finish();
-}
-
-static void test_request_waits_for_returning_clients(void **state)
-{
-	start_slow_round();
-	op_start(&writes[0], 0, DHT_PUT, "g", "early");
-	pass(2 * ENV_MS);
-	assert_false(writes[0].done);
-	for (uint32_t i = 1; i < MANY; i++)
-		op_start(&writes[i], 0, DHT_PUT, keys[i], "late");
-	pass(2 * ENV_MS);
-	assert_true(writes[0].done && writes[1].done);
-}
-
-/* Return: whether a request is sent as soon as half of the clients have joined it. */
-static bool half_suffices(void)
-{
-	for (uint32_t i = 0; i < MANY / 2; i++)
-		op_start(&writes[i], 0, DHT_PUT, keys[i], "half");
-	pass(2 * ENV_MS);
-	return writes[0].done;
-}
-
-static void test_only_manager_sends_halves(void **state)
-{
-	start_slow_round();
-	assert_true(half_suffices());
-}
-
-static void test_one_of_many_managers_waits_for_all(void **state)
-{
-	start_slow_round();
-	entry_add("other", 7, "value");
-	entries_send(0, WIRE_TXN_BULK_WHAT_PREPARE);
-	assert_false(half_suffices());
-	writes_finish();
-}
-
-static void test_request_does_not_wait_for_a_locked_key(void **state)
-{
-	start_bulk(3);
-	for (uint32_t i = 0; i < 3; i++) {
-		entry_add(keys[0], 7, "other");
-		entries_send(i, WIRE_TXN_BULK_WHAT_PREPARE);
-	}
-	delay(ALL, ALL, WIRE_TXN_BULK_ANSWER);
-	writes_start();
-	pass(50 * ENV_MS);
-	heal();
-	deliver_delayed();
-	WAIT_UNTIL(writes[MANY - 1].done);
-	for (uint32_t i = 1; i < MANY; i++)
-		op_start(&writes[i], 0, DHT_PUT, keys[i], "next");
-	pass(2 * ENV_MS);
-	assert_true(writes[1].done);
-	writes_finish();
-}
-
-static void test_last_client_waits_once(void **state)
-{
-	start_slow_round();
-	op_start(&writes[0], 0, DHT_PUT, "g", "first");
-	pass(6 * ENV_MS);
-	assert_true(writes[0].done);
-	op_start(&writes[0], 0, DHT_PUT, "g", "second");
-	pass(2 * ENV_MS);
-	assert_true(writes[0].done);
-}
-
 static void test_lost_request_is_repeated(void **state)
 {
 	start_bulk(3);
-	drop(ALL, ALL, WIRE_TXN_BULK);
+	drop(ALL, ALL, TXN(PREPARE));
 	writes_start();
 	pass(ENV_MS);
+	heal();
 	node_op_cancel(node_at(0), &writes[MANY - 1].op);
 	WAIT_UNTIL(writes[0].done && writes[MANY - 2].done);
 	assert_false(writes[0].op.status || writes[MANY - 1].done);
@@ -234,22 +116,24 @@ static void test_acknowledged_writes_survive_power_loss(void **state)
 static void raise_epoch(const struct letter *l)
 {
 	uint8_t *data = (uint8_t *)(uintptr_t)l->data;
-	struct wire_txn_bulk_answer a;
+	struct wire_txn_answer a;
 
-	if (l->from != 1 || wire_txn_bulk_answer_decode(letter_bytes(l), &a))
+	if (l->from != 1 || wire_txn_answer_decode(letter_bytes(l), &a))
 		return;
 	data[a.epochs.data - l->data + 8 * (size_t)class_of(2)]++;
-	wire_header_encode(WIRE_TXN_BULK_ANSWER, WIRE_FLAG_BATCHES, data, l->len);
+	wire_header_encode(WIRE_TXN_ANSWER, 0, data, l->len);
 }
 
 static void test_answers_need_equal_epochs(void **state)
 {
+	uint64_t before;
+
 	start_bulk(3);
 	script.tap = raise_epoch;
+	before = counters_of(0)->second_rounds;
 	writes_start();
 	writes_finish();
-	assert_int_equal(counters_of(0)->bulk_retries, MANY);
-	assert_int_equal(counters_of(0)->disagreed, MANY);
+	assert_in_range(counters_of(0)->second_rounds - before, MANY, 2 * MANY);
 }
 
 static void test_one_request_locks_a_key_once(void **state)
@@ -288,6 +172,7 @@ static void test_key_of_another_arc_gets_no_vote(void **state)
 	other = *own == 1 ? "\xfe" : "\x01";
 	assert_true(serves(3, class_of(3), own) && !serves(3, class_of(3), other));
 	entry_add(own, 7, "value");
+	entry_add(own, 8, "value");
 	entry_add(other, 9, "value");
 	entries_send(3, WIRE_TXN_BULK_WHAT_PREPARE);
 	assert_int_equal(voter_at(3, own), 7);
@@ -418,25 +303,82 @@ static void test_recovery_reaches_its_own_replica(void **state)
 	assert_true(stores(0, "left", "value"));
 }
 
+static int bulk_bits;
+
+static void note_bulk_answer(const struct letter *l)
+{
+	struct wire_txn_bulk_answer a;
+
+	if (!wire_txn_bulk_answer_decode(letter_bytes(l), &a))
+		bulk_bits = a.done.data[0];
+}
+
+static void test_bulk_answer_has_the_durable_votes(void **state)
+{
+	start_bulk(3);
+	script.tap = note_bulk_answer;
+	entry_add("a", 7, "first");
+	entry_add("a", 9, "locked");
+	entry_add("b", 11, "other");
+	entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
+	assert_int_equal(bulk_bits, 5);
+	bulk_bits = -1;
+	script.stalled = NODE(1);
+	entry_add("a", 13, "locked");
+	entry_add("c", 15, "not synced");
+	entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
+	assert_int_equal(bulk_bits, -1);
+}
+
+/* Node 1 gets one message with a write of "y" and a lock of the empty range from "x". One must wait. */
+static void range_meets_write(uint32_t range_at)
+{
+	struct entry_context last = { 0 };
+	struct wire_kv_requests m = { 0 };
+
+	start_bulk(3);
+	for (uint32_t i = 0; i < 2; i++) {
+		struct wire_txn_ask q = { .what = WIRE_TXN_WHAT_PREPARE,
+					  .class = class_of(1),
+					  .counter = txn_now(node_txns(node_at(1))),
+					  .writer = 1 + i,
+					  .key = bytes_str(i == range_at ? "x" : "y"),
+					  .scope = bytes_str("scope"),
+					  .range = i == range_at };
+
+		q.write = q.tombstone = !q.range;
+		entry_put(&entries, &last, ENTRY_ASK, &q);
+	}
+	m.grid = ring_grid(node_ring(node_at(1)));
+	m.entries = buf_bytes(&entries);
+	inject(0, 1, &wire_kv_requests_msg, &m);
+	entries.len = 0;
+	pass(10 * ENV_MS);
+	assert_int_equal(voter_at(1, "x") + voter_at(1, "y"), 1);
+}
+
+static void test_write_sees_range_of_its_batch(void **state)
+{
+	range_meets_write(0);
+}
+
+static void test_range_sees_write_of_its_batch(void **state)
+{
+	range_meets_write(1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		SCENARIO(test_writes_share_a_request),
-		SCENARIO(test_large_transaction_in_bulk),
 		SCENARIO(test_answer_waits_for_sync),
 		SCENARIO(test_refused_key_fails_alone),
 		SCENARIO(test_silent_owner_costs_milliseconds),
 		SCENARIO(test_majority_needs_a_second_round),
-		SCENARIO(test_request_waits_for_returning_clients),
-		SCENARIO(test_only_manager_sends_halves),
-		SCENARIO(test_one_of_many_managers_waits_for_all),
 		SCENARIO(test_anchored_recovery_leaves_slots),
 		SCENARIO(test_awaited_vote_is_recovered_first),
 		SCENARIO(test_recovery_does_not_wait_for_a_dead_owner),
 		SCENARIO(test_recovery_reaches_its_own_replica),
 		SCENARIO(test_small_recovery_leaves_slots),
-		SCENARIO(test_request_does_not_wait_for_a_locked_key),
-		SCENARIO(test_last_client_waits_once),
 		SCENARIO(test_lost_request_is_repeated),
 		SCENARIO(test_acknowledged_writes_survive_power_loss),
 		SCENARIO(test_answers_need_equal_epochs),
@@ -444,7 +386,10 @@ int main(void)
 		SCENARIO(test_decision_needs_its_own_vote),
 		SCENARIO(test_key_of_another_arc_gets_no_vote),
 		SCENARIO(test_malformed_entries_store_nothing),
+		SCENARIO(test_bulk_answer_has_the_durable_votes),
+		SCENARIO(test_write_sees_range_of_its_batch),
+		SCENARIO(test_range_sees_write_of_its_batch),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

@@ -530,5 +530,5 @@ int main(void)
 		SCENARIO(test_transactions_take_turns),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

@@ -17,7 +17,7 @@ static void measure_letters(const struct letter *l)
 
 static void node_0_is_old(struct node_config *cfg, uint32_t i)
 {
-	cfg->batch_off = i == 0;
+	cfg->wire = !i ? NODE_WIRE_0_1 : rig_wire ? NODE_WIRE_0_2 : NODE_WIRE_CURRENT;
 }
 
 /* Node 1 is the manager. It can send deltas only to node 2. */
@@ -169,5 +169,5 @@ int main(void)
 		SCENARIO(test_lagging_replica_gets_the_whole_value),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

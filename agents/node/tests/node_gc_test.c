@@ -579,5 +579,5 @@ int main(void)
 		SCENARIO(test_count_reports_disagreement),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

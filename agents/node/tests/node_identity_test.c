@@ -339,5 +339,5 @@ int main(void)
 		cmocka_unit_test(test_founder_listens_first),
 	};
 
-	return cmocka_run_group_tests_name("identity of nodes and grids", tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

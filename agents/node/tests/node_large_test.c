@@ -524,5 +524,5 @@ int main(void)
 		SCENARIO(test_value_moves_with_its_arc),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

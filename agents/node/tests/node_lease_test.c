@@ -721,5 +721,5 @@ int main(void)
 		SCENARIO(test_takeover_hardly_delays_reads),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

@@ -550,5 +550,5 @@ int main(void)
 		cmocka_unit_test(test_misled_keeps_needed_arc),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

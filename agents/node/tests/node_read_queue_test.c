@@ -3,7 +3,7 @@
 #include "large_rig.h"
 
 #define SLOTS 8
-#define READS (20 * SLOTS)
+#define READS (30 * SLOTS)
 
 static struct asked reads[READS];
 
@@ -27,10 +27,8 @@ static void reads_finish(uint32_t n)
 	}
 }
 
-/* Grouped reads take no slots, so they get no response and continue singly. */
 static void reads_delay(void)
 {
-	drop(ALL, ALL, WIRE_DHT_VERSIONS);
 	delay(ALL, ALL, WIRE_DHT_READ);
 }
 
@@ -126,7 +124,7 @@ static void test_transaction_has_one_place(void **state)
 
 	grid_start();
 	reads_delay();
-	bulk_make(&b, TXN_READ, 100, "");
+	bulk_make(&b, TXN_ADD, 100, "");
 	bulk_start(&b, 0);
 	pass(100 * ENV_MS);
 	assert_int_equal(dht_counters(node_dht(node_at(0)))->slot_waits, 1);
@@ -195,5 +193,5 @@ int main(void)
 		SCENARIO(test_reads_keep_a_timeout_of_the_client),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

@@ -225,5 +225,5 @@ int main(void)
 		SCENARIO(test_set_of_ranges),
 	};
 
-	return cmocka_run_group_tests_name("repair of lost ranges", tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

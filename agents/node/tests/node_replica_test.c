@@ -140,11 +140,11 @@ static void test_repair_covers_all_arcs_and_deletes(void **state)
 /* The permissions are read in this way. */
 static void test_own_read_has_a_slot(void **state)
 {
-	static struct asked clients[9], own;
+	static struct asked clients[80], own;
 
 	start_with_key();
 	delay(ALL, ALL, WIRE_DHT_READ);
-	for (uint32_t i = 0; i < 9; i++) {
+	for (uint32_t i = 0; i < 80; i++) {
 		clients[i].op = (struct dht_op){ .done = on_done,
 						 .ctx = &clients[i],
 						 .key = bytes_str("k") };
@@ -153,7 +153,7 @@ static void test_own_read_has_a_slot(void **state)
 	own.op =
 		(struct dht_op){ .done = on_done, .ctx = &own, .key = bytes_str("k"), .own = true };
 	assert_int_equal(node_op(node_at(0), &own.op), 0);
-	assert_true(dht_op_waits(&clients[8].op));
+	assert_true(dht_op_waits(&clients[79].op));
 	assert_false(dht_op_waits(&own.op));
 	heal();
 	deliver_delayed();
@@ -183,7 +183,7 @@ static uint64_t read_many(uint64_t within_ns)
 	return served;
 }
 
-static void test_busy_node_asks_a_majority(void **state)
+static void test_read_asks_a_majority(void **state)
 {
 	script.g->ops_max = 2 * MANY_READS;
 	start_with_key();
@@ -229,9 +229,9 @@ int main(void)
 		SCENARIO(test_snapshot_waits_for_decision),
 		SCENARIO(test_repair_covers_all_arcs_and_deletes),
 		SCENARIO(test_own_read_has_a_slot),
-		SCENARIO(test_busy_node_asks_a_majority),
+		SCENARIO(test_read_asks_a_majority),
 		SCENARIO(test_unsent_requests_are_repeated_soon),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

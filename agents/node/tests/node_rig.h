@@ -20,23 +20,25 @@
 #include <common/wire/generated/overlay.h>
 #include <common/wire/generated/txn.h>
 #include <node/node.h>
+#include <node/tests/letter.h>
 
 #define NODES_MAX  6
-#define TIMERS_MAX 1024
+#define TIMERS_MAX 4096
 #define DELAY_NS   (200 * 1000ULL)
 #define SYNC_NS	   (1 * ENV_MS)
 
-struct letter {
-	struct letter *next;
-	uint64_t due_ns;
-	uint32_t from;
-	uint32_t to;
-	enum env_channel channel;
-	size_t len;
-	uint8_t data[];
-};
-
 struct grid;
+
+/* The encoding of the nodes that start. */
+static enum node_wire rig_wire;
+
+/* Run cmocka tests in the current encoding, and again in that of release 0.1.0. */
+#define run_in_both_encodings(tests)                                                              \
+	({                                                                                        \
+		int failed_ = cmocka_run_group_tests_name("current encoding", tests, NULL, NULL); \
+		rig_wire = NODE_WIRE_0_1;                                                         \
+		failed_ + cmocka_run_group_tests_name("legacy encoding", tests, NULL, NULL);      \
+	})
 
 struct peer {
 	struct env env;
@@ -50,6 +52,8 @@ struct peer {
 	uint64_t ahead_ns;
 	/* How long it has stood still, and its clocks with it. */
 	uint64_t frozen_ns;
+	/* Added to the delay of each message to or from it. */
+	uint64_t distance_ns;
 	struct timers timers;
 	struct timers_entry heap[TIMERS_MAX + 1];
 };
@@ -68,7 +72,7 @@ struct grid {
 	struct rng rng;
 	struct letter *letters;
 	struct trap trap;
-	/* Does the network lose it? NULL: it loses nothing. */
+	/* Does the network lose this message or entry (letter.h)? It may change it. May be NULL. */
 	bool (*lost)(const struct letter *l);
 	/* A bit for each node to which stream messages fail at once. */
 	uint64_t unconnected;
@@ -78,8 +82,6 @@ struct grid {
 	uint32_t balance_load;
 	/* Operations that a node has room for; 0: 8. */
 	uint32_t ops_max;
-	/* Off unless a test sets it, so that filters see single messages. */
-	bool batches;
 	/* Replica classes; 0: 3. */
 	uint8_t replicas;
 	/* Changes the configuration of a node before it starts; may be NULL. */
@@ -150,6 +152,7 @@ static inline int test_send(struct env *env, const struct xos_addr *to, enum env
 	*l = (struct letter){ .due_ns = g->now_ns + DELAY_NS, .channel = channel, .len = msg.len };
 	l->from = peer_of(env)->index;
 	l->to = to->ip[15] - 1u;
+	l->due_ns += g->peer[l->from].distance_ns + g->peer[l->to].distance_ns;
 	memcpy(l->data, msg.data, msg.len);
 	letter_queue(g, l);
 	return 0;
@@ -197,7 +200,7 @@ static inline void boot(struct grid *g, uint32_t i)
 	cfg.balance_min = g->balance_min;
 	cfg.balance_load = g->balance_load;
 	cfg.ops_max = g->ops_max ? g->ops_max : 8;
-	cfg.batch_off = !g->batches;
+	cfg.wire = rig_wire;
 	cfg.seeds_n = 1;
 	cfg.seeds[0] = addr_of(0);
 	if (g->configure)
@@ -237,21 +240,54 @@ static inline bool trapped(struct grid *g, const struct letter *l)
 	       !wire_header_decode(bytes_of(l->data, l->len), &h) && h.type == g->trap.type;
 }
 
+static inline void receive(struct grid *g, const struct letter *l)
+{
+	struct env_peer from = { .addr = addr_of(l->from), .id = *node_id(g->peer[l->from].node) };
+	struct letter *packed = l->kind ? letter_pack(l) : NULL;
+
+	node_recv(g->peer[l->to].node, &from, l->channel, letter_bytes(packed ?: l));
+	free(packed);
+}
+
+/* A batch arrives as it was sent, unless the filter drops or changes one of its @parts. */
+static inline void receive_filtered(struct grid *g, struct letter *l, struct letter *parts)
+{
+	bool whole = parts || !g->lost || !g->lost(l);
+
+	for (struct letter *p = parts; p && g->lost; p = p->next) {
+		uint8_t header[WIRE_HEADER_LEN];
+
+		memcpy(header, p->data, sizeof(header));
+		if (g->lost(p))
+			p->len = 0;
+		whole &= p->len && !memcmp(header, p->data, sizeof(header));
+	}
+	if (whole)
+		receive(g, l);
+	for (struct letter *p = parts; p && !whole; p = p->next) {
+		if (p->len)
+			receive(g, p);
+	}
+}
+
 static inline void deliver(struct grid *g, struct letter *l)
 {
+	struct letter *parts = g->lost || g->trap.type ? letter_split(l) : NULL;
 	bool trap = trapped(g, l);
-	struct env_peer from = { .addr = addr_of(l->from) };
 
+	for (struct letter *p = parts; p; p = p->next)
+		trap |= trapped(g, p);
 	if (trap && !g->trap.after)
 		crash(g, g->trap.victim, g->trap.keep);
-	if (g->peer[l->to].node && g->peer[l->from].node && !(g->lost && g->lost(l))) {
-		from.id = *node_id(g->peer[l->from].node);
-		node_recv(g->peer[l->to].node, &from, l->channel, bytes_of(l->data, l->len));
-	}
+	if (g->peer[l->to].node && g->peer[l->from].node)
+		receive_filtered(g, l, parts);
 	if (trap && g->trap.after)
 		crash(g, g->trap.victim, g->trap.keep);
 	g->trap.sprung |= trap;
-	free(l);
+	for (l->next = parts; l; l = parts) {
+		parts = l->next;
+		free(l);
+	}
 }
 
 /* Let the next thing happen. */

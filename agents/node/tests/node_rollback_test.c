@@ -310,5 +310,5 @@ int main(void)
 		SCENARIO(test_idle_nodes_write_nothing),
 	};
 
-	return cmocka_run_group_tests_name("rollbacks", tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

@@ -522,5 +522,5 @@ int main(void)
 		cmocka_unit_test(test_clock_watched),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Thrifty commits: writes with the votes of a majority, and their recovery with late votes. */
+/* Recovery of the thrifty writes of release 0.2.0. The test acts as their manager. */
 #include "bulk_rig.h"
 
 #include <kv/api/snapshot.h>
-#include <kv/coordinator/thrifty/thrifty.h>
 
 #define MANAGER	 0
 #define NO_REPLY UINT8_MAX
@@ -24,179 +23,11 @@ static void start_thrifty(uint32_t nodes)
 {
 	uint32_t classes = script.g->replicas ?: 3;
 
-	script.g->batches = true;
 	start(nodes);
 	for (uint32_t i = 0; i < 3; i++)
 		put_settled(MANAGER, "a", "old");
-	assert_true(counters_of(MANAGER)->thrifty);
 	partner = owner_in((class_of(MANAGER) + 1u) % classes);
 	third = owner_in((class_of(MANAGER) + classes - 1) % classes);
-}
-
-static uint64_t votes_cast(uint32_t nodes)
-{
-	uint64_t n = 0;
-
-	for (uint32_t i = 0; i < nodes; i++)
-		n += counters_of(i)->votes;
-	return n;
-}
-
-static uint64_t write_time(const char *value)
-{
-	uint64_t since_ns = script.g->now_ns;
-
-	put(MANAGER, "a", value);
-	return script.g->now_ns - since_ns;
-}
-
-/* --- a real manager -------------------------------------------------------------- */
-
-static void majority_votes(uint32_t classes)
-{
-	uint64_t before;
-
-	script.g->replicas = classes;
-	start_thrifty(classes);
-	before = votes_cast(classes);
-	put_settled(MANAGER, "a", "new");
-	assert_int_equal(votes_cast(classes) - before, classes / 2 + 1);
-	for (uint32_t i = 0; i < classes; i++)
-		assert_true(stores(i, "a", "new") && !voter_at(i, "a"));
-	assert_int_equal(op_run(MANAGER, DHT_DEL, "a", NULL).op.status, 0);
-	pass(10 * ENV_MS);
-	assert_true(record_at(third, "a").tombstone);
-}
-
-static void test_two_of_three_vote(void **state)
-{
-	majority_votes(3);
-}
-
-static void test_three_of_five_vote(void **state)
-{
-	majority_votes(5);
-}
-
-/* Its transfers and repairs must yield to the writes, although it votes for none. */
-static void test_owner_of_results_is_busy(void **state)
-{
-	uint64_t before;
-
-	start_thrifty(3);
-	before = counters_of(third)->votes;
-	for (uint32_t i = 0; i < 500; i++) {
-		put(MANAGER, "a", "new");
-		pass(3 * ENV_MS);
-	}
-	assert_int_equal(counters_of(third)->votes, before);
-	assert_true(ring_busy(node_ring(node_at(third))));
-}
-
-static void test_write_waits_for_both_syncs(void **state)
-{
-	struct asked write;
-
-	start_thrifty(3);
-	script.stalled = NODE(partner) | NODE(third);
-	op_start(&write, MANAGER, DHT_PUT, "a", "new");
-	pass(100 * ENV_MS);
-	assert_true(voter_at(partner, "a"));
-	assert_false(write.done);
-}
-
-static void test_acknowledged_write_survives_its_manager(void **state)
-{
-	start_thrifty(3);
-	put(MANAGER, "a", "new");
-	crash(script.g, MANAGER, 0);
-	assert_reads(third, "a", "new");
-	assert_int_equal(counters_of(third)->late_votes, 1);
-}
-
-static void test_power_loss_and_one_node_stays_down(void **state)
-{
-	start_thrifty(3);
-	put(MANAGER, "a", "new");
-	crash(script.g, partner, 0);
-	restart(MANAGER);
-	restart(third);
-	WAIT_UNTIL(stores(third, "a", "new") && stores(MANAGER, "a", "new"));
-}
-
-static void test_silent_voter_is_replaced(void **state)
-{
-	uint64_t before;
-
-	start_thrifty(3);
-	partition(NODE(MANAGER), NODE(partner));
-	assert_in_range(write_time("first"), 0, 60 * ENV_MS);
-	assert_int_equal(counters_of(MANAGER)->thrifty_aborts, 1);
-	pass(300 * ENV_MS);
-	before = counters_of(MANAGER)->second_rounds;
-	assert_in_range(write_time("second"), 0, 2 * ENV_MS);
-	assert_int_equal(counters_of(MANAGER)->second_rounds, before);
-	assert_reads(third, "a", "second");
-}
-
-/* The partner has voted, and does not learn that the others have aborted. */
-static void test_abort_is_kept_for_a_silent_voter(void **state)
-{
-	struct asked write;
-
-	start_thrifty(3);
-	drop(NODE(partner), NODE(MANAGER), ANY);
-	op_start(&write, MANAGER, DHT_PUT, "a", "new");
-	WAIT_UNTIL(voter_at(partner, "a"));
-	drop(NODE(MANAGER), NODE(partner), ANY);
-	node_op_cancel(node_at(MANAGER), &write.op);
-	pass(100 * ENV_MS);
-	assert_int_equal(counters_of(MANAGER)->thrifty_aborts, 1);
-	crash(script.g, MANAGER, 0);
-	assert_reads(partner, "a", "old");
-}
-
-/* The partner has heard that the manager's arc was taken over. */
-static void raise_epoch(const struct letter *l)
-{
-	uint8_t *data = (uint8_t *)(uintptr_t)l->data;
-	struct wire_txn_bulk_answer a;
-
-	if (wire_txn_bulk_answer_decode(letter_bytes(l), &a))
-		return;
-	data[a.epochs.data - l->data + 8 * (size_t)class_of(MANAGER)]++;
-	wire_header_encode(WIRE_TXN_BULK_ANSWER, WIRE_FLAG_BATCHES, data, l->len);
-}
-
-static void test_voters_need_equal_epochs(void **state)
-{
-	start_thrifty(3);
-	script.tap = raise_epoch;
-	put(MANAGER, "a", "new");
-	assert_true(counters_of(MANAGER)->disagreed);
-}
-
-/* The third owner gets a result with another epoch than that of its arc. */
-static void change_epoch(const struct letter *l)
-{
-	struct wire_txn_bulk m;
-
-	if (l->to != third || wire_txn_bulk_decode(letter_bytes(l), &m) ||
-	    m.what != WIRE_TXN_BULK_WHAT_INSTALL)
-		return;
-	m.epoch++;
-	letter_rewrite(l, &wire_txn_bulk_msg, &m);
-}
-
-static void test_refused_result_pauses_thrifty_writes(void **state)
-{
-	start_thrifty(3);
-	script.tap = change_epoch;
-	put_settled(MANAGER, "a", "refused");
-	assert_int_equal(counters_of(MANAGER)->installs_refused, 1);
-	put_settled(MANAGER, "a", "first");
-	put_settled(MANAGER, "a", "second");
-	assert_true(stores(third, "a", "second"));
 }
 
 /* The nodes of the class that has two; @lost owns the key. */
@@ -209,26 +40,6 @@ static void pair_find(uint32_t *lost, uint32_t *successor)
 	*lost = owner_in(class_of(3));
 	*successor = *lost == 3 ? other : 3;
 }
-
-static void test_results_find_the_new_owner(void **state)
-{
-	uint32_t lost, successor, via;
-
-	start_thrifty(4);
-	pair_find(&lost, &successor);
-	via = owner_in((class_of(lost) + 1u) % 3);
-	put_settled(via, "a", "old");
-	crash(script.g, lost, 0);
-	while (!serves(successor, class_of(successor), "a"))
-		put_settled(via, "a", "old");
-	drop(ALL, ALL, WIRE_DHT_COMPARE);
-	put_settled(via, "a", "first");
-	put_settled(via, "a", "second");
-	put_settled(via, "a", "third");
-	assert_true(stores(successor, "a", "third"));
-}
-
-/* --- the test as the manager ----------------------------------------------------- */
 
 /* A thrifty write of "a". */
 struct write {
@@ -308,22 +119,6 @@ static bool votes_late(const struct write *w, uint64_t nonce)
 {
 	return REQUEST(third, w, PROMISE, .round = 2, .nonce = nonce, .write = true) ==
 	       WIRE_TXN_STATE_PREPARED;
-}
-
-static void test_old_release_cannot_read_the_scope(void **state)
-{
-	struct wire_dht_stored record;
-	struct wire_txn_scope scope;
-	struct wire_dht_vote v;
-	struct asked write;
-	size_t pos = 0;
-
-	start_thrifty(3);
-	op_start(&write, MANAGER, DHT_PUT, "a", "new");
-	WAIT_UNTIL(voter_at(partner, "a"));
-	record = record_at(partner, "a");
-	assert_true(wire_dht_vote_list_next(&record.votes, &pos, &v) && thrifty_voters(v.scope));
-	assert_int_not_equal(wire_set_decode(&wire_txn_scope_set, v.scope, &scope), 0);
 }
 
 static void test_late_vote_disregards_the_watermark(void **state)
@@ -560,21 +355,47 @@ static void test_snapshot_does_not_block_a_late_vote(void **state)
 	assert_int_equal(dht_counters(node_dht(node_at(third)))->pins_lost, 1);
 }
 
+static void start_acknowledged(void)
+{
+	struct write w;
+
+	start_thrifty(3);
+	w = write_by(MANAGER, partner, "new");
+	vote(MANAGER, &w);
+	vote(partner, &w);
+}
+
+static void test_acknowledged_write_survives_its_manager(void **state)
+{
+	start_acknowledged();
+	crash(script.g, MANAGER, 0);
+	assert_reads(third, "a", "new");
+	assert_int_equal(counters_of(third)->late_votes, 1);
+}
+
+static void test_power_loss_and_one_node_stays_down(void **state)
+{
+	start_acknowledged();
+	crash(script.g, partner, 0);
+	restart(MANAGER);
+	restart(third);
+	WAIT_UNTIL(stores(third, "a", "new") && stores(MANAGER, "a", "new"));
+}
+
+static void test_refused_result_is_reported(void **state)
+{
+	struct write w;
+
+	start_thrifty(3);
+	w = write_by(MANAGER, partner, "new");
+	REQUEST(third, &w, DECIDE, .write = true, .install = true, .epoch = UINT64_MAX);
+	assert_int_equal(reply.status, WIRE_DHT_STATUS_STALE);
+	assert_int_equal(REQUEST(third, &w, DECIDE, .write = true, .install = true), NO_REPLY);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		SCENARIO(test_two_of_three_vote),
-		SCENARIO(test_three_of_five_vote),
-		SCENARIO(test_owner_of_results_is_busy),
-		SCENARIO(test_write_waits_for_both_syncs),
-		SCENARIO(test_acknowledged_write_survives_its_manager),
-		SCENARIO(test_power_loss_and_one_node_stays_down),
-		SCENARIO(test_silent_voter_is_replaced),
-		SCENARIO(test_abort_is_kept_for_a_silent_voter),
-		SCENARIO(test_voters_need_equal_epochs),
-		SCENARIO(test_refused_result_pauses_thrifty_writes),
-		SCENARIO(test_results_find_the_new_owner),
-		SCENARIO(test_old_release_cannot_read_the_scope),
 		SCENARIO(test_late_vote_disregards_the_watermark),
 		SCENARIO(test_voter_without_vote_aborts),
 		SCENARIO(test_accepted_abort_is_stored),
@@ -588,7 +409,10 @@ int main(void)
 		SCENARIO(test_snapshot_does_not_omit_a_replaced_write),
 		SCENARIO(test_later_abort_does_not_hide_a_replaced_write),
 		SCENARIO(test_snapshot_does_not_block_a_late_vote),
+		SCENARIO(test_acknowledged_write_survives_its_manager),
+		SCENARIO(test_power_loss_and_one_node_stays_down),
+		SCENARIO(test_refused_result_is_reported),
 	};
 
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

@@ -85,5 +85,5 @@ int main(void)
 		cmocka_unit_test(test_more_topics_than_room),
 	};
 
-	return cmocka_run_group_tests_name("topics at nodes", tests, NULL, NULL);
+	return run_in_both_encodings(tests);
 }

@@ -45,11 +45,6 @@ static struct script {
 	struct env_timer alarm;
 } script;
 
-static inline struct bytes letter_bytes(const struct letter *l)
-{
-	return bytes_of(l->data, l->len);
-}
-
 /* Replace a message with @m, which must not be longer. The stamp is dropped. */
 static inline void letter_rewrite(const struct letter *l, const struct wire_msg *type,
 				  const void *m)
@@ -244,15 +239,19 @@ static inline void restart(uint32_t i)
 		script.invariant();
 }
 
-/* Send a message in the name of node @from. */
+/* Send a message in the name of node @from. A txn-ask goes in the encoding that is being tested. */
 static inline void inject(uint32_t from, uint32_t to, const struct wire_msg *type, const void *m)
 {
-	uint8_t mem[1024];
-	struct buf b = buf_of(mem, sizeof(mem));
-	struct xos_addr addr = addr_of(to);
+	struct letter like = {
+		.due_ns = script.g->now_ns + DELAY_NS, .from = from, .to = to, .channel = ENV_STREAM
+	};
+	const struct wire_txn_ask *ask = type == &wire_txn_ask_msg ? m : NULL;
 
-	assert_int_equal(wire_encode(type, m, &b), 0);
-	assert_int_equal(test_send(&script.g->peer[from].env, &addr, ENV_STREAM, buf_bytes(&b)), 0);
+	if (rig_wire == NODE_WIRE_CURRENT && ask && !ask->install) {
+		like.kind = ENTRY_ASK;
+		like.requests.grid = ask->grid;
+	}
+	letter_queue(script.g, letter_encode(&like, type, 0, m));
 }
 
 /* The record of a key in the store of a node; valid until the next call. */

@@ -10,6 +10,7 @@
  * source is itself superseded in other keys, the owner takes back only the ranges without a lease.
  */
 #include <overlay/ring/ring_priv.h>
+#include <overlay/ring/quorum.h>
 
 /* How often others are asked to note an epoch, and copying may begin anew as epochs have changed. */
 #define RESTARTS_MAX 50
@@ -22,7 +23,7 @@
 static uint32_t claim_need(const struct ring *ring)
 {
 	xassert(ring->hard.replicas >= 3);
-	return MUTANT(ring_claim_of_one) ? 1 : ring->hard.replicas / 2u + 1;
+	return MUTANT(ring_claim_of_one) ? 1 : quorum_majority(ring->hard.replicas);
 }
 
 /* Is it the node's own arc, whose epoch somebody else had begun to pass? */

@@ -6,6 +6,7 @@
  * the replicas of a key come to lie on different machines, and in different racks.
  */
 #include <overlay/ring/ring_priv.h>
+#include <overlay/ring/quorum.h>
 
 /* Time for the answer of the giver. */
 #define ASK_NS	   (1000 * ENV_MS)
@@ -156,9 +157,10 @@ static bool join_claim(struct ring *ring, const struct ring_walk *walk)
 		return false;
 	ring_map_anew(ring, walk->replicas);
 	all.class = (uint8_t) class;
-	j->obstacle = alive > walk->replicas / 2u ? RING_OBSTACLE_BUSY : RING_OBSTACLE_MAJORITY;
+	j->obstacle = alive >= quorum_majority(walk->replicas) ? RING_OBSTACLE_BUSY :
+								 RING_OBSTACLE_MAJORITY;
 	/* A place elsewhere would leave the class without a node: rather wait. */
-	if (alive > walk->replicas / 2u && ring_claim_start(ring, &all))
+	if (alive >= quorum_majority(walk->replicas) && ring_claim_start(ring, &all))
 		ring->state = RING_COPYING;
 	else
 		ring_join_again(ring, AGAIN_NS);

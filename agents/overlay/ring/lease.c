@@ -8,6 +8,7 @@
  * durable before they are granted.
  */
 #include <overlay/ring/ring_priv.h>
+#include <overlay/ring/quorum.h>
 
 /* A lease is renewed so many times while it holds. */
 #define RENEWALS       3
@@ -129,7 +130,7 @@ static uint32_t leased_at(const struct ring *ring, struct bytes at, uint32_t but
 
 static bool leased_without(const struct ring *ring, const struct ring_arc *a, uint32_t but)
 {
-	uint32_t need = ring->hard.replicas / 2;
+	uint32_t need = quorum_others(ring->hard.replicas);
 	struct bytes at = ring_key_bytes(&a->start);
 	const struct ring_lease *end;
 
@@ -161,7 +162,7 @@ bool ring_leased_key(const struct ring *ring, struct bytes key)
 	xassert(ring->hard.has_arc);
 	if (ring->hard.replicas < 3 || MUTANT(ring_lease_not_needed))
 		return true;
-	return ring_bits(leased_at(ring, key, 0, &end)) >= ring->hard.replicas / 2u;
+	return ring_bits(leased_at(ring, key, 0, &end)) >= quorum_others(ring->hard.replicas);
 }
 
 /* Other classes whose leases hold for all of the arc. */

@@ -76,7 +76,7 @@ void ring_link_heard(struct ring_link *l, const struct env_peer *from, const str
 			p = slot;
 	}
 	if (p)
-		*p = (struct ring_link_peer){ from->id, now + ACCEPTS_NS, p->outbox };
+		*p = (struct ring_link_peer){ from->id, now + ACCEPTS_NS, p->outbox, h->flags };
 	else
 		l->peers_full++;
 }
@@ -86,6 +86,16 @@ bool ring_link_accepts(struct ring_link *l, const struct xos_id *id)
 	const struct ring_link_peer *p = peer_find(l, id);
 
 	return p && env_now(l->env) < p->until_ns;
+}
+
+uint8_t ring_link_peer_flags(struct ring_link *l, const struct xos_id *id)
+{
+	const struct ring_link_peer *p;
+
+	if (xos_id_eq(id, &l->self.id))
+		return l->flags;
+	p = peer_find(l, id);
+	return p && env_now(l->env) < p->until_ns ? p->flags & l->flags : 0;
 }
 
 static bool is_lease(uint16_t type)
@@ -216,7 +226,9 @@ static void link_arm(struct ring_link *l)
 void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
 		    const struct env_peer *self)
 {
-	*l = (struct ring_link){ .env = env, .self = *self, .flags = WIRE_FLAG_BATCHES };
+	*l = (struct ring_link){ .env = env,
+				 .self = *self,
+				 .flags = WIRE_FLAG_BATCHES | WIRE_FLAG_ENTRIES };
 	xassert(!xos_id_is_zero(&self->id));
 	l->out = arena_alloc(arena, RING_LINK_MSG_MAX);
 	for (int i = 0; i < 2; i++)

@@ -2,6 +2,7 @@
 #include <overlay/ring/serving.h>
 
 #include <overlay/ring/ring_priv.h>
+#include <overlay/ring/quorum.h>
 
 void ring_serving_watch(struct ring *ring, ring_serving_fn changed, void *ctx)
 {
@@ -38,7 +39,7 @@ static uint64_t leased_until(const struct ring *ring, struct bytes at, const str
 
 		for (uint32_t k = 0; k < RING_CLASSES_MAX; k++)
 			classes += until[k] >= until[i];
-		if (classes >= ring->hard.replicas / 2u && until[i] > best)
+		if (classes >= quorum_others(ring->hard.replicas) && until[i] > best)
 			best = until[i];
 	}
 	return best;

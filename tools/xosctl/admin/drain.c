@@ -8,6 +8,7 @@
 #include <uv.h>
 
 #include <frontends/roster/ranges.h>
+#include <overlay/ring/quorum.h>
 
 #include "agent.h"
 #include "desired.h"
@@ -74,7 +75,7 @@ static void check_keys(struct drain *d, const struct grid_members *all,
 	ranges_end(&ranges, d->replicas);
 	for (uint32_t i = 0; i < ranges.n; i++)
 		left = ranges.v[i].up < left ? ranges.v[i].up : left;
-	if (left <= d->replicas / 2)
+	if (left < quorum_majority(d->replicas))
 		snprintf(d->reason, sizeof(d->reason),
 			 "some keys would have %u of %u replicas and be unavailable%s", left,
 			 d->replicas, others);

@@ -516,6 +516,13 @@ static const struct wire_field dht_read_fields[] = {
 		.offset = offsetof(struct wire_dht_read, value_max),
 		.has = offsetof(struct wire_dht_read, has_value_max),
 	},
+	[11] = {
+		.name = "turn-us",
+		.kind = WIRE_K_U32,
+		.max = 4294967295ULL,
+		.offset = offsetof(struct wire_dht_read, turn_us),
+		.has = offsetof(struct wire_dht_read, has_turn_us),
+	},
 };
 
 WIRE_UNROLLED(dht_read)
@@ -525,7 +532,7 @@ const struct wire_set wire_dht_read_set = {
 	.encode = dht_read_encode,
 	.decode_ordered = dht_read_decode,
 	.fields = dht_read_fields,
-	.n = 11,
+	.n = 12,
 	.required = 0x1fULL,
 	.size = sizeof(struct wire_dht_read),
 };

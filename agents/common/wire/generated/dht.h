@@ -422,9 +422,12 @@ static inline bool wire_dht_seen_list_next(const struct wire_dht_seen_list *l, s
  * @chunks: The sender can read values that are stored in chunks. Without it the replica
  *   refuses the head of such a value
  * @value_max: Leave the value out if it is longer; another replica is asked for it
+ * @turn_us: With age: the sender is distant, so keep the key for its write this many
+ *   microseconds longer
  * @has_at: is @at there?
  * @has_age: is @age there?
  * @has_value_max: is @value_max there?
+ * @has_turn_us: is @turn_us there?
  */
 struct wire_dht_read {
 	uint64_t grid;
@@ -438,9 +441,11 @@ struct wire_dht_read {
 	uint64_t age;
 	bool chunks;
 	uint32_t value_max;
+	uint32_t turn_us;
 	bool has_at;
 	bool has_age;
 	bool has_value_max;
+	bool has_turn_us;
 };
 
 extern const struct wire_set wire_dht_read_set;
@@ -863,7 +868,7 @@ struct wire_dht_pin_prefix {
 extern const struct wire_set wire_dht_pin_prefix_set;
 
 /* A whole dht-read message is never longer. */
-#define WIRE_DHT_READ_SIZE_MAX 1151
+#define WIRE_DHT_READ_SIZE_MAX 1161
 
 extern const struct wire_msg wire_dht_read_msg;
 

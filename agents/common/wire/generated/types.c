@@ -22,6 +22,7 @@
 #include <common/wire/generated/hot.h>
 #include <common/wire/generated/peer.h>
 #include <common/wire/generated/identity.h>
+#include <common/wire/generated/kv.h>
 #include <common/wire/generated/lookup.h>
 #include <common/wire/generated/mip6.h>
 #include <common/wire/generated/order.h>
@@ -845,6 +846,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_gw_segment_msg;
 	case WIRE_GW_HTTP:
 		return &wire_gw_http_msg;
+	case WIRE_KV_REQUESTS:
+		return &wire_kv_requests_msg;
+	case WIRE_KV_RESULTS:
+		return &wire_kv_results_msg;
 	case WIRE_CHANGES_REQUEST:
 		return &wire_changes_request_msg;
 	case WIRE_CHANGES_REPORT:

@@ -492,6 +492,8 @@
  * @WIRE_RUN_FAILED: The program cannot start or has ended
  * @WIRE_GW_SEGMENT: Part of a client's connection, between its gateway and the primary's
  * @WIRE_GW_HTTP: State of an HTTP connection at a vip, for a copy or a move
+ * @WIRE_KV_REQUESTS: Requests for any keys, of any reads and transactions
+ * @WIRE_KV_RESULTS: Results of entries of one or several kv-requests, in any order
  * @WIRE_CHANGES_REQUEST: Start or renew a stream of reports
  * @WIRE_CHANGES_REPORT: Versions that were committed at an owner since its previous
  *   report
@@ -902,6 +904,8 @@ enum wire_type {
 	WIRE_RUN_FAILED = 0x2710,
 	WIRE_GW_SEGMENT = 0x2711,
 	WIRE_GW_HTTP = 0x2712,
+	WIRE_KV_REQUESTS = 0x2901,
+	WIRE_KV_RESULTS = 0x2902,
 	WIRE_CHANGES_REQUEST = 0x2d01,
 	WIRE_CHANGES_REPORT = 0x2d02,
 	WIRE_CHANGES_INVALIDATE = 0x2d03,

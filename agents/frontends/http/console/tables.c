@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include <frontends/roster/detail.h>
+#include <overlay/ring/quorum.h>
 
 static bool is_drained(const struct roster_member *m)
 {
@@ -79,7 +80,7 @@ void console_ranges(FILE *f, const struct status_view *v)
 		return;
 	table_begin(f, "ranges", "Under-replicated ranges", heads);
 	for (const struct range *range = r->v; range < r->v + r->n; range++) {
-		bool quorum = range->up > v->walk->replicas / 2 &&
+		bool quorum = range->up >= quorum_majority(v->walk->replicas) &&
 			      ring_complete(node_ring(v->roster->config.node));
 
 		fputs("<tr>", f);

@@ -9,6 +9,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <overlay/ring/quorum.h>
 
 struct endpoint {
 	struct bytes host;
@@ -122,7 +123,7 @@ static enum call_result cmd_wait(struct call *c)
 		return call_error(c, "ERR timeout is not an integer or out of range");
 	if (n < 0)
 		return call_error(c, "ERR timeout is negative");
-	resp_int(c->reply, node_state(c->r).replicas / 2);
+	resp_int(c->reply, quorum_others(node_state(c->r).replicas));
 	return CALL_DONE;
 }
 

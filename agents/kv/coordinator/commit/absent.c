@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Once it has a majority, a manager waits a few milliseconds for the remaining owners, because
- * their replies save a round. It does not wait for an owner that cannot reply in that time.
+ * Once it has a majority, a manager waits for the remaining owners, because their replies save a round.
+ * It waits as long as they usually take. It does not wait for an owner that is silent, or so distant that
+ * a second round with the nearest majority is faster.
  * No invariant depends on this choice.
  */
 #include <kv/coordinator/txn_priv.h>
@@ -41,18 +42,46 @@ static void leg_missed(const struct txn_leg *leg, uint64_t now)
 	dht_cache_seek(leg->txn->txns->dht, leg->rpc.class, leg->txn->part[leg->part].key);
 }
 
-/* Is the wait for the owners that have not replied over? It ends at @txn->grace_ns at the latest. */
-bool txn_grace_over(const struct txn *txn)
+static struct rpc_estimate leg_estimate(const struct txn_leg *leg, uint64_t now)
 {
-	uint32_t classes = ring_replicas(txn->txns->ring);
+	return rpc_estimate(leg->txn->txns->dht->rpc, &leg->rpc.owner, RPC_VOTES, now);
+}
+
+/* Does the owner take longer than two rounds with those that have replied? */
+static bool leg_distant(const struct txn_leg *leg, const struct rpc_estimate *e, uint64_t now)
+{
+	const struct txn *txn = leg->txn;
+	uint64_t others_ns = 0;
+
+	if (e->usual_ns < RPC_NEAR_NS || txn_large_paced(txn))
+		return false;
+	for (uint32_t c = 0; c < txn->classes; c++) {
+		const struct txn_leg *other = txn->part[leg->part].leg[c];
+
+		if (other->rpc.state == RPC_DONE)
+			others_ns = max_u64(others_ns, leg_estimate(other, now).usual_ns);
+	}
+	/* The average follows a slower link sooner than the minimum, but also varies with load. */
+	return max_u64(e->distance_ns, e->usual_ns / 4) >= 2 * others_ns + RPC_NEAR_NS;
+}
+
+/* Is the wait for the owners that have not replied over? If not, it lasts until @txn->grace_ns. */
+bool txn_grace_over(struct txn *txn)
+{
 	uint64_t now = env_now(txn->txns->env);
 
 	for (uint32_t i = 0; i < txn->part_n; i++) {
-		for (uint32_t c = 0; c < classes; c++) {
+		for (uint32_t c = 0; c < txn->classes; c++) {
 			const struct txn_leg *leg = txn->part[i].leg[c];
+			struct rpc_estimate e = { 0 };
 
-			if (leg->rpc.state == RPC_DONE)
+			if (leg->rpc.state == RPC_ASKED)
+				e = leg_estimate(leg, now);
+			if (leg->rpc.state == RPC_DONE || leg_distant(leg, &e, now))
 				continue;
+			if (!e.silent_ns)
+				txn->grace_ns =
+					max_u64(txn->grace_ns, txn->phase_ns + e.timeout_ns);
 			if (now < txn->grace_ns && !leg_absent(leg, now))
 				return false;
 			if (leg->rpc.state != RPC_WAIT)
@@ -63,7 +92,7 @@ bool txn_grace_over(const struct txn *txn)
 }
 
 /* Has the owner been silent since it was last waited for in vain? */
-bool txn_owner_missed(const struct txns *t, uint8_t class, const struct xos_id *id)
+static bool txn_owner_missed(const struct txns *t, uint8_t class, const struct xos_id *id)
 {
 	const struct txn_missed *m = &t->missed[class];
 

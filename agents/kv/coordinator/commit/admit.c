@@ -175,9 +175,12 @@ static size_t window_step(const struct txn *txn)
 static void window_halve(const struct txn *txn)
 {
 	struct txn_queue *q = txn->queue;
-	size_t step = window_step(txn);
+	size_t least = window_step(txn);
 
-	q->window = q->window / 2 > step ? q->window / 2 : step;
+	/* Fewer short commits in flight would only make the messages smaller, and each of them dearer. */
+	if (q == &txn->txns->queue[TXN_QUEUE_SHORT])
+		least = txn->txns->cfg.commit_bytes / FIRST_SHARE;
+	q->window = max_u64(q->window / 2, least);
 	q->halved_ns = env_now(txn->txns->env);
 }
 

@@ -37,27 +37,6 @@ void txn_delta_put(const struct txn_delta *d, struct wire_txn_ask *m)
 	m->delta_head = d->head;
 	m->delta_tail = d->tail;
 	m->delta_sum = d->sum;
-	m->has_delta = m->has_delta_head = m->has_delta_tail = m->has_delta_sum = true;
+	m->has_delta = true;
 	m->has_value = false;
-}
-
-/*
- * The value that a request writes, built from @old if it has a delta. It is valid until the next call
- * of this function or of txn_part_item(). Return: false if the delta does not belong to @old.
- */
-bool txn_delta_apply(struct txns *t, const struct wire_txn_ask *q, struct bytes old,
-		     struct bytes *value)
-{
-	struct buf b = buf_of(t->chunk, DHT_INLINE_MAX);
-
-	*value = q->value;
-	if (!q->has_delta)
-		return true;
-	if ((uint64_t)q->delta_head + q->delta_tail > old.len ||
-	    buf_append(&b, old.data, q->delta_head) ||
-	    buf_append(&b, q->delta.data, q->delta.len) ||
-	    (q->delta_tail && buf_append(&b, old.data + old.len - q->delta_tail, q->delta_tail)))
-		return false;
-	*value = buf_bytes(&b);
-	return crc32c(0, value->data, value->len) == q->delta_sum || MUTANT(txn_delta_unchecked);
 }

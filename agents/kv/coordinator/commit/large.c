@@ -25,6 +25,8 @@
 #define BATCH_PAUSE_NS (2 * ENV_MS)
 /* The last replica may lag this far, once. Otherwise its send queue would overflow. */
 #define BATCH_SLACK_NS (250 * ENV_MS)
+/* The send queue has space for a transaction of up to these keys and BATCH_BYTES. */
+#define UNPACED_KEYS   (4 * TXN_BATCH_KEYS)
 
 enum large_pass { PASS_CHECK, PASS_LOCK, PASS_ANCHOR, PASS_RELEASE };
 
@@ -47,6 +49,18 @@ struct txn_large {
 	uint8_t anchor[TXN_ANCHOR_LEN];
 	struct txn_vote_scan *scan;
 };
+
+/* Does the transaction go at the speed of the slowest replica, however distant? */
+bool txn_large_paced(const struct txn *txn)
+{
+	return txn->key_n > UNPACED_KEYS || txn->write_bytes > BATCH_BYTES;
+}
+
+static uint64_t batch_slack_ns(const struct txn *txn)
+{
+	return txn->settler || txn->chunked || txn->key_n > TXN_BATCH_KEYS ? BATCH_SLACK_NS :
+									     TXN_GRACE_NS;
+}
 
 /* Make the anchor the only key that votes. */
 static void anchor_load(struct txn *txn)
@@ -219,7 +233,7 @@ void txn_large_resume(struct txn *txn)
 	txn_legs_put(txn);
 	txn->part_n = 0;
 	if (l->scan)
-		more = txn_vote_scan_fill(txn, l->scan, batch_keys(txn->txns));
+		more = txn_vote_scan_next(l->scan, batch_keys(txn->txns));
 	else
 		batch_fill(txn, batch_keys(txn->txns));
 	if (txn->part_n)
@@ -230,22 +244,14 @@ void txn_large_resume(struct txn *txn)
 		pass_end(txn);
 }
 
-/* All owners of each key of the batch have done what was asked. */
-void txn_large_all_done(struct txn *txn)
-{
-	txn->slack_ns = BATCH_SLACK_NS;
-	txn_progressed(txn);
-	txn_large_resume(txn);
-}
-
 /* Enough owners of each key of the batch have done what was asked. */
 void txn_large_batch_done(struct txn *txn)
 {
 	bool all = true;
 
 	for (uint32_t i = 0; i < txn->part_n; i++)
-		all &= txn_answered(txn, i) == ring_replicas(txn->txns->ring);
-	txn->slack_ns = all ? BATCH_SLACK_NS : TXN_GRACE_NS;
+		all &= txn_answered(txn, i) == txn->classes;
+	txn->slack_ns = all ? batch_slack_ns(txn) : TXN_GRACE_NS;
 	txn_progressed(txn);
 	txn_large_resume(txn);
 }
@@ -258,7 +264,7 @@ void txn_large_release(struct txn *txn, int status)
 	l->pass = PASS_RELEASE;
 	l->status = status;
 	l->next = 0;
-	txn->slack_ns = BATCH_SLACK_NS;
+	txn->slack_ns = batch_slack_ns(txn);
 	if (MUTANT(txn_anchor_ignored) && txn->settler)
 		txn->abort = true;
 	if (MUTANT(txn_anchor_dropped_early) && !txn->abort && !txn->settler)
@@ -279,8 +285,7 @@ void txn_large_refused(struct txn *txn, uint32_t bad)
 	if (!txn->regrow) {
 		/* One refusal ends the wait early, when the other owners may only be slow. */
 		bool early = !txn_votes_overdue(txn);
-		bool reached = txn_answered(txn, bad) > ring_replicas(txn->txns->ring) / 2 ||
-			       txn->conflict;
+		bool reached = txn_answered(txn, bad) >= txn->majority || txn->conflict;
 
 		lock_failed(txn, early || reached ? -ECANCELED : -EHOSTUNREACH);
 		return;
@@ -332,13 +337,20 @@ int txn_large_start(struct txn *txn, bool writes)
 	if (err)
 		return err;
 	txn->txns->count.large++;
-	txn->slack_ns = BATCH_SLACK_NS;
+	txn->slack_ns = batch_slack_ns(txn);
 	txn_large_resume(txn);
 	return 0;
 }
 
-/* Recover an anchored transaction for the keys in [@from, @last] that this node has votes for. */
-void txn_large_settle(struct txn *txn, struct bytes from, struct bytes last)
+static void vote_found(void *ctx, struct bytes key, bool write)
+{
+	struct txn *txn = ctx;
+
+	txn->part[txn->part_n++] = (struct txn_part){ .key = key, .write = write };
+}
+
+/* Recover an anchored transaction for the keys that this node has votes for. */
+void txn_large_settle(struct txn *txn)
 {
 	if (large_init(txn, PASS_ANCHOR)) {
 		txn_put(txn);
@@ -349,6 +361,8 @@ void txn_large_settle(struct txn *txn, struct bytes from, struct bytes last)
 		txn_put(txn);
 		return;
 	}
-	txn->large->scan = txn_vote_scan_new(txn, from, last);
+	/* It fits into the slot of a transaction that has nothing else. */
+	txn->large->scan = txn_mem(txn, txn_vote_scan_size());
+	txn_vote_scan_init(txn->large->scan, txn->txns->dht->replica, &txn->id, vote_found, txn);
 	txn_promise(txn, 2);
 }

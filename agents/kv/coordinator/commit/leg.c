@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The requests of a transaction to the owners of its keys, and their replies. */
 #include <kv/coordinator/txn_priv.h>
-
-#include <kv/coordinator/thrifty/thrifty.h>
+#include <kv/api/hot.h>
 
 /* Give every key a leg in every class. Return: 0 or -ENOBUFS. */
 int txn_legs_get(struct txn *txn)
@@ -11,6 +10,8 @@ int txn_legs_get(struct txn *txn)
 	uint32_t classes = ring_replicas(t->ring);
 
 	xassert(classes && classes <= RING_CLASSES_MAX);
+	txn->classes = classes;
+	txn->majority = MUTANT(txn_majority_of_one) ? 1 : quorum_majority(classes);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		for (uint32_t c = 0; c < classes; c++) {
 			if (txn->part[i].leg[c])
@@ -33,7 +34,7 @@ void txn_legs_put(struct txn *txn)
 {
 	xassert(txn->part_n <= TXN_BATCH_KEYS);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
-		for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
+		for (uint32_t c = 0; c < txn->classes; c++) {
 			struct txn_leg *leg = txn->part[i].leg[c];
 
 			if (!leg)
@@ -52,7 +53,6 @@ static void ask_part(struct txns *t, struct wire_txn_ask *m, const struct txn_pa
 	m->read = p->read;
 	m->want_counter = p->want.counter;
 	m->want_writer = p->want.writer;
-	m->has_want_counter = m->has_want_writer = p->read;
 	m->write = p->write;
 	m->tombstone = p->tombstone;
 	m->value = txn_part_item(t, p);
@@ -63,14 +63,11 @@ static void ask_part(struct txns *t, struct wire_txn_ask *m, const struct txn_pa
 	m->end = p->end;
 	m->has_end = p->range && p->end.len;
 	m->digest = p->digest;
-	m->has_digest = p->range;
 	if (!p->spared || p->read)
 		return;
 	m->spared = p->spared->prefix;
 	m->except = p->spared->except;
-	m->has_spared = m->has_except = true;
-	/* An older owner ignores these. It then votes only for a key that was never written. */
-	m->read = true;
+	m->has_spared = true;
 }
 
 /* An owner that has voted has the value. Votes for batches are not remembered: the owner reports it. */
@@ -90,12 +87,23 @@ static bool leg_takes_delta(const struct txn_leg *leg)
 	       ring_link_accepts(leg->txn->txns->link, &leg->rpc.owner.id);
 }
 
+static enum rpc_when leg_when(const struct txn_leg *leg, bool final)
+{
+	const struct txn *txn = leg->txn;
+
+	if (leg->what != WIRE_TXN_WHAT_DECIDE)
+		return txn->in_wave ? RPC_VOTES : RPC_NOW;
+	/* Only a commit whose client has its reply can wait, and only if no other one waits for the key. */
+	if (txn->abort || txn->settler || (txn->large && !final) || txn_contended(txn))
+		return RPC_NOW;
+	return RPC_DECISIONS;
+}
+
 static int leg_send(struct txn_leg *leg, bool final)
 {
 	struct txn *txn = leg->txn;
 	const struct txn_part *p = &txn->part[leg->part];
 	struct wire_txn_ask m = {
-		.grid = ring_grid(txn->txns->ring),
 		.op = txn->op,
 		.part = leg->part,
 		.class = leg->rpc.class,
@@ -105,11 +113,9 @@ static int leg_send(struct txn_leg *leg, bool final)
 		.writer = txn->id.writer,
 		.key = p->key,
 		.age = txn->age,
-		.has_age = leg->what != WIRE_TXN_WHAT_DECIDE,
 		.abort = txn->abort,
 		.final = final,
 		.lazy = txn->lazy,
-		.takes_more = txn->part_n > 1,
 	};
 
 	xassert(leg->rpc.owner.addr.port);
@@ -122,15 +128,12 @@ static int leg_send(struct txn_leg *leg, bool final)
 	if (leg->what == WIRE_TXN_WHAT_DECIDE) {
 		m.write = p->write;
 		m.round = txn->abort && p->balloted ? txn->round : 0;
-		m.has_round = m.round != 0;
 		m.barren = txn->abort && txn->barren;
 		m.managed = !txn->settler && !final;
 		m.release = txn->batching;
 		/* An abort by recovery may hit a commit that is forgotten; see dht_given_up(). */
-		if (txn->batching && txn->abort && txn->settler) {
+		if (txn->batching && txn->abort && txn->settler)
 			m.round = txn->round;
-			m.has_round = true;
-		}
 		if (!txn->abort && p->write && !txn->settler && leg_lacks_value(leg)) {
 			m.tombstone = p->tombstone;
 			m.value = txn_part_item(txn->txns, p);
@@ -140,7 +143,6 @@ static int leg_send(struct txn_leg *leg, bool final)
 	if (leg->what == WIRE_TXN_WHAT_PROMISE || leg->what == WIRE_TXN_WHAT_ACCEPT) {
 		m.round = txn->round;
 		m.proposer = txn->proposer;
-		m.has_round = m.has_proposer = true;
 	}
 	if (leg->what == WIRE_TXN_WHAT_PROMISE && leg->nonce)
 		thrifty_offer(leg, &m);
@@ -149,7 +151,7 @@ static int leg_send(struct txn_leg *leg, bool final)
 		m.has_scope = true;
 		leg->sent = true;
 	}
-	return ring_link_send(txn->txns->link, &wire_txn_ask_msg, &m, &leg->rpc.owner, true);
+	return rpc_ask(txn->txns->dht->rpc, &leg->rpc.owner, &m, leg_when(leg, final));
 }
 
 /* Tell an owner that is prepared the decision, with nothing to follow. Return: 0, or it was not sent. */
@@ -158,6 +160,21 @@ int txn_leg_final(struct txn_leg *leg)
 	xassert(leg->rpc.state == RPC_DONE && leg->takes_final);
 	leg->what = WIRE_TXN_WHAT_DECIDE;
 	return leg_send(leg, true);
+}
+
+/* The owner may delete its vote, in any epoch. */
+void txn_leg_forget(const struct txn_leg *leg)
+{
+	const struct txn *txn = leg->txn;
+	const struct wire_txn_ask m = { .op = txn->op,
+					.part = leg->part,
+					.class = leg->rpc.class,
+					.what = WIRE_TXN_WHAT_FORGET,
+					.counter = txn->id.counter,
+					.writer = txn->id.writer,
+					.key = txn->part[leg->part].key };
+
+	rpc_ask(txn->txns->dht->rpc, &leg->rpc.owner, &m, RPC_LATER);
 }
 
 static void leg_ask_owner(struct txn_leg *leg)
@@ -192,7 +209,9 @@ static void leg_rearm(struct dht_rpc *rpc)
 
 void txn_legs_setup(struct txns *t, struct arena *arena)
 {
-	t->rpcs = (struct dht_rpc_user){ .dht = t->dht, .found = leg_found, .rearm = leg_rearm };
+	t->rpcs = (struct dht_rpc_user){
+		.dht = t->dht, .found = leg_found, .rearm = leg_rearm, .uncached = hot_owner_find
+	};
 	pool_init(&t->rpcs.routes, arena, sizeof(struct ring_route), t->cfg.legs_max);
 }
 
@@ -207,33 +226,6 @@ void txn_leg_ask(struct txn_leg *leg, uint8_t what)
 	leg->txn->part[leg->part].balloted |= what == WIRE_TXN_WHAT_PROMISE ||
 					      what == WIRE_TXN_WHAT_ACCEPT;
 	dht_rpc_start(&leg->rpc, leg->txn->part[leg->part].key);
-}
-
-/* The owner has done @what in a bulk request, with these epochs. */
-void txn_leg_adopt(struct txn_leg *leg, uint8_t what, const struct env_peer *owner,
-		   const struct ring_epochs *epochs)
-{
-	leg->what = what;
-	leg->rpc.key = leg->txn->part[leg->part].key;
-	leg->rpc.state = RPC_DONE;
-	leg->rpc.owner = *owner;
-	leg->rpc.epoch = epochs->v[leg->rpc.class];
-	leg->rpc.epochs = *epochs;
-	leg->answer = WIRE_TXN_STATE_DONE;
-	if (what == WIRE_TXN_WHAT_PREPARE) {
-		leg->answer = leg->vote = WIRE_TXN_STATE_PREPARED;
-		leg->vote_epoch = leg->rpc.epoch;
-		leg->takes_final = true;
-	}
-	txn_disagreed(leg);
-}
-
-/* The owner is no voter of this thrifty transaction, which counts as a vote withheld. */
-void txn_leg_skip(struct txn_leg *leg)
-{
-	leg->what = WIRE_TXN_WHAT_PREPARE;
-	leg->rpc.state = RPC_DONE;
-	leg->answer = WIRE_TXN_STATE_NONE;
 }
 
 /* The leg that an answer belongs to, NULL when nobody waits for it. */
@@ -257,7 +249,7 @@ static struct txn_leg *leg_find(struct txns *t, const struct env_peer *from,
 static bool holds_votes(const struct txn *txn)
 {
 	for (uint32_t i = 0; i < txn->part_n && !txn->large; i++) {
-		for (uint32_t c = 0; c < ring_replicas(txn->txns->ring); c++) {
+		for (uint32_t c = 0; c < txn->classes; c++) {
 			if (txn->part[i].leg[c]->vote == WIRE_TXN_STATE_PREPARED)
 				return true;
 		}
@@ -341,6 +333,7 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 	/* One without room for a ballot may still have said enough. */
 	full = a->status == WIRE_DHT_STATUS_BUSY && a->unvoted;
 	if (a->status != WIRE_DHT_STATUS_OK && !full) {
+		txn_leave_wave(txn, false);
 		dht_rpc_refused(&leg->rpc, a->status, a->has_hint ? &a->hint : NULL);
 		txn_arm(txn);
 		return;

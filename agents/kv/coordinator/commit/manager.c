@@ -10,23 +10,17 @@
  */
 #include <kv/coordinator/txn_priv.h>
 
-#include <kv/coordinator/bulk/bulk.h>
-#include <kv/coordinator/thrifty/thrifty.h>
-
 /* With more keys than this, replies are evaluated together, when all have come or after this time. */
-#define EAGER_KEYS	8
-#define REPLIES_NS	(1 * ENV_MS)
+#define EAGER_KEYS 8
+#define REPLIES_NS (1 * ENV_MS)
 /* Pause while the feature level of the grid is being checked. */
-#define LEVEL_NS	(5 * ENV_MS)
-/* Bytes of key lists in all votes of a class above which a small transaction is anchored too. */
-#define SCOPES_MAX	(32 * 1024)
-/* The same with this many transactions in flight, when CPU time matters more than round trips. */
-#define SCOPES_BUSY_MAX (2 * 1024)
-#define BUSY_TXNS	8
+#define LEVEL_NS   (5 * ENV_MS)
+/* With more than EAGER_KEYS, and more bytes of key lists in the votes of a class, it is anchored. */
+#define SCOPES_MAX (4 * 1024)
 /* How long the last owners of a range are searched for; they may be down. */
-#define LOCATE_NS	(50 * ENV_MS)
+#define LOCATE_NS  (50 * ENV_MS)
 /* Time that the last owners get when they may defer their sync. */
-#define LAZY_NS		(50 * ENV_MS)
+#define LAZY_NS	   (50 * ENV_MS)
 
 uint64_t txn_slack_ns(const struct txn *txn)
 {
@@ -38,61 +32,12 @@ bool txn_votes_overdue(const struct txn *txn)
 	return env_now(txn->txns->env) >= txn->phase_ns + txn->patience_ns;
 }
 
-static uint32_t classes(const struct txn *txn)
+/* Its first round trip is over. @returns: see rpc_wave_leave(). */
+void txn_leave_wave(struct txn *txn, bool returns)
 {
-	return ring_replicas(txn->txns->ring);
-}
-
-static uint32_t majority(const struct txn *txn)
-{
-	return MUTANT(txn_majority_of_one) ? 1 : classes(txn) / 2 + 1;
-}
-
-/**
- * struct tally - what the owners of one key have answered
- * @prepared: those who are prepared, and agree about the epochs
- * @done: those who have done what was asked, and agree
- * @refused: those who never will, and agree
- * @against: those who have answered and are not prepared
- * @committed: somebody knows that it was committed
- * @aborted: somebody knows that it was aborted
- * @overtaken: somebody has promised a higher ballot
- */
-struct tally {
-	uint32_t prepared;
-	uint32_t done;
-	uint32_t refused;
-	uint32_t against;
-	bool committed;
-	bool aborted;
-	bool overtaken;
-};
-
-static struct tally tally_of(const struct txn *txn, uint32_t part)
-{
-	uint32_t replicas = classes(txn), said = 0;
-	struct tally t = { 0 };
-
-	xassert(part < txn->part_n);
-	for (uint32_t c = 0; c < replicas; c++) {
-		const struct txn_leg *leg = txn->part[part].leg[c];
-
-		if (leg->rpc.state != RPC_DONE)
-			continue;
-		t.aborted |= leg->answer == WIRE_TXN_STATE_ABORTED;
-		t.committed |= leg->answer == WIRE_TXN_STATE_COMMITTED;
-		t.overtaken |= leg->answer == WIRE_TXN_STATE_OVERTAKEN;
-		t.against += leg->answer != WIRE_TXN_STATE_PREPARED;
-		said |= 1u << leg->answer;
-	}
-	/* Who agrees is only looked at for what somebody has said. */
-	if (said >> WIRE_TXN_STATE_PREPARED & 1)
-		t.prepared = txn_agreed_count(txn, part, WIRE_TXN_STATE_PREPARED);
-	if (said >> WIRE_TXN_STATE_DONE & 1)
-		t.done = txn_agreed_count(txn, part, WIRE_TXN_STATE_DONE);
-	if (said >> WIRE_TXN_STATE_REFUSED & 1)
-		t.refused = txn_agreed_count(txn, part, WIRE_TXN_STATE_REFUSED);
-	return t;
+	if (txn->in_wave)
+		rpc_wave_leave(txn->txns->dht->rpc, RPC_VOTES, returns);
+	txn->in_wave = false;
 }
 
 /* Begin a phase: answers to what was asked before no longer count. */
@@ -103,6 +48,7 @@ void txn_phase_set(struct txn *txn, enum txn_phase phase)
 	xassert(txn->used);
 	if (txn->queue && txn->phase == TXN_PREPARE)
 		txn_admit_voted(txn);
+	txn_leave_wave(txn, !txn->large);
 	txn->phase = phase;
 	txn->op = ++t->gen << 16 | txn->slot;
 	txn->phase_ns = env_now(t->env);
@@ -115,18 +61,20 @@ void txn_ask_all(struct txn *txn, uint8_t what)
 {
 	xassert(txn->part_n);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
-		for (uint32_t c = 0; c < classes(txn); c++)
+		for (uint32_t c = 0; c < txn->classes; c++)
 			txn_leg_ask(txn->part[i].leg[c], what);
 	}
 }
 
-/* Send the first requests for @txn->part, in bulk if possible. Return: 0, or -ENOBUFS if none was sent. */
+/* Send the first requests for @txn->part. Return: 0, or -ENOBUFS if none was sent. */
 int txn_ask(struct txn *txn, uint8_t what)
 {
-	if (txn_bulk_join(txn, what))
-		return 0;
 	if (txn_legs_get(txn))
 		return -ENOBUFS;
+	/* A batch of keys fills messages by itself, and a contended key must not stay locked for longer. */
+	txn->in_wave = what == WIRE_TXN_WHAT_PREPARE && !txn->batching && !txn_contended(txn);
+	if (txn->in_wave)
+		rpc_wave_join(txn->txns->dht->rpc, RPC_VOTES);
 	txn_ask_all(txn, what);
 	txn_arm(txn);
 	return 0;
@@ -136,7 +84,7 @@ int txn_ask(struct txn *txn, uint8_t what)
 void txn_arm(struct txn *txn)
 {
 	uint64_t now = env_now(txn->txns->env), due = txn->deadline_ns;
-	uint32_t replicas = classes(txn);
+	uint32_t replicas = txn->classes;
 
 	xassert(txn->used);
 	if (txn->grace_ns && txn->grace_ns < due)
@@ -165,28 +113,16 @@ static bool may_forget(const struct txn *txn, uint32_t part)
 	xassert(txn->phase == TXN_DECIDE);
 	if (!txn->abort)
 		return !txn->settler || txn->forget;
-	return txn->part[part].balloted && tally_of(txn, part).done == classes(txn);
+	return txn->part[part].balloted && txn_tally(txn, part).done == txn->classes;
 }
 
 static void send_forget(struct txn *txn)
 {
-	struct txns *t = txn->txns;
-
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		if (!may_forget(txn, i))
 			continue;
-		for (uint32_t c = 0; c < classes(txn); c++) {
+		for (uint32_t c = 0; c < txn->classes; c++) {
 			const struct txn_leg *leg = txn->part[i].leg[c];
-			struct wire_txn_ask m = {
-				.grid = ring_grid(t->ring),
-				.op = txn->op,
-				.part = (uint16_t)i,
-				.class = (uint8_t)c,
-				.what = WIRE_TXN_WHAT_FORGET,
-				.counter = txn->id.counter,
-				.writer = txn->id.writer,
-				.key = txn->part[i].key,
-			};
 
 			/*
 			 * Who has not confirmed yet has the decision before this; and who
@@ -194,24 +130,12 @@ static void send_forget(struct txn *txn)
 			 */
 			if (leg->rpc.state == RPC_DONE || leg->rpc.state == RPC_ASKED ||
 			    (leg->rpc.state == RPC_WAIT && leg->rpc.owner.addr.port))
-				ring_link_send(t->link, &wire_txn_ask_msg, &m, &leg->rpc.owner,
-					       true);
+				txn_leg_forget(leg);
 		}
 	}
 }
 
-/* Owners of a key that have answered. */
-uint32_t txn_answered(const struct txn *txn, uint32_t part)
-{
-	uint32_t n = 0;
-
-	xassert(part < txn->part_n);
-	for (uint32_t c = 0; c < classes(txn); c++)
-		n += txn->part[part].leg[c]->rpc.state == RPC_DONE;
-	return n;
-}
-
-/* Commit again, under a new identity: not thriftily, or also deleting the chunks that owners have reported. */
+/* Commit again, under a new identity, and also delete the chunks that owners have reported. */
 static void commit_again(struct txn *txn)
 {
 	txn_legs_put(txn);
@@ -269,14 +193,14 @@ static void decide_step(struct txn *txn)
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		/* To abort is to forget: it does not matter who knew what when. */
 		bool any = txn->abort || (txn->batching && txn->settler);
-		uint32_t done = any ? txn_answered(txn, i) : tally_of(txn, i).done;
+		uint32_t done = any ? txn_answered(txn, i) : txn_tally(txn, i).done;
 
 		/* A majority had the vote or the value. If one has neither, the key was collected. */
 		if (txn->settler && !txn->abort &&
-		    txn_agreed_count(txn, i, WIRE_TXN_STATE_BEHIND) >= majority(txn))
+		    txn_agreed_count(txn, i, WIRE_TXN_STATE_BEHIND) >= txn->majority)
 			done = txn_answered(txn, i);
-		all &= done == classes(txn);
-		enough &= done >= majority(txn);
+		all &= done == txn->classes;
+		enough &= done >= txn->majority;
 	}
 	if (!enough)
 		txn->grace_ns = 0;
@@ -297,7 +221,7 @@ static void decide_step(struct txn *txn)
 }
 
 /* Begin the phase of the decision; @txn->status is then the result for the client. */
-void txn_decision_set(struct txn *txn, bool abort)
+static void txn_decision_set(struct txn *txn, bool abort)
 {
 	struct txns *t = txn->txns;
 	uint64_t now = env_now(t->env);
@@ -316,11 +240,11 @@ void txn_decision_set(struct txn *txn, bool abort)
 /* The decision: tell the client, then the owners, until enough of them have it. */
 void txn_decide(struct txn *txn, bool abort)
 {
-	bool repeats = abort && (thrifty_repeats(txn) || txn->regrow);
+	bool repeats = abort && txn->regrow;
 
 	txn_decision_set(txn, abort);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
-		for (uint32_t c = 0; c < classes(txn); c++) {
+		for (uint32_t c = 0; c < txn->classes; c++) {
 			struct txn_leg *leg = txn->part[i].leg[c];
 
 			if (abort && !leg->sent && !txn->settler) {
@@ -328,6 +252,7 @@ void txn_decide(struct txn *txn, bool abort)
 				dht_rpc_stop(&leg->rpc);
 				leg->rpc.state = RPC_DONE;
 				leg->answer = WIRE_TXN_STATE_DONE;
+				txn->part[i].epochs_differ = true;
 				continue;
 			}
 			txn_leg_ask(leg, WIRE_TXN_WHAT_DECIDE);
@@ -360,21 +285,21 @@ static bool prepare_short(struct txn *txn, uint32_t *bad)
 	uint32_t least = UINT32_MAX;
 
 	for (uint32_t i = 0; i < txn->part_n; i++) {
-		struct tally n = tally_of(txn, i);
+		struct txn_tally n = txn_tally(txn, i);
 
 		if (n.prepared < least) {
 			least = n.prepared;
 			*bad = i;
 		}
-		enough &= n.prepared >= majority(txn);
-		split |= n.prepared < majority(txn) && n.against;
-		last &= n.prepared + n.against == classes(txn);
-		if (n.against > classes(txn) - majority(txn)) {
+		enough &= n.prepared >= txn->majority;
+		split |= n.prepared < txn->majority && n.against;
+		last &= n.prepared + n.against == txn->classes;
+		if (n.against >= quorum_veto(txn->classes)) {
 			*bad = i;
 			return true;
 		}
 	}
-	xassert(least <= classes(txn));
+	xassert(least <= txn->classes);
 	/*
 	 * Two transactions that each hold a key at one owner may both need the word of a third one that
 	 * is gone: it is not waited for much longer than the others were.
@@ -391,15 +316,6 @@ static bool prepare_short(struct txn *txn, uint32_t *bad)
 	return last || late || (enough ? txn_grace_over(txn) : now >= txn->grace_ns);
 }
 
-/* All owners of its only key have been sent the final decision. */
-void txn_final_sent(struct txn *txn)
-{
-	if (txn->large)
-		txn_large_release(txn, 0);
-	else
-		txn_end(txn, 0);
-}
-
 /*
  * All owners of all keys are prepared. When there is but one key, they need no more than the decision:
  * nobody else has to learn of it, so nothing must be remembered until others have it.
@@ -409,16 +325,18 @@ static void prepared_all(struct txn *txn)
 	bool final = txn->part_n == 1;
 
 	xassert(txn->phase == TXN_PREPARE && !txn->abort);
-	for (uint32_t c = 0; c < classes(txn) && final; c++) {
+	for (uint32_t c = 0; c < txn->classes && final; c++) {
 		const struct txn_leg *leg = txn->part->leg[c];
 
 		final = leg->rpc.state == RPC_DONE && leg->takes_final &&
 			leg->vote_epoch == leg->rpc.epoch;
 	}
-	for (uint32_t c = 0; c < classes(txn) && final; c++)
+	for (uint32_t c = 0; c < txn->classes && final; c++)
 		final = !txn_leg_final(txn->part->leg[c]);
-	if (final)
-		txn_final_sent(txn);
+	if (final && txn->large)
+		txn_large_release(txn, 0);
+	else if (final)
+		txn_end(txn, 0);
 	else
 		txn_decide(txn, false);
 }
@@ -439,25 +357,25 @@ static void lock_step(struct txn *txn)
 static void prepare_step(struct txn *txn)
 {
 	bool all = true, overtaken = false, aborted = false;
-	uint32_t needed = ring_bits(thrifty_voters(txn->scope)) ?: classes(txn), bad = 0;
+	uint32_t bad = 0;
 
 	xassert(txn->phase == TXN_PREPARE);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
-		struct tally n = tally_of(txn, i);
+		struct txn_tally n = txn_tally(txn, i);
 
 		if (n.committed) {
 			txn_decide(txn, false);
 			return;
 		}
 		/* They are prepared for something else already, for ever: no round is needed. */
-		if (n.refused >= majority(txn)) {
+		if (n.refused >= txn->majority) {
 			txn_decide(txn, true);
 			return;
 		}
 		overtaken |= n.overtaken;
 		aborted |= n.aborted;
-		all &= n.prepared == needed ||
-		       (MUTANT(txn_decides_on_majority) && n.prepared >= majority(txn)) ||
+		all &= n.prepared == txn->classes ||
+		       (MUTANT(txn_decides_on_majority) && n.prepared >= txn->majority) ||
 		       (MUTANT(txn_first_key_decides) && i);
 	}
 	if (aborted)
@@ -477,7 +395,7 @@ static bool check_starves(const struct txn *txn, uint32_t part)
 {
 	bool starves = false;
 
-	for (uint32_t c = 0; c < classes(txn); c++)
+	for (uint32_t c = 0; c < txn->classes; c++)
 		starves |= txn->part[part].leg[c]->locked >= TXN_LOCKED_MAX;
 	return starves && txn->reads_only;
 }
@@ -488,14 +406,14 @@ static void check_step(struct txn *txn)
 
 	xassert(txn->phase == TXN_CHECK);
 	for (uint32_t i = 0; i < txn->part_n && !MUTANT(txn_reads_unchecked); i++) {
-		struct tally n = tally_of(txn, i);
+		struct txn_tally n = txn_tally(txn, i);
 
-		if (n.refused || n.against > classes(txn) - majority(txn) ||
-		    (n.prepared < majority(txn) && check_starves(txn, i))) {
+		if (n.refused || n.against >= quorum_veto(txn->classes) ||
+		    (n.prepared < txn->majority && check_starves(txn, i))) {
 			txn_end(txn, -ECANCELED);
 			return;
 		}
-		all &= n.prepared >= majority(txn);
+		all &= n.prepared >= txn->majority;
 	}
 	if (all && txn->recheck) {
 		txn->recheck = all = false;
@@ -519,21 +437,18 @@ static size_t scopes_len(const struct txn *txn)
  * Each vote of a small transaction lists all keys, which soon costs more than an anchor's round trips.
  * One that deletes long values is also better sent in batches.
  */
-static bool anchor_pays(struct txn *txn)
+static bool prefers_anchor(struct txn *txn)
 {
-	struct txns *t = txn->txns;
-	bool busy = txn->key_n > EAGER_KEYS && t->cfg.txns_max - t->spare_n >= BUSY_TXNS;
-
 	return !txn->piece_n &&
-	       (scopes_len(txn) > (busy ? SCOPES_BUSY_MAX : SCOPES_MAX) ||
+	       ((txn->key_n > EAGER_KEYS && scopes_len(txn) > SCOPES_MAX) ||
 		txn->write_bytes > TXN_SMALL_BYTES) &&
-	       txn_large_known(t);
+	       txn_large_known(txn->txns);
 }
 
 /* Bytes of the key lists in the votes of one class, if it began to commit its writes now. */
 size_t txn_scopes_bytes(struct txn *txn)
 {
-	return txn_is_small(txn) && !anchor_pays(txn) ? scopes_len(txn) : 0;
+	return txn_is_small(txn) && !prefers_anchor(txn) ? scopes_len(txn) : 0;
 }
 
 /* Return: 0, -E2BIG or -ENOBUFS. */
@@ -553,7 +468,7 @@ static void begin_votes(struct txn *txn)
 	bool writes = txn_writes(txn), small = txn_is_small(txn);
 	int err = 0;
 
-	if (writes && small && anchor_pays(txn))
+	if (writes && small && prefers_anchor(txn))
 		small = false;
 	if (writes && (txn->chunked || !small))
 		err = txn_large_status(txn->txns);
@@ -576,14 +491,14 @@ static void begin_votes(struct txn *txn)
 static void locate_step(struct txn *txn)
 {
 	uint64_t now = env_now(txn->txns->env);
-	uint32_t least = classes(txn);
+	uint32_t least = txn->classes;
 
 	xassert(txn->phase == TXN_LOCATE);
 	for (uint32_t i = 0; i < txn->part_n; i++)
 		least = txn_answered(txn, i) < least ? txn_answered(txn, i) : least;
-	if (least >= majority(txn) && !txn->grace_ns)
+	if (least >= txn->majority && !txn->grace_ns)
 		txn->grace_ns = now + 2 * (now - txn->phase_ns) + LOCATE_NS;
-	if (least < classes(txn) && (!txn->grace_ns || now < txn->grace_ns)) {
+	if (least < txn->classes && (!txn->grace_ns || now < txn->grace_ns)) {
 		txn_arm(txn);
 		return;
 	}
@@ -677,8 +592,10 @@ void txn_step_on(struct txn *txn)
  */
 void txn_replied(struct txn *txn, bool usual)
 {
+	if (!usual)
+		txn_leave_wave(txn, false);
 	if (usual && !MUTANT(txn_first_key_decides) && !MUTANT(txn_forgets_early) &&
-	    txn->awaited > (int32_t)(txn->part_n * (classes(txn) - majority(txn))))
+	    txn->awaited > (int32_t)(txn->part_n * (txn->classes - txn->majority)))
 		return;
 	if (txn->part_n <= EAGER_KEYS || txn->awaited <= 0) {
 		txn_step_on(txn);
@@ -695,7 +612,7 @@ static void manager_late(struct txn *txn)
 
 	xassert(txn->phase != TXN_OPEN && txn->phase != TXN_DEAD);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
-		for (uint32_t c = 0; c < classes(txn); c++) {
+		for (uint32_t c = 0; c < txn->classes; c++) {
 			const struct txn_leg *leg = txn->part[i].leg[c];
 
 			answered |= leg->rpc.state == RPC_DONE;
@@ -744,7 +661,7 @@ void txn_fire(void *ctx)
 		return;
 	}
 	for (uint32_t i = 0; i < txn->part_n; i++) {
-		for (uint32_t c = 0; c < classes(txn); c++) {
+		for (uint32_t c = 0; c < txn->classes; c++) {
 			struct txn_leg *leg = txn->part[i].leg[c];
 
 			if (leg && dht_rpc_timed(&leg->rpc) && leg->rpc.due_ns <= now)

@@ -15,27 +15,9 @@
  */
 #include <kv/coordinator/txn_priv.h>
 
-#include <kv/coordinator/thrifty/thrifty.h>
-
 /* Shares of the node's transactions that may recover small and anchored ones. */
 #define SMALL_SHARE    2
 #define ANCHORED_SHARE 4
-
-static uint32_t classes(const struct txn *txn)
-{
-	return ring_replicas(txn->txns->ring);
-}
-
-static uint32_t majority(const struct txn *txn)
-{
-	return MUTANT(txn_majority_of_one) ? 1 : classes(txn) / 2 + 1;
-}
-
-/* The fewest owners that leave the others no majority. With an even number that is half of them. */
-static uint32_t veto(const struct txn *txn)
-{
-	return (classes(txn) + 1) / 2;
-}
 
 /* Does somebody know the decision, or a higher ballot? Return: true when that ended the phase. */
 static bool ballot_over(struct txn *txn)
@@ -44,7 +26,7 @@ static bool ballot_over(struct txn *txn)
 
 	xassert(txn->phase == TXN_PROMISE || txn->phase == TXN_ACCEPT);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
-		for (uint32_t c = 0; c < classes(txn); c++) {
+		for (uint32_t c = 0; c < txn->classes; c++) {
 			const struct txn_leg *leg = txn->part[i].leg[c];
 
 			if (leg->rpc.state != RPC_DONE)
@@ -87,11 +69,11 @@ void txn_accept(struct txn *txn, bool abort, uint32_t part)
 
 		/* The first round has chosen what all are prepared for; nobody else saw it. */
 		txn->part[i].chosen = abort ? i != part :
-					      txn->phase == TXN_PREPARE && prepared == classes(txn);
+					      txn->phase == TXN_PREPARE && prepared == txn->classes;
 	}
 	txn_phase_set(txn, TXN_ACCEPT);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
-		for (uint32_t c = 0; c < classes(txn); c++) {
+		for (uint32_t c = 0; c < txn->classes; c++) {
 			struct txn_leg *leg = txn->part[i].leg[c];
 
 			dht_rpc_stop(&leg->rpc);
@@ -104,7 +86,6 @@ void txn_accept(struct txn *txn, bool abort, uint32_t part)
 
 void txn_accept_step(struct txn *txn)
 {
-	uint32_t voters = MUTANT(txn_thrifty_barren) ? 0 : thrifty_voters(txn->scope);
 	bool all = true;
 
 	xassert(txn->phase == TXN_ACCEPT);
@@ -114,17 +95,15 @@ void txn_accept_step(struct txn *txn)
 		uint32_t done = txn_agreed_count(txn, i, WIRE_TXN_STATE_DONE);
 
 		/* They can no longer be brought to commit: let them accept to abort. */
-		if (txn_agreed_count(txn, i, WIRE_TXN_STATE_REFUSED) >= veto(txn)) {
+		if (txn_agreed_count(txn, i, WIRE_TXN_STATE_REFUSED) >= quorum_veto(txn->classes)) {
 			txn->part[i].refused = true;
 			txn_promise(txn, txn->round + 1);
 			return;
 		}
-		all &= txn->part[i].chosen || done >= majority(txn);
+		all &= txn->part[i].chosen || done >= txn->majority;
 	}
 	if (all || MUTANT(txn_accept_not_awaited)) {
-		/* While a voter does not know, the others' markers keep recovery from committing. */
-		txn->barren = txn->abort && txn->round == 1 &&
-			      (txn_agreed(txn, 0, WIRE_TXN_STATE_DONE) & voters) == voters;
+		txn->barren = txn->abort && txn->round == 1;
 		txn_decide(txn, txn->abort);
 	} else {
 		txn_arm(txn);
@@ -139,7 +118,7 @@ void txn_promise(struct txn *txn, uint64_t round)
 	txn->proposer = env_random(txn->txns->env) | 1;
 	txn_phase_set(txn, TXN_PROMISE);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
-		for (uint32_t c = 0; c < classes(txn); c++)
+		for (uint32_t c = 0; c < txn->classes; c++)
 			txn_leg_ask(txn->part[i].leg[c], WIRE_TXN_WHAT_PROMISE);
 	}
 	txn_arm(txn);
@@ -153,7 +132,7 @@ static int promise_value(struct txn *txn, uint32_t part)
 	bool abort = false;
 
 	xassert(part < txn->part_n);
-	for (uint32_t c = 0; c < classes(txn); c++) {
+	for (uint32_t c = 0; c < txn->classes; c++) {
 		const struct txn_leg *leg = txn->part[part].leg[c];
 		struct dht_version accepted = { leg->accepted_round, leg->accepted_proposer };
 
@@ -162,17 +141,17 @@ static int promise_value(struct txn *txn, uint32_t part)
 		/* To be a majority they must agree; what was accepted counts from whomever. */
 		shut += set >> c & 1 && leg->shut;
 		prepared += set >> c & 1 && leg->answer == WIRE_TXN_STATE_PREPARED;
-		if (txn_version_cmp(&accepted, &best) > 0) {
+		if (dht_version_cmp(&accepted, &best) > 0) {
 			best = accepted;
 			abort = leg->abort;
 		}
 	}
-	if (ring_bits(set) < majority(txn))
+	if (ring_bits(set) < txn->majority)
 		return -1;
 	/* Every majority includes one of these, and none of them has accepted to commit. */
-	if (shut >= veto(txn))
+	if (shut >= quorum_veto(txn->classes))
 		return 0;
-	if (txn->part[part].refused && ring_bits(set) < classes(txn))
+	if (txn->part[part].refused && ring_bits(set) < txn->classes)
 		return -1;
 	if (thrifty_voters(txn->scope))
 		return thrifty_value(txn, set, best.counter ? !abort : -1);
@@ -182,7 +161,7 @@ static int promise_value(struct txn *txn, uint32_t part)
 		return 0;
 	if (MUTANT(txn_takeover_commits))
 		return prepared != 0;
-	return prepared >= majority(txn);
+	return prepared >= txn->majority;
 }
 
 /*
@@ -194,7 +173,7 @@ static bool promise_full(const struct txn *txn)
 	xassert(txn->part_n);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		if (txn_agreed(txn, i, WIRE_TXN_STATE_REFUSED) &&
-		    txn_agreed_count(txn, i, TXN_UNVOTED) >= veto(txn))
+		    txn_agreed_count(txn, i, TXN_UNVOTED) >= quorum_veto(txn->classes))
 			return true;
 	}
 	return false;
@@ -257,18 +236,22 @@ static int settle_parts(struct txn *txn, struct bytes key, const struct wire_dht
 }
 
 /* Recovery of many transactions at once would take the clients' slots, and overload the owners. */
-bool txn_recovery_fits(struct txns *t, bool anchored)
+static bool recovery_fits(void *ctx, enum replica_backlog kind)
 {
+	struct txns *t = ctx;
+	bool anchored = kind == REPLICA_ANCHORED;
 	bool fits = t->settlers[anchored] * (anchored ? ANCHORED_SHARE : SMALL_SHARE) <
 		    t->cfg.txns_max;
 
+	if (kind == REPLICA_AWAITED)
+		return t->spare_n;
 	t->count.refused += !fits;
 	return fits;
 }
 
 /* A slot to recover a transaction in. Return: NULL if this node is working on it already, or has none. */
-struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64_t age,
-			    bool anchored)
+static struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64_t age,
+				   bool anchored)
 {
 	struct txn *txn = txn_find(t, id) ? NULL : txn_get(t, true);
 
@@ -283,14 +266,14 @@ struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64
 }
 
 /* Settle the transaction that a vote of this node belongs to, if nobody else does. */
-void txn_settle(struct txns *t, struct bytes key, const struct wire_dht_vote *v, bool forget)
+static void recover_small(void *ctx, struct bytes key, const struct wire_dht_vote *v)
 {
 	struct txn *txn =
-		txn_settler_get(t, &(struct dht_version){ v->counter, v->writer }, v->age, false);
+		txn_settler_get(ctx, &(struct dht_version){ v->counter, v->writer }, v->age, false);
 
 	if (!txn)
 		return;
-	txn->forget = forget;
+	txn->forget = v->state == WIRE_DHT_VOTE_STATE_COMMITTED;
 	if (settle_parts(txn, key, v)) {
 		txn_put(txn);
 		return;
@@ -303,4 +286,30 @@ void txn_settle(struct txns *t, struct bytes key, const struct wire_dht_vote *v,
 		txn_decide(txn, true);
 	else
 		txn_promise(txn, v->round + 1);
+}
+
+static void recover_anchored(void *ctx, const struct dht_version *id, uint64_t age)
+{
+	struct txn *txn = txn_settler_get(ctx, id, age, true);
+
+	if (txn)
+		txn_large_settle(txn);
+}
+
+struct replica_recovery txn_recovery_of(struct txns *t)
+{
+	return (struct replica_recovery){ .ctx = t,
+					  .fits = recovery_fits,
+					  .small = recover_small,
+					  .anchored = recover_anchored };
+}
+
+void txn_probe_recv(struct txns *t, const struct env_peer *from, const struct wire_txn_probe *q)
+{
+	const struct txn *txn = txn_find(t, &(struct dht_version){ q->counter, q->writer });
+	struct wire_txn_probe_answer a = { .counter = q->counter,
+					   .writer = q->writer,
+					   .active = txn && !txn->settler };
+
+	ring_link_send(t->link, &wire_txn_probe_answer_msg, &a, from, true);
 }

@@ -4,7 +4,7 @@
 
 #include <common/base/be.h>
 
-/* A reply is awaited for DHT_HEDGE_NS and two round trips, but at most this long. */
+/* A reply is awaited for RPC_NEAR_NS and two round trips, but at most this long. */
 #define WAIT_MAX_NS (200 * ENV_MS)
 /* Then for this long again: this process may have been the one that was delayed. */
 #define POLL_NS	    ENV_MS
@@ -40,7 +40,7 @@ static void call_expired(void *ctx)
 void hot_call_start(struct hot *hot, struct hot_call *call, struct hot_peer *peer, uint16_t kind,
 		    struct bytes body, uint32_t result_max)
 {
-	uint64_t wait_ns = DHT_HEDGE_NS + 2 * peer->rtt_ns;
+	uint64_t wait_ns = RPC_NEAR_NS + 2 * peer->rtt_ns;
 	const struct hot_request q = { (uint16_t)(peer - hot->peer), kind, ++peer->counter, body,
 				       result_max };
 	uint8_t out[HOT_DGRAM_MAX];

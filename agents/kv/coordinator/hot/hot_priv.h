@@ -135,8 +135,8 @@ struct hot_probe {
 	uint32_t needed;
 	uint32_t n;
 	struct hot_copy first;
-	struct ring_said said[DHT_QUORUM_MAX];
-	struct hot_call call[DHT_QUORUM_MAX];
+	struct ring_said said[QUORUM_MAX];
+	struct hot_call call[QUORUM_MAX];
 };
 
 /* A session that a replica has granted. */

@@ -32,7 +32,8 @@ static bool arc_decode(struct bytes in, struct env_peer *owner, struct wire_ring
 /* Requests that still search the ring for an owner that is now cached go ahead. */
 static void legs_resume(struct dht *dht, uint8_t class)
 {
-	for (struct dht_task *task = dht->task; task < dht->task + dht->task_n; task++) {
+	for (struct dht_task *task = dht->reads->task; task < dht->reads->task + dht->reads->task_n;
+	     task++) {
 		if (!task->used || task->phase == PHASE_OWNER || class >= task->replicas ||
 		    task->leg[class].rpc.state != RPC_ROUTING || task->leg[class].rpc.tries ||
 		    !dht_cache_find(dht, class, task->key))

@@ -39,7 +39,7 @@ static struct dht_task *probe_end(struct hot_probe *p)
 {
 	struct dht_task *task = p->task;
 
-	for (uint32_t i = 0; i < DHT_QUORUM_MAX; i++)
+	for (uint32_t i = 0; i < QUORUM_MAX; i++)
 		hot_call_stop(&p->call[i]);
 	p->task = NULL;
 	return task->used && task->id == p->id ? task : NULL;
@@ -60,7 +60,7 @@ static void probe_missed(struct hot_probe *p, const struct hot_call *missed)
 {
 	const struct wire_hot_admit m = { .key = p->task->op->key };
 
-	for (const struct hot_call *c = p->call; c < p->call + DHT_QUORUM_MAX; c++) {
+	for (const struct hot_call *c = p->call; c < p->call + QUORUM_MAX; c++) {
 		if (c == missed || c->hot)
 			ring_link_send(p->hot->dht->link, &wire_hot_admit_msg, &m, &c->peer->peer,
 				       true);
@@ -175,7 +175,7 @@ static bool probe_start(struct hot_probe *p, struct dht_task *task, uint32_t has
 {
 	const struct ring_arc *arc = ring_arc(task->dht->ring);
 	uint32_t own = arc && ring_arc_has(arc, task->op->key);
-	struct hot_peer *peers[DHT_QUORUM_MAX] = { NULL };
+	struct hot_peer *peers[QUORUM_MAX] = { NULL };
 	struct hot_copy c;
 
 	p->needed = dht_task_quorum(task);
@@ -192,15 +192,10 @@ static bool probe_start(struct hot_probe *p, struct dht_task *task, uint32_t has
 		probe_add(p, &c);
 		ring_requested(task->dht->ring, task->op->key);
 	}
-	for (uint32_t i = own; i < DHT_QUORUM_MAX && peers[i]; i++)
+	for (uint32_t i = own; i < QUORUM_MAX && peers[i]; i++)
 		probe_send(p, &p->call[i], peers[i]);
 	dht_task_arm(task);
 	return true;
-}
-
-bool hot_takes_precedence(struct dht *dht)
-{
-	return dht->hot && dht->hot->host.eager && env_random(dht->env) & 1;
 }
 
 bool hot_read_begin(struct dht_task *task)
@@ -211,9 +206,9 @@ bool hot_read_begin(struct dht_task *task)
 	uint32_t hash;
 
 	/* A read that precedes a write must enter the wait queues; snapshots are not cached. */
-	if (!hot || op->age || op->at)
+	if (!hot || op->age || op->at || task->set->value_max < DHT_INLINE_MAX)
 		return false;
-	if (task->dht->tasks_used > HOT_TASKS_MAX && !hot->host.eager)
+	if (task->dht->reads->tasks_used > HOT_TASKS_MAX && !hot->host.eager)
 		hot->busy_reads = HOT_BUSY_READS;
 	if (hot->busy_reads) {
 		hot->busy_reads--;

@@ -3,46 +3,23 @@
 #ifndef _XOS_KV_COORDINATOR_READ_DHT_PRIV_H
 #define _XOS_KV_COORDINATOR_READ_DHT_PRIV_H
 
-#include <errno.h>
-
-#include <common/base/assert.h>
-#include <common/base/mutant.h>
-#include <kv/api/chunk.h>
-#include <kv/api/dht.h>
 #include <kv/rpc/rpc.h>
-#include <kv/base/votes.h>
-#include <overlay/ring/call.h>
-#include <overlay/ring/link.h>
-#include <overlay/ring/route.h>
-#include <common/wire/generated/dht.h>
 
-/* A majority of the replica classes, at most. */
-#define DHT_QUORUM_MAX (RING_CLASSES_MAX / 2 + 1)
-/* Classes of keys whose unsynced writes are counted together. */
-#define DHT_BUCKETS    256
-/* Pause before a replica that could not answer is asked again. */
-#define DHT_AGAIN_NS   (60 * ENV_MS)
 /* First pause before a replica in doubt is asked again; it doubles five times. */
-#define DHT_DOUBT_NS   (2 * ENV_MS)
-/* Keys and records of a scan's answer, in bytes: any single item fits. */
-#define DHT_PAGE_ROOM  (DHT_INLINE_MAX + RING_KEY_MAX + 4096)
-/* Before the bytes of an entry: key length, value length, flags, version. */
-#define DHT_ENTRY_HEAD (2 + 4 + 1 + 16)
+#define DHT_DOUBT_NS  (2 * ENV_MS)
+/* Numbers of questions: the slot in the low bits finds the task. */
+#define DHT_SLOT_BITS 16
 /* Time of a lookup. */
-#define DHT_LOOKUP_NS  (2 * ENV_SEC)
+#define DHT_LOOKUP_NS (2 * ENV_SEC)
 
-/* From this many operations in flight, a read asks only a majority at first. */
-#define DHT_BUSY_TASKS 8
-/* It asks the other replicas after this time, and all reads then do so at once for a while. */
-#define DHT_HEDGE_NS   (5 * ENV_MS)
-#define DHT_WIDE_NS    (250 * ENV_MS)
-
+/* Slots for reads of short values, as a multiple of struct dht_config.ops_max. */
+#define DHT_SHORT_PER_OP 8
 /* Chunks of large values that a node reads at once. */
-#define DHT_CHUNK_READS 32
+#define DHT_CHUNK_READS	 32
 /* Reads of the node itself that start although clients use all their slots. */
-#define DHT_OWN_READS	4
-/* A value up to this length comes from every replica; that is cheaper than a second request. */
-#define DHT_EAGER_MAX	1024
+#define DHT_OWN_READS	 4
+/* A value up to this length is short: to get it twice is cheaper than a second request. */
+#define DHT_EAGER_MAX	 1024
 
 /**
  * enum dht_slots - which slots a task may take; nested reads have their own, so that they cannot deadlock
@@ -51,6 +28,7 @@
  * @DHT_SLOTS_RANGES: single-key reads within a range read
  * @DHT_SLOTS_CHUNKS: reads of chunks
  * @DHT_SLOTS_OWN: reads with struct dht_op.own, when the clients' slots are in use
+ * @DHT_SLOTS_SHORT: further single-key reads; their buffers take only DHT_EAGER_MAX bytes
  */
 enum dht_slots {
 	DHT_SLOTS_CLIENTS,
@@ -58,14 +36,29 @@ enum dht_slots {
 	DHT_SLOTS_RANGES,
 	DHT_SLOTS_CHUNKS,
 	DHT_SLOTS_OWN,
+	DHT_SLOTS_SHORT,
 	DHT_SLOT_KINDS
 };
 
-/* The @n tasks from @first on, of which @used are in use, and the operations that wait for one. */
+/**
+ * struct dht_slot_set - slots of one kind
+ * @task: the first one
+ * @n: their number
+ * @used: those in use
+ * @made: those that have ever been; the memory of the others is untouched
+ * @free: list of the free ones among them
+ * @value_max: bytes of each slot's buffer
+ * @mem: the buffers
+ * @queue: the operations that wait for one
+ */
 struct dht_slot_set {
-	uint32_t first;
+	struct dht_task *task;
 	uint32_t n;
 	uint32_t used;
+	uint32_t made;
+	struct dht_task *free;
+	uint32_t value_max;
+	uint8_t *mem;
 	struct waitq queue;
 };
 
@@ -77,6 +70,7 @@ struct dht_slot_set {
  * @unsynced: it said that this is not durable yet
  * @given_up: it has said so, see dht_given_up()
  * @fetch: this replica is asked for the value, whatever its length
+ * @version_only: without @fetch: it is not asked for a short value either
  * @spare: RPC_WAIT: it is asked only if the others are late
  * @doubts: how often it was in doubt
  */
@@ -87,6 +81,7 @@ struct dht_leg {
 	bool unsynced;
 	bool given_up;
 	bool fetch;
+	bool version_only;
 	bool spare;
 	uint32_t doubts;
 };
@@ -144,7 +139,7 @@ struct dht_range {
 	size_t scanned;
 	size_t out_len;
 	uint8_t out[DHT_PAGE_ROOM];
-	struct dht_page_leg page[DHT_QUORUM_MAX];
+	struct dht_page_leg page[QUORUM_MAX];
 };
 
 /**
@@ -182,12 +177,11 @@ struct dht_entry {
  * @restart: a replica has refused the write-back, so @best may have been deleted
  * @unkept: replicas that have not kept the snapshot which is read
  * @replicas: legs
- * @leg: legs
  * @best: greatest version read
  * @tombstone: ... is a tombstone
  * @value: value of @best, or the value to write
  * @bare: no replica has sent the value of @best yet
- * @mem: DHT_INLINE_MAX bytes of the slot
+ * @mem: buffer of the slot
  * @gather: the chunks of a large value are being read
  * @large: buffer for that value, from the heap
  * @missed: version of the last head whose chunks did not match it
@@ -195,6 +189,11 @@ struct dht_entry {
  * @extended: chunks for which the deadline has been extended
  * @range: for a range
  * @step: called after each answer
+ * @next_free: in the list of its set
+ * @armed_ns: when @timer fires, if it is armed
+ * @in_wave: its requests wait for the next wave (rpc_wave_join())
+ * @turn_us: see dht-read
+ * @leg: legs; only @replicas of them are initialised
  */
 struct dht_task {
 	struct dht *dht;
@@ -217,7 +216,6 @@ struct dht_task {
 	bool restart;
 	uint32_t unkept;
 	uint32_t replicas;
-	struct dht_leg leg[RING_CLASSES_MAX];
 	struct dht_version best;
 	bool tombstone;
 	struct bytes value;
@@ -230,85 +228,34 @@ struct dht_task {
 	uint32_t extended;
 	struct dht_range *range;
 	void (*step)(struct dht_task *task);
+	struct dht_task *next_free;
+	uint64_t armed_ns;
+	bool in_wave;
+	uint32_t turn_us;
+	struct dht_leg leg[RING_CLASSES_MAX];
 };
 
 /**
- * struct dht_write - a write that waits for the store
- * @ticket: of the store
- * @dht: dht
- * @to: who asked
- * @answer: what it gets to hear
- * @bucket: where it counts as unsynced
- * @epochs: memory of the answer
+ * struct dht_reads - the reads that a node coordinates
+ * @slots: the sets that @task is divided into
+ * @task_n: slots in all sets
+ * @task: slots
+ * @tasks_used: those in use
+ * @long_until_ns: DHT_SLOTS_SHORT is avoided until then, because a value was too long for it
+ * @rpcs: the sender of their requests
+ * @gen: counts their phases
+ * @ranges: struct dht_range
+ * @latency: of reads of single keys
  */
-struct dht_write {
-	struct store_ticket ticket;
-	struct dht *dht;
-	struct env_peer to;
-	struct wire_dht_write_answer answer;
-	uint32_t bucket;
-	uint8_t epochs[RING_EPOCHS_LEN];
-};
-
-/* A part of the key space between cached arcs: the searches in it that have not succeeded, until a time. */
-struct dht_gap {
-	uint32_t searches;
-	uint64_t until_ns;
-};
-
-/**
- * struct dht_cached - the arc of another node as it said itself
- * @owner: who
- * @arc: what it owned then
- * @used: number of the last use, 0: free
- * @gap: the keys that follow the arc
- */
-struct dht_cached {
-	struct env_peer owner;
-	struct ring_arc arc;
-	uint64_t used;
-	struct dht_gap gap;
-};
-
-struct dht {
-	struct env *env;
-	struct store *store;
-	struct ring *ring;
-	struct ring_link *link;
-	struct dht_config cfg;
+struct dht_reads {
 	struct dht_slot_set slots[DHT_SLOT_KINDS];
 	uint32_t task_n;
 	struct dht_task *task;
 	uint32_t tasks_used;
+	uint64_t long_until_ns;
 	struct dht_rpc_user rpcs;
-	uint64_t wide_until_ns;
 	uint64_t gen;
-	struct heap heap;
 	struct pool ranges;
-	struct pool writes;
-	uint32_t bucket[DHT_BUCKETS];
-	uint32_t unsynced;
-	struct dht_cached *cached;
-	uint64_t cache_use;
-	struct dht_gap first_gap[RING_CLASSES_MAX];
-	/* A search for the cache alone, and its key. */
-	struct ring_route seek;
-	struct ring_key seek_key;
-	uint8_t *record;
-	uint8_t *stored;
-	void (*doubt)(void *ctx, struct bytes key);
-	void *doubt_ctx;
-	struct dht_repair *repair;
-	struct dht_pins *pins;
-	struct dht_line *line;
-	struct dht_hints *hints;
-	/* The guards of this node's transactions, and those that it keeps as an owner. */
-	struct pool own_guards;
-	struct cds_list_head guards;
-	uint32_t guard_n;
-	struct dht_groups *groups;
-	struct hot *hot;
-	struct dht_counters count;
 	struct histogram latency;
 };
 
@@ -328,15 +275,17 @@ static inline bool dht_task_past(const struct dht_task *task, uint64_t counter)
 /* start.c */
 /* Begin a read that is part of another one. Return: as node_op(), or -ENOBUFS without a free slot. */
 int dht_op_begin(struct dht *dht, struct dht_op *op, enum dht_slots slots);
-/* Begin a valid read outside of a group, now or when it gets a slot. Its time runs from @since_ns. */
-void dht_op_submit(struct dht *dht, struct dht_op *op, uint64_t since_ns);
+/* The value does not fit into the buffer of @task: free it, and start again in a slot for any value. */
+void dht_op_enlarge(struct dht_task *task);
 
 /* gather.c */
 void dht_gather_begin(struct dht_task *task, uint32_t len);
 void dht_gather_stop(struct dht_task *task);
 
 /* task.c */
-void dht_slots_init(struct dht *dht);
+size_t dht_slots_size(const struct dht_config *cfg);
+void dht_slots_init(struct dht *dht, struct arena *arena);
+void dht_task_leave_wave(struct dht_task *task);
 /* Return: NULL if there is no free slot, or others wait for one. */
 struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots);
 void dht_task_put(struct dht_task *task);
@@ -354,16 +303,15 @@ void dht_leg_init(struct dht_task *task, uint32_t n);
 void dht_leg_start(struct dht_leg *leg);
 void dht_leg_ask(struct dht_leg *leg);
 void dht_leg_due(struct dht_leg *leg);
+void dht_leg_read_answer(struct dht *dht, const struct env_peer *from,
+			 const struct wire_dht_read_answer *a);
 bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 
-/* cache.c */
-const struct dht_cached *dht_cache_find(struct dht *dht, uint8_t class, struct bytes key);
-bool dht_arc_meets(const struct ring_arc *arc, struct bytes first, struct bytes last);
-const struct dht_cached *dht_cache_next(const struct dht *dht, const struct dht_cached *c,
-					struct bytes first, struct bytes last);
-void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc);
-bool dht_cache_may_search(struct dht *dht, uint8_t class, struct bytes key);
-void dht_cache_drop(struct dht *dht, const struct xos_id *owner);
+/* choose.c */
+/* Send the requests of a read to the nearest majority, or to @all replicas. */
+void dht_read_ask(struct dht_task *task, bool all);
+/* The first choice does not suffice: ask the other replicas too. */
+void dht_read_widen(struct dht_task *task);
 
 /* quorum.c */
 void dht_read_begin(struct dht_task *task);
@@ -380,19 +328,5 @@ void dht_copies_begin(struct dht_task *task);
 void dht_copies_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a);
 void dht_owners_begin(struct dht_task *task);
 void dht_owners_late(struct dht_task *task);
-
-/* A record that is durable and not in doubt, and the epochs of its key. @item is zero without one. */
-struct dht_settled {
-	struct wire_dht_stored item;
-	struct ring_epochs epochs;
-};
-
-/* replica.c */
-bool dht_replica_settled(struct dht *dht, uint8_t class, struct bytes key, uint8_t *mem,
-			 struct dht_settled *out);
-struct wire_dht_record dht_stored_item(const struct wire_dht_stored *s);
-bool dht_replica_cacheable(struct dht *dht, struct bytes key, struct wire_dht_stored *s);
-void dht_replica_read(struct dht *dht, const struct env_peer *from, const struct wire_dht_read *q);
-bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 
 #endif

@@ -58,15 +58,6 @@ static void list_send(struct dht_guard_list *list, struct wire_dht_guard m)
 	list->len = 0;
 }
 
-void guard_span_add(struct guard_span *s, struct bytes start, struct bytes end)
-{
-	if (!s->set || bytes_cmp(start, ring_key_bytes(&s->start)) < 0)
-		ring_key_set(&s->start, start);
-	if (!s->set || !end.len || (s->end.len && bytes_cmp(end, ring_key_bytes(&s->end)) > 0))
-		ring_key_set(&s->end, end);
-	s->set = true;
-}
-
 void dht_guard_key(struct dht_guard_list *list, struct bytes key)
 {
 	if (!list->owner) {

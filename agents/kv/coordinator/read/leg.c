@@ -3,28 +3,28 @@
 #include <kv/coordinator/read/dht_priv.h>
 
 #include <kv/api/guard.h>
+#include <kv/api/hot.h>
 
 static int leg_send_read(struct dht_leg *leg)
 {
 	struct dht_task *task = leg->task;
 	struct wire_dht_read m = {
-		.grid = ring_grid(task->dht->ring),
 		.op = task->id,
 		.class = leg->rpc.class,
 		.epoch = leg->rpc.epoch,
 		.key = task->key,
 		.at = dht_task_at(task),
-		.has_at = dht_task_at(task),
 		.waits = task->phase == PHASE_READ && !dht_task_at(task),
-		.chunks = true,
-		.value_max = DHT_EAGER_MAX,
-		.has_value_max = task->phase == PHASE_READ && !leg->fetch,
+		.value_max = leg->version_only ? 0 : DHT_EAGER_MAX,
+		.has_value_max = task->phase == PHASE_READ,
+		.turn_us = task->turn_us,
 	};
 
 	xassert(task->phase == PHASE_READ || task->phase == PHASE_COPY);
 	m.age = m.waits ? task->op->age : 0;
-	m.has_age = m.age != 0;
-	return ring_link_send(task->dht->link, &wire_dht_read_msg, &m, &leg->rpc.owner, true);
+	if (leg->fetch)
+		m.value_max = task->set->value_max;
+	return rpc_read(task->dht->rpc, &leg->rpc.owner, &m, task->in_wave ? RPC_READS : RPC_NOW);
 }
 
 static int leg_send_write(struct dht_leg *leg)
@@ -46,7 +46,7 @@ static int leg_send_write(struct dht_leg *leg)
 	};
 
 	xassert(task->phase == PHASE_WRITE && task->best.counter);
-	return ring_link_send(task->dht->link, &wire_dht_write_msg, &m, &leg->rpc.owner, true);
+	return rpc_send(task->dht->rpc, &leg->rpc.owner, &wire_dht_write_msg, &m);
 }
 
 static int leg_send_scan(struct dht_leg *leg)
@@ -70,7 +70,7 @@ static int leg_send_scan(struct dht_leg *leg)
 	};
 
 	xassert(task->phase == PHASE_SCAN);
-	return ring_link_send(task->dht->link, &wire_dht_scan_msg, &m, &leg->rpc.owner, true);
+	return rpc_send(task->dht->rpc, &leg->rpc.owner, &wire_dht_scan_msg, &m);
 }
 
 /* Ask the owner that is known. */
@@ -127,20 +127,23 @@ static void leg_rearm(struct dht_rpc *rpc)
 
 void dht_legs_setup(struct dht *dht, struct arena *arena)
 {
-	dht->rpcs = (struct dht_rpc_user){ .dht = dht, .found = leg_found, .rearm = leg_rearm };
-	pool_init(&dht->rpcs.routes, arena, sizeof(struct ring_route),
-		  dht->task_n * RING_CLASSES_MAX);
+	dht->reads->rpcs = (struct dht_rpc_user){
+		.dht = dht, .found = leg_found, .rearm = leg_rearm, .uncached = hot_owner_find
+	};
+	pool_init(&dht->reads->rpcs.routes, arena, sizeof(struct ring_route),
+		  dht->reads->task_n * RING_CLASSES_MAX);
 }
 
 void dht_leg_init(struct dht_task *task, uint32_t n)
 {
 	xassert(n && n <= RING_CLASSES_MAX);
 	task->replicas = n;
+	memset(task->leg, 0, n * sizeof(*task->leg));
 	for (uint32_t i = 0; i < n; i++) {
 		struct dht_leg *leg = &task->leg[i];
 
 		leg->task = task;
-		leg->rpc.user = &task->dht->rpcs;
+		leg->rpc.user = &task->dht->reads->rpcs;
 		leg->rpc.class = (uint8_t)i;
 	}
 }
@@ -151,7 +154,7 @@ void dht_leg_start(struct dht_leg *leg)
 	struct dht_task *task = leg->task;
 
 	xassert(task->used);
-	leg->spare = false;
+	leg->spare = leg->version_only = false;
 	if (task->phase == PHASE_OWNER)
 		dht_rpc_search(&leg->rpc, task->key);
 	else
@@ -161,18 +164,14 @@ void dht_leg_start(struct dht_leg *leg)
 /* The time of an answer, or of a pause, is over. */
 void dht_leg_due(struct dht_leg *leg)
 {
-	struct dht *dht = leg->task->dht;
-
 	xassert(dht_rpc_timed(&leg->rpc));
 	if (leg->task->restart) {
 		dht_read_restart(leg->task);
 		return;
 	}
-	if (leg->spare) {
-		dht->count.retries++;
-		dht->wide_until_ns = env_now(dht->env) + DHT_WIDE_NS;
-	}
-	if (leg->rpc.state == RPC_ASKED)
+	if (leg->spare)
+		dht_read_widen(leg->task);
+	else if (leg->rpc.state == RPC_ASKED)
 		dht_rpc_due(&leg->rpc);
 	else
 		dht_leg_start(leg);
@@ -182,14 +181,14 @@ void dht_leg_due(struct dht_leg *leg)
 static struct dht_leg *leg_find(struct dht *dht, uint64_t id, uint8_t class,
 				const struct env_peer *from)
 {
-	uint32_t slot = (uint32_t)(id & 0xffff);
+	uint32_t slot = (uint32_t)(id & ((1u << DHT_SLOT_BITS) - 1));
 	struct dht_task *task;
 	struct dht_leg *leg;
 
 	xassert(from);
-	if (slot >= dht->task_n)
+	if (slot >= dht->reads->task_n)
 		return NULL;
-	task = &dht->task[slot];
+	task = &dht->reads->task[slot];
 	if (!task->used || task->dead || task->id != id || class >= task->replicas)
 		return NULL;
 	leg = &task->leg[class];
@@ -211,91 +210,95 @@ static void leg_doubt(struct dht_leg *leg, bool guarded)
 		return;
 	}
 	leg->doubts++;
+	dht_read_widen(task);
 	dht_rpc_pause(&leg->rpc, ns);
 	dht_task_arm(leg->task);
 }
 
-/* The replica would not: wait, or look for the right one. Return: true when that is so. */
-static bool leg_refused(struct dht_leg *leg, uint8_t status, const struct wire_ring_peer *hint)
+/* Does the response count? If the replica has refused, the leg pauses or searches for the right one. */
+static bool leg_accepts(struct dht *dht, struct dht_leg *leg, enum dht_phase phase,
+			const struct env_peer *from, uint8_t status,
+			const struct wire_ring_peer *hint)
 {
-	struct dht_task *task = leg->task;
+	struct dht_task *task = leg ? leg->task : NULL;
 
-	xassert(leg->rpc.state == RPC_ASKED);
-	if (status == WIRE_DHT_STATUS_OK)
+	if (!task || task->phase != phase) {
+		dht->count.answers_late++;
+		if (status == WIRE_DHT_STATUS_NOT_OWNER || status == WIRE_DHT_STATUS_STALE)
+			dht_cache_drop(dht, &from->id);
 		return false;
+	}
+	if (status == WIRE_DHT_STATUS_OK)
+		return true;
 	task->incomplete |= status == WIRE_DHT_STATUS_INCOMPLETE;
 	task->restart |= task->phase == PHASE_WRITE && status == WIRE_DHT_STATUS_BUSY &&
 			 !MUTANT(gc_read_keeps_deleted);
+	dht_read_widen(task);
 	dht_rpc_refused(&leg->rpc, status, hint);
 	dht_task_arm(task);
-	return true;
+	return false;
 }
 
-bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h)
+static void leg_done(struct dht_leg *leg, struct bytes epochs)
 {
-	union {
-		struct wire_dht_read_answer read;
-		struct wire_dht_write_answer write;
-		struct wire_dht_scan_answer scan;
-	} m;
-	const struct wire_ring_peer *hint = NULL;
-	struct dht_leg *leg = NULL;
-	struct bytes epochs = { 0 };
-	enum dht_phase phase;
-	uint8_t status = 0;
-	int err;
-
-	xassert(from && h);
-	if (h->type == WIRE_DHT_READ_ANSWER) {
-		phase = PHASE_READ;
-		err = wire_dht_read_answer_body_decode(h, &m.read);
-		if (!err)
-			leg = leg_find(dht, m.read.op, m.read.class, from);
-		status = err ? 0 : m.read.status;
-		hint = !err && m.read.has_hint ? &m.read.hint : NULL;
-		epochs = err ? epochs : m.read.epochs;
-	} else if (h->type == WIRE_DHT_WRITE_ANSWER) {
-		phase = PHASE_WRITE;
-		err = wire_dht_write_answer_body_decode(h, &m.write);
-		if (!err)
-			leg = leg_find(dht, m.write.op, m.write.class, from);
-		status = err ? 0 : m.write.status;
-		hint = !err && m.write.has_hint ? &m.write.hint : NULL;
-		epochs = err ? epochs : m.write.epochs;
-	} else if (h->type == WIRE_DHT_SCAN_ANSWER) {
-		phase = PHASE_SCAN;
-		err = wire_dht_scan_answer_body_decode(h, &m.scan);
-		if (!err)
-			leg = leg_find(dht, m.scan.op, m.scan.class, from);
-		status = err ? 0 : m.scan.status;
-		hint = !err && m.scan.has_hint ? &m.scan.hint : NULL;
-		epochs = err ? epochs : m.scan.epochs;
-	} else {
-		return false;
-	}
-	dht->count.strange += err != 0;
-	if (leg && leg->task->phase == PHASE_COPY && phase == PHASE_READ) {
-		dht_copies_answer(leg, &m.read);
-		return true;
-	}
-	if (!leg || leg->task->phase != phase) {
-		dht->count.answers_late += !err;
-		if (status == WIRE_DHT_STATUS_NOT_OWNER || status == WIRE_DHT_STATUS_STALE)
-			dht_cache_drop(dht, &from->id);
-		return true;
-	}
-	if (leg_refused(leg, status, hint))
-		return true;
-	if (phase == PHASE_READ && m.read.in_doubt && !MUTANT(dht_reads_in_doubt)) {
-		leg_doubt(leg, m.read.guarded);
-		return true;
-	}
 	leg->rpc.state = RPC_DONE;
 	ring_epochs_get(&leg->rpc.epochs, epochs);
-	if (phase == PHASE_READ)
-		dht_read_answer(leg, &m.read);
-	else if (phase == PHASE_SCAN)
-		dht_range_answer(leg, &m.scan);
+}
+
+void dht_leg_read_answer(struct dht *dht, const struct env_peer *from,
+			 const struct wire_dht_read_answer *a)
+{
+	struct dht_leg *leg = leg_find(dht, a->op, a->class, from);
+
+	if (leg && leg->task->phase == PHASE_COPY) {
+		dht_copies_answer(leg, a);
+		return;
+	}
+	if (!leg_accepts(dht, leg, PHASE_READ, from, a->status, a->has_hint ? &a->hint : NULL))
+		return;
+	if (a->in_doubt && !MUTANT(dht_reads_in_doubt)) {
+		leg_doubt(leg, a->guarded);
+		return;
+	}
+	leg_done(leg, a->epochs);
+	dht_read_answer(leg, a);
 	leg->task->step(leg->task);
+}
+
+static void write_answer(struct dht *dht, const struct env_peer *from,
+			 const struct wire_dht_write_answer *a)
+{
+	struct dht_leg *leg = leg_find(dht, a->op, a->class, from);
+
+	if (!leg_accepts(dht, leg, PHASE_WRITE, from, a->status, a->has_hint ? &a->hint : NULL))
+		return;
+	leg_done(leg, a->epochs);
+	leg->task->step(leg->task);
+}
+
+static void scan_answer(struct dht *dht, const struct env_peer *from,
+			const struct wire_dht_scan_answer *a)
+{
+	struct dht_leg *leg = leg_find(dht, a->op, a->class, from);
+
+	if (!leg_accepts(dht, leg, PHASE_SCAN, from, a->status, a->has_hint ? &a->hint : NULL))
+		return;
+	leg_done(leg, a->epochs);
+	dht_range_answer(leg, a);
+	leg->task->step(leg->task);
+}
+
+/* Return: false unless it is a well-formed response to a write-back or a scan. */
+bool dht_leg_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h)
+{
+	struct wire_dht_write_answer write;
+	struct wire_dht_scan_answer scan;
+
+	if (!wire_dht_write_answer_body_decode(h, &write))
+		write_answer(dht, from, &write);
+	else if (!wire_dht_scan_answer_body_decode(h, &scan))
+		scan_answer(dht, from, &scan);
+	else
+		return false;
 	return true;
 }

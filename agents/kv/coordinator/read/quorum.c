@@ -7,6 +7,11 @@
  */
 #include <kv/coordinator/read/dht_priv.h>
 
+static bool is_short(const struct dht_task *task)
+{
+	return task->set->value_max < DHT_INLINE_MAX;
+}
+
 /* The version and the item are known. */
 static void get_end(struct dht_task *task)
 {
@@ -14,10 +19,16 @@ static void get_end(struct dht_task *task)
 	struct dht_op *op = task->op;
 	uint32_t large = found && !dht_key_internal(op->key) ? dht_head_len(task->value) : 0;
 
+	if (large && !op->brief && is_short(task)) {
+		dht_op_enlarge(task);
+		return;
+	}
 	if (large && !op->brief && (!op->wants_whole || op->wants_whole(op, large))) {
+		dht_task_leave_wave(task);
 		dht_gather_begin(task, large);
 		return;
 	}
+	task->dht->count.grouped_reads += task->in_wave && !op->own;
 	op->version = task->best;
 	op->value = found ? task->value : bytes_of(NULL, 0);
 	op->len = large ? large : (uint32_t)op->value.len;
@@ -103,11 +114,16 @@ void dht_read_restart(struct dht_task *task)
 static void value_fetch(struct dht_task *task)
 {
 	task->dht->count.value_refetches++;
+	dht_task_leave_wave(task);
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		struct dht_leg *leg = &task->leg[i];
 
 		if (leg->rpc.state != RPC_DONE || dht_version_cmp(&leg->version, &task->best))
 			continue;
+		if (leg->fetch && is_short(task)) {
+			dht_op_enlarge(task);
+			return;
+		}
 		leg->fetch = true;
 		dht_leg_start(leg);
 		dht_task_arm(task);
@@ -121,7 +137,7 @@ static void value_fetch(struct dht_task *task)
 static void read_step(struct dht_task *task)
 {
 	xassert(task->phase == PHASE_READ);
-	if (task->unkept > task->replicas - dht_task_quorum(task))
+	if (task->unkept && task->unkept >= quorum_veto(task->replicas))
 		dht_task_end(task, -ESTALE);
 	else if (!dht_task_agreed(task))
 		dht_task_arm(task);
@@ -151,60 +167,33 @@ void dht_read_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a)
 	}
 	leg->version.counter = a->record.counter;
 	leg->version.writer = a->record.writer;
-	if (dht_version_cmp(&leg->version, &task->best) < (task->bare ? 0 : 1))
+	if (dht_version_cmp(&leg->version, &task->best) < (task->bare ? 0 : 1) ||
+	    (MUTANT(dht_read_trusts_first) && task->best.counter && !task->bare))
 		return;
-	task->bare = !a->record.tombstone && !a->record.has_value;
+	/* A replica of release 0.1.0 sends a value of any length. */
+	task->bare = (!a->record.tombstone && !a->record.has_value) ||
+		     a->record.value.len > task->set->value_max;
 	task->best = leg->version;
 	task->tombstone = a->record.tombstone;
-	task->value = bytes_of(task->mem, a->record.value.len);
-	if (a->record.value.len)
+	task->value = bytes_of(task->mem, task->bare ? 0 : a->record.value.len);
+	if (task->value.len)
 		memcpy(task->mem, a->record.value.data, a->record.value.len);
-}
-
-/*
- * The classes that a read asks at once: a bit for each, including @first. A busy node saves work by
- * asking only a majority. A read that precedes a write must enter the wait queues of all owners.
- */
-static uint32_t read_classes(const struct dht_task *task, uint32_t first, uint64_t now)
-{
-	const struct dht *dht = task->dht;
-	uint32_t others = task->replicas - 1, classes = 1u << first;
-
-	if (dht->tasks_used < DHT_BUSY_TASKS || now < dht->wide_until_ns || task->op->age ||
-	    task->op->at || task->leg[first].rpc.tries)
-		return UINT32_MAX;
-	/* Reads of the same moment go to the same nodes, and so share packets. */
-	for (uint32_t i = 1; i < dht_task_quorum(task); i++)
-		classes |= 1u << (first + 1 + (now / DHT_HEDGE_NS + i) % others) % task->replicas;
-	return classes;
 }
 
 void dht_read_begin(struct dht_task *task)
 {
-	uint64_t now = env_now(task->dht->env);
-	const struct ring_arc *own;
-	uint32_t first, classes;
+	/* A read that precedes a write enters the wait queues of all owners. A snapshot's renews their pins. */
+	bool all = task->op->age || task->op->at;
 
-	xassert(task->op);
+	for (uint32_t i = 0; i < task->replicas; i++)
+		all |= task->leg[i].rpc.tries || task->leg[i].rpc.state != RPC_IDLE;
 	task->key = task->op->key;
 	task->reread = false;
 	task->unkept = 0;
 	dht_task_phase(task, PHASE_READ, read_step);
-	/* The value comes from this node if it is a replica; otherwise the classes share the load. */
-	own = ring_arc(task->dht->ring);
-	first = own && ring_arc_has(own, task->key) ? own->class : task->dht->gen % task->replicas;
-	task->leg[first].fetch = true;
-	classes = read_classes(task, first, now);
-	for (uint32_t i = 0; i < task->replicas; i++) {
-		struct dht_leg *leg = &task->leg[i];
-
-		if (classes >> i & 1 || leg->rpc.state != RPC_IDLE) {
-			dht_leg_start(leg);
-			continue;
-		}
-		leg->rpc.state = RPC_WAIT;
-		leg->spare = true;
-		leg->rpc.due_ns = now + DHT_HEDGE_NS;
-	}
+	task->in_wave = !all;
+	if (task->in_wave)
+		rpc_wave_join(task->dht->rpc, RPC_READS);
+	dht_read_ask(task, all);
 	dht_task_arm(task);
 }

@@ -225,7 +225,7 @@ static bool range_smallest(struct dht_range *r, bool open, struct bytes bound, s
 	struct dht_entry e;
 	bool found = false;
 
-	xassert(r->page_n <= DHT_QUORUM_MAX);
+	xassert(r->page_n <= QUORUM_MAX);
 	for (uint32_t i = 0; i < r->page_n; i++) {
 		const struct dht_page_leg *p = &r->page[i];
 
@@ -357,7 +357,7 @@ void dht_range_answer(struct dht_leg *leg, const struct wire_dht_scan_answer *a)
 	size_t pos = 0;
 
 	xassert(r && leg->rpc.state == RPC_DONE);
-	if (r->page_n == DHT_QUORUM_MAX)
+	if (r->page_n == QUORUM_MAX)
 		return;
 	p = &r->page[r->page_n++];
 	p->len = 0;

@@ -2,7 +2,7 @@
 /* Choosing the time of a snapshot, a little ahead of all clocks, and telling the owners. */
 #include <kv/api/snapshot.h>
 
-#include <kv/replica/pin.h>
+#include <kv/base/context.h>
 
 /* Time for a pin to arrive, besides that of the walk. */
 #define LEAD_NS (500 * ENV_MS)

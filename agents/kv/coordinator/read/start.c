@@ -2,8 +2,10 @@
 /* Starting and stopping reads and lookups. Those that find no free slot wait in order of arrival. */
 #include <kv/coordinator/read/dht_priv.h>
 
-#include <kv/coordinator/read/group.h>
 #include <kv/api/hot.h>
+
+/* After a value that was too long for a short slot, those are avoided for this long. */
+#define LONG_VALUES_NS (100 * ENV_MS)
 
 /* Return: false if the grid does not serve yet. The task then ends from the event loop. */
 static bool task_begin(struct dht_task *task, uint64_t deadline_ns)
@@ -21,16 +23,14 @@ static bool task_begin(struct dht_task *task, uint64_t deadline_ns)
 	return false;
 }
 
-static struct dht_task *task_find(struct dht *dht, const void *op, const void *lookup)
+/* The task that the @state of an operation or lookup points to, or NULL if that is not in flight. */
+static struct dht_task *task_find(struct dht *dht, void *state, const void *op, const void *lookup)
 {
-	xassert(!op != !lookup);
-	for (uint32_t i = 0; i < dht->task_n; i++) {
-		struct dht_task *task = &dht->task[i];
+	struct dht_task *task = state;
 
-		if (task->used && task->op == op && task->lookup == lookup)
-			return task;
-	}
-	return NULL;
+	if ((uintptr_t)state - (uintptr_t)dht->reads->task >= dht->reads->task_n * sizeof(*task))
+		return NULL;
+	return task->used && task->op == op && task->lookup == lookup ? task : NULL;
 }
 
 /* The caller has set the callback and the deadline of @w. */
@@ -39,7 +39,7 @@ static void wait_begin(struct dht *dht, struct dht_wait *w, enum dht_slots slots
 	dht->count.slot_waits++;
 	w->dht = dht;
 	w->waiter.deadline_ns = &w->deadline_ns;
-	waitq_add(&dht->slots[slots].queue, &w->waiter);
+	waitq_add(&dht->reads->slots[slots].queue, &w->waiter);
 	w->since_ns = w->waiter.since_ns;
 }
 
@@ -94,7 +94,7 @@ static void op_run(struct dht_task *task, struct dht_op *op, uint64_t deadline_n
 		if (!op->limit || op->limit > DHT_PAGE_ITEMS_MAX)
 			op->limit = DHT_PAGE_ITEMS_MAX;
 		/* There is a buffer for each slot, and one for the page that is being delivered. */
-		task->range = pool_get(&task->dht->ranges);
+		task->range = pool_get(&task->dht->reads->ranges);
 		xassert(task->range);
 	}
 	task->dht->count.ops++;
@@ -134,7 +134,8 @@ static void op_waited(void *ctx)
 	op->done(op);
 }
 
-void dht_op_submit(struct dht *dht, struct dht_op *op, uint64_t since_ns)
+/* Begin a valid read, now or when it gets a slot. Its time runs from @since_ns. */
+static void op_submit(struct dht *dht, struct dht_op *op, uint64_t since_ns)
 {
 	struct dht_task *task = dht_task_get(dht, op_slots(op));
 	uint64_t deadline_ns = since_ns + op_timeout(dht, op);
@@ -151,12 +152,41 @@ void dht_op_submit(struct dht *dht, struct dht_op *op, uint64_t since_ns)
 	wait_begin(dht, &op->wait, op_slots(op));
 }
 
+void dht_op_enlarge(struct dht_task *task)
+{
+	uint64_t since_ns = task->started_ns;
+	struct dht_op *op = task->op;
+	struct dht *dht = task->dht;
+
+	dht->reads->long_until_ns = env_now(dht->env) + LONG_VALUES_NS;
+	dht_task_put(task);
+	op_submit(dht, op, since_ns);
+}
+
+/* Few slots have a buffer for any value, so the reads beyond a quarter of them expect a short one. */
+static struct dht_task *short_slot_get(struct dht *dht, const struct dht_op *op, uint64_t now)
+{
+	const struct dht_slot_set *set = &dht->reads->slots[DHT_SLOTS_CLIENTS];
+	struct dht_task *task;
+
+	if (op->kind != DHT_GET || op->age || op->at || op->own || set->used <= set->n / 4 ||
+	    now < dht->reads->long_until_ns)
+		return NULL;
+	task = dht_task_get(dht, DHT_SLOTS_SHORT);
+	dht->count.groups_full += !task;
+	return task;
+}
+
 int dht_op_start(struct dht *dht, struct dht_op *op)
 {
+	uint64_t now = env_now(dht->env);
 	int err = op_check(op);
+	struct dht_task *task = err ? NULL : short_slot_get(dht, op, now);
 
-	if (!err && (hot_takes_precedence(dht) || !group_join(dht, op)))
-		dht_op_submit(dht, op, env_now(dht->env));
+	if (task)
+		op_run(task, op, now + op_timeout(dht, op));
+	else if (!err)
+		op_submit(dht, op, now);
 	return err;
 }
 
@@ -170,14 +200,14 @@ void dht_op_stop(struct dht *dht, struct dht_op *op)
 		op->state = NULL;
 		return;
 	}
-	task = group_leave(dht, op) ? NULL : task_find(dht, op, NULL);
+	task = task_find(dht, op->state, op, NULL);
 	if (!task)
 		return;
 	range = task->range;
 	if (range && range->busy)
 		dht_op_stop(dht, &range->sub);
 	dht_task_put(task);
-	pool_put(&dht->ranges, range);
+	pool_put(&dht->reads->ranges, range);
 }
 
 /* --- lookups ------------------------------------------------------------------------- */
@@ -227,7 +257,7 @@ int dht_lookup_start(struct dht *dht, struct dht_lookup *lookup)
 
 void dht_lookup_stop(struct dht *dht, struct dht_lookup *lookup)
 {
-	struct dht_task *task = task_find(dht, NULL, lookup);
+	struct dht_task *task = task_find(dht, lookup->state, NULL, lookup);
 
 	if (task)
 		dht_task_put(task);

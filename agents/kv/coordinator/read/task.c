@@ -3,8 +3,11 @@
 #include <kv/coordinator/read/dht_priv.h>
 #include <kv/api/guard.h>
 
-/* Numbers of questions: the slot in the low bits finds the task. */
-#define SLOT_BITS 16
+/* The numbers of all slots must stay below 0xffff, which repair uses. */
+#define CLIENT_SLOTS_MAX 60000
+#define SHORT_SLOTS_MAX	 4096
+/* Buffers at multiples of a power of two would compete for the same cache sets. */
+#define BUFFER_GAP	 ((size_t)192)
 
 /* Who was answered, or given up, too late: with which error? */
 static int late_status(const struct dht_task *task)
@@ -55,7 +58,7 @@ static void task_fire(void *ctx)
 /* Arm the timer for what is due first. */
 void dht_task_arm(struct dht_task *task)
 {
-	uint64_t now = env_now(task->dht->env), due = task->deadline_ns;
+	uint64_t now, due = task->deadline_ns;
 
 	xassert(task->used);
 	for (uint32_t i = 0; i < task->replicas; i++) {
@@ -64,6 +67,11 @@ void dht_task_arm(struct dht_task *task)
 		if (dht_rpc_timed(&leg->rpc) && leg->rpc.due_ns < due)
 			due = leg->rpc.due_ns;
 	}
+	/* A timer that fires too early is armed again. */
+	if (env_timer_armed(&task->timer) && task->armed_ns <= due)
+		return;
+	task->armed_ns = due;
+	now = env_now(task->dht->env);
 	env_timer_set(task->dht->env, &task->timer, due > now ? due - now : 0);
 }
 
@@ -74,41 +82,90 @@ static bool slot_free(const void *ctx)
 	return set->used < set->n;
 }
 
-void dht_slots_init(struct dht *dht)
+static uint32_t slots_of(const struct dht_config *cfg, enum dht_slots slots)
 {
-	uint32_t own = dht->task_n - DHT_OWN_READS, chunks = own - DHT_CHUNK_READS;
-	uint32_t ranges = chunks - dht->cfg.ranges_max, pages = ranges - dht->cfg.ranges_max;
-	const uint32_t first[] = { 0, pages, ranges, chunks, own, dht->task_n };
-
-	for (uint32_t i = 0; i < DHT_SLOT_KINDS; i++) {
-		struct dht_slot_set *set = &dht->slots[i];
-
-		set->first = first[i];
-		set->n = first[i + 1] - first[i];
-		waitq_init(&set->queue, dht->env, slot_free, set);
+	switch (slots) {
+	case DHT_SLOTS_CLIENTS:
+		return (uint32_t)min_u64(cfg->ops_max, CLIENT_SLOTS_MAX);
+	case DHT_SLOTS_CHUNKS:
+		return DHT_CHUNK_READS;
+	case DHT_SLOTS_OWN:
+		return DHT_OWN_READS;
+	case DHT_SLOTS_SHORT:
+		return (uint32_t)min_u64((uint64_t)cfg->ops_max * DHT_SHORT_PER_OP,
+					 SHORT_SLOTS_MAX);
+	default:
+		return cfg->ranges_max;
 	}
+}
+
+static uint32_t value_max_of(enum dht_slots slots)
+{
+	return slots == DHT_SLOTS_SHORT ? DHT_EAGER_MAX : DHT_INLINE_MAX;
+}
+
+size_t dht_slots_size(const struct dht_config *cfg)
+{
+	size_t each = sizeof(struct dht_task) + BUFFER_GAP +
+		      RING_CLASSES_MAX * (sizeof(struct ring_route) + 16);
+	size_t size = 0;
+
+	for (enum dht_slots i = 0; i < DHT_SLOT_KINDS; i++)
+		size += slots_of(cfg, i) * (each + value_max_of(i)) + 32;
+	return size;
+}
+
+void dht_slots_init(struct dht *dht, struct arena *arena)
+{
+	struct dht_reads *all = dht->reads;
+	struct dht_task *task;
+
+	for (enum dht_slots i = 0; i < DHT_SLOT_KINDS; i++)
+		all->task_n += slots_of(&dht->cfg, i);
+	xassert(all->task_n < 1u << DHT_SLOT_BITS);
+	task = all->task = arena_alloc(arena, all->task_n * sizeof(*task));
+	for (enum dht_slots i = 0; i < DHT_SLOT_KINDS; i++) {
+		struct dht_slot_set *set = &all->slots[i];
+
+		set->task = task;
+		set->n = slots_of(&dht->cfg, i);
+		set->value_max = value_max_of(i);
+		set->mem = arena_alloc(arena, set->n * (set->value_max + BUFFER_GAP));
+		waitq_init(&set->queue, dht->env, slot_free, set);
+		task += set->n;
+	}
+}
+
+uint32_t dht_grouped(const struct dht *dht)
+{
+	return dht->reads->slots[DHT_SLOTS_SHORT].used;
+}
+
+void dht_task_leave_wave(struct dht_task *task)
+{
+	if (task->in_wave)
+		rpc_wave_leave(task->dht->rpc, RPC_READS, false);
+	task->in_wave = false;
 }
 
 struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots)
 {
-	struct dht_slot_set *set = &dht->slots[slots];
-	struct dht_task *task = &dht->task[set->first];
-	uint8_t *mem;
+	struct dht_slot_set *set = &dht->reads->slots[slots];
+	struct dht_task *task;
 
 	if (!waitq_admits(&set->queue))
 		return NULL;
-	while (task->used)
-		task++;
-	xassert(!env_timer_armed(&task->timer));
-	mem = task->mem;
-	memset(task, 0, sizeof(*task));
+	task = set->free ?: &set->task[set->made++];
+	set->free = task->next_free;
+	xassert(!task->used && !env_timer_armed(&task->timer));
+	memset(task, 0, offsetof(struct dht_task, leg));
 	task->dht = dht;
-	task->mem = mem;
-	task->slot = (uint32_t)(task - dht->task);
+	task->mem = set->mem + (size_t)(task - set->task) * (set->value_max + BUFFER_GAP);
+	task->slot = (uint32_t)(task - dht->reads->task);
 	task->set = set;
 	task->used = true;
 	set->used++;
-	dht->tasks_used++;
+	dht->reads->tasks_used++;
 	task->started_ns = env_now(dht->env);
 	task->timer.fire = task_fire;
 	task->timer.ctx = task;
@@ -121,6 +178,7 @@ void dht_task_put(struct dht_task *task)
 	for (uint32_t i = 0; i < task->replicas; i++)
 		dht_rpc_release(&task->leg[i].rpc);
 	env_timer_cancel(task->dht->env, &task->timer);
+	dht_task_leave_wave(task);
 	if (task->gather)
 		dht_gather_stop(task);
 	dht_guard_end(&task->guard);
@@ -130,8 +188,10 @@ void dht_task_put(struct dht_task *task)
 	if (task->lookup)
 		task->lookup->state = NULL;
 	task->used = false;
-	task->dht->tasks_used--;
+	task->dht->reads->tasks_used--;
 	task->set->used--;
+	task->next_free = task->set->free;
+	task->set->free = task;
 	waitq_wake(&task->set->queue);
 }
 
@@ -153,7 +213,7 @@ void dht_task_end(struct dht_task *task, int status)
 	else
 		task->set->queue.progress_ns = env_now(dht->env);
 	if (op && !range && !task->wrote)
-		histogram_add(&dht->latency, env_now(dht->env) - task->started_ns);
+		histogram_add(&dht->reads->latency, env_now(dht->env) - task->started_ns);
 	dht_task_put(task);
 	if (lookup) {
 		lookup->status = status;
@@ -169,7 +229,7 @@ void dht_task_end(struct dht_task *task, int status)
 	range->task = NULL;
 	op->state = range;
 	op->done(op);
-	pool_put(&dht->ranges, range);
+	pool_put(&dht->reads->ranges, range);
 }
 
 /* Begin to ask something else; answers to what was asked before no longer count. */
@@ -177,9 +237,10 @@ void dht_task_phase(struct dht_task *task, enum dht_phase phase,
 		    void (*step)(struct dht_task *task))
 {
 	xassert(step);
+	dht_task_leave_wave(task);
 	task->phase = phase;
 	task->step = step;
-	task->id = ++task->dht->gen << SLOT_BITS | task->slot;
+	task->id = ++task->dht->reads->gen << DHT_SLOT_BITS | task->slot;
 	if (phase == PHASE_WRITE)
 		task->wrote = true;
 }
@@ -197,7 +258,7 @@ uint32_t dht_task_done(const struct dht_task *task)
 uint32_t dht_task_quorum(const struct dht_task *task)
 {
 	xassert(task->replicas <= RING_CLASSES_MAX);
-	return MUTANT(dht_quorum_of_one) ? 1 : task->replicas / 2 + 1;
+	return MUTANT(dht_quorum_of_one) ? 1 : quorum_majority(task->replicas);
 }
 
 /*
@@ -217,10 +278,11 @@ bool dht_task_agreed(struct dht_task *task)
 	}
 	if (n < dht_task_quorum(task))
 		return false;
-	if (ring_agreed(said, n, dht_task_quorum(task)))
+	if (ring_agreed(said, n, dht_task_quorum(task)) || MUTANT(dht_read_any_epoch))
 		return true;
 	xassert(n <= task->replicas);
 	task->dht->count.disagreed++;
+	dht_read_widen(task);
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		if (task->leg[i].rpc.state == RPC_DONE)
 			dht_rpc_retry_soon(&task->leg[i].rpc);
@@ -230,5 +292,5 @@ bool dht_task_agreed(struct dht_task *task)
 
 const struct histogram *dht_latency(const struct dht *dht)
 {
-	return &dht->latency;
+	return &dht->reads->latency;
 }

@@ -7,7 +7,7 @@
 #ifndef _XOS_KV_REPLICA_REPAIR_REPAIR_H
 #define _XOS_KV_REPLICA_REPAIR_REPAIR_H
 
-#include <kv/coordinator/read/dht_priv.h>
+#include <kv/replica/items.h>
 
 /* The tree: children of a node, levels, and items of the sender in a leaf. */
 #define REPAIR_PARTS_MAX  16

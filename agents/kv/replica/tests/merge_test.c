@@ -7,8 +7,7 @@
 
 #include <errno.h>
 
-#include <kv/coordinator/txn_priv.h>
-#include <kv/coordinator/thrifty/thrifty.h>
+#include <kv/replica/owner.h>
 
 #define MAJORITY 2
 #define ATTEMPT	 77

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include <common/store/patch.h>
-#include <kv/coordinator/txn_priv.h>
+#include <kv/replica/owner.h>
 
 #define VALUE_LEN 300
 

@@ -7,6 +7,7 @@
 #include <overlay/ring/ring_priv.h>
 
 #include <common/store/repair/gap.h>
+#include <overlay/ring/quorum.h>
 
 static void range_next(struct ring *ring);
 
@@ -17,8 +18,9 @@ static uint32_t other_classes(const struct ring *ring)
 
 static uint32_t sources_needed(const struct ring *ring)
 {
-	return ring->repair.accepted || MUTANT(repair_from_minority) ? 1 :
-								       ring->hard.replicas / 2U + 1;
+	return ring->repair.accepted || MUTANT(repair_from_minority) ?
+		       1 :
+		       quorum_majority(ring->hard.replicas);
 }
 
 /* The next round of ring maintenance starts again with the first range. */

@@ -50,7 +50,7 @@ static uint32_t agreed_most(struct txn_leg *const *legs, uint32_t classes)
  */
 uint32_t txn_agreed(const struct txn *txn, uint32_t part, int answer)
 {
-	uint32_t replicas = ring_replicas(txn->txns->ring), classes = 0;
+	uint32_t replicas = txn->classes, classes = 0;
 	struct txn_leg *const *legs = txn->part[part].leg;
 	const struct txn_leg *first = NULL;
 	bool same = true;
@@ -82,7 +82,7 @@ bool txn_disagreed(struct txn_leg *leg)
 {
 	struct txn *txn = leg->txn;
 	struct txn_leg *const *legs = txn->part[leg->part].leg;
-	uint32_t replicas = ring_replicas(txn->txns->ring);
+	uint32_t replicas = txn->classes;
 	bool any = false;
 
 	xassert(leg->rpc.state == RPC_DONE);
@@ -90,13 +90,56 @@ bool txn_disagreed(struct txn_leg *leg)
 		struct txn_leg *other = legs[c];
 		uint32_t both = 1u << c | 1u << leg->rpc.class;
 
-		if (!other || other == leg || other->rpc.state != RPC_DONE ||
-		    !other->rpc.epochs.n || epochs_same(leg, other, replicas) ||
-		    agreed_most(legs, both) == both)
+		if (other == leg || other->rpc.state != RPC_DONE ||
+		    epochs_same(leg, other, replicas) || MUTANT(txn_tally_any_epoch))
+			continue;
+		txn->part[leg->part].epochs_differ = true;
+		if (!other->rpc.epochs.n || agreed_most(legs, both) == both)
 			continue;
 		any = true;
 		txn->txns->count.disagreed++;
 		dht_rpc_retry_soon(&other->rpc);
 	}
 	return any;
+}
+
+struct txn_tally txn_tally(const struct txn *txn, uint32_t part)
+{
+	const struct txn_part *p = &txn->part[part];
+	struct txn_tally t = { 0 };
+
+	xassert(part < txn->part_n);
+	for (uint32_t c = 0; c < txn->classes; c++) {
+		uint8_t answer = p->leg[c]->answer;
+
+		if (p->leg[c]->rpc.state != RPC_DONE)
+			continue;
+		if (answer == WIRE_TXN_STATE_PREPARED) {
+			t.prepared++;
+			continue;
+		}
+		t.against++;
+		t.done += answer == WIRE_TXN_STATE_DONE;
+		t.refused += answer == WIRE_TXN_STATE_REFUSED;
+		t.aborted |= answer == WIRE_TXN_STATE_ABORTED;
+		t.committed |= answer == WIRE_TXN_STATE_COMMITTED;
+		t.overtaken |= answer == WIRE_TXN_STATE_OVERTAKEN;
+	}
+	if (p->epochs_differ) {
+		t.prepared = txn_agreed_count(txn, part, WIRE_TXN_STATE_PREPARED);
+		t.done = txn_agreed_count(txn, part, WIRE_TXN_STATE_DONE);
+		t.refused = txn_agreed_count(txn, part, WIRE_TXN_STATE_REFUSED);
+	}
+	return t;
+}
+
+/* Owners of a key that have answered. */
+uint32_t txn_answered(const struct txn *txn, uint32_t part)
+{
+	uint32_t n = 0;
+
+	xassert(part < txn->part_n);
+	for (uint32_t c = 0; c < txn->classes; c++)
+		n += txn->part[part].leg[c]->rpc.state == RPC_DONE;
+	return n;
 }

@@ -1,24 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The ballots of a thrifty transaction. Its manager may have committed it unless a voter denies that,
+ * Recovery of a thrifty transaction of release 0.2.0. Its manager may have committed it unless a voter denies that,
  * so recovery must not abort it, and may commit it only when a majority holds the key.
  */
-#include <kv/coordinator/thrifty/thrifty.h>
+#include <kv/coordinator/txn_priv.h>
 
-/* This node's vote, if it still holds the key and has not accepted to abort. It lies in t->record. */
 static const struct wire_dht_vote *own_vote(const struct txn *txn)
 {
-	struct txns *t = txn->txns;
-	const struct ring_arc *arc = ring_arc(t->ring);
-	const struct wire_dht_vote *v;
-	uint64_t epoch;
-
-	if (!arc ||
-	    ring_access(t->ring, arc->class, txn->part->key, true, &epoch) != RING_ACCESS_OK ||
-	    txn_record_load(t, arc->class, txn->part->key, &t->record))
-		return NULL;
-	v = txn_record_vote(&t->record, &txn->id);
-	return v && dht_vote_holds(v->state) && !v->unsure && !v->abort ? v : NULL;
+	return replica_own_vote(txn->txns->dht->replica, txn->part->key, &txn->id);
 }
 
 void thrifty_offer(const struct txn_leg *leg, struct wire_txn_ask *m)
@@ -28,7 +17,6 @@ void thrifty_offer(const struct txn_leg *leg, struct wire_txn_ask *m)
 	if (!v)
 		return;
 	m->nonce = leg->nonce;
-	m->has_nonce = true;
 	m->write = true;
 	m->tombstone = v->tombstone;
 	m->value = v->value;
@@ -89,7 +77,7 @@ int thrifty_value(struct txn *txn, uint32_t promised, int accepted)
 {
 	uint32_t voters = thrifty_voters(txn->scope);
 	struct promises all = promises_of(txn, promised);
-	bool locked = ring_bits(all.prepared) > ring_replicas(txn->txns->ring) / 2;
+	bool locked = ring_bits(all.prepared) >= quorum_majority(txn->classes);
 
 	/* An owner without a vote may refuse to accept a commit, and would not have the value. */
 	if (accepted > 0 && !locked && own_vote(txn) &&
@@ -102,8 +90,7 @@ int thrifty_value(struct txn *txn, uint32_t promised, int accepted)
 	if (locked)
 		return (all.prepared & voters) == voters || !all.spared ||
 		       MUTANT(txn_thrifty_replaces_spared);
-	/* The manager knows that it has not committed. */
-	if (all.unvoted & voters || !txn->settler || MUTANT(txn_thrifty_aborts))
+	if (all.unvoted & voters || MUTANT(txn_thrifty_aborts))
 		return 0;
 	late_votes_ask(txn, promised & ~all.prepared);
 	return -1;
