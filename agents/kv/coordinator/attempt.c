@@ -4,24 +4,24 @@
 
 void txn_hint(struct txn *txn, const struct txn_hints *hints)
 {
-	txn->keys_max = TXN_KEYS_MAX + hints->has_id;
-	txn->bytes_max = TXN_BYTES_MAX + TXN_BYTES_SLACK;
+	txn->table.keys_max = TXN_KEYS_MAX + hints->has_id;
+	txn->table.bytes_max = TXN_BYTES_MAX + TXN_BYTES_SLACK;
 	txn->seen = hints->seen;
-	txn->long_len = hints->long_len;
-	txn->takes_turns = hints->writes;
-	txn->reads_only = !hints->writes;
-	txn->reads_first = hints->reads_first;
-	txn->may_guess = hints->may_guess;
-	txn->again = hints->again;
-	txn->patient = hints->patient;
-	txn->lazy = hints->lazy;
+	txn->exec.long_len = hints->long_len;
+	txn->exec.takes_turns = hints->writes;
+	txn->exec.reads_only = !hints->writes;
+	txn->exec.reads_first = hints->reads_first;
+	txn->exec.may_guess = hints->may_guess;
+	txn->exec.again = hints->again;
+	txn->exec.patient = hints->patient;
+	txn->vote.lazy = hints->lazy;
 }
 
 static void guard_list(void *ctx, struct dht_guard_list *list)
 {
 	struct txn *txn = ctx;
 
-	for (uint32_t i = 0; i < txn->key_n; i++) {
+	for (uint32_t i = 0; i < txn->table.key_n; i++) {
 		const struct txn_part *p = txn_part_at(txn, i);
 
 		if (p->range)
@@ -35,12 +35,13 @@ struct txn_report txn_report(struct txn *txn)
 {
 	return (struct txn_report){ .seen = txn->seen,
 				    .extended_ns = txn->extended_ns,
-				    .guarded = txn->guarded,
-				    .guessed = txn->guessed,
-				    .loser = { .keys = txn->key_n,
-					       .bytes = txn->read_bytes + txn->write_bytes,
-					       .ranges = txn->piece_n,
-					       .writes = !txn->reads_only,
+				    .guarded = txn->vote.guarded,
+				    .guessed = txn->exec.guessed,
+				    .loser = { .keys = txn->table.key_n,
+					       .bytes = txn->table.read_bytes +
+							txn->table.write_bytes,
+					       .ranges = txn->table.piece_n,
+					       .writes = !txn->exec.reads_only,
 					       .started_ns = txn->started_ns,
 					       .list = guard_list,
 					       .ctx = txn } };

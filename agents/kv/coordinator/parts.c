@@ -31,22 +31,22 @@ static uint8_t *block_add(struct txn *txn, size_t len)
 {
 	struct txn_block *block;
 
-	if (!txn->heap || txn->heap_len + len > TXN_MEMORY_MAX)
+	if (!txn->table.heap || txn->table.heap_len + len > TXN_MEMORY_MAX)
 		return NULL;
-	block = heap_alloc(txn->heap, sizeof(*block) + len);
+	block = heap_alloc(txn->table.heap, sizeof(*block) + len);
 	if (!block) {
-		txn->starved = true;
+		txn->table.starved = true;
 		return NULL;
 	}
-	block->next = txn->blocks;
-	txn->blocks = block;
-	txn->heap_len += len;
+	block->next = txn->table.blocks;
+	txn->table.blocks = block;
+	txn->table.heap_len += len;
 	return block->data;
 }
 
 static void *reserve(struct txn *txn, size_t len, size_t align)
 {
-	struct buf *b = &txn->mem;
+	struct buf *b = &txn->table.mem;
 	size_t pad = (align - b->len % align) % align;
 	uint8_t *mem;
 
@@ -84,11 +84,11 @@ int txn_copy(struct txn *txn, struct bytes from, struct bytes *to)
 
 void txn_mem_free(struct txn *txn)
 {
-	while (txn->blocks) {
-		struct txn_block *block = txn->blocks;
+	while (txn->table.blocks) {
+		struct txn_block *block = txn->table.blocks;
 
-		txn->blocks = block->next;
-		heap_free(txn->heap, block);
+		txn->table.blocks = block->next;
+		heap_free(txn->table.heap, block);
 	}
 }
 
@@ -97,7 +97,7 @@ int txn_mem_status(struct txn *txn, int status)
 {
 	if (status != -E2BIG)
 		return status;
-	if (txn->starved) {
+	if (txn->table.starved) {
 		txn->txns->count.memory_refused++;
 		return -ENOBUFS;
 	}
@@ -114,7 +114,7 @@ void txn_extend(struct txn *txn, uint64_t ns)
 /* Count @len more bytes in @total, which is what was read or what is written. Return: 0 or -E2BIG. */
 int txn_charge(struct txn *txn, size_t *total, size_t len)
 {
-	if (txn->key_bytes + *total + len > txn->bytes_max)
+	if (txn->table.key_bytes + *total + len > txn->table.bytes_max)
 		return -E2BIG;
 	*total += len;
 	if (len > DHT_INLINE_MAX || *total > TXN_SMALL_BYTES)
@@ -124,7 +124,8 @@ int txn_charge(struct txn *txn, size_t *total, size_t len)
 
 static uint32_t *bucket_of(const struct txn *txn, struct bytes key)
 {
-	return &txn->bucket[siphash13(txn->txns->hash_key, key.data, key.len) & (txn->bucket_n - 1)];
+	return &txn->table.bucket[siphash13(txn->txns->hash_key, key.data, key.len) &
+				  (txn->table.bucket_n - 1)];
 }
 
 static void index_add(struct txn *txn, uint32_t i)
@@ -139,18 +140,18 @@ static void index_add(struct txn *txn, uint32_t i)
 /* Make the index large enough for one more key. Return: false without memory. */
 static bool index_grow(struct txn *txn)
 {
-	uint32_t n = txn->bucket_n ? 4 * txn->bucket_n : 16 * UNINDEXED_MAX;
+	uint32_t n = txn->table.bucket_n ? 4 * txn->table.bucket_n : 16 * UNINDEXED_MAX;
 	uint32_t *bucket;
 
-	if (txn->key_n < UNINDEXED_MAX || txn->key_n < txn->bucket_n)
+	if (txn->table.key_n < UNINDEXED_MAX || txn->table.key_n < txn->table.bucket_n)
 		return true;
 	bucket = txn_mem(txn, n * sizeof(*bucket));
 	if (!bucket)
 		return false;
 	memset(bucket, 0, n * sizeof(*bucket));
-	txn->bucket = bucket;
-	txn->bucket_n = n;
-	for (uint32_t i = 0; i < txn->key_n; i++)
+	txn->table.bucket = bucket;
+	txn->table.bucket_n = n;
+	for (uint32_t i = 0; i < txn->table.key_n; i++)
 		index_add(txn, i);
 	return true;
 }
@@ -158,26 +159,26 @@ static bool index_grow(struct txn *txn)
 /* Make the directory of pages large enough for page @page. Return: false without memory. */
 static bool pages_grow(struct txn *txn, uint32_t page)
 {
-	uint32_t n = txn->page_n ? 4 * txn->page_n : 16;
+	uint32_t n = txn->table.page_n ? 4 * txn->table.page_n : 16;
 	struct txn_part **pages;
 
-	if (page < txn->page_n)
+	if (page < txn->table.page_n)
 		return true;
 	pages = txn_mem(txn, n * sizeof(struct txn_part *));
 	if (!pages)
 		return false;
 	pages[0] = txn->part;
-	if (txn->page_n)
-		memcpy(pages, txn->pages, txn->page_n * sizeof(struct txn_part *));
-	txn->pages = pages;
-	txn->page_n = n;
+	if (txn->table.page_n)
+		memcpy(pages, txn->table.pages, txn->table.page_n * sizeof(struct txn_part *));
+	txn->table.pages = pages;
+	txn->table.page_n = n;
 	return true;
 }
 
 /* Append a part whose key lies in the transaction's memory. Return: NULL without memory. */
 struct txn_part *txn_part_add(struct txn *txn, struct bytes key)
 {
-	uint32_t i = txn->key_n, page = i / TXN_SMALL_KEYS;
+	uint32_t i = txn->table.key_n, page = i / TXN_SMALL_KEYS;
 	struct txn_part *p;
 
 	if (!index_grow(txn))
@@ -186,14 +187,14 @@ struct txn_part *txn_part_add(struct txn *txn, struct bytes key)
 		p = pages_grow(txn, page) ? txn_mem(txn, PAGE_LEN) : NULL;
 		if (!p)
 			return NULL;
-		txn->pages[page] = p;
+		txn->table.pages[page] = p;
 	}
-	txn->key_n++;
+	txn->table.key_n++;
 	if (!page && !txn->large)
-		txn->part_n = txn->key_n;
+		txn->part_n = txn->table.key_n;
 	p = txn_part_at(txn, i);
 	*p = (struct txn_part){ .key = key };
-	if (txn->bucket_n)
+	if (txn->table.bucket_n)
 		index_add(txn, i);
 	return p;
 }
@@ -206,7 +207,7 @@ int txn_parts_detach(struct txn *txn)
 	if (!first)
 		return -E2BIG;
 	memcpy(first, txn->part, txn->part_n * sizeof(*first));
-	txn->pages[0] = first;
+	txn->table.pages[0] = first;
 	txn->part_n = 0;
 	return 0;
 }
@@ -215,8 +216,8 @@ struct txn_part *txn_part_find(struct txn *txn, struct bytes key)
 {
 	struct txn_part *p;
 
-	if (!txn->bucket_n) {
-		for (uint32_t i = 0; i < txn->key_n; i++) {
+	if (!txn->table.bucket_n) {
+		for (uint32_t i = 0; i < txn->table.key_n; i++) {
 			p = txn_part_at(txn, i);
 			if (bytes_eq(p->key, key))
 				return p;
@@ -234,24 +235,26 @@ struct txn_part *txn_part_find(struct txn *txn, struct bytes key)
 /* The part of a key, a new one when it has none. Return: NULL over a limit. */
 struct txn_part *txn_part_get(struct txn *txn, struct bytes key)
 {
-	size_t most = txn->read_bytes > txn->write_bytes ? txn->read_bytes : txn->write_bytes;
+	size_t most = txn->table.read_bytes > txn->table.write_bytes ? txn->table.read_bytes :
+								       txn->table.write_bytes;
 	struct txn_part *p = txn_part_find(txn, key);
 	struct bytes copy;
 
 	if (p)
 		return p;
-	if (txn->key_n >= txn->keys_max || txn->key_bytes + most + key.len > txn->bytes_max ||
+	if (txn->table.key_n >= txn->table.keys_max ||
+	    txn->table.key_bytes + most + key.len > txn->table.bytes_max ||
 	    txn_copy(txn, key, &copy))
 		return NULL;
-	txn->key_bytes += key.len;
-	if (txn->key_n >= TXN_SMALL_KEYS)
+	txn->table.key_bytes += key.len;
+	if (txn->table.key_n >= TXN_SMALL_KEYS)
 		txn_extend(txn, KEY_NS);
 	return txn_part_add(txn, copy);
 }
 
 bool txn_writes(struct txn *txn)
 {
-	for (uint32_t i = 0; i < txn->key_n; i++) {
+	for (uint32_t i = 0; i < txn->table.key_n; i++) {
 		if (txn_part_at(txn, i)->write)
 			return true;
 	}
@@ -263,9 +266,9 @@ bool txn_is_small(const struct txn *txn)
 {
 	size_t keys = 0, values = 0, scanned = 0;
 
-	if (txn->key_n > TXN_SMALL_KEYS)
+	if (txn->table.key_n > TXN_SMALL_KEYS)
 		return false;
-	for (uint32_t i = 0; i < txn->key_n; i++) {
+	for (uint32_t i = 0; i < txn->table.key_n; i++) {
 		keys += txn->part[i].key.len + 16;
 		values += txn->part[i].value.len;
 		scanned += txn->part[i].range ? txn->part[i].of->scanned : 0;

@@ -49,11 +49,11 @@ static int piece_add(struct txn *txn, struct txn_range *r, struct bytes from, st
 	cmp = p->range ? end_cmp(p->end, end) : -1;
 	if (p->range && range_digest(p->of, from, cmp < 0 ? p->end : end) !=
 				range_digest(r, from, cmp < 0 ? p->end : end))
-		txn->doomed = true;
+		txn->exec.doomed = true;
 	if (cmp >= 0)
 		return 0;
 	xassert(before_end(from, end));
-	txn->piece_n += !p->range;
+	txn->table.piece_n += !p->range;
 	p->range = true;
 	p->of = r;
 	p->end = end;
@@ -68,7 +68,7 @@ static int item_copy(struct txn *txn, const struct dht_item *from, struct dht_it
 	to->len = from->len;
 	if (from->version.counter > txn->seen)
 		txn->seen = from->version.counter;
-	if (txn_charge(txn, &txn->read_bytes, from->key.len + from->value.len) ||
+	if (txn_charge(txn, &txn->table.read_bytes, from->key.len + from->value.len) ||
 	    txn_copy(txn, from->key, &to->key) || txn_copy(txn, from->value, &to->value))
 		return -E2BIG;
 	return 0;
@@ -125,7 +125,7 @@ static struct txn_items *items_merge(struct txn *txn, const struct txn_range *r)
 	struct txn_items *out;
 	struct dht_item *own;
 
-	for (uint32_t at = 0; at < txn->key_n; at++)
+	for (uint32_t at = 0; at < txn->table.key_n; at++)
 		own_n += own_write(txn_part_at(txn, at), r);
 	if (!own_n)
 		return r->items;
@@ -164,7 +164,7 @@ static int range_take(struct txn *txn, struct txn_step *step, const struct dht_o
 
 	if (!r)
 		return -E2BIG;
-	*r = (struct txn_range){ .next = txn->ranges };
+	*r = (struct txn_range){ .next = txn->table.ranges };
 	r->items = items_alloc(txn, op->count);
 	if (!r->items || txn_copy(txn, step->key, &r->from) ||
 	    txn_copy(txn, op->more ? op->resume : step->to, &r->end))
@@ -175,7 +175,7 @@ static int range_take(struct txn *txn, struct txn_step *step, const struct dht_o
 		r->scanned += dht_scanned_len(item.len);
 	}
 	xassert(r->items->n == op->count);
-	txn->ranges = r;
+	txn->table.ranges = r;
 	step->more = op->more;
 	step->resume = r->end;
 	if (before_end(r->from, r->end) && piece_add(txn, r, r->from, r->end))
@@ -195,7 +195,7 @@ void txn_range_done(struct txn *txn, struct txn_step *step, const struct dht_op 
 	step->count = items ? items->n : 0;
 	/* Half a range must not be taken for one that was read. */
 	if (step->status)
-		txn->doomed |= step->status == -E2BIG;
+		txn->exec.doomed |= step->status == -E2BIG;
 }
 
 bool txn_step_item(const struct txn_step *step, size_t *pos, struct dht_item *item)
@@ -234,7 +234,7 @@ static bool piece_cut(struct txn *txn, const struct txn_part *p, struct bytes *c
 /* Cut ranges where arcs end. Return: true when there are new pieces, whose owners are not known yet. */
 bool txn_ranges_cut(struct txn *txn)
 {
-	uint32_t n = txn->key_n;
+	uint32_t n = txn->table.key_n;
 	bool any = false;
 
 	xassert(n);
@@ -245,7 +245,7 @@ bool txn_ranges_cut(struct txn *txn)
 		if (!p->range || !piece_cut(txn, p, &cut))
 			continue;
 		if (txn_copy(txn, cut, &cut) || piece_add(txn, p->of, cut, end)) {
-			txn->doomed = true;
+			txn->exec.doomed = true;
 			return false;
 		}
 		p->end = cut;

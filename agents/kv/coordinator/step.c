@@ -35,18 +35,18 @@ static bool step_reads(const struct txn *txn, const struct txn_part *p, const st
 	if (p && p->seen)
 		return false;
 	if (s->kind == TXN_EXPECT)
-		return txn->again || !txn_clock_near(txn->txns, s->version.counter);
+		return txn->exec.again || !txn_clock_near(txn->txns, s->version.counter);
 	if (p && p->write)
 		return false;
-	return txn->reads_first || !step_replaces(s);
+	return txn->exec.reads_first || !step_replaces(s);
 }
 
 /* Write a value that lies in the memory of the transaction. Return: 0 or -E2BIG. */
 static int part_write(struct txn *txn, struct txn_part *p, struct bytes value)
 {
 	if (value.len < p->value.len)
-		txn->write_bytes -= p->value.len - value.len;
-	else if (txn_charge(txn, &txn->write_bytes, value.len - p->value.len))
+		txn->table.write_bytes -= p->value.len - value.len;
+	else if (txn_charge(txn, &txn->table.write_bytes, value.len - p->value.len))
 		return -E2BIG;
 	p->value = value;
 	p->write = true;
@@ -67,7 +67,7 @@ static void part_expect(struct txn *txn, struct txn_part *p, const struct dht_ve
 {
 	xassert(p->key.len);
 	if (p->read && !txn_id_eq(&p->want, version))
-		txn->doomed = true;
+		txn->exec.doomed = true;
 	p->read = true;
 	p->want = *version;
 	if (version->counter > txn->seen)
@@ -88,7 +88,7 @@ static int step_expect(struct txn *txn, struct txn_part *p, const struct txn_ste
 {
 	xassert(s->kind == TXN_EXPECT);
 	if (has && !txn_id_eq(has, &s->version)) {
-		txn->doomed = true;
+		txn->exec.doomed = true;
 		return -ECANCELED;
 	}
 	if (!p->seen)
@@ -199,12 +199,12 @@ static void op_ready(struct txn_op *op, int status)
 
 	xassert(op->state != TOP_READY);
 	op->step->status = txn_mem_status(txn, status);
-	txn->reading -= op->state == TOP_READING;
+	txn->exec.reading -= op->state == TOP_READING;
 	op->state = TOP_READY;
-	if (cds_list_empty(&txn->ready))
-		env_timer_set(txn->txns->env, &txn->ops_timer, 0);
+	if (cds_list_empty(&txn->exec.ready))
+		env_timer_set(txn->txns->env, &txn->exec.ops_timer, 0);
 	cds_list_del(&op->node);
-	cds_list_add_tail(&op->node, &txn->ready);
+	cds_list_add_tail(&op->node, &txn->exec.ready);
 }
 
 /* The key of a step has been read. @value: data NULL if it has none. */
@@ -219,7 +219,7 @@ static void op_found(struct txn_op *op, const struct dht_version *version, struc
 	}
 	if (p)
 		p->old = bytes_of(NULL, 0);
-	if (!p || (value.data && (txn_charge(txn, &txn->read_bytes, value.len) ||
+	if (!p || (value.data && (txn_charge(txn, &txn->table.read_bytes, value.len) ||
 				  txn_copy(txn, value, &p->old)))) {
 		op_ready(op, -E2BIG);
 		return;
@@ -252,12 +252,12 @@ static void read_postpone(struct txn *txn, const struct txn_op *op)
 {
 	uint64_t now = env_now(txn->txns->env);
 
-	if (txn->read_ns)
-		txn_extend(txn, now - txn->read_ns);
-	else if (op == txn->queued_read)
+	if (txn->exec.read_ns)
+		txn_extend(txn, now - txn->exec.read_ns);
+	else if (op == txn->exec.queued_read)
 		txn_extend(txn, dht_op_postponed_ns(&op->get));
-	if (txn->patient)
-		txn->read_ns = now;
+	if (txn->exec.patient)
+		txn->exec.read_ns = now;
 }
 
 static void op_read(struct dht_op *get)
@@ -268,8 +268,8 @@ static void op_read(struct dht_op *get)
 	xassert(op->state == TOP_READING);
 	if (!failed)
 		read_postpone(op->txn, op);
-	if (op == op->txn->queued_read)
-		op->txn->queued_read = NULL;
+	if (op == op->txn->exec.queued_read)
+		op->txn->exec.queued_read = NULL;
 	if (failed) {
 		op_ready(op, get->status);
 	} else if (get->kind == DHT_RANGE) {
@@ -277,8 +277,9 @@ static void op_read(struct dht_op *get)
 		op_ready(op, op->step->status);
 	} else if (step_replaces(op->step)) {
 		op_has_turn(op);
-	} else if (op->txn->long_len && op->step->kind != TXN_EXPECT && get->len > get->value.len) {
-		*op->txn->long_len = get->len;
+	} else if (op->txn->exec.long_len && op->step->kind != TXN_EXPECT &&
+		   get->len > get->value.len) {
+		*op->txn->exec.long_len = get->len;
 		op_ready(op, -EFBIG);
 	} else {
 		op_found(op, &get->version, value_found(get->status, get->value));
@@ -294,7 +295,7 @@ static bool op_guess(struct txn_op *op)
 
 	if (err && err != -ENOENT)
 		return false;
-	txn->guessed = true;
+	txn->exec.guessed = true;
 	op_found(op, &item.version, value_found(err, item.value));
 	return true;
 }
@@ -302,9 +303,9 @@ static bool op_guess(struct txn_op *op)
 /* Reads that enter wait queues go to all replicas, so a first attempt enters only those of its first keys. */
 static uint64_t read_age(const struct txn *txn)
 {
-	bool first_keys = txn->key_n + txn->reading < TXN_READS_MAX;
+	bool first_keys = txn->table.key_n + txn->exec.reading < TXN_READS_MAX;
 
-	return txn->takes_turns && (txn->again || first_keys) ? txn->age : 0;
+	return txn->exec.takes_turns && (txn->exec.again || first_keys) ? txn->age : 0;
 }
 
 /* Read what a step needs. */
@@ -324,7 +325,7 @@ static void op_start_read(struct txn_op *op)
 		.to = s->to,
 		.limit = s->limit,
 		.brief = s->kind == TXN_EXPECT || step_replaces(s) ||
-			 (op->txn->long_len && s->kind != TXN_RANGE),
+			 (op->txn->exec.long_len && s->kind != TXN_RANGE),
 		.listing = s->listing,
 		.age = read_age(op->txn),
 		.timeout_ns = op->txn->deadline_ns > now ? op->txn->deadline_ns - now : 1,
@@ -335,9 +336,9 @@ static void op_start_read(struct txn_op *op)
 		return;
 	}
 	op->state = TOP_READING;
-	op->txn->reading++;
+	op->txn->exec.reading++;
 	if (dht_op_waits(&op->get))
-		op->txn->queued_read = op;
+		op->txn->exec.queued_read = op;
 }
 
 /* Must the step wait for one before it? */
@@ -345,7 +346,7 @@ static bool op_blocked(const struct txn_op *op)
 {
 	struct txn_op *o;
 
-	cds_list_for_each_entry(o, &op->txn->ops, node) {
+	cds_list_for_each_entry(o, &op->txn->exec.ops, node) {
 		if (o == op)
 			return false;
 		if (o->step->kind == TXN_RANGE || op->step->kind == TXN_RANGE ||
@@ -365,7 +366,7 @@ static void op_start(struct txn_op *op)
 
 	xassert(op->state == TOP_QUEUED);
 	if (s->kind == TXN_RANGE || step_reads(txn, txn_part_find(txn, s->key), s)) {
-		if (s->kind == TXN_RANGE || !txn->may_guess || !op_guess(op))
+		if (s->kind == TXN_RANGE || !txn->exec.may_guess || !op_guess(op))
 			op_start_read(op);
 		return;
 	}
@@ -384,8 +385,8 @@ static void ops_start(struct txn *txn)
 	struct txn_op *op, *next;
 
 	xassert(txn->used);
-	cds_list_for_each_entry_safe(op, next, &txn->ops, node) {
-		if (txn->reading == TXN_READS_MAX || txn->queued_read)
+	cds_list_for_each_entry_safe(op, next, &txn->exec.ops, node) {
+		if (txn->exec.reading == TXN_READS_MAX || txn->exec.queued_read)
 			return;
 		if (op->state == TOP_QUEUED && !op_blocked(op))
 			op_start(op);
@@ -400,20 +401,20 @@ static void ops_fire(void *ctx)
 	uint64_t op_id = txn->op;
 
 	ops_start(txn);
-	for (uint32_t n = 0; n < TELL_MAX && !cds_list_empty(&txn->ready); n++) {
-		struct txn_op *op = cds_list_first_entry(&txn->ready, struct txn_op, node);
+	for (uint32_t n = 0; n < TELL_MAX && !cds_list_empty(&txn->exec.ready); n++) {
+		struct txn_op *op = cds_list_first_entry(&txn->exec.ready, struct txn_op, node);
 		struct txn_step *step = op->step;
 
 		cds_list_del(&op->node);
 		pool_put(&t->ops, op);
-		txn->op_n--;
+		txn->exec.op_n--;
 		step->done(step);
 		/* The caller may have done anything with the transaction. */
 		if (!txn->used || txn->op != op_id)
 			return;
 	}
-	if (!cds_list_empty(&txn->ready))
-		env_timer_set(t->env, &txn->ops_timer, 0);
+	if (!cds_list_empty(&txn->exec.ready))
+		env_timer_set(t->env, &txn->exec.ops_timer, 0);
 }
 
 static int step_check(const struct txn_step *s)
@@ -434,11 +435,11 @@ int txn_step_add(struct txn *txn, struct txn_step *step)
 	int err = step_check(step);
 	struct txn_op *op;
 
-	if (txn->op_n >= TXN_STEPS_RESERVED && t->ops.used >= t->cfg.steps_max)
+	if (txn->exec.op_n >= TXN_STEPS_RESERVED && t->ops.used >= t->cfg.steps_max)
 		return -ENOBUFS;
 	op = pool_get(&t->ops);
-	txn->op_n++;
-	if (txn->own || step == &txn->id_step ?
+	txn->exec.op_n++;
+	if (txn->exec.own || step == &txn->exec.id_step ?
 		    dht_key_internal(step->key) && step->kind != TXN_DELETE :
 		    dht_key_reserved(step->key))
 		err = -EINVAL;
@@ -449,9 +450,9 @@ int txn_step_add(struct txn *txn, struct txn_step *step)
 	step->result = bytes_of(NULL, 0);
 	step->count = 0;
 	step->more = false;
-	txn->ops_timer.fire = ops_fire;
-	txn->ops_timer.ctx = txn;
-	cds_list_add_tail(&op->node, &txn->ops);
+	txn->exec.ops_timer.fire = ops_fire;
+	txn->exec.ops_timer.ctx = txn;
+	cds_list_add_tail(&op->node, &txn->exec.ops);
 	xassert(txn->phase == TXN_OPEN);
 	if (err)
 		op_ready(op, err);
@@ -465,16 +466,16 @@ void txn_steps_stop(struct txn *txn)
 	struct txn_op *op, *next;
 
 	xassert(txn->used);
-	if (!txn->ops.next)
+	if (!txn->exec.ops.next)
 		return;
-	txn->queued_read = NULL;
-	cds_list_splice(&txn->ready, &txn->ops);
-	CDS_INIT_LIST_HEAD(&txn->ready);
-	cds_list_for_each_entry_safe(op, next, &txn->ops, node) {
+	txn->exec.queued_read = NULL;
+	cds_list_splice(&txn->exec.ready, &txn->exec.ops);
+	CDS_INIT_LIST_HEAD(&txn->exec.ready);
+	cds_list_for_each_entry_safe(op, next, &txn->exec.ops, node) {
 		if (op->state == TOP_READING)
 			dht_op_stop(txn->txns->dht, &op->get);
 		cds_list_del(&op->node);
 		pool_put(&txn->txns->ops, op);
-		txn->op_n--;
+		txn->exec.op_n--;
 	}
 }

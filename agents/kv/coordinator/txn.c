@@ -141,33 +141,34 @@ int txn_time_status(const struct txns *txns)
 	return ring_time_status(txns->ring);
 }
 
-struct txn *txn_get(struct txns *t, bool settler)
+struct txn *txn_get(struct txns *t, enum txn_role role)
 {
 	struct txn *free;
 
-	if (settler ? !t->spare_n : !waitq_admits(&t->waiters)) {
+	if (role != TXN_MANAGER ? !t->spare_n : !waitq_admits(&t->waiters)) {
 		t->count.refused++;
 		return NULL;
 	}
 	free = &t->txn[t->spare[--t->spare_n]];
 	xassert(!free->used);
-	xassert(!env_timer_armed(&free->timer) && !env_timer_armed(&free->ops_timer));
+	xassert(!env_timer_armed(&free->timer) && !env_timer_armed(&free->exec.ops_timer));
 	memset(free, 0, offsetof(struct txn, part));
 	free->txns = t;
 	free->slot = (uint32_t)(free - t->txn);
-	free->mem = buf_of(t->slot_mem + free->slot * SLOT_STRIDE, TXN_SLOT_BYTES);
-	free->heap = dht_heap(t->dht);
-	free->keys_max = TXN_ITEMS_MAX;
-	free->bytes_max = (size_t)TXN_ITEM_BYTES_MAX;
-	free->slack_ns = TXN_GRACE_NS;
-	free->patience_ns = TXN_PATIENCE_NS;
+	free->table.mem = buf_of(t->slot_mem + free->slot * SLOT_STRIDE, TXN_SLOT_BYTES);
+	free->table.heap = dht_heap(t->dht);
+	free->table.keys_max = TXN_ITEMS_MAX;
+	free->table.bytes_max = (size_t)TXN_ITEM_BYTES_MAX;
+	free->vote.slack_ns = TXN_GRACE_NS;
+	free->vote.patience_ns = TXN_PATIENCE_NS;
 	free->used = true;
 	free->started_ns = env_now(t->env);
-	free->settler = settler;
+	free->recovery.role = role;
+	t->settlers[role == TXN_RECOVERS_ANCHORED] += role != TXN_MANAGER;
 	free->timer.fire = txn_fire;
 	free->timer.ctx = free;
-	CDS_INIT_LIST_HEAD(&free->ops);
-	CDS_INIT_LIST_HEAD(&free->ready);
+	CDS_INIT_LIST_HEAD(&free->exec.ops);
+	CDS_INIT_LIST_HEAD(&free->exec.ready);
 	txn_phase_set(free, TXN_OPEN);
 	return free;
 }
@@ -188,12 +189,12 @@ void txn_put(struct txn *txn)
 	txn_steps_stop(txn);
 	txn_legs_put(txn);
 	env_timer_cancel(txn->txns->env, &txn->timer);
-	env_timer_cancel(txn->txns->env, &txn->ops_timer);
+	env_timer_cancel(txn->txns->env, &txn->exec.ops_timer);
 	txn_mem_free(txn);
-	if (txn->queue)
+	if (txn->admit.queue)
 		txn_admit_end(txn);
 	txn->txns->large_n -= txn->large != NULL;
-	txn->txns->settlers[txn->settles_anchored] -= txn->settler;
+	txn->txns->settlers[txn->recovery.role == TXN_RECOVERS_ANCHORED] -= txn_recovers(txn);
 	txn->used = false;
 	txn->txns->spare[txn->txns->spare_n++] = (uint16_t)txn->slot;
 	waitq_wake(&txn->txns->waiters);
@@ -214,8 +215,8 @@ void txn_progressed(struct txn *txn)
 	uint64_t now = env_now(txn->txns->env);
 
 	txn->txns->waiters.progress_ns = now;
-	if (txn->queue)
-		txn->queue->progress_ns = now;
+	if (txn->admit.queue)
+		txn->admit.queue->progress_ns = now;
 }
 
 /* Tell the client how it ended; it has nothing to do with the transaction any more. */
@@ -228,7 +229,7 @@ void txn_tell(struct txn *txn, int status)
 	txn->commit = NULL;
 	if (!commit)
 		return;
-	txn_leave_wave(txn, !status && !txn->lazy);
+	txn_leave_wave(txn, !status && !txn->vote.lazy);
 	histogram_add(&txn->txns->latency, env_now(txn->txns->env) - txn->started_ns);
 	if (!status)
 		txn_progressed(txn);
@@ -270,7 +271,7 @@ int txn_scope_make(struct txn *txn)
 	if (!b.data || wire_set_encode(&wire_txn_scope_set, &scope, &b) ||
 	    b.len > WIRE_DHT_SCOPE_LEN)
 		return -E2BIG;
-	txn->scope = buf_bytes(&b);
+	txn->vote.scope = buf_bytes(&b);
 	return 0;
 }
 
@@ -278,24 +279,24 @@ static void id_done(struct txn_step *step)
 {
 	struct txn *txn = step->ctx;
 
-	xassert(txn->id_busy);
-	txn->id_busy = false;
+	xassert(txn->exec.id_busy);
+	txn->exec.id_busy = false;
 	if (txn->commit)
 		txn_commit_on(txn);
 }
 
 static int begin_id(struct txn *txn, struct bytes id)
 {
-	struct txn_step *s = &txn->id_step;
+	struct txn_step *s = &txn->exec.id_step;
 	size_t len = sizeof(TXN_OWN_ID) - 1;
 
 	xassert(id.len && id.len <= TXN_ID_MAX);
-	memcpy(txn->id_key, TXN_OWN_ID, len);
-	memcpy(txn->id_key + len, id.data, id.len);
+	memcpy(txn->exec.id_key, TXN_OWN_ID, len);
+	memcpy(txn->exec.id_key + len, id.data, id.len);
 	*s = (struct txn_step){ .done = id_done, .ctx = txn, .kind = TXN_TEST_SET, .absent = true };
-	s->key = bytes_of(txn->id_key, len + id.len);
+	s->key = bytes_of(txn->exec.id_key, len + id.len);
 	s->value = bytes_str(TXN_ID_DONE);
-	txn->id_busy = true;
+	txn->exec.id_busy = true;
 	return txn_step_add(txn, s);
 }
 
@@ -319,7 +320,7 @@ int txn_begin(struct txns *txns, const struct txn_options *options, struct txn *
 		return -EMSGSIZE;
 	if (txn_time_status(txns) == -EAGAIN)
 		return -EAGAIN;
-	txn = txn_get(txns, false);
+	txn = txn_get(txns, TXN_MANAGER);
 	if (!txn)
 		return -ENOBUFS;
 	txns->count.begun++;
@@ -345,7 +346,7 @@ int txn_own_begin(struct txns *txns, const struct txn_options *options, struct t
 
 	xassert(out);
 	if (!err)
-		(*out)->own = true;
+		(*out)->exec.own = true;
 	return err;
 }
 
@@ -368,11 +369,11 @@ void txn_end_soon(struct txn *txn, int status)
 void txn_commit_on(struct txn *txn)
 {
 	struct txns *t = txn->txns;
-	int id_status = txn->id_step.status;
+	int id_status = txn->exec.id_step.status;
 
-	xassert(txn->commit && !txn->id_busy);
+	xassert(txn->commit && !txn->exec.id_busy);
 	if (id_status == -EEXIST) {
-		txn->commit->repeated = bytes_eq(txn->id_step.result, bytes_str(TXN_ID_DONE));
+		txn->commit->repeated = bytes_eq(txn->exec.id_step.result, bytes_str(TXN_ID_DONE));
 		txn_end_soon(txn, txn->commit->repeated ? 0 : -EPERM);
 	} else if (id_status) {
 		txn_end_soon(txn, id_status == -EBUSY ? -ECANCELED : id_status);
@@ -381,9 +382,9 @@ void txn_commit_on(struct txn *txn)
 	} else if (txn_time_status(t)) {
 		/* Unchecked: the grid became complete after the transaction began. */
 		txn_end_soon(txn, txn_time_status(t) == -ETIME ? -ETIME : -ECANCELED);
-	} else if (txn->doomed || env_now(t->env) >= txn->deadline_ns) {
+	} else if (txn->exec.doomed || env_now(t->env) >= txn->deadline_ns) {
 		txn_end_soon(txn, -ECANCELED);
-	} else if (!txn->key_n) {
+	} else if (!txn->table.key_n) {
 		txn_end_soon(txn, 0);
 	} else if (txn_split(txn)) {
 		txn_end_soon(txn, txn_mem_status(txn, -E2BIG));
@@ -398,10 +399,10 @@ int txn_commit(struct txn *txn, struct txn_commit *commit)
 	struct txn_op *op;
 
 	xassert(txn->used && txn->phase == TXN_OPEN && !txn->commit && commit->done);
-	cds_list_for_each_entry(op, &txn->ops, node)
-		busy += op->step != &txn->id_step;
-	cds_list_for_each_entry(op, &txn->ready, node)
-		busy += op->step != &txn->id_step;
+	cds_list_for_each_entry(op, &txn->exec.ops, node)
+		busy += op->step != &txn->exec.id_step;
+	cds_list_for_each_entry(op, &txn->exec.ready, node)
+		busy += op->step != &txn->exec.id_step;
 	if (busy)
 		return -EBUSY;
 	txn->commit = commit;
@@ -409,7 +410,7 @@ int txn_commit(struct txn *txn, struct txn_commit *commit)
 	commit->queued_ns = 0;
 	commit->repeated = false;
 	commit->version = (struct dht_version){ 0 };
-	if (!txn->id_busy)
+	if (!txn->exec.id_busy)
 		txn_commit_on(txn);
 	return 0;
 }
@@ -423,8 +424,8 @@ void txn_abandon(struct txn *txn)
 	bool voting = txn->phase == TXN_PREPARE || txn->phase == TXN_ACCEPT ||
 		      txn->phase == TXN_PROMISE;
 
-	txn->deadline_ns = txn->prepare_ns + TXN_TAKEOVER_NS;
-	txn->patience_ns = 0;
+	txn->deadline_ns = txn->vote.prepare_ns + TXN_TAKEOVER_NS;
+	txn->vote.patience_ns = 0;
 	if (!voting || env_now(txn->txns->env) >= txn->deadline_ns)
 		txn_put(txn);
 	else

@@ -230,166 +230,89 @@ enum txn_phase {
 };
 
 /**
- * struct txn - a transaction that this node decides
- * @txns: all of them
- * @slot: number
- * @used: the slot is taken
- * @settler: taken over from a manager that this node knows nothing of
- * @settles_anchored: settler: the transaction has an anchor
- * @forget: settler: the votes may go at the end
- * @abort: what is, or is to be, decided
- * @barren: the manager's own ballot has aborted it: none has ever proposed to commit it, nor will
- * @phase: how far it is
- * @op: number in the questions; changes with each phase
- * @id: identity, and the version that it writes
- * @age: when its client began
- * @round: ballot
- * @proposer: ballot
- * @seen: greatest counter that it must go above
- * @until: and this one it must stay below; 0: none
- * @started_ns: when the slot was taken
- * @deadline_ns: end of the time allowed
- * @phase_ns: when the phase began
- * @prepare_ns: when it first asked for votes
- * @grace_ns: until when the last owners are waited for, 0: not yet
- * @slack_ns: time that the last owners get, besides what the others took
- * @patience_ns: time after which missing votes are no longer waited for
- * @limit_ns: the client's deadline, while @deadline_ns is that of the decision
- * @extended_ns: time added to the deadline because of the transaction's size
- * @read_ns: when a read last succeeded, if it is @patient; 0 before
- * @soon_ns: when to evaluate the replies that have come; 0: there are none
- * @awaited: replies that are outstanding in this phase, an estimate
- * @status: TXN_DEAD, TXN_DECIDE: how it ended
- * @timer: earliest deadline
+ * enum txn_role - why a node decides a transaction
+ * @TXN_MANAGER: its client has begun it
+ * @TXN_RECOVERS: its replica has a vote that the manager has left behind
+ * @TXN_CLEANS_UP: likewise, but the vote is committed and has been retained long enough to be deleted
+ * @TXN_RECOVERS_ANCHORED: its replica has such votes for an anchored transaction
+ */
+enum txn_role { TXN_MANAGER, TXN_RECOVERS, TXN_CLEANS_UP, TXN_RECOVERS_ANCHORED };
+
+/**
+ * struct txn_exec - execution: the steps before the commit (step.c)
  * @own: the node's own: it may touch reserved keys
  * @doomed: it has seen what cannot be true at one moment
- * @recheck: an owner has said that it has given up a write, since all were asked
  * @patient: its client has set no timeout, so the time between successful reads does not count
  * @again: attempt of a run after the first one
  * @takes_turns: it is going to write: its reads stand in line (replica/line.h)
  * @reads_first: to stand there, it also reads a key that it only writes
- * @long_len: if set, a step fails with -EFBIG rather than read a large value, and stores its length here
  * @may_guess: it may read from this node's replica alone, because all of its steps write
  * @guessed: it has done so: what it has read holds only if it commits
- * @chunked: it writes or deletes chunks
- * @regrow: an owner has reported more chunks than a part clears
- * @conflict: an owner has reported a lock of another transaction
- * @starved: the heap had no memory for it
  * @reads_only: it is an attempt of a run that writes nothing
- * @lazy: no client waits for the owners' responses
- * @batching: @part holds a batch of the keys of a large transaction
- * @in_wave: its requests wait for the next wave (rpc_wave_join())
- * @classes: replica classes, once it has requests
- * @majority: of these
- * @large: it is not small (large.c); NULL before its commit
- * @queue: where its commit waits or was admitted; NULL: it needs no admission
- * @queue_bytes: what it counts there
- * @blocked_bytes: its part of &txn_queue.blocked
- * @waits: in that queue; empty once it is admitted
- * @guarded: a key that an owner keeps for an older transaction, or empty
+ * @id_busy: @id_step is in flight
+ * @long_len: if set, a step fails with -EFBIG rather than read a large value, and stores its length here
+ * @read_ns: when a read last succeeded, if it is @patient; 0 before
  * @ops: steps that are queued or reading, in their order
- * @op_n: length of @ops and @ready together
  * @ready: steps whose callers are still to be told
+ * @op_n: length of @ops and @ready together
  * @reading: steps that are reading
  * @queued_read: the one of these that had to wait for a slot, or NULL
  * @ops_timer: tells callers of steps that are ready
- * @commit: the client, until it has been told
  * @id_step: sees that the idempotency id is new
- * @id_busy: ... is under way
  * @id_key: key of the idempotency id
- * @scope: encoded keys
+ */
+struct txn_exec {
+	bool own;
+	bool doomed;
+	bool patient;
+	bool again;
+	bool takes_turns;
+	bool reads_first;
+	bool may_guess;
+	bool guessed;
+	bool reads_only;
+	bool id_busy;
+	uint32_t *long_len;
+	uint64_t read_ns;
+	struct cds_list_head ops;
+	struct cds_list_head ready;
+	uint32_t op_n;
+	uint32_t reading;
+	struct txn_op *queued_read;
+	struct env_timer ops_timer;
+	struct txn_step id_step;
+	uint8_t id_key[sizeof(TXN_OWN_ID) + TXN_ID_MAX];
+};
+
+/**
+ * struct txn_table - the memory of a transaction and the table of its keys (parts.c)
  * @keys_max: limit of @key_n
  * @bytes_max: limit of @key_bytes together with @read_bytes, and with @write_bytes
  * @key_bytes: bytes of the keys
  * @read_bytes: bytes that were read
  * @write_bytes: bytes of the values that it writes
+ * @starved: the heap had no memory for it
+ * @chunked: it writes or deletes chunks
  * @mem: keys and values: the block that is being filled
  * @heap: where further blocks come from; NULL: nowhere
  * @blocks: those blocks
  * @heap_len: their bytes
  * @key_n: parts in the table of keys, see txn_part_at()
  * @piece_n: ranges among them
- * @pages: the table, in pages of TXN_SMALL_KEYS parts; NULL: @part is all of it
+ * @pages: the table, in pages of TXN_SMALL_KEYS parts; NULL: &txn.part is all of it
  * @page_n: capacity of @pages
- * @bucket: hash index of the table: first part of each bucket, plus 1
  * @bucket_n: buckets, a power of two; 0: there is no index
+ * @bucket: hash index of the table: first part of each bucket, plus 1
  * @ranges: ranges read, newest first
- * @part_n: parts in @part
- * @part: the parts that owners are asked about; last, as most transactions have few
  */
-struct txn {
-	struct txns *txns;
-	uint32_t slot;
-	bool used;
-	bool settler;
-	bool settles_anchored;
-	bool forget;
-	bool abort;
-	bool barren;
-	enum txn_phase phase;
-	uint64_t op;
-	struct dht_version id;
-	uint64_t age;
-	uint64_t round;
-	uint64_t proposer;
-	uint64_t seen;
-	uint64_t until;
-	uint64_t started_ns;
-	uint64_t deadline_ns;
-	uint64_t phase_ns;
-	uint64_t prepare_ns;
-	uint64_t grace_ns;
-	uint64_t slack_ns;
-	uint64_t patience_ns;
-	uint64_t limit_ns;
-	uint64_t extended_ns;
-	uint64_t read_ns;
-	uint64_t soon_ns;
-	int32_t awaited;
-	int status;
-	struct env_timer timer;
-	bool doomed;
-	bool recheck;
-	bool patient;
-	bool again;
-	bool takes_turns;
-	bool reads_first;
-	uint32_t *long_len;
-	bool may_guess;
-	bool guessed;
-	bool own;
-	bool chunked;
-	bool regrow;
-	bool conflict;
-	bool starved;
-	bool reads_only;
-	bool lazy;
-	bool batching;
-	bool in_wave;
-	uint32_t classes;
-	uint32_t majority;
-	struct txn_large *large;
-	struct txn_queue *queue;
-	size_t queue_bytes;
-	size_t blocked_bytes;
-	struct cds_list_head waits;
-	struct bytes guarded;
-	struct cds_list_head ops;
-	uint32_t op_n;
-	struct cds_list_head ready;
-	uint32_t reading;
-	struct txn_op *queued_read;
-	struct env_timer ops_timer;
-	struct txn_commit *commit;
-	struct txn_step id_step;
-	bool id_busy;
-	uint8_t id_key[sizeof(TXN_OWN_ID) + TXN_ID_MAX];
-	struct bytes scope;
+struct txn_table {
 	uint32_t keys_max;
 	size_t bytes_max;
 	size_t key_bytes;
 	size_t read_bytes;
 	size_t write_bytes;
+	bool starved;
+	bool chunked;
 	struct buf mem;
 	struct heap *heap;
 	struct txn_block *blocks;
@@ -398,12 +321,139 @@ struct txn {
 	uint32_t piece_n;
 	struct txn_part **pages;
 	uint32_t page_n;
-	uint32_t *bucket;
 	uint32_t bucket_n;
+	uint32_t *bucket;
 	struct txn_range *ranges;
+};
+
+/**
+ * struct txn_admission - the place of a commit in a congestion window (commit/admit.c)
+ * @queue: where its commit waits or was admitted; NULL: it needs no admission
+ * @queue_bytes: what it counts there
+ * @blocked_bytes: its part of &txn_queue.blocked
+ * @waits: in that queue; empty once it is admitted
+ */
+struct txn_admission {
+	struct txn_queue *queue;
+	size_t queue_bytes;
+	size_t blocked_bytes;
+	struct cds_list_head waits;
+};
+
+/**
+ * struct txn_voting - commit: the requests of the current phase (commit/manager.c)
+ * @abort: what is, or is to be, decided
+ * @recheck: an owner has said that it has given up a write, since all were asked
+ * @regrow: an owner has reported more chunks than a part clears
+ * @conflict: an owner has reported a lock of another transaction
+ * @lazy: no client waits for the owners' responses
+ * @batching: &txn.part holds a batch of the keys of a large transaction
+ * @in_wave: its requests wait for the next wave (rpc_wave_join())
+ * @awaited: replies that are outstanding in this phase, an estimate
+ * @phase_ns: when the phase began
+ * @prepare_ns: when it first asked for votes
+ * @grace_ns: until when the last owners are waited for, 0: not yet
+ * @slack_ns: time that the last owners get, besides what the others took
+ * @patience_ns: time after which missing votes are no longer waited for
+ * @limit_ns: the client's deadline, while &txn.deadline_ns is that of the decision
+ * @soon_ns: when to evaluate the replies that have come; 0: there are none
+ * @scope: encoded keys
+ * @guarded: a key that an owner keeps for an older transaction, or empty
+ */
+struct txn_voting {
+	bool abort;
+	bool recheck;
+	bool regrow;
+	bool conflict;
+	bool lazy;
+	bool batching;
+	bool in_wave;
+	int32_t awaited;
+	uint64_t phase_ns;
+	uint64_t prepare_ns;
+	uint64_t grace_ns;
+	uint64_t slack_ns;
+	uint64_t patience_ns;
+	uint64_t limit_ns;
+	uint64_t soon_ns;
+	struct bytes scope;
+	struct bytes guarded;
+};
+
+/**
+ * struct txn_recovery - the ballots that decide it if the first round does not (commit/settle.c)
+ * @role: why this node decides it
+ * @barren: the manager's own ballot has aborted it: none has ever proposed to commit it, nor will
+ * @round: ballot
+ * @proposer: ballot
+ */
+struct txn_recovery {
+	enum txn_role role;
+	bool barren;
+	uint64_t round;
+	uint64_t proposer;
+};
+
+/**
+ * struct txn - a transaction that this node decides
+ * @txns: all of them
+ * @slot: number
+ * @used: the slot is taken
+ * @phase: how far it is
+ * @op: number in the questions; changes with each phase
+ * @id: identity, and the version that it writes
+ * @age: when its client began
+ * @seen: greatest counter that it must go above
+ * @until: and this one it must stay below; 0: none
+ * @started_ns: when the slot was taken
+ * @deadline_ns: end of the time allowed
+ * @extended_ns: time added to the deadline because of the transaction's size
+ * @status: TXN_DEAD, TXN_DECIDE: how it ended
+ * @timer: earliest deadline
+ * @classes: replica classes, once it has requests
+ * @majority: of these
+ * @large: it is not small (large.c); NULL before its commit
+ * @commit: the client, until it has been told
+ * @exec: see struct txn_exec
+ * @table: see struct txn_table
+ * @admit: see struct txn_admission
+ * @vote: see struct txn_voting
+ * @recovery: see struct txn_recovery
+ * @part_n: parts in @part
+ * @part: the parts that owners are asked about; last, as most transactions have few
+ */
+struct txn {
+	struct txns *txns;
+	uint32_t slot;
+	bool used;
+	enum txn_phase phase;
+	uint64_t op;
+	struct dht_version id;
+	uint64_t age;
+	uint64_t seen;
+	uint64_t until;
+	uint64_t started_ns;
+	uint64_t deadline_ns;
+	uint64_t extended_ns;
+	int status;
+	struct env_timer timer;
+	uint32_t classes;
+	uint32_t majority;
+	struct txn_large *large;
+	struct txn_commit *commit;
+	struct txn_exec exec;
+	struct txn_table table;
+	struct txn_admission admit;
+	struct txn_voting vote;
+	struct txn_recovery recovery;
 	uint32_t part_n;
 	struct txn_part part[TXN_BATCH_KEYS];
 };
+
+static inline bool txn_recovers(const struct txn *txn)
+{
+	return txn->recovery.role != TXN_MANAGER;
+}
 
 /**
  * struct txn_hot - a key that other nodes write too, or that many transactions read
@@ -504,12 +554,13 @@ struct txns {
 /* Do other transactions compete for its keys? */
 static inline bool txn_contended(const struct txn *txn)
 {
-	return txn->conflict || txn->again || txn->reads_first;
+	return txn->vote.conflict || txn->exec.again || txn->exec.reads_first;
 }
 
 static inline struct txn_part *txn_part_at(struct txn *txn, uint32_t i)
 {
-	return txn->pages ? &txn->pages[i / TXN_SMALL_KEYS][i % TXN_SMALL_KEYS] : &txn->part[i];
+	return txn->table.pages ? &txn->table.pages[i / TXN_SMALL_KEYS][i % TXN_SMALL_KEYS] :
+				  &txn->part[i];
 }
 
 /* delta.c */
@@ -652,7 +703,7 @@ uint64_t txn_clock(struct txns *t, uint64_t above);
 int txn_scope_make(struct txn *txn);
 void txn_progressed(struct txn *txn);
 void txn_tell(struct txn *txn, int status);
-struct txn *txn_get(struct txns *t, bool settler);
+struct txn *txn_get(struct txns *t, enum txn_role role);
 struct txn *txn_find(struct txns *t, const struct dht_version *id);
 void txn_abandon(struct txn *txn);
 void txn_put(struct txn *txn);

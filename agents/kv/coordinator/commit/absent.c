@@ -24,7 +24,7 @@ static bool leg_absent(const struct txn_leg *leg, uint64_t now)
 {
 	const struct txn_missed *m = &leg->txn->txns->missed[leg->rpc.class];
 
-	if (leg->rpc.state == RPC_WAIT && leg->rpc.due_ns >= leg->txn->grace_ns)
+	if (leg->rpc.state == RPC_WAIT && leg->rpc.due_ns >= leg->txn->vote.grace_ns)
 		return true;
 	return m->first_ns && now - m->first_ns >= ABSENT_NS && xos_id_eq(&m->id, owner_of(leg));
 }
@@ -65,7 +65,7 @@ static bool leg_distant(const struct txn_leg *leg, const struct rpc_estimate *e,
 	return max_u64(e->distance_ns, e->usual_ns / 4) >= 2 * others_ns + RPC_NEAR_NS;
 }
 
-/* Is the wait for the owners that have not replied over? If not, it lasts until @txn->grace_ns. */
+/* Is the wait for the owners that have not replied over? If not, it lasts until @txn->vote.grace_ns. */
 bool txn_grace_over(struct txn *txn)
 {
 	uint64_t now = env_now(txn->txns->env);
@@ -80,9 +80,9 @@ bool txn_grace_over(struct txn *txn)
 			if (leg->rpc.state == RPC_DONE || leg_distant(leg, &e, now))
 				continue;
 			if (!e.silent_ns)
-				txn->grace_ns =
-					max_u64(txn->grace_ns, txn->phase_ns + e.timeout_ns);
-			if (now < txn->grace_ns && !leg_absent(leg, now))
+				txn->vote.grace_ns = max_u64(txn->vote.grace_ns,
+							     txn->vote.phase_ns + e.timeout_ns);
+			if (now < txn->vote.grace_ns && !leg_absent(leg, now))
 				return false;
 			if (leg->rpc.state != RPC_WAIT)
 				leg_missed(leg, now);

@@ -35,7 +35,7 @@
 
 static bool is_crowded_queue(const struct txn *txn)
 {
-	return txn->queue == &txn->txns->queue[TXN_QUEUE_CROWDED];
+	return txn->admit.queue == &txn->txns->queue[TXN_QUEUE_CROWDED];
 }
 
 /* A key stays crowded until no commit has had to wait, or was refused, for IDLE_NS. */
@@ -43,7 +43,7 @@ static bool reads_crowded_key(struct txn *txn)
 {
 	struct txns *t = txn->txns;
 
-	for (uint32_t i = 0; i < txn->key_n; i++) {
+	for (uint32_t i = 0; i < txn->table.key_n; i++) {
 		const struct txn_part *p = txn_part_at(txn, i);
 		struct txn_hot *hot;
 		uint32_t mark;
@@ -65,30 +65,30 @@ static size_t commit_bytes(struct txn *txn)
 {
 	if (!txn_writes(txn))
 		return 0;
-	return txn->write_bytes + txn->key_bytes + (size_t)txn->key_n * VOTE_BYTES +
-	       txn_scopes_bytes(txn);
+	return txn->table.write_bytes + txn->table.key_bytes +
+	       (size_t)txn->table.key_n * VOTE_BYTES + txn_scopes_bytes(txn);
 }
 
 static bool queue_fits(const struct txn_queue *q, const struct txn *txn)
 {
 	size_t active = q->bytes - q->blocked;
 
-	return q->bytes + txn->queue_bytes <= txn->txns->cfg.commit_bytes &&
-	       (!active || active + txn->queue_bytes <= q->window);
+	return q->bytes + txn->admit.queue_bytes <= txn->txns->cfg.commit_bytes &&
+	       (!active || active + txn->admit.queue_bytes <= q->window);
 }
 
 static void queue_run(struct txns *t, struct txn_queue *q)
 {
 	while (!cds_list_empty(&q->waiting)) {
-		struct txn *txn = cds_list_first_entry(&q->waiting, struct txn, waits);
+		struct txn *txn = cds_list_first_entry(&q->waiting, struct txn, admit.waits);
 
 		if (!queue_fits(q, txn))
 			return;
-		cds_list_del_init(&txn->waits);
-		q->bytes += txn->queue_bytes;
+		cds_list_del_init(&txn->admit.waits);
+		q->bytes += txn->admit.queue_bytes;
 		/* The wait counts toward the deadline only while no commit succeeds. */
-		if (q->progress_ns > txn->phase_ns) {
-			txn->commit->queued_ns = q->progress_ns - txn->phase_ns;
+		if (q->progress_ns > txn->vote.phase_ns) {
+			txn->commit->queued_ns = q->progress_ns - txn->vote.phase_ns;
 			txn_extend(txn, txn->commit->queued_ns);
 		}
 		env_timer_set(t->env, &txn->timer, 0);
@@ -100,9 +100,10 @@ static void queue_insert(struct txn_queue *q, struct txn *txn)
 {
 	struct cds_list_head *after = q->waiting.prev;
 
-	while (after != &q->waiting && cds_list_entry(after, struct txn, waits)->age > txn->age)
+	while (after != &q->waiting &&
+	       cds_list_entry(after, struct txn, admit.waits)->age > txn->age)
 		after = after->prev;
-	cds_list_add(&txn->waits, after);
+	cds_list_add(&txn->admit.waits, after);
 }
 
 static void queue_choose(struct txn *txn, size_t bytes)
@@ -113,12 +114,12 @@ static void queue_choose(struct txn *txn, size_t bytes)
 	if (bytes > limit / 2) {
 		kind = TXN_QUEUE_LONG;
 		bytes = limit / LONG_MAX_RUNNING;
-	} else if (txn->key_n > 1 && reads_crowded_key(txn)) {
+	} else if (txn->table.key_n > 1 && reads_crowded_key(txn)) {
 		kind = TXN_QUEUE_CROWDED;
 		bytes = bytes > limit / CROWDED_SHARE ? bytes : limit / CROWDED_SHARE;
 	}
-	txn->queue = &txn->txns->queue[kind];
-	txn->queue_bytes = bytes;
+	txn->admit.queue = &txn->txns->queue[kind];
+	txn->admit.queue_bytes = bytes;
 }
 
 /* Return: false if the commit has to wait. It then continues with txn_commit_on(). */
@@ -129,17 +130,17 @@ bool txn_admit(struct txn *txn)
 	size_t limit = t->cfg.commit_bytes;
 	struct txn_queue *q;
 
-	if (txn->queue || !bytes)
+	if (txn->admit.queue || !bytes)
 		return true;
 	queue_choose(txn, bytes);
-	q = txn->queue;
+	q = txn->admit.queue;
 	if (!q->window)
 		q->fastest_ns = FASTEST_NS;
 	if (!q->window || (!q->bytes && env_now(t->env) > q->progress_ns + IDLE_NS))
 		q->window = limit / FIRST_SHARE;
 	if (cds_list_empty(&q->waiting) && queue_fits(q, txn)) {
-		CDS_INIT_LIST_HEAD(&txn->waits);
-		q->bytes += txn->queue_bytes;
+		CDS_INIT_LIST_HEAD(&txn->admit.waits);
+		q->bytes += txn->admit.queue_bytes;
 		return true;
 	}
 	t->count.queued++;
@@ -150,8 +151,8 @@ bool txn_admit(struct txn *txn)
 
 static void blocked_set(struct txn *txn, size_t bytes)
 {
-	txn->queue->blocked += bytes - txn->blocked_bytes;
-	txn->blocked_bytes = bytes;
+	txn->admit.queue->blocked += bytes - txn->admit.blocked_bytes;
+	txn->admit.blocked_bytes = bytes;
 }
 
 /* An admitted commit is still waiting. If its own keys are the cause, others may use its share. */
@@ -159,11 +160,11 @@ void txn_admit_waits(struct txn *txn)
 {
 	struct txns *t = txn->txns;
 
-	if ((!txn->conflict || is_crowded_queue(txn)) &&
-	    env_now(t->env) - txn->phase_ns < t->cfg.ask_ns)
+	if ((!txn->vote.conflict || is_crowded_queue(txn)) &&
+	    env_now(t->env) - txn->vote.phase_ns < t->cfg.ask_ns)
 		return;
-	blocked_set(txn, txn->queue_bytes);
-	queue_run(t, txn->queue);
+	blocked_set(txn, txn->admit.queue_bytes);
+	queue_run(t, txn->admit.queue);
 }
 
 static size_t window_step(const struct txn *txn)
@@ -174,7 +175,7 @@ static size_t window_step(const struct txn *txn)
 
 static void window_halve(const struct txn *txn)
 {
-	struct txn_queue *q = txn->queue;
+	struct txn_queue *q = txn->admit.queue;
 	size_t least = window_step(txn);
 
 	/* Fewer short commits in flight would only make the messages smaller, and each of them dearer. */
@@ -191,33 +192,33 @@ void txn_admit_crowded(struct txn *txn, struct bytes key)
 	struct txns *t = txn->txns;
 
 	t->crowded[mark % TXN_LEADS] = (struct txn_hot){ mark, env_now(t->env) + IDLE_NS };
-	if (!is_crowded_queue(txn) || txn->phase_ns < txn->queue->halved_ns)
+	if (!is_crowded_queue(txn) || txn->vote.phase_ns < txn->admit.queue->halved_ns)
 		return;
 	window_halve(txn);
 	t->count.crowded++;
 }
 
-/* An admitted commit no longer waits for the votes that it requested at @txn->phase_ns. */
+/* An admitted commit no longer waits for the votes that it requested at @txn->vote.phase_ns. */
 void txn_admit_voted(struct txn *txn)
 {
-	struct txn_queue *q = txn->queue;
+	struct txn_queue *q = txn->admit.queue;
 	struct txns *t = txn->txns;
 	size_t limit = t->cfg.commit_bytes, step = window_step(txn);
-	uint64_t took = env_now(t->env) - txn->phase_ns;
+	uint64_t took = env_now(t->env) - txn->vote.phase_ns;
 
 	blocked_set(txn, 0);
 	/* Earlier requests were sent with the larger window. */
-	if (txn->phase_ns < q->halved_ns || !took)
+	if (txn->vote.phase_ns < q->halved_ns || !took)
 		return;
 	/* Its keys are locked or their owners are down. That must not slow the commits of other keys. */
-	if (took >= (txn->conflict ? SLOW_NS : TXN_PATIENCE_NS))
+	if (took >= (txn->vote.conflict ? SLOW_NS : TXN_PATIENCE_NS))
 		return;
 	q->fastest_ns = took < q->fastest_ns ? took : q->fastest_ns;
 	if (took > SLOW_NS + 2 * q->fastest_ns) {
 		window_halve(txn);
 		t->count.slowdowns++;
 	} else if (2 * q->bytes >= q->window || !cds_list_empty(&q->waiting)) {
-		q->window += (size_t)((uint64_t)step * txn->queue_bytes / q->bytes);
+		q->window += (size_t)((uint64_t)step * txn->admit.queue_bytes / q->bytes);
 		q->window = q->window < limit ? q->window : limit;
 		queue_run(t, q);
 	}
@@ -229,8 +230,8 @@ void txn_admit_end(struct txn *txn)
 	if (txn->phase == TXN_PREPARE)
 		txn_admit_voted(txn);
 	blocked_set(txn, 0);
-	if (cds_list_empty(&txn->waits))
-		txn->queue->bytes -= txn->queue_bytes;
-	cds_list_del(&txn->waits);
-	queue_run(txn->txns, txn->queue);
+	if (cds_list_empty(&txn->admit.waits))
+		txn->admit.queue->bytes -= txn->admit.queue_bytes;
+	cds_list_del(&txn->admit.waits);
+	queue_run(txn->txns, txn->admit.queue);
 }

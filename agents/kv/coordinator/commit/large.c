@@ -53,22 +53,23 @@ struct txn_large {
 /* Does the transaction go at the speed of the slowest replica, however distant? */
 bool txn_large_paced(const struct txn *txn)
 {
-	return txn->key_n > UNPACED_KEYS || txn->write_bytes > BATCH_BYTES;
+	return txn->table.key_n > UNPACED_KEYS || txn->table.write_bytes > BATCH_BYTES;
 }
 
 static uint64_t batch_slack_ns(const struct txn *txn)
 {
-	return txn->settler || txn->chunked || txn->key_n > TXN_BATCH_KEYS ? BATCH_SLACK_NS :
-									     TXN_GRACE_NS;
+	return txn_recovers(txn) || txn->table.chunked || txn->table.key_n > TXN_BATCH_KEYS ?
+		       BATCH_SLACK_NS :
+		       TXN_GRACE_NS;
 }
 
 /* Make the anchor the only key that votes. */
 static void anchor_load(struct txn *txn)
 {
 	txn_legs_put(txn);
-	txn->batching = false;
-	txn->slack_ns = TXN_GRACE_NS;
-	txn->patience_ns = TXN_PATIENCE_NS;
+	txn->vote.batching = false;
+	txn->vote.slack_ns = TXN_GRACE_NS;
+	txn->vote.patience_ns = TXN_PATIENCE_NS;
 	txn->part[0] = (struct txn_part){ .key = bytes_of(txn->large->anchor, TXN_ANCHOR_LEN),
 					  .value = bytes_str(""),
 					  .write = true,
@@ -112,8 +113,8 @@ static size_t batch_bytes(const struct txn *txn)
 	const struct txns *t = txn->txns;
 	uint64_t bytes = BATCH_BYTES / t->large_n;
 
-	if (txn->queue == &t->queue[TXN_QUEUE_LONG])
-		bytes = bytes * txn->queue->window / t->cfg.commit_bytes;
+	if (txn->admit.queue == &t->queue[TXN_QUEUE_LONG])
+		bytes = bytes * txn->admit.queue->window / t->cfg.commit_bytes;
 	return (size_t)bytes;
 }
 
@@ -121,7 +122,7 @@ static size_t batch_bytes(const struct txn *txn)
 static void batch_fill(struct txn *txn, uint32_t keys)
 {
 	struct txn_large *l = txn->large;
-	uint32_t end = l->pass == PASS_RELEASE ? l->asked : txn->key_n, ranges = 0;
+	uint32_t end = l->pass == PASS_RELEASE ? l->asked : txn->table.key_n, ranges = 0;
 	size_t bytes = 0, most = batch_bytes(txn);
 
 	l->first = l->next;
@@ -157,16 +158,17 @@ static void batch_ask(struct txn *txn)
 					[PASS_RELEASE] = WIRE_TXN_WHAT_DECIDE };
 	struct txn_large *l = txn->large;
 
-	txn->batching = true;
-	txn->patience_ns = txn->txns->cfg.txn_ns;
+	txn->vote.batching = true;
+	txn->vote.patience_ns = txn->txns->cfg.txn_ns;
 	txn_phase_set(txn, phase[l->pass]);
-	txn->conflict = false;
-	txn->deadline_ns = txn->phase_ns + txn->patience_ns;
+	txn->vote.conflict = false;
+	txn->deadline_ns = txn->vote.phase_ns + txn->vote.patience_ns;
 	/* It ends by its patience, with an abort. */
 	if (l->pass == PASS_LOCK)
 		txn->deadline_ns = UINT64_MAX;
 	/* The client's next request follows the last release to the owners, so it need not wait. */
-	txn->lazy = l->pass == PASS_RELEASE && !txn->abort && !txn->settler && l->next == l->asked;
+	txn->vote.lazy = l->pass == PASS_RELEASE && !txn->vote.abort && !txn_recovers(txn) &&
+			 l->next == l->asked;
 	if (txn_ask(txn, what[l->pass])) {
 		l->next = l->first;
 		pause_for(txn, BATCH_PAUSE_NS);
@@ -174,7 +176,7 @@ static void batch_ask(struct txn *txn)
 	}
 	if (l->pass == PASS_LOCK && l->next > l->asked)
 		l->asked = l->next;
-	if (txn->lazy)
+	if (txn->vote.lazy)
 		txn_tell(txn, 0);
 }
 
@@ -182,8 +184,8 @@ static void anchor_commit(struct txn *txn)
 {
 	anchor_load(txn);
 	txn_phase_set(txn, TXN_PREPARE);
-	txn->prepare_ns = txn->phase_ns;
-	txn->deadline_ns = txn->phase_ns + txn->txns->cfg.txn_ns;
+	txn->vote.prepare_ns = txn->vote.phase_ns;
+	txn->deadline_ns = txn->vote.phase_ns + txn->txns->cfg.txn_ns;
 	if (txn_ask(txn, WIRE_TXN_WHAT_PREPARE))
 		pause_for(txn, BATCH_PAUSE_NS);
 	else
@@ -210,7 +212,7 @@ static void pass_end(struct txn *txn)
 		txn_end(txn, 0);
 	} else if (l->pass == PASS_LOCK) {
 		anchor_commit(txn);
-	} else if (txn->abort || txn->settler) {
+	} else if (txn->vote.abort || txn_recovers(txn)) {
 		txn_end(txn, l->status);
 	} else {
 		txn_tell(txn, 0);
@@ -220,7 +222,7 @@ static void pass_end(struct txn *txn)
 
 static void lock_failed(struct txn *txn, int status)
 {
-	txn->abort = true;
+	txn->vote.abort = true;
 	txn_large_release(txn, status);
 }
 
@@ -251,12 +253,12 @@ void txn_large_batch_done(struct txn *txn)
 
 	for (uint32_t i = 0; i < txn->part_n; i++)
 		all &= txn_answered(txn, i) == txn->classes;
-	txn->slack_ns = all ? batch_slack_ns(txn) : TXN_GRACE_NS;
+	txn->vote.slack_ns = all ? batch_slack_ns(txn) : TXN_GRACE_NS;
 	txn_progressed(txn);
 	txn_large_resume(txn);
 }
 
-/* The outcome is certain: @status is for the client, and @txn->abort for the owners. */
+/* The outcome is certain: @status is for the client, and @txn->vote.abort for the owners. */
 void txn_large_release(struct txn *txn, int status)
 {
 	struct txn_large *l = txn->large;
@@ -264,10 +266,10 @@ void txn_large_release(struct txn *txn, int status)
 	l->pass = PASS_RELEASE;
 	l->status = status;
 	l->next = 0;
-	txn->slack_ns = batch_slack_ns(txn);
-	if (MUTANT(txn_anchor_ignored) && txn->settler)
-		txn->abort = true;
-	if (MUTANT(txn_anchor_dropped_early) && !txn->abort && !txn->settler)
+	txn->vote.slack_ns = batch_slack_ns(txn);
+	if (MUTANT(txn_anchor_ignored) && txn_recovers(txn))
+		txn->vote.abort = true;
+	if (MUTANT(txn_anchor_dropped_early) && !txn->vote.abort && !txn_recovers(txn))
 		txn_delete_hidden(txn->txns, bytes_of(l->anchor, TXN_ANCHOR_LEN), txn->id.counter);
 	txn_large_resume(txn);
 }
@@ -282,16 +284,16 @@ void txn_large_refused(struct txn *txn, uint32_t bad)
 		txn_large_resume(txn);
 		return;
 	}
-	if (!txn->regrow) {
+	if (!txn->vote.regrow) {
 		/* One refusal ends the wait early, when the other owners may only be slow. */
 		bool early = !txn_votes_overdue(txn);
-		bool reached = txn_answered(txn, bad) >= txn->majority || txn->conflict;
+		bool reached = txn_answered(txn, bad) >= txn->majority || txn->vote.conflict;
 
 		lock_failed(txn, early || reached ? -ECANCELED : -EHOSTUNREACH);
 		return;
 	}
 	/* Owners want old chunks deleted too: add these, and repeat the batch. */
-	txn->regrow = false;
+	txn->vote.regrow = false;
 	for (uint32_t i = 0; i < txn->part_n && !err; i++) {
 		struct txn_part *p = txn_part_at(txn, l->first + i);
 
@@ -329,15 +331,15 @@ int txn_large_start(struct txn *txn, bool writes)
 	/* Reading the ranges has put their owners into the cache. */
 	while (txn_ranges_cut(txn))
 		;
-	if (writes && txn->piece_n > TXN_RANGES_MAX)
+	if (writes && txn->table.piece_n > TXN_RANGES_MAX)
 		return -E2BIG;
-	if (txn->doomed)
+	if (txn->exec.doomed)
 		return -ECANCELED;
 	err = large_init(txn, writes ? PASS_LOCK : PASS_CHECK);
 	if (err)
 		return err;
 	txn->txns->count.large++;
-	txn->slack_ns = batch_slack_ns(txn);
+	txn->vote.slack_ns = batch_slack_ns(txn);
 	txn_large_resume(txn);
 	return 0;
 }

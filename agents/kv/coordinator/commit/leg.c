@@ -73,7 +73,7 @@ static void ask_part(struct txns *t, struct wire_txn_ask *m, const struct txn_pa
 /* An owner that has voted has the value. Votes for batches are not remembered: the owner reports it. */
 static bool leg_lacks_value(const struct txn_leg *leg)
 {
-	if (leg->txn->batching)
+	if (leg->txn->vote.batching)
 		return leg->vote == WIRE_TXN_STATE_BEHIND;
 	return leg->vote != WIRE_TXN_STATE_PREPARED || leg->vote_epoch != leg->rpc.epoch;
 }
@@ -92,9 +92,9 @@ static enum rpc_when leg_when(const struct txn_leg *leg, bool final)
 	const struct txn *txn = leg->txn;
 
 	if (leg->what != WIRE_TXN_WHAT_DECIDE)
-		return txn->in_wave ? RPC_VOTES : RPC_NOW;
+		return txn->vote.in_wave ? RPC_VOTES : RPC_NOW;
 	/* Only a commit whose client has its reply can wait, and only if no other one waits for the key. */
-	if (txn->abort || txn->settler || (txn->large && !final) || txn_contended(txn))
+	if (txn->vote.abort || txn_recovers(txn) || (txn->large && !final) || txn_contended(txn))
 		return RPC_NOW;
 	return RPC_DECISIONS;
 }
@@ -113,9 +113,9 @@ static int leg_send(struct txn_leg *leg, bool final)
 		.writer = txn->id.writer,
 		.key = p->key,
 		.age = txn->age,
-		.abort = txn->abort,
+		.abort = txn->vote.abort,
 		.final = final,
-		.lazy = txn->lazy,
+		.lazy = txn->vote.lazy,
 	};
 
 	xassert(leg->rpc.owner.addr.port);
@@ -127,27 +127,27 @@ static int leg_send(struct txn_leg *leg, bool final)
 	}
 	if (leg->what == WIRE_TXN_WHAT_DECIDE) {
 		m.write = p->write;
-		m.round = txn->abort && p->balloted ? txn->round : 0;
-		m.barren = txn->abort && txn->barren;
-		m.managed = !txn->settler && !final;
-		m.release = txn->batching;
+		m.round = txn->vote.abort && p->balloted ? txn->recovery.round : 0;
+		m.barren = txn->vote.abort && txn->recovery.barren;
+		m.managed = !txn_recovers(txn) && !final;
+		m.release = txn->vote.batching;
 		/* An abort by recovery may hit a commit that is forgotten; see dht_given_up(). */
-		if (txn->batching && txn->abort && txn->settler)
-			m.round = txn->round;
-		if (!txn->abort && p->write && !txn->settler && leg_lacks_value(leg)) {
+		if (txn->vote.batching && txn->vote.abort && txn_recovers(txn))
+			m.round = txn->recovery.round;
+		if (!txn->vote.abort && p->write && !txn_recovers(txn) && leg_lacks_value(leg)) {
 			m.tombstone = p->tombstone;
 			m.value = txn_part_item(txn->txns, p);
 			m.has_value = !p->tombstone;
 		}
 	}
 	if (leg->what == WIRE_TXN_WHAT_PROMISE || leg->what == WIRE_TXN_WHAT_ACCEPT) {
-		m.round = txn->round;
-		m.proposer = txn->proposer;
+		m.round = txn->recovery.round;
+		m.proposer = txn->recovery.proposer;
 	}
 	if (leg->what == WIRE_TXN_WHAT_PROMISE && leg->nonce)
 		thrifty_offer(leg, &m);
 	if (leg->what != WIRE_TXN_WHAT_CHECK && leg->what < WIRE_TXN_WHAT_DECIDE) {
-		m.scope = txn->scope;
+		m.scope = txn->vote.scope;
 		m.has_scope = true;
 		leg->sent = true;
 	}
@@ -222,7 +222,7 @@ void txn_leg_ask(struct txn_leg *leg, uint8_t what)
 	leg->what = what;
 	leg->rpc.tries = 0;
 	leg->locked = 0;
-	leg->txn->awaited++;
+	leg->txn->vote.awaited++;
 	leg->txn->part[leg->part].balloted |= what == WIRE_TXN_WHAT_PROMISE ||
 					      what == WIRE_TXN_WHAT_ACCEPT;
 	dht_rpc_start(&leg->rpc, leg->txn->part[leg->part].key);
@@ -287,9 +287,9 @@ static bool leg_behind(struct txn_leg *leg, const struct wire_txn_answer *a)
 
 	if (a->has_chunks && a->chunks > p->old_chunks && a->chunks <= DHT_CHUNKS_MAX) {
 		p->old_chunks = a->chunks;
-		txn->regrow = true;
+		txn->vote.regrow = true;
 	}
-	if (!txn->batching || txn->settler || leg->what != WIRE_TXN_WHAT_DECIDE ||
+	if (!txn->vote.batching || txn_recovers(txn) || leg->what != WIRE_TXN_WHAT_DECIDE ||
 	    leg_lacks_value(leg))
 		return false;
 	leg->vote = WIRE_TXN_STATE_BEHIND;
@@ -342,9 +342,9 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 		txn_replied(txn, false);
 		return;
 	}
-	txn->conflict |= a->state == WIRE_TXN_STATE_LOCKED;
+	txn->vote.conflict |= a->state == WIRE_TXN_STATE_LOCKED;
 	if (a->state == WIRE_TXN_STATE_LOCKED && a->holder_writer == TXN_RESERVED)
-		txn->guarded = txn->part[leg->part].key;
+		txn->vote.guarded = txn->part[leg->part].key;
 	if (a->state == WIRE_TXN_STATE_LOCKED && leg_waits(leg, a)) {
 		dht_rpc_pause(&leg->rpc, TXN_LOCKED_NS << (leg->locked < 5 ? leg->locked : 5));
 		leg->locked++;
@@ -354,7 +354,7 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 	leg->rpc.state = RPC_DONE;
 	leg->answer = full ? WIRE_TXN_STATE_REFUSED : a->state;
 	ring_epochs_get(&leg->rpc.epochs, a->epochs);
-	txn->recheck |= a->given_up && !leg->given_up;
+	txn->vote.recheck |= a->given_up && !leg->given_up;
 	leg->given_up |= a->given_up;
 	if (leg->what == WIRE_TXN_WHAT_PREPARE || leg->what == WIRE_TXN_WHAT_PROMISE) {
 		leg->vote = a->state;
@@ -364,9 +364,9 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 	usual = !txn_disagreed(leg) && !full && !a->given_up;
 	if (leg->what == WIRE_TXN_WHAT_PROMISE)
 		promise_note(leg, a);
-	if (a->state == WIRE_TXN_STATE_OVERTAKEN && a->has_round && a->round > txn->round)
-		txn->round = a->round;
-	txn->awaited--;
+	if (a->state == WIRE_TXN_STATE_OVERTAKEN && a->has_round && a->round > txn->recovery.round)
+		txn->recovery.round = a->round;
+	txn->vote.awaited--;
 	txn_replied(txn, usual && (leg->what <= WIRE_TXN_WHAT_PREPARE ?
 					   a->state == WIRE_TXN_STATE_PREPARED :
 					   leg->what == WIRE_TXN_WHAT_DECIDE));

@@ -24,37 +24,57 @@
 
 uint64_t txn_slack_ns(const struct txn *txn)
 {
-	return txn->lazy && txn->slack_ns < LAZY_NS ? LAZY_NS : txn->slack_ns;
+	return txn->vote.lazy && txn->vote.slack_ns < LAZY_NS ? LAZY_NS : txn->vote.slack_ns;
 }
 
 bool txn_votes_overdue(const struct txn *txn)
 {
-	return env_now(txn->txns->env) >= txn->phase_ns + txn->patience_ns;
+	return env_now(txn->txns->env) >= txn->vote.phase_ns + txn->vote.patience_ns;
 }
 
 /* Its first round trip is over. @returns: see rpc_wave_leave(). */
 void txn_leave_wave(struct txn *txn, bool returns)
 {
-	if (txn->in_wave)
+	if (txn->vote.in_wave)
 		rpc_wave_leave(txn->txns->dht->rpc, RPC_VOTES, returns);
-	txn->in_wave = false;
+	txn->vote.in_wave = false;
 }
+
+#define TO(phase) (1u << TXN_##phase)
+
+/* The phases that may follow each one. The batches of a large transaction repeat theirs, with pauses. */
+static const uint32_t successors[] = {
+	[TXN_OPEN] = TO(OPEN) | TO(PAUSED) | TO(LOCATE) | TO(CHECK) | TO(PREPARE) | TO(PROMISE) |
+		     TO(DECIDE) | TO(DEAD),
+	[TXN_PAUSED] = TO(OPEN) | TO(PAUSED) | TO(CHECK) | TO(PREPARE) | TO(DECIDE),
+	[TXN_LOCATE] = TO(PAUSED) | TO(LOCATE) | TO(CHECK) | TO(PREPARE) | TO(DEAD),
+	[TXN_CHECK] = TO(PAUSED) | TO(CHECK) | TO(DEAD),
+	[TXN_PREPARE] = TO(PAUSED) | TO(PREPARE) | TO(ACCEPT) | TO(PROMISE) | TO(DECIDE) | TO(DEAD),
+	[TXN_ACCEPT] = TO(PROMISE) | TO(DECIDE),
+	[TXN_PROMISE] = TO(ACCEPT) | TO(PROMISE) | TO(DECIDE),
+	[TXN_DECIDE] = TO(OPEN) | TO(PAUSED) | TO(DECIDE),
+	[TXN_DEAD] = 0,
+};
 
 /* Begin a phase: answers to what was asked before no longer count. */
 void txn_phase_set(struct txn *txn, enum txn_phase phase)
 {
 	struct txns *t = txn->txns;
 
-	xassert(txn->used);
-	if (txn->queue && txn->phase == TXN_PREPARE)
+	xassert(txn->used && successors[txn->phase] >> phase & 1);
+	/* Only the manager requests votes, and it neither proposes nor decides before it has done so. */
+	xassert(txn_recovers(txn) ?
+			phase != TXN_PREPARE :
+			txn->phase != TXN_OPEN || (phase != TXN_PROMISE && phase != TXN_DECIDE));
+	if (txn->admit.queue && txn->phase == TXN_PREPARE)
 		txn_admit_voted(txn);
 	txn_leave_wave(txn, !txn->large);
 	txn->phase = phase;
 	txn->op = ++t->gen << 16 | txn->slot;
-	txn->phase_ns = env_now(t->env);
-	txn->grace_ns = 0;
-	txn->soon_ns = 0;
-	txn->awaited = 0;
+	txn->vote.phase_ns = env_now(t->env);
+	txn->vote.grace_ns = 0;
+	txn->vote.soon_ns = 0;
+	txn->vote.awaited = 0;
 }
 
 void txn_ask_all(struct txn *txn, uint8_t what)
@@ -72,8 +92,9 @@ int txn_ask(struct txn *txn, uint8_t what)
 	if (txn_legs_get(txn))
 		return -ENOBUFS;
 	/* A batch of keys fills messages by itself, and a contended key must not stay locked for longer. */
-	txn->in_wave = what == WIRE_TXN_WHAT_PREPARE && !txn->batching && !txn_contended(txn);
-	if (txn->in_wave)
+	txn->vote.in_wave = what == WIRE_TXN_WHAT_PREPARE && !txn->vote.batching &&
+			    !txn_contended(txn);
+	if (txn->vote.in_wave)
 		rpc_wave_join(txn->txns->dht->rpc, RPC_VOTES);
 	txn_ask_all(txn, what);
 	txn_arm(txn);
@@ -87,12 +108,12 @@ void txn_arm(struct txn *txn)
 	uint32_t replicas = txn->classes;
 
 	xassert(txn->used);
-	if (txn->grace_ns && txn->grace_ns < due)
-		due = txn->grace_ns;
-	if (txn->soon_ns && txn->soon_ns < due)
-		due = txn->soon_ns;
-	if (txn->phase == TXN_PREPARE && txn->phase_ns + txn->patience_ns < due)
-		due = txn->phase_ns + txn->patience_ns;
+	if (txn->vote.grace_ns && txn->vote.grace_ns < due)
+		due = txn->vote.grace_ns;
+	if (txn->vote.soon_ns && txn->vote.soon_ns < due)
+		due = txn->vote.soon_ns;
+	if (txn->phase == TXN_PREPARE && txn->vote.phase_ns + txn->vote.patience_ns < due)
+		due = txn->vote.phase_ns + txn->vote.patience_ns;
 	for (uint32_t i = 0; txn->phase != TXN_OPEN && i < txn->part_n; i++) {
 		for (uint32_t c = 0; c < replicas; c++) {
 			const struct txn_leg *leg = txn->part[i].leg[c];
@@ -111,8 +132,8 @@ void txn_arm(struct txn *txn)
 static bool may_forget(const struct txn *txn, uint32_t part)
 {
 	xassert(txn->phase == TXN_DECIDE);
-	if (!txn->abort)
-		return !txn->settler || txn->forget;
+	if (!txn->vote.abort)
+		return !txn_recovers(txn) || txn->recovery.role == TXN_CLEANS_UP;
 	return txn->part[part].balloted && txn_tally(txn, part).done == txn->classes;
 }
 
@@ -141,9 +162,9 @@ static void commit_again(struct txn *txn)
 	txn_legs_put(txn);
 	for (uint32_t i = 0; i < txn->part_n; i++)
 		txn->part[i].chosen = txn->part[i].balloted = txn->part[i].refused = false;
-	txn->abort = txn->barren = txn->regrow = false;
-	txn->round = 0;
-	txn->deadline_ns = txn->limit_ns;
+	txn->vote.abort = txn->recovery.barren = txn->vote.regrow = false;
+	txn->recovery.round = 0;
+	txn->deadline_ns = txn->vote.limit_ns;
 	txn_phase_set(txn, TXN_OPEN);
 	txn_commit_on(txn);
 }
@@ -177,9 +198,9 @@ static bool own_replica_pending(const struct txn *txn)
  */
 static uint64_t decide_slack_ns(const struct txn *txn)
 {
-	if (!txn->settler)
+	if (!txn_recovers(txn))
 		return txn_slack_ns(txn);
-	if (own_replica_pending(txn) || (txn->abort && !txn->large))
+	if (own_replica_pending(txn) || (txn->vote.abort && !txn->large))
 		return TXN_PATIENCE_NS;
 	return txn->large ? txn_slack_ns(txn) : LOCATE_NS + LAZY_NS;
 }
@@ -192,26 +213,26 @@ static void decide_step(struct txn *txn)
 	xassert(txn->phase == TXN_DECIDE);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		/* To abort is to forget: it does not matter who knew what when. */
-		bool any = txn->abort || (txn->batching && txn->settler);
+		bool any = txn->vote.abort || (txn->vote.batching && txn_recovers(txn));
 		uint32_t done = any ? txn_answered(txn, i) : txn_tally(txn, i).done;
 
 		/* A majority had the vote or the value. If one has neither, the key was collected. */
-		if (txn->settler && !txn->abort &&
+		if (txn_recovers(txn) && !txn->vote.abort &&
 		    txn_agreed_count(txn, i, WIRE_TXN_STATE_BEHIND) >= txn->majority)
 			done = txn_answered(txn, i);
 		all &= done == txn->classes;
 		enough &= done >= txn->majority;
 	}
 	if (!enough)
-		txn->grace_ns = 0;
-	else if (!txn->grace_ns)
-		txn->grace_ns = now + 2 * (now - txn->phase_ns) + decide_slack_ns(txn);
-	if (!all && !(MUTANT(txn_forgets_early) && !txn->abort) &&
-	    !(enough && (txn->settler ? now >= txn->grace_ns : txn_grace_over(txn)))) {
+		txn->vote.grace_ns = 0;
+	else if (!txn->vote.grace_ns)
+		txn->vote.grace_ns = now + 2 * (now - txn->vote.phase_ns) + decide_slack_ns(txn);
+	if (!all && !(MUTANT(txn_forgets_early) && !txn->vote.abort) &&
+	    !(enough && (txn_recovers(txn) ? now >= txn->vote.grace_ns : txn_grace_over(txn)))) {
 		txn_arm(txn);
 		return;
 	}
-	if (txn->batching) {
+	if (txn->vote.batching) {
 		txn_large_batch_done(txn);
 		return;
 	}
@@ -227,27 +248,27 @@ static void txn_decision_set(struct txn *txn, bool abort)
 	uint64_t now = env_now(t->env);
 	int status = abort ? -ECANCELED : 0;
 
-	if (abort && !txn->settler && now - txn->prepare_ns > TXN_CLAIM_NS)
+	if (abort && !txn_recovers(txn) && now - txn->vote.prepare_ns > TXN_CLAIM_NS)
 		status = -ETIMEDOUT;
-	txn->abort = abort;
-	t->count.settled += txn->settler;
+	txn->vote.abort = abort;
+	t->count.settled += txn_recovers(txn);
 	txn_phase_set(txn, TXN_DECIDE);
 	txn->status = status;
-	txn->limit_ns = txn->deadline_ns;
+	txn->vote.limit_ns = txn->deadline_ns;
 	txn->deadline_ns = now + TXN_DECIDE_NS;
 }
 
 /* The decision: tell the client, then the owners, until enough of them have it. */
 void txn_decide(struct txn *txn, bool abort)
 {
-	bool repeats = abort && txn->regrow;
+	bool repeats = abort && txn->vote.regrow;
 
 	txn_decision_set(txn, abort);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		for (uint32_t c = 0; c < txn->classes; c++) {
 			struct txn_leg *leg = txn->part[i].leg[c];
 
-			if (abort && !leg->sent && !txn->settler) {
+			if (abort && !leg->sent && !txn_recovers(txn)) {
 				/* It was never asked for anything. */
 				dht_rpc_stop(&leg->rpc);
 				leg->rpc.state = RPC_DONE;
@@ -268,9 +289,9 @@ void txn_decide(struct txn *txn, bool abort)
 /* A wait for a lock says nothing about the speed of the owners. Only the last one's pause may remain of it. */
 static uint64_t votes_took_ns(const struct txn *txn, uint64_t now)
 {
-	uint64_t ns = now - txn->phase_ns, pause_ns = TXN_LOCKED_NS << TXN_LOCKED_MAX;
+	uint64_t ns = now - txn->vote.phase_ns, pause_ns = TXN_LOCKED_NS << TXN_LOCKED_MAX;
 
-	return txn->conflict && ns > pause_ns ? pause_ns : ns;
+	return txn->vote.conflict && ns > pause_ns ? pause_ns : ns;
 }
 
 /*
@@ -306,14 +327,14 @@ static bool prepare_short(struct txn *txn, uint32_t *bad)
 	 */
 	if (!enough && !split) {
 		/* Some may be asked again: what was waited for then is over. */
-		txn->grace_ns = 0;
+		txn->vote.grace_ns = 0;
 		return late;
 	}
-	if (!txn->grace_ns)
-		txn->grace_ns = now + votes_took_ns(txn, now) + txn_slack_ns(txn);
+	if (!txn->vote.grace_ns)
+		txn->vote.grace_ns = now + votes_took_ns(txn, now) + txn_slack_ns(txn);
 	if (enough)
 		*bad = UINT32_MAX;
-	return last || late || (enough ? txn_grace_over(txn) : now >= txn->grace_ns);
+	return last || late || (enough ? txn_grace_over(txn) : now >= txn->vote.grace_ns);
 }
 
 /*
@@ -324,7 +345,7 @@ static void prepared_all(struct txn *txn)
 {
 	bool final = txn->part_n == 1;
 
-	xassert(txn->phase == TXN_PREPARE && !txn->abort);
+	xassert(txn->phase == TXN_PREPARE && !txn->vote.abort);
 	for (uint32_t c = 0; c < txn->classes && final; c++) {
 		const struct txn_leg *leg = txn->part->leg[c];
 
@@ -383,7 +404,7 @@ static void prepare_step(struct txn *txn)
 	else if (all)
 		prepared_all(txn);
 	else if (overtaken)
-		txn_promise(txn, txn->round + 1);
+		txn_promise(txn, txn->recovery.round + 1);
 	else if (prepare_short(txn, &bad))
 		txn_accept(txn, bad != UINT32_MAX, bad);
 	else
@@ -397,7 +418,7 @@ static bool check_starves(const struct txn *txn, uint32_t part)
 
 	for (uint32_t c = 0; c < txn->classes; c++)
 		starves |= txn->part[part].leg[c]->locked >= TXN_LOCKED_MAX;
-	return starves && txn->reads_only;
+	return starves && txn->exec.reads_only;
 }
 
 static void check_step(struct txn *txn)
@@ -415,12 +436,12 @@ static void check_step(struct txn *txn)
 		}
 		all &= n.prepared >= txn->majority;
 	}
-	if (all && txn->recheck) {
-		txn->recheck = all = false;
+	if (all && txn->vote.recheck) {
+		txn->vote.recheck = all = false;
 		txn_phase_set(txn, TXN_CHECK);
 		txn_ask_all(txn, WIRE_TXN_WHAT_CHECK);
 	}
-	if (all && txn->batching)
+	if (all && txn->vote.batching)
 		txn_large_batch_done(txn);
 	else if (all)
 		txn_end(txn, 0);
@@ -430,7 +451,7 @@ static void check_step(struct txn *txn)
 
 static size_t scopes_len(const struct txn *txn)
 {
-	return txn->key_n * (txn->key_bytes + 16 * (size_t)txn->key_n);
+	return txn->table.key_n * (txn->table.key_bytes + 16 * (size_t)txn->table.key_n);
 }
 
 /*
@@ -439,9 +460,9 @@ static size_t scopes_len(const struct txn *txn)
  */
 static bool prefers_anchor(struct txn *txn)
 {
-	return !txn->piece_n &&
-	       ((txn->key_n > EAGER_KEYS && scopes_len(txn) > SCOPES_MAX) ||
-		txn->write_bytes > TXN_SMALL_BYTES) &&
+	return !txn->table.piece_n &&
+	       ((txn->table.key_n > EAGER_KEYS && scopes_len(txn) > SCOPES_MAX) ||
+		txn->table.write_bytes > TXN_SMALL_BYTES) &&
 	       txn_large_known(txn->txns);
 }
 
@@ -459,7 +480,7 @@ static int small_start(struct txn *txn, bool writes)
 	if (err)
 		return err;
 	txn_phase_set(txn, writes ? TXN_PREPARE : TXN_CHECK);
-	txn->prepare_ns = txn->phase_ns;
+	txn->vote.prepare_ns = txn->vote.phase_ns;
 	return txn_ask(txn, writes ? WIRE_TXN_WHAT_PREPARE : WIRE_TXN_WHAT_CHECK);
 }
 
@@ -470,7 +491,7 @@ static void begin_votes(struct txn *txn)
 
 	if (writes && small && prefers_anchor(txn))
 		small = false;
-	if (writes && (txn->chunked || !small))
+	if (writes && (txn->table.chunked || !small))
 		err = txn_large_status(txn->txns);
 	if (err == -EINPROGRESS) {
 		txn_legs_put(txn);
@@ -496,15 +517,15 @@ static void locate_step(struct txn *txn)
 	xassert(txn->phase == TXN_LOCATE);
 	for (uint32_t i = 0; i < txn->part_n; i++)
 		least = txn_answered(txn, i) < least ? txn_answered(txn, i) : least;
-	if (least >= txn->majority && !txn->grace_ns)
-		txn->grace_ns = now + 2 * (now - txn->phase_ns) + LOCATE_NS;
-	if (least < txn->classes && (!txn->grace_ns || now < txn->grace_ns)) {
+	if (least >= txn->majority && !txn->vote.grace_ns)
+		txn->vote.grace_ns = now + 2 * (now - txn->vote.phase_ns) + LOCATE_NS;
+	if (least < txn->classes && (!txn->vote.grace_ns || now < txn->vote.grace_ns)) {
 		txn_arm(txn);
 		return;
 	}
 	if (!txn_ranges_cut(txn) || !txn_is_small(txn)) {
 		/* Pieces of two ranges may have met only now, and not agree. */
-		if (txn->doomed)
+		if (txn->exec.doomed)
 			txn_end_soon(txn, -ECANCELED);
 		else
 			begin_votes(txn);
@@ -532,11 +553,11 @@ void txn_manage(struct txn *txn)
 	struct txns *t = txn->txns;
 	bool ranges;
 
-	xassert(txn->phase == TXN_OPEN && txn->key_n);
+	xassert(txn->phase == TXN_OPEN && txn->table.key_n);
 	/* The limits are for the client's keys, not for the pieces that ranges are cut into. */
-	txn->keys_max = UINT32_MAX;
-	txn->bytes_max = SIZE_MAX;
-	ranges = txn->piece_n && txn_is_small(txn);
+	txn->table.keys_max = UINT32_MAX;
+	txn->table.bytes_max = SIZE_MAX;
+	ranges = txn->table.piece_n && txn_is_small(txn);
 	txn->id.counter = txn->seen < UINT64_MAX ? txn_clock(t, txn->seen) : 0;
 	txn->id.writer = env_random(t->env) | 1;
 	/* Nothing is above the greatest counter there is. */
@@ -544,7 +565,7 @@ void txn_manage(struct txn *txn)
 	    (txn->until && txn->id.counter >= txn->until && !MUTANT(txn_until_ignored)))
 		txn_end_soon(txn, -ECANCELED);
 	/* A single key that was read was true when it was read. */
-	else if (txn->key_n == 1 && txn->part->seen && !txn->part->write && !ranges)
+	else if (txn->table.key_n == 1 && txn->part->seen && !txn->part->write && !ranges)
 		txn_end_soon(txn, 0);
 	else if (ranges && txn_legs_get(txn))
 		txn_end_soon(txn, -ENOBUFS);
@@ -567,7 +588,7 @@ void txn_step_on(struct txn *txn)
 		check_step(txn);
 		break;
 	case TXN_PREPARE:
-		if (txn->batching)
+		if (txn->vote.batching)
 			lock_step(txn);
 		else
 			prepare_step(txn);
@@ -595,12 +616,12 @@ void txn_replied(struct txn *txn, bool usual)
 	if (!usual)
 		txn_leave_wave(txn, false);
 	if (usual && !MUTANT(txn_first_key_decides) && !MUTANT(txn_forgets_early) &&
-	    txn->awaited > (int32_t)(txn->part_n * (txn->classes - txn->majority)))
+	    txn->vote.awaited > (int32_t)(txn->part_n * (txn->classes - txn->majority)))
 		return;
-	if (txn->part_n <= EAGER_KEYS || txn->awaited <= 0) {
+	if (txn->part_n <= EAGER_KEYS || txn->vote.awaited <= 0) {
 		txn_step_on(txn);
-	} else if (!txn->soon_ns) {
-		txn->soon_ns = env_now(txn->txns->env) + REPLIES_NS;
+	} else if (!txn->vote.soon_ns) {
+		txn->vote.soon_ns = env_now(txn->txns->env) + REPLIES_NS;
 		env_timer_set(txn->txns->env, &txn->timer, REPLIES_NS);
 	}
 }
@@ -632,7 +653,7 @@ void txn_fire(void *ctx)
 	struct txn *txn = ctx;
 	uint64_t now = env_now(txn->txns->env), op = txn->op;
 
-	if (txn->queue && txn->phase != TXN_PAUSED)
+	if (txn->admit.queue && txn->phase != TXN_PAUSED)
 		txn_admit_waits(txn);
 	xassert(txn->used);
 	if (txn->phase == TXN_DEAD) {
@@ -648,13 +669,13 @@ void txn_fire(void *ctx)
 		txn_commit_on(txn);
 		return;
 	}
-	txn->soon_ns = 0;
+	txn->vote.soon_ns = 0;
 	if (now >= txn->deadline_ns) {
-		if (txn->batching)
+		if (txn->vote.batching)
 			txn_large_late(txn);
 		else if (txn->phase == TXN_DECIDE)
 			decide_end(txn);
-		else if (txn->settler)
+		else if (txn_recovers(txn))
 			txn_put(txn);
 		else
 			manager_late(txn);

@@ -46,11 +46,11 @@ static bool ballot_over(struct txn *txn)
 	if (!overtaken)
 		return false;
 	/* Somebody else is at it: give way for a while, then go above. */
-	if (txn->settler) {
+	if (txn_recovers(txn)) {
 		txn_put(txn);
 		return true;
 	}
-	txn_promise(txn, txn->round + 1);
+	txn_promise(txn, txn->recovery.round + 1);
 	return true;
 }
 
@@ -59,10 +59,10 @@ void txn_accept(struct txn *txn, bool abort, uint32_t part)
 {
 	xassert(!abort || part < txn->part_n);
 	if (txn->phase == TXN_PREPARE) {
-		txn->round = 1;
-		txn->proposer = txn->id.writer;
+		txn->recovery.round = 1;
+		txn->recovery.proposer = txn->id.writer;
 	}
-	txn->abort = abort;
+	txn->vote.abort = abort;
 	txn->txns->count.second_rounds++;
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		uint32_t prepared = txn_agreed_count(txn, i, WIRE_TXN_STATE_PREPARED);
@@ -97,14 +97,14 @@ void txn_accept_step(struct txn *txn)
 		/* They can no longer be brought to commit: let them accept to abort. */
 		if (txn_agreed_count(txn, i, WIRE_TXN_STATE_REFUSED) >= quorum_veto(txn->classes)) {
 			txn->part[i].refused = true;
-			txn_promise(txn, txn->round + 1);
+			txn_promise(txn, txn->recovery.round + 1);
 			return;
 		}
 		all &= txn->part[i].chosen || done >= txn->majority;
 	}
 	if (all || MUTANT(txn_accept_not_awaited)) {
-		txn->barren = txn->abort && txn->round == 1;
-		txn_decide(txn, txn->abort);
+		txn->recovery.barren = txn->vote.abort && txn->recovery.round == 1;
+		txn_decide(txn, txn->vote.abort);
 	} else {
 		txn_arm(txn);
 	}
@@ -113,9 +113,9 @@ void txn_accept_step(struct txn *txn)
 /* Ask for promises of a ballot that nobody has used. */
 void txn_promise(struct txn *txn, uint64_t round)
 {
-	xassert(txn->scope.len);
-	txn->round = round < 2 ? 2 : round;
-	txn->proposer = env_random(txn->txns->env) | 1;
+	xassert(txn->vote.scope.len);
+	txn->recovery.round = round < 2 ? 2 : round;
+	txn->recovery.proposer = env_random(txn->txns->env) | 1;
 	txn_phase_set(txn, TXN_PROMISE);
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		for (uint32_t c = 0; c < txn->classes; c++)
@@ -153,7 +153,7 @@ static int promise_value(struct txn *txn, uint32_t part)
 		return 0;
 	if (txn->part[part].refused && ring_bits(set) < txn->classes)
 		return -1;
-	if (thrifty_voters(txn->scope))
+	if (thrifty_voters(txn->vote.scope))
 		return thrifty_value(txn, set, best.counter ? !abort : -1);
 	if (best.counter && !MUTANT(txn_accepted_ignored))
 		return !abort;
@@ -215,17 +215,17 @@ static int settle_parts(struct txn *txn, struct bytes key, const struct wire_dht
 {
 	struct wire_txn_scope scope;
 	struct wire_txn_part part;
-	uint8_t *mem = buf_reserve(&txn->mem, v->scope.len);
+	uint8_t *mem = buf_reserve(&txn->table.mem, v->scope.len);
 	size_t pos = 0;
 
-	xassert(txn->settler);
+	xassert(txn_recovers(txn));
 	if (!mem)
 		return -EMSGSIZE;
 	memcpy(mem, v->scope.data, v->scope.len);
-	txn->scope = bytes_of(mem, v->scope.len);
-	if (thrifty_voters(txn->scope))
+	txn->vote.scope = bytes_of(mem, v->scope.len);
+	if (thrifty_voters(txn->vote.scope))
 		return thrifty_part(txn, key);
-	if (wire_set_decode(&wire_txn_scope_set, txn->scope, &scope))
+	if (wire_set_decode(&wire_txn_scope_set, txn->vote.scope, &scope))
 		return -EBADMSG;
 	while (txn->part_n < TXN_SMALL_KEYS && wire_txn_part_list_next(&scope.parts, &pos, &part)) {
 		struct txn_part *p = &txn->part[txn->part_n++];
@@ -251,14 +251,12 @@ static bool recovery_fits(void *ctx, enum replica_backlog kind)
 
 /* A slot to recover a transaction in. Return: NULL if this node is working on it already, or has none. */
 static struct txn *txn_settler_get(struct txns *t, const struct dht_version *id, uint64_t age,
-				   bool anchored)
+				   enum txn_role role)
 {
-	struct txn *txn = txn_find(t, id) ? NULL : txn_get(t, true);
+	struct txn *txn = txn_find(t, id) ? NULL : txn_get(t, role);
 
 	if (!txn)
 		return NULL;
-	txn->settles_anchored = anchored;
-	t->settlers[anchored]++;
 	txn->id = *id;
 	txn->age = age;
 	txn->deadline_ns = env_now(t->env) + TXN_CLAIM_NS;
@@ -268,18 +266,18 @@ static struct txn *txn_settler_get(struct txns *t, const struct dht_version *id,
 /* Settle the transaction that a vote of this node belongs to, if nobody else does. */
 static void recover_small(void *ctx, struct bytes key, const struct wire_dht_vote *v)
 {
-	struct txn *txn =
-		txn_settler_get(ctx, &(struct dht_version){ v->counter, v->writer }, v->age, false);
+	struct txn *txn = txn_settler_get(
+		ctx, &(struct dht_version){ v->counter, v->writer }, v->age,
+		v->state == WIRE_DHT_VOTE_STATE_COMMITTED ? TXN_CLEANS_UP : TXN_RECOVERS);
 
 	if (!txn)
 		return;
-	txn->forget = v->state == WIRE_DHT_VOTE_STATE_COMMITTED;
 	if (settle_parts(txn, key, v)) {
 		txn_put(txn);
 		return;
 	}
 	xassert(txn->part_n);
-	txn->round = v->round ? v->round : 1;
+	txn->recovery.round = v->round ? v->round : 1;
 	if (v->state == WIRE_DHT_VOTE_STATE_COMMITTED)
 		txn_decide(txn, false);
 	else if (v->state == WIRE_DHT_VOTE_STATE_ABORTED)
@@ -290,7 +288,7 @@ static void recover_small(void *ctx, struct bytes key, const struct wire_dht_vot
 
 static void recover_anchored(void *ctx, const struct dht_version *id, uint64_t age)
 {
-	struct txn *txn = txn_settler_get(ctx, id, age, true);
+	struct txn *txn = txn_settler_get(ctx, id, age, TXN_RECOVERS_ANCHORED);
 
 	if (txn)
 		txn_large_settle(txn);
@@ -309,7 +307,7 @@ void txn_probe_recv(struct txns *t, const struct env_peer *from, const struct wi
 	const struct txn *txn = txn_find(t, &(struct dht_version){ q->counter, q->writer });
 	struct wire_txn_probe_answer a = { .counter = q->counter,
 					   .writer = q->writer,
-					   .active = txn && !txn->settler };
+					   .active = txn && !txn_recovers(txn) };
 
 	ring_link_send(t->link, &wire_txn_probe_answer_msg, &a, from, true);
 }

@@ -19,7 +19,7 @@ static struct bytes chunk_at(struct bytes value, uint16_t index)
 static void deleted_set(struct txn *txn, struct txn_part *p, size_t len)
 {
 	p->deleted = (uint32_t)len;
-	txn->write_bytes += len;
+	txn->table.write_bytes += len;
 }
 
 /* Add the next chunk of a key: a part of @value, or a tombstone if @value has no data. */
@@ -32,7 +32,7 @@ static int chunk_add(struct txn *txn, struct txn_part *head, struct bytes value)
 	if (!p)
 		return -E2BIG;
 	head->clears++;
-	txn->chunked = true;
+	txn->table.chunked = true;
 	p->write = true;
 	p->split = true;
 	p->tombstone = !value.data;
@@ -62,7 +62,7 @@ static int value_split(struct txn *txn, struct txn_part *p)
 		}
 		partial = true;
 		p->clears++;
-		txn->write_bytes -= chunk.len;
+		txn->table.write_bytes -= chunk.len;
 	}
 	if (!err)
 		p->value = dht_head_make(value, partial, head);
@@ -93,7 +93,7 @@ int txn_split(struct txn *txn)
 {
 	int err = 0;
 
-	for (uint32_t i = 0; i < txn->key_n && !err; i++) {
+	for (uint32_t i = 0; i < txn->table.key_n && !err; i++) {
 		struct txn_part *p = txn_part_at(txn, i);
 
 		if (!p->old.len && !p->old_chunks && !p->deleted && !dht_value_chunked(p->value))

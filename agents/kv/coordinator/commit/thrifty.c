@@ -75,7 +75,7 @@ static struct promises promises_of(const struct txn *txn, uint32_t promised)
 
 int thrifty_value(struct txn *txn, uint32_t promised, int accepted)
 {
-	uint32_t voters = thrifty_voters(txn->scope);
+	uint32_t voters = thrifty_voters(txn->vote.scope);
 	struct promises all = promises_of(txn, promised);
 	bool locked = ring_bits(all.prepared) >= quorum_majority(txn->classes);
 

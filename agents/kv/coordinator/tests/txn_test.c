@@ -16,14 +16,14 @@ static struct txn *txn_new(size_t room)
 	struct txn *txn = calloc(1, sizeof(*txn));
 
 	assert_non_null(txn);
-	txn->mem = buf_of(calloc(1, room), room);
-	assert_non_null(txn->mem.data);
+	txn->table.mem = buf_of(calloc(1, room), room);
+	assert_non_null(txn->table.mem.data);
 	return txn;
 }
 
 static void txn_free(struct txn *txn)
 {
-	free(txn->mem.data);
+	free(txn->table.mem.data);
 	free(txn);
 }
 
