@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A thrifty commit and its recovery (agents/kv/coordinator/thrifty), checked by spin.
+ * A thrifty commit of release 0.2.0 and its recovery (thrifty.c in agents/kv), checked by spin.
  *
  * One key has three owners, of which 0 and 1 are the voters. The manager commits on their votes, or
  * proposes to abort in ballot 1. RECOVERIES coordinators use ballots 2 and 3. A message that was sent can be
