@@ -242,6 +242,13 @@ static void batch_recv(void *ctx, const struct env_peer *from, struct bytes mess
 	node->refused += pos < messages.len;
 }
 
+static void peer_unreachable(void *ctx, const struct env_peer *to)
+{
+	const struct node *node = ctx;
+
+	txns_unreachable(node->txns, to);
+}
+
 static void services_start(void *ctx)
 {
 	struct node *node = ctx;
@@ -293,6 +300,7 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 		     SUSPECT_WATCH_MAX);
 	ring_link_init(&node->link, arena, env, &self);
 	node->link.deliver = batch_recv;
+	node->link.unreachable = peer_unreachable;
 	if (cfg->wire != NODE_WIRE_CURRENT)
 		node->link.flags = cfg->wire == NODE_WIRE_0_2 ? WIRE_FLAG_BATCHES : 0;
 	node->link.ctx = node;

@@ -141,6 +141,9 @@ void txns_start(struct txns *t);
  */
 bool txns_recv(struct txns *t, const struct env_peer *from, const struct wire_header *h);
 
+/* Requests of reads and transactions could not be sent to @node: repeat them before their timeout. */
+void txns_unreachable(struct txns *t, const struct env_peer *node);
+
 /**
  * txn_put_start() - write or delete one key
  * @t: transactions

@@ -229,7 +229,7 @@ void txn_tell(struct txn *txn, int status)
 	txn->commit = NULL;
 	if (!commit)
 		return;
-	txn_leave_wave(txn, !status && !txn->vote.lazy);
+	txn_leave_wave(txn, !status);
 	histogram_add(&txn->txns->latency, env_now(txn->txns->env) - txn->started_ns);
 	if (!status)
 		txn_progressed(txn);
@@ -447,4 +447,20 @@ const struct txn_counters *txns_counters(const struct txns *t)
 {
 	xassert(t);
 	return &t->count;
+}
+
+void txns_unreachable(struct txns *t, const struct env_peer *node)
+{
+	dht_reads_unreachable(t->dht, node);
+	for (struct txn *txn = t->txn; txn < t->txn + t->cfg.txns_max; txn++) {
+		bool any = false;
+
+		for (uint32_t i = 0; txn->used && i < txn->part_n * txn->classes; i++) {
+			struct txn_leg *leg = txn->part[i / txn->classes].leg[i % txn->classes];
+
+			any |= leg && dht_rpc_unreachable(&leg->rpc, node);
+		}
+		if (any)
+			txn_arm(txn);
+	}
 }

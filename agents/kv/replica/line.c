@@ -136,17 +136,20 @@ static void turn_grant(struct dht *dht, struct place *turn)
 }
 
 /*
- * @held: there is a vote to write the key. A distant writer also queues for a free key, and takes the grant
- * of a younger one: nearer writers would always change the key before its request for a vote arrives.
+ * @held: there is a vote to write the key. @written: the counter of its version.
+ *
+ * Nearer writers would always change a hot key before the vote request of a distant one arrives. If the key
+ * was written since that one began, it gets a grant although the key is free, or that of a younger writer.
  *
  * Return: true if the queue has taken over the read.
  */
 bool line_join(struct dht *dht, const struct replica_origin *from, const struct wire_dht_read *q,
-	       bool held)
+	       bool held, uint64_t written)
 {
 	struct dht_line *l = dht->line;
 	struct place *p, *turn = q->waits && q->age ? turn_find(l, q->key) : NULL;
-	bool claims = q->age && q->turn_us && !held && (!turn || q->age <= turn->q.age);
+	bool claims = q->age && q->turn_us && !held && written > q->age &&
+		      (!turn || q->age <= turn->q.age);
 
 	if (!q->waits || !(held || claims || (turn && turn->q.age != q->age)))
 		return false;

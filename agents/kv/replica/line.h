@@ -50,6 +50,6 @@ bool dht_line_taken(const struct dht *dht, struct bytes key, uint64_t age);
 size_t line_size(void);
 void line_init(struct dht *dht, struct arena *arena);
 bool line_join(struct dht *dht, const struct replica_origin *from, const struct wire_dht_read *q,
-	       bool held);
+	       bool held, uint64_t written);
 
 #endif

@@ -194,7 +194,7 @@ static void read_serve(struct dht *dht, const struct replica_origin *from,
 			dht->count.replica_doubts++;
 			txn_held_doubt(dht->replica, q->key);
 		}
-		if (line_join(dht, from, q, a.in_doubt))
+		if (line_join(dht, from, q, a.in_doubt, err ? 0 : s.counter))
 			return;
 		/* The reader retries, as it does while a write is undecided. */
 		if (!a.in_doubt && dht_guarded(dht, q->key, q->age)) {

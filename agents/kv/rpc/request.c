@@ -57,6 +57,16 @@ void dht_rpc_sent(struct dht_rpc *rpc, int err)
 		rpc->due_ns = env_now(rpc->user->dht->env) + backoff_ns(rpc);
 }
 
+bool dht_rpc_unreachable(struct dht_rpc *rpc, const struct env_peer *node)
+{
+	uint64_t due_ns = env_now(rpc->user->dht->env) + backoff_ns(rpc);
+
+	if (!dht_rpc_awaits(rpc, node) || rpc->due_ns <= due_ns)
+		return false;
+	rpc->due_ns = due_ns;
+	return true;
+}
+
 static void routed(struct ring_route *route, int status, const struct env_peer *from,
 		   const struct wire_ring_find_answer *a)
 {

@@ -76,6 +76,9 @@ void dht_rpc_sending(struct dht_rpc *rpc);
 /* The result of sending it. After an error it is repeated sooner than a request that gets no reply. */
 void dht_rpc_sent(struct dht_rpc *rpc, int err);
 
+/* Sending to @node has failed later. Return: true if that has changed @rpc->due_ns. */
+bool dht_rpc_unreachable(struct dht_rpc *rpc, const struct env_peer *node);
+
 /* Pause for about @ns, or for longer with each attempt. A reply that has come no longer counts. */
 void dht_rpc_pause(struct dht_rpc *rpc, uint64_t ns);
 void dht_rpc_backoff(struct dht_rpc *rpc);

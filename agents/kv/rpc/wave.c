@@ -48,6 +48,8 @@ static uint64_t due_ns(const struct rpc *rpc, enum rpc_when when)
 {
 	if (when == RPC_NOW || (when == RPC_DECISIONS && wave_is_small(rpc, RPC_VOTES)))
 		return 0;
+	if (when >= RPC_WAVES && rpc->pending >> RPC_VOTES & 1)
+		when = RPC_VOTES;
 	if (when >= RPC_WAVES)
 		return rpc->since_ns[when] +
 		       max_u64(LATER_NS, rpc_wave_hold_ns(&rpc->wave[RPC_VOTES]));
@@ -81,8 +83,8 @@ static void waves_fire(void *ctx)
 			continue;
 		due |= 1u << when;
 		/* The time is over, so the missing clients are doing something else. */
-		if (when < RPC_WAVES && !wave_is_full(rpc, when))
-			rpc->wave[when].expected = 0;
+		if ((when == RPC_VOTES || when == RPC_DECISIONS) && !wave_is_full(rpc, RPC_VOTES))
+			rpc->wave[RPC_VOTES].expected = 0;
 	}
 	if (due >> RPC_VOTES & 1)
 		due |= 1u << RPC_DECISIONS | 1u << RPC_LATER;

@@ -23,12 +23,14 @@ static void start_distant(void)
 static void test_nearest_majority_serves(void **state)
 {
 	start_distant();
-	for (uint32_t i = 0; i < 20; i++) {
+	for (uint32_t i = 0; i < 30; i++) {
 		uint64_t since_ns = script.g->now_ns;
 
 		put(i % 2, "a", "new");
+		assert_in_range(script.g->now_ns - since_ns, 0, 4 * ENV_MS);
 		assert_reads(!(i % 2), "a", "new");
-		assert_in_range(script.g->now_ns - since_ns, 0, 5 * ENV_MS);
+		/* Until it has been measured, a read may try the distant replica for RPC_NEAR_NS. */
+		assert_in_range(script.g->now_ns - since_ns, 0, (i < 14 ? 10 : 5) * ENV_MS);
 		pass(10 * ENV_MS);
 	}
 	pass(RTT_NS);

@@ -442,6 +442,7 @@ static void test_committed_vote_outlives_key(void **state)
 	WAIT_UNTIL(run.ctx);
 	pass(100 * ENV_MS);
 	heal();
+	forget.grid = ring_grid(node_ring(node_at(1)));
 	forget.class = class_of(1);
 	forget.counter = run.version.counter;
 	forget.writer = run.version.writer;

@@ -80,6 +80,7 @@ static void test_syncs_after_the_commit_are_deferred(void **state)
 {
 	script.g->ops_max = 128;
 	start_with_keys();
+	memset(asks, 0, sizeof(asks));
 	script.tap = count_lazy;
 	bulk_write(0, 200, "new");
 	pass(ENV_SEC);
@@ -97,37 +98,6 @@ static void test_refused_key_aborts_all(void **state)
 	assert_int_equal(bulk_run(&bulk, 0), -ECANCELED);
 	assert_all(1, KEYS, "old");
 	assert_clean(1, 0);
-}
-
-static uint32_t prepared[4][2], prepared_n;
-
-static void note_prepared(const struct letter *l)
-{
-	struct wire_txn_answer a;
-
-	if (l->from != 1 || wire_txn_answer_decode(letter_bytes(l), &a) ||
-	    a.what != WIRE_TXN_WHAT_PREPARE || a.state != WIRE_TXN_STATE_PREPARED)
-		return;
-	assert_in_range(prepared_n, 0, 3);
-	prepared[prepared_n][0] = a.part;
-	prepared[prepared_n++][1] = a.part + a.more_parts;
-}
-
-/* One answer covers the keys before the refused one, and another those after it. */
-static void test_equal_answers_become_one(void **state)
-{
-	const uint32_t want[2][2] = { { 0, 19 }, { 21, 39 } };
-
-	script.g->ops_max = 128;
-	start_with_keys();
-	bulk_make(&bulk, TXN_WRITE, 40, "new");
-	bulk.step[20].kind = TXN_EXPECT;
-	bulk.step[20].version = (struct dht_version){ 1, 1 };
-	script.tap = note_prepared;
-	assert_int_equal(bulk_run(&bulk, 0), -ECANCELED);
-	pass(ENV_SEC);
-	assert_int_equal(prepared_n, 2);
-	assert_memory_equal(prepared, want, sizeof(want));
 }
 
 static void test_manager_dies_before_anchor(void **state)
@@ -206,21 +176,20 @@ static void test_power_fails_after_anchor(void **state)
 		assert_int_equal(census_of(i).votes, 0);
 }
 
-static void lose_releases(const struct letter *l)
+static bool lose_releases(const struct letter *l)
 {
 	struct wire_txn_ask q;
 
-	if (!wire_txn_ask_decode(letter_bytes(l), &q) && q.release && q.key.data[2] != '0')
-		((struct letter *)(uintptr_t)l)->data[0] ^= 0xff;
+	return !wire_txn_ask_decode(letter_bytes(l), &q) && q.release && q.key.data[2] != '0';
 }
 
 /* The manager lives, and only its requests to release the later keys are lost. */
 static void test_anchor_stays_until_applied(void **state)
 {
 	start_with_keys();
-	script.tap = lose_releases;
+	script.g->lost = lose_releases;
 	bulk_write(0, KEYS, "new");
-	script.tap = NULL;
+	script.g->lost = script_lost;
 	assert_all(1, KEYS, "new");
 }
 
@@ -503,7 +472,6 @@ int main(void)
 		SCENARIO(test_cost_is_linear_for_few_keys),
 		SCENARIO(test_syncs_after_the_commit_are_deferred),
 		SCENARIO(test_refused_key_aborts_all),
-		SCENARIO(test_equal_answers_become_one),
 		SCENARIO(test_manager_dies_before_anchor),
 		SCENARIO(test_refusal_beside_slow_owners_is_retried),
 		SCENARIO(test_few_keys_are_recovered_quickly),

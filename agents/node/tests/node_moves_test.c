@@ -201,7 +201,9 @@ static uint64_t read_much(struct grid *g, uint32_t first, uint32_t n)
 
 	for (uint64_t end = g->now_ns + 30 * ENV_SEC; g->now_ns < end;) {
 		snprintf(key, sizeof(key), "k%03u", first + (uint32_t)rng_below(&g->rng, n));
-		assert_int_equal(ask(g, 0, DHT_GET, key, NULL).op.status, 0);
+		/* Each coordinator prefers two of the classes. */
+		assert_int_equal(
+			ask(g, (uint32_t)rng_below(&g->rng, 3), DHT_GET, key, NULL).op.status, 0);
 	}
 	w = walk(g, 0);
 	return w.busiest * 3 * 100 / w.requests;
@@ -550,5 +552,6 @@ int main(void)
 		cmocka_unit_test(test_misled_keeps_needed_arc),
 	};
 
-	return run_in_both_encodings(tests);
+	/* These take long, and transfers are the same in every encoding. */
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

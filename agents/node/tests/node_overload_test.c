@@ -267,6 +267,7 @@ static void test_keys_of_a_dead_owner_share_searches(void **state)
 	partition(NODE(0) | NODE(1), NODE(2));
 	pass(10 * ENV_SEC);
 	dht_owner_drop(dht, &dead->id);
+	finds = 0;
 	script.tap = count_finds;
 	bulk_make(&b, TXN_WRITE, 300, "new");
 	bulk_start(&b, 0);

@@ -2,8 +2,9 @@
 /* More reads than a node has slots for: they wait in order, and fail only if none succeeds. */
 #include "large_rig.h"
 
-#define SLOTS 8
-#define READS (30 * SLOTS)
+#define SLOTS	    8
+#define SHORT_SLOTS 64
+#define READS	    (30 * SLOTS)
 
 static struct asked reads[READS];
 
@@ -40,7 +41,7 @@ static void replicas_respond_slowly(void)
 		pass(900 * ENV_MS);
 		heal();
 		deliver_delayed();
-		WAIT_UNTIL(reads[(size_t)i * SLOTS].done);
+		WAIT_UNTIL(reads[SHORT_SLOTS + (size_t)i * SLOTS].done);
 	}
 }
 

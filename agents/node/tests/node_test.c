@@ -431,25 +431,26 @@ static void test_old_ballots(void **state)
 /* Given up: no callback, and the slot is free again. */
 static void test_cancel(void **state)
 {
+	enum { SLOTS = 8 + 64 };
 	struct grid *g = grid_new(8);
-	struct asked a[9] = { 0 };
+	struct asked a[SLOTS + 1] = { 0 };
 
 	boot_settled(g, 3);
 	for (uint32_t round = 0; round < 3; round++) {
-		for (uint32_t i = 0; i < 9; i++) {
+		for (uint32_t i = 0; i <= SLOTS; i++) {
 			a[i].op = (struct dht_op){ .done = on_done, .ctx = &a[i] };
 			a[i].op.kind = DHT_GET;
 			a[i].op.key = bytes_str("k");
 			assert_int_equal(node_op(g->peer[0].node, &a[i].op), 0);
-			assert_int_equal(dht_op_waits(&a[i].op), i == 8);
+			assert_int_equal(dht_op_waits(&a[i].op), i == SLOTS);
 		}
 		run(g, round * DELAY_NS);
-		for (uint32_t i = 0; i < 9; i++)
+		for (uint32_t i = 0; i <= SLOTS; i++)
 			node_op_cancel(g->peer[0].node, &a[i].op);
 		run(g, ENV_SEC);
 	}
-	for (uint32_t i = 0; i < 9; i++)
-		assert_false(a[i].done && i == 8);
+	for (uint32_t i = 0; i <= SLOTS; i++)
+		assert_false(a[i].done && i == SLOTS);
 	assert_int_equal(ask(g, 0, DHT_GET, "k", NULL).op.status, -ENOENT);
 	grid_free(g);
 }

@@ -8,15 +8,13 @@
 
 /* A peer counts as accepting batches for this long, because it may restart as an older release. */
 #define ACCEPTS_NS   (1 * ENV_SEC)
-/* Longest wait of a deferred message, and the pause after a batch has found the send queue full. */
+/* Pause after a batch has found the send queue full. */
 #define RETRY_NS     (2 * ENV_MS)
 /* Space before the messages of an outbox, for the headers of a ring-batch. */
 #define OUTBOX_FRONT (WIRE_HEADER_LEN + WIRE_TLV_LEN)
 /* The attribute at the end of a stamped message. Earlier releases skip it as unknown. */
 #define STAMP_ATTR   0xffff
 #define STAMP_LEN    (WIRE_TLV_LEN + PROGRESS_STAMP_LEN)
-
-enum send_mode { SEND_ANY, SEND_STREAM, SEND_DEFERRED };
 
 /* Append a message in the form that it has in a batch. Return: as wire_encode(). */
 static int entry_add(struct buf *b, const struct wire_msg *msg, const void *m)
@@ -168,36 +166,29 @@ static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
 	l->batches += !err && o->n > 1;
 	o->n = 0;
 	o->messages.len = 0;
+	if (err == -EHOSTUNREACH && l->unreachable)
+		l->unreachable(l->ctx, &o->to);
 	return 0;
 }
 
-/* Send the urgent outboxes, or @all. Return: true if any was sent. */
-static bool outboxes_flush(struct ring_link *l, bool all)
+/* Send the outboxes. Return: true if any was sent. */
+static bool outboxes_flush(struct ring_link *l)
 {
 	struct ring_outbox *o, *next;
 	bool sent = false;
 
-	if (all) {
-		cds_list_splice(&l->deferred, &l->urgent);
-		CDS_INIT_LIST_HEAD(&l->deferred);
-	}
-	cds_list_for_each_entry_safe(o, next, &l->urgent, node) {
+	cds_list_for_each_entry_safe(o, next, &l->filling, node) {
 		if (o->n && outbox_flush(l, o))
 			continue;
 		o->peer->outbox = NULL;
 		cds_list_move(&o->node, &l->spare);
 		sent = true;
 	}
-	if (cds_list_empty(&l->urgent) && cds_list_empty(&l->deferred))
+	if (cds_list_empty(&l->filling))
 		env_timer_cancel(l->env, &l->retry);
 	else if (!env_timer_armed(&l->retry))
 		env_timer_set(l->env, &l->retry, RETRY_NS);
 	return sent;
-}
-
-static void retry_fire(void *ctx)
-{
-	outboxes_flush(ctx, true);
 }
 
 static void link_fire(void *ctx)
@@ -209,12 +200,12 @@ static void link_fire(void *ctx)
 	xassert(!l->loop[l->fill].len);
 	if (b->len) {
 		/* The other replicas work on a request while this node works on its own copy. */
-		if (outboxes_flush(l, false))
+		if (outboxes_flush(l))
 			env_flush(l->env);
 		l->deliver(l->ctx, &l->self, buf_bytes(b));
 	}
 	b->len = 0;
-	outboxes_flush(l, false);
+	outboxes_flush(l);
 }
 
 static void link_arm(struct ring_link *l)
@@ -233,8 +224,7 @@ void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
 	l->out = arena_alloc(arena, RING_LINK_MSG_MAX);
 	for (int i = 0; i < 2; i++)
 		l->loop[i] = buf_of(arena_alloc(arena, RING_LINK_LOOP_MAX), RING_LINK_LOOP_MAX);
-	CDS_INIT_LIST_HEAD(&l->urgent);
-	CDS_INIT_LIST_HEAD(&l->deferred);
+	CDS_INIT_LIST_HEAD(&l->filling);
 	CDS_INIT_LIST_HEAD(&l->spare);
 	for (int i = 0; i < RING_LINK_PEERS; i++) {
 		uint8_t *mem = arena_alloc(arena, RING_LINK_BATCH_MAX);
@@ -244,7 +234,7 @@ void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
 		cds_list_add_tail(&l->outbox[i].node, &l->spare);
 	}
 	l->timer = (struct env_timer){ .fire = link_fire, .ctx = l };
-	l->retry = (struct env_timer){ .fire = retry_fire, .ctx = l };
+	l->retry = (struct env_timer){ .fire = link_fire, .ctx = l };
 }
 
 static int loop_add(struct ring_link *l, const struct wire_msg *msg, const void *m)
@@ -283,7 +273,8 @@ static struct ring_outbox *outbox_get(struct ring_link *l, const struct env_peer
 	if (!p || env_now(l->env) >= p->until_ns)
 		return NULL;
 	o = cds_list_first_entry(&l->spare, struct ring_outbox, node);
-	cds_list_move(&o->node, &l->deferred);
+	cds_list_del(&o->node);
+	cds_list_add_tail(&o->node, &l->filling);
 	p->outbox = o;
 	o->peer = p;
 	o->to = *to;
@@ -293,7 +284,7 @@ static struct ring_outbox *outbox_get(struct ring_link *l, const struct env_peer
 }
 
 static int stream_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
-		       const struct env_peer *to, bool urgent)
+		       const struct env_peer *to)
 {
 	struct ring_outbox *o = outbox_get(l, to);
 	int err = o ? entry_add(&o->messages, msg, m) : -EMSGSIZE;
@@ -303,23 +294,19 @@ static int stream_send(struct ring_link *l, const struct wire_msg *msg, const vo
 	if (err == -EMSGSIZE)
 		return send_now(l, msg, m, to, true);
 	o->n += !err;
-	if (urgent) {
-		cds_list_del(&o->node);
-		cds_list_add_tail(&o->node, &l->urgent);
-		link_arm(l);
-	}
+	link_arm(l);
 	return err;
 }
 
-static int link_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
-		     const struct env_peer *to, enum send_mode mode)
+int ring_link_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
+		   const struct env_peer *to, bool stream)
 {
 	int err;
 
 	if (xos_addr_eq(&to->addr, &l->self.addr))
 		err = loop_add(l, msg, m);
-	else if (mode != SEND_ANY)
-		err = stream_send(l, msg, m, to, mode == SEND_STREAM);
+	else if (stream)
+		err = stream_send(l, msg, m, to);
 	else
 		err = send_now(l, msg, m, to, false);
 	if (err)
@@ -327,16 +314,4 @@ static int link_send(struct ring_link *l, const struct wire_msg *msg, const void
 	else
 		l->sent++;
 	return err;
-}
-
-int ring_link_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
-		   const struct env_peer *to, bool stream)
-{
-	return link_send(l, msg, m, to, stream ? SEND_STREAM : SEND_ANY);
-}
-
-int ring_link_defer(struct ring_link *l, const struct wire_msg *msg, const void *m,
-		    const struct env_peer *to)
-{
-	return link_send(l, msg, m, to, SEND_DEFERRED);
 }

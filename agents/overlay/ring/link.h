@@ -64,15 +64,15 @@ struct ring_outbox {
  * @env: environment
  * @self: this node
  * @deliver: takes the messages to the node itself; see ring_batch_next()
- * @ctx: argument of @deliver
+ * @unreachable: queued messages to a node were lost for lack of a connection; must not send; may be NULL
+ * @ctx: argument of both
  * @out: room for one message
  * @loop: messages to the node itself: one half fills while the other is delivered
  * @fill: which half fills
  * @timer: delivers @loop and sends the outboxes
- * @retry: sends outboxes that were deferred or found the send queue full
+ * @retry: sends outboxes that found the send queue full
  * @flags: header flags of all messages; without WIRE_FLAG_BATCHES no batches are exchanged
- * @urgent: outboxes for @timer
- * @deferred: outboxes for @retry
+ * @filling: outboxes for @timer
  * @spare: unused outboxes, last used first, so that a small grid touches little memory
  * @outbox: one for each slot of @peer
  * @peer: nodes that accept batches
@@ -87,6 +87,7 @@ struct ring_link {
 	struct env *env;
 	struct env_peer self;
 	void (*deliver)(void *ctx, const struct env_peer *from, struct bytes messages);
+	void (*unreachable)(void *ctx, const struct env_peer *to);
 	void *ctx;
 	uint8_t *out;
 	struct buf loop[2];
@@ -94,8 +95,7 @@ struct ring_link {
 	struct env_timer timer;
 	struct env_timer retry;
 	uint8_t flags;
-	struct cds_list_head urgent;
-	struct cds_list_head deferred;
+	struct cds_list_head filling;
 	struct cds_list_head spare;
 	struct ring_outbox outbox[RING_LINK_PEERS];
 	struct ring_link_peer peer[RING_LINK_PEERS];
@@ -133,18 +133,6 @@ void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
  */
 int ring_link_send(struct ring_link *l, const struct wire_msg *msg, const void *m,
 		   const struct env_peer *to, bool stream);
-
-/**
- * ring_link_defer() - send a stream message with the next one to the same node, or after 2 ms
- * @l: link
- * @msg: which
- * @m: its struct
- * @to: destination
- *
- * Return: as ring_link_send().
- */
-int ring_link_defer(struct ring_link *l, const struct wire_msg *msg, const void *m,
-		    const struct env_peer *to);
 
 /**
  * ring_link_heard() - learn from a received message whether its sender accepts batches

@@ -91,6 +91,8 @@ static enum rpc_when leg_when(const struct txn_leg *leg, bool final)
 {
 	const struct txn *txn = leg->txn;
 
+	if (leg->what == WIRE_TXN_WHAT_PREPARE && txn->vote.lazy)
+		return RPC_DECISIONS;
 	if (leg->what != WIRE_TXN_WHAT_DECIDE)
 		return txn->vote.in_wave ? RPC_VOTES : RPC_NOW;
 	/* Only a commit whose client has its reply can wait, and only if no other one waits for the key. */

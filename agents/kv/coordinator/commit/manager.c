@@ -93,7 +93,7 @@ int txn_ask(struct txn *txn, uint8_t what)
 		return -ENOBUFS;
 	/* A batch of keys fills messages by itself, and a contended key must not stay locked for longer. */
 	txn->vote.in_wave = what == WIRE_TXN_WHAT_PREPARE && !txn->vote.batching &&
-			    !txn_contended(txn);
+			    !txn->vote.lazy && !txn_contended(txn);
 	if (txn->vote.in_wave)
 		rpc_wave_join(txn->txns->dht->rpc, RPC_VOTES);
 	txn_ask_all(txn, what);

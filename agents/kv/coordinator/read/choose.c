@@ -56,16 +56,10 @@ static uint32_t candidates_sort(struct dht_task *task, uint32_t quorum, uint64_t
 	return n;
 }
 
-/*
- * A writer whose majority is distant, and that is older than one round trip, has lost the key to nearer
- * writers before. It asks the owners to keep the key until its request for a vote can arrive.
- */
+/* How long the owners are to keep a contended key for a writer, so that its request for a vote can arrive. */
 static uint32_t turn_us(const struct dht_task *task, uint64_t distance_ns)
 {
-	const struct dht *dht = task->dht;
-
-	if (!task->op->age || distance_ns < RPC_NEAR_NS || distance_ns >= dht->cfg.ask_ns ||
-	    ring_time_us(dht->ring) < task->op->age + distance_ns / 1000)
+	if (!task->op->age || distance_ns < RPC_NEAR_NS || distance_ns >= task->dht->cfg.ask_ns)
 		return 0;
 	return (uint32_t)(2 * distance_ns / 1000);
 }

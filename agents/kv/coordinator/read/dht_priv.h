@@ -288,6 +288,7 @@ void dht_slots_init(struct dht *dht, struct arena *arena);
 void dht_task_leave_wave(struct dht_task *task);
 /* Return: NULL if there is no free slot, or others wait for one. */
 struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots);
+void dht_reads_unreachable(struct dht *dht, const struct env_peer *node);
 void dht_task_put(struct dht_task *task);
 void dht_task_end(struct dht_task *task, int status);
 void dht_task_phase(struct dht_task *task, enum dht_phase phase,

@@ -294,3 +294,15 @@ const struct histogram *dht_latency(const struct dht *dht)
 {
 	return &dht->reads->latency;
 }
+
+void dht_reads_unreachable(struct dht *dht, const struct env_peer *node)
+{
+	const struct dht_reads *all = dht->reads;
+
+	for (struct dht_task *task = all->task; task < all->task + all->task_n; task++) {
+		for (uint32_t i = 0; task->used && i < task->replicas; i++) {
+			if (dht_rpc_unreachable(&task->leg[i].rpc, node))
+				dht_task_arm(task);
+		}
+	}
+}

@@ -183,33 +183,6 @@ static void test_similar_peers_all_get_batches(void **state)
 	assert_false(ring_link_accepts(&t.link, &peer.id));
 }
 
-static void defer(void)
-{
-	struct wire_dht_write m = { .op = t.queued++, .key = bytes_str("k") };
-
-	assert_int_equal(ring_link_defer(&t.link, &wire_dht_write_msg, &m, &peer), 0);
-	pass(0);
-}
-
-static void test_deferred_message_joins_the_next(void **state)
-{
-	defer();
-	assert_int_equal(t.packets, 0);
-	assert_int_equal(queue(100), 0);
-	pass(0);
-	assert_int_equal(t.arrived, 2);
-	assert_int_equal(t.packets, 1);
-}
-
-static void test_deferred_message_waits_2_ms(void **state)
-{
-	defer();
-	pass(ENV_MS);
-	defer();
-	pass(ENV_MS);
-	assert_int_equal(t.arrived, 2);
-}
-
 static void test_each_of_many_peers_gets_one_batch(void **state)
 {
 	for (uint8_t i = 1; i <= 200; i++) {
@@ -238,9 +211,6 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_silent_peer_gets_no_batches, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_similar_peers_all_get_batches, setup,
 						teardown),
-		cmocka_unit_test_setup_teardown(test_deferred_message_joins_the_next, setup,
-						teardown),
-		cmocka_unit_test_setup_teardown(test_deferred_message_waits_2_ms, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_each_of_many_peers_gets_one_batch, setup,
 						teardown),
 	};

@@ -132,7 +132,7 @@ static void kernel_reads(struct plan *p)
 }
 
 /* Blind writes whose managers and voters fail at any point, and are replaced. */
-static void thrifty_writes(struct plan *p)
+static void blind_writes(struct plan *p)
 {
 	p->nodes = 3 + (uint32_t)(p->seed % 4);
 	p->replicas = p->nodes >= 5 && p->seed & 4 ? p->nodes - 1 : 3;
@@ -205,7 +205,7 @@ static const struct scenario scenarios[] = {
 	{ "grid-cloned-disk", .shape = cloned_disk },
 	{ "grid-operator", .shape = operator_events },
 	{ "grid-kernel-reads", .shape = kernel_reads },
-	{ "grid-thrifty", .shape = thrifty_writes },
+	{ "grid-blind", .shape = blind_writes },
 	{ "grid-interrupted-takeovers", .shape = interrupted_takeovers },
 	{ "grid-redis", .shape = plan_redis },
 	{ "grid-redis-faults", .run = run_redis },
