@@ -41,6 +41,7 @@ struct dht {
 	struct dht_pins *pins;
 	struct dht_line *line;
 	struct dht_hints *hints;
+	struct reporter *reporter;
 	struct cds_list_head guards;
 	uint32_t guard_n;
 	uint8_t *record;
@@ -51,6 +52,7 @@ struct dht {
 
 	/* kv/coordinator */
 	struct dht_reads *reads;
+	struct change_streams *streams;
 	struct pool own_guards;
 	struct hot *hot;
 };

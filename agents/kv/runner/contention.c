@@ -28,5 +28,5 @@ bool contention_marked(const struct contention *c, uint64_t hash, uint64_t now)
 
 void contention_lost(struct contention *c, struct bytes key, uint64_t now)
 {
-	contention_mark(c, contention_hash(key), now + CONTENDED_NS);
+	contention_mark(c, contention_hash(key), now + CONTENTION_NS);
 }

@@ -9,7 +9,7 @@
 #include <kv/runner/retry.h>
 
 /* A key counts as contended for this long after a conflict. */
-#define CONTENDED_NS	(200 * ENV_MS)
+#define CONTENTION_NS	(200 * ENV_MS)
 #define CONTENDED_SLOTS 1024
 
 struct contended {

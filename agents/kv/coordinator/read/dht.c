@@ -3,14 +3,15 @@
 
 #include <kv/coordinator/read/dht_priv.h>
 #include <kv/api/guard.h>
+#include <kv/base/changes.h>
 
 size_t dht_arena_size(const struct dht_config *cfg)
 {
 	xassert(cfg->ops_max && cfg->ranges_max && cfg->writes_max && cfg->cache_max);
 	return sizeof(struct dht) + sizeof(struct dht_reads) + guards_size(cfg) +
-	       dht_slots_size(cfg) + (cfg->ranges_max + 1) * (sizeof(struct dht_range) + 16) +
-	       dht_cache_size(cfg) + replica_items_size(cfg) + heap_arena_size(cfg->heap_bytes) +
-	       256;
+	       change_streams_size(cfg) + dht_slots_size(cfg) +
+	       (cfg->ranges_max + 1) * (sizeof(struct dht_range) + 16) + dht_cache_size(cfg) +
+	       replica_items_size(cfg) + heap_arena_size(cfg->heap_bytes) + 256;
 }
 
 struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, struct ring *ring,
@@ -34,6 +35,7 @@ struct dht *dht_init(struct arena *arena, struct env *env, struct store *store, 
 	heap_init(&dht->heap, arena, cfg->heap_bytes, cfg->discard);
 	dht_legs_setup(dht, arena);
 	replica_items_init(dht, arena);
+	dht->streams = change_streams_init(dht, arena);
 	guards_init(dht, arena);
 	return dht;
 }

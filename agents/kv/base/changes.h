@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The two ends of change streams: the owner (reporter.c) and the node that has opened one (stream.c). */
-#ifndef _XOS_KV_WATCH_CHANGES_PRIV_H
-#define _XOS_KV_WATCH_CHANGES_PRIV_H
+#ifndef _XOS_KV_BASE_CHANGES_H
+#define _XOS_KV_BASE_CHANGES_H
 
 #include <common/base/be.h>
 #include <common/base/list.h>
 #include <common/wire/generated/changes.h>
 #include <kv/api/changes.h>
-#include <kv/coordinator/read/dht_priv.h>
+#include <kv/base/context.h>
 #include <overlay/ring/arc_wire.h>
 
 /* Offsets in an entry of a report. */
@@ -27,8 +27,5 @@ void reporter_offer(struct reporter *r, struct bytes key, const struct dht_versi
 
 size_t change_streams_size(const struct dht_config *cfg);
 struct change_streams *change_streams_init(struct dht *dht, struct arena *arena);
-struct change_streams *change_streams_of(struct dht *dht);
-void change_streams_recv(struct change_streams *all, const struct env_peer *from,
-			 const struct wire_changes_report *m);
 
 #endif

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* An owner's side of change streams. Reports are numbered and never repeated. */
-#include <kv/watch/changes_priv.h>
+#include <kv/base/changes.h>
 
 /* A stream ends if it is not renewed for this time. */
 #define LISTENER_NS (2 * DHT_CHANGES_MISSES * DHT_CHANGES_TICK_NS)

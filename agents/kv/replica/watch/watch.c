@@ -5,7 +5,7 @@
 #include <common/base/siphash.h>
 #include <kv/replica/items.h>
 #include <kv/api/guard.h>
-#include <kv/watch/changes_priv.h>
+#include <kv/base/changes.h>
 
 #define HINT_BUCKETS 1024
 
@@ -30,8 +30,6 @@ struct hint {
 struct dht_hints {
 	dht_changed_fn changed;
 	void *ctx;
-	struct reporter *reporter;
-	struct change_streams *streams;
 	struct pool pool;
 	struct cds_list_head watches;
 	struct hint *bucket[HINT_BUCKETS];
@@ -117,7 +115,7 @@ void hints_offer(struct dht *dht, struct bytes key, const struct dht_version *ve
 	struct dht_hints *all = dht->hints;
 	uint64_t hash;
 
-	reporter_offer(all->reporter, key, version);
+	reporter_offer(dht->reporter, key, version);
 	if (!hints_expire(dht))
 		return;
 	hash = hint_hash(dht, key);
@@ -206,30 +204,9 @@ void dht_watch_set(struct dht *dht, dht_changed_fn changed, void *ctx)
 	dht->hints->ctx = ctx;
 }
 
-bool dht_changes_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h)
-{
-	struct wire_changes_request request;
-	struct wire_changes_report report;
-
-	if (h->type == WIRE_CHANGES_REPORT && !wire_changes_report_body_decode(h, &report))
-		change_streams_recv(dht->hints->streams, from, &report);
-	else if (h->type == WIRE_CHANGES_REQUEST &&
-		 !wire_changes_request_body_decode(h, &request) &&
-		 request.grid == ring_grid(dht->ring))
-		reporter_recv(dht->hints->reporter, from, &request);
-	else
-		return false;
-	return true;
-}
-
-struct change_streams *change_streams_of(struct dht *dht)
-{
-	return dht->hints->streams;
-}
-
 size_t hints_size(const struct dht_config *cfg)
 {
-	return sizeof(struct dht_hints) + 32 + reporter_size(cfg) + change_streams_size(cfg) +
+	return sizeof(struct dht_hints) + 32 + reporter_size(cfg) +
 	       (size_t)cfg->ops_max * DHT_HINTS_PER_OP * (sizeof(struct hint) + 16);
 }
 
@@ -239,6 +216,5 @@ void hints_init(struct dht *dht, struct arena *arena)
 	pool_init(&dht->hints->pool, arena, sizeof(struct hint),
 		  dht->cfg.ops_max * DHT_HINTS_PER_OP);
 	CDS_INIT_LIST_HEAD(&dht->hints->watches);
-	dht->hints->reporter = reporter_init(dht, arena);
-	dht->hints->streams = change_streams_init(dht, arena);
+	dht->reporter = reporter_init(dht, arena);
 }

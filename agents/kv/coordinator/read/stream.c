@@ -6,7 +6,7 @@
  * the range in a majority of the replica classes. A source reports whatever it stores, so keys may
  * move between sources. A new source, a silent one and a gap in the numbers count as a loss.
  */
-#include <kv/watch/changes_priv.h>
+#include <kv/base/changes.h>
 
 #include <common/base/mutant.h>
 
@@ -228,8 +228,8 @@ static bool arc_update(struct source *src, const struct wire_changes_report *m)
 	return !same;
 }
 
-void change_streams_recv(struct change_streams *all, const struct env_peer *from,
-			 const struct wire_changes_report *m)
+static void change_streams_recv(struct change_streams *all, const struct env_peer *from,
+				const struct wire_changes_report *m)
 {
 	for (struct change_stream *s = all->stream; s < all->stream + DHT_CHANGES_MAX; s++) {
 		struct source *src = s->user && s->id == m->stream ? source_find(s, &from->id) :
@@ -254,7 +254,7 @@ void change_streams_recv(struct change_streams *all, const struct env_peer *from
 
 void dht_changes_open(struct dht *dht, struct dht_changes *changes)
 {
-	struct change_streams *all = change_streams_of(dht);
+	struct change_streams *all = dht->streams;
 	struct change_stream *s = all->stream;
 
 	if (changes->state)
@@ -301,4 +301,20 @@ struct change_streams *change_streams_init(struct dht *dht, struct arena *arena)
 	all->dht = dht;
 	pool_init(&all->sources, arena, sizeof(struct source), changes_peers_max(&dht->cfg));
 	return all;
+}
+
+bool dht_changes_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h)
+{
+	struct wire_changes_request request;
+	struct wire_changes_report report;
+
+	if (h->type == WIRE_CHANGES_REPORT && !wire_changes_report_body_decode(h, &report))
+		change_streams_recv(dht->streams, from, &report);
+	else if (h->type == WIRE_CHANGES_REQUEST &&
+		 !wire_changes_request_body_decode(h, &request) &&
+		 request.grid == ring_grid(dht->ring))
+		reporter_recv(dht->reporter, from, &request);
+	else
+		return false;
+	return true;
 }
