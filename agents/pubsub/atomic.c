@@ -110,7 +110,7 @@ static void conflicted(struct pubsub_txn *t)
 	if (expects)
 		budget_return(&t->priv.turn);
 	else if (!t->run->options.timeout_ns)
-		t->priv.retry.deadline_ns = t->priv.since_ns + CONTENDED_NS;
+		t->priv.retry.deadline_ns = t->priv.since_ns + CHANGE_CONTENDED_NS;
 }
 
 static void committed(struct txn_run *run)

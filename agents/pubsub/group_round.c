@@ -102,7 +102,7 @@ static void round_end(struct group_round *r, int status)
 static void failed(struct group_round *r, int status)
 {
 	if (!r->retry.lost)
-		txn_retry_start(&r->retry, status == -ECANCELED ? CONTENDED_NS : CHANGE_NS);
+		txn_retry_start(&r->retry, status == -ECANCELED ? CHANGE_CONTENDED_NS : CHANGE_NS);
 	if (is_transient(status) && txn_retry_lost(&r->retry, round_begin))
 		r->p->count.conflicts += status == -ECANCELED;
 	else

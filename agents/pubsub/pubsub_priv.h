@@ -13,35 +13,35 @@
 #include <kv/runner/retry.h>
 
 /* Time for a change of the grid, all attempts. */
-#define CHANGE_NS	  (5 * ENV_SEC)
+#define CHANGE_NS	    (5 * ENV_SEC)
 /* The same for a change that keeps losing to the consumers and publishers of other nodes. */
-#define CONTENDED_NS	  (30 * ENV_SEC)
+#define CHANGE_CONTENDED_NS (30 * ENV_SEC)
 /* Keys that one change writes. */
-#define CHANGE_KEYS	  18
+#define CHANGE_KEYS	    18
 /* Nodes that a node tells of a message itself; they tell the others. */
-#define NEWS_FAN	  32
+#define NEWS_FAN	    32
 /* A node says so long that it has subscribers, and says it again after a third of this. */
-#define LEASE_NS	  (60 * ENV_SEC)
+#define LEASE_NS	    (60 * ENV_SEC)
 /* The lease of an entry that depends on the session of its node. */
-#define LONG_LEASE_NS	  (24 * 3600 * ENV_SEC)
+#define LONG_LEASE_NS	    (24 * 3600 * ENV_SEC)
 /* What a node knows of the patterns of others is at most so old when it publishes. */
-#define PATTERNS_NS	  (200 * ENV_MS)
+#define PATTERNS_NS	    (200 * ENV_MS)
 /* How often a node looks at each topic that it follows, for messages that it was not told of. */
-#define POLL_NS		  (2 * ENV_SEC)
-#define TICK_NS		  (100 * ENV_MS)
+#define POLL_NS		    (2 * ENV_SEC)
+#define TICK_NS		    (100 * ENV_MS)
 /* Topics looked at, or read from, at once. */
-#define LOOKS_MAX	  16
+#define LOOKS_MAX	    16
 /* Buckets of topics. */
-#define BUCKETS		  256
+#define BUCKETS		    256
 /* Topics that one transaction publishes to or registers. */
-#define CHANGE_TOPICS_MAX 32
+#define CHANGE_TOPICS_MAX   32
 /* What a message takes in a batch besides its bytes; what the batch takes. */
-#define MESSAGE_COST	  8
-#define BATCH_COST	  64
+#define MESSAGE_COST	    8
+#define BATCH_COST	    64
 /* Topics that are trimmed at once. */
-#define TRIMMERS_MAX	  8
+#define TRIMMERS_MAX	    8
 /* Bytes of a list of nodes. */
-#define MEMBERS_ROOM	  (DHT_INLINE_MAX)
+#define MEMBERS_ROOM	    (DHT_INLINE_MAX)
 
 struct change;
 
