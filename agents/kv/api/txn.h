@@ -302,6 +302,8 @@ int txn_decode(const struct txns *txns, txn_decode_fn decode, struct bytes *valu
  * Return: 0; -EPROTONOSUPPORT a node runs an older release; -EINPROGRESS this is being checked.
  */
 int txn_large_status(struct txns *txns);
+/* The same for any feature that needs @level (RING_LEVEL) on all nodes. */
+int txn_level_status(struct txns *txns, uint32_t level);
 /* For a caller that can do without: a grid that had an older node is checked only once a minute. */
 bool txn_large_known(struct txns *t);
 

@@ -469,14 +469,18 @@ struct txn_hot {
  * struct txn_level - what is known about the feature level of the other nodes
  * @env: environment
  * @walk: visits them
- * @met_old: it has met a node of level 0
+ * @met: lowest level that it has met so far
+ * @lowest: the same for the last walk that has ended
+ * @ended_ns: when that was
  * @status: result of the last walk
  * @until_ns: when that expires; 0: there is none
  */
 struct txn_level {
 	struct env *env;
 	struct ring_walk walk;
-	bool met_old;
+	uint32_t met;
+	uint32_t lowest;
+	uint64_t ended_ns;
 	int status;
 	uint64_t until_ns;
 };

@@ -273,6 +273,11 @@ const struct ring_arc *dht_arc(const struct dht *dht)
 	return &own_arc;
 }
 
+int txn_level_status(struct txns *txns, uint32_t level)
+{
+	return grid.level;
+}
+
 int txn_large_status(struct txns *txns)
 {
 	return grid.level;

@@ -14,32 +14,42 @@ static void level_member(struct ring_walk *walk, const struct ring_member *m)
 {
 	struct txn_level *l = walk->ctx;
 
-	l->met_old |= m->reachable && !m->level;
+	if (m->reachable && m->level < l->met)
+		l->met = m->level;
 }
 
 static void level_done(struct ring_walk *walk)
 {
 	struct txn_level *l = walk->ctx;
 
-	l->status = l->met_old ? -EPROTONOSUPPORT : 0;
-	l->until_ns = env_now(l->env) + (l->met_old || walk->status ? LEVEL_OLD_NS : LEVEL_OK_NS);
+	l->lowest = l->met;
+	l->status = l->met ? 0 : -EPROTONOSUPPORT;
+	l->ended_ns = env_now(l->env);
+	l->until_ns = l->ended_ns + (!l->met || walk->status ? LEVEL_OLD_NS : LEVEL_OK_NS);
 }
 
-int txn_large_status(struct txns *txns)
+int txn_level_status(struct txns *txns, uint32_t level)
 {
 	struct txn_level *l = &txns->level;
+	bool reached = l->until_ns && l->lowest >= level;
 
-	if (l->until_ns && env_now(txns->env) < l->until_ns)
-		return l->status;
+	if (l->until_ns &&
+	    env_now(txns->env) < (reached ? l->until_ns : l->ended_ns + LEVEL_OLD_NS))
+		return reached ? 0 : -EPROTONOSUPPORT;
 	if (!l->walk.state && ring_complete(txns->ring)) {
 		l->env = txns->env;
-		l->met_old = false;
+		l->met = RING_LEVEL;
 		l->walk =
 			(struct ring_walk){ .member = level_member, .done = level_done, .ctx = l };
 		/* If too many walks are in flight, the next call tries again. */
 		ring_walk_start(txns->ring, &l->walk);
 	}
-	return l->until_ns && !l->status ? 0 : -EINPROGRESS;
+	return reached ? 0 : -EINPROGRESS;
+}
+
+int txn_large_status(struct txns *txns)
+{
+	return txn_level_status(txns, 1);
 }
 
 bool txn_large_known(struct txns *t)
