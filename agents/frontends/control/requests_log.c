@@ -180,6 +180,8 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, expired);
 	SAY(req, "redis", c, evicted);
 	SAY(req, "redis", c, collected);
+	SAY(req, "redis", c, swept);
+	SAY(req, "redis", c, flushes_async);
 	SAY(req, "redis", c, scripts_stopped);
 	SAY(req, "redis", c, read_waits);
 	SAY(req, "redis", c, scripts_sliced);

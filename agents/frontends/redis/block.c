@@ -283,9 +283,7 @@ void blocks_anticipate(const struct cmd *cmd, struct cds_list_head *batches)
 	if (!(flags & CMD_ADDS) || flags & CMD_BLOCKS)
 		return;
 	for (uint32_t i = 0; cmd_key(cmd, i, &key); i++) {
-		struct wait_queue *q = key.len <= DB_KEY_MAX ?
-					       queue_find(cmd->r, db_key(cmd->db, key, room)) :
-					       NULL;
+		struct wait_queue *q = queue_find(cmd->r, db_key(cmd->db, key, room));
 		struct block *b = q ? queue_consumer(q) : NULL;
 
 		if (b && block_leave(b))

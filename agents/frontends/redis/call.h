@@ -36,6 +36,17 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
  */
 uint8_t *string_encode(struct item *item, const struct redis_value *v, size_t cap);
 enum call_result key_remove(struct call *c, struct bytes key, const struct redis_value *v);
+/* As key_stat() and key_remove(), for a key as a range has returned it. Its database is part of it. */
+enum call_result stored_key_stat(struct call *c, struct bytes stored, struct redis_value *v);
+enum call_result stored_key_remove(struct call *c, struct bytes stored,
+				   const struct redis_value *v);
+/* The same for call_notify(); @class is an enum notify_class. */
+void stored_key_notify(struct call *c, uint32_t class, const char *event, struct bytes stored);
+/* The client's name for a stored key. It has no data if there is none, or if the key has just been deleted. */
+enum call_result stored_key_name(struct call *c, struct bytes stored, uint8_t *db,
+				 struct bytes *name);
+/* Refuse unless all nodes know the names that release 0.3.0 has added. */
+enum call_result new_names_allowed(struct call *c);
 /* Make an empty collection of a value that does not exist. */
 void key_begin(struct call *c, struct redis_value *v, enum redis_type type);
 /* Give a packed collection an id. The caller stores its elements. */
@@ -50,6 +61,8 @@ enum call_result elem_del(struct call *c, const struct redis_value *v, struct by
 enum call_result elem_page(struct call *c, const struct redis_value *v, struct bytes from,
 			   struct bytes to, uint32_t limit, bool values, struct span **out);
 struct bytes elem_field(struct bytes key);
+/* The field at which a span of elements continues; no bytes if it is complete. */
+struct bytes elem_resume(const struct span *s);
 
 /**
  * call_block() - there is nothing to return yet: wait until one of some keys is written

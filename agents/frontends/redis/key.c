@@ -60,39 +60,80 @@ bool arg_is(struct bytes arg, const char *word)
 
 enum call_result key_check(struct call *c, struct bytes key)
 {
-	if (!key.len)
-		return call_refuse(c, "ERR the key is empty");
-	if (key.len > DHT_KEY_MAX)
-		return call_refuse(c, "ERR the key is longer than 1024 bytes");
-	if (c->db && key.len > DB_KEY_MAX)
-		return call_refuse(
-			c,
-			"ERR the key is longer than 1015 bytes, the limit outside of database 0");
-	/* The node's own commands work on stored keys. */
-	if (key.data[0] == REDIS_HIDDEN || dht_key_reserved(key) ||
-	    (bytes_has_prefix(key, bytes_of(DB_PREFIX, DB_PREFIX_LEN)) &&
-	     !(c->cmd->def->flags & CMD_INTERNAL)))
-		return call_refuse(c, "ERR keys that begin with this byte are reserved");
+	if (key.len > REDIS_NAME_MAX)
+		return call_refuse(c, "ERR the key is longer than the limit of 1 MiB");
 	return CALL_DONE;
 }
 
-static enum call_result load(struct call *c, struct bytes key, bool whole, struct redis_value *v)
+enum call_result new_names_allowed(struct call *c)
 {
-	enum call_result res = key_check(c, key);
-	uint8_t room[DHT_KEY_MAX];
-	struct work *w = c->work;
+	int err = txn_level_status(c->r->config.txns, REDIS_LEVEL);
+
+	if (!err || err == -EINPROGRESS)
+		return err ? CALL_WAIT : CALL_DONE;
+	return call_refuse(
+		c,
+		"ERR names of this length or with these first bytes need all nodes upgraded, and a node runs an older release");
+}
+
+enum call_result stored_key_name(struct call *c, struct bytes stored, uint8_t *db,
+				 struct bytes *name)
+{
+	uint8_t buf[NAME_ITEM_LEN];
 	struct item *item;
 
-	*v = (struct redis_value){ .type = REDIS_NONE };
-	if (!res && !work_spend(w, EFFORT_ITEM))
+	if (!db_key_split(stored, db, name))
+		*name = bytes_of(NULL, 0);
+	if (!name_is_abbreviated(*name))
+		return CALL_DONE;
+	*name = bytes_of(NULL, 0);
+	/* The name never changes, and the key is validated instead. */
+	if (work_get_advisory(c->work, name_item_key(stored, buf), &item))
 		return CALL_WAIT;
-	if (!res)
-		res = (whole ? work_get : work_get_brief)(w, db_key(c->db, key, room), &item);
-	if (!res)
-		tracking_read(c, key, item);
+	if (item->found || item->exists)
+		*name = item->found ? item->old : item->now;
+	return CALL_DONE;
+}
+
+void stored_key_notify(struct call *c, uint32_t class, const char *event, struct bytes stored)
+{
+	struct call in = *c;
+	struct bytes name;
+
+	if (stored_key_name(c, stored, &in.db, &name))
+		c->work->wait = true;
+	else if (name.data)
+		call_notify(&in, class, event, name);
+}
+
+/* Delete a key that has expired or been flushed. */
+static enum call_result discard(struct call *c, struct bytes stored, struct redis_value *v)
+{
+	enum call_result res = stored_key_remove(c, stored, v);
+
+	*v = (struct redis_value){ .type = REDIS_NONE };
+	return res;
+}
+
+static enum call_result stored_load(struct call *c, struct bytes stored, bool whole,
+				    struct redis_value *v)
+{
+	struct work *w = c->work;
+	enum call_result res;
+	struct item *item;
+
+	flush_refresh(c);
+	res = (whole ? work_get : work_get_brief)(w, stored, &item);
 	if (res || !item->exists)
 		return res;
 	redis_value_decode(item->now, v);
+	if (!item->dirty && flush_hides(c->r, c->db, &item->version))
+		return discard(c, stored, v);
+	if (v->sweep.due_ms && v->sweep.due_ms <= w->now_ms && !item->dirty)
+		sweeper_request(c->r, stored);
+	/* Until the sweep has closed them, a list may have any number of gaps. */
+	if (v->sweep.due_ms)
+		work_spend(w, item->now.len);
 	if (!whole)
 		v->str = bytes_of(NULL, v->str.len + item_len(item) - item->now.len);
 	if (v->type == REDIS_UNKNOWN)
@@ -103,10 +144,37 @@ static enum call_result load(struct call *c, struct bytes key, bool whole, struc
 		return CALL_DONE;
 	/* Its time is over when this commits, and it goes with it: all others see the same. */
 	w->effects.expired++;
-	call_notify(c, NOTIFY_EXPIRED, "expired", key);
-	res = key_remove(c, key, v);
+	stored_key_notify(c, NOTIFY_EXPIRED, "expired", stored);
+	return discard(c, stored, v);
+}
+
+static enum call_result load(struct call *c, struct bytes key, bool whole, struct redis_value *v)
+{
+	uint8_t room[DHT_KEY_MAX];
+	enum call_result res;
+	struct bytes stored;
+
 	*v = (struct redis_value){ .type = REDIS_NONE };
+	if (key_check(c, key))
+		return CALL_FAILED;
+	if (!work_spend(c->work, EFFORT_ITEM + key.len))
+		return CALL_WAIT;
+	stored = db_key(c->db, key, room);
+	res = stored_load(c, stored, whole, v);
+	if (!res)
+		tracking_read(c, key, work_item(c->work, stored));
 	return res;
+}
+
+enum call_result stored_key_stat(struct call *c, struct bytes stored, struct redis_value *v)
+{
+	struct call in = *c;
+	struct bytes key;
+
+	*v = (struct redis_value){ .type = REDIS_NONE };
+	if (!work_spend(c->work, EFFORT_ITEM))
+		return CALL_WAIT;
+	return db_key_split(stored, &in.db, &key) ? stored_load(&in, stored, false, v) : CALL_DONE;
 }
 
 enum call_result key_load(struct call *c, struct bytes key, struct redis_value *v)
@@ -126,6 +194,7 @@ enum call_result key_load_to_replace(struct call *c, struct bytes key, struct re
 	*v = (struct redis_value){ .type = REDIS_NONE };
 	if (key_check(c, key))
 		return CALL_FAILED;
+	flush_refresh(c);
 	if (c->work->status)
 		return CALL_WAIT;
 	if (!(call_notify_flags(c) & (NOTIFY_NEW | NOTIFY_EXPIRED)) &&
@@ -184,12 +253,21 @@ static uint8_t *value_encode(struct item *item, const struct redis_value *v, siz
 	return raw;
 }
 
+static enum call_result name_store(struct call *c, struct bytes stored, struct bytes name)
+{
+	enum call_result res = new_names_allowed(c);
+	uint8_t buf[NAME_ITEM_LEN];
+	struct bytes key = name_item_key(stored, buf);
+
+	return res || !key.len ? res : work_put(c->work, key, name);
+}
+
 enum call_result key_store(struct call *c, struct bytes key, const struct redis_value *v)
 {
 	size_t len = redis_value_len(v);
-	uint8_t room[DHT_KEY_MAX], *raw;
 	enum call_result res;
 	struct item *item;
+	uint8_t *raw;
 
 	if (key_check(c, key))
 		return CALL_FAILED;
@@ -197,11 +275,13 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 		return call_refuse(c, "ERR the value is longer than the limit of 16 MiB");
 	/* An empty collection is none. */
 	if (v->type != REDIS_STRING && !v->count)
-		return work_del(c->work, db_key(c->db, key, room));
+		return key_remove(c, key, v);
 	item = work_spend(c->work, 2 * EFFORT_ITEM) ? key_item(c, key) : NULL;
 	if (!item)
 		return CALL_WAIT;
 	res = key_quotas_apply(c, key, !item->exists);
+	if (!res && !item->exists && !name_is_classic(c->db, key))
+		res = name_store(c, item->key, key);
 	if (res)
 		return res;
 	if (!item->exists && item->known && !item->dirty)
@@ -213,16 +293,17 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 	return CALL_DONE;
 }
 
-enum call_result key_remove(struct call *c, struct bytes key, const struct redis_value *v)
+enum call_result stored_key_remove(struct call *c, struct bytes stored, const struct redis_value *v)
 {
 	uint8_t hidden[REDIS_ELEM_PREFIX] = { REDIS_HIDDEN, REDIS_GARBAGE },
 		type = (uint8_t)v->type;
-	uint8_t room[DHT_KEY_MAX];
+	uint8_t buf[NAME_ITEM_LEN];
+	struct bytes name = name_item_key(stored, buf);
 	struct work *w = c->work;
 
 	if (v->type == REDIS_NONE)
 		return CALL_DONE;
-	if (redis_has_elements(v) && v->count) {
+	if (redis_has_elements(v) && (v->count || v->sweep.due_ms)) {
 		/* The others are found by their marks. */
 		if (w->effects.garbage_n < GARBAGE_ITEMS)
 			w->garbage[w->effects.garbage_n++] = v->id;
@@ -230,7 +311,16 @@ enum call_result key_remove(struct call *c, struct bytes key, const struct redis
 		if (work_put(w, bytes_of(hidden, sizeof(hidden)), bytes_of(&type, 1)))
 			return CALL_WAIT;
 	}
-	return work_del(w, db_key(c->db, key, room));
+	if (name.len && work_del(w, name))
+		return CALL_WAIT;
+	return work_del(w, stored);
+}
+
+enum call_result key_remove(struct call *c, struct bytes key, const struct redis_value *v)
+{
+	uint8_t room[DHT_KEY_MAX];
+
+	return stored_key_remove(c, db_key(c->db, key, room), v);
 }
 
 /* The id is the same in each pass of an attempt, or its elements would never be known. */
@@ -271,6 +361,13 @@ struct bytes elem_field(struct bytes key)
 	return bytes_of(key.data + REDIS_ELEM_PREFIX, key.len - REDIS_ELEM_PREFIX);
 }
 
+struct bytes elem_resume(const struct span *s)
+{
+	if (!s->more || !bytes_has_prefix(s->resume, bytes_of(s->from.data, REDIS_ELEM_PREFIX)))
+		return bytes_of(NULL, 0);
+	return elem_field(s->resume);
+}
+
 struct item *elem_item(struct call *c, const struct redis_value *v, struct bytes field)
 {
 	uint8_t room[DHT_KEY_MAX];
@@ -285,8 +382,6 @@ enum call_result elem_get(struct call *c, const struct redis_value *v, struct by
 {
 	uint8_t room[DHT_KEY_MAX];
 
-	if (field.len > REDIS_FIELD_MAX)
-		return call_refuse(c, "ERR the field or member is longer than 1006 bytes");
 	return (whole ? work_get : work_get_brief)(c->work, elem_key(room, v, field), out);
 }
 

@@ -176,9 +176,13 @@ enum call_result cmd_unwatch(struct call *c)
 static bool is_over(struct work *w, const struct item *item)
 {
 	struct redis_value v;
+	struct bytes key;
+	uint8_t db;
 
 	if (!item->found)
 		return false;
+	if (db_key_split(item->key, &db, &key) && flush_hides(w->r, db, &item->version))
+		return true;
 	redis_value_decode(item->old, &v);
 	return work_expired(w, &v);
 }
@@ -247,12 +251,13 @@ static bool watch_add(struct redis_client *client, struct bytes key, const struc
 enum call_result cmd_watch(struct call *c)
 {
 	struct redis_client *client = c->cmd->client;
-	enum call_result res = CALL_DONE;
+	enum call_result res;
 	uint8_t room[DHT_KEY_MAX];
 	struct item *item;
 
 	if (client && client->in_multi)
 		return call_error(c, "ERR WATCH inside MULTI is not allowed");
+	res = flush_refresh(c);
 	for (uint32_t i = 1; i < c->argc; i++) {
 		if (key_check(c, c->argv[i]))
 			return CALL_FAILED;
@@ -287,7 +292,7 @@ static bool watch_changed(struct work *w, const struct watch *watch, const struc
 /* Has a watched key changed? */
 static enum call_result watches_check(struct call *c, bool *changed)
 {
-	enum call_result res = CALL_DONE;
+	enum call_result res = c->cmd->watches_n ? flush_refresh(c) : CALL_DONE;
 
 	*changed = false;
 	for (uint32_t i = 0; i < c->cmd->watches_n; i++) {

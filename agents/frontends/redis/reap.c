@@ -45,7 +45,7 @@ enum call_result cmd_reap(struct call *c)
 		if (!v.expire_ms || v.expire_ms > c->work->now_ms)
 			continue;
 		n++;
-		if (key_stat(c, s->items[at].key, &v) == CALL_WAIT)
+		if (stored_key_stat(c, s->items[at].key, &v) == CALL_WAIT)
 			res = CALL_WAIT;
 	}
 	if (res)

@@ -43,6 +43,8 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	if (!config->sentinel_name)
 		r->config.sentinel_name = REDIS_SENTINEL_NAME;
 	cursors_init(r);
+	sweeper_init(r);
+	flush_init(r);
 	r->started_ns = env_now(config->env);
 	blocks_init(r);
 	census_init(r);
@@ -79,6 +81,8 @@ void redis_destroy(struct redis *r)
 	remotes_free(r);
 	census_exit(r);
 	bucket_maps_free(r);
+	sweeper_exit(r);
+	flush_exit(r);
 	scripts_free(r);
 	free(r->push.data);
 	batches_free(r);

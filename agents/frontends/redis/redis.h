@@ -52,6 +52,7 @@ struct redis_client;
  * @snapshot_bytes: memory from which a reader takes a snapshot; 0: SNAPSHOT_BYTES
  * @slice_ns: estimated CPU time after which a long command pauses; 0: EFFORT_SLICE
  * @always_wait: for tests: scripts and EXEC pause for every value, even one that this node has
+ * @defer_items: elements from which on a removal is deferred; 0: REMOVAL_DEFER_ITEMS
  */
 struct redis_limits {
 	uint32_t clients_max;
@@ -66,6 +67,7 @@ struct redis_limits {
 	uint32_t snapshot_bytes;
 	uint32_t slice_ns;
 	bool always_wait;
+	uint32_t defer_items;
 };
 
 /**
@@ -180,6 +182,8 @@ struct redis_config {
  * @expired: keys removed because their time was over
  * @evicted: Keys deleted to keep the data within maxmemory.
  * @collected: elements removed whose key had gone
+ * @swept: Items deleted in the background after a large removal from a collection.
+ * @flushes_async: Flushes that left the deletion of their keys to the background.
  * @scripts_stopped: Scripts stopped at the limit of CPU time or memory, or by SCRIPT KILL.
  * @read_waits: Reads for which a script or an EXEC paused instead of running again.
  * @scripts_sliced: Transactions whose scripts or commands took so long that they were run in slices.
@@ -237,6 +241,8 @@ struct redis_counters {
 	uint64_t expired;
 	uint64_t evicted;
 	uint64_t collected;
+	uint64_t swept;
+	uint64_t flushes_async;
 	uint64_t scripts_stopped;
 	uint64_t read_waits;
 	uint64_t scripts_sliced;

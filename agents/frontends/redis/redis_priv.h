@@ -13,6 +13,7 @@
 #include <frontends/redis/keyspace/keyspace.h>
 #include <frontends/redis/push/channels.h>
 #include <frontends/redis/redis.h>
+#include <frontends/redis/removal/sweep.h>
 #include <frontends/redis/sched/admission.h>
 #include <frontends/redis/sched/buffers.h>
 #include <frontends/redis/value.h>
@@ -68,7 +69,6 @@
 /* Different codes in INFO errorstats. */
 #define ERROR_CODES_MAX	   128
 #define WATCH_MAX	   TXN_KEYS_MAX
-#define REDIS_DATABASES	   16
 #define NOPERM_KEYS \
 	"NOPERM this user has no permissions to access one of the keys used as arguments"
 /* Precedes the error that aborted a transaction. */
@@ -356,6 +356,8 @@ struct redis_census {
  * @garbage_n: how many
  * @collect_more: the last removal of elements has left some
  * @collecting: one of them is under way
+ * @sweeper: deletes stale elements
+ * @flush: FLUSHDB ASYNC
  * @posts: messages being published
  * @bucket_maps: see types/buckets.c
  * @stream_block: CONFIG SET stream-node-max-entries; 0: the default
@@ -424,6 +426,8 @@ struct redis {
 	uint32_t garbage_n;
 	bool collect_more;
 	bool collecting;
+	struct redis_sweeper sweeper;
+	struct redis_flush flush;
 	struct cds_list_head posts;
 	struct cds_list_head bucket_maps;
 	uint64_t stream_block;

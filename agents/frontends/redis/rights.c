@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Permissions and item quotas of a client's commands. */
-#include <frontends/redis/redis_priv.h>
+#include <frontends/redis/call.h>
 
 const char *client_user(const struct redis_client *c)
 {
@@ -121,6 +121,10 @@ enum call_result key_quotas_apply(struct call *c, struct bytes key, bool creates
 			return call_refuse(
 				c,
 				"QUOTA a user with a quota of items can create keys only in database 0");
+		if (creates && !bytes_has_prefix(key_item(c, key)->key, rule->prefix))
+			return call_refuse(
+				c,
+				"QUOTA this key is not stored under the prefix of the user's quota; use another name");
 		if (!holds_note(w, rule))
 			return CALL_WAIT;
 	}

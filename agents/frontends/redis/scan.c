@@ -6,7 +6,6 @@
 
 /* Keys among which RANDOMKEY chooses. */
 #define RANDOM_PAGE	128
-#define SCAN_COUNT	10
 /* Pause between two looks for collections without key, and as much again at most, drawn. */
 #define GARBAGE_LOOK_NS (30 * ENV_SEC)
 
@@ -58,58 +57,61 @@ static enum call_result scan_options(struct call *c, struct scan *scan)
 	return CALL_DONE;
 }
 
-/* The client's key of an item of its database. */
-static struct bytes key_of(const struct call *c, struct bytes stored)
+/* What a cursor has of a stored key. */
+static struct bytes position_of(const struct call *c, struct bytes stored)
 {
-	size_t head = db_start(c->db).len;
-
-	return bytes_of(stored.data + head, stored.len - head);
+	return bytes_from(stored, db_start(c->db).len);
 }
 
-static bool scan_shows(const struct call *c, const struct scan *scan, const struct dht_item *item)
+/* The client's name of an item, after names_fetch(). It has no data unless the scan shows the key. */
+static struct bytes scan_shows(struct call *c, const struct scan *scan, const struct dht_item *item)
 {
-	struct bytes key = key_of(c, item->key);
 	struct redis_value v;
+	struct bytes key;
+	uint8_t db;
 
-	/* Nobody sees the reply to a client that is gone. */
-	if (c->cmd->client && !client_may(c->cmd->client, ACL_READ, key))
-		return false;
 	redis_value_decode(item->value, &v);
-	return !(scan->match.data && !resp_glob(scan->match, key)) &&
-	       !(scan->type && scan->type != v.type) && !work_expired(c->work, &v);
-}
-
-/* A client's key as the bound of a range. It is cut to the longest key, and stays in the database. */
-static struct bytes bound_of(const struct call *c, struct bytes key,
-			     uint8_t room[static DHT_KEY_MAX])
-{
-	size_t max = c->db ? DB_KEY_MAX : DHT_KEY_MAX;
-
-	key = db_key(c->db, bytes_of(key.data, key.len < max ? key.len : max), room);
-	return bytes_cmp(key, db_end(c->db)) < 0 ? key : db_end(c->db);
+	if ((scan->type && scan->type != v.type) || flush_hides(c->r, c->db, &item->version))
+		return NO_BYTES;
+	if (stored_key_name(c, item->key, &db, &key))
+		return NO_BYTES;
+	/* Nobody sees the reply to a client that is gone. */
+	if (!key.data || (c->cmd->client && !client_may(c->cmd->client, ACL_READ, key)) ||
+	    (scan->match.data && !resp_glob(scan->match, key)) || work_expired(c->work, &v))
+		return NO_BYTES;
+	return key;
 }
 
 /* Read the keys from @position on that begin with the literal start of the pattern. */
 static enum call_result scan_read(struct call *c, const struct scan *scan, struct bytes position,
 				  struct span **out)
 {
-	struct bytes start = glob_start(scan->match), from, to = db_end(c->db);
-	uint8_t low[DHT_KEY_MAX], high[DHT_KEY_MAX];
+	uint8_t buf[DHT_KEY_MAX];
+	struct bytes from = c->db ? db_bound(c->db, position, buf) : position;
+	enum call_result res = flush_refresh(c);
+	struct db_range range;
 
-	from = bound_of(c, start, low);
-	for (size_t len = from.len; len > db_start(c->db).len; len--) {
-		if (from.data[len - 1] == 0xff)
-			continue;
-		memcpy(high, from.data, len);
-		high[len - 1]++;
-		if (bytes_cmp(bytes_of(high, len), to) < 0)
-			to = bytes_of(high, len);
-		break;
-	}
-	if (bytes_cmp(position, start) > 0)
-		from = bound_of(c, position, low);
+	db_prefix_range(c->db, glob_start(scan->match), &range);
+	if (bytes_cmp(from, range.from) < 0)
+		from = range.from;
+	if (bytes_cmp(from, range.to) > 0)
+		from = range.to;
 	c->work->class.expected += scan->count;
-	return work_list(c->work, bytes_cmp(from, to) < 0 ? from : to, to, scan->count, out);
+	return both(res, work_list(c->work, from, range.to, scan->count, out));
+}
+
+/* Request the whole names of the abbreviated keys of a span. */
+static enum call_result names_fetch(struct call *c, const struct span *s)
+{
+	enum call_result res = CALL_DONE;
+	struct span_walk walk = { 0 };
+	struct dht_item item;
+	struct bytes name;
+	uint8_t db;
+
+	while (work_range_next(c->work, s, &walk, &item))
+		res = both(res, stored_key_name(c, item.key, &db, &name));
+	return res;
 }
 
 /* Each key is judged once, because permissions may change while the command pauses. */
@@ -119,10 +121,13 @@ static enum call_result scan_reply(struct call *c, const struct scan *scan, cons
 	struct entries shown = { 0 };
 	struct dht_item item;
 
+	if (names_fetch(c, s))
+		return CALL_WAIT;
 	while (work_range_next(c->work, s, &walk, &item)) {
+		struct bytes key = scan_shows(c, scan, &item);
+
 		if (!work_spend(c->work, EFFORT_ENTRY) ||
-		    (scan_shows(c, scan, &item) &&
-		     entries_add(c, &shown, key_of(c, item.key), NO_BYTES)))
+		    (key.data && entries_add(c, &shown, key, NO_BYTES)))
 			return CALL_WAIT;
 	}
 	resp_array(c->reply, shown.n);
@@ -141,10 +146,12 @@ enum call_result cmd_scan(struct call *c)
 
 	if (!res)
 		res = scan_options(c, &scan);
-	if (!res)
-		res = scan_read(c, &scan, from, &s);
+	if (res)
+		return res;
+	scan.count = (uint32_t)scan_count(scan.count, from);
+	res = scan_read(c, &scan, from, &s);
 	if (!res && s->more && bytes_cmp(s->resume, s->to) < 0)
-		res = cursor_make(c, key_of(c, s->resume), text);
+		res = cursor_make(c, position_of(c, s->resume), text);
 	if (res)
 		return res;
 	resp_array(c->reply, 2);
@@ -157,7 +164,8 @@ static bool keys_match(const struct cmd *cmd, struct bytes stored)
 	struct bytes key;
 	uint8_t db;
 
-	return db_key_split(stored, &db, &key) && resp_glob(cmd->argv[1], key);
+	return db_key_split(stored, &db, &key) &&
+	       (name_is_abbreviated(key) || resp_glob(cmd->argv[1], key));
 }
 
 enum call_result cmd_keys(struct call *c)
@@ -165,8 +173,8 @@ enum call_result cmd_keys(struct call *c)
 	const struct scan scan = { .match = c->argv[1] };
 	struct span *s = NULL;
 
-	if (scan.match.len > DHT_KEY_MAX)
-		return call_refuse(c, "ERR the key is longer than 1024 bytes");
+	if (key_check(c, scan.match))
+		return CALL_FAILED;
 	if (scan_read(c, &scan, bytes_of(NULL, 0), &s)) {
 		/* A transaction validates the other keys too. */
 		if (s && !work_strict(c->work))
@@ -185,8 +193,10 @@ static bool random_of(struct call *c, const struct span *s, struct rng *rng, str
 	uint64_t n = 0;
 
 	while (work_range_next(c->work, s, &walk, &item)) {
-		if (scan_shows(c, &all, &item) && rng_next(rng) % ++n == 0)
-			*key = key_of(c, item.key);
+		struct bytes name = scan_shows(c, &all, &item);
+
+		if (name.data && rng_next(rng) % ++n == 0)
+			*key = name;
 	}
 	return n;
 }
@@ -197,7 +207,7 @@ static bool random_of(struct call *c, const struct span *s, struct rng *rng, str
  */
 enum call_result cmd_randomkey(struct call *c)
 {
-	const struct scan page = { .count = RANDOM_PAGE };
+	struct scan page = { .count = RANDOM_PAGE };
 	struct bytes key = { 0 }, from = { 0 };
 	uint8_t probe[DHT_KEY_MAX];
 	struct span *s;
@@ -205,16 +215,19 @@ enum call_result cmd_randomkey(struct call *c)
 
 	rng_seed(&rng, c->work->attempt.id_base[0] + c->work->exec.ids++);
 	do {
-		if (scan_read(c, &page, from, &s))
+		if (scan_read(c, &page, from, &s) || names_fetch(c, s))
 			return CALL_WAIT;
-		from = s->more ? key_of(c, s->resume) : from;
+		from = s->more ? position_of(c, s->resume) : from;
+		/* Many keys are invisible after a flush. */
+		page.count += page.count < TXN_KEYS_MAX ? page.count : 0;
 	} while (!random_of(c, s, &rng, &key) && s->more);
 	if (s->more && key.len) {
-		size_t len = rng_next(&rng) % key.len;
+		size_t len = rng_next(&rng) % min_u64(key.len, NAME_HEAD_LEN);
 
+		page.count = RANDOM_PAGE;
 		memcpy(probe, key.data, len + 1);
 		probe[len] += (uint8_t)(rng_next(&rng) % 16);
-		if (scan_read(c, &page, bytes_of(probe, len + 1), &s))
+		if (scan_read(c, &page, bytes_of(probe, len + 1), &s) || names_fetch(c, s))
 			return CALL_WAIT;
 		random_of(c, s, &rng, &key);
 	}
@@ -250,19 +263,57 @@ static enum call_result value_whole(struct call *c, struct dht_item *found)
 	return CALL_DONE;
 }
 
+/* Is a key stored where its name sorts? In database 0, the empty key and DHT_RESERVED are not. */
+static bool in_order(const struct call *c, struct bytes stored, struct bytes *key)
+{
+	uint8_t buf[DHT_KEY_MAX], db;
+
+	return db_key_split(stored, &db, key) && bytes_eq(db_bound(c->db, *key, buf), stored);
+}
+
+static enum call_result range_reply(struct call *c, const struct span *s)
+{
+	const struct scan strings = { .type = REDIS_STRING };
+	enum call_result res = CALL_DONE;
+	struct span_walk walk = { 0 };
+	struct entries e = { 0 };
+	struct redis_value v;
+	struct dht_item item;
+	struct bytes key;
+
+	while (work_range_next(c->work, s, &walk, &item)) {
+		struct bytes name = scan_shows(c, &strings, &item);
+
+		if (!name.data || !in_order(c, item.key, &key))
+			continue;
+		if (item.len > item.value.len)
+			res = both(res, value_whole(c, &item));
+		redis_value_decode(item.value, &v);
+		res = both(res, entries_add(c, &e, name, v.str));
+	}
+	if (res)
+		return res;
+	resp_array(c->reply, 2);
+	if (s->more)
+		resp_bulk(c->reply, in_order(c, s->resume, &key) ? key : bytes_str(DB_PREFIX));
+	else
+		resp_null(c->reply);
+	resp_map(c->reply, e.n);
+	for (size_t i = 0; i < e.n; i++) {
+		resp_bulk(c->reply, e.at[i].key);
+		resp_bulk(c->reply, e.at[i].value);
+	}
+	return CALL_DONE;
+}
+
 /* XOS.RANGE FROM TO [COUNT N]: strings with their values, in order, and where to go on. */
 enum call_result cmd_range(struct call *c)
 {
-	struct bytes end = db_end(0), to = c->argv[2];
+	struct bytes from = c->argv[1], to = c->argv[2];
 	uint8_t low[DHT_KEY_MAX], high[DHT_KEY_MAX];
-	const struct scan all = { .type = REDIS_STRING };
-	struct span_walk walk = { 0 };
-	struct redis_value v;
-	struct dht_item item;
 	enum call_result res;
 	int64_t count = 100;
 	struct span *s;
-	size_t n = 0;
 
 	if (c->argc != 3 && (c->argc != 5 || !arg_is(c->argv[3], "count")))
 		return call_syntax(c);
@@ -270,37 +321,17 @@ enum call_result cmd_range(struct call *c)
 		return call_not_integer(c);
 	if (count > DHT_PAGE_ITEMS_MAX)
 		return call_refuse(c, "ERR value is not an integer or out of range");
-	if (c->argv[1].len > DHT_KEY_MAX || to.len > DHT_KEY_MAX)
-		return call_refuse(c, "ERR the key is longer than 1024 bytes");
-	to = !to.len || bytes_cmp(to, end) > 0 ? end : to;
-	if (bytes_cmp(c->argv[1], to) > 0)
+	if (from.len > DHT_KEY_MAX || to.len > DHT_KEY_MAX)
+		return call_refuse(c, "ERR a bound of the range is longer than 1024 bytes");
+	if (to.len && bytes_cmp(from, to) > 0)
 		return call_error(c, "ERR the range ends before it begins");
-	if (range_denied(c, c->argv[1], to))
+	if (range_denied(c, from, to.len ? to : db_end(0)))
 		return CALL_FAILED;
 	c->work->class.expected += (uint64_t)count;
-	res = work_range(c->work, bound_of(c, c->argv[1], low), bound_of(c, to, high),
-			 (uint32_t)count, &s);
-	if (res)
-		return res;
-	while (work_range_next(c->work, s, &walk, &item))
-		n += scan_shows(c, &all, &item);
-	resp_array(c->reply, 2);
-	if (s->more)
-		resp_bulk(c->reply, key_of(c, s->resume));
-	else
-		resp_null(c->reply);
-	resp_map(c->reply, n);
-	walk = (struct span_walk){ 0 };
-	while (work_range_next(c->work, s, &walk, &item)) {
-		if (!scan_shows(c, &all, &item))
-			continue;
-		if (item.len > item.value.len)
-			res = value_whole(c, &item) ? CALL_WAIT : res;
-		redis_value_decode(item.value, &v);
-		resp_bulk(c->reply, key_of(c, item.key));
-		resp_bulk(c->reply, v.str);
-	}
-	return res;
+	res = work_range(c->work, db_bound(c->db, from, low),
+			 to.len ? db_bound(c->db, to, high) : db_end(c->db), (uint32_t)count, &s);
+	res = both(res, flush_refresh(c));
+	return res ?: names_fetch(c, s) ?: range_reply(c, s);
 }
 
 void count_page(struct work *w, const struct span *s)
@@ -312,7 +343,7 @@ void count_page(struct work *w, const struct span *s)
 	uint8_t db;
 
 	while (work_range_next(w, s, &walk, &item)) {
-		if (!db_key_split(item.key, &db, &key))
+		if (!db_key_split(item.key, &db, &key) || flush_hides(w->r, db, &item.version))
 			continue;
 		redis_value_decode(item.value, &v);
 		w->scan.counts[db].keys++;
@@ -335,6 +366,8 @@ enum call_result keys_count(struct call *c, uint8_t first, uint8_t last,
 	struct cmd *cmd = c->cmd;
 	struct span *s;
 
+	if (flush_refresh(c))
+		return CALL_WAIT;
 	if (strict || !w->scan.counts) {
 		w->scan.counts = w->scan.counts ? w->scan.counts : work_mem(w, &w->keep, size);
 		if (!w->scan.counts)
@@ -484,6 +517,8 @@ void garbage_done(struct cmd *cmd)
 	struct redis *r = cmd->r;
 
 	expire_done(cmd);
+	sweeper_done(cmd);
+	flush_done(cmd);
 	census_done(cmd);
 	evict_done(cmd);
 	if (cmd->def == &command_reap)

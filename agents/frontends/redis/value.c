@@ -5,14 +5,20 @@
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
+#include <common/base/minmax.h>
 
 /* The last byte of the magic number is the format. */
 #define FORMAT_AT	3
 #define FORMAT		1
 #define FORMAT_PACKED	2
 #define FORMAT_GAPS	3
+#define FORMAT_EXTENDED 4
 #define FORMAT_RESERVED 15
 #define PACKED_HEAD_LEN (REDIS_HEAD_LEN + 8)
+/* What format 4 adds before the cursor, and its flags. */
+#define EXTENSION_LEN	35
+#define FLAG_LONG_NAMES 1
+#define FLAG_AGAIN	2
 
 static const uint8_t magic[4] = { 0xf5, 'x', 'R', FORMAT };
 static const uint8_t string_magic[5] = { 0xf5, 'x', 'R', FORMAT, REDIS_STRING };
@@ -34,11 +40,69 @@ static bool claims_header(struct bytes raw)
 	return raw.len >= REDIS_HEAD_LEN && !(be64_load(raw.data + 5) >> 48);
 }
 
+static size_t gaps_count(const struct redis_value *v)
+{
+	/* A value that was read without its contents has only their length. */
+	return v->type == REDIS_LIST && v->str.data ? v->str.len / REDIS_GAP_LEN : 0;
+}
+
+static uint64_t gap_start(const struct redis_value *v, size_t i)
+{
+	return be64_load(v->str.data + i * REDIS_GAP_LEN);
+}
+
+static uint64_t gap_len(const struct redis_value *v, size_t i)
+{
+	return be64_load(v->str.data + i * REDIS_GAP_LEN + 8);
+}
+
+/* Take the extension off the front of @v->str. A listing or a brief read has only a part of it. */
+static void extension_decode(struct redis_value *v)
+{
+	const uint8_t *at = v->str.data;
+	size_t rest = v->str.len, cursor;
+
+	v->long_names = at[0] & FLAG_LONG_NAMES;
+	v->str = bytes_of(NULL, 0);
+	if (rest < EXTENSION_LEN)
+		return;
+	rest -= EXTENSION_LEN;
+	cursor = min_u64(min_u64(be16_load(at + 33), REDIS_FIELD_MAX), rest);
+	v->sweep = (struct redis_sweep){ .again = at[0] & FLAG_AGAIN,
+					 .due_ms = be64_load(at + 1),
+					 .low = be64_load(at + 9),
+					 .high = be64_load(at + 17),
+					 .pages = be64_load(at + 25),
+					 .cursor = bytes_of(at + EXTENSION_LEN, cursor) };
+	v->str = bytes_of(at + EXTENSION_LEN + cursor, rest - cursor);
+}
+
+static size_t extension_len(const struct redis_value *v)
+{
+	if (!redis_has_elements(v) || !(v->long_names || v->sweep.due_ms))
+		return 0;
+	return EXTENSION_LEN + v->sweep.cursor.len;
+}
+
+static void extension_encode(const struct redis_value *v, uint8_t *out)
+{
+	const struct redis_sweep *s = &v->sweep;
+
+	out[0] = (v->long_names ? FLAG_LONG_NAMES : 0) | (s->again ? FLAG_AGAIN : 0);
+	be64_store(out + 1, s->due_ms);
+	be64_store(out + 9, s->low);
+	be64_store(out + 17, s->high);
+	be64_store(out + 25, s->pages);
+	be16_store(out + 33, (uint16_t)s->cursor.len);
+	if (s->cursor.len)
+		memcpy(out + EXTENSION_LEN, s->cursor.data, s->cursor.len);
+}
+
 void redis_value_decode(struct bytes raw, struct redis_value *v)
 {
 	const uint8_t *at = raw.data;
 	uint8_t type;
-	bool gaps;
+	bool longer;
 
 	*v = (struct redis_value){ .type = REDIS_STRING, .str = raw };
 	if (!claims_header(raw) || (at[FORMAT_AT] == FORMAT && raw.len < REDIS_HEAD_LEN))
@@ -53,10 +117,12 @@ void redis_value_decode(struct bytes raw, struct redis_value *v)
 		};
 		return;
 	}
-	gaps = at[FORMAT_AT] == FORMAT_GAPS && raw.len > REDIS_COLL_LEN && at[4] == REDIS_LIST;
-	type = at[FORMAT_AT] == FORMAT || gaps ? at[4] : REDIS_NONE;
+	longer = raw.len > REDIS_COLL_LEN &&
+		 ((at[FORMAT_AT] == FORMAT_GAPS && at[4] == REDIS_LIST) ||
+		  (at[FORMAT_AT] == FORMAT_EXTENDED && at[4] != REDIS_STRING));
+	type = at[FORMAT_AT] == FORMAT || longer ? at[4] : REDIS_NONE;
 	if (type < REDIS_STRING || type > REDIS_STREAM ||
-	    (type != REDIS_STRING && raw.len != REDIS_COLL_LEN && !gaps)) {
+	    (type != REDIS_STRING && raw.len != REDIS_COLL_LEN && !longer)) {
 		*v = (struct redis_value){ .type = REDIS_UNKNOWN };
 		return;
 	}
@@ -67,10 +133,14 @@ void redis_value_decode(struct bytes raw, struct redis_value *v)
 		v->str = bytes_of(at, raw.len - REDIS_HEAD_LEN);
 		return;
 	}
-	v->str = bytes_of(gaps ? raw.data + REDIS_COLL_LEN : NULL, raw.len - REDIS_COLL_LEN);
+	v->str = bytes_of(longer ? raw.data + REDIS_COLL_LEN : NULL, raw.len - REDIS_COLL_LEN);
 	memcpy(v->id.b, at, REDIS_ID_LEN);
 	v->count = be64_load(at + REDIS_ID_LEN);
 	v->head = be64_load(at + REDIS_ID_LEN + 8);
+	if (raw.data[FORMAT_AT] == FORMAT_EXTENDED)
+		extension_decode(v);
+	for (size_t i = 0; i < gaps_count(v); i++)
+		v->skipped += gap_len(v, i);
 }
 
 int redis_string_decode(struct bytes *value, uint64_t *expires_us)
@@ -85,22 +155,22 @@ int redis_string_decode(struct bytes *value, uint64_t *expires_us)
 	return 0;
 }
 
-static size_t gaps_len(const struct redis_value *v)
+/* The bytes of a collection's gaps or rules. */
+static size_t tail_len(const struct redis_value *v)
 {
-	return v->type == REDIS_LIST ? v->str.len : 0;
+	return v->type == REDIS_LIST || v->type == REDIS_SET ? v->str.len : 0;
 }
 
 bool redis_collection_valid(const struct redis_value *v)
 {
-	/* A value that was read without its contents has only their length. */
-	size_t len = v->str.data ? gaps_len(v) : 0;
 	uint64_t index = v->head, rest = v->count;
 
-	if (!rest || rest > REDIS_COUNT_MAX || len % REDIS_GAP_LEN ||
-	    len / REDIS_GAP_LEN > REDIS_GAPS_MAX)
+	if (!rest || rest > REDIS_COUNT_MAX ||
+	    (gaps_count(v) > REDIS_GAPS_MAX && !v->sweep.due_ms) ||
+	    (v->type == REDIS_LIST && v->str.data && v->str.len % REDIS_GAP_LEN))
 		return false;
-	for (size_t at = 0; at < len; at += REDIS_GAP_LEN) {
-		uint64_t start = be64_load(v->str.data + at), n = be64_load(v->str.data + at + 8);
+	for (size_t i = 0; i < gaps_count(v); i++) {
+		uint64_t start = gap_start(v, i), n = gap_len(v, i);
 
 		if (start <= index || start - index >= rest || !n || n > UINT64_MAX - start)
 			return false;
@@ -110,14 +180,54 @@ bool redis_collection_valid(const struct redis_value *v)
 	return index <= UINT64_MAX - rest;
 }
 
+/* The gaps are counted from the nearer end. */
 uint64_t redis_list_index(const struct redis_value *v, uint64_t position)
 {
 	uint64_t index = v->head + position;
 
-	for (size_t at = 0; at < v->str.len && be64_load(v->str.data + at) <= index;
-	     at += REDIS_GAP_LEN)
-		index += be64_load(v->str.data + at + 8);
+	if (position < v->count / 2) {
+		for (size_t i = 0; i < gaps_count(v) && gap_start(v, i) <= index; i++)
+			index += gap_len(v, i);
+		return index;
+	}
+	index += v->skipped;
+	for (size_t i = gaps_count(v); i-- && gap_start(v, i) + gap_len(v, i) > index;)
+		index -= gap_len(v, i);
 	return index;
+}
+
+uint64_t redis_list_position(const struct redis_value *v, uint64_t index)
+{
+	uint64_t position = index - min_u64(index, v->head);
+
+	for (size_t i = 0; i < gaps_count(v) && gap_start(v, i) < index; i++)
+		position -= min_u64(gap_len(v, i), index - gap_start(v, i));
+	return min_u64(position, v->count);
+}
+
+uint64_t redis_list_run_end(const struct redis_value *v, uint64_t index)
+{
+	size_t low = 0, high = gaps_count(v);
+
+	if (index < v->head)
+		return index;
+	/* Find the first gap that ends after @index. */
+	while (low < high) {
+		size_t middle = low + (high - low) / 2;
+
+		if (gap_start(v, middle) + gap_len(v, middle) > index)
+			high = middle;
+		else
+			low = middle + 1;
+	}
+	return max_u64(index,
+		       low < gaps_count(v) ? gap_start(v, low) : v->head + v->count + v->skipped);
+}
+
+bool redis_list_stale(const struct redis_value *v, struct bytes field)
+{
+	return v->sweep.due_ms && field.len == sizeof(uint64_t) &&
+	       !redis_list_has(v, be64_load(field.data));
 }
 
 /* A string that lies in the map as it is: no expiry, and nobody takes it for more. */
@@ -131,7 +241,7 @@ size_t redis_value_len(const struct redis_value *v)
 	if (v->packed)
 		return PACKED_HEAD_LEN + v->str.len;
 	if (v->type != REDIS_STRING)
-		return REDIS_COLL_LEN + gaps_len(v);
+		return REDIS_COLL_LEN + extension_len(v) + tail_len(v);
 	return v->str.len + (plain(v) ? 0 : REDIS_HEAD_LEN);
 }
 
@@ -141,7 +251,12 @@ size_t redis_header_encode(const struct redis_value *v, uint8_t *out)
 	if (plain(v))
 		return 0;
 	memcpy(out, magic, sizeof(magic));
-	out[FORMAT_AT] = v->packed ? FORMAT_PACKED : gaps_len(v) ? FORMAT_GAPS : FORMAT;
+	if (v->packed)
+		out[FORMAT_AT] = FORMAT_PACKED;
+	else if (extension_len(v))
+		out[FORMAT_AT] = FORMAT_EXTENDED;
+	else if (tail_len(v))
+		out[FORMAT_AT] = FORMAT_GAPS;
 	out[4] = (uint8_t)v->type;
 	be64_store(out + 5, v->expire_ms);
 	return REDIS_HEAD_LEN;
@@ -162,8 +277,11 @@ void redis_value_encode(const struct redis_value *v, uint8_t *out)
 	memcpy(out, v->id.b, REDIS_ID_LEN);
 	be64_store(out + REDIS_ID_LEN, v->count);
 	be64_store(out + REDIS_ID_LEN + 8, v->head);
-	if (gaps_len(v))
-		memcpy(out + REDIS_ID_LEN + 16, v->str.data, v->str.len);
+	out += REDIS_ID_LEN + 16;
+	if (extension_len(v))
+		extension_encode(v, out);
+	if (tail_len(v))
+		memcpy(out + extension_len(v), v->str.data, v->str.len);
 }
 
 const char *redis_type_name(enum redis_type type)

@@ -17,7 +17,14 @@
  * Format 3 is a list with gaps in its indexes. The fields of format 1 are followed by the
  * first index (8) and the length (8) of each gap, in ascending order.
  *
- * 4 to 15 are reserved for later layouts. A string that could be mistaken for a
+ * Format 4 is a collection with abbreviated fields or with stale elements. The fields of
+ * format 1 are followed by flags (1), then by struct redis_sweep:
+ *
+ *   due (8) low (8) high (8) pages (8) length of the cursor (2) cursor
+ *
+ * The rest has any number of gaps of a list, or the rules of a set (removal/set_pop.c).
+ *
+ * 5 to 15 are reserved for later layouts. A string that could be mistaken for a
  * header is stored behind a real one.
  *
  * Elements of a collection are items of their own, so that a large one is
@@ -29,7 +36,7 @@
  *   0xff 'g' id            the key of this collection is gone, its elements are not
  *   0xff 'd' ..            the directory's (directory/index.c)
  *
- * Numbers are big-endian. Keys of clients do not begin with 0xff.
+ * Numbers are big-endian. Stored keys of clients do not begin with 0xff (keyspace/name.h).
  */
 #ifndef _XOS_REDIS_VALUE_H
 #define _XOS_REDIS_VALUE_H
@@ -46,7 +53,13 @@
 #define TREE_PAGE	  'p'
 #define ZSET_MEMBER	  'm'
 #define STREAM_STATE	  's'
-/* Longest field of a hash or member of a set. */
+/* In place of TREE_PAGE: that page and those below it are to be deleted. */
+#define TREE_DETACHED	  'd'
+/* The flush record (keyspace/flush.h). */
+#define REDIS_FLUSH_KEY	  "\xffo"
+/* The RING_LEVEL of nodes that know format 4, that record, and keys of any bytes. */
+#define REDIS_LEVEL	  2
+/* Longest field of a hash or member of a set that is stored whole in its key. */
 #define REDIS_FIELD_MAX	  (DHT_KEY_MAX - REDIS_ELEM_PREFIX)
 /* Bytes before a string that is not plain. */
 #define REDIS_HEAD_LEN	  13
@@ -82,23 +95,47 @@ struct redis_id {
 };
 
 /**
+ * struct redis_sweep - the deletion of a collection's stale elements (removal/removal.h)
+ * @due_ms: when any node may take the next step; 0: there are no stale elements
+ * @low: sorted set: the lowest score of a stale member, encoded
+ * @high: the highest one
+ * @pages: no detached page of a tree has a greater number
+ * @cursor: field at which the sweep continues; borrowed
+ * @again: there may be stale elements before @cursor
+ */
+struct redis_sweep {
+	uint64_t due_ms;
+	uint64_t low;
+	uint64_t high;
+	uint64_t pages;
+	struct bytes cursor;
+	bool again;
+};
+
+/**
  * struct redis_value - a value of a client's key
  * @type: type; REDIS_NONE: there is no such key
  * @expire_ms: when it ends, wall clock in milliseconds since 1970; 0: never
  * @packed: sorted set: it has no id and no other items
- * @str: string: the bytes; packed sorted set: its page; list: its gaps. Borrowed
+ * @long_names: hash, set: some fields may be abbreviated
+ * @str: string: the bytes; packed sorted set: its page; list: its gaps; set: its rules. Borrowed
  * @id: collection: part of the keys of its elements
  * @count: collection: elements
  * @head: list: index of the first element; stream: number of entries
+ * @skipped: list: the indexes in its gaps
+ * @sweep: collection: see there
  */
 struct redis_value {
 	enum redis_type type;
 	bool packed;
+	bool long_names;
 	uint64_t expire_ms;
 	struct bytes str;
 	struct redis_id id;
 	uint64_t count;
 	uint64_t head;
+	uint64_t skipped;
+	struct redis_sweep sweep;
 };
 
 /* More elements than any grid can store. */
@@ -122,6 +159,18 @@ bool redis_collection_valid(const struct redis_value *v);
 
 /* The index of the element at @position of a valid list. */
 uint64_t redis_list_index(const struct redis_value *v, uint64_t position);
+/* The number of its elements with a smaller index. */
+uint64_t redis_list_position(const struct redis_value *v, uint64_t index);
+/* The first index from @index on that is not one of its elements. */
+uint64_t redis_list_run_end(const struct redis_value *v, uint64_t index);
+
+static inline bool redis_list_has(const struct redis_value *v, uint64_t index)
+{
+	return redis_list_run_end(v, index) != index;
+}
+
+/* Has a deferred removal left the element with this field behind? */
+bool redis_list_stale(const struct redis_value *v, struct bytes field);
 
 /**
  * redis_value_decode() - read a value of the map

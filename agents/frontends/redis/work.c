@@ -73,6 +73,7 @@ void work_clear(struct work *w)
 	w->attempt.has_read = false;
 	w->class.ranged = 0;
 	w->scan.counts = NULL;
+	w->scan.searches = NULL;
 	w->effects.quotas = NULL;
 	index_clear(&w->set.items);
 	index_clear(&w->set.span_index);
@@ -289,6 +290,8 @@ static bool work_repeats(struct work *w, int status)
 		n /= 2;
 	} else if (status == -E2BIG && w->replay.predicted) {
 		w->replay.no_predictions = true;
+	} else if (status == -E2BIG && w->scan.may_defer && !w->scan.must_defer) {
+		w->scan.must_defer = true;
 	} else {
 		return false;
 	}

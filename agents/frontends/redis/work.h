@@ -373,15 +373,21 @@ struct work_commit {
 /**
  * struct work_scan - state of commands on a whole database (scan.c, keyspace/)
  * @counts: see keys_count(); in struct work.keep
+ * @searches: see list_matches_find(); in struct work.keep
  * @size_count: DBSIZE: the count by the replicas
  * @optional_writes: it stores a cursor, and can do without
  * @disk_full: it is doing without
+ * @may_defer: it removes elements that it could leave to a sweep (removal/removal.h)
+ * @must_defer: it does so, because it has been too large
  */
 struct work_scan {
 	struct db_count *counts;
+	struct list_search *searches;
 	struct gc_count *size_count;
 	bool optional_writes;
 	bool disk_full;
+	bool may_defer;
+	bool must_defer;
 };
 
 /**

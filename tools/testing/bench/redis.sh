@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Rows: collections and scripts with 64 clients at one agent of a grid of three, beside one
-# redis-server that syncs each write; and the fail-over time of a Sentinel client.
+# redis-server that syncs each write; the CPU time of SCAN; and the fail-over time of a Sentinel client.
 # The run fails unless redis-benchmark completes its default list of tests.
 set -eu
 
@@ -35,6 +35,23 @@ measure() { # function, row, further arguments
 	[ -z "$peer" ] || its=$("$1" "redis_resp_$2_c64" 8399 "${@:3}")
 	beside redis "$ours" "$its"
 }
+
+# CPU time of the servers for each key of a whole SCAN with the default count.
+scan_row() { # row, port, pids
+	local keys=$((20 * ops)) before
+	seq -f 'SET scan:%.0f v' $keys | redis-cli -h "$host" -p "$2" --pipe >&2
+	sleep 2
+	before=$(cpu_us "${@:3}")
+	[ "$(redis-cli -h "$host" -p "$2" --scan | wc -l)" -ge $keys ] || return
+	echo "{\"name\": \"$1\", \"value\": $((($(cpu_us "${@:3}") - before) * 1000 / keys)), \"unit\": \"ns\"}"
+	redis-cli -h "$host" -p "$2" flushall >&2
+}
+
+mapfile -t agents < <(cat "$dir"/*/pid)
+ours=$(scan_row resp_scan_cpu 8400 "${agents[@]}")
+its=
+[ -z "$peer" ] || its=$(scan_row redis_resp_scan_cpu 8399 "${peer_pids[@]}")
+beside redis "$ours" "$its"
 
 sha=$(redis-cli -h "$host" -p 8400 script load "$script")
 [ -z "$peer" ] || redis-cli -h "$host" -p 8399 script load "$script" >/dev/null

@@ -52,7 +52,7 @@ wait_until 240 ctl 2 restore "$XOS_TMP/backup" replace
 run_ok "and restores them" same_data
 
 redis flushall >/dev/null
-redis set '' 'XOS has no empty key' >/dev/null
+redis setrange huge 20000000 'longer than the limit' >/dev/null
 run_fail_with "was not copied: target: ERR" "a key that cannot be copied is named" \
 	import to "$host:8400"
 run_fail_with 'cannot connect to the target' "so is a server that does not answer" \

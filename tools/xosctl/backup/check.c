@@ -25,6 +25,12 @@ void backup_notice(const char *fmt, ...)
 	fputc('\n', stderr);
 }
 
+/* The stale members of a set or sorted set are saved and restored with the others. */
+static bool count_fits(const struct redis_value *v, uint64_t found)
+{
+	return found == v->count || (found > v->count && v->sweep.due_ms);
+}
+
 struct elements_found check_collection(struct backup_index *ix, const struct redis_value *v)
 {
 	struct elements_found found = { .whole = redis_collection_valid(v) };
@@ -34,9 +40,13 @@ struct elements_found check_collection(struct backup_index *ix, const struct red
 
 	range_of_elements(&elements, &v->id);
 	index_for_each(ix, &elements, item) {
+		struct bytes field =
+			bytes_of(item.key.b + REDIS_ELEM_PREFIX, item.key.len - REDIS_ELEM_PREFIX);
+
+		if (v->type == REDIS_LIST && redis_list_stale(v, field))
+			continue;
 		if (v->type == REDIS_LIST && found.whole &&
-		    (item.key.len != REDIS_ELEM_PREFIX + sizeof(uint64_t) ||
-		     be64_load(item.key.b + REDIS_ELEM_PREFIX) != redis_list_index(v, found.count)))
+		    (field.len != sizeof(uint64_t) || !redis_list_has(v, be64_load(field.data))))
 			found.whole = false;
 		if (item.key.len > REDIS_ELEM_PREFIX) {
 			members += item.key.b[REDIS_ELEM_PREFIX] == ZSET_MEMBER;
@@ -48,11 +58,11 @@ struct elements_found check_collection(struct backup_index *ix, const struct red
 		found.bytes += item.key.len + item.value.len;
 	}
 	if (v->type == REDIS_ZSET)
-		found.whole = found.whole && members == v->count && pages;
+		found.whole = found.whole && count_fits(v, members) && pages;
 	else if (v->type == REDIS_STREAM)
 		found.whole = found.whole && states == 1 && (pages || !v->head);
 	else
-		found.whole = found.whole && found.count == v->count;
+		found.whole = found.whole && count_fits(v, found.count);
 	return found;
 }
 

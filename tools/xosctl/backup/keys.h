@@ -4,7 +4,7 @@
 #define _XOS_XOSCTL_BACKUP_KEYS_H
 
 #include <frontends/control/system_keys.h>
-#include <frontends/redis/value.h>
+#include <frontends/redis/keyspace/name.h>
 
 #include "cmd/backup.h"
 

@@ -10,6 +10,7 @@
 #include "restore.h"
 
 #include <errno.h>
+#include <stdlib.h>
 #include <sys/random.h>
 
 #include <common/base/be.h>
@@ -58,7 +59,7 @@ static void mark_garbage(struct grid *g, const struct redis_id *id, enum redis_t
 }
 
 /* Write the elements of the backup's collection @from as those of @to. */
-static void put_elements(struct restore *r, const struct redis_id *from,
+static void put_elements(struct restore *r, const struct redis_value *from,
 			 const struct redis_value *to)
 {
 	uint8_t index[sizeof(uint64_t)];
@@ -67,11 +68,13 @@ static void put_elements(struct restore *r, const struct redis_id *from,
 	struct backup_key key;
 	uint64_t n = 0;
 
-	range_of_elements(&elements, from);
+	range_of_elements(&elements, &from->id);
 	index_for_each(&r->index, &elements, item) {
 		struct bytes field =
 			bytes_of(item.key.b + REDIS_ELEM_PREFIX, item.key.len - REDIS_ELEM_PREFIX);
 
+		if (to->type == REDIS_LIST && redis_list_stale(from, field))
+			continue;
 		be64_store(index, to->head + n++);
 		if (to->type == REDIS_LIST)
 			field = bytes_of(index, sizeof(index));
@@ -86,9 +89,10 @@ static void put_collection(struct merge *m, struct bytes key, const struct redis
 {
 	struct restore *r = m->r;
 	struct elements_found found = check_collection(&r->index, saved);
-	uint8_t header[REDIS_COLL_LEN];
 	struct redis_value v = *saved;
 	struct backup_key unfinished;
+	uint8_t *header;
+	size_t bytes;
 	bool large;
 
 	if (!found.count)
@@ -98,23 +102,33 @@ static void put_collection(struct merge *m, struct bytes key, const struct redis
 		v.count = found.count;
 		v.head = REDIS_LIST_START;
 	}
-	/* put_elements() closes the gaps of a list. */
-	v.str = bytes_of(NULL, 0);
+	/* put_elements() closes the gaps of a list. An incomplete set keeps all members that it has. */
+	if (v.type == REDIS_LIST || (v.type == REDIS_SET && !found.whole)) {
+		v.str = bytes_of(NULL, 0);
+		v.sweep = (struct redis_sweep){ 0 };
+	}
+	bytes = SWITCH_BYTES - REDIS_COLL_LEN + redis_value_len(&v);
+	header = malloc(redis_value_len(&v));
+	if (!header) {
+		r->status = fail(EXIT_REFUSED, "out of memory");
+		return;
+	}
 	for (size_t i = 0; i < REDIS_ID_LEN; i++)
 		v.id.b[i] ^= m->salt.b[i];
 	large = !grid_reserve(&r->grid, found.count + SWITCH_STEPS,
-			      found.key_bytes + SWITCH_KEY_BYTES, found.bytes + SWITCH_BYTES);
+			      found.key_bytes + SWITCH_KEY_BYTES, found.bytes + bytes);
 	if (large)
 		grid_put(&r->grid, unfinished_key(&unfinished, &v.id), key);
-	put_elements(r, &saved->id, &v);
-	grid_reserve(&r->grid, SWITCH_STEPS, SWITCH_KEY_BYTES, SWITCH_BYTES);
+	put_elements(r, saved, &v);
+	grid_reserve(&r->grid, SWITCH_STEPS, SWITCH_KEY_BYTES, bytes);
 	if (large)
 		grid_delete(&r->grid, backup_key_of(&unfinished));
 	/* The ids are equal if the grid has only the header, as a format 1 restore left it. */
 	if (old && memcmp(&old->id, &v.id, sizeof(v.id)) != 0)
 		mark_garbage(&r->grid, &old->id, old->type);
 	redis_value_encode(&v, header);
-	grid_put(&r->grid, key, bytes_of(header, sizeof(header)));
+	grid_put(&r->grid, key, bytes_of(header, redis_value_len(&v)));
+	free(header);
 	r->written++;
 }
 
@@ -131,7 +145,7 @@ static bool stands_alone(struct restore *r, const struct backup_item *item)
 
 	switch (collection_part(key, item->value, &id)) {
 	case PART_NONE:
-		return !dht_key_reserved(key);
+		return !dht_key_reserved(key) && !bytes_eq(key, bytes_str(REDIS_FLUSH_KEY));
 	case PART_ELEMENT:
 		return !index_has_id(&r->index, IDS_IN_BACKUP, &id) &&
 		       !index_get(&r->index,
@@ -143,6 +157,17 @@ static bool stands_alone(struct restore *r, const struct backup_item *item)
 	}
 }
 
+/* The whole name of a long Redis key is an item outside the key's prefix. */
+static void put_name(struct restore *r, struct bytes key)
+{
+	uint8_t buf[NAME_ITEM_LEN];
+	struct bytes name = name_item_key(key, buf);
+	struct backup_item item;
+
+	if (name.len && index_get(&r->index, name, &item))
+		grid_put(&r->grid, name, item.value);
+}
+
 /* @current: the grid's item with the same key, or NULL. */
 static void put_item(struct merge *m, const struct backup_item *item,
 		     const struct grid_scan *current)
@@ -152,6 +177,7 @@ static void put_item(struct merge *m, const struct backup_item *item,
 	struct redis_value v, old;
 	bool had = current && collection_decode(key, current->value, &old);
 
+	put_name(r, key);
 	if (collection_decode(key, item->value, &v)) {
 		put_collection(m, key, &v, had ? &old : NULL);
 		return;
@@ -192,6 +218,8 @@ static void remove_item(struct merge *m, struct bytes key, struct bytes value)
 	struct redis_value old;
 	struct redis_id id;
 	enum collection_part part = collection_part(key, value, &id);
+	uint8_t buf[NAME_ITEM_LEN];
+	struct bytes name = name_item_key(key, buf);
 
 	range_of_key(&range, key);
 	if (!restore_covers(r, &range) || is_off_limits(m, key) ||
@@ -202,6 +230,8 @@ static void remove_item(struct merge *m, struct bytes key, struct bytes value)
 		mark_garbage(&r->grid, &old.id, old.type);
 	}
 	grid_delete(&r->grid, key);
+	if (name.len)
+		grid_delete(&r->grid, name);
 	r->removed += part != PART_GARBAGE;
 }
 

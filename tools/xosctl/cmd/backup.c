@@ -137,6 +137,18 @@ static int collection_add(struct reading *r, struct bytes key, const struct redi
 	return in_tree ? 0 : -ENOMEM;
 }
 
+/* The whole name of a long Redis key is stored like the only element of a collection. */
+static int name_add(struct reading *r, struct bytes key)
+{
+	uint8_t buf[NAME_ITEM_LEN];
+	struct bytes name = name_item_key(key, buf);
+	struct redis_id id;
+
+	if (collection_part(name, bytes_of(NULL, 0), &id) != PART_ELEMENT)
+		return 0;
+	return collection_add(r, name, &id);
+}
+
 static void sum_add(struct reading *r, struct bytes b)
 {
 	const uint64_t key[2] = { r->sum, b.len };
@@ -170,6 +182,8 @@ static int item_read(void *ctx, uint16_t type, struct bytes msg)
 	sum_add(r, bytes_of(version, sizeof(version)));
 	sum_add(r, m.value);
 	backup_key_set(&r->last, m.key);
+	if (r->collect && name_add(r, m.key))
+		return -ENOMEM;
 	if (r->collect && collection_decode(m.key, m.value, &v))
 		return collection_add(r, m.key, &v.id);
 	return 0;

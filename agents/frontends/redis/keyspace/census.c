@@ -57,6 +57,7 @@ static enum call_result census_count(struct call *c)
 	w->scan.counts = w->scan.counts ?: work_mem(w, &w->keep, sizeof(c->r->census.count));
 	if (!w->scan.counts)
 		return CALL_WAIT;
+	flush_refresh(c);
 	while (*db < REDIS_DATABASES) {
 		res = work_list(w, db_start((uint8_t)*db), db_end(REDIS_DATABASES - 1), CENSUS_KEYS,
 				&s);

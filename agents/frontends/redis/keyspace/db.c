@@ -5,52 +5,6 @@
 /* Keys that FLUSHDB deletes in one transaction, which every release takes. A collection takes two items. */
 #define FLUSH_KEYS (TXN_SMALL_KEYS / 4)
 
-#define BOUND(n)                                                  \
-	{                                                         \
-		0xfe, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, n \
-	}
-
-static const uint8_t bound[REDIS_DATABASES + 1][DB_PREFIX_LEN + 1] = {
-	BOUND(0),  BOUND(1),  BOUND(2),	 BOUND(3),  BOUND(4),  BOUND(5),
-	BOUND(6),  BOUND(7),  BOUND(8),	 BOUND(9),  BOUND(10), BOUND(11),
-	BOUND(12), BOUND(13), BOUND(14), BOUND(15), BOUND(16),
-};
-
-struct bytes db_start(uint8_t db)
-{
-	return bytes_of(bound[db], db ? DB_PREFIX_LEN + 1 : 0);
-}
-
-struct bytes db_end(uint8_t db)
-{
-	return bytes_of(bound[db + 1], db ? DB_PREFIX_LEN + 1 : DB_PREFIX_LEN);
-}
-
-struct bytes db_key(uint8_t db, struct bytes key, uint8_t room[static DHT_KEY_MAX])
-{
-	if (!db)
-		return key;
-	xassert(db < REDIS_DATABASES && key.len <= DB_KEY_MAX);
-	memcpy(room, bound[db], DB_PREFIX_LEN + 1);
-	if (key.len)
-		memcpy(room + DB_PREFIX_LEN + 1, key.data, key.len);
-	return bytes_of(room, DB_PREFIX_LEN + 1 + key.len);
-}
-
-bool db_key_split(struct bytes stored, uint8_t *db, struct bytes *key)
-{
-	*db = 0;
-	*key = stored;
-	if (!bytes_has_prefix(stored, bytes_of(DB_PREFIX, DB_PREFIX_LEN)))
-		return true;
-	if (stored.len <= DB_PREFIX_LEN + 1 || !stored.data[DB_PREFIX_LEN] ||
-	    stored.data[DB_PREFIX_LEN] >= REDIS_DATABASES)
-		return false;
-	*db = stored.data[DB_PREFIX_LEN];
-	*key = bytes_of(stored.data + DB_PREFIX_LEN + 1, stored.len - DB_PREFIX_LEN - 1);
-	return true;
-}
-
 static enum call_result db_out_of_range(struct call *c)
 {
 	return call_error(c, "ERR DB index is out of range");
@@ -71,7 +25,7 @@ static enum call_result cmd_select(struct call *c)
 	return CALL_DONE;
 }
 
-/* A rule for the empty prefix; rules for longer ones are checked with each key. */
+/* A rule for the empty prefix covers every key. */
 static enum call_result may_write_all(struct call *c)
 {
 	return call_may(c, ACL_WRITE, bytes_str(""));
@@ -79,21 +33,27 @@ static enum call_result may_write_all(struct call *c)
 
 static enum call_result flush_key(struct call *c, struct bytes stored)
 {
-	struct call in = *c;
 	struct redis_value v;
-	enum call_result res;
-	struct bytes key;
 
-	if (!db_key_split(stored, &in.db, &key))
+	return stored_key_stat(c, stored, &v) ?: stored_key_remove(c, stored, &v);
+}
+
+/* ASYNC takes a fixed time, which is worth it for more than one page of keys. */
+static enum call_result flush_defers(struct call *c, bool *defer)
+{
+	int err;
+
+	*defer = false;
+	if (c->argc < 2 || !arg_is(c->argv[1], "async") || !c->r->config.gc ||
+	    !c->work->position.len)
 		return CALL_DONE;
-	res = call_may(c, ACL_WRITE, key);
-	if (!res)
-		res = key_stat(&in, key, &v);
-	return res ? res : key_remove(&in, key, &v);
+	err = txn_level_status(c->r->config.txns, REDIS_LEVEL);
+	*defer = !err;
+	return err == -EINPROGRESS ? CALL_WAIT : CALL_DONE;
 }
 
 /* Inside a transaction all keys at once; otherwise one page, and the command runs again. */
-static enum call_result flush(struct call *c, struct bytes from, struct bytes to)
+static enum call_result flush_range(struct call *c, struct bytes from, struct bytes to)
 {
 	enum call_result res, wait = CALL_DONE;
 	bool strict = work_strict(c->work);
@@ -103,14 +63,9 @@ static enum call_result flush(struct call *c, struct bytes from, struct bytes to
 	size_t bytes = 0;
 	struct span *s;
 
-	if (c->argc > 2 ||
-	    (c->argc == 2 && !arg_is(c->argv[1], "async") && !arg_is(c->argv[1], "sync")))
-		return call_syntax(c);
-	res = may_write_all(c);
 	from = c->work->position.len ? c->work->position : from;
-	if (!res)
-		res = strict ? work_list(c->work, from, to, 0, &s) :
-			       delete_step_list(c->work, from, to, FLUSH_KEYS, &s);
+	res = strict ? work_list(c->work, from, to, 0, &s) :
+		       delete_step_list(c->work, from, to, FLUSH_KEYS, &s);
 	while (!res && !c->work->status && work_range_next(c->work, s, &walk, &item)) {
 		if (!strict && !delete_fits(c->r, &bytes, item.len)) {
 			next = item.key;
@@ -126,18 +81,38 @@ static enum call_result flush(struct call *c, struct bytes from, struct bytes to
 		return res ? res : wait;
 	if (next.len || s->more)
 		work_continue(c->work, next.len ? next : s->resume);
-	resp_simple(c->reply, "OK");
 	return CALL_DONE;
+}
+
+static enum call_result flush(struct call *c, uint8_t first, uint8_t last)
+{
+	enum call_result res;
+	bool defer = false;
+
+	if (c->argc > 2 ||
+	    (c->argc == 2 && !arg_is(c->argv[1], "async") && !arg_is(c->argv[1], "sync")))
+		return call_syntax(c);
+	if (bytes_eq(c->work->position, bytes_str(REDIS_FLUSH_KEY))) {
+		res = flush_await(c);
+	} else {
+		res = may_write_all(c) ?: flush_defers(c, &defer);
+		if (!res)
+			res = defer ? flush_begin(c, first, last) :
+				      flush_range(c, db_start(first), db_end(last));
+	}
+	if (!res)
+		resp_simple(c->reply, "OK");
+	return res;
 }
 
 static enum call_result cmd_flushdb(struct call *c)
 {
-	return flush(c, db_start(c->db), db_end(c->db));
+	return flush(c, c->db, c->db);
 }
 
 static enum call_result cmd_flushall(struct call *c)
 {
-	return flush(c, db_start(0), db_end(REDIS_DATABASES - 1));
+	return flush(c, 0, REDIS_DATABASES - 1);
 }
 
 /* A key on its way to the other database. */
@@ -150,6 +125,7 @@ struct moved {
 /* Take all keys out of @c's database. Elements are stored by id, so they stay where they are. */
 static enum call_result swap_take(struct call *c, const struct span *s, struct moved **list)
 {
+	const struct redis_value without_elements = { .type = REDIS_STRING };
 	enum call_result wait = CALL_DONE, res;
 	struct span_walk walk = { 0 };
 	struct work *w = c->work;
@@ -159,13 +135,15 @@ static enum call_result swap_take(struct call *c, const struct span *s, struct m
 	while (!w->status && work_range_next(w, s, &walk, &item)) {
 		struct moved *m = work_mem(w, &w->pass, sizeof(*m));
 
-		if (!m || !db_key_split(item.key, &db, &m->key))
+		if (!m)
+			return CALL_WAIT;
+		res = stored_key_name(c, item.key, &db, &m->key);
+		if (!res && !m->key.data)
 			continue;
-		res = call_may(c, ACL_WRITE, m->key);
 		if (!res)
 			res = key_load(c, m->key, &m->value);
 		if (!res && m->value.type) {
-			res = work_del(w, item.key);
+			res = stored_key_remove(c, item.key, &without_elements);
 			m->next = *list;
 			*list = m;
 		}

@@ -124,21 +124,19 @@ static enum call_result elements_count(struct call *c, const struct span *s)
 
 static enum call_result victim_evict(struct call *c, struct bytes victim)
 {
-	struct call in = *c;
 	struct redis_value v;
 	struct item *stored;
-	struct bytes key;
 
 	if (work_get_brief(c->work, bytes_from(victim, STAMP_LEN), &stored))
 		return CALL_WAIT;
 	/* A client has written it since the page was read. */
 	if (stored->version.counter != be64_load(victim.data))
 		return CALL_DONE;
-	if (!db_key_split(stored->key, &in.db, &key) || key_stat(&in, key, &v) || !v.type)
+	if (stored_key_stat(c, stored->key, &v) || !v.type)
 		return CALL_DONE;
 	c->cmd->sum++;
-	call_notify(&in, NOTIFY_EVICTED, "evicted", key);
-	return key_remove(&in, key, &v);
+	stored_key_notify(c, NOTIFY_EVICTED, "evicted", stored->key);
+	return stored_key_remove(c, stored->key, &v);
 }
 
 /* The sum of the command is the number of keys deleted. */

@@ -39,9 +39,14 @@ uint64_t redis_expiry(struct bytes key, struct bytes value, uint64_t written_us)
 
 	if (is_mark(key))
 		return written_us + MARK_DELAY_US;
+	if (bytes_eq(key, bytes_str(REDIS_FLUSH_KEY)))
+		return written_us + FLUSH_TAKEOVER_US;
 	if (!key.len || key.data[0] == REDIS_HIDDEN || dht_key_reserved(key))
 		return 0;
 	redis_value_decode(value, &v);
+	/* Loading the key also starts a sweep that is due. */
+	if (v.sweep.due_ms && (!v.expire_ms || v.sweep.due_ms < v.expire_ms))
+		v.expire_ms = v.sweep.due_ms;
 	return v.expire_ms < UINT64_MAX / US_IN_MS ? v.expire_ms * US_IN_MS : 0;
 }
 
@@ -51,12 +56,9 @@ static enum call_result cmd_expire_keys(struct call *c)
 	enum call_result res = CALL_DONE;
 
 	for (uint32_t i = 1; i < c->argc; i++) {
-		struct call in_db = *c;
 		struct redis_value v;
-		struct bytes key;
 
-		if (db_key_split(c->argv[i], &in_db.db, &key) &&
-		    key_stat(&in_db, key, &v) == CALL_WAIT)
+		if (stored_key_stat(c, c->argv[i], &v) == CALL_WAIT)
 			res = CALL_WAIT;
 	}
 	if (!res)
@@ -126,6 +128,10 @@ static bool batch_take(void *ctx, struct bytes key, size_t len)
 {
 	struct expire_batch *b = ctx;
 
+	if (bytes_eq(key, bytes_str(REDIS_FLUSH_KEY))) {
+		flush_resume(b->keys.r);
+		return true;
+	}
 	if (!b->keys.n)
 		b->marks = is_mark(key);
 	b->full = is_mark(key) != b->marks || (b->marks && b->keys.n == EXPIRE_MARKS) ||

@@ -1,30 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * Numbered databases, and the cursors of scans.
- *
- * A key of database 0 is stored as it is. A key of another database is stored after DB_PREFIX and
- * the database's number. That prefix sorts after all other keys of clients, so each database is one
- * range, and expiry and backups treat its keys like any others.
- */
+/* Numbered databases, and the cursors of scans. */
 #ifndef _XOS_REDIS_KEYSPACE_KEYSPACE_H
 #define _XOS_REDIS_KEYSPACE_KEYSPACE_H
 
 #include <frontends/redis/keyspace/deletes.h>
-
-#define DB_PREFIX     "\xfe\xff\xff\xff\xff\xff\xff\xff"
-#define DB_PREFIX_LEN 8
-/* Longest key of a database other than 0. */
-#define DB_KEY_MAX    (DHT_KEY_MAX - DB_PREFIX_LEN - 1)
+#include <frontends/redis/keyspace/flush.h>
 
 struct call;
-
-/* The stored key. @key must fit; @room is not used for database 0. */
-struct bytes db_key(uint8_t db, struct bytes key, uint8_t room[static DHT_KEY_MAX]);
-/* The reverse. Return: false if the stored key belongs to no database. */
-bool db_key_split(struct bytes stored, uint8_t *db, struct bytes *key);
-/* The stored keys of a database are those from db_start() up to db_end(). Both are static. */
-struct bytes db_start(uint8_t db);
-struct bytes db_end(uint8_t db);
 
 /* Count the keys of the call's database. Return: CALL_FAILED, without a reply, if they must be read. */
 enum call_result db_size(struct call *c, uint64_t *keys);
@@ -38,7 +20,15 @@ void expire_done(struct cmd *cmd);
  * A cursor is a number that stands for a position of up to DHT_KEY_MAX bytes. It is stored in the
  * grid with the command's transaction, so every node can resolve it.
  */
-#define CURSOR_TEXT_MAX 24
+#define CURSOR_TEXT_MAX	 24
+/* The default COUNT. Storing a cursor costs as much as reading many keys, so later calls take more. */
+#define SCAN_COUNT	 10
+#define SCAN_COUNT_LATER 256
+
+static inline uint64_t scan_count(uint64_t count, struct bytes position)
+{
+	return count == SCAN_COUNT && position.len ? SCAN_COUNT_LATER : count;
+}
 
 /* Cursor 0 gives an empty position. The position is valid until the next call of cursor_make(). */
 enum call_result cursor_find(struct call *c, struct bytes arg, struct bytes *position);

@@ -118,8 +118,7 @@ void call_notify(struct call *c, enum notify_class class, const char *event, str
 	uint32_t flags = call_notify_flags(c);
 	uint8_t db = c->db;
 
-	/* The node's own commands work on stored keys. */
-	if (!(flags & class) || (!db && !db_key_split(key, &db, &key)))
+	if (!(flags & class))
 		return;
 	if (flags & NOTIFY_KEYSPACE)
 		notify_channel(c, "keyspace", db, key, bytes_str(event));

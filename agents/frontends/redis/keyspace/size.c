@@ -17,6 +17,11 @@ enum call_result db_size(struct call *c, uint64_t *keys)
 	/* Inside a transaction the commit must validate what was counted. */
 	if (!c->r->config.gc || work_strict(w))
 		return CALL_FAILED;
+	if (flush_refresh(c))
+		return CALL_WAIT;
+	/* The replicas count flushed keys too. */
+	if (c->r->flush.pending & 1U << c->db)
+		return CALL_FAILED;
 	if (w->scan.size_count) {
 		*keys = w->scan.size_count->keys;
 		return w->scan.size_count->status ? CALL_FAILED : CALL_DONE;

@@ -55,29 +55,13 @@ static int setup(void **state)
 static void test_exec_limits(void **state)
 {
 	static const char *const refused[] = {
-		"SET new @16800000",
-		"SET h @16800000",
-		"MSET a 1 b @16800000",
-		"APPEND s2 @16800000",
-		"HSET h f @16800000",
-		"HSET h @1007 v",
-		"RPUSH l @16800000",
-		"SADD s @1007",
-		"SET @1025 v",
-		"GET @1025",
-		"SET @0 v",
-		"SET \xff v",
-		"DEL s @0",
-		"KEYS @1025",
-		"SCAN 12345",
-		"CONFIG SET a b",
-		"CLIENT PAUSE 1",
-		"CLIENT SETNAME @256",
-		"MEMORY DOCTOR",
-		"PUBSUB NOTHING",
-		"RANGE a b COUNT 5000",
-		"GET future",
-		"PUBLISH news @16800000",
+		"SET new @16800000",	"SET h @16800000",    "MSET a 1 b @16800000",
+		"APPEND s2 @16800000",	"HSET h f @16800000", "HSET h @1048577 v",
+		"RPUSH l @16800000",	"SADD s @1048577",    "SET @1048577 v",
+		"GET @1048577",		"DEL s @1048577",     "KEYS @1048577",
+		"SCAN 12345",		"CONFIG SET a b",     "CLIENT PAUSE 1",
+		"CLIENT SETNAME @256",	"MEMORY DOCTOR",      "PUBSUB NOTHING",
+		"RANGE a b COUNT 5000", "GET future",	      "PUBLISH news @16800000",
 		"PUBLISH @131073 m",
 	};
 	uint64_t version = grid.version;
@@ -110,7 +94,7 @@ static void test_exec_publish(void **state)
 	const char *queued = "+OK\r\n+QUEUED\r\n+QUEUED\r\n";
 	uint64_t version = grid.version;
 
-	grid_answers("MULTI\nPUBLISH news 1\nSET \"\" v", queued);
+	grid_answers("MULTI\nPUBLISH news 1\nGET future", queued);
 	assert_begins(reply_to("EXEC"), ABORTED);
 	grid.status = -EHOSTUNREACH;
 	grid_answers("MULTI\nPUBLISH news 2\nSET old 2", queued);
@@ -145,13 +129,15 @@ static void test_one_command(void **state)
 	/* The first SET occupies the key, so the commands after it share a transaction. */
 	struct redis_client *other[3] = { grid_client(), grid_client(), grid_client() };
 
-	assert_begins(reply_to("DEL old h @1025"), "-ERR the key is longer");
+	assert_begins(reply_to("DEL old h @1048577"), "-ERR the key is longer");
 	grid_answers("EXISTS old h", ":2\r\n");
 	grid_say("SET old 5");
 	grid_say_as(other[0], "INCR old");
-	grid_say_as(other[1], "DEL old \"\"");
+	grid_say_as(other[1], "DEL old future");
 	grid_say_as(other[2], "INCR old");
-	assert_string_equal(grid_answer(), "+OK\r\n:6\r\n-ERR the key is empty\r\n:7\r\n");
+	assert_string_equal(
+		grid_answer(),
+		"+OK\r\n:6\r\n-ERR the value has an unknown format, probably from a newer version; upgrade this node, or use xosctl key get or del\r\n:7\r\n");
 	for (int i = 0; i < 3; i++)
 		redis_client_free(other[i]);
 }
@@ -173,7 +159,7 @@ static void test_watch_refused(void **state)
 	}
 	exec_fails_once();
 
-	assert_begins(reply_to("WATCH @1025"), "-ERR the key is longer");
+	assert_begins(reply_to("WATCH @1048577"), "-ERR the key is longer");
 	grid_answers("WATCH k", "+OK\r\n");
 	exec_fails_once();
 
@@ -182,7 +168,7 @@ static void test_watch_refused(void **state)
 	grid.deny = ACL_NONE;
 	exec_fails_once();
 
-	assert_begins(reply_to("WATCH @0"), "-ERR");
+	assert_begins(reply_to("WATCH @1048577"), "-ERR");
 	grid_answers("UNWATCH\nMULTI\nDEL old\nEXEC", "+OK\r\n+OK\r\n+QUEUED\r\n*1\r\n:1\r\n");
 }
 

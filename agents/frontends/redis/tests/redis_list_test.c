@@ -188,6 +188,8 @@ static void test_no_gaps_beside_an_older_release(void **state)
 	net_run(ENV_SEC);
 	level->status = -EPROTONOSUPPORT;
 	level->until_ns = UINT64_MAX;
+	level->lowest = 0;
+	level->ended_ns = UINT64_MAX / 2;
 	/* Older nodes also refuse large transactions, so these changes fail as a whole. */
 	assert_non_null(strstr(call(list.c, "LREM l 1 1500"), "all nodes upgraded"));
 	assert_non_null(strstr(call(list.c, "LINSERT l AFTER 1500 x"), "all nodes upgraded"));

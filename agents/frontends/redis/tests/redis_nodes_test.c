@@ -30,9 +30,9 @@ static void test_batch_refusal(void **state)
 {
 	struct conn *c = conn_to(0);
 
-	check(c, "INCR a\nINCR a\nMSET b 1 \"\" 2\nINCR a\nGET b", "1");
+	check(c, "INCR a\nINCR a\nSETRANGE b 20000000 x\nINCR a\nGET b", "1");
 	assert_string_equal(reply(c), "2");
-	assert_string_equal(reply(c), "ERR the key is empty");
+	assert_string_equal(reply(c), "ERR the string would be longer than XOS can store");
 	assert_string_equal(reply(c), "3");
 	assert_string_equal(reply(c), "nil");
 }

@@ -391,7 +391,7 @@ static void test_connection(void **state)
 		{ "SELECT 0", "+OK\r\n" },
 		{ "SELECT 16", "-ERR DB index is out of range\r\n" },
 		{ "GET", "-ERR wrong number of arguments for 'get' command\r\n" },
-		{ "GET \"\"", "-ERR the key is empty\r\n" },
+		{ "GET \"\"", "$-1\r\n" },
 		{ "COLLECT x",
 		  "-ERR unknown command 'COLLECT', with args beginning with: 'x' \r\n" },
 		{ NULL, NULL },

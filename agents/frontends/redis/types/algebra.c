@@ -92,6 +92,9 @@ static enum call_result source_read(struct source *s, uint64_t n)
 	res = n ? coll_range(&s->k, NO_BYTES, NO_BYTES, n, &e) : coll_all(&s->k, &e);
 	for (size_t i = 0; i < e.n && !res; i++)
 		res = members_add(s->k.c, m, e.at[i].key, 1);
+	/* Abbreviated names are not stored in order. */
+	if (!res && s->k.v.long_names)
+		call_sort(s->k.c, m->at, m->n, sizeof(*m->at), name_order);
 	return res;
 }
 

@@ -2,7 +2,6 @@
 /* HSCAN, SSCAN and ZSCAN. A cursor stands for the field at which the scan continues. */
 #include <frontends/redis/types/zset.h>
 
-#define SCAN_COUNT 10
 /* As in Redis, a collection up to this size is returned at once, whatever the count. */
 #define SCAN_WHOLE 128
 
@@ -26,10 +25,12 @@ static enum call_result options_parse(struct call *c, struct bytes *match, int64
 /* Replace each element with its name and value as the reply has them. */
 static enum call_result elements_match(struct coll *k, struct entries *e, struct bytes match)
 {
+	enum call_result res = CALL_DONE;
 	size_t n = 0;
 
 	for (size_t i = 0; i < e->n; i++) {
 		struct entry element = e->at[i];
+		bool stale = false;
 		struct member m;
 		char *text;
 
@@ -37,13 +38,14 @@ static enum call_result elements_match(struct coll *k, struct entries *e, struct
 			text = call_alloc(k->c, 1, DOUBLE_TEXT_MAX);
 			if (!text || zset_member_decode(k, element, &m))
 				return text ? CALL_FAILED : CALL_WAIT;
+			res = both(res, zset_member_stale(k, m, &stale));
 			element = (struct entry){ m.name, bytes_str(double_text(text, m.score)) };
 		}
-		if (!match.data || resp_glob(match, element.key))
+		if (!stale && (!match.data || resp_glob(match, element.key)))
 			e->at[n++] = element;
 	}
 	e->n = n;
-	return CALL_DONE;
+	return res;
 }
 
 /* A packed sorted set is returned at once. */
@@ -78,7 +80,6 @@ static enum call_result scan(struct call *c, enum redis_type type)
 	char text[CURSOR_TEXT_MAX] = "0";
 	struct entries e = { 0 };
 	enum call_result res;
-	uint64_t limit;
 	struct coll k;
 
 	if (!resp_number(c->argv[2], &cursor))
@@ -91,14 +92,18 @@ static enum call_result scan(struct call *c, enum redis_type type)
 		return res ?: scan_packed(&k, match);
 	if (from.len > REDIS_FIELD_MAX)
 		return call_refuse(c, "ERR invalid cursor");
+	count = (int64_t)scan_count((uint64_t)count, from);
 	if (type == REDIS_ZSET) {
 		from = from.len && from.data[0] == ZSET_MEMBER ? from : bytes_of(members, 1);
 		to = bytes_of(members + 1, 1);
 	}
-	limit = k.v.count <= SCAN_WHOLE ? SCAN_WHOLE : (uint64_t)count;
-	res = coll_range(&k, from, to, limit + 1, &e);
-	if (!res && e.n > limit)
-		res = cursor_make(c, e.at[--e.n].key, text);
+	if (!k.v.type || (k.v.count <= SCAN_WHOLE && !cursor && !k.v.sweep.due_ms)) {
+		res = coll_range(&k, from, to, 0, &e);
+	} else {
+		res = coll_page(&k, &from, to, (uint64_t)count, &e);
+		if (!res && from.len)
+			res = cursor_make(c, from, text);
+	}
 	res = res ?: elements_match(&k, &e, match);
 	if (res)
 		return res;

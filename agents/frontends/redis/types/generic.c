@@ -155,7 +155,7 @@ static enum call_result cmd_copy(struct call *c)
 {
 	enum call_result res = CALL_DONE;
 	struct redis_value old = { 0 };
-	struct coll from = { .c = c };
+	struct coll from = { .c = c, .raw = true };
 	struct call to = *c;
 	bool replace = false;
 

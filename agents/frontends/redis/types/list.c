@@ -4,7 +4,7 @@
  * the first one and how many there are, so that both ends grow and shrink
  * without touching the rest. It also lists any gaps in the numbers (list_gaps.c).
  */
-#include <frontends/redis/types/types.h>
+#include <frontends/redis/removal/removal.h>
 
 /* Up to this many elements are read by their numbers instead of as a range. */
 #define READ_SINGLY   8
@@ -19,7 +19,7 @@ enum call_result list_push(struct coll *k, bool left, struct bytes value)
 
 	if (!item)
 		return CALL_WAIT;
-	/* Nothing is stored beyond the ends, unless this transaction has moved them. */
+	/* Only stale elements are stored beyond the ends, unless this transaction has moved them. */
 	item->created = item->created || !item->dirty;
 	k->v.count++;
 	return elem_put(k->c, &k->v, list_field(room, index), value);
@@ -67,32 +67,42 @@ enum call_result list_read(struct coll *k, uint64_t first, uint64_t n, struct en
 	return res ?: out->n - before == n ? CALL_DONE : call_damaged(k->c);
 }
 
-/* Remove the element at one end from the header, and the gap that this exposes. Return: its index. */
-static uint64_t end_remove(struct redis_value *v, bool left)
+/* Remove @n elements at one end from the header, and the gaps that this exposes. */
+static void end_remove(struct redis_value *v, bool left, uint64_t n)
 {
-	uint64_t index = left ? v->head++ : redis_list_index(v, v->count - 1);
-	const uint8_t *gap;
+	uint64_t edge = redis_list_index(v, left ? n : v->count - min_u64(n + 1, v->count));
 
-	v->count--;
-	if (!v->str.len)
-		return index;
-	gap = v->str.data + (left ? 0 : v->str.len - REDIS_GAP_LEN);
-	if (left && be64_load(gap) == v->head) {
-		v->head += be64_load(gap + 8);
-		v->str = bytes_of(gap + REDIS_GAP_LEN, v->str.len - REDIS_GAP_LEN);
-	} else if (!left && be64_load(gap) + be64_load(gap + 8) == index) {
-		v->str.len -= REDIS_GAP_LEN;
+	v->count -= n;
+	if (left)
+		v->head = edge;
+	while (v->str.len) {
+		const uint8_t *gap = v->str.data + (left ? 0 : v->str.len - REDIS_GAP_LEN);
+
+		if (left == (be64_load(gap) > edge))
+			break;
+		v->skipped -= be64_load(gap + 8);
+		v->str = bytes_of(v->str.data + (left ? REDIS_GAP_LEN : 0),
+				  v->str.len - REDIS_GAP_LEN);
 	}
-	return index;
 }
 
 enum call_result list_cut(struct coll *k, bool left, uint64_t n)
 {
-	enum call_result res = CALL_DONE;
 	uint8_t room[LIST_INDEX_LEN];
+	bool defer;
+	enum call_result res = removal_defers(k, n, &defer);
 
-	while (n-- && !res)
-		res = elem_del(k->c, &k->v, list_field(room, end_remove(&k->v, left)));
+	if (defer) {
+		end_remove(&k->v, left, n);
+		removal_note(k);
+		return CALL_DONE;
+	}
+	while (n-- && !res) {
+		uint64_t index = redis_list_index(&k->v, left ? 0 : k->v.count - 1);
+
+		end_remove(&k->v, left, 1);
+		res = elem_del(k->c, &k->v, list_field(room, index));
+	}
 	return res;
 }
 
@@ -346,13 +356,16 @@ static enum call_result cmd_ltrim(struct call *c)
 {
 	uint64_t first, n;
 	struct coll k;
+	bool defer = false;
 	enum call_result res = range_open(c, &k, &first, &n);
 
+	if (!res && n)
+		res = removal_defers(&k, k.v.count - n, &defer);
 	if (res || !k.v.type)
 		return res ?: reply_ok(c);
 	if (n == k.v.count)
 		coll_notify(&k, "ltrim");
-	else if (k.v.count >= CLEAR_AT_ONCE && n < k.v.count / 4)
+	else if (k.v.count >= CLEAR_AT_ONCE && n < k.v.count / 4 && !defer)
 		res = rebuild(&k, first, n) ?: coll_save(&k, "ltrim");
 	else
 		res = list_cut(&k, true, first)			 ?:

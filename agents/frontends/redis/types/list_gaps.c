@@ -3,8 +3,9 @@
  * Changes in the middle of a long list. Its elements form runs of consecutive indexes, and the header
  * lists the gaps between them. A removal leaves a gap, and an insertion moves a part of a nearby
  * one to its place. When there are too many, the shortest runs are renumbered to join their neighbours.
+ * If that is too much work for one transaction, the header keeps all gaps until the sweep closes them.
  */
-#include <frontends/redis/types/types.h>
+#include <frontends/redis/removal/removal.h>
 
 #define RUNS_MAX    (REDIS_GAPS_MAX + 1)
 /* Indexes of the gap that an insertion makes by moving the elements up to an end of the list. */
@@ -77,6 +78,7 @@ static size_t runs_from(const struct layout *l, uint64_t len)
 {
 	size_t n = 0;
 
+	work_spend(l->k->c->work, 2 * l->n);
 	for (size_t i = 0; i < l->n; i++)
 		n += l->run[i].n >= len;
 	return n;
@@ -172,27 +174,32 @@ static enum call_result runs_move(const struct layout *l, const uint64_t *remove
 	uint8_t field[LIST_INDEX_LEN];
 	struct coll *k = l->k;
 
-	for (size_t i = 0; i < n && !res; i++)
+	for (size_t i = 0; i < n && !res; i++) {
+		if (!work_spend(k->c->work, k->v.str.len / REDIS_GAP_LEN))
+			return CALL_WAIT;
 		res = elem_del(k->c, &k->v, list_field(field, redis_list_index(&k->v, removed[i])));
+	}
 	return res ?: moved_write(l, &values);
 }
 
 /* Describe the new layout in the header. */
 static enum call_result header_set(const struct layout *l)
 {
-	uint8_t *gaps = call_alloc(l->k->c, REDIS_GAPS_MAX, REDIS_GAP_LEN);
+	uint8_t *gaps = call_alloc(l->k->c, l->n, REDIS_GAP_LEN);
 	struct redis_value *v = &l->k->v;
 
 	if (!gaps)
 		return CALL_WAIT;
 	v->head = l->run->to;
 	v->count = l->run->n;
+	v->skipped = 0;
 	v->str = bytes_of(gaps, 0);
 	for (size_t i = 1; i < l->n; i++) {
 		v->count += l->run[i].n;
 		if (!gap_before(l, i))
 			continue;
-		xassert(v->str.len < (size_t)REDIS_GAPS_MAX * REDIS_GAP_LEN);
+		xassert(v->sweep.due_ms || v->str.len < (size_t)REDIS_GAPS_MAX * REDIS_GAP_LEN);
+		v->skipped += gap_before(l, i);
 		be64_store(gaps + v->str.len, l->run[i].to - gap_before(l, i));
 		be64_store(gaps + v->str.len + 8, gap_before(l, i));
 		v->str.len += REDIS_GAP_LEN;
@@ -200,16 +207,39 @@ static enum call_result header_set(const struct layout *l)
 	return CALL_DONE;
 }
 
-/* Remove the elements at @positions, and leave at most @runs runs. */
+static uint64_t moved_count(const struct layout *l)
+{
+	uint64_t n = 0;
+
+	for (size_t i = 0; i < l->n; i++)
+		n += l->run[i].from != l->run[i].to ? l->run[i].n : 0;
+	return n;
+}
+
+/* A list with too many gaps gets no more, and only the sweep reduces them. */
+static size_t runs_allowed(const struct coll *k)
+{
+	return max_u64(RUNS_MAX, k->v.str.len / REDIS_GAP_LEN + 1);
+}
+
+/* Remove the elements at @positions, and leave at most @runs runs unless that is deferred. */
 static enum call_result compact(struct coll *k, const uint64_t *positions, size_t n, size_t runs)
 {
 	struct layout l = { .k = k };
 	enum call_result res = layout_make(&l, positions, n, true);
+	bool defer;
 
 	if (res)
 		return res;
 	runs_limit(&l, runs);
-	res = runs_move(&l, positions, n);
+	res = removal_defers(k, n + moved_count(&l), &defer);
+	if (defer) {
+		for (size_t i = 0; i < l.n; i++)
+			l.run[i].to = l.run[i].from;
+		removal_note(k);
+		return header_set(&l);
+	}
+	res = res ?: runs_move(&l, positions, n);
 	if (!res && l.n > runs)
 		k->c->r->counters.list_gaps_closed += l.n - runs;
 	return res ?: header_set(&l);
@@ -217,7 +247,21 @@ static enum call_result compact(struct coll *k, const uint64_t *positions, size_
 
 enum call_result list_remove(struct coll *k, const uint64_t *positions, size_t n)
 {
-	return compact(k, positions, n, RUNS_MAX);
+	return compact(k, positions, n, runs_allowed(k));
+}
+
+enum call_result list_join(struct coll *k, uint64_t position, uint64_t n)
+{
+	uint64_t end = position + n;
+	struct layout l = { .k = k };
+	enum call_result res = layout_make(&l, &end, 1, false);
+
+	for (size_t i = 1; i < l.n && l.run[i].position < end; i++) {
+		if (l.run[i].position >= position)
+			l.run[i].to -= gap_before(&l, i);
+	}
+	res = res ?: runs_move(&l, NULL, 0);
+	return res ?: header_set(&l);
 }
 
 /* The cheapest way to make a gap before run @i by moving runs in one direction. */
@@ -264,8 +308,8 @@ enum call_result list_insert(struct coll *k, uint64_t position, struct bytes val
 	size_t i = 1;
 
 	xassert(position && position < k->v.count);
-	if (!at_gap && k->v.str.len / REDIS_GAP_LEN == REDIS_GAPS_MAX)
-		res = compact(k, NULL, 0, RUNS_MAX - 1);
+	if (!at_gap && k->v.str.len / REDIS_GAP_LEN >= REDIS_GAPS_MAX)
+		res = compact(k, NULL, 0, runs_allowed(k) - 1);
 	res = res ?: layout_make(&l, &position, 1, false);
 	if (res)
 		return res;

@@ -4,9 +4,11 @@
  * An insertion or removal renumbers the elements between it and the nearer end, if they are few.
  * Otherwise it uses gaps in the numbers.
  */
-#include <frontends/redis/types/types.h>
+#include <frontends/redis/removal/removal.h>
 
 #define RENUMBERED_MAX 256
+/* LREM keeps at most this many times the elements of a deferred removal in memory. */
+#define KEPT_TIMES     16
 
 /* A search from one end. It is at @at of the elements @seen, which are in that order. */
 struct search {
@@ -115,22 +117,32 @@ static enum call_result cmd_linsert(struct call *c)
 	return res ?: coll_save(&s.k, "linsert") ?: reply_int(c, (int64_t)s.k.v.count);
 }
 
-/* Remove the @n elements at @at, which is counted and sorted in the direction of the search. */
-static enum call_result matches_remove(struct search *s, uint64_t *at, size_t n)
+/* As matches_remove(), with gaps. */
+static enum call_result gaps_leave(struct search *s, uint64_t *at, size_t n)
 {
-	uint64_t from = at[0], to = at[n - 1] + 1, last = s->k.v.count - 1;
-	struct entries kept = { 0 };
-	bool gaps;
-	enum call_result res = gaps_wanted(s, from, to, to - from - n, &gaps);
+	uint64_t last = s->k.v.count - 1;
 
-	for (size_t i = 0, k = n - 1; gaps && !s->left && i < (n + 1) / 2; i++, k--) {
+	if (n > last)
+		return list_cut(&s->k, true, n);
+	for (size_t i = 0, k = n - 1; !s->left && i < (n + 1) / 2; i++, k--) {
 		uint64_t first = at[i];
 
 		at[i] = last - at[k];
 		at[k] = last - first;
 	}
-	if (gaps)
-		return list_remove(&s->k, at, n);
+	return list_remove(&s->k, at, n);
+}
+
+/* Remove the @n elements at @at, which is counted and sorted in the direction of the search. */
+static enum call_result matches_remove(struct search *s, uint64_t *at, size_t n)
+{
+	uint64_t from = at[0], to = at[n - 1] + 1;
+	struct entries kept = { 0 };
+	bool gaps;
+	enum call_result res = gaps_wanted(s, from, to, to - from - n, &gaps);
+
+	if (gaps || to > s->seen.n)
+		return gaps_leave(s, at, n);
 	for (uint64_t i = from; i < to && !res; i++) {
 		if (i == *at)
 			at++;
@@ -140,30 +152,44 @@ static enum call_result matches_remove(struct search *s, uint64_t *at, size_t n)
 	return res ?: splice(s, from, to, &kept);
 }
 
-static enum call_result cmd_lrem(struct call *c)
+static enum call_result matches_find(struct search *s, struct bytes value, uint64_t wanted,
+				     struct list_matches *m)
 {
-	size_t removed = 0, cap = 0;
-	uint64_t *at = NULL, wanted;
-	struct search s = { 0 };
-	bool found = true;
-	int64_t count = 0;
-	enum call_result res = arg_int(c, c->argv[2], &count);
+	struct call *c = s->k.c;
+	bool found, is_long;
+	enum call_result res = removal_defers(&s->k, s->k.v.count / KEPT_TIMES, &is_long);
 
-	res = res ?: coll_open(c, c->argv[1], REDIS_LIST, &s.k);
-	s.left = count >= 0;
-	wanted = (count < 0 ? -(uint64_t)count : (uint64_t)count) ?: UINT64_MAX;
-	while (!res && removed < wanted) {
-		res = search_next(&s, c->argv[3], &found);
+	/* A match near the end is the usual case, and other commands can share those reads. */
+	if (is_long && !key_item(c, s->k.key)->dirty)
+		s->limit = RENUMBERED_MAX;
+	while (!res && m->n < wanted) {
+		res = search_next(s, value, &found);
 		if (res || !found)
 			break;
-		at = call_grow(c, at, removed, &cap, sizeof(*at));
-		if (!at)
+		m->at = call_grow(c, m->at, m->n, &m->cap, sizeof(*m->at));
+		if (!m->at)
 			return CALL_WAIT;
-		at[removed++] = s.at - 1;
+		m->at[m->n++] = s->at - 1;
 	}
-	if (!res && removed)
-		res = matches_remove(&s, at, removed) ?: coll_save(&s.k, "lrem");
-	return res ?: reply_int(c, (int64_t)removed);
+	if (res || m->n == wanted || s->at == s->k.v.count)
+		return res;
+	return list_matches_find(&s->k, s->left, value, wanted, m);
+}
+
+static enum call_result cmd_lrem(struct call *c)
+{
+	struct list_matches m = { 0 };
+	struct search s = { 0 };
+	int64_t count = 0;
+	enum call_result res = arg_int(c, c->argv[2], &count);
+	uint64_t wanted = (count < 0 ? -(uint64_t)count : (uint64_t)count) ?: UINT64_MAX;
+
+	s.left = count >= 0;
+	res = res ?: coll_open(c, c->argv[1], REDIS_LIST, &s.k);
+	res = res ?: matches_find(&s, c->argv[3], wanted, &m);
+	if (!res && m.n)
+		res = matches_remove(&s, m.at, m.n) ?: coll_save(&s.k, "lrem");
+	return res ?: reply_int(c, (int64_t)m.n);
 }
 
 static enum call_result lpos_options(struct call *c, int64_t *rank, int64_t *count, int64_t *limit)

@@ -13,6 +13,9 @@
 /* A collection is read whole up to this size, or when one in this many elements is wanted. */
 #define WHOLE_MAX    256
 #define WHOLE_SHARE  32
+/* The same for a collection that may not fit in memory. */
+#define HUGE_FROM    1000000
+#define HUGE_SHARE   4
 /* Most elements that one command draws from buckets, and its tries for each one and in addition. */
 #define DRAWS_MAX    1024
 #define TRIES_EACH   8
@@ -268,7 +271,8 @@ static enum call_result buckets_sample(struct coll *k, struct dice *d, int64_t c
 enum call_result coll_sample(struct coll *k, int64_t count, struct entries *out)
 {
 	struct dice d = dice_new(k->c);
-	bool whole = k->v.count <= WHOLE_MAX || magnitude(count) >= k->v.count / WHOLE_SHARE;
+	uint64_t share = k->v.count < HUGE_FROM ? WHOLE_SHARE : HUGE_SHARE;
+	bool whole = k->v.count <= WHOLE_MAX || magnitude(count) >= k->v.count / share;
 	enum call_result res = CALL_DONE;
 	struct entries pool = { 0 };
 	uint64_t *ranks;

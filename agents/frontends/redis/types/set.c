@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Commands on one set, and SMOVE. Each member is an item with an empty value. */
-#include <frontends/redis/types/types.h>
+/* Commands on one set, and SMOVE. Each member is an item. */
+#include <frontends/redis/removal/removal.h>
 
 static enum call_result cmd_sadd(struct call *c)
 {
@@ -96,15 +96,21 @@ static enum call_result cmd_smove(struct call *c)
 	return res ?: reply_int(c, 1);
 }
 
-static enum call_result sample_remove(struct coll *k, const struct entries *e)
+static enum call_result sample_remove(struct coll *k, uint64_t count, struct entries *e)
 {
-	enum call_result res = CALL_DONE;
+	bool defer;
+	enum call_result res = removal_defers(k, count < k->v.count ? count : 0, &defer);
 
+	if (defer)
+		return set_pop_deferred(k, count, e) ?: coll_save(k, "spop");
+	res = res ?: coll_sample(k, (int64_t)count, e);
+	if (res || !e->n)
+		return res;
 	if (e->n > 1 && e->n == k->v.count)
 		return coll_clear(k, "spop");
 	for (size_t i = 0; i < e->n && !res; i++)
-		res = elem_del(k->c, &k->v, e->at[i].key);
-	return res ?: coll_shrink(k, e->n) ?: coll_save(k, "spop");
+		res = coll_erase(k, e->at[i].key);
+	return res ?: coll_save(k, "spop");
 }
 
 static enum call_result sample(struct call *c, bool remove)
@@ -120,9 +126,9 @@ static enum call_result sample(struct call *c, bool remove)
 		res = arg_count(c, c->argv[2], &count, NULL);
 	else if (c->argc == 3)
 		res = arg_between(c, c->argv[2], -INT64_MAX, INT64_MAX, &count, NULL);
-	res = res ?: coll_open(c, c->argv[1], REDIS_SET, &k) ?: coll_sample(&k, count, &e);
-	if (!res && remove && e.n)
-		res = sample_remove(&k, &e);
+	res = res ?: coll_open(c, c->argv[1], REDIS_SET, &k);
+	if (!res)
+		res = remove ? sample_remove(&k, (uint64_t)count, &e) : coll_sample(&k, count, &e);
 	if (res || c->argc == 3)
 		return res ?: reply_names(c, &e, remove);
 	return e.n ? reply_bulk(c, e.at[0].key) : reply_null(c);

@@ -78,7 +78,7 @@ static enum call_result lookup(struct call *c, struct bytes pattern, struct byte
 {
 	const uint8_t *star = star_of(pattern);
 	struct bytes suffix, field = NO_BYTES;
-	uint8_t name[DHT_KEY_MAX], *end;
+	uint8_t *name, *end;
 	struct coll k = { .c = c };
 	enum call_result res;
 	struct item *item;
@@ -95,8 +95,11 @@ static enum call_result lookup(struct call *c, struct bytes pattern, struct byte
 		}
 	}
 	pattern.len = (size_t)(star - pattern.data);
-	if (pattern.len + element.len + suffix.len - 1 >= sizeof(name))
+	if (pattern.len + element.len + suffix.len > REDIS_NAME_MAX)
 		return CALL_DONE;
+	name = call_alloc(c, 1, pattern.len + element.len + suffix.len);
+	if (!name)
+		return CALL_WAIT;
 	end = bytes_put(bytes_put(bytes_put(name, pattern), element), suffix);
 	k.key = bytes_of(name, (size_t)(end - name));
 	res = call_may(c, ACL_READ, k.key) ?: key_load(c, k.key, &k.v);

@@ -6,6 +6,7 @@
  */
 #include <frontends/redis/types/tree.h>
 
+#include <frontends/redis/removal/removal.h>
 #include <frontends/redis/types/page.h>
 
 /* A longer page is split, if it has enough entries. */
@@ -100,6 +101,8 @@ static struct item *page_create(struct coll *k, struct bytes field, unsigned int
 		return NULL;
 	memset(to, 0, PAGE_HEAD);
 	to[0] = (uint8_t)level;
+	/* A new root must not hand out the numbers of detached pages. */
+	be64_store(to + 1, k->v.sweep.pages);
 	bytes_put(to + PAGE_HEAD, entries);
 	return page;
 }
@@ -479,7 +482,47 @@ enum call_result tree_put(struct tree t, struct bytes key, struct bytes value)
 struct cut {
 	struct tree t;
 	bool apply;
+	bool detach;
 };
+
+static enum call_result page_detach(struct tree t, uint64_t number)
+{
+	uint8_t field[FIELD_LEN];
+	struct bytes marker = page_field(field, t, number);
+
+	field[0] = TREE_DETACHED;
+	return elem_put(t.k->c, &t.k->v, marker, NO_BYTES);
+}
+
+/* Delete an inner page and its marker. Its children are deleted if they are leaves, and else detached. */
+static enum call_result detached_delete(struct coll *k, struct bytes marker)
+{
+	struct tree t = { k, be64_load(marker.data + 1) };
+	uint64_t number = be64_load(marker.data + 9);
+	uint8_t field[FIELD_LEN];
+	struct item *page;
+	struct entry e;
+	enum call_result res = coll_get(k, page_field(field, t, number), &page);
+
+	if (res || !page || page->now.len < PAGE_HEAD || !level_of(page))
+		return res ?: call_damaged(k->c);
+	for (size_t at = PAGE_HEAD; !res && entry_next(page, &at, &e); k->c->cmd->sum++)
+		res = (level_of(page) > 1 ? page_detach : page_del)(t, child_number(&e));
+	res = res ?: page_del(t, number);
+	return res ?: elem_del(k->c, &k->v, marker);
+}
+
+enum call_result tree_sweep(struct coll *k, bool *found)
+{
+	static const uint8_t markers[] = { TREE_DETACHED, TREE_DETACHED + 1 };
+	struct entries e = { 0 };
+	enum call_result res = coll_range(k, bytes_of(markers, 1), bytes_of(markers + 1, 1), 1, &e);
+
+	*found = e.n;
+	if (res || !e.n)
+		return res;
+	return e.at->key.len == FIELD_LEN ? detached_delete(k, e.at->key) : call_damaged(k->c);
+}
 
 /* The entries are contiguous in the page and among the pending keys. The root has none of those. */
 static enum call_result leaf_cut(struct cut cut, struct step parent, struct bytes pending,
@@ -515,6 +558,8 @@ static enum call_result child_cut(struct cut cut, struct step where, const struc
 	enum call_result res;
 	struct item *child;
 
+	if (whole && !leaf && cut.detach)
+		return cut.apply ? page_detach(cut.t, child_number(e)) : CALL_DONE;
 	if (!whole || !leaf) {
 		res = child_get(cut.t, where.page, e, &child);
 		if (!res && leaf)
@@ -600,6 +645,7 @@ static enum call_result root_shrink(struct tree t, struct item *root)
 
 enum call_result tree_cut(struct tree t, uint64_t rank, uint64_t n)
 {
+	struct cut cut = { .t = t };
 	enum call_result res;
 	struct item *root;
 
@@ -608,12 +654,19 @@ enum call_result tree_cut(struct tree t, uint64_t rank, uint64_t n)
 	res = root_get(t, &root);
 	if (res || !root)
 		return res ?: call_damaged(t.k->c);
-	if (level_of(root))
-		res = inner_cut((struct cut){ t, false }, root, rank, n) ?:
-			      inner_cut((struct cut){ t, true }, root, rank, n);
-	else
-		res = leaf_cut((struct cut){ t, true }, (struct step){ 0 }, NO_BYTES, root, rank,
-			       n);
+	if (level_of(root) > 1)
+		res = removal_defers(t.k, n, &cut.detach);
+	if (!res && level_of(root))
+		res = inner_cut(cut, root, rank, n);
+	if (res)
+		return res;
+	if (cut.detach) {
+		removal_note(t.k);
+		t.k->v.sweep.pages = max_u64(t.k->v.sweep.pages, be64_load(root->now.data + 1));
+	}
+	cut.apply = true;
+	res = level_of(root) ? inner_cut(cut, root, rank, n) :
+			       leaf_cut(cut, (struct step){ 0 }, NO_BYTES, root, rank, n);
 	return res ?: root_shrink(t, root);
 }
 

@@ -31,8 +31,13 @@ enum call_result tree_read(struct tree t, uint64_t rank, uint64_t n, struct entr
 enum call_result tree_all(struct tree t, struct entries *out);
 /* Insert an entry, or replace its value. */
 enum call_result tree_put(struct tree t, struct bytes key, struct bytes value);
-/* Delete @n entries, which must exist, from @rank on. Whole leaves are not read. */
+/*
+ * Delete @n entries, which must exist, from @rank on. Whole leaves are not read. If removal_defers(), whole
+ * subtrees are only detached.
+ */
 enum call_result tree_cut(struct tree t, uint64_t rank, uint64_t n);
+/* Delete some detached pages of a collection. *@found: there were any. */
+enum call_result tree_sweep(struct coll *k, bool *found);
 enum call_result tree_del(struct tree t, struct bytes key, bool *found);
 /*
  * Add a key that is known to be absent, or delete one that is known to exist. Such changes collect in

@@ -143,6 +143,7 @@ void entries_reverse(struct entries *e);
  * @v: its header; the type is REDIS_NONE if the key does not exist
  * @fresh: this command created it, so the grid has none of its elements
  * @fields_only: set by a command that does not use the values from coll_range()
+ * @raw: set by a command that wants the elements from coll_range() as they are stored
  * @root: stands for the page of a packed collection (tree.c); it is not an item of the transaction
  *
  * Every change of an element must be followed by coll_save(). The header's version thus stands
@@ -154,6 +155,7 @@ struct coll {
 	struct redis_value v;
 	bool fresh;
 	bool fields_only;
+	bool raw;
 	struct item root;
 };
 
@@ -176,6 +178,14 @@ enum call_result coll_clear(struct coll *k, const char *event);
 void coll_notify(const struct coll *k, const char *event);
 /* Account for @n deleted elements. */
 enum call_result coll_shrink(struct coll *k, uint64_t n);
+/* Delete the elements that are named from argument 2 on, and reply with their number. */
+enum call_result coll_del_arguments(struct call *c, enum redis_type type, const char *event);
+/* Reply with the number of elements of argument 1. */
+enum call_result coll_reply_count(struct call *c, enum redis_type type);
+
+/* element.c */
+/* Convert a stored field and value. Members of sorted sets need zset_member_stale() instead. */
+enum call_result element_decode(struct coll *k, struct entry *e, bool *stale);
 /* *@item is NULL if the element, or the collection, does not exist. */
 enum call_result coll_get(struct coll *k, struct bytes field, struct item **item);
 /* The same if its length suffices; see item_len(). */
@@ -183,16 +193,17 @@ enum call_result coll_stat(struct coll *k, struct bytes field, struct item **ite
 /* Append up to @limit elements (0: all) with fields in [@from, @to); an empty @to is no bound. */
 enum call_result coll_range(struct coll *k, struct bytes from, struct bytes to, uint64_t limit,
 			    struct entries *out);
+/* One read of at most @limit elements. It advances the stored field *@from, to no bytes at the end. */
+enum call_result coll_page(struct coll *k, struct bytes *from, struct bytes to, uint64_t limit,
+			   struct entries *out);
 /* All elements of a hash, list or set. */
 enum call_result coll_all(struct coll *k, struct entries *out);
 /* Set a field of a hash or add a member to a set, and update the count. */
 enum call_result coll_put(struct coll *k, struct bytes field, struct bytes value);
 /* Delete such an element if it exists, and update the count. */
 enum call_result coll_del(struct coll *k, struct bytes field);
-/* Delete the elements that are named from argument 2 on, and reply with their number. */
-enum call_result coll_del_arguments(struct call *c, enum redis_type type, const char *event);
-/* Reply with the number of elements of argument 1. */
-enum call_result coll_reply_count(struct call *c, enum redis_type type);
+/* The same for one that is known to exist. */
+enum call_result coll_erase(struct coll *k, struct bytes field);
 
 /* sample.c */
 /* A generator whose numbers are the same in each pass of a transaction. */
@@ -230,6 +241,8 @@ enum call_result list_cut(struct coll *k, bool left, uint64_t n);
 /* list_gaps.c. These write a header of format 3. @positions: ascending, and not all of the list. */
 enum call_result list_remove(struct coll *k, const uint64_t *positions, size_t n);
 enum call_result list_insert(struct coll *k, uint64_t position, struct bytes value);
+/* Renumber @n elements from @position on, so that there is no gap before or among them. */
+enum call_result list_join(struct coll *k, uint64_t position, uint64_t n);
 
 /* expire.c */
 /* A positive time in seconds or milliseconds, from now or since 1970, as an expiry time. */

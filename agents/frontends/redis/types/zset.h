@@ -31,6 +31,8 @@ enum call_result reply_members(struct call *c, const struct members *m, bool sco
 enum call_result zset_score(struct coll *k, struct bytes name, double *score, bool *found);
 /* Decode an element whose field starts with ZSET_MEMBER. */
 enum call_result zset_member_decode(struct coll *k, struct entry element, struct member *out);
+/* Has a deferred removal left the element of this member behind? */
+enum call_result zset_member_stale(struct coll *k, struct member m, bool *stale);
 /* Add a member, or change its score if @old is given. Both update the count. */
 enum call_result zset_put(struct coll *k, struct member m, const double *old);
 enum call_result zset_del(struct coll *k, struct member m);

@@ -4,6 +4,8 @@
 
 #include <nettle/sha2.h>
 
+#include <frontends/redis/removal/removal.h>
+
 #define SCORE_LEN     8
 #define SIGN	      (UINT64_C(1) << 63)
 /* A longer name is stored under its hash, and follows the score in the value. */
@@ -135,11 +137,26 @@ static enum call_result packed_score(struct coll *k, struct bytes name, double *
 	return CALL_DONE;
 }
 
+enum call_result zset_member_stale(struct coll *k, struct member m, bool *stale)
+{
+	const struct redis_sweep *s = &k->v.sweep;
+	enum call_result res = CALL_DONE;
+	uint64_t score = score_encode(m.score);
+	struct bytes key, value;
+	bool found = true;
+
+	if (s->due_ms && score >= s->low && score <= s->high)
+		res = order_key(k->c, m, &key) ?: tree_get(order_of(k), key, &value, &found);
+	*stale = !found;
+	return res;
+}
+
 enum call_result zset_score(struct coll *k, struct bytes name, double *score, bool *found)
 {
 	uint8_t field[NAME_FIELD];
 	enum call_result res;
 	struct item *item;
+	bool stale;
 
 	*score = 0;
 	if (k->v.packed)
@@ -151,7 +168,9 @@ enum call_result zset_score(struct coll *k, struct bytes name, double *score, bo
 	if (item->now.len < SCORE_LEN)
 		return call_damaged(k->c);
 	*score = score_load(item->now.data);
-	return CALL_DONE;
+	res = zset_member_stale(k, (struct member){ name, *score }, &stale);
+	*found = !stale;
+	return res;
 }
 
 static enum call_result order_del(struct coll *k, struct member m)
@@ -304,15 +323,38 @@ static enum call_result cut_by_copy(struct coll *k, uint64_t rank, uint64_t n)
 	return res;
 }
 
+/* Cut only the tree. A member with one of these scores now exists only if the tree has it. */
+static enum call_result cut_deferred(struct coll *k, uint64_t rank, uint64_t n)
+{
+	struct members first = { 0 }, last = { 0 };
+	struct redis_sweep *s = &k->v.sweep;
+	enum call_result res = both(zset_read(k, rank, 1, false, &first),
+				    zset_read(k, rank + n - 1, 1, false, &last));
+
+	res = res ?: tree_cut(order_of(k), rank, n);
+	if (res || !first.n || !last.n)
+		return res;
+	removal_note(k);
+	s->low = min_u64(s->low, score_encode(first.at->score));
+	s->high = max_u64(s->high, score_encode(last.at->score));
+	return coll_shrink(k, n);
+}
+
 enum call_result zset_cut(struct coll *k, uint64_t rank, uint64_t n, const char *event)
 {
 	struct members m = { 0 };
 	enum call_result res;
+	bool defer;
 
 	if (!n)
 		return CALL_DONE;
 	if (n == k->v.count && n >= CLEAR_AT_ONCE)
 		return coll_clear(k, event);
+	res = removal_defers(k, n, &defer);
+	if (res)
+		return res;
+	if (defer)
+		return cut_deferred(k, rank, n) ?: coll_save(k, event);
 	if (n >= COPY_FROM && n > k->v.count - n)
 		return cut_by_copy(k, rank, n) ?: coll_save(k, event);
 	res = zset_read(k, rank, n, false, &m) ?: tree_cut(order_of(k), rank, n);

@@ -23,6 +23,8 @@ UNKNOWN = (b"TIMEOUT", b"CLUSTERDOWN")
 # Values that depend on the time or on Redis's memory layout.
 VOLATILE = {b"idle", b"seen-time", b"radix-tree-keys", b"radix-tree-nodes"}
 HISTORY = 25
+# Keys that are stored as they are, after a prefix, and abbreviated.
+KEY_FORMS = ("%s", "\xff%s", "%s" + "k" * 2000)
 
 
 class Interrupted(Exception):
@@ -49,6 +51,9 @@ def normal(command, reply):
     """The part of a reply that Redis specifies."""
     name = command[0].lower()
     kind, items = reply if isinstance(reply, tuple) else ("*", reply)
+    # XOS shortens long names in error messages.
+    if isinstance(reply, Error) and max(map(len, map(str, command))) > 128:
+        return Error(reply.text[:40])
     if name == "xinfo":
         return without_times(reply)
     if name in ("ttl", "pttl") and isinstance(reply, int):
@@ -78,7 +83,7 @@ def exchange(connection, commands, atomic):
 def report(title, history, expected, got):
     print(f"{title}, after:")
     for command in history[-HISTORY:]:
-        print("   ", " ".join(repr(word) if not word.isalnum() else word for word in command)[:300])
+        print("   ", " ".join(f"{word!r:.40}" for word in command)[:300])
     print(f"  redis: {expected!r:.1500}\n  xos:   {got!r:.1500}")
 
 
@@ -111,7 +116,7 @@ def run(redis, xos, generator, count):
             if isinstance(got, Error) and got.text.startswith(RETRY + UNKNOWN):
                 raise Interrupted(got)
             if normal(command, expected) != normal(command, got):
-                report(f"{generator.prefix}: different replies", history, expected, got)
+                report(f"{generator.prefix:.40}: different replies", history, expected, got)
                 return False
     for key in generator.keys:
         expected, got = contents(redis, key), contents(xos, key)
@@ -125,14 +130,14 @@ def run(redis, xos, generator, count):
 
 def run_family(servers, family, seed, count):
     for attempt in range(5):
-        prefix = f"{family}:{seed}:{attempt}:"
+        prefix = KEY_FORMS[(seed + len(family)) % len(KEY_FORMS)] % f"{family}:{seed}:{attempt}:"
         generator = Generator(family, random.Random(f"{family}{seed}"), prefix)
         try:
             for server in servers:
                 server.pipeline([["hello", str(2 + seed % 2)], ["del"] + generator.keys])
             return run(*servers, generator, count)
         except Interrupted as why:
-            print(f"{prefix} starts again after {why}")
+            print(f"{prefix:.40} starts again after {why}")
     return False
 
 
