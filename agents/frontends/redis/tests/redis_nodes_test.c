@@ -377,6 +377,8 @@ static void test_set_does_not_read(void **state)
 
 	check(a, "MSET k 1 l 1", "OK");
 	check(a, "SET k 2 EX 100", "OK");
+	/* The count must not include a read of the flush record. */
+	net.redis[0]->flush.until_ns = UINT64_MAX;
 	reads = reads_of(0);
 	check(a, "SET k 3", "OK");
 	check(a, "MSET k 4 l 4 new 4", "OK");

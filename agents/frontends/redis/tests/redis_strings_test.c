@@ -210,6 +210,8 @@ static void test_part_is_read_again_after_a_conflict(void **state)
 	struct conn *c = with_string(), *writer = conn_to(1);
 	uint64_t reads = reads_of(0)->ops;
 
+	/* The count must not include a read of the flush record. */
+	net.redis[0]->flush.until_ns = UINT64_MAX;
 	net.g.lost = postpone;
 	say(c, "EVAL \"redis.call('get','x') return redis.call('getrange','s',-3,-1)\" 0");
 	while (reads_of(0)->ops < reads + 3)
