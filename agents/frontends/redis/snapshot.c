@@ -16,13 +16,13 @@
 
 _Static_assert(REDIS_ELEM_PREFIX <= WIRE_PIN_PREFIX_LEN, "a pin covers one collection");
 
-/* Has every requested item been read, apart from elements? */
+/* Has every requested item been read, apart from elements and those that are not validated? */
 static bool keys_known(struct work *w)
 {
 	for (; w->snapshot.examined < w->items_n; w->snapshot.examined++) {
 		const struct item *item = w->item[w->snapshot.examined];
 
-		if (item->wanted && !item->known && !redis_is_element(item->key))
+		if (item->wanted && !item->known && !item->advisory && !redis_is_element(item->key))
 			return false;
 	}
 	return true;
