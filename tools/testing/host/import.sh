@@ -82,4 +82,32 @@ run_fail_with "'small'.*persist-fields.*copied 1 .* failed 2" "hashes with expir
 is "$(target keys '[^k]*')" plain "and not copied"
 run_ok "'persist-fields' accepts them" import 8391 persist-fields
 is "$(target hlen small) $(target hlen large)" "2 601" "with all fields"
+
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=old.example \
+	-keyout key.pem -out cert.pem 2>out
+server 8386 --tls-port 8387 --tls-cert-file "$PWD/cert.pem" --tls-key-file "$PWD/key.pem" \
+	--tls-ca-cert-file "$PWD/cert.pem"
+over_tls() { ctl 0 import from 127.0.0.1:8387 "$@" password-file <(echo secret) to "$host:8400"; }
+at 8386 eval "for i = 1, 600 do
+	local value = i .. string.rep('x', i > 300 and i <= 330 and 200000 or 1)
+	redis.call('rpush', 'list', value)
+	redis.call('hset', 'hash', i, value)
+end" 0 >out
+run_fail_with "add 'tls'" "a TLS port needs the option" over_tls
+run_fail_with 'cacert' "an unknown authority is refused" over_tls tls tls-name old.example
+run_fail_with 'does not match' "and so is another name" over_tls cacert cert.pem
+trust=(cacert cert.pem tls-name old.example)
+run_fail_with "check 'cert'" "a missing client certificate is explained" over_tls "${trust[@]}"
+matches "$(over_tls "${trust[@]}" cert cert.pem key key.pem)" '^copied 2 ' "keys are copied over TLS"
+is "$(target lrange list 0 -1 | cksum)" "$(at 8386 lrange list 0 -1 | cksum)" "a list of long elements is whole"
+is "$(target hvals hash | sort | cksum)" "$(at 8386 hvals hash | sort | cksum)" "and so is a hash"
+matches "$(target info commandstats)" 'cmdstat_rpush:calls=([5-9]|[1-9][0-9])' "the pieces are cut by their size"
+
+restore() { python3 -c 'import sys; sys.stdout.buffer.write(bytes.fromhex(sys.argv[1]))' "$2" | target -x restore "$1" 0; }
+restore set 140d0d0000000200816102816202ff0e0011686fb8e70f2bac >out
+is "$(target smembers set | xargs)" "a b" "RESTORE reads a set of Redis 8.8"
+restore stream "150110000000000000000100000000000000011d1d0000000a0001010001010181610200010201000100018162020401ff
+	0101010101000001010167010101010000000000000001000000000000000161e507cca20100000101016361e507cca2010000
+	61e507cca201000001000000000000000100000000000000015000641678cac01bb132" >out
+is "$(target xpending stream g | xargs)" "1 1-1 1-1 c 1" "and a stream of Valkey 9.1"
 done_testing

@@ -228,23 +228,57 @@ static int copy_all(struct job *job)
 	return status;
 }
 
+/* The host of HOST, HOST:PORT, [HOST]:PORT or an IPv6 address. */
+static void host_parse(const char *word, struct server_tls *t)
+{
+	bool brackets = *word == '[', v6 = strchr(word, ':') != strrchr(word, ':');
+
+	word += brackets;
+	snprintf(t->host, sizeof(t->host), "%.*s", (int)strcspn(word, v6 ? "]" : ":"), word);
+}
+
+/* These words cannot be abbreviated, so "t" remains "to". */
+static bool tls_word(struct args *args, const char *word, struct server *s)
+{
+	bool found = args->argc && !strcmp(*args->argv, word) && args_next(args);
+
+	s->tls.on |= found;
+	return found;
+}
+
+/* Return: where the value of the next option belongs; NULL after the last option. */
+static const char **option_next(struct args *args, struct server *s)
+{
+	tls_word(args, "tls", s);
+	if (tls_word(args, "cacert", s))
+		return &s->tls.cacert;
+	if (tls_word(args, "cert", s))
+		return &s->tls.cert;
+	if (tls_word(args, "key", s))
+		return &s->tls.key;
+	if (tls_word(args, "tls-name", s))
+		return &s->tls.name;
+	if (args_match(args, "user"))
+		return &s->user;
+	return args_match(args, "password-file") ? &s->password_file : NULL;
+}
+
 static int server_parse(struct args *args, const char *keyword, struct server *s)
 {
+	const char **option;
+
 	if (!args_match(args, keyword))
 		return fail(EXIT_SYNTAX, "'%s ADDRESS' is expected", keyword);
 	if (args_address(args, keyword, REDIS_PORT, false, &s->addr))
 		return EXIT_SYNTAX;
-	for (;;) {
-		const char **option = args_match(args, "user") ? &s->user : NULL;
-
-		if (!option && args_match(args, "password-file"))
-			option = &s->password_file;
-		if (!option)
-			break;
+	host_parse(args->argv[-1], &s->tls);
+	while ((option = option_next(args, s))) {
 		*option = args_next(args);
 		if (!*option)
-			return fail(EXIT_SYNTAX, "'user' and 'password-file' need a value");
+			return fail(EXIT_SYNTAX, "'%s' needs a value", args->argv[-1]);
 	}
+	if (s->tls.key && !s->tls.cert)
+		return fail(EXIT_SYNTAX, "'key' needs 'cert'");
 	return s->user && !s->password_file ? fail(EXIT_SYNTAX, "'user' needs 'password-file'") :
 					      EXIT_OK;
 }
@@ -277,11 +311,13 @@ static int import(struct args *args)
 	return status;
 }
 
+#define SERVER                                                      \
+	"ADDRESS [ user NAME ] [ password-file FILE ]\n           " \
+	"[ tls ] [ cacert FILE ] [ cert FILE ] [ key FILE ] [ tls-name NAME ]\n           "
+
 static const struct command commands[] = {
-	{ "",
-	  "from ADDRESS [ user NAME ] [ password-file FILE ] to ADDRESS [ password-file FILE ] "
-	  "[ replace ] [ persist-fields ] [ one-shard ]",
-	  "copy all keys of a running Redis server or cluster, with their expiry times, to a "
+	{ "", "from " SERVER "to " SERVER "[ replace ] [ persist-fields ] [ one-shard ]",
+	  "copy all keys of a running Redis or Valkey server or cluster, with their expiry times, to a "
 	  "node's Redis port",
 	  import },
 	{ 0 },

@@ -3,6 +3,7 @@
 #ifndef _XOS_XOSCTL_IMPORT_IMPORT_H
 #define _XOS_XOSCTL_IMPORT_IMPORT_H
 
+#include <gnutls/gnutls.h>
 #include <hiredis/hiredis.h>
 
 #include "xosctl.h"
@@ -10,6 +11,30 @@
 #define IMPORT_ERROR_MAX    256
 #define IMPORT_PASSWORD_MAX 1024
 #define SHARD_HINT	    "import from each primary with 'one-shard'"
+/* Seconds that a server may take for one reply. */
+#define REPLY_TIMEOUT_S	    120
+
+/**
+ * struct server_tls - the encryption of a connection; options that were not given are NULL
+ * @on: it is requested
+ * @cacert: file of the authorities, in place of the system's
+ * @cert: file of the client's certificate
+ * @key: file of its key, if that is another one
+ * @name: what the server's certificate must contain, in place of @host
+ * @host: the server as the user has named it
+ * @credentials: the contents of the files
+ * @session: of the current connection
+ */
+struct server_tls {
+	bool on;
+	const char *cacert;
+	const char *cert;
+	const char *key;
+	const char *name;
+	char host[256];
+	gnutls_certificate_credentials_t credentials;
+	gnutls_session_t session;
+};
 
 /**
  * struct server - a connection to one of the two servers
@@ -19,6 +44,7 @@
  * @password_file: file whose first line is the password, or NULL
  * @password: that line, once it has been read
  * @context: the connection
+ * @tls: its encryption
  */
 struct server {
 	const char *role;
@@ -27,6 +53,7 @@ struct server {
 	const char *password_file;
 	char password[IMPORT_PASSWORD_MAX];
 	redisContext *context;
+	struct server_tls tls;
 };
 
 /**
@@ -63,6 +90,13 @@ redisReply *server_call(struct import *im, struct server *s, const char *format,
 /* Free a reply. Return: whether there was one. */
 bool reply_consume(redisReply *reply);
 bool import_connected(const struct import *im);
+
+/* tls.c */
+/* Shake hands on the new connection to @ip, and verify the server. Return: an exit status. */
+int server_tls_start(struct server *s, const char *ip);
+/* In place of redisGetReply(). */
+int server_tls_reply(struct server *s, void **reply);
+void server_tls_close(struct server_tls *t);
 
 /* cluster.c; the functions return an exit status */
 /* A primary of a Redis Cluster, and its slots as CLUSTER NODES lists them. */

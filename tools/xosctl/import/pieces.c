@@ -5,9 +5,12 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
-/* Elements in one command. */
+/* Elements in the first read of a key and in any read, and the bytes to aim at. */
+#define PIECE_FIRST 16
 #define PIECE	    500
+#define PIECE_BYTES (2UL * 1024 * 1024)
 /* Ends the name of a key until it is complete. Its prefix, and so its permissions, stay. */
 #define SUFFIX	    ":xos-import"
 #define ID_TEXT_MAX 48
@@ -17,6 +20,8 @@ struct copy {
 	const redisReply *key;
 	/* The name under which it is written. */
 	struct bytes name;
+	/* Elements in the next read. */
+	int piece;
 };
 
 #define KEY(c)	REPLY_BYTES((c)->key)
@@ -59,12 +64,40 @@ static bool queued_ok(struct copy *c, size_t n)
 	return ok;
 }
 
-static bool write_items(struct copy *c, const char *command, const redisReply *items, bool swap)
+static size_t reply_size(const redisReply *reply)
 {
-	if (!items->elements)
-		return true;
-	queue_items(c, command, NULL, items, swap);
-	return queued_ok(c, 1);
+	size_t size = reply->len;
+
+	for (size_t i = 0; i < reply->elements; i++)
+		size += reply_size(reply->element[i]);
+	return size;
+}
+
+/* Choose the number of elements in the next read by the size of the last one. */
+static void piece_adapt(struct copy *c, const redisReply *page)
+{
+	size_t fitting = c->piece * PIECE_BYTES / (page ? reply_size(page) + 1 : 1);
+
+	c->piece = (int)MAX(MIN(fitting, PIECE), 1);
+}
+
+/* Write @items, of which @width make one element, in commands of about PIECE_BYTES. */
+static bool write_items(struct copy *c, const char *command, const redisReply *items, size_t width)
+{
+	redisReply part = { .element = items->element };
+	size_t bytes = 0;
+
+	for (size_t i = 0; i < items->elements; i++) {
+		bytes += part.element[part.elements++]->len;
+		if (i + 1 < items->elements && (bytes < PIECE_BYTES || part.elements % width))
+			continue;
+		queue_items(c, command, NULL, &part, !strcmp(command, "ZADD"));
+		if (!queued_ok(c, 1))
+			return false;
+		part = (redisReply){ .element = items->element + i + 1 };
+		bytes = 0;
+	}
+	return true;
 }
 
 /* Check that no field of an HSCAN page has an expiry time (Redis 7.4), which XOS cannot keep. */
@@ -103,11 +136,12 @@ static bool copy_scanned(struct copy *c, const char *scan, const char *add)
 
 	do {
 		redisReply *page = server_call(c->im, &c->im->from, "%s %b %s COUNT %d", scan,
-					       KEY(c), cursor, PIECE);
+					       KEY(c), cursor, c->piece);
 
 		ok = page && page->elements == 2 && page->element[0]->str &&
 		     (strcmp(scan, "HSCAN") != 0 || fields_are_permanent(c, page->element[1])) &&
-		     write_items(c, add, page->element[1], !strcmp(add, "ZADD"));
+		     write_items(c, add, page->element[1], strcmp(add, "SADD") != 0 ? 2 : 1);
+		piece_adapt(c, page);
 		if (ok)
 			snprintf(cursor, sizeof(cursor), "%s", page->element[0]->str);
 		freeReplyObject(page);
@@ -119,12 +153,14 @@ static bool copy_list(struct copy *c)
 {
 	bool ok = true, more = true;
 
-	for (long long at = 0; ok && more; at += PIECE) {
+	for (long long at = 0; ok && more;) {
 		redisReply *page = server_call(c->im, &c->im->from, "LRANGE %b %lld %lld", KEY(c),
-					       at, at + PIECE - 1);
+					       at, at + c->piece - 1);
 
-		ok = page && write_items(c, "RPUSH", page, false);
-		more = ok && page->elements == PIECE;
+		ok = page && write_items(c, "RPUSH", page, 1);
+		more = ok && page->elements == (size_t)c->piece;
+		at += c->piece;
+		piece_adapt(c, page);
 		freeReplyObject(page);
 	}
 	return ok;
@@ -166,14 +202,14 @@ static bool copy_entries(struct copy *c, const redisReply *group)
 {
 	char next[ID_TEXT_MAX] = "-";
 	struct import *im = c->im;
-	size_t n = PIECE;
-	bool ok = true;
+	bool ok = true, more = true;
+	size_t n;
 
-	while (ok && n == PIECE) {
+	while (ok && more) {
 		redisReply *page = group ? server_call(im, &im->from, "XPENDING %b %b %s + %d",
-						       KEY(c), REPLY_BYTES(group), next, PIECE) :
+						       KEY(c), REPLY_BYTES(group), next, c->piece) :
 					   server_call(im, &im->from, "XRANGE %b %s + COUNT %d",
-						       KEY(c), next, PIECE);
+						       KEY(c), next, c->piece);
 
 		for (n = 0; page && n < page->elements; n++) {
 			redisReply **e = page->element[n]->element;
@@ -191,6 +227,8 @@ static bool copy_entries(struct copy *c, const redisReply *group)
 			id_after(e[0]->str, next);
 		}
 		ok = page && queued_ok(c, n) && n == page->elements;
+		more = n == (size_t)c->piece;
+		piece_adapt(c, page);
 		freeReplyObject(page);
 	}
 	return ok;
@@ -303,7 +341,7 @@ static enum key_result publish(struct copy *c)
 enum key_result key_copy_in_pieces(struct import *im, const redisReply *key, const char *type)
 {
 	char *name = malloc(key->len + sizeof(SUFFIX));
-	struct copy c = { im, key, bytes_of(name, key->len + strlen(SUFFIX)) };
+	struct copy c = { im, key, bytes_of(name, key->len + strlen(SUFFIX)), PIECE_FIRST };
 	enum key_result result = KEY_FAILED;
 	long long exists = 0;
 
@@ -320,7 +358,7 @@ enum key_result key_copy_in_pieces(struct import *im, const redisReply *key, con
 	}
 	/* The first error is the one to report. */
 	if (result != KEY_COPIED)
-		freeReplyObject(redisCommand(im->to.context, "DEL %b", NAME(&c)));
+		reply_consume(server_call(&(struct import){ 0 }, &im->to, "DEL %b", NAME(&c)));
 	free(name);
 	return result;
 }

@@ -5,15 +5,13 @@
 #include <errno.h>
 #include <stdio.h>
 
-/* Seconds that a server may take for one reply. */
-#define REPLY_TIMEOUT_S 120
-
 redisReply *server_reply(struct import *im, struct server *s)
 {
 	void *raw = NULL;
+	int ret = s->tls.on ? server_tls_reply(s, &raw) : redisGetReply(s->context, &raw);
 	redisReply *reply;
 
-	if (redisGetReply(s->context, &raw) != REDIS_OK || !raw) {
+	if (ret != REDIS_OK || !raw) {
 		snprintf(im->error, sizeof(im->error), "%s: %s", s->role, s->context->errstr);
 		return NULL;
 	}
@@ -63,6 +61,15 @@ static int password_read(struct server *s)
 	return EXIT_OK;
 }
 
+/* The likely reason why a server closes a new connection. */
+static const char *closed_hint(const struct server *s)
+{
+	if (!s->context->err)
+		return "";
+	return s->tls.on ? "; if it requires a client certificate, check 'cert' and 'key'" :
+			   "; if this is a TLS port, add 'tls'";
+}
+
 static int log_in(struct import *im, struct server *s)
 {
 	/* The file may be a pipe, so it is read once for all shards. */
@@ -73,7 +80,8 @@ static int log_in(struct import *im, struct server *s)
 		return status;
 	ok = reply_consume(s->user ? server_call(im, s, "AUTH %s %s", s->user, s->password) :
 				     server_call(im, s, "AUTH %s", s->password));
-	return ok ? EXIT_OK : fail(EXIT_REFUSED, "cannot log in to the %s", im->error);
+	return ok ? EXIT_OK :
+		    fail(EXIT_REFUSED, "cannot log in to the %s%s", im->error, closed_hint(s));
 }
 
 int server_connect(struct import *im, struct server *s)
@@ -90,15 +98,18 @@ int server_connect(struct import *im, struct server *s)
 		return fail(EXIT_UNREACHABLE, "cannot connect to the %s at %s: %s", s->role, text,
 			    s->context ? s->context->errstr : "out of memory");
 	redisSetTimeout(s->context, (struct timeval){ .tv_sec = REPLY_TIMEOUT_S });
-	if (s->password_file)
+	if (s->tls.on)
+		status = server_tls_start(s, host);
+	if (!status && s->password_file)
 		status = log_in(im, s);
 	if (!status && !reply_consume(server_call(im, s, "PING")))
-		return fail(EXIT_REFUSED, "no service from the %s", im->error);
+		return fail(EXIT_REFUSED, "no service from the %s%s", im->error, closed_hint(s));
 	return status;
 }
 
 void server_close(struct server *s)
 {
 	redisFree(s->context);
+	server_tls_close(&s->tls);
 	explicit_bzero(s->password, sizeof(s->password));
 }

@@ -30,6 +30,11 @@ enum rdb_type {
 	RDB_ZSET_LISTPACK,
 	RDB_LIST_LISTPACKS,
 	RDB_STREAM,
+	RDB_SET_LISTPACK,
+	/* Consumers also have the time of their last successful read. */
+	RDB_STREAM_ACTIVE,
+	/* Redis and Valkey assign the higher numbers differently. */
+	RDB_TYPES
 };
 
 /* First bytes of lengths of 32 and 64 bits, and of listpack elements. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* RESTORE. It reads the encodings of Redis 2.6 to 7.0, except those of modules and zipmaps. */
+/* RESTORE. It reads the encodings of Redis 2.6 to 7.2, except those of modules and zipmaps. */
 #include <frontends/redis/rdb/rdb.h>
 
 #include <math.h>
@@ -26,6 +26,8 @@ static const enum redis_type types[] = {
 	[RDB_ZSET_LISTPACK] = REDIS_ZSET,
 	[RDB_LIST_LISTPACKS] = REDIS_LIST,
 	[RDB_STREAM] = REDIS_STREAM,
+	[RDB_SET_LISTPACK] = REDIS_SET,
+	[RDB_STREAM_ACTIVE] = REDIS_STREAM,
 };
 
 static void add(struct reader *r, struct entries *out, struct bytes element)
@@ -110,7 +112,7 @@ static enum call_result value_restore(struct call *c, struct bytes payload, stru
 	enum call_result res = CALL_DONE;
 	struct stream s = { .k = { .c = c, .key = c->argv[1] } };
 
-	*v = (struct redis_value){ .type = type <= RDB_STREAM ? types[type] : REDIS_NONE };
+	*v = (struct redis_value){ .type = type < RDB_TYPES ? types[type] : REDIS_NONE };
 	if (v->type == REDIS_STRING) {
 		v->str = rdb_string(&r);
 	} else if (v->type) {
@@ -125,7 +127,7 @@ static enum call_result value_restore(struct call *c, struct bytes payload, stru
 	return res ?: r.bad || !v->type ? call_refuse(c, "ERR Bad data format") : CALL_DONE;
 }
 
-/* IDLETIME and FREQ are for eviction, which XOS does not have. */
+/* IDLETIME and FREQ are checked and ignored. */
 static enum call_result options_parse(struct call *c, bool *replace, bool *absolute)
 {
 	enum call_result res = CALL_DONE;
@@ -152,12 +154,13 @@ static enum call_result options_parse(struct call *c, bool *replace, bool *absol
 	return res;
 }
 
+/* A later version is accepted for a known type, because a changed encoding gets a new type. */
 static bool footer_valid(struct bytes payload)
 {
 	struct reader r = { .rest = payload, .bad = payload.len < RDB_FOOTER_LEN };
 
 	rdb_bytes(&r, payload.len - RDB_FOOTER_LEN);
-	return !r.bad && rdb_le(&r, 2) <= RDB_VERSION &&
+	return !r.bad && (rdb_le(&r, 2) <= RDB_VERSION || payload.data[0] < RDB_TYPES) &&
 	       rdb_le(&r, 8) == rdb_crc(bytes_of(payload.data, payload.len - 8));
 }
 

@@ -93,7 +93,8 @@ static int pending_order(const void *a, const void *b)
 }
 
 /* The group's pending entries come first, in order. Each consumer then lists its IDs. */
-static enum call_result consumers_restore(struct reader *r, const struct group *g)
+static enum call_result consumers_restore(struct reader *r, enum rdb_type type,
+					  const struct group *g)
 {
 	uint64_t n = rdb_count(r), assigned = 0;
 	struct pending *all = call_alloc(r->c, n, sizeof(*all)), wanted, *p;
@@ -111,6 +112,8 @@ static enum call_result consumers_restore(struct reader *r, const struct group *
 		struct consumer who;
 
 		res = consumer_touch(g, name, rdb_le(r, 8), &who);
+		if (type == RDB_STREAM_ACTIVE)
+			rdb_le(r, 8);
 		for (uint64_t ids = rdb_count(r); ids && !r->bad && !res; ids--) {
 			wanted.id = read_id_bytes(r, rdb_bytes(r, ID_LEN));
 			p = bsearch(&wanted, all, n, sizeof(*all), pending_order);
@@ -134,7 +137,7 @@ enum call_result stream_restore(struct reader *r, enum rdb_type type, struct str
 	s->added = rdb_length(r);
 	s->last = read_id_lengths(r);
 	r->bad = r->bad || s->added != stream_length(s) || s->last < top;
-	if (type == RDB_STREAM) {
+	if (type != RDB_STREAM_OLD) {
 		/* The first ID follows from the entries. */
 		read_id_lengths(r);
 		s->deleted = read_id_lengths(r);
@@ -146,14 +149,14 @@ enum call_result stream_restore(struct reader *r, enum rdb_type type, struct str
 
 		res = xgroup_find(s, rdb_string(r), &g, &found);
 		g.last = read_id_lengths(r);
-		g.read = type == RDB_STREAM ? (int64_t)rdb_length(r) : READ_UNKNOWN;
+		g.read = type != RDB_STREAM_OLD ? (int64_t)rdb_length(r) : READ_UNKNOWN;
 		r->bad = r->bad || found;
 		/* The old format lacks the number of entries read; it often follows from the ID. */
 		if (!res && type == RDB_STREAM_OLD) {
 			res = stream_first(s, &first);
 			xgroup_advance(&g, g.last, first);
 		}
-		res = res ?: xgroup_create(&g) ?: consumers_restore(r, &g);
+		res = res ?: xgroup_create(&g) ?: consumers_restore(r, type, &g);
 	}
 	return res ?: stream_save(s, NULL);
 }
