@@ -43,7 +43,7 @@ definitions:
     doc: Attributes that a query wants to see of a machine.
   - name: ctl-acl-max
     type: const
-    value: 32768
+    value: 4194304
     doc: Longest text of all rules, in bytes.
   - name: ctl-txn-steps
     type: const

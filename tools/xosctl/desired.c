@@ -87,8 +87,15 @@ static bool member_lags(const struct grid_member *m, uint64_t version, bool warn
 	return lags;
 }
 
-int desired_await(uint64_t version)
+static bool member_has(const struct grid_member *m, uint64_t version)
 {
+	return !m->node.level && m->has_detail && m->detail.agents.n &&
+	       !member_lags(m, version, false);
+}
+
+static int await(uint64_t version, bool warn, bool *everywhere)
+{
+	useconds_t pause_us = POLL_US / 32;
 	uint64_t deadline = uv_hrtime() + AWAIT_NS;
 	struct grid_members members;
 	bool waiting;
@@ -100,10 +107,29 @@ int desired_await(uint64_t version)
 		for (uint32_t i = 0; i < members.n; i++)
 			waiting |= member_lags(&members.v[i], version, false);
 		waiting = waiting && status == EXIT_OK && uv_hrtime() < deadline;
-		for (uint32_t i = 0; i < members.n && !waiting; i++)
-			member_lags(&members.v[i], version, true);
+		*everywhere = status == EXIT_OK;
+		for (uint32_t i = 0; i < members.n && !waiting; i++) {
+			member_lags(&members.v[i], version, warn);
+			*everywhere &= member_has(&members.v[i], version);
+		}
+		pause_us *= pause_us < POLL_US ? 2 : 1;
 		members_free(&members);
-	} while (waiting && !usleep(POLL_US));
+	} while (waiting && !usleep(pause_us));
+	return status;
+}
+
+bool desired_everywhere(uint64_t version)
+{
+	bool everywhere;
+
+	return !await(version, false, &everywhere) && everywhere;
+}
+
+int desired_await(uint64_t version)
+{
+	bool everywhere;
+	int status = await(version, true, &everywhere);
+
 	if (status != EXIT_OK)
 		fputs("Warning: the change is stored, but it is unknown which machines have applied it.\n",
 		      stderr);

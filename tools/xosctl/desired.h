@@ -20,4 +20,7 @@ int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *ve
  */
 int desired_await(uint64_t version);
 
+/* The same wait without warnings. Return: true if every member has saved @version. */
+bool desired_everywhere(uint64_t version);
+
 #endif

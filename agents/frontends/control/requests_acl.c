@@ -95,16 +95,15 @@ static int acl_check(const struct wire_ctl_acl_set *m, struct buf *text, char wh
 	uint32_t line = 0;
 	int err = rules ? buf_append(text, m->new.data, m->new.len) : -ENOMEM;
 
-	if (!err && !m->widen && acl_keep_restricted(m->old, text) < 0)
-		err = -E2BIG;
 	if (!err)
-		err = acl_parse(rules, buf_bytes(text), &line);
+		err = acl_keep_restricted(m->widen ? bytes_of(NULL, 0) : m->old, text, rules,
+					  &line);
 	free(rules);
 	if (err == -EINVAL)
 		snprintf(why, CONTROL_TEXT_MAX, "line %u is not a valid rule", line);
 	else
 		snprintf(why, CONTROL_TEXT_MAX, "there are too many rules");
-	return err;
+	return err < 0 ? err : 0;
 }
 
 void handle_acl_set(struct requests *all, struct control_client *client, struct bytes msg)

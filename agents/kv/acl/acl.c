@@ -16,7 +16,9 @@
  * @known: @now was read, at @read_ns
  * @failed: the last attempt to read was in vain
  * @read_ns: when
- * @version: see acl_version()
+ * @version: of the item that @now comes from
+ * @deleted: see acl_deleted_set(); may be NULL
+ * @deleted_ctx: its argument
  * @counters: counters
  */
 struct acl {
@@ -30,7 +32,9 @@ struct acl {
 	bool known;
 	bool failed;
 	uint64_t read_ns;
-	uint64_t version;
+	struct dht_version version;
+	bool (*deleted)(void *ctx, const char *who);
+	void *deleted_ctx;
 	struct acl_counters counters;
 };
 
@@ -55,6 +59,12 @@ struct acl *acl_init(struct arena *arena, const struct acl_config *config)
 	return a;
 }
 
+void acl_deleted_set(struct acl *a, bool (*deleted)(void *ctx, const char *who), void *ctx)
+{
+	a->deleted = deleted;
+	a->deleted_ctx = ctx;
+}
+
 void acl_stop(struct acl *a)
 {
 	if (a->reading)
@@ -71,6 +81,13 @@ static void read_failed(struct acl *a)
 	env_timer_set(a->config.env, &a->timer, ACL_RETRY_NS);
 }
 
+static void rules_confirm(struct acl *a)
+{
+	a->known = true;
+	a->failed = false;
+	a->read_ns = env_now(a->config.env);
+}
+
 static void take_rules(struct acl *a, struct bytes text)
 {
 	struct acl_rules *rules = a->fresh;
@@ -85,33 +102,40 @@ static void take_rules(struct acl *a, struct bytes text)
 	}
 	a->fresh = a->now;
 	a->now = rules;
-	a->version = a->op.version.counter ^ a->op.version.writer;
-	a->known = true;
-	a->failed = false;
-	a->read_ns = env_now(a->config.env);
+	a->version = a->op.version;
+	rules_confirm(a);
 }
+
+static void read_start(struct acl *a, bool whole);
 
 static void read_done(struct dht_op *op)
 {
 	struct acl *a = op->ctx;
 
 	a->reading = false;
-	if (!op->status)
+	if (!op->status && a->known && !dht_version_cmp(&op->version, &a->version))
+		rules_confirm(a);
+	else if (!op->status && op->value.len < op->len)
+		read_start(a, true);
+	else if (!op->status)
 		take_rules(a, op->value);
 	else if (op->status == -ENOENT)
 		take_rules(a, bytes_of(NULL, 0));
 	else
 		read_failed(a);
-	a->config.ready(a->config.ctx);
+	if (!a->reading)
+		a->config.ready(a->config.ctx);
 }
 
-static void read_start(struct acl *a)
+/* Long rules are read @whole only after their version has changed. */
+static void read_start(struct acl *a, bool whole)
 {
 	a->op = (struct dht_op){
 		.done = read_done, .ctx = a, .kind = DHT_GET, .key = bytes_of(ACL_KEY, ACL_KEY_LEN)
 	};
 	/* The clients that wait for the rules must not keep them from being read. */
 	a->op.own = true;
+	a->op.brief = !whole;
 	/* A refresh ends before the cached rules get old, so that no client waits for it. */
 	if (a->known)
 		a->op.timeout_ns = ACL_OLD_NS - ACL_FRESH_NS;
@@ -127,7 +151,7 @@ enum acl_state acl_state(struct acl *a)
 	uint64_t age_ns = env_now(a->config.env) - a->read_ns;
 
 	if ((!a->known || age_ns >= ACL_FRESH_NS) && !a->reading && !a->pausing)
-		read_start(a);
+		read_start(a, false);
 	/* After a pause of everybody the rules are read first, when they can be. */
 	if (a->known && age_ns < (a->failed ? ACL_STALE_NS : ACL_OLD_NS))
 		return ACL_READY;
@@ -144,29 +168,36 @@ void acl_outdate(struct acl *a)
 		return;
 	dht_op_stop(a->config.dht, &a->op);
 	a->reading = false;
-	read_start(a);
+	read_start(a, false);
 	if (!a->reading)
 		a->config.ready(a->config.ctx);
 }
 
 uint64_t acl_version(const struct acl *a)
 {
-	return a->version;
+	return a->version.counter ^ a->version.writer;
+}
+
+/* A certificate that the authority has issued for the name may still be valid. */
+static bool locked_out(const struct acl *a, const char *who)
+{
+	return a->deleted && !acl_rules_restrict(a->now, bytes_str(who)) &&
+	       a->deleted(a->deleted_ctx, who);
 }
 
 bool acl_allows(const struct acl *a, const char *who, enum acl_right right, struct bytes key)
 {
-	return acl_rules_allow(a->now, who, right, key);
+	return acl_rules_allow(a->now, who, right, key) && !locked_out(a, who);
 }
 
 bool acl_read_only(const struct acl *a, const char *who)
 {
-	return acl_rules_read_only(a->now, who);
+	return acl_rules_read_only(a->now, who) || locked_out(a, who);
 }
 
 bool acl_allows_range(const struct acl *a, const char *who, struct bytes from, struct bytes to)
 {
-	return acl_rules_allow_range(a->now, who, from, to);
+	return acl_rules_allow_range(a->now, who, from, to) && !locked_out(a, who);
 }
 
 const struct acl_rule *acl_quota(const struct acl *a, const char *who, struct bytes key,

@@ -33,8 +33,11 @@
 #define ACL_KEY	      DHT_RESERVED "acl"
 #define ACL_KEY_LEN   (DHT_RESERVED_LEN + 3)
 /* Bytes of all rules together. */
-#define ACL_TEXT_MAX  (32 * 1024)
-#define ACL_RULES_MAX 1024
+#define ACL_TEXT_MAX  (4 * 1024 * 1024)
+#define ACL_RULES_MAX 100000
+/* A node of release 0.2.0 or older cannot read more than this. */
+#define ACL_TEXT_OLD  (32UL * 1024)
+#define ACL_RULES_OLD 1024
 /* Longest name, terminator included. */
 #define ACL_NAME_MAX  64
 #define ACL_EVERYBODY "@client"
@@ -151,10 +154,19 @@ bool acl_is_none(const struct acl_rule *rule);
  * acl_keep_restricted() - keep users who lose their last permission from getting the default ones
  * @old: the text before a change
  * @text: the text after it; "none" is appended for each such user
+ * @rules: result of acl_parse() for the final @text; it also points into @old
+ * @line: see acl_parse()
  *
- * Return: the number of rules added; -EMSGSIZE.
+ * Return: the number of rules added, or an error of acl_parse().
  */
-int acl_keep_restricted(struct bytes old, struct buf *text);
+int acl_keep_restricted(struct bytes old, struct buf *text, struct acl_rules *rules,
+			uint32_t *line);
+
+/* Return: the first of the *@n rules of @who. */
+const struct acl_rule *acl_rules_of(const struct acl_rules *rules, struct bytes who, uint32_t *n);
+
+/* Does @who have a rule other than a quota? */
+bool acl_rules_restrict(const struct acl_rules *rules, struct bytes who);
 
 /**
  * acl_right_parse() - read a right, or a quota
@@ -236,6 +248,9 @@ size_t acl_arena_size(void);
  * Return: the rules as this agent knows them.
  */
 struct acl *acl_init(struct arena *arena, const struct acl_config *config);
+
+/* A name for which @deleted returns true does not get the default permissions. */
+void acl_deleted_set(struct acl *a, bool (*deleted)(void *ctx, const char *who), void *ctx);
 
 /**
  * acl_stop() - give up what is under way, before the dht goes

@@ -189,12 +189,35 @@ static struct bytes keep(struct acl_rules *rules, size_t *used, struct bytes s)
 	return bytes_of(to, s.len);
 }
 
+const struct acl_rule *acl_rules_of(const struct acl_rules *rules, struct bytes who, uint32_t *n)
+{
+	uint32_t first = first_of(rules, who);
+
+	for (*n = 0; first + *n < rules->n && bytes_eq(rules->v[first + *n].who, who);)
+		++*n;
+	return rules->v + first;
+}
+
+bool acl_rules_restrict(const struct acl_rules *rules, struct bytes who)
+{
+	uint32_t i = first_of(rules, who);
+
+	for (; i < rules->n && bytes_eq(rules->v[i].who, who); i++) {
+		if (rules->v[i].right != ACL_ITEMS)
+			return true;
+	}
+	return false;
+}
+
+/* acl_add() keeps the text sorted, so the place is nearly always the end. */
 static void insert(struct acl_rules *rules, const struct acl_rule *rule)
 {
-	uint32_t at = first_of(rules, rule->who);
+	uint32_t at = rules->n, n;
 
-	while (at < rules->n && bytes_eq(rules->v[at].who, rule->who))
-		at++;
+	if (at && bytes_cmp(rules->v[at - 1].who, rule->who) > 0) {
+		at = (uint32_t)(acl_rules_of(rules, rule->who, &n) - rules->v);
+		at += n;
+	}
 	memmove(&rules->v[at + 1], &rules->v[at], (rules->n - at) * sizeof(*rule));
 	rules->v[at] = *rule;
 	rules->n++;
@@ -398,17 +421,22 @@ int acl_add(struct bytes text, const struct acl_rule *rule, struct buf *out)
 {
 	uint8_t room[PREFIX_TEXT_MAX];
 	struct acl_rule have;
+	bool added = false;
 	struct bytes line;
 
 	if (!name_good(rule->who) || !rule->right || !fits(rule) || rule->prefix.len > DHT_KEY_MAX)
 		return -EINVAL;
 	while (next_line(&text, &line)) {
-		if (!read_rule(line, &have, room) && replaces(rule, &have))
+		struct bytes words = line;
+		int order = bytes_cmp(next_word(&words), rule->who);
+
+		if (!order && !read_rule(line, &have, room) && replaces(rule, &have))
 			continue;
-		if (put_line(out, line))
+		if ((order > 0 && !added && put_rule(out, rule)) || put_line(out, line))
 			return -EMSGSIZE;
+		added |= order > 0;
 	}
-	return put_rule(out, rule);
+	return added ? 0 : put_rule(out, rule);
 }
 
 static bool removes(struct bytes text, const struct acl_rule *rule, const struct acl_rule *have)
@@ -429,7 +457,8 @@ int acl_del(struct bytes text, const struct acl_rule *rule, struct buf *out)
 	int n = 0;
 
 	while (next_line(&rest, &line)) {
-		if (!read_rule(line, &have, room) && removes(text, rule, &have))
+		if (bytes_has_prefix(line, rule->who) && !read_rule(line, &have, room) &&
+		    removes(text, rule, &have))
 			n++;
 		else
 			put_line(out, line);
@@ -437,21 +466,22 @@ int acl_del(struct bytes text, const struct acl_rule *rule, struct buf *out)
 	return n;
 }
 
-int acl_keep_restricted(struct bytes old, struct buf *text)
+int acl_keep_restricted(struct bytes old, struct buf *text, struct acl_rules *rules, uint32_t *line)
 {
+	int n = acl_parse(rules, buf_bytes(text), line);
 	uint8_t prefix[PREFIX_TEXT_MAX];
 	struct acl_rule rule;
-	struct bytes line;
-	int n = 0;
+	struct bytes one;
 
-	while (next_line(&old, &line) && !MUTANT(acl_del_grants_default)) {
-		if (read_rule(line, &rule, prefix) || rule.right == ACL_ITEMS ||
-		    is_restricted(buf_bytes(text), rule.who))
+	while (n >= 0 && next_line(&old, &one) && !MUTANT(acl_del_grants_default)) {
+		if (read_rule(one, &rule, prefix) || rule.right == ACL_ITEMS ||
+		    acl_rules_restrict(rules, rule.who))
 			continue;
 		rule = acl_none(rule.who);
 		if ((text->len && text->data[text->len - 1] != '\n' && buf_append(text, "\n", 1)) ||
-		    put_rule(text, &rule))
-			return -EMSGSIZE;
+		    put_rule(text, &rule) || rules->n == ACL_RULES_MAX)
+			return -E2BIG;
+		insert(rules, &rule);
 		n++;
 	}
 	return n;

@@ -160,7 +160,7 @@ static uint64_t count_lines(struct backup_index *ix, struct bytes key)
 	if (!index_get(ix, key, &item))
 		return 0;
 	for (size_t i = 0; i < item.value.len; i++)
-		n += item.data[i] == '\n' || i + 1 == item.value.len;
+		n += item.value.data[i] == '\n' || i + 1 == item.value.len;
 	return n;
 }
 

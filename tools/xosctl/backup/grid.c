@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include <kv/acl/acl.h>
+
 #include "agent.h"
 
 #define PAGE_ITEMS     256
@@ -238,20 +240,24 @@ bool grid_get(struct grid *g, struct bytes key, struct backup_item *item, uint64
 {
 	struct backup_range r;
 	struct grid_scan s;
+	uint8_t *copy;
 	bool found;
 
 	range_of_key(&r, key);
 	grid_scan_begin(&s, g, &r, true);
 	found = grid_scan_next(&s);
-	if (s.value.len > sizeof(item->data)) {
+	/* Only the permission rules can be longer than an item, and one copy of them is enough. */
+	copy = s.value.len > sizeof(item->data) ? LARGE_STATIC(WIRE_CTL_ACL_MAX) : item->data;
+	if (s.value.len > (bytes_eq(key, bytes_of(ACL_KEY, ACL_KEY_LEN)) ? WIRE_CTL_ACL_MAX :
+									   sizeof(item->data))) {
 		*g->status = fail(EXIT_REFUSED,
 				  "a setting or topic in the grid is damaged: it is too long");
 		s.value.len = 0;
 		found = false;
 	}
 	if (s.value.len)
-		memcpy(item->data, s.value.data, s.value.len);
-	item->value = bytes_of(item->data, s.value.len);
+		memcpy(copy, s.value.data, s.value.len);
+	item->value = bytes_of(copy, s.value.len);
 	backup_key_set(&item->key, key);
 	if (version)
 		*version = s.version;

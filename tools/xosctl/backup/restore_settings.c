@@ -8,6 +8,7 @@
 #include <common/wire/generated/dctl.h>
 
 #include "agent.h"
+#include "cmd/acl.h"
 
 #define RULES		bytes_of(ACL_KEY, ACL_KEY_LEN)
 #define NAMESPACES	bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN)
@@ -137,6 +138,9 @@ static void restore_rules(struct restore *r)
 		return;
 	}
 	if (s.differs) {
+		r->status = acl_size_check(s.current.value, s.saved.value);
+		if (r->status)
+			return;
 		r->grid.changed = true;
 		r->status = AGENT_REQUEST(AGENT_XOSD, ctl_acl_set, NULL, NULL,
 					  .old = s.current.value, .has_old = s.exists,

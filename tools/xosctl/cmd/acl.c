@@ -3,16 +3,20 @@
 
 #include <errno.h>
 #include <string.h>
+#include <unistd.h>
+#include <uv.h>
 
 #include <kv/acl/acl.h>
 #include <common/wire/generated/control.h>
 
 #include "acl.h"
+#include "admin/members.h"
 #include "agent.h"
 #include "text.h"
 
 /* How often a change is tried again when somebody else changes something. */
-#define TRIES 10
+#define TRIES	   50
+#define BACKOFF_US 20000
 
 /**
  * struct text - the rules as the grid has them
@@ -23,7 +27,7 @@
 struct text {
 	bool there;
 	size_t len;
-	uint8_t data[ACL_TEXT_MAX];
+	uint8_t *data;
 };
 
 static struct text have;
@@ -50,6 +54,7 @@ static int read_text(void)
 {
 	have.there = false;
 	have.len = 0;
+	have.data = LARGE_STATIC(ACL_TEXT_MAX);
 	return AGENT_REQUEST(AGENT_XOSD, ctl_acl_show, take_text, NULL);
 }
 
@@ -69,12 +74,12 @@ static void print_rule(const struct acl_rule *rule)
 
 int acl_rules_get(const struct acl_rules **out)
 {
-	static struct acl_rules rules;
+	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
 	int status = read_text();
 	uint32_t line;
 
-	*out = &rules;
-	if (status == EXIT_OK && acl_parse(&rules, have_text(), &line))
+	*out = rules;
+	if (status == EXIT_OK && acl_parse(rules, have_text(), &line))
 		return fail(EXIT_REFUSED, "line %u of the rules is invalid", line);
 	return status;
 }
@@ -125,6 +130,54 @@ static int take_rule(struct args *args, bool whole, struct acl_rule *rule)
 	return args_end(args);
 }
 
+static bool fits_old_nodes(struct bytes text)
+{
+	uint32_t lines = 0;
+
+	if (text.len > ACL_TEXT_OLD)
+		return false;
+	for (size_t i = 0; i < text.len; i++)
+		lines += text.data[i] == '\n';
+	return lines <= ACL_RULES_OLD;
+}
+
+int acl_size_check(struct bytes old, struct bytes text)
+{
+	struct grid_members members;
+	int status;
+
+	if (fits_old_nodes(text) || !fits_old_nodes(old))
+		return EXIT_OK;
+	status = members_get(&members);
+	for (uint32_t i = 0; i < members.n && !status; i++) {
+		const struct grid_member *m = &members.v[i];
+
+		if (!m->node.level && (!m->has_detail || !m->detail.agents.n))
+			status = fail(
+				EXIT_REFUSED,
+				"there are too many rules for %s: its release reads %d rules and %lu KiB; upgrade it first",
+				m->machine, ACL_RULES_OLD, ACL_TEXT_OLD >> 10);
+	}
+	members_free(&members);
+	return status;
+}
+
+static int too_many(void)
+{
+	return fail(
+		EXIT_REFUSED,
+		"there are too many rules: the limits are %d rules and %d MiB; delete unused ones",
+		ACL_RULES_MAX, ACL_TEXT_MAX >> 20);
+}
+
+/* Pause for a random time that grows with each conflict. */
+static int read_for_attempt(int attempt)
+{
+	if (attempt)
+		usleep((useconds_t)(uv_hrtime() % BACKOFF_US * attempt));
+	return read_text();
+}
+
 /* Replace what was read by @text, unless it has changed: then *again. */
 static int write_text(struct bytes text, bool widen, bool *again)
 {
@@ -132,15 +185,15 @@ static int write_text(struct bytes text, bool widen, bool *again)
 	struct wire_ctl_acl_set m = {
 		.has_old = have.there, .old = have_text(), .new = text, .widen = widen
 	};
-	struct client *c;
-	int status = agent_open(AGENT_XOSD, &c), err;
+	struct client *c = NULL;
+	int status = acl_size_check(have_text(), text) ?: agent_open(AGENT_XOSD, &c), err;
 
 	*again = false;
 	if (status != EXIT_OK)
 		return status;
 	m.seq = client_next_seq(c);
 	if (wire_ctl_acl_set_encode(&m, &b))
-		return fail(EXIT_REFUSED, "there are too many rules");
+		return too_many();
 	err = client_call(c, buf_bytes(&b), NULL, NULL);
 	*again = err == -EEXIST;
 	return *again ? EXIT_REFUSED : agent_verdict(c, err);
@@ -149,15 +202,16 @@ static int write_text(struct bytes text, bool widen, bool *again)
 /* Only "del WHO none" gives a user the default permissions. */
 static int change(const struct acl_rule *rule, bool add)
 {
-	static uint8_t room[ACL_TEXT_MAX];
+	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
 	bool again = true, widen = !add && acl_is_none(rule);
 	int status = EXIT_OK, locked = 0, len = (int)rule->who.len;
 
 	for (int i = 0; i < TRIES && again; i++) {
-		struct buf out = buf_of(room, sizeof(room));
+		struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
+		uint32_t line;
 		int err;
 
-		status = read_text();
+		status = read_for_attempt(i);
 		if (status != EXIT_OK)
 			return status;
 		err = add ? acl_add(have_text(), rule, &out) : acl_del(have_text(), rule, &out);
@@ -167,9 +221,10 @@ static int change(const struct acl_rule *rule, bool add)
 				"a name must consist of letters, digits, '.', '-' and '_'; place and handoff are "
 				"for operators, the other permissions for users");
 		/* The agent does this too, unless it is of release 0.2.0 or older. */
-		locked = err < 0 || widen ? 0 : acl_keep_restricted(have_text(), &out);
-		if (err < 0 || locked < 0)
-			return fail(EXIT_REFUSED, "there are too many rules");
+		locked = err < 0 || widen ? 0 :
+					    acl_keep_restricted(have_text(), &out, rules, &line);
+		if (err < 0 || locked == -E2BIG)
+			return too_many();
 		if (!add && !err)
 			return fail(EXIT_REFUSED, "there is no such rule%s",
 				    rule->right ? "" : "; to lift a quota, name it");
@@ -183,15 +238,14 @@ static int change(const struct acl_rule *rule, bool add)
 		       status;
 }
 
-/* Add or delete a rule in place. Return: as acl_add() or acl_del(). */
+/* Add or delete a rule; @t then points to a copy. Return: as acl_add() or acl_del(). */
 static int edit(struct text *t, int (*how)(struct bytes, const struct acl_rule *, struct buf *),
 		const struct acl_rule *rule)
 {
-	uint8_t mem[ACL_TEXT_MAX];
-	struct buf out = buf_of(mem, sizeof(mem));
+	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
 	int ret = how(bytes_of(t->data, t->len), rule, &out);
 
-	memcpy(t->data, mem, out.len);
+	t->data = memcpy(LARGE_STATIC(ACL_TEXT_MAX), out.data, out.len);
 	t->len = out.len;
 	return ret;
 }
@@ -202,7 +256,7 @@ int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n)
 	bool again = true;
 
 	for (int i = 0; i < TRIES; i++) {
-		int status = read_text(), err;
+		int status = read_for_attempt(i), err;
 		struct text t = have;
 
 		if (status != EXIT_OK)
@@ -212,12 +266,19 @@ int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n)
 		for (uint32_t k = 0; k < n && !err; k++)
 			err = edit(&t, acl_add, &rules[k]);
 		if (err)
-			return fail(EXIT_REFUSED, "there are too many rules");
+			return too_many();
 		status = write_text(bytes_of(t.data, t.len), false, &again);
 		if (!again)
 			return status;
 	}
 	return fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again");
+}
+
+int acl_none_remove(const char *who)
+{
+	const struct acl_rule none = acl_none(bytes_str(who));
+
+	return change(&none, false);
 }
 
 static int add(struct args *args)

@@ -11,4 +11,10 @@ int acl_rules_get(const struct acl_rules **out);
 /* Atomically replace all rules of @who. Without a permission among them, it gets "none". */
 int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n);
 
+/* Remove the rule "none" of @who. */
+int acl_none_remove(const char *who);
+
+/* Fail if a running node could read the rules @old, but not @text. */
+int acl_size_check(struct bytes old, struct bytes text);
+
 #endif

@@ -18,6 +18,7 @@
  * @node: this machine
  * @view: the users before the command
  * @entry: the user's entry, or NULL
+ * @deleted: the command deletes the user
  * @secrets: new credentials
  * @changes: the next update of the desired state
  * @n: their number
@@ -30,6 +31,7 @@ struct job {
 	struct local_node node;
 	struct user_view view;
 	const struct desired_entry *entry;
+	bool deleted;
 	struct secrets secrets;
 	struct desired_change changes[DESIRED_CHANGES_MAX];
 	uint32_t n;
@@ -84,7 +86,9 @@ static int put_accounts(struct job *j)
 /* Every update rewrites the user's entry, so that of two concurrent commands one fails. */
 static int commit(struct job *j, uint64_t *version)
 {
-	const struct wire_identity_user value = { { .v = j->args.calls, .n = j->args.calls_n } };
+	const struct wire_identity_user value = {
+		.call = { .v = j->args.calls, .n = j->args.calls_n }, .deleted = j->deleted
+	};
 	int status = EXIT_OK;
 
 	j->changes[j->n++] = (struct desired_change){
@@ -200,12 +204,16 @@ static int renew_user(struct job *j)
 static int delete_user(struct job *j)
 {
 	int status = check_exists(j) ?: revoke_credentials(j, true);
+	uint64_t version = 0;
 
 	if (status != EXIT_OK || (*j->node.dir && !j->node.status.has_stored))
 		return status;
 	/* Nodes of earlier releases do not know the revocation, but they enforce the rules. */
 	j->args.permissions = true;
-	return commit(j, NULL);
+	j->deleted = true;
+	status = commit(j, &version);
+	/* The user's entry takes the place of the rule. */
+	return status || !desired_everywhere(version) ? status : acl_none_remove(j->args.name);
 }
 
 static int unmap_user(struct job *j)

@@ -21,11 +21,10 @@ static void print_permissions(const struct desired_entry *e, const struct acl_ru
 	bool restricted = false;
 	struct bytes prefix;
 	size_t pos = 0;
+	uint32_t n;
 
 	print_open_array("permissions");
-	for (const struct acl_rule *r = rules->v; r < rules->v + rules->n; r++) {
-		if (!bytes_eq(r->who, bytes_str(e->name)))
-			continue;
+	for (const struct acl_rule *r = acl_rules_of(rules, bytes_str(e->name), &n); n--; r++) {
 		restricted |= r->right != ACL_ITEMS;
 		if (!acl_is_none(r))
 			print_permission(acl_right_text(r, right), r->prefix);
@@ -60,30 +59,32 @@ static void print_credential(const struct credential *c)
 	print_close_object();
 }
 
-/* Return: false if the user was deleted. */
-static bool print_user(struct user_view view, const struct desired_entry *e,
-		       const struct acl_rules *rules)
+static int credential_order(const void *left, const void *right)
 {
-	bool exists = false;
+	const struct credential *a = left, *b = right;
 
-	credential_for_each(c, view) {
-		if (c.revoked || strcmp(c.user, e->name) != 0)
-			continue;
-		if (!exists) {
-			print_open_object(NULL);
-			print_string(PRINT_ANY, "user", "%s", e->name);
-			print_permissions(e, rules);
-			print_open_array("credentials");
-		}
-		exists = true;
-		print_credential(&c);
-	}
-	if (exists) {
-		print_close_array();
-		print_close_object();
-		print_nl();
-	}
-	return exists;
+	return strcmp(a->user, b->user) ?: strcmp(a->entry->name, b->entry->name);
+}
+
+/* Print the user of the first of these sorted credentials. Return: the next user's first one. */
+static const struct credential *print_user(const struct desired_state *state,
+					   const struct acl_rules *rules,
+					   const struct credential *c, const struct credential *end)
+{
+	const struct desired_entry *e = desired_find(state, DESIRED_USER, c->user);
+
+	if (!e)
+		return c + 1;
+	print_open_object(NULL);
+	print_string(PRINT_ANY, "user", "%s", e->name);
+	print_permissions(e, rules);
+	print_open_array("credentials");
+	for (; c < end && !strcmp(c->user, e->name); c++)
+		print_credential(c);
+	print_close_array();
+	print_close_object();
+	print_nl();
+	return c;
 }
 
 int user_show(struct args *args)
@@ -92,16 +93,25 @@ int user_show(struct args *args)
 	struct desired_state *state = NULL;
 	const struct acl_rules *rules = NULL;
 	int status = args_end(args) ?: acl_rules_get(&rules) ?: desired_read(&state);
-	bool found = false;
+	const struct user_view view = { state, NULL };
+	struct credential *valid;
+	size_t found = 0;
 
 	if (status != EXIT_OK)
 		return status;
-	print_open_array(NULL);
-	desired_for_each(e, state, DESIRED_USER) {
-		if (!name || !strcmp(name, e->name))
-			found |= print_user((struct user_view){ state, NULL }, e, rules);
+	valid = calloc(state->n + 1, sizeof(*valid));
+	if (!valid)
+		exit(fail(EXIT_REFUSED, "out of memory"));
+	credential_for_each(c, view) {
+		if (!c.revoked && (!name || !strcmp(name, c.user)))
+			valid[found++] = c;
 	}
+	qsort(valid, found, sizeof(*valid), credential_order);
+	print_open_array(NULL);
+	for (const struct credential *c = valid; c < valid + found;)
+		c = print_user(state, rules, c, valid + found);
 	print_close_array();
+	free(valid);
 	free(state);
 	return name && !found ? fail(EXIT_REFUSED, "there is no user '%s'", name) : EXIT_OK;
 }

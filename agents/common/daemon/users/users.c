@@ -92,6 +92,19 @@ void users_destroy(struct users *u)
 	free(u);
 }
 
+bool users_deleted(void *users, const char *name)
+{
+	const struct users *u = users;
+	const struct desired_entry *e;
+	struct wire_identity_user value;
+
+	/* The usual name without rules. No user can have it. */
+	if (!strcmp(name, "default"))
+		return false;
+	e = desired_find(desired_current(u->agent->desired), DESIRED_USER, name);
+	return e && !wire_set_decode(&wire_identity_user_set, e->value, &value) && value.deleted;
+}
+
 bool users_permit_service(const struct users *u, const char *user, uint16_t type, struct bytes msg)
 {
 	const struct desired_state *s = users_view(u).state;

@@ -22,6 +22,9 @@ struct user_view users_view(const struct users *u);
 /* As desired_watch(), but also for revocations that come from peers. Ends with desired_unwatch(). */
 void users_watch(struct users *u, struct desired_watch *w);
 
+/* Was a user of this name deleted? For acl_deleted_set(); @users is a struct users. */
+bool users_deleted(void *users, const char *name);
+
 /* May a Unix account that is mapped to @user send this request to vnoded or handoffd? */
 bool users_permit_service(const struct users *u, const char *user, uint16_t type, struct bytes msg);
 

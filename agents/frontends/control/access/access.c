@@ -173,6 +173,7 @@ int access_init(struct access *a, struct requests *requests, struct users *users
 		return -ENOMEM;
 	arena_init(&arena, a->memory, acl_arena_size());
 	a->acl = acl_init(&arena, &config);
+	acl_deleted_set(a->acl, users_deleted, users);
 	CDS_INIT_LIST_HEAD(&a->waiting);
 	a->watch = (struct desired_watch){ .changed = users_changed, .ctx = a->acl };
 	users_watch(users, &a->watch);

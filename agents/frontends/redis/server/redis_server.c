@@ -119,6 +119,7 @@ static int make_acl(struct redis_server *s, struct redis_config *c)
 		return -ENOMEM;
 	arena_init(&arena, s->memory, acl_arena_size());
 	s->acl = acl_init(&arena, &config);
+	acl_deleted_set(s->acl, users_deleted, s->users);
 	c->acl = s->acl;
 	c->login = login;
 	c->login_ctx = s->users;

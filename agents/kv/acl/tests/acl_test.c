@@ -23,6 +23,7 @@ static struct {
 	struct dht_op *op;
 	int refuse;
 	int ready;
+	uint64_t version;
 } fake;
 
 int dht_op_start(struct dht *dht, struct dht_op *op)
@@ -49,7 +50,10 @@ static void answer(int status, struct bytes value)
 	assert_non_null(op);
 	fake.op = NULL;
 	op->status = status;
-	op->value = value;
+	op->version.counter = ++fake.version;
+	op->len = (uint32_t)value.len;
+	op->value = op->brief && value.len > DHT_INLINE_MAX ? bytes_of(value.data, DHT_BRIEF_LEN) :
+							      value;
 	op->done(op);
 }
 
@@ -264,10 +268,10 @@ static void test_parse_errors(void **state)
 		assert_int_equal(line, 2);
 	}
 	for (int i = 0; i < ACL_RULES_MAX; i++)
-		len += (size_t)snprintf(text + len, sizeof(text) - len, "u%d read\n", i);
+		len += (size_t)snprintf(text + len, sizeof(text) - len, "u%06d read\n", i);
 	assert_int_equal(parse(text), 0);
-	assert_true(may("u1023", ACL_READ, ""));
-	assert_false(may("u1023", ACL_WRITE, ""));
+	assert_true(may("u099999", ACL_READ, ""));
+	assert_false(may("u099999", ACL_WRITE, ""));
 	snprintf(text + len, sizeof(text) - len, "one read\n");
 	assert_int_equal(parse(text), -E2BIG);
 	memset(text, 'x', ACL_TEXT_MAX + 1);
@@ -330,7 +334,7 @@ static struct bytes without(const char *text, struct acl_rule rule)
 	struct buf out = buf_of(mem, sizeof(mem));
 
 	acl_del(bytes_str(text), &rule, &out);
-	assert_true(acl_keep_restricted(bytes_str(text), &out) >= 0);
+	assert_true(acl_keep_restricted(bytes_str(text), &out, &rules, &line) >= 0);
 	assert_int_equal(acl_parse(&rules, buf_bytes(&out), &line), 0);
 	return buf_bytes(&out);
 }
@@ -446,6 +450,25 @@ static void test_read(void **state)
 	assert_int_equal(acl_counters(a)->reads, 2);
 }
 
+static void test_long_rules_are_read_once(void **state)
+{
+	static char text[2 * DHT_INLINE_MAX];
+
+	for (int i = 0, len = 0; i < 9000; i++)
+		len += sprintf(text + len, "u%04d read\n", i);
+	for (int i = 0; i < 2; i++) {
+		assert_int_equal(acl_state(a), ACL_WAIT);
+		answer(0, bytes_str(text));
+	}
+	later(ACL_OLD_NS);
+	assert_int_equal(acl_state(a), ACL_WAIT);
+	fake.version--;
+	answer(0, bytes_str(text));
+	assert_int_equal(acl_state(a), ACL_READY);
+	assert_null(fake.op);
+	assert_false(acl_allows(a, "u8999", ACL_WRITE, B("x")));
+}
+
 /* Nobody asked for a while: then not even the next one is served by old rules. */
 static void test_idle(void **state)
 {
@@ -531,6 +554,7 @@ int main(void)
 		cmocka_unit_test(test_round_trip),
 		cmocka_unit_test_setup_teardown(test_read, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_idle, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_long_rules_are_read_once, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stale, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_bad, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_bad_first, setup, teardown),
