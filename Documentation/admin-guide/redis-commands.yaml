@@ -43,10 +43,10 @@ differences:
   lcs: The product of the two lengths is at most 16,777,216.
   object: >-
     ``ENCODING`` reports what Redis would probably use. ``REFCOUNT`` is 1 and ``IDLETIME`` 0.
-  touch: No time of last access is kept.
   dump: Redis 7.0 restores the payload, but its bytes differ from Redis's.
   restore: >-
-    Takes payloads of RDB versions up to 10, except module types and zipmaps. ``IDLETIME`` and
+    Takes the encodings of Redis 7.2 and earlier, also from later versions and from Valkey,
+    except module types and zipmaps. ``IDLETIME`` and
     ``FREQ`` have no effect. ``Bad data format`` aborts the whole transaction.
   append setrange setbit bitfield: The whole string is read, and the parts of 60 KiB that change are rewritten.
   pfcount: It never writes; the count is not cached.
@@ -58,10 +58,13 @@ differences:
   xinfo: "``radix-tree-keys`` and ``radix-tree-nodes`` are derived from the length."
   xreadgroup xack xclaim xautoclaim xgroup: A change of a group counts as a change of the key for ``WATCH``.
   acl: Only ``WHOAMI``. Permissions are set with ``xosctl acl``.
-  config: "``SET`` changes only ``notify-keyspace-events``, ``maxmemory``, ``maxmemory-policy``, ``busy-reply-threshold`` and ``stream-node-max-entries``."
+  config: "``SET`` changes only ``notify-keyspace-events``, ``maxmemory``, ``maxmemory-policy``, ``slowlog-*``, ``busy-reply-threshold`` and ``stream-node-max-entries``."
   save bgsave bgrewriteaof lastsave: >-
     Every acknowledged write is on disk, so these do nothing, and ``LASTSAVE`` is the present time.
     Use ``xosctl backup`` for a snapshot.
+  slowlog: >-
+    Covers one node. The time includes the wait for replicas and disks, and the commands of a pipeline
+    share it. ``EXEC`` and scripts are logged as one command.
   shutdown: Always refused.
   info: >-
     ``commandstats`` has the time from the start of a command to its reply, does not separate

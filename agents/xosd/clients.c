@@ -2,13 +2,17 @@
 #include "clients.h"
 
 #include <errno.h>
+#include <inttypes.h>
 
 #include <common/daemon/conf/http.h>
 #include <common/daemon/log.h>
 #include <common/net/dns/server.h>
+#include <common/wire/generated/cache.h>
+#include <frontends/desired/hub.h>
 #include <frontends/http/api/api.h>
 #include <frontends/http/console/console.h>
 #include <frontends/http/status.h>
+#include <frontends/redis/cache/cache.h>
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/roster/settings_reports.h>
 
@@ -38,6 +42,57 @@ static struct quota quota_of(const struct xosd_config *config)
 			       .bytes = config->user_bytes };
 }
 
+static bool is_in_file(const struct clients *x, size_t offset)
+{
+	return x->config->agent.origin.in_file[setting_at(xosd_options, offset) - xosd_options];
+}
+
+static void cache_stored(void *ctx, int err, struct bytes why)
+{
+	char text[CONFIG_REASON_MAX];
+	struct clients *x = ctx;
+
+	why = why.len ? why : bytes_str(strerror(-err));
+	snprintf(text, sizeof(text), "%.*s", (int)why.len, why.data);
+	redis_cache_stored(redis_server_redis(x->redis), x->cache_update.version,
+			   err ? text : NULL);
+}
+
+static void cache_store(void *ctx, const uint64_t *maxmemory, const char *policy)
+{
+	struct desired_change v[] = { { .kind = SETTING_KIND, .name = "redis.maxmemory" },
+				      { .kind = SETTING_KIND, .name = "redis.maxmemory-policy" } };
+	struct clients *x = ctx;
+	char number[24];
+	int err;
+
+	if ((maxmemory && is_in_file(x, offsetof(struct xosd_config, maxmemory))) ||
+	    (policy && is_in_file(x, offsetof(struct xosd_config, maxmemory_policy)))) {
+		cache_stored(x, -EPERM,
+			     bytes_str("this node's xosd.conf sets the option; remove it there"));
+		return;
+	}
+	snprintf(number, sizeof(number), "%" PRIu64, maxmemory ? *maxmemory : 0);
+	v[0].value = bytes_str(number);
+	v[1].value = bytes_str(policy ?: "");
+	x->cache_update = (struct desired_update){ .done = cache_stored, .ctx = x };
+	err = desired_update(x->agent->desired, &x->cache_update, maxmemory ? v : v + 1,
+			     maxmemory && policy ? 2 : 1);
+	if (err)
+		cache_stored(x, err, bytes_str(""));
+}
+
+static bool cache_changed(struct clients *x, const struct wire_header *h)
+{
+	struct wire_cache_changed m;
+
+	if (h->type != WIRE_CACHE_CHANGED || wire_cache_changed_body_decode(h, &m))
+		return false;
+	if (x->requests->hub->sync && m.version > desired_current(x->agent->desired)->version)
+		desired_sync_poke(x->requests->hub->sync);
+	return true;
+}
+
 static int create_redis(struct clients *x, char *reason)
 {
 	const struct xosd_config *config = x->config;
@@ -50,18 +105,20 @@ static int create_redis(struct clients *x, char *reason)
 					 .sentinel_name = config->redis_sentinel_name,
 					 .operations = (uint32_t)config->ops_max,
 					 .peers = running_peers,
+					 .cache_store = cache_store,
 					 .peers_ctx = x,
 					 .password_file = config->redis_password };
 	int err = x->redis ? 0 : redis_server_create(&c, &x->redis, reason);
 
 	x->requests->redis = x->redis;
+	if (!err)
+		redis_cache_set(redis_server_redis(x->redis), config->maxmemory,
+				config->maxmemory_policy);
 	return err;
 }
 
 static int move_redis(void *ctx, bool tls, const struct xos_addr *addr, char *reason)
 {
-	const struct config_option *listen =
-		setting_at(xosd_options, offsetof(struct xosd_config, redis_listen));
 	struct clients *x = ctx;
 	int err = create_redis(x, reason);
 
@@ -69,7 +126,7 @@ static int move_redis(void *ctx, bool tls, const struct xos_addr *addr, char *re
 		return err;
 	/* In a file this is a forgotten password. With a grid setting, only users can log in. */
 	if (addr->port && !tls && !*x->config->redis_password && !xos_addr_is_loopback(addr) &&
-	    x->config->agent.origin.in_file[listen - xosd_options]) {
+	    is_in_file(x, offsetof(struct xosd_config, redis_listen))) {
 		snprintf(reason, CONFIG_REASON_MAX,
 			 "clients from other machines need a password (password-file)");
 		return -EPERM;
@@ -84,9 +141,9 @@ static bool frontend_recv(void *ctx, const struct env_peer *from, const struct w
 	struct clients *x = ctx;
 
 	/* Another node has Redis clients, whose keys must expire here too. Each message retries. */
-	if (h->type == WIRE_REDIS_LOAD)
+	if (!x->redis && (h->type == WIRE_REDIS_LOAD || h->type == WIRE_CACHE_POLL))
 		create_redis(x, reason);
-	return reports_recv(x->requests->reports, from, h) ||
+	return cache_changed(x, h) || reports_recv(x->requests->reports, from, h) ||
 	       redis_recv(x->redis ? redis_server_redis(x->redis) : NULL, node_link(x->node), from,
 			  h);
 }
@@ -174,11 +231,15 @@ void clients_configure(struct clients *x)
 {
 	const struct api_config api = api_config_of(x);
 	struct xosd_config *config = x->config;
+	char reason[REDIS_REASON_MAX];
 	struct xos_addr dns;
 
 	x->zone.dns.ttl = (uint32_t)config->dns_ttl;
 	env_uv_client_memory(x->agent->env)->limit = config->client_mib << 20;
-	if (x->redis)
+	/* Any node may become the evictor, with or without a listener. */
+	x->redis_clients |= evict_policy_find(bytes_str(config->maxmemory_policy))->order !=
+			    EVICT_NEVER;
+	if ((x->redis || x->redis_clients) && !create_redis(x, reason))
 		redis_limits_set(redis_server_redis(x->redis), (uint32_t)config->redis_clients,
 				 &api.quota);
 	if (x->api)
@@ -221,6 +282,7 @@ void clients_stop(struct clients *x)
 	api_destroy(x->api);
 	if (x->node)
 		node_frontend_set(x->node, NULL, NULL);
+	desired_update_cancel(&x->cache_update);
 	redis_server_destroy(x->redis);
 	x->redis = NULL;
 }

@@ -3,6 +3,7 @@
 #ifndef _XOS_XOSD_CLIENTS_H
 #define _XOS_XOSD_CLIENTS_H
 
+#include <common/daemon/desired/desired.h>
 #include <frontends/control/requests.h>
 #include <frontends/discovery/zone.h>
 
@@ -16,6 +17,7 @@ struct clients {
 	struct node *node;
 	struct redis_server *redis;
 	bool redis_clients;
+	struct desired_update cache_update;
 	struct pages *pages;
 	struct api *api;
 	struct grid_zone zone;

@@ -14,6 +14,7 @@
 #include <common/daemon/log.h>
 #include <common/env/io/threads.h>
 #include <frontends/discovery/sources.h>
+#include <frontends/redis/cache/cache.h>
 #include <overlay/ring/ring.h>
 #include <select/lang/query.h>
 
@@ -37,6 +38,13 @@ static const char *check_io_threads(const char *value)
 {
 	_Static_assert(IO_THREADS_MAX == 16, "the message has the limit");
 	return io_threads_parse(value) < 0 ? "expected auto or a number from 0 to 16" : NULL;
+}
+
+static const char *check_policy(const char *value)
+{
+	if (evict_policy_find(bytes_str(value)))
+		return NULL;
+	return "must be noeviction, volatile-ttl, or allkeys- or volatile- followed by lru, lfu or random";
 }
 
 #define CONFIG_STRUCT struct xosd_config
@@ -139,6 +147,11 @@ const struct config_option xosd_options[] = {
 	  " loopback address"),
 	LIVE("redis", "clients", CONFIG_UINT, redis_clients, "1000", 1, 60000, NULL,
 	     "maximum number of Redis connections"),
+	LIVE("redis", "maxmemory", CONFIG_BYTES, maxmemory, "0", 0, INT64_MAX, NULL,
+	     "limit on the keys and values of the whole grid, counted once for all replicas; 0 means none"),
+	LIVE("redis", "maxmemory-policy", CONFIG_STRING, maxmemory_policy, "noeviction", 0, 0,
+	     check_policy,
+	     "which keys are deleted at maxmemory, as in Redis; noeviction refuses Redis writes instead"),
 	LIVE("redis", "sentinel-name", CONFIG_STRING, redis_sentinel_name, "mymaster", 0, 0, NULL,
 	     "name of the master that Redis Sentinel clients are configured with"),
 	LIVE("redis", "user-connections", CONFIG_UINT, user_connections, "0", 0, 60000, NULL,

@@ -33,6 +33,8 @@
  * @redis_sentinel_name: the master's name for Sentinel clients
  * @redis_password: file of its password; empty: none is needed
  * @redis_clients: clients of it at once
+ * @maxmemory: limit on the grid's data; 0: none
+ * @maxmemory_policy: what happens at that limit
  * @user_connections: of each user at once; 0: no limit
  * @user_requests: of each user a second; 0: no limit
  * @user_bytes: of its requests and replies a second; 0: no limit
@@ -97,6 +99,8 @@ struct xosd_config {
 	char redis_password[CONFIG_TEXT_MAX];
 	char redis_sentinel_name[CONFIG_TEXT_MAX];
 	uint64_t redis_clients;
+	uint64_t maxmemory;
+	char maxmemory_policy[CONFIG_TEXT_MAX];
 	uint64_t user_connections;
 	uint64_t user_requests;
 	uint64_t user_bytes;

@@ -179,6 +179,11 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, tracking_evicted);
 	SAY(req, "redis", c, expired);
 	SAY(req, "redis", c, evicted);
+	SAY(req, "redis", c, oom);
+	SAY(req, "redis", c, usage_unknown);
+	SAY(req, "redis", c, uses_dropped);
+	SAY(req, "redis", c, hits);
+	SAY(req, "redis", c, misses);
 	SAY(req, "redis", c, collected);
 	SAY(req, "redis", c, swept);
 	SAY(req, "redis", c, flushes_async);

@@ -37,6 +37,7 @@ enum call_result call_queued(struct call *c, struct cmd *sub, struct resp_reply 
 	sub->resume_room = c->work->resume_room;
 	/* These use the client, the script cache or settings across their reads. */
 	c->work->exec.may_wait = !(sub->def->flags & (CMD_CLIENT | CMD_SCRIPT | CMD_SETTING));
+	c->work->effects.looked_up = NULL;
 	res = sub->def->exec(&call);
 	c->work->exec.may_wait = false;
 	c->work->exec.missed |= res == CALL_WAIT;

@@ -63,7 +63,7 @@ static bool paced(struct redis_client *c)
 	return wait_ns;
 }
 
-/* Are the permissions or item counts that a command needs still being read? */
+/* Are the permissions, item counts or sizes that a command needs still being read? */
 static bool rights_pending(struct redis_client *c, const struct cmd *cmd)
 {
 	struct cmd *sub;
@@ -74,7 +74,7 @@ static bool rights_pending(struct redis_client *c, const struct cmd *cmd)
 				return true;
 		}
 	}
-	return cmd_rights_pending(c, cmd);
+	return cmd_rights_pending(c, cmd) || cache_delays(c, cmd);
 }
 
 static bool may_start(struct redis_client *c, const struct cmd *cmd)
@@ -225,6 +225,7 @@ static void start(struct redis_client *c, struct cmd *cmd)
 		return;
 	}
 	cmd->ran = true;
+	cmd->took_ns = 0;
 	cmd->started_ns = env_now(c->r->config.env);
 	tracking_start(c, cmd);
 	if (is_exec(cmd) && !exec_prepare(c, cmd))
@@ -401,6 +402,7 @@ void client_cmd_ready(struct cmd *cmd)
 		cmd_free(cmd);
 		return;
 	}
+	stats_stop_clock(cmd);
 	block_free(cmd);
 	cmd->state = CMD_READY;
 	cmd_hold(cmd, cmd->reply.len);
@@ -517,6 +519,7 @@ ssize_t redis_client_feed(struct redis_client *c, uint8_t *data, size_t len)
 	}
 	pump(c);
 	upload_update(c);
+	c->r->stats.input_bytes += at;
 	c->blocked = !c->closing && !room(c);
 	c->r->counters.pipeline_full += c->blocked && !c->paused;
 	c->feeding = false;

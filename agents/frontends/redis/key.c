@@ -153,6 +153,7 @@ static enum call_result load(struct call *c, struct bytes key, bool whole, struc
 	uint8_t room[DHT_KEY_MAX];
 	enum call_result res;
 	struct bytes stored;
+	struct item *item;
 
 	*v = (struct redis_value){ .type = REDIS_NONE };
 	if (key_check(c, key))
@@ -161,9 +162,12 @@ static enum call_result load(struct call *c, struct bytes key, bool whole, struc
 		return CALL_WAIT;
 	stored = db_key(c->db, key, room);
 	res = stored_load(c, stored, whole, v);
-	if (!res)
-		tracking_read(c, key, work_item(c->work, stored));
-	return res;
+	if (res)
+		return res;
+	item = work_item(c->work, stored);
+	tracking_read(c, key, item);
+	stats_lookup(c, key, item);
+	return CALL_DONE;
 }
 
 enum call_result stored_key_stat(struct call *c, struct bytes stored, struct redis_value *v)

@@ -10,6 +10,10 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	if (!r)
 		return -ENOMEM;
 	r->config = *config;
+	if (cache_init(r)) {
+		free(r);
+		return -ENOMEM;
+	}
 	if (!config->limits.reply_max)
 		r->config.limits.reply_max = WORK_MEM_MAX;
 	if (!config->limits.slice_ns)
@@ -48,7 +52,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	r->started_ns = env_now(config->env);
 	blocks_init(r);
 	census_init(r);
-	evict_init(r);
+	slowlog_init(r);
 	throttle_init(r);
 	garbage_start(r);
 	expire_start(r);
@@ -72,7 +76,6 @@ void redis_destroy(struct redis *r)
 	env_timer_cancel(r->config.env, &r->expire_timer);
 	env_timer_cancel(r->config.env, &r->subs_timer);
 	env_timer_cancel(r->config.env, &r->cursor_timer);
-	evict_exit(r);
 	works_free(r);
 	throttle_exit(r);
 	posts_free(r);
@@ -80,6 +83,8 @@ void redis_destroy(struct redis *r)
 	tracking_exit(r);
 	remotes_free(r);
 	census_exit(r);
+	cache_exit(r);
+	slowlog_trim(r, 0);
 	bucket_maps_free(r);
 	sweeper_exit(r);
 	flush_exit(r);

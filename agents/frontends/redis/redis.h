@@ -80,6 +80,13 @@ struct redis_node_state {
 	uint8_t replicas;
 };
 
+struct redis_process {
+	uint64_t pid;
+	uint64_t rss_bytes;
+	double user_s;
+	double system_s;
+};
+
 /* Who a client is. @credential is zero unless it has used the password of a user of the grid. */
 struct redis_login {
 	struct xos_user user;
@@ -108,7 +115,10 @@ struct redis_login {
  * @link: sends to other nodes, whose messages go to redis_recv(); needed with @peers
  * @peers: returns the number of other nodes that are up, and stores them at @out unless that is
  *	NULL. May be NULL: CLIENT covers only this node
- * @peers_ctx: its argument
+ * @cache_store: makes those of the two values that are not NULL settings of the grid, and calls
+ *	redis_cache_stored(), now or later. May be NULL
+ * @peers_ctx: the argument of both
+ * @process: fills in what INFO reports of the process; may be NULL
  * @watchdog: have @tick called from a signal handler every few milliseconds of this thread's CPU
  *	time, with that time, until it returns false. May be NULL
  * @memory: budget for requests and replies; must outlive the result. NULL: one of its own
@@ -134,7 +144,9 @@ struct redis_config {
 	void *node_ctx;
 	struct ring_link *link;
 	uint32_t (*peers)(void *ctx, struct env_peer *out);
+	void (*cache_store)(void *ctx, const uint64_t *maxmemory, const char *policy);
 	void *peers_ctx;
+	void (*process)(struct redis_process *out);
 	void (*watchdog)(bool (*tick)(uint64_t ns));
 	const struct fiber_ops *fibers;
 };
@@ -181,6 +193,11 @@ struct redis_config {
  * @tracking_evicted: Keys invalidated because the node tracked too many.
  * @expired: keys removed because their time was over
  * @evicted: Keys deleted to keep the data within maxmemory.
+ * @oom: Commands refused because the data has reached maxmemory.
+ * @usage_unknown: Measurements of the data that failed because no replica class responded in full.
+ * @uses_dropped: Records of a key's last use that were replaced by that of another key.
+ * @hits: Keys that reading commands found.
+ * @misses: Keys that reading commands did not find.
  * @collected: elements removed whose key had gone
  * @swept: Items deleted in the background after a large removal from a collection.
  * @flushes_async: Flushes that left the deletion of their keys to the background.
@@ -240,6 +257,11 @@ struct redis_counters {
 	uint64_t tracking_evicted;
 	uint64_t expired;
 	uint64_t evicted;
+	uint64_t oom;
+	uint64_t usage_unknown;
+	uint64_t uses_dropped;
+	uint64_t hits;
+	uint64_t misses;
 	uint64_t collected;
 	uint64_t swept;
 	uint64_t flushes_async;
@@ -292,6 +314,11 @@ void redis_destroy(struct redis *r);
 
 /* Change the limits. Connections above a lowered limit stay open. */
 void redis_limits_set(struct redis *r, uint32_t clients_max, const struct quota *quota);
+
+/* Put the settings into force. @policy must be valid. */
+void redis_cache_set(struct redis *r, uint64_t maxmemory, const char *policy);
+/* The end of struct redis_config.cache_store: the @version of the desired state, or an @error. */
+void redis_cache_stored(struct redis *r, uint64_t version, const char *error);
 
 /* When an item of the store expires; a gc_expiry_fn. */
 uint64_t redis_expiry(struct bytes key, struct bytes value, uint64_t written_us);

@@ -8,8 +8,8 @@
 
 #include <common/base/assert.h>
 #include <common/base/list.h>
+#include <frontends/redis/admin/stats.h>
 #include <frontends/redis/index.h>
-#include <frontends/redis/keyspace/evict.h>
 #include <frontends/redis/keyspace/keyspace.h>
 #include <frontends/redis/push/channels.h>
 #include <frontends/redis/redis.h>
@@ -64,10 +64,6 @@
 #define REAP_ALL_EVERY	   256
 /* So often it is looked whether subscribers may still be that. */
 #define SUBS_LOOK_NS	   (ACL_FRESH_NS / 2)
-/* Slots of the index of commands by name: a power of two, and at least twice their number. */
-#define COMMAND_SLOTS	   1024
-/* Different codes in INFO errorstats. */
-#define ERROR_CODES_MAX	   128
 #define WATCH_MAX	   TXN_KEYS_MAX
 #define NOPERM_KEYS \
 	"NOPERM this user has no permissions to access one of the keys used as arguments"
@@ -122,6 +118,9 @@ struct call {
 #define CMD_TO_LAST  0x2000000 /* the same for its last key */
 #define CMD_GUESSES  0x4000000 /* loose, but it writes what it reads, or tries again later */
 #define CMD_REPLACES 0x8000000 /* sets strings, usually without reading them */
+#define CMD_USAGE    0x10000000 /* reports the size of the data */
+#define CMD_PEEKS    0x20000000 /* does not count as a use of its keys */
+#define CMD_GETS     0x40000000 /* writes, but counts as a hit or a miss */
 #define CMD_SETTING  0x100000 /* may change a setting of the grid */
 #define CMD_CLIENT   0x8000 /* uses struct cmd.client, so it cannot run once that has gone */
 
@@ -206,6 +205,7 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @resume_room: DHT_KEY_MAX bytes for @resume, lent by its transaction
  * @sum: of a command that reads in pieces: what came together so far
  * @started_ns: when its turn came
+ * @took_ns: from then to its result; 0 if it has blocked
  * @ran: it was neither refused nor queued
  * @more_replies: its transaction replies to the next command of its client at the same time
  * @prefetched: its subscriptions were started before its turn
@@ -246,6 +246,7 @@ struct cmd {
 	uint8_t *resume_room;
 	uint64_t sum;
 	uint64_t started_ns;
+	uint64_t took_ns;
 	bool ran;
 	bool more_replies;
 	bool prefetched;
@@ -264,22 +265,6 @@ struct cursor {
 	uint64_t number;
 	uint16_t len;
 	uint8_t key[DHT_KEY_MAX];
-};
-
-/* Calls of one command and their time from start to reply; error replies by their first word. */
-struct redis_stats {
-	struct command_stat {
-		uint64_t calls;
-		uint64_t ns;
-		uint64_t rejected;
-		uint64_t failed;
-	} command[COMMAND_SLOTS];
-	uint64_t error_replies;
-	uint32_t errors_n;
-	struct error_stat {
-		char code[32];
-		uint64_t count;
-	} error[ERROR_CODES_MAX];
 };
 
 struct db_count {
@@ -333,8 +318,9 @@ struct redis_census {
  * @spare_n: how many
  * @reserved: the table of @combiner
  * @blocks: blocked commands
- * @maxmemory: CONFIG SET maxmemory; 0: none
- * @evict: what happens above it
+ * @maxmemory: limit on the grid's data; 0: none
+ * @policy: what happens above it
+ * @cache: see cache/cache.h
  * @hash_key: random key of the hashes
  * @cursor: see struct cursor
  * @contention: recent conflicts of the node
@@ -362,6 +348,7 @@ struct redis_census {
  * @bucket_maps: see types/buckets.c
  * @stream_block: CONFIG SET stream-node-max-entries; 0: the default
  * @stats: since CONFIG RESETSTAT
+ * @slowlog: slow commands
  * @census: for INFO
  * @remotes: CLIENT commands that wait for other nodes
  * @tracking: NULL until the first CLIENT TRACKING
@@ -404,7 +391,8 @@ struct redis {
 	struct kv_reservation *reserved[RESERVED_BUCKETS];
 	struct redis_blocks blocks;
 	uint64_t maxmemory;
-	struct redis_evict evict;
+	const struct evict_policy *policy;
+	struct redis_cache *cache;
 	uint64_t hash_key[2];
 	struct cursor cursor[CURSORS];
 	struct contention *contention;
@@ -432,6 +420,7 @@ struct redis {
 	struct cds_list_head bucket_maps;
 	uint64_t stream_block;
 	struct redis_stats stats;
+	struct slowlog slowlog;
 	struct redis_census census;
 	struct cds_list_head remotes;
 	struct tracking *tracking;
@@ -471,6 +460,7 @@ enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
  * @certified: the user in its certificate, if it has one
  * @credential: see redis_client_credential()
  * @user: whose quota counts; NULL for an admin. Before client_admit(): its address
+ * @measurement: number of the last one that it has waited for, see cache_delays()
  * @pace: when that user may go on
  * @admin: may do everything
  * @authenticated: may give commands
@@ -537,6 +527,7 @@ struct redis_client {
 	struct xos_user certified;
 	struct xos_id credential;
 	struct quota_user *user;
+	uint64_t measurement;
 	struct env_timer pace;
 	bool admin;
 	bool authenticated;
@@ -745,9 +736,6 @@ enum call_result census_now(struct call *c, const struct db_count **count);
 
 /* types/buckets.c */
 void bucket_maps_free(struct redis *r);
-
-/* admin/stats.c: a command has replied */
-void stats_count(const struct cmd *cmd);
 
 /* admin/remote.c */
 void remotes_free(struct redis *r);

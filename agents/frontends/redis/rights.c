@@ -153,9 +153,10 @@ const char *cmd_denied(struct redis_client *c, const struct cmd *cmd)
 {
 	struct bytes key;
 
-	if (cmd->def->flags & CMD_ADDS && c->r->maxmemory && !c->r->evict.policy->evicts &&
-	    memory_used(c->r) > c->r->maxmemory)
-		return "OOM command not allowed when used memory > 'maxmemory'.";
+	if (cmd->def->flags & CMD_ADDS && cache_full(c->r)) {
+		c->r->counters.oom++;
+		return OOM_ERROR;
+	}
 	if (!needs_rights(c, cmd))
 		return NULL;
 	if (acl_state(c->r->config.acl) != ACL_READY) {

@@ -18,7 +18,7 @@ static const struct command commands[] = {
 	C(randomkey, 1, B | CMD_LOOSE, 0, 0, 0),
 	C(range, -3, B | CMD_LOOSE, 0, 0, 0),
 	C(dbsize, 1, B | CMD_LOOSE, 0, 0, 0),
-	C(memory, -2, 0, 2, 2, 1),
+	C(memory, -2, CMD_PEEKS, 2, 2, 1),
 	C(subscribe, -2, L | B | T | S | CMD_ALONE, 0, 0, 0),
 	C(psubscribe, -2, L | B | T | S | CMD_ALONE, 0, 0, 0),
 	C(unsubscribe, -1, L | B | S | CMD_ALONE, 0, 0, 0),
@@ -53,6 +53,7 @@ COMMAND_GROUP(server, commands);
 	X(info) \
 	X(persist) \
 	X(sentinel) \
+	X(slowlog) \
 	X(script) \
 	X(server) \
 	X(generic) \
@@ -100,7 +101,7 @@ const struct command command_reap = {
 
 /* When this section is named it is current, however long that takes. */
 static const struct command command_info_keyspace = {
-	.name = "info", .exec = cmd_info_keyspace, .arity = -2, .flags = B | CMD_LOOSE
+	.name = "info", .exec = cmd_info_keyspace, .arity = -2, .flags = B | CMD_LOOSE | CMD_USAGE
 };
 
 /* The node's outboxes have no buffer for a large message, so it takes a transaction. */

@@ -252,9 +252,8 @@ static void work_committed(struct work *w)
 {
 	struct redis *r = w->r;
 
-	if (w->effects.policy)
-		evict_configure(r, w->effects.maxmemory, w->effects.policy);
 	txn_retry_committed(&w->job.retry, &r->contention->winner);
+	cache_committed(w);
 	if (w->batch.by_kind && w->cmds_n > 1)
 		undeclared_note(w);
 	holds_added(w);
@@ -263,6 +262,8 @@ static void work_committed(struct work *w)
 	r->counters.aborted += w->refusal != NULL;
 	r->counters.damaged += w->exec.damaged;
 	r->counters.expired += w->effects.expired;
+	r->counters.misses += w->effects.lookups[false];
+	r->counters.hits += w->effects.lookups[true];
 	for (uint32_t i = 0; i < w->effects.garbage_n; i++)
 		garbage_add(r, &w->garbage[i]);
 }
@@ -327,8 +328,13 @@ void work_end(struct work *w, int status)
 
 		if (!cmd)
 			continue;
+		cmd->took_ns = w->exec.script_ns;
 		cmd->more_replies = next && next->client == cmd->client;
-		work_reply(cmd, status);
+		if (!status && !cmd->reply.full &&
+		    (w->effects.cache.has_maxmemory || w->effects.cache.policy))
+			cache_change_store(cmd, &w->effects.cache);
+		else
+			work_reply(cmd, status);
 	}
 	memmove(w->cmd, w->cmd + n, w->batch.cmds_all * sizeof(struct cmd *));
 	if (w->batch.cmds_all)

@@ -5,6 +5,7 @@
 
 #include <common/base/list.h>
 #include <common/net/resp/resp.h>
+#include <frontends/redis/cache/cache.h>
 #include <frontends/redis/index.h>
 #include <frontends/redis/redis.h>
 #include <frontends/redis/sched/class.h>
@@ -63,6 +64,7 @@ struct batch_size {
  * @dirty: this transaction changes it
  * @created: this pass has written it first, knowing that the grid does not have it
  * @blind: this pass has written it, assuming that it is a string or absent
+ * @touched: a client's command has used it, which delays its eviction
  * @found: it is on the grid
  * @exists: it is there, as the transaction sees it, and is @now
  * @old: value on the grid
@@ -94,11 +96,12 @@ struct item {
 	bool dirty;
 	bool created;
 	bool blind;
+	bool used;
 	bool found;
 	bool exists;
 	bool guessed;
 	bool peeked;
-	bool used;
+	bool touched;
 	bool in_snapshot;
 	bool unpinned;
 	uint32_t writer;
@@ -298,8 +301,9 @@ struct work_exec {
  * @garbage_n: collections that it removes, in struct work.garbage
  * @position_next: see work_continue()
  * @sets_notify: it changes notify-keyspace-events
- * @policy: it changes maxmemory-policy to this, and maxmemory to @maxmemory; else NULL
- * @maxmemory: see @policy
+ * @cache: its change of maxmemory or the policy
+ * @lookups: keys that its commands have not found, and those that they have
+ * @looked_up: the argument that was counted last, since a command may load a key twice
  */
 struct work_effects {
 	struct cds_list_head staged;
@@ -308,8 +312,9 @@ struct work_effects {
 	uint32_t garbage_n;
 	struct bytes position_next;
 	bool sets_notify;
-	const struct evict_policy *policy;
-	uint64_t maxmemory;
+	struct cache_change cache;
+	uint32_t lookups[2];
+	const uint8_t *looked_up;
 };
 
 /**

@@ -158,6 +158,14 @@ struct gc_load gc_load(struct gc *gc)
 				 .collecting = gc->round.full && !gc->round.fails };
 }
 
+bool gc_data_bytes(struct gc *gc, uint64_t *bytes)
+{
+	if (!ring_leased(gc->home.ring))
+		return false;
+	*bytes = zones_data_bytes(gc->home.store);
+	return true;
+}
+
 const struct gc_counters *gc_counters(const struct gc *gc)
 {
 	return &gc->count;

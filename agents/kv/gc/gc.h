@@ -119,6 +119,9 @@ struct gc_load {
 /* It reads nothing from the store. */
 struct gc_load gc_load(struct gc *gc);
 
+/* The bytes of the clients' keys and values in this node's arc. Return: false without a lease. */
+bool gc_data_bytes(struct gc *gc, uint64_t *bytes);
+
 void gc_count_start(struct gc *gc, struct gc_count *count);
 
 /* Cancel a count that was started and is not done. */

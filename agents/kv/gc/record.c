@@ -181,6 +181,14 @@ static void expiry_classify(const struct gc *gc, struct bytes stored, const stru
 		out->kinds |= 1U << ZONE_EXPIRING;
 }
 
+/* A key of a client, or an element of a Redis collection. Chunks count with their head. */
+static bool is_data(struct bytes key)
+{
+	if (key.len > 1 && key.data[0] == 0xff)
+		return key.data[1] == 'e';
+	return !dht_key_reserved(key);
+}
+
 /* The owner in class 0 acts first. The others find work only if it has missed a record. */
 void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_facts *out)
 {
@@ -202,6 +210,9 @@ void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_f
 	/* Likewise, deleting many keys at once writes an anchor. */
 	if (bytes_has_prefix(gc_item_key(key), bytes_of(DHT_ANCHOR, sizeof(DHT_ANCHOR) - 1)))
 		out->size = 0;
+	/* Its client may have the result before this owner has the decision, so a vote counts. */
+	if (r.live != r.doubt && is_data(gc_item_key(key)))
+		out->data = dht_head_len(r.value) ? 1 + dht_head_len(r.value) : r.size;
 	if (r.votes)
 		return;
 	if (!r.live)

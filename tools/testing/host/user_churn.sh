@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/lib/machines.sh"
 
-users=${USERS:-24}
+users=${USERS:-40}
 redis() { redis-cli --no-auth-warning --tls --cacert u1/authorities.pem -h "$(address 1)" -p 6380 "$@" 2>&1; }
 as() { redis -a "$(cat "$1/password")" "${@:2}"; }
 rules() { on 1 acl show | wc -l; }

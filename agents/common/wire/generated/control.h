@@ -37,7 +37,7 @@
 #define WIRE_CTL_SHOWN_MAX 8
 
 /* Longest text of all rules, in bytes. */
-#define WIRE_CTL_ACL_MAX 32768
+#define WIRE_CTL_ACL_MAX 0x400000
 
 /* Most steps of one transaction that every release takes. */
 #define WIRE_CTL_TXN_STEPS 1024
@@ -874,12 +874,12 @@ struct wire_ctl_acl_show {
 
 extern const struct wire_set wire_ctl_acl_show_set;
 
-#define WIRE_CTL_ACL_TEXT_LEN_MAX 32768
+#define WIRE_CTL_ACL_TEXT_LEN_MAX 4194304
 
 /**
  * struct wire_ctl_acl - What users may do
  * @seq: Number of the request
- * @text: Rules, one a line (at most 32768 bytes)
+ * @text: Rules, one a line (at most 4194304 bytes)
  */
 struct wire_ctl_acl {
 	uint32_t seq;
@@ -888,14 +888,14 @@ struct wire_ctl_acl {
 
 extern const struct wire_set wire_ctl_acl_set;
 
-#define WIRE_CTL_ACL_SET_OLD_LEN_MAX 32768
-#define WIRE_CTL_ACL_SET_NEW_LEN_MAX 32768
+#define WIRE_CTL_ACL_SET_OLD_LEN_MAX 4194304
+#define WIRE_CTL_ACL_SET_NEW_LEN_MAX 4194304
 
 /**
  * struct wire_ctl_acl_set - Change what users may do, when it is still what somebody saw
  * @seq: Number of the request
- * @old: Rules that there are; absent: none (at most 32768 bytes)
- * @new: Rules from now on (at most 32768 bytes)
+ * @old: Rules that there are; absent: none (at most 4194304 bytes)
+ * @new: Rules from now on (at most 4194304 bytes)
  * @widen: A user who loses all permissions gets the default ones. Otherwise the agent
  *   adds the rule none for that user
  * @has_old: is @old there?
@@ -2625,7 +2625,7 @@ static inline int wire_ctl_acl_show_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-acl message is never longer. */
-#define WIRE_CTL_ACL_SIZE_MAX 32800
+#define WIRE_CTL_ACL_SIZE_MAX 1048576
 
 extern const struct wire_msg wire_ctl_acl_msg;
 
@@ -2666,7 +2666,7 @@ static inline int wire_ctl_acl_body_decode(const struct wire_header *h, struct w
 }
 
 /* A whole ctl-acl-set message is never longer. */
-#define WIRE_CTL_ACL_SET_SIZE_MAX 65580
+#define WIRE_CTL_ACL_SET_SIZE_MAX 1048576
 
 extern const struct wire_msg wire_ctl_acl_set_msg;
 

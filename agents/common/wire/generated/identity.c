@@ -16,12 +16,18 @@ static const struct wire_field identity_user_fields[] = {
 		.count_max = 64,
 		.list = 0,
 	},
+	[1] = {
+		.name = "deleted",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_identity_user, deleted),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_identity_user_set = {
 	.name = "identity-user",
 	.fields = identity_user_fields,
-	.n = 1,
+	.n = 2,
 	.size = sizeof(struct wire_identity_user),
 };
 

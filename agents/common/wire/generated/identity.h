@@ -26,9 +26,11 @@
  * struct wire_identity_user - Value of the kind "user"
  * @call: Prefixes of the virtual nodes that the user may call (at most 128 bytes, at most
  *   64 elements)
+ * @deleted: The user was deleted. Without rules of its own, the name has no permissions
  */
 struct wire_identity_user {
 	struct wire_bytes_list call;
+	bool deleted;
 };
 
 extern const struct wire_set wire_identity_user_set;

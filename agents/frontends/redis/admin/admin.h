@@ -35,6 +35,8 @@ enum call_result subcommand_run(struct call *c, const char *command,
 enum call_result client_name_set(struct call *c, struct bytes name);
 /* Reply to INFO, with the last census as its Keyspace section. */
 enum call_result info_reply(struct call *c);
+/* Does this INFO command request the section Memory? */
+bool info_shows_memory(const struct cmd *cmd);
 void info_commandstats(struct resp_reply *text, struct redis *r);
 void info_errorstats(struct resp_reply *text, struct redis *r);
 #define RUN_ID_TEXT_MAX 33

@@ -16,13 +16,26 @@
  * @ENCODING: chooses one of Redis's encodings in memory. No reply depends on it in Redis either,
  *	so any number is accepted, and has no effect
  * @CLIENTS: the limit of clients
- * @MAXMEMORY: a limit on this node, until it restarts
- * @POLICY: what this node does at that limit, until it restarts
+ * @MAXMEMORY: the setting redis.maxmemory
+ * @POLICY: the setting redis.maxmemory-policy
  * @BLOCK: the unit of approximate trimming on this node, until it restarts
  * @BUSY: milliseconds of a script after which this node replies BUSY, until it restarts
+ * @SLOW_TIME: microseconds from which this node logs a command, until it restarts
+ * @SLOW_LEN: entries of that log, until it restarts
  * @NOTIFY: notify-keyspace-events
  */
-enum parameter_kind { FIXED, ENCODING, CLIENTS, MAXMEMORY, POLICY, BLOCK, BUSY, NOTIFY };
+enum parameter_kind {
+	FIXED,
+	ENCODING,
+	CLIENTS,
+	MAXMEMORY,
+	POLICY,
+	BLOCK,
+	BUSY,
+	SLOW_TIME,
+	SLOW_LEN,
+	NOTIFY
+};
 
 static const struct parameter {
 	const char *name;
@@ -41,6 +54,9 @@ static const struct parameter {
 	{ "maxclients", CLIENTS, NULL },
 	{ "busy-reply-threshold", BUSY, NULL },
 	{ "lua-time-limit", BUSY, NULL },
+	{ "slowlog-log-slower-than", SLOW_TIME, NULL },
+	{ "slowlog-max-len", SLOW_LEN, NULL },
+	{ "maxmemory-samples", ENCODING, "10" },
 	{ NOTIFY_NAME, NOTIFY, NULL },
 	{ "hash-max-listpack-entries", ENCODING, "128" },
 	{ "hash-max-listpack-value", ENCODING, "64" },
@@ -83,11 +99,15 @@ static enum call_result value_reply(struct call *c, const struct parameter *p)
 	} else if (p->kind == MAXMEMORY) {
 		snprintf(text, sizeof(text), "%" PRIu64, c->r->maxmemory);
 	} else if (p->kind == POLICY) {
-		snprintf(text, sizeof(text), "%s", c->r->evict.policy->name);
+		snprintf(text, sizeof(text), "%s", c->r->policy->name);
 	} else if (p->kind == BLOCK) {
 		snprintf(text, sizeof(text), "%" PRIu64, stream_block(c->r));
 	} else if (p->kind == BUSY) {
 		snprintf(text, sizeof(text), "%" PRIu64, c->r->busy_reply_ms);
+	} else if (p->kind == SLOW_TIME) {
+		snprintf(text, sizeof(text), "%" PRId64, c->r->slowlog.slower_than_us);
+	} else if (p->kind == SLOW_LEN) {
+		snprintf(text, sizeof(text), "%" PRIu64, c->r->slowlog.max_len);
 	}
 	resp_text(c->reply, p->value ? p->value : text);
 	return CALL_DONE;
@@ -157,6 +177,15 @@ static const char *setting_parse(enum parameter_kind kind, struct bytes value, s
 		return resp_number(value, &s->number) && s->number >= 0 && s->number <= INT32_MAX ?
 			       NULL :
 			       "argument must be between 0 and 2147483647 inclusive";
+	case SLOW_TIME:
+		return resp_number(value, &s->number) && s->number >= -1 ?
+			       NULL :
+			       "argument must be -1 or a number of microseconds";
+	case SLOW_LEN:
+		return resp_number(value, &s->number) && s->number >= 0 &&
+				       s->number <= SLOWLOG_LEN_MAX ?
+			       NULL :
+			       "argument must be between 0 and 100000 inclusive";
 	case MAXMEMORY:
 		return size_parse(value, &s->number) && s->number >= 0 ?
 			       NULL :
@@ -187,14 +216,16 @@ static enum call_result setting_apply(struct call *c, enum parameter_kind kind,
 		c->r->stream_block = (uint64_t)s->number;
 	} else if (kind == BUSY) {
 		c->r->busy_reply_ms = (uint64_t)s->number;
+	} else if (kind == SLOW_TIME) {
+		c->r->slowlog.slower_than_us = s->number;
+	} else if (kind == SLOW_LEN) {
+		c->r->slowlog.max_len = (uint64_t)s->number;
+		slowlog_trim(c->r, c->r->slowlog.max_len);
+	} else if (kind == MAXMEMORY) {
+		w->effects.cache.has_maxmemory = true;
+		w->effects.cache.maxmemory = (uint64_t)s->number;
 	} else {
-		if (!w->effects.policy) {
-			w->effects.maxmemory = c->r->maxmemory;
-			w->effects.policy = c->r->evict.policy;
-		}
-		w->effects.maxmemory = kind == MAXMEMORY ? (uint64_t)s->number :
-							   w->effects.maxmemory;
-		w->effects.policy = s->policy ?: w->effects.policy;
+		w->effects.cache.policy = s->policy;
 	}
 	return CALL_DONE;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* INFO and TIME. The keyspace is that of the grid; the other sections are about this node. */
+/* INFO and TIME. The keyspace and its size are those of the grid; the rest is about this node. */
 #include <frontends/redis/admin/admin.h>
 
 #include <inttypes.h>
@@ -10,6 +10,15 @@
 void run_id_text(const struct redis *r, char text[static RUN_ID_TEXT_MAX])
 {
 	snprintf(text, RUN_ID_TEXT_MAX, "%016" PRIx64 "%016" PRIx64, r->run_id[0], r->run_id[1]);
+}
+
+static struct redis_process process_of(const struct redis *r)
+{
+	struct redis_process p = { 0 };
+
+	if (r->config.process)
+		r->config.process(&p);
+	return p;
 }
 
 static void info_server(struct resp_reply *text, struct redis *r)
@@ -23,6 +32,7 @@ static void info_server(struct resp_reply *text, struct redis *r)
 		 "arch_bits:%zu\r\nrun_id:%s\r\nuptime_in_seconds:%" PRIu64
 		 "\r\nuptime_in_days:%" PRIu64 "\r\n",
 		 REDIS_VERSION, r->config.version, 8 * sizeof(void *), run_id, up, up / 86400);
+	text_add(text, "process_id:%" PRIu64 "\r\n", process_of(r).pid);
 }
 
 static void info_clients(struct resp_reply *text, struct redis *r)
@@ -36,16 +46,34 @@ static void info_clients(struct resp_reply *text, struct redis *r)
 		 r->clients_n, r->config.limits.clients_max, blocked);
 }
 
+static void size_add(struct resp_reply *text, const char *name, uint64_t bytes)
+{
+	const char *unit = "BKMGTPE";
+	double scaled = (double)bytes;
+
+	for (uint64_t rest = bytes; rest >= 1024; rest /= 1024, unit++)
+		scaled /= 1024;
+	text_add(text, "%s:%" PRIu64 "\r\n%s_human:%.*f%c\r\n", name, bytes, name,
+		 bytes < 1024 ? 0 : 2, scaled, *unit);
+}
+
 static void info_memory(struct resp_reply *text, struct redis *r)
 {
-	size_t used = memory_used(r);
-
+	size_add(text, "used_memory", cache_used(r));
+	size_add(text, "used_memory_rss", process_of(r).rss_bytes);
+	size_add(text, "used_memory_peak", cache_peak(r));
+	size_add(text, "maxmemory", r->maxmemory);
 	text_add(text,
-		 "used_memory:%zu\r\nused_memory_human:%zuK\r\nmaxmemory:%" PRIu64 "\r\n"
-		 "maxmemory_policy:%s\r\n",
-		 used, used >> 10, r->maxmemory, r->evict.policy->name);
-	if (r->maxmemory && r->evict.policy->evicts)
-		text_add(text, "used_memory_dataset:%" PRIu64 "\r\n", r->evict.data_bytes);
+		 "maxmemory_policy:%s\r\nused_memory_dataset:%" PRIu64
+		 "\r\nmem_clients_normal:%zu\r\n",
+		 r->policy->name, cache_used(r), memory_used(r));
+}
+
+static void info_cpu(struct resp_reply *text, struct redis *r)
+{
+	struct redis_process p = process_of(r);
+
+	text_add(text, "used_cpu_sys:%.6f\r\nused_cpu_user:%.6f\r\n", p.system_s, p.user_s);
 }
 
 static void info_persistence(struct resp_reply *text, struct redis *r)
@@ -62,6 +90,11 @@ static void info_stats(struct resp_reply *text, struct redis *r)
 		 "\r\nevicted_keys:%" PRIu64 "\r\ntotal_error_replies:%" PRIu64 "\r\n",
 		 SINCE_RESET(r, clients), SINCE_RESET(r, commands), SINCE_RESET(r, clients_refused),
 		 SINCE_RESET(r, expired), SINCE_RESET(r, evicted), r->stats.error_replies);
+	text_add(text,
+		 "keyspace_hits:%" PRIu64 "\r\nkeyspace_misses:%" PRIu64
+		 "\r\ntotal_net_input_bytes:%" PRIu64 "\r\ntotal_net_output_bytes:%" PRIu64 "\r\n",
+		 SINCE_RESET(r, hits), SINCE_RESET(r, misses), r->stats.input_bytes,
+		 r->stats.output_bytes);
 }
 
 static void info_replication(struct resp_reply *text, struct redis *r)
@@ -86,6 +119,11 @@ static bool is_requested(const struct call *c, const char *section)
 	return c->argc == 1 && by_default;
 }
 
+bool info_shows_memory(const struct cmd *cmd)
+{
+	return is_requested(&(struct call){ .argc = cmd->argc, .argv = cmd->argv }, "Memory");
+}
+
 static void node_sections(struct call *c, struct resp_reply *text)
 {
 	static const struct {
@@ -98,6 +136,7 @@ static void node_sections(struct call *c, struct resp_reply *text)
 		{ "Persistence", info_persistence },
 		{ "Stats", info_stats },
 		{ "Replication", info_replication },
+		{ "CPU", info_cpu },
 		{ "Commandstats", info_commandstats },
 		{ "Errorstats", info_errorstats },
 		{ "Cluster", info_cluster },
@@ -179,7 +218,7 @@ static enum call_result cmd_time(struct call *c)
 }
 
 static const struct command commands[] = {
-	COMMAND(info, -1, CMD_LOCAL | CMD_BEHIND, 0, 0, 0),
+	COMMAND(info, -1, CMD_LOCAL | CMD_BEHIND | CMD_USAGE, 0, 0, 0),
 	COMMAND(time, 1, CMD_LOCAL, 0, 0, 0),
 };
 COMMAND_GROUP(info, commands);

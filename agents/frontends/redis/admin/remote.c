@@ -150,7 +150,7 @@ bool redis_recv(struct redis *r, struct ring_link *link, const struct env_peer *
 	else if (r && h->type == WIRE_REDIS_LOAD && !wire_redis_load_body_decode(h, &load))
 		throttle_recv(r, from, &load);
 	else
-		return false;
+		return r && cache_recv(r, from, h);
 	return true;
 }
 

@@ -32,12 +32,49 @@ static struct command_stat *stat_of(const struct cmd *cmd)
 	return &cmd->r->stats.command[cmd->number];
 }
 
+/* As in Redis, the keys that a command writes are neither hits nor misses. */
+static bool is_read(const struct call *c, struct bytes key)
+{
+	uint32_t flags = c->cmd->def->flags, i = 0;
+	struct bytes target = { 0 };
+
+	if (!(flags & (CMD_TO_FIRST | CMD_TO_LAST)))
+		return !(flags & CMD_WRITE) || flags & CMD_GETS;
+	while (cmd_key(c->cmd, i++, &target) && flags & CMD_TO_LAST)
+		;
+	/* SORT without STORE has only one key. */
+	return key.data != target.data || i == 2;
+}
+
+void stats_lookup(struct call *c, struct bytes key, struct item *item)
+{
+	struct work_effects *e = &c->work->effects;
+	uint32_t flags = c->cmd->def->flags;
+
+	/* WATCH, scans, flushes and the commands of the node do not count. */
+	if (flags & CMD_NOQUEUE || (!c->cmd->def->first && !c->cmd->def->more_keys))
+		return;
+	item->touched |= item->exists && !(flags & CMD_PEEKS);
+	e->lookups[item->exists] += key.data != e->looked_up && is_read(c, key);
+	e->looked_up = key.data;
+}
+
+/* The clock stands still during an event, so the CPU time of scripts is a lower bound. */
+void stats_stop_clock(struct cmd *cmd)
+{
+	uint64_t ns = env_now(cmd->r->config.env) - cmd->started_ns;
+
+	if (!cmd->block && ns > cmd->took_ns)
+		cmd->took_ns = ns;
+}
+
 void stats_count(const struct cmd *cmd)
 {
 	bool failed = cmd->reply.len && cmd->reply.data[0] == '-';
 	struct command_stat *stat;
 	const struct cmd *sub;
 
+	cmd->r->stats.output_bytes += cmd->sent;
 	if (failed)
 		error_count(cmd->r, bytes_of(cmd->reply.data, cmd->reply.len));
 	if (!cmd->def || (!cmd->ran && !failed))
@@ -46,8 +83,9 @@ void stats_count(const struct cmd *cmd)
 	stat->rejected += !cmd->ran;
 	stat->calls += cmd->ran;
 	stat->failed += cmd->ran && failed;
-	if (cmd->ran)
-		stat->ns += env_now(cmd->r->config.env) - cmd->started_ns;
+	stat->ns += cmd->ran ? cmd->took_ns : 0;
+	if (cmd->ran && cmd->took_ns / 1000 >= (uint64_t)cmd->r->slowlog.slower_than_us)
+		slowlog_add(cmd);
 	/* An EXEC that replies with an error or with null has not run its commands. */
 	if (cmd->reply.len < 2 || cmd->reply.data[0] != '*' || cmd->reply.data[1] == '-')
 		return;

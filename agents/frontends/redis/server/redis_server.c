@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <uv.h>
 
 #include <common/secure/file.h>
 
@@ -89,6 +90,19 @@ static void state_get(void *ctx, struct redis_node_state *state)
 	state->replicas = ring_replicas(node_ring(node));
 }
 
+static void process_get(struct redis_process *out)
+{
+	uv_rusage_t used = { 0 };
+	size_t rss = 0;
+
+	uv_resident_set_memory(&rss);
+	uv_getrusage(&used);
+	out->pid = (uint64_t)uv_os_getpid();
+	out->rss_bytes = rss;
+	out->user_s = (double)used.ru_utime.tv_sec + (double)used.ru_utime.tv_usec / 1e6;
+	out->system_s = (double)used.ru_stime.tv_sec + (double)used.ru_stime.tv_usec / 1e6;
+}
+
 static bool login(void *users, const struct bytes *user, struct bytes password,
 		  struct redis_login *out)
 {
@@ -153,6 +167,8 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		.link = node_link(config->node),
 		.peers = config->peers,
 		.peers_ctx = config->peers_ctx,
+		.cache_store = config->cache_store,
+		.process = process_get,
 		.watchdog = watchdog_start,
 		.fibers = &ucontext_fibers,
 	};

@@ -44,7 +44,8 @@ struct redis_server;
  * @operations: reads that the node can have in flight; commands use three quarters
  * @sentinel_name: see struct redis_config
  * @peers: see struct redis_config
- * @peers_ctx: its argument
+ * @cache_store: see struct redis_config
+ * @peers_ctx: the argument of both
  * @users: whose passwords are accepted; must outlive the server
  * @quota: what each user may take
  * @password_file: file of the password, mode 0600; empty: nobody needs one,
@@ -58,6 +59,7 @@ struct redis_server_config {
 	uint32_t operations;
 	const char *sentinel_name;
 	uint32_t (*peers)(void *ctx, struct env_peer *out);
+	void (*cache_store)(void *ctx, const uint64_t *maxmemory, const char *policy);
 	void *peers_ctx;
 	struct users *users;
 	struct quota quota;

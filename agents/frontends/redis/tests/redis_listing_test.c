@@ -165,7 +165,8 @@ static void test_long_values_are_evicted_in_steps(void **state)
 	struct conn *c = filled("'set', 'k' .. i, v", 50, 200000);
 	uint64_t before = commits();
 
-	check(c, "CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru", "OK");
+	/* Only this node has the policy, so it is the evictor. */
+	redis_cache_set(net.redis[c->node], 1, "allkeys-lru");
 	net_run(3 * ENV_SEC);
 	assert_int_equal(net.redis[0]->counters.evicted, 50);
 	assert_in_range(commits() - before, 5, 12);

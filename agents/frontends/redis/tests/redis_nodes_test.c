@@ -495,7 +495,7 @@ static void test_clients(void **state)
 	check(a, "CLIENT KILL TYPE normal", "1");
 	assert_true(redis_client_killed(b->client));
 	assert_false(redis_client_killed(a->client));
-	check(a, "CONFIG SET maxmemory 1kb", "OK");
+	check(a, "CONFIG SET maxmemory 1", "OK");
 	check(a, "SET k v", "OOM command not allowed when used memory > 'maxmemory'.");
 	check(a, "DEL k", "0");
 	check(a, "COMMAND GETKEYS MSET a 1 b 2", "[a b]");

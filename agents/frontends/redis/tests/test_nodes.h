@@ -185,6 +185,27 @@ static inline bool frontend_recv(void *ctx, const struct env_peer *from,
 	return redis_recv(r, r->config.link, from, h);
 }
 
+/* In place of the grid's settings. */
+static inline void cache_store(void *self, const uint64_t *maxmemory, const char *policy)
+{
+	struct redis *origin = NULL;
+
+	for (uint32_t i = 0; i < NODES; i++) {
+		struct redis *r = net.redis[i];
+
+		if (r)
+			redis_cache_set(r, maxmemory ? *maxmemory : r->maxmemory,
+					policy ?: r->policy->name);
+		origin = self == &net.g.peer[i] ? r : origin;
+	}
+	redis_cache_stored(origin, 1, NULL);
+}
+
+static inline void state_get(void *ctx, struct redis_node_state *state)
+{
+	state->replicas = ring_replicas(node_ring(ctx));
+}
+
 static inline void redis_up(uint32_t i)
 {
 	struct node *node = net.g.peer[i].node;
@@ -203,6 +224,9 @@ static inline void redis_up(uint32_t i)
 						   .ranges_max = 2 },
 				       .link = node_link(node),
 				       .peers = other_nodes,
+				       .cache_store = cache_store,
+				       .node_state = state_get,
+				       .node_ctx = node,
 				       .peers_ctx = &net.g.peer[i],
 				       .version = "test" };
 	struct acl_config acl = { config.env, config.dht, rights_ready, &net.redis[i] };

@@ -108,6 +108,11 @@ struct gc_load gc_load(struct gc *gc)
 	return (struct gc_load){ 0 };
 }
 
+bool gc_data_bytes(struct gc *gc, uint64_t *bytes)
+{
+	return false;
+}
+
 void gc_count_start(struct gc *gc, struct gc_count *count)
 {
 	fail();

@@ -57,8 +57,12 @@ enum call_result keys_fetch(struct call *c, uint32_t first, uint32_t n, uint32_t
 	enum call_result res = CALL_DONE;
 	struct redis_value v;
 
-	for (uint32_t i = 0; i < n; i += step)
+	for (uint32_t i = 0; i < n; i += step) {
+		/* The hit or miss counts when the command loads the key again. */
+		c->work->effects.looked_up = c->argv[first + i].data;
 		res = both(res, key_load(c, c->argv[first + i], &v));
+	}
+	c->work->effects.looked_up = NULL;
 	return res;
 }
 

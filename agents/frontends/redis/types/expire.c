@@ -123,14 +123,10 @@ static enum call_result cmd_persist(struct call *c)
 }
 
 static const struct command commands[] = {
-	COMMAND(expire, -3, CMD_WRITE, 1, 1, 1),
-	COMMAND(pexpire, -3, CMD_WRITE, 1, 1, 1),
-	COMMAND(expireat, -3, CMD_WRITE, 1, 1, 1),
-	COMMAND(pexpireat, -3, CMD_WRITE, 1, 1, 1),
-	COMMAND(ttl, 2, 0, 1, 1, 1),
-	COMMAND(pttl, 2, 0, 1, 1, 1),
-	COMMAND(expiretime, 2, 0, 1, 1, 1),
-	COMMAND(pexpiretime, 2, 0, 1, 1, 1),
+	COMMAND(expire, -3, CMD_WRITE, 1, 1, 1),    COMMAND(pexpire, -3, CMD_WRITE, 1, 1, 1),
+	COMMAND(expireat, -3, CMD_WRITE, 1, 1, 1),  COMMAND(pexpireat, -3, CMD_WRITE, 1, 1, 1),
+	COMMAND(ttl, 2, CMD_PEEKS, 1, 1, 1),	    COMMAND(pttl, 2, CMD_PEEKS, 1, 1, 1),
+	COMMAND(expiretime, 2, CMD_PEEKS, 1, 1, 1), COMMAND(pexpiretime, 2, CMD_PEEKS, 1, 1, 1),
 	COMMAND(persist, 2, CMD_WRITE, 1, 1, 1),
 };
 COMMAND_GROUP(expire, commands);

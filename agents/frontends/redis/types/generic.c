@@ -230,20 +230,20 @@ static enum call_result cmd_object(struct call *c)
 	if (which == FREQ)
 		return call_error(c,
 				  "ERR An LFU maxmemory policy is not selected, access frequency "
-				  "not tracked. XOS never evicts keys.");
+				  "not tracked. XOS does not report it under any policy.");
 	return which == ENCODING ? reply_encoding(&k) : reply_int(c, which == REFCOUNT);
 }
 
 static const struct command commands[] = {
 	COMMAND(del, -2, CMD_WRITE, 1, -1, 1),
 	COMMAND(unlink, -2, CMD_WRITE, 1, -1, 1),
-	COMMAND(exists, -2, 0, 1, -1, 1),
+	COMMAND(exists, -2, CMD_PEEKS, 1, -1, 1),
 	COMMAND(touch, -2, 0, 1, -1, 1),
-	COMMAND(type, 2, 0, 1, 1, 1),
+	COMMAND(type, 2, CMD_PEEKS, 1, 1, 1),
 	COMMAND(rename, 3, CMD_GROWS, 1, 2, 1),
 	COMMAND(renamenx, 3, CMD_GROWS, 1, 2, 1),
 	COMMAND(move, 3, CMD_WRITE, 1, 1, 1),
 	COMMAND(copy, -3, CMD_GROWS | CMD_TO_LAST, 1, 2, 1),
-	COMMAND(object, -2, 0, 2, 2, 1),
+	COMMAND(object, -2, CMD_PEEKS, 2, 2, 1),
 };
 COMMAND_GROUP(generic, commands);

@@ -107,6 +107,8 @@ static enum call_result set_value(struct call *c, struct bytes key, struct bytes
 		res = res ?: key_stat(c, key, old);
 	else
 		res = res ?: key_load_to_replace(c, key, old);
+	if (!res && o->get && !(c->cmd->def->flags & CMD_GETS))
+		c->work->effects.lookups[old->type != REDIS_NONE]++;
 	*set = !res && !(old->type ? o->nx : o->xx);
 	if (!*set)
 		return res;
@@ -372,9 +374,9 @@ static const struct command commands[] = {
 	COMMAND(setnx, 3, CMD_GROWS, 1, 1, 1),
 	COMMAND(setex, 4, CMD_GROWS | CMD_REPLACES, 1, 1, 1),
 	COMMAND(psetex, 4, CMD_GROWS | CMD_REPLACES, 1, 1, 1),
-	COMMAND(getset, 3, CMD_GROWS, 1, 1, 1),
-	COMMAND(getdel, 2, CMD_WRITE, 1, 1, 1),
-	COMMAND(getex, -2, CMD_WRITE, 1, 1, 1),
+	COMMAND(getset, 3, CMD_GROWS | CMD_GETS, 1, 1, 1),
+	COMMAND(getdel, 2, CMD_WRITE | CMD_GETS, 1, 1, 1),
+	COMMAND(getex, -2, CMD_WRITE | CMD_GETS, 1, 1, 1),
 	COMMAND(mget, -2, 0, 1, -1, 1),
 	COMMAND(mset, -3, CMD_GROWS | CMD_REPLACES, 1, -1, 2),
 	COMMAND(msetnx, -3, CMD_GROWS, 1, -1, 2),

@@ -4,11 +4,12 @@
 
 #include <common/base/crc32c.h>
 
-#define SLOTS_MAX  (2 * STORE_BATCH_MAX)
-/* The memo of a record (struct store_read) is its size times this, plus its kinds. */
-#define MEMO_KINDS (1U << ZONE_KINDS)
+#define SLOTS_MAX (2 * STORE_BATCH_MAX)
+/* The memo of a record (struct store_read) has its kinds, a bit if it is data, and then its size. */
+#define MEMO_DATA (1U << ZONE_KINDS)
+#define MEMO_SIZE (2 * MEMO_DATA)
 
-_Static_assert(STORE_VALUE_MAX < UINT32_MAX / MEMO_KINDS, "a memo holds any size");
+_Static_assert(STORE_VALUE_MAX < UINT32_MAX / MEMO_SIZE, "a memo holds any size");
 
 static const struct store_ops zones_ops;
 
@@ -92,15 +93,29 @@ static const struct zone_recent *recent_get(struct zones *z, struct bytes key)
 	return found ? r : NULL;
 }
 
+static struct zone_state state_after(const struct zone_facts *f)
+{
+	return (struct zone_state){ f->kinds, f->size, f->data };
+}
+
+/* Return: 0 for a record that a memo cannot describe. */
+static uint32_t memo_of(const struct zone_facts *f)
+{
+	if (f->data && f->data != f->size)
+		return 0;
+	return MEMO_SIZE * f->size + (f->data ? MEMO_DATA : 0) + f->kinds;
+}
+
 static struct zone_state state_of(const struct zones *z, const struct store_read *r)
 {
 	struct zone_facts f = { 0 };
 
 	if (r->memo)
-		return (struct zone_state){ r->memo % MEMO_KINDS, r->memo / MEMO_KINDS };
+		return (struct zone_state){ r->memo % MEMO_DATA, r->memo / MEMO_SIZE,
+					    r->memo & MEMO_DATA ? r->memo / MEMO_SIZE : 0 };
 	if (!r->err)
 		zone_classify(z, r->key, r->value, &f);
-	return (struct zone_state){ f.kinds, f.size };
+	return state_after(&f);
 }
 
 static int state_read(struct zones *z, struct bytes key, struct buf *value, struct zone_state *out)
@@ -191,7 +206,7 @@ static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t 
 			continue;
 		before = repeats ? change_before(z, ops, n, i) : NULL;
 		if (before)
-			c->old = (struct zone_state){ before->new.kinds, before->new.size };
+			c->old = state_after(&before->new);
 		else if (ops[i].read)
 			c->old = state_of(z, ops[i].read);
 		else
@@ -201,7 +216,7 @@ static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t 
 		else
 			zone_classify(z, ops[i].key, ops[i].value, &c->new);
 		if (ops[i].read)
-			ops[i].read->next_memo = MEMO_KINDS * c->new.size + c->new.kinds;
+			ops[i].read->next_memo = memo_of(&c->new);
 		grows |= c->new.size > c->old.size;
 	}
 	return grows;
@@ -212,10 +227,13 @@ static bool zone_oversized(const struct zones *z, const struct zone *zone)
 	return zone->sum.weight > 2 * zone_target(z) && zone->sum.weight > 2 * zone->unsplit;
 }
 
-static void surplus_update(struct zone_tracked *t, struct bytes key, const struct zone_change *c)
+static void tracked_update(struct zone_tracked *t, struct bytes key, const struct zone_change *c,
+			   uint64_t growth)
 {
-	if (bytes_cmp(key, t->from) >= 0 && bytes_cmp(key, t->to) < 0)
-		t->surplus = t->surplus + store_weight(c->new.size) - store_weight(c->old.size);
+	if (bytes_cmp(key, t->from) < 0 || bytes_cmp(key, t->to) >= 0)
+		return;
+	t->surplus = t->surplus + store_weight(c->new.size) - store_weight(c->old.size);
+	t->bytes += growth;
 }
 
 /* Return: true if the zone has become too large. */
@@ -224,15 +242,16 @@ static bool change_apply(struct zones *z, const struct store_op *op, const struc
 	struct zone *zone = z->loaded ? &z->zone[zone_find(z, op->key)] : NULL;
 	uint64_t before = zone_weight(c->old.kinds, c->old.size);
 	uint64_t after = zone_weight(c->new.kinds, c->new.size);
+	uint64_t growth = zone_bytes(op->key, c->new.data) - zone_bytes(op->key, c->old.data);
 
 	if (op->read)
 		z->era++;
 	else
-		recent_set(z, op->key, (struct zone_state){ c->new.kinds, c->new.size });
+		recent_set(z, op->key, state_after(&c->new));
 	if (z->written)
 		z->written(z->written_ctx, op->key, store_weight(c->new.size));
-	if (store_weight(c->old.size) != store_weight(c->new.size))
-		surplus_update(&z->tracked, op->key, c);
+	if (growth || store_weight(c->old.size) != store_weight(c->new.size))
+		tracked_update(&z->tracked, op->key, c, growth);
 	if (!zone)
 		return false;
 	if (c->new.kinds)
@@ -243,6 +262,7 @@ static bool change_apply(struct zones *z, const struct store_op *op, const struc
 		zone->sum.n[kind] += c->new.kinds >> kind & 1 ? 1 : -1;
 	}
 	zone->sum.weight += after - before;
+	zone->sum.bytes += growth;
 	z->weight += after - before;
 	return after > before && zone_oversized(z, zone);
 }

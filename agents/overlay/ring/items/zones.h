@@ -48,15 +48,17 @@ enum zone_job { ZONE_COLLECT, ZONE_FORGET, ZONE_EXPIRE, ZONE_JOBS };
  * struct zone_facts - summary of a record
  * @kinds: a bit for each enum zone_kind
  * @size: a write that increases this needs more disk space; see struct store_ticket
+ * @data: 1 + the length of its value if that is a client's data, else 0; usually @size
  * @due_us: when each job is due, or ZONE_NEVER
  */
 struct zone_facts {
 	uint32_t kinds;
 	uint32_t size;
+	uint32_t data;
 	uint64_t due_us[ZONE_JOBS];
 };
 
-/* @out is preset for a record of ZONE_ANY only. @kinds and @size depend only on @key and @record. */
+/* @out is preset for a record of ZONE_ANY only. All but @due_us depends only on @key and @record. */
 typedef void (*zone_classify_fn)(void *ctx, struct bytes key, struct bytes record,
 				 struct zone_facts *out);
 
@@ -113,6 +115,9 @@ int zones_track(struct store *store, struct bytes from, struct bytes to, uint64_
 
 /* Return: the current weight of the tracked range minus the number of its records. It reads nothing. */
 uint64_t zones_surplus(struct store *store);
+
+/* Return: the bytes of the clients' keys and values in the tracked range. It reads nothing. */
+uint64_t zones_data_bytes(struct store *store);
 
 /*
  * Advance @from past records that weigh at most @most, without reading more than one zone. The new

@@ -23,10 +23,11 @@ struct zone_key {
 	uint8_t b[PAGE_KEY_MAX];
 };
 
-/* @due_us are lower bounds; the counts, and the sum of zone_weight(), are exact. */
+/* @due_us are lower bounds; the counts, and the sums of zone_weight() and zone_bytes(), are exact. */
 struct zone_sum {
 	uint64_t n[ZONE_KINDS];
 	uint64_t weight;
+	uint64_t bytes;
 	uint64_t due_us[ZONE_JOBS];
 };
 
@@ -47,6 +48,7 @@ struct zone_head {
 struct zone_state {
 	uint32_t kinds;
 	uint32_t size;
+	uint32_t data;
 };
 
 /* Valid while @era is that of the map. */
@@ -72,6 +74,7 @@ struct zone_view {
 /* See zones_track(). */
 struct zone_tracked {
 	uint64_t surplus;
+	uint64_t bytes;
 	struct bytes from;
 	struct bytes to;
 	uint8_t mem[2][PAGE_KEY_MAX];
@@ -147,6 +150,12 @@ static inline uint64_t zone_weight(uint32_t kinds, uint32_t size)
 	return kinds ? store_weight(size) : 0;
 }
 
+/* @key has two bytes before that of the item. */
+static inline uint64_t zone_bytes(struct bytes key, uint32_t data)
+{
+	return data ? key.len - 2 + data - 1 : 0;
+}
+
 static inline void zone_due_add(struct zone_sum *sum, const struct zone_facts *f)
 {
 #pragma GCC unroll 8
@@ -156,12 +165,13 @@ static inline void zone_due_add(struct zone_sum *sum, const struct zone_facts *f
 	}
 }
 
-static inline void zone_sum_add(struct zone_sum *sum, const struct zone_facts *f)
+static inline void zone_sum_add(struct zone_sum *sum, struct bytes key, const struct zone_facts *f)
 {
 #pragma GCC unroll 8
 	for (uint32_t k = 0; k < ZONE_KINDS; k++)
 		sum->n[k] += f->kinds >> k & 1;
 	sum->weight += zone_weight(f->kinds, f->size);
+	sum->bytes += zone_bytes(key, f->data);
 	zone_due_add(sum, f);
 }
 

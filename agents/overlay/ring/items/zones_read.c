@@ -126,7 +126,7 @@ static bool tally_visit(void *ctx, struct bytes key, struct bytes record)
 	struct tally *t = ctx;
 	struct zone_facts f = facts_of(t->z, key, record);
 
-	zone_sum_add(t->sum, &f);
+	zone_sum_add(t->sum, key, &f);
 	return true;
 }
 
@@ -155,6 +155,7 @@ static int range_sum(struct store *store, struct bytes from, struct bytes to, st
 		for (uint32_t k = 0; k < ZONE_KINDS; k++)
 			sum->n[k] += z->zone[i].sum.n[k];
 		sum->weight += z->zone[i].sum.weight;
+		sum->bytes += z->zone[i].sum.bytes;
 	}
 	return err;
 }
@@ -202,6 +203,7 @@ int zones_track(struct store *store, struct bytes from, struct bytes to, uint64_
 	if (!z)
 		return err;
 	z->tracked.surplus = sum.weight - sum.n[ZONE_ANY];
+	z->tracked.bytes = sum.bytes;
 	z->tracked.from = bytes_of(memcpy(z->tracked.mem[0], from.data, from.len), from.len);
 	z->tracked.to = bytes_of(memcpy(z->tracked.mem[1], to.data, to.len), to.len);
 	return err;
@@ -212,6 +214,13 @@ uint64_t zones_surplus(struct store *store)
 	const struct zones *z = zones_of(store);
 
 	return z ? z->tracked.surplus : 0;
+}
+
+uint64_t zones_data_bytes(struct store *store)
+{
+	const struct zones *z = zones_of(store);
+
+	return z ? z->tracked.bytes : 0;
 }
 
 uint64_t zones_skip(struct store *store, struct bytes *from, uint64_t most)

@@ -66,6 +66,7 @@ static void sum_fold(struct zone_sum *into, struct zone_sum *from)
 	for (uint32_t k = 0; k < ZONE_KINDS; k++)
 		into->n[k] += from->n[k];
 	into->weight += from->weight;
+	into->bytes += from->bytes;
 	for (uint32_t j = 0; j < ZONE_JOBS; j++) {
 		if (from->due_us[j] < into->due_us[j])
 			into->due_us[j] = from->due_us[j];
@@ -123,6 +124,7 @@ static void piece_cut(struct splitter *s, struct bytes end)
 	for (uint32_t k = 0; k < ZONE_KINDS && !s->loading; k++)
 		rest->sum.n[k] -= s->piece.n[k];
 	rest->sum.weight -= s->loading ? 0 : s->piece.weight;
+	rest->sum.bytes -= s->loading ? 0 : s->piece.bytes;
 	zone->sum = s->piece;
 	s->piece = empty;
 	if (s->loading && z->n + ZONE_SPARE > z->max) {
@@ -160,7 +162,7 @@ static bool split_visit(void *ctx, struct bytes key, struct bytes record)
 	s->left -= store_weight(f.size);
 	if (!visible && !s->run.n[ZONE_ANY])
 		zone_key_set(&s->run_start, boundary(&s->prev, key));
-	zone_sum_add(visible ? &s->piece : &s->run, &f);
+	zone_sum_add(visible ? &s->piece : &s->run, key, &f);
 	s->z->weight += s->loading ? store_weight(f.size) : 0;
 	zone_key_set(&s->prev, bytes_of(key.data, key.len < PAGE_KEY_MAX ? key.len : PAGE_KEY_MAX));
 	return true;

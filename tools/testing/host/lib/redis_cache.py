@@ -1,0 +1,66 @@
+"""redis_cache.py HOST REDIS-PORT NODES STEP [ARGUMENT...]: a grid as a cache, compared with a Redis server."""
+import itertools
+import random
+import sys
+
+import redis
+
+host, nodes = sys.argv[1], int(sys.argv[3])
+real = redis.Redis(host, int(sys.argv[2]), socket_timeout=120)
+grid = [redis.Redis(host, 8400 + i, socket_timeout=120) for i in range(nodes)]
+
+LOOKUPS = """set a 1; set a 2; get a; get no; mget a no a; exists a no; incr a; getset a 3; getex a; getdel no
+    set a 4 get; ttl a; type no; strlen a; getrange a 0 1; getbit a 1; touch a no; del no; expire a 1000
+    hset h f v; hget h no; hmget h f g; hgetall no; hscan h 0; rpush l 1 2; lrange l 0 -1; lpop l; sort l
+    sadd s m; sunion s no; sunionstore t s no; zadd z 1 m; zscore z m; zrange z 0 -1; zunion 2 z no
+    xadd x * f v; xrange x - +; dump x; copy a b; rename b c; keys *; watch a; unwatch
+    eval return(redis.call('mget','a','no')) 0"""
+
+
+def lookups():
+    def counts(server, words):
+        server.config_resetstat()
+        server.execute_command(*words)
+        stats = server.info("stats")
+        return stats["keyspace_hits"], stats["keyspace_misses"]
+
+    grid[-1].response_callbacks = real.response_callbacks = {"INFO": real.response_callbacks["INFO"]}
+    results = [(line, counts(grid[-1], line.split()), counts(real, line.split()))
+               for line in LOOKUPS.replace("\n", ";").split(";")]
+    wrong = [result for result in results if result[1] != result[2]]
+    assert not wrong, wrong
+
+
+def play(servers, trace):
+    """Read, and set after a miss. Return the hit rate and the mean number of keys in the second half."""
+    hits, sizes = [], []
+    for at, server in zip(range(0, len(trace), 100), itertools.cycle(servers)):
+        keys = trace[at:at + 100]
+        missing = [key for key, value in zip(keys, server.mget(keys)) if value is None]
+        if missing:
+            server.mset({key: "v" * 1000 for key in missing})
+        if at >= len(trace) / 2:
+            hits.append(100 - len(missing))
+            sizes += [server.dbsize()] if at % 1000 == 0 else []
+    return sum(hits) / len(hits), sum(sizes) // len(sizes)
+
+
+def zipf(policy, requests):
+    """Each server gets the memory in which it holds a tenth of the keys."""
+    keys = int(requests) // 5
+    trace = random.Random(1).choices([f"page:{i}" for i in range(keys)],
+                                     [(i + 1) ** -0.99 for i in range(keys)], k=int(requests))
+    results = []
+    for servers in grid, [real]:
+        servers[0].config_set("maxmemory", 0)
+        servers[0].flushall()
+        servers[0].mset({f"page:-{i}": "v" * 1000 for i in range(keys // 10)})
+        limit = servers[0].info("memory")["used_memory"]
+        servers[0].flushall()
+        servers[0].config_set("maxmemory", limit, "maxmemory-policy", policy)
+        results.append(play(servers, trace))
+    print("%s: XOS %.1f %% hits with %d keys, Redis %.1f %% with %d" % (policy, *results[0], *results[1]))
+    assert results[0][0] > results[1][0] - 5
+
+
+{"lookups": lookups, "zipf": zipf}[sys.argv[4]](*sys.argv[5:])
