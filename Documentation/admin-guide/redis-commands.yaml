@@ -3,7 +3,7 @@
 
 # A command belongs to the first group whose pattern is found in "FILE:COMMAND".
 groups:
-  Keys: generic|expire|sort|rdb/|:(scan|keys|randomkey|range|dbsize|memory)$
+  Keys: generic|expire|sort|rdb/(dump|restore)|:(scan|keys|randomkey|range|dbsize|memory)$
   Strings: string|lcs
   Bitmaps: bitmap
   HyperLogLog: hyperloglog
@@ -62,6 +62,7 @@ differences:
   save bgsave bgrewriteaof lastsave: >-
     Every acknowledged write is on disk, so these do nothing, and ``LASTSAVE`` is the present time.
     Use ``xosctl backup`` for a snapshot.
+  sync replconf: Only for ``redis-cli --rdb``. A Redis server cannot be a replica of the grid.
   slowlog: >-
     Covers one node. The time includes the wait for replicas and disks, and the commands of a pipeline
     share it. ``EXEC`` and scripts are logged as one command.

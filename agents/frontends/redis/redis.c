@@ -84,6 +84,7 @@ void redis_destroy(struct redis *r)
 	remotes_free(r);
 	census_exit(r);
 	cache_exit(r);
+	export_exit(r);
 	slowlog_trim(r, 0);
 	bucket_maps_free(r);
 	sweeper_exit(r);

@@ -349,6 +349,7 @@ struct redis_census {
  * @stream_block: CONFIG SET stream-node-max-entries; 0: the default
  * @stats: since CONFIG RESETSTAT
  * @slowlog: slow commands
+ * @export: see rdb/export.c; NULL if there is none
  * @census: for INFO
  * @remotes: CLIENT commands that wait for other nodes
  * @tracking: NULL until the first CLIENT TRACKING
@@ -421,6 +422,7 @@ struct redis {
 	uint64_t stream_block;
 	struct redis_stats stats;
 	struct slowlog slowlog;
+	struct rdb_export *export;
 	struct redis_census census;
 	struct cds_list_head remotes;
 	struct tracking *tracking;
@@ -453,6 +455,7 @@ enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
  * @active_ns: env_now() when it last sent something
  * @killed: CLIENT KILL
  * @replies_off: CLIENT REPLY OFF
+ * @rdb_only: REPLCONF rdb-only
  * @reply_skip: CLIENT REPLY SKIP
  * @since_ns: env_now() when it connected
  * @proto: version of the protocol
@@ -520,6 +523,7 @@ struct redis_client {
 	uint64_t active_ns;
 	bool killed;
 	bool replies_off;
+	bool rdb_only;
 	bool reply_skip;
 	uint64_t since_ns;
 	uint8_t proto;
@@ -733,6 +737,10 @@ bool census_wait(struct cmd *info);
 void census_done(struct cmd *cmd);
 /* A census by the command itself, without a time limit. Inside a transaction it reads all keys. */
 enum call_result census_now(struct call *c, const struct db_count **count);
+
+/* rdb/export.c; export_done() sees every command of the node that ends */
+void export_done(const struct cmd *cmd);
+void export_exit(struct redis *r);
 
 /* types/buckets.c */
 void bucket_maps_free(struct redis *r);

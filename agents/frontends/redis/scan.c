@@ -521,6 +521,7 @@ void garbage_done(struct cmd *cmd)
 	flush_done(cmd);
 	census_done(cmd);
 	evict_done(cmd);
+	export_done(cmd);
 	if (cmd->def == &command_reap)
 		reap_done(cmd);
 	if (cmd->def != &command_collect)

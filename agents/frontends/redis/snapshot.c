@@ -139,7 +139,7 @@ uint64_t snapshot_time(const struct work *w, struct bytes key)
 {
 	if (w->snapshot.state != SNAPSHOT_TAKEN || work_validates(w) ||
 	    MUTANT(redis_snapshot_reads_now))
-		return 0;
+		return w->snapshot.fixed_at;
 	return pinned_at(&w->snapshot, key);
 }
 

@@ -33,6 +33,7 @@ struct snapshot_pin {
  * @state: of the current attempt
  * @taken: snapshots of all attempts
  * @examined: items that snapshot_due() has found to be read
+ * @fixed_at: set by a loose command that writes nothing: all its reads are as of this pinned time
  * @number: names the pins at their owners
  * @pins_n: entries of @pins
  * @pins: in the memory of the attempt
@@ -41,6 +42,7 @@ struct work_snapshot {
 	enum snapshot_state state;
 	uint32_t taken;
 	uint32_t examined;
+	uint64_t fixed_at;
 	uint64_t number;
 	uint32_t pins_n;
 	struct snapshot_pin *pins;

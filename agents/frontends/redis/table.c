@@ -49,6 +49,7 @@ COMMAND_GROUP(server, commands);
 	X(command) \
 	X(config) \
 	X(db) \
+	X(export) \
 	X(function) \
 	X(info) \
 	X(persist) \

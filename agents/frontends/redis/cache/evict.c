@@ -210,19 +210,22 @@ static void phase_enter(struct redis *r, enum evict_phase phase)
 	r->cache->evict.stale = r->cache->usage.started;
 }
 
-/* The elements of deleted collections are about to go, and must not count against other keys. */
+/* Flushed keys and the elements of deleted collections are about to go, and must not count against other keys. */
 static enum call_result garbage_check(struct call *c)
 {
 	static const uint8_t marks[][2] = { { REDIS_HIDDEN, REDIS_GARBAGE },
 					    { REDIS_HIDDEN, REDIS_GARBAGE + 1 } };
 	struct span *s;
 
-	if (work_list(c->work, bytes_of(marks[0], 2), bytes_of(marks[1], 2), STEP_KEYS_MIN, &s))
+	if (flush_refresh(c) ||
+	    work_list(c->work, bytes_of(marks[0], 2), bytes_of(marks[1], 2), STEP_KEYS_MIN, &s))
 		return CALL_WAIT;
 	for (uint32_t i = 0; i < s->n; i++) {
 		if (s->items[i].version.counter <= c->r->cache->evict.began_us)
 			return reply_ok(c);
 	}
+	if (c->r->flush.pending)
+		return reply_ok(c);
 	phase_enter(c->r, EVICT_MEASURING);
 	usage_measure(c->r);
 	return reply_ok(c);

@@ -93,6 +93,16 @@ bool flush_hides(const struct redis *r, uint8_t db, const struct dht_version *ve
 	return version->counter && version->counter <= r->flush.cutoff_us[db];
 }
 
+enum call_result flush_cutoff(struct work *w, uint8_t db, uint64_t *us)
+{
+	struct item *record;
+
+	if (work_get_advisory(w, bytes_str(REDIS_FLUSH_KEY), &record))
+		return CALL_WAIT;
+	*us = record_cutoff(record, db);
+	return CALL_DONE;
+}
+
 enum call_result flush_begin(struct call *c, uint8_t first, uint8_t last)
 {
 	uint64_t until_ms = txn_now(c->r->config.txns) / US_IN_MS + MARGIN_MS / 2;

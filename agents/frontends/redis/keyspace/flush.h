@@ -37,6 +37,8 @@ void flush_exit(struct redis *r);
 enum call_result flush_refresh(struct call *c);
 /* Has this version of a key been flushed? The version of a transaction's own write is 0. */
 bool flush_hides(const struct redis *r, uint8_t db, const struct dht_version *version);
+/* The cutoff in the record as the transaction reads it, or 0; for a snapshot. */
+enum call_result flush_cutoff(struct work *w, uint8_t db, uint64_t *us);
 
 /* Set the cutoff of some databases. The loose command then continues at the key of the record. */
 enum call_result flush_begin(struct call *c, uint8_t first, uint8_t last);

@@ -2,17 +2,6 @@
 /* DUMP. It writes the simplest encoding of each type, without compression. */
 #include <frontends/redis/rdb/rdb.h>
 
-/* Output. After a failure @res is set, and the output is meaningless. */
-struct writer {
-	struct call *c;
-	uint8_t *data;
-	size_t len;
-	size_t cap;
-	enum call_result res;
-	/* In the listpack that is being written. */
-	uint64_t elements;
-};
-
 static void check(struct writer *w, enum call_result res)
 {
 	w->res = both(w->res, res);
@@ -36,7 +25,7 @@ static void put(struct writer *w, struct bytes b)
 	w->len += b.len;
 }
 
-static void put_le(struct writer *w, uint64_t n, size_t len)
+void rdb_put_le(struct writer *w, uint64_t n, size_t len)
 {
 	uint8_t raw[sizeof(n)];
 
@@ -47,17 +36,17 @@ static void put_le(struct writer *w, uint64_t n, size_t len)
 static void put_length(struct writer *w, uint64_t n)
 {
 	if (n < 0x40) {
-		put_le(w, n, 1);
+		rdb_put_le(w, n, 1);
 	} else if (n <= UINT32_MAX) {
-		put_le(w, RDB_LENGTH_32, 1);
-		put_le(w, __builtin_bswap32((uint32_t)n), 4);
+		rdb_put_le(w, RDB_LENGTH_32, 1);
+		rdb_put_le(w, __builtin_bswap32((uint32_t)n), 4);
 	} else {
-		put_le(w, RDB_LENGTH_64, 1);
-		put_le(w, __builtin_bswap64(n), 8);
+		rdb_put_le(w, RDB_LENGTH_64, 1);
+		rdb_put_le(w, __builtin_bswap64(n), 8);
 	}
 }
 
-static void put_string(struct writer *w, struct bytes s)
+void rdb_put_string(struct writer *w, struct bytes s)
 {
 	put_length(w, s.len);
 	put(w, s);
@@ -75,7 +64,7 @@ static void pack_end(struct writer *w, size_t start)
 	size_t len = w->len - start, n = listpack_trailer_len(len);
 
 	for (size_t i = n; i--;)
-		put_le(w, (len >> 7 * i & 0x7f) | (i + 1 < n ? 0x80 : 0), 1);
+		rdb_put_le(w, (len >> 7 * i & 0x7f) | (i + 1 < n ? 0x80 : 0), 1);
 	w->elements++;
 }
 
@@ -84,8 +73,8 @@ static void pack_number(struct writer *w, uint64_t n)
 	size_t start = w->len;
 
 	if (n >= 0x80)
-		put_le(w, LISTPACK_INT_64, 1);
-	put_le(w, n, n < 0x80 ? 1 : 8);
+		rdb_put_le(w, LISTPACK_INT_64, 1);
+	rdb_put_le(w, n, n < 0x80 ? 1 : 8);
 	pack_end(w, start);
 }
 
@@ -93,9 +82,9 @@ static void pack_string(struct writer *w, struct bytes s)
 {
 	size_t start = w->len;
 
-	put_le(w, s.len < 0x40 ? 0x80 | s.len : LISTPACK_STRING_32, 1);
+	rdb_put_le(w, s.len < 0x40 ? 0x80 | s.len : LISTPACK_STRING_32, 1);
 	if (s.len >= 0x40)
-		put_le(w, s.len, 4);
+		rdb_put_le(w, s.len, 4);
 	put(w, s);
 	pack_end(w, start);
 }
@@ -124,12 +113,12 @@ static void put_node(struct writer *out, const struct entry *entries, size_t n)
 			pack_string(&w, field);
 		pack_number(&w, fields + 4);
 	}
-	put_le(&w, LISTPACK_END, 1);
+	rdb_put_le(&w, LISTPACK_END, 1);
 	check(out, w.res);
-	put_string(out, entries->key);
+	rdb_put_string(out, entries->key);
 	put_length(out, LISTPACK_HEAD_LEN + w.len);
-	put_le(out, LISTPACK_HEAD_LEN + w.len, 4);
-	put_le(out, min_u64(w.elements, UINT16_MAX), 2);
+	rdb_put_le(out, LISTPACK_HEAD_LEN + w.len, 4);
+	rdb_put_le(out, min_u64(w.elements, UINT16_MAX), 2);
 	put(out, bytes_of(w.data, w.len));
 }
 
@@ -141,14 +130,14 @@ static void put_group(struct writer *w, const struct group *g)
 	struct consumer who;
 	size_t n;
 
-	put_string(w, g->name);
+	rdb_put_string(w, g->name);
 	put_id(w, g->last);
 	put_length(w, (uint64_t)g->read);
 	check(w, pending_range(g, NULL, 0, ID_MAX, 0, &p, &n));
 	put_length(w, n);
 	for (size_t i = 0; i < n; i++) {
 		put(w, id_key(key, p[i].id));
-		put_le(w, p[i].delivered_ms, 8);
+		rdb_put_le(w, p[i].delivered_ms, 8);
 		put_length(w, p[i].deliveries);
 	}
 	check(w, tree_all(group_consumers(g), &consumers));
@@ -158,31 +147,41 @@ static void put_group(struct writer *w, const struct group *g)
 
 		check(w, consumer_decode(g, consumers.at[i], &who));
 		check(w, tree_all(consumer_pending(g, &who), &ids));
-		put_string(w, who.name);
-		put_le(w, who.seen_ms, 8);
+		rdb_put_string(w, who.name);
+		rdb_put_le(w, who.seen_ms, 8);
 		put_length(w, ids.n);
 		for (size_t j = 0; j < ids.n; j++)
 			put(w, ids.at[j].key);
 	}
 }
 
-static void put_stream(struct writer *w)
+static void put_stream(struct writer *w, const struct coll *k, uint64_t limit,
+		       struct value_part *part)
 {
 	struct entries e = { 0 }, groups = { 0 };
-	struct stream s;
+	struct stream s = { .k = *k };
+	uint64_t length = stream_length(&s);
+	uint64_t n = min_u64(length - part->done, (limit / STREAM_BLOCK + 1) * STREAM_BLOCK);
+	stream_id first = 0;
 	struct group g;
 
-	check(w, stream_open(w->c, w->c->argv[1], &s));
-	check(w, ids_range(stream_entries(&s), 0, ID_MAX, 0, false, &e));
+	if (!part->more)
+		put_length(w, (length + STREAM_BLOCK - 1) / STREAM_BLOCK);
+	check(w, stream_state_read(&s));
+	check(w, n ? tree_read(stream_entries(&s), part->done, n, &e) : CALL_DONE);
+	for (size_t i = 0; i < e.n && !w->res; i += STREAM_BLOCK)
+		put_node(w, &e.at[i], min_u64(e.n - i, STREAM_BLOCK));
+	part->done += n;
+	part->more = part->done < length;
+	if (part->more)
+		return;
+	check(w, stream_first(&s, &first));
 	check(w, tree_all(stream_groups(&s), &groups));
 	if (w->res)
 		return;
-	put_length(w, (e.n + STREAM_BLOCK - 1) / STREAM_BLOCK);
-	for (size_t i = 0; i < e.n; i += STREAM_BLOCK)
-		put_node(w, &e.at[i], min_u64(e.n - i, STREAM_BLOCK));
-	put_length(w, e.n);
+	put_length(w, length);
 	put_id(w, s.last);
-	put_id(w, e.n ? id_load(e.at[0].key.data) : 0);
+	put_id(w, first);
 	put_id(w, s.deleted);
 	put_length(w, s.added);
 	put_length(w, groups.n);
@@ -192,49 +191,94 @@ static void put_stream(struct writer *w)
 	}
 }
 
-static void put_collection(struct writer *w, struct coll *k)
+/* The next fields of a hash or members of a set. */
+static enum call_result fields_read(struct coll *k, uint64_t limit, struct value_part *part,
+				    struct entries *e)
 {
+	struct bytes from = bytes_of(part->field, part->field_len);
+	enum call_result res;
+
+	if (!part->more && limit >= k->v.count)
+		return coll_all(k, e);
+	res = coll_page(k, &from, NO_BYTES, limit, e);
+	if (res)
+		return res;
+	if (part->done + e->n > k->v.count || (!from.len && part->done + e->n < k->v.count))
+		return call_damaged(k->c);
+	bytes_put(part->field, from);
+	part->field_len = from.len;
+	return CALL_DONE;
+}
+
+static void put_collection(struct writer *w, struct coll *k, uint64_t limit,
+			   struct value_part *part)
+{
+	uint64_t left = k->v.count - part->done, n = min_u64(left, limit), bits;
 	struct entries e = { 0 };
 	struct members m = { 0 };
-	uint64_t bits;
+	enum call_result res;
 
-	put_length(w, k->v.count);
-	check(w, k->v.type == REDIS_ZSET ? zset_read(k, 0, k->v.count, true, &m) : coll_all(k, &e));
+	if (!part->more)
+		put_length(w, k->v.count);
+	if (k->v.type == REDIS_ZSET)
+		res = zset_read(k, left - n, n, true, &m);
+	else if (k->v.type == REDIS_LIST)
+		res = n == k->v.count ? coll_all(k, &e) : list_read(k, part->done, n, &e);
+	else
+		res = fields_read(k, limit, part, &e);
+	check(w, res);
+	part->done += res ? n : e.n + m.n;
+	part->more = part->done < k->v.count;
 	for (size_t i = 0; i < m.n; i++) {
 		memcpy(&bits, &m.at[i].score, sizeof(bits));
-		put_string(w, m.at[i].name);
-		put_le(w, bits, sizeof(bits));
+		rdb_put_string(w, m.at[i].name);
+		rdb_put_le(w, bits, sizeof(bits));
 	}
 	for (size_t i = 0; i < e.n; i++) {
 		if (k->v.type != REDIS_LIST)
-			put_string(w, e.at[i].key);
+			rdb_put_string(w, e.at[i].key);
 		if (k->v.type != REDIS_SET)
-			put_string(w, e.at[i].value);
+			rdb_put_string(w, e.at[i].value);
 	}
 }
 
-static enum call_result cmd_dump(struct call *c)
+void rdb_put_value(struct writer *w, struct coll *k, uint64_t limit, struct value_part *part)
+{
+	if (k->v.type == REDIS_STRING)
+		rdb_put_string(w, k->v.str);
+	else if (k->v.type == REDIS_STREAM)
+		put_stream(w, k, limit, part);
+	else
+		put_collection(w, k, limit, part);
+	if (!part->more)
+		part->done = part->field_len = 0;
+}
+
+void rdb_put_type(struct writer *w, enum redis_type type)
 {
 	static const uint8_t types[] = {
 		[REDIS_STRING] = RDB_STRING, [REDIS_HASH] = RDB_HASH, [REDIS_LIST] = RDB_LIST,
 		[REDIS_SET] = RDB_SET,	     [REDIS_ZSET] = RDB_ZSET, [REDIS_STREAM] = RDB_STREAM,
 	};
+
+	rdb_put_le(w, types[type], 1);
+}
+
+static enum call_result cmd_dump(struct call *c)
+{
 	struct writer w = { .c = c };
 	struct coll k = { .c = c };
 	enum call_result res = key_load(c, c->argv[1], &k.v);
 
 	if (res || !k.v.type)
 		return res ?: reply_null(c);
-	put_le(&w, types[k.v.type], 1);
-	if (k.v.type == REDIS_STRING)
-		put_string(&w, k.v.str);
-	else if (k.v.type == REDIS_STREAM)
-		put_stream(&w);
-	else
-		put_collection(&w, &k);
-	put_le(&w, RDB_VERSION, 2);
+	if (key_check_type(c, &k.v, k.v.type))
+		return CALL_FAILED;
+	rdb_put_type(&w, k.v.type);
+	rdb_put_value(&w, &k, REDIS_COUNT_MAX, &(struct value_part){ 0 });
+	rdb_put_le(&w, RDB_VERSION, 2);
 	if (!w.res)
-		put_le(&w, rdb_crc(bytes_of(w.data, w.len)), 8);
+		rdb_put_le(&w, rdb_crc(0, bytes_of(w.data, w.len)), 8);
 	return w.res ?: reply_bulk(c, bytes_of(w.data, w.len));
 }
 

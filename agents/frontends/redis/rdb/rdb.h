@@ -55,7 +55,33 @@ static inline size_t listpack_trailer_len(size_t len)
 	return n;
 }
 
-uint64_t rdb_crc(struct bytes data);
+/* @before: the CRC of the preceding bytes, or 0. */
+uint64_t rdb_crc(uint64_t before, struct bytes data);
+
+/* Output. After a failure @res is set, and the output is meaningless. */
+struct writer {
+	struct call *c;
+	uint8_t *data;
+	size_t len;
+	size_t cap;
+	enum call_result res;
+	/* In the listpack that is being written. */
+	uint64_t elements;
+};
+
+/* Of a value that is written in parts: if there are @more, the elements @done and the next @field. */
+struct value_part {
+	bool more;
+	uint64_t done;
+	size_t field_len;
+	uint8_t field[DHT_KEY_MAX];
+};
+
+void rdb_put_le(struct writer *w, uint64_t n, size_t len);
+void rdb_put_string(struct writer *w, struct bytes s);
+void rdb_put_type(struct writer *w, enum redis_type type);
+/* Write about @limit further elements. @part is zero before and after a value. */
+void rdb_put_value(struct writer *w, struct coll *k, uint64_t limit, struct value_part *part);
 
 /* Input. Once @bad is set, all functions return zeros and empty strings. */
 struct reader {

@@ -10,7 +10,7 @@
 #define ZIPLIST_HEAD   10
 #define ZIPLIST_LONG   0xfe
 
-uint64_t rdb_crc(struct bytes data)
+uint64_t rdb_crc(uint64_t before, struct bytes data)
 {
 	uint64_t table[256], crc;
 
@@ -20,7 +20,7 @@ uint64_t rdb_crc(struct bytes data)
 			crc = crc >> 1 ^ (crc & 1 ? CRC_POLYNOMIAL : 0);
 		table[i] = crc;
 	}
-	crc = 0;
+	crc = before;
 	for (size_t i = 0; i < data.len; i++)
 		crc = crc >> 8 ^ table[(uint8_t)(crc ^ data.data[i])];
 	return crc;

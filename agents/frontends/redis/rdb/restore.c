@@ -161,7 +161,7 @@ static bool footer_valid(struct bytes payload)
 
 	rdb_bytes(&r, payload.len - RDB_FOOTER_LEN);
 	return !r.bad && (rdb_le(&r, 2) <= RDB_VERSION || payload.data[0] < RDB_TYPES) &&
-	       rdb_le(&r, 8) == rdb_crc(bytes_of(payload.data, payload.len - 8));
+	       rdb_le(&r, 8) == rdb_crc(0, bytes_of(payload.data, payload.len - 8));
 }
 
 static enum call_result cmd_restore(struct call *c)

@@ -9,17 +9,21 @@ static const uint8_t state_field[] = { STREAM_STATE };
 
 enum call_result stream_open(struct call *c, struct bytes key, struct stream *s)
 {
+	*s = (struct stream){ 0 };
+	return coll_open(c, key, REDIS_STREAM, &s->k) ?: stream_state_read(s);
+}
+
+enum call_result stream_state_read(struct stream *s)
+{
 	struct item *state = NULL;
 	enum call_result res;
 	const uint8_t *at;
 
-	*s = (struct stream){ 0 };
-	res = coll_open(c, key, REDIS_STREAM, &s->k);
-	res = res ?: coll_get(&s->k, bytes_of(state_field, 1), &state);
+	res = coll_get(&s->k, bytes_of(state_field, 1), &state);
 	if (res || !s->k.v.type)
 		return res;
 	if (!state || state->now.len < STATE_LEN)
-		return call_damaged(c);
+		return call_damaged(s->k.c);
 	at = state->now.data;
 	s->last = id_load(at);
 	s->deleted = id_load(at + ID_LEN);

@@ -131,6 +131,8 @@ enum call_result reply_id(struct call *c, stream_id id);
 
 /* stream.c */
 enum call_result stream_open(struct call *c, struct bytes key, struct stream *s);
+/* Its second half, once @s->k is open. */
+enum call_result stream_state_read(struct stream *s);
 enum call_result stream_ensure(struct stream *s);
 enum call_result stream_save(struct stream *s, const char *event);
 /* Add an entry. @fields are names and values in turn. It does not change the state. */

@@ -405,7 +405,7 @@ static const char *restore(const uint8_t *payload, size_t len)
 	at += snprintf((char *)request, sizeof(request),
 		       "*5\r\n$7\r\nRESTORE\r\n$1\r\nk\r\n$1\r\n0\r\n$%zu\r\n", len);
 	at = bytes_put(at, bytes_of(payload, len - 8));
-	be64_store(at, __builtin_bswap64(rdb_crc(bytes_of(payload, len - 8))));
+	be64_store(at, __builtin_bswap64(rdb_crc(0, bytes_of(payload, len - 8))));
 	at = bytes_put(at + 8, bytes_str("\r\n$7\r\nREPLACE\r\n"));
 	redis_client_feed(grid.c, request, (size_t)(at - request));
 	return grid_answer();

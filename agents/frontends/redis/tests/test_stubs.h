@@ -72,6 +72,16 @@ void dht_prefix_pin(struct dht *dht, uint64_t number, struct bytes prefix, uint6
 	fail();
 }
 
+int dht_snapshot_start(struct dht *dht, struct dht_snapshot *s)
+{
+	return -ENOBUFS;
+}
+
+void dht_snapshot_stop(struct dht_snapshot *s)
+{
+	fail();
+}
+
 uint64_t gc_recent_us(struct gc *gc)
 {
 	return UINT64_MAX;
