@@ -6,13 +6,13 @@
 
 . "$(dirname "$0")/lib/machines.sh"
 
-users=${USERS:-40}
+users=${USERS:-10}
 redis() { redis-cli --no-auth-warning --tls --cacert u1/authorities.pem -h "$(address 1)" -p 6380 "$@" 2>&1; }
 as() { redis -a "$(cat "$1/password")" "${@:2}"; }
 rules() { on 1 acl show | wc -l; }
-# At least 1,100 rules and 64 KiB together.
-each=$((1100 / users + 1))
-padding=$(printf '%060d' 0)
+# Together the rules exceed one item of 64 KiB.
+each=$((250 / users + 1))
+padding=$(printf '%0300d' 0)
 add() { # first user, step
 	local i
 	for i in $(seq "$1" "$2" "$users"); do

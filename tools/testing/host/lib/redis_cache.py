@@ -1,6 +1,7 @@
 """redis_cache.py HOST REDIS-PORT NODES STEP [ARGUMENT...]: a grid as a cache, compared with a Redis server."""
 import itertools
 import random
+import statistics
 import sys
 
 import redis
@@ -32,17 +33,15 @@ def lookups():
 
 
 def play(servers, trace):
-    """Read, and set after a miss. Return the hit rate and the mean number of keys in the second half."""
-    hits, sizes = [], []
+    """Read, and set after a miss. For each 100 requests, yield the hits and a recent number of keys."""
+    size = 0
     for at, server in zip(range(0, len(trace), 100), itertools.cycle(servers)):
         keys = trace[at:at + 100]
         missing = [key for key, value in zip(keys, server.mget(keys)) if value is None]
         if missing:
             server.mset({key: "v" * 1000 for key in missing})
-        if at >= len(trace) / 2:
-            hits.append(100 - len(missing))
-            sizes += [server.dbsize()] if at % 1000 == 0 else []
-    return sum(hits) / len(hits), sum(sizes) // len(sizes)
+        size = size if at % 1000 else server.dbsize()
+        yield 100 - len(missing), size
 
 
 def zipf(policy, requests):
@@ -50,17 +49,21 @@ def zipf(policy, requests):
     keys = int(requests) // 5
     trace = random.Random(1).choices([f"page:{i}" for i in range(keys)],
                                      [(i + 1) ** -0.99 for i in range(keys)], k=int(requests))
-    results = []
     for servers in grid, [real]:
         servers[0].config_set("maxmemory", 0)
         servers[0].flushall()
         servers[0].mset({f"page:-{i}": "v" * 1000 for i in range(keys // 10)})
+        # Each Redis connection has buffers; these must have the size that they have later.
+        servers[0].connection_pool.disconnect()
+        servers[0].mget(f"page:-{i}" for i in range(100))
         limit = servers[0].info("memory")["used_memory"]
         servers[0].flushall()
         servers[0].config_set("maxmemory", limit, "maxmemory-policy", policy)
-        results.append(play(servers, trace))
-    print("%s: XOS %.1f %% hits with %d keys, Redis %.1f %% with %d" % (policy, *results[0], *results[1]))
-    assert results[0][0] > results[1][0] - 5
+    # In lockstep, because the LRU clock of Redis counts seconds. The first half warms the caches.
+    rows = [ours + theirs for ours, theirs in zip(play(grid, trace), play([real], trace))]
+    means = tuple(statistics.mean(column) for column in zip(*rows[len(rows) // 2:]))
+    print(policy, "XOS %.1f %% hits with %d keys, Redis %.1f %% with %d" % means)
+    assert means[0] > means[2] - 5
 
 
 {"lookups": lookups, "zipf": zipf}[sys.argv[4]](*sys.argv[5:])
