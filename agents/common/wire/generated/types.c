@@ -5,6 +5,7 @@
  */
 #include <common/wire/generated/types.h>
 
+#include <common/wire/generated/cache.h>
 #include <common/wire/generated/overlay.h>
 #include <common/wire/generated/changes.h>
 #include <common/wire/generated/control.h>
@@ -850,6 +851,14 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_kv_requests_msg;
 	case WIRE_KV_RESULTS:
 		return &wire_kv_results_msg;
+	case WIRE_CACHE_POLL:
+		return &wire_cache_poll_msg;
+	case WIRE_CACHE_USAGE:
+		return &wire_cache_usage_msg;
+	case WIRE_CACHE_USES:
+		return &wire_cache_uses_msg;
+	case WIRE_CACHE_CHANGED:
+		return &wire_cache_changed_msg;
 	case WIRE_CHANGES_REQUEST:
 		return &wire_changes_request_msg;
 	case WIRE_CHANGES_REPORT:

@@ -494,6 +494,10 @@
  * @WIRE_GW_HTTP: State of an HTTP connection at a vip, for a copy or a move
  * @WIRE_KV_REQUESTS: Requests for any keys, of any reads and transactions
  * @WIRE_KV_RESULTS: Results of entries of one or several kv-requests, in any order
+ * @WIRE_CACHE_POLL: Request a cache-usage
+ * @WIRE_CACHE_USAGE: The data in the sender's arc
+ * @WIRE_CACHE_USES: The keys that the sender's clients have used since its last report
+ * @WIRE_CACHE_CHANGED: CONFIG SET has changed the grid's settings
  * @WIRE_CHANGES_REQUEST: Start or renew a stream of reports
  * @WIRE_CHANGES_REPORT: Versions that were committed at an owner since its previous
  *   report
@@ -906,6 +910,10 @@ enum wire_type {
 	WIRE_GW_HTTP = 0x2712,
 	WIRE_KV_REQUESTS = 0x2901,
 	WIRE_KV_RESULTS = 0x2902,
+	WIRE_CACHE_POLL = 0x2c01,
+	WIRE_CACHE_USAGE = 0x2c02,
+	WIRE_CACHE_USES = 0x2c03,
+	WIRE_CACHE_CHANGED = 0x2c04,
 	WIRE_CHANGES_REQUEST = 0x2d01,
 	WIRE_CHANGES_REPORT = 0x2d02,
 	WIRE_CHANGES_INVALIDATE = 0x2d03,
