@@ -127,6 +127,20 @@ static void say_secure(const struct counters_request *req, const struct secure_c
 	SAY(req, "secure", c, stream_cut);
 }
 
+static void say_redis_keys(const struct counters_request *req, const struct redis_counters *c)
+{
+	SAY(req, "redis", c, expired);
+	SAY(req, "redis", c, evicted);
+	SAY(req, "redis", c, oom);
+	SAY(req, "redis", c, usage_unknown);
+	SAY(req, "redis", c, uses_dropped);
+	SAY(req, "redis", c, hits);
+	SAY(req, "redis", c, misses);
+	SAY(req, "redis", c, collected);
+	SAY(req, "redis", c, delete_steps_full);
+	SAY(req, "redis", c, writes_throttled);
+}
+
 static void say_redis(const struct counters_request *req, const struct redis_server *s)
 {
 	const struct redis_server_counters *n = redis_server_counters(s);
@@ -177,25 +191,16 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	SAY(req, "redis", c, invalidations);
 	SAY(req, "redis", c, tracking_flushes);
 	SAY(req, "redis", c, tracking_evicted);
-	SAY(req, "redis", c, expired);
-	SAY(req, "redis", c, evicted);
-	SAY(req, "redis", c, oom);
-	SAY(req, "redis", c, usage_unknown);
-	SAY(req, "redis", c, uses_dropped);
-	SAY(req, "redis", c, hits);
-	SAY(req, "redis", c, misses);
-	SAY(req, "redis", c, collected);
+	say_redis_keys(req, c);
 	SAY(req, "redis", c, swept);
 	SAY(req, "redis", c, flushes_async);
 	SAY(req, "redis", c, scripts_stopped);
 	SAY(req, "redis", c, read_waits);
 	SAY(req, "redis", c, scripts_sliced);
 	SAY(req, "redis", c, scripts_waited);
-	SAY(req, "redis", c, delete_steps_full);
 	SAY(req, "redis", c, batches_split);
 	SAY(req, "redis", c, batches_merged);
 	SAY(req, "redis", c, batches_resubmitted);
-	SAY(req, "redis", c, writes_throttled);
 	SAY(req, "redis", c, scripts_evicted);
 	SAY(req, "redis", c, scripts_unstored);
 	SAY(req, "redis", c, nodes_silent);
