@@ -21,13 +21,16 @@ is "$(at 1 eval "local long = string.rep('n', 65536)
 	redis.call('mset', '', 1, '\255\0', 2, long, string.rep('v', 300000))
 	redis.call('hset', 'names', long, 1, '\255', 2)
 	for i = 1, 600 do redis.call('set', 'key' .. i, i) end
-	for i = 1, 4200 do
+	return 1" 0)" 1 "the grid has unusual names"
+for first in $(seq 1 600 4200); do
+	at 1 eval "for i = $first, $first + 599 do
 		redis.call('hset', 'parts-hash', i, i)
 		redis.call('rpush', 'parts-list', i)
 		redis.call('zadd', 'parts-zset', i, i)
 		redis.call('xadd', 'parts-stream', i, 'f', i)
-	end
-	return 1" 0)" 1 "the grid has unusual names, and collections of several steps"
+	end" 0 >out
+done
+is "$(at 2 llen parts-list)" 4200 "and collections that take several steps"
 
 # The writer's keys are the first and the last of the dump.
 spawn redis-cli -h "$host" -p 8402 -r 20000 -i 0.02 eval "local n = redis.call('incr', '!count')
