@@ -37,6 +37,18 @@ bool record_matches(const struct query *q, const struct wire_dir_record *m, stru
 	return query_eval(q, set) == TRI_TRUE;
 }
 
+int answer_order_index(const struct dir_task *t)
+{
+	const struct query *q = &t->query;
+	const struct query_node *n;
+
+	if (!q->orders_n || q->prefers_n || q->spread.len || q->same.len || t->op->wanted ||
+	    t->op->by_key)
+		return -1;
+	n = &q->node[q->order->scalar];
+	return n->kind == QUERY_ATTR ? dir_index_of(&t->space, query_text(q, n)) : -1;
+}
+
 void answer_begin(struct dir_task *t)
 {
 	const struct query *q = &t->query;
@@ -47,7 +59,8 @@ void answer_begin(struct dir_task *t)
 	if (t->after.ranked != t->ranked || (t->ranked && t->after.len < RANKED_POS_LEN))
 		t->after.len = 0;
 	t->seed = t->ranked && t->after.len ? be64_load(t->after.pos) : env_random(t->d->env);
-	t->keyed = q->orders_n == 1 && ordered_index(t) >= 0 && (!t->after.len || t->after.keyed);
+	t->keyed = q->orders_n == 1 && t->space.backend == DIR_RING && answer_order_index(t) >= 0 &&
+		   (!t->after.len || t->after.keyed);
 	answer_restart(t);
 }
 
@@ -209,13 +222,14 @@ static void explain(void *ctx, struct bytes text)
 
 void answer_explain(struct dir_task *t)
 {
-	int index = ordered_index(t);
+	int index = answer_order_index(t);
 
 	if (t->query.mode != QUERY_EXPLAIN)
 		return;
 	dir_plan_explain(&t->space, &t->query, &t->plan, explain, t->op);
-	if (index >= 0) {
-		explain(t->op, bytes_str("pages are read in the order of index "));
+	if (index >= 0 &&
+	    (t->space.backend == DIR_RING || dir_plan_uses_only(&t->plan, (uint32_t)index))) {
+		explain(t->op, bytes_str("pages can be read in the order of index "));
 		explain(t->op, bytes_str(t->space.index[index]));
 		explain(t->op, bytes_str("\n"));
 	}
@@ -257,12 +271,12 @@ static void prune(struct dir_task *t)
 	}
 }
 
-struct bytes answer_last_key(struct dir_task *t)
+struct bytes answer_last_key(struct dir_task *t, uint32_t read)
 {
 	uint32_t page = page_size(t);
 
 	/* Small results are counted to their end. */
-	if (t->ordered.items <= t->d->cfg.page_max ||
+	if (read <= t->d->cfg.page_max ||
 	    (!t->op->given && t->found.n + t->uncollected < t->query.min))
 		return bytes_of(NULL, 0);
 	if (t->found.n > page + (t->worst.key_len ? page / 8 : 0))

@@ -91,6 +91,9 @@ void held_describe(const struct directory *d, uint64_t bucket, struct wire_dir_a
  * @depth: see @prefix
  * @children: index: marks of the buckets from the root to this one
  * @resuming: this bucket is above that of the cursor
+ * @ordered: the index has the order of the query; buckets outside the page are skipped
+ * @unindexed: after that index, the parts are read for records that it lacks
+ * @taken: records read so far
  * @from: first record number of the window
  * @end: the number after its last; 0: the end of the bucket
  * @window: newest copy of each record in it
@@ -113,6 +116,9 @@ struct dir_search {
 	uint32_t depth;
 	uint16_t children[PHT_DEPTH + 1];
 	bool resuming;
+	bool ordered;
+	bool unindexed;
+	uint32_t taken;
 	uint64_t from;
 	uint64_t end;
 	struct dir_map window;
@@ -457,12 +463,14 @@ void answer_begin(struct dir_task *t);
  */
 void answer_take(struct dir_task *t, const struct wire_dir_record *m,
 		 const struct wire_dir_held *held, struct bytes pos);
+/* The index that has the order of the query, or -1. */
+int answer_order_index(const struct dir_task *t);
 /* Discard what was taken, in order to read the records in another way. */
 void answer_restart(struct dir_task *t);
 /* The sort key of the cursor of a ranked result; empty on the first page. */
 struct bytes answer_first_key(const struct dir_task *t);
-/* Records with a higher sort key need not be read. Empty if all are still needed. */
-struct bytes answer_last_key(struct dir_task *t);
+/* After @read records: those with a higher sort key are not needed. Empty if all still are. */
+struct bytes answer_last_key(struct dir_task *t, uint32_t read);
 /* Pass a record to the client. @item has the fields that the record does not determine. */
 void answer_item(struct dir_task *t, const struct wire_dir_record *m, struct directory_item item);
 /* Describe the plan, if the query has "explain". */

@@ -117,6 +117,8 @@ bool dir_plan_next(const struct dir_space *s, const struct query *q, uint16_t af
 		   struct dir_plan *out);
 /* Make the plan with the lowest cost. Return: how many there were to choose from. */
 uint32_t dir_plan_best(const struct dir_space *s, const struct query *q, struct dir_plan *out);
+/* Does the plan read no other index? */
+bool dir_plan_uses_only(const struct dir_plan *p, uint32_t index);
 
 /* Ranges are numbered from 0 to less than this. */
 static inline uint32_t dir_plan_ranges(const struct dir_plan *p)

@@ -180,6 +180,15 @@ uint32_t dir_plan_best(const struct dir_space *s, const struct query *q, struct 
 	return plans;
 }
 
+bool dir_plan_uses_only(const struct dir_plan *p, uint32_t index)
+{
+	for (uint32_t i = 0; i < p->n; i++) {
+		if (p->term[i].index != index)
+			return false;
+	}
+	return true;
+}
+
 bool dir_plan_range(const struct dir_space *s, const struct query *q, const struct dir_plan *p,
 		    uint32_t i, struct dir_range *out)
 {

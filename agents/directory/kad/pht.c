@@ -175,15 +175,49 @@ static bool codes_of(const struct dir_space *s, const struct query *q, const str
 	return true;
 }
 
+static bool has_codes(struct pht_key prefix, uint32_t depth, uint64_t low, uint64_t high)
+{
+	uint64_t mask = leading(~0ULL, depth < PHT_CODE_DEPTH ? depth : PHT_CODE_DEPTH);
+
+	return low <= (prefix.code | ~mask) && high >= (prefix.code & mask);
+}
+
 bool pht_overlaps(const struct dir_space *s, const struct query *q, const struct dir_plan *p,
 		  uint32_t index, struct pht_key prefix, uint32_t depth)
 {
-	uint64_t mask = leading(~0ULL, depth < PHT_CODE_DEPTH ? depth : PHT_CODE_DEPTH), codes[2];
+	uint64_t codes[2];
 
 	for (uint32_t i = 0; i < p->n * DIR_RANGE_KINDS; i++) {
 		if (p->term[i / DIR_RANGE_KINDS].index == index && codes_of(s, q, p, i, codes) &&
-		    codes[0] <= (prefix.code | ~mask) && codes[1] >= (prefix.code & mask))
+		    has_codes(prefix, depth, codes[0], codes[1]))
 			return true;
 	}
 	return false;
+}
+
+/* The lowest code of the first value in a sort key if @fill is 0, the highest if it is all ones. */
+static uint64_t sort_code(struct bytes key, bool descending, uint64_t fill)
+{
+	uint8_t value[1 + NUMBER_LEN] = { 0 };
+
+	if (!key.len)
+		return fill;
+	for (size_t i = 0; i < key.len && i < sizeof(value); i++)
+		value[i] = descending ? ~key.data[i] : key.data[i];
+	if (value[0] == ATTR_INT)
+		return number_code(value + 1);
+	if (value[0] == ATTR_STRING)
+		return (text_code(bytes_of(value + 1, TEXT_BYTES)) & ~HASH_MASK) |
+		       (fill & HASH_MASK);
+	return value[0] ? kind(KIND_OTHER) : 0;
+}
+
+bool pht_in_page(struct bytes first, struct bytes last, bool descending, struct pht_key prefix,
+		 uint32_t depth)
+{
+	/* Codes do not have the order of versions, booleans, and strings such as 3.9.1 or -0.12345. */
+	return has_codes(prefix, depth, kind(KIND_OTHER), kind(KIND_OTHER)) ||
+	       has_codes(prefix, depth, text_code(bytes_str("-")), text_code(bytes_str(":"))) ||
+	       has_codes(prefix, depth, sort_code(descending ? last : first, descending, 0),
+			 sort_code(descending ? first : last, descending, ~0ULL));
 }

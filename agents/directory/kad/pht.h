@@ -43,5 +43,8 @@ bool pht_code(const struct dir_space *s, uint32_t index, const struct wire_dir_r
 /* May the bucket of this prefix, or one below it, hold records that a plan reads from @index? */
 bool pht_overlaps(const struct dir_space *s, const struct query *q, const struct dir_plan *p,
 		  uint32_t index, struct pht_key prefix, uint32_t depth);
+/* Or records whose sort keys (rank.h) are from @first to @last? An empty key is no bound. */
+bool pht_in_page(struct bytes first, struct bytes last, bool descending, struct pht_key prefix,
+		 uint32_t depth);
 
 #endif

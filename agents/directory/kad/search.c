@@ -114,8 +114,16 @@ static void look_reply(struct kad_look *look, const struct wire_dir_answer *m)
 
 /* --- buckets --------------------------------------------------------------------------- */
 
-static bool overlaps(const struct dir_task *t, struct pht_key prefix, uint32_t depth)
+static struct bytes last_key(struct dir_task *t)
 {
+	return answer_last_key(t, t->search.taken);
+}
+
+static bool overlaps(struct dir_task *t, struct pht_key prefix, uint32_t depth)
+{
+	if (t->search.ordered && !pht_in_page(answer_first_key(t), last_key(t),
+					      t->query.order->descending, prefix, depth))
+		return false;
 	return pht_overlaps(&t->space, &t->query, &t->plan, t->search.stage, prefix, depth);
 }
 
@@ -140,12 +148,13 @@ static bool enter_stage(struct dir_task *t, uint32_t stage)
 static bool next_bucket(struct dir_task *t)
 {
 	struct dir_search *s = &t->search;
+	uint32_t flip = s->ordered && t->query.order->descending ? PHT_FANOUT - 1 : 0;
 
 	for (uint32_t digit = 0; uses_index(t); digit++) {
 		if (digit < PHT_FANOUT && s->depth < PHT_DEPTH) {
-			struct pht_key child = pht_child(s->prefix, s->depth, digit);
+			struct pht_key child = pht_child(s->prefix, s->depth, digit ^ flip);
 
-			if (!(s->children[s->depth] >> digit & 1) ||
+			if (!(s->children[s->depth] >> (digit ^ flip) & 1) ||
 			    !overlaps(t, child, s->depth + 1))
 				continue;
 			s->prefix = child;
@@ -154,7 +163,12 @@ static bool next_bucket(struct dir_task *t)
 		}
 		if (!s->depth)
 			break;
-		digit = pht_digit(s->prefix, --s->depth);
+		digit = pht_digit(s->prefix, --s->depth) ^ flip;
+	}
+	/* Records without the attribute sort last, so a full page does not need them. */
+	if (s->unindexed && uses_index(t) && !last_key(t).len) {
+		t->plan.n = 0;
+		return enter_stage(t, 0);
 	}
 	return enter_stage(t, s->stage + 1);
 }
@@ -204,6 +218,7 @@ static void window_done(struct dir_task *t)
 	} else if (t->op->kind != DIRECTORY_QUERY) {
 		change_found(t);
 	} else {
+		t->stopped |= s->ordered && uses_index(t) && last_key(t).len;
 		task_end(t, 0);
 	}
 }
@@ -226,10 +241,13 @@ static struct dir_piece *piece_after(const struct dir_search *s, const struct di
 static bool counts_here(struct dir_task *t, const struct wire_dir_record *m)
 {
 	uint32_t range;
+	uint64_t code;
 
-	if (!uses_index(t))
+	if (!uses_index(t) && !t->search.unindexed)
 		return true;
 	dir_record_attrs(m, &t->d->set);
+	if (!uses_index(t))
+		return !pht_code(&t->space, (uint32_t)answer_order_index(t), m, &t->d->set, &code);
 	range = dir_plan_find(&t->space, &t->query, &t->plan, m, &t->d->set);
 	return range != UINT32_MAX &&
 	       t->plan.term[range / DIR_RANGE_KINDS].index == t->search.stage;
@@ -256,6 +274,7 @@ static void take_window(struct dir_task *t)
 		}
 		held.left_ms = p->until_ns > now ? (uint32_t)((p->until_ns - now) / ENV_MS) : 0;
 		be64_store(pos + 18, p->id);
+		s->taken++;
 		if (t->op->kind == DIRECTORY_QUERY && counts_here(t, &m))
 			answer_take(t, &m, &held, bytes_of(pos, sizeof(pos)));
 	}
@@ -397,12 +416,27 @@ static void read_window(struct dir_task *t)
 	look_start(t);
 }
 
+/* Read the index of the sort attribute, unless a condition has a better one. */
+static void use_order(struct dir_task *t)
+{
+	int index = answer_order_index(t);
+	struct dir_search *s = &t->search;
+
+	s->ordered = index >= 0 && t->query.mode == QUERY_FIND &&
+		     dir_plan_uses_only(&t->plan, (uint32_t)index);
+	s->unindexed = s->ordered && !t->plan.n;
+	if (s->unindexed)
+		t->plan.term[t->plan.n++] = (struct dir_term){ .index = (uint16_t)index };
+}
+
 void search_start(struct dir_task *t)
 {
 	struct dir_search *s = &t->search;
 
 	s->silent_n = 0;
 	s->copies = 0;
+	s->taken = 0;
+	s->ordered = s->unindexed = false;
 	s->found_own = false;
 	s->found_foreign = false;
 	s->resuming = !t->ranked && t->after.len == POS_LEN && t->after.pos[1] <= PHT_DEPTH;
@@ -410,6 +444,7 @@ void search_start(struct dir_task *t)
 	if (!by_key(t)) {
 		dir_plan_best(&t->space, &t->query, &t->plan);
 		answer_explain(t);
+		use_order(t);
 	}
 	if (!enter_stage(t, s->resuming ? t->after.pos[0] : 0)) {
 		task_end(t, 0);

@@ -57,18 +57,6 @@ static bool reads_backward(const struct dir_task *t)
 	return descends(t) && stage_of(t) <= STRINGS;
 }
 
-int ordered_index(const struct dir_task *t)
-{
-	const struct query *q = &t->query;
-	const struct query_node *n;
-
-	if (t->space.backend != DIR_RING || !q->orders_n || q->prefers_n || q->spread.len ||
-	    q->same.len || t->op->wanted || t->op->by_key)
-		return -1;
-	n = &q->node[q->order->scalar];
-	return n->kind == QUERY_ATTR ? dir_index_of(&t->space, query_text(q, n)) : -1;
-}
-
 void ordered_break_tie(const struct dir_task *t, const struct wire_dir_record *m,
 		       struct found_extra *e)
 {
@@ -80,15 +68,6 @@ void ordered_break_tie(const struct dir_task *t, const struct wire_dir_record *m
 }
 
 /* --- what the conditions allow ----------------------------------------------------------- */
-
-static bool plan_uses_only(const struct dir_plan *p, uint16_t index)
-{
-	for (uint32_t i = 0; i < p->n; i++) {
-		if (p->term[i].index != index)
-			return false;
-	}
-	return true;
-}
 
 /* Reduce @r to the smallest range around the plan's ranges of one kind. */
 static void keep_to_plan(const struct dir_task *t, uint32_t kind, struct dir_range *r)
@@ -128,7 +107,7 @@ static void stage_begin(struct dir_task *t)
 	}
 	for (uint16_t c = 0; dir_plan_next(&t->space, &t->query, c, &t->plan);
 	     c = t->plan.condition) {
-		if (!plan_uses_only(&t->plan, o->index))
+		if (!dir_plan_uses_only(&t->plan, o->index))
 			continue;
 		if (stage == MISSING)
 			r->to_len = 0;
@@ -186,7 +165,7 @@ static bool admits(struct bytes first, struct bytes last, uint8_t type)
 /* Return: false if nothing is left of the range. */
 static bool keep_to_page(struct dir_task *t)
 {
-	struct bytes first = answer_first_key(t), last = answer_last_key(t);
+	struct bytes first = answer_first_key(t), last = answer_last_key(t, t->ordered.items);
 	enum stage stage = stage_of(t);
 	uint8_t mask = mask_of(t);
 
@@ -284,7 +263,7 @@ static void read_next(struct dir_task *t)
 		if (backward_next(&o->backward, &o->range))
 			continue;
 		if (++o->stage == STAGES) {
-			t->stopped = answer_last_key(t).len;
+			t->stopped = answer_last_key(t, o->items).len;
 			task_end(t, 0);
 			return;
 		}
@@ -297,7 +276,7 @@ static void read_next(struct dir_task *t)
 bool ordered_begin(struct dir_task *t)
 {
 	struct dir_ordered *o = &t->ordered;
-	int index = ordered_index(t);
+	int index = answer_order_index(t);
 
 	o->active = index >= 0 && t->query.mode == QUERY_FIND;
 	if (o->active) {

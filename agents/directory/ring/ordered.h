@@ -32,8 +32,6 @@ struct dir_ordered {
 	struct backward backward;
 };
 
-/* The index that has the order of the task's query, or -1. */
-int ordered_index(const struct dir_task *t);
 /* Extend the sort key of a record by what follows the value in its index key. */
 void ordered_break_tie(const struct dir_task *t, const struct wire_dir_record *m,
 		       struct found_extra *e);

@@ -23,7 +23,7 @@
 
 static const char spaces[] = "ring backend=ring index=a,b,m,key\n"
 			     "plain parts=3\n"
-			     "trie index=a,b parts=2 availability=0.9999\n";
+			     "trie index=a,b,m parts=2 availability=0.9999\n";
 
 /* Attributes a and c are numbers; b is a string with few values. Row i is provided by node i % NODES. */
 enum { A, B, C, FIELDS };
@@ -209,12 +209,12 @@ static uint32_t read_pages(struct oracle *o)
 static void query(struct oracle *o)
 {
 	static const char *const indexed[] = { "a", "b", "m", "m", "key" };
-	int form = below(o, strcmp(o->space, "ring") ? 4 : 12);
+	int form = below(o, strcmp(o->space, "plain") ? 10 : 4);
 	uint32_t want = 0, got;
 
 	o->text[0] = 0;
 	memcpy(o->matches, o->exists, sizeof(o->matches));
-	if (form < 9)
+	if (form < 8)
 		any_expression(o, 2, o->matches);
 	o->ordered = form == 1;
 	SAY(o, "%s",
