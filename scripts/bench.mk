@@ -4,7 +4,7 @@
 
 #: make bench              measure, print a table, write build/bench.json (BENCH='keys' for some)
 
-BENCH ?= keys resp io_threads redis growth moves scalaris failover security scale
+BENCH ?= keys scaleout saturation resp io_threads redis growth moves scalaris failover security scale
 
 #: make bench-vnode        the replicated log and virtual nodes, into build/bench-vnode.json
 
@@ -23,6 +23,12 @@ bench:
 	@$(MAKE) --no-print-directory -s agents benches simulator
 	@tools/testing/bench/run --out $(BUILD)/bench.json \
 		$(foreach b,$(BENCH),tools/testing/bench/$(b).sh)
+	@jq -r -f tools/testing/bench/store_floors.jq $(BUILD)/bench.json
+
+#: make bench-tables       copy the results in build/bench*.json to Documentation/measurements.rst
+.PHONY: bench-tables
+bench-tables:
+	@tools/testing/bench/tables Documentation/measurements.rst $(BUILD)/bench*.json
 
 #: make bench-programs     PostgreSQL under "xosctl vnode run", as root: build/bench-programs.json
 .PHONY: bench-programs

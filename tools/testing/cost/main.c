@@ -4,19 +4,25 @@
  * syncs; and, when valgrind counts them, instructions. The grid is simulated without faults, so that the same
  * build gives the same figures whatever else the host does.
  *
- *	xos-cost NODES put|get|add|gap|grow|words OPERATIONS
+ *	xos-cost NODES put|get|add|gap|grow|words|full OPERATIONS
  *
  * What the nodes say to each other all the time is measured first, and taken off. With "gap" the
  * last node stops without a word, and clients of the others write a few keys: longest_ms is the longest
  * time that a write takes, in virtual time. "grow" is "put" on a grid that has got its keys when it had
  * three nodes, and has balanced them since. "words" is "put" of keys that begin with a letter, where the borders
  * of a grid lie that has grown without keys: for thousands of nodes, which take long to balance.
+ * "full" is "words" at saturation: nodes have the default limits, and more clients than these admit at once.
  * hops are the questions of a search for an owner; load is
  * the messages that the busiest node gets, over the mean.
  */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#if __has_include(<valgrind/callgrind.h>)
+#include <valgrind/callgrind.h>
+#else
+#define CALLGRIND_START_INSTRUMENTATION
+#endif
 
 #include <common/base/assert.h>
 #include <kv/api/txn.h>
@@ -26,22 +32,23 @@
 #include "net.h"
 
 /* Clients for each node: they share its syncs. */
-#define WORKERS	  8
+#define WORKERS	     8
+#define WORKERS_FULL 256
 /* Keys for each of them, all over the ring: two seldom meet. */
-#define KEYS	  1000
+#define KEYS	     1000
 /* With "gap" they shall meet. */
-#define KEYS_GAP  30
+#define KEYS_GAP     30
 /* With "grow" all are written beforehand. */
-#define KEYS_GROW 32
+#define KEYS_GROW    32
 /* It is balanced when no border has moved for so long; that is waited for so many times. */
-#define REST_NS	  (10 * ENV_SEC)
-#define RESTS_MAX 100
-#define VALUE_LEN 100
+#define REST_NS	     (10 * ENV_SEC)
+#define RESTS_MAX    100
+#define VALUE_LEN    100
 /* Time to measure the nodes in that do nothing for clients. */
-#define IDLE_NS	  (20 * ENV_SEC)
+#define IDLE_NS	     (20 * ENV_SEC)
 
-static const char *const kinds[] = { "put", "get", "add", "gap", "grow", "words" };
-enum kind { PUT, GET, ADD, GAP, GROW, WORDS, KINDS };
+static const char *const kinds[] = { "put", "get", "add", "gap", "grow", "words", "full" };
+enum kind { PUT, GET, ADD, GAP, GROW, WORDS, FULL, KINDS };
 
 /**
  * struct load - clients that work one after the other, each with one operation at a time
@@ -147,7 +154,7 @@ static void work(void *ctx, uint64_t arg)
 	w->since_ns = l->sim->now_ns;
 	key = (l->filling ? l->left : rng_below(&l->sim->rng, l->keys)) * 0x9e3779b97f4a7c15ULL;
 	memcpy(w->key, &key, sizeof(key));
-	if (l->kind == WORDS)
+	if (l->kind == WORDS || l->kind == FULL)
 		w->key[0] = (uint8_t)('a' + key % 26);
 	/* Numbers apart from texts. */
 	w->key[sizeof(key)] = l->kind == ADD;
@@ -191,7 +198,7 @@ __attribute__((noipa)) static void xos_cost_measured(struct load *l, uint64_t op
 	work_all(l, operations);
 }
 
-static struct sim *grid(uint32_t nodes, bool balanced)
+static struct sim *grid(uint32_t nodes, enum kind kind)
 {
 	struct sim *s = malloc(sizeof(*s));
 	struct plan plan;
@@ -210,11 +217,12 @@ static struct sim *grid(uint32_t nodes, bool balanced)
 	plan.node.drift_ppm = 0;
 	plan.lease_ms = 2000;
 	plan.no_modules = true;
-	plan.node.balance_min = balanced ? 8 : 0;
+	plan.node.balance_min = kind == GROW ? 8 : 0;
 	plan.node.balance_load = 0;
 	plan.node.move_bytes = 1 << 20;
+	plan.node.ops_max = kind == FULL ? 0 : PLAN_OPS_SMALL;
 	sim_init(s, &plan, false);
-	s->unchecked = balanced;
+	s->unchecked = kind == GROW || kind == FULL;
 	return s;
 }
 
@@ -249,7 +257,7 @@ static void load_setup(struct load *l, uint32_t nodes)
 {
 	uint32_t served = l->kind == GAP && nodes > 1 ? nodes - 1 : nodes;
 
-	l->workers = served * WORKERS;
+	l->workers = served * (l->kind == FULL ? WORKERS_FULL : WORKERS);
 	if (l->kind != GROW)
 		l->keys = (uint64_t)l->workers * (l->kind == GAP ? KEYS_GAP : KEYS);
 	for (uint32_t i = 0; i < l->workers; i++) {
@@ -338,7 +346,8 @@ static void measure(struct load *l, uint64_t operations)
 	uint32_t nodes = l->sim->plan.nodes;
 	uint64_t most = 0;
 
-	sim_run_until(l->sim, l->sim->now_ns + IDLE_NS);
+	/* After a long pause the grid would not be saturated. */
+	sim_run_until(l->sim, l->sim->now_ns + (l->kind == FULL ? 1000 : IDLE_NS));
 	from = count_of(l->sim);
 	l->sim->unchecked = true;
 	idle = (struct count){ .messages = from.messages - idle.messages,
@@ -349,6 +358,7 @@ static void measure(struct load *l, uint64_t operations)
 	l->longest_ns = 0;
 	tally_take(l->sim, &received, NULL);
 	tally_take(l->sim, &slow, NULL);
+	CALLGRIND_START_INSTRUMENTATION;
 	xos_cost_measured(l, operations);
 	mean = tally_take(l->sim, &received, &most) / nodes;
 	to = count_of(l->sim);
@@ -372,15 +382,16 @@ int main(int argc, char **argv)
 
 	nodes = argc == 4 ? (uint32_t)strtoul(argv[1], NULL, 10) : 0;
 	operations = argc == 4 ? strtoul(argv[3], NULL, 10) : 0;
-	load = calloc(1, sizeof(*load) + nodes * WORKERS * sizeof(load->worker[0]));
+	load = calloc(1, sizeof(*load) + nodes * WORKERS_FULL * sizeof(load->worker[0]));
 	xassert(load);
 	while (argc == 4 && load->kind < KINDS && strcmp(argv[2], kinds[load->kind]))
 		load->kind++;
 	if (!nodes || nodes > PLAN_NODES_MAX || !operations || load->kind == KINDS) {
-		fprintf(stderr, "usage: xos-cost NODES put|get|add|gap|grow|words OPERATIONS\n");
+		fprintf(stderr,
+			"usage: xos-cost NODES put|get|add|gap|grow|words|full OPERATIONS\n");
 		return 2;
 	}
-	load->sim = grid(nodes, load->kind == GROW);
+	load->sim = grid(nodes, load->kind);
 	if (load->kind == GROW)
 		grow(load, nodes);
 	else

@@ -1,0 +1,20 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Prints the key store's main figures in build/bench.json. Fails when one is worse than its floor.
+def pad($n): tostring | . + (" " * ($n - length) // "");
+def line: "\(.[0] | pad(62))\(.[1] // "-" | pad(10))\(.[2] // "-" | pad(7))\(.[3] // "-")";
+def missed: .[1] and .[2] and (.[1] - .[2]) * (.[3] - .[2]) < 0;
+
+INDEX(.name)
+| [
+	["SET speed-up from 3 to 12 nodes, by the busiest node", .scaleout_set_n12_speedup.value, 2, 3.5],
+	["GET speed-up from 3 to 12 nodes", .scaleout_get_n12_speedup.value, 2.3, 3.5],
+	["SET speed-up with three nodes on each of three machines", .scaleout_set_3x3_speedup.value],
+	["GET speed-up with three nodes on each of three machines", .scaleout_get_3x3_speedup.value],
+	["Instructions per write at saturation, 192 nodes over 12", .saturation_instructions_n192.ratio, 1.5, 1.1],
+	["Protocol thread's time per TLS GET, I/O threads off over on", .io_threads_gain.value, 1.4, 2.5],
+	["Writes, times etcd", .write_c64.ratio, 7.5, 15],
+	["Reads, times etcd", .read_c64.ratio, 15, 25],
+	["Read-modify-writes, times etcd", .rmw_c64.ratio, 11, 20]
+]
+| (["", "measured", "floor", "goal"], .[] | line),
+  (map(select(missed) | "worse than its floor: \(.[0])\n") | select(. != []) | add | halt_error(1))
