@@ -1,16 +1,16 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 300
+# time-limit: 600
 #
 # Backups of the keys of a real grid, made while clients write, and what comes back of them.
 
-. "$(dirname "$0")/lib/grid.sh"
+. "$(dirname "$0")/lib/remote.sh"
 
 plan 31
 
 grid_built
 d=$XOS_TMP
-run_ok "a grid of three comes up" grid up 3
+run_ok "a grid of five comes up" grid_up_remote
 for b in 0 1 2 3; do
 	for i in $(seq 100); do echo "write user/$b/$i 'value $i'"; done >"$d/script"
 	ctl $((b % 3)) txn run "$d/script" >"$d/out"

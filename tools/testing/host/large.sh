@@ -5,7 +5,7 @@
 # Large values and large transactions through xosctl, HTTP, backup, restore and salvage.
 # FULL=1 uses the greatest sizes: 16 MiB and 100,000 keys.
 
-. "$(dirname "$0")/lib/grid.sh"
+. "$(dirname "$0")/lib/remote.sh"
 
 plan 20
 
@@ -20,7 +20,7 @@ commit() { ctl "$1" txn run "$2" >"$d/out"; }
 count() { [ "$(ctl "$1" key range prefix "$2" | wc -l)" = "$3" ]; }
 
 grid_built
-run_ok "a grid of three comes up" grid up 3
+run_ok "a grid of five comes up" grid_up_remote
 host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 head -c $bytes /dev/urandom >"$d/value"
 head -c 100000 /dev/urandom >"$d/page"
@@ -65,9 +65,9 @@ printf more >>"$d/page"
 # A later durable write also makes the decision durable.
 wait_until $patience commit 0 "$d/writes"
 
-for i in 0 1 2; do grid kill $i; done
-run_ok "the data directories are salvaged" wait_until 30 ctl 0 salvage "$d/salvaged" "$g"/{0,1,2}/data
-for i in 0 1 2; do grid start $i; done
+for i in {0..4}; do grid kill $i; done
+run_ok "the data directories are salvaged" wait_until 30 ctl 0 salvage "$d/salvaged" "$g"/{0..4}/data
+for i in {0..4}; do grid start $i; done
 wait_until $patience ctl 0 key del big
 wait_until $patience ctl 0 key del big/changed
 run_ok "the result is restored" wait_until $patience ctl 0 restore "$d/salvaged" replace prefix big

@@ -6,13 +6,13 @@
 # of agents under ASan, and the same commands against a real redis-server, whose
 # replies must be the same.
 
-. "$(dirname "$0")/lib/grid.sh"
+. "$(dirname "$0")/lib/remote.sh"
 
 plan 29
 
 grid_built
 
-run_ok "a grid of three comes up" "$top/scripts/grid" up 3 --dir "$g"
+run_ok "a grid of five comes up" grid_up_remote
 host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 is "$("$top/scripts/grid" status --dir "$g" | jq '.nodes[2].resp_port')" 8402 "and says where"
 

@@ -5,7 +5,7 @@
 # Transactions through real agents, under ASan and UBSan: steps and their errors, ids, clients
 # that meet at one key, and a node that is killed in between.
 
-. "$(dirname "$0")/lib/grid.sh"
+. "$(dirname "$0")/lib/remote.sh"
 
 plan 32
 
@@ -22,7 +22,7 @@ status_of() {
 	echo $?
 }
 
-run_ok "a grid of four comes up" grid up 4
+run_ok "a grid of five comes up" grid_up_remote
 run_ok "two keys change together" txn 0 'add alice -5\nadd bob 5\nappend log "alice to bob"\n'
 is "$(ctl 2 key get alice) $(ctl 3 key get bob)" "-5 5" "as another node sees them"
 is "$(txn 1 'write x 1\nread x\ndelete x\nread x\n' | cut -f1,3 | tr '\n\t' '; ')" \

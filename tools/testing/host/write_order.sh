@@ -1,10 +1,10 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 300
+# time-limit: 600
 #
 # The writes of one libxos handle take effect in the order sent (lib/write-order.c).
 
-. "$(dirname "$0")/lib/grid.sh"
+. "$(dirname "$0")/lib/remote.sh"
 . "$(dirname "$0")/lib/flood.sh"
 
 plan 18
@@ -28,7 +28,7 @@ hot_keys() {
 	return $status
 }
 
-run_ok "a grid of three comes up" grid up 3
+run_ok "a grid of five comes up" grid_up_remote
 run_ok "a put does not pass a large put" check put-put
 run_ok "nor does a delete" check put-del
 run_ok "nor does a transaction" check put-txn
@@ -36,7 +36,7 @@ run_ok "a put does not pass a large transaction" check txn-put
 run_ok "the last of 2,000 mixed writes of each key wins" check stream
 run_ok "an invalid write fails alone" check results
 holds "pipelined writes shared commits" counted requests_batched 1000
-run_ok "16 handles at each node write the same 11 keys" hot_keys
+run_ok "16 handles at three nodes write the same 11 keys" hot_keys
 holds "their batches took turns" counted requests_batches_waited 0
 run_ok "received writes take effect after a disconnect" check close
 run_ok "a disconnect drops only the last writes" check prefix
@@ -45,8 +45,8 @@ batched=$(counter 0 requests_batched)
 flood put 8 500000 11 20 2>/dev/null &
 wait_until 30 counted requests_batched $((batched + 2000))
 split=$(counter 0 requests_batches_split)
-grid kill 1
 grid kill 2
+grid kill 3
 run_ok "a batch does not wait long for a stalled one" wait_until 30 counted requests_batches_split "$split"
 wait $!
 abandoned=$(counter 0 requests_abandoned)
