@@ -39,11 +39,6 @@ struct share {
 	uint64_t size;
 };
 
-static uint64_t at_least(uint64_t value, uint64_t least)
-{
-	return value > least ? value : least;
-}
-
 static uint64_t load_weight(const struct ring *ring, uint64_t requests)
 {
 	return requests > BALANCE_IDLE ? (requests - BALANCE_IDLE) * ring->cfg.balance_load : 0;
@@ -143,14 +138,14 @@ static uint64_t share_step(struct ring *ring, const struct share *s)
 		n = min_u64(n, s->size);
 	else if (!part_cut(ring, n, s->first, &part) || !part_relieves(ring, &part))
 		return 0;
-	return min_u64(n, at_least(ring_arc_size(ring) / BALANCE_SIZE_DIV, BALANCE_SIZE));
+	return min_u64(n, max_u64(ring_arc_size(ring) / BALANCE_SIZE_DIV, BALANCE_SIZE));
 }
 
 /* Items with a size of @n move because of load. The sizes then differ by twice as much more. */
 static void shed_add(struct ring *ring, uint64_t n)
 {
 	struct ring_balance *b = &ring->balance;
-	uint64_t rate = at_least(b->shed_rate, BALANCE_IDLE) + 2 * n / ring->cfg.balance_load + 1;
+	uint64_t rate = max_u64(b->shed_rate, BALANCE_IDLE) + 2 * n / ring->cfg.balance_load + 1;
 
 	b->shed_rate = min_u64(rate, ring->demand.rate);
 	b->shed_until_ns = env_now(ring->env) + BALANCE_SHED_NS;
@@ -160,7 +155,7 @@ static void shed_expire(struct ring *ring, uint64_t now)
 {
 	struct ring_balance *b = &ring->balance;
 
-	if (ring->demand.rate >= at_least(b->shed_rate / 2, BALANCE_IDLE))
+	if (ring->demand.rate >= max_u64(b->shed_rate / 2, BALANCE_IDLE))
 		b->shed_until_ns = now + BALANCE_SHED_NS;
 	else if (now >= b->shed_until_ns)
 		b->shed_rate = 0;
@@ -169,7 +164,7 @@ static void shed_expire(struct ring *ring, uint64_t now)
 /* The rate of requests that this node reports to its neighbours. */
 uint64_t ring_balance_rate(const struct ring *ring)
 {
-	return at_least(ring->demand.rate, ring->balance.shed_rate);
+	return max_u64(ring->demand.rate, ring->balance.shed_rate);
 }
 
 /* Hand the first items to the node before this one, or the last ones to the next. Return: true if offered. */
