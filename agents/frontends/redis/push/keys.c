@@ -181,15 +181,21 @@ static bool wants(const struct tracker *t, const struct redis_client *writer)
 	return t->client != writer || !(t->flags & TRACK_NOLOOP);
 }
 
+/* The stored form of a long key has only the start of its name, so the client cannot be sent that. */
 static void prefixes_invalidate(struct tracker *t, struct bytes name)
 {
 	struct bytes rest = names_of(&t->prefixes);
+	bool abbreviated = name_is_abbreviated(name);
 	struct listed_name prefix;
 
 	while (names_next(&rest, &prefix)) {
+		if (abbreviated && prefix.name.len > NAME_HEAD_LEN)
+			prefix.name.len = NAME_HEAD_LEN;
 		if (!bytes_has_prefix(name, prefix.name))
 			continue;
-		if (client_may(t->client, ACL_READ, name))
+		if (abbreviated)
+			invalidate_all(t);
+		else if (client_may(t->client, ACL_READ, name))
 			invalidate_name(t, name, t->names.len && t->group == rest.len);
 		t->group = rest.len;
 		return;

@@ -213,6 +213,8 @@ static void test_broadcast(void **state)
 	check(w, "MSET b:1 1 c:1 1", "OK");
 	expect(c, "[invalidate [b:1]]");
 	expect_nothing(c);
+	check(w, "EVAL \"return redis.call('set', 'b:' .. string.rep('x', 2000), 1)\" 0", "OK");
+	expect(c, "[invalidate nil]");
 }
 
 static void test_change_before_the_reply(void **state)

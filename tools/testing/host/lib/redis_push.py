@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Subscriptions and client-side caches across nodes. Usage: redis_push.py HOST SCENARIO ARGUMENT..."""
+"""Subscriptions and client-side caches. Usage: redis_push.py HOST SCENARIO ARGUMENT..."""
 import subprocess
 import sys
 import threading
