@@ -1,4 +1,5 @@
-"""redis_cache.py HOST REDIS-PORT NODES STEP [ARGUMENT...]: a grid as a cache, compared with a Redis server."""
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""redis_cache.py HOST REDIS-PORT NODES STEP [ARGUMENT...]: a cache beside a Redis server."""
 import itertools
 import random
 import statistics
@@ -10,10 +11,12 @@ host, nodes = sys.argv[1], int(sys.argv[3])
 real = redis.Redis(host, int(sys.argv[2]), socket_timeout=120)
 grid = [redis.Redis(host, 8400 + i, socket_timeout=120) for i in range(nodes)]
 
-LOOKUPS = """set a 1; set a 2; get a; get no; mget a no a; exists a no; incr a; getset a 3; getex a; getdel no
-    set a 4 get; ttl a; type no; strlen a; getrange a 0 1; getbit a 1; touch a no; del no; expire a 1000
-    hset h f v; hget h no; hmget h f g; hgetall no; hscan h 0; rpush l 1 2; lrange l 0 -1; lpop l; sort l
-    sadd s m; sunion s no; sunionstore t s no; zadd z 1 m; zscore z m; zrange z 0 -1; zunion 2 z no
+LOOKUPS = """set a 1; set a 2; get a; get no; mget a no a; exists a no; incr a
+    getset a 3; getex a; getdel no; set a 4 get
+    ttl a; type no; strlen a; getrange a 0 1; getbit a 1; touch a no; del no; expire a 1000
+    hset h f v; hget h no; hmget h f g; hgetall no; hscan h 0; rpush l 1 2; lrange l 0 -1
+    lpop l; sort l; sadd s m
+    sunion s no; sunionstore t s no; zadd z 1 m; zscore z m; zrange z 0 -1; zunion 2 z no
     xadd x * f v; xrange x - +; dump x; copy a b; rename b c; keys *; watch a; unwatch
     eval return(redis.call('mget','a','no')) 0"""
 
@@ -25,7 +28,8 @@ def lookups():
         stats = server.info("stats")
         return stats["keyspace_hits"], stats["keyspace_misses"]
 
-    grid[-1].response_callbacks = real.response_callbacks = {"INFO": real.response_callbacks["INFO"]}
+    parsers = {"INFO": real.response_callbacks["INFO"]}
+    grid[-1].response_callbacks = real.response_callbacks = parsers
     results = [(line, counts(grid[-1], line.split()), counts(real, line.split()))
                for line in LOOKUPS.replace("\n", ";").split(";")]
     wrong = [result for result in results if result[1] != result[2]]
@@ -33,7 +37,7 @@ def lookups():
 
 
 def play(servers, trace):
-    """Read, and set after a miss. For each 100 requests, yield the hits and a recent number of keys."""
+    """Read, and set after a miss. Yield the hits of each 100 requests, and the number of keys."""
     size = 0
     for at, server in zip(range(0, len(trace), 100), itertools.cycle(servers)):
         keys = trace[at:at + 100]
