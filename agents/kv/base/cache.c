@@ -5,7 +5,7 @@
 #include <common/base/crc32c.h>
 
 /* Searches that may start in one gap within this time, unless one succeeds. */
-#define GAP_SEARCHES 64
+#define GAP_SEARCHES 8
 #define GAP_NS	     (100 * ENV_MS)
 
 size_t dht_cache_size(const struct dht_config *cfg)
@@ -135,9 +135,21 @@ static bool arcs_overlap(const struct ring_arc *a, const struct wire_ring_arc *b
 	       (!b->has_end || bytes_cmp(ring_key_bytes(&a->start), b->end) < 0);
 }
 
+static bool is_cached(struct dht *dht, const struct env_peer *owner,
+		      const struct wire_ring_arc *arc)
+{
+	const struct dht_cached *c = dht_cache_find(dht, arc->class, arc->start);
+
+	return c && xos_id_eq(&c->owner.id, &owner->id) &&
+	       xos_addr_eq(&c->owner.addr, &owner->addr) && c->arc.epoch == arc->epoch &&
+	       bytes_eq(ring_key_bytes(&c->arc.start), arc->start) &&
+	       (arc->has_end ? bytes_eq(ring_key_bytes(&c->arc.end), arc->end) : c->arc.open);
+}
+
 void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc)
 {
 	struct dht_cached *c = &dht->cache.entry[0];
+	bool known = is_cached(dht, owner, arc);
 
 	xassert(owner && arc);
 	dht_cache_drop(dht, &owner->id);
@@ -149,7 +161,9 @@ void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct w
 		if (dht->cache.entry[i].used < c->used)
 			c = &dht->cache.entry[i];
 	}
-	gap_of(dht, arc->class, arc->start)->searches = 0;
+	/* Searches for keys of one arc end together. Only the first is progress in its gap. */
+	if (!known)
+		gap_of(dht, arc->class, arc->start)->searches = 0;
 	c->gap.searches = 0;
 	c->owner = *owner;
 	c->used = ++dht->cache.uses;

@@ -104,10 +104,18 @@ void rpc_peer_answered(struct rpc *rpc, const struct env_peer *node, uint64_t se
 	if (!p)
 		return;
 	p->awaited_ns = 0;
+	p->answered_ns = env_now(rpc->env);
 	if (served_ns)
 		rtt_sample(rpc, p, RPC_READS, served_ns);
 	if (synced_ns)
 		rtt_sample(rpc, p, RPC_VOTES, synced_ns);
+}
+
+bool rpc_peer_responds(const struct rpc *rpc, const struct env_peer *node)
+{
+	const struct rpc_peer *p = peer_find(rpc, node);
+
+	return p && p->answered_ns && env_now(rpc->env) - p->answered_ns < rpc->dht->cfg.ask_ns / 2;
 }
 
 struct rpc_estimate rpc_estimate(struct rpc *rpc, const struct env_peer *node, enum rpc_when wave,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <kv/rpc/request.h>
 
-#include <kv/base/context.h>
+#include <kv/rpc/rpc_priv.h>
 
 /* The pause after a refusal grows by DHT_AGAIN_NS with each attempt, up to this many times. */
 #define BACKOFF_STEPS 8
@@ -175,7 +175,8 @@ void dht_rpc_refused(struct dht_rpc *rpc, uint8_t status, const struct wire_ring
 void dht_rpc_due(struct dht_rpc *rpc)
 {
 	xassert(dht_rpc_timed(rpc));
-	if (rpc->state == RPC_ASKED)
+	/* An owner that is only slow stays cached: searching for it again would add to the load. */
+	if (rpc->state == RPC_ASKED && !rpc_peer_responds(rpc->user->dht->rpc, &rpc->owner))
 		dht_owner_silent(rpc->user->dht, &rpc->owner.id, rpc->class, rpc->key);
 	dht_rpc_start(rpc, rpc->key);
 }

@@ -31,6 +31,7 @@ struct rpc_rtt {
  * @used_ns: when a message was last sent to it
  * @asked_ns: when the last request that gets a result was sent
  * @awaited_ns: when the first such request after its last result was sent; 0 without one
+ * @answered_ns: when its last result arrived
  * @rtt: for each wave
  */
 struct rpc_peer {
@@ -39,6 +40,7 @@ struct rpc_peer {
 	uint64_t used_ns;
 	uint64_t asked_ns;
 	uint64_t awaited_ns;
+	uint64_t answered_ns;
 	struct rpc_rtt rtt[RPC_WAVES];
 };
 
@@ -91,6 +93,8 @@ void rpc_peers_init(struct rpc *rpc, struct arena *arena, const struct txn_confi
 /* The node's entry, which replaces the least recently used one if it is new. */
 struct rpc_peer *rpc_peer_get(struct rpc *rpc, const struct env_peer *node);
 void rpc_peer_asked(struct rpc_peer *p, uint64_t now);
+/* Has @node sent any result within half the timeout of a request? */
+bool rpc_peer_responds(const struct rpc *rpc, const struct env_peer *node);
 /* Results have arrived. The times are those of kv-results. */
 void rpc_peer_answered(struct rpc *rpc, const struct env_peer *node, uint64_t served_ns,
 		       uint64_t synced_ns);

@@ -72,6 +72,15 @@ static void timer_update(struct rpc *rpc, enum rpc_when when)
 	env_timer_set(rpc->env, &rpc->timer, due > now ? due - now : 0);
 }
 
+/* A wave leaves without some clients. Unless others keep arriving, those are doing something else. */
+static void wave_expire(struct rpc *rpc, enum rpc_when wave)
+{
+	struct rpc_wave *w = &rpc->wave[wave];
+
+	if (!wave_is_full(rpc, wave))
+		w->expected = w->queued > 1 ? w->expected - (w->expected + 7) / 8 : 0;
+}
+
 static void waves_fire(void *ctx)
 {
 	struct rpc *rpc = ctx;
@@ -82,9 +91,10 @@ static void waves_fire(void *ctx)
 		if (!(rpc->pending >> when & 1) || due_ns(rpc, when) > now)
 			continue;
 		due |= 1u << when;
-		/* The time is over, so the missing clients are doing something else. */
-		if ((when == RPC_VOTES || when == RPC_DECISIONS) && !wave_is_full(rpc, RPC_VOTES))
-			rpc->wave[RPC_VOTES].expected = 0;
+		if (when < RPC_WAVES)
+			wave_expire(rpc, when);
+		else if (when == RPC_DECISIONS && !(rpc->pending >> RPC_VOTES & 1))
+			wave_expire(rpc, RPC_VOTES);
 	}
 	if (due >> RPC_VOTES & 1)
 		due |= 1u << RPC_DECISIONS | 1u << RPC_LATER;

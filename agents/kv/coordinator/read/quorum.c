@@ -29,6 +29,9 @@ static void get_end(struct dht_task *task)
 		return;
 	}
 	task->dht->count.grouped_reads += task->in_wave && !op->own;
+	if (task->in_wave)
+		rpc_wave_leave(task->dht->rpc, RPC_READS, !op->own);
+	task->in_wave = false;
 	op->version = task->best;
 	op->value = found ? task->value : bytes_of(NULL, 0);
 	op->len = large ? large : (uint32_t)op->value.len;
