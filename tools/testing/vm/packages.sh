@@ -2,78 +2,17 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # The installation in the README, under systemd: apt install, init, join, services, the loss of the
-# first machine, reboot, upgrade, remove and purge. Runs in the VM (make vm-packages). Each machine is a
-# container with its own systemd, journal and minimal Debian system, which has no source tree and no compiler.
+# first machine, reboot, upgrade, remove and purge. Runs in the VM (make vm-packages).
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
+. "$(dirname "$0")/containers.sh"
 
-[ -n "${XOS_VM:-}" ] || bail "run make vm-packages"
-
-machines=(alpha beta gamma delta)
-declare -A container first
-
-on() { # name, command line for a root shell
-	nsenter -t "${first[$1]}" --all -- env -i HOME=/root PATH=/usr/sbin:/usr/bin bash -c "${*:2}"
-}
-apt_on() { on "$1" "cd /mnt && DEBIAN_FRONTEND=noninteractive apt-get -y -o Dpkg::Use-Pty=0 ${*:2}"; }
-booted() { first[$1]=$(pgrep -P "${container[$1]}" -x systemd) && on "$1" systemctl is-active multi-user.target; }
-nspawn() {
-	# Each systemd needs a control group of its own.
-	echo $BASHPID >"$(mktemp -d "/sys/fs/cgroup/$1.XXX")/cgroup.procs"
-	exec systemd-nspawn --quiet --boot --register=no --keep-unit --console=read-only --resolv-conf=off \
-		--timezone=off --link-journal=no --directory="$XOS_TMP/$1/root" --machine="$1" \
-		--capability=CAP_NET_ADMIN "${devices[@]/#/--bind=}" \
-		--network-namespace-path="/run/netns/$(ns_name "$1")" systemd.unit=multi-user.target
-}
-boot() {
-	spawn nspawn "$1" >>"$XOS_TMP/$1/console" 2>&1
-	container[$1]=$!
-	wait_until 300 booted "$1" || bail "$1 does not boot"
-}
-unit() { on "$1" systemctl show -P "$3" "$2"; } # machine, unit, property
 has_key() { [ "$(on "$1" xosctl key get greeting)" = hello ]; }
 serves() { on "$1" xosctl -j ring show | jq -e '.complete and (.nodes | length == 3 and all(.leased))'; }
-ctl() { on "$1" xosctl -w 300000 "${@:2}"; }
 has_sum() { [ "$(on "$1" xosctl vnode call db query "'SELECT sum(n) FROM t'")" = 5 ]; }
 has_replica() { on "$1" xosctl -j vnode show | jq -e '.[0] | .voters == 3 and .replicas == 3'; }
-no_problem() { on "$1" xosctl -j status | jq -e '.problems // [] | length == 0'; }
-show_journals() {
-	[ "$_failed" -eq 0 ] && return
-	for m in "${!container[@]}"; do
-		tail -n 10 "$XOS_TMP/$m/console"
-		on "$m" "xosctl status; journalctl -n 40 --no-pager"
-	done 2>&1 | diag
-}
 
-# Before init and join. At their default rate, the heartbeats of six agents fill the emulated CPU.
-slow_down() {
-	sed -i -e 's/^# heartbeat-ms = .*/heartbeat-ms = 750/' -e 's/^# lease-ms = .*/lease-ms = 9000/' \
-		"$XOS_TMP/$1/root/etc/xos/"{xosd,vnoded}.conf
-}
-
-make_machine() { # name, last byte of its address
-	local dir=$XOS_TMP/$1
-
-	mkdir -p "$dir"/{root,upper,work}
-	mount -t overlay overlay -o "lowerdir=$XOS_TMP/image,upperdir=$dir/upper,workdir=$dir/work" "$dir/root"
-	at_exit "umount -l $dir/root"
-	echo "192.0.2.2 beta.example" >"$dir/root/etc/hosts"
-	veth "$1" eth0 switch "$1"
-	ns switch ip link set dev "$1" master lan
-	ns "$1" ip addr add "192.0.2.$2/24" dev eth0
-}
-
-mkdir "$XOS_TMP/image"
-modprobe -a loop fuse bridge veth
-devices=(/dev/fuse /dev/loop*)
-mount -o loop,ro "$XOS_TOP/build/deb-test/root.img" "$XOS_TMP/image" || bail "no image; run make deb-prebuilt"
-at_exit "umount -l $XOS_TMP/image"
-ns_add switch "${machines[@]}"
-ns switch ip link add name lan up type bridge
-for i in 0 1 2 3; do
-	make_machine "${machines[i]}" $((i + 1))
-done
-at_exit show_journals
+make_machines alpha beta gamma delta
 
 # --- install, init and join ------------------------------------------------------------------
 for m in alpha beta gamma; do
