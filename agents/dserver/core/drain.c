@@ -141,7 +141,7 @@ void drain_ended(struct move *m, int err)
 		r->info.failed += !only_waits(err);
 	} else {
 		r->info.moved++;
-		r->info.rate = (uint32_t)(r->info.moved * 1000 / (ms ? ms : 1));
+		r->info.rate = (uint32_t)(r->info.moved * 1000 / (ms ? ms : 1)) ?: 1;
 		r->info.left -= r->info.left > 0;
 	}
 	/* When the last one of a list failed, there is a pause. */
