@@ -7,10 +7,10 @@
 
 struct bytes pubsub_topic_for(struct bytes name, bool exact, uint8_t mem[static PUBSUB_TOPIC_MAX])
 {
-	struct buf topic = buf_of(mem, PUBSUB_TOPIC_MAX);
+	struct buf topic = { .data = mem, .len = PUBSUB_EXACT_LEN, .cap = PUBSUB_TOPIC_MAX };
 	struct sha256_ctx hash;
 
-	buf_append(&topic, PUBSUB_EXACT, PUBSUB_EXACT_LEN);
+	memcpy(mem, PUBSUB_EXACT, topic.len);
 	if (name.len && !pubsub_is_exact(name)) {
 		if (!exact && name.len <= PUBSUB_TOPIC_MAX)
 			return name;
