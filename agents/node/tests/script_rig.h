@@ -245,13 +245,15 @@ static inline void inject(uint32_t from, uint32_t to, const struct wire_msg *typ
 	struct letter like = {
 		.due_ns = script.g->now_ns + DELAY_NS, .from = from, .to = to, .channel = ENV_STREAM
 	};
-	const struct wire_txn_ask *ask = type == &wire_txn_ask_msg ? m : NULL;
+	struct letter *l = letter_encode(&like, type, 0, m);
+	struct wire_txn_ask ask;
 
-	if (rig_wire == NODE_WIRE_CURRENT && ask && !ask->install) {
-		like.kind = ENTRY_ASK;
-		like.requests.grid = ask->grid;
+	if (rig_wire == NODE_WIRE_CURRENT && !wire_txn_ask_decode(letter_bytes(l), &ask) &&
+	    !ask.install) {
+		l->kind = ENTRY_ASK;
+		l->requests.grid = ask.grid;
 	}
-	letter_queue(script.g, letter_encode(&like, type, 0, m));
+	letter_queue(script.g, l);
 }
 
 /* The record of a key in the store of a node; valid until the next call. */

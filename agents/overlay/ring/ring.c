@@ -3,6 +3,7 @@
 
 #include <common/base/siphash.h>
 #include <overlay/ring/ring_priv.h>
+#include <overlay/ring/quorum.h>
 
 size_t ring_arena_size(const struct ring_config *cfg)
 {
@@ -184,7 +185,7 @@ void ring_view_get(const struct ring *ring, struct ring_view *out)
 	out->sent = ring->give.active ? ring->give.sent : 0;
 	out->items = ring->items;
 	out->leases = ring_leases(ring);
-	out->leased = out->leases > ring->hard.replicas / 2 || ring_leased(ring);
+	out->leased = out->leases >= quorum_majority(ring->hard.replicas) || ring_leased(ring);
 	out->claiming = ring->claim.phase != CLAIM_NONE;
 	/* Who took the arc waits for the answer that is behind a save. */
 	out->leaving = ring->shift.leaving ||

@@ -6,6 +6,7 @@
 #include <frontends/redis/cache/cache_priv.h>
 
 #include <kv/gc/gc.h>
+#include <overlay/ring/quorum.h>
 
 /* Clients wait this long for a measurement, which then has LATE_NS more. */
 #define WAIT_NS	   (250 * ENV_MS)
@@ -71,7 +72,7 @@ void usage_take(struct redis *r, const struct wire_cache_usage *m)
 		return;
 	u->class[m->class].extent += m->extent;
 	u->class[m->class].bytes += m->bytes;
-	if (--u->awaited && classes_sum(u, &bytes) <= node_state(r).replicas / 2U)
+	if (--u->awaited && classes_sum(u, &bytes) < quorum_majority(node_state(r).replicas))
 		return;
 	u->awaited = 0;
 	env_timer_set(r->config.env, &u->timer, 0);

@@ -160,7 +160,7 @@ static void survey(struct change_stream *s, bool lost)
 	s->classes = 0;
 	for (uint32_t i = 0; i < replicas; i++)
 		s->classes += class_survey(s, (first + i) % replicas);
-	user->complete = s->classes > replicas / 2;
+	user->complete = s->classes >= quorum_majority(replicas);
 	if (!user->ready) {
 		user->ready = user->complete ? s->classes == replicas || s->ticks > HOLE_TICKS :
 					       s->ticks > DHT_CHANGES_MISSES;
