@@ -38,6 +38,9 @@ void *pool_get(struct pool *p)
 
 	if (piece) {
 		memcpy(&p->free, piece, sizeof(void *));
+		/* Pieces are often taken in a row, long after their last use. */
+		for (size_t at = 0; p->free && at < p->zeroed && at < 320; at += 64)
+			__builtin_prefetch((const char *)p->free + at, 1);
 		memset(piece, 0, p->zeroed);
 	} else if (p->made < p->limit) {
 		piece = p->pieces + p->size * p->made++;

@@ -261,6 +261,7 @@ static void results_send(struct txn_write *w, bool durable)
 		struct txn_result *r = w->results;
 
 		w->results = r->next;
+		store_prefetch_lines(r->next ?: r);
 		if (durable)
 			w->to.sink->txn(&w->to, &r->answer,
 					w->ticket.lazy ? REPLICA_DEFERRED : REPLICA_SYNCED);
@@ -304,7 +305,9 @@ static void change_accepted(struct replica *rp, const struct change *c, const st
 	}
 	rp->count->votes += cast;
 	txn_record_count(rp, !op->read->err, op);
-	txn_held_follow(rp, c->q->key, votes, c->vote_n);
+	/* The only vote of a key needs no entry in the table if its transaction is anchored. */
+	if (!(c->effects & TXN_GROUP_JOINED) || c->vote_n > 1 || c->q->range)
+		txn_held_follow(rp, c->q->key, votes, c->vote_n);
 	if (c->effects & TXN_GROUP_JOINED)
 		txn_group_add(rp, c->q->key, &id, c->q->age, &rp->round->from->peer);
 	if (c->effects & TXN_GROUP_LEFT)
