@@ -35,6 +35,7 @@ static bool requests_recv(struct rpc *rpc, const struct env_peer *from, const st
 	struct replica_origin origin = { .peer = *from, .sink = &rpc_batch_sink, .ctx = rpc };
 	struct entry_reader in = { 0 };
 	struct wire_kv_requests m;
+	bool plugged;
 
 	if (wire_kv_requests_body_decode(h, &m))
 		return false;
@@ -43,15 +44,18 @@ static bool requests_recv(struct rpc *rpc, const struct env_peer *from, const st
 	if (!xos_id_eq(&from->id, &rpc->dht->link->self.id))
 		rpc_wave_shared(rpc);
 	origin.sent_ns = m.sent;
+	plugged = rpc_plug(rpc);
 	for (in.rest = m.entries; in.rest.len;) {
 		if (entry_next(&in) == ENTRY_ASK)
 			asks_serve(rpc, &origin, &in);
 		else if (entry_next(&in) == ENTRY_READ)
 			reads_serve(rpc, &origin, &in);
 		else
-			return false;
+			break;
 	}
-	return !in.bad;
+	if (plugged)
+		rpc_unplug(rpc);
+	return !in.bad && !in.rest.len;
 }
 
 static bool results_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_header *h)

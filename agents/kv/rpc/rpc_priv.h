@@ -111,6 +111,9 @@ void rpc_batch_evict(struct rpc *rpc, struct rpc_batch *b);
 /* wave.c */
 void rpc_waves_init(struct rpc *rpc);
 void rpc_wave_queued(struct rpc *rpc, enum rpc_when when);
+/* Return: true if entries for RPC_NOW get no timer, and the caller must send them with rpc_unplug(). */
+bool rpc_plug(struct rpc *rpc);
+void rpc_unplug(struct rpc *rpc);
 void rpc_wave_sample(struct rpc_wave *w, uint64_t rtt_ns, uint64_t distance_ns);
 /* The longest time that an entry waits for its wave. */
 uint64_t rpc_wave_hold_ns(const struct rpc_wave *w);

@@ -6,8 +6,9 @@
  */
 #include <kv/rpc/rpc_priv.h>
 
-/* With fewer operations than this, nothing waits for a wave. */
+/* With fewer operations than this, nothing waits for a wave. Votes need fewer with a low ops_max. */
 #define VOTE_CLIENTS_MIN 12
+#define VOTE_CLIENTS_FEW 4
 #define READ_CLIENTS_MIN 32
 /*
  * Sixteenths of the clients that a wave waits for. Without other coordinators the replicas would be idle
@@ -26,8 +27,10 @@
 static bool wave_is_small(const struct rpc *rpc, enum rpc_when wave)
 {
 	const struct rpc_wave *w = &rpc->wave[wave];
+	uint64_t votes =
+		min_u64(max_u64(rpc->dht->cfg.ops_max / 8, VOTE_CLIENTS_FEW), VOTE_CLIENTS_MIN);
 
-	return w->active + w->expected < (wave == RPC_VOTES ? VOTE_CLIENTS_MIN : READ_CLIENTS_MIN);
+	return w->active + w->expected < (wave == RPC_VOTES ? votes : READ_CLIENTS_MIN);
 }
 
 static bool wave_is_full(const struct rpc *rpc, enum rpc_when wave)
@@ -117,6 +120,20 @@ void rpc_wave_queued(struct rpc *rpc, enum rpc_when when)
 	rpc->pending |= 1u << when;
 	rpc->since_ns[when] = env_now(rpc->env);
 	timer_update(rpc, when);
+}
+
+bool rpc_plug(struct rpc *rpc)
+{
+	bool first = !(rpc->pending >> RPC_NOW & 1);
+
+	rpc->pending |= 1u << RPC_NOW;
+	return first;
+}
+
+void rpc_unplug(struct rpc *rpc)
+{
+	rpc->pending &= ~(1u << RPC_NOW);
+	rpc_batches_send(rpc, 1u << RPC_NOW);
 }
 
 void rpc_wave_join(struct rpc *rpc, enum rpc_when wave)
