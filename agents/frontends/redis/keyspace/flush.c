@@ -37,6 +37,7 @@ static enum call_result record_read(struct work *w, bool validated, struct item 
 	if (until_ns >= f->until_ns && !(*record)->guessed) {
 		f->until_ns = until_ns;
 		f->pending = pending;
+		f->renewer = NULL;
 	}
 	return CALL_DONE;
 }
@@ -64,9 +65,13 @@ static enum call_result lease_renew(struct work *w)
 {
 	uint64_t started = w->attempt.started_ns;
 	uint64_t now = w->batch.writes ? env_now(w->r->config.env) : started;
+	struct redis_flush *f = &w->r->flush;
 	struct item *record;
 
-	if (now < w->r->flush.until_ns)
+	/* One transaction renews the lease early. Once it has expired, all have to read the record. */
+	if (!f->renewer && started + LEASE_MS / 2 * ENV_MS >= f->until_ns)
+		f->renewer = w;
+	if (now < f->until_ns && f->renewer != w)
 		return CALL_DONE;
 	return record_read(w, now >= started + LEASE_MS * ENV_MS, &record);
 }

@@ -19,6 +19,7 @@ struct call;
  * @cutoff_us: the latest cutoff that it has seen for each database, in hybrid time
  * @pending: bit mask of the databases that the record lists
  * @until_ns: when the record must be read again
+ * @renewer: the transaction that reads it before then, or NULL; only compared
  * @deleting: this node has a command in flight that deletes flushed keys
  * @timer: starts that command
  */
@@ -26,6 +27,7 @@ struct redis_flush {
 	uint64_t cutoff_us[REDIS_DATABASES];
 	uint32_t pending;
 	uint64_t until_ns;
+	const struct work *renewer;
 	bool deleting;
 	struct env_timer timer;
 };

@@ -196,6 +196,17 @@ static void test_flush_async(void **state)
 	check(watcher, "GET other", "v");
 }
 
+static void test_busy_node_keeps_flush_lease(void **state)
+{
+	struct conn *c = conn_to(0);
+
+	check(c, "GET k", "nil");
+	for (uint64_t end = net.g.now_ns + ENV_SEC; net.g.now_ns < end;) {
+		check(c, "GET k", "nil");
+		assert_true(net.redis[0]->flush.until_ns > net.g.now_ns);
+	}
+}
+
 /* A key that another node keeps rewriting is flushed exactly once. */
 static void test_flush_resets_busy_counter(void **state)
 {
@@ -220,10 +231,15 @@ static void test_flush_resets_busy_counter(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		NET_TEST(test_list_ends),   NET_TEST(test_list_with_many_gaps),
-		NET_TEST(test_sorted_set),  NET_TEST(test_set),
-		NET_TEST(test_stream),	    NET_TEST(test_last_element_takes_stale_ones),
-		NET_TEST(test_flush_async), NET_TEST(test_flush_resets_busy_counter),
+		NET_TEST(test_list_ends),
+		NET_TEST(test_list_with_many_gaps),
+		NET_TEST(test_sorted_set),
+		NET_TEST(test_set),
+		NET_TEST(test_stream),
+		NET_TEST(test_last_element_takes_stale_ones),
+		NET_TEST(test_flush_async),
+		NET_TEST(test_busy_node_keeps_flush_lease),
+		NET_TEST(test_flush_resets_busy_counter),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
