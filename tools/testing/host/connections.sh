@@ -19,7 +19,8 @@ run_ok "the grid gets two threads" ctl 0 config set limits.io-threads 2
 printf '%s\n' '[limits]' 'io-threads = 0' >>"$g/1/xosd.conf"
 # A node stores its copy of the settings shortly after a change.
 restarts_with() { # node, threads
-	grid kill "$1" && grid start "$1" >/dev/null && [ "$(task_files "$1" comm | grep -c xos-io)" = "$2" ]
+	grid kill "$1" && grid start "$1" >/dev/null && wait_until 60 ctl "$1" config show &&
+		[ "$(task_files "$1" comm | grep -c xos-io)" = "$2" ]
 }
 run_ok "a node starts them" wait_until 120 restarts_with 0 2
 run_ok "unless its file has 0" restarts_with 1 0

@@ -36,7 +36,7 @@ run_ok "the other one, too" wait_until 10 has two first
 is "$(grep -c nobody "$XOS_TMP/one")" 0 "nobody hears of what was before"
 
 in_exec() { printf '%s\n' multi "$@" exec | cli 3 | tail -n +$(($# + 2)) | xargs; }
-in_exec 'publish news aborted' 'set "" v' >/dev/null
+printf '%s\n' 'watch k' 'set k changed' multi 'publish news aborted' exec | cli 3 >/dev/null
 is "$(in_exec 'publish news exec-1' 'set k v' 'publish news exec-2' 'publish fresh x' dbsize)" \
 	"2 OK 2 0 1" "EXEC publishes with its writes"
 run_ok "to pattern subscribers" wait_until 10 has two exec-2
