@@ -26,7 +26,7 @@ acknowledged() { wc -l <acknowledged; }
 reached() { [ "$(acknowledged)" -ge "$1" ]; }
 load_advances() { eventually reached $(($(acknowledged) + 4)); }
 
-push() { python3 -B "$top/tools/testing/host/lib/redis_push.py" "$(grid_address)" "$@"; }
+push() { python3 -B "$XOS_TOP/tools/testing/host/lib/redis_push.py" "$(grid_address)" "$@"; }
 
 upgrade_node() { # kind, node
 	must "$1: node $2 stops" grid_stop TERM "$2"
