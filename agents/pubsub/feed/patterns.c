@@ -23,12 +23,17 @@ struct patterns {
 	struct cds_hlist_head bucket[];
 };
 
+static bool is_special(uint8_t c)
+{
+	return c && strchr("*?[]\\", c);
+}
+
 static struct shape shape_of(const struct pubsub_feed *f)
 {
 	struct shape s = { .head = (uint16_t)min_u64(glob_start(feed_name(f)).len,
 						     ANCHOR_HEAD_MAX) };
 
-	while (s.tail < f->len && !memchr("*?[]\\", f->name[f->len - s.tail - 1], 5) &&
+	while (s.tail < f->len && !is_special(f->name[f->len - s.tail - 1]) &&
 	       s.tail < ANCHOR_TAIL_MAX)
 		s.tail++;
 	/* A class that is not closed extends to the end. */

@@ -65,9 +65,9 @@ printf more >>"$d/page"
 # A later durable write also makes the decision durable.
 wait_until $patience commit 0 "$d/writes"
 
-for i in {0..4}; do grid kill $i; done
+for i in {0..4}; do grid kill "$i"; done
 run_ok "the data directories are salvaged" wait_until 30 ctl 0 salvage "$d/salvaged" "$g"/{0..4}/data
-for i in {0..4}; do grid start $i; done
+for i in {0..4}; do grid start "$i"; done
 wait_until $patience ctl 0 key del big
 wait_until $patience ctl 0 key del big/changed
 run_ok "the result is restored" wait_until $patience ctl 0 restore "$d/salvaged" replace prefix big
