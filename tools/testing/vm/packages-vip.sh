@@ -20,7 +20,8 @@ certificate_make site IP:$vip
 start_nginx() { # machine
 	local root=$XOS_TMP/$1/root
 
-	cp -a --parents /etc/nginx "$root"
+	# The image lacks what the package's postinst does.
+	ln -s ../sites-available/default "$root/etc/nginx/sites-enabled/"
 	mkdir -p "$root"/var/{www/html,log/nginx,lib/nginx}
 	cp "$www/file" "$root/var/www/html"
 	echo "$1" >"$root/var/www/html/who"
