@@ -11,6 +11,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/store/sqlite/no_space.h>
 #include <common/store/sqlite/wal_buffer.h>
 
 /* SQLite's default page size, and the searches for a wrong bit that may fail; each takes about 20 ms. */
@@ -128,7 +129,7 @@ static int position_advance(sqlite3_file *file, bool complete)
 		return SQLITE_OK;
 	s->position = 2 * s->shared.commit - !complete;
 	be64_store(data, s->position);
-	return s->plain->xWrite(file, data, sizeof(data), POSITION_AT);
+	return sqlite_io_status(s->plain->xWrite(file, data, sizeof(data), POSITION_AT));
 }
 
 static int summed_write(sqlite3_file *file, const void *data, int len, sqlite3_int64 at)
@@ -140,7 +141,7 @@ static int summed_write(sqlite3_file *file, const void *data, int len, sqlite3_i
 
 	s->written = !rc;
 	if (rc || !is_page(len, at) || (at && !s->on))
-		return rc ?: s->plain->xWrite(file, data, len, at);
+		return rc ?: sqlite_io_status(s->plain->xWrite(file, data, len, at));
 	memcpy(page, data, (size_t)len);
 	if (at) {
 		be32_store(page + len - PAGE_SUM_LEN, sum_of(page, len, at));
@@ -150,14 +151,14 @@ static int summed_write(sqlite3_file *file, const void *data, int len, sqlite3_i
 		be32_store(page + SUM_AT, first_sum_of(page, len));
 		be64_store(page + POSITION_AT, s->position);
 	}
-	return s->plain->xWrite(file, page, len, at);
+	return sqlite_io_status(s->plain->xWrite(file, page, len, at));
 }
 
 /* SQLite syncs the file when it has all of the write-ahead log, and only then starts a new log. */
 static int summed_sync(sqlite3_file *file, int flags)
 {
 	struct summed *s = summed_of(file);
-	int rc = position_advance(file, true) ?: s->plain->xSync(file, flags);
+	int rc = position_advance(file, true) ?: sqlite_io_status(s->plain->xSync(file, flags));
 
 	s->written = false;
 	if (!rc)

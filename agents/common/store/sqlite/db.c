@@ -30,7 +30,6 @@ static int damage(struct kv_db *db, const char *what)
 	return -EBADMSG;
 }
 
-/* SQLite has a code for ENOSPC only from write(2); a sync or a quota gives an I/O error. */
 int kv_db_error(struct kv_db *db)
 {
 	int rc = sqlite3_extended_errcode(db->sql), kind = rc & 0xff;

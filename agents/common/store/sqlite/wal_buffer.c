@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <common/store/sqlite/no_space.h>
 #include <common/store/sqlite/wal_frame.h>
 
 static struct wal_buffer *buffer_of(sqlite3_file *file)
@@ -18,7 +19,7 @@ static int drain(sqlite3_file *file)
 	int len = b->len;
 
 	b->len = 0;
-	return len ? b->plain->xWrite(file, b->data, len, b->at) : SQLITE_OK;
+	return len ? sqlite_io_status(b->plain->xWrite(file, b->data, len, b->at)) : SQLITE_OK;
 }
 
 static int buffer_write(sqlite3_file *file, const void *data, int len, sqlite3_int64 at)
@@ -33,7 +34,7 @@ static int buffer_write(sqlite3_file *file, const void *data, int len, sqlite3_i
 	if (!b->data)
 		b->data = malloc((size_t)WAL_BUFFER_BYTES);
 	if (!b->data || len > WAL_BUFFER_BYTES)
-		return b->plain->xWrite(file, data, len, at);
+		return sqlite_io_status(b->plain->xWrite(file, data, len, at));
 	if (!b->len)
 		b->at = at;
 	memcpy(b->data + b->len, data, (size_t)len);
@@ -53,7 +54,7 @@ static int buffer_read(sqlite3_file *file, void *data, int len, sqlite3_int64 at
 static int buffer_sync(sqlite3_file *file, int flags)
 {
 	buffer_of(file)->unsynced = INT64_MAX;
-	return drain(file) ?: buffer_of(file)->plain->xSync(file, flags);
+	return drain(file) ?: sqlite_io_status(buffer_of(file)->plain->xSync(file, flags));
 }
 
 static int buffer_truncate(sqlite3_file *file, sqlite3_int64 size)
