@@ -4,6 +4,7 @@
 #include <errno.h>
 
 #include <common/base/assert.h>
+#include <common/base/minmax.h>
 #include <common/wire/generated/overlay.h>
 #include <common/base/mutant.h>
 #include <common/suspect/suspect.h>
@@ -115,13 +116,19 @@ static struct dht_config dht_config_fill(const struct node_config *cfg)
 	};
 }
 
+/* A large grid spreads the commits in flight over many peers, and needs more of them to fill its messages. */
+static uint32_t txn_slots(uint32_t ops)
+{
+	return (uint32_t)max_u64(ops, ops < OPS_MAX ? 16 : 2 * OPS_MAX);
+}
+
 static struct txn_config txn_config_fill(const struct node_config *cfg)
 {
 	uint32_t ops = cfg->ops_max ? cfg->ops_max : OPS_MAX;
 
 	xassert(cfg);
 	return (struct txn_config){
-		.txns_max = ops < 16 ? 16 : ops,
+		.txns_max = txn_slots(ops),
 		.steps_max = ops * 8,
 		.legs_max = ops < OPS_MAX ? (ops < 8 ? 512 : ops * 64) : ops * 256,
 		.votes_max = ops < OPS_MAX ? VOTES_FEW : VOTES_MAX,
