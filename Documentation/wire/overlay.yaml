@@ -590,6 +590,7 @@ messages:
         nested-attributes: ring-place
         doc: With report - a node with the receiver's identity is starting there.
       - { name: detail, type: binary, max-len: 6144, doc: "A roster-query; asks for a detail in the answer." }
+      - { name: notice, type: flag, doc: "A record that owners cache is about to change." }
   - name: ring-describe-answer
     doc: Answer to ring-describe.
     attributes:

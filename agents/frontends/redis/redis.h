@@ -100,6 +100,7 @@ struct redis_login {
  * @txns: transactions
  * @pubsub: channels
  * @gc: finds expired keys and counts keys; NULL: both are done by reading ranges
+ * @ring: announces flushes; needed with @gc
  * @acl: what users may do; redis_rights_ready() is to be called by its struct
  *	acl_config.ready
  * @limits: limits
@@ -130,6 +131,7 @@ struct redis_config {
 	struct txns *txns;
 	struct pubsub *pubsub;
 	struct gc *gc;
+	struct ring *ring;
 	struct acl *acl;
 	struct client_memory *memory;
 	struct redis_limits limits;

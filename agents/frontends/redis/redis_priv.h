@@ -330,6 +330,7 @@ struct redis_census {
  * @notify_flags: cached notify-keyspace-events
  * @notify_since_us: hybrid time at which it was read, or changed here
  * @notify_until_us: hybrid time at which it has to be read again
+ * @notify_renewer: the transaction that reads it before then, or NULL; only compared
  * @garbage_timer: next look for collections without key
  * @expire_timer: next search for expired keys in the zone map
  * @expiring: weight of the transactions that delete them
@@ -403,6 +404,7 @@ struct redis {
 	uint32_t notify_flags;
 	uint64_t notify_since_us;
 	uint64_t notify_until_us;
+	const struct work *notify_renewer;
 	struct env_timer garbage_timer;
 	struct env_timer expire_timer;
 	uint32_t expiring;

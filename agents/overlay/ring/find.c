@@ -92,6 +92,8 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 		};
 		a.succ.n = ring_succ_wire(ring, succ);
 	}
+	if (q->notice)
+		ring_notice_take(ring);
 	if (q->has_detail && ring->detail) {
 		a.detail = ring->detail(ring->detail_ctx, from, q->detail);
 		a.has_detail = a.detail.len;

@@ -187,6 +187,7 @@ int ring_save_start(struct ring *ring, struct ring_save *save, void (*done)(stru
 
 	xassert(!err && !save->busy);
 	ring_serving_notify(ring, true);
+	ring_notice_arc(ring);
 	op.value = buf_bytes(&b);
 	save->ring = ring;
 	save->done = done;

@@ -45,6 +45,7 @@ void ring_own(struct ring *ring)
 
 	xassert(ring->hard.has_arc);
 	ring->state = RING_OWNER;
+	ring_notice_take(ring);
 	ring->items = ring_arc_count(ring);
 	if (ring->state == RING_FAILED)
 		return;

@@ -173,6 +173,7 @@ struct ring_member {
  * @done: called once at the end; of the caller
  * @ctx: of the caller
  * @detail: of the caller; unless empty, passed to each node's ring_detail_set() function
+ * @notice: of the caller; see ring_notice_give()
  * @status: 0, or a negative errno when the walk was given up: -ETIMEDOUT,
  *	-EHOSTUNREACH (no node of the ring is known)
  * @count: nodes that answered
@@ -190,6 +191,7 @@ struct ring_walk {
 	void (*done)(struct ring_walk *walk);
 	void *ctx;
 	struct bytes detail;
+	bool notice;
 	int status;
 	uint32_t count;
 	bool complete;

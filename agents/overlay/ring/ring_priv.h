@@ -12,6 +12,7 @@
 #include <overlay/ring/call.h>
 #include <overlay/ring/drift.h>
 #include <overlay/ring/link.h>
+#include <overlay/ring/notice.h>
 #include <overlay/ring/transfer/page.h>
 #include <overlay/ring/items/horizon.h>
 #include <overlay/ring/items/zones.h>
@@ -553,6 +554,7 @@ struct ring {
 	struct ring_balance balance;
 	struct ring_demand demand;
 	struct ring_purge purge;
+	struct ring_notice notice;
 	struct pool walks;
 	struct page page;
 	struct store_op *ops;

@@ -104,6 +104,7 @@ static void walk_step(struct walk *w)
 		return;
 	}
 	xassert(w->next_n <= RING_SUCC_MAX);
+	m.notice = w->pub->notice;
 	m.detail = w->pub->detail;
 	m.has_detail = m.detail.len;
 	m.query_id = ring_call_start(&w->call, WIRE_RING_DESCRIBE_ANSWER, w->ring->cfg.hop_ns);

@@ -141,6 +141,7 @@ static struct redis *engine_get(struct machine *m)
 				       .txns = node_txns(m->node),
 				       .pubsub = node_pubsub(m->node),
 				       .gc = node_gc(m->node),
+				       .ring = node_ring(m->node),
 				       .limits = { .clients_max = 16,
 						   .pipeline_max = 64,
 						   .works_max = 8,

@@ -1605,12 +1605,18 @@ static const struct wire_field ring_describe_fields[] = {
 		.offset = offsetof(struct wire_ring_describe, detail),
 		.has = offsetof(struct wire_ring_describe, has_detail),
 	},
+	[6] = {
+		.name = "notice",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_ring_describe, notice),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_ring_describe_set = {
 	.name = "ring-describe",
 	.fields = ring_describe_fields,
-	.n = 6,
+	.n = 7,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_ring_describe),
 };

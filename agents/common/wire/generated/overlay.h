@@ -1126,6 +1126,7 @@ extern const struct wire_set wire_ring_finger_answer_set;
  *   only
  * @copy: With report - a node with the receiver's identity is starting there
  * @detail: A roster-query; asks for a detail in the answer (at most 6144 bytes)
+ * @notice: A record that owners cache is about to change
  * @has_report: is @report there?
  * @has_copy: is @copy there?
  * @has_detail: is @detail there?
@@ -1137,6 +1138,7 @@ struct wire_ring_describe {
 	struct wire_ring_report report;
 	struct wire_ring_place copy;
 	struct bytes detail;
+	bool notice;
 	bool has_report;
 	bool has_copy;
 	bool has_detail;
@@ -1809,7 +1811,7 @@ static inline int wire_ring_finger_answer_body_decode(const struct wire_header *
 }
 
 /* A whole ring-describe message is never longer. */
-#define WIRE_RING_DESCRIBE_SIZE_MAX 6650
+#define WIRE_RING_DESCRIBE_SIZE_MAX 6656
 
 extern const struct wire_msg wire_ring_describe_msg;
 

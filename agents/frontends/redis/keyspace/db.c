@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Numbered databases, and the commands on whole databases. */
 #include <frontends/redis/call.h>
+#include <overlay/ring/notice.h>
 
 /* Keys that FLUSHDB deletes in one transaction, which every release takes. A collection takes two items. */
 #define FLUSH_KEYS (TXN_SMALL_KEYS / 4)
@@ -47,7 +48,8 @@ static enum call_result flush_defers(struct call *c, bool *defer)
 	if (c->argc < 2 || !arg_is(c->argv[1], "async") || !c->r->config.gc ||
 	    !c->work->position.len)
 		return CALL_DONE;
-	err = txn_level_status(c->r->config.txns, REDIS_LEVEL);
+	err = txn_level_status(c->r->config.txns, REDIS_LEVEL) ?:
+								 ring_notice_give(c->r->config.ring);
 	*defer = !err;
 	return err == -EINPROGRESS ? CALL_WAIT : CALL_DONE;
 }

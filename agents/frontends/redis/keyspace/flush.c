@@ -3,8 +3,11 @@
  * A node uses the flush record for LEASE_MS after it has begun to read it. A cutoff lies far enough in the
  * future for all leases to end, and for the transactions that ran under them to get their versions.
  * Transactions that see the cutoff wait for it, so that their writes are later.
+ *
+ * A notice precedes each flush, so an owner keeps using an empty record until it gets one.
  */
 #include <frontends/redis/types/types.h>
+#include <overlay/ring/notice.h>
 
 #define LEASE_MS  100UL
 /* Time from the last pass of a transaction to its version, and for the commit of the record. */
@@ -68,6 +71,9 @@ static enum call_result lease_renew(struct work *w)
 	struct redis_flush *f = &w->r->flush;
 	struct item *record;
 
+	if (f->until_ns && !f->pending &&
+	    ring_notice_none(w->r->config.ring, f->until_ns - LEASE_MS * ENV_MS))
+		return CALL_DONE;
 	/* One transaction renews the lease early. Once it has expired, all have to read the record. */
 	if (!f->renewer && started + LEASE_MS / 2 * ENV_MS >= f->until_ns)
 		f->renewer = w;
@@ -126,7 +132,9 @@ enum call_result flush_await(struct call *c)
 	struct redis *r = c->r;
 	struct item *record;
 
-	if (record_read(c->work, false, &record) ||
+	/* A slow commit may have outlasted its notice. */
+	if (ring_notice_give(r->config.ring) == -EINPROGRESS ||
+	    record_read(c->work, false, &record) ||
 	    env_now(r->config.env) < c->work->attempt.started_ns + LEASE_MS * ENV_MS ||
 	    txn_now(r->config.txns) <= record_cutoff(record, c->db))
 		return CALL_WAIT;

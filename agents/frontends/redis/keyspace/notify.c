@@ -74,6 +74,7 @@ enum call_result notify_setting_get(struct call *c, uint32_t *flags)
 		r->notify_flags = *flags;
 		r->notify_since_us = w->now_us;
 		r->notify_until_us = w->now_us + SETTING_FRESH_US;
+		r->notify_renewer = NULL;
 	}
 	return CALL_DONE;
 }
@@ -102,13 +103,24 @@ static void notify_channel(struct call *c, const char *kind, uint8_t db, struct 
 		c->work->wait = true;
 }
 
+/* One transaction reads the setting early. Once it has expired, all have to. */
+static bool setting_due(const struct work *w)
+{
+	struct redis *r = w->r;
+
+	if (w->now_us + SETTING_FRESH_US / 2 < r->notify_until_us)
+		return false;
+	if (!r->notify_renewer)
+		r->notify_renewer = w;
+	return r->notify_renewer == w || w->now_us >= r->notify_until_us;
+}
+
 uint32_t call_notify_flags(struct call *c)
 {
 	uint32_t flags = c->r->notify_flags;
 	struct work *w = c->work;
 
-	if ((w->effects.sets_notify || w->now_us >= c->r->notify_until_us) &&
-	    notify_setting_get(c, &flags))
+	if ((w->effects.sets_notify || setting_due(w)) && notify_setting_get(c, &flags))
 		w->wait = true;
 	return flags;
 }

@@ -151,6 +151,7 @@ int redis_server_create(const struct redis_server_config *config, struct redis_s
 		.txns = node_txns(config->node),
 		.pubsub = node_pubsub(config->node),
 		.gc = node_gc(config->node),
+		.ring = node_ring(config->node),
 		.memory = env_uv_client_memory(config->env),
 		.limits = { .clients_max = config->clients_max,
 			    .pipeline_max = PIPELINE_MAX,

@@ -2,7 +2,9 @@
 /* Deferred removals and FLUSHALL ASYNC: what clients see before, during and after the deletion. */
 #include <frontends/redis/tests/test_nodes.h>
 
+#include <common/base/be.h>
 #include <kv/gc/gc.h>
+#include <overlay/ring/notice.h>
 
 #define ELEMENTS 1500
 
@@ -168,6 +170,12 @@ static void test_last_element_takes_stale_ones(void **state)
 	stored_becomes(0);
 }
 
+static void flush_record_cache(struct conn *c)
+{
+	net_run(RING_NOTICE_NS);
+	check(c, "GET absent", "nil");
+}
+
 static void test_flush_async(void **state)
 {
 	struct conn *c = conn_to(0), *other = conn_to(1), *watcher = conn_to(2);
@@ -176,6 +184,7 @@ static void test_flush_async(void **state)
 	check(c, "RPUSH list a b", "2");
 	check(c, "SET other v", "OK");
 	check(c, "MOVE other 1", "1");
+	flush_record_cache(other);
 	check(other, "INCRBY n 5", "5");
 	check(watcher, "WATCH k999", "OK");
 	/* The node dies before it deletes the keys. */
@@ -200,11 +209,71 @@ static void test_busy_node_keeps_flush_lease(void **state)
 {
 	struct conn *c = conn_to(0);
 
+	ring_notice_take(net.redis[0]->config.ring);
 	check(c, "GET k", "nil");
 	for (uint64_t end = net.g.now_ns + ENV_SEC; net.g.now_ns < end;) {
 		check(c, "GET k", "nil");
 		assert_true(net.redis[0]->flush.until_ns > net.g.now_ns);
 	}
+}
+
+static void test_busy_node_keeps_notify_setting(void **state)
+{
+	struct conn *c = conn_to(0);
+
+	for (int i = 0; i < 30; i++) {
+		check(c, "SET k v", "OK");
+		net_run(100 * ENV_MS);
+		assert_true(net.redis[0]->notify_until_us > txn_now(net.redis[0]->config.txns));
+	}
+}
+
+static void test_owner_keeps_empty_flush_record(void **state)
+{
+	struct conn *c = conn_to(0);
+	uint64_t until_ns;
+
+	flush_record_cache(c);
+	until_ns = net.redis[0]->flush.until_ns;
+	net_run(10 * ENV_SEC);
+	check(c, "SET k v", "OK");
+	check(c, "GET k", "v");
+	assert_int_equal(net.redis[0]->flush.until_ns, until_ns);
+}
+
+static bool lose_notices(const struct letter *l)
+{
+	return l->to == 2 && be16_load(l->data + WIRE_OFF_TYPE) == WIRE_RING_DESCRIBE;
+}
+
+/* The node serves clients but gets no notice, so the keys are deleted before the reply. */
+static void test_flush_without_notice(void **state)
+{
+	struct conn *c = conn_to(0), *other = conn_to(2);
+
+	repeat(c, ELEMENTS, "SET k# v");
+	flush_record_cache(other);
+	net.g.lost = lose_notices;
+	net.redis[0]->flush.deleting = true;
+	check(c, "FLUSHDB ASYNC", "OK");
+	check(other, "EXISTS k999", "0");
+}
+
+static bool lose_all(const struct letter *l)
+{
+	return (l->to == 2) != (l->from == 2);
+}
+
+/* Its arc may have been taken over, and a walk would then be complete without it. */
+static void test_cut_off_owner_expects_no_notice(void **state)
+{
+	struct ring *ring = net.redis[2]->config.ring;
+
+	net_run(RING_NOTICE_NS);
+	assert_true(ring_notice_none(ring, net.g.now_ns));
+	net.g.lost = lose_all;
+	net_run(10 * ENV_SEC);
+	assert_false(ring_notice_none(ring, net.g.now_ns));
 }
 
 /* A key that another node keeps rewriting is flushed exactly once. */
@@ -239,6 +308,10 @@ int main(void)
 		NET_TEST(test_last_element_takes_stale_ones),
 		NET_TEST(test_flush_async),
 		NET_TEST(test_busy_node_keeps_flush_lease),
+		NET_TEST(test_busy_node_keeps_notify_setting),
+		NET_TEST(test_owner_keeps_empty_flush_record),
+		NET_TEST(test_flush_without_notice),
+		NET_TEST(test_cut_off_owner_expects_no_notice),
 		NET_TEST(test_flush_resets_busy_counter),
 	};
 

@@ -214,6 +214,7 @@ static inline void redis_up(uint32_t i)
 				       .txns = node_txns(node),
 				       .pubsub = node_pubsub(node),
 				       .gc = node_gc(node),
+				       .ring = node_ring(node),
 				       .limits = { .clients_max = CONNS_MAX,
 						   .pipeline_max = 1024,
 						   .works_max = 32,
