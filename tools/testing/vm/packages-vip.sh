@@ -23,7 +23,8 @@ start_nginx() { # machine
 	# The image lacks what the package's postinst does.
 	ln -s ../sites-available/default "$root/etc/nginx/sites-enabled/"
 	mkdir -p "$root"/var/{www/html,log/nginx,lib/nginx}
-	cp "$www/file" "$root/var/www/html"
+	# nginx derives the ETag from the modification time.
+	cp -p "$www/file" "$root/var/www/html"
 	echo "$1" >"$root/var/www/html/who"
 	echo "add_header Machine $1;" >"$root/etc/nginx/conf.d/machine.conf"
 	on "$1" systemctl start nginx
@@ -59,6 +60,17 @@ holds "the download completes" download_end
 on "$serving" systemctl start nginx frontd-sites
 run_ok "the machine is undrained" ctl m4 node undrain "$serving"
 run_ok "and serves again" wait_until 200 served_by https "${machines[@]}"
+
+for m in "${machines[@]}"; do
+	cp "$www/file" "$XOS_TMP/$m/root/var/www/html/copy"
+	touch -d "@100${m#m}" "$XOS_TMP/$m/root/var/www/html/copy"
+done
+download_begin https://$vip/copy
+matches "$(ctl m4 node drain "$serving" wait 70 2>&1)" "not safe to stop: handoffd" \
+	"a drain waits for a download whose ETag differs between the machines"
+holds "that download completes" download_end
+run_ok "and so does the drain" ctl m4 node drain "$serving" wait 300
+run_ok "the machine is undrained" ctl m4 node undrain "$serving"
 
 download_begin https://$vip/file
 before=$(unit "$serving" frontd-sites InvocationID)

@@ -95,14 +95,17 @@ certificate_make() { # name, subjectAltName
 
 fetch() { ns cl curl -sSf -g --noproxy '*' --connect-timeout "$(slowed 5)" -m 300 --cacert "$XOS_TMP/site.pem" "$@"; }
 
-# The download stalls after its first byte until download_end. Sets $serving to its machine.
+# Until download_end, the client reads only enough to avoid idle timeouts. Sets $serving to its machine.
 download_begin() { # URL
 	local out=$XOS_TMP/download
 	rm -f "$out"*
 	mkfifo "$out.go"
 	fetch --http1.1 -D "$out.head" "$1" | {
 		dd bs=1 count=1 status=none
-		read -r -t 300 <>"$out.go"
+		for _ in {1..20}; do
+			read -r -t 15 && break
+			head -c 49152 <&3
+		done 3<&0 <>"$out.go"
 		cat
 	} >"$out" &
 	download=$!
@@ -110,7 +113,7 @@ download_begin() { # URL
 }
 
 download_end() {
-	echo >"$XOS_TMP/download.go"
+	echo 1<>"$XOS_TMP/download.go"
 	wait "$download"
 	cmp -s "$XOS_TMP/download" "$www/file"
 }
