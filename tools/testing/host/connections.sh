@@ -27,6 +27,11 @@ run_ok "unless its file has 0" restarts_with 1 0
 is "$(task_files 0 status | grep -E '^(CapPrm|Seccomp|NoNewPrivs):' | sort -u | wc -l)" 3 \
 	"all threads have the same capabilities and system call filter"
 wait_until 60 complete 0 2
+# The ring is complete before the leases are back, and a node that cannot serve disconnects its clients.
+for node in 0 1; do
+	wait_until 60 ctl $node key put probe 1
+	wait_until 60 curl -sf -m 10 --noproxy '*' "http://$host:$((9400 + node))/healthz"
+done
 
 probed() { ss -Htno state established "sport = :$1" | grep -qE 'keepalive,[0-9.]+(sec|ms)'; }
 for port in 8400 8500 9400 9500; do

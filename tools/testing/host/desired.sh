@@ -10,6 +10,12 @@ drained() { on "$1" attr show | grep -q '^drained'; }
 serving() { on "$1" attr show >/dev/null && ! drained "$1"; }
 finds() { [ "$(on "$1" -j select "$2" | jq -r '[.. | .machine? // empty] | sort | join(" ")')" = "$3" ]; }
 same_copy() { cmp <(tail -c +65 "$g/$1/desired-state") <(tail -c +65 "$g/$2/desired-state"); }
+# Each drain makes a new version, and reports another reason until the agents of m2 have stored it.
+unsafe() { # reason
+	local out
+	! out=$(on 5 node drain m2 wait 3 2>&1) || touch "$XOS_TMP/was-safe"
+	[[ ! -e $XOS_TMP/was-safe && $out =~ $1 ]]
+}
 
 machines_up 5
 agent_start 2 vnoded
@@ -17,7 +23,7 @@ run_ok "a running agent is an attribute of its machine" wait_until 60 finds 4 'h
 
 run_fail_with 'no machine "m9"' "drain checks the name" on 1 node drain m9
 wait_until 60 on 1 select 'machine == m2 limit 1 min 1 claim 10min as old take cores = 1'
-run_fail_with 'not safe to stop.*claims remain' "a claim keeps a machine busy" on 5 node drain m2 wait 5
+run_ok "a claim keeps a machine busy" wait_until 60 unsafe 'not safe to stop.*claims remain'
 run_ok "its job can renew it" on 1 select 'true renew 10min as old min 1'
 on 1 claim release old >/dev/null
 run_fail "a new job cannot claim the machine" on 1 select 'machine == m2 limit 1 min 1 claim 1min as new'
@@ -32,8 +38,7 @@ for i in 1 3 4 5; do
 done
 wait "${writers[@]}"
 run_ok "concurrent updates all take effect" wait_until 60 finds 1 'has drained' 'm1 m2 m3 m4 m5'
-run_fail_with 'have 0 of 3 replicas.*m1 is drained' "other drained machines count as stopped" \
-	on 5 node drain m2 wait 2
+run_ok "other drained machines count as stopped" wait_until 60 unsafe 'have 0 of 3 replicas.*m1 is drained'
 for i in 1 3 4; do on 1 node undrain m$i >/dev/null; done
 
 agent_stop 5 xosd KILL

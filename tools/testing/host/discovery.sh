@@ -14,6 +14,12 @@ ask() { dig -r -p $port "@$(address "${server:-1}")" +time=10 +tries=1 "$@"; }
 short() { ask +short "$@" | sort | xargs; }
 has() { [ "$(short "${@:2}")" = "$(for i in $1; do address "$i"; done | xargs)" ]; } # machines, query
 says() { ask "${@:2}" | grep -q "$1"; }
+# SERVFAIL means "not known yet", for example while the first selection takes over 1.5 s.
+definite() { reply=$(ask "$@") && [[ $reply != *SERVFAIL* ]]; }
+resolve() {
+	wait_until 60 definite "$@"
+	echo "$reply"
+}
 verified() { curl -fsS --cacert "$g/prom/authorities.pem" --resolve "$1:9443:$(address 2)" "https://$1:9443/healthz"; }
 scraped() {
 	[ "$(promtool query instant -o json http://127.0.80.9:9090 up |
@@ -44,10 +50,10 @@ wait_until 60 on 1 vnode deploy placed vn-counter.so replicas 1 where 'machine =
 run_ok "a deployed one" wait_until 60 has 2 placed.vnode.$z
 
 for name in m9.machine other.vnode _ftp._tcp 'm1\.machine'; do
-	matches "$(ask "$name.$z")" 'NXDOMAIN.*flags: qr aa rd;.*SOA' "$name does not exist"
+	matches "$(resolve "$name.$z")" 'NXDOMAIN.*flags: qr aa rd;.*SOA' "$name does not exist"
 done
 for query in 'AAAA nodes' 'A machine' 'A _tcp.nodes' 'SRV _redis._tcp' 'A none.select'; do
-	matches "$(ask "${query% *}" "${query#* }.$z")" 'NOERROR.*qr aa.*ANSWER: 0,.*SOA' "$query has no records"
+	matches "$(resolve "${query% *}" "${query#* }.$z")" 'NOERROR.*qr aa.*ANSWER: 0,.*SOA' "$query has no records"
 done
 is "$(short NS $z)" "m1.machine.$z." "the domain has a name server"
 matches "$(ask not$z)" 'REFUSED.*flags: qr rd;.*ANSWER: 0,' "other domains are refused, without recursion"

@@ -62,14 +62,21 @@ is "$(web 1 /metrics -H "$open" | grep -c '^# UNIT xos_net_in_bytes bytes$')" 1 
 # --- pages ----------------------------------------------------------------------------------
 is "$(status 0 /healthz) $(cat "$XOS_TMP/body")" "200 serving" "a node that serves is healthy"
 run_ok "status.json is JSON" jq -e . <<<"$(web 0 /status.json)"
-is "$(web 0 /status.json | jq -S 'del(.ring, ."uptime-ms")')" "$(ctl 0 -j status | jq -S 'del(."uptime-ms")')" \
-	"and says what xosctl status says"
+# Item counts and problems can change between the two requests.
+agree() { # filter for the page, filter for xosctl, its arguments
+	page=$(web 0 /status.json | jq -S "$1")
+	shown=$(ctl 0 -j "${@:3}" | jq -S "$2")
+	[ "$page" = "$shown" ]
+}
+wait_until 30 agree 'del(.ring, ."uptime-ms")' 'del(."uptime-ms")' status
+is "$page" "$shown" "and says what xosctl status says"
 # Both at one moment, after the first comparison of replicas has ended.
 repaired() { ctl 0 -j ring show | jq -e 'all(.nodes[]; .repairing | not)' >/dev/null; }
 wait_until 60 repaired
 # Rates change from one question to the next.
 steady='.nodes[].requests |= type'
-is "$(web 0 /status.json | jq -S ".ring | $steady")" "$(ctl 0 -j ring show | jq -S "$steady")" "and ring show"
+wait_until 30 agree ".ring | $steady" "$steady" ring show
+is "$page" "$shown" "and ring show"
 web 3 / -D "$XOS_TMP/head" >"$XOS_TMP/page"
 matches "$(cat "$XOS_TMP/head")" "text/html.*default-src 'none'" "the console may load nothing from elsewhere"
 is "$(grep -c '<tr><th scope="row">' "$XOS_TMP/page")" 4 "it has a row a node"

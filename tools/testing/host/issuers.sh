@@ -63,7 +63,7 @@ agent_stop 1
 run_ok "the authority is rotated" on 2 vo rotate dir authority
 run_fail_with 'still depends' "but not retired too early" on 2 vo retire dir authority
 on 2 vo issue issuer second out "$(file 2 '')" dir authority
-run_ok "a new issuer on one holder reaches the others" wait_until 90 holds_key 4
+for i in 3 4; do run_ok "a new issuer on one holder reaches m$i" wait_until 90 holds_key $i; done
 run_ok "a user is renewed" on 4 user renew app
 run_ok "and OpenSSL accepts the chain" \
 	openssl verify -CAfile app/authorities.pem -untrusted app/certificate.pem app/certificate.pem

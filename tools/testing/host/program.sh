@@ -22,6 +22,8 @@ kill_node() { grid kill "$1" || bail "node $1 does not run"; }
 kill_node 3
 sed -i 's/^\[programs\]/&\nallow = no/' "$g/3/vnoded.conf"
 grid start 3
+wait_until 120 ctl 3 key put probe 1
+wait_until 60 vnodeds_found 3 4
 mkdir initial
 echo hello >initial/greeting
 ln initial/greeting initial/link
@@ -72,6 +74,7 @@ holds "it grows" ctl 0 vnode grow app 300M
 is "$(inside 'fallocate -l 200M filler && rm filler && cksum <big')" "$sum" "and has the space and its files"
 run_fail_with 'cannot shrink' "it does not shrink" ctl 0 vnode grow app 64M
 
+wait_until 60 program_whole 0 app
 target=$((($(primary) + 1) % 3))
 holds "it moves" ctl 3 vnode move app to "$addr:$((10400 + target))"
 is "$(primary)" $target "to the chosen node"

@@ -22,6 +22,7 @@ for i in 0 1 2; do
 	at_exit "umount -l $(volumes $i)"
 done
 seq 30000 >value
+wait_until 60 vnodeds_found 0 3
 holds "Redis starts" ctl 0 vnode run redis data "$XOS_TMP/redis" port 6379 size 32M replicas 3 \
 	check 'redis-cli ping | grep PONG' -- redis-server --appendonly yes --appendfsync always
 wait_until 60 program_whole 0 redis

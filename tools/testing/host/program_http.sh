@@ -11,6 +11,7 @@
 addr=$(grid up 3 --vnodes | jq -r '.nodes[0].vnode | split(":")[0]')
 install -m 644 "$top/tools/testing/host/lib/program_http.py" app.py
 install -d -m 777 held
+wait_until 60 vnodeds_found 0 3
 ctl 0 vnode run app data "$XOS_TMP/app" size 32M port 80 listen 8000 http \
 	-- /usr/bin/python3 "$XOS_TMP/app.py" serve "$XOS_TMP/held" >/dev/null || bail "the program does not start"
 
@@ -95,7 +96,7 @@ roles
 grid kill $primary
 grid kill $(((primary + 2) % 3))
 matches "$(fetch $other hold/refused -d x -w '%{http_code}')" 'had no effect.*503$' "without a majority the response is 503"
+run_fail "no agent reported a memory error" grep -E 'Sanitizer|runtime error' "$g"/*/vnoded.log
 grid down
 holds "no mount or loop device is left" wait_until 60 volumes_released
-run_fail "no agent reported a memory error" grep -E 'Sanitizer|runtime error' "$g"/*/vnoded.log
 done_testing

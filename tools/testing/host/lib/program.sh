@@ -15,6 +15,8 @@ program_is() { # node, name, jq condition on its status
 }
 program_field() { ctl "$1" -j vnode status "$2" | jq -r ".[\"$3\"]"; } # node, name, key
 program_whole() { program_is "$1" "$2" '.state == "running" and (.current | length) == 3 and .lagging == []'; }
+# "vnode run" waits only 5 s for a vnoded that has just started to appear in selections.
+vnodeds_found() { [ "$(ctl "$1" select as hosts 'has agent.vnoded' | wc -l)" = "$2" ]; } # node, how many
 vnode_counter() { ctl "$1" -j vnode counters | jq ".$2 // 0"; } # node, name
 
 volumes_released() { ! grep -qsF "$XOS_TMP" /proc/[0-9]*/mountinfo /sys/block/loop*/loop/backing_file; }

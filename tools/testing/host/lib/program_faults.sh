@@ -18,6 +18,7 @@ program_machines_up() {
 	machines_up 3
 	spawn xos-runner "$g/runner.sock" root
 	for i in 1 2 3; do start_machine $i; done
+	wait_until 60 vnodeds_found 1 3
 }
 
 exceeds() { [ "$(acknowledged)" -gt "$1" ]; }
