@@ -3,9 +3,9 @@
 s/^Description=.*/Description=XOS front proxies of the grid's vips/
 /^ExecStart=/ {
 	s,$, --sites /run/xos/sites,
-	a # Each proxy gets one SIGTERM from the main process, and then drains.
+	a # Each proxy gets one SIGTERM from the main process, and drains until its own stop-timeout.
 	a KillMode=mixed
-	a TimeoutStopSec=310
+	a TimeoutStopSec=infinity
 }
 # handoffd.service starts it.
 /^\[Install\]/,$d

@@ -28,11 +28,15 @@ static int load_keys(struct frontd *f)
 	return 0;
 }
 
-static int open_log(struct frontd *f)
+/* All members have the same options, so a wrong path must not stop the proxy. */
+static void open_log(struct frontd *f)
 {
 	int err = access_log_open(&f->log, env_uv_env(f->env), f->config.access_log);
 
-	return err ? agent_fail_errno(f->config.access_log, err) : 0;
+	if (err)
+		log_say(ENV_ERR,
+			"cannot open the access log %s: %s; under systemd, only /var/log/xos is writable",
+			f->config.access_log, strerror(-err));
 }
 
 static void log_totals(const struct frontd *f)
@@ -120,9 +124,10 @@ static int setup(struct frontd *f, struct agent *a)
 	f->env = a->env;
 	frontd_init(f);
 	xassert(!xos_addr_parse(f->config.server, 0, &f->server));
-	return load_keys(f) || port_open(f, false) || port_open(f, true) ||
-	       agent_become(a, no_caps) || open_log(f) || agent_signals(a, reload, f) ||
-	       agent_sandbox();
+	if (load_keys(f) || port_open(f, false) || port_open(f, true) || agent_become(a, no_caps))
+		return 1;
+	open_log(f);
+	return agent_signals(a, reload, f) || agent_sandbox();
 }
 
 int main(int argc, char **argv)
