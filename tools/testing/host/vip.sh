@@ -32,6 +32,7 @@ refused 'check the names' add $vip port 80 machines m1,m9
 refused 'needs "server' add $vip port 443 "${site[@]}"
 refused 'cannot use the certificate' add $vip port 443 server localhost:8080 "${site[@]:0:3}" "$XOS_TMP/other.key"
 refused 'timeuot' add $vip port 80 server localhost:8080 option timeuot=5
+refused 'port 8080 of all addresses' add $vip port 8080 server localhost:81
 refused 'has no vip' del $vip
 
 # The router asks again each time, so that any wrong reply shows.
@@ -44,10 +45,15 @@ settled() { placement "$1" "length == $2 and all(.state == \"serving\")" && only
 says() { on "$1" "$2" | grep -E "$3"; }
 quiet() { ! says "$1" status "vip $vip"; }
 
-run_ok "a vip is added" on m2 vip add $vip port 8080 drain-deadline 2
+matches "$(on m2 vip add $vip port 8080 server localhost:8080 drain-deadline 2 2>&1 && echo added)" \
+	"without frontd.*added" "a vip is added, without a proxy on its server's own port"
 run_ok "all machines are members, and only the contact node has the address" wait_until 60 settled m3 3
-run_ok "a second port gets a proxy" on m3 vip add $vip port 443 server localhost:8080 "${site[@]}" option timeout=90
-run_ok "which serves HTTPS" wait_until 60 fetch https://$vip/who
+run_ok "a second port gets a proxy" on m3 vip add $vip port 443 server localhost:8080 "${site[@]}" \
+	option timeout=80 option access-log=/absent/log
+run_ok "which serves HTTPS, although it cannot open its log" wait_until 60 fetch https://$vip/who
+run_ok "none removes settings" on m3 vip change $vip where none members none port 443 option timeout=90
+options_are() { [ "$(grep -hE '^(timeout|access-log)' "$XOS_TMP"/m?/run/sites/*/frontd.conf | sort -u | xargs)" = "$1" ]; }
+run_ok "a changed option leaves the others" wait_until 60 options_are "access-log=/absent/log timeout=90"
 refused 'same members' add $vip port 81 machines m1
 on m1 vip change $vip port 443 "${site[@]}" certificate "$XOS_TMP/other.pem" key "$XOS_TMP/other.key" nowait
 run_ok "a further certificate is selected by name" wait_until 60 \

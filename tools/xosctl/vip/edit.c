@@ -15,10 +15,14 @@
 
 enum edit_kind { EDIT_ADD, EDIT_CHANGE, EDIT_DEL };
 
-/* What the command line gives for a port. @chains.data is NULL unless it names certificates. */
+/*
+ * What the command line gives for a port. The first @kept bytes of @options are from earlier commands.
+ * @chains.data is NULL unless it names certificates.
+ */
 struct port_edit {
 	char secret_name[XOS_ADDR_STR_MAX];
 	char options[WIRE_VIP_PORT_OPTIONS_LEN_MAX + 1];
+	size_t kept;
 	struct buf chains;
 	uint8_t chains_mem[DESIRED_VALUE_MAX];
 };
@@ -95,7 +99,7 @@ static int take_text(struct args *args, const char *keyword, struct bytes *out)
 static int take_number(struct args *args, const char *keyword, unsigned long max, uint32_t *out)
 {
 	unsigned long n = 0;
-	int status = args_uint(args, keyword, max, &n);
+	int status = args_match(args, "none") ? EXIT_OK : args_uint(args, keyword, max, &n);
 
 	*out = (uint32_t)n;
 	return status;
@@ -114,7 +118,7 @@ static int take_query(struct edit *e, struct args *args)
 	}
 	if (!len)
 		return fail(EXIT_SYNTAX, "where: a query is missing");
-	e->vip.spec.query = bytes_of(e->query, len - 1);
+	e->vip.spec.query = bytes_of(e->query, strcmp(e->query, "none ") ? len - 1 : 0);
 	return EXIT_OK;
 }
 
@@ -137,10 +141,39 @@ static int take_server(struct wire_vip_port *p, const char *word)
 	return EXIT_OK;
 }
 
+/* Remove the lines that set the same option as @word from the first @kept bytes. Return: those that are left. */
+static size_t options_drop(char *lines, size_t kept, const char *word)
+{
+	size_t name = strcspn(word, "= \t");
+
+	for (char *line = lines; line < lines + kept;) {
+		size_t len = strcspn(line, "\n");
+
+		len += line[len] != 0;
+		if (*word && (strcspn(line, "= \t") != name || strncmp(line, word, name))) {
+			line += len;
+			continue;
+		}
+		memmove(line, line + len, strlen(line + len) + 1);
+		kept -= len < kept ? len : kept;
+	}
+	return kept;
+}
+
+/* An empty @word removes all earlier options. */
 static int take_option(struct wire_vip_port *p, struct port_edit *given, const char *word)
 {
-	size_t len = strlen(given->options), free = sizeof(given->options) - len;
+	size_t len, free;
 
+	if (p->options.data != (const uint8_t *)given->options) {
+		given->kept = p->options.len;
+		if (given->kept)
+			memcpy(given->options, p->options.data, given->kept);
+		given->options[given->kept] = 0;
+	}
+	given->kept = options_drop(given->options, given->kept, word);
+	len = strlen(given->options);
+	free = sizeof(given->options) - len;
 	if (*word && (*word < 'a' || !strchr(word, '=') || strpbrk(word, "\r\n")))
 		return fail(EXIT_SYNTAX, "option: NAME=VALUE is expected; see frontd.conf(5)");
 	if (*word && (size_t)snprintf(given->options + len, free, "%s\n", word) >= free)

@@ -63,7 +63,10 @@ int vip_load_certificate(const char *certificate, const char *key, struct buf *o
 /* Check the spec by itself. */
 int vip_validate(const struct grid_vip *v, const struct desired_state *s);
 
-/* Check it against the machines and the network; with @force, only the query's syntax. */
-int vip_preflight(const struct grid_vip *v, const struct grid_vip *old, bool force);
+/*
+ * Check it against the machines and the network; with @force, only the query's syntax.
+ * A port loses its proxy if the server has that port of all addresses itself.
+ */
+int vip_preflight(struct grid_vip *v, const struct grid_vip *old, bool force);
 
 #endif

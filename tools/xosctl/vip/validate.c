@@ -165,21 +165,61 @@ static int survey_item(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
-/* Does a host accept or refuse a connection at this address? */
-static bool in_use(const struct xos_addr *addr, uint16_t port)
+/* Return: 0 if a connection is accepted, or a negative errno. */
+static int probe(const struct xos_addr *addr, uint16_t port)
 {
 	struct sockaddr_in6 to = { .sin6_family = AF_INET6, .sin6_port = htons(port) };
 	const struct timeval limit = { .tv_usec = IN_USE_US };
 	int fd = socket_dual_stack(SOCK_STREAM);
-	bool used;
+	int err = 0;
 
 	if (fd < 0)
-		return false;
+		return -EIO;
 	memcpy(&to.sin6_addr, addr->ip, sizeof(addr->ip));
-	used = !setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof(limit)) &&
-	       (!connect(fd, (struct sockaddr *)&to, sizeof(to)) || errno == ECONNREFUSED);
+	if (setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof(limit)) ||
+	    connect(fd, (struct sockaddr *)&to, sizeof(to)))
+		err = -errno;
 	close(fd);
-	return used;
+	return err;
+}
+
+/* Does a host accept or refuse a connection at this address? */
+static bool in_use(const struct xos_addr *addr, uint16_t port)
+{
+	int err = probe(addr, port);
+
+	return !err || err == -ECONNREFUSED;
+}
+
+/* A listener on a loopback address that nobody configures is on the wildcard address. IPv6 has no such address. */
+static bool wildcard_listens(const struct grid_vip *v, uint16_t port)
+{
+	static const struct xos_addr unused = { .ip = { [10] = 0xff, 0xff, 127, 88, 79, 83 } };
+
+	return resolve_is_v4(&v->addr) && !probe(&unused, port);
+}
+
+/* frontd cannot listen beside such a program, and would keep it from starting again. */
+static int resolve_port_conflicts(struct grid_vip *v)
+{
+	for (struct wire_vip_port *p = v->spec.ports; p < v->spec.ports + v->spec.ports_n; p++) {
+		if (!p->has_server || !wildcard_listens(v, p->port))
+			continue;
+		if (p->server.port != p->port || !xos_addr_is_loopback(&p->server) || p->tls ||
+		    p->options.len)
+			return fail(
+				EXIT_REFUSED,
+				"a program listens on port %u of all addresses, so frontd cannot; "
+				"restrict that program to 127.0.0.1, or add \"force\"",
+				p->port);
+		fprintf(stderr,
+			"Warning: the server has port %u of all addresses, so it serves the vip without "
+			"frontd, and drains wait for its connections. To let them move, restrict it to "
+			"127.0.0.1 and set \"server\" with \"xosctl vip change\".\n",
+			p->port);
+		*p = (struct wire_vip_port){ .port = p->port };
+	}
+	return EXIT_OK;
 }
 
 static int judge_survey(const struct survey *s, const struct grid_vip *old)
@@ -223,7 +263,7 @@ static int judge_survey(const struct survey *s, const struct grid_vip *old)
 	return EXIT_OK;
 }
 
-int vip_preflight(const struct grid_vip *v, const struct grid_vip *old, bool force)
+int vip_preflight(struct grid_vip *v, const struct grid_vip *old, bool force)
 {
 	struct survey s = { .vip = v };
 	int status;
@@ -236,6 +276,8 @@ int vip_preflight(const struct grid_vip *v, const struct grid_vip *old, bool for
 			      "a machine of the grid has that address; give an unused one");
 	if (status == EXIT_OK && !force)
 		status = judge_survey(&s, old);
+	if (status == EXIT_OK && !force && s.here)
+		status = resolve_port_conflicts(v);
 	host_close(&s.host);
 	return status;
 }
