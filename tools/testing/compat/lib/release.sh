@@ -71,6 +71,10 @@ runs() {
 	[ "$(dirname "$(readlink "/proc/$2/exe")")" = "$(readlink -f "${build[$1]}/bin")" ]
 }
 
+# A killed process holds its locks and ports until its last thread has exited.
 ended() { # pid
-	! readlink "/proc/$1/exe" >/dev/null 2>&1
+	local status
+
+	status=$(cat "/proc/$1/status" 2>/dev/null) || return 0
+	[[ $status = *$'State:\tZ'*$'Threads:\t1\n'* ]]
 }
