@@ -103,7 +103,8 @@ listen() { # file, who, node, arguments
 heard() { grep -qx -- "$2" "$XOS_TMP/$1"; }
 run_ok "one may subscribe to some topics" ctl 0 acl add alice subscribe news/
 run_ok "another one publish in them" ctl 0 acl add bob publish news/
-for i in 1 2; do wait_until 20 denied as alice $i publish news/a x; done
+# Only the last rule restricts bob; older cached rules also refuse alice.
+for i in 1 2; do wait_until 20 denied as bob $i publish other x; done
 is "$(said as alice 1 publish news/a x | cut -d' ' -f1) $(said as bob 2 publish other x | cut -d' ' -f1)" \
 	"NOPERM NOPERM" "who may subscribe does not publish, nor does who may in other topics"
 listen other alice 1 subscribe other
@@ -150,7 +151,8 @@ grid kill 0
 sed -i '/^\[redis\]/a user-connections = 3\nuser-requests = 5\nuser-bytes = 50000' "$g/0/xosd.conf"
 grid start 0
 run_ok "a node comes back with quotas" wait_until 60 complete 0 3
-run_ok "and serves" wait_until 20 test PONG = "$(as root 0 ping)"
+serves() { test PONG = "$(as root 0 ping)"; }
+run_ok "and serves" wait_until 20 serves
 began=$(date +%s%N)
 yes ping | head -n 60 | as alice 0 >"$XOS_TMP/alice.out" &
 pid=$!

@@ -67,8 +67,11 @@ run_ok "a backup needs no local replica" wait_until 60 vnode 3 backup sum "$t/su
 run_fail_with 'exists already' "it cannot be restored beside the original" vnode 3 restore sum "$t/sum.backup"
 ctl 3 -w 60000 backup "$t/keys.backup" >/dev/null
 
-wait_until 60 shows 0 sum .leader
-first=$(ctl 0 -j vnode show sum | jq -r '.[0]["leader-addr"][-1:]')
+find_leader() {
+	first=$(ctl 0 -j vnode show sum | jq -r '.[0]["leader-addr"][-1:]')
+	[[ $first = [012] ]]
+}
+wait_until 60 find_leader || bail "sum has no leader"
 second=$(((first + 1) % 3))
 run_ok "the leader's machine is drained" ctl 3 -w 60000 node drain "m$first"
 holds "and another one leads" shows 3 sum ".[\"leader-addr\"] != \"$(address "$first")\""

@@ -25,7 +25,8 @@ run_ok "it gets a leader" wait_until 30 ready counter
 # So much that the log is cut: a new replica needs a snapshot.
 filling=120
 padding=$(printf '%060000d' 0)
-for _ in $(seq $filling); do ctl 1 vnode call counter add "7 $padding" >"$d/out" || diag "$(cat "$d/out")"; done
+wait_until 60 open_session counter || bail "no session"
+for _ in $(seq $filling); do once 1 counter add "7 $padding" >"$d/out" || diag "$(cat "$d/out")"; done
 snapshot() { [ "$(field "$1" counter snapshot)" -gt 0 ]; }
 run_ok "the log is cut" wait_until 30 snapshot 1
 

@@ -62,7 +62,7 @@ while read -r name before after; do
 	matches "$(restore "$name")" 'replays with other results' "$name: in the new one the restore warns"
 	is "$(ctl 4 vnode call "$name" get)" "$after" "$name: and serves"
 	ctl 4 vnode delete "$name"
-	run_ok "$name: one command resumes the service" wait_until 60 ctl 2 vnode resume "$name"
+	run_ok "$name: one command resumes the service" wait_until 60 ctl 2 -w 60000 vnode resume "$name"
 	once 3 "$name" state >"$d/out"
 	is "$(read_all "$name" get)" "${after}c" "$name: with every request, at every replica"
 done <<END

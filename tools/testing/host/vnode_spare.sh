@@ -81,7 +81,7 @@ run_fail "the machine without a vnoded was not tried" grep -h "replica with one 
 run_ok "it was said, and counted" test "$(all_replaced)" -ge 1
 matches "$(cat "$d"/?/log)" "counter: 127.53.$NET.3:7430 has been silent for .* s; replacing its replica" \
 	"with the machine that was silent"
-matches "$(cat "$d"/?/log)" 'counter: the replica is replaced' "and that it worked"
+run_ok "and that it worked" wait_until 30 grep -q 'counter: the replica is replaced' "$d"/?/log
 run_fail "no machine was tried in a rack that has a replica" \
 	grep -h "replica with one at 127.53.$NET.[56]" "$d"/?/log
 is "$(grep -h 'replacing its replica' "$d"/?/log | grep -vc "127.53.$NET.3:7430 has been silent")" 0 \

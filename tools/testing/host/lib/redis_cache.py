@@ -4,6 +4,7 @@ import itertools
 import random
 import statistics
 import sys
+import time
 
 import redis
 
@@ -48,6 +49,15 @@ def play(servers, trace):
         yield 100 - len(missing), size
 
 
+def used_memory(server, at_least):
+    """INFO reports an earlier size if a replica lags or the measurement is slow."""
+    deadline = time.monotonic() + 60
+    while (used := server.info("memory")["used_memory"]) < at_least:
+        assert time.monotonic() < deadline, f"used_memory is {used}, below {at_least}"
+        time.sleep(0.1)
+    return used
+
+
 def zipf(policy, requests):
     """Each server gets the memory in which it holds a tenth of the keys."""
     keys = int(requests) // 5
@@ -60,7 +70,7 @@ def zipf(policy, requests):
         # Each Redis connection has buffers; these must have the size that they have later.
         servers[0].connection_pool.disconnect()
         servers[0].mget(f"page:-{i}" for i in range(100))
-        limit = servers[0].info("memory")["used_memory"]
+        limit = used_memory(servers[0], keys // 10 * 1000)
         servers[0].flushall()
         servers[0].config_set("maxmemory", limit, "maxmemory-policy", policy)
     # In lockstep, because the LRU clock of Redis counts seconds. The first half warms the caches.
