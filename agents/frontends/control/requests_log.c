@@ -194,6 +194,7 @@ static void say_redis(const struct counters_request *req, const struct redis_ser
 	say_redis_keys(req, c);
 	SAY(req, "redis", c, swept);
 	SAY(req, "redis", c, flushes_async);
+	SAY(req, "redis", c, flushes_unannounced);
 	SAY(req, "redis", c, scripts_stopped);
 	SAY(req, "redis", c, read_waits);
 	SAY(req, "redis", c, scripts_sliced);

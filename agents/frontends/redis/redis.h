@@ -203,6 +203,7 @@ struct redis_config {
  * @collected: elements removed whose key had gone
  * @swept: Items deleted in the background after a large removal from a collection.
  * @flushes_async: Flushes that left the deletion of their keys to the background.
+ * @flushes_unannounced: Steps of FLUSHDB ASYNC that ran synchronously because an owner could not be notified.
  * @scripts_stopped: Scripts stopped at the limit of CPU time or memory, or by SCRIPT KILL.
  * @read_waits: Reads for which a script or an EXEC paused instead of running again.
  * @scripts_sliced: Transactions whose scripts or commands took so long that they were run in slices.
@@ -267,6 +268,7 @@ struct redis_counters {
 	uint64_t collected;
 	uint64_t swept;
 	uint64_t flushes_async;
+	uint64_t flushes_unannounced;
 	uint64_t scripts_stopped;
 	uint64_t read_waits;
 	uint64_t scripts_sliced;

@@ -51,7 +51,12 @@ static enum call_result flush_defers(struct call *c, bool *defer)
 	err = txn_level_status(c->r->config.txns, REDIS_LEVEL) ?:
 								 ring_notice_give(c->r->config.ring);
 	*defer = !err;
-	return err == -EINPROGRESS ? CALL_WAIT : CALL_DONE;
+	/* The page needs the rest of the time. */
+	if (err == -EINPROGRESS &&
+	    env_now(c->r->config.env) + WORK_NS / 2 < c->work->job.retry.deadline_ns)
+		return CALL_WAIT;
+	c->r->counters.flushes_unannounced += err != 0;
+	return CALL_DONE;
 }
 
 /* Inside a transaction all keys at once; otherwise one page, and the command runs again. */

@@ -133,8 +133,7 @@ enum call_result flush_await(struct call *c)
 	struct item *record;
 
 	/* A slow commit may have outlasted its notice. */
-	if (ring_notice_give(r->config.ring) == -EINPROGRESS ||
-	    record_read(c->work, false, &record) ||
+	if (ring_notice_give(r->config.ring) || record_read(c->work, false, &record) ||
 	    env_now(r->config.env) < c->work->attempt.started_ns + LEASE_MS * ENV_MS ||
 	    txn_now(r->config.txns) <= record_cutoff(record, c->db))
 		return CALL_WAIT;
@@ -202,6 +201,9 @@ static void deletion_start(void *ctx)
 
 	be64_store(arg.b, f->cutoff_us[db]);
 	arg.b[sizeof(uint64_t)] = db;
+	/* The node that began the flush may have died before it could repeat its notice. */
+	if (f->pending)
+		ring_notice_give(r->config.ring);
 	f->deleting = true;
 	if (!own_command(r, &command_keys, &arg))
 		f->deleting = false;

@@ -257,6 +257,7 @@ static void test_flush_without_notice(void **state)
 	net.redis[0]->flush.deleting = true;
 	check(c, "FLUSHDB ASYNC", "OK");
 	check(other, "EXISTS k999", "0");
+	assert_true(net.redis[0]->counters.flushes_unannounced);
 }
 
 static bool lose_all(const struct letter *l)
