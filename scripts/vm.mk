@@ -56,7 +56,8 @@ vm-kselftest: vm-build
 		--env XOS_SCALE --env TESTS='$(TESTS)' -- tools/testing/vm/kselftest.sh
 
 vm-packages:
-	@$(MAKE) --no-print-directory check ONLY=vm-packages
+	@scripts/setup check
+	@tools/testing/run --only vm-packages tools/testing/soak
 
 vm-shell: vm-build
 	@tools/testing/vm/run --kernel $(KERNEL) --tty --log build/vm/console-shell.log
