@@ -341,6 +341,14 @@ static bool repoint_allowed(struct vip *v, const struct xos_addr *from,
 	return v && v->group.self_contact && member_number(v->d, &r->vip, from) == r->member;
 }
 
+static void recv_repointed(struct dserver *d, const struct wire_ds_repointed *r)
+{
+	struct move *m = move_find(d, &r->tx);
+
+	if (m && !move_outgoing(m->state))
+		acceptor_repointed(m, r->error);
+}
+
 static void recv_repoint(struct dserver *d, const struct env_peer *from,
 			 const struct wire_ds_repoint *r)
 {
@@ -369,7 +377,10 @@ static void recv_repoint(struct dserver *d, const struct env_peer *from,
 	}
 	answer.error = (uint32_t)-err;
 	answer.has_error = err != 0;
-	if (!wire_ds_repointed_encode(&answer, &out))
+	/* The standby may be the acceptor, and no node can send to itself. */
+	if (xos_addr_eq(to, &d->c.self))
+		recv_repointed(d, &answer);
+	else if (!wire_ds_repointed_encode(&answer, &out))
 		env_send(d->c.env, to, ENV_STREAM, buf_bytes(&out));
 }
 
@@ -453,9 +464,7 @@ static bool recv_with_body(struct dserver *d, const struct env_peer *from,
 	case WIRE_DS_REPOINTED:
 		if (wire_ds_repointed_body_decode(h, &done))
 			return false;
-		m = move_find(d, &done.tx);
-		if (m && !move_outgoing(m->state))
-			acceptor_repointed(m, done.error);
+		recv_repointed(d, &done);
 		return true;
 	default:
 		return recv_vip(d, from, h);

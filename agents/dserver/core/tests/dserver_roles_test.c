@@ -223,6 +223,23 @@ static void test_deleted_vip_leaves_no_group(void **state)
 	assert_int_equal(group()->version, 0);
 }
 
+static void test_move_to_the_standby_finishes(void **state)
+{
+	const struct xos_id tx = { .b = { 1 } };
+
+	boot(1);
+	SAY(2, prepare, .tx = tx, CONN(conn(0)));
+	pass(ENV_MS);
+	SAY(2, state, .tx = tx, .record = bytes_str("record"));
+	dserver_parked(rig.d, &tx, 0);
+	pass(ENV_MS);
+	assert_int_equal(latest(WIRE_DS_REPOINT, NULL)->to, 0);
+	assert_null(latest(WIRE_DS_FINISH, NULL));
+	SAY(0, repoint, .tx = tx, CONN(conn(0)), .member = 2, .reply_to = agent(1),
+	    .has_reply_to = true);
+	assert_non_null(latest(WIRE_DS_FINISH, NULL));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -238,6 +255,7 @@ int main(void)
 		TEST(test_request_does_not_undo_an_administrators_drain),
 		TEST(test_deadline_closes_what_cannot_move),
 		TEST(test_deleted_vip_leaves_no_group),
+		TEST(test_move_to_the_standby_finishes),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
