@@ -36,8 +36,10 @@ static void send_repoint(struct move *m)
 	if (!v || !self)
 		return;
 	if (v->group.self_contact)
-		acceptor_repointed(m, OPS(m->d, client_set, &m->conn, self) ? EIO : 0);
-	else if (!wire_ds_repoint_encode(&r, &out))
+		vip_repoint(m->d, &m->d->c.self, &r);
+	/* A contact node that has restarted waits for news of its standby. */
+	else if (!xos_addr_eq(&v->group.contact, &m->d->c.self) &&
+		 !wire_ds_repoint_encode(&r, &out))
 		env_send(m->d->c.env, &v->group.contact, ENV_STREAM, buf_bytes(&out));
 }
 

@@ -535,6 +535,7 @@ int vip_changed(struct vip *v);
 void vip_apply(struct vip *v);
 void vip_report(struct vip *v);
 void vip_report_soon(struct vip *v);
+void vip_repoint(struct dserver *d, const struct xos_addr *from, const struct wire_ds_repoint *r);
 
 /* standby.c */
 void front_init(struct vip *v, const struct dserver_roles *r);

@@ -99,18 +99,21 @@ static void stamp(struct vip *v)
 	v->group.generation = v->front.generation;
 }
 
+static void conn_add(void *arg, const struct dserver_conn *conn, bool movable);
+
 /* This node is the contact node from now on; front_on() follows. */
 static void become_contact(struct vip *v)
 {
 	const struct group_member *former = named(&v->group);
+	bool takeover = former && !xos_addr_eq(&former->addr, &v->d->c.self);
 	/* The kernel of a contact node that starts again has kept its table. */
-	bool complete = v->front.synced || !former || xos_addr_eq(&former->addr, &v->d->c.self);
+	bool complete = v->front.synced || !takeover;
 	struct group *g = &v->group;
 	struct dserver *d = v->d;
 	struct group_member self = { .addr = d->c.self };
 	struct group_member *me;
 
-	if (former && !xos_addr_eq(&former->addr, &d->c.self)) {
+	if (takeover) {
 		front_above(v, g->version);
 		d->stats.takeovers++;
 		env_log(d->c.env, ENV_WARN, ENV_SUB_DSERVER,
@@ -147,6 +150,9 @@ static void become_contact(struct vip *v)
 	memset(d->steered, 0, REPOINTS_MAX * sizeof(*d->steered));
 	/* The kernel steers before packets come here. */
 	vip_changed(v);
+	/* The other members report their connections when they learn of the change. */
+	if (takeover && me)
+		OPS(d, conns, &g->vip, conn_add, v);
 	if (!complete)
 		env_timer_set(d->c.env, &v->front.report, DSERVER_REPORT_NS);
 }
@@ -320,6 +326,20 @@ static void client_add(void *arg, const struct dserver_conn *conn, uint32_t memb
 	f->members[f->n++] = member;
 }
 
+/* (contact node) A member has a connection. */
+static void member_says(struct vip *v, const struct dserver_conn *conn,
+			const struct wire_ds_client *c)
+{
+	uint64_t hash, *steered = front_steered(v->d, conn, &hash);
+
+	/* A complete table already has the outcome of a move that its donor is in doubt about. */
+	if (*steered == hash || (c->doubt && v->front.inherited))
+		return;
+	if (!c->doubt)
+		*steered = hash;
+	OPS(v->d, client_set, conn, c->member);
+}
+
 /* After a restart the application still has the frozen socket, even of a committed move. */
 static bool may_have_left(const struct move *m)
 {
@@ -332,12 +352,19 @@ static void conn_add(void *arg, const struct dserver_conn *conn, bool movable)
 {
 	struct vip *v = arg;
 	const struct move *m = move_find_conn(v->d, conn);
+	const struct wire_ds_client c = { .member =
+						  member_number(v->d, &v->group.vip, &v->d->c.self),
+					  .doubt = m && may_have_left(m) };
 
 	/* Of one that is to come, or did not come, the donor speaks. */
 	if (m && !move_outgoing(m->state) && m->state != ACC_LIVE && m->state != ACC_FINISH)
 		return;
-	client_add(v, conn, member_number(v->d, &v->group.vip, &v->d->c.self));
-	v->front.doubt[v->front.n - 1] = m && may_have_left(m);
+	if (v->group.self_contact) {
+		member_says(v, conn, &c);
+		return;
+	}
+	client_add(v, conn, c.member);
+	v->front.doubt[v->front.n - 1] = c.doubt;
 }
 
 /* A newer group came: whom does it name? */
@@ -447,20 +474,6 @@ uint64_t *front_steered(struct dserver *d, const struct dserver_conn *conn, uint
 	}
 	*hash = h ^ h >> 29;
 	return &d->steered[*hash % REPOINTS_MAX];
-}
-
-/* (contact node) A member has a connection. */
-static void member_says(struct vip *v, const struct dserver_conn *conn,
-			const struct wire_ds_client *c)
-{
-	uint64_t hash, *steered = front_steered(v->d, conn, &hash);
-
-	/* A complete table already has the outcome of a move that its donor is in doubt about. */
-	if (*steered == hash || (c->doubt && v->front.inherited))
-		return;
-	if (!c->doubt)
-		*steered = hash;
-	OPS(v->d, client_set, conn, c->member);
 }
 
 /*

@@ -349,18 +349,18 @@ static void recv_repointed(struct dserver *d, const struct wire_ds_repointed *r)
 		acceptor_repointed(m, r->error);
 }
 
-static void recv_repoint(struct dserver *d, const struct env_peer *from,
-			 const struct wire_ds_repoint *r)
+/* Steer a connection to its acceptor. That may be this node, whose standby must know of it all the same. */
+void vip_repoint(struct dserver *d, const struct xos_addr *from, const struct wire_ds_repoint *r)
 {
 	struct dserver_conn conn = { .vip = r->vip, .server = r->server, .client = r->client };
-	const struct xos_addr *to = r->has_reply_to ? &r->reply_to : &from->addr;
+	const struct xos_addr *to = r->has_reply_to ? &r->reply_to : from;
 	struct xos_id *seen = repointed_slot(d, &r->tx);
 	/* What is repeated may be long overtaken. */
 	bool fresh = !xos_id_eq(seen, &r->tx) && !r->old;
 	struct buf out = buf_of(d->msg, MSG_BUF_LEN);
 	struct wire_ds_repointed answer = { .tx = r->tx };
 	struct vip *v = vip_find(d, &r->vip);
-	int err = repoint_allowed(v, &from->addr, r) ? 0 : -EPERM;
+	int err = repoint_allowed(v, from, r) ? 0 : -EPERM;
 	uint64_t hash;
 
 	if (!err && fresh && !MUTANT(dserver_repoint_unheard))
@@ -377,7 +377,6 @@ static void recv_repoint(struct dserver *d, const struct env_peer *from,
 	}
 	answer.error = (uint32_t)-err;
 	answer.has_error = err != 0;
-	/* The standby may be the acceptor, and no node can send to itself. */
 	if (xos_addr_eq(to, &d->c.self))
 		recv_repointed(d, &answer);
 	else if (!wire_ds_repointed_encode(&answer, &out))
@@ -424,7 +423,7 @@ static bool recv_vip(struct dserver *d, const struct env_peer *from, const struc
 	case WIRE_DS_REPOINT:
 		if (wire_ds_repoint_body_decode(h, &repoint))
 			return false;
-		recv_repoint(d, from, &repoint);
+		vip_repoint(d, &from->addr, &repoint);
 		return true;
 	default:
 		return roles_recv(d, h) || reach_recv(d, from, h) || notify_recv(d, from, h) ||

@@ -95,10 +95,12 @@ static void test_contact_node_stays_until_it_is_replaced(void **state)
 static void test_member_replaces_a_lost_pair(void **state)
 {
 	boot(2);
+	rig.conns = 1;
 	set_roles(6, 2, 3);
 	SAY(3, join, .vip = address, .name = bytes_str("n3"), .version = 10, .standby = true);
 	assert_true(group()->self_contact);
 	/* It has no client table, so the members report their connections first. */
+	assert_int_equal(rig.steered_to, 3);
 	assert_false(rig.front);
 	pass_with_router(DSERVER_REPORT_NS);
 	assert_true(rig.front);
@@ -223,20 +225,38 @@ static void test_deleted_vip_leaves_no_group(void **state)
 	assert_int_equal(group()->version, 0);
 }
 
+static void move_here(const struct xos_id *tx)
+{
+	SAY(2, prepare, .tx = *tx, CONN(conn(0)));
+	pass(ENV_MS);
+	SAY(2, state, .tx = *tx, .record = bytes_str("record"));
+	dserver_parked(rig.d, tx, 0);
+	pass(ENV_MS);
+}
+
 static void test_move_to_the_standby_finishes(void **state)
 {
 	const struct xos_id tx = { .b = { 1 } };
 
 	boot(1);
-	SAY(2, prepare, .tx = tx, CONN(conn(0)));
-	pass(ENV_MS);
-	SAY(2, state, .tx = tx, .record = bytes_str("record"));
-	dserver_parked(rig.d, &tx, 0);
-	pass(ENV_MS);
+	move_here(&tx);
 	assert_int_equal(latest(WIRE_DS_REPOINT, NULL)->to, 0);
 	assert_null(latest(WIRE_DS_FINISH, NULL));
 	SAY(0, repoint, .tx = tx, CONN(conn(0)), .member = 2, .reply_to = agent(1),
 	    .has_reply_to = true);
+	assert_non_null(latest(WIRE_DS_FINISH, NULL));
+}
+
+static void test_move_to_the_contact_node_reaches_the_standby(void **state)
+{
+	const struct xos_id tx = { .b = { 1 } };
+
+	boot_contact();
+	move_here(&tx);
+	assert_non_null(latest(WIRE_DS_REPOINT, NULL));
+	assert_int_equal(latest(WIRE_DS_REPOINT, NULL)->to, 1);
+	assert_null(latest(WIRE_DS_FINISH, NULL));
+	SAY(1, repointed, .tx = tx);
 	assert_non_null(latest(WIRE_DS_FINISH, NULL));
 }
 
@@ -256,6 +276,7 @@ int main(void)
 		TEST(test_deadline_closes_what_cannot_move),
 		TEST(test_deleted_vip_leaves_no_group),
 		TEST(test_move_to_the_standby_finishes),
+		TEST(test_move_to_the_contact_node_reaches_the_standby),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

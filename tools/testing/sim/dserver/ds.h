@@ -20,7 +20,7 @@
 #include "events.h"
 #include "run.h"
 
-/* Node 0 is the contact node at first, the last one its standby, the others serve. */
+/* Node 0 is the contact node at first, the last one its standby. Only the others have a weight. */
 #define DS_NODES   5
 #define DS_STANDBY (DS_NODES - 1)
 #define DS_SERVERS (DS_NODES - 2)
@@ -124,7 +124,7 @@ struct ds_sock {
  * @serving: the program has found the agent
  * @gate: of each connection
  * @sock: of each connection
- * @table: (kernel of a contact node) node that serves each connection, 0 for none
+ * @table: (kernel of a contact node) number of the member that serves each connection, 0 for none
  */
 struct ds_node {
 	struct env env;

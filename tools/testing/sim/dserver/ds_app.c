@@ -104,7 +104,7 @@ static int op_clients(void *ctx, const struct xos_addr *vip, dserver_client_fn f
 	for (uint32_t c = 0; c < DS_CONNS; c++) {
 		ds_conn(c, &conn);
 		if (n->table[c])
-			fn(arg, &conn, n->table[c] + 1);
+			fn(arg, &conn, n->table[c]);
 	}
 	return 0;
 }

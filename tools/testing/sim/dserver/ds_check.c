@@ -60,9 +60,9 @@ static void check_conn(struct ds_world *w, uint32_t c)
 	}
 	if (owner == DS_NODES)
 		ds_fail(w, "ds-end", "c%u is lost", c);
-	else if (w->node[w->front].table[c] != owner)
+	else if (w->node[w->front].table[c] != owner + 1)
 		ds_fail(w, "ds-end", "c%u lives at n%u, its packets go to n%u", c, owner,
-			w->node[w->front].table[c]);
+			w->node[w->front].table[c] - 1);
 	if (cl->acked != cl->sent)
 		ds_fail(w, "ds-end", "c%u: %u of %u acknowledged", c, cl->acked, cl->sent);
 }

@@ -116,7 +116,7 @@ static void contact_steers(void *ctx, uint64_t arg)
 	uint32_t to = w->node[w->front].table[conn];
 
 	if (to)
-		ds_forward(w, to, conn, (uint32_t)arg);
+		ds_forward(w, to - 1, conn, (uint32_t)arg);
 	else
 		ds_fail(w, "ds-steer", "n%u does not know where c%u is", w->front, conn);
 }
@@ -201,6 +201,6 @@ int ds_client_set(void *ctx, const struct dserver_conn *conn, uint32_t member)
 	xassert(member && member <= DS_NODES);
 	ds_say(n->w, "n%u steers c%u to n%u", n->index, ds_conn_index(conn), member - 1);
 	ds_granted(n, ds_conn_index(conn), member - 1);
-	n->table[ds_conn_index(conn)] = member - 1;
+	n->table[ds_conn_index(conn)] = member;
 	return 0;
 }

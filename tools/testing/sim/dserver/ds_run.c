@@ -40,17 +40,15 @@ static void client_tick(void *ctx, uint64_t conn)
 	ds_after(w, chance_exp(&w->rng, SEND_NS), client_tick, w, conn);
 }
 
-void ds_move_some(struct ds_world *w)
+static void move_to(struct ds_world *w, uint32_t c, uint32_t to)
 {
-	uint32_t c = (uint32_t)rng_below(&w->rng, DS_CONNS);
-	uint32_t to = 1 + (uint32_t)rng_below(&w->rng, DS_SERVERS);
 	struct dserver_conn conn;
 	struct xos_id tx;
 	char name[8];
 
 	ds_conn(c, &conn);
 	snprintf(name, sizeof(name), "n%u", to);
-	for (uint32_t i = 1; i <= DS_SERVERS; i++) {
+	for (uint32_t i = 0; i < DS_NODES; i++) {
 		struct ds_node *n = &w->node[i];
 
 		if (!n->core || !n->sock[c].here || n->sock[c].frozen)
@@ -59,6 +57,21 @@ void ds_move_some(struct ds_world *w)
 		dserver_move(n->core, &conn, bytes_str(name), &tx);
 		ds_leave(n);
 	}
+}
+
+void ds_move_some(struct ds_world *w)
+{
+	uint32_t c = (uint32_t)rng_below(&w->rng, DS_CONNS);
+
+	move_to(w, c, 1 + (uint32_t)rng_below(&w->rng, DS_SERVERS));
+}
+
+/* At a vip of the grid, the contact node and its standby serve too. */
+static void move_anywhere(struct ds_world *w)
+{
+	uint32_t c = (uint32_t)rng_below(&w->rng, DS_CONNS);
+
+	move_to(w, c, (uint32_t)rng_below(&w->rng, DS_NODES));
 }
 
 /* Through the contact node, as an administrator does. */
@@ -156,8 +169,8 @@ static const struct {
 	uint64_t every_ns;
 	bool fault;
 } strikes[] = {
-	{ ds_move_some, MOVE_NS, false }, { strike_drain, DRAIN_NS, false },
-	{ strike_crash, CRASH_NS, true }, { strike_reset, RESET_NS, true },
+	{ move_anywhere, MOVE_NS, false }, { strike_drain, DRAIN_NS, false },
+	{ strike_crash, CRASH_NS, true },  { strike_reset, RESET_NS, true },
 	{ strike_cut, CUT_NS, true },
 };
 
@@ -203,7 +216,7 @@ static void begin(struct ds_world *w)
 	for (uint32_t c = 0; c < DS_CONNS; c++) {
 		uint32_t at = 1 + (uint32_t)rng_below(&w->rng, DS_SERVERS);
 
-		w->node[0].table[c] = at;
+		w->node[0].table[c] = at + 1;
 		w->node[at].sock[c] = (struct ds_sock){ .here = true, .held_by_app = true };
 		ds_after(w, chance_exp(&w->rng, SEND_NS), client_tick, w, c);
 	}
@@ -239,6 +252,10 @@ static void heal(struct ds_world *w)
 	ds_run_until(w, 2 * JOIN_NS + FAULTS_NS + HEAL_NS);
 	if (!w->failed)
 		ds_check_end(w);
+	/* The remaining phases isolate those two, and expect all connections to survive that. */
+	for (uint32_t c = 0; c < DS_CONNS && !w->failed; c++)
+		move_to(w, c, 1 + c % DS_SERVERS);
+	ds_run_until(w, w->now_ns + HEAL_NS);
 	if (!w->failed)
 		ds_last_act(w);
 	if (!w->failed)

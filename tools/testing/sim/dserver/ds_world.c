@@ -245,9 +245,8 @@ void ds_boot(struct ds_node *n)
 	xassert(!dserver_vip_add(n->core, &vip, &contact, &standby));
 	xassert(!dserver_recover(n->core));
 	ds_leave(n);
-	if (n->index && n->index != DS_STANDBY)
-		ds_after(n->w, chance_between(&n->w->rng, 1, DS_CONNECT_MAX_NS), ds_app_connect, n,
-			 n->boots);
+	ds_after(n->w, chance_between(&n->w->rng, 1, DS_CONNECT_MAX_NS), ds_app_connect, n,
+		 n->boots);
 }
 
 /* The agent ends without a word; kernel and program go on. */
