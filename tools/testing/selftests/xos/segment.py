@@ -9,6 +9,7 @@ import sys
 
 SYN, ACK = 0x02, 0x10
 SOURCE_PORT = 1234
+IPV6_MTU = 24
 
 source, address, port, kind = sys.argv[1:]
 family = socket.AF_INET6 if ":" in address else socket.AF_INET
@@ -21,6 +22,9 @@ struct.pack_into("!H", segment, 16, -total % 0xffff)
 
 s = socket.socket(family, socket.SOCK_RAW, socket.IPPROTO_TCP)
 s.settimeout(30)
+if family == socket.AF_INET6:
+    # Fragments that exceed the tunnel's MTU get an ICMP error, and nothing here retransmits.
+    s.setsockopt(socket.IPPROTO_IPV6, IPV6_MTU, 1280)
 s.bind((source, 0))
 s.sendto(segment, (address, 0))
 while flags == SYN:
