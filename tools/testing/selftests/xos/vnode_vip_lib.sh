@@ -234,7 +234,7 @@ crash_in_reply() {
 }
 
 # What the dead machine had acknowledged, and not copied, nobody has.
-acknowledged() { [ "$(ns cl ss -Htn6 state established "( dport = :$port )" | awk '{ print $2 }')" = 0 ]; }
+acknowledged() { [ "$(ns cl ss -Htn state established "( dport = :$port )" | awk '{ print $2 }')" = 0 ]; }
 crash_in_request() {
 	echo "half /counter/add 1000000" >&5
 	is "$(hear)" paused "half a request is sent"
