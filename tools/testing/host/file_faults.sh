@@ -25,10 +25,12 @@ all_serve() { start 0 && start 1 && start 2 && serves 2 && serves 1; }
 changes() { keys_set 0 "$1" $keys && keys_delete 0 "$2" $keys; }
 
 # Waits until node 2 has moved the earlier writes into its database. The marker is a value, because
-# RocksDB's tables store only the part of a key that differs from the previous key.
-flushed() { # marker
-	wait_until 60 redis 0 -e set marker "marker-$1" &&
-		wait_until 120 grep -rqaF --include='store.db*' --include='0?????.*' "marker-$1" "$data"
+# RocksDB's tables store only the part of a key that differs from the previous key. It is long, because
+# an idle node flushes less than 4 KiB only after five minutes. A write may also leave node 2 out.
+flushed() { wait_until 120 marker_flushed "$1"; }
+marker_flushed() { # marker
+	redis 0 -e set marker "$(seq -f "marker-$1%.0f" 500)" &&
+		wait_until 30 grep -rqaF --include='store.db*' --include='0?????.*' "marker-$1" "$data"
 }
 step() { "$@" || bail "$engine: set-up failed at: $*"; }
 
