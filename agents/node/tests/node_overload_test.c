@@ -175,7 +175,7 @@ static void test_blocked_commits_leave_the_window(void **state)
 	assert_int_equal(census_of(0).votes, 2 * ADMITTED);
 }
 
-static struct txn *open_txn[128];
+static struct txn *open_txn[256];
 
 static void slots_take(void)
 {
