@@ -171,9 +171,9 @@ bool legacy_recv(struct rpc *rpc, const struct env_peer *from, const struct wire
 	if (h->type != WIRE_TXN_ANSWER && h->type != WIRE_DHT_READ_ANSWER)
 		return request_recv(rpc, from, h);
 	rpc_peer_answered(rpc, from, 0, 0);
-	if (h->type == WIRE_TXN_ANSWER && !wire_txn_answer_body_decode(h, &answer))
+	if (!wire_txn_answer_body_decode(h, &answer))
 		rpc->client.txn(rpc->client.txns, from, &answer);
-	else if (h->type == WIRE_DHT_READ_ANSWER && !wire_dht_read_answer_body_decode(h, &item))
+	else if (!wire_dht_read_answer_body_decode(h, &item))
 		rpc->client.read(rpc->dht, from, &item);
 	else
 		rpc->client.count->strange++;
