@@ -7,6 +7,7 @@
 
 #include <common/net/resolve.h>
 
+#include "cmd/text.h"
 #include "desired.h"
 #include "usage.h"
 
@@ -165,12 +166,8 @@ static int take_option(struct wire_vip_port *p, struct port_edit *given, const c
 {
 	size_t len, free;
 
-	if (p->options.data != (const uint8_t *)given->options) {
-		given->kept = p->options.len;
-		if (given->kept)
-			memcpy(given->options, p->options.data, given->kept);
-		given->options[given->kept] = 0;
-	}
+	if (p->options.data != (const uint8_t *)given->options)
+		given->kept = strlen(text_of(p->options, given->options, sizeof(given->options)));
 	given->kept = options_drop(given->options, given->kept, word);
 	len = strlen(given->options);
 	free = sizeof(given->options) - len;
