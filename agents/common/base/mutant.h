@@ -10,24 +10,13 @@
 
 #include <stdbool.h>
 
-/**
- * enum mutant_id - every planted bug
- * @MUTANT_NONE: the code as it is meant to be
- *
- * The others are the lines of mutants.def.
- */
-enum mutant_id {
-	MUTANT_NONE,
-#define MUTANT_DEF(name, what) MUTANT_##name,
-#include <common/base/mutants.def>
-#undef MUTANT_DEF
-	MUTANT_COUNT
-};
-
 #ifdef XOS_MUTANTS
-/* The planted bug that is switched on; set once, before anything runs. */
-extern enum mutant_id mutant_active;
-#define MUTANT(name) (mutant_active == MUTANT_##name)
+/* The linker checks the name, so a new line in mutants.def recompiles no user of this macro. */
+#define MUTANT(name)                          \
+	({                                    \
+		extern bool mutant_on_##name; \
+		mutant_on_##name;             \
+	})
 #else
 /**
  * MUTANT() - is this planted bug switched on?
@@ -35,7 +24,7 @@ extern enum mutant_id mutant_active;
  *
  * Return: true to misbehave as the list says.
  */
-#define MUTANT(name) ((void)MUTANT_##name, false)
+#define MUTANT(name) ((void)#name, false)
 #endif
 
 #endif

@@ -12,7 +12,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include <common/base/mutant.h>
+#include <common/base/mutant_id.h>
 
 #ifdef XOS_MUTANTS
 static const char *const names[MUTANT_COUNT] = {
@@ -25,15 +25,17 @@ static const char *const names[MUTANT_COUNT] = {
 __attribute__((constructor)) static void choose(void)
 {
 	const char *mutant = getenv("XOS_MUTANT");
+	enum mutant_id id = MUTANT_NONE;
 	const char *test = getenv("XOS_TEST");
 
 	if (test)
 		cmocka_set_test_filter(test);
 	if (!mutant)
 		return;
-	while (mutant_active < MUTANT_COUNT && strcmp(names[mutant_active], mutant) != 0)
-		mutant_active++;
-	if (mutant_active == MUTANT_COUNT) {
+	while (id < MUTANT_COUNT && strcmp(names[id], mutant) != 0)
+		id++;
+	mutant_select(id);
+	if (id == MUTANT_COUNT) {
 		fprintf(stderr, "XOS_MUTANT: %s is not in mutants.def\n", mutant);
 		_Exit(125);
 	}

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <common/base/mutant.h>
+#include <common/base/mutant_id.h>
 
 #define MUTANTS_CHECKERS_MAX 16
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
-#include <common/base/mutant.h>
+#include <common/base/mutant_id.h>
 
 #include "checkers/check.h"
 #include "client.h"
@@ -231,7 +231,7 @@ void run_any(uint64_t seed, const struct run_options *opt, struct run_result *ou
 	*out = (struct run_result){ .seed = seed };
 	entropy_seed(seed);
 #ifdef XOS_MUTANTS
-	mutant_active = (enum mutant_id)opt->mutant;
+	mutant_select(opt->mutant);
 #endif
 	if (opt->scenario)
 		scenario_run(seed, opt, out);
