@@ -142,6 +142,7 @@ attribute-sets:
       - { name: requests, type: u64, doc: "Requests that the arc gets in a second." }
       - { name: level, type: u8, doc: "Feature level of its software; absent: 0." }
       - { name: size, type: u64, doc: "Size of the arc: each item counts 1, and 1 more for each KiB." }
+      - { name: site, type: string, max-len: 63, doc: "Site of its machine." }
   - name: ring-epoch
     doc: >-
       Epoch of a replica class from a key on, up to the next such entry of the
@@ -591,6 +592,7 @@ messages:
         doc: With report - a node with the receiver's identity is starting there.
       - { name: detail, type: binary, max-len: 6144, doc: "A roster-query; asks for a detail in the answer." }
       - { name: notice, type: flag, doc: "A record that owners cache is about to change." }
+      - { name: members, type: u64, doc: "Digest of the sender's member table." }
   - name: ring-describe-answer
     doc: Answer to ring-describe.
     attributes:
@@ -630,6 +632,7 @@ messages:
         type: flag
         doc: With report - the sender's grid has had a member at the requester's address.
       - { name: detail, type: binary, max-len: 16384, doc: "A roster-detail." }
+      - { name: members, type: u64, doc: "Digest of the sender's member table, if the request had one." }
   - name: ring-join
     doc: Ask the owner of an arc for a part of it.
     attributes:

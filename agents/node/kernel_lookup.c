@@ -12,6 +12,8 @@
 /* What an arc takes in a message besides its start. */
 #define ARC_OVERHEAD  128
 #define ARCS_MSG_MAX  (MSG_ARC_BYTES / ARC_OVERHEAD)
+/* Nodes that are queried for each table; the member table supplies the others. */
+#define SAMPLE	      4
 
 int kernel_lookup_attach(struct kernel_lookup *k, struct env *env, const struct xos_id *id, int fd)
 {
@@ -152,7 +154,9 @@ static void fill_gap(struct kernel_lookup *k, uint8_t class, const struct ring_a
 	c = bytes_cmp(ring_key_bytes(&next->start), end);
 	if (c > 0)
 		add_vacant(k, class, end);
-	else if (c < 0)
+	/* Two owners may report their boundary from before and after a move. The later start counts. */
+	else if (c < 0 &&
+		 bytes_cmp(ring_key_bytes(&next->start), ring_key_bytes(&last->arc.start)) <= 0)
 		k->overlap = true;
 }
 
@@ -276,7 +280,9 @@ static void start_walk(void *ctx)
 		return;
 	k->count = 0;
 	k->overlap = false;
-	k->walk = (struct ring_walk){ .member = member_found, .done = walk_done, .ctx = k };
+	k->walk = (struct ring_walk){
+		.member = member_found, .done = walk_done, .ctx = k, .sample = SAMPLE
+	};
 	if (node_walk(k->node, &k->walk))
 		env_timer_set(k->env, &k->timer, KERNEL_LOOKUP_PERIOD_MS * ENV_MS);
 }

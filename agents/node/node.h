@@ -34,6 +34,7 @@ enum node_wire { NODE_WIRE_CURRENT, NODE_WIRE_0_2, NODE_WIRE_0_1 };
  * @grid: name of the grid; nodes of another grid are refused
  * @machine: machine; nodes of one machine join one replica class
  * @rack: rack of the machine
+ * @site: site of that rack
  * @replicas: replica classes; used by the founder only, 1 to RING_CLASSES_MAX, 0: 3
  * @create: found a grid, when the store holds none yet
  * @client: take no arc
@@ -75,6 +76,7 @@ struct node_config {
 	char grid[RING_NAME_MAX];
 	char machine[RING_NAME_MAX];
 	char rack[RING_NAME_MAX];
+	char site[RING_NAME_MAX];
 	uint8_t replicas;
 	bool create;
 	bool client;

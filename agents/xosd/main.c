@@ -453,6 +453,7 @@ static void configure_node(struct xosd *x)
 	snprintf(c->grid, sizeof(c->grid), "%.63s", x->config.agent.grid);
 	snprintf(c->machine, sizeof(c->machine), "%.63s", x->config.machine);
 	snprintf(c->rack, sizeof(c->rack), "%.63s", x->config.rack);
+	snprintf(c->site, sizeof(c->site), "%.63s", x->config.dc);
 	for (uint32_t i = 0; i < x->config.join.n; i++)
 		xassert(!xos_addr_parse(x->config.join.v[i], XOSD_PORT, &c->seeds[c->seeds_n++]));
 }

@@ -11,6 +11,7 @@
 #include <common/base/be.h>
 #include <common/base/minmax.h>
 #include <common/daemon/health.h>
+#include <common/wire/generated/members.h>
 #include <frontends/desired/hub.h>
 #include <kv/api/node_txn.h>
 #include <select/routing/select.h>
@@ -124,14 +125,14 @@ static bool concerns_grid(const struct problem *p)
 	return false;
 }
 
-/* Critical ones first, then other failures, then the rest. */
+/* Critical ones first (rank 2), then other failures (1), then the rest (0). */
 static void list_problems(const struct roster *r, struct wire_roster_detail *d,
-			  struct wire_roster_problem v[PROBLEMS_MAX])
+			  struct wire_roster_problem v[PROBLEMS_MAX], int lowest_rank)
 {
 	struct problem p;
 	uint32_t n = 0;
 
-	for (int rank = 2; rank >= 0; rank--) {
+	for (int rank = 2; rank >= lowest_rank; rank--) {
 		for (uint32_t pos = 0; n < PROBLEMS_MAX && roster_machine_problem(r, &pos, &p);) {
 			if (p.critical + problem_is_failure(&p) != rank || concerns_grid(&p))
 				continue;
@@ -220,7 +221,7 @@ static struct bytes encode_detail(struct roster *r, struct wire_roster_entry_lis
 		.agents = { .v = agents, .n = others ? hub_list(r->config.hub, agents) : 0 },
 		.drained = r->config.hub->drained,
 	};
-	list_problems(r, &d, problems);
+	list_problems(r, &d, problems, 0);
 	if (others) {
 		roster_agents_list(r, &d, services);
 		measure_load(r, &d);
@@ -235,6 +236,23 @@ static struct bytes encode_detail(struct roster *r, struct wire_roster_entry_lis
 	d.services.n = 0;
 	b = buf_of(r->detail, sizeof(r->detail));
 	return wire_set_encode(&wire_roster_detail_set, &d, &b) ? bytes_of(NULL, 0) : buf_bytes(&b);
+}
+
+/* What the surveys of other nodes need if they do not query this one. */
+void roster_publish(struct roster *r)
+{
+	struct wire_roster_detail d = { .version = bytes_str(XOS_VERSION),
+					.vnodes = roster_agents_vnodes(r),
+					.has_vnodes = true };
+	struct wire_roster_problem problems[PROBLEMS_MAX];
+	uint8_t mem[WIRE_MEMBERS_SUMMARY_LEN];
+	struct buf b = buf_of(mem, sizeof(mem));
+
+	list_problems(r, &d, problems, 1);
+	d.problems.n = min_u64(d.problems.n, 1);
+	d.more_problems.n = 0;
+	if (!wire_set_encode(&wire_roster_detail_set, &d, &b))
+		members_summary_set(node_ring(r->config.node), buf_bytes(&b));
 }
 
 struct bytes roster_respond(void *ctx, const struct env_peer *from, struct bytes query)

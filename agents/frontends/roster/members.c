@@ -127,6 +127,8 @@ void roster_set_state(struct roster *r, struct roster_member *m, enum roster_sta
 			roster_state_name(state));
 		r->dirty = true;
 	}
+	if (state == ROSTER_RETIRED)
+		members_retire(node_ring(r->config.node), &m->ring.id);
 	m->state = state;
 	if (state != ROSTER_UP) {
 		m->ring.reachable = false;
@@ -170,7 +172,9 @@ struct roster_member *roster_seen(struct roster *r, const struct ring_member *ri
 	if (keep_detail)
 		copy_detail(m, ring->detail);
 	detail = m->ring.detail;
-	m->ring = *ring;
+	/* A walk in flight may have left exact figures here. */
+	if (!ring->cached || !m->ring.reachable || m->ring.cached || r->dirty)
+		m->ring = *ring;
 	m->ring.detail = detail;
 	m->seen_ns = env_now(roster_env(r));
 	m->heard_ns = 0;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Walks of the ring: on request, periodically, and when the ring changes. */
+/* Walks of the ring on request, and surveys periodically and when the ring changes. */
 #include "roster_priv.h"
 
 #include <errno.h>
@@ -8,8 +8,8 @@
 #define POLL_NS	    (250 * ENV_MS)
 /* Least time between two walks that no client has requested, in a small grid. */
 #define GAP_MIN_NS  ENV_SEC
-/* Times the square of the number of members: all nodes together send at most 500 queries/s. */
-#define GAP_EACH_NS (2 * ENV_MS)
+/* The same for each member of a large grid, where updating the list takes CPU time. */
+#define GAP_EACH_NS (10 * ENV_MS)
 /* Gaps between two walks while nothing changes. */
 #define IDLE_GAPS   10
 
@@ -17,7 +17,27 @@ static uint64_t gap_ns(const struct roster *r)
 {
 	uint64_t n = r->n - roster_count(r, ROSTER_RETIRED);
 
-	return n * n * GAP_EACH_NS > GAP_MIN_NS ? n * n * GAP_EACH_NS : GAP_MIN_NS;
+	return n * GAP_EACH_NS > GAP_MIN_NS ? n * GAP_EACH_NS : GAP_MIN_NS;
+}
+
+/* The member table has the two sides of a moved boundary from different times. That is no gap. */
+static void arc_found(struct roster_walk *walk, const struct ring_member *found)
+{
+	const struct ring *ring = node_ring(walk->roster->config.node);
+	struct ring_arc arc = found->arc;
+	uint32_t i = members_after(ring, arc.class, ring_key_bytes(&arc.start));
+
+	while ((found->cached || walk->cached) && i--) {
+		const struct member *m = members_at(ring, i);
+
+		if (xos_id_eq(&m->peer.id, &found->id))
+			continue;
+		if (m->class == arc.class && members_alive(ring, m))
+			arc.start.len = 0;
+		break;
+	}
+	walk->cached = found->cached;
+	ranges_add(walk->ranges, &arc);
 }
 
 static void member_found(struct ring_walk *ring, const struct ring_member *found)
@@ -31,7 +51,7 @@ static void member_found(struct ring_walk *ring, const struct ring_member *found
 			roster_missed(walk->roster, m, walk->started_ns);
 		return;
 	}
-	ranges_add(walk->ranges, &found->arc);
+	arc_found(walk, found);
 	roster_failures_add(walk->roster, &walk->failures, found);
 	if (found->detail.len && !roster_is_self(walk->roster, &found->id))
 		roster_learn(walk->roster, found->detail);
@@ -41,15 +61,22 @@ static void note_missing(struct roster *r, const struct roster_walk *walk)
 {
 	/* A node without an arc walks after each gap; it is joining while its queries arrive. */
 	uint64_t grace_ns = 3 * gap_ns(r);
+	const struct ring *ring = node_ring(r->config.node);
 
 	for (uint32_t i = 0; i < r->n; i++) {
 		struct roster_member *m = r->members[i];
+		const struct member *entry = members_by_id(ring, &m->ring.id);
 
 		if (m->seen_ns >= walk->started_ns ||
 		    (m->heard_ns && m->heard_ns + grace_ns > walk->started_ns))
 			continue;
 		if (roster_is_self(r, &m->ring.id))
 			roster_set_state(r, m, walk->leaving ? ROSTER_RETIRED : ROSTER_JOINING);
+		else if (entry && entry->state == MEMBER_RETIRED)
+			roster_set_state(r, m, ROSTER_RETIRED);
+		else if (entry && entry->state == MEMBER_JOINING && members_alive(ring, entry) &&
+			 m->state != ROSTER_RETIRED)
+			roster_set_state(r, m, ROSTER_JOINING);
 		else
 			roster_missed(r, m, walk->started_ns);
 	}
@@ -88,6 +115,8 @@ int roster_walk_start(struct roster *r, struct roster_walk *walk)
 	memset(&walk->failures, 0, sizeof(walk->failures));
 	walk->started_ns = env_now(roster_env(r));
 	walk->ring = (struct ring_walk){ .member = member_found, .done = walked, .ctx = walk };
+	walk->ring.sample = walk == &r->walk ? RING_SAMPLE_MAX : 0;
+	walk->cached = false;
 	walk->ring.detail = roster_query(r, walk);
 	walk->ranges = calloc(1, sizeof(*walk->ranges));
 	err = walk->ranges ? node_walk(r->config.node, &walk->ring) : -ENOMEM;
@@ -132,6 +161,7 @@ static void poll_node(void *ctx)
 	node_view(r->config.node, &view);
 	if (view.state != RING_FAILED && view.state != RING_IDLE) {
 		roster_report_join(r, &view);
+		roster_publish(r);
 		if (!r->walk.ring.state && walk_is_due(r, &view) && !roster_walk_start(r, &r->walk))
 			r->urgent = false;
 		roster_save(r);

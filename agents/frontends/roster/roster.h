@@ -4,7 +4,7 @@
  * down. The ring drops a failed node within seconds; the roster keeps it until it returns, is
  * replaced at its address, or is removed.
  *
- * Each node keeps its own roster, from walks of the ring, so that it needs no quorum. The walks
+ * Each node keeps its own roster, from walks and surveys of the ring, so that it needs no quorum. They
  * also spread who has joined, left or been removed. No protocol depends on the roster.
  */
 #ifndef _XOS_ROSTER_H
@@ -101,6 +101,7 @@ struct roster_counters {
  * @roster: private
  * @started_ns: private
  * @leaving: private: the query announces that this node has left
+ * @cached: private: the last member came from the member table
  * @ranges: private
  * @failures: private
  * @query: private
@@ -113,6 +114,7 @@ struct roster_walk {
 	struct roster *roster;
 	uint64_t started_ns;
 	bool leaving;
+	bool cached;
 	struct ranges *ranges;
 	struct roster_failures failures;
 	uint8_t query[ENV_DGRAM_MSG_MAX * 2];
@@ -126,7 +128,7 @@ struct roster_walk {
  * @ranges: under-replicated ranges according to the last walk; NULL if it reached no node
  * @count: counters
  * @timer: polls the node
- * @walk: the periodic walk
+ * @walk: the periodic survey
  * @walked_ns: end of the last walk
  * @started_ns: creation of the roster
  * @ranges_ns: since when all walks have found under-replicated ranges; 0 if the last did not

@@ -5,6 +5,8 @@
 
 #include <common/base/crc32c.h>
 
+#include <overlay/ring/members/members.h>
+
 #include "roster.h"
 
 static inline struct env *roster_env(const struct roster *r)
@@ -40,6 +42,7 @@ void roster_load(struct roster *r);
 void roster_save(struct roster *r);
 
 /* exchange.c */
+void roster_publish(struct roster *r);
 struct bytes roster_query(struct roster *r, struct roster_walk *walk);
 struct bytes roster_respond(void *ctx, const struct env_peer *from, struct bytes query);
 void roster_learn(struct roster *r, struct bytes detail);

@@ -49,6 +49,38 @@ static void find_answer(struct ring *ring, const struct env_peer *from,
 	ring_link_send(ring->link, &wire_ring_find_answer_msg, &a, from, false);
 }
 
+/* The result borrows the memory of the ring. */
+struct wire_ring_member ring_describe_self(const struct ring *ring)
+{
+	return (struct wire_ring_member){
+		.peer = { .id = ring->hard.id,
+			  .addr = ring->cfg.addr,
+			  .class = ring->hard.arc.class,
+			  .key = ring_key_bytes(&ring->hard.arc.start) },
+		.arc = ring_arc_wire(&ring->hard.arc),
+		.items = ring->items,
+		.size = ring_arc_size(ring),
+		.has_size = true,
+		.requests = ring->demand.rate,
+		.has_requests = true,
+		.clock = ring_time_us(ring),
+		.has_clock = true,
+		.level = RING_LEVEL,
+		.has_level = true,
+		.machine = bytes_str(ring->cfg.machine),
+		.has_machine = true,
+		.rack = bytes_str(ring->cfg.rack),
+		.has_rack = true,
+		.site = bytes_str(ring->cfg.site),
+		.has_site = true,
+		.custody = ring->hard.custody,
+		.moving = ring->give.active,
+		.leased = ring_leased(ring) && !ring->repair.status.lost.n,
+		.claiming = ring->claim.phase != CLAIM_NONE,
+		.behind = ring->behind,
+	};
+}
+
 static void describe_answer(struct ring *ring, const struct env_peer *from,
 			    const struct wire_ring_describe *q)
 {
@@ -59,37 +91,16 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 		.replicas = ring->hard.replicas ? ring->hard.replicas : 1,
 		.complete = ring->hard.complete,
 		.succ = { .v = succ },
+		.members = ring_members_digest(ring),
+		.has_members = q->has_members,
 	};
-	struct ring_peer self;
 
 	xassert(from);
 	if (!q->client)
 		ring_known_add(ring, &from->id, &from->addr);
 	if (ring->state == RING_OWNER) {
-		self = ring_self(ring);
 		a.has_member = true;
-		a.member = (struct wire_ring_member){
-			.peer = ring_peer_wire(&self),
-			.arc = ring_arc_wire(&ring->hard.arc),
-			.items = ring->items,
-			.size = ring_arc_size(ring),
-			.has_size = true,
-			.requests = ring->demand.rate,
-			.has_requests = true,
-			.clock = ring_time_us(ring),
-			.has_clock = true,
-			.level = RING_LEVEL,
-			.has_level = true,
-			.machine = bytes_str(ring->cfg.machine),
-			.has_machine = true,
-			.rack = bytes_str(ring->cfg.rack),
-			.has_rack = true,
-			.custody = ring->hard.custody,
-			.moving = ring->give.active,
-			.leased = ring_leased(ring) && !ring->repair.status.lost.n,
-			.claiming = ring->claim.phase != CLAIM_NONE,
-			.behind = ring->behind,
-		};
+		a.member = ring_describe_self(ring);
 		a.succ.n = ring_succ_wire(ring, succ);
 	}
 	if (q->notice)
@@ -99,6 +110,8 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 		a.has_detail = a.detail.len;
 	}
 	ring_link_send(ring->link, &wire_ring_describe_answer_msg, &a, from, false);
+	if (q->has_members && !q->client)
+		ring_members_compare(ring, from, q->grid, q->members);
 }
 
 void ring_detail_set(struct ring *ring,

@@ -228,6 +228,7 @@ void ring_join_start(struct ring *ring)
 	j->walk.member = join_member;
 	j->walk.done = ring->cfg.client ? client_walked : join_walked;
 	j->walk.ctx = ring;
+	j->walk.sample = RING_SAMPLE_MAX;
 	if (ring_walk_start(ring, &j->walk))
 		ring_join_again(ring, AGAIN_NS);
 }

@@ -2,6 +2,7 @@
 #include <overlay/ring/ring.h>
 
 #include <common/base/siphash.h>
+#include <common/wire/generated/members.h>
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/quorum.h>
 
@@ -10,7 +11,7 @@ size_t ring_arena_size(const struct ring_config *cfg)
 	xassert(cfg->known_max);
 	/* A few bytes an allocation for alignment; the pool of walks is measured by its user. */
 	return sizeof(struct ring) + cfg->known_max * sizeof(struct ring_known) + PAGE_ARENA_SIZE +
-	       PAGE_ITEMS_MAX * sizeof(struct store_op) + RING_RECORD_MAX + ring_walk_size() +
+	       PAGE_ITEMS_MAX * sizeof(struct store_op) + RING_RECORD_MAX + ring_members_size(cfg) +
 	       ring_lease_size() + PAGE_RECORD_MAX + PAGE_ROOM + RING_LIVE_LOG_MAX + 256;
 }
 
@@ -87,7 +88,7 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	rng_seed(&ring->demand.rng, ring->call_seq);
 	consumer.ctx = ring;
 	ring->consumer = suspect_add_consumer(suspect, &consumer);
-	ring_walk_init(ring, arena);
+	ring_members_init(ring, arena);
 	ring_stabilize_init(ring);
 	ring_purge_init(ring);
 	ring_join_init(ring);
@@ -155,19 +156,20 @@ int ring_start(struct ring *ring)
 bool ring_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h)
 {
 	xassert(from && h);
-	if (h->type >> 8 != WIRE_RING_FIND >> 8)
+	if (h->type >> 8 != WIRE_RING_FIND >> 8 && h->type >> 8 != WIRE_MEMBERS_PULL >> 8)
 		return false;
 	if (ring->state == RING_FAILED || ring->state == RING_IDLE)
 		return true;
 	ring->foreign = false;
 	if (!(ring_find_recv(ring, from, h) || ring_stabilize_recv(ring, from, h) ||
-	      ring_walk_recv(ring, from, h) || ring_give_recv(ring, from, h) ||
+	      ring_members_recv(ring, from, h) || ring_give_recv(ring, from, h) ||
 	      ring_join_recv(ring, from, h) || ring_copy_recv(ring, from, h) ||
 	      ring_lease_recv(ring, from, h) || ring_pass_recv(ring, from, h) ||
 	      ring_fetch_recv(ring, from, h) || ring_shift_recv(ring, from, h)))
 		ring->count.strange++;
 	/* These may come from clients: see find.c. */
-	if (h->type != WIRE_RING_FIND && h->type != WIRE_RING_DESCRIBE && !ring->foreign)
+	if (h->type != WIRE_RING_FIND && h->type != WIRE_RING_DESCRIBE &&
+	    h->type >> 8 == WIRE_RING_FIND >> 8 && !ring->foreign)
 		ring_known_add(ring, &from->id, &from->addr);
 	return true;
 }

@@ -28,6 +28,8 @@ struct wire_ring_peer;
 #define RING_FINGER_MAX 32
 /* Addresses to join through. */
 #define RING_SEEDS_MAX	16
+/* Greatest ring_walk.sample. */
+#define RING_SAMPLE_MAX 12
 /* Feature level of this node. 1: values in chunks, anchored transactions. 2: release 0.3.0. */
 #define RING_LEVEL	2
 /* Longest name of a grid, machine or rack, with its NUL. */
@@ -133,6 +135,7 @@ struct ring_view {
  * @addr: where it listens
  * @machine: machine that it runs on
  * @rack: rack of that machine
+ * @site: site of that rack
  * @arc: what it owns
  * @items: items stored in the arc, tombstones included
  * @size: each item counts 1, and 1 more for each KiB; @items if the node does not say
@@ -145,6 +148,7 @@ struct ring_view {
  * @behind: it may lack newer versions of its keys, and compares them with the other classes
  * @level: its RING_LEVEL
  * @reachable: false when it did not answer: only @id, @addr, @arc.class and @arc.start hold
+ * @cached: a survey took it from the member table: @items is @size, and @detail is its summary
  * @detail: its response to ring_walk.detail, if any; valid during the callback
  */
 struct ring_member {
@@ -152,6 +156,7 @@ struct ring_member {
 	struct xos_addr addr;
 	char machine[RING_NAME_MAX];
 	char rack[RING_NAME_MAX];
+	char site[RING_NAME_MAX];
 	struct ring_arc arc;
 	uint64_t items;
 	uint64_t size;
@@ -164,6 +169,7 @@ struct ring_member {
 	bool behind;
 	uint8_t level;
 	bool reachable;
+	bool cached;
 	struct bytes detail;
 };
 
@@ -174,6 +180,8 @@ struct ring_member {
  * @ctx: of the caller
  * @detail: of the caller; unless empty, passed to each node's ring_detail_set() function
  * @notice: of the caller; see ring_notice_give()
+ * @sample: of the caller; unless 0, make it a survey, which queries about this many nodes and takes
+ *	the others from the member table. Anything that nodes do by themselves must set it
  * @status: 0, or a negative errno when the walk was given up: -ETIMEDOUT,
  *	-EHOSTUNREACH (no node of the ring is known)
  * @count: nodes that answered
@@ -192,6 +200,7 @@ struct ring_walk {
 	void *ctx;
 	struct bytes detail;
 	bool notice;
+	uint8_t sample;
 	int status;
 	uint32_t count;
 	bool complete;
@@ -223,6 +232,7 @@ struct ring_owner {
  * @grid: name of the grid
  * @machine: machine; nodes of one machine join one replica class
  * @rack: rack of the machine
+ * @site: site of that rack
  * @replicas: replica classes; used by the founder
  * @create: found a grid when the store holds none
  * @client: take no arc
@@ -244,6 +254,7 @@ struct ring_config {
 	char grid[RING_NAME_MAX];
 	char machine[RING_NAME_MAX];
 	char rack[RING_NAME_MAX];
+	char site[RING_NAME_MAX];
 	uint8_t replicas;
 	bool create;
 	bool client;

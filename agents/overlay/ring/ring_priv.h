@@ -555,7 +555,7 @@ struct ring {
 	struct ring_demand demand;
 	struct ring_purge purge;
 	struct ring_notice notice;
-	struct pool walks;
+	struct ring_members *members;
 	struct page page;
 	struct store_op *ops;
 	uint8_t *record;
@@ -604,6 +604,7 @@ bool ring_stabilize_recv(struct ring *ring, const struct env_peer *from,
 void ring_complete_heard(struct ring *ring, bool complete);
 
 /* find.c */
+struct wire_ring_member ring_describe_self(const struct ring *ring);
 bool ring_find_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
 
 /* arc.c */
@@ -736,9 +737,13 @@ struct bytes ring_items_end(const struct ring_arc *a, uint8_t *mem);
 void ring_purge_init(struct ring *ring);
 void ring_purge_start(struct ring *ring, void (*done)(struct ring *ring));
 
-/* walk.c */
-size_t ring_walk_size(void);
-void ring_walk_init(struct ring *ring, struct arena *arena);
-bool ring_walk_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
+/* members/ */
+size_t ring_members_size(const struct ring_config *cfg);
+void ring_members_init(struct ring *ring, struct arena *arena);
+void ring_members_tick(struct ring *ring);
+uint64_t ring_members_digest(const struct ring *ring);
+void ring_members_compare(struct ring *ring, const struct env_peer *from, uint64_t grid,
+			  uint64_t digest);
+bool ring_members_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
 
 #endif

@@ -255,6 +255,7 @@ static void tick_fire(void *ctx)
 		ring_known_save(ring);
 		ring_remind_tick(ring);
 		ring_repair_tick(ring);
+		ring_members_tick(ring);
 	}
 	if (ring->state != RING_OWNER)
 		return;

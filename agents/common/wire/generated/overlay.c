@@ -235,12 +235,19 @@ static const struct wire_field ring_member_fields[] = {
 		.offset = offsetof(struct wire_ring_member, size),
 		.has = offsetof(struct wire_ring_member, has_size),
 	},
+	[14] = {
+		.name = "site",
+		.kind = WIRE_K_STRING,
+		.max = 63ULL,
+		.offset = offsetof(struct wire_ring_member, site),
+		.has = offsetof(struct wire_ring_member, has_site),
+	},
 };
 
 const struct wire_set wire_ring_member_set = {
 	.name = "ring-member",
 	.fields = ring_member_fields,
-	.n = 14,
+	.n = 15,
 	.required = 0x27ULL,
 	.size = sizeof(struct wire_ring_member),
 };
@@ -1611,12 +1618,19 @@ static const struct wire_field ring_describe_fields[] = {
 		.offset = offsetof(struct wire_ring_describe, notice),
 		.has = WIRE_HAS_NONE,
 	},
+	[7] = {
+		.name = "members",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_describe, members),
+		.has = offsetof(struct wire_ring_describe, has_members),
+	},
 };
 
 const struct wire_set wire_ring_describe_set = {
 	.name = "ring-describe",
 	.fields = ring_describe_fields,
-	.n = 7,
+	.n = 8,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_ring_describe),
 };
@@ -1705,12 +1719,19 @@ static const struct wire_field ring_describe_answer_fields[] = {
 		.offset = offsetof(struct wire_ring_describe_answer, detail),
 		.has = offsetof(struct wire_ring_describe_answer, has_detail),
 	},
+	[11] = {
+		.name = "members",
+		.kind = WIRE_K_U64,
+		.max = 18446744073709551615ULL,
+		.offset = offsetof(struct wire_ring_describe_answer, members),
+		.has = offsetof(struct wire_ring_describe_answer, has_members),
+	},
 };
 
 const struct wire_set wire_ring_describe_answer_set = {
 	.name = "ring-describe-answer",
 	.fields = ring_describe_answer_fields,
-	.n = 11,
+	.n = 12,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_describe_answer),
 };

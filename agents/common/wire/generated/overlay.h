@@ -195,6 +195,7 @@ static inline bool wire_ring_arc_list_next(const struct wire_ring_arc_list *l, s
 
 #define WIRE_RING_MEMBER_MACHINE_LEN_MAX 63
 #define WIRE_RING_MEMBER_RACK_LEN_MAX	 63
+#define WIRE_RING_MEMBER_SITE_LEN_MAX	 63
 
 /**
  * struct wire_ring_member - What a node says of itself
@@ -213,12 +214,14 @@ static inline bool wire_ring_arc_list_next(const struct wire_ring_arc_list *l, s
  * @requests: Requests that the arc gets in a second
  * @level: Feature level of its software; absent: 0
  * @size: Size of the arc: each item counts 1, and 1 more for each KiB
+ * @site: Site of its machine (at most 63 bytes, UTF-8)
  * @has_machine: is @machine there?
  * @has_rack: is @rack there?
  * @has_clock: is @clock there?
  * @has_requests: is @requests there?
  * @has_level: is @level there?
  * @has_size: is @size there?
+ * @has_site: is @site there?
  */
 struct wire_ring_member {
 	struct wire_ring_peer peer;
@@ -235,12 +238,14 @@ struct wire_ring_member {
 	uint64_t requests;
 	uint8_t level;
 	uint64_t size;
+	struct bytes site;
 	bool has_machine;
 	bool has_rack;
 	bool has_clock;
 	bool has_requests;
 	bool has_level;
 	bool has_size;
+	bool has_site;
 };
 
 extern const struct wire_set wire_ring_member_set;
@@ -1127,9 +1132,11 @@ extern const struct wire_set wire_ring_finger_answer_set;
  * @copy: With report - a node with the receiver's identity is starting there
  * @detail: A roster-query; asks for a detail in the answer (at most 6144 bytes)
  * @notice: A record that owners cache is about to change
+ * @members: Digest of the sender's member table
  * @has_report: is @report there?
  * @has_copy: is @copy there?
  * @has_detail: is @detail there?
+ * @has_members: is @members there?
  */
 struct wire_ring_describe {
 	uint64_t grid;
@@ -1139,9 +1146,11 @@ struct wire_ring_describe {
 	struct wire_ring_place copy;
 	struct bytes detail;
 	bool notice;
+	uint64_t members;
 	bool has_report;
 	bool has_copy;
 	bool has_detail;
+	bool has_members;
 };
 
 extern const struct wire_set wire_ring_describe_set;
@@ -1164,11 +1173,13 @@ extern const struct wire_set wire_ring_describe_set;
  * @remembered: With report - the sender's grid has had a member at the requester's
  *   address
  * @detail: A roster-detail (at most 16384 bytes)
+ * @members: Digest of the sender's member table, if the request had one
  * @has_member: is @member there?
  * @has_report: is @report there?
  * @has_verdict: is @verdict there?
  * @has_original: is @original there?
  * @has_detail: is @detail there?
+ * @has_members: is @members there?
  */
 struct wire_ring_describe_answer {
 	uint64_t grid;
@@ -1182,11 +1193,13 @@ struct wire_ring_describe_answer {
 	struct wire_ring_place original;
 	bool remembered;
 	struct bytes detail;
+	uint64_t members;
 	bool has_member;
 	bool has_report;
 	bool has_verdict;
 	bool has_original;
 	bool has_detail;
+	bool has_members;
 };
 
 extern const struct wire_set wire_ring_describe_answer_set;
@@ -1811,7 +1824,7 @@ static inline int wire_ring_finger_answer_body_decode(const struct wire_header *
 }
 
 /* A whole ring-describe message is never longer. */
-#define WIRE_RING_DESCRIBE_SIZE_MAX 6656
+#define WIRE_RING_DESCRIBE_SIZE_MAX 6670
 
 extern const struct wire_msg wire_ring_describe_msg;
 
@@ -1854,7 +1867,7 @@ static inline int wire_ring_describe_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-describe-answer message is never longer. */
-#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 29036
+#define WIRE_RING_DESCRIBE_ANSWER_SIZE_MAX 29119
 
 extern const struct wire_msg wire_ring_describe_answer_msg;
 

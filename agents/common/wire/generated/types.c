@@ -25,6 +25,7 @@
 #include <common/wire/generated/identity.h>
 #include <common/wire/generated/kv.h>
 #include <common/wire/generated/lookup.h>
+#include <common/wire/generated/members.h>
 #include <common/wire/generated/mip6.h>
 #include <common/wire/generated/order.h>
 #include <common/wire/generated/volume.h>
@@ -869,6 +870,10 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_changes_target_msg;
 	case WIRE_CHANGES_FLUSH:
 		return &wire_changes_flush_msg;
+	case WIRE_MEMBERS_PULL:
+		return &wire_members_pull_msg;
+	case WIRE_MEMBERS_ENTRIES:
+		return &wire_members_entries_msg;
 	default:
 		return NULL;
 	}

@@ -504,6 +504,9 @@
  * @WIRE_CHANGES_INVALIDATE: For CLIENT TRACKING with REDIRECT to a client of another node
  * @WIRE_CHANGES_TARGET: The response to a heartbeat
  * @WIRE_CHANGES_FLUSH: FLUSHDB or FLUSHALL invalidates the caches of all clients
+ * @WIRE_MEMBERS_PULL: Request the entries of the buckets that differ
+ * @WIRE_MEMBERS_ENTRIES: The response to members-pull, or a change that the sender has
+ *   made
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -919,6 +922,8 @@ enum wire_type {
 	WIRE_CHANGES_INVALIDATE = 0x2d03,
 	WIRE_CHANGES_TARGET = 0x2d04,
 	WIRE_CHANGES_FLUSH = 0x2d05,
+	WIRE_MEMBERS_PULL = 0x3001,
+	WIRE_MEMBERS_ENTRIES = 0x3002,
 };
 
 #endif

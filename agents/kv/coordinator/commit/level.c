@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Do all nodes understand chunks and anchored transactions? A walk of the ring finds out, when a
- * transaction first needs them. A node that does not respond is not waited for: the formats are safe
- * with an older node, which merely cannot read large values or recover anchored votes.
+ * Do all nodes understand chunks and anchored transactions? A survey finds out, when a
+ * transaction first needs them. A member that is down counts with its last level until it is removed.
+ * The member table may lack one. The formats are safe with such an older node, which merely cannot
+ * read large values or recover anchored votes.
  */
 #include <kv/coordinator/txn_priv.h>
 
-/* How long the result is used before the ring is walked again. */
+#include <overlay/ring/members/members.h>
+
+/* How long the result is used before the next survey. */
 #define LEVEL_OK_NS  (60 * ENV_SEC)
 #define LEVEL_OLD_NS (1 * ENV_SEC)
 
 static void level_member(struct ring_walk *walk, const struct ring_member *m)
 {
-	struct txn_level *l = walk->ctx;
+	struct txn_level *l = &((struct txns *)walk->ctx)->level;
 
 	if (m->reachable && m->level < l->met)
 		l->met = m->level;
@@ -20,8 +23,16 @@ static void level_member(struct ring_walk *walk, const struct ring_member *m)
 
 static void level_done(struct ring_walk *walk)
 {
-	struct txn_level *l = walk->ctx;
+	struct txns *txns = walk->ctx;
+	struct txn_level *l = &txns->level;
 
+	for (uint32_t i = 0; i < members_count(txns->ring); i++) {
+		const struct member *m = members_at(txns->ring, i);
+
+		if (m->state != MEMBER_RETIRED && !members_alive(txns->ring, m) &&
+		    m->level < l->met)
+			l->met = m->level;
+	}
 	l->lowest = l->met;
 	l->status = l->met ? 0 : -EPROTONOSUPPORT;
 	l->ended_ns = env_now(l->env);
@@ -39,8 +50,10 @@ int txn_level_status(struct txns *txns, uint32_t level)
 	if (!l->walk.state && ring_complete(txns->ring)) {
 		l->env = txns->env;
 		l->met = RING_LEVEL;
-		l->walk =
-			(struct ring_walk){ .member = level_member, .done = level_done, .ctx = l };
+		l->walk = (struct ring_walk){ .member = level_member,
+					      .done = level_done,
+					      .ctx = txns,
+					      .sample = RING_SAMPLE_MAX };
 		/* If too many walks are in flight, the next call tries again. */
 		ring_walk_start(txns->ring, &l->walk);
 	}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Where new versions of entries come from. A node publishes its own entry, and corrects what others
+ * have written about it. They write only what it cannot: that it is down or removed, and everything
+ * about a node of a release without a member table.
+ */
+#include <overlay/ring/members/members_priv.h>
+
+#include <common/base/minmax.h>
+
+/* Times the number of members: the pause between two minor updates, so a grid makes at most 50/s. */
+#define MINOR_EACH_NS  (20 * ENV_MS)
+/* A smaller change of the size is not published. */
+#define SIZE_STEP_MIN  32
+#define MISSED_NS      (10 * ENV_SEC)
+#define DOWN_KEEP_S    (7 * 86400ULL)
+#define RETIRED_KEEP_S 86400ULL
+
+static bool major_change(const struct member *m, const struct wire_ring_member *w)
+{
+	return m->state != MEMBER_OWNER || m->class != w->arc.class || m->epoch != w->arc.epoch ||
+	       m->level != w->level || m->custody != w->custody ||
+	       !xos_addr_eq(&m->peer.addr, &w->peer.addr) ||
+	       !bytes_eq(member_bytes(m, MEMBER_MACHINE), w->machine) ||
+	       !bytes_eq(member_bytes(m, MEMBER_RACK), w->rack) ||
+	       !bytes_eq(member_bytes(m, MEMBER_SITE), w->site);
+}
+
+static bool minor_change(const struct member *m, const struct wire_ring_member *w)
+{
+	uint64_t size = w->has_size ? w->size : w->items;
+
+	return m->leased != w->leased || m->claiming != w->claiming || m->behind != w->behind ||
+	       max_u64(size, m->size) - min_u64(size, m->size) > m->size / 8 + SIZE_STEP_MIN ||
+	       !bytes_eq(member_bytes(m, MEMBER_START), w->arc.start) ||
+	       !bytes_eq(member_bytes(m, MEMBER_END), w->arc.end);
+}
+
+static void state_set(struct ring *ring, const struct member *m, enum member_state state)
+{
+	struct wire_members_entry e = member_entry(m);
+
+	if (m->state == state)
+		return;
+	e.version++;
+	e.state = state;
+	e.expires = 0;
+	if (state >= MEMBER_DOWN)
+		e.expires = ring_time_us(ring) / 1000000 +
+			    (state == MEMBER_DOWN ? DOWN_KEEP_S : RETIRED_KEEP_S);
+	members_spread(ring, &e);
+}
+
+void members_publish(struct ring *ring)
+{
+	struct ring_members *s = ring->members;
+	struct wire_members_entry e = { .summary = bytes_of(s->summary, s->summary_len) };
+	uint64_t now = env_now(ring->env);
+	const struct member *m;
+
+	if (!member_table_bind(ring, ring->hard.grid))
+		return;
+	m = members_by_id(ring, &ring->hard.id);
+	if (ring->state != RING_OWNER) {
+		if (m)
+			state_set(ring, m,
+				  ring->state == RING_LEFT && !ring->shift.rejoin ? MEMBER_RETIRED :
+										    MEMBER_JOINING);
+		return;
+	}
+	e.member = ring_describe_self(ring);
+	if (m && !major_change(m, &e.member)) {
+		if (now < s->minor_ns || (!minor_change(m, &e.member) &&
+					  bytes_eq(member_bytes(m, MEMBER_SUMMARY), e.summary)))
+			return;
+		s->minor_ns = now + s->table.n * MINOR_EACH_NS;
+	}
+	/* The clock saves a restarted node the detour of correcting its earlier entry. */
+	e.version = max_u64(m ? m->version + 1 : 0, ring_time_us(ring) / 1000);
+	members_spread(ring, &e);
+}
+
+/* Another node has described itself. */
+void members_observed(struct ring *ring, const struct env_peer *from,
+		      const struct wire_ring_describe_answer *a)
+{
+	struct member *m = member_table_find(&ring->members->table, &from->id);
+	struct wire_members_entry e = { .member = a->member, .version = m ? m->version + 1 : 1 };
+
+	if (m)
+		m->missed_ns = 0;
+	if (!a->has_member) {
+		if (m && m->state != MEMBER_RETIRED && m->level < MEMBERS_LEVEL)
+			state_set(ring, m, MEMBER_JOINING);
+	} else if (!m || m->level != a->member.level ||
+		   (a->member.level < MEMBERS_LEVEL &&
+		    (major_change(m, &a->member) || minor_change(m, &a->member)))) {
+		member_table_merge(ring, &e);
+	}
+}
+
+void members_missed(struct ring *ring, const struct xos_id *id)
+{
+	struct member *m = member_table_find(&ring->members->table, id);
+
+	if (m)
+		m->missed_ns = env_now(ring->env) + MISSED_NS;
+}
+
+/* A node without a lease may be the one that is cut off. Its verdicts would spread on its return. */
+void members_declare_down(struct ring *ring, const struct xos_id *id)
+{
+	const struct member *m = members_by_id(ring, id);
+
+	if (!m || m->state >= MEMBER_DOWN || ring->state != RING_OWNER || !ring_leased(ring))
+		return;
+	ring->members->count.declared_down++;
+	state_set(ring, m, MEMBER_DOWN);
+}
+
+void members_retire(struct ring *ring, const struct xos_id *id)
+{
+	const struct member *m = members_by_id(ring, id);
+
+	if (m && !xos_id_eq(id, &ring->hard.id))
+		state_set(ring, m, MEMBER_RETIRED);
+}
+
+void members_summary_set(struct ring *ring, struct bytes summary)
+{
+	xassert(summary.len <= WIRE_MEMBERS_SUMMARY_LEN);
+	ring->members->summary_len = summary.len;
+	if (summary.len)
+		memcpy(ring->members->summary, summary.data, summary.len);
+}
