@@ -126,7 +126,7 @@ BINS       := $(foreach p,$(PROGRAMS),$(if $(wildcard agents/$(p)/main.c),$(O)/b
 SHARED     := $(if $(LIBXOS_SRC),$(O)/libxos.so.0)
 
 .PHONY: all agents modules modules-clean clean help generate seeds tests helpers simulator benches \
-	fuzzers vnode-host chaos
+	fuzzers vnode-host chaos relay
 all: modules agents
 
 agents: $(BINS) $(SHARED)
@@ -134,8 +134,9 @@ tests: $(UNIT_TESTS)
 helpers: $(HELPERS)
 vnode-host: $(O)/bin/xos-vnhost $(SERVICES) $(O)/tests/vnode_host_test
 fuzzers: $(FUZZERS) seeds
-benches: $(BENCHES)
-chaos: $(O)/bin/xos-chaos
+benches: $(BENCHES) relay
+chaos: $(O)/bin/xos-chaos relay
+relay: $(O)/bin/xos-relay
 simulator: $(if $(SIM_SRC),$(O)/bin/xos-sim) $(O)/bin/xos-scale $(O)/bin/xos-cost \
 	$(O)/bin/xos-scale-directory
 
@@ -283,6 +284,11 @@ $(SERVICES): $(O)/lib/%.so: $(O)/tools/samples/vnode/%.o
 	$(Q)$(CC) $(LDFLAGS_ALL) -shared -o $@ $(filter %.o,$^) \
 		$(shell sed -n 's/^ \* Links: //p' tools/samples/vnode/$*.c)
 $(O)/lib/vn-sqlite.so: $(call obj,$(wildcard tools/samples/vnode/sqlite/*.c))
+
+$(O)/bin/xos-relay: $(call obj,tools/testing/sites/relay.c)
+	@mkdir -p $(@D)
+	$(call say,LD,$@)
+	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $<
 
 $(BENCHES): $(O)/bench/%: $(O)/tools/testing/bench/%.o $(ALL_LIBS)
 	@mkdir -p $(@D)
