@@ -31,7 +31,7 @@
 /* Votes of a node that are kept in memory; with fewer than OPS_MAX operations. */
 #define VOTES_MAX    8192
 #define VOTES_FEW    1024
-/* Time for one question to a node that should be there. */
+/* Shortest timeout of a request; distant nodes get more. */
 #define HOP_NS	     (400 * ENV_MS)
 #define LEASE_NS     (3 * ENV_SEC)
 #define LEASE_MIN_NS (100 * ENV_MS)
@@ -290,6 +290,8 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	node->gc = gc_init(arena, &store, &gc);
 	suspect_init(&node->suspect, arena, env, cfg->ping_ns ? cfg->ping_ns : PING_NS,
 		     SUSPECT_WATCH_MAX);
+	/* An idle neighbour gets every third ping, and a silent one six before it counts as failed. */
+	node->suspect.quiet_ns = node->suspect.ping_ns * 5 / 2;
 	ring_link_init(&node->link, arena, env, &self);
 	node->link.deliver = batch_recv;
 	node->link.unreachable = peer_unreachable;

@@ -25,6 +25,8 @@ static uint32_t level_of(const struct suspect *s, const struct suspect_watch *w,
 	uint64_t silence = now > w->heard_ns ? now - w->heard_ns : 0;
 	uint64_t level;
 
+	if (silence)
+		silence -= min_u64(silence, rtt_table_path_ns(&s->rtts, &w->addr, now));
 	if (gap < s->ping_ns)
 		gap = s->ping_ns;
 	if (gap > GAP_PINGS_MAX * s->ping_ns)
@@ -67,7 +69,7 @@ static void ping(struct suspect *s, const struct suspect_watch *w)
 {
 	uint8_t mem[WIRE_SUSPECT_PING_SIZE_MAX];
 	struct buf b = buf_of(mem, sizeof(mem));
-	struct wire_suspect_ping m = { .seq = ++s->seq };
+	struct wire_suspect_ping m = { .seq = env_now(s->env) };
 
 	if (wire_suspect_ping_encode(&m, &b))
 		xassert(!"a ping fits its own size");
@@ -108,7 +110,10 @@ static void round_fire(void *ctx)
 		if (!w->consumers)
 			continue;
 		w->heard_ns = suspect_excuse(w->heard_ns, late, now);
-		ping(s, w);
+		if (now - w->heard_ns >= s->quiet_ns)
+			ping(s, w);
+		else
+			w->pong_ns = now + rtt_table_path_ns(&s->rtts, &w->addr, now);
 		judge(s, i, now);
 	}
 	while (s->watch_n && !s->watch[s->watch_n - 1].consumers)
@@ -208,7 +213,7 @@ void suspect_heard(struct suspect *s, const struct xos_id *id)
 	judge(s, (uint32_t)(w - s->watch), w->heard_ns);
 }
 
-static void pong_taken(struct suspect *s, const struct xos_id *id)
+static void pong_taken(struct suspect *s, const struct xos_id *id, uint64_t sent_ns)
 {
 	struct suspect_watch *w = suspect_find(s, id);
 	uint64_t now = env_now(s->env), gap, off;
@@ -216,6 +221,9 @@ static void pong_taken(struct suspect *s, const struct xos_id *id)
 	if (!w)
 		return;
 	s->pongs++;
+	rtt_table_add(&s->rtts, &w->addr, sent_ns, now);
+	if (now < w->pong_ns)
+		return;
 	if (w->pong_ns) {
 		gap = now - w->pong_ns;
 		if (gap > GAP_PINGS_MAX * s->ping_ns)
@@ -239,7 +247,7 @@ bool suspect_recv(struct suspect *s, const struct env_peer *from, const struct w
 		if (wire_suspect_pong_body_decode(h, &out))
 			s->strange++;
 		else
-			pong_taken(s, &from->id);
+			pong_taken(s, &from->id, out.seq);
 		return true;
 	}
 	if (h->type != WIRE_SUSPECT_PING)

@@ -7,13 +7,15 @@
  *
  * The level is that of the phi accrual detector (Hayashibara et al., 2004)
  * for exponential gaps: phi = log10(e) * silence / gap, in hundredths. The gap
- * is a moving average of what was measured plus twice its deviation.
+ * is a moving average of what was measured plus twice its deviation. One round
+ * trip does not count as silence.
  */
 #ifndef _XOS_SUSPECT_SUSPECT_H
 #define _XOS_SUSPECT_SUSPECT_H
 
 #include <common/base/arena.h>
 #include <common/env/env.h>
+#include <common/suspect/rtt_table.h>
 #include <common/wire/wire.h>
 
 /* log10(e) in hundredths: the level rises by this for each gap of silence. */
@@ -54,7 +56,7 @@ struct suspect_consumer {
  * @consumers: bit of each consumer that watches; 0: the slot is free
  * @state: what each consumer was told last
  * @heard_ns: last sign of life, or begin of the watch
- * @pong_ns: last pong, 0 before the first
+ * @pong_ns: last pong, or when that of an omitted ping was due; 0 before the first
  * @gap_ns: average time between two pongs
  * @dev_ns: average deviation from it
  */
@@ -75,7 +77,8 @@ struct suspect_watch {
  * @ping_ns: time between two pings to a node
  * @timer: next round
  * @round_ns: when the last round was
- * @seq: number of the last ping
+ * @quiet_ns: a node that was heard within this time is not pinged; 0 unless the owner sets it
+ * @rtts: round-trip times, from pings and from the samples that the owner adds
  * @consumer_n: consumers
  * @consumer: who watches
  * @watch_max: slots
@@ -91,7 +94,8 @@ struct suspect {
 	uint64_t ping_ns;
 	struct env_timer timer;
 	uint64_t round_ns;
-	uint64_t seq;
+	uint64_t quiet_ns;
+	struct rtt_table rtts;
 	uint32_t consumer_n;
 	struct suspect_consumer consumer[SUSPECT_CONSUMERS_MAX];
 	uint32_t watch_max;

@@ -17,6 +17,7 @@ struct ring;
  * @node: in the list of calls
  * @timer: end of the time
  * @id: number in question and answer
+ * @sent_ns: when ring_call_to() began it; 0 if its response is no round-trip sample
  * @expect: type of the answer
  * @active: waits
  */
@@ -27,9 +28,30 @@ struct ring_call {
 	struct cds_list_head node;
 	struct env_timer timer;
 	uint64_t id;
+	uint64_t sent_ns;
 	uint16_t expect;
 	bool active;
 };
+
+#define RING_LATE_MAX 64
+
+/* The latest calls that ended without a response. A late one still yields a round-trip sample. */
+struct ring_late {
+	uint32_t next;
+	struct {
+		uint64_t id;
+		uint64_t sent_ns;
+	} call[RING_LATE_MAX];
+};
+
+/* The round-trip time to @peer. If it is NULL or not measured yet: to the farthest recent peer. */
+uint64_t ring_rtt_ns(const struct ring *ring, const struct xos_addr *peer);
+
+/* The timeout of a short request to @peer (NULL: to any node); at least &ring_config.hop_ns. */
+uint64_t ring_timeout_ns(const struct ring *ring, const struct xos_addr *peer);
+
+/* ring_call_start() with ring_timeout_ns(), for a request that @peer responds to without delay. */
+uint64_t ring_call_to(struct ring_call *call, uint16_t expect, const struct xos_addr *peer);
 
 /**
  * ring_call_init() - set up, once
@@ -47,7 +69,7 @@ void ring_call_init(struct ring_call *call, struct ring *ring,
  * ring_call_start() - begin to wait
  * @call: call; one that waits is stopped first
  * @expect: type of the answer
- * @timeout_ns: time allowed
+ * @timeout_ns: time allowed on a LAN; two round trips to the farthest peer are added
  *
  * Return: number to put into the question.
  */

@@ -441,7 +441,7 @@ static void probe_hold(struct ring *ring, const struct ring_note *q, const struc
 	l->peer = q->from;
 	l->arc = *both;
 	l->arc.epoch = 0;
-	l->until_ns = now + (ns < ring->cfg.hop_ns ? ns : ring->cfg.hop_ns);
+	l->until_ns = now + min_u64(ns, ring_timeout_ns(ring, NULL));
 	xassert(l->claim);
 }
 

@@ -532,6 +532,7 @@ struct ring {
 
 	struct cds_list_head calls;
 	uint64_t call_seq;
+	struct ring_late late;
 	struct env_timer tick;
 	bool soon;
 	uint32_t ticks;

@@ -70,7 +70,7 @@ static bool route_step(struct ring_route *r)
 	r->failed.asked |= xos_addr_eq(&c->addr, &r->failed.addr);
 	r->hops++;
 	ring->count.route_hops++;
-	m.query_id = ring_call_start(&r->call, WIRE_RING_FIND_ANSWER, ring->cfg.hop_ns);
+	m.query_id = ring_call_to(&r->call, WIRE_RING_FIND_ANSWER, &c->addr);
 	/* Whoever is there may answer. */
 	ring_link_send(ring->link, &wire_ring_find_msg, &m, &(struct env_peer){ .addr = c->addr },
 		       false);

@@ -46,8 +46,8 @@ static void stabilize_ask(struct ring *ring)
 	if (!xos_id_eq(&ring->stabilize_asked, &ring->succ[0].id))
 		ring->stabilize_lost = 0;
 	ring->stabilize_asked = ring->succ[0].id;
-	m.query_id = ring_call_start(&ring->stabilize_call, WIRE_RING_STABILIZE_ANSWER,
-				     ring->cfg.hop_ns);
+	m.query_id = ring_call_to(&ring->stabilize_call, WIRE_RING_STABILIZE_ANSWER,
+				  &ring->succ[0].addr);
 	ring_link_send(ring->link, &wire_ring_stabilize_msg, &m,
 		       &(struct env_peer){ ring->succ[0].id, ring->succ[0].addr }, false);
 }
@@ -134,6 +134,8 @@ static void finger_ask(struct ring *ring)
 		ring->finger_n = 0;
 		return;
 	}
+	if (ring->finger_call.active)
+		return;
 	if (!i || i >= ring->finger_n || i + 1 >= RING_FINGER_MAX) {
 		ring->finger[0] = ring->succ[0];
 		if (!ring->finger_n)
@@ -142,7 +144,8 @@ static void finger_ask(struct ring *ring)
 	}
 	ring->finger_next = i;
 	m.index = (uint8_t)i;
-	m.query_id = ring_call_start(&ring->finger_call, WIRE_RING_FINGER_ANSWER, ring->cfg.hop_ns);
+	m.query_id =
+		ring_call_to(&ring->finger_call, WIRE_RING_FINGER_ANSWER, &ring->finger[i].addr);
 	ring_link_send(ring->link, &wire_ring_finger_msg, &m,
 		       &(struct env_peer){ ring->finger[i].id, ring->finger[i].addr }, false);
 }

@@ -246,6 +246,8 @@ static void config_make(struct machine *m, struct node_config *cfg)
 		cfg->id = ward_id(m);
 	snprintf(cfg->machine, sizeof(cfg->machine), "m%u", machine_host(m));
 	snprintf(cfg->rack, sizeof(cfg->rack), "r%u", machine_host(m) % 4);
+	if (p->net.wan.sites)
+		snprintf(cfg->site, sizeof(cfg->site), "s%u", machine_host(m) % p->net.wan.sites);
 	/* The founder first; whom else to ask depends on the seed only. */
 	for (uint32_t i = 0; i < MACHINE_SEEDS && m->losses && !cfg->create; i++)
 		cfg->seeds[cfg->seeds_n++] =

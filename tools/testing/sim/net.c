@@ -102,6 +102,11 @@ void net_exit(struct sim *s)
 	s->net.links = NULL;
 }
 
+static uint64_t distance_ns(const struct sim *s, const struct link *l)
+{
+	return wan_delay_ns(&s->plan.net.wan, machine_host(&s->machines[l->from]), machine_host(&s->machines[l->to]), s->now_ns);
+}
+
 static uint64_t delay_of(struct sim *s, const struct link *l)
 {
 	const struct plan_net *p = &s->plan.net;
@@ -109,7 +114,7 @@ static uint64_t delay_of(struct sim *s, const struct link *l)
 
 	if (chance_hit(&s->rng, p->tail_ppm))
 		jitter *= NET_TAIL_TIMES;
-	return l->delay_ns + chance_exp(&s->rng, jitter) + 1;
+	return l->delay_ns + distance_ns(s, l) + chance_exp(&s->rng, jitter) + 1;
 }
 
 static struct packet *packet_alloc(struct link *l, enum env_channel channel, struct bytes msg)
@@ -172,7 +177,7 @@ static int datagram_send(struct sim *s, struct link *l, struct bytes msg, uint64
 	uint32_t copies = 1;
 
 	s->stats.datagrams++;
-	if (l->cuts || chance_hit(&s->rng, n->loss_ppm)) {
+	if (l->cuts || chance_hit(&s->rng, n->loss_ppm + (distance_ns(s, l) ? n->wan.loss_ppm : 0))) {
 		s->stats.lost++;
 		return 0;
 	}
@@ -209,6 +214,7 @@ void net_reset(struct sim *s, struct link *l, uint64_t keep_ns)
 	l->open = false;
 	l->stalled_ns = 0;
 	l->last_ns = 0;
+	l->busy_ns = 0;
 	s->stats.resets++;
 }
 
@@ -283,7 +289,7 @@ static void stream_arrive(void *ctx, uint64_t epoch)
 /* The other side knows nothing of this stream; once it is up and hears of it, it resets it. */
 static void stream_deaf(struct sim *s, struct link *l)
 {
-	uint64_t reset_ns = s->now_ns + 2 * l->delay_ns;
+	uint64_t reset_ns = s->now_ns + 2 * (l->delay_ns + distance_ns(s, l));
 
 	s->stats.stream_lost++;
 	if (!l->cuts && machine_is_up(s, l->to) && reset_ns < l->deaf_until_ns)
@@ -306,7 +312,9 @@ static int stream_send(struct sim *s, struct link *l, struct bytes msg)
 	}
 	/* TCP and TLS 1.3 shake hands for two round trips. */
 	if (!l->open && !l->head)
-		due += 4 * l->delay_ns;
+		due += 4 * (l->delay_ns + distance_ns(s, l));
+	if (distance_ns(s, l))
+		due += wan_transmit_ns(&s->plan.net.wan, &l->busy_ns, msg.len, s->now_ns) + wan_stall_ns(&s->plan.net.wan, &s->rng, msg.len);
 	if (due <= l->last_ns)
 		due = l->last_ns + 1;
 	p = packet_alloc(l, ENV_STREAM, msg);

@@ -62,6 +62,7 @@ struct packet {
  * @open: the handshake is over
  * @stalled_ns: since when retransmission is under way, 0 when it is not
  * @last_ns: arrival of the last message queued
+ * @busy_ns: between sites: when that message has left the sender
  * @deaf_until_ns: half open: what is sent before this time is lost
  * @lane: TLS session, where there is a guard
  */
@@ -79,6 +80,7 @@ struct link {
 	bool open;
 	uint64_t stalled_ns;
 	uint64_t last_ns;
+	uint64_t busy_ns;
 	uint64_t deaf_until_ns;
 	struct lane *lane;
 };

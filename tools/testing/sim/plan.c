@@ -266,7 +266,7 @@ void plan_calm(struct plan *p)
 	struct plan_net *n = &p->net;
 	struct plan_node *m = &p->node;
 
-	n->tail_ppm = n->loss_ppm = n->dup_ppm = 0;
+	n->tail_ppm = n->loss_ppm = n->dup_ppm = n->wan.loss_ppm = 0;
 	n->reset_every_ms = n->clog_every_ms = n->part_every_ms = 0;
 	n->stream_queue_max = 1024;
 	n->loose = false;
@@ -302,6 +302,9 @@ void plan_print(const struct plan *p)
 	printf("plan: a journal of %u bytes\n", m->move_bytes);
 	printf("plan: a node leaves every %u ms; neighbours may differ by %u items\n",
 	       m->leave_every_ms, m->balance_min);
+	if (n->wan.sites)
+		printf("plan: %u sites (%u adjacent), from %u ms: round trip %u ms, loss %u ppm, %u kB/s\n",
+		       n->wan.sites, n->wan.near, n->wan.from_ms, n->wan.rtt_ms, n->wan.loss_ppm, n->wan.kbytes_per_s);
 	if (n->aging_every_ms)
 		printf("plan: the date of certificates jumps every %u ms\n", n->aging_every_ms);
 	if (n->hostile_every_ms)

@@ -11,6 +11,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "wan.h"
+
 /* One seed in so many is large, so that there are some in every sample. */
 #define PLAN_LARGE_EVERY 50
 #define PLAN_NODES_MAX	 4096
@@ -44,6 +46,7 @@
  *	certificates expire; 0: they never do
  * @loose: short messages for a stream travel as datagrams do: nothing may rely on their order,
  *	as streams break and are opened again
+ * @wan: sites, and what the links between them add
  */
 struct plan_net {
 	uint32_t latency_us;
@@ -64,6 +67,7 @@ struct plan_net {
 	uint32_t hostile_every_ms;
 	uint32_t aging_every_ms;
 	bool loose;
+	struct wan wan;
 };
 
 /**
@@ -179,6 +183,7 @@ enum plan_story {
  * @seed: where it comes from
  * @large: a grid of any size, for a minute or more; the others are small and short
  * @settle: in the end wait until nothing is left of transactions, which nodes remember for a while
+ * @steady: after @quiet_ms no operation may fail, no lease lapse and no node count as failed
  * @no_modules: no machine has xos_lookup
  * @nodes: machines that are started
  * @client_agents: the last ones of them are client agents, which own no keys
@@ -199,6 +204,7 @@ struct plan {
 	uint64_t seed;
 	bool large;
 	bool settle;
+	bool steady;
 	bool no_modules;
 	uint32_t nodes;
 	uint32_t client_agents;

@@ -16,7 +16,7 @@ static void query_send(struct member_query *q)
 	m->grid = ring->hard.grid;
 	m->client = ring->cfg.client;
 	m->members = ring_members_digest(ring);
-	m->query_id = ring_call_start(&q->call, WIRE_RING_DESCRIBE_ANSWER, ring->cfg.hop_ns);
+	m->query_id = ring_call_to(&q->call, WIRE_RING_DESCRIBE_ANSWER, &q->peer.addr);
 	ring_link_send(ring->link, &wire_ring_describe_msg, m, &q->peer, false);
 }
 

@@ -91,7 +91,7 @@ static void pass_renew(struct ring_pass *p)
 	};
 
 	xassert(c->what != COVER_FETCH);
-	m.query_id = ring_call_start(&p->call, WIRE_RING_RENEW_ANSWER, c->ring->cfg.hop_ns);
+	m.query_id = ring_call_to(&p->call, WIRE_RING_RENEW_ANSWER, &p->peer.addr);
 	ring_link_send(c->ring->link, &wire_ring_renew_msg, &m, &p->peer, false);
 }
 

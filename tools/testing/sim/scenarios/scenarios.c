@@ -188,6 +188,29 @@ static void deployment(struct plan *p)
 		plan_shared_hosts(p);
 }
 
+/* Distant sites and the default timers. In half of the seeds the delay appears under load. */
+static void distant(struct plan *p)
+{
+	p->net.wan = wan_reference(p->seed);
+	p->net.wan.from_ms = p->seed & 2 ? 45000 : 0;
+	p->steady = true;
+	p->quiet_ms = 40000;
+	p->active_ms = 70000;
+	p->lease_ms = 3000;
+	p->node.ops_max = 0;
+	p->work.keys = 32;
+	p->work.think_ms = 500;
+	p->work.timeout_ms = 10000;
+}
+
+/* A round trip takes longer than the shortest timeout. */
+static void satellite(struct plan *p)
+{
+	distant(p);
+	p->net.wan.rtt_ms = 600;
+	p->steady = false;
+}
+
 static void run_threads(uint64_t seed, const struct run_options *opt, struct run_result *out)
 {
 	for (uint64_t i = 0; i < THREAD_PROGRAM_SETS && !out->failed; i++)
@@ -198,6 +221,8 @@ static void run_threads(uint64_t seed, const struct run_options *opt, struct run
 static const struct scenario scenarios[] = {
 	{ "grid", .shape = NULL },
 	{ "grid-deployment", .shape = deployment },
+	{ "grid-wan", .shape = distant },
+	{ "grid-satellite", .shape = satellite },
 	{ "grid-hostile", .shape = hostile },
 	{ "grid-aging", .shape = aging },
 	{ "grid-wrong-clock", .shape = wrong_clock },
