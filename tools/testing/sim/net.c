@@ -104,7 +104,8 @@ void net_exit(struct sim *s)
 
 static uint64_t distance_ns(const struct sim *s, const struct link *l)
 {
-	return wan_delay_ns(&s->plan.net.wan, machine_host(&s->machines[l->from]), machine_host(&s->machines[l->to]), s->now_ns);
+	return wan_delay_ns(&s->plan.net.wan, machine_host(&s->machines[l->from]),
+			    machine_host(&s->machines[l->to]), s->now_ns);
 }
 
 static uint64_t delay_of(struct sim *s, const struct link *l)
@@ -177,7 +178,8 @@ static int datagram_send(struct sim *s, struct link *l, struct bytes msg, uint64
 	uint32_t copies = 1;
 
 	s->stats.datagrams++;
-	if (l->cuts || chance_hit(&s->rng, n->loss_ppm + (distance_ns(s, l) ? n->wan.loss_ppm : 0))) {
+	if (l->cuts ||
+	    chance_hit(&s->rng, n->loss_ppm + (distance_ns(s, l) ? n->wan.loss_ppm : 0))) {
 		s->stats.lost++;
 		return 0;
 	}
@@ -314,7 +316,8 @@ static int stream_send(struct sim *s, struct link *l, struct bytes msg)
 	if (!l->open && !l->head)
 		due += 4 * (l->delay_ns + distance_ns(s, l));
 	if (distance_ns(s, l))
-		due += wan_transmit_ns(&s->plan.net.wan, &l->busy_ns, msg.len, s->now_ns) + wan_stall_ns(&s->plan.net.wan, &s->rng, msg.len);
+		due += wan_transmit_ns(&s->plan.net.wan, &l->busy_ns, msg.len, s->now_ns) +
+		       wan_stall_ns(&s->plan.net.wan, &s->rng, msg.len);
 	if (due <= l->last_ns)
 		due = l->last_ns + 1;
 	p = packet_alloc(l, ENV_STREAM, msg);

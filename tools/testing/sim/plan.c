@@ -304,7 +304,8 @@ void plan_print(const struct plan *p)
 	       m->leave_every_ms, m->balance_min);
 	if (n->wan.sites)
 		printf("plan: %u sites (%u adjacent), from %u ms: round trip %u ms, loss %u ppm, %u kB/s\n",
-		       n->wan.sites, n->wan.near, n->wan.from_ms, n->wan.rtt_ms, n->wan.loss_ppm, n->wan.kbytes_per_s);
+		       n->wan.sites, n->wan.near, n->wan.from_ms, n->wan.rtt_ms, n->wan.loss_ppm,
+		       n->wan.kbytes_per_s);
 	if (n->aging_every_ms)
 		printf("plan: the date of certificates jumps every %u ms\n", n->aging_every_ms);
 	if (n->hostile_every_ms)

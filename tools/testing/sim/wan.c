@@ -6,12 +6,16 @@
 
 #define SEGMENT_BYTES 1400
 /* Linux adds at least this to the round-trip time for its retransmission timeout. */
-#define RTO_MIN_NS (200 * ENV_MS)
-#define BACKOFFS_MAX 6
+#define RTO_MIN_NS    (200 * ENV_MS)
+#define BACKOFFS_MAX  6
 
 struct wan wan_reference(uint64_t seed)
 {
-	return (struct wan){ .sites = 3, .near = seed % 2 ? 0 : 2, .rtt_ms = 200, .loss_ppm = CHANCE_CERTAIN / 100, .kbytes_per_s = 10000 };
+	return (struct wan){ .sites = 3,
+			     .near = seed % 2 ? 0 : 2,
+			     .rtt_ms = 200,
+			     .loss_ppm = CHANCE_CERTAIN / 100,
+			     .kbytes_per_s = 10000 };
 }
 
 uint64_t wan_delay_ns(const struct wan *w, uint32_t from, uint32_t to, uint64_t now_ns)
