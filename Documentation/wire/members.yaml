@@ -6,7 +6,7 @@ imports: [overlay]
 doc: Anti-entropy of the member table. Its digest travels in ring-describe and ring-describe-answer.
 
 definitions:
-  - { name: members-summary-len, type: const, value: 1536, doc: "Bytes of a member's summary." }
+  - { name: members-summary-len, type: const, value: 4096, doc: "Bytes of a member's summary." }
 
 attribute-sets:
   - name: members-entry

@@ -409,6 +409,7 @@ attribute-sets:
       - { name: more-problems, type: nest, nested-attributes: roster-problem, multi-attr: true, max-count: 14, doc: "Continues problems, whose limit release 0.2.0 enforces." }
       - { name: vnodes, type: binary, max-len: 512, doc: "For each virtual node with a replica there, the low 16 bits of the CRC-32C of its name." }
       - { name: load, type: nest, nested-attributes: roster-load, doc: "If the query asks for services." }
+      - { name: settings, type: binary, max-len: 2048, doc: "Only in the member table: the text of its settings-report, if it fits." }
 messages:
   - name: ring-find
     doc: Who owns a position, or who is the last before it?

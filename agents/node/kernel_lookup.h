@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Keeps the kernel's lookup table true: lends the datagram socket to xos_lookup,
- * walks the ring once a period and tells the module who owns what, under a
+ * surveys the ring once a period and tells the module who owns what, under a
  * lease of three periods. When the agent dies or hangs the lease runs out; then, and
  * without the module, queries come up to the agent.
  *

@@ -54,7 +54,9 @@ enum dns_result sources_members(struct sources *s)
 {
 	/* Before its first walk, the node may be a copy that must not send. */
 	if (s->roster->count.walks && fetch_is_due(s, &s->age)) {
-		s->walk = (struct roster_walk){ .done = walked, .ctx = s, .services = true };
+		s->walk = (struct roster_walk){
+			.done = walked, .ctx = s, .services = true, .survey = true
+		};
 		s->age.fetching = !roster_walk_start(s->roster, &s->walk);
 	}
 	return usable(s, &s->age);

@@ -190,13 +190,26 @@ void roster_measure_disk(struct roster *r)
 	r->disk_size = (uint64_t)fs.f_blocks * fs.f_frsize;
 }
 
+static struct bytes encode_to_fit(struct wire_roster_detail *d, uint8_t *mem, size_t size)
+{
+	struct buf b = buf_of(mem, size);
+
+	if (!wire_set_encode(&wire_roster_detail_set, d, &b))
+		return buf_bytes(&b);
+	/* Many problems leave no space for the services. */
+	d->omitted += d->services.n;
+	d->has_omitted = true;
+	d->services.n = 0;
+	b = buf_of(mem, size);
+	return wire_set_encode(&wire_roster_detail_set, d, &b) ? bytes_of(NULL, 0) : buf_bytes(&b);
+}
+
 static struct bytes encode_detail(struct roster *r, struct wire_roster_entry_list absent,
 				  bool others, bool remote)
 {
 	struct wire_roster_service services[WIRE_ROSTER_DETAIL_SERVICES_COUNT_MAX];
 	struct wire_roster_agent agents[WIRE_ROSTER_DETAIL_AGENTS_COUNT_MAX];
 	uint8_t reads[HISTOGRAM_BUCKETS * 4], commits[HISTOGRAM_BUCKETS * 4];
-	struct buf b = buf_of(r->detail, sizeof(r->detail));
 	struct wire_roster_problem problems[PROBLEMS_MAX];
 	struct wire_roster_detail d;
 	struct secure_expiry expiry;
@@ -228,14 +241,7 @@ static struct bytes encode_detail(struct roster *r, struct wire_roster_entry_lis
 	}
 	if (remote && health_get(HEALTH_requests_failing)->level && node_leased(r->config.node))
 		fit_datagram(&d);
-	if (!wire_set_encode(&wire_roster_detail_set, &d, &b))
-		return buf_bytes(&b);
-	/* Many problems leave no space for the services. */
-	d.omitted += d.services.n;
-	d.has_omitted = true;
-	d.services.n = 0;
-	b = buf_of(r->detail, sizeof(r->detail));
-	return wire_set_encode(&wire_roster_detail_set, &d, &b) ? bytes_of(NULL, 0) : buf_bytes(&b);
+	return encode_to_fit(&d, r->detail, sizeof(r->detail));
 }
 
 /* What the surveys of other nodes need if they do not query this one. */
@@ -245,14 +251,17 @@ void roster_publish(struct roster *r)
 					.vnodes = roster_agents_vnodes(r),
 					.has_vnodes = true };
 	struct wire_roster_problem problems[PROBLEMS_MAX];
+	struct wire_roster_service services[WIRE_ROSTER_DETAIL_SERVICES_COUNT_MAX];
 	uint8_t mem[WIRE_MEMBERS_SUMMARY_LEN];
-	struct buf b = buf_of(mem, sizeof(mem));
 
 	list_problems(r, &d, problems, 1);
 	d.problems.n = min_u64(d.problems.n, 1);
 	d.more_problems.n = 0;
-	if (!wire_set_encode(&wire_roster_detail_set, &d, &b))
-		members_summary_set(node_ring(r->config.node), buf_bytes(&b));
+	d.settings = r->settings;
+	d.has_settings = d.settings.len <= WIRE_ROSTER_DETAIL_SETTINGS_LEN_MAX;
+	d.services.v = services;
+	roster_agents_list(r, &d, services);
+	members_summary_set(node_ring(r->config.node), encode_to_fit(&d, mem, sizeof(mem)));
 }
 
 struct bytes roster_respond(void *ctx, const struct env_peer *from, struct bytes query)

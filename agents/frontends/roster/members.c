@@ -169,18 +169,44 @@ struct roster_member *roster_seen(struct roster *r, const struct ring_member *ri
 		    m->ring.arc.class != ring->arc.class ||
 		    strcmp(m->ring.machine, ring->machine) != 0 ||
 		    strcmp(m->ring.rack, ring->rack) != 0;
-	if (keep_detail)
-		copy_detail(m, ring->detail);
-	detail = m->ring.detail;
-	/* A walk in flight may have left exact figures here. */
-	if (!ring->cached || !m->ring.reachable || m->ring.cached || r->dirty)
+	/* A full walk in flight keeps its exact figures here. */
+	if (!ring->cached || !r->walking) {
+		if (keep_detail)
+			copy_detail(m, ring->detail);
+		detail = m->ring.detail;
 		m->ring = *ring;
-	m->ring.detail = detail;
+		m->ring.detail = detail;
+	}
 	m->seen_ns = env_now(roster_env(r));
 	m->heard_ns = 0;
 	roster_set_state(r, m, ROSTER_UP);
-	retire_predecessors(r, m);
+	if (!ring->cached)
+		retire_predecessors(r, m);
 	return m;
+}
+
+/* Add the members that have failed before any walk or survey of this node has met them. */
+void roster_import(struct roster *r)
+{
+	const struct ring *ring = node_ring(r->config.node);
+
+	for (uint32_t i = 0; i < members_count(ring); i++) {
+		const struct member *from = members_at(ring, i);
+		const struct wire_roster_entry e = { .id = from->peer.id,
+						     .addr = from->peer.addr,
+						     .class = from->class };
+		struct roster_member *m;
+
+		if (from->state == MEMBER_RETIRED || members_alive(ring, from))
+			continue;
+		m = roster_find(r, &e.id) ?: roster_add(r, &e, ROSTER_UP);
+		if (!m || m->ring.machine[0])
+			continue;
+		snprintf(m->ring.machine, RING_NAME_MAX, "%s", member_name(from, MEMBER_MACHINE));
+		snprintf(m->ring.rack, RING_NAME_MAX, "%s", member_name(from, MEMBER_RACK));
+		snprintf(m->ring.site, RING_NAME_MAX, "%s", member_name(from, MEMBER_SITE));
+		r->dirty = true;
+	}
 }
 
 /* A walk that started at @started_ns has ended without a response from @m. */

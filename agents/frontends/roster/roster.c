@@ -88,8 +88,10 @@ static void walked(struct ring_walk *ring)
 	struct roster *r = walk->roster;
 
 	r->count.walks++;
+	r->walking -= !walk->survey;
 	r->walked_ns = env_now(roster_env(r));
 	r->farewell = walk->leaving && ring->count;
+	roster_import(r);
 	note_missing(r, walk);
 	roster_sort(r);
 	free(r->ranges);
@@ -115,20 +117,24 @@ int roster_walk_start(struct roster *r, struct roster_walk *walk)
 	memset(&walk->failures, 0, sizeof(walk->failures));
 	walk->started_ns = env_now(roster_env(r));
 	walk->ring = (struct ring_walk){ .member = member_found, .done = walked, .ctx = walk };
-	walk->ring.sample = walk == &r->walk ? RING_SAMPLE_MAX : 0;
+	walk->ring.sample = walk->survey ? RING_SAMPLE_MAX : 0;
 	walk->cached = false;
 	walk->ring.detail = roster_query(r, walk);
 	walk->ranges = calloc(1, sizeof(*walk->ranges));
 	err = walk->ranges ? node_walk(r->config.node, &walk->ring) : -ENOMEM;
 	if (err)
 		roster_walk_cancel(walk);
+	else
+		r->walking += !walk->survey;
 	return err;
 }
 
 void roster_walk_cancel(struct roster_walk *walk)
 {
-	if (walk->ring.state)
+	if (walk->ring.state) {
 		node_walk_cancel(walk->roster->config.node, &walk->ring);
+		walk->roster->walking -= !walk->survey;
+	}
 	free(walk->ranges);
 	walk->ranges = NULL;
 }
@@ -137,7 +143,8 @@ static bool walk_is_due(struct roster *r, const struct ring_view *view)
 {
 	const struct roster_member *self = roster_find(r, node_id(r->config.node));
 	const struct ring *ring = node_ring(r->config.node);
-	uint64_t events = ring_counters(ring)->failures + ring_changes(ring) + view->state;
+	uint64_t events = ring_counters(ring)->failures + ring_changes(ring) + view->state +
+			  members_counters(ring)->updates;
 	uint64_t idle_ns = env_now(roster_env(r)) - r->walked_ns, gap = gap_ns(r);
 	bool unsettled = roster_count(r, ROSTER_SUSPECT) || roster_count(r, ROSTER_JOINING) ||
 			 r->ranges_ns;
@@ -176,6 +183,7 @@ struct roster *roster_create(const struct roster_config *config)
 	if (!r)
 		return NULL;
 	r->config = *config;
+	r->walk.survey = true;
 	r->started_ns = env_now(roster_env(r));
 	r->timer = (struct env_timer){ .fire = poll_node, .ctx = r };
 	roster_load(r);

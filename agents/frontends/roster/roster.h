@@ -97,6 +97,7 @@ struct roster_counters {
  * @done: set by the caller; called once, unless the walk is cancelled
  * @ctx: set by the caller
  * @services: set by the caller: collect each member's detail, with that of its other agents
+ * @survey: set by the caller: query only a sample; the detail of the others is their summary
  * @ring: the walk; its results are valid in @done
  * @roster: private
  * @started_ns: private
@@ -110,6 +111,7 @@ struct roster_walk {
 	void (*done)(struct roster_walk *walk);
 	void *ctx;
 	bool services;
+	bool survey;
 	struct ring_walk ring;
 	struct roster *roster;
 	uint64_t started_ns;
@@ -129,6 +131,8 @@ struct roster_walk {
  * @count: counters
  * @timer: polls the node
  * @walk: the periodic survey
+ * @walking: full walks in flight
+ * @settings: this machine's report of its settings; borrowed
  * @walked_ns: end of the last walk
  * @started_ns: creation of the roster
  * @ranges_ns: since when all walks have found under-replicated ranges; 0 if the last did not
@@ -157,6 +161,8 @@ struct roster {
 
 	struct env_timer timer;
 	struct roster_walk walk;
+	uint32_t walking;
+	struct bytes settings;
 	uint64_t walked_ns;
 	uint64_t started_ns;
 	uint64_t ranges_ns;

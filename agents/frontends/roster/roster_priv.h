@@ -42,6 +42,7 @@ void roster_load(struct roster *r);
 void roster_save(struct roster *r);
 
 /* exchange.c */
+void roster_import(struct roster *r);
 void roster_publish(struct roster *r);
 struct bytes roster_query(struct roster *r, struct roster_walk *walk);
 struct bytes roster_respond(void *ctx, const struct env_peer *from, struct bytes query);

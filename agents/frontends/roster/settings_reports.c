@@ -61,7 +61,10 @@ static void update_own(struct settings_reports *r)
 	len += read_agent(r, "vnoded", text + len);
 	len += read_agent(r, "handoffd", text + len);
 	if (set_text(&r->own, bytes_of(text, len)))
-		r->stale_ns = now_of(r);
+		r->changed_ns = now_of(r);
+	r->roster->settings = r->own.text;
+	r->own.published = !r->roster->config.node_config->client &&
+			   len <= WIRE_ROSTER_DETAIL_SETTINGS_LEN_MAX;
 }
 
 static struct machine_report *find_or_add(struct settings_reports *r, const struct env_peer *peer,
@@ -130,6 +133,28 @@ static void follow_roster(struct settings_reports *r)
 	}
 }
 
+static void follow_table(struct settings_reports *r, struct machine_report *m)
+{
+	const struct member *entry = members_by_id(node_ring(r->roster->config.node), &m->peer.id);
+	struct wire_roster_detail d = { .has_settings = true };
+	struct bytes summary;
+
+	if (!entry || entry->state == MEMBER_RETIRED) {
+		m->published = !members_ready(node_ring(r->roster->config.node));
+		m->version = 0;
+		return;
+	}
+	if (entry->version == m->version)
+		return;
+	m->version = entry->version;
+	summary = member_bytes(entry, MEMBER_SUMMARY);
+	/* A node without a summary is about to publish one, or runs a release without settings. */
+	m->published = (!summary.len || !wire_set_decode(&wire_roster_detail_set, summary, &d)) &&
+		       d.has_settings;
+	if (m->published && d.settings.len)
+		set_text(m, d.settings);
+}
+
 static void send_own(struct settings_reports *r, const struct env_peer *to, uint64_t sent_ns,
 		     bool response)
 {
@@ -144,10 +169,14 @@ static void send_own(struct settings_reports *r, const struct env_peer *to, uint
 static bool is_due(const struct settings_reports *r, const struct machine_report *m)
 {
 	bool retry = m->silent_ns && !is_silent(r, m);
+	uint64_t age_ns = now_of(r) - m->asked_ns;
 
-	return m != &r->own && !m->down &&
-	       (m->asked_ns < r->stale_ns ||
-		now_of(r) - m->asked_ns >= (retry ? ENV_SEC : PERIOD_NS + r->n * ENV_SEC));
+	if (m == &r->own || m->down)
+		return false;
+	if (m->asked_ns < r->stale_ns || (retry && age_ns >= ENV_SEC))
+		return true;
+	return !(m->published && r->own.published) &&
+	       (m->asked_ns < r->changed_ns || age_ns >= PERIOD_NS + r->n * ENV_SEC);
 }
 
 void reports_poll(struct settings_reports *r)
@@ -162,6 +191,8 @@ void reports_poll(struct settings_reports *r)
 		return;
 	cds_list_for_each_entry(m, &r->machines, node) {
 		/* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): drop() unlinks what it frees */
+		if (m != &r->own)
+			follow_table(r, m);
 		if (!is_due(r, m))
 			continue;
 		m->asked_ns = now_of(r);
@@ -240,6 +271,7 @@ void reports_exit(struct settings_reports *r)
 
 	if (!r->roster)
 		return;
+	r->roster->settings = bytes_of(NULL, 0);
 	cds_list_for_each_entry_safe(m, next, &r->machines, node)
 		drop(r, m);
 }

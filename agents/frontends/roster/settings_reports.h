@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The reports of the roster's members on their settings (common/daemon/settings/report.h). A node
- * sends its report to all members when it starts and when the report changes, and gets theirs in
- * response. Nodes that store no keys are not in the roster; they are listed while they respond.
+ * The reports of the roster's members on their settings (common/daemon/settings/report.h). They come
+ * with the member table. Nodes exchange them directly for a command, or if one is not in that
+ * table. Nodes that store no keys are not in the roster; they are listed while they respond.
  */
 #ifndef _XOS_ROSTER_SETTINGS_REPORTS_H
 #define _XOS_ROSTER_SETTINGS_REPORTS_H
@@ -21,6 +21,8 @@
  * @machine: its machine
  * @text: the report, on the heap; empty if it has sent none
  * @down: the roster has it as down
+ * @published: its report is in the member table
+ * @version: of the entry that it was last taken from
  * @asked_ns: when the last request was sent
  * @answered_ns: when the last request that it has answered was sent
  * @silent_ns: when the first request after that was sent; 0 if there is none
@@ -31,6 +33,8 @@ struct machine_report {
 	char machine[RING_NAME_MAX];
 	struct bytes text;
 	bool down;
+	bool published;
+	uint64_t version;
 	uint64_t asked_ns;
 	uint64_t answered_ns;
 	uint64_t silent_ns;
@@ -44,6 +48,8 @@ struct settings_reports {
 	uint32_t n;
 	struct machine_report own;
 	uint64_t stale_ns;
+	/* When the report of this machine last changed. */
+	uint64_t changed_ns;
 	/* Sum of the roster's walks and members when @machines was last compared with it. */
 	uint64_t followed;
 };

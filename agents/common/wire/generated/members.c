@@ -42,7 +42,7 @@ static const struct wire_field members_entry_fields[] = {
 		.name = "summary",
 		.kind = WIRE_K_BYTES,
 		.flags = WIRE_F_REQUIRED,
-		.max = 1536ULL,
+		.max = 4096ULL,
 		.offset = offsetof(struct wire_members_entry, summary),
 		.has = WIRE_HAS_NONE,
 	},

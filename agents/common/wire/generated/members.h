@@ -14,9 +14,9 @@
 #include <common/wire/generated/overlay.h>
 
 /* Bytes of a member's summary. */
-#define WIRE_MEMBERS_SUMMARY_LEN 1536
+#define WIRE_MEMBERS_SUMMARY_LEN 4096
 
-#define WIRE_MEMBERS_ENTRY_SUMMARY_LEN_MAX 1536
+#define WIRE_MEMBERS_ENTRY_SUMMARY_LEN_MAX 4096
 
 /**
  * struct wire_members_entry - One member
@@ -24,7 +24,7 @@
  * @version: The higher one replaces the lower
  * @state: 0: owner; 1: without an arc; 2: down; 3: retired (0 to 3)
  * @expires: When the entry is deleted, in seconds since 1970; 0: never
- * @summary: A short roster-detail, or empty (at most 1536 bytes)
+ * @summary: A short roster-detail, or empty (at most 4096 bytes)
  */
 struct wire_members_entry {
 	struct wire_ring_member member;

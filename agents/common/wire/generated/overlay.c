@@ -1204,12 +1204,19 @@ static const struct wire_field roster_detail_fields[] = {
 		.offset = offsetof(struct wire_roster_detail, load),
 		.has = offsetof(struct wire_roster_detail, has_load),
 	},
+	[16] = {
+		.name = "settings",
+		.kind = WIRE_K_BYTES,
+		.max = 2048ULL,
+		.offset = offsetof(struct wire_roster_detail, settings),
+		.has = offsetof(struct wire_roster_detail, has_settings),
+	},
 };
 
 const struct wire_set wire_roster_detail_set = {
 	.name = "roster-detail",
 	.fields = roster_detail_fields,
-	.n = 16,
+	.n = 17,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_roster_detail),
 };

@@ -903,6 +903,7 @@ extern const struct wire_set wire_roster_load_set;
 #define WIRE_ROSTER_DETAIL_AGENTS_COUNT_MAX	   4
 #define WIRE_ROSTER_DETAIL_MORE_PROBLEMS_COUNT_MAX 14
 #define WIRE_ROSTER_DETAIL_VNODES_LEN_MAX	   512
+#define WIRE_ROSTER_DETAIL_SETTINGS_LEN_MAX	   2048
 
 /**
  * struct wire_roster_detail - The detail of a ring-describe-answer
@@ -925,12 +926,15 @@ extern const struct wire_set wire_roster_load_set;
  * @vnodes: For each virtual node with a replica there, the low 16 bits of the CRC-32C of
  *   its name (at most 512 bytes)
  * @load: If the query asks for services
+ * @settings: Only in the member table: the text of its settings-report, if it fits (at
+ *   most 2048 bytes)
  * @has_expires: is @expires there?
  * @has_reads: is @reads there?
  * @has_commits: is @commits there?
  * @has_omitted: is @omitted there?
  * @has_vnodes: is @vnodes there?
  * @has_load: is @load there?
+ * @has_settings: is @settings there?
  */
 struct wire_roster_detail {
 	struct bytes version;
@@ -949,12 +953,14 @@ struct wire_roster_detail {
 	struct wire_roster_problem_list more_problems;
 	struct bytes vnodes;
 	struct wire_roster_load load;
+	struct bytes settings;
 	bool has_expires;
 	bool has_reads;
 	bool has_commits;
 	bool has_omitted;
 	bool has_vnodes;
 	bool has_load;
+	bool has_settings;
 };
 
 extern const struct wire_set wire_roster_detail_set;
