@@ -2,7 +2,7 @@
 # Prints the key store's main figures in build/bench.json. Fails when one is worse than its floor.
 def pad($n): tostring | . + (" " * ($n - length) // "");
 def line: "\(.[0] | pad(62))\(.[1] // "-" | pad(10))\(.[2] // "-" | pad(7))\(.[3] // "-")";
-def missed: .[1] and .[2] and (.[1] - .[2]) * (.[3] - .[2]) < 0;
+def missed: .[2] and if .[3] > .[2] then .[1] < .[2] else .[1] > .[2] end;
 
 INDEX(.name)
 | [
@@ -14,7 +14,16 @@ INDEX(.name)
 	["Protocol thread's time per TLS GET, I/O threads off over on", .io_threads_gain.value, 1.4, 2.5],
 	["Writes, times etcd", .write_c64.ratio, 7.5, 15],
 	["Reads, times etcd", .read_c64.ratio, 15, 25],
-	["Read-modify-writes, times etcd", .rmw_c64.ratio, 11, 20]
+	["Read-modify-writes, times etcd", .rmw_c64.ratio, 11, 20],
+	["SETs of one key at 60 ms, times etcd's puts", .sites_hot_set.ratio, 0.5, 1.5],
+	["INCRs of one key at 60 ms, times etcd's puts", .sites_hot_incr.ratio, 0.5, 1.5],
+	["libxos additions to one key at 60 ms, times etcd's puts", .sites_hot_add.ratio, 0.5, 1.5],
+	["Far site's increments of a shared counter in 25 s", .sites_far_increments.value, 50, 150],
+	["Errors of the counter's clients", .sites_far_errors.value, 0, 0],
+	["Pipeline with the third replica 200 ms away, over all near", .sites_near_pipeline.ratio, 2, 1.1],
+	["Time of a 1 MB write at 60 ms and 1% loss, over etcd's", .sites_large_write.ratio, 3, 1],
+	["Rebuilding a replica at 80 ms, times one TCP stream", .sites_rebuild.ratio, 0.4, 0.9]
 ]
+| map(select(.[1]))
 | (["", "measured", "floor", "goal"], .[] | line),
   (map(select(missed) | "worse than its floor: \(.[0])\n") | select(. != []) | add | halt_error(1))

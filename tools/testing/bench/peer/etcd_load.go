@@ -5,6 +5,8 @@
 // after the other. Prints one JSON object a line, for tools/testing/bench/run.
 //
 //	etcd_load ROW put|get|rmw CLIENTS OPERATIONS ENDPOINT...
+//	etcd_load ROW hot-put|hot-rmw CLIENTS OPERATIONS ENDPOINT...   all on one key
+//	etcd_load ROW large CLIENTS OPERATIONS ENDPOINT...   the median put of 1 MB; the clients take turns
 //	etcd_load ROW gap CLIENTS MILLISECONDS ENDPOINT...   the longest put, tried again when it fails
 //	etcd_load ROW leader 1 1 ENDPOINT...                 number of the endpoint that leads
 package main
@@ -27,6 +29,7 @@ import (
 const (
 	keys       = 10000
 	valueBytes = 100
+	largeBytes = 1000000
 	timeout    = 20 * time.Second
 	// One try of a gap: without it etcd lets a request wait for many seconds.
 	tryTimeout = 500 * time.Millisecond
@@ -73,9 +76,14 @@ func (c *client) one(kind string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), limit)
 	defer cancel()
 	key := fmt.Sprintf("bench/%010d", c.rng.Intn(keys))
+	if strings.HasPrefix(kind, "hot-") {
+		key = "bench/hot"
+	}
 	var err error
 	switch kind {
-	case "put", "gap":
+	case "large":
+		_, err = c.etcd.Put(ctx, key, strings.Repeat("v", largeBytes))
+	case "put", "gap", "hot-put":
 		_, err = c.etcd.Put(ctx, key, strings.Repeat("v", valueBytes))
 	case "get":
 		_, err = c.etcd.Get(ctx, key)
@@ -105,9 +113,22 @@ func printLeader(c *clientv3.Client, endpoints []string) {
 	fail(fmt.Errorf("nobody leads"))
 }
 
+func printLarge(row string, all []client, operations int) {
+	took := make([]float64, operations)
+	for i := range took {
+		begun := time.Now()
+		if err := all[i%len(all)].one("large"); err != nil {
+			fail(err)
+		}
+		took[i] = time.Since(begun).Seconds() * 1000
+	}
+	sort.Float64s(took)
+	fmt.Printf("{\"name\": %q, \"value\": %.0f, \"unit\": \"ms\"}\n", row, took[operations/2])
+}
+
 func main() {
 	if len(os.Args) < 6 {
-		fail(fmt.Errorf("usage: etcd_load ROW put|get|rmw|gap|leader CLIENTS OPERATIONS ENDPOINT..."))
+		fail(fmt.Errorf("usage: etcd_load ROW put|get|rmw|hot-put|hot-rmw|large|gap|leader CLIENTS OPERATIONS ENDPOINT..."))
 	}
 	row, kind := os.Args[1], os.Args[2]
 	clients, err := strconv.Atoi(os.Args[3])
@@ -136,6 +157,10 @@ func main() {
 	}
 	if kind == "leader" {
 		printLeader(all[0].etcd, endpoints)
+		return
+	}
+	if kind == "large" {
+		printLarge(row, all, int(operations))
 		return
 	}
 	left := operations
