@@ -4,6 +4,7 @@
 
 #include <kv/api/node_txn.h>
 #include <overlay/ring/members/members.h>
+#include <overlay/ring/placement/placement.h>
 #include <overlay/ring/repair/repair.h>
 
 #define SHOW(name, value) visit(ctx, name, value)
@@ -49,6 +50,16 @@ static void members_counters_show(const struct members_counters *c, node_counter
 	SHOW("members_full", c->full);
 	SHOW("members_walks", c->walks);
 	SHOW("members_surveys", c->surveys);
+}
+
+static void placement_counters_show(const struct placement_counters *c, node_counter_fn visit,
+				    void *ctx)
+{
+	SHOW("placement_plans", c->plans);
+	SHOW("placement_moves", c->moves);
+	SHOW("placement_declined", c->declined);
+	SHOW("placement_takeovers_limited", c->takeovers_limited);
+	SHOW("placement_full", c->full);
 }
 
 static void witness_counters_show(const struct witness_counters *c, node_counter_fn visit,
@@ -230,6 +241,7 @@ void node_counters(const struct node *node, node_counter_fn visit, void *ctx)
 	SHOW("ring_lost_ranges_merged", ring_repair_status(node->ring)->lost.merged);
 	SHOW("witness_progress_evicted", node->link.progress.evicted);
 	members_counters_show(members_counters(node->ring), visit, ctx);
+	placement_counters_show(placement_counters(node->ring), visit, ctx);
 	witness_counters_show(witness_counters(node->witness), visit, ctx);
 	dht_counters_show(dht_counters(node->dht), visit, ctx);
 	hot_counters_show(hot_counters(node->hot), visit, ctx);

@@ -69,6 +69,11 @@ const struct config_option xosd_options[] = {
 	SHARED("grid", "balance-load", CONFIG_UINT, balance_load, "10", 0, 1000000, NULL,
 	       "weight of one request per second when balancing, in items; must be the same on all"
 	       " nodes"),
+	SHARED("grid", "class-moves", CONFIG_BOOL, class_moves, "yes", 0, 0, NULL,
+	       "let nodes change their replica class to restore replicas and to spread them over"
+	       " sites and racks"),
+	SHARED("grid", "rebuild-seconds", CONFIG_SECONDS, rebuild_seconds, "20", 1, 604800, NULL,
+	       "how long a node may be down before nodes of other replica classes replace it"),
 	LIVE("grid", "move-kib", CONFIG_KIB, move_kib, "32768", 256, 16777216, NULL,
 	     "rate limit in KiB/s for copying keys when this node joins or takes keys from a"
 	     " neighbour"),

@@ -62,6 +62,8 @@
  * @drift_ppm: how wrong a clock may run
  * @balance_items: items that a neighbour has less before it is given some, 0: never
  * @balance_load: items that one request a second weighs
+ * @class_moves: nodes change their replica class by themselves
+ * @rebuild_seconds: how long a node may be down before they do
  * @move_kib: KiB a second that are copied when keys are handed over
  * @collect_seconds: time for which a tombstone stays
  * @idempotency_minutes: time for which an idempotency record stays
@@ -128,6 +130,8 @@ struct xosd_config {
 	uint64_t drift_ppm;
 	uint64_t balance_items;
 	uint64_t balance_load;
+	bool class_moves;
+	uint64_t rebuild_seconds;
 	uint64_t move_kib;
 	uint64_t collect_seconds;
 	uint64_t idempotency_minutes;

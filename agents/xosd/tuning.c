@@ -6,6 +6,7 @@
 #include <common/daemon/health.h>
 #include <common/secure/server/update.h>
 #include <node/tune.h>
+#include <overlay/ring/placement/placement.h>
 
 #define POLL_NS	      ENV_SEC
 #define POLL_FIRST_NS (100 * ENV_MS)
@@ -56,6 +57,8 @@ static void tune(struct tuning *t)
 	c.keep_messages = retention(t, &t->config->topic_messages);
 	c.keep_bytes = retention(t, &t->config->topic_mib) << 20;
 	c.keep_ns = retention(t, &t->config->topic_seconds) * ENV_SEC;
+	placement_configure(node_ring(own->node), t->config->rebuild_seconds * ENV_SEC,
+			    t->config->class_moves);
 	node_tune(own->node, &c, !t->informed || !desired_fresh(t->agent->desired));
 }
 

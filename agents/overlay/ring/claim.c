@@ -9,6 +9,7 @@
  * An owner that an interrupted takeover has superseded takes its arc back in the same way. If a
  * source is itself superseded in other keys, the owner takes back only the ranges without a lease.
  */
+#include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/quorum.h>
 
@@ -476,7 +477,8 @@ void ring_claim_tick(struct ring *ring)
 	if (now - c->gap_ns < ring->cfg.lease_ns || ring->give.active || ring->purge.active ||
 	    ring->take != TAKE_NONE || ring->hard.has_taken)
 		return;
-	if (!passed && (!ring_leased(ring) || ring->hard.has_was))
+	if (!passed && (!ring_leased(ring) || ring->hard.has_was ||
+			!placement_gap_limit(ring, &gap, now - c->gap_ns)))
 		return;
 	/* Raising the epoch of the other keys is safe if each takeover involves all other classes. */
 	partial = passed && c->whole_refused && claim_need(ring) == ring->hard.replicas - 1U &&

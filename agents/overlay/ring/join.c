@@ -1,27 +1,28 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * How a node finds its place: it walks the ring, takes the replica class of its
- * machine, when that has nodes already, or else one that has few nodes and many of them
- * in its rack, and asks the node with the most items there for a part of its arc. So
- * the replicas of a key come to lie on different machines, and in different racks.
+ * How a node finds its place: it surveys the ring and chooses a replica class (placement/). It takes
+ * over keys there that no neighbour will, or else requests a part of the arc of a large node.
  */
+#include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/quorum.h>
 
 /* Time for the answer of the giver. */
-#define ASK_NS	   (1000 * ENV_MS)
-/* Questions to one giver before the ring is walked again. */
-#define ASK_MAX	   4
-/* A busy giver of this size is not asked again: by then another one may have the most. */
-#define LOADED_MIN 64
+#define ASK_NS	    (1000 * ENV_MS)
+/* Attempts that follow each other quickly. */
+#define QUICK_MAX   4
+/* Sources below this size are compared exactly. */
+#define LOADED_MIN  64
 /* Givers that differ by less than this part of their size are equal. */
-#define LOT_DIV	   32
-/* A class may have so great a part more nodes than another. */
-#define CROWD_DIV  8
+#define LOT_DIV	    32
+/* Members from the table that are considered as sources, so that joining nodes choose different ones. */
+#define SOURCES_MAX 24
+/* One attempt in this many ignores gaps, which an outdated member table may show wrongly. */
+#define SPLIT_EVERY 4
 /* Delays between attempts. */
-#define AGAIN_NS   (400 * ENV_MS)
-#define BUSY_NS	   (100 * ENV_MS)
-#define REFUSED_NS (3 * ENV_SEC)
+#define AGAIN_NS    (400 * ENV_MS)
+#define BUSY_NS	    (100 * ENV_MS)
+#define REFUSED_NS  (3 * ENV_SEC)
 
 static void join_ask(struct ring *ring)
 {
@@ -66,14 +67,17 @@ static void join_member(struct ring_walk *walk, const struct ring_member *m)
 	struct ring_join *j = &ring->join;
 
 	xassert(m->arc.class < RING_CLASSES_MAX);
-	j->class[m->arc.class].members++;
 	if (!m->reachable)
 		return;
-	j->class[m->arc.class].alive++;
-	j->class[m->arc.class].rack += ring->cfg.rack[0] && !strcmp(m->rack, ring->cfg.rack);
-	class_count(ring, &j->class[m->arc.class], m);
+	/* A survey reports all members and its end in one event. */
+	if (walk->count == 1)
+		placement_input_start(ring, 0);
+	placement_input_surveyed(ring, m);
+	if (!j->class[m->arc.class].alive++ || !m->cached ||
+	    env_random_below(ring->env, members_count(ring)) < SOURCES_MAX)
+		class_count(ring, &j->class[m->arc.class], m);
 	if (ring->cfg.machine[0] && !strcmp(m->machine, ring->cfg.machine))
-		j->machine_class = m->arc.class;
+		j->machine_classes |= 1U << m->arc.class;
 	for (uint8_t i = 0; i < RING_CLASSES_MAX; i++) {
 		if (!(m->custody & (1u << i)))
 			continue;
@@ -82,88 +86,63 @@ static void join_member(struct ring_walk *walk, const struct ring_member *m)
 	}
 }
 
-/* By the part of the nodes that is in the joiner's rack, greatest first, and then by fewest nodes. */
-static int class_cmp(const struct ring_class *a, const struct ring_class *b)
-{
-	uint64_t x = (uint64_t)a->rack * (b->members ? b->members : 1);
-	uint64_t y = (uint64_t)b->rack * (a->members ? a->members : 1);
-
-	if (x != y)
-		return x > y ? -1 : 1;
-	return (a->members > b->members) - (a->members < b->members);
-}
-
-/* A class with more nodes than this gets no other one. */
-static uint32_t crowd(const struct ring_join *j, const bool *open, uint8_t replicas)
-{
-	uint32_t least = UINT32_MAX;
-
-	for (int i = 0; i < replicas; i++) {
-		if (open[i] && j->class[i].members < least)
-			least = j->class[i].members;
-	}
-	return least == UINT32_MAX ? least : least + least / CROWD_DIV;
-}
-
-/* The best class that somebody can be asked in; equal ones by lot. */
-static int join_choose(struct ring *ring, uint8_t replicas)
+/* The classes that this node may join, a bit for each. */
+static uint32_t join_allowed(const struct ring *ring, uint8_t replicas)
 {
 	const struct ring_join *j = &ring->join;
-	bool held = false, open[RING_CLASSES_MAX];
-	uint64_t equal = 0;
-	uint32_t most;
-	int best = -1;
+	uint32_t all = (1U << replicas) - 1, held = 0, vacant = 0;
+	uint8_t target = placement_target(ring);
 
-	xassert(replicas <= RING_CLASSES_MAX);
-	for (int i = 0; i < replicas; i++)
-		held |= j->class[i].held;
-	for (int i = 0; i < replicas; i++)
-		open[i] = j->class[i].best.addr.port && (!held || j->class[i].held);
-	if (j->machine_class >= 0 && j->class[j->machine_class].best.addr.port)
-		return open[j->machine_class] ? j->machine_class : -1;
-	most = crowd(j, open, replicas);
 	for (int i = 0; i < replicas; i++) {
-		int c = best < 0 ? -1 : class_cmp(&j->class[i], &j -> class[best]);
-
-		if (!open[i] || j->class[i].members > most || c > 0)
-			continue;
-		equal = c < 0 ? 1 : equal + 1;
-		if (c < 0 || !env_random_below(ring->env, equal))
-			best = i;
+		held |= (uint32_t)j->class[i].held << i;
+		vacant |= (uint32_t)!j->class[i].alive << i;
 	}
-	return best;
+	if (held)
+		return j->machine_classes ? 0 : held;
+	/* Wait until the other nodes of this machine have left their class too. */
+	if (target < replicas && (replicas >= 3 || j->class[target].alive))
+		return j->machine_classes & ~(1U << target) && !MUTANT(placement_splits_machine) ?
+			       0 :
+			       1U << target;
+	if (j->machine_classes)
+		return j->machine_classes & all;
+	return vacant && replicas >= 3 ? vacant : all & ~vacant;
 }
 
-/*
- * A class of which no node answers: nobody is left there to take it over, so
- * the joiner does. Return: false when there is none.
- */
-static bool join_claim(struct ring *ring, const struct ring_walk *walk)
+/* Return: the class, or -1 to try again later. */
+static int join_choose(struct ring *ring, uint8_t replicas)
 {
-	struct ring_arc all = { .open = true };
-	struct ring_join *j = &ring->join;
-	uint32_t alive = 0;
-	bool held = false;
-	int class = -1;
+	uint32_t allowed = join_allowed(ring, replicas);
+	int class;
 
-	xassert(walk->replicas <= RING_CLASSES_MAX);
-	for (int i = 0; i < walk->replicas; i++) {
-		held |= j->class[i].held;
-		alive += j->class[i].alive != 0;
-		if (!j->class[i].alive && (j->machine_class < 0 || j->machine_class == i))
-			class = i;
-	}
-	if (walk->status || class < 0 || held || walk->replicas < 3)
+	if (!allowed)
+		return -1;
+	class = ring_bits(allowed) > 1 ? placement_join_class(ring, replicas) : 0;
+	return allowed >> class & 1 ? class : __builtin_ctz(allowed);
+}
+
+/* Take over a class of which no node responds, or a slice of a wide gap. Return: false if neither. */
+static bool join_claim(struct ring *ring, uint8_t class, uint8_t replicas)
+{
+	struct ring_arc arc = { .class = class, .open = true };
+	struct ring_join *j = &ring->join;
+	bool vacant = !j->class[class].alive;
+	uint32_t others = 0;
+
+	if (j->class[class].held || replicas < 3 || (!vacant && j->attempts % SPLIT_EVERY == 0))
 		return false;
-	ring_map_anew(ring, walk->replicas);
-	all.class = (uint8_t) class;
-	j->obstacle = alive >= quorum_majority(walk->replicas) ? RING_OBSTACLE_BUSY :
-								 RING_OBSTACLE_MAJORITY;
-	/* A place elsewhere would leave the class without a node: rather wait. */
-	if (alive >= quorum_majority(walk->replicas) && ring_claim_start(ring, &all))
+	if (!placement_gap_slice(ring, class, &arc) && !vacant)
+		return false;
+	for (int i = 0; i < replicas; i++)
+		others += i != class && j->class[i].alive;
+	ring_map_anew(ring, replicas);
+	j->obstacle = others >= quorum_majority(replicas) ? RING_OBSTACLE_BUSY :
+							    RING_OBSTACLE_MAJORITY;
+	/* A place elsewhere would leave the keys without a node: rather wait. */
+	if (others >= quorum_majority(replicas) && ring_claim_start(ring, &arc))
 		ring->state = RING_COPYING;
 	else
-		ring_join_again(ring, AGAIN_NS);
+		ring_join_again(ring, vacant ? AGAIN_NS : ring->cfg.lease_ns);
 	return true;
 }
 
@@ -189,21 +168,23 @@ static void join_walked(struct ring_walk *walk)
 {
 	struct ring *ring = walk->ctx;
 	struct ring_join *j = &ring->join;
-	int class = walk->status ? -1 : join_choose(ring, walk->replicas);
+	int class;
 
 	if (ring->state != RING_SEEKING)
 		return;
 	xassert(!j->call.active);
-	if (join_claim(ring, walk))
-		return;
+	j->attempts++;
+	class = walk->status || !walk->count ? -1 : join_choose(ring, walk->replicas);
 	if (class < 0) {
-		j->obstacle = !walk->count			     ? RING_OBSTACLE_NO_CONTACT :
-			      !walk->status && j->machine_class >= 0 ? RING_OBSTACLE_MACHINE :
-								       RING_OBSTACLE_BUSY;
+		j->obstacle = !walk->count ? RING_OBSTACLE_NO_CONTACT :
+			      j->machine_classes && !ring->hard.complete ? RING_OBSTACLE_MACHINE :
+									   RING_OBSTACLE_BUSY;
 		ring_join_again(ring, AGAIN_NS);
 		return;
 	}
 	j->want = (uint8_t) class;
+	if (join_claim(ring, j->want, walk->replicas))
+		return;
 	j->giver = j->class[class].best;
 	j->asked = 1;
 	join_ask(ring);
@@ -224,7 +205,7 @@ void ring_join_start(struct ring *ring)
 	/* One from before this node had, and lost, an arc. */
 	ring_walk_stop(ring, &j->walk);
 	memset(j->class, 0, sizeof(j->class));
-	j->machine_class = -1;
+	j->machine_classes = 0;
 	j->walk.member = join_member;
 	j->walk.done = ring->cfg.client ? client_walked : join_walked;
 	j->walk.ctx = ring;
@@ -238,14 +219,16 @@ static void join_refused(struct ring *ring, uint8_t status)
 	struct ring_join *j = &ring->join;
 
 	xassert(status);
-	if (status == WIRE_RING_STATUS_BUSY && j->asked < ASK_MAX &&
-	    j->class[j->want].size < LOADED_MIN) {
-		j->asked++;
-		ring_join_again(ring, BUSY_NS * j->asked);
-		return;
-	}
 	j->asked = 0;
 	j->obstacle = RING_OBSTACLE_BUSY;
+	/* The source still lists this node at the position that it has just left. */
+	if (status == WIRE_RING_STATUS_MEMBER && placement_target(ring) != PLAN_NO_CLASS)
+		status = WIRE_RING_STATUS_BUSY;
+	/* Another node is joining, which may change the best class: survey again. */
+	if (status == WIRE_RING_STATUS_BUSY && j->attempts < QUICK_MAX) {
+		ring_join_again(ring, BUSY_NS * (j->attempts + 1));
+		return;
+	}
 	if (status == WIRE_RING_STATUS_WRONG_GRID || status == WIRE_RING_STATUS_MEMBER) {
 		j->obstacle = status == WIRE_RING_STATUS_MEMBER ? RING_OBSTACLE_IDENTITY :
 								  RING_OBSTACLE_GRID_NAME;
@@ -293,9 +276,7 @@ static void join_fire(void *ctx)
 	struct ring *ring = ctx;
 
 	xassert(!ring->join.call.active);
-	if (ring->state == RING_SEEKING && ring->join.asked)
-		join_ask(ring);
-	else if (ring->state == RING_SEEKING)
+	if (ring->state == RING_SEEKING)
 		ring_join_start(ring);
 	else if (ring->state == RING_COPYING || ring->state == RING_PENDING || ring->take)
 		ring_copy_again(ring);

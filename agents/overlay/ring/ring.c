@@ -3,6 +3,7 @@
 
 #include <common/base/siphash.h>
 #include <common/wire/generated/members.h>
+#include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/quorum.h>
 
@@ -12,7 +13,8 @@ size_t ring_arena_size(const struct ring_config *cfg)
 	/* A few bytes an allocation for alignment; the pool of walks is measured by its user. */
 	return sizeof(struct ring) + cfg->known_max * sizeof(struct ring_known) + PAGE_ARENA_SIZE +
 	       PAGE_ITEMS_MAX * sizeof(struct store_op) + RING_RECORD_MAX + ring_members_size(cfg) +
-	       ring_lease_size() + PAGE_RECORD_MAX + PAGE_ROOM + RING_LIVE_LOG_MAX + 256;
+	       placement_size(cfg) + ring_lease_size() + PAGE_RECORD_MAX + PAGE_ROOM +
+	       RING_LIVE_LOG_MAX + 256;
 }
 
 bool ring_grid_ok(struct ring *ring, uint64_t grid)
@@ -46,6 +48,7 @@ void ring_own(struct ring *ring)
 
 	xassert(ring->hard.has_arc);
 	ring->state = RING_OWNER;
+	ring->join.attempts = 0;
 	ring_notice_take(ring);
 	ring->items = ring_arc_count(ring);
 	if (ring->state == RING_FAILED)
@@ -105,6 +108,7 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 		return err;
 	ring->hard.id = cfg->id;
 	ring_known_load(ring);
+	placement_init(ring, arena);
 	*out = ring;
 	return 0;
 }
@@ -144,7 +148,6 @@ int ring_start(struct ring *ring)
 	} else if (ring->cfg.create && !h->grid) {
 		return ring_found(ring);
 	} else if (h->granted_n) {
-		ring->shift.rejoin = true;
 		ring_left(ring);
 	} else {
 		ring->misc_dirty = true;
@@ -156,7 +159,8 @@ int ring_start(struct ring *ring)
 bool ring_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h)
 {
 	xassert(from && h);
-	if (h->type >> 8 != WIRE_RING_FIND >> 8 && h->type >> 8 != WIRE_MEMBERS_PULL >> 8)
+	if (h->type >> 8 != WIRE_RING_FIND >> 8 && h->type >> 8 != WIRE_MEMBERS_PULL >> 8 &&
+	    h->type >> 8 != WIRE_PLACEMENT_MOVE >> 8)
 		return false;
 	if (ring->state == RING_FAILED || ring->state == RING_IDLE)
 		return true;
@@ -165,7 +169,8 @@ bool ring_recv(struct ring *ring, const struct env_peer *from, const struct wire
 	      ring_members_recv(ring, from, h) || ring_give_recv(ring, from, h) ||
 	      ring_join_recv(ring, from, h) || ring_copy_recv(ring, from, h) ||
 	      ring_lease_recv(ring, from, h) || ring_pass_recv(ring, from, h) ||
-	      ring_fetch_recv(ring, from, h) || ring_shift_recv(ring, from, h)))
+	      ring_fetch_recv(ring, from, h) || ring_shift_recv(ring, from, h) ||
+	      placement_recv(ring, from, h)))
 		ring->count.strange++;
 	/* These may come from clients: see find.c. */
 	if (h->type != WIRE_RING_FIND && h->type != WIRE_RING_DESCRIBE &&

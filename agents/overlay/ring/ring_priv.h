@@ -163,7 +163,7 @@ enum ring_take { TAKE_NONE, TAKE_COPY, TAKE_PENDING };
 /**
  * struct ring_shift - an arc that is handed to a neighbour
  * @leaving: all of it, until the node has nothing
- * @rejoin: it was started again since: when nobody needs its word any more, it joins anew
+ * @rejoin: it changes class, or was started again: when nobody needs its word any more, it joins anew
  * @timer: next attempt
  * @call: offer to the neighbour
  */
@@ -350,8 +350,6 @@ struct ring_claim {
 
 /**
  * struct ring_class - what a joiner counts in a walk, for one replica class
- * @members: nodes
- * @rack: nodes of the joiner's rack that answered
  * @held: a node holds the class in custody
  * @alive: nodes that answered
  * @best: node to ask for a part
@@ -359,8 +357,6 @@ struct ring_claim {
  * @width: width of its arc
  */
 struct ring_class {
-	uint32_t members;
-	uint32_t rack;
 	bool held;
 	uint32_t alive;
 	struct env_peer best;
@@ -372,7 +368,8 @@ struct ring_class {
  * struct ring_join - the joiner's side
  * @walk: walk that counts the classes
  * @class: what it has counted
- * @machine_class: class of the nodes of this machine, -1: none
+ * @machine_classes: bit of each class that has a node of this machine
+ * @attempts: surveys since the node last owned an arc
  * @timer: next attempt
  * @call: question to the giver
  * @chunk: write of a chunk
@@ -392,7 +389,8 @@ struct ring_class {
 struct ring_join {
 	struct ring_walk walk;
 	struct ring_class class[RING_CLASSES_MAX];
-	int machine_class;
+	uint32_t machine_classes;
+	uint32_t attempts;
 	struct env_timer timer;
 	struct ring_call call;
 	struct store_ticket chunk;
@@ -557,6 +555,7 @@ struct ring {
 	struct ring_purge purge;
 	struct ring_notice notice;
 	struct ring_members *members;
+	struct ring_placement *placement;
 	struct page page;
 	struct store_op *ops;
 	uint8_t *record;

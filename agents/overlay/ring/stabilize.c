@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Keeps the pointers of the ring right: successors, predecessor, fingers, lost members. */
+#include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 
 /* Rounds between two searches for lost members. */
@@ -259,6 +260,7 @@ static void tick_fire(void *ctx)
 		ring_remind_tick(ring);
 		ring_repair_tick(ring);
 		ring_members_tick(ring);
+		placement_tick(ring);
 	}
 	if (ring->state != RING_OWNER)
 		return;

@@ -28,6 +28,7 @@
 #include <common/wire/generated/members.h>
 #include <common/wire/generated/mip6.h>
 #include <common/wire/generated/order.h>
+#include <common/wire/generated/placement.h>
 #include <common/wire/generated/volume.h>
 #include <common/wire/generated/program.h>
 #include <common/wire/generated/pubsub.h>
@@ -874,6 +875,12 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_members_pull_msg;
 	case WIRE_MEMBERS_ENTRIES:
 		return &wire_members_entries_msg;
+	case WIRE_PLACEMENT_MOVE:
+		return &wire_placement_move_msg;
+	case WIRE_PLACEMENT_MOVE_RESPONSE:
+		return &wire_placement_move_response_msg;
+	case WIRE_PLACEMENT_LEAVING:
+		return &wire_placement_leaving_msg;
 	default:
 		return NULL;
 	}

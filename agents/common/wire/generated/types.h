@@ -507,6 +507,10 @@
  * @WIRE_MEMBERS_PULL: Request the entries of the buckets that differ
  * @WIRE_MEMBERS_ENTRIES: The response to members-pull, or a change that the sender has
  *   made
+ * @WIRE_PLACEMENT_MOVE: The coordinator requests that a node hand over its arc and join
+ *   another class
+ * @WIRE_PLACEMENT_MOVE_RESPONSE: The response to placement-move
+ * @WIRE_PLACEMENT_LEAVING: A leaving node requests that the coordinator plan without it
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -924,6 +928,9 @@ enum wire_type {
 	WIRE_CHANGES_FLUSH = 0x2d05,
 	WIRE_MEMBERS_PULL = 0x3001,
 	WIRE_MEMBERS_ENTRIES = 0x3002,
+	WIRE_PLACEMENT_MOVE = 0x3101,
+	WIRE_PLACEMENT_MOVE_RESPONSE = 0x3102,
+	WIRE_PLACEMENT_LEAVING = 0x3103,
 };
 
 #endif

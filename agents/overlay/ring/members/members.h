@@ -101,6 +101,9 @@ static inline struct bytes member_bytes(const struct member *m, enum member_fiel
 	return bytes_of(member_name(m, field), m->offset[field + 1] - m->offset[field] - 1U);
 }
 
+/* The capacity of the table. */
+uint32_t members_max(const struct ring_config *cfg);
+
 /* The number of entries, in all states. */
 uint32_t members_count(const struct ring *ring);
 

@@ -142,14 +142,14 @@ void ring_members_tick(struct ring *ring)
 	monitor(ring);
 }
 
-static uint32_t entries_max(const struct ring_config *cfg)
+uint32_t members_max(const struct ring_config *cfg)
 {
 	return (uint32_t)min_u64(cfg->known_max * ENTRIES_PER_KNOWN, ENTRIES_MAX);
 }
 
 size_t ring_members_size(const struct ring_config *cfg)
 {
-	return sizeof(struct ring_members) + member_table_size(entries_max(cfg)) +
+	return sizeof(struct ring_members) + member_table_size(members_max(cfg)) +
 	       RING_WALKS_MAX * (sizeof(struct walk) + 16) + 32;
 }
 
@@ -158,7 +158,7 @@ void ring_members_init(struct ring *ring, struct arena *arena)
 	struct ring_members *s = arena_alloc(arena, sizeof(*s));
 
 	ring->members = s;
-	member_table_init(&s->table, arena, entries_max(&ring->cfg));
+	member_table_init(&s->table, arena, members_max(&ring->cfg));
 	pool_init(&s->walks, arena, sizeof(struct walk), RING_WALKS_MAX);
 	s->walks.zeroed = offsetof(struct walk, next);
 	members_sync_init(ring);

@@ -9,6 +9,7 @@
  * move relieves the node, and a pause of the load does not bring the keys back.
  */
 #include <common/base/minmax.h>
+#include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/transfer/balance.h>
 
@@ -218,7 +219,8 @@ void ring_balance_tick(struct ring *ring)
 	shed_expire(ring, now);
 	/* Who lacks versions first gets them. */
 	if (!ring->cfg.balance_min || now < b->next_ns || ring->behind || ring->shift.leaving ||
-	    ring->purge.active || !ring_shift_free(ring) || !ring_demand_known(ring))
+	    ring->placement->paused || placement_departing(ring) || ring->purge.active ||
+	    !ring_shift_free(ring) || !ring_demand_known(ring))
 		return;
 	b->next_ns = now + BALANCE_NS / 2 + env_random_below(ring->env, BALANCE_NS);
 	if (ring->has_pred && is_load_of(&b->pred, &ring->pred, ring) &&

@@ -8,6 +8,7 @@
  * a lease with that, the owner says which part had a lower one before (@was), so that
  * it does not undo a takeover of that part that it has not heard of.
  */
+#include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 
 /* Time between two attempts, and for the answer to an offer. */
@@ -180,7 +181,7 @@ static void shift_fire(void *ctx)
 
 	if (ring->state == RING_LEFT)
 		left_forget(ring);
-	if (!ring->shift.leaving || ring->state != RING_OWNER)
+	if (ring->state != RING_OWNER || !(ring->shift.leaving || placement_departing(ring)))
 		return;
 	env_timer_set(ring->env, &ring->shift.timer,
 		      SHIFT_AGAIN_NS / 2 + env_random_below(ring->env, SHIFT_AGAIN_NS));
@@ -192,13 +193,17 @@ static void shift_fire(void *ctx)
 
 int ring_leave(struct ring *ring)
 {
+	ring->shift.rejoin = false;
+	/* Between two classes, it completes the join first. */
+	if (ring->state < RING_OWNER && placement_target(ring) != PLAN_NO_CLASS)
+		ring->shift.leaving = true;
 	/* Its arc may have been taken over meanwhile: then it has nothing to hand over. */
-	if (ring->state == RING_LEFT || (ring->state == RING_SEEKING && ring->shift.leaving))
+	if (ring->state == RING_LEFT || (ring->state < RING_OWNER && ring->shift.leaving))
 		return 0;
 	if (ring->state != RING_OWNER || !ring->hard.complete)
 		return -EAGAIN;
 	xassert(ring->hard.has_arc);
-	if (!shift_to(ring)) {
+	if (!shift_to(ring) && !placement_can_replace(ring)) {
 		ring->shift.leaving = false;
 		return -EBUSY;
 	}
@@ -212,7 +217,9 @@ int ring_leave(struct ring *ring)
 void ring_left(struct ring *ring)
 {
 	xassert(!ring->hard.has_arc);
-	env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY, "has left the ring");
+	ring->shift.rejoin = !ring->shift.leaving;
+	env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY, "%s",
+		ring->shift.rejoin ? "has handed over its arc" : "has left the ring");
 	ring->state = RING_LEFT;
 	ring->shift.leaving = false;
 	ring->changes++;

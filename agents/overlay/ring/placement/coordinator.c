@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The coordinator plans when the membership has changed, and requests the moves a few at a time. It
+ * keeps a plan to its end, because a rack that has half moved looks worse than before or after.
+ */
+#include <overlay/ring/placement/placement_priv.h>
+
+#include <common/base/siphash.h>
+
+/* A plan waits until the membership has been stable for the first time, but at most the second. */
+#define SETTLE_NS     (4 * ENV_SEC)
+#define SETTLE_MAX_NS (20 * ENV_SEC)
+/* Pause before a move is requested again that the node has declined or ignored. */
+#define RETRY_NS      (2 * ENV_SEC)
+/* A plan in which no move proceeds for this long is replaced. */
+#define STUCK_NS      (20 * ENV_SEC)
+/* One node in this many may be moving. */
+#define MOVING_DIV    8
+/* No move starts while more than one member in this many is down and may still return. */
+#define ABSENT_DIV    16
+/* A grid of this size is always changing, so it follows the old plan until there is a new one. */
+#define LARGE_GRID    64
+/* In a tag: the node is already moving. */
+#define TAG_MOVING    (1U << 31)
+
+/**
+ * struct census - the member table in one round
+ * @members: digest of the members that count, with their labels
+ * @classes: digest of their classes
+ * @absent: those of them that are down
+ * @counted: their number in each class
+ * @staying: owners in each class that are alive and not moving
+ * @arriving: nodes that are moving to each class
+ * @moving: all nodes that are moving
+ */
+struct census {
+	uint64_t members;
+	uint64_t classes;
+	uint32_t absent;
+	uint32_t counted[RING_CLASSES_MAX];
+	int32_t staying[RING_CLASSES_MAX];
+	uint32_t arriving[RING_CLASSES_MAX];
+	uint32_t moving;
+};
+
+static bool is_leaving(const struct ring *ring, const struct xos_id *id)
+{
+	const struct placement_leaving *all = ring->placement->coordinator.leaving;
+
+	for (int i = 0; i < PLACEMENT_LEAVING_MAX; i++) {
+		if (xos_id_eq(&all[i].id, id) && all[i].until_ns > env_now(ring->env))
+			return true;
+	}
+	return false;
+}
+
+void coordinator_leaving(struct ring *ring, const struct xos_id *id)
+{
+	struct placement_leaving *all = ring->placement->coordinator.leaving, *slot = NULL;
+
+	for (int i = 0; i < PLACEMENT_LEAVING_MAX; i++) {
+		if (xos_id_eq(&all[i].id, id) || (!slot && all[i].until_ns <= env_now(ring->env)))
+			slot = &all[i];
+	}
+	if (slot)
+		*slot = (struct placement_leaving){ *id, placement_expiry(ring) };
+	else
+		ring->placement->count.full++;
+}
+
+/* With fewer than three classes no other node can rebuild the arc of a member that is down. */
+static bool counts(const struct ring *ring, const struct member *m)
+{
+	if (m->state == MEMBER_DOWN)
+		return ring->hard.replicas < 3 ||
+		       env_now(ring->env) - m->since_ns < ring->placement->grace_ns;
+	return m->state != MEMBER_RETIRED && !is_leaving(ring, &m->peer.id);
+}
+
+/* Also fills the input of the planner. */
+static void census_take(struct ring *ring, struct census *s)
+{
+	*s = (struct census){ .members = ring->hard.replicas };
+	placement_input_start(ring, ring->hard.replicas);
+	for (uint32_t i = 0; i < members_count(ring); i++) {
+		const struct member *m = members_at(ring, i);
+		const struct planned_node *node;
+		uint64_t key[2];
+
+		if (!counts(ring, m))
+			continue;
+		node = placement_input_member(ring, i);
+		key[0] = m->rank ^ node->machine;
+		key[1] = (uint64_t)node->site << 32 | node->rack;
+		s->members += siphash(key, &m->level, 1);
+		s->classes += m->rank * (m->class + 1U);
+		s->counted[m->class]++;
+		s->absent += !members_alive(ring, m);
+		s->staying[m->class] += members_alive(ring, m) && m->state == MEMBER_OWNER;
+	}
+}
+
+static struct placement_move *move_find(struct placement_coordinator *c, const struct xos_id *id)
+{
+	for (uint32_t i = 0; i < c->n; i++) {
+		if (xos_id_eq(&c->moves[i].id, id))
+			return &c->moves[i];
+	}
+	return NULL;
+}
+
+void coordinator_response(struct ring *ring, const struct xos_id *from, uint8_t class,
+			  bool accepted)
+{
+	struct placement_coordinator *c = &ring->placement->coordinator;
+	struct placement_move *move = move_find(c, from);
+
+	if (!move || move->class != class)
+		return;
+	move->until_ns = accepted ? placement_expiry(ring) : env_now(ring->env);
+	if (accepted)
+		c->progress_ns = env_now(ring->env);
+}
+
+/* A node that is moving is planned as if it had arrived. */
+static void replan(struct ring *ring, const struct census *s, uint64_t now)
+{
+	struct placement_coordinator *c = &ring->placement->coordinator;
+	struct class_plan *plan = &ring->placement->plan;
+
+	for (struct planned_node *node = plan->v; node < plan->v + plan->n; node++) {
+		const struct placement_move *move =
+			move_find(c, &members_at(ring, node->tag)->peer.id);
+
+		if (move && move->until_ns > now) {
+			node->class = move->class;
+			node->tag |= TAG_MOVING;
+		}
+	}
+	class_plan_make(plan);
+	c->n = 0;
+	for (const struct planned_node *node = plan->v; node < plan->v + plan->n; node++) {
+		const struct member *m = members_at(ring, node->tag & ~TAG_MOVING);
+		uint64_t until_ns = node->tag & TAG_MOVING ? placement_expiry(ring) : 0;
+
+		if (node->target != m->class || until_ns)
+			c->moves[c->n++] = (struct placement_move){ m->peer.id, node->machine,
+								    until_ns, node->target };
+	}
+	c->planned = s->members;
+	c->classes = s->classes;
+	c->current_ns = c->progress_ns = now;
+	ring->placement->count.plans++;
+}
+
+static bool plan_is_due(struct ring *ring, const struct census *s, uint64_t now)
+{
+	struct placement_coordinator *c = &ring->placement->coordinator;
+
+	if (s->members != c->seen) {
+		c->seen = s->members;
+		c->seen_ns = now;
+	}
+	if (s->members == c->planned) {
+		c->current_ns = now;
+		return c->n ? now - c->progress_ns >= STUCK_NS : s->classes != c->classes;
+	}
+	for (int i = 0; i < ring->hard.replicas; i++) {
+		if (!s->counted[i] && now - c->seen_ns >= SETTLE_NS / 4)
+			return true;
+	}
+	return now - c->seen_ns >= SETTLE_NS || now - c->current_ns >= SETTLE_MAX_NS;
+}
+
+static void request(struct ring *ring, struct census *s, const struct placement_move *move)
+{
+	const struct wire_placement_move msg = { .grid = ring->hard.grid, .class = move->class };
+	const struct member *m = members_by_id(ring, &move->id);
+
+	s->moving++;
+	s->arriving[move->class]++;
+	s->staying[m->class] -= m->state == MEMBER_OWNER;
+	ring_link_send(ring->link, &wire_placement_move_msg, &msg, &m->peer, false);
+}
+
+/* Drop the moves that have ended, and repeat the requests of those in progress. */
+static void continue_moves(struct ring *ring, struct census *s, uint64_t now)
+{
+	struct placement_coordinator *c = &ring->placement->coordinator;
+	uint32_t kept = 0;
+
+	for (uint32_t i = 0; i < c->n; i++) {
+		const struct placement_move move = c->moves[i];
+		const struct member *m = members_by_id(ring, &move.id);
+
+		if (!m || !counts(ring, m) || (m->state == MEMBER_OWNER && m->class == move.class))
+			continue;
+		c->moves[kept++] = move;
+		if (move.until_ns > now)
+			request(ring, s, &move);
+	}
+	c->n = kept;
+}
+
+/* The nodes of a machine move together, because none joins before all have left. */
+static void start_machine(struct ring *ring, struct census *s, struct placement_move *first,
+			  const struct placement_move *end, bool may_begin)
+{
+	int32_t departing[RING_CLASSES_MAX] = { 0 };
+	uint64_t now = env_now(ring->env);
+
+	for (const struct placement_move *move = first; move < end; move++) {
+		const struct member *m = members_by_id(ring, &move->id);
+
+		if (move->until_ns > now)
+			may_begin = true;
+		else if (!members_alive(ring, m) ||
+			 (move->until_ns && now - move->until_ns < RETRY_NS) ||
+			 (m->state == MEMBER_OWNER &&
+			  ++departing[m->class] >= s->staying[m->class]))
+			return;
+	}
+	for (struct placement_move *move = first; move < end && may_begin; move++) {
+		if (move->until_ns > now)
+			continue;
+		move->until_ns = placement_expiry(ring);
+		request(ring, s, move);
+	}
+}
+
+/* Start moves while fewer than @limit nodes are moving. The first into a vacant class never waits. */
+static void start_moves(struct ring *ring, struct census *s, uint32_t limit)
+{
+	struct placement_coordinator *c = &ring->placement->coordinator;
+	struct placement_move *end = c->moves;
+
+	for (struct placement_move *first = end; first < c->moves + c->n; first = end) {
+		bool vacant = !s->counted[first->class] && !s->arriving[first->class];
+
+		while (end < c->moves + c->n && end->machine == first->machine)
+			end++;
+		start_machine(ring, s, first, end, vacant || s->moving < limit);
+	}
+}
+
+void coordinator_round(struct ring *ring)
+{
+	struct ring_placement *p = ring->placement;
+	uint64_t now = env_now(ring->env);
+	struct census s;
+
+	census_take(ring, &s);
+	if (plan_is_due(ring, &s, now))
+		replan(ring, &s, now);
+	continue_moves(ring, &s, now);
+	/* After a restart of the whole grid, the table lacks the members that are still booting. */
+	if ((p->restarted && now - p->started_ns < p->grace_ns) ||
+	    s.absent > p->plan.n / ABSENT_DIV ||
+	    (s.members != p->coordinator.planned && p->plan.n < LARGE_GRID))
+		return;
+	start_moves(ring, &s, 0);
+	start_moves(ring, &s, p->plan.n / MOVING_DIV ?: 1);
+}
+
+void coordinator_resign(struct ring *ring)
+{
+	struct placement_coordinator *c = &ring->placement->coordinator;
+
+	c->n = 0;
+	c->seen = c->planned = 0;
+	c->current_ns = env_now(ring->env);
+}

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The planner improves the present assignment, builds one with the best spread, and takes the second
+ * only if it is better. Each plan that moves a node lowers layout_cost(), or keeps it and lowers the
+ * sum of the squared class sizes, so a series of plans cannot cycle.
+ */
+#include <overlay/ring/placement/layout.h>
+
+#include <common/base/minmax.h>
+#include <overlay/ring/epochs.h>
+
+/* Classes whose sizes differ by no more than one part in this many are equal. */
+#define EQUAL_DIV 16
+
+static bool has_fixed(const struct layout *l, struct domain d)
+{
+	for (uint32_t i = d.first; i < d.end; i++) {
+		if (l->plan->v[i].fixed)
+			return true;
+	}
+	return false;
+}
+
+/* Keep each machine in the class of most of its nodes, or else in the smallest of its classes. */
+static void keep_present(struct layout *l)
+{
+	uint32_t size[RING_CLASSES_MAX + 1], count[RING_CLASSES_MAX + 1];
+	const struct planned_node *v = l->plan->v;
+
+	layout_present(l, l->all, size);
+	for_each_domain(d, l, l->all, DOMAIN_MACHINE) {
+		uint8_t best = 0;
+
+		layout_present(l, d, count);
+		for (uint32_t i = d.first; i < d.end; i++)
+			count[v[i].class] += v[i].fixed ? d.end - d.first : 0;
+		for (uint8_t c = 1; c < l->plan->classes; c++) {
+			if (count[c] > count[best] ||
+			    (count[c] == count[best] && size[c] < size[best]))
+				best = c;
+		}
+		for (uint32_t i = d.first; i < d.end && count[best]; i++)
+			layout_set(l, i, v[i].fixed ? v[i].class : best);
+	}
+}
+
+/* Nearly equal sizes are a tie, or simultaneous joins in a large grid would all choose one class. */
+static void place_new(struct layout *l, struct domain machine)
+{
+	const struct class_plan *p = l->plan;
+	uint64_t best_cost = UINT64_MAX;
+	uint32_t best_size = 0;
+	uint8_t best = 0;
+
+	for (uint8_t i = 0; i < p->classes; i++) {
+		uint8_t c = (p->salt + i) % p->classes;
+		uint32_t size = p->size[c];
+		uint64_t cost;
+
+		layout_assign(l, machine, c);
+		cost = layout_cost(l);
+		if (cost < best_cost ||
+		    (cost == best_cost && size + size / EQUAL_DIV / 2 < best_size)) {
+			best = c;
+			best_cost = cost;
+			best_size = size;
+		}
+	}
+	layout_assign(l, machine, best);
+}
+
+struct sizes {
+	uint64_t least;
+	uint64_t most;
+	uint64_t squares;
+};
+
+static struct sizes sizes_of(const struct class_plan *p)
+{
+	struct sizes s = { .least = UINT64_MAX };
+
+	for (int c = 0; c < p->classes; c++) {
+		s.least = min_u64(s.least, p->size[c]);
+		s.most = max_u64(s.most, p->size[c]);
+		s.squares += (uint64_t)p->size[c] * p->size[c];
+	}
+	return s;
+}
+
+/* Bring a class to the least acceptable size, from the largest class if that can spare a machine. */
+static void replenish(struct layout *l, uint8_t class)
+{
+	const struct class_plan *p = l->plan;
+
+	for (int any = 0; any < 2; any++) {
+		for_each_domain(d, l, l->all, DOMAIN_MACHINE) {
+			uint32_t size = p->size[p->v[d.first].target];
+
+			if (p->size[class] >= l->size_min)
+				return;
+			if (size >= l->size_min + d.end - d.first && !has_fixed(l, d) &&
+			    (any || size == sizes_of(p).most))
+				layout_assign(l, d, class);
+		}
+	}
+}
+
+/* Move @d to the smallest class that keeps the spread, if the gain is worth that many nodes. */
+static bool shift_domain(struct layout *l, struct domain d, uint64_t *cost)
+{
+	const struct class_plan *p = l->plan;
+	uint8_t from = p->v[d.first].target, best = from;
+	uint32_t nodes = d.end - d.first;
+	uint64_t margin = max_u64(nodes + (nodes + 1) / 2, p->size[from] / EQUAL_DIV + 1);
+
+	for (uint32_t i = d.first; i < d.end; i++) {
+		if (p->v[i].target != from)
+			return false;
+	}
+	for (uint8_t c = 0; c < p->classes; c++) {
+		if (p->size[c] + margin > p->size[from] || p->size[c] >= p->size[best])
+			continue;
+		layout_assign(l, d, c);
+		if (layout_cost(l) <= *cost)
+			best = c;
+		layout_assign(l, d, from);
+	}
+	if (best == from)
+		return false;
+	layout_assign(l, d, best);
+	*cost = layout_cost(l);
+	return true;
+}
+
+/* One pass over the domains that move anyway, or over those of the largest class, or over all. */
+enum pass { PASS_MOVING, PASS_LARGEST, PASS_ALL, PASSES };
+
+static bool even_pass(struct layout *l, enum domain_level level, enum pass pass)
+{
+	const struct class_plan *p = l->plan;
+	uint64_t cost = layout_cost(l);
+	bool changed = false;
+
+	for_each_domain(d, l, l->all, level) {
+		const struct planned_node *node = &p->v[d.first];
+
+		if (pass == PASS_ALL || node->target != node->class ||
+		    (pass == PASS_LARGEST && p->size[node->target] == sizes_of(p).most))
+			changed |= shift_domain(l, d, &cost);
+	}
+	return changed;
+}
+
+static void improve(struct layout *l, bool even)
+{
+	for (uint8_t c = 0; c < l->plan->classes; c++)
+		replenish(l, c);
+	/* After each change, start again with the cheapest kind of move. */
+	for (int step = 0; even && step < DOMAIN_LEVELS * PASSES;)
+		step = even_pass(l, DOMAIN_MACHINE - step / PASSES, step % PASSES) ? 0 : step + 1;
+}
+
+static void try_spread(struct layout *l)
+{
+	struct class_plan *p = l->plan;
+	struct sizes old = sizes_of(p), new;
+	uint64_t cost = layout_cost(l);
+	bool more_even;
+
+	for (uint32_t i = 0; i < p->n; i++)
+		p->v[i].saved = p->v[i].target;
+	layout_spread(l);
+	improve(l, !p->keep_sizes);
+	new = sizes_of(p);
+	more_even = !p->keep_sizes && new.squares <
+					      old.squares &&new.most - new.least + old.most / 4 <
+					      old.most - old.least;
+	if (layout_cost(l) < cost + more_even)
+		return;
+	for (uint32_t i = 0; i < p->n; i++)
+		layout_set(l, i, p->v[i].saved);
+}
+
+/*
+ * Number the planned classes so that most nodes stay. This also removes exchanges between the last
+ * nodes of their classes, none of which could move first.
+ */
+static void renumber(struct layout *l)
+{
+	uint32_t stay[RING_CLASSES_MAX][RING_CLASSES_MAX + 1] = { 0 }, best[CLASS_SETS] = { 0 };
+	uint8_t last[CLASS_SETS] = { 0 }, number[RING_CLASSES_MAX] = { 0 };
+	const struct class_plan *p = l->plan;
+	uint32_t all = (1U << p->classes) - 1;
+
+	for (uint32_t i = 0; i < p->n; i++)
+		stay[p->v[i].target][p->v[i].class]++;
+	/* best[set]: the most that stay if the first planned classes get the numbers in set. */
+	for (uint32_t set = 1; set <= all; set++) {
+		for (uint8_t c = 0; c < p->classes; c++) {
+			uint32_t sum = best[set & ~(1U << c)] + stay[ring_bits(set) - 1][c];
+
+			if (set >> c & 1 && sum >= best[set]) {
+				best[set] = sum;
+				last[set] = c;
+			}
+		}
+	}
+	for (uint32_t set = all; set; set &= ~(1U << last[set]))
+		number[ring_bits(set) - 1] = last[set];
+	for (uint32_t i = 0; i < p->n; i++)
+		layout_set(l, i, number[p->v[i].target]);
+}
+
+void class_plan_make(struct class_plan *plan)
+{
+	struct layout l;
+	bool upgrading;
+
+	xassert(plan->classes && plan->classes <= RING_CLASSES_MAX);
+	layout_init(&l, plan);
+	keep_present(&l);
+	for_each_domain(d, &l, l.all, DOMAIN_MACHINE) {
+		if (plan->v[d.first].target == PLAN_NO_CLASS)
+			place_new(&l, d);
+	}
+	/* Earlier releases do not report their site, so only a lack of nodes justifies a move. */
+	upgrading = has_fixed(&l, l.all);
+	improve(&l, !upgrading && !plan->keep_sizes);
+	if (!upgrading && layout_domains(&l, l.all, DOMAIN_MACHINE) >= plan->classes) {
+		try_spread(&l);
+		renumber(&l);
+	}
+	for (int level = 0; level < DOMAIN_MACHINE; level++)
+		plan->exposure[level] = layout_exposure(&l, level);
+}
