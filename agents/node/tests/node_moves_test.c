@@ -44,6 +44,11 @@ static void test_transfer_crashes(void **state)
 	assert_in_range(sprung, 2 * 8 * 4 - 8, 2 * 8 * 4 + 8);
 }
 
+static void three_racks(struct node_config *cfg, uint32_t i)
+{
+	snprintf(cfg->rack, sizeof(cfg->rack), "r%u", i % 3);
+}
+
 static void boot_all(struct grid *g, uint32_t but)
 {
 	for (uint32_t i = 0; i < 5; i++) {
@@ -79,7 +84,8 @@ static uint32_t leaver(struct grid *g)
 	boot_all(g, 5);
 	settle(g, 5);
 	fill(g, 26);
-	while (node_leave(g->peer[i].node))
+	while (walk(g, 0).class[ring_arc(node_ring(g->peer[i].node))->class] == 1 ||
+	       node_leave(g->peer[i].node))
 		assert_int_not_equal(++i, 5);
 	return i;
 }
@@ -519,6 +525,7 @@ static void test_racks(void **state)
 		struct grid *g = grid_new(seed);
 		struct walked w;
 
+		g->configure = three_racks;
 		for (uint32_t i = 0; i < 6; i++) {
 			boot(g, i);
 			run(g, 3 * ENV_SEC);

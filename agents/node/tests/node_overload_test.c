@@ -247,11 +247,11 @@ static void test_write_succeeds_while_others_use_all_steps(void **state)
 	put(0, "short", "new");
 }
 
-static uint32_t finds;
+static uint32_t finds, survivor;
 
 static void count_finds(const struct letter *l)
 {
-	finds += l->from == 0 && l->to == 1 && letter_is(l, WIRE_RING_FIND);
+	finds += l->from == 0 && l->to == survivor && letter_is(l, WIRE_RING_FIND);
 }
 
 static void test_keys_of_a_dead_owner_share_searches(void **state)
@@ -263,8 +263,10 @@ static void test_keys_of_a_dead_owner_share_searches(void **state)
 	grid_start();
 	bulk_write(0, 300, "old");
 	dht = node_dht(node_at(0));
-	dead = dht_owner_find(dht, class_of(2), bytes_str("short"), NULL);
-	partition(NODE(0) | NODE(1), NODE(2));
+	/* A search from class 0 for class 2 passes through class 1. */
+	survivor = class_of(1) == 1 ? 1 : 2;
+	dead = dht_owner_find(dht, 2, bytes_str("short"), NULL);
+	partition(NODE(0) | NODE(survivor), NODE(3 - survivor));
 	pass(10 * ENV_SEC);
 	dht_owner_drop(dht, &dead->id);
 	finds = 0;

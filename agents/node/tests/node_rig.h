@@ -22,7 +22,9 @@
 #include <node/node.h>
 #include <node/tests/letter.h>
 
-#define NODES_MAX  6
+#ifndef NODES_MAX
+#define NODES_MAX 6
+#endif
 #define TIMERS_MAX 4096
 #define DELAY_NS   (200 * 1000ULL)
 #define SYNC_NS	   (1 * ENV_MS)
@@ -193,7 +195,6 @@ static inline void boot(struct grid *g, uint32_t i)
 
 	assert_null(p->node);
 	snprintf(cfg.machine, sizeof(cfg.machine), "m%u", i);
-	snprintf(cfg.rack, sizeof(cfg.rack), "r%u", i % 3);
 	cfg.create = i == 0;
 	cfg.replicas = g->replicas ? g->replicas : 3;
 	cfg.chunk_max = 256;

@@ -3,6 +3,7 @@
 
 #include <common/base/assert.h>
 #include <common/wire/wire.h>
+#include <overlay/ring/placement/tests/oracle.h>
 #include <overlay/ring/transfer/page.h>
 
 #include "chance.h"
@@ -221,10 +222,11 @@ static void strike_wall(struct sim *s)
 	s->stats.wall_jumps++;
 }
 
-/* Is there another machine that owns something in the class of @m? */
+/* Is there another owner in the class of @m, or can another class spare one? */
 static bool has_peer(const struct machine *m)
 {
 	const struct sim *s = m->sim;
+	uint32_t staying = 0;
 
 	for (uint32_t i = 0; i < s->plan.nodes; i++) {
 		const struct machine *o = &s->machines[i];
@@ -232,8 +234,10 @@ static bool has_peer(const struct machine *m)
 		if (o != m && o->node && o->view.state == RING_OWNER &&
 		    o->view.arc.class == m->view.arc.class)
 			return true;
+		staying += o != m && machine_is_member(o) && !o->view.leaving;
 	}
-	return false;
+	return s->plan.topology.rebuild_ms && !s->plan.hosts && s->plan.nodes <= TOPOLOGY_MAX &&
+	       staying >= s->plan.replicas;
 }
 
 /* The node restarts without the records between two of the clients' keys. */

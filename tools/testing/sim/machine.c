@@ -9,6 +9,7 @@
 
 #include "chance.h"
 #include "checkers/check.h"
+#include "checkers/placement.h"
 #include "client.h"
 #include "faults.h"
 #include "hostile/ward.h"
@@ -245,9 +246,7 @@ static void config_make(struct machine *m, struct node_config *cfg)
 	if (p->net.hostile_every_ms)
 		cfg->id = ward_id(m);
 	snprintf(cfg->machine, sizeof(cfg->machine), "m%u", machine_host(m));
-	snprintf(cfg->rack, sizeof(cfg->rack), "r%u", machine_host(m) % 4);
-	if (p->net.wan.sites)
-		snprintf(cfg->site, sizeof(cfg->site), "s%u", machine_host(m) % p->net.wan.sites);
+	topology_label(m, cfg);
 	/* The founder first; whom else to ask depends on the seed only. */
 	for (uint32_t i = 0; i < MACHINE_SEEDS && m->losses && !cfg->create; i++)
 		cfg->seeds[cfg->seeds_n++] =
@@ -308,6 +307,7 @@ void machine_boot(struct machine *m)
 		return;
 	}
 	identity_take(m);
+	topology_configure(m);
 	machine_enter(m);
 	if (p->net.hostile_every_ms)
 		ward_up(m);

@@ -252,6 +252,9 @@ void plan_deploy(struct plan *p)
 		plan_client_agents(p);
 	else if (chance_hit(&r, 15 * PERCENT))
 		plan_shared_hosts(p);
+	p->topology.sites = maybe(&r, 40, 1, 4);
+	p->topology.racks = maybe(&r, 60, 1, 5);
+	p->topology.rebuild_ms = (uint32_t)chance_between(&r, 500, 8000);
 }
 
 void plan_redis(struct plan *p)

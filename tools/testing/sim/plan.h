@@ -179,6 +179,20 @@ enum plan_story {
 };
 
 /**
+ * struct plan_topology - failure domains; each host draws its own
+ * @sites: sites to draw from; 0: no labels
+ * @racks: racks in each site; 0: no labels
+ * @rebuild_ms: grid.rebuild-seconds; 0: the default, and convergence is not checked
+ * @frozen: no node changes class any more
+ */
+struct plan_topology {
+	uint32_t sites;
+	uint32_t racks;
+	uint32_t rebuild_ms;
+	bool frozen;
+};
+
+/**
  * struct plan - one run
  * @seed: where it comes from
  * @large: a grid of any size, for a minute or more; the others are small and short
@@ -196,6 +210,7 @@ enum plan_story {
  * @after_ms: time in which clients go on when all is healed
  * @heal_ms: time given to heal and to answer afterwards
  * @lease_ms: how long a lease of an arc holds
+ * @topology: sites and racks
  * @net: network
  * @node: machines
  * @work: clients
@@ -217,6 +232,7 @@ struct plan {
 	uint32_t after_ms;
 	uint32_t heal_ms;
 	uint32_t lease_ms;
+	struct plan_topology topology;
 	struct plan_net net;
 	struct plan_node node;
 	struct plan_work work;

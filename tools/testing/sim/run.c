@@ -9,6 +9,7 @@
 #include <common/base/mutant_id.h>
 
 #include "checkers/check.h"
+#include "checkers/placement.h"
 #include "client.h"
 #include "copies/cp.h"
 #include "directory/dir.h"
@@ -94,6 +95,7 @@ static void scenario(struct sim *s)
 	sim_say(s, -1, "faults end");
 	faults_stop(s);
 	aging_stop(s);
+	check_placement(s);
 	wait_healed(s);
 	sim_run_until(s, s->now_ns + s->plan.after_ms * ENV_MS);
 	wait_idle(s);

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <overlay/ring/placement/placement.h>
+
 #include "machine.h"
 
 #define WHY(...) (snprintf(why, SIM_REASON_MAX, __VA_ARGS__), false)
@@ -35,6 +37,8 @@ static bool members(struct machine *m, char *why)
 	if (!v->complete || v->custody || v->replicas != m->sim->plan.replicas)
 		return WHY("n%02u: complete %d, custody %02x, replicas %u", m->index, v->complete,
 			   v->custody, v->replicas);
+	if (placement_target(node_ring(m->node)) != PLAN_NO_CLASS)
+		return WHY("n%02u is changing its class", m->index);
 	if (v->moving)
 		return WHY("n%02u is still handing over a part of its arc", m->index);
 	if (!machine_is_client(m) && !node_serving(m->node))

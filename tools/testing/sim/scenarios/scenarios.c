@@ -49,6 +49,25 @@ static struct plan base_plan(uint64_t seed)
 	};
 }
 
+/* Machines in random sites and racks join, leave, crash and are lost for good. */
+static void placement(struct plan *p)
+{
+	p->replicas = p->seed % 2 ? 3 : 1 + (uint32_t)(p->seed % 7);
+	p->nodes = p->replicas + 2 + (uint32_t)(p->seed / 2 % 6);
+	p->topology = (struct plan_topology){ .sites = p->seed % 5,
+					      .racks = p->seed / 5 % 5,
+					      .rebuild_ms = 2000 };
+	p->join_ms = p->seed & 2 ? 100 : 20000;
+	p->active_ms = 60000;
+	p->work.think_ms = 2000;
+	p->node.crash_every_ms = p->node.leave_every_ms = 20000;
+	p->node.lose_every_ms = p->replicas >= 3 ? 15000 : 0;
+	p->node.gone_ppm = 600000;
+	p->node.down_ms = 15000;
+	if (p->seed % 3 == 0)
+		plan_shared_hosts(p);
+}
+
 static void hostile(struct plan *p)
 {
 	p->nodes = 3;
@@ -223,6 +242,7 @@ static const struct scenario scenarios[] = {
 	{ "grid-deployment", .shape = deployment },
 	{ "grid-wan", .shape = distant },
 	{ "grid-satellite", .shape = satellite },
+	{ "grid-placement", .shape = placement },
 	{ "grid-hostile", .shape = hostile },
 	{ "grid-aging", .shape = aging },
 	{ "grid-wrong-clock", .shape = wrong_clock },

@@ -7,25 +7,17 @@
 #include <stdio.h>
 #include <cmocka.h>
 
-#include <common/base/minmax.h>
 #include <common/base/rng.h>
 #include <overlay/ring/placement/plan.h>
+#include <overlay/ring/placement/tests/oracle.h>
 
 #define HOSTS	  10
-#define NODES	  14
-#define HISTORIES 1500
+#define NODES	  TOPOLOGY_MAX
+#define HISTORIES 4000
 #define EVENTS	  20
 
-/* Label 0 is none. Rack numbers repeat in each site. */
-struct world {
-	struct rng rng;
-	uint8_t classes;
-	uint32_t sites, racks;
-	uint32_t site[HOSTS], rack[HOSTS];
-	uint32_t n;
-	uint32_t host[NODES];
-	uint8_t class[NODES];
-};
+static struct rng rng;
+static uint32_t sites, racks;
 
 static struct planned_node node_at(uint32_t site, uint32_t rack, uint32_t host, uint8_t class)
 {
@@ -41,7 +33,7 @@ static struct planned_node node_at(uint32_t site, uint32_t rack, uint32_t host, 
 	return node;
 }
 
-static void plan_world(struct world *w, bool joining, uint8_t target[NODES])
+static void plan_for(struct topology *w, bool joining, uint8_t target[NODES])
 {
 	struct planned_node v[NODES];
 	struct class_plan plan = { .v = v, .n = w->n, .classes = w->classes, .keep_sizes = joining };
@@ -55,71 +47,8 @@ static void plan_world(struct world *w, bool joining, uint8_t target[NODES])
 		target[v[i].tag] = v[i].target;
 }
 
-static uint32_t hosts_of(const struct world *w, int class)
-{
-	uint32_t set = 0;
-
-	for (uint32_t i = 0; i < w->n; i++)
-		set |= (uint32_t)(class < 0 || w->class[i] == class) << w->host[i];
-	return set;
-}
-
-static bool together(const struct world *w, uint32_t a, uint32_t b, bool site)
-{
-	if (a == b || w->site[a] != w->site[b])
-		return a == b;
-	return (site && w->site[a]) || (w->rack[a] && w->rack[a] == w->rack[b]);
-}
-
-/* Of a key on these hosts. Higher is better: many sites, few replicas in one, then the same for racks. */
-static uint32_t quality(const struct world *w, uint32_t hosts)
-{
-	uint32_t q = 0;
-
-	for (int site = 1; site >= 0; site--) {
-		uint32_t domains = 0, most = 0;
-
-		for (uint32_t rest = hosts; rest; domains++) {
-			uint32_t same = 0;
-
-			for (uint32_t b = rest; b; b &= b - 1)
-				same |= together(w, __builtin_ctz(rest), __builtin_ctz(b), site) ?
-						b & -b :
-						0;
-			most = max_u64(most, __builtin_popcount(same));
-			rest &= ~same;
-		}
-		q = q * 100 + domains * 10 + 9 - most;
-	}
-	return q;
-}
-
-/* A key may be on any host of each class. */
-static uint32_t worst_key(const struct world *w, uint8_t class, uint32_t chosen)
-{
-	uint32_t worst = UINT32_MAX;
-
-	if (class == w->classes)
-		return quality(w, chosen);
-	assert_true(hosts_of(w, class) && !(hosts_of(w, class) & chosen));
-	for (uint32_t h = hosts_of(w, class); h; h &= h - 1)
-		worst = min_u64(worst, worst_key(w, class + 1, chosen | (h & -h)));
-	return worst;
-}
-
-static uint32_t best_key(const struct world *w)
-{
-	uint32_t all = hosts_of(w, -1), best = 0;
-
-	for (uint32_t set = all; set; set = (set - 1) & all) {
-		if (__builtin_popcount(set) == w->classes)
-			best = max_u64(best, quality(w, set));
-	}
-	return best;
-}
-
 /* As in a grid, a host moves only if another one stays in its class. */
-static bool move_one(struct world *w, const uint8_t *target)
+static bool move_one(struct topology *w, const uint8_t *target)
 {
 	for (uint32_t host = 0; host < HOSTS; host++) {
 		bool wanted = false, possible = true;
@@ -139,12 +68,12 @@ static bool move_one(struct world *w, const uint8_t *target)
 	return false;
 }
 
-static void converge(struct world *w)
+static void converge(struct topology *w)
 {
 	uint8_t target[NODES];
 
 	for (int plans = 0; plans < 4; plans++) {
-		plan_world(w, false, target);
+		plan_for(w, false, target);
 		if (!memcmp(target, w->class, w->n))
 			return;
 		while (move_one(w, target))
@@ -154,55 +83,35 @@ static void converge(struct world *w)
 	fail_msg("the plans do not end");
 }
 
-/* Sizes differ by more than one only where the spread requires it. */
-static void check_sizes(struct world *w, uint32_t best)
+static void label(struct topology *w, uint32_t host)
 {
-	uint32_t size[RING_CLASSES_MAX] = { 0 }, on_host[HOSTS] = { 0 };
+	bool forgotten = !rng_below(&rng, 12);
 
-	for (uint32_t i = 0; i < w->n; i++) {
-		size[w->class[i]]++;
-		on_host[w->host[i]]++;
-	}
-	for (uint32_t i = 0; i < w->n; i++) {
-		uint8_t own = w->class[i];
-
-		for (uint8_t c = 0; c < w->classes && on_host[w->host[i]] == 1; c++) {
-			w->class[i] = c;
-			assert_true(size[own] <= size[c] + 1 || worst_key(w, 0, 0) < best);
-		}
-		w->class[i] = own;
-	}
+	w->site[host] = sites && !forgotten ? 1 + rng_below(&rng, sites) : 0;
+	w->rack[host] = racks && !forgotten ? 1 + rng_below(&rng, racks) : 0;
 }
 
-static void label(struct world *w, uint32_t host)
+static void event(struct topology *w)
 {
-	bool forgotten = !rng_below(&w->rng, 12);
-
-	w->site[host] = w->sites && !forgotten ? 1 + rng_below(&w->rng, w->sites) : 0;
-	w->rack[host] = w->racks && !forgotten ? 1 + rng_below(&w->rng, w->racks) : 0;
-}
-
-static void event(struct world *w)
-{
-	uint32_t kind = rng_below(&w->rng, 10), i;
+	uint32_t kind = rng_below(&rng, 10), i;
 	uint8_t target[NODES];
 
 	if (kind < 6 && w->n < NODES) {
 		i = w->n++;
-		w->host[i] = rng_below(&w->rng, HOSTS);
+		w->host[i] = rng_below(&rng, HOSTS);
 		w->class[i] = PLAN_NO_CLASS;
-		plan_world(w, true, target);
+		plan_for(w, true, target);
 		/* Simultaneous joins can end in any class. */
-		w->class[i] = kind < 2 ? rng_below(&w->rng, w->classes) : target[i];
+		w->class[i] = kind < 2 ? rng_below(&rng, w->classes) : target[i];
 	} else if (kind < 8 && w->n) {
-		i = rng_below(&w->rng, w->n--);
+		i = rng_below(&rng, w->n--);
 		w->host[i] = w->host[w->n];
 		w->class[i] = w->class[w->n];
 	} else if (kind == 8) {
-		label(w, rng_below(&w->rng, HOSTS));
+		label(w, rng_below(&rng, HOSTS));
 	} else {
 		/* The coordinator fails during a plan. */
-		plan_world(w, false, target);
+		plan_for(w, false, target);
 		move_one(w, target);
 	}
 }
@@ -212,9 +121,11 @@ static void test_histories_converge(void **state)
 	uint32_t checked = 0;
 
 	for (uint32_t seed = 0; seed < HISTORIES; seed++) {
-		struct world w = { .classes = 1 + seed % 7, .sites = seed % 6, .racks = seed % 5 };
+		struct topology w = { .classes = 1 + seed % 7 };
 
-		rng_seed(&w.rng, seed);
+		rng_seed(&rng, seed);
+		sites = seed % 6;
+		racks = seed % 5;
 		for (uint32_t host = 0; host < HOSTS; host++)
 			label(&w, host);
 		for (int i = 1; i <= EVENTS; i++) {
@@ -225,7 +136,7 @@ static void test_histories_converge(void **state)
 			if (worst_key(&w, 0, 0) != best_key(&w))
 				fail_msg("seed %u: %u, not %u", seed, worst_key(&w, 0, 0),
 					 best_key(&w));
-			check_sizes(&w, best_key(&w));
+			assert_true(sizes_even(&w, best_key(&w)));
 			checked++;
 		}
 	}
