@@ -266,6 +266,7 @@ attribute-sets:
           owner holds a lease with the new one.
       - { name: lost, type: nest, multi-attr: true, max-count: 64, nested-attributes: ring-arc, doc: Key ranges whose records the node has lost. }
       - { name: rolled-back, type: flag, doc: This record is older than one that the node has acted on. }
+      - { name: basis, type: nest, nested-attributes: ring-arc, doc: Without an arc - the range whose outdated items the node keeps. }
   - name: ring-progress-record
     doc: Stored - the history of the node's store, and the latest known states of other nodes' stores.
     attributes:
@@ -651,6 +652,7 @@ messages:
         checks: {max: 6}
         required: true
         doc: Replica class that the joiner wants to join.
+      - { name: basis, type: nest, nested-attributes: ring-arc, doc: "The sender has outdated items of this range, and would like to get it." }
   - name: ring-join-answer
     doc: Answer to ring-join.
     attributes:
@@ -695,6 +697,7 @@ messages:
         required: true
         doc: First key wanted.
       - { name: changes, type: u64, doc: "The sender can apply changes, so the range need not be frozen yet. The value is that of the last chunk that it has stored, at first 0." }
+      - { name: stream, type: binary, max-len: 16640, doc: "A copy-request." }
   - name: ring-chunk
     doc: Items of an arc that is being transferred.
     attributes:
@@ -724,6 +727,7 @@ messages:
       - { name: horizon, type: binary, max-len: 256, doc: "The sender's collection horizon." }
       - { name: changes, type: u64, doc: "Position in the sender's log of changed keys after this chunk. If it has advanced, the items are changes, in any order, and an empty record removes its key." }
       - { name: busy, type: flag, doc: "Clients are using the sender; pause before the next request." }
+      - { name: stream, type: binary, max-len: 207104, doc: "A copy-page, in place of the items, if the request had a copy-request." }
   - name: ring-commit
     doc: The joiner has all items durable and asks for the arc.
     attributes:
@@ -902,6 +906,7 @@ messages:
       - { name: takes-horizon, type: flag, doc: "The sender understands the collection horizon." }
       - { name: repair, type: flag, doc: "The sender owns these keys and has lost their records." }
       - { name: survey, type: flag, doc: "With repair - send no items, only the status and how far it holds." }
+      - { name: stream, type: binary, max-len: 16640, doc: "A copy-request." }
   - name: ring-fetch-answer
     doc: Answer to ring-fetch.
     attributes:
@@ -935,6 +940,7 @@ messages:
       - { name: horizon, type: binary, max-len: 256, doc: "The sender's collection horizon." }
       - { name: busy, type: flag, doc: "Clients are using the sender; pause before the next request." }
       - { name: progress, type: binary, max-len: 8192, doc: "What the sender knows of other nodes' stores, as peers in ring-progress-record." }
+      - { name: stream, type: binary, max-len: 207104, doc: "A copy-page, in place of the items, if the request had a copy-request." }
   - name: ring-offer
     doc: >-
       To a neighbour in the same class - take this part of the sender's arc. It is

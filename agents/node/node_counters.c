@@ -6,6 +6,7 @@
 #include <overlay/ring/members/members.h>
 #include <overlay/ring/placement/placement.h>
 #include <overlay/ring/repair/repair.h>
+#include <overlay/ring/stream/counters.h>
 
 #define SHOW(name, value) visit(ctx, name, value)
 
@@ -39,6 +40,16 @@ static void ring_counters_show(const struct ring_counters *c, node_counter_fn vi
 	SHOW("ring_claim_items", c->claim_items);
 	SHOW("ring_passed", c->passed);
 	SHOW("ring_borders_moved", c->borders_moved);
+}
+
+static void copy_counters_show(const struct copy_counters *c, node_counter_fn visit, void *ctx)
+{
+	SHOW("copy_received_bytes", c->received_bytes);
+	SHOW("copy_items_matched", c->items_matched);
+	SHOW("copy_ranges_fetched", c->ranges_fetched);
+	SHOW("copy_rewinds", c->rewinds);
+	SHOW("copy_buffer_full", c->buffer_full);
+	SHOW("copy_cursors_evicted", c->cursors_evicted);
 }
 
 static void members_counters_show(const struct members_counters *c, node_counter_fn visit,
@@ -240,6 +251,7 @@ void node_counters(const struct node *node, node_counter_fn visit, void *ctx)
 	SHOW("ring_ranges_repaired", ring_repair_status(node->ring)->repaired);
 	SHOW("ring_lost_ranges_merged", ring_repair_status(node->ring)->lost.merged);
 	SHOW("witness_progress_evicted", node->link.progress.evicted);
+	copy_counters_show(copy_counters(node->ring), visit, ctx);
 	members_counters_show(members_counters(node->ring), visit, ctx);
 	placement_counters_show(placement_counters(node->ring), visit, ctx);
 	witness_counters_show(witness_counters(node->witness), visit, ctx);

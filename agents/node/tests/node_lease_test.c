@@ -327,13 +327,15 @@ static void start_long_takeover(void)
 {
 	char key[16];
 
+	script.g->balance_min = 1000;
 	start_with_neighbour();
-	for (uint32_t i = 0; i < 60; i++) {
-		snprintf(key, sizeof(key), KEY "%02u", i);
-		put_settled(fresh, key, "v");
+	for (uint32_t i = 0; i < 500; i++) {
+		snprintf(key, sizeof(key), KEY "%03u", i);
+		put(fresh, key, "v");
 	}
+	pass(ENV_SEC);
 	crash(script.g, OWNER, 0);
-	WAIT_UNTIL(ring_counters(node_ring(node_at(neighbour)))->claim_items > 15);
+	WAIT_UNTIL(ring_counters(node_ring(node_at(neighbour)))->claim_items > 200);
 }
 
 /* In the middle of the copy a source cannot read, or the new owner cannot write, for a moment. */
@@ -357,7 +359,7 @@ static void interrupt_takeover(bool source)
 	assert_false(taken_over());
 	store->ops = working;
 	WAIT_UNTIL(taken_over());
-	assert_int_equal(node_items(node_at(neighbour)), 60);
+	assert_int_equal(node_items(node_at(neighbour)), 500);
 }
 
 static void test_takeover_resumes_after_busy_source(void **state)

@@ -75,24 +75,30 @@ static void test_write_follows_the_commit_soon(void **state)
 	assert_true(write.done && !write.op.status);
 }
 
-static void continue_until(uint32_t kind)
+static uint64_t items_sent(void)
 {
-	heal();
-	delay(ALL, ALL, kind);
-	deliver_delayed();
-	WAIT_UNTIL(script.delayed);
+	return ring_counters(node_ring(node_at(0)))->items_sent;
 }
 
+/* Pass the delayed requests to the source one at a time, until it sends items. */
 static void next_chunk(void)
 {
-	continue_until(WIRE_RING_PULL);
-	continue_until(WIRE_RING_CHUNK);
+	for (uint64_t sent = items_sent(); sent == items_sent();) {
+		struct letter *l;
+
+		WAIT_UNTIL(script.delayed);
+		l = script.delayed;
+		script.delayed = l->next;
+		receive(script.g, l);
+		free(l);
+	}
 }
 
-/* The keys that start with SENT have been sent, and the next chunk is delayed. */
+/* The keys that start with SENT have been sent, and the next requests are delayed. */
 static void join_until_copying(void)
 {
 	start_one_class(1);
+	delay(ALL, ALL, WIRE_RING_PULL);
 	boot(script.g, 1);
 	for (int chunk = 0; chunk < 3; chunk++)
 		next_chunk();
@@ -116,11 +122,6 @@ static void test_writes_during_copy(void **state)
 	for (char key[] = "a!"; key[0] <= 'z'; key[0]++)
 		assert_reads(1, key, "during");
 	assert_int_equal(ring_counters(node_ring(node_at(0)))->transfers_aborted, 0);
-}
-
-static uint64_t items_sent(void)
-{
-	return ring_counters(node_ring(node_at(0)))->items_sent;
 }
 
 /* Write 50 KiB to each of @n keys that have been sent. */

@@ -312,15 +312,18 @@ static void claim_next_range(struct ring *ring)
 static void claim_discard(struct ring *ring)
 {
 	struct ring_claim *c = &ring->claim;
+	struct ring_arc unleased = c->arc;
 
-	if (!c->partial) {
+	/* Keys that the node serves cannot be replaced in place. */
+	if (!c->partial &&
+	    !(first_unleased(ring, &unleased) && ring_arc_same(&unleased, &c->arc))) {
 		ring_disown(ring);
 		return;
 	}
-	c->phase = CLAIM_PURGE;
 	c->parting = false;
 	c->emptied = true;
-	ring_purge_start(ring, NULL);
+	ring->changes++;
+	env_timer_set(ring->env, &c->timer, 0);
 }
 
 static void claim_step(struct ring *ring)
@@ -389,11 +392,7 @@ static void claim_fire(void *ctx)
 		ring_cover_start(&c->cover, COVER_CLAIM, &c->arc, claim_others(ring));
 		return;
 	}
-	if (c->phase == CLAIM_PURGE && !ring->purge.active) {
-		c->phase = CLAIM_COPY;
-		ring->changes++;
-	}
-	xassert(c->phase == CLAIM_COPY || c->phase == CLAIM_PURGE);
+	xassert(c->phase == CLAIM_COPY);
 	env_timer_set(ring->env, &c->timer, ring->cfg.lease_ns / 3);
 	if (!c->keep.running)
 		ring_cover_start(&c->keep, COVER_CLAIM, &c->arc, claim_others(ring));

@@ -30,6 +30,8 @@ static void join_ask(struct ring *ring)
 	struct wire_ring_join m = { .grid_name = bytes_str(ring->cfg.grid), .class = j->want };
 
 	xassert(ring->state == RING_SEEKING && j->asked);
+	m.basis = ring_arc_wire(&ring->basis.range);
+	m.has_basis = ring->basis.shared;
 	m.query_id = ring_call_start(&j->call, WIRE_RING_JOIN_ANSWER, ASK_NS);
 	ring_link_send(ring->link, &wire_ring_join_msg, &m, &j->giver, true);
 }
@@ -73,6 +75,7 @@ static void join_member(struct ring_walk *walk, const struct ring_member *m)
 	if (walk->count == 1)
 		placement_input_start(ring, 0);
 	placement_input_surveyed(ring, m);
+	ring_basis_consider(ring, m);
 	if (!j->class[m->arc.class].alive++ || !m->cached ||
 	    env_random_below(ring->env, members_count(ring)) < SOURCES_MAX)
 		class_count(ring, &j->class[m->arc.class], m);
@@ -186,6 +189,7 @@ static void join_walked(struct ring_walk *walk)
 	if (join_claim(ring, j->want, walk->replicas))
 		return;
 	j->giver = j->class[class].best;
+	ring_basis_source(ring, j->want, &j->giver);
 	j->asked = 1;
 	join_ask(ring);
 }
@@ -198,13 +202,14 @@ void ring_join_start(struct ring *ring)
 	ring->state = RING_SEEKING;
 	j->asked = 0;
 	/* Of a transfer that ended with the loss of the arc. */
-	if (j->chunk_busy || j->save.busy) {
+	if (j->save.busy) {
 		ring_join_again(ring, AGAIN_NS);
 		return;
 	}
 	/* One from before this node had, and lost, an arc. */
 	ring_walk_stop(ring, &j->walk);
 	memset(j->class, 0, sizeof(j->class));
+	ring->basis.shared = 0;
 	j->machine_classes = 0;
 	j->walk.member = join_member;
 	j->walk.done = ring->cfg.client ? client_walked : join_walked;

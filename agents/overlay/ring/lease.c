@@ -712,7 +712,7 @@ void ring_disown(struct ring *ring)
 	ring_rejoin(ring);
 }
 
-/* Drop the arc and its items, and join again. */
+/* Drop the arc, keep its items as a basis, and join again. */
 void ring_rejoin(struct ring *ring)
 {
 	struct ring_hard *h = &ring->hard;
@@ -721,7 +721,9 @@ void ring_rejoin(struct ring *ring)
 	ring_repair_reset(ring);
 	ring_claim_stop(ring);
 	ring_cover_stop(&ring->renew);
-	ring_call_stop(&ring->copy_call);
+	ring_copy_stop(ring);
+	ring_basis_keep(ring, &h->arc);
+	ring->basis.kept = !ring->cfg.client && !ring->shift.leaving;
 	ring_give_stop(ring);
 	ring->take = TAKE_NONE;
 	h->has_arc = false;

@@ -108,6 +108,9 @@ int ring_load(struct ring *ring)
 	if (r.has_grid_name && !bytes_eq(r.grid_name, bytes_str(ring->cfg.grid)))
 		return -EEXIST;
 	lost_load(&ring->repair.status, &r);
+	ring->basis.kept = r.has_basis && !ring->cfg.client;
+	if (r.has_basis)
+		ring_arc_get(&ring->basis.range, &r.basis);
 	return map_load(ring, &r);
 }
 
@@ -138,6 +141,8 @@ static int record_encode(const struct ring *ring, struct buf *out)
 		.map = { .v = map, .n = ring->map.n },
 		.has_was = h->has_was,
 		.was = ring_arc_wire(&h->was),
+		.has_basis = ring->basis.kept && !h->has_arc,
+		.basis = ring_arc_wire(&ring->basis.range),
 		.lost = { .v = lost, .n = ring->repair.status.lost.n },
 		.rolled_back = ring->repair.status.rolled_back,
 	};

@@ -14,7 +14,7 @@ size_t ring_arena_size(const struct ring_config *cfg)
 	return sizeof(struct ring) + cfg->known_max * sizeof(struct ring_known) + PAGE_ARENA_SIZE +
 	       PAGE_ITEMS_MAX * sizeof(struct store_op) + RING_RECORD_MAX + ring_members_size(cfg) +
 	       placement_size(cfg) + ring_lease_size() + PAGE_RECORD_MAX + PAGE_ROOM +
-	       RING_LIVE_LOG_MAX + 256;
+	       RING_LIVE_LOG_MAX + ring_streams_size(cfg) + 256;
 }
 
 bool ring_grid_ok(struct ring *ring, uint64_t grid)
@@ -94,6 +94,7 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	ring_members_init(ring, arena);
 	ring_stabilize_init(ring);
 	ring_purge_init(ring);
+	ring_streams_init(ring, arena);
 	ring_join_init(ring);
 	ring_copy_init(ring);
 	ring_give_init(ring);

@@ -19,6 +19,7 @@
 #include <overlay/ring/repair/repair_priv.h>
 #include <overlay/ring/ring.h>
 #include <overlay/ring/route.h>
+#include <overlay/ring/transfer/basis.h>
 #include <overlay/ring/transfer/live.h>
 #include <overlay/ring/transfer/pass.h>
 #include <overlay/ring/witness/clock.h>
@@ -301,10 +302,9 @@ struct ring_note {
  * @CLAIM_PROBE: asks whether it is possible
  * @CLAIM_NOTE: lets the other classes note the new epoch
  * @CLAIM_COPY: copies the items of enough of them
- * @CLAIM_PURGE: deletes outdated items, and then copies again
  * @CLAIM_SAVE: makes the arc its own
  */
-enum ring_claim_phase { CLAIM_NONE, CLAIM_PROBE, CLAIM_NOTE, CLAIM_COPY, CLAIM_PURGE, CLAIM_SAVE };
+enum ring_claim_phase { CLAIM_NONE, CLAIM_PROBE, CLAIM_NOTE, CLAIM_COPY, CLAIM_SAVE };
 
 /**
  * struct ring_claim - keys of a failed owner, on their way to this node
@@ -319,7 +319,7 @@ enum ring_claim_phase { CLAIM_NONE, CLAIM_PROBE, CLAIM_NOTE, CLAIM_COPY, CLAIM_P
  * @attempt: number of this attempt to copy, 0: into the node's own arc
  * @partial: with @own: only the ranges without a lease are taken back; @arc is the present one
  * @whole_refused: the last attempt was for the whole own arc, and failed at its probe
- * @emptied: with @partial: the outdated items of @arc are deleted before the copy
+ * @emptied: with @own: the items of @arc are outdated, and the copy replaces them
  * @parting: pages are fetched only to see that the others serve all of @arc; then its items are discarded
  * @restarts: how often it had to begin anew
  * @gap: where the vacant keys begin that were seen last
@@ -372,15 +372,12 @@ struct ring_class {
  * @attempts: surveys since the node last owned an arc
  * @timer: next attempt
  * @call: question to the giver
- * @chunk: write of a chunk
- * @due_ns: of the rate of chunks, see rate_take()
  * @save: write of the hard state
  * @giver: whom it asks
  * @want: class that it asks for
  * @asked: how often it has asked this giver
  * @t: transfer under way
- * @from: next key to ask for
- * @more: there is one
+ * @copied: its items are durable
  * @heard_ns: last progress
  * @route: search for the owner of what a silent giver was to hand over
  * @elsewhere: ... which is a third node
@@ -393,20 +390,12 @@ struct ring_join {
 	uint32_t attempts;
 	struct env_timer timer;
 	struct ring_call call;
-	struct store_ticket chunk;
-	bool chunk_busy;
-	uint64_t due_ns;
 	struct ring_save save;
 	struct env_peer giver;
 	uint8_t want;
 	uint32_t asked;
 	struct ring_transfer t;
-	struct ring_key from;
-	bool more;
-	/* Of ring-pull; when the last one was sent; whether its answer asked for a pause. */
-	uint64_t changes;
-	uint64_t pulled_ns;
-	uint32_t yield;
+	bool copied;
 	uint64_t heard_ns;
 	struct ring_route route;
 	bool elsewhere;
@@ -553,6 +542,8 @@ struct ring {
 	struct ring_balance balance;
 	struct ring_demand demand;
 	struct ring_purge purge;
+	struct ring_basis basis;
+	struct ring_streams *streams;
 	struct ring_notice notice;
 	struct ring_members *members;
 	struct ring_placement *placement;
@@ -625,6 +616,7 @@ bool ring_join_recv(struct ring *ring, const struct env_peer *from, const struct
 /* copy.c */
 void ring_copy_init(struct ring *ring);
 void ring_copy_start(struct ring *ring);
+void ring_copy_stop(struct ring *ring);
 void ring_pending_start(struct ring *ring);
 void ring_copy_again(struct ring *ring);
 void ring_settle_start(struct ring *ring);
@@ -649,8 +641,7 @@ void ring_balance_tick(struct ring *ring);
 
 /* demand.c */
 void ring_demand_tick(struct ring *ring);
-uint32_t ring_yield_percent(const struct wire_ring_item_list *items);
-uint64_t ring_yield_ns(const struct ring *ring, uint64_t requested_ns, uint32_t percent);
+uint64_t ring_yield_ns(const struct page *page, uint64_t service_ns, uint32_t percent);
 bool ring_demand_known(const struct ring *ring);
 uint32_t ring_demand_sorted(const struct ring *ring, struct bytes out[RING_SAMPLES]);
 
@@ -731,6 +722,10 @@ bool ring_claim_start(struct ring *ring, const struct ring_arc *arc);
 /* fetch.c */
 void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a);
 bool ring_fetch_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
+
+/* stream/ */
+size_t ring_streams_size(const struct ring_config *cfg);
+void ring_streams_init(struct ring *ring, struct arena *arena);
 
 /* purge.c */
 struct bytes ring_items_end(const struct ring_arc *a, uint8_t *mem);

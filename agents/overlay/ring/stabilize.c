@@ -245,7 +245,8 @@ static void probe_done(struct ring_route *route, int status, const struct env_pe
 static void tick_fire(void *ctx)
 {
 	static void (*const jobs[])(struct ring *) = { ring_was_tick, ring_claim_tick,
-						       ring_demand_tick, ring_balance_tick };
+						       ring_basis_tick, ring_demand_tick,
+						       ring_balance_tick };
 	struct ring *ring = ctx;
 	uint64_t ns = ring->cfg.stabilize_ns;
 

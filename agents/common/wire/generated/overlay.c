@@ -491,12 +491,19 @@ static const struct wire_field ring_record_fields[] = {
 		.offset = offsetof(struct wire_ring_record, rolled_back),
 		.has = WIRE_HAS_NONE,
 	},
+	[13] = {
+		.name = "basis",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_arc_set,
+		.offset = offsetof(struct wire_ring_record, basis),
+		.has = offsetof(struct wire_ring_record, has_basis),
+	},
 };
 
 const struct wire_set wire_ring_record_set = {
 	.name = "ring-record",
 	.fields = ring_record_fields,
-	.n = 13,
+	.n = 14,
 	.required = 0x2bULL,
 	.size = sizeof(struct wire_ring_record),
 };
@@ -1768,12 +1775,19 @@ static const struct wire_field ring_join_fields[] = {
 		.offset = offsetof(struct wire_ring_join, class),
 		.has = WIRE_HAS_NONE,
 	},
+	[3] = {
+		.name = "basis",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_arc_set,
+		.offset = offsetof(struct wire_ring_join, basis),
+		.has = offsetof(struct wire_ring_join, has_basis),
+	},
 };
 
 const struct wire_set wire_ring_join_set = {
 	.name = "ring-join",
 	.fields = ring_join_fields,
-	.n = 3,
+	.n = 4,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_join),
 };
@@ -1867,12 +1881,19 @@ static const struct wire_field ring_pull_fields[] = {
 		.offset = offsetof(struct wire_ring_pull, changes),
 		.has = offsetof(struct wire_ring_pull, has_changes),
 	},
+	[4] = {
+		.name = "stream",
+		.kind = WIRE_K_BYTES,
+		.max = 16640ULL,
+		.offset = offsetof(struct wire_ring_pull, stream),
+		.has = offsetof(struct wire_ring_pull, has_stream),
+	},
 };
 
 const struct wire_set wire_ring_pull_set = {
 	.name = "ring-pull",
 	.fields = ring_pull_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_pull),
 };
@@ -1940,12 +1961,19 @@ static const struct wire_field ring_chunk_fields[] = {
 		.offset = offsetof(struct wire_ring_chunk, busy),
 		.has = WIRE_HAS_NONE,
 	},
+	[8] = {
+		.name = "stream",
+		.kind = WIRE_K_BYTES,
+		.max = 207104ULL,
+		.offset = offsetof(struct wire_ring_chunk, stream),
+		.has = offsetof(struct wire_ring_chunk, has_stream),
+	},
 };
 
 const struct wire_set wire_ring_chunk_set = {
 	.name = "ring-chunk",
 	.fields = ring_chunk_fields,
-	.n = 8,
+	.n = 9,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_chunk),
 };
@@ -2314,12 +2342,19 @@ static const struct wire_field ring_fetch_fields[] = {
 		.offset = offsetof(struct wire_ring_fetch, survey),
 		.has = WIRE_HAS_NONE,
 	},
+	[7] = {
+		.name = "stream",
+		.kind = WIRE_K_BYTES,
+		.max = 16640ULL,
+		.offset = offsetof(struct wire_ring_fetch, stream),
+		.has = offsetof(struct wire_ring_fetch, has_stream),
+	},
 };
 
 const struct wire_set wire_ring_fetch_set = {
 	.name = "ring-fetch",
 	.fields = ring_fetch_fields,
-	.n = 7,
+	.n = 8,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_ring_fetch),
 };
@@ -2394,12 +2429,19 @@ static const struct wire_field ring_fetch_answer_fields[] = {
 		.offset = offsetof(struct wire_ring_fetch_answer, progress),
 		.has = offsetof(struct wire_ring_fetch_answer, has_progress),
 	},
+	[9] = {
+		.name = "stream",
+		.kind = WIRE_K_BYTES,
+		.max = 207104ULL,
+		.offset = offsetof(struct wire_ring_fetch_answer, stream),
+		.has = offsetof(struct wire_ring_fetch_answer, has_stream),
+	},
 };
 
 const struct wire_set wire_ring_fetch_answer_set = {
 	.name = "ring-fetch-answer",
 	.fields = ring_fetch_answer_fields,
-	.n = 9,
+	.n = 10,
 	.required = 0x7ULL,
 	.size = sizeof(struct wire_ring_fetch_answer),
 };

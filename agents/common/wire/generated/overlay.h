@@ -434,10 +434,12 @@ extern const struct wire_set wire_ring_taken_set;
  *   rest, until its owner holds a lease with the new one
  * @lost: Key ranges whose records the node has lost (at most 64 elements)
  * @rolled_back: This record is older than one that the node has acted on
+ * @basis: Without an arc - the range whose outdated items the node keeps
  * @has_grid_name: is @grid_name there?
  * @has_arc: is @arc there?
  * @has_taken: is @taken there?
  * @has_was: is @was there?
+ * @has_basis: is @basis there?
  */
 struct wire_ring_record {
 	struct xos_id id;
@@ -453,10 +455,12 @@ struct wire_ring_record {
 	struct wire_ring_arc was;
 	struct wire_ring_arc_list lost;
 	bool rolled_back;
+	struct wire_ring_arc basis;
 	bool has_grid_name;
 	bool has_arc;
 	bool has_taken;
 	bool has_was;
+	bool has_basis;
 };
 
 extern const struct wire_set wire_ring_record_set;
@@ -1218,11 +1222,15 @@ extern const struct wire_set wire_ring_describe_answer_set;
  * @grid_name: Name of the grid that the joiner is configured for (at most 63 bytes,
  *   UTF-8)
  * @class: Replica class that the joiner wants to join (0 to 6)
+ * @basis: The sender has outdated items of this range, and would like to get it
+ * @has_basis: is @basis there?
  */
 struct wire_ring_join {
 	uint64_t query_id;
 	struct bytes grid_name;
 	uint8_t class;
+	struct wire_ring_arc basis;
+	bool has_basis;
 };
 
 extern const struct wire_set wire_ring_join_set;
@@ -1254,7 +1262,8 @@ struct wire_ring_join_answer {
 
 extern const struct wire_set wire_ring_join_answer_set;
 
-#define WIRE_RING_PULL_FROM_LEN_MAX 1024
+#define WIRE_RING_PULL_FROM_LEN_MAX   1024
+#define WIRE_RING_PULL_STREAM_LEN_MAX 16640
 
 /**
  * struct wire_ring_pull - Ask for the next items of an arc that is being transferred
@@ -1263,14 +1272,18 @@ extern const struct wire_set wire_ring_join_answer_set;
  * @from: First key wanted (at most 1024 bytes)
  * @changes: The sender can apply changes, so the range need not be frozen yet. The value
  *   is that of the last chunk that it has stored, at first 0
+ * @stream: A copy-request (at most 16640 bytes)
  * @has_changes: is @changes there?
+ * @has_stream: is @stream there?
  */
 struct wire_ring_pull {
 	uint64_t query_id;
 	uint64_t transfer;
 	struct bytes from;
 	uint64_t changes;
+	struct bytes stream;
 	bool has_changes;
+	bool has_stream;
 };
 
 extern const struct wire_set wire_ring_pull_set;
@@ -1278,6 +1291,7 @@ extern const struct wire_set wire_ring_pull_set;
 #define WIRE_RING_CHUNK_ITEMS_COUNT_MAX 1024
 #define WIRE_RING_CHUNK_NEXT_LEN_MAX	1024
 #define WIRE_RING_CHUNK_HORIZON_LEN_MAX 256
+#define WIRE_RING_CHUNK_STREAM_LEN_MAX	207104
 
 /**
  * struct wire_ring_chunk - Items of an arc that is being transferred
@@ -1290,9 +1304,12 @@ extern const struct wire_set wire_ring_pull_set;
  * @changes: Position in the sender's log of changed keys after this chunk. If it has
  *   advanced, the items are changes, in any order, and an empty record removes its key
  * @busy: Clients are using the sender; pause before the next request
+ * @stream: A copy-page, in place of the items, if the request had a copy-request (at most
+ *   207104 bytes)
  * @has_next: is @next there?
  * @has_horizon: is @horizon there?
  * @has_changes: is @changes there?
+ * @has_stream: is @stream there?
  */
 struct wire_ring_chunk {
 	uint64_t query_id;
@@ -1303,9 +1320,11 @@ struct wire_ring_chunk {
 	struct bytes horizon;
 	uint64_t changes;
 	bool busy;
+	struct bytes stream;
 	bool has_next;
 	bool has_horizon;
 	bool has_changes;
+	bool has_stream;
 };
 
 extern const struct wire_set wire_ring_chunk_set;
@@ -1458,7 +1477,8 @@ struct wire_ring_renew_answer {
 
 extern const struct wire_set wire_ring_renew_answer_set;
 
-#define WIRE_RING_FETCH_FROM_LEN_MAX 1024
+#define WIRE_RING_FETCH_FROM_LEN_MAX   1024
+#define WIRE_RING_FETCH_STREAM_LEN_MAX 16640
 
 /**
  * struct wire_ring_fetch - Ask for items, to copy them into an arc that is taken over
@@ -1470,6 +1490,8 @@ extern const struct wire_set wire_ring_renew_answer_set;
  * @takes_horizon: The sender understands the collection horizon
  * @repair: The sender owns these keys and has lost their records
  * @survey: With repair - send no items, only the status and how far it holds
+ * @stream: A copy-request (at most 16640 bytes)
+ * @has_stream: is @stream there?
  */
 struct wire_ring_fetch {
 	uint64_t grid;
@@ -1479,6 +1501,8 @@ struct wire_ring_fetch {
 	bool takes_horizon;
 	bool repair;
 	bool survey;
+	struct bytes stream;
+	bool has_stream;
 };
 
 extern const struct wire_set wire_ring_fetch_set;
@@ -1488,6 +1512,7 @@ extern const struct wire_set wire_ring_fetch_set;
 #define WIRE_RING_FETCH_ANSWER_NEXT_LEN_MAX	1024
 #define WIRE_RING_FETCH_ANSWER_HORIZON_LEN_MAX	256
 #define WIRE_RING_FETCH_ANSWER_PROGRESS_LEN_MAX 8192
+#define WIRE_RING_FETCH_ANSWER_STREAM_LEN_MAX	207104
 
 /**
  * struct wire_ring_fetch_answer - Answer to ring-fetch
@@ -1504,10 +1529,13 @@ extern const struct wire_set wire_ring_fetch_set;
  * @busy: Clients are using the sender; pause before the next request
  * @progress: What the sender knows of other nodes' stores, as peers in
  *   ring-progress-record (at most 8192 bytes)
+ * @stream: A copy-page, in place of the items, if the request had a copy-request (at most
+ *   207104 bytes)
  * @has_epochs: is @epochs there?
  * @has_next: is @next there?
  * @has_horizon: is @horizon there?
  * @has_progress: is @progress there?
+ * @has_stream: is @stream there?
  */
 struct wire_ring_fetch_answer {
 	uint64_t grid;
@@ -1519,10 +1547,12 @@ struct wire_ring_fetch_answer {
 	struct bytes horizon;
 	bool busy;
 	struct bytes progress;
+	struct bytes stream;
 	bool has_epochs;
 	bool has_next;
 	bool has_horizon;
 	bool has_progress;
+	bool has_stream;
 };
 
 extern const struct wire_set wire_ring_fetch_answer_set;
@@ -1917,7 +1947,7 @@ static inline int wire_ring_describe_answer_body_decode(const struct wire_header
 }
 
 /* A whole ring-join message is never longer. */
-#define WIRE_RING_JOIN_SIZE_MAX 106
+#define WIRE_RING_JOIN_SIZE_MAX 2193
 
 extern const struct wire_msg wire_ring_join_msg;
 
@@ -2002,7 +2032,7 @@ static inline int wire_ring_join_answer_body_decode(const struct wire_header *h,
 }
 
 /* A whole ring-pull message is never longer. */
-#define WIRE_RING_PULL_SIZE_MAX 1088
+#define WIRE_RING_PULL_SIZE_MAX 17734
 
 extern const struct wire_msg wire_ring_pull_msg;
 
@@ -2346,7 +2376,7 @@ static inline int wire_ring_renew_answer_body_decode(const struct wire_header *h
 }
 
 /* A whole ring-fetch message is never longer. */
-#define WIRE_RING_FETCH_SIZE_MAX 3179
+#define WIRE_RING_FETCH_SIZE_MAX 19825
 
 extern const struct wire_msg wire_ring_fetch_msg;
 

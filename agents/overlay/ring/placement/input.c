@@ -60,6 +60,8 @@ static uint8_t former_class(const struct ring *ring)
 {
 	const struct member *self = members_by_id(ring, &ring->hard.id);
 
+	if (ring->basis.shared)
+		return ring_basis(ring)->class;
 	return self && self->state != MEMBER_RETIRED ? self->class : PLAN_NO_CLASS;
 }
 

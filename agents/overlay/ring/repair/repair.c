@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Repair of lost ranges. The node raises its epoch, so that no quorum forms with the replies that
- * it sent before the loss. Then it takes one range after another through three phases: it finds
- * out how far enough sources have the range, deletes what is left of that part, and copies it.
+ * it sent before the loss. Then it takes one range after another through two phases: it finds
+ * out how far enough sources have the range, and replaces what is left of that part by a copy.
  */
 #include <overlay/ring/ring_priv.h>
 
@@ -141,27 +141,6 @@ static int rows_delete(struct ring *ring, struct bytes from, struct bytes to)
 	return n;
 }
 
-/* A merge would keep outdated values of keys that the sources have deleted and collected. */
-static void delete_step(struct ring *ring)
-{
-	struct ring_repair *r = &ring->repair;
-	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
-	struct bytes last;
-	int n = 0;
-
-	if (!MUTANT(repair_keeps_records))
-		n = rows_delete(ring, page_key(r->range.class, ring_key_bytes(&r->cursor), from),
-				ring_items_end(&r->range, to));
-	if (n < 0) {
-		round_end(ring);
-	} else if (!n) {
-		copy_start(ring);
-	} else {
-		last = ring->ops[n - 1].key;
-		ring_key_set(&r->cursor, bytes_of(last.data + 2, last.len - 2));
-	}
-}
-
 static void rows_deleted(void *ctx, int status)
 {
 	struct ring *ring = ctx;
@@ -169,8 +148,6 @@ static void rows_deleted(void *ctx, int status)
 	ring->repair.deleting = false;
 	if (status)
 		ring_fail(ring, "a removal could not be stored");
-	else if (ring->repair.phase == REPAIR_DELETE && round_valid(ring))
-		delete_step(ring);
 }
 
 /* --- surveying --------------------------------------------------------------------- */
@@ -240,9 +217,7 @@ static void survey_done(struct ring *ring)
 	} else if (r->status.rolled_back) {
 		round_end(ring);
 	} else if (enough) {
-		r->phase = REPAIR_DELETE;
-		r->cursor = r->range.start;
-		delete_step(ring);
+		copy_start(ring);
 	} else if (r->accepted && r->lacking && !r->undecided) {
 		/* No reachable replica has more than this one. */
 		range_repaired(ring);

@@ -6,7 +6,7 @@
 #include <overlay/ring/repair/repair.h>
 #include <overlay/ring/transfer/pass.h>
 
-enum ring_repair_phase { REPAIR_IDLE, REPAIR_SURVEY, REPAIR_DELETE, REPAIR_COPY };
+enum ring_repair_phase { REPAIR_IDLE, REPAIR_SURVEY, REPAIR_COPY };
 
 /**
  * struct ring_repair - repair of the lost ranges
@@ -16,7 +16,7 @@ enum ring_repair_phase { REPAIR_IDLE, REPAIR_SURVEY, REPAIR_DELETE, REPAIR_COPY 
  * @old_sources: a source has taken a survey for the request of a takeover
  * @phase: of @range
  * @range: the keys that are being repaired
- * @cursor: where the deletion, or the search for the next range, continues
+ * @cursor: where the search for the next range continues
  * @changes: state of the arc when @range was chosen
  * @cover: the requests to the sources
  * @sources: a bit for each class that has the first key of @range
@@ -24,7 +24,7 @@ enum ring_repair_phase { REPAIR_IDLE, REPAIR_SURVEY, REPAIR_DELETE, REPAIR_COPY 
  * @undecided: a class has responded, but cannot tell yet
  * @map_ver: state of the epoch map when the copy began
  * @deleting: @ticket is in flight
- * @ticket: a deletion
+ * @ticket: a deletion of @gaps
  * @status: the durable part, and counters
  */
 struct ring_repair {

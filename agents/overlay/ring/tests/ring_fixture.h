@@ -78,9 +78,11 @@ static inline int send_it(struct env *e, const struct xos_addr *to, enum env_cha
 
 static inline int setup(void **state)
 {
-	struct ring_config cfg = {
-		.known_max = 4, .stabilize_ns = 1, .hop_ns = 1, .lease_ns = ENV_SEC
-	};
+	struct ring_config cfg = { .chunk_max = 1024,
+				   .known_max = 4,
+				   .stabilize_ns = 1,
+				   .hop_ns = 1,
+				   .lease_ns = ENV_SEC };
 	struct env_peer self = { .id = { { 1 } }, .addr = { .port = 1 } };
 	size_t size = ring_arena_size(&cfg) + RING_LINK_ARENA_SIZE + 65536;
 	struct arena arena;
@@ -92,7 +94,6 @@ static inline int setup(void **state)
 	env.ops = &ops;
 	cfg.id = self.id;
 	cfg.addr = self.addr;
-	cfg.chunk_max = 1024;
 	memory = calloc(1, size);
 	arena_init(&arena, memory, size);
 	disk = store_mem_create(NULL);

@@ -4,16 +4,15 @@
  * it, let the giver forget. From the moment that its record of the transfer is
  * durable only the giver can say how it ended, and the joiner asks until it does.
  */
-#include <common/base/rate.h>
-#include <overlay/ring/ring_priv.h>
+#include <overlay/ring/stream/stream.h>
 
 /* Time for one answer of the giver, and the pause before the next question. */
 #define PULL_NS	  (1000 * ENV_MS)
 #define COMMIT_NS (500 * ENV_MS)
 #define AGAIN_NS  (300 * ENV_MS)
 
-/* The pause after a page, in halves of that in a takeover: here no replica is missing meanwhile. */
-#define YIELD_HALVES 3
+/* The pause after a page, in percent of that in a takeover: here no replica is missing meanwhile. */
+#define YIELD_PERCENT 150
 
 /* An owner may copy, too: what its neighbour hands over. It serves its own arc meanwhile. */
 static bool copying(const struct ring *ring)
@@ -38,11 +37,18 @@ static void copy_purged(struct ring *ring)
 	ring_join_again(ring, AGAIN_NS);
 }
 
-/* The transfer is off: what was copied goes, and the node begins anew. */
+void ring_copy_stop(struct ring *ring)
+{
+	ring->join.copied = false;
+	ring_call_stop(&ring->copy_call);
+	stream_stop(stream_at(ring, STREAM_TRANSFER));
+}
+
+/* The transfer is off. A joining node keeps what it has copied as its basis, and starts again. */
 static void copy_abandon(struct ring *ring)
 {
 	xassert(!ring->hard.has_taken);
-	ring_call_stop(&ring->copy_call);
+	ring_copy_stop(ring);
 	if (ring->hard.has_arc) {
 		ring->take = TAKE_NONE;
 		ring_purge_start(ring, NULL);
@@ -53,17 +59,20 @@ static void copy_abandon(struct ring *ring)
 	ring_purge_start(ring, copy_purged);
 }
 
-static void copy_pull(struct ring *ring)
+static void copy_pull(struct copy_stream *s, struct bytes from, struct bytes request)
 {
-	struct ring_join *j = &ring->join;
-	struct wire_ring_pull m = { .transfer = j->t.id, .from = ring_key_bytes(&j->from) };
+	struct wire_ring_pull m = {
+		.query_id = s->now.id,
+		.transfer = s->ring->join.t.id,
+		.from = from,
+		.changes = s->task.changes,
+		.has_changes = true,
+		.stream = request,
+		.has_stream = request.len,
+	};
 
-	xassert(copying(ring) && j->more);
-	m.changes = j->changes;
-	m.has_changes = true;
-	j->pulled_ns = env_now(ring->env);
-	m.query_id = ring_call_start(&ring->copy_call, WIRE_RING_CHUNK, PULL_NS);
-	ring_link_send(ring->link, &wire_ring_pull_msg, &m, &j->t.peer, true);
+	xassert(copying(s->ring));
+	ring_link_send(s->ring->link, &wire_ring_pull_msg, &m, &s->task.source, true);
 }
 
 static void copy_commit(struct ring *ring)
@@ -87,6 +96,7 @@ void ring_pending_start(struct ring *ring)
 		ring->take = TAKE_PENDING;
 	else
 		ring->state = RING_PENDING;
+	ring->join.copied = false;
 	ring->join.heard_ns = env_now(ring->env);
 	ring_route_stop(&ring->join.route);
 	ring->join.elsewhere = false;
@@ -98,7 +108,7 @@ static void copy_done(struct ring *ring)
 {
 	struct ring_join *j = &ring->join;
 
-	xassert(copying(ring) && !j->more);
+	xassert(copying(ring) && j->copied);
 	if (MUTANT(ring_joiner_serves_early) && !ring->hard.has_arc) {
 		ring->hard.arc = j->t.arc;
 		ring->hard.has_arc = true;
@@ -115,108 +125,37 @@ static void copy_done(struct ring *ring)
 	}
 }
 
-static void chunk_next(struct ring *ring)
+static void copy_streamed(struct copy_stream *s, int status)
 {
-	struct ring_join *j = &ring->join;
-	uint64_t wait_ns = rate_wait_ns(j->due_ns, env_now(ring->env));
+	struct ring *ring = s->ring;
 
-	if (!copying(ring))
-		return;
-	xassert(!j->chunk_busy);
-	if (!j->more) {
+	ring->join.copied = !status;
+	if (!status)
 		copy_done(ring);
-	} else if (wait_ns) {
-		ring->count.move_waits++;
-		env_timer_set(ring->env, &j->timer, wait_ns);
-	} else if (j->yield) {
-		env_timer_set(ring->env, &j->timer,
-			      ring_yield_ns(ring, j->pulled_ns, j->yield) * YIELD_HALVES / 2);
-		j->yield = 0;
-	} else {
-		copy_pull(ring);
-	}
-}
-
-static void chunk_stored(void *ctx, int status)
-{
-	struct ring *ring = ctx;
-
-	xassert(ring->join.chunk_busy);
-	ring->join.chunk_busy = false;
-	if (status)
-		ring_fail(ring, "copied items could not be stored");
-	else
-		chunk_next(ring);
-}
-
-/* Lay out the items of a chunk as a batch. Return: how many. */
-static uint32_t chunk_ops(struct ring *ring, const struct wire_ring_chunk *a)
-{
-	struct ring_join *j = &ring->join;
-	struct buf room = buf_of(ring->page.mem, PAGE_ROOM);
-	struct wire_ring_item item;
-	uint32_t n = 0;
-	size_t pos = 0;
-	uint8_t *mem;
-
-	j->more = a->has_next && !MUTANT(ring_copy_skips_tail);
-	if (j->more)
-		ring_key_set(&j->from, a->next);
-	while (wire_ring_item_list_next(&a->items, &pos, &item)) {
-		if (!ring_arc_has(&j->t.arc, item.key)) {
-			ring->count.strange++;
-			continue;
-		}
-		mem = n < PAGE_ITEMS_MAX ? buf_reserve(&room, item.key.len + 2) : NULL;
-		if (!mem) {
-			/* More than this node takes at once: ask again from here. */
-			j->more = true;
-			ring_key_set(&j->from, item.key);
-			break;
-		}
-		ring->ops[n++] = (struct store_op){ .key = page_key(j->t.arc.class, item.key, mem),
-						    .value = item.record,
-						    .del = !item.record.len };
-	}
-	xassert(n <= PAGE_ITEMS_MAX);
-	return n;
-}
-
-static void copy_chunk(struct ring *ring, const struct wire_ring_chunk *a)
-{
-	struct ring_join *j = &ring->join;
-	struct ring_key from = j->from;
-	uint32_t n = chunk_ops(ring, a);
-	int err;
-
-	xassert(!j->chunk_busy);
-	j->heard_ns = env_now(ring->env);
-	j->chunk.done = chunk_stored;
-	j->chunk.ctx = ring;
-	err = ring_horizon_adopt(ring, a->horizon);
-	if (!err && n)
-		err = store_submit(ring->store, ring->ops, n, &j->chunk);
-	if (err == -ENOSPC) {
-		j->from = from;
-		j->more = true;
-		ring_join_again(ring, AGAIN_NS);
-		return;
-	}
-	if (err) {
+	else if (status == -ENOSPC)
+		stream_start(ring, s, &s->task);
+	else if (status == -EIO)
 		ring_fail(ring, "the store refuses copied items");
+	else
+		copy_abandon(ring);
+}
+
+static void copy_chunk(struct ring *ring, const struct env_peer *from,
+		       const struct wire_ring_chunk *a)
+{
+	struct wire_copy_page page = { .next = a->next, .changes = a->changes, .busy = a->busy };
+	struct copy_stream *s = stream_at(ring, STREAM_TRANSFER);
+
+	if (stream_find(ring, from, a->query_id) != s)
+		return;
+	if (a->status || a->transfer != ring->join.t.id) {
+		copy_abandon(ring);
 		return;
 	}
-	j->changes = a->changes;
-	j->yield = a->busy ? ring_yield_percent(&a->items) : 0;
-	if (!n) {
-		chunk_next(ring);
-		return;
-	}
-	j->chunk_busy = true;
-	ring->count.items_taken += n;
-	for (uint32_t i = 0; i < n; i++)
-		rate_take(&j->due_ns, j->heard_ns, ring->ops[i].key.len + ring->ops[i].value.len,
-			  ring->cfg.move_rate);
+	if (a->has_next && bytes_eq(a->next, ring_key_bytes(&s->now.at)))
+		page.kind = WIRE_COPY_KIND_CHANGES;
+	if (stream_receive(s, a->stream, &a->items, &page))
+		stream_accept(s, &page, a->horizon);
 }
 
 static void copy_owned(struct ring *ring)
@@ -346,16 +285,7 @@ static void copy_ended(struct ring_call *call, const struct env_peer *from, cons
 	struct ring_join *j = &ring->join;
 
 	xassert(ring->state != RING_IDLE);
-	if (copying(ring)) {
-		const struct wire_ring_chunk *a = answer;
-
-		if (!a && env_now(ring->env) - j->heard_ns < RING_GIVE_NS)
-			copy_pull(ring);
-		else if (!a || a->status || a->transfer != j->t.id)
-			copy_abandon(ring);
-		else
-			copy_chunk(ring, a);
-	} else if (pending(ring) && !j->save.busy) {
+	if (pending(ring) && !j->save.busy) {
 		const struct wire_ring_grant *a = answer;
 
 		if (a && a->transfer == ring->hard.taken.id &&
@@ -378,25 +308,35 @@ void ring_copy_again(struct ring *ring)
 	xassert(ring->state != RING_FAILED);
 	if (pending(ring))
 		copy_commit(ring);
-	else if (!j->chunk_busy)
-		chunk_next(ring);
+	else if (j->copied)
+		copy_done(ring);
 }
 
 void ring_copy_start(struct ring *ring)
 {
+	static const struct stream_ops ops = { .send = copy_pull, .ended = copy_streamed };
 	struct ring_join *j = &ring->join;
+	const struct stream_task task = {
+		.ops = &ops,
+		.source = j->t.peer,
+		.range = j->t.arc,
+		.first = j->t.arc.start,
+		.mode = STREAM_REPLACE,
+		.rate = ring->cfg.move_rate,
+		.yield_percent = YIELD_PERCENT,
+		.patience_ns = RING_GIVE_NS,
+		.stored = &ring->count.items_taken,
+	};
 
-	xassert(!j->chunk_busy);
-	if (ring->hard.has_arc)
+	if (ring->hard.has_arc) {
 		ring->take = TAKE_COPY;
-	else
+	} else {
 		ring->state = RING_COPYING;
-	j->from = j->t.arc.start;
-	j->changes = 0;
-	j->yield = 0;
-	j->more = true;
-	j->heard_ns = env_now(ring->env);
-	copy_pull(ring);
+		ring_basis_keep(ring, &j->t.arc);
+		ring_purge_start(ring, NULL);
+	}
+	ring_copy_stop(ring);
+	stream_start(ring, stream_at(ring, STREAM_TRANSFER), &task);
 }
 
 /* Tell the giver that it may forget the transfer, until it says that it has. */
@@ -474,6 +414,8 @@ bool ring_copy_recv(struct ring *ring, const struct env_peer *from, const struct
 	}
 	if (err)
 		ring->count.strange++;
+	else if (h->type == WIRE_RING_CHUNK)
+		copy_chunk(ring, from, &m.chunk);
 	else
 		ring_call_answer(ring, id, h->type, from, &m);
 	return true;

@@ -5,6 +5,8 @@
  */
 #include <overlay/ring/ring_priv.h>
 
+#include <common/base/minmax.h>
+
 /* After this what was counted weighs half. It is short, so that neighbours measure the same period. */
 #define DEMAND_NS	   (5 * ENV_SEC)
 /* A rate over less than this says nothing. */
@@ -61,24 +63,19 @@ bool ring_busy(const struct ring *ring)
 	return ring->state == RING_OWNER && ring->demand.busy;
 }
 
-/* The part of the full pause that follows a page. The time of long values is mostly waiting. */
-uint32_t ring_yield_percent(const struct wire_ring_item_list *items)
+/*
+ * The time between two requests to a busy source, if @page took @service_ns. @percent scales the
+ * pause. Long values get a shorter one, because their time is mostly waiting.
+ */
+uint64_t ring_yield_ns(const struct page *page, uint64_t service_ns, uint32_t percent)
 {
-	uint32_t weight = 0, n = 0;
-	struct wire_ring_item item;
-	size_t pos = 0;
+	uint64_t ns = min_u64(service_ns, YIELD_NS / YIELD_TIMES), weight = 0, share;
 
-	for (; wire_ring_item_list_next(items, &pos, &item); n++)
-		weight += store_weight(item.record.len);
-	return weight ? (100 * n + YIELD_LONG_PERCENT * (weight - n)) / weight : 100;
-}
-
-/* The pause after a page that was requested from a busy source at @requested_ns. */
-uint64_t ring_yield_ns(const struct ring *ring, uint64_t requested_ns, uint32_t percent)
-{
-	uint64_t ns = YIELD_TIMES * (env_now(ring->env) - requested_ns);
-
-	return (ns < YIELD_NS ? ns : YIELD_NS) * percent / 100;
+	for (uint32_t i = 0; i < page->n; i++)
+		weight += store_weight(page->item[i].record.len);
+	share = weight ? (100ULL * page->n + YIELD_LONG_PERCENT * (weight - page->n)) / weight :
+			 100;
+	return ns + YIELD_TIMES * ns * share / 100 * percent / 100;
 }
 
 bool ring_demand_known(const struct ring *ring)

@@ -4,41 +4,36 @@
  * other classes, which have noted the new epoch before they hand any out. One that became the
  * owner since has only heard of it, and is asked to note it first (claim.c).
  */
-#include <overlay/ring/ring_priv.h>
+#include <overlay/ring/stream/source.h>
+#include <overlay/ring/stream/stream.h>
 
-static void fetch_fill(struct ring *ring, const struct wire_ring_fetch *q,
-		       const struct ring_arc *part, struct wire_ring_item *items,
+static void fetch_fill(struct copy_job *job, const struct wire_ring_fetch *q, struct ring_arc *part,
 		       struct wire_ring_fetch_answer *a)
 {
-	struct bytes to = ring_key_bytes(&part->end), cut;
-	struct page *p = &ring->page;
-	bool open = part->open;
+	struct wire_copy_page *page = &job->page;
+	struct ring *ring = job->ring;
+	struct bytes cut;
 
 	/* As far as the epochs are the same. */
-	if (ring_epochs_end(ring, q->from, &cut) && (open || bytes_cmp(cut, to) < 0)) {
-		to = cut;
-		open = false;
+	if (ring_epochs_end(ring, q->from, &cut) && ring_arc_has(part, cut)) {
+		ring_key_set(&part->end, cut);
+		part->open = false;
 	}
-	a->has_next = !open;
-	a->next = to;
+	a->has_next = !part->open;
+	a->next = ring_key_bytes(&part->end);
 	if (q->survey)
 		return;
-	if (page_fill(p, ring->store, ring->hard.arc.class, q->from, to, open, PAGE_TRANSFER_ITEMS,
-		      ring->cfg.chunk_max)) {
-		/* No page is not the last page. This node is needed now: it serves what it can read. */
-		if (!MUTANT(ring_unreadable_is_empty))
-			a->status = WIRE_RING_STATUS_BUSY;
+	part->class = ring->hard.arc.class;
+	/* No page is not the last page. This node is needed now: it serves what it can read. */
+	if (copy_job_read(job, part) && !MUTANT(ring_unreadable_is_empty)) {
+		a->status = WIRE_RING_STATUS_BUSY;
 		return;
 	}
-	xassert(p->n <= PAGE_ITEMS_MAX);
-	for (uint32_t i = 0; i < p->n; i++)
-		items[i] = (struct wire_ring_item){ .key = p->item[i].key,
-						    .record = p->item[i].record };
-	a->items.n = p->n;
-	a->busy = p->more && ring_busy(ring);
-	a->has_next |= p->more;
-	a->next = p->more ? ring_key_bytes(&p->next) : to;
-	ring->count.items_sent += p->n;
+	if (page->kind != WIRE_COPY_KIND_RANGES)
+		page->last = !page->next.len || !ring_arc_has(&ring->hard.arc, page->next);
+	a->busy = page->busy = ring_busy(ring);
+	a->has_next = page->next.len;
+	a->next = page->next;
 }
 
 /*
@@ -90,17 +85,24 @@ static uint8_t fetch_judge(struct ring *ring, const struct env_peer *from,
 	return WIRE_RING_STATUS_OK;
 }
 
-static void fetch_take(struct ring *ring, const struct env_peer *from,
-		       const struct wire_ring_fetch *q)
+static void fetch_take(struct ring *ring, const struct env_peer *from, struct wire_ring_fetch *q)
 {
 	struct wire_ring_fetch_answer a = { .grid = ring->hard.grid, .query_id = q->query_id };
-	struct wire_ring_item items[PAGE_ITEMS_MAX];
+	const struct copy_envelope envelope = { &wire_ring_fetch_answer_msg, &a, &a.items,
+						&a.stream, &a.has_stream };
+	struct copy_job job = { ring, from, q->query_id, .page.from = q->from };
+	int wanted = copy_job_begin(&job, q->stream);
 	uint8_t mem[RING_EPOCHS_LEN], horizon[RING_HORIZON_LEN], progress[PROGRESS_LIST_MAX];
 	struct ring_epochs epochs;
 	struct ring_arc part;
 
-	xassert(from);
-	a.items.v = items;
+	if (wanted < 0)
+		return;
+	q->from = job.page.from;
+	if (!wanted || (job.streamed && q->arc.has_end && bytes_cmp(q->from, q->arc.end) >= 0)) {
+		copy_job_respond(&job, &envelope);
+		return;
+	}
 	a.status = fetch_judge(ring, from, q, &part);
 	if (a.status == WIRE_RING_STATUS_OK) {
 		ring_epochs(ring, q->from, &epochs);
@@ -111,7 +113,7 @@ static void fetch_take(struct ring *ring, const struct env_peer *from,
 		a.has_progress = !q->repair && bytes_eq(q->from, q->arc.start);
 		if (a.has_progress)
 			a.progress = ring_progress_export(&ring->link->progress, progress);
-		fetch_fill(ring, q, &part, items, &a);
+		fetch_fill(&job, q, &part, &a);
 	} else if (a.status == WIRE_RING_STATUS_LOST) {
 		const struct ring_arc *lost = ring_lost_from(&ring->repair.status.lost, q->from);
 
@@ -119,7 +121,10 @@ static void fetch_take(struct ring *ring, const struct env_peer *from,
 		a.has_next = !part.open;
 		a.next = ring_key_bytes(&part.end);
 	}
-	ring_link_send(ring->link, &wire_ring_fetch_answer_msg, &a, from, true);
+	if (a.status)
+		ring_link_send(ring->link, &wire_ring_fetch_answer_msg, &a, from, true);
+	else
+		copy_job_respond(&job, &envelope);
 }
 
 /* Does the source know the same epochs of the page as this node? It may know more: learn it. */
@@ -148,84 +153,6 @@ static bool page_agrees(struct ring *ring, uint8_t source, const struct ring_arc
 	return same || MUTANT(ring_copy_ignores_epochs);
 }
 
-static void page_stored(void *ctx, int status)
-{
-	struct ring_pass *p = ctx;
-	struct ring *ring = p->cover->ring;
-	bool mine = p->writing;
-
-	xassert(p->ticket.done);
-	p->ticket.done = NULL;
-	p->writing = false;
-	if (status)
-		ring_fail(ring, "copied items could not be stored");
-	else if (mine && p->active && ring->state != RING_FAILED)
-		ring_pass_on(p, p->next_open, &p->next);
-}
-
-/* Put one item into the batch. Return: 0, 1 when there is nothing to do, -ENOSPC no room. */
-static int item_merge(const struct ring_pass *p, const struct wire_ring_item *item,
-		      struct buf *keys, struct buf *values, struct store_op *op)
-{
-	struct ring *ring = p->cover->ring;
-	struct ring_copy copy = { .class = p->class, .attempt = ring->claim.attempt };
-	struct buf have = buf_of(ring->merge_mem, PAGE_RECORD_MAX), out;
-	uint8_t mem[PAGE_KEY_MAX], *key;
-	struct bytes at = page_key(p->cover->arc.class, item->key, mem);
-	size_t room = values->cap - values->len;
-	int err = store_get(ring->store, at, &have);
-
-	xassert(!err || err == -ENOENT || err == -EIO || err == -EMSGSIZE);
-	if (err && err != -ENOENT)
-		return -EIO;
-	out = buf_of(values->data + values->len, room);
-	err = ring->merge(ring->merge_ctx, &copy, buf_bytes(&have), item->record, &out);
-	if (err == -EMSGSIZE || err == -ENOBUFS)
-		return -ENOSPC;
-	if (err)
-		return -EIO;
-	if (have.len && bytes_eq(buf_bytes(&have), buf_bytes(&out)))
-		return 1;
-	key = buf_reserve(keys, at.len);
-	if (!key || !buf_reserve(values, out.len))
-		return -ENOSPC;
-	memcpy(key, at.data, at.len);
-	*op = (struct store_op){ .key = bytes_of(key, at.len), .value = buf_bytes(&out) };
-	return 0;
-}
-
-/* Lay out a page as a batch. Return: operations, or a negative errno. */
-static int page_ops(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
-{
-	struct ring *ring = p->cover->ring;
-	struct buf keys = buf_of(ring->page.mem, PAGE_ROOM);
-	struct buf values = buf_of(ring->merge_mem + PAGE_RECORD_MAX, PAGE_ROOM);
-	struct wire_ring_item item;
-	uint32_t n = 0;
-	size_t pos = 0;
-	int err;
-
-	while (wire_ring_item_list_next(&a->items, &pos, &item)) {
-		if (!ring_arc_has(&p->cover->arc, item.key)) {
-			ring->count.strange++;
-			continue;
-		}
-		err = n < PAGE_ITEMS_MAX ? item_merge(p, &item, &keys, &values, &ring->ops[n]) :
-					   -ENOSPC;
-		if (err == -ENOSPC && n) {
-			/* More than this node takes at once: go on from here. */
-			p->next_open = false;
-			ring_key_set(&p->next, item.key);
-			break;
-		}
-		if (err < 0)
-			return err;
-		n += !err;
-	}
-	xassert(n <= PAGE_ITEMS_MAX);
-	return (int)n;
-}
-
 /*
  * A node that takes its own arc back keeps its items. If a later owner has taken part in a
  * collection, some of them may be deleted keys whose tombstones are gone.
@@ -240,49 +167,49 @@ static bool items_outdated(const struct ring *ring, const struct wire_ring_fetch
 		       (h->has_was ? h->was.epoch : h->arc.epoch);
 }
 
-/* A page has come. */
-void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
+static bool page_valid(struct ring_pass *p, const struct wire_copy_page *page, struct bytes epochs)
 {
 	struct ring *ring = p->cover->ring;
 	struct ring_arc part = p->cover->arc;
-	int n;
 
-	xassert(p->active);
-	ring->claim.parting |= items_outdated(ring, a);
-	part.start = p->at;
-	if (a->has_next && ring_arc_has(&part, a->next)) {
+	if (!ring_arc_has(&part, page->from) ||
+	    (page->next.len && bytes_cmp(page->next, page->from) <= 0))
+		return false;
+	ring_key_set(&part.start, page->from);
+	if (page->next.len && ring_arc_has(&part, page->next)) {
 		part.open = false;
-		ring_key_set(&part.end, a->next);
+		ring_key_set(&part.end, page->next);
 	}
-	if (a->status != WIRE_RING_STATUS_OK && a->status != WIRE_RING_STATUS_PASSED) {
+	return ring->claim.parting || page_agrees(ring, p->class, &part, epochs);
+}
+
+/* A response has come for the stream of @p. */
+void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
+{
+	/* An earlier release does not say where its arc ends, so each page may be its last. */
+	struct wire_copy_page page = { .next = a->next, .last = true, .busy = a->busy };
+	struct copy_stream *s = ring_gather_stream(p);
+	struct ring *ring = p->cover->ring;
+
+	ring->claim.parting |= items_outdated(ring, a);
+	if (a->status == WIRE_RING_STATUS_PASSED) {
+		ring_pass_end(p, false);
+		return;
+	}
+	if (a->status != WIRE_RING_STATUS_OK) {
 		ring_pass_refused(p);
 		return;
 	}
-	if (a->status != WIRE_RING_STATUS_OK || p->ticket.done ||
-	    (a->has_next && bytes_cmp(a->next, ring_key_bytes(&p->at)) <= 0) ||
-	    (!ring->claim.parting && !page_agrees(ring, p->class, &part, a->epochs))) {
+	if (!stream_receive(s, a->stream, &a->items, &page))
+		return;
+	if (stream_page_covers(&page) ? !page_valid(p, &page, a->epochs) : page.items.len != 0) {
 		ring_pass_end(p, false);
 		return;
 	}
 	if (a->has_progress)
 		ring_progress_import(&ring->link->progress, a->progress);
-	p->yield = a->busy ? ring_yield_percent(&a->items) : 0;
-	p->next_open = !a->has_next;
-	ring_key_set(&p->next, a->has_next ? a->next : bytes_of(NULL, 0));
-	n = ring->claim.parting ? 0 : ring_horizon_adopt(ring, a->horizon) ?: page_ops(p, a);
-	if (!n) {
-		ring_pass_on(p, p->next_open, &p->next);
-		return;
-	}
-	p->ticket.done = page_stored;
-	p->ticket.ctx = p;
-	if (n < 0 || store_submit(ring->store, ring->ops, (uint32_t)n, &p->ticket)) {
-		p->ticket.done = NULL;
-		ring_pass_refused(p);
-		return;
-	}
-	p->writing = true;
-	ring->count.claim_items += (uint32_t)n;
+	ring_gather_supplied(p);
+	stream_accept(s, &page, a->horizon);
 }
 
 bool ring_fetch_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h)

@@ -4,7 +4,7 @@
  * owner and may give up at any time; from then on the joiner is, and the
  * record stays until the joiner says that it holds its own.
  */
-#include <overlay/ring/ring_priv.h>
+#include <overlay/ring/stream/source.h>
 
 void ring_give_abort(struct ring *ring)
 {
@@ -47,10 +47,13 @@ void ring_give_offer(struct ring *ring, const struct env_peer *to, const struct 
 	env_timer_set(ring->env, &g->timer, RING_GIVE_NS);
 }
 
-/* Which part of what this node holds a joiner of @class would get. */
-static enum wire_ring_status give_choose(struct ring *ring, uint8_t class, struct ring_arc *out)
+/* Which part of what this node holds the sender of @q would get. */
+static enum wire_ring_status give_choose(struct ring *ring, const struct wire_ring_join *q,
+					 struct ring_arc *out)
 {
 	const struct ring_hard *h = &ring->hard;
+	uint8_t class = q->class;
+	struct ring_arc basis;
 
 	xassert(h->has_arc);
 	memset(out, 0, sizeof(*out));
@@ -61,7 +64,12 @@ static enum wire_ring_status give_choose(struct ring *ring, uint8_t class, struc
 		return WIRE_RING_STATUS_OK;
 	}
 	/* Nothing is split before every class has a node. */
-	if (!h->complete || class != h->arc.class || !ring_arc_split(ring, &out->start))
+	if (!h->complete || class != h->arc.class)
+		return WIRE_RING_STATUS_NO_CLASS;
+	ring_arc_get(&basis, &q->basis);
+	if (q->has_basis && ring_basis_part(ring, &basis, out))
+		return WIRE_RING_STATUS_OK;
+	if (!ring_arc_split(ring, &out->start))
 		return WIRE_RING_STATUS_NO_CLASS;
 	out->open = h->arc.open;
 	out->end = h->arc.end;
@@ -125,11 +133,10 @@ static enum wire_ring_status give_begin(struct ring *ring, const struct env_peer
 		ring->count.transfers_refused++;
 		return WIRE_RING_STATUS_BUSY;
 	}
-	status = give_choose(ring, q->class, &arc);
+	status = give_choose(ring, q, &arc);
 	if (status)
 		return status;
-	if (arc.class == ring->hard.arc.class && ring->guard &&
-	    ring->guard(ring->guard_ctx, ring_key_bytes(&arc.start))) {
+	if (ring_live_guarded(ring, &arc)) {
 		ring->count.transfers_refused++;
 		return WIRE_RING_STATUS_BUSY;
 	}
@@ -169,36 +176,39 @@ static void give_pull(struct ring *ring, const struct env_peer *from,
 		      const struct wire_ring_pull *q)
 {
 	struct wire_ring_chunk a = { .query_id = q->query_id, .transfer = q->transfer };
-	const struct ring_arc *arc = &ring->give.t.arc;
-	struct wire_ring_item items[PAGE_ITEMS_MAX];
+	const struct copy_envelope envelope = { &wire_ring_chunk_msg, &a, &a.items, &a.stream,
+						&a.has_stream };
+	struct copy_job job = { ring, from, q->query_id,
+				.page = { .from = q->from, .changes = q->changes } };
 	uint8_t horizon[RING_HORIZON_LEN];
-	struct page *p = &ring->page;
 	int err;
 
-	xassert(from);
 	if (ring->state != RING_OWNER)
 		return;
-	a.items.v = items;
 	if (!give_matches(ring, from, q->transfer) || ring->give.granting ||
-	    !ring_arc_has(arc, q->from)) {
+	    !ring_arc_has(&ring->give.t.arc, q->from)) {
 		a.status = WIRE_RING_STATUS_UNKNOWN;
-	} else {
-		err = ring_live_chunk(ring, q, &a);
-		if (err == -EIO)
-			ring_fail(ring, "cannot read the store");
-		if (err)
-			return;
-		env_timer_set(ring->env, &ring->give.timer, RING_GIVE_NS);
-		for (uint32_t i = 0; i < p->n; i++)
-			items[i] = (struct wire_ring_item){ .key = p->item[i].key,
-							    .record = p->item[i].record };
-		a.items.n = p->n;
-		a.horizon = ring_horizon_wire(ring, horizon);
-		a.has_horizon = true;
-		ring->count.items_sent += p->n;
-		ring->give.sent += p->n;
+		ring_link_send(ring->link, &wire_ring_chunk_msg, &a, from, true);
+		return;
 	}
-	ring_link_send(ring->link, &wire_ring_chunk_msg, &a, from, true);
+	err = copy_job_begin(&job, q->stream);
+	if (err > 0)
+		err = ring_live_chunk(&job, q);
+	if (err == -EIO)
+		ring_fail(ring, "cannot read the store");
+	if (err)
+		return;
+	env_timer_set(ring->env, &ring->give.timer, RING_GIVE_NS + job.request.patience * ENV_MS);
+	a.horizon = ring_horizon_wire(ring, horizon);
+	a.has_horizon = true;
+	if (!job.streamed) {
+		a.has_changes = ring->give.live.on;
+		a.changes = job.page.changes;
+		a.has_next = !job.page.last;
+		a.next = job.page.next;
+		a.busy = job.page.busy;
+	}
+	ring->give.sent += copy_job_respond(&job, &envelope);
 }
 
 static void give_answer(struct ring *ring, const struct env_peer *to, uint64_t query_id,
@@ -289,6 +299,7 @@ static void give_grant(struct ring *ring, uint64_t query_id)
 		h->complete = !h->custody;
 	} else {
 		give_cut(h, &g->t.arc);
+		ring->basis.kept &= h->has_arc;
 	}
 	if (ring_save_start(ring, &g->save, give_granted)) {
 		*h = old;

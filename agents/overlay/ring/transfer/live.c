@@ -4,7 +4,7 @@
  * source logs the keys that change after they were sent. Chunks of changed keys alternate with
  * pages of the range. The range is frozen only to empty the log and send the last page.
  */
-#include <overlay/ring/ring_priv.h>
+#include <overlay/ring/stream/source.h>
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
@@ -76,14 +76,15 @@ void ring_live_offer(struct ring *ring)
 					      .log = buf_of(ring->live_mem, RING_LIVE_LOG_MAX) };
 }
 
-/* Read the current records of the first logged keys. Return: 0 or -EIO. */
-static int changes_fill(struct ring *ring, struct wire_ring_chunk *a)
+/* Read the current records of the next logged keys. Return: 0 or -EIO. */
+static int changes_fill(struct copy_job *job)
 {
+	struct ring *ring = job->ring;
 	struct ring_live *l = &ring->give.live;
 	struct buf records = buf_of(ring->page.mem, PAGE_ROOM);
 	struct page *p = &ring->page;
 	uint8_t mem[PAGE_KEY_MAX];
-	size_t pos = 0;
+	size_t first = job->page.changes - l->applied, pos = first;
 
 	p->n = 0;
 	while (pos < l->log.len && p->n < PAGE_ITEMS_MAX) {
@@ -92,23 +93,29 @@ static int changes_fill(struct ring *ring, struct wire_ring_chunk *a)
 		int err = store_get(ring->store, page_key(ring->give.t.arc.class, key, mem),
 				    &records);
 
-		if (p->n && (err == -EMSGSIZE || pos + key.len + records.len > ring->cfg.chunk_max))
+		if (p->n &&
+		    (err == -EMSGSIZE || pos - first + key.len + records.len > job->request.size))
 			break;
 		if (err && err != -ENOENT)
 			return -EIO;
 		p->item[p->n].key = key;
 		p->item[p->n++].record = bytes_of(records.data + had, records.len - had);
+		if (l->applied + pos == l->read) {
+			l->backlog -= be16_load(l->log.data + pos + 2);
+			l->read += ENTRY_HEAD + key.len;
+		}
 		pos += ENTRY_HEAD + key.len;
 	}
-	a->changes = l->applied + pos;
-	l->read = a->changes > l->read ? a->changes : l->read;
+	job->page.kind = WIRE_COPY_KIND_CHANGES;
+	job->page.next = job->page.from;
+	job->page.changes = l->applied + pos;
 	return 0;
 }
 
 /* Would a vote for a range be cut in two? */
-static bool live_guarded(struct ring *ring)
+bool ring_live_guarded(struct ring *ring, const struct ring_arc *part)
 {
-	const struct ring_arc *part = &ring->give.t.arc, *mine = &ring->hard.arc;
+	const struct ring_arc *mine = &ring->hard.arc;
 	bool first = bytes_eq(ring_key_bytes(&part->start), ring_key_bytes(&mine->start));
 
 	if (!ring->guard || part->class != mine->class || (first && part->open))
@@ -120,7 +127,7 @@ static bool live_guarded(struct ring *ring)
 static bool live_acknowledge(struct ring *ring, const struct wire_ring_pull *q)
 {
 	struct ring_live *l = &ring->give.live;
-	uint64_t n = q->changes - l->applied, weight = 0;
+	uint64_t n = q->changes - l->applied;
 	size_t pos = 0;
 
 	if (!l->on && q->has_changes && zones_watch(ring->store, live_written, ring)) {
@@ -129,67 +136,81 @@ static bool live_acknowledge(struct ring *ring, const struct wire_ring_pull *q)
 	}
 	if (q->changes < l->applied || q->changes > l->read)
 		return false;
-	for (; pos < n; pos += ENTRY_HEAD + entry_key(l, pos).len)
-		weight += be16_load(l->log.data + pos + 2);
+	while (pos < n)
+		pos += ENTRY_HEAD + entry_key(l, pos).len;
 	if (pos != n)
 		return false;
-	l->backlog -= weight;
 	memmove(l->log.data, l->log.data + n, l->log.len - n);
 	l->log.len -= n;
 	l->applied = q->changes;
 	return true;
 }
 
-static bool is_behind(const struct ring_live *l)
+/* Bytes of the log after @position. */
+static uint64_t log_after(const struct ring_live *l, uint64_t position)
 {
-	return l->backlog >= BACKLOG_URGENT || l->log.len >= l->log.cap / 8;
+	return l->applied + l->log.len - position;
 }
 
-static bool changes_due(const struct ring_live *l)
+static bool is_behind(const struct ring_live *l)
 {
-	if (l->frozen)
-		return l->log.len;
+	return l->backlog >= BACKLOG_URGENT || log_after(l, l->read) >= l->log.cap / 8;
+}
+
+static bool changes_due(const struct ring_live *l, uint64_t position)
+{
+	if (l->frozen || position < l->read)
+		return log_after(l, position);
 	return is_behind(l) ? l->run < RUN_MAX : !l->run && l->backlog >= BACKLOG_BATCH;
 }
 
-/*
- * Put the items of the next chunk into the ring's page, and say in @a how the transfer continues.
- * Return: 0, -EALREADY if the request needs no answer, or -EIO.
- */
-int ring_live_chunk(struct ring *ring, const struct wire_ring_pull *q, struct wire_ring_chunk *a)
+/* The last page goes out frozen, after all changes. Until then it is read again for each request. */
+static int last_page(struct copy_job *job)
 {
-	const struct ring_arc *arc = &ring->give.t.arc;
-	struct ring_live *l = &ring->give.live;
-	struct page *p = &ring->page;
+	struct ring_live *l = &job->ring->give.live;
+	struct wire_copy_page *page = &job->page;
 
-	if (!live_acknowledge(ring, q))
-		return -EALREADY;
-	a->has_changes = l->on;
-	a->changes = l->applied;
-	a->has_next = true;
-	a->next = q->from;
-	l->run = changes_due(l) ? l->run + 1 : 0;
-	/* Changes must keep up with the writers, or the range is frozen. */
-	a->busy = !l->frozen && !l->run && !is_behind(l) && ring_busy(ring);
-	if (l->run)
-		return changes_fill(ring, a);
-	if (page_fill(p, ring->store, arc->class, q->from, ring_key_bytes(&arc->end), arc->open,
-		      PAGE_TRANSFER_ITEMS, ring->cfg.chunk_max))
-		return -EIO;
-	if (p->more) {
-		a->next = ring_key_bytes(&p->next);
-		if (bytes_cmp(a->next, ring_key_bytes(&l->sent)) > 0)
-			l->sent = p->next;
+	if (job->request.hold && !l->frozen) {
+		page->kind = WIRE_COPY_KIND_HELD;
 		return 0;
 	}
-	/* The last page goes out frozen, after all changes. The target asks for it again. */
 	if (l->on && !l->closed) {
-		l->frozen = !live_guarded(ring);
-		a->busy = !l->frozen;
-		if (!l->frozen || l->log.len)
-			return changes_fill(ring, a);
+		l->frozen = !ring_live_guarded(job->ring, &job->ring->give.t.arc);
+		page->busy = !l->frozen;
+		if (!l->frozen || log_after(l, page->changes))
+			return changes_fill(job);
 	}
 	l->closed = true;
-	a->has_next = false;
+	page->last = true;
+	page->next.len = 0;
+	return 0;
+}
+
+/*
+ * Put the items of the next chunk into the ring's page, and describe it in @job.
+ * Return: 0, -EALREADY if the request needs no answer, or -EIO.
+ */
+int ring_live_chunk(struct copy_job *job, const struct wire_ring_pull *q)
+{
+	bool ranges = job->request.kind == WIRE_COPY_KIND_RANGES;
+	struct wire_copy_page *page = &job->page;
+	struct ring *ring = job->ring;
+	struct ring_live *l = &ring->give.live;
+
+	if (!live_acknowledge(ring, q) || page->changes < l->applied || page->changes > l->read)
+		return -EALREADY;
+	l->run = !ranges && changes_due(l, page->changes) ? l->run + 1 : 0;
+	/* Changes must keep up with the writers, or the range is frozen. */
+	page->busy = !l->frozen && !l->run && !is_behind(l) && ring_busy(ring);
+	if (l->run)
+		return changes_fill(job);
+	if (copy_job_read(job, &ring->give.t.arc))
+		return -EIO;
+	if (ranges)
+		return 0;
+	if (!ring->page.more)
+		return last_page(job);
+	if (bytes_cmp(page->next, ring_key_bytes(&l->sent)) > 0)
+		l->sent = ring->page.next;
 	return 0;
 }

@@ -6,6 +6,8 @@
 #include <common/wire/generated/overlay.h>
 #include <overlay/ring/ring.h>
 
+struct copy_job;
+
 /* Bytes of changed keys. At half of this the range is frozen; beyond it the transfer is aborted. */
 #define RING_LIVE_LOG_MAX (512UL * 1024)
 /* Slots of the index of the log. A key that has lost its slot is logged again. */
@@ -20,7 +22,7 @@
  * @applied: bytes of the log that the target has stored, and that were discarded
  * @read: bytes of the log whose records were read for a chunk, including @applied
  * @log: the log without what was applied
- * @backlog: weight of the records in @log
+ * @backlog: weight of the records in @log that have not been read
  * @slot: by the hash of a key, the position of its latest entry, including @applied
  * @sent: keys from here on have not been sent yet, and need no log entry
  */
@@ -38,6 +40,7 @@ struct ring_live {
 };
 
 void ring_live_offer(struct ring *ring);
-int ring_live_chunk(struct ring *ring, const struct wire_ring_pull *q, struct wire_ring_chunk *a);
+bool ring_live_guarded(struct ring *ring, const struct ring_arc *part);
+int ring_live_chunk(struct copy_job *job, const struct wire_ring_pull *q);
 
 #endif

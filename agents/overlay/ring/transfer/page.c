@@ -72,11 +72,17 @@ static bool page_visit(void *ctx, struct bytes key, struct bytes value)
 	return page_append(ctx, bytes_of(key.data + 2, key.len - 2), value, 0);
 }
 
+int page_extend(struct page *p, struct store *store, uint8_t class, struct bytes from,
+		struct bytes to, bool open)
+{
+	return page_scan(store, class, from, to, open, page_visit, p);
+}
+
 int page_fill(struct page *p, struct store *store, uint8_t class, struct bytes from,
 	      struct bytes to, bool open, uint32_t limit, size_t room)
 {
 	page_clear(p, limit, room);
-	return page_scan(store, class, from, to, open, page_visit, p);
+	return page_extend(p, store, class, from, to, open);
 }
 
 struct removals {

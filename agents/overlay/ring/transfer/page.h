@@ -91,6 +91,10 @@ struct bytes page_key(uint8_t class, struct bytes key, uint8_t *mem);
 int page_fill(struct page *p, struct store *store, uint8_t class, struct bytes from,
 	      struct bytes to, bool open, uint32_t limit, size_t room);
 
+/* As page_fill(), but the items are appended. */
+int page_extend(struct page *p, struct store *store, uint8_t class, struct bytes from,
+		struct bytes to, bool open);
+
 /* The steps of page_fill(), for a caller that keeps only a part of each record. @visit gets store keys. */
 void page_clear(struct page *p, uint32_t limit, size_t room);
 int page_scan(struct store *store, uint8_t class, struct bytes from, struct bytes to, bool open,

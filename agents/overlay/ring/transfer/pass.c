@@ -4,12 +4,12 @@
  * lease, for the note of a new epoch, for items. Each class by itself, owner
  * after owner in the order of their keys.
  */
-#include <overlay/ring/ring_priv.h>
+#include <overlay/ring/stream/stream.h>
 
 /* Questions to one place of a class before it counts as a gap. */
 #define PASS_TRIES_MAX 3
-/* Time for one page of items. */
-#define FETCH_NS       (1000 * ENV_MS)
+/* Time for the response to a survey. */
+#define SURVEY_NS      (1000 * ENV_MS)
 /* A page that is refused is requested again so many times, with this pause. */
 #define REFUSALS_MAX   50
 #define REFUSED_NS     (100 * ENV_MS)
@@ -20,6 +20,7 @@ static void pass_stop(struct ring_pass *p)
 {
 	ring_route_stop(&p->route);
 	ring_call_stop(&p->call);
+	ring_gather_stop(p);
 	env_timer_cancel(p->cover->ring->env, &p->pause);
 	p->active = false;
 }
@@ -31,6 +32,7 @@ void ring_pass_end(struct ring_pass *p, bool ok)
 	xassert(p->active && cover->running);
 	pass_stop(p);
 	p->ok = p->ok && ok;
+	ring_gather_leave(p);
 	if (!--cover->running && cover->done)
 		cover->done(cover->ring);
 }
@@ -39,7 +41,6 @@ void ring_pass_end(struct ring_pass *p, bool ok)
 void ring_pass_on(struct ring_pass *p, bool open, const struct ring_key *next)
 {
 	const struct ring_arc *a = &p->cover->arc;
-	struct ring *ring = p->cover->ring;
 
 	xassert(p->active);
 	if (open || (!a->open && bytes_cmp(ring_key_bytes(next), ring_key_bytes(&a->end)) >= 0)) {
@@ -49,12 +50,7 @@ void ring_pass_on(struct ring_pass *p, bool open, const struct ring_key *next)
 	p->at = *next;
 	p->tries = 0;
 	p->refusals = 0;
-	/* All sources together get the share of the time that a single one would get. */
-	if (p->yield)
-		env_timer_set(ring->env, &p->pause,
-			      p->cover->running * ring_yield_ns(ring, p->sent_ns, p->yield));
-	else
-		pass_step(p);
+	pass_step(p);
 }
 
 /* Most refusals are brief. If each restarted the copy, a long one would never end. */
@@ -62,6 +58,7 @@ void ring_pass_refused(struct ring_pass *p)
 {
 	struct ring *ring = p->cover->ring;
 
+	ring_gather_stop(p);
 	if (bytes_eq(ring_key_bytes(&p->at), ring_key_bytes(&p->cover->arc.start))) {
 		ring_pass_end(p, false);
 	} else if (++p->refusals > REFUSALS_MAX) {
@@ -95,7 +92,7 @@ static void pass_renew(struct ring_pass *p)
 	ring_link_send(c->ring->link, &wire_ring_renew_msg, &m, &p->peer, false);
 }
 
-static void pass_fetch(struct ring_pass *p)
+struct wire_ring_fetch ring_pass_fetch_request(const struct ring_pass *p)
 {
 	const struct ring_cover *c = p->cover;
 	struct wire_ring_fetch m = {
@@ -108,7 +105,19 @@ static void pass_fetch(struct ring_pass *p)
 	};
 
 	xassert(c->what == COVER_FETCH);
-	m.query_id = ring_call_start(&p->call, WIRE_RING_FETCH_ANSWER, FETCH_NS);
+	return m;
+}
+
+static void pass_fetch(struct ring_pass *p)
+{
+	struct wire_ring_fetch m = ring_pass_fetch_request(p);
+	const struct ring_cover *c = p->cover;
+
+	if (!m.survey) {
+		ring_gather_start(p);
+		return;
+	}
+	m.query_id = ring_call_start(&p->call, WIRE_RING_FETCH_ANSWER, SURVEY_NS);
 	ring_link_send(c->ring->link, &wire_ring_fetch_msg, &m, &p->peer, false);
 }
 
@@ -229,14 +238,19 @@ static void pass_renewed(struct ring_pass *p, const struct env_peer *from,
 	ring_pass_on(p, both.open, &both.end);
 }
 
+void ring_pass_silent(struct ring_pass *p)
+{
+	ring_lease_drop(p->cover->ring, p->class, &p->peer.id);
+	pass_again(p);
+}
+
 static void pass_ended(struct ring_call *call, const struct env_peer *from, const void *answer)
 {
 	struct ring_pass *p = call->ctx;
 
 	xassert(p->active);
 	if (!answer || !xos_id_eq(&from->id, &p->peer.id)) {
-		ring_lease_drop(p->cover->ring, p->class, &p->peer.id);
-		pass_again(p);
+		ring_pass_silent(p);
 	} else if (p->cover == &p->cover->ring->repair.cover) {
 		ring_repair_fetched(p, answer);
 	} else if (p->cover->what == COVER_FETCH) {
@@ -250,8 +264,6 @@ void ring_pass_start(struct ring_pass *p)
 {
 	xassert(!p->active);
 	p->active = true;
-	p->writing = false;
-	p->yield = 0;
 	p->ok = true;
 	p->at = p->cover->arc.start;
 	p->tries = 0;
@@ -266,6 +278,9 @@ void ring_cover_start(struct ring_cover *cover, enum ring_cover_what what,
 	xassert(!cover->running && !(classes >> arc->class & 1));
 	cover->what = what;
 	cover->arc = *arc;
+	cover->leader = NULL;
+	cover->frontier = arc->start;
+	cover->covered = false;
 	/* One more, so that it cannot end before all have begun. */
 	cover->running = 1;
 	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
@@ -286,7 +301,6 @@ void ring_cover_stop(struct ring_cover *cover)
 		if (!p->active)
 			continue;
 		pass_stop(p);
-		p->writing = false;
 		p->ok = false;
 	}
 	cover->running = 0;
@@ -306,6 +320,19 @@ void ring_cover_init(struct ring *ring, struct ring_cover *cover, void (*done)(s
 		ring_route_init(&p->route, ring, pass_routed, p);
 		ring_call_init(&p->call, ring, pass_ended, p);
 	}
+}
+
+static void pass_dispatch(struct ring *ring, uint64_t id, uint16_t type,
+			  const struct env_peer *from, const void *answer)
+{
+	const struct copy_stream *s = type == WIRE_RING_FETCH_ANSWER ? stream_find(ring, from, id) :
+								       NULL;
+	struct ring_pass *p = s && s != stream_at(ring, STREAM_TRANSFER) ? s->task.ctx : NULL;
+
+	if (p)
+		pass_ended(&p->call, from, answer);
+	else
+		ring_call_answer(ring, id, type, from, answer);
 }
 
 bool ring_pass_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h)
@@ -332,6 +359,6 @@ bool ring_pass_recv(struct ring *ring, const struct env_peer *from, const struct
 	if (err)
 		ring->count.strange++;
 	else if (ring_grid_ok(ring, grid))
-		ring_call_answer(ring, id, h->type, from, &m);
+		pass_dispatch(ring, id, h->type, from, &m);
 	return true;
 }

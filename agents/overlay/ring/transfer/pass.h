@@ -4,6 +4,7 @@
 #define _XOS_OVERLAY_PASS_H
 
 #include <common/store/store.h>
+#include <common/wire/generated/overlay.h>
 #include <overlay/ring/call.h>
 #include <overlay/ring/route.h>
 
@@ -29,12 +30,9 @@ enum ring_cover_what { COVER_RENEW, COVER_PROBE, COVER_CLAIM, COVER_FETCH };
  * @refusals: fetch: of the page at @at, by its source or by the store
  * @peer: who is asked
  * @sent_ns: when
- * @ticket: fetch: write of a page
- * @writing: ... of this pass, not of one that was given up
- * @yield: fetch: ring_yield_percent() of the last page if its source is busy, else 0
- * @pause: fetch: delays the next request for that
- * @next_open: fetch: @next is the end of the class
- * @next: fetch: where to go on
+ * @follows: fetch: it stays behind the frontier
+ * @pause: fetch: delays the next request after a refusal
+ * @next: survey: where to go on
  */
 struct ring_pass {
 	struct ring_cover *cover;
@@ -47,12 +45,9 @@ struct ring_pass {
 	uint32_t tries;
 	struct env_peer peer;
 	uint64_t sent_ns;
-	struct store_ticket ticket;
-	bool writing;
 	uint32_t refusals;
-	uint32_t yield;
+	bool follows;
 	struct env_timer pause;
-	bool next_open;
 	struct ring_key next;
 };
 
@@ -62,6 +57,9 @@ struct ring_pass {
  * @what: the question
  * @arc: the range; its class is not asked
  * @running: passes under way
+ * @leader: fetch: the pass that advances @frontier, or NULL
+ * @frontier: fetch: the keys before it have been copied from at least one class
+ * @covered: fetch: all keys have
  * @pass: one a class
  * @done: called when no pass is under way any more; may be NULL
  */
@@ -70,8 +68,22 @@ struct ring_cover {
 	enum ring_cover_what what;
 	struct ring_arc arc;
 	uint32_t running;
+	struct ring_pass *leader;
+	struct ring_key frontier;
+	bool covered;
 	struct ring_pass pass[RING_CLASSES_MAX];
 	void (*done)(struct ring *ring);
 };
+
+/* pass.c */
+struct wire_ring_fetch ring_pass_fetch_request(const struct ring_pass *p);
+void ring_pass_silent(struct ring_pass *p);
+
+/* gather.c */
+struct copy_stream *ring_gather_stream(const struct ring_pass *p);
+void ring_gather_start(struct ring_pass *p);
+void ring_gather_supplied(struct ring_pass *p);
+void ring_gather_stop(struct ring_pass *p);
+void ring_gather_leave(struct ring_pass *p);
 
 #endif

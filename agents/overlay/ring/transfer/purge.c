@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Removes items that lie outside of the node's arc, a batch at a time. */
+/* Removes items that lie outside of the node's arc and basis, a batch at a time. */
 #include <overlay/ring/ring_priv.h>
 
 /* Delay when the store has no room. */
@@ -34,30 +34,18 @@ struct bytes ring_items_end(const struct ring_arc *a, uint8_t *mem)
 	return at;
 }
 
-/* The outdated items of a range that the node is taking back. */
-static int purge_claimed(struct ring *ring, struct store_read *reads)
-{
-	const struct ring_arc *a = &ring->claim.arc;
-	uint8_t from[PAGE_KEY_MAX], to[PAGE_KEY_MAX];
-
-	return purge_range(ring, reads, page_key(a->class, ring_key_bytes(&a->start), from),
-			   ring_items_end(a, to));
-}
-
 /* Collect a batch: what lies before the arc, then what lies behind it. Return: its size or -EIO. */
 static int purge_collect(struct ring *ring, struct store_read *reads)
 {
-	const struct ring_arc *a = &ring->hard.arc;
+	struct ring_arc spared, *a = &spared;
 	uint8_t first = PAGE_PREFIX, end = PAGE_PREFIX + 1, mem[PAGE_KEY_MAX];
 	struct bytes at;
 	int n;
 
-	if (!ring->hard.has_arc)
+	if (!ring_basis_spared(ring, a))
 		return purge_range(ring, reads, bytes_of(&first, 1), bytes_of(&end, 1));
 	at = page_key(a->class, ring_key_bytes(&a->start), mem);
 	n = purge_range(ring, reads, bytes_of(&first, 1), at);
-	if (!n && ring->claim.phase == CLAIM_PURGE && !MUTANT(ring_outdated_range_merged))
-		n = purge_claimed(ring, reads);
 	if (n)
 		return n;
 	return purge_range(ring, reads, ring_items_end(a, mem), bytes_of(&end, 1));

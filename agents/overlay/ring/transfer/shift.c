@@ -245,8 +245,7 @@ static uint8_t offer_judge(const struct ring *ring, const struct ring_arc *arc)
 	     (mine->open || !key_eq(&mine->end, &arc->start))) ||
 	    (arc->open && (mine->open || !key_eq(&mine->end, &arc->start))))
 		return WIRE_RING_STATUS_NO_CLASS;
-	if (!ring_shift_free(ring) || ring->purge.active || ring->join.chunk_busy ||
-	    ring->join.save.busy)
+	if (!ring_shift_free(ring) || ring->purge.active || ring->join.save.busy)
 		return WIRE_RING_STATUS_BUSY;
 	return WIRE_RING_STATUS_OK;
 }
