@@ -70,6 +70,13 @@ definitions:
       - { name: ack, doc: Acknowledge a message of the topic that the key names; the value is the consumer group. }
 
 attribute-sets:
+  - name: ctl-tolerance
+    doc: How many failure domains of one kind can be lost, whichever they are, with every key keeping a majority.
+    attributes:
+      - { name: sites, type: u8, required: true, doc: Sites. }
+      - { name: racks, type: u8, required: true, doc: Racks. }
+      - { name: machines, type: u8, required: true, doc: Machines. }
+
   - name: ctl-txn-step
     doc: A step of a transaction.
     attributes:
@@ -122,6 +129,8 @@ messages:
       - { name: kernel-lookup, type: u8, required: true, doc: 1 when xos_lookup answers for it. }
       - { name: insecure, type: flag, doc: Peers show no certificates. }
       - { name: credentials-until, type: u64, doc: "When its certificate expires, seconds since 1970." }
+      - { name: survives, type: nest, nested-attributes: ctl-tolerance, doc: With the arcs that are served now. }
+      - { name: planned, type: nest, nested-attributes: ctl-tolerance, doc: With all members up and in their planned classes. }
 
   - name: ctl-ring-show
     doc: Ask for all nodes of the ring, in order. Answered by ctl-ring-node items.
@@ -152,6 +161,7 @@ messages:
       - { name: joining, type: flag, doc: "It runs, but owns no arc." }
       - { name: detail, type: binary, max-len: 16384, doc: "With all - the roster-detail that it has sent." }
       - { name: size, type: u64, doc: "Size of the arc: each item counts 1, and 1 more for each KiB." }
+      - { name: site, type: string, max-len: ctl-name-max, doc: "Its site, may be empty." }
 
   - name: ctl-ring-summary
     doc: Last item of the answer to ctl-ring-show.

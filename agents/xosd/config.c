@@ -114,7 +114,9 @@ const struct config_option xosd_options[] = {
 	O("node", "machine", CONFIG_STRING, machine, NULL, 0, NAME_LEN, NULL,
 	  "name of the machine; if empty, the host name"),
 	O("node", "rack", CONFIG_STRING, rack, NULL, 0, NAME_LEN, NULL, "rack of the machine"),
-	O("node", "dc", CONFIG_STRING, dc, NULL, 0, NAME_LEN, NULL, "data centre of the machine"),
+	O("node", "dc", CONFIG_STRING, dc, NULL, 0, NAME_LEN, NULL,
+	  "site (data centre) of the machine; replicas are spread over sites, then racks"),
+	O("node", "site", CONFIG_STRING, site, NULL, 0, NAME_LEN, NULL, "another name for dc"),
 	O("node", "listen", CONFIG_STRING, agent.listen, NULL, 0, 0, config_check_address,
 	  "address to listen on for other agents; if empty, the local address that routes"
 	  " to the first seed node, or ::1 without a seed node"),
@@ -296,6 +298,9 @@ static void check_whole(struct args *a, const struct xosd_config *c)
 
 	if (subsystem)
 		args_refuse_option(a, &c->agent.log, "unknown subsystem '%s'", subsystem);
+	if (*c->site && strcmp(c->site, c->dc))
+		args_refuse_option(a, c->site,
+				   "it is another name for dc, which differs; remove one of them");
 	if (c->create && c->client)
 		args_refuse_option(a, &c->client, "a client cannot create the grid");
 	if (c->create && c->join.n)
@@ -378,6 +383,8 @@ int xosd_config_args(int argc, char **argv, struct xosd_config *c)
 		return args_refuse_option(&a, c->agent.data_dir, "the path is too long");
 	if (!*c->machine && gethostname(c->machine, NAME_LEN))
 		strcpy(c->machine, "localhost");
+	if (!*c->dc)
+		memcpy(c->dc, c->site, sizeof(c->dc));
 	conf_legacy_check(&a, c->agent.data_dir);
 	check_whole(&a, c);
 	setup_tls(&a, c);

@@ -24,6 +24,7 @@
  * @machine: name of the machine; the host's name by default
  * @rack: its rack
  * @dc: its data centre
+ * @site: copied to @dc
  * @kernel_lookup: lend the socket to xos_lookup when the module is there
  * @kernel_items: capacity of its item table
  * @redis_listen: address for the Redis protocol; empty: none
@@ -92,6 +93,7 @@ struct xosd_config {
 	char machine[CONFIG_TEXT_MAX];
 	char rack[CONFIG_TEXT_MAX];
 	char dc[CONFIG_TEXT_MAX];
+	char site[CONFIG_TEXT_MAX];
 	bool kernel_lookup;
 	uint64_t kernel_items;
 	char redis_listen[CONFIG_TEXT_MAX];

@@ -5,6 +5,9 @@
 #include <errno.h>
 #include <stdio.h>
 
+#include <frontends/roster/tolerance.h>
+#include <overlay/ring/placement/placement.h>
+
 static const char *const state_names[] = {
 	[RING_IDLE] = "starting",   [RING_SEEKING] = "seeking", [RING_COPYING] = "joining",
 	[RING_PENDING] = "joining", [RING_OWNER] = "serving",	[RING_FAILED] = "failed",
@@ -65,6 +68,9 @@ void requests_status(const struct requests *all, const struct ring_walk *walk,
 		state = "client";
 	if (view.leaving)
 		state = "leaving";
+	if (view.state != RING_OWNER && view.state != RING_FAILED &&
+	    placement_target(node_ring(all->node)) != PLAN_NO_CLASS)
+		state = "changing class";
 	if (store_disk_full(all->store))
 		state = view.state == RING_OWNER ? "read-only, the disk is full" :
 						   "waiting, the disk is full";
@@ -86,6 +92,11 @@ void requests_status(const struct requests *all, const struct ring_walk *walk,
 					      .credentials_until = who ? (uint64_t)who->not_after :
 									 0,
 					      .has_credentials_until = who };
+	if (!view.replicas)
+		return;
+	out->has_survives = out->has_planned = true;
+	out->survives = tolerance_now(all->roster->members, all->roster->n, view.replicas);
+	out->planned = tolerance_planned(all->roster->members, all->roster->n, view.replicas);
 }
 
 void request_say_node(struct request *req, const struct ring_member *m,
@@ -99,7 +110,7 @@ void request_say_node(struct request *req, const struct ring_member *m,
 		names = m;
 	REQUEST_SAY(req, ctl_ring_node, .id = m->id, .addr = m->addr,
 		    .machine = bytes_str(names->machine), .rack = bytes_str(names->rack),
-		    .class = m->arc.class,
+		    .site = bytes_str(names->site), .has_site = true, .class = m->arc.class,
 		    .level = m->reachable ? 0 :
 			     suspect	  ? 1 :
 					    2,
@@ -256,7 +267,7 @@ void handle_ring_leave(struct requests *all, struct control_client *client, stru
 	request_end(
 		req, err,
 		err == -EBUSY ?
-			"this is the only node of its replica class; join another machine first" :
+			"this is the only node of its replica class, and none can replace it; join another machine first" :
 		err == -EAGAIN ? "the node stores no keys, or the grid is not complete" :
 				 NULL);
 }

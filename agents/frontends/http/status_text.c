@@ -5,6 +5,7 @@
 #include <common/base/escape.h>
 #include <common/base/json_writer.h>
 #include <common/daemon/health.h>
+#include <frontends/roster/tolerance.h>
 
 const char *status_key_text(const struct ring_key *k, char text[STATUS_KEY_TEXT_MAX])
 {
@@ -35,6 +36,7 @@ static void json_member(struct json_writer *w, const struct status_view *v,
 	jsonw_uint(w, "class", m->arc.class);
 	jsonw_string(w, "machine", m->machine);
 	jsonw_string(w, "rack", m->rack);
+	jsonw_string(w, "site", m->site);
 	json_identity(w, &m->id, &m->addr);
 	jsonw_string(w, "level", "up");
 	if (m->arc.start.len)
@@ -112,6 +114,12 @@ void status_json(FILE *f, const struct status_view *v)
 		jsonw_uint(&w, "credentials-until", s->credentials_until);
 	if (s->insecure)
 		jsonw_bool(&w, "insecure", true);
+	if (s->has_survives) {
+		jsonw_string(&w, "survives", tolerance_name(&s->survives));
+		jsonw_uint(&w, "survives-sites", s->survives.sites);
+		jsonw_uint(&w, "survives-racks", s->survives.racks);
+		jsonw_uint(&w, "survives-machines", s->survives.machines);
+	}
 	json_problems(&w, v->roster);
 	json_ring(&w, v);
 	jsonw_close(&w, '}');

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include <common/env/socket.h>
+#include <frontends/roster/tolerance.h>
 
 #include "agent.h"
 #include "cmd/cmd.h"
@@ -167,6 +168,56 @@ static void check_problems(struct doctor *d)
 		report(d, GOOD, "problems", "no agent reports a problem or a wrong clock");
 }
 
+/* Check the site labels, or the rack labels. @enough: the planned placement survives the loss of one. */
+static void check_labels(struct doctor *d, bool site, bool enough)
+{
+	const char *kind = site ? "site" : "rack", *unlabelled = NULL;
+	struct bytes last = bytes_of(NULL, 0);
+	bool several = false;
+
+	for (const struct grid_member *m = d->members.v; m < d->members.v + d->members.n; m++) {
+		struct bytes label = site ? m->node.site : m->node.rack;
+
+		if (label.len) {
+			several |= last.len && !bytes_eq(last, label);
+			last = label;
+		} else if (!m->node.level) {
+			unlabelled = m->machine;
+		}
+	}
+	if (last.len && unlabelled)
+		report(d, WARN, "placement",
+		       "%s reports no %s, but other machines do; set [node] %s in its xosd.conf",
+		       unlabelled, kind, kind);
+	else if (several && !enough)
+		report(d, NOTE, "placement",
+		       "the loss of a %s can stop the grid; to survive it, use 3, 5 or 7 replicas in at least three %ss of similar size",
+		       kind, kind);
+}
+
+static int check_placement(void *ctx, uint16_t type, struct bytes msg)
+{
+	char now[TOLERANCE_TEXT_MAX], planned[TOLERANCE_TEXT_MAX];
+	struct wire_ctl_status_item s;
+	struct doctor *d = ctx;
+
+	if (type != WIRE_CTL_STATUS_ITEM || wire_ctl_status_item_decode(msg, &s))
+		return -EPROTO;
+	if (!s.has_survives)
+		return 0;
+	if (s.survives.sites < s.planned.sites || s.survives.racks < s.planned.racks ||
+	    s.survives.machines < s.planned.machines)
+		report(d, WARN, "placement",
+		       "the grid survives %s, but could survive %s; nodes move by themselves if all are up and upgraded and grid.class-moves is on",
+		       tolerance_text(&s.survives, now), tolerance_text(&s.planned, planned));
+	else
+		report(d, s.survives.machines ? GOOD : NOTE, "placement", "the grid survives %s",
+		       tolerance_text(&s.survives, now));
+	check_labels(d, true, s.planned.sites);
+	check_labels(d, false, s.planned.racks);
+	return 0;
+}
+
 static void check_clock(struct doctor *d)
 {
 	struct timex state = { .modes = 0 };
@@ -231,6 +282,8 @@ static int doctor(struct args *args)
 	check_agent(&d, config);
 	check_problems(&d);
 	check_members(&d, "ports", "all members respond", check_port);
+	if (d.members.n)
+		d.failed |= AGENT_REQUEST(AGENT_XOSD, ctl_status, check_placement, &d) != EXIT_OK;
 	check_clock(&d);
 	check_members(&d, "certificates", "no node's certificates expire soon", check_certificate);
 	check_members(&d, "disks", "all nodes have enough free space", check_disk);
@@ -244,7 +297,7 @@ static int doctor(struct args *args)
 
 static const struct command commands[] = {
 	{ "run", "[ config FILE ]",
-	  "check ports, clocks, certificates, disks, versions and modules; exits 2 if a check fails",
+	  "check ports, placement, clocks, certificates, disks, versions and modules; exits 2 if a check fails",
 	  doctor },
 	{ 0 },
 };

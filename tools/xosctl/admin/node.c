@@ -106,6 +106,9 @@ static void show_member(const struct grid_member *m)
 	if (m->node.rack.len || print_options.json)
 		print_string(PRINT_ANY, "rack", "  rack %s",
 			     text_of(m->node.rack, text, sizeof(text)));
+	if (m->node.site.len || (m->node.has_site && print_options.json))
+		print_string(PRINT_ANY, "site", "  site %s",
+			     text_of(m->node.site, text, sizeof(text)));
 	if (m->node.joining) {
 		print_text("  joining");
 		print_bool(PRINT_JSON, "joining", NULL, true);

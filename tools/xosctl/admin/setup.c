@@ -46,17 +46,26 @@ int setup_begin(struct setup *s, struct args *args, const char *usage)
 		const char *keyword;
 		const char **value;
 	} words[] = {
-		{ "config", &s->path },	    { "listen", &s->listen },
-		{ "machine", &s->machine }, { "advertise", &s->advertise },
-		{ "rack", &s->rack },	    { "replicas", &s->replicas },
-		{ "name", &s->name },	    { "minutes", &s->minutes },
-		{ "dir", &s->dir },	    { "passphrase-fd", &s->passphrase_fd },
+		{ "config", &s->path },
+		{ "listen", &s->listen },
+		{ "machine", &s->machine },
+		{ "advertise", &s->advertise },
+		{ "rack", &s->rack },
+		{ "site", &s->site },
+		{ "replicas", &s->replicas },
+		{ "name", &s->name },
+		{ "minutes", &s->minutes },
+		{ "dir", &s->dir },
+		{ "passphrase-fd", &s->passphrase_fd },
 	};
 
 	*s = (struct setup){ .path = XOSD_CONFIG_PATH };
 	while (args->argc) {
 		const char **value = NULL, *keyword = *args->argv;
 
+		keyword += strncmp(keyword, "--", 2) ? 0 : 2;
+		if (!strcmp(keyword, "dc"))
+			keyword = "site";
 		if (!usage_has_keyword(usage, keyword))
 			return args_end(args);
 		args_next(args);
@@ -129,6 +138,8 @@ static int check_words(const struct setup *s)
 			    s->config.machine);
 	if (s->rack && !cert_name_good(s->rack))
 		return fail(EXIT_SYNTAX, "rack: letters, digits, '.', '-' and '_' are expected");
+	if (s->site && !cert_name_good(s->site))
+		return fail(EXIT_SYNTAX, "site: letters, digits, '.', '-' and '_' are expected");
 	if (geteuid() && !strcmp(s->path, XOSD_CONFIG_PATH))
 		return fail(EXIT_REFUSED, "only root can set up this machine; use sudo");
 	return check_addresses(s);
@@ -166,6 +177,7 @@ int setup_configure(struct setup *s, const struct xos_addr *seed, const struct s
 		{ "node", "advertise", s->advertise },
 		{ "node", "machine", s->machine },
 		{ "node", "rack", s->rack },
+		{ "node", *s->config.site ? "site" : "dc", s->site },
 		{ "http", "console", https ? "yes" : NULL },
 		{ 0 },
 	};

@@ -12,7 +12,7 @@
 
 #define SETUP_USAGE                                                               \
 	"[ listen ADDRESS ] [ advertise ADDRESS ] [ machine NAME ] [ rack NAME ]" \
-	"\n           [ config FILE ] [ no-start ]"
+	"\n           [ site NAME ] [ config FILE ] [ no-start ]"
 
 /**
  * struct setup - the command line and the configuration; words that were not given are NULL
@@ -21,6 +21,7 @@
  * @advertise: "advertise"
  * @machine: "machine"
  * @rack: "rack"
+ * @site: "site"
  * @name: "name", of the grid
  * @replicas: "replicas"
  * @dir: "dir", of the authority
@@ -36,6 +37,7 @@ struct setup {
 	const char *advertise;
 	const char *machine;
 	const char *rack;
+	const char *site;
 	const char *name;
 	const char *replicas;
 	const char *dir;

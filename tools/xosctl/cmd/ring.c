@@ -63,6 +63,9 @@ static void show_node(const struct wire_ctl_ring_node *m)
 	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "requests", "  requests %s/s",
 		   m->requests);
 	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "epoch", "  epoch %s", m->epoch);
+	if (m->site.len || (m->has_site && print_options.json))
+		print_string(print_options.details ? PRINT_ANY : PRINT_JSON, "site", "  site %s",
+			     text_of(m->site, text, sizeof(text)));
 	print_close_object();
 	print_nl();
 }

@@ -6,10 +6,23 @@
 #include <string.h>
 
 #include <common/wire/generated/control.h>
+#include <frontends/roster/tolerance.h>
 
 #include "agent.h"
 #include "problems.h"
 #include "text.h"
+
+static void show_tolerance(const struct wire_ctl_tolerance *t)
+{
+	char text[TOLERANCE_TEXT_MAX];
+
+	print_break();
+	print_text("the grid survives %s", tolerance_text(t, text));
+	print_string(PRINT_JSON, "survives", NULL, tolerance_name(t));
+	print_uint(PRINT_JSON, "survives-sites", NULL, t->sites);
+	print_uint(PRINT_JSON, "survives-racks", NULL, t->racks);
+	print_uint(PRINT_JSON, "survives-machines", NULL, t->machines);
+}
 
 static int show_node(const struct wire_ctl_status_item *m)
 {
@@ -47,6 +60,8 @@ static int show_node(const struct wire_ctl_status_item *m)
 		print_uint(PRINT_JSON, "credentials-until", NULL, m->credentials_until);
 	print_uint(PRINT_JSON, "uptime-ms", NULL, m->uptime_ms);
 	print_uint(PRINT_TEXT, NULL, m->insecure ? "up %s s" : "  up %s s", m->uptime_ms / 1000);
+	if (m->has_survives)
+		show_tolerance(&m->survives);
 	return 0;
 }
 

@@ -35,6 +35,41 @@ const char *wire_ctl_txn_kind_name(uint64_t value)
 	}
 }
 
+static const struct wire_field ctl_tolerance_fields[] = {
+	[0] = {
+		.name = "sites",
+		.kind = WIRE_K_U8,
+		.flags = WIRE_F_REQUIRED,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_ctl_tolerance, sites),
+		.has = WIRE_HAS_NONE,
+	},
+	[1] = {
+		.name = "racks",
+		.kind = WIRE_K_U8,
+		.flags = WIRE_F_REQUIRED,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_ctl_tolerance, racks),
+		.has = WIRE_HAS_NONE,
+	},
+	[2] = {
+		.name = "machines",
+		.kind = WIRE_K_U8,
+		.flags = WIRE_F_REQUIRED,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_ctl_tolerance, machines),
+		.has = WIRE_HAS_NONE,
+	},
+};
+
+const struct wire_set wire_ctl_tolerance_set = {
+	.name = "ctl-tolerance",
+	.fields = ctl_tolerance_fields,
+	.n = 3,
+	.required = 0x7ULL,
+	.size = sizeof(struct wire_ctl_tolerance),
+};
+
 static const struct wire_field ctl_txn_step_fields[] = {
 	[0] = {
 		.name = "kind",
@@ -324,12 +359,26 @@ static const struct wire_field ctl_status_item_fields[] = {
 		.offset = offsetof(struct wire_ctl_status_item, credentials_until),
 		.has = offsetof(struct wire_ctl_status_item, has_credentials_until),
 	},
+	[17] = {
+		.name = "survives",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ctl_tolerance_set,
+		.offset = offsetof(struct wire_ctl_status_item, survives),
+		.has = offsetof(struct wire_ctl_status_item, has_survives),
+	},
+	[18] = {
+		.name = "planned",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ctl_tolerance_set,
+		.offset = offsetof(struct wire_ctl_status_item, planned),
+		.has = offsetof(struct wire_ctl_status_item, has_planned),
+	},
 };
 
 const struct wire_set wire_ctl_status_item_set = {
 	.name = "ctl-status-item",
 	.fields = ctl_status_item_fields,
-	.n = 17,
+	.n = 19,
 	.required = 0x7fffULL,
 	.size = sizeof(struct wire_ctl_status_item),
 };
@@ -502,12 +551,19 @@ static const struct wire_field ctl_ring_node_fields[] = {
 		.offset = offsetof(struct wire_ctl_ring_node, size),
 		.has = offsetof(struct wire_ctl_ring_node, has_size),
 	},
+	[20] = {
+		.name = "site",
+		.kind = WIRE_K_STRING,
+		.max = 64ULL,
+		.offset = offsetof(struct wire_ctl_ring_node, site),
+		.has = offsetof(struct wire_ctl_ring_node, has_site),
+	},
 };
 
 const struct wire_set wire_ctl_ring_node_set = {
 	.name = "ctl-ring-node",
 	.fields = ctl_ring_node_fields,
-	.n = 20,
+	.n = 21,
 	.required = 0xc7fULL,
 	.size = sizeof(struct wire_ctl_ring_node),
 };

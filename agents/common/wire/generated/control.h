@@ -82,6 +82,21 @@ enum wire_ctl_txn_kind {
  */
 const char *wire_ctl_txn_kind_name(uint64_t value);
 
+/**
+ * struct wire_ctl_tolerance - How many failure domains of one kind can be lost, whichever
+ *   they are, with every key keeping a majority
+ * @sites: Sites
+ * @racks: Racks
+ * @machines: Machines
+ */
+struct wire_ctl_tolerance {
+	uint8_t sites;
+	uint8_t racks;
+	uint8_t machines;
+};
+
+extern const struct wire_set wire_ctl_tolerance_set;
+
 #define WIRE_CTL_TXN_STEP_KEY_LEN_MAX	 1024
 #define WIRE_CTL_TXN_STEP_VALUE_LEN_MAX	 16781312
 #define WIRE_CTL_TXN_STEP_EXPECT_LEN_MAX 16781312
@@ -262,7 +277,11 @@ extern const struct wire_set wire_ctl_status_set;
  * @kernel_lookup: 1 when xos_lookup answers for it
  * @insecure: Peers show no certificates
  * @credentials_until: When its certificate expires, seconds since 1970
+ * @survives: With the arcs that are served now
+ * @planned: With all members up and in their planned classes
  * @has_credentials_until: is @credentials_until there?
+ * @has_survives: is @survives there?
+ * @has_planned: is @planned there?
  */
 struct wire_ctl_status_item {
 	uint32_t seq;
@@ -282,7 +301,11 @@ struct wire_ctl_status_item {
 	uint8_t kernel_lookup;
 	bool insecure;
 	uint64_t credentials_until;
+	struct wire_ctl_tolerance survives;
+	struct wire_ctl_tolerance planned;
 	bool has_credentials_until;
+	bool has_survives;
+	bool has_planned;
 };
 
 extern const struct wire_set wire_ctl_status_item_set;
@@ -304,6 +327,7 @@ extern const struct wire_set wire_ctl_ring_show_set;
 #define WIRE_CTL_RING_NODE_START_LEN_MAX   1024
 #define WIRE_CTL_RING_NODE_END_LEN_MAX	   1024
 #define WIRE_CTL_RING_NODE_DETAIL_LEN_MAX  16384
+#define WIRE_CTL_RING_NODE_SITE_LEN_MAX	   64
 
 /**
  * struct wire_ctl_ring_node - A node of the ring and the arc that it holds
@@ -328,12 +352,14 @@ extern const struct wire_set wire_ctl_ring_show_set;
  * @joining: It runs, but owns no arc
  * @detail: With all - the roster-detail that it has sent (at most 16384 bytes)
  * @size: Size of the arc: each item counts 1, and 1 more for each KiB
+ * @site: Its site, may be empty (at most 64 bytes, UTF-8)
  * @has_start: is @start there?
  * @has_end: is @end there?
  * @has_requests: is @requests there?
  * @has_missing: is @missing there?
  * @has_detail: is @detail there?
  * @has_size: is @size there?
+ * @has_site: is @site there?
  */
 struct wire_ctl_ring_node {
 	uint32_t seq;
@@ -356,12 +382,14 @@ struct wire_ctl_ring_node {
 	bool joining;
 	struct bytes detail;
 	uint64_t size;
+	struct bytes site;
 	bool has_start;
 	bool has_end;
 	bool has_requests;
 	bool has_missing;
 	bool has_detail;
 	bool has_size;
+	bool has_site;
 };
 
 extern const struct wire_set wire_ctl_ring_node_set;
@@ -1395,7 +1423,7 @@ static inline int wire_ctl_status_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-status-item message is never longer. */
-#define WIRE_CTL_STATUS_ITEM_SIZE_MAX 511
+#define WIRE_CTL_STATUS_ITEM_SIZE_MAX 565
 
 extern const struct wire_msg wire_ctl_status_item_msg;
 
@@ -1480,7 +1508,7 @@ static inline int wire_ctl_ring_show_body_decode(const struct wire_header *h,
 }
 
 /* A whole ctl-ring-node message is never longer. */
-#define WIRE_CTL_RING_NODE_SIZE_MAX 18776
+#define WIRE_CTL_RING_NODE_SIZE_MAX 18846
 
 extern const struct wire_msg wire_ctl_ring_node_msg;
 

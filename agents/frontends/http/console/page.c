@@ -6,6 +6,7 @@
 
 #include <common/daemon/health.h>
 #include <frontends/roster/detail.h>
+#include <frontends/roster/tolerance.h>
 
 #define CHART(id, title)                                                          \
 	"<section><h2>" title "</h2><p><span class=\"reads\">reads <b id=\"" id   \
@@ -125,6 +126,7 @@ static void put_ring(FILE *f, const struct status_view *v)
 static void put_overview(FILE *f, const struct status_view *v)
 {
 	const struct wire_ctl_status_item *s = &v->node;
+	char survives[TOLERANCE_TEXT_MAX];
 	uint64_t items = 0;
 
 	for (uint32_t i = 0; i < v->roster->n; i++) {
@@ -136,12 +138,14 @@ static void put_overview(FILE *f, const struct status_view *v)
 	fprintf(f,
 		"<dl><div><dt>Replication</dt><dd class=\"%s\">%s</dd></div>"
 		"<div><dt>Replicas of each key</dt><dd>%u</dd></div>"
+		"<div><dt>Survives</dt><dd>%s</dd></div>"
 		"<div><dt>Items on all running nodes</dt><dd>%" PRIu64 "</dd></div>"
 		"<div><dt>Lookups answered by</dt><dd>%s</dd></div>"
 		"<div><dt>Security</dt><dd class=\"%s\">%s</dd></div></dl></section>\n",
 		v->walk->complete ? "good" : "warn", v->walk->complete ? "complete" : "incomplete",
-		s->replicas, items, s->kernel_lookup ? "kernel" : "agent",
-		s->insecure ? "bad" : "good", s->insecure ? "shared group key" : "mutual TLS");
+		s->replicas, tolerance_text(&s->survives, survives), items,
+		s->kernel_lookup ? "kernel" : "agent", s->insecure ? "bad" : "good",
+		s->insecure ? "shared group key" : "mutual TLS");
 }
 
 static void put_head(FILE *f, const struct status_view *v, unsigned int problems)

@@ -158,6 +158,7 @@ static void put_node(FILE *f, const struct roster_member *m)
 	fprintf(f, "</th><td class=\"state %s\">%s</td><td><code>%s</code></td>",
 		console_member_class(m), console_member_state(m),
 		xos_addr_format(&m->ring.addr, addr));
+	put_cell(f, "", bytes_str(m->ring.site));
 	put_cell(f, "", bytes_str(m->ring.rack));
 	fprintf(f, "<td>%u</td>", m->ring.arc.class);
 	if (m->state != ROSTER_UP) {
@@ -179,10 +180,10 @@ static void put_node(FILE *f, const struct roster_member *m)
 
 void console_nodes(FILE *f, const struct status_view *v)
 {
-	static const char *const heads[] = { "Machine",	    "State",	 "Address",	"Rack",
-					     "Class",	    "Keys from", "Items",	"Load",
-					     "Memory free", "Disk free", "Certificate", "Version",
-					     NULL };
+	static const char *const heads[] = { "Machine", "State",       "Address",   "Site",
+					     "Rack",	"Class",       "Keys from", "Items",
+					     "Load",	"Memory free", "Disk free", "Certificate",
+					     "Version", NULL };
 
 	table_begin(f, "nodes", "Nodes", heads);
 	/* Those that need attention come first. */

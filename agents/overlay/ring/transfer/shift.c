@@ -2,7 +2,7 @@
 /*
  * Handing an arc to a neighbour, by the same transfer as to a joiner: the neighbour
  * is offered it, copies it, and owns both when the giver has written down that it
- * does. This is how a node leaves, and how borders move (balance.c).
+ * does. This is how a node leaves or changes class, and how borders move (balance.c).
  *
  * The two parts may have different epochs. The sum has the greater one; until it holds
  * a lease with that, the owner says which part had a lower one before (@was), so that
