@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 40
+plan 41
 
 grid_built
 export HOME=$XOS_TMP PATH=$XOS_BIN:$PATH
@@ -63,7 +63,8 @@ run_ok "a machine with the same name gets credentials" wait_until 60 join 1
 start 1
 run_ok "and says why it cannot join" wait_until 90 status_has 1 'cannot join: .*machine name "one"'
 stop "${pid[1]}"
-run_ok "the same line corrects the name" join 1 machine two
+run_ok "the same line corrects the name" join 1 machine two --site north
+run_ok "and sets the site" grep -qx "dc = north" "$(conf 1)"
 start 1
 run_ok "and joins a third machine, on a wildcard" wait_until 60 join 2 machine three listen 0.0.0.0 advertise 127.0.70.3
 start 2
