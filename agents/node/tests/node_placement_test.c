@@ -10,6 +10,7 @@
 
 /* A character for each node; NULL for no sites, and for a machine each. */
 static const char *sites, *machines;
+static uint8_t replicas;
 static struct grid *g;
 
 #define AWAIT(seconds, condition)                                                              \
@@ -71,6 +72,8 @@ static void start(uint64_t seed, uint32_t n, const char *site_names, const char 
 	machines = machine_names;
 	g = grid_new(seed);
 	g->configure = label;
+	g->replicas = replicas;
+	replicas = 0;
 	for (uint32_t i = 0; i < n; i++) {
 		boot(g, i);
 		placement_pause(ring_of(i), true);
@@ -150,6 +153,35 @@ static void test_removal_ends_grace(void **state)
 	members_retire(ring_of(0), &id);
 	AWAIT(18, size_of(class));
 	finish(4);
+}
+
+static void test_two_classes_lost(void **state)
+{
+	replicas = 5;
+	start(7, 7, "abcbcaa", NULL);
+	crash(g, 2, 0);
+	crash(g, 4, 0);
+	AWAIT(90, size_of(0) && size_of(1) && size_of(2) && size_of(3) && size_of(4));
+	finish(5);
+}
+
+/* No node has a member table that lists the missing one. */
+static void test_lost_in_power_failure(void **state)
+{
+	int class;
+
+	start(8, 4, "abac", NULL);
+	AWAIT(30, class_per_site());
+	settle(g, 4);
+	class = class_of(3);
+	for (uint32_t i = 0; i < 4; i++)
+		crash(g, i, 0);
+	for (uint32_t i = 0; i < 3; i++)
+		boot(g, i);
+	run(g, 19 * ENV_SEC);
+	assert_int_equal(size_of(class), 0);
+	AWAIT(60, size_of(class));
+	finish(3);
 }
 
 static void test_last_of_class_leaves(void **state)
@@ -232,6 +264,8 @@ int main(void)
 		cmocka_unit_test(test_crash_during_move),
 		cmocka_unit_test(test_vacant_class_waits_for_grace),
 		cmocka_unit_test(test_removal_ends_grace),
+		cmocka_unit_test(test_two_classes_lost),
+		cmocka_unit_test(test_lost_in_power_failure),
 		cmocka_unit_test(test_last_of_class_leaves),
 		cmocka_unit_test(test_machine_moves_as_one),
 		cmocka_unit_test(test_lost_site_is_divided),

@@ -27,8 +27,9 @@
  * struct census - the member table in one round
  * @members: digest of the members that count, with their labels
  * @classes: digest of their classes
- * @absent: those of them that are down
- * @counted: their number in each class
+ * @listed: a bit for each class that has an entry in any state
+ * @absent: members that count but are down
+ * @counted: members that count, in each class
  * @staying: owners in each class that are alive and not moving
  * @arriving: nodes that are moving to each class
  * @moving: all nodes that are moving
@@ -36,6 +37,7 @@
 struct census {
 	uint64_t members;
 	uint64_t classes;
+	uint32_t listed;
 	uint32_t absent;
 	uint32_t counted[RING_CLASSES_MAX];
 	int32_t staying[RING_CLASSES_MAX];
@@ -87,6 +89,7 @@ static void census_take(struct ring *ring, struct census *s)
 		const struct planned_node *node;
 		uint64_t key[2];
 
+		s->listed |= 1U << m->class;
 		if (!counts(ring, m))
 			continue;
 		node = placement_input_member(ring, i);
@@ -243,6 +246,16 @@ static void start_moves(struct ring *ring, struct census *s, uint32_t limit)
 	}
 }
 
+/* After a restart of the whole grid, the table lacks the members that are still booting. */
+static bool awaits_boots(const struct ring *ring, const struct census *s, uint64_t now)
+{
+	const struct ring_placement *p = ring->placement;
+	uint64_t uptime_ns = now - p->started_ns;
+
+	return p->restarted && uptime_ns < p->grace_ns &&
+	       (uptime_ns < SETTLE_MAX_NS || ring_bits(s->listed) < ring->hard.replicas);
+}
+
 void coordinator_round(struct ring *ring)
 {
 	struct ring_placement *p = ring->placement;
@@ -253,9 +266,7 @@ void coordinator_round(struct ring *ring)
 	if (plan_is_due(ring, &s, now))
 		replan(ring, &s, now);
 	continue_moves(ring, &s, now);
-	/* After a restart of the whole grid, the table lacks the members that are still booting. */
-	if ((p->restarted && now - p->started_ns < p->grace_ns) ||
-	    s.absent > p->plan.n / ABSENT_DIV ||
+	if (awaits_boots(ring, &s, now) || s.absent > p->plan.n / ABSENT_DIV ||
 	    (s.members != p->coordinator.planned && p->plan.n < LARGE_GRID))
 		return;
 	start_moves(ring, &s, 0);

@@ -81,7 +81,8 @@ uint8_t placement_join_class(struct ring *ring, uint8_t classes)
 	add(ring->placement, self, former_class(ring), RING_LEVEL);
 	plan->classes = classes;
 	plan->keep_sizes = true;
-	plan->salt = (uint8_t)env_random_below(ring->env, classes);
+	/* Nodes of one machine that join at once must break a tie in the same way. */
+	plan->salt = (uint8_t)(self.machine % classes);
 	class_plan_make(plan);
 	while (!plan->v[i].tag)
 		i++;
