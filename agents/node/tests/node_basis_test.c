@@ -97,6 +97,31 @@ static void test_basis_survives_restart(void **state)
 	assert_cheap_return();
 }
 
+/* The other classes have a boundary within the arc, and report its loss in two steps. */
+static void test_arc_is_lost_in_steps(void **state)
+{
+	copy_start(5, 0);
+	for (uint32_t n = 0; n < KEYS * 2 / 3; n++)
+		plant(ALL, key(n), 1 + n, VALUE_LEN);
+	boot(script.g, 5);
+	settle(script.g, 6);
+	for (heir = 0; class_of(heir) != class_of(5);)
+		heir++;
+	go_down(5);
+	WAIT_UNTIL(heir_has_class());
+	pass(5 * ENV_SEC);
+	come_back();
+	WAIT_UNTIL(ring_counters(ring_at(away))->passed);
+	assert_int_equal(view_of(away).state, RING_OWNER);
+	drop(NODE(away), ALL, WIRE_RING_RENEW);
+	pass(2 * ENV_SEC);
+	restart(away);
+	pass(ENV_SEC);
+	heal();
+	assert_cheap_return();
+	assert_true(ring_arc_same(ring_arc(ring_at(away)), &former));
+}
+
 /* Node 3 rebuilds the class of node 2. */
 static void lose_class(void)
 {
@@ -295,6 +320,7 @@ int main(void)
 		SCENARIO(test_return_transfers_changes),
 		SCENARIO(test_first_arc_returns),
 		SCENARIO(test_basis_survives_restart),
+		SCENARIO(test_arc_is_lost_in_steps),
 		SCENARIO(test_return_to_rebuilt_class),
 		SCENARIO(test_basis_outlasts_transfer),
 		SCENARIO(test_collected_keys_stay_deleted),

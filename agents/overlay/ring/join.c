@@ -227,7 +227,8 @@ static void join_refused(struct ring *ring, uint8_t status)
 	j->asked = 0;
 	j->obstacle = RING_OBSTACLE_BUSY;
 	/* The source still lists this node at the position that it has just left. */
-	if (status == WIRE_RING_STATUS_MEMBER && placement_target(ring) != PLAN_NO_CLASS)
+	if (status == WIRE_RING_STATUS_MEMBER &&
+	    (placement_target(ring) != PLAN_NO_CLASS || ring_basis(ring)))
 		status = WIRE_RING_STATUS_BUSY;
 	/* Another node is joining, which may change the best class: survey again. */
 	if (status == WIRE_RING_STATUS_BUSY && j->attempts < QUICK_MAX) {

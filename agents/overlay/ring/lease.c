@@ -516,6 +516,8 @@ static bool retreat(struct ring *ring, const struct wire_ring_epoch_list *list,
 	    h->has_taken || !passed_part(ring, list, both, &part))
 		return false;
 	xassert(part.class == h->arc.class);
+	/* Each grantor reports only its own keys, so a whole arc is often lost in steps. */
+	ring_basis_keep(ring, &h->arc);
 	if (!ring_arc_without(&h->arc, &part))
 		return false;
 	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,

@@ -141,7 +141,7 @@ static int record_encode(const struct ring *ring, struct buf *out)
 		.map = { .v = map, .n = ring->map.n },
 		.has_was = h->has_was,
 		.was = ring_arc_wire(&h->was),
-		.has_basis = ring->basis.kept && !h->has_arc,
+		.has_basis = ring->basis.kept,
 		.basis = ring_arc_wire(&ring->basis.range),
 		.lost = { .v = lost, .n = ring->repair.status.lost.n },
 		.rolled_back = ring->repair.status.rolled_back,

@@ -61,6 +61,7 @@ void ring_basis_tick(struct ring *ring)
 	if (now < b->until_ns && !ring_arc_same(&spared, &ring->hard.arc))
 		return;
 	b->kept = false;
+	ring->misc_dirty = true;
 	ring_purge_start(ring, NULL);
 }
 
