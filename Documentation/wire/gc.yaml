@@ -11,11 +11,13 @@ definitions:
   - { name: gc-batch, type: const, value: 512, doc: Greatest number of records in one round. }
   - name: gc-phase
     type: enum
-    doc: The phases of a round, in order.
+    doc: The phases of a round, in order. Probe and exclude come first if a class must be fenced.
     entries:
       - { name: fence, doc: Raise the horizon durably. }
       - { name: check, doc: "Confirm the records that are durable in this version and have no votes." }
       - { name: remove, doc: "All owners have confirmed these records; remove them." }
+      - { name: probe, doc: "Would the receiver fence the absent classes in the range?" }
+      - { name: exclude, doc: "All other classes would; record the fence." }
 
 messages:
   - name: gc-collect
@@ -34,6 +36,8 @@ messages:
         nested-attributes: dht-seen
         doc: Keys and tombstone versions, in key order. Version 0 is a record without an item.
       - { name: progress, type: binary, max-len: 8192, doc: "What the sender knows of other nodes' stores, as peers in ring-progress-record." }
+      - { name: absent, type: u8, doc: "A bit for each class that takes no part in the round." }
+      - { name: range, type: nest, nested-attributes: ring-arc, doc: "For probe and exclude, the keys to fence; class and epoch are ignored." }
   - name: gc-collected
     doc: Answer to gc-collect, sent when its effects are durable.
     attributes:
@@ -42,6 +46,7 @@ messages:
       - { name: epochs, type: binary, max-len: 56, doc: "Epochs of the first key in all classes, 8 bytes each." }
       - { name: end, type: binary, max-len: key-len, doc: "Where the arc or these epochs end; absent at the end of the class." }
       - { name: confirmed, type: binary, max-len: 64, doc: "A bit for each record, starting with the low bit of the first byte." }
+      - { name: absent, type: u8, doc: "From the request. Releases before 0.3.0 check no fences, and omit it." }
   - name: gc-count
     doc: Count the keys with a value in a range, as far as the arc of the receiver reaches.
     attributes:

@@ -42,6 +42,7 @@
 #define REPAIR_NS    (3600 * ENV_SEC)
 #define REPAIR_RATE  (4 * 1024 * 1024)
 #define COLLECT_NS   (30 * ENV_SEC)
+#define FENCE_TIMES  10
 #define IDS_NS	     (600 * ENV_SEC)
 /* Zones of the zone map: small configurations get few. */
 #define ZONES_SMALL  128
@@ -146,11 +147,12 @@ static struct pubsub_config pubsub_config_fill(const struct node_config *cfg)
 
 static struct gc_config gc_config_fill(const struct node_config *cfg)
 {
+	uint64_t grace_ns = cfg->collect_ns ? cfg->collect_ns : COLLECT_NS;
+
 	return (struct gc_config){
 		.zones_max = cfg->ops_max && cfg->ops_max <= 32 ? ZONES_SMALL : ZONES_LARGE,
-		.grace_ns = cfg->collect_off ? 0 :
-			    cfg->collect_ns  ? cfg->collect_ns :
-					       COLLECT_NS,
+		.grace_ns = cfg->collect_off ? 0 : grace_ns,
+		.fence_ns = cfg->fence_ns ? cfg->fence_ns : FENCE_TIMES * grace_ns,
 		.ids_ns = cfg->ids_ns ? cfg->ids_ns : IDS_NS,
 		.expiry = cfg->expiry,
 	};

@@ -63,6 +63,7 @@ enum node_wire { NODE_WIRE_CURRENT, NODE_WIRE_0_2, NODE_WIRE_0_1 };
  * @repair_rate: bytes a second that these may send and receive, 0: 4 MiB
  * @repair_off: there are none
  * @collect_ns: how long a tombstone stays before it is collected, 0 for the default (30 s)
+ * @fence_ns: how long a replica is down before collection leaves it out, 0 for ten times @collect_ns
  * @collect_off: collect no tombstones
  * @ids_ns: how long an idempotency record stays, 0 for the default (10 minutes)
  * @wire: for tests: the encodings that the node offers and sends
@@ -104,6 +105,7 @@ struct node_config {
 	uint64_t repair_rate;
 	bool repair_off;
 	uint64_t collect_ns;
+	uint64_t fence_ns;
 	bool collect_off;
 	uint64_t ids_ns;
 	enum node_wire wire;

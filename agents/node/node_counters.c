@@ -204,6 +204,8 @@ static void gc_counters_show(const struct gc_counters *c, node_counter_fn visit,
 	SHOW("gc_removed", c->removed);
 	SHOW("gc_deferred", c->deferred);
 	SHOW("gc_refused", c->refused);
+	SHOW("gc_fences", c->fences);
+	SHOW("gc_removed_fenced", c->removed_fenced);
 	SHOW("gc_ids_forgotten", c->ids_forgotten);
 	SHOW("gc_scanned", c->scanned);
 	SHOW("gc_malformed", c->malformed);

@@ -2,7 +2,7 @@
 /*
  * What a topic does not keep. Who publishes removes the oldest messages when
  * there are too many. Those that are too old are looked for by the nodes that
- * own the topics in the first replica class, each its own (sweep.c); a topic without
+ * own the topics in the first live class, each its own (sweep.c); a topic without
  * messages and subscribers is removed after the same time.
  */
 #include <pubsub/pubsub_priv.h>

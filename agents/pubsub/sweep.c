@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Finds the topics to trim that nobody publishes to. Each owner of the first class sweeps its own. */
+/* Finds the topics to trim that nobody publishes to. Each owner of the first live class sweeps its own. */
 #include <pubsub/pubsub_priv.h>
+
+#include <common/base/mutant.h>
+#include <overlay/ring/items/fence.h>
 
 #define PAGE_ITEMS  64
 #define PAGE_NS	    (20 * ENV_MS)
@@ -53,6 +56,14 @@ static void page_read(struct dht_op *op)
 		pass_end(p);
 }
 
+static bool first_live_class(const struct ring *ring, uint8_t class)
+{
+	if (!class || ring_replicas(ring) < 3 || MUTANT(pubsub_only_class_0_sweeps))
+		return !class;
+	return ring_leased(ring) &&
+	       !(ring_classes_present(ring, RING_GRANTS) & ((1U << class) - 1));
+}
+
 /* Set the bounds of @op to the topics that this pass has left. Return: false if there are none. */
 static bool own_topics(struct pubsub *p, struct dht_op *op)
 {
@@ -61,7 +72,7 @@ static bool own_topics(struct pubsub *p, struct dht_op *op)
 	const struct ring_arc *arc = ring_arc(p->home.ring);
 	struct sweep *s = &p->sweep;
 
-	if (!arc || arc->class || !ring_complete(p->home.ring))
+	if (!arc || !first_live_class(p->home.ring, arc->class) || !ring_complete(p->home.ring))
 		return false;
 	if (s->from_len)
 		from = bytes_of(s->from, s->from_len);

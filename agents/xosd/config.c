@@ -82,6 +82,9 @@ const struct config_option xosd_options[] = {
 	     " replicas; a pass also runs after an outage"),
 	SHARED("grid", "collect-seconds", CONFIG_SECONDS, collect_seconds, "30", 0, 2592000, NULL,
 	       "time after which the tombstone of a deleted key is removed; 0 disables collection"),
+	SHARED("grid", "fence-seconds", CONFIG_SECONDS, fence_seconds, "0", 0, 315360000, NULL,
+	       "time for which a node must be down before tombstones are collected without it; it then"
+	       " needs a majority of other replicas to return. 0 means ten times collect-seconds"),
 	SHARED("grid", "idempotency-minutes", CONFIG_MINUTES, idempotency_minutes, "10", 1, 5256000,
 	       NULL,
 	       "time for which the outcome of a transaction with an idempotency ID is kept; use the"

@@ -67,6 +67,7 @@
  * @rebuild_seconds: how long a node may be down before they do
  * @move_kib: KiB a second that are copied when keys are handed over
  * @collect_seconds: time for which a tombstone stays
+ * @fence_seconds: time after which collection leaves a dead replica out
  * @idempotency_minutes: time for which an idempotency record stays
  * @repair_minutes: time between two comparisons with the other replicas
  * @repair_kib: KiB a second for them, 0: there are none
@@ -136,6 +137,7 @@ struct xosd_config {
 	uint64_t rebuild_seconds;
 	uint64_t move_kib;
 	uint64_t collect_seconds;
+	uint64_t fence_seconds;
 	uint64_t idempotency_minutes;
 	uint64_t repair_minutes;
 	uint64_t repair_kib;

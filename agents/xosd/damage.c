@@ -7,6 +7,7 @@
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
 #include <common/store/store_disk.h>
+#include <overlay/ring/items/fence.h>
 #include <overlay/ring/repair/repair.h>
 #include <overlay/ring/quorum.h>
 
@@ -15,6 +16,8 @@
 #define LOOK_NS	      (500 * ENV_MS)
 /* Checks before sources count as missing: a node that has just started is still looking for them. */
 #define WAIT_LOOKS    10
+/* The same for a superseded node, which first waits for leases to expire. */
+#define FENCED_LOOKS  20
 /* The administrator creates this file in the data directory. It counts once. */
 #define LOSS_ACCEPTED "loss-accepted"
 
@@ -71,6 +74,30 @@ static void acceptance_check(struct damage *d)
 	ring_repair_accept_loss(node_ring(d->node));
 }
 
+static void fence_report(struct damage *d, const struct ring_view *view)
+{
+	uint32_t fenced = ring_classes_fenced(node_ring(d->node));
+	uint32_t sources = quorum_majority(view->replicas);
+
+	d->superseded = ring_superseded(node_ring(d->node)) ? d->superseded + 1 : 0;
+	if (d->superseded >= FENCED_LOOKS)
+		health_report(
+			HEALTH_replica_fenced, HEALTH_CRITICAL,
+			"this node was fenced while it was away, so its data may include deleted keys. It "
+			"keeps the data, and serves again when %u other replicas are up to copy from. Start "
+			"the missing nodes; if they are lost, see \"xosctl salvage help\"",
+			sources);
+	else if (fenced)
+		health_report(
+			HEALTH_replica_fenced, HEALTH_WARNING,
+			"a replica of this node's keys in class %d was down for grid.fence-seconds and is "
+			"fenced. Start or replace its node; it counts again when it has copied from %u "
+			"other replicas",
+			__builtin_ctz(fenced), sources);
+	else
+		health_clear(HEALTH_replica_fenced, "no replica of this node's keys is fenced");
+}
+
 static void look(void *ctx)
 {
 	struct damage *d = ctx;
@@ -83,6 +110,7 @@ static void look(void *ctx)
 		d->replicated = recover_mark(d->agent, RECOVER_REPLICATED);
 	d->waited = s->waiting ? d->waited + 1 : 0;
 	acceptance_check(d);
+	fence_report(d, &view);
 	if (d->repairing && (node_serving(d->node) || node_has_left(d->node))) {
 		recover_mark(d->agent, RECOVER_REPAIRED);
 		d->repairing = false;

@@ -15,6 +15,7 @@
  * @rejoins: a store was set aside: the node founds no grid, whatever its configuration says
  * @replicated: the data folder says that others can take the keys over
  * @waited: consecutive checks at which a lost range has had too few sources
+ * @superseded: consecutive checks at which the node could not begin to take its arc back
  * @repairing: the node has not served since its store was recovered
  */
 struct damage {
@@ -24,6 +25,7 @@ struct damage {
 	bool rejoins;
 	bool replicated;
 	uint32_t waited;
+	uint32_t superseded;
 	bool repairing;
 };
 

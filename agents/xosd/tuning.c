@@ -23,6 +23,7 @@ void tuning_fill(const struct xosd_config *config, struct node_config *c)
 	c->repair_rate = config->repair_kib * 1024;
 	c->repair_off = !config->repair_kib;
 	c->collect_ns = config->collect_seconds * ENV_SEC;
+	c->fence_ns = config->fence_seconds * ENV_SEC;
 	c->collect_off = !config->collect_seconds;
 }
 

@@ -2,12 +2,17 @@
 /*
  * The collector: finds old records without a value in its own arc, and takes all owners of these
  * keys through the phases fence, check and remove. A round keeps no durable state and may be
- * abandoned at any point, and any number of owners may collect the same key.
+ * abandoned at any point, and any number of owners may collect the same key. If a class has been
+ * dead for long, the others first fence it in the phases probe and exclude, and then leave it out.
  */
 #include <kv/gc/gc_priv.h>
 
+#include <overlay/ring/arc_wire.h>
+
 /* Time for an owner to store the tombstones that it lacked in the first check. */
 #define RECHECK_NS (20 * ENV_MS)
+/* Time for the owners to renew their leases, which a new fence has voided. */
+#define RENEW_NS   (250 * ENV_MS)
 /* Pause after a failed round; it doubles up to FAILS_MAX times. */
 #define FAILED_NS  (250 * ENV_MS)
 #define FAILS_MAX  6
@@ -32,9 +37,14 @@ static void round_send(struct gc_call *call)
 		.horizon = r->horizon,
 		.from = call->key,
 		.records = { .v = records },
+		.absent = (uint8_t)r->absent,
+		.has_absent = r->absent != 0,
+		.range = ring_arc_wire(&r->range),
+		.has_range = r->phase >= WIRE_GC_PHASE_PROBE,
 	};
+	bool listed = r->phase == WIRE_GC_PHASE_CHECK || r->phase == WIRE_GC_PHASE_REMOVE;
 
-	for (uint32_t i = r->first; i < r->end && r->phase != WIRE_GC_PHASE_FENCE; i++) {
+	for (uint32_t i = r->first; i < r->end && listed; i++) {
 		if (r->phase == WIRE_GC_PHASE_CHECK || confirmed(r, i - r->first))
 			records[m.records.n++] = r->record[i];
 	}
@@ -50,7 +60,7 @@ static void phase_start(struct gc *gc, uint8_t phase)
 	struct gc_round *r = &gc->round;
 
 	r->phase = phase;
-	r->waiting = ring_replicas(gc->home.ring);
+	r->waiting = 0;
 	if (phase == WIRE_GC_PHASE_FENCE) {
 		r->end = r->n;
 		r->checks = 0;
@@ -58,8 +68,12 @@ static void phase_start(struct gc *gc, uint8_t phase)
 		r->checks++;
 		memset(r->confirmed, 0xff, sizeof(r->confirmed));
 	}
-	for (uint32_t c = 0; c < ring_replicas(gc->home.ring); c++)
+	for (uint32_t c = 0; c < ring_replicas(gc->home.ring); c++) {
+		if (r->absent >> c & 1)
+			continue;
+		r->waiting++;
 		gc_call_start(&r->call[c], r->record[r->first].key);
+	}
 }
 
 static void batch_end(struct gc *gc, uint64_t pause_ns)
@@ -87,6 +101,22 @@ static void round_failed(struct gc_call *call)
 	r->fails += r->fails < FAILS_MAX;
 }
 
+/* A fence that only some owners accept would obstruct a node that the others can reach: probe first. */
+static void round_start(struct gc *gc)
+{
+	struct gc_round *r = &gc->round;
+	struct bytes key = r->record[r->first].key;
+
+	r->absent = gc_absent_at(gc, key);
+	if (r->absent == ring_classes_at(gc->home.ring, key, RING_FENCED))
+		phase_start(gc, WIRE_GC_PHASE_FENCE);
+	else if (ring_fence_range(gc->home.ring, r->absent, key, &r->range))
+		phase_start(gc,
+			    MUTANT(fence_not_probed) ? WIRE_GC_PHASE_EXCLUDE : WIRE_GC_PHASE_PROBE);
+	else
+		round_failed(r->call);
+}
+
 static void round_end(struct gc *gc)
 {
 	struct gc_round *r = &gc->round;
@@ -95,9 +125,28 @@ static void round_end(struct gc *gc)
 	r->fails = 0;
 	r->first = r->end;
 	if (r->first < r->n)
-		phase_start(gc, WIRE_GC_PHASE_FENCE);
+		round_start(gc);
 	else
 		batch_end(gc, 0);
+}
+
+/* Do the owners agree on each other's epochs, and on the fences? */
+static bool epochs_agree(const struct gc_round *r, uint32_t replicas)
+{
+	struct ring_said said[RING_CLASSES_MAX] = { 0 };
+	uint32_t n = 0;
+
+	for (uint32_t c = 0; c < replicas; c++) {
+		if (!(r->absent >> c & 1))
+			said[n++] = r->said[c];
+	}
+	for (uint32_t c = 0; c < replicas && !MUTANT(fence_epochs_differ); c++) {
+		for (uint32_t i = 1; i < n && r->absent >> c & 1; i++) {
+			if (said[i].epochs.v[c] != said[0].epochs.v[c])
+				return false;
+		}
+	}
+	return ring_agreed(said, n, n);
 }
 
 static void check_end(struct gc *gc)
@@ -106,7 +155,7 @@ static void check_end(struct gc *gc)
 	struct gc_round *r = &gc->round;
 
 	/* Otherwise one of them has been replaced, and its successor was not asked. */
-	if (!ring_agreed(r->said, replicas, replicas) && !MUTANT(gc_epochs_ignored)) {
+	if (!epochs_agree(r, replicas) && !MUTANT(gc_epochs_ignored)) {
 		round_failed(r->call);
 		return;
 	}
@@ -144,10 +193,18 @@ void gc_round_answer(struct gc *gc, const struct env_peer *from, const struct wi
 	for (uint8_t c = 0; c < RING_CLASSES_MAX; c++) {
 		if (!gc_call_answered(&r->call[c], from, a->op, a->status))
 			continue;
+		if (a->absent != r->absent && !MUTANT(fence_old_owner_counts)) {
+			round_failed(r->call);
+			return;
+		}
 		answer_take(r, c, a);
 		if (--r->waiting)
 			return;
-		if (r->phase == WIRE_GC_PHASE_FENCE)
+		if (r->phase == WIRE_GC_PHASE_PROBE)
+			phase_start(gc, WIRE_GC_PHASE_EXCLUDE);
+		else if (r->phase == WIRE_GC_PHASE_EXCLUDE)
+			env_timer_set(gc->home.env, &r->timer, RENEW_NS);
+		else if (r->phase == WIRE_GC_PHASE_FENCE)
 			phase_start(gc, WIRE_GC_PHASE_CHECK);
 		else if (r->phase == WIRE_GC_PHASE_CHECK)
 			check_end(gc);
@@ -186,6 +243,10 @@ static void round_fire(void *ctx)
 	struct gc_round *r = &gc->round;
 	uint32_t zones = 0;
 
+	if (r->n && r->phase == WIRE_GC_PHASE_EXCLUDE) {
+		round_start(gc);
+		return;
+	}
 	if (r->n) {
 		phase_start(gc, WIRE_GC_PHASE_CHECK);
 		return;
@@ -194,7 +255,7 @@ static void round_fire(void *ctx)
 		r->pause_ns += gc_sweep(gc, &r->sweep);
 	while (r->sweep.len && !r->full && r->pause_ns < GC_PASS_NS / 8 && ++zones < STEP_ZONES);
 	if (r->n)
-		phase_start(gc, WIRE_GC_PHASE_FENCE);
+		round_start(gc);
 	else
 		batch_end(gc, 0);
 }

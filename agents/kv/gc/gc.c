@@ -18,14 +18,11 @@ bool gc_owns(const struct gc *gc, struct bytes stored)
 	return arc && stored.data[1] == arc->class && ring_arc_has(arc, gc_item_key(stored));
 }
 
-/* Is the clock right, and does every other class renew this node's lease? */
+/* Is the clock right, and can every class either take part in a round or be left out? */
 bool gc_ready(const struct gc *gc)
 {
-	struct ring_view view;
-
-	ring_view_get(gc->home.ring, &view);
-	return !ring_time_status(gc->home.ring) &&
-	       (view.replicas < 3 || view.leases == view.replicas - 1);
+	return !ring_time_status(gc->home.ring) && ring_leased(gc->home.ring) &&
+	       !gc_class_awaited(gc);
 }
 
 /* One step of a search. Return: how long to pause after it. */
@@ -93,6 +90,7 @@ void gc_start(struct gc *gc)
 {
 	env_timer_set(gc->home.env, &gc->tick, TICK_NS);
 	env_timer_set(gc->home.env, &gc->ids.timer, GC_PASS_NS);
+	gc_absence_start(gc);
 	if (!MUTANT(gc_never_collects))
 		env_timer_set(gc->home.env, &gc->round.timer, GC_PASS_NS);
 }
@@ -105,6 +103,7 @@ void gc_retention_set(struct gc *gc, const struct gc_config *cfg, bool keep_all)
 	if (cfg->grace_ns < gc->cfg.grace_ns || cfg->ids_ns < gc->cfg.ids_ns)
 		zones_review(gc->home.store, ZONE_FORGET);
 	gc->cfg.grace_ns = cfg->grace_ns;
+	gc->cfg.fence_ns = cfg->fence_ns;
 	gc->cfg.ids_ns = cfg->ids_ns;
 	gc->keep_all = keep_all;
 }

@@ -18,12 +18,14 @@ typedef uint64_t (*gc_expiry_fn)(struct bytes key, struct bytes value, uint64_t 
  * struct gc_config - limits and times
  * @zones_max: zones of the store's zone map
  * @grace_ns: how long a tombstone stays; 0: this node collects none and confirms none
+ * @fence_ns: how long a class must be silent before it is fenced and left out
  * @ids_ns: how long an idempotency record stays
  * @expiry: what gc_expiry_set() will be given, so that it need not read the store again; or NULL
  */
 struct gc_config {
 	uint32_t zones_max;
 	uint64_t grace_ns;
+	uint64_t fence_ns;
 	uint64_t ids_ns;
 	gc_expiry_fn expiry;
 };
@@ -35,6 +37,8 @@ struct gc_config {
  * @removed: deleted records removed from this node's store
  * @deferred: deleted records left for a later round because a replica differed or had votes
  * @refused: collection requests refused by this node
+ * @fences: key ranges in which this node has fenced a dead replica
+ * @removed_fenced: those of @removed that were collected without a fenced replica
  * @ids_forgotten: idempotency records deleted after their retention time
  * @scanned: records read in vain while searching for garbage
  * @malformed: collection messages that could not be decoded
@@ -45,6 +49,8 @@ struct gc_counters {
 	uint64_t removed;
 	uint64_t deferred;
 	uint64_t refused;
+	uint64_t fences;
+	uint64_t removed_fenced;
 	uint64_t ids_forgotten;
 	uint64_t scanned;
 	uint64_t malformed;

@@ -8,6 +8,7 @@
 #include <common/base/mutant.h>
 #include <common/wire/generated/gc.h>
 #include <kv/gc/gc.h>
+#include <overlay/ring/items/fence.h>
 #include <overlay/ring/items/horizon.h>
 #include <overlay/ring/items/zones.h>
 #include <overlay/ring/route.h>
@@ -71,10 +72,12 @@ struct gc_call {
 
 /**
  * struct gc_round - the batch of records that this node is collecting
- * @timer: next step of the search, or the second check
+ * @timer: next step of the search, the second check, or the start after a fence
  * @sweep: the search
  * @call: one for each class
- * @said: the epochs in their answers
+ * @said: the epochs in their answers to a check
+ * @absent: a bit for each class that is left out
+ * @range: the keys in which those are being fenced
  * @waiting: classes that have not answered
  * @phase: enum wire_gc_phase
  * @checks: check phases of this round
@@ -94,6 +97,8 @@ struct gc_round {
 	struct zone_sweep sweep;
 	struct gc_call call[RING_CLASSES_MAX];
 	struct ring_said said[RING_CLASSES_MAX];
+	uint32_t absent;
+	struct ring_arc range;
 	uint32_t waiting;
 	uint8_t phase;
 	uint32_t checks;
@@ -168,6 +173,18 @@ struct gc_census {
 	struct gc_tally tally[RING_CLASSES_MAX];
 };
 
+/**
+ * struct gc_absence - the classes that request no lease for some unfenced keys of this node's arc
+ * @timer: next update
+ * @silent_ns: for how long each class has not
+ * @overdue: a bit for each class that may be fenced
+ */
+struct gc_absence {
+	struct env_timer timer;
+	uint64_t silent_ns[RING_CLASSES_MAX];
+	uint32_t overdue;
+};
+
 struct gc {
 	struct txn_home home;
 	struct txns *txns;
@@ -177,6 +194,7 @@ struct gc {
 	struct env_timer tick;
 	/* Consecutive ticks at which the horizon lay in the future. */
 	uint32_t ahead;
+	struct gc_absence absence;
 	struct gc_round round;
 	struct gc_reply reply[GC_REPLIES];
 	struct gc_ids ids;
@@ -191,6 +209,12 @@ static inline struct bytes gc_item_key(struct bytes stored)
 {
 	return bytes_of(stored.data + 2, stored.len - 2);
 }
+
+/* absent.c */
+void gc_absence_start(struct gc *gc);
+bool gc_class_awaited(const struct gc *gc);
+uint32_t gc_absent_at(const struct gc *gc, struct bytes key);
+int gc_exclude_serve(struct gc *gc, const struct wire_gc_collect *q);
 
 /* call.c */
 void gc_call_init(struct gc_call *call, struct gc *gc, uint8_t class,

@@ -62,7 +62,7 @@ static int fence(struct gc *gc, const struct wire_gc_collect *q, const struct ri
 
 	/*
 	 * The floor rejects transactions, so no single wrong clock may move it to the present. Nor
-	 * does it rise while a class is missing: old votes may need this owner to accept a commit.
+	 * does it rise while a class is awaited: old votes may need this owner to accept a commit.
 	 */
 	if (!gc_ready(gc) || q->horizon > now_us || now_us - q->horizon < gc->cfg.grace_ns / 2000)
 		return -EBUSY;
@@ -81,6 +81,15 @@ static bool fenced(const struct gc *gc, const struct wire_gc_collect *q,
 	}
 	return q->horizon <= h->floor &&
 	       (!dht_pins_before(gc->home.dht, q->horizon) || MUTANT(gc_pins_ignored));
+}
+
+/* Can the classes that the round leaves out no longer serve the keys of the reply? */
+static bool absent_excluded(const struct gc_reply *reply, const struct wire_gc_collect *q)
+{
+	struct ring_arc range = { .open = !reply->answer.has_end, .end = reply->end };
+
+	ring_key_set(&range.start, q->from);
+	return !q->absent || ring_fence_holds(reply->gc->home.ring, q->absent, &range);
 }
 
 static void check(struct gc *gc, struct gc_reply *reply, const struct wire_gc_collect *q)
@@ -149,12 +158,16 @@ static int serve(struct gc *gc, struct gc_reply *reply, const struct wire_gc_col
 	ring_epochs(gc->home.ring, q->from, &epochs);
 	reply->answer.has_epochs = true;
 	reply->answer.epochs = ring_epochs_put(&epochs, reply->epochs);
+	reply->answer.has_absent = q->has_absent;
+	reply->answer.absent = q->absent;
 	reply_bound(gc, reply, q->from);
 	if (q->has_progress)
 		ring_progress_import(&gc->home.link->progress, q->progress);
-	if (q->phase == WIRE_GC_PHASE_FENCE)
+	if (q->phase >= WIRE_GC_PHASE_PROBE)
+		err = gc_exclude_serve(gc, q);
+	else if (q->phase == WIRE_GC_PHASE_FENCE)
 		err = fence(gc, q, &epochs);
-	else if (!fenced(gc, q, &epochs))
+	else if (!fenced(gc, q, &epochs) || !absent_excluded(reply, q))
 		err = -EBUSY;
 	else if (q->phase == WIRE_GC_PHASE_CHECK)
 		check(gc, reply, q);
@@ -170,6 +183,7 @@ static int serve(struct gc *gc, struct gc_reply *reply, const struct wire_gc_col
 	if (err)
 		return err;
 	gc->count.removed += n;
+	gc->count.removed_fenced += q->absent ? n : 0;
 	while (n--)
 		ring_items_drop(gc->home.ring);
 	return 0;
@@ -185,7 +199,7 @@ void gc_owner_serve(struct gc *gc, const struct env_peer *from, const struct wir
 	if (!may_write(gc, q->class, q->from)) {
 		refusal.status = WIRE_DHT_STATUS_NOT_OWNER;
 	} else if (reply < gc->reply + GC_REPLIES && gc->cfg.grace_ns &&
-		   q->phase <= WIRE_GC_PHASE_REMOVE) {
+		   q->phase <= WIRE_GC_PHASE_EXCLUDE) {
 		*reply = (struct gc_reply){ .gc = gc, .to = *from, .answer = { .op = q->op } };
 		reply->ticket = (struct store_ticket){ .done = reply_stored, .ctx = reply };
 		if (!serve(gc, reply, q))

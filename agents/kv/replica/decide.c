@@ -4,6 +4,7 @@
 
 #include <kv/api/snapshot.h>
 #include <kv/replica/repair/stale.h>
+#include <overlay/ring/items/fence.h>
 
 /* Write what was decided, unless there is something newer. Return: false when it is not known. */
 static bool value_apply(struct replica *rp, const struct wire_txn_ask *q,
@@ -109,6 +110,11 @@ static void abort_keep(struct replica *rp, struct txn_record *r, struct wire_dht
 	v->value = bytes_of(NULL, 0);
 	oldest = txn_record_aborted(r, &n);
 	xassert(oldest);
+	/* A fenced owner will never confirm the abort, and a record with a marker is not collected. */
+	if (ring_classes_at(rp->ring, r->key, RING_FENCED) && !MUTANT(fence_keeps_aborts)) {
+		txn_record_lose(r, v);
+		return;
+	}
 	if (n <= TXN_ABORTED_MAX && rp->held_n <= rp->cfg.votes_max / 2)
 		return;
 	rp->count->aborts_lost++;

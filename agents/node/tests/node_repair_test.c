@@ -176,6 +176,31 @@ static void test_overlapping_losses(void **state)
 	assert_whole(2);
 }
 
+static void collect_soon(struct node_config *cfg, uint32_t i)
+{
+	cfg->collect_ns = ENV_SEC;
+}
+
+/* Node 2 cannot return before node 1 is repaired, so the administrator must be able to end the wait. */
+static void test_fenced_node_is_no_source(void **state)
+{
+	script.g->configure = collect_soon;
+	start(3);
+	fill(script.g, KEYS);
+	put_settled(0, "d", "old");
+	crash(script.g, 2, STORE_MEM_ALL);
+	assert_int_equal(op_run(0, DHT_DEL, "d", NULL).op.status, 0);
+	WAIT_UNTIL(!record_at(1, "d").counter);
+	lose(1, "c", "n");
+	boot(script.g, 2);
+	pass(20 * ENV_SEC);
+	assert_true(status_of(1)->waiting);
+	ring_repair_accept_loss(node_ring(node_at(1)));
+	assert_whole(1);
+	assert_whole(2);
+	assert_false(stores(1, "d", "old") || stores(2, "d", "old"));
+}
+
 static void test_lost_range_is_not_transferred(void **state)
 {
 	start_filled(3);
@@ -221,6 +246,7 @@ int main(void)
 		SCENARIO(test_no_vote_under_a_lost_lock),
 		SCENARIO(test_lost_vote_forms_no_quorum),
 		SCENARIO(test_overlapping_losses),
+		SCENARIO(test_fenced_node_is_no_source),
 		SCENARIO(test_lost_range_is_not_transferred),
 		SCENARIO(test_set_of_ranges),
 	};

@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <overlay/ring/items/fence.h>
+#include <overlay/ring/items/horizon.h>
 #include <overlay/ring/stored.h>
 
 static int add_arc(struct coverage *c, const struct ring_arc *arc)
@@ -19,7 +21,30 @@ static int add_arc(struct coverage *c, const struct ring_arc *arc)
 	return 0;
 }
 
-int coverage_add(struct coverage *c, struct store *store)
+static void add_epochs(struct coverage *c, const char *dir, struct store *store,
+		       const struct ring_arc *arc)
+{
+	struct coverage_class *own = &c->class[arc->class];
+	struct ring_horizon h;
+
+	if (!own->dir || arc->epoch < own->epoch) {
+		own->dir = dir;
+		own->epoch = arc->epoch;
+	}
+	if (ring_horizon_read(store, &h))
+		return;
+	for (uint32_t i = 0; i < RING_CLASSES_MAX; i++) {
+		if (ring_is_fence(h.epoch[i]) && h.epoch[i] > c->class[i].fence)
+			c->class[i].fence = h.epoch[i];
+	}
+}
+
+const char *coverage_fenced(const struct coverage *c, uint32_t class)
+{
+	return c->class[class].fence > c->class[class].epoch ? c->class[class].dir : NULL;
+}
+
+int coverage_add(struct coverage *c, const char *dir, struct store *store)
 {
 	struct ring_stored stored;
 	int err = ring_stored_read(store, &stored);
@@ -32,6 +57,8 @@ int coverage_add(struct coverage *c, struct store *store)
 	if (c->grid && c->grid != stored.grid)
 		return -EXDEV;
 	c->grid = stored.grid;
+	if (stored.arcs_n)
+		add_epochs(c, dir, store, stored.arcs);
 	for (uint32_t i = 0; i < stored.arcs_n && !err; i++)
 		err = add_arc(c, &stored.arcs[i]);
 	return err;

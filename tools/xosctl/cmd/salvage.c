@@ -171,7 +171,7 @@ static int take_store(struct salvage *s, struct store *store)
 static int take_covered(struct salvage *s, const char *dir, struct store *store)
 {
 	size_t covered = s->coverage.n;
-	int err = coverage_add(&s->coverage, store);
+	int err = coverage_add(&s->coverage, dir, store);
 
 	if (err)
 		return err;
@@ -354,6 +354,19 @@ static void say_done(const struct salvage *s)
 	print_nl();
 }
 
+static void warn_fenced(const struct salvage *s)
+{
+	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
+		const char *dir = coverage_fenced(&s->coverage, c);
+
+		if (dir)
+			backup_notice(
+				"%s: this replica is older than a fence, so it may bring back "
+				"deleted keys; leave it out if the other directories cover all keys",
+				dir);
+	}
+}
+
 static int salvage_to(struct salvage *s, struct args *args, const char *path)
 {
 	int status = EXIT_OK;
@@ -363,6 +376,7 @@ static int salvage_to(struct salvage *s, struct args *args, const char *path)
 		status = take_folder(s, dir);
 	if (status != EXIT_OK)
 		return status;
+	warn_fenced(s);
 	status = backup_create(&s->file, path);
 	if (status != EXIT_OK)
 		return status;

@@ -14,6 +14,10 @@ const char *wire_gc_phase_name(uint64_t value)
 		return "check";
 	case WIRE_GC_PHASE_REMOVE:
 		return "remove";
+	case WIRE_GC_PHASE_PROBE:
+		return "probe";
+	case WIRE_GC_PHASE_EXCLUDE:
+		return "exclude";
 	default:
 		return NULL;
 	}
@@ -86,12 +90,26 @@ static const struct wire_field gc_collect_fields[] = {
 		.offset = offsetof(struct wire_gc_collect, progress),
 		.has = offsetof(struct wire_gc_collect, has_progress),
 	},
+	[8] = {
+		.name = "absent",
+		.kind = WIRE_K_U8,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_gc_collect, absent),
+		.has = offsetof(struct wire_gc_collect, has_absent),
+	},
+	[9] = {
+		.name = "range",
+		.kind = WIRE_K_NEST,
+		.set = &wire_ring_arc_set,
+		.offset = offsetof(struct wire_gc_collect, range),
+		.has = offsetof(struct wire_gc_collect, has_range),
+	},
 };
 
 const struct wire_set wire_gc_collect_set = {
 	.name = "gc-collect",
 	.fields = gc_collect_fields,
-	.n = 8,
+	.n = 10,
 	.required = 0x3fULL,
 	.size = sizeof(struct wire_gc_collect),
 };
@@ -135,12 +153,19 @@ static const struct wire_field gc_collected_fields[] = {
 		.offset = offsetof(struct wire_gc_collected, confirmed),
 		.has = offsetof(struct wire_gc_collected, has_confirmed),
 	},
+	[5] = {
+		.name = "absent",
+		.kind = WIRE_K_U8,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_gc_collected, absent),
+		.has = offsetof(struct wire_gc_collected, has_absent),
+	},
 };
 
 const struct wire_set wire_gc_collected_set = {
 	.name = "gc-collected",
 	.fields = gc_collected_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_gc_collected),
 };

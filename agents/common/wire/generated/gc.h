@@ -23,11 +23,15 @@
  * @WIRE_GC_PHASE_CHECK: Confirm the records that are durable in this version and have no
  *   votes.
  * @WIRE_GC_PHASE_REMOVE: All owners have confirmed these records; remove them.
+ * @WIRE_GC_PHASE_PROBE: Would the receiver fence the absent classes in the range?
+ * @WIRE_GC_PHASE_EXCLUDE: All other classes would; record the fence.
  */
 enum wire_gc_phase {
 	WIRE_GC_PHASE_FENCE = 0,
 	WIRE_GC_PHASE_CHECK = 1,
 	WIRE_GC_PHASE_REMOVE = 2,
+	WIRE_GC_PHASE_PROBE = 3,
+	WIRE_GC_PHASE_EXCLUDE = 4,
 };
 
 /**
@@ -54,7 +58,11 @@ const char *wire_gc_phase_name(uint64_t value);
  *   item (at most 512 elements)
  * @progress: What the sender knows of other nodes' stores, as peers in
  *   ring-progress-record (at most 8192 bytes)
+ * @absent: A bit for each class that takes no part in the round
+ * @range: For probe and exclude, the keys to fence; class and epoch are ignored
  * @has_progress: is @progress there?
+ * @has_absent: is @absent there?
+ * @has_range: is @range there?
  */
 struct wire_gc_collect {
 	uint64_t grid;
@@ -65,7 +73,11 @@ struct wire_gc_collect {
 	struct bytes from;
 	struct wire_dht_seen_list records;
 	struct bytes progress;
+	uint8_t absent;
+	struct wire_ring_arc range;
 	bool has_progress;
+	bool has_absent;
+	bool has_range;
 };
 
 extern const struct wire_set wire_gc_collect_set;
@@ -83,9 +95,11 @@ extern const struct wire_set wire_gc_collect_set;
  *   bytes)
  * @confirmed: A bit for each record, starting with the low bit of the first byte (at most
  *   64 bytes)
+ * @absent: From the request. Releases before 0.3.0 check no fences, and omit it
  * @has_epochs: is @epochs there?
  * @has_end: is @end there?
  * @has_confirmed: is @confirmed there?
+ * @has_absent: is @absent there?
  */
 struct wire_gc_collected {
 	uint64_t op;
@@ -93,9 +107,11 @@ struct wire_gc_collected {
 	struct bytes epochs;
 	struct bytes end;
 	struct bytes confirmed;
+	uint8_t absent;
 	bool has_epochs;
 	bool has_end;
 	bool has_confirmed;
+	bool has_absent;
 };
 
 extern const struct wire_set wire_gc_collected_set;
@@ -150,7 +166,7 @@ struct wire_gc_counted {
 extern const struct wire_set wire_gc_counted_set;
 
 /* A whole gc-collect message is never longer. */
-#define WIRE_GC_COLLECT_SIZE_MAX 554068
+#define WIRE_GC_COLLECT_SIZE_MAX 556162
 
 extern const struct wire_msg wire_gc_collect_msg;
 
@@ -192,7 +208,7 @@ static inline int wire_gc_collect_body_decode(const struct wire_header *h,
 }
 
 /* A whole gc-collected message is never longer. */
-#define WIRE_GC_COLLECTED_SIZE_MAX 1199
+#define WIRE_GC_COLLECTED_SIZE_MAX 1206
 
 extern const struct wire_msg wire_gc_collected_msg;
 

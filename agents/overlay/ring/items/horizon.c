@@ -112,17 +112,24 @@ bool ring_horizon_removed(const struct ring *ring, uint64_t at_us)
 	return ring->horizon.latest.removed > at_us;
 }
 
-/* Return: 0, -EBADMSG or -EIO. */
-int ring_horizon_load(struct ring *ring)
+int ring_horizon_read(struct store *store, struct ring_horizon *out)
 {
 	uint8_t mem[RING_HORIZON_LEN];
 	struct buf b = buf_of(mem, sizeof(mem));
-	int err = store_get(ring->store, bytes_str(HORIZON_KEY), &b);
+	int err = store_get(store, bytes_str(HORIZON_KEY), &b);
 
+	*out = ring_horizon_decode(buf_bytes(&b));
 	if (err == -ENOENT)
 		return 0;
 	if (err == -EMSGSIZE || (!err && b.len != sizeof(mem)))
 		return -EBADMSG;
-	ring->horizon.durable = ring->horizon.latest = ring_horizon_decode(buf_bytes(&b));
+	return err;
+}
+
+int ring_horizon_load(struct ring *ring)
+{
+	int err = ring_horizon_read(ring->store, &ring->horizon.durable);
+
+	ring->horizon.latest = ring->horizon.durable;
 	return err;
 }

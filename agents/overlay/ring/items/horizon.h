@@ -42,6 +42,9 @@ struct bytes ring_horizon_wire(const struct ring *ring, uint8_t *mem);
 int ring_horizon_adopt(struct ring *ring, struct bytes theirs);
 int ring_horizon_load(struct ring *ring);
 
+/* The horizon in a store. Return: 0, -EBADMSG or -EIO. */
+int ring_horizon_read(struct store *store, struct ring_horizon *out);
+
 /* The horizon that is durable. */
 const struct ring_horizon *ring_horizon(const struct ring *ring);
 

@@ -7,6 +7,7 @@
 #include <overlay/ring/ring_priv.h>
 
 #include <common/store/repair/gap.h>
+#include <overlay/ring/items/fence.h>
 #include <overlay/ring/quorum.h>
 
 static void range_next(struct ring *ring);
@@ -169,6 +170,12 @@ static void surveyed(struct ring_pass *p, const struct wire_ring_fetch_answer *a
 	bool intact = a->status == WIRE_RING_STATUS_OK ||
 		      (a->status == WIRE_RING_STATUS_PASSED && r->status.rolled_back);
 
+	/* A fenced owner would pass the survey, but its pages would disagree on the epochs. */
+	if (!r->status.rolled_back && !MUTANT(fence_source_of_repair) &&
+	    ring_classes_at(p->cover->ring, ring_key_bytes(&p->at), RING_FENCED) >> p->class & 1) {
+		ring_pass_end(p, false);
+		return;
+	}
 	if (intact && (!a->has_next || bytes_cmp(a->next, ring_key_bytes(&p->at)) > 0)) {
 		r->sources |= 1U << p->class;
 		ring_key_set(&p->next, a->has_next ? a->next : bytes_of(NULL, 0));

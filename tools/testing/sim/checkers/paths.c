@@ -22,7 +22,7 @@ static const char *const names[] = {
 	"txn_deltas",	       "txn_queued",	      "txn_unknown",
 	"gc_removed",	       "pubsub_delivered",    "dht_batches",
 	"dht_legacy_requests", "dht_ungrouped_reads", "copy_items_matched",
-	"copy_ranges_fetched", "copy_rewinds",
+	"copy_ranges_fetched", "copy_rewinds",	      "gc_removed_fenced",
 };
 
 _Static_assert(PATHS <= PATHS_MAX, "struct sim_stats has a counter for each path");
