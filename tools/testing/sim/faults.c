@@ -38,6 +38,7 @@ enum fault_kind {
 	FAULT_WRONG_CLOCK,
 	FAULT_REFOUND,
 	FAULT_CLONE,
+	FAULT_ABSENCE,
 	FAULT_KINDS
 };
 
@@ -381,6 +382,7 @@ static struct fault fault_of(const struct sim *s, enum fault_kind kind)
 		[FAULT_SLEEP] = { strike_sleep, p->node.sleep_every_ms },
 		[FAULT_SIEGE] = { siege_begin, p->node.siege_every_ms },
 		[FAULT_INTERRUPT] = { siege_interrupt, p->node.interrupt_every_ms },
+		[FAULT_ABSENCE] = { siege_absence, p->node.absence_every_ms },
 		[FAULT_LEAVE] = { strike_leave, p->node.leave_every_ms },
 		[FAULT_ROT] = { strike_rot, p->node.rot_every_ms },
 		[FAULT_LOSE] = { strike_lose, p->node.lose_every_ms },

@@ -233,7 +233,7 @@ static void config_make(struct machine *m, struct node_config *cfg)
 		.repair_every_ns = MACHINE_REPAIR_NS,
 		/* Shorter than delays and pauses, because safety must not depend on it. */
 		.collect_ns = 500 * ENV_MS,
-		.fence_ns = p->seed % 3 ? 250 * ENV_MS : 0,
+		.fence_ns = p->seed % 3 || p->node.absence_every_ms ? 250 * ENV_MS : 0,
 		.collect_off = !machine_collects(m->sim),
 		/* Clients ask for outcomes at the end of a run. */
 		.ids_ns = 86400 * ENV_SEC,

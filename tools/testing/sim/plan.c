@@ -240,6 +240,13 @@ void plan_shared_hosts(struct plan *p)
 	p->node.wrong_clock_every_ms = 0;
 }
 
+void plan_absences(struct plan *p)
+{
+	p->node.absence_every_ms = 500;
+	p->active_ms += p->large ? 0 : 8000;
+	p->work.del_weight = 40;
+}
+
 void plan_deploy(struct plan *p)
 {
 	static const uint32_t ops[] = { 0, 0, PLAN_OPS_SMALL, PLAN_OPS_SMALL / 4 };
@@ -255,6 +262,8 @@ void plan_deploy(struct plan *p)
 	p->topology.sites = maybe(&r, 40, 1, 4);
 	p->topology.racks = maybe(&r, 60, 1, 5);
 	p->topology.rebuild_ms = (uint32_t)chance_between(&r, 500, 8000);
+	if (p->seed % 5 == 2 && p->replicas >= 3)
+		plan_absences(p);
 }
 
 void plan_redis(struct plan *p)
@@ -275,7 +284,7 @@ void plan_calm(struct plan *p)
 	n->loose = false;
 	m->crash_every_ms = m->pause_every_ms = m->wall_jump_every_ms = 0;
 	m->wrong_clock_every_ms = m->refound_every_ms = m->clone_every_ms = 0;
-	m->rot_every_ms = 0;
+	m->rot_every_ms = m->absence_every_ms = 0;
 	m->sources_rot = false;
 	m->leave_every_ms = m->lose_every_ms = m->sleep_every_ms = m->siege_every_ms = 0;
 	m->sync_tail_ppm = m->sync_fail_ppm = m->sync_crash_ppm = 0;

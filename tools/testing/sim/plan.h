@@ -83,6 +83,7 @@ struct plan_net {
  * @sleep_every_ms: mean time between pauses that outlast a lease
  * @siege_every_ms: mean time between owners that are cut off step by step, see siege.h
  * @interrupt_every_ms: mean time between series of interrupted takeovers, see siege.h
+ * @absence_every_ms: mean time between attempts to cut whole classes off until they are fenced
  * @drift_ppm: fastest a clock runs wrong
  * @wall_jump_every_ms: mean time between steps of some wall clock
  * @wrong_clock_every_ms: mean time between attempts to set a wall clock far off
@@ -114,6 +115,7 @@ struct plan_node {
 	uint32_t sleep_every_ms;
 	uint32_t siege_every_ms;
 	uint32_t interrupt_every_ms;
+	uint32_t absence_every_ms;
 	uint32_t drift_ppm;
 	uint32_t wall_jump_every_ms;
 	uint32_t wrong_clock_every_ms;
@@ -265,6 +267,9 @@ void plan_draw(uint64_t seed, uint32_t nodes, struct plan *out);
 
 /* Vary the limits, the size of values, and the roles and placement of the nodes of a drawn plan. */
 void plan_deploy(struct plan *p);
+
+/* A minority of the classes is cut off for long, while clients delete keys. */
+void plan_absences(struct plan *p);
 
 /* These two do nothing unless the grid has more nodes than replica classes. */
 void plan_client_agents(struct plan *p);

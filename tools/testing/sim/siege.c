@@ -222,6 +222,27 @@ void siege_interrupt(struct sim *s)
 		series_next(s, chance_between(&s->rng, 2, SERIES_MAX));
 }
 
+void siege_absence(struct sim *s)
+{
+	const struct machine *v = pick_victim(s);
+	uint32_t replicas = s->plan.replicas, classes;
+	struct siege *g = &s->siege;
+
+	if (g->on || !v || replicas < 3 || !v->view.leased)
+		return;
+	classes = (uint32_t)chance_between(&s->rng, 1, (replicas - 1) / 2);
+	*g = (struct siege){ .on = true, .victim = v->index };
+	for (uint32_t i = 0; i < s->plan.nodes; i++) {
+		uint32_t after = s->machines[i].view.arc.class + replicas - v->view.arc.class;
+
+		g->cut.side[i] = after % replicas < classes ? CUT_NEAR : CUT_FAR;
+	}
+	sim_say(s, (int)v->index, "%u classes are cut off, starting with its own", classes);
+	net_cut(s, &g->cut);
+	sim_after(s, lease_ns(s) + chance_between(&s->rng, NOTICED_NS, 4 * NOTICED_NS), siege_end,
+		  s, 0);
+}
+
 void siege_over(struct sim *s)
 {
 	net_mend(s, &s->siege.cut);

@@ -45,6 +45,9 @@ void siege_begin(struct sim *s);
  */
 void siege_interrupt(struct sim *s);
 
+/* Cut a minority of the classes off, for long enough that the others can fence them. */
+void siege_absence(struct sim *s);
+
 /**
  * siege_over() - give up the one that is under way, if any
  * @s: run

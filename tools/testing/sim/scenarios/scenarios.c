@@ -182,6 +182,23 @@ static void blind_writes(struct plan *p)
 	p->work.txn_clients = 1;
 }
 
+/* Classes are fenced one after another, and return at any point of a collection. */
+static void fences(struct plan *p)
+{
+	static const uint8_t replicas[] = { 3, 3, 4, 5, 7 };
+
+	plan_absences(p);
+	p->replicas = replicas[p->seed % sizeof(replicas)];
+	p->nodes = p->replicas + (uint32_t)(p->seed % 3) * 2;
+	p->active_ms = 40000;
+	p->node.absence_every_ms = 4000;
+	p->node.crash_every_ms = p->seed & 2 ? 8000 : 0;
+	p->node.power_ppm = 500000;
+	p->node.down_ms = 1000;
+	p->work.keys = 24;
+	p->work.think_ms = 300;
+}
+
 /* Takeovers of overlapping ranges in all classes are recorded and never completed. */
 static void interrupted_takeovers(struct plan *p)
 {
@@ -252,6 +269,7 @@ static const struct scenario scenarios[] = {
 	{ "grid-kernel-reads", .shape = kernel_reads },
 	{ "grid-blind", .shape = blind_writes },
 	{ "grid-interrupted-takeovers", .shape = interrupted_takeovers },
+	{ "grid-fences", .shape = fences },
 	{ "grid-redis", .shape = plan_redis },
 	{ "grid-redis-faults", .run = run_redis },
 	{ "dserver", .run = ds_run },
