@@ -191,6 +191,7 @@ static void test_reachable_node_is_not_fenced(void **state)
 {
 	start_grid(3);
 	partition(NODE(0), NODE(2));
+	pass(2 * FENCE_NS);
 	del(0, "k");
 	script.invariant = never_fenced;
 	pass(3 * FENCE_NS);

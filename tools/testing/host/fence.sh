@@ -26,7 +26,7 @@ salvage_warns() {
 
 run_ok "a grid comes up" grid up 3
 run_ok "and is filled" wait_until 60 fill
-run_ok "the time is a grid setting" ctl 0 config set fence-seconds 2
+run_ok "the time is a grid setting" ctl 0 config set grid.fence-seconds 2
 stop 0
 run_ok "keys are deleted while a node is dead" wait_until 60 delete
 run_ok "one survivor removes the tombstones" wait_until 120 collected 1
