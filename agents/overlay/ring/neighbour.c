@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Who is next to a node: successors, predecessor, and whom it watches. */
+#include <overlay/ring/members/members.h>
 #include <overlay/ring/ring_priv.h>
 
 int ring_pos_cmp(uint8_t class_a, struct bytes key_a, uint8_t class_b, struct bytes key_b)
@@ -76,13 +77,22 @@ uint32_t ring_succ_wire(const struct ring *ring, struct wire_ring_peer *out)
 	return ring->succ_n;
 }
 
+/* Has a node that had lost its arc become an owner again since? */
+static bool has_rejoined(const struct ring *ring, const struct ring_grave *g)
+{
+	const struct member *m = g->lost ? members_by_id(ring, &g->id) : NULL;
+
+	return m && m->state == MEMBER_OWNER && m->since_ns + RING_LOST_NS > g->until_ns;
+}
+
 bool ring_buried(const struct ring *ring, const struct xos_id *id)
 {
 	uint64_t now = env_now(ring->env);
 
 	xassert(id);
 	for (uint32_t i = 0; i < RING_GRAVES_MAX; i++) {
-		if (ring->grave[i].until_ns > now && xos_id_eq(&ring->grave[i].id, id))
+		if (ring->grave[i].until_ns > now && xos_id_eq(&ring->grave[i].id, id) &&
+		    !has_rejoined(ring, &ring->grave[i]))
 			return true;
 	}
 	return false;
