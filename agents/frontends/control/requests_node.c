@@ -50,8 +50,10 @@ void handle_status(struct requests *all, struct control_client *client, struct b
 		return;
 	}
 	r = request_start(all, client, m.seq, sizeof(*r), cancel);
-	if (r)
-		walk_then(r, status_walked);
+	if (!r)
+		return;
+	r->walk.steady = true;
+	walk_then(r, status_walked);
 }
 
 static void members_walked(struct roster_walk *walk)

@@ -69,8 +69,9 @@ static void show_ring(const struct requests *all, struct page *page, const char 
 		return;
 	}
 	*s = (struct status_page){ .page = page, .all = all, .write = write, .type = type };
-	s->walk =
-		(struct roster_walk){ .done = walked, .ctx = s, .services = write == console_page };
+	s->walk = (struct roster_walk){
+		.done = walked, .ctx = s, .services = write == console_page, .steady = true
+	};
 	if (roster_walk_start(all->roster, &s->walk)) {
 		page_refuse(page, 503, "too many status requests are in flight; try again");
 		free(s);

@@ -13,6 +13,10 @@
 /* Gaps between two walks while nothing changes. */
 #define IDLE_GAPS   10
 
+/* The pause before a steady walk is repeated, and the time after which it is not. */
+#define REPEAT_NS (100 * ENV_MS)
+#define STEADY_NS (700 * ENV_MS)
+
 static uint64_t gap_ns(const struct roster *r)
 {
 	uint64_t n = r->n - roster_count(r, ROSTER_RETIRED);
@@ -82,6 +86,30 @@ static void note_missing(struct roster *r, const struct roster_walk *walk)
 	}
 }
 
+/* At the end of a transfer, a range has no owner or no lease for a few round trips. */
+static bool met_transfer(const struct roster *r)
+{
+	bool unserved = r->ranges && r->ranges->n;
+
+	for (uint32_t i = 0; i < r->n; i++) {
+		if (roster_is_absent(r->members[i]))
+			return false;
+		unserved |= r->members[i]->state == ROSTER_UP && !r->members[i]->ring.leased;
+	}
+	return unserved && ring_complete(node_ring(r->config.node));
+}
+
+static void walk_repeat(void *ctx)
+{
+	struct roster_walk *walk = ctx;
+	const struct ring_walk last = walk->ring;
+
+	if (!roster_walk_start(walk->roster, walk))
+		return;
+	walk->ring = last;
+	walk->done(walk);
+}
+
 static void walked(struct ring_walk *ring)
 {
 	struct roster_walk *walk = ring->ctx;
@@ -105,7 +133,9 @@ static void walked(struct ring_walk *ring)
 	walk->ranges = NULL;
 	roster_report_grid(r, ring);
 	roster_failures_report(r, &walk->failures);
-	if (walk->done)
+	if (r->walked_ns < walk->repeat_until_ns && met_transfer(r))
+		env_timer_set(roster_env(r), &walk->repeat, REPEAT_NS);
+	else if (walk->done)
 		walk->done(walk);
 }
 
@@ -116,6 +146,10 @@ int roster_walk_start(struct roster *r, struct roster_walk *walk)
 	walk->roster = r;
 	memset(&walk->failures, 0, sizeof(walk->failures));
 	walk->started_ns = env_now(roster_env(r));
+	if (walk->steady && !walk->repeat_until_ns) {
+		walk->repeat = (struct env_timer){ .fire = walk_repeat, .ctx = walk };
+		walk->repeat_until_ns = walk->started_ns + STEADY_NS;
+	}
 	walk->ring = (struct ring_walk){ .member = member_found, .done = walked, .ctx = walk };
 	walk->ring.sample = walk->survey ? RING_SAMPLE_MAX : 0;
 	walk->cached = false;
@@ -131,6 +165,8 @@ int roster_walk_start(struct roster *r, struct roster_walk *walk)
 
 void roster_walk_cancel(struct roster_walk *walk)
 {
+	if (walk->repeat_until_ns)
+		env_timer_cancel(roster_env(walk->roster), &walk->repeat);
 	if (walk->ring.state) {
 		node_walk_cancel(walk->roster->config.node, &walk->ring);
 		walk->roster->walking -= !walk->survey;

@@ -98,9 +98,12 @@ struct roster_counters {
  * @ctx: set by the caller
  * @services: set by the caller: collect each member's detail, with that of its other agents
  * @survey: set by the caller: query only a sample; the detail of the others is their summary
+ * @steady: set by the caller: repeat the walk briefly if it meets a range that is changing owner
  * @ring: the walk; its results are valid in @done
  * @roster: private
  * @started_ns: private
+ * @repeat: private
+ * @repeat_until_ns: private
  * @leaving: private: the query announces that this node has left
  * @cached: private: the last member came from the member table
  * @ranges: private
@@ -111,10 +114,13 @@ struct roster_walk {
 	void (*done)(struct roster_walk *walk);
 	void *ctx;
 	bool services;
+	bool steady;
 	bool survey;
 	struct ring_walk ring;
 	struct roster *roster;
 	uint64_t started_ns;
+	struct env_timer repeat;
+	uint64_t repeat_until_ns;
 	bool leaving;
 	bool cached;
 	struct ranges *ranges;
