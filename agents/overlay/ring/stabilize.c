@@ -53,6 +53,13 @@ static void stabilize_ask(struct ring *ring)
 		       &(struct env_peer){ ring->succ[0].id, ring->succ[0].addr }, false);
 }
 
+static bool is_between_arcs(const struct ring *ring, const struct xos_id *id)
+{
+	const struct member *m = members_by_id(ring, id);
+
+	return m && m->state == MEMBER_JOINING;
+}
+
 static void stabilize_ended(struct ring_call *call, const struct env_peer *from, const void *answer)
 {
 	const struct wire_ring_stabilize_answer *a = answer;
@@ -67,7 +74,8 @@ static void stabilize_ended(struct ring_call *call, const struct env_peer *from,
 		if (!ring->succ_n || !xos_id_eq(&ring->stabilize_asked, &ring->succ[0].id))
 			return;
 		/* It may be alive and have lost its arc: then it is no neighbour. */
-		if (++ring->stabilize_lost >= LOST_MAX) {
+		if (++ring->stabilize_lost >= LOST_MAX ||
+		    is_between_arcs(ring, &ring->succ[0].id)) {
 			ring->stabilize_lost = 0;
 			ring_drop(ring, &ring->succ[0].id, true);
 		}
