@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 26
+plan 37
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 command -v spin >/dev/null || bail "spin is not installed (scripts/setup)"
@@ -16,7 +16,7 @@ cd "$XOS_TMP" || bail "no folder to work in"
 
 check() { # model, defines; prints the number of errors
 	spin -a "${@:2}" "$top/tools/testing/model/$1.pml" >spin.log 2>&1 || return 1
-	gcc -w -O2 -DSAFETY -DCOLLAPSE -DMEMLIM=3000 -o pan pan.c || return 1
+	gcc -w "${optimise:--O2}" -DSAFETY -DCOLLAPSE -DMEMLIM=3000 -o pan pan.c || return 1
 	./pan -m1000000 >pan.log 2>&1
 	sed -n 's/.*errors: //p' pan.log
 }
@@ -52,3 +52,13 @@ is "$(check ring_lease -DNODES=4 -DCLAIMS=1 -DWRITES=0 -DBUG=3)" 1 "found: an ep
 is "$(check ring_lease "${two[@]}" -DBUG=4)" 1 "found: copies come from who has only heard of the epoch"
 is "$(check ring_lease -DNODES=4 -DCLAIMS=1 -DBUG=5)" 1 "found: replicas that do not agree are a majority"
 is "$(check ring_lease "${two[@]}" -DBUG=6)" 1 "found: a discarded epoch still counts as recorded"
+
+# Changes of the replica count. These searches take less time than an optimising compiler.
+optimise=-O0
+for counts in 1:3 3:5 3:2 3:1; do
+	is "$(check reconfigure "-DOLD=${counts%:*}" "-DNEW=${counts#*:}")" 0 "a change from ${counts/:/ to } replicas loses no write"
+done
+for bug in NO_FENCE NO_DRAIN NO_LAST_CHANGES SEALED_READS SEAL_VOLATILE OLD_REQUESTS; do
+	is "$(check reconfigure -DOLD=1 -DNEW=3 "-D$bug")" 1 "found: a change of the replica count with $bug"
+done
+is "$(check reconfigure -DOLD=3 -DNEW=1 -DNO_MERGE)" 1 "found: a change of the replica count with NO_MERGE"
