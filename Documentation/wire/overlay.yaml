@@ -267,6 +267,7 @@ attribute-sets:
       - { name: lost, type: nest, multi-attr: true, max-count: 64, nested-attributes: ring-arc, doc: Key ranges whose records the node has lost. }
       - { name: rolled-back, type: flag, doc: This record is older than one that the node has acted on. }
       - { name: basis, type: nest, nested-attributes: ring-arc, doc: Without an arc - the range whose outdated items the node keeps. }
+      - { name: reconfiguration, type: binary, max-len: 1024, doc: "An encoded reconfigure-stored, once the replica count changes." }
   - name: ring-progress-record
     doc: Stored - the history of the node's store, and the latest known states of other nodes' stores.
     attributes:

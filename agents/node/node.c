@@ -18,6 +18,7 @@
 #include <overlay/ring/repair/repair.h>
 #include <overlay/ring/transfer/balance.h>
 #include <pubsub/retain.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 /* Defaults of struct node_config. */
 #define OPS_MAX	     128
@@ -196,18 +197,32 @@ static int config_check(const struct node_config *cfg)
 	return 0;
 }
 
-static void node_dispatch(struct node *node, const struct env_peer *from,
-			  const struct wire_header *h)
+/* These services form no quorums, so the generation of the sender does not matter. */
+static bool service_recv(struct node *node, const struct env_peer *from,
+			 const struct wire_header *h)
 {
+	return suspect_recv(&node->suspect, from, h) || pubsub_recv(node->pubsub, from, h) ||
+	       hot_recv(node->hot, from, h) ||
+	       (node->frontend && node->frontend(node->frontend_ctx, from, h));
+}
+
+/* @current: see reconfigure_heard(). */
+static void node_dispatch(struct node *node, const struct env_peer *from,
+			  const struct wire_header *h, bool current)
+{
+	if (!current) {
+		if (!service_recv(node, from, h))
+			reconfigure_outdated(node->ring, from, h);
+		witness_received(node->witness, from);
+		return;
+	}
 	/* Each has messages of its own: those that come most are asked for first. */
 	if (txns_recv(node->txns, from, h) || dht_recv(node->dht, from, h))
 		return;
 	if (ring_recv(node->ring, from, h))
 		witness_received(node->witness, from);
-	else if (!suspect_recv(&node->suspect, from, h) && !pubsub_recv(node->pubsub, from, h) &&
-		 !gc_recv(node->gc, from, h) && !hot_recv(node->hot, from, h) &&
-		 !dht_changes_recv(node->dht, from, h) &&
-		 !(node->frontend && node->frontend(node->frontend_ctx, from, h)))
+	else if (!gc_recv(node->gc, from, h) && !dht_changes_recv(node->dht, from, h) &&
+		 !service_recv(node, from, h))
 		node->unknown++;
 }
 
@@ -217,10 +232,10 @@ static void node_heard(struct node *node, const struct env_peer *from)
 	ring_heard(node->ring, &from->id);
 }
 
-static void batch_recv(void *ctx, const struct env_peer *from, struct bytes messages)
+static void batch_recv(struct node *node, const struct env_peer *from, struct bytes messages,
+		       bool current)
 {
 	struct wire_header h = { .version = WIRE_VERSION };
-	struct node *node = ctx;
 	bool heard = false;
 	size_t pos = 0;
 
@@ -231,9 +246,14 @@ static void batch_recv(void *ctx, const struct env_peer *from, struct bytes mess
 		if (!heard)
 			node_heard(node, from);
 		heard = true;
-		node_dispatch(node, from, &h);
+		node_dispatch(node, from, &h, current);
 	}
 	node->refused += pos < messages.len;
+}
+
+static void loop_recv(void *ctx, const struct env_peer *from, struct bytes messages)
+{
+	batch_recv(ctx, from, messages, true);
 }
 
 static void peer_unreachable(void *ctx, const struct env_peer *to)
@@ -295,7 +315,7 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	/* An idle neighbour gets every third ping, and a silent one six before it counts as failed. */
 	node->suspect.quiet_ns = node->suspect.ping_ns * 5 / 2;
 	ring_link_init(&node->link, arena, env, &self);
-	node->link.deliver = batch_recv;
+	node->link.deliver = loop_recv;
 	node->link.unreachable = peer_unreachable;
 	if (cfg->wire != NODE_WIRE_CURRENT)
 		node->link.flags = cfg->wire == NODE_WIRE_0_2 ? WIRE_FLAG_BATCHES : 0;
@@ -353,12 +373,15 @@ void node_recv(struct node *node, const struct env_peer *from, enum env_channel 
 {
 	struct wire_ring_batch batch;
 	struct wire_header h;
+	bool current = false;
 	int err;
 
 	xassert(from);
 	err = wire_header_decode(msg, &h);
-	if (!err)
+	if (!err) {
 		witness_stamp_check(node->witness, from, channel, &h);
+		current = reconfigure_heard(node->ring, from, channel, &h);
+	}
 	if (err || (h.type == WIRE_RING_BATCH &&
 		    (wire_ring_batch_body_decode(&h, &batch) || channel != ENV_STREAM))) {
 		node->received++;
@@ -367,14 +390,14 @@ void node_recv(struct node *node, const struct env_peer *from, enum env_channel 
 	}
 	ring_link_heard(&node->link, from, &h);
 	if (h.type == WIRE_RING_BATCH) {
-		batch_recv(node, from, batch.messages);
+		batch_recv(node, from, batch.messages, current);
 		return;
 	}
 	node->received++;
 	if (witness_recv(node->witness, from, channel, &h))
 		return;
 	node_heard(node, from);
-	node_dispatch(node, from, &h);
+	node_dispatch(node, from, &h, current);
 }
 
 struct ring_link *node_link(struct node *node)

@@ -7,6 +7,7 @@
 #include <overlay/ring/placement/placement.h>
 #include <overlay/ring/repair/repair.h>
 #include <overlay/ring/stream/counters.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 #define SHOW(name, value) visit(ctx, name, value)
 
@@ -84,6 +85,18 @@ static void witness_counters_show(const struct witness_counters *c, node_counter
 	SHOW("witness_rollbacks", c->rollbacks);
 	SHOW("witness_foreign", c->foreign);
 	SHOW("witness_clock_steps", c->clock_steps);
+}
+
+static void reconfigure_counters_show(const struct reconfigure_counters *c, node_counter_fn visit,
+				      void *ctx)
+{
+	SHOW("reconfigure_adopted", c->adopted);
+	SHOW("reconfigure_cancelled", c->cancelled);
+	SHOW("reconfigure_refused", c->refused);
+	SHOW("reconfigure_items", c->items);
+	SHOW("reconfigure_throttled", c->throttled);
+	SHOW("reconfigure_log_full", c->log_full);
+	SHOW("reconfigure_outdated", c->outdated);
 }
 
 static void dht_counters_show(const struct dht_counters *c, node_counter_fn visit, void *ctx)
@@ -257,6 +270,7 @@ void node_counters(const struct node *node, node_counter_fn visit, void *ctx)
 	members_counters_show(members_counters(node->ring), visit, ctx);
 	placement_counters_show(placement_counters(node->ring), visit, ctx);
 	witness_counters_show(witness_counters(node->witness), visit, ctx);
+	reconfigure_counters_show(reconfigure_counters(node->ring), visit, ctx);
 	dht_counters_show(dht_counters(node->dht), visit, ctx);
 	hot_counters_show(hot_counters(node->hot), visit, ctx);
 	txn_counters_show(txns_counters(node->txns), visit, ctx);

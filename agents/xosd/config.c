@@ -54,7 +54,7 @@ const struct config_option xosd_options[] = {
 	O("grid", "name", CONFIG_STRING, agent.grid, NULL, 0, NAME_LEN, NULL,
 	  "name of the grid; if empty, the name of the virtual organisation"),
 	ROW(CONFIG_FIXED, "grid", "replicas", CONFIG_UINT, replicas, "3", 1, 7, NULL,
-	    "replicas of each key, each on a different machine; fixed when the grid is founded"),
+	    "replicas of each key, each on a different machine; the file applies only when the grid is founded"),
 	FIXED("grid", "lease-ms", CONFIG_MS, lease_ms, "3000", 100, 60000, NULL,
 	      "how long a node may keep serving its keys without contact to the other nodes"),
 	ROW(CONFIG_RESTART | CONFIG_SHARED, "grid", "heartbeat-ms", CONFIG_MS, heartbeat_ms, "250",

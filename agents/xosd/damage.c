@@ -103,11 +103,14 @@ static void look(void *ctx)
 	struct damage *d = ctx;
 	const struct ring_repair_status *s = ring_repair_status(node_ring(d->node));
 	struct ring_view view;
+	char path[AGENT_PATH_MAX];
 
 	env_timer_set(env_uv_env(d->agent->env), &d->timer, LOOK_NS);
 	node_view(d->node, &view);
 	if (!d->replicated && view.complete && view.replicas >= 3)
 		d->replicated = recover_mark(d->agent, RECOVER_REPLICATED);
+	else if (d->replicated && view.complete && view.replicas < 3)
+		d->replicated = rmdir(recover_path(d->agent, RECOVER_REPLICATED, path)) != 0;
 	d->waited = s->waiting ? d->waited + 1 : 0;
 	acceptance_check(d);
 	fence_report(d, &view);

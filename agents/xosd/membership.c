@@ -10,6 +10,7 @@
 #include <common/daemon/datadir.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 #define POLL_NS	      (250 * ENV_MS)
 #define START_POLL_NS (5 * ENV_MS)
@@ -137,15 +138,15 @@ static void grids_report(const struct membership *m, const struct witness_view *
 
 static void replicas_report(const struct membership *m, const struct ring_view *ring)
 {
-	if (!m->config->replicas_set || !ring->replicas || ring->replicas == m->config->replicas) {
+	if (!m->config->replicas_set || !ring->replicas || ring->replicas == m->config->replicas ||
+	    reconfigure_record(node_ring(m->node))->generation) {
 		health_clear(HEALTH_replicas_setting, "the replicas setting matches the grid");
 		return;
 	}
 	health_report(
 		HEALTH_replicas_setting, HEALTH_WARNING,
 		"error in xosd.conf: replicas = %u has no effect; the grid was founded with "
-		"replicas = %u and keeps that number. To change it, run \"xosctl backup\", found "
-		"a new grid and run \"xosctl restore\" there; otherwise correct the setting",
+		"replicas = %u. To change that, run \"xosctl config set replicas N\"; otherwise correct the setting",
 		(unsigned int)m->config->replicas, ring->replicas);
 }
 

@@ -132,12 +132,14 @@ struct wire_msg {
 #define WIRE_FLAG_STAMP	  2
 /* Header flag: the sender accepts kv-requests. */
 #define WIRE_FLAG_ENTRIES 4
+/* Header flag: the last attribute before any stamp is the grid record (overlay/ring/reconfigure/record.h). */
+#define WIRE_FLAG_RECORD  8
 
 /**
  * struct wire_header - a message whose header was found good
  * @type: enum wire_type, or a number that this version does not know
  * @version: of the sender, at least 1
- * @flags: WIRE_FLAG_BATCHES, WIRE_FLAG_STAMP, WIRE_FLAG_ENTRIES
+ * @flags: WIRE_FLAG_BATCHES, WIRE_FLAG_STAMP, WIRE_FLAG_ENTRIES, WIRE_FLAG_RECORD
  * @body: the attributes
  */
 struct wire_header {

@@ -183,6 +183,7 @@ void request_members(struct requests *all, struct control_client *client, uint32
 void handle_status(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_ring_show(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_node_remove(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_replicas(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_ring_leave(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_monitor(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_get(struct requests *all, struct control_client *client, struct bytes msg);

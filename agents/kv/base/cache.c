@@ -193,6 +193,12 @@ void dht_cache_seek(struct dht *dht, uint8_t class, struct bytes key)
 			 NULL);
 }
 
+void dht_cache_clear(struct dht *dht)
+{
+	for (uint32_t i = 0; i < dht->cache.first[RING_CLASSES_MAX]; i++)
+		dht->cache.sorted[i]->used = 0;
+}
+
 void dht_cache_drop(struct dht *dht, const struct xos_id *owner)
 {
 	xassert(owner);

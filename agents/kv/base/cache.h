@@ -54,6 +54,7 @@ const struct dht_cached *dht_cache_next(const struct dht *dht, const struct dht_
 					struct bytes first, struct bytes last);
 void dht_cache_add(struct dht *dht, const struct env_peer *owner, const struct wire_ring_arc *arc);
 bool dht_cache_may_search(struct dht *dht, uint8_t class, struct bytes key);
+void dht_cache_clear(struct dht *dht);
 void dht_cache_drop(struct dht *dht, const struct xos_id *owner);
 
 #endif

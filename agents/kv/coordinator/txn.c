@@ -67,6 +67,7 @@ struct txns *txns_init(struct arena *arena, const struct txn_home *home,
 	replica_votes_init(t->dht, arena, cfg, &t->count, &recovery);
 	rpc_init(t->dht, arena, cfg, &client);
 	waitq_init(&t->waiters, t->env, slot_free, t);
+	txn_reconfigure_init(t);
 	return t;
 }
 

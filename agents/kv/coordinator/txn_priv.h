@@ -642,6 +642,7 @@ void txn_large_resume(struct txn *txn);
 void txn_large_batch_done(struct txn *txn);
 void txn_large_refused(struct txn *txn, uint32_t bad);
 void txn_large_release(struct txn *txn, int status);
+bool txn_large_decided(const struct txn *txn, int *status);
 void txn_large_late(struct txn *txn);
 void txn_large_abandon(struct txn *txn);
 void txn_large_settle(struct txn *txn);
@@ -695,6 +696,9 @@ int txn_value_remove(struct txn *txn, struct bytes old, struct bytes elem, struc
 /* range.c */
 void txn_range_done(struct txn *txn, struct txn_step *step, const struct dht_op *op);
 bool txn_ranges_cut(struct txn *txn);
+
+/* reconfigure.c */
+void txn_reconfigure_init(struct txns *t);
 
 /* run.c */
 void txn_delete_hidden(struct txns *t, struct bytes key, uint64_t above);

@@ -3,6 +3,7 @@
 #include <kv/gc/gc_priv.h>
 
 #include <kv/replica/repair/stale.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 /* Store key of a batch that only waits for those before it. */
 #define BARRIER_KEY "d/barrier"
@@ -199,6 +200,8 @@ void gc_owner_serve(struct gc *gc, const struct env_peer *from, const struct wir
 	if (!may_write(gc, q->class, q->from)) {
 		refusal.status = WIRE_DHT_STATUS_NOT_OWNER;
 	} else if (reply < gc->reply + GC_REPLIES && gc->cfg.grace_ns &&
+		   (!reconfigure_reached(gc->home.ring, WIRE_RECONFIGURE_STEP_FREEZE) ||
+		    MUTANT(reconfigure_collects)) &&
 		   q->phase <= WIRE_GC_PHASE_EXCLUDE) {
 		*reply = (struct gc_reply){ .gc = gc, .to = *from, .answer = { .op = q->op } };
 		reply->ticket = (struct store_ticket){ .done = reply_stored, .ctx = reply };

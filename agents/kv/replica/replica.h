@@ -74,6 +74,11 @@ void replica_read(struct dht *dht, const struct replica_origin *from, const stru
 bool replica_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 void txn_probe_answered(struct replica *rp, const struct wire_txn_probe_answer *a);
 
+/* See struct reconfigure_user. */
+bool replica_drained(struct replica *rp, uint64_t *recovered);
+int replica_item_merge(struct replica *rp, struct bytes key, struct bytes have, struct bytes other,
+		       struct buf *out);
+
 /* --- the coordinator's view of its own replica, besides dht_peek() ---------------------- */
 
 bool dht_replica_cacheable(struct dht *dht, struct bytes key, struct wire_dht_stored *s);

@@ -3,6 +3,7 @@
 #include <kv/replica/owner.h>
 
 #include <common/base/crc32c.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 /* Are there so many votes in memory that ballots need the rest? */
 static bool table_full(const struct replica *rp)
@@ -121,6 +122,14 @@ uint8_t txn_owner_prepare(struct replica *rp, const struct wire_txn_ask *q,
 		return WIRE_TXN_STATE_OVERTAKEN;
 	}
 	if (!voted) {
+		/* As for a guard, a manager waits if it holds no vote, and otherwise aborts. */
+		if (reconfigure_reached(rp->ring, WIRE_RECONFIGURE_STEP_FENCE) &&
+		    !MUTANT(reconfigure_no_fence))
+			return txn_answer_locked(rp, a, 1, TXN_RESERVED);
+		if (reconfigure_throttles(rp->ring)) {
+			a->status = WIRE_DHT_STATUS_MOVING;
+			return WIRE_TXN_STATE_NONE;
+		}
 		state = txn_owner_judge(rp, q, r, a);
 		rp->count->stale += state == WIRE_TXN_STATE_REFUSED;
 		rp->count->behind += state == WIRE_TXN_STATE_BEHIND;

@@ -89,6 +89,16 @@ void rpc_batch_evict(struct rpc *rpc, struct rpc_batch *b)
 	batch_free(rpc, b);
 }
 
+void rpc_discard(struct rpc *rpc)
+{
+	struct rpc_batch *b, *next;
+
+	cds_list_for_each_entry_safe(b, next, &rpc->waiting, node)
+		batch_free(rpc, b);
+	cds_list_for_each_entry_safe(b, next, &rpc->urgent, node)
+		batch_free(rpc, b);
+}
+
 void rpc_batches_send(struct rpc *rpc, uint32_t due)
 {
 	struct rpc_batch *b, *next;

@@ -70,4 +70,7 @@ struct rpc_estimate {
 struct rpc_estimate rpc_estimate(struct rpc *rpc, const struct env_peer *node, enum rpc_when wave,
 				 uint64_t now);
 
+/* Drop all entries that have not been sent. */
+void rpc_discard(struct rpc *rpc);
+
 #endif

@@ -55,7 +55,7 @@ static inline struct letter *letter_new(const struct letter *like, uint16_t type
 	l->next = NULL;
 	l->len = WIRE_HEADER_LEN + body.len;
 	memcpy(l->data + WIRE_HEADER_LEN, body.data, body.len);
-	wire_header_encode(type, flags & ~WIRE_FLAG_STAMP, l->data, l->len);
+	wire_header_encode(type, flags & ~(WIRE_FLAG_STAMP | WIRE_FLAG_RECORD), l->data, l->len);
 	return l;
 }
 

@@ -12,6 +12,7 @@
 #include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/quorum.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 /* How often others are asked to note an epoch, and copying may begin anew as epochs have changed. */
 #define RESTARTS_MAX 50
@@ -407,6 +408,8 @@ bool ring_claim_start(struct ring *ring, const struct ring_arc *arc)
 
 	if (c->phase != CLAIM_NONE || c->save.busy || ring->hard.replicas < 3 || !ring->merge ||
 	    env_now(ring->env) < c->next_ns || MUTANT(ring_never_takes_over) ||
+	    (reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE) &&
+	     !MUTANT(reconfigure_allows_takeover)) ||
 	    !ring_repair_yield(ring, arc))
 		return false;
 	xassert(!c->cover.running && !c->keep.running);

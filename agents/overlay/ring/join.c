@@ -6,6 +6,7 @@
 #include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/quorum.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 /* Time for the answer of the giver. */
 #define ASK_NS	    (1000 * ENV_MS)
@@ -206,6 +207,8 @@ void ring_join_start(struct ring *ring)
 		ring_join_again(ring, AGAIN_NS);
 		return;
 	}
+	if (reconfigure_defers_join(ring))
+		return;
 	/* One from before this node had, and lost, an arc. */
 	ring_walk_stop(ring, &j->walk);
 	memset(j->class, 0, sizeof(j->class));

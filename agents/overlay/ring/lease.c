@@ -9,6 +9,7 @@
  */
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/quorum.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 /* A lease is renewed so many times while it holds. */
 #define RENEWALS       3
@@ -272,6 +273,9 @@ static uint8_t renew_judge(const struct ring *ring, const struct ring_note *q, b
 	if (q->arc.class == h->arc.class || !ring_arc_has(&q->arc, ring_key_bytes(&q->at)) ||
 	    !ring_arc_has(&h->arc, ring_key_bytes(&q->at)) || !ring_arc_cut(&q->arc, &h->arc, both))
 		return WIRE_RING_STATUS_NO_CLASS;
+	if (q->claim && reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE) &&
+	    !MUTANT(reconfigure_allows_takeover))
+		return WIRE_RING_STATUS_NO_LEASE;
 	/* A part of the arc that is not durably owned yet speaks for nobody. */
 	if (ring->claim.phase == CLAIM_SAVE || ring_loss_forbids(ring, both, q->claim))
 		return WIRE_RING_STATUS_NO_LEASE;
@@ -719,13 +723,13 @@ void ring_rejoin(struct ring *ring)
 {
 	struct ring_hard *h = &ring->hard;
 
-	xassert(h->has_arc);
+	env_timer_cancel(ring->env, &ring->join.timer);
 	ring_repair_reset(ring);
 	ring_claim_stop(ring);
 	ring_cover_stop(&ring->renew);
 	ring_copy_stop(ring);
 	ring_basis_keep(ring, &h->arc);
-	ring->basis.kept = !ring->cfg.client && !ring->shift.leaving;
+	ring->basis.kept = h->has_arc && !ring->cfg.client && !ring->shift.leaving;
 	ring_give_stop(ring);
 	ring->take = TAKE_NONE;
 	h->has_arc = false;

@@ -15,6 +15,10 @@
 /* The attribute at the end of a stamped message. Earlier releases skip it as unknown. */
 #define STAMP_ATTR   0xffff
 #define STAMP_LEN    (WIRE_TLV_LEN + PROGRESS_STAMP_LEN)
+/* The attribute before it. */
+#define RECORD_ATTR  0xfffe
+#define RECORD_LEN   (WIRE_TLV_LEN + GRID_RECORD_LEN)
+#define TRAILER_LEN  (RECORD_LEN + STAMP_LEN)
 
 /* Append a message in the form that it has in a batch. Return: as wire_encode(). */
 static int entry_add(struct buf *b, const struct wire_msg *msg, const void *m)
@@ -118,12 +122,27 @@ bool ring_link_stamp_take(struct ring_link *l, const struct env_peer *from,
 				   h->body.data + h->body.len + WIRE_TLV_LEN, is_lease(h->type));
 }
 
+struct grid_record ring_link_record_take(struct wire_header *h)
+{
+	if (!(h->flags & WIRE_FLAG_RECORD) || h->body.len < RECORD_LEN)
+		return (struct grid_record){ 0 };
+	h->body.len -= RECORD_LEN;
+	return grid_record_decode(h->body.data + h->body.len + WIRE_TLV_LEN);
+}
+
 /* Complete the @len bytes at @msg with their header and a stamp, and send them. */
 static int transmit(struct ring_link *l, const struct env_peer *to, enum env_channel channel,
 		    uint16_t type, uint8_t *msg, size_t len)
 {
 	uint8_t flags = l->flags;
 
+	if (l->record.generation) {
+		be16_store(msg + len, RECORD_ATTR);
+		be32_store(msg + len + 2, GRID_RECORD_LEN);
+		grid_record_encode(&l->record, msg + len + WIRE_TLV_LEN);
+		len += RECORD_LEN;
+		flags |= WIRE_FLAG_RECORD;
+	}
 	if (takes_stamp(l, type, channel)) {
 		be16_store(msg + len, STAMP_ATTR);
 		be32_store(msg + len + 2, PROGRESS_STAMP_LEN);
@@ -208,6 +227,19 @@ static void link_fire(void *ctx)
 	outboxes_flush(l);
 }
 
+void ring_link_drain(struct ring_link *l)
+{
+	struct ring_outbox *o;
+
+	link_fire(l);
+	l->loop[l->fill].len = 0;
+	cds_list_for_each_entry(o, &l->filling, node) {
+		l->refused += o->n;
+		o->n = 0;
+		o->messages.len = 0;
+	}
+}
+
 static void link_arm(struct ring_link *l)
 {
 	if (!env_timer_armed(&l->timer))
@@ -229,8 +261,8 @@ void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
 	for (int i = 0; i < RING_LINK_PEERS; i++) {
 		uint8_t *mem = arena_alloc(arena, RING_LINK_BATCH_MAX);
 
-		l->outbox[i].messages =
-			buf_of(mem + OUTBOX_FRONT, RING_LINK_BATCH_MAX - OUTBOX_FRONT - STAMP_LEN);
+		l->outbox[i].messages = buf_of(mem + OUTBOX_FRONT,
+					       RING_LINK_BATCH_MAX - OUTBOX_FRONT - TRAILER_LEN);
 		cds_list_add_tail(&l->outbox[i].node, &l->spare);
 	}
 	l->timer = (struct env_timer){ .fire = link_fire, .ctx = l };
@@ -253,7 +285,7 @@ static int send_now(struct ring_link *l, const struct wire_msg *msg, const void 
 		    const struct env_peer *to, bool stream)
 {
 	struct buf b =
-		buf_of(l->out + WIRE_HEADER_LEN, RING_LINK_MSG_MAX - WIRE_HEADER_LEN - STAMP_LEN);
+		buf_of(l->out + WIRE_HEADER_LEN, RING_LINK_MSG_MAX - WIRE_HEADER_LEN - TRAILER_LEN);
 	int err = wire_nested_encode(msg->set, m, &b, 0);
 
 	if (err)

@@ -15,6 +15,7 @@
 #include <common/base/arena.h>
 #include <common/env/env.h>
 #include <common/wire/wire.h>
+#include <overlay/ring/reconfigure/record.h>
 #include <overlay/ring/witness/progress.h>
 
 /* Longest message that a ring node sends. */
@@ -82,6 +83,7 @@ struct ring_outbox {
  * @looped: messages to the node itself
  * @refused: messages that found a queue full or no way
  * @progress: supplies the stamps, once it has been loaded
+ * @record: the grid record
  */
 struct ring_link {
 	struct env *env;
@@ -105,6 +107,7 @@ struct ring_link {
 	uint64_t looped;
 	uint64_t refused;
 	struct ring_progress progress;
+	struct grid_record record;
 };
 
 /* Memory that ring_link_init() takes. */
@@ -145,6 +148,12 @@ void ring_link_heard(struct ring_link *l, const struct env_peer *from, const str
 /* Remove the stamp from a received message. Return: false if it proves a rollback of this node. */
 bool ring_link_stamp_take(struct ring_link *l, const struct env_peer *from,
 			  enum env_channel channel, struct wire_header *h);
+
+/* Remove the grid record from a received message, after its stamp. Return: zero if it has none. */
+struct grid_record ring_link_record_take(struct wire_header *h);
+
+/* Send or discard all queued messages, because the grid record is about to change. */
+void ring_link_drain(struct ring_link *l);
 
 /**
  * ring_link_accepts() - has a node shown within the last second that it accepts batches?

@@ -5,7 +5,12 @@
 /* The grid has so many classes, and the node knows no epoch of any. */
 void ring_map_anew(struct ring *ring, uint8_t replicas)
 {
+	const struct grid_record *record = &ring->link->record;
+
 	xassert(replicas <= RING_CLASSES_MAX);
+	/* The caller may have the number from before a change. */
+	if (record->generation && (!ring->hard.grid || ring->hard.grid == record->grid))
+		replicas = record->replicas;
 	ring->hard.replicas = replicas;
 	ring_map_reset(&ring->map, replicas, 0);
 	ring->map_ver++;

@@ -226,7 +226,7 @@ static bool is_self(const struct ring *ring, const struct ring_peer *p)
 /* A node that may belong into the list of successors: heard from itself, or of it from others. */
 void ring_offer(struct ring *ring, const struct ring_peer *p, bool direct)
 {
-	if (!ring->hard.has_arc || is_self(ring, p))
+	if (!ring->hard.has_arc || is_self(ring, p) || p->class >= ring->hard.replicas)
 		return;
 	xassert(p->class < RING_CLASSES_MAX);
 	if (direct)

@@ -5,6 +5,7 @@
 #include <common/store/repair/gap.h>
 #include <common/wire/generated/common.h>
 #include <overlay/ring/stored.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 static struct bytes record_name(void)
 {
@@ -111,7 +112,7 @@ int ring_load(struct ring *ring)
 	ring->basis.kept = r.has_basis && !ring->cfg.client;
 	if (r.has_basis)
 		ring_arc_get(&ring->basis.range, &r.basis);
-	return map_load(ring, &r);
+	return map_load(ring, &r) ?: reconfigure_load(ring, r.reconfiguration);
 }
 
 static int record_encode(const struct ring *ring, struct buf *out)
@@ -120,6 +121,7 @@ static int record_encode(const struct ring *ring, struct buf *out)
 	struct wire_ring_granted granted[RING_GRANTED_MAX];
 	struct wire_ring_epoch map[RING_SEGS_MAX];
 	struct wire_ring_arc lost[RING_LOST_MAX];
+	uint8_t reconfiguration[RECONFIGURE_STORED_MAX];
 	struct wire_ring_record r = {
 		.id = h->id,
 		.grid = h->grid,
@@ -145,6 +147,7 @@ static int record_encode(const struct ring *ring, struct buf *out)
 		.basis = ring_arc_wire(&ring->basis.range),
 		.lost = { .v = lost, .n = ring->repair.status.lost.n },
 		.rolled_back = ring->repair.status.rolled_back,
+		.reconfiguration = reconfigure_encode(ring, reconfiguration),
 	};
 
 	xassert(h->granted_n <= RING_GRANTED_MAX);
@@ -162,6 +165,7 @@ static int record_encode(const struct ring *ring, struct buf *out)
 		};
 	for (uint32_t i = 0; i < r.lost.n; i++)
 		lost[i] = ring_arc_wire(&ring->repair.status.lost.v[i]);
+	r.has_reconfiguration = r.reconfiguration.len;
 	return wire_set_encode(&wire_ring_record_set, &r, out);
 }
 

@@ -6,6 +6,7 @@
 #include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/quorum.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 size_t ring_arena_size(const struct ring_config *cfg)
 {
@@ -14,7 +15,7 @@ size_t ring_arena_size(const struct ring_config *cfg)
 	return sizeof(struct ring) + cfg->known_max * sizeof(struct ring_known) + PAGE_ARENA_SIZE +
 	       PAGE_ITEMS_MAX * sizeof(struct store_op) + RING_RECORD_MAX + ring_members_size(cfg) +
 	       placement_size(cfg) + ring_lease_size() + PAGE_RECORD_MAX + PAGE_ROOM +
-	       RING_LIVE_LOG_MAX + ring_streams_size(cfg) + 256;
+	       RING_LIVE_LOG_MAX + ring_streams_size(cfg) + reconfigure_size() + 256;
 }
 
 bool ring_grid_ok(struct ring *ring, uint64_t grid)
@@ -102,6 +103,7 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	ring_claim_init(ring);
 	ring_shift_init(ring);
 	ring_repair_init(ring);
+	reconfigure_init(ring, arena);
 	err = ring_load(ring);
 	if (!err || err == -ENOENT)
 		err = ring_horizon_load(ring) ?: ring_loss_load(ring);
@@ -150,7 +152,7 @@ int ring_start(struct ring *ring)
 		return ring_found(ring);
 	} else if (h->granted_n) {
 		ring_left(ring);
-	} else {
+	} else if (!reconfigure_defers_join(ring)) {
 		ring->misc_dirty = true;
 		ring_purge_start(ring, ring_join_start);
 	}
@@ -161,7 +163,8 @@ bool ring_recv(struct ring *ring, const struct env_peer *from, const struct wire
 {
 	xassert(from && h);
 	if (h->type >> 8 != WIRE_RING_FIND >> 8 && h->type >> 8 != WIRE_MEMBERS_PULL >> 8 &&
-	    h->type >> 8 != WIRE_PLACEMENT_MOVE >> 8)
+	    h->type >> 8 != WIRE_PLACEMENT_MOVE >> 8 &&
+	    h->type >> 8 != WIRE_RECONFIGURE_NOTICE >> 8)
 		return false;
 	if (ring->state == RING_FAILED || ring->state == RING_IDLE)
 		return true;
@@ -171,7 +174,7 @@ bool ring_recv(struct ring *ring, const struct env_peer *from, const struct wire
 	      ring_join_recv(ring, from, h) || ring_copy_recv(ring, from, h) ||
 	      ring_lease_recv(ring, from, h) || ring_pass_recv(ring, from, h) ||
 	      ring_fetch_recv(ring, from, h) || ring_shift_recv(ring, from, h) ||
-	      placement_recv(ring, from, h)))
+	      placement_recv(ring, from, h) || reconfigure_recv(ring, from, h)))
 		ring->count.strange++;
 	/* These may come from clients: see find.c. */
 	if (h->type != WIRE_RING_FIND && h->type != WIRE_RING_DESCRIBE &&
@@ -218,6 +221,9 @@ enum ring_access ring_access(const struct ring *ring, uint8_t class, struct byte
 	*epoch = a->epoch;
 	if (!ring->hard.complete)
 		return RING_ACCESS_INCOMPLETE;
+	if (reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_SEAL) &&
+	    (write || !MUTANT(reconfigure_sealed_reads)))
+		return RING_ACCESS_MOVING;
 	if (ring_claim_has(ring, class, key))
 		return MUTANT(ring_recovering_serves) && ring->claim.phase == CLAIM_COPY ?
 			       RING_ACCESS_OK :

@@ -544,6 +544,7 @@ struct ring {
 	struct ring_purge purge;
 	struct ring_basis basis;
 	struct ring_streams *streams;
+	struct ring_reconfigure *reconfigure;
 	struct ring_notice notice;
 	struct ring_members *members;
 	struct ring_placement *placement;

@@ -3,6 +3,7 @@
 
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/quorum.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 void ring_serving_watch(struct ring *ring, ring_serving_fn changed, void *ctx)
 {
@@ -51,7 +52,8 @@ uint64_t ring_serving_until(const struct ring *ring)
 	const struct ring_key *at = &arc->start;
 	uint64_t least = UINT64_MAX;
 
-	if (ring->state != RING_OWNER || !ring->hard.has_arc || !ring->hard.complete)
+	if (ring->state != RING_OWNER || !ring->hard.has_arc || !ring->hard.complete ||
+	    reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_SEAL))
 		return 0;
 	while (ring->hard.replicas >= 3 && at && ring_arc_has(arc, ring_key_bytes(at))) {
 		uint64_t until = leased_until(ring, ring_key_bytes(at), &at);

@@ -84,7 +84,7 @@ spawn "$XOS_BIN/xosd" --config "$g/9/xosd.conf" 2>"$g/9/log"
 single=$!
 run_ok "the node serves without create" wait_until 30 ctl 9 key put k v
 run_ok "and finds itself" wait_until 30 ctl 9 select 'cores > 0' min 1
-holds "a changed replicas setting is an error that names the way" says 9 'replicas = 3 has no effect.*xosctl restore'
+holds "a changed replicas setting is an error that names the way" says 9 'replicas = 3 has no effect.*xosctl config set replicas'
 stop $single
 cp "$g/9/base.conf" "$g/9/xosd.conf"
 spawn "$XOS_BIN/xosd" --config "$g/9/xosd.conf" 2>"$g/9/log"

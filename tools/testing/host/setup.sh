@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 600
 #
-# xosctl init, invite and join without systemd, and the manual's way from one node to three
+# xosctl init, invite and join without systemd, and a move by backup from one node to three
 # replicas. packages.sh runs the same commands as root, from the Debian packages.
 
 . "$(dirname "$0")/lib/grid.sh"

@@ -39,6 +39,7 @@ enum fault_kind {
 	FAULT_REFOUND,
 	FAULT_CLONE,
 	FAULT_ABSENCE,
+	FAULT_RECOUNT,
 	FAULT_KINDS
 };
 
@@ -389,6 +390,7 @@ static struct fault fault_of(const struct sim *s, enum fault_kind kind)
 		[FAULT_WRONG_CLOCK] = { operator_wrong_clock, p->node.wrong_clock_every_ms },
 		[FAULT_REFOUND] = { operator_wipe_founder, p->node.refound_every_ms },
 		[FAULT_CLONE] = { operator_clone, p->node.clone_every_ms },
+		[FAULT_RECOUNT] = { operator_recount, p->node.recount_every_ms },
 	};
 
 	return all[kind];

@@ -88,6 +88,7 @@ struct plan_net {
  * @wall_jump_every_ms: mean time between steps of some wall clock
  * @wrong_clock_every_ms: mean time between attempts to set a wall clock far off
  * @refound_every_ms: ... to wipe the founder, which keeps its configuration
+ * @recount_every_ms: the operator changes the replica count
  * @clone_every_ms: ... to copy a disk and start the copy
  * @sync_us: least time of a disk sync
  * @sync_jitter_us: mean of what is added to it
@@ -120,6 +121,7 @@ struct plan_node {
 	uint32_t wall_jump_every_ms;
 	uint32_t wrong_clock_every_ms;
 	uint32_t refound_every_ms;
+	uint32_t recount_every_ms;
 	uint32_t clone_every_ms;
 	uint32_t sync_us;
 	uint32_t sync_jitter_us;
@@ -204,7 +206,7 @@ struct plan_topology {
  * @nodes: machines that are started
  * @client_agents: the last ones of them are client agents, which own no keys
  * @hosts: if not 0, the nodes share this many machine names and power supplies
- * @replicas: replica classes
+ * @replicas: replica classes; follows the changes of the count
  * @join_ms: machines are started over this much time
  * @join_any_ppm: joiners that ask any running node instead of the founder
  * @quiet_ms: nobody crashes and no link breaks before

@@ -13,6 +13,7 @@
 #include <xosd/config.h>
 #include <xosd/tls_names.h>
 
+#include "replicas.h"
 #include "xosctl.h"
 
 #define AGENTS 3
@@ -56,10 +57,8 @@ static int check_scope(const struct catalog_entry *e)
 {
 	const struct config_option *o = e->option;
 
-	if (o->scope & CONFIG_GRID)
+	if (o->scope & CONFIG_GRID || !strcmp(e->name, REPLICAS_SETTING))
 		return EXIT_OK;
-	if (o->scope == CONFIG_FIXED)
-		return fail(EXIT_REFUSED, "%s cannot be changed (%s)", e->name, o->doc);
 	if (o->scope & CONFIG_FIXED)
 		return fail(
 			EXIT_REFUSED,
@@ -79,6 +78,8 @@ int catalog_find(const char *typed, struct catalog_entry *out)
 	snprintf(name, sizeof(name), "%s", typed + (strncmp(typed, "xosd.", 5) ? 0 : 5));
 	for (char *c = name; *c; c++)
 		*c = *c == '_' ? '-' : (char)tolower((unsigned char)*c);
+	if (!strcmp(name, "replicas"))
+		snprintf(name, sizeof(name), REPLICAS_SETTING);
 	for (*out = (struct catalog_entry){ 0 }; catalog_next(out);) {
 		const char *key = setting_key(catalog_agent(out), out->option, name);
 

@@ -6,6 +6,7 @@
 #include "desired.h"
 #include "catalog.h"
 #include "machines.h"
+#include "replicas.h"
 
 struct update {
 	uint32_t n;
@@ -39,19 +40,43 @@ static void print_setting(const struct config_option *o, const char *name,
 		print_nl();
 }
 
+static bool is_replicas(const struct catalog_entry *setting)
+{
+	return !strcmp(setting->name, REPLICAS_SETTING);
+}
+
+static void print_replicas(const struct catalog_entry *setting, const struct replicas_state *r,
+			   bool bare)
+{
+	const char digit = (char)('0' + r->count);
+	const struct bytes value = bytes_of(&digit, 1);
+
+	print_setting(setting->option, setting->name, &value, bare);
+	if (r->target)
+		fprintf(stderr, "the replica count is being changed to %u\n", r->target);
+}
+
 static bool begins(const char *name, const char *prefix)
 {
 	return !strncmp(name, prefix, strlen(prefix));
 }
 
 /* Return: the number of settings printed. */
-static uint32_t print_settings(const struct desired_state *state, const char *prefix, bool defaults)
+static uint32_t print_settings(const struct desired_state *state,
+			       const struct replicas_state *replicas, const char *prefix,
+			       bool defaults)
 {
 	uint32_t n = 0;
 
 	for (struct catalog_entry c = { 0 }; catalog_next(&c);) {
 		uint32_t before = n;
 
+		if (is_replicas(&c) && begins(c.name, prefix) &&
+		    (defaults || replicas->generation || replicas->target ||
+		     replicas->count != strtoul(c.option->def, NULL, 10))) {
+			print_replicas(&c, replicas, false);
+			n++;
+		}
 		desired_for_each(e, state, SETTING_KIND) {
 			if (!setting_key(catalog_agent(&c), c.option, e->name) ||
 			    !begins(e->name, prefix))
@@ -80,6 +105,7 @@ static bool is_prefix(const char *prefix)
 static int show(struct args *args)
 {
 	const char *word = args_next(args), *prefix = word && strcmp(word, "all") ? word : "";
+	struct replicas_state replicas = { 0 };
 	struct desired_state *state;
 	struct catalog_entry setting;
 	int status = args_end(args);
@@ -89,12 +115,14 @@ static int show(struct args *args)
 		prefix = setting.name;
 	}
 	if (status == EXIT_OK)
+		status = replicas_read(&replicas);
+	if (status == EXIT_OK)
 		status = desired_read(&state);
 	if (status != EXIT_OK)
 		return status;
 	print_open_object(NULL);
 	print_open_array("settings");
-	if (!print_settings(state, prefix, word) && !word)
+	if (!print_settings(state, &replicas, prefix, word) && !word)
 		print_text(
 			"All settings of the grid have their defaults; \"xosctl config show all\" lists them.\n");
 	print_close_array();
@@ -102,6 +130,19 @@ static int show(struct args *args)
 	status = config_machines_show(prefix);
 	print_close_object();
 	return status;
+}
+
+static int get_replicas(const struct catalog_entry *setting)
+{
+	struct replicas_state replicas = { 0 };
+	int status = replicas_read(&replicas);
+
+	if (status != EXIT_OK)
+		return status;
+	if (!replicas.count)
+		return fail(EXIT_REFUSED, "this node has not joined a grid; see \"xosctl status\"");
+	print_replicas(setting, &replicas, true);
+	return EXIT_OK;
 }
 
 static int get(struct args *args)
@@ -117,6 +158,8 @@ static int get(struct args *args)
 	status = args_end(args);
 	if (status == EXIT_OK)
 		status = catalog_find(name, &setting);
+	if (status == EXIT_OK && is_replicas(&setting))
+		return get_replicas(&setting);
 	if (status == EXIT_OK)
 		status = desired_read(&state);
 	if (status != EXIT_OK)
@@ -159,6 +202,24 @@ static int read_change(struct args *args, struct update *u, bool remove)
 	return EXIT_OK;
 }
 
+static int set_replicas(const struct update *u)
+{
+	struct replicas_state replicas = { 0 };
+	int status;
+
+	if (u->n > 1 || u->changes->remove)
+		return fail(
+			EXIT_SYNTAX,
+			"changing the replica count moves data, so it needs a command of its own: \"xosctl config set replicas N\"");
+	status = replicas_change((const char *)u->changes->value.data, &replicas);
+	if (status != EXIT_OK)
+		return status;
+	print_open_array(NULL);
+	print_replicas(u->settings, &replicas, false);
+	print_close_array();
+	return EXIT_OK;
+}
+
 static int change(struct args *args, bool remove)
 {
 	int status = args->argc ? EXIT_OK : fail(EXIT_SYNTAX, "the name of a setting is missing");
@@ -168,6 +229,10 @@ static int change(struct args *args, bool remove)
 
 	while (status == EXIT_OK && args->argc)
 		status = read_change(args, &u, remove);
+	for (uint32_t i = 0; status == EXIT_OK && i < u.n; i++) {
+		if (is_replicas(&u.settings[i]))
+			return set_replicas(&u);
+	}
 	if (status == EXIT_OK)
 		status = desired_read(&state);
 	if (status == EXIT_OK)

@@ -498,12 +498,19 @@ static const struct wire_field ring_record_fields[] = {
 		.offset = offsetof(struct wire_ring_record, basis),
 		.has = offsetof(struct wire_ring_record, has_basis),
 	},
+	[14] = {
+		.name = "reconfiguration",
+		.kind = WIRE_K_BYTES,
+		.max = 1024ULL,
+		.offset = offsetof(struct wire_ring_record, reconfiguration),
+		.has = offsetof(struct wire_ring_record, has_reconfiguration),
+	},
 };
 
 const struct wire_set wire_ring_record_set = {
 	.name = "ring-record",
 	.fields = ring_record_fields,
-	.n = 14,
+	.n = 15,
 	.required = 0x2bULL,
 	.size = sizeof(struct wire_ring_record),
 };

@@ -412,10 +412,11 @@ struct wire_ring_taken {
 
 extern const struct wire_set wire_ring_taken_set;
 
-#define WIRE_RING_RECORD_GRID_NAME_LEN_MAX 63
-#define WIRE_RING_RECORD_GRANTED_COUNT_MAX 16
-#define WIRE_RING_RECORD_MAP_COUNT_MAX	   256
-#define WIRE_RING_RECORD_LOST_COUNT_MAX	   64
+#define WIRE_RING_RECORD_GRID_NAME_LEN_MAX	 63
+#define WIRE_RING_RECORD_GRANTED_COUNT_MAX	 16
+#define WIRE_RING_RECORD_MAP_COUNT_MAX		 256
+#define WIRE_RING_RECORD_LOST_COUNT_MAX		 64
+#define WIRE_RING_RECORD_RECONFIGURATION_LEN_MAX 1024
 
 /**
  * struct wire_ring_record - Stored - the hard state of a ring node
@@ -435,11 +436,14 @@ extern const struct wire_set wire_ring_taken_set;
  * @lost: Key ranges whose records the node has lost (at most 64 elements)
  * @rolled_back: This record is older than one that the node has acted on
  * @basis: Without an arc - the range whose outdated items the node keeps
+ * @reconfiguration: An encoded reconfigure-stored, once the replica count changes (at
+ *   most 1024 bytes)
  * @has_grid_name: is @grid_name there?
  * @has_arc: is @arc there?
  * @has_taken: is @taken there?
  * @has_was: is @was there?
  * @has_basis: is @basis there?
+ * @has_reconfiguration: is @reconfiguration there?
  */
 struct wire_ring_record {
 	struct xos_id id;
@@ -456,11 +460,13 @@ struct wire_ring_record {
 	struct wire_ring_arc_list lost;
 	bool rolled_back;
 	struct wire_ring_arc basis;
+	struct bytes reconfiguration;
 	bool has_grid_name;
 	bool has_arc;
 	bool has_taken;
 	bool has_was;
 	bool has_basis;
+	bool has_reconfiguration;
 };
 
 extern const struct wire_set wire_ring_record_set;

@@ -32,6 +32,7 @@
 #include <common/wire/generated/volume.h>
 #include <common/wire/generated/program.h>
 #include <common/wire/generated/pubsub.h>
+#include <common/wire/generated/reconfigure.h>
 #include <common/wire/generated/redis.h>
 #include <common/wire/generated/sctl.h>
 #include <common/wire/generated/select.h>
@@ -881,6 +882,24 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_placement_move_response_msg;
 	case WIRE_PLACEMENT_LEAVING:
 		return &wire_placement_leaving_msg;
+	case WIRE_RECONFIGURE_NOTICE:
+		return &wire_reconfigure_notice_msg;
+	case WIRE_RECONFIGURE_REQUEST:
+		return &wire_reconfigure_request_msg;
+	case WIRE_RECONFIGURE_REPORT:
+		return &wire_reconfigure_report_msg;
+	case WIRE_RECONFIGURE_PULL:
+		return &wire_reconfigure_pull_msg;
+	case WIRE_RECONFIGURE_ITEMS:
+		return &wire_reconfigure_items_msg;
+	case WIRE_RECONFIGURE_BALLOT:
+		return &wire_reconfigure_ballot_msg;
+	case WIRE_RECONFIGURE_VOTE:
+		return &wire_reconfigure_vote_msg;
+	case WIRE_RECONFIGURE_COMMAND:
+		return &wire_reconfigure_command_msg;
+	case WIRE_RECONFIGURE_STATE:
+		return &wire_reconfigure_state_msg;
 	default:
 		return NULL;
 	}

@@ -511,6 +511,19 @@
  *   another class
  * @WIRE_PLACEMENT_MOVE_RESPONSE: The response to placement-move
  * @WIRE_PLACEMENT_LEAVING: A leaving node requests that the coordinator plan without it
+ * @WIRE_RECONFIGURE_NOTICE: Carries the sender's grid record to a node of another
+ *   generation
+ * @WIRE_RECONFIGURE_REQUEST: From the change coordinator, repeated as a heartbeat
+ * @WIRE_RECONFIGURE_REPORT: The response to reconfigure-request; also sent when a step is
+ *   complete
+ * @WIRE_RECONFIGURE_PULL: Request a page of items, or the items that have changed
+ * @WIRE_RECONFIGURE_ITEMS: The response to reconfigure-pull
+ * @WIRE_RECONFIGURE_BALLOT: Paxos for the outcome of a change; only a sealed node sends
+ *   it
+ * @WIRE_RECONFIGURE_VOTE: The durable state of an acceptor
+ * @WIRE_RECONFIGURE_COMMAND: On the control socket of xosd
+ * @WIRE_RECONFIGURE_STATE: The replica count, and the last change that this node has
+ *   coordinated
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -931,6 +944,15 @@ enum wire_type {
 	WIRE_PLACEMENT_MOVE = 0x3101,
 	WIRE_PLACEMENT_MOVE_RESPONSE = 0x3102,
 	WIRE_PLACEMENT_LEAVING = 0x3103,
+	WIRE_RECONFIGURE_NOTICE = 0x3201,
+	WIRE_RECONFIGURE_REQUEST = 0x3202,
+	WIRE_RECONFIGURE_REPORT = 0x3203,
+	WIRE_RECONFIGURE_PULL = 0x3204,
+	WIRE_RECONFIGURE_ITEMS = 0x3205,
+	WIRE_RECONFIGURE_BALLOT = 0x3206,
+	WIRE_RECONFIGURE_VOTE = 0x3207,
+	WIRE_RECONFIGURE_COMMAND = 0x3208,
+	WIRE_RECONFIGURE_STATE = 0x3209,
 };
 
 #endif

@@ -307,6 +307,14 @@ void txn_large_refused(struct txn *txn, uint32_t bad)
 		txn_large_resume(txn);
 }
 
+/* Return: true, and the result for the client in @status, if the keys are being released. */
+bool txn_large_decided(const struct txn *txn, int *status)
+{
+	if (txn->large->pass == PASS_RELEASE)
+		*status = txn->large->status;
+	return txn->large->pass == PASS_RELEASE;
+}
+
 /* A batch has passed its deadline. The owners recover what is left. */
 void txn_large_late(struct txn *txn)
 {

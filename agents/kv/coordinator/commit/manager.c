@@ -10,10 +10,12 @@
  */
 #include <kv/coordinator/txn_priv.h>
 
+#include <overlay/ring/reconfigure/reconfigure.h>
+
 /* With more keys than this, replies are evaluated together, when all have come or after this time. */
 #define EAGER_KEYS 8
 #define REPLIES_NS (1 * ENV_MS)
-/* Pause while the feature level of the grid is being checked. */
+/* Pause while the feature level of the grid is being checked, or its replica count changes. */
 #define LEVEL_NS   (5 * ENV_MS)
 /* With more than EAGER_KEYS, and more bytes of key lists in the votes of a class, it is anchored. */
 #define SCOPES_MAX (4 * 1024)
@@ -493,7 +495,8 @@ static void begin_votes(struct txn *txn)
 		small = false;
 	if (writes && (txn->table.chunked || !small))
 		err = txn_large_status(txn->txns);
-	if (err == -EINPROGRESS) {
+	if (err == -EINPROGRESS ||
+	    (writes && reconfigure_reached(txn->txns->ring, WIRE_RECONFIGURE_STEP_PAUSE))) {
 		txn_legs_put(txn);
 		txn_phase_set(txn, TXN_PAUSED);
 		env_timer_set(txn->txns->env, &txn->timer, LEVEL_NS);

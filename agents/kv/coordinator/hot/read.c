@@ -117,7 +117,7 @@ static void probe_replied(struct hot_call *call, const struct bytes *result)
 	} else if (!result->len) {
 		probe_missed(p, call);
 	} else if (!hot_copy_decode(*result, whole, &c) || c.said.class != call->class ||
-		   !probe_add(p, &c)) {
+		   c.said.epochs.n != p->task->replicas || !probe_add(p, &c)) {
 		p->hot->count.disagreed++;
 		probe_fall_back(p);
 	} else if (p->n == p->needed && p->first.has_value) {

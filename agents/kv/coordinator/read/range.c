@@ -384,6 +384,13 @@ void dht_range_answer(struct dht_leg *leg, const struct wire_dht_scan_answer *a)
 	}
 }
 
+/* Request the current pages again. Those that are being merged came from a majority, and stay valid. */
+void dht_range_restart(struct dht_task *task)
+{
+	if (!task->range->busy)
+		range_ask(task->range);
+}
+
 void dht_range_late(struct dht_task *task, int status)
 {
 	struct dht_range *r = task->range;

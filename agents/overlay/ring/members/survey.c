@@ -11,7 +11,8 @@
 
 static bool is_listed(const struct walk *w, const struct member *m)
 {
-	return m && m->state == MEMBER_OWNER && members_alive(w->ring, m);
+	return m && m->state == MEMBER_OWNER && members_alive(w->ring, m) &&
+	       (!w->ring->hard.replicas || m->class < w->ring->hard.replicas);
 }
 
 static bool is_before(const struct ring_peer *p, uint8_t class, struct bytes key)

@@ -3,6 +3,7 @@
 #include <overlay/ring/ring_priv.h>
 
 #include <common/store/repair/gap.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 const struct ring_repair_status *ring_repair_status(const struct ring *ring)
 {
@@ -37,6 +38,7 @@ void ring_loss_rollback(struct ring *ring)
 {
 	struct ring_repair_status *s = &ring->repair.status;
 
+	reconfigure_damaged(ring, true);
 	if (!ring->hard.has_arc && !ring->hard.has_taken)
 		return;
 	ring_repair_reset(ring);
@@ -74,6 +76,7 @@ static bool gap_visit(void *ctx, struct bytes key, struct bytes value)
 	int end = gap.to.len && gap.to.len <= PAGE_KEY_MAX ? bound_get(gap.to, class, &range.end) :
 							     1;
 
+	reconfigure_damaged(ring, false);
 	ring->repair.gaps = true;
 	ring->misc_dirty = true;
 	range.open = end > 0;

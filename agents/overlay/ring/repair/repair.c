@@ -9,6 +9,7 @@
 #include <common/store/repair/gap.h>
 #include <overlay/ring/items/fence.h>
 #include <overlay/ring/quorum.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 static void range_next(struct ring *ring);
 
@@ -347,7 +348,8 @@ void ring_repair_tick(struct ring *ring)
 	if (!ring->hard.has_arc && !ring->hard.has_taken)
 		ring_repair_reset(ring);
 	if (r->status.lost.n && ring->state == RING_OWNER && !r->gaps && !ring->claim.save.busy &&
-	    !r->deleting && !ring->join.save.busy && ring->claim.phase == CLAIM_NONE)
+	    !r->deleting && !ring->join.save.busy && ring->claim.phase == CLAIM_NONE &&
+	    !reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE))
 		round_start(ring);
 }
 

@@ -11,6 +11,8 @@
 #include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 
+#include <overlay/ring/reconfigure/reconfigure.h>
+
 /* Time between two attempts, and for the answer to an offer. */
 #define SHIFT_AGAIN_NS (400 * ENV_MS)
 #define OFFER_NS       (1000 * ENV_MS)
@@ -120,7 +122,8 @@ bool ring_shift_free(const struct ring *ring)
 	return h->complete && !h->has_taken && !h->has_was && h->granted_n < RING_GRANTED_MAX &&
 	       ring->take == TAKE_NONE && !ring->give.active && !ring->give.save.busy &&
 	       ring->claim.phase == CLAIM_NONE && !ring->claim.save.busy && ring_leased(ring) &&
-	       !ring->repair.status.lost.n;
+	       !ring->repair.status.lost.n &&
+	       !reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE);
 }
 
 /* Offer @arc, all of the node's or one end of it. */

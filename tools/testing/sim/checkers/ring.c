@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 #include <overlay/ring/placement/placement.h>
 
@@ -34,6 +35,8 @@ static bool members(struct machine *m, char *why)
 		return WHY("n%02u is paused", m->index);
 	if (!machine_has_joined(m))
 		return WHY("n%02u has not joined, state %d", m->index, (int)v->state);
+	if (reconfigure_target(node_ring(m->node)))
+		return WHY("n%02u: the replica count is changing", m->index);
 	if (!v->complete || v->custody || v->replicas != m->sim->plan.replicas)
 		return WHY("n%02u: complete %d, custody %02x, replicas %u", m->index, v->complete,
 			   v->custody, v->replicas);

@@ -247,6 +247,7 @@ void operator_check(struct machine *m)
 	struct operator_state *o = &m->sim->operator;
 	const struct ring *ring = node_ring(m->node);
 
+	operator_recount_check(m);
 	if (o->clock_free_ns && ring_complete(ring) && !ring_time_status(ring) &&
 	    !machine_time_is_right(m->sim, ring_time_us(ring) * 1000))
 		sim_fail(m->sim, "clock", "n%02u coordinates with a wrong time", m->index);

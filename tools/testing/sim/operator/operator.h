@@ -9,6 +9,7 @@
 
 #include <common/base/id.h>
 #include <common/store/store.h>
+#include <overlay/ring/reconfigure/record.h>
 
 struct machine;
 struct sim;
@@ -42,6 +43,8 @@ struct operator_image {
  * @empty: disks lost since then, its own included
  * @image: copy that waits for its clone, or is in use; NULL for none
  * @clone: machine that runs it; NULL for none
+ * @record: the latest grid record of any node
+ * @struck: the last change of the replica count that was considered for a crash
  */
 struct operator_state {
 	struct machine *wrong;
@@ -51,6 +54,8 @@ struct operator_state {
 	uint32_t empty;
 	struct operator_image *image;
 	struct machine *clone;
+	struct grid_record record;
+	uint64_t struck;
 };
 
 /**
@@ -70,6 +75,12 @@ void operator_wipe_founder(struct sim *s);
  * @s: run
  */
 void operator_clone(struct sim *s);
+
+/* Request another replica count at a random node. */
+void operator_recount(struct sim *s);
+
+/* Follow the count of a machine that is up. No node serves an earlier generation than any other has. */
+void operator_recount_check(struct machine *m);
 
 /**
  * operator_may_lose() - may another disk be lost now?

@@ -224,6 +224,25 @@ static void deployment(struct plan *p)
 		plan_shared_hosts(p);
 }
 
+/* The replica count changes among the faults of a random seed, which leave it time to do so. */
+static void recounts(struct plan *p)
+{
+	struct plan_node *n = &p->node;
+	uint32_t *every[] = { &p->net.clog_every_ms, &p->net.part_every_ms, &n->crash_every_ms,
+			      &n->pause_every_ms,    &n->sleep_every_ms,    &n->siege_every_ms,
+			      &n->leave_every_ms,    &n->lose_every_ms,	    &n->rot_every_ms };
+
+	plan_draw(p->seed + plan_is_large(p->seed), 4 + (uint32_t)(p->seed % 5), p);
+	plan_deploy(p);
+	for (size_t i = 0; i < sizeof(every) / sizeof(*every); i++)
+		*every[i] *= 6;
+	p->active_ms = 40000;
+	n->sync_crash_ppm /= 32;
+	n->recount_every_ms = 1500;
+	/* The rules of these faults assume a constant count. */
+	n->gone_ppm = n->refound_every_ms = n->clone_every_ms = n->wrong_clock_every_ms = 0;
+}
+
 /* Distant sites and the default timers. In half of the seeds the delay appears under load. */
 static void distant(struct plan *p)
 {
@@ -266,6 +285,7 @@ static const struct scenario scenarios[] = {
 	{ "grid-wiped-founder", .shape = wiped_founder },
 	{ "grid-cloned-disk", .shape = cloned_disk },
 	{ "grid-operator", .shape = operator_events },
+	{ "grid-replica-count", .shape = recounts },
 	{ "grid-kernel-reads", .shape = kernel_reads },
 	{ "grid-blind", .shape = blind_writes },
 	{ "grid-interrupted-takeovers", .shape = interrupted_takeovers },

@@ -1,0 +1,129 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+name: reconfigure
+protocol: xos-wire
+type-base: 0x3200
+imports: [overlay]
+doc: Changing the replica count of a running grid.
+
+definitions:
+  - name: reconfigure-step
+    type: enum
+    doc: The steps of a change, in order. Each begins when all nodes have completed the previous one.
+    entries:
+      - { name: none, doc: "Take no part, or no longer; the change is cancelled." }
+      - { name: check, doc: Report a ticket. }
+      - { name: prepare, doc: "Finish transfers; a node that changes its class hands over its arc." }
+      - { name: freeze, doc: "Allow no transfer, takeover or collection." }
+      - { name: copy, doc: Merge the items of a majority of the old classes. }
+      - { name: pause, doc: Begin no commit. }
+      - { name: fence, doc: "Cast no vote, and wait until the open votes are decided." }
+      - { name: seal, doc: "Durably stop serving, and merge the last changes." }
+      - { name: resume, doc: Serve under the new count. }
+  - name: reconfigure-role
+    type: enum
+    doc: What a node does during a change.
+    entries:
+      - { name: owner, doc: It keeps its arc until the commit. }
+      - { name: learner, doc: It hands over its arc and copies a new class. }
+      - { name: spare, doc: "It hands over its arc, because a learner runs on its machine." }
+
+attribute-sets:
+  - name: reconfigure-plan
+    doc: One attempt to change the count.
+    attributes:
+      - { name: change, type: u64, checks: {min: 1}, required: true, doc: Its random identifier. }
+      - { name: replicas, type: u8, checks: {min: 1, max: 7}, required: true, doc: The new count. }
+      - { name: epoch, type: u64, required: true, doc: Epoch of all arcs after the commit. }
+      - { name: recovered, type: u64, required: true, doc: For the grid record. }
+      - { name: rtt-ms, type: u16, required: true, doc: Longest round trip from the change coordinator. }
+      - { name: heads, type: nest, nested-attributes: node, multi-attr: true, max-count: 7, doc: The first node of each old and new class. }
+  - name: reconfigure-stored
+    doc: Stored - the part of ring-record that concerns the replica count.
+    attributes:
+      - { name: record, type: binary, max-len: 30, required: true, doc: The grid record. }
+      - { name: plan, type: nest, nested-attributes: reconfigure-plan, doc: The change for which the node is sealed. }
+      - { name: role, type: u8, enum: reconfigure-role, required: true, doc: Its role in that change. }
+      - { name: class, type: u8, checks: {max: 6}, required: true, doc: The class of a learner. }
+      - { name: promised, type: u64, required: true, doc: Highest ballot promised. }
+      - { name: accepted, type: u64, required: true, doc: "Highest ballot accepted, or 0." }
+      - { name: commit, type: flag, doc: That ballot commits the change. }
+
+messages:
+  - name: reconfigure-notice
+    doc: Carries the sender's grid record to a node of another generation.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
+
+  - name: reconfigure-request
+    doc: From the change coordinator, repeated as a heartbeat.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
+      - { name: plan, type: nest, nested-attributes: reconfigure-plan, required: true, doc: As far as it is known. }
+      - { name: step, type: u8, enum: reconfigure-step, required: true, doc: The current step. }
+      - { name: ticket, type: u64, required: true, doc: From the receiver's first report. }
+      - { name: role, type: u8, enum: reconfigure-role, required: true, doc: The receiver's role. }
+      - { name: class, type: u8, checks: {max: 6}, required: true, doc: The class of a learner. }
+
+  - name: reconfigure-report
+    doc: The response to reconfigure-request; also sent when a step is complete.
+    attributes:
+      - { name: change, type: u64, required: true, doc: From the plan. }
+      - { name: completed, type: u8, enum: reconfigure-step, required: true, doc: "The last step completed; none if the node takes no part." }
+      - { name: ticket, type: u64, required: true, doc: Changes when the node restarts or withdraws. }
+      - { name: epoch, type: u64, required: true, doc: Highest epoch of its arc and its horizon. }
+      - { name: recovered, type: u64, required: true, doc: Highest counter among its votes that recovery has committed. }
+      - { name: copied, type: u64, required: true, doc: Items that it has received. }
+
+  - name: reconfigure-pull
+    doc: Request a page of items, or the items that have changed.
+    attributes:
+      - { name: change, type: u64, required: true, doc: From the plan. }
+      - { name: query-id, type: u64, required: true, doc: Returned in the response. }
+      - { name: range, type: nest, nested-attributes: ring-arc, required: true, doc: A part of the receiver's arc. }
+      - { name: cursor, type: binary, max-len: key-len, doc: First key that is not copied yet; absent if all are. }
+      - { name: position, type: u64, doc: In the receiver's log of changes; absent at first. }
+      - { name: page, type: flag, doc: Send the page at the cursor. }
+
+  - name: reconfigure-items
+    doc: The response to reconfigure-pull.
+    attributes:
+      - { name: query-id, type: u64, required: true, doc: From the request. }
+      - { name: items, type: nest, nested-attributes: ring-item, multi-attr: true, max-count: 1024, doc: Current records. }
+      - { name: cursor, type: binary, max-len: key-len, doc: For the next request. }
+      - { name: position, type: u64, required: true, doc: For the next request. }
+      - { name: horizon, type: binary, max-len: 256, required: true, doc: The sender's collection horizon. }
+      - { name: pending, type: flag, doc: The log continues after that position. }
+      - { name: sealed, type: flag, doc: The log gets no further entries. }
+
+  - name: reconfigure-ballot
+    doc: Paxos for the outcome of a change; only a sealed node sends it.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
+      - { name: change, type: u64, required: true, doc: From the plan. }
+      - { name: ballot, type: u64, required: true, doc: Ballot 1 belongs to the change coordinator. }
+      - { name: accept, type: flag, doc: The second phase. }
+      - { name: commit, type: flag, doc: Its value. }
+
+  - name: reconfigure-vote
+    doc: The durable state of an acceptor.
+    attributes:
+      - { name: change, type: u64, required: true, doc: From the request. }
+      - { name: promised, type: u64, required: true, doc: Highest ballot promised. }
+      - { name: accepted, type: u64, required: true, doc: "Highest ballot accepted, or 0." }
+      - { name: commit, type: flag, doc: That ballot commits the change. }
+      - { name: cancelled, type: flag, doc: The sender knows that the change cannot commit. }
+
+  - name: reconfigure-command
+    doc: On the control socket of xosd. The response is reconfigure-state, then ctl-done.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: replicas, type: u8, checks: {min: 1, max: 7}, doc: The count to change to; absent to query. }
+
+  - name: reconfigure-state
+    doc: The replica count, and the last change that this node has coordinated.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: replicas, type: u8, required: true, doc: "The current count; 0 if it is not known." }
+      - { name: generation, type: u32, required: true, doc: Changes since the grid was founded. }
+      - { name: target, type: u8, required: true, doc: "The count that is being changed to, or 0." }
+      - { name: text, type: string, max-len: 511, required: true, doc: "The progress, or why the change has failed." }

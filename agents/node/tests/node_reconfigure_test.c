@@ -1,0 +1,523 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Changes of the replica count. The last node is a client agent. */
+#include "script_rig.h"
+
+#include <overlay/ring/members/members.h>
+#include <overlay/ring/reconfigure/reconfigure_priv.h>
+#include <overlay/ring/placement/placement.h>
+
+#define CLIENT (NODES_MAX - 1)
+#define KEYS   40
+
+/* The reports of this step are lost, which keeps the change there. */
+static uint8_t held_step;
+static uint32_t coordinator;
+
+static bool lost(const struct letter *l)
+{
+	struct wire_reconfigure_report r;
+
+	return (held_step && !wire_reconfigure_report_decode(letter_bytes(l), &r) &&
+		r.completed == held_step) ||
+	       script_lost(l);
+}
+
+static void configure(struct node_config *cfg, uint32_t i)
+{
+	cfg->client = i == CLIENT;
+	cfg->repair_off = true;
+	cfg->collect_ns = 200 * ENV_MS;
+}
+
+static struct ring *ring_at(uint32_t i)
+{
+	return node_ring(node_at(i));
+}
+
+static const struct change_part *part_at(uint32_t i)
+{
+	return &ring_at(i)->reconfigure->part;
+}
+
+static void grid_start(uint32_t nodes, uint8_t replicas)
+{
+	held_step = 0;
+	coordinator = 0;
+	script.g->replicas = replicas;
+	script.g->configure = configure;
+	script.g->lost = lost;
+	start(nodes);
+	boot(script.g, CLIENT);
+	pass(3 * ENV_SEC);
+	fill(script.g, KEYS);
+	put_settled(CLIENT, "k", "old");
+}
+
+static bool all_completed(uint8_t step)
+{
+	for (uint32_t i = 0; i < CLIENT; i++) {
+		if (node_at(i) && part_at(i)->completed < step)
+			return false;
+	}
+	return true;
+}
+
+static void change_until(uint8_t replicas, uint8_t step)
+{
+	held_step = step;
+	assert_int_equal(reconfigure_start(ring_at(coordinator), replicas), 0);
+	WAIT_UNTIL(all_completed(step));
+}
+
+static enum reconfigure_obstacle change_end(void)
+{
+	held_step = 0;
+	WAIT_UNTIL(!reconfigure_status(ring_at(coordinator))->running);
+	return reconfigure_status(ring_at(coordinator))->obstacle;
+}
+
+static void change(uint8_t replicas)
+{
+	assert_int_equal(reconfigure_start(ring_at(coordinator), replicas), 0);
+	assert_int_equal(change_end(), RECONFIGURE_FINE);
+	assert_int_equal(ring_replicas(ring_at(coordinator)), replicas);
+}
+
+static uint32_t owner_of(uint8_t class)
+{
+	uint32_t i = 0;
+
+	while (!ring_arc(ring_at(i)) || class_of(i) != class ||
+	       !ring_arc_has(ring_arc(ring_at(i)), bytes_str("k")))
+		assert_true(++i < CLIENT);
+	return i;
+}
+
+static uint32_t copies_of(const char *value)
+{
+	uint32_t n = 0;
+
+	for (uint8_t c = 0; c < ring_replicas(ring_at(coordinator)); c++)
+		n += stores(owner_of(c), "k", value);
+	return n;
+}
+
+static void assert_intact(void)
+{
+	assert_int_equal(op_run(CLIENT, DHT_DEL, "k", NULL).op.status, 0);
+	check_all(script.g, CLIENT, KEYS);
+}
+
+static struct asked load[NODES_MAX];
+static uint64_t load_ns[NODES_MAX];
+
+/* Each node writes, reads or scans, most often while clients are paused. */
+static void load_continue(void)
+{
+	static const enum dht_kind kinds[] = { DHT_GET, DHT_RANGE, DHT_PUT };
+
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		if (load[i].op.ctx && !load[i].done)
+			continue;
+		assert_int_equal(load[i].op.status, 0);
+		if (script.g->now_ns <
+		    load_ns[i] + (part_at(0)->step < STEP(PAUSE) ? 100 : 1) * ENV_MS)
+			continue;
+		load_ns[i] = script.g->now_ns;
+		op_start(&load[i], i, kinds[i % 3], "k", kinds[i % 3] == DHT_PUT ? "new" : NULL);
+	}
+}
+
+static void test_clients_get_no_error(void **state)
+{
+	static const uint8_t counts[] = { 3, 5, 3, 1, 2, 4, 2, 5, 1, 3 };
+
+	grid_start(5, 1);
+	script.invariant = load_continue;
+	for (size_t i = 0; i < sizeof(counts); i++) {
+		change(counts[i]);
+		assert_in_range(reconfigure_status(ring_at(coordinator))->pause_ns, 1, ENV_SEC);
+	}
+	script.invariant = NULL;
+	settle(script.g, 5);
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		assert_int_equal(reconfigure_counters(ring_at(i))->cancelled, 0);
+		restart(i);
+		assert_int_equal(ring_replicas(ring_at(i)), 3);
+	}
+	settle(script.g, 5);
+	assert_intact();
+}
+
+static void test_pause_between_distant_nodes(void **state)
+{
+	static const uint8_t counts[] = { 5, 3 };
+
+	grid_start(5, 3);
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		script.g->peer[i].distance_ns = 25 * ENV_MS;
+	pass(10 * ENV_SEC);
+	memset(load, 0, sizeof(load));
+	memset(load_ns, 0, sizeof(load_ns));
+	script.invariant = load_continue;
+	for (size_t i = 0; i < sizeof(counts); i++) {
+		change(counts[i]);
+		assert_in_range(reconfigure_status(ring_at(coordinator))->pause_ns, 1, 3 * ENV_SEC);
+		pass(5 * ENV_SEC);
+	}
+}
+
+static void level_lower(const struct letter *l)
+{
+	struct wire_ring_describe_answer a;
+
+	if (l->from != 1 || wire_ring_describe_answer_decode(letter_bytes(l), &a) || !a.has_member)
+		return;
+	a.member.level = 1;
+	letter_rewrite(l, &wire_ring_describe_answer_msg, &a);
+}
+
+static void assert_refused(uint8_t replicas, enum reconfigure_obstacle why, const char *machine)
+{
+	uint64_t begin_ns = script.g->now_ns;
+
+	assert_int_equal(reconfigure_start(ring_at(coordinator), replicas), 0);
+	assert_int_equal(change_end(), why);
+	assert_string_equal(reconfigure_status(ring_at(coordinator))->machine, machine);
+	assert_in_range(script.g->now_ns - begin_ns, 0, 10 * ENV_SEC);
+}
+
+static void test_refusals_name_the_node(void **state)
+{
+	grid_start(3, 3);
+	assert_int_equal(reconfigure_start(ring_at(coordinator), 8), -EINVAL);
+	assert_int_equal(reconfigure_start(ring_at(CLIENT), 1), -EAGAIN);
+	assert_refused(4, RECONFIGURE_FEW_MACHINES, "");
+	script.tap = level_lower;
+	assert_refused(1, RECONFIGURE_NODE_OLD, "m1");
+	script.tap = NULL;
+	crash(script.g, 2, 0);
+	assert_refused(1, RECONFIGURE_NODE_DOWN, "m2");
+	assert_intact();
+}
+
+static void test_restart_at_each_step(void **state)
+{
+	grid_start(4, 3);
+	for (uint32_t step = STEP(PREPARE); step <= STEP(SEAL); step++) {
+		for (uint32_t victim = 0; victim < 4; victim++) {
+			change_until(ring_replicas(ring_at(coordinator)) == 3 ? 4 : 3, step);
+			restart(victim);
+			change_end();
+			pass(6 * ENV_SEC);
+			settle(script.g, 4);
+			assert_intact();
+		}
+	}
+}
+
+static void test_fence_delays_a_write(void **state)
+{
+	struct asked a;
+
+	grid_start(3, 1);
+	change_until(3, STEP(FENCE));
+	op_start(&a, CLIENT, DHT_PUT, "k", "new");
+	pass(500 * ENV_MS);
+	assert_false(a.done);
+	change_end();
+	WAIT_UNTIL(a.done);
+	assert_int_equal(a.op.status, 0);
+	pass(50 * ENV_MS);
+	assert_in_range(copies_of("new"), 2, 3);
+}
+
+static void test_open_vote_is_decided_first(void **state)
+{
+	grid_start(3, 1);
+	change_until(3, STEP(COPY));
+	drop(NODE(CLIENT), ALL, TXN(DECIDE));
+	put(CLIENT, "k", "new");
+	change_end();
+	assert_int_equal(copies_of("new"), 3);
+}
+
+static void test_recovered_commit_is_not_repeated(void **state)
+{
+	struct asked a;
+
+	grid_start(3, 1);
+	change_until(3, STEP(COPY));
+	put_settled(CLIENT, "k", "old");
+	drop(ALL, NODE(CLIENT), ANY);
+	op_start(&a, CLIENT, DHT_PUT, "k", "new");
+	WAIT_UNTIL(record_at(owner_of(0), "k").votes.n);
+	change_end();
+	assert_reads(0, "k", "new");
+	put(0, "k", "newer");
+	heal();
+	WAIT_UNTIL(a.done);
+	assert_int_equal(a.op.status, -ETIMEDOUT);
+	assert_reads(0, "k", "newer");
+}
+
+static void test_remaining_class_merges_a_majority(void **state)
+{
+	grid_start(3, 3);
+	partition(NODE(CLIENT), NODE(owner_of(0)));
+	put_settled(CLIENT, "k", "new");
+	crash(script.g, CLIENT, 0);
+	assert_true(stores(owner_of(0), "k", "old"));
+	change(1);
+	assert_reads(0, "k", "new");
+}
+
+static void test_last_changes_are_copied(void **state)
+{
+	grid_start(3, 1);
+	change_until(3, STEP(COPY));
+	delay(ALL, ALL, WIRE_RECONFIGURE_PULL);
+	put_settled(CLIENT, "k", "new");
+	held_step = 0;
+	pass(600 * ENV_MS);
+	heal();
+	deliver_delayed();
+	change_end();
+	assert_int_equal(copies_of("new"), 3);
+}
+
+static void test_writers_wait_for_a_lagging_copy(void **state)
+{
+	static char value[60000];
+	char key[32];
+
+	grid_start(3, 1);
+	change_until(3, STEP(COPY));
+	memset(value, 'v', sizeof(value) - 1);
+	drop(ALL, ALL, WIRE_RECONFIGURE_PULL);
+	for (uint32_t i = 0; i < KEYS; i++) {
+		key_name(key, sizeof(key), i);
+		put(CLIENT, key, value);
+	}
+	assert_int_not_equal(reconfigure_counters(ring_at(owner_of(0)))->throttled, 0);
+	heal();
+	assert_int_equal(change_end(), RECONFIGURE_FINE);
+	assert_true(stores(owner_of(2), key, value));
+}
+
+static void test_tombstone_outlasts_the_copy(void **state)
+{
+	grid_start(3, 1);
+	change_until(3, STEP(COPY));
+	drop(ALL, ALL, WIRE_RECONFIGURE_PULL);
+	assert_int_equal(op_run(CLIENT, DHT_DEL, "k", NULL).op.status, 0);
+	pass(2900 * ENV_MS);
+	heal();
+	change_end();
+	assert_int_equal(copies_of("old"), 0);
+}
+
+static uint8_t planned_class(uint32_t i, uint8_t classes)
+{
+	const struct planned_node *p = placement_plan(ring_at(i), classes, NULL)->v;
+
+	while (!xos_id_eq(&members_at(ring_at(i), p->tag)->peer.id, node_id(node_at(i))))
+		p++;
+	return p->target;
+}
+
+/* The two learners commit, and are a majority without the only old replica. */
+static void test_cut_off_owner_stays_sealed(void **state)
+{
+	uint32_t old;
+
+	grid_start(3, 1);
+	while (!planned_class(coordinator, 3))
+		coordinator++;
+	change_until(3, STEP(SEAL));
+	old = owner_of(0);
+	assert_int_not_equal(old, coordinator);
+	held_step = 0;
+	drop(ALL, NODE(old), WIRE_RECONFIGURE_BALLOT);
+	WAIT_UNTIL(script.caught);
+	partition(NODE(old) | NODE(CLIENT), ~(NODE(old) | NODE(CLIENT)));
+	change_end();
+	put(coordinator, "k", "new");
+	assert_false(serves(old, 0, "k"));
+	inject(old, CLIENT, &wire_reconfigure_ballot_msg,
+	       &(struct wire_reconfigure_ballot){ .grid = ring_grid(ring_at(coordinator)),
+						  .change = part_at(old)->plan.change,
+						  .ballot = 2 });
+	pass(ENV_SEC);
+	assert_false(serves(old, 0, "k"));
+	restart(old);
+	pass(10 * ENV_SEC);
+	assert_false(serves(old, 0, "k"));
+	heal();
+	WAIT_UNTIL(serves(old, 0, "k"));
+	assert_reads(old, "k", "new");
+}
+
+static void test_others_finish_the_commit(void **state)
+{
+	grid_start(4, 3);
+	change_until(4, STEP(SEAL));
+	held_step = 0;
+	WAIT_UNTIL(ring_replicas(ring_at(coordinator)) == 4);
+	crash(script.g, 0, 0);
+	assert_int_equal(ring_replicas(ring_at(1)), 3);
+	WAIT_UNTIL(!part_at(1)->step);
+	assert_int_equal(ring_replicas(ring_at(1)), 4);
+	assert_intact();
+}
+
+static void test_others_cancel(void **state)
+{
+	grid_start(3, 3);
+	change_until(1, STEP(SEAL));
+	crash(script.g, 0, 0);
+	put(1, "k", "new");
+	assert_int_equal(ring_replicas(ring_at(1)), 3);
+	boot(script.g, 0);
+	WAIT_UNTIL(serves(0, 0, "k"));
+	assert_intact();
+}
+
+static void test_promise_blocks_the_commit(void **state)
+{
+	grid_start(3, 3);
+	change_until(1, STEP(SEAL));
+	for (uint32_t i = 1; i < 3; i++)
+		inject(3 - i, i, &wire_reconfigure_ballot_msg,
+		       &(struct wire_reconfigure_ballot){ .grid = ring_grid(ring_at(coordinator)),
+							  .change = part_at(0)->plan.change,
+							  .ballot = 2 });
+	pass(10 * ENV_MS);
+	held_step = 0;
+	WAIT_UNTIL(part_at(1)->accepted);
+	assert_int_not_equal(part_at(1)->accepted, 1);
+}
+
+static void test_no_takeover_while_sealed(void **state)
+{
+	grid_start(4, 3);
+	drop(ALL, ALL, WIRE_RECONFIGURE_BALLOT);
+	change_until(2, STEP(SEAL));
+	held_step = 0;
+	WAIT_UNTIL(script.caught);
+	crash(script.g, 3, 0);
+	pass(30 * ENV_SEC);
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(ring_counters(ring_at(i))->claims_done, 0);
+}
+
+static void request_keep(const struct letter *l)
+{
+	if (letter_is(l, WIRE_RECONFIGURE_REQUEST))
+		letter_copy_to(&script.delayed, l);
+}
+
+static void test_cancelled_change_stays_cancelled(void **state)
+{
+	grid_start(3, 1);
+	script.tap = request_keep;
+	change_until(3, STEP(COPY));
+	script.tap = NULL;
+	assert_int_equal(reconfigure_start(ring_at(1), 2), -EBUSY);
+	assert_int_equal(reconfigure_start(ring_at(coordinator), 1), 0);
+	settle(script.g, 3);
+	deliver_delayed();
+	pass(ENV_SEC);
+	assert_int_equal(reconfigure_target(ring_at(1)), 0);
+	assert_intact();
+}
+
+static void test_new_owner_takes_part(void **state)
+{
+	grid_start(3, 3);
+	held_step = STEP(CHECK);
+	assert_int_equal(reconfigure_start(ring_at(coordinator), 2), 0);
+	WAIT_UNTIL(reconfigure_status(ring_at(coordinator))->step);
+	boot(script.g, 3);
+	WAIT_UNTIL(node_serving(node_at(3)));
+	held_step = 0;
+	WAIT_UNTIL(part_at(0)->step == STEP(COPY));
+	assert_true(reconfigure_reached(ring_at(3), STEP(FREEZE)));
+	assert_int_equal(change_end(), RECONFIGURE_FINE);
+	assert_intact();
+}
+
+static void test_replaced_node_returns_after_changes(void **state)
+{
+	struct xos_id id;
+
+	grid_start(4, 3);
+	id = *node_id(node_at(3));
+	crash(script.g, 3, 0);
+	settle(script.g, 3);
+	members_retire(ring_at(coordinator), &id);
+	change(1);
+	change(2);
+	boot(script.g, 3);
+	WAIT_UNTIL(ring_replicas(ring_at(3)) == 2);
+	assert_null(ring_arc(ring_at(3)));
+	settle(script.g, 4);
+	assert_intact();
+}
+
+/* The client agent still takes class 0 for the only replica, which has missed a write. */
+static void test_outdated_reader_uses_the_new_quorum(void **state)
+{
+	grid_start(3, 1);
+	partition(NODE(CLIENT), ALL);
+	change(3);
+	partition(NODE(owner_of(0)), ALL);
+	put_settled(owner_of(1), "k", "new");
+	pass(100 * ENV_MS);
+	heal();
+	assert_int_equal(ring_replicas(ring_at(CLIENT)), 1);
+	assert_reads(CLIENT, "k", "new");
+}
+
+static void test_outdated_request_is_refused(void **state)
+{
+	struct wire_dht_write write = { .key = bytes_str("k"),
+					.record = { .writer = 1, .tombstone = true } };
+
+	grid_start(3, 1);
+	change(3);
+	write.grid = ring_grid(ring_at(coordinator));
+	write.record.counter = ring_time_us(ring_at(coordinator));
+	inject(CLIENT, owner_of(0), &wire_dht_write_msg, &write);
+	pass(50 * ENV_MS);
+	assert_int_equal(copies_of("old"), 3);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		SCENARIO(test_clients_get_no_error),
+		SCENARIO(test_pause_between_distant_nodes),
+		SCENARIO(test_refusals_name_the_node),
+		SCENARIO(test_restart_at_each_step),
+		SCENARIO(test_fence_delays_a_write),
+		SCENARIO(test_open_vote_is_decided_first),
+		SCENARIO(test_recovered_commit_is_not_repeated),
+		SCENARIO(test_remaining_class_merges_a_majority),
+		SCENARIO(test_last_changes_are_copied),
+		SCENARIO(test_writers_wait_for_a_lagging_copy),
+		SCENARIO(test_tombstone_outlasts_the_copy),
+		SCENARIO(test_cut_off_owner_stays_sealed),
+		SCENARIO(test_others_finish_the_commit),
+		SCENARIO(test_others_cancel),
+		SCENARIO(test_promise_blocks_the_commit),
+		SCENARIO(test_no_takeover_while_sealed),
+		SCENARIO(test_cancelled_change_stays_cancelled),
+		SCENARIO(test_new_owner_takes_part),
+		SCENARIO(test_replaced_node_returns_after_changes),
+		SCENARIO(test_outdated_reader_uses_the_new_quorum),
+		SCENARIO(test_outdated_request_is_refused),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Generations: a node adopts a newer grid record, and refuses the requests of an older one. */
+#include <overlay/ring/reconfigure/reconfigure_priv.h>
+
+#include <overlay/ring/members/members.h>
+
+#define WARN_QUIET_NS (60 * ENV_SEC)
+
+/* Without this, lookups would find the new classes only after several rounds of maintenance. */
+static void neighbours_update(struct ring *ring, const struct change_plan *plan)
+{
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < ring->succ_n; i++) {
+		if (ring->succ[i].class < plan->replicas)
+			ring->succ[n++] = ring->succ[i];
+	}
+	ring->succ_n = n;
+	ring->finger_n = 0;
+	ring->has_pred &= ring->pred.class < plan->replicas;
+	for (uint8_t c = 0; c < plan->replicas; c++) {
+		const struct ring_peer head = { .id = plan->head[c].id,
+						.addr = plan->head[c].addr,
+						.class = c };
+
+		ring_offer(ring, &head, true);
+	}
+}
+
+/* All arcs get one new epoch, as in a new grid. With fewer than three classes nothing would spread epochs. */
+static void arc_renew(struct ring *ring, const struct change_part *p)
+{
+	struct ring_hard *h = &ring->hard;
+
+	if (p->role == ROLE(LEARNER))
+		h->arc = (struct ring_arc){ .class = p->class, .open = true };
+	h->has_arc = true;
+	h->arc.epoch = p->plan.epoch;
+	ring_map_reset(&ring->map, h->replicas, p->plan.epoch);
+	ring->held.n = 0;
+	ring->given.n = 0;
+	ring->passed_ns = 0;
+	ring->claim.gap_ns = 0;
+	ring_own(ring);
+	neighbours_update(ring, &p->plan);
+}
+
+/* Every owner takes part in a change, so the arc of any other node has been taken over. */
+static bool owns_after(const struct ring *ring, const struct change_part *p,
+		       const struct grid_record *record)
+{
+	if (p->step != STEP(SEAL) || p->plan.change != record->change)
+		return false;
+	return p->role == ROLE(LEARNER) ||
+	       (ring->hard.has_arc && ring->hard.arc.class < record->replicas);
+}
+
+/* The node acts before this is durable: after a crash it is sealed again, and adopts the record again. */
+void change_adopt(struct ring *ring, const struct grid_record *record)
+{
+	struct ring_reconfigure *rc = ring->reconfigure;
+	struct ring_hard *h = &ring->hard;
+	struct change_part part;
+
+	ring_link_drain(ring->link);
+	if (record->level > RING_LEVEL)
+		ring_fail(ring, "the grid needs a later release; upgrade this node");
+	if (ring->state == RING_FAILED)
+		return;
+	env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY, "the replica count is %u (generation %u)",
+		record->replicas, record->generation);
+	part = rc->part;
+	change_part_clear(ring);
+	rc->count.adopted++;
+	ring->link->record = *record;
+	ring_map_anew(ring, record->replicas);
+	h->granted_n = 0;
+	if (owns_after(ring, &part, record))
+		arc_renew(ring, &part);
+	else if (ring->state == RING_LEFT)
+		ring_left_end(ring);
+	else if ((part.step || !MUTANT(reconfigure_stale_arc_kept)) &&
+		 (h->has_arc || part.parked || ring->state != RING_SEEKING))
+		ring_rejoin(ring);
+	/* No purge may spare outdated items that a later learner of their class would merge into. */
+	if (ring->basis.kept && ring->basis.range.class >= record->replicas)
+		ring->basis.kept = false;
+	ring->misc_dirty = true;
+	ring_save_misc(ring);
+	rc->user.adopted(rc->user.ctx);
+}
+
+void change_notify(struct ring *ring, const struct env_peer *to)
+{
+	const struct wire_reconfigure_notice m = { .grid = ring->hard.grid };
+
+	ring_link_send(ring->link, &wire_reconfigure_notice_msg, &m, to, true);
+}
+
+static void older_release_warn(struct ring *ring, const struct env_peer *from)
+{
+	const struct member *m = members_by_id(ring, &from->id);
+	char addr[XOS_ADDR_STR_MAX];
+
+	if (env_now(ring->env) < ring->reconfigure->warned_ns)
+		return;
+	ring->reconfigure->warned_ns = env_now(ring->env) + WARN_QUIET_NS;
+	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
+		"%s at %s is refused: a grid whose replica count has changed needs release 0.3.0 or later; upgrade it",
+		m ? member_name(m, MEMBER_MACHINE) : "the node",
+		xos_addr_format(&from->addr, addr));
+}
+
+bool reconfigure_heard(struct ring *ring, const struct env_peer *from, enum env_channel channel,
+		       struct wire_header *h)
+{
+	const struct grid_record theirs = ring_link_record_take(h);
+	struct grid_record *own = &ring->link->record;
+	uint64_t grid = ring->hard.grid;
+
+	if (!theirs.generation && !own->generation)
+		return true;
+	/* The node has heard of one grid, and then joined another. */
+	if (grid && own->grid != grid)
+		*own = (struct grid_record){ 0 };
+	/* The handlers detect and report a second grid. */
+	if (grid && theirs.generation && theirs.grid != grid)
+		return true;
+	if (theirs.generation > own->generation && theirs.replicas &&
+	    theirs.replicas <= RING_CLASSES_MAX && ring->state != RING_IDLE)
+		change_adopt(ring, &theirs);
+	if (own->generation && channel == ENV_STREAM && h->type >> 8 == WIRE_RING_FIND >> 8 &&
+	    !(h->flags & (WIRE_FLAG_ENTRIES | WIRE_FLAG_STAMP)))
+		older_release_warn(ring, from);
+	return theirs.generation == own->generation || MUTANT(reconfigure_old_requests);
+}
+
+void reconfigure_outdated(struct ring *ring, const struct env_peer *from,
+			  const struct wire_header *h)
+{
+	if (h->type == WIRE_RING_FIND || h->type == WIRE_RING_DESCRIBE) {
+		ring_recv(ring, from, h);
+	} else if (ring->state != RING_FAILED && h->type != WIRE_RECONFIGURE_NOTICE) {
+		ring->reconfigure->count.outdated++;
+		change_notify(ring, from);
+	}
+}

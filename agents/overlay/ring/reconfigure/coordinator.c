@@ -1,0 +1,368 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The node that has received the command takes all nodes through the steps. It stores nothing. */
+#include <overlay/ring/reconfigure/reconfigure_priv.h>
+
+#define ATTEMPTS_MAX 3
+/* Time that a node may seem to be down before an attempt, and that transfers may delay one. */
+#define DOWN_NS	     (2 * ENV_SEC)
+#define MOVING_NS    (600 * ENV_SEC)
+/* Time to freeze the arcs and verify them. */
+#define FREEZE_NS    (20 * ENV_SEC)
+/* Clients time out after 5 seconds, so a longer pause than this and 8 round trips cancels the attempt. */
+#define PAUSE_NS     (3500 * ENV_MS)
+#define RTT_MAX_MS   500
+/* Time for all nodes to serve after the commit; the change has succeeded anyway. */
+#define RESUME_NS    (10 * ENV_SEC)
+
+/**
+ * struct change_coordinator - the change that this node coordinates
+ * @status: its step is none while the ring is surveyed for an attempt
+ * @found: the result of the survey in flight
+ * @plan: of the current attempt
+ * @attempts: that have failed
+ * @proposed: the commit has been proposed, so only a ballot can cancel the attempt
+ * @generation: in which the attempt began
+ * @step_ns: when the step began
+ * @paused_ns: when clients began to wait
+ * @up_ns: when no node last seemed to be down
+ * @timer: repeats the requests
+ * @walk: lists the nodes, and later verifies that they own all keys
+ * @roster: the nodes
+ */
+struct change_coordinator {
+	struct reconfigure_status status;
+	struct reconfigure_status found;
+	struct change_plan plan;
+	uint32_t attempts;
+	bool proposed;
+	uint32_t generation;
+	uint64_t step_ns;
+	uint64_t paused_ns;
+	uint64_t up_ns;
+	struct env_timer timer;
+	struct ring_walk walk;
+	struct change_roster roster;
+};
+
+static struct change_coordinator *coordinator_of(const struct ring *ring)
+{
+	return ring->reconfigure->coordinator;
+}
+
+static void requests_send(struct ring *ring)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+	struct wire_reconfigure_request q = { .grid = ring->hard.grid,
+					      .plan = change_plan_wire(&c->plan),
+					      .step = c->status.step };
+
+	for (struct change_node *n = c->roster.node; n < c->roster.node + c->roster.n; n++) {
+		q.ticket = n->ticket;
+		q.role = n->role;
+		q.class = n->class;
+		ring_link_send(ring->link, &wire_reconfigure_request_msg, &q, &n->peer, true);
+	}
+}
+
+static void step_begin(struct ring *ring, uint8_t step)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+
+	ring_walk_stop(ring, &c->walk);
+	c->status.step = step;
+	c->step_ns = c->up_ns = env_now(ring->env);
+	c->proposed = false;
+	if (step == STEP(PAUSE))
+		c->paused_ns = c->step_ns;
+	requests_send(ring);
+}
+
+static void finish(struct ring *ring)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+
+	if (c->status.step == STEP(RESUME))
+		c->status.pause_ns = env_now(ring->env) - c->paused_ns;
+	ring->reconfigure->count.refused += c->status.obstacle != RECONFIGURE_FINE;
+	c->status.running = false;
+	ring_walk_stop(ring, &c->walk);
+	env_timer_cancel(ring->env, &c->timer);
+}
+
+/* @n: the node that has caused it, or NULL. */
+static void attempt_cancel(struct ring *ring, enum reconfigure_obstacle why,
+			   const struct change_node *n)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+
+	change_blame(&c->status, why, n ? &n->peer.addr : NULL, n ? n->machine : "");
+	if (c->status.step != STEP(NONE))
+		step_begin(ring, STEP(NONE));
+	if (++c->attempts == ATTEMPTS_MAX || why == RECONFIGURE_CANCELLED)
+		finish(ring);
+}
+
+static void attempt_begin(struct ring *ring)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+
+	c->plan = (struct change_plan){ .change = env_random(ring->env) | 1,
+					.replicas = c->status.replicas,
+					.recovered = ring->link->record.recovered };
+	if (!change_roster_assign(&c->roster, ring, &c->plan)) {
+		c->status.obstacle = RECONFIGURE_FEW_MACHINES;
+		finish(ring);
+		return;
+	}
+	for (struct change_node *n = c->roster.node; n < c->roster.node + c->roster.n; n++)
+		n->heard_ns = env_now(ring->env);
+	step_begin(ring, STEP(CHECK));
+}
+
+static void survey_member(struct ring_walk *walk, const struct ring_member *m)
+{
+	struct change_coordinator *c = coordinator_of(walk->ctx);
+
+	change_roster_add(&c->roster, m, &c->found);
+}
+
+static void survey_done(struct ring_walk *walk)
+{
+	struct ring *ring = walk->ctx;
+	struct change_coordinator *c = coordinator_of(ring);
+	struct reconfigure_status *s = &c->status;
+	uint64_t now = env_now(ring->env);
+
+	*s = c->found;
+	change_roster_check(&c->roster, ring, s);
+	if (!walk->complete || !change_roster_find(&c->roster, &ring->hard.id))
+		change_blame(s, RECONFIGURE_NODE_MOVING, NULL, "");
+	if (s->obstacle != RECONFIGURE_NODE_DOWN)
+		c->up_ns = now;
+	if (!s->obstacle)
+		attempt_begin(ring);
+	else if (s->obstacle == RECONFIGURE_NODE_OLD || s->obstacle == RECONFIGURE_MANY_NODES ||
+		 now - c->up_ns > DOWN_NS || now - c->step_ns > MOVING_NS)
+		finish(ring);
+}
+
+static void survey_begin(struct ring *ring)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+
+	c->found = (struct reconfigure_status){ .running = true, .replicas = c->status.replicas };
+	c->roster.n = 0;
+	c->walk = (struct ring_walk){ .member = survey_member, .done = survey_done, .ctx = ring };
+	ring_walk_start(ring, &c->walk);
+}
+
+static void verify_member(struct ring_walk *walk, const struct ring_member *m)
+{
+	struct change_coordinator *c = coordinator_of(walk->ctx);
+	const struct change_node *n = change_roster_find(&c->roster, &m->id);
+
+	if (!m->reachable)
+		return;
+	if (!n || n->role != ROLE(OWNER))
+		c->roster.strangers++;
+	else if (!m->arc.start.len)
+		c->plan.head[m->arc.class] = (struct wire_node){ .id = m->id, .addr = m->addr };
+}
+
+/* The frozen arcs must be all arcs: a node may have joined since the survey. */
+static void verify_done(struct ring_walk *walk)
+{
+	struct ring *ring = walk->ctx;
+	struct change_coordinator *c = coordinator_of(ring);
+	uint32_t owners = 0;
+
+	for (struct change_node *n = c->roster.node; n < c->roster.node + c->roster.n; n++)
+		owners += n->role == ROLE(OWNER);
+	if (c->roster.strangers && !MUTANT(reconfigure_owners_unverified)) {
+		attempt_cancel(ring, RECONFIGURE_NODE_MOVING, NULL);
+	} else if (walk->complete && walk->count >= owners) {
+		c->plan.head_n = (uint32_t)max_u64(c->plan.replicas, ring->hard.replicas);
+		step_begin(ring, STEP(COPY));
+	}
+}
+
+static void verify_start(struct ring *ring)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+
+	c->roster.strangers = 0;
+	c->walk = (struct ring_walk){ .member = verify_member, .done = verify_done, .ctx = ring };
+	ring_walk_start(ring, &c->walk);
+}
+
+/* Return: a node that has not completed the current step, or NULL. */
+static const struct change_node *straggler(struct change_coordinator *c)
+{
+	for (struct change_node *n = c->roster.node; n < c->roster.node + c->roster.n; n++) {
+		if (n->completed < c->status.step)
+			return n;
+	}
+	return NULL;
+}
+
+static void step_completed(struct ring *ring)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+
+	switch (c->status.step) {
+	case STEP(CHECK):
+		c->plan.rtt_ms =
+			(uint16_t)min_u64((env_now(ring->env) - c->step_ns) / ENV_MS, RTT_MAX_MS);
+		step_begin(ring, STEP(PREPARE));
+		break;
+	case STEP(FREEZE):
+		if (!c->walk.state)
+			verify_start(ring);
+		break;
+	case STEP(SEAL):
+		c->proposed = true;
+		if (ring->reconfigure->part.plan.change == c->plan.change)
+			change_decide(ring, true);
+		break;
+	case STEP(RESUME):
+		finish(ring);
+		break;
+	default:
+		step_begin(ring, c->status.step + 1);
+	}
+}
+
+void change_report_recv(struct ring *ring, const struct env_peer *from,
+			const struct wire_reconfigure_report *r)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+	struct change_node *n = change_roster_find(&c->roster, &from->id);
+	uint8_t step = c->status.step;
+
+	if (!n || !c->status.running || !step || r->change != c->plan.change || c->proposed)
+		return;
+	if (r->completed == STEP(NONE) && step != STEP(RESUME)) {
+		attempt_cancel(ring, RECONFIGURE_NODE_WITHDREW, n);
+		return;
+	}
+	n->heard_ns = env_now(ring->env);
+	n->completed = (uint8_t)max_u64(n->completed, r->completed);
+	if (step == STEP(CHECK))
+		n->ticket = r->ticket;
+	/* All nodes must be sealed with the same plan. */
+	if (step < STEP(SEAL)) {
+		c->plan.epoch = max_u64(c->plan.epoch, ((r->epoch >> 32) + 1) << 32);
+		c->plan.recovered = max_u64(c->plan.recovered, r->recovered);
+		c->status.copied += r->copied - n->copied;
+		n->copied = r->copied;
+	}
+	if (!straggler(c))
+		step_completed(ring);
+}
+
+static void attempt_check(struct ring *ring)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+	uint64_t now = env_now(ring->env);
+	uint8_t step = c->status.step;
+
+	for (struct change_node *n = c->roster.node; n < c->roster.node + c->roster.n; n++) {
+		if (now - n->heard_ns > change_patience_ns(&c->plan, step)) {
+			attempt_cancel(ring, RECONFIGURE_NODE_DOWN, n);
+			return;
+		}
+	}
+	if ((step == STEP(FREEZE) && now - c->step_ns > FREEZE_NS) ||
+	    (step >= STEP(PAUSE) && now - c->paused_ns > PAUSE_NS + 8 * ENV_MS * c->plan.rtt_ms))
+		attempt_cancel(ring, RECONFIGURE_NODE_SLOW, straggler(c));
+	else
+		requests_send(ring);
+}
+
+static void coordinator_fire(void *ctx)
+{
+	struct ring *ring = ctx;
+	struct change_coordinator *c = coordinator_of(ring);
+
+	env_timer_set(ring->env, &c->timer, RECONFIGURE_REPEAT_NS);
+	if (c->status.step == STEP(RESUME)) {
+		requests_send(ring);
+		if (env_now(ring->env) - c->step_ns > RESUME_NS)
+			finish(ring);
+	} else if (c->proposed && ring->link->record.change == c->plan.change) {
+		step_begin(ring, STEP(RESUME));
+	} else if (ring->link->record.generation != c->generation) {
+		/* Another coordinator was faster. */
+		attempt_cancel(ring, RECONFIGURE_CANCELLED, NULL);
+	} else if (c->proposed) {
+		if (ring->reconfigure->part.plan.change != c->plan.change)
+			attempt_cancel(ring, RECONFIGURE_NODE_SLOW, NULL);
+	} else if (c->status.step != STEP(NONE)) {
+		attempt_check(ring);
+	} else if (!c->walk.state && !ring->reconfigure->part.step) {
+		survey_begin(ring);
+	}
+}
+
+/* This node's own part has ended. */
+void change_coordinator_wake(struct ring *ring)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+
+	if (c->status.running)
+		env_timer_set(ring->env, &c->timer,
+			      c->status.step ? 0 : env_random_below(ring->env, ENV_SEC));
+}
+
+int reconfigure_start(struct ring *ring, uint8_t replicas)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+
+	if (!replicas || replicas > RING_CLASSES_MAX)
+		return -EINVAL;
+	if (replicas == reconfigure_target(ring))
+		return 0;
+	if (c->status.running && replicas == ring->hard.replicas && !c->proposed) {
+		attempt_cancel(ring, RECONFIGURE_CANCELLED, NULL);
+		return 0;
+	}
+	if (reconfigure_target(ring))
+		return -EBUSY;
+	if (replicas != ring->hard.replicas &&
+	    (!ring_complete(ring) || ring->state == RING_FAILED ||
+	     (ring->state == RING_LEFT && !ring->shift.rejoin)))
+		return -EAGAIN;
+	memset(c, 0, offsetof(struct change_coordinator, timer));
+	c->status.replicas = replicas;
+	c->status.running = replicas != ring->hard.replicas;
+	c->generation = ring->link->record.generation;
+	c->step_ns = c->up_ns = env_now(ring->env);
+	if (c->status.running)
+		env_timer_set(ring->env, &c->timer, 0);
+	return 0;
+}
+
+const struct reconfigure_status *reconfigure_status(const struct ring *ring)
+{
+	return &coordinator_of(ring)->status;
+}
+
+uint8_t reconfigure_target(const struct ring *ring)
+{
+	const struct reconfigure_status *s = reconfigure_status(ring);
+
+	return s->running ? s->replicas : ring->reconfigure->part.plan.replicas;
+}
+
+size_t change_coordinator_size(void)
+{
+	return sizeof(struct change_coordinator);
+}
+
+void change_coordinator_init(struct ring *ring, struct arena *arena)
+{
+	struct change_coordinator *c = arena_alloc(arena, sizeof(*c));
+
+	ring->reconfigure->coordinator = c;
+	c->timer = (struct env_timer){ .fire = coordinator_fire, .ctx = ring };
+}

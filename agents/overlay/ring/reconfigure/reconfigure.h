@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Changing the replica count of a running grid. See Documentation/design/reconfiguration.rst. */
+#ifndef _XOS_RING_RECONFIGURE_H
+#define _XOS_RING_RECONFIGURE_H
+
+#include <common/wire/generated/reconfigure.h>
+#include <overlay/ring/ring.h>
+
+/* Nodes of a grid whose count can change. A learner needs a lease from each of them. */
+#define RECONFIGURE_NODES_MAX 128
+
+/* What delays a change, or has ended it. */
+enum reconfigure_obstacle {
+	RECONFIGURE_FINE,
+	RECONFIGURE_NODE_DOWN,
+	RECONFIGURE_NODE_OLD,
+	RECONFIGURE_NODE_MOVING,
+	RECONFIGURE_NODE_WITHDREW,
+	RECONFIGURE_NODE_SLOW,
+	RECONFIGURE_FEW_MACHINES,
+	RECONFIGURE_MANY_NODES,
+	RECONFIGURE_CANCELLED,
+};
+
+/**
+ * struct reconfigure_status - the last change that this node has coordinated
+ * @running: it has not ended
+ * @replicas: the count that was requested
+ * @step: enum wire_reconfigure_step
+ * @obstacle: see the enum
+ * @addr: the node that @obstacle concerns; port 0 if none
+ * @machine: its machine, if known
+ * @machines: that store keys
+ * @copied: items that all nodes have received
+ * @pause_ns: from the pause of commits until all nodes served again
+ */
+struct reconfigure_status {
+	bool running;
+	uint8_t replicas;
+	uint8_t step;
+	enum reconfigure_obstacle obstacle;
+	struct xos_addr addr;
+	char machine[RING_NAME_MAX];
+	uint32_t machines;
+	uint64_t copied;
+	uint64_t pause_ns;
+};
+
+/**
+ * struct reconfigure_counters - events since the start
+ * @adopted: Changes of the replica count that this node has adopted.
+ * @cancelled: Attempts to change the replica count that ended at this node without a commit.
+ * @refused: Changes of the replica count that this node was to coordinate and that failed.
+ * @items: Items received for a change of the replica count.
+ * @throttled: Votes delayed because a copy for a change of the replica count was lagging.
+ * @log_full: Attempts to change the replica count that ended because the log of changed keys was full.
+ * @outdated: Messages dropped because their sender had an earlier replica count.
+ */
+struct reconfigure_counters {
+	uint64_t adopted;
+	uint64_t cancelled;
+	uint64_t refused;
+	uint64_t items;
+	uint64_t throttled;
+	uint64_t log_full;
+	uint64_t outdated;
+};
+
+/**
+ * struct reconfigure_user - the key store's part
+ * @ctx: first argument of the others
+ * @committing: does this node manage a commit that may hold votes?
+ * @drained: are all votes in its arc decided? Raises @recovered; see struct grid_record
+ * @merge: append to @out the record @have with the item of @other, if that is newer. Returns 0 or a
+ *	negative errno
+ * @adopted: the count has changed; no earlier request may be sent or counted any more
+ */
+struct reconfigure_user {
+	void *ctx;
+	bool (*committing)(void *ctx);
+	bool (*drained)(void *ctx, uint64_t *recovered);
+	int (*merge)(void *ctx, struct bytes key, struct bytes have, struct bytes other,
+		     struct buf *out);
+	void (*adopted)(void *ctx);
+};
+
+void reconfigure_user_set(struct ring *ring, const struct reconfigure_user *user);
+
+/*
+ * Coordinate a change to @replicas. The current count cancels this node's change.
+ * Return: 0; -EINVAL; -EAGAIN this node owns no arc of a complete grid; -EBUSY another change is running.
+ */
+int reconfigure_start(struct ring *ring, uint8_t replicas);
+
+const struct reconfigure_status *reconfigure_status(const struct ring *ring);
+const struct reconfigure_counters *reconfigure_counters(const struct ring *ring);
+const struct grid_record *reconfigure_record(const struct ring *ring);
+
+/* The count of the change that this node coordinates or takes part in, or 0. */
+uint8_t reconfigure_target(const struct ring *ring);
+
+/* Is this node at @step of a change, or beyond it? It must then obey that step's restriction. */
+bool reconfigure_reached(const struct ring *ring, enum wire_reconfigure_step step);
+
+/* Must a new vote wait, so that the copies keep up with the writers? */
+bool reconfigure_throttles(struct ring *ring);
+
+/*
+ * Remove the grid record from a received message, and adopt it if it is newer.
+ * Return: false if the sender has another generation.
+ */
+bool reconfigure_heard(struct ring *ring, const struct env_peer *from, enum env_channel channel,
+		       struct wire_header *h);
+
+/* Handle such a message of the ring or the key store: update its sender, and serve only lookups. */
+void reconfigure_outdated(struct ring *ring, const struct env_peer *from,
+			  const struct wire_header *h);
+
+/* --- for the ring -------------------------------------------------------------------- */
+
+/* Bytes of the hard state. */
+#define RECONFIGURE_STORED_MAX 1024
+
+size_t reconfigure_size(void);
+void reconfigure_init(struct ring *ring, struct arena *arena);
+bool reconfigure_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
+
+/* Return: the hard state in @mem; empty if there is none. */
+struct bytes reconfigure_encode(const struct ring *ring, uint8_t *mem);
+/* Return: 0 or -EBADMSG. */
+int reconfigure_load(struct ring *ring, struct bytes stored);
+
+/* The node is about to join. Return: true if it must keep its store and wait for the end of a change. */
+bool reconfigure_defers_join(struct ring *ring);
+
+/* The store has lost items or, with @rolled_back, any of its latest writes. */
+void reconfigure_damaged(struct ring *ring, bool rolled_back);
+
+#endif

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "replicas.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <time.h>
+
+#include <common/wire/generated/reconfigure.h>
+
+#include "agent.h"
+#include "cmd/text.h"
+
+#define POLL_NS	   100000000
+/* Polls between two lines of progress. */
+#define SHOW_POLLS 10
+
+static int state_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct replicas_state *out = ctx;
+	struct wire_reconfigure_state m;
+
+	if (wire_reconfigure_state_decode(msg, &m))
+		return -EPROTO;
+	*out = (struct replicas_state){ .count = m.replicas,
+					.target = m.target,
+					.generation = m.generation };
+	text_of(m.text, out->text, sizeof(out->text));
+	return 0;
+}
+
+int replicas_read(struct replicas_state *out)
+{
+	return AGENT_REQUEST(AGENT_XOSD, reconfigure_command, state_item, out);
+}
+
+int replicas_change(const char *value, struct replicas_state *out)
+{
+	const struct timespec pause = { .tv_nsec = POLL_NS };
+	struct replicas_state shown = { 0 };
+	int count = value[0] - '0', status;
+
+	if (count < 1 || count > 7 || value[1])
+		return fail(EXIT_SYNTAX, REPLICAS_SETTING ": a number from 1 to 7 is expected");
+	status = AGENT_REQUEST(AGENT_XOSD, reconfigure_command, state_item, out,
+			       .replicas = (uint8_t)count, .has_replicas = true);
+	for (uint32_t polls = 1; status == EXIT_OK && out->target; polls++) {
+		if (polls % SHOW_POLLS == 0 && *out->text && strcmp(out->text, shown.text)) {
+			shown = *out;
+			fprintf(stderr, "replicas: %s\n", out->text);
+		}
+		nanosleep(&pause, NULL);
+		status = replicas_read(out);
+	}
+	if (status != EXIT_OK)
+		return status;
+	if (out->count != count)
+		return fail(EXIT_REFUSED, "the replica count stays %u: %s", out->count,
+			    *out->text ? out->text : "the change was interrupted; try again");
+	if (*out->text)
+		fprintf(stderr, "replicas: %s\n", out->text);
+	return EXIT_OK;
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The setting grid.replicas. Its value is in the ring's state, not in the desired state. */
+#ifndef _XOS_XOSCTL_CONFIG_REPLICAS_H
+#define _XOS_XOSCTL_CONFIG_REPLICAS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define REPLICAS_SETTING "grid.replicas"
+
+/* See reconfigure-state. */
+struct replicas_state {
+	uint8_t count;
+	uint8_t target;
+	uint32_t generation;
+	char text[512];
+};
+
+/* These report their error and return an exit status. */
+int replicas_read(struct replicas_state *out);
+
+/* Wait for the end of the change, which continues if this program ends. */
+int replicas_change(const char *value, struct replicas_state *out);
+
+#endif
