@@ -6,6 +6,8 @@
  */
 #include <frontends/redis/call.h>
 
+#include <overlay/ring/members/members.h>
+
 /* Narrow a step to the node's arc. Return: false when nothing is left. */
 static bool reap_own(const struct redis *r, struct bytes *from, struct bytes *to)
 {
@@ -58,6 +60,18 @@ enum call_result cmd_reap(struct call *c)
 	return CALL_DONE;
 }
 
+/* A pass through all keys queries every node, so it runs only while one may need it. */
+static bool others_need_pass(const struct redis *r)
+{
+	for (uint32_t i = 0; r->config.gc && i < members_count(r->config.ring); i++) {
+		const struct member *m = members_at(r->config.ring, i);
+
+		if (m->state == MEMBER_OWNER && m->level < REDIS_LEVEL)
+			return true;
+	}
+	return !r->config.gc;
+}
+
 /* A step has ended. After one that failed the search begins anew. */
 void reap_done(struct cmd *cmd)
 {
@@ -67,7 +81,8 @@ void reap_done(struct cmd *cmd)
 	if (cmd->resume.len)
 		memcpy(r->reap_from, cmd->resume.data, cmd->resume.len);
 	else
-		r->reap_all = !env_random_below(r->config.env, REAP_ALL_EVERY);
+		r->reap_all = !env_random_below(r->config.env, REAP_ALL_EVERY) &&
+			      others_need_pass(r);
 	reap_start(r, r->reap_len ? REAP_STEP_NS : REAP_PAUSE_NS);
 }
 

@@ -49,6 +49,8 @@ static void peers_poll(struct redis *r)
 	if (!peers)
 		return;
 	r->config.peers(r->config.peers_ctx, peers);
+	/* Nodes that start together must not all poll the same member. */
+	t->polled = t->polled ?: env_random_below(r->config.env, n);
 	for (uint32_t i = 0; i < polls && i < n; i++)
 		load_send(r, &peers[t->polled++ % n], m);
 	free(peers);
