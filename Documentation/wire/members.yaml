@@ -26,6 +26,7 @@ messages:
       - { name: query-id, type: u64, required: true, doc: Returned in the response. }
       - { name: buckets, type: binary, max-len: 4096, required: true, doc: "A hash of 4 bytes for each; their number is a power of two." }
       - { name: from, type: u64, required: true, doc: Lowest rank to send. }
+      - { name: recent, type: flag, doc: Send only entries that changed in the last 16 rounds. }
 
   - name: members-entries
     doc: The response to members-pull, or a change that the sender has made.

@@ -101,7 +101,9 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 	if (ring->state == RING_OWNER) {
 		a.has_member = true;
 		a.member = ring_describe_self(ring);
-		a.succ.n = ring_succ_wire(ring, succ);
+		/* A node with the same member table would learn nothing from them. */
+		if (!q->members || q->members != a.members)
+			a.succ.n = ring_succ_wire(ring, succ);
 	}
 	if (q->notice)
 		ring_notice_take(ring);

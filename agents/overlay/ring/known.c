@@ -9,6 +9,9 @@
 
 /* Time between two writes of the list. */
 #define KNOWN_SAVE_NS  (5 * ENV_SEC)
+/* A large grid has new members for the list all the time. Beyond this many, they are stored rarely. */
+#define KNOWN_ENOUGH   64
+#define KNOWN_RARE_NS  (600 * ENV_SEC)
 /* Members in the stored list. */
 #define KNOWN_SAVE_MAX 512
 
@@ -34,6 +37,7 @@ static struct ring_known *known_slot(struct ring *ring, const struct xos_id *id,
 	}
 	if (ring->known_n == ring->cfg.known_max)
 		return oldest;
+	ring->known[ring->known_n] = (struct ring_known){ 0 };
 	return &ring->known[ring->known_n++];
 }
 
@@ -46,8 +50,11 @@ void ring_known_add(struct ring *ring, const struct xos_id *id, const struct xos
 		return;
 	k = known_slot(ring, id, addr);
 	if (!xos_id_eq(&k->peer.id, id) || !xos_addr_eq(&k->peer.addr, addr)) {
+		ring->known_dirty |= xos_id_eq(&k->peer.id, id) ||
+				     xos_addr_eq(&k->peer.addr, addr) ||
+				     (!k->peer.addr.port && ring->known_n <= KNOWN_ENOUGH) ||
+				     env_now(ring->env) >= ring->known_saved_ns + KNOWN_RARE_NS;
 		k->peer = (struct env_peer){ .id = *id, .addr = *addr };
-		ring->known_dirty = true;
 	}
 	k->heard_ns = env_now(ring->env);
 }

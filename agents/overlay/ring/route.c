@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <overlay/ring/route.h>
 
+#include <overlay/ring/members/locate.h>
 #include <overlay/ring/ring_priv.h>
 
 /* Nodes that may say "vacant" before a search believes it. */
@@ -139,6 +140,18 @@ void ring_route_init(struct ring_route *route, struct ring *ring,
 	ring_call_init(&route->call, ring, route_answered, route);
 }
 
+/* Return: true if no further candidates are wanted. */
+static bool seed_from_members(struct ring_route *r)
+{
+	struct member_location l = members_locate(r->ring, r->class, r->key, r->before);
+
+	for (uint32_t i = 0; i < l.n; i++)
+		cand_insert(r, r->cand_n, &l.member[i]->peer.addr);
+	/* The table is a second opinion: a search through the fingers would end at the same nodes. */
+	r->vacant = l.n && members_ready(r->ring);
+	return l.final;
+}
+
 /* Where to begin when nobody says so. */
 static void route_seed(struct ring_route *r)
 {
@@ -153,6 +166,8 @@ static void route_seed(struct ring_route *r)
 		if (!r->before && ring->hard.arc.class == r->class &&
 		    ring_arc_has(&ring->hard.arc, r->key))
 			cand_insert(r, 0, &ring->cfg.addr);
+		else if (seed_from_members(r))
+			return;
 		else
 			n = ring_nearer(ring, r->class, r->key, r->before, near, 4);
 		for (uint32_t i = 0; i < n; i++)
@@ -160,6 +175,9 @@ static void route_seed(struct ring_route *r)
 		cand_insert(r, r->cand_n, &ring->cfg.addr);
 		return;
 	}
+	if (seed_from_members(r))
+		return;
+	n = r->cand_n;
 	for (uint32_t i = 0; i < ring->cfg.seeds_n && i < 4; i++) {
 		uint64_t k = env_random_below(ring->env, ring->cfg.seeds_n);
 
@@ -168,7 +186,7 @@ static void route_seed(struct ring_route *r)
 	}
 	for (uint32_t i = 0; i < 6; i++) {
 		if (ring_known_pick(ring, &peer))
-			cand_insert(r, (uint32_t)env_random_below(ring->env, r->cand_n + 1),
+			cand_insert(r, n + (uint32_t)env_random_below(ring->env, r->cand_n - n + 1),
 				    &peer.addr);
 	}
 }

@@ -3,8 +3,13 @@
 #include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 
+#include <common/base/minmax.h>
+#include <overlay/ring/members/members.h>
+
 /* Rounds between two searches for lost members. */
 #define PROBE_ROUNDS 3
+/* One of them in this many goes through a seed, but only about this many in the whole grid. */
+#define SEED_PROBES  4
 /* Delay of a round that news ask for. */
 #define SOON_NS	     (20 * ENV_MS)
 /* Questions without an answer before a successor is dropped. */
@@ -212,13 +217,14 @@ static void finger_answer(struct ring *ring, const struct env_peer *from,
 /* Look for the node's own neighbours through a member that may have been lost. */
 static void probe_start(struct ring *ring)
 {
+	uint64_t odds = max_u64(SEED_PROBES, ring->succ_n ? members_count(ring) / SEED_PROBES : 0);
 	struct env_peer peer;
 	bool found = ring_known_pick(ring, &peer);
 
 	xassert(ring->state == RING_OWNER);
 	if (ring->probe.active || MUTANT(ring_no_merge))
 		return;
-	if (ring->cfg.seeds_n && (!found || !env_random_below(ring->env, 4))) {
+	if (ring->cfg.seeds_n && (!found || !env_random_below(ring->env, odds))) {
 		peer.addr = ring->cfg.seeds[env_random_below(ring->env, ring->cfg.seeds_n)];
 		found = true;
 	}

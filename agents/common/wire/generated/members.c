@@ -89,12 +89,18 @@ static const struct wire_field members_pull_fields[] = {
 		.offset = offsetof(struct wire_members_pull, from),
 		.has = WIRE_HAS_NONE,
 	},
+	[4] = {
+		.name = "recent",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_members_pull, recent),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_members_pull_set = {
 	.name = "members-pull",
 	.fields = members_pull_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_members_pull),
 };

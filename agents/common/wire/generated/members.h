@@ -78,12 +78,14 @@ static inline bool wire_members_entry_list_next(const struct wire_members_entry_
  * @buckets: A hash of 4 bytes for each; their number is a power of two (at most 4096
  *   bytes)
  * @from: Lowest rank to send
+ * @recent: Send only entries that changed in the last 16 rounds
  */
 struct wire_members_pull {
 	uint64_t grid;
 	uint64_t query_id;
 	struct bytes buckets;
 	uint64_t from;
+	bool recent;
 };
 
 extern const struct wire_set wire_members_pull_set;
@@ -114,7 +116,7 @@ struct wire_members_entries {
 extern const struct wire_set wire_members_entries_set;
 
 /* A whole members-pull message is never longer. */
-#define WIRE_MEMBERS_PULL_SIZE_MAX 4160
+#define WIRE_MEMBERS_PULL_SIZE_MAX 4166
 
 extern const struct wire_msg wire_members_pull_msg;
 

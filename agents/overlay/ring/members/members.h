@@ -39,6 +39,7 @@ enum member_field {
  * @since_ns: when this node learned of @state
  * @missed_ns: until then this node takes it for unreachable, whatever @state is
  * @expires_s: wall time at which the entry is deleted, or 0
+ * @recent_until: the round of gossip at which this version stops being a recent change
  * @peer: identity and address
  * @state: enum member_state
  * @class: of its arc
@@ -60,6 +61,7 @@ struct member {
 	uint64_t since_ns;
 	uint64_t missed_ns;
 	uint64_t expires_s;
+	uint32_t recent_until;
 	struct env_peer peer;
 	uint8_t state;
 	uint8_t class;

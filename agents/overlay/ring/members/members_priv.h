@@ -17,17 +17,20 @@
 	(sizeof(struct member) + 3UL * RING_NAME_MAX + 2UL * RING_KEY_MAX + \
 	 WIRE_MEMBERS_SUMMARY_LEN + MEMBER_FIELDS)
 /* Queries in flight for monitoring, gossip and discovery. */
-#define MEMBERS_PROBES	  8
+#define MEMBERS_PROBES	      8
 /* Gossip peers of a node; it has about log2(n). */
-#define MEMBERS_PEERS_MAX 20
+#define MEMBERS_PEERS_MAX     20
+/* Rounds for which a change is recent. */
+#define MEMBERS_RECENT_ROUNDS 16
 /* Queries in flight of one walk, and all the queries of one survey. */
-#define WALK_QUERIES	  16
+#define WALK_QUERIES	      16
 
 /**
  * struct member_table - the entries (table.c)
  * @grid: the grid that they belong to
  * @n: their number
  * @max: their limit
+ * @ranks: those of @by_rank, so that a search touches no entries
  * @by_rank: in the order of ranks
  * @by_position: in the order of the ring
  * @digest: XOR of their hashes
@@ -40,6 +43,7 @@ struct member_table {
 	uint64_t grid;
 	uint32_t n;
 	uint32_t max;
+	uint64_t *ranks;
 	struct member **by_rank;
 	struct member **by_position;
 	uint64_t digest;
@@ -82,6 +86,10 @@ struct member_query {
  * @monitored: distance in rank of the member that was monitored last; 0 to start again
  * @probe: the queries of the rounds
  * @pull: the members-pull in flight
+ * @pull_recent: it requests only recent changes
+ * @pull_ns: the next one is not before
+ * @full_pull_round: the next full one is not before
+ * @recent: about the number of recent changes
  * @minor_ns: this node publishes no minor change of its entry before then
  * @summary_len: bytes of @summary
  * @summary: see members_summary_set()
@@ -96,6 +104,10 @@ struct ring_members {
 	uint64_t monitored;
 	struct member_query probe[MEMBERS_PROBES];
 	struct ring_call pull;
+	bool pull_recent;
+	uint64_t pull_ns;
+	uint32_t full_pull_round;
+	uint32_t recent;
 	uint64_t minor_ns;
 	size_t summary_len;
 	uint8_t summary[WIRE_MEMBERS_SUMMARY_LEN];

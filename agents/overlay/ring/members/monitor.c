@@ -7,6 +7,7 @@
 #include <overlay/ring/members/members_priv.h>
 
 #include <common/base/minmax.h>
+#include <overlay/ring/members/locate.h>
 
 /* Entries of the table for each of limits.members, and their upper limit. */
 #define ENTRIES_PER_KNOWN 64ULL
@@ -21,36 +22,51 @@
 #define DOWN_ROUNDS	  8
 #define EXPIRE_ROUNDS	  64
 
+/* A node that has lost all its successors would otherwise step backwards round the ring. */
+static void successor_offer(struct ring *ring, const struct wire_ring_peer *owner)
+{
+	const struct member *next = members_successor(ring);
+	struct ring_peer p;
+
+	if (!next || !xos_id_eq(&next->peer.id, &owner->id))
+		return;
+	ring_peer_get(&p, owner);
+	ring_offer(ring, &p, true);
+}
+
 static void probe_done(struct member_query *q, const struct wire_ring_describe_answer *a)
 {
 	struct ring *ring = q->call.ring;
 	const struct member *m = members_by_id(ring, &q->peer.id);
 
+	if (a && a->has_member && ring->state == RING_OWNER)
+		successor_offer(ring, &a->member.peer);
 	/* A member that has changed its state during the probe may have just started. */
 	if (m && !members_alive(ring, m) && m->since_ns <= q->started_ns &&
 	    xos_addr_eq(&m->peer.addr, &q->peer.addr))
 		members_declare_down(ring, &q->peer.id);
 }
 
-/* If all queries are in flight, a later round catches up. */
-static void probe(struct ring *ring, const struct env_peer *peer)
+/* If all queries are in flight, a later round catches up. Return: true if @peer is overdue. */
+static bool probe(struct ring *ring, const struct env_peer *peer)
 {
 	struct member_query *all = ring->members->probe, *unused = NULL;
 
 	if (xos_id_eq(&peer->id, &ring->hard.id) || xos_addr_eq(&peer->addr, &ring->cfg.addr))
-		return;
+		return false;
 	for (struct member_query *q = all; q < all + MEMBERS_PROBES; q++) {
 		if (!q->call.active)
 			unused = q;
 		else if (xos_id_eq(&q->peer.id, &peer->id))
-			return;
+			return q->tries < PROBE_TRIES - 1;
 	}
 	if (!unused)
-		return;
+		return false;
 	*unused = (struct member_query){
 		.peer = *peer, .request.has_members = true, .tries = PROBE_TRIES, .done = probe_done
 	};
 	member_query_start(ring, unused);
+	return false;
 }
 
 /* Query those of another node's successors that the table lacks. */
@@ -75,6 +91,14 @@ static void check_successor(struct ring *ring)
 		probe(ring, &(struct env_peer){ p->id, p->addr });
 }
 
+static void find_successor(struct ring *ring)
+{
+	const struct member *m = members_successor(ring);
+
+	if (m && (!ring->succ_n || !xos_id_eq(&ring->succ[0].id, &m->peer.id)))
+		probe(ring, &m->peer);
+}
+
 static void monitor(struct ring *ring)
 {
 	struct ring_members *s = ring->members;
@@ -90,9 +114,8 @@ static void monitor(struct ring *ring)
 		if (m->state == MEMBER_RETIRED ||
 		    (m->state == MEMBER_DOWN && env_random_below(ring->env, DOWN_ROUNDS)))
 			continue;
-		probe(ring, &m->peer);
-		if (m->state == MEMBER_OWNER && m->level >= MEMBERS_LEVEL && m->leased &&
-		    members_alive(ring, m))
+		if (!probe(ring, &m->peer) && m->state == MEMBER_OWNER &&
+		    m->level >= MEMBERS_LEVEL && m->leased && members_alive(ring, m))
 			break;
 		s->monitored = m->rank - self;
 		if (++probed == MONITORED_MAX)
@@ -132,6 +155,7 @@ void ring_members_tick(struct ring *ring)
 		return;
 	s->round_ns = now + ring->cfg.stabilize_ns / 2;
 	s->ready |= has_stopped_growing(ring);
+	s->recent = s->recent * (MEMBERS_RECENT_ROUNDS - 1) / MEMBERS_RECENT_ROUNDS;
 	if (++s->rounds % EXPIRE_ROUNDS == 0)
 		member_table_expire(ring);
 	gossip(ring);
@@ -139,6 +163,7 @@ void ring_members_tick(struct ring *ring)
 		return;
 	if (ring->succ_n)
 		check_successor(ring);
+	find_successor(ring);
 	monitor(ring);
 }
 

@@ -15,7 +15,8 @@ static void query_send(struct member_query *q)
 	q->tries--;
 	m->grid = ring->hard.grid;
 	m->client = ring->cfg.client;
-	m->members = ring_members_digest(ring);
+	/* A walk only requests the digest. It needs the successors even if the tables are equal. */
+	m->members = q->body.cap ? 0 : ring_members_digest(ring);
 	m->query_id = ring_call_to(&q->call, WIRE_RING_DESCRIBE_ANSWER, &q->peer.addr);
 	ring_link_send(ring->link, &wire_ring_describe_msg, m, &q->peer, false);
 }

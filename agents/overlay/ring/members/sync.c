@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Anti-entropy of the member table: a node pulls the buckets in which a peer's table differs. */
+/*
+ * Anti-entropy of the member table: a node pulls the buckets in which a peer's table differs. In a
+ * large grid most pulls cover only recent changes, so that their size does not depend on the table's.
+ */
 #include <overlay/ring/members/members_priv.h>
 
 #include <common/base/be.h>
+#include <common/base/minmax.h>
 
 #define PULL_NS	       (3 * ENV_SEC)
 /* Bytes of names, keys and summaries after which a response ends. */
 #define RESPONSE_BYTES (64 * 1024UL)
 #define ENTRIES_MAX    WIRE_MEMBERS_ENTRIES_ENTRIES_COUNT_MAX
+/* A table up to this size is always pulled in full, and at once. */
+#define SMALL_TABLE    32
 
 /* The first other member from @rank on that gossips, or NULL. */
 static const struct member *peer_from(const struct ring *ring, uint64_t rank)
@@ -73,12 +79,14 @@ static uint32_t bucket_hash(const struct member_table *t, uint32_t bits, uint32_
 
 static void pull_send(struct ring *ring, const struct env_peer *to, uint64_t from)
 {
-	const struct member_table *t = &ring->members->table;
-	struct wire_members_pull m = { .grid = t->grid, .from = from };
+	const struct ring_members *s = ring->members;
+	const struct member_table *t = &s->table;
+	struct wire_members_pull m = { .grid = t->grid, .from = from, .recent = s->pull_recent };
+	uint32_t buckets = min_u64(2ULL * t->n, m.recent ? 4ULL * s->recent : UINT32_MAX);
 	uint8_t hashes[4 * MEMBERS_BUCKETS];
 	uint32_t bits = 3;
 
-	while (bits < MEMBERS_BUCKET_BITS && 1U << bits < t->n)
+	while (bits < MEMBERS_BUCKET_BITS && 1U << bits < buckets)
 		bits++;
 	for (size_t i = 0; i < 1U << bits; i++)
 		be32_store(hashes + 4 * i, bucket_hash(t, bits, i));
@@ -108,11 +116,19 @@ uint64_t ring_members_digest(const struct ring *ring)
 void ring_members_compare(struct ring *ring, const struct env_peer *from, uint64_t grid,
 			  uint64_t digest)
 {
-	const struct ring_members *s = ring->members;
+	struct ring_members *s = ring->members;
+	bool large = s->table.n > SMALL_TABLE;
+	uint64_t now = env_now(ring->env);
 
-	if (grid && grid == s->table.grid && digest != s->table.digest && !s->pull.active &&
-	    !xos_id_eq(&from->id, &ring->hard.id))
-		pull_send(ring, from, 0);
+	if (!grid || grid != s->table.grid || !digest || xos_id_eq(&from->id, &ring->hard.id))
+		return;
+	if (digest == s->table.digest || s->pull.active || (large && now < s->pull_ns))
+		return;
+	s->pull_ns = now + ring->cfg.stabilize_ns * 3 / 4;
+	s->pull_recent = large && s->ready && s->rounds < s->full_pull_round;
+	if (!s->pull_recent)
+		s->full_pull_round = s->rounds + MEMBERS_RECENT_ROUNDS;
+	pull_send(ring, from, 0);
 }
 
 static void pull_serve(struct ring *ring, const struct env_peer *from,
@@ -133,6 +149,8 @@ static void pull_serve(struct ring *ring, const struct env_peer *from,
 			continue;
 		for (uint32_t i = member_table_seek(t, b << shift > q->from ? b << shift : q->from);
 		     i < t->n && t->by_rank[i]->rank >> shift == b; i++) {
+			if (q->recent && t->by_rank[i]->recent_until <= ring->members->rounds)
+				continue;
 			a.next = t->by_rank[i]->rank;
 			a.has_next = a.entries.n == ENTRIES_MAX || bytes >= RESPONSE_BYTES;
 			if (a.has_next)

@@ -5,12 +5,12 @@
 #include <common/base/be.h>
 #include <common/base/siphash.h>
 
-/* Memory for each entry of a full table; a usual one takes a third of it. */
-#define ENTRY_BYTES 512
+/* Memory for each entry of a full table; a usual one takes two thirds of it. */
+#define ENTRY_BYTES 1024
 
 size_t member_table_size(uint32_t max)
 {
-	return max * (2 * sizeof(struct member *) + ENTRY_BYTES) + 64;
+	return max * (sizeof(uint64_t) + 2 * sizeof(struct member *) + ENTRY_BYTES) + 64;
 }
 
 void member_table_init(struct member_table *t, struct arena *arena, uint32_t max)
@@ -18,6 +18,7 @@ void member_table_init(struct member_table *t, struct arena *arena, uint32_t max
 	size_t bytes = (size_t)max * ENTRY_BYTES;
 
 	t->max = max;
+	t->ranks = arena_alloc(arena, max * sizeof(*t->ranks));
 	t->by_rank = arena_alloc(arena, max * sizeof(struct member *));
 	t->by_position = arena_alloc(arena, max * sizeof(struct member *));
 	t->memory = buf_of(arena_alloc(arena, bytes), bytes);
@@ -31,6 +32,7 @@ bool member_table_bind(struct ring *ring, uint64_t grid)
 	if (grid && grid != t->grid) {
 		*t = (struct member_table){ .grid = grid,
 					    .max = t->max,
+					    .ranks = t->ranks,
 					    .by_rank = t->by_rank,
 					    .by_position = t->by_position,
 					    .memory = buf_of(t->memory.data, t->memory.cap) };
@@ -54,7 +56,7 @@ uint32_t member_table_seek(const struct member_table *t, uint64_t rank)
 	while (low < high) {
 		uint32_t mid = (low + high) / 2;
 
-		if (t->by_rank[mid]->rank < rank)
+		if (t->ranks[mid] < rank)
 			low = mid + 1;
 		else
 			high = mid;
@@ -118,7 +120,11 @@ static void index_remove(struct member **index, uint32_t n, uint32_t at, const s
 
 static void entry_insert(struct member_table *t, struct member *m)
 {
-	index_insert(t->by_rank, t->n, member_table_seek(t, m->rank), m);
+	uint32_t at = member_table_seek(t, m->rank);
+
+	memmove(t->ranks + at + 1, t->ranks + at, (t->n - at) * sizeof(*t->ranks));
+	t->ranks[at] = m->rank;
+	index_insert(t->by_rank, t->n, at, m);
 	index_insert(t->by_position, t->n,
 		     position_after(t, m->class, member_bytes(m, MEMBER_START), m->rank), m);
 	t->n++;
@@ -128,8 +134,10 @@ static void entry_insert(struct member_table *t, struct member *m)
 static void entry_remove(struct member_table *t, struct member *m)
 {
 	void **unused = &t->unused[grains_of(m->offset[MEMBER_FIELDS])];
+	uint32_t at = member_table_seek(t, m->rank);
 
-	index_remove(t->by_rank, t->n, member_table_seek(t, m->rank), m);
+	memmove(t->ranks + at, t->ranks + at + 1, (t->n - at - 1) * sizeof(*t->ranks));
+	index_remove(t->by_rank, t->n, at, m);
 	index_remove(t->by_position, t->n,
 		     position_after(t, m->class, member_bytes(m, MEMBER_START), m->rank) - 1, m);
 	t->n--;
@@ -148,6 +156,37 @@ static struct member *entry_clone(struct member_table *t, const struct member *f
 	else
 		m = buf_reserve(&t->memory, grains * MEMBERS_GRAIN);
 	return m ? memcpy(m, from, sizeof(*from) + from->offset[MEMBER_FIELDS]) : NULL;
+}
+
+/* Most updates keep their place in both orders, and fit into the memory of the entry. */
+static bool entry_overwrite(struct member_table *t, struct member *old, const struct member *m)
+{
+	if (old->class != m->class ||
+	    !bytes_eq(member_bytes(old, MEMBER_START), member_bytes(m, MEMBER_START)) ||
+	    grains_of(old->offset[MEMBER_FIELDS]) != grains_of(m->offset[MEMBER_FIELDS]))
+		return false;
+	digest_toggle(t, old);
+	memcpy(old, m, sizeof(*m) + m->offset[MEMBER_FIELDS]);
+	digest_toggle(t, old);
+	return true;
+}
+
+/* Store a copy of @from in place of @old, which may be NULL. Return: false if the table is full. */
+static bool entry_store(struct member_table *t, struct member *old, const struct member *from)
+{
+	struct member *m;
+
+	if (old && entry_overwrite(t, old, from))
+		return true;
+	m = old || t->n < t->max ? entry_clone(t, from) : NULL;
+	if (!m)
+		return false;
+	if (old)
+		entry_remove(t, old);
+	else
+		t->grown_ns = m->since_ns;
+	entry_insert(t, m);
+	return true;
 }
 
 /* Nodes compare these hashes, so they must not depend on the byte order. */
@@ -249,25 +288,22 @@ bool member_table_merge(struct ring *ring, const struct wire_members_entry *e)
 		struct member m;
 		uint8_t bytes[MEMBER_SIZE_MAX];
 	} in;
-	struct member_table *t = &ring->members->table;
-	struct member *old, *m;
+	struct ring_members *s = ring->members;
+	struct member *old;
 
 	entry_decode(&in.m, e);
-	old = find_rank(t, in.m.rank);
+	old = find_rank(&s->table, in.m.rank);
 	if (old ? !is_newer(&in.m, old) : has_expired(ring, &in.m))
 		return false;
-	m = old || t->n < t->max ? entry_clone(t, &in.m) : NULL;
-	if (!m) {
-		ring->members->count.full++;
+	in.m.since_ns = old && old->state == in.m.state ? old->since_ns : env_now(ring->env);
+	/* The first copy of a table is no news to other nodes. */
+	in.m.recent_until = old || s->ready ? s->rounds + MEMBERS_RECENT_ROUNDS : 0;
+	if (!entry_store(&s->table, old, &in.m)) {
+		s->count.full++;
 		return false;
 	}
-	m->since_ns = old && old->state == m->state ? old->since_ns : env_now(ring->env);
-	if (old)
-		entry_remove(t, old);
-	else
-		t->grown_ns = m->since_ns;
-	entry_insert(t, m);
-	ring->members->count.updates++;
+	s->recent += in.m.recent_until != 0;
+	s->count.updates++;
 	return true;
 }
 

@@ -10,6 +10,8 @@
 
 /* Times the number of members: the pause between two minor updates, so a grid makes at most 50/s. */
 #define MINOR_EACH_NS  (20 * ENV_MS)
+/* After a major update, the lease and the catching up are awaited this long, to publish them together. */
+#define SETTLE_NS      (5 * ENV_SEC)
 /* A smaller change of the size is not published. */
 #define SIZE_STEP_MIN  32
 #define MISSED_NS      (10 * ENV_SEC)
@@ -74,6 +76,8 @@ void members_publish(struct ring *ring)
 					  bytes_eq(member_bytes(m, MEMBER_SUMMARY), e.summary)))
 			return;
 		s->minor_ns = now + s->table.n * MINOR_EACH_NS;
+	} else {
+		s->minor_ns = now + min_u64(s->table.n * MINOR_EACH_NS, SETTLE_NS);
 	}
 	/* The clock saves a restarted node the detour of correcting its earlier entry. */
 	e.version = max_u64(m ? m->version + 1 : 0, ring_time_us(ring) / 1000);
