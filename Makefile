@@ -138,7 +138,7 @@ benches: $(BENCHES) relay
 chaos: $(O)/bin/xos-chaos relay
 relay: $(O)/bin/xos-relay
 simulator: $(if $(SIM_SRC),$(O)/bin/xos-sim) $(O)/bin/xos-scale $(O)/bin/xos-cost \
-	$(O)/bin/xos-scale-directory
+	$(O)/bin/xos-scale-directory $(O)/bin/xos-scale-ring
 
 # --- objects -----------------------------------------------------------------
 define compile
@@ -175,6 +175,7 @@ $(HELP_H): | $(CONSOLE_INC)
 CFLAGS_tools_testing_unit := -Itools/testing/unit/shim -I.
 CFLAGS_tools_testing_sim  := -Itools/testing/sim
 CFLAGS_tools_testing_cost := -Itools/testing/sim
+CFLAGS_tools_testing_scale_ring := -Itools/testing/sim
 CFLAGS_tools_testing_sim_checkers  := -Itools/testing/sim
 CFLAGS_tools_testing_sim_directory := -Itools/testing/sim
 CFLAGS_tools_testing_sim_copies := -Itools/testing/sim
@@ -259,6 +260,12 @@ $(O)/bin/xos-chaos: $(call obj,$(CHAOS_SRC)) $(ALL_LIBS)
 
 COST_SRC := $(wildcard tools/testing/cost/*.c) $(filter-out tools/testing/sim/main.c,$(SIM_SRC))
 $(O)/bin/xos-cost: $(call obj,$(COST_SRC)) $(ALL_LIBS)
+	@mkdir -p $(@D)
+	$(call say,LD,$@)
+	$(call link,$(filter %.o,$^))
+
+RING_SRC := $(wildcard tools/testing/scale/ring/*.c) $(filter-out tools/testing/sim/main.c,$(SIM_SRC))
+$(O)/bin/xos-scale-ring: $(call obj,$(RING_SRC)) $(ALL_LIBS)
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
 	$(call link,$(filter %.o,$^))

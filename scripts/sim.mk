@@ -33,6 +33,11 @@ SIM_ARGS = $(if $(SCENARIO),--scenario $(SCENARIO)) \
 #: make sim-directory      the directory with N nodes: cost of queries, and availability under churn
 #:                         (N=1000 SEED=s LIFETIMES='600 3600', in seconds)
 
+#: make sim-ring           a ring of N nodes in three sites: idle traffic, churn, and the loss of a site
+#:                         (N=1000 SEED=s OUTAGE=seconds PARTITION=1 VERBOSE=1)
+
+OUTAGE  ?=
+PARTITION ?=
 LIFETIMES ?= 600 3600
 N       ?= 1000
 MODE    ?=
@@ -42,7 +47,11 @@ CHECK   ?=
 
 #: make model              check the models of the protocols (spin)
 
-.PHONY: sim sim-mutants sim-select sim-directory model
+.PHONY: sim sim-mutants sim-select sim-directory sim-ring model
+sim-ring: $(O)/bin/xos-scale-ring
+	@$< -n $(N) $(if $(SEED),-s $(SEED)) $(if $(OUTAGE),-o $(OUTAGE)) \
+		$(if $(filter-out 0,$(PARTITION)),-p) $(if $(filter-out 0,$(VERBOSE)),-v)
+
 sim-directory: simulator
 	@$(O)/bin/xos-scale-directory $(N) $(or $(SEED),1)
 	$(if $(LIFETIMES),@$(O)/bin/xos-scale-directory $(N) $(or $(SEED),1) $(LIFETIMES))

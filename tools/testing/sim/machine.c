@@ -286,6 +286,8 @@ void machine_boot(struct machine *m)
 
 	xassert(!m->node);
 	config_make(m, &cfg);
+	if (m->sim->configure)
+		m->sim->configure(m, &cfg);
 	cfg.hot = module_attach(m);
 	size = node_arena_size(&cfg);
 	arena_init(&arena, memory_begin(&m->memory, size), size);

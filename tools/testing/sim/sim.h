@@ -21,6 +21,7 @@
 #include "txnlog.h"
 
 struct machine;
+struct node_config;
 struct client;
 struct aging;
 struct hostile;
@@ -156,6 +157,7 @@ struct sim_stats {
  * @rediswork: Redis clients and their history; NULL: there are none
  * @aging: certificates that expire; NULL: they do not
  * @hostile: somebody on the network who is no member; NULL: nobody
+ * @configure: changes the configuration of a node before it starts; may be NULL
  * @rng: source of the faults and the network
  * @siege: an owner that is being cut off
  * @operator: operator events in progress
@@ -183,6 +185,7 @@ struct sim {
 	struct rediswork *rediswork;
 	struct aging *aging;
 	struct hostile *hostile;
+	void (*configure)(const struct machine *m, struct node_config *cfg);
 	struct rng rng;
 	struct siege siege;
 	struct operator_state operator;
