@@ -102,8 +102,8 @@ rebuild() { # row, thousands of keys, bytes of a value
 	link_set all all 0
 	for i in "${!agent_pid[@]}"; do
 		node_kill "${i%.*}"
-		rm -rf "$SITES_DIR/${i%.*}"/data/*
 	done
+	find "$SITES_DIR"/*/{data,run} -mindepth 1 -delete
 	agent_pid=()
 	grid_start 1 2 3
 	measure _ "$clients" writes "$2" 1000 "$3" "${hosts[@]}"
