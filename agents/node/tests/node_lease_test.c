@@ -279,6 +279,9 @@ static void test_takeover_waits_for_copies(void **state)
 	lose_owner();
 	drop(NODE(fresh), ALL, WIRE_RING_FETCH_ANSWER);
 	assert_takeover_waits();
+	/* Until the silent source has been given up. */
+	pass(60 * ENV_SEC);
+	assert_false(taken_over());
 	heal();
 	WAIT_UNTIL(taken_over());
 }
@@ -622,6 +625,7 @@ static uint32_t takeover_copy_ms(bool clients)
 	uint32_t ms = 0;
 	char key[16];
 
+	script.g->balance_min = 1000;
 	start_with_neighbour();
 	counters = ring_counters(node_ring(node_at(neighbour)));
 	for (uint32_t i = 0; i < 300; i++) {
