@@ -432,6 +432,7 @@ messages:
       - { name: at, type: u64, doc: "Time of a snapshot: what was there then, as far as it was kept." }
       - { name: chunks, type: flag, doc: "The sender can read values that are stored in chunks." }
       - { name: listing, type: flag, doc: "The first 48 bytes of each value suffice. Release 0.1.0 sends all." }
+      - { name: repair-from, type: u8, checks: {max: 6}, doc: "Fetch the start of the range from this class first. Releases before 0.3.0 do not." }
   - name: dht-scan-answer
     doc: Answer to dht-scan.
     attributes:
@@ -555,6 +556,8 @@ messages:
         max-count: 64
         nested-attributes: dht-seen
         doc: What the sender has in the range, in the order of the keys.
+      - { name: bytes, type: u32, checks: {max: 65536}, doc: "Bytes of records to read; at least one is. Without it, the response has at most 64 items." }
+      - { name: split, type: flag, doc: The sender wants splits. }
   - name: dht-newer-answer
     doc: Answer to dht-newer.
     attributes:
@@ -570,13 +573,14 @@ messages:
       - name: items
         type: nest
         multi-attr: true
-        max-count: 64
+        max-count: 512
         nested-attributes: dht-entry
         doc: Items in the order of their keys, tombstones included.
       - name: next
         type: binary
         max-len: key-len
         doc: First key that the answer does not cover; absent when it covers the range.
+      - { name: splits, type: binary, max-len: 3072, doc: "Keys after next at which further responses would end, each preceded by its length in 2 bytes." }
   - name: dht-pin
     doc: For the next 30 seconds, keep items up to a time when later ones replace them. There is no answer.
     attributes:

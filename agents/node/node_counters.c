@@ -145,6 +145,10 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_repair_taken", c->repair_taken);
 	SHOW("dht_repair_given", c->repair_given);
 	SHOW("dht_repair_bytes", c->repair_bytes);
+	SHOW("dht_repair_demands", c->repair_demands);
+	SHOW("dht_repair_demands_full", c->repair_demands_full);
+	SHOW("dht_outage_refused", c->outage_refused);
+	SHOW("dht_fallback_reads", c->fallback_reads);
 }
 
 static void hot_counters_show(const struct hot_counters *c, node_counter_fn visit, void *ctx)

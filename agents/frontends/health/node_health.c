@@ -4,9 +4,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/daemon/health.h>
 #include <frontends/redis/server/redis_server.h>
 
 #include "probes.h"
+
+/* A node that catches up faster than this reports no problem. */
+#define BEHIND_TICKS PROBE_TICKS(2 * ENV_SEC)
 
 /* @redis_clients and @http_clients: those that remain while clients are sent away. */
 struct node_health {
@@ -18,6 +22,7 @@ struct node_health {
 	struct service_probes *services;
 	uint32_t redis_clients;
 	uint32_t http_clients;
+	uint32_t behind_ticks;
 };
 
 static enum dismissal dismissal_of(const struct node_health *h)
@@ -49,11 +54,23 @@ static bool clients_remain(void *ctx, char why[DESIRED_BUSY_MAX])
 	return h->redis_clients || h->http_clients;
 }
 
+static void check_catch_up(struct node_health *h)
+{
+	h->behind_ticks = dht_catching_up(node_dht(h->all->node)) ? h->behind_ticks + 1 : 0;
+	if (h->behind_ticks < BEHIND_TICKS)
+		health_clear(HEALTH_replica_behind, "this node has caught up");
+	else
+		health_report(HEALTH_replica_behind, HEALTH_WARNING,
+			      "this node is fetching the writes that it missed, so some keys have "
+			      "one copy fewer; wait for that before you stop another node");
+}
+
 static void tick(void *ctx)
 {
 	struct node_health *h = ctx;
 
 	env_timer_set(env_uv_env(h->all->env), &h->timer, PROBE_TICK_NS);
+	check_catch_up(h);
 	quorum_probe_tick(&h->quorum);
 	if (h->quorum.active)
 		service_probes_tick(h->services, h->quorum.failing);

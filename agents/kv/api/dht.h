@@ -112,11 +112,14 @@ struct dht_wait {
  * @at: get, range: read the snapshot of this time (api/snapshot.h); 0: what is there now
  * @age: get: the key is read in order to write it, by a transaction of this age, which
  *	takes turns with others (replica/line.h); 0: it is only read
+ * @known: get: a version that the caller has, or NULL. If that is the result, @value may be empty
  * @own: range: show the grid's own keys (DHT_RESERVED) too; get: may use a reserved slot. Not for clients
  * @brief: get, range: of a value above DHT_INLINE_MAX return only the first DHT_BRIEF_LEN bytes.
  *	Without it such a value is alone on its page, and extends the time allowed
  * @wants_whole: get: asked before a value above DHT_INLINE_MAX is read; false acts as @brief. May be NULL
  * @listing: range: of every value return only the first DHT_LISTED_LEN bytes
+ * @fallback: get: the result may come from a local copy (api/outage.h)
+ * @copied: result: it does
  * @status: result:
  *	0;
  *	-ENOENT: get: there is no such key;
@@ -154,9 +157,12 @@ struct dht_op {
 	uint64_t at;
 	uint64_t age;
 	bool (*wants_whole)(struct dht_op *op, uint32_t len);
+	const struct dht_version *known;
 	bool own;
 	bool brief;
 	bool listing;
+	bool fallback;
+	bool copied;
 	int status;
 	struct dht_version version;
 	uint32_t len;
@@ -313,6 +319,10 @@ struct dht_config {
  * @repair_taken: newer items taken over
  * @repair_given: newer items given to others
  * @repair_bytes: bytes sent and received to compare and to take over
+ * @repair_demands: Keys and ranges that this replica fetched because a request needed them.
+ * @repair_demands_full: Such fetches that did not start because too many were in flight.
+ * @outage_refused: Requests that failed at once because a majority of the replicas was down.
+ * @fallback_reads: Reads of system keys that were served from this node's copy.
  */
 struct dht_counters {
 	uint64_t ops;
@@ -358,6 +368,10 @@ struct dht_counters {
 	uint64_t repair_taken;
 	uint64_t repair_given;
 	uint64_t repair_bytes;
+	uint64_t repair_demands;
+	uint64_t repair_demands_full;
+	uint64_t outage_refused;
+	uint64_t fallback_reads;
 };
 
 /**
@@ -514,6 +528,9 @@ struct heap *dht_heap(struct dht *dht);
  * Return: the counters.
  */
 const struct dht_counters *dht_counters(const struct dht *dht);
+
+/* Has repair found writes that this replica missed, and not finished yet? */
+bool dht_catching_up(const struct dht *dht);
 
 /* Durations of the quorum reads of single keys that this node has coordinated. */
 const struct histogram *dht_latency(const struct dht *dht);

@@ -12,6 +12,7 @@
 #include <kv/api/chunk.h>
 #include <kv/api/dht.h>
 #include <kv/base/cache.h>
+#include <kv/base/outage.h>
 #include <kv/base/votes.h>
 #include <overlay/ring/call.h>
 #include <overlay/ring/link.h>
@@ -33,6 +34,8 @@ struct dht {
 	struct heap heap;
 	struct dht_cache cache;
 	struct dht_counters count;
+	struct dht_outage outage;
+	const struct dht_fallback *fallback;
 
 	/* kv/replica; @record and @stored are buffers of PAGE_RECORD_MAX bytes. */
 	struct replica *replica;

@@ -41,6 +41,14 @@ uint8_t replica_status(enum ring_access access, uint64_t wanted, uint64_t epoch)
 size_t write_backs_size(const struct dht_config *cfg);
 void write_backs_init(struct dht *dht, struct arena *arena);
 struct wire_dht_record dht_stored_item(const struct wire_dht_stored *s);
+/* Encode @s with another item; its floor and votes remain. Return: as wire_set_encode(). */
+int dht_stored_replace(struct wire_dht_stored *s, const struct wire_dht_record *item,
+		       struct buf *out);
+int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct wire_dht_stored *r);
+/* Acknowledge a write-back if the replica has that very version. The value in @q is not used. */
+void replica_write_confirm(struct dht *dht, const struct env_peer *from,
+			   const struct wire_dht_write *q);
+void replica_scan(struct dht *dht, const struct env_peer *from, const struct wire_dht_scan *q);
 /* Serve a read that has waited in its key's queue. */
 void replica_read_resume(struct dht *dht, const struct replica_origin *from,
 			 const struct wire_dht_read *q);

@@ -69,7 +69,8 @@ static uint32_t bucket_of(struct bytes key)
 
 static bool is_unsynced(const struct dht *dht, struct bytes key)
 {
-	return dht->write_backs->unsynced && dht->write_backs->bucket[bucket_of(key)];
+	return (dht->write_backs->unsynced && dht->write_backs->bucket[bucket_of(key)]) ||
+	       repair_unsynced(dht, key);
 }
 
 /* May this node act? Return: enum wire_dht_status. */
@@ -112,8 +113,19 @@ struct wire_dht_record dht_stored_item(const struct wire_dht_stored *s)
 	};
 }
 
+int dht_stored_replace(struct wire_dht_stored *s, const struct wire_dht_record *item,
+		       struct buf *out)
+{
+	s->counter = item->counter;
+	s->writer = item->writer;
+	s->tombstone = item->tombstone;
+	s->value = item->value;
+	s->has_value = item->has_value;
+	return wire_set_encode(&wire_dht_stored_set, s, out);
+}
+
 /* Read the stored record of a key. Return: 0, -ENOENT, -EIO. */
-static int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct wire_dht_stored *r)
+int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct wire_dht_stored *r)
 {
 	struct buf b = buf_of(dht->record, PAGE_RECORD_MAX);
 	uint8_t mem[PAGE_KEY_MAX];
@@ -314,7 +326,7 @@ static bool write_back_suspect(struct dht *dht, const struct wire_dht_write *q,
 		return false;
 	if (cmp > 0)
 		return !MUTANT(gc_late_write_back) &&
-		       dht_value_stale(dht, q->key, have, q->record.counter);
+		       dht_value_suspect(dht, have, q->record.counter);
 	/* Nothing would be stored, but the acknowledgement would let the sender return the value. */
 	return q->record.counter <= ring_horizon(dht->ring)->floor &&
 	       !MUTANT(gc_superseded_write_back);
@@ -338,24 +350,20 @@ static int replica_store(struct dht *dht, const struct env_peer *from,
 		return err;
 	if (!fresh)
 		old = (struct dht_version){ r.counter, r.writer };
-	if (!repair_vouches(dht, from, q) && write_back_suspect(dht, q, &r))
-		return -ESTALE;
+	if (write_back_suspect(dht, q, &r))
+		return dht_version_cmp(&new, &old) > 0 && dht_write_back_defer(dht, from, q) ?
+			       0 :
+			       -ESTALE;
 	dht_pins_offer(dht, q->key, &r, &new);
 	if (dht_version_cmp(&new, &old) <= 0 && !MUTANT(dht_older_write_wins)) {
-		if (!dht->write_backs->bucket[bucket]) {
+		if (!is_unsynced(dht, q->key)) {
 			ring_link_send(dht->link, &wire_dht_write_answer_msg, a, from, true);
 			return 0;
 		}
 		op = (struct store_op){ .key = bytes_str(BARRIER_KEY), .value = bytes_str("") };
 		return write_submit(dht, &op, from, a, bucket);
 	}
-	/* Only the item is replaced: floor and votes remain. */
-	r.counter = q->record.counter;
-	r.writer = q->record.writer;
-	r.tombstone = q->record.tombstone;
-	r.value = q->record.value;
-	r.has_value = q->record.has_value;
-	err = wire_set_encode(&wire_dht_stored_set, &r, &b);
+	err = dht_stored_replace(&r, &q->record, &b);
 	if (err)
 		return err;
 	op = (struct store_op){ .key = page_key(q->class, q->key, mem), .value = buf_bytes(&b) };
@@ -363,6 +371,8 @@ static int replica_store(struct dht *dht, const struct env_peer *from,
 	if (err)
 		return err;
 	dht->count.replica_writes++;
+	if (!q->record.tombstone)
+		repair_missed(dht, new.counter);
 	if (fresh)
 		ring_items_add(dht->ring);
 	return 0;
@@ -386,6 +396,21 @@ static void replica_write(struct dht *dht, const struct env_peer *from,
 	}
 	xassert(a.status != WIRE_DHT_STATUS_OK);
 	ring_link_send(dht->link, &wire_dht_write_answer_msg, &a, from, true);
+}
+
+void replica_write_confirm(struct dht *dht, const struct env_peer *from,
+			   const struct wire_dht_write *q)
+{
+	struct wire_dht_write_answer a = { .op = q->op,
+					   .class = q->class,
+					   .status = WIRE_DHT_STATUS_BUSY };
+	struct wire_dht_stored have;
+
+	if (!replica_get(dht, q->class, q->key, &have) && have.counter == q->record.counter &&
+	    have.writer == q->record.writer)
+		replica_write(dht, from, q);
+	else
+		ring_link_send(dht->link, &wire_dht_write_answer_msg, &a, from, true);
 }
 
 /* Where a scan ends: at the end that was asked for, or that of the arc, whichever is first. */
@@ -485,8 +510,7 @@ static int scan_fill(struct dht *dht, const struct wire_dht_scan *q, struct wire
 	return 0;
 }
 
-static void replica_scan(struct dht *dht, const struct env_peer *from,
-			 const struct wire_dht_scan *q)
+void replica_scan(struct dht *dht, const struct env_peer *from, const struct wire_dht_scan *q)
 {
 	struct wire_dht_scan_answer a = { .op = q->op, .class = q->class };
 	struct wire_dht_entry items[PAGE_ITEMS_MAX];
@@ -495,6 +519,8 @@ static void replica_scan(struct dht *dht, const struct env_peer *from,
 	a.items.v = items;
 	a.status = replica_check(dht, &any_key, q->class, q->from, false, q->epoch, &a.epoch);
 	if (a.status == WIRE_DHT_STATUS_OK) {
+		if (q->has_repair_from && dht_scan_defer(dht, from, q))
+			return;
 		dht->count.replica_scans++;
 		ring_requested(dht->ring, q->from);
 		a.epochs = replica_epochs(&any_key, dht->ring, q->from, epochs);

@@ -10,7 +10,7 @@
 size_t replica_items_size(const struct dht_config *cfg)
 {
 	return write_backs_size(cfg) + hints_size(cfg) + 2 * (size_t)PAGE_RECORD_MAX +
-	       REPAIR_ARENA_SIZE + pins_size(cfg) + line_size() + 64;
+	       repair_size(cfg) + pins_size(cfg) + line_size() + 64;
 }
 
 void replica_items_init(struct dht *dht, struct arena *arena)

@@ -830,12 +830,19 @@ static const struct wire_field dht_scan_fields[] = {
 		.offset = offsetof(struct wire_dht_scan, listing),
 		.has = WIRE_HAS_NONE,
 	},
+	[11] = {
+		.name = "repair-from",
+		.kind = WIRE_K_U8,
+		.max = 6ULL,
+		.offset = offsetof(struct wire_dht_scan, repair_from),
+		.has = offsetof(struct wire_dht_scan, has_repair_from),
+	},
 };
 
 const struct wire_set wire_dht_scan_set = {
 	.name = "dht-scan",
 	.fields = dht_scan_fields,
-	.n = 11,
+	.n = 12,
 	.required = 0xdfULL,
 	.size = sizeof(struct wire_dht_scan),
 };
@@ -1070,12 +1077,25 @@ static const struct wire_field dht_newer_fields[] = {
 		.count_max = 64,
 		.list = 0,
 	},
+	[6] = {
+		.name = "bytes",
+		.kind = WIRE_K_U32,
+		.max = 65536ULL,
+		.offset = offsetof(struct wire_dht_newer, bytes),
+		.has = offsetof(struct wire_dht_newer, has_bytes),
+	},
+	[7] = {
+		.name = "split",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_dht_newer, split),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_dht_newer_set = {
 	.name = "dht-newer",
 	.fields = dht_newer_fields,
-	.n = 6,
+	.n = 8,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_dht_newer),
 };
@@ -1105,7 +1125,7 @@ static const struct wire_field dht_newer_answer_fields[] = {
 		.set = &wire_dht_entry_set,
 		.offset = offsetof(struct wire_dht_newer_answer, items),
 		.has = WIRE_HAS_NONE,
-		.count_max = 64,
+		.count_max = 512,
 		.list = 0,
 	},
 	[3] = {
@@ -1115,12 +1135,19 @@ static const struct wire_field dht_newer_answer_fields[] = {
 		.offset = offsetof(struct wire_dht_newer_answer, next),
 		.has = offsetof(struct wire_dht_newer_answer, has_next),
 	},
+	[4] = {
+		.name = "splits",
+		.kind = WIRE_K_BYTES,
+		.max = 3072ULL,
+		.offset = offsetof(struct wire_dht_newer_answer, splits),
+		.has = offsetof(struct wire_dht_newer_answer, has_splits),
+	},
 };
 
 const struct wire_set wire_dht_newer_answer_set = {
 	.name = "dht-newer-answer",
 	.fields = dht_newer_answer_fields,
-	.n = 4,
+	.n = 5,
 	.required = 0x3ULL,
 	.size = sizeof(struct wire_dht_newer_answer),
 };

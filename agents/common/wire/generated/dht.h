@@ -558,8 +558,11 @@ extern const struct wire_set wire_dht_write_answer_set;
  * @at: Time of a snapshot: what was there then, as far as it was kept
  * @chunks: The sender can read values that are stored in chunks
  * @listing: The first 48 bytes of each value suffice. Release 0.1.0 sends all
+ * @repair_from: Fetch the start of the range from this class first. Releases before 0.3.0
+ *   do not (0 to 6)
  * @has_to: is @to there?
  * @has_at: is @at there?
+ * @has_repair_from: is @repair_from there?
  */
 struct wire_dht_scan {
 	uint64_t grid;
@@ -573,8 +576,10 @@ struct wire_dht_scan {
 	uint64_t at;
 	bool chunks;
 	bool listing;
+	uint8_t repair_from;
 	bool has_to;
 	bool has_at;
+	bool has_repair_from;
 };
 
 extern const struct wire_set wire_dht_scan_set;
@@ -669,7 +674,11 @@ extern const struct wire_set wire_dht_compare_answer_set;
  * @from: First key (at most 1024 bytes)
  * @to: Key behind the last one; absent for the end of the class (at most 1024 bytes)
  * @seen: What the sender has in the range, in the order of the keys (at most 64 elements)
+ * @bytes: Bytes of records to read; at least one is. Without it, the response has at most
+ *   64 items (0 to 65536)
+ * @split: The sender wants splits
  * @has_to: is @to there?
+ * @has_bytes: is @bytes there?
  */
 struct wire_dht_newer {
 	uint64_t grid;
@@ -678,29 +687,38 @@ struct wire_dht_newer {
 	struct bytes from;
 	struct bytes to;
 	struct wire_dht_seen_list seen;
+	uint32_t bytes;
+	bool split;
 	bool has_to;
+	bool has_bytes;
 };
 
 extern const struct wire_set wire_dht_newer_set;
 
-#define WIRE_DHT_NEWER_ANSWER_ITEMS_COUNT_MAX 64
+#define WIRE_DHT_NEWER_ANSWER_ITEMS_COUNT_MAX 512
 #define WIRE_DHT_NEWER_ANSWER_NEXT_LEN_MAX    1024
+#define WIRE_DHT_NEWER_ANSWER_SPLITS_LEN_MAX  3072
 
 /**
  * struct wire_dht_newer_answer - Answer to dht-newer
  * @op: Chosen by who asks, returned in the answer
  * @status: How it went (enum wire_dht_status)
- * @items: Items in the order of their keys, tombstones included (at most 64 elements)
+ * @items: Items in the order of their keys, tombstones included (at most 512 elements)
  * @next: First key that the answer does not cover; absent when it covers the range (at
  *   most 1024 bytes)
+ * @splits: Keys after next at which further responses would end, each preceded by its
+ *   length in 2 bytes (at most 3072 bytes)
  * @has_next: is @next there?
+ * @has_splits: is @splits there?
  */
 struct wire_dht_newer_answer {
 	uint64_t op;
 	uint8_t status;
 	struct wire_dht_entry_list items;
 	struct bytes next;
+	struct bytes splits;
 	bool has_next;
+	bool has_splits;
 };
 
 extern const struct wire_set wire_dht_newer_answer_set;
@@ -1037,7 +1055,7 @@ static inline int wire_dht_write_answer_body_decode(const struct wire_header *h,
 }
 
 /* A whole dht-scan message is never longer. */
-#define WIRE_DHT_SCAN_SIZE_MAX 2171
+#define WIRE_DHT_SCAN_SIZE_MAX 2178
 
 extern const struct wire_msg wire_dht_scan_msg;
 
@@ -1206,7 +1224,7 @@ static inline int wire_dht_compare_answer_body_decode(const struct wire_header *
 }
 
 /* A whole dht-newer message is never longer. */
-#define WIRE_DHT_NEWER_SIZE_MAX 70207
+#define WIRE_DHT_NEWER_SIZE_MAX 70223
 
 extern const struct wire_msg wire_dht_newer_msg;
 

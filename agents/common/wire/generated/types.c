@@ -39,6 +39,7 @@
 #include <common/wire/generated/service.h>
 #include <common/wire/generated/settings.h>
 #include <common/wire/generated/suspect.h>
+#include <common/wire/generated/syskeys.h>
 #include <common/wire/generated/txn.h>
 #include <common/wire/generated/vctl.h>
 #include <common/wire/generated/vip.h>
@@ -900,6 +901,12 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_reconfigure_command_msg;
 	case WIRE_RECONFIGURE_STATE:
 		return &wire_reconfigure_state_msg;
+	case WIRE_SYSKEYS_GOSSIP:
+		return &wire_syskeys_gossip_msg;
+	case WIRE_SYSKEYS_PULL:
+		return &wire_syskeys_pull_msg;
+	case WIRE_SYSKEYS_PART:
+		return &wire_syskeys_part_msg;
 	default:
 		return NULL;
 	}

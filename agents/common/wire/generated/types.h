@@ -524,6 +524,9 @@
  * @WIRE_RECONFIGURE_COMMAND: On the control socket of xosd
  * @WIRE_RECONFIGURE_STATE: The replica count, and the last change that this node has
  *   coordinated
+ * @WIRE_SYSKEYS_GOSSIP: The versions of the sender's copies
+ * @WIRE_SYSKEYS_PULL: Request a part of a copy
+ * @WIRE_SYSKEYS_PART: The response to syskeys-pull
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -953,6 +956,9 @@ enum wire_type {
 	WIRE_RECONFIGURE_VOTE = 0x3207,
 	WIRE_RECONFIGURE_COMMAND = 0x3208,
 	WIRE_RECONFIGURE_STATE = 0x3209,
+	WIRE_SYSKEYS_GOSSIP = 0x3401,
+	WIRE_SYSKEYS_PULL = 0x3402,
+	WIRE_SYSKEYS_PART = 0x3403,
 };
 
 #endif

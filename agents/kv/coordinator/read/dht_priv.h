@@ -72,6 +72,7 @@ struct dht_slot_set {
  * @fetch: this replica is asked for the value, whatever its length
  * @version_only: without @fetch: it is not asked for a short value either
  * @spare: RPC_WAIT: it is asked only if the others are late
+ * @repair_from: 1 + the class that the replica fetches from before its next scan, or 0
  * @doubts: how often it was in doubt
  */
 struct dht_leg {
@@ -83,6 +84,7 @@ struct dht_leg {
 	bool fetch;
 	bool version_only;
 	bool spare;
+	uint8_t repair_from;
 	uint32_t doubts;
 };
 
@@ -98,7 +100,7 @@ enum dht_phase { PHASE_READ, PHASE_WRITE, PHASE_SCAN, PHASE_OWNER, PHASE_COPY };
 
 /**
  * struct dht_page_leg - page of one replica class in a range
- * @n: entries
+ * @class: its class
  * @len: bytes used
  * @pos: next entry
  * @open: covers everything to the end of the class
@@ -106,7 +108,7 @@ enum dht_phase { PHASE_READ, PHASE_WRITE, PHASE_SCAN, PHASE_OWNER, PHASE_COPY };
  * @mem: entries
  */
 struct dht_page_leg {
-	uint32_t n;
+	uint8_t class;
 	size_t len;
 	size_t pos;
 	bool open;
@@ -122,6 +124,9 @@ struct dht_page_leg {
  * @sub: read of a key that the pages disagree about
  * @sub_key: that key
  * @busy: @sub is under way
+ * @repaired: the replicas were told to repair this subrange
+ * @singly: too few of its keys differ for that
+ * @in_vain: repairs after which the first key still differed
  * @large: the only item of the result, if it is too long for @out
  * @scanned: stored bytes of the values that are cut in @out
  * @out_len: bytes in @out
@@ -135,6 +140,9 @@ struct dht_range {
 	struct dht_op sub;
 	struct ring_key sub_key;
 	bool busy;
+	bool repaired;
+	bool singly;
+	uint32_t in_vain;
 	struct dht_item large;
 	size_t scanned;
 	size_t out_len;
@@ -153,6 +161,7 @@ struct dht_entry {
 	uint32_t whole_len;
 	bool tombstone;
 	bool unsynced;
+	bool changing;
 };
 
 /**

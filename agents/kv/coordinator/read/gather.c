@@ -127,6 +127,10 @@ static void chunk_done(struct dht_op *op)
 	} else if (chunk_belongs(r, &data)) {
 		memcpy(task->large + r->index * DHT_CHUNK_LEN, data.data, data.len);
 		g->present++;
+		/* Distant or lagging replicas take longer. The default time counts from the last chunk. */
+		if (!task->op->timeout_ns && !task->missed.counter)
+			task->deadline_ns = max_u64(task->deadline_ns,
+						    env_now(task->dht->env) + task->dht->cfg.op_ns);
 		gather_more(g);
 	} else if (dht_version_cmp(&task->missed, &task->best)) {
 		gather_restart(task);

@@ -67,9 +67,12 @@ static int leg_send_scan(struct dht_leg *leg)
 		.room = DHT_PAGE_ROOM - 2048,
 		.chunks = true,
 		.listing = task->op->listing,
+		.repair_from = leg->repair_from - 1,
+		.has_repair_from = leg->repair_from,
 	};
 
 	xassert(task->phase == PHASE_SCAN);
+	leg->repair_from = 0;
 	return rpc_send(task->dht->rpc, &leg->rpc.owner, &wire_dht_scan_msg, &m);
 }
 

@@ -10,6 +10,12 @@
 #define ENTRY_UNSYNCED	0x02
 /* Only DHT_LISTED_LEN bytes of the value follow. */
 #define ENTRY_CUT	0x04
+/* With ENTRY_UNSYNCED: a transaction is writing the key, or the version is too late for the snapshot. */
+#define ENTRY_CHANGING	0x08
+
+/* From this many differing keys on, repairing a page takes fewer round trips than reading them. */
+#define REPAIR_KEYS	3
+#define REPAIRS_IN_VAIN 2
 
 /* Append an entry. Return: false when there is no room. */
 static bool entry_put(uint8_t *mem, size_t *len, const struct dht_entry *e)
@@ -24,7 +30,7 @@ static bool entry_put(uint8_t *mem, size_t *len, const struct dht_entry *e)
 	memcpy(p, &key_len, sizeof(key_len));
 	memcpy(p + 2, e->whole_len ? &e->whole_len : &value_len, sizeof(value_len));
 	p[6] = (uint8_t)((e->tombstone ? ENTRY_TOMBSTONE : 0) | (e->unsynced ? ENTRY_UNSYNCED : 0) |
-			 (e->whole_len ? ENTRY_CUT : 0));
+			 (e->whole_len ? ENTRY_CUT : 0) | (e->changing ? ENTRY_CHANGING : 0));
 	memcpy(p + 7, &e->version.counter, 8);
 	memcpy(p + 15, &e->version.writer, 8);
 	if (key_len)
@@ -46,6 +52,7 @@ static size_t entry_get(const uint8_t *mem, size_t pos, struct dht_entry *e)
 	memcpy(&value_len, mem + pos + 2, sizeof(value_len));
 	e->tombstone = mem[pos + 6] & ENTRY_TOMBSTONE;
 	e->unsynced = mem[pos + 6] & ENTRY_UNSYNCED;
+	e->changing = mem[pos + 6] & ENTRY_CHANGING;
 	memcpy(&e->version.counter, mem + pos + 7, 8);
 	memcpy(&e->version.writer, mem + pos + 15, 8);
 	e->whole_len = mem[pos + 6] & ENTRY_CUT ? value_len : 0;
@@ -98,6 +105,7 @@ static void range_ask(struct dht_range *r)
 
 	xassert(!r->busy);
 	r->page_n = 0;
+	r->repaired = r->singly = false;
 	if (range_hides(r, ring_key_bytes(&r->cursor)))
 		ring_key_set(&r->cursor, task->op->own ?
 						 bytes_of(DHT_INTERNAL_END, DHT_INTERNAL_LEN) :
@@ -292,6 +300,74 @@ static bool range_filled(const struct dht_range *r)
 	return r->scanned > DHT_LISTING_BYTES / 2 || r->out_len + mean > (size_t)DHT_INLINE_MAX;
 }
 
+/* The page's next entry if that is for @key, or else zero. */
+static struct dht_entry page_peek(const struct dht_page_leg *p, struct bytes key)
+{
+	struct dht_entry e = { 0 };
+
+	if (p->pos < p->len)
+		entry_get(p->mem, p->pos, &e);
+	return bytes_eq(e.key, key) ? e : (struct dht_entry){ 0 };
+}
+
+/* Return: 1 + the class of a page that disagrees with page @i about the next key; 0 if repair cannot help. */
+static uint8_t page_differing(const struct dht_range *r, uint32_t i, struct bytes key)
+{
+	struct dht_entry own = page_peek(&r->page[i], key);
+	uint8_t other = 0;
+
+	for (const struct dht_page_leg *p = r->page; p < r->page + r->page_n; p++) {
+		struct dht_entry e = page_peek(p, key);
+
+		if (e.changing)
+			return 0;
+		if (dht_version_cmp(&e.version, &own.version) || e.unsynced != own.unsynced)
+			other = 1 + p->class;
+	}
+	return other;
+}
+
+static void pages_rewind(struct dht_range *r, const size_t *pos)
+{
+	for (uint32_t i = 0; i < r->page_n; i++)
+		r->page[i].pos = pos[i];
+}
+
+/*
+ * The pages disagree about @key, which they have at @pos. If they do about many, request them again, and
+ * have each replica fetch from another one first: pages omit tombstones, so either may be the lagging one.
+ * An item that repair has just stored is unsynced, and will be durable by then.
+ */
+static bool range_repair(struct dht_range *r, struct bytes key, const size_t *pos)
+{
+	struct bytes bound = { 0 }, next = { 0 };
+	bool open = range_bound(r, &bound);
+	uint32_t differing = 1;
+	struct dht_entry e;
+
+	/* A replica of an older release does not fetch. */
+	if (r->repaired && bytes_eq(key, ring_key_bytes(&r->cursor)))
+		r->in_vain++;
+	if (r->singly || r->in_vain >= REPAIRS_IN_VAIN)
+		return false;
+	while (differing < REPAIR_KEYS && range_smallest(r, open, bound, &next)) {
+		differing += page_differing(r, 0, next) && !range_hides(r, next);
+		range_take(r, next, &e);
+	}
+	pages_rewind(r, pos);
+	if (differing < REPAIR_KEYS || !page_differing(r, 0, key)) {
+		r->singly = differing < REPAIR_KEYS;
+		range_take(r, key, &e);
+		return false;
+	}
+	for (uint32_t i = 0; i < r->page_n; i++)
+		r->task->leg[r->page[i].class].repair_from = page_differing(r, i, key);
+	ring_key_set(&r->cursor, key);
+	range_ask(r);
+	r->repaired = true;
+	return true;
+}
+
 static void range_merge(struct dht_range *r)
 {
 	struct bytes bound = { 0 }, key = { 0 };
@@ -301,11 +377,17 @@ static void range_merge(struct dht_range *r)
 
 	xassert(!r->busy);
 	while (range_smallest(r, open, bound, &key)) {
-		bool agreed = range_take(r, key, &e);
-		bool large = !op->brief && dht_head_len(e.value);
+		size_t pos[QUORUM_MAX] = { 0 };
+		bool agreed, large;
 
+		for (uint32_t i = 0; i < r->page_n; i++)
+			pos[i] = r->page[i].pos;
+		agreed = range_take(r, key, &e);
+		large = !op->brief && dht_head_len(e.value);
 		if (range_hides(r, key))
 			continue;
+		if (!agreed && op->count < op->limit && range_repair(r, key, pos))
+			return;
 		if (large && op->count) {
 			range_end(r, 0, true, key);
 			return;
@@ -360,6 +442,7 @@ void dht_range_answer(struct dht_leg *leg, const struct wire_dht_scan_answer *a)
 	if (r->page_n == QUORUM_MAX)
 		return;
 	p = &r->page[r->page_n++];
+	p->class = leg->rpc.class;
 	p->len = 0;
 	p->pos = 0;
 	p->open = !a->has_next;
@@ -371,10 +454,10 @@ void dht_range_answer(struct dht_leg *leg, const struct wire_dht_scan_answer *a)
 			.version = { in.record.counter, in.record.writer },
 			.whole_len = in.record.value.len == DHT_LISTED_LEN ? in.whole_len : 0,
 			.tombstone = in.record.tombstone,
-			.unsynced = in.unsynced || in.in_doubt ||
-				    dht_task_past(leg->task, in.record.counter),
+			.changing = in.in_doubt || dht_task_past(leg->task, in.record.counter),
 		};
 
+		e.unsynced = in.unsynced || e.changing;
 		entry_shorten(r, &e);
 		if (entry_put(p->mem, &p->len, &e))
 			continue;

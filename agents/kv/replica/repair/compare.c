@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Answering the owners of other replica classes that compare their items with this node's. */
-#include <kv/replica/repair/repair.h>
+#include <kv/replica/repair/job.h>
 
+#include <common/base/be.h>
 #include <common/base/siphash.h>
-#include <overlay/ring/transfer/page.h>
 
 /* Items looked at for one comparison; what lies behind is asked for again. */
 #define COMPARE_ITEMS_MAX 4096
-/* Items and bytes of one answer with newer items. */
-#define NEWER_ITEMS_MAX	  64
-#define NEWER_ROOM	  (64 * 1024)
+/* Items of a response to a node of release 0.2.0 or older. */
+#define NEWER_ITEMS_OLD	  64
+/* Items that are read for the splits of one response. */
+#define SPLIT_ITEMS_MAX	  8192
 
 uint64_t repair_digest(uint64_t digest, struct bytes key, const struct dht_version *v)
 {
@@ -29,18 +30,6 @@ bool repair_item(struct bytes *key, struct bytes value, struct dht_version *v)
 		return false;
 	*v = (struct dht_version){ r.counter, r.writer };
 	return true;
-}
-
-void repair_range(uint8_t class, struct bytes from, struct bytes to, bool open, uint8_t *mem,
-		  struct bytes out[2])
-{
-	xassert(class < RING_CLASSES_MAX);
-	out[0] = page_key(class, from, mem);
-	out[1] = page_key(class, to, mem + PAGE_KEY_MAX);
-	if (!open)
-		return;
-	mem[PAGE_KEY_MAX + 1] = (uint8_t)(class + 1);
-	out[1].len = 2;
 }
 
 /**
@@ -132,8 +121,6 @@ static void serve_compare(struct dht *dht, const struct env_peer *from,
 {
 	struct wire_dht_compare_answer a = { .op = q->op };
 	struct compare c = { .seed = q->seed, .digest = q->seed };
-	uint8_t mem[2 * PAGE_KEY_MAX];
-	struct bytes range[2];
 	bool open;
 
 	if (!compare_parts(&c, q)) {
@@ -145,8 +132,8 @@ static void serve_compare(struct dht *dht, const struct env_peer *from,
 	a.status = serve_status(dht, q->class, q->from,
 				open ? bytes_of(NULL, 0) : c.part[c.n - 1].end);
 	if (a.status == WIRE_DHT_STATUS_OK) {
-		repair_range(q->class, q->from, c.part[c.n - 1].end, open, mem, range);
-		if (store_scan(dht->store, range[0], range[1], compare_visit, &c))
+		if (page_scan(dht->store, q->class, q->from, c.part[c.n - 1].end, open,
+			      compare_visit, &c))
 			a.status = WIRE_DHT_STATUS_BUSY;
 		while (c.items <= COMPARE_ITEMS_MAX && c.at < c.n)
 			part_close(&c);
@@ -171,6 +158,49 @@ static bool newer_seen(const struct wire_dht_newer *q, size_t *pos, struct wire_
 	return dht_version_cmp(&theirs, v) >= 0;
 }
 
+/* A scan that cuts a range into pieces of at most @piece_bytes, and appends their ends to @out. */
+struct splits {
+	struct buf out;
+	size_t piece_bytes;
+	size_t bytes;
+	uint32_t items;
+	uint32_t scanned;
+	uint32_t n;
+};
+
+static bool splits_visit(void *ctx, struct bytes key, struct bytes value)
+{
+	size_t len = key.len + value.len;
+	struct splits *s = ctx;
+
+	if (s->items && (s->items == REPAIR_ITEMS_MAX || s->bytes + len > s->piece_bytes)) {
+		/* The length takes the place of the prefix and the class. */
+		if (buf_append(&s->out, key.data, key.len))
+			return false;
+		be16_store(s->out.data + s->out.len - key.len, (uint16_t)(key.len - 2));
+		s->bytes = s->items = 0;
+		s->n++;
+	}
+	s->items++;
+	s->bytes += len;
+	s->scanned += store_weight(value.len);
+	return s->n < REPAIR_SPLITS_MAX && s->scanned < SPLIT_ITEMS_MAX;
+}
+
+/* The requester does not know which keys follow the response. With splits it can fetch them in parallel. */
+static int splits_fill(struct dht *dht, const struct wire_dht_newer *q,
+		       struct wire_dht_newer_answer *a)
+{
+	struct splits s = { .out = buf_of(dht->repair->scratch.data,
+					  WIRE_DHT_NEWER_ANSWER_SPLITS_LEN_MAX),
+			    .piece_bytes = q->bytes };
+	int err = page_scan(dht->store, q->class, a->next, q->to, !q->has_to, splits_visit, &s);
+
+	a->splits = buf_bytes(&s.out);
+	a->has_splits = s.n;
+	return err;
+}
+
 static int newer_fill(struct dht *dht, const struct wire_dht_newer *q, struct wire_dht_entry *items,
 		      struct wire_dht_newer_answer *a)
 {
@@ -180,13 +210,15 @@ static int newer_fill(struct dht *dht, const struct wire_dht_newer *q, struct wi
 	size_t pos = 0;
 	bool more;
 
-	if (page_fill(p, dht->store, q->class, q->from, q->to, !q->has_to, NEWER_ITEMS_MAX,
-		      NEWER_ROOM))
+	if (page_fill(p, dht->store, q->class, q->from, q->to, !q->has_to,
+		      q->has_bytes ? REPAIR_ITEMS_MAX : NEWER_ITEMS_OLD,
+		      q->bytes ?: REPAIR_BYTES_MAX))
 		return -EIO;
 	more = wire_dht_seen_list_next(&q->seen, &pos, &seen);
 	for (uint32_t i = 0; i < p->n; i++) {
 		struct wire_dht_entry *e = &items[a->items.n];
 
+		*e = (struct wire_dht_entry){ 0 };
 		if (wire_set_decode(&wire_dht_record_set, p->item[i].record, &e->record) ||
 		    !e->record.counter || (e->record.tombstone && MUTANT(dht_repair_skips_deleted)))
 			continue;
@@ -195,16 +227,16 @@ static int newer_fill(struct dht *dht, const struct wire_dht_newer *q, struct wi
 		if (!newer_seen(q, &pos, &seen, &more, e->key, &v))
 			a->items.n++;
 	}
-	xassert(a->items.n <= NEWER_ITEMS_MAX);
+	xassert(a->items.n <= REPAIR_ITEMS_MAX);
 	a->has_next = p->more;
 	a->next = ring_key_bytes(&p->next);
-	return 0;
+	return p->more && q->split ? splits_fill(dht, q, a) : 0;
 }
 
 static void serve_newer(struct dht *dht, const struct env_peer *from,
 			const struct wire_dht_newer *q)
 {
-	struct wire_dht_entry items[NEWER_ITEMS_MAX] = { 0 };
+	struct wire_dht_entry items[REPAIR_ITEMS_MAX];
 	struct wire_dht_newer_answer a = { .op = q->op, .items = { .v = items } };
 
 	xassert(from);

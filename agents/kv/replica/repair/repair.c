@@ -1,592 +1,531 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A node's own repair: pass after pass over its arc, class after class. It only
- * takes; what the others lack they take themselves. What it takes is written like
- * any other item, by a message to itself: a newer one stays, votes stay.
+ * The passes of a node over its arc. A pass works with one class at a time, so that each item is fetched
+ * once, and keeps a window of requests in flight. The window grows until the responses queue up: clients
+ * share the stream. After a failure the pass tries another class, and later resumes this one.
  */
-#include <kv/replica/repair/repair.h>
+#include <kv/replica/repair/job.h>
 
-#include <overlay/ring/transfer/page.h>
-
-/* How often a node that rests looks whether it has been away. */
-#define REST_NS	     (1 * ENV_SEC)
-/* Least pause between two questions: of a node that may be behind, and of others. */
-#define BEHIND_NS    (5 * ENV_MS)
-#define CALM_NS	     (100 * ENV_MS)
-/* While clients keep the node busy, the pause for each item that a question has covered. */
-#define YIELD_NS     50000
-/* First pause after a pass that left something out; it doubles so many times. */
-#define FAILED_NS    (5 * ENV_SEC)
-#define FAILS_MAX    6
-/* Questions to one place in vain before the rest of the class is left to the next pass. */
-#define TRIES_MAX    4
-/* What a key costs on the wire besides its bytes. */
-#define KEY_OVERHEAD 32
-
-static void repair_step(struct dht_repair *r);
-
-static struct repair_level *level_of(struct dht_repair *r)
-{
-	xassert(r->depth < REPAIR_LEVELS);
-	return &r->level[r->depth];
-}
-
-static uint32_t first_differing(const struct repair_level *l)
-{
-	xassert(l->differ);
-	return (uint32_t)__builtin_ctz(l->differ);
-}
-
-static const struct ring_key *part_begin(const struct repair_level *l, uint32_t i)
-{
-	return i ? &l->part[i - 1].end : &l->at;
-}
-
-/* Return: true when it has no end. */
-static bool part_end(const struct repair_level *l, uint32_t i, struct bytes *end)
-{
-	xassert(i < l->n);
-	*end = ring_key_bytes(&l->part[i].end);
-	return l->open && i == l->n - 1;
-}
-
-/* The next question is on this level, from this key on. */
-static void level_begin(struct dht_repair *r, uint32_t depth, const struct ring_key *at)
-{
-	r->depth = depth;
-	level_of(r)->at = *at;
-	level_of(r)->differ = 0;
-}
-
-static void repair_wait(struct dht_repair *r, enum repair_state state, uint64_t ns)
-{
-	xassert(state != REPAIR_ROUTE);
-	r->state = state;
-	env_timer_set(r->dht->env, &r->timer, ns);
-}
-
-/* The next question, when what was sent and received allows it. */
-static void repair_pause(struct dht_repair *r)
-{
-	uint64_t ns = r->behind ? BEHIND_NS : CALM_NS, rate = r->dht->cfg.repair_rate;
-	uint64_t paid = rate ? r->debt * (ENV_SEC / 1000) / rate * 1000 : 0;
-
-	r->dht->count.repair_bytes += r->debt;
-	r->debt = 0;
-	if (ring_busy(r->dht->ring) && r->scanned * YIELD_NS > ns)
-		ns = r->scanned * YIELD_NS;
-	r->scanned = 0;
-	repair_wait(r, REPAIR_PAUSE, paid > ns ? paid : ns);
-}
-
-static void repair_end(struct dht_repair *r)
-{
-	uint64_t every = r->dht->cfg.repair_every_ns, ns = every;
-
-	xassert(every);
-	if (r->failed) {
-		r->dht->count.repair_failed++;
-		ns = FAILED_NS << (r->fails < FAILS_MAX ? r->fails : FAILS_MAX);
-		ns = ns < every ? ns : every;
-		r->fails++;
-	} else {
-		r->dht->count.repair_passes++;
-		r->fails = 0;
-		r->behind = false;
-		ring_behind_set(r->dht->ring, false);
-	}
-	r->next_ns = env_now(r->dht->env) + ns / 2 + env_random_below(r->dht->env, ns);
-	repair_wait(r, REPAIR_REST, REST_NS);
-}
-
-/* Is it still the node that began the pass? */
-static bool repair_may(const struct dht_repair *r)
-{
-	struct ring *ring = r->dht->ring;
-
-	xassert(r->dht);
-	return r->dht->cfg.repair_rate && ring_arc(ring) && ring_complete(ring) &&
-	       ring_leased(ring) && ring_changes(ring) == r->changes;
-}
-
-static void repair_rest(struct dht_repair *r)
-{
-	struct ring *ring = r->dht->ring;
-
-	repair_wait(r, REPAIR_REST, REST_NS);
-	if (!r->dht->cfg.repair_rate) {
-		r->behind = false;
-		ring_behind_set(ring, false);
-		return;
-	}
-	/* Who serves nothing may be missing what the others agree about. */
-	if (!ring_arc(ring) || !ring_complete(ring) || !ring_leased(ring) ||
-	    ring_changes(ring) != r->changes) {
-		if (!r->behind)
-			r->next_ns = 0;
-		r->behind = true;
-		r->changes = ring_changes(ring);
-		ring_behind_set(ring, true);
-		return;
-	}
-	if (env_now(r->dht->env) < r->next_ns || MUTANT(dht_repair_never))
-		return;
-	xassert(ring_replicas(ring));
-	r->failed = false;
-	r->class = 0;
-	level_begin(r, 0, &ring_arc(ring)->start);
-	r->tries = 0;
-	repair_pause(r);
-}
-
-/* The rest of this class, or all of it, is done or left out. */
-static void class_next(struct dht_repair *r, bool failed)
-{
-	r->failed |= failed;
-	r->class ++;
-	level_begin(r, 0, &ring_arc(r->dht->ring)->start);
-	r->tries = 0;
-	xassert(r->class <= RING_CLASSES_MAX);
-	repair_pause(r);
-}
-
-/* No answer, or none of use: somebody else may be the owner by now. */
-static void repair_again(struct dht_repair *r)
-{
-	xassert(r->state != REPAIR_REST);
-	dht_cache_drop(r->dht, &r->peer.id);
-	level_begin(r, 0, &level_of(r)->at);
-	if (!repair_may(r) || ++r->tries >= TRIES_MAX) {
-		if (repair_may(r))
-			class_next(r, true);
-		else
-			repair_pause(r);
-		return;
-	}
-	repair_wait(r, REPAIR_PAUSE, DHT_AGAIN_NS << r->tries);
-}
+/* How often the lease and the timeouts are checked: between passes, and otherwise. */
+#define REST_NS	      ENV_SEC
+#define TICK_NS	      (100 * ENV_MS)
+/* Pause between two roots of a background pass. */
+#define CALM_NS	      (100 * ENV_MS)
+/* Pause for each item that is read, and the same while clients keep the node busy. */
+#define SCAN_NS	      2500
+#define YIELD_NS      50000
+/* How much unused time is saved up, for reading and for the rate limit. */
+#define SCAN_SLACK_NS (2 * ENV_MS)
+#define RATE_SLACK_NS (250 * ENV_MS)
+/* Bytes in flight. The maximum is half of what the store's log buffers. */
+#define WINDOW_MIN    (8 * 1024UL)
+#define WINDOW_FIRST  (32 * 1024UL)
+#define WINDOW_MAX    (1024 * 1024UL)
+/* The window shrinks if a response takes this much more than one and a half round trips. */
+#define QUEUED_NS     (50 * ENV_MS)
+/* First pause after an incomplete pass. It doubles up to BACKOFF_MAX times, and so does the timeout. */
+#define FAILED_NS     (5 * ENV_SEC)
+#define BACKOFF_MAX   6
+/* Failures without progress after which a class is left to the next pass. */
+#define TRIES_MAX     4
+/* A hint starts a pass after this time, and no sooner than HINT_TIMES the length of the last one. */
+#define HINT_NS	      (15 * ENV_SEC)
+#define HINT_TIMES    4
+/* An older version that a replica lacks is no longer on its way there. */
+#define MISSED_US     (2 * ENV_SEC / 1000)
 
 /**
- * struct split - a scan that cuts the node's items into parts
- * @r: repair
- * @seed: where each digest begins
- * @digest: of the part so far
- * @part_items: items of a part; a long one counts as several (store_weight())
- * @items: items in it
- * @full: there are more than fit into one question
+ * struct repair_source - the progress of a pass in one class
+ * @ended: @at has reached the end of the arc
+ * @tries: failures in a row at @failed_at
+ * @timeouts: timeouts since the last items came, over all passes
+ * @at: first key that has had no job
+ * @failed_at: where the pass went back to last
  */
-struct split {
-	struct dht_repair *r;
-	uint64_t seed;
-	uint64_t digest;
-	uint32_t part_items;
-	uint32_t items;
-	bool full;
+struct repair_source {
+	bool ended;
+	uint32_t tries;
+	uint32_t timeouts;
+	struct ring_key at;
+	struct ring_key failed_at;
 };
 
-static bool split_visit(void *ctx, struct bytes key, struct bytes value)
+/**
+ * struct repair_window - flow control for the current class
+ * @bytes: limit of the requests and expected responses in flight
+ * @full: that limit has delayed the next request
+ * @response: expected bytes of the response to a fetch
+ * @fastest_ns: shortest time of a response
+ * @slowest_ns: longest recent time
+ */
+struct repair_window {
+	size_t bytes;
+	bool full;
+	size_t response;
+	uint64_t fastest_ns;
+	uint64_t slowest_ns;
+};
+
+/**
+ * struct repair_pass - the current pass, and when the next one starts
+ * @dht: dht
+ * @timer: calls repair_tick()
+ * @route: search for an owner
+ * @running: a pass is in progress
+ * @behind: the node may have missed writes, so the pass does not pause
+ * @missed: it has, and not all are fetched yet
+ * @fails: incomplete passes in a row
+ * @leases: classes that granted a lease at the last check
+ * @changes: ring_changes() at that check
+ * @begun_ns: when the pass began
+ * @next_ns: when the next one does
+ * @rested_ns: a hint starts none before this
+ * @root_ns: earliest time of the next root
+ * @scan_ns: of the next request, because of the items read
+ * @rate_ns: likewise, because of the rate limit
+ * @class: the class that all @jobs are for
+ * @jobs: the jobs
+ * @window: flow control
+ * @source: for each class
+ */
+struct repair_pass {
+	struct dht *dht;
+	struct env_timer timer;
+	struct ring_route route;
+	bool running;
+	bool behind;
+	bool missed;
+	uint32_t fails;
+	uint32_t leases;
+	uint64_t changes;
+	uint64_t begun_ns;
+	uint64_t next_ns;
+	uint64_t rested_ns;
+	uint64_t root_ns;
+	uint64_t scan_ns;
+	uint64_t rate_ns;
+	uint8_t class;
+	struct cds_list_head jobs;
+	struct repair_window window;
+	struct repair_source source[RING_CLASSES_MAX];
+};
+
+static void behind_set(struct repair_pass *p, bool behind)
 {
-	struct split *s = ctx;
-	struct dht_repair *r = s->r;
-	struct repair_level *l = level_of(r);
-	struct dht_version v;
+	p->behind = behind;
+	p->missed &= behind;
+	ring_behind_set(p->dht->ring, behind);
+}
 
-	if (!repair_item(&key, value, &v))
-		return true;
-	if (s->items >= s->part_items) {
-		struct repair_part *p = &l->part[l->n++];
+static void pass_soon(struct repair_pass *p)
+{
+	p->next_ns = min_u64(p->next_ns, max_u64(env_now(p->dht->env) + HINT_NS, p->rested_ns));
+}
 
-		p->digest = s->digest;
-		ring_key_set(&p->end, key);
-		r->debt += key.len + KEY_OVERHEAD;
-		s->digest = s->seed;
-		s->items = 0;
-		s->full = !r->depth || l->n == REPAIR_PARTS_MAX;
+static bool is_old(const struct dht *dht, uint64_t counter)
+{
+	return counter && counter + MISSED_US < ring_time_us(dht->ring);
+}
+
+void repair_missed(struct dht *dht, uint64_t counter)
+{
+	if (is_old(dht, counter))
+		pass_soon(dht->repair->pass);
+}
+
+bool dht_catching_up(const struct dht *dht)
+{
+	return dht->repair->pass->missed;
+}
+
+/* Abandon the jobs, and go back to the first key that they have not finished. */
+static void jobs_drop(struct repair_pass *p)
+{
+	struct repair_source *s = &p->source[p->class];
+	struct repair_job *job, *next;
+
+	ring_route_stop(&p->route);
+	cds_list_for_each_entry_safe(job, next, &p->jobs, node) {
+		if (s->ended || bytes_cmp(ring_key_bytes(&job->from), ring_key_bytes(&s->at)) < 0)
+			ring_key_set(&s->at, ring_key_bytes(&job->from));
+		s->ended = false;
+		repair_job_put(job);
 	}
-	xassert(l->n <= REPAIR_PARTS_MAX);
-	s->digest = repair_digest(s->digest, key, &v);
-	s->items += store_weight(value.len);
-	r->scanned += store_weight(value.len);
-	return !s->full;
 }
 
-/* Where the part ends whose children are compared; for the roots, the arc. Return: true: nowhere. */
-static bool level_end(const struct dht_repair *r, struct bytes *end)
+static void pass_end(struct repair_pass *p)
 {
-	const struct ring_arc *arc = ring_arc(r->dht->ring);
+	struct dht *dht = p->dht;
+	uint32_t replicas = ring_replicas(dht->ring), ended = 0;
+	uint64_t now = env_now(dht->env), ns = dht->cfg.repair_every_ns;
+	bool hinted = p->missed || p->next_ns != UINT64_MAX;
 
-	if (r->depth)
-		return part_end(&r->level[r->depth - 1], first_differing(&r->level[r->depth - 1]),
-				end);
-	*end = ring_key_bytes(&arc->end);
-	return arc->open;
+	for (uint32_t i = 0; i < replicas; i++)
+		ended += p->source[i].ended;
+	if (ended < replicas) {
+		dht->count.repair_failed++;
+		ns = min_u64(ns, FAILED_NS << min_u64(p->fails++, BACKOFF_MAX));
+	} else {
+		dht->count.repair_passes++;
+		p->fails = 0;
+	}
+	p->running = false;
+	p->rested_ns = now + HINT_TIMES * (now - p->begun_ns);
+	p->next_ns = now + ns / 2 + env_random_below(dht->env, ns);
+	/* Coordinators may have left the node out until they had reconnected. */
+	if (hinted)
+		pass_soon(p);
+	/* With its own class these are a majority, so one of them has each write. */
+	if (ended >= quorum_majority(replicas))
+		behind_set(p, false);
 }
 
-/* As far as that, and as the arc of the other owner. */
-static bool repair_reach(const struct dht_repair *r, const struct ring_arc *theirs,
-			 struct bytes *to)
+/* Continue with the class that has failed least, and prefer one whose owner is known to run. */
+static void class_next(struct repair_pass *p)
 {
-	bool open = level_end(r, to);
+	uint32_t best = UINT32_MAX, tries;
+	struct bytes end;
 
-	xassert(theirs->class == r->class);
-	if (theirs->open || (!open && bytes_cmp(ring_key_bytes(&theirs->end), *to) >= 0))
-		return open;
-	*to = ring_key_bytes(&theirs->end);
+	for (uint32_t i = 0; i < ring_replicas(p->dht->ring); i++) {
+		const struct repair_source *s = &p->source[i];
+		uint32_t cost = 2 * s->tries;
+
+		if (s->ended || s->tries >= TRIES_MAX)
+			continue;
+		cost += !dht_owner_hint(p->dht, (uint8_t)i, ring_key_bytes(&s->at), &end);
+		if (cost < best) {
+			best = cost;
+			p->class = (uint8_t)i;
+		}
+	}
+	if (best == UINT32_MAX) {
+		pass_end(p);
+		return;
+	}
+	tries = p->source[p->class].tries;
+	p->root_ns = env_now(p->dht->env) + (tries ? DHT_AGAIN_NS << tries : 0);
+	p->window = (struct repair_window){ .bytes = tries ? WINDOW_MIN : WINDOW_FIRST,
+					    .response = WINDOW_FIRST,
+					    .fastest_ns = UINT64_MAX };
+}
+
+static void class_failed(struct repair_pass *p)
+{
+	struct repair_source *s = &p->source[p->class];
+
+	jobs_drop(p);
+	s->tries = bytes_eq(ring_key_bytes(&s->at), ring_key_bytes(&s->failed_at)) ? s->tries + 1 :
+										     1;
+	s->failed_at = s->at;
+	class_next(p);
+}
+
+/* Another node may be the owner by now. */
+static void job_failed(struct repair_pass *p, const struct repair_job *job)
+{
+	dht_cache_drop(p->dht, &job->peer.id);
+	class_failed(p);
+}
+
+/* Return: false if no pass can run. A node that has not served all the time starts again. */
+static bool pass_check(struct repair_pass *p)
+{
+	struct ring *ring = p->dht->ring;
+	bool enabled = p->dht->cfg.repair_rate;
+
+	if (enabled && ring_arc(ring) && ring_complete(ring) && ring_leased(ring) &&
+	    ring_changes(ring) == p->changes)
+		return true;
+	jobs_drop(p);
+	p->running = false;
+	p->changes = ring_changes(ring);
+	p->next_ns = 0;
+	p->fails = 0;
+	behind_set(p, enabled);
 	return false;
 }
 
-/* Ask the owner of the next keys in the other class whether it has the same. */
-static void repair_compare(struct dht_repair *r, const struct dht_cached *c)
+/* Postpone *@until_ns by @ns. Up to @slack_ns of the past count toward that. */
+static void charge(const struct repair_pass *p, uint64_t *until_ns, uint64_t ns, uint64_t slack_ns)
 {
-	struct dht *dht = r->dht;
-	struct repair_level *l = level_of(r);
-	struct split s = { .r = r, .seed = env_random(dht->env), .part_items = REPAIR_LEAF_ITEMS };
-	struct wire_dht_part parts[REPAIR_PARTS_MAX];
-	struct wire_dht_compare m = {
-		.grid = ring_grid(dht->ring),
-		.class = r->class,
-		.seed = s.seed,
-		.from = ring_key_bytes(&l->at),
-		.parts = { .v = parts },
-	};
-	uint8_t mem[2 * PAGE_KEY_MAX];
-	struct bytes range[2], to;
+	uint64_t now = env_now(p->dht->env);
 
-	for (uint32_t i = r->depth + 1; i < REPAIR_LEVELS; i++)
-		s.part_items *= REPAIR_PARTS_MAX;
-	r->peer = c->owner;
-	l->open = repair_reach(r, &c->arc, &to);
-	l->n = 0;
-	s.digest = s.seed;
-	repair_range(ring_arc(dht->ring)->class, m.from, to, l->open, mem, range);
-	if (store_scan(dht->store, range[0], range[1], split_visit, &s)) {
-		class_next(r, true);
+	*until_ns = max_u64(*until_ns, now - min_u64(now, slack_ns)) + ns;
+}
+
+static void window_update(struct repair_window *w, const struct repair_job *job)
+{
+	size_t bytes = job->sent + job->received;
+
+	w->fastest_ns = min_u64(w->fastest_ns, job->took_ns);
+	w->slowest_ns = max_u64(w->slowest_ns - w->slowest_ns / 8, job->took_ns);
+	if (job->level >= REPAIR_FETCH)
+		w->response = max_u64(w->response - w->response / 4, job->received);
+	if (job->took_ns > w->fastest_ns + w->fastest_ns / 2 + QUEUED_NS)
+		w->bytes -= min_u64(bytes / 2, w->bytes - WINDOW_MIN);
+	else if (w->full)
+		w->bytes = min_u64(w->bytes + bytes, WINDOW_MAX);
+}
+
+/* Once all its parts have jobs, a job ends, or stays for the rest of its range. */
+static void job_advance(struct repair_job *job)
+{
+	struct bytes end = repair_part_end(job, job->parts - 1);
+
+	if (job->pending)
+		return;
+	if (bytes_eq(end, ring_key_bytes(&job->to)))
+		repair_job_put(job);
+	else
+		ring_key_set(&job->from, end);
+}
+
+static void job_done(struct repair_job *job, int err)
+{
+	struct repair_pass *p = job->dht->repair->pass;
+
+	env_timer_set(p->dht->env, &p->timer, 0);
+	if (!pass_check(p))
+		return;
+	if (err) {
+		job_failed(p, job);
 		return;
 	}
-	if (!s.full) {
-		ring_key_set(&l->part[l->n].end, to);
-		l->part[l->n++].digest = s.digest;
+	window_update(&p->window, job);
+	charge(p, &p->rate_ns, (job->sent + job->received) * ENV_SEC / p->dht->cfg.repair_rate,
+	       RATE_SLACK_NS);
+	if (job->oldest)
+		p->source[p->class].timeouts = 0;
+	if (is_old(p->dht, job->oldest)) {
+		p->missed = true;
+		behind_set(p, true);
 	}
-	l->open &= !s.full;
-	for (uint32_t i = 0; i < l->n; i++)
-		parts[i] = (struct wire_dht_part){ .end = ring_key_bytes(&l->part[i].end),
-						   .has_end = true,
-						   .digest = l->part[i].digest };
-	xassert(l->n && l->n <= REPAIR_PARTS_MAX);
-	parts[l->n - 1].has_end = !l->open;
-	m.parts.n = l->n;
-	m.op = r->op = env_random(dht->env) | 0xffff;
-	r->debt += 2 * KEY_OVERHEAD;
-	ring_link_send(dht->link, &wire_dht_compare_msg, &m, &r->peer, true);
-	repair_wait(r, REPAIR_COMPARE, dht->cfg.ask_ns);
+	job_advance(job);
 }
 
-/* Do the parts reach as far as their level? */
-static bool level_through(struct dht_repair *r)
+/* Return: false if it has failed, which frees all jobs. */
+static bool job_send(struct repair_pass *p, struct repair_job *job)
 {
-	struct bytes have, want;
+	size_t bytes = min_u64(p->window.bytes / 2, REPAIR_BYTES_MAX);
+	int scanned = repair_job_send(job, p->class, (uint32_t)bytes);
 
-	if (part_end(level_of(r), level_of(r)->n - 1, &have) || MUTANT(dht_repair_first_arc))
-		return true;
-	return !level_end(r, &want) && bytes_cmp(have, want) >= 0;
+	job->done = job_done;
+	if (scanned < 0)
+		job_failed(p, job);
+	else
+		charge(p, &p->scan_ns,
+		       (uint64_t)scanned * (ring_busy(p->dht->ring) ? YIELD_NS : SCAN_NS),
+		       SCAN_SLACK_NS);
+	return scanned >= 0;
 }
 
-/* Depth first: up from what is done, then down into what differs, or on to what was not compared. */
-static void tree_next(struct dht_repair *r)
+/* Start a job for the first part that differs. Neighbouring leaves share one. */
+static void child_start(struct repair_pass *p, struct repair_job *parent)
 {
-	struct repair_level *l = level_of(r);
+	uint32_t width = parent->level == REPAIR_LEAVES ? REPAIR_SEEN_MAX / REPAIR_LEAF_ITEMS : 1;
+	uint32_t first = (uint32_t)__builtin_ctz(parent->pending);
+	uint32_t parts = parent->pending & ((1U << width) - 1) << first;
+	struct repair_job *job = repair_job_get(
+		p->dht, &p->jobs,
+		first ? repair_part_end(parent, first - 1) : ring_key_bytes(&parent->from),
+		repair_part_end(parent, 31 - (uint32_t)__builtin_clz(parts)));
 
-	while (!l->differ && level_through(r)) {
-		if (!r->depth) {
-			class_next(r, false);
-			return;
-		}
-		l = &r->level[--r->depth];
-		l->differ &= l->differ - 1;
-	}
-	if (!l->differ)
-		level_begin(r, r->depth, &l->part[l->n - 1].end);
-	else if (r->depth + 1 < REPAIR_LEVELS)
-		level_begin(r, r->depth + 1, part_begin(l, first_differing(l)));
-	repair_pause(r);
-}
-
-static void repair_compared(struct dht_repair *r, const struct wire_dht_compare_answer *a)
-{
-	struct repair_level *l = level_of(r);
-
-	if (a->status != WIRE_DHT_STATUS_OK || !a->parts || a->parts > l->n) {
-		repair_again(r);
+	if (!job) {
+		class_failed(p);
 		return;
 	}
-	xassert(r->state == REPAIR_COMPARE);
-	r->tries = 0;
-	l->open &= a->parts == l->n;
-	l->n = a->parts;
-	l->differ = a->differ & ((1u << l->n) - 1);
-	r->dht->count.repair_parts += l->n;
-	r->more = false;
-	tree_next(r);
+	job->level = parent->level + 1;
+	job->peer = parent->peer;
+	parent->pending &= ~parts;
+	job_advance(parent);
+	job_send(p, job);
 }
 
-/**
- * struct list - a scan that notes what the node has
- * @n: items
- * @v: items
- * @keys: memory of their keys
- * @more: there is more, from @next on
- * @next: see @more
- */
-struct list {
+static void routed(struct ring_route *route, int status, const struct env_peer *from,
+		   const struct wire_ring_find_answer *a)
+{
+	struct repair_pass *p = route->ctx;
+
+	env_timer_set(p->dht->env, &p->timer, 0);
+	if (!status)
+		dht_cache_add(p->dht, from, &a->arc);
+	else if (pass_check(p))
+		class_failed(p);
+}
+
+static void root_start(struct repair_pass *p)
+{
+	struct repair_source *s = &p->source[p->class];
+	struct bytes at = ring_key_bytes(&s->at), end = repair_arc_end(ring_arc(p->dht->ring));
+	const struct dht_cached *c = dht_cache_find(p->dht, p->class, at);
+	struct repair_job *job;
+
+	if (!c) {
+		p->root_ns = env_now(p->dht->env) + SCAN_SLACK_NS;
+		ring_route_start(&p->route, p->class, at, false, NULL);
+		return;
+	}
+	job = repair_job_get(p->dht, &p->jobs, at, repair_end_min(repair_arc_end(&c->arc), end));
+	if (!job) {
+		class_failed(p);
+		return;
+	}
+	job->peer = c->owner;
+	if (!job_send(p, job))
+		return;
+	ring_key_set(&job->to, repair_part_end(job, 0));
+	ring_key_set(&s->at, repair_part_end(job, 0));
+	s->ended = bytes_eq(ring_key_bytes(&s->at), end) || MUTANT(dht_repair_first_arc);
+	p->root_ns = env_now(p->dht->env) + (p->behind ? 0 : CALM_NS);
+}
+
+/* The jobs: their number, their bytes in flight, the @deepest idle one and the @oldest request. */
+struct job_summary {
 	uint32_t n;
-	struct wire_dht_seen v[REPAIR_SEEN_MAX];
-	struct buf keys;
-	bool more;
-	struct ring_key *next;
+	size_t bytes;
+	struct repair_job *deepest;
+	struct repair_job *oldest;
 };
 
-static bool list_visit(void *ctx, struct bytes key, struct bytes value)
+static struct job_summary jobs_summarize(struct repair_pass *p)
 {
-	struct list *l = ctx;
-	struct dht_version v;
-	uint8_t *mem;
+	struct job_summary all = { 0 };
+	struct repair_job *job;
 
-	if (!repair_item(&key, value, &v))
-		return true;
-	mem = l->n < REPAIR_SEEN_MAX ? buf_reserve(&l->keys, key.len) : NULL;
-	if (!mem) {
-		l->more = true;
-		ring_key_set(l->next, key);
-		return false;
+	cds_list_for_each_entry(job, &p->jobs, node) {
+		all.n++;
+		if (job->state != JOB_IDLE)
+			all.bytes +=
+				job->sent + (job->level >= REPAIR_FETCH ? p->window.response : 0);
+		else if (!all.deepest || job->level > all.deepest->level)
+			all.deepest = job;
+		if (job->state == JOB_SENT && (!all.oldest || job->sent_ns < all.oldest->sent_ns))
+			all.oldest = job;
 	}
-	memcpy(mem, key.data, key.len);
-	xassert(v.counter);
-	l->v[l->n++] = (struct wire_dht_seen){ .key = bytes_of(mem, key.len),
-					       .counter = v.counter,
-					       .writer = v.writer };
-	return true;
+	return all;
 }
 
-/* Ask for what is newer there, from the first leaf that differs to the last one. */
-static void repair_fetch(struct dht_repair *r)
+/* Send one request. Return: 0 to be called again, or the time to wait if no response comes. */
+static uint64_t pass_step(struct repair_pass *p)
 {
-	struct dht *dht = r->dht;
-	const struct repair_level *leaves = level_of(r);
-	struct list l = { .keys = buf_of(r->keys, REPAIR_KEYS_ROOM), .next = &r->next };
-	uint8_t mem[2 * PAGE_KEY_MAX];
-	struct wire_dht_newer m = {
-		.grid = ring_grid(dht->ring),
-		.class = r->class,
-		.seen = { .v = l.v },
-	};
-	struct bytes range[2];
-	bool open = part_end(leaves, 31 - (uint32_t)__builtin_clz(leaves->differ), &m.to);
+	uint64_t now = env_now(p->dht->env), ready_ns = max_u64(p->scan_ns, p->rate_ns);
+	struct repair_source *s = &p->source[p->class];
+	uint64_t timeout_ns = (2 * p->dht->cfg.ask_ns << s->timeouts) + 4 * p->window.slowest_ns;
+	struct job_summary all = jobs_summarize(p);
+	struct repair_job *job = all.deepest;
 
-	r->from = r->more ? r->next : *part_begin(leaves, first_differing(leaves));
-	m.from = ring_key_bytes(&r->from);
-	repair_range(ring_arc(dht->ring)->class, m.from, m.to, open, mem, range);
-	if (store_scan(dht->store, range[0], range[1], list_visit, &l)) {
-		class_next(r, true);
-		return;
+	if (all.oldest && now - all.oldest->sent_ns >= timeout_ns) {
+		/* Digests are short, so a longer timeout helps them only if the stream has a backlog. */
+		s->timeouts += s->timeouts < (all.oldest->level >= REPAIR_FETCH ? BACKOFF_MAX : 1);
+		job_failed(p, all.oldest);
+		return 0;
 	}
-	r->more = l.more;
-	if (l.more)
-		m.to = ring_key_bytes(&r->next);
-	m.has_to = l.more || !open;
-	ring_key_set(&r->to, m.has_to ? m.to : bytes_of(NULL, 0));
-	m.seen.n = l.n;
-	m.op = r->op = env_random(dht->env) | 0xffff;
-	r->debt += l.keys.len + l.n * KEY_OVERHEAD;
-	ring_link_send(dht->link, &wire_dht_newer_msg, &m, &r->peer, true);
-	repair_wait(r, REPAIR_FETCH, dht->cfg.ask_ns);
-}
-
-/* What was fetched is stored: go on behind it. */
-static void fetch_done(struct dht_repair *r)
-{
-	xassert(level_of(r)->differ && !r->writes);
-	if (!r->more)
-		level_of(r)->differ = 0;
-	tree_next(r);
-}
-
-static void repair_fetched(struct dht_repair *r, const struct wire_dht_newer_answer *a)
-{
-	struct dht *dht = r->dht;
-	struct wire_dht_entry e;
-	size_t pos = 0;
-
-	if (a->status != WIRE_DHT_STATUS_OK ||
-	    (a->has_next && bytes_cmp(a->next, ring_key_bytes(&r->from)) <= 0)) {
-		r->more = false;
-		repair_again(r);
-		return;
+	if (!all.n && s->ended) {
+		s->timeouts = 0;
+		class_next(p);
+		return 0;
 	}
-	xassert(r->state == REPAIR_FETCH && !r->writes);
-	r->tries = 0;
-	if (a->has_next) {
-		r->more = true;
-		ring_key_set(&r->next, a->next);
-	}
-	while (wire_dht_entry_list_next(&a->items, &pos, &e)) {
-		struct wire_dht_write m = {
-			.grid = ring_grid(dht->ring),
-			.op = r->op,
-			.class = ring_arc(dht->ring)->class,
-			.key = e.key,
-			.record = e.record,
-		};
-
-		r->debt += e.key.len + e.record.value.len + KEY_OVERHEAD;
-		if (!ring_link_send(dht->link, &wire_dht_write_msg, &m, &dht->link->self, true))
-			r->writes++;
-		else
-			r->failed = true;
-	}
-	if (r->writes)
-		repair_wait(r, REPAIR_STORE, 2 * dht->cfg.ask_ns);
+	p->window.full = all.bytes >= p->window.bytes;
+	if (p->window.full || (!job && (s->ended || p->route.active)))
+		return TICK_NS;
+	/* Each level leaves a job for every deeper one, so the pass cannot deadlock. */
+	if ((!job || job->pending) &&
+	    all.n + REPAIR_PIECE - (job ? job->level + 1 : 0) >= repair_pass_jobs(&p->dht->cfg))
+		return TICK_NS;
+	ready_ns = job ? ready_ns : max_u64(ready_ns, p->root_ns);
+	if (now < ready_ns)
+		return min_u64(ready_ns - now, TICK_NS);
+	if (!job)
+		root_start(p);
+	else if (job->pending)
+		child_start(p, job);
 	else
-		fetch_done(r);
+		job_send(p, job);
+	return 0;
 }
 
-static void repair_stored(struct dht_repair *r, const struct wire_dht_write_answer *a)
+static void pass_begin(struct repair_pass *p)
 {
-	if (r->state != REPAIR_STORE || a->op != r->op || !r->writes)
-		return;
-	xassert(level_of(r)->differ);
-	if (a->status == WIRE_DHT_STATUS_OK)
-		r->dht->count.repair_taken++;
-	else
-		r->failed = true;
-	if (--r->writes)
-		return;
-	if (repair_may(r))
-		fetch_done(r);
-	else
-		repair_pause(r);
+	const struct ring_arc *arc = ring_arc(p->dht->ring);
+
+	p->running = true;
+	p->begun_ns = env_now(p->dht->env);
+	p->next_ns = UINT64_MAX;
+	p->leases = RING_CLASSES_MAX;
+	for (uint32_t i = 0; i < RING_CLASSES_MAX; i++) {
+		p->source[i].ended = i == arc->class;
+		p->source[i].tries = 0;
+		p->source[i].at = arc->start;
+	}
+	class_next(p);
 }
 
-static void repair_routed(struct ring_route *route, int status, const struct env_peer *from,
-			  const struct wire_ring_find_answer *a)
+/* A node that was cut off from only one class has kept its lease, and missed what that class coordinated. */
+static void leases_check(struct repair_pass *p)
 {
-	struct dht_repair *r = route->ctx;
+	struct ring_view view;
 
-	xassert(r->state == REPAIR_ROUTE);
-	if (!status)
-		dht_cache_add(r->dht, from, &a->arc);
-	if (status)
-		repair_again(r);
-	else
-		repair_pause(r);
+	ring_view_get(p->dht->ring, &view);
+	if (view.leases > p->leases)
+		pass_soon(p);
+	p->leases = view.leases;
 }
 
-static void repair_step(struct dht_repair *r)
+static void repair_tick(void *ctx)
 {
-	const struct dht_cached *c;
+	struct repair_pass *p = ctx;
+	uint64_t wait_ns = 0;
 
-	xassert(r->state == REPAIR_PAUSE);
-	if (!repair_may(r)) {
-		r->failed = true;
-		repair_end(r);
-		return;
+	if (!pass_check(p)) {
+		wait_ns = p->behind && ring_arc(p->dht->ring) ? TICK_NS : REST_NS;
+	} else if (!p->running) {
+		leases_check(p);
+		if (env_now(p->dht->env) >= p->next_ns && !MUTANT(dht_repair_never))
+			pass_begin(p);
 	}
-	if (r->class == ring_arc(r->dht->ring)->class)
-		r->class ++;
-	if (r->class >= ring_replicas(r->dht->ring)) {
-		repair_end(r);
-		return;
+	/* The clock advances while items are read, so the pauses alone would not end this loop. */
+	for (uint64_t since_ns = env_now(p->dht->env); p->running && !wait_ns;) {
+		wait_ns = pass_step(p);
+		if (!wait_ns && env_now(p->dht->env) - since_ns > SCAN_SLACK_NS)
+			wait_ns = SCAN_SLACK_NS;
 	}
-	if (level_of(r)->differ) {
-		repair_fetch(r);
-		return;
-	}
-	c = dht_cache_find(r->dht, r->class, ring_key_bytes(&level_of(r)->at));
-	if (c) {
-		repair_compare(r, c);
-		return;
-	}
-	r->state = REPAIR_ROUTE;
-	ring_route_start(&r->route, r->class, ring_key_bytes(&level_of(r)->at), false, NULL);
+	env_timer_set(p->dht->env, &p->timer, wait_ns ?: REST_NS);
 }
 
-static void repair_fire(void *ctx)
+size_t repair_size(const struct dht_config *cfg)
 {
-	struct dht_repair *r = ctx;
-
-	xassert(r->state != REPAIR_ROUTE);
-	if (r->state == REPAIR_REST) {
-		repair_rest(r);
-	} else if (r->state == REPAIR_PAUSE) {
-		repair_step(r);
-	} else {
-		r->more = false;
-		r->writes = 0;
-		repair_again(r);
-	}
+	return sizeof(struct repair_pass) + 16 + repair_jobs_size(cfg);
 }
 
 void repair_init(struct dht *dht, struct arena *arena)
 {
-	struct dht_repair *r = arena_alloc(arena, sizeof(*r));
+	struct repair_pass *p = arena_alloc(arena, sizeof(*p));
 
-	r->dht = dht;
-	r->keys = arena_alloc(arena, REPAIR_KEYS_ROOM);
-	r->timer.fire = repair_fire;
-	r->timer.ctx = r;
-	xassert(r->keys);
-	ring_route_init(&r->route, dht->ring, repair_routed, r);
-	dht->repair = r;
+	repair_jobs_init(dht, arena);
+	repair_demands_init(dht);
+	dht->repair->pass = p;
+	p->dht = dht;
+	p->timer = (struct env_timer){ .fire = repair_tick, .ctx = p };
+	CDS_INIT_LIST_HEAD(&p->jobs);
+	ring_route_init(&p->route, dht->ring, routed, p);
 }
 
 void repair_start(struct dht *dht)
 {
-	xassert(dht->repair);
-	if (dht->cfg.repair_every_ns)
-		repair_wait(dht->repair, REPAIR_REST, REST_NS);
+	if (!dht->cfg.repair_every_ns)
+		return;
+	behind_set(dht->repair->pass, dht->cfg.repair_rate);
+	env_timer_set(dht->env, &dht->repair->pass->timer, TICK_NS);
 }
 
 void repair_configure(struct dht *dht, const struct dht_config *cfg)
 {
-	uint64_t latest_ns = env_now(dht->env) + cfg->repair_every_ns;
+	struct repair_pass *p = dht->repair->pass;
 
-	if (cfg->repair_every_ns < dht->cfg.repair_every_ns && dht->repair->next_ns > latest_ns)
-		dht->repair->next_ns = latest_ns;
+	if (cfg->repair_every_ns < dht->cfg.repair_every_ns && !p->running)
+		p->next_ns = min_u64(p->next_ns, env_now(dht->env) + cfg->repair_every_ns);
+	if (cfg->repair_rate != dht->cfg.repair_rate)
+		p->rate_ns = 0;
 	dht->cfg.repair_every_ns = cfg->repair_every_ns;
 	dht->cfg.repair_rate = cfg->repair_rate;
-}
-
-bool repair_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h)
-{
-	struct dht_repair *r = dht->repair;
-	union {
-		struct wire_dht_compare_answer compare;
-		struct wire_dht_newer_answer newer;
-		struct wire_dht_write_answer write;
-	} m;
-	bool asked = xos_id_eq(&from->id, &r->peer.id);
-
-	xassert(h);
-	if (h->type == WIRE_DHT_COMPARE_ANSWER) {
-		if (wire_dht_compare_answer_body_decode(h, &m.compare))
-			dht->count.strange++;
-		else if (asked && r->state == REPAIR_COMPARE && m.compare.op == r->op)
-			repair_may(r) ? repair_compared(r, &m.compare) : repair_again(r);
-		return true;
-	}
-	if (h->type == WIRE_DHT_NEWER_ANSWER) {
-		if (wire_dht_newer_answer_body_decode(h, &m.newer))
-			dht->count.strange++;
-		else if (asked && r->state == REPAIR_FETCH && m.newer.op == r->op)
-			repair_may(r) ? repair_fetched(r, &m.newer) : repair_again(r);
-		else
-			repair_probe_answer(dht, &m.newer);
-		return true;
-	}
-	/* Numbers of operations of clients never end like those of a repair. */
-	if (h->type == WIRE_DHT_WRITE_ANSWER && xos_id_eq(&from->id, &dht->link->self.id) &&
-	    !wire_dht_write_answer_body_decode(h, &m.write) && (m.write.op & 0xffff) == 0xffff) {
-		repair_stored(r, &m.write);
-		return true;
-	}
-	return repair_serve(dht, from, h);
 }

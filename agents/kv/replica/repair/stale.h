@@ -17,6 +17,14 @@
 bool dht_value_stale(struct dht *dht, struct bytes key, const struct wire_dht_stored *have,
 		     uint64_t counter);
 
+/* The same test, without a fetch. */
+bool dht_value_suspect(const struct dht *dht, const struct wire_dht_stored *have, uint64_t counter);
+
+/* Fetch the key or the range first, and respond then. Return: false if that is not possible now. */
+bool dht_write_back_defer(struct dht *dht, const struct env_peer *from,
+			  const struct wire_dht_write *q);
+bool dht_scan_defer(struct dht *dht, const struct env_peer *from, const struct wire_dht_scan *q);
+
 /* Is this node fetching the key from another class? Its tombstone must stay until that ends. */
 bool dht_fetching(const struct dht *dht, struct bytes key);
 

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <kv/base/context.h>
+
+#include <overlay/ring/members/members.h>
+
+/* Requests wait for members that were declared down less than this time ago: they may be restarting. */
+#define PATIENCE_NS (3 * ENV_SEC)
+#define PROVEN_NS   (15 * ENV_SEC)
+/* Entries before a key's position that are examined. Members that are down keep their old arcs. */
+#define LOOK_BACK   16
+
+static bool runs(struct dht *dht, const struct member *m, uint64_t patience_ns)
+{
+	return m->state == MEMBER_OWNER ||
+	       (m->state == MEMBER_DOWN && (env_now(dht->env) - m->since_ns < patience_ns ||
+					    ring_link_accepts(dht->link, &m->peer.id)));
+}
+
+/* The member whose arc has the key: preferably one that runs, or else one that is down, or NULL. */
+static const struct member *member_for(struct dht *dht, uint8_t class, struct bytes key,
+				       uint64_t patience_ns)
+{
+	uint32_t after = members_after(dht->ring, class, key);
+	const struct member *down = NULL;
+
+	for (uint32_t i = after; i && after - i < LOOK_BACK; i--) {
+		const struct member *m = members_at(dht->ring, i - 1);
+
+		if (m->class != class)
+			break;
+		if (!m->open && bytes_cmp(key, member_bytes(m, MEMBER_END)) >= 0)
+			continue;
+		if (runs(dht, m, patience_ns))
+			return m;
+		if (m->state == MEMBER_DOWN)
+			down = m;
+	}
+	return down;
+}
+
+static const struct dht_cached *cached_for(struct dht *dht, uint8_t class, struct bytes key)
+{
+	const struct dht_cached *c = dht_cache_find(dht, class, key);
+	const struct member *m = c ? members_by_id(dht->ring, &c->owner.id) : NULL;
+
+	return !m || runs(dht, m, 0) ? c : NULL;
+}
+
+const struct env_peer *dht_owner_hint(struct dht *dht, uint8_t class, struct bytes key,
+				      struct bytes *end)
+{
+	const struct dht_cached *c = cached_for(dht, class, key);
+	const struct member *m = c ? NULL : member_for(dht, class, key, 0);
+
+	if (c) {
+		*end = ring_key_bytes(&c->arc.end);
+		return &c->owner;
+	}
+	if (!m || !runs(dht, m, 0))
+		return NULL;
+	*end = m->open ? bytes_of(NULL, 0) : member_bytes(m, MEMBER_END);
+	return &m->peer;
+}
+
+static uint32_t classes_with_gaps(const struct ring *ring)
+{
+	struct bytes reach[RING_CLASSES_MAX] = { 0 };
+	uint32_t covered = 0;
+
+	for (uint32_t i = 0; i < members_count(ring); i++) {
+		const struct member *m = members_at(ring, i);
+
+		if (m->state != MEMBER_OWNER || m->class >= ring_replicas(ring) ||
+		    bytes_cmp(member_bytes(m, MEMBER_START), reach[m->class]) > 0)
+			continue;
+		if (m->open)
+			covered |= 1U << m->class;
+		else if (bytes_cmp(member_bytes(m, MEMBER_END), reach[m->class]) > 0)
+			reach[m->class] = member_bytes(m, MEMBER_END);
+	}
+	return ring_replicas(ring) - ring_bits(covered);
+}
+
+bool dht_outage_possible(struct dht *dht)
+{
+	const struct members_counters *table = members_counters(dht->ring);
+	struct dht_outage *o = &dht->outage;
+
+	if (o->updates != table->updates) {
+		o->updates = table->updates;
+		o->gaps = classes_with_gaps(dht->ring);
+	}
+	return o->gaps && !table->full && members_ready(dht->ring) && ring_complete(dht->ring) &&
+	       o->gaps >= quorum_veto(ring_replicas(dht->ring));
+}
+
+/* A key has no entry while an arc boundary moves, and after a restart of the grid without its owner. */
+static bool lacks_majority(struct dht *dht, struct bytes key, uint64_t patience_ns,
+			   bool unlisted_down)
+{
+	uint32_t replicas = ring_replicas(dht->ring), down = 0;
+
+	for (uint32_t i = 0; i < replicas; i++) {
+		const struct member *m = member_for(dht, (uint8_t)i, key, patience_ns);
+
+		down += (m ? !runs(dht, m, patience_ns) : unlisted_down) &&
+			!cached_for(dht, (uint8_t)i, key);
+	}
+	return down >= quorum_veto(replicas);
+}
+
+static bool is_lost(struct dht *dht, struct bytes key, uint64_t patience_ns)
+{
+	return dht_outage_possible(dht) &&
+	       lacks_majority(dht, key, patience_ns, env_now(dht->env) < dht->outage.proven_ns);
+}
+
+bool dht_key_lost(struct dht *dht, struct bytes key)
+{
+	return is_lost(dht, key, 0);
+}
+
+bool dht_outage_refuses(struct dht *dht, struct bytes key, bool patient)
+{
+	if (!is_lost(dht, key, patient ? PATIENCE_NS : 0))
+		return false;
+	dht->count.outage_refused++;
+	dht->outage.recent_ns = env_now(dht->env) + ENV_SEC;
+	/* The table may be out of date. */
+	dht_cache_seek(dht, (uint8_t)env_random_below(dht->env, ring_replicas(dht->ring)), key);
+	return true;
+}
+
+void dht_outage_timeout(struct dht *dht, struct bytes key)
+{
+	if (dht_outage_possible(dht) && lacks_majority(dht, key, 0, true))
+		dht->outage.proven_ns = env_now(dht->env) + PROVEN_NS;
+}
+
+bool dht_outage_recent(const struct dht *dht)
+{
+	return env_now(dht->env) < dht->outage.recent_ns;
+}
+
+void dht_fallback_set(struct dht *dht, const struct dht_fallback *fallback)
+{
+	dht->fallback = fallback;
+}
+
+void dht_fallback_changed(struct dht *dht, struct bytes key)
+{
+	if (dht->fallback)
+		dht->fallback->seen(dht->fallback->ctx, key, NULL);
+}
