@@ -3,6 +3,7 @@
 #include <directory/dir_priv.h>
 
 #include <common/base/assert.h>
+#include <kv/api/outage.h>
 
 /* They are read again after this time; sooner for one that another node may just have made. */
 #define FRESH_NS   (10 * ENV_SEC)
@@ -60,6 +61,7 @@ void names_want(struct directory *d, struct dir_task *t)
 				   .ctx = d,
 				   .timeout_ns = 2 * ENV_SEC,
 				   .kind = DHT_GET,
+				   .fallback = true,
 				   .key = bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN) };
 	err = dht_op_start(d->cfg.dht, &n->read);
 	n->reading = !err;
@@ -70,4 +72,6 @@ void names_want(struct directory *d, struct dir_task *t)
 void directory_changed(struct directory *d)
 {
 	d->names.changed = true;
+	if (d->cfg.dht)
+		dht_fallback_changed(d->cfg.dht, bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN));
 }

@@ -143,6 +143,8 @@ static bool frontend_recv(void *ctx, const struct env_peer *from, const struct w
 	/* Another node has Redis clients, whose keys must expire here too. Each message retries. */
 	if (!x->redis && (h->type == WIRE_REDIS_LOAD || h->type == WIRE_CACHE_POLL))
 		create_redis(x, reason);
+	if (x->requests->hub->syskeys && syskeys_recv(x->requests->hub->syskeys, from, h))
+		return true;
 	return cache_changed(x, h) || reports_recv(x->requests->reports, from, h) ||
 	       redis_recv(x->redis ? redis_server_redis(x->redis) : NULL, node_link(x->node), from,
 			  h);

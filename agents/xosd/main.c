@@ -38,6 +38,7 @@
 #include <node/node_lookup.h>
 #include "publish.h"
 #include "tls_names.h"
+#include "syskeys_file.h"
 #include "trim.h"
 #include "tuning.h"
 #include <frontends/redis/server/redis_server.h>
@@ -66,6 +67,7 @@ struct xosd {
 	struct node *node;
 	struct membership membership;
 	struct desired_hub hub;
+	struct syskeys_file syskeys;
 	struct roster *roster;
 	struct claims claims;
 	struct lookup_service lookup;
@@ -390,6 +392,7 @@ static void services_run(void *ctx)
 	kernel_lookup_start(&x->kernel, x->node);
 	roster_start(x->roster);
 	desired_sync_start(x->hub.sync);
+	syskeys_start(x->hub.syskeys);
 	trim_start(&x->trim, env_uv_env(x->agent.env));
 }
 
@@ -403,7 +406,9 @@ static int setup_hub(struct xosd *x)
 				       .attributes_changed = attributes_changed,
 				       .ctx = x };
 	x->requests.hub = &x->hub;
-	err = hub_open(&x->hub, x->node, x->config.machine);
+	err = syskeys_file_open(&x->syskeys, &x->hub, x->node);
+	if (!err)
+		err = hub_open(&x->hub, x->node, x->config.machine);
 	return err ? agent_fail_errno("desired state", err) : 0;
 }
 
@@ -580,6 +585,7 @@ static void teardown(struct xosd *x)
 	claim_file_close(&x->claim_file);
 	roster_stop(x->roster);
 	hub_close(&x->hub);
+	syskeys_file_close(&x->syskeys);
 	agent_end(&x->agent);
 	roster_destroy(x->roster);
 	kernel_reads_exit(&x->reads);

@@ -10,6 +10,7 @@
 #include <kv/acl/acl.h>
 #include <common/base/assert.h>
 #include <kv/api/txn.h>
+#include <frontends/desired/hub.h>
 
 _Static_assert(WIRE_CTL_ACL_MAX == ACL_TEXT_MAX, "length of the rules");
 
@@ -82,7 +83,17 @@ void handle_acl_show(struct requests *all, struct control_client *client, struct
 static void set_done(struct txn_run *run)
 {
 	struct acl_request *a = run->ctx;
+	struct syskeys *copies = a->req.all->hub->syskeys;
 
+	if (!run->status)
+		syskeys_written(copies, SYSKEY_ACL, &run->version, a->step.value);
+	if (!run->status && syskeys_outnumbered(copies)) {
+		request_end(
+			&a->req, -ETIMEDOUT,
+			"the rules are stored, but half or more of the machines do not respond; "
+			"if those still run, they apply the previous rules until they reconnect");
+		return;
+	}
 	request_end(&a->req, run->status,
 		    run->status == -EEXIST ? "the rules were changed concurrently; try again" :
 					     request_txn_text(run->status));

@@ -65,7 +65,7 @@ int hub_open(struct desired_hub *h, struct node *node, const char *machine)
 	desired_watch(h->desired, &h->watch);
 	h->timer = (struct env_timer){ .fire = check_backups, .ctx = h };
 	env_timer_set(env_of(h), &h->timer, BACKUPS_NS);
-	h->sync = desired_sync_create(h->desired, node);
+	h->sync = desired_sync_create(h->desired, node, h->syskeys);
 	return h->sync ? 0 : -ENOMEM;
 }
 

@@ -23,6 +23,7 @@ struct hub_follower {
 /**
  * struct desired_hub - the fields up to @ctx are set by the caller
  * @desired: xosd's copy
+ * @syskeys: its copies of the system keys
  * @select: takes no new claims while the machine is drained
  * @attributes_changed: hub_attributes() has a new result
  * @ctx: its argument
@@ -35,6 +36,7 @@ struct hub_follower {
  */
 struct desired_hub {
 	struct desired *desired;
+	struct syskeys *syskeys;
 	struct select *select;
 	void (*attributes_changed)(void *ctx);
 	void *ctx;

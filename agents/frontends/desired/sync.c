@@ -24,6 +24,7 @@
  * struct desired_sync - the connection between the copy and the store
  * @desired: the copy
  * @node: the store
+ * @syskeys: spreads the state between the nodes
  * @env: environment
  * @timer: starts the next round
  * @round: number of rounds started
@@ -42,6 +43,7 @@
 struct desired_sync {
 	struct desired *desired;
 	struct node *node;
+	struct syskeys *syskeys;
 	struct env *env;
 	struct env_timer timer;
 	uint64_t round;
@@ -81,11 +83,33 @@ static void round_end(struct desired_sync *s)
 	env_timer_set(s->env, &s->timer, s->poked || !cds_list_empty(&s->jobs) ? 0 : POLL_NS);
 }
 
+static bool equals_gossip(const struct desired_sync *s)
+{
+	return bytes_eq(syskeys_value(s->syskeys, SYSKEY_DESIRED),
+			desired_current(s->desired)->encoded);
+}
+
+/* The store does not respond, but another node may have passed on a later version. */
+static void adopt_gossip(struct desired_sync *s)
+{
+	const struct desired_state *own = desired_current(s->desired);
+	struct desired_state *state;
+
+	if (equals_gossip(s) ||
+	    desired_state_decode(syskeys_value(s->syskeys, SYSKEY_DESIRED), &state))
+		return;
+	if (desired_state_supersedes(state, false, own->origin, own->version))
+		desired_adopt(s->desired, state, false);
+	else
+		free(state);
+}
+
 /* No job has been attempted, so none has an unknown outcome. */
 static void round_failed(struct desired_sync *s, int err)
 {
 	struct desired_job *job;
 
+	adopt_gossip(s);
 	while ((job = due_job(s)))
 		job_end(job, err == -ETIMEDOUT ? -EHOSTUNREACH : err);
 	round_end(s);
@@ -98,6 +122,8 @@ static void committed(struct txn_run *run)
 	struct desired_state *next = s->next;
 
 	s->next = NULL;
+	if (next && !run->status)
+		syskeys_written(s->syskeys, SYSKEY_DESIRED, &run->version, next->encoded);
 	if (next && !run->status)
 		desired_adopt(s->desired, next, true);
 	else
@@ -233,11 +259,15 @@ static void digest_read(struct dht_op *op)
 static void round_start(void *ctx)
 {
 	struct desired_sync *s = ctx;
+	bool idle = !s->poked && cds_list_empty(&s->jobs);
 
 	s->running = true;
 	s->poked = false;
 	s->round++;
-	read_key(s, &s->digest_read, DIGEST_KEY, digest_read);
+	if (idle && syskeys_replace_poll(s->syskeys, SYSKEY_DESIRED) && equals_gossip(s))
+		run_jobs(s);
+	else
+		read_key(s, &s->digest_read, DIGEST_KEY, digest_read);
 }
 
 void desired_sync_start(struct desired_sync *s)
@@ -250,6 +280,16 @@ void desired_sync_poke(struct desired_sync *s)
 	s->poked = true;
 	if (s->round && !s->running)
 		env_timer_set(s->env, &s->timer, 0);
+}
+
+void desired_sync_copied(struct desired_sync *s, bool from_peer)
+{
+	if (equals_gossip(s))
+		return;
+	/* The later steps of a round depend on the current version. */
+	if (from_peer && (!s->running || s->digest_read.state))
+		adopt_gossip(s);
+	desired_sync_poke(s);
 }
 
 void desired_sync_submit(struct desired_sync *s, struct desired_job *job)
@@ -267,7 +307,8 @@ void desired_sync_cancel(struct desired_sync *s, struct desired_job *job)
 		s->committing = NULL;
 }
 
-struct desired_sync *desired_sync_create(struct desired *d, struct node *node)
+struct desired_sync *desired_sync_create(struct desired *d, struct node *node,
+					 struct syskeys *syskeys)
 {
 	struct desired_sync *s = calloc(1, sizeof(*s));
 
@@ -275,6 +316,7 @@ struct desired_sync *desired_sync_create(struct desired *d, struct node *node)
 		return NULL;
 	s->desired = d;
 	s->node = node;
+	s->syskeys = syskeys;
 	s->env = env_uv_env(desired_agent(d)->env);
 	s->timer = (struct env_timer){ .fire = round_start, .ctx = s };
 	CDS_INIT_LIST_HEAD(&s->jobs);

@@ -4,7 +4,7 @@
 #define _XOS_DESIRED_SYNC_H
 
 #include <common/daemon/desired/source.h>
-#include <node/node.h>
+#include <frontends/syskeys/syskeys.h>
 
 /* The encoded state, and its digest, which the nodes poll. */
 #define DESIRED_KEY	   DHT_RESERVED "desired"
@@ -35,7 +35,8 @@ struct desired_job {
 struct desired_sync;
 
 /* Return: NULL without memory. */
-struct desired_sync *desired_sync_create(struct desired *d, struct node *node);
+struct desired_sync *desired_sync_create(struct desired *d, struct node *node,
+					 struct syskeys *syskeys);
 /* All jobs must have ended. NULL is ignored. */
 void desired_sync_destroy(struct desired_sync *s);
 
@@ -43,6 +44,8 @@ void desired_sync_destroy(struct desired_sync *s);
 void desired_sync_start(struct desired_sync *s);
 /* Compare them without waiting for that. */
 void desired_sync_poke(struct desired_sync *s);
+/* The copy of SYSKEY_DESIRED may have changed; see &syskeys_config.changed. */
+void desired_sync_copied(struct desired_sync *s, bool from_peer);
 
 void desired_sync_submit(struct desired_sync *s, struct desired_job *job);
 /* An update may still commit. */

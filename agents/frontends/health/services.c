@@ -16,6 +16,8 @@
 #define PATIENCE_TICKS	 PROBE_TICKS(10 * ENV_SEC)
 /* A selection that has to visit more machines is repeated less often. */
 #define VISITS_PER_PROBE 8
+/* In a larger grid, each node probes the topics less often. */
+#define TOPIC_PROBERS	 16
 #define WRITE_KEY	 DHT_RESERVED "health"
 
 enum service { KEYS, WRITES, TOPICS, SELECTION, DIRECTORY, SERVICES };
@@ -51,7 +53,14 @@ static void range_read(struct dht_op *op)
 
 static void topic_read(struct dht_op *op)
 {
-	finish(op->ctx, TOPICS, probe_read_succeeded(op));
+	struct service_probes *s = op->ctx;
+
+	finish(s, TOPICS, probe_read_succeeded(op));
+	/* All nodes read the same keys. */
+	if (probe_read_succeeded(op))
+		s->progress[TOPICS].pause *=
+			1 + (uint32_t)env_random_below(env_uv_env(s->all->env),
+						       1 + s->all->roster->n / TOPIC_PROBERS);
 }
 
 static int read_start(struct service_probes *s, struct dht_op *op, struct bytes key,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The reads of a transaction. It has at most WORK_WINDOW in flight, and queues while the node has no capacity. */
 #include <frontends/redis/redis_priv.h>
+#include <frontends/redis/keyspace/system.h>
 
 /* Bytes from which on a span with a limit ends before it. */
 #define SPAN_BYTES (4UL * 1024 * 1024)
@@ -94,6 +95,7 @@ static int item_read(struct item *item)
 				     .key = item->key,
 				     .at = snapshot_time(w, item->key),
 				     .wants_whole = item_wants_whole,
+				     .fallback = item->advisory && redis_key_is_system(item->key),
 				     .brief = !item->whole || work_validates(w) };
 	/*
 	 * A transaction that writes, or has lost before, enters the key's wait queue. For an element,

@@ -6,6 +6,7 @@
 #include <frontends/redis/redis_priv.h>
 
 #include <pubsub/alias.h>
+#include <kv/api/outage.h>
 
 /**
  * struct redis_post - a PUBLISH that is under way
@@ -117,11 +118,28 @@ static bool message_wrap(struct work *w, struct bytes channel, struct pubsub_sta
 	return mem;
 }
 
+static bool topic_lost(const struct call *c, struct bytes topic)
+{
+	static const char letters[] = { 't', 'b', 'm', 'p' };
+	const struct bytes none = bytes_of(NULL, 0);
+	uint8_t key[PUBSUB_KEY_MAX];
+
+	for (const char *l = letters; l < letters + sizeof(letters); l++) {
+		if (dht_key_lost(c->r->config.dht,
+				 pubsub_key(key, *l, *l == 'p' ? none : topic, none)))
+			return true;
+	}
+	return false;
+}
+
 enum call_result topic_notify(struct call *c, struct bytes channel, struct bytes data)
 {
 	uint8_t mem[PUBSUB_TOPIC_MAX];
 	struct pubsub_staged m = { .topic = pubsub_topic_for(channel, false, mem), .data = data };
 
+	/* The write is more important than its event. */
+	if (topic_lost(c, m.topic))
+		return CALL_DONE;
 	if (topic_lists(c, &m))
 		return CALL_WAIT;
 	if (!pubsub_subscribers(c->r->config.pubsub, m.topic, channel, m.members, m.patterns))

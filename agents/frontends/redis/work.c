@@ -14,6 +14,7 @@
 #include <common/base/mutant.h>
 #include <common/base/poison.h>
 #include <frontends/redis/push/push.h>
+#include <frontends/redis/keyspace/system.h>
 
 /* Pause between two slices of a pass. */
 #define SLICE_GAP_NS (ENV_MS / 10)
@@ -274,6 +275,13 @@ void work_continue(struct work *w, struct bytes position)
 	w->effects.position_next = position;
 }
 
+/* Only some of the commands may need the lost range, and those fail without a wait. */
+static bool met_lost_range(const struct work *w, int status)
+{
+	return status == -EHOSTUNREACH && dht_outage_recent(w->r->config.dht) &&
+	       !txn_retry_expired(&w->job.retry);
+}
+
 /* Return: true if the commands run once more instead of replying. */
 static bool work_repeats(struct work *w, int status)
 {
@@ -287,7 +295,9 @@ static bool work_repeats(struct work *w, int status)
 		w->position = bytes_of(w->position_room, w->effects.position_next.len);
 	} else if (status == -ENOSPC && w->scan.optional_writes && !w->scan.disk_full) {
 		w->scan.disk_full = true;
-	} else if ((status == -E2BIG || status == -ENOSPC || status == -EPROTONOSUPPORT) && n > 1) {
+	} else if ((status == -E2BIG || status == -ENOSPC || status == -EPROTONOSUPPORT ||
+		    met_lost_range(w, status)) &&
+		   n > 1) {
 		n /= 2;
 	} else if (status == -E2BIG && w->replay.predicted) {
 		w->replay.no_predictions = true;
@@ -309,11 +319,13 @@ void work_end(struct work *w, int status)
 
 	slices_end(w);
 	w->sliced = false;
-	admit_result(&r->admit, status);
+	if (!met_lost_range(w, status))
+		admit_result(&r->admit, status);
 	/* After a timeout the change may have happened too. */
 	if (w->effects.sets_notify) {
 		r->notify_since_us = txn_now(r->config.txns);
 		r->notify_until_us = 0;
+		dht_fallback_changed(r->config.dht, bytes_str(REDIS_EVENTS_KEY));
 	}
 	if (work_repeats(w, status))
 		return;
@@ -338,7 +350,7 @@ void work_end(struct work *w, int status)
 	}
 	memmove(w->cmd, w->cmd + n, w->batch.cmds_all * sizeof(struct cmd *));
 	if (w->batch.cmds_all)
-		work_split(w, status ? w->batch.cmds_all : 2 * n);
+		work_split(w, status && !met_lost_range(w, status) ? w->batch.cmds_all : 2 * n);
 	else if (!lingers)
 		work_give_up(w);
 	combine_unplug(&r->combiner);

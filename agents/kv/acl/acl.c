@@ -16,6 +16,7 @@
  * @known: @now was read, at @read_ns
  * @failed: the last attempt to read was in vain
  * @read_ns: when
+ * @stale_ns: if reads fail, @now counts until then; the local copy does not extend that
  * @version: of the item that @now comes from
  * @deleted: see acl_deleted_set(); may be NULL
  * @deleted_ctx: its argument
@@ -32,6 +33,7 @@ struct acl {
 	bool known;
 	bool failed;
 	uint64_t read_ns;
+	uint64_t stale_ns;
 	struct dht_version version;
 	bool (*deleted)(void *ctx, const char *who);
 	void *deleted_ctx;
@@ -86,6 +88,8 @@ static void rules_confirm(struct acl *a)
 	a->known = true;
 	a->failed = false;
 	a->read_ns = env_now(a->config.env);
+	if (!a->op.copied)
+		a->stale_ns = a->read_ns + ACL_STALE_NS;
 }
 
 static void take_rules(struct acl *a, struct bytes text)
@@ -135,6 +139,7 @@ static void read_start(struct acl *a, bool whole)
 	};
 	/* The clients that wait for the rules must not keep them from being read. */
 	a->op.own = true;
+	a->op.fallback = true;
 	a->op.brief = !whole;
 	/* A refresh ends before the cached rules get old, so that no client waits for it. */
 	if (a->known)
@@ -148,12 +153,12 @@ static void read_start(struct acl *a, bool whole)
 
 enum acl_state acl_state(struct acl *a)
 {
-	uint64_t age_ns = env_now(a->config.env) - a->read_ns;
+	uint64_t now = env_now(a->config.env), age_ns = now - a->read_ns;
 
 	if ((!a->known || age_ns >= ACL_FRESH_NS) && !a->reading && !a->pausing)
 		read_start(a, false);
 	/* After a pause of everybody the rules are read first, when they can be. */
-	if (a->known && age_ns < (a->failed ? ACL_STALE_NS : ACL_OLD_NS))
+	if (a->known && (age_ns < ACL_OLD_NS || (a->failed && now < a->stale_ns)))
 		return ACL_READY;
 	return a->reading ? ACL_WAIT : ACL_FAILED;
 }

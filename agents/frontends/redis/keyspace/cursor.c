@@ -7,7 +7,8 @@
  *
  * The number has 53 bits, which any client can hold: the low 8 bits of the hour, a set bit, and a
  * hash of the position. Repeating a scan within the hour therefore writes nothing. Each node also
- * caches the cursors that it has returned, which keeps scans working while a disk is full.
+ * caches the cursors that it has returned, which keeps scans working while a disk is full
+ * or the range of the cursors is lost.
  */
 #include <frontends/redis/call.h>
 
@@ -16,6 +17,7 @@
 
 #include <common/base/be.h>
 #include <common/base/siphash.h>
+#include <kv/api/outage.h>
 
 #define CURSOR_LETTER	 'c'
 #define CURSOR_KEY_LEN	 (2 + 4 + 8)
@@ -108,10 +110,12 @@ enum call_result cursor_make(struct call *c, struct bytes position,
 		number = (uint64_t)(uint8_t)hour << CURSOR_HOUR_AT | CURSOR_MARK |
 			 siphash(seed, position.data, position.len) % CURSOR_MARK;
 		seed[0]++;
+		if (dht_key_lost(c->r->config.dht, cursor_key(hour, number, room)))
+			break;
 		if (work_get_advisory(w, cursor_key(hour, number, room), &item))
 			return CALL_WAIT;
 	} while (item->exists && !bytes_eq(item->now, position));
-	if (!item->exists && !w->scan.disk_full) {
+	if (item && !item->exists && !w->scan.disk_full) {
 		w->scan.optional_writes = true;
 		if (work_put(w, item->key, position))
 			return CALL_WAIT;

@@ -8,6 +8,7 @@
  */
 #include <frontends/redis/types/types.h>
 #include <overlay/ring/notice.h>
+#include <kv/api/outage.h>
 
 #define LEASE_MS  100UL
 /* Time from the last pass of a transaction to its version, and for the commit of the record. */
@@ -79,7 +80,10 @@ static enum call_result lease_renew(struct work *w)
 		f->renewer = w;
 	if (now < f->until_ns && f->renewer != w)
 		return CALL_DONE;
-	return record_read(w, now >= started + LEASE_MS * ENV_MS, &record);
+	return record_read(w,
+			   now >= started + LEASE_MS * ENV_MS &&
+				   !dht_key_lost(w->r->config.dht, bytes_str(REDIS_FLUSH_KEY)),
+			   &record);
 }
 
 enum call_result flush_refresh(struct call *c)

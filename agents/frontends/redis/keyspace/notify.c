@@ -6,6 +6,7 @@
  * notify-keyspace-events is stored under 0xff 'n', as its letters. Each node caches it.
  */
 #include <frontends/redis/call.h>
+#include <frontends/redis/keyspace/system.h>
 
 #include <stdio.h>
 
@@ -16,8 +17,6 @@
 /* Key misses are accepted in the setting, but not reported. */
 #define NOTIFY_MISS	 (NOTIFY_NEW << 1)
 #define CHANNEL_HEAD_MAX 24
-
-static const uint8_t setting_key[] = { REDIS_HIDDEN, 'n' };
 
 /* In the order in which Redis prints them. */
 static const struct {
@@ -65,7 +64,7 @@ enum call_result notify_setting_get(struct call *c, uint32_t *flags)
 	struct item *item;
 
 	*flags = 0;
-	if (work_get_advisory(w, bytes_of(setting_key, sizeof(setting_key)), &item))
+	if (work_get_advisory(w, bytes_str(REDIS_EVENTS_KEY), &item))
 		return CALL_WAIT;
 	if (item->exists)
 		notify_parse(item->now, flags);
@@ -81,7 +80,7 @@ enum call_result notify_setting_get(struct call *c, uint32_t *flags)
 
 enum call_result notify_setting_set(struct call *c, uint32_t flags)
 {
-	struct bytes key = bytes_of(setting_key, sizeof(setting_key));
+	struct bytes key = bytes_str(REDIS_EVENTS_KEY);
 	char text[NOTIFY_TEXT_MAX];
 
 	notify_format(flags, text);

@@ -10,6 +10,7 @@
 
 #include <common/base/be.h>
 #include <frontends/redis/script/script.h>
+#include <kv/api/outage.h>
 
 #define CATALOG	       DHT_RESERVED "lua"
 #define PREFIX	       CATALOG "/"
@@ -56,7 +57,8 @@ static enum call_result script_find(struct call *c, struct script_vm *vm, struct
 		return CALL_DONE;
 	key = key_of(sha, &room);
 	*out = cache_find(vm, room.text + PREFIX_LEN);
-	if (*out)
+	/* After NOSCRIPT the client sends the source. */
+	if (*out || dht_key_lost(c->r->config.dht, key))
 		return CALL_DONE;
 	if (stored_get(c->work, key, &item))
 		return CALL_WAIT;
@@ -205,6 +207,10 @@ static enum call_result script_store(struct call *c, const struct script *s)
 	uint64_t size;
 	size_t len;
 
+	if (dht_key_lost(c->r->config.dht, key) || dht_key_lost(c->r->config.dht, TEXT(CATALOG))) {
+		c->r->counters.scripts_unstored++;
+		return CALL_DONE;
+	}
 	if (stored_get(w, key, &item))
 		return CALL_WAIT;
 	if (item->exists)

@@ -15,6 +15,7 @@
 #include <kv/api/snapshot.h>
 #include <kv/api/watch.h>
 #include <pubsub/staged.h>
+#include <kv/api/outage.h>
 
 bool txn_large_known(struct txns *t)
 {
@@ -27,6 +28,20 @@ struct contention *txns_contention(struct txns *txns)
 	static struct contention contention;
 
 	return memset(&contention, 0, sizeof(contention));
+}
+
+bool dht_key_lost(struct dht *dht, struct bytes key)
+{
+	return false;
+}
+
+bool dht_outage_recent(const struct dht *dht)
+{
+	return false;
+}
+
+void dht_fallback_changed(struct dht *dht, struct bytes key)
+{
 }
 
 uint32_t dht_grouped(const struct dht *dht)

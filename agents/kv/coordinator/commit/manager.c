@@ -19,6 +19,7 @@
 #define LEVEL_NS   (5 * ENV_MS)
 /* With more than EAGER_KEYS, and more bytes of key lists in the votes of a class, it is anchored. */
 #define SCOPES_MAX (4 * 1024)
+#define ANCHORS	   bytes_of(TXN_ANCHOR, sizeof(TXN_ANCHOR) - 1)
 /* How long the last owners of a range are searched for; they may be down. */
 #define LOCATE_NS  (50 * ENV_MS)
 /* Time that the last owners get when they may defer their sync. */
@@ -465,7 +466,7 @@ static bool prefers_anchor(struct txn *txn)
 	return !txn->table.piece_n &&
 	       ((txn->table.key_n > EAGER_KEYS && scopes_len(txn) > SCOPES_MAX) ||
 		txn->table.write_bytes > TXN_SMALL_BYTES) &&
-	       txn_large_known(txn->txns);
+	       txn_large_known(txn->txns) && !dht_key_lost(txn->txns->dht, ANCHORS);
 }
 
 /* Bytes of the key lists in the votes of one class, if it began to commit its writes now. */
@@ -486,6 +487,20 @@ static int small_start(struct txn *txn, bool writes)
 	return txn_ask(txn, writes ? WIRE_TXN_WHAT_PREPARE : WIRE_TXN_WHAT_CHECK);
 }
 
+/* Such a commit cannot be decided, so its other keys would stay locked until the range is back. */
+static bool needs_lost_range(struct txn *txn, bool anchored)
+{
+	struct dht *dht = txn->txns->dht;
+
+	if (!dht_outage_possible(dht))
+		return false;
+	for (uint32_t i = 0; i < txn->table.key_n; i++) {
+		if (dht_outage_refuses(dht, txn_part_at(txn, i)->key, txn->table.key_n == 1))
+			return true;
+	}
+	return anchored && dht_outage_refuses(dht, ANCHORS, false);
+}
+
 static void begin_votes(struct txn *txn)
 {
 	bool writes = txn_writes(txn), small = txn_is_small(txn);
@@ -503,6 +518,8 @@ static void begin_votes(struct txn *txn)
 		return;
 	}
 	txn->txns->count.level_refused += err != 0;
+	if (!err && needs_lost_range(txn, writes && !small))
+		err = -EHOSTUNREACH;
 	if (!err && !small)
 		err = txn_large_start(txn, writes);
 	else if (!err)

@@ -75,7 +75,7 @@ void dht_read_ask(struct dht_task *task, bool all)
 	/* An unknown owner is searched for, as it may be nearer. */
 	all |= !c[n - 1].cached;
 	task->turn_us = turn_us(task, c[quorum - 1].distance_ns);
-	c->leg->fetch = true;
+	c->leg->fetch |= !task->op->known;
 	for (uint32_t i = 0; !all && i < quorum; i++) {
 		c[i].leg->version_only = c[i].distance_ns < RPC_NEAR_NS;
 		dht_rpc_start_at(&c[i].leg->rpc, task->key, c[i].cached);

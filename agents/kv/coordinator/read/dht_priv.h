@@ -178,6 +178,7 @@ struct dht_entry {
  * @timer: earliest of the deadlines
  * @started_ns: when the slot was taken
  * @deadline_ns: end of the time allowed
+ * @copy_ns: when to look for a local copy of the key next (&dht_op.fallback), or 0
  * @status: with @dead: how it ended before it began
  * @dead: ends at the next firing of the timer
  * @incomplete: a replica said that the grid does not serve yet
@@ -217,6 +218,7 @@ struct dht_task {
 	struct env_timer timer;
 	uint64_t started_ns;
 	uint64_t deadline_ns;
+	uint64_t copy_ns;
 	int status;
 	bool dead;
 	bool incomplete;
@@ -286,6 +288,9 @@ static inline bool dht_task_past(const struct dht_task *task, uint64_t counter)
 int dht_op_begin(struct dht *dht, struct dht_op *op, enum dht_slots slots);
 /* The value does not fit into the buffer of @task: free it, and start again in a slot for any value. */
 void dht_op_enlarge(struct dht_task *task);
+
+/* @task->copy_ns has come. Return: true if the task has ended with the local copy. */
+bool dht_op_copy(struct dht_task *task);
 
 /* gather.c */
 void dht_gather_begin(struct dht_task *task, uint32_t len);

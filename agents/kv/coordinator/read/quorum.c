@@ -12,12 +12,19 @@ static bool is_short(const struct dht_task *task)
 	return task->set->value_max < DHT_INLINE_MAX;
 }
 
+static bool caller_has(const struct dht_task *task)
+{
+	return task->op->known && !dht_version_cmp(task->op->known, &task->best);
+}
+
 /* The version and the item are known. */
 static void get_end(struct dht_task *task)
 {
 	bool found = task->best.counter && !task->tombstone;
 	struct dht_op *op = task->op;
-	uint32_t large = found && !dht_key_internal(op->key) ? dht_head_len(task->value) : 0;
+	uint32_t large = found && !caller_has(task) && !dht_key_internal(op->key) ?
+				 dht_head_len(task->value) :
+				 0;
 
 	if (large && !op->brief && is_short(task)) {
 		dht_op_enlarge(task);
@@ -146,7 +153,7 @@ static void read_step(struct dht_task *task)
 		dht_task_arm(task);
 	else if (task->reread)
 		dht_read_begin(task);
-	else if (task->bare)
+	else if (task->bare && !(caller_has(task) && read_agreed(task, false)))
 		value_fetch(task);
 	else
 		get_decide(task);

@@ -6,6 +6,15 @@
 
 /* After a value that was too long for a short slot, those are avoided for this long. */
 #define LONG_VALUES_NS (100 * ENV_MS)
+/* A read that is late looks for a local copy this often. */
+#define COPY_AGAIN_NS  (200 * ENV_MS)
+
+static void task_fail_soon(struct dht_task *task, int status)
+{
+	task->dead = true;
+	task->status = status;
+	env_timer_set(task->dht->env, &task->timer, 0);
+}
 
 /* Return: false if the grid does not serve yet. The task then ends from the event loop. */
 static bool task_begin(struct dht_task *task, uint64_t deadline_ns)
@@ -17,9 +26,7 @@ static bool task_begin(struct dht_task *task, uint64_t deadline_ns)
 		dht_leg_init(task, ring_replicas(dht->ring));
 		return true;
 	}
-	task->dead = true;
-	task->status = -EAGAIN;
-	env_timer_set(dht->env, &task->timer, 0);
+	task_fail_soon(task, -EAGAIN);
 	return false;
 }
 
@@ -83,8 +90,51 @@ static void results_clear(struct dht_op *op)
 	op->len = 0;
 	op->count = 0;
 	op->more = false;
+	op->copied = false;
 	op->resume = bytes_of(NULL, 0);
 	op->version = (struct dht_version){ 0 };
+}
+
+static int copy_get(const struct dht_task *task, bool late, struct dht_item *item)
+{
+	const struct dht_fallback *f = task->dht->fallback;
+
+	return f ? f->get(f->ctx, task->op->key, late, item) : -EAGAIN;
+}
+
+bool dht_op_copy(struct dht_task *task)
+{
+	uint64_t now = env_now(task->dht->env);
+	struct dht_op *op = task->op;
+	struct dht_item item;
+	int err = copy_get(task, now - task->started_ns >= task->dht->cfg.ask_ns, &item);
+
+	if (err == -EAGAIN) {
+		task->copy_ns = now + COPY_AGAIN_NS;
+		if (!task->step)
+			dht_read_begin(task);
+		return false;
+	}
+	task->dht->count.fallback_reads++;
+	op->copied = true;
+	op->version = item.version;
+	op->value = item.value;
+	op->len = item.len;
+	dht_task_end(task, err);
+	return true;
+}
+
+/* A read whose local copy is in use asks no replica. */
+static void fallback_begin(struct dht_task *task)
+{
+	struct dht_item item;
+
+	task->copy_ns = task->started_ns;
+	if (copy_get(task, false, &item) == -EAGAIN) {
+		task->copy_ns += COPY_AGAIN_NS;
+		dht_read_begin(task);
+	}
+	dht_task_arm(task);
 }
 
 static void op_run(struct dht_task *task, struct dht_op *op, uint64_t deadline_ns)
@@ -102,7 +152,12 @@ static void op_run(struct dht_task *task, struct dht_op *op, uint64_t deadline_n
 	op->state = task;
 	if (!task_begin(task, deadline_ns))
 		return;
-	if (op->kind == DHT_RANGE)
+	if (op->fallback && !op->at && task->dht->fallback)
+		fallback_begin(task);
+	/* Requests for a lost range would take all slots. The node's own reads find out when it is back. */
+	else if (!op->own && dht_outage_refuses(task->dht, op->key, true))
+		task_fail_soon(task, -EHOSTUNREACH);
+	else if (op->kind == DHT_RANGE)
 		dht_range_begin(task);
 	else if (!hot_read_begin(task))
 		dht_read_begin(task);

@@ -34,7 +34,10 @@ static void task_fire(void *ctx)
 		dht_task_end(task, task->status);
 		return;
 	}
+	if (task->copy_ns && now >= task->copy_ns && dht_op_copy(task))
+		return;
 	if (now >= task->deadline_ns) {
+		dht_outage_timeout(task->dht, task->key);
 		if (task->lookup)
 			dht_owners_late(task);
 		else if (task->range && task->range->busy)
@@ -58,7 +61,7 @@ static void task_fire(void *ctx)
 /* Arm the timer for what is due first. */
 void dht_task_arm(struct dht_task *task)
 {
-	uint64_t now, due = task->deadline_ns;
+	uint64_t now, due = min_u64(task->deadline_ns, task->copy_ns ?: UINT64_MAX);
 
 	xassert(task->used);
 	for (uint32_t i = 0; i < task->replicas; i++) {
@@ -214,6 +217,9 @@ void dht_task_end(struct dht_task *task, int status)
 		task->set->queue.progress_ns = env_now(dht->env);
 	if (op && !range && !task->wrote)
 		histogram_add(&dht->reads->latency, env_now(dht->env) - task->started_ns);
+	/* While the task has its slot: the value lies in that, and the callback may start reads. */
+	if (op && task->copy_ns && !op->copied && dht->fallback && (!status || status == -ENOENT))
+		dht->fallback->seen(dht->fallback->ctx, op->key, &op->version);
 	dht_task_put(task);
 	if (lookup) {
 		lookup->status = status;

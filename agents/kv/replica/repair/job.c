@@ -311,10 +311,11 @@ static int parts_take(struct repair_job *job, const struct wire_dht_newer_answer
 }
 
 /* Return: 0 with the write in @op; -EEXIST if the item is not newer; -EMSGSIZE if @mem is full. */
-static int item_stage(struct dht *dht, const struct wire_dht_entry *e, struct buf *mem,
+static int item_stage(struct repair_job *job, const struct wire_dht_entry *e, struct buf *mem,
 		      struct store_op *op, uint32_t *created)
 {
 	struct dht_version version = { e->record.counter, e->record.writer };
+	struct dht *dht = job->dht;
 	uint8_t class = ring_arc(dht->ring)->class, *key;
 	struct wire_dht_stored have = { 0 };
 	struct buf record;
@@ -336,6 +337,9 @@ static int item_stage(struct dht *dht, const struct wire_dht_entry *e, struct bu
 	mem->len += record.len;
 	*op = (struct store_op){ .key = page_key(class, e->key, key), .value = buf_bytes(&record) };
 	*created += err == -ENOENT;
+	/* This node may just have collected the tombstone. */
+	if (!err || !e->record.tombstone)
+		job->oldest = min_u64(job->oldest ?: UINT64_MAX, version.counter);
 	return 0;
 }
 
@@ -355,7 +359,7 @@ static int items_store(struct repair_job *job, const struct wire_dht_entry_list 
 		    !repair_before(e.key, repair_part_end(job, 0)))
 			return -EBADMSG;
 		job->received += e.key.len + e.record.value.len + REPAIR_OVERHEAD;
-		err = item_stage(dht, &e, &mem, &ops[n], &created);
+		err = item_stage(job, &e, &mem, &ops[n], &created);
 		if (err == -EEXIST)
 			continue;
 		/* Votes have made the records longer. The rest is fetched again. */
@@ -366,7 +370,7 @@ static int items_store(struct repair_job *job, const struct wire_dht_entry_list 
 		}
 		if (err)
 			return err;
-		job->oldest = n++ ? min_u64(job->oldest, e.record.counter) : e.record.counter;
+		n++;
 	}
 	job->ticket = (struct store_ticket){ .done = job_end, .ctx = job };
 	err = n ? store_submit(dht->store, ops, n, &job->ticket) : 0;

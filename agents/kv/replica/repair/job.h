@@ -47,7 +47,7 @@ enum repair_job_state { JOB_IDLE, JOB_SENT, JOB_STORING };
  * @wanted: if not 0, only a response whose first item has at least this counter is used
  * @sent: bytes of the request
  * @received: bytes of the response
- * @oldest: the lowest counter among the items that it has stored, or 0
+ * @oldest: the lowest counter among the missed writes that it has stored, or 0
  * @ticket: of these items
  * @peer: for its user: the source, or the node that waits
  * @waiting: for its user: the request of that node

@@ -121,6 +121,10 @@ const struct member *members_by_id(const struct ring *ring, const struct xos_id 
 /* Does @m run, and has it responded to this node's recent queries, if any? */
 bool members_alive(const struct ring *ring, const struct member *m);
 
+/* Gossip peers of a node; it has about log2(n). */
+#define MEMBERS_PEERS_MAX 20
+uint32_t members_peers(const struct ring *ring, struct env_peer out[MEMBERS_PEERS_MAX]);
+
 /* Has the table been filled since the start? Before that, members may be missing. */
 bool members_ready(const struct ring *ring);
 

@@ -18,8 +18,6 @@
 	 WIRE_MEMBERS_SUMMARY_LEN + MEMBER_FIELDS)
 /* Queries in flight for monitoring, gossip and discovery. */
 #define MEMBERS_PROBES	      8
-/* Gossip peers of a node; it has about log2(n). */
-#define MEMBERS_PEERS_MAX     20
 /* Rounds for which a change is recent. */
 #define MEMBERS_RECENT_ROUNDS 16
 /* Queries in flight of one walk, and all the queries of one survey. */
@@ -172,7 +170,6 @@ struct wire_members_entry member_entry(const struct member *m);
 
 /* sync.c */
 void members_sync_init(struct ring *ring);
-uint32_t members_peers(const struct ring *ring, struct env_peer out[MEMBERS_PEERS_MAX]);
 void members_spread(struct ring *ring, const struct wire_members_entry *e);
 
 /* update.c */

@@ -1,0 +1,317 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Six nodes have two ranges. The loss of one affects only its keys, and widens no permission. */
+#define NODES 6
+#include "test_nodes.h"
+
+#include <common/base/be.h>
+#include <frontends/redis/keyspace/system.h>
+#include <frontends/syskeys/syskeys.h>
+
+/* Prefixes of keys in the first and in the last range. */
+#define LOW  "\001"
+#define HIGH "\375"
+
+static struct bytes keys[SYSKEYS];
+static struct syskeys *copies[NODES];
+static struct buf files[NODES];
+static uint32_t polled_max;
+/* No message passes between these two sets of nodes. */
+static uint32_t side[2];
+
+static bool is_cut(const struct letter *l)
+{
+	return (side[0] >> l->from & side[1] >> l->to & 1) ||
+	       (side[1] >> l->from & side[0] >> l->to & 1);
+}
+
+static void save(void *ctx, enum syskey key, bool from_peer)
+{
+	struct buf *file = ctx;
+
+	free(file->data);
+	*file = syskeys_image(copies[file - files]);
+}
+
+static bool recv_both(void *ctx, const struct env_peer *from, const struct wire_header *h)
+{
+	return syskeys_recv(copies[(struct redis **)ctx - net.redis], from, h) ||
+	       frontend_recv(ctx, from, h);
+}
+
+static void copies_up(uint32_t i)
+{
+	struct syskeys_config config = { net.g.peer[i].node, keys, polled_max, save, &files[i] };
+
+	copies[i] = syskeys_create(&config, buf_bytes(&files[i]));
+	node_frontend_set(config.node, recv_both, &net.redis[i]);
+	syskeys_start(copies[i]);
+}
+
+static void stop(uint32_t i)
+{
+	syskeys_destroy(copies[i]);
+	copies[i] = NULL;
+	node_kill(i);
+}
+
+static void resume(uint32_t i)
+{
+	boot(&net.g, i);
+	redis_up(i);
+	copies_up(i);
+}
+
+/* The owners of the two ranges, by class. */
+static uint32_t low[3], high[3];
+
+static void start(uint32_t polled)
+{
+	keys[SYSKEY_ACL] = bytes_of(ACL_KEY, ACL_KEY_LEN);
+	keys[SYSKEY_DESIRED] = bytes_str(LOW "desired");
+	keys[SYSKEY_SPACES] = bytes_str(LOW "spaces");
+	keys[SYSKEY_EVENTS] = bytes_str(REDIS_EVENTS_KEY);
+	keys[SYSKEY_FLUSH] = bytes_str(REDIS_FLUSH_KEY);
+	polled_max = polled;
+	net_start(1);
+	for (uint32_t i = 0; i < NODES; i++) {
+		const struct ring_arc *arc = ring_arc(node_ring(net.g.peer[i].node));
+
+		assert_true(ring_arc_has(arc, bytes_str(LOW)) !=
+			    ring_arc_has(arc, bytes_str(HIGH)));
+		(arc->open ? high : low)[arc->class] = i;
+		copies_up(i);
+	}
+	net_run(6 * ENV_SEC);
+}
+
+static int finish(void **state)
+{
+	for (uint32_t i = 0; i < NODES; i++) {
+		stop(i);
+		free(files[i].data);
+		files[i] = (struct buf){ 0 };
+	}
+	return net_down(state);
+}
+
+static struct conn *client_of(uint32_t node)
+{
+	for (struct conn *c = net.conn; c < net.conn + net.conns; c++) {
+		if (c->client && c->node == node)
+			return c;
+	}
+	return conn_to(node);
+}
+
+static void rules_written(struct txn_run *run)
+{
+	assert_int_equal(run->status, 0);
+	syskeys_written(run->ctx, SYSKEY_ACL, &run->version, run->steps->value);
+	run->ctx = NULL;
+}
+
+static void rules_set(uint32_t via, const char *text)
+{
+	struct txn_step step = { .kind = TXN_WRITE,
+				 .key = keys[SYSKEY_ACL],
+				 .value = bytes_str(text) };
+	struct txn_run run = {
+		.done = rules_written, .ctx = copies[via], .steps = &step, .steps_n = 1
+	};
+
+	assert_int_equal(txn_own_start(node_txns(net.g.peer[via].node), &run), 0);
+	while (run.ctx)
+		net_step();
+}
+
+#define check_error(c, line, code) \
+	assert_string_equal(strtok((char *)call(c, "%s", line), " "), code)
+
+static void commands_work(uint32_t via, const char *live, const char *lost)
+{
+	struct conn *c = conn_to(via);
+	uint64_t since_ns = net.g.now_ns;
+	char mset[512] = "MSET";
+
+	for (int i = 0; i < 40; i++)
+		sprintf(mset + strlen(mset), " %sk%d 1", live, i);
+	check(c, mset, "OK");
+	assert_string_equal(call(c, "INCR %sk1", live), "2");
+	assert_string_equal(call(c, "EXPIRE %sk1 100", live), "1");
+	assert_non_null(strstr(call(c, "SCAN 0 MATCH %sk* COUNT 5", live), "k0"));
+	assert_int_equal(strlen(call(c, "SCRIPT LOAD return(1)")), 40);
+	check_error(c, "EVALSHA 0123456789012345678901234567890123456789 0", "NOSCRIPT");
+	/* Neither a transaction nor a pipeline nor a crowd carries the failure over to other keys. */
+	assert_non_null(strstr(call(c, "MSET %sk1 x %sk x", live, lost), "CLUSTERDOWN"));
+	for (int i = 0; i < 40; i++)
+		say(conn_to(via), "%s %sk%d", i % 2 ? "GET" : "DEL", lost, i);
+	for (int i = 0; i < 6; i++)
+		say(c, "GET %sk1", i % 2 ? live : lost);
+	for (int i = 0; i < 3; i++) {
+		assert_non_null(strstr(reply(c), "CLUSTERDOWN"));
+		assert_string_equal(reply(c), "2");
+	}
+	assert_in_range(net.g.now_ns - since_ns, 0, 3 * ENV_SEC);
+}
+
+static void lose(const uint32_t *dead, const uint32_t *alive, const char *live, const char *lost)
+{
+	check(client_of(dead[0]), "CONFIG SET notify-keyspace-events KEA", "OK");
+	net_run(ENV_SEC);
+	stop(dead[0]);
+	stop(dead[1]);
+	net_run(ACL_STALE_NS + 5 * ENV_SEC);
+	commands_work(alive[0], live, lost);
+	commands_work(dead[2], live, lost);
+	/* A power failure. Afterwards no member table has the dead nodes. */
+	stop(dead[2]);
+	for (int i = 0; i < 3; i++)
+		stop(alive[i]);
+	for (int i = 0; i < 3; i++)
+		resume(alive[i]);
+	net_run(20 * ENV_SEC);
+	commands_work(alive[1], live, lost);
+	for (int i = 0; i < 3; i++)
+		resume(dead[i]);
+	net_run(10 * ENV_SEC);
+	assert_string_equal(call(client_of(alive[1]), "SET %sk v", lost), "OK");
+}
+
+static void test_first_range_is_lost(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	lose(low, high, HIGH, LOW);
+}
+
+static void test_last_range_is_lost(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	lose(high, low, LOW, HIGH);
+}
+
+static bool is_part(const struct letter *l)
+{
+	return l->to == high[2] && be16_load(l->data + WIRE_OFF_TYPE) == WIRE_SYSKEYS_PART;
+}
+
+/* The rules take several messages. They change while a node is down, and just before their range is lost. */
+static void test_returning_node_gets_revocation(void **state)
+{
+	static char text[160000] = "default read\n";
+
+	for (size_t i = 0, len = strlen(text); i < 12000; i++)
+		len += (size_t)sprintf(text + len, "u%05zu read\n", i);
+	start(SYSKEYS_POLLED_MAX);
+	stop(high[2]);
+	rules_set(high[0], text);
+	stop(low[0]);
+	stop(low[1]);
+	net.g.lost = is_part;
+	resume(high[2]);
+	for (int i = 0; i < 40; i++) {
+		if (i == 6)
+			net.g.lost = NULL;
+		assert_string_not_equal(call(client_of(high[2]), "SET " HIGH " v"), "OK");
+		net_run(ENV_SEC);
+	}
+	for (int i = 0; i < 3; i++) {
+		check_error(client_of(high[i]), "SET " HIGH " v", "NOPERM");
+		check(client_of(high[i]), "GET " HIGH, "nil");
+	}
+}
+
+static void cut(uint32_t a, uint32_t b)
+{
+	side[0] = a;
+	side[1] = b;
+	net.g.lost = is_cut;
+}
+
+static void test_cut_off_node_gets_revocation(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	check(client_of(high[0]), "SET " HIGH " v", "OK");
+	cut(1U << high[0], 1U << low[0] | 1U << low[1]);
+	net_run(ACL_STALE_NS + 5 * ENV_SEC);
+	check(client_of(high[0]), "SET " HIGH " v", "OK");
+	rules_set(low[0], "default read\n");
+	net_run(ACL_OLD_NS);
+	check_error(client_of(high[0]), "SET " HIGH " v", "NOPERM");
+}
+
+/* The two nodes have the majority of a range, but cannot know what the other four decide. */
+static void test_minority_refuses_clients(void **state)
+{
+	uint32_t two;
+
+	start(SYSKEYS_POLLED_MAX);
+	check(client_of(high[0]), "SET " HIGH " v", "OK");
+	two = 1U << high[0] | 1U << high[1];
+	cut(two, ~two);
+	net_run(ACL_STALE_NS);
+	assert_string_equal(ask(&net.g, high[0], DHT_GET, HIGH, NULL).value, "v");
+	check_error(client_of(high[0]), "GET " HIGH, "TRYAGAIN");
+	assert_true(syskeys_outnumbered(copies[high[0]]));
+	assert_false(syskeys_outnumbered(copies[low[0]]));
+}
+
+static uint64_t reads_served(void)
+{
+	uint64_t n = 0;
+
+	for (int i = 0; i < 3; i++)
+		n += dht_counters(node_dht(net.g.peer[low[i]].node))->replica_reads;
+	return n;
+}
+
+/* The grid counts as large. Otherwise the permissions alone would cost 360 reads. */
+static void test_large_grid_does_not_poll(void **state)
+{
+	uint64_t before;
+
+	start(1);
+	before = reads_served();
+	for (uint32_t i = 0; i < 60 * NODES; i++) {
+		acl_state(net.acl[i % NODES]);
+		net_run(ENV_SEC / NODES);
+	}
+	assert_in_range(reads_served() - before, 1, 240);
+	rules_set(0, "default read\n");
+	net_run(50 * ENV_MS);
+	for (uint32_t i = 0; i < NODES; i++)
+		assert_true(bytes_eq(syskeys_value(copies[i], SYSKEY_ACL),
+				     bytes_str("default read\n")));
+}
+
+static void test_notice_reaches_distant_nodes(void **state)
+{
+	struct conn *c;
+
+	start(SYSKEYS_POLLED_MAX);
+	c = conn_to(high[0]);
+	for (int i = 0; i < 1200; i++)
+		assert_string_equal(call(c, "SET k%04d v", i), "OK");
+	check(client_of(low[1]), "GET k1199", "v");
+	for (uint32_t i = 0; i < NODES; i++)
+		net.g.peer[i].distance_ns = 50 * ENV_MS;
+	net_run(10 * ENV_SEC);
+	net.redis[high[0]]->flush.deleting = true;
+	check(c, "FLUSHDB ASYNC", "OK");
+	assert_int_equal(net.redis[high[0]]->counters.flushes_async, 1);
+	check(client_of(low[1]), "GET k1199", "nil");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_teardown(test_first_range_is_lost, finish),
+		cmocka_unit_test_teardown(test_last_range_is_lost, finish),
+		cmocka_unit_test_teardown(test_returning_node_gets_revocation, finish),
+		cmocka_unit_test_teardown(test_cut_off_node_gets_revocation, finish),
+		cmocka_unit_test_teardown(test_minority_refuses_clients, finish),
+		cmocka_unit_test_teardown(test_large_grid_does_not_poll, finish),
+		cmocka_unit_test_teardown(test_notice_reaches_distant_nodes, finish),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

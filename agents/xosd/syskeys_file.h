@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* xosd's copies of the system keys, and the file that keeps them over a restart. */
+#ifndef _XOS_XOSD_SYSKEYS_FILE_H
+#define _XOS_XOSD_SYSKEYS_FILE_H
+
+#include <common/daemon/file_writer.h>
+#include <frontends/desired/hub.h>
+
+/**
+ * struct syskeys_file - the file system-keys
+ * @hub: has the copies
+ * @env: environment
+ * @writer: writes @image
+ * @image: contents of the file that is being written
+ * @dirty: there are changes that are in neither
+ * @timer: starts the next write
+ */
+struct syskeys_file {
+	struct desired_hub *hub;
+	struct env *env;
+	struct file_writer writer;
+	struct buf image;
+	bool dirty;
+	struct env_timer timer;
+};
+
+/* Create @hub->syskeys from the file, before hub_open(). Return: 0 or a negative errno. */
+int syskeys_file_open(struct syskeys_file *f, struct desired_hub *hub, struct node *node);
+/* After hub_close(). Harmless for a zeroed @f. */
+void syskeys_file_close(struct syskeys_file *f);
+
+#endif
