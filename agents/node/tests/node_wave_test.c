@@ -36,6 +36,8 @@ static void start_spread(uint32_t nodes)
 		keys[i][0] = (char)(1 + 8 * i);
 		put(0, keys[i], "old");
 	}
+	/* The first owners may have been dropped from the cache with arcs from before the joins. */
+	put(0, keys[0], "old");
 	pass(150 * ENV_MS);
 }
 
