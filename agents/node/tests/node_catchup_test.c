@@ -19,6 +19,7 @@ static const char *value_of(size_t len)
 static void configure(struct node_config *cfg, uint32_t i)
 {
 	cfg->collect_ns = 4 * ENV_SEC;
+	cfg->fence_ns = 3600 * ENV_SEC;
 	cfg->ops_max = 128;
 }
 

@@ -76,6 +76,7 @@ struct repair_window {
  * @missed: it has, and not all are fetched yet
  * @fails: incomplete passes in a row
  * @leases: classes that granted a lease at the last check
+ * @replicas: the replica count at that check
  * @changes: ring_changes() at that check
  * @begun_ns: when the pass began
  * @next_ns: when the next one does
@@ -97,6 +98,7 @@ struct repair_pass {
 	bool missed;
 	uint32_t fails;
 	uint32_t leases;
+	uint32_t replicas;
 	uint64_t changes;
 	uint64_t begun_ns;
 	uint64_t next_ns;
@@ -234,11 +236,12 @@ static bool pass_check(struct repair_pass *p)
 	bool enabled = p->dht->cfg.repair_rate;
 
 	if (enabled && ring_arc(ring) && ring_complete(ring) && ring_leased(ring) &&
-	    ring_changes(ring) == p->changes)
+	    ring_changes(ring) == p->changes && ring_replicas(ring) == p->replicas)
 		return true;
 	jobs_drop(p);
 	p->running = false;
 	p->changes = ring_changes(ring);
+	p->replicas = ring_replicas(ring);
 	p->next_ns = 0;
 	p->fails = 0;
 	behind_set(p, enabled);
