@@ -225,7 +225,7 @@ static void test_cut_off_node_returns(void **state)
 	assert_returns(2);
 }
 
-static uint8_t held_phase;
+static int held_phase;
 
 static bool hold_phase(const struct letter *l)
 {

@@ -10,6 +10,7 @@
 plan 13
 
 grid_built
+export XOS_GRID_CONF='collect-seconds = 1'
 keys=1000
 collected() { [ "$(counter "$1" gc_removed_fenced)" -ge $keys ]; }
 reports() { [[ $(ctl "$1" status) =~ $2 ]]; }

@@ -2,7 +2,7 @@
 # For tests of nodes whose database is converted to RocksDB at 1 MiB. Source grid.sh first.
 # shellcheck shell=bash disable=SC2154
 
-export XOS_GRID_CONF=$'collect-seconds = 1\n[limits]\nsqlite-mib = 1\npending-mib = 4\n[grid]'
+export XOS_GRID_CONF=$'collect-seconds = 1\nfence-seconds = 3600\n[limits]\nsqlite-mib = 1\npending-mib = 4\n[grid]'
 
 redis_host() {
 	sed -n 's/^listen = //p;T;q' "$g/0/xosd.conf"
