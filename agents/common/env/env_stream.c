@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <common/env/congestion.h>
 #include <common/env/descriptors.h>
 #include <common/env/io/link.h>
 #include <common/env/io/threads.h>
@@ -412,8 +413,10 @@ static int conn_greet(struct net_conn *c)
 
 	uv_tcp_nodelay(&c->tcp, 1);
 	uv_tcp_keepalive(&c->tcp, 1, TCP_KEEPALIVE_S);
-	if (!uv_fileno((uv_handle_t *)&c->tcp, &fd))
+	if (!uv_fileno((uv_handle_t *)&c->tcp, &fd)) {
 		setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &ms, sizeof(ms));
+		socket_tune_distant(fd);
+	}
 	c->state = NET_GREETING;
 	err = ops->session_new(c->e->guard, c->outgoing, &c->e->self, &c->addr, &owner,
 			       &c->session);

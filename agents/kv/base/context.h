@@ -25,6 +25,9 @@
 /* Before the bytes of an entry: key length, value length, flags, version. */
 #define DHT_ENTRY_HEAD (2 + 4 + 1 + 16)
 
+/* A shorter round trip is that of a local network, for which the fixed timeouts are made. */
+#define DHT_DISTANT_NS (10 * ENV_MS)
+
 struct dht {
 	struct env *env;
 	struct store *store;
@@ -36,6 +39,8 @@ struct dht {
 	struct dht_counters count;
 	struct dht_outage outage;
 	const struct dht_fallback *fallback;
+	/* dht_distance_ns() of the farthest peer, as of the last sweep of the votes. */
+	uint64_t farthest_ns;
 
 	/* kv/replica; @record and @stored are buffers of PAGE_RECORD_MAX bytes. */
 	struct replica *replica;
@@ -59,5 +64,13 @@ struct dht {
 	struct pool own_guards;
 	struct hot *hot;
 };
+
+/* The round-trip time to @node, or with NULL to the farthest peer. It is 0 in a local network. */
+static inline uint64_t dht_distance_ns(const struct dht *dht, const struct env_peer *node)
+{
+	uint64_t ns = ring_rtt_ns(dht->ring, node ? &node->addr : NULL);
+
+	return ns < DHT_DISTANT_NS ? 0 : ns;
+}
 
 #endif

@@ -62,3 +62,8 @@ void txn_delete_hidden(struct txns *t, struct bytes key, uint64_t above)
 {
 	t->up.delete_hidden(t->up.runner, key, above);
 }
+
+uint64_t txns_distance_ns(const struct txns *t)
+{
+	return t->dht->farthest_ns;
+}

@@ -38,7 +38,8 @@ static bool step_reads(const struct txn *txn, const struct txn_part *p, const st
 		return txn->exec.again || !txn_clock_near(txn->txns, s->version.counter);
 	if (p && p->write)
 		return false;
-	return txn->exec.reads_first || !step_replaces(s);
+	/* A wait for its turn cannot help a write that expects a version. */
+	return !step_replaces(s) || (txn->exec.reads_first && !(p && p->read));
 }
 
 /* Write a value that lies in the memory of the transaction. Return: 0 or -E2BIG. */

@@ -66,7 +66,8 @@ static void group_wait(struct replica *rp, struct txn_group *g)
 {
 	uint64_t ns = g->awaited && group_listed(g) ? PROBE_NS : TXN_TAKEOVER_NS;
 
-	g->due_ns = env_now(rp->env) + ns + env_random_below(rp->env, ns / 2);
+	g->due_ns = env_now(rp->env) + ns + txn_manager_delay_ns(rp) +
+		    env_random_below(rp->env, ns / 2);
 }
 
 static void group_remove(struct replica *rp, struct txn_group *g)
@@ -152,13 +153,21 @@ void txn_groups_doubt(struct replica *rp, struct bytes key)
 	uint64_t sooner = env_now(rp->env) + DOUBT_NS;
 
 	for (struct txn_group *g = rp->group; g < rp->group + rp->group_n; g++) {
-		if (g->due_ns <= sooner + PROBE_NS || !group_listed(g) ||
+		if (g->due_ns <= sooner + PROBE_NS + txn_manager_delay_ns(rp) || !group_listed(g) ||
 		    bytes_cmp(key, ring_key_bytes(&g->first)) < 0 ||
 		    bytes_cmp(key, ring_key_bytes(&g->last)) > 0)
 			continue;
 		g->awaited = true;
-		g->due_ns = sooner;
+		g->due_ns = sooner + txn_manager_delay_ns(rp);
 	}
+}
+
+/* The stream may have seconds of values queued, and a datagram may be lost, so both carry the message. */
+void txn_probe_send(struct dht *dht, const struct wire_msg *msg, const void *m,
+		    const struct env_peer *to)
+{
+	ring_link_send(dht->link, msg, m, to, true);
+	ring_link_send(dht->link, msg, m, to, false);
 }
 
 /* A large transaction takes long, so only its manager's silence shows that it needs recovery. */
@@ -175,8 +184,7 @@ void txn_groups_sweep(struct replica *rp)
 		group_wait(rp, g);
 		if (g->may_probe) {
 			g->may_probe = false;
-			ring_link_send(rp->dht->link, &wire_txn_probe_msg, &probe, &g->manager,
-				       true);
+			txn_probe_send(rp->dht, &wire_txn_probe_msg, &probe, &g->manager);
 			continue;
 		}
 		rp->recovery.anchored(rp->recovery.ctx, &g->id, g->age);

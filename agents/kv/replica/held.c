@@ -9,7 +9,14 @@
 #include <overlay/ring/items/zones.h>
 
 /* Who waits for an old vote makes its owner take over sooner. */
-#define DOUBT_NS (400 * ENV_MS)
+#define DOUBT_NS	    (400 * ENV_MS)
+/* A live manager needs two round trips to decide, and TCP one more for a lost segment. */
+#define MANAGER_ROUND_TRIPS 3
+
+uint64_t txn_manager_delay_ns(const struct replica *rp)
+{
+	return MANAGER_ROUND_TRIPS * rp->dht->farthest_ns;
+}
 
 static uint64_t due_of(struct replica *rp, uint8_t state)
 {
@@ -17,7 +24,8 @@ static uint64_t due_of(struct replica *rp, uint8_t state)
 
 	if (state == WIRE_DHT_VOTE_STATE_COMMITTED || state == WIRE_DHT_VOTE_STATE_ABORTED)
 		return now + TXN_RETAIN_NS + env_random_below(rp->env, TXN_RETAIN_NS / 4);
-	return now + TXN_TAKEOVER_NS + env_random_below(rp->env, TXN_TAKEOVER_NS);
+	return now + TXN_TAKEOVER_NS + txn_manager_delay_ns(rp) +
+	       env_random_below(rp->env, TXN_TAKEOVER_NS);
 }
 
 /* Keys are compared for each message, and most are others: a number tells them apart. */
@@ -296,7 +304,7 @@ const struct txn_held *txn_held_conflict(const struct replica *rp, const struct 
 /* A read, or another transaction, waits for what holds this key. */
 void txn_held_doubt(struct replica *rp, struct bytes key)
 {
-	uint64_t sooner = env_now(rp->env) + DOUBT_NS;
+	uint64_t sooner = env_now(rp->env) + DOUBT_NS + txn_manager_delay_ns(rp);
 	uint32_t mark = mark_of(key);
 
 	xassert(rp->held_n <= rp->cfg.votes_max);
@@ -362,6 +370,7 @@ static void held_sweep(void *ctx)
 	struct replica *rp = ctx;
 	uint64_t now = env_now(rp->env);
 
+	rp->dht->farthest_ns = dht_distance_ns(rp->dht, NULL);
 	txn_held_sync(rp);
 	txn_writers_sweep(rp);
 	env_timer_set(rp->env, &rp->sweep, TXN_SWEEP_NS);

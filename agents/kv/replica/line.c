@@ -2,13 +2,14 @@
 #include <kv/replica/line.h>
 
 #include <kv/replica/items.h>
+#include <kv/replica/owner.h>
 
 /**
  * struct place - a read in the line
  * @from: who asks
  * @q: its question; the key is in @key
  * @turn: it was answered, and the key is kept for its write
- * @since_ns: when it arrived
+ * @limit_ns: latest end of its wait
  * @until_ns: end of its wait, or of its turn
  * @key: key
  */
@@ -16,7 +17,7 @@ struct place {
 	struct replica_origin from;
 	struct wire_dht_read q;
 	bool turn;
-	uint64_t since_ns;
+	uint64_t limit_ns;
 	uint64_t until_ns;
 	struct ring_key key;
 };
@@ -116,8 +117,7 @@ bool dht_line_taken(const struct dht *dht, struct bytes key, uint64_t age)
 /* A writer that left the queue during a long grant would overtake its holder. */
 static void wait_extend(struct place *p, const struct place *turn)
 {
-	p->until_ns = min_u64(max_u64(p->until_ns, turn->until_ns),
-			      p->since_ns + DHT_LINE_WAIT_NS + DHT_TURN_FAR_NS);
+	p->until_ns = min_u64(max_u64(p->until_ns, turn->until_ns), p->limit_ns);
 }
 
 static void turn_grant(struct dht *dht, struct place *turn)
@@ -161,8 +161,8 @@ bool line_join(struct dht *dht, const struct replica_origin *from, const struct 
 	p->from = *from;
 	p->q = *q;
 	p->turn = false;
-	p->since_ns = env_now(dht->env);
-	p->until_ns = p->since_ns + DHT_LINE_WAIT_NS;
+	p->until_ns = env_now(dht->env) + DHT_LINE_WAIT_NS + txn_manager_delay_ns(dht->replica);
+	p->limit_ns = p->until_ns + DHT_TURN_FAR_NS;
 	ring_key_set(&p->key, q->key);
 	if (claims) {
 		turn_grant(dht, p);

@@ -14,7 +14,7 @@
 
 /* Reads that wait at a node, and turns; further ones are answered at once. */
 #define DHT_LINE_MAX	 128
-/* How long a read waits at most. */
+/* How long a read waits at most in a local network. */
 #define DHT_LINE_WAIT_NS (50 * ENV_MS)
 /* How long a turn lasts that nobody writes in. */
 #define DHT_TURN_NS	 (5 * ENV_MS)

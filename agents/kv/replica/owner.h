@@ -270,6 +270,8 @@ const struct txn_held *txn_held_youngest(const struct replica *rp, const struct 
 const struct txn_held *txn_held_conflict(const struct replica *rp, const struct wire_txn_ask *q);
 uint64_t txn_held_nonce(struct replica *rp, struct bytes key, const struct dht_version *id);
 void txn_held_init(struct replica *rp);
+/* What distance adds to the time after which a transaction is recovered. */
+uint64_t txn_manager_delay_ns(const struct replica *rp);
 void txn_held_crowded(struct replica *rp);
 
 /* judge.c */

@@ -96,4 +96,8 @@ bool txn_vote_scan_next(struct txn_vote_scan *s, uint32_t keys);
 
 uint64_t txn_digest_add(uint64_t digest, struct bytes key, const struct dht_version *v);
 
+/* Send a txn-probe or its response. */
+void txn_probe_send(struct dht *dht, const struct wire_msg *msg, const void *m,
+		    const struct env_peer *to);
+
 #endif

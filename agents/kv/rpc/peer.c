@@ -12,7 +12,7 @@
 #define WINDOW_NS      (2 * ENV_SEC)
 /* A silent node is tried again after this time without a request. */
 #define RETRY_NS       ENV_SEC
-/* Half of the time after which a request is repeated. */
+/* Half of the time after which a request is repeated, without the part that distance adds. */
 #define TIMEOUT_MAX_NS (500 * ENV_MS)
 
 static struct rpc_peer *peer_slot(const struct rpc *rpc, const struct env_peer *node, uint32_t i)
@@ -71,7 +71,7 @@ static uint64_t rtt_distance(const struct rpc_rtt *r)
 
 static uint64_t rtt_limit(const struct rpc_rtt *r, uint64_t now)
 {
-	return rtt_known(r, now) ? r->mean_ns + 4 * r->deviation_ns : 0;
+	return rtt_known(r, now) ? rtt_bound_ns(&r->smoothed) : 0;
 }
 
 static void rtt_sample(struct rpc *rpc, struct rpc_peer *p, enum rpc_when wave, uint64_t sent_ns)
@@ -79,20 +79,23 @@ static void rtt_sample(struct rpc *rpc, struct rpc_peer *p, enum rpc_when wave, 
 	uint64_t now = env_now(rpc->env), ns = now - sent_ns;
 	struct rpc_rtt *r = &p->rtt[wave];
 
-	/* Such a request was repeated, or is from an earlier incarnation of this node. */
-	if (ns > rpc->dht->cfg.ask_ns)
+	/* The request is from an earlier incarnation of this node. */
+	if (sent_ns > now)
+		return;
+	p->echoed_ns = max_u64(p->echoed_ns, sent_ns);
+	/* The node has stalled, which does not predict the next round trip. */
+	if (ns > rpc->dht->cfg.ask_ns &&
+	    ns > rpc->dht->cfg.ask_ns + RPC_RETRY_ROUND_TRIPS * dht_distance_ns(rpc->dht, &p->node))
 		return;
 	if (!rtt_known(r, now))
-		*r = (struct rpc_rtt){ ns, ns / 4, { ns, ns }, now };
+		*r = (struct rpc_rtt){ .least_ns = { ns, ns }, .window_ns = now };
 	if (now - r->window_ns >= WINDOW_NS) {
 		r->least_ns[1] = r->least_ns[0];
 		r->least_ns[0] = ns;
 		r->window_ns = now;
 	}
 	r->least_ns[0] = min_u64(r->least_ns[0], ns);
-	r->deviation_ns =
-		(7 * r->deviation_ns + max_u64(ns, r->mean_ns) - min_u64(ns, r->mean_ns)) / 8;
-	r->mean_ns = (7 * r->mean_ns + ns) / 8;
+	rtt_add(&r->smoothed, ns);
 	rpc_wave_sample(&rpc->wave[wave], ns, rtt_distance(r));
 }
 
@@ -118,6 +121,28 @@ bool rpc_peer_responds(const struct rpc *rpc, const struct env_peer *node)
 	return p && p->answered_ns && env_now(rpc->env) - p->answered_ns < rpc->dht->cfg.ask_ns / 2;
 }
 
+uint64_t rpc_peer_progress_ns(const struct rpc *rpc, const struct env_peer *node, uint64_t sent_ns)
+{
+	const struct rpc_peer *p = peer_find(rpc, node);
+
+	return p && p->echoed_ns && p->echoed_ns <= sent_ns ? p->answered_ns : 0;
+}
+
+static uint64_t peer_distance_ns(const struct rpc *rpc, const struct rpc_peer *p,
+				 const struct env_peer *node, uint64_t now)
+{
+	for (uint32_t wave = 0; p && wave < RPC_WAVES; wave++) {
+		if (rtt_known(&p->rtt[wave], now) && rtt_distance(&p->rtt[wave]) < DHT_DISTANT_NS)
+			return 0;
+	}
+	return xos_id_eq(&node->id, &rpc->dht->link->self.id) ? 0 : dht_distance_ns(rpc->dht, node);
+}
+
+uint64_t rpc_distance_ns(struct rpc *rpc, const struct env_peer *node)
+{
+	return peer_distance_ns(rpc, peer_find(rpc, node), node, env_now(rpc->env));
+}
+
 struct rpc_estimate rpc_estimate(struct rpc *rpc, const struct env_peer *node, enum rpc_when wave,
 				 uint64_t now)
 {
@@ -128,10 +153,13 @@ struct rpc_estimate rpc_estimate(struct rpc *rpc, const struct env_peer *node, e
 		return e;
 	if (rtt_known(&p->rtt[wave], now)) {
 		e.distance_ns = rtt_distance(&p->rtt[wave]);
-		e.usual_ns = p->rtt[wave].mean_ns;
+		e.usual_ns = p->rtt[wave].smoothed.mean_ns;
 		e.timeout_ns =
 			min_u64(rtt_limit(&p->rtt[wave], now) + rpc_wave_hold_ns(&rpc->wave[wave]),
-				TIMEOUT_MAX_NS);
+				TIMEOUT_MAX_NS + 2 * e.distance_ns);
+	} else {
+		e.distance_ns = e.usual_ns = peer_distance_ns(rpc, p, node, now);
+		e.timeout_ns = e.distance_ns * 3 / 2;
 	}
 	/* The oldest request may be one that waits for a sync. */
 	if (p->awaited_ns && now >= p->awaited_ns + RPC_NEAR_NS + e.timeout_ns &&

@@ -44,12 +44,15 @@ void dht_rpc_sending(struct dht_rpc *rpc)
 
 	xassert(rpc->state != RPC_ROUTING);
 	rpc->state = RPC_ASKED;
-	rpc->due_ns = env_now(dht->env) + dht->cfg.ask_ns;
+	rpc->sent_ns = env_now(dht->env);
+	rpc->due_ns = rpc->sent_ns + dht->cfg.ask_ns;
 	rpc->tries++;
 }
 
 void dht_rpc_sent(struct dht_rpc *rpc, int err)
 {
+	if (err)
+		rpc->sent_ns = 0;
 	/* A full queue drains soon, and says nothing about the owner. */
 	if (err == -ENOBUFS)
 		dht_rpc_backoff(rpc);
@@ -63,6 +66,7 @@ bool dht_rpc_unreachable(struct dht_rpc *rpc, const struct env_peer *node)
 
 	if (!dht_rpc_awaits(rpc, node) || rpc->due_ns <= due_ns)
 		return false;
+	rpc->sent_ns = 0;
 	rpc->due_ns = due_ns;
 	return true;
 }
@@ -172,9 +176,25 @@ void dht_rpc_refused(struct dht_rpc *rpc, uint8_t status, const struct wire_ring
 	}
 }
 
+/* A stream keeps the order. While results of earlier requests arrive, a copy would only lengthen its queue. */
+uint64_t dht_rpc_expected_ns(const struct dht_rpc *rpc)
+{
+	const struct dht *dht = rpc->user->dht;
+	uint64_t progress_ns;
+
+	if (rpc->state != RPC_ASKED || !rpc->sent_ns)
+		return 0;
+	progress_ns = rpc_peer_progress_ns(dht->rpc, &rpc->owner, rpc->sent_ns + HOLD_MAX_NS);
+	return max_u64(rpc->sent_ns, progress_ns) + dht->cfg.ask_ns +
+	       RPC_RETRY_ROUND_TRIPS * dht_distance_ns(dht, &rpc->owner);
+}
+
 void dht_rpc_due(struct dht_rpc *rpc)
 {
 	xassert(dht_rpc_timed(rpc));
+	rpc->due_ns = dht_rpc_expected_ns(rpc);
+	if (rpc->due_ns > env_now(rpc->user->dht->env))
+		return;
 	/* An owner that is only slow stays cached: searching for it again would add to the load. */
 	if (rpc->state == RPC_ASKED && !rpc_peer_responds(rpc->user->dht->rpc, &rpc->owner))
 		dht_owner_silent(rpc->user->dht, &rpc->owner.id, rpc->class, rpc->key);

@@ -44,6 +44,7 @@ struct dht_rpc_user {
  * @state: how far it is
  * @class: replica class
  * @tries: attempts
+ * @sent_ns: RPC_ASKED: when it was queued; 0 if it is known to be lost
  * @due_ns: end of RPC_ASKED and RPC_WAIT, when the user calls dht_rpc_due()
  * @owner: the owner
  * @epoch: epoch of its arc
@@ -56,6 +57,7 @@ struct dht_rpc {
 	enum dht_rpc_state state;
 	uint8_t class;
 	uint32_t tries;
+	uint64_t sent_ns;
 	uint64_t due_ns;
 	struct env_peer owner;
 	uint64_t epoch;
@@ -88,7 +90,10 @@ void dht_rpc_retry_soon(struct dht_rpc *rpc);
 /* The owner has replied with an enum wire_dht_status other than OK. @hint may be NULL. */
 void dht_rpc_refused(struct dht_rpc *rpc, uint8_t status, const struct wire_ring_peer *hint);
 
-/* The time for the reply, or the pause, is over: try again. */
+/* Until when the request may still be on its way, by the distance and the progress of its link. */
+uint64_t dht_rpc_expected_ns(const struct dht_rpc *rpc);
+
+/* The time for the reply, or the pause, is over: try again, unless the reply is still expected. */
 void dht_rpc_due(struct dht_rpc *rpc);
 
 /* Make it idle. dht_rpc_release() also returns its memory. */

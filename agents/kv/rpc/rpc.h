@@ -72,5 +72,7 @@ struct rpc_estimate rpc_estimate(struct rpc *rpc, const struct env_peer *node, e
 
 /* Drop all entries that have not been sent. */
 void rpc_discard(struct rpc *rpc);
+/* As dht_distance_ns(), but a single fast result shows that a node is only busy, and not distant. */
+uint64_t rpc_distance_ns(struct rpc *rpc, const struct env_peer *node);
 
 #endif

@@ -3,23 +3,26 @@
 #ifndef _XOS_KV_RPC_RPC_PRIV_H
 #define _XOS_KV_RPC_RPC_PRIV_H
 
+#include <common/base/rtt.h>
 #include <kv/rpc/entry.h>
 #include <kv/rpc/rpc.h>
 
-#define RPC_WAVES (RPC_VOTES + 1)
+#define RPC_WAVES	      (RPC_VOTES + 1)
+/* Round trips that a request gets in addition to &dht_config.ask_ns, for the retransmissions of TCP. */
+#define RPC_RETRY_ROUND_TRIPS 4
+/* The longest time that an entry waits for its wave. */
+#define HOLD_MAX_NS	      (50 * ENV_MS)
 
 enum rpc_direction { RPC_REQUESTS, RPC_RESULTS, RPC_DIRECTIONS };
 
 /**
  * struct rpc_rtt - round-trip times, smoothed as in TCP
- * @mean_ns: moving average
- * @deviation_ns: moving average of the differences from it
+ * @smoothed: the estimate
  * @least_ns: the shortest of the current window, and of the one before
  * @window_ns: when the current window began; 0 before the first sample
  */
 struct rpc_rtt {
-	uint64_t mean_ns;
-	uint64_t deviation_ns;
+	struct rtt smoothed;
 	uint64_t least_ns[2];
 	uint64_t window_ns;
 };
@@ -32,6 +35,7 @@ struct rpc_rtt {
  * @asked_ns: when the last request that gets a result was sent
  * @awaited_ns: when the first such request after its last result was sent; 0 without one
  * @answered_ns: when its last result arrived
+ * @echoed_ns: when the latest request that has a result was sent
  * @rtt: for each wave
  */
 struct rpc_peer {
@@ -41,6 +45,7 @@ struct rpc_peer {
 	uint64_t asked_ns;
 	uint64_t awaited_ns;
 	uint64_t answered_ns;
+	uint64_t echoed_ns;
 	struct rpc_rtt rtt[RPC_WAVES];
 };
 
@@ -95,6 +100,8 @@ struct rpc_peer *rpc_peer_get(struct rpc *rpc, const struct env_peer *node);
 void rpc_peer_asked(struct rpc_peer *p, uint64_t now);
 /* Has @node sent any result within half the timeout of a request? */
 bool rpc_peer_responds(const struct rpc *rpc, const struct env_peer *node);
+/* When @node last sent a result, if it has not reached the requests after @sent_ns yet; otherwise 0. */
+uint64_t rpc_peer_progress_ns(const struct rpc *rpc, const struct env_peer *node, uint64_t sent_ns);
 /* Results have arrived. The times are those of kv-results. */
 void rpc_peer_answered(struct rpc *rpc, const struct env_peer *node, uint64_t served_ns,
 		       uint64_t synced_ns);

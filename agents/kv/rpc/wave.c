@@ -20,7 +20,6 @@
 #define SHARED_NS	 (100 * ENV_MS)
 /* An entry waits one round trip up to HOLD_NS, or as long as requests queue at the replicas. */
 #define HOLD_NS		 (4 * ENV_MS)
-#define HOLD_MAX_NS	 (50 * ENV_MS)
 /* Entries that no client waits for get at least this long. */
 #define LATER_NS	 (2 * ENV_MS)
 

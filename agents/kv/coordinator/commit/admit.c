@@ -32,10 +32,21 @@
 /* A commit that reads a crowded key takes at least this share of the limit; the step of that window. */
 #define CROWDED_SHARE	   64
 #define CROWDED_STEP_SHARE (4 * CROWDED_SHARE)
+/* Votes may also take these round trips, in which TCP repairs losses, but at most this time. */
+#define SLOW_ROUND_TRIPS   8
+#define SLOW_DISTANT_NS	   ENV_SEC
 
 static bool is_crowded_queue(const struct txn *txn)
 {
 	return txn->admit.queue == &txn->txns->queue[TXN_QUEUE_CROWDED];
+}
+
+/* Over a longer path, the same load on the owners takes more bytes in flight. A key's locks are as few. */
+static size_t window_scale(const struct txn *txn)
+{
+	if (is_crowded_queue(txn))
+		return 1;
+	return min_u64(1 + 2 * txn->txns->dht->farthest_ns / DHT_DISTANT_NS, FIRST_SHARE);
 }
 
 /* A key stays crowded until no commit has had to wait, or was refused, for IDLE_NS. */
@@ -137,7 +148,7 @@ bool txn_admit(struct txn *txn)
 	if (!q->window)
 		q->fastest_ns = FASTEST_NS;
 	if (!q->window || (!q->bytes && env_now(t->env) > q->progress_ns + IDLE_NS))
-		q->window = limit / FIRST_SHARE;
+		q->window = limit / FIRST_SHARE * window_scale(txn);
 	if (cds_list_empty(&q->waiting) && queue_fits(q, txn)) {
 		CDS_INIT_LIST_HEAD(&txn->admit.waits);
 		q->bytes += txn->admit.queue_bytes;
@@ -203,7 +214,7 @@ void txn_admit_voted(struct txn *txn)
 {
 	struct txn_queue *q = txn->admit.queue;
 	struct txns *t = txn->txns;
-	size_t limit = t->cfg.commit_bytes, step = window_step(txn);
+	size_t limit = t->cfg.commit_bytes, step = window_step(txn) * window_scale(txn);
 	uint64_t took = env_now(t->env) - txn->vote.phase_ns;
 
 	blocked_set(txn, 0);
@@ -211,10 +222,12 @@ void txn_admit_voted(struct txn *txn)
 	if (txn->vote.phase_ns < q->halved_ns || !took)
 		return;
 	/* Its keys are locked or their owners are down. That must not slow the commits of other keys. */
-	if (took >= (txn->vote.conflict ? SLOW_NS : TXN_PATIENCE_NS))
+	if (txn->vote.conflict ? took >= SLOW_NS :
+				 took >= max_u64(txn->vote.patience_ns, TXN_PATIENCE_NS))
 		return;
 	q->fastest_ns = took < q->fastest_ns ? took : q->fastest_ns;
-	if (took > SLOW_NS + 2 * q->fastest_ns) {
+	if (took > SLOW_NS + 2 * q->fastest_ns +
+			   min_u64(SLOW_ROUND_TRIPS * t->dht->farthest_ns, SLOW_DISTANT_NS)) {
 		window_halve(txn);
 		t->count.slowdowns++;
 	} else if (2 * q->bytes >= q->window || !cds_list_empty(&q->waiting)) {

@@ -111,11 +111,16 @@ static uint32_t batch_keys(const struct txns *t)
 static size_t batch_bytes(const struct txn *txn)
 {
 	const struct txns *t = txn->txns;
-	uint64_t bytes = BATCH_BYTES / t->large_n;
+	uint64_t sharing = 1;
 
-	if (txn->admit.queue == &t->queue[TXN_QUEUE_LONG])
-		bytes = bytes * txn->admit.queue->window / t->cfg.commit_bytes;
-	return (size_t)bytes;
+	/* A release sends no values, so a window that a distant link has narrowed does not apply to it. */
+	if (txn->admit.queue != &t->queue[TXN_QUEUE_LONG] ||
+	    (txn->large->pass == PASS_RELEASE && t->dht->farthest_ns))
+		return BATCH_BYTES / t->large_n;
+	/* One that has sent its last release has no values in flight. */
+	for (const struct txn *other = t->txn; other < t->txn + t->cfg.txns_max; other++)
+		sharing += other != txn && other->used && other->large && !other->vote.lazy;
+	return (size_t)(BATCH_BYTES / sharing * txn->admit.queue->window / t->cfg.commit_bytes);
 }
 
 /* Copy the next keys of the table into @txn->part. */

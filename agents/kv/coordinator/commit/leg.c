@@ -159,7 +159,7 @@ static int leg_send(struct txn_leg *leg, bool final)
 /* Tell an owner that is prepared the decision, with nothing to follow. Return: 0, or it was not sent. */
 int txn_leg_final(struct txn_leg *leg)
 {
-	xassert(leg->rpc.state == RPC_DONE && leg->takes_final);
+	xassert(leg->txn->large || (leg->rpc.state == RPC_DONE && leg->takes_final));
 	leg->what = WIRE_TXN_WHAT_DECIDE;
 	return leg_send(leg, true);
 }

@@ -13,17 +13,21 @@
 #include <overlay/ring/reconfigure/reconfigure.h>
 
 /* With more keys than this, replies are evaluated together, when all have come or after this time. */
-#define EAGER_KEYS 8
-#define REPLIES_NS (1 * ENV_MS)
+#define EAGER_KEYS	  8
+#define REPLIES_NS	  (1 * ENV_MS)
 /* Pause while the feature level of the grid is being checked, or its replica count changes. */
-#define LEVEL_NS   (5 * ENV_MS)
+#define LEVEL_NS	  (5 * ENV_MS)
 /* With more than EAGER_KEYS, and more bytes of key lists in the votes of a class, it is anchored. */
-#define SCOPES_MAX (4 * 1024)
-#define ANCHORS	   bytes_of(TXN_ANCHOR, sizeof(TXN_ANCHOR) - 1)
+#define SCOPES_MAX	  (4 * 1024)
+#define ANCHORS		  bytes_of(TXN_ANCHOR, sizeof(TXN_ANCHOR) - 1)
 /* How long the last owners of a range are searched for; they may be down. */
-#define LOCATE_NS  (50 * ENV_MS)
+#define LOCATE_NS	  (50 * ENV_MS)
 /* Time that the last owners get when they may defer their sync. */
-#define LAZY_NS	   (50 * ENV_MS)
+#define LAZY_NS		  (50 * ENV_MS)
+/* Round trips that a distant majority gets after another owner has declined. */
+#define SPLIT_ROUND_TRIPS 2
+/* The longest wait for the votes of a small transaction. */
+#define PATIENCE_MAX_NS	  (TXN_CLAIM_NS - ENV_SEC)
 
 uint64_t txn_slack_ns(const struct txn *txn)
 {
@@ -297,6 +301,22 @@ static uint64_t votes_took_ns(const struct txn *txn, uint64_t now)
 	return txn->vote.conflict && ns > pause_ns ? pause_ns : ns;
 }
 
+/* A near owner that has the key locked says nothing about the votes of a distant majority. */
+static uint64_t majority_due_ns(const struct txn *txn, uint32_t part)
+{
+	uint64_t due_ns = 0;
+	uint32_t distant = 0;
+
+	for (uint32_t c = 0; c < txn->classes; c++) {
+		const struct dht_rpc *rpc = &txn->part[part].leg[c]->rpc;
+		uint64_t ns = rpc_distance_ns(txn->txns->dht->rpc, &rpc->owner);
+
+		distant += ns != 0;
+		due_ns = max_u64(due_ns, txn->vote.phase_ns + SPLIT_ROUND_TRIPS * ns);
+	}
+	return distant >= quorum_veto(txn->classes) ? due_ns : 0;
+}
+
 /*
  * Not all owners are prepared. Are there keys that can no longer become so,
  * or majorities for all? Return: true when there is nothing to wait for.
@@ -337,6 +357,8 @@ static bool prepare_short(struct txn *txn, uint32_t *bad)
 		txn->vote.grace_ns = now + votes_took_ns(txn, now) + txn_slack_ns(txn);
 	if (enough)
 		*bad = UINT32_MAX;
+	else if (txn->txns->dht->farthest_ns)
+		txn->vote.grace_ns = max_u64(txn->vote.grace_ns, majority_due_ns(txn, *bad));
 	return last || late || (enough ? txn_grace_over(txn) : now >= txn->vote.grace_ns);
 }
 
@@ -633,12 +655,16 @@ void txn_step_on(struct txn *txn)
  */
 void txn_replied(struct txn *txn, bool usual)
 {
+	int32_t minority = (int32_t)(txn->part_n * (txn->classes - txn->majority));
+
 	if (!usual)
 		txn_leave_wave(txn, false);
 	if (usual && !MUTANT(txn_first_key_decides) && !MUTANT(txn_forgets_early) &&
-	    txn->vote.awaited > (int32_t)(txn->part_n * (txn->classes - txn->majority)))
+	    txn->vote.awaited > minority)
 		return;
-	if (txn->part_n <= EAGER_KEYS || txn->vote.awaited <= 0) {
+	/* The replies that remain may all be those of distant owners. */
+	if (txn->part_n <= EAGER_KEYS || txn->vote.awaited <= 0 ||
+	    (usual && txn->vote.awaited == minority && txn->txns->dht->farthest_ns)) {
 		txn_step_on(txn);
 	} else if (!txn->vote.soon_ns) {
 		txn->vote.soon_ns = env_now(txn->txns->env) + REPLIES_NS;
@@ -668,6 +694,27 @@ static void manager_late(struct txn *txn)
 		txn_put(txn);
 }
 
+/*
+ * Requests that a slow link is still delivering have not failed. A batch waits for them as long as the
+ * link makes progress, and any other commit while an abort would still be definite.
+ */
+static void patience_extend(struct txn *txn)
+{
+	uint64_t end_ns = txn->vote.phase_ns + txn->vote.patience_ns;
+
+	for (uint32_t i = 0; i < txn->part_n * txn->classes; i++) {
+		const struct txn_leg *leg = txn->part[i / txn->classes].leg[i % txn->classes];
+
+		if (leg && leg->rpc.tries == 1)
+			end_ns = max_u64(end_ns, dht_rpc_expected_ns(&leg->rpc));
+	}
+	if (txn->vote.batching)
+		txn->deadline_ns = max_u64(txn->deadline_ns, end_ns);
+	else
+		end_ns = min_u64(end_ns, txn->vote.phase_ns + PATIENCE_MAX_NS);
+	txn->vote.patience_ns = end_ns - txn->vote.phase_ns;
+}
+
 void txn_fire(void *ctx)
 {
 	struct txn *txn = ctx;
@@ -690,6 +737,8 @@ void txn_fire(void *ctx)
 		return;
 	}
 	txn->vote.soon_ns = 0;
+	if (txn->vote.patience_ns && now - txn->vote.phase_ns >= txn->txns->cfg.ask_ns)
+		patience_extend(txn);
 	if (now >= txn->deadline_ns) {
 		if (txn->vote.batching)
 			txn_large_late(txn);

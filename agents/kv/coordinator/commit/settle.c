@@ -84,6 +84,30 @@ void txn_accept(struct txn *txn, bool abort, uint32_t part)
 	txn_arm(txn);
 }
 
+/*
+ * The manager's ballot has committed an anchor without its distant owners. An acceptor has either its vote
+ * or the anchor itself until all keys are released, so the decision needs no round of its own.
+ * Return: true if a final decision was sent to every owner.
+ */
+static bool anchor_finalize(struct txn *txn)
+{
+	bool final = txn->large && !txn->vote.abort && !txn_recovers(txn) &&
+		     txn->recovery.round == 1;
+
+	for (uint32_t c = 0; final && c < txn->classes; c++) {
+		const struct txn_leg *leg = txn->part->leg[c];
+
+		if (leg->rpc.state == RPC_DONE)
+			final = leg->takes_final && leg->vote_epoch == leg->rpc.epoch;
+		else
+			final = leg->rpc.state == RPC_ASKED &&
+				rpc_distance_ns(txn->txns->dht->rpc, &leg->rpc.owner);
+	}
+	for (uint32_t c = 0; final && c < txn->classes; c++)
+		final = !txn_leg_final(txn->part->leg[c]);
+	return final;
+}
+
 void txn_accept_step(struct txn *txn)
 {
 	bool all = true;
@@ -102,7 +126,9 @@ void txn_accept_step(struct txn *txn)
 		}
 		all &= txn->part[i].chosen || done >= txn->majority;
 	}
-	if (all || MUTANT(txn_accept_not_awaited)) {
+	if (all && anchor_finalize(txn)) {
+		txn_large_release(txn, 0);
+	} else if (all || MUTANT(txn_accept_not_awaited)) {
 		txn->recovery.barren = txn->vote.abort && txn->recovery.round == 1;
 		txn_decide(txn, txn->vote.abort);
 	} else {
@@ -309,5 +335,5 @@ void txn_probe_recv(struct txns *t, const struct env_peer *from, const struct wi
 					   .writer = q->writer,
 					   .active = txn && !txn_recovers(txn) };
 
-	ring_link_send(t->link, &wire_txn_probe_answer_msg, &a, from, true);
+	txn_probe_send(t->dht, &wire_txn_probe_answer_msg, &a, from);
 }
