@@ -12,6 +12,7 @@
 #include <kv/api/changes.h>
 #include <kv/gc/retention.h>
 #include <kv/api/node_txn.h>
+#include <kv/runner/forward/forward.h>
 #include <kv/runner/runner.h>
 #include <node/node_priv.h>
 #include <node/tune.h>
@@ -202,6 +203,7 @@ static bool service_recv(struct node *node, const struct env_peer *from,
 			 const struct wire_header *h)
 {
 	return suspect_recv(&node->suspect, from, h) || pubsub_recv(node->pubsub, from, h) ||
+	       forwarder_recv(txns_forwarder(node->txns), from, h) ||
 	       hot_recv(node->hot, from, h) ||
 	       (node->frontend && node->frontend(node->frontend_ctx, from, h));
 }

@@ -3,6 +3,7 @@
 #include <node/node_priv.h>
 
 #include <kv/api/node_txn.h>
+#include <kv/runner/forward/forward.h>
 #include <overlay/ring/members/members.h>
 #include <overlay/ring/placement/placement.h>
 #include <overlay/ring/repair/repair.h>
@@ -170,6 +171,17 @@ static void hot_counters_show(const struct hot_counters *c, node_counter_fn visi
 	SHOW("hot_sessions_full", c->sessions_full);
 }
 
+static void forward_counters_show(const struct forward_counters *c, node_counter_fn visit,
+				  void *ctx)
+{
+	SHOW("forward_sent", c->sent);
+	SHOW("forward_served", c->served);
+	SHOW("forward_recovered", c->recovered);
+	SHOW("forward_revoked", c->revoked);
+	SHOW("forward_full", c->full);
+	SHOW("forward_malformed", c->malformed);
+}
+
 static void txn_counters_show(const struct txn_counters *c, node_counter_fn visit, void *ctx)
 {
 	xassert(visit);
@@ -277,6 +289,7 @@ void node_counters(const struct node *node, node_counter_fn visit, void *ctx)
 	reconfigure_counters_show(reconfigure_counters(node->ring), visit, ctx);
 	dht_counters_show(dht_counters(node->dht), visit, ctx);
 	hot_counters_show(hot_counters(node->hot), visit, ctx);
+	forward_counters_show(forward_counters(txns_forwarder(node->txns)), visit, ctx);
 	txn_counters_show(txns_counters(node->txns), visit, ctx);
 	gc_counters_show(gc_counters(node->gc), visit, ctx);
 	pubsub_counters_show(pubsub_counters(node->pubsub), visit, ctx);

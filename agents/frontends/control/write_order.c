@@ -5,6 +5,9 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <frontends/redis/value.h>
+#include <kv/runner/runner.h>
+
 /* @hold keeps the connection from being read while @session is full. */
 struct write_order {
 	struct kv_session session;
@@ -115,6 +118,7 @@ void write_order_init(struct requests *all)
 	};
 
 	kv_sessions_init(&all->sessions, env_uv_env(all->env), node_txns(all->node), &ops);
+	runner_decoder_set(node_txns(all->node), redis_string_decode);
 }
 
 /* A write that its handler would refuse runs alone, so that it fails alone. */

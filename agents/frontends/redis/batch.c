@@ -5,6 +5,9 @@
  */
 #include <frontends/redis/redis_priv.h>
 
+#include <common/base/minmax.h>
+#include <frontends/redis/sched/forward.h>
+
 /* A batch that has waited for this many different keys starts without its reservations. */
 #define BATCH_WAITS_MAX 4
 /* A script counts as this many commands. */
@@ -270,12 +273,13 @@ bool batches_linger(struct work *w, uint32_t n)
 	uint64_t ns = w->items_n < LINGER_ITEMS ? 0 : (env_now(env) - w->attempt.started_ns) / 2;
 	uint32_t clients = 0;
 
+	ns = max_u64(min_u64(ns, LINGER_MAX_NS), forwarding_linger_ns(w));
 	for (uint32_t i = 0; i < n; i++)
 		clients += w->cmd[i] && !w->cmd[i]->next;
 	if (cds_list_empty(&w->job.waiting) && (clients < 2 || !ns))
 		return false;
 	work_clear(w);
-	combine_linger(&w->job, clients, ns < LINGER_MAX_NS ? ns : LINGER_MAX_NS, linger_end);
+	combine_linger(&w->job, clients, ns, linger_end);
 	return true;
 }
 

@@ -12,6 +12,7 @@
 #include <stdio.h>
 
 #include <frontends/redis/push/push.h>
+#include <frontends/redis/sched/forward.h>
 
 /* Arguments that a client's parser has capacity for at first, and keeps between requests. */
 #define ARGS_FIRST 16
@@ -398,6 +399,7 @@ void client_cmd_ready(struct cmd *cmd)
 
 	budget_return(&cmd->claim);
 	if (!c) {
+		forwarding_done(cmd);
 		garbage_done(cmd);
 		cmd_free(cmd);
 		return;

@@ -173,7 +173,7 @@ static void commit_begin(void *ctx)
 	if (w->exec.until_ms < UINT64_MAX / US_IN_MS)
 		options.until = w->exec.until_ms * US_IN_MS;
 	/* Topics and stored scripts are reserved keys. Those of clients have passed db_key(). */
-	w->job.retry.own = !cds_list_empty(&w->effects.staged) || w->commit.stored_scripts;
+	w->job.retry.own = !cds_list_empty(&w->effects.staged) || w->commit.reserved_keys;
 	err = txn_retry_begin(&w->job.retry, w->r->config.txns, &options, &w->commit.txn,
 			      commit_begin);
 	if (err == -EINPROGRESS)

@@ -2,6 +2,7 @@
 #include <frontends/redis/redis_priv.h>
 
 #include <frontends/redis/push/push.h>
+#include <frontends/redis/sched/forward.h>
 
 int redis_create(const struct redis_config *config, struct redis **out)
 {
@@ -35,6 +36,7 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	admit_queue_init(&r->read_queue, &r->admit, false);
 	admit_queue_init(&r->range_queue, &r->admit, false);
 	batches_init(r);
+	forwarding_init(r);
 	buffers_init(r);
 	admission_limits_init(r);
 	for (int i = 0; i < 2; i++) {
@@ -92,6 +94,7 @@ void redis_destroy(struct redis *r)
 	scripts_free(r);
 	free(r->push.data);
 	batches_free(r);
+	forwarding_exit(r);
 	blocks_exit(r);
 	admit_queue_exit(&r->read_queue);
 	admit_queue_exit(&r->range_queue);

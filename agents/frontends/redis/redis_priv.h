@@ -324,6 +324,7 @@ struct redis_census {
  * @hash_key: random key of the hashes
  * @cursor: see struct cursor
  * @contention: recent conflicts of the node
+ * @forwarder: sends the commands of contended keys to other nodes
  * @kinds_until_ns: no kind of command is marked there after this time (conflict.c); or 0
  * @cursor_timer: next removal of old cursors
  * @cursor_sweeps: removals until this node's cursors have gone
@@ -398,6 +399,7 @@ struct redis {
 	uint64_t hash_key[2];
 	struct cursor cursor[CURSORS];
 	struct contention *contention;
+	struct forwarder *forwarder;
 	uint64_t kinds_until_ns;
 	struct env_timer cursor_timer;
 	uint32_t cursor_sweeps;

@@ -15,6 +15,7 @@
 #include <common/base/poison.h>
 #include <frontends/redis/push/push.h>
 #include <frontends/redis/keyspace/system.h>
+#include <frontends/redis/sched/forward.h>
 
 /* Pause between two slices of a pass. */
 #define SLICE_GAP_NS (ENV_MS / 10)
@@ -52,6 +53,9 @@ void work_clear(struct work *w)
 	struct span *s, *next;
 
 	txn_retry_cancel(&w->job.retry);
+	if (w->attempt.call)
+		forward_abandon(w->attempt.call);
+	w->attempt.call = NULL;
 	if (w->replay.paused)
 		slices_abandon(w);
 	w->replay = (struct work_replay){ .no_predictions = w->replay.no_predictions };
@@ -643,6 +647,16 @@ static void pass_continue(struct work *w)
 	pass_slice(w);
 }
 
+static void pass_reset(struct work *w)
+{
+	work_mem_free(w, &w->pass);
+	work_undo(w);
+	w->exec = (struct work_exec){ 0 };
+	w->class.expected = 0;
+	w->refusal = NULL;
+	w->wait = false;
+}
+
 /* Run the commands over what is known. */
 void work_pass(struct work *w)
 {
@@ -655,12 +669,7 @@ void work_pass(struct work *w)
 		work_end(w, -ENOMEM);
 		return;
 	}
-	work_mem_free(w, &w->pass);
-	work_undo(w);
-	w->exec = (struct work_exec){ 0 };
-	w->class.expected = 0;
-	w->refusal = NULL;
-	w->wait = false;
+	pass_reset(w);
 	w->set.guesses = work_guesses(w);
 	if (w->slices) {
 		w->slices_ns = env_now(w->r->config.env);
@@ -715,7 +724,10 @@ void work_attempt(void *ctx)
 	w->attempt.id_base[1] = env_random(w->r->config.env);
 	for (uint32_t i = 0; i < w->cmds_n; i++)
 		attempt_reset(w->cmd[i]);
-	work_pass(w);
+	if (forwarding_start(w))
+		pass_reset(w);
+	else
+		work_pass(w);
 }
 
 void work_stall(struct work *w, void (*again)(void *ctx))
@@ -733,6 +745,7 @@ static bool work_again(struct work *w)
 	w->r->counters.conflicts++;
 	w->job.retry.lost++;
 	work_contended(w);
+	forwarding_lost(w);
 	if (undeclared_note(w) && !w->batch.by_kind && !w->job.before_reads &&
 	    cmd_shares(w->cmd[0])) {
 		batches_resubmit(w);

@@ -253,12 +253,14 @@ struct work_batch {
  * @id_base: a random number
  * @restarts: earlier attempts that were abandoned because of guesses_stale()
  * @has_read: it has completed a round of reads
+ * @call: it runs on another node (sched/forward.c); or NULL
  */
 struct work_attempt {
 	uint64_t started_ns;
 	uint64_t id_base[2];
 	uint32_t restarts;
 	bool has_read;
+	struct forward_call *call;
 };
 
 /**
@@ -362,7 +364,7 @@ struct work_reads {
  * @steps_n: their number
  * @steps_at: those that have been started
  * @pending: those in flight
- * @stored_scripts: it uses the scripts that are stored in the grid
+ * @reserved_keys: it uses stored scripts, or writes the receipt of a forwarded job
  * @end: its result
  */
 struct work_commit {
@@ -371,7 +373,7 @@ struct work_commit {
 	uint32_t steps_n;
 	uint32_t steps_at;
 	uint32_t pending;
-	bool stored_scripts;
+	bool reserved_keys;
 	struct txn_commit end;
 };
 

@@ -26,6 +26,9 @@ static struct txn *attempt_leave(struct run_attempt *a)
 
 void run_attempt_abort(struct run_job *j)
 {
+	if (j->attempt.call)
+		forward_abandon(j->attempt.call);
+	j->attempt.call = NULL;
 	if (j->attempt.read.state)
 		dht_op_stop(j->runner->dht, &j->attempt.read);
 	if (j->attempt.state != RUN_IDLE)
@@ -71,6 +74,8 @@ static void attempt_lost(struct run_job *j, struct txn *txn)
 	struct txn_report report = txn_report(txn);
 
 	txn_retry_guard(&j->job.retry, j->runner->dht, &report.loser);
+	if (first->combines)
+		forward_contended(j->runner->forwarder, FORWARD_STEPS, first->run->steps->key);
 	for (uint32_t i = 0; report.guarded.len && !first->combines && i < first->run->steps_n;
 	     i++) {
 		if (bytes_eq(first->run->steps[i].key, report.guarded))
@@ -163,16 +168,33 @@ static bool ends_job(const struct run_job *j, int status)
 
 static void steps_start(struct run_job *j);
 
+/* Return: the forwarded run whose receipt @step has found or could not read, or NULL. */
+static struct run_request *receipt_failed(struct run_job *j, const struct txn_step *step)
+{
+	struct run_request *r;
+
+	cds_list_for_each_entry(r, &j->members, request.node) {
+		if (step->status && r->remote && step == &r->run->steps[run_key_steps(r)])
+			return r;
+	}
+	return NULL;
+}
+
 static void step_done(struct txn_step *step)
 {
 	struct run_job *j = step->ctx;
 	struct run_attempt *a = &j->attempt;
+	struct run_request *revoked = j->remotes ? receipt_failed(j, step) : NULL;
 	bool guarded = step->status == -EBUSY;
 
 	xassert(a->pending);
 	a->pending--;
 	if (a->state == RUN_ASKING)
 		return;
+	if (revoked) {
+		run_eject(revoked);
+		return;
+	}
 	if (guarded) {
 		txn_retry_guarded(&j->job.retry);
 		step->status = -ECANCELED;
@@ -205,12 +227,64 @@ static void writes_supersede(struct run_job *j)
 	struct run_request *last = run_first(j), *r;
 	uint32_t position = 0;
 
+	j->attempt.stored = NULL;
 	cds_list_for_each_entry(r, &j->members, request.node) {
-		r->superseded = ++position;
-		if (r->combines && !r->run->steps->status)
+		r->superseded = position + 1;
+		for (uint32_t i = 0; i < run_key_steps(r); i++, position++) {
+			if (r->run->steps[i].status)
+				continue;
 			last = r;
+			j->attempt.stored = &r->run->steps[i];
+		}
 	}
-	last->superseded = 0;
+	if (!last->remote)
+		last->superseded = 0;
+}
+
+static void member_advance(struct run_job *j)
+{
+	struct run_attempt *a = &j->attempt;
+	struct cds_list_head *next = a->member->request.node.next;
+
+	a->member = next == &j->members ? NULL :
+					  cds_list_entry(next, struct run_request, request.node);
+	a->next = 0;
+}
+
+static void receipt_done(struct txn_step *step);
+
+/* Write the receipts of the forwarded runs from @j->attempt.member on, one at a time. Then commit. */
+static void attempt_commit(struct run_job *j)
+{
+	struct run_attempt *a = &j->attempt;
+	struct txn_step *s;
+
+	while (a->member && !a->member->remote)
+		member_advance(j);
+	if (!a->member) {
+		attempt_enter(a, RUN_COMMITTING);
+		txn_commit(a->txn, &a->commit);
+		return;
+	}
+	s = run_remote_receipt(a->member, a->stored);
+	if (s) {
+		s->done = receipt_done;
+		s->ctx = j;
+	}
+	if (!s || txn_do(a->txn, s))
+		run_eject(a->member);
+}
+
+static void receipt_done(struct txn_step *step)
+{
+	struct run_job *j = step->ctx;
+
+	if (step->status) {
+		run_eject(j->attempt.member);
+		return;
+	}
+	member_advance(j);
+	attempt_commit(j);
 }
 
 /* Return: the next step to be started, or NULL. */
@@ -218,14 +292,8 @@ static struct txn_step *step_next(struct run_job *j)
 {
 	struct run_attempt *a = &j->attempt;
 
-	if (a->member && a->next == a->member->run->steps_n) {
-		struct cds_list_head *next = a->member->request.node.next;
-
-		a->member = next == &j->members ?
-				    NULL :
-				    cds_list_entry(next, struct run_request, request.node);
-		a->next = 0;
-	}
+	if (a->member && a->next == a->member->run->steps_n)
+		member_advance(j);
 	return a->member ? &a->member->run->steps[a->next] : NULL;
 }
 
@@ -247,8 +315,9 @@ static void steps_start(struct run_job *j)
 		return;
 	xassert(!a->member);
 	writes_supersede(j);
-	attempt_enter(a, RUN_COMMITTING);
-	txn_commit(a->txn, &a->commit);
+	if (j->remotes)
+		a->member = run_first(j);
+	attempt_commit(j);
 }
 
 static bool run_writes(const struct txn_run *run)
@@ -293,6 +362,7 @@ void run_attempt_begin(void *ctx)
 	struct run_attempt *a = &j->attempt;
 	struct txn_retry *retry = &j->job.retry;
 	struct txn_options options = { .id = run_first(j)->run->options.id };
+	struct run_request *expired = j->remotes ? run_remote_expired(j, &options.until) : NULL;
 	uint64_t now = env_now(j->runner->env);
 	int err;
 
@@ -302,6 +372,13 @@ void run_attempt_begin(void *ctx)
 		run_job_end(j, run_expired_status(j->runner));
 		return;
 	}
+	if (expired) {
+		txn_retry_after(retry, 0, run_attempt_begin);
+		run_eject(expired);
+		return;
+	}
+	if (run_first(j)->combines && forward_active(j->runner->forwarder) && run_forward(j))
+		return;
 	/* A blind write would abort again and again, which also aborts the guard's holder. A read waits. */
 	if (a->guarded.len) {
 		read_start(j, (struct dht_op){ .done = guarded_read,

@@ -3,7 +3,12 @@
 
 #include <errno.h>
 
-#define DOUBLINGS 6
+#include <kv/api/attempt.h>
+
+#define DOUBLINGS	    6
+/* After each of its first conflicts, a transaction gets the round trips of another attempt. */
+#define EXTENSIONS	    8
+#define ATTEMPT_ROUND_TRIPS 6
 
 static uint64_t attempt_timeout(const struct txn_retry *r)
 {
@@ -15,12 +20,15 @@ static uint64_t attempt_timeout(const struct txn_retry *r)
 int txn_retry_begin(struct txn_retry *r, struct txns *txns, struct txn_options *options,
 		    struct txn **out, txn_retry_fn again)
 {
+	bool extends = r->lost && r->lost <= EXTENSIONS && r->timeout_ns && !r->exact;
+	uint64_t extra_ns = extends ? ATTEMPT_ROUND_TRIPS * txns_distance_ns(txns) : 0;
 	int err;
 
 	options->age = r->age;
-	options->timeout_ns = r->timeout_ns ? attempt_timeout(r) : 0;
+	options->timeout_ns = r->timeout_ns ? attempt_timeout(r) + extra_ns : 0;
 	err = r->own ? txn_own_begin(txns, options, out) : txn_begin(txns, options, out);
 	if (!err) {
+		r->deadline_ns += extra_ns;
 		r->age = txn_age_of(*out);
 		return 0;
 	}

@@ -9,8 +9,7 @@
 
 /* Runs in flight for each transaction slot. */
 #define RUNS_PER_SLOT 4
-/* Runs that share a job; those that change lists; bytes of their values. */
-#define JOB_RUNS_MAX  64
+/* Steps of a job that change lists; bytes of the values of all its steps. */
 #define JOB_LISTS_MAX 4
 #define JOB_BYTES_MAX (128 * 1024)
 
@@ -72,9 +71,14 @@ static void member_add(struct run_job *j, struct run_request *r)
 {
 	r->job = j;
 	cds_list_add_tail(&r->request.node, &j->members);
-	if (r->combines) {
-		j->bytes += r->run->steps->value.len;
-		j->lists += changes_list(r->run->steps);
+	for (uint32_t i = 0; i < run_key_steps(r); i++) {
+		j->bytes += r->run->steps[i].value.len;
+		j->lists += changes_list(&r->run->steps[i]);
+	}
+	/* A receipt is a reserved key. The key that all members share is not one. */
+	if (r->remote) {
+		j->remotes++;
+		j->job.retry.own = true;
 	}
 	if (timeout_of(r) == j->job.retry.timeout_ns)
 		timer_stop(r);
@@ -157,16 +161,33 @@ static void job_free(struct run_job *j)
 	pool_put(&j->runner->jobs, j);
 }
 
+static void job_release(void *ctx)
+{
+	struct run_job *j = ctx;
+	struct combiner *c = &j->runner->combiner;
+
+	combine_plug(c);
+	job_free(j);
+	combine_unplug(c);
+}
+
+/* A client that just misses the next job of a distant key would wait for whole round trips. */
+static uint64_t job_linger_ns(struct run_job *j)
+{
+	struct forwarder *f = j->runner->forwarder;
+
+	if (!j->job.reservations_n || (j->job.requests < 2 && cds_list_empty(&j->job.waiting)) ||
+	    !forward_active(f))
+		return 0;
+	return forward_linger_ns(f, FORWARD_STEPS, run_first(j)->run->steps->key);
+}
+
 /* A run has left its job. */
 static void job_shrink(struct run_job *j)
 {
-	struct combiner *c = &j->runner->combiner;
-
 	if (cds_list_empty(&j->members)) {
 		run_attempt_abort(j);
-		combine_plug(c);
-		job_free(j);
-		combine_unplug(c);
+		job_release(j);
 		return;
 	}
 	if (j->job.retry.deadline_ns < run_first(j)->deadline_ns)
@@ -197,17 +218,23 @@ static void run_end(struct run_request *r, const struct txn_commit *commit, int 
 	run->repeated = commit->repeated;
 	run->version = commit->version;
 	/* Transactions have odd writers, so no key ever has this version. */
-	if (!status && r->superseded)
+	if (!status && r->superseded && !r->remote)
 		run->version.writer = 2ULL * r->superseded;
 	run_detach(r);
 	run->done(run);
 	pool_put(&r->runner->requests, r);
 }
 
+void run_eject(struct run_request *r)
+{
+	run_end(r, &(struct txn_commit){ 0 }, -ECANCELED);
+}
+
 void run_job_end(struct run_job *j, int status)
 {
 	const struct txn_commit commit = j->attempt.commit;
 	struct combiner *c = &j->runner->combiner;
+	uint64_t linger_ns = job_linger_ns(j);
 	struct run_request *r;
 	CDS_LIST_HEAD(members);
 
@@ -215,7 +242,10 @@ void run_job_end(struct run_job *j, int status)
 		r->job = NULL;
 	cds_list_splice(&j->members, &members);
 	combine_plug(c);
-	job_free(j);
+	if (linger_ns)
+		combine_linger(&j->job, j->job.requests, linger_ns, job_release);
+	else
+		job_free(j);
 	/* A callback may stop other members. */
 	while (!cds_list_empty(&members))
 		run_end(cds_list_first_entry(&members, struct run_request, request.node), &commit,
@@ -239,7 +269,7 @@ static void run_timeout(void *ctx)
 		deadline_follow(r, job);
 	if (env_now(r->runner->env) < r->deadline_ns)
 		timer_start(&r->request);
-	else if (r->job && r->job->attempt.state == RUN_COMMITTING)
+	else if (r->job && (r->job->attempt.state == RUN_COMMITTING || r->job->attempt.call))
 		run_end(r, &none, -ETIMEDOUT);
 	else
 		run_end(r, &none, run_expired_status(r->runner));
@@ -271,7 +301,7 @@ struct run_request *run_new(struct runner *runner)
 void run_submit(struct run_request *r, struct txn_run *run)
 {
 	r->run = run;
-	r->combines = !r->own && may_combine(run);
+	r->combines = r->remote || (!r->own && may_combine(run));
 	r->deadline_ns = env_now(r->runner->env) + timeout_of(r);
 	run->state = r;
 	run->repeated = false;
@@ -324,12 +354,22 @@ struct contention *txns_contention(struct txns *txns)
 	return &txns_runner(txns)->contention;
 }
 
+struct forwarder *txns_forwarder(struct txns *txns)
+{
+	return txns_runner(txns)->forwarder;
+}
+
+void runner_decoder_set(struct txns *txns, txn_decode_fn decode)
+{
+	txns_runner(txns)->decode = decode;
+}
+
 size_t runner_arena_size(const struct txn_config *cfg)
 {
 	/* The arena and the pools round each piece up. */
 	const size_t padding = 32;
 
-	return sizeof(struct runner) + 4 * padding +
+	return sizeof(struct runner) + 4 * padding + forwarder_size(cfg) +
 	       (sizeof(struct run_request) + sizeof(struct run_job) + padding) * RUNS_PER_SLOT *
 		       cfg->txns_max;
 }
@@ -348,4 +388,6 @@ void runner_init(struct arena *arena, const struct txn_home *home, const struct 
 		  RUNS_PER_SLOT * cfg->txns_max);
 	pool_init(&runner->jobs, arena, sizeof(struct run_job), RUNS_PER_SLOT * cfg->txns_max);
 	combine_init(&runner->combiner, home->env, &run_ops, runner->bucket, RUN_BUCKETS);
+	runner->forwarder = forwarder_init(arena, home, cfg, txns);
+	forward_register(runner->forwarder, FORWARD_STEPS, run_remote_serve, runner);
 }

@@ -9,10 +9,13 @@
 #include <kv/api/attempt.h>
 #include <kv/runner/combine.h>
 #include <kv/runner/contention.h>
+#include <kv/runner/forward/forward.h>
 
-#define RUN_BUCKETS 512
+#define RUN_BUCKETS  512
+/* Runs that share a job. */
+#define JOB_RUNS_MAX 64
 
-/* The runs of a node. @timeout_ns is their default. */
+/* The runs of a node. @timeout_ns is their default. @operations: buffer of run_forward(). */
 struct runner {
 	struct env *env;
 	struct dht *dht;
@@ -24,6 +27,9 @@ struct runner {
 	struct combiner combiner;
 	struct kv_reservation *bucket[RUN_BUCKETS];
 	struct contention contention;
+	struct forwarder *forwarder;
+	txn_decode_fn decode;
+	uint8_t operations[WIRE_FORWARD_LIST_LEN];
 };
 
 /**
@@ -32,6 +38,7 @@ struct runner {
  * @runner: where it belongs
  * @run: the caller's structure, or @mine
  * @job: its transaction, or NULL
+ * @remote: set if it is the forwarded job of another node
  * @timer: fires at @deadline_ns, unless the deadline of @job applies
  * @deadline_ns: end of its time
  * @seen: its version must be above this counter
@@ -48,6 +55,7 @@ struct run_request {
 	struct runner *runner;
 	struct txn_run *run;
 	struct run_job *job;
+	struct run_remote *remote;
 	struct env_timer timer;
 	uint64_t deadline_ns;
 	uint64_t seen;
@@ -67,7 +75,9 @@ enum run_state { RUN_IDLE, RUN_STEPS, RUN_ASKING, RUN_COMMITTING };
  * struct run_attempt - the attempts of a job (attempt.c)
  * @state: of the current one
  * @txn: its transaction; NULL in RUN_IDLE
+ * @call: in RUN_IDLE, set while the attempt runs on another node
  * @commit: its result
+ * @stored: once all steps of the runs have ended, the one whose write is stored
  * @member: the run whose steps are being started; NULL after the last one
  * @next: index of the next step of @member
  * @pending: steps in flight
@@ -81,7 +91,9 @@ enum run_state { RUN_IDLE, RUN_STEPS, RUN_ASKING, RUN_COMMITTING };
 struct run_attempt {
 	enum run_state state;
 	struct txn *txn;
+	struct forward_call *call;
 	struct txn_commit commit;
+	const struct txn_step *stored;
 	struct run_request *member;
 	uint32_t next;
 	uint32_t pending;
@@ -93,7 +105,10 @@ struct run_attempt {
 	struct dht_op read;
 };
 
-/* One run, or several of one step on the same key. @bytes and @lists limit how many join. */
+/*
+ * One run, or several of one step on the same key. @bytes and @lists limit how many join. @remotes of
+ * them have come from other nodes.
+ */
 struct run_job {
 	struct kv_job job;
 	struct kv_reservation reservation;
@@ -101,12 +116,19 @@ struct run_job {
 	struct cds_list_head members;
 	size_t bytes;
 	uint32_t lists;
+	uint32_t remotes;
 	struct run_attempt attempt;
 };
 
 static inline struct run_request *run_first(const struct run_job *j)
 {
 	return cds_list_first_entry(&j->members, struct run_request, request.node);
+}
+
+/* The steps of a run on the key that it shares with others. They are its first ones. */
+static inline uint32_t run_key_steps(const struct run_request *r)
+{
+	return r->remote ? r->run->steps_n - 1 : r->combines;
 }
 
 /* run.c */
@@ -116,6 +138,8 @@ struct run_request *run_new(struct runner *runner);
 void run_submit(struct run_request *r, struct txn_run *run);
 /* End a run without its callback. */
 void run_stop(struct run_request *r);
+/* End a run before the commit of its job. The others go on without it. */
+void run_eject(struct run_request *r);
 struct bytes run_id_key(struct run_request *r, struct bytes id);
 /* The status of a run whose deadline has passed outside of a commit. */
 int run_expired_status(const struct runner *runner);
@@ -126,6 +150,16 @@ void run_job_end(struct run_job *j, int status);
 /* Begin an attempt of the job @ctx, or end it after its deadline. */
 void run_attempt_begin(void *ctx);
 void run_attempt_abort(struct run_job *j);
+
+/* forward/steps.c */
+/* Return: true if the attempt was sent to another node. */
+bool run_forward(struct run_job *j);
+bool run_remote_serve(void *ctx, struct forward_job *job, struct bytes key,
+		      struct bytes operations);
+/* Return: a forwarded run that has expired. If there is none, *@until bounds the job's version. */
+struct run_request *run_remote_expired(struct run_job *j, uint64_t *until);
+/* Return: the step that writes the results of a forwarded run, or NULL if they are too long. */
+struct txn_step *run_remote_receipt(struct run_request *r, const struct txn_step *stored);
 
 /* single.c */
 void run_delete_hidden(struct runner *runner, struct bytes key, uint64_t above);

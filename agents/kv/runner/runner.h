@@ -9,4 +9,7 @@ size_t runner_arena_size(const struct txn_config *cfg);
 void runner_init(struct arena *arena, const struct txn_home *home, const struct txn_config *cfg,
 		 struct txns *txns);
 
+/* Steps with this decoder may be forwarded. It must be the same on all nodes. */
+void runner_decoder_set(struct txns *txns, txn_decode_fn decode);
+
 #endif

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Two replicas are side by side and the third is distant. All times are virtual. */
+/* One replica is distant, or all are. All times are virtual. */
 #include "large_rig.h"
+
+#include <kv/runner/forward/forward.h>
 
 #define FAR    2
 #define RTT_NS (80 * ENV_MS)
@@ -48,6 +50,7 @@ static void test_anchored_commit_does_not_wait(void **state)
 	assert_in_range(script.g->now_ns - since_ns, 0, RTT_NS / 2);
 	pass(2 * RTT_NS);
 	assert_true(stores(FAR, "k0599", "new"));
+	assert_int_equal(census_of(FAR).votes, 0);
 }
 
 static void test_distant_coordinator_needs_one_round_trip(void **state)
@@ -60,28 +63,260 @@ static void test_distant_coordinator_needs_one_round_trip(void **state)
 	assert_in_range(script.g->now_ns - since_ns, RTT_NS, RTT_NS + 5 * ENV_MS);
 }
 
-/* A client at each node increments one key, with a pause of at most 5 ms. */
+static void short_retention(struct node_config *cfg, uint32_t i)
+{
+	cfg->collect_ns = 10 * ENV_SEC;
+	cfg->ids_ns = 60 * ENV_SEC;
+}
+
+static void start_apart(uint64_t rtt_ns)
+{
+	script.g->ops_max = 128;
+	script.g->configure = short_retention;
+	start(3);
+	for (uint32_t i = 0; i < 3; i++) {
+		bulk_write(i, 200, "old");
+		script.g->peer[i].distance_ns = rtt_ns / 4;
+	}
+	pass(15 * ENV_SEC);
+}
+
+/* --- a shared counter ------------------------------------------------------------ */
+
+#define CLIENTS 12
+#define SUM_MAX 32768
+
+/* Client i uses node i % 3. */
+static struct counter {
+	struct txn_run run[CLIENTS];
+	struct txn_step step[CLIENTS];
+	uint32_t done[3];
+	bool seen[SUM_MAX];
+} counter;
+
+static void added(struct txn_run *run)
+{
+	int64_t sum = run->steps->number;
+
+	if (run->status)
+		return;
+	assert_in_range(sum, 1, SUM_MAX - 1);
+	assert_false(counter.seen[sum]);
+	counter.seen[sum] = true;
+	counter.done[(run - counter.run) % 3]++;
+}
+
+static void add_start(uint32_t i, uint64_t timeout_ns)
+{
+	counter.step[i] = (struct txn_step){ .kind = TXN_ADD, .key = bytes_str("n"), .number = 1 };
+	counter.run[i] = (struct txn_run){ .done = added, .steps = &counter.step[i], .steps_n = 1 };
+	counter.run[i].options.timeout_ns = timeout_ns;
+	assert_int_equal(txn_run_start(node_txns(node_at(i % 3)), &counter.run[i]), 0);
+}
+
+static void add_finish(uint32_t i)
+{
+	WAIT_UNTIL(!counter.run[i].state);
+	assert_int_equal(counter.run[i].status, 0);
+}
+
+/* The clients of @nodes increment the counter, with pauses of at most 4 ms. */
+static void count_for(uint32_t nodes, uint64_t ns)
+{
+	for (uint64_t end = script.g->now_ns + ns; script.g->now_ns < end; pass(4 * ENV_MS)) {
+		for (uint32_t i = 0; i < CLIENTS; i++) {
+			assert_int_equal(counter.run[i].status, 0);
+			if (nodes & NODE(i % 3) && !counter.run[i].state)
+				add_start(i, 0);
+		}
+	}
+	for (uint32_t i = 0; i < CLIENTS; i++)
+		add_finish(i);
+}
+
+/* The counter has the acknowledged increments, and @unknown more. */
+static void assert_sum(uint32_t via, uint32_t unknown)
+{
+	char sum[16];
+
+	snprintf(sum, sizeof(sum), "%u",
+		 counter.done[0] + counter.done[1] + counter.done[2] + unknown);
+	assert_reads(via, "n", sum);
+}
+
+static const struct forward_counters *forwards(uint32_t i)
+{
+	return forward_counters(txns_forwarder(node_txns(node_at(i))));
+}
+
+/* Return: a node that forwards the counter's writes to the node after it. */
+static uint32_t start_forwarding(void)
+{
+	uint32_t delegate = 0;
+
+	counter = (struct counter){ 0 };
+	start_apart(RTT_NS);
+	count_for(ALL, 3 * ENV_SEC);
+	for (uint32_t i = 1; i < 3; i++)
+		delegate = forwards(i)->served > forwards(delegate)->served ? i : delegate;
+	assert_int_not_equal(forwards(delegate)->served, 0);
+	return (delegate + 2) % 3;
+}
+
 static void test_hot_key_is_shared(void **state)
 {
-	static struct bulk client[3];
-	uint32_t done[3] = { 0 };
-
+	counter = (struct counter){ 0 };
 	start_distant();
-	for (uint32_t tick = 0; tick < 1000; tick++) {
-		for (uint32_t i = 0; i < 3; i++) {
-			if (tick && !client[i].done)
-				continue;
-			assert_int_equal(client[i].run.status, 0);
-			done[i]++;
-			bulk_make(&client[i], TXN_ADD, 1, "");
-			client[i].step->key = bytes_str("counter");
-			client[i].step->number = 1;
-			bulk_start(&client[i], i);
-		}
-		pass(5 * ENV_MS);
-	}
+	count_for(ALL, 40 * RTT_NS);
 	for (uint32_t i = 0; i < 3; i++)
-		assert_in_range(done[i], 10, 1000);
+		assert_in_range(counter.done[i], CLIENTS / 3 * (i == FAR ? 25 : 150), SUM_MAX);
+	assert_sum(FAR, 0);
+}
+
+/* Each client needs little more than two round trips. */
+static void test_hot_key_has_one_coordinator(void **state)
+{
+	uint32_t origin = start_forwarding(), before[3];
+
+	memcpy(before, counter.done, sizeof(before));
+	count_for(ALL, 100 * RTT_NS);
+	for (uint32_t i = 0; i < 3; i++)
+		assert_in_range(counter.done[i] - before[i], CLIENTS / 3 * 40, SUM_MAX);
+	assert_sum(origin, 0);
+}
+
+static void test_sole_writer_stops_forwarding(void **state)
+{
+	uint32_t origin = start_forwarding();
+	uint64_t sent;
+
+	count_for(NODE(origin), 10 * ENV_SEC);
+	sent = forwards(origin)->sent;
+	count_for(NODE(origin), ENV_SEC);
+	assert_int_equal(forwards(origin)->sent, sent);
+}
+
+/* Its requests for votes are in flight. */
+static void test_delegate_crashes(void **state)
+{
+	uint32_t origin = start_forwarding(), delegate = (origin + 1) % 3;
+
+	add_start(origin, 0);
+	pass(RTT_NS * 3 / 4);
+	crash(script.g, delegate, 0);
+	count_for(~NODE(delegate), 8 * ENV_SEC);
+	assert_sum(origin, 0);
+}
+
+static void test_forwarded_response_is_lost(void **state)
+{
+	uint32_t origin = start_forwarding();
+
+	drop(ALL, ALL, WIRE_FORWARD_RESPONSE);
+	add_start(origin, 0);
+	add_finish(origin);
+	assert_sum(origin, 0);
+	assert_int_equal(forwards(origin)->recovered, 1);
+}
+
+static void request_arrives_after(uint64_t ns)
+{
+	uint32_t origin = start_forwarding();
+
+	delay(ALL, ALL, WIRE_FORWARD_REQUEST);
+	add_start(origin, 0);
+	add_finish(origin);
+	assert_int_equal(script.caught, 1);
+	heal();
+	pass(ns);
+	deliver_delayed();
+	/* A client of the delegate does not fail with it. */
+	count_for(NODE((origin + 1) % 3), ENV_SEC);
+	assert_sum(origin, 0);
+}
+
+static void test_forwarded_request_is_late(void **state)
+{
+	request_arrives_after(ENV_SEC);
+}
+
+static void test_forwarded_request_outlives_receipt(void **state)
+{
+	request_arrives_after(180 * ENV_SEC);
+}
+
+/* The origin cannot read the receipt until it has been deleted. */
+static void test_origin_outlives_receipt(void **state)
+{
+	uint32_t origin = start_forwarding();
+
+	drop(ALL, ALL, WIRE_FORWARD_RESPONSE);
+	drop(NODE(origin), ALL, WIRE_DHT_READ);
+	add_start(origin, 600 * ENV_SEC);
+	pass(180 * ENV_SEC);
+	heal();
+	WAIT_UNTIL(!counter.run[origin].state);
+	assert_int_equal(counter.run[origin].status, -ETIMEDOUT);
+	assert_sum(origin, 1);
+}
+
+/* --- large values ---------------------------------------------------------------- */
+
+#define MB ((size_t)1000 * 1000)
+
+static void large_start(struct bulk *b, const char *key, size_t len)
+{
+	static uint8_t value[MB];
+
+	bulk_make(b, TXN_WRITE, 1, "");
+	b->step->key = bytes_str(key);
+	b->step->value = bytes_of(value, len);
+	bulk_start(b, 0);
+}
+
+static void test_large_write_takes_two_round_trips(void **state)
+{
+	static struct bulk b;
+
+	start_apart(RTT_NS);
+	for (uint32_t i = 0; i < 3; i++) {
+		uint64_t since_ns = script.g->now_ns;
+
+		large_start(&b, "large", MB);
+		WAIT_UNTIL(b.done);
+		assert_int_equal(b.run.status, 0);
+		assert_in_range(script.g->now_ns - since_ns, 0, RTT_NS * 5 / 2);
+	}
+}
+
+/* At 1 Mbit/s, the first batch takes longer than every fixed timeout. */
+static void test_slow_link_carries_each_value_once(void **state)
+{
+	const uint64_t byte_ns = 8000;
+	static struct bulk b;
+	uint64_t since_ns;
+
+	start_apart(200 * ENV_MS);
+	script.g->peer[0].byte_ns = byte_ns;
+	since_ns = script.g->now_ns;
+	large_start(&b, "large", MB);
+	WAIT_UNTIL(b.done);
+	assert_int_equal(b.run.status, 0);
+	assert_in_range(script.g->now_ns - since_ns, MB * byte_ns, MB * byte_ns * 5 / 4);
+}
+
+static void test_reader_does_not_abort_distant_writer(void **state)
+{
+	static struct bulk b;
+
+	start_apart(400 * ENV_MS);
+	bulk_make(&b, TXN_WRITE, 100, "new");
+	bulk_start(&b, 0);
+	pass(250 * ENV_MS);
+	assert_reads(1, "k0000", "new");
+	assert_true(b.done);
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(txns_counters(node_txns(node_at(i)))->settled, 0);
 }
 
 int main(void)
@@ -91,6 +326,16 @@ int main(void)
 		SCENARIO(test_anchored_commit_does_not_wait),
 		SCENARIO(test_distant_coordinator_needs_one_round_trip),
 		SCENARIO(test_hot_key_is_shared),
+		SCENARIO(test_hot_key_has_one_coordinator),
+		SCENARIO(test_sole_writer_stops_forwarding),
+		SCENARIO(test_delegate_crashes),
+		SCENARIO(test_forwarded_response_is_lost),
+		SCENARIO(test_forwarded_request_is_late),
+		SCENARIO(test_forwarded_request_outlives_receipt),
+		SCENARIO(test_origin_outlives_receipt),
+		SCENARIO(test_large_write_takes_two_round_trips),
+		SCENARIO(test_slow_link_carries_each_value_once),
+		SCENARIO(test_reader_does_not_abort_distant_writer),
 	};
 
 	/* Only the current encoding measures round trips. */

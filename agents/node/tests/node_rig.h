@@ -56,6 +56,9 @@ struct peer {
 	uint64_t frozen_ns;
 	/* Added to the delay of each message to or from it. */
 	uint64_t distance_ns;
+	/* Time that a byte takes on each of its streams, and when these have sent what is queued. */
+	uint64_t byte_ns;
+	uint64_t drained_ns[NODES_MAX];
 	struct timers timers;
 	struct timers_entry heap[TIMERS_MAX + 1];
 };
@@ -154,6 +157,12 @@ static inline int test_send(struct env *env, const struct xos_addr *to, enum env
 	*l = (struct letter){ .due_ns = g->now_ns + DELAY_NS, .channel = channel, .len = msg.len };
 	l->from = peer_of(env)->index;
 	l->to = to->ip[15] - 1u;
+	if (channel == ENV_STREAM && peer_of(env)->byte_ns) {
+		uint64_t *drained_ns = &peer_of(env)->drained_ns[l->to];
+
+		*drained_ns = max_u64(*drained_ns, l->due_ns) + msg.len * peer_of(env)->byte_ns;
+		l->due_ns = *drained_ns;
+	}
 	l->due_ns += g->peer[l->from].distance_ns + g->peer[l->to].distance_ns;
 	memcpy(l->data, msg.data, msg.len);
 	letter_queue(g, l);

@@ -17,6 +17,7 @@
 #include <common/wire/generated/dht.h>
 #include <common/wire/generated/directory.h>
 #include <common/wire/generated/dserver.h>
+#include <common/wire/generated/forward.h>
 #include <common/wire/generated/gc.h>
 #include <common/wire/generated/hctl.h>
 #include <common/wire/generated/health.h>
@@ -907,6 +908,14 @@ const struct wire_msg *wire_msg_find(uint16_t type)
 		return &wire_syskeys_pull_msg;
 	case WIRE_SYSKEYS_PART:
 		return &wire_syskeys_part_msg;
+	case WIRE_FORWARD_PROBE:
+		return &wire_forward_probe_msg;
+	case WIRE_FORWARD_OFFER:
+		return &wire_forward_offer_msg;
+	case WIRE_FORWARD_REQUEST:
+		return &wire_forward_request_msg;
+	case WIRE_FORWARD_RESPONSE:
+		return &wire_forward_response_msg;
 	default:
 		return NULL;
 	}

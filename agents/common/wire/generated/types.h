@@ -527,6 +527,11 @@
  * @WIRE_SYSKEYS_GOSSIP: The versions of the sender's copies
  * @WIRE_SYSKEYS_PULL: Request a part of a copy
  * @WIRE_SYSKEYS_PART: The response to syskeys-pull
+ * @WIRE_FORWARD_PROBE: Ask an owner of a key whether it would coordinate the writes
+ * @WIRE_FORWARD_OFFER: The response to forward-probe
+ * @WIRE_FORWARD_REQUEST: Execute operations on one key, and commit their results as a
+ *   receipt in the same transaction
+ * @WIRE_FORWARD_RESPONSE: The response to forward-request
  */
 enum wire_type {
 	WIRE_PEER_HELLO = 0x0101,
@@ -959,6 +964,10 @@ enum wire_type {
 	WIRE_SYSKEYS_GOSSIP = 0x3401,
 	WIRE_SYSKEYS_PULL = 0x3402,
 	WIRE_SYSKEYS_PART = 0x3403,
+	WIRE_FORWARD_PROBE = 0x3701,
+	WIRE_FORWARD_OFFER = 0x3702,
+	WIRE_FORWARD_REQUEST = 0x3703,
+	WIRE_FORWARD_RESPONSE = 0x3704,
 };
 
 #endif

@@ -40,7 +40,7 @@ static struct bytes key_of(struct bytes sha, struct script_key *key)
 
 static enum call_result stored_get(struct work *w, struct bytes key, struct item **out)
 {
-	w->commit.stored_scripts = true;
+	w->commit.reserved_keys = true;
 	return work_get(w, key, out);
 }
 

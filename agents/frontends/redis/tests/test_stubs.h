@@ -14,6 +14,7 @@
 #include <kv/gc/gc.h>
 #include <kv/api/snapshot.h>
 #include <kv/api/watch.h>
+#include <kv/runner/forward/forward.h>
 #include <pubsub/staged.h>
 #include <kv/api/outage.h>
 
@@ -30,6 +31,31 @@ struct contention *txns_contention(struct txns *txns)
 	return memset(&contention, 0, sizeof(contention));
 }
 
+uint64_t txns_distance_ns(const struct txns *t)
+{
+	return 0;
+}
+
+/* There is no other node to forward to. */
+struct forwarder *txns_forwarder(struct txns *txns)
+{
+	return NULL;
+}
+
+void forward_register(struct forwarder *f, enum forward_kind kind, forward_serve_fn serve,
+		      void *ctx)
+{
+}
+
+void forward_contended(struct forwarder *f, enum forward_kind kind, struct bytes key)
+{
+}
+
+bool forward_active(struct forwarder *f)
+{
+	return false;
+}
+
 bool dht_key_lost(struct dht *dht, struct bytes key)
 {
 	return false;
@@ -43,6 +69,27 @@ bool dht_outage_recent(const struct dht *dht)
 void dht_fallback_changed(struct dht *dht, struct bytes key)
 {
 }
+
+/* The rest of the forwarder only satisfies the linker. */
+#define NEVER_CALLED(declaration) \
+	declaration               \
+	{                         \
+		abort();          \
+	}
+
+NEVER_CALLED(bool forward_wanted(struct forwarder *f, enum forward_kind kind, struct bytes key))
+NEVER_CALLED(uint64_t forward_linger_ns(struct forwarder *f, enum forward_kind kind,
+					struct bytes key))
+NEVER_CALLED(struct forward_call *forward_send(struct forwarder *f, enum forward_kind kind,
+					       struct bytes key, struct bytes operations,
+					       struct txn_retry *retry, forward_done_fn done))
+NEVER_CALLED(void forward_abandon(struct forward_call *call))
+NEVER_CALLED(void forward_respond(struct forwarder *f, struct forward_job *job,
+				  struct bytes results, struct dht_version version))
+NEVER_CALLED(bool forward_list_add(struct buf *list, struct bytes element))
+NEVER_CALLED(bool forward_list_encode(struct buf *list, const struct wire_set *set,
+				      const void *element))
+NEVER_CALLED(int txn_list_next(struct bytes list, size_t *pos, struct bytes *elem))
 
 uint32_t dht_grouped(const struct dht *dht)
 {

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Clients of three distant nodes write one key. All times are virtual. */
+#include "test_nodes.h"
+
+#include <kv/runner/forward/forward.h>
+
+/* The next message of @type is withheld, in @letter. */
+static struct {
+	uint16_t type;
+	struct letter *letter;
+} withheld;
+
+static bool withhold(const struct letter *l)
+{
+	struct wire_header h;
+
+	if (wire_header_decode(letter_bytes(l), &h) || h.type != withheld.type)
+		return false;
+	withheld.type = 0;
+	withheld.letter = malloc(sizeof(*l) + l->len);
+	if (withheld.letter)
+		memcpy(withheld.letter, l, sizeof(*l) + l->len);
+	return true;
+}
+
+static void release(void)
+{
+	assert_int_equal(withheld.type, 0);
+	withheld.letter->due_ns = net.g.now_ns;
+	letter_queue(&net.g, withheld.letter);
+	net_run(ENV_SEC);
+}
+
+static const struct forward_counters *forwards(const struct conn *c)
+{
+	return forward_counters(net.redis[c->node]->forwarder);
+}
+
+/* Count "n" of database 2 up to 30. Return: a client whose node forwards that key. */
+static struct conn *contend(void)
+{
+	struct conn *origin = net.conn;
+
+	net.g.lost = withhold;
+	for (uint32_t i = 0; i < NODES; i++) {
+		net.g.peer[i].distance_ns = 15 * ENV_MS;
+		conn_to(i);
+		check(&net.conn[i], "SELECT 2", "OK");
+	}
+	net_run(15 * ENV_SEC);
+	for (uint32_t round = 0; round < 10; round++) {
+		for (uint32_t i = 0; i < NODES; i++)
+			say(&net.conn[i], "INCR n");
+		for (uint32_t i = 0; i < NODES; i++)
+			assert_in_range(strtol(reply(&net.conn[i]), NULL, 10), 3 * round + 1,
+					3 * round + 3);
+	}
+	for (uint32_t i = 1; i < NODES; i++)
+		origin = forwards(&net.conn[i])->sent > forwards(origin)->sent ? &net.conn[i] :
+										 origin;
+	return origin;
+}
+
+static void test_replies(void **state)
+{
+	struct conn *c = contend();
+	struct forward_counters before = *forwards(c);
+
+	check(c, "INCR n\nLPUSH n x\nGETDEL n", "31");
+	assert_non_null(strstr(reply(c), "WRONGTYPE"));
+	assert_string_equal(reply(c), "31");
+	check(c, "MULTI", "OK");
+	check(c, "RPUSH n a b", "QUEUED");
+	check(c, "EXPIRE n 100", "QUEUED");
+	check(c, "EXEC", "[2 1]");
+	check(c, "LPOP n 2", "[a b]");
+	call(c, "HELLO 3");
+	check(c, "ZINCRBY n 1.5 m", "1.5");
+	assert_int_equal(c->out.data[0], ',');
+	assert_int_equal(forwards(c)->sent, before.sent + 4);
+	assert_int_equal(forwards(c)->revoked, before.revoked);
+	check(c, "SELECT 0", "OK");
+	check(c, "EXISTS n", "0");
+}
+
+static void test_long_reply_is_made_locally(void **state)
+{
+	struct conn *c = contend();
+	uint64_t revoked = forwards(c)->revoked;
+
+	check(c, "SETRANGE n 20000 x", "20001");
+	call(c, "GETSET n short");
+	assert_int_equal(c->text.len, 20001);
+	assert_int_equal(forwards(c)->revoked, revoked + 1);
+}
+
+static void increment_without(uint16_t type)
+{
+	struct conn *c = contend();
+
+	withheld.type = type;
+	check(c, "INCR n", "31");
+	release();
+	check(c, "GET n", "31");
+}
+
+static void test_late_request(void **state)
+{
+	increment_without(WIRE_FORWARD_REQUEST);
+}
+
+static void test_late_response(void **state)
+{
+	increment_without(WIRE_FORWARD_RESPONSE);
+}
+
+static void test_client_disconnects(void **state)
+{
+	struct conn *c = contend();
+
+	say(c, "INCR n");
+	net_run(10 * ENV_MS);
+	conn_close(c);
+	net_run(ENV_SEC);
+	check(&net.conn[(c->node + 1) % NODES], "GET n", "31");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		NET_TEST(test_replies),
+		NET_TEST(test_long_reply_is_made_locally),
+		NET_TEST(test_late_request),
+		NET_TEST(test_late_response),
+		NET_TEST(test_client_disconnects),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

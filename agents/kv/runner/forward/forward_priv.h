@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the files of kv/runner/forward share. */
+#ifndef _XOS_KV_RUNNER_FORWARD_PRIV_H
+#define _XOS_KV_RUNNER_FORWARD_PRIV_H
+
+#include <kv/rpc/rpc.h>
+#include <kv/runner/forward/forward.h>
+
+/* An owner's response to a probe. */
+struct forward_offer {
+	struct env_peer owner;
+	uint64_t distance_ns;
+	uint64_t until_ns;
+};
+
+/**
+ * struct forward_route - a contended key; a hint
+ * @hash: of the key and the kind
+ * @until_ns: when the entry expires
+ * @shared_until_ns: until then, several nodes count as writers of the key
+ * @paused_until_ns: after a failure, nothing is forwarded until then
+ * @probe_ns: when the owners are to be probed again
+ * @distance_ns: from this node to a majority of them
+ * @writer: the node whose job this one has seen last
+ * @offer: for each replica class
+ */
+struct forward_route {
+	uint64_t hash;
+	uint64_t until_ns;
+	uint64_t shared_until_ns;
+	uint64_t paused_until_ns;
+	uint64_t probe_ns;
+	uint64_t distance_ns;
+	struct xos_id writer;
+	struct forward_offer offer[RING_CLASSES_MAX];
+};
+
+struct forwarder {
+	struct txn_home home;
+	struct txns *txns;
+	struct forward_counters count;
+
+	/* route.c: a hash table, and when its last entry expires */
+	struct forward_route *route;
+	uint32_t route_n;
+	uint64_t until_ns;
+
+	/* forward.c */
+	struct pool call_pool;
+	struct pool job_pool;
+	struct cds_list_head calls;
+	struct cds_list_head jobs;
+	forward_serve_fn serve[FORWARD_KINDS];
+	void *serve_ctx[FORWARD_KINDS];
+};
+
+/* route.c */
+uint64_t forward_hash(enum forward_kind kind, struct bytes key);
+/* Return: NULL if the key has no delegate. */
+const struct forward_offer *forward_delegate(struct forwarder *f, uint64_t hash);
+/* @origin has forwarded a job for @key to this node. */
+void forward_route_serve(struct forwarder *f, uint64_t hash, struct bytes key,
+			 const struct xos_id *origin);
+bool forward_route_shared(struct forwarder *f, uint64_t hash);
+void forward_route_renew(struct forwarder *f, uint64_t hash);
+void forward_route_pause(struct forwarder *f, uint64_t hash);
+void forward_probe_recv(struct forwarder *f, const struct env_peer *from,
+			const struct wire_forward_probe *m);
+void forward_offer_recv(struct forwarder *f, const struct env_peer *from,
+			const struct wire_forward_offer *m);
+
+#endif

@@ -1,0 +1,244 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Which keys are forwarded, and to which owner. Nodes that choose different delegates only conflict
+ * with each other, so no invariant depends on the choice.
+ */
+#include <kv/runner/forward/forward_priv.h>
+
+#include <kv/runner/contention.h>
+#include <overlay/ring/members/members.h>
+
+/* A route lasts this long after the last sign of contention, and an offer after its arrival. */
+#define ROUTE_NS	  (3 * ENV_SEC)
+/* Round trips are added to that, because the first conflicts take many. */
+#define ROUTE_ROUND_TRIPS 16
+#define PROBE_NS	  ENV_SEC
+#define PAUSE_NS	  (2 * ENV_SEC)
+/* A job lingers for this share of a round trip. */
+#define LINGER_SHARE	  16
+#define UNREACHABLE	  UINT64_MAX
+
+uint64_t forward_hash(enum forward_kind kind, struct bytes key)
+{
+	return contention_hash(key) * FORWARD_KINDS + kind;
+}
+
+/* Return: NULL if the member table has no live owner. */
+static const struct member *owner_of(const struct ring *ring, uint8_t class, struct bytes key)
+{
+	for (uint32_t i = members_after(ring, class, key); i--;) {
+		const struct member *m = members_at(ring, i);
+
+		if (m->class != class)
+			break;
+		if (m->state == MEMBER_OWNER && members_alive(ring, m))
+			return m->open || bytes_cmp(key, member_bytes(m, MEMBER_END)) < 0 ? m :
+											    NULL;
+	}
+	return NULL;
+}
+
+static uint64_t majority_distance_ns(struct forwarder *f, struct bytes key)
+{
+	uint32_t replicas = ring_replicas(f->home.ring);
+	uint64_t sorted[RING_CLASSES_MAX] = { UNREACHABLE };
+
+	for (uint32_t n = 0; n < replicas; n++) {
+		const struct member *m = owner_of(f->home.ring, (uint8_t)n, key);
+		uint64_t ns = m ? rpc_distance_ns(f->home.dht->rpc, &m->peer) : UNREACHABLE;
+		uint32_t at = n;
+
+		for (; at && sorted[at - 1] > ns; at--)
+			sorted[at] = sorted[at - 1];
+		sorted[at] = ns;
+	}
+	return sorted[replicas / 2];
+}
+
+static uint64_t expiry_ns(const struct forwarder *f)
+{
+	return env_now(f->home.env) + ROUTE_NS + ROUTE_ROUND_TRIPS * f->home.dht->farthest_ns;
+}
+
+static struct forward_route *route_slot(struct forwarder *f, uint64_t hash)
+{
+	return &f->route[hash % f->route_n];
+}
+
+static struct forward_route *route_find(struct forwarder *f, uint64_t hash)
+{
+	struct forward_route *r = route_slot(f, hash);
+
+	return r->hash == hash && env_now(f->home.env) < r->until_ns ? r : NULL;
+}
+
+/* Create or extend a route. Return: NULL if another key has its slot. */
+static struct forward_route *route_get(struct forwarder *f, uint64_t hash)
+{
+	struct forward_route *r = route_slot(f, hash);
+	uint64_t now = env_now(f->home.env);
+
+	if (now >= r->until_ns)
+		*r = (struct forward_route){ .hash = hash };
+	if (r->hash != hash) {
+		f->count.full++;
+		return NULL;
+	}
+	f->until_ns = r->until_ns = expiry_ns(f);
+	return r;
+}
+
+static bool is_distant(uint64_t distance_ns)
+{
+	return distance_ns && distance_ns != UNREACHABLE;
+}
+
+static void route_probe(struct forwarder *f, struct forward_route *r, enum forward_kind kind,
+			struct bytes key)
+{
+	struct ring *ring = f->home.ring;
+	const struct wire_forward_probe m = { .grid = ring_grid(ring), .kind = kind, .key = key };
+	uint64_t now = env_now(f->home.env);
+
+	if (now < r->probe_ns)
+		return;
+	r->probe_ns = now + PROBE_NS;
+	r->distance_ns = majority_distance_ns(f, key);
+	for (uint32_t c = 0; is_distant(r->distance_ns) && c < ring_replicas(ring); c++) {
+		const struct member *owner = owner_of(ring, (uint8_t)c, key);
+
+		if (owner && owner->level >= 2)
+			ring_link_send(f->home.link, &wire_forward_probe_msg, &m, &owner->peer,
+				       true);
+	}
+}
+
+static void route_written(struct forwarder *f, struct forward_route *r, const struct xos_id *by)
+{
+	if (!xos_id_eq(&r->writer, by))
+		r->shared_until_ns = env_now(f->home.env) + ROUTE_NS;
+	r->writer = *by;
+}
+
+void forward_probe_recv(struct forwarder *f, const struct env_peer *from,
+			const struct wire_forward_probe *m)
+{
+	const struct bytes receipts = bytes_of(TXN_OWN_ID, sizeof(TXN_OWN_ID) - 1);
+	const struct ring_arc *arc = ring_arc(f->home.ring);
+	uint64_t ns = majority_distance_ns(f, m->key);
+	struct wire_forward_offer offer = { .kind = m->kind, .key = m->key };
+
+	if (m->grid != ring_grid(f->home.ring) || !arc || !f->serve[m->kind] ||
+	    txn_time_status(f->txns) || ns == UNREACHABLE ||
+	    majority_distance_ns(f, receipts) == UNREACHABLE)
+		return;
+	offer.class = arc->class;
+	offer.distance_us = (uint32_t)(ns / 1000);
+	ring_link_send(f->home.link, &wire_forward_offer_msg, &offer, from, true);
+}
+
+void forward_offer_recv(struct forwarder *f, const struct env_peer *from,
+			const struct wire_forward_offer *m)
+{
+	struct forward_route *r = route_find(f, forward_hash(m->kind, m->key));
+
+	if (r && m->class < RING_CLASSES_MAX)
+		r->offer[m->class] =
+			(struct forward_offer){ *from, m->distance_us * 1000ULL, expiry_ns(f) };
+}
+
+/* The key orders the classes. A later one must be much nearer to win, so that jitter changes nothing. */
+const struct forward_offer *forward_delegate(struct forwarder *f, uint64_t hash)
+{
+	const struct forward_route *r = route_find(f, hash);
+	uint32_t replicas = ring_replicas(f->home.ring);
+	const struct forward_offer *best = NULL;
+	uint64_t now = env_now(f->home.env);
+
+	if (!r || now < r->paused_until_ns || !is_distant(r->distance_ns))
+		return NULL;
+	for (uint32_t i = 0; i < replicas; i++) {
+		const struct forward_offer *o = &r->offer[(hash / FORWARD_KINDS + i) % replicas];
+
+		if (now < o->until_ns && (!best || o->distance_ns < best->distance_ns * 3 / 5))
+			best = o;
+	}
+	return best;
+}
+
+void forward_contended(struct forwarder *f, enum forward_kind kind, struct bytes key)
+{
+	uint64_t hash = forward_hash(kind, key);
+	struct forward_route *r;
+
+	if (!route_find(f, hash) &&
+	    (!f->home.dht->farthest_ns || !is_distant(majority_distance_ns(f, key))))
+		return;
+	r = route_get(f, hash);
+	if (!r)
+		return;
+	r->shared_until_ns = r->until_ns;
+	route_probe(f, r, kind, key);
+}
+
+bool forward_active(struct forwarder *f)
+{
+	if (f->until_ns && env_now(f->home.env) >= f->until_ns)
+		f->until_ns = 0;
+	return f->until_ns;
+}
+
+bool forward_wanted(struct forwarder *f, enum forward_kind kind, struct bytes key)
+{
+	struct forward_route *r = route_find(f, forward_hash(kind, key));
+	const struct xos_id *self = &f->home.link->self.id;
+	const struct forward_offer *delegate;
+
+	if (!r)
+		return false;
+	route_written(f, r, self);
+	route_probe(f, r, kind, key);
+	delegate = forward_delegate(f, r->hash);
+	return delegate && !xos_id_eq(&delegate->owner.id, self);
+}
+
+uint64_t forward_linger_ns(struct forwarder *f, enum forward_kind kind, struct bytes key)
+{
+	const struct forward_route *r = route_find(f, forward_hash(kind, key));
+
+	return r && is_distant(r->distance_ns) ? r->distance_ns / LINGER_SHARE : 0;
+}
+
+void forward_route_serve(struct forwarder *f, uint64_t hash, struct bytes key,
+			 const struct xos_id *origin)
+{
+	struct forward_route *r = route_get(f, hash);
+
+	if (!r)
+		return;
+	r->distance_ns = majority_distance_ns(f, key);
+	route_written(f, r, origin);
+}
+
+bool forward_route_shared(struct forwarder *f, uint64_t hash)
+{
+	const struct forward_route *r = route_find(f, hash);
+
+	return r && env_now(f->home.env) < r->shared_until_ns;
+}
+
+void forward_route_renew(struct forwarder *f, uint64_t hash)
+{
+	route_get(f, hash);
+}
+
+/* Only the owners that respond to a later probe are candidates after the pause. */
+void forward_route_pause(struct forwarder *f, uint64_t hash)
+{
+	struct forward_route *r = route_get(f, hash);
+
+	if (!r)
+		return;
+	memset(r->offer, 0, sizeof(r->offer));
+	r->paused_until_ns = env_now(f->home.env) + PAUSE_NS;
+}
