@@ -347,7 +347,8 @@ static void leave_look(void *ctx, uint64_t boots)
 	}
 	/* That is what its operator was promised. */
 	s->stats.left++;
-	machine_lose(m, m->index && s->faults && chance_hit(&s->rng, s->plan.node.gone_ppm));
+	machine_lose(m, m->index && s->faults && chance_hit(&s->rng, s->plan.node.gone_ppm) &&
+				machine_count(s) > s->plan.replicas);
 	if (!s->faults && !m->gone)
 		machine_boot(m);
 }
