@@ -199,6 +199,27 @@ static void test_last_of_class_leaves(void **state)
 	finish(3);
 }
 
+static void test_switched_off_after_leaving(void **state)
+{
+	uint32_t n = 6;
+
+	replicas = 2;
+	start(9, n, NULL, NULL);
+	for (uint32_t i = 1; i < 6; i++) {
+		if (class_of(i) != 0)
+			continue;
+		assert_int_equal(node_leave(g->peer[i].node), 0);
+		for (uint64_t end = g->now_ns + 30 * ENV_SEC; !node_has_left(g->peer[i].node);
+		     step(g))
+			assert_true(g->now_ns < end);
+		run(g, DELAY_NS);
+		crash(g, i, 0);
+		settle(g, --n);
+	}
+	AWAIT(90, size_of(0) == 2 && size_of(1) == 2);
+	finish(4);
+}
+
 static bool machine_is_split(void)
 {
 	for (uint32_t a = 0; machines[a]; a++) {
@@ -267,6 +288,7 @@ int main(void)
 		cmocka_unit_test(test_two_classes_lost),
 		cmocka_unit_test(test_lost_in_power_failure),
 		cmocka_unit_test(test_last_of_class_leaves),
+		cmocka_unit_test(test_switched_off_after_leaving),
 		cmocka_unit_test(test_machine_moves_as_one),
 		cmocka_unit_test(test_lost_site_is_divided),
 	};

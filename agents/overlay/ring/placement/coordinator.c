@@ -70,11 +70,26 @@ void coordinator_leaving(struct ring *ring, const struct xos_id *id)
 		ring->placement->count.full++;
 }
 
+/* A node that is switched off right after it has left stays in the table as down. */
+static bool has_handed_over(const struct ring *ring, const struct member *down)
+{
+	struct bytes start = member_bytes(down, MEMBER_START);
+
+	for (uint32_t i = members_after(ring, down->class, start); i--;) {
+		const struct member *m = members_at(ring, i);
+
+		if (m->state == MEMBER_OWNER)
+			return m->class == down->class &&
+			       (m->open || bytes_cmp(start, member_bytes(m, MEMBER_END)) < 0);
+	}
+	return false;
+}
+
 /* With fewer than three classes no other node can rebuild the arc of a member that is down. */
 static bool counts(const struct ring *ring, const struct member *m)
 {
 	if (m->state == MEMBER_DOWN)
-		return ring->hard.replicas < 3 ||
+		return (ring->hard.replicas < 3 && !has_handed_over(ring, m)) ||
 		       env_now(ring->env) - m->since_ns < ring->placement->grace_ns;
 	return m->state != MEMBER_RETIRED && !is_leaving(ring, &m->peer.id);
 }
