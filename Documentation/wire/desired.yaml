@@ -72,7 +72,7 @@ messages:
       - { name: changes, type: nest, nested-attributes: desired-change, multi-attr: true, max-count: 64, doc: The changes. }
 
   - name: desired-select
-    doc: Find machines for a service. The response is that of ctl-select, with the agent's address and the rack shown.
+    doc: Find machines for a service. The response is that of ctl-select, with the agent's address, the rack and the site shown.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: agent, type: string, max-len: 15, required: true, doc: Name of the agent. }

@@ -35,17 +35,19 @@ bool plan_may_remove(const struct order_info *info, uint32_t member)
 	return responding > voters / 2;
 }
 
-/* Lost voters go first, then misplaced ones, silent ones, those that share a rack, and followers. */
+/* Lost voters go first, then misplaced ones, silent ones, those that share a site or rack, and followers. */
 static uint32_t least_useful(const struct order_info *info, const struct plan_member *facts)
 {
 	uint32_t worst = 0, worst_score = 0;
 
 	for (uint32_t i = 0; i < info->members.n; i++) {
-		uint32_t score = facts[i].lost << 10 | facts[i].misplaced << 9 |
-				 !responds(info, i) << 8 | (info->members.v[i].tag != info->tag);
+		uint32_t score = facts[i].lost << 18 | facts[i].misplaced << 17 |
+				 !responds(info, i) << 16 | (info->members.v[i].tag != info->tag);
 
-		for (uint32_t j = 0; j < info->members.n; j++)
-			score += 2 * (votes(info, j) && !strcmp(facts[i].rack, facts[j].rack));
+		for (uint32_t j = 0; j < info->members.n; j++) {
+			if (votes(info, j) && !strcmp(facts[i].site, facts[j].site))
+				score += 1 << 8 | !strcmp(facts[i].rack, facts[j].rack) << 1;
+		}
 		if (votes(info, i) && score > worst_score) {
 			worst = i;
 			worst_score = score;

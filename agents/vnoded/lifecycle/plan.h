@@ -16,11 +16,13 @@
  * @lost: its machine has been silent for too long, or was removed
  * @misplaced: its machine does not match a changed query
  * @rack: name of its rack
+ * @site: name of its site
  */
 struct plan_member {
 	bool lost;
 	bool misplaced;
 	const char *rack;
+	const char *site;
 };
 
 /* Indexes of members, or PLAN_NONE. @add is a learner, or PLAN_NEW for a further machine. */

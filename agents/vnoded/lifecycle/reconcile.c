@@ -37,6 +37,7 @@
  * @dirty: @listing has to be stored
  * @members: its members when the turn began
  * @addrs: their addresses
+ * @sites: their sites
  * @racks: their racks
  * @in_roster: for each member of @listing
  * @roster_known: @in_roster is valid
@@ -54,6 +55,7 @@ struct reconciler {
 	bool dirty;
 	struct order_members members;
 	struct xos_addr addrs[ORDER_MEMBERS_MAX];
+	char sites[ORDER_MEMBERS_MAX][PLACEMENT_NAME_MAX];
 	char racks[ORDER_MEMBERS_MAX][PLACEMENT_NAME_MAX];
 	bool in_roster[WIRE_VN_MEMBERS_MAX];
 	bool roster_known;
@@ -140,6 +142,7 @@ static bool choose(const struct reconciler *c, int leaving, uint32_t attempt, st
 		if ((int)i == leaving)
 			continue;
 		v[n] = (struct placement_machine){ .used = true };
+		memcpy(v[n].site, c->sites[i], sizeof(c->sites[i]));
 		memcpy(v[n++].rack, c->racks[i], sizeof(c->racks[i]));
 	}
 	staying = n;
@@ -228,6 +231,7 @@ static void decide(void *ctx, int err, struct bytes why)
 		facts[i].lost = is_lost(c, &info, i);
 		facts[i].misplaced = c->listing.moving && !err &&
 				     !machine_at(&c->placement, &c->addrs[i]);
+		facts[i].site = c->sites[i];
 		facts[i].rack = c->racks[i];
 		misplaced |= facts[i].misplaced;
 	}
@@ -296,6 +300,7 @@ static void members_found(void *ctx, int err, struct bytes why)
 		const struct placement_machine *found = machine_at(&c->placement, &c->addrs[i]);
 		struct listing_member *m = listing_member(&c->listing, &c->addrs[i]);
 
+		string_set(c->sites[i], sizeof(c->sites[i]), bytes_str(found ? found->site : ""));
 		string_set(c->racks[i], sizeof(c->racks[i]), bytes_str(found ? found->rack : ""));
 		if (found && m && strcmp(m->machine, found->name)) {
 			*m = (struct listing_member){ .addr = found->addr };

@@ -26,7 +26,7 @@ static void group(const char *members)
 					    .roles = isupper(members[i]) ? ORDER_VOTER : 0 };
 		memset(&m->id, (int)m->tag, sizeof(m->id));
 		info.heard_ns[i] = state == 'S' || state == 'L' ? PLAN_SILENCE_NS : 0;
-		facts[i] = (struct plan_member){ state == 'L', state == 'M', racks[i] };
+		facts[i] = (struct plan_member){ state == 'L', state == 'M', racks[i], "" };
 	}
 }
 
@@ -53,6 +53,13 @@ static void test_next_step(void **state)
 		if (plan.add != rows[i].plan.add || plan.remove != rows[i].plan.remove)
 			fail_msg("%s: add %d, remove %d", rows[i].members, plan.add, plan.remove);
 	}
+}
+
+static void test_shrinking_keeps_every_site(void **state)
+{
+	group("UUUUU");
+	facts[0].site = facts[3].site = "east";
+	assert_int_equal(plan_next(&info, facts, 3).remove, 1);
 }
 
 static void test_retire(void **state)
@@ -87,6 +94,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_next_step),
+		cmocka_unit_test(test_shrinking_keeps_every_site),
 		cmocka_unit_test(test_retire),
 		cmocka_unit_test(test_deposed_leader_retires_no_newer_member),
 	};

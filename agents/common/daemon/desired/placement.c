@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "placement.h"
 
-#include <stdlib.h>
-
 #include <common/base/siphash.h>
 #include <common/daemon/agent.h>
 #include <common/wire/generated/control.h>
@@ -18,7 +16,7 @@ static char *copy_text(char *to, size_t size, struct bytes text)
 
 static bool decode_machine(struct bytes msg, struct placement_machine *out)
 {
-	struct wire_ctl_shown addr, rack;
+	struct wire_ctl_shown addr, rack, site;
 	struct wire_ctl_select_item m;
 	char text[XOS_ADDR_STR_MAX];
 	size_t pos = 0;
@@ -29,6 +27,9 @@ static bool decode_machine(struct bytes msg, struct placement_machine *out)
 		return false;
 	copy_text(out->name, sizeof(out->name), m.machine);
 	copy_text(out->rack, sizeof(out->rack), rack.value);
+	/* An earlier xosd does not show it. */
+	if (wire_ctl_shown_list_next(&m.shown, &pos, &site))
+		copy_text(out->site, sizeof(out->site), site.value);
 	return !xos_addr_parse(copy_text(text, sizeof(text), addr.value), 0, &out->addr);
 }
 
@@ -64,23 +65,25 @@ static void response_item(void *ctx, uint16_t type, struct bytes msg)
 	insert(p, &m);
 }
 
-static int by_round(const void *left, const void *right)
-{
-	const struct placement_machine *a = left, *b = right;
-
-	return (a->rank > b->rank) - (a->rank < b->rank);
-}
-
+/* The rank of a machine counts the chosen ones in its site (upper half) and rack (lower half). */
 void placement_spread(struct placement_machine *v, uint32_t n)
 {
+	for (uint32_t i = 0; i < n; i++)
+		v[i].rank = 0;
 	for (uint32_t i = 0; i < n; i++) {
-		uint64_t round = 0;
+		struct placement_machine chosen;
+		uint32_t best = i;
 
-		for (uint32_t j = 0; j < i && !v[i].used; j++)
-			round += !strcmp(v[j].rack, v[i].rack);
-		v[i].rank = round << 32 | i;
+		for (uint32_t j = i + 1; j < n; j++)
+			best = v[j].rank < v[best].rank ? j : best;
+		chosen = v[best];
+		memmove(v + i + 1, v + i, (best - i) * sizeof(*v));
+		v[i] = chosen;
+		for (uint32_t j = i + 1; j < n; j++) {
+			if (!v[j].used && !strcmp(v[j].site, chosen.site))
+				v[j].rank += (1ULL << 32) + !strcmp(v[j].rack, chosen.rack);
+		}
 	}
-	qsort(v, n, sizeof(*v), by_round);
 }
 
 static void response_done(void *ctx, int err, struct bytes text)

@@ -16,6 +16,7 @@
 /* @addr is that of the agent. @used: it is one of &placement.used. @rank is private. */
 struct placement_machine {
 	char name[PLACEMENT_NAME_MAX];
+	char site[PLACEMENT_NAME_MAX];
 	char rack[PLACEMENT_NAME_MAX];
 	struct xos_addr addr;
 	bool used;
@@ -30,8 +31,8 @@ struct placement_machine {
  * @seed: orders equally good machines, so that services do not all pick the same
  * @done: called once, later; @err is -EINVAL for a bad query
  * @ctx: its argument
- * @machines: result. Those that are used come first. Each further one is from a rack with the
- *	fewest machines before it
+ * @machines: result. Those that are used come first. Each further one is from a site with the
+ *	fewest machines before it, and among those from such a rack
  * @n: their number
  * @ranked: private
  * @desired: private

@@ -124,6 +124,22 @@ static void test_placement_spreads_over_racks(void **state)
 		assert_int_equal(v[i].name[0], "abdfec"[i]);
 }
 
+static void test_placement_spreads_over_sites(void **state)
+{
+	struct placement_machine v[] = {
+		{ .name = "a", .site = "east", .rack = "1", .used = true },
+		{ .name = "b", .site = "east", .rack = "1" },
+		{ .name = "c", .site = "east", .rack = "2" },
+		{ .name = "d", .site = "west", .rack = "1" },
+		{ .name = "e", .site = "west", .rack = "1" },
+		{ .name = "f", .site = "north", .rack = "1" },
+	};
+
+	placement_spread(v, 6);
+	for (int i = 0; i < 6; i++)
+		assert_int_equal(v[i].name[0], "adfceb"[i]);
+}
+
 static void put_set(const char *kind, const char *name, const struct wire_set *set, const void *v)
 {
 	uint8_t mem[256];
@@ -159,9 +175,13 @@ static void test_age_of_backups(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(test_conditional_update_is_atomic), TEST(test_secrets_are_filtered),
-		TEST(test_older_state_never_wins),	 TEST(test_every_changed_bit),
-		TEST(test_placement_spreads_over_racks), TEST(test_age_of_backups),
+		TEST(test_conditional_update_is_atomic),
+		TEST(test_secrets_are_filtered),
+		TEST(test_older_state_never_wins),
+		TEST(test_every_changed_bit),
+		TEST(test_placement_spreads_over_racks),
+		TEST(test_placement_spreads_over_sites),
+		TEST(test_age_of_backups),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
