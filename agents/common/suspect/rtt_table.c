@@ -28,7 +28,7 @@ static uint32_t slot_of(const struct rtt_table *t, const struct xos_addr *peer)
 
 static const struct rtt *find(const struct rtt_table *t, const struct xos_addr *peer)
 {
-	const struct rtt_entry *e = peer ? &t->slot[slot_of(t, peer)] : NULL;
+	const struct rtt_entry *e = t && peer ? &t->slot[slot_of(t, peer)] : NULL;
 
 	return e && xos_addr_eq(&e->addr, peer) ? &e->rtt : NULL;
 }
@@ -37,6 +37,8 @@ static uint64_t farthest_ns(const struct rtt_table *t, uint64_t now)
 {
 	uint64_t ns = 0;
 
+	if (!t)
+		return 0;
 	for (const struct rtt_entry *e = t->slot; e < t->slot + RTT_TABLE_SLOTS; e++) {
 		if (now - e->sampled_ns < RECENT_NS)
 			ns = max_u64(ns, rtt_path_ns(&e->rtt));

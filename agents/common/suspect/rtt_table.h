@@ -18,7 +18,7 @@ struct rtt_entry {
 	struct rtt rtt;
 };
 
-/* All zero is an empty table. A new peer replaces one that was not sampled recently. */
+/* A new peer replaces one with old samples. A zeroed table is empty; for queries, so is NULL. */
 struct rtt_table {
 	struct rtt_entry slot[RTT_TABLE_SLOTS];
 };

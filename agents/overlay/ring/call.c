@@ -42,6 +42,11 @@ static uint64_t call_begin(struct ring_call *call, uint16_t expect, uint64_t tim
 	return call->id;
 }
 
+const struct rtt_table *ring_rtts(const struct ring *ring)
+{
+	return &ring->suspect->rtts;
+}
+
 uint64_t ring_rtt_ns(const struct ring *ring, const struct xos_addr *peer)
 {
 	return rtt_table_path_ns(&ring->suspect->rtts, peer, env_now(ring->env));

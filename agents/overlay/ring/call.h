@@ -7,6 +7,7 @@
 #include <common/env/env.h>
 
 struct ring;
+struct rtt_table;
 
 /**
  * struct ring_call - one question; embedded where the answer is awaited
@@ -43,6 +44,9 @@ struct ring_late {
 		uint64_t sent_ns;
 	} call[RING_LATE_MAX];
 };
+
+/* The estimates of this node, for services beside the ring. */
+const struct rtt_table *ring_rtts(const struct ring *ring);
 
 /* The round-trip time to @peer. If it is NULL or not measured yet: to the farthest recent peer. */
 uint64_t ring_rtt_ns(const struct ring *ring, const struct xos_addr *peer);

@@ -568,12 +568,12 @@ static bool grantor_current(const struct ring *ring, const struct wire_ring_rene
 }
 
 /* Adopt the epochs of a reply for @part of @both, and record the lease that it grants there. */
-static void part_renewed(struct ring_pass *p, const struct env_peer *from,
+static void part_renewed(const struct ring_cover *c, uint64_t sent_ns, const struct env_peer *from,
 			 const struct wire_ring_renew_answer *a, const struct ring_arc *both,
 			 struct ring_arc part)
 {
-	struct ring *ring = p->cover->ring;
-	bool claim = p->cover->what != COVER_RENEW;
+	struct ring *ring = c->ring;
+	bool claim = c->what != COVER_RENEW;
 	bool same = ring_map_hear(ring, &a->map, both, &part, claim);
 	struct ring_arc granted, heard = part;
 	struct ring_lease *l;
@@ -586,26 +586,26 @@ static void part_renewed(struct ring_pass *p, const struct env_peer *from,
 	} else if (a->status != WIRE_RING_STATUS_OK) {
 		return;
 	}
-	l = ring_lease_get(ring, &ring->held, p->class, &from->id, claim,
+	l = ring_lease_get(ring, &ring->held, a->arc.class, &from->id, claim,
 			   ring_arc_same(&part, both) ? NULL : &part);
-	if (!l)
+	/* The response to a later request may have overtaken this one. */
+	if (!l || (!claim && l->until_ns > sent_ns + ring->cfg.lease_ns))
 		return;
 	l->peer = *from;
 	l->arc = part;
-	l->until_ns = (MUTANT(ring_lease_from_answer) ? env_now(ring->env) : p->sent_ns) +
+	l->until_ns = (MUTANT(ring_lease_from_answer) ? env_now(ring->env) : sent_ns) +
 		      ring->cfg.lease_ns;
 	l->map_ver = same ? ring->map_ver : 0;
 	ring->was_leased = true;
 	ring_serving_notify(ring, false);
 	if (!claim)
-		clocks_compare(ring, l, p->sent_ns, a);
+		clocks_compare(ring, l, sent_ns, a);
 }
 
 /* The answer to a question for a lease, or for the note of an epoch. */
-void ring_renewed(struct ring_pass *p, const struct env_peer *from,
+void ring_renewed(const struct ring_cover *c, uint64_t sent_ns, const struct env_peer *from,
 		  const struct wire_ring_renew_answer *a, const struct ring_arc *both)
 {
-	struct ring_cover *c = p->cover;
 	struct ring *ring = c->ring;
 	bool claim = c->what != COVER_RENEW;
 	struct ring_arc rest = *both, part;
@@ -628,10 +628,16 @@ void ring_renewed(struct ring_pass *p, const struct env_peer *from,
 		if (!claim && a->status == WIRE_RING_STATUS_PASSED &&
 		    (ring_arc_same(&part, both) || !ring_leased_range(ring, &part)))
 			ring->passed_ns = env_now(ring->env);
-		part_renewed(p, from, a, both, part);
+		part_renewed(c, sent_ns, from, a, both, part);
 		if (!ring_arc_after(&rest, &part))
 			break;
 	}
+}
+
+bool ring_may_renew(const struct ring *ring)
+{
+	return ring->hard.complete && ring->hard.replicas >= 3 && ring->claim.phase != CLAIM_SAVE &&
+	       !ring->join.save.busy;
 }
 
 static void renew_start(struct ring *ring)
@@ -639,8 +645,7 @@ static void renew_start(struct ring *ring)
 	struct ring_cover *c = &ring->renew;
 
 	xassert(ring->hard.has_arc);
-	if (!ring->hard.complete || ring->hard.replicas < 3 || ring->claim.phase == CLAIM_SAVE ||
-	    ring->join.save.busy)
+	if (!ring_may_renew(ring))
 		return;
 	c->arc = ring->hard.arc;
 	c->what = COVER_RENEW;
@@ -683,6 +688,7 @@ void ring_renew_soon(struct ring *ring)
 		return;
 	/* What is under way asks for what is no longer so. */
 	ring_cover_stop(&ring->renew);
+	ring_overdue_restart(ring);
 	env_timer_set(ring->env, &ring->renew_timer, ENV_MS);
 	ring->renew_retry_ns = RETRY_NS;
 	env_timer_set(ring->env, &ring->renew_retry, RETRY_NS);

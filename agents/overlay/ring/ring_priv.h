@@ -21,6 +21,7 @@
 #include <overlay/ring/route.h>
 #include <overlay/ring/transfer/basis.h>
 #include <overlay/ring/transfer/live.h>
+#include <overlay/ring/transfer/overdue.h>
 #include <overlay/ring/transfer/pass.h>
 #include <overlay/ring/witness/clock.h>
 #include <common/store/store.h>
@@ -482,6 +483,7 @@ struct ring {
 	struct env_timer renew_timer;
 	struct env_timer renew_retry;
 	uint64_t renew_retry_ns;
+	struct ring_overdue overdue;
 	struct ring_claim claim;
 	struct ring_repair repair;
 	/* The node has received a lease since its start, so it may have served. */
@@ -695,7 +697,8 @@ struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint
 const struct ring_lease *ring_lease_peer(const struct ring *ring, uint8_t class, struct bytes key);
 void ring_lease_drop(struct ring *ring, uint8_t class, const struct xos_id *id);
 uint64_t ring_lease_wait(const struct ring *ring);
-void ring_renewed(struct ring_pass *p, const struct env_peer *from,
+bool ring_may_renew(const struct ring *ring);
+void ring_renewed(const struct ring_cover *c, uint64_t sent_ns, const struct env_peer *from,
 		  const struct wire_ring_renew_answer *a, const struct ring_arc *both);
 void ring_disown(struct ring *ring);
 void ring_rejoin(struct ring *ring);

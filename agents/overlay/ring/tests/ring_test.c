@@ -576,7 +576,7 @@ static void told_passed(const char *from, const char *to)
 	assert_int_equal(wire_ring_renew_answer_body_decode(&h, &a), 0);
 	ring->renew.what = COVER_RENEW;
 	ring->renew.arc = all;
-	ring_renewed(&ring->renew.pass[0], &peer, &a, &all);
+	ring_renewed(&ring->renew, 0, &peer, &a, &all);
 }
 
 static bool owns(const char *start, const char *end)

@@ -74,13 +74,14 @@ static void pass_resume(void *ctx)
 	pass_step(ctx);
 }
 
-static void pass_renew(struct ring_pass *p)
+void ring_renew_send(const struct ring_cover *c, const struct ring_key *at,
+		     const struct env_peer *to, uint64_t id)
 {
-	const struct ring_cover *c = p->cover;
 	struct wire_ring_renew m = {
 		.grid = c->ring->hard.grid,
 		.arc = ring_arc_wire(&c->arc),
-		.at = ring_key_bytes(&p->at),
+		.query_id = id,
+		.at = ring_key_bytes(at),
 		.claim = c->what != COVER_RENEW,
 		.probe = c->what == COVER_PROBE,
 		.was = ring_arc_wire(&c->ring->hard.was),
@@ -88,8 +89,14 @@ static void pass_renew(struct ring_pass *p)
 	};
 
 	xassert(c->what != COVER_FETCH);
-	m.query_id = ring_call_to(&p->call, WIRE_RING_RENEW_ANSWER, &p->peer.addr);
-	ring_link_send(c->ring->link, &wire_ring_renew_msg, &m, &p->peer, false);
+	ring_link_send(c->ring->link, &wire_ring_renew_msg, &m, to, false);
+}
+
+static void pass_renew(struct ring_pass *p)
+{
+	uint64_t id = ring_call_to(&p->call, WIRE_RING_RENEW_ANSWER, &p->peer.addr);
+
+	ring_renew_send(p->cover, &p->at, &p->peer, id);
 }
 
 struct wire_ring_fetch ring_pass_fetch_request(const struct ring_pass *p)
@@ -223,7 +230,7 @@ static void pass_renewed(struct ring_pass *p, const struct env_peer *from,
 		return;
 	}
 	xassert(p->active);
-	ring_renewed(p, from, a, &both);
+	ring_renewed(p->cover, p->sent_ns, from, a, &both);
 	if (!p->active)
 		return;
 	if (a->status != WIRE_RING_STATUS_OK)
@@ -331,7 +338,7 @@ static void pass_dispatch(struct ring *ring, uint64_t id, uint16_t type,
 
 	if (p)
 		pass_ended(&p->call, from, answer);
-	else
+	else if (type != WIRE_RING_RENEW_ANSWER || !ring_overdue_recv(ring, from, answer))
 		ring_call_answer(ring, id, type, from, answer);
 }
 

@@ -78,6 +78,9 @@ struct ring_cover {
 /* pass.c */
 struct wire_ring_fetch ring_pass_fetch_request(const struct ring_pass *p);
 void ring_pass_silent(struct ring_pass *p);
+/* Send the request of @c, which is no fetch, to the owner of @at. */
+void ring_renew_send(const struct ring_cover *c, const struct ring_key *at,
+		     const struct env_peer *to, uint64_t id);
 
 /* gather.c */
 struct copy_stream *ring_gather_stream(const struct ring_pass *p);

@@ -73,7 +73,8 @@ static uint8_t original_check(struct witness *w, struct witness_record *rec,
 	}
 	if (rec->alive && !MUTANT(witness_live_copy_admitted))
 		return WIRE_RING_VERDICT_DUPLICATE;
-	if (env_now(w->env) - rec->starting_ns >= ORIGINAL_NS)
+	if (env_now(w->env) - rec->starting_ns >=
+	    ORIGINAL_NS + RTT_FIRST_CONTACT * ring_rtt_ns(w->ring, &rec->last.place.addr))
 		return WIRE_RING_VERDICT_UNKNOWN;
 	witness_request(w, &rec->last.place.addr, WITNESS_TAG_ORIGINAL, &newcomer->place);
 	return WIRE_RING_VERDICT_PENDING;

@@ -85,6 +85,7 @@ static void tick(void *ctx)
 {
 	struct witness *w = ctx;
 	struct ring *ring = w->ring;
+	bool in_flight = env_now(w->env) - w->round_ns < 2 * ring_rtt_ns(ring, NULL);
 
 	if (is_copy(w))
 		return;
@@ -92,7 +93,7 @@ static void tick(void *ctx)
 	witness_rollback_record(w);
 	ring_progress_save(&ring->link->progress);
 	witness_clock_poll(w);
-	if (w->round_open)
+	if (w->round_open && !in_flight)
 		round_close(w);
 	start_if_admitted(w);
 	/* The members heard of while two grids responded are not all members of this one. */
@@ -102,7 +103,7 @@ static void tick(void *ctx)
 		for (uint32_t i = 0; i < ring->succ_n; i++)
 			ring_known_add(ring, &ring->succ[i].id, &ring->succ[i].addr);
 	}
-	if (!is_urgent(w) && env_now(w->env) - w->round_ns < witness_round_ns(w))
+	if (in_flight || (!is_urgent(w) && env_now(w->env) - w->round_ns < witness_round_ns(w)))
 		return;
 	if (w->phase == WITNESS_RUNNING)
 		witness_save(w);
