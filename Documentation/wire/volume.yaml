@@ -35,6 +35,7 @@ messages:
       - { name: position, type: u64, required: true, doc: First extent to consider. }
       - { name: pass, type: u32, required: true, doc: Passes that the requester has completed. }
       - { name: until, type: u64, doc: "For a backup - send log entries instead, from since + 1 to this index." }
+      - { name: extra, type: u8, doc: The source may send this many further batches without a request. }
 
   - name: vol-batch
     doc: Changed extents, or log entries.
@@ -46,3 +47,4 @@ messages:
       - { name: index, type: u64, required: true, doc: The batch has all changes up to this log index. }
       - { name: newest, type: u64, required: true, doc: It has no change after this log index. }
       - { name: changes, type: binary, max-len: vol-batch-max, required: true, doc: A sequence of vol-change messages. }
+      - { name: more, type: flag, doc: The next batch follows without a request. }

@@ -9,6 +9,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <vnode/order/timing.h>
+
 /* How often those who are watched are compared with the members. */
 #define MEMBERS_NS    (500 * ENV_MS)
 /* Pings without a word until a machine is suspected; more where its answers come unevenly. */
@@ -62,6 +64,8 @@ static void follow_members(void *ctx)
 		if (s->watch[i].consumers && !needed[i])
 			suspect_unwatch(s, f->consumer, &s->watch[i].id);
 	}
+	/* The core is replaced when its files are damaged. */
+	order_use_rtts(f->d->order, &s->rtts);
 	f->d->unwatched = s->refused;
 	env_timer_set(s->env, &f->timer, MEMBERS_NS);
 }
@@ -75,6 +79,13 @@ bool detector_recv(struct vnoded *d, const struct env_peer *from, const struct w
 enum suspect_state detector_state(const struct vnoded *d, const struct xos_id *id)
 {
 	return suspect_state(&d->detector->suspect, d->detector->consumer, id);
+}
+
+uint64_t detector_rtt_ns(const struct vnoded *d, const struct xos_addr *peer)
+{
+	const struct suspect *s = d->detector ? &d->detector->suspect : NULL;
+
+	return s ? rtt_table_path_ns(&s->rtts, peer, env_now(s->env)) : 0;
 }
 
 static uint32_t failed_level(const struct vnoded *d)
@@ -123,6 +134,7 @@ void detector_end(struct vnoded *d)
 	env_timer_cancel(f->suspect.env, &f->timer);
 	env_timer_cancel(f->suspect.env, &f->suspect.timer);
 	vnode_health_stop(d);
+	order_use_rtts(d->order, NULL);
 	free(f);
 	d->detector = NULL;
 }

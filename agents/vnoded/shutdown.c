@@ -7,6 +7,7 @@
 
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
+#include <vnode/order/timing.h>
 
 #define POLL_NS		  (10 * ENV_MS)
 /* Time for the leader's next vn-done and its commit index, which followers need for a snapshot. */
@@ -49,7 +50,8 @@ static bool poll_program(struct shutdown *s, struct replica *r, uint64_t now)
 		r->stop_transferred = replica_transfer(r, 0) == ORDER_OK;
 	if (busy)
 		s->written_ns = now;
-	return busy || (r->role == ORDER_LEADER && now - s->written_ns < TRANSFER_NS);
+	return busy || (r->role == ORDER_LEADER &&
+			now - s->written_ns < TRANSFER_NS + 2 * order_rtt_ns(r->group));
 }
 
 /* Return: true if the stop has to wait for the replica. */
@@ -66,7 +68,7 @@ static bool poll_replica(struct shutdown *s, struct replica *r, uint64_t now)
 	if (now - s->since_ns >= TRANSFER_NS && !r->stop_transferred)
 		r->stop_transferred = order_transfer(r->group, 0) == ORDER_OK;
 	if (leads && (s->linger_ns ? info.commit < info.last : needs_snapshot(r, &info)))
-		s->linger_ns = now + LINGER_NS;
+		s->linger_ns = now + LINGER_NS + order_rtt_ns(r->group);
 	if (!needs_snapshot(r, &info))
 		return early && info.applied < info.last;
 	if (info.making)

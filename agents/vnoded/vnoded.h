@@ -674,6 +674,9 @@ int detector_begin(struct vnoded *d);
 void detector_configure(struct vnoded *d);
 void detector_end(struct vnoded *d);
 
+/* The round-trip time to @peer. If it is NULL or shares no group: to the farthest machine that does. */
+uint64_t detector_rtt_ns(const struct vnoded *d, const struct xos_addr *peer);
+
 /* Any message is a sign of life. Return: false when it is more than that. */
 bool detector_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
 

@@ -140,7 +140,7 @@ bool apply_room(const struct order_group *g, size_t bytes, enum order_room room)
  */
 static bool others_have_room(const struct order_group *g)
 {
-	uint64_t now = env_now(g->o->env), patience = 2 * order_election_ns(g->o);
+	uint64_t now = env_now(g->o->env), patience = 2 * order_election_ns(g);
 	uint32_t bits = 0;
 
 	for (uint32_t i = 0; i < g->members.n; i++) {

@@ -149,8 +149,12 @@ static bool beat_take(struct order *o, const struct env_peer *from, const struct
  */
 static void resend_late(struct order_group *g, struct oprogress *p, uint64_t match, uint64_t now)
 {
-	if (now - p->sent_ns < order_election_ns(g->o))
+	if (p->match == g->log.last && p->send != OSEND_SNAPSHOT)
+		p->resends = 0;
+	if (now - p->sent_ns < order_resend_ns(g, p->resends))
 		return;
+	p->resends += p->send == OSEND_SNAPSHOT ? p->chunk_acked < p->chunk_next :
+						  p->match < g->written;
 	if (p->send == OSEND_PROBE) {
 		p->probed = false;
 	} else if (p->send == OSEND_SNAPSHOT) {
@@ -174,7 +178,7 @@ static void rescue_stuck(struct order_group *g, struct oprogress *p, uint64_t no
 		p->stuck_ns = 0;
 	else if (!p->stuck_ns)
 		p->stuck_ns = now;
-	if (!p->stuck_ns || now - p->stuck_ns < ORDER_STUCK_ELECTIONS * order_election_ns(g->o) ||
+	if (!p->stuck_ns || now - p->stuck_ns < ORDER_STUCK_ELECTIONS * order_election_ns(g) ||
 	    p->send == OSEND_SNAPSHOT)
 		return;
 	if (g->snap.index > p->match) {
@@ -366,7 +370,7 @@ void read_advance(struct order_group *g)
 void read_tick(struct order_group *g, uint64_t now)
 {
 	if (g->role != ORDER_LEADER && g->read_sent_ns &&
-	    now - g->read_sent_ns >= 2 * g->o->cfg.tick_ns)
+	    now - g->read_sent_ns >= 2 * (g->o->cfg.tick_ns + order_rtt_ns(g)))
 		ask_leader(g, now, true);
 }
 

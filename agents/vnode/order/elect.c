@@ -9,25 +9,15 @@
 #include <vnode/order/order_priv.h>
 #include <vnode/order/replay.h>
 
-uint64_t order_election_ns(const struct order *o)
-{
-	return o->cfg.tick_ns * o->cfg.election_ticks;
-}
-
 void elect_deadline(struct order_group *g)
 {
-	uint64_t t = order_election_ns(g->o);
+	uint64_t t = order_election_ns(g);
 
 	g->deadline_ns = env_now(g->o->env) + t + env_random_below(g->o->env, t);
 	if (g->o->avoids)
 		g->deadline_ns += 3 * t;
 	if (g->leader)
-		g->deadline_ns += g->grace_ns;
-}
-
-void order_slow_elections(struct order_group *g, uint32_t factor)
-{
-	g->grace_ns = (factor - 1) * order_election_ns(g->o);
+		g->deadline_ns += g->timing.grace_ns;
 }
 
 void elect_notify(struct order_group *g)
@@ -41,7 +31,7 @@ bool elect_leader_lives(const struct order_group *g)
 	if (g->role == ORDER_LEADER)
 		return true;
 	return g->leader && !g->suspected &&
-	       env_now(g->o->env) - g->contact_ns < order_election_ns(g->o) + g->grace_ns;
+	       env_now(g->o->env) - g->contact_ns < order_election_ns(g) + g->timing.grace_ns;
 }
 
 static void lead_end(struct order_group *g)
@@ -345,7 +335,7 @@ bool elect_hear_leader(struct order_group *g, const struct env_peer *from,
 
 static void check_quorum(struct order_group *g, uint64_t now)
 {
-	uint64_t patience = 2 * (order_election_ns(g->o) + g->grace_ns);
+	uint64_t patience = 2 * (order_election_ns(g) + g->timing.grace_ns);
 	uint32_t heard = 0;
 
 	if (now - g->lead_ns < patience || MUTANT(order_no_check_quorum))
@@ -402,7 +392,7 @@ void elect_tick(struct order_group *g, uint64_t now)
 
 static const struct oprogress *transfer_target(struct order_group *g, uint64_t tag)
 {
-	uint64_t now = env_now(g->o->env), patience = 2 * order_election_ns(g->o);
+	uint64_t now = env_now(g->o->env), patience = 2 * order_election_ns(g);
 	const struct oprogress *self = progress_of(g, g->tag), *best = NULL;
 	uint32_t from = self ? (uint32_t)(self - g->progress) : 0;
 
@@ -440,7 +430,7 @@ enum order_status order_transfer(struct order_group *g, uint64_t tag)
 		return ORDER_BAD;
 	g->transfer = best->tag;
 	g->transfer_told = false;
-	g->transfer_until_ns = env_now(g->o->env) + 2 * order_election_ns(g->o);
+	g->transfer_until_ns = env_now(g->o->env) + 2 * order_election_ns(g);
 	order_touch(g);
 	return ORDER_OK;
 }
@@ -475,12 +465,12 @@ void order_suspect(struct order *o, const struct xos_id *id, bool suspected)
 		struct order_group *g = &o->group[i];
 		uint64_t soon;
 
-		if (!g->open || !g->leader || g->role == ORDER_LEADER || g->grace_ns ||
+		if (!g->open || !g->leader || g->role == ORDER_LEADER || g->timing.grace_ns ||
 		    !xos_id_eq(&g->leader_id, id) || g->suspected == suspected)
 			continue;
 		g->suspected = suspected;
 		/* Not all at once, or they take each other's votes. */
-		soon = env_now(o->env) + env_random_below(o->env, order_election_ns(o) / 2);
+		soon = env_now(o->env) + env_random_below(o->env, order_election_ns(g) / 2);
 		if (!suspected)
 			elect_deadline(g);
 		else if (soon < g->deadline_ns && !o->avoids)

@@ -250,7 +250,9 @@ void order_group_info(const struct order_group *g, struct order_info *out)
 		bool self = g->members.v[i].tag == g->tag;
 
 		out->match[i] = self ? g->stable : g->progress[i].match;
-		out->heard_ns[i] = self ? 0 : now - g->progress[i].heard_ns;
+		out->heard_ns[i] =
+			self ? 0 :
+			       now - min_u64(now, g->progress[i].heard_ns + 2 * order_rtt_ns(g));
 	}
 }
 

@@ -93,6 +93,8 @@ void install_recv_answer(struct order_group *g, const struct wire_order_install_
 		replicate_probe(p, g->snap.index + 1);
 		return;
 	}
+	if (m->next > p->chunk_acked)
+		p->sent_ns = p->heard_ns;
 	/* Less than before: it was restarted. */
 	if (m->next < p->chunk_acked)
 		p->chunk_next = m->next;
@@ -107,14 +109,14 @@ void rebuild_recv(struct order_group *g, const struct wire_order_rebuild *m)
 
 	if (!p || g->role != ORDER_LEADER || m->head.term != g->term)
 		return;
-	p->diverged_until_ns = env_now(g->o->env) + 4 * order_election_ns(g->o);
+	p->diverged_until_ns = env_now(g->o->env) + 4 * order_election_ns(g);
 	if (g->diverged)
 		return;
 	if (g->snap.index < m->index) {
 		snap_ask(g);
 		return;
 	}
-	p->rebuild_until_ns = env_now(g->o->env) + order_election_ns(g->o);
+	p->rebuild_until_ns = env_now(g->o->env) + order_election_ns(g);
 	if (p->send == OSEND_SNAPSHOT)
 		return;
 	p->send = OSEND_SNAPSHOT;
@@ -157,7 +159,7 @@ void rebuild_tick(struct order_group *g, uint64_t now)
 	if (!g->diverged || !g->leader)
 		return;
 	if (g->role == ORDER_LEADER) {
-		if (now - g->lead_ns >= order_election_ns(g->o))
+		if (now - g->lead_ns >= order_election_ns(g))
 			order_transfer(g, 0);
 		return;
 	}

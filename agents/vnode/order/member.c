@@ -248,6 +248,17 @@ void members_committed(struct order_group *g, const struct order_members *m, uin
 
 /* --- changes --------------------------------------------------------------------- */
 
+/* Under load, a distant member always lacks the entries of the last round trip. */
+static bool lags(struct order_group *g, const struct oprogress *p)
+{
+	uint64_t index = p->match + g->o->cfg.promote_lag;
+
+	if (index >= g->log.last)
+		return false;
+	return p->match + 1 < g->log.first ||
+	       olog_at(&g->log, index + 1)->time + 2 * order_rtt_ns(g) <= order_time(g);
+}
+
 /* May this replica become a voter? It has to be here, and not far behind. */
 static bool caught_up(struct order_group *g, uint64_t tag)
 {
@@ -256,8 +267,7 @@ static bool caught_up(struct order_group *g, uint64_t tag)
 
 	if (tag == g->tag)
 		return true;
-	return p && p->match + g->o->cfg.promote_lag >= g->log.last && p->match &&
-	       now - p->heard_ns < 2 * order_election_ns(g->o);
+	return p && !lags(g, p) && p->match && now - p->heard_ns < 2 * order_election_ns(g);
 }
 
 static enum order_status plan_change(struct order_group *g, const struct order_members *want,

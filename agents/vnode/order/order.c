@@ -184,6 +184,7 @@ static void tick_fire(void *ctx)
 			order_group_forget(g);
 		if (!g->open)
 			continue;
+		timing_tick(g, now);
 		rollback_tick(g, now);
 		if (!o->excused)
 			elect_tick(g, now);

@@ -374,7 +374,7 @@ struct order_request {
  * @damaged: its snapshot cannot be read: it takes no part any more and is to be replaced
  * @fence: why it is excluded; it can still be backed up
  * @match: of each member of @members: what it is known to have; only at the leader
- * @heard_ns: of each member: how long ago it answered; only at the leader
+ * @heard_ns: of each member: how long ago it answered, less two round trips; only at the leader
  */
 struct order_info {
 	uint64_t id;

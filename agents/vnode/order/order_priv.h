@@ -15,6 +15,7 @@
 #include <vnode/order/order.h>
 #include <vnode/order/owrite.h>
 #include <vnode/order/rollback.h>
+#include <vnode/order/timing.h>
 #include <common/wire/generated/order.h>
 
 #define ORDER_SNAP_KEY_LEN    26
@@ -99,7 +100,8 @@ enum osend {
  * @next: next entry to send
  * @round: last heartbeat that it answered
  * @heard_ns: when it answered anything in this term
- * @sent_ns: when entries or a chunk were sent last
+ * @sent_ns: when entries or a chunk were last sent or acknowledged
+ * @resends: timeouts since it last had all entries
  * @snapshot: the snapshot that is sent
  * @chunk_next: next chunk to send
  * @chunk_acked: chunks that it has
@@ -122,6 +124,7 @@ struct oprogress {
 	uint64_t round;
 	uint64_t heard_ns;
 	uint64_t sent_ns;
+	uint32_t resends;
 	uint64_t snapshot;
 	uint32_t chunk_next;
 	uint32_t chunk_acked;
@@ -291,7 +294,7 @@ enum oop_state {
  * @suspected: a detector says that it does not answer
  * @contact_ns: when it was heard last
  * @deadline_ns: when to ask for votes
- * @grace_ns: added to the election time; see order_slow_elections()
+ * @timing: what extends the election time
  * @force: the election was wanted by the leader
  * @asked: as a candidate it has asked for votes
  * @vote_to: where a granted vote goes once it is durable; tag 0: nowhere
@@ -402,7 +405,7 @@ struct order_group {
 	bool suspected;
 	uint64_t contact_ns;
 	uint64_t deadline_ns;
-	uint64_t grace_ns;
+	struct otiming timing;
 	bool force;
 	bool asked;
 	uint64_t vote_to;
@@ -495,6 +498,7 @@ struct opacket {
  * @store: for snapshots
  * @self: this node
  * @cfg: configuration, defaults filled in
+ * @rtts: see order_use_rtts()
  * @stats: counters
  * @tick: heartbeats and elections
  * @flush: runs behind the events of a turn
@@ -529,6 +533,7 @@ struct order {
 	struct store *store;
 	struct xos_id self;
 	struct order_config cfg;
+	const struct rtt_table *rtts;
 	struct order_stats stats;
 	struct env_timer tick;
 	struct env_timer flush;
@@ -593,7 +598,6 @@ void order_group_forget(struct order_group *g);
 /* order_flush() shall look at the group. */
 void order_touch(struct order_group *g);
 void order_fail(struct order *o, const char *what, int err);
-uint64_t order_election_ns(const struct order *o);
 struct wire_order_head order_head(const struct order_group *g, uint64_t to);
 /* False when it was not even queued. */
 bool order_send(struct order *o, const struct env_peer *to, enum env_channel channel,

@@ -33,6 +33,7 @@ void replicate_reset(struct order_group *g)
 		p->round = g->round;
 		p->heard_ns = now;
 		p->sent_ns = now;
+		p->resends = 0;
 		p->snapshot = 0;
 		replicate_probe(p, g->log.last + 1);
 	}
@@ -121,6 +122,7 @@ void replicate_match(struct order_group *g, struct oprogress *p, uint64_t match)
 	if (match > p->match) {
 		p->match = match;
 		p->stuck_ns = 0;
+		p->sent_ns = env_now(g->o->env);
 	}
 	if (p->next <= p->match)
 		p->next = p->match + 1;

@@ -381,7 +381,7 @@ void snap_ask(struct order_group *g)
 /* Is the newest snapshot on its way to a member? With another one it would have to begin anew. */
 static bool snap_travels(const struct order_group *g)
 {
-	uint64_t now = env_now(g->o->env), patience = 2 * order_election_ns(g->o);
+	uint64_t now = env_now(g->o->env), patience = 2 * order_election_ns(g);
 
 	for (uint32_t i = 0; i < g->members.n && g->role == ORDER_LEADER; i++) {
 		const struct oprogress *p = &g->progress[i];

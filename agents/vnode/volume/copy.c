@@ -6,21 +6,36 @@
  */
 #include "volume_impl.h"
 
-#define RESEND_NS    ENV_SEC
+/* Time for the source to read a batch. */
+#define READ_NS	     (800 * ENV_MS)
+/* From this round-trip time on, one batch at a time would leave the link mostly idle. */
+#define DISTANT_NS   (10 * ENV_MS)
 /* Bounds the dirty pages of a copy, whose writeback delays syncs of the log. */
 #define UNSYNCED_MAX (32U << 20)
+
+static void await_batch(struct volume *v)
+{
+	v->copy.resend_ns =
+		env_now(v->io.env) + READ_NS + order_resend_ns(v->io.group, v->copy.resends);
+}
 
 static void request(struct volume *v, const struct env_peer *source)
 {
 	struct volume_copy *c = &v->copy;
 	uint64_t now = env_now(v->io.env);
 
-	if (c->unsynced >= UNSYNCED_MAX)
+	if (c->unsynced >= UNSYNCED_MAX) {
 		volume_sync(v);
-	else if (now >= c->resend_ns &&
-		 !env_send_peer(v->io.env, source, ENV_STREAM,
-				volume_encode(v, &wire_vol_fetch_msg, &c->request)))
-		c->resend_ns = now + RESEND_NS;
+		return;
+	}
+	/* After a timeout the link is the limit, and further batches might all be duplicates. */
+	c->request.extra = EXTRA_BATCHES;
+	c->request.has_extra = !c->resend_ns && order_rtt_ns(v->io.group) >= DISTANT_NS;
+	if (now < c->resend_ns || env_send_peer(v->io.env, source, ENV_STREAM,
+						volume_encode(v, &wire_vol_fetch_msg, &c->request)))
+		return;
+	c->resends += c->resend_ns != 0;
+	await_batch(v);
 }
 
 bool volume_installable(struct volume *v, uint64_t index, const struct env_peer *leader)
@@ -38,6 +53,7 @@ bool volume_installable(struct volume *v, uint64_t index, const struct env_peer 
 		c->request.since = v->image.index;
 		c->request.position = 0;
 		c->index = UINT64_MAX;
+		c->resends = 0;
 		c->resend_ns = 0;
 	}
 	request(v, leader);
@@ -66,7 +82,10 @@ void volume_recv_batch(struct volume *v, const struct env_peer *from,
 	if (m->next) {
 		c->request.position = m->next;
 		c->resend_ns = 0;
-		request(v, from);
+		if (m->more)
+			await_batch(v);
+		else
+			request(v, from);
 		return;
 	}
 	v->state.copying = false;

@@ -102,7 +102,8 @@ int volume_fetch(struct volume *v, const struct wire_vol_fetch *m, size_t bytes_
 	err = m->has_until ? fetch_entries(v, m->until, &b, out) : fetch_extents(v, &b, out);
 	out->changes = buf_bytes(&b);
 	if (m->pass >= THROTTLE_PASS) {
-		v->throttle.until_ns = env_now(v->io.env) + THROTTLE_NS;
+		v->throttle.until_ns =
+			env_now(v->io.env) + THROTTLE_NS + 2 * order_rtt_ns(v->io.group);
 		v->throttle.credit = (b.len / VOLUME_EXTENT + (env_random(v->io.env) & 1)) / 2;
 	}
 	return err;
@@ -111,9 +112,16 @@ int volume_fetch(struct volume *v, const struct wire_vol_fetch *m, size_t bytes_
 void volume_recv_fetch(struct volume *v, const struct env_peer *from,
 		       const struct wire_vol_fetch *m)
 {
+	uint64_t extra = m->has_extra ? min_u64(m->extra, EXTRA_BATCHES) : 0;
+	struct wire_vol_fetch request = *m;
 	struct wire_vol_batch batch;
 
-	if (!volume_fetch(v, m, sizeof(v->batch), &batch))
-		env_send_peer(v->io.env, from, ENV_STREAM,
-			      volume_encode(v, &wire_vol_batch_msg, &batch));
+	for (uint32_t i = 0; !volume_fetch(v, &request, sizeof(v->batch), &batch); i++) {
+		batch.more = batch.next && i < extra;
+		if (env_send_peer(v->io.env, from, ENV_STREAM,
+				  volume_encode(v, &wire_vol_batch_msg, &batch)) ||
+		    !batch.more)
+			break;
+		request.position = batch.next;
+	}
 }

@@ -7,11 +7,14 @@
 #include <common/base/minmax.h>
 #include <common/base/mutant.h>
 #include <vnode/order/external.h>
+#include <vnode/order/timing.h>
 #include <vnode/volume/volume.h>
 
 /* Extents whose records are read at once. */
 #define REGION_EXTENTS 1024
 #define REGION_SLOTS   4096
+/* Further batches for one request of a distant replica. They fill half of a send queue. */
+#define EXTRA_BATCHES  3
 
 /* Stored, big-endian. A record of zeros describes an extent that was never written. */
 struct extent_record {
@@ -56,12 +59,14 @@ struct volume_pending {
  * struct volume_copy - a pass over the leader's image; see copy.c
  * @request: the next or outstanding one
  * @resend_ns: when to send it
+ * @resends: requests of this pass that timed out
  * @index: lowest index among the batches so far
  * @unsynced: bytes written since the last sync
  */
 struct volume_copy {
 	struct wire_vol_fetch request;
 	uint64_t resend_ns;
+	uint32_t resends;
 	uint64_t index;
 	uint64_t unsynced;
 };

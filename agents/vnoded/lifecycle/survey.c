@@ -113,7 +113,8 @@ void survey_voters(struct replica *r, struct survey *s)
 
 bool survey_silent(const struct survey *s, const struct survey_peer *p)
 {
-	return vnoded_now(s->d) - (p->heard_ns ?: s->since_ns) >= SURVEY_SILENCE_NS;
+	return vnoded_now(s->d) - (p->heard_ns ?: s->since_ns) >=
+	       SURVEY_SILENCE_NS + RTT_FIRST_CONTACT * detector_rtt_ns(s->d, &p->addr);
 }
 
 bool survey_complete(const struct survey *s)

@@ -4,6 +4,7 @@
 
 #include <common/base/minmax.h>
 #include <common/daemon/log.h>
+#include <vnode/order/timing.h>
 
 #include "gateway/gateway.h"
 
@@ -132,7 +133,7 @@ static void step_inactive(struct program *p, uint64_t now)
 	if (s->transfer) {
 		s->transfer = false;
 		if (order_transfer(p->replica->group, s->transfer_to) == ORDER_OK)
-			s->not_before_ns = now + TRANSFER_NS;
+			s->not_before_ns = now + TRANSFER_NS + 4 * order_rtt_ns(p->replica->group);
 	} else if (primary && p->version && !p->d->stopping) {
 		start(p);
 	}

@@ -130,12 +130,19 @@ static const struct wire_field vol_fetch_fields[] = {
 		.offset = offsetof(struct wire_vol_fetch, until),
 		.has = offsetof(struct wire_vol_fetch, has_until),
 	},
+	[5] = {
+		.name = "extra",
+		.kind = WIRE_K_U8,
+		.max = 255ULL,
+		.offset = offsetof(struct wire_vol_fetch, extra),
+		.has = offsetof(struct wire_vol_fetch, has_extra),
+	},
 };
 
 const struct wire_set wire_vol_fetch_set = {
 	.name = "vol-fetch",
 	.fields = vol_fetch_fields,
-	.n = 5,
+	.n = 6,
 	.required = 0xfULL,
 	.size = sizeof(struct wire_vol_fetch),
 };
@@ -197,12 +204,18 @@ static const struct wire_field vol_batch_fields[] = {
 		.offset = offsetof(struct wire_vol_batch, changes),
 		.has = WIRE_HAS_NONE,
 	},
+	[7] = {
+		.name = "more",
+		.kind = WIRE_K_FLAG,
+		.offset = offsetof(struct wire_vol_batch, more),
+		.has = WIRE_HAS_NONE,
+	},
 };
 
 const struct wire_set wire_vol_batch_set = {
 	.name = "vol-batch",
 	.fields = vol_batch_fields,
-	.n = 7,
+	.n = 8,
 	.required = 0x7fULL,
 	.size = sizeof(struct wire_vol_batch),
 };

@@ -73,7 +73,9 @@ extern const struct wire_set wire_vol_config_set;
  * @position: First extent to consider
  * @pass: Passes that the requester has completed
  * @until: For a backup - send log entries instead, from since + 1 to this index
+ * @extra: The source may send this many further batches without a request
  * @has_until: is @until there?
+ * @has_extra: is @extra there?
  */
 struct wire_vol_fetch {
 	uint64_t group;
@@ -81,7 +83,9 @@ struct wire_vol_fetch {
 	uint64_t position;
 	uint32_t pass;
 	uint64_t until;
+	uint8_t extra;
 	bool has_until;
+	bool has_extra;
 };
 
 extern const struct wire_set wire_vol_fetch_set;
@@ -97,6 +101,7 @@ extern const struct wire_set wire_vol_fetch_set;
  * @index: The batch has all changes up to this log index
  * @newest: It has no change after this log index
  * @changes: A sequence of vol-change messages (at most 524288 bytes)
+ * @more: The next batch follows without a request
  */
 struct wire_vol_batch {
 	uint64_t group;
@@ -106,6 +111,7 @@ struct wire_vol_batch {
 	uint64_t index;
 	uint64_t newest;
 	struct bytes changes;
+	bool more;
 };
 
 extern const struct wire_set wire_vol_batch_set;
@@ -197,7 +203,7 @@ static inline int wire_vol_config_body_decode(const struct wire_header *h,
 }
 
 /* A whole vol-fetch message is never longer. */
-#define WIRE_VOL_FETCH_SIZE_MAX 82
+#define WIRE_VOL_FETCH_SIZE_MAX 89
 
 extern const struct wire_msg wire_vol_fetch_msg;
 
@@ -239,7 +245,7 @@ static inline int wire_vol_fetch_body_decode(const struct wire_header *h, struct
 }
 
 /* A whole vol-batch message is never longer. */
-#define WIRE_VOL_BATCH_SIZE_MAX 524394
+#define WIRE_VOL_BATCH_SIZE_MAX 524400
 
 extern const struct wire_msg wire_vol_batch_msg;
 

@@ -76,6 +76,7 @@ static struct {
 	uint32_t delay_ms;
 	/* Further vol-batch messages that are delivered. */
 	uint32_t batches;
+	uint32_t fetches;
 	struct node node[NODES];
 } world;
 
@@ -280,6 +281,7 @@ static inline void deliver(const struct packet *p)
 	if (order_recv(p->to->order, &p->from->self, &h))
 		return;
 	if (h.type == WIRE_VOL_FETCH && !wire_vol_fetch_body_decode(&h, &fetch)) {
+		world.fetches++;
 		volume_recv_fetch(p->to->volume, &p->from->self, &fetch);
 	} else if (world.batches && !wire_vol_batch_body_decode(&h, &batch)) {
 		world.batches--;

@@ -118,6 +118,21 @@ static struct node *begin_copy(struct node *p)
 	return late;
 }
 
+static void test_distant_copy_is_pipelined(void **state)
+{
+	static struct rtt_table rtts;
+	struct node *p = primary(), *late = after(p);
+
+	rtt_table_add(&rtts, &p->self.addr, world.now_ns - 200 * ENV_MS, world.now_ns);
+	order_use_rtts(late->order, &rtts);
+	late->cut_off = true;
+	fill(p, BLOCKS, 1);
+	pass(100);
+	converge();
+	assert_int_equal(world.fetches, 1);
+	assert_true(late->stats.copied_bytes > 2ULL * WIRE_VOL_BATCH_MAX);
+}
+
 static void test_incomplete_image_acknowledges_nothing(void **state)
 {
 	struct node *p = primary(), *late = begin_copy(p);
@@ -370,6 +385,7 @@ int main(void)
 		SCENARIO(test_checkpoint_waits_for_image),
 		SCENARIO(test_copies_only_changes),
 		SCENARIO(test_incomplete_image_acknowledges_nothing),
+		SCENARIO(test_distant_copy_is_pipelined),
 		SCENARIO(test_write_during_copy),
 		SCENARIO(test_old_entry_during_copy),
 		SCENARIO(test_copy_converges_under_load),

@@ -8,6 +8,7 @@
 
 #include <common/base/assert.h>
 #include <common/net/resolve.h>
+#include <vnode/order/timing.h>
 
 #include "web.h"
 
@@ -17,6 +18,8 @@
 /* An HTTP request outlasts a planned move, and several elections. */
 #define REQUEST_WAIT_NS	      (90 * ENV_SEC)
 #define REQUEST_LEADERLESS_NS (10 * ENV_SEC)
+/* Round trips that are added to both, for elections between sites. */
+#define LEADERLESS_TRIPS      12
 /* Empty segments reveal lost ones, and that the other machine is gone. */
 #define KEEPALIVE_NS	      (2 * ENV_SEC)
 #define SILENCE_NS	      (10 * ENV_SEC)
@@ -148,7 +151,8 @@ static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 static void tick_stream(struct gateway *g, struct stream *s, uint64_t now)
 {
 	bool patient = s->request && !s->connected;
-	bool cut_off = now > g->leader_ns + (patient ? REQUEST_LEADERLESS_NS : LEADERLESS_NS);
+	bool cut_off = now > g->leader_ns + (patient ? REQUEST_LEADERLESS_NS : LEADERLESS_NS) +
+				     LEADERLESS_TRIPS * order_rtt_ns(g->program->replica->group);
 	bool late = now > s->heard_ns + (patient ? REQUEST_WAIT_NS : WAIT_NS);
 
 	if (s->connected) {
