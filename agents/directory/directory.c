@@ -53,6 +53,7 @@ struct directory *directory_init(struct arena *arena, struct env *env, const str
 	kad = (struct kad_config){ .cycle_ns = d->cfg.cycle_ns,
 				   .bootstrap = cfg->bootstrap,
 				   .ctx = cfg->ctx };
+	kad.rtts = d->cfg.rtts;
 	kad_init(&d->kad, env, self, &kad);
 	d->incarnation = env_random(env) | 1;
 	table_init(&d->held, arena, d->cfg.held_max, &d->count.evicted);

@@ -10,6 +10,7 @@
 #define _XOS_DIRECTORY_DIRECTORY_H
 
 #include <common/base/arena.h>
+#include <common/suspect/rtt_table.h>
 #include <kv/api/dht.h>
 #include <directory/kad/kad.h>
 #include <directory/spaces.h>
@@ -201,6 +202,7 @@ struct directory_op {
  * @sign: appends the proof that this node made a record; may be NULL
  * @verify: returns 0 if @proof shows that @provider made a record; may be NULL
  * @ctx: argument of these
+ * @rtts: round-trip times, which extend the timeouts; may be NULL
  */
 struct directory_config {
 	struct dht *dht;
@@ -219,6 +221,7 @@ struct directory_config {
 	int (*verify)(void *ctx, const struct xos_id *provider, struct bytes record,
 		      struct bytes proof);
 	void *ctx;
+	const struct rtt_table *rtts;
 };
 
 /**

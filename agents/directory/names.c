@@ -63,6 +63,7 @@ void names_want(struct directory *d, struct dir_task *t)
 				   .kind = DHT_GET,
 				   .fallback = true,
 				   .key = bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN) };
+	n->read.timeout_ns += rtt_table_timeout_ns(d->cfg.rtts, NULL, env_now(d->env));
 	err = dht_op_start(d->cfg.dht, &n->read);
 	n->reading = !err;
 	if (err)

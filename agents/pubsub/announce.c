@@ -2,6 +2,9 @@
 /* After a commit: read the lists of nodes, notify those in order, and count their subscribers. */
 #include <pubsub/outbox.h>
 
+#include <common/suspect/rtt_table.h>
+#include <overlay/ring/call.h>
+
 /* Time for a node with a cover (feed/listing.c) to report its matching subscriptions. */
 #define COUNT_NS ENV_SEC
 
@@ -99,7 +102,8 @@ static void outbox_send(struct outbox *o)
 	}
 	o->state = OUTBOX_COUNTING;
 	o->timer = (struct env_timer){ .fire = counts_late, .ctx = o };
-	env_timer_set(o->change.p->home.env, &o->timer, COUNT_NS);
+	env_timer_set(o->change.p->home.env, &o->timer,
+		      COUNT_NS + RTT_FIRST_CONTACT * ring_rtt_ns(o->change.p->home.ring, NULL));
 }
 
 static void patterns_await(struct outbox *o);

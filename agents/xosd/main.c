@@ -22,6 +22,7 @@
 #include <common/env/io/threads.h>
 #include <common/secure/pki/join.h>
 #include <common/secure/proof.h>
+#include <overlay/ring/call.h>
 
 #include "attr_machine.h"
 #include "claim_file.h"
@@ -341,6 +342,7 @@ static void setup_select(struct xosd *x)
 	struct query_error err;
 	uint32_t refused;
 
+	x->select_config.rtts = ring_rtts(node_ring(x->node));
 	x->select = select_init(&x->arena, env_uv_env(x->agent.env), env_uv_self(x->agent.env),
 				&x->select_config);
 	/* It is an expression: config.c has seen it. */
@@ -372,6 +374,7 @@ static void setup_directory(struct xosd *x)
 {
 	x->directory_config.sign = sign_record;
 	x->directory_config.verify = verify_record;
+	x->directory_config.rtts = ring_rtts(node_ring(x->node));
 	x->directory_config.dht = node_dht(x->node);
 	x->directory_config.txns = node_txns(x->node);
 	x->directory = directory_init(&x->arena, env_uv_env(x->agent.env),

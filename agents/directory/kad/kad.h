@@ -13,6 +13,7 @@
 #include <common/env/env.h>
 #include <overlay/gossip/trie.h>
 #include <common/wire/generated/directory.h>
+#include <common/suspect/rtt_table.h>
 
 /* Nodes in a bucket, in an answer, and at the end of a lookup. */
 #define KAD_K	    WIRE_DIR_NODES_MAX
@@ -142,11 +143,13 @@ struct kad_counters {
  * @cycle_ns: time between two looks after the table; of the first ones it is a fraction
  * @bootstrap: names somebody to join through, its identity may be zero; false: nobody is there
  * @ctx: argument of it
+ * @rtts: round-trip times, which extend the timeouts; may be NULL
  */
 struct kad_config {
 	uint64_t cycle_ns;
 	bool (*bootstrap)(void *ctx, struct env_peer *out);
 	void *ctx;
+	const struct rtt_table *rtts;
 };
 
 /**
@@ -163,8 +166,7 @@ struct kad_config {
  * @timer: next cycle
  * @period_ns: time to it
  * @cycles: cycles so far
- * @rtt_ns: how long answers take, smoothed (Jacobson)
- * @rtt_dev_ns: how much that varies
+ * @rtt: response time of all peers together
  * @count: counters
  * @out: room for a question
  */
@@ -184,8 +186,7 @@ struct kad {
 	struct env_timer timer;
 	uint64_t period_ns;
 	uint32_t cycles;
-	uint64_t rtt_ns;
-	uint64_t rtt_dev_ns;
+	struct rtt rtt;
 	struct kad_counters count;
 	uint8_t out[WIRE_DIR_ASK_SIZE_MAX];
 };

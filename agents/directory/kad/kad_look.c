@@ -13,27 +13,19 @@
 
 uint64_t kad_patience(const struct kad *k, uint32_t tries)
 {
-	uint64_t ns = k->rtt_ns ? k->rtt_ns + 4 * k->rtt_dev_ns : WAIT_NS;
+	uint64_t ns = k->rtt.last_ns ? rtt_bound_ns(&k->rtt) : WAIT_NS;
 
 	ns = ns < WAIT_MIN_NS ? WAIT_MIN_NS : ns > WAIT_MAX_NS ? WAIT_MAX_NS : ns;
+	/* Near peers pull the average below the round trip to a distant one. */
+	ns = max_u64(ns, rtt_table_path_ns(k->cfg.rtts, NULL, env_now(k->env)) * 3 / 2);
 	return ns << (tries ? tries - 1 : 0);
 }
 
 /* Only answers to questions that were asked once say how long an answer takes (Karn). */
 static void measure(struct kad *k, const struct kad_cand *c)
 {
-	uint64_t ns = env_now(k->env) - c->asked_ns, off;
-
-	if (c->tries != 1)
-		return;
-	if (!k->rtt_ns) {
-		k->rtt_ns = ns + 1;
-		k->rtt_dev_ns = ns / 2;
-		return;
-	}
-	off = ns > k->rtt_ns ? ns - k->rtt_ns : k->rtt_ns - ns;
-	k->rtt_dev_ns = (3 * k->rtt_dev_ns + off) / 4;
-	k->rtt_ns = (7 * k->rtt_ns + ns) / 8 + 1;
+	if (c->tries == 1)
+		rtt_add(&k->rtt, env_now(k->env) - c->asked_ns);
 }
 
 static void look_free(struct kad_look *look)

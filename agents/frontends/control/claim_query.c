@@ -5,11 +5,14 @@
 #include <stdio.h>
 
 #include <common/base/be.h>
+#include <overlay/ring/call.h>
 
 /* Claims do not depend on the key store: after this time they continue without the log. */
-#define STAMP_NS  (500 * ENV_MS)
+#define STAMP_NS    (500 * ENV_MS)
+/* Round trips that are added: to find the owners, to connect and to read. */
+#define STAMP_TRIPS 8
 /* Attempts to write a bucket that other releases change too. */
-#define LOG_TRIES 32
+#define LOG_TRIES   32
 
 const char *claim_quote(struct bytes name, char out[CLAIM_QUOTED_MAX])
 {
@@ -275,7 +278,8 @@ void claim_query_start(struct claim_query *c, const struct query *q, const struc
 	} else if (q->claim == QUERY_CLAIM_RELEASE) {
 		run(c, c->op, c->text);
 	} else {
-		read_bucket(c, STAMP_NS, stamp_and_run);
+		read_bucket(c, STAMP_NS + STAMP_TRIPS * ring_rtt_ns(node_ring(c->all->node), NULL),
+			    stamp_and_run);
 	}
 }
 

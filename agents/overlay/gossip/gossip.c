@@ -353,6 +353,9 @@ static void cycle(void *ctx)
 	g->period_ns += g->period_ns / 4;
 	if (!g->joined)
 		g->period_ns = g->cfg->cycle_min_ns;
+	/* A peer that does not respond within a cycle counts as silent. */
+	g->period_ns = max_u64(g->period_ns,
+			       rtt_table_path_ns(g->cfg->rtts, NULL, env_now(g->env)) * 3 / 2);
 	if (g->period_ns > g->cfg->cycle_ns)
 		g->period_ns = g->cfg->cycle_ns;
 	/* A little uneven, so that nodes that start together drift apart. */
@@ -369,7 +372,9 @@ static void find_ask(struct gossip *g)
 	msg_begin(&m, g, GOSSIP_FIND);
 	g->find_id = m.id = env_random(g->env) | 1;
 	g->count->find_hops++;
-	env_timer_set(g->env, &g->find_timer, g->cfg->wait_ns);
+	env_timer_set(g->env, &g->find_timer,
+		      g->cfg->wait_ns + rtt_table_timeout_ns(g->cfg->rtts, &g->find_at.addr,
+							     env_now(g->env)));
 	send(g, &g->find_at, &m);
 }
 

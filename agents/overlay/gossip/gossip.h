@@ -11,6 +11,7 @@
 
 #include <overlay/gossip/sample.h>
 #include <overlay/gossip/trie.h>
+#include <common/suspect/rtt_table.h>
 
 /* Nodes in one message. */
 #define GOSSIP_MSG_MAX	  64
@@ -82,6 +83,7 @@ struct gossip_msg {
  * @send: sends a message; of the caller
  * @bootstrap: names somebody to join through, its identity may be zero; of the
  *	caller. Returns false when there is nobody
+ * @rtts: round-trip times, which extend the timeouts; may be NULL
  */
 struct gossip_config {
 	struct trie_config trie;
@@ -93,6 +95,7 @@ struct gossip_config {
 	uint32_t find_every;
 	void (*send)(void *ctx, const struct env_peer *to, const struct gossip_msg *msg);
 	bool (*bootstrap)(void *ctx, struct env_peer *out);
+	const struct rtt_table *rtts;
 };
 
 /**

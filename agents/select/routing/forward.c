@@ -15,6 +15,11 @@ void forward_init(struct forward *f, const struct forward_config *cfg, struct en
 	CDS_INIT_LIST_HEAD(&f->visits);
 }
 
+uint64_t forward_wait_ns(const struct forward *f, const struct xos_addr *peer)
+{
+	return f->cfg->wait_ns + rtt_table_path_ns(f->cfg->rtts, peer, env_now(f->env));
+}
+
 /* A new visit; an answer that is only kept in case of a loss makes room for it. */
 static struct visit *visit_new(struct forward *f, struct map *map, struct forward_plan *plan)
 {

@@ -15,6 +15,7 @@
 
 #include <common/base/arena.h>
 #include <common/base/list.h>
+#include <common/suspect/rtt_table.h>
 #include <select/lang/notes.h>
 #include <select/space/atlas.h>
 
@@ -190,6 +191,7 @@ struct forward_answer {
  * @plan_put: a plan is not used any more; of the caller
  * @visits: pool of struct visit
  * @pieces: pool of struct found_piece
+ * @rtts: round-trip times, which extend the timeouts; may be NULL
  */
 struct forward_config {
 	uint32_t parallel;
@@ -204,6 +206,7 @@ struct forward_config {
 	void (*plan_put)(void *ctx, struct forward_plan *plan);
 	struct pool *visits;
 	struct pool *pieces;
+	const struct rtt_table *rtts;
 };
 
 /**
@@ -264,6 +267,9 @@ typedef void (*forward_done_fn)(void *ctx, struct forward_answer *a);
  * @l: all of it so far, not to be changed; nor may the query be cancelled here
  */
 typedef void (*forward_more_fn)(void *ctx, const struct found_list *l);
+
+/* The time between two requests to @peer; NULL for the farthest one. */
+uint64_t forward_wait_ns(const struct forward *f, const struct xos_addr *peer);
 
 /**
  * forward_init() - begin

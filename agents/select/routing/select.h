@@ -11,6 +11,7 @@
 #include <common/base/arena.h>
 #include <common/base/list.h>
 #include <common/env/env.h>
+#include <common/suspect/rtt_table.h>
 #include <overlay/gossip/gossip.h>
 #include <select/lang/attr.h>
 #include <select/routing/forward.h>
@@ -143,6 +144,7 @@ struct select_op {
  * @save: starts to write the claims on this machine, which it copies; select_claims_saved()
  *	follows, not from inside. May be NULL: then they do not survive a restart
  * @ctx: argument of the callbacks
+ * @rtts: round-trip times, which extend the timeouts; may be NULL
  */
 struct select_config {
 	uint32_t visits_max;
@@ -159,6 +161,7 @@ struct select_config {
 	const struct attr_set *(*dynamic)(void *ctx);
 	void (*save)(void *ctx, struct bytes claims);
 	void *ctx;
+	const struct rtt_table *rtts;
 };
 
 /**

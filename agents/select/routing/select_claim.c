@@ -180,7 +180,7 @@ static void confirm(void *ctx)
 	}
 	k->timer.fire = confirm;
 	if (k->waiting && ++k->confirms < TRIES_MAX)
-		env_timer_set(s->env, &k->timer, s->cfg.wait_ns);
+		env_timer_set(s->env, &k->timer, forward_wait_ns(&s->forward, NULL));
 	else
 		claiming_end(k);
 }
@@ -276,7 +276,7 @@ static void repeat(void *ctx)
 		answered(k, i, CLAIM_REFUSED);
 	}
 	if (k->waiting)
-		env_timer_set(s->env, &k->timer, s->cfg.wait_ns);
+		env_timer_set(s->env, &k->timer, forward_wait_ns(&s->forward, NULL));
 	else
 		round_end(k);
 }
@@ -326,7 +326,7 @@ void select_claim_chosen(struct client_query *c, uint32_t n)
 	for (uint32_t i = 0; i < n; i++)
 		ask(k, i);
 	/* Not from here: the answer to the query is not given back yet. */
-	env_timer_set(s->env, &k->timer, k->waiting ? s->cfg.wait_ns : 0);
+	env_timer_set(s->env, &k->timer, k->waiting ? forward_wait_ns(&s->forward, NULL) : 0);
 }
 
 static void take_reply(struct claiming *k, uint32_t i, const struct wire_select_claim_answer *m)

@@ -44,7 +44,7 @@ static void visit_end(struct visit *v)
 	f->cfg->send_answer(f->ctx, &v->from, &v->answer);
 	/* What asked nobody else is found again as quickly as it is looked up. */
 	if (v->parts_n)
-		env_timer_set(f->env, &v->timer, LINGER_WAITS * f->cfg->wait_ns);
+		env_timer_set(f->env, &v->timer, LINGER_WAITS * forward_wait_ns(f, &v->from.addr));
 	else
 		visit_free(v);
 }
@@ -68,6 +68,8 @@ static void ask(struct visit *v, struct wait *w)
 {
 	const struct part *p = &v->part[w->part];
 	uint64_t now = now_of(v), left = v->end_ns > now ? v->end_ns - now : 0;
+	uint64_t transit =
+		min_u64(left / 2, rtt_table_path_ns(v->f->cfg->rtts, &w->peer.addr, now));
 	struct forward_query q = {
 		.query = v->query,
 		.ask = w->ask,
@@ -77,12 +79,12 @@ static void ask(struct visit *v, struct wait *w)
 		.want = w->quota,
 		.space = v->map->space->id,
 		/* Less than what is left here, so that its answer is in time. */
-		.budget_ms = (uint32_t)((left - left / 16) / ENV_MS),
+		.budget_ms = (uint32_t)((left - left / 16 - transit) / ENV_MS),
 		.plan = v->plan,
 	};
 
 	w->tries++;
-	w->due_ns = now + v->f->cfg->wait_ns;
+	w->due_ns = now + forward_wait_ns(v->f, &w->peer.addr);
 	v->f->count.asked++;
 	v->f->count.repeated += w->tries > 1;
 	v->f->cfg->send_query(v->f->ctx, &w->peer, &q);

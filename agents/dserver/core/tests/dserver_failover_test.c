@@ -449,6 +449,16 @@ static void test_fast_detector_keeps_the_member(void **state)
 	assert_int_equal(dserver_stats(rig.d)->failed, 0);
 }
 
+/* The round trip rises to 200 ms, and the first probe after that is lost. */
+static void test_fast_detector_tolerates_distance(void **state)
+{
+	boot_contact_node();
+	pass_probes(2, 1U << 1 | 1U << 2);
+	pass_probes(200 * ENV_MS / DSERVER_PROBE_NS + 1, 1U << 2);
+	pass_probes(2 * DSERVER_PROBES, 1U << 1 | 1U << 2);
+	assert_int_equal(dserver_stats(rig.d)->failovers, 0);
+}
+
 static void test_fast_detector_needs_a_working_probe(void **state)
 {
 	boot_contact_node();
@@ -555,6 +565,7 @@ int main(void)
 		TEST(test_backup_fences_nobody_before_its_claim_is_granted),
 		TEST(test_lost_input_is_given_up_soon),
 		TEST(test_fast_detector_keeps_the_member),
+		TEST(test_fast_detector_tolerates_distance),
 		TEST(test_fast_detector_needs_a_working_probe),
 		TEST(test_isolated_contact_node_starts_no_failover),
 		TEST(test_connection_is_granted_once),

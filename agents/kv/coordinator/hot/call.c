@@ -40,7 +40,7 @@ static void call_expired(void *ctx)
 void hot_call_start(struct hot *hot, struct hot_call *call, struct hot_peer *peer, uint16_t kind,
 		    struct bytes body, uint32_t result_max)
 {
-	uint64_t wait_ns = RPC_NEAR_NS + 2 * peer->rtt_ns;
+	uint64_t wait_ns = RPC_NEAR_NS + 2 * peer->rtt.mean_ns;
 	const struct hot_request q = { (uint16_t)(peer - hot->peer), kind, ++peer->counter, body,
 				       result_max };
 	uint8_t out[HOT_DGRAM_MAX];
@@ -75,7 +75,7 @@ static struct hot_call *call_find(struct hot *hot, const struct hot_peer *p, str
 
 static void rtt_sample(struct hot *hot, struct hot_peer *p, uint64_t sent_ns)
 {
-	p->rtt_ns = (3 * p->rtt_ns + (env_now(hot->dht->env) - sent_ns)) / 4;
+	rtt_add(&p->rtt, env_now(hot->dht->env) - sent_ns);
 }
 
 /* A reply to the request that timed out, or to a later one, shows that the kernel is there. */

@@ -6,6 +6,7 @@
 #include <linux/xos_lookup.h>
 
 #include <common/wire/generated/hot.h>
+#include <common/base/rtt.h>
 #include <kv/coordinator/read/dht_priv.h>
 #include <kv/api/hot.h>
 #include <kv/coordinator/hot/seal.h>
@@ -56,7 +57,7 @@ struct hot_id_key {
  * @counter: of its last request
  * @overdue: counter of a request that timed out, 0 once a reply has followed
  * @overdue_ns: when that request was sent
- * @rtt_ns: smoothed round-trip time
+ * @rtt: round-trip time
  * @id_key: of the replica's table
  */
 struct hot_peer {
@@ -69,7 +70,7 @@ struct hot_peer {
 	uint32_t counter;
 	uint32_t overdue;
 	uint64_t overdue_ns;
-	uint64_t rtt_ns;
+	struct rtt rtt;
 	struct hot_id_key id_key;
 };
 

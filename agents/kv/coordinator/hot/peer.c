@@ -108,5 +108,6 @@ void hot_peer_opened(struct hot *hot, const struct env_peer *from,
 	p->overdue = 0;
 	p->end_ns = p->open_ns + s->lifetime_ms * ENV_MS;
 	p->next_open_ns = now + OPEN_PAUSE_NS;
-	p->rtt_ns = p->rtt_ns ?: now - p->open_ns;
+	if (!p->rtt.last_ns)
+		rtt_add(&p->rtt, now - p->open_ns);
 }
