@@ -143,6 +143,8 @@ static void client_patience(void *ctx, uint64_t calls)
 		return;
 	if (!machine_ready(c->sim, c->machine->index, client_patience, c, calls))
 		return;
+	if (c->sim->plan.steady)
+		return;
 	machine_enter(c->machine);
 	node_op_cancel(c->machine->node, &c->op);
 	machine_leave(c->machine);

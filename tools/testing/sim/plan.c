@@ -247,6 +247,24 @@ void plan_absences(struct plan *p)
 	p->work.del_weight = 40;
 }
 
+void plan_distance(struct plan *p)
+{
+	struct wan *w = &p->net.wan;
+	struct rng r;
+
+	rng_seed(&r, p->seed ^ 0x77616eULL);
+	w->sites = maybe(&r, 12, 2, 3);
+	if (!w->sites)
+		return;
+	w->near = maybe(&r, 40, w->sites - 1, w->sites - 1);
+	w->rtt_ms = (uint32_t)chance_between(&r, 20, 200);
+	w->loss_ppm = maybe(&r, 70, PERCENT / 10, PERCENT);
+	w->kbytes_per_s = maybe(&r, 50, 1000, 20000);
+	w->from_ms = maybe(&r, 50, 1, p->active_ms);
+	if (p->lease_ms < 10 * w->rtt_ms)
+		p->lease_ms = 10 * w->rtt_ms;
+}
+
 void plan_deploy(struct plan *p)
 {
 	static const uint32_t ops[] = { 0, 0, PLAN_OPS_SMALL, PLAN_OPS_SMALL / 4 };
@@ -254,6 +272,7 @@ void plan_deploy(struct plan *p)
 
 	rng_seed(&r, p->seed ^ 0x6465706cULL);
 	p->node.ops_max = ops[rng_below(&r, sizeof(ops) / sizeof(*ops))];
+	plan_distance(p);
 	p->work.large_every = maybe(&r, 12, 4, 24);
 	if (chance_hit(&r, 20 * PERCENT))
 		plan_client_agents(p);

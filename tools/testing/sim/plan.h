@@ -273,6 +273,9 @@ void plan_deploy(struct plan *p);
 /* A minority of the classes is cut off for long, while clients delete keys. */
 void plan_absences(struct plan *p);
 
+/* Spread the machines of some seeds over sites. plan_deploy() includes this. */
+void plan_distance(struct plan *p);
+
 /* These two do nothing unless the grid has more nodes than replica classes. */
 void plan_client_agents(struct plan *p);
 void plan_shared_hosts(struct plan *p);

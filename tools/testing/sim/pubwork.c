@@ -300,7 +300,7 @@ void pubwork_init(struct sim *s)
 
 	s->pubwork = NULL;
 	rng_seed(&r, s->plan.seed ^ 0x746f706963ULL);
-	if (s->plan.nodes > NODES_MAX || !chance_hit(&r, 60 * PERCENT))
+	if (!s->plan.steady && (s->plan.nodes > NODES_MAX || !chance_hit(&r, 60 * PERCENT)))
 		return;
 	s->pubwork = calloc(1, sizeof(*s->pubwork));
 	xassert(s->pubwork);

@@ -10,6 +10,7 @@
 
 #include "checkers/check.h"
 #include "checkers/placement.h"
+#include "checkers/steady.h"
 #include "client.h"
 #include "copies/cp.h"
 #include "directory/dir.h"
@@ -91,6 +92,8 @@ static void scenario(struct sim *s)
 	snapwork_start(s);
 	pubwork_start(s);
 	rediswork_start(s);
+	if (s->plan.steady)
+		check_steady(s);
 	sim_run_until(s, (uint64_t)s->plan.active_ms * ENV_MS);
 	sim_say(s, -1, "faults end");
 	faults_stop(s);

@@ -49,3 +49,13 @@ uint64_t wan_transmit_ns(const struct wan *w, uint64_t *busy_ns, size_t len, uin
 	*busy_ns = max_u64(*busy_ns, now_ns) + len * ENV_MS / w->kbytes_per_s;
 	return *busy_ns - now_ns;
 }
+
+uint64_t wan_lossy_ns(const struct wan *w, struct rng *r, uint64_t delay_ns, bool stream,
+		      size_t len)
+{
+	if (!delay_ns)
+		return 0;
+	if (stream)
+		return delay_ns + wan_stall_ns(w, r, len);
+	return chance_hit(r, w->loss_ppm) ? WAN_LOST : delay_ns;
+}

@@ -41,4 +41,10 @@ uint64_t wan_stall_ns(const struct wan *w, struct rng *r, size_t len);
 /* The time until @len more bytes have left a sender that is busy until *@busy_ns, which advances. */
 uint64_t wan_transmit_ns(const struct wan *w, uint64_t *busy_ns, size_t len, uint64_t now_ns);
 
+#define WAN_LOST UINT64_MAX
+
+/* For networks without bandwidth: @delay_ns of wan_delay_ns() with the effect of loss, or WAN_LOST. */
+uint64_t wan_lossy_ns(const struct wan *w, struct rng *r, uint64_t delay_ns, bool stream,
+		      size_t len);
+
 #endif

@@ -76,6 +76,7 @@ struct dir_truth {
  * @rng: all chance
  * @now_ns: virtual time
  * @loss_ppm: datagrams that are lost, and as many are doubled
+ * @wan: sites
  * @last_ns: when the last message of a stream arrives
  * @replay: messages that store a record, as they were sent
  * @replay_n: how many were sent
@@ -99,6 +100,7 @@ struct dir_world {
 	struct rng rng;
 	uint64_t now_ns;
 	uint32_t loss_ppm;
+	struct wan wan;
 	uint64_t last_ns[DIR_NODES_MAX][DIR_NODES_MAX];
 	struct dir_letter *replay[DIR_REPLAY_MAX];
 	uint32_t replay_n;
@@ -151,6 +153,8 @@ void dir_expect(struct dir_world *w, const char *space, uint32_t at, int64_t bel
 
 /* dir_ring.c: namespaces in the key store */
 void dir_ring_run(uint64_t seed, struct run_result *out);
+/* Both backends between distant sites. */
+void dir_run_wan(uint64_t seed, const struct run_options *opt, struct run_result *out);
 /* Start a grid with a key store, and define its namespaces. */
 void dir_ring_start(struct dir_world *w, uint32_t nodes, const char *spaces);
 

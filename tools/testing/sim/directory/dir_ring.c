@@ -8,16 +8,19 @@
 
 #include "chance.h"
 
-#define NODES	  4
-#define START_NS  (20 * ENV_SEC)
-#define START_MAX 20
-#define TTL_MS	  30000
-#define LOAD_MAX  4000
-#define ROUNDS	  12
-#define KEYS	  3
+#define NODES	   4
+#define START_NS   (20 * ENV_SEC)
+#define START_MAX  20
+#define TTL_MS	   30000
+#define LOAD_MAX   4000
+#define ROUNDS	   12
+#define KEYS	   3
+#define WAN_NODES  7
+/* Longer than the scenario with sites. */
+#define WAN_TTL_MS 3600000
 /* The namespaces are read again by then, and expired records are removed. */
-#define NAMES_NS  (11 * ENV_SEC)
-#define CLEAN_NS  (400 * ENV_SEC)
+#define NAMES_NS   (11 * ENV_SEC)
+#define CLEAN_NS   (400 * ENV_SEC)
 
 static const char spaces[] = "jobs backend=ring index=load,other\n"
 			     "once backend=ring index=load\n"
@@ -145,6 +148,39 @@ void dir_ring_run(uint64_t seed, struct run_result *out)
 		expect_clean(w);
 	if (!out->failed)
 		try_space(w, "soft");
+	out->hash = w->hash;
+	dir_world_exit(w);
+	free(w);
+}
+
+static void expect_complete(struct dir_world *w, const char *space)
+{
+	w->records = 0;
+	for (uint32_t i = 0; i < ROUNDS && !w->out->failed; i++) {
+		int err = i % 4 == 3 ? dir_withdraw(w, space, w->records - 1) :
+				       dir_provide(w, space, dir_alive(w), i, i, WAN_TTL_MS);
+
+		if (err)
+			dir_fail(w, "dir-provide", "a change in %s fails: error %d", space, err);
+		dir_expect(w, space, dir_alive(w), LOAD_MAX, space);
+		if (w->op.outcome != DIRECTORY_COMPLETE)
+			dir_fail(w, "dir-complete", "a result in %s is partial", space);
+	}
+}
+
+void dir_run_wan(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	struct dir_world *w = calloc(1, sizeof(*w));
+
+	xassert(w);
+	dir_world_init(w, seed, out);
+	/* In the other seeds the delay appears just before the first operation. */
+	if (seed & 2)
+		w->wan = wan_reference(seed);
+	dir_ring_start(w, WAN_NODES, spaces);
+	w->wan = wan_reference(seed);
+	expect_complete(w, "nodes");
+	expect_complete(w, "jobs");
 	out->hash = w->hash;
 	dir_world_exit(w);
 	free(w);

@@ -9,6 +9,7 @@
 #include <common/base/be.h>
 #include <common/base/siphash.h>
 #include <common/base/crc32c.h>
+#include <overlay/ring/call.h>
 
 #include "chance.h"
 
@@ -149,6 +150,7 @@ static int dir_send(struct env *env, const struct xos_addr *to, enum env_channel
 {
 	struct dir_node *from = node_of(env), *dest;
 	struct dir_world *w = from->w;
+	uint64_t far_ns = wan_delay_ns(&w->wan, from->self.addr.port, to->port, w->now_ns);
 
 	xassert(to->port && to->port <= DIR_NODES_MAX &&
 		msg.len <= (channel == ENV_DGRAM ? ENV_DGRAM_MSG_MAX : ENV_STREAM_MSG_MAX));
@@ -156,7 +158,9 @@ static int dir_send(struct env *env, const struct xos_addr *to, enum env_channel
 	keep(w, from, dest, msg);
 	if (channel == ENV_DGRAM && chance_hit(&w->rng, w->loss_ppm))
 		return 0;
-	post(w, letter_new(from, dest, channel, msg), 0);
+	far_ns = wan_lossy_ns(&w->wan, &w->rng, far_ns, channel == ENV_STREAM, msg.len);
+	if (far_ns != WAN_LOST)
+		post(w, letter_new(from, dest, channel, msg), far_ns);
 	if (channel == ENV_DGRAM && chance_hit(&w->rng, w->loss_ppm))
 		post(w, letter_new(from, dest, channel, msg), rng_below(&w->rng, AGAIN_NS));
 	return 0;
@@ -300,6 +304,7 @@ static void start_directory(struct dir_node *n)
 	cfg.verify = verify;
 	cfg.ctx = n;
 	if (n->node) {
+		cfg.rtts = ring_rtts(node_ring(n->node));
 		cfg.dht = node_dht(n->node);
 		cfg.txns = node_txns(n->node);
 	}

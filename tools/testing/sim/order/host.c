@@ -236,6 +236,30 @@ static void host_down(struct host *h)
 		app_reset(&h->app[i]);
 }
 
+static void suspicion_changed(void *ctx, const struct xos_id *id, enum suspect_state state)
+{
+	const struct host *h = ctx;
+
+	order_suspect(h->order, id, state != SUSPECT_UP);
+}
+
+static void detector_start(struct host *h)
+{
+	const struct suspect_consumer c = { 3 * SUSPECT_LEVEL_PER_GAP, UINT32_MAX,
+					    suspicion_changed, h };
+	struct arena arena;
+
+	memset(h->watches, 0, sizeof(h->watches));
+	arena_init(&arena, h->watches, sizeof(h->watches));
+	suspect_init(&h->suspect, &arena, &h->env, h->w->cfg.tick_ns, WORLD_HOSTS_MAX);
+	suspect_add_consumer(&h->suspect, &c);
+	for (const struct host *o = h->w->hosts; o < h->w->hosts + h->w->host_n; o++) {
+		if (o != h)
+			suspect_watch(&h->suspect, 0, &o->id, &o->addr);
+	}
+	order_use_rtts(h->order, &h->suspect.rtts);
+}
+
 void host_boot(struct host *h)
 {
 	struct world *w = h->w;
@@ -259,6 +283,8 @@ void host_boot(struct host *h)
 	h->order = order_init(&arena, &h->env, store_mem_log(h->log.log),
 			      store_mem_store(h->store.store), &h->id, &w->cfg);
 	host_enter(h);
+	if (w->s.plan.net.wan.sites)
+		detector_start(h);
 	err = order_start(h->order);
 	if (!err)
 		admin_host_up(h);

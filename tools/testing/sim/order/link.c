@@ -49,6 +49,7 @@ void link_reset(struct world *w, uint32_t from, uint32_t to)
 {
 	w->wires[from][to].epoch++;
 	w->wires[from][to].last_ns = 0;
+	w->wires[from][to].busy_ns = 0;
 	w->s.stats.resets++;
 }
 
@@ -65,7 +66,9 @@ static void deliver(struct world *w, const struct letter *l)
 	sim_say(&w->s, (int)l->to, "recv %s from n%02u, %zu bytes", wire_type_name(h.type), l->from,
 		l->len);
 	host_enter(to);
-	xassert(order_recv(to->order, &from, &h));
+	suspect_heard(&to->suspect, &from.id);
+	if (!suspect_recv(&to->suspect, &from, &h))
+		xassert(order_recv(to->order, &from, &h));
 	host_leave(to);
 }
 
@@ -116,7 +119,8 @@ static void post(struct host *from, uint32_t to, enum env_channel channel, uint6
 	events_add(&w->s.events, at_ns, arrive, l, 0);
 }
 
-static int stream_send(struct host *from, uint32_t to, struct wire *wire, struct bytes msg)
+static int stream_send(struct host *from, uint32_t to, struct wire *wire, uint64_t far_ns,
+		       struct bytes msg)
 {
 	struct world *w = from->w;
 	uint64_t at = w->s.now_ns + delay_of(w, wire);
@@ -126,6 +130,9 @@ static int stream_send(struct host *from, uint32_t to, struct wire *wire, struct
 		w->s.stats.stream_lost++;
 		return 0;
 	}
+	if (far_ns)
+		at += far_ns +
+		      wan_transmit_ns(&w->s.plan.net.wan, &wire->busy_ns, msg.len, w->s.now_ns);
 	if (at <= wire->last_ns)
 		at = wire->last_ns + 1;
 	wire->last_ns = at;
@@ -140,6 +147,7 @@ int link_send(struct host *from, const struct xos_addr *to, enum env_channel cha
 	const struct plan_net *n = &w->s.plan.net;
 	uint32_t index = to->ip[15], copies = 1;
 	struct wire *wire = &w->wires[from->index][index];
+	uint64_t far_ns = wan_delay_ns(&n->wan, from->index, index, w->s.now_ns);
 	struct wire_header h;
 
 	xassert(index < w->host_n && index != from->index);
@@ -149,13 +157,14 @@ int link_send(struct host *from, const struct xos_addr *to, enum env_channel cha
 	sim_fold(&w->s, crc32c(0, msg.data, msg.len));
 	sim_say(&w->s, (int)from->index, "send %s to n%02u, %zu bytes", wire_type_name(h.type),
 		index, msg.len);
+	far_ns = wan_lossy_ns(&n->wan, &w->s.rng, far_ns, channel == ENV_STREAM, msg.len);
 	if (channel == ENV_STREAM)
-		return stream_send(from, index, wire, msg);
+		return stream_send(from, index, wire, far_ns, msg);
 	xassert(msg.len <= ENV_DGRAM_MSG_MAX);
 	w->s.stats.datagrams++;
 	if (h.type == WIRE_ORDER_VOTE_ANSWER && chance_hit(&w->s.rng, w->voter_ppm))
 		chaos_power_loss(from, ENV_MS);
-	if (wire->cuts || chance_hit(&w->s.rng, n->loss_ppm)) {
+	if (wire->cuts || far_ns == WAN_LOST || chance_hit(&w->s.rng, n->loss_ppm)) {
 		w->s.stats.lost++;
 		return 0;
 	}
@@ -164,7 +173,7 @@ int link_send(struct host *from, const struct xos_addr *to, enum env_channel cha
 		copies++;
 	}
 	while (copies--)
-		post(from, index, ENV_DGRAM, w->s.now_ns + delay_of(w, wire), msg);
+		post(from, index, ENV_DGRAM, w->s.now_ns + far_ns + delay_of(w, wire), msg);
 	return 0;
 }
 

@@ -8,10 +8,31 @@
 #include "order/world.h"
 
 /* Virtual time in which healed groups have to agree, and clients to be answered. */
-#define RUN_HEAL_NS  (90 * ENV_SEC)
-#define RUN_LOOK_NS  (250 * ENV_MS)
-#define RUN_AFTER_NS (2 * ENV_SEC)
-#define RUN_DEAF_NS  (8 * ENV_SEC)
+#define RUN_HEAL_NS   (90 * ENV_SEC)
+#define RUN_LOOK_NS   (250 * ENV_MS)
+#define RUN_AFTER_NS  (2 * ENV_SEC)
+#define RUN_DEAF_NS   (8 * ENV_SEC)
+/* Between sites: time for an election, and time without one. */
+#define RUN_ELECT_NS  (6 * ENV_SEC)
+#define RUN_STEADY_NS (30 * ENV_SEC)
+
+static void shape_steady(struct world *w)
+{
+	struct plan *p = &w->s.plan;
+
+	p->net = (struct plan_net){ .latency_us = 200,
+				    .jitter_us = 200,
+				    .wan = wan_reference(p->seed) };
+	if (p->seed % 4 == 3)
+		p->net.wan.from_ms = 2 * RUN_ELECT_NS / ENV_MS;
+	else if (p->seed % 4)
+		p->net.wan.rtt_ms *= p->seed & 4 ? 1 : 3;
+	p->node.sync_us = p->node.sync_jitter_us = 2000;
+	p->nodes = w->host_n = w->voters = p->seed % 3 ? 3 : 5;
+	w->group_n = 1;
+	w->cfg.tick_ns = 50 * ENV_MS;
+	w->cfg.election_ticks = w->cfg.append_bytes = w->cfg.inflight = w->cfg.sessions_max = 0;
+}
 
 static void world_init(struct world *w, const struct plan *plan, bool calm, bool verbose)
 {
@@ -25,6 +46,8 @@ static void world_init(struct world *w, const struct plan *plan, bool calm, bool
 		w->change_ms = w->transfer_ms = w->suspect_ms = 0;
 		w->flip_ppm = w->busy_ppm = w->late_ppm = 0;
 	}
+	if (plan->steady)
+		shape_steady(w);
 	link_init(w);
 	s->plan.work.keys *= w->group_n;
 	history_init(&s->history, &s->plan.work, plan->seed);
@@ -144,17 +167,49 @@ static void scenario(struct world *w)
 	wait_settled(w);
 }
 
-void order_run_seed(uint64_t seed, const struct run_options *opt, struct run_result *out)
+/* A leader is elected in time and stays, and the clients' requests succeed. */
+static void expect_stable_leader(struct world *w)
+{
+	struct sim *s = &w->s;
+	struct sim_stats before;
+
+	sim_run_until(s, s->now_ns + RUN_ELECT_NS);
+	before = s->stats;
+	sim_run_until(s, s->now_ns + RUN_STEADY_NS);
+	if (!admin_leader(w, 0) || s->stats.elections != before.elections)
+		sim_fail(s, "steady", "the group has no stable leader");
+	if (s->stats.ops[HISTORY_OK] == before.ops[HISTORY_OK] ||
+	    s->stats.ops[HISTORY_UNKNOWN] != before.ops[HISTORY_UNKNOWN])
+		sim_fail(s, "steady", "requests fail");
+}
+
+static void scenario_steady(struct world *w)
+{
+	for (uint32_t i = 0; i < w->host_n; i++)
+		host_boot(&w->hosts[i]);
+	admin_start(w);
+	users_start(w);
+	expect_stable_leader(w);
+	if (w->s.failed)
+		return;
+	host_crash(admin_leader(w, 0)->host, true);
+	expect_stable_leader(w);
+	w->s.working = false;
+	wait_settled(w);
+}
+
+static void run_plan(const struct plan *plan, const struct run_options *opt, struct run_result *out)
 {
 	struct world *w = calloc(1, sizeof(*w));
-	struct plan plan;
 
 	xassert(w);
-	plan_draw(seed, 0, &plan);
-	world_init(w, &plan, opt->calm, opt->verbose);
+	world_init(w, plan, opt->calm || plan->steady, opt->verbose);
 	if (opt->verbose)
 		plan_print(&w->s.plan);
-	scenario(w);
+	if (plan->steady)
+		scenario_steady(w);
+	else
+		scenario(w);
 	if (!w->s.failed)
 		check_linear(&w->s);
 	out->failed = w->s.failed;
@@ -166,4 +221,22 @@ void order_run_seed(uint64_t seed, const struct run_options *opt, struct run_res
 	out->stats.virtual_ns = w->s.now_ns;
 	world_exit(w);
 	free(w);
+}
+
+void order_run_seed(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	struct plan plan;
+
+	plan_draw(seed, 0, &plan);
+	plan_distance(&plan);
+	run_plan(&plan, opt, out);
+}
+
+void order_run_wan(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	struct plan plan;
+
+	plan_draw(seed, 0, &plan);
+	plan.steady = true;
+	run_plan(&plan, opt, out);
 }

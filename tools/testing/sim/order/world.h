@@ -9,7 +9,8 @@
 #define _XOS_SIM_ORDER_WORLD_H
 
 #include <common/env/timers.h>
-#include <vnode/order/order.h>
+#include <common/suspect/suspect.h>
+#include <vnode/order/timing.h>
 #include <common/store/store_mem.h>
 
 #include "run.h"
@@ -135,6 +136,8 @@ struct disk {
  * @log: append log
  * @store: store
  * @order: the core; NULL when it is down
+ * @suspect: with sites, the failure detector of vnoded
+ * @watches: its memory
  * @memory: of the core
  * @boots: starts
  * @busy: inside the core
@@ -159,6 +162,8 @@ struct host {
 	struct disk log;
 	struct disk store;
 	struct order *order;
+	struct suspect suspect;
+	_Alignas(16) struct suspect_watch watches[WORLD_HOSTS_MAX];
 	void *memory;
 	uint64_t boots;
 	bool busy;
@@ -176,6 +181,7 @@ struct host {
  * @clogged_until_ns: nothing arrives before
  * @epoch: counts connections
  * @last_ns: arrival of the last message of the stream
+ * @busy_ns: between sites: when that message has left the sender
  * @deaf_until_ns: half open: streams lead nowhere
  */
 struct wire {
@@ -184,6 +190,7 @@ struct wire {
 	uint64_t clogged_until_ns;
 	uint64_t epoch;
 	uint64_t last_ns;
+	uint64_t busy_ns;
 	uint64_t deaf_until_ns;
 };
 
@@ -390,5 +397,8 @@ void chaos_power_loss(struct host *h, uint64_t within_ns);
  * @out: the verdict
  */
 void order_run_seed(uint64_t seed, const struct run_options *opt, struct run_result *out);
+
+/* The same between distant sites, with the timers of vnoded: only a crash causes an election. */
+void order_run_wan(uint64_t seed, const struct run_options *opt, struct run_result *out);
 
 #endif

@@ -8,6 +8,7 @@
 #include "copies/cp.h"
 #include "dserver/ds.h"
 #include "mip6/mip.h"
+#include "order/world.h"
 #include "select/sel.h"
 #include "threads/threads.h"
 #include "vnode/vworld.h"
@@ -303,12 +304,15 @@ static const struct scenario scenarios[] = {
 	{ "select-orphan", .select = sel_script_orphan },
 	{ "select-partition", .select = sel_script_partition },
 	{ "select-step-aside", .select = sel_script_step_aside },
+	{ "select-wan", .run = sel_run_wan },
 	{ "select-large", .run = sel_run_large },
 	{ "directory", .run = dir_run },
+	{ "directory-wan", .run = dir_run_wan },
 	{ "directory-oracle", .run = dir_run_oracle },
 	{ "directory-rules", .run = dir_run_rules },
 	{ "directory-replay", .run = dir_run_replay },
 	{ "directory-new-holders", .run = dir_run_new_holders },
+	{ "order-wan", .run = order_run_wan },
 	{ "threads", .run = run_threads },
 	{ "container", .container = vworld_random },
 	{ "container-lost-decision", .container = vscript_lost_decision },

@@ -60,6 +60,8 @@ struct sel_node {
  * @rng: all chance
  * @now_ns: virtual time
  * @loss_ppm: messages in datagrams that are lost
+ * @wan: sites
+ * @rtts: stands in for the measurements of the ring, with @wan
  * @parted: messages between odd and even nodes are lost
  * @hash: of everything that happened
  * @op: query under way
@@ -79,6 +81,8 @@ struct sel_world {
 	struct rng rng;
 	uint64_t now_ns;
 	uint32_t loss_ppm;
+	struct wan wan;
+	struct rtt_table rtts;
 	bool parted;
 	uint64_t hash;
 	struct select_op op;
@@ -106,6 +110,9 @@ void sel_script_borders(struct sel_world *w);
 void sel_script_orphan(struct sel_world *w);
 void sel_script_partition(struct sel_world *w);
 void sel_script_step_aside(struct sel_world *w);
+
+/* Queries and claims between distant sites. */
+void sel_run_wan(uint64_t seed, const struct run_options *opt, struct run_result *out);
 
 /* sel_large.c: random queries against an oracle, above the limits of results and buffers. */
 void sel_run_large(uint64_t seed, const struct run_options *opt, struct run_result *out);

@@ -552,3 +552,19 @@ void sel_run_script(uint64_t seed, void (*script)(struct sel_world *w), struct r
 	sel_world_exit(w);
 	free(w);
 }
+
+void sel_run_wan(uint64_t seed, const struct run_options *opt, struct run_result *out)
+{
+	struct sel_world *w = calloc(1, sizeof(*w));
+
+	xassert(w);
+	sel_world_init(w, seed, out);
+	w->size = SEL_NODES_MAX / (seed & 2 ? 8 : 1);
+	w->wan = wan_reference(seed);
+	w->wan.rtt_ms *= seed & 4 ? 3 : 1;
+	join(w);
+	all_is_found(w);
+	out->hash = w->hash;
+	sel_world_exit(w);
+	free(w);
+}

@@ -70,9 +70,15 @@ static int sel_send(struct env *env, const struct xos_addr *to, enum env_channel
 {
 	struct sel_node *from = caa_container_of(env, struct sel_node, env);
 	struct sel_world *w = from->w;
+	uint64_t far_ns = wan_delay_ns(&w->wan, from->self.addr.port, to->port, w->now_ns);
 	struct letter *l;
 
 	xassert(to->port < w->size);
+	if (far_ns)
+		rtt_table_add(&w->rtts, to, w->now_ns - 2 * far_ns, w->now_ns);
+	far_ns = wan_lossy_ns(&w->wan, &w->rng, far_ns, channel == ENV_STREAM, msg.len);
+	if (far_ns == WAN_LOST)
+		return 0;
 	if (w->parted && (from - w->node) % 2 != to->port % 2)
 		return 0;
 	if (channel == ENV_DGRAM && chance_hit(&w->rng, w->loss_ppm))
@@ -84,7 +90,8 @@ static int sel_send(struct env *env, const struct xos_addr *to, enum env_channel
 	l->to = &w->node[to->port];
 	l->len = msg.len;
 	memcpy(l->bytes, msg.data, msg.len);
-	timers_set(&w->timers, &l->timer, w->now_ns + DELAY_NS + rng_below(&w->rng, DELAY_NS));
+	timers_set(&w->timers, &l->timer,
+		   w->now_ns + far_ns + DELAY_NS + rng_below(&w->rng, DELAY_NS));
 	return 0;
 }
 
@@ -208,10 +215,11 @@ void sel_node_start(struct sel_world *w)
 					 .bootstrap = bootstrap,
 					 .refresh = refresh,
 					 .ctx = n };
-	if (w->size > SEL_NODES_MAX)
+	if (w->size > SEL_NODES_MAX || w->wan.sites)
 		n->cfg = (struct select_config){ .bootstrap = bootstrap,
 						 .refresh = refresh,
 						 .ctx = n };
+	n->cfg.rtts = w->wan.sites ? &w->rtts : NULL;
 	size = select_arena_size(&n->cfg);
 	n->mem = calloc(1, size);
 	xassert(n->mem);
