@@ -124,7 +124,8 @@ static void load_continue(void)
 		    load_ns[i] + (part_at(0)->step < STEP(PAUSE) ? 100 : 1) * ENV_MS)
 			continue;
 		load_ns[i] = script.g->now_ns;
-		op_start(&load[i], i, kinds[i % 3], "k", kinds[i % 3] == DHT_PUT ? "new" : NULL);
+		op_start(&load[i], i, kinds[i % 3], i == 2 ? "l" : "k",
+			 kinds[i % 3] == DHT_PUT ? "new" : NULL);
 	}
 }
 
@@ -146,6 +147,7 @@ static void test_clients_get_no_error(void **state)
 		assert_int_equal(ring_replicas(ring_at(i)), 3);
 	}
 	settle(script.g, 5);
+	assert_int_equal(op_run(0, DHT_DEL, "l", NULL).op.status, 0);
 	assert_intact();
 }
 

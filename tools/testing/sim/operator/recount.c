@@ -14,9 +14,16 @@ void operator_recount(struct sim *s)
 
 	if (!m->node || m->paused_until_ns > s->now_ns)
 		return;
+	/* Most requests wait for the running change, which they might cancel. */
+	for (const struct machine *o = s->machines; o < s->machines + s->plan.nodes; o++) {
+		if (o->node && reconfigure_status(node_ring(o->node))->running &&
+		    rng_below(&s->rng, 8))
+			return;
+	}
+	sim_say(s, (int)m->index, "is to change to %u replicas; last obstacle %d", replicas,
+		reconfigure_status(node_ring(m->node))->obstacle);
 	machine_enter(m);
-	if (!reconfigure_start(node_ring(m->node), replicas))
-		sim_say(s, (int)m->index, "is to change to %u replicas", replicas);
+	reconfigure_start(node_ring(m->node), replicas);
 	machine_leave(m);
 }
 

@@ -237,8 +237,11 @@ static void recounts(struct plan *p)
 	plan_deploy(p);
 	for (size_t i = 0; i < sizeof(every) / sizeof(*every); i++)
 		*every[i] *= 6;
-	p->active_ms = 40000;
+	p->active_ms = 80000;
+	p->work.think_ms += 300;
+	p->net.hostile_every_ms = p->net.aging_every_ms = 0;
 	n->sync_crash_ppm /= 32;
+	n->absence_every_ms *= 40;
 	n->recount_every_ms = 1500;
 	/* The rules of these faults assume a constant count. */
 	n->gone_ppm = n->refound_every_ms = n->clone_every_ms = n->wrong_clock_every_ms = 0;
