@@ -97,8 +97,22 @@ rows_large() {
 }
 
 # Machine 4 replaces machine 3 in a new grid.
+# logged TEXT: the time in microseconds at which node 4 logs it.
+logged() {
+	local i
+	for ((i = 0; i < 5000; i++)); do
+		[[ $(<"$SITES_DIR/4/xosd.log") != *"$1"* ]] || exec date +%s%6N
+		sleep 0.02
+	done
+	return 1
+}
+
+rate_row() { # row, bytes, microseconds, MB/s of TCP
+	row "$1" "$(jq -n "100 * $2 / $3 | round / 100")" MB/s "one TCP stream" "$4"
+}
+
 rebuild() { # row, thousands of keys, bytes of a value
-	local i start stream bytes=$(($2 * 1000 * (10 + $3)))
+	local i start began ended stream bytes=$(($2 * 1000 * (10 + $3)))
 	link_set all all 0
 	for i in "${!agent_pid[@]}"; do
 		node_kill "${i%.*}"
@@ -112,10 +126,14 @@ rebuild() { # row, thousands of keys, bytes of a value
 	spawn_on 1 "$clients" serve "${hosts[0]}" $bytes
 	links_change all 4 80 0 100
 	measure stream ns 4 "$clients" fetch "${hosts[0]}"
+	: >"$SITES_DIR/4/xosd.log"
 	start=$(date +%s%6N)
 	node_start 4
+	measure began logged "taking over keys"
+	measure ended logged "owns an arc"
 	wait_until 100 grid_serves 1 3 || bail "the replica was not rebuilt"
-	row "$1" "$(jq -n "100 * $bytes / ($(date +%s%6N) - $start) | round / 100")" MB/s "one TCP stream" "$stream"
+	rate_row "$1" $bytes $(($(date +%s%6N) - start)) "$stream"
+	rate_row "$1_copy" $bytes $((ended - began)) "$stream"
 }
 
 rows_rebuild() {
