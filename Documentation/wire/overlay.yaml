@@ -266,7 +266,7 @@ attribute-sets:
           owner holds a lease with the new one.
       - { name: lost, type: nest, multi-attr: true, max-count: 64, nested-attributes: ring-arc, doc: Key ranges whose records the node has lost. }
       - { name: rolled-back, type: flag, doc: This record is older than one that the node has acted on. }
-      - { name: basis, type: nest, nested-attributes: ring-arc, doc: Without an arc - the range whose outdated items the node keeps. }
+      - { name: basis, type: nest, nested-attributes: ring-arc, doc: A range whose items the node keeps even outside of its arc. }
       - { name: reconfiguration, type: binary, max-len: 1024, doc: "An encoded reconfigure-stored, once the replica count changes." }
   - name: ring-progress-record
     doc: Stored - the history of the node's store, and the latest known states of other nodes' stores.

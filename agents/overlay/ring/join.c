@@ -32,7 +32,7 @@ static void join_ask(struct ring *ring)
 
 	xassert(ring->state == RING_SEEKING && j->asked);
 	m.basis = ring_arc_wire(&ring->basis.range);
-	m.has_basis = ring->basis.shared;
+	m.has_basis = ring->basis.kept;
 	m.query_id = ring_call_start(&j->call, WIRE_RING_JOIN_ANSWER, ASK_NS);
 	ring_link_send(ring->link, &wire_ring_join_msg, &m, &j->giver, true);
 }

@@ -435,7 +435,7 @@ extern const struct wire_set wire_ring_taken_set;
  *   rest, until its owner holds a lease with the new one
  * @lost: Key ranges whose records the node has lost (at most 64 elements)
  * @rolled_back: This record is older than one that the node has acted on
- * @basis: Without an arc - the range whose outdated items the node keeps
+ * @basis: A range whose items the node keeps even outside of its arc
  * @reconfiguration: An encoded reconfigure-stored, once the replica count changes (at
  *   most 1024 bytes)
  * @has_grid_name: is @grid_name there?

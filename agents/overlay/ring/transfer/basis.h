@@ -10,7 +10,7 @@
 
 /**
  * struct ring_basis - the state of the basis
- * @kept: there is one; durable while the node has no arc
+ * @kept: there is one; durable, with @range
  * @range: its keys
  * @until_ns: when an owner deletes what its arc does not include; 0: not set yet
  * @source: of the members surveyed for a join, the one that owns the most of @range
