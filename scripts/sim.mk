@@ -96,6 +96,13 @@ vnode-chaos:
 		XOS_VNODE_NODES=$$n XOS_VNODE_ROUNDS=$(or $(ROUNDS),40) tools/testing/host/vnode_chaos.sh || exit 1; \
 	done
 
+#: make sites-chaos        nine real nodes lose a site, get it back and change the replica count (SEED=s)
+.PHONY: sites-chaos
+sites-chaos:
+	@scripts/setup check
+	@$(MAKE) --no-print-directory -s agents chaos
+	@XOS_CHAOS_SEED=$(SEED) tools/testing/sites/chaos.sh
+
 #: make grid-chaos         five real nodes, killed, stopped, cut off, full; is what clients saw right? (ROUNDS=n SEED=s)
 .PHONY: grid-chaos
 grid-chaos:

@@ -155,6 +155,7 @@ xosd_conf() { # namespace
 		[grid]
 		$(secrets_conf "$1")
 		$([ "$1" = s1 ] && echo "create = yes" || echo "join = $(addr_of s1)")
+		class-moves = no
 		[node]
 		machine = $1
 		rack = $rack

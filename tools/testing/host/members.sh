@@ -46,7 +46,7 @@ run_ok "which is reported" wait_until 60 reports 0 under_replicated '1 of 3 repl
 
 grid start 1
 mkdir "$g/3"
-sed -e "s,$g/1/,$g/3/," -e 's/^machine = .*/machine = m3/' -e 's/^\(port = [0-9]40\)1$/\13/' "$g/1/xosd.conf" >"$g/3/xosd.conf"
+sed -e "s,$g/1/,$g/3/," -e 's/^machine = .*/machine = m3/' -e 's/^rack = .*/rack = r2/' -e 's/^\(port = [0-9]40\)1$/\13/' "$g/1/xosd.conf" >"$g/3/xosd.conf"
 echo 4 >"$g/nodes"
 grid start 3
 run_ok "a new machine learns of the dead one" wait_until 180 lists 3 "m0=up m1=up m2=failed m3=up"

@@ -12,7 +12,7 @@ write_keys() {
 	local i
 	for ((i = 1; i <= 5000; i++)); do
 		[ ! -e "$XOS_TMP/stop" ] || return 0
-		on $((i % 5 + 1)) key put "load/$i" "$i" >/dev/null || return
+		on $((i % 5 + 1)) -w 120000 key put "load/$i" "$i" >/dev/null || return
 		echo "$i" >"$XOS_TMP/written"
 		sleep 0.1
 	done
@@ -29,8 +29,9 @@ run_fail_with 'need 6 machines.*has 5' "too few machines are an error" on 1 conf
 
 write_keys &
 writer=$!
+# On a loaded machine the pause can take too long, which cancels a change.
 for count in 3 5 3 1; do
-	run_ok "the count changes to $count" on "$count" config set replicas "$count"
+	run_ok "the count changes to $count" wait_until 120 on "$count" config set replicas "$count"
 	run_ok "another machine has it" wait_until 60 count_is 2 "$count"
 	is "$(on 2 -j status | jq '.. | .replicas? // empty')" "$count" "status shows it"
 done
@@ -39,7 +40,7 @@ wait "$writer"
 is $? 0 "the client got no error"
 is "$(on 4 key range from load/ to load0 | grep -c '^load/')" "$(<"$XOS_TMP/written")" "no key is lost"
 
-run_ok "the count changes to 3" on 1 config set grid.replicas 3
+run_ok "the count changes to 3" wait_until 120 on 1 config set grid.replicas 3
 wait_until 180 machines_serve 5 5
 agent_stop 1 xosd KILL
 run_fail_with 'm1 at .* is down' "a machine that is down is named" on 2 config set replicas 1

@@ -1,11 +1,10 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 900
 #
 # In a grid that is larger than the sample of a survey, every node learns of a failure and of a
 # removal without walking the ring.
 
-. "$(dirname "$0")/lib/grid.sh"
+. "$(dirname "$0")/../host/lib/grid.sh"
 
 nodes=15
 plan 7

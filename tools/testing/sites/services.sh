@@ -8,7 +8,7 @@
 # repeated N times without retries, and there must be no failover.
 
 # shellcheck source-path=SCRIPTDIR
-. "$(dirname "$0")/../sites/lib.sh"
+. "$(dirname "$0")/lib.sh"
 
 rounds=${XOS_ROUNDS:-0}
 : "${SITES_SECURE=1}"
