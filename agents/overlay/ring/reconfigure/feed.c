@@ -7,7 +7,7 @@
 
 #include <common/base/rate.h>
 
-/* First timeout of a request. It doubles with each repetition, for slow links. */
+/* First timeout of a request. It doubles with each repetition, and falls after a quick response. */
 #define PULL_NS	 (1 * ENV_SEC)
 /* Pause when there are no changes, or the store has no space. */
 #define IDLE_NS	 (5 * ENV_MS)
@@ -166,6 +166,8 @@ static void feed_answered(struct ring_call *call, const struct env_peer *from, c
 		f->started = true;
 		f->position = a->position;
 		f->pending = a->pending;
+		f->timeout_ns =
+			min_u64(f->timeout_ns, PULL_NS + env_now(ring->env) - f->progress_ns);
 		f->progress_ns = env_now(ring->env);
 		ring_key_set(&f->cursor, a->cursor);
 		if (!a->has_cursor)

@@ -241,6 +241,7 @@ static void recounts(struct plan *p)
 	p->work.think_ms += 300;
 	p->net.hostile_every_ms = p->net.aging_every_ms = 0;
 	n->sync_crash_ppm /= 32;
+	n->sync_fail_ppm /= 16;
 	n->absence_every_ms *= 40;
 	n->recount_every_ms = 1500;
 	/* The rules of these faults assume a constant count. */
