@@ -188,7 +188,7 @@ struct roster_member *roster_seen(struct roster *r, const struct ring_member *ri
 /* Add the members that have failed before any walk or survey of this node has met them. */
 void roster_import(struct roster *r)
 {
-	const struct ring *ring = node_ring(r->config.node);
+	struct ring *ring = node_ring(r->config.node);
 
 	for (uint32_t i = 0; i < members_count(ring); i++) {
 		const struct member *from = members_at(ring, i);
@@ -200,6 +200,11 @@ void roster_import(struct roster *r)
 		if (from->state == MEMBER_RETIRED || members_alive(ring, from))
 			continue;
 		m = roster_find(r, &e.id) ?: roster_add(r, &e, ROSTER_UP);
+		/* The table may have lacked the entry when the member was removed. */
+		if (m && m->state == ROSTER_RETIRED && from->state == MEMBER_DOWN) {
+			members_retire(ring, &e.id);
+			continue;
+		}
 		if (!m || m->ring.machine[0])
 			continue;
 		snprintf(m->ring.machine, RING_NAME_MAX, "%s", member_name(from, MEMBER_MACHINE));

@@ -4,40 +4,53 @@
 #include <stdlib.h>
 
 #include <common/base/minmax.h>
+#include <overlay/ring/epochs.h>
 #include <overlay/ring/placement/plan.h>
 #include <overlay/ring/quorum.h>
 
 #include "roster.h"
 
-static struct planned_node domains_of(const struct ring_member *m)
+static bool label_allows(const char *label, const char *name)
 {
-	return planned_node_of(&m->id, *m->site ? m->site : "\n", *m->rack ? m->rack : "\n",
-			       m->machine);
+	return !*label || !strcmp(label, name);
 }
 
-/* How many domains can fail, those with most of the @n replicas first, so that @need remain? */
-static uint8_t losses(const struct planned_node *replicas, uint32_t n, enum domain_level level,
-		      uint32_t need)
+/* Can @m be in the domain of @of? A rack is the one named @rack in the site of @of. */
+static bool may_share(const struct ring_member *m, const struct ring_member *of, const char *rack,
+		      enum domain_level level)
 {
-	uint32_t with_count[RING_CLASSES_MAX + 1] = { 0 }, left = n;
-	uint8_t lost = 0;
+	if (level == DOMAIN_MACHINE)
+		return m == of || (*m->machine && !strcmp(m->machine, of->machine));
+	return label_allows(m->site, of->site) &&
+	       (level == DOMAIN_SITE || label_allows(m->rack, rack));
+}
 
-	for (uint32_t i = 0; i < n; i++) {
-		uint32_t count = 0;
+/* How many domains can fail, in the worst case, so that @need of the @n replicas remain? */
+static uint8_t losses(const struct ring_member *const *replicas, uint32_t n,
+		      enum domain_level level, uint32_t need)
+{
+	/* For each set of replicas, the fewest domains that hold it. */
+	uint8_t fewest[1U << RING_CLASSES_MAX], fatal = RING_CLASSES_MAX;
 
-		for (uint32_t k = 0; k < n; k++)
-			count += planned_domain(&replicas[i], level) ==
-				 planned_domain(&replicas[k], level);
-		with_count[count]++;
-	}
-	for (uint32_t count = n; count; count--) {
-		for (uint32_t domains = with_count[count] / count; domains--; lost++) {
-			if (left < need + count)
-				return lost;
-			left -= count;
+	if (n <= need)
+		return 0;
+	memset(fewest, RING_CLASSES_MAX, sizeof(fewest));
+	fewest[0] = 0;
+	for (uint32_t i = 0; i < (level == DOMAIN_RACK ? n * n : n); i++) {
+		uint32_t held = 0;
+
+		for (uint32_t k = 0; k < n; k++) {
+			if (may_share(replicas[k], replicas[i % n], replicas[i / n]->rack, level))
+				held |= 1U << k;
 		}
+		for (uint32_t set = 0; set < 1U << n; set++)
+			fewest[set | held] = min_u64(fewest[set | held], fewest[set] + 1U);
 	}
-	return lost;
+	for (uint32_t set = 0; set < 1U << n; set++) {
+		if (ring_bits(set) + need > n)
+			fatal = min_u64(fatal, fewest[set]);
+	}
+	return fatal - 1;
 }
 
 /* The first serving arc of @class from *@at on that does not end before @key, or NULL. */
@@ -65,7 +78,7 @@ struct wire_ctl_tolerance tolerance_now(struct roster_member *const *members, ui
 
 	/* The tolerance can fall only where an arc ends. */
 	do {
-		struct planned_node owners[RING_CLASSES_MAX];
+		const struct ring_member *owners[RING_CLASSES_MAX];
 		struct bytes next = bytes_of(NULL, 0);
 		uint32_t up = 0;
 
@@ -73,7 +86,7 @@ struct wire_ctl_tolerance tolerance_now(struct roster_member *const *members, ui
 			const struct ring_member *m = arc_from(members, n, &at[c], c, key);
 
 			if (m && ring_arc_has(&m->arc, key))
-				owners[up++] = domains_of(m);
+				owners[up++] = m;
 			if (m && !m->arc.open &&
 			    (!next.len || bytes_cmp(ring_key_bytes(&m->arc.end), next) < 0))
 				next = ring_key_bytes(&m->arc.end);
@@ -93,14 +106,19 @@ struct wire_ctl_tolerance tolerance_planned(struct roster_member *const *members
 				   .classes = replicas,
 				   .keep_sizes = true };
 	struct wire_ctl_tolerance t = { 0 };
-	uint32_t filled = 0;
+	uint32_t filled = 0, with_site = 0, with_rack = 0;
 
 	if (!plan.v)
 		return t;
 	for (uint32_t i = 0; i < n; i++) {
-		plan.v[plan.n] = domains_of(&members[i]->ring);
-		plan.v[plan.n].class = members[i]->ring.arc.class;
-		plan.n += members[i]->state != ROSTER_RETIRED;
+		const struct ring_member *m = &members[i]->ring;
+
+		if (members[i]->state == ROSTER_RETIRED)
+			continue;
+		plan.v[plan.n] = planned_node_of(&m->id, m->site, m->rack, m->machine);
+		plan.v[plan.n++].class = m->arc.class;
+		with_site += *m->site != 0;
+		with_rack += *m->rack != 0;
 	}
 	class_plan_make(&plan);
 	free(plan.v);
@@ -108,8 +126,11 @@ struct wire_ctl_tolerance tolerance_planned(struct roster_member *const *members
 		filled += plan.size[c] != 0;
 	if (filled > quorum_majority(replicas)) {
 		t.machines = filled - quorum_majority(replicas);
-		t.racks = t.machines / plan.exposure[DOMAIN_RACK];
-		t.sites = t.machines / plan.exposure[DOMAIN_SITE];
+		/* The planner takes a missing label for a separate domain, which guarantees nothing. */
+		if (with_site == plan.n)
+			t.racks = t.sites = t.machines / plan.exposure[DOMAIN_SITE];
+		if (with_rack == plan.n && (!with_site || with_site == plan.n))
+			t.racks = t.machines / plan.exposure[DOMAIN_RACK];
 	}
 	return t;
 }

@@ -13,7 +13,7 @@ struct roster_member;
 
 /*
  * The tolerance of the arcs that are served now. @members are in the order of the ring. Nodes without
- * a label count as one site, or as one rack of their site, so a missing label promises nothing.
+ * a label count with the site or rack where they would do most harm.
  */
 struct wire_ctl_tolerance tolerance_now(struct roster_member *const *members, uint32_t n,
 					uint8_t replicas);

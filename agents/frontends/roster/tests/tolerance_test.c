@@ -56,6 +56,23 @@ static void test_labels(void **state)
 	      "site");
 }
 
+static void test_missing_labels(void **state)
+{
+	check(3, "0--Aa1 1--Bb2 2----3", "the loss of 1 machine", "machine");
+	check(3, "0--Aa1 1--Bb2 2---a3", "the loss of 1 machine", "machine");
+	check(3, "0--Aa1 1--Bb2 2---c3", "the loss of 1 rack or 1 machine", "machine");
+	check(3, "0--Aa1 1--Ab2 2--A-3", "the loss of 1 machine", "machine");
+	check(3, "0--A-1 1--B-2 2--Ca3", "the loss of 1 site, 1 rack or 1 machine", "site");
+	check(5, "0--Aa1 1--Ba2 2--Ca3 3--Da4 4----5", "the loss of 1 site, 1 rack or 2 machines",
+	      "machine");
+}
+
+/* The coordinator does not gather the machines without a label in one class. */
+static void test_no_move_for_missing_labels(void **state)
+{
+	check(3, "0-m-a1 0m---2 1---b3 2----4", "the loss of 1 machine", "machine");
+}
+
 static void test_arcs(void **state)
 {
 	/* Racks a and b are each in two classes, which matters only where their arcs overlap. */
@@ -69,6 +86,8 @@ static void test_arcs(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = { cmocka_unit_test(test_labels),
+					    cmocka_unit_test(test_missing_labels),
+					    cmocka_unit_test(test_no_move_for_missing_labels),
 					    cmocka_unit_test(test_arcs) };
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
