@@ -3,7 +3,9 @@
 #define NODES_MAX 36
 #include "node_rig.h"
 
-#include <overlay/ring/members/members.h>
+#include <common/wire/generated/placement.h>
+#include <frontends/roster/roster_priv.h>
+#include <overlay/ring/members/members_priv.h>
 #include <overlay/ring/placement/placement.h>
 
 #define KEYS 26
@@ -199,6 +201,135 @@ static void test_last_of_class_leaves(void **state)
 	finish(3);
 }
 
+static void set_grace(uint32_t n, uint64_t seconds)
+{
+	for (uint32_t i = 0; i < n; i++)
+		placement_configure(ring_of(i), seconds * ENV_SEC, true);
+}
+
+static void test_last_leaves_while_another_is_down(void **state)
+{
+	for (uint32_t down = 3; down < 5; down++) {
+		start(4, 5, "abcab", NULL);
+		set_grace(5, 3600);
+		crash(g, down, 0);
+		settle(g, 4);
+		run(g, 10 * ENV_SEC);
+		assert_int_equal(node_leave(g->peer[2].node), 0);
+		AWAIT(30, node_has_left(g->peer[2].node));
+		finish(3);
+	}
+}
+
+/* The first node that was requested to move. */
+static uint32_t mover;
+
+static bool mover_copy(const struct letter *l)
+{
+	struct wire_header h;
+
+	assert_int_equal(wire_header_decode(letter_bytes(l), &h), 0);
+	if (h.type == WIRE_PLACEMENT_MOVE && mover == NODES_MAX)
+		mover = l->to;
+	return h.type == WIRE_RING_JOIN && l->from == mover;
+}
+
+static bool mover_declines(const struct letter *l)
+{
+	mover_copy(l);
+	if (mover < NODES_MAX)
+		ring_of(mover)->cfg.client = true;
+	return false;
+}
+
+static void replace_mover(bool (*fault)(const struct letter *l))
+{
+	start(4, 5, "abcab", NULL);
+	mover = NODES_MAX;
+	g->lost = fault;
+	assert_int_equal(node_leave(g->peer[2].node), 0);
+	AWAIT(60, node_has_left(g->peer[2].node));
+	assert_in_range(mover, 0, 4);
+	assert_int_equal(placement_counters(ring_of(mover))->moves, 0);
+	g->lost = NULL;
+	ring_of(mover)->cfg.client = false;
+	finish(4);
+}
+
+static void test_stalled_mover_is_replaced(void **state)
+{
+	replace_mover(mover_copy);
+}
+
+static void test_declining_mover_is_replaced(void **state)
+{
+	replace_mover(mover_declines);
+}
+
+/* Crash node 2, the only one of its class, and wait until it is declared down. */
+static struct xos_id lose_class(void)
+{
+	struct xos_id id;
+
+	start(3, 5, "abcab", NULL);
+	set_grace(5, 3600);
+	id = *node_id(g->peer[2].node);
+	crash(g, 2, 0);
+	AWAIT(30, members_by_id(ring_of(0), &id)->state == MEMBER_DOWN);
+	return id;
+}
+
+/* The others take a live node for unreachable, as after a query over a broken link. */
+static void test_rebuild_with_unreachable_member(void **state)
+{
+	for (uint32_t cut = 3; cut < 5; cut++) {
+		const struct xos_id id = lose_class();
+		uint64_t end = g->now_ns + 30 * ENV_SEC;
+
+		members_retire(ring_of(0), &id);
+		for (; !size_of(0) || !size_of(1) || !size_of(2); step(g)) {
+			assert_true(g->now_ns < end);
+			for (uint32_t i = 0; i < 5; i++) {
+				if (i != cut && g->peer[i].node)
+					members_missed(ring_of(i), node_id(g->peer[cut].node));
+			}
+		}
+		finish(4);
+	}
+}
+
+static void test_roster_repeats_removal(void **state)
+{
+	static struct roster roster;
+	const struct wire_roster_entry e = { .id = lose_class() };
+	struct roster_member *m = roster_add(&roster, &e, ROSTER_RETIRED);
+
+	roster.config.node = g->peer[0].node;
+	roster_import(&roster);
+	free(m);
+	AWAIT(20, size_of(0) && size_of(1) && size_of(2));
+	finish(4);
+}
+
+/* The entry is renewed as if the node still responded, without an arc. */
+static void test_old_release_has_left(void **state)
+{
+	const struct xos_id id = lose_class();
+
+	for (int round = 0; !size_of(0) || !size_of(1) || !size_of(2); round++) {
+		struct wire_members_entry e = member_entry(members_by_id(ring_of(0), &id));
+
+		assert_true(round < 60);
+		e.version++;
+		e.state = MEMBER_JOINING;
+		e.member.level = 1;
+		members_spread(ring_of(0), &e);
+		assert_in_range(placement_plan(ring_of(0), 3, NULL)->n, 3, 4);
+		run(g, 500 * ENV_MS);
+	}
+	finish(4);
+}
+
 static void test_switched_off_after_leaving(void **state)
 {
 	uint32_t n = 6;
@@ -288,6 +419,12 @@ int main(void)
 		cmocka_unit_test(test_two_classes_lost),
 		cmocka_unit_test(test_lost_in_power_failure),
 		cmocka_unit_test(test_last_of_class_leaves),
+		cmocka_unit_test(test_last_leaves_while_another_is_down),
+		cmocka_unit_test(test_stalled_mover_is_replaced),
+		cmocka_unit_test(test_declining_mover_is_replaced),
+		cmocka_unit_test(test_rebuild_with_unreachable_member),
+		cmocka_unit_test(test_roster_repeats_removal),
+		cmocka_unit_test(test_old_release_has_left),
 		cmocka_unit_test(test_switched_off_after_leaving),
 		cmocka_unit_test(test_machine_moves_as_one),
 		cmocka_unit_test(test_lost_site_is_divided),

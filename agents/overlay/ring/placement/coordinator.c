@@ -5,23 +5,28 @@
  */
 #include <overlay/ring/placement/placement_priv.h>
 
+#include <common/base/minmax.h>
 #include <common/base/siphash.h>
 
 /* A plan waits until the membership has been stable for the first time, but at most the second. */
-#define SETTLE_NS     (4 * ENV_SEC)
-#define SETTLE_MAX_NS (20 * ENV_SEC)
+#define SETTLE_NS      (4 * ENV_SEC)
+#define SETTLE_MAX_NS  (20 * ENV_SEC)
 /* Pause before a move is requested again that the node has declined or ignored. */
-#define RETRY_NS      (2 * ENV_SEC)
+#define RETRY_NS       (2 * ENV_SEC)
+/* After this many attempts a machine is excluded, for a period that doubles each time. */
+#define ATTEMPTS_MAX   4
+#define EXCLUDE_NS     (10 * ENV_SEC)
+#define EXCLUDE_MAX_NS (320 * ENV_SEC)
 /* A plan in which no move proceeds for this long is replaced. */
-#define STUCK_NS      (20 * ENV_SEC)
+#define STUCK_NS       (20 * ENV_SEC)
 /* One node in this many may be moving. */
-#define MOVING_DIV    8
-/* No move starts while more than one member in this many is down and may still return. */
-#define ABSENT_DIV    16
+#define MOVING_DIV     8
+/* Only vacant classes are filled while more than one member in this many is absent. */
+#define ABSENT_DIV     16
 /* A grid of this size is always changing, so it follows the old plan until there is a new one. */
-#define LARGE_GRID    64
+#define LARGE_GRID     64
 /* In a tag: the node is already moving. */
-#define TAG_MOVING    (1U << 31)
+#define TAG_MOVING     (1U << 31)
 
 /**
  * struct census - the member table in one round
@@ -91,7 +96,62 @@ static bool counts(const struct ring *ring, const struct member *m)
 	if (m->state == MEMBER_DOWN)
 		return (ring->hard.replicas < 3 && !has_handed_over(ring, m)) ||
 		       env_now(ring->env) - m->since_ns < ring->placement->grace_ns;
-	return m->state != MEMBER_RETIRED && !is_leaving(ring, &m->peer.id);
+	return !placement_has_left(m) && !is_leaving(ring, &m->peer.id);
+}
+
+static bool is_excluded(const struct ring *ring, uint64_t machine)
+{
+	const struct placement_excluded *all = ring->placement->coordinator.excluded;
+
+	for (int i = 0; i < PLACEMENT_EXCLUDED_MAX; i++) {
+		if (all[i].machine == machine)
+			return all[i].until_ns > env_now(ring->env);
+	}
+	return false;
+}
+
+static void exclude(struct ring *ring, uint64_t machine)
+{
+	struct placement_excluded *all = ring->placement->coordinator.excluded, *slot = all;
+	uint64_t now = env_now(ring->env), period_ns = EXCLUDE_NS;
+
+	for (int i = 1; i < PLACEMENT_EXCLUDED_MAX && slot->machine != machine; i++) {
+		if (all[i].machine == machine || all[i].until_ns < slot->until_ns)
+			slot = &all[i];
+	}
+	ring->placement->count.full += slot->until_ns > now;
+	if (slot->machine == machine && now < slot->until_ns + EXCLUDE_MAX_NS)
+		period_ns = min_u64(2 * slot->period_ns, EXCLUDE_MAX_NS);
+	*slot = (struct placement_excluded){ machine, period_ns, now + period_ns };
+}
+
+static bool has_vacancy(const struct ring *ring, const struct census *s)
+{
+	for (int i = 0; i < ring->hard.replicas; i++) {
+		if (!s->counted[i])
+			return true;
+	}
+	return false;
+}
+
+/* Keep absent and excluded nodes in their classes, and also the last owner of such a class. */
+static void pin_unavailable(struct ring *ring, struct census *s)
+{
+	struct class_plan *plan = &ring->placement->plan;
+	bool affected[RING_CLASSES_MAX] = { false };
+
+	for (struct planned_node *node = plan->v; node < plan->v + plan->n; node++) {
+		if (!members_alive(ring, members_at(ring, node->tag)) ||
+		    is_excluded(ring, node->machine))
+			node->fixed = affected[node->class] = true;
+	}
+	for (struct planned_node *node = plan->v; node < plan->v + plan->n; node++) {
+		const struct member *m = members_at(ring, node->tag);
+
+		node->fixed |= affected[m->class] && m->state == MEMBER_OWNER &&
+			       s->staying[m->class] <= 1;
+		s->members += node->fixed ? m->rank : 0;
+	}
 }
 
 /* Also fills the input of the planner. */
@@ -116,6 +176,8 @@ static void census_take(struct ring *ring, struct census *s)
 		s->absent += !members_alive(ring, m);
 		s->staying[m->class] += members_alive(ring, m) && m->state == MEMBER_OWNER;
 	}
+	if (has_vacancy(ring, s))
+		pin_unavailable(ring, s);
 }
 
 static struct placement_move *move_find(struct placement_coordinator *c, const struct xos_id *id)
@@ -163,7 +225,7 @@ static void replan(struct ring *ring, const struct census *s, uint64_t now)
 
 		if (node->target != m->class || until_ns)
 			c->moves[c->n++] = (struct placement_move){ m->peer.id, node->machine,
-								    until_ns, node->target };
+								    until_ns, node->target, 0 };
 	}
 	c->planned = s->members;
 	c->classes = s->classes;
@@ -183,10 +245,8 @@ static bool plan_is_due(struct ring *ring, const struct census *s, uint64_t now)
 		c->current_ns = now;
 		return c->n ? now - c->progress_ns >= STUCK_NS : s->classes != c->classes;
 	}
-	for (int i = 0; i < ring->hard.replicas; i++) {
-		if (!s->counted[i] && now - c->seen_ns >= SETTLE_NS / 4)
-			return true;
-	}
+	if (has_vacancy(ring, s) && now - c->seen_ns >= SETTLE_NS / 4)
+		return true;
 	return now - c->seen_ns >= SETTLE_NS || now - c->current_ns >= SETTLE_MAX_NS;
 }
 
@@ -220,28 +280,46 @@ static void continue_moves(struct ring *ring, struct census *s, uint64_t now)
 	c->n = kept;
 }
 
+/* Return: false if the machine of @move is excluded, or has now used up its attempts. */
+static bool attempt_begin(struct ring *ring, struct placement_move *move)
+{
+	if (is_excluded(ring, move->machine))
+		return false;
+	if (move->attempts++ == ATTEMPTS_MAX) {
+		move->attempts = 0;
+		exclude(ring, move->machine);
+		return false;
+	}
+	ring->placement->coordinator.progress_ns = env_now(ring->env);
+	return true;
+}
+
 /* The nodes of a machine move together, because none joins before all have left. */
 static void start_machine(struct ring *ring, struct census *s, struct placement_move *first,
 			  const struct placement_move *end, bool may_begin)
 {
 	int32_t departing[RING_CLASSES_MAX] = { 0 };
 	uint64_t now = env_now(ring->env);
+	/* Nodes that follow share this expiry, so unconfirmed requests cannot prolong each other. */
+	uint64_t moving_until_ns = 0;
 
 	for (const struct placement_move *move = first; move < end; move++) {
 		const struct member *m = members_by_id(ring, &move->id);
 
 		if (move->until_ns > now)
-			may_begin = true;
-		else if (!members_alive(ring, m) ||
-			 (move->until_ns && now - move->until_ns < RETRY_NS) ||
-			 (m->state == MEMBER_OWNER &&
-			  ++departing[m->class] >= s->staying[m->class]))
+			moving_until_ns = move->until_ns;
+		else if (!members_alive(ring, m) || (m->state == MEMBER_OWNER &&
+						     ++departing[m->class] >= s->staying[m->class]))
 			return;
+		else if (move->until_ns && now - move->until_ns < RETRY_NS)
+			may_begin = false;
 	}
-	for (struct placement_move *move = first; move < end && may_begin; move++) {
+	if (!moving_until_ns && !(may_begin && attempt_begin(ring, first)))
+		return;
+	for (struct placement_move *move = first; move < end; move++) {
 		if (move->until_ns > now)
 			continue;
-		move->until_ns = placement_expiry(ring);
+		move->until_ns = moving_until_ns ?: placement_expiry(ring);
 		request(ring, s, move);
 	}
 }
@@ -281,11 +359,12 @@ void coordinator_round(struct ring *ring)
 	if (plan_is_due(ring, &s, now))
 		replan(ring, &s, now);
 	continue_moves(ring, &s, now);
-	if (awaits_boots(ring, &s, now) || s.absent > p->plan.n / ABSENT_DIV ||
+	if (awaits_boots(ring, &s, now) ||
 	    (s.members != p->coordinator.planned && p->plan.n < LARGE_GRID))
 		return;
 	start_moves(ring, &s, 0);
-	start_moves(ring, &s, p->plan.n / MOVING_DIV ?: 1);
+	if (s.absent <= p->plan.n / ABSENT_DIV)
+		start_moves(ring, &s, p->plan.n / MOVING_DIV ?: 1);
 }
 
 void coordinator_resign(struct ring *ring)

@@ -43,7 +43,8 @@ const struct class_plan *placement_plan(struct ring *ring, uint8_t classes,
 	for (uint32_t i = 0; i < members_count(ring); i++) {
 		const struct member *m = members_at(ring, i);
 
-		if (members_alive(ring, m) && !(without && xos_id_eq(&m->peer.id, without)))
+		if (members_alive(ring, m) && !placement_has_left(m) &&
+		    !(without && xos_id_eq(&m->peer.id, without)))
 			placement_input_member(ring, i);
 	}
 	class_plan_make(plan);

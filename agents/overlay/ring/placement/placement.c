@@ -2,10 +2,14 @@
 /* A node's own change of class, and its messages to and from the coordinator. */
 #include <overlay/ring/placement/placement_priv.h>
 
-#define GRACE_NS (20 * ENV_SEC)
-#define ROUND_NS (300 * ENV_MS)
-/* A node that cannot start its transfer for this long lets other moves go first. */
-#define STALL_NS (20 * ENV_SEC)
+#include <overlay/ring/stream/counters.h>
+
+#define GRACE_NS   (20 * ENV_SEC)
+#define ROUND_NS   (300 * ENV_MS)
+/* A node whose copy makes no progress for this long lets other moves go first. */
+#define STALL_NS   (20 * ENV_SEC)
+/* A move needs two copies. Beyond this many, copying again is no progress. */
+#define COPIES_MAX 8
 
 size_t placement_size(const struct ring_config *cfg)
 {
@@ -68,6 +72,7 @@ void placement_move(struct ring *ring, uint8_t class)
 	if (p->target == class)
 		return;
 	p->target = class;
+	p->copies = 0;
 	p->active_ns = env_now(ring->env);
 	if (placement_departing(ring))
 		env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY, "moving from replica class %u to %u",
@@ -128,11 +133,27 @@ static void request_replacement(struct ring *ring)
 			       &coordinator->peer, false);
 }
 
+static bool copy_advanced(struct ring *ring)
+{
+	struct ring_placement *p = ring->placement;
+	const struct ring_counters *c = &ring->count;
+	uint64_t items = c->items_sent + c->items_taken + c->claim_items + c->items_purged +
+			 copy_counters(ring)->items_matched;
+	uint64_t copy = ring->give.t.id + ring->join.t.id + c->claims;
+
+	if (items == p->items)
+		return false;
+	p->items = items;
+	p->copies += copy != p->copy;
+	p->copy = copy;
+	return p->copies <= COPIES_MAX;
+}
+
 static void move_tick(struct ring *ring, uint64_t now)
 {
 	struct ring_placement *p = ring->placement;
 
-	if (ring->state != RING_OWNER || ring->give.active)
+	if (copy_advanced(ring))
 		p->active_ns = now;
 	if (ring->state == RING_OWNER && p->target == ring->hard.arc.class) {
 		p->count.moves++;
@@ -181,10 +202,8 @@ static bool may_move(const struct ring *ring, uint8_t class)
 	    ring->shift.leaving || (ring->state == RING_LEFT && !ring->shift.rejoin) ||
 	    (p->target != PLAN_NO_CLASS && !p->expires_ns))
 		return false;
-	if (ring->state != RING_OWNER)
+	if (ring->state != RING_OWNER || p->target == class)
 		return true;
-	if (p->target == class)
-		return env_now(ring->env) - p->active_ns < STALL_NS;
 	return class != ring->hard.arc.class && ring_leased(ring) && !supplies_takeover(ring);
 }
 
@@ -192,13 +211,13 @@ static void move_requested(struct ring *ring, const struct env_peer *from, uint8
 {
 	struct wire_placement_move_response response = { .grid = ring->hard.grid, .class = class };
 
-	response.accepted = may_move(ring, class) && is_coordinator(ring, &from->id);
-	if (response.accepted) {
+	if (may_move(ring, class) && is_coordinator(ring, &from->id)) {
 		placement_move(ring, class);
 		ring->placement->expires_ns = placement_expiry(ring);
-	} else {
-		ring->placement->count.declined++;
+		/* A stalled node keeps its target: it may be waiting for another of its machine. */
+		response.accepted = env_now(ring->env) - ring->placement->active_ns < STALL_NS;
 	}
+	ring->placement->count.declined += !response.accepted;
 	ring_link_send(ring->link, &wire_placement_move_response_msg, &response, from, false);
 }
 

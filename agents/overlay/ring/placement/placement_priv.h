@@ -9,9 +9,11 @@
 #include <overlay/ring/ring_priv.h>
 
 /* The first feature level whose nodes change class. */
-#define PLACEMENT_LEVEL	      2
+#define PLACEMENT_LEVEL	       2
 /* Nodes that wait for a replacement so that they can leave. */
-#define PLACEMENT_LEAVING_MAX RING_CLASSES_MAX
+#define PLACEMENT_LEAVING_MAX  RING_CLASSES_MAX
+/* Machines whose failed moves the coordinator keeps track of. */
+#define PLACEMENT_EXCLUDED_MAX 32
 
 /**
  * struct placement_move - a change of class that the coordinator has planned
@@ -19,12 +21,21 @@
  * @machine: as in struct planned_node
  * @until_ns: it is in progress until then, unless the node confirms it again; 0 if never requested
  * @class: the new class
+ * @attempts: how often it was started
  */
 struct placement_move {
 	struct xos_id id;
 	uint64_t machine;
 	uint64_t until_ns;
 	uint8_t class;
+	uint8_t attempts;
+};
+
+/* A machine that is not requested to move for @period_ns, which ends at @until_ns. */
+struct placement_excluded {
+	uint64_t machine;
+	uint64_t period_ns;
+	uint64_t until_ns;
 };
 
 /* A node whose placement-leaving counts until @until_ns. */
@@ -40,10 +51,11 @@ struct placement_leaving {
  * @planned: the same digest at the last plan
  * @current_ns: when the two were last equal
  * @classes: digest of the members' classes at the last plan
- * @progress_ns: when a move was last planned or confirmed
+ * @progress_ns: when a move was last planned, started or confirmed
  * @n: entries in @moves
  * @moves: those that remain; the nodes of a machine are adjacent
  * @leaving: nodes to plan without
+ * @excluded: machines that have stalled or declined
  */
 struct placement_coordinator {
 	uint64_t seen;
@@ -55,6 +67,7 @@ struct placement_coordinator {
 	uint32_t n;
 	struct placement_move *moves;
 	struct placement_leaving leaving[PLACEMENT_LEAVING_MAX];
+	struct placement_excluded excluded[PLACEMENT_EXCLUDED_MAX];
 };
 
 /**
@@ -67,7 +80,10 @@ struct placement_coordinator {
  * @round_ns: the next round is not before
  * @target: see placement_target()
  * @expires_ns: when @target expires; 0 unless the coordinator has requested it
- * @active_ns: when the move began or last had a transfer
+ * @active_ns: when the move began or last made progress
+ * @items: items copied or purged, as of the last round
+ * @copy: identifies the copy that last made progress
+ * @copies: how many have done so in this move
  * @max: capacity of @plan and of the coordinator's moves
  * @plan: working memory, used within one event
  * @coordinator: used while this node is the coordinator
@@ -83,6 +99,9 @@ struct ring_placement {
 	uint8_t target;
 	uint64_t expires_ns;
 	uint64_t active_ns;
+	uint64_t items;
+	uint64_t copy;
+	uint32_t copies;
 	uint32_t max;
 	struct class_plan plan;
 	struct placement_coordinator coordinator;
@@ -93,6 +112,13 @@ struct ring_placement {
 static inline uint64_t placement_expiry(const struct ring *ring)
 {
 	return env_now(ring->env) + 4 * ring->cfg.stabilize_ns + 2 * ENV_SEC;
+}
+
+/* A node of an earlier release cannot publish that it has left, so it is listed as joining. */
+static inline bool placement_has_left(const struct member *m)
+{
+	return m->state == MEMBER_RETIRED ||
+	       (m->state == MEMBER_JOINING && m->level < PLACEMENT_LEVEL);
 }
 
 /* placement.c */
