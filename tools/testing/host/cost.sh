@@ -54,6 +54,6 @@ holds "the writes did miss its votes: $rounds of them needed a second round" jq 
 
 "$prog" 128 grow 10000 >"$XOS_TMP/grow" || bail "xos-cost grow failed"
 read -r hops load < <(jq -r '"\(.hops) \(.load)"' "$XOS_TMP/grow")
-# 2.85 with fingers that follow the successor, 3.32 without.
-holds "in a grid that grew to 128 nodes a search takes $hops hops, at most 3.1" jq -ne "$hops <= 3.1"
+# 1.00 with the member table, 2.85 with fingers alone.
+holds "in a grid that grew to 128 nodes a search takes $hops hops, at most 1.3" jq -ne "$hops <= 1.3"
 holds "and the busiest node has $load of the mean load, at most 1.4" jq -ne "$load <= 1.4"
