@@ -221,6 +221,9 @@ static void node_dispatch(struct node *node, const struct env_peer *from,
 	/* Each has messages of its own: those that come most are asked for first. */
 	if (txns_recv(node->txns, from, h) || dht_recv(node->dht, from, h))
 		return;
+	/* It may have a notice, which also concerns the records that the front ends keep. */
+	if (h->type == WIRE_RING_DESCRIBE && node->frontend)
+		node->frontend(node->frontend_ctx, from, h);
 	if (ring_recv(node->ring, from, h))
 		witness_received(node->witness, from);
 	else if (!gc_recv(node->gc, from, h) && !dht_changes_recv(node->dht, from, h) &&

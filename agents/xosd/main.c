@@ -409,7 +409,7 @@ static int setup_hub(struct xosd *x)
 				       .attributes_changed = attributes_changed,
 				       .ctx = x };
 	x->requests.hub = &x->hub;
-	err = syskeys_file_open(&x->syskeys, &x->hub, x->node);
+	err = syskeys_file_open(&x->syskeys, &x->requests, x->node);
 	if (!err)
 		err = hub_open(&x->hub, x->node, x->config.machine);
 	return err ? agent_fail_errno("desired state", err) : 0;

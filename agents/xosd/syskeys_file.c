@@ -10,8 +10,10 @@
 #include <common/daemon/agent.h>
 #include <common/daemon/log.h>
 #include <directory/spaces.h>
+#include <frontends/control/access/access.h>
 #include <frontends/redis/keyspace/system.h>
-#include <kv/acl/acl.h>
+#include <frontends/redis/server/redis_server.h>
+#include <kv/acl/expire.h>
 
 #define FILE_NAME "system-keys"
 #define FILE_MAX  (64 * 1024 * 1024)
@@ -67,6 +69,10 @@ static void changed(void *ctx, enum syskey key, bool from_peer)
 	env_timer_set(f->env, &f->timer, DELAY_NS);
 	if (key == SYSKEY_DESIRED)
 		desired_sync_copied(f->hub->sync, from_peer);
+	if (key == SYSKEY_ACL && f->requests->access)
+		acl_expire(f->requests->access->acl);
+	if (key == SYSKEY_ACL && f->requests->redis)
+		acl_expire(redis_server_acl(f->requests->redis));
 }
 
 static struct buf load(const char *path)
@@ -85,13 +91,15 @@ static struct buf load(const char *path)
 	return image;
 }
 
-int syskeys_file_open(struct syskeys_file *f, struct desired_hub *hub, struct node *node)
+int syskeys_file_open(struct syskeys_file *f, struct requests *requests, struct node *node)
 {
 	const struct syskeys_config config = { node, keys, SYSKEYS_POLLED_MAX, changed, f };
+	struct desired_hub *hub = requests->hub;
 	struct agent *agent = desired_agent(hub->desired);
 	struct buf image;
 
 	*f = (struct syskeys_file){ .hub = hub,
+				    .requests = requests,
 				    .env = env_uv_env(agent->env),
 				    .writer = { .done = saved, .ctx = f },
 				    .timer = { .fire = save, .ctx = f } };

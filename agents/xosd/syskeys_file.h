@@ -6,9 +6,12 @@
 #include <common/daemon/file_writer.h>
 #include <frontends/desired/hub.h>
 
+struct requests;
+
 /**
  * struct syskeys_file - the file system-keys
  * @hub: has the copies
+ * @requests: has the front ends, which cache the permissions
  * @env: environment
  * @writer: writes @image
  * @image: contents of the file that is being written
@@ -17,6 +20,7 @@
  */
 struct syskeys_file {
 	struct desired_hub *hub;
+	struct requests *requests;
 	struct env *env;
 	struct file_writer writer;
 	struct buf image;
@@ -24,8 +28,8 @@ struct syskeys_file {
 	struct env_timer timer;
 };
 
-/* Create @hub->syskeys from the file, before hub_open(). Return: 0 or a negative errno. */
-int syskeys_file_open(struct syskeys_file *f, struct desired_hub *hub, struct node *node);
+/* Create @requests->hub->syskeys from the file, before hub_open(). Return: 0 or a negative errno. */
+int syskeys_file_open(struct syskeys_file *f, struct requests *requests, struct node *node);
 /* After hub_close(). Harmless for a zeroed @f. */
 void syskeys_file_close(struct syskeys_file *f);
 

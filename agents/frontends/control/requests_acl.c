@@ -89,7 +89,7 @@ static void set_done(struct txn_run *run)
 		syskeys_written(copies, SYSKEY_ACL, &run->version, a->step.value);
 	if (!run->status && syskeys_outnumbered(copies)) {
 		request_end(
-			&a->req, -ETIMEDOUT,
+			&a->req, 0,
 			"the rules are stored, but half or more of the machines do not respond; "
 			"if those still run, they apply the previous rules until they reconnect");
 		return;

@@ -3,6 +3,7 @@
 #include "syskeys_priv.h"
 
 #include <common/base/be.h>
+#include <common/wire/generated/overlay.h>
 
 #define PART_MAX      WIRE_SYSKEYS_PART_DATA_LEN_MAX
 /* Bytes of an encoded part besides its data, with the length that precedes it in an image. */
@@ -13,6 +14,14 @@ static void send_to(struct syskeys *s, const struct wire_msg *type, const void *
 		    const struct env_peer *to)
 {
 	ring_link_send(node_link(s->config.node), type, m, to, true);
+}
+
+static struct wire_syskeys_version version_of(const struct syskey_copy *c)
+{
+	struct wire_syskeys_version v = c->version;
+
+	v.members |= c->notice_ns ? SYSKEY_NOTICED : 0;
+	return v;
 }
 
 static void versions_send(struct syskeys *s, const struct env_peer *to, uint64_t sent_ns,
@@ -28,7 +37,7 @@ static void versions_send(struct syskeys *s, const struct env_peer *to, uint64_t
 	for (const struct syskey_copy *c = s->copy; c < s->copy + SYSKEYS; c++) {
 		struct wire_syskeys_version *v = &versions[m.versions.n];
 
-		*v = c->version;
+		*v = version_of(c);
 		v->age = env_now(s->env) - c->confirmed_ns;
 		v->has_age = response && c->confirmed_ns;
 		m.versions.n += c->value != NULL;
@@ -106,6 +115,10 @@ static void gossip_recv(struct syskeys *s, const struct env_peer *from,
 		if (!c)
 			continue;
 		version_heard(c, from, &v);
+		/* Notices reach only the owners. */
+		if ((v.members & SYSKEY_NOTICED) && m->leased && !ring_leased(s->ring) &&
+		    syskey_same(&v, &c->version))
+			syskey_notice(c, 0);
 		if (timely && v.has_age && v.age < m->sent && syskey_same(&v, &c->version))
 			c->confirmed_ns = max_u64(c->confirmed_ns, m->sent - v.age);
 	}
@@ -121,7 +134,7 @@ static struct wire_syskeys_part part_at(const struct syskey_copy *c, uint32_t of
 	offset = offset < c->version.len ? offset : 0;
 	return (struct wire_syskeys_part){
 		.grid = c->all->grid,
-		.version = c->version,
+		.version = version_of(c),
 		.offset = offset,
 		.data = bytes_of(c->value + offset, min_u64(c->version.len - offset, PART_MAX)),
 	};
@@ -155,6 +168,7 @@ static bool part_take(struct syskey_copy *c, const struct wire_syskeys_part *m)
 bool syskeys_recv(struct syskeys *s, const struct env_peer *from, const struct wire_header *h)
 {
 	bool ready = s->started && s->grid && s->grid == ring_grid(s->ring);
+	struct wire_ring_describe describe;
 	struct wire_syskeys_gossip gossip;
 	struct wire_syskeys_pull pull;
 	struct wire_syskeys_part part;
@@ -173,6 +187,11 @@ bool syskeys_recv(struct syskeys *s, const struct env_peer *from, const struct w
 		    s->copy[part.version.key].pull.until_ns &&
 		    part_take(&s->copy[part.version.key], &part))
 			pull_send(&s->copy[part.version.key], from);
+	} else if (!wire_ring_describe_body_decode(h, &describe)) {
+		if (describe.notice)
+			syskey_notice(&s->copy[SYSKEY_FLUSH], RING_NOTICE_NS);
+		/* The ring responds. */
+		return false;
 	} else {
 		return false;
 	}
@@ -209,6 +228,7 @@ struct buf syskeys_image(const struct syskeys *s)
 	return image;
 }
 
+/* Each message has a checksum. Loading ends at the first damaged one. */
 void syskeys_load(struct syskeys *s, struct bytes image)
 {
 	struct wire_syskeys_part part;

@@ -3,6 +3,7 @@
 #include "syskeys_priv.h"
 
 #include <common/base/mutant.h>
+#include <kv/base/outage.h>
 
 /* Each node polls this often. In a large grid, all together poll as often as &polled_max nodes do. */
 #define POLL_NS	     (5 * ENV_SEC)
@@ -10,6 +11,8 @@
 #define CONFIRMED_NS (25 * ENV_SEC)
 /* After a gap in the contact, the first peer that responds may be out of date too. */
 #define SETTLE_NS    (1500 * ENV_MS)
+/* The members beyond a partition are declared down one by one, within this time. */
+#define JUST_DOWN_NS (30 * ENV_SEC)
 #define GOSSIP_LEVEL 2
 
 static struct dht *dht_of(const struct syskeys *s)
@@ -30,6 +33,25 @@ static void report_change(const struct syskey_copy *c, bool from_peer)
 		c->all->config.changed(c->all->config.ctx, key_of(c), from_peer);
 }
 
+void syskey_notice(struct syskey_copy *c, uint64_t ns)
+{
+	bool first = !c->notice_ns;
+
+	c->notice_ns = max_u64(c->notice_ns, env_now(c->all->env) + ns);
+	if (first)
+		report_change(c, false);
+}
+
+static void notice_check(struct syskey_copy *c)
+{
+	if (c->confirmed_ns > c->notice_ns) {
+		c->notice_ns = 0;
+		report_change(c, false);
+	} else if (env_now(c->all->env) > c->notice_ns) {
+		read_start(c);
+	}
+}
+
 void syskey_install(struct syskey_copy *c, const struct wire_syskeys_version *v, uint8_t *value,
 		    bool from_peer)
 {
@@ -41,6 +63,9 @@ void syskey_install(struct syskey_copy *c, const struct wire_syskeys_version *v,
 	c->value = value;
 	c->version = *v;
 	c->version.key = (uint8_t)key_of(c);
+	c->version.members &= ~SYSKEY_NOTICED;
+	if (v->members & SYSKEY_NOTICED)
+		syskey_notice(c, RING_NOTICE_NS);
 	if (s->started)
 		env_timer_set(s->env, &s->spread, 0);
 	report_change(c, from_peer);
@@ -70,10 +95,20 @@ static int take(struct syskey_copy *c, const struct dht_version *version, struct
 	return 0;
 }
 
+/* A minority must not lower its own threshold, even if a restart has emptied its member table. */
+static uint32_t members_next(const struct syskeys *s, uint32_t before)
+{
+	if (s->running >= before)
+		return s->running;
+	if (2 * s->running <= before && dht_outage_possible(dht_of(s)))
+		return before;
+	return (uint32_t)min_u64(before, s->running + s->just_down);
+}
+
 /* Small changes of a large grid are not worth a write of the file. */
 static void members_set(struct syskey_copy *c)
 {
-	uint32_t now = c->all->running, before = c->version.members;
+	uint32_t before = c->version.members, now = members_next(c->all, before);
 
 	if (!members_ready(c->all->ring) ||
 	    max_u64(now, before) - min_u64(now, before) <= before / 32)
@@ -152,6 +187,15 @@ bool syskeys_replace_poll(const struct syskeys *s, enum syskey key)
 	       !c->doubts && c->confirmed_ns && env_now(s->env) - c->confirmed_ns < CONFIRMED_NS;
 }
 
+/* A grid without rules has no permission that the other side could withdraw. */
+static bool enough_members(const struct syskeys *s, const struct syskey_copy *c)
+{
+	const struct syskey_copy *rules = &s->copy[SYSKEY_ACL];
+
+	return 2 * s->gossiping >= c->version.members ||
+	       (!syskey_outdated(rules) && !rules->version.len) || MUTANT(syskeys_minority_serves);
+}
+
 /* Would this node have heard of a change? Permissions also depend on the users in the desired state. */
 static bool is_informed(const struct syskeys *s, const struct syskey_copy *c)
 {
@@ -159,8 +203,7 @@ static bool is_informed(const struct syskeys *s, const struct syskey_copy *c)
 		return c->value;
 	return !syskey_outdated(c) && !syskey_outdated(&s->copy[SYSKEY_DESIRED]) &&
 	       syskeys_in_contact(s) && env_now(s->env) - s->contact_since_ns >= SETTLE_NS &&
-	       c->version.members &&
-	       (2 * s->gossiping >= c->version.members || MUTANT(syskeys_minority_serves));
+	       c->version.members && enough_members(s, c);
 }
 
 bool syskeys_outnumbered(const struct syskeys *s)
@@ -191,7 +234,7 @@ static struct syskey_copy *copy_find(struct syskeys *s, struct bytes key)
 static bool stands_in(struct syskeys *s, struct syskey_copy *c, bool late)
 {
 	if (dht_key_lost(dht_of(s), s->config.keys[key_of(c)]))
-		return is_informed(s, c);
+		return !c->notice_ns && is_informed(s, c);
 	/* The flush record must be exact. No flush can begin while an owner is down. */
 	if (key_of(c) == SYSKEY_FLUSH)
 		return false;
@@ -244,12 +287,14 @@ static void copies_clear(struct syskeys *s)
 
 static void members_tally(struct syskeys *s)
 {
-	s->running = s->gossiping = 0;
+	s->running = s->gossiping = s->just_down = 0;
 	for (uint32_t i = 0; i < members_count(s->ring); i++) {
 		const struct member *m = members_at(s->ring, i);
 
 		s->running += m->state < MEMBER_DOWN;
 		s->gossiping += m->state < MEMBER_DOWN && m->level >= GOSSIP_LEVEL;
+		s->just_down += m->state == MEMBER_DOWN &&
+				env_now(s->env) - m->since_ns < JUST_DOWN_NS;
 	}
 }
 
@@ -271,7 +316,7 @@ static void tick(void *ctx)
 	env_timer_set(s->env, &s->timer, SYSKEYS_TICK_NS);
 	if (!ring_complete(s->ring))
 		return;
-	if (s->grid != ring_grid(s->ring))
+	if (s->grid && s->grid != ring_grid(s->ring))
 		copies_clear(s);
 	s->grid = ring_grid(s->ring);
 	members_tally(s);
@@ -282,6 +327,8 @@ static void tick(void *ctx)
 		/* The read has taken long enough to ask a peer too. */
 		if (c->op.state && env_now(s->env) - c->read_ns >= SYSKEYS_TICK_NS / 2)
 			syskey_pull(c);
+		if (c->notice_ns)
+			notice_check(c);
 		if (poll || c->doubts || syskey_outdated(c))
 			read_start(c);
 	}

@@ -12,10 +12,13 @@
 #include <kv/api/outage.h>
 #include <overlay/ring/link.h>
 #include <overlay/ring/members/members.h>
+#include <overlay/ring/notice.h>
 
 #define SYSKEYS_TICK_NS	   ENV_SEC
 /* The copies are used for this long after a request that a peer has responded to. */
 #define SYSKEYS_CONTACT_NS (5 * ENV_SEC)
+/* In the member count of a version that is sent or saved: the copy has &syskey_copy.notice_ns. */
+#define SYSKEY_NOTICED	   (1U << 31)
 
 /* A value that arrives in parts. No new pull starts before @until_ns. */
 struct syskey_pull {
@@ -30,6 +33,7 @@ struct syskey_pull {
  * @version: describes @value
  * @value: from malloc(); NULL until the key is known
  * @confirmed_ns: when any node last began a read that returned it, or 0
+ * @notice_ns: if not 0, a change was announced, and the copy is refused until @confirmed_ns is later
  * @heard: the latest other version that this node has heard of
  * @source: a peer that has @heard; port 0 for none
  * @covered: @heard when @op began; the result is no older
@@ -45,6 +49,7 @@ struct syskey_copy {
 	struct wire_syskeys_version version;
 	uint8_t *value;
 	uint64_t confirmed_ns;
+	uint64_t notice_ns;
 	struct wire_syskeys_version heard;
 	struct env_peer source;
 	struct wire_syskeys_version covered;
@@ -69,6 +74,7 @@ struct syskey_copy {
  * @poll_ns: when they are read next
  * @running: members that run
  * @gossiping: those of them whose release has copies
+ * @just_down: members that were declared down recently
  * @rounds: of gossip
  * @contact_ns: when the last request was sent that a peer has responded to, or 0
  * @contact_since_ns: since when such responses have come without a gap
@@ -86,6 +92,7 @@ struct syskeys {
 	uint64_t poll_ns;
 	uint32_t running;
 	uint32_t gossiping;
+	uint32_t just_down;
 	uint32_t rounds;
 	uint64_t contact_ns;
 	uint64_t contact_since_ns;
@@ -111,6 +118,8 @@ static inline bool syskeys_in_contact(const struct syskeys *s)
 /* syskeys.c */
 /* The key may have changed: read it. */
 void syskey_doubt(struct syskey_copy *c);
+/* The key may change within the next @ns. */
+void syskey_notice(struct syskey_copy *c, uint64_t ns);
 /* Replace the copy, which then owns @value. */
 void syskey_install(struct syskey_copy *c, const struct wire_syskeys_version *v, uint8_t *value,
 		    bool from_peer);

@@ -4,6 +4,9 @@
 
 #include <errno.h>
 
+#include <kv/acl/expire.h>
+#include <kv/api/outage.h>
+
 /**
  * struct acl - rules as this agent knows them
  * @config: what it stands on
@@ -163,7 +166,7 @@ enum acl_state acl_state(struct acl *a)
 	return a->reading ? ACL_WAIT : ACL_FAILED;
 }
 
-void acl_outdate(struct acl *a)
+void acl_expire(struct acl *a)
 {
 	uint64_t now = env_now(a->config.env);
 
@@ -176,6 +179,12 @@ void acl_outdate(struct acl *a)
 	read_start(a, false);
 	if (!a->reading)
 		a->config.ready(a->config.ctx);
+}
+
+void acl_outdate(struct acl *a)
+{
+	dht_fallback_changed(a->config.dht, bytes_of(ACL_KEY, ACL_KEY_LEN));
+	acl_expire(a);
 }
 
 uint64_t acl_version(const struct acl *a)

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <kv/base/context.h>
 
+#include <errno.h>
+
+#include <kv/api/fallback.h>
 #include <overlay/ring/members/members.h>
 
 /* Requests wait for members that were declared down less than this time ago: they may be restarting. */
@@ -145,6 +148,15 @@ bool dht_outage_recent(const struct dht *dht)
 void dht_fallback_set(struct dht *dht, const struct dht_fallback *fallback)
 {
 	dht->fallback = fallback;
+}
+
+bool dht_fallback_valid(struct dht *dht, struct bytes key, const struct dht_version *version)
+{
+	const struct dht_fallback *f = dht->fallback;
+	struct dht_item item;
+
+	return f && f->get(f->ctx, key, false, &item) != -EAGAIN &&
+	       !dht_version_cmp(&item.version, version);
 }
 
 void dht_fallback_changed(struct dht *dht, struct bytes key)

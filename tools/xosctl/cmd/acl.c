@@ -195,6 +195,8 @@ static int write_text(struct bytes text, bool widen, bool *again)
 	if (wire_ctl_acl_set_encode(&m, &b))
 		return too_many();
 	err = client_call(c, buf_bytes(&b), NULL, NULL);
+	if (!err && c->text[0])
+		fprintf(stderr, "Warning: %s.\n", c->text);
 	*again = err == -EEXIST;
 	return *again ? EXIT_REFUSED : agent_verdict(c, err);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Numbered databases, and the commands on whole databases. */
 #include <frontends/redis/call.h>
+#include <kv/api/outage.h>
 #include <overlay/ring/notice.h>
 
 /* Keys that FLUSHDB deletes in one transaction, which every release takes. A collection takes two items. */
@@ -48,8 +49,12 @@ static enum call_result flush_defers(struct call *c, bool *defer)
 	if (c->argc < 2 || !arg_is(c->argv[1], "async") || !c->r->config.gc ||
 	    !c->work->position.len)
 		return CALL_DONE;
-	err = txn_level_status(c->r->config.txns, REDIS_LEVEL) ?:
-								 ring_notice_give(c->r->config.ring);
+	/* The notice would only make the nodes refuse their copies of the record. */
+	if (dht_key_lost(c->r->config.dht, bytes_str(REDIS_FLUSH_KEY)))
+		err = -EHOSTUNREACH;
+	else
+		err = txn_level_status(c->r->config.txns, REDIS_LEVEL) ?:
+			      ring_notice_give(c->r->config.ring);
 	*defer = !err;
 	/* The page needs the rest of the time. */
 	if (err == -EINPROGRESS &&

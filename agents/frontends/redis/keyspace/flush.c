@@ -8,7 +8,7 @@
  */
 #include <frontends/redis/types/types.h>
 #include <overlay/ring/notice.h>
-#include <kv/api/outage.h>
+#include <kv/api/fallback.h>
 
 #define LEASE_MS  100UL
 /* Time from the last pass of a transaction to its version, and for the commit of the record. */
@@ -25,6 +25,16 @@ static uint64_t record_cutoff(const struct item *record, uint8_t db)
 					       0;
 }
 
+static bool record_lost(const struct redis *r)
+{
+	return dht_key_lost(r->config.dht, bytes_str(REDIS_FLUSH_KEY));
+}
+
+static bool record_copied(const struct item *record)
+{
+	return record->op && record->op->copied;
+}
+
 static enum call_result record_read(struct work *w, bool validated, struct item **record)
 {
 	uint64_t until_ns = w->attempt.started_ns + LEASE_MS * ENV_MS;
@@ -39,7 +49,8 @@ static enum call_result record_read(struct work *w, bool validated, struct item 
 	}
 	/* This node's own replica may lag. */
 	if (until_ns >= f->until_ns && !(*record)->guessed) {
-		f->until_ns = until_ns;
+		/* A copy gives no lease: each transaction checks that it is still usable. */
+		f->until_ns = record_copied(*record) ? 0 : until_ns;
 		f->pending = pending;
 		f->renewer = NULL;
 	}
@@ -64,6 +75,21 @@ static enum call_result record_write(struct item *record, uint8_t first, uint8_t
 		     work_del(record->work, record->key);
 }
 
+/* A copy is validated locally: after a notice it is refused, or has another version. */
+static enum call_result record_validate(struct work *w)
+{
+	struct item *record;
+
+	if (record_lost(w->r)) {
+		if (record_read(w, false, &record))
+			return CALL_WAIT;
+		if (record_copied(record) &&
+		    dht_fallback_valid(w->r->config.dht, record->key, &record->version))
+			return CALL_DONE;
+	}
+	return record_read(w, true, &record);
+}
+
 /* A reader may take effect at its start. A writer that has outlasted a lease validates the record. */
 static enum call_result lease_renew(struct work *w)
 {
@@ -80,10 +106,9 @@ static enum call_result lease_renew(struct work *w)
 		f->renewer = w;
 	if (now < f->until_ns && f->renewer != w)
 		return CALL_DONE;
-	return record_read(w,
-			   now >= started + LEASE_MS * ENV_MS &&
-				   !dht_key_lost(w->r->config.dht, bytes_str(REDIS_FLUSH_KEY)),
-			   &record);
+	if (now >= started + LEASE_MS * ENV_MS)
+		return record_validate(w);
+	return record_read(w, false, &record);
 }
 
 enum call_result flush_refresh(struct call *c)
@@ -138,6 +163,7 @@ enum call_result flush_await(struct call *c)
 
 	/* A slow commit may have outlasted its notice. */
 	if (ring_notice_give(r->config.ring) || record_read(c->work, false, &record) ||
+	    record_copied(record) ||
 	    env_now(r->config.env) < c->work->attempt.started_ns + LEASE_MS * ENV_MS ||
 	    txn_now(r->config.txns) <= record_cutoff(record, c->db))
 		return CALL_WAIT;
@@ -206,7 +232,7 @@ static void deletion_start(void *ctx)
 	be64_store(arg.b, f->cutoff_us[db]);
 	arg.b[sizeof(uint64_t)] = db;
 	/* The node that began the flush may have died before it could repeat its notice. */
-	if (f->pending)
+	if (f->pending && !record_lost(r))
 		ring_notice_give(r->config.ring);
 	f->deleting = true;
 	if (!own_command(r, &command_keys, &arg))

@@ -223,7 +223,7 @@ const struct redis_server_counters *redis_server_counters(const struct redis_ser
 	return &s->counters;
 }
 
-const struct acl *redis_server_acl(const struct redis_server *s)
+struct acl *redis_server_acl(const struct redis_server *s)
 {
 	return s->acl;
 }

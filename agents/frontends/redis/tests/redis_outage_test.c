@@ -5,7 +5,9 @@
 
 #include <common/base/be.h>
 #include <frontends/redis/keyspace/system.h>
-#include <frontends/syskeys/syskeys.h>
+#include <frontends/syskeys/syskeys_priv.h>
+#include <kv/acl/expire.h>
+#include <kv/api/fallback.h>
 
 /* Prefixes of keys in the first and in the last range. */
 #define LOW  "\001"
@@ -30,6 +32,8 @@ static void save(void *ctx, enum syskey key, bool from_peer)
 
 	free(file->data);
 	*file = syskeys_image(copies[file - files]);
+	if (key == SYSKEY_ACL)
+		acl_expire(net.acl[file - files]);
 }
 
 static bool recv_both(void *ctx, const struct env_peer *from, const struct wire_header *h)
@@ -245,6 +249,7 @@ static void test_minority_refuses_clients(void **state)
 	uint32_t two;
 
 	start(SYSKEYS_POLLED_MAX);
+	rules_set(0, "bob read\n");
 	check(client_of(high[0]), "SET " HIGH " v", "OK");
 	two = 1U << high[0] | 1U << high[1];
 	cut(two, ~two);
@@ -301,6 +306,144 @@ static void test_notice_reaches_distant_nodes(void **state)
 	check(client_of(low[1]), "GET k1199", "nil");
 }
 
+static bool is_gossip(const struct letter *l)
+{
+	return be16_load(l->data + WIRE_OFF_TYPE) == WIRE_SYSKEYS_GOSSIP;
+}
+
+/* In a large grid, a node learns of a user before the gossip about the user's rules arrives. */
+static void test_new_user_gets_new_rules(void **state)
+{
+	start(1);
+	for (int i = 0; i < 2; i++)
+		check(client_of(high[i]), "SET k v", "OK");
+	net.g.lost = is_gossip;
+	rules_set(high[1], "default read\n");
+	assert_true(syskeys_replace_poll(copies[high[0]], SYSKEY_ACL));
+	acl_outdate(net.acl[high[0]]);
+	for (int i = 0; i < 2; i++)
+		check_error(client_of(high[i]), "SET k v", "NOPERM");
+}
+
+static void keys_fill(uint32_t via)
+{
+	/* The keys must stay in the first range. */
+	for (uint32_t i = 0; i < 3; i++)
+		ring_balance_hold(copies[low[i]]->ring, 600 * ENV_SEC);
+	for (int i = 0; i < 1200; i++)
+		assert_string_equal(call(client_of(via), "SET " LOW "%04d v", i), "OK");
+}
+
+/* The last range is lost right after a flush, of which the other nodes have only the notice. */
+static void test_notice_invalidates_copy(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	keys_fill(high[0]);
+	for (uint32_t i = 0; i < NODES; i++)
+		copies[i]->poll_ns = UINT64_MAX;
+	net.g.lost = is_gossip;
+	net.redis[high[0]]->flush.deleting = true;
+	check(client_of(high[0]), "FLUSHDB ASYNC", "OK");
+	assert_true(copies[high[0]]->copy[SYSKEY_FLUSH].notice_ns);
+	for (int i = 0; i < 3; i++)
+		stop(high[i]);
+	net.g.lost = NULL;
+	stop(low[1]);
+	resume(low[1]);
+	net_run(20 * ENV_SEC);
+	for (int i = 0; i < 2; i++)
+		check_error(client_of(low[i]), "GET " LOW "1199", "CLUSTERDOWN");
+	for (int i = 0; i < 3; i++)
+		resume(high[i]);
+	net_run(10 * ENV_SEC);
+	check(client_of(low[0]), "GET " LOW "1199", "nil");
+}
+
+static void test_copy_is_confirmed_after_flush(void **state)
+{
+	struct syskey_copy *copy;
+	struct dht_version v;
+	struct redis *r;
+
+	start(SYSKEYS_POLLED_MAX);
+	r = net.redis[low[0]];
+	copy = &copies[low[0]]->copy[SYSKEY_FLUSH];
+	keys_fill(high[0]);
+	check(client_of(high[0]), "FLUSHDB ASYNC", "OK");
+	net_run(10 * ENV_SEC);
+	stop(high[0]);
+	stop(high[1]);
+	net_run(20 * ENV_SEC);
+	/* A flush that cannot begin gives no notice. */
+	keys_fill(low[0]);
+	call(client_of(low[0]), "FLUSHDB ASYNC");
+	check(client_of(low[0]), "GET " LOW, "nil");
+	assert_int_equal(r->flush.until_ns, 0);
+	v = (struct dht_version){ copy->version.counter, copy->version.writer };
+	assert_true(dht_fallback_valid(r->config.dht, keys[SYSKEY_FLUSH], &v));
+	syskey_notice(copy, RING_NOTICE_NS);
+	assert_false(dht_fallback_valid(r->config.dht, keys[SYSKEY_FLUSH], &v));
+}
+
+static void test_damaged_file_is_ignored(void **state)
+{
+	uint8_t *name;
+
+	start(SYSKEYS_POLLED_MAX);
+	rules_set(0, "bob read\n");
+	net_run(ENV_SEC);
+	stop(0);
+	name = memmem(files[0].data, files[0].len, "bob", 3);
+	assert_non_null(name);
+	*name = 'r';
+	resume(0);
+	assert_int_equal(syskeys_value(copies[0], SYSKEY_ACL).len, 0);
+	net_run(5 * ENV_SEC);
+	assert_true(bytes_eq(syskeys_value(copies[0], SYSKEY_ACL), bytes_str("bob read\n")));
+}
+
+static void isolate_two(const uint32_t *owners)
+{
+	uint32_t two = 1U << owners[0] | 1U << owners[1];
+
+	cut(two, ~two);
+	net_run(60 * ENV_SEC);
+}
+
+/* The two nodes can still read the permissions. */
+static void test_minority_keeps_threshold(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	isolate_two(low);
+	assert_int_equal(copies[low[0]]->running, 2);
+	assert_int_equal(copies[low[0]]->copy[SYSKEY_ACL].version.members, NODES);
+}
+
+static void test_minority_without_rules_serves(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	isolate_two(high);
+	check(client_of(high[0]), "SET " HIGH " v", "OK");
+}
+
+static void test_healed_grid_serves(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	rules_set(0, "bob read\n");
+	for (int i = 0; i < 3; i++) {
+		stop(low[i]);
+		for (int s = 0; !ring_arc_has(ring_arc(copies[high[i]]->ring), bytes_str(LOW));
+		     s++) {
+			assert_in_range(s, 0, 900);
+			net_run(ENV_SEC);
+		}
+	}
+	stop(high[2]);
+	net_run(60 * ENV_SEC);
+	check(client_of(high[0]), "SET " LOW " v", "OK");
+	assert_int_equal(copies[high[0]]->copy[SYSKEY_ACL].version.members, 2);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -311,6 +454,13 @@ int main(void)
 		cmocka_unit_test_teardown(test_minority_refuses_clients, finish),
 		cmocka_unit_test_teardown(test_large_grid_does_not_poll, finish),
 		cmocka_unit_test_teardown(test_notice_reaches_distant_nodes, finish),
+		cmocka_unit_test_teardown(test_new_user_gets_new_rules, finish),
+		cmocka_unit_test_teardown(test_notice_invalidates_copy, finish),
+		cmocka_unit_test_teardown(test_copy_is_confirmed_after_flush, finish),
+		cmocka_unit_test_teardown(test_damaged_file_is_ignored, finish),
+		cmocka_unit_test_teardown(test_minority_keeps_threshold, finish),
+		cmocka_unit_test_teardown(test_minority_without_rules_serves, finish),
+		cmocka_unit_test_teardown(test_healed_grid_serves, finish),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -16,7 +16,7 @@
 #include <kv/api/watch.h>
 #include <kv/runner/forward/forward.h>
 #include <pubsub/staged.h>
-#include <kv/api/outage.h>
+#include <kv/api/fallback.h>
 
 bool txn_large_known(struct txns *t)
 {
@@ -62,6 +62,11 @@ bool dht_key_lost(struct dht *dht, struct bytes key)
 }
 
 bool dht_outage_recent(const struct dht *dht)
+{
+	return false;
+}
+
+bool dht_fallback_valid(struct dht *dht, struct bytes key, const struct dht_version *version)
 {
 	return false;
 }

@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include <kv/acl/acl.h>
+#include <kv/api/outage.h>
 #include <common/base/rng.h>
 
 #define B(text) bytes_of(text, sizeof(text) - 1)
@@ -41,6 +42,10 @@ void dht_op_stop(struct dht *dht, struct dht_op *op)
 {
 	assert_ptr_equal(op, fake.op);
 	fake.op = NULL;
+}
+
+void dht_fallback_changed(struct dht *dht, struct bytes key)
+{
 }
 
 static void answer(int status, struct bytes value)
