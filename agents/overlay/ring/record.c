@@ -246,8 +246,12 @@ int ring_stored_read(struct store *store, struct ring_stored *out)
 	out->grid = r.grid;
 	out->arcs_n = 0;
 	err = store_scan(store, STORE_GAPS_FROM, STORE_GAPS_TO, gap_found, &gaps);
-	if (err || gaps || r.lost.n)
+	if (err)
 		return err;
+	out->damaged = gaps || r.lost.n;
+	out->has_basis = r.has_basis;
+	if (r.has_basis)
+		ring_arc_get(&out->basis, &r.basis);
 	if (r.has_arc)
 		ring_arc_get(&out->arcs[out->arcs_n++], &r.arc);
 	if (r.has_taken)

@@ -7,15 +7,21 @@
 #include <overlay/ring/key.h>
 
 /**
- * struct ring_stored - the ranges that a store has a complete copy of
+ * struct ring_stored - the ranges that a store has items of
  * @grid: identity of the grid, 0 if the node never joined one
- * @arcs_n: number of @arcs; 0 if the node has lost ranges
+ * @arcs_n: number of @arcs
  * @arcs: the node's arc, and the arc of a transfer that it had finished copying
+ * @damaged: the node has lost ranges, so @arcs are incomplete
+ * @has_basis: @basis is valid
+ * @basis: its items outside @arcs are outdated or incomplete
  */
 struct ring_stored {
 	uint64_t grid;
 	uint32_t arcs_n;
 	struct ring_arc arcs[2];
+	bool damaged;
+	bool has_basis;
+	struct ring_arc basis;
 };
 
 /* Return: 0; -ENOENT for the store of a new node; -EBADMSG; -EIO. */

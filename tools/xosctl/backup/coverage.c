@@ -4,9 +4,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include <overlay/ring/items/fence.h>
 #include <overlay/ring/items/horizon.h>
-#include <overlay/ring/stored.h>
 
 static int add_arc(struct coverage *c, const struct ring_arc *arc)
 {
@@ -21,46 +19,61 @@ static int add_arc(struct coverage *c, const struct ring_arc *arc)
 	return 0;
 }
 
-static void add_epochs(struct coverage *c, const char *dir, struct store *store,
-		       const struct ring_arc *arc)
+static void add_horizon(struct coverage *c, struct store *store)
 {
-	struct coverage_class *own = &c->class[arc->class];
 	struct ring_horizon h;
 
-	if (!own->dir || arc->epoch < own->epoch) {
-		own->dir = dir;
-		own->epoch = arc->epoch;
-	}
 	if (ring_horizon_read(store, &h))
 		return;
 	for (uint32_t i = 0; i < RING_CLASSES_MAX; i++) {
-		if (ring_is_fence(h.epoch[i]) && h.epoch[i] > c->class[i].fence)
-			c->class[i].fence = h.epoch[i];
+		if (h.epoch[i] > c->collected[i])
+			c->collected[i] = h.epoch[i];
 	}
 }
 
-const char *coverage_fenced(const struct coverage *c, uint32_t class)
+/* The node's own horizon counts too: it adopts that of its sources before it replaces a record. */
+bool coverage_outdated(const struct coverage *c, const struct ring_stored *stored)
 {
-	return c->class[class].fence > c->class[class].epoch ? c->class[class].dir : NULL;
+	return stored->arcs_n && c->collected[stored->arcs[0].class] > stored->arcs[0].epoch;
 }
 
-int coverage_add(struct coverage *c, const char *dir, struct store *store)
+bool coverage_in_basis(const struct ring_stored *stored, uint8_t class, struct bytes key)
 {
-	struct ring_stored stored;
-	int err = ring_stored_read(store, &stored);
+	for (uint32_t i = 0; i < stored->arcs_n; i++) {
+		if (stored->arcs[i].class == class && ring_arc_has(&stored->arcs[i], key))
+			return false;
+	}
+	return stored->has_basis && stored->basis.class == class &&
+	       ring_arc_has(&stored->basis, key);
+}
+
+bool coverage_has(const struct coverage *c, struct bytes key)
+{
+	for (size_t i = 0; i < c->n; i++) {
+		const struct backup_range *r = &c->ranges[i];
+
+		if (bytes_cmp(key, backup_key_of(&r->from)) >= 0 &&
+		    (!r->to.len || bytes_cmp(key, backup_key_of(&r->to)) < 0))
+			return true;
+	}
+	return false;
+}
+
+int coverage_add(struct coverage *c, struct store *store, struct ring_stored *stored)
+{
+	int err = ring_stored_read(store, stored);
 
 	/* The node never joined. */
-	if (err == -ENOENT || (!err && !stored.grid))
+	if (err == -ENOENT || (!err && !stored->grid))
 		return 0;
 	if (err)
 		return err;
-	if (c->grid && c->grid != stored.grid)
+	if (c->grid && c->grid != stored->grid)
 		return -EXDEV;
-	c->grid = stored.grid;
-	if (stored.arcs_n)
-		add_epochs(c, dir, store, stored.arcs);
-	for (uint32_t i = 0; i < stored.arcs_n && !err; i++)
-		err = add_arc(c, &stored.arcs[i]);
+	c->grid = stored->grid;
+	add_horizon(c, store);
+	for (uint32_t i = 0; i < stored->arcs_n && !stored->damaged && !err; i++)
+		err = add_arc(c, &stored->arcs[i]);
 	return err;
 }
 

@@ -4,7 +4,7 @@
 #define _XOS_XOSCTL_BACKUP_COVERAGE_H
 
 #include <common/store/store.h>
-#include <overlay/ring/key.h>
+#include <overlay/ring/stored.h>
 
 #include "format.h"
 
@@ -13,27 +13,29 @@
  * @grid: identity of the grid that the stores belong to, 0 before the first
  * @n: number of @ranges
  * @ranges: in any order, on the heap
- * @class: for each replica class, its highest fence, and the directory with its lowest epoch
+ * @collected: for each replica class, the highest epoch in any horizon
  */
 struct coverage {
 	uint64_t grid;
 	size_t n;
 	struct backup_range *ranges;
-	struct coverage_class {
-		uint64_t fence;
-		uint64_t epoch;
-		const char *dir;
-	} class[RING_CLASSES_MAX];
+	uint64_t collected[RING_CLASSES_MAX];
 };
 
 /*
- * Add the arc that the node of @store owned, and one that it had finished copying.
+ * Add the arc that the node of @store owned, and one that it had finished copying. Fill in @stored.
  * Return: 0; -EXDEV if the store belongs to another grid than those before; a negative errno.
  */
-int coverage_add(struct coverage *c, const char *dir, struct store *store);
+int coverage_add(struct coverage *c, struct store *store, struct ring_stored *stored);
 
-/* A directory in @class that the others may have collected tombstones without, or NULL. */
-const char *coverage_fenced(const struct coverage *c, uint32_t class);
+/* May tombstones have been collected without this node? It may also be replacing its records. */
+bool coverage_outdated(const struct coverage *c, const struct ring_stored *stored);
+
+/* Does this node have the item only as a part of its basis? */
+bool coverage_in_basis(const struct ring_stored *stored, uint8_t class, struct bytes key);
+
+/* Does any directory cover @key? */
+bool coverage_has(const struct coverage *c, struct bytes key);
 
 /* Set the gaps of @h to the ranges that are not covered. Return: 0 or a negative errno. */
 int coverage_gaps(struct coverage *c, struct backup_header *h);

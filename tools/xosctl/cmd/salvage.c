@@ -35,12 +35,29 @@
 #define HEAD_LEN 17
 
 /**
+ * struct source - a data directory
+ * @dir: its path
+ * @stored: its ranges
+ * @has_basis: items of its basis have been skipped
+ * @filling: it is being read again, for those of them that no directory covers
+ * @filled: their number
+ */
+struct source {
+	const char *dir;
+	struct ring_stored stored;
+	bool has_basis;
+	bool filling;
+	uint64_t filled;
+};
+
+/**
  * struct salvage - keys found so far
  * @merged: the newest record of each, in a store of its own
  * @store: its interface
  * @woken: it has synced something
  * @busy: a batch is not synced yet
  * @status: how it went
+ * @source: the directory that is being read
  * @page: items that are being read
  * @doubts: keys with a transaction whose end is not known here
  * @large: key of a value in chunks at which the scan of @merged has stopped; empty: none
@@ -58,6 +75,7 @@ struct salvage {
 	sem_t woken;
 	bool busy;
 	int status;
+	struct source *source;
 	struct page page;
 	uint64_t doubts;
 	struct backup_key large;
@@ -123,7 +141,21 @@ static int store_page(struct salvage *s, const struct store_op *ops, uint32_t n)
 	return s->status;
 }
 
-static int take_page(struct salvage *s)
+/* A basis may have deleted keys whose tombstones are gone, so it is the last resort. */
+static bool item_select(struct salvage *s, uint8_t class, struct bytes key)
+{
+	struct source *src = s->source;
+
+	if (!coverage_in_basis(&src->stored, class, key))
+		return !src->filling;
+	src->has_basis = true;
+	if (!src->filling || coverage_has(&s->coverage, key))
+		return false;
+	src->filled++;
+	return true;
+}
+
+static int take_page(struct salvage *s, uint8_t class)
 {
 	static struct store_op ops[PAGE_ITEMS_MAX];
 	uint32_t n = 0;
@@ -134,6 +166,8 @@ static int take_page(struct salvage *s)
 		struct wire_dht_stored r = { 0 };
 
 		if (!key_in_backup(item->key, true) && !dht_key_internal(item->key))
+			continue;
+		if (!item_select(s, class, item->key))
 			continue;
 		if (wire_set_decode(&wire_dht_stored_set, item->record, &r)) {
 			err = -EBADMSG;
@@ -160,7 +194,7 @@ static int take_store(struct salvage *s, struct store *store)
 			err = page_fill(&s->page, store, class, ring_key_bytes(&from),
 					bytes_of(NULL, 0), true, 0, 0);
 			s->unreadable = err != 0;
-			err = err ? err : take_page(s);
+			err = err ? err : take_page(s, class);
 			from = s->page.next;
 		} while (!err && s->page.more);
 	}
@@ -171,14 +205,15 @@ static int take_store(struct salvage *s, struct store *store)
 static int take_covered(struct salvage *s, const char *dir, struct store *store)
 {
 	size_t covered = s->coverage.n;
-	int err = coverage_add(&s->coverage, dir, store);
+	int err = s->source->filling ? 0 : coverage_add(&s->coverage, store, &s->source->stored);
 
 	if (err)
 		return err;
 	err = take_store(s, store);
 	if (!s->unreadable)
 		return err;
-	backup_notice("%s: only a part of the store is readable: %s", dir, strerror(-err));
+	if (!s->source->filling)
+		backup_notice("%s: only a part of the store is readable: %s", dir, strerror(-err));
 	s->coverage.n = covered;
 	return 0;
 }
@@ -354,29 +389,51 @@ static void say_done(const struct salvage *s)
 	print_nl();
 }
 
-static void warn_fenced(const struct salvage *s)
+static void warn_outdated(const struct salvage *s, const struct source *src)
 {
-	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
-		const char *dir = coverage_fenced(&s->coverage, c);
+	if (src->filled)
+		backup_notice("%s: using %" PRIu64 " outdated items in ranges that no directory "
+			      "covers; they may bring back deleted keys",
+			      src->dir, src->filled);
+	if (coverage_outdated(&s->coverage, &src->stored))
+		backup_notice(
+			"%s: this replica is older than a fence or takeover in its class, so "
+			"it may lack keys or bring back deleted ones; leave it out if its "
+			"node was fenced or replaced and the other directories cover all keys",
+			src->dir);
+}
 
-		if (dir)
-			backup_notice(
-				"%s: this replica is older than a fence, so it may bring back "
-				"deleted keys; leave it out if the other directories cover all keys",
-				dir);
+static int take_sources(struct salvage *s, struct args *args)
+{
+	size_t n = (size_t)args->argc;
+	struct source *all = calloc(n, sizeof(*all));
+	int status = EXIT_OK;
+
+	if (!all)
+		return fail(EXIT_REFUSED, "out of memory");
+	for (size_t i = 0; i < n && status == EXIT_OK; i++) {
+		s->source = &all[i];
+		all[i].dir = args_next(args);
+		status = take_folder(s, all[i].dir);
 	}
+	for (size_t i = 0; i < n && status == EXIT_OK; i++) {
+		s->source = &all[i];
+		all[i].filling = all[i].has_basis && s->header.partial;
+		if (all[i].filling)
+			status = take_folder(s, all[i].dir);
+		warn_outdated(s, &all[i]);
+	}
+	s->source = NULL;
+	free(all);
+	return status;
 }
 
 static int salvage_to(struct salvage *s, struct args *args, const char *path)
 {
-	int status = EXIT_OK;
-	const char *dir;
+	int status = take_sources(s, args);
 
-	while (status == EXIT_OK && (dir = args_next(args)))
-		status = take_folder(s, dir);
 	if (status != EXIT_OK)
 		return status;
-	warn_fenced(s);
 	status = backup_create(&s->file, path);
 	if (status != EXIT_OK)
 		return status;
