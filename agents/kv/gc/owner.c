@@ -126,7 +126,7 @@ static uint32_t removals(struct gc *gc, const struct gc_reply *reply,
 
 		if ((n && bytes_cmp(e.key, last) <= 0) || !reply_covers(reply, q, &e) ||
 		    record_load(gc, q->class, e.key, &r) || !record_is(&r, &e) ||
-		    r.latest > q->horizon || dht_fetching(gc->home.dht, e.key))
+		    r.latest > q->horizon || !dht_fetches_release(gc->home.dht, e.key))
 			continue;
 		mem = buf_reserve(&keys, 2 + e.key.len);
 		if (!mem)

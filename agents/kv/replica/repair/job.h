@@ -51,6 +51,8 @@ enum repair_job_state { JOB_IDLE, JOB_SENT, JOB_STORING };
  * @ticket: of these items
  * @peer: for its user: the source, or the node that waits
  * @waiting: for its user: the request of that node
+ * @respond: for its user: responds to that request; may be NULL
+ * @classes: for its user: the classes to fetch from
  * @pending: a bit for each part that differs and has no job yet
  * @parts: number of parts. The items of a fetch are in the first one
  * @offset: where the end key of each part starts in @ends, and where the last one ends
@@ -80,6 +82,8 @@ struct repair_job {
 		struct wire_dht_write write;
 		struct wire_dht_scan scan;
 	} waiting;
+	void (*respond)(struct repair_job *job);
+	uint32_t classes;
 	uint32_t pending;
 	uint32_t parts;
 	uint16_t offset[REPAIR_SPLITS_MAX + 2];
@@ -96,8 +100,9 @@ struct repair_job {
  * @scratch: memory for one request, or one batch of the store
  * @pass: see repair.c
  * @demands: jobs that requests wait for, oldest first (stale.c)
- * @demands_n: their number
- * @demand_timer: ends the oldest
+ * @late: jobs that continue after their requests have stopped waiting, oldest first
+ * @demands_n: length of both lists
+ * @demand_timer: expires their jobs
  */
 struct dht_repair {
 	struct pool jobs;
@@ -106,6 +111,7 @@ struct dht_repair {
 	struct buf scratch;
 	struct repair_pass *pass;
 	struct cds_list_head demands;
+	struct cds_list_head late;
 	uint32_t demands_n;
 	struct env_timer demand_timer;
 };

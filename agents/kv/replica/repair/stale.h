@@ -28,6 +28,9 @@ bool dht_scan_defer(struct dht *dht, const struct env_peer *from, const struct w
 /* Is this node fetching the key from another class? Its tombstone must stay until that ends. */
 bool dht_fetching(const struct dht *dht, struct bytes key);
 
+/* Cancel the late fetches of a key that is to be removed. Return: false if another one remains. */
+bool dht_fetches_release(struct dht *dht, struct bytes key);
+
 /* Store a tombstone in this node's arc soon, unless there is a newer version. */
 void dht_tombstone_store(struct dht *dht, const struct wire_dht_seen *tombstone);
 
