@@ -173,16 +173,27 @@ struct gc_census {
 	struct gc_tally tally[RING_CLASSES_MAX];
 };
 
+#define GC_SILENCES_MAX 16
+
+/* For at least @ns, @class has held no lease for any key of @range. */
+struct gc_silence {
+	uint8_t class;
+	uint64_t ns;
+	struct ring_arc range;
+};
+
 /**
  * struct gc_absence - the classes that request no lease for some unfenced keys of this node's arc
  * @timer: next update
- * @silent_ns: for how long each class has not
- * @overdue: a bit for each class that may be fenced
+ * @overdue: a bit for each class that may be fenced at some keys
+ * @n: entries of @silence
+ * @silence: oldest first; the ranges may overlap
  */
 struct gc_absence {
 	struct env_timer timer;
-	uint64_t silent_ns[RING_CLASSES_MAX];
 	uint32_t overdue;
+	uint32_t n;
+	struct gc_silence silence[GC_SILENCES_MAX];
 };
 
 struct gc {
@@ -213,6 +224,7 @@ static inline struct bytes gc_item_key(struct bytes stored)
 /* absent.c */
 void gc_absence_start(struct gc *gc);
 bool gc_class_awaited(const struct gc *gc);
+bool gc_fence_range(const struct gc *gc, uint32_t classes, struct bytes key, struct ring_arc *out);
 uint32_t gc_absent_at(const struct gc *gc, struct bytes key);
 int gc_exclude_serve(struct gc *gc, const struct wire_gc_collect *q);
 

@@ -170,6 +170,40 @@ static void test_reboot_is_not_fenced(void **state)
 	wait_collected();
 }
 
+static bool drop_takeovers(const struct letter *l)
+{
+	struct wire_ring_renew q;
+
+	return !wire_ring_renew_decode(letter_bytes(l), &q) && (q.claim || q.probe);
+}
+
+static bool key_fenced(const char *key)
+{
+	return ring_classes_at(node_ring(node_at(0)), bytes_str(key), RING_FENCED);
+}
+
+/* Nodes 2 and 5 share a class. Node 5 cannot take over, and fails long after node 2. */
+static void test_each_node_gets_the_full_time(void **state)
+{
+	start_grid(3);
+	fill(script.g, KEYS);
+	boot(script.g, 5);
+	settle(script.g, 4);
+	pass(5 * ENV_SEC);
+	assert_true(serves(2, class_of(2), "a") && serves(5, class_of(2), "z"));
+	script.g->lost = drop_takeovers;
+	crash(script.g, 2, STORE_MEM_ALL);
+	pass(2 * FENCE_NS);
+	crash(script.g, 5, STORE_MEM_ALL);
+	pass(4 * ENV_SEC);
+	del(0, "a");
+	del(0, "z");
+	pass(FENCE_NS / 2);
+	assert_true(key_fenced("a"));
+	assert_false(key_fenced("z"));
+	WAIT_UNTIL(key_fenced("z"));
+}
+
 static void test_outage_does_not_count(void **state)
 {
 	uint64_t failed;
@@ -493,6 +527,7 @@ int main(void)
 		SCENARIO(test_different_arcs),
 		SCENARIO(test_nothing_to_collect),
 		SCENARIO(test_reboot_is_not_fenced),
+		SCENARIO(test_each_node_gets_the_full_time),
 		SCENARIO(test_outage_does_not_count),
 		SCENARIO(test_reachable_node_is_not_fenced),
 		SCENARIO(test_slow_takeover_is_not_fenced),

@@ -135,6 +135,22 @@ static bool range_avoid(struct ring_arc *range, struct bytes key, const struct r
 	return true;
 }
 
+bool ring_silent_range(const struct ring *ring, uint8_t class, struct ring_arc *range)
+{
+	const struct ring_leases *given = &ring->given;
+	const struct ring_lease *l;
+
+	while ((l = lease_at(ring, given, class, ring_key_bytes(&range->start)))) {
+		if (!ring_arc_after(range, &l->arc))
+			return false;
+	}
+	for (l = given->v; l < given->v + given->n; l++) {
+		if (l->class == class && promise_binds(ring, l))
+			range_avoid(range, ring_key_bytes(&range->start), &l->arc);
+	}
+	return true;
+}
+
 static bool majority_remains(const struct ring *ring, uint32_t classes)
 {
 	return !(classes >> ring->hard.replicas) && !(classes >> ring->hard.arc.class & 1) &&

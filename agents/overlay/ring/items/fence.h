@@ -37,6 +37,9 @@ uint32_t ring_classes_at(const struct ring *ring, struct bytes key, uint32_t pre
 /* The other classes that are fenced in any part of this node's arc. */
 uint32_t ring_classes_fenced(const struct ring *ring);
 
+/* Narrow @range to its first part in which @class holds no lease. Return: false if there is none. */
+bool ring_silent_range(const struct ring *ring, uint8_t class, struct ring_arc *range);
+
 /* The classes with a member of release 0.1.0, which could not return after a fence. A hint. */
 uint32_t ring_classes_unfenceable(const struct ring *ring);
 
