@@ -31,7 +31,7 @@ static uint64_t finish(void)
 	WAIT_UNTIL(view_of(TARGET).state > RING_COPYING);
 	ns = script.g->now_ns - start_ns;
 	assert_exact_copy(TARGET);
-		      return 100 * received() / (ns * far.rate / ENV_SEC);
+	return 100 * received() / (ns * far.rate / ENV_SEC);
 }
 
 static void fills_link(bool rebuild)
@@ -147,6 +147,118 @@ static void test_store_stalls(void **state)
 	assert_in_range(far.bytes, 8000000, 8400000);
 }
 
+static int full_submit(struct store *store, const struct store_op *ops, uint32_t n,
+		       struct store_ticket *ticket)
+{
+	return -ENOSPC;
+}
+
+static void target_set_full(bool full)
+{
+	struct store *store = store_mem_store(script.g->peer[TARGET].disk);
+	static const struct store_ops *working;
+	static struct store_ops refusing;
+
+	if (full)
+		working = store->ops;
+	refusing = *working;
+	refusing.submit = full_submit;
+	store->ops = full ? &refusing : working;
+}
+
+static void target_disk_fails(bool full)
+{
+	const struct ring *source;
+
+	copy_start(3, 0);
+	begin(false, 200, 500, (struct far_link){ .rtt_ns = 80 * ENV_MS, .rate = MBIT });
+	source = ring_at(ring_at(TARGET)->join.t.peer.addr.ip[15] - 1U);
+	if (full)
+		target_set_full(true);
+	else
+		script.stalled = NODE(TARGET);
+	WAIT_UNTIL(source->give.live.closed);
+	WAIT_UNTIL(!source->give.active);
+	assert_int_equal(source->count.transfers_aborted, 1);
+	if (full)
+		target_set_full(false);
+	script.stalled = 0;
+	on_wakeup(&script.g->peer[TARGET]);
+	script.g->peer[TARGET].sync_ns = script.g->now_ns;
+	assert_exact_copy(TARGET);
+}
+
+static void test_hung_target_releases_source(void **state)
+{
+	target_disk_fails(false);
+}
+
+static void test_full_target_releases_source(void **state)
+{
+	target_disk_fails(true);
+}
+
+static void test_refused_horizon_ends_takeover(void **state)
+{
+	copy_start(3, 0);
+	begin(true, 200, 500, (struct far_link){ .rtt_ns = 80 * ENV_MS, .rate = MBIT });
+	target_set_full(true);
+	for (uint32_t i = 0; i < 2; i++)
+		assert_int_equal(
+			ring_horizon_raise(ring_at(i), &(struct ring_horizon){ .floor = 1 }), 0);
+	WAIT_UNTIL(ring_at(TARGET)->claim.phase == CLAIM_NONE);
+	target_set_full(false);
+	assert_exact_copy(TARGET);
+}
+
+/* Node 2 lacks this version, which is below its floor. */
+static void write_back(void)
+{
+	struct wire_dht_write m = { .grid = ring_grid(ring_at(2)),
+				    .op = 0xffff,
+				    .class = class_of(2),
+				    .key = bytes_str("k"),
+				    .record = { 1, 1 } };
+
+	inject(0, 2, &wire_dht_write_msg, &m);
+}
+
+static void miss_long_value(void)
+{
+	copy_start(3, 0);
+	put_settled(2, "other", "1");
+	plant(NODE(0) | NODE(1), "k", 1, 60000);
+	assert_int_equal(ring_horizon_raise(ring_at(2), &(struct ring_horizon){ .floor = 1 }), 0);
+	pass(ENV_SEC);
+}
+
+static void test_fetch_on_slow_link(void **state)
+{
+	miss_long_value();
+	far_set((struct far_link){ .node = 2, .rtt_ns = 80 * ENV_MS, .rate = 64 * KBIT });
+	for (uint32_t i = 0; i < 85; i++) {
+		write_back();
+		pass(100 * ENV_MS);
+	}
+	assert_int_equal(record_at(2, "k").counter, 1);
+	assert_in_range(dht_counters(node_dht(node_at(2)))->repair_demands, 1, 3);
+}
+
+static void test_late_fetch_after_collection(void **state)
+{
+	miss_long_value();
+	delay(ALL, NODE(2), WIRE_DHT_NEWER_ANSWER);
+	write_back();
+	WAIT_UNTIL(script.caught == 2);
+	heal();
+	assert_int_equal(op_run(0, DHT_DEL, "k", NULL).op.status, 0);
+	WAIT_UNTIL(record_at(2, "k").tombstone);
+	pass(60 * ENV_SEC);
+	deliver_delayed();
+	pass(ENV_SEC);
+	assert_int_equal(record_at(2, "k").counter, 0);
+}
+
 static void with_earlier_release(bool rebuild, uint32_t earlier)
 {
 	copy_start(3, earlier);
@@ -218,6 +330,11 @@ int main(void)
 		SCENARIO(test_leave_on_bad_link_under_writes),
 		SCENARIO(test_pause_excludes_round_trip),
 		SCENARIO(test_store_stalls),
+		SCENARIO(test_hung_target_releases_source),
+		SCENARIO(test_full_target_releases_source),
+		SCENARIO(test_refused_horizon_ends_takeover),
+		SCENARIO(test_fetch_on_slow_link),
+		SCENARIO(test_late_fetch_after_collection),
 		SCENARIO(test_one_source_of_earlier_release),
 		SCENARIO(test_target_of_earlier_release),
 		SCENARIO(test_leader_fails),

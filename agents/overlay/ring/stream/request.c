@@ -23,6 +23,11 @@ static uint64_t extra_patience_ns(const struct copy_stream *s)
 	return min_u64(PATIENCE_ROUNDS * ns, PATIENCE_MAX_NS);
 }
 
+uint64_t stream_timeout_ns(const struct copy_stream *s)
+{
+	return s->task.patience_ns + extra_patience_ns(s);
+}
+
 static void request_send(struct copy_stream *s, struct bytes from, struct wire_copy_request *q)
 {
 	struct bytes encoded = { 0 };
@@ -143,10 +148,10 @@ uint64_t stream_watch(struct copy_stream *s)
 {
 	uint64_t now = env_now(s->ring->env), every_ns = 2 * s->flow.worst_ns;
 	struct wire_copy_request q = { .kind = WIRE_COPY_KIND_PROBE };
-	bool waiting = s->now.sent != s->now.received;
+	bool waiting = s->now.sent != s->now.received && !stream_complete(s);
 
-	if (waiting && (now - s->heard_ns >= s->task.patience_ns + extra_patience_ns(s) ||
-			now - s->paged_ns >= PAGE_MAX_NS)) {
+	if (waiting &&
+	    (now - s->heard_ns >= stream_timeout_ns(s) || now - s->paged_ns >= PAGE_MAX_NS)) {
 		s->error = -ETIMEDOUT;
 		return 0;
 	}

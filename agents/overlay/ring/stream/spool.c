@@ -9,8 +9,8 @@
 
 /* Leaves half of the store's log buffer to clients. */
 #define UNSYNCED_MAX (768UL * 1024)
-/* A stream fails if the store refuses its writes for this long. */
-#define FULL_MAX_NS  (5 * ENV_SEC)
+/* All streams fail if a write is not durable after this time. */
+#define SYNC_MAX_NS  (30 * ENV_SEC)
 /* The time of a write, until one has been measured. */
 #define SYNC_NS	     ENV_MS
 /* Pause between requests to a source that waits for a vote to end. */
@@ -45,6 +45,24 @@ bool stream_may_write(const struct ring *ring)
 	return spool->submitted - spool->synced < STREAM_WRITES && spool->unsynced < UNSYNCED_MAX;
 }
 
+bool stream_sync_overdue(const struct ring *ring)
+{
+	const struct stream_spool *spool = &ring->streams->spool;
+	const struct stream_write *oldest = &spool->write[spool->synced % STREAM_WRITES];
+
+	return spool->synced != spool->submitted &&
+	       env_now(ring->env) - oldest->start_ns >= SYNC_MAX_NS;
+}
+
+/* The store has refused a write. *@since_ns is the time of the first refusal in a row, or 0. */
+static bool may_retry(const struct copy_stream *s, uint64_t *since_ns)
+{
+	uint64_t now = env_now(s->ring->env);
+
+	*since_ns = *since_ns ?: now;
+	return now - *since_ns < s->task.full_max_ns;
+}
+
 /* Submit the first @n operations of the ring. Return: 0, -EAGAIN, -ENOSPC or -EIO. */
 int stream_write(struct copy_stream *s, uint32_t n)
 {
@@ -58,10 +76,8 @@ int stream_write(struct copy_stream *s, uint32_t n)
 		return 0;
 	*w = (struct stream_write){ { .done = write_done, .ctx = ring }, 0, env_now(ring->env) };
 	err = store_submit(ring->store, ring->ops, n, &w->ticket);
-	if (err == -ENOSPC) {
-		s->full_ns = s->full_ns ?: w->start_ns;
-		return w->start_ns - s->full_ns < FULL_MAX_NS ? -EAGAIN : -ENOSPC;
-	}
+	if (err == -ENOSPC)
+		return may_retry(s, &s->full_ns) ? -EAGAIN : -ENOSPC;
 	if (err)
 		return -EIO;
 	for (uint32_t i = 0; i < n; i++)
@@ -310,17 +326,31 @@ void stream_spool_drain(void *ctx)
 		stream_wake(stream_at(ring, i));
 }
 
+/* Return: 0, -ENOBUFS to request the page again, -ENOSPC or -EIO. */
+static int horizon_store(struct copy_stream *s, struct bytes horizon)
+{
+	int err;
+
+	if (s->task.mode == STREAM_VERIFY || !horizon.len)
+		return 0;
+	err = ring_horizon_adopt(s->ring, horizon);
+	if (err == -ENOSPC)
+		return may_retry(s, &s->horizon_full_ns) ? -ENOBUFS : -ENOSPC;
+	s->horizon_full_ns = 0;
+	return err ? -EIO : 0;
+}
+
 void stream_accept(struct copy_stream *s, const struct wire_copy_page *page, struct bytes horizon)
 {
 	struct ring_streams *all = s->ring->streams;
 	struct bytes encoded = streams_encode(all, &wire_copy_page_set, page);
-	int err = s->task.mode == STREAM_VERIFY ? 0 : ring_horizon_adopt(s->ring, horizon);
+	int err = horizon_store(s, horizon);
 	struct spooled e = { s, s->now.id, encoded.len };
 	uint8_t *at = err ? NULL : buf_reserve(&all->spool.pages, sizeof(e) + e.len);
 
 	if (!at) {
 		s->gap_ns = max_u64(s->gap_ns, STREAM_FULL_NS);
-		error_handle(s, err && err != -ENOSPC ? -EIO : -ENOBUFS);
+		error_handle(s, err ?: -ENOBUFS);
 		return;
 	}
 	memcpy(at, &e, sizeof(e));

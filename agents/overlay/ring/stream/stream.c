@@ -55,7 +55,7 @@ struct copy_stream *stream_at(struct ring *ring, uint32_t index)
 	return &ring->streams->stream[index];
 }
 
-static bool is_complete(const struct copy_stream *s)
+bool stream_complete(const struct copy_stream *s)
 {
 	return stream_all_covered(s) && (s->now.last || !s->task.growing) &&
 	       (!s->now.diffs.queue.len || MUTANT(copy_ends_before_ranges));
@@ -67,7 +67,7 @@ struct copy_stream *stream_find(struct ring *ring, const struct env_peer *source
 		struct copy_stream *s = stream_at(ring, i);
 
 		if (s->active && s->now.id == id && xos_id_eq(&s->task.source.id, &source->id))
-			return s->error || is_complete(s) ? NULL : s;
+			return s->error || stream_complete(s) ? NULL : s;
 	}
 	return NULL;
 }
@@ -126,12 +126,12 @@ static void stream_fire(void *ctx)
 
 	if (ring->state == RING_FAILED)
 		return;
-	if (s->error || (is_complete(s) && ring->streams->spool.synced >= s->write)) {
+	if (s->error || (stream_complete(s) && ring->streams->spool.synced >= s->write)) {
 		stream_stop(s);
 		s->task.ops->ended(s, s->error);
 		return;
 	}
-	err = diffs_clear(s);
+	err = stream_sync_overdue(ring) ? -ENOSPC : diffs_clear(s);
 	if (err && err != -EAGAIN) {
 		stream_fail(s, err);
 	} else if (s->now.wiping && s->now.diffs.ready) {
@@ -161,7 +161,7 @@ void stream_start(struct ring *ring, struct copy_stream *s, const struct stream_
 	s->depth = STREAM_SLOTS;
 	s->timer = (struct env_timer){ .fire = stream_fire, .ctx = s };
 	s->sent_ns = s->heard_ns = s->paged_ns = now;
-	s->full_ns = 0;
+	s->full_ns = s->horizon_full_ns = 0;
 	attempt_start(s);
 }
 

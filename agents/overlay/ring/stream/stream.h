@@ -24,7 +24,7 @@ struct copy_stream;
  * @merge: as in ring_merge_set(); NULL: records are stored as they come
  * @advanced: the start of the stream's range has advanced; may be NULL
  * @ended: the stream has stopped. @status: 0 all that the source has of the range is durable,
- *	-ETIMEDOUT, -ENOSPC the store has been full for seconds, -EBADMSG or -EIO
+ *	-ETIMEDOUT, -ENOSPC the store stays full or does not sync, -EBADMSG or -EIO
  */
 struct stream_ops {
 	void (*send)(struct copy_stream *s, struct bytes from, struct bytes request);
@@ -55,6 +55,7 @@ enum stream_mode { STREAM_REPLACE, STREAM_MERGE, STREAM_FOLLOW, STREAM_VERIFY };
  * @rate: bytes a second; 0: no limit
  * @yield_percent: scales the pauses for a busy source
  * @patience_ns: silence after which a near source has failed
+ * @full_max_ns: the stream fails if the store refuses its writes for this long
  * @stored: counts the items that are written
  */
 struct stream_task {
@@ -69,6 +70,7 @@ struct stream_task {
 	uint64_t rate;
 	uint32_t yield_percent;
 	uint64_t patience_ns;
+	uint64_t full_max_ns;
 	uint64_t *stored;
 };
 
@@ -143,6 +145,7 @@ struct stream_slot {
  * @heard_ns: of the last response
  * @paged_ns: of the last response with a page
  * @full_ns: since when the store has refused a write, or 0
+ * @horizon_full_ns: the same for the source's horizon
  * @gap_ns: least time between two requests
  * @due_ns: see rate_take()
  * @write: the number of the last write that the stream relies on
@@ -163,6 +166,7 @@ struct copy_stream {
 	uint64_t heard_ns;
 	uint64_t paged_ns;
 	uint64_t full_ns;
+	uint64_t horizon_full_ns;
 	uint64_t gap_ns;
 	uint64_t due_ns;
 	uint64_t write;
@@ -177,6 +181,9 @@ struct copy_stream *stream_at(struct ring *ring, uint32_t index);
 
 /* Return: the stream that waits for responses with @id from @source, or NULL. */
 struct copy_stream *stream_find(struct ring *ring, const struct env_peer *source, uint64_t id);
+
+/* The silence after which either side aborts. */
+uint64_t stream_timeout_ns(const struct copy_stream *s);
 
 /* None of these three calls the user back before it returns. */
 void stream_start(struct ring *ring, struct copy_stream *s, const struct stream_task *task);

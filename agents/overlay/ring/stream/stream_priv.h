@@ -153,6 +153,7 @@ static inline struct bytes streams_encode(struct ring_streams *all, const struct
 }
 
 /* stream.c */
+bool stream_complete(const struct copy_stream *s);
 void stream_rewind(struct copy_stream *s);
 void stream_fail(struct copy_stream *s, int err);
 
@@ -164,6 +165,7 @@ bool stream_all_covered(const struct copy_stream *s);
 /* spool.c */
 void stream_spool_drain(void *ctx);
 bool stream_may_write(const struct ring *ring);
+bool stream_sync_overdue(const struct ring *ring);
 int stream_write(struct copy_stream *s, uint32_t n);
 
 /* compare.c */

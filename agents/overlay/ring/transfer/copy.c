@@ -11,6 +11,10 @@
 #define COMMIT_NS (500 * ENV_MS)
 #define AGAIN_NS  (300 * ENV_MS)
 
+/* A transfer fails if the store is full for this long. The pause before the next one. */
+#define FULL_MAX_NS (30 * ENV_SEC)
+#define STALLED_NS  (30 * ENV_SEC)
+
 /* The pause after a page, in percent of that in a takeover: here no replica is missing meanwhile. */
 #define YIELD_PERCENT 150
 
@@ -125,6 +129,17 @@ static void copy_done(struct ring *ring)
 	}
 }
 
+/* The source times out. Each new transfer would freeze its range again, so none starts for a while. */
+static void copy_stalled(const struct copy_stream *s)
+{
+	struct ring *ring = s->ring;
+
+	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
+		"a key transfer to this node is aborted because its store is full or does not sync; "
+		"check the disk");
+	env_timer_set(ring->env, &ring->join.timer, stream_timeout_ns(s) + STALLED_NS);
+}
+
 static void copy_streamed(struct copy_stream *s, int status)
 {
 	struct ring *ring = s->ring;
@@ -133,7 +148,7 @@ static void copy_streamed(struct copy_stream *s, int status)
 	if (!status)
 		copy_done(ring);
 	else if (status == -ENOSPC)
-		stream_start(ring, s, &s->task);
+		copy_stalled(s);
 	else if (status == -EIO)
 		ring_fail(ring, "the store refuses copied items");
 	else
@@ -298,6 +313,13 @@ static void copy_ended(struct ring_call *call, const struct env_peer *from, cons
 	}
 }
 
+/* A node that joins by a takeover is copying too, but has no transfer. */
+static bool is_stalled(struct ring *ring)
+{
+	return stream_at(ring, STREAM_TRANSFER)->error == -ENOSPC &&
+	       (ring->take == TAKE_COPY || ring->claim.phase == CLAIM_NONE);
+}
+
 /* The pause is over. */
 void ring_copy_again(struct ring *ring)
 {
@@ -310,6 +332,8 @@ void ring_copy_again(struct ring *ring)
 		copy_commit(ring);
 	else if (j->copied)
 		copy_done(ring);
+	else if (is_stalled(ring))
+		copy_abandon(ring);
 }
 
 void ring_copy_start(struct ring *ring)
@@ -325,6 +349,7 @@ void ring_copy_start(struct ring *ring)
 		.rate = ring->cfg.move_rate,
 		.yield_percent = YIELD_PERCENT,
 		.patience_ns = RING_GIVE_NS,
+		.full_max_ns = FULL_MAX_NS,
 		.stored = &ring->count.items_taken,
 	};
 

@@ -8,6 +8,8 @@
 
 /* Silence after which the owner is looked up again. It is four times as long in each further try. */
 #define PATIENCE_NS (2 * ENV_SEC)
+/* A node whose store is full for this long leaves the takeover to others. */
+#define FULL_MAX_NS (5 * ENV_SEC)
 
 /* Return: the running stream of @p, or NULL. */
 struct copy_stream *ring_gather_stream(const struct ring_pass *p)
@@ -122,6 +124,7 @@ void ring_gather_start(struct ring_pass *p)
 		.range = c->arc,
 		.first = p->at,
 		.patience_ns = PATIENCE_NS << 2 * p->tries,
+		.full_max_ns = FULL_MAX_NS,
 		.stored = &c->ring->count.claim_items,
 	};
 
