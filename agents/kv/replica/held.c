@@ -12,6 +12,8 @@
 #define DOUBT_NS	    (400 * ENV_MS)
 /* A live manager needs two round trips to decide, and TCP one more for a lost segment. */
 #define MANAGER_ROUND_TRIPS 3
+/* A greater distance counts once it has lasted for a whole window of this length. */
+#define DISTANCE_WINDOW_NS  (2500 * ENV_MS)
 
 uint64_t txn_manager_delay_ns(const struct replica *rp)
 {
@@ -364,13 +366,27 @@ static void held_recover(struct replica *rp, struct txn_held *h)
 		rp->recovery.small(rp->recovery.ctx, rp->record.key, v);
 }
 
+/* Slow responses of a busy peer must not pass for distance, which enlarges the congestion window. */
+static void farthest_update(struct replica *rp, uint64_t now)
+{
+	uint64_t ns = dht_distance_ns(rp->dht, NULL);
+
+	if (now >= rp->window_end_ns) {
+		rp->least_ns[1] = rp->least_ns[0];
+		rp->least_ns[0] = ns;
+		rp->window_end_ns = now + DISTANCE_WINDOW_NS;
+	}
+	rp->least_ns[0] = min_u64(rp->least_ns[0], ns);
+	rp->dht->farthest_ns = min_u64(rp->least_ns[0], rp->least_ns[1]);
+}
+
 /* Look for votes that have been there for too long, and settle what they belong to. */
 static void held_sweep(void *ctx)
 {
 	struct replica *rp = ctx;
 	uint64_t now = env_now(rp->env);
 
-	rp->dht->farthest_ns = dht_distance_ns(rp->dht, NULL);
+	farthest_update(rp, now);
 	txn_held_sync(rp);
 	txn_writers_sweep(rp);
 	env_timer_set(rp->env, &rp->sweep, TXN_SWEEP_NS);

@@ -190,6 +190,9 @@ struct replica {
 	uint8_t held_class;
 	bool held_full;
 	struct env_timer sweep;
+	/* The least distance to the farthest peer in this window and the previous one; when this one ends. */
+	uint64_t least_ns[2];
+	uint64_t window_end_ns;
 
 	/* anchored.c */
 	struct txn_group *group;
