@@ -88,7 +88,11 @@ static void commit_done(struct txn_commit *commit)
 	struct run_job *j = commit->ctx;
 	struct txn *txn = attempt_leave(&j->attempt);
 	bool again = commit->status == -ECANCELED || commit->status == -ENOBUFS;
+	uint64_t until = 0;
 
+	/* Only a receipt may have been unreachable. The next attempt runs without it. */
+	if (commit->status == -EHOSTUNREACH && run_remote_invalid(j, &until))
+		again = true;
 	if (!commit->status)
 		txn_retry_committed(&j->job.retry, &j->runner->contention.winner);
 	if (!again || !attempt_repeat(j, txn))
@@ -362,7 +366,7 @@ void run_attempt_begin(void *ctx)
 	struct run_attempt *a = &j->attempt;
 	struct txn_retry *retry = &j->job.retry;
 	struct txn_options options = { .id = run_first(j)->run->options.id };
-	struct run_request *expired = j->remotes ? run_remote_expired(j, &options.until) : NULL;
+	struct run_request *invalid = j->remotes ? run_remote_invalid(j, &options.until) : NULL;
 	uint64_t now = env_now(j->runner->env);
 	int err;
 
@@ -372,9 +376,9 @@ void run_attempt_begin(void *ctx)
 		run_job_end(j, run_expired_status(j->runner));
 		return;
 	}
-	if (expired) {
+	if (invalid) {
 		txn_retry_after(retry, 0, run_attempt_begin);
-		run_eject(expired);
+		run_eject(invalid);
 		return;
 	}
 	if (run_first(j)->combines && forward_active(j->runner->forwarder) && run_forward(j))

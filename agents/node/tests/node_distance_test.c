@@ -2,7 +2,9 @@
 /* One replica is distant, or all are. All times are virtual. */
 #include "large_rig.h"
 
-#include <kv/runner/forward/forward.h>
+#include <kv/api/outage.h>
+#include <kv/runner/forward/forward_priv.h>
+#include <kv/runner/run.h>
 
 #define FAR    2
 #define RTT_NS (80 * ENV_MS)
@@ -224,7 +226,8 @@ static void request_arrives_after(uint64_t ns)
 	uint32_t origin = start_forwarding();
 
 	delay(ALL, ALL, WIRE_FORWARD_REQUEST);
-	add_start(origin, 0);
+	/* With this timeout, the request is still valid after its revocation. */
+	add_start(origin, 10 * ENV_SEC);
 	add_finish(origin);
 	assert_int_equal(script.caught, 1);
 	heal();
@@ -258,6 +261,196 @@ static void test_origin_outlives_receipt(void **state)
 	WAIT_UNTIL(!counter.run[origin].state);
 	assert_int_equal(counter.run[origin].status, -ETIMEDOUT);
 	assert_sum(origin, 1);
+}
+
+/* Client @i gets a timeout and writes again. Its first request then reaches the delegate. */
+static void assert_next_write_stays(uint32_t i)
+{
+	WAIT_UNTIL(!counter.run[i].state);
+	assert_int_equal(counter.run[i].status, -ETIMEDOUT);
+	for (uint32_t other = 0; other < CLIENTS; other++)
+		txn_run_stop(node_txns(node_at(other % 3)), &counter.run[other]);
+	heal();
+	put(i % 3, "n", "0");
+	deliver_delayed();
+	pass(ENV_SEC);
+	assert_reads(i % 3, "n", "0");
+}
+
+/* Return: an origin whose requests are delayed, and that cannot revoke them. */
+static uint32_t start_without_revocation(void)
+{
+	uint32_t origin = start_forwarding();
+
+	pass(RTT_NS);
+	delay(ALL, ALL, WIRE_FORWARD_REQUEST);
+	drop(NODE(origin), ALL, WIRE_DHT_READ);
+	return origin;
+}
+
+static void test_request_expires_before_timeout(void **state)
+{
+	uint32_t origin = start_without_revocation();
+
+	add_start(origin, 3 * ENV_SEC);
+	assert_next_write_stays(origin);
+}
+
+static void test_request_expires_with_first_client(void **state)
+{
+	uint32_t origin = start_without_revocation();
+
+	/* The first job is stopped once the two others wait to share the next. */
+	add_start(origin + 6, 0);
+	add_start(origin, 60 * ENV_SEC);
+	add_start(origin + 3, 3 * ENV_SEC);
+	txn_run_stop(node_txns(node_at(origin)), &counter.run[origin + 6]);
+	assert_next_write_stays(origin + 3);
+}
+
+static void test_full_origin_waits_for_expiry(void **state)
+{
+	uint32_t origin = start_without_revocation();
+	struct runner *runner = txns_runner(node_txns(node_at(origin)));
+	struct run_request *r, *next;
+	CDS_LIST_HEAD(taken);
+
+	add_start(origin, 8 * ENV_SEC);
+	while ((r = run_new(runner)))
+		cds_list_add(&r->request.node, &taken);
+	WAIT_UNTIL(!counter.run[origin].state);
+	cds_list_for_each_entry_safe(r, next, &taken, request.node)
+		pool_put(&runner->requests, r);
+	assert_next_write_stays(origin);
+}
+
+/* Return: how many requests were sent, and lost, for an increment that has succeeded. */
+static uint32_t requests_lost_within(uint64_t timeout_ns)
+{
+	uint32_t origin = start_forwarding();
+
+	drop(ALL, ALL, WIRE_FORWARD_REQUEST);
+	add_start(origin, timeout_ns);
+	add_finish(origin);
+	assert_sum(origin, 0);
+	return script.caught;
+}
+
+static void test_short_timeout_is_not_forwarded(void **state)
+{
+	assert_int_equal(requests_lost_within(8 * RTT_NS), 0);
+}
+
+static void test_timeout_leaves_time_to_revoke(void **state)
+{
+	assert_int_equal(requests_lost_within(30 * RTT_NS), 1);
+}
+
+/* --- the range of the receipts is lost ------------------------------------------- */
+
+static bool job_keep(void *ctx, struct forward_job *job, struct bytes key, struct bytes operations)
+{
+	*(struct forward_job **)ctx = job;
+	return true;
+}
+
+/* Return: the job, not started yet, if node @i accepts a request. */
+static struct forward_job *job_accepted(uint32_t i, struct forward_job **job, struct bytes key)
+{
+	struct forwarder *f = txns_forwarder(node_txns(node_at(i)));
+	const struct wire_forward_request m = { .grid = ring_grid(f->home.ring),
+						.key = key,
+						.nonce = script.g->now_ns,
+						.until = txn_now(f->txns),
+						.operations = key };
+
+	*job = NULL;
+	inject(i, i, &wire_forward_request_msg, &m);
+	pass(10 * ENV_MS);
+	return *job;
+}
+
+/* Does @f send a job for a key that has a delegate? */
+static bool job_sent(struct forwarder *f, struct bytes key)
+{
+	uint64_t hash = forward_hash(FORWARD_STEPS, key);
+	struct forward_route *route = &f->route[hash % f->route_n];
+	struct txn_retry retry = { .deadline_ns = UINT64_MAX };
+	struct forward_call *call;
+
+	*route = (struct forward_route){ .hash = hash, .until_ns = UINT64_MAX, .distance_ns = 1 };
+	route->offer[0] = (struct forward_offer){ f->home.link->self, 0, UINT64_MAX };
+	call = forward_send(f, FORWARD_STEPS, key, key, &retry, UINT64_MAX, NULL);
+	route->until_ns = 0;
+	if (call)
+		forward_abandon(call);
+	return call;
+}
+
+static bool owns_receipts(uint32_t i)
+{
+	return node_serves(node_at(i), class_of(i), bytes_of(TXN_OWN_ID, sizeof(TXN_OWN_ID) - 1));
+}
+
+static void test_receipts_are_lost(void **state)
+{
+	const struct wire_forward_step step = { .kind = TXN_DELETE };
+	static struct forward_job *kept;
+	static struct bulk own;
+	struct forward_job *job;
+	struct runner *runner;
+	uint8_t mem[64];
+	struct buf list = buf_of(mem, sizeof(mem));
+	uint32_t via = 0;
+	struct bytes key;
+
+	start(6);
+	while (owns_receipts(via))
+		via++;
+	key = bytes_str(serves(via, class_of(via), "!") ? "!" : "\xf0");
+	runner = txns_runner(node_txns(node_at(via)));
+	forward_register(runner->forwarder, FORWARD_STEPS, job_keep, &kept);
+	job = job_accepted(via, &kept, key);
+	assert_non_null(job);
+	assert_true(job_sent(runner->forwarder, key));
+	for (uint32_t i = 0; i < 6; i++) {
+		if (class_of(i) != class_of(via) && owns_receipts(i))
+			crash(script.g, i, 0);
+	}
+	pass(20 * ENV_SEC);
+	WAIT_UNTIL(dht_key_lost(runner->dht, forward_receipt(job)));
+	assert_false(job_sent(runner->forwarder, key));
+	assert_null(job_accepted(via, &kept, key));
+
+	/* The job that was accepted before shares a transaction with a write of the delegate. */
+	job->until = UINT64_MAX;
+	assert_true(forward_list_encode(&list, &wire_forward_step_set, &step));
+	bulk_make(&own, TXN_WRITE, 1, "new");
+	own.step->key = key;
+	combine_plug(&runner->combiner);
+	bulk_start(&own, via);
+	assert_true(run_remote_serve(runner, job, key, buf_bytes(&list)));
+	combine_unplug(&runner->combiner);
+	assert_int_equal(runner->count->combined, 1);
+	WAIT_UNTIL(own.done);
+	assert_int_equal(own.run.status, 0);
+}
+
+/* --- the estimate of the distance ------------------------------------------------ */
+
+static void test_short_delay_is_not_distance(void **state)
+{
+	struct dht *dht;
+
+	start(3);
+	dht = txns_runner(node_txns(node_at(0)))->dht;
+	script.g->peer[FAR].distance_ns = RTT_NS;
+	WAIT_UNTIL(dht_distance_ns(dht, NULL));
+	script.g->peer[FAR].distance_ns = 0;
+	for (uint32_t i = 0; i < 60; i++, pass(100 * ENV_MS))
+		assert_int_equal(dht->farthest_ns, 0);
+	script.g->peer[FAR].distance_ns = RTT_NS;
+	WAIT_UNTIL(dht->farthest_ns);
 }
 
 /* --- large values ---------------------------------------------------------------- */
@@ -333,6 +526,13 @@ int main(void)
 		SCENARIO(test_forwarded_request_is_late),
 		SCENARIO(test_forwarded_request_outlives_receipt),
 		SCENARIO(test_origin_outlives_receipt),
+		SCENARIO(test_request_expires_before_timeout),
+		SCENARIO(test_request_expires_with_first_client),
+		SCENARIO(test_full_origin_waits_for_expiry),
+		SCENARIO(test_short_timeout_is_not_forwarded),
+		SCENARIO(test_timeout_leaves_time_to_revoke),
+		SCENARIO(test_receipts_are_lost),
+		SCENARIO(test_short_delay_is_not_distance),
 		SCENARIO(test_large_write_takes_two_round_trips),
 		SCENARIO(test_slow_link_carries_each_value_once),
 		SCENARIO(test_reader_does_not_abort_distant_writer),

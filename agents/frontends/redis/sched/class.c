@@ -73,7 +73,10 @@ void class_need_reads(struct work *w)
 	need_size(w, (w->items_n + ranged) / n, 0, w->mem_used / n);
 }
 
-/* The node's own commands limit themselves, and take no slot. */
+/*
+ * The node's own commands limit themselves, and take no slot. Forwarded ones hold a slot at their origin:
+ * if they needed another here, two nodes that delegate to each other could deadlock.
+ */
 bool class_reach(struct work *w)
 {
 	return w->cmd[0]->def->flags & CMD_INTERNAL || admit_try(&w->ticket);

@@ -7,6 +7,7 @@
 
 #include <common/base/mutant.h>
 #include <frontends/redis/call.h>
+#include <kv/api/outage.h>
 
 /* Arguments of a forwarded command. */
 #define ARGS_MAX     256
@@ -146,7 +147,7 @@ static struct forward_call *work_send(struct work *w, const struct sole_key *key
 			return NULL;
 	}
 	return forward_send(w->r->forwarder, FORWARD_REDIS, key->stored, buf_bytes(&list),
-			    &w->job.retry, replies_recv);
+			    &w->job.retry, w->job.retry.deadline_ns, replies_recv);
 }
 
 bool forwarding_start(struct work *w)
@@ -178,9 +179,12 @@ static struct forward_job *job_of(const struct cmd *cmd)
 static enum call_result receipt_expect(struct call *c, const struct forward_job *job)
 {
 	struct work *w = c->work;
-	struct item *item = work_item(w, forward_receipt(job));
 	uint64_t until_ms = job->until / US_IN_MS;
+	struct item *item;
 
+	if (dht_key_lost(w->r->config.dht, forward_receipt(job)))
+		return call_error(c, NOT_EXECUTED);
+	item = work_item(w, forward_receipt(job));
 	if (!item)
 		return CALL_WAIT;
 	item->known |= !w->job.retry.lost;

@@ -114,6 +114,24 @@ static void test_late_response(void **state)
 	increment_without(WIRE_FORWARD_RESPONSE);
 }
 
+static bool duplicate(const struct letter *l)
+{
+	withhold(l);
+	return false;
+}
+
+/* The copy has not expired yet, so only the receipt stops it. */
+static void test_duplicate_request(void **state)
+{
+	struct conn *c = contend();
+
+	net.g.lost = duplicate;
+	withheld.type = WIRE_FORWARD_REQUEST;
+	check(c, "INCR n", "31");
+	release();
+	check(c, "GET n", "31");
+}
+
 static void test_client_disconnects(void **state)
 {
 	struct conn *c = contend();
@@ -128,11 +146,9 @@ static void test_client_disconnects(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		NET_TEST(test_replies),
-		NET_TEST(test_long_reply_is_made_locally),
-		NET_TEST(test_late_request),
-		NET_TEST(test_late_response),
-		NET_TEST(test_client_disconnects),
+		NET_TEST(test_replies),		  NET_TEST(test_long_reply_is_made_locally),
+		NET_TEST(test_late_request),	  NET_TEST(test_late_response),
+		NET_TEST(test_duplicate_request), NET_TEST(test_client_disconnects),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

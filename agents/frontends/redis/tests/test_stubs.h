@@ -87,7 +87,8 @@ NEVER_CALLED(uint64_t forward_linger_ns(struct forwarder *f, enum forward_kind k
 					struct bytes key))
 NEVER_CALLED(struct forward_call *forward_send(struct forwarder *f, enum forward_kind kind,
 					       struct bytes key, struct bytes operations,
-					       struct txn_retry *retry, forward_done_fn done))
+					       struct txn_retry *retry, uint64_t end_ns,
+					       forward_done_fn done))
 NEVER_CALLED(void forward_abandon(struct forward_call *call))
 NEVER_CALLED(void forward_respond(struct forwarder *f, struct forward_job *job,
 				  struct bytes results, struct dht_version version))

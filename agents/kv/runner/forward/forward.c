@@ -2,11 +2,16 @@
 /* A forwarded job at its origin and at the delegate. The receipt alone decides its outcome. */
 #include <kv/runner/forward/forward_priv.h>
 
+#include <kv/api/outage.h>
+
+/* A request is valid for at most this time. It expires earlier by this share, in case the clock is slewed. */
+#define VALID_NS	 (10 * ENV_SEC)
+#define SLEW_SHARE	 8
 /*
- * A receipt has a version within this time of the request, in either direction. It is kept for at least
- * a minute, so none is deleted before the request has expired.
+ * A receipt has a version within this time of the request's expiry, in either direction. It is kept for
+ * at least a minute, so none is deleted while another could still be created.
  */
-#define VALID_US	 (20 * ENV_SEC / 1000)
+#define RECEIPT_US	 (20 * ENV_SEC / 1000)
 /* The origin waits this long for the response, and these round trips to the delegate and its majority. */
 #define WAIT_NS		 (250 * ENV_MS)
 #define WAIT_ROUND_TRIPS 4
@@ -25,7 +30,9 @@ _Static_assert(WIRE_FORWARD_KEY_LEN == DHT_KEY_MAX, "any key can be forwarded");
  * @done: gets the outcome
  * @delegate: where the request went
  * @sent_ns: when the request was sent
- * @timer: ends the wait for the response
+ * @revoke_ns: when the revocation starts at the latest
+ * @expired_ns: from then on, this node's transactions have higher versions than the job can get
+ * @timer: ends the wait for the response, or for @expired_ns
  * @revoke: creates the receipt unless it exists
  * @step: of @revoke
  */
@@ -36,6 +43,8 @@ struct forward_call {
 	forward_done_fn done;
 	struct xos_id delegate;
 	uint64_t sent_ns;
+	uint64_t revoke_ns;
+	uint64_t expired_ns;
 	struct env_timer timer;
 	struct txn_run revoke;
 	struct txn_step step;
@@ -115,6 +124,20 @@ static void call_fail(struct forward_call *call, int status)
 	call_end(call, status, bytes_of(NULL, 0), (struct dht_version){ 0 });
 }
 
+/* The outcome is unknown. While the request is valid, it could overwrite the client's next write. */
+static void call_expire(void *ctx)
+{
+	struct forward_call *call = ctx;
+	struct env *env = call->f->home.env;
+	uint64_t now = env_now(env);
+
+	call->timer.fire = call_expire;
+	if (now < call->expired_ns && !MUTANT(forward_fails_early))
+		env_timer_set(env, &call->timer, call->expired_ns - now);
+	else
+		call_fail(call, -ETIMEDOUT);
+}
+
 static void revoke_done(struct txn_run *run)
 {
 	struct forward_call *call = run->ctx;
@@ -123,10 +146,10 @@ static void revoke_done(struct txn_run *run)
 	if (run->status == -EEXIST) {
 		f->count.recovered++;
 		call_end(call, 0, call->step.result, call->step.version);
-	} else if (run->status ||
-		   (run->version.counter >= call->job.until && !MUTANT(forward_revoked_late))) {
-		/* After the request has expired, a missing receipt may have been collected. */
-		call_fail(call, -ETIMEDOUT);
+	} else if (run->status || (run->version.counter >= call->job.until + RECEIPT_US &&
+				   !MUTANT(forward_revoked_late))) {
+		/* Long after the request has expired, a missing receipt may have been collected. */
+		call_expire(call);
 	} else {
 		f->count.revoked++;
 		call_fail(call, -ECANCELED);
@@ -154,7 +177,7 @@ static void call_revoke(struct forward_call *call)
 	if (MUTANT(forward_not_revoked))
 		call_fail(call, -ECANCELED);
 	else if (txn_own_start(f->txns, &call->revoke))
-		call_fail(call, -ETIMEDOUT);
+		call_expire(call);
 }
 
 /* Revoking the job of a delegate that is only slow would make the two compete for the key again. */
@@ -162,30 +185,41 @@ static void call_overdue(void *ctx)
 {
 	struct forward_call *call = ctx;
 	const struct txn_home *home = &call->f->home;
-	uint64_t end = min_u64(call->sent_ns + WAIT_MAX_NS, call->retry->deadline_ns);
 
-	if (env_now(home->env) + WAIT_NS < end && ring_link_accepts(home->link, &call->delegate))
+	if (env_now(home->env) + WAIT_NS < call->revoke_ns &&
+	    ring_link_accepts(home->link, &call->delegate))
 		env_timer_set(home->env, &call->timer, WAIT_NS);
 	else
 		call_revoke(call);
 }
 
 struct forward_call *forward_send(struct forwarder *f, enum forward_kind kind, struct bytes key,
-				  struct bytes operations, struct txn_retry *retry,
+				  struct bytes operations, struct txn_retry *retry, uint64_t end_ns,
 				  forward_done_fn done)
 {
+	uint64_t now = env_now(f->home.env), left_ns = end_ns > now ? end_ns - now : 0;
+	uint64_t valid_ns = MUTANT(forward_outlives_client) ? VALID_NS : min_u64(left_ns, VALID_NS);
+	uint64_t until = ring_time_us(f->home.ring) + (valid_ns - valid_ns / SLEW_SHARE) / 1000;
 	const struct forward_offer *to = forward_delegate(f, forward_hash(kind, key));
 	const struct wire_forward_request m = { .grid = ring_grid(f->home.ring),
 						.kind = kind,
 						.key = key,
 						.nonce = env_random(f->home.env),
-						.until = txn_now(f->txns) + VALID_US,
+						.until = until,
 						.operations = operations };
-	uint64_t now = env_now(f->home.env), ns;
 	struct forward_call *call;
+	uint64_t wait_ns;
 
-	if (!to || now >= retry->deadline_ns || txn_time_status(f->txns))
+	if (!to || !left_ns || txn_time_status(f->txns))
 		return NULL;
+	wait_ns = rpc_distance_ns(f->home.dht->rpc, &to->owner) + to->distance_ns;
+	wait_ns = WAIT_NS + WAIT_ROUND_TRIPS * wait_ns;
+	/* A client's own timeout is never extended. Half of it is kept to revoke the job and run it here. */
+	if (retry->exact || end_ns < retry->deadline_ns) {
+		left_ns /= 2;
+		if (left_ns < wait_ns)
+			return NULL;
+	}
 	call = pool_get(&f->call_pool);
 	if (!call) {
 		f->count.full++;
@@ -194,14 +228,16 @@ struct forward_call *forward_send(struct forwarder *f, enum forward_kind kind, s
 	*call = (struct forward_call){ .f = f, .retry = retry, .done = done, .sent_ns = now };
 	call->timer = (struct env_timer){ .fire = call_overdue, .ctx = call };
 	call->delegate = to->owner.id;
+	call->revoke_ns = now + min_u64(left_ns, WAIT_MAX_NS);
+	call->expired_ns = min_u64(now + valid_ns, end_ns);
 	job_init(&call->job, &m, &f->calls);
-	if (ring_link_send(f->home.link, &wire_forward_request_msg, &m, &to->owner, true)) {
+	if (dht_key_lost(f->home.dht, forward_receipt(&call->job)) ||
+	    ring_link_send(f->home.link, &wire_forward_request_msg, &m, &to->owner, true)) {
 		forward_abandon(call);
 		return NULL;
 	}
 	f->count.sent++;
-	ns = WAIT_ROUND_TRIPS * (rpc_distance_ns(f->home.dht->rpc, &to->owner) + to->distance_ns);
-	env_timer_set(f->home.env, &call->timer, min_u64(WAIT_NS + ns, retry->deadline_ns - now));
+	env_timer_set(f->home.env, &call->timer, min_u64(wait_ns, left_ns));
 	return call;
 }
 
@@ -249,7 +285,7 @@ static bool request_accept(struct forwarder *f, const struct env_peer *from,
 	struct forward_job *job;
 
 	if (!f->serve[m->kind] || !m->key.len || dht_key_reserved(m->key) || !m->until ||
-	    m->until > txn_now(f->txns) + 2 * VALID_US)
+	    m->until > txn_now(f->txns) + RECEIPT_US)
 		return false;
 	job = pool_get(&f->job_pool);
 	if (!job) {
@@ -261,7 +297,8 @@ static bool request_accept(struct forwarder *f, const struct env_peer *from,
 	if (MUTANT(forward_never_expires))
 		job->until = UINT64_MAX;
 	forward_route_serve(f, job->hash, m->key, &from->id);
-	if (f->serve[m->kind](f->serve_ctx[m->kind], job, m->key, m->operations))
+	if (!dht_key_lost(f->home.dht, forward_receipt(job)) &&
+	    f->serve[m->kind](f->serve_ctx[m->kind], job, m->key, m->operations))
 		return true;
 	job_free(f, job);
 	return false;

@@ -91,9 +91,12 @@ bool forward_wanted(struct forwarder *f, enum forward_kind kind, struct bytes ke
 /* How long the next job of @key should wait for the clients of the last one. */
 uint64_t forward_linger_ns(struct forwarder *f, enum forward_kind kind, struct bytes key);
 
-/* After forward_wanted(). @done gets the context of @retry. Return: NULL if nothing was sent. */
+/*
+ * After forward_wanted(). The first client of the job times out at @end_ns. @done gets the context of
+ * @retry. Return: NULL if nothing was sent.
+ */
 struct forward_call *forward_send(struct forwarder *f, enum forward_kind kind, struct bytes key,
-				  struct bytes operations, struct txn_retry *retry,
+				  struct bytes operations, struct txn_retry *retry, uint64_t end_ns,
 				  forward_done_fn done);
 /* End a call without its callback. The outcome is unknown. */
 void forward_abandon(struct forward_call *call);

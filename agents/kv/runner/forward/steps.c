@@ -4,6 +4,7 @@
 
 #include <common/base/heap.h>
 #include <common/base/mutant.h>
+#include <kv/api/outage.h>
 
 _Static_assert(TXN_WRITE == 1 && TXN_REMOVE == 6, "the kinds of forward-step");
 
@@ -92,6 +93,19 @@ static bool steps_encode(struct run_job *j, struct buf *list)
 	return true;
 }
 
+/* A run with a shorter timeout than its job has a timer of its own. */
+static uint64_t first_deadline_ns(struct run_job *j)
+{
+	uint64_t ns = j->job.retry.deadline_ns;
+	struct run_request *r;
+
+	cds_list_for_each_entry(r, &j->members, request.node) {
+		if (env_timer_armed(&r->timer))
+			ns = min_u64(ns, r->deadline_ns);
+	}
+	return ns;
+}
+
 bool run_forward(struct run_job *j)
 {
 	struct buf list = buf_of(j->runner->operations, sizeof(j->runner->operations));
@@ -101,7 +115,7 @@ bool run_forward(struct run_job *j)
 	if (j->remotes < j->job.requests && forward_wanted(f, FORWARD_STEPS, key) &&
 	    steps_encode(j, &list))
 		j->attempt.call = forward_send(f, FORWARD_STEPS, key, buf_bytes(&list),
-					       &j->job.retry, forwarded);
+					       &j->job.retry, first_deadline_ns(j), forwarded);
 	return j->attempt.call;
 }
 
@@ -168,14 +182,15 @@ bool run_remote_serve(void *ctx, struct forward_job *job, struct bytes key, stru
 	return true;
 }
 
-struct run_request *run_remote_expired(struct run_job *j, uint64_t *until)
+struct run_request *run_remote_invalid(struct run_job *j, uint64_t *until)
 {
 	struct run_request *r;
 
 	cds_list_for_each_entry(r, &j->members, request.node) {
 		if (!r->remote)
 			continue;
-		if (txn_now(j->runner->txns) >= r->remote->job->until)
+		if (txn_now(j->runner->txns) >= r->remote->job->until ||
+		    dht_key_lost(j->runner->dht, forward_receipt(r->remote->job)))
 			return r;
 		if (!*until || r->remote->job->until < *until)
 			*until = r->remote->job->until;
