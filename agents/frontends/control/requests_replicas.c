@@ -17,7 +17,8 @@ static void progress_text(const struct reconfigure_status *s, const char *node, 
 		snprintf(out, TEXT_MAX, "copying: %llu items received",
 			 (unsigned long long)s->copied);
 	else if (s->step >= WIRE_RECONFIGURE_STEP_PREPARE)
-		snprintf(out, TEXT_MAX, "moving keys to prepare the replica classes");
+		snprintf(out, TEXT_MAX,
+			 "moving keys to prepare the replica classes; waiting for %s", node);
 	else if (s->obstacle)
 		snprintf(out, TEXT_MAX, "waiting for %s", node);
 	else
@@ -29,11 +30,12 @@ static void result_text(const struct reconfigure_status *s, const char *node, ch
 	static const char *const about_node[] = {
 		[RECONFIGURE_NODE_DOWN] =
 			"is down; start it, or remove it with \"xosctl node remove\"",
-		[RECONFIGURE_NODE_OLD] = "runs a release before 0.3.0; upgrade it first",
+		[RECONFIGURE_NODE_OLD] =
+			"runs a release before 0.3.0; upgrade it first or, if it has left the grid, stop it and run \"xosctl node remove\"",
 		[RECONFIGURE_NODE_MOVING] =
 			"is still joining, or some keys lack a replica; see \"xosctl status\"",
 		[RECONFIGURE_NODE_WITHDREW] =
-			"has restarted, could not copy its keys, or is busy with another change; see its log",
+			"has restarted, lacks a lease or some of its keys, could not copy them, or is busy with another change; see \"xosctl status\" and its log",
 		[RECONFIGURE_NODE_SLOW] = "took too long; try again when the grid has less load",
 	};
 
@@ -45,8 +47,8 @@ static void result_text(const struct reconfigure_status *s, const char *node, ch
 	else if (s->obstacle == RECONFIGURE_MANY_NODES)
 		snprintf(
 			out, TEXT_MAX,
-			"the grid has more than %d nodes; restore a backup into a new grid instead",
-			RECONFIGURE_NODES_MAX);
+			"the grid has too many nodes (at most %d for more replicas, %d for fewer); restore a backup into a new grid instead",
+			RECONFIGURE_NODES_MAX, RECONFIGURE_ROSTER_MAX);
 	else if (s->obstacle == RECONFIGURE_CANCELLED)
 		snprintf(out, TEXT_MAX, "the change to %u was cancelled", s->replicas);
 	else if (s->obstacle)

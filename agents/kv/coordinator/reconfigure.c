@@ -55,12 +55,35 @@ static void read_restart(struct dht_task *task)
 		dht_read_restart(task);
 }
 
+/*
+ * The pause must not use up default timeouts. A client agent does not know when it began, and new leases
+ * and conflicts follow it, so each request in flight gets the default time once more.
+ */
+static void deadlines_extend(struct txns *t)
+{
+	const struct dht_reads *reads = t->dht->reads;
+
+	for (struct dht_task *task = reads->task; task < reads->task + reads->task_n; task++) {
+		if (task->used && !task->dead && task->op && !task->op->timeout_ns)
+			task->deadline_ns += t->dht->cfg.op_ns;
+	}
+	for (struct txn *txn = t->txn; txn < t->txn + t->cfg.txns_max; txn++) {
+		if (txn->used && txn->exec.patient && txn->deadline_ns != UINT64_MAX)
+			txn_extend(txn, t->cfg.txn_ns);
+		/* Redis commands and topics add this to the time for their further attempts. */
+		if (txn->used && txn->commit)
+			txn->commit->queued_ns += t->cfg.txn_ns;
+	}
+}
+
 static void adopted(void *ctx)
 {
 	struct txns *t = ctx;
 	const struct dht_reads *reads = t->dht->reads;
 	uint64_t last = t->gen;
 
+	if (!MUTANT(reconfigure_pause_counts))
+		deadlines_extend(t);
 	rpc_discard(t->dht->rpc);
 	dht_cache_clear(t->dht);
 	for (struct dht_task *task = reads->task; task < reads->task + reads->task_n; task++) {

@@ -12,6 +12,7 @@
 #include <kv/api/watch.h>
 #include <overlay/ring/transfer/page.h>
 #include <overlay/ring/items/prefetch.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 
 /* Store key of a batch that only waits for those before it. */
 #define BARRIER_KEY "d/barrier"
@@ -70,7 +71,7 @@ static uint32_t bucket_of(struct bytes key)
 static bool is_unsynced(const struct dht *dht, struct bytes key)
 {
 	return (dht->write_backs->unsynced && dht->write_backs->bucket[bucket_of(key)]) ||
-	       repair_unsynced(dht, key);
+	       repair_unsynced(dht, key) || reconfigure_unsynced(dht->ring, key);
 }
 
 /* May this node act? Return: enum wire_dht_status. */

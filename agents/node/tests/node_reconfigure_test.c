@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Changes of the replica count. The last node is a client agent. */
-#include "script_rig.h"
+#include "loss_rig.h"
 
 #include <overlay/ring/members/members.h>
 #include <overlay/ring/reconfigure/reconfigure_priv.h>
@@ -26,6 +26,8 @@ static void configure(struct node_config *cfg, uint32_t i)
 {
 	cfg->client = i == CLIENT;
 	cfg->repair_off = true;
+	/* Pages must outrun the receipts that two distant writers of one key append. */
+	cfg->chunk_max = 1024;
 	cfg->collect_ns = 200 * ENV_MS;
 }
 
@@ -124,8 +126,7 @@ static void load_continue(void)
 		    load_ns[i] + (part_at(0)->step < STEP(PAUSE) ? 100 : 1) * ENV_MS)
 			continue;
 		load_ns[i] = script.g->now_ns;
-		op_start(&load[i], i, kinds[i % 3], i == 2 ? "l" : "k",
-			 kinds[i % 3] == DHT_PUT ? "new" : NULL);
+		op_start(&load[i], i, kinds[i % 3], "k", kinds[i % 3] == DHT_PUT ? "new" : NULL);
 	}
 }
 
@@ -147,7 +148,6 @@ static void test_clients_get_no_error(void **state)
 		assert_int_equal(ring_replicas(ring_at(i)), 3);
 	}
 	settle(script.g, 5);
-	assert_int_equal(op_run(0, DHT_DEL, "l", NULL).op.status, 0);
 	assert_intact();
 }
 
@@ -495,6 +495,172 @@ static void test_outdated_request_is_refused(void **state)
 	assert_int_equal(copies_of("old"), 3);
 }
 
+static void test_merged_item_is_unsynced(void **state)
+{
+	uint32_t owner;
+	struct asked a;
+
+	grid_start(3, 3);
+	owner = owner_of(0);
+	partition(NODE(CLIENT), NODE(owner));
+	put_settled(CLIENT, "k", "new");
+	crash(script.g, CLIENT, 0);
+	change_until(1, STEP(FREEZE));
+	held_step = 0;
+	WAIT_UNTIL(stores(owner, "k", "new"));
+	script.stalled = NODE(owner);
+	assert_int_equal(reconfigure_start(ring_at(coordinator), 3), 0);
+	WAIT_UNTIL(!part_at(owner)->step);
+	/* The reader reaches only one durable copy. */
+	partition(NODE(owner_of(2)), ALL);
+	op_start(&a, owner, DHT_GET, "k", NULL);
+	pass(500 * ENV_MS);
+	assert_false(a.done);
+	script.stalled = 0;
+	on_wakeup(&script.g->peer[owner]);
+	WAIT_UNTIL(a.done);
+	assert_string_equal(a.value, "new");
+}
+
+static void test_owner_with_lost_range_refuses(void **state)
+{
+	grid_start(3, 2);
+	lose(1, "", "z");
+	pass(3 * ENV_SEC);
+	assert_refused(1, RECONFIGURE_NODE_WITHDREW, "m1");
+}
+
+static void test_owner_without_lease_withdraws(void **state)
+{
+	grid_start(3, 3);
+	drop(NODE(1), ALL, WIRE_RING_RENEW);
+	WAIT_UNTIL(!ring_leased(ring_at(1)));
+	assert_int_equal(reconfigure_start(ring_at(coordinator), 1), 0);
+	assert_int_equal(change_end(), RECONFIGURE_NODE_WITHDREW);
+	assert_string_equal(reconfigure_status(ring_at(coordinator))->machine, "m1");
+}
+
+static void configure_anti_entropy(struct node_config *cfg, uint32_t i)
+{
+	cfg->repair_every_ns = 200 * ENV_MS;
+}
+
+static void test_anti_entropy_waits_for_the_copy(void **state)
+{
+	uint32_t owner;
+
+	grid_start(3, 3);
+	owner = owner_of(2);
+	script.g->configure = configure_anti_entropy;
+	restart(owner);
+	pass(5 * ENV_SEC);
+	change_until(1, STEP(COPY));
+	partition(NODE(CLIENT), NODE(owner));
+	put_settled(CLIENT, "k", "new");
+	crash(script.g, CLIENT, 0);
+	pass(3 * ENV_SEC);
+	assert_true(stores(owner, "k", "old"));
+	assert_int_equal(reconfigure_start(ring_at(coordinator), 3), 0);
+	WAIT_UNTIL(stores(owner, "k", "new"));
+}
+
+static uint32_t roster_capacity(uint8_t replicas)
+{
+	struct reconfigure_status s = { .replicas = replicas };
+	struct ring_member m = { .reachable = true, .level = RECONFIGURE_LEVEL };
+	static struct change_roster roster;
+
+	for (roster.n = 0; !s.obstacle;) {
+		memcpy(&m.id, &roster.n, sizeof(roster.n));
+		change_roster_add(&roster, ring_at(0), &m, &s);
+	}
+	assert_int_equal(s.obstacle, RECONFIGURE_MANY_NODES);
+	return roster.n;
+}
+
+static void test_decrease_allows_more_nodes(void **state)
+{
+	grid_start(3, 3);
+	assert_int_equal(roster_capacity(4), RECONFIGURE_NODES_MAX);
+	assert_int_equal(roster_capacity(2), RECONFIGURE_ROSTER_MAX);
+}
+
+static void test_older_node_without_arc_is_named(void **state)
+{
+	struct reconfigure_status s = { 0 };
+	static struct change_roster empty;
+	struct member *m;
+
+	grid_start(3, 3);
+	m = (struct member *)members_by_id(ring_at(0), node_id(node_at(1)));
+	m->state = MEMBER_JOINING;
+	m->level = 1;
+	change_roster_check(&empty, ring_at(0), &s);
+	assert_int_equal(s.obstacle, RECONFIGURE_NODE_OLD);
+	assert_string_equal(s.machine, "m1");
+}
+
+static void test_damaged_learner_of_two_replicas(void **state)
+{
+	uint32_t learner = 0;
+
+	grid_start(3, 1);
+	change_until(2, STEP(SEAL));
+	while (part_at(learner)->role != ROLE(LEARNER))
+		learner++;
+	held_step = 0;
+	WAIT_UNTIL(part_at(learner)->commit);
+	partition(NODE(learner), ALL);
+	lose_in_class(learner, 1, "k", "l");
+	pass(3 * ENV_SEC);
+	restart(learner);
+	heal();
+	WAIT_UNTIL(ring_replicas(ring_at(learner)) == 2);
+	pass(3 * ENV_SEC);
+	assert_false(serves(learner, 1, "k"));
+	assert_true(ring_repair_status(ring_at(learner))->waiting);
+	ring_repair_accept_loss(ring_at(learner));
+	settle(script.g, 3);
+	assert_int_equal(copies_of("old"), 2);
+	assert_intact();
+}
+
+static void test_damaged_last_replica_reports_its_loss(void **state)
+{
+	uint32_t owner;
+
+	grid_start(3, 3);
+	owner = owner_of(0);
+	coordinator = owner_of(1);
+	change_until(1, STEP(SEAL));
+	held_step = 0;
+	WAIT_UNTIL(ring_replicas(ring_at(coordinator)) == 1);
+	lose(owner, "k", "l");
+	WAIT_UNTIL(serves(owner, 0, "a"));
+	assert_false(serves(owner, 0, "k"));
+}
+
+static void test_only_default_timeouts_are_extended(void **state)
+{
+	struct asked a, exact = { .op = { .kind = DHT_PUT, .timeout_ns = 5 * ENV_SEC } };
+
+	grid_start(3, 1);
+	change_until(3, STEP(FENCE));
+	drop(ALL, ALL, TXN(PREPARE));
+	op_start(&a, 0, DHT_PUT, "k", "new");
+	exact.op.key = exact.op.value = bytes_str("l");
+	exact.op.done = on_done;
+	exact.op.ctx = &exact;
+	assert_int_equal(node_op(node_at(0), &exact.op), 0);
+	pass(1500 * ENV_MS);
+	held_step = 0;
+	pass(4500 * ENV_MS);
+	heal();
+	WAIT_UNTIL(a.done && exact.done);
+	assert_int_equal(a.op.status, 0);
+	assert_int_not_equal(exact.op.status, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -519,6 +685,15 @@ int main(void)
 		SCENARIO(test_replaced_node_returns_after_changes),
 		SCENARIO(test_outdated_reader_uses_the_new_quorum),
 		SCENARIO(test_outdated_request_is_refused),
+		SCENARIO(test_merged_item_is_unsynced),
+		SCENARIO(test_owner_with_lost_range_refuses),
+		SCENARIO(test_owner_without_lease_withdraws),
+		SCENARIO(test_anti_entropy_waits_for_the_copy),
+		SCENARIO(test_decrease_allows_more_nodes),
+		SCENARIO(test_older_node_without_arc_is_named),
+		SCENARIO(test_damaged_learner_of_two_replicas),
+		SCENARIO(test_damaged_last_replica_reports_its_loss),
+		SCENARIO(test_only_default_timeouts_are_extended),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -6,6 +6,8 @@
  */
 #include <kv/replica/repair/job.h>
 
+#include <overlay/ring/reconfigure/reconfigure.h>
+
 /* How often the lease and the timeouts are checked: between passes, and otherwise. */
 #define REST_NS	      ENV_SEC
 #define TICK_NS	      (100 * ENV_MS)
@@ -428,6 +430,10 @@ static uint64_t pass_step(struct repair_pass *p)
 		class_next(p);
 		return 0;
 	}
+	/* Fetched items could overflow the log of changed keys that a change of the replica count keeps. */
+	if (reconfigure_reached(p->dht->ring, WIRE_RECONFIGURE_STEP_FREEZE) &&
+	    !MUTANT(reconfigure_repair_continues))
+		return TICK_NS;
 	p->window.full = all.bytes >= p->window.bytes;
 	if (p->window.full || (!job && (s->ended || p->route.active)))
 		return TICK_NS;

@@ -32,8 +32,10 @@ static void arc_renew(struct ring *ring, const struct change_part *p)
 {
 	struct ring_hard *h = &ring->hard;
 
-	if (p->role == ROLE(LEARNER))
+	if (p->role != ROLE(OWNER))
 		h->arc = (struct ring_arc){ .class = p->class, .open = true };
+	if (p->role == ROLE(SPARE) && !MUTANT(reconfigure_damage_served))
+		ring_lost_add(&ring->repair.status.lost, &(struct ring_arc){ .open = true });
 	h->has_arc = true;
 	h->arc.epoch = p->plan.epoch;
 	ring_map_reset(&ring->map, h->replicas, p->plan.epoch);
@@ -42,6 +44,8 @@ static void arc_renew(struct ring *ring, const struct change_part *p)
 	ring->passed_ns = 0;
 	ring->claim.gap_ns = 0;
 	ring_own(ring);
+	if (p->role == ROLE(SPARE) && p->promised == UINT64_MAX)
+		ring_loss_rollback(ring);
 	neighbours_update(ring, &p->plan);
 }
 
@@ -51,6 +55,10 @@ static bool owns_after(const struct ring *ring, const struct change_part *p,
 {
 	if (p->step != STEP(SEAL) || p->plan.change != record->change)
 		return false;
+	/* A damaged learner leaves its class to a takeover. Two classes have none, so it owns a lost range. */
+	if (p->role == ROLE(SPARE))
+		return record->replicas < 3 &&
+		       xos_id_eq(&p->plan.head[p->class].id, &ring->hard.id);
 	return p->role == ROLE(LEARNER) ||
 	       (ring->hard.has_arc && ring->hard.arc.class < record->replicas);
 }

@@ -123,7 +123,7 @@ static void survey_member(struct ring_walk *walk, const struct ring_member *m)
 {
 	struct change_coordinator *c = coordinator_of(walk->ctx);
 
-	change_roster_add(&c->roster, m, &c->found);
+	change_roster_add(&c->roster, walk->ctx, m, &c->found);
 }
 
 static void survey_done(struct ring_walk *walk)
@@ -263,6 +263,7 @@ void change_report_recv(struct ring *ring, const struct env_peer *from,
 static void attempt_check(struct ring *ring)
 {
 	struct change_coordinator *c = coordinator_of(ring);
+	const struct change_node *late = straggler(c);
 	uint64_t now = env_now(ring->env);
 	uint8_t step = c->status.step;
 
@@ -272,9 +273,12 @@ static void attempt_check(struct ring *ring)
 			return;
 		}
 	}
+	/* A handover takes as long as its data needs, so the progress names the node instead. */
+	if (step == STEP(PREPARE) && late)
+		change_blame(&c->status, RECONFIGURE_FINE, &late->peer.addr, late->machine);
 	if ((step == STEP(FREEZE) && now - c->step_ns > FREEZE_NS) ||
 	    (step >= STEP(PAUSE) && now - c->paused_ns > PAUSE_NS + 8 * ENV_MS * c->plan.rtt_ms))
-		attempt_cancel(ring, RECONFIGURE_NODE_SLOW, straggler(c));
+		attempt_cancel(ring, RECONFIGURE_NODE_SLOW, late);
 	else
 		requests_send(ring);
 }

@@ -52,6 +52,7 @@ struct feed {
 /**
  * struct change_feeds - all feeds of this node
  * @n: their number
+ * @storing: tickets in flight, including those of stopped feeds
  * @classes: source classes whose owners are not all found; the first is that of @sought
  * @found_ns: when the last one was found
  * @due_ns: see rate_take()
@@ -62,6 +63,7 @@ struct feed {
  */
 struct change_feeds {
 	uint32_t n;
+	uint32_t storing;
 	uint32_t classes;
 	uint64_t found_ns;
 	uint64_t due_ns;
@@ -96,6 +98,7 @@ static void items_stored(void *ctx, int status)
 	struct feed *f = ctx;
 
 	f->ticket.ctx = NULL;
+	f->call.ring->reconfigure->feeds->storing--;
 	if (status)
 		ring_fail(f->call.ring, "copied items could not be stored");
 	else
@@ -148,7 +151,23 @@ static bool items_store(struct feed *f, const struct wire_reconfigure_items *a)
 		f->ticket.ctx = NULL;
 		return false;
 	}
+	ring->reconfigure->feeds->storing += n > 0;
 	return result >= 0;
+}
+
+bool reconfigure_unsynced(const struct ring *ring, struct bytes key)
+{
+	const struct change_feeds *all = ring->reconfigure->feeds;
+	uint32_t left = all->storing;
+
+	for (const struct feed *f = all->feed; left; f++) {
+		if (!f->ticket.ctx)
+			continue;
+		if (ring_arc_has(&f->range, key))
+			return !MUTANT(reconfigure_hides_unsynced);
+		left--;
+	}
+	return false;
 }
 
 static void feed_answered(struct ring_call *call, const struct env_peer *from, const void *answer)

@@ -12,6 +12,8 @@
 #define POLL_PAUSED_NS (4 * ENV_MS)
 /* Time for the commits in flight to end before the fence aborts them. */
 #define COMMITS_NS     (500 * ENV_MS)
+/* Time that an owner may lack its lease or some of its keys while the nodes prepare. */
+#define UNSERVED_NS    (10 * ENV_SEC)
 
 bool reconfigure_reached(const struct ring *ring, enum wire_reconfigure_step step)
 {
@@ -26,7 +28,7 @@ bool reconfigure_defers_join(struct ring *ring)
 	return p->parked;
 }
 
-/* A learner with an incomplete copy leaves its class vacant, so that a takeover rebuilds it. */
+/* A learner with an incomplete copy must not serve it; see owns_after(). */
 void reconfigure_damaged(struct ring *ring, bool rolled_back)
 {
 	struct change_part *p = &ring->reconfigure->part;
@@ -174,6 +176,9 @@ static bool can_continue(struct ring *ring)
 		return false;
 	if (ring->shift.leaving || (ring->state == RING_LEFT && !ring->shift.rejoin))
 		return false;
+	if (p->step == STEP(PREPARE) && env_now(ring->env) - p->served_ns > UNSERVED_NS &&
+	    !MUTANT(reconfigure_prepares_forever))
+		return false;
 	if (p->role != ROLE(OWNER))
 		return true;
 	return ring->state == RING_OWNER &&
@@ -188,6 +193,8 @@ void change_part_poll(void *ctx)
 
 	if (ring->state == RING_FAILED)
 		return;
+	if (ring->state != RING_OWNER || (ring_leased(ring) && !ring->repair.status.lost.n))
+		p->served_ns = env_now(ring->env);
 	if (!can_continue(ring)) {
 		if (p->step == STEP(SEAL) && !MUTANT(reconfigure_seal_expires))
 			change_decide(ring, false);
@@ -220,7 +227,8 @@ static uint8_t request_apply(struct ring *ring, const struct env_peer *from,
 			     const struct wire_reconfigure_request *q)
 {
 	struct change_part *p = &ring->reconfigure->part;
-	bool available = !p->step && ring->state == RING_OWNER && ring->hard.complete;
+	bool available = !p->step && ring->state == RING_OWNER && ring->hard.complete &&
+			 !ring->repair.status.lost.n;
 
 	if (q->step == STEP(RESUME))
 		return ring->state != RING_OWNER || ring_leased(ring) ? STEP(RESUME) : STEP(SEAL);
@@ -234,6 +242,7 @@ static uint8_t request_apply(struct ring *ring, const struct env_peer *from,
 		*p = (struct change_part){ .coordinator = *from,
 					   .role = q->role,
 					   .class = q->class,
+					   .served_ns = env_now(ring->env),
 					   .step = STEP(CHECK),
 					   .completed = STEP(CHECK) };
 	p->heard_ns = env_now(ring->env);

@@ -6,8 +6,10 @@
 #include <common/wire/generated/reconfigure.h>
 #include <overlay/ring/ring.h>
 
-/* Nodes of a grid whose count can change. A learner needs a lease from each of them. */
-#define RECONFIGURE_NODES_MAX 128
+/* Nodes of a grid whose count can increase. A learner needs a lease from each of them. */
+#define RECONFIGURE_NODES_MAX  128
+/* Nodes of a grid whose count can decrease. The coordinator polls each of them. */
+#define RECONFIGURE_ROSTER_MAX 1024
 
 /* What delays a change, or has ended it. */
 enum reconfigure_obstacle {
@@ -28,7 +30,7 @@ enum reconfigure_obstacle {
  * @replicas: the count that was requested
  * @step: enum wire_reconfigure_step
  * @obstacle: see the enum
- * @addr: the node that @obstacle concerns; port 0 if none
+ * @addr: the node that @obstacle concerns, or that is still preparing; port 0 if none
  * @machine: its machine, if known
  * @machines: that store keys
  * @copied: items that all nodes have received
@@ -104,6 +106,9 @@ bool reconfigure_reached(const struct ring *ring, enum wire_reconfigure_step ste
 
 /* Must a new vote wait, so that the copies keep up with the writers? */
 bool reconfigure_throttles(struct ring *ring);
+
+/* May the item of @key be a copy that is not durable yet? That can outlast a cancelled change. */
+bool reconfigure_unsynced(const struct ring *ring, struct bytes key);
 
 /*
  * Remove the grid record from a received message, and adopt it if it is newer.

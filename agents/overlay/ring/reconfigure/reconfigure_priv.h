@@ -41,6 +41,7 @@ struct change_plan {
  * @seal_durable: such a write has ended
  * @step_ns: when @step began
  * @heard_ns: time of the last request
+ * @served_ns: when the node last served its whole arc, or had none
  * @arc_changes: ring_changes() when the arc was frozen
  * @recovered: for the report
  * @copied: for the report
@@ -61,6 +62,7 @@ struct change_part {
 	bool seal_durable;
 	uint64_t step_ns;
 	uint64_t heard_ns;
+	uint64_t served_ns;
 	uint64_t arc_changes;
 	uint64_t recovered;
 	uint64_t copied;
@@ -90,7 +92,7 @@ struct change_node {
 struct change_roster {
 	uint32_t n;
 	uint32_t strangers;
-	struct change_node node[RECONFIGURE_NODES_MAX];
+	struct change_node node[RECONFIGURE_ROSTER_MAX];
 };
 
 /**
@@ -177,8 +179,8 @@ enum change_copy change_feeds_poll(struct ring *ring);
 struct change_node *change_roster_find(struct change_roster *r, const struct xos_id *id);
 void change_blame(struct reconfigure_status *s, enum reconfigure_obstacle obstacle,
 		  const struct xos_addr *addr, const char *machine);
-void change_roster_add(struct change_roster *r, const struct ring_member *m,
-		       struct reconfigure_status *s);
+void change_roster_add(struct change_roster *r, const struct ring *ring,
+		       const struct ring_member *m, struct reconfigure_status *s);
 void change_roster_check(struct change_roster *r, const struct ring *ring,
 			 struct reconfigure_status *s);
 bool change_roster_assign(struct change_roster *r, struct ring *ring, struct change_plan *plan);

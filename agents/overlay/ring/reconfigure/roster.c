@@ -31,16 +31,17 @@ static bool same_machine(const struct change_node *a, const struct change_node *
 	return a == b || (a->machine[0] && !strcmp(a->machine, b->machine));
 }
 
-void change_roster_add(struct change_roster *r, const struct ring_member *m,
-		       struct reconfigure_status *s)
+void change_roster_add(struct change_roster *r, const struct ring *ring,
+		       const struct ring_member *m, struct reconfigure_status *s)
 {
 	struct change_node *n = r->node + r->n, *first = r->node;
+	bool increase = s->replicas > ring->hard.replicas;
 
 	if (!m->reachable || change_roster_find(r, &m->id)) {
 		change_blame(s, RECONFIGURE_NODE_MOVING, &m->addr, m->machine);
 		return;
 	}
-	if (r->n == RECONFIGURE_NODES_MAX) {
+	if (r->n == (increase ? RECONFIGURE_NODES_MAX : RECONFIGURE_ROSTER_MAX)) {
 		change_blame(s, RECONFIGURE_MANY_NODES, NULL, "");
 		return;
 	}
@@ -54,6 +55,14 @@ void change_roster_add(struct change_roster *r, const struct ring_member *m,
 	s->machines += first == n;
 }
 
+/* A node of an older release that has left counts as joining while it runs, so waiting would not help. */
+static enum reconfigure_obstacle absence_cause(const struct ring *ring, const struct member *m)
+{
+	if (!members_alive(ring, m))
+		return RECONFIGURE_NODE_DOWN;
+	return m->level < RECONFIGURE_LEVEL ? RECONFIGURE_NODE_OLD : RECONFIGURE_NODE_MOVING;
+}
+
 /* Look for members that the walk has not found. */
 void change_roster_check(struct change_roster *r, const struct ring *ring,
 			 struct reconfigure_status *s)
@@ -62,10 +71,8 @@ void change_roster_check(struct change_roster *r, const struct ring *ring,
 		const struct member *m = members_at(ring, i);
 
 		if (m->state != MEMBER_RETIRED && !change_roster_find(r, &m->peer.id))
-			change_blame(s,
-				     members_alive(ring, m) ? RECONFIGURE_NODE_MOVING :
-							      RECONFIGURE_NODE_DOWN,
-				     &m->peer.addr, member_name(m, MEMBER_MACHINE));
+			change_blame(s, absence_cause(ring, m), &m->peer.addr,
+				     member_name(m, MEMBER_MACHINE));
 	}
 }
 
