@@ -106,7 +106,7 @@ static void poll_members(void *ctx)
 	reports_poll(&t->reports);
 	/* The roster has ranges once a walk of the ring has found the members. */
 	t->informed |= t->reports.roster->ranges && desired_fresh(t->agent->desired) &&
-		       reports_complete(&t->reports, t->started_ns);
+		       reports_complete(&t->reports, t->reports.started_ns);
 	tune(t);
 	report_difference(t, env_now(env));
 	env_timer_set(env, &t->timer, t->informed ? POLL_NS : POLL_FIRST_NS);
@@ -119,7 +119,6 @@ void tuning_init(struct tuning *t, struct agent *agent, const struct xosd_config
 	t->config = config;
 	t->timer = (struct env_timer){ .fire = poll_members, .ctx = t };
 	reports_init(&t->reports, roster, agent->settings);
-	t->started_ns = reports_refresh(&t->reports);
 	tune(t);
 }
 

@@ -16,7 +16,6 @@ struct tuning {
 	const struct xosd_config *config;
 	struct settings_reports reports;
 	struct env_timer timer;
-	uint64_t started_ns;
 	uint64_t differ_ns;
 	bool informed;
 };

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include <common/base/crc32c.h>
 #include <common/wire/generated/settings.h>
 
 #include "roster_priv.h"
@@ -51,6 +52,18 @@ static size_t read_agent(const struct settings_reports *r, const char *agent, ui
 	return n > 0 ? (size_t)n : 0;
 }
 
+static uint32_t overrides_checksum(struct bytes text)
+{
+	struct report_line line;
+	uint32_t sum = 0;
+
+	while (report_next(&text, REPORT_OVERRIDE, &line)) {
+		sum = crc32c(sum, line.name, strlen(line.name) + 1);
+		sum = crc32c(sum, line.value, strlen(line.value) + 1);
+	}
+	return sum;
+}
+
 static void update_own(struct settings_reports *r)
 {
 	struct bytes xosd = settings_report(r->settings);
@@ -60,6 +73,10 @@ static void update_own(struct settings_reports *r)
 	memcpy(text, xosd.data, len);
 	len += read_agent(r, "vnoded", text + len);
 	len += read_agent(r, "handoffd", text + len);
+	/* The others must learn of a longer retention at once, or they delete what it covers. */
+	if (r->own.text.len &&
+	    overrides_checksum(r->own.text) != overrides_checksum(bytes_of(text, len)))
+		r->stale_ns = now_of(r);
 	if (set_text(&r->own, bytes_of(text, len)))
 		r->changed_ns = now_of(r);
 	r->roster->settings = r->own.text;
@@ -151,8 +168,15 @@ static void follow_table(struct settings_reports *r, struct machine_report *m)
 	/* A node without a summary is about to publish one, or runs a release without settings. */
 	m->published = (!summary.len || !wire_set_decode(&wire_roster_detail_set, summary, &d)) &&
 		       d.has_settings;
-	if (m->published && d.settings.len)
-		set_text(m, d.settings);
+	/* An unchanged copy must not replace a later report that has come directly. */
+	if (!m->published || !d.settings.len ||
+	    m->checksum == crc32c(0, d.settings.data, d.settings.len))
+		return;
+	m->checksum = crc32c(0, d.settings.data, d.settings.len);
+	set_text(m, d.settings);
+	/* A member that has joined since the last request need not answer it. */
+	if (!m->asked_ns && r->own.published)
+		m->asked_ns = m->answered_ns = r->stale_ns;
 }
 
 static void send_own(struct settings_reports *r, const struct env_peer *to, uint64_t sent_ns,
@@ -172,6 +196,9 @@ static bool is_due(const struct settings_reports *r, const struct machine_report
 	uint64_t age_ns = now_of(r) - m->asked_ns;
 
 	if (m == &r->own || m->down)
+		return false;
+	if (r->stale_ns == r->started_ns && r->n > RING_SAMPLE_MAX &&
+	    !members_ready(node_ring(r->roster->config.node)))
 		return false;
 	if (m->asked_ns < r->stale_ns || (retry && age_ns >= ENV_SEC))
 		return true;
@@ -260,6 +287,7 @@ void reports_init(struct settings_reports *r, struct roster *roster,
 	*r = (struct settings_reports){ .roster = roster, .settings = settings, .n = 1 };
 	r->own.peer = *env_uv_self(roster->config.env);
 	r->own.answered_ns = UINT64_MAX;
+	r->started_ns = r->stale_ns = now_of(r);
 	memcpy(r->own.machine, roster->config.node_config->machine, sizeof(r->own.machine));
 	CDS_INIT_LIST_HEAD(&r->machines);
 	cds_list_add(&r->own.node, &r->machines);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The reports of the roster's members on their settings (common/daemon/settings/report.h). They come
- * with the member table. Nodes exchange them directly for a command, or if one is not in that
- * table. Nodes that store no keys are not in the roster; they are listed while they respond.
+ * with the member table. Nodes exchange them directly for a command, when a file changes,
+ * or if one is not in that table. Nodes that store no keys are not in the roster; they are listed while they respond.
  */
 #ifndef _XOS_ROSTER_SETTINGS_REPORTS_H
 #define _XOS_ROSTER_SETTINGS_REPORTS_H
@@ -23,6 +23,7 @@
  * @down: the roster has it as down
  * @published: its report is in the member table
  * @version: of the entry that it was last taken from
+ * @checksum: of the report in that entry
  * @asked_ns: when the last request was sent
  * @answered_ns: when the last request that it has answered was sent
  * @silent_ns: when the first request after that was sent; 0 if there is none
@@ -35,6 +36,7 @@ struct machine_report {
 	bool down;
 	bool published;
 	uint64_t version;
+	uint32_t checksum;
 	uint64_t asked_ns;
 	uint64_t answered_ns;
 	uint64_t silent_ns;
@@ -50,6 +52,8 @@ struct settings_reports {
 	uint64_t stale_ns;
 	/* When the report of this machine last changed. */
 	uint64_t changed_ns;
+	/* The member table answers the request of the start, which has this time. */
+	uint64_t started_ns;
 	/* Sum of the roster's walks and members when @machines was last compared with it. */
 	uint64_t followed;
 };

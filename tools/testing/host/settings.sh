@@ -86,9 +86,9 @@ matches "$(redis sentinel masters | xargs)" '^name grid' "and so does the Sentin
 is "$(on 3 -j config show | jq -r '.machines[] | select(.machine == "m1").overrides["topics.messages"]')" 50000 \
 	"another machine shows the override"
 is "$(config 3 show | grep -c 'm[23]: .*override')" 0 "join has written none"
+run_ok "a shared setting that differs is a problem" wait_until 60 problem 2 setting_differs
 fill jobs 12000
 on 2 topic publish jobs more >/dev/null
-run_ok "a shared setting that differs is a problem" wait_until 60 problem 2 setting_differs
 run_ok "a default does not delete what another machine's file retains" oldest_is jobs 1
 matches "$(config 2 set topics.messages 60000)" 'on m1, topics.messages is overridden' "set names the override"
 override 1 '[redis]' 'listen = 127.0.0.1' 'port = 6390'
