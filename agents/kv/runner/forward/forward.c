@@ -210,7 +210,8 @@ struct forward_call *forward_send(struct forwarder *f, enum forward_kind kind, s
 	struct forward_call *call;
 	uint64_t wait_ns;
 
-	if (!to || !left_ns || txn_time_status(f->txns))
+	/* If another node's clock has pushed the versions past the expiry, the job could only fail. */
+	if (!to || !left_ns || txn_time_status(f->txns) || txn_now(f->txns) >= until)
 		return NULL;
 	wait_ns = rpc_distance_ns(f->home.dht->rpc, &to->owner) + to->distance_ns;
 	wait_ns = WAIT_NS + WAIT_ROUND_TRIPS * wait_ns;
