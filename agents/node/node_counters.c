@@ -171,7 +171,7 @@ static void hot_counters_show(const struct hot_counters *c, node_counter_fn visi
 	SHOW("hot_sessions_full", c->sessions_full);
 }
 
-static void forward_counters_show(const struct forward_counters *c, node_counter_fn visit,
+static void forward_counters_show(const struct forwarder_counters *c, node_counter_fn visit,
 				  void *ctx)
 {
 	SHOW("forward_sent", c->sent);

@@ -146,7 +146,7 @@ static void assert_sum(uint32_t via, uint32_t unknown)
 	assert_reads(via, "n", sum);
 }
 
-static const struct forward_counters *forwards(uint32_t i)
+static const struct forwarder_counters *forwards(uint32_t i)
 {
 	return forward_counters(txns_forwarder(node_txns(node_at(i))));
 }

@@ -31,7 +31,7 @@ static void release(void)
 	net_run(ENV_SEC);
 }
 
-static const struct forward_counters *forwards(const struct conn *c)
+static const struct forwarder_counters *forwards(const struct conn *c)
 {
 	return forward_counters(net.redis[c->node]->forwarder);
 }
@@ -64,7 +64,7 @@ static struct conn *contend(void)
 static void test_replies(void **state)
 {
 	struct conn *c = contend();
-	struct forward_counters before = *forwards(c);
+	struct forwarder_counters before = *forwards(c);
 
 	check(c, "INCR n\nLPUSH n x\nGETDEL n", "31");
 	assert_non_null(strstr(reply(c), "WRONGTYPE"));

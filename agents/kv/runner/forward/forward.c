@@ -351,7 +351,7 @@ bool forwarder_recv(struct forwarder *f, const struct env_peer *from, const stru
 	return true;
 }
 
-const struct forward_counters *forward_counters(const struct forwarder *f)
+const struct forwarder_counters *forward_counters(const struct forwarder *f)
 {
 	return &f->count;
 }

@@ -22,7 +22,7 @@ struct forward_call;
 enum forward_kind { FORWARD_STEPS, FORWARD_REDIS, FORWARD_KINDS };
 
 /**
- * struct forward_counters - events since the start
+ * struct forwarder_counters - events since the start
  * @sent: Batches of writes of a contended key that were forwarded to another node.
  * @served: Forwarded batches of other nodes that this node has committed.
  * @recovered: Forwarded batches whose results were read from the store because no response came.
@@ -30,7 +30,7 @@ enum forward_kind { FORWARD_STEPS, FORWARD_REDIS, FORWARD_KINDS };
  * @full: Keys or batches that were not forwarded, or not accepted, because a table was full.
  * @malformed: Messages about forwarded writes that could not be decoded.
  */
-struct forward_counters {
+struct forwarder_counters {
 	uint64_t sent;
 	uint64_t served;
 	uint64_t recovered;
@@ -73,7 +73,7 @@ struct forwarder *forwarder_init(struct arena *arena, const struct txn_home *hom
 struct forwarder *txns_forwarder(struct txns *txns);
 /* Return: false if the message is of another family. */
 bool forwarder_recv(struct forwarder *f, const struct env_peer *from, const struct wire_header *h);
-const struct forward_counters *forward_counters(const struct forwarder *f);
+const struct forwarder_counters *forward_counters(const struct forwarder *f);
 
 /* Accept jobs of a kind. With NULL, stop that and discard those in progress. */
 void forward_register(struct forwarder *f, enum forward_kind kind, forward_serve_fn serve,

@@ -38,7 +38,7 @@ struct forward_route {
 struct forwarder {
 	struct txn_home home;
 	struct txns *txns;
-	struct forward_counters count;
+	struct forwarder_counters count;
 
 	/* route.c: a hash table, and when its last entry expires */
 	struct forward_route *route;
