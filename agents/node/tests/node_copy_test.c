@@ -159,7 +159,7 @@ static void target_set_full(bool full)
 	static const struct store_ops *working;
 	static struct store_ops refusing;
 
-	if (full)
+	if (full || !working)
 		working = store->ops;
 	refusing = *working;
 	refusing.submit = full_submit;
@@ -218,7 +218,7 @@ static void write_back(void)
 				    .op = 0xffff,
 				    .class = class_of(2),
 				    .key = bytes_str("k"),
-				    .record = { 1, 1 } };
+				    .record = { .counter = 1, .writer = 1 } };
 
 	inject(0, 2, &wire_dht_write_msg, &m);
 }
