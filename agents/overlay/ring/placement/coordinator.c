@@ -277,6 +277,9 @@ static void continue_moves(struct ring *ring, struct census *s, uint64_t now)
 		if (move.until_ns > now)
 			request(ring, s, &move);
 	}
+	/* The node of a dropped move may soon be back in its old class, so plan again at the end. */
+	if (kept < c->n)
+		c->classes = 0;
 	c->n = kept;
 }
 
