@@ -56,7 +56,9 @@ is "$(total states_differed) $(sum_of n diverged)" "0 0" "and find equal"
 once 1 n hidden >"$d/out"
 holds "a follower restarts and loses state that no snapshot has" restart_follower
 run_ok "the difference is found although no reply shows it" wait_until 120 after_requests hidden states_differed
-run_ok "it is reported" test "$(logged 'n: rebuilding this replica')" -gt 0 -a "$(sum_of n diverged)" -gt 0
+# The leader counts the difference before the follower learns of it.
+reported() { [ "$(logged 'n: rebuilding this replica')" -gt 0 ] && [ "$(sum_of n diverged)" -gt 0 ]; }
+run_ok "it is reported" wait_until 120 reported
 rebuilt() { [ "$(total order_installed)" -gt 0 ] && equal; }
 run_ok "and repaired" wait_until 120 rebuilt
 ctl 1 -w 60000 vnode delete n >"$d/out"
