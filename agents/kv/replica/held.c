@@ -371,6 +371,10 @@ static void farthest_update(struct replica *rp, uint64_t now)
 {
 	uint64_t ns = dht_distance_ns(rp->dht, NULL);
 
+	/* A node whose own timers are that late lacks CPU time, and has measured that. */
+	if (!rp->dht->farthest_ns && now > rp->sweep_ns + ns / 2)
+		ns = 0;
+	rp->sweep_ns = now + TXN_SWEEP_NS;
 	if (now >= rp->window_end_ns) {
 		rp->least_ns[1] = rp->least_ns[0];
 		rp->least_ns[0] = ns;

@@ -193,6 +193,8 @@ struct replica {
 	/* The least distance to the farthest peer in this window and the previous one; when this one ends. */
 	uint64_t least_ns[2];
 	uint64_t window_end_ns;
+	/* When the sweep is due next. */
+	uint64_t sweep_ns;
 
 	/* anchored.c */
 	struct txn_group *group;
