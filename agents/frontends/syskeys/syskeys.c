@@ -273,6 +273,16 @@ static void fallback_seen(void *ctx, struct bytes key, const struct dht_version 
 	syskey_doubt(c);
 }
 
+static uint32_t fallback_reading(void *ctx)
+{
+	const struct syskeys *s = ctx;
+	uint32_t n = 0;
+
+	for (enum syskey i = 0; i < SYSKEYS; i++)
+		n += s->copy[i].op.state != NULL;
+	return n;
+}
+
 /* --- the tick ------------------------------------------------------------------------ */
 
 static void copies_clear(struct syskeys *s)
@@ -352,7 +362,7 @@ struct syskeys *syskeys_create(const struct syskeys_config *config, struct bytes
 	s->ring = node_ring(config->node);
 	s->timer = (struct env_timer){ .fire = tick, .ctx = s };
 	s->spread = (struct env_timer){ .fire = spread, .ctx = s };
-	s->fallback = (struct dht_fallback){ fallback_get, fallback_seen, s };
+	s->fallback = (struct dht_fallback){ fallback_get, fallback_seen, fallback_reading, s };
 	copies_clear(s);
 	syskeys_load(s, image);
 	dht_fallback_set(dht_of(s), &s->fallback);

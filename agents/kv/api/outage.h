@@ -19,11 +19,13 @@ bool dht_outage_recent(const struct dht *dht);
  * @get: return 0 or -ENOENT and fill in @item, or -EAGAIN if the replicas must be read. With @late
  *	they have not responded in time
  * @seen: such a read has got @version from the replicas; NULL if this node has written the key
- * @ctx: argument of both
+ * @reading: how many reads it has in flight to refresh its copies
+ * @ctx: argument of these
  */
 struct dht_fallback {
 	int (*get)(void *ctx, struct bytes key, bool late, struct dht_item *item);
 	void (*seen)(void *ctx, struct bytes key, const struct dht_version *version);
+	uint32_t (*reading)(void *ctx);
 	void *ctx;
 };
 

@@ -4,6 +4,7 @@
  * ends here only if all of them have the same version, which needs no write-back.
  */
 #include <kv/coordinator/hot/hot_priv.h>
+#include <kv/api/outage.h>
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
@@ -198,6 +199,15 @@ static bool probe_start(struct hot_probe *p, struct dht_task *task, uint32_t has
 	return true;
 }
 
+/* The periodic reads of the system keys come together, but are no load. */
+static bool is_busy(const struct dht *dht)
+{
+	const struct dht_fallback *f = dht->fallback;
+	uint32_t n = dht->reads->tasks_used;
+
+	return n > HOT_TASKS_MAX && (!f || n > HOT_TASKS_MAX + f->reading(f->ctx));
+}
+
 bool hot_read_begin(struct dht_task *task)
 {
 	struct hot *hot = task->dht->hot;
@@ -208,7 +218,7 @@ bool hot_read_begin(struct dht_task *task)
 	/* A read that precedes a write must enter the wait queues; snapshots are not cached. */
 	if (!hot || op->age || op->at || task->set->value_max < DHT_INLINE_MAX)
 		return false;
-	if (task->dht->reads->tasks_used > HOT_TASKS_MAX && !hot->host.eager)
+	if (is_busy(task->dht) && !hot->host.eager)
 		hot->busy_reads = HOT_BUSY_READS;
 	if (hot->busy_reads) {
 		hot->busy_reads--;
