@@ -2,7 +2,7 @@
 /*
  * The member table: each node's copy of who is in the grid, where, and in which state. Gossip keeps
  * it within seconds of the truth at a constant cost for an idle node. It is a hint, kept in memory
- * only; no safety rule may depend on it. See Documentation/design/members.rst.
+ * only; no quorum depends on it. Documentation/design/members.rst lists the decisions that do.
  */
 #ifndef _XOS_RING_MEMBERS_H
 #define _XOS_RING_MEMBERS_H
