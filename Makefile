@@ -8,7 +8,7 @@
 #   agents/DIR/tests/*_test.c  unit test program (cmocka, TAP)
 #   tools/testing/unit/*_test.c  the same, for what lies elsewhere
 #   tools/testing/fuzz/*.c     fuzz target (libFuzzer)
-# Everything built lands in build/, but for the modules (kbuild's own habit).
+# Everything built lands in build/, except the modules and the sources of scripts/generate.mk.
 
 # Without this, make searches its built-in rules for a way to remake each dependency file.
 MAKEFLAGS += --no-builtin-rules
@@ -125,7 +125,7 @@ BINS       := $(foreach p,$(PROGRAMS),$(if $(wildcard agents/$(p)/main.c),$(O)/b
 	      $(if $(XOSCTL_SRC),$(O)/bin/xosctl) $(O)/bin/xos-runner $(O)/bin/xos-vnhost $(SAMPLES) $(SERVICES)
 SHARED     := $(if $(LIBXOS_SRC),$(O)/libxos.so.0)
 
-.PHONY: all agents modules modules-clean clean help generate seeds tests helpers simulator benches \
+.PHONY: all agents modules modules-clean clean help tests helpers simulator benches \
 	fuzzers vnode-host chaos relay
 all: modules agents
 
@@ -352,16 +352,8 @@ modules:
 modules-clean:
 	$(if $(wildcard $(KDIR)),$(MAKE) -C $(KDIR) M=$(CURDIR) clean)
 
-# --- generated files (committed; check-generated fails when they drift) --------
-generate:
-	scripts/gen
-
-# First inputs of the fuzz targets; not committed.
-seeds:
-	scripts/gen --seeds
-
 clean: modules-clean
-	rm -rf $(BUILD)
+	rm -rf $(BUILD) $(GENERATED_DIRS) $(GENERATED_PAGES)
 
 -include $(wildcard scripts/*.mk)
 -include $(shell test -d $(BUILD) && find $(BUILD) -path '$(BUILD)/deb*' -prune -o -name '*.d' -print)

@@ -15,7 +15,7 @@ class SpecError(Exception):
     """Something in a YAML file is wrong; the text says where and what."""
 
 
-class StrictLoader(yaml.SafeLoader):
+class StrictLoader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):
     """A loader that refuses a key that occurs twice."""
 
     def construct_mapping(self, node, deep=False):

@@ -112,6 +112,11 @@ cp "$root/agents/common/wire/generated/peer.h" "$root/agents/common/wire/generat
 out=$("$gen" --root "$root" --check)
 [ $? = 1 ] && grep -q '^agents/common/wire/generated/gone.h: no YAML' <<<"$out"
 result $? "a file that no schema makes any more is listed" "$out"
+rm -r "$root/include" "$root/agents/common/wire/generated/types.c"
+out=$("$gen" --root "$root" --build) && grep -qx agents/common/wire/generated/types.c <<<"$out" &&
+	[ -s "$root/agents/common/wire/generated/types.c" ] &&
+	[ ! -e "$root/agents/common/wire/generated/gone.h" ] && [ ! -e "$root/include" ]
+result $? "the build writes missing sources, deletes obsolete ones and leaves committed files alone" "$out"
 
 w=wire/peer.yaml
 bad "a key that is unknown" 's/required: true/require: true/' $w "unknown key 'require'"
