@@ -42,7 +42,11 @@ WERROR_FLAG := $(if $(filter 1,$(WERROR)),-Werror)
 ifeq ($(origin CC),default)
 CC      := gcc
 endif
-CLANG   := clang-14
+CLANG   ?= clang
+# Used if it is installed and its cache is writable. CCACHE= builds without it.
+ifeq ($(origin CCACHE),undefined)
+CCACHE  := $(shell d=$$(ccache -k cache_dir 2>/dev/null) && mkdir -p "$$d" 2>/dev/null && test -w "$$d" && echo ccache)
+endif
 # V=1 shows the commands
 V ?= 0
 ifeq ($(V),0)
@@ -50,21 +54,8 @@ Q := @
 say = @printf '  %-7s %s\n' $(1) $(2)
 endif
 
-PKGS    := libmnl libuv gnutls nettle sqlite3 liburcu libcap-ng libseccomp
-# For Redis scripts; only xosd uses them.
-LUA_PKGS := lua5.1 lua5.1-cjson lua5.1-bitop mpack
-# Only some programs use these.
-SOME_PKGS := ldns libnl-route-3.0 libnghttp2 fuse3
-ifneq ($(MAKECMDGOALS),help)
-PKG_CFLAGS := $(shell pkg-config --cflags $(PKGS) 2>/dev/null) \
-	      $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(SOME_PKGS) 2>/dev/null))
-# Not every program uses all of these.
-PKG_LIBS   := $(shell pkg-config --libs $(PKGS) 2>/dev/null) -Wl,--as-needed -lhttp_parser -ljansson \
-	      $(shell pkg-config --libs $(LUA_PKGS) $(SOME_PKGS) 2>/dev/null) -Wl,--no-as-needed
-# Loaded when a store needs it.
-ROCKSDB_SONAME := $(shell CC=$(lastword $(CC)) scripts/rocksdb-soname)
-LUA_CFLAGS := $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(LUA_PKGS) 2>/dev/null))
-endif
+.DEFAULT_GOAL := all
+include scripts/libraries.mk
 
 WARN    := -Wall -Wextra $(WERROR_FLAG) -Wshadow -Wstrict-prototypes -Wmissing-prototypes \
 	   -Wpointer-arith -Wvla -Wimplicit-fallthrough -Wno-unused-parameter
@@ -76,6 +67,8 @@ CFLAGS_asan    := -O1 -g1 -fsanitize=address,undefined -fno-sanitize-recover=und
 		  -fno-omit-frame-pointer -DXOS_DEBUG=1
 CFLAGS_ALL = -std=gnu11 -fPIC -fno-semantic-interposition -pthread $(WARN) $(CFLAGS_$(VARIANT)) -D_GNU_SOURCE \
 	     -DXOS_VERSION=\"$(VERSION)\" -Iagents -Iinclude/uapi -I$(BUILD)/gen $(PKG_CFLAGS)
+# Optimising a test takes longer than running it.
+CFLAGS_TEST    := -O0 -g1 -U_FORTIFY_SOURCE
 # For link-time optimisation, given flags also go to the linker.
 LDFLAGS_release := $(if $(filter file,$(origin CFLAGS)),,$(CFLAGS))
 LDFLAGS_asan := -fsanitize=address,undefined
@@ -96,10 +89,10 @@ COUNTED  := $(wildcard $(LIB_DIRS:%=agents/%/*.h) agents/kv/api/*.h) agents/comm
 lib_src  = $(wildcard agents/$(1)/*.c agents/$(1)/generated/*.c)
 obj      = $(patsubst %.c,$(O)/%.o,$(1))
 
-LAYER_LIBS := $(LAYERS:%=$(O)/agents/%.a)
+LAYER_LIBS := $(LAYERS:%=$(O)/agents/%.a) $(LLHTTP_LIB)
 LIBXOS_SRC := $(call lib_src,libxos)
 # What a program is made of besides its main.c is linkable by tests and the simulator.
-ALL_LIBS   := $(LIB_DIRS:%=$(O)/agents/%.a)
+ALL_LIBS   := $(LIB_DIRS:%=$(O)/agents/%.a) $(LLHTTP_LIB)
 
 XOSCTL_SRC := $(wildcard tools/xosctl/*.c tools/xosctl/*/*.c)
 SAMPLE_SRC := $(wildcard tools/samples/*.c)
@@ -141,10 +134,12 @@ simulator: $(if $(SIM_SRC),$(O)/bin/xos-sim) $(O)/bin/xos-scale $(O)/bin/xos-cos
 	$(O)/bin/xos-scale-directory $(O)/bin/xos-scale-ring
 
 # --- objects -----------------------------------------------------------------
+# The prefix map keeps the tree's path out of the objects, so that checkouts share ccache's results.
 define compile
 	@mkdir -p $(@D)
 	$(call say,CC,$<)
-	$(Q)$(CC) $(CFLAGS_ALL) $(CFLAGS_$(subst /,_,$(patsubst %/,%,$(dir $<)))) -MMD -MP -c -o $@ $<
+	$(Q)$(CCACHE) $(CC) $(CFLAGS_ALL) $(CFLAGS_$(subst /,_,$(patsubst %/,%,$(dir $<)))) \
+		$(if $(filter %_test.c,$<),$(CFLAGS_TEST)) -fdebug-prefix-map="$$PWD"=. -MMD -MP -c -o $@ $<
 endef
 $(O)/%.o: %.c VERSION
 	$(compile)
@@ -337,11 +332,11 @@ FUZZ_CFLAGS  := -std=gnu11 -g1 -O1 -fsanitize=fuzzer-no-link,address,undefined -
 $(BUILD)/fuzz/obj/%.o: %.c
 	@mkdir -p $(@D)
 	$(call say,CLANG,$<)
-	$(Q)$(CLANG) $(FUZZ_CFLAGS) -MMD -MP -c -o $@ $<
+	$(Q)$(CCACHE) $(CLANG) $(FUZZ_CFLAGS) -fdebug-prefix-map="$$PWD"=. -MMD -MP -c -o $@ $<
 $(BUILD)/fuzz/all.a: $(patsubst %.c,$(BUILD)/fuzz/obj/%.o,$(FUZZ_LIB_SRC))
 	@rm -f $@
 	$(Q)ar rcs $@ $^
-$(FUZZERS): $(BUILD)/fuzz/%: $(BUILD)/fuzz/obj/tools/testing/fuzz/%.o $(BUILD)/fuzz/all.a
+$(FUZZERS): $(BUILD)/fuzz/%: $(BUILD)/fuzz/obj/tools/testing/fuzz/%.o $(BUILD)/fuzz/all.a $(LLHTTP_LIB)
 	$(call say,CLANG,$@)
 	$(Q)$(CLANG) -fsanitize=fuzzer,address,undefined -pthread -o $@ $^ $(PKG_LIBS) -lm
 
@@ -355,7 +350,7 @@ modules-clean:
 clean: modules-clean
 	rm -rf $(BUILD) $(GENERATED_DIRS) $(GENERATED_PAGES)
 
--include $(wildcard scripts/*.mk)
--include $(shell test -d $(BUILD) && find $(BUILD) -path '$(BUILD)/deb*' -prune -o -name '*.d' -print)
+include $(filter-out scripts/libraries.mk,$(wildcard scripts/*.mk))
+-include $(shell find $(O) $(BUILD)/fuzz $(OTHER_OBJECTS) -name '*.d' 2>/dev/null)
 
 .SECONDARY:

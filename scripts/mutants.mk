@@ -19,7 +19,8 @@ mutants: mutants-build
 # The mutants build compiles only the sources that contain a mutant, or whose directory has a header
 # that does. For all others it links the objects of the release build.
 ifeq ($(VARIANT),mutants)
-CFLAGS_mutants := $(CFLAGS_release)
+CFLAGS_mutants = $(CFLAGS_release)
+OTHER_OBJECTS := $(BUILD)/release
 
 MUTANT_SRC := $(foreach d,$(LIB_DIRS),$(call lib_src,$(d))) $(SIM_SRC) $(TEST_SRC)
 MUTANT_HDR := $(shell grep -lw MUTANT $(filter-out %/mutant.h,$(wildcard $(LIB_DIRS:%=agents/%/*.h))))
@@ -27,7 +28,7 @@ MUTATED    := $(sort $(shell grep -lw 'MUTANT\|XOS_MUTANTS' $(MUTANT_SRC)) \
 		     $(wildcard $(addsuffix *.c,$(dir $(MUTANT_HDR)))))
 CHOOSE     := $(O)/tools/testing/mutants/choose.o
 
-$(call obj,$(MUTATED)) $(CHOOSE): CFLAGS_mutants += -DXOS_MUTANTS
+$(call obj,$(MUTATED)) $(CHOOSE): CFLAGS_mutants += -DXOS_MUTANTS -O1 -g0
 $(call obj,$(MUTATED)): $(MUTANT_HDR)
 
 $(call obj,$(filter-out $(MUTATED),$(MUTANT_SRC))): $(O)/%.o: $(BUILD)/release/%.o
