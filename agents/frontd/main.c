@@ -5,6 +5,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/agent.h>
+#include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
 #include <common/daemon/notify.h>
 
@@ -136,6 +137,7 @@ int main(int argc, char **argv)
 	struct agent a;
 	int status;
 
+	fatal_watch_agent("frontd");
 	if (argc == 3 && !strcmp(argv[1], "--sites"))
 		return sites_supervise(argv[2]);
 	status = frontd_config_args(argc, argv, &f.config);

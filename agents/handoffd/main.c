@@ -12,6 +12,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/agent.h>
+#include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
 #include <common/daemon/settings/settings.h>
 
@@ -503,6 +504,7 @@ int main(int argc, char **argv)
 	struct agent *a;
 	int status;
 
+	fatal_watch_agent("handoffd");
 	if (!h)
 		return 1;
 	a = &h->agent;

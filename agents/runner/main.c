@@ -12,6 +12,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include <common/daemon/fatal.h>
 #include <common/daemon/notify.h>
 
 #define ACCEPT_PAUSE_US 200000
@@ -50,6 +51,7 @@ int main(int argc, char **argv)
 	struct job job = { 0 };
 	int listener;
 
+	fatal_watch_agent("xos-runner");
 	if (argc != 3)
 		errx(1, "usage: xos-runner SOCKET USER, where USER is the account of vnoded");
 	agent = getpwnam(argv[2]);

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
 
 #include <vnoded/http/http.h>
@@ -158,6 +159,7 @@ int main(int argc, char **argv)
 	struct vnoded *d = calloc(1, sizeof(*d));
 	int status;
 
+	fatal_watch_agent("vnoded");
 	if (!d)
 		return 1;
 	CDS_INIT_LIST_HEAD(&d->replicas);

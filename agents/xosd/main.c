@@ -17,6 +17,7 @@
 #include <common/base/be.h>
 #include <common/daemon/agent.h>
 #include <common/daemon/control.h>
+#include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
 #include <common/daemon/probe/padding.h>
 #include <common/env/io/threads.h>
@@ -633,6 +634,7 @@ int main(int argc, char **argv)
 	struct xosd *x = calloc(1, sizeof(*x));
 	int status;
 
+	fatal_watch_agent("xosd");
 	if (!x)
 		return 1;
 	status = xosd_config_args(argc, argv, &x->config);

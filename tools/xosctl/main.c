@@ -4,6 +4,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <common/daemon/fatal.h>
+
 #include "lines.h"
 #include "options.h"
 #include "stream.h"
@@ -60,6 +62,7 @@ int main(int argc, char **argv)
 
 	if (status != EXIT_OK)
 		return status;
+	fatal_watch_signals("xosctl");
 	if (run_dir && *run_dir)
 		xosctl.run_dir = run_dir;
 	print_options.color = isatty(STDOUT_FILENO) && !getenv("NO_COLOR");
