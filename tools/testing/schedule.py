@@ -11,7 +11,9 @@ from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from typing import Callable, Protocol, TypeVar
 
 POOL = re.compile(r"pool +(\S+) +(?:(\d+)|(?:(\d+)\*)?cpus)(?: +nice=(-?\d+))?")
-SUITE = re.compile(r"(run|each) +(\S+) +(\d+) +((?:(?:pool|needs)=\S+ +)*)(\S.*)")
+SUITE = re.compile(r"(run|each) +(\S+) +(\d+) +((?:(?:pool|needs|tag)=\S+ +)*)(\S.*)")
+TAGS = re.compile(rb"^# runs-in: (.*)$", re.MULTILINE)
+KNOWN_TAGS = {"check", "ci", "asan", "soak"}
 THREADS_MAX = 256
 
 
@@ -42,6 +44,7 @@ class Line:
     rest: str
     pool: Pool
     needs: list["Line"]
+    tag: str = ""
     only: list[str] = dataclasses.field(default_factory=list)
     # Names and commands of the suites that have not started; None until the needs have ended.
     waiting: list[tuple[str, str]] | None = None
@@ -70,7 +73,7 @@ def read(path: str) -> list[Line]:
         try:
             needs = [lines[name] for name in options.get("needs", "").split(",") if name]
             lines[suite[2]] = Line(suite[1], suite[2], int(suite[3]), suite[5],
-                                   pools[options.get("pool", "")], needs)
+                                   pools[options.get("pool", "")], needs, options.get("tag", ""))
         except KeyError as error:
             raise ValueError(f"{error} is not defined before this line: {text}") from None
     return list(lines.values())
@@ -97,6 +100,14 @@ def select(lines: list[Line], only: list[str]) -> list[Line]:
     return selected
 
 
+def has_tag(path: str, tag: str) -> bool:
+    """Does the head of a script name the tag? One without a known tag runs in "check"."""
+    with open(path, "rb") as file:
+        match = TAGS.search(file.read(512))
+    named = set(match[1].decode().split()) if match else set()
+    return tag in (named & KNOWN_TAGS or {"check"})
+
+
 def expand(line: Line, top: str) -> list[tuple[str, str]]:
     """Names and commands of the suites of a line whose needs have ended."""
     failed = [need.name for need in line.needs if need.failed]
@@ -108,7 +119,8 @@ def expand(line: Line, top: str) -> list[tuple[str, str]]:
     paths = [os.path.join(top, name) for name in sorted(glob.glob(pattern, root_dir=top))]
     suites = [(f"{line.name}/{os.path.splitext(os.path.basename(path))[0]}",
                (command or "{}").replace("{}", shlex.quote(path)))
-              for path in paths if os.path.isfile(path) and os.access(path, os.X_OK)]
+              for path in paths if os.path.isfile(path) and os.access(path, os.X_OK)
+              and (not line.tag or has_tag(path, line.tag))]
     suites = suites or [(line.name, f"echo 'no executable matches {pattern}'; false")]
     if not line.only or any(fnmatch.fnmatch(line.name, pattern) for pattern in line.only):
         return suites

@@ -33,7 +33,7 @@ verdict() {
 # log_has TEXT: does the reader of kernel logs find a report in it?
 log_has() {
 	printf '[    1.0] boring\n%s\n[    9.0] boring\n' "$1" >"$XOS_TMP/kernel.txt"
-	! "$check_log" "$XOS_TMP/kernel.txt"
+	! "$check_log" "$XOS_TMP/kernel.txt" >"$XOS_TMP/found" && grep -qF -- "${1##*] }" "$XOS_TMP/found"
 }
 
 suite good 'echo 1..2; echo ok 1 - a; echo ok 2 - b'
@@ -47,17 +47,22 @@ suite long 'echo 1..1; echo ok 1 - a; echo ok 2 - b'
 suite noplan 'echo ok 1 - a'
 suite crash 'echo 1..1; echo ok 1 - a; kill -SEGV $$'
 suite status 'exit 3'
-suite slow 'sleep 60'
+suite empty 'echo 1..0'
+suite excuse 'echo 1..1; echo "not ok 1 - got # skip"'
+suite orphan "setsid sleep 600 & echo \$! >$XOS_TMP/.orphan"
+# The limit on CPU time ends the detached loop after a second.
+suite busy "(sh -c 'ulimit -t 1; while :; do :; done' &) | cat"
 suite bail 'echo 1..2; echo ok 1; echo "Bail out! no reason"; exit 1'
 cat >"$XOS_TMP/suites" <<EOF
 # how each of these ends is known
-each t 2 $XOS_TMP/[a-z]*
-run t/shell 5 echo x | grep -q x
-each t/none 5 $XOS_TMP/nothing-*
+run t/slow 1 sleep 600
+each t 300 $XOS_TMP/[a-z]*
+run t/shell 300 echo x | grep -q x
+each t/none 300 $XOS_TMP/nothing-*
 EOF
 chmod -x "$XOS_TMP/suites"
 
-plan 39
+plan 44
 is "$(totals good)" "2 passed, 0 failed" "good results are counted"
 is "$(totals plain)" "1 passed, 0 failed" "a command without TAP counts by its status"
 is "$(totals shell)" "1 passed, 0 failed" "a suite may be a pipeline"
@@ -75,21 +80,26 @@ is "$(totals crash)" "1 passed, 1 failed" "a crash after good results fails"
 is "$(totals status)" "0 passed, 1 failed" "a bad status without TAP fails"
 is "$(totals slow)" "0 passed, 1 failed" "a suite that does not end fails"
 is "$(totals bail)" "1 passed, 2 failed" "bailing out fails"
+is "$(totals empty)" "0 passed, 1 failed" "a plan of nothing without a reason fails"
+is "$(totals excuse)" "0 passed, 1 failed" "the text of a failed result does not make it a skipped one"
+totals orphan >/dev/null
+run_fail_with 'No such process' "a detached process ends with its suite" kill -0 "$(cat "$XOS_TMP/.orphan")"
+matches "$("$run_tool" --only t/busy "$XOS_TMP/suites")" ' (0\.9|[1-9]\.[0-9]) s CPU' "and its CPU time counts"
 is "$(totals none)" "0 passed, 1 failed" "a pattern without a match fails"
 
 # Each of the two "meet" suites passes only while the other one runs.
 cat >"$XOS_TMP/parallel" <<EOF
 pool two 2
 pool low 1 nice=19
-run  make   30 pool=two sleep 0.3; cp $XOS_TMP/plain $XOS_TMP/made-1
-each made   30 pool=two needs=make $XOS_TMP/made-*
-run  meet-a 30 pool=two touch $XOS_TMP/.a; until test -e $XOS_TMP/.b; do sleep 0.1; done
-run  meet-b 30 pool=two touch $XOS_TMP/.b; until test -e $XOS_TMP/.a; do sleep 0.1; done
-run  turn-a 30 mkdir $XOS_TMP/.turn && sleep 0.3 && rmdir $XOS_TMP/.turn
-run  turn-b 30 mkdir $XOS_TMP/.turn && sleep 0.3 && rmdir $XOS_TMP/.turn
+run  make   300 pool=two sleep 0.3; cp $XOS_TMP/plain $XOS_TMP/made-1
+each made   300 pool=two needs=make $XOS_TMP/made-*
+run  meet-a 300 pool=two touch $XOS_TMP/.a; until test -e $XOS_TMP/.b; do sleep 0.1; done
+run  meet-b 300 pool=two touch $XOS_TMP/.b; until test -e $XOS_TMP/.a; do sleep 0.1; done
+run  turn-a 300 mkdir $XOS_TMP/.turn && sleep 0.3 && rmdir $XOS_TMP/.turn
+run  turn-b 300 mkdir $XOS_TMP/.turn && sleep 0.3 && rmdir $XOS_TMP/.turn
 run  nice   300 pool=low test \$(nice) = 19
-run  broken 30 false
-run  after  30 needs=broken touch $XOS_TMP/.after
+run  broken 300 false
+run  after  300 needs=broken touch $XOS_TMP/.after
 EOF
 parallel() { "$run_tool" --only "$1" "$XOS_TMP/parallel"; }
 is "$(parallel made/made-1 | tail -n 1)" "2 passed, 0 failed" "a suite waits for what it needs, which is selected with it"
@@ -100,6 +110,13 @@ is "$(parallel after | tail -n 1)" "0 passed, 2 failed" "a suite fails when one 
 run_fail "and it is not run" test -e "$XOS_TMP/.after"
 matches "$(parallel turn-a)" 'turn-a +1 passed +[0-9.]+ s' "the time of a suite is printed"
 run_fail "a pattern that selects nothing is no success" parallel nothing
+suite tagged-a true
+suite tagged-b '# runs-in: soak'
+suite tagged-c '# runs-in: check soak'
+suite tagged-d '# runs-in: misspelt'
+printf "each %s 300 tag=%s $XOS_TMP/tagged-*\n" t/x check t/y soak >"$XOS_TMP/tags"
+is "$("$run_tool" "$XOS_TMP/tags" | sed -n 's,^ok *t/\(.\)/tagged-\(.\).*,\1\2,p' | xargs)" "xa xc xd yb yc" \
+	"a tag selects scripts, and none is left out"
 echo 'run a 9 needs=typo true' >"$XOS_TMP/typo"
 run_fail_with "'typo' is not defined" "an unknown need is an error" "$run_tool" "$XOS_TMP/typo"
 
