@@ -36,7 +36,7 @@ def findings(command: list[str], root: Path) -> str:
         done = subprocess.run(command, cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               text=True, errors="replace", check=False)
     except FileNotFoundError as err:
-        raise CheckError(f"{command[0]} is not installed; run scripts/setup check") from err
+        raise CheckError(f"{command[0]} is not installed; run scripts/setup ci") from err
     if done.returncode == 0:
         return ""
     return done.stdout or f"{command[0]} ended with status {done.returncode}\n"
@@ -101,14 +101,14 @@ def tidy_one(root: Path, setup: bytes, path: str) -> str:
         flags += QUICK_ANALYSIS
     if path.endswith(".h"):
         flags += ["-Wno-unused-function", "-Wno-unused-const-variable"]
-    expanded = subprocess.run(["clang-14", "-E", "-P", "-C", *flags, path], cwd=root,
+    expanded = subprocess.run(["clang", "-E", "-P", "-C", *flags, path], cwd=root,
                               capture_output=True, check=False)
     parts = [setup, repr(flags).replace(str(TOP), "").encode(), (root / path).read_bytes(),
              expanded.stdout]
     passed = cache_dir("clang-tidy") / hashlib.sha256(b"\0".join(parts)).hexdigest()
     if expanded.returncode == 0 and passed.exists():
         return ""
-    found = findings(["clang-tidy-14", "--quiet", f"--config-file={TOP}/.clang-tidy", path, "--",
+    found = findings(["clang-tidy", "--quiet", f"--config-file={TOP}/.clang-tidy", path, "--",
                       *flags], root)
     found = own_findings(root, path, found)
     if not found:
@@ -118,7 +118,7 @@ def tidy_one(root: Path, setup: bytes, path: str) -> str:
 
 def clang_tidy(root: Path, paths: list[str]) -> str:
     """Static analysis of userspace C."""
-    version = output(["clang-14", "--version"])
+    version = output(["clang", "--version"])
     setup = version + (TOP / ".clang-tidy").read_bytes()
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         return "".join(pool.map(functools.partial(tidy_one, root, setup), paths))
@@ -137,7 +137,7 @@ def checkpatch_script() -> Path:
     archive = newest("/usr/src", "linux-source-*.tar.xz")
     if not archive:
         raise CheckError("checkpatch.pl needs the package linux-source-6.1; "
-                         "run scripts/setup check")
+                         "run scripts/setup ci")
     name = archive.name.removesuffix(".tar.xz")
     cached = cache_dir("checkpatch") / name
     cached.mkdir(exist_ok=True)
@@ -165,7 +165,7 @@ def kernel_doc(root: Path, paths: list[str]) -> str:
     """Documentation comments of kernel code match what they describe."""
     script = newest("/usr/lib", "linux-kbuild-*/scripts/kernel-doc")
     if not script:
-        raise CheckError("kernel-doc needs the package linux-kbuild; run scripts/setup check")
+        raise CheckError("kernel-doc needs the package linux-kbuild; run scripts/setup ci")
     return findings([str(script), "-none", "-Werror", *paths], root)
 
 

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 12
+plan 11
 
 grid_built
 
@@ -49,4 +49,3 @@ grid start 0
 wait_until 60 ready
 part closed_port "the port without TLS then only answers queries"
 grid kill 0
-run_fail "nothing was reported by the sanitizers" grep -E 'Sanitizer|runtime error' "$g/0/log"

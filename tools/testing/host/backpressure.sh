@@ -9,9 +9,9 @@
 . "$(dirname "$0")/lib/flood.sh"
 
 export XOS_IO_THREADS=${XOS_IO_THREADS:-2}
-plan 43
+plan 42
 grid_built
-flood_build -fsanitize=address,undefined
+flood_build
 run_ok "a grid of three comes up" grid up 3
 host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 wait_until 60 ctl 0 dir namespace add flood backend ring
@@ -99,7 +99,5 @@ flood put 200 2000 2000 20 2>/dev/null &
 run_ok "further clients wait after those have gone" wait_until 30 counted requests_queued $((queued + 100))
 is "$(counter 0 requests_refused)" 0 "no request was refused"
 is "$(counter 0 control_overflow)" 0 "no connection was closed for its replies"
-exec {log}<"$g/0/log"
 run_ok "the node stops while requests wait" grid down
 wait
-is "$(grep -c 'Sanitizer\|runtime error\|assert' <&"$log")" 0 "the sanitizers found nothing"

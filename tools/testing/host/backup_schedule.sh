@@ -27,7 +27,7 @@ is "$(schedule 1 '"\(.keep) \(.dir)"')" "2 $dir" "a change keeps the other optio
 for i in 1 2 3; do wait_until 60 chosen $i 'm1 m2'; done
 run_ok "the timers run" wait_until 60 tick 1 2 3
 is "$(names .)" "m1 m2" "two machines have made a backup"
-is "$(tick 1 2 3)" "" "and no further one is due"
+prints_nothing "and no further one is due" tick 1 2 3
 
 mkdir "$dir"/m1/{20200101T000000Z,20990101T000000Z,20990102T000000Z,notes}
 newest=$(on 1 -j backup run now | jq -r .path)

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 53
+plan 52
 
 grid_built
 
@@ -143,14 +143,9 @@ run_ok "a group that lost a message is told" wait_until 60 lost
 wait_until 30 ctl 0 topic ungroup jobs workers
 gives "" "a group can be removed" groups
 
-"${CC:-gcc}" -fsanitize=address,undefined -I"$top/agents" -o "$XOS_TMP/client" \
-	"$top/tools/testing/host/lib/sched-client.c" "$top/build/asan/agents/libxos.a" \
-	"$top"/build/asan/agents/common/{wire,base}.a
+build_client sched-client
 # A restart has ended the node's records.
 wait_until 30 ctl 1 dir provide nodes extra1 queue=20
-client() { "$XOS_TMP/client" "$g/2/run" "c$((++tries))" 2>>"$XOS_TMP/client.log"; }
+client() { "$XOS_TMP/sched-client" "$g/2/run" "c$((++tries))" 2>>"$XOS_TMP/client.log"; }
 run_ok "libxos does the same" wait_until 60 client
 [ ! -s "$XOS_TMP/client.log" ] || diag "$(cat "$XOS_TMP/client.log")"
-
-cat "$g"/*/log >"$XOS_TMP/logs"
-run_fail "no agent has a sanitizer report" grep -q 'Sanitizer\|runtime error' "$XOS_TMP/logs"

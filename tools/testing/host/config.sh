@@ -12,7 +12,7 @@ fi
 
 plan 55
 
-bin=$(cd "$(dirname "$0")/../../.." && pwd)/build/asan/bin
+bin=$XOS_BIN
 d=$XOS_TMP
 chmod 755 "$d"
 ip link set lo up
@@ -44,7 +44,7 @@ start() {
 
 conf c
 is "$(check c)" "$d/c.conf: good" "a configuration that can start is good"
-run_fail "the check creates nothing" ls -d "$d/c" "$d/c-run"
+run_fail "the check creates nothing" test -e "$d/c" -o -e "$d/c-run"
 key=$d/none refused "a missing key" 'c.conf:3: \[grid\] group-key: .*No such file'
 key=$d/password refused "a malformed key" 'group-key: .*hexadecimal'
 user=no-such-user refused "an unknown user" ':5: \[node\] user: '

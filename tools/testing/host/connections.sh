@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 20
+plan 19
 grid_built
 unset XOS_IO_THREADS
 run_ok "a grid comes up" grid up 2 --replicas 1 --secure
@@ -65,4 +65,3 @@ pid=$(<"$g/0/pid")
 kill "$pid"
 stopped() { ! grep -qs '^State:.[^Z]' "/proc/$pid/status"; }
 run_ok "the node stops with open connections" wait_until 60 stopped
-is "$(cat "$g"/?/log | grep -ciE 'sanitizer|assert')" 0 "and without a fault"

@@ -6,11 +6,11 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 40
+plan 39
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
-bin=$top/build/asan/bin
-[ -x "$bin/xosd" ] || bail "build/asan/bin/xosd is not built (make agents VARIANT=asan)"
+bin=$XOS_BIN
+[ -x "$bin/xosd" ] || bail "$XOS_BIN/xosd is not built (make agents)"
 d=$XOS_TMP/node
 conf=$d/xosd.conf
 mkdir -p "$d/run" "$d/data"
@@ -125,4 +125,3 @@ chmod 600 "$d/key"
 echo short >"$d/key"
 run_fail_with 'group key' "so is one that is none" "$bin/xosd" --config "$conf"
 run_fail "the log does not hold the key" grep -q "$key" "$d/log"
-run_fail "the sanitizers found nothing" grep -E 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$d/log"

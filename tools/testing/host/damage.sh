@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 25
+plan 24
 
 grid_built
 padding=$(printf '%060000d' 7)
@@ -76,7 +76,6 @@ grid start 1
 run_ok "and replaced when both other replicas are up" wait_until 90 whole
 stop 2
 is "$(ctl 0 key get latest) $(wrong_at 1)" "written 0" "no write is lost"
-run_fail "the sanitizers found nothing" grep -hE 'Sanitizer|runtime error' "$g"/?/log
 grid down
 
 run_ok "a grid of one replica comes up" grid up 1 --replicas 1

@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 180
 #
-# The directory on real agents, under ASan and UBSan: what one node provides others find, with both
+# The directory on real agents: what one node provides others find, with both
 # backends, until it is withdrawn, or its time is over; and selection in two steps.
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 34
+plan 33
 
 grid_built
 
@@ -75,7 +75,4 @@ matches "$(ctl 0 select 'cores >= 1' limit 1 claim 1min as job where 'load1 >= 0
 run_ok "a machine is killed" grid kill 3
 run_ok "others still find its job" wait_until 30 seen 0 jobs "a c"
 
-cat "$g"/*/log >"$XOS_TMP/logs"
 run_ok "all go down" grid down
-run_fail "nothing was reported by the sanitizers" \
-	grep -E 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$XOS_TMP/logs"

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 32
+plan 31
 
 grid_built
 
@@ -95,12 +95,7 @@ run_fail_with 'no longer kept' "a lost position is an error" ctl 0 dir watch job
 run_fail_with 'backend ring' "kad has no positions" ctl 0 dir watch soft after 1
 run_fail_with 'no such namespace' "a watch needs a namespace" ctl 0 dir watch nowhere
 
-"${CC:-gcc}" -fsanitize=address,undefined -I"$top/agents/libxos" -o "$XOS_TMP/client" \
-	"$top/tools/testing/host/lib/dir-client.c" "$top/build/asan/agents/libxos.a" \
-	"$top"/build/asan/agents/common/{wire,base}.a
-run_ok "libxos does the same" wait_until 60 "$XOS_TMP/client" "$g/1/run" jobs
+build_client dir-client
+run_ok "libxos does the same" wait_until 60 "$XOS_TMP/dir-client" "$g/1/run" jobs
 
-cat "$g"/*/log >"$XOS_TMP/logs"
 run_ok "all go down" grid down
-run_fail "nothing was reported by the sanitizers" \
-	grep -E 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$XOS_TMP/logs"

@@ -98,8 +98,7 @@ restore() { # node
 survives() {
 	restore 0 && restore 1 && start 1 && start 2 &&
 		wait_until 120 right_or_reported && wait_until 180 all_serve && wait_until 120 is_right 2 &&
-		grid kill 0 >/dev/null && wait_until 120 is_right 1 && [ ! -e "$XOS_TMP/wrong" ] &&
-		! grep -E 'Sanitizer|runtime error' "$g"/?/log && return
+		grid kill 0 >/dev/null && wait_until 120 is_right 1 && [ ! -e "$XOS_TMP/wrong" ] && return
 	tail -n 12 "$XOS_TMP/wrong" "$g"/?/log
 	return 1
 }

@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 300
 #
-# Real agents on this host, under ASan and UBSan: keys, crashes, strangers, exit
+# Real agents on this host: keys, crashes, strangers, exit
 # statuses, two grids side by side, and nothing left behind.
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 38
+plan 37
 
 grid_built
 # shellcheck disable=SC2016
@@ -86,7 +86,4 @@ run_ok "another grid comes up beside it" "$top/scripts/grid" up 2 --replicas 2 -
 is "$("$XOS_BIN/xosctl" -r "$g-two/0/run" key get fruit/apple 2>&1)" "Error: there is no such key." "and has keys of its own"
 run_ok "it goes down" "$top/scripts/grid" down --dir "$g-two"
 
-cat "$g"/*/log >"$XOS_TMP/logs"
 run_ok "all go down" grid down
-run_fail "nothing was reported by the sanitizers" \
-	grep -E 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$XOS_TMP/logs"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: ci
 #
 # scripts/check-lint in a small git tree: each linter fails on a bad new file,
 # and old files stay exempt however they are moved and rewritten.
@@ -34,13 +35,13 @@ base=$(git rev-parse HEAD)
 run_ok "an old file is not linted" lint
 
 git mv scripts/old.py scripts/moved.py
-is "$(new_files)" "" "nor is it while its move is staged"
+prints_nothing "nor is it while its move is staged" new_files
 commit move
 seq -f 'x%g=1' 50 >scripts/moved.py
 commit rewrite
 git mv scripts/moved.py scripts/again.py
 commit "move again"
-is "$(new_files)" "" "nor after a move, a complete rewrite and another move"
+prints_nothing "nor after a move, a complete rewrite and another move" new_files
 echo 'NAME = 1' >scripts/old.py
 is "$(new_files)" scripts/old.py "an untracked file is new, also at a path that an old file had"
 commit add

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 47
+plan 46
 
 grid_built
 
@@ -117,6 +117,3 @@ wait_until 30 ctl 0 acl add @client items=5
 run_fail_with "name it" "a quota is lifted only by name" ctl 0 acl del @client
 wait_until 30 ctl 0 dir namespace set nodes writers alice
 run_fail_with "open to all" "deleting the namespace nodes does not open it" ctl 0 dir namespace delete nodes
-
-cat "$g"/*/log >"$XOS_TMP/logs"
-run_fail "no agent has a sanitizer report" grep -q 'Sanitizer\|runtime error' "$XOS_TMP/logs"

@@ -8,8 +8,7 @@
 
 plan 16
 
-XOS_BIN=$XOS_TOP/build/asan/bin
-[ -x "$XOS_BIN/xosctl" ] || bail "build/asan/bin/xosctl is not built (make agents VARIANT=asan)"
+[ -x "$XOS_BIN/xosctl" ] || bail "$XOS_BIN/xosctl is not built (make agents)"
 d=$XOS_TMP
 mkdir "$d/tokens"
 printf 'directories.tokendir = %s\nobjectstore.backend = file\nlog.level = ERROR\n' "$d/tokens" >"$d/hsm.conf"

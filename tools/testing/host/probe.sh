@@ -29,9 +29,9 @@ run_fail "others fail, hang or do not stop talking" "$probe" "$p" "$r" 1
 is "$(ls -A "$r")" good "and leave nothing"
 program good 'exit 1'
 run_fail "who fails later" "$probe" "$p" "$r" 1
-is "$(ls -A "$r")" "" "has no attributes any more"
+prints_nothing "has no attributes any more" ls -A "$r"
 program good 'echo "site = north"'
 "$probe" "$p" "$r" 1 2>/dev/null
 rm "$p/good"
 "$probe" "$p" "$r" 1 2>/dev/null
-is "$(ls -A "$r")" "" "nor has a program that is gone"
+prints_nothing "nor has a program that is gone" ls -A "$r"

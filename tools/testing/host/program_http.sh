@@ -96,7 +96,6 @@ roles
 grid kill $primary
 grid kill $(((primary + 2) % 3))
 matches "$(fetch $other hold/refused -d x -w '%{http_code}')" 'had no effect.*503$' "without a majority the response is 503"
-run_fail "no agent reported a memory error" grep -E 'Sanitizer|runtime error' "$g"/*/vnoded.log
 grid down
 holds "no mount or loop device is left" wait_until 60 volumes_released
 done_testing

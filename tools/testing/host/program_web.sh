@@ -26,13 +26,13 @@ exercise() {
 	progress
 	for ((n = 0; n < ${XOS_FAILOVERS:-5}; n++)); do
 		holds "$program: it serves after fault $n: ${kinds[n % 5]}" fault "${kinds[n % 5]}" "$(primary 1)"
-		[ $n != 0 ] || is "$(grep -v ' 201 ' "$program".?)" "" "$program: the drain has failed no request"
+		[ $n != 0 ] || prints_nothing "$program: the drain has failed no request" sed '/ 201 /d' "$program".?
 	done
 	touch "$program.stop"
 	wait "${clients[@]}"
 	fetch | grep -oP '^(UID:)?\Kitem-\w+' | sort >stored
-	is "$(with_status 201 | comm -23 - stored)" "" "$program: none of $(acknowledged) acknowledged items is lost"
-	is "$(with_status '201|502|error' | comm -13 - stored)" "" "$program: no item was stored twice, or in spite of a refusal"
+	prints_nothing "$program: none of $(acknowledged) acknowledged items is lost" comm -23 <(with_status 201) stored
+	prints_nothing "$program: no item was stored twice, or in spite of a refusal" comm -13 <(with_status '201|502|error') stored
 	run_ok "$program: e2fsck is clean" on 1 vnode export "$program" "$program.files"
 	on 1 vnode delete "$program"
 }

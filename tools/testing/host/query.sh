@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 25
+plan 24
 
 grid_built
 
@@ -66,7 +66,4 @@ grid kill 1 >/dev/null && grid start 1 >/dev/null
 run_ok "a provider withdraws its record after a restart" wait_until 60 ctl 1 dir withdraw kad a
 run_fail "but only once" ctl 1 dir withdraw kad a
 
-cat "$g"/*/log >"$XOS_TMP/logs"
 run_ok "all go down" grid down
-run_fail "nothing was reported by the sanitizers" \
-	grep -E 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$XOS_TMP/logs"

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 7
+plan 6
 
 grid_built
 run_ok "a grid of five comes up" grid up 5
@@ -35,5 +35,4 @@ run_ok "Django caches large pages" scenario django_cache
 run_ok "RQ and Celery finish every job while a node dies" scenario queues "${kill_node[@]}"
 run_ok "Sentinel clients move to a live node, and a lock never has two holders" scenario locks "${kill_node[@]}"
 
-is "$(grep -h 'ERROR: AddressSanitizer\|runtime error\|assertion' "$g"/*/log)" "" "nothing was reported by the sanitizers"
 run_ok "the grid goes down" grid down

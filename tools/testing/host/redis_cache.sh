@@ -33,5 +33,4 @@ grid kill 0
 wait_until 120 ctl 1 config set redis.maxmemory-policy allkeys-random
 run_ok "the limit outlives the node that received it" wait_until 120 at_most 21 2
 run_ok "INFO has the size of the data" wait_until 60 replies 'used_memory:1?[0-9]{4}[^0-9]' 3 info memory
-is "$(grep -h 'ERROR: AddressSanitizer\|runtime error\|assertion' "$g"/*/log)" "" "the sanitizers found nothing"
 done_testing

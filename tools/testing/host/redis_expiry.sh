@@ -21,7 +21,7 @@ for i in 0 1 2; do
 	grid start $i
 done
 run_ok "it restarts without listeners" wait_until 60 ctl 0 key get lasting1
-is "$(counter 0 redis_expired)" null "and deletes nothing"
+matches "$(counter 0 redis_expired)" '^(null|0)$' "and deletes nothing"
 run_ok "a client-only node with a listener joins" grid add --client
 run_ok "keys from before the restart expire" wait_until 60 has_keys 20000
 fill 3 new 500 1

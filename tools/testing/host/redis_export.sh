@@ -50,5 +50,4 @@ matches "$(printf 'SYNC\r\n' | at 0 --pipe 2>&1)" 'cannot feed a Redis replica' 
 ctl 0 acl add default read key
 refused() { at 0 --rdb denied.rdb 2>&1 | grep -q NOPERM; }
 run_ok "and so is a user who may not read every key" wait_until 60 refused
-is "$(grep -h 'ERROR: AddressSanitizer\|runtime error\|assertion' "$g"/*/log)" "" "the sanitizers found nothing"
 done_testing

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 16
+plan 15
 
 grid_built
 export PYTHONDONTWRITEBYTECODE=1
@@ -48,6 +48,4 @@ wait_until 60 ctl 0 acl add default write mine:
 run_ok "a permission for a prefix excludes other long keys" wait_until 60 denied get "other:$long"
 run_ok "and includes its own" wait_until 60 xos -e set "mine:$long" v
 
-is "$(grep -h 'ERROR: AddressSanitizer\|runtime error\|assertion' "$g"/*/log)" "" \
-	"nothing was reported by the sanitizers"
 run_ok "the grid goes down" grid down

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 12
+plan 11
 
 count=600 rounds=3
 [ -z "${FULL:-}" ] || count=100000 rounds=100
@@ -41,5 +41,4 @@ run_ok "$count keys have subscribers" scenario keyspace $count
 run_ok "a listener drops its cache when the reader's node dies" \
 	scenario cache 1 2 1 "$top/scripts/grid" kill 1 --dir "$g"
 
-is "$(grep -h 'ERROR: AddressSanitizer\|runtime error\|assertion' "$g"/*/log)" "" "nothing was reported by the sanitizers"
 run_ok "the grid goes down" grid down

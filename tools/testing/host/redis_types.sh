@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 900
 #
-# Redis's data types on a grid of agents under ASan: generated commands must get the replies of
+# Redis's data types on a grid of agents: generated commands must get the replies of
 # a real redis-server, and its data must survive xosctl import, backup and restore.
 # XOS_DIFF is "FIRST_SEED SEEDS COMMANDS" for lib/redis_diff.py.
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 14
+plan 13
 
 grid_built
 export PYTHONDONTWRITEBYTECODE=1
@@ -61,6 +61,4 @@ run_fail_with 'cannot connect to the target' "so is a server that does not answe
 run_ok "300 connections that have each read a large value stay open" \
 	python3 "$lib/redis_pool.py" "$host" 8400
 
-is "$(grep -h 'ERROR: AddressSanitizer\|runtime error\|assertion' "$g"/*/log)" "" \
-	"nothing was reported by the sanitizers"
 run_ok "the grid goes down" grid down

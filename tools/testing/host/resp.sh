@@ -3,12 +3,12 @@
 # time-limit: 300
 #
 # The Redis protocol: real clients (redis-cli, redis-benchmark) against a grid
-# of agents under ASan, and the same commands against a real redis-server, whose
+# of agents, and the same commands against a real redis-server, whose
 # replies must be the same.
 
 . "$(dirname "$0")/lib/remote.sh"
 
-plan 29
+plan 28
 
 grid_built
 
@@ -150,8 +150,8 @@ untimed() { sed '/^([0-9.]*s)$/d'; }
 for proto in -2 -3; do
 	cli 0 $proto --no-raw <"$XOS_TMP/commands" 2>&1 | untimed >"$XOS_TMP/ours$proto"
 	redis-cli -h "$host" -p 8399 $proto --no-raw <"$XOS_TMP/commands" 2>&1 | untimed >"$XOS_TMP/theirs$proto"
-	is "$(diff "$XOS_TMP/theirs$proto" "$XOS_TMP/ours$proto")" "" \
-		"$(wc -l <"$XOS_TMP/commands") commands get the replies of redis-server, protocol ${proto#-}"
+	prints_nothing "$(wc -l <"$XOS_TMP/commands") commands get the replies of redis-server, protocol ${proto#-}" \
+		diff "$XOS_TMP/theirs$proto" "$XOS_TMP/ours$proto"
 	for key in $(cli 0 --raw SCAN 0 COUNT 1000 | tail -n +2); do cli 0 DEL "$key"; done >/dev/null
 	redis-cli -h "$host" -p 8399 FLUSHALL >/dev/null
 done
@@ -237,5 +237,4 @@ sed -i -e '/^\[redis\]/,/^port/s/^listen = .*/listen = 0.0.0.0/' -e '/^password-
 run_fail_with 'redis: clients from other machines need a password' "without one it does not listen to other machines" \
 	timeout 20 "$XOS_BIN/xosd" --config "$g/2/xosd.conf"
 
-is "$(grep -h 'ERROR: AddressSanitizer\|runtime error\|assertion' "$g"/*/log)" "" "nothing was reported by the sanitizers"
 run_ok "the grid goes down" "$top/scripts/grid" down --dir "$g"

@@ -67,7 +67,7 @@ timeout 10 redis-cli -h "$host" -p 8500 ping >"$XOS_TMP/out" 2>&1
 run_ok "a client that speaks no TLS there is refused" more 0 secure_guest_refused "$before"
 
 # --- who may do what ------------------------------------------------------------------------
-is "$(ctl 0 acl show)" "" "nobody has made a rule"
+prints_nothing "nobody has made a rule" ctl 0 acl show
 for k in fruit/apple fruit/pear other; do as root 0 set "$k" "of $k" >/dev/null; done
 run_ok "a rule is made" ctl 0 acl add alice read fruit/
 run_ok "a second one, at another node" ctl 1 acl add alice write fruit/pear

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 300
 #
-# The life of a ring on real agents, under ASan and UBSan: a replica that was away and has
+# The life of a ring on real agents: a replica that was away and has
 # kept its arc gets what it missed.
 
 . "$(dirname "$0")/lib/grid.sh"
@@ -37,7 +37,6 @@ run_ok "it says that it is done" wait_until 60 repaired
 is "$(states old/11)" deleted "all replicas know of a deletion"
 is "$(ctl 0 -j key trace old/1 | jq 'map(.version) | unique | length')" 1 "and have the same version of a change"
 is "$(counter 1 ring_passed)" 0 "it has kept its arc"
-cat "$g"/*/log >"$XOS_TMP/logs"
 # What its own disk has now, whoever brought it.
 for i in 0 1 2; do grid kill $i; done
 # One whose transaction is not forgotten yet is noted.

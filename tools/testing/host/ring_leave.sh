@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 300
 #
-# A node leaves the ring, on real agents under ASan and UBSan: once it says so its data may be
+# A node leaves the ring, on real agents: once it says so its data may be
 # removed, and nothing is lost.
 
 . "$(dirname "$0")/lib/grid.sh"

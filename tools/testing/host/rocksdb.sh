@@ -67,5 +67,4 @@ keys_delete 2 second $keys
 is "$(redis 0 dbsize)" 3 "the keys are deleted"
 run_ok "the table files shrink" wait_until 240 shrunk 0
 is "$(collections 0)" "a 1 x y c b" "the collections remain"
-run_fail "the sanitizers found nothing" grep -hE 'Sanitizer|runtime error' "$g"/?/log
 done_testing

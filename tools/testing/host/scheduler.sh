@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 12
+plan 11
 
 grid_built
 
@@ -73,7 +73,7 @@ recorded() { test "$(ctl 2 -j dir query jobs | jq -r '.records[] | "\(.attribute
 run_ok "the directory has the same placements" wait_until 60 recorded
 claimed() { test "$(ctl 2 -j claim list | jq -r '.[] | "\(.machine) \(.job)"' | sort)" = "$placed"; }
 run_ok "and so have the machines" wait_until 120 claimed
-is "$(cut -d ' ' -f 1 <<<"$placed" | uniq -c | awk '$1 > 8')" "" "none has more jobs than slots"
+prints_nothing "none has more jobs than slots" awk "++jobs[\$1] > 8 || !NF" <<<"$placed"
 
 # A job that does not fit waits until others end. One that cannot be read stops no scheduler.
 for n in 1 2; do wait_until 90 publish_once "huge$n" '{"name":"huge","machines":1e999}'; done
@@ -82,4 +82,3 @@ for n in $(seq 14); do wait_until 90 publish_once "done$n" "{\"name\":\"j$n\",\"
 only_big() { test "$(ctl 2 -j claim list | jq -r '.[].job' | xargs)" = "big big big"; }
 run_ok "finished jobs make room for a waiting one" wait_until 240 only_big
 grep Traceback -A 20 "$XOS_TMP/scheduler.log" | head -n 40 | sed 's/^/# /'
-run_fail "nothing was reported by the sanitizers" grep -E 'Sanitizer|runtime error' "$g"/*/log

@@ -50,4 +50,4 @@ run_ok "but not twice at once" wait_until 120 have 1 rejected
 is "$(ctl 0 -j claim list | jq -r '.[].job')" j1 "it holds the machine"
 send <<<'{"name":"wide","done":true}'
 run_ok "a waiting job can be cancelled" wait_until 120 have $((jobs + 1)) 'done'
-is "$(ctl 0 key range prefix scheduler/)" "" "the queue is empty"
+prints_nothing "the queue is empty" ctl 0 key range prefix scheduler/

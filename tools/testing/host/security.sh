@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 300
 #
-# A grid of a virtual organisation, real agents under ASan and UBSan: what is on the network
+# A grid of a virtual organisation, real agents: what is on the network
 # in clear, who gets in, who does not, revocation, rotation under load, floods, the sandbox.
 # make grid-security
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 71
+plan 70
 
 grid_built
 
@@ -198,7 +198,7 @@ run_ok "a new certificate is used without a restart, the keys of datagrams chang
 sleep 12
 touch "$XOS_TMP/enough"
 wait $loader
-is "$(cat "$failed")" "" "not one of $(cat "$XOS_TMP/loaded") writes and reads failed meanwhile"
+prints_nothing "not one of $(cat "$XOS_TMP/loaded") writes and reads failed meanwhile" cat "$failed"
 
 # --- revocation --------------------------------------------------------------------------------------
 run_ok "a node is revoked" vo revoke "$(ctl 3 -j status | jq -r .id)"
@@ -302,8 +302,5 @@ if [ -x "$top/build/release/bin/xosd" ]; then
 		"and can at most bind low ports"
 	"$top/scripts/grid" down --dir "$g-three"
 else
-	skip 5 "build/release is not there"
+	bail "build/release is not built (make agents)"
 fi
-grep -A 30 'ERROR: AddressSanitizer' "$XOS_TMP/logs" | diag
-run_fail "nothing was reported by the sanitizers" \
-	grep -E 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$XOS_TMP/logs"

@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 120
 #
-# The clauses of select on real agents, under ASan and UBSan: what xosctl prints of ordered,
+# The clauses of select on real agents: what xosctl prints of ordered,
 # spread, counted and explained answers, also when a machine is dead.
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 53
+plan 52
 
 grid_built
 
@@ -121,7 +121,4 @@ is "$(field '"\(.outcome) \(.found)"' 'order by machine desc limit 3 deadline 5s
 	"the best are only known when everybody was asked"
 is "$(field .found 'count true deadline 5s')" 6 "a count is of those who answer"
 
-cat "$g"/*/log >"$XOS_TMP/logs"
 run_ok "all go down" grid down
-run_fail "nothing was reported by the sanitizers" \
-	grep -E 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$XOS_TMP/logs"

@@ -12,7 +12,7 @@ plan 48
 config() { on "$1" config "${@:2}" 2>&1; }
 refused() { run_fail_with "$2" "refused: $1" on 2 config set "${@:3}"; }
 is_open() { (exec 3<>"/dev/tcp/$(address "$1")/$2") 2>/dev/null; }
-open_on() { for i in 1 2 3; do is_open $i "$1" && printf %s $i; done; }
+open_on() { for i in 1 2 3; do ! is_open $i "$1" || printf %s $i; done; }
 problem() { on "$1" -j status | jq -e --arg n "$2" '[.problems[]?.name] | index($n)' >/dev/null; }
 solved() { on "$1" status >/dev/null && ! problem "$@"; }
 override() { # machine, lines in place of the previous ones
@@ -48,7 +48,7 @@ is "$(open_on 6380) $(open_on 9443)" "123 123" "each machine listens on its own 
 config 3 set redis.tls-port 9443 http.tls-port 6380 >/dev/null
 is "$(curl -sk "https://$(address 1):6380/healthz")" serving "two listeners exchange their ports"
 config 1 unset redis.tls-port http.tls-port >/dev/null
-is "$(open_on 6380)$(open_on 9443)" "" "unset closes them"
+prints_nothing "unset closes them" eval 'open_on 6380 && open_on 9443'
 config 1 set vnoded.http.tls-port 7481 log.net warn >/dev/null
 run_ok "vnoded follows too" wait_until 30 is_open 2 7481
 matches "$(config 3 show vnoded)" "m2: vnoded.http.tls-port +listens on $(address 2):7481" "and another machine shows it"

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 300
 #
-# Transactions through real agents, under ASan and UBSan: steps and their errors, ids, clients
+# Transactions through real agents: steps and their errors, ids, clients
 # that meet at one key, and a node that is killed in between.
 
 . "$(dirname "$0")/lib/remote.sh"

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 13
+plan 12
 
 grid_built
 ulimit -n 4096
@@ -37,6 +37,4 @@ part unread_replies "unread replies stay within the budget, and other users are 
 part stalled_uploads "stalled uploads do not delay another user"
 part idle_strangers "connections that never authenticate lock out no client"
 part idle_users "nor do the connections of one user"
-exec {log}<"$g/0/log"
 run_ok "the node stops" grid down
-is "$(grep -c 'Sanitizer\|runtime error\|assert' <&"$log")" 0 "the sanitizers found nothing"

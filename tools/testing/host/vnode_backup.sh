@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 24
+plan 23
 
 NODES=4 NET=34
 adds=60
@@ -78,5 +78,3 @@ for i in "$left" 4; do
 	kill -TERM "${pids[$i]}"
 	wait "${pids[$i]}" || not_ok "node $i ended with an error"
 done
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' \
-	"$d/1/log" "$d/2/log" "$d/3/log" "$d/4/log"

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 8
+plan 7
 
 NODES=3 NET=39
 . "$(dirname "$0")/lib/vnode.sh"
@@ -49,5 +49,3 @@ run_fail_with 'No such file' "a deleted callee does not exist" once 1 shop buy '
 
 crash_nodes 2
 run_fail_with 'timed out' "a peer that stays silent gives a timeout" once 1 hasty buy 'counter 1'
-run_fail "the sanitizers found nothing" \
-	grep -hE 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$d"/[1-3]/log

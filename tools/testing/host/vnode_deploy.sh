@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 36
+plan 35
 grid_built
 t=$XOS_TMP
 grid up 4 --vnodes >"$t/grid.json" || bail "no grid"
@@ -94,7 +94,7 @@ grid start 2
 holds "the replaced replica retires on its return" wait_until 60 held_by sum 013
 holds "so does the deleted one" wait_until 120 held_by other ''
 holds "and the machine forwards calls" wait_until 60 has_sum 2
-cat "$g"/?/vnoded.log >"$t/logs"
+scan_logs "$g"
 grid down
 
 grid up 2 --replicas 1 --vnodes >/dev/null || bail "no second grid"
@@ -112,4 +112,3 @@ kill -CONT "$(cat "$g/1/vnoded.pid")"
 superseded() { ctl 1 status 2>&1 | grep -q 'a restore has replaced it'; }
 holds "the old replica keeps its data and is reported" wait_until 60 superseded
 holds "and its machine serves the new group" wait_until 120 grown
-run_fail "the sanitizers found nothing" grep -hE 'Sanitizer|runtime error' "$t/logs" "$g"/?/vnoded.log

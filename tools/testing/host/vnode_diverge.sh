@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 26
+plan 25
 
 NODES=3 NET=61
 XOS_VNODE_SERVICES=$XOS_TMP/services
@@ -69,4 +69,3 @@ done
 for scheduler in seq sat mat; do
 	begins_later sqlite $scheduler 'sql create table t (a, b)' 'sql insert into t values ({}, random())'
 done
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|runtime error' "$d"/?/log

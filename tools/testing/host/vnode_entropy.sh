@@ -50,5 +50,4 @@ done
 is "$(grep -xE '[0-9]+' "$d/keys" | sort -u | wc -l)" 12 "no key repeats after failovers and restarts"
 run_ok "the service can return to fixed entropy" wait_until 60 ctl 1 vnode entropy later fixed
 run_ok "and to another policy" wait_until 60 ctl 1 vnode policy later active
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|runtime error' "$d"/?/log
 done_testing

@@ -51,5 +51,4 @@ wait_until 60 open_session stuck
 explains() { ! once 1 stuck "$1" >"$d/out" && grep -q "stuck: .*$2" "$d/1/log"; }
 run_ok "the log names a call that blocks" wait_until 60 explains sleeps 'blocks in readv() in libc'
 run_ok "and a thread that does not end" wait_until 60 explains pool 'outlives its request'
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|runtime error' "$d"/?/log
 done_testing

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 40
+plan 39
 
 NODES=5 NET=31
 clients=2
@@ -109,7 +109,7 @@ last() { [ "$(holders)" = "$down" ]; }
 run_ok "which is the only one that is left" wait_until 30 last
 run_ok "it is deleted there" ctl "$down" vnode delete counter here
 run_ok "the log says who did that" audited 'delete the replica of virtual node counter' "$down"
-is "$(holders)" "" "nothing is left"
+prints_nothing "nothing is left" holders
 
 # A replica whose group is lost has only the number of its group, if it has no committed entry.
 run_ok "another one is made" create lost vn-counter.so
@@ -138,4 +138,3 @@ for i in $(seq $NODES); do
 	kill -TERM "${pids[$i]}"
 	wait "${pids[$i]}" || not_ok "node $i ended with an error"
 done
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$d"/?/log

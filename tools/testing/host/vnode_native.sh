@@ -79,5 +79,4 @@ run_ok "with advice" wait_until 60 said 'blocks in futex().*scheduler sat'
 run_ok "output is not repeated by followers or by the replays" test "$(logged 'printf hello')" -le 1
 prints() { once 1 f say again && said ' f: printf again$' && said ' f: written$'; }
 run_ok "it is logged with the name of the virtual node" wait_until 60 prints
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|runtime error' "$d"/?/log
 done_testing

@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 15
+plan 14
 
 NODES=5 NET=36
 clients=2
@@ -59,7 +59,6 @@ kill_meanwhile next_leader "${working[@]}"
 is "$(cat "$d"/history.* | grep -c 'gave up')" 0 "no client gave up"
 ctl 1 vnode call counter log | tail -n +3 | sort >"$d/till"
 cat "$d"/history.* | cut -d' ' -f1 | sort >"$d/bought"
-is "$(diff "$d/bought" "$d/till" | head -5)" "" "each purchase is at the till once"
+prints_nothing "each purchase is at the till once" diff "$d/bought" "$d/till"
 ctl 4 vnode call shop log | tail -n +3 | sort >"$d/receipts"
-is "$(cat "$d"/history.* | sort | diff - "$d/receipts" | head -5)" "" "and the shop has the receipts that clients got"
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$d"/[1-5]/log
+prints_nothing "and the shop has the receipts that clients got" diff <(sort "$d"/history.*) "$d/receipts"

@@ -21,7 +21,7 @@ for policy in active semi-active hot; do
 		echo "$drawn" >>"$d/drawn"
 		[ "$(ctl 2 vnode call $policy last)" = "$drawn" ] || unequal+=" $source"
 	done
-	is "$unequal" "" "$policy: replicas draw the same numbers"
+	run_ok "$policy: replicas draw the same numbers" test -z "$unequal"
 	read_all $policy seed >"$d/seed.$policy"
 done
 is "$(cat "$d/drawn" "$d"/seed.* | grep -xE '[0-9a-f]{32}' | sort -u | wc -l)" 63 \
@@ -55,5 +55,4 @@ for i in 1 2 3; do
 done >"$d/shown"
 od -An -v -tx1 "$d/shown" | tr -d ' \n' >"$d/shown.hex"
 run_fail "the secret is in no log or status" grep -qi "${secret:0:16}" "$d/shown" "$d/shown.hex"
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|runtime error' "$d"/?/log
 done_testing

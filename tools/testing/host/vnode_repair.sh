@@ -53,5 +53,4 @@ wait_until 60 all_vote second
 run_fail "but a deleted replica is not recreated" knows 5 first
 kill -TERM "${pids[@]}"
 for i in 1 2 3 4 5; do wait "${pids[$i]}" || not_ok "node $i ended with an error"; done
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: (Address|Leak)Sanitizer|runtime error' "$d"/?/log
 done_testing

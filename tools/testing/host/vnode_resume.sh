@@ -72,5 +72,4 @@ END
 crash_nodes 1 2 3
 for i in 1 2 3; do start $i; done
 is "$(read_all state get) $(read_all reply get)" "acc cc" "the decision survives a restart"
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: (Address|Leak)Sanitizer|runtime error' "$d"/?/log
 done_testing

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 19
+plan 18
 
 NODES=1 NET=38
 adds=0
@@ -69,4 +69,3 @@ run_fail_with 'place and handoff are for operators' "a user of the grid has no s
 kill -TERM "$vnoded" "$xosd"
 ended() { wait "$vnoded" && wait "$xosd"; }
 holds "both end well" ended
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$d/1/log" "$d/xosd.log"

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 13
+plan 12
 
 NODES=3 NET=63
 XOS_VNODE_SERVICES=$XOS_TMP/services
@@ -66,4 +66,3 @@ echo damage >>"$copy"
 start 3
 holds "a damaged copy is fetched again" wait_until 60 cmp -s "$d/hot.so" "$copy"
 for i in 1 2 3; do stop "${pids[$i]}" TERM; done
-run_fail "the sanitizers found nothing" grep -hE 'Sanitizer|runtime error' "$d"/?/log

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 17
+plan 16
 
 NODES=6 NET=34
 clients=2
@@ -109,4 +109,3 @@ for i in 1 2 4; do
 	kill -TERM "${pids[$i]}"
 	wait "${pids[$i]}" || not_ok "node $i ended with an error"
 done
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|LeakSanitizer|runtime error' "$d"/?/log

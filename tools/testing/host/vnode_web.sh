@@ -101,5 +101,4 @@ is "$(once 1 plain args moved)" moved "calls reach it there"
 run_ok "and so does the change of its address" wait_until 120 replaced plain 13 23
 start 2
 is "$(sum_of web diverged)" 0 "no replica diverged"
-run_fail "the sanitizers found nothing" grep -hE 'ERROR: AddressSanitizer|runtime error' "$d"/?/log
 done_testing

@@ -7,12 +7,10 @@
 . "$(dirname "$0")/lib/remote.sh"
 . "$(dirname "$0")/lib/flood.sh"
 
-plan 18
+plan 17
 grid_built
-flood_build -fsanitize=address,undefined
-"${CC:-gcc}" -fsanitize=address,undefined -I"$top/agents/libxos" -o "$XOS_TMP/write-order" \
-	"$top/tools/testing/host/lib/write-order.c" "$XOS_BIN"/../agents/{libxos,common/wire,common/base}.a ||
-	bail "write-order.c does not compile"
+flood_build
+build_client write-order
 
 check() { # case, node that reads
 	timeout 120 "$XOS_TMP/write-order" "$g/0/run" "$g/${2:-1}/run" "$1"
@@ -56,7 +54,5 @@ requests=$(counter 0 control_requests)
 check stalled 0 2>/dev/null &
 wait_until 30 counted control_requests $((requests + 256))
 is "$(counter 0 requests_refused)" 0 "no request was refused"
-exec {log}<"$g/0/log"
 run_ok "the node stops while writes are queued" grid down
 wait
-is "$(grep -c 'Sanitizer\|runtime error\|assert' <&"$log")" 0 "the sanitizers found nothing"

@@ -7,7 +7,7 @@
 
 plan 64
 
-bin=$(cd "$(dirname "$0")/../../.." && pwd)/build/asan/bin
+bin=$XOS_BIN
 d=$XOS_TMP
 cd "$d" || bail "no scratch directory"
 (umask 077 && printf '%064d\n' 7 >key)

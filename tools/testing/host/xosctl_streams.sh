@@ -104,5 +104,5 @@ for name in - stdout; do
 	is "$(vo token node out $name | sed -n 1p)" "$(sed -n 1p token)" "'out $name' prints a token"
 done
 run_fail_with 'name a directory' "credentials do not fit a stream" vo issue client c out -
-is "$(find . ../spool -name '-*' -o -name 'xosctl.*' -o -name '*.part')" "" "no stray file is left"
+prints_nothing "no stray file is left" find . ../spool -name '-*' -o -name 'xosctl.*' -o -name '*.part'
 done_testing

@@ -58,8 +58,8 @@ set_replicas() {
 	step "the sites share the $1 classes" wait_until 400 placed 1 9 "$1"
 	touch "$SITES_DIR/changed"
 	wait $counter
-	is "$(awk '$0 != NR { print; exit } END { if (!NR) print "none" }' "$SITES_DIR/counted")" "" \
-		"a client has counted without an error"
+	prints_nothing "a client has counted without an error" \
+		diff <(seq "$(tail -n 1 "$SITES_DIR/counted")" || echo none) "$SITES_DIR/counted"
 }
 
 SITES_SECURE=1 sites_up east/r{1,2,3} west/r{1,2,3} north/r{1,2,3}

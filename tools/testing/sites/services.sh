@@ -64,7 +64,7 @@ for ((n = 1; n <= rounds; n++)); do
 		$request $((n % 5 + 1)) $n >/dev/null || errors+="$request $n; "
 	done
 done
-is "$errors" "" "every request succeeds at its first attempt"
+run_ok "every request succeeds at its first attempt" test -z "$errors"
 is "$(replica 4 term) $(failovers)" "$before" "without an election or a takeover"
 
 leader=$(replica 4 '"leader-addr"')

@@ -77,7 +77,7 @@ matches "$(run_installed bare netlink_policy)" "$passed" "netlink_policy needs o
 for name in ${TESTS:-lookup_items}; do
 	matches "$(run_installed full "$name")" "$passed" "$name passes"
 done
-is "$(grep ^xos_ /proc/modules; find /run/modprobe.d -type f)" "" "the tests leave nothing behind"
+prints_nothing "the tests leave nothing behind" eval 'sed -n /^xos_/p /proc/modules && find /run/modprobe.d -type f'
 modprobe xos_lookup
 matches "$(run_installed full lookup_items)" "in use$skipped" "a test is skipped if a module is loaded"
 run_ok "and leaves it loaded" mod_loaded xos_lookup

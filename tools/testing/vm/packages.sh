@@ -121,13 +121,13 @@ is "$(visit)" 2 "and keeps its files across a restart"
 # --- remove and purge ------------------------------------------------------------------------
 for m in delta gamma; do apt_on $m remove xos >/dev/null 2>&1; done
 run_ok "apt purges the package" apt_on beta purge xos
-is "$(ps -o comm= -C xosd,vnoded,xos-runner,perl)" '' "removing and purging stop the agents"
+run_fail "removing and purging stop the agents" ps -o comm= -C xosd,vnoded,xos-runner,perl
 run_ok "purging deletes the configuration and keeps the data" \
 	on beta 'test ! -e /etc/xos/xosd.conf -a -e /var/lib/xos/store.db'
 for m in delta gamma; do apt_on $m install ./upgrade.deb >/dev/null 2>&1; done
 run_ok "installed again, a majority starts by itself and has the data" wait_until 120 has_key gamma
 run_ok "the purged machine is removed by its host name" wait_until 120 on gamma xosctl node remove beta.example
-is "$(on beta 'find /etc/systemd /etc/xos -name "*xos*" -o -name "vnoded*"' 2>/dev/null)" "" "purging left no unit enabled"
+prints_nothing "purging left no unit enabled" on beta 'find /etc -path /etc/xos -o -path "/etc/systemd/*xos*" -o -path "/etc/systemd/*vnoded*"'
 run_ok "the library and its headers install" on beta dpkg -i '/mnt/libxos*.deb'
 
 done_testing

@@ -5,8 +5,7 @@
 
 flood_build() { # options of the compiler
 	ulimit -n "$(ulimit -Hn)"
-	"${CC:-gcc}" "$@" -I"$top/agents/libxos" -o "$XOS_TMP/flood" "$top/tools/testing/host/lib/flood.c" \
-		"$XOS_BIN"/../agents/{libxos,common/wire,common/base}.a || bail "flood.c does not compile"
+	build_client flood "$@"
 }
 
 flood() { # kind, connections, calls, keys, bytes of a value

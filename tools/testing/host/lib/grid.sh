@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# For tests with a grid of agents under ASan and UBSan on this machine. $g is its folder;
+# For tests with a grid of agents on this machine. $g is its folder;
 # what is up there goes down at the end.
 # shellcheck shell=bash
 
@@ -7,15 +7,30 @@
 . "$(dirname "${BASH_SOURCE[0]}")/../../selftests/xos/lib.sh"
 
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
-export XOS_BIN=$top/build/${XOS_VARIANT:-asan}/bin
 g=$XOS_TMP/grid
 # shellcheck disable=SC2016
-at_exit '[ -f "$g/nodes" ] && "$top/scripts/grid" down --dir "$g"'
+at_exit '[ -f "$g/nodes" ] && grid_down'
 
 grid_built() {
-	[ -x "$XOS_BIN/xosd" ] || bail "build/asan/bin/xosd is not built (make agents VARIANT=asan)"
+	[ -x "$XOS_BIN/xosd" ] || bail "$XOS_BIN/xosd is not built (make agents)"
 }
-grid() { "$top/scripts/grid" "$@" --dir "$g"; }
+grid() {
+	if [ "$1" = down ]; then grid_down; else "$top/scripts/grid" "$@" --dir "$g"; fi
+}
+# Links keep the logs, with what the agents write while they stop, for the end of the test.
+grid_down() {
+	local kept
+	kept=$(mktemp -d "$XOS_TMP/.logs.XXXXXX")
+	(cd "$g" && cp -l --parents ./*/*log "$kept") 2>/dev/null || scan_logs "$g"
+	"$top/scripts/grid" down --dir "$g"
+}
+# Compile lib/NAME.c into $XOS_TMP/NAME, with the libxos of the build under test.
+build_client() { # name, options of the compiler
+	[[ $XOS_BIN != */asan/bin ]] || set -- "$@" -fsanitize=address,undefined
+	"${CC:-gcc}" "${@:2}" -I"$top/agents" -I"$top/agents/libxos" -o "$XOS_TMP/$1" \
+		"$top/tools/testing/host/lib/$1.c" "$XOS_BIN"/../agents/{libxos,common/wire,common/base}.a ||
+		bail "$1.c does not compile"
+}
 ctl() { # node, arguments
 	local i=$1
 	shift

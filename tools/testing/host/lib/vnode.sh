@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# For tests with real vnoded under ASan and UBSan: sourced behind the selftests' lib.sh, with
+# For tests with real vnoded: sourced behind the selftests' lib.sh, with
 # NODES (how many), NET (127.53.NET.*) and adds (numbers of each client) set. Replicas are made
 # on the first three.
 # shellcheck shell=bash
 
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
-build=${XOS_VNODE_BUILD:-$top/build/asan}
+build=${XOS_VNODE_BUILD:-${XOS_BIN%/bin}}
 bin=$build/bin
-[ -x "$bin/vnoded" ] || bail "$bin/vnoded is not built (make agents VARIANT=asan)"
+[ -x "$bin/vnoded" ] || bail "$bin/vnoded is not built (make agents)"
 d=$XOS_TMP
 # Security is on: the agents are nodes of a virtual organisation.
 (umask 077 && od -An -tx1 -N32 /dev/urandom | tr -d ' \n' >"$d/passphrase")

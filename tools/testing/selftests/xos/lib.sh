@@ -9,7 +9,8 @@
 #   is "$(cat state)" ready "the state is ready"
 #
 # A test ends by itself with status 1 when a result was "not ok" or the plan
-# was not kept. Whatever it made through this file is removed at its end, also
+# was not kept, and after a failure that failures_lib.sh describes.
+# Whatever it made through this file is removed at its end, also
 # after a failure or a signal. `# time-limit: SECONDS` in the head of a test
 # changes how long its runner waits (120, times XOS_SLOWDOWN).
 #
@@ -19,6 +20,7 @@
 #   XOS_KERNEL   the VM's kernel, or host   XOS_DATA     directory on a real disk
 #   XOS_SCALE    load in percent: 100 on the stock kernel, 10 on the debug one
 #   XOS_SLOWDOWN  factor for timeouts and intervals: 1, on the debug kernel 5
+#   XOS_VARIANT  the build that XOS_BIN defaults to: release, asan or tsan
 #   XOS_QUICK    set by make check: leave out the slowest steps
 # XOS_TMP is a scratch directory of this test alone.
 
@@ -27,7 +29,7 @@ _userspace=${BASH_SOURCE[0]%lib.sh}userspace
 [ ! -d "$_userspace" ] || XOS_TOP=$(readlink -f "$_userspace")
 XOS_TOP=${XOS_TOP:-$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../../../..")}
 XOS_KERNEL=${XOS_KERNEL:-host}
-XOS_BIN=${XOS_BIN:-$XOS_TOP/build/release/bin}
+XOS_BIN=${XOS_BIN:-$XOS_TOP/build/${XOS_VARIANT:-release}/bin}
 XOS_HELPERS=${XOS_HELPERS:-$XOS_TOP/build/release/selftests}
 XOS_MODULES=${XOS_MODULES:-$XOS_TOP/build/modules-$XOS_KERNEL}
 if [ -z "${XOS_SCALE:-}" ]; then
@@ -48,6 +50,10 @@ _namespaces=()
 _pids=()
 _modules=()
 _hooks=()
+_shell=$BASHPID
+
+# shellcheck source=tools/testing/selftests/xos/failures_lib.sh
+. "${BASH_SOURCE[0]%lib.sh}failures_lib.sh"
 
 # --- results -----------------------------------------------------------------
 
@@ -59,6 +65,7 @@ plan() {
 }
 
 done_testing() {
+	[ "$_count" -gt 0 ] || bail "the test has checked nothing"
 	plan "$_count"
 }
 
@@ -82,6 +89,7 @@ not_ok() {
 	_count=$((_count + 1))
 	_failed=$((_failed + 1))
 	echo "not ok $_count - $1"
+	[ $BASHPID = $_shell ] || _record_failure "failed in a subshell: $1"
 	shift
 	[ $# -eq 0 ] || printf '%s\n' "$@" | diag
 }
@@ -104,12 +112,16 @@ skip_all() {
 bail() {
 	_failed=$((_failed + 1))
 	echo "Bail out! $*"
+	[ $BASHPID = $_shell ] || _record_failure "bailed out in a subshell: $*"
 	exit 1
 }
 
-# is GOT WANTED DESCRIPTION
+# is GOT WANTED DESCRIPTION: WANTED must not be empty or jq's null, which is also what two
+# failed commands have in common. See prints_nothing.
 is() {
-	if [ "$1" = "$2" ]; then
+	if [ $# -ne 3 ] || [[ $2 =~ ^([[:space:]]|null)*$ ]]; then
+		not_ok "${3:-is}" "got:    $1" "'is' needs three arguments, and a wanted value other than '${2:-}'"
+	elif [ "$1" = "$2" ]; then
 		ok "$3"
 	else
 		not_ok "$3" "got:    $1" "wanted: $2"
@@ -118,10 +130,10 @@ is() {
 
 # matches TEXT EXTENDED-REGEX DESCRIPTION
 matches() {
-	if [[ $1 =~ $2 ]]; then
+	if [ $# -eq 3 ] && [ -n "$2" ] && [[ $1 =~ $2 ]]; then
 		ok "$3"
 	else
-		not_ok "$3" "got:          $1" "wanted match: $2"
+		not_ok "${3:-matches}" "got:          $1" "wanted match: ${2:-}"
 	fi
 }
 
@@ -131,7 +143,7 @@ run_ok() {
 
 	shift
 	output=$("$@" 2>&1) || status=$?
-	if [ $status -eq 0 ]; then
+	if [ $# -gt 0 ] && [ $status -eq 0 ]; then
 		ok "$desc"
 	else
 		not_ok "$desc" "command: $*" "status:  $status" "$output"
@@ -142,16 +154,44 @@ run_ok() {
 holds() {
 	local desc=$1
 	shift
-	if "$@" >/dev/null; then
+	if [ $# -gt 0 ] && "$@" >/dev/null; then
 		ok "$desc"
 	else
 		not_ok "$desc" "command: $*"
 	fi
 }
 
-# run_fail DESCRIPTION COMMAND...: the command fails (but no signal ends it).
+# prints_nothing DESCRIPTION COMMAND...: the command succeeds without output or error messages.
+prints_nothing() {
+	local desc=$1 output status=0
+
+	shift
+	output=$("$@" 2>&1) || status=$?
+	if [ $# -gt 0 ] && [ $status -eq 0 ] && [ -z "$output" ]; then
+		ok "$desc"
+	else
+		not_ok "$desc" "command: $*" "status:  $status" "$output"
+	fi
+}
+
+# run_fail DESCRIPTION COMMAND...: the command runs and fails. A signal, a time limit, a missing
+# program or file, and an uncaught exception are faults of the test.
 run_fail() {
 	run_fail_with "" "$@"
+}
+
+# Is this the failure that a test can have meant? Statuses from 124 on come from timeout(1), the
+# shell or a signal. A test that expects a missing file or agent gives the message as its pattern.
+_failed_properly() { # program, status, output, pattern
+	[ "$2" -gt 0 ] && [ "$2" -lt 124 ] && [[ $3 != *'Traceback (most recent call last)'* ]] || return 1
+	case ${1##*/} in
+	grep | cmp | diff | test | '[') [ "$2" -eq 1 ] || return 1 ;;
+	esac
+	if [ -n "$4" ]; then
+		[[ $3 =~ $4 ]]
+	else
+		! [[ $3 =~ 'No such file or directory'|'is not reachable at'|'jq: error'|'Usage: ' ]]
+	fi
 }
 
 # run_fail_with EXTENDED-REGEX DESCRIPTION COMMAND...: it fails and says so.
@@ -159,29 +199,35 @@ run_fail_with() {
 	local pattern=$1 desc=$2 output status=0
 
 	shift 2
-	output=$("$@" 2>&1) || status=$?
-	if [ $status -gt 0 ] && [ $status -lt 128 ] && [[ $output =~ $pattern ]]; then
+	output=$(may_exit "$@" 2>&1) || status=$?
+	if _failed_properly "${1:-}" $status "$output" "$pattern"; then
 		ok "$desc"
+		[ -n "$pattern" ] || [ -z "$output" ] || diag "RUNFAIL $status ${output:0:200}"
 	else
-		not_ok "$desc" "command: $*" "status:  $status, wanted 1..127" \
-			"wanted match: $pattern" "$output"
+		not_ok "$desc" "command: $*" "status:  $status" \
+			"wanted a failure${pattern:+ that matches: $pattern}" "$output"
 	fi
 }
 
 # relay COMMAND...: results of a program that prints "ok WHAT" and "not ok WHAT"
-# lines, and ends with 0 or (after a "not ok") with 1.
+# lines. It must print at least one, and end with status 0 and no uncaught exception.
 relay() {
-	local line
+	local line status=unknown first=$_count raised=
 
-	while read -r line; do
+	while IFS= read -r line; do
 		case $line in
 		"ok "*) ok "${line#ok }" ;;
-		"not ok "*) not_ok "${line#not ok }" ;;
-		"status "[01]) ok "$* ends" ;;
-		"status "*) not_ok "$* ends" "$line" ;;
-		*) diag "${line#\# }" ;;
+		"not ok "* | "not ok") not_ok "${line#not ok }" ;;
+		"relay status "*) status=${line##* } ;;
+		?*) diag "${line#\# }" ;;
 		esac
-	done < <("$@" 2>&1; echo "status $?")
+		[[ $line != 'Traceback (most recent call last)'* ]] || raised=yes
+	done < <( ("$@") 2>&1; printf '\nrelay status %d\n' $?)
+	if [ "$status" = 0 ] && [ $_count -gt "$first" ] && [ -z "$raised" ]; then
+		ok "$* ends"
+	else
+		not_ok "$* ends" "status $status after $((_count - first)) results"
+	fi
 }
 
 # --- waiting and load --------------------------------------------------------
@@ -195,6 +241,7 @@ wait_until() {
 	local end=$((SECONDS + $1 * XOS_SLOWDOWN)) _pause_ms=50 _pause
 
 	shift
+	[ $# -gt 0 ] || bail "wait_until needs a bound and a command"
 	until "$@" >/dev/null 2>&1; do
 		[ $SECONDS -lt $end ] || return 1
 		printf -v _pause 0.%03d $_pause_ms
@@ -372,7 +419,8 @@ kmsg_mark() {
 }
 
 kmsg_since() {
-	dmesg | sed "1,/$_mark/d"
+	dmesg | awk -v mark="$_mark" 'found; index($0, mark) { found = 1 } END { exit !found }' ||
+		_record_failure "the kernel's log no longer has the test's mark"
 }
 
 # --- the end -----------------------------------------------------------------
@@ -397,14 +445,21 @@ _clean() {
 		mod_unpin "$item"
 		wait_until 10 rmmod "$item" || diag "cannot unload $item"
 	done
-	rm -rf "$XOS_TMP"
 }
 
 _end() {
-	local status=$?
+	local status=$? failures
 
 	trap - EXIT INT TERM HUP
 	_clean
+	scan_logs "$XOS_TMP"
+	failures=$(_list_failures)
+	rm -rf "$XOS_TMP" "$_failures"
+	if [ -n "$failures" ]; then
+		echo "Bail out! unexpected failure: ${failures%%$'\n'*}"
+		diag "$failures"
+		status=1
+	fi
 	if [ "$status" -eq 0 ] && [ "$_count" -ne "${_planned:--1}" ]; then
 		diag "planned ${_planned:-nothing}, had $_count results"
 		status=1
