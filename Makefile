@@ -316,11 +316,13 @@ $(O)/libxos.so.0: $(call obj,$(LIBXOS_SRC)) $(LAYER_LIBS) agents/libxos/libxos.m
 LIBS_vnode_host_test := $(VNHOST_LIBS) $(O)/agents/vnoded.a $(O)/agents/common/daemon.a
 LIBS_io_threads_test := $(patsubst %,$(O)/agents/%.a,common/base common/wire common/net \
 			  $(filter common/env% common/secure%,$(LIB_DIRS)))
+# With the default linker, linking the unit tests takes longer than compiling them.
+TEST_LINKER := $(shell $(CC) -fuse-ld=mold -Wl,--version >/dev/null 2>&1 && echo -fuse-ld=mold -Wl,--no-fork)
 define test_rule
 $(O)/tests/$(basename $(notdir $(1))): $(O)/$(basename $(1)).o $(or $(LIBS_$(basename $(notdir $(1)))),$(ALL_LIBS))
 	@mkdir -p $$(@D)
 	$$(call say,LD,$$@)
-	$$(call link,$$<) -lcmocka
+	$$(call link,$$<) -lcmocka $(TEST_LINKER)
 endef
 $(foreach t,$(TEST_SRC),$(eval $(call test_rule,$(t))))
 

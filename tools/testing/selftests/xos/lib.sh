@@ -232,18 +232,28 @@ relay() {
 
 # --- waiting and load --------------------------------------------------------
 
+# Is a bound over? On a busy machine it is multiplied by the runnable processes per CPU, up to 10.
+_overdue() { # start, seconds
+	local load
+
+	[ $((SECONDS - $1)) -ge "$2" ] || return 1
+	IFS=. read -r load _ </proc/loadavg
+	load=$((load / ${_cpus:=$(nproc)}))
+	[ $((SECONDS - $1)) -ge $(($2 * (load < 10 ? load : 10))) ]
+}
+
 # wait_until SECONDS COMMAND...: until the command succeeds; else status 1.
 # The bound is there to end a broken test, not to measure: make it generous.
-# XOS_SLOWDOWN multiplies it.
+# XOS_SLOWDOWN and the machine's load multiply it.
 # The pause grows from 50 to 500 ms, because a poll that starts programs takes
 # CPU time from what it is waiting for.
 wait_until() {
-	local end=$((SECONDS + $1 * XOS_SLOWDOWN)) _pause_ms=50 _pause
+	local _start=$SECONDS _bound=$(($1 * XOS_SLOWDOWN)) _pause_ms=50 _pause
 
 	shift
 	[ $# -gt 0 ] || bail "wait_until needs a bound and a command"
 	until "$@" >/dev/null 2>&1; do
-		[ $SECONDS -lt $end ] || return 1
+		! _overdue $_start $_bound || return 1
 		printf -v _pause 0.%03d $_pause_ms
 		sleep "$_pause"
 		_pause_ms=$((_pause_ms < 400 ? _pause_ms * 5 / 4 : 500))
