@@ -56,7 +56,7 @@ vm-kselftest: vm-build
 		--env XOS_SCALE --env TESTS='$(TESTS)' -- tools/testing/vm/kselftest.sh
 
 vm-packages:
-	@scripts/setup check
+	@scripts/setup debug
 	@tools/testing/run --only vm-packages tools/testing/soak
 
 vm-shell: vm-build

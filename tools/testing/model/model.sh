@@ -11,7 +11,7 @@
 plan 37
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
-command -v spin >/dev/null || bail "spin is not installed (scripts/setup)"
+command -v spin >/dev/null || bail "spin is not installed (scripts/setup debug)"
 cd "$XOS_TMP" || bail "no folder to work in"
 
 check() { # model, defines; prints the number of errors
