@@ -144,8 +144,7 @@ int main(int argc, char **argv)
 	if (status >= 0)
 		return status;
 	status = 1;
-	agent_begin(&a, NULL, PROGRAM);
-	if (!setup(&f, &a)) {
+	if (!agent_begin(&a, NULL, PROGRAM) && !setup(&f, &a)) {
 		log_say(ENV_INFO, PROGRAM ", forwarding from %s to %s", f.config.vip,
 			f.config.server);
 		notify_send("READY=1");

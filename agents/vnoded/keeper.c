@@ -145,10 +145,10 @@ static void serve(struct hosts *h, int fd)
 }
 
 #ifdef XOS_DEBUG
-/* Debug builds keep all: their checkers read and write files of their own. */
+/* No Landlock in debug builds: the sanitizers read and write files of their own. */
 static int confine(const struct keeper_config *c, char *reason)
 {
-	return 0;
+	return sandbox_enter(SANDBOX_HOSTS, reason);
 }
 #else
 /* "" when that is the root, or not said. */

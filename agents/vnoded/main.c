@@ -177,12 +177,11 @@ int main(int argc, char **argv)
 		return status;
 	}
 	status = 1;
-	agent_begin(&d->agent, &d->config.agent, VNODED_PROGRAM);
-	if (!files_make_directory(d) && !setup_keeper(d) && !setup_identity(d) &&
-	    !agent_network(&d->agent, 0) && !setup_keeper_watch(d) && !storage_begin(d) &&
-	    !lifecycle_begin(d) && !setup_replicas(d) && !setup_control(d) &&
-	    !vnoded_settings_start(d) && !agent_signals(&d->agent, agent_reload, &d->agent) &&
-	    !agent_sandbox()) {
+	if (!agent_begin(&d->agent, &d->config.agent, VNODED_PROGRAM) && !files_make_directory(d) &&
+	    !setup_keeper(d) && !setup_identity(d) && !agent_network(&d->agent, 0) &&
+	    !setup_keeper_watch(d) && !storage_begin(d) && !lifecycle_begin(d) &&
+	    !setup_replicas(d) && !setup_control(d) && !vnoded_settings_start(d) &&
+	    !agent_signals(&d->agent, agent_reload, &d->agent) && !agent_sandbox()) {
 		log_say(ENV_INFO, VNODED_PROGRAM ", grid %s", d->config.agent.grid);
 		status = agent_run(&d->agent);
 		if (!status)

@@ -604,7 +604,8 @@ static int run(struct xosd *x)
 	char text[XOS_ADDR_STR_MAX];
 	int status;
 
-	agent_begin(&x->agent, &x->config.agent, PROGRAM);
+	if (agent_begin(&x->agent, &x->config.agent, PROGRAM))
+		return 1;
 	if (setup_identity(x) || setup_network(x) || setup_io_threads(x) ||
 	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024,
 			x->config.sqlite_mib * 1024 * 1024) ||

@@ -40,12 +40,15 @@ int agent_fail_errno(const char *what, int err)
 	return agent_fail(what, strerror(-err));
 }
 
-void agent_begin(struct agent *a, struct agent_config *config, const char *program)
+int agent_begin(struct agent *a, struct agent_config *config, const char *program)
 {
+	char reason[SANDBOX_REASON_MAX];
+
 	*a = (struct agent){
 		.config = config, .program = program, .started_s = time(NULL), .lock_fd = -1
 	};
 	signal(SIGPIPE, SIG_IGN);
+	return sandbox_prepare(reason) ? agent_fail("sandbox", reason) : 0;
 }
 
 int agent_as_root(struct agent *a)

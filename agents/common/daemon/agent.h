@@ -157,8 +157,10 @@ int agent_fail_errno(const char *what, int err);
  * @a: agent
  * @config: its configuration, as long as @a
  * @program: name and version
+ *
+ * Return: 0, or -1 if the first system call filter cannot be installed.
  */
-void agent_begin(struct agent *a, struct agent_config *config, const char *program);
+int agent_begin(struct agent *a, struct agent_config *config, const char *program);
 
 /**
  * agent_as_root() - what only root can read or make: the group key, the folders

@@ -18,12 +18,22 @@
 enum sandbox_kind { SANDBOX_AGENT, SANDBOX_HOSTS };
 
 /**
+ * sandbox_prepare() - make every call that XOS never needs fail with ENOSYS
+ * @reason: SANDBOX_REASON_MAX bytes for what is wrong
+ *
+ * Call this before any library is set up. Libraries probe for a call once and then rely on it, as
+ * libuv does with io_uring. After ENOSYS they use their code for older kernels.
+ *
+ * Return: 0 or a negative errno.
+ */
+int sandbox_prepare(char *reason);
+
+/**
  * sandbox_enter() - give up what is not needed any more; threads made before are included
  * @kind: who
  * @reason: SANDBOX_REASON_MAX bytes for what is wrong
  *
- * A call that is not allowed fails with EPERM. Debug builds do nothing: their checkers
- * need more than an agent does.
+ * Includes sandbox_prepare(). The calls that are given up here fail with EPERM.
  *
  * Return: 0 or a negative errno.
  */

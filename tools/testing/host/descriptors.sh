@@ -67,7 +67,7 @@ if wait_until 20 traced; then
 	redis 0 keys '*none' >/dev/null
 	kill $tracer
 	wait $tracer
-	run_fail "the sandbox denies no call of a flush or a scan" grep EPERM "$XOS_TMP/failed"
+	run_fail "the sandbox denies no call of a flush or a scan" grep -P '^(?!.*clone3).*(EPERM|ENOSYS)' "$XOS_TMP/failed"
 else
 	skip "the sandbox denies no call of a flush or a scan" "strace cannot attach"
 fi

@@ -7,16 +7,25 @@
 #include <arpa/inet.h>
 #include <sys/eventfd.h>
 
-#include <common/daemon/agent.h>
+#include <common/daemon/sandbox.h>
 
-/* It runs ip and nft. */
-#define agent_sandbox() 0
 #include "../../../../agents/handoffd/main.c"
 
 #define VIP "2001:db8:5:1::100/128"
 
 static struct group members;
 static uint32_t steered_to;
+
+/* No system call filter: it runs ip and nft. */
+int sandbox_prepare(char *reason)
+{
+	return 0;
+}
+
+int sandbox_enter(enum sandbox_kind kind, char *reason)
+{
+	return 0;
+}
 
 static int run(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 static int run(const char *fmt, ...)
