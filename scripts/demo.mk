@@ -1,13 +1,33 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-#: make demo               the main job: a grid in a VM with the real modules
-#:                         (SHELL_AT_END=1 leaves you in a shell in the grid,
-#:                         SECURE=1: certificates instead of a group key)
-.PHONY: demo
+#: make demo               a tour of a grid of five on this machine, which then stays up
+#: make demo-stop          stop that grid and delete its data
+#: make demo-kernel        the tour with the kernel modules, in a virtual machine
+#:                         (both tours: SHELL_AT_END=1 ends in a shell in the grid,
+#:                         SECURE=1 uses certificates instead of a group key)
+.PHONY: demo demo-stop demo-kernel
+
+DEMO_JOBS = $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell nproc))
+DEMO_ENV  = XOS_BIN="$(abspath $(O))/bin" DEMO_SECURE=$(filter-out 0 no,$(SECURE)) \
+	    SHELL_AT_END=$(filter-out 0 no,$(SHELL_AT_END))
+
+# A user who cannot install the tour's packages still gets the steps that do without them.
 demo:
-	scripts/setup demo
-	$(MAKE) agents
-	tools/testing/vm/build-modules stock
-	tools/testing/vm/run --time-limit 1800 $(if $(SHELL_AT_END),--tty) --data /data \
-		--env XOS_BIN=$(CURDIR)/$(O)/bin --env XOS_MODULES=$(CURDIR)/build/modules-stock/kernel \
-		--env SHELL_AT_END --env DEMO_STEPS --env DEMO_SECURE=$(SECURE) --env DEMO_COLOR=$(shell test -t 1 && echo 1) \
-		$(CURDIR)/tools/demo/run
+	$(Q)scripts/setup demo || scripts/setup build
+	$(Q)if [ -x $(O)/bin/xosd ] && [ ! -w $(O)/bin/xosd ]; then \
+		echo "demo: $(O) belongs to another user, so its programs are not rebuilt"; \
+	else \
+		$(MAKE) --no-print-directory $(DEMO_JOBS) agents; \
+	fi
+	$(Q)$(DEMO_ENV) exec tools/demo/run native
+
+demo-stop:
+	$(Q)tools/demo/run stop
+
+demo-kernel:
+	$(Q)scripts/setup demo-kernel
+	$(Q)$(MAKE) --no-print-directory $(DEMO_JOBS) agents
+	+$(Q)tools/testing/vm/build-modules stock $(DEMO_JOBS)
+	$(Q)[ ! -t 1 ] || export DEMO_COLOR=1; \
+	exec tools/testing/vm/run --time-limit 3600 $(if $(filter-out 0 no,$(SHELL_AT_END)),--tty) \
+		--env DEMO_STEPS --env DEMO_COLOR --env XOS_MODULES=$(CURDIR)/build/modules-stock/kernel \
+		env $(DEMO_ENV) tools/demo/run kernel

@@ -1,186 +1,157 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash
-# What the steps of the demo share: telling, measuring, the grid of namespaces.
+# shellcheck shell=bash disable=SC2154,SC2034
+#
+# Output and checks for the steps. native.sh and kernel.sh each provide the machines:
+#
+#   $steps, $run, $hosts               the tour, a scratch directory, the machines with a vnoded
+#   prepare, conclude                  called before and after the steps
+#   start_grid, start_vnodeds          start the agents
+#   kill_machine M, start_machine M    crash machine M, and restart it with its data
+#   exec_on M COMMAND...               replace the shell by a command on M, or on the client "cl"
+#   run_dir M, gateway M               its agents' sockets, and the URL of its virtual nodes
+#   machine_at ADDRESS                 the machine of an agent
+#   logs                               the names of all log files
 
-servers="s1 s2 s3 s4 s5"
-vip=2001:db8:5:1::100
-bin=${XOS_BIN:?}
-run=/run/demo
-data=/data
+servers="m0 m1 m2 m3 m4"
+# In seconds. It ends a tour that hangs, and must suffice on a slow and busy machine.
+patience=180
+current=0
+checks=0
 declare -a table=()
-declare -a failures=()
+declare -a left_out=()
+declare -a suggestions=()
 
-if [ -n "${DEMO_COLOR:-}" ]; then
-	bold=$(printf '\033[1m') dim=$(printf '\033[2m') red=$(printf '\033[31m') off=$(printf '\033[0m')
+if [ -n "${DEMO_COLOR:-}" ] || [[ -t 1 && -z ${NO_COLOR:-} ]]; then
+	bold=$'\033[1m' dim=$'\033[2m' red=$'\033[31m' off=$'\033[0m'
 else
 	bold='' dim='' red='' off=''
 fi
 
 say() { printf '%s\n' "$*"; }
 
-step() { # number, title
-	current=$1
-	printf '\n%s== Step %s: %s%s\n' "$bold" "$1" "$2" "$off"
+die() {
+	say "demo: $*" >&2
+	exit 1
 }
 
-# Show a command and its output, as a user would see them.
-show() {
-	printf '%s# %s%s\n' "$dim" "$*" "$off"
-	"$@" 2>&1 | sed 's/^/  /'
-	return "${PIPESTATUS[0]}"
+step() { # title
+	printf '\n%s== Step %d: %s%s\n' "$bold" $((++current)) "$1" "$off"
+}
+
+open_shell() {
+	PATH=$bin:$PATH XOS_RUN_DIR=$(run_dir m0) PS1='m0\$ ' bash --norc 8>&- 9>&- || true
+}
+
+# The grid would hide an agent that crashes by itself.
+no_crashes() { ! logs | xargs -rd '\n' grep -aH -B 3 -A 30 ']: fatal signal SIG' | grep .; }
+
+fail() { # what failed, details
+	{
+		logs | xargs -rd '\n' tail -vn 5
+		no_crashes
+		printf '\n%sFAILED in step %d: %s%s\n' "$red" "$current" "$1" "$off"
+		printf '    %s\n' "${2//$'\n'/$'\n'    }"
+	} >&2
+	[ -z "${SHELL_AT_END:-}" ] || open_shell
+	exit 1
+}
+
+quoted() { # words
+	local word words=()
+	for word; do
+		[[ $word =~ ^[[:alnum:]_./:,=+-]+$ ]] || word=${word@Q}
+		words+=("$word")
+	done
+	say "${words[*]}"
+}
+
+# Run xosctl, and show the command and its output as a user would see them.
+show() { # machine, arguments
+	say "$dim$1\$ $(quoted xosctl "${@:2}")$off"
+	ctl "$@" >"$run/shown" 2>&1 || fail "xosctl ${*:2}" "$(<"$run/shown")"
+	sed 's/^/  /' "$run/shown"
 }
 
 # One line of the closing table.
 measured() { # what, value
-	table+=("$current|$1|$2")
+	table+=("$current" "$1" "$2")
 	say "  -> $1: $2"
 }
 
+must() { # what must be true, command...
+	"${@:2}" >"$run/held" 2>&1 || fail "$1" "$(quoted "${@:2}" && tail -n 20 "$run/held")"
+}
+
 held() { # what must be true, command...
-	local what=$1
-	shift
-	if "$@" >"$run/held" 2>&1; then
-		say "  ok: $what"
-	else
-		say "  ${red}FAILED: $what${off}   ($*)"
-		sed 's/^/    /' "$run/held"
-		failures+=("step ${current:-0}: $what $(tail -n 3 "$run/held")")
-		return 1
-	fi
+	must "$@"
+	checks=$((checks + 1))
+	say "  ok: $1"
 }
 
-now_ms() { date +%s%3N; }
-
-in_ns() { # namespace, command...
-	local ns=$1
-	shift
-	ip netns exec "$ns" "$@"
+prints() { # expected output, command...
+	local got
+	got=$("${@:2}") && [ "$got" = "$1" ] && return
+	say "got: $got"
+	return 1
 }
 
-ctl() { # namespace, arguments of xosctl
-	local ns=$1
-	shift
-	in_ns "$ns" "$bin/xosctl" -r "$run/$ns" "$@"
-}
+# Unlike "jq -e", this also fails on empty input.
+json_is() { jq -en "input | $1"; } # condition
 
-wait_for() { # seconds, command...
-	local end=$((SECONDS + $1))
-	shift
+eventually() { # command...
+	local end=$((SECONDS + patience))
 	until "$@" >"$run/waited" 2>&1; do
 		[ $SECONDS -lt $end ] || { cat "$run/waited" >&2 && return 1; }
 		sleep 0.2
 	done
 }
 
-# One interface of a namespace into the LAN of the servers.
-lan() { # namespace, host part of its address
-	ip link add "v$1" netns rt type veth peer name eth0 netns "$1"
-	ip -n rt link set "v$1" master br0 up
-	ip -n "$1" addr add "2001:db8:5::$2/64" dev eth0 nodad
-	ip -n "$1" link set eth0 up
-	ip -n "$1" route add default via 2001:db8:5::1
+now_ms() { echo $((${EPOCHREALTIME/[.,]/} / 1000)); }
+
+on() { (exec_on "$@"); } # machine, command...
+
+ctl() { # machine, arguments of xosctl
+	on "$1" "$bin/xosctl" -r "$(run_dir "$1")" -w $((patience * 1000)) "${@:2}"
 }
 
-addr_of() { # namespace
-	case $1 in
-	n) echo 2001:db8:5::10 ;;
-	s*) echo "2001:db8:5::1${1#s}" ;;
-	esac
+curl=(curl -q -sSg --noproxy '*' -m "$patience")
+fetch() { on "$1" "${curl[@]}" --fail-with-body "${@:2}"; } # machine, arguments of curl
+
+other_than() { tr ' ' '\n' <<<"$2" | grep -vxm 1 "$1"; } # machine, machines
+
+crash() { # machine, its role
+	must "$1 is killed" kill_machine "$1"
+	say "  ${bold}$1, $2, is killed with SIGKILL$off"
+	must "$1 does not respond" unreachable "$1"
 }
 
-#  cl ---- rt ==== n (contact node)
-#             \=== s1 .. s5 (servers)
-make_network() {
-	local ns
-	for ns in rt cl n $servers; do
-		ip netns add "$ns"
-		ip -n "$ns" link set lo up
-	done
-	ip -n rt link add br0 address 02:00:00:00:00:01 type bridge
-	ip -n rt link set br0 up
-	ip -n rt addr add 2001:db8:5::1/64 dev br0 nodad
-	lan n 10
-	for ns in $servers; do
-		lan "$ns" "1${ns#s}"
-	done
-	ip link add vcl netns rt type veth peer name eth0 netns cl
-	ip -n rt addr add 2001:db8:c::1/64 dev vcl nodad
-	ip -n rt link set vcl up
-	ip -n cl addr add 2001:db8:c::2/64 dev eth0 nodad
-	ip -n cl link set eth0 up
-	ip -n cl route add default via 2001:db8:c::1
-	in_ns rt sysctl -qw net.ipv6.conf.all.forwarding=1
-	ip -n rt route add "$vip/128" via 2001:db8:5::10
+unreachable() { # machine
+	ctl "$1" status
+	[ $? -eq 3 ]
 }
 
-# The authority of the grid's virtual organisation. The passphrase lies beside it: all
-# machines of this grid are one.
-vo() { # arguments of xosctl vo
-	"$bin/xosctl" vo "$@" dir "$run/vo" passphrase-fd 3 3<"$run/passphrase"
+ring_complete() { # machine to ask
+	ctl "$1" -j ring show | json_is '.complete and .count == 5 and all(.nodes[]; .level == "up" and .leased)'
 }
 
-random_hex() { od -An -tx1 -N32 /dev/urandom | tr -d ' \n'; }
-
-# SECURE=1: credentials for each node, otherwise one group key.
-make_secrets() {
-	local ns
-	mkdir -p "$run"
-	if [ -z "${DEMO_SECURE:-}" ]; then
-		(umask 077 && random_hex >"$run/group.key")
-		return
-	fi
-	(umask 077 && random_hex >"$run/passphrase")
-	vo init demo
-	for ns in n $servers; do
-		vo issue node "$ns" out "$run/$ns-credentials"
-		chown -R xos:xos "$run/$ns-credentials"
-	done
+revive() { # machine
+	must "$1 starts" start_machine "$1"
+	held "$1 is restarted, and the ring is complete" eventually ring_complete "$1"
 }
 
-# What the section [grid] says about secrets.
-secrets_conf() { # namespace
-	if [ -n "${DEMO_SECURE:-}" ]; then
-		echo "credentials = $run/$1-credentials"
-	else
-		printf '%s\n' "name = demo" "insecure = yes" "group-key = $run/group.key"
-	fi
+selected() { ctl "$1" select as hosts "$2" | sort | xargs; } # machine to ask, query
+
+need_vnodeds() {
+	must "vnoded starts" start_vnodeds
+	must "the grid finds every vnoded" eventually prints "$hosts" selected m1 'has agent.vnoded'
 }
 
-xosd_conf() { # namespace
-	local i=${1#s} rack=r1
-	[ "$i" -ge 3 ] && rack=r2
-	mkdir -p "$run/$1" "$data/$1"
-	chown xos:xos "$run/$1" "$data/$1"
-	cat >"$run/$1/xosd.conf" <<-CONF
-		[grid]
-		$(secrets_conf "$1")
-		$([ "$1" = s1 ] && echo "create = yes" || echo "join = $(addr_of s1)")
-		class-moves = no
-		[node]
-		machine = $1
-		rack = $rack
-		listen = $(addr_of "$1")
-		data-dir = $data/$1
-		run-dir = $run/$1
-		user = xos
-		[attributes]
-		service = $([ $((i % 2)) -eq 1 ] && echo web || echo batch)
-	CONF
-}
+# Add a command to those that are printed at the end.
+suggest() { suggestions+=("$(quoted "$@")"); }
 
-start_xosd() { # namespace
-	ip netns exec "$1" "$bin/xosd" --config "$run/$1/xosd.conf" </dev/null >>"$run/$1/xosd.log" 2>&1 &
-	echo $! >"$run/$1/xosd.pid"
+summary() {
+	printf '\n%s%-5s %-60s %s%s\n' "$bold" step measured value "$off"
+	printf '%-5s %-60s %s\n' "${table[@]}"
+	printf '\n%sAll %d checks passed in %d s.%s\n' "$bold" "$checks" "$SECONDS" "$off"
+	[ ${#left_out[@]} -eq 0 ] || printf 'Left out: %s\n' "${left_out[@]}"
 }
-
-# Load a built module with what it depends on.
-load_module() { # name
-	local path=$XOS_MODULES/${1#xos_}/$1.ko dep
-	for dep in $(modinfo -F depends "$path" | tr , ' '); do
-		modprobe "$dep" || return 1
-	done
-	insmod "$path"
-}
-
-# The agent is the child of "ip netns exec", which has become it by exec.
-pid_of() { cat "$run/$1/$2.pid"; }

@@ -2,15 +2,19 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A client of a replicated SQL database, by HTTP, at the gateway of this machine.
 
-  sql_client.py NAME COUNT
+  sql_client.py URL STOP-FILE
 
-Writes the orders 1 to COUNT, one after the other. Each has an Idempotency-Key and is
-asked again with it until it is answered. Tells each on standard error, and at the end the
-longest time that one took, in milliseconds.
+Inserts the orders 1, 2, ... until STOP-FILE exists. Each has an Idempotency-Key and is
+repeated with it until it succeeds. Prints the milliseconds that each one took.
 """
 import http.client
+import itertools
+import os
 import sys
 import time
+import urllib.parse
+
+LIFETIME_S = 600
 
 
 def order(conn, name, number):
@@ -27,21 +31,25 @@ def order(conn, name, number):
 
 
 def main():
-    name, count = sys.argv[1], int(sys.argv[2])
-    conn = http.client.HTTPConnection("::1", 7480, timeout=60)
-    longest = 0.0
-    for number in range(1, count + 1):
+    url, stop = urllib.parse.urlsplit(sys.argv[1]), sys.argv[2]
+    name = url.path.lstrip("/")
+    conn = http.client.HTTPConnection(url.netloc, timeout=60)
+    deadline = time.monotonic() + LIFETIME_S
+    for number in itertools.count(1):
         begin = time.monotonic()
         while True:
+            if time.monotonic() > deadline:
+                sys.exit(f"order {number}: not finished after {LIFETIME_S} s")
             try:
                 if order(conn, name, number):
                     break
             except (OSError, http.client.HTTPException):
                 conn.close()
             time.sleep(0.05)
-        longest = max(longest, time.monotonic() - begin)
-        print(number, file=sys.stderr, flush=True)
-    print(round(longest * 1000))
+        print(round((time.monotonic() - begin) * 1000), flush=True)
+        if os.path.exists(stop):
+            return
+        time.sleep(0.01)
 
 
 main()

@@ -2,11 +2,11 @@
 # shellcheck shell=bash disable=SC2154
 
 kernel_answers() { # namespace
-	in_ns "$1" "$bin/xosctl" -j lookup show | jq '[.[].stats.answered] | add'
+	ctl "$1" -j lookup show | jq '[.[].stats.answered] | add'
 }
 
 table_there() { # namespace
-	in_ns "$1" "$bin/xosctl" -j lookup show | jq -e '.[0].arcs > 0 and .[0]["lease-ms"] > 0'
+	ctl "$1" -j lookup show | json_is '.[0].arcs > 0 and .[0]["lease-ms"] > 0'
 }
 
 reads_by_kernels() { # namespace
@@ -27,30 +27,29 @@ read_while_stopped() { # key, reader, the other two replicas
 
 hot_read() {
 	local key=demo/hot replicas
-	ctl s1 key put $key hello >/dev/null
-	mapfile -t replicas < <(ctl s1 -j lookup get $key | jq -r '.[].addr | "s" + .[14:15]')
+	show m0 key put $key hello
+	mapfile -t replicas < <(ctl m0 -j lookup get $key | jq -r '.[].addr | "m" + .[14:15]')
 	say "  $key has its replicas on ${replicas[*]}"
 	held "${replicas[0]} reads it while the agents of the other two are stopped" \
-		wait_for 60 read_while_stopped $key "${replicas[@]}"
-	show ctl "${replicas[0]}" lookup reads
+		eventually read_while_stopped $key "${replicas[@]}"
+	show "${replicas[0]}" lookup reads
 }
 
 step_lookup() {
-	local before after key=pkg/bash:amd64 by_kernel by_agent
-	step 4 "reads, and who owns a key: answered by the kernel"
+	local before after key=square/0012 by_kernel by_agent
+	step "reads, and who owns a key: answered by the kernel"
 	hot_read
-	held "xos_lookup of s3 has the table of the ring" wait_for 20 table_there s3
-	before=$(kernel_answers s3)
-	show ctl s1 lookup get $key via "$(addr_of s3)"
-	by_kernel=$(ctl s1 -j lookup get $key via "$(addr_of s3)")
-	after=$(kernel_answers s3)
-	show in_ns s3 "$bin/xosctl" -s lookup show
-	held "the kernel of s3 answered (counter $before -> $after)" test $((after - before)) -ge 2
+	held "xos_lookup of m2 has the table of the ring" eventually table_there m2
+	before=$(kernel_answers m2)
+	show m0 lookup get $key via "$(addr_of m2)"
+	by_kernel=$(ctl m0 -j lookup get $key via "$(addr_of m2)")
+	after=$(kernel_answers m2)
+	show m2 -s lookup show
+	held "the kernel of m2 answered (counter $before -> $after)" test $((after - before)) -ge 2
 	measured "lookups answered in softirq" "$((after - before)) of 2"
-	rmmod xos_lookup
-	say "  xos_lookup removed"
-	by_agent=$(ctl s1 -j lookup get $key via "$(addr_of s3)")
-	held "the agent gives the same answer" test "$by_kernel" = "$by_agent"
+	held "xos_lookup is unloaded" rmmod xos_lookup
+	by_agent=$(ctl m0 -j lookup get $key via "$(addr_of m2)")
+	held "the agent gives the same answer" test "${by_kernel:-none}" = "$by_agent"
 	# Boundaries may still move after the crash of step 3, and keys in transfer have no owner.
-	held "and all five nodes are still in the ring" wait_for 60 ring_complete s3 5
+	held "and all five nodes are still in the ring" eventually ring_complete m2
 }

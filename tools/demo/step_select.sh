@@ -1,29 +1,19 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154
 
-query='arch == x86_64 and memory >= 256MiB and rack == r2'
+query='memory >= 256MiB and (rack == r1 or role == web)'
 
-selected() { # namespace to ask
-	ctl "$1" -j select "$query" limit 3 | jq -r '.machines[].machine' | sort | tr '\n' ' '
-}
-
-# A machine's attributes spread by gossip, which may lag behind its join.
-finds_all() { test "$(selected "$1")" = "s3 s4 s5 "; }
-finds_none() { test "$(ctl s1 -j select 'rack == r9' | jq -r '"\(.found) \(.outcome)"')" = "0 complete"; }
+finds_none() { ctl m0 -j select 'rack == r9' | json_is '.found == 0 and .outcome == "complete"'; }
 
 step_select() {
-	local s t0
-	step 2 "machines are found by what they say of themselves"
-	show ctl s3 attr show
-	show ctl s1 select "$query" limit 3
+	local s
+	step "machines are found by their attributes"
+	show m2 attr set role web
+	# A machine's attributes spread by gossip, which may lag behind its join.
 	for s in $servers; do
-		held "asked at $s: s3 s4 s5" wait_for 30 finds_all "$s"
+		held "$s finds m2, and m1 and m4 in rack r1" eventually prints "m1 m2 m4" selected "$s" "$query"
 	done
-	held "nothing matches rack r9, and the answer is complete" wait_for 30 finds_none
-	show ctl s2 select 'cores >=' || true
-	t0=$(now_ms)
-	for s in $servers; do
-		selected "$s" >/dev/null
-	done
-	measured "select over five machines, with the start of xosctl" "$((($(now_ms) - t0) / 5)) ms"
+	show m0 select "$query"
+	held "nothing matches rack r9, and the result is complete" eventually finds_none
+	suggest xosctl select 'rack == r1'
 }

@@ -3,52 +3,49 @@
 
 records=1000
 
-# The machine's own packages, name -> version; where there are fewer than 1,000, the sizes too.
-package_list() {
-	{
-		dpkg-query -W -f 'pkg/${Package}:${Architecture} ${Version}\n'
-		dpkg-query -W -f 'size/${Package}:${Architecture} ${Installed-Size}\n'
-	} | awk 'NF == 2' | head -n $records | LC_ALL=C sort
+same_records() { ctl "$1" key range prefix square/ | diff - "$run/records"; } # machine
+
+has_data() { ctl "$1" -j status | json_is '.items > 0'; } # machine
+
+publish() { seq -f 'topic publish news message-%g' "$2" "$3" | ctl "$1" -b -; } # machine, first, last
+
+receives() { # machine, first, last
+	prints "$(seq -f message-%g "$2" "$3")" on "$1" timeout --foreground "$patience" "$bin/xosctl" -r "$(run_dir "$1")" \
+		-w $((patience * 1000)) topic subscribe news as reader oldest count $(($3 - $2 + 1))
 }
 
-read_back() { # namespace
-	ctl "$1" key range | tr '\t' ' ' | LC_ALL=C sort
-}
-
-same_records() { # namespace
-	diff -q <(read_back "$1") "$run/records"
+# Sets victim.
+find_replica() { # key
+	local addr
+	addr=$(ctl m0 -j lookup get "$1" | jq -ern 'input | map(.addr) | max') && victim=$(machine_at "$addr")
 }
 
 step_store() {
-	local t0 ms victim reader
-	step 3 "1,000 real records: stored, read back, scanned, a crash survived"
-	package_list >"$run/records"
-	held "there are $records records" test "$(wc -l <"$run/records")" -eq $records
+	local t0 victim
+	step "keys and topics survive the loss of a machine"
+	seq $records | awk '{ printf "square/%04d\t%d\n", $1, $1 * $1 }' >"$run/records"
 	sed 's/^/key put /' "$run/records" >"$run/batch"
 	t0=$(now_ms)
-	held "stored through s1, each durable on two of its three replicas" ctl s1 -b "$run/batch"
-	ms=$(($(now_ms) - t0))
-	measured "durable writes, one after the other" "$((ms / records)) ms each, $((records * 1000 / ms))/s"
+	held "$records keys are stored through m0" ctl m0 -b "$run/batch"
+	measured "$records durable writes of one client" "$(($(now_ms) - t0)) ms"
+	held "m4 reads them all, in order" same_records m4
+	show m3 key range prefix square/001 limit 3
+	must "a key has replicas" eventually find_replica square/0012
+	held "10 messages are published through $victim" publish "$victim" 1 10
+	held "a subscriber on $victim receives the first 5" receives "$victim" 1 5
+
+	crash "$victim" "which has a replica of the keys"
 	t0=$(now_ms)
-	held "read back through s4, in order, all equal" same_records s4
-	measured "ordered scan of 1,000 records" "$(($(now_ms) - t0)) ms"
-	show ctl s5 key range prefix pkg/libc limit 3
-	show ctl s3 ring show
-	# A node that has data, but not the one that the others join through.
-	victim=$(ctl s1 -j ring show | jq -r '[.nodes[] | select(.items > 0 and .machine != "s1")][0].machine')
-	reader=$(tr ' ' '\n' <<<"$servers" | grep -v -e s1 -e "$victim" | head -n 1)
-	kill -9 "$(pid_of "$victim" xosd)"
-	wait "$(pid_of "$victim" xosd)" 2>/dev/null
-	say "  agent $victim killed with SIGKILL"
-	held "it is gone" bash -c "! $bin/xosctl -r $run/$victim -w 1000 status"
-	t0=$(now_ms)
-	held "every record is still there, read through $reader" same_records "$reader"
-	measured "scan with one agent dead" "$(($(now_ms) - t0)) ms"
-	held "a record can still be written" ctl "$reader" key put demo/after-crash yes
-	start_xosd "$victim"
-	held "$victim is back and the ring complete" wait_for 60 ring_complete s1 5
-	held "it has its data" test "$(ctl "$victim" -j status | jq .items)" -gt 0
-	held "every record is there, read through $victim" \
-		diff -q <(ctl "$victim" key range prefix pkg/ | wc -l) <(grep -c ^pkg/ "$run/records")
-	held "and the one written meanwhile" test "$(ctl "$victim" key get demo/after-crash)" = yes
+	held "m1 still reads every key" same_records m1
+	measured "scan of $records keys right after the kill" "$(($(now_ms) - t0)) ms"
+	show m1 key put written-meanwhile yes
+	held "10 more messages are published through m0" publish m0 11 20
+	held "the subscriber resumes on m1, and receives 6 to 20 in order" receives m1 6 20
+
+	revive "$victim"
+	held "it has its data" eventually has_data "$victim"
+	held "it reads every key" same_records "$victim"
+	held "and the one that was written meanwhile" prints yes ctl "$victim" key get written-meanwhile
+	suggest xosctl key get square/0012
+	suggest xosctl topic subscribe news oldest count 3
 }
