@@ -8,6 +8,7 @@
 #include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
 #include <common/daemon/notify.h>
+#include <common/env/socket.h>
 
 #include "frontd.h"
 #include "sites.h"
@@ -76,6 +77,7 @@ static int port_open(struct frontd *f, bool tls)
 		.ops = &move_ops,
 		.ctx = p,
 	};
+	struct xos_addr vip = { .port = 0 };
 	int err;
 
 	if (!c.port)
@@ -92,7 +94,10 @@ static int port_open(struct frontd *f, bool tls)
 				      p, &p->poll);
 	if (!err)
 		err = listener_take(&p->listener, xos_service_listener(p->service));
-	return err ? agent_fail_errno("cannot listen at the vip", err) : 0;
+	if (!err)
+		return 0;
+	xos_addr_parse(f->config.vip, 0, &vip);
+	return agent_fail("cannot listen at the vip", socket_strerror(&vip, err));
 }
 
 static void port_close(struct front_port *p)
@@ -125,6 +130,8 @@ static int setup(struct frontd *f, struct agent *a)
 	f->env = a->env;
 	frontd_init(f);
 	xassert(!xos_addr_parse(f->config.server, 0, &f->server));
+	if (socket_unusable(&f->server))
+		return agent_fail(f->config.server, SOCKET_NO_IPV6);
 	if (load_keys(f) || port_open(f, false) || port_open(f, true) || agent_become(a, no_caps))
 		return 1;
 	open_log(f);

@@ -8,6 +8,8 @@
 #include <netinet/in.h>
 #include <sys/param.h>
 
+#include <common/env/socket.h>
+
 /* A connection that cannot move within this time stays; a drain tries again. */
 #define WANTED_NS      ENV_SEC
 /* Each refused move stalls a download briefly, so the attempts get rarer. */
@@ -109,16 +111,12 @@ static ssize_t release(void *ctx, int fd, void *data, void *state, size_t max)
 /* Return: a parked client with this state, or NULL. */
 static struct client *restore(struct front_port *port, int fd, struct bytes state)
 {
-	struct sockaddr_in6 sa = { 0 };
-	struct xos_addr from = { 0 };
-	socklen_t len = sizeof(sa);
+	struct xos_addr from;
 	struct wire_svc_front m;
 	struct client *c;
 
-	if (wire_svc_front_decode(state, &m) || m.has_tls != port->tls ||
-	    getpeername(fd, (struct sockaddr *)&sa, &len))
+	if (wire_svc_front_decode(state, &m) || m.has_tls != port->tls || socket_peer(fd, &from))
 		return NULL;
-	memcpy(from.ip, &sa.sin6_addr, sizeof(from.ip));
 	c = front_new(port, fd, &from);
 	if (!c)
 		return NULL;

@@ -9,6 +9,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <common/env/socket.h>
 #include <common/net/resolve.h>
 
 #include "link.h"
@@ -131,19 +132,15 @@ static void stay_local(const struct check *c)
 
 static int attempt_start(struct check *c)
 {
-	struct sockaddr_in6 to = { .sin6_family = AF_INET6, .sin6_port = htons(c->addr.port) };
-	const int off = 0;
 	int err;
 
 	c->sent = false;
 	c->status_len = 0;
-	memcpy(&to.sin6_addr, c->addr.ip, sizeof(to.sin6_addr));
-	c->fd = socket(AF_INET6, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+	c->fd = socket_dual_stack(SOCK_STREAM | SOCK_NONBLOCK);
 	if (c->fd < 0)
 		return -errno;
 	stay_local(c);
-	if (setsockopt(c->fd, IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof(off)) ||
-	    (connect(c->fd, (struct sockaddr *)&to, sizeof(to)) && errno != EINPROGRESS))
+	if (socket_connect(c->fd, &c->addr) && errno != EINPROGRESS)
 		err = -errno;
 	else
 		err = env_uv_poll_add(c->all->env, c->fd, ENV_UV_WRITE, attempt_ready, c, &c->poll);

@@ -273,8 +273,9 @@ static int ask_one(struct mnl_socket *nl, uint16_t type, struct inet_diag_req_v2
 /* The lookup of a connection that has just ended finds the listener; the cookie protects that. */
 int conns_close(const struct dserver_conn *conn)
 {
+	size_t skip = resolve_is_v4(&conn->server) ? SOCKET_V4_AT : 0;
 	struct inet_diag_req_v2 req = {
-		.sdiag_family = AF_INET6,
+		.sdiag_family = skip ? AF_INET : AF_INET6,
 		.sdiag_protocol = IPPROTO_TCP,
 		.id = { .idiag_sport = htons(conn->server.port),
 			.idiag_dport = htons(conn->client.port),
@@ -285,8 +286,8 @@ int conns_close(const struct dserver_conn *conn)
 
 	if (!nl)
 		return -errno;
-	memcpy(req.id.idiag_src, conn->server.ip, sizeof(conn->server.ip));
-	memcpy(req.id.idiag_dst, conn->client.ip, sizeof(conn->client.ip));
+	memcpy(req.id.idiag_src, conn->server.ip + skip, sizeof(conn->server.ip) - skip);
+	memcpy(req.id.idiag_dst, conn->client.ip + skip, sizeof(conn->client.ip) - skip);
 	err = ask_one(nl, SOCK_DIAG_BY_FAMILY, &req) ?: ask_one(nl, SOCK_DESTROY, &req);
 	mnl_socket_close(nl);
 	return err;

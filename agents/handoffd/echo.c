@@ -64,29 +64,37 @@ static void echo_ready4(void *ctx, int events)
 	}
 }
 
-int echo_open(struct echo *e)
+static int open_v6(struct echo *e)
 {
 	struct icmp6_filter filter;
 	const int off = 0;
-	int err;
 
-	e->fd = e->fd4 = -1;
 	ICMP6_FILTER_SETBLOCKALL(&filter);
 	ICMP6_FILTER_SETPASS(ICMP6_ECHO_REPLY, &filter);
-	if (getrandom(e->cookie, sizeof(e->cookie), 0) != sizeof(e->cookie))
-		return -EIO;
 	e->fd = socket(AF_INET6, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_ICMPV6);
-	if (e->fd < 0 || setsockopt(e->fd, IPPROTO_ICMPV6, ICMP6_FILTER, &filter, sizeof(filter)))
+	if (e->fd < 0)
+		return errno == EAFNOSUPPORT ? 0 : -errno;
+	if (setsockopt(e->fd, IPPROTO_ICMPV6, ICMP6_FILTER, &filter, sizeof(filter)))
 		return -errno;
 	/* This node may be a router itself, and must not answer its own probe. */
 	if (setsockopt(e->fd, IPPROTO_IPV6, IPV6_MULTICAST_LOOP, &off, sizeof(off)))
 		return -errno;
+	return env_uv_poll_add(e->env, e->fd, ENV_UV_READ, echo_ready, e, &e->poll);
+}
+
+int echo_open(struct echo *e)
+{
+	int err;
+
+	e->fd = e->fd4 = -1;
+	if (getrandom(e->cookie, sizeof(e->cookie), 0) != sizeof(e->cookie))
+		return -EIO;
 	e->fd4 = socket(AF_INET, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_ICMP);
 	if (e->fd4 < 0)
 		return -errno;
 	e->interface = link_of(&env_uv_self(e->env)->addr);
 	err = env_uv_poll_add(e->env, e->fd4, ENV_UV_READ, echo_ready4, e, &e->poll4);
-	return err ? err : env_uv_poll_add(e->env, e->fd, ENV_UV_READ, echo_ready, e, &e->poll);
+	return err ? err : open_v6(e);
 }
 
 void echo_close(struct echo *e)
@@ -127,7 +135,8 @@ void echo_ask(struct echo *e, const struct xos_addr *host)
 	if (host) {
 		echo_send(e, host, false);
 	} else if (e->interface) {
-		echo_send(e, &all_routers, true);
+		if (e->fd >= 0)
+			echo_send(e, &all_routers, true);
 		if (link_gateway(e->interface, &gateway))
 			echo_send(e, &gateway, true);
 	}

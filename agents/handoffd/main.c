@@ -444,6 +444,11 @@ static int setup_mip(struct handoffd *h)
 	h->mip.kernel = &h->kernel;
 	h->mip.groups = h->core;
 	err = mip_open(&h->mip);
+	/* Route optimisation is a part of IPv6, which the kernel may lack. */
+	if (err == -EAFNOSUPPORT) {
+		mip_close(&h->mip);
+		return 0;
+	}
 	return err ? agent_fail_errno("route optimisation", err) : 0;
 }
 

@@ -114,8 +114,8 @@ int repair_check(int fd, struct repair_why *why)
 		err = get_int(fd, SOL_SOCKET, SO_PROTOCOL, &proto);
 	if (err)
 		return fail(why, err, "not a socket");
-	if (domain != AF_INET6)
-		return refuse(why, -EOPNOTSUPP, "not an IPv6 socket");
+	if (domain != AF_INET6 && domain != AF_INET)
+		return refuse(why, -EOPNOTSUPP, "not an IP socket");
 	if (proto == IPPROTO_MPTCP)
 		return refuse(why, -EOPNOTSUPP, "multipath TCP cannot move");
 	if (proto != IPPROTO_TCP)
@@ -134,15 +134,7 @@ int repair_check(int fd, struct repair_why *why)
 
 static int get_addr(int fd, bool peer, struct xos_addr *out)
 {
-	struct sockaddr_in6 sa = { .sin6_family = AF_UNSPEC };
-	socklen_t len = sizeof(sa);
-
-	if (peer ? getpeername(fd, (struct sockaddr *)&sa, &len) :
-		   getsockname(fd, (struct sockaddr *)&sa, &len))
-		return -errno;
-	memcpy(out->ip, &sa.sin6_addr, sizeof(out->ip));
-	out->port = ntohs(sa.sin6_port);
-	return 0;
+	return (peer ? socket_peer(fd, out) : socket_local(fd, out)) ? -errno : 0;
 }
 
 /* The options that an application may have set and would miss. */
@@ -343,12 +335,6 @@ int repair_dump(int fd, uint8_t *scratch, struct buf *out, struct repair_why *wh
 	return 0;
 }
 
-static void put_addr(const struct xos_addr *a, struct sockaddr_in6 *sa)
-{
-	*sa = (struct sockaddr_in6){ .sin6_family = AF_INET6, .sin6_port = htons(a->port) };
-	memcpy(&sa->sin6_addr, a->ip, sizeof(a->ip));
-}
-
 /*
  * From Linux 6.7 on the lowest bit of what TCP_TIMESTAMP takes says that the clock counts
  * microseconds. Otherwise it has to be 0, and the clock must not go back.
@@ -366,11 +352,8 @@ void repair_age(struct wire_ds_tcp *r, uint64_t age_ns)
 /* Sequence numbers and clock go in before the connection exists, the addresses make it. */
 static int restore_identity(int fd, const struct wire_ds_tcp *r)
 {
-	struct sockaddr_in6 server, client;
 	int err;
 
-	put_addr(&r->server, &server);
-	put_addr(&r->client, &client);
 	err = set_int(fd, IPPROTO_TCP, TCP_REPAIR, TCP_REPAIR_ON);
 	if (!err)
 		err = set_int(fd, IPPROTO_TCP, TCP_REPAIR_QUEUE, TCP_SEND_QUEUE);
@@ -382,9 +365,9 @@ static int restore_identity(int fd, const struct wire_ds_tcp *r)
 		err = set_int(fd, IPPROTO_TCP, TCP_QUEUE_SEQ, (int)r->rcv_seq);
 	if (!err)
 		err = set_int(fd, IPPROTO_TCP, TCP_TIMESTAMP, (int)clock_of(r));
-	if (!err && bind(fd, (struct sockaddr *)&server, sizeof(server)))
+	if (!err && socket_bind(fd, &r->server))
 		err = -errno;
-	if (!err && connect(fd, (struct sockaddr *)&client, sizeof(client)))
+	if (!err && socket_connect(fd, &r->client))
 		err = errno == EADDRNOTAVAIL ? -EADDRINUSE : -errno;
 	return err;
 }

@@ -29,7 +29,7 @@ struct repair_why {
  * @fd: TCP socket
  * @why: reason of a refusal
  *
- * Return: 0; -EOPNOTSUPP for what TCP_REPAIR cannot carry (not AF_INET6 and TCP,
+ * Return: 0; -EOPNOTSUPP for what TCP_REPAIR cannot carry (not TCP,
  * MPTCP, kernel TLS or another upper layer protocol); -EAGAIN for what may pass
  * (urgent data waiting); -ENOTCONN when both ends have closed, or it
  * was never open.

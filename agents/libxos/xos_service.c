@@ -18,6 +18,8 @@
 #include "service_attach.h"
 #include "service_impl.h"
 
+#include <common/env/socket.h>
+
 #define BACKLOG_DEFAULT 1024
 /* Bytes that a connection may hold that TCP has not sent yet. */
 #define UNSENT_MAX	65536
@@ -29,17 +31,16 @@ _Static_assert(XOS_SERVICE_STATE_MAX == WIRE_DS_APP_MAX, "documented value");
 
 static int open_listener(struct xos_service *s)
 {
-	struct sockaddr_in6 sa = { .sin6_family = AF_INET6, .sin6_port = htons(s->config.port) };
 	int one = 1, backlog = s->config.backlog ? s->config.backlog : BACKLOG_DEFAULT;
-	int v6only;
+	struct xos_addr at = s->server;
 
-	memcpy(&sa.sin6_addr, s->server.ip, sizeof(s->server.ip));
-	v6only = !IN6_IS_ADDR_V4MAPPED(&sa.sin6_addr);
-	s->listener = socket(AF_INET6, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+	at.port = s->config.port;
+	s->listener = socket_dual_stack(SOCK_STREAM | SOCK_NONBLOCK);
 	if (s->listener < 0 ||
 	    setsockopt(s->listener, SOL_SOCKET, SO_REUSEADDR, &one, sizeof(one)) ||
-	    setsockopt(s->listener, IPPROTO_IPV6, IPV6_V6ONLY, &v6only, sizeof(v6only)) ||
-	    bind(s->listener, (struct sockaddr *)&sa, sizeof(sa)) || listen(s->listener, backlog))
+	    (!socket_is_v4(&at) && socket_family(s->listener) == AF_INET6 &&
+	     setsockopt(s->listener, IPPROTO_IPV6, IPV6_V6ONLY, &one, sizeof(one))) ||
+	    socket_bind(s->listener, &at) || listen(s->listener, backlog))
 		return -errno;
 	return 0;
 }
@@ -186,16 +187,12 @@ int xos_service_start(struct xos_service *s)
 
 int xos_service_add(struct xos_service *s, int fd, void *data)
 {
-	struct sockaddr_in6 sa = { 0 };
-	socklen_t len = sizeof(sa);
 	struct xos_addr client;
 	int unsent = UNSENT_MAX, err = -ENOMEM;
 	struct service_conn *c;
 
-	if (getpeername(fd, (struct sockaddr *)&sa, &len))
+	if (socket_peer(fd, &client))
 		return -errno;
-	memcpy(client.ip, &sa.sin6_addr, sizeof(client.ip));
-	client.port = ntohs(sa.sin6_port);
 	/* Unsent bytes would have to move; the program can hold them as well. */
 	setsockopt(fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent, sizeof(unsent));
 	pthread_mutex_lock(&s->lock);

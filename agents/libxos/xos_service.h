@@ -71,7 +71,8 @@ struct xos_service_ops {
 
 /**
  * struct xos_service_config - what is served
- * @address: vip, numeric IPv4 or IPv6. Sockets are always AF_INET6, with IPv4-mapped addresses
+ * @address: vip, numeric IPv4 or IPv6. Sockets are AF_INET6, with IPv4-mapped addresses;
+ *	AF_INET only if the kernel has no IPv6
  * @port: port
  * @backlog: of listen(2); 0: 1024
  * @run_dir: folder of the agent's socket; NULL: $XOS_RUN_DIR or else /run/xos

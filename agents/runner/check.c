@@ -20,11 +20,9 @@
 
 static int connect_to(const struct xos_addr *addr)
 {
-	struct sockaddr_in6 sin = { .sin6_family = AF_INET6, .sin6_port = htons(addr->port) };
 	int fd = socket_dual_stack(SOCK_STREAM);
 
-	memcpy(&sin.sin6_addr, addr->ip, sizeof(addr->ip));
-	if (fd < 0 || !connect(fd, (struct sockaddr *)&sin, sizeof(sin)))
+	if (fd < 0 || !socket_connect(fd, addr))
 		return fd;
 	close(fd);
 	return -1;

@@ -75,13 +75,11 @@ pid_t job_fork(const struct job *j)
 /* A vip may not be assigned to this machine yet. */
 static void open_listener(const struct job *j, const struct xos_addr *addr)
 {
-	struct sockaddr_in6 sin = { .sin6_family = AF_INET6, .sin6_port = htons(addr->port) };
 	int fd = socket_dual_stack(SOCK_STREAM | SOCK_NONBLOCK), on = 1;
 
-	memcpy(&sin.sin6_addr, addr->ip, sizeof(addr->ip));
 	if (fd < 0 || setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on)) ||
-	    setsockopt(fd, IPPROTO_IP, IP_FREEBIND, &on, sizeof(on)) ||
-	    bind(fd, (struct sockaddr *)&sin, sizeof(sin)) || listen(fd, SOMAXCONN))
+	    setsockopt(fd, IPPROTO_IP, IP_FREEBIND, &on, sizeof(on)) || socket_bind(fd, addr) ||
+	    listen(fd, SOMAXCONN))
 		job_die(j, "cannot listen on port %u: %m", addr->port);
 	job_pass(j, WIRE_RUN_ROLE_LISTENER, fd);
 }

@@ -21,6 +21,7 @@
 #include <common/daemon/log.h>
 #include <common/daemon/probe/padding.h>
 #include <common/env/io/threads.h>
+#include <common/env/socket.h>
 #include <common/secure/pki/join.h>
 #include <common/secure/proof.h>
 #include <overlay/ring/call.h>
@@ -177,14 +178,14 @@ static int find_address(struct xosd *x)
 
 	if (*listen)
 		return 0;
-	xassert(!xos_addr_parse(join->n ? join->v[0] : "::1", XOSD_PORT, &to));
+	xassert(!xos_addr_parse(join->n ? join->v[0] : socket_loopback(), XOSD_PORT, &to));
 	/* The name of the seed node may be gone. */
 	if (!join->n && x->agent.place.was.port)
 		to = x->agent.place.was;
 	err = env_uv_source(&to, &self);
 	if (err)
-		return agent_fail_errno("listen: no local address has a route to the seed node",
-					err);
+		return agent_fail("listen: no local address has a route to the seed node",
+				  socket_strerror(&to, err));
 	xos_addr_format(&self, listen);
 	return 0;
 }

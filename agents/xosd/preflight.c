@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <common/daemon/conf/http.h>
+#include <common/env/socket.h>
 #include <common/secure/pki/token.h>
 #include <frontends/redis/server/redis_server.h>
 
@@ -64,7 +65,7 @@ void xosd_preflight(struct args *a, struct xosd_config *c)
 	int err = 0;
 
 	if (!*c->agent.listen && !c->join.n)
-		snprintf(c->agent.listen, sizeof(c->agent.listen), "::1");
+		snprintf(c->agent.listen, sizeof(c->agent.listen), "%s", socket_loopback());
 	if (!*c->agent.listen && !xos_addr_parse(c->join.v[0], XOSD_PORT, &seed)) {
 		err = env_uv_source(&seed, &self);
 		if (!err)
@@ -72,7 +73,7 @@ void xosd_preflight(struct args *a, struct xosd_config *c)
 	}
 	if (err)
 		args_refuse_option(a, &c->join, "no local address has a route to the seed node: %s",
-				   strerror(-err));
+				   socket_strerror(&seed, err));
 	secure_path(certificate, c->agent.credentials, CREDENTIALS_CERTIFICATE);
 	p.joins = *c->token_file && access(certificate, F_OK);
 	if (p.joins)

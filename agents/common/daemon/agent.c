@@ -19,6 +19,7 @@
 #include <common/daemon/sandbox.h>
 #include <common/daemon/settings/settings.h>
 #include <common/daemon/users/users.h>
+#include <common/env/socket.h>
 #include <common/net/listener_probe.h>
 #include <common/secure/pki/lifetime.h>
 
@@ -169,7 +170,7 @@ int agent_network(struct agent *a, uint32_t conns_max)
 			"INSECURE: anyone who has the group key is a member of this grid");
 	err = env_uv_listen(a->env, secure_guard(a->secure), &a->id);
 	if (err)
-		return agent_fail_errno(c->listen, err);
+		return agent_fail(c->listen, socket_strerror(&env_config.listen, err));
 	if (place_check(a))
 		return -1;
 	return secure_serve(a->secure, &c->tls, reason) ? agent_fail("[tls]", reason) : 0;

@@ -13,6 +13,7 @@
 #include <common/base/textfile.h>
 #include <common/daemon/conf/syntax.h>
 #include <common/daemon/conf/units.h>
+#include <common/env/socket.h>
 #include <common/net/resolve.h>
 
 #define SEPARATORS ", \t"
@@ -183,6 +184,11 @@ static int refuse_unknown(struct load *l, const char *name)
 	return -EINVAL;
 }
 
+const char *config_default(const struct config_option *o)
+{
+	return o->def && !strcmp(o->def, "::1") ? socket_loopback() : o->def;
+}
+
 void config_defaults(const struct config_option *table, void *out)
 {
 	char reason[CONFIG_REASON_MAX];
@@ -190,7 +196,7 @@ void config_defaults(const struct config_option *table, void *out)
 	for (const struct config_option *o = table; o->section; o++) {
 		xassert(o - table < CONFIG_OPTIONS_MAX);
 		if (o->def)
-			xassert(!config_set(o, o->name, o->def, out, reason));
+			xassert(!config_set(o, o->name, config_default(o), out, reason));
 	}
 }
 

@@ -157,6 +157,9 @@ struct config_source {
  */
 const char *config_check_address(const char *value);
 
+/* The default of @o on this machine, or NULL: without IPv6, 127.0.0.1 replaces ::1. */
+const char *config_default(const struct config_option *o);
+
 /**
  * config_defaults() - fill a struct with the defaults
  * @table: options

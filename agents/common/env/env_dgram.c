@@ -17,38 +17,29 @@
  */
 #define ENV_DGRAM_ROOM (4 * 1024 * 1024)
 
-void env_addr_to_sock(const struct xos_addr *a, struct sockaddr_in6 *out)
+int env_tcp_open(uv_tcp_t *tcp)
 {
-	*out = (struct sockaddr_in6){ .sin6_family = AF_INET6, .sin6_port = htons(a->port) };
-	memcpy(&out->sin6_addr, a->ip, sizeof(a->ip));
-}
+	int fd = socket_dual_stack(SOCK_STREAM), err;
 
-void env_addr_from_sock(const struct sockaddr *sa, struct xos_addr *out)
-{
-	struct sockaddr_in6 sin6;
-
-	xassert(sa->sa_family == AF_INET6);
-	memcpy(&sin6, sa, sizeof(sin6));
-	memcpy(out->ip, &sin6.sin6_addr, sizeof(out->ip));
-	out->port = ntohs(sin6.sin6_port);
+	if (fd < 0)
+		return -errno;
+	err = uv_tcp_open(tcp, fd);
+	if (err)
+		close(fd);
+	return err ?: fd;
 }
 
 int env_uv_source(const struct xos_addr *to, struct xos_addr *out)
 {
 	int fd = socket_dual_stack(SOCK_DGRAM), err = 0;
-	struct sockaddr_in6 sin;
-	socklen_t len = sizeof(sin);
 
 	if (fd < 0)
 		return -errno;
-	env_addr_to_sock(to, &sin);
-	if (connect(fd, (struct sockaddr *)&sin, sizeof(sin)) ||
-	    getsockname(fd, (struct sockaddr *)&sin, &len))
+	if (socket_connect(fd, to) || socket_local(fd, out))
 		err = -errno;
 	close(fd);
 	if (err)
 		return err;
-	env_addr_from_sock((struct sockaddr *)&sin, out);
 	out->port = 0;
 	return 0;
 }
@@ -73,7 +64,7 @@ void env_net_log_by(struct ratelimit *limit, struct env_uv *e, enum env_level le
 		env_log(&e->env, level, ENV_SUB_NET, "%u messages about peers were suppressed",
 			suppressed);
 	env_log(&e->env, level, ENV_SUB_NET, "%s: %s%s%s", xos_addr_format(addr, text), what,
-		err ? ": " : "", err ? strerror(-err) : "");
+		err ? ": " : "", err ? socket_strerror(addr, err) : "");
 }
 
 static void dgram_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *buf)
@@ -100,7 +91,7 @@ static void dgram_recv(uv_udp_t *udp, ssize_t len, const uv_buf_t *buf, const st
 		env_uv_event(e, false);
 		return;
 	}
-	env_addr_from_sock(sa, &from.addr);
+	from.addr = socket_addr_decode(sa);
 	err = e->guard->ops->open(e->guard, bytes_of(buf->base, (size_t)len), &from.id, &msg);
 	if (err == -ENOKEY)
 		env_stream_meet(e, &from.addr);
@@ -117,64 +108,86 @@ static void dgram_recv(uv_udp_t *udp, ssize_t len, const uv_buf_t *buf, const st
 static void choose_source(struct env_uv *e)
 {
 	struct xos_addr advertised = e->config.advertise;
-	struct sockaddr_in6 sa;
 	int fd;
 
 	e->source = e->config.listen;
 	if (!socket_is_wildcard(&e->source) || socket_is_wildcard(&advertised))
 		return;
 	advertised.port = 0;
-	env_addr_to_sock(&advertised, &sa);
 	fd = socket_dual_stack(SOCK_DGRAM);
 	if (fd < 0)
 		return;
-	if (!bind(fd, (struct sockaddr *)&sa, sizeof(sa)))
+	if (!socket_bind(fd, &advertised))
 		e->source = advertised;
 	close(fd);
 }
 
-/* Return: as uv_udp_try_send(). */
-static int send_from_source(struct env_uv *e, struct sockaddr_in6 *to, const uv_buf_t *buf)
+static void set_control(struct msghdr *msg, int level, int type, const void *data, size_t len)
 {
-	union {
-		struct cmsghdr head;
-		uint8_t mem[CMSG_SPACE(sizeof(struct in6_pktinfo))];
-	} control = { .head = { .cmsg_len = CMSG_LEN(sizeof(struct in6_pktinfo)),
-				.cmsg_level = IPPROTO_IPV6,
-				.cmsg_type = IPV6_PKTINFO } };
+	struct cmsghdr *head = msg->msg_control;
+
+	*head = (struct cmsghdr){ .cmsg_len = CMSG_LEN(len),
+				  .cmsg_level = level,
+				  .cmsg_type = type };
+	memcpy(CMSG_DATA(head), data, len);
+	msg->msg_controllen = CMSG_SPACE(len);
+}
+
+/* Return: as uv_udp_try_send(). */
+static int send_from_source(struct env_uv *e, union socket_addr *to, const uv_buf_t *buf)
+{
+	_Alignas(struct cmsghdr) uint8_t control[CMSG_SPACE(sizeof(struct in6_pktinfo))] = { 0 };
+	const union socket_addr from = socket_addr_encode(e->udp_family, &e->source);
 	struct iovec iov = { buf->base, buf->len };
-	const struct msghdr msg = { .msg_name = to,
-				    .msg_namelen = sizeof(*to),
-				    .msg_iov = &iov,
-				    .msg_iovlen = 1,
-				    .msg_control = &control,
-				    .msg_controllen = sizeof(control) };
-	struct in6_pktinfo info = { .ipi6_ifindex = 0 };
+	struct msghdr msg = { .msg_name = to,
+			      .msg_namelen = sizeof(*to),
+			      .msg_iov = &iov,
+			      .msg_iovlen = 1,
+			      .msg_control = control };
 	int fd = -1;
 
-	memcpy(&info.ipi6_addr, e->source.ip, sizeof(e->source.ip));
-	/* A peer of the other address family cannot be reached from that address. */
-	if (!IN6_IS_ADDR_V4MAPPED(&info.ipi6_addr) != !IN6_IS_ADDR_V4MAPPED(&to->sin6_addr))
-		return uv_udp_try_send(&e->udp, buf, 1, (struct sockaddr *)to);
-	memcpy(CMSG_DATA(&control.head), &info, sizeof(info));
+	if (e->udp_family == AF_INET) {
+		const struct in_pktinfo info = { .ipi_spec_dst = from.v4.sin_addr };
+
+		set_control(&msg, IPPROTO_IP, IP_PKTINFO, &info, sizeof(info));
+	} else {
+		const struct in6_pktinfo info = { .ipi6_addr = from.v6.sin6_addr };
+
+		set_control(&msg, IPPROTO_IPV6, IPV6_PKTINFO, &info, sizeof(info));
+	}
 	uv_fileno((uv_handle_t *)&e->udp, &fd);
 	return sendmsg(fd, &msg, MSG_DONTWAIT) < 0 ? -errno : 0;
 }
 
+/* uv_udp_open() sets SO_REUSEADDR, with which a second process could bind the same port. */
+static int udp_bind(struct env_uv *e, const struct xos_addr *addr)
+{
+	int fd = socket_dual_stack(SOCK_DGRAM), err;
+	const int off = 0;
+
+	if (fd < 0)
+		return -errno;
+	err = uv_udp_open(&e->udp, fd);
+	if (err) {
+		close(fd);
+		return err;
+	}
+	e->udp_family = socket_family(fd);
+	if (setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &off, sizeof(off)) || socket_bind(fd, addr))
+		return -errno;
+	return 0;
+}
+
 int env_dgram_open(struct env_uv *e, const struct xos_addr *addr)
 {
-	int err, fd = -1, room = ENV_DGRAM_ROOM;
-	struct sockaddr_in6 sa;
+	int err, room = ENV_DGRAM_ROOM;
 
 	choose_source(e);
-	env_addr_to_sock(addr, &sa);
-	err = uv_udp_init_ex(&e->loop, &e->udp, AF_INET6);
+	err = uv_udp_init(&e->loop, &e->udp);
 	if (err)
 		return err;
 	e->udp.data = e;
-	uv_fileno((uv_handle_t *)&e->udp, &fd);
-	socket_allow_v4(fd);
-	err = uv_udp_bind(&e->udp, (struct sockaddr *)&sa, 0);
+	err = udp_bind(e, addr);
 	/* The kernel gives what it allows; less is no error. */
 	if (!err)
 		uv_recv_buffer_size((uv_handle_t *)&e->udp, &room);
@@ -205,12 +218,13 @@ void env_uv_raw_set(struct env_uv *e, const struct env_uv_raw *raw)
 int env_uv_raw_send(struct env_uv *e, const struct xos_addr *to, struct bytes dgram)
 {
 	uv_buf_t buf = uv_buf_init((char *)dgram.data, (unsigned int)dgram.len);
-	struct sockaddr_in6 sa;
+	union socket_addr sa = socket_addr_encode(e->udp_family, to);
 	int ret;
 
-	env_addr_to_sock(to, &sa);
-	if (xos_addr_eq(&e->source, &e->config.listen))
-		ret = uv_udp_try_send(&e->udp, &buf, 1, (struct sockaddr *)&sa);
+	/* A peer of the other address family cannot be reached from the advertised address. */
+	if (xos_addr_eq(&e->source, &e->config.listen) ||
+	    socket_is_v4(&e->source) != socket_is_v4(to))
+		ret = uv_udp_try_send(&e->udp, &buf, 1, &sa.any);
 	else
 		ret = send_from_source(e, &sa, &buf);
 	if (ret >= 0) {

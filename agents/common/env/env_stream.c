@@ -439,7 +439,7 @@ static struct net_conn *conn_new(struct env_uv *e, bool outgoing)
 	c->e = e;
 	c->outgoing = outgoing;
 	c->timer = (struct env_timer){ .fire = conn_timer, .ctx = c };
-	if (uv_tcp_init_ex(&e->loop, &c->tcp, outgoing ? AF_INET6 : AF_UNSPEC)) {
+	if (uv_tcp_init(&e->loop, &c->tcp)) {
 		free(c);
 		return NULL;
 	}
@@ -470,7 +470,7 @@ static void accept_refuse(struct env_uv *e)
 	}
 	if (!uv_accept((uv_stream_t *)&e->tcp, (uv_stream_t *)tcp) &&
 	    !uv_tcp_getpeername(tcp, (struct sockaddr *)&sa, &len)) {
-		env_addr_from_sock((struct sockaddr *)&sa, &addr);
+		addr = socket_addr_decode(&sa);
 		env_net_log_by(&e->limit_refused, e, ENV_WARN, &addr, TOO_MANY, 0);
 	}
 	uv_close((uv_handle_t *)tcp, refused_closed);
@@ -518,7 +518,7 @@ void env_stream_accept(uv_stream_t *listener, int status)
 	err = uv_accept(listener, (uv_stream_t *)&c->tcp);
 	err = err ?: uv_tcp_getpeername(&c->tcp, (struct sockaddr *)&sa, &len);
 	if (!err) {
-		env_addr_from_sock((struct sockaddr *)&sa, &c->addr);
+		c->addr = socket_addr_decode(&sa);
 		if (slots_take(&e->handshakes, &c->handshake,
 			       bytes_of(c->addr.ip, sizeof(c->addr.ip))))
 			err = conn_greet(c);
@@ -541,53 +541,49 @@ static void conn_connected(uv_connect_t *req, int status)
 		conn_fail(c, "cannot connect", status);
 }
 
-static bool is_v4(const struct xos_addr *a)
-{
-	static const uint8_t mapped[12] = { [10] = 0xff, [11] = 0xff };
-
-	return !memcmp(a->ip, mapped, sizeof(mapped));
-}
-
 /*
  * Leave from the address that this agent listens at, as its datagrams do: the machine may have
  * others, at which a certificate that is bound to this one is refused. Where that leads nowhere,
  * or the address is gone for the moment, the system chooses.
  */
-static void conn_leave_from(struct net_conn *c, const struct xos_addr *self)
+static void conn_leave_from(struct net_conn *c, int fd, const struct xos_addr *self)
 {
 	static const uint8_t any[16];
 	struct xos_addr from = *self;
-	struct sockaddr_in6 sa;
-	int fd, on = 1;
+	union socket_addr sa;
+	int on = 1;
 
-	if (!memcmp(from.ip, any, sizeof(any)) || is_v4(&from) != is_v4(&c->addr) ||
+	if (!memcmp(from.ip, any, sizeof(any)) || socket_is_v4(&from) != socket_is_v4(&c->addr) ||
 	    (xos_addr_is_loopback(&from) && !xos_addr_is_loopback(&c->addr)))
 		return;
 	/* The port is chosen with the other end known: else each connection uses one up. */
-	if (!uv_fileno((uv_handle_t *)&c->tcp, &fd))
-		setsockopt(fd, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &on, sizeof(on));
+	setsockopt(fd, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &on, sizeof(on));
 	from.port = 0;
-	env_addr_to_sock(&from, &sa);
-	uv_tcp_bind(&c->tcp, (struct sockaddr *)&sa, 0);
+	sa = socket_addr_encode(socket_family(fd), &from);
+	uv_tcp_bind(&c->tcp, &sa.any, 0);
 }
 
 static struct net_conn *conn_open(struct env_uv *e, struct net_peer *p)
 {
 	struct net_conn *c = conn_new(e, true);
-	struct sockaddr_in6 sa;
-	int err, fd = -1;
+	union socket_addr sa;
+	int err, fd;
 
 	if (!c)
 		return NULL;
-	uv_fileno((uv_handle_t *)&c->tcp, &fd);
-	socket_allow_v4(fd);
+	fd = env_tcp_open(&c->tcp);
+	/* A lack of descriptors is not the peer's failure, and starts no backoff. */
+	if (fd < 0) {
+		conn_close(c);
+		return NULL;
+	}
 	c->addr = p->addr;
 	c->slot = p;
 	p->conn = c;
-	conn_leave_from(c, &e->source);
-	env_addr_to_sock(&p->addr, &sa);
+	conn_leave_from(c, fd, &e->source);
+	sa = socket_addr_encode(socket_family(fd), &p->addr);
 	c->connect.data = c;
-	err = uv_tcp_connect(&c->connect, &c->tcp, (struct sockaddr *)&sa, conn_connected);
+	err = uv_tcp_connect(&c->connect, &c->tcp, &sa.any, conn_connected);
 	if (err) {
 		conn_fail(c, "cannot connect", err);
 		return NULL;

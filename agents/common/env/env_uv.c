@@ -13,6 +13,7 @@
 #include <common/base/assert.h>
 #include <common/env/env_uv_impl.h>
 #include <common/env/io/threads.h>
+#include <common/env/socket.h>
 
 #define TIMERS_MAX	   65536
 #define CONNS_MAX	   1024
@@ -383,27 +384,30 @@ void env_uv_deliver(struct env_uv *e, const struct env_peer *from, enum env_chan
 	env_uv_event(e, false);
 }
 
+static int tcp_listen(struct env_uv *e, struct xos_addr *addr)
+{
+	int fd = env_tcp_open(&e->tcp), on = 1;
+	struct xos_addr bound;
+
+	if (fd < 0)
+		return fd;
+	if (setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on)) || socket_bind(fd, addr) ||
+	    socket_local(fd, &bound))
+		return -errno;
+	addr->port = bound.port;
+	return uv_listen((uv_stream_t *)&e->tcp, LISTEN_BACKLOG, env_stream_accept);
+}
+
 /* Both sockets on one port; @addr gets it. */
 static int listen_once(struct env_uv *e, struct xos_addr *addr)
 {
-	struct sockaddr_in6 sa;
-	int len = sizeof(sa);
 	int err;
 
-	env_addr_to_sock(addr, &sa);
 	err = uv_tcp_init(&e->loop, &e->tcp);
 	if (err)
 		return err;
 	e->tcp.data = e;
-	err = uv_tcp_bind(&e->tcp, (struct sockaddr *)&sa, 0);
-	if (!err)
-		err = uv_listen((uv_stream_t *)&e->tcp, LISTEN_BACKLOG, env_stream_accept);
-	if (!err)
-		err = uv_tcp_getsockname(&e->tcp, (struct sockaddr *)&sa, &len);
-	if (!err) {
-		addr->port = ntohs(sa.sin6_port);
-		err = env_dgram_open(e, addr);
-	}
+	err = tcp_listen(e, addr) ?: env_dgram_open(e, addr);
 	if (err) {
 		uv_close((uv_handle_t *)&e->tcp, NULL);
 		uv_run(&e->loop, UV_RUN_NOWAIT);

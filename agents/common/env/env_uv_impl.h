@@ -57,6 +57,7 @@ struct net_peer {
  * @timers_yield: timers wait until all ready descriptors have been served
  * @source: local address to send from; a wildcard lets the kernel choose
  * @udp: datagram socket
+ * @udp_family: its address family
  * @tcp: listener
  * @listening: @udp and @tcp are open
  * @conns: all connections
@@ -104,6 +105,7 @@ struct env_uv {
 	bool timers_yield;
 	struct xos_addr source;
 	uv_udp_t udp;
+	int udp_family;
 	uv_tcp_t tcp;
 	bool listening;
 	struct cds_list_head conns;
@@ -157,18 +159,12 @@ void env_uv_deliver(struct env_uv *e, const struct env_peer *from, enum env_chan
 		    struct bytes msg);
 
 /**
- * env_addr_to_sock() - as a socket address
- * @a: address
- * @out: result
+ * env_tcp_open() - give a handle a socket of socket_dual_stack()
+ * @tcp: initialised, without a socket
+ *
+ * Return: the descriptor, which @tcp owns, or a negative errno.
  */
-void env_addr_to_sock(const struct xos_addr *a, struct sockaddr_in6 *out);
-
-/**
- * env_addr_from_sock() - from a socket address
- * @sa: AF_INET6
- * @out: result
- */
-void env_addr_from_sock(const struct sockaddr *sa, struct xos_addr *out);
+int env_tcp_open(uv_tcp_t *tcp);
 
 /**
  * env_dgram_open() - bind the datagram socket

@@ -57,14 +57,13 @@ static void ready(void *ctx, int events)
 	struct listener *l = at->l;
 
 	for (int i = 0; i < ACCEPTS && !env_timer_armed(&l->again); i++) {
-		struct sockaddr_in6 sin;
+		union socket_addr sin = { 0 };
 		socklen_t len = sizeof(sin);
 		struct xos_addr from;
 		int fd = -1;
 
 		if (descriptors_admit(at->fd, DESCRIPTORS_CLIENT))
-			fd = accept4(at->fd, (struct sockaddr *)&sin, &len,
-				     SOCK_NONBLOCK | SOCK_CLOEXEC);
+			fd = accept4(at->fd, &sin.any, &len, SOCK_NONBLOCK | SOCK_CLOEXEC);
 		if (fd < 0 && (errno == EINTR || errno == ECONNABORTED))
 			continue;
 		if (fd < 0) {
@@ -72,8 +71,7 @@ static void ready(void *ctx, int events)
 				rest(l);
 			return;
 		}
-		memcpy(from.ip, &sin.sin6_addr, sizeof(from.ip));
-		from.port = ntohs(sin.sin6_port);
+		from = socket_addr_decode(&sin);
 		if (listener_probe_accepted(&at->probe, &from)) {
 			close(fd);
 			continue;
@@ -95,16 +93,14 @@ void listener_init(struct listener *l, struct env_uv *env,
 
 static int open_socket(struct listener_socket *at, const struct xos_addr *addr)
 {
-	struct sockaddr_in6 sin = { .sin6_family = AF_INET6, .sin6_port = htons(addr->port) };
 	int one = 1;
 
 	xassert(at->fd < 0);
-	memcpy(&sin.sin6_addr, addr->ip, sizeof(addr->ip));
 	at->fd = socket_dual_stack(SOCK_STREAM | SOCK_NONBLOCK);
 	if (at->fd < 0)
 		return -errno;
 	setsockopt(at->fd, SOL_SOCKET, SO_REUSEADDR, &one, sizeof(one));
-	if (bind(at->fd, (struct sockaddr *)&sin, sizeof(sin)) || listen(at->fd, BACKLOG))
+	if (socket_bind(at->fd, addr) || listen(at->fd, BACKLOG))
 		return -errno;
 	listener_probe_add(&at->probe, addr);
 	return env_uv_poll_add(at->l->env, at->fd, ENV_UV_READ, ready, at, &at->poll);

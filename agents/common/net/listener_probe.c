@@ -20,21 +20,16 @@ static void disconnect(struct listener_probe *p)
 static void attempt(struct listener_probe *p)
 {
 	static const uint8_t loopback[16] = { [10] = 0xff, 0xff, 127, 0, 0, 1 };
-	struct sockaddr_in6 sin = { .sin6_family = AF_INET6, .sin6_port = htons(p->addr.port) };
-	socklen_t len = sizeof(sin);
+	struct xos_addr to = p->addr;
 
 	disconnect(p);
 	p->attempts++;
 	p->fd = socket_dual_stack(SOCK_STREAM | SOCK_NONBLOCK);
-	memcpy(&sin.sin6_addr, socket_is_wildcard(&p->addr) ? loopback : p->addr.ip,
-	       sizeof(loopback));
-	if (p->fd < 0 || (connect(p->fd, (struct sockaddr *)&sin, len) && errno != EINPROGRESS) ||
-	    getsockname(p->fd, (struct sockaddr *)&sin, &len)) {
+	if (socket_is_wildcard(&to))
+		memcpy(to.ip, loopback, sizeof(loopback));
+	if (p->fd < 0 || (socket_connect(p->fd, &to) && errno != EINPROGRESS) ||
+	    socket_local(p->fd, &p->source))
 		disconnect(p);
-		return;
-	}
-	memcpy(p->source.ip, &sin.sin6_addr, sizeof(p->source.ip));
-	p->source.port = ntohs(sin.sin6_port);
 }
 
 void listener_probe_add(struct listener_probe *p, const struct xos_addr *addr)

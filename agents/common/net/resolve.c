@@ -8,13 +8,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/env/socket.h>
+
 #define HOST_MAX 254
 
 bool resolve_is_v4(const struct xos_addr *a)
 {
-	static const uint8_t mapped[12] = { [10] = 0xff, [11] = 0xff };
-
-	return !memcmp(a->ip, mapped, sizeof(mapped));
+	return socket_is_v4(a);
 }
 
 /* A name that ends in a number is a mistyped address; getaddrinfo(3) reads 10.1 as 10.0.0.1. */
@@ -119,6 +119,8 @@ void resolve_prefer(struct resolved *r, bool v4)
 {
 	uint32_t n = 0;
 
+	/* Names such as localhost have IPv6 addresses even where these cannot be used. */
+	v4 = v4 || (r->n > 1 && socket_ipv6_disabled());
 	for (uint32_t i = 0; i < r->n; i++) {
 		if (resolve_is_v4(&r->v[i]) == v4)
 			r->v[n++] = r->v[i];

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Live sockets in repair mode, in a network of their own; moves between machines are tools/testing/host/repair.sh. */
+#include <seccomp.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -19,6 +20,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <common/env/socket.h>
 #include <handoffd/repair.h>
 
 #define DUMPS	 3000
@@ -47,19 +49,21 @@ static int group_setup(void **state)
 	return 0;
 }
 
+static const char *loopback = "::1";
+
 static void connect_pair(int *client, int *server)
 {
-	struct sockaddr_in6 sa = { .sin6_family = AF_INET6, .sin6_addr = IN6ADDR_LOOPBACK_INIT };
-	socklen_t len = sizeof(sa);
-	int l = socket(AF_INET6, SOCK_STREAM, 0);
+	int l = socket_dual_stack(SOCK_STREAM);
+	struct xos_addr at;
 
 	if (!alone)
 		skip();
-	assert_int_equal(bind(l, (struct sockaddr *)&sa, len), 0);
+	assert_int_equal(xos_addr_parse(loopback, 0, &at), 0);
+	assert_int_equal(socket_bind(l, &at), 0);
 	assert_int_equal(listen(l, 1), 0);
-	assert_int_equal(getsockname(l, (struct sockaddr *)&sa, &len), 0);
-	*client = socket(AF_INET6, SOCK_STREAM, 0);
-	assert_int_equal(connect(*client, (struct sockaddr *)&sa, len), 0);
+	assert_int_equal(socket_local(l, &at), 0);
+	*client = socket_dual_stack(SOCK_STREAM);
+	assert_int_equal(socket_connect(*client, &at), 0);
 	*server = accept4(l, NULL, NULL, SOCK_NONBLOCK);
 	assert_true(*server >= 0);
 	close(l);
@@ -257,6 +261,22 @@ static void no_window_scaling_stays_so(void **state)
 	close(client);
 }
 
+/* The last test, because its filter stays. */
+static void a_connection_moves_without_ipv6(void **state)
+{
+	const struct scmp_arg_cmp v6 = { .arg = 0, .op = SCMP_CMP_EQ, .datum_a = AF_INET6 };
+	scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ALLOW);
+
+	assert_int_equal(seccomp_rule_add_array(filter, SCMP_ACT_ERRNO(EAFNOSUPPORT),
+						SCMP_SYS(socket), 1, &v6),
+			 0);
+	assert_int_equal(seccomp_load(filter), 0);
+	seccomp_release(filter);
+	loopback = socket_loopback();
+	assert_string_equal(loopback, "127.0.0.1");
+	what_was_never_sent_moves_whole(state);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -265,6 +285,7 @@ int main(void)
 		cmocka_unit_test(who_was_asked_gets_a_reset),
 		cmocka_unit_test(what_was_never_sent_moves_whole),
 		cmocka_unit_test(what_does_not_fit_ends_the_connection),
+		cmocka_unit_test(a_connection_moves_without_ipv6),
 	};
 
 	return cmocka_run_group_tests(tests, group_setup, NULL);

@@ -10,6 +10,7 @@
 #include <netlink/route/link.h>
 #include <netlink/route/link/inet.h>
 
+#include <common/env/socket.h>
 #include <common/net/resolve.h>
 
 #define PROTOCOL		'X'
@@ -154,7 +155,8 @@ const char *host_ensure(struct host *h, const struct host_address *a, uint32_t l
 	if (err)
 		return reason(err);
 	nla_put_u8(msg, IFA_PROTO, PROTOCOL);
-	return reason(nl_send_sync(h->sock, msg));
+	err = nl_send_sync(h->sock, msg);
+	return err && socket_unusable(&a->addr) ? SOCKET_NO_IPV6 : reason(err);
 }
 
 const char *host_sweep(struct host *h)

@@ -125,26 +125,21 @@ static void probe_ready(void *ctx, int events)
 
 static bool probe_bind(struct path *p)
 {
-	struct sockaddr_in6 from = { .sin6_family = AF_INET6 };
 	const struct linger reset = { .l_onoff = 1 };
-	socklen_t len = sizeof(from);
 	const int on = 1;
 
-	memcpy(&from.sin6_addr, p->conn.client.ip, sizeof(from.sin6_addr));
+	p->conn.client.port = 0;
 	/* On a client, TCP_DEFER_ACCEPT delays the last segment of the handshake. */
 	if (setsockopt(p->fd, SOL_SOCKET, SO_LINGER, &reset, sizeof(reset)) ||
 	    setsockopt(p->fd, IPPROTO_TCP, TCP_DEFER_ACCEPT, &on, sizeof(on)) ||
-	    bind(p->fd, (struct sockaddr *)&from, len) ||
-	    getsockname(p->fd, (struct sockaddr *)&from, &len))
+	    socket_bind(p->fd, &p->conn.client))
 		return false;
-	p->conn.client.port = ntohs(from.sin6_port);
-	return true;
+	return !socket_local(p->fd, &p->conn.client);
 }
 
 /* Return: false if this machine cannot probe, as without an address of the vip's family. */
 static bool probe_start(struct path *p)
 {
-	struct sockaddr_in6 to = { .sin6_family = AF_INET6 };
 	struct local_vip *v = p->vip;
 	struct vips *all = v->all;
 
@@ -160,11 +155,9 @@ static bool probe_start(struct path *p)
 		close(p->fd);
 		return false;
 	}
-	memcpy(&to.sin6_addr, v->addr.ip, sizeof(to.sin6_addr));
-	to.sin6_port = htons(p->conn.server.port);
 	p->due_ns = env_now(all->env) + interval_ns(v);
 	return !kernel_client_set(all->kernel, &p->conn, p->member) &&
-	       (!connect(p->fd, (struct sockaddr *)&to, sizeof(to)) || errno == EINPROGRESS);
+	       (!socket_connect(p->fd, &p->conn.server) || errno == EINPROGRESS);
 }
 
 static bool is_probed(const struct group_member *m)

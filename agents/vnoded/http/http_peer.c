@@ -9,6 +9,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <common/env/socket.h>
+
 /**
  * struct http_peer - a connection
  * @node: in struct http_server.peers
@@ -475,14 +477,10 @@ static bool peer_begin_vip(struct http_peer *p, struct bytes state)
 
 int http_peer_vip(struct http_server *s, int fd, struct bytes state, size_t missing)
 {
-	struct sockaddr_in6 sin = { 0 };
-	socklen_t len = sizeof(sin);
 	struct xos_addr from;
 	struct http_peer *p;
 
-	getpeername(fd, (struct sockaddr *)&sin, &len);
-	memcpy(from.ip, &sin.sin6_addr, sizeof(from.ip));
-	from.port = ntohs(sin.sin6_port);
+	socket_peer(fd, &from);
 	p = peer_new(s, &from, fd);
 	if (!p) {
 		close(fd);

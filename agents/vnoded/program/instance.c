@@ -9,6 +9,8 @@
 #include "device.h"
 #include "gateway/gateway.h"
 
+#include <common/env/socket.h>
+
 static void keep_output(void *ctx, struct bytes text)
 {
 	struct program_log *log = ctx;
@@ -116,13 +118,11 @@ void instance_syncfs(void *program)
 int instance_connect(struct program *p)
 {
 	const struct instance *i = &p->instance;
-	struct sockaddr_in6 to = { .sin6_family = AF_INET6, .sin6_port = htons(i->addr.port) };
 	int fd = -1;
 	char byte;
 
 	runner_receive(i->sockets, &byte, 1, &fd);
-	memcpy(&to.sin6_addr, i->addr.ip, sizeof(i->addr.ip));
-	if (fd < 0 || !connect(fd, (struct sockaddr *)&to, sizeof(to)))
+	if (fd < 0 || !socket_connect(fd, &i->addr))
 		return fd;
 	/* On loopback a refusal is known at once, so the client can wait for the next start. */
 	if (errno == EINPROGRESS && !poll(&(struct pollfd){ .fd = fd }, 1, 0))

@@ -63,15 +63,13 @@ static void check_members(struct doctor *d, const char *check, const char *good,
 
 static int tcp_error(const struct xos_addr *addr)
 {
-	struct sockaddr_in6 sa = { .sin6_family = AF_INET6, .sin6_port = htons(addr->port) };
 	const struct timeval limit = { .tv_sec = CONNECT_S };
 	int fd = socket_dual_stack(SOCK_STREAM), err = 0;
 
 	if (fd < 0)
 		return errno;
-	memcpy(&sa.sin6_addr, addr->ip, sizeof(addr->ip));
 	if (setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof(limit)) ||
-	    connect(fd, (struct sockaddr *)&sa, sizeof(sa)))
+	    socket_connect(fd, addr))
 		err = errno == EINPROGRESS ? ETIMEDOUT : errno;
 	close(fd);
 	return err;

@@ -6,6 +6,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <common/env/socket.h>
 #include <common/net/resolve.h>
 #include <common/secure/pki/join.h>
 
@@ -111,6 +112,8 @@ static int join(struct args *args)
 	wrong = resolve(seed, XOSD_PORT, &r);
 	if (wrong)
 		return fail(EXIT_SYNTAX, "cannot resolve '%s': %s", seed, wrong);
+	if (socket_unusable(&r.v[0]))
+		return fail(EXIT_REFUSED, "cannot join through %s: " SOCKET_NO_IPV6, seed);
 	status = invitation_read(&token);
 	if (status != EXIT_OK)
 		return status;

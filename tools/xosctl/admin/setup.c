@@ -124,6 +124,8 @@ static int check_addresses(const struct setup *s)
 		if (!conf_bind_error(&r.v[i]))
 			return EXIT_OK;
 	}
+	if (socket_unusable(&r.v[0]))
+		return fail(EXIT_REFUSED, "listen: " SOCKET_NO_IPV6);
 	return fail(EXIT_REFUSED, "listen: '%s' is not an address of this machine", s->listen);
 }
 

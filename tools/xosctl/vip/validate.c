@@ -168,16 +168,16 @@ static int survey_item(void *ctx, uint16_t type, struct bytes msg)
 /* Return: 0 if a connection is accepted, or a negative errno. */
 static int probe(const struct xos_addr *addr, uint16_t port)
 {
-	struct sockaddr_in6 to = { .sin6_family = AF_INET6, .sin6_port = htons(port) };
 	const struct timeval limit = { .tv_usec = IN_USE_US };
 	int fd = socket_dual_stack(SOCK_STREAM);
+	struct xos_addr to = *addr;
 	int err = 0;
 
 	if (fd < 0)
 		return -EIO;
-	memcpy(&to.sin6_addr, addr->ip, sizeof(addr->ip));
+	to.port = port;
 	if (setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof(limit)) ||
-	    connect(fd, (struct sockaddr *)&to, sizeof(to)))
+	    socket_connect(fd, &to))
 		err = -errno;
 	close(fd);
 	return err;

@@ -15,14 +15,12 @@
 
 int conf_bind_error(const struct xos_addr *addr)
 {
-	struct sockaddr_in6 sa = { .sin6_family = AF_INET6, .sin6_port = htons(addr->port) };
 	int fd = socket_dual_stack(SOCK_STREAM), on = 1, err;
 
 	if (fd < 0)
 		return -errno;
-	memcpy(&sa.sin6_addr, addr->ip, sizeof(addr->ip));
 	setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on));
-	err = bind(fd, (struct sockaddr *)&sa, sizeof(sa)) ? -errno : 0;
+	err = socket_bind(fd, addr) ? -errno : 0;
 	close(fd);
 	return err;
 }

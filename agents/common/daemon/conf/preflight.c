@@ -27,6 +27,8 @@ void preflight_advertised(struct args *a, struct agent_config *c, bool v6)
 	struct xos_addr addr;
 
 	conf_resolve_advertised(a, c->advertise, c->listen, v6);
+	if (!xos_addr_parse(c->advertise, 0, &addr) && socket_unusable(&addr))
+		args_refuse_option(a, c->advertise, SOCKET_NO_IPV6);
 	if (xos_addr_parse(*c->advertise ? c->advertise : c->listen, 0, &addr) ||
 	    !socket_is_wildcard(&addr))
 		return;
@@ -202,8 +204,10 @@ void preflight_listener(struct preflight *p, const char *listen, const uint64_t 
 		args_refuse_option(p->args, port, "another listener in this file uses %s", text);
 	err = conf_bind_error(&addr);
 	if (err && !(err == -EADDRINUSE && p->running))
-		args_refuse_option(p->args, err == -EADDRNOTAVAIL ? (const void *)listen : port,
-				   "cannot listen on %s: %s", text, strerror(-err));
+		args_refuse_option(
+			p->args,
+			err == -EADDRNOTAVAIL || err == -EAFNOSUPPORT ? (const void *)listen : port,
+			"cannot listen on %s: %s", text, socket_strerror(&addr, err));
 	xassert(p->bound_n < sizeof(p->bound) / sizeof(p->bound[0]));
 	p->bound[p->bound_n++] = addr;
 }

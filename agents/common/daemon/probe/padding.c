@@ -10,15 +10,13 @@
 /* The path MTU as the kernel believes it to be. Connecting a UDP socket sends nothing. */
 static size_t packet_size(const struct xos_addr *to)
 {
-	struct sockaddr_in6 sin = { .sin6_family = AF_INET6, .sin6_port = htons(to->port) };
 	int fd = socket_dual_stack(SOCK_DGRAM), mtu = WIRE_HEALTH_PADDING_MAX;
 	socklen_t len = sizeof(mtu);
 
 	if (fd < 0)
 		return WIRE_HEALTH_PADDING_MAX;
-	memcpy(&sin.sin6_addr, to->ip, sizeof(to->ip));
-	if (!connect(fd, (struct sockaddr *)&sin, sizeof(sin)))
-		getsockopt(fd, IPPROTO_IPV6, IPV6_MTU, &mtu, &len);
+	if (!socket_connect(fd, to) && getsockopt(fd, IPPROTO_IPV6, IPV6_MTU, &mtu, &len))
+		getsockopt(fd, IPPROTO_IP, IP_MTU, &mtu, &len);
 	close(fd);
 	return min_u64((uint64_t)mtu, WIRE_HEALTH_PADDING_MAX);
 }

@@ -22,7 +22,7 @@ static bool from_grid(const struct settings *s, const void *field)
 /* A port in the grid's settings is enough to open a listener that has no address yet. */
 static const char *host_of(const struct settings *s, const struct settings_listener *l)
 {
-	const char *preset = settings_option(s, l->listen)->def;
+	const char *preset = config_default(settings_option(s, l->listen));
 
 	if (!l->no_implied_address && from_grid(s, l->port) && settings_is_default(s, l->listen) &&
 	    !strcmp(l->listen, preset ? preset : ""))
@@ -101,8 +101,8 @@ static bool open_one(const struct settings *s, struct listener_state *l)
 		return refuse(l, "TLS needs credentials");
 	err = l->config.move(l->config.ctx, tls, &addr, l->error);
 	if (err && !*l->error)
-		snprintf(l->error, sizeof(l->error), "cannot listen: %s (%s)", strerror(-err),
-			 xos_addr_format(&addr, text));
+		snprintf(l->error, sizeof(l->error), "cannot listen: %s (%s)",
+			 socket_strerror(&addr, err), xos_addr_format(&addr, text));
 	if (err)
 		return false;
 	l->bound = addr;

@@ -12,6 +12,7 @@
 
 #include <common/base/be.h>
 #include <common/env/env_uv_impl.h>
+#include <common/env/socket.h>
 
 /*
  * A guard that lets everything pass: 16 bytes of identity, then 18 of address, then messages, which
@@ -487,12 +488,10 @@ static void test_leave_from(void **state)
 /* A client without a guard, which is gone as soon as it has greeted. */
 static void greet_and_go(const struct xos_addr *to)
 {
-	struct sockaddr_in6 sa;
 	uint8_t hello[34] = { 9 };
-	int fd = socket(AF_INET6, SOCK_STREAM, 0);
+	int fd = socket_dual_stack(SOCK_STREAM);
 
-	env_addr_to_sock(to, &sa);
-	assert_int_equal(connect(fd, (struct sockaddr *)&sa, sizeof(sa)), 0);
+	assert_int_equal(socket_connect(fd, to), 0);
 	assert_int_equal(write(fd, hello, sizeof(hello)), sizeof(hello));
 	shutdown(fd, SHUT_WR);
 	serve_until(sides[0].e->conns_n == 0 && cuts);

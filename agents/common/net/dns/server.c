@@ -25,7 +25,7 @@ static const struct conn_limits limits = { .buffer_min = 512,
 
 /* @control has the address that the query was sent to, from which the response must come. */
 struct datagram {
-	struct sockaddr_in6 from;
+	union socket_addr from;
 	_Alignas(struct cmsghdr) uint8_t control[CMSG_SPACE(sizeof(struct in6_pktinfo))];
 	size_t control_len;
 	size_t len;
@@ -87,7 +87,9 @@ static bool udp_respond(struct dns_server *s, struct datagram *d)
 	if (!answer(s, bytes_of(d->data, d->len), false, &out))
 		return false;
 	/* The route back may lead through another interface. */
-	if (source)
+	if (source && source->cmsg_level == IPPROTO_IP)
+		((struct in_pktinfo *)CMSG_DATA(source))->ipi_ifindex = 0;
+	else if (source)
 		((struct in6_pktinfo *)CMSG_DATA(source))->ipi6_ifindex = 0;
 	data = (struct iovec){ out.data, out.len };
 	if (out.len && sendmsg(s->udp, &m, 0) < 0)
@@ -130,15 +132,19 @@ static void udp_close(struct dns_server *s)
 	s->udp = -1;
 }
 
-static int udp_open(struct dns_server *s, const struct xos_addr *addr)
+static int report_destinations(int fd)
 {
-	struct sockaddr_in6 sin = { .sin6_family = AF_INET6, .sin6_port = htons(addr->port) };
 	const int on = 1;
 
-	memcpy(&sin.sin6_addr, addr->ip, sizeof(addr->ip));
+	if (socket_family(fd) == AF_INET)
+		return setsockopt(fd, IPPROTO_IP, IP_PKTINFO, &on, sizeof(on));
+	return setsockopt(fd, IPPROTO_IPV6, IPV6_RECVPKTINFO, &on, sizeof(on));
+}
+
+static int udp_open(struct dns_server *s, const struct xos_addr *addr)
+{
 	s->udp = socket_dual_stack(SOCK_DGRAM | SOCK_NONBLOCK);
-	if (s->udp < 0 || setsockopt(s->udp, IPPROTO_IPV6, IPV6_RECVPKTINFO, &on, sizeof(on)) ||
-	    bind(s->udp, (struct sockaddr *)&sin, sizeof(sin)))
+	if (s->udp < 0 || report_destinations(s->udp) || socket_bind(s->udp, addr))
 		return -errno;
 	return env_uv_poll_add(s->pool.env, s->udp, ENV_UV_READ, udp_ready, s, &s->poll);
 }

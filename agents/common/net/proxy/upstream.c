@@ -105,13 +105,11 @@ struct upstream *upstream_adopt(struct upstream_pool *p, int fd)
 
 struct upstream *upstream_connect(struct upstream_pool *p, const struct xos_addr *to)
 {
-	struct sockaddr_in6 sa = { .sin6_family = AF_INET6, .sin6_port = htons(to->port) };
 	int fd = socket_dual_stack(SOCK_STREAM | SOCK_NONBLOCK);
 
 	if (fd < 0)
 		return NULL;
-	memcpy(&sa.sin6_addr, to->ip, sizeof(to->ip));
-	if (!connect(fd, (struct sockaddr *)&sa, sizeof(sa)) || errno == EINPROGRESS)
+	if (!socket_connect(fd, to) || errno == EINPROGRESS)
 		return upstream_adopt(p, fd);
 	close(fd);
 	return NULL;

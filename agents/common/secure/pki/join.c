@@ -55,19 +55,16 @@ static int complain(struct join *j, int err, const char *what)
 
 static int open_socket(struct join *j, const struct xos_addr *addr)
 {
-	struct sockaddr_in6 sa = { .sin6_family = AF_INET6, .sin6_port = htons(addr->port) };
 	struct timeval tv = { .tv_sec = TIMEOUT_S };
 	int fd = socket_dual_stack(SOCK_STREAM), err;
 
-	memcpy(&sa.sin6_addr, addr->ip, 16);
 	if (fd >= 0 && !setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &tv, sizeof(tv)) &&
-	    !setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &tv, sizeof(tv)) &&
-	    !connect(fd, (struct sockaddr *)&sa, sizeof(sa)))
+	    !setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &tv, sizeof(tv)) && !socket_connect(fd, addr))
 		return fd;
 	err = -errno;
 	if (fd >= 0)
 		close(fd);
-	return complain(j, err, strerror(-err));
+	return complain(j, err, socket_strerror(addr, err));
 }
 
 /* Is the other end a node of the token's virtual organisation? */

@@ -8,6 +8,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <common/env/socket.h>
+
 /* Time for a client that is sent away to finish its transaction or pipeline. */
 #define LEAVE_NS  (2 * ENV_SEC)
 /* After its last reply, its input is discarded for this long: a reset could destroy that reply. */
@@ -263,15 +265,11 @@ static bool peer_begin_tls(struct redis_peer *p, const struct xos_addr *from)
 
 static void peer_local(struct redis_peer *p)
 {
-	struct sockaddr_in6 sin = { 0 };
-	socklen_t len = sizeof(sin);
 	char text[XOS_ADDR_STR_MAX];
 	struct xos_addr addr = { 0 };
 
-	if (getsockname(p->conn.fd, (struct sockaddr *)&sin, &len))
+	if (socket_local(p->conn.fd, &addr))
 		return;
-	memcpy(addr.ip, &sin.sin6_addr, sizeof(addr.ip));
-	addr.port = ntohs(sin.sin6_port);
 	redis_client_local(p->client, xos_addr_format(&addr, text));
 }
 

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <common/env/socket.h>
 #include <common/net/resolve.h>
 #include <vnode/order/timing.h>
 
@@ -117,16 +118,12 @@ void gateway_connect(struct stream *s)
 
 struct xos_addr gateway_address(int fd, bool remote)
 {
-	struct sockaddr_in6 sin = { 0 };
-	socklen_t len = sizeof(sin);
 	struct xos_addr addr;
 
 	if (remote)
-		getpeername(fd, (struct sockaddr *)&sin, &len);
+		socket_peer(fd, &addr);
 	else
-		getsockname(fd, (struct sockaddr *)&sin, &len);
-	addr = (struct xos_addr){ .port = ntohs(sin.sin6_port) };
-	memcpy(addr.ip, &sin.sin6_addr, sizeof(addr.ip));
+		socket_local(fd, &addr);
 	return addr;
 }
 
@@ -294,8 +291,9 @@ const char *gateway_problem(const struct gateway *g)
 
 	if (!g->listen_error || g->listen_error == -EACCES)
 		return "";
-	snprintf(text, sizeof(text), "cannot listen on %s: %s; choose another listen port",
-		 xos_addr_format(&g->addr, addr), strerror(-g->listen_error));
+	snprintf(text, sizeof(text), "cannot listen on %s: %s%s", xos_addr_format(&g->addr, addr),
+		 socket_strerror(&g->addr, g->listen_error),
+		 socket_unusable(&g->addr) ? "" : "; choose another listen port");
 	return text;
 }
 
