@@ -72,8 +72,9 @@ void dht_read_ask(struct dht_task *task, bool all)
 	uint32_t n = candidates_sort(task, quorum, now, c);
 
 	xassert(quorum && quorum <= n);
-	/* An unknown owner is searched for, as it may be nearer. */
-	all |= !c[n - 1].cached;
+	/* An unknown owner is searched for, as it may be nearer. A slow one may sort after it. */
+	for (uint32_t i = 0; i < n; i++)
+		all |= !c[i].cached;
 	task->turn_us = turn_us(task, c[quorum - 1].distance_ns);
 	c->leg->fetch |= !task->op->known;
 	for (uint32_t i = 0; !all && i < quorum; i++) {
