@@ -50,7 +50,7 @@ def get(server, name, source, log):
     digest, head, length, total = hashlib.sha256(), b"", None, 0
     try:
         with socket.create_connection(server, TIMEOUT_S, (source, 0)) as sock:
-            sock.sendall(f"GET /{name} HTTP/1.1\r\n\r\n".encode())
+            sock.sendall(f"GET /{name} HTTP/1.1\r\nHost: files\r\n\r\n".encode())
             while length is None or total < length:
                 data = sock.recv(262144)
                 if not data:

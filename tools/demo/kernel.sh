@@ -11,6 +11,8 @@ run=/run/demo
 data=/data
 web_vip=2001:db8:5::80
 web_port=80
+# Under emulation, polls take CPU time from the agents.
+poll_s=1
 
 exec_on() { exec ip netns exec "$@"; }
 run_dir() { echo "$run/$1"; }

@@ -15,6 +15,7 @@
 servers="m0 m1 m2 m3 m4"
 # In seconds. It ends a tour that hangs, and must suffice on a slow and busy machine.
 patience=180
+poll_s=0.2
 current=0
 checks=0
 declare -a table=()
@@ -102,7 +103,7 @@ eventually() { # command...
 	local end=$((SECONDS + patience))
 	until "$@" >"$run/waited" 2>&1; do
 		[ $SECONDS -lt $end ] || { cat "$run/waited" >&2 && return 1; }
-		sleep 0.2
+		sleep $poll_s
 	done
 }
 
