@@ -15,7 +15,7 @@ only_in_log() { # name
 
 # The agent applies its log to the database after 8 MiB of changes.
 apply_log() {
-	seq -f "SET filler:%g $(printf '%060000d' 0)" 160 | redis 0 &&
+	seq -f "SET filler:%g $(printf '%060000d' 0)" 160 | redis_all 0 &&
 		eventually in_database early
 }
 
@@ -23,12 +23,16 @@ all_have_format() { # number
 	for i in 0 1 2; do [ "$(db_format $i)" = "$1" ] || return 1; done
 }
 
-# Does the data set have the Redis value formats 2 and 3, and both heads of large values?
+# Does the data set have the Redis value formats from 2 on, and both heads of large values?
 has_value_formats() {
 	local head
 
 	[[ $(ctl old 0 key get early:packed) == '\xf5xR\x02'* ]] &&
 		[[ $(ctl old 0 key get early:gaps) == '\xf5xR\x03'* ]] || return 1
+	if release_since 0.3.0; then
+		[[ $(ctl old 0 key get early:fields) == '\xf5xR\x04\x02'* ]] &&
+			[[ $(ctl old 0 key get early:members) == '\xf5xR\x04\x04'* ]] || return 1
+	fi
 	for head in 01 02; do
 		LC_ALL=C grep -raqP '\xf9\x3c\x8e\x07\xd1\x5a\xb4\x62.{7}\x'$head "$g/0/data" || return 1
 	done
@@ -39,16 +43,16 @@ convert_to_rocksdb() {
 	grid_stop TERM 0 1 2 || return 1
 	for i in 0 1 2; do printf '%s\n' '[limits]' 'sqlite-mib = 1' >>"$g/$i/xosd.conf"; done
 	grid_start old 0 1 2 || return 1
-	short_keys | sed 's/$/ v/' | xargs -n 200 echo MSET | redis 0 && eventually all_have_format 6
+	short_keys | sed 's/$/ v/' | xargs -n 200 echo MSET | redis_all 0 && eventually all_have_format 6
 }
 
 # Replace some of the long values that the release has stored.
 convert_database() { # resulting format
-	seq -f "SET filler:%g $(printf '%060000d' 1)" 5 | redis 0 && eventually all_have_format "$1"
+	seq -f "SET filler:%g $(printf '%060000d' 1)" 5 | redis_all 0 && eventually all_have_format "$1"
 }
 
 node_ids() { # version
-	for i in 0 1 2; do ctl "$1" $i -j status | jq -r .id; done
+	for i in 0 1 2; do ctl "$1" $i -j status | jq -ren 'input.id' || return 1; done
 }
 
 upgrade_stopped_grid() { # kind, signal, format of the database in the end
@@ -56,16 +60,18 @@ upgrade_stopped_grid() { # kind, signal, format of the database in the end
 
 	must "$kind: a grid of the release starts" grid_up old "$kind"
 	must "$kind: it stores a data set" write_set old 0 early
-	! release_since 0.2.0 || run_ok "$kind: with every value format" has_value_formats
+	! release_since 0.2.0 || run_ok "$kind: with every value format" eventually has_value_formats
 	must "$kind: which reaches the database" apply_log
 	! release_since 0.2.0 || must "$kind: of format 5" eventually all_have_format 5
 	[ "$format" != 6 ] || must "$kind: and then RocksDB" convert_to_rocksdb
 	must "$kind: it stores a second set" write_set old 1 late
 	must "$kind: the release reads the first" record_set old 2 early
 	must "$kind: and the second" record_set old 2 late
-	node_ids old >ids.expected
-	must "$kind: it writes a backup" ctl old 0 backup "$kind.backup"
-	must "$kind: and a last key" ctl old 0 key put last value
+	node_ids old >ids.expected || bail "the release shows no identities"
+	must "$kind: it writes a backup" eventually ctl old 0 backup "$kind.backup"
+	! release_since 0.3.0 ||
+		matches "$(ctl new 0 backup verify "$kind.backup")" '^format 3' "$kind: of format 3"
+	must "$kind: and a last key" eventually ctl old 0 key put last value
 	must "$kind: all agents stop on SIG$2" grid_stop "$2" 0 1 2
 	if [ "$2" = KILL ]; then
 		# Later releases apply the log when they are idle; only the last key is still in it.
@@ -80,7 +86,7 @@ upgrade_stopped_grid() { # kind, signal, format of the database in the end
 	same_file ids.expected ids.actual "$kind: the nodes keep their identities"
 	check_set new 0 early "$kind: the first set is whole"
 	check_set new 1 late "$kind: the second set is whole"
-	is "$(ctl new 2 key get last)" value "$kind: so is the last key"
+	is "$(reply ctl new 2 key get last)" value "$kind: so is the last key"
 	is "$(bounded "${build[new]}/bin/xosctl" -r "$g/2/run" topic subscribe late as reader count 1)" \
 		two "$kind: a subscriber continues at its cursor"
 	is "$(printf '%s\n' 'RPUSH late:list x' 'HSET late:hash a 2 c 3' 'HLEN late:hash' 'INCR late:number' |
@@ -89,9 +95,9 @@ upgrade_stopped_grid() { # kind, signal, format of the database in the end
 	must "$kind: the new agents stop" grid_stop KILL 0 1 2
 	must "$kind: and start again" grid_start new 0 1 2
 	check_set new 2 early "$kind: the first set is still whole"
-	is "$(seq -f 'GETRANGE filler:%g 59999 -1' 160 | redis 0 | uniq -c | xargs)" "5 1 155 0" \
+	is "$(seq -f 'GETRANGE filler:%g 59999 -1' 160 | redis_all 0 | uniq -c | xargs)" "5 1 155 0" \
 		"$kind: so are the long values of both formats"
-	[ "$format" != 6 ] || is "$(short_keys | xargs -n 100 echo MGET | redis 1 | grep -cx v)" 12000 \
+	[ "$format" != 6 ] || is "$(short_keys | xargs -n 100 echo MGET | redis_all 1 | grep -cx v)" 12000 \
 		"$kind: and the short ones"
 	grid old down
 }
@@ -107,8 +113,8 @@ restore_in_new_grid() { # file, description
 	grid old down
 }
 
-! variant_for 0.2.0 || upgrade_stopped_grid secure TERM 5
-if release_since 0.2.0; then
+! full || upgrade_stopped_grid secure TERM 5
+if release_is_last || { full && release_since 0.2.0; }; then
 	upgrade_stopped_grid group-key KILL 6
 else
 	upgrade_stopped_grid group-key KILL 5

@@ -1,34 +1,51 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# releases: 0.3.0+
 #
-# A node of the release is dead while two upgraded ones delete a key, and then returns as it is.
-# One of 0.2.0 is fenced meanwhile. One of 0.1.0 is not, because it could not discard its data.
+# Two nodes fence a dead third one and collect the tombstone of a key that it still has on disk.
+# The key stays deleted when the node returns, whichever version stored the fence.
 
-. "$(dirname "$0")/lib/dataset.sh"
+. "$(dirname "$0")/lib/grid.sh"
 
-variant_for 0.2.0 || { skip "a dead node of this release" "only with FULL=1" && done_testing && exit; }
+export XOS_GRID_CONF='collect-seconds = 1'
+reports() { [[ $(ctl new "$1" status) =~ $2 ]]; }
+keys_at() { redis_all "$1" <<<'KEYS *'; }
 
-counter() { ctl new 0 -j -s status | jq ".counters.$1"; }
-collected() { [ "$(counter gc_removed_fenced)" -gt 0 ]; }
-one_key() { [ "$(redis 2 keys '*')" = kept ]; }
+start_grid() {
+	must "a grid of the release starts" grid_up old group-key
+	must "it stores two keys" redis_all 2 <<<'MSET gone doomed-value kept 1'
+	must "which reach node 2" eventually grep -raq doomed-value "$g/2/data"
+}
 
-must "a grid of the release starts" grid_up old group-key
-for node in 0 1; do
-	must "node $node stops" grid_stop TERM $node
-	sed -i 's/^\[grid\]$/&\ncollect-seconds = 1\nfence-seconds = 2/' "$g/$node/xosd.conf"
-	must "it starts as the new version" grid_start new $node
-done
-must "a key is stored" eventually ctl old 2 key put gone 1
-must "and another" eventually ctl old 2 key put kept 1
-must "the old node dies" grid_stop KILL 2
-must "a key is deleted" eventually ctl new 0 key del gone
-if [ "$XOS_RELEASE" = 0.1.0 ]; then
-	run_fail "the tombstone stays" wait_until 15 collected
-	is "$(counter gc_fences)" 0 "and the node is not fenced"
-else
-	must "the tombstone is removed" eventually collected
+# The time is short only meanwhile, so that a slow restart fences no other node.
+fence_node_2() {
+	must "node 2 dies" grid_stop KILL 2
+	must "fences are hastened" eventually ctl old 0 config set grid.fence-seconds 2
+	must "a key is deleted" redis_all 0 <<<'DEL gone'
+	for i in 0 1; do must "node $i removes the tombstone" eventually counted old $i gc_removed_fenced; done
+	must "the default time applies again" eventually ctl old 0 config unset grid.fence-seconds
+}
+
+start_grid
+fence_node_2
+must "the other nodes die" grid_stop KILL 0 1
+for i in 0 2; do must "node $i starts as the new version" grid new start $i; done
+must "the fence of the release keeps node 2 waiting" eventually reports 2 'this node was fenced'
+run_fail_with 'no response|unavailable|try again' "it does not serve the deleted key" ctl new 2 -w 1000 key get gone
+must "with both other nodes it returns" grid_start new 1
+must "one of them stops" grid_stop TERM 1
+is "$(keys_at 2)" kept "only the remaining key is left"
+
+if full && release_is_last; then
+	grid old down
+	start_grid
+	for node in 0 1; do
+		must "node $node stops" grid_stop TERM $node
+		must "it starts as the new version" grid_start new $node
+	done
+	fence_node_2
+	must "the old node returns" grid_start old 2
+	must "another node stops" grid_stop TERM 1
+	is "$(keys_at 2)" kept "only the remaining key is left"
 fi
-must "the old node returns" grid_start old 2
-must "another node stops" grid_stop TERM 1
-must "only the remaining key is left" eventually one_key
 done_testing

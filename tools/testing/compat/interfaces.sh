@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# quick: last
 #
 # What programs and scripts rely on: the ABI of libxos and of the service host,
 # configuration options, xosctl's results, exit codes and JSON keys, metrics, HTTP
@@ -23,6 +24,15 @@ options() { # version, program
 flags() { # version, program
 	"${build[$1]}/bin/$2" --help 2>&1 | grep -oE -- ' --?[a-zA-Z][a-z-]*'
 }
+commands() { # version
+	local xosctl=${build[$1]}/bin/xosctl object
+
+	for object in $("$xosctl" help 2>&1 | sed -n 's/^ \{9\}\([a-z]\+\) .*/\1/p'); do
+		"$xosctl" "$object" help 2>&1 | sed 's/^Usage://; s/|/ /g' | awk '
+			$1 == "xosctl" { command = $2 ($3 ~ /^[a-z]/ ? " " $3 : "") }
+			$1 == "xosctl" || $1 == "[" { for (i = 2; i <= NF; i++) if ($i ~ /^[a-z]/) print command, $i }'
+	done
+}
 
 compare "libxos exports every released symbol" exports libxos.so.0
 run_ok "their signatures and public types are unchanged" abidiff --no-added-syms \
@@ -32,23 +42,24 @@ compare "the service host exports every released symbol" exports bin/xos-vnhost
 run_ok "the release's samples compile with the new headers" cc -fsyntax-only -D_GNU_SOURCE \
 	-Werror=implicit-function-declaration -Werror=incompatible-pointer-types \
 	-I"$XOS_TOP/agents/libxos" "$release"/tools/samples/{xos-{load,machines,transfer,vnode},vnode/*}.c
-for program in xosd vnoded handoffd; do
+compare "xosctl has every released flag" flags xosctl
+! release_since 0.3.0 || compare "and every released command, with its keywords" commands
+programs=(xosd vnoded handoffd)
+! release_since 0.3.0 || programs+=(frontd)
+for program in "${programs[@]}"; do
 	compare "$program has every released configuration option" options $program
 	compare "$program has every released flag" flags $program
 done
 
-# The paths of all values in JSON documents, without array indexes.
+# The paths of all values in JSON documents, without array indexes. Problems are left out,
+# because a busy machine has some at one time and none at another.
 json_keys() { # label
-	jq -r --arg at "$1" 'paths(type != "object" and type != "array") | map(strings) | "\($at): \(join("."))"'
+	jq -r --arg at "$1" 'paths(type != "object" and type != "array") | map(strings) |
+		select(index("problems") | not) | "\($at): \(join("."))"'
 }
 
-xosctl_json() { # version
-	local words
-
-	while read -ra words; do
-		ctl "$1" 0 -j "${words[@]}" </dev/null | json_keys "${words[*]}" | grep . ||
-			echo "${words[*]}: no JSON"
-	done <<-'EOF'
+queries() {
+	cat <<-'EOF'
 		status
 		-s -s status
 		node show
@@ -71,6 +82,24 @@ xosctl_json() { # version
 		log show
 		backup keys.backup
 	EOF
+	! release_since 0.3.0 || cat <<-'EOF'
+		-d node show
+		claim list
+		topic groups news
+		config show
+		config get topics.messages
+		backup schedule show
+		backup verify keys.backup
+	EOF
+}
+
+xosctl_json() { # version
+	local words
+
+	queries | while read -ra words; do
+		reply ctl "$1" 0 -j "${words[@]}" </dev/null | json_keys "${words[*]}" | grep . ||
+			echo "${words[*]}: no JSON"
+	done
 }
 
 # Result lines and exit codes, with versions and message numbers masked.
@@ -114,11 +143,58 @@ agent_surface() {
 	redis 0 info | sed -n 's/^\([a-z_]*\):.*/info \1/p'
 }
 
+# Each operation of the HTTP API with its members and their types.
+api_description() {
+	reply curl -sf "http://$(grid_address):9400/v1/openapi.json" | jq -r 'paths(scalars) as $path |
+		select($path[-1] == "type" or $path[-2] == "enum") | "\($path | map(strings) | join(" ")) \(getpath($path))"'
+}
+
+api_responses() {
+	local url path body
+
+	url=http://$(grid_address):9400
+	for path in healthz console.js console.css; do
+		reply curl -sf -o /dev/null -w "GET /$path %{http_code} %{content_type}\n" "$url/$path"
+	done
+	while read -r path body; do
+		reply curl -sf --json "$body" "$url/v1/$path" >response || echo "$path: failed"
+		json_keys "$path" <response
+		echo "POST $path"
+	done <<-'EOF'
+		keys/put {"key": "api", "value": "1"}
+		keys/get {"key": "api"}
+		keys/range {"from": "api", "to": "apj"}
+		txn/run {"id": "api", "steps": [{"kind": "read", "key": "api"}, {"kind": "write", "key": "api", "value": "2"}]}
+		txn/outcome {"id": "api"}
+		keys/delete {"key": "api"}
+		select {"query": "machine == m0 limit 1 min 1 claim 1h as api take memory = 1B"}
+		claims/list {"job": "api"}
+		claims/renew {"job": "api", "ttl_ms": 3600000}
+		claims/release {"job": "api"}
+		directory/provide {"space": "jobs", "key": "api", "attrs": {"price": 1}}
+		directory/query {"space": "jobs"}
+		directory/withdraw {"space": "jobs", "key": "api"}
+		directory/namespaces {}
+		topics/publish {"topic": "api", "message": "m"}
+		topics/list {}
+		groups/fetch {"topic": "api", "group": "g"}
+		groups/list {"topic": "api"}
+		groups/delete {"topic": "api", "group": "g"}
+		topics/delete {"topic": "api"}
+	EOF
+}
+
 prepare() { # version
-	grid_up "$1" group-key && ctl old 0 key put fixed value && ctl old 0 topic publish news a &&
-		ctl old 0 acl add alice read fruit/ && ctl old 0 dir namespace add jobs backend ring &&
+	grid_up "$1" group-key && eventually ctl old 0 key put fixed value &&
+		eventually ctl old 0 topic publish news a && eventually ctl old 0 acl add alice read fruit/ &&
+		eventually ctl old 0 dir namespace add jobs backend ring ttl 1h &&
 		eventually ctl old 0 dir provide jobs a price=3 &&
-		eventually all_machines old 0 && eventually all_machines old 1
+		eventually all_machines old 0 && eventually all_machines old 1 || return 1
+	release_since 0.3.0 || return 0
+	eventually ctl old 0 select 'machine == m2 limit 1 min 1 claim 1h as job take memory = 1B' &&
+		eventually ctl old 0 topic fetch news g redeliver 1h &&
+		eventually ctl old 0 config set topics.messages 4321 &&
+		eventually ctl old 0 backup schedule every 300d dir "$XOS_TMP/backups"
 }
 
 printf 'write t 1\nadd t 2\nread t\nrange t u\n' >script
@@ -138,16 +214,24 @@ for agent in old new; do
 		same_file client.expected client.actual "the program works with the $tool library and $agent agents"
 		ctl old 0 key del lib/a
 		if [ "$pair" = old-old ]; then
-			run_fail "the release answers each query with JSON" grep 'no JSON' json.old-old
+			lacks "the release answers each query with JSON" 'no JSON' json.old-old
+			is "$(sed -n 's/^exit //p' results.old-old | xargs)" "0 0 0 0 0 2 0 2 0 0 2 0 0 0 0 1 3" \
+				"and each command with the expected status"
 			continue
 		fi
 		none_missing json.old-old "json.$pair" "$tool xosctl, $agent agents: every released JSON key"
 		same_file results.old-old "results.$pair" "$tool xosctl, $agent agents: the same results"
 	done
 	agent_surface >"surface.$agent"
+	! release_since 0.3.0 || { api_description && api_responses; } >"api.$agent"
 	grid old down
 done
 is "$(cut -d' ' -f1 surface.old | uniq | xargs -d'\n')" "# sample /status.json: GET command info" \
 	"the release shows metrics, pages and Redis commands"
 none_missing surface.old surface.new "each of them still exists"
+if release_since 0.3.0; then
+	run_ok "the release describes its HTTP API" grep '^paths /v1/groups/ack .* numbers type array' api.old
+	lacks "both versions accept each request" ': failed$' api.old api.new
+	none_missing api.old api.new "every route, member and type still exists"
+fi
 done_testing

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# releases: 0.2.0
+# releases: last
 #
 # Each version rebuilds a replica of many pages from nodes of the other.
 
@@ -11,13 +11,12 @@ fill() {
 	seq -f "k%g $(printf %0100d 0)" $keys | xargs -n 200 echo MSET | redis 0 >/dev/null
 	[ "$(redis 0 dbsize)" = $keys ]
 }
-copied() { [ "$(ctl "$1" "$2" -j -s status | jq .counters.ring_claim_items)" -ge $keys ]; }
 
 rebuild() { # version, node
 	must "node $2 fails" grid_stop KILL "$2"
 	find "$g/$2/data" -mindepth 1 -delete
 	must "it serves again without its data, as the $1 version" grid_start "$1" "$2"
-	must "having copied all keys" copied "$1" "$2"
+	must "having copied all keys" counted "$1" "$2" ring_claim_items $keys
 }
 
 must "a grid of the release starts" grid_up old group-key

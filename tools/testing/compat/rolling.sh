@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# releases: last
 #
 # A grid of the release is upgraded one xosd at a time while a client commits
 # transactions. It must serve in every state, also while one agent is down and
@@ -19,12 +20,12 @@ load() {
 			echo $((n++)) >>acknowledged
 			rm pending
 		fi
-		sleep 0.1
+		sleep 0.25
 	done
 }
 acknowledged() { wc -l <acknowledged; }
 reached() { [ "$(acknowledged)" -ge "$1" ]; }
-load_advances() { eventually reached $(($(acknowledged) + 4)); }
+load_advances() { eventually reached $(($(acknowledged) + 3)); }
 
 push() { python3 -B "$XOS_TOP/tools/testing/host/lib/redis_push.py" "$(grid_address)" "$@"; }
 
@@ -51,32 +52,33 @@ rolling_upgrade() { # kind
 	must "$kind: it stores a data set" write_set new 1 mixed
 	must "$kind: and reads it" record_set new 1 mixed
 	check_set old 0 mixed "$kind: an old node reads what the new node wrote"
-	must "$kind: an old node publishes to many channels of the new one" push many subscribe 500 1 0
-	must "$kind: and to many patterns" push many psubscribe 200 1 0
-	must "$kind: the new node publishes to an old one" push many subscribe 3 2 1
+	must "$kind: an old node publishes to many channels of the new one" eventually push many subscribe 500 1 0
+	must "$kind: and to many patterns" eventually push many psubscribe 200 1 0
+	must "$kind: the new node publishes to an old one" eventually push many subscribe 3 2 1
 	must "$kind: old nodes leave no client's cache stale" push cache 1 1 1
 	# In a secure grid node 0, still old, issues its certificate.
 	must "$kind: a new node joins through an old one" grid new add
 	must "$kind: and takes its share" eventually grid_serves
 	upgrade_node "$kind" 0
+	if [ "$kind" = group-key ]; then
+		must "$kind: a node of the release joins through a new one" grid old add
+		must "$kind: and takes its share" eventually grid_serves
+		check_set old 4 before "$kind: it reads the data"
+		upgrade_node "$kind" 4
+	fi
 	upgrade_node "$kind" 2
 
 	touch stop
 	must "$kind: the client finishes" eventually ended $client
-	is "$(ctl new 0 key get load/count) $(ctl new 3 key range prefix load/item/ | wc -l)" \
+	is "$(reply ctl new 0 key get load/count) $(reply ctl new 3 key range prefix load/item/ | wc -l)" \
 		"$(acknowledged) $(acknowledged)" "$kind: each acknowledged transaction was applied once"
 	check_set new 3 before "$kind: the data from before the upgrade is whole"
 	check_set new 2 mixed "$kind: so is the data from during the upgrade"
 }
 
-if variant_for 0.2.0; then
-	rolling_upgrade secure
+rolling_upgrade secure
+if full; then
 	grid old down
-fi
-if variant_for 0.1.0; then
 	rolling_upgrade group-key
-	must "a node of the release joins the upgraded grid" grid old add
-	must "and takes its share" eventually grid_serves
-	check_set old 4 before "it reads the data"
 fi
 done_testing

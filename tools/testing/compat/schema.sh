@@ -13,7 +13,7 @@ check_edited() {
 	(cd "$XOS_TOP" && cp -r --parents Documentation/{wire,netlink} scripts/genlib "$XOS_TMP/tree")
 	"$XOS_TOP/tools/testing/compat/lib/edit-spec" "$XOS_TMP/tree/Documentation" ||
 		bail "cannot edit the specifications"
-	"$XOS_TOP/scripts/check-schema" --root "$XOS_TMP/tree" >"$XOS_TMP/report" 2>&1
+	"$XOS_TOP/scripts/check-schema" --last --root "$XOS_TMP/tree" >"$XOS_TMP/report" 2>&1
 }
 
 reports() { # description, pattern

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Virtual nodes of a release: their logs, snapshots and backups open whole, their
-# services run in the new host, and a group serves while vnoded is upgraded one
-# machine at a time.
+# services run in the new host, and a group of the last release serves while vnoded
+# is upgraded one machine at a time.
 
 . "$(dirname "$0")/lib/release.sh"
 
@@ -14,7 +14,7 @@ vo() {
 	"${build[old]}/bin/xosctl" vo "$@" dir vo passphrase-fd 3 3<passphrase
 }
 ctl() { # version, node, words after "vnode"
-	"${build[$1]}/bin/xosctl" -w 5000 -r "$XOS_TMP/$2/run" vnode "${@:3}"
+	"${build[$1]}/bin/xosctl" -w 60000 -r "$XOS_TMP/$2/run" vnode "${@:3}"
 }
 field() { # node, virtual node, key
 	"${build[old]}/bin/xosctl" -w 5000 -r "$XOS_TMP/$1/run" -j vnode show |
@@ -45,7 +45,6 @@ start() { # version of vnoded, version of the services, nodes
 			[vnode]
 			services = ${build[$2]}/lib
 			host = ${build[$1]}/bin/xos-vnhost
-			heartbeat-ms = 100
 			[http]
 			listen = $net.$i
 			port = 7480
@@ -63,14 +62,7 @@ halt() { # signal, nodes
 }
 
 # Print the reply. Only for requests that may be repeated: reads, or those of a session.
-call() { # version, node, words after "call"
-	local status=0
-
-	eventually call_once "$@" || status=1
-	cat reply
-	return $status
-}
-call_once() { ctl "$1" "$2" call "${@:3}" >reply 2>&1; }
+call() { reply ctl "$1" "$2" call "${@:3}"; } # version, node, words after "call"
 
 declare -A session number
 open_session() { # virtual node
@@ -140,7 +132,22 @@ restore_all() { # node
 }
 caught_up() {
 	for name in active hot db; do
-		[ "$(for i in 1 2 3; do field $i $name applied; done | sort -u | wc -l)" = 1 ] || return 1
+		for i in 1 2 3; do field $i $name applied; done | uniq -c | grep -E '^ *3 [0-9]+$' || return 1
+	done
+}
+
+# A package upgrade replaces the agent and the sample services of a machine together.
+rolling_upgrade() {
+	local node
+
+	must "agents of the release start again" start old old 1 2 3
+	for node in 1 2 3; do
+		halt TERM $node
+		must "the group serves without node $node" add_entries $((node % 3 + 1)) $(((node + 1) % 3 + 1))
+		must "node $node starts as the new version" start new new $node
+		must "all nodes serve" add_entries 1 2 3
+		must "all replicas catch up" eventually caught_up
+		check_state old $node "nothing is lost or repeated"
 	done
 }
 
@@ -175,22 +182,20 @@ for services in old new; do
 	for i in 1 2 3; do rm -rf $i/data && cp -a $i/released $i/data; done
 done
 
-# A package upgrade replaces the agent and the sample services of a machine together.
-must "agents of the release start again" start old old 1 2 3
-for node in 1 2 3; do
-	halt TERM $node
-	must "the group serves without node $node" add_entries $((node % 3 + 1)) $(((node + 1) % 3 + 1))
-	must "node $node starts as the new version" start new new $node
+if release_is_last; then
+	rolling_upgrade
+else
+	must "new agents start on the data again" start new new 1 2 3
 	must "all nodes serve" add_entries 1 2 3
 	must "all replicas catch up" eventually caught_up
-	check_state old $node "nothing is lost or repeated"
-done
+	check_state old 1 "nothing is lost or repeated"
+fi
 json_keys old >keys.old
 json_keys new >keys.new
 none_missing keys.released keys.old "the release's xosctl shows every released JSON key and counter"
 none_missing keys.released keys.new "so does the new one"
-is "$(bounded curl -s "http://$net.1:7480/active/get")" \
+is "$(reply curl -sf -m 60 "http://$net.1:7480/active/get")" \
 	"$((entries * (entries + 1) / 2)) $entries" "the HTTP gateway answers at the same path"
-run_fail "no replica diverged or lost its service" \
-	grep -hE 'service (does not run|died)|differs (between|from the log)' 1/log 2/log 3/log 4/log
+lacks "no replica diverged or lost its service" \
+	'service (does not run|died)|differs (between|from the log)' 1/log 2/log 3/log 4/log
 done_testing

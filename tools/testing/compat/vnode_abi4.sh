@@ -1,8 +1,9 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# releases: 0.2.0
+# releases: 0.2.0+
+# quick: 0.2.0
 #
-# A service that was compiled for ABI 4 and uses its HTTP interface runs in a mixed group. New agents
+# A service that was compiled for ABI 4 and uses its HTTP interface runs unchanged. New agents
 # replay the HTTP requests that the release logged, long bodies and cached responses included.
 
 . "$(dirname "$0")/lib/release.sh"
@@ -36,12 +37,15 @@ is "$(keyed 1 first)" "PATCH /head/a b first" "the release shows the service a r
 is "$(request 2 doc -T document | cksum)" "$(cksum <document)" "and stores a long body"
 
 crash_nodes 1 2
-start_as new 1
-is "$(request 1 head/c -X PUT -H 'X-Token: mixed')" "PUT /head/c - mixed" "an old and a new replica serve"
-crash_nodes 1 3
+if release_is_last; then
+	start_as new 1
+	is "$(request 1 head/c -X PUT -H 'X-Token: mixed')" "PUT /head/c - mixed" "an old and a new replica serve"
+	crash_nodes 1
+fi
+crash_nodes 3
 start_as new 1 2 3
 is "$(request 2 doc | cksum)" "$(cksum <document)" "new agents replay the long body"
 is "$(keyed 3 second)" "PATCH /head/a b first" "a retry gets the response of the release"
 matches "$(cat headers)" '^HTTP/1.1 201.*Location: /there' "with its status and headers"
-run_fail "no replica diverged" grep -hE 'service (does not run|died)|differs between' "$d"/?/log
+lacks "no replica diverged" 'service (does not run|died)|differs between' "$d"/?/log
 done_testing

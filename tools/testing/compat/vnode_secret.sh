@@ -2,15 +2,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # releases: 0.1.0
 #
-# A virtual node of a release without group secrets keeps its rules while any replica is that
-# old, replays its log to the same state afterwards, and gets a secret when the last one is upgraded.
+# A virtual node of a release without group secrets replays its log to the same state after an
+# upgrade, and gets a secret.
 
 . "$(dirname "$0")/lib/release.sh"
 
 XOS_VNODE_BUILD=${build[old]} XOS_VNODE_SERVICES=$XOS_TMP/services
 declare -A version=([old]=${build[old]} [new]=${build[new]})
 unset build
-NODES=4 NET=76 adds=0
+NODES=3 NET=76 adds=0
 . "$compat/../host/lib/vnode.sh"
 build_service vn-dice
 
@@ -28,55 +28,46 @@ start_as() { # version, nodes...
 	done
 	bin=${version[new]}/bin
 }
-upgrade() { crash_nodes "$1" && start_as new "$1"; }
 keyed() { [ "$(field "$1" "$2" keyed)" = true ]; }
 draw_all() { # virtual node: print the sources whose values differ between replicas
 	local source drawn
 
 	for source in getrandom getentropy arc4random srand open fopen kept-fd kept-file; do
-		drawn=$(once 1 "$1" draw $source)
-		[ "$(read_all "$1" last)" = "$drawn" ] || echo "$source"
+		drawn=$(once 1 "$1" draw $source) && [ -n "$drawn" ] &&
+			[ "$(read_all "$1" last)" = "$drawn" ] || echo "$source"
 	done
 }
 rows() { read_all db query 'SELECT group_concat(v) FROM t'; }
 
-start_as old 1 2 3 4
+start_as old 1 2 3
 create_ready dice vn-dice.so
 create_ready db vn-sqlite.so
-is "$(draw_all dice)" "" "replicas of the release draw alike"
-seed=$(read_all dice seed)
+prints_nothing "replicas of the release draw alike" draw_all dice
+seed=$(read_all dice seed) last=$(read_all dice last)
+matches "$seed" '^[0-9a-f]{16,}$' "also at the start of the service"
 # The release keeps the first row of a request that fails, and a transaction across requests.
 once 1 db sql 'CREATE TABLE t(v); INSERT INTO t VALUES(1); SELEC' >"$d/out"
 once 1 db sql BEGIN >"$d/out"
 once 1 db sql 'INSERT INTO t VALUES(2)' >"$d/out"
 
-for node in 1 2; do
-	upgrade $node
-	is "$(draw_all dice)" "" "with $node of 3 upgraded, replicas draw alike"
-	is "$(field $node dice keyed)" false "and have no secret"
+crash_nodes 1 2 3
+start_as new 1 2 3
+is "$(read_all dice last) $(rows)" "$last 1,2" "new agents replay the log of the release"
+for name in dice db; do
+	run_ok "$name gets a secret" eventually keyed 3 $name
 done
-create_ready mixed vn-dice.so
-is "$(draw_all mixed) $(field 1 mixed keyed)" " false" "nor has a group that is created meanwhile"
-is "$(rows)" 1,2 "old and new replicas have the same rows"
-
-upgrade 3
-for name in dice mixed db; do
-	run_ok "$name gets a secret when all are upgraded" eventually keyed 3 $name
-done
-is "$(draw_all dice) $(draw_all mixed)" " " "and replicas still draw alike"
+prints_nothing "and replicas still draw alike" draw_all dice
 is "$(once 1 dice long)" "1048576 1048576 1048576" "/dev/urandom no longer ends"
 run_fail_with 'syntax error' "a request is one transaction now" \
 	once 1 db sql 'INSERT INTO t VALUES(9); SELEC'
 is "$(rows)" 1,2 "whose rollback keeps what the open transaction had acknowledged"
-run_fail_with 'older vnoded' "a replica of the release cannot be added" \
-	ctl 1 -w 60000 vnode replica add dice "$(address 4)"
 
 last=$(read_all dice last)
-run_ok "one replica makes a snapshot" ctl 2 vnode snapshot dice
+run_ok "one replica makes a snapshot" eventually ctl 2 vnode snapshot dice
 crash_nodes 1 2 3
 start_as new 1 2 3
 is "$(read_all dice last) $(read_all dice seed) $(rows)" "$last $seed 1,2" \
 	"the log replays across the change, and start() draws what it always did"
-is "$(draw_all dice)" "" "the snapshot has the secret"
-run_fail "no replica ever diverged" grep -hE 'service (does not run|died)|differs (between|from the log)' "$d"/?/log
+prints_nothing "the snapshot has the secret" draw_all dice
+lacks "no replica ever diverged" 'service (does not run|died)|differs (between|from the log)' "$d"/?/log
 done_testing

@@ -48,7 +48,7 @@ must "new agents start on the data" grid_start new 0 1 2
 for c in "${clients[@]}"; do
 	must "client $c: its keys can be written" eventually ctl new 0 txn run id "last-$c" "script.$c"
 	n=$(($(acknowledged "$c") + 1))
-	matches "$(ctl new 1 key get "$round/a$c") $(ctl new 2 key get "$round/z$c")" \
+	matches "$(reply ctl new 1 key get "$round/a$c") $(reply ctl new 2 key get "$round/z$c")" \
 		"^($n $n|$((n + 1)) $((n + 1)))\$" "they have every acknowledged increment, and are equal"
 done
 done_testing

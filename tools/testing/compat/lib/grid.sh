@@ -7,10 +7,12 @@
 . "$(dirname "${BASH_SOURCE[0]}")/release.sh"
 
 g=$XOS_TMP/grid
+export XOS_GRID_WAIT=${XOS_GRID_WAIT:-600}
 # shellcheck disable=SC2016
 at_exit '[ ! -f "$g/nodes" ] || grid old down'
 
 grid() { # version, arguments
+	[ "$2" != down ] || scan_logs "$g"
 	XOS_BIN=${build[$1]}/bin "$release/scripts/grid" "${@:2}" --dir "$g"
 }
 ctl() { # version, node, arguments
@@ -22,6 +24,21 @@ grid_address() {
 redis() { # node, arguments
 	bounded redis-cli -h "$(grid_address)" -p $((8400 + $1)) "${@:2}"
 }
+# Commands from standard input that may be repeated: print the replies of a pass without an error.
+redis_all() { # node, options
+	reply _redis_pass "$(cat)" "$@"
+}
+_redis_pass() {
+	local out
+
+	out=$(redis "${@:2}" <<<"$1") || return 1
+	echo "$out"
+	! grep -aE '^(\(error\) |(ERR|TRYAGAIN|WRONGTYPE|NOPERM|OOM) )' <<<"$out" >&2
+}
+
+counted() { # version, node, counter, [minimum]
+	ctl "$1" "$2" -j -s status | jq -en "input | .counters.$3 >= ${4:-1}"
+}
 
 db_format() { od -An -j63 -N1 -tu1 "$g/$1/data/store.db" | xargs; } # node
 
@@ -29,7 +46,7 @@ db_format() { od -An -j63 -N1 -tu1 "$g/$1/data/store.db" | xargs; } # node
 grid_serves() {
 	local nodes i
 
-	nodes=$(cat "$g/nodes")
+	nodes=$(cat "$g/nodes") || return 1
 	for ((i = 0; i < nodes; i++)); do
 		ctl old "$i" -w 3000 -j ring show |
 			jq -en "input | .complete and .count == $nodes and all(.nodes[]; .leased)" || return 1
@@ -53,9 +70,14 @@ grid_start() { # version, nodes
 
 	for i in "${@:2}"; do grid "$1" start "$i" || return 1; done
 	for i in "${@:2}"; do
-		wait_until 10 runs "$1" "$(cat "$g/$i/pid")" || return 1
+		eventually runs "$1" "$(cat "$g/$i/pid")" || return 1
 	done
 	eventually grid_serves
+}
+
+# Upgrade a grid of three after a full stop.
+grid_upgrade() { # [signal]
+	grid_stop "${1:-TERM}" 0 1 2 && grid_start new 0 1 2
 }
 
 # The options of "grid up" for a kind of grid: "secure" or "group-key".

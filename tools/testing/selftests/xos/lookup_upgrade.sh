@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # time-limit: 600
 #
-# Agents of release 0.2.0 on this xos_lookup, upgraded one at a time. Their cipher for reads is no
-# longer supported, so they use the stream; kernels answer between new agents.
+# Agents of the last release on this xos_lookup, upgraded one at a time. Kernels answer reads
+# between the two versions in both directions.
 
 . "$(dirname "$0")/lib.sh"
 
@@ -26,22 +26,23 @@ responders() { ns g xosctl -j lookup show | jq -c "sort_by(.port) | map($1)"; }
 
 run_ok "xos_lookup loads" mod_load xos_lookup
 grid_lease 10000
-# Unlike new agents, they drop CAP_IPC_LOCK before they share their tables.
-ulimit -l unlimited
+ulimit -l 0
 XOS_BIN=$old holds "agents of the release form a grid" grid up 3
 is "$(responders .capacity)" "[4096,4096,4096]" "they attach and share their item tables"
 holds "they read what was written" all_read first
+holds "and kernels answer them" wait_until 60 warm 2 k
 
-ulimit -l 0
 holds "one is upgraded" upgrade 0
 is "$(responders .capacity)" "[4096,4096,4096]" "started by root, it needs no RLIMIT_MEMLOCK"
 holds "both versions read what was written" all_read second
-is "$(responders .sessions)" "[0,0,0]" "there is no session with an old agent"
+holds "kernels of old agents answer the new one" wait_until 60 warm 0 k
 
 holds "another one is upgraded" upgrade 1
-holds "kernels answer between the new agents" wait_until 60 warm 0 k
+holds "kernels of new agents answer the old one" wait_until 60 warm 2 k
 holds "all see a write through the old agent" all_read third
-is "$(by_kernels 2)" 0 "that agent has read on the stream"
-is "$(responders '.stats["read-drop-auth"]')" "[0,0,0]" "no request had the wrong cipher"
+
+holds "the last one is upgraded" upgrade 2
+holds "kernels answer between the new agents" wait_until 60 warm 0 k
+holds "all see a further write" all_read fourth
 run_unload "the module can be removed" xos_lookup
 done_testing

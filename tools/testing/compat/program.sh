@@ -1,0 +1,152 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# releases: 0.3.0+
+#
+# A program with its volume and a deployed service, both made by the release: they survive an upgrade
+# after SIGKILL of all agents, and a rolling one of xosd, vnoded and xos-runner. Their backups restore.
+
+. "$(dirname "$0")/lib/grid.sh"
+
+if ! { [ -w /dev/fuse ] && [ -w /dev/loop-control ] && unshare --mount --pid --fork true; }; then
+	skip_all "programs need root, FUSE and loop devices"
+fi
+# The program executes shell commands, so the machine's own network must not reach it.
+[ "$(ip -o link show up | wc -l)" = 1 ] || skip_all "run it with tools/testing/isolated"
+chmod 755 "$XOS_TMP"
+install -m 644 "$compat/../host/lib/program_shell.py" shell.py
+
+declare -A pid
+vnode() { ctl "$1" "$2" -w 120000 vnode "${@:3}"; } # version, node, words
+whole() {
+	ctl old 0 -j vnode status app |
+		jq -en 'input | .state == "running" and (.current | length) == 3 and .lagging == []'
+}
+vnodeds_found() { ctl old 0 -j select 'has agent.vnoded' | jq -en 'input.found == 3'; }
+released() { ! grep -qsF "$XOS_TMP" /proc/[0-9]*/mountinfo /sys/block/loop*/loop/backing_file; }
+
+# Unlike scripts/grid, give each machine its own runner, which is upgraded with it.
+machine_start() { # version, node
+	local d=$g/$2 bin=${build[$1]}/bin address
+
+	address=$(grid_address)
+	printf '%s\n' '[grid]' 'name = local' 'insecure = yes' "group-key = $g/group.key" \
+		'[node]' "listen = $address" "port = $((10400 + $2))" "data-dir = $d/vnode" "run-dir = $d/run" 'user =' \
+		'[vnode]' "services = ${build[$1]}/lib" "host = $bin/xos-vnhost" \
+		'[programs]' "runner = $d/runner.sock" "listen = $address" "port-offset = $2" >"$d/programs.conf"
+	rm -f "$d/runner.sock"
+	spawn "$bin/xos-runner" "$d/runner.sock" root >>"$d/runner.log" 2>&1
+	pid[$2.runner]=$!
+	eventually test -S "$d/runner.sock" || return 1
+	spawn "$bin/vnoded" --config "$d/programs.conf" >>"$d/vnoded.log" 2>&1
+	pid[$2.vnoded]=$!
+	eventually vnode "$1" "$2" show
+}
+machines_start() { # version
+	for i in 0 1 2; do machine_start "$1" $i || return 1; done
+	eventually vnodeds_found
+}
+machine_stop() { # signal, node
+	stop "${pid[$2.vnoded]}" "$1"
+	stop "${pid[$2.runner]}"
+	grid_stop "$1" "$2"
+}
+machines_stop() { # signal
+	for i in 0 1 2; do machine_stop "$1" $i || return 1; done
+	eventually released
+}
+
+# Print the output of a command in the program's directory; fail unless it succeeded.
+inside() { # port, command
+	local out
+
+	out=$(/usr/bin/python3 -IS shell.py "$(grid_address)" "$1" "$2 && echo done" </dev/null) &&
+		[[ $out == *done ]] && echo -n "${out%done}"
+}
+files='stat -c "%n %h %U %a %s" big greeting link sparse && readlink symlink && cksum big greeting sparse && printenv A'
+
+# Each entry is a file on the volume and a request to the service. Both steps may be repeated.
+entries=0
+add_entry() { # node
+	entries=$((entries + 1))
+	eventually inside $((900 + $1)) "echo $entries >entry.$entries && sync entry.$entries ." &&
+		eventually vnode old "$1" call sum session "$session" $entries add $entries
+}
+check_state() { # node, description
+	reply inside $((900 + $1)) "$files && sort -n entry.*" >actual
+	{ cat files.expected && seq $entries; } >expected
+	same_file expected actual "$2: the program has its files"
+	is "$(reply vnode new "$1" call sum log | xargs)" "$(seq $entries | xargs)" "$2: the service has its state"
+}
+runs_on() { # node
+	local address
+
+	address=$(grid_address):$((10400 + $1))
+	vnode old "$1" move app to "$address"
+	ctl old "$1" -j vnode status app | jq -en "input | .state == \"running\" and .node == \"$address\""
+}
+
+rolling_upgrade() {
+	local node
+
+	must "the release starts on its data again" grid_start old 0 1 2
+	must "with the program" machines_start old
+	for node in 0 1 2; do
+		must "all replicas are current" eventually whole
+		must "the program moves to old node $node" eventually runs_on $node
+		must "which stops" machine_stop TERM $node
+		must "the others serve" add_entry $(((node + 1) % 3))
+		must "its xosd is upgraded" grid_start new $node
+		must "and its vnoded and runner" machine_start new $node
+		must "its replica catches up" eventually whole
+		must "and runs the program" eventually runs_on $node
+		must "which another node's gateway reaches" add_entry $(((node + 2) % 3))
+		check_state $node "$((node + 1)) of 3 upgraded"
+	done
+}
+
+mkdir initial
+echo hello >initial/greeting
+ln initial/greeting initial/link
+cp "${build[old]}/lib/vn-counter.so" sum.so
+must "a grid of the release starts" grid_up old group-key
+must "with vnoded and runners" machines_start old
+must "it runs a program" vnode old 0 run app data "$XOS_TMP/srv/app" from initial size 32M port 80 listen 900 \
+	replicas 3 env 'A=b c' -- /usr/bin/python3 -IS "$XOS_TMP/shell.py" serve 80
+must "and deploys a service" vnode old 0 deploy sum ./sum.so
+rm sum.so
+session=$(reply vnode old 0 session sum)
+must "the program writes files" eventually inside 900 \
+	'seq 200000 >big && chmod 640 big && truncate -s 5M sparse && ln -sf big symlink && sync -f .'
+reply inside 901 "$files" >files.expected
+matches "$(<files.expected)" "link 2 nobody.*$(seq 200000 | cksum) big.*b c\$" "and reads them"
+must "both store an entry" add_entry 1
+for name in app sum; do must "the release backs up $name" eventually vnode old 0 backup $name $name.backup; done
+must "both store another entry" add_entry 2
+must "all agents die" machines_stop KILL
+cp -a "$g" released
+
+must "new agents start on the data" grid_start new 0 1 2
+must "with vnoded and runners" machines_start new
+check_state 1 "after a full stop"
+must "all replicas of the volume are current" eventually whole
+must "an export passes the file system check" vnode new 0 export app exported
+is "$(cksum <exported/big)" "$(seq 200000 | cksum)" "and has the data"
+
+if release_is_last; then
+	must "the new agents stop" machines_stop TERM
+	scan_logs "$g"
+	rm -r "$g" && mv released "$g"
+	rolling_upgrade
+fi
+
+matches "$(ctl new 0 backup verify app.backup)" '^format 1, program app' "the backup of the volume verifies"
+matches "$(ctl new 0 backup verify sum.backup)" '^format 3, virtual node sum' "so does that of the service"
+for name in app sum; do
+	must "$name is deleted" vnode new 0 delete $name
+	must "and restored" eventually vnode new 0 restore $name $name.backup
+done
+entries=1
+must "the restored replicas are current" eventually whole
+check_state 2 "from the backups"
+must "all agents stop and release their volumes" machines_stop TERM
+done_testing

@@ -1,0 +1,78 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# releases: 0.3.0+
+#
+# A vip that the release stored keeps its ports, options and TLS key through an upgrade of xosd,
+# handoffd and frontd: after a full stop, and one machine at a time. nft stands in for the kernel
+# module; the selftest handoff_upgrade.sh moves connections between the versions.
+
+. "$(dirname "$0")/lib/release.sh"
+. "$compat/../selftests/xos/vip_lib.sh"
+
+[ "$(id -u)" = 0 ] || skip_all "needs root"
+unshare -n nft add table ip6 probe 2>/dev/null || skip_all "no nf_tables, or no network namespaces"
+[ -x "$nginx" ] || skip_all "no nginx"
+[ -x "${build[new]}/selftests/handoffd_nft" ] || bail "handoffd_nft is not built (make helpers)"
+
+use() { # version
+	PATH=${build[$1]}/bin:$PATH
+	handoffd=${build[$1]}/selftests/handoffd_nft
+}
+machine_stop() { # machine
+	for unit in handoffd sites xosd; do unit_stop "$1" $unit; done
+	rm -r "$1/run"
+}
+machine_start() { # version, machine
+	use "$1"
+	unit_start "$2" xosd handoffd sites
+	eventually runs "$1" "${pid[$2.xosd]}" && eventually runs "$1" "${pid[$2.sites]}"
+}
+# The client trusts only the certificate that the release stored.
+answers() {
+	ns rt ip neigh flush dev br0
+	fetch "https://$vip/who" | grep -x 'm[123]' && fetch "http://$vip:8080/who" | grep -x 'm[123]'
+}
+serves() { # machine
+	on "$1" key get ready && placement "$1" 'length == 3 and all(.state == "serving")' && answers
+}
+definition() {
+	"${build[old]}/bin/xosctl" -r m1/run -j vip show | jq -cen 'input[] | {vip, where, ports, "drain-deadline"}' &&
+		grep -h '^timeout' m[123]/run/sites/*/frontd.conf
+}
+
+use old
+lan_make m1 m2 m3
+certificate_make site IP:$vip
+must "a grid of the release starts" lan_grid replicas 3
+must "it stores a vip" on m1 vip add $vip port 8080 where 'cores >= 1' drain-deadline 2 nowait
+must "with a port for HTTPS" on m1 vip add $vip port 443 server localhost:8080 \
+	certificate site.pem key site.key option timeout=80 nowait
+rm site.key
+must "which serves" eventually serves m1
+reply definition >expected
+matches "$(<expected)" 'cores >= 1.*443.*(.timeout=80){3}$' "with these settings"
+
+for m in m1 m2 m3; do machine_stop $m; done
+mkdir released
+cp -a m1 m2 m3 released
+for m in m1 m2 m3; do must "$m starts as the new version" machine_start new $m; done
+must "the vip serves after a full stop" eventually serves m1
+reply definition >actual
+same_file expected actual "with the same settings"
+
+if release_is_last; then
+	for m in m1 m2 m3; do machine_stop $m; done
+	scan_logs .
+	rm -r m1 m2 m3 && mv released/* .
+	for m in m1 m2 m3; do must "$m starts as the release again" machine_start old $m; done
+	must "the vip serves" eventually serves m1
+	for m in m1 m2 m3; do
+		machine_stop $m
+		must "it serves without $m" eventually answers
+		must "$m is upgraded" machine_start new $m
+		must "and serves with the others" eventually serves $m
+	done
+	reply definition >actual
+	same_file expected actual "the settings are the same after the rolling upgrade"
+fi
+done_testing
