@@ -11,7 +11,7 @@ ifneq ($(MAKECMDGOALS),help)
 PKG_CFLAGS := $(shell pkg-config --cflags $(PKGS) 2>/dev/null) \
 	      $(patsubst -I%,-isystem %,$(shell pkg-config --cflags $(SOME_PKGS) 2>/dev/null))
 # Not every program uses all of these.
-PKG_LIBS   := $(shell pkg-config --libs $(PKGS) 2>/dev/null) -Wl,--as-needed -lhttp_parser -ljansson \
+PKG_LIBS   := $(shell pkg-config --libs $(PKGS) 2>/dev/null) -Wl,--as-needed -ljansson \
 	      $(shell pkg-config --libs $(LUA_PKGS) $(SOME_PKGS) 2>/dev/null) -Wl,--no-as-needed
 # Loaded when a store needs it.
 ROCKSDB_SONAME := $(shell CC=$(lastword $(CC)) scripts/rocksdb-soname)
@@ -28,10 +28,11 @@ else
 LLHTTP_LIB := $(O)/llhttp.a
 PKG_CFLAGS += -isystem $(LLHTTP_INCLUDE)
 
-$(O)/llhttp/%.o: $(LLHTTP_SOURCE)/%.c
+# Strict parsing is an option in llhttp 8, and the default from 9 on.
+$(O)/llhttp/%.o: $(LLHTTP_SOURCE)/%.c scripts/libraries.mk
 	@mkdir -p $(@D)
 	$(call say,CC,$<)
-	$(Q)$(CCACHE) $(CC) $(CFLAGS_ALL) -w -c -o $@ $<
+	$(Q)$(CCACHE) $(CC) $(CFLAGS_ALL) -DLLHTTP_STRICT_MODE=1 -w -c -o $@ $<
 $(LLHTTP_LIB): $(patsubst %,$(O)/llhttp/%.o,api http llhttp)
 	@rm -f $@
 	$(Q)ar rcs $@ $^

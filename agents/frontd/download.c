@@ -53,7 +53,7 @@ static int range_request(const struct wire_svc_front *m, struct head *h)
 	struct http1 parser;
 	char range[64];
 
-	http1_init(&parser, HTTP1_PROXY_REQUEST, h, (struct http1_sink){ NULL, NULL });
+	http1_init(&parser, HTTP1_REQUEST, h, (struct http1_sink){ NULL, NULL });
 	http1_parse(&parser, m->request);
 	if (parser.state != HTTP1_DONE || !m->left || !m->etag.len)
 		return -EBADMSG;

@@ -53,7 +53,8 @@ static bool http_succeeds(const struct job *j, const struct xos_addr *addr, cons
 		return false;
 	while (read(fd, rest, sizeof(rest)) > 0)
 		;
-	return head[sizeof(head) - 1] == '2' || head[sizeof(head) - 1] == '3';
+	return !strncmp(head, "HTTP/1.", strlen("HTTP/1.")) &&
+	       (head[sizeof(head) - 1] == '2' || head[sizeof(head) - 1] == '3');
 }
 
 static _Noreturn void check_once(const struct job *j, const struct xos_addr *addr)

@@ -53,12 +53,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	static uint8_t memory[2][2 * INPUT_MAX];
 	struct buf a = buf_of(memory[0], sizeof(*memory)), b = buf_of(memory[1], sizeof(*memory));
 	struct bytes in = bytes_of(data, MIN(size, INPUT_MAX));
-	size_t len = rewrite(HTTP1_PROXY_REQUEST, in, in.len, &a), split, again;
+	size_t len = rewrite(HTTP1_REQUEST, in, in.len, &a), split, again;
 
-	split = rewrite(HTTP1_PROXY_REQUEST, in, 1 + size % 7, &b);
+	split = rewrite(HTTP1_REQUEST, in, 1 + size % 7, &b);
 	xassert(!len || !split || (len == split && bytes_eq(buf_bytes(&a), buf_bytes(&b))));
 	b.len = 0;
-	again = rewrite(HTTP1_PROXY_REQUEST, buf_bytes(&a), a.len, &b);
+	again = rewrite(HTTP1_REQUEST, buf_bytes(&a), a.len, &b);
 	xassert(!len || (again == a.len && bytes_eq(buf_bytes(&a), buf_bytes(&b))));
 	b.len = 0;
 	rewrite(HTTP1_RESPONSE, in, 1 + size % 7, &b);

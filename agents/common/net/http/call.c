@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What a request asks of which virtual node, or which page. */
-#include <http_parser.h>
 #include <strings.h>
 
+#include <common/net/http/head.h>
 #include <common/net/http/web.h>
 
 static bool wrong(struct web_fault *f, int status, const char *why)
@@ -62,13 +62,6 @@ static bool decode(struct bytes text, uint8_t *room, size_t size, struct bytes *
 	}
 	*out = bytes_of(room, n);
 	return true;
-}
-
-static struct bytes part_of(struct bytes target, const struct http_parser_url *u, int part)
-{
-	if (!(u->field_set & 1 << part))
-		return bytes_of(NULL, 0);
-	return bytes_of(target.data + u->field_data[part].off, u->field_data[part].len);
 }
 
 /* "/NAME/OPERATION" or "/NAME". */
@@ -156,20 +149,17 @@ static bool browses(const struct web_request *q, bool local)
 bool web_call_of(const struct web_request *q, bool local, struct web_call_room *room,
 		 struct web_call *c, struct web_fault *f)
 {
-	struct http_parser_url u;
+	struct bytes path;
 
 	memset(c, 0, sizeof(*c));
 	c->form = form_of(q);
 	c->read_only = q->verb == WEB_GET || q->verb == WEB_HEAD;
 	c->args = q->body;
-	http_parser_url_init(&u);
 	if (browses(q, local))
 		return wrong(f, 403, "requests from web pages are not allowed on this port");
-	if (http_parser_parse_url((const char *)q->target.data, q->target.len, 0, &u) ||
-	    !take_path(part_of(q->target, &u, UF_PATH), room, c))
+	if (!head_split_target(q->target, &path, &c->query) || !take_path(path, room, c))
 		return wrong(f, 400, "the request target is malformed");
-	c->query = part_of(q->target, &u, UF_QUERY);
-	c->has_query = u.field_set & 1 << UF_QUERY;
+	c->has_query = c->query.len > 0;
 	shorten(c);
 	if (!c->operation.len && is_wsdl(c))
 		c->operation = bytes_str("wsdl");
@@ -191,16 +181,14 @@ bool web_call_of(const struct web_request *q, bool local, struct web_call_room *
 
 bool web_page_of(const struct web_request *q, bool local, struct bytes *path, struct web_fault *f)
 {
-	struct http_parser_url u;
+	struct bytes query;
 
-	http_parser_url_init(&u);
 	if (browses(q, local))
 		return wrong(f, 403, "requests from another origin are not allowed");
 	if (q->verb != WEB_GET && q->verb != WEB_HEAD)
 		return wrong(f, 405, "only GET and HEAD are supported");
-	if (http_parser_parse_url((const char *)q->target.data, q->target.len, 0, &u))
+	if (!head_split_target(q->target, path, &query))
 		return wrong(f, 400, "the request target is malformed");
-	*path = part_of(q->target, &u, UF_PATH);
 	return true;
 }
 

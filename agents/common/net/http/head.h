@@ -99,4 +99,17 @@ void head_drop_hop_fields(struct head *h);
 /* Return: false unless there is one Content-Range, of bytes. Its first position is stored. */
 bool head_range(const struct head *h, uint64_t *first);
 
+/* --- target.c ------------------------------------------------------------------------ */
+
+/* Find the path and the query, which may be empty. Return: false if @target is malformed. */
+bool head_split_target(struct bytes target, struct bytes *path, struct bytes *query);
+
+/* Return: why the Host field of a request calls for status 400, or NULL. */
+const char *head_host_fault(const struct head *h);
+
+/* --- status.c ------------------------------------------------------------------------ */
+
+/* The reason phrase of a status code. */
+const char *head_reason(int status);
+
 #endif

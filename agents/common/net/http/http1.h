@@ -1,26 +1,45 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * HTTP/1 messages (RFC 9112): the agents' only wrapper of http-parser's message parser, and the
+ * HTTP/1 messages (RFC 9112): the agents' only wrapper of llhttp, and the
  * functions that write messages for a proxy. Input may arrive in pieces of any size.
+ * Whatever another HTTP implementation on the path might read differently is an error.
  */
 #ifndef _XOS_HTTP_HTTP1_H
 #define _XOS_HTTP_HTTP1_H
 
-#include <http_parser.h>
+#include <llhttp.h>
 
 #include <common/net/http/head.h>
 
+/* Longest framing between the data of two chunks, or after the last, with extensions and trailer. */
+#define HTTP1_FRAMING_MAX (80 * 1024)
+
 /**
  * enum http1_kind - what is parsed
- * @HTTP1_REQUEST: a request to this agent, with a method that http-parser knows
- * @HTTP1_PROXY_REQUEST: a request with any method. Bare CR or LF and folded lines are errors,
- *	because another proxy on the path might have read them differently
+ * @HTTP1_REQUEST: a request, with any method but CONNECT
  * @HTTP1_RESPONSE: a response
  * @HTTP1_HEAD_RESPONSE: a response to HEAD
  */
-enum http1_kind { HTTP1_REQUEST, HTTP1_PROXY_REQUEST, HTTP1_RESPONSE, HTTP1_HEAD_RESPONSE };
+enum http1_kind { HTTP1_REQUEST, HTTP1_RESPONSE, HTTP1_HEAD_RESPONSE };
 
 enum http1_state { HTTP1_HEAD, HTTP1_BODY, HTTP1_DONE, HTTP1_BAD };
+
+/* The parts from HTTP1_CHUNKS on are those of a chunk's size line. */
+enum http1_part {
+	HTTP1_METHOD,
+	HTTP1_TARGET,
+	HTTP1_PROTOCOL,
+	HTTP1_FIELDS,
+	HTTP1_CHUNKS,
+	HTTP1_EXT_BEGIN,
+	HTTP1_EXT_NAME,
+	HTTP1_EXT_EQUALS,
+	HTTP1_EXT_TOKEN,
+	HTTP1_EXT_QUOTED,
+	HTTP1_EXT_ESCAPED,
+	HTTP1_EXT_END,
+	HTTP1_EXT_BAD,
+};
 
 /* Takes bytes, and copies what it keeps. */
 struct http1_sink {
@@ -43,9 +62,13 @@ struct http1_sink {
  * @upgrade: after the head: it requests another protocol
  * @status: in HTTP1_BAD: the status with which to refuse a request
  * @why: in HTTP1_BAD: the reason
- * @in_method: the method is being read, which http-parser does not see
- * @previous: the last byte of the head so far
- * @parser: http-parser
+ * @part: what the next byte outside the body's data belongs to
+ * @previous: the last such byte
+ * @framing_len: such bytes since the head or the last data
+ * @matched: bytes of the protocol version and status so far
+ * @after_data: the last byte was data
+ * @data_left: bytes until the end of the chunk or of the body
+ * @parser: llhttp
  */
 struct http1 {
 	enum http1_kind kind;
@@ -61,9 +84,13 @@ struct http1 {
 	bool upgrade;
 	int status;
 	const char *why;
-	bool in_method;
+	enum http1_part part;
 	uint8_t previous;
-	http_parser parser;
+	size_t framing_len;
+	size_t matched;
+	bool after_data;
+	uint64_t data_left;
+	llhttp_t parser;
 };
 
 /* Begin a message. @head is cleared; the caller clears it again in the end. */

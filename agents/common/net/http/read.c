@@ -94,6 +94,7 @@ static void take_head(struct web_reader *r)
 {
 	const struct head *h = &r->head;
 	size_t first = h->n ? h->field[0].name.at : h->text.len;
+	const char *host_fault = head_host_fault(h);
 
 	r->q.keep = r->parser.keep_alive;
 	r->q.target = head_get(h, h->target);
@@ -102,8 +103,8 @@ static void take_head(struct web_reader *r)
 		r->q.field[i] = bytes_str("");
 	for (uint32_t i = 0; i < h->n; i++)
 		take_field(r, head_get(h, h->field[i].name), head_get(h, h->field[i].value));
-	if (h->version > 10 && !r->q.has[WEB_HOST])
-		bad(r, 400, "the Host header is missing");
+	if (host_fault)
+		bad(r, 400, host_fault);
 	if (h->length > r->body_max)
 		bad(r, 413, "the body is too long");
 	take_verb(r);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <errno.h>
-#include <http_parser.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -8,6 +7,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/json_writer.h>
+#include <common/net/http/head.h>
 #include <common/net/http/web.h>
 
 static const char *const types[] = {
@@ -48,7 +48,7 @@ static void write_reply(const struct web_reply *r, const char *type, struct buf 
 	/* These never have a body (RFC 9110, section 6.4.1). */
 	bool bodiless = r->status == 204 || r->status == 304;
 
-	put(out, "HTTP/1.1 %d %s\r\n", r->status, http_status_str((enum http_status)r->status));
+	put(out, "HTTP/1.1 %d %s\r\n", r->status, head_reason(r->status));
 	if (!bodiless) {
 		put_default(r, out, "Content-Type", type);
 		put(out, "Content-Length: %zu\r\n", r->data.len);
@@ -106,7 +106,7 @@ static void put_problem(const struct web_fault *f, struct buf *b)
 	struct json_writer w = { .output = put_text, .ctx = b };
 
 	jsonw_open(&w, NULL, '{');
-	jsonw_string(&w, "title", http_status_str((enum http_status)f->status));
+	jsonw_string(&w, "title", head_reason(f->status));
 	jsonw_int(&w, "status", f->status);
 	jsonw_string(&w, "detail", f->why);
 	jsonw_string(&w, "executed", f->executed);

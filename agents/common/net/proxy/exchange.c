@@ -54,9 +54,11 @@ void exchange_open(struct exchange *x)
 
 void exchange_begin(struct exchange *x)
 {
+	const char *host_fault = head_host_fault(&x->request);
+
 	exchange_open(x);
-	if (head_find(&x->request, "host", NULL) > 1)
-		exchange_refuse(x, 400, "the Host header is duplicated");
+	if (host_fault)
+		exchange_refuse(x, 400, host_fault);
 	else if (proxy_request_head(x))
 		exchange_refuse(x, 431, "the request header is too long");
 	else

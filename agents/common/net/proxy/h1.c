@@ -72,7 +72,7 @@ static struct h1_request *request_new(struct proxy_client *c)
 	if (!r)
 		return NULL;
 	*r = (struct h1_request){ .x = { .client = c, .down = &down } };
-	http1_init(&r->parser, HTTP1_PROXY_REQUEST, &r->x.request,
+	http1_init(&r->parser, HTTP1_REQUEST, &r->x.request,
 		   (struct http1_sink){ proxy_request_body, &r->x });
 	r->parser.trailer = &r->trailer;
 	c->h1 = r;
@@ -102,6 +102,9 @@ struct exchange *proxy_client_continue(struct proxy_client *c, struct head *requ
 		return NULL;
 	r->x.request = *request;
 	*request = (struct head){ .n = 0 };
+	/* 0.3.0 accepted HTTP/1.1 without Host. Such a download continues as HTTP/1.0. */
+	if (!head_find(&r->x.request, "host", NULL))
+		r->x.request.version = 10;
 	r->x.continued = r->x.out.done = true;
 	exchange_open(&r->x);
 	if (proxy_request_head(&r->x)) {
@@ -154,8 +157,6 @@ static bool read_head(struct proxy_client *c, struct h1_request *r)
 		return false;
 	}
 	consume(c, http1_parse(p, in));
-	if (p->chunked && x->request.version == 10)
-		http1_refuse(p, 400, "HTTP/1.0 has no chunked coding");
 	if (p->state == HTTP1_BAD) {
 		exchange_refuse(x, p->status, p->why);
 	} else if (p->state != HTTP1_HEAD) {

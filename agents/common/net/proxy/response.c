@@ -157,7 +157,7 @@ int proxy_response_error(struct exchange *x, int status, const char *why)
 	h->status = (unsigned int)status;
 	h->has_length = true;
 	h->length = strlen(why) + 1;
-	if (head_extend(h, &h->reason, bytes_str(http_status_str((enum http_status)status))) ||
+	if (head_extend(h, &h->reason, bytes_str(head_reason(status))) ||
 	    head_add(h, bytes_str("Content-Type"), bytes_str("text/plain")) ||
 	    x->down->head(x, has_body))
 		return -ENOMEM;

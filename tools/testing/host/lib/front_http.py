@@ -75,6 +75,12 @@ class Site(http.server.BaseHTTPRequestHandler):
     def page_cut(self):
         self.last(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n")
 
+    def page_garbage(self):
+        self.last(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nabXX0\r\n\r\n")
+
+    def page_version(self):
+        self.reply(f"{self.request_version} {self.headers['Host']}".encode())
+
     def page_vanish(self):
         events.put(self.command)
         self.last(b"")
@@ -198,12 +204,14 @@ def test_any_method_large_headers_and_trailers_pass():
             many = [f"-HA{i}: b" for i in range(300)]
             assert b" 431 " in curl(version, "-i", *many, SECURE + "/echo")
         assert echo("--http2", "-HCookie: a=1", "-HCookie: b=2")["cookie"] == "a=1; b=2"
-        assert b'{"Sum": "7"}' in raw(b"PUT /echo HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n"
+        assert b'{"Sum": "7"}' in raw(b"PUT /echo HTTP/1.1\r\nHost: h\r\n"
+                                      b"Transfer-Encoding: chunked\r\n\r\n"
                                       b"0\r\nSum: 7\r\nX-Forwarded-For: ::2\r\n\r\n")
 
 
 def test_an_upgraded_connection_passes_bytes():
-    request = b"GET /%s HTTP/1.1\r\nConnection: keep-alive, Upgrade\r\nUpgrade: %s\r\n\r\n"
+    request = (b"GET /%s HTTP/1.1\r\nHost: h\r\n"
+               b"Connection: keep-alive, Upgrade\r\nUpgrade: %s\r\n\r\n")
     with frontd():
         head, rest = raw(request % (b"socket", b"websocket") + BULK[:100000]).split(b"\r\n\r\n", 1)
         assert b" 101 " in head and b"Upgrade: websocket" in head and rest == BULK[:100000]
@@ -212,15 +220,17 @@ def test_an_upgraded_connection_passes_bytes():
 
 def test_server_connections_are_reused_safely():
     def connections():
-        ports = re.findall(rb'"port": (\d+)', raw(b"GET /echo HTTP/1.1\r\n\r\n" * 10))
+        ports = re.findall(rb'"port": (\d+)', raw(b"GET /echo HTTP/1.1\r\nHost: h\r\n\r\n" * 10))
         assert len(ports) == 10
         return len(set(ports))
 
     with frontd():
         assert connections() < 5
-        assert b'"crc"' in raw(b"GET /extra HTTP/1.1\r\n\r\nGET /echo HTTP/1.1\r\n\r\n")
+        assert b'"crc"' in raw(b"GET /extra HTTP/1.1\r\nHost: h\r\n\r\n"
+                               b"GET /echo HTTP/1.1\r\nHost: h\r\n\r\n")
         for method, attempts in ("POST", 1), ("GET", 2):
-            requests = f"GET /echo HTTP/1.1\r\n\r\n{method} /vanish HTTP/1.1\r\n\r\n"
+            requests = ("GET /echo HTTP/1.1\r\nHost: h\r\n\r\n"
+                        f"{method} /vanish HTTP/1.1\r\nHost: h\r\n\r\n")
             assert b" 502 " in raw(requests.encode())
             assert [events.get() for _ in range(events.qsize())] == [method] * attempts
     with frontd("server-keep-alive = 0"):
@@ -232,8 +242,29 @@ def test_an_early_response_arrives():
         for version in VERSIONS * 2:
             assert curl(version, "-HExpect:", "-Tbulk", "-w%{http_code}",
                         SECURE + "/refuse") == b"no413"
-        head = b"PUT /refuse HTTP/1.1\r\nContent-Length: 30000000\r\n\r\n"
+        head = b"PUT /refuse HTTP/1.1\r\nHost: h\r\nContent-Length: 30000000\r\n\r\n"
         assert b" 413 " in raw(head + BULK * 10)
+
+
+def test_garbage_after_chunk_data_is_refused():
+    with frontd():
+        assert raw(b"PUT /echo HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n"
+                   b"2\r\nabXX0\r\n\r\n").startswith(b"HTTP/1.1 400 ")
+        for version in VERSIONS:
+            assert run(*CURL, version, SECURE + "/garbage").returncode in (18, 56, 92)
+
+
+def test_host_is_required():
+    with frontd():
+        for fields in (b"", b"Host: a\r\nHost: a\r\n", b"Host: a b\r\n"):
+            assert raw(b"GET /version HTTP/1.1\r\n%s\r\n" % fields).startswith(b"HTTP/1.1 400 ")
+        assert raw(b"GET /version HTTP/1.0\r\n\r\n").endswith(b"HTTP/1.0 None")
+        assert curl("-HHost: a", "-HConnection: host", PLAIN + "/version") == b"HTTP/1.1 a"
+        assert curl("--http2", "-HHost: a", SECURE + "/version") == b"HTTP/1.1 a"
+        # HEADERS with only :method, :scheme and :path gets RST_STREAM with PROTOCOL_ERROR.
+        frames = bytes.fromhex("000000 04 00 00000000  000003 01 05 00000001 828684")
+        reset = bytes.fromhex("000004 03 00 00000001 00000001")
+        assert reset in raw(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frames)
 
 
 def test_a_cut_response_is_an_error():
@@ -254,8 +285,8 @@ def test_the_server_sees_a_client_leave():
 def test_silence_times_out():
     with frontd("timeout = 3"), connect() as head, connect() as body, connect() as response:
         head.sendall(b"GET / HT")
-        body.sendall(b"PUT /echo HTTP/1.1\r\nContent-Length: 1\r\n\r\n")
-        response.sendall(b"GET /quiet HTTP/1.1\r\n\r\n")
+        body.sendall(b"PUT /echo HTTP/1.1\r\nHost: h\r\nContent-Length: 1\r\n\r\n")
+        response.sendall(b"GET /quiet HTTP/1.1\r\nHost: h\r\n\r\n")
         assert [s.recv(999)[9:12] for s in (head, body, response)] == [b"", b"408", b"504"]
         assert [events.get(timeout=60) for _ in range(2)] == ["asked", "gone"]
 
@@ -339,7 +370,7 @@ def test_a_stop_finishes_requests():
         assert [c.wait(60) for c in (*clients, p)] == [0, 0, 0]
         assert all(Path("got" + v).read_bytes() == BULK for v in VERSIONS)
     with frontd("stop-timeout = 1", "timeout = 600") as p, connect() as s:
-        s.sendall(b"GET /quiet HTTP/1.1\r\n\r\n")
+        s.sendall(b"GET /quiet HTTP/1.1\r\nHost: h\r\n\r\n")
         assert events.get(timeout=60) == "asked"
         p.terminate()
         assert p.wait(60) == 0 and events.get(timeout=60) == "gone"

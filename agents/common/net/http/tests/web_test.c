@@ -77,6 +77,8 @@ static void check(const char *text, const char *want)
 	check_local(text, want, false);
 }
 
+#define BAD_LENGTH \
+	"bad 400 Content-Length or Transfer-Encoding is invalid, or there is more than one"
 #define H "Host: h\r\n"
 
 static void test_calls(void **state)
@@ -88,6 +90,8 @@ static void test_calls(void **state)
 	      "raw do [bank] [move] [abc] []");
 	check("GET /b%61nk/show?a%20b+%2Bc HTTP/1.1\r\n" H "\r\n",
 	      "raw read [bank] [show] [a b++c] []");
+	check("GET http://[::1]:1/b/m?\xc3\xa4?#c HTTP/1.1\r\n" H "\r\n",
+	      "raw read [b] [m] [\xc3\xa4?] []");
 	check("HEAD http://h/bank/show HTTP/1.1\r\n" H "\r\n", "raw read [bank] [show] [] []");
 	check("POST /bank/move HTTP/1.0\r\n\r\n", "raw do [bank] [move] [] [] close");
 	check("POST /bank/move HTTP/1.1\r\n" H "Connection: close\r\n\r\n",
@@ -141,6 +145,8 @@ static void test_bad(void **state)
 {
 	check("TRACE /b/m HTTP/1.1\r\n" H "\r\n", "bad 501 the method is not supported");
 	check("POST /b/m HTTP/1.1\r\n\r\n", "bad 400 the Host header is missing");
+	check("POST /b/m HTTP/1.1\r\n" H H "\r\n", "bad 400 a header field is duplicated");
+	check("POST /b/m HTTP/1.1\r\nHost: a/b\r\n\r\n", "bad 400 the Host header is malformed");
 	check("POST /b/m HTTP/2.0\r\n" H "\r\n", "bad 505 this is HTTP/1.1");
 	check("POST /b/m HTTP/1.1\r\n" H "Content-Length: 101\r\n\r\n",
 	      "bad 413 the body is too long");
@@ -150,11 +156,10 @@ static void test_bad(void **state)
 	      "bad 400 a header field is duplicated");
 	/* two lengths, or a length and chunks: whoever stands between would see another request */
 	check("POST /b/m HTTP/1.1\r\n" H "Content-Length: 1\r\nContent-Length: 2\r\n\r\n1",
-	      "bad 400 unexpected content-length header");
+	      BAD_LENGTH);
 	check("POST /b/m HTTP/1.1\r\n" H "Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n",
-	      "bad 400 unexpected content-length header");
-	check("POST /b/m HTTP/1.1\r\n" H "Transfer-Encoding: chunked, gzip\r\n\r\n",
-	      "bad 400 request has invalid transfer-encoding");
+	      BAD_LENGTH);
+	check("POST /b/m HTTP/1.1\r\n" H "Transfer-Encoding: chunked, gzip\r\n\r\n", BAD_LENGTH);
 	check("\x16\x03\x01", "bad 400 invalid HTTP method");
 }
 

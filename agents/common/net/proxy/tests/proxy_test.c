@@ -11,8 +11,8 @@
 #include <common/daemon/log.h>
 #include <common/net/proxy/proxy.h>
 
-#define GET  "GET / HTTP/1.1\r\n\r\n"
-#define POST "POST / HTTP/1.1\r\nContent-Length: 2\r\n\r\nab"
+#define GET  "GET / HTTP/1.1\r\nHost: h\r\n\r\n"
+#define POST "POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 2\r\n\r\nab"
 #define HEAD "HTTP/1.1 200 OK\r\nContent-Length: 2\r\nConnection: keep-alive\r\n\r\n"
 
 static struct {
@@ -131,6 +131,20 @@ static int teardown(void **state)
 	return 0;
 }
 
+static void test_a_moved_request_without_host_is_http_1_0(void **state)
+{
+	struct head request = { .n = 0 };
+	struct http1 parser;
+	int server;
+
+	http1_init(&parser, HTTP1_REQUEST, &request, (struct http1_sink){ NULL, NULL });
+	http1_parse(&parser, bytes_str("GET / HTTP/1.1\r\n\r\n"));
+	t.x = proxy_client_continue(&t.c, &request);
+	server = attach();
+	assert_string_equal(got(server), "GET / HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
+	close(server);
+}
+
 static void test_only_released_bytes_leave(void **state)
 {
 	uint64_t first;
@@ -217,7 +231,7 @@ static void test_a_long_request_is_not_retried(void **state)
 	int server;
 
 	memset(piece, 'x', sizeof(piece) - 1);
-	put(t.client, "GET / HTTP/1.1\r\nContent-Length: 1000000\r\n\r\n");
+	put(t.client, "GET / HTTP/1.1\r\nHost: h\r\nContent-Length: 1000000\r\n\r\n");
 	server = attach();
 	got(server);
 	for (size_t sent = 0; sent < PROXY_REPLAY_MAX; sent += strlen(piece)) {
@@ -251,6 +265,8 @@ static void test_a_pause_stops_both_directions(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(test_a_moved_request_without_host_is_http_1_0,
+						setup, teardown),
 		TEST(test_only_released_bytes_leave),
 		TEST(test_the_end_is_held),
 		TEST(test_a_retry_discards_what_is_held),
