@@ -65,7 +65,7 @@ delivered() { ns m1 redis-cli publish news flash && cat "$XOS_TMP/m2/topic.log";
 soon "a topic reaches the other machine" flash delivered
 soon "HTTP listens on 127.0.0.1 by default" '^xos_' get m1 http://127.0.0.1:9400/metrics
 on m1 config set redis.tls-port 6380 >/dev/null
-soon "a port of the grid's settings opens" 192.0.2.11:6380 ns m1 ss -ltn
+soon "a port of the grid's settings opens" '192.0.2.11]?:6380' ns m1 ss -ltn
 for transport in notcp tcp; do
 	soon "DNS responds with +$transport" '^192.0.2.11$' \
 		ns cl dig -r +short +$transport -p 5300 @192.0.2.22 m1.machine.xos.internal
