@@ -17,9 +17,9 @@ fill() {
 	done | redis 0 >/dev/null
 	[ "$(redis 0 dbsize)" = $keys ]
 }
-delete() {
-	seq -f 'k%g' 1 $((keys - 1)) | xargs -n 20 echo DEL | redis 0 >/dev/null
-	[ "$(redis 1 dbsize)" = 1 ]
+delete() { # first, last, keys that remain
+	seq -f 'k%g' "$1" "$2" | xargs -n 20 echo DEL | redis 0 >/dev/null
+	[ "$(redis 1 dbsize)" = "$3" ]
 }
 db_bytes() { stat -c %s "$g/$1/data/store.db"; }
 grown() { [ "$(db_bytes "$1")" -gt 4000000 ]; }
@@ -27,10 +27,11 @@ shrunk() { [ "$(db_bytes "$1")" -lt 1000000 ]; }
 
 must "a grid of the release starts" grid_up old group-key
 must "it stores large values" eventually fill
-must "which reach the database" eventually grown 1
-must "it deletes all keys but one" eventually delete
+must "and deletes some" eventually delete 1 50 $((keys - 50))
 sed -i 's/^\[grid\]$/&\ncollect-seconds = 1/' "$g"/?/xosd.conf
 must "the grid is upgraded after a full stop" grid_upgrade
+must "the database holds the other values" eventually grown 1
+must "all but one are deleted" eventually delete 51 $((keys - 1)) 1
 for node in 0 1 2; do
 	must "node $node removes the tombstones" eventually counted new $node gc_removed $((keys - 1))
 	must "and its database shrinks" eventually shrunk $node

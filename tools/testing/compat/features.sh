@@ -105,7 +105,7 @@ owners_after() {
 	run_ok "the release's xosctl resizes a job" eventually claim old kept 4
 	run_ok "so does the new one" eventually claim new kept 3
 	run_ok "the job is renewed" eventually ctl old 0 claim renew kept 1h min 2
-	run_fail "a request for too many machines is refused" claim new kept 1 3
+	run_fail_with 'fewer machines' "a request for too many machines is refused" claim new kept 1 3
 	run_ok "the group continues" eventually redelivered
 	run_ok "and can be removed" eventually ctl new 1 topic ungroup t g
 

@@ -47,8 +47,8 @@ compare "xosctl has every released flag" flags xosctl
 programs=(xosd vnoded handoffd)
 ! release_since 0.3.0 || programs+=(frontd)
 for program in "${programs[@]}"; do
-	compare "$program has every released configuration option" options $program
-	compare "$program has every released flag" flags $program
+	compare "$program has every released configuration option" options "$program"
+	compare "$program has every released flag" flags "$program"
 done
 
 # The paths of all values in JSON documents, without array indexes. Problems are left out,

@@ -13,7 +13,7 @@ fi
 # The program executes shell commands, so the machine's own network must not reach it.
 [ "$(ip -o link show up | wc -l)" = 1 ] || skip_all "run it with tools/testing/isolated"
 chmod 755 "$XOS_TMP"
-install -m 644 "$compat/../host/lib/program_shell.py" shell.py
+install -m 644 "$XOS_TOP/tools/testing/host/lib/program_shell.py" shell.py
 
 declare -A pid
 vnode() { ctl "$1" "$2" -w 120000 vnode "${@:3}"; } # version, node, words

@@ -25,6 +25,7 @@ on() { # version, machine, words
 
 start() { # version, machine, options
 	spawn "${build[$1]}/bin/xosd" --config "$2/conf" "${@:3}" 2>>"$2/log"
+	# shellcheck disable=SC2034 # for the tests
 	pid[$2]=$!
 }
 
