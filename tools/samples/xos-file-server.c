@@ -162,14 +162,26 @@ static void say(struct state *st, const char *status, uint64_t length)
 	st->answering = 1;
 }
 
+/* HTTP/1.1 needs exactly one Host field. The connection is not reused, so a body can be ignored. */
+static bool host_is_valid(const char *request, char minor_version)
+{
+	const char *end = strstr(request, "\r\n\r\n");
+	int hosts = 0;
+
+	for (const char *at = request; (at = strcasestr(at, "\r\nHost:")) && at < end; at++)
+		hosts++;
+	return hosts == 1 || (!hosts && minor_version == '0');
+}
+
 /* The request is complete. */
 static void answer(struct download *d)
 {
 	struct state *st = &d->st;
-	char method[8], name[NAME_BYTES];
+	char method[8], name[NAME_BYTES], minor;
 
 	st->request[st->request_len] = 0;
-	if (sscanf(st->request, "%7s /%255[^ /] HTTP/1.", method, name) != 2 || name[0] == '.') {
+	if (sscanf(st->request, "%7s /%255[^ /] HTTP/1.%c", method, name, &minor) != 3 ||
+	    name[0] == '.' || !host_is_valid(st->request, minor)) {
 		say(st, "400 Bad Request", 0);
 		return;
 	}

@@ -74,6 +74,7 @@ done
 # --- handoffd, frontd and libxos ---------------------------------------------------------------
 for m in m1 m2; do launch $m files xos-file-server 127.0.0.1 8080 "$www" "$XOS_TMP/$m/no-agent"; done
 soon "a server of libxos responds" hello get m1 http://127.0.0.1:8080/greeting
+run_fail_with "error: 400" "but not without Host" get m1 -HHost: http://127.0.0.1:8080/greeting
 run_ok "a vip is added" on m1 vip add $vip port 80 server localhost:8080 check http://127.0.0.1:8080/greeting nowait
 run_ok "its members pass their check" wait_until 120 placement m1 'length == 2 and all(.state == "serving")'
 soon "frontd serves it" hello get cl http://$vip/greeting
