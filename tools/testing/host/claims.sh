@@ -19,7 +19,7 @@ gives() { # expected, description, command
 	shift 2
 	same() { got=$("$@" 2>&1); [ "$got" = "$want" ]; }
 	wait_until 30 same "$@"
-	is "$got" "$want" "$what"
+	is "[$got]" "[$want]" "$what"
 }
 claims() { ctl "$1" -j claim list "${@:2}" | jq -r '[.[] | "\(.machine):\(.job)\(.parts.slots // "")"] | sort | join(" ")'; }
 renewed() { ctl 1 claim renew "$@" | sort | paste -sd ' '; }
@@ -42,7 +42,8 @@ gives "m2" "also in the clauses" hosts 'has slots' from offers where 'order by p
 gives "m2" "and the result can be claimed" hosts true where 'queue < 25 order by queue spread rack max 1 limit 1 claim 1h as best'
 gives "m2" "a repeated claim keeps its machine, even if another is better" \
 	hosts true where 'queue > 25 order by speed limit 1 claim 1h as best'
-gives "" "all or nothing" hosts 'limit 3 min 3 claim 1h as all'
+finds_none() { [[ $(ctl 0 select "$1" 2>&1) = 'complete, 0 found'* ]]; }
+run_ok "all or nothing" wait_until 30 finds_none 'limit 3 min 3 claim 1h as all'
 gives "m2:best" "leaves nothing behind" claims 1
 ctl 0 select 'limit 3 min 3 claim 1h as best take slots = 5' >/dev/null 2>&1
 gives "m2" "a claim that fails keeps what the job held" renewed best 1h
@@ -80,7 +81,7 @@ for j in $(seq 15); do
 	pids+=($!)
 done
 wait "${pids[@]}"
-run_ok "jobs that race never oversubscribe a machine" test "$(cat "$XOS_TMP"/j* | sort | uniq -c | awk '$1 > 4')" = ""
+prints_nothing "jobs that race never oversubscribe a machine" awk "++jobs[\$1] > 4" "$XOS_TMP"/j*
 fill() {
 	for j in $(seq 15); do hosts "limit 1 claim 1h as j$j take slots = 1" >/dev/null; done
 	test "$(claims 0 | wc -w)" = 12
@@ -90,7 +91,7 @@ before=$(claims 0)
 for i in 0 1; do grid kill $i && grid start $i; done
 wait_until 60 whole 2>/dev/null
 gives "$before" "claims survive a restart" claims 0
-gives "" "and still exclude others" hosts 'limit 1 claim 1h as late take slots = 1'
+run_ok "and still exclude others" wait_until 30 finds_none 'limit 1 claim 1h as late take slots = 1'
 matches "$(ctl 0 select 'limit 1 claim 1h as x take slost = 1' 2>&1)" "did you mean 'slots'" "a misspelt part is reported"
 matches "$(ctl 0 select 'limit 1 claim 1h as x take memory = 4' 2>&1)" "column 37: .*unit" "so is a size without a unit"
 

@@ -33,7 +33,7 @@ conf() {
 check() { "$bin/${agent:-xosd}" --config "$d/$1.conf" --check-config; }
 refused() { # description, pattern, line...
 	conf c "${@:3}"
-	matches "$(check c 2>&1; echo "exit $?")" "$2.*exit 2" "$1"
+	matches "$(may_exit check c 2>&1; echo "exit $?")" "$2.*exit 2" "$1"
 }
 ctl() { "$bin/xosctl" -r "$d/$1-run" "${@:2}"; }
 start() {

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: ci
 # time-limit: 400
 #
 # What one operation costs a grid of three nodes, beside what tools/testing/cost/recorded says:

@@ -14,6 +14,7 @@ https() { # machine:port/path, directory, options
 }
 put() { https "$1:9443/v1/keys/put" "$2" --json "{\"key\": \"$3\", \"value\": \"v\"}"; }
 locked_out() { [[ $(by_password "$1" "$2" ping) == *WRONGPASS* ]] && ! https "$1:9443/metrics" "$2"; }
+shut_out='Permission denied|Broken pipe|Connection reset|closed the connection|permission'
 account() { setpriv --reuid "$1" --regid "$1" --clear-groups xosctl -r "$g/2/run" "${@:2}"; }
 running() { # how many of the waiting clients
 	local p n=0
@@ -79,11 +80,11 @@ if [ "$(id -u)" = 0 ]; then
 		run_fail_with 'permission|may' "it is refused: $words" account 40001 $words <<<$'write app/t 1\nwrite secret 2'
 	done
 	run_fail_with 'mapped to user app' "an account has one user" on 1 user map idle 40001
-	run_fail "another account is refused altogether" account 40002 status
+	run_fail_with "$shut_out" "another account is refused altogether" account 40002 status
 	on 3 user map idle 40002
 	run_ok "until it is mapped" account 40002 key get secret
 	on 3 user unmap idle 40002
-	run_fail "and after that has ended" account 40002 key get secret
+	run_fail_with "$shut_out" "and after that has ended" account 40002 key get secret
 	spawn account 40001 topic subscribe news/x >account.out 2>&1
 	clients+=($!)
 fi
@@ -109,7 +110,7 @@ agent_start 3
 run_ok "and so does the machine that returns" wait_until 90 locked_out 3 app
 run_ok "the old backup is restored" wait_until 90 on 1 restore old.backup replace
 run_ok "the user stays deleted" locked_out 1 app
-run_fail "with its account" account 40001 status
+run_fail_with "$shut_out" "with its account" account 40001 status
 run_ok "replaced credentials stay revoked" locked_out 1 idle
 is "$(by_password 1 idle2 get secret)" 1 "and their successors work"
 

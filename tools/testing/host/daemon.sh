@@ -40,7 +40,7 @@ bad() { # description, pattern, lines...
 	local what=$1 pattern=$2 out status
 	shift 2
 	write_conf "$@"
-	out=$("$bin/xosd" --config "$conf" --check-config 2>&1)
+	out=$(may_exit "$bin/xosd" --config "$conf" --check-config 2>&1)
 	status=$?
 	matches "$status $out" "^2 xosd: $conf:[0-9]+: $pattern" "$what"
 }

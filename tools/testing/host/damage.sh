@@ -32,7 +32,7 @@ rot() { # node, key, bytes that replace the start of its value
 said() { grep -q "$2" "$g/$1/log"; }
 reports() { [[ $(ctl "$1" status) =~ $2 ]]; }
 whole() { ctl 0 -j ring show | jq -e '.complete and .count == 3 and all(.nodes[]; .leased)'; }
-starts_in_vain() { grid start "$1" && wait_until 30 ended "$1"; }
+starts_in_vain() { may_exit grid start "$1" && wait_until 30 ended "$1"; }
 rebuilds() { starts_in_vain "$1" && grid start "$1"; }
 
 run_ok "a grid comes up" grid up 3
@@ -40,7 +40,7 @@ run_ok "and is filled" fill 0 1 2
 
 # The founder, which has no seed, while it runs. A stop has SQLite write all pages to their places.
 stop 0
-grid start 0
+may_exit grid start 0
 wait_until 60 whole
 rot 0 20 XXXX
 run_ok "an idle node finds damage, and ends" wait_until 60 ended 0

@@ -34,8 +34,8 @@ run_ok "a new grid reports nothing" quiet 0 1 2
 mkdir "$g/1/vnoded"
 printf '%s\n' '[grid]' "credentials = $(credentials 1)" '[node]' "listen = $addr" 'port = 7430' \
 	"data-dir = $g/1/vnoded" "run-dir = $g/1/run" 'user =' 'group =' '[vnode]' \
-	"services = $g/1/vnoded" 'host = /bin/true' >"$g/1/vnoded.conf"
-spawn "$XOS_BIN/vnoded" --config "$g/1/vnoded.conf" 2>"$g/1/vnoded.log"
+	"services = $g/1/vnoded" 'host = /bin/true' >"$g/1/own-vnoded.conf"
+spawn "$XOS_BIN/vnoded" --config "$g/1/own-vnoded.conf" 2>"$g/1/vnoded.log"
 
 grid kill 2
 day 200

@@ -65,7 +65,7 @@ matches "$(ctl 2 select 'cores >= 1' | tail -n 1)" '^partial, 4 found' "a select
 run_ok "it starts again" grid start 1
 run_ok "and the ring is complete" wait_until 60 complete 1 5
 is "$(ctl 1 key get fruit/apple)" blue "it knows what was written meanwhile"
-is "$(status_of timeout 20 "$XOS_BIN/xosd" --config "$g/1/xosd.conf")" 1 "a second agent on its data is refused"
+is "$(may_exit status_of timeout 20 "$XOS_BIN/xosd" --config "$g/1/xosd.conf")" 1 "a second agent on its data is refused"
 
 # Strangers.
 mkdir -p "$XOS_TMP/thief/run"

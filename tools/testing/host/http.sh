@@ -23,7 +23,7 @@ host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 is "$(grid status | jq -c '.nodes[2] | [.http_port, .http_tls_port]')" "[9402,9502]" "and says where its pages are"
 
 # --- metrics ------------------------------------------------------------------------------
-run_ok "metrics are OpenMetrics" test "$(metric 0 '')" = ""
+prints_nothing "metrics are OpenMetrics" metric 0 ''
 families=$(web 0 /metrics -H "$open" | "$top/tools/testing/openmetrics")
 counters=$(ctl 0 -j -s status | jq '.counters | length')
 diag "$families families"
@@ -132,12 +132,12 @@ gone() { web 0 /status.json | jq -e '."nodes-up" == 3' >/dev/null; }
 run_ok "a node that is gone is seen" wait_until 30 gone
 sed -i 's/^port = 9400$/port = 9401/' "$g/0/xosd.conf"
 grid kill 0
-grid start 0
+may_exit grid start 0
 ended_with() { grep -q "$1" "$g/0/log" && ! grep -qs xosd "/proc/$(cat "$g/0/pid")/cmdline"; }
 ended() { ended_with "http: cannot listen: Address already in use"; }
 run_ok "a port that is taken is said" wait_until 20 ended
 sed -i -e '/^\[http\]/,$s/^listen = .*/listen = 192.0.2.1/' -e 's/^port = 9401$/port = 9400/' "$g/0/xosd.conf"
-grid start 0
+may_exit grid start 0
 far() { ended_with "http: clients from other machines need TLS"; }
 run_ok "pages without TLS are for this machine only" wait_until 20 far
 sed -i '/^\[http\]/,$d' "$g/0/xosd.conf"

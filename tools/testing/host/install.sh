@@ -56,9 +56,9 @@ is "$(LD_LIBRARY_PATH=$root/opt/xos/lib "$XOS_TMP/prog")" "-2" "and runs with th
 is "$(nm -D --defined-only "$root/opt/xos/lib/libxos.so.0" | awk '$2 == "T" { print $3 }' | grep -vc '^xos_')" 0 \
 	"the library shows nothing but its interface"
 shown() { nm -D --defined-only "$1" | awk '{ sub(/@.*/, "", $3); print $3 }' | sort -u; }
-is "$(shown "$root/opt/xos/lib/xos/xos-vnhost" | grep -v -e ^xos_vnode_ -e ^_ZNSt -e ^__cxa_guard_ |
-	comm -23 - <(shown "$(gcc -print-file-name=libc.so.6)"))" "" \
-	"services see nothing of their host but that and what it replaces"
+prints_nothing "services see nothing of their host but that and what it replaces" comm -23 \
+	<(shown "$root/opt/xos/lib/xos/xos-vnhost" | grep -v -e ^xos_vnode_ -e ^_ZNSt -e ^__cxa_guard_ || echo none) \
+	<(shown "$(gcc -print-file-name=libc.so.6)")
 run_ok "the units name the programs" grep -q "ExecStart=/opt/xos/sbin/xosd" "$root/lib/systemd/system/xosd.service"
 run_ok "xosd starts the timer of the probes" grep -q '^Wants=.*xos-probe.timer' "$root/lib/systemd/system/xosd.service"
 run_ok "whose directory exists" test -d "$root/etc/xos/probes.d"

@@ -20,7 +20,7 @@ start_all() {
 all_converted() { converted 0 && converted 1 && converted 2; }
 has_tables() { [ "$(tables_kib "$1")" -gt 4000 ]; }
 shrunk() { [ "$(tables_kib "$1")" -lt 2000 ]; }
-starts_in_vain() { grid start "$1" && wait_until 60 ended "$1"; }
+starts_in_vain() { may_exit grid start "$1" && wait_until 60 ended "$1"; }
 repaired() { serves "$1" && [ "$(counter "$1" ring_ranges_repaired)" -ge 1 ]; }
 collections() { printf '%s\n' 'HGETALL hash' 'LRANGE list 0 -1' 'ZRANGE sorted 0 -1' | redis "$1" | xargs; }
 

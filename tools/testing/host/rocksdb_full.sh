@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: soak
 #
 # A node with RocksDB on a disk that fills up, with its own keys or with the files of another program.
 

@@ -47,6 +47,7 @@ suite long 'echo 1..1; echo ok 1 - a; echo ok 2 - b'
 suite noplan 'echo ok 1 - a'
 suite crash 'echo 1..1; echo ok 1 - a; kill -SEGV $$'
 suite status 'exit 3'
+suite blind 'echo 1..1; grep error /missing.log || echo ok 1'
 suite empty 'echo 1..0'
 suite excuse 'echo 1..1; echo "not ok 1 - got # skip"'
 suite orphan "setsid sleep 600 & echo \$! >$XOS_TMP/.orphan"
@@ -62,7 +63,7 @@ each t/none 300 $XOS_TMP/nothing-*
 EOF
 chmod -x "$XOS_TMP/suites"
 
-plan 44
+plan 45
 is "$(totals good)" "2 passed, 0 failed" "good results are counted"
 is "$(totals plain)" "1 passed, 0 failed" "a command without TAP counts by its status"
 is "$(totals shell)" "1 passed, 0 failed" "a suite may be a pipeline"
@@ -80,6 +81,7 @@ is "$(totals crash)" "1 passed, 1 failed" "a crash after good results fails"
 is "$(totals status)" "0 passed, 1 failed" "a bad status without TAP fails"
 is "$(totals slow)" "0 passed, 1 failed" "a suite that does not end fails"
 is "$(totals bail)" "1 passed, 2 failed" "bailing out fails"
+is "$(totals blind)" "1 passed, 1 failed" "reading a missing file fails"
 is "$(totals empty)" "0 passed, 1 failed" "a plan of nothing without a reason fails"
 is "$(totals excuse)" "0 passed, 1 failed" "the text of a failed result does not make it a skipped one"
 totals orphan >/dev/null

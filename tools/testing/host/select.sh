@@ -101,7 +101,7 @@ run_fail "it cannot be taken back twice" ctl 2 attr delete memory
 # Machine 4 serves one user only.
 cp "$g/4/xosd.conf" "$XOS_TMP/conf"
 printf '[select]\naccept = user ==\n' >>"$g/4/xosd.conf"
-matches "$("$XOS_BIN/xosd" --config "$g/4/xosd.conf" 2>&1)" "accept.*column 8: expected a value after '=='" \
+matches "$(may_exit "$XOS_BIN/xosd" --config "$g/4/xosd.conf" 2>&1)" "accept.*column 8: expected a value after '=='" \
 	"an expression that is none is refused at the start"
 (cat "$XOS_TMP/conf" && printf '[select]\naccept = user == ada\n') >"$g/4/xosd.conf"
 run_ok "a machine starts again that serves one user" bash -c "$top/scripts/grid kill 4 --dir $g && $top/scripts/grid start 4 --dir $g"

@@ -13,17 +13,18 @@ NODES=3 NET=30
 clients=4
 adds=${XOS_VNODE_ADDS:-80}
 . "$(dirname "$0")/lib/vnode.sh"
+allow_service_crashes
 # how the virtual node runs while its replicas are killed
 scheduler=${XOS_VNODE_SCHEDULER:-sat}
 policy=${XOS_VNODE_POLICY:-active}
 
 # Configuration, as of any daemon.
 sed 's/^port = .*/port = many/' "$d/1/conf" >"$d/bad"
-matches "$("$bin/vnoded" --config "$d/bad" --check-config 2>&1; echo $?)" 'bad:5: port' \
+matches "$(may_exit "$bin/vnoded" --config "$d/bad" --check-config 2>&1; echo $?)" 'bad:5: port' \
 	"a wrong configuration is told with file and line"
-is "$("$bin/vnoded" --config "$d/bad" --check-config 2>/dev/null; echo $?)" 2 "and status 2"
+is "$(may_exit "$bin/vnoded" --config "$d/bad" --check-config 2>/dev/null; echo $?)" 2 "and status 2"
 sed "s,^credentials = .*,credentials = $d/none," "$d/1/conf" >"$d/bad"
-matches "$("$bin/vnoded" --config "$d/bad" 2>&1)" 'err: main: credentials: .*No such file' \
+matches "$(may_exit "$bin/vnoded" --config "$d/bad" 2>&1)" 'err: main: credentials: .*No such file' \
 	"without credentials it does not start"
 is "$("$bin/vnoded" --config "$d/1/conf" --check-config)" "$d/1/conf: good" "a good one is called so"
 

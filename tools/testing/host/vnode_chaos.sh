@@ -22,6 +22,7 @@ clients=2
 adds=9999
 rounds=${XOS_VNODE_ROUNDS:-3}
 . "$(dirname "$0")/lib/vnode.sh"
+allow_service_crashes
 members=$(for i in $(seq "$NODES"); do address "$i"; done)
 
 ip link set lo up

@@ -68,6 +68,7 @@ run_ok "and the service in it" wait_until 10 ready nosy
 is "$(nosy read /usr/lib/os-release)" "done" "which answers"
 
 # Without its keeper it cannot go on.
+allow_exit "${pids[1]}"
 kill -9 "$keeper"
 run_ok "without its keeper vnoded ends" wait_until 10 grep -q '(vnoded-keeper) died' "$d/1/log"
 run_ok "and the services with it" wait_until 10 eval "! kill -0 $host 2>/dev/null"

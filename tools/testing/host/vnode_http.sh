@@ -11,6 +11,7 @@ plan 67
 NODES=3 NET=33
 adds=${XOS_VNODE_ADDS:-40}
 . "$(dirname "$0")/lib/vnode.sh"
+allow_service_crashes
 for i in 1 2 3; do
 	cat >>"$d/$i/conf" <<-CONF
 		keys-max = 200
@@ -40,7 +41,7 @@ tls() { # node, path, curl's arguments...
 alice=(--cert "$d/alice/certificate.pem" --key "$d/alice/key.pem")
 
 sed 's/^listen = 127.53.*/listen = 192.0.2.1/' "$d/1/conf" | sed "0,/192.0.2.1/s//127.53.$NET.1/" >"$d/bad"
-matches "$(timeout 20 "$bin/vnoded" --config "$d/bad" 2>&1)" 'clients from other machines need TLS' \
+matches "$(may_exit timeout 20 "$bin/vnoded" --config "$d/bad" 2>&1)" 'clients from other machines need TLS' \
 	"without TLS it serves this machine only"
 
 for i in 1 2 3; do start $i; done

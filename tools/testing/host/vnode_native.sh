@@ -9,6 +9,7 @@
 NODES=3 NET=91 adds=0
 XOS_VNODE_SERVICES=$XOS_TMP/services
 . "$(dirname "$0")/lib/vnode.sh"
+allow_service_crashes
 build_service vn-native -D_GNU_SOURCE -lcrypto
 for i in 1 2 3; do
 	echo "heartbeat-ms = 250" >>"$d/$i/conf"

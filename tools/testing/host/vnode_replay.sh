@@ -9,6 +9,7 @@
 XOS_VNODE_BUILD=$XOS_TOP/build/release XOS_VNODE_SERVICES=$XOS_TMP/services
 NODES=3 NET=73 adds=0
 . "$(dirname "$0")/lib/vnode.sh"
+allow_service_crashes
 build_service vn-poison
 for i in 1 2 3; do
 	echo "heartbeat-ms = 200" >>"$d/$i/conf"

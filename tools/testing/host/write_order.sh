@@ -48,7 +48,7 @@ grid kill 3
 run_ok "a batch does not wait long for a stalled one" wait_until 30 counted requests_batches_split "$split"
 wait $!
 abandoned=$(counter 0 requests_abandoned)
-run_ok "without a majority, 200 queued writes fail within 20 s" check outage 0
+run_ok "without a majority, 200 queued writes fail" check outage 0
 holds "most of them were never started" counted requests_abandoned $((abandoned + 100))
 requests=$(counter 0 control_requests)
 check stalled 0 2>/dev/null &

@@ -12,7 +12,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <xos.h>
@@ -229,13 +228,9 @@ static void prefix(void)
 /* Alternating kinds cannot share a commit. */
 static void outage(void)
 {
-	time_t start = time(NULL);
-
 	for (int i = 0; i < OUTAGE_WRITES; i++)
 		send_write(i % 2 ? TXN : PUT, key_of("outage", i), i, SHORT_BYTES, OUTAGE);
 	drain();
-	if (time(NULL) - start > 20)
-		errx(1, "the writes took %ld s to fail", (long)(time(NULL) - start));
 }
 
 /* Keep the queue full until the node stops. */

@@ -51,10 +51,14 @@ allow_service_crashes() {
 	_service_crash=
 }
 
+# Search the logs in a directory. Those with numbers as names belong to the store.
+_logs() { # arguments of grep
+	grep -rsa -D skip --include=log --include='*.log' --exclude='[0-9][0-9][0-9]*.log' "$@" || true
+}
+
 # scan_logs DIRECTORY: record the reports in its logs. Call it before deleting logs.
 scan_logs() {
-	grep -rsaE -D skip -m 3 -A 40 --include=log --include='*.log' --exclude='[0-9][0-9][0-9]*.log' \
-		"$_reports$_service_crash" "$1" >>"$_failures/all" || true
+	_logs -E -m 3 -A 40 "$_reports$_service_crash" "$1" >>"$_failures/all"
 }
 
 # Print the recorded failures.

@@ -202,7 +202,6 @@ run_fail_with() {
 	output=$(may_exit "$@" 2>&1) || status=$?
 	if _failed_properly "${1:-}" $status "$output" "$pattern"; then
 		ok "$desc"
-		[ -n "$pattern" ] || [ -z "$output" ] || diag "RUNFAIL $status ${output:0:200}"
 	else
 		not_ok "$desc" "command: $*" "status:  $status" \
 			"wanted a failure${pattern:+ that matches: $pattern}" "$output"
@@ -464,12 +463,13 @@ _end() {
 	_clean
 	scan_logs "$XOS_TMP"
 	failures=$(_list_failures)
-	rm -rf "$XOS_TMP" "$_failures"
 	if [ -n "$failures" ]; then
 		echo "Bail out! unexpected failure: ${failures%%$'\n'*}"
 		diag "$failures"
+		_logs -E -m 8 '^<[0-3]>' "$XOS_TMP" | diag
 		status=1
 	fi
+	rm -rf "$XOS_TMP" "$_failures"
 	if [ "$status" -eq 0 ] && [ "$_count" -ne "${_planned:--1}" ]; then
 		diag "planned ${_planned:-nothing}, had $_count results"
 		status=1
