@@ -1,9 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The public headers of libxos, converted by the kernel's kernel-doc script."""
-import glob
+"""The public headers of libxos."""
 import re
 
-from . import csource, rst
+from . import csource, kerneldoc, rst
 
 # An optional plain comment, then a macro with a value, a function type or a prototype.
 DECLARATION = re.compile(r"""
@@ -14,28 +13,19 @@ DECLARATION = re.compile(r"""
     )""", re.M | re.S | re.X)
 
 
-def kernel_doc(header: str) -> str:
-    """Return what the header documents in kernel-doc comments."""
-    scripts = sorted(glob.glob("/usr/lib/linux-kbuild-*/scripts/kernel-doc"))
-    if not scripts:
-        raise csource.SourceError("kernel-doc is not installed; run scripts/setup check")
-    # Any version from 3 on selects the current syntax of Sphinx's C domain.
-    return csource.run(scripts[-1], "-rst", "-sphinx-version", "3.1", header).expandtabs()
-
-
 def separate_tags(text: str) -> str:
     """Give a struct its own namespace if a function has its name; Sphinx has only one."""
     entries = re.split(r"^(?=\.\. c:)", text, flags=re.M)
     for i, entry in enumerate(entries):
         struct = re.match(r"\.\. c:struct:: (\w+)", entry)
-        if struct and re.search(rf"^\.\. c:function::.*\b{struct[1]} \(", text, re.M):
+        if struct and re.search(rf"^\.\. c:function::.*\b{struct[1]}\(", text, re.M):
             entries[i] = f".. c:namespace-push:: tag\n\n{entry}\n\n.. c:namespace-pop::\n\n"
     return "".join(entries)
 
 
 def page(header: str) -> str:
     """Return everything that a header declares, with or without a kernel-doc comment."""
-    documented = separate_tags(kernel_doc(header))
+    documented = separate_tags(kerneldoc.convert(header))
     macros, others = "", ""
     for found in DECLARATION.finditer(csource.read(header)):
         doc = rst.escape(csource.comment_text(found["comment"] or ""))

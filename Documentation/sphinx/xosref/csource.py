@@ -56,8 +56,10 @@ def preprocess(path: str) -> str:
 @functools.cache
 def library_flags() -> list[str]:
     """Return the compiler flags of the libraries that the Makefile lists."""
-    packages = " ".join(re.findall(r"^PKGS\s*[:+]=(.*)$", read("Makefile"), re.M))
-    return run("pkg-config", "--cflags", *packages.split()).split()
+    makefile = read("scripts/libraries.mk")
+    packages = " ".join(re.findall(r"^PKGS\s*[:+]=(.*)$", makefile, re.M))
+    llhttp = re.findall(r"^LLHTTP_INCLUDE \?= (.*)$", makefile, re.M)[0]
+    return [*run("pkg-config", "--cflags", *packages.split()).split(), "-idirafter", llhttp]
 
 
 def split(text: str, start: int = 0) -> list[str]:
