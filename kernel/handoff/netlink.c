@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "netlink.h"
 
+#include <linux/ipv6.h>
 #include <linux/netlink.h>
 #include <linux/notifier.h>
 #include <net/sock.h>
@@ -54,6 +55,26 @@ int xosh_nl_require(const struct genl_info *info, int attr, const char *msg)
 	if (!NL_REQ_ATTR_CHECK(info->extack, NULL, info->attrs, attr))
 		return 0;
 	return xosh_nl_refuse(info, 0, -EINVAL, msg);
+}
+
+/**
+ * xosh_nl_check_family() - refuse an IPv6 address if the kernel was booted without IPv6
+ * @info: the request
+ * @attr: number of an attribute that is present and holds an address
+ *
+ * Such a kernel has not allocated its IPv6 tables, so a route or address lookup would crash it.
+ * Each lookup of this module is in the family of a vip, a member or a received outer header.
+ *
+ * Return: 0 or -EAFNOSUPPORT.
+ */
+int xosh_nl_check_family(const struct genl_info *info, int attr)
+{
+	struct in6_addr addr = nla_get_in6_addr(info->attrs[attr]);
+
+	if (ipv6_addr_v4mapped(&addr) || ipv6_mod_enabled())
+		return 0;
+	return xosh_nl_refuse(info, attr, -EAFNOSUPPORT,
+			      "IPv6 is disabled in this kernel; use an IPv4 address");
 }
 
 static int nl_check_writer(const struct xosh_writer *w, const struct genl_info *info)

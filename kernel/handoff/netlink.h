@@ -30,6 +30,7 @@ struct xosh_nl_vip_attrs {
 	int port;
 };
 
+int xosh_nl_check_family(const struct genl_info *info, int attr);
 int xosh_nl_require(const struct genl_info *info, int attr, const char *msg);
 int xosh_nl_refuse(const struct genl_info *info, int attr, int err, const char *msg);
 struct xosh_vip *xosh_nl_vip(const struct genl_info *info, struct xosh_nl_vip_attrs attrs);

@@ -72,6 +72,9 @@ int xosh_nl_member_new_doit(struct sk_buff *skb, struct genl_info *info)
 	if (!xosh_ip_is_routable(&init.care_of) || ipv6_addr_equal(&init.care_of, &vip->addr))
 		return xosh_nl_refuse(info, XOS_HANDOFF_A_MEMBER_CARE_OF, -EINVAL,
 				      "not an address that a member can have");
+	err = xosh_nl_check_family(info, XOS_HANDOFF_A_MEMBER_CARE_OF);
+	if (err)
+		return err;
 	if (a[XOS_HANDOFF_A_MEMBER_WEIGHT])
 		init.weight = nla_get_u32(a[XOS_HANDOFF_A_MEMBER_WEIGHT]);
 	if (a[XOS_HANDOFF_A_MEMBER_STATE])

@@ -132,6 +132,9 @@ int xosh_nl_vip_new_doit(struct sk_buff *skb, struct genl_info *info)
 	if (!xosh_ip_is_routable(addr))
 		return xosh_nl_refuse(info, XOS_HANDOFF_A_VIP_ADDR, -EINVAL,
 				      "not an address that a vip can have");
+	err = xosh_nl_check_family(info, XOS_HANDOFF_A_VIP_ADDR);
+	if (err)
+		return err;
 	if (vip_is_in_vrf(xn->net, addr))
 		return xosh_nl_refuse(info, XOS_HANDOFF_A_VIP_ADDR, -EOPNOTSUPP,
 				      "the address is one of a VRF");

@@ -36,8 +36,8 @@ struct xosl_responder *xosl_responder_find(struct xosl_net *xn, u32 port_id)
 static int check_sock(struct net *net, const struct sock *sk, struct netlink_ext_ack *extack)
 {
 	if (sk->sk_type != SOCK_DGRAM || sk->sk_protocol != IPPROTO_UDP ||
-	    sk->sk_family != AF_INET6) {
-		NL_SET_ERR_MSG_MOD(extack, "the socket is not an IPv6 UDP socket");
+	    (sk->sk_family != AF_INET && sk->sk_family != AF_INET6)) {
+		NL_SET_ERR_MSG_MOD(extack, "the socket is not a UDP socket");
 		return -EINVAL;
 	}
 	if (!net_eq(sock_net(sk), net)) {

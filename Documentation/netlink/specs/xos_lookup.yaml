@@ -89,7 +89,7 @@ attribute-sets:
       -
         name: socket-fd
         type: u32
-        doc: Bound IPv6 UDP socket, a descriptor of the process that asks.
+        doc: Bound UDP socket, a descriptor of the process that asks.
       -
         name: node-id
         type: binary

@@ -59,8 +59,8 @@
 /**
  * enum xos_lookup_responder_attr - responder attributes
  * @XOS_LOOKUP_A_RESPONDER_PAD: (pad) pad
- * @XOS_LOOKUP_A_RESPONDER_SOCKET_FD: (u32) Bound IPv6 UDP socket, a descriptor of the
- *   process that asks.
+ * @XOS_LOOKUP_A_RESPONDER_SOCKET_FD: (u32) Bound UDP socket, a descriptor of the process
+ *   that asks.
  * @XOS_LOOKUP_A_RESPONDER_NODE_ID: (binary) Identity of the ring node; the sender of the
  *   answers.
  * @XOS_LOOKUP_A_RESPONDER_PORT_ID: (u32) Netlink port of the socket that attached.

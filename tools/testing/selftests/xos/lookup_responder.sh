@@ -66,7 +66,7 @@ server_start
 matches "$(tell table)" 'attached no responder' "a table needs a responder"
 matches "$(tell detach)" 'attached no responder' "so does a detach"
 matches "$(tell attach-no-socket)" 'not an open socket' "a pipe is no socket"
-matches "$(tell attach-ipv4)" 'not an IPv6 UDP socket' "an IPv4 socket is refused"
+matches "$(tell attach-tcp)" 'not a UDP socket' "a TCP socket is refused"
 is "$(tell attach)" ok "an IPv6 UDP socket is taken"
 matches "$(tell attach)" 'owns a responder already' "once"
 matches "$(tell table-disorder)" 'must ascend' "arcs in disorder are refused"

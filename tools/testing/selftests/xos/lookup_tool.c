@@ -205,7 +205,7 @@ static int attach(int fd)
 static int attach_other(void)
 {
 	struct sockaddr_in sin = { .sin_family = AF_INET };
-	int fd = socket(AF_INET, SOCK_DGRAM, 0), err;
+	int fd = socket(AF_INET, SOCK_STREAM, 0), err;
 
 	if (bind(fd, (struct sockaddr *)&sin, sizeof(sin)))
 		die("bind");
@@ -255,7 +255,7 @@ static int obey(const char *word)
 		return attach(udp);
 	if (!strcmp(word, "attach-no-socket"))
 		return attach(STDIN_FILENO);
-	if (!strcmp(word, "attach-ipv4"))
+	if (!strcmp(word, "attach-tcp"))
 		return attach_other();
 	if (!strcmp(word, "detach"))
 		return xos_lookup_detach(nl);

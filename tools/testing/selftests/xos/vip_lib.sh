@@ -37,7 +37,8 @@ lan_machine() { # machine
 	local d=$XOS_TMP/$1
 	mkdir -p "$d"
 	printf '%s\n' "link add v$1 up master br0 type veth peer name eth0 netns $(ns_name "$1")" | ns rt ip -batch -
-	printf '%s\n' "addr add 192.0.2.1${1#m}/24 dev eth0" 'link set eth0 addrgenmode none' 'link set eth0 up' \
+	[ ! -e /proc/net/if_inet6 ] || ns "$1" ip link set eth0 addrgenmode none
+	printf '%s\n' "addr add 192.0.2.1${1#m}/24 dev eth0" 'link set eth0 up' \
 		'route add default via 192.0.2.1' | ns "$1" ip -batch -
 	printf '%s\n' '[node]' "data-dir = $d/data" "run-dir = $d/run" 'user =' >"$d/xosd.conf"
 	printf '%s\n' '[grid]' "credentials = $d/data/credentials" '[node]' "listen = 192.0.2.1${1#m}" \
@@ -46,7 +47,7 @@ lan_machine() { # machine
 		daemon off; master_process off; user root; pid $d/nginx.pid; error_log stderr; events {}
 		http { access_log off; client_body_temp_path $d; proxy_temp_path $d; fastcgi_temp_path $d;
 		  uwsgi_temp_path $d; scgi_temp_path $d; send_timeout 600;
-		  server { listen 8080; listen [::]:8080; root $www; add_header Machine $1;
+		  server { listen 8080; $([ ! -e /proc/net/if_inet6 ] || echo 'listen [::]:8080;') root $www; add_header Machine $1;
 		    location /who { return 200 "$1\n"; } } }
 	CONF
 }
