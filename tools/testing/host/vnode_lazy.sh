@@ -9,7 +9,8 @@
 NODES=3 NET=141 adds=0 XOS_VNODE_SERVICES=$XOS_TMP/services
 . "$(dirname "$0")/lib/vnode.sh"
 build_lazy_service
-build_service vn-python -lpython3.11
+read -ra python_flags < <(pkg-config --cflags --libs python3-embed)
+build_service vn-python "${python_flags[@]}"
 
 check() { # service, requests...
 	printf '%s\n' "${@:2}" | "$bin/xosctl" -w 120000 vnode check "$d/services/$1.so" requests - 2>&1 | xargs -d '\n'

@@ -4,7 +4,7 @@
 # The selftests in a patched Linux tree (make vm-kselftest). No kernel is built: they run on
 # Debian's kernel with the modules of build-modules.
 #
-#   kselftest.sh install    patch a part of linux-source-6.1, and install with its own makefiles
+#   kselftest.sh install    patch a part of linux-source, and install with its own makefiles
 #   kselftest.sh            in the VM: run installed tests with run_kselftest.sh
 
 # shellcheck source=tools/testing/vm/kernel.sh
@@ -14,13 +14,15 @@ work=$vm_top/build/kselftest
 selftests=tools/testing/selftests
 
 unpack() {
-	local tarball=/usr/src/linux-source-6.1.tar.xz
+	local package tarball
 	local parts=(net/{Kconfig,Makefile} scripts/subarch.include
 		"$selftests"/{Makefile,lib.mk,run_kselftest.sh,kselftest})
 
-	[ $tarball -nt "$work/unpacked" ] || return 0
+	package=$(vm_source_package) || exit
+	tarball=/usr/src/$package.tar.xz
+	[ "$tarball" -nt "$work/unpacked" ] || return 0
 	mkdir -p "$work/pristine"
-	tar -C "$work/pristine" --strip-components=1 -xJf $tarball "${parts[@]/#/linux-source-6.1/}"
+	tar -C "$work/pristine" --strip-components=1 -xJf "$tarball" "${parts[@]/#/$package/}"
 	touch "$work/unpacked"
 }
 

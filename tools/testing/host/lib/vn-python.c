@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* An embedded Python without state. A request runs its arguments and replies with repr(r). */
-#include <python3.11/Python.h>
+#include <Python.h>
 
 #include <xos_vnode.h>
 
