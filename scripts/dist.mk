@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #: make dist               a source tarball, build/xos-VERSION.tar.gz
 #: make deb                Debian packages, in build/deb (needs "scripts/setup deb")
+#: make check-debian13     build, install and run the packages in a minimal Debian 13 system (needs root)
 
 DIST_NAME := xos-$(VERSION)
 
-.PHONY: dist deb deb-prebuilt
+.PHONY: dist deb deb-prebuilt check-debian13
 dist:
 	$(Q)rm -rf $(BUILD)/dist
 	$(Q)scripts/make-dist $(VERSION) $(BUILD)/dist/$(DIST_NAME)
@@ -21,6 +22,12 @@ deb: dist
 	$(Q)tar -C $(BUILD)/deb -xzf $(BUILD)/$(DIST_NAME).tar.gz
 	$(Q)cd $(BUILD)/deb/$(DIST_NAME) && $(BUILD_PACKAGE)
 	@echo "The packages are in $(BUILD)/deb"
+
+# debhelper changes HOME, where ccache would keep its cache.
+check-debian13:
+	@tools/testing/debian13 sh -c 'scripts/setup deb && scripts/packages/install ccache && \
+		CCACHE_DIR=/root/.cache/ccache DEB_BUILD_OPTIONS=noautodbgsym make deb' >&2
+	@tools/testing/debian13 --discard tools/testing/check-installed
 
 # For the package test: the same packaging around the programs that are built already.
 deb-prebuilt:
