@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #: make check              the tests, on this host and in the VM (ONLY='unit/*' for some)
-#: make check-fast         build, static checks, the manual and unit tests
+#: make check-fast         the build and the unit tests
+#: make check-ci           what CI adds to make check: linters, sanitizers, mutants, compatibility (ONLY=...)
 #: make soak               full-size loads, chaos runs, all mutants, the debug kernel, fresh simulator
 #:                         seeds; takes hours (ONLY='sim*' for some, FIRST=s to repeat the seeds)
 #: make fuzz               fuzz targets for longer          (TIME=seconds each)
@@ -8,14 +9,19 @@
 ONLY ?=
 TIME ?= 60
 
-.PHONY: check check-fast soak fuzz
-check soak: export WERROR := 1
+.PHONY: check check-fast check-ci soak fuzz
+check check-ci soak: export WERROR := 1
 check:
 	@scripts/setup check
 	@tools/testing/run $(foreach o,$(ONLY),--only '$(o)') tools/testing/suites
 
 check-fast:
-	@$(MAKE) --no-print-directory check ONLY='modules static/* docs unit/*'
+	@$(MAKE) --no-print-directory check ONLY='build-modules unit/*'
+
+check-ci:
+	@tools/testing/compat/build-release --list >/dev/null
+	@scripts/setup ci
+	@tools/testing/run $(foreach o,$(ONLY),--only '$(o)') tools/testing/ci
 
 soak:
 	@scripts/setup debug
@@ -32,4 +38,4 @@ grid-security:
 	@scripts/setup check
 	@$(MAKE) --no-print-directory -s agents VARIANT=release
 	@$(MAKE) --no-print-directory -s agents VARIANT=asan
-	@tools/testing/host/security.sh
+	@XOS_VARIANT=asan tools/testing/host/security.sh

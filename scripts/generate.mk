@@ -11,7 +11,7 @@ GENERATOR_INPUT := scripts/gen $(sort $(wildcard scripts/genlib/*.py Documentati
 
 # These goals need no generated source, or must first install the generator's packages.
 GOALS_WITHOUT_SOURCES := help clean modules modules-clean install-modules uninstall dist deb soak \
-			 ci check check-% bench bench-% demo demo-% \
+			 check check-% bench bench-% demo demo-% \
 			 vm-% grid-% sites-chaos debug-kernel last-release model
 
 ifneq ($(filter-out $(GOALS_WITHOUT_SOURCES),$(or $(MAKECMDGOALS),all)),)

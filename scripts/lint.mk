@@ -2,7 +2,7 @@
 #: make lint               linters, on the files added after the first release
 
 .PHONY: lint lint-flags
-lint:
+lint: generated
 	@scripts/check-lint
 
 # For scripts/check-lint: the compiler flags of the directory LINT_DIR.

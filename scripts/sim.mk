@@ -93,7 +93,7 @@ endif
 vnode-chaos:
 	@$(MAKE) --no-print-directory -s agents vnode-host VARIANT=asan
 	@for n in 3 5; do \
-		XOS_VNODE_NODES=$$n XOS_VNODE_ROUNDS=$(or $(ROUNDS),40) tools/testing/host/vnode_chaos.sh || exit 1; \
+		XOS_VARIANT=asan XOS_VNODE_NODES=$$n XOS_VNODE_ROUNDS=$(or $(ROUNDS),40) tools/testing/host/vnode_chaos.sh || exit 1; \
 	done
 
 #: make sites-chaos        nine real nodes lose a site, get it back and change the replica count (SEED=s)
@@ -118,6 +118,6 @@ grid-large:
 	@XOS_GRID_NODES=$(NODES) tools/testing/grid-large
 
 model:
-	@scripts/setup check
+	@scripts/setup debug
 	@tools/testing/model/check
 	@tools/testing/model/model.sh

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: check asan
 # time-limit: 300
 #
 # The HTTP API over TLS and without, with Python's standard client (lib/api.py).

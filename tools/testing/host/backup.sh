@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: check asan
 # time-limit: 600
 #
 # Backups of the keys of a real grid, made while clients write, and what comes back of them.

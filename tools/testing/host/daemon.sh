@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: check asan
 #
 # How xosd behaves as a daemon: configuration, readiness, signals, log levels, folders,
 # secrets, and who may use its control socket.

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: check asan
 # time-limit: 180
 #
 # The directory on real agents: what one node provides others find, with both

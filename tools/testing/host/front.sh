@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: check asan
 # time-limit: 300
 #
 # frontd before nginx, with curl as the client: the proxy itself, then one connection that moves

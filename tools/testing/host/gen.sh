@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: ci
 #
 # The generator: what is committed is up to date, drift is noticed, wrong
 # schemas are refused with place and reason, and the codec of a later wire

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: check asan
 #
 # The gateway of a program with "http": what passes through it, and what becomes of requests during
 # a move, a stop and a failover. XOS_UPLOAD is the size of the upload.

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: soak
 #
 # Radicale and a Flask application keep every acknowledged item, once, while their machine is killed,
 # paused, cut off and drained, and while all machines die at once. XOS_FAILOVERS is the number of faults.

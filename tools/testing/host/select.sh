@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: check asan
 # time-limit: 120
 #
 # The clauses of select on real agents: what xosctl prints of ordered,

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: check asan
 # time-limit: 600
 #
 # Vips of the desired state: commands, addresses, frontd, health, drains and the replacement of

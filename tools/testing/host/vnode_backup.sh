@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: check asan
 #
 # A virtual node is written into a file while clients write to it, and made anew from it with
 # what they were told and their sessions. Two of three machines are lost for good: the one that

@@ -17,8 +17,8 @@ found() { ctl 1 -w 120000 vnode create "$1" service vn-lazy.so "${@:2}" members 
 for policy in active semi-active warm cold; do
 	run_fail_with 'needs the policy hot' "which $policy cannot have" found bad policy $policy entropy fresh
 done
-is "$(found plain) $(field 1 plain warning)" " null" "no warning if start draws nothing"
-is "$(found fresh config seed policy hot entropy fresh) $(field 1 fresh warning)" " null" "or has fresh entropy"
+is "$(found plain; echo $?) $(field 1 plain warning)" "0 null" "no warning if start draws nothing"
+is "$(found fresh config seed policy hot entropy fresh; echo $?) $(field 1 fresh warning)" "0 null" "or has fresh entropy"
 matches "$(found later config seed)" 'warning: .*random bytes in start' "otherwise create warns"
 matches "$(ctl 2 vnode show)" 'warning: .*random bytes in start' "and so does show"
 

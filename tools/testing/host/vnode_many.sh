@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: soak
 #
 # Two hundred virtual nodes on three vnoded, as they are installed: they share their connections,
 # and all go on when a machine dies. xosctl vnode monitor tells of it.

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: check asan
 # time-limit: 600
 #
 # The writes of one libxos handle take effect in the order sent (lib/write-order.c).

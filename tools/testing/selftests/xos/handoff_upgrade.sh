@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: ci
 # time-limit: 900
 #
 # A group whose handoffd is of the last release is upgraded one machine at a time, in the documented
