@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# quick: last
 #
 # Virtual nodes of a release: their logs, snapshots and backups open whole, their
 # services run in the new host, and a group of the last release serves while vnoded
