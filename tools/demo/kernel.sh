@@ -102,6 +102,8 @@ need_handoffds() {
 	must "the grid finds every handoffd" eventually prints "$servers" selected m1 'has agent.handoffd'
 }
 
+has_address() { ip -n "$1" addr show to "$2" | grep inet6 | grep -qv tentative; } # machine, address
+
 vip_serves() { # address, number of members
 	ctl m1 -j vip show |
 		json_is ".[] | select(.vip == \"$1\").placement | map(select(.state == \"serving\")) | length == $2"

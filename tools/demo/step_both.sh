@@ -13,13 +13,16 @@ job_put() { # machine, job
 }
 
 step_both() {
-	local url="http://[$jobs_vip]:$gateway_port/jobs" client victim job t0
+	local url="http://[$jobs_vip]:$gateway_port/jobs" client victim job s t0
 	step "a replicated service behind one address, and a machine killed during a request"
 	need_vnodeds
 	need_handoffds
 	show m1 vnode deploy jobs vn-queue.so replicas 3 time-max 300000
+	show m1 vip add $jobs_vip port $gateway_port machines "${hosts// /,}" nowait
+	for s in $hosts; do
+		must "handoffd adds the address to $s" eventually has_address "$s" $jobs_vip
+	done
 	show m1 config set vnoded.http.vip $jobs_vip
-	show m1 vip add $jobs_vip port $gateway_port machines "${hosts// /,}"
 	held "three members serve the address" eventually vip_serves $jobs_vip 3
 	fetch cl -m 300 -w ' %{http_code} %{num_connects}' -d 280000 "$url/take" >"$run/job" 2>>"$run/client.log" &
 	client=$!

@@ -21,7 +21,7 @@ connect() {
 
 hear() {
 	local answer=
-	read -r -t 30 answer <&6
+	read -rt "$patience" answer <&6
 	echo "$answer"
 }
 
@@ -54,12 +54,10 @@ prepare_vip() {
 	chmod -R a+rX "$data/www"
 }
 
-has_vip() { ip -n "$1" addr show to $vip | grep inet6 | grep -qv tentative; }
-
 start_servers() {
 	local s
 	for s in $servers; do
-		must "handoffd adds the address to $s" eventually has_vip "$s"
+		must "handoffd adds the address to $s" eventually has_address "$s" $vip
 		launch "$s" xos-line-echo "$vip" $port "$s" "$run/$s"
 		launch "$s" xos-file-server "$vip" $file_port "$data/www" "$run/$s"
 	done
@@ -168,7 +166,7 @@ move_under_traffic() { # server it is at
 	wait $sender
 	echo "line $stream_last" >&5
 	for ((i = 4; i <= stream_last; i++)); do
-		answer=$(hear)
+		read -rt "$patience" answer <&6 || fail "line $i is answered" "no response in $patience s"
 		[ "$answer" = "$i $1: line $i" ] && by_old=$((by_old + 1)) && continue
 		[ "$answer" = "$i $moved_to: line $i" ] || wrong=$((wrong + 1))
 	done
