@@ -163,10 +163,20 @@ static inline const char *socket_loopback(void)
 
 #define SOCKET_NO_IPV6 "IPv6 is disabled on this machine; use an IPv4 address"
 
-/* Is @a an IPv6 address other than ::, on a machine without IPv6? */
+/* Is @a an IPv6 address other than ::, on a machine that has neither ::1 nor a route to it? */
 static inline bool socket_unusable(const struct xos_addr *a)
 {
-	return !socket_is_v4(a) && !socket_is_wildcard(a) && socket_ipv6_disabled();
+	bool routed;
+	int fd;
+
+	if (socket_is_v4(a) || socket_is_wildcard(a) || !socket_ipv6_disabled())
+		return false;
+	fd = socket_dual_stack(SOCK_DGRAM);
+	if (fd < 0)
+		return true;
+	routed = !socket_connect(fd, a);
+	close(fd);
+	return !routed;
 }
 
 /* Explain the negative errno @err of binding or connecting to @a. */
