@@ -14,6 +14,7 @@ adds=120
 XOS_VNODE_SERVICES=$XOS_TMP/services
 mkdir "$XOS_TMP/services"
 . "$(dirname "$0")/lib/vnode.sh"
+allow_service_crashes
 
 # The counter, changed by an expression of sed.
 version() { # file, expression

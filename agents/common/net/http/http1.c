@@ -191,6 +191,7 @@ void http1_init(struct http1 *p, enum http1_kind kind, struct head *head, struct
 			     .body = body,
 			     .head_max = HEAD_MAX,
 			     .fields_max = HEAD_FIELDS_MAX,
+			     .bare_lf = kind != HTTP1_REQUEST,
 			     .part = kind == HTTP1_REQUEST ? HTTP1_METHOD : HTTP1_PROTOCOL };
 	llhttp_init(&p->parser, kind == HTTP1_REQUEST ? HTTP_REQUEST : HTTP_RESPONSE, &settings);
 	/* on_head() judges the version number. */
@@ -309,6 +310,8 @@ static enum http1_part extension_next(enum http1_part part, uint8_t c)
 		return HTTP1_EXT_EQUALS;
 	if (c == ';' || c == '\r')
 		return c == ';' ? HTTP1_EXT_BEGIN : HTTP1_CHUNKS;
+	if (part == HTTP1_PADDING)
+		return c == ' ' ? part : HTTP1_EXT_BAD;
 	return part != HTTP1_EXT_END && is_token(c) ? part : HTTP1_EXT_BAD;
 }
 
@@ -323,17 +326,19 @@ static size_t parse_extension(struct http1 *p, uint8_t c)
 
 static size_t parse_chunk_line(struct http1 *p, struct bytes in)
 {
-	const uint8_t *extension = memchr(in.data, ';', in.len);
-	size_t n = extension ? (size_t)(extension - in.data) : in.len;
+	size_t n = 0;
 
+	/* Some servers pad the size with spaces. */
+	while (n < in.len && in.data[n] != ';' && (in.data[n] != ' ' || p->kind == HTTP1_REQUEST))
+		n++;
 	if (p->after_data && in.data[0] != '\r')
 		refuse_syntax(p);
 	else if (n)
 		execute(p, bytes_of(in.data, n));
 	p->after_data = false;
-	if (!extension)
+	if (n == in.len)
 		return n;
-	p->part = HTTP1_EXT_BEGIN;
+	p->part = in.data[n] == ';' ? HTTP1_EXT_BEGIN : HTTP1_PADDING;
 	return n + 1;
 }
 
@@ -365,7 +370,9 @@ static size_t parse_line(struct http1 *p, struct bytes in, size_t max)
 
 	for (size_t at = 0; at < valid && p->state < HTTP1_DONE;)
 		at += parse_part(p, bytes_of(in.data + at, valid - at));
-	if (valid < len && p->part == HTTP1_METHOD)
+	if (valid < len && in.data[valid] == '\n' && p->bare_lf && p->state == HTTP1_HEAD)
+		parse_line(p, bytes_str("\r\n"), 2);
+	else if (valid < len && p->part == HTTP1_METHOD)
 		http1_refuse(p, 400, "invalid HTTP method");
 	else if (valid < len)
 		refuse_syntax(p);

@@ -31,6 +31,7 @@ enum http1_part {
 	HTTP1_PROTOCOL,
 	HTTP1_FIELDS,
 	HTTP1_CHUNKS,
+	HTTP1_PADDING,
 	HTTP1_EXT_BEGIN,
 	HTTP1_EXT_NAME,
 	HTTP1_EXT_EQUALS,
@@ -57,6 +58,7 @@ struct http1_sink {
  * @head_max: longest head; HEAD_MAX by default
  * @fields_max: most fields; HEAD_FIELDS_MAX by default
  * @head_len: bytes of the head so far
+ * @bare_lf: lines of the head may end in LF alone; by default only in a response
  * @keep_alive: after the head: another message may follow
  * @chunked: after the head: the body comes in chunks
  * @upgrade: after the head: it requests another protocol
@@ -79,6 +81,7 @@ struct http1 {
 	uint32_t head_max;
 	uint32_t fields_max;
 	uint32_t head_len;
+	bool bare_lf;
 	bool keep_alive;
 	bool chunked;
 	bool upgrade;

@@ -213,6 +213,7 @@ void *web_body_take(struct web_reader *r)
 void web_next(struct web_reader *r)
 {
 	http1_init(&r->parser, HTTP1_REQUEST, &r->head, (struct http1_sink){ on_body, r });
+	r->parser.bare_lf = true;
 	r->parser.head_max = WEB_HEAD_MAX;
 	r->parser.fields_max = WEB_FIELDS_MAX;
 	r->q = (struct web_request){ .keep = false };

@@ -96,9 +96,7 @@ static void test_start_lines(void **state)
 
 static void test_bad_fields(void **state)
 {
-	both("A: b\nC: d\r\n\r\n", "400");
 	both("A: b\rC: d\r\n\r\n", "400");
-	both("A: b\r\n\n", "400");
 	both("A: b\r\n c\r\n\r\n", "400");
 	both("A: \x01\r\n\r\n", "400");
 	both("A : b\r\n\r\n", "400");
@@ -144,7 +142,7 @@ static void test_bad_chunks(void **state)
 					      "1;a\nb\r\n",
 					      "1;a=\"\r\n",
 					      "1;a=\"\\\"\r\n",
-					      "1 \r\n",
+					      "1\r\na \r\n",
 					      " 1\r\n",
 					      "1 1\r\n",
 					      "-1\r\n",
@@ -162,6 +160,16 @@ static void test_bad_chunks(void **state)
 		snprintf(text, sizeof(text), CHUNKED "%s", bodies[i]);
 		both(text, "400");
 	}
+}
+
+/* The proxy writes a response's head and framing again, so these cannot mislead a client. */
+static void test_tolerated_in_responses(void **state)
+{
+	check(HTTP1_RESPONSE, "HTTP/1.1 200\nA: b\r\nContent-Length: 1\n\n\nnext", "\n|next");
+	check(HTTP1_RESPONSE, "HTTP/1.1 200 OK\r\n" CHUNKED "1  \r\na\r\n0 ;b\r\n\r\n", "a|");
+	check(HTTP1_REQUEST, "PUT / HTTP/1.1\r\nA: b\nC: d\r\n\r\n", "400");
+	check(HTTP1_REQUEST, "PUT / HTTP/1.1\r\nA: b\r\n\n", "400");
+	check(HTTP1_REQUEST, "PUT / HTTP/1.1\r\n" CHUNKED "1 \r\n", "400");
 }
 
 static void endless(const char *start, char c, const char *want)
@@ -184,9 +192,13 @@ static void test_limits(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_where_a_message_ends), cmocka_unit_test(test_start_lines),
-		cmocka_unit_test(test_bad_fields),	     cmocka_unit_test(test_bad_lengths),
-		cmocka_unit_test(test_bad_chunks),	     cmocka_unit_test(test_limits),
+		cmocka_unit_test(test_where_a_message_ends),
+		cmocka_unit_test(test_start_lines),
+		cmocka_unit_test(test_bad_fields),
+		cmocka_unit_test(test_bad_lengths),
+		cmocka_unit_test(test_bad_chunks),
+		cmocka_unit_test(test_limits),
+		cmocka_unit_test(test_tolerated_in_responses),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

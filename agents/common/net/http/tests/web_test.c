@@ -145,6 +145,7 @@ static void test_bad(void **state)
 {
 	check("TRACE /b/m HTTP/1.1\r\n" H "\r\n", "bad 501 the method is not supported");
 	check("POST /b/m HTTP/1.1\r\n\r\n", "bad 400 the Host header is missing");
+	check("GET /b/m HTTP/1.1\nHost: h\n\n", "raw read [b] [m] [] []");
 	check("POST /b/m HTTP/1.1\r\n" H H "\r\n", "bad 400 a header field is duplicated");
 	check("POST /b/m HTTP/1.1\r\nHost: a/b\r\n\r\n", "bad 400 the Host header is malformed");
 	check("POST /b/m HTTP/2.0\r\n" H "\r\n", "bad 505 this is HTTP/1.1");
