@@ -350,7 +350,7 @@ modules-clean:
 	$(if $(wildcard $(KDIR)),$(MAKE) -C $(KDIR) M=$(CURDIR) clean)
 
 clean: modules-clean
-	rm -rf $(BUILD) $(GENERATED_DIRS) $(GENERATED_PAGES)
+	rm -rf $(BUILD) $(if $(NEEDS_SOURCES),,$(GENERATED_DIRS) $(GENERATED_PAGES))
 
 include $(filter-out scripts/libraries.mk,$(wildcard scripts/*.mk))
 -include $(shell find $(O) $(BUILD)/fuzz $(OTHER_OBJECTS) -name '*.d' 2>/dev/null)

@@ -14,7 +14,8 @@ GOALS_WITHOUT_SOURCES := help clean modules modules-clean install-modules uninst
 			 check check-% bench bench-% demo demo-% \
 			 vm-% grid-% sites-chaos debug-kernel last-release model
 
-ifneq ($(filter-out $(GOALS_WITHOUT_SOURCES),$(or $(MAKECMDGOALS),all)),)
+NEEDS_SOURCES := $(filter-out $(GOALS_WITHOUT_SOURCES),$(or $(MAKECMDGOALS),all))
+ifneq ($(NEEDS_SOURCES),)
 include $(GENERATED_LIST)
 endif
 

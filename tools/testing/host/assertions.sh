@@ -68,6 +68,13 @@ passes 'run_fail_with "No such file" x env LC_ALL=C cat missing'
 fails 'run_fail_with refused x false'
 fails 'run_fail_with a x echo a'
 
+passes 'holds x jq_true "all(. > 0)" <<<"[1]"'
+fails 'holds x jq_true "all(. > 0)" <<<"[0]"'
+fails 'holds x jq_true true </dev/null'
+for command in status 'ring show' 'member show' 'vnode show'; do
+	fails "holds x jq_true true < <(ctl 0 -j $command)"
+done
+
 passes 'relay echo ok a'
 fails 'relay echo not ok a'
 fails 'relay true'
@@ -89,6 +96,7 @@ for agent in xosd vnoded handoffd frontd; do
 done
 before='run_ok up grid up 1 --replicas 1'
 passes 'grid kill 0'
+fails 'kill -STOP "$(cat "$g/0/pid")"; XOS_GRID_STOP=1 run_ok x grid down' 'did not stop'
 fails 'kill -SEGV "$(cat "$g/0/pid")"; grid down' 'fatal signal'
 fails 'echo "a.c:1:2: runtime error: overflow" >>"$g/0/log"; grid down' 'runtime error'
 

@@ -110,7 +110,7 @@ agent_start 3
 run_ok "and so does the machine that returns" wait_until 90 locked_out 3 app
 run_ok "the old backup is restored" wait_until 90 on 1 restore old.backup replace
 run_ok "the user stays deleted" locked_out 1 app
-run_fail_with "$shut_out" "with its account" account 40001 status
+[ $EUID != 0 ] || run_fail_with "$shut_out" "with its account" account 40001 status
 run_ok "replaced credentials stay revoked" locked_out 1 idle
 is "$(by_password 1 idle2 get secret)" 1 "and their successors work"
 

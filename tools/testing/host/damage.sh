@@ -31,7 +31,7 @@ rot() { # node, key, bytes that replace the start of its value
 }
 said() { grep -q "$2" "$g/$1/log"; }
 reports() { [[ $(ctl "$1" status) =~ $2 ]]; }
-whole() { ctl 0 -j ring show | jq -e '.complete and .count == 3 and all(.nodes[]; .leased)'; }
+whole() { ctl 0 -j ring show | jq_true '.complete and .count == 3 and all(.nodes[]; .leased)'; }
 starts_in_vain() { may_exit grid start "$1" && wait_until 30 ended "$1"; }
 rebuilds() { starts_in_vain "$1" && grid start "$1"; }
 

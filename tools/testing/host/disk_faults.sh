@@ -18,8 +18,8 @@ addr=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 
 redis() { timeout 60 redis-cli -h "$addr" -p 8400 "$@"; }
 replies() { [ "$(redis "${@:2}")" = "$1" ]; } # reply, command
-has_problem() { ctl 0 -j status | jq -e --arg name "$1" 'any(.problems[]?; .name == $name)'; }
-healthy() { ctl 0 -j status | jq -e '.state == "serving" and .problems == null'; }
+has_problem() { ctl 0 -j status | jq_true --arg name "$1" 'any(.problems[]?; .name == $name)'; }
+healthy() { ctl 0 -j status | jq_true '.state == "serving" and .problems == null'; }
 metric() { curl -s -H 'Accept: application/openmetrics-text' "http://$addr:9400/metrics" | "$top/tools/testing/openmetrics" "$1"; }
 healthz() { curl -s -o /dev/null -w '%{http_code}' "http://$addr:9400/healthz"; }
 

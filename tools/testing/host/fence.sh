@@ -15,7 +15,7 @@ keys=1000
 collected() { [ "$(counter "$1" gc_removed_fenced)" -ge $keys ]; }
 reports() { [[ $(ctl "$1" status) =~ $2 ]]; }
 unfenced() { ! reports 0 fenced && ! reports 1 fenced; }
-whole() { ctl 1 -j ring show | jq -e '.complete and .count == 3 and all(.nodes[]; .leased)'; }
+whole() { ctl 1 -j ring show | jq_true '.complete and .count == 3 and all(.nodes[]; .leased)'; }
 ended() { [ "$(grid status | jq ".nodes[$1].pid")" = null ]; }
 stop() { grid kill "$1" && wait_until 30 ended "$1"; }
 fill() { keys_set 0 kept 10 && keys_set 0 gone $keys; }

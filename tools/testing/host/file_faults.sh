@@ -21,7 +21,7 @@ runs() { grep -qs xosd "/proc/$(<"$g/$1/pid")/cmdline"; }
 # A node that finds damage exits, and repairs it at its next start.
 start() { runs "$1" || may_exit grid start "$1" >/dev/null; }
 kill_all() { for node in 0 1 2; do ! runs $node || grid kill $node >/dev/null; done; }
-serves() { ctl "$1" -j ring show | jq -e '.complete and .count == 3 and all(.nodes[]; .leased)'; }
+serves() { ctl "$1" -j ring show | jq_true '.complete and .count == 3 and all(.nodes[]; .leased)'; }
 all_serve() { start 0 && start 1 && start 2 && serves 2 && serves 1; }
 changes() { keys_set 0 "$1" $keys && keys_delete 0 "$2" $keys; }
 

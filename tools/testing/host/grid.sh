@@ -21,7 +21,7 @@ status_of() {
 
 run_ok "a grid of five comes up" grid up 5
 is "$(grid status | jq '.nodes | length')" 5 "status is JSON with five nodes"
-run_ok "and each has a process" bash -c "$top/scripts/grid status --dir $g | jq -e 'all(.nodes[]; .pid > 0)'"
+run_ok "and each has a process" jq_true 'all(.nodes[]; .pid > 0)' < <(grid status)
 run_ok "the ring is complete, as another node sees it" complete 2 5
 
 # Keys, through different nodes.

@@ -63,7 +63,7 @@ start() { # node
 	pids[$1]=$!
 }
 ctl() { "$XOS_BIN/xosctl" -w 10000 -r "$d/$1/run" "${@:2}"; }
-complete() { ctl "$1" -j ring show | jq -e ".complete and .count == $nodes"; }
+complete() { ctl "$1" -j ring show | jq_true ".complete and .count == $nodes"; }
 for i in $(seq $nodes); do
 	mkdir -p "$d/$i/run" "$d/$i/data"
 	mount -t tmpfs -o size=128m tmpfs "$d/$i/data" || bail "a small disk cannot be mounted"

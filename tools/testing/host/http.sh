@@ -51,7 +51,7 @@ ctl 0 backup schedule every 1d >/dev/null 2>&1
 # These exist only during a failure, or in vnoded; see members.sh and health.sh.
 is "$(grep -oE 'xos_[a-z_]*[a-z]\b' "$top/tools/monitoring/alerts.yml" | sort -u | grep -vxFf <(samples))" \
 	$'xos_failure\nxos_peer_down\nxos_vnode_up' "and name metrics that exist"
-rated() { ctl 0 -j top count 1 | jq -e '[.nodes[].commits."per-second" | numbers] | length == 4'; }
+rated() { ctl 0 -j top count 1 | jq_true '[.nodes[].commits."per-second" | numbers] | length == 4'; }
 run_ok "top has the rates of all nodes" wait_until 60 rated
 is "$(metric 0 xos_ring_serving)" 1 "a gauge says that the node serves"
 run_ok "a certificate's end is told" test "$(metric 0 xos_credentials_expiry_seconds | cut -d. -f1)" -gt "$(date +%s)"
@@ -61,7 +61,7 @@ is "$(web 1 /metrics -H "$open" | grep -c '^# UNIT xos_net_in_bytes bytes$')" 1 
 
 # --- pages ----------------------------------------------------------------------------------
 is "$(status 0 /healthz) $(cat "$XOS_TMP/body")" "200 serving" "a node that serves is healthy"
-run_ok "status.json is JSON" jq -e . <<<"$(web 0 /status.json)"
+run_ok "status.json is JSON" jq_true . <<<"$(web 0 /status.json)"
 # Item counts and problems can change between the two requests.
 agree() { # filter for the page, filter for xosctl, its arguments
 	page=$(web 0 /status.json | jq -S "$1")
@@ -71,7 +71,7 @@ agree() { # filter for the page, filter for xosctl, its arguments
 wait_until 30 agree 'del(.ring, ."uptime-ms")' 'del(."uptime-ms")' status
 is "$page" "$shown" "and says what xosctl status says"
 # Both at one moment, after the first comparison of replicas has ended.
-repaired() { ctl 0 -j ring show | jq -e 'all(.nodes[]; .repairing | not)' >/dev/null; }
+repaired() { ctl 0 -j ring show | jq_true 'all(.nodes[]; .repairing | not)' >/dev/null; }
 wait_until 60 repaired
 # Rates change from one question to the next.
 steady='.nodes[].requests |= type'
@@ -128,7 +128,7 @@ for fd in "${idle[@]}"; do exec {fd}>&-; done
 
 # --- trouble ---------------------------------------------------------------------------------------
 grid kill 3
-gone() { web 0 /status.json | jq -e '."nodes-up" == 3' >/dev/null; }
+gone() { web 0 /status.json | jq_true '."nodes-up" == 3' >/dev/null; }
 run_ok "a node that is gone is seen" wait_until 30 gone
 sed -i 's/^port = 9400$/port = 9401/' "$g/0/xosd.conf"
 grid kill 0

@@ -12,9 +12,9 @@ plan 22
 grid_built
 members() { ctl "$1" -j node show | jq -r 'map("\(.machine)=\(.level)") | sort | join(" ")'; }
 lists() { [ "$(members "$1")" = "$2" ]; }
-problem() { ctl "$1" -j status | jq -er --arg name "$2" '.problems[]? | select(.name == $name) | .text'; }
+problem() { ctl "$1" -j status | jq_true -r --arg name "$2" '.problems[]? | select(.name == $name) | .text'; }
 reports() { problem "$1" "$2" | grep -qE "$3"; }
-lacks() { ctl "$1" -j status | jq -e --arg name "$2" 'all(.problems[]?; .name != $name)'; }
+lacks() { ctl "$1" -j status | jq_true --arg name "$2" 'all(.problems[]?; .name != $name)'; }
 page() { timeout 30 curl -s "http://$host:$((9400 + $1))$2"; }
 shows() { page "$1" "$2" | grep -qE "$3"; }
 leads() { ctl "$1" status | sed -n 1p | grep -qE "$2"; }

@@ -56,7 +56,7 @@ is "$(ctl 0 -j dir query ring 'has n order by n desc limit 2' | jq -r '[.records
 ctl 0 topic publish t first >/dev/null
 ctl 0 topic subscribe t as reader oldest count 1 >/dev/null
 seq -f 'topic publish t m%g' 200 | ctl 0 -b - >/dev/null
-trimmed() { ctl 0 -j topic show t | jq -e '.messages < 200' >/dev/null; }
+trimmed() { ctl 0 -j topic show t | jq_true '.messages < 200' >/dev/null; }
 wait_until 30 trimmed
 ctl 0 -j topic subscribe t as reader count 1 >"$XOS_TMP/read" 2>/dev/null
 is "$? $(jq -s 'any(.lost)' "$XOS_TMP/read")" "2 true" "a subscriber that lost messages fails"

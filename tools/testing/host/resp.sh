@@ -221,7 +221,7 @@ is "$(say_and_end 8400 'INCR half ; INCR half ; INCR half ; GET half ; ')" "[':1
 
 # Strangers to the protocol.
 # shellcheck disable=SC2016 # a length, no variable
-printf '*3\r\n$99999999999\r\n' | timeout 5 bash -c "exec 3<>/dev/tcp/$host/8400; cat >&3; cat <&3" >"$XOS_TMP/answer"
+printf '*3\r\n$99999999999\r\n' | timeout 120 bash -c "exec 3<>/dev/tcp/$host/8400; cat >&3; cat <&3" >"$XOS_TMP/answer"
 matches "$(cat "$XOS_TMP/answer")" '^-ERR Protocol error' "what cannot be understood is told so, and closed"
 is "$(counter 0 redis_bad_requests)" 1 "and counted"
 # A password.

@@ -17,7 +17,7 @@ taken() { test "$(counter "$1" dht_repair_taken)" -ge "$2"; }
 script() { ctl 0 txn run <"$XOS_TMP/$1"; }
 # What the replicas of a key have, each state once.
 states() { ctl 0 -j key trace "$1" | jq -r 'map(.state) | unique | join(" ")'; }
-repaired() { ctl 0 -j ring show | jq -e 'all(.nodes[]; .repairing | not)' >/dev/null; }
+repaired() { ctl 0 -j ring show | jq_true 'all(.nodes[]; .repairing | not)' >/dev/null; }
 
 run_ok "a grid of three comes up" grid up 3
 for i in $(seq 20); do echo "write old/$i before"; done >"$XOS_TMP/before"

@@ -12,7 +12,7 @@ grid_built
 keys=50000
 
 ended() { [ "$(grid status | jq ".nodes[$1].pid")" = null ]; }
-serves() { ctl "$1" -j ring show | jq -e '.complete and .count == 3 and all(.nodes[]; .leased)'; }
+serves() { ctl "$1" -j ring show | jq_true '.complete and .count == 3 and all(.nodes[]; .leased)'; }
 kill_all() { for node in 0 1 2; do grid kill $node; done; }
 start_all() {
 	for node in 0 1 2; do grid start $node >/dev/null; done

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 11
+plan 12
 
 grid_built
 
@@ -81,4 +81,4 @@ wait_until 90 publish_once big '{"name":"big","machines":3,"take":"slots = 8"}'
 for n in $(seq 14); do wait_until 90 publish_once "done$n" "{\"name\":\"j$n\",\"done\":true}"; done
 only_big() { test "$(ctl 2 -j claim list | jq -r '.[].job' | xargs)" = "big big big"; }
 run_ok "finished jobs make room for a waiting one" wait_until 240 only_big
-grep Traceback -A 20 "$XOS_TMP/scheduler.log" | head -n 40 | sed 's/^/# /'
+run_fail "no scheduler has crashed" grep -A 20 Traceback "$XOS_TMP/scheduler.log"

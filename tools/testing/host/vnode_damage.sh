@@ -70,7 +70,7 @@ prepare() { # fault, file
 serves() { ctl "$1" vnode call counter get >"$d/got"; }
 reported() { grep -E 'is damaged|was rolled back' "$d/1/log"; }
 counts() {
-	ctl 1 -j vnode show | jq -e '.[0] | .voters == 3 and .host == "ready" and (.failure // "") == "" and has("leader-addr")'
+	ctl 1 -j vnode show | jq_true '.[0] | .voters == 3 and .host == "ready" and (.failure // "") == "" and has("leader-addr")'
 }
 # Without node 2 the group works only if the victim counts.
 repaired() {

@@ -24,9 +24,9 @@ holders() { # name
 	done
 }
 held_by() { [ "$(holders "$1")" = "$2" ]; }
-shows() { ctl "$1" -j vnode show "$2" | jq -e ".[0] | $3" >/dev/null; } # machine, name, condition
+shows() { ctl "$1" -j vnode show "$2" | jq_true ".[0] | $3" >/dev/null; } # machine, name, condition
 has_sum() { [ "$(vnode "$1" call sum get)" = '7 1' ]; }
-published() { ctl 0 -j select 'has agent.vnoded' | jq -e ".found == $1" >/dev/null; }
+published() { ctl 0 -j select 'has agent.vnoded' | jq_true ".found == $1" >/dev/null; }
 wait_until 60 published 4 || bail "xosd does not publish vnoded"
 ctl 0 -w 60000 config set vnode.replace-after 3600 >/dev/null || bail "replace-after cannot be set"
 

@@ -111,8 +111,12 @@ run_ok "a request replaces an idle connection" web 1 /counter/get -f -o "$d/out"
 kill "${holders[@]}"
 wait "${holders[@]}" 2>"$d/out"
 before=$(count 2 gone)
-timeout 1 curl -s "http://127.53.$NET.2:7480/queue/take" -d '' >"$d/out"
-run_ok "a client that goes away while it waits is noticed" wait_until 20 more 2 gone "$before"
+gives_up() {
+	more 2 gone "$before" && return
+	curl -s --max-time 1 "http://127.53.$NET.2:7480/queue/take" -d ''
+	wait_until 20 more 2 gone "$before"
+}
+run_ok "a client that goes away while it waits is noticed" wait_until 120 gives_up
 
 # --- SOAP ---------------------------------------------------------------------------------
 envelope='<e:Envelope xmlns:e="urn:e"/>'

@@ -27,7 +27,7 @@ made() { create "v$1" vn-counter.so nowait; }
 adds() { ctl 1 vnode call "v$1" add "$1" >"$d/out"; }
 has_sum() { [ "$(ctl 2 vnode call "v$1" get)" = "$1 1" ]; }
 all_led() { # seen at, not by
-	ctl "$1" -j vnode show | jq -e --arg gone "$(address "$2"):7430" \
+	ctl "$1" -j vnode show | jq_true --arg gone "$(address "$2"):7430" \
 		"map(select(.host == \"ready\" and (.[\"leader-addr\"] // \$gone) != \$gone)) | length == $groups"
 }
 said() { grep -qE "$1" "$d/events"; }

@@ -41,7 +41,7 @@ start_xosd() { # node
 }
 mkdir -p "$d/7" && vo issue node n7 out "$d/7/credentials" >"$d/out"
 for i in $(seq 7); do start_xosd "$i"; done
-found() { ctl 1 -j select 'spare == "yes"' limit 10 | jq -e ".found == $1"; }
+found() { ctl 1 -j select 'spare == "yes"' limit 10 | jq_true ".found == $1"; }
 run_ok "a grid of seven comes up" wait_until 60 found 5
 
 for i in $(seq $NODES); do
@@ -51,7 +51,7 @@ for i in $(seq $NODES); do
 	CONF
 	start "$i"
 done
-published() { ctl 1 -j select 'has agent.vnoded' | jq -e ".found == $NODES"; }
+published() { ctl 1 -j select 'has agent.vnoded' | jq_true ".found == $NODES"; }
 wait_until 60 published >"$d/out" || bail "xosd does not publish vnoded"
 run_ok "a virtual node is made" create counter vn-counter.so
 run_ok "it gets a leader" wait_until 30 ready counter

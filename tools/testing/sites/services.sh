@@ -33,7 +33,7 @@ finds() { # namespace, machine, number
 }
 calls() { ctl "$1" vnode call sum add 1; }
 
-replica() { ctl "$1" -j vnode show | jq -er ".[0].$2"; }
+replica() { ctl "$1" -j vnode show | jq_true -r ".[0].$2"; }
 holders() { for i in 1 2 3 4 5; do replica $i term &>/dev/null && printf %s $i; done; }
 failovers() { grep -hE 'neighbour .* failed|taking over' "$SITES_DIR"/*/xosd.log; }
 

@@ -67,5 +67,5 @@ quiet() { # nodes
 }
 identities() {
 	local i
-	for i in 0 1 2; do ctl "$i" -j status | jq -er .id || return 1; done
+	for i in 0 1 2; do ctl "$i" -j status | jq_true -r .id || return 1; done
 }

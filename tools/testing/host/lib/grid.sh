@@ -15,7 +15,10 @@ grid_built() {
 	[ -x "$XOS_BIN/xosd" ] || bail "$XOS_BIN/xosd is not built (make agents)"
 }
 grid() {
-	if [ "$1" = down ]; then grid_down; else "$top/scripts/grid" "$@" --dir "$g"; fi
+	case $1 in
+	down) XOS_GRID_STOP=${XOS_GRID_STOP:-120} grid_down ;;
+	*) "$top/scripts/grid" "$@" --dir "$g" ;;
+	esac
 }
 # Links keep the logs, with what the agents write while they stop, for the end of the test.
 grid_down() {
@@ -40,5 +43,5 @@ counter() { # node, name
 	ctl "$1" -j -s status | jq ".counters.$2"
 }
 complete() { # node, how many
-	ctl "$1" -j ring show | jq -e ".complete and .count == $2" >/dev/null
+	ctl "$1" -j ring show | jq_true ".complete and .count == $2" >/dev/null
 }

@@ -45,7 +45,7 @@ machine_join() { # machine, options of join
 }
 
 machines_serve() { # machine, how many
-	on "$1" -j ring show | jq -e ".complete and (.nodes | length == $2 and all(.leased))" >/dev/null
+	on "$1" -j ring show | jq_true ".complete and (.nodes | length == $2 and all(.leased))" >/dev/null
 }
 
 machines_up() { # how many

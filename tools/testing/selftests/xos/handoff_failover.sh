@@ -50,8 +50,8 @@ run_ok "the log says who changed that" \
 	grep -qE 'audit: user 0, process [0-9]+: set member s2$' "$XOS_TMP/n.log"
 rsts=$(resets)
 
-agent_counts() { ctl "$1" -j vip agent | jq -e "$2"; }
-all_alive() { ctl n -j member show | jq -e 'all(.life == "alive")'; }
+agent_counts() { ctl "$1" -j vip agent | jq_true "$2"; }
+all_alive() { ctl n -j member show | jq_true 'all(.life == "alive")'; }
 ns rt ip link set vn2 down
 run_ok "a standby notices that its link is down" wait_until 30 agent_counts n2 '.isolated > 0'
 wait_until 30 agent_counts n '.failed > 0'

@@ -77,14 +77,14 @@ holds "their connections move to each member" rolling_drain
 holds "and back" rolling_drain
 is "$(served s1)" 5 "all of them have moved"
 run_ok "the contact node keeps them for more than a day" \
-	jq -e '[.clients[] | select(.["expires-ms"] > 86400000)] | length >= 5' <(ctl n -j conn show)
+	jq_true '[.clients[] | select(.["expires-ms"] > 86400000)] | length >= 5' < <(ctl n -j conn show)
 for name in outside contact member; do whole $name "no data is lost ($name)"; done
 
 # The last change of weights has given s2 connections that would have gone to s1.
 holds "clients connect to a redirected port" load redirected cl $client 80 12
 before=$(moves)
 ctl n member drain s2 vip $vip
-refused() { ctl s2 -j vip agent | jq -e '.aborted > 0' || [ "$(served s2)" -eq 0 ]; }
+refused() { ctl s2 -j vip agent | jq_true '.aborted > 0' || [ "$(served s2)" -eq 0 ]; }
 wait_until 30 refused
 is "$(moves)" "$before" "a drain leaves their connections in place"
 whole redirected "they end normally"

@@ -203,7 +203,7 @@ grid_knows() { # namespace
 	test "$(ctl "$1" -j member show | jq length)" -eq $((${#members[@]} + 1 + (${#standby} > 0)))
 }
 
-all_healthy() { ctl "$contact" -j member show | jq -e 'all(.life == "alive" and .healthy)'; }
+all_healthy() { ctl "$contact" -j member show | jq_true 'all(.life == "alive" and .healthy)'; }
 
 grid_serve() { # namespace, program, arguments; its last argument is the folder of the sockets
 	local name=$1
@@ -242,7 +242,7 @@ drain() { # namespace
 }
 
 drained() { # namespace
-	ctl "$1" -j vip show | jq -e '.[0] | .draining and .left == 0' >/dev/null &&
+	ctl "$1" -j vip show | jq_true '.[0] | .draining and .left == 0' >/dev/null &&
 		[ "$(ns "$1" ss -Htn "( sport = :$port )" | wc -l)" -eq 0 ]
 }
 

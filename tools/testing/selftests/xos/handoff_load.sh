@@ -130,7 +130,7 @@ diag "$(spread)"
 holds "it drains" all_moved
 diag "in $(($(date +%s%3N) - start)) ms: $(spread)"
 # The contact node hears it twice a second.
-progress() { ctl n -j member show | jq -e '.[] | select(.name == "s1") | .left == 0 and .moved > 0 and .rate > 0'; }
+progress() { ctl n -j member show | jq_true '.[] | select(.name == "s1") | .left == 0 and .moved > 0 and .rate > 0'; }
 run_ok "the contact node shows how it went" wait_until 60 progress
 diag "$(ctl n member show | grep s1)"
 holds "all are whole" load_end

@@ -36,7 +36,7 @@ load() { # namespace, address
 	return 1
 }
 
-all_alive() { ctl n -j member show | jq -e 'all(.life == "alive")'; }
+all_alive() { ctl n -j member show | jq_true 'all(.life == "alive")'; }
 suspicions() { ctl n -j vip agent | jq .suspected; }
 
 load_begin() { # namespace, address

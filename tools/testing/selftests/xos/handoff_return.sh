@@ -31,7 +31,7 @@ spawn_load() {
 	load_pid=$!
 	wait_until 60 grep -q connected "$XOS_TMP/load"
 }
-tunnelled() { ctl "$1" -j vip show | jq -e '.[0].tunnel' >/dev/null; }
+tunnelled() { ctl "$1" -j vip show | jq_true '.[0].tunnel' >/dev/null; }
 direct() { ! tunnelled "$1"; }
 # Who has no connection does not see that answers are lost.
 served() {

@@ -40,7 +40,7 @@ XOS_SLOWDOWN=${XOS_SLOWDOWN:-1}
 XOS_TMP=$(mktemp -d /tmp/xos-test.XXXXXX)
 XOS_DATA=${XOS_DATA:-$XOS_TMP}
 export XOS_TOP XOS_BIN XOS_HELPERS XOS_MODULES XOS_KERNEL XOS_SCALE XOS_DATA XOS_TMP
-PATH=$XOS_BIN:$XOS_HELPERS:$PATH
+PATH=$XOS_BIN:$XOS_HELPERS:$PATH:/usr/sbin:/sbin
 
 _planned=
 _count=0
@@ -208,6 +208,18 @@ run_fail_with() {
 	fi
 }
 
+# COMMAND | jq_true ARGUMENT...: "jq -e", but false for what a command that failed has printed.
+# jq 1.6 accepts empty input, and all() is true for the empty lists of a failed "xosctl -j".
+jq_true() {
+	local input
+
+	input=$(cat)
+	case $input in
+	'' | '[]' | '{}' | '{"nodes":[]}') return 1 ;;
+	esac
+	jq -e "$@" <<<"$input"
+}
+
 # relay COMMAND...: results of a program that prints "ok WHAT" and "not ok WHAT"
 # lines. It must print at least one, and end with status 0 and no uncaught exception.
 relay() {
@@ -238,6 +250,8 @@ _overdue() { # start, seconds
 	[ $((SECONDS - $1)) -ge "$2" ] || return 1
 	IFS=. read -r load _ </proc/loadavg
 	load=$((load / ${_cpus:=$(nproc)}))
+	# A virtual machine cannot see the load of its host.
+	[ "$XOS_KERNEL" = host ] || load=$((load + 3))
 	[ $((SECONDS - $1)) -ge $(($2 * (load < 10 ? load : 10))) ]
 }
 

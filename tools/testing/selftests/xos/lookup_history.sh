@@ -17,9 +17,9 @@ plan 9
 hits() { ns g xosctl -j lookup show | jq 'map(select(.port == 7400 or .port == 7401).stats["read-hits"]) | add'; }
 hits_above() { [ "$(hits)" -gt "$1" ]; }
 kernels_answer() { wait_until 120 hits_above $(($(hits) + $(scaled 200))); }
-members() { ctl 0 -j ring show | jq -e ".complete and .count == $1"; }
+members() { ctl 0 -j ring show | jq_true ".complete and .count == $1"; }
 taken_over() { # stopped node
-	ctl 0 -j ring show | jq -e --arg port ":$((7400 + $1))" \
+	ctl 0 -j ring show | jq_true --arg port ":$((7400 + $1))" \
 		'.complete and ([.. | .addr? | strings | select(endswith($port))] | length == 0)'
 }
 

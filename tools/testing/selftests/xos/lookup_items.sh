@@ -35,7 +35,7 @@ else
 	skip "allocations fail" "this kernel does not inject faults"
 fi
 
-answering() { ns a xosctl -j lookup show | jq -e 'map(select(.stats["read-hits"] > 100)) | length == 2'; }
+answering() { ns a xosctl -j lookup show | jq_true 'map(select(.stats["read-hits"] > 100)) | length == 2'; }
 spawn ip netns exec "$(ns_name a)" lookup_items_tool flood 10000000
 spawn ip netns exec "$(ns_name a)" lookup_items_tool flood 10000000
 run_ok "two responders answer a flood" wait_until 60 answering

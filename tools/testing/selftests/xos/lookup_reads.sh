@@ -10,7 +10,7 @@
 . "$(dirname "$0")/lookup_grid_lib.sh"
 plan 15
 
-lease_over() { ns g xosctl -j lookup show | jq -e 'all(.["items-lease-ms"] == 0)'; }
+lease_over() { ns g xosctl -j lookup show | jq_true 'all(.["items-lease-ms"] == 0)'; }
 metrics() { ns g curl -s "http://$(grid_address):$((9400 + $1))/metrics"; }
 replicas() { kill "-$1" "$(pid_of 1)" "$(pid_of 2)"; }
 

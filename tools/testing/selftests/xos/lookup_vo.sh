@@ -44,7 +44,7 @@ grid_start() {
 	for i in 0 1 2; do agent_start $i || return; done
 	wait_until 60 complete
 }
-complete() { ctl 0 -j ring show | jq -e '.complete and .count == 3'; }
+complete() { ctl 0 -j ring show | jq_true '.complete and .count == 3'; }
 responder() { # what jq shows of that of node 1
 	"$XOS_BIN/xosctl" -j lookup show | jq -r "map(select(.port == 7401))[0] | $1"
 }

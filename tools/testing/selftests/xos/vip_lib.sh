@@ -126,6 +126,6 @@ holders() { # the machines that have $vip on the LAN
 	done
 }
 
-placement() { on "$1" -j vip show | jq -er ".[] | select(.vip == \"$vip\").placement | $2"; } # machine, filter
+placement() { on "$1" -j vip show | jq_true -r ".[] | select(.vip == \"$vip\").placement | $2"; } # machine, filter
 
 lan_logs() { (cd "$XOS_TMP" && tail -n 40 m?/{handoffd,sites}.log | diag); }

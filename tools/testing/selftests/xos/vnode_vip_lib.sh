@@ -182,7 +182,7 @@ vnoded_back() {
 	vnode_start "$first"
 	wait_until 60 grid_serving "$first" && wait_until 120 vnode_whole "$first" && wait_until 60 all_well
 }
-all_well() { ctl n -j member show | jq -e 'all(.life == "alive" and .healthy)'; }
+all_well() { ctl n -j member show | jq_true 'all(.life == "alive" and .healthy)'; }
 
 # The service waits for an item, and gets it when another machine has the client.
 crash_in_service() { # what dies, function that kills it
@@ -214,7 +214,7 @@ false_suspicion() {
 	run_ok "and one member has the connection" wait_until 60 one_owner
 	is "$(ask /counter/add 0 | plain)" "200 yes - 11 6" "which goes on"
 }
-taking() { ctl "$(owner)" -j vnode show | jq -e '.[] | select(.name == "queue") | .running == 1'; }
+taking() { ctl "$(owner)" -j vnode show | jq_true '.[] | select(.name == "queue") | .running == 1'; }
 owner_is_new() { owner | grep -qv "$first"; }
 
 # 50,000 bytes of which the client takes the first ones only.
