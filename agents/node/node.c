@@ -322,8 +322,8 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	ring_link_init(&node->link, arena, env, &self);
 	node->link.deliver = loop_recv;
 	node->link.unreachable = peer_unreachable;
-	if (cfg->wire != NODE_WIRE_CURRENT)
-		node->link.flags = cfg->wire == NODE_WIRE_0_2 ? WIRE_FLAG_BATCHES : 0;
+	if (cfg->unbatched)
+		node->link.flags &= ~WIRE_FLAG_BATCHES;
 	node->link.ctx = node;
 	err = ring_init(arena, env, store, &node->link, &node->suspect, &ring, &node->ring);
 	if (err)
@@ -385,7 +385,7 @@ void node_recv(struct node *node, const struct env_peer *from, enum env_channel 
 	err = wire_header_decode(msg, &h);
 	if (!err) {
 		witness_stamp_check(node->witness, from, channel, &h);
-		current = reconfigure_heard(node->ring, from, channel, &h);
+		current = reconfigure_heard(node->ring, &h);
 	}
 	if (err || (h.type == WIRE_RING_BATCH &&
 		    (wire_ring_batch_body_decode(&h, &batch) || channel != ENV_STREAM))) {

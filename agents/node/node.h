@@ -24,9 +24,6 @@ struct node;
 #define NODE_KNOWN_MAX	  1024
 #define NODE_LARGE_PER_OP ((size_t)4 * 1024 * 1024)
 
-/* The encodings of requests to replicas: those of this release, or only those of an older one. */
-enum node_wire { NODE_WIRE_CURRENT, NODE_WIRE_0_2, NODE_WIRE_0_1 };
-
 /**
  * struct node_config - what a node is told at start
  * @id: identity; zero: the one in the store or, at the first start, a new one
@@ -66,7 +63,7 @@ enum node_wire { NODE_WIRE_CURRENT, NODE_WIRE_0_2, NODE_WIRE_0_1 };
  * @fence_ns: how long a replica is down before collection leaves it out, 0 for ten times @collect_ns
  * @collect_off: collect no tombstones
  * @ids_ns: how long an idempotency record stays, 0 for the default (10 minutes)
- * @wire: for tests: the encodings that the node offers and sends
+ * @unbatched: for tests: exchange single messages only
  * @listen_ns: how long to listen for an existing grid before founding one
  * @accept_copy: see struct witness_config
  * @hot: for reads that kernels answer; zero: the node takes no part in them
@@ -108,7 +105,7 @@ struct node_config {
 	uint64_t fence_ns;
 	bool collect_off;
 	uint64_t ids_ns;
-	enum node_wire wire;
+	bool unbatched;
 	uint64_t listen_ns;
 	bool accept_copy;
 	struct hot_host hot;

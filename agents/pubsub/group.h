@@ -115,7 +115,6 @@ struct group_round {
  * @numbers: the messages to acknowledge, all or none; NULL for a fetch. Borrowed until @done
  * @retry: leave @numbers pending, and set the time of their redelivery
  * @latest: (fetch) a new group starts with the next message instead of the oldest
- * @legacy: (fetch) a node of an older release runs, so do not exceed GROUP_LISTED_MAX
  * @count: entries of @numbers, or the most messages to take; 1 to GROUP_FETCH_MAX
  * @wait_ns: (fetch) how long to wait if there is none
  * @ack_ns: time until the messages are redelivered
@@ -137,7 +136,6 @@ struct group_call {
 	const uint64_t *numbers;
 	bool retry;
 	bool latest;
-	bool legacy;
 	uint32_t count;
 	uint64_t wait_ns;
 	uint64_t ack_ns;
@@ -165,7 +163,7 @@ bool group_acknowledge(struct group *g, struct group_call *c, uint64_t now_us);
 bool group_skip_lost(struct group *g, uint64_t first, uint64_t now_us);
 
 /* Must this fetch leave new messages alone until some are acknowledged? */
-bool group_is_full(const struct group *g, const struct group_call *c);
+bool group_is_full(const struct group *g);
 
 /* Offer a message to a fetch. Return: false if the message is due but @c has no room for it. */
 bool group_offer(struct group *g, struct group_call *c, struct pubsub_message m, uint64_t now_us);

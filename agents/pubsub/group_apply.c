@@ -71,15 +71,15 @@ static uint8_t *room_for(struct group_call *c, size_t len)
 	return buf_reserve(&c->priv.data, len);
 }
 
-bool group_is_full(const struct group *g, const struct group_call *c)
+bool group_is_full(const struct group *g)
 {
-	return g->n >= (c->legacy ? GROUP_LISTED_MAX : GROUP_PENDING_MAX);
+	return g->n >= GROUP_PENDING_MAX;
 }
 
 bool group_offer(struct group *g, struct group_call *c, struct pubsub_message m, uint64_t now_us)
 {
 	struct group_pending *p = m.number < g->next ? group_lookup(g, m.number) : NULL;
-	bool due = p ? p->until_us <= now_us : m.number == g->next && !group_is_full(g, c);
+	bool due = p ? p->until_us <= now_us : m.number == g->next && !group_is_full(g);
 	uint8_t *copy = due ? room_for(c, m.data.len) : NULL;
 
 	if (!copy)

@@ -248,7 +248,7 @@ static void read_log(struct group_round *r, const struct group_call *c)
 	uint64_t now_us = txn_now(r->p->home.txns), wait_ns = patience_ns(r);
 	const struct group_pending *due = NULL;
 	const struct group *g = group_of(r);
-	bool full = group_is_full(g, c);
+	bool full = group_is_full(g);
 
 	for (const struct group_pending *p = g->pending; p < g->pending + g->n; p++) {
 		if (!due || p->until_us < due->until_us)

@@ -25,7 +25,7 @@ static inline bool pubsub_is_exact(struct bytes topic)
 /**
  * struct pubsub_staged - a message; the caller keeps all bytes until pubsub_announce()
  * @topic: 1 to PUBSUB_TOPIC_MAX bytes
- * @data: at most PUBSUB_LARGE_MAX bytes; above PUBSUB_MESSAGE_MAX only if txn_large_status() is 0
+ * @data: at most PUBSUB_LARGE_MAX bytes
  * @now_us: hybrid time; the same in repeated calls, since the key of the batch may depend on it
  * @members: the item 'm' of the topic, read after @head; empty if there is none
  * @patterns: the item 'p'; empty if there is none. Neither needs validation at commit

@@ -13,14 +13,12 @@
 #include <kv/acl/acl.h>
 #include <pubsub/group.h>
 
-#define WAIT_MAX_MS	   30000
-#define ACK_DEFAULT_MS	   30000
-/* The RING_LEVEL of nodes that read groups in the packed form. */
-#define GROUP_PACKED_LEVEL 2
+#define WAIT_MAX_MS    30000
+#define ACK_DEFAULT_MS 30000
 /* Attempts to remove a group that its consumers keep changing. */
-#define DELETE_TRIES	   100
+#define DELETE_TRIES   100
 /* The permission to write this prefix followed by a topic admits a user to all its groups. */
-#define SHARE_PREFIX	   "group/"
+#define SHARE_PREFIX   "group/"
 
 _Static_assert(WIRE_SCTL_FETCH_MAX == GROUP_FETCH_MAX && WIRE_SCTL_GROUP_MAX == GROUP_NAME_MAX,
 	       "limits of a call");
@@ -138,19 +136,6 @@ static void fetched(struct group_call *c)
 	call_end(c->ctx, c->status, request_txn_text(c->status));
 }
 
-/* If this misses a node, that node refuses groups in the packed form; it does not damage them. */
-static bool older_node_runs(const struct roster *roster)
-{
-	for (uint32_t i = 0; roster && i < roster->n; i++) {
-		const struct roster_member *m = roster->members[i];
-
-		if ((m->state == ROSTER_UP || m->state == ROSTER_SUSPECT) &&
-		    m->ring.level < GROUP_PACKED_LEVEL)
-			return true;
-	}
-	return false;
-}
-
 void handle_group_fetch(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_sctl_group_fetch m;
@@ -168,7 +153,6 @@ void handle_group_fetch(struct requests *all, struct control_client *client, str
 		.wanted = consumer_there,
 		.buffer = fetch_buffer,
 		.latest = m.latest,
-		.legacy = older_node_runs(all->roster),
 		.count = m.count ? m.count : 1,
 		.wait_ns = (m.wait_ms < WAIT_MAX_MS ? m.wait_ms : WAIT_MAX_MS) * ENV_MS,
 		.ack_ns = (m.ack_ms ? m.ack_ms : ACK_DEFAULT_MS) * ENV_MS,

@@ -30,8 +30,6 @@ static void result_text(const struct reconfigure_status *s, const char *node, ch
 	static const char *const about_node[] = {
 		[RECONFIGURE_NODE_DOWN] =
 			"is down; start it, or remove it with \"xosctl node remove\"",
-		[RECONFIGURE_NODE_OLD] =
-			"runs a release before 0.3.0; upgrade it first or, if it has left the grid, stop it and run \"xosctl node remove\"",
 		[RECONFIGURE_NODE_MOVING] =
 			"is still joining, or some keys lack a replica; see \"xosctl status\"",
 		[RECONFIGURE_NODE_WITHDREW] =

@@ -60,9 +60,6 @@ const char *request_txn_text(int status)
 	case -E2BIG:
 		return "the transaction is too large: the limits are 100000 keys, 32 MiB written, 32 MiB read, "
 		       "and 512 ranges if it writes; nothing was done";
-	case -EPROTONOSUPPORT:
-		return "values above 64 KiB and transactions above 128 keys or 512 KiB need all nodes "
-		       "upgraded, and a node runs an older release; nothing was done";
 	case -EIO:
 		return "a part of a large value is missing; write or delete the key, or restore it";
 	case -ENOSTR:

@@ -45,8 +45,6 @@ void stored_key_notify(struct call *c, uint32_t class, const char *event, struct
 /* The client's name for a stored key. It has no data if there is none, or if the key has just been deleted. */
 enum call_result stored_key_name(struct call *c, struct bytes stored, uint8_t *db,
 				 struct bytes *name);
-/* Refuse unless all nodes know the names that release 0.3.0 has added. */
-enum call_result new_names_allowed(struct call *c);
 /* Make an empty collection of a value that does not exist. */
 void key_begin(struct call *c, struct redis_value *v, enum redis_type type);
 /* Give a packed collection an id. The caller stores its elements. */

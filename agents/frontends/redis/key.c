@@ -65,17 +65,6 @@ enum call_result key_check(struct call *c, struct bytes key)
 	return CALL_DONE;
 }
 
-enum call_result new_names_allowed(struct call *c)
-{
-	int err = txn_level_status(c->r->config.txns, REDIS_LEVEL);
-
-	if (!err || err == -EINPROGRESS)
-		return err ? CALL_WAIT : CALL_DONE;
-	return call_refuse(
-		c,
-		"ERR names of this length or with these first bytes need all nodes upgraded, and a node runs an older release");
-}
-
 enum call_result stored_key_name(struct call *c, struct bytes stored, uint8_t *db,
 				 struct bytes *name)
 {
@@ -259,11 +248,10 @@ static uint8_t *value_encode(struct item *item, const struct redis_value *v, siz
 
 static enum call_result name_store(struct call *c, struct bytes stored, struct bytes name)
 {
-	enum call_result res = new_names_allowed(c);
 	uint8_t buf[NAME_ITEM_LEN];
 	struct bytes key = name_item_key(stored, buf);
 
-	return res || !key.len ? res : work_put(c->work, key, name);
+	return key.len ? work_put(c->work, key, name) : CALL_DONE;
 }
 
 enum call_result key_store(struct call *c, struct bytes key, const struct redis_value *v)
@@ -342,7 +330,6 @@ void key_unpack(struct call *c, struct redis_value *v)
 void key_begin(struct call *c, struct redis_value *v, enum redis_type type)
 {
 	*v = (struct redis_value){ .type = type, .packed = true };
-	/* Release 0.1.0, which may still be in the grid, reads the other types. */
 	if (type != REDIS_ZSET)
 		key_unpack(c, v);
 }

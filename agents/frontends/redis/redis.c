@@ -58,7 +58,6 @@ int redis_create(const struct redis_config *config, struct redis **out)
 	throttle_init(r);
 	garbage_start(r);
 	expire_start(r);
-	reap_start(r, REAP_STEP_NS);
 	*out = r;
 	return 0;
 }
@@ -74,7 +73,6 @@ void redis_destroy(struct redis *r)
 	quota_exit(&r->admission.hosts);
 	holds_free(r);
 	env_timer_cancel(r->config.env, &r->garbage_timer);
-	env_timer_cancel(r->config.env, &r->reap_timer);
 	env_timer_cancel(r->config.env, &r->expire_timer);
 	env_timer_cancel(r->config.env, &r->subs_timer);
 	env_timer_cancel(r->config.env, &r->cursor_timer);

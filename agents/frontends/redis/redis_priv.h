@@ -54,14 +54,6 @@
 #define CURSORS		   1024
 /* Collections that wait for the removal of their elements; the rest is found on the grid. */
 #define GARBAGE_MAX	   256
-/* Keys looked at in one step of the search for those that have expired; removed in it. */
-#define REAP_LOOK	   256
-#define REAP_KEYS	   32
-/* Time between two steps, and as much again at most, drawn; between two searches. */
-#define REAP_STEP_NS	   (500 * ENV_MS)
-#define REAP_PAUSE_NS	   (10 * ENV_SEC)
-/* One search in so many is of all keys. */
-#define REAP_ALL_EVERY	   256
 /* So often it is looked whether subscribers may still be that. */
 #define SUBS_LOOK_NS	   (ACL_FRESH_NS / 2)
 #define WATCH_MAX	   TXN_KEYS_MAX
@@ -336,10 +328,6 @@ struct redis_census {
  * @expire_timer: next search for expired keys in the zone map
  * @expiring: weight of the transactions that delete them
  * @throttle: slows writers when those fall behind
- * @reap_timer: next step of the search for keys that have expired
- * @reap_all: it is not only of the node's arc
- * @reap_len: bytes of @reap_from
- * @reap_from: where that step begins
  * @garbage: collections whose elements are to be removed
  * @garbage_n: how many
  * @collect_more: the last removal of elements has left some
@@ -411,10 +399,6 @@ struct redis {
 	struct env_timer expire_timer;
 	uint32_t expiring;
 	struct throttle throttle;
-	struct env_timer reap_timer;
-	bool reap_all;
-	size_t reap_len;
-	uint8_t reap_from[DHT_KEY_MAX];
 	struct redis_id garbage[GARBAGE_MAX];
 	uint32_t garbage_n;
 	bool collect_more;
@@ -664,7 +648,6 @@ const struct command *command_at(uint32_t i);
 uint32_t command_number(const struct command *def);
 extern const struct command command_collect;
 extern const struct command command_garbage;
-extern const struct command command_reap;
 const struct command *command_find(uint32_t argc, const struct bytes *argv);
 /* The same for the arguments of @cmd; sets its @def and @number. */
 void cmd_identify(struct cmd *cmd);
@@ -697,10 +680,6 @@ void garbage_start(struct redis *r);
 /* A command of the node itself; @id is its argument. */
 bool own_command(struct redis *r, const struct command *def, const struct redis_id *id);
 
-/* reap.c */
-void reap_done(struct cmd *cmd);
-void reap_start(struct redis *r, uint64_t ns);
-
 #define DECLARE(name) enum call_result cmd_##name(struct call *c)
 DECLARE(ping);
 DECLARE(echo);
@@ -723,7 +702,6 @@ DECLARE(range);
 DECLARE(dbsize);
 DECLARE(collect);
 DECLARE(garbage);
-DECLARE(reap);
 DECLARE(subscribe);
 DECLARE(psubscribe);
 DECLARE(unsubscribe);

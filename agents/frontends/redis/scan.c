@@ -522,8 +522,6 @@ void garbage_done(struct cmd *cmd)
 	census_done(cmd);
 	evict_done(cmd);
 	export_done(cmd);
-	if (cmd->def == &command_reap)
-		reap_done(cmd);
 	if (cmd->def != &command_collect)
 		return;
 	r->collecting = false;

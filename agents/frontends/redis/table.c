@@ -96,9 +96,6 @@ const struct command command_collect = { .name = "collect",
 const struct command command_garbage = {
 	.name = "garbage", .exec = cmd_garbage, .arity = 2, .flags = CMD_LOOSE | CMD_INTERNAL
 };
-const struct command command_reap = {
-	.name = "reap", .exec = cmd_reap, .arity = 2, .flags = CMD_WRITE | CMD_LOOSE | CMD_INTERNAL
-};
 
 /* When this section is named it is current, however long that takes. */
 static const struct command command_info_keyspace = {

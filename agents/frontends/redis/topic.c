@@ -155,18 +155,11 @@ static enum call_result publish_staged(struct call *c)
 	uint8_t mem[PUBSUB_TOPIC_MAX];
 	struct pubsub_staged m = { .topic = topic_of(c->argv, mem), .data = c->argv[2] };
 	enum call_result res;
-	int err;
 
 	if (!message_wrap(c->work, c->argv[1], &m))
 		return CALL_WAIT;
 	if (c->argv[1].len > PUBSUB_CHANNEL_MAX || m.data.len > PUBSUB_LARGE_MAX)
 		return call_refuse(c, "ERR this is too long for a channel");
-	err = m.data.len > PUBSUB_MESSAGE_MAX ? txn_large_status(c->r->config.txns) : 0;
-	if (err == -EINPROGRESS)
-		return CALL_WAIT;
-	if (err)
-		return call_refuse(c, "ERR messages above 60 KiB need all nodes upgraded, and a "
-				      "node runs an older release");
 	res = topic_stage(c, &m);
 	if (res == CALL_FAILED)
 		return call_refuse(c, "ERR the stored state of the channel is damaged");

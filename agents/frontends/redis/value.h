@@ -57,8 +57,6 @@
 #define TREE_DETACHED	  'd'
 /* The flush record (keyspace/flush.h). */
 #define REDIS_FLUSH_KEY	  "\xffo"
-/* The RING_LEVEL of nodes that know format 4, that record, and keys of any bytes. */
-#define REDIS_LEVEL	  2
 /* Longest field of a hash or member of a set that is stored whole in its key. */
 #define REDIS_FIELD_MAX	  (DHT_KEY_MAX - REDIS_ELEM_PREFIX)
 /* Bytes before a string that is not plain. */

@@ -215,12 +215,6 @@ void work_error(struct resp_reply *reply, int status)
 			   TXN_KEYS_MAX, TXN_ITEMS_MAX, TXN_ITEM_BYTES_MAX >> 20,
 			   WORK_MEM_MAX >> 20);
 		break;
-	case -EPROTONOSUPPORT:
-		resp_error(
-			reply,
-			"ERR values above 64 KiB and transactions above 128 items or 512 KiB need all "
-			"nodes upgraded, and a node runs an older release");
-		break;
 	case -EMSGSIZE:
 		resp_error(reply, "ERR this is too long for a channel");
 		break;
@@ -299,9 +293,7 @@ static bool work_repeats(struct work *w, int status)
 		w->position = bytes_of(w->position_room, w->effects.position_next.len);
 	} else if (status == -ENOSPC && w->scan.optional_writes && !w->scan.disk_full) {
 		w->scan.disk_full = true;
-	} else if ((status == -E2BIG || status == -ENOSPC || status == -EPROTONOSUPPORT ||
-		    met_lost_range(w, status)) &&
-		   n > 1) {
+	} else if ((status == -E2BIG || status == -ENOSPC || met_lost_range(w, status)) && n > 1) {
 		n /= 2;
 	} else if (status == -E2BIG && w->replay.predicted) {
 		w->replay.no_predictions = true;

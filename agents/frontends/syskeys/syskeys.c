@@ -13,7 +13,6 @@
 #define SETTLE_NS    (1500 * ENV_MS)
 /* The members beyond a partition are declared down one by one, within this time. */
 #define JUST_DOWN_NS (30 * ENV_SEC)
-#define GOSSIP_LEVEL 2
 
 static struct dht *dht_of(const struct syskeys *s)
 {
@@ -192,7 +191,7 @@ static bool enough_members(const struct syskeys *s, const struct syskey_copy *c)
 {
 	const struct syskey_copy *rules = &s->copy[SYSKEY_ACL];
 
-	return 2 * s->gossiping >= c->version.members ||
+	return 2 * s->running >= c->version.members ||
 	       (!syskey_outdated(rules) && !rules->version.len) || MUTANT(syskeys_minority_serves);
 }
 
@@ -297,12 +296,11 @@ static void copies_clear(struct syskeys *s)
 
 static void members_tally(struct syskeys *s)
 {
-	s->running = s->gossiping = s->just_down = 0;
+	s->running = s->just_down = 0;
 	for (uint32_t i = 0; i < members_count(s->ring); i++) {
 		const struct member *m = members_at(s->ring, i);
 
 		s->running += m->state < MEMBER_DOWN;
-		s->gossiping += m->state < MEMBER_DOWN && m->level >= GOSSIP_LEVEL;
 		s->just_down += m->state == MEMBER_DOWN &&
 				env_now(s->env) - m->since_ns < JUST_DOWN_NS;
 	}

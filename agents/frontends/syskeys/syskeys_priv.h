@@ -73,7 +73,6 @@ struct syskey_copy {
  * @grid: that the copies belong to
  * @poll_ns: when they are read next
  * @running: members that run
- * @gossiping: those of them whose release has copies
  * @just_down: members that were declared down recently
  * @rounds: of gossip
  * @contact_ns: when the last request was sent that a peer has responded to, or 0
@@ -91,7 +90,6 @@ struct syskeys {
 	uint64_t grid;
 	uint64_t poll_ns;
 	uint32_t running;
-	uint32_t gossiping;
 	uint32_t just_down;
 	uint32_t rounds;
 	uint64_t contact_ns;

@@ -130,7 +130,6 @@ struct dht_wait {
  *	-ESTALE: too few owners have kept the snapshot;
  *	-EIO: a chunk of a large value is missing or stale;
  *	-ENOBUFS: no memory for a large value became free in time;
- *	-EPROTONOSUPPORT: put: see struct txn_commit;
  *	-ETIMEDOUT: put and del: the time was over after the first replica was asked
  *	to write: the write may, or may not, take effect, now or later.
  *	get and range: the time was over. A range that has got anywhere by then ends
@@ -300,7 +299,7 @@ struct dht_config {
  * @batches: messages with requests that were sent to replicas
  * @batch_entries: requests in those messages
  * @batches_full: batches that were sent early because too many nodes had one
- * @legacy_requests: requests sent singly, to a node of an older release or one not heard from lately
+ * @legacy_requests: requests that a node of release 0.3.0 sent in the encoding of single entries
  * @searches_deferred: times that a request waited because many searches for its owner had not succeeded
  * @line_full: reads that could not wait at a key because too many did
  * @turns_unused: times that a key was kept for somebody who did not write it

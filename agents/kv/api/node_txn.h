@@ -30,7 +30,7 @@
  * @large: transactions that were committed or validated in batches
  * @too_large: steps and commits refused because they exceeded a limit of one transaction
  * @memory_refused: steps and commits put off because limits.large-mib was used up
- * @level_refused: large transactions refused because a node runs an older release
+ * @level_refused: always 0
  * @deltas: requests for votes that were sent with a delta instead of the value
  * @deltas_refused: deltas that did not match the stored value
  * @disagreed: answers asked for again because epochs did not agree
@@ -42,7 +42,7 @@
  * @writers_full: waiting writers that got no reservation because the table was full
  * @bulk_keys: requests of transactions that were served from batches
  * @bulk_retries: unused
- * @bulks_full: bulk requests of release 0.2.0 that were refused because too many were in flight
+ * @bulks_full: always 0
  * @thrifty: unused
  * @thrifty_aborts: unused
  * @installs_refused: unused

@@ -39,9 +39,9 @@ struct txn;
 /* Range pages that a transaction which also writes may read. */
 #define TXN_RANGES_MAX	    512
 /*
- * A small transaction commits in one round trip, and also in a grid that has nodes of feature level 0.
+ * A small transaction commits in one round trip.
  * It has at most these keys, these bytes of keys (each counted with 16 more), and these bytes of written
- * values, none of which is above DHT_INLINE_MAX. See txn_large_status().
+ * values, none of which is above DHT_INLINE_MAX.
  */
 #define TXN_SMALL_KEYS	    128
 #define TXN_SMALL_KEY_BYTES (16 * 1024)
@@ -198,7 +198,6 @@ struct txn_options {
  *	-EAGAIN: the grid does not serve. Nothing was done;
  *	-ETIME: the wall clock of this node is wrong. Nothing was done;
  *	-EHOSTUNREACH: a majority of the owners of a key did not answer. Nothing was done;
- *	-EPROTONOSUPPORT: it writes and is not small, and a node runs an older release. Nothing was done;
  *	-E2BIG, -ENOBUFS: as for a step. Nothing was done;
  *	-ETIMEDOUT: the outcome is not known; it is decided by others, now or later.
  *	With an idempotency id it can be asked for, or the whole be repeated
@@ -292,20 +291,6 @@ int txn_time_status(const struct txns *txns);
 /* Apply @decode at the present time. Return: 0, -ENOENT if expired, its error, or txn_time_status(). */
 int txn_decode(const struct txns *txns, txn_decode_fn decode, struct bytes *value,
 	       uint64_t *expires_us);
-
-/**
- * txn_large_status() - may a transaction that is not small (TXN_SMALL_KEYS) write?
- * @txns: transactions of the node
- *
- * For a caller that combines independent requests. txn_commit() checks this by itself.
- *
- * Return: 0; -EPROTONOSUPPORT a node runs an older release; -EINPROGRESS this is being checked.
- */
-int txn_large_status(struct txns *txns);
-/* The same for any feature that needs @level (RING_LEVEL) on all nodes. */
-int txn_level_status(struct txns *txns, uint32_t level);
-/* For a caller that can do without: a grid that had an older node is checked only once a minute. */
-bool txn_large_known(struct txns *t);
 
 /**
  * txn_age() - the age of a transaction that begins now

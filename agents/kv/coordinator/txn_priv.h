@@ -466,26 +466,6 @@ struct txn_hot {
 };
 
 /**
- * struct txn_level - what is known about the feature level of the other nodes
- * @env: environment
- * @walk: visits them
- * @met: lowest level that it has met so far
- * @lowest: the same for the last walk that has ended
- * @ended_ns: when that was
- * @status: result of the last walk
- * @until_ns: when that expires; 0: there is none
- */
-struct txn_level {
-	struct env *env;
-	struct ring_walk walk;
-	uint32_t met;
-	uint32_t lowest;
-	uint64_t ended_ns;
-	int status;
-	uint64_t until_ns;
-};
-
-/**
  * struct txn_missed - an owner that was waited for in vain (absent.c)
  * @id: the owner
  * @first_ns: when that first happened; 0 if it has replied since
@@ -539,7 +519,6 @@ struct txns {
 	uint32_t large_n;
 	uint32_t settlers[2];
 	struct txn_queue queue[TXN_QUEUES];
-	struct txn_level level;
 	uint16_t *spare;
 	uint32_t spare_n;
 	struct waitq waiters;

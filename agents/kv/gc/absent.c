@@ -92,8 +92,8 @@ static void absence_tick(void *ctx)
 		else if (ring_leased(ring) || MUTANT(fence_counts_outage))
 			s->ns += TICK_NS;
 	}
-	if (a->overdue)
-		a->overdue &= MUTANT(fence_never) ? 0 : ~ring_classes_unfenceable(ring);
+	if (MUTANT(fence_never))
+		a->overdue = 0;
 }
 
 void gc_absence_start(struct gc *gc)

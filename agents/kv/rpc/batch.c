@@ -31,9 +31,11 @@ struct rpc_batch {
 	struct buf entries;
 };
 
-static bool takes_entries(const struct rpc *rpc, const struct env_peer *to)
+static bool is_alive(const struct rpc *rpc, const struct env_peer *to)
 {
-	return ring_link_peer_flags(rpc->dht->link, &to->id) & WIRE_FLAG_ENTRIES;
+	struct ring_link *link = rpc->dht->link;
+
+	return xos_id_eq(&to->id, &link->self.id) || ring_link_accepts(link, &to->id);
 }
 
 static int batch_transmit(struct rpc *rpc, const struct rpc_batch *b)
@@ -72,7 +74,7 @@ static void batch_free(struct rpc *rpc, struct rpc_batch *b)
  */
 static int batch_send(struct rpc *rpc, struct rpc_batch *b)
 {
-	if (batch_transmit(rpc, b) != -ENOBUFS || !takes_entries(rpc, &b->peer->node)) {
+	if (batch_transmit(rpc, b) != -ENOBUFS || !is_alive(rpc, &b->peer->node)) {
 		batch_free(rpc, b);
 		return 0;
 	}
@@ -130,9 +132,9 @@ static struct rpc_batch *batch_open(struct rpc *rpc, struct rpc_peer *p,
 	return b;
 }
 
-/* An entry that is longer than a batch is a message by itself. */
-static int long_entry_send(struct rpc *rpc, struct rpc_peer *p, enum rpc_direction direction,
-			   enum entry_kind kind, const void *entry)
+/* For an entry that is longer than a batch, or whose sender must see the error of a silent node. */
+static int entry_send_now(struct rpc *rpc, struct rpc_peer *p, enum rpc_direction direction,
+			  enum entry_kind kind, const void *entry)
 {
 	struct rpc_batch b = { .peer = p,
 			       .direction = direction,
@@ -152,7 +154,7 @@ static inline int batch_add(struct rpc *rpc, struct rpc_peer *p, enum rpc_direct
 	if (b && len > b->entries.cap - b->entries.len && batch_send(rpc, b))
 		return -ENOBUFS;
 	if (len > BATCH_BYTES)
-		return long_entry_send(rpc, p, direction, kind, entry);
+		return entry_send_now(rpc, p, direction, kind, entry);
 	b = p->batch[direction] ?: batch_open(rpc, p, direction);
 	entry_put(&b->entries, &b->last, kind, entry);
 	b->n++;
@@ -171,9 +173,9 @@ static inline int request_add(struct rpc *rpc, const struct env_peer *to, enum e
 			      const void *q, enum rpc_when when, bool awaits)
 {
 	struct rpc_peer *p = rpc_peer_get(rpc, to);
-	int err = p->batch[RPC_REQUESTS] || takes_entries(rpc, to) ?
+	int err = p->batch[RPC_REQUESTS] || is_alive(rpc, to) ?
 			  batch_add(rpc, p, RPC_REQUESTS, kind, q, when) :
-			  legacy_request(rpc, to, kind, q);
+			  entry_send_now(rpc, p, RPC_REQUESTS, kind, q);
 
 	if (p->batch[RPC_REQUESTS])
 		p->batch[RPC_REQUESTS]->awaits |= awaits;

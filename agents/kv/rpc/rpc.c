@@ -95,8 +95,7 @@ bool rpc_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_he
 
 size_t rpc_size(const struct txn_config *cfg)
 {
-	return sizeof(struct rpc) + 16 + rpc_peers_size(cfg) + rpc_batches_size(cfg) +
-	       legacy_bulk_size(cfg);
+	return sizeof(struct rpc) + 16 + rpc_peers_size(cfg) + rpc_batches_size(cfg);
 }
 
 void rpc_init(struct dht *dht, struct arena *arena, const struct txn_config *cfg,
@@ -111,5 +110,4 @@ void rpc_init(struct dht *dht, struct arena *arena, const struct txn_config *cfg
 	rpc_peers_init(rpc, arena, cfg);
 	rpc_batches_init(rpc, arena, cfg);
 	rpc_waves_init(rpc);
-	legacy_bulk_init(rpc, arena, cfg);
 }

@@ -87,9 +87,6 @@ struct rpc {
 	uint64_t shared_until_ns;
 	struct env_timer timer;
 	uint64_t due_ns;
-
-	/* legacy_bulk.c */
-	struct pool bulks;
 };
 
 /* peer.c */
@@ -128,17 +125,6 @@ uint64_t rpc_wave_hold_ns(const struct rpc_wave *w);
 void rpc_wave_shared(struct rpc *rpc);
 
 /* legacy.c */
-/* Set what an entry leaves implicit, so that it can be encoded as a message. */
-void legacy_ask_complete(struct wire_txn_ask *m);
-void legacy_read_complete(struct wire_dht_read *m);
-int legacy_request(struct rpc *rpc, const struct env_peer *to, enum entry_kind kind, const void *q);
 bool legacy_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_header *h);
-
-/* legacy_bulk.c */
-size_t legacy_bulk_size(const struct txn_config *cfg);
-void legacy_bulk_init(struct rpc *rpc, struct arena *arena, const struct txn_config *cfg);
-/* @single: takes the results that are sent as txn-answer. */
-void legacy_bulk_serve(struct rpc *rpc, const struct replica_origin *single,
-		       const struct wire_header *h);
 
 #endif

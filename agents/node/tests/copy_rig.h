@@ -23,9 +23,6 @@ static struct far_link {
 	uint64_t bytes;
 } far;
 
-/* Nodes that start as release 0.2.0. */
-static uint32_t earlier_release;
-
 static inline bool far_loses(void)
 {
 	return rng_below(&script.g->rng, 100) < far.loss_percent;
@@ -76,13 +73,10 @@ static inline void copy_configure(struct node_config *cfg, uint32_t i)
 	cfg->balance_off = !script.g->balance_min;
 	cfg->seeds[cfg->seeds_n++] = addr_of(1);
 	cfg->seeds[cfg->seeds_n++] = addr_of(2);
-	if (earlier_release & NODE(i))
-		cfg->wire = NODE_WIRE_0_2;
 }
 
-static inline void copy_start(uint32_t nodes, uint32_t earlier)
+static inline void copy_start(uint32_t nodes)
 {
-	earlier_release = earlier;
 	script.g->configure = copy_configure;
 	start(nodes);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Messages in the network of node_rig.h. The filters of a test see each entry of a batch as a letter of its
- * own, in the encoding of release 0.1.0, so that one scenario works in every encoding.
+ * own, as a txn-ask, a dht-read or their response, so that one scenario works in every encoding.
  */
 #ifndef _XOS_NODE_LETTER_H
 #define _XOS_NODE_LETTER_H
@@ -10,6 +10,7 @@
 
 #include <common/wire/generated/overlay.h>
 #include <kv/rpc/rpc_priv.h>
+#include <kv/rpc/tests/legacy_sender.h>
 
 struct letter {
 	struct letter *next;

@@ -28,11 +28,11 @@ static bool heir_has_class(void)
 }
 
 /* The only class with two nodes loses its @first or its last. */
-static void lose_arc(bool first, uint32_t earlier)
+static void lose_arc(bool first)
 {
 	uint32_t low = 0;
 
-	copy_start(4, earlier);
+	copy_start(4);
 	plant_all(KEYS, VALUE_LEN);
 	while (class_of(low) != class_of(3))
 		low++;
@@ -64,7 +64,7 @@ static void assert_cheap_return(void)
 
 static void returns(bool first)
 {
-	lose_arc(first, 0);
+	lose_arc(first);
 	change_one_percent();
 	come_back();
 	assert_cheap_return();
@@ -84,7 +84,7 @@ static void test_first_arc_returns(void **state)
 
 static void test_basis_survives_restart(void **state)
 {
-	lose_arc(false, 0);
+	lose_arc(false);
 	change_one_percent();
 	drop(ALL, ALL, WIRE_RING_JOIN);
 	come_back();
@@ -100,7 +100,7 @@ static void test_basis_survives_restart(void **state)
 /* The other classes have a boundary within the arc, and report its loss in two steps. */
 static void test_arc_is_lost_in_steps(void **state)
 {
-	copy_start(5, 0);
+	copy_start(5);
 	for (uint32_t n = 0; n < KEYS * 2 / 3; n++)
 		plant(ALL, key(n), 1 + n, VALUE_LEN);
 	boot(script.g, 5);
@@ -133,7 +133,7 @@ static void lose_class(void)
 
 static void start_three(void)
 {
-	copy_start(3, 0);
+	copy_start(3);
 	plant_all(KEYS, VALUE_LEN);
 }
 
@@ -176,15 +176,7 @@ static void collect_many(void)
 
 static void test_collected_keys_stay_deleted(void **state)
 {
-	lose_arc(false, 0);
-	collect_many();
-	come_back();
-	assert_exact_copy(away);
-}
-
-static void test_source_of_earlier_release(void **state)
-{
-	lose_arc(false, ALL & ~NODE(3));
+	lose_arc(false);
 	collect_many();
 	come_back();
 	assert_exact_copy(away);
@@ -195,7 +187,7 @@ static void test_renamed_key(void **state)
 {
 	char name[32];
 
-	lose_arc(false, 0);
+	lose_arc(false);
 	for (uint32_t n = KEYS - 42; n < KEYS; n += 21) {
 		snprintf(name, sizeof(name), "%s+", key(n));
 		plant_record(ALL, key(n), NULL);
@@ -213,7 +205,7 @@ static void return_until_ranges_requested(void)
 
 static void test_lost_ranges(void **state)
 {
-	lose_arc(false, 0);
+	lose_arc(false);
 	change_one_percent();
 	return_until_ranges_requested();
 	drop(ALL, ALL, WIRE_RING_CHUNK);
@@ -228,7 +220,7 @@ static void test_range_grows(void **state)
 {
 	char name[32];
 
-	lose_arc(false, 0);
+	lose_arc(false);
 	plant(ALL, key(KEYS / 2 + 1), NEWER, VALUE_LEN);
 	return_until_ranges_requested();
 	for (uint32_t i = 0; i < 4; i++) {
@@ -324,7 +316,6 @@ int main(void)
 		SCENARIO(test_return_to_rebuilt_class),
 		SCENARIO(test_basis_outlasts_transfer),
 		SCENARIO(test_collected_keys_stay_deleted),
-		SCENARIO(test_source_of_earlier_release),
 		SCENARIO(test_renamed_key),
 		SCENARIO(test_lost_ranges),
 		SCENARIO(test_range_grows),

@@ -8,14 +8,14 @@
 
 static const char *const keys[MANY] = { "a", "b", "c", "d", "e", "f" };
 
-static void node_0_is_old(struct node_config *cfg, uint32_t i)
+static void node_0_is_unbatched(struct node_config *cfg, uint32_t i)
 {
-	cfg->wire = !i ? NODE_WIRE_0_1 : rig_wire ? NODE_WIRE_0_2 : NODE_WIRE_CURRENT;
+	cfg->unbatched |= !i;
 }
 
 static void start_mixed(void)
 {
-	script.g->configure = node_0_is_old;
+	script.g->configure = node_0_is_unbatched;
 	start(3);
 	for (uint32_t i = 0; i < 3; i++)
 		put_settled(i, "k", "old");
@@ -34,13 +34,13 @@ static void write_without_1(const char *key, const char *value)
 	drop(ALL, ALL, WIRE_DHT_COMPARE);
 }
 
-static void test_only_nodes_that_accept_get_batches(void **state)
+static void test_batched_and_single_requests(void **state)
 {
 	struct asked write[MANY];
 	uint64_t before;
 
 	start_mixed();
-	before = counters_of(1)->legacy_requests;
+	before = counters_of(2)->legacy_requests;
 	for (uint32_t i = 0; i < MANY; i++)
 		op_start(&write[i], 1, DHT_PUT, keys[i], keys[i]);
 	pass(50 * ENV_MS);
@@ -48,7 +48,7 @@ static void test_only_nodes_that_accept_get_batches(void **state)
 		assert_true(write[i].done && !write[i].op.status);
 		assert_true(stores(0, keys[i], keys[i]) && stores(2, keys[i], keys[i]));
 	}
-	assert_int_equal(counters_of(1)->legacy_requests - before, (rig_wire ? 3 : 1) * 2 * MANY);
+	assert_int_equal(counters_of(2)->legacy_requests - before, rig_legacy ? 2 * MANY : 0);
 }
 
 static void test_malformed_batch_is_dropped(void **state)
@@ -261,58 +261,10 @@ static void test_many_reads_of_long_values(void **state)
 	}
 }
 
-static uint64_t settled_keys;
-
-static void note_versions(const struct letter *l)
-{
-	struct wire_dht_versions_answer a;
-
-	if (!wire_dht_versions_answer_decode(letter_bytes(l), &a))
-		settled_keys = a.settled;
-}
-
-/* Request all keys from node 2, as a coordinator of release 0.2.0. Return: a bit for each result. */
-static uint64_t versions_request(void)
-{
-	struct bytes list[MANY];
-	struct wire_dht_versions m = { .grid = ring_grid(node_ring(node_at(2))),
-				       .class = class_of(2),
-				       .epoch = view_of(2).arc.epoch,
-				       .keys = { .v = list, .n = MANY },
-				       .with_values = true };
-
-	for (uint32_t i = 0; i < MANY; i++)
-		list[i] = bytes_str(keys[i]);
-	settled_keys = 0;
-	script.tap = note_versions;
-	inject(0, 2, &wire_dht_versions_msg, &m);
-	pass(ENV_MS);
-	return settled_keys;
-}
-
-static void test_versions_omit_a_locked_key(void **state)
-{
-	start_mixed();
-	drop(ALL, NODE(2), TXN(DECIDE));
-	put_settled(0, keys[1], "new");
-	assert_int_equal(versions_request(), 0x3d);
-}
-
-static void test_values_that_exceed_a_response(void **state)
-{
-	static char value[15001];
-
-	start_mixed();
-	memset(value, 'v', sizeof(value) - 1);
-	for (uint32_t i = 0; i < MANY; i++)
-		put_settled(0, keys[i], value);
-	assert_int_equal(versions_request(), 0x0f);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		SCENARIO(test_only_nodes_that_accept_get_batches),
+		SCENARIO(test_batched_and_single_requests),
 		SCENARIO(test_malformed_batch_is_dropped),
 		SCENARIO(test_read_on_lagging_replica),
 		SCENARIO(test_read_waits_for_decision),
@@ -325,8 +277,6 @@ int main(void)
 		SCENARIO(test_lagging_replica_does_not_fail_a_step),
 		SCENARIO(test_lagging_replica_does_not_pass_a_step),
 		SCENARIO(test_many_reads_of_long_values),
-		SCENARIO(test_versions_omit_a_locked_key),
-		SCENARIO(test_values_that_exceed_a_response),
 	};
 
 	return run_in_both_encodings(tests);

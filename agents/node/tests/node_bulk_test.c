@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Commits that share messages, the txn-bulk of release 0.2.0, and the recovery of many votes. */
+/* Commits that share messages, and the recovery of many votes. */
 #include "bulk_rig.h"
 
 #define MANY 6
@@ -44,7 +44,7 @@ static void test_refused_key_fails_alone(void **state)
 	start_bulk(3);
 	for (uint32_t i = 1; i < 3; i++) {
 		entry_add("c", 7, "other");
-		entries_send(i, WIRE_TXN_BULK_WHAT_PREPARE);
+		entries_send(i, BULK_PREPARE);
 	}
 	writes_start();
 	pass(5 * ENV_MS);
@@ -145,7 +145,7 @@ static void test_one_request_locks_a_key_once(void **state)
 	entry_add("a", 7, "first");
 	entry_add("b", 9, "between");
 	entry_add("a", 11, "second");
-	entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
+	entries_send(1, BULK_PREPARE);
 	assert_int_equal(voter_at(1, "a"), 7);
 	assert_int_equal(counters_of(1)->votes - before, 2);
 }
@@ -154,12 +154,12 @@ static void test_decision_needs_its_own_vote(void **state)
 {
 	start_bulk(3);
 	entry_add("a", 7, "first");
-	entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
+	entries_send(1, BULK_PREPARE);
 	entry_add("a", 9, NULL);
-	entries_send(1, WIRE_TXN_BULK_WHAT_FINAL);
+	entries_send(1, BULK_FINAL);
 	assert_true(stores(1, "a", "old"));
 	entry_add("a", 7, NULL);
-	entries_send(1, WIRE_TXN_BULK_WHAT_FINAL);
+	entries_send(1, BULK_FINAL);
 	assert_true(stores(1, "a", "first"));
 }
 
@@ -174,29 +174,23 @@ static void test_key_of_another_arc_gets_no_vote(void **state)
 	entry_add(own, 7, "value");
 	entry_add(own, 8, "value");
 	entry_add(other, 9, "value");
-	entries_send(3, WIRE_TXN_BULK_WHAT_PREPARE);
+	entries_send(3, BULK_PREPARE);
 	assert_int_equal(voter_at(3, own), 7);
 	assert_int_equal(voter_at(3, other), 0);
 }
 
 static void test_malformed_entries_store_nothing(void **state)
 {
-	size_t len;
+	struct bytes whole;
 
 	start_bulk(3);
 	entry_add("a", 7, "value");
-	len = entries.len;
-	for (size_t cut = 1; cut < len; cut++) {
-		/* The entry is shortened inside its own length, and then as a whole. */
-		entries.len = cut;
-		be16_store(entries_mem, (uint16_t)(cut > 2 ? cut - 2 : 0));
-		entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
-		entries.len = cut;
-		be16_store(entries_mem, (uint16_t)(len - 2));
-		entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
+	whole = entries_encode(1, BULK_PREPARE);
+	for (size_t cut = 1; cut < whole.len; cut++) {
+		entries_inject(1, bytes_of(whole.data, cut));
 		assert_int_equal(voter_at(1, "a"), 0);
 	}
-	assert_int_equal(counters_of(1)->strange, 2 * (len - 1));
+	assert_int_equal(counters_of(1)->strange, whole.len - 1);
 }
 
 /* A manager has left more transactions than an owner has slots, and recovery is slow. */
@@ -213,7 +207,7 @@ static void recovery_leaves_slots(bool anchored)
 		snprintf(key, sizeof(key), "left%u", i);
 		entry_add_for(anchored ? bytes_of(anchor, sizeof(anchor)) : bytes_str(key), key, i,
 			      "value");
-		entries_send(0, WIRE_TXN_BULK_WHAT_PREPARE);
+		entries_send(0, BULK_PREPARE);
 	}
 	pass(3 * ENV_SEC);
 	assert_int_equal(voter_at(0, key), 20);
@@ -250,7 +244,7 @@ static void backlog_make(uint32_t voters)
 	for (uint32_t i = 0; i < 100 * voters; i++) {
 		snprintf(key, sizeof(key), "left%u", i / voters);
 		entry_add(key, 1 + i / voters, "value");
-		entries_send(i % voters, WIRE_TXN_BULK_WHAT_PREPARE);
+		entries_send(i % voters, BULK_PREPARE);
 	}
 }
 
@@ -286,11 +280,11 @@ static void test_recovery_reaches_its_own_replica(void **state)
 	start_bulk(3);
 	for (uint32_t i = 0; i < 3; i++) {
 		entry_add("left", 1, "value");
-		entries_send(i, WIRE_TXN_BULK_WHAT_PREPARE);
+		entries_send(i, BULK_PREPARE);
 	}
 	for (uint32_t i = 1; i < 3; i++) {
 		entry_add("left", 1, NULL);
-		entries_send(i, WIRE_TXN_BULK_WHAT_FINAL);
+		entries_send(i, BULK_FINAL);
 	}
 	dht = node_dht(node_at(0));
 	arc.class = class_of(0);
@@ -303,38 +297,12 @@ static void test_recovery_reaches_its_own_replica(void **state)
 	assert_true(stores(0, "left", "value"));
 }
 
-static int bulk_bits;
-
-static void note_bulk_answer(const struct letter *l)
-{
-	struct wire_txn_bulk_answer a;
-
-	if (!wire_txn_bulk_answer_decode(letter_bytes(l), &a))
-		bulk_bits = a.done.data[0];
-}
-
-static void test_bulk_answer_has_the_durable_votes(void **state)
-{
-	start_bulk(3);
-	script.tap = note_bulk_answer;
-	entry_add("a", 7, "first");
-	entry_add("a", 9, "locked");
-	entry_add("b", 11, "other");
-	entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
-	assert_int_equal(bulk_bits, 5);
-	bulk_bits = -1;
-	script.stalled = NODE(1);
-	entry_add("a", 13, "locked");
-	entry_add("c", 15, "not synced");
-	entries_send(1, WIRE_TXN_BULK_WHAT_PREPARE);
-	assert_int_equal(bulk_bits, -1);
-}
-
 /* Node 1 gets one message with a write of "y" and a lock of the empty range from "x". One must wait. */
 static void range_meets_write(uint32_t range_at)
 {
 	struct entry_context last = { 0 };
-	struct wire_kv_requests m = { 0 };
+	uint8_t mem[512];
+	struct buf entries = buf_of(mem, sizeof(mem));
 
 	start_bulk(3);
 	for (uint32_t i = 0; i < 2; i++) {
@@ -349,11 +317,7 @@ static void range_meets_write(uint32_t range_at)
 		q.write = q.tombstone = !q.range;
 		entry_put(&entries, &last, ENTRY_ASK, &q);
 	}
-	m.grid = ring_grid(node_ring(node_at(1)));
-	m.entries = buf_bytes(&entries);
-	inject(0, 1, &wire_kv_requests_msg, &m);
-	entries.len = 0;
-	pass(10 * ENV_MS);
+	entries_inject(1, buf_bytes(&entries));
 	assert_int_equal(voter_at(1, "x") + voter_at(1, "y"), 1);
 }
 
@@ -386,10 +350,9 @@ int main(void)
 		SCENARIO(test_decision_needs_its_own_vote),
 		SCENARIO(test_key_of_another_arc_gets_no_vote),
 		SCENARIO(test_malformed_entries_store_nothing),
-		SCENARIO(test_bulk_answer_has_the_durable_votes),
 		SCENARIO(test_write_sees_range_of_its_batch),
 		SCENARIO(test_range_sees_write_of_its_batch),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

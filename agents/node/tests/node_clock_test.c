@@ -269,5 +269,5 @@ int main(void)
 		cmocka_unit_test(test_one_vote_a_machine),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -173,5 +173,5 @@ int main(void)
 		SCENARIO(test_late_commit_unlocks_its_keys),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -36,7 +36,7 @@ static uint64_t finish(void)
 
 static void fills_link(bool rebuild)
 {
-	copy_start(3, 0);
+	copy_start(3);
 	begin(rebuild, rebuild ? 2000 : 4000, 4000,
 	      (struct far_link){ .rtt_ns = 80 * ENV_MS, .rate = 20 * MBIT });
 	assert_in_range(finish(), 80, 101);
@@ -56,7 +56,7 @@ static void test_join_fills_link(void **state)
 
 static void test_window_shrinks_with_link(void **state)
 {
-	copy_start(3, 0);
+	copy_start(3);
 	begin(true, 2000, 1000, (struct far_link){ .rtt_ns = 80 * ENV_MS, .rate = 4 * MBIT });
 	pass(2 * ENV_SEC);
 	far.rate = 256 * KBIT;
@@ -68,7 +68,7 @@ static void test_window_shrinks_with_link(void **state)
 
 static void test_window_recovers_from_longer_path(void **state)
 {
-	copy_start(3, 0);
+	copy_start(3);
 	begin(false, 4000, 2000, (struct far_link){ .rtt_ns = 2 * ENV_MS, .rate = 2 * MBIT });
 	pass(ENV_SEC);
 	far.rtt_ns = 200 * ENV_MS;
@@ -81,7 +81,7 @@ static const struct far_link bad = { .rtt_ns = 300 * ENV_MS,
 
 static void test_rebuild_on_bad_link(void **state)
 {
-	copy_start(3, 0);
+	copy_start(3);
 	begin(true, 4000, 100, bad);
 	assert_in_range(finish(), 30, 110);
 }
@@ -89,7 +89,7 @@ static void test_rebuild_on_bad_link(void **state)
 /* One record takes longer than any fixed timeout, and is still sent only once. */
 static void test_long_values_on_slow_link(void **state)
 {
-	copy_start(3, 0);
+	copy_start(3);
 	begin(false, 12, 64000, (struct far_link){ .rtt_ns = 300 * ENV_MS, .rate = 40 * KBIT });
 	finish();
 	for (uint32_t i = 0; i < TARGET; i++)
@@ -102,7 +102,7 @@ static void test_leave_on_bad_link_under_writes(void **state)
 	uint32_t writes = 0;
 
 	script.g->replicas = 1;
-	copy_start(2, 0);
+	copy_start(2);
 	plant_all(4000, 100);
 	far_set(bad);
 	assert_int_equal(node_leave(node_at(1)), 0);
@@ -127,7 +127,7 @@ static void clients_request(void)
 
 static void test_pause_excludes_round_trip(void **state)
 {
-	copy_start(3, 0);
+	copy_start(3);
 	script.invariant = clients_request;
 	begin(true, 2000, 2000, (struct far_link){ .rtt_ns = 80 * ENV_MS, .rate = 20 * MBIT });
 	assert_true(ring_busy(ring_at(0)));
@@ -136,7 +136,7 @@ static void test_pause_excludes_round_trip(void **state)
 
 static void test_store_stalls(void **state)
 {
-	copy_start(3, 0);
+	copy_start(3);
 	begin(false, 2000, 8000, (struct far_link){ .rtt_ns = 80 * ENV_MS, .rate = 1000 * MBIT });
 	script.stalled = NODE(TARGET);
 	pass(20 * ENV_SEC);
@@ -170,7 +170,7 @@ static void target_disk_fails(bool full)
 {
 	const struct ring *source;
 
-	copy_start(3, 0);
+	copy_start(3);
 	begin(false, 200, 500, (struct far_link){ .rtt_ns = 80 * ENV_MS, .rate = MBIT });
 	source = ring_at(ring_at(TARGET)->join.t.peer.addr.ip[15] - 1U);
 	if (full)
@@ -200,7 +200,7 @@ static void test_full_target_releases_source(void **state)
 
 static void test_refused_horizon_ends_takeover(void **state)
 {
-	copy_start(3, 0);
+	copy_start(3);
 	begin(true, 200, 500, (struct far_link){ .rtt_ns = 80 * ENV_MS, .rate = MBIT });
 	target_set_full(true);
 	for (uint32_t i = 0; i < 2; i++)
@@ -225,7 +225,7 @@ static void write_back(void)
 
 static void miss_long_value(void)
 {
-	copy_start(3, 0);
+	copy_start(3);
 	put_settled(2, "other", "1");
 	plant(NODE(0) | NODE(1), "k", 1, 60000);
 	assert_int_equal(ring_horizon_raise(ring_at(2), &(struct ring_horizon){ .floor = 1 }), 0);
@@ -259,30 +259,13 @@ static void test_late_fetch_after_collection(void **state)
 	assert_int_equal(record_at(2, "k").counter, 0);
 }
 
-static void with_earlier_release(bool rebuild, uint32_t earlier)
-{
-	copy_start(3, earlier);
-	begin(rebuild, 2000, 500, (struct far_link){ .rtt_ns = 80 * ENV_MS, .rate = MBIT });
-	finish();
-}
-
-static void test_one_source_of_earlier_release(void **state)
-{
-	with_earlier_release(true, NODE(0));
-}
-
-static void test_target_of_earlier_release(void **state)
-{
-	with_earlier_release(false, NODE(TARGET));
-}
-
 static void test_leader_fails(void **state)
 {
 	const struct ring_cover *cover;
 	uint32_t leader = 0;
 
 	script.g->replicas = 5;
-	copy_start(5, 0);
+	copy_start(5);
 	plant_all(2000, 500);
 	crash(script.g, 4, 0);
 	boot(script.g, 5);
@@ -306,7 +289,7 @@ static void test_page_at_wrong_position(void **state)
 	uint8_t mem[128];
 	struct buf b = buf_of(mem, sizeof(mem));
 
-	copy_start(3, 0);
+	copy_start(3);
 	begin(false, 1000, 100, (struct far_link){ .rtt_ns = 80 * ENV_MS, .rate = MBIT });
 	s = stream_at(ring_at(TARGET), STREAM_TRANSFER);
 	page.sequence = s->now.received;
@@ -335,8 +318,6 @@ int main(void)
 		SCENARIO(test_refused_horizon_ends_takeover),
 		SCENARIO(test_fetch_on_slow_link),
 		SCENARIO(test_late_fetch_after_collection),
-		SCENARIO(test_one_source_of_earlier_release),
-		SCENARIO(test_target_of_earlier_release),
 		SCENARIO(test_leader_fails),
 		SCENARIO(test_page_at_wrong_position),
 	};

@@ -397,9 +397,9 @@ static uint64_t publish_many(uint32_t n)
 	return post[63].number + 1 - n;
 }
 
-static uint32_t fetch_page(bool legacy)
+static uint32_t fetch_page(void)
 {
-	CALL(0, 1, .count = GROUP_FETCH_MAX, .legacy = legacy);
+	CALL(0, 1, .count = GROUP_FETCH_MAX);
 	await_ended(1);
 	assert_int_equal(call->status, 0);
 	return call->n;
@@ -435,10 +435,7 @@ static void test_backlog_of_pending_messages(void **state)
 	for (uint32_t i = 0; i < 3; i++)
 		pubsub_retention_set(topics(i), NULL, true);
 	number = publish_many(GROUP_PENDING_MAX + 64);
-	while (fetch_page(true))
-		continue;
-	assert_int_equal(received, GROUP_LISTED_MAX);
-	while (fetch_page(false))
+	while (fetch_page())
 		continue;
 	assert_int_equal(received, GROUP_PENDING_MAX);
 	/* Alternating redelivery times make the item so long that it is stored in chunks. */
@@ -449,7 +446,7 @@ static void test_backlog_of_pending_messages(void **state)
 		await_ended(1);
 		assert_int_equal(call->status, 0);
 	}
-	assert_true(fetch_page(false) > 1);
+	assert_true(fetch_page() > 1);
 	assert_int_equal(memory->v[1].m.number, number + 2);
 	CALL(0, 0, .numbers = &number);
 	CALL(1, 0, .numbers = &number);
@@ -530,5 +527,5 @@ int main(void)
 		SCENARIO(test_transactions_take_turns),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

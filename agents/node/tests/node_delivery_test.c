@@ -238,5 +238,5 @@ int main(void)
 		SCENARIO(test_subscriber_has_owner),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -15,15 +15,9 @@ static void measure_letters(const struct letter *l)
 		longest_to[l->to] = l->len;
 }
 
-static void node_0_is_old(struct node_config *cfg, uint32_t i)
-{
-	cfg->wire = !i ? NODE_WIRE_0_1 : rig_wire ? NODE_WIRE_0_2 : NODE_WIRE_CURRENT;
-}
-
-/* Node 1 is the manager. It can send deltas only to node 2. */
+/* Node 1 is the manager. */
 static void start_with_value(void)
 {
-	script.g->configure = node_0_is_old;
 	start(3);
 	for (size_t i = 0; i < VALUE_LEN; i++)
 		old[i] = (char)('a' + rng_below(&script.g->rng, 26));
@@ -79,7 +73,7 @@ static const struct txn_counters *counters_of(uint32_t i)
 	return txns_counters(node_txns(node_at(i)));
 }
 
-static void test_only_new_nodes_get_deltas(void **state)
+static void test_other_replicas_get_deltas(void **state)
 {
 	struct txn_step step = { .kind = TXN_TEST_SET, .key = bytes_str("k") };
 
@@ -90,7 +84,7 @@ static void test_only_new_nodes_get_deltas(void **state)
 	run_steps(&step, 1);
 	assert_all_store(new);
 	assert_in_range(longest_to[2], 1, VALUE_LEN / 4);
-	assert_true(longest_to[0] > VALUE_LEN);
+	assert_in_range(longest_to[0], 1, VALUE_LEN / 4);
 }
 
 static void test_changes_at_any_position(void **state)
@@ -161,7 +155,7 @@ static void test_lagging_replica_gets_the_whole_value(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		SCENARIO(test_only_new_nodes_get_deltas),
+		SCENARIO(test_other_replicas_get_deltas),
 		SCENARIO(test_changes_at_any_position),
 		SCENARIO(test_repeated_bytes),
 		SCENARIO(test_delta_of_another_value_is_refused),

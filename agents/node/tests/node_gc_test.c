@@ -580,5 +580,5 @@ int main(void)
 		SCENARIO(test_count_reports_disagreement),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -339,5 +339,5 @@ int main(void)
 		cmocka_unit_test(test_founder_listens_first),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

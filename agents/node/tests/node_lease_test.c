@@ -727,5 +727,5 @@ int main(void)
 		SCENARIO(test_takeover_hardly_delays_reads),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

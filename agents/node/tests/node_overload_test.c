@@ -326,5 +326,5 @@ int main(void)
 		SCENARIO(test_repair_reads_2_mib_at_once),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -311,25 +311,6 @@ static void test_roster_repeats_removal(void **state)
 	finish(4);
 }
 
-/* The entry is renewed as if the node still responded, without an arc. */
-static void test_old_release_has_left(void **state)
-{
-	const struct xos_id id = lose_class();
-
-	for (int round = 0; !size_of(0) || !size_of(1) || !size_of(2); round++) {
-		struct wire_members_entry e = member_entry(members_by_id(ring_of(0), &id));
-
-		assert_true(round < 60);
-		e.version++;
-		e.state = MEMBER_JOINING;
-		e.member.level = 1;
-		members_spread(ring_of(0), &e);
-		assert_in_range(placement_plan(ring_of(0), 3, NULL)->n, 3, 4);
-		run(g, 500 * ENV_MS);
-	}
-	finish(4);
-}
-
 static void test_switched_off_after_leaving(void **state)
 {
 	uint32_t n = 6;
@@ -424,7 +405,6 @@ int main(void)
 		cmocka_unit_test(test_declining_mover_is_replaced),
 		cmocka_unit_test(test_rebuild_with_unreachable_member),
 		cmocka_unit_test(test_roster_repeats_removal),
-		cmocka_unit_test(test_old_release_has_left),
 		cmocka_unit_test(test_switched_off_after_leaving),
 		cmocka_unit_test(test_machine_moves_as_one),
 		cmocka_unit_test(test_lost_site_is_divided),

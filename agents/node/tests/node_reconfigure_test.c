@@ -169,16 +169,6 @@ static void test_pause_between_distant_nodes(void **state)
 	}
 }
 
-static void level_lower(const struct letter *l)
-{
-	struct wire_ring_describe_answer a;
-
-	if (l->from != 1 || wire_ring_describe_answer_decode(letter_bytes(l), &a) || !a.has_member)
-		return;
-	a.member.level = 1;
-	letter_rewrite(l, &wire_ring_describe_answer_msg, &a);
-}
-
 static void assert_refused(uint8_t replicas, enum reconfigure_obstacle why, const char *machine)
 {
 	uint64_t begin_ns = script.g->now_ns;
@@ -195,9 +185,6 @@ static void test_refusals_name_the_node(void **state)
 	assert_int_equal(reconfigure_start(ring_at(coordinator), 8), -EINVAL);
 	assert_int_equal(reconfigure_start(ring_at(CLIENT), 1), -EAGAIN);
 	assert_refused(4, RECONFIGURE_FEW_MACHINES, "");
-	script.tap = level_lower;
-	assert_refused(1, RECONFIGURE_NODE_OLD, "m1");
-	script.tap = NULL;
 	crash(script.g, 2, 0);
 	assert_refused(1, RECONFIGURE_NODE_DOWN, "m2");
 	assert_intact();
@@ -567,7 +554,7 @@ static void test_anti_entropy_waits_for_the_copy(void **state)
 static uint32_t roster_capacity(uint8_t replicas)
 {
 	struct reconfigure_status s = { .replicas = replicas };
-	struct ring_member m = { .reachable = true, .level = RECONFIGURE_LEVEL };
+	struct ring_member m = { .reachable = true };
 	static struct change_roster roster;
 
 	for (roster.n = 0; !s.obstacle;) {
@@ -583,21 +570,6 @@ static void test_decrease_allows_more_nodes(void **state)
 	grid_start(3, 3);
 	assert_int_equal(roster_capacity(4), RECONFIGURE_NODES_MAX);
 	assert_int_equal(roster_capacity(2), RECONFIGURE_ROSTER_MAX);
-}
-
-static void test_older_node_without_arc_is_named(void **state)
-{
-	struct reconfigure_status s = { 0 };
-	static struct change_roster empty;
-	struct member *m;
-
-	grid_start(3, 3);
-	m = (struct member *)members_by_id(ring_at(0), node_id(node_at(1)));
-	m->state = MEMBER_JOINING;
-	m->level = 1;
-	change_roster_check(&empty, ring_at(0), &s);
-	assert_int_equal(s.obstacle, RECONFIGURE_NODE_OLD);
-	assert_string_equal(s.machine, "m1");
 }
 
 static void test_damaged_learner_of_two_replicas(void **state)
@@ -690,7 +662,6 @@ int main(void)
 		SCENARIO(test_owner_without_lease_withdraws),
 		SCENARIO(test_anti_entropy_waits_for_the_copy),
 		SCENARIO(test_decrease_allows_more_nodes),
-		SCENARIO(test_older_node_without_arc_is_named),
 		SCENARIO(test_damaged_learner_of_two_replicas),
 		SCENARIO(test_damaged_last_replica_reports_its_loss),
 		SCENARIO(test_only_default_timeouts_are_extended),

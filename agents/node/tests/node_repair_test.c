@@ -225,5 +225,5 @@ int main(void)
 		SCENARIO(test_set_of_ranges),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

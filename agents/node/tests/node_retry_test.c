@@ -109,5 +109,5 @@ int main(void)
 		SCENARIO(test_waiting_for_older_losers_is_no_timeout),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -310,5 +310,5 @@ int main(void)
 		SCENARIO(test_idle_nodes_write_nothing),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -66,5 +66,5 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = { SCENARIO(test_owner_that_has_returned_is_found) };
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

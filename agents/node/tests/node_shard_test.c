@@ -95,7 +95,7 @@ static void test_every_shard_must_vote(void **state)
 	start_spread();
 	for (uint32_t i = 0; i < NODES; i++) {
 		entry_add(spread[3], 7, "other");
-		entries_send(i, WIRE_TXN_BULK_WHAT_PREPARE);
+		entries_send(i, BULK_PREPARE);
 	}
 	spread_start("new");
 	pass(50 * ENV_MS);
@@ -146,14 +146,14 @@ static void test_forgetting_leaves_a_lock(void **state)
 {
 	start_spread();
 	entry_add(spread[0], 7, "value");
-	entries_send(manager(), WIRE_TXN_BULK_WHAT_PREPARE);
+	entries_send(manager(), BULK_PREPARE);
 	entry_add(spread[0], 7, NULL);
-	entries_send(manager(), WIRE_TXN_BULK_WHAT_FORGET);
+	entries_send(manager(), BULK_FORGET);
 	assert_int_equal(voter_at(manager(), spread[0]), 7);
 	entry_add(spread[0], 7, NULL);
-	entries_send(manager(), WIRE_TXN_BULK_WHAT_COMMIT);
+	entries_send(manager(), BULK_COMMIT);
 	entry_add(spread[0], 7, NULL);
-	entries_send(manager(), WIRE_TXN_BULK_WHAT_FORGET);
+	entries_send(manager(), BULK_FORGET);
 	assert_int_equal(voter_at(manager(), spread[0]), 0);
 }
 
@@ -184,5 +184,5 @@ int main(void)
 		SCENARIO(test_client_leaves_between_two_answers),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

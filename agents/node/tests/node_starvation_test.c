@@ -347,5 +347,5 @@ int main(void)
 		SCENARIO(test_readers_that_begin_to_write_do_not_deadlock),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -523,5 +523,5 @@ int main(void)
 		cmocka_unit_test(test_clock_watched),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

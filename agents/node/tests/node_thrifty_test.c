@@ -414,5 +414,5 @@ int main(void)
 		SCENARIO(test_refused_result_is_reported),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

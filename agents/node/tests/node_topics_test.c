@@ -85,5 +85,5 @@ int main(void)
 		cmocka_unit_test(test_more_topics_than_room),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

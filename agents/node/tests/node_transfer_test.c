@@ -311,5 +311,5 @@ int main(void)
 		SCENARIO(test_target_crashes_after_reminder),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -133,6 +133,5 @@ int main(void)
 		SCENARIO(test_slower_replica_is_waited_for),
 	};
 
-	/* Requests in the legacy encoding are never held back. */
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -248,8 +248,7 @@ static inline void inject(uint32_t from, uint32_t to, const struct wire_msg *typ
 	struct letter *l = letter_encode(&like, type, 0, m);
 	struct wire_txn_ask ask;
 
-	if (rig_wire == NODE_WIRE_CURRENT && !wire_txn_ask_decode(letter_bytes(l), &ask) &&
-	    !ask.install) {
+	if (!wire_txn_ask_decode(letter_bytes(l), &ask) && !ask.install) {
 		l->kind = ENTRY_ASK;
 		l->requests.grid = ask.grid;
 	}

@@ -6,7 +6,7 @@
 #include <common/wire/codec.h>
 #include <common/wire/generated/overlay.h>
 
-/* A peer counts as accepting batches for this long, because it may restart as an older release. */
+/* After this silence, messages to a peer are sent singly, so that their senders see any error. */
 #define ACCEPTS_NS   (1 * ENV_SEC)
 /* Pause after a batch has found the send queue full. */
 #define RETRY_NS     (2 * ENV_MS)
@@ -78,7 +78,7 @@ void ring_link_heard(struct ring_link *l, const struct env_peer *from, const str
 			p = slot;
 	}
 	if (p)
-		*p = (struct ring_link_peer){ from->id, now + ACCEPTS_NS, p->outbox, h->flags };
+		*p = (struct ring_link_peer){ from->id, now + ACCEPTS_NS, p->outbox };
 	else
 		l->peers_full++;
 }
@@ -88,16 +88,6 @@ bool ring_link_accepts(struct ring_link *l, const struct xos_id *id)
 	const struct ring_link_peer *p = peer_find(l, id);
 
 	return p && env_now(l->env) < p->until_ns;
-}
-
-uint8_t ring_link_peer_flags(struct ring_link *l, const struct xos_id *id)
-{
-	const struct ring_link_peer *p;
-
-	if (xos_id_eq(id, &l->self.id))
-		return l->flags;
-	p = peer_find(l, id);
-	return p && env_now(l->env) < p->until_ns ? p->flags & l->flags : 0;
 }
 
 static bool is_lease(uint16_t type)

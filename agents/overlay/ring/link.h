@@ -33,13 +33,11 @@
  * @id: the node
  * @until_ns: when this expires
  * @outbox: its waiting messages, or NULL
- * @flags: header flags of its last message
  */
 struct ring_link_peer {
 	struct xos_id id;
 	uint64_t until_ns;
 	struct ring_outbox *outbox;
-	uint8_t flags;
 };
 
 /**
@@ -163,9 +161,6 @@ void ring_link_drain(struct ring_link *l);
  * Return: true if it has.
  */
 bool ring_link_accepts(struct ring_link *l, const struct xos_id *id);
-
-/* The header flags that this node shares with @id, which may be itself; 0 unless ring_link_accepts(). */
-uint8_t ring_link_peer_flags(struct ring_link *l, const struct xos_id *id);
 
 /**
  * ring_batch_next() - read the next message of a batch

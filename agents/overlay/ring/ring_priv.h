@@ -180,14 +180,12 @@ struct ring_shift {
  * struct ring_load - how much a neighbour holds
  * @id: the neighbour
  * @known: it has said so
- * @sized: it balances by size; release 0.1.0 goes by the number of items
  * @size: ring_arc_size() of its arc, or that number
  * @requests: that it gets in a second
  */
 struct ring_load {
 	struct xos_id id;
 	bool known;
-	bool sized;
 	uint64_t size;
 	uint64_t requests;
 };

@@ -88,8 +88,7 @@ static void stabilize_ended(struct ring_call *call, const struct env_peer *from,
 	}
 	ring->stabilize_lost = 0;
 	ring_peer_get(&p, &a->self);
-	ring->balance.succ = (struct ring_load){ p.id, a->has_items, a->has_size,
-						 a->has_size ? a->size : a->items, a->requests };
+	ring->balance.succ = (struct ring_load){ p.id, a->has_items, a->size, a->requests };
 	ring_offer(ring, &p, true);
 	/* What comes behind the successor, the successor knows best. */
 	if (ring->succ_n && xos_id_eq(&ring->succ[0].id, &from->id))
@@ -132,8 +131,7 @@ static void stabilize_answer(struct ring *ring, const struct env_peer *from,
 		a.pred = ring_peer_wire(&ring->pred);
 	a.succ.n = ring_succ_wire(ring, succ);
 	ring_link_send(ring->link, &wire_ring_stabilize_answer_msg, &a, from, false);
-	ring->balance.pred = (struct ring_load){ p.id, q->has_items, q->has_size,
-						 q->has_size ? q->size : q->items, q->requests };
+	ring->balance.pred = (struct ring_load){ p.id, q->has_items, q->size, q->requests };
 	ring_pred_set(ring, &p);
 	ring_offer(ring, &p, true);
 }

@@ -238,7 +238,7 @@ static void config_make(struct machine *m, struct node_config *cfg)
 		/* Clients ask for outcomes at the end of a run. */
 		.ids_ns = 86400 * ENV_SEC,
 		/* Single messages can be lost and reordered in more ways. */
-		.wire = p->seed % 4 == 3 ? (enum node_wire)(m->index % 3) : NODE_WIRE_CURRENT,
+		.unbatched = p->seed % 4 == 3 && m->index % 3,
 	};
 	/*
 	 * Identities in certificates begin with a bit 0. A certificate outlives the disk:

@@ -238,8 +238,7 @@ static enum history_outcome error_take(struct redis_user *u, const char *at)
 	if (!strncmp(at, "-TIMEOUT", 8))
 		return HISTORY_UNKNOWN;
 	if (strncmp(at, "-TRYAGAIN", 9) && strncmp(at, "-CLUSTERDOWN", 12) &&
-	    strncmp(at, "-EXECABORT", 10) && !strstr(at, "the grid failed") &&
-	    !strstr(at, "need all nodes upgraded"))
+	    strncmp(at, "-EXECABORT", 10) && !strstr(at, "the grid failed"))
 		sim_fail(u->sim, "redis", "transaction %zu: %.100s", u->at, at + 1);
 	return HISTORY_FAILED;
 }

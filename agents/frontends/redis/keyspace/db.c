@@ -53,8 +53,7 @@ static enum call_result flush_defers(struct call *c, bool *defer)
 	if (dht_key_lost(c->r->config.dht, bytes_str(REDIS_FLUSH_KEY)))
 		err = -EHOSTUNREACH;
 	else
-		err = txn_level_status(c->r->config.txns, REDIS_LEVEL) ?:
-			      ring_notice_give(c->r->config.ring);
+		err = ring_notice_give(c->r->config.ring);
 	*defer = !err;
 	/* The page needs the rest of the time. */
 	if (err == -EINPROGRESS &&

@@ -24,7 +24,7 @@ uint32_t deletes_fitting(const struct span *s, size_t *bytes)
 
 uint32_t delete_step_items(const struct work *w, uint32_t few)
 {
-	return !w->job.retry.lost && txn_large_known(w->r->config.txns) ? DHT_PAGE_ITEMS_MAX : few;
+	return w->job.retry.lost ? few : DHT_PAGE_ITEMS_MAX;
 }
 
 /* Replicas read each value that they list, so the listing ends about where the step does. */

@@ -31,7 +31,7 @@ bool delete_fits(struct redis *r, size_t *bytes, size_t len);
 /* The same for the items of a span. Return: how many of them fit. */
 uint32_t deletes_fitting(const struct span *s, size_t *bytes);
 
-/* Items for a step of a job that runs one at a time; @few after a conflict, and beside release 0.1.0. */
+/* Items for a step of a job that runs one at a time; @few after a conflict. */
 uint32_t delete_step_items(const struct work *w, uint32_t few);
 
 /* List the items for such a step. */

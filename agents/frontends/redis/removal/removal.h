@@ -12,8 +12,8 @@
 #define REMOVAL_DEFER_ITEMS 4096
 
 /* sweep.c */
-/* Should a removal that would change @n items be deferred, and can all nodes read the result? */
-enum call_result removal_defers(const struct coll *k, uint64_t n, bool *defer);
+/* Should a removal that would change @n items be deferred? */
+bool removal_defers(const struct coll *k, uint64_t n);
 /* Record in the header that there are further stale elements. */
 void removal_note(struct coll *k);
 

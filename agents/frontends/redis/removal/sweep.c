@@ -16,22 +16,16 @@
 #define GAPS_SHARE  4
 #define STEP_MAX    32768
 
-enum call_result removal_defers(const struct coll *k, uint64_t n, bool *defer)
+bool removal_defers(const struct coll *k, uint64_t n)
 {
 	const struct redis_config *config = &k->c->r->config;
 	uint64_t least = config->limits.defer_items ?: REMOVAL_DEFER_ITEMS;
-	int err;
 
-	*defer = false;
 	if (k->v.type == REDIS_SET || k->v.type == REDIS_ZSET)
 		least = min_u64(max_u64(least, k->v.count / SWEEP_SHARE), SWEEP_TIMES * least);
 	/* Few elements may still be too many bytes, or one of many removals in a transaction. */
 	k->c->work->scan.may_defer |= n > 1;
-	if (n < (k->c->work->scan.must_defer ? 2 : least) || k->v.packed || !config->gc)
-		return CALL_DONE;
-	err = txn_level_status(config->txns, REDIS_LEVEL);
-	*defer = !err;
-	return err == -EINPROGRESS ? CALL_WAIT : CALL_DONE;
+	return n >= (k->c->work->scan.must_defer ? 2 : least) && !k->v.packed && config->gc;
 }
 
 /* A sweep in progress is repeated, not restarted: frequent removals must not keep it from its end. */

@@ -180,21 +180,11 @@ static uint8_t header_format(void)
 	return (uint8_t)ask(&net.g, 0, DHT_GET, "l", NULL).value[3];
 }
 
-static void test_no_gaps_beside_an_older_release(void **state)
+static void test_first_gap_changes_the_format(void **state)
 {
-	struct txn_level *level = &node_txns(net.g.peer[0].node)->level;
-
 	list_make();
 	net_run(ENV_SEC);
-	level->status = -EPROTONOSUPPORT;
-	level->until_ns = UINT64_MAX;
-	level->lowest = 0;
-	level->ended_ns = UINT64_MAX / 2;
-	/* Older nodes also refuse large transactions, so these changes fail as a whole. */
-	assert_non_null(strstr(call(list.c, "LREM l 1 1500"), "all nodes upgraded"));
-	assert_non_null(strstr(call(list.c, "LINSERT l AFTER 1500 x"), "all nodes upgraded"));
 	assert_int_equal(header_format(), 1);
-	level->until_ns = 0;
 	lrem(1, 1500);
 	assert_int_equal(header_format(), 3);
 }
@@ -204,7 +194,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		NET_TEST(test_random_changes),
 		NET_TEST(test_cost_does_not_depend_on_the_ends),
-		NET_TEST(test_no_gaps_beside_an_older_release),
+		NET_TEST(test_first_gap_changes_the_format),
 		NET_TEST(test_pops_pass_all_gaps),
 	};
 

@@ -17,8 +17,7 @@ static bool lost(const struct letter *l)
 	if (l->from || wire_header_decode(bytes_of(l->data, l->len), &h))
 		return false;
 	return (loses_pins && h.type == WIRE_DHT_PIN_PREFIX) ||
-	       (loses_reads && (h.type == WIRE_DHT_READ || h.type == WIRE_DHT_VERSIONS)) ||
-	       (loses_scans && h.type == WIRE_DHT_SCAN);
+	       (loses_reads && h.type == WIRE_DHT_READ) || (loses_scans && h.type == WIRE_DHT_SCAN);
 }
 
 static void hash_fill(const char *key)

@@ -376,27 +376,6 @@ static void test_permissions(void **state)
 	assert_string_equal(run("ZUNIONSTORE free2 2 free z\nCOPY z free3"), ":2\r\n:1\r\n");
 }
 
-static void test_older_node(void **state)
-{
-	static const char *const refused[] = {
-		"ZADD new 1 a",
-		"GEOADD new 0 0 a",
-		"ZUNIONSTORE set 1 set",
-		"XADD new * a b",
-		"XGROUP CREATE new g 0 MKSTREAM",
-	};
-
-	grid.level = -EPROTONOSUPPORT;
-	assert_string_equal(run("SADD set a"), ":1\r\n");
-	for (size_t i = 0; i < sizeof(refused) / sizeof(*refused); i++)
-		assert_begins(run("%s", refused[i]), "-ERR sorted sets and streams need all nodes");
-	assert_string_equal(run("EXISTS new\nTYPE set"), ":0\r\n+set\r\n");
-	grid.level = -EINPROGRESS;
-	assert_string_equal(run("ZADD new 1 a"), "");
-	grid.level = 0;
-	assert_string_equal(grid_answer(), ":1\r\n");
-}
-
 /* Send a payload with a valid checksum. */
 static const char *restore(const uint8_t *payload, size_t len)
 {
@@ -463,7 +442,6 @@ int main(void)
 		TEST(test_approximate_trim),
 		TEST(test_permissions),
 		TEST(test_damaged_payloads),
-		TEST(test_older_node),
 		TEST(test_pending_keys),
 		TEST(test_most_changes_write_no_leaf),
 		TEST(test_zset_stored_in_place),

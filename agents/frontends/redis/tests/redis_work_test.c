@@ -377,46 +377,6 @@ static uint32_t items_there(void)
 	return n;
 }
 
-/* Nobody asks for keys that have expired: they go all the same, a few at a time. */
-static void test_reap(void **state)
-{
-	char text[64];
-
-	grid.page = 100;
-	for (int i = 0; i < 300; i++) {
-		snprintf(text, sizeof(text), "SET key%03d v%s", i, i % 3 ? " PX 500" : "");
-		grid_say(text);
-		while (grid_next())
-			;
-	}
-	grid_say("HSET h f 1 g 2\nPEXPIRE h 500");
-	while (grid_next())
-		;
-	grid.output_len = 0;
-	assert_int_equal(items_there(), 303);
-	grid_run(2 * ENV_SEC);
-	/* At most four steps until now. */
-	assert_true(items_there() >= 303 - 4 * REAP_KEYS - 3);
-	grid_run(60 * ENV_SEC);
-	assert_int_equal(items_there(), 100);
-	assert_int_equal(redis_counters(grid.r)->expired, 201);
-	grid_answers("DBSIZE", ":100\r\n");
-}
-
-/* Keys of other arcs are left to their nodes, but not for ever. */
-static void test_reap_own_arc(void **state)
-{
-	own_arc =
-		(struct ring_arc){ .start = { .len = 1, .b = "b" }, .end = { .len = 1, .b = "c" } };
-	grid_say("SET a v PX 500\nSET b v PX 500\nSET c v PX 500");
-	grid_run(60 * ENV_SEC);
-	assert_int_equal(items_there(), 2);
-	for (int i = 0; i < 1000 && items_there(); i++)
-		grid_run(60 * ENV_SEC);
-	assert_int_equal(items_there(), 0);
-	own_arc = (struct ring_arc){ .open = true };
-}
-
 /* Set again between the look at it and the removal: it stays. */
 static void set_again(void)
 {
@@ -424,25 +384,6 @@ static void set_again(void)
 
 	if (item->there && ++others.event == others.at[0])
 		grid_put("k", "again");
-}
-
-static void test_reap_set_again(void **state)
-{
-	for (uint32_t at = 1; at < 6; at++) {
-		grid_up(state);
-		grid_say("SET k v PX 1");
-		while (grid_next())
-			;
-		grid.output_len = 0;
-		others.event = 0;
-		others.at[0] = at;
-		grid.between = set_again;
-		grid_run(20 * ENV_SEC);
-		grid.between = NULL;
-		assert_string_equal(grid_find(bytes_str("k"))->there ? "there" : "gone",
-				    others.event >= at ? "there" : "gone");
-		grid_down(state);
-	}
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, grid_up, grid_down)
@@ -457,9 +398,6 @@ int main(void)
 		cmocka_unit_test(test_hash_and_write),
 		cmocka_unit_test(test_constant_writes),
 		cmocka_unit_test(test_expires_meanwhile),
-		cmocka_unit_test(test_reap_set_again),
-		TEST(test_reap),
-		TEST(test_reap_own_arc),
 		TEST(test_no_answer),
 		TEST(test_lost),
 		TEST(test_no_room),

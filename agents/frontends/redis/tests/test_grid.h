@@ -73,7 +73,6 @@ struct grid_timer {
  * @status: what the next commits end with, instead of being done; 0: nothing
  * @refuse: so many transactions are refused
  * @fail: what reading the elements of a collection in order fails with at once; 0: nothing
- * @level: result of txn_large_status()
  * @deny: what no key and topic that does not begin with "free" is allowed for; 0: all is
  * @sub: subscriptions
  * @announced: messages that committed transactions have published
@@ -97,7 +96,6 @@ static struct test_grid {
 	int status;
 	uint32_t refuse;
 	int fail;
-	int level;
 	enum acl_right deny;
 	struct pubsub_sub *sub[GRID_SUBS];
 	uint32_t announced;
@@ -271,16 +269,6 @@ static struct ring_arc own_arc = { .open = true };
 const struct ring_arc *dht_arc(const struct dht *dht)
 {
 	return &own_arc;
-}
-
-int txn_level_status(struct txns *txns, uint32_t level)
-{
-	return grid.level;
-}
-
-int txn_large_status(struct txns *txns)
-{
-	return grid.level;
 }
 
 int dht_op_start(struct dht *dht, struct dht_op *op)

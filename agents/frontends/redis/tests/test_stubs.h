@@ -18,11 +18,6 @@
 #include <pubsub/staged.h>
 #include <kv/api/fallback.h>
 
-bool txn_large_known(struct txns *t)
-{
-	return false;
-}
-
 /* Each engine starts with an empty table. */
 struct contention *txns_contention(struct txns *txns)
 {

@@ -109,28 +109,10 @@ enum call_result coll_open_first(struct call *c, uint32_t first, uint32_t n, enu
 	return res;
 }
 
-/* Release 0.1.0 would take the header of a later type for a string. */
-static enum call_result type_available(struct call *c, enum redis_type type)
-{
-	int err = type < REDIS_ZSET ? 0 : txn_large_status(c->r->config.txns);
-
-	if (err == -EINPROGRESS)
-		return CALL_WAIT;
-	if (err)
-		return call_refuse(c, "ERR sorted sets and streams need all nodes upgraded, and a "
-				      "node runs an older release");
-	return CALL_DONE;
-}
-
 enum call_result coll_ensure(struct coll *k, enum redis_type type)
 {
-	enum call_result res;
-
 	if (k->v.type)
 		return CALL_DONE;
-	res = type_available(k->c, type);
-	if (res)
-		return res;
 	key_begin(k->c, &k->v, type);
 	k->fresh = true;
 	return CALL_DONE;

@@ -94,7 +94,7 @@ static enum call_result name_prepend(struct coll *k, struct bytes name, struct b
 	bytes_put(bytes_put(to + NAME_LEN_LEN, name), *value);
 	*value = bytes_of(to, len);
 	k->v.long_names = true;
-	return new_names_allowed(k->c);
+	return CALL_DONE;
 }
 
 enum call_result coll_put(struct coll *k, struct bytes field, struct bytes value)

@@ -89,10 +89,9 @@ static void end_remove(struct redis_value *v, bool left, uint64_t n)
 enum call_result list_cut(struct coll *k, bool left, uint64_t n)
 {
 	uint8_t room[LIST_INDEX_LEN];
-	bool defer;
-	enum call_result res = removal_defers(k, n, &defer);
+	enum call_result res = CALL_DONE;
 
-	if (defer) {
+	if (removal_defers(k, n)) {
 		end_remove(&k->v, left, n);
 		removal_note(k);
 		return CALL_DONE;
@@ -356,11 +355,9 @@ static enum call_result cmd_ltrim(struct call *c)
 {
 	uint64_t first, n;
 	struct coll k;
-	bool defer = false;
 	enum call_result res = range_open(c, &k, &first, &n);
+	bool defer = !res && n && removal_defers(&k, k.v.count - n);
 
-	if (!res && n)
-		res = removal_defers(&k, k.v.count - n, &defer);
 	if (res || !k.v.type)
 		return res ?: reply_ok(c);
 	if (n == k.v.count)

@@ -227,19 +227,17 @@ static enum call_result compact(struct coll *k, const uint64_t *positions, size_
 {
 	struct layout l = { .k = k };
 	enum call_result res = layout_make(&l, positions, n, true);
-	bool defer;
 
 	if (res)
 		return res;
 	runs_limit(&l, runs);
-	res = removal_defers(k, n + moved_count(&l), &defer);
-	if (defer) {
+	if (removal_defers(k, n + moved_count(&l))) {
 		for (size_t i = 0; i < l.n; i++)
 			l.run[i].to = l.run[i].from;
 		removal_note(k);
 		return header_set(&l);
 	}
-	res = res ?: runs_move(&l, positions, n);
+	res = runs_move(&l, positions, n);
 	if (!res && l.n > runs)
 		k->c->r->counters.list_gaps_closed += l.n - runs;
 	return res ?: header_set(&l);

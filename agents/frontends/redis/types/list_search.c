@@ -86,22 +86,17 @@ static enum call_result splice(struct search *s, uint64_t from, uint64_t to,
 	return res;
 }
 
-/* Would splice() cost too much, and can all nodes read a list with gaps? */
-static enum call_result gaps_wanted(const struct search *s, uint64_t from, uint64_t to, size_t with,
-				    bool *wanted)
+/* Would splice() cost too much? */
+static bool gaps_wanted(const struct search *s, uint64_t from, uint64_t to, size_t with)
 {
-	bool costly = min_u64(from, s->k.v.count - to) + with > RENUMBERED_MAX;
-	int err = costly ? txn_large_status(s->k.c->r->config.txns) : 0;
-
-	*wanted = costly && !err;
-	return err == -EINPROGRESS ? CALL_WAIT : CALL_DONE;
+	return min_u64(from, s->k.v.count - to) + with > RENUMBERED_MAX;
 }
 
 static enum call_result cmd_linsert(struct call *c)
 {
 	struct entry element = { .value = c->argv[4] };
 	const struct entries with = { .at = &element, .n = 1 };
-	bool before = arg_is(c->argv[2], "before"), found = false, gaps;
+	bool before = arg_is(c->argv[2], "before"), found = false;
 	struct search s = { .left = true };
 	enum call_result res;
 
@@ -111,9 +106,8 @@ static enum call_result cmd_linsert(struct call *c)
 	if (res || !found)
 		return res ?: reply_int(c, s.k.v.type ? -1 : 0);
 	s.at -= before;
-	res = gaps_wanted(&s, s.at, s.at, 1, &gaps);
-	if (!res)
-		res = gaps ? list_insert(&s.k, s.at, element.value) : splice(&s, s.at, s.at, &with);
+	res = gaps_wanted(&s, s.at, s.at, 1) ? list_insert(&s.k, s.at, element.value) :
+					       splice(&s, s.at, s.at, &with);
 	return res ?: coll_save(&s.k, "linsert") ?: reply_int(c, (int64_t)s.k.v.count);
 }
 
@@ -138,10 +132,9 @@ static enum call_result matches_remove(struct search *s, uint64_t *at, size_t n)
 {
 	uint64_t from = at[0], to = at[n - 1] + 1;
 	struct entries kept = { 0 };
-	bool gaps;
-	enum call_result res = gaps_wanted(s, from, to, to - from - n, &gaps);
+	enum call_result res = CALL_DONE;
 
-	if (gaps || to > s->seen.n)
+	if (gaps_wanted(s, from, to, to - from - n) || to > s->seen.n)
 		return gaps_leave(s, at, n);
 	for (uint64_t i = from; i < to && !res; i++) {
 		if (i == *at)
@@ -156,8 +149,8 @@ static enum call_result matches_find(struct search *s, struct bytes value, uint6
 				     struct list_matches *m)
 {
 	struct call *c = s->k.c;
-	bool found, is_long;
-	enum call_result res = removal_defers(&s->k, s->k.v.count / KEPT_TIMES, &is_long);
+	bool found, is_long = removal_defers(&s->k, s->k.v.count / KEPT_TIMES);
+	enum call_result res = CALL_DONE;
 
 	/* A match near the end is the usual case, and other commands can share those reads. */
 	if (is_long && !key_item(c, s->k.key)->dirty)

@@ -98,12 +98,11 @@ static enum call_result cmd_smove(struct call *c)
 
 static enum call_result sample_remove(struct coll *k, uint64_t count, struct entries *e)
 {
-	bool defer;
-	enum call_result res = removal_defers(k, count < k->v.count ? count : 0, &defer);
+	enum call_result res;
 
-	if (defer)
+	if (removal_defers(k, count < k->v.count ? count : 0))
 		return set_pop_deferred(k, count, e) ?: coll_save(k, "spop");
-	res = res ?: coll_sample(k, (int64_t)count, e);
+	res = coll_sample(k, (int64_t)count, e);
 	if (res || !e->n)
 		return res;
 	if (e->n > 1 && e->n == k->v.count)

@@ -655,8 +655,8 @@ enum call_result tree_cut(struct tree t, uint64_t rank, uint64_t n)
 	if (res || !root)
 		return res ?: call_damaged(t.k->c);
 	if (level_of(root) > 1)
-		res = removal_defers(t.k, n, &cut.detach);
-	if (!res && level_of(root))
+		cut.detach = removal_defers(t.k, n);
+	if (level_of(root))
 		res = inner_cut(cut, root, rank, n);
 	if (res)
 		return res;

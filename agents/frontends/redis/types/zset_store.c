@@ -344,16 +344,12 @@ enum call_result zset_cut(struct coll *k, uint64_t rank, uint64_t n, const char 
 {
 	struct members m = { 0 };
 	enum call_result res;
-	bool defer;
 
 	if (!n)
 		return CALL_DONE;
 	if (n == k->v.count && n >= CLEAR_AT_ONCE)
 		return coll_clear(k, event);
-	res = removal_defers(k, n, &defer);
-	if (res)
-		return res;
-	if (defer)
+	if (removal_defers(k, n))
 		return cut_deferred(k, rank, n) ?: coll_save(k, event);
 	if (n >= COPY_FROM && n > k->v.count - n)
 		return cut_by_copy(k, rank, n) ?: coll_save(k, event);

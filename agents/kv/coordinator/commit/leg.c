@@ -78,13 +78,13 @@ static bool leg_lacks_value(const struct txn_leg *leg)
 	return leg->vote != WIRE_TXN_STATE_PREPARED || leg->vote_epoch != leg->rpc.epoch;
 }
 
-/* A node of release 0.1.0 takes no deltas and no batches. A repeated request has the whole value. */
+/* A repeated request has the whole value. */
 static bool leg_takes_delta(const struct txn_leg *leg)
 {
 	const struct txn_delta *d = &leg->txn->part[leg->part].delta;
 
 	return (d->head || d->tail) && leg->what == WIRE_TXN_WHAT_PREPARE && leg->rpc.tries == 1 &&
-	       ring_link_accepts(leg->txn->txns->link, &leg->rpc.owner.id);
+	       !xos_id_eq(&leg->txn->txns->link->self.id, &leg->rpc.owner.id);
 }
 
 static enum rpc_when leg_when(const struct txn_leg *leg, bool final)

@@ -15,8 +15,8 @@
 /* With more keys than this, replies are evaluated together, when all have come or after this time. */
 #define EAGER_KEYS	  8
 #define REPLIES_NS	  (1 * ENV_MS)
-/* Pause while the feature level of the grid is being checked, or its replica count changes. */
-#define LEVEL_NS	  (5 * ENV_MS)
+/* Pause while the replica count changes. */
+#define PAUSED_NS	  (5 * ENV_MS)
 /* With more than EAGER_KEYS, and more bytes of key lists in the votes of a class, it is anchored. */
 #define SCOPES_MAX	  (4 * 1024)
 #define ANCHORS		  bytes_of(TXN_ANCHOR, sizeof(TXN_ANCHOR) - 1)
@@ -488,7 +488,7 @@ static bool prefers_anchor(struct txn *txn)
 	return !txn->table.piece_n &&
 	       ((txn->table.key_n > EAGER_KEYS && scopes_len(txn) > SCOPES_MAX) ||
 		txn->table.write_bytes > TXN_SMALL_BYTES) &&
-	       txn_large_known(txn->txns) && !dht_key_lost(txn->txns->dht, ANCHORS);
+	       !dht_key_lost(txn->txns->dht, ANCHORS);
 }
 
 /* Bytes of the key lists in the votes of one class, if it began to commit its writes now. */
@@ -526,25 +526,21 @@ static bool needs_lost_range(struct txn *txn, bool anchored)
 static void begin_votes(struct txn *txn)
 {
 	bool writes = txn_writes(txn), small = txn_is_small(txn);
-	int err = 0;
+	int err;
 
 	if (writes && small && prefers_anchor(txn))
 		small = false;
-	if (writes && (txn->table.chunked || !small))
-		err = txn_large_status(txn->txns);
-	if (err == -EINPROGRESS ||
-	    (writes && reconfigure_reached(txn->txns->ring, WIRE_RECONFIGURE_STEP_PAUSE))) {
+	if (writes && reconfigure_reached(txn->txns->ring, WIRE_RECONFIGURE_STEP_PAUSE)) {
 		txn_legs_put(txn);
 		txn_phase_set(txn, TXN_PAUSED);
-		env_timer_set(txn->txns->env, &txn->timer, LEVEL_NS);
+		env_timer_set(txn->txns->env, &txn->timer, PAUSED_NS);
 		return;
 	}
-	txn->txns->count.level_refused += err != 0;
-	if (!err && needs_lost_range(txn, writes && !small))
+	if (needs_lost_range(txn, writes && !small))
 		err = -EHOSTUNREACH;
-	if (!err && !small)
+	else if (!small)
 		err = txn_large_start(txn, writes);
-	else if (!err)
+	else
 		err = small_start(txn, writes);
 	if (err)
 		txn_end_soon(txn, txn_mem_status(txn, err));

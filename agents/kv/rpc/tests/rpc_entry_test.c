@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include <kv/rpc/rpc_priv.h>
+#include <kv/rpc/tests/legacy_sender.h>
 
 #define TEXT(s)                                                    \
 	{                                                          \

@@ -107,7 +107,7 @@ static void route_probe(struct forwarder *f, struct forward_route *r, enum forwa
 	for (uint32_t c = 0; is_distant(r->distance_ns) && c < ring_replicas(ring); c++) {
 		const struct member *owner = owner_of(ring, (uint8_t)c, key);
 
-		if (owner && owner->level >= 2)
+		if (owner)
 			ring_link_send(f->home.link, &wire_forward_probe_msg, &m, &owner->peer,
 				       true);
 	}

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <overlay/ring/items/fence.h>
 
-#include <overlay/ring/members/members.h>
 #include <overlay/ring/quorum.h>
 #include <overlay/ring/ring_priv.h>
 
@@ -101,19 +100,6 @@ uint32_t ring_classes_fenced(const struct ring *ring)
 	do
 		classes |= ring_classes_at(ring, at, RING_FENCED);
 	while (ring_map_next(&ring->map, -1, at, &at) && ring_arc_has(&ring->hard.arc, at));
-	return classes;
-}
-
-uint32_t ring_classes_unfenceable(const struct ring *ring)
-{
-	uint32_t classes = 0;
-
-	for (uint32_t i = 0; i < members_count(ring); i++) {
-		const struct member *m = members_at(ring, i);
-
-		if (!m->level && m->state != MEMBER_RETIRED)
-			classes |= 1U << m->class;
-	}
 	return classes;
 }
 

@@ -40,9 +40,6 @@ uint32_t ring_classes_fenced(const struct ring *ring);
 /* Narrow @range to its first part in which @class holds no lease. Return: false if there is none. */
 bool ring_silent_range(const struct ring *ring, uint8_t class, struct ring_arc *range);
 
-/* The classes with a member of release 0.1.0, which could not return after a fence. A hint. */
-uint32_t ring_classes_unfenceable(const struct ring *ring);
-
 /*
  * The keys around @key in which this node could fence @classes now. The other classes have one
  * owner each for them. Return: false if there are none.

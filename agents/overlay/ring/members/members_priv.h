@@ -7,8 +7,6 @@
 #include <overlay/ring/members/members.h>
 #include <overlay/ring/ring_priv.h>
 
-/* The first feature level with a member table. */
-#define MEMBERS_LEVEL	    2
 #define MEMBERS_BUCKET_BITS 10
 #define MEMBERS_BUCKETS	    (1U << MEMBERS_BUCKET_BITS)
 /* Entries are allocated in multiples of this. */

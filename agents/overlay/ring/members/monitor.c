@@ -114,8 +114,8 @@ static void monitor(struct ring *ring)
 		if (m->state == MEMBER_RETIRED ||
 		    (m->state == MEMBER_DOWN && env_random_below(ring->env, DOWN_ROUNDS)))
 			continue;
-		if (!probe(ring, &m->peer) && m->state == MEMBER_OWNER &&
-		    m->level >= MEMBERS_LEVEL && m->leased && members_alive(ring, m))
+		if (!probe(ring, &m->peer) && m->state == MEMBER_OWNER && m->leased &&
+		    members_alive(ring, m))
 			break;
 		s->monitored = m->rank - self;
 		if (++probed == MONITORED_MAX)

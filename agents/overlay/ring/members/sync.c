@@ -24,8 +24,7 @@ static const struct member *peer_from(const struct ring *ring, uint64_t rank)
 	for (uint32_t i = 0; i < t->n; i++) {
 		const struct member *m = t->by_rank[(first + i) % t->n];
 
-		if (m->level >= MEMBERS_LEVEL && members_alive(ring, m) &&
-		    !xos_id_eq(&m->peer.id, &ring->hard.id))
+		if (members_alive(ring, m) && !xos_id_eq(&m->peer.id, &ring->hard.id))
 			return m;
 	}
 	return NULL;

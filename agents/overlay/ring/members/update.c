@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Where new versions of entries come from. A node publishes its own entry, and corrects what others
- * have written about it. They write only what it cannot: that it is down or removed, and everything
- * about a node of a release without a member table.
+ * have written about it. They write only what it cannot: that it is down or removed, and a first
+ * entry if they have none.
  */
 #include <overlay/ring/members/members_priv.h>
 
@@ -89,18 +89,12 @@ void members_observed(struct ring *ring, const struct env_peer *from,
 		      const struct wire_ring_describe_answer *a)
 {
 	struct member *m = member_table_find(&ring->members->table, &from->id);
-	struct wire_members_entry e = { .member = a->member, .version = m ? m->version + 1 : 1 };
+	const struct wire_members_entry e = { .member = a->member, .version = 1 };
 
 	if (m)
 		m->missed_ns = 0;
-	if (!a->has_member) {
-		if (m && m->state != MEMBER_RETIRED && m->level < MEMBERS_LEVEL)
-			state_set(ring, m, MEMBER_JOINING);
-	} else if (!m || m->level != a->member.level ||
-		   (a->member.level < MEMBERS_LEVEL &&
-		    (major_change(m, &a->member) || minor_change(m, &a->member)))) {
+	else if (a->has_member)
 		member_table_merge(ring, &e);
-	}
 }
 
 void members_missed(struct ring *ring, const struct xos_id *id)

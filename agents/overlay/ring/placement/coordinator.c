@@ -96,7 +96,7 @@ static bool counts(const struct ring *ring, const struct member *m)
 	if (m->state == MEMBER_DOWN)
 		return (ring->hard.replicas < 3 && !has_handed_over(ring, m)) ||
 		       env_now(ring->env) - m->since_ns < ring->placement->grace_ns;
-	return !placement_has_left(m) && !is_leaving(ring, &m->peer.id);
+	return m->state != MEMBER_RETIRED && !is_leaving(ring, &m->peer.id);
 }
 
 static bool is_excluded(const struct ring *ring, uint64_t machine)
@@ -170,7 +170,7 @@ static void census_take(struct ring *ring, struct census *s)
 		node = placement_input_member(ring, i);
 		key[0] = m->rank ^ node->machine;
 		key[1] = (uint64_t)node->site << 32 | node->rack;
-		s->members += siphash(key, &m->level, 1);
+		s->members += siphash(key, "", 0);
 		s->classes += m->rank * (m->class + 1U);
 		s->counted[m->class]++;
 		s->absent += !members_alive(ring, m);

@@ -11,15 +11,13 @@ struct class_plan *placement_input_start(struct ring *ring, uint8_t classes)
 }
 
 /* In a full plan the node replaces the last one. */
-static struct planned_node *add(struct ring_placement *p, struct planned_node node, uint8_t class,
-				uint8_t level)
+static struct planned_node *add(struct ring_placement *p, struct planned_node node, uint8_t class)
 {
 	if (p->plan.n < p->max)
 		p->plan.n++;
 	else
 		p->count.full++;
 	node.class = class;
-	node.fixed = level < PLACEMENT_LEVEL;
 	p->plan.v[p->plan.n - 1] = node;
 	return &p->plan.v[p->plan.n - 1];
 }
@@ -32,7 +30,7 @@ struct planned_node *placement_input_member(struct ring *ring, uint32_t index)
 						   member_name(m, MEMBER_MACHINE));
 
 	node.tag = index;
-	return add(ring->placement, node, m->class, m->level);
+	return add(ring->placement, node, m->class);
 }
 
 const struct class_plan *placement_plan(struct ring *ring, uint8_t classes,
@@ -43,8 +41,7 @@ const struct class_plan *placement_plan(struct ring *ring, uint8_t classes,
 	for (uint32_t i = 0; i < members_count(ring); i++) {
 		const struct member *m = members_at(ring, i);
 
-		if (members_alive(ring, m) && !placement_has_left(m) &&
-		    !(without && xos_id_eq(&m->peer.id, without)))
+		if (members_alive(ring, m) && !(without && xos_id_eq(&m->peer.id, without)))
 			placement_input_member(ring, i);
 	}
 	class_plan_make(plan);
@@ -53,8 +50,7 @@ const struct class_plan *placement_plan(struct ring *ring, uint8_t classes,
 
 void placement_input_surveyed(struct ring *ring, const struct ring_member *m)
 {
-	add(ring->placement, planned_node_of(&m->id, m->site, m->rack, m->machine), m->arc.class,
-	    m->level);
+	add(ring->placement, planned_node_of(&m->id, m->site, m->rack, m->machine), m->arc.class);
 }
 
 static uint8_t former_class(const struct ring *ring)
@@ -79,7 +75,7 @@ uint8_t placement_join_class(struct ring *ring, uint8_t classes)
 	uint32_t i = 0;
 
 	self.tag = 1;
-	add(ring->placement, self, former_class(ring), RING_LEVEL);
+	add(ring->placement, self, former_class(ring));
 	plan->classes = classes;
 	plan->keep_sizes = true;
 	/* Nodes of one machine that join at once must break a tie in the same way. */

@@ -98,7 +98,7 @@ bool placement_can_replace(struct ring *ring)
 
 static bool can_coordinate(const struct ring *ring, const struct member *m)
 {
-	return m && m->level >= PLACEMENT_LEVEL && members_alive(ring, m);
+	return m && members_alive(ring, m);
 }
 
 /* Any possible coordinator of lower rank than @than. Ranks are random, so most searches are short. */

@@ -8,8 +8,6 @@
 #include <overlay/ring/placement/placement.h>
 #include <overlay/ring/ring_priv.h>
 
-/* The first feature level whose nodes change class. */
-#define PLACEMENT_LEVEL	       2
 /* Nodes that wait for a replacement so that they can leave. */
 #define PLACEMENT_LEAVING_MAX  RING_CLASSES_MAX
 /* Machines whose failed moves the coordinator keeps track of. */
@@ -112,13 +110,6 @@ struct ring_placement {
 static inline uint64_t placement_expiry(const struct ring *ring)
 {
 	return env_now(ring->env) + 4 * ring->cfg.stabilize_ns + 2 * ENV_SEC;
-}
-
-/* A node of an earlier release cannot publish that it has left, so it is listed as joining. */
-static inline bool placement_has_left(const struct member *m)
-{
-	return m->state == MEMBER_RETIRED ||
-	       (m->state == MEMBER_JOINING && m->level < PLACEMENT_LEVEL);
 }
 
 /* placement.c */

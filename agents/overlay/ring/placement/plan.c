@@ -214,7 +214,7 @@ static void renumber(struct layout *l)
 void class_plan_make(struct class_plan *plan)
 {
 	struct layout l;
-	bool upgrading;
+	bool restricted;
 
 	xassert(plan->classes && plan->classes <= RING_CLASSES_MAX);
 	layout_init(&l, plan);
@@ -223,10 +223,10 @@ void class_plan_make(struct class_plan *plan)
 		if (plan->v[d.first].target == PLAN_NO_CLASS)
 			place_new(&l, d);
 	}
-	/* Earlier releases do not report their site, so only a lack of nodes justifies a move. */
-	upgrading = has_fixed(&l, l.all);
-	improve(&l, !upgrading && !plan->keep_sizes);
-	if (!upgrading && layout_domains(&l, l.all, DOMAIN_MACHINE) >= plan->classes) {
+	/* While some nodes must stay, only a lack of nodes justifies a move. */
+	restricted = has_fixed(&l, l.all);
+	improve(&l, !restricted && !plan->keep_sizes);
+	if (!restricted && layout_domains(&l, l.all, DOMAIN_MACHINE) >= plan->classes) {
 		try_spread(&l);
 		renumber(&l);
 	}

@@ -23,7 +23,7 @@ enum domain_level { DOMAIN_SITE, DOMAIN_RACK, DOMAIN_MACHINE, DOMAIN_LEVELS };
  * @rack: hash of its site and rack
  * @tag: for the caller, because the planner reorders the nodes
  * @class: its present class; any value that is no class of the plan means none
- * @fixed: it runs a release that cannot change class
+ * @fixed: it must stay in its class
  * @target: result: the class that it should have
  * @saved: private
  */

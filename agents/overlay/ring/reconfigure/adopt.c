@@ -2,10 +2,6 @@
 /* Generations: a node adopts a newer grid record, and refuses the requests of an older one. */
 #include <overlay/ring/reconfigure/reconfigure_priv.h>
 
-#include <overlay/ring/members/members.h>
-
-#define WARN_QUIET_NS (60 * ENV_SEC)
-
 /* Without this, lookups would find the new classes only after several rounds of maintenance. */
 static void neighbours_update(struct ring *ring, const struct change_plan *plan)
 {
@@ -105,22 +101,7 @@ void change_notify(struct ring *ring, const struct env_peer *to)
 	ring_link_send(ring->link, &wire_reconfigure_notice_msg, &m, to, true);
 }
 
-static void older_release_warn(struct ring *ring, const struct env_peer *from)
-{
-	const struct member *m = members_by_id(ring, &from->id);
-	char addr[XOS_ADDR_STR_MAX];
-
-	if (env_now(ring->env) < ring->reconfigure->warned_ns)
-		return;
-	ring->reconfigure->warned_ns = env_now(ring->env) + WARN_QUIET_NS;
-	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
-		"%s at %s is refused: a grid whose replica count has changed needs release 0.3.0 or later; upgrade it",
-		m ? member_name(m, MEMBER_MACHINE) : "the node",
-		xos_addr_format(&from->addr, addr));
-}
-
-bool reconfigure_heard(struct ring *ring, const struct env_peer *from, enum env_channel channel,
-		       struct wire_header *h)
+bool reconfigure_heard(struct ring *ring, struct wire_header *h)
 {
 	const struct grid_record theirs = ring_link_record_take(h);
 	struct grid_record *own = &ring->link->record;
@@ -137,9 +118,6 @@ bool reconfigure_heard(struct ring *ring, const struct env_peer *from, enum env_
 	if (theirs.generation > own->generation && theirs.replicas &&
 	    theirs.replicas <= RING_CLASSES_MAX && ring->state != RING_IDLE)
 		change_adopt(ring, &theirs);
-	if (own->generation && channel == ENV_STREAM && h->type >> 8 == WIRE_RING_FIND >> 8 &&
-	    !(h->flags & (WIRE_FLAG_ENTRIES | WIRE_FLAG_STAMP)))
-		older_release_warn(ring, from);
 	return theirs.generation == own->generation || MUTANT(reconfigure_old_requests);
 }
 

@@ -141,8 +141,8 @@ static void survey_done(struct ring_walk *walk)
 		c->up_ns = now;
 	if (!s->obstacle)
 		attempt_begin(ring);
-	else if (s->obstacle == RECONFIGURE_NODE_OLD || s->obstacle == RECONFIGURE_MANY_NODES ||
-		 now - c->up_ns > DOWN_NS || now - c->step_ns > MOVING_NS)
+	else if (s->obstacle == RECONFIGURE_MANY_NODES || now - c->up_ns > DOWN_NS ||
+		 now - c->step_ns > MOVING_NS)
 		finish(ring);
 }
 

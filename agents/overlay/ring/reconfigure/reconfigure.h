@@ -15,7 +15,6 @@
 enum reconfigure_obstacle {
 	RECONFIGURE_FINE,
 	RECONFIGURE_NODE_DOWN,
-	RECONFIGURE_NODE_OLD,
 	RECONFIGURE_NODE_MOVING,
 	RECONFIGURE_NODE_WITHDREW,
 	RECONFIGURE_NODE_SLOW,
@@ -114,8 +113,7 @@ bool reconfigure_unsynced(const struct ring *ring, struct bytes key);
  * Remove the grid record from a received message, and adopt it if it is newer.
  * Return: false if the sender has another generation.
  */
-bool reconfigure_heard(struct ring *ring, const struct env_peer *from, enum env_channel channel,
-		       struct wire_header *h);
+bool reconfigure_heard(struct ring *ring, struct wire_header *h);
 
 /* Handle such a message of the ring or the key store: update its sender, and serve only lookups. */
 void reconfigure_outdated(struct ring *ring, const struct env_peer *from,

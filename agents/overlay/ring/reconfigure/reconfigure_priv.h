@@ -100,7 +100,6 @@ struct change_roster {
  * @part: see the structure
  * @ticket: see reconfigure-report
  * @cancelled: the last change that has ended here without a commit
- * @warned_ns: no warning about an older release before this time
  * @timer: polls the current step
  * @save: write of the seal
  * @user: the key store
@@ -114,7 +113,6 @@ struct ring_reconfigure {
 	struct change_part part;
 	uint64_t ticket;
 	uint64_t cancelled;
-	uint64_t warned_ns;
 	struct env_timer timer;
 	struct ring_save save;
 	struct reconfigure_user user;

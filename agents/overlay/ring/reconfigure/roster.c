@@ -45,22 +45,12 @@ void change_roster_add(struct change_roster *r, const struct ring *ring,
 		change_blame(s, RECONFIGURE_MANY_NODES, NULL, "");
 		return;
 	}
-	if (m->level < RECONFIGURE_LEVEL)
-		change_blame(s, RECONFIGURE_NODE_OLD, &m->addr, m->machine);
 	r->n++;
 	*n = (struct change_node){ .peer = { m->id, m->addr }, .class = m->arc.class };
 	memcpy(n->machine, m->machine, sizeof(n->machine));
 	while (!same_machine(first, n))
 		first++;
 	s->machines += first == n;
-}
-
-/* A node of an older release that has left counts as joining while it runs, so waiting would not help. */
-static enum reconfigure_obstacle absence_cause(const struct ring *ring, const struct member *m)
-{
-	if (!members_alive(ring, m))
-		return RECONFIGURE_NODE_DOWN;
-	return m->level < RECONFIGURE_LEVEL ? RECONFIGURE_NODE_OLD : RECONFIGURE_NODE_MOVING;
 }
 
 /* Look for members that the walk has not found. */
@@ -71,8 +61,10 @@ void change_roster_check(struct change_roster *r, const struct ring *ring,
 		const struct member *m = members_at(ring, i);
 
 		if (m->state != MEMBER_RETIRED && !change_roster_find(r, &m->peer.id))
-			change_blame(s, absence_cause(ring, m), &m->peer.addr,
-				     member_name(m, MEMBER_MACHINE));
+			change_blame(s,
+				     members_alive(ring, m) ? RECONFIGURE_NODE_MOVING :
+							      RECONFIGURE_NODE_DOWN,
+				     &m->peer.addr, member_name(m, MEMBER_MACHINE));
 	}
 }
 

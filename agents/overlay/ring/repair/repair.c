@@ -47,7 +47,6 @@ void ring_repair_reset(struct ring *ring)
 	r->status.rolled_back = false;
 	r->status.waiting = false;
 	r->fenced = false;
-	r->old_sources = false;
 	r->accepted = false;
 }
 
@@ -167,9 +166,7 @@ static void surveyed(struct ring_pass *p, const struct wire_ring_fetch_answer *a
 {
 	struct ring_repair *r = &p->cover->ring->repair;
 	bool first = bytes_eq(ring_key_bytes(&p->at), ring_key_bytes(&r->range.start));
-	/* A source of an earlier release has no lost ranges, and only objects to the outdated epoch. */
-	bool intact = a->status == WIRE_RING_STATUS_OK ||
-		      (a->status == WIRE_RING_STATUS_PASSED && r->status.rolled_back);
+	bool intact = a->status == WIRE_RING_STATUS_OK;
 
 	/* A fenced owner would pass the survey, but its pages would disagree on the epochs. */
 	if (!r->status.rolled_back && !MUTANT(fence_source_of_repair) &&
@@ -183,7 +180,6 @@ static void surveyed(struct ring_pass *p, const struct wire_ring_fetch_answer *a
 		ring_pass_on(p, !a->has_next, &p->next);
 		return;
 	}
-	r->old_sources |= a->status == WIRE_RING_STATUS_NO_LEASE;
 	if (first && a->status == WIRE_RING_STATUS_LOST) {
 		r->lacking = true;
 		if (a->has_next)
@@ -234,14 +230,6 @@ static void survey_done(struct ring *ring)
 	}
 }
 
-/* Sources of releases before 0.3.0 supply copies only to the holder of a takeover lease. */
-static void old_sources_prepare(struct ring *ring)
-{
-	if (ring->repair.old_sources && !ring->claim.keep.running)
-		ring_cover_start(&ring->claim.keep, COVER_CLAIM, &ring->repair.range,
-				 other_classes(ring));
-}
-
 static void range_next(struct ring *ring)
 {
 	struct ring_repair *r = &ring->repair;
@@ -258,7 +246,6 @@ static void range_next(struct ring *ring)
 	r->sources = 0;
 	r->lacking = false;
 	r->undecided = false;
-	old_sources_prepare(ring);
 	ring_cover_start(&r->cover, COVER_FETCH, &r->range, other_classes(ring));
 }
 
@@ -339,8 +326,7 @@ void ring_repair_tick(struct ring *ring)
 	struct ring_repair *r = &ring->repair;
 
 	if (r->phase != REPAIR_IDLE) {
-		if (round_valid(ring))
-			old_sources_prepare(ring);
+		round_valid(ring);
 		return;
 	}
 	if (r->gaps && !r->deleting && !ring->misc_dirty)

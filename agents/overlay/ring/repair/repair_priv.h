@@ -13,7 +13,6 @@ enum ring_repair_phase { REPAIR_IDLE, REPAIR_SURVEY, REPAIR_COPY };
  * @gaps: the store still has rows that @status has replaced (common/store/repair/gap.h)
  * @accepted: see ring_repair_accept_loss()
  * @fenced: the epoch has been raised since the loss
- * @old_sources: a source has taken a survey for the request of a takeover
  * @phase: of @range
  * @range: the keys that are being repaired
  * @cursor: where the search for the next range continues
@@ -31,7 +30,6 @@ struct ring_repair {
 	bool gaps;
 	bool accepted;
 	bool fenced;
-	bool old_sources;
 	enum ring_repair_phase phase;
 	struct ring_arc range;
 	struct ring_key cursor;

@@ -30,12 +30,12 @@ uint64_t stream_timeout_ns(const struct copy_stream *s)
 
 static void request_send(struct copy_stream *s, struct bytes from, struct wire_copy_request *q)
 {
-	struct bytes encoded = { 0 };
+	struct bytes encoded;
 
 	q->sequence = s->now.sent;
 	q->patience = (uint32_t)(extra_patience_ns(s) / ENV_MS);
-	if (streams_enabled(s->ring))
-		encoded = streams_encode(s->ring->streams, &wire_copy_request_set, q);
+
+	encoded = streams_encode(s->ring->streams, &wire_copy_request_set, q);
 	s->sent_ns = env_now(s->ring->env);
 	s->task.ops->send(s, from, encoded);
 }
@@ -116,9 +116,9 @@ static bool may_request(const struct copy_stream *s)
 {
 	const struct stream_spool *spool = &s->ring->streams->spool;
 	const struct stream_attempt *now = &s->now;
-	uint32_t depth = s->streamed && now->received ? s->depth : 1;
+	uint32_t depth = now->received ? s->depth : 1;
 
-	return !now->wiping && now->sent - now->applied < depth &&
+	return now->sent - now->applied < depth &&
 	       spool->pages.len - spool->head <= s->flow.window_max / 2;
 }
 
@@ -141,8 +141,7 @@ uint64_t stream_request(struct copy_stream *s)
 
 /*
  * A late page is not requested again, which would add to the load of a slow link. The response to
- * a probe follows it, and so shows whether it was lost. An earlier release takes a probe for a
- * repeated request. Return: the time until the next call.
+ * a probe follows it, and so shows whether it was lost. Return: the time until the next call.
  */
 uint64_t stream_watch(struct copy_stream *s)
 {

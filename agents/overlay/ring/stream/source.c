@@ -76,12 +76,8 @@ int copy_job_begin(struct copy_job *job, struct bytes request)
 	struct ring *ring = job->ring;
 	int err;
 
-	job->streamed = request.len && streams_enabled(ring);
 	job->start_ns = env_now(ring->env);
 	job->page.kind = WIRE_COPY_KIND_EMPTY;
-	q->size = ring->cfg.chunk_max;
-	if (!job->streamed)
-		return 1;
 	if (wire_set_decode(&wire_copy_request_set, request, q) || q->kind > WIRE_COPY_KIND_PROBE ||
 	    (q->kind == WIRE_COPY_KIND_RANGES && !ranges_load(job))) {
 		ring->count.strange++;
@@ -128,7 +124,7 @@ int copy_job_read(struct copy_job *job, const struct ring_arc *part)
 {
 	const struct wire_copy_request *q = &job->request;
 	struct ring *ring = job->ring;
-	uint32_t items = job->streamed && !ring_busy(ring) ? PAGE_ITEMS_MAX : PAGE_TRANSFER_ITEMS;
+	uint32_t items = ring_busy(ring) ? PAGE_TRANSFER_ITEMS : PAGE_ITEMS_MAX;
 	struct page *p = &ring->page;
 	uint64_t size = q->size;
 	int err;
@@ -195,20 +191,6 @@ static int page_send(const struct copy_job *job, const struct copy_envelope *e, 
 	return ring_link_send(job->ring->link, e->type, e->message, job->target, stream);
 }
 
-/* For a target of a release before 0.3.0. */
-static void items_send(const struct copy_job *job, const struct copy_envelope *e, uint32_t n)
-{
-	struct wire_ring_item items[PAGE_ITEMS_MAX];
-	const struct page *p = &job->ring->page;
-
-	for (uint32_t i = 0; i < n; i++)
-		items[i] = (struct wire_ring_item){ .key = p->item[i].key,
-						    .record = p->item[i].record };
-	*e->items = (struct wire_ring_item_list){ .v = items, .n = n };
-	ring_link_send(job->ring->link, e->type, e->message, job->target, true);
-	*e->items = (struct wire_ring_item_list){ 0 };
-}
-
 uint32_t copy_job_respond(struct copy_job *job, const struct copy_envelope *envelope)
 {
 	struct wire_copy_page *page = &job->page;
@@ -218,10 +200,6 @@ uint32_t copy_job_respond(struct copy_job *job, const struct copy_envelope *enve
 	uint32_t n = filled && !digests ? ring->page.n : 0;
 
 	ring->count.items_sent += n;
-	if (!job->streamed) {
-		items_send(job, envelope, n);
-		return n;
-	}
 	if (filled)
 		page->items = streams_pack(ring->streams, digests ? runs_make(job) : &ring->page);
 	page->service = (uint32_t)((env_now(ring->env) - job->start_ns) / 1000);

@@ -13,7 +13,6 @@
  * @id: query-id
  * @page: the response. @page.from and @page.changes are those of the enclosing message, until
  *	copy_job_begin() replaces them with the position of the stream
- * @streamed: the request has a copy-request; otherwise @request stands in for one
  * @request: what is wanted
  * @cursor: private
  * @start_ns: private
@@ -23,7 +22,6 @@ struct copy_job {
 	const struct env_peer *target;
 	uint64_t id;
 	struct wire_copy_page page;
-	bool streamed;
 	struct wire_copy_request request;
 	struct copy_cursor *cursor;
 	uint64_t start_ns;
@@ -33,7 +31,6 @@ struct copy_job {
 struct copy_envelope {
 	const struct wire_msg *type;
 	const void *message;
-	struct wire_ring_item_list *items;
 	struct bytes *stream;
 	bool *has_stream;
 };

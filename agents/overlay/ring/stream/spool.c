@@ -226,11 +226,6 @@ static int position_advance(struct copy_stream *s, const struct wire_copy_page *
 	range_advance(s, now->diffs.queue.len && !MUTANT(copy_rewind_skips_ranges) ?
 				 diffs_first(&now->diffs) :
 				 ring_key_bytes(&now->at));
-	/* The responses of an earlier release differ only in their ids. */
-	if (!s->streamed) {
-		now->id = ++s->ring->call_seq;
-		now->sent = now->received = now->applied = 0;
-	}
 	return 0;
 }
 
@@ -269,12 +264,6 @@ static int page_process(struct copy_stream *s, struct bytes encoded)
 		return -EPIPE;
 	if (!keys_valid(s, &page, items))
 		return -EBADMSG;
-	if (page.kind == WIRE_COPY_KIND_RECORDS && s->now.comparing &&
-	    s->task.mode == STREAM_REPLACE && !MUTANT(copy_old_source_keeps_basis)) {
-		s->now.wiping = true;
-		return diffs_add(s, page.from, range_end(&s->task.range),
-				 &(struct stream_run){ 0 });
-	}
 	if (s->task.mode != STREAM_VERIFY)
 		err = page.kind == WIRE_COPY_KIND_DIGESTS ?
 			      stream_compare(s, items, page_end(s, &page)) :

@@ -134,8 +134,6 @@ static void stream_fire(void *ctx)
 	err = stream_sync_overdue(ring) ? -ENOSPC : diffs_clear(s);
 	if (err && err != -EAGAIN) {
 		stream_fail(s, err);
-	} else if (s->now.wiping && s->now.diffs.ready) {
-		attempt_start(s);
 	} else {
 		wait_ns = min_u64(stream_request(s), err ? STREAM_FULL_NS : UINT64_MAX);
 		env_timer_set(ring->env, &s->timer, min_u64(wait_ns, stream_watch(s)));
@@ -165,25 +163,6 @@ void stream_start(struct ring *ring, struct copy_stream *s, const struct stream_
 	attempt_start(s);
 }
 
-/* Complete @page for the response of an earlier release. Return: 0 or -EBADMSG. */
-static int items_convert(struct copy_stream *s, const struct wire_ring_item_list *items,
-			 struct wire_copy_page *page)
-{
-	struct page *p = &s->ring->streams->scratch;
-	struct wire_ring_item item;
-	size_t pos = 0;
-
-	page_clear(p, 0, 0);
-	while (wire_ring_item_list_next(items, &pos, &item)) {
-		if (!page_append(p, item.key, item.record, 0))
-			return -EBADMSG;
-	}
-	page->from = ring_key_bytes(&s->now.at);
-	page->changes_from = s->task.changes;
-	page->items = streams_pack(s->ring->streams, p);
-	return 0;
-}
-
 static void page_measure(struct copy_stream *s, const struct wire_copy_page *page)
 {
 	const struct stream_slot *slot = &s->slot[s->now.received++ % STREAM_SLOTS];
@@ -200,20 +179,17 @@ static void page_measure(struct copy_stream *s, const struct wire_copy_page *pag
 	}
 }
 
-bool stream_receive(struct copy_stream *s, struct bytes attribute,
-		    const struct wire_ring_item_list *items, struct wire_copy_page *page)
+bool stream_receive(struct copy_stream *s, struct bytes attribute, struct wire_copy_page *page)
 {
 	struct stream_attempt *now = &s->now;
-	bool downgraded = s->streamed && !attribute.len;
 
 	s->heard_ns = env_now(s->ring->env);
-	s->streamed = attribute.len;
-	if (s->streamed ? wire_set_decode(&wire_copy_page_set, attribute, page) :
-			  items_convert(s, items, page)) {
+	s->streamed = true;
+	if (wire_set_decode(&wire_copy_page_set, attribute, page)) {
 		stream_fail(s, -EBADMSG);
 		return false;
 	}
-	if (downgraded || page->sequence > now->received || page->kind == WIRE_COPY_KIND_BROKEN) {
+	if (page->sequence > now->received || page->kind == WIRE_COPY_KIND_BROKEN) {
 		stream_rewind(s);
 		return false;
 	}

@@ -101,7 +101,6 @@ struct stream_diffs {
  * @at_end: there is none
  * @last: the source has no keys from @at on
  * @comparing: the target may have records from @at on
- * @wiping: it deletes them, because the source cannot send digests
  * @idle: the source had nothing more to send, so one request at a time is enough
  * @held: it waits with its last page until the stream has drained
  * @released: the stream has drained since
@@ -119,7 +118,6 @@ struct stream_attempt {
 	bool at_end;
 	bool last;
 	bool comparing;
-	bool wiping;
 	bool idle;
 	bool held;
 	bool released;
@@ -137,7 +135,7 @@ struct stream_slot {
  * @ring: the ring
  * @active: it runs
  * @error: it is about to end with this status
- * @streamed: the source has sent a copy-page, which releases before 0.3.0 do not
+ * @streamed: the source has sent a copy-page
  * @depth: limit of the requests in flight; 1 after a rewind
  * @timer: sends requests and ends the stream
  * @sent_ns: time of the last message
@@ -191,12 +189,10 @@ void stream_stop(struct copy_stream *s);
 void stream_wake(struct copy_stream *s);
 
 /*
- * Decode the attribute "stream" of a response into @page. Without that attribute, the caller
- * describes the response in @page, and @items are packed into it.
+ * Decode the attribute "stream" of a response into @page.
  * Return: true if it is the next page, which the caller checks and passes to stream_accept().
  */
-bool stream_receive(struct copy_stream *s, struct bytes attribute,
-		    const struct wire_ring_item_list *items, struct wire_copy_page *page);
+bool stream_receive(struct copy_stream *s, struct bytes attribute, struct wire_copy_page *page);
 
 /* @horizon: the source's. */
 void stream_accept(struct copy_stream *s, const struct wire_copy_page *page, struct bytes horizon);

@@ -103,12 +103,6 @@ struct ring_streams {
 	uint8_t encoded[STREAM_PAGE_MAX];
 };
 
-/* False for a node that imitates an earlier release in a test. */
-static inline bool streams_enabled(const struct ring *ring)
-{
-	return ring->link->flags & WIRE_FLAG_ENTRIES;
-}
-
 /* An empty end is no bound. */
 static inline struct bytes range_end(const struct ring_arc *a)
 {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Positions, neighbours, where an arc is split. Whole nodes: xosd/node_test.c. */
 #include "ring_fixture.h"
+#include <common/wire/generated/copy.h>
 
 static void test_between(void **state)
 {
@@ -436,14 +437,20 @@ static void test_probe_holds(void **state)
 static uint8_t ask_copies(uint8_t id, const struct ring_arc *arc)
 {
 	struct env_peer from = { .id = { { id } }, .addr = { .port = id } };
+	const struct wire_copy_request request = { .kind = WIRE_COPY_KIND_RECORDS,
+						   .size = 4096,
+						   .credit = 4096 };
 	struct wire_ring_fetch m = { .grid = ring->hard.grid,
-				     .query_id = 1,
-				     .arc = ring_arc_wire(arc) };
-	uint8_t mem[512];
-	struct buf b = buf_of(mem, sizeof(mem));
+				     .query_id = ++ring->call_seq,
+				     .arc = ring_arc_wire(arc),
+				     .has_stream = true };
+	uint8_t mem[512], stream_mem[128];
+	struct buf b = buf_of(mem, sizeof(mem)), stream = buf_of(stream_mem, sizeof(stream_mem));
 	struct wire_header h;
 
 	answered = 0xff;
+	assert_int_equal(wire_set_encode(&wire_copy_request_set, &request, &stream), 0);
+	m.stream = buf_bytes(&stream);
 	assert_int_equal(wire_encode(&wire_ring_fetch_msg, &m, &b), 0);
 	assert_int_equal(wire_header_decode(buf_bytes(&b), &h), 0);
 	assert_true(ring_fetch_recv(ring, &from, &h));

@@ -55,9 +55,6 @@ static uint64_t balance_excess(const struct ring *ring, const struct ring_load *
 	uint64_t average = ring->items ? size / ring->items : 1;
 
 	xassert(ring->cfg.balance_min);
-	/* A neighbour that only counts items would hand them back. */
-	if (!other->sized && size != ring->items)
-		return 0;
 	if (mine < theirs + ring->cfg.balance_min * average ||
 	    mine < theirs + size / BALANCE_EQUAL + load / BALANCE_NOISE)
 		return 0;

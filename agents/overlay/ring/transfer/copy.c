@@ -158,8 +158,8 @@ static void copy_streamed(struct copy_stream *s, int status)
 static void copy_chunk(struct ring *ring, const struct env_peer *from,
 		       const struct wire_ring_chunk *a)
 {
-	struct wire_copy_page page = { .next = a->next, .changes = a->changes, .busy = a->busy };
 	struct copy_stream *s = stream_at(ring, STREAM_TRANSFER);
+	struct wire_copy_page page;
 
 	if (stream_find(ring, from, a->query_id) != s)
 		return;
@@ -167,9 +167,7 @@ static void copy_chunk(struct ring *ring, const struct env_peer *from,
 		copy_abandon(ring);
 		return;
 	}
-	if (a->has_next && bytes_eq(a->next, ring_key_bytes(&s->now.at)))
-		page.kind = WIRE_COPY_KIND_CHANGES;
-	if (stream_receive(s, a->stream, &a->items, &page))
+	if (stream_receive(s, a->stream, &page))
 		stream_accept(s, &page, a->horizon);
 }
 

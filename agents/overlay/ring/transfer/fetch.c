@@ -31,9 +31,7 @@ static void fetch_fill(struct copy_job *job, const struct wire_ring_fetch *q, st
 	}
 	if (page->kind != WIRE_COPY_KIND_RANGES)
 		page->last = !page->next.len || !ring_arc_has(&ring->hard.arc, page->next);
-	a->busy = page->busy = ring_busy(ring);
-	a->has_next = page->next.len;
-	a->next = page->next;
+	page->busy = ring_busy(ring);
 }
 
 /*
@@ -76,9 +74,6 @@ static uint8_t fetch_judge(struct ring *ring, const struct env_peer *from,
 	/* A restart must not forget what this node knows when it hands out the copy. */
 	if (ring->map_synced != ring->map_ver && !MUTANT(ring_epoch_unsynced))
 		return WIRE_RING_STATUS_BUSY;
-	/* A node of an older release may be a replaced owner with collected items, and cannot tell. */
-	if (!q->takes_horizon && ring->horizon.latest.epoch[arc.class] > RING_EPOCH_FIRST)
-		return WIRE_RING_STATUS_BUSY;
 	/* A vote for a range that lies with a key before the arc would stay behind. */
 	if (bytes_eq(q->from, q->arc.start) && ring->guard && ring->guard(ring->guard_ctx, q->from))
 		return WIRE_RING_STATUS_BUSY;
@@ -88,10 +83,10 @@ static uint8_t fetch_judge(struct ring *ring, const struct env_peer *from,
 static void fetch_take(struct ring *ring, const struct env_peer *from, struct wire_ring_fetch *q)
 {
 	struct wire_ring_fetch_answer a = { .grid = ring->hard.grid, .query_id = q->query_id };
-	const struct copy_envelope envelope = { &wire_ring_fetch_answer_msg, &a, &a.items,
-						&a.stream, &a.has_stream };
+	const struct copy_envelope envelope = { &wire_ring_fetch_answer_msg, &a, &a.stream,
+						&a.has_stream };
 	struct copy_job job = { ring, from, q->query_id, .page.from = q->from };
-	int wanted = copy_job_begin(&job, q->stream);
+	int wanted = q->survey ? 1 : copy_job_begin(&job, q->stream);
 	uint8_t mem[RING_EPOCHS_LEN], horizon[RING_HORIZON_LEN], progress[PROGRESS_LIST_MAX];
 	struct ring_epochs epochs;
 	struct ring_arc part;
@@ -99,7 +94,7 @@ static void fetch_take(struct ring *ring, const struct env_peer *from, struct wi
 	if (wanted < 0)
 		return;
 	q->from = job.page.from;
-	if (!wanted || (job.streamed && q->arc.has_end && bytes_cmp(q->from, q->arc.end) >= 0)) {
+	if (!wanted || (!q->survey && q->arc.has_end && bytes_cmp(q->from, q->arc.end) >= 0)) {
 		copy_job_respond(&job, &envelope);
 		return;
 	}
@@ -121,7 +116,7 @@ static void fetch_take(struct ring *ring, const struct env_peer *from, struct wi
 		a.has_next = !part.open;
 		a.next = ring_key_bytes(&part.end);
 	}
-	if (a.status)
+	if (a.status || q->survey)
 		ring_link_send(ring->link, &wire_ring_fetch_answer_msg, &a, from, true);
 	else
 		copy_job_respond(&job, &envelope);
@@ -186,8 +181,7 @@ static bool page_valid(struct ring_pass *p, const struct wire_copy_page *page, s
 /* A response has come for the stream of @p. */
 void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 {
-	/* An earlier release does not say where its arc ends, so each page may be its last. */
-	struct wire_copy_page page = { .next = a->next, .last = true, .busy = a->busy };
+	struct wire_copy_page page;
 	struct copy_stream *s = ring_gather_stream(p);
 	struct ring *ring = p->cover->ring;
 
@@ -200,7 +194,7 @@ void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 		ring_pass_refused(p);
 		return;
 	}
-	if (!stream_receive(s, a->stream, &a->items, &page))
+	if (!stream_receive(s, a->stream, &page))
 		return;
 	if (stream_page_covers(&page) ? !page_valid(p, &page, a->epochs) : page.items.len != 0) {
 		ring_pass_end(p, false);

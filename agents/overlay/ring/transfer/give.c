@@ -179,7 +179,7 @@ static void give_pull(struct ring *ring, const struct env_peer *from,
 		      const struct wire_ring_pull *q)
 {
 	struct wire_ring_chunk a = { .query_id = q->query_id, .transfer = q->transfer };
-	const struct copy_envelope envelope = { &wire_ring_chunk_msg, &a, &a.items, &a.stream,
+	const struct copy_envelope envelope = { &wire_ring_chunk_msg, &a, &a.stream,
 						&a.has_stream };
 	struct copy_job job = { ring, from, q->query_id,
 				.page = { .from = q->from, .changes = q->changes } };
@@ -204,13 +204,6 @@ static void give_pull(struct ring *ring, const struct env_peer *from,
 	env_timer_set(ring->env, &ring->give.timer, RING_GIVE_NS + job.request.patience * ENV_MS);
 	a.horizon = ring_horizon_wire(ring, horizon);
 	a.has_horizon = true;
-	if (!job.streamed) {
-		a.has_changes = ring->give.live.on;
-		a.changes = job.page.changes;
-		a.has_next = !job.page.last;
-		a.next = job.page.next;
-		a.busy = job.page.busy;
-	}
 	ring->give.sent += copy_job_respond(&job, &envelope);
 }
 

@@ -10,20 +10,19 @@
 
 /* Counters of nodes, and events of the simulator. List only what one seed in 25, or more, takes. */
 static const char *const names[] = {
-	"sim_default_limits",  "sim_small_limits",    "sim_client_agent",
-	"sim_shared_machine",  "link_batches",	      "ring_transfers_aborted",
-	"ring_claims_done",    "ring_passed",	      "ring_borders_moved",
-	"ring_merges",	       "dht_slot_waits",      "dht_write_backs",
-	"dht_replica_scans",   "dht_replica_doubts",  "dht_line_waits",
-	"dht_large_reads",     "dht_pins_kept",	      "dht_repair_taken",
-	"hot_reads",	       "hot_invalidated",     "txn_committed",
-	"txn_conflicts",       "txn_second_rounds",   "txn_settled",
-	"txn_locked",	       "txn_stale",	      "txn_large",
-	"txn_deltas",	       "txn_queued",	      "txn_unknown",
-	"gc_removed",	       "pubsub_delivered",    "dht_batches",
-	"dht_legacy_requests", "dht_ungrouped_reads", "copy_items_matched",
-	"copy_ranges_fetched", "copy_rewinds",	      "gc_removed_fenced",
-	"forward_served",
+	"sim_default_limits",  "sim_small_limits",   "sim_client_agent",
+	"sim_shared_machine",  "link_batches",	     "ring_transfers_aborted",
+	"ring_claims_done",    "ring_passed",	     "ring_borders_moved",
+	"ring_merges",	       "dht_slot_waits",     "dht_write_backs",
+	"dht_replica_scans",   "dht_replica_doubts", "dht_line_waits",
+	"dht_large_reads",     "dht_pins_kept",	     "dht_repair_taken",
+	"hot_reads",	       "hot_invalidated",    "txn_committed",
+	"txn_conflicts",       "txn_second_rounds",  "txn_settled",
+	"txn_locked",	       "txn_stale",	     "txn_large",
+	"txn_deltas",	       "txn_queued",	     "txn_unknown",
+	"gc_removed",	       "pubsub_delivered",   "dht_batches",
+	"dht_ungrouped_reads", "copy_items_matched", "copy_ranges_fetched",
+	"copy_rewinds",	       "gc_removed_fenced",  "forward_served",
 };
 
 _Static_assert(PATHS <= PATHS_MAX, "struct sim_stats has a counter for each path");
