@@ -70,6 +70,12 @@ definitions:
       - { name: ack, doc: Acknowledge a message of the topic that the key names; the value is the consumer group. }
 
 attribute-sets:
+  - name: ctl-level-holder
+    doc: A member that has not reported the feature level of the agent's release.
+    attributes:
+      - { name: machine, type: string, max-len: 63, required: true, doc: "Its machine; may be empty." }
+      - { name: addr, type: addr, required: true, doc: Its address. }
+      - { name: down, type: flag, doc: It does not respond. }
   - name: ctl-tolerance
     doc: How many failure domains of one kind can be lost, whichever they are, with every key keeping a majority.
     attributes:
@@ -131,6 +137,10 @@ messages:
       - { name: credentials-until, type: u64, doc: "When its certificate expires, seconds since 1970." }
       - { name: survives, type: nest, nested-attributes: ctl-tolerance, doc: With the arcs that are served now. }
       - { name: planned, type: nest, nested-attributes: ctl-tolerance, doc: With all members up and in their planned classes. }
+      - { name: feature-level, type: u8, doc: Feature level of the grid. }
+      - { name: feature-level-supported, type: u8, doc: "Feature level of the agent's release." }
+      - { name: level-holders, type: u32, doc: Members that have not reported that level. }
+      - { name: level-holder, type: nest, nested-attributes: ctl-level-holder, multi-attr: true, max-count: 8, doc: The first of them. }
 
   - name: ctl-ring-show
     doc: Ask for all nodes of the ring, in order. Answered by ctl-ring-node items.

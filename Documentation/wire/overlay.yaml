@@ -140,7 +140,7 @@ attribute-sets:
         doc: It may lack newer versions of its keys, and compares them with the other classes.
       - { name: clock, type: u64, doc: "Its wall clock, in microseconds." }
       - { name: requests, type: u64, doc: "Requests that the arc gets in a second." }
-      - { name: level, type: u8, doc: "Feature level of its software; absent: 0." }
+      - { name: level, type: u8, doc: "Lowest feature level of the agents on its machine; absent: 0." }
       - { name: size, type: u64, doc: "Size of the arc: each item counts 1, and 1 more for each KiB." }
       - { name: site, type: string, max-len: 63, doc: "Site of its machine." }
   - name: ring-epoch
@@ -636,6 +636,7 @@ messages:
         doc: With report - the sender's grid has had a member at the requester's address.
       - { name: detail, type: binary, max-len: 16384, doc: "A roster-detail." }
       - { name: members, type: u64, doc: "Digest of the sender's member table, if the request had one." }
+      - { name: level, type: u8, doc: "Feature level of the grid, as the sender has stored it; absent: 2." }
   - name: ring-join
     doc: Ask the owner of an arc for a part of it.
     attributes:
@@ -654,6 +655,7 @@ messages:
         required: true
         doc: Replica class that the joiner wants to join.
       - { name: basis, type: nest, nested-attributes: ring-arc, doc: "The sender has outdated items of this range, and would like to get it." }
+      - { name: level, type: u8, doc: "Feature level of the sender's release; absent: 2." }
   - name: ring-join-answer
     doc: Answer to ring-join.
     attributes:
@@ -835,6 +837,7 @@ messages:
         doc: >-
           A part of the arc that had this lower epoch until its owner got the rest from a neighbour; where
           another one is known, somebody has taken that part over.
+      - { name: level, type: u8, doc: "Feature level of the sender's release; absent: 2." }
   - name: ring-renew-answer
     doc: Answer to ring-renew.
     attributes:

@@ -78,7 +78,7 @@ messages:
       - name: program
         type: string
         max-len: 64
-        doc: Program and version of the sender, for people to read.
+        doc: Program and version of the sender. Releases 0.1.0 and 0.2.0 both send "0.1.0", and are refused.
       - name: trust
         type: u64
         doc: >-
@@ -104,6 +104,7 @@ messages:
       - name: issuer-rank
         type: u64
         doc: As the rank in peer-issuer.
+      - { name: checking, type: flag, doc: "The sender has not started yet, and only checks the releases of its peers." }
 
   - name: peer-authority
     doc: >-

@@ -63,6 +63,7 @@ static void members_counters_show(const struct members_counters *c, node_counter
 	SHOW("members_full", c->full);
 	SHOW("members_walks", c->walks);
 	SHOW("members_surveys", c->surveys);
+	SHOW("members_level_refused", c->level_refused);
 }
 
 static void placement_counters_show(const struct placement_counters *c, node_counter_fn visit,

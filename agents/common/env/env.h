@@ -130,10 +130,12 @@ struct env_ops {
  * struct env - an implementation; embedded as first member by each
  * @ops: its functions
  * @log_level: lines above this level are dropped before they are formatted
+ * @feature_level: see level.h
  */
 struct env {
 	const struct env_ops *ops;
 	uint8_t log_level[ENV_SUB_COUNT];
+	uint8_t feature_level;
 };
 
 static inline uint64_t env_now(struct env *env)

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include <frontends/desired/hub.h>
+#include <common/env/level.h>
 
 #define FOLLOW_NS ENV_SEC
 
@@ -53,7 +54,8 @@ static void respond(struct request *req, bool fresh, bool with_state)
 		return;
 	}
 	REQUEST_SAY(req, desired_head, .origin = s->origin, .version = s->version,
-		    .machine = bytes_str(desired_machine(d)), .fresh = fresh);
+		    .machine = bytes_str(desired_machine(d)), .fresh = fresh,
+		    .level = feature_level(env_uv_env(req->all->env)), .has_level = true);
 	if (with_state)
 		send_parts(req, filtered ? filtered->encoded : s->encoded);
 	free(filtered);

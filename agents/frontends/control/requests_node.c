@@ -3,6 +3,7 @@
 #include "requests_impl.h"
 
 #include <errno.h>
+#include <frontends/roster/level.h>
 #include <stdio.h>
 
 struct roster_request {
@@ -30,10 +31,12 @@ static void walk_then(struct roster_request *r, void (*done)(struct roster_walk 
 static void status_walked(struct roster_walk *walk)
 {
 	struct roster_request *r = walk->ctx;
+	struct wire_ctl_level_holder holders[LEVEL_HOLDERS_MAX];
 	struct wire_ctl_status_item m;
 	struct buf b = control_room();
 
 	requests_status(r->req.all, &walk->ring, &m);
+	roster_level_status(r->req.all->roster, holders, &m);
 	m.seq = r->req.seq;
 	if (!wire_ctl_status_item_encode(&m, &b))
 		control_send(r->req.client, buf_bytes(&b));

@@ -2,6 +2,7 @@
 #include "hub.h"
 
 #include <common/daemon/agent.h>
+#include <common/env/level.h>
 
 #include "backups.h"
 
@@ -89,11 +90,22 @@ bool hub_follower_seen(struct desired_hub *h, const struct wire_desired_follow *
 	snprintf(f->name, sizeof(f->name), "%.*s", (int)m->agent.len, m->agent.data);
 	snprintf(f->busy, sizeof(f->busy), "%.*s", (int)m->busy.len, m->busy.data);
 	f->addr = m->addr;
+	f->level = feature_level_of(m->level);
 	f->saved = m->origin == desired_current(h->desired)->origin ? m->saved : 0;
 	f->seen_ns = now_ns(h);
 	if (appeared)
 		h->attributes_changed(h->ctx);
 	return appeared;
+}
+
+uint8_t hub_follower_level(const struct desired_hub *h, const char *name)
+{
+	for (const struct hub_follower *f = h->followers; f < h->followers + HUB_FOLLOWERS_MAX;
+	     f++) {
+		if (runs(h, f) && !strcmp(f->name, name))
+			return f->level;
+	}
+	return 0;
 }
 
 void hub_attributes(const struct desired_hub *h, struct attr_set *set)

@@ -18,6 +18,7 @@ struct hub_follower {
 	uint64_t saved;
 	char busy[DESIRED_BUSY_MAX];
 	uint64_t seen_ns;
+	uint8_t level;
 };
 
 /**
@@ -61,5 +62,8 @@ void hub_attributes(const struct desired_hub *h, struct attr_set *set);
 
 /* Describe xosd and its followers for a roster-detail. Return: their number. */
 uint32_t hub_list(struct desired_hub *h, struct wire_roster_agent *out);
+
+/* The feature level of the agent with this name, or 0 if it has not reported lately. */
+uint8_t hub_follower_level(const struct desired_hub *h, const char *name);
 
 #endif

@@ -10,6 +10,7 @@
 #include <frontends/desired/hub.h>
 #include <common/nl/generated/xos_lookup_user.h>
 #include <frontends/discovery/targets.h>
+#include <frontends/roster/level.h>
 #include <kv/api/node_txn.h>
 
 #include "console/console.h"
@@ -87,6 +88,31 @@ static void counter(void *ctx, const char *name, uint64_t value)
 	metrics_counter(ctx, name, value);
 }
 
+static void put_level(FILE *f, const struct roster *roster)
+{
+	struct wire_ctl_level_holder holders[LEVEL_HOLDERS_MAX];
+	char addr[XOS_ADDR_STR_MAX];
+	struct wire_ctl_status_item s;
+
+	roster_level_status(roster, holders, &s);
+	metrics_gauge(f, "feature_level", NULL,
+		      "Feature level of the grid, as this node has stored it.", s.feature_level);
+	metrics_gauge(f, "feature_level_supported", NULL, "Feature level of this node's release.",
+		      s.feature_level_supported);
+	metrics_gauge(f, "feature_level_holders", NULL,
+		      "Members that have not reported the feature level of this node's release.",
+		      s.level_holders);
+	metrics_gauge_family(f, "feature_level_held_by", NULL,
+			     "1 for each of the first 8 members that hold the feature level back.");
+	for (uint32_t i = 0; i < s.level_holder.n; i++) {
+		const char *const labels[] = { "machine", (const char *)holders[i].machine.data,
+					       "addr", xos_addr_format(&holders[i].addr, addr),
+					       NULL };
+
+		metrics_gauge_sample(f, "feature_level_held_by", labels, 1);
+	}
+}
+
 static void put_gauges(FILE *f, const struct requests *all)
 {
 	const struct cert_who *who = secure_who(all->secure);
@@ -106,6 +132,7 @@ static void put_gauges(FILE *f, const struct requests *all)
 		      (double)node_items(all->node));
 	metrics_gauge(f, "ring_known_nodes", NULL, "Other nodes that this one tracks, up or down.",
 		      v.known_n);
+	put_level(f, all->roster);
 	metrics_gauge(f, "client_memory_bytes", "bytes",
 		      "Requests and replies that count against limits.client-mib.",
 		      (double)env_uv_client_memory(all->env)->used);

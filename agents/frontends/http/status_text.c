@@ -5,6 +5,7 @@
 #include <common/base/escape.h>
 #include <common/base/json_writer.h>
 #include <common/daemon/health.h>
+#include <frontends/roster/level.h>
 #include <frontends/roster/tolerance.h>
 
 const char *status_key_text(const struct ring_key *k, char text[STATUS_KEY_TEXT_MAX])
@@ -91,6 +92,27 @@ static void json_ring(struct json_writer *w, const struct status_view *v)
 	jsonw_close(w, '}');
 }
 
+static void json_level(struct json_writer *w, const struct roster *roster)
+{
+	struct wire_ctl_level_holder holders[LEVEL_HOLDERS_MAX];
+	char addr[XOS_ADDR_STR_MAX];
+	struct wire_ctl_status_item s;
+
+	roster_level_status(roster, holders, &s);
+	jsonw_uint(w, "feature-level", s.feature_level);
+	jsonw_uint(w, "feature-level-supported", s.feature_level_supported);
+	jsonw_uint(w, "feature-level-holders", s.level_holders);
+	jsonw_open(w, "feature-level-held-by", '[');
+	for (uint32_t i = 0; i < s.level_holder.n; i++) {
+		jsonw_open(w, NULL, '{');
+		jsonw_text(w, "machine", holders[i].machine);
+		jsonw_string(w, "addr", xos_addr_format(&holders[i].addr, addr));
+		jsonw_bool(w, "down", holders[i].down);
+		jsonw_close(w, '}');
+	}
+	jsonw_close(w, ']');
+}
+
 void status_json(FILE *f, const struct status_view *v)
 {
 	struct json_writer w = { .output = jsonw_to_file, .ctx = f, .terminal = true };
@@ -120,6 +142,7 @@ void status_json(FILE *f, const struct status_view *v)
 		jsonw_uint(&w, "survives-racks", s->survives.racks);
 		jsonw_uint(&w, "survives-machines", s->survives.machines);
 	}
+	json_level(&w, v->roster);
 	json_problems(&w, v->roster);
 	json_ring(&w, v);
 	jsonw_close(&w, '}');

@@ -254,6 +254,22 @@ void roster_agents_list(const struct roster *r, struct wire_roster_detail *d,
 	d->has_omitted = d->omitted != 0;
 }
 
+/* Return: 0 while an agent may be running and has not reported its level. */
+uint8_t roster_agents_level(const struct roster *r)
+{
+	uint8_t lowest = FEATURE_LEVEL_MAX;
+
+	for (int i = 0; i < ROSTER_AGENTS; i++) {
+		const struct roster_agent *a = r->agents[i];
+		uint8_t level = a ? hub_follower_level(r->config.hub, a->ask.agent) : 0;
+		bool stopped = a && (a->error == -ENOENT || a->error == -ECONNREFUSED);
+
+		if (level < lowest && (level || !stopped))
+			lowest = level;
+	}
+	return lowest;
+}
+
 struct bytes roster_agents_vnodes(const struct roster *r)
 {
 	const struct findings *f;

@@ -205,6 +205,7 @@ static void poll_node(void *ctx)
 	if (view.state != RING_FAILED && view.state != RING_IDLE) {
 		roster_report_join(r, &view);
 		roster_publish(r);
+		roster_level_update(r);
 		if (!r->walk.ring.state && walk_is_due(r, &view) && !roster_walk_start(r, &r->walk))
 			r->urgent = false;
 		roster_save(r);

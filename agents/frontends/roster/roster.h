@@ -5,7 +5,7 @@
  * replaced at its address, or is removed.
  *
  * Each node keeps its own roster, from walks and surveys of the ring, so that it needs no quorum. They
- * also spread who has joined, left or been removed. No protocol depends on the roster.
+ * also spread who has joined, left or been removed. Only the feature level waits for the roster.
  */
 #ifndef _XOS_ROSTER_H
 #define _XOS_ROSTER_H

@@ -5,7 +5,7 @@
 
 #include <common/base/crc32c.h>
 
-#include <overlay/ring/members/members.h>
+#include <overlay/ring/members/level.h>
 
 #include "roster.h"
 
@@ -53,6 +53,10 @@ void roster_agents_start(struct roster *r);
 void roster_agents_list(const struct roster *r, struct wire_roster_detail *d,
 			struct wire_roster_service *services);
 struct bytes roster_agents_vnodes(const struct roster *r);
+uint8_t roster_agents_level(const struct roster *r);
+
+/* level.c */
+void roster_level_update(const struct roster *r);
 
 /* failures.c */
 void roster_failures_add(struct roster *r, struct roster_failures *f, const struct ring_member *m);

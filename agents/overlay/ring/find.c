@@ -65,7 +65,7 @@ struct wire_ring_member ring_describe_self(const struct ring *ring)
 		.has_requests = true,
 		.clock = ring_time_us(ring),
 		.has_clock = true,
-		.level = RING_LEVEL,
+		.level = level_reported(ring),
 		.has_level = true,
 		.machine = bytes_str(ring->cfg.machine),
 		.has_machine = true,
@@ -93,6 +93,8 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 		.succ = { .v = succ },
 		.members = ring_members_digest(ring),
 		.has_members = q->has_members,
+		.level = feature_level(ring->env),
+		.has_level = true,
 	};
 
 	xassert(from);

@@ -28,7 +28,10 @@
 static void join_ask(struct ring *ring)
 {
 	struct ring_join *j = &ring->join;
-	struct wire_ring_join m = { .grid_name = bytes_str(ring->cfg.grid), .class = j->want };
+	struct wire_ring_join m = { .grid_name = bytes_str(ring->cfg.grid),
+				    .class = j->want,
+				    .level = FEATURE_LEVEL_MAX,
+				    .has_level = true };
 
 	xassert(ring->state == RING_SEEKING && j->asked);
 	m.basis = ring_arc_wire(&ring->basis.range);

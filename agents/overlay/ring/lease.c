@@ -780,7 +780,7 @@ bool ring_lease_recv(struct ring *ring, const struct env_peer *from, const struc
 		return false;
 	if (wire_ring_renew_body_decode(h, &m)) {
 		ring->count.strange++;
-	} else if (ring_grid_ok(ring, m.grid)) {
+	} else if (ring_grid_ok(ring, m.grid) && level_admits(ring, from, m.level)) {
 		xassert(m.arc.class < RING_CLASSES_MAX);
 		q.query_id = m.query_id;
 		q.claim = m.claim;

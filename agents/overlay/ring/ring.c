@@ -106,7 +106,7 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	reconfigure_init(ring, arena);
 	err = ring_load(ring);
 	if (!err || err == -ENOENT)
-		err = ring_horizon_load(ring) ?: ring_loss_load(ring);
+		err = ring_horizon_load(ring) ?: ring_loss_load(ring) ?: level_load(ring);
 	if (err)
 		return err;
 	ring->hard.id = cfg->id;

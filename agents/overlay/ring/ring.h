@@ -30,8 +30,6 @@ struct wire_ring_peer;
 #define RING_SEEDS_MAX	16
 /* Greatest ring_walk.sample. */
 #define RING_SAMPLE_MAX 12
-/* Feature level of this node. 1: values in chunks, anchored transactions. 2: release 0.3.0. */
-#define RING_LEVEL	2
 /* Longest name of a grid, machine or rack, with its NUL. */
 #define RING_NAME_MAX	64
 
@@ -146,7 +144,7 @@ struct ring_view {
  * @leased: it holds a lease for all of its arc
  * @claiming: it is taking over keys whose owner has failed
  * @behind: it may lack newer versions of its keys, and compares them with the other classes
- * @level: its RING_LEVEL
+ * @level: lowest feature level of the agents on its machine
  * @reachable: false when it did not answer: only @id, @addr, @arc.class and @arc.start hold
  * @cached: a survey took it from the member table: @items is @size, and @detail is its summary
  * @detail: its response to ring_walk.detail, if any; valid during the callback

@@ -12,6 +12,7 @@
 #include <overlay/ring/call.h>
 #include <overlay/ring/drift.h>
 #include <overlay/ring/link.h>
+#include <overlay/ring/members/level.h>
 #include <overlay/ring/notice.h>
 #include <overlay/ring/transfer/page.h>
 #include <overlay/ring/items/horizon.h>

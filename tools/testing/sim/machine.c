@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <overlay/ring/members/level.h>
 
 #include "chance.h"
 #include "checkers/check.h"
@@ -311,6 +312,12 @@ void machine_boot(struct machine *m)
 	}
 	identity_take(m);
 	topology_configure(m);
+	/* In every other run, a machine is upgraded by its first restart. */
+	level_input_set(node_ring(m->node),
+			(struct level_input){ .agents = p->seed % 2 && m->boots < 2 ?
+								FEATURE_LEVEL_MIN :
+								FEATURE_LEVEL_MAX,
+					      .all_listed = true });
 	machine_enter(m);
 	if (p->net.hostile_every_ms)
 		ward_up(m);

@@ -2,6 +2,7 @@
 #include "siege.h"
 
 #include <common/base/assert.h>
+#include <common/env/level.h>
 #include <common/wire/generated/overlay.h>
 
 #include "chance.h"
@@ -154,7 +155,9 @@ static void request_takeover(struct sim *s, const struct ring_arc *victim)
 	uint32_t first = (uint32_t)rng_below(&s->rng, s->plan.work.keys);
 	uint32_t end = first + 1 + (uint32_t)rng_below(&s->rng, 3);
 	struct ring_arc keys = { .open = end >= s->plan.work.keys }, arc, both;
-	struct wire_ring_renew q = { .query_id = UINT64_MAX, .claim = true };
+	struct wire_ring_renew q = {
+		.query_id = UINT64_MAX, .claim = true, .level = FEATURE_LEVEL_MAX, .has_level = true
+	};
 	uint8_t mem[4 * RING_KEY_MAX];
 
 	ring_key_set(&keys.start, history_key(&s->history, first));

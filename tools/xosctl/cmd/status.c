@@ -24,6 +24,33 @@ static void show_tolerance(const struct wire_ctl_tolerance *t)
 	print_uint(PRINT_JSON, "survives-machines", NULL, t->machines);
 }
 
+static void show_level(const struct wire_ctl_status_item *m)
+{
+	const char *lead = m->feature_level < m->feature_level_supported ? ", held back by " :
+									   ", not supported by ";
+	struct wire_ctl_level_holder h;
+	char text[CLIENT_TEXT_MAX];
+	size_t pos = 0;
+
+	print_break();
+	print_uint(PRINT_ANY, "feature-level", "feature level %s", m->feature_level);
+	print_uint(PRINT_ANY, "feature-level-supported", " of %s", m->feature_level_supported);
+	print_uint(PRINT_JSON, "feature-level-holders", NULL, m->level_holders);
+	print_open_array("feature-level-held-by");
+	for (; wire_ctl_level_holder_list_next(&m->level_holder, &pos, &h); lead = ", ") {
+		print_text("%s", lead);
+		print_open_object(NULL);
+		print_string(PRINT_ANY, "machine", "%s", text_of(h.machine, text, sizeof(text)));
+		print_addr(h.machine.len ? PRINT_JSON : PRINT_ANY, "addr", "%s", &h.addr);
+		print_bool(PRINT_JSON, "down", NULL, h.down);
+		print_text("%s", h.down ? " (down)" : "");
+		print_close_object();
+	}
+	print_close_array();
+	if (m->level_holders > m->level_holder.n)
+		print_text(" and %u more", m->level_holders - m->level_holder.n);
+}
+
 static int show_node(const struct wire_ctl_status_item *m)
 {
 	enum print_color color = COLOR_WARN;
@@ -62,6 +89,8 @@ static int show_node(const struct wire_ctl_status_item *m)
 	print_uint(PRINT_TEXT, NULL, m->insecure ? "up %s s" : "  up %s s", m->uptime_ms / 1000);
 	if (m->has_survives)
 		show_tolerance(&m->survives);
+	if (m->has_feature_level)
+		show_level(m);
 	return 0;
 }
 

@@ -6,6 +6,7 @@
 
 #include <common/daemon/agent.h>
 #include <common/daemon/control.h>
+#include <common/env/level.h>
 
 #include "messages.h"
 
@@ -37,6 +38,8 @@ static void request_next(void *ctx)
 		.version = s->version,
 		.saved = desired_saved(f->desired),
 		.busy = bytes_str(desired_busy(f->desired, why)),
+		.level = FEATURE_LEVEL_MAX,
+		.has_level = true,
 	};
 
 	if (wire_desired_follow_encode(&m, &b) ||
@@ -58,6 +61,7 @@ static int apply(struct desired *d, const struct desired_response *r)
 	int err;
 
 	desired_set_machine(d, r->machine);
+	env_uv_env(desired_agent(d)->env)->feature_level = r->head.level;
 	if (!r->len) {
 		if (r->head.fresh && r->head.origin == current->origin &&
 		    r->head.version == current->version)

@@ -83,6 +83,7 @@ struct member {
  * @full: Entries that the member table had no space for.
  * @walks: Walks that queried every node of the ring.
  * @surveys: Surveys, which query a bounded sample of the nodes.
+ * @level_refused: Join and lease requests refused because the sender's release is below the grid's feature level.
  */
 struct members_counters {
 	uint64_t pulls;
@@ -91,6 +92,7 @@ struct members_counters {
 	uint64_t full;
 	uint64_t walks;
 	uint64_t surveys;
+	uint64_t level_refused;
 };
 
 static inline const char *member_name(const struct member *m, enum member_field field)

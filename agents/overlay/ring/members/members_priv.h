@@ -4,7 +4,7 @@
 #define _XOS_RING_MEMBERS_PRIV_H
 
 #include <common/wire/generated/members.h>
-#include <overlay/ring/members/members.h>
+#include <overlay/ring/members/level.h>
 #include <overlay/ring/ring_priv.h>
 
 #define MEMBERS_BUCKET_BITS 10
@@ -74,6 +74,22 @@ struct member_query {
 };
 
 /**
+ * struct member_level - state for raising the feature level (level.c)
+ * @input: see level_input_set()
+ * @heard: the highest level that another node has stored
+ * @storing: the level that @ticket writes, or 0
+ * @ticket: the write in flight
+ * @quiet_until_ns: no refusal is logged before then
+ */
+struct member_level {
+	struct level_input input;
+	uint8_t heard;
+	uint8_t storing;
+	struct store_ticket ticket;
+	uint64_t quiet_until_ns;
+};
+
+/**
  * struct ring_members - the state of this directory
  * @table: the entries
  * @ready: see members_ready()
@@ -90,6 +106,7 @@ struct member_query {
  * @summary_len: bytes of @summary
  * @summary: see members_summary_set()
  * @walks: struct walk
+ * @level: the feature level
  * @count: counters
  */
 struct ring_members {
@@ -108,6 +125,7 @@ struct ring_members {
 	size_t summary_len;
 	uint8_t summary[WIRE_MEMBERS_SUMMARY_LEN];
 	struct pool walks;
+	struct member_level level;
 	struct members_counters count;
 };
 

@@ -159,6 +159,7 @@ void ring_members_tick(struct ring *ring)
 	if (++s->rounds % EXPIRE_ROUNDS == 0)
 		member_table_expire(ring);
 	gossip(ring);
+	level_tick(ring);
 	if (ring->state != RING_OWNER)
 		return;
 	if (ring->succ_n)

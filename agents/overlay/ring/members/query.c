@@ -68,6 +68,7 @@ void member_query_recv(struct ring *ring, const struct env_peer *from, const str
 	if (!ring_grid_ok(ring, a->grid))
 		return;
 	ring_complete_heard(ring, a->complete);
+	level_heard(ring, a->grid, a->level);
 	if (!xos_id_eq(&from->id, &ring->hard.id) && member_table_bind(ring, a->grid)) {
 		members_observed(ring, from, a);
 		if (a->has_members)

@@ -42,7 +42,10 @@ static void state_set(struct ring *ring, const struct member *m, enum member_sta
 {
 	struct wire_members_entry e = member_entry(m);
 
-	if (m->state == state)
+	/* A member without an arc reports its level too. */
+	if (state == MEMBER_JOINING)
+		e.member.level = level_reported(ring);
+	if (m->state == state && m->level == e.member.level)
 		return;
 	e.version++;
 	e.state = state;

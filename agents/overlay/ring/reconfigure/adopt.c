@@ -67,7 +67,7 @@ void change_adopt(struct ring *ring, const struct grid_record *record)
 	struct change_part part;
 
 	ring_link_drain(ring->link);
-	if (record->level > RING_LEVEL)
+	if (record->level > FEATURE_LEVEL_MAX)
 		ring_fail(ring, "the grid needs a later release; upgrade this node");
 	if (ring->state == RING_FAILED)
 		return;

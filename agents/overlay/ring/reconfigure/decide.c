@@ -145,7 +145,7 @@ static void outcome_apply(struct ring *ring, bool commit)
 					    .recovered = plan.recovered,
 					    .generation = ring->link->record.generation + 1,
 					    .replicas = plan.replicas,
-					    .level = RECONFIGURE_LEVEL };
+					    .level = FEATURE_LEVEL_0_3 };
 
 	if (commit)
 		change_adopt(ring, &record);

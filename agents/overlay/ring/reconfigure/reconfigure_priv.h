@@ -11,8 +11,6 @@
 #define STEP(name) WIRE_RECONFIGURE_STEP_##name
 #define ROLE(name) WIRE_RECONFIGURE_ROLE_##name
 
-/* The RING_LEVEL that introduced the grid record. */
-#define RECONFIGURE_LEVEL     2
 /* Interval at which requests are repeated. */
 #define RECONFIGURE_REPEAT_NS (200 * ENV_MS)
 

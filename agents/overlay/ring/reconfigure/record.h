@@ -15,7 +15,7 @@
  * @recovered: recovery had committed no transaction with a higher counter shortly before a change
  * @generation: number of changes
  * @replicas: the count
- * @level: lowest RING_LEVEL that a node may have
+ * @level: feature level that a node needs to adopt it; not the grid's level
  */
 struct grid_record {
 	uint64_t grid;

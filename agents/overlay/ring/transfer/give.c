@@ -431,7 +431,7 @@ bool ring_give_recv(struct ring *ring, const struct env_peer *from, const struct
 	switch (h->type) {
 	case WIRE_RING_JOIN:
 		err = wire_ring_join_body_decode(h, &m.join);
-		if (!err)
+		if (!err && level_admits(ring, from, m.join.level))
 			give_join(ring, from, &m.join);
 		break;
 	case WIRE_RING_PULL:

@@ -84,6 +84,8 @@ void ring_renew_send(const struct ring_cover *c, const struct ring_key *at,
 		.at = ring_key_bytes(at),
 		.claim = c->what != COVER_RENEW,
 		.probe = c->what == COVER_PROBE,
+		.level = FEATURE_LEVEL_MAX,
+		.has_level = true,
 		.was = ring_arc_wire(&c->ring->hard.was),
 		.has_was = c->what == COVER_RENEW && c->ring->hard.has_was,
 	};

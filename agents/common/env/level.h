@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Feature levels, and the function that a protocol change waits for (Documentation/design/level.rst). */
+#ifndef _XOS_ENV_LEVEL_H
+#define _XOS_ENV_LEVEL_H
+
+#include <common/env/env.h>
+
+/* Releases 0.1.0 and 0.2.0 had the levels 0 and 1. */
+enum feature_level {
+	FEATURE_LEVEL_0_3 = 2,
+	FEATURE_LEVEL_0_4 = 3,
+};
+
+/* The oldest release that this one accepts as a peer, and its level. */
+#define FEATURE_RELEASE_MIN "0.3.0"
+#define FEATURE_LEVEL_MIN   FEATURE_LEVEL_0_3
+/* The level of this release. */
+#define FEATURE_LEVEL_MAX   FEATURE_LEVEL_0_4
+
+/* The level that an attribute stands for. Release 0.3.0 omits most of them. */
+static inline uint8_t feature_level_of(uint8_t attribute)
+{
+	return attribute ?: FEATURE_LEVEL_MIN;
+}
+
+/* The level of the grid, as far as this agent knows. */
+static inline uint8_t feature_level(const struct env *env)
+{
+	return feature_level_of(env->feature_level);
+}
+
+/*
+ * May this agent send or store what @level introduced? Agents learn of a new level at different
+ * times, so a receiver must accept both the old and the new form.
+ */
+static inline bool feature_level_reached(const struct env *env, enum feature_level level)
+{
+	return feature_level(env) >= level;
+}
+
+#endif

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The member table loses a member that is down when all nodes restart, and after a week. The roster does not. */
+#include "level.h"
+
+#include "roster_priv.h"
+
+static bool table_has_all(const struct roster *r)
+{
+	for (uint32_t i = 0; i < r->n; i++) {
+		const struct roster_member *m = r->members[i];
+
+		if (m->state != ROSTER_RETIRED &&
+		    !members_by_id(node_ring(r->config.node), &m->ring.id))
+			return false;
+	}
+	/* A new node learns of absent members from its first walk. */
+	return r->ranges != NULL;
+}
+
+void roster_level_update(const struct roster *r)
+{
+	bool pending = !feature_level_reached(roster_env(r), FEATURE_LEVEL_MAX);
+	const struct level_input input = { .agents = roster_agents_level(r),
+					   .all_listed = pending && table_has_all(r) };
+
+	level_input_set(node_ring(r->config.node), input);
+}
+
+static bool holds_back(const struct roster *r, const struct roster_member *m)
+{
+	const struct member *entry = members_by_id(node_ring(r->config.node), &m->ring.id);
+
+	if (m->state == ROSTER_RETIRED)
+		return false;
+	return (entry ? entry->level : feature_level(roster_env(r))) < FEATURE_LEVEL_MAX;
+}
+
+void roster_level_status(const struct roster *r,
+			 struct wire_ctl_level_holder holders[LEVEL_HOLDERS_MAX],
+			 struct wire_ctl_status_item *out)
+{
+	out->has_feature_level = out->has_feature_level_supported = out->has_level_holders = true;
+	out->feature_level = feature_level(roster_env(r));
+	out->feature_level_supported = FEATURE_LEVEL_MAX;
+	out->level_holders = 0;
+	out->level_holder = (struct wire_ctl_level_holder_list){ .v = holders };
+	for (uint32_t i = 0; i < r->n; i++) {
+		const struct roster_member *m = r->members[i];
+
+		if (!holds_back(r, m) || out->level_holders++ >= LEVEL_HOLDERS_MAX)
+			continue;
+		holders[out->level_holder.n++] =
+			(struct wire_ctl_level_holder){ .machine = bytes_str(m->ring.machine),
+							.addr = m->ring.addr,
+							.down = roster_is_absent(m) };
+	}
+}

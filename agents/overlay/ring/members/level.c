@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The feature level of the grid. It only rises, so nodes need no consensus on it: each stores the
+ * highest level that it has computed or heard of. It is not part of the grid record, because a
+ * node that adopts a new generation of that record drops its arc unless it was sealed.
+ */
+#include <overlay/ring/members/members_priv.h>
+
+#include <common/base/minmax.h>
+
+/* The value is one byte. */
+#define LEVEL_KEY     "r/level"
+#define WARN_QUIET_NS (60 * ENV_SEC)
+
+int level_load(struct ring *ring)
+{
+	uint8_t level = 0;
+	struct buf b = buf_of(&level, sizeof(level));
+	int err = store_get(ring->store, bytes_str(LEVEL_KEY), &b);
+
+	if (err && err != -ENOENT)
+		return err;
+	if (level > FEATURE_LEVEL_MAX) {
+		env_log(ring->env, ENV_ERR, ENV_SUB_OVERLAY,
+			"the grid has feature level %u, and this release supports only %u; install a later release",
+			level, FEATURE_LEVEL_MAX);
+		return -EPROTO;
+	}
+	ring->env->feature_level = level;
+	return 0;
+}
+
+static void level_stored(void *ctx, int status)
+{
+	struct ring *ring = ctx;
+	struct member_level *l = &ring->members->level;
+
+	xassert(l->storing >= feature_level(ring->env) && l->storing <= FEATURE_LEVEL_MAX);
+	if (status) {
+		ring_fail(ring, "the feature level could not be stored");
+		return;
+	}
+	ring->env->feature_level = l->storing;
+	env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY, "the grid has feature level %u", l->storing);
+	l->storing = 0;
+}
+
+/* If the store is full, the next round tries again. */
+static void level_store(struct ring *ring, uint8_t level)
+{
+	const struct store_op op = { .key = bytes_str(LEVEL_KEY), .value = bytes_of(&level, 1) };
+	struct member_level *l = &ring->members->level;
+
+	l->ticket = (struct store_ticket){ .done = level_stored, .ctx = ring };
+	if (!store_submit(ring->store, &op, 1, &l->ticket))
+		l->storing = level;
+	if (MUTANT(level_used_before_durable))
+		ring->env->feature_level = level;
+}
+
+/* A node without a lease may be cut off from members that it has never heard of. */
+static bool knows_all_members(const struct ring *ring)
+{
+	const struct ring_members *s = ring->members;
+
+	if (!s->level.input.all_listed && !MUTANT(level_ignores_unlisted))
+		return false;
+	if (!s->ready || s->count.full || ring->state != RING_OWNER)
+		return false;
+	for (uint32_t i = 0; i < ring->succ_n; i++) {
+		if (!members_by_id(ring, &ring->succ[i].id))
+			return false;
+	}
+	return (ring_complete(ring) && ring_leased(ring)) || MUTANT(level_raised_without_lease);
+}
+
+static uint8_t lowest_reported(const struct ring *ring)
+{
+	uint8_t lowest = level_reported(ring);
+
+	for (uint32_t i = 0; i < members_count(ring) && lowest > feature_level(ring->env); i++) {
+		const struct member *m = members_at(ring, i);
+
+		if (m->state < (MUTANT(level_ignores_down) ? MEMBER_DOWN : MEMBER_RETIRED))
+			lowest = (uint8_t)min_u64(lowest, m->level);
+	}
+	return lowest;
+}
+
+void level_tick(struct ring *ring)
+{
+	const struct member_level *l = &ring->members->level;
+	uint8_t level = l->heard;
+
+	if (l->storing || feature_level_reached(ring->env, FEATURE_LEVEL_MAX))
+		return;
+	if (knows_all_members(ring))
+		level = (uint8_t)max_u64(level, lowest_reported(ring));
+	if (level > feature_level(ring->env))
+		level_store(ring, level);
+}
+
+void level_input_set(struct ring *ring, struct level_input input)
+{
+	xassert(input.agents <= FEATURE_LEVEL_MAX);
+	ring->members->level.input = input;
+}
+
+uint8_t level_reported(const struct ring *ring)
+{
+	return ring->members->level.input.agents ?: feature_level(ring->env);
+}
+
+void level_heard(struct ring *ring, uint64_t grid, uint8_t level)
+{
+	struct member_level *l = &ring->members->level;
+
+	if (grid && grid == ring->hard.grid && level > l->heard)
+		l->heard = (uint8_t)min_u64(level, FEATURE_LEVEL_MAX);
+}
+
+bool level_admits(struct ring *ring, const struct env_peer *from, uint8_t attribute)
+{
+	struct member_level *l = &ring->members->level;
+	char addr[XOS_ADDR_STR_MAX];
+
+	if (feature_level_of(attribute) >= feature_level(ring->env) || MUTANT(level_admits_older))
+		return true;
+	ring->members->count.level_refused++;
+	if (env_now(ring->env) < l->quiet_until_ns)
+		return false;
+	l->quiet_until_ns = env_now(ring->env) + WARN_QUIET_NS;
+	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
+		"the node at %s gets no keys and no lease: its release has feature level %u, and the grid has %u; upgrade it",
+		xos_addr_format(&from->addr, addr), feature_level_of(attribute),
+		feature_level(ring->env));
+	return false;
+}
