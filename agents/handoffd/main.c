@@ -15,6 +15,7 @@
 #include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
 #include <common/daemon/settings/settings.h>
+#include <common/daemon/upgrade/releases.h>
 
 #include "apps.h"
 #include "check.h"
@@ -270,13 +271,23 @@ static const struct dserver_ops core_ops = {
 
 /* --- setting up ------------------------------------------------------------------- */
 
+static int check_releases(struct handoffd *h)
+{
+	struct xos_addr contacts[CONFIG_LIST_MAX], vip, standby;
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < h->config.vip.n; i++)
+		n += !handoffd_config_vip(h->config.vip.v[i], &vip, &contacts[n], &standby);
+	return releases_check(&h->agent, contacts, n);
+}
+
 static int setup_identity(struct handoffd *h)
 {
 	const int caps[] = { CAP_NET_ADMIN, CAP_NET_RAW, CAP_NET_BIND_SERVICE, -1 };
 	struct agent *a = &h->agent;
 	int err;
 
-	if (agent_as_root(a) || agent_become(a, caps) || agent_identify(a))
+	if (check_releases(h) || agent_as_root(a) || agent_become(a, caps) || agent_identify(a))
 		return -1;
 	err = secure_key_derive(h->config.agent.insecure ? &a->key : &a->credentials.seed,
 				SEED_LABEL, h->kernel.seed, KERNEL_SEED_LEN);

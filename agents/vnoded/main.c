@@ -10,6 +10,7 @@
 #include <common/base/assert.h>
 #include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
+#include <common/daemon/upgrade/releases.h>
 
 #include <vnoded/http/http.h>
 #include <vnoded/service/files.h>
@@ -177,11 +178,12 @@ int main(int argc, char **argv)
 		return status;
 	}
 	status = 1;
-	if (!agent_begin(&d->agent, &d->config.agent, VNODED_PROGRAM) && !files_make_directory(d) &&
-	    !setup_keeper(d) && !setup_identity(d) && !agent_network(&d->agent, 0) &&
-	    !setup_keeper_watch(d) && !storage_begin(d) && !lifecycle_begin(d) &&
-	    !setup_replicas(d) && !setup_control(d) && !vnoded_settings_start(d) &&
-	    !agent_signals(&d->agent, agent_reload, &d->agent) && !agent_sandbox()) {
+	if (!agent_begin(&d->agent, &d->config.agent, VNODED_PROGRAM) &&
+	    !releases_check(&d->agent, NULL, 0) && !files_make_directory(d) && !setup_keeper(d) &&
+	    !setup_identity(d) && !agent_network(&d->agent, 0) && !setup_keeper_watch(d) &&
+	    !storage_begin(d) && !lifecycle_begin(d) && !setup_replicas(d) && !setup_control(d) &&
+	    !vnoded_settings_start(d) && !agent_signals(&d->agent, agent_reload, &d->agent) &&
+	    !agent_sandbox()) {
 		log_say(ENV_INFO, VNODED_PROGRAM ", grid %s", d->config.agent.grid);
 		status = agent_run(&d->agent);
 		if (!status)

@@ -20,6 +20,7 @@
 #include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
 #include <common/daemon/probe/padding.h>
+#include <common/daemon/upgrade/releases.h>
 #include <common/env/io/threads.h>
 #include <common/env/socket.h>
 #include <common/secure/pki/join.h>
@@ -207,7 +208,6 @@ static int setup_network(struct xosd *x)
 	struct agent *a = &x->agent;
 	int err;
 
-	setup_renewal(x);
 	if (find_address(x))
 		return -1;
 	tls_names_add_machine(&x->config, &a->credentials);
@@ -607,7 +607,9 @@ static int run(struct xosd *x)
 
 	if (agent_begin(&x->agent, &x->config.agent, PROGRAM))
 		return 1;
-	if (setup_identity(x) || setup_network(x) || setup_io_threads(x) ||
+	setup_renewal(x);
+	if (releases_check(&x->agent, x->agent.renewal.seeds, x->agent.renewal.seeds_n) ||
+	    setup_identity(x) || setup_network(x) || setup_io_threads(x) ||
 	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024,
 			x->config.sqlite_mib * 1024 * 1024) ||
 	    setup_node(x) || setup_hub(x) || setup_roster(x) ||

@@ -18,6 +18,7 @@
 #include <common/daemon/notify.h>
 #include <common/daemon/sandbox.h>
 #include <common/daemon/settings/settings.h>
+#include <common/daemon/upgrade/releases.h>
 #include <common/daemon/users/users.h>
 #include <common/env/socket.h>
 #include <common/net/listener_probe.h>
@@ -101,6 +102,7 @@ int agent_identify(struct agent *a)
 	if (datadir_open(c->data_dir, c->grid, &a->id, &a->lock_fd, reason))
 		return agent_fail("data-dir", reason);
 	conf_legacy_end(c->data_dir);
+	releases_checked(c->data_dir);
 	a->desired = desired_open(a);
 	return a->desired && !settings_open(a) ? place_open(a) : -1;
 }
@@ -327,6 +329,7 @@ static void check_expiry(void *ctx)
 		       "no client with an expiring certificate is known");
 	publish_notice(HEALTH_server_certificate, &e.server,
 		       "the certificate of the client ports is valid");
+	releases_report(a);
 	env_timer_set(env_uv_env(a->env), &a->expiry, EXPIRY_NS);
 }
 

@@ -204,15 +204,21 @@ static int read_identity(const char *text, const char *file, const char *grid, s
 	return 0;
 }
 
-int datadir_check(const char *path, const char *grid, const struct xos_id *id, char *reason)
+int datadir_identity(const char *path, const char *grid, struct xos_id *id, char *reason)
 {
-	struct xos_id found = *id;
 	struct identity i;
 	int err = identity_load(path, &i);
 
-	if (err)
-		return err == -ENOENT ? 0 : complain(reason, i.file, NULL, err);
-	return read_identity(i.text, i.file, grid, &found, reason);
+	return err ? complain(reason, i.file, NULL, err) :
+		     read_identity(i.text, i.file, grid, id, reason);
+}
+
+int datadir_check(const char *path, const char *grid, const struct xos_id *id, char *reason)
+{
+	struct xos_id found = *id;
+	int err = datadir_identity(path, grid, &found, reason);
+
+	return err == -ENOENT ? 0 : err;
 }
 
 /* Written aside, synced, renamed: it is there whole or not at all. */

@@ -38,6 +38,9 @@ int datadir_make(const char *path, unsigned int mode, const struct privs *p, cha
  */
 int datadir_check(const char *path, const char *grid, const struct xos_id *id, char *reason);
 
+/* The same for a directory that must have an identity. A zero @id is replaced with it. */
+int datadir_identity(const char *path, const char *grid, struct xos_id *id, char *reason);
+
 /**
  * datadir_open() - lock the folder and read, or write, its identity
  * @path: folder

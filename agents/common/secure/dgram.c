@@ -299,6 +299,11 @@ int secure_dgram_open(struct env_guard *guard, struct bytes dgram, struct xos_id
 		secure_refuse(s, &c->dgram_replay, "datagram", "seen before");
 		return -EALREADY;
 	}
+	/* The caller then opens a stream, whose greeting shows whether the peer has been upgraded. */
+	if (release_is_refused(s, &id)) {
+		c->release_refused++;
+		return -ENOKEY;
+	}
 	c->dgram_opened++;
 	*from = id;
 	*msg = inner;

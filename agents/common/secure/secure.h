@@ -121,6 +121,8 @@ struct secure_config {
  * @stream_vo: it is of another virtual organisation
  * @stream_role: its role is not node, or its issuer may not give that role
  * @stream_peer: the node is not among those that may be peers
+ * @release_refused: streams and datagrams of a release that is too old
+ * @release_evicted: such peers beyond RELEASE_REFUSED_MAX
  * @stream_name: it is of somebody else than was meant or than is claimed, or used at
  *	an address that it does not name
  * @stream_closed: open streams closed because a certificate was revoked or has expired
@@ -168,6 +170,8 @@ struct secure_counters {
 	uint64_t stream_vo;
 	uint64_t stream_role;
 	uint64_t stream_peer;
+	uint64_t release_refused;
+	uint64_t release_evicted;
 	uint64_t stream_name;
 	uint64_t stream_closed;
 	uint64_t guest_opened;

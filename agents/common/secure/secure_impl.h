@@ -13,6 +13,7 @@
 #include <common/secure/grid/grid_impl.h>
 #include <common/secure/keyring.h>
 #include <common/secure/pair.h>
+#include <common/secure/release.h>
 #include <common/secure/renewal/renewal.h>
 #include <common/secure/replay.h>
 #include <common/secure/secure.h>
@@ -139,6 +140,7 @@ struct member {
  * @replay: datagrams seen, in insecure mode; otherwise each key has its own
  * @opened: the datagram that was opened last, when it was encrypted
  * @spare: memory for sessions to read into
+ * @releases: of the peers
  * @limit: for log lines that peers can provoke
  * @counters: counters
  */
@@ -165,6 +167,7 @@ struct secure {
 	struct replay replay;
 	uint8_t opened[ENV_DGRAM_MSG_MAX];
 	struct queue_spares spare;
+	struct peer_releases releases;
 	struct ratelimit limit;
 	struct secure_counters counters;
 };

@@ -95,6 +95,7 @@ static int hello_send(struct env_session *s)
 		.has_trust = s->secure->member,
 		.has_keys = s->secure->member,
 		.issuer = s->secure->member && s->secure->member->credentials.issuer,
+		.checking = s->secure->releases.checking,
 	};
 	uint8_t mem[WIRE_PEER_HELLO_SIZE_MAX];
 	struct buf out = buf_of(mem, sizeof(mem));
@@ -145,6 +146,8 @@ static int hello_recv(struct env_session *s, struct bytes msg)
 	}
 	peer = (struct env_peer){ .id = hello.id, .addr = hello.addr };
 	err = sec->member ? member_session_claim(s, &peer) : 0;
+	if (!err)
+		err = release_greeted(sec, &hello);
 	if (err)
 		return err;
 	s->step = STEP_OPEN;
@@ -248,6 +251,8 @@ static int early_recv(struct env_session *s, struct bytes msg)
 {
 	uint16_t type = be16_load(msg.data + WIRE_OFF_TYPE);
 
+	if (s->secure->releases.checking && (s->step != STEP_HELLO || type != WIRE_PEER_HELLO))
+		return -ECONNRESET;
 	if (s->step == STEP_JOIN)
 		return join_recv(s, msg);
 	/* The other end closes when it has read its certificate; the handshake timeout applies. */

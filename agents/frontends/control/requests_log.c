@@ -101,6 +101,8 @@ static void say_secure(const struct counters_request *req, const struct secure_c
 	SAY(req, "secure", c, stream_vo);
 	SAY(req, "secure", c, stream_role);
 	SAY(req, "secure", c, stream_peer);
+	SAY(req, "secure", c, release_refused);
+	SAY(req, "secure", c, release_evicted);
 	SAY(req, "secure", c, stream_name);
 	SAY(req, "secure", c, stream_closed);
 	SAY(req, "secure", c, guest_opened);

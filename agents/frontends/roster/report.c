@@ -127,7 +127,10 @@ static void explain_no_contact(const struct roster *r, char *text, size_t size)
 		"check that xosd runs there, and that its port is open for TCP and UDP in both "
 		"directions";
 
-	if (s->stream_authority || s->stream_vo || s->stream_revoked)
+	if (s->release_refused)
+		advice = "its release is too old, so install release " FEATURE_RELEASE_MIN
+			 " on all machines first";
+	else if (s->stream_authority || s->stream_vo || s->stream_revoked)
 		advice = "a certificate was refused, so check that both nodes have credentials of "
 			 "the same virtual organisation (see the log)";
 	else if (s->stream_expired || s->stream_not_yet)

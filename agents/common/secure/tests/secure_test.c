@@ -14,6 +14,7 @@
 #include <common/base/be.h>
 #include <common/base/rng.h>
 #include <common/secure/file.h>
+#include <common/secure/release.h>
 #include <common/secure/replay.h>
 #include <common/secure/secure.h>
 #include <common/wire/generated/peer.h>
@@ -467,6 +468,44 @@ static void test_stream_other_grid(void **state)
 	secure_destroy(other);
 }
 
+/* Return: an agent that has opened a stream to @b. */
+static struct secure *greet(uint8_t id, const char *program, bool checking, int expected)
+{
+	const struct secure_config config = {
+		.key = &key_a, .id = { { id } }, .grid = "grid", .program = program
+	};
+	struct secure *s = NULL;
+
+	assert_int_equal(secure_create(&fake.env, &config, &s), 0);
+	if (checking)
+		secure_check_only(s);
+	end_init(&client, s, true, id);
+	end_init(&server, b, false, 2);
+	pump(1000);
+	assert_int_equal(server.err, expected);
+	assert_int_equal(server.opened, !expected);
+	assert_int_equal(client.opened, !checking);
+	close_both();
+	return s;
+}
+
+static void test_old_release_is_refused(void **state)
+{
+	struct secure *old = greet(3, "xosd 0.1.0", false, -EPROTONOSUPPORT);
+
+	assert_int_equal(open_by(b, sealed(old, "hello")), -ENOKEY);
+	assert_int_equal(open_by(b, sealed(a, "hello")), 0);
+	secure_destroy(greet(4, "xosd 0.4.0", true, 0));
+	assert_false(secure_releases(b)->supported);
+	secure_destroy(greet(3, "xosd 0.3.0", false, 0));
+	assert_true(secure_releases(b)->supported);
+	assert_int_equal(open_by(b, sealed(old, "hello")), 0);
+	secure_destroy(old);
+	for (uint8_t i = 0; i <= RELEASE_REFUSED_MAX; i++)
+		secure_destroy(greet(10 + i, "vnoded 0.1.0", false, -EPROTONOSUPPORT));
+	assert_int_equal(secure_counters(b)->release_evicted, 1);
+}
+
 /* What a node sends comes back to it: the handshake holds, the greeting does not. */
 static void test_stream_reflected(void **state)
 {
@@ -595,6 +634,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_stream_together, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stream_wrong_key, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stream_other_grid, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_old_release_is_refused, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stream_reflected, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stream_garbage, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stream_tampered, setup, teardown),

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Peers whose release is too old. Their streams end at the greeting, and their datagrams are dropped. */
+#ifndef _XOS_SECURE_RELEASE_H
+#define _XOS_SECURE_RELEASE_H
+
+#include <common/secure/secure.h>
+#include <common/wire/generated/peer.h>
+
+/* Refused peers that are retained. An evicted one is found again by its next stream. */
+#define RELEASE_REFUSED_MAX 32
+
+/**
+ * struct peer_releases - what the greetings have shown
+ * @checking: see secure_check_only()
+ * @supported: an agent of a supported release runs
+ * @refused_ns: when a peer was last refused
+ * @refused_n: entries of @refused
+ * @refused: the peers that are too old, the latest last
+ */
+struct peer_releases {
+	bool checking;
+	bool supported;
+	uint64_t refused_ns;
+	uint32_t refused_n;
+	struct env_peer refused[RELEASE_REFUSED_MAX];
+};
+
+const struct peer_releases *secure_releases(const struct secure *s);
+
+/* From now on, end every stream at its greeting and write no file. */
+void secure_check_only(struct secure *s);
+
+/* For the guard. Return: 0, or the error that ends the stream. */
+int release_greeted(struct secure *s, const struct wire_peer_hello *hello);
+bool release_is_refused(const struct secure *s, const struct xos_id *id);
+
+#endif
