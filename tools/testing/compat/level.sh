@@ -1,0 +1,78 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# releases: 0.3.0
+#
+# The feature level rises when the last agent of the last member is upgraded or removed, and lasts.
+
+. "$(dirname "$0")/lib/grid.sh"
+
+level() { # node
+	ctl new "$1" -j status |
+		jq -r '[."feature-level"] + ([."feature-level-held-by"[].machine] | sort) | join(" ")'
+}
+shows() { [ "$(level "$1")" = "$2" ]; } # node, level and holders
+# A wrong rise would come within this time, unless the machine is slow.
+stays() { eventually shows "$@" && sleep 5 && shows "$@"; }
+replace() { grid_stop TERM "$2" && grid_start "$1" "$2"; } # version, node
+restart_two() { grid_stop KILL 0 1 && grid new start 0 && grid new start 1; }
+
+vnoded_start() { # version
+	cat >vnoded.conf <<-EOF
+		$(sed -n '/^\[grid\]/p; /^\(name\|insecure\|group-key\) =/p' "$g/2/xosd.conf")
+		[node]
+		listen = $(grid_address)
+		port = 7600
+		data-dir = $XOS_TMP/vnoded
+		run-dir = $g/2/run
+		user =
+		group =
+		[vnode]
+		services = ${build[$1]}/lib
+		host = ${build[$1]}/bin/xos-vnhost
+	EOF
+	spawn "${build[$1]}/bin/vnoded" --config vnoded.conf 2>>log
+	vnoded=$!
+	eventually ctl "$1" 2 vnode show
+}
+vnoded_stop() { kill "$vnoded" && eventually ended "$vnoded"; }
+epochs() { ctl new 0 -j ring show | jq -c '[.nodes[].epoch]'; }
+
+must "a grid of the release starts" grid_up old group-key
+must "with a vnoded on machine 2" vnoded_start old
+must "node 0 is upgraded" replace new 0
+must "the other two hold the level back" eventually shows 0 "2 m1 m2"
+must "node 0 can still go back" replace old 0
+for i in 0 1 2; do must "xosd $i is upgraded" replace new $i; done
+must "the old vnoded holds the level back" stays 0 "2 m2"
+matches "$(ctl new 0 status)" "feature level 2 of 3, held back by m2" "the status names its machine"
+matches "$(curl -s --noproxy '*' "http://$(grid_address):9400/metrics")" \
+	'xos_feature_level_held_by.machine="m2"' "and so does a metric"
+before=$(epochs)
+must "that vnoded stops" vnoded_stop
+must "and is upgraded" vnoded_start new
+for i in 0 1 2; do must "node $i reaches level 3" eventually shows $i 3; done
+is "$(epochs)" "$before" "every node has kept its arc"
+must "vnoded stops" vnoded_stop
+must "all nodes crash" grid_stop KILL 0 1 2
+must "one starts alone" grid new start 1
+is "$(level 1)" 3 "it has the level without any peer"
+grid old down
+rm -rf "$g"
+
+must "a second grid of the release starts" grid_up old group-key
+for i in 0 1; do must "node $i is upgraded" replace new $i; done
+must "the old node crashes" grid_stop KILL 2
+must "it holds the level back while it is down" stays 0 "2 m2"
+must "the others restart together" restart_two
+must "and serve" eventually ctl new 0 key put k v
+must "it still holds the level back" stays 0 "2 m2"
+matches "$(ctl new 0 status)" "held back by m2 .down." "the status says that it is down"
+must "it is removed" eventually ctl new 0 node remove m2
+for i in 0 1; do must "node $i reaches level 3" eventually shows $i 3; done
+must "the old node starts again" grid old start 2
+must "it gets no lease" eventually grep -q "gets no keys and no lease.*upgrade it" "$g/0/log"
+must "once upgraded, it serves" replace new 2
+must "and has the level" eventually shows 2 3
+is "$(ctl new 2 key get k)" v "and the key"
+
+done_testing
