@@ -220,8 +220,7 @@ static void ask_new(struct change *c)
 	struct wire_vn_join m = { .group = c->r->id, .name = bytes_str(replica_name(c->r)) };
 	uint64_t now = env_now(env_of(c));
 	const struct survey_peer *p = c->survey.peers;
-	/* An earlier release does not reply to the survey. */
-	bool has_file = p->heard_ns ? !p->status.file_error : survey_silent(&c->survey, p);
+	bool has_file = p->heard_ns && !p->status.file_error;
 	uint8_t room[256];
 	struct buf b = buf_of(room, sizeof(room));
 

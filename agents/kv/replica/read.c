@@ -232,8 +232,7 @@ static void read_serve(struct dht *dht, const struct replica_origin *from,
 	} else if (a.status == WIRE_DHT_STATUS_NOT_OWNER) {
 		a.has_hint = ring_hint(dht->ring, q->class, q->key, &a.hint);
 	}
-	/* An older node would take the head of a large value for the value. */
-	if (err == -EIO || (!q->chunks && dht_head_len(a.record.value))) {
+	if (err == -EIO) {
 		/* A record that cannot be read is no record that does not exist. */
 		a.has_record = false;
 		a.status = WIRE_DHT_STATUS_BUSY;
@@ -498,8 +497,6 @@ static int scan_fill(struct dht *dht, const struct wire_dht_scan *q, struct wire
 	for (struct wire_dht_entry *e = items; e < items + p->n; e++) {
 		if (q->at)
 			pin_read(dht, q->at, e->key, &kept, &e->record);
-		if (!q->chunks && dht_head_len(e->record.value))
-			return -EIO;
 		e->unsynced = is_unsynced(dht, e->key);
 		/* A key that only has votes is no item, but it may become one. */
 		if (e->record.counter || e->in_doubt)

@@ -38,11 +38,8 @@ static bool carries_on(const struct replica *r, const struct order_member *m)
 	if (!p || !(m->roles & ORDER_VOTER) || xos_id_eq(&m->id, &r->d->agent.id) ||
 	    detector_state(r->d, &m->id) != SUSPECT_UP)
 		return false;
-	/* An earlier release replies only to the failure detector. */
-	if (!p->heard_ns)
-		return survey_silent(&x->survey, p);
-	return !survey_silent(&x->survey, p) && p->status.counts && !p->status.broken &&
-	       !p->status.drained && p->status.applied >= x->commit;
+	return p->heard_ns && !survey_silent(&x->survey, p) && p->status.counts &&
+	       !p->status.broken && !p->status.drained && p->status.applied >= x->commit;
 }
 
 /* Return: how many other voters can serve; their tags are in @tags. */

@@ -138,9 +138,6 @@ static void restore_rules(struct restore *r)
 		return;
 	}
 	if (s.differs) {
-		r->status = acl_size_check(s.current.value, s.saved.value);
-		if (r->status)
-			return;
 		r->grid.changed = true;
 		r->status = AGENT_REQUEST(AGENT_XOSD, ctl_acl_set, NULL, NULL,
 					  .old = s.current.value, .has_old = s.exists,

@@ -10,7 +10,6 @@
 #include <common/wire/generated/control.h>
 
 #include "acl.h"
-#include "admin/members.h"
 #include "agent.h"
 #include "text.h"
 
@@ -130,38 +129,6 @@ static int take_rule(struct args *args, bool whole, struct acl_rule *rule)
 	return args_end(args);
 }
 
-static bool fits_old_nodes(struct bytes text)
-{
-	uint32_t lines = 0;
-
-	if (text.len > ACL_TEXT_OLD)
-		return false;
-	for (size_t i = 0; i < text.len; i++)
-		lines += text.data[i] == '\n';
-	return lines <= ACL_RULES_OLD;
-}
-
-int acl_size_check(struct bytes old, struct bytes text)
-{
-	struct grid_members members;
-	int status;
-
-	if (fits_old_nodes(text) || !fits_old_nodes(old))
-		return EXIT_OK;
-	status = members_get(&members);
-	for (uint32_t i = 0; i < members.n && !status; i++) {
-		const struct grid_member *m = &members.v[i];
-
-		if (!m->node.level && (!m->has_detail || !m->detail.agents.n))
-			status = fail(
-				EXIT_REFUSED,
-				"there are too many rules for %s: its release reads %d rules and %lu KiB; upgrade it first",
-				m->machine, ACL_RULES_OLD, ACL_TEXT_OLD >> 10);
-	}
-	members_free(&members);
-	return status;
-}
-
 static int too_many(void)
 {
 	return fail(
@@ -186,7 +153,7 @@ static int write_text(struct bytes text, bool widen, bool *again)
 		.has_old = have.there, .old = have_text(), .new = text, .widen = widen
 	};
 	struct client *c = NULL;
-	int status = acl_size_check(have_text(), text) ?: agent_open(AGENT_XOSD, &c), err;
+	int status = agent_open(AGENT_XOSD, &c), err;
 
 	*again = false;
 	if (status != EXIT_OK)

@@ -14,7 +14,4 @@ int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n)
 /* Remove the rule "none" of @who. */
 int acl_none_remove(const char *who);
 
-/* Fail if a running node could read the rules @old, but not @text. */
-int acl_size_check(struct bytes old, struct bytes text);
-
 #endif

@@ -15,6 +15,7 @@
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
 #include <common/env/level.h>
+#include <common/env/socket.h>
 #include <common/secure/pki/lifetime.h>
 #include <common/secure/release.h>
 #include <common/wire/generated/suspect.h>
@@ -93,7 +94,8 @@ static int listen_address(const struct check *check, struct xos_addr *out)
 	int err;
 
 	if (*c->listen || !check->seeds_n)
-		return xos_addr_parse(*c->listen ? c->listen : "::1", (uint16_t)c->port, out);
+		return xos_addr_parse(*c->listen ? c->listen : socket_loopback(), (uint16_t)c->port,
+				      out);
 	err = env_uv_source(check->seeds, out);
 	out->port = (uint16_t)c->port;
 	return err;

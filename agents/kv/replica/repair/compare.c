@@ -7,8 +7,6 @@
 
 /* Items looked at for one comparison; what lies behind is asked for again. */
 #define COMPARE_ITEMS_MAX 4096
-/* Items of a response to a node of release 0.2.0 or older. */
-#define NEWER_ITEMS_OLD	  64
 /* Items that are read for the splits of one response. */
 #define SPLIT_ITEMS_MAX	  8192
 
@@ -210,8 +208,7 @@ static int newer_fill(struct dht *dht, const struct wire_dht_newer *q, struct wi
 	size_t pos = 0;
 	bool more;
 
-	if (page_fill(p, dht->store, q->class, q->from, q->to, !q->has_to,
-		      q->has_bytes ? REPAIR_ITEMS_MAX : NEWER_ITEMS_OLD,
+	if (page_fill(p, dht->store, q->class, q->from, q->to, !q->has_to, REPAIR_ITEMS_MAX,
 		      q->bytes ?: REPAIR_BYTES_MAX))
 		return -EIO;
 	more = wire_dht_seen_list_next(&q->seen, &pos, &seen);

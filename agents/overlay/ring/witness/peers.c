@@ -159,10 +159,6 @@ bool witness_peer_answered(struct witness *w, struct witness_peer *p, const stru
 	if (a->has_report) {
 		place.machine = a->report.self.place.machine;
 		sample_take(w, p, sent_ns, a->report.wall, a->report.time, a->report.rank);
-	} else if (a->has_member && a->member.has_clock) {
-		/* An earlier release, which always uses its own clock. */
-		place.machine = a->member.machine;
-		sample_take(w, p, sent_ns, a->member.clock, a->member.clock, RING_CLOCK_PLAIN);
 	}
 	witness_place_get(&p->place, &place);
 	return true;
