@@ -55,7 +55,7 @@ is "$(epochs)" "$before" "every node has kept its arc"
 must "vnoded stops" vnoded_stop
 must "all nodes crash" grid_stop KILL 0 1 2
 must "one starts alone" grid new start 1
-is "$(level 1)" 3 "it has the level without any peer"
+must "it has the level without any peer" eventually shows 1 3
 grid old down
 rm -rf "$g"
 

@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # releases: 0.1.0 0.2.0
+# quick: 0.2.0
 #
 # A rolling upgrade that skips a release is refused before it changes any file. A stopped grid
 # upgrades directly, and an old node that returns does not disturb it.

@@ -368,24 +368,6 @@ static void test_expires_meanwhile(void **state)
 	}
 }
 
-static uint32_t items_there(void)
-{
-	uint32_t n = 0;
-
-	for (uint32_t i = 0; i < grid.n; i++)
-		n += grid.item[i].there;
-	return n;
-}
-
-/* Set again between the look at it and the removal: it stays. */
-static void set_again(void)
-{
-	const struct grid_item *item = grid_find(bytes_str("k"));
-
-	if (item->there && ++others.event == others.at[0])
-		grid_put("k", "again");
-}
-
 #define TEST(name) cmocka_unit_test_setup_teardown(name, grid_up, grid_down)
 
 int main(void)

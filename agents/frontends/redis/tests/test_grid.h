@@ -12,7 +12,7 @@
 #define GRID_KEYS    512
 #define GRID_PENDING 512
 #define GRID_TIMERS  64
-#define GRID_STEPS   300
+#define GRID_STEPS   (2 * DHT_PAGE_ITEMS_MAX)
 #define GRID_RANGES  64
 #define GRID_OUTPUT  (64 * 1024)
 #define GRID_SUBS    16
