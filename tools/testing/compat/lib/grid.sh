@@ -32,7 +32,8 @@ _redis_pass() {
 	local out
 
 	out=$(redis "${@:2}" <<<"$1") || return 1
-	echo "$out"
+	# With --no-raw, redis-cli adds the duration of a slow command.
+	sed '/^([0-9.]*s)$/d' <<<"$out"
 	! grep -aE '^(\(error\) |(ERR|TRYAGAIN|WRONGTYPE|NOPERM|OOM) )' <<<"$out" >&2
 }
 
