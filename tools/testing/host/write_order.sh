@@ -41,16 +41,19 @@ run_ok "received writes take effect after a disconnect" check close
 run_ok "a disconnect drops only the last writes" check prefix
 
 batched=$(counter 0 requests_batched)
-flood put 8 500000 11 20 2>/dev/null &
+flood put 8 50000000 11 20 2>/dev/null &
 wait_until 30 counted requests_batched $((batched + 2000))
 split=$(counter 0 requests_batches_split)
+abandoned=$(counter 0 requests_abandoned)
+# Writes stall only until the node has detected the outage, so they must be queued when it begins.
+# runner_session_test checks in virtual time how long they wait.
+kill -STOP "$(<"$g/2/pid")" "$(<"$g/3/pid")"
+run_ok "a batch does not wait long for a stalled one" wait_until 60 counted requests_batches_split "$split"
+run_ok "the writes behind a stalled one are never started" wait_until 60 counted requests_abandoned $((abandoned + 100))
+wait $!
 grid kill 2
 grid kill 3
-run_ok "a batch does not wait long for a stalled one" wait_until 30 counted requests_batches_split "$split"
-wait $!
-abandoned=$(counter 0 requests_abandoned)
 run_ok "without a majority, 200 queued writes fail" check outage 0
-holds "most of them were never started" counted requests_abandoned $((abandoned + 100))
 requests=$(counter 0 control_requests)
 check stalled 0 2>/dev/null &
 wait_until 30 counted control_requests $((requests + 256))
