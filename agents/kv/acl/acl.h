@@ -35,9 +35,6 @@
 /* Bytes of all rules together. */
 #define ACL_TEXT_MAX  (4 * 1024 * 1024)
 #define ACL_RULES_MAX 100000
-/* A node of release 0.2.0 or older cannot read more than this. */
-#define ACL_TEXT_OLD  (32UL * 1024)
-#define ACL_RULES_OLD 1024
 /* Longest name, terminator included. */
 #define ACL_NAME_MAX  64
 #define ACL_EVERYBODY "@client"
