@@ -171,7 +171,7 @@ int xosl_answer_rcv(struct sock *sk, struct sk_buff *skb)
 		xosl_count(r, XOSL_PASSED);
 		return 1;
 	}
-	if (skb->protocol != htons(ETH_P_IPV6) || !xosl_reply_possible(skb)) {
+	if (!xosl_reply_possible(skb)) {
 		xosl_count(r, XOSL_MISS_PACKET);
 		return 1;
 	}

@@ -127,7 +127,7 @@ struct xosl_responder *xosl_responder_find(struct xosl_net *xn, u32 port_id);
 /**
  * xosl_responder_attach() - make a responder
  * @net: network namespace; its xosl_net locked
- * @fd: descriptor of a bound IPv6 UDP socket of the calling process
+ * @fd: descriptor of a bound UDP socket of the calling process
  * @node_id: identity of the ring node
  * @port_id: netlink port of the owner
  * @extack: says why not

@@ -170,7 +170,7 @@ attribute-sets:
       -
         name: miss-packet
         type: u64
-        doc: Queries that went up because of their packet (extension headers, IPv4, multicast).
+        doc: Queries that went up because of their packet (extension headers, IP options, multicast).
       -
         name: drop-mac
         type: u64

@@ -112,7 +112,7 @@ enum xos_lookup_responder_attr {
  * @XOS_LOOKUP_A_STATS_MISS_PAD: (u64) Queries that went up because they were too short to
  *   hold the answer.
  * @XOS_LOOKUP_A_STATS_MISS_PACKET: (u64) Queries that went up because of their packet
- *   (extension headers, IPv4, multicast).
+ *   (extension headers, IP options, multicast).
  * @XOS_LOOKUP_A_STATS_DROP_MAC: (u64) Queries dropped because they were not authentic.
  * @XOS_LOOKUP_A_STATS_DROP_MALFORMED: (u64) Authentic queries dropped because they could
  *   not be parsed.
