@@ -191,13 +191,11 @@ static int find_address(struct xosd *x)
 	return 0;
 }
 
-static void setup_renewal(struct xosd *x)
+static void setup_seeds(struct xosd *x)
 {
 	struct secure_renewal_config *c = &x->agent.renewal;
 	const struct config_list *join = &x->config.join;
 
-	c->node_days = (uint32_t)x->config.certificate_days;
-	c->grace_days = (uint32_t)x->config.renew_expired_days;
 	for (; c->seeds_n < join->n && c->seeds_n < SECURE_SEEDS_MAX; c->seeds_n++)
 		xassert(!xos_addr_parse(join->v[c->seeds_n], XOSD_PORT, &c->seeds[c->seeds_n]));
 }
@@ -208,6 +206,9 @@ static int setup_network(struct xosd *x)
 	struct agent *a = &x->agent;
 	int err;
 
+	/* Only now does the configuration include the grid's settings. */
+	a->renewal.node_days = (uint32_t)x->config.certificate_days;
+	a->renewal.grace_days = (uint32_t)x->config.renew_expired_days;
 	if (find_address(x))
 		return -1;
 	tls_names_add_machine(&x->config, &a->credentials);
@@ -607,7 +608,7 @@ static int run(struct xosd *x)
 
 	if (agent_begin(&x->agent, &x->config.agent, PROGRAM))
 		return 1;
-	setup_renewal(x);
+	setup_seeds(x);
 	if (releases_check(&x->agent, x->agent.renewal.seeds, x->agent.renewal.seeds_n) ||
 	    setup_identity(x) || setup_network(x) || setup_io_threads(x) ||
 	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024,
