@@ -127,7 +127,7 @@ static void explain_no_contact(const struct roster *r, char *text, size_t size)
 		"check that xosd runs there, and that its port is open for TCP and UDP in both "
 		"directions";
 
-	if (s->release_refused)
+	if (health_get(HEALTH_old_release)->level != HEALTH_OK)
 		advice = "its release is too old, so install release " FEATURE_RELEASE_MIN
 			 " on all machines first";
 	else if (s->stream_authority || s->stream_vo || s->stream_revoked)

@@ -52,9 +52,9 @@ rolling_upgrade() { # kind
 	must "$kind: it stores a data set" write_set new 1 mixed
 	must "$kind: and reads it" record_set new 1 mixed
 	check_set old 0 mixed "$kind: an old node reads what the new node wrote"
-	must "$kind: an old node publishes to many channels of the new one" eventually push many subscribe 500 1 0
-	must "$kind: and to many patterns" eventually push many psubscribe 200 1 0
-	must "$kind: the new node publishes to an old one" eventually push many subscribe 3 2 1
+	must "$kind: an old node publishes to many channels of the new one" push many subscribe 500 1 0
+	must "$kind: and to many patterns" push many psubscribe 200 1 0
+	must "$kind: the new node publishes to an old one" push many subscribe 3 2 1
 	must "$kind: old nodes leave no client's cache stale" push cache 1 1 1
 	# In a secure grid node 0, still old, issues its certificate.
 	must "$kind: a new node joins through an old one" grid new add

@@ -44,7 +44,7 @@ vnoded_start() { # node
 	eventually ctl old "$1" vnode show
 }
 vnoded_stop() { kill "${vnoded[$1]}" && eventually ended "${vnoded[$1]}"; }
-reports_old_peer() { ctl new 0 -j status | jq -e 'any(.problems[]; .name == "old_release")'; }
+reports_old_peer() { ctl new 0 -j status | jq_true 'any(.problems[]; .name == "old_release")'; }
 
 must "a $kind grid of the release starts" grid_up old $kind
 must "it stores a key" ctl old 0 key put k v
@@ -69,7 +69,13 @@ must "they serve" eventually ctl new 0 key put second v
 must "node 2 returns with the old release" grid old start 2
 must "it is reported" eventually reports_old_peer
 must "an upgraded node crashes" grid_stop KILL 1
-must "and starts beside the old one" grid new start 1
+refuses_first_start() {
+	rm -f "$g/1/data/peers-0.3.0"
+	may_exit timeout 10 "${build[new]}/bin/xosd" --config "$g/1/xosd.conf" 2>&1 | grep 'cannot start: the peer'
+}
+must "a first start is refused although another peer is upgraded" eventually refuses_first_start
+touch "$g/1/data/peers-0.3.0"
+must "a later start beside the old node succeeds" grid new start 1
 must "the grid still serves" eventually ctl new 1 key put third v
 must "the old node stops" grid_stop TERM 2
 must "and is upgraded directly" grid_start new 2

@@ -11,6 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <common/base/minmax.h>
 #include <common/daemon/datadir.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
@@ -23,6 +24,8 @@
 #define MARKER	     "peers-" FEATURE_RELEASE_MIN
 /* Longer than the backoff with which peers reconnect. */
 #define LISTEN_NS    (5 * ENV_SEC)
+/* After a supported peer has greeted. A rolling upgrade must not keep a node down for long. */
+#define LINGER_NS    ENV_SEC
 #define POLL_NS	     (20 * ENV_MS)
 /* A refused peer is reported for this long. */
 #define REPORT_NS    (30 * ENV_SEC)
@@ -58,8 +61,11 @@ static void check_poll(void *ctx)
 {
 	struct check *c = ctx;
 	struct env *env = env_uv_env(c->agent->env);
+	const struct peer_releases *r = secure_releases(c->agent->secure);
 
-	if (secure_releases(c->agent->secure)->supported || env_now(env) >= c->until_ns) {
+	if (r->supported)
+		c->until_ns = min_u64(c->until_ns, env_now(env) + LINGER_NS);
+	if (r->refused_n || env_now(env) >= c->until_ns) {
 		env_uv_stop(c->agent->env, 0);
 		return;
 	}
@@ -141,8 +147,11 @@ static int check_run(struct check *c)
 	const struct peer_releases *r;
 	char addr[XOS_ADDR_STR_MAX];
 
-	if (!identity_read(a) || prctl(PR_SET_PDEATHSIG, SIGKILL) || !listen_start(c))
+	if (!identity_read(a) || prctl(PR_SET_PDEATHSIG, SIGKILL) || !listen_start(c)) {
+		log_say(ENV_WARN,
+			"cannot check the releases of the peers; starting without the check");
 		return 0;
+	}
 	log_say(ENV_INFO, "first start of %s on this data; checking the releases of its peers",
 		a->program);
 	c->until_ns = env_now(env_uv_env(a->env)) + LISTEN_NS;
@@ -150,8 +159,7 @@ static int check_run(struct check *c)
 	env_timer_set(env_uv_env(a->env), &c->timer, 0);
 	env_uv_run(a->env);
 	r = secure_releases(a->secure);
-	/* Beside an upgraded agent, the old one is a straggler and must not keep this one down. */
-	if (!r->refused_n || r->supported)
+	if (!r->refused_n)
 		return 0;
 	log_say(ENV_ERR,
 		"cannot start: the peer at %s runs release 0.1.0 or 0.2.0. Install release " FEATURE_RELEASE_MIN
