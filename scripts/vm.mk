@@ -38,7 +38,8 @@ last-release:
 
 # Everything a VM run uses, for the kernel that it boots.
 vm-build:
-	@scripts/setup $(if $(VM_BUILT),debug,$(if $(filter 6.12,$(KERNEL))$(HAVE_LAST_RELEASE),ci,check))
+	@scripts/setup $(if $(VM_BUILT),debug,$(if $(filter 6.12,$(KERNEL)),ci,check))
+	$(if $(HAVE_LAST_RELEASE),@scripts/setup releases)
 	$(if $(filter debian13 backports,$(KERNEL)),@tools/testing/vm/install-kernel $(KERNEL))
 	$(if $(VM_BUILT),@tools/testing/vm/build-kernel $(KERNEL))
 	$(MAKE) agents helpers chaos $(if $(HAVE_LAST_RELEASE),last-release) VARIANT=release

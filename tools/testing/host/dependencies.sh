@@ -91,6 +91,8 @@ is "$(files "$wants")" postgresql.service "only the user's own unit stays enable
 is "$(files "$root/etc/rc2.d")" "K01dependency K01nginx S01postgresql" "and the user's own init script"
 prints_nothing "no policy remains" files "$root/usr/sbin"
 AFTER=false run_ok "a second run does not call apt" setup check
+sed -i 's/^busybox-static$/busybox/' "$root/packages"
+AFTER=false run_ok "the installed busybox need not be replaced by the static one" setup check
 
 printf '#!/bin/sh\nexit 104\n' >"$policy"
 chmod +x "$policy"

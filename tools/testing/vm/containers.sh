@@ -28,8 +28,15 @@ boot() {
 }
 unit() { on "$1" systemctl show -P "$3" "$2"; } # machine, unit, property
 ctl() { on "$1" xosctl -w 300000 "${@:2}"; }
-no_problem() { on "$1" xosctl -j status | jq -e '.problems // [] | length == 0'; }
+no_problem() { on "$1" xosctl -j status | jq -en 'input | length > 0 and (.problems // [] | length == 0)'; }
+# The test library scans these files for crashes, after which systemd would restart an agent.
+save_journals() { # names
+	for m in "$@"; do
+		[ -z "${container[$m]:-}" ] || on "$m" journalctl --no-pager >>"$XOS_TMP/$m-journal.log"
+	done
+}
 show_journals() {
+	save_journals "${!container[@]}"
 	[ "$_failed" -eq 0 ] && return
 	for m in "${!container[@]}"; do
 		tail -n 10 "$XOS_TMP/$m/console"

@@ -67,6 +67,7 @@ run_ok "which serves on every machine" wait_until 300 has_sum beta
 run_ok "one command schedules backups" ctl alpha backup schedule copies 1 where machine == gamma
 
 # --- the first machine is destroyed and replaced ---------------------------------------------
+save_journals alpha
 kill -KILL "${first[alpha]}"
 wait "${container[alpha]}"
 unset 'container[alpha]'
@@ -89,6 +90,7 @@ holds "no problem remains" wait_until 300 no_problem delta
 
 # --- reboot ----------------------------------------------------------------------------------
 run_ok "a machine is drained" ctl beta node drain gamma wait 300
+save_journals gamma
 # systemd-nspawn turns SIGTERM into an orderly shutdown.
 stop "${container[gamma]}"
 boot gamma

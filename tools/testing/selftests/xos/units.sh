@@ -15,6 +15,8 @@ units=/run/xos-units
 passphrase=$XOS_TMP/passphrase
 credentials=/var/lib/xos/credentials
 log=/run/xos-units.log
+# The test library scans the copy for crashes.
+at_exit "cp $log $XOS_TMP/units.log"
 declare -A http_port=([xosd]=9400 [handoffd]=9410 [vnoded]=9430)
 
 # The root is an overlay in memory: install as an administrator would.
