@@ -3,10 +3,11 @@
 """Test data of all Redis types, in each of Redis's encodings.
 
 usage: redis_data.py fill HOST PORT
-       redis_data.py compare HOST PORT OTHER_PORT
+       redis_data.py compare HOST REDIS_PORT XOS_PORT
 """
 import sys
 
+from redis_reference import Reference
 from redis_wire import Connection, Error, contents
 
 DATABASES = (0, 3)
@@ -50,5 +51,7 @@ def compare(server, other):
 
 
 if __name__ == "__main__":
-    {"fill": fill, "compare": compare}[sys.argv[1]](
-        *(Connection(sys.argv[2], port) for port in sys.argv[3:]))
+    if sys.argv[1] == "fill":
+        fill(Connection(*sys.argv[2:]))
+    else:
+        compare(Reference(*sys.argv[2:4]), Connection(sys.argv[2], sys.argv[4]))

@@ -13,6 +13,7 @@ import random
 import sys
 
 from redis_grammar import FAMILIES, Generator
+from redis_reference import Reference
 from redis_wire import Connection, Error, contents
 
 # Redis leaves the order of these replies open.
@@ -97,7 +98,7 @@ def dumps_agree(redis, xos, key, expected):
         if isinstance(reply, Error) and reply.text.startswith(RETRY + UNKNOWN):
             raise Interrupted(reply)
         got = reply if isinstance(reply, Error) else contents(target, key)
-        if got != expected:
+        if not redis.same(expected, got):
             report(f"{key}: different contents from the DUMP of {name}", [], expected, got)
             return False
     return True
@@ -108,19 +109,19 @@ def run(redis, xos, generator, count):
     history = []
     while len(history) < count:
         atomic = generator.random.random() < 0.2
-        commands = [generator.command(not atomic)
-                    for _ in range(generator.random.choice((1, 4, 16, 40)))]
+        commands = [command for _ in range(generator.random.choice((1, 4, 16, 40)))
+                    for command in redis.prepared(generator.command(not atomic))]
         replies = zip(commands, exchange(redis, commands, atomic), exchange(xos, commands, atomic))
         for command, expected, got in list(replies):
             history.append(command)
             if isinstance(got, Error) and got.text.startswith(RETRY + UNKNOWN):
                 raise Interrupted(got)
-            if normal(command, expected) != normal(command, got):
+            if not redis.same(normal(command, expected), normal(command, got)):
                 report(f"{generator.prefix:.40}: different replies", history, expected, got)
                 return False
     for key in generator.keys:
         expected, got = contents(redis, key), contents(xos, key)
-        if expected != got:
+        if not redis.same(expected, got):
             report(f"{key}: different contents", history, expected, got)
             return False
         if not dumps_agree(redis, xos, key, expected):
@@ -143,7 +144,7 @@ def run_family(servers, family, seed, count):
 
 def main():
     host, redis_port, xos_port, first, seeds, count = sys.argv[1:7]
-    servers = Connection(host, redis_port), Connection(host, xos_port)
+    servers = Reference(host, redis_port), Connection(host, xos_port)
     failed = 0
     for seed in range(int(first), int(first) + int(seeds)):
         for family in sys.argv[7:] or FAMILIES:

@@ -9,6 +9,7 @@ import sys
 import time
 
 from redis_diff import normal
+from redis_reference import Reference
 from redis_wire import Connection, Error, contents
 
 LONG = b"url:" + b"u" * 1100
@@ -19,7 +20,7 @@ NAMES = [b"", b"\0", b"\0xos\0acl", b"\xff", b"\xffn", b"\xff" * 1016, b"\xfe" +
 PATTERNS = [b"*", b"", b"\0*", b"\0xos\0*", b"\xfe*", b"\xff*", b"url:*c", LONG + b"?", NAMES[-2]]
 
 host, redis_port, first_port = sys.argv[1:4]
-redis = Connection(host, redis_port)
+redis = Reference(host, redis_port)
 nodes = [Connection(host, int(first_port) + i) for i in range(5)]
 turn = itertools.cycle(nodes)
 
