@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #: make lint               linters, on the files added after the first release
 
-.PHONY: lint lint-flags
+.PHONY: lint lint-flags library-flags
 lint: generated
 	@scripts/check-lint
 
@@ -15,3 +15,7 @@ LINT_FLAGS_tools/testing/selftests/xos = $(shell pkg-config --cflags libnl-genl-
 lint-flags:
 	$(info $(CFLAGS_ALL) $(CFLAGS_$(subst /,_,$(LINT_DIR))) $(LINT_FLAGS_$(LINT_DIR)))
 	@:
+
+# For scripts/check-headers.
+library-flags:
+	@echo $(PKG_CFLAGS) $(LUA_CFLAGS)
