@@ -36,8 +36,10 @@ holds "which is reported" wait_until 60 reports_full $first
 
 fill $second
 fill $third
-timeout 3 redis-cli -h "$addr" -p $((6379 + second)) -x set c <value >/dev/null 2>&1
-is $? 124 "with all disks full a write is not acknowledged"
+# The write waits until the primary steps down, which closes the connection.
+reply=$(timeout 3 redis-cli -h "$addr" -p $((6379 + second)) -x set c <value 2>&1)
+matches "$? $reply" '^(124 |1 Error: (Connection reset by peer|Server closed the connection))$' \
+	"with all disks full a write is not acknowledged"
 rm "$g"/?/vnode/volumes/filler
 holds "writes continue when there is space" wait_until 120 store $second d
 wait_until 60 program_whole 0 redis
