@@ -347,7 +347,11 @@ def test_sessions_resume():
             assert resumes(version)
     with frontd():
         assert resumes("-tls1_3") and not resumes("-tls1_2")
-        retried = s_client("-msg", "-groups", "ffdhe2048:P-256", "-sess_in", "session-tls1_3")
+        # A key share that the server declines. GnuTLS 3.8 accepts all that OpenSSL 3.0 has.
+        declined = "brainpoolP256r1tls13"
+        if declined not in run("openssl", "list", "-tls-groups", text=True).stdout:
+            declined = "ffdhe2048"
+        retried = s_client("-msg", "-groups", declined + ":P-256", "-sess_in", "session-tls1_3")
         assert retried.count("ClientHello") == 2 and "Reused," in retried and "200 OK" in retried
 
 
