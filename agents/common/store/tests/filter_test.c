@@ -54,7 +54,7 @@ static const struct store_ops model_ops = { .get = model_get,
 
 static void set(uint32_t number, bool del)
 {
-	uint8_t key[4];
+	uint8_t key[4] = { 0 };
 	struct store_op op = { .key = bytes_of(key, sizeof(key)), .del = del };
 
 	be32_store(key, number);

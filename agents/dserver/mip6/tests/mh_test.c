@@ -66,7 +66,7 @@ static struct mh_update the_update(const uint8_t *kbm)
 
 static void update(void **state)
 {
-	uint8_t kbm[MH_KBM_LEN];
+	uint8_t kbm[MH_KBM_LEN] = { 0 };
 	struct mh_update u = the_update(kbm);
 	struct mh_packet p;
 
@@ -176,7 +176,7 @@ static void refuses(void **state)
 /* Every bit of what is signed counts, the checksum alone does not. */
 static void authentic(void **state)
 {
-	uint8_t kbm[MH_KBM_LEN];
+	uint8_t kbm[MH_KBM_LEN] = { 0 };
 	struct mh_update u = the_update(kbm);
 	struct mh_packet p;
 	uint8_t *mh = p.b + 64;
