@@ -26,6 +26,8 @@ program_machines_up
 install -d -o postgres initial
 setpriv --reuid postgres --regid postgres --clear-groups "$pg/initdb" -NkA trust --no-locale initial >/dev/null ||
 	bail "initdb failed"
+# /run/postgresql may be missing, or in use by the system's server.
+echo "unix_socket_directories = ''" >>initial/postgresql.conf
 holds "PostgreSQL starts" on 1 vnode run db data "$XOS_TMP/db" from ./initial user postgres \
 	port 5432 listen $PGPORT replicas 3 -- "$pg/postgres" -D "$XOS_TMP/db"
 wait_until 60 sql 1 -c "CREATE TABLE IF NOT EXISTS t (id uuid PRIMARY KEY, pad text DEFAULT repeat('x', 1000))" ||
@@ -64,7 +66,7 @@ is "$(missing all 4)" 0 "none of $(acknowledged) acknowledged rows is lost"
 run_ok "pg_amcheck is clean" "$pg/pg_amcheck" -h "$(address 4)" --install-missing --heapallindexed postgres
 run_ok "e2fsck is clean" on 4 vnode export db exported
 on 4 vnode delete db
-holds "the backup is restored" on 4 vnode restore db backup check "$pg/pg_isready"
+holds "the backup is restored" on 4 vnode restore db backup check "$pg/pg_isready -h 127.0.0.1"
 is "$(missing before-backup 4)" 0 "with every row that was acknowledged before it"
 for i in 1 2 3 4; do
 	[ $i = "$lost" ] || holds "vnoded $i stops cleanly" agent_stop $i vnoded
