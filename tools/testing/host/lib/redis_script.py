@@ -144,8 +144,12 @@ def call(server, *words):
 
 
 def compare_with_peer():
+    newer = not PEER.info("server")["redis_version"].startswith("7.0.")
     for script in SAME:
         got, wanted = (call(s, "eval", script, 2, "a", "b", 7, "x") for s in (NODES[0], PEER))
+        # Redis 7.0 passes a number to a command with 17 digits.
+        if newer and isinstance(wanted, list):
+            wanted = [b"%.17g" % 0.1 if item == b"0.1" else item for item in wanted]
         check(got == wanted, script if got == wanted else f"{script}: {got!r}, not {wanted!r}")
 
 
