@@ -102,6 +102,8 @@ static void put_level(FILE *f, const struct roster *roster)
 	metrics_gauge(f, "feature_level_holders", NULL,
 		      "Members that have not reported the feature level of this node's release.",
 		      s.level_holders);
+	if (!s.level_holder.n)
+		return;
 	metrics_gauge_family(f, "feature_level_held_by", NULL,
 			     "1 for each of the first 8 members that hold the feature level back.");
 	for (uint32_t i = 0; i < s.level_holder.n; i++) {
