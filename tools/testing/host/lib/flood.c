@@ -17,6 +17,8 @@
 #include <xos_sched.h>
 
 #define CONNECTIONS_MAX 1000
+/* The wait in the queues of a node grows with the load of the machine. */
+#define TIMEOUT_MS	120000
 
 struct call {
 	struct xos *x;
@@ -104,7 +106,7 @@ int main(int argc, char **argv)
 	call = calloc(calls, sizeof(*call));
 	value = calloc(1, bytes);
 	for (size_t i = 0; i < connections; i++) {
-		if (!call || !value || xos_open(argv[1], 0, &handle[i]))
+		if (!call || !value || xos_open(argv[1], TIMEOUT_MS, &handle[i]))
 			errx(1, "cannot open connection %zu", i);
 	}
 	for (size_t i = 0; i < calls; i++, pending++) {
