@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# runs-in: ci
+# runs-in: soak
 #
 # Nodes convert their databases to RocksDB while they serve. Afterwards they survive kills, repair
 # damage, can be salvaged, and return the space of deleted keys.

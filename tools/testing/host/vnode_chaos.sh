@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# runs-in: ci
+# runs-in: soak
 #
 # A virtual node on real vnoded, some of which are killed and others stopped for a while, in random
 # order, two of five at once; packets are lost, disks become full, and requests end the

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: soak
 # time-limit: 400
 # families: 44 66 46 64
 #

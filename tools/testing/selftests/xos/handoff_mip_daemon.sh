@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: soak
 # time-limit: 300
 #
 # Route optimisation with somebody else's correspondent node: MIP6D is the path of a daemon

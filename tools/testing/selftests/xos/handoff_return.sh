@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: soak
 # time-limit: 600
 # families: 64 44 66 46
 #

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: soak
 # time-limit: 600
 #
 # Ordinary reads of a grid with certificates use xos_lookup by themselves, within the lease only.

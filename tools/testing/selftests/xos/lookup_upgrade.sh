@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# runs-in: ci
+# runs-in: soak
 # time-limit: 600
 #
 # Agents of the last release on this xos_lookup, upgraded one at a time. Kernels answer reads

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: soak
 # time-limit: 300
 #
 # Agents without any capability, of one virtual organisation: their kernel answers lookups with the

@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# runs-in: soak
 # time-limit: 360
 #
 # Random requests to both families, most right and some not, while packets of the very
