@@ -293,9 +293,11 @@ static size_t valid_prefix(struct http1 *p, struct bytes in)
 	return i;
 }
 
-/* The grammar of RFC 9112, section 7.1.1, without its obsolete white space. */
+/* The grammar of RFC 9112, section 7.1.1, with white space only after a semicolon. */
 static enum http1_part extension_next(enum http1_part part, uint8_t c)
 {
+	if (part == HTTP1_EXT_BEGIN && (c == ' ' || c == '\t'))
+		return part;
 	if (part == HTTP1_EXT_BEGIN)
 		return is_token(c) ? HTTP1_EXT_NAME : HTTP1_EXT_BAD;
 	if (part == HTTP1_EXT_EQUALS && c == '"')

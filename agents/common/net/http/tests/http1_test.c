@@ -67,6 +67,7 @@ static void test_where_a_message_ends(void **state)
 	both("Content-Length: 0\r\nConnection: close\r\n\r\nnext", "|next close");
 	both(CHUNKED "1\r\n\r\r\n0A;a=\"b\\\" ;c\";d=e;f\r\n 123456789\r\n0\r\nT: \\\r\n\r\nnext",
 	     "\r 123456789|next");
+	both(CHUNKED "2; a=b\r\nok\r\n0\r\n\r\n", "ok|");
 	both("Content-Length: 2\r\n\r\na", "cut|");
 	both(CHUNKED "1\r\na\r\n", "cut|");
 	check(HTTP1_RESPONSE, "HTTP/1.1 200\r\n\r\nall", "all| close");
