@@ -47,10 +47,13 @@ must "the old vnoded holds the level back" stays 0 "2 m2"
 matches "$(ctl new 0 status)" "feature level 2 of 3, held back by m2" "the status names its machine"
 matches "$(curl -s --noproxy '*' "http://$(grid_address):9400/metrics")" \
 	'xos_feature_level_held_by.machine="m2"' "and so does a metric"
+doctor_says() { ctl new 0 doctor | grep -E "$1"; }
+must "and doctor" eventually doctor_says 'warning +versions +m2 has not reported feature level 3'
 before=$(epochs)
 must "that vnoded stops" vnoded_stop
 must "and is upgraded" vnoded_start new
 for i in 0 1 2; do must "node $i reaches level 3" eventually shows $i 3; done
+must "doctor finds the upgrade complete" eventually doctor_says 'ok +versions'
 is "$(epochs)" "$before" "every node has kept its arc"
 must "vnoded stops" vnoded_stop
 must "all nodes crash" grid_stop KILL 0 1 2

@@ -92,7 +92,7 @@ static void check_port(struct doctor *d, const struct grid_member *m)
 	else if (silent)
 		report(d, FAIL, "ports",
 		       "%s accepts TCP at %s but does not respond; open that port for UDP in both "
-		       "directions, and check the log of xosd there",
+		       "directions, and check that xosd there is not hung or refused (see its log)",
 		       m->machine, addr);
 }
 
@@ -121,15 +121,39 @@ static void check_disk(struct doctor *d, const struct grid_member *m)
 
 static void check_version(struct doctor *d, const struct grid_member *m)
 {
-	char text[CLIENT_TEXT_MAX] = "an earlier release";
+	char text[CLIENT_TEXT_MAX];
 
-	if (m->has_detail)
-		text_of(m->detail.version, text, sizeof(text));
-	if (!m->node.level && strcmp(text, XOS_VERSION) != 0)
+	if (m->node.level || !m->has_detail)
+		report(d, WARN, "versions", "%s has not reported its release", m->machine);
+	else if (strcmp(text_of(m->detail.version, text, sizeof(text)), XOS_VERSION) != 0)
 		report(d, WARN, "versions",
 		       "%s runs %s, and this xosctl is " XOS_VERSION
 		       "; finish the upgrade and restart xosd",
 		       m->machine, text);
+}
+
+/* A member's version is that of its xosd. Its feature level also covers its other agents. */
+static int check_versions(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_ctl_level_holder holder;
+	struct wire_ctl_status_item m;
+	struct doctor *d = ctx;
+	char name[CLIENT_TEXT_MAX];
+	size_t pos = 0;
+
+	if (type != WIRE_CTL_STATUS_ITEM || wire_ctl_status_item_decode(msg, &m))
+		return -EPROTO;
+	d->findings = 0;
+	for (uint32_t i = 0; i < d->members.n; i++)
+		check_version(d, &d->members.v[i]);
+	while (wire_ctl_level_holder_list_next(&m.level_holder, &pos, &holder))
+		report(d, WARN, "versions",
+		       "%s has not reported feature level %u; upgrade and restart xosd, vnoded and "
+		       "handoffd there",
+		       text_of(holder.machine, name, sizeof(name)), m.feature_level_supported);
+	if (!d->findings)
+		report(d, GOOD, "versions", "all nodes run " XOS_VERSION);
+	return 0;
 }
 
 static void report_problem(struct doctor *d, const char *where, const struct problem *p)
@@ -285,7 +309,8 @@ static int doctor(struct args *args)
 	check_clock(&d);
 	check_members(&d, "certificates", "no node's certificates expire soon", check_certificate);
 	check_members(&d, "disks", "all nodes have enough free space", check_disk);
-	check_members(&d, "versions", "all nodes run " XOS_VERSION, check_version);
+	if (d.members.n)
+		d.failed |= AGENT_REQUEST(AGENT_XOSD, ctl_status, check_versions, &d) != EXIT_OK;
 	check_module(&d, "xos_lookup", "xosd answers lookups itself");
 	check_module(&d, "xos_handoff", "distributed servers are not available");
 	print_close_array();

@@ -174,7 +174,7 @@ static void put_node(FILE *f, const struct roster_member *m)
 	if (roster_detail_of(m, &d))
 		put_detail(f, m, &d);
 	else
-		fputs("<td colspan=\"5\" class=\"dim\">runs an earlier release</td>", f);
+		fputs("<td colspan=\"5\" class=\"dim\">has not reported</td>", f);
 	fputs("</tr>\n", f);
 }
 
