@@ -7,7 +7,8 @@ lint: generated
 
 # For scripts/check-lint: the compiler flags of the directory LINT_DIR.
 LINT_FLAGS_tools/testing/compat/lib = -Iagents/libxos
-LINT_FLAGS_tools/testing/host/lib = -Iagents/libxos
+LINT_FLAGS_tools/testing/host/lib = -Iagents/libxos \
+	$(patsubst -I%,-isystem %,$(shell pkg-config --cflags python3-embed))
 LINT_FLAGS_tools/testing/fuzz = $(CFLAGS_tools_testing_unit)
 $(foreach d,shim shim/asm shim/crypto shim/linux,\
 	$(eval LINT_FLAGS_tools/testing/unit/$(d) = $$(CFLAGS_tools_testing_unit)))

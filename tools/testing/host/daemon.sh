@@ -9,7 +9,6 @@
 
 plan 39
 
-top=$(cd "$(dirname "$0")/../../.." && pwd)
 bin=$XOS_BIN
 [ -x "$bin/xosd" ] || bail "$XOS_BIN/xosd is not built (make agents)"
 d=$XOS_TMP/node

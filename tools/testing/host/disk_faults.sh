@@ -18,6 +18,7 @@ addr=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 
 redis() { timeout 60 redis-cli -h "$addr" -p 8400 "$@"; }
 replies() { [ "$(redis "${@:2}")" = "$1" ]; } # reply, command
+# shellcheck disable=SC2016 # jq's variable
 has_problem() { ctl 0 -j status | jq_true --arg name "$1" 'any(.problems[]?; .name == $name)'; }
 healthy() { ctl 0 -j status | jq_true '.state == "serving" and .problems == null'; }
 metric() { curl -s -H 'Accept: application/openmetrics-text' "http://$addr:9400/metrics" | "$top/tools/testing/openmetrics" "$1"; }

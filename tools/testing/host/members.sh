@@ -12,8 +12,10 @@ plan 22
 grid_built
 members() { ctl "$1" -j node show | jq -r 'map("\(.machine)=\(.level)") | sort | join(" ")'; }
 lists() { [ "$(members "$1")" = "$2" ]; }
+# shellcheck disable=SC2016 # jq's variable
 problem() { ctl "$1" -j status | jq_true -r --arg name "$2" '.problems[]? | select(.name == $name) | .text'; }
 reports() { problem "$1" "$2" | grep -qE "$3"; }
+# shellcheck disable=SC2016 # jq's variable
 lacks() { ctl "$1" -j status | jq_true --arg name "$2" 'all(.problems[]?; .name != $name)'; }
 page() { timeout 30 curl -s "http://$host:$((9400 + $1))$2"; }
 shows() { page "$1" "$2" | grep -qE "$3"; }

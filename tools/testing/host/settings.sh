@@ -13,6 +13,7 @@ config() { on "$1" config "${@:2}" 2>&1; }
 refused() { run_fail_with "$2" "refused: $1" on 2 config set "${@:3}"; }
 is_open() { (exec 3<>"/dev/tcp/$(address "$1")/$2") 2>/dev/null; }
 open_on() { for i in 1 2 3; do ! is_open $i "$1" || printf %s $i; done; }
+# shellcheck disable=SC2016 # jq's variable
 problem() { on "$1" -j status | jq_true --arg n "$2" '[.problems[]?.name] | index($n)' >/dev/null; }
 solved() { on "$1" status >/dev/null && ! problem "$@"; }
 override() { # machine, lines in place of the previous ones

@@ -3,9 +3,9 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154 # grid.sh sets $top and $g, and the test $host
 
-flood_build() { # options of the compiler
+flood_build() {
 	ulimit -n "$(ulimit -Hn)"
-	build_client flood "$@"
+	build_client flood -O1
 }
 
 flood() { # kind, connections, calls, keys, bytes of a value

@@ -101,4 +101,5 @@ other() { [ "$1" = s1 ] && echo s2 || echo s1; }
 front_stop() { local v=service_$1 && stop "${!v}"; }
 front_return() { front_proxy "$1" && wait_until 120 front_ready "$1" && wait_until 120 front_active "$1"; }
 front_restart() { front_stop "$1" && front_return "$1"; }
+# shellcheck disable=SC2016 # jq's variable
 front_active() { ctl n -j member show | jq_true --arg s "$1" '.[] | select(.name == $s) | .state == "active" and .healthy'; }

@@ -19,6 +19,7 @@ hits_above() { [ "$(hits)" -gt "$1" ]; }
 kernels_answer() { wait_until 120 hits_above $(($(hits) + $(scaled 200))); }
 members() { ctl 0 -j ring show | jq_true ".complete and .count == $1"; }
 taken_over() { # stopped node
+	# shellcheck disable=SC2016 # jq's variable
 	ctl 0 -j ring show | jq_true --arg port ":$((7400 + $1))" \
 		'.complete and ([.. | .addr? | strings | select(endswith($port))] | length == 0)'
 }
