@@ -1,6 +1,5 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# runs-in: check asan
 # time-limit: 600
 #
 # The writes of one libxos handle take effect in the order sent (lib/write-order.c).
@@ -41,9 +40,10 @@ run_ok "received writes take effect after a disconnect" check close
 run_ok "a disconnect drops only the last writes" check prefix
 
 batched=$(counter 0 requests_batched)
+# On a slow machine, batches stall and are split even before the outage.
+split=$(counter 0 requests_batches_split)
 flood put 8 50000000 11 20 2>/dev/null &
 wait_until 30 counted requests_batched $((batched + 2000))
-split=$(counter 0 requests_batches_split)
 abandoned=$(counter 0 requests_abandoned)
 # Writes stall only until the node has detected the outage, so they must be queued when it begins.
 # runner_session_test checks in virtual time how long they wait.
