@@ -5,6 +5,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include <common/store/space.h>
+
 #define SHRINK_STEP_NS (200 * 1000000ULL)
 /* Bytes of an SQLite file for each row, to estimate their number. */
 #define ROW_BYTES      256
@@ -50,12 +52,28 @@ static int commit_jobs(struct kv_db *db, struct cds_list_head *jobs)
 	return err ?: commits_add(db);
 }
 
+/*
+ * A checkpoint may grow the database by the size of the write-ahead log, and SQLite's automatic one
+ * waits for 16 MiB. On a nearly full disk that is too late. After a failure the log stays valid.
+ */
+static void checkpoint_while_it_fits(struct sqlite_engine *s)
+{
+	struct stat wal;
+
+	if (stat(sqlite3_filename_wal(sqlite3_db_filename(s->db->sql, "main")), &wal) ||
+	    store_space_at(s->path).free >= 2 * (uint64_t)wal.st_size)
+		return;
+	sqlite3_wal_checkpoint_v2(s->db->sql, "main", SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
+}
+
 static int op_commit(struct engine *e, struct cds_list_head *jobs)
 {
 	struct sqlite_engine *s = sqlite_of(e);
-	int err = commit_jobs(s->db, jobs);
 	struct engine_batch *b;
+	int err;
 
+	checkpoint_while_it_fits(s);
+	err = commit_jobs(s->db, jobs);
 	if (store_may_retry(err)) {
 		shrink_abandon(&s->shrink);
 		/* Without space for all of it, the database is as it was. */
