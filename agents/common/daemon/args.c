@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/daemon/fatal.h>
 #include <common/daemon/version.h>
 
 enum { OPT_CHECK = 256, OPT_PRINT };
@@ -47,6 +48,7 @@ static int take(const struct args_program *p, struct args *a, int option)
 		a->given = true;
 	} else if (option == OPT_CHECK) {
 		a->check = true;
+		fatal_ignore_exit();
 	} else if (option == OPT_PRINT) {
 		config_print(p->options, stdout);
 		return 0;

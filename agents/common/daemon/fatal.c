@@ -88,3 +88,8 @@ void fatal_watch_agent(const char *program)
 	fatal_watch_signals(program);
 	on_exit(exited, NULL);
 }
+
+void fatal_ignore_exit(void)
+{
+	agent_pid = 0;
+}

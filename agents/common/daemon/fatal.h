@@ -15,4 +15,7 @@ void fatal_watch_signals(const char *program);
 /* For an agent: also log the call stack, and record an exit status other than 0. */
 void fatal_watch_agent(const char *program);
 
+/* The agent only checks its configuration, so its exit status is a result and is not recorded. */
+void fatal_ignore_exit(void);
+
 #endif

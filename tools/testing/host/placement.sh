@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 11
+plan 12
 
 grid_built
 
@@ -24,6 +24,7 @@ for i in 0 1 2 3; do
 	grid kill "$i"
 	printf '[node]\n%s\n' "${labels[i]}" >>"$g/$i/xosd.conf"
 done
+run_ok "doctor reports the stopped agent" says doctor 'xosd is not running'
 for i in 0 1 2 3; do grid start "$i"; done >/dev/null
 run_ok "doctor warns" wait_until 60 says doctor 'warning +placement .*1 rack.*could survive the loss of 1 site'
 run_ok "node show lists the sites" wait_until 60 says node 'm1 .*site north'
