@@ -93,7 +93,7 @@ clone() { # node: a copy of its live data directory starts on other ports
 	rm -rf "$d/clone" && mkdir -p "$d/clone/run"
 	cp -a "$d/$1/data" "$d/clone/" 2>/dev/null
 	conf "$1" | sed -e "s,$d/$1/,$d/clone/," -e "s/^port = .*/port = $((port + 1))/" -e '$a port = 6380' >"$d/clone/conf"
-	ns "$1" timeout 30 "$XOS_BIN/xosd" --config "$d/clone/conf" 2>&1 | grep -q 'is a copy' ||
+	may_exit ns "$1" timeout 30 "$XOS_BIN/xosd" --config "$d/clone/conf" 2>&1 | grep -q 'is a copy' ||
 		admitted=$((admitted + 1))
 }
 admitted=0
