@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A commit whose system calls fail for lack of space can be repeated. */
+#include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <sys/syscall.h>
 
-#include <common/store/sqlite/db.h>
+#include <common/store/sqlite/engine.h>
 #include <common/store/tests/test_disk.h>
 
 static int write_error, sync_error;
@@ -61,11 +63,54 @@ static void test_failed_sync(void **state)
 	assert_int_equal(commit_with(&sync_error, EIO), -EIO);
 }
 
+static unsigned long disk_free;
+
+int statvfs(const char *file, struct statvfs *buf)
+{
+	*buf = (struct statvfs){ .f_frsize = 1, .f_blocks = 1UL << 30, .f_bavail = disk_free };
+	return 0;
+}
+
+static int on_opened(struct sqlite_engine *s, int64_t format, char *reason)
+{
+	return 0;
+}
+
+/* Return: the size of the write-ahead log after 100 commits with @bytes of free space. */
+static off_t log_size_with(unsigned long bytes)
+{
+	const struct store_sqlite_config config = { .path = path, .journal = true };
+	struct sqlite_engine s = { .opened = on_opened };
+	char reason[PATH_MAX + STORE_REASON_MAX], wal[sizeof(path) + 4];
+	struct engine_batch batch = { 0 };
+	CDS_LIST_HEAD(jobs);
+	struct stat st;
+
+	disk_make("db");
+	disk_free = bytes;
+	cds_list_add(&batch.job.node, &jobs);
+	assert_int_equal(sqlite_engine_open(&s, &config, reason), 0);
+	for (int i = 0; i < 100; i++)
+		assert_int_equal(s.engine.ops->commit(&s.engine, &jobs), 0);
+	snprintf(wal, sizeof(wal), "%s-wal", path);
+	assert_int_equal(stat(wal, &st), 0);
+	s.engine.ops->close(&s.engine);
+	assert_int_equal(disk_remove(), 0);
+	return st.st_size;
+}
+
+static void test_log_leaves_space_for_its_checkpoint(void **state)
+{
+	assert_true(log_size_with(1UL << 29) > 400000);
+	assert_true(log_size_with(200000) < 200000);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_failed_write),
 		cmocka_unit_test(test_failed_sync),
+		cmocka_unit_test(test_log_leaves_space_for_its_checkpoint),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
