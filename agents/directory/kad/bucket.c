@@ -176,8 +176,7 @@ static uint32_t nearest(const struct own_bucket *b, const struct kad_look *look,
 
 	for (const struct kad_cand *c = look->cand; c < look->cand + look->n && n < b->replicas;
 	     c++) {
-		/* The first release has no indexes. */
-		if (c->state != KAD_DONE || (b->index && !c->incarnation))
+		if (c->state != KAD_DONE)
 			continue;
 		if (!has_self && kad_nearer(&b->place, &b->d->kad.place, &c->place)) {
 			has_self = true;
@@ -223,7 +222,7 @@ static uint16_t choose_holders(struct own_bucket *b, const struct kad_look *look
 		struct own_holder *h = &b->holder[slot];
 
 		if (!h->used || h->drop || !xos_id_eq(&h->peer.id, &v[i].peer.id) ||
-		    h->incarnation != v[i].incarnation || !h->incarnation)
+		    h->incarnation != v[i].incarnation)
 			changed |= (uint16_t)(1U << slot);
 		*h = v[i];
 		h->used = true;

@@ -685,8 +685,7 @@ static void recv_claimed(struct dserver *d, const struct wire_ds_claimed *m)
 
 	if (kept && !m->has_retained)
 		rescue_claimed(kept, m->error);
-	/* A contact node of an earlier release refuses an owner without naming the epoch. */
-	else if (own && (m->has_retained ? m->retained == own->epoch : m->error == ESTALE))
+	else if (own && m->has_retained && m->retained == own->epoch)
 		owner_retained(own, m->error);
 }
 

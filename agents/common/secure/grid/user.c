@@ -93,14 +93,13 @@ int user_issued_recv(struct secure *s, struct bytes msg)
 	return 0;
 }
 
-/* Return: false if the issuer that was drawn runs an earlier release. */
 static bool ask(struct secure *s, const struct wire_peer_user_request *request)
 {
 	struct env_session *issuer = renew_pick_issuer(s);
 	uint8_t mem[WIRE_PEER_USER_REQUEST_SIZE_MAX];
 	struct buf out = buf_of(mem, sizeof(mem));
 
-	if ((issuer && !issuer->grid.capable) || wire_peer_user_request_encode(request, &out))
+	if (wire_peer_user_request_encode(request, &out))
 		return false;
 	renew_send(s, issuer, buf_bytes(&out));
 	return true;

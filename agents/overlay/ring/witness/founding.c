@@ -82,11 +82,8 @@ void witness_inquiry_answered(struct witness *w, const struct env_peer *from,
 {
 	struct wire_ring_place place = { .addr = from->addr };
 	uint64_t grid = w->ring->hard.grid;
-	/* An earlier release cannot say; but its grid is older than one that this release founded. */
-	bool remembered = !a->has_report || a->remembered;
-	bool serving = a->has_report ? a->report.serving : a->has_member && a->member.leased;
 
-	if (!a->grid || a->grid == grid || (a->has_report && a->report.has_superseded))
+	if (!a->grid || a->grid == grid || !a->has_report || a->report.has_superseded)
 		return;
 	w->count.foreign++;
 	if (w->phase == WITNESS_CHECKING && witness_would_found(w) && a->complete) {
@@ -103,15 +100,14 @@ void witness_inquiry_answered(struct witness *w, const struct env_peer *from,
 	/* A grid without data does no harm, and it is about to join this one. */
 	if (!a->complete && w->ring->hard.complete)
 		return;
-	if (a->has_report || a->has_member)
-		place.machine = a->has_report ? a->report.self.place.machine : a->member.machine;
+	place.machine = a->report.self.place.machine;
 	witness_place_get(&w->foreign, &place);
 	w->foreign_ns = env_now(w->env);
 	/*
 	 * The other grid had a member at this address before this node founded its own, so it came
 	 * first. A stray node of a dead grid has no lease and must not stop the grid that replaced it.
 	 */
-	if (w->founded == grid && w->ring->hard.complete && a->complete && remembered && serving &&
-	    !MUTANT(witness_second_grid_serves))
+	if (w->founded == grid && w->ring->hard.complete && a->complete && a->remembered &&
+	    a->report.serving && !MUTANT(witness_second_grid_serves))
 		witness_stop(w, WITNESS_SUPERSEDED, &w->foreign);
 }
