@@ -13,6 +13,16 @@ definitions:
     doc: >-
       Greatest length of a stored record, a value of 64 KiB, another one that a
       transaction will write, and votes.
+  - name: ring-step
+    type: enum
+    doc: What a takeover requests from a grantor.
+    entries:
+      - { name: final, doc: Record the epoch and confirm it. }
+      - { name: prepare, doc: "With probe - would a takeover be possible once the sender has a basis?" }
+      - { name: record, doc: "Record the epoch. The owner can still resume." }
+      - { name: confirm, doc: "The sender has copied all keys. The owner can no longer resume." }
+      - { name: withdraw, doc: The sender will never own the keys with this epoch. }
+      - { name: resume, doc: "The sender is the owner, and continues with this epoch unless a successor was confirmed." }
   - name: ring-status
     type: enum
     doc: How a node of the ring answers a request to join or to go on with a transfer.
@@ -143,6 +153,10 @@ attribute-sets:
       - { name: level, type: u8, doc: "Lowest feature level of the agents on its machine; absent: 0." }
       - { name: size, type: u64, doc: "Size of the arc: each item counts 1, and 1 more for each KiB." }
       - { name: site, type: string, max-len: 63, doc: "Site of its machine." }
+      - { name: capacity, type: u64, doc: "Bytes that its store may use; absent: unknown." }
+      - { name: used, type: u64, doc: "Bytes of that which are in use." }
+      - { name: full, type: flag, doc: "Its disk refuses new data." }
+      - { name: stalled, type: flag, doc: "Its disk does not complete writes." }
   - name: ring-epoch
     doc: >-
       Epoch of a replica class from a key on, up to the next such entry of the
@@ -268,6 +282,9 @@ attribute-sets:
       - { name: rolled-back, type: flag, doc: This record is older than one that the node has acted on. }
       - { name: basis, type: nest, nested-attributes: ring-arc, doc: A range whose items the node keeps even outside of its arc. }
       - { name: reconfiguration, type: binary, max-len: 1024, doc: "An encoded reconfigure-stored, once the replica count changes." }
+      - { name: confirmed, type: nest, multi-attr: true, max-count: 256, nested-attributes: ring-epoch, doc: "Highest epochs of takeovers that may have completed; absent: those of map." }
+      - { name: sealed, type: nest, multi-attr: true, max-count: 256, nested-attributes: ring-epoch, doc: "Highest fences up to which this replica has all that a quorum has stored." }
+      - { name: lost-epoch, type: u64, doc: "The node has served no lost key with a higher epoch; absent: unknown." }
   - name: ring-progress-record
     doc: Stored - the history of the node's store, and the latest known states of other nodes' stores.
     attributes:
@@ -508,6 +525,8 @@ messages:
         doc: Items in the sender's arc, tombstones included.
       - { name: requests, type: u64, doc: "Requests that the arc gets in a second." }
       - { name: size, type: u64, doc: "Size of the arc: each item counts 1, and 1 more for each KiB." }
+      - { name: capacity, type: u64, doc: "Bytes that its store may use; absent: unknown." }
+      - { name: used, type: u64, doc: "Bytes of that which are in use." }
   - name: ring-stabilize-answer
     doc: Neighbours of the sender.
     attributes:
@@ -542,6 +561,8 @@ messages:
         doc: Items in the sender's arc, tombstones included.
       - { name: requests, type: u64, doc: "Requests that the arc gets in a second." }
       - { name: size, type: u64, doc: "Size of the arc: each item counts 1, and 1 more for each KiB." }
+      - { name: capacity, type: u64, doc: "Bytes that its store may use; absent: unknown." }
+      - { name: used, type: u64, doc: "Bytes of that which are in use." }
   - name: ring-finger
     doc: Ask for one finger.
     attributes:
@@ -656,6 +677,7 @@ messages:
         doc: Replica class that the joiner wants to join.
       - { name: basis, type: nest, nested-attributes: ring-arc, doc: "The sender has outdated items of this range, and would like to get it." }
       - { name: level, type: u8, doc: "Feature level of the sender's release; absent: 2." }
+      - { name: capacity, type: u64, doc: "Bytes that its store may use; absent: unknown." }
   - name: ring-join-answer
     doc: Answer to ring-join.
     attributes:
@@ -780,6 +802,8 @@ messages:
         nested-attributes: ring-epoch
         doc: Epochs of the other classes, as the giver knew them when it gave.
       - { name: progress, type: binary, max-len: 8192, doc: "What the sender knows of other nodes' stores, as peers in ring-progress-record." }
+      - { name: confirmed, type: nest, multi-attr: true, max-count: 256, nested-attributes: ring-epoch, doc: "Highest epochs of takeovers that may have completed; absent: those of map." }
+      - { name: sealed, type: nest, multi-attr: true, max-count: 256, nested-attributes: ring-epoch, doc: "Highest fences up to which this replica has all that a quorum has stored." }
   - name: ring-settle
     doc: The joiner owns the arc durably; the giver may forget the transfer.
     attributes:
@@ -838,6 +862,9 @@ messages:
           A part of the arc that had this lower epoch until its owner got the rest from a neighbour; where
           another one is known, somebody has taken that part over.
       - { name: level, type: u8, doc: "Feature level of the sender's release; absent: 2." }
+      - { name: step, type: u8, enum: ring-step, doc: "With claim - the step of the takeover; absent: final." }
+      - { name: base, type: u64, doc: "With resume, the present epoch of the sender; with withdraw, the epoch that stays confirmed." }
+      - { name: stalled, type: flag, doc: "The disk of the sender hangs, so its lease yields to a prepared successor." }
   - name: ring-renew-answer
     doc: Answer to ring-renew.
     attributes:
@@ -886,6 +913,8 @@ messages:
         type: nest
         nested-attributes: ring-arc
         doc: As in ring-renew, for the arc of the sender.
+      - { name: confirmed, type: u64, doc: "With a step - the highest confirmed epoch of the class in these keys." }
+      - { name: sealed, type: nest, multi-attr: true, max-count: 256, nested-attributes: ring-epoch, doc: "With resume - as in ring-record, for the class of the request." }
   - name: ring-fetch
     doc: Ask for items, to copy them into an arc that is taken over.
     attributes:
@@ -911,6 +940,8 @@ messages:
       - { name: repair, type: flag, doc: "The sender owns these keys and has lost their records." }
       - { name: survey, type: flag, doc: "With repair - send no items, only the status and how far it holds." }
       - { name: stream, type: binary, max-len: 16640, doc: "A copy-request." }
+      - { name: basis, type: flag, doc: "The sender prepares a takeover, and has no epoch yet." }
+      - { name: lost-epoch, type: u64, doc: "With repair - as in ring-record." }
   - name: ring-fetch-answer
     doc: Answer to ring-fetch.
     attributes:
@@ -945,6 +976,7 @@ messages:
       - { name: busy, type: flag, doc: "Clients are using the sender; pause before the next request." }
       - { name: progress, type: binary, max-len: 8192, doc: "What the sender knows of other nodes' stores, as peers in ring-progress-record." }
       - { name: stream, type: binary, max-len: 207104, doc: "A copy-page, in place of the items, if the request had a copy-request." }
+      - { name: sealed, type: flag, doc: "The sender has sealed these keys with a fence above lost-epoch." }
   - name: ring-offer
     doc: >-
       To a neighbour in the same class - take this part of the sender's arc. It is
@@ -967,6 +999,7 @@ messages:
         nested-attributes: ring-arc
         required: true
         doc: What is offered.
+      - { name: bytes, type: u64, doc: "Disk space that the offered keys take." }
   - name: ring-offer-answer
     doc: Answer to ring-offer.
     attributes:

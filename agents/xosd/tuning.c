@@ -112,6 +112,19 @@ static void poll_members(void *ctx)
 	env_timer_set(env, &t->timer, t->informed ? POLL_NS : POLL_FIRST_NS);
 }
 
+static void disk_polled(void *ctx, bool writable)
+{
+	const struct tuning *t = ctx;
+	struct store_disk *disk = t->agent->disk;
+	uint64_t used = store_disk_space(disk).used + store_disk_stats(disk).unmoved;
+
+	ring_disk_set(node_ring(t->reports.roster->config.node),
+		      &(struct ring_disk){ .capacity = used + store_disk_spare(disk),
+					   .used = used,
+					   .full = store_disk_full(disk),
+					   .stalled = t->agent->watch.stalled });
+}
+
 void tuning_init(struct tuning *t, struct agent *agent, const struct xosd_config *config,
 		 struct roster *roster)
 {
@@ -119,6 +132,8 @@ void tuning_init(struct tuning *t, struct agent *agent, const struct xosd_config
 	t->config = config;
 	t->timer = (struct env_timer){ .fire = poll_members, .ctx = t };
 	reports_init(&t->reports, roster, agent->settings);
+	agent->watch.polled = disk_polled;
+	agent->watch.ctx = t;
 	tune(t);
 }
 

@@ -115,8 +115,9 @@ static void poll_disk(void *ctx)
 	report_stalled(w, stalled);
 	if (w->disk)
 		report_conversion(w);
+	w->stalled = stalled >= STALL_POLLS;
 	if (w->polled)
-		w->polled(w->ctx, !full && stalled < STALL_POLLS);
+		w->polled(w->ctx, !full && !w->stalled);
 	env_timer_set(w->env, &w->timer, DISK_WATCH_POLL_NS);
 }
 

@@ -406,3 +406,8 @@ int store_disk_full(struct store_disk *d)
 {
 	return store_disk_refuses_all(d) ?: d->credit < STORE_DISK_ROOM_MIN ? -ENOSPC : 0;
 }
+
+uint64_t store_disk_spare(const struct store_disk *d)
+{
+	return d->credit;
+}

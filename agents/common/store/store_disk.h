@@ -89,6 +89,9 @@ struct store_cache_counters store_disk_cache_counters(const struct store_disk *d
  */
 struct store_journal_stats store_disk_stats(const struct store_disk *d);
 
+/* Bytes of new data that the file system takes before it counts as full. */
+uint64_t store_disk_spare(const struct store_disk *d);
+
 /* The size of the database, and its compactions. */
 struct store_sqlite_space store_disk_space(const struct store_disk *d);
 

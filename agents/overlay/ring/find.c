@@ -52,7 +52,7 @@ static void find_answer(struct ring *ring, const struct env_peer *from,
 /* The result borrows the memory of the ring. */
 struct wire_ring_member ring_describe_self(const struct ring *ring)
 {
-	return (struct wire_ring_member){
+	struct wire_ring_member self = {
 		.peer = { .id = ring->hard.id,
 			  .addr = ring->cfg.addr,
 			  .class = ring->hard.arc.class,
@@ -79,6 +79,11 @@ struct wire_ring_member ring_describe_self(const struct ring *ring)
 		.claiming = ring->claim.phase != CLAIM_NONE,
 		.behind = ring->behind,
 	};
+
+	/* Release 0.3.0 would pass the entry on without these, and the tables would never agree. */
+	if (feature_level_reached(ring->env, FEATURE_LEVEL_0_4))
+		ring_disk_wire(&ring->disk, &self);
+	return self;
 }
 
 static void describe_answer(struct ring *ring, const struct env_peer *from,

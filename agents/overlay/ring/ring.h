@@ -14,6 +14,7 @@
 #include <overlay/ring/epochs.h>
 #include <overlay/ring/key.h>
 #include <overlay/ring/link.h>
+#include <overlay/ring/space/disk.h>
 #include <overlay/ring/transfer/page.h>
 #include <common/store/store.h>
 #include <common/suspect/suspect.h>
@@ -144,6 +145,7 @@ struct ring_view {
  * @leased: it holds a lease for all of its arc
  * @claiming: it is taking over keys whose owner has failed
  * @behind: it may lack newer versions of its keys, and compares them with the other classes
+ * @disk: its disk; zero before feature level 3
  * @level: lowest feature level of the agents on its machine
  * @reachable: false when it did not answer: only @id, @addr, @arc.class and @arc.start hold
  * @cached: a survey took it from the member table: @items is @size, and @detail is its summary
@@ -165,6 +167,7 @@ struct ring_member {
 	bool leased;
 	bool claiming;
 	bool behind;
+	struct ring_disk disk;
 	uint8_t level;
 	bool reachable;
 	bool cached;
@@ -296,6 +299,8 @@ struct ring_config {
  * @claims: attempts to take over keys whose owner had failed
  * @claims_done: ... that came to their end
  * @claim_items: items copied in them
+ * @claims_withdrawn: Takeovers that were withdrawn because too few replicas confirmed them.
+ * @resumed: Times that this node has continued as an owner after an unfinished takeover or a fence.
  * @passed: arcs lost because somebody else had taken them over
  * @borders_moved: parts of the arc offered to a neighbour that holds less
  */
@@ -325,6 +330,8 @@ struct ring_counters {
 	uint64_t claims;
 	uint64_t claims_done;
 	uint64_t claim_items;
+	uint64_t claims_withdrawn;
+	uint64_t resumed;
 	uint64_t passed;
 	uint64_t borders_moved;
 };

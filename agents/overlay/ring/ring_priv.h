@@ -455,6 +455,7 @@ struct ring {
 	struct ring_hard hard;
 	uint64_t items;
 	bool behind;
+	struct ring_disk disk;
 	/* NULL: the wall clock is not compared with others. */
 	const struct ring_clock *clock;
 	/* The message being handled is from another grid. */
@@ -709,6 +710,10 @@ static inline bool ring_lease_counts(const struct ring *ring, const struct ring_
 	return !l->claim && (l->map_ver == ring->map_ver || MUTANT(ring_lease_ignores_epochs)) &&
 	       l->arc.epoch == ring->hard.arc.epoch && l->class != ring->hard.arc.class;
 }
+
+/* space/disk.c */
+struct ring_disk ring_disk_of(const struct wire_ring_member *w);
+void ring_disk_wire(const struct ring_disk *d, struct wire_ring_member *w);
 
 /* serving.c */
 void ring_serving_notify(struct ring *ring, bool revoked);

@@ -37,6 +37,8 @@ enum member_field {
  * @epoch: of its arc; all that concerns the arc dates from when it was last an owner
  * @size: as in struct ring_member, to within an eighth
  * @since_ns: when this node learned of @state
+ * @disk: as in struct ring_member; the numbers to within a sixteenth of the capacity
+ * @stalled_ns: when this node learned that @disk is stalled
  * @missed_ns: until then this node takes it for unreachable, whatever @state is
  * @expires_s: wall time at which the entry is deleted, or 0
  * @recent_until: the round of gossip at which this version stops being a recent change
@@ -59,6 +61,8 @@ struct member {
 	uint64_t epoch;
 	uint64_t size;
 	uint64_t since_ns;
+	struct ring_disk disk;
+	uint64_t stalled_ns;
 	uint64_t missed_ns;
 	uint64_t expires_s;
 	uint32_t recent_until;

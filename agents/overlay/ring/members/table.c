@@ -203,6 +203,8 @@ static uint64_t entry_hash(const struct member *m)
 	be16_store(head + 32, m->peer.addr.port);
 	memcpy(head + 34, m->peer.addr.ip, sizeof(m->peer.addr.ip));
 	key[0] = siphash(key, head, sizeof(head));
+	/* Release 0.3.0 must get the same hash for the entries that it exchanges. */
+	key[1] ^= m->disk.capacity + 3 * m->disk.used + 2ULL * m->disk.full + m->disk.stalled;
 	return siphash(key, m->text, m->offset[MEMBER_FIELDS]);
 }
 
@@ -226,6 +228,7 @@ static void entry_decode(struct member *m, const struct wire_members_entry *e)
 		.leased = w->leased,
 		.claiming = w->claiming,
 		.behind = w->behind,
+		.disk = ring_disk_of(w),
 		.open = !w->arc.has_end,
 	};
 	for (int i = 0; i < MEMBER_FIELDS; i++) {
@@ -240,7 +243,7 @@ static void entry_decode(struct member *m, const struct wire_members_entry *e)
 /* The result borrows the memory of @m. */
 struct wire_members_entry member_entry(const struct member *m)
 {
-	const struct wire_ring_member w = {
+	struct wire_ring_member w = {
 		.peer = { .id = m->peer.id, .addr = m->peer.addr, .class = m->class },
 		.arc = { .class = m->class,
 			 .epoch = m->epoch,
@@ -262,6 +265,7 @@ struct wire_members_entry member_entry(const struct member *m)
 		.has_level = true,
 	};
 
+	ring_disk_wire(&m->disk, &w);
 	return (struct wire_members_entry){ .member = w,
 					    .version = m->version,
 					    .state = m->state,
@@ -296,6 +300,7 @@ bool member_table_merge(struct ring *ring, const struct wire_members_entry *e)
 	if (old ? !is_newer(&in.m, old) : has_expired(ring, &in.m))
 		return false;
 	in.m.since_ns = old && old->state == in.m.state ? old->since_ns : env_now(ring->env);
+	in.m.stalled_ns = old && old->disk.stalled ? old->stalled_ns : env_now(ring->env);
 	/* The first copy of a table is no news to other nodes. */
 	in.m.recent_until = old || s->ready ? s->rounds + MEMBERS_RECENT_ROUNDS : 0;
 	if (!entry_store(&s->table, old, &in.m)) {

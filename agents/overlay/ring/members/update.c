@@ -22,10 +22,16 @@ static bool major_change(const struct member *m, const struct wire_ring_member *
 {
 	return m->state != MEMBER_OWNER || m->class != w->arc.class || m->epoch != w->arc.epoch ||
 	       m->level != w->level || m->custody != w->custody ||
+	       m->disk.full != w->full || m->disk.stalled != w->stalled ||
 	       !xos_addr_eq(&m->peer.addr, &w->peer.addr) ||
 	       !bytes_eq(member_bytes(m, MEMBER_MACHINE), w->machine) ||
 	       !bytes_eq(member_bytes(m, MEMBER_RACK), w->rack) ||
 	       !bytes_eq(member_bytes(m, MEMBER_SITE), w->site);
+}
+
+static uint64_t distance(uint64_t a, uint64_t b)
+{
+	return max_u64(a, b) - min_u64(a, b);
 }
 
 static bool minor_change(const struct member *m, const struct wire_ring_member *w)
@@ -33,7 +39,9 @@ static bool minor_change(const struct member *m, const struct wire_ring_member *
 	uint64_t size = w->has_size ? w->size : w->items;
 
 	return m->leased != w->leased || m->claiming != w->claiming || m->behind != w->behind ||
-	       max_u64(size, m->size) - min_u64(size, m->size) > m->size / 8 + SIZE_STEP_MIN ||
+	       distance(size, m->size) > m->size / 8 + SIZE_STEP_MIN ||
+	       distance(w->capacity, m->disk.capacity) > m->disk.capacity / 16 ||
+	       distance(w->used, m->disk.used) > m->disk.capacity / 16 ||
 	       !bytes_eq(member_bytes(m, MEMBER_START), w->arc.start) ||
 	       !bytes_eq(member_bytes(m, MEMBER_END), w->arc.end);
 }
