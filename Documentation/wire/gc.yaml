@@ -18,6 +18,8 @@ definitions:
       - { name: remove, doc: "All owners have confirmed these records; remove them." }
       - { name: probe, doc: "Would the receiver fence the absent classes in the range?" }
       - { name: exclude, doc: "All other classes would; record the fence." }
+      - { name: inspect, doc: "For a seal: report the highest counter of a transaction in the records of the range." }
+      - { name: drain, doc: "For a seal: refuse while the range has a vote with a counter up to the horizon." }
 
 messages:
   - name: gc-collect
@@ -37,7 +39,7 @@ messages:
         doc: Keys and tombstone versions, in key order. Version 0 is a record without an item.
       - { name: progress, type: binary, max-len: 8192, doc: "What the sender knows of other nodes' stores, as peers in ring-progress-record." }
       - { name: absent, type: u8, doc: "A bit for each class that takes no part in the round." }
-      - { name: range, type: nest, nested-attributes: ring-arc, doc: "For probe and exclude, the keys to fence; class and epoch are ignored." }
+      - { name: range, type: nest, nested-attributes: ring-arc, doc: "From probe on, the keys to fence or to seal; class and epoch are ignored." }
   - name: gc-collected
     doc: Answer to gc-collect, sent when its effects are durable.
     attributes:
@@ -47,6 +49,7 @@ messages:
       - { name: end, type: binary, max-len: key-len, doc: "Where the arc or these epochs end; absent at the end of the class." }
       - { name: confirmed, type: binary, max-len: 64, doc: "A bit for each record, starting with the low bit of the first byte." }
       - { name: absent, type: u8, doc: "From the request. Releases before 0.3.0 check no fences, and omit it." }
+      - { name: highest, type: u64, doc: "The result of inspect, for the keys up to end." }
   - name: gc-count
     doc: Count the keys with a value in a range, as far as the arc of the receiver reaches.
     attributes:

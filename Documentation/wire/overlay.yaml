@@ -942,6 +942,7 @@ messages:
       - { name: stream, type: binary, max-len: 16640, doc: "A copy-request." }
       - { name: basis, type: flag, doc: "The sender prepares a takeover, and has no epoch yet." }
       - { name: lost-epoch, type: u64, doc: "With repair - as in ring-record." }
+      - { name: bytes, type: u64, doc: "With basis and survey - cover only keys that take this much disk space." }
   - name: ring-fetch-answer
     doc: Answer to ring-fetch.
     attributes:
@@ -977,6 +978,7 @@ messages:
       - { name: progress, type: binary, max-len: 8192, doc: "What the sender knows of other nodes' stores, as peers in ring-progress-record." }
       - { name: stream, type: binary, max-len: 207104, doc: "A copy-page, in place of the items, if the request had a copy-request." }
       - { name: sealed, type: flag, doc: "The sender has sealed these keys with a fence above lost-epoch." }
+      - { name: bytes, type: u64, doc: "For such a survey - the disk space of the keys up to next." }
   - name: ring-offer
     doc: >-
       To a neighbour in the same class - take this part of the sender's arc. It is

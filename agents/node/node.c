@@ -155,6 +155,7 @@ static struct gc_config gc_config_fill(const struct node_config *cfg)
 		.zones_max = cfg->ops_max && cfg->ops_max <= 32 ? ZONES_SMALL : ZONES_LARGE,
 		.grace_ns = cfg->collect_off ? 0 : grace_ns,
 		.fence_ns = cfg->fence_ns ? cfg->fence_ns : FENCE_TIMES * grace_ns,
+		.fence_always = cfg->fence_ns,
 		.ids_ns = cfg->ids_ns ? cfg->ids_ns : IDS_NS,
 		.expiry = cfg->expiry,
 	};

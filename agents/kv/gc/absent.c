@@ -102,6 +102,11 @@ void gc_absence_start(struct gc *gc)
 	env_timer_set(gc->home.env, &gc->absence.timer, TICK_NS);
 }
 
+uint32_t gc_overdue(const struct gc *gc)
+{
+	return gc->absence.overdue;
+}
+
 /* Is there a class that does not renew this node's lease, and that a round cannot leave out? */
 bool gc_class_awaited(const struct gc *gc)
 {

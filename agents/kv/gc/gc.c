@@ -104,6 +104,7 @@ void gc_retention_set(struct gc *gc, const struct gc_config *cfg, bool keep_all)
 		zones_review(gc->home.store, ZONE_FORGET);
 	gc->cfg.grace_ns = cfg->grace_ns;
 	gc->cfg.fence_ns = cfg->fence_ns;
+	gc->cfg.fence_always = cfg->fence_always;
 	gc->cfg.ids_ns = cfg->ids_ns;
 	gc->keep_all = keep_all;
 }

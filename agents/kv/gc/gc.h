@@ -19,6 +19,7 @@ typedef uint64_t (*gc_expiry_fn)(struct bytes key, struct bytes value, uint64_t 
  * @zones_max: zones of the store's zone map
  * @grace_ns: how long a tombstone stays; 0: this node collects none and confirms none
  * @fence_ns: how long a class must be silent before it is fenced and left out
+ * @fence_always: fence it even if its absence costs little disk space
  * @ids_ns: how long an idempotency record stays
  * @expiry: what gc_expiry_set() will be given, so that it need not read the store again; or NULL
  */
@@ -26,6 +27,7 @@ struct gc_config {
 	uint32_t zones_max;
 	uint64_t grace_ns;
 	uint64_t fence_ns;
+	bool fence_always;
 	uint64_t ids_ns;
 	gc_expiry_fn expiry;
 };
@@ -38,6 +40,7 @@ struct gc_config {
  * @deferred: deleted records left for a later round because a replica differed or had votes
  * @refused: collection requests refused by this node
  * @fences: key ranges in which this node has fenced a dead replica
+ * @seals: fenced key ranges for which this node has become a sufficient source
  * @removed_fenced: those of @removed that were collected without a fenced replica
  * @ids_forgotten: idempotency records deleted after their retention time
  * @scanned: records read in vain while searching for garbage
@@ -50,6 +53,7 @@ struct gc_counters {
 	uint64_t deferred;
 	uint64_t refused;
 	uint64_t fences;
+	uint64_t seals;
 	uint64_t removed_fenced;
 	uint64_t ids_forgotten;
 	uint64_t scanned;
@@ -124,6 +128,12 @@ struct gc_load {
 
 /* It reads nothing from the store. */
 struct gc_load gc_load(struct gc *gc);
+
+/* By default a replica is fenced when deleted keys take this share of the free space. */
+#define GC_FENCE_PERCENT 5
+
+/* A bit for each class whose replica has been down for so long that it may be fenced. */
+uint32_t gc_overdue(const struct gc *gc);
 
 /* The bytes of the clients' keys and values in this node's arc. Return: false without a lease. */
 bool gc_data_bytes(struct gc *gc, uint64_t *bytes);
