@@ -18,7 +18,7 @@
 /* Others came first, or the node had no room: nothing was done, and it is tried again. */
 static void commit_ended(struct work *w, int status)
 {
-	if (status == -ECANCELED || status == -ENOBUFS)
+	if (status == -ECANCELED || status == -EBUSY || status == -ENOBUFS)
 		work_lost(w);
 	else
 		work_end(w, status);
@@ -57,6 +57,8 @@ static struct txn_step *step_add(struct work *w, uint32_t *n, const struct item 
 	struct txn_step *s = &w->commit.steps[(*n)++];
 
 	*s = (struct txn_step){ .done = step_done, .ctx = w, .kind = kind, .key = item->key };
+	/* Also a command that has failed, or has written nothing, may have read a reserved key. */
+	w->commit.reserved_keys |= kind == TXN_EXPECT && dht_key_reserved(item->key);
 	return s;
 }
 

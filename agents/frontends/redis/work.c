@@ -221,6 +221,13 @@ void work_error(struct resp_reply *reply, int status)
 	case -ENOBUFS:
 		resp_error(reply, "TRYAGAIN this node has too many requests in flight");
 		break;
+	case -ENOMEM:
+		resp_error(reply, "TRYAGAIN this node is out of memory");
+		break;
+	case -ESTALE:
+		resp_error(reply,
+			   "TRYAGAIN the replicas no longer have the snapshot that was read");
+		break;
 	case -ENOSPC:
 		resp_error(reply, "OOM the disk of a replica is full");
 		break;

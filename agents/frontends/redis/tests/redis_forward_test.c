@@ -132,6 +132,28 @@ static void test_duplicate_request(void **state)
 	check(c, "GET n", "31");
 }
 
+/* The delegate refuses the job, in one transaction with a command of its own client. */
+static void test_expired_request_fails_alone(void **state)
+{
+	struct conn *c = contend(), *local[2];
+
+	withheld.type = WIRE_FORWARD_REQUEST;
+	check(c, "INCR n", "31");
+	net_run(11 * ENV_SEC);
+	for (int i = 0; i < 2; i++) {
+		local[i] = conn_to(withheld.letter->to);
+		check(local[i], "SELECT 2", "OK");
+		check(local[i], "GET n", "31");
+	}
+	for (int i = 0; i < 2; i++) {
+		say(local[i], "INCR n");
+		conn_feed(local[i]);
+	}
+	release();
+	assert_string_equal(reply(local[0]), "32");
+	assert_string_equal(reply(local[1]), "33");
+}
+
 static void test_client_disconnects(void **state)
 {
 	struct conn *c = contend();
@@ -146,9 +168,13 @@ static void test_client_disconnects(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		NET_TEST(test_replies),		  NET_TEST(test_long_reply_is_made_locally),
-		NET_TEST(test_late_request),	  NET_TEST(test_late_response),
-		NET_TEST(test_duplicate_request), NET_TEST(test_client_disconnects),
+		NET_TEST(test_replies),
+		NET_TEST(test_long_reply_is_made_locally),
+		NET_TEST(test_late_request),
+		NET_TEST(test_late_response),
+		NET_TEST(test_duplicate_request),
+		NET_TEST(test_client_disconnects),
+		NET_TEST(test_expired_request_fails_alone),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
