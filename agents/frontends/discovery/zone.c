@@ -7,6 +7,7 @@
 #include <common/daemon/desired/desired.h>
 #include <common/daemon/health.h>
 #include <frontends/roster/detail.h>
+#include <overlay/ring/members/ability.h>
 #include <frontends/roster/roster_priv.h>
 
 /**
@@ -87,7 +88,8 @@ static bool is_available(const struct search *s, const struct machine_report *m)
 
 static bool is_healthy(const struct roster_member *member)
 {
-	return member && member->state == ROSTER_UP && member->ring.leased &&
+	return member && member->state == ROSTER_UP &&
+	       ring_member_is_able(&member->ring, ABLE_DELETE) &&
 	       !detail_is_failing(member->ring.detail);
 }
 

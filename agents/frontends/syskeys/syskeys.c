@@ -230,17 +230,24 @@ static struct syskey_copy *copy_find(struct syskeys *s, struct bytes key)
 	return NULL;
 }
 
+/* The flush record must be exact. A notice precedes each flush, and no owner with a lease misses one. */
+static bool no_flush_since(struct syskeys *s, const struct syskey_copy *c)
+{
+	return c->version.absent && c->confirmed_ns && !c->notice_ns && !syskey_outdated(c) &&
+	       ring_notice_none(s->ring, c->confirmed_ns);
+}
+
 static bool stands_in(struct syskeys *s, struct syskey_copy *c, bool late)
 {
+	/* No flush can begin while an owner cannot commit. */
 	if (dht_key_lost(dht_of(s), s->config.keys[key_of(c)]))
 		return !c->notice_ns && is_informed(s, c);
-	/* The flush record must be exact. No flush can begin while an owner is down. */
-	if (key_of(c) == SYSKEY_FLUSH)
-		return false;
 	if (late) {
 		c->failing = true;
 		read_start(c);
 	}
+	if (key_of(c) == SYSKEY_FLUSH)
+		return c->failing && no_flush_since(s, c);
 	return syskeys_replace_poll(s, key_of(c)) ||
 	       (c->failing && !c->doubts && is_informed(s, c));
 }

@@ -8,7 +8,7 @@
 
 #include <kv/api/dht.h>
 
-/* Is the majority of the key's replicas down? This is a hint from the member table. */
+/* Does the key lack a majority of replicas that can commit? This is a hint from the member table. */
 bool dht_key_lost(struct dht *dht, struct bytes key);
 
 /* Has a request failed because of a lost range within the last second? */

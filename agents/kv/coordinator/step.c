@@ -38,8 +38,13 @@ static bool step_reads(const struct txn *txn, const struct txn_part *p, const st
 		return txn->exec.again || !txn_clock_near(txn->txns, s->version.counter);
 	if (p && p->write)
 		return false;
+	if (!step_replaces(s))
+		return true;
 	/* A wait for its turn cannot help a write that expects a version. */
-	return !step_replaces(s) || (txn->exec.reads_first && !(p && p->read));
+	if (p && p->read)
+		return false;
+	/* In a stuck range a read fails at once. A commit would wait, with its other keys locked. */
+	return txn->exec.reads_first || dht_outage_suspects(txn->txns->dht, s->key);
 }
 
 /* Write a value that lies in the memory of the transaction. Return: 0 or -E2BIG. */

@@ -51,6 +51,8 @@ struct peer {
 	void *memory;
 	struct store_mem *disk;
 	uint64_t sync_ns;
+	/* No further sync begins. */
+	bool disk_hangs;
 	/* How far its wall clock is ahead. */
 	uint64_t ahead_ns;
 	/* How long it has stood still, and its clocks with it. */
@@ -192,7 +194,8 @@ static inline void on_wakeup(void *ctx)
 {
 	struct peer *p = ctx;
 
-	p->sync_ns = p->grid->now_ns + SYNC_NS;
+	if (!p->disk_hangs)
+		p->sync_ns = p->grid->now_ns + SYNC_NS;
 }
 
 static inline void boot(struct grid *g, uint32_t i)

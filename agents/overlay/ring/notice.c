@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <overlay/ring/notice.h>
 
+#include <overlay/ring/members/ability.h>
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/serving.h>
 
@@ -47,7 +48,8 @@ static void member_notified(struct ring_walk *walk, const struct ring_member *m)
 {
 	struct ring *ring = walk->ctx;
 
-	ring->notice.unleased |= !m->leased;
+	/* An owner whose disk hangs cannot store the notice. */
+	ring->notice.unleased |= !ring_member_is_able(m, ABLE_DELETE);
 }
 
 static void walk_done(struct ring_walk *walk)

@@ -80,13 +80,11 @@ static enum call_result record_validate(struct work *w)
 {
 	struct item *record;
 
-	if (record_lost(w->r)) {
-		if (record_read(w, false, &record))
-			return CALL_WAIT;
-		if (record_copied(record) &&
-		    dht_fallback_valid(w->r->config.dht, record->key, &record->version))
-			return CALL_DONE;
-	}
+	if (record_read(w, false, &record))
+		return CALL_WAIT;
+	if (record_copied(record) &&
+	    dht_fallback_valid(w->r->config.dht, record->key, &record->version))
+		return CALL_DONE;
 	return record_read(w, true, &record);
 }
 

@@ -85,7 +85,7 @@ static void state_get(void *ctx, struct redis_node_state *state)
 	struct node *node = s->node;
 
 	state->serving = s->dismissal == DISMISS_NONE && !txn_time_status(node_txns(node)) &&
-			 ring_complete(node_ring(node)) &&
+			 ring_complete(node_ring(node)) && !ring_disk(node_ring(node))->stalled &&
 			 (!dht_arc(node_dht(node)) || node_leased(node));
 	state->replicas = ring_replicas(node_ring(node));
 }

@@ -8,6 +8,9 @@
 #include <frontends/syskeys/syskeys_priv.h>
 #include <kv/acl/expire.h>
 #include <kv/api/fallback.h>
+#include <overlay/ring/members/level.h>
+#include <overlay/ring/placement/placement.h>
+#include <overlay/ring/repair/repair.h>
 
 /* Prefixes of keys in the first and in the last range. */
 #define LOW  "\001"
@@ -191,6 +194,136 @@ static void test_last_range_is_lost(void **state)
 {
 	start(SYSKEYS_POLLED_MAX);
 	lose(high, low, LOW, HIGH);
+}
+
+static void takeovers_off(void)
+{
+	for (uint32_t i = 0; i < NODES; i++)
+		placement_configure(copies[i]->ring, 600 * ENV_SEC, true);
+}
+
+static void disk_hang(uint32_t i, bool hangs)
+{
+	net.g.peer[i].sync_ns = hangs ? UINT64_MAX : net.g.now_ns;
+	net.g.peer[i].disk_hangs = hangs;
+	ring_disk_set(copies[i]->ring, &(struct ring_disk){ .stalled = hangs });
+}
+
+static void level_raise(void)
+{
+	for (uint32_t i = 0; i < NODES; i++)
+		net.g.peer[i].env.feature_level = FEATURE_LEVEL_MAX;
+}
+
+/* One owner has a disk that hangs and has missed writes, and then another dies. */
+static void hang_and_lose(const uint32_t *bad, uint32_t via, const char *live, const char *lost)
+{
+	struct conn *c = client_of(bad[1]);
+
+	level_raise();
+	takeovers_off();
+	check(c, "CONFIG SET notify-keyspace-events KEA", "OK");
+	assert_string_equal(call(c, "SET %sold v", lost), "OK");
+	net_run(ENV_SEC);
+	disk_hang(bad[0], true);
+	net.g.unconnected = 1U << bad[0];
+	for (int i = 0; i < 40; i++)
+		assert_string_equal(call(c, "SET %sk%d v", lost, i), "OK");
+	stop(bad[1]);
+	net.g.unconnected = 0;
+	net_run(ACL_STALE_NS + 5 * ENV_SEC);
+	commands_work(via, live, lost);
+	commands_work(bad[2], live, lost);
+	disk_hang(bad[0], false);
+	net_run(10 * ENV_SEC);
+	assert_string_equal(call(client_of(via), "SET %sk v", lost), "OK");
+}
+
+static void test_first_range_hangs(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	hang_and_lose(low, high[0], HIGH, LOW);
+}
+
+static void test_last_range_hangs(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	hang_and_lose(high, low[0], LOW, HIGH);
+}
+
+static bool is_renewal(const struct letter *l)
+{
+	return side[0] >> l->to & 1 && be16_load(l->data + WIRE_OFF_TYPE) == WIRE_RING_RENEW;
+}
+
+static bool is_inbound(const struct letter *l)
+{
+	return side[0] >> l->to & 1 && l->from != l->to;
+}
+
+/* The owners run, but the messages to the first @n that @filter selects are lost. */
+static void impair(const uint32_t *bad, uint32_t n, bool (*filter)(const struct letter *l))
+{
+	check(client_of(bad[0]), "CONFIG SET notify-keyspace-events KEA", "OK");
+	net_run(ENV_SEC);
+	for (side[0] = 0; n--;)
+		side[0] |= 1U << bad[n];
+	net.g.lost = filter;
+	net_run(ACL_STALE_NS + 5 * ENV_SEC);
+}
+
+static void test_first_range_has_no_lease(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	impair(low, 3, is_renewal);
+	commands_work(high[0], HIGH, LOW);
+}
+
+static void test_last_range_has_no_lease(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	impair(high, 3, is_renewal);
+	commands_work(low[0], LOW, HIGH);
+	commands_work(high[0], LOW, HIGH);
+	net.g.lost = NULL;
+	net_run(2 * ENV_SEC);
+	check(client_of(low[0]), "SET " HIGH " v", "OK");
+}
+
+static void test_last_range_only_sends(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	impair(high, 2, is_inbound);
+	commands_work(low[0], LOW, HIGH);
+}
+
+/* One owner is dead, and another has lost some records. The keys on both sides have the same owners. */
+static void test_middle_range_is_damaged(void **state)
+{
+	struct ring_arc damaged = { 0 };
+
+	start(SYSKEYS_POLLED_MAX);
+	takeovers_off();
+	stop(high[0]);
+	ring_key_set(&damaged.start, bytes_str(HIGH "m"));
+	ring_key_set(&damaged.end, bytes_str(HIGH "n"));
+	ring_lost_add((struct ring_lost *)&ring_repair_status(copies[high[1]]->ring)->lost,
+		      &damaged);
+	net_run(20 * ENV_SEC);
+	check_error(client_of(low[1]), "GET " HIGH "m", "CLUSTERDOWN");
+	commands_work(low[1], HIGH "a", HIGH "m");
+	check(client_of(low[1]), "GET " HIGH "z", "nil");
+}
+
+static void test_full_range_is_not_lost(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	level_raise();
+	check(client_of(low[0]), "SET " HIGH " v", "OK");
+	for (int i = 0; i < 3; i++)
+		ring_disk_set(copies[high[i]]->ring, &(struct ring_disk){ .full = true });
+	net_run(10 * ENV_SEC);
+	check(client_of(low[0]), "GETDEL " HIGH, "v");
 }
 
 static bool is_part(const struct letter *l)
@@ -385,6 +518,32 @@ static void test_copy_is_confirmed_after_flush(void **state)
 	assert_false(dht_fallback_valid(r->config.dht, keys[SYSKEY_FLUSH], &v));
 }
 
+static bool is_stream_cut(const struct letter *l)
+{
+	return is_cut(l) && l->channel == ENV_STREAM;
+}
+
+static bool is_news(const struct letter *l)
+{
+	return is_gossip(l) || is_stream_cut(l);
+}
+
+/* The member table shows no fault. The copy serves until a flush begins, of which the node gets only the notice. */
+static void test_flush_record_is_unreachable(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	keys_fill(high[0]);
+	net_run(10 * ENV_SEC);
+	cut(1U << low[0], 1U << high[1] | 1U << high[2]);
+	net.g.lost = is_stream_cut;
+	check(client_of(low[0]), "SET " LOW "1199 w", "OK");
+	net.g.lost = is_news;
+	net.redis[high[0]]->flush.deleting = true;
+	check(client_of(high[0]), "FLUSHDB ASYNC", "OK");
+	assert_int_equal(net.redis[high[0]]->counters.flushes_async, 1);
+	check_error(client_of(low[0]), "GET " LOW "1199", "CLUSTERDOWN");
+}
+
 static void test_damaged_file_is_ignored(void **state)
 {
 	uint8_t *name;
@@ -449,6 +608,14 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_teardown(test_first_range_is_lost, finish),
 		cmocka_unit_test_teardown(test_last_range_is_lost, finish),
+		cmocka_unit_test_teardown(test_first_range_hangs, finish),
+		cmocka_unit_test_teardown(test_last_range_hangs, finish),
+		cmocka_unit_test_teardown(test_first_range_has_no_lease, finish),
+		cmocka_unit_test_teardown(test_last_range_has_no_lease, finish),
+		cmocka_unit_test_teardown(test_last_range_only_sends, finish),
+		cmocka_unit_test_teardown(test_middle_range_is_damaged, finish),
+		cmocka_unit_test_teardown(test_full_range_is_not_lost, finish),
+		cmocka_unit_test_teardown(test_flush_record_is_unreachable, finish),
 		cmocka_unit_test_teardown(test_returning_node_gets_revocation, finish),
 		cmocka_unit_test_teardown(test_cut_off_node_gets_revocation, finish),
 		cmocka_unit_test_teardown(test_minority_refuses_clients, finish),

@@ -510,17 +510,20 @@ static int small_start(struct txn *txn, bool writes)
 }
 
 /* Such a commit cannot be decided, so its other keys would stay locked until the range is back. */
-static bool needs_lost_range(struct txn *txn, bool anchored)
+static bool needs_lost_range(struct txn *txn, bool writes, bool small)
 {
 	struct dht *dht = txn->txns->dht;
+	bool patient = txn->table.key_n == 1;
 
 	if (!dht_outage_possible(dht))
 		return false;
 	for (uint32_t i = 0; i < txn->table.key_n; i++) {
-		if (dht_outage_refuses(dht, txn_part_at(txn, i)->key, txn->table.key_n == 1))
+		struct bytes key = txn_part_at(txn, i)->key;
+
+		if ((writes ? dht_outage_refuses_votes : dht_outage_refuses)(dht, key, patient))
 			return true;
 	}
-	return anchored && dht_outage_refuses(dht, ANCHORS, false);
+	return writes && !small && dht_outage_refuses_votes(dht, ANCHORS, false);
 }
 
 static void begin_votes(struct txn *txn)
@@ -536,7 +539,7 @@ static void begin_votes(struct txn *txn)
 		env_timer_set(txn->txns->env, &txn->timer, PAUSED_NS);
 		return;
 	}
-	if (needs_lost_range(txn, writes && !small))
+	if (needs_lost_range(txn, writes, small))
 		err = -EHOSTUNREACH;
 	else if (!small)
 		err = txn_large_start(txn, writes);

@@ -72,6 +72,7 @@ struct dht_slot_set {
  * @fetch: this replica is asked for the value, whatever its length
  * @version_only: without @fetch: it is not asked for a short value either
  * @spare: RPC_WAIT: it is asked only if the others are late
+ * @unable: its last response was that it lacks the lease or the data
  * @repair_from: 1 + the class that the replica fetches from before its next scan, or 0
  * @doubts: how often it was in doubt
  */
@@ -84,6 +85,7 @@ struct dht_leg {
 	bool fetch;
 	bool version_only;
 	bool spare;
+	bool unable;
 	uint8_t repair_from;
 	uint32_t doubts;
 };
@@ -305,6 +307,8 @@ struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots);
 void dht_reads_unreachable(struct dht *dht, const struct env_peer *node);
 void dht_task_put(struct dht_task *task);
 void dht_task_end(struct dht_task *task, int status);
+/* Fail a read that would only wait for its deadline. Return: true if it has ended. */
+bool dht_task_end_if_stuck(struct dht_task *task);
 void dht_task_phase(struct dht_task *task, enum dht_phase phase,
 		    void (*step)(struct dht_task *task));
 void dht_task_arm(struct dht_task *task);

@@ -231,6 +231,7 @@ static bool leg_accepts(struct dht *dht, struct dht_leg *leg, enum dht_phase pha
 			dht_cache_drop(dht, &from->id);
 		return false;
 	}
+	leg->unable = status == WIRE_DHT_STATUS_NO_LEASE || status == WIRE_DHT_STATUS_RECOVERING;
 	if (status == WIRE_DHT_STATUS_OK)
 		return true;
 	task->incomplete |= status == WIRE_DHT_STATUS_INCOMPLETE;

@@ -62,6 +62,8 @@ static void write_begin(struct dht_task *task)
 {
 	xassert(task->best.counter);
 	dht_task_phase(task, PHASE_WRITE, write_step);
+	if (dht_task_end_if_stuck(task))
+		return;
 	for (uint32_t i = 0; i < task->replicas; i++) {
 		struct dht_leg *leg = &task->leg[i];
 

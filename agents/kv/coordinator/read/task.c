@@ -24,6 +24,32 @@ static int late_status(const struct dht_task *task)
 	return task->incomplete ? -EAGAIN : -EHOSTUNREACH;
 }
 
+bool dht_task_end_if_stuck(struct dht_task *task)
+{
+	struct dht_obstacles met = { 0 };
+
+	if (!task->op || task->gather || (task->range && task->range->busy))
+		return false;
+	for (uint32_t i = 0; i < task->replicas; i++) {
+		const struct dht_leg *leg = &task->leg[i];
+
+		if (leg->rpc.state == RPC_DONE)
+			continue;
+		met.pending |= 1U << i;
+		met.refused |= (uint32_t)leg->unable << i;
+		met.storing |= (uint32_t)(task->phase == PHASE_WRITE || leg->doubts) << i;
+	}
+	/* The node's own reads find out when the range is back, and others may yet get a local copy. */
+	if (!(met.refused | met.storing) ||
+	    !dht_outage_ends_read(task->dht, task->key, met, !task->op->own && !task->copy_ns))
+		return false;
+	if (task->range)
+		dht_range_late(task, -EHOSTUNREACH);
+	else
+		dht_task_end(task, -EHOSTUNREACH);
+	return true;
+}
+
 static void task_fire(void *ctx)
 {
 	struct dht_task *task = ctx;
@@ -35,6 +61,8 @@ static void task_fire(void *ctx)
 		return;
 	}
 	if (task->copy_ns && now >= task->copy_ns && dht_op_copy(task))
+		return;
+	if (dht_task_end_if_stuck(task))
 		return;
 	if (now >= task->deadline_ns) {
 		dht_outage_timeout(task->dht, task->key);

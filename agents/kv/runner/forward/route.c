@@ -6,7 +6,7 @@
 #include <kv/runner/forward/forward_priv.h>
 
 #include <kv/runner/contention.h>
-#include <overlay/ring/members/members.h>
+#include <overlay/ring/members/ability.h>
 
 /* A route lasts this long after the last sign of contention, and an offer after its arrival. */
 #define ROUTE_NS	  (3 * ENV_SEC)
@@ -23,7 +23,7 @@ uint64_t forward_hash(enum forward_kind kind, struct bytes key)
 	return contention_hash(key) * FORWARD_KINDS + kind;
 }
 
-/* Return: NULL if the member table has no live owner. */
+/* Return: NULL if the member table has no live owner that can commit. */
 static const struct member *owner_of(const struct ring *ring, uint8_t class, struct bytes key)
 {
 	for (uint32_t i = members_after(ring, class, key); i--;) {
@@ -31,7 +31,7 @@ static const struct member *owner_of(const struct ring *ring, uint8_t class, str
 
 		if (m->class != class)
 			break;
-		if (m->state == MEMBER_OWNER && members_alive(ring, m))
+		if (member_is_able(m, ABLE_DELETE) && members_alive(ring, m))
 			return m->open || bytes_cmp(key, member_bytes(m, MEMBER_END)) < 0 ? m :
 											    NULL;
 	}
