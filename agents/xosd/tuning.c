@@ -60,6 +60,7 @@ static void tune(struct tuning *t)
 	c.keep_ns = retention(t, &t->config->topic_seconds) * ENV_SEC;
 	placement_configure(node_ring(own->node), t->config->rebuild_seconds * ENV_SEC,
 			    t->config->class_moves);
+	t->reports.roster->rebuild_s = t->config->rebuild_seconds;
 	node_tune(own->node, &c, !t->informed || !desired_fresh(t->agent->desired));
 }
 

@@ -43,6 +43,23 @@ uint32_t roster_count(const struct roster *r, enum roster_state state)
 	return n;
 }
 
+/* Count the members that respond but accept no writes. A bad disk may cost others their lease, so it is the @cause. */
+uint32_t roster_impaired(const struct roster *r, const struct ring_member **cause)
+{
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < r->n; i++) {
+		const struct ring_member *m = &r->members[i]->ring;
+
+		if (!m->reachable || ring_member_is_able(m, ABLE_WRITE))
+			continue;
+		if (cause && (!n || !ring_disk_writable(&m->disk)))
+			*cause = m;
+		n++;
+	}
+	return n;
+}
+
 static void drop_detail(struct roster_member *m)
 {
 	free((void *)m->ring.detail.data);

@@ -91,3 +91,14 @@ void ranges_end(struct ranges *r, uint8_t replicas)
 			add_range(r, key, end, replicas - missing);
 	}
 }
+
+const struct range *ranges_worst(const struct ranges *r)
+{
+	const struct range *worst = NULL;
+
+	for (uint32_t i = 0; i < r->n; i++) {
+		if (!worst || r->v[i].up < worst->up)
+			worst = &r->v[i];
+	}
+	return worst;
+}

@@ -44,4 +44,7 @@ void ranges_add(struct ranges *r, const struct ring_arc *arc);
 /* Compute the result after the last arc, for a grid of @replicas classes. */
 void ranges_end(struct ranges *r, uint8_t replicas);
 
+/* The first range with the fewest replicas, or NULL if all keys have all of theirs. */
+const struct range *ranges_worst(const struct ranges *r);
+
 #endif

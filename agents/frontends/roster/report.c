@@ -2,9 +2,11 @@
 /* The problems that the roster reports: absent members, missing replicas, and a failing join. */
 #include "roster_priv.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 
 #include <common/base/escape.h>
+#include <common/base/minmax.h>
 #include <common/daemon/health.h>
 #include <common/daemon/place.h>
 #include <overlay/ring/quorum.h>
@@ -20,9 +22,23 @@
 #define QUOTED_MAX   24
 #define QUOTED_SIZE  (4 * QUOTED_MAX + 8)
 
+/* Seconds until other machines replace one that is missing since @missing_s; 0 if that is not ahead. */
+static uint64_t rebuild_wait_s(const struct roster *r, uint64_t missing_s)
+{
+	const struct range *worst = r->ranges ? ranges_worst(r->ranges) : NULL;
+	uint8_t replicas = ring_replicas(node_ring(r->config.node));
+	uint64_t now_s = env_wall(roster_env(r)) / ENV_SEC;
+
+	if (!worst || worst->up < quorum_majority(replicas) ||
+	    roster_count(r, ROSTER_UP) < replicas || missing_s + r->rebuild_s <= now_s)
+		return 0;
+	return missing_s + r->rebuild_s - now_s;
+}
+
 static void report_absent(const struct roster *r)
 {
 	char text[HEALTH_TEXT_MAX], place[PLACE_TEXT_MAX];
+	uint64_t missing_s = 0, wait_s;
 	uint32_t n = 0;
 	size_t len = 0;
 
@@ -32,6 +48,7 @@ static void report_absent(const struct roster *r)
 		/* One walk can miss a node while the ring changes. */
 		if (m->state != ROSTER_DOWN && (m->state != ROSTER_SUSPECT || m->misses < 2))
 			continue;
+		missing_s = max_u64(missing_s, m->missing_s);
 		if (n++ < NAMED_MAX && len < sizeof(text))
 			len += (size_t)snprintf(text + len, sizeof(text) - len, "%s%s is %s",
 						len ? ", " : "",
@@ -45,6 +62,16 @@ static void report_absent(const struct roster *r)
 	if (n > NAMED_MAX && len < sizeof(text))
 		snprintf(text + len, sizeof(text) - len, ", and %u more (\"xosctl node show\")",
 			 n - NAMED_MAX);
+	wait_s = rebuild_wait_s(r, missing_s);
+	if (wait_s) {
+		health_report(
+			HEALTH_node_down, HEALTH_WARNING,
+			"%.290s; check xosd and the network there. Other machines will rebuild %s "
+			"keys in about %" PRIu64 " s (grid.rebuild-seconds); \"xosctl node remove "
+			"NAME\" starts that now, if the machine will not return",
+			text, n > 1 ? "their" : "its", wait_s);
+		return;
+	}
 	health_report(
 		HEALTH_node_down, HEALTH_WARNING,
 		"%.380s; check xosd and the network there, or run \"xosctl node remove NAME\" "
@@ -72,11 +99,37 @@ static const char *consequence(uint8_t up, uint8_t replicas)
 	       "them over (\"xosctl ring show\")";
 }
 
+static const char *impairment(const struct roster *r, const struct ring_member *m)
+{
+	if (m->disk.stalled)
+		return "has a disk that hangs; check that disk and the kernel log";
+	if (m->disk.full)
+		return "has a full disk; free space there, delete keys or add machines";
+	if (m->level < feature_level(roster_env(r)))
+		return "gets no lease because its release is older than the grid's feature level; "
+		       "upgrade it";
+	return "has no lease or is repairing its data; run \"xosctl status\" there";
+}
+
+static void report_impaired(const struct roster *r, const char *keys, uint8_t up, uint8_t replicas)
+{
+	char place[PLACE_TEXT_MAX], more[64] = "";
+	const struct ring_member *m = NULL;
+	uint32_t n = roster_impaired(r, &m);
+
+	xassert(n && m);
+	if (n > 1)
+		snprintf(more, sizeof(more), " (one of %u such nodes; see \"xosctl doctor\")", n);
+	health_report(HEALTH_under_replicated, HEALTH_WARNING,
+		      "%s have %u of %u replicas that accept writes: %s %s%s", keys, up, replicas,
+		      place_text(m->machine, &m->addr, place), impairment(r, m), more);
+}
+
 static void report_ranges(const struct roster *r, uint8_t replicas)
 {
 	char from[QUOTED_SIZE], to[QUOTED_SIZE], more[64] = "";
 	char keys[2 * QUOTED_SIZE + 32] = "all keys";
-	const struct range *worst = r->ranges->v;
+	const struct range *worst = ranges_worst(r->ranges);
 
 	if (!ring_complete(node_ring(r->config.node))) {
 		health_report(HEALTH_under_replicated, HEALTH_WARNING,
@@ -85,10 +138,6 @@ static void report_ranges(const struct roster *r, uint8_t replicas)
 			      worst->up, replicas);
 		return;
 	}
-	for (uint32_t i = 1; i < r->ranges->n; i++) {
-		if (r->ranges->v[i].up < worst->up)
-			worst = &r->ranges->v[i];
-	}
 	if (r->ranges->n > 1)
 		snprintf(more, sizeof(more), " (the worst of %s%u ranges)",
 			 r->ranges->truncated ? "more than " : "", r->ranges->n);
@@ -96,8 +145,12 @@ static void report_ranges(const struct roster *r, uint8_t replicas)
 		snprintf(keys, sizeof(keys), "the keys from %s to %s",
 			 quote(&worst->keys.start, "the first", from),
 			 quote(&worst->keys.end, "the last", to));
-	health_report(HEALTH_under_replicated, HEALTH_WARNING, "%s have %u of %u replicas%s; %s",
-		      keys, worst->up, replicas, more, consequence(worst->up, replicas));
+	if (r->impaired)
+		report_impaired(r, keys, worst->up, replicas);
+	else
+		health_report(HEALTH_under_replicated, HEALTH_WARNING,
+			      "%s have %u of %u replicas%s; %s", keys, worst->up, replicas, more,
+			      consequence(worst->up, replicas));
 }
 
 void roster_report_grid(struct roster *r, const struct ring_walk *walk)

@@ -5,6 +5,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <overlay/ring/quorum.h>
+
 #define POLL_NS	    (250 * ENV_MS)
 /* Least time between two walks that no client has requested, in a small grid. */
 #define GAP_MIN_NS  ENV_SEC
@@ -30,6 +32,7 @@ static void arc_found(struct roster_walk *walk, const struct ring_member *found)
 	const struct ring *ring = node_ring(walk->roster->config.node);
 	struct ring_arc arc = found->arc;
 	uint32_t i = members_after(ring, arc.class, ring_key_bytes(&arc.start));
+	bool follows_writable = false;
 
 	while ((found->cached || walk->cached) && i--) {
 		const struct member *m = members_at(ring, i);
@@ -38,10 +41,13 @@ static void arc_found(struct roster_walk *walk, const struct ring_member *found)
 			continue;
 		if (m->class == arc.class && members_alive(ring, m))
 			arc.start.len = 0;
+		follows_writable = member_is_able(m, ABLE_WRITE);
 		break;
 	}
 	walk->cached = found->cached;
 	ranges_add(walk->ranges, &arc);
+	if (ring_member_is_able(found, ABLE_WRITE))
+		ranges_add(walk->writable, follows_writable ? &arc : &found->arc);
 }
 
 static void member_found(struct ring_walk *ring, const struct ring_member *found)
@@ -89,7 +95,7 @@ static void note_missing(struct roster *r, const struct roster_walk *walk)
 /* At the end of a transfer, a range has no owner or no lease for a few round trips. */
 static bool met_transfer(const struct roster *r)
 {
-	bool unserved = r->ranges && r->ranges->n;
+	bool unserved = r->ranges && r->ranges->n && !r->impaired;
 
 	for (uint32_t i = 0; i < r->n; i++) {
 		if (roster_is_absent(r->members[i]))
@@ -110,6 +116,29 @@ static void walk_repeat(void *ctx)
 	walk->done(walk);
 }
 
+static void ranges_free(struct roster_walk *walk)
+{
+	free(walk->ranges);
+	free(walk->writable);
+	walk->ranges = walk->writable = NULL;
+}
+
+/* Where a majority is down, the remaining owners have no lease. That is no fault of theirs. */
+static void ranges_adopt(struct roster *r, struct roster_walk *walk)
+{
+	const struct range *worst;
+	struct ranges **result;
+
+	ranges_end(walk->ranges, walk->ring.replicas);
+	ranges_end(walk->writable, walk->ring.replicas);
+	worst = ranges_worst(walk->ranges);
+	r->impaired = roster_impaired(r, NULL) && ring_complete(node_ring(r->config.node)) &&
+		      (!worst || worst->up >= quorum_majority(walk->ring.replicas));
+	result = r->impaired ? &walk->writable : &walk->ranges;
+	r->ranges = *result;
+	*result = NULL;
+}
+
 static void walked(struct ring_walk *ring)
 {
 	struct roster_walk *walk = ring->ctx;
@@ -124,13 +153,9 @@ static void walked(struct ring_walk *ring)
 	roster_sort(r);
 	free(r->ranges);
 	r->ranges = NULL;
-	if (ring->count) {
-		ranges_end(walk->ranges, ring->replicas);
-		r->ranges = walk->ranges;
-	} else {
-		free(walk->ranges);
-	}
-	walk->ranges = NULL;
+	if (ring->count)
+		ranges_adopt(r, walk);
+	ranges_free(walk);
 	roster_report_grid(r, ring);
 	roster_failures_report(r, &walk->failures);
 	if (r->walked_ns < walk->repeat_until_ns && met_transfer(r))
@@ -155,7 +180,8 @@ int roster_walk_start(struct roster *r, struct roster_walk *walk)
 	walk->cached = false;
 	walk->ring.detail = roster_query(r, walk);
 	walk->ranges = calloc(1, sizeof(*walk->ranges));
-	err = walk->ranges ? node_walk(r->config.node, &walk->ring) : -ENOMEM;
+	walk->writable = calloc(1, sizeof(*walk->writable));
+	err = walk->ranges && walk->writable ? node_walk(r->config.node, &walk->ring) : -ENOMEM;
 	if (err)
 		roster_walk_cancel(walk);
 	else
@@ -171,8 +197,7 @@ void roster_walk_cancel(struct roster_walk *walk)
 		node_walk_cancel(walk->roster->config.node, &walk->ring);
 		walk->roster->walking -= !walk->survey;
 	}
-	free(walk->ranges);
-	walk->ranges = NULL;
+	ranges_free(walk);
 }
 
 static bool walk_is_due(struct roster *r, const struct ring_view *view)
@@ -242,7 +267,7 @@ void roster_destroy(struct roster *r)
 		free((void *)r->members[i]->ring.detail.data);
 		free(r->members[i]);
 	}
-	free(r->walk.ranges);
+	ranges_free(&r->walk);
 	free(r->ranges);
 	free(r);
 }

@@ -106,7 +106,8 @@ struct roster_counters {
  * @repeat_until_ns: private
  * @leaving: private: the query announces that this node has left
  * @cached: private: the last member came from the member table
- * @ranges: private
+ * @ranges: private: from the members that respond
+ * @writable: private: from those of them that accept writes
  * @failures: private
  * @query: private
  */
@@ -124,6 +125,7 @@ struct roster_walk {
 	bool leaving;
 	bool cached;
 	struct ranges *ranges;
+	struct ranges *writable;
 	struct roster_failures failures;
 	uint8_t query[ENV_DGRAM_MSG_MAX * 2];
 };
@@ -134,6 +136,8 @@ struct roster_walk {
  * @n: entries in @members
  * @members: in the order of the ring as of the last walk
  * @ranges: under-replicated ranges according to the last walk; NULL if it reached no node
+ * @impaired: @ranges does not count members that respond but accept no writes, and there is one
+ * @rebuild_s: grid.rebuild-seconds; the agent sets it
  * @count: counters
  * @timer: polls the node
  * @walk: the periodic survey
@@ -163,6 +167,8 @@ struct roster {
 	uint32_t n;
 	struct roster_member *members[ROSTER_MAX];
 	struct ranges *ranges;
+	bool impaired;
+	uint64_t rebuild_s;
 	struct roster_counters count;
 
 	struct env_timer timer;

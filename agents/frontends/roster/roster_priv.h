@@ -5,6 +5,7 @@
 
 #include <common/base/crc32c.h>
 
+#include <overlay/ring/members/ability.h>
 #include <overlay/ring/members/level.h>
 
 #include "roster.h"
@@ -37,6 +38,7 @@ void roster_set_state(struct roster *r, struct roster_member *m, enum roster_sta
 struct roster_member *roster_seen(struct roster *r, const struct ring_member *ring,
 				  bool keep_detail);
 void roster_missed(struct roster *r, struct roster_member *m, uint64_t started_ns);
+uint32_t roster_impaired(const struct roster *r, const struct ring_member **cause);
 void roster_sort(struct roster *r);
 void roster_load(struct roster *r);
 void roster_save(struct roster *r);

@@ -5,6 +5,7 @@
 
 #include <common/base/minmax.h>
 #include <overlay/ring/epochs.h>
+#include <overlay/ring/members/ability.h>
 #include <overlay/ring/placement/plan.h>
 #include <overlay/ring/quorum.h>
 
@@ -53,14 +54,15 @@ static uint8_t losses(const struct ring_member *const *replicas, uint32_t n,
 	return fatal - 1;
 }
 
-/* The first serving arc of @class from *@at on that does not end before @key, or NULL. */
+/* The first writable arc of @class from *@at on that does not end before @key, or NULL. */
 static const struct ring_member *arc_from(struct roster_member *const *members, uint32_t n,
 					  uint32_t *at, uint8_t class, struct bytes key)
 {
 	for (; *at < n; ++*at) {
 		const struct ring_member *m = &members[*at]->ring;
 
-		if (members[*at]->state == ROSTER_UP && m->leased && m->arc.class == class &&
+		if (members[*at]->state == ROSTER_UP && ring_member_is_able(m, ABLE_WRITE) &&
+		    m->arc.class == class &&
 		    (m->arc.open || bytes_cmp(key, ring_key_bytes(&m->arc.end)) < 0))
 			return m;
 	}

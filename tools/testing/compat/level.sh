@@ -74,6 +74,8 @@ must "it is removed" eventually ctl new 0 node remove m2
 for i in 0 1; do must "node $i reaches level 3" eventually shows $i 3; done
 must "the old node starts again" grid old start 2
 must "it gets no lease" eventually grep -q "gets no keys and no lease.*upgrade it" "$g/0/log"
+is_reported() { [[ $(ctl new 0 status) == *"2 of 3 replicas"*"m2 "*"upgrade it"*"survives no loss"* ]]; }
+must "the others report that it is no replica" eventually is_reported
 must "once upgraded, it serves" replace new 2
 must "and has the level" eventually shows 2 3
 is "$(ctl new 2 key get k)" v "and the key"

@@ -7,6 +7,7 @@
 #include <unistd.h>
 #include <uv.h>
 
+#include <frontends/roster/detail.h>
 #include <frontends/roster/ranges.h>
 #include <overlay/ring/quorum.h>
 
@@ -49,6 +50,20 @@ static struct ring_arc arc_of(const struct grid_member *m)
 	return arc;
 }
 
+static bool has_bad_disk(const struct grid_member *m)
+{
+	struct problem p;
+	size_t pos = 0;
+
+	while (m->has_detail && detail_problem_next(&m->detail, &pos, &p)) {
+		if (bytes_eq(p.agent, bytes_str("xosd")) &&
+		    (bytes_eq(p.name, bytes_str("disk_full")) ||
+		     bytes_eq(p.name, bytes_str("disk_stalled"))))
+			return true;
+	}
+	return false;
+}
+
 /* Other drained machines count as stopped: their administrators may stop them at any time. */
 static void check_keys(struct drain *d, const struct grid_members *all,
 		       const struct desired_state *s)
@@ -64,6 +79,7 @@ static void check_keys(struct drain *d, const struct grid_members *all,
 		const char *absent = is_drained(s, m) ? "drained" :
 				     m->node.level    ? "down" :
 				     m->node.no_lease ? "not serving" :
+				     has_bad_disk(m)  ? "unable to write to its disk" :
 							NULL;
 
 		if (!absent)

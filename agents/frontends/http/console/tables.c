@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include <frontends/roster/detail.h>
+#include <overlay/ring/members/ability.h>
 #include <overlay/ring/quorum.h>
 
 static bool is_drained(const struct roster_member *m)
@@ -21,7 +22,10 @@ const char *console_member_class(const struct roster_member *m)
 		return "bad";
 	if (is_drained(m))
 		return "warn";
-	return m->state == ROSTER_UP && m->ring.leased && !m->ring.claiming ? "good" : "warn";
+	return m->state == ROSTER_UP && ring_member_is_able(&m->ring, ABLE_WRITE) &&
+			       !m->ring.claiming ?
+		       "good" :
+		       "warn";
 }
 
 const char *console_member_state(const struct roster_member *m)
@@ -36,6 +40,8 @@ const char *console_member_state(const struct roster_member *m)
 		return "taking over";
 	if (!m->ring.leased)
 		return "no lease";
+	if (m->ring.disk.full)
+		return "disk full";
 	return m->ring.moving ? "moving keys" : "serving";
 }
 
@@ -88,7 +94,9 @@ void console_ranges(FILE *f, const struct status_view *v)
 		put_key(f, &range->keys.end, "(last)");
 		fprintf(f, "<td>%u of %u</td><td class=\"state %s\">%s</td></tr>\n", range->up,
 			v->walk->replicas, quorum ? "warn" : "bad",
-			quorum ? "available" : "unavailable");
+			quorum		    ? "available" :
+			v->roster->impaired ? "not writable" :
+					      "unavailable");
 	}
 	table_end(f, r->truncated ? "There are more ranges than are listed." : NULL);
 }

@@ -15,7 +15,10 @@ static struct bytes part(const char *at)
 	return bytes_of(at, *at != '-');
 }
 
-/* Each word is a node: class, start, end, site, rack and machine. '-' is none; '!' after it is down. */
+/*
+ * Each word is a node: class, start, end, site, rack and machine. '-' is none.
+ * After it, '!' is down, '#' a full disk, '~' a hung disk and '?' no lease.
+ */
 static void check(uint8_t replicas, const char *words, const char *now, const char *planned)
 {
 	static struct roster_member memory[MEMBERS_MAX];
@@ -24,13 +27,15 @@ static void check(uint8_t replicas, const char *words, const char *now, const ch
 	struct wire_ctl_tolerance t;
 	uint32_t n = 0;
 
-	for (const char *w = words; *w; w += 6 + strspn(w + 6, "! "), n++) {
+	for (const char *w = words; *w; w += 6 + strspn(w + 6, "!#~? "), n++) {
 		struct ring_member *m = &memory[n].ring;
 
 		memory[n] =
 			(struct roster_member){ .state = w[6] == '!' ? ROSTER_DOWN : ROSTER_UP };
 		members[n] = &memory[n];
-		m->leased = true;
+		m->reachable = w[6] != '!';
+		m->leased = w[6] != '?';
+		m->disk = (struct ring_disk){ .full = w[6] == '#', .stalled = w[6] == '~' };
 		m->arc.class = w[0] - '0';
 		ring_key_set(&m->arc.start, part(w + 1));
 		ring_key_set(&m->arc.end, part(w + 2));
@@ -83,11 +88,20 @@ static void test_arcs(void **state)
 	check(3, "0----1 0m---2! 1----4 2----5", "the loss of 1 machine", "machine");
 }
 
+static void test_only_writable_replicas_count(void **state)
+{
+	check(3, "0-m--1 0m---2# 1----3 2----4", "no loss", "machine");
+	check(3, "0-m--1~ 0m---2 1----3 2----4", "no loss", "machine");
+	check(3, "0----1 1----2? 2----3", "no loss", "machine");
+	check(5, "0----1 1----2~ 2----3 3----4 4----5", "the loss of 1 machine", "machine");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = { cmocka_unit_test(test_labels),
 					    cmocka_unit_test(test_missing_labels),
 					    cmocka_unit_test(test_no_move_for_missing_labels),
+					    cmocka_unit_test(test_only_writable_replicas_count),
 					    cmocka_unit_test(test_arcs) };
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
