@@ -690,8 +690,7 @@ void ring_renew_soon(struct ring *ring);
 uint8_t ring_leases(const struct ring *ring);
 bool ring_leased_range(const struct ring *ring, const struct ring_arc *a);
 bool ring_leased_key(const struct ring *ring, struct bytes key);
-bool ring_noted_for(const struct ring *ring, const struct xos_id *id, const struct ring_arc *arc,
-		    const struct ring_arc *part);
+bool ring_leased_without(const struct ring *ring, const struct ring_arc *a, uint32_t but);
 struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint8_t class,
 				  const struct xos_id *id, bool claim, const struct ring_arc *part);
 const struct ring_lease *ring_lease_peer(const struct ring *ring, uint8_t class, struct bytes key);
@@ -702,6 +701,10 @@ void ring_renewed(const struct ring_cover *c, uint64_t sent_ns, const struct env
 		  const struct wire_ring_renew_answer *a, const struct ring_arc *both);
 void ring_disown(struct ring *ring);
 void ring_rejoin(struct ring *ring);
+
+/* grant.c */
+bool ring_noted_for(const struct ring *ring, const struct xos_id *id, const struct ring_arc *arc,
+		    const struct ring_arc *part);
 bool ring_lease_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
 
 /* Does a lease that this node holds count, until it expires? */
