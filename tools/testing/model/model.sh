@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 37
+plan 49
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 command -v spin >/dev/null || bail "spin is not installed (scripts/setup debug)"
@@ -52,6 +52,15 @@ is "$(check ring_lease -DNODES=4 -DCLAIMS=1 -DWRITES=0 -DBUG=3)" 1 "found: an ep
 is "$(check ring_lease "${two[@]}" -DBUG=4)" 1 "found: copies come from who has only heard of the epoch"
 is "$(check ring_lease -DNODES=4 -DCLAIMS=1 -DBUG=5)" 1 "found: replicas that do not agree are a majority"
 is "$(check ring_lease "${two[@]}" -DBUG=6)" 1 "found: a discarded epoch still counts as recorded"
+
+# Confirmations, withdrawals, resumption and seals
+optimise=-O1
+is "$(check takeover -DEPOCHS=3)" 0 "an owner resumes exactly if it has no successor, with three classes"
+is "$(check takeover -DR=5 -DMOVING=1)" 0 "and with five"
+for bug in CONFIRM_OF_ONE CONFIRMS_PASSED RESUMES_CONFIRMED STALE_GRANTOR SAVES_WITHDRAWN NEVER_WITHDRAWS \
+	SEAL_UNREPAIRED SEAL_IGNORED COLLECTS_UNSEALED STALE_CONFIRMS; do
+	is "$(check takeover -DEPOCHS=3 "-DBUG=$bug")" 1 "found: a takeover with $bug"
+done
 
 # Changes of the replica count. These searches take less time than an optimising compiler.
 optimise=-O0
