@@ -39,6 +39,8 @@ static void ring_counters_show(const struct ring_counters *c, node_counter_fn vi
 	SHOW("ring_clock_drifts", c->clock_drifts);
 	SHOW("ring_claims", c->claims);
 	SHOW("ring_claims_done", c->claims_done);
+	SHOW("ring_claims_withdrawn", c->claims_withdrawn);
+	SHOW("ring_resumed", c->resumed);
 	SHOW("ring_claim_items", c->claim_items);
 	SHOW("ring_passed", c->passed);
 	SHOW("ring_borders_moved", c->borders_moved);
@@ -235,6 +237,7 @@ static void gc_counters_show(const struct gc_counters *c, node_counter_fn visit,
 	SHOW("gc_deferred", c->deferred);
 	SHOW("gc_refused", c->refused);
 	SHOW("gc_fences", c->fences);
+	SHOW("gc_seals", c->seals);
 	SHOW("gc_removed_fenced", c->removed_fenced);
 	SHOW("gc_ids_forgotten", c->ids_forgotten);
 	SHOW("gc_scanned", c->scanned);

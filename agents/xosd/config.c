@@ -72,8 +72,9 @@ const struct config_option xosd_options[] = {
 	SHARED("grid", "class-moves", CONFIG_BOOL, class_moves, "yes", 0, 0, NULL,
 	       "let nodes change their replica class to restore replicas and to spread them over"
 	       " sites and racks"),
-	SHARED("grid", "rebuild-seconds", CONFIG_SECONDS, rebuild_seconds, "20", 1, 604800, NULL,
-	       "how long a node may be down before nodes of other replica classes replace it"),
+	SHARED("grid", "rebuild-seconds", CONFIG_SECONDS, rebuild_seconds, "600", 1, 604800, NULL,
+	       "how long a node may be down, or its disk may hang, before its keys are copied to other"
+	       " nodes; a removed node is replaced at once"),
 	LIVE("grid", "move-kib", CONFIG_KIB, move_kib, "32768", 256, 16777216, NULL,
 	     "rate limit in KiB/s for copying keys when this node joins or takes keys from a"
 	     " neighbour"),
@@ -83,8 +84,8 @@ const struct config_option xosd_options[] = {
 	SHARED("grid", "collect-seconds", CONFIG_SECONDS, collect_seconds, "30", 0, 2592000, NULL,
 	       "time after which the tombstone of a deleted key is removed; 0 disables collection"),
 	SHARED("grid", "fence-seconds", CONFIG_SECONDS, fence_seconds, "0", 0, 315360000, NULL,
-	       "time for which a node must be down before tombstones are collected without it; it then"
-	       " needs a majority of other replicas to return. 0 means ten times collect-seconds"),
+	       "time for which a node must be down before tombstones are collected without it; 0 means"
+	       " ten times collect-seconds, and only if they take 5 % of the free disk space"),
 	SHARED("grid", "idempotency-minutes", CONFIG_MINUTES, idempotency_minutes, "10", 1, 5256000,
 	       NULL,
 	       "time for which the outcome of a transaction with an idempotency ID is kept; use the"

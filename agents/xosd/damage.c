@@ -7,6 +7,7 @@
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
 #include <common/store/store_disk.h>
+#include <kv/gc/gc.h>
 #include <overlay/ring/items/fence.h>
 #include <overlay/ring/repair/repair.h>
 #include <overlay/ring/quorum.h>
@@ -47,6 +48,7 @@ static void damaged_report(struct damage *d, const struct ring_view *view)
 static void lost_report(const struct damage *d, const struct ring_repair_status *s)
 {
 	const char *cause = s->rolled_back ? "this node's data has gone back in time" :
+			    s->lost_epoch  ? "this node was fenced while it was away" :
 					     "this node has lost key ranges to damage";
 
 	if (d->waited < WAIT_LOOKS)
@@ -77,23 +79,31 @@ static void acceptance_check(struct damage *d)
 static void fence_report(struct damage *d, const struct ring_view *view)
 {
 	uint32_t fenced = ring_classes_fenced(node_ring(d->node));
+	uint32_t overdue = gc_overdue(node_gc(d->node));
 	uint32_t sources = quorum_majority(view->replicas);
 
 	d->superseded = ring_superseded(node_ring(d->node)) ? d->superseded + 1 : 0;
 	if (d->superseded >= FENCED_LOOKS)
 		health_report(
 			HEALTH_replica_fenced, HEALTH_CRITICAL,
-			"this node was fenced while it was away, so its data may include deleted keys. It "
+			"this node was fenced or replaced while it was away, so its data is outdated. It "
 			"keeps the data, and serves again when %u other replicas are up to copy from. Start "
 			"the missing nodes; if they are lost, see \"xosctl salvage help\"",
 			sources);
 	else if (fenced)
 		health_report(
 			HEALTH_replica_fenced, HEALTH_WARNING,
-			"a replica of this node's keys in class %d was down for grid.fence-seconds and is "
-			"fenced. Start or replace its node; it counts again when it has copied from %u "
-			"other replicas",
-			__builtin_ctz(fenced), sources);
+			"a replica of this node's keys in class %d has been down for long and is fenced, so "
+			"that deleted keys can be collected. Start or replace its node; it counts again "
+			"when it has compared its keys with the other replicas",
+			__builtin_ctz(fenced));
+	else if (overdue && gc_load(node_gc(d->node)).tombstones)
+		health_report(
+			HEALTH_replica_fenced, HEALTH_WARNING,
+			"deleted keys are not collected while a replica in class %d is down. Start or "
+			"replace its node. Fencing begins when they take %d %% of the free disk space, or "
+			"after grid.fence-seconds if that is set",
+			__builtin_ctz(overdue), GC_FENCE_PERCENT);
 	else
 		health_clear(HEALTH_replica_fenced, "no replica of this node's keys is fenced");
 }

@@ -19,9 +19,8 @@ static bool table_has_all(const struct roster *r)
 
 void roster_level_update(const struct roster *r)
 {
-	bool pending = !feature_level_reached(roster_env(r), FEATURE_LEVEL_MAX);
 	const struct level_input input = { .agents = roster_agents_level(r),
-					   .all_listed = pending && table_has_all(r) };
+					   .all_listed = table_has_all(r) };
 
 	level_input_set(node_ring(r->config.node), input);
 }

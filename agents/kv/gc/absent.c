@@ -4,7 +4,9 @@
 
 #include <overlay/ring/arc_wire.h>
 
-#define TICK_NS (250 * ENV_MS)
+#define TICK_NS		(250 * ENV_MS)
+/* The disk space of a deleted key, roughly. */
+#define TOMBSTONE_BYTES 128
 
 static uint32_t other_classes(const struct gc *gc)
 {
@@ -105,6 +107,16 @@ void gc_absence_start(struct gc *gc)
 uint32_t gc_overdue(const struct gc *gc)
 {
 	return gc->absence.overdue;
+}
+
+/* A fenced replica must compare all its keys before it serves again, so a fence needs a reason. */
+bool gc_fence_pays(struct gc *gc)
+{
+	const struct ring_disk *d = ring_disk(gc->home.ring);
+	uint64_t spare = d->capacity - min_u64(d->used, d->capacity);
+
+	return gc->cfg.fence_always || MUTANT(fence_without_need) ||
+	       gc_load(gc).tombstones * TOMBSTONE_BYTES >= spare / 100 * GC_FENCE_PERCENT;
 }
 
 /* Is there a class that does not renew this node's lease, and that a round cannot leave out? */

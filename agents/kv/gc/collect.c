@@ -110,7 +110,7 @@ static void round_start(struct gc *gc)
 	r->absent = gc_absent_at(gc, key);
 	if (r->absent == ring_classes_at(gc->home.ring, key, RING_FENCED))
 		phase_start(gc, WIRE_GC_PHASE_FENCE);
-	else if (gc_fence_range(gc, r->absent, key, &r->range))
+	else if (gc_fence_pays(gc) && gc_fence_range(gc, r->absent, key, &r->range))
 		phase_start(gc,
 			    MUTANT(fence_not_probed) ? WIRE_GC_PHASE_EXCLUDE : WIRE_GC_PHASE_PROBE);
 	else

@@ -82,6 +82,7 @@ void gc_attach(struct gc *gc, const struct txn_home *home, struct txns *txns)
 	gc->op = env_random(home->env) >> 1;
 	gc->tick = (struct env_timer){ .fire = gc_tick, .ctx = gc };
 	gc_round_init(gc);
+	gc_seal_init(gc);
 	gc_ids_init(gc);
 	gc_census_init(gc);
 }
@@ -128,8 +129,10 @@ bool gc_recv(struct gc *gc, const struct env_peer *from, const struct wire_heade
 		break;
 	case WIRE_GC_COLLECTED:
 		err = wire_gc_collected_body_decode(h, &m.collected);
-		if (!err)
+		if (!err) {
 			gc_round_answer(gc, from, &m.collected);
+			gc_seal_answer(gc, from, &m.collected);
+		}
 		break;
 	case WIRE_GC_COUNT:
 		err = wire_gc_count_body_decode(h, &m.count);

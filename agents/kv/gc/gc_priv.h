@@ -196,6 +196,34 @@ struct gc_absence {
 	struct gc_silence silence[GC_SILENCES_MAX];
 };
 
+enum gc_seal_step { SEAL_IDLE, SEAL_INSPECT, SEAL_FLOOR, SEAL_DRAIN, SEAL_REPAIR };
+
+/**
+ * struct gc_seal - the fenced range that this node is sealing
+ * @step: how far it is
+ * @timer: continues or repeats the step
+ * @range: keys with the same epochs
+ * @epochs: these epochs
+ * @absent: the classes that are fenced there
+ * @call: request to the owner of @at in one of the others
+ * @at: the step has covered the keys before it in that class
+ * @highest: bound on the counters of the transactions from before the fence
+ * @drained_ns: when the last of their votes was found to be gone
+ * @tries: failures in a row
+ */
+struct gc_seal {
+	enum gc_seal_step step;
+	struct env_timer timer;
+	struct ring_arc range;
+	struct ring_epochs epochs;
+	uint32_t absent;
+	struct gc_call call;
+	struct ring_key at;
+	uint64_t highest;
+	uint64_t drained_ns;
+	uint32_t tries;
+};
+
 struct gc {
 	struct txn_home home;
 	struct txns *txns;
@@ -207,6 +235,7 @@ struct gc {
 	uint32_t ahead;
 	struct gc_absence absence;
 	struct gc_round round;
+	struct gc_seal seal;
 	struct gc_reply reply[GC_REPLIES];
 	struct gc_ids ids;
 	gc_expiry_fn expiry;
@@ -225,6 +254,7 @@ static inline struct bytes gc_item_key(struct bytes stored)
 void gc_absence_start(struct gc *gc);
 bool gc_class_awaited(const struct gc *gc);
 bool gc_fence_range(const struct gc *gc, uint32_t classes, struct bytes key, struct ring_arc *out);
+bool gc_fence_pays(struct gc *gc);
 uint32_t gc_absent_at(const struct gc *gc, struct bytes key);
 int gc_exclude_serve(struct gc *gc, const struct wire_gc_collect *q);
 
@@ -259,5 +289,11 @@ void gc_owner_serve(struct gc *gc, const struct env_peer *from, const struct wir
 /* record.c */
 bool gc_record_parse(struct bytes in, struct gc_record *r);
 void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_facts *out);
+
+/* seal.c */
+void gc_seal_init(struct gc *gc);
+void gc_seal_start(struct gc *gc, struct bytes key);
+void gc_seal_answer(struct gc *gc, const struct env_peer *from, const struct wire_gc_collected *a);
+int gc_seal_serve(struct gc *gc, struct gc_reply *reply, const struct wire_gc_collect *q);
 
 #endif

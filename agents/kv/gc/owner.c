@@ -84,13 +84,22 @@ static bool fenced(const struct gc *gc, const struct wire_gc_collect *q,
 	       (!dht_pins_before(gc->home.dht, q->horizon) || MUTANT(gc_pins_ignored));
 }
 
-/* Can the classes that the round leaves out no longer serve the keys of the reply? */
+/* Can the classes that the round leaves out no longer serve the keys of the reply with their records? */
 static bool absent_excluded(const struct gc_reply *reply, const struct wire_gc_collect *q)
 {
 	struct ring_arc range = { .open = !reply->answer.has_end, .end = reply->end };
+	struct ring *ring = reply->gc->home.ring;
 
 	ring_key_set(&range.start, q->from);
-	return !q->absent || ring_fence_holds(reply->gc->home.ring, q->absent, &range);
+	if (!q->absent)
+		return true;
+	if (!ring_fence_holds(ring, q->absent, &range))
+		return false;
+	if (q->phase >= WIRE_GC_PHASE_INSPECT || !ring_seal_needed(ring, q->absent, &range) ||
+	    MUTANT(seal_not_awaited))
+		return true;
+	gc_seal_start(reply->gc, q->from);
+	return false;
 }
 
 static void check(struct gc *gc, struct gc_reply *reply, const struct wire_gc_collect *q)
@@ -164,7 +173,9 @@ static int serve(struct gc *gc, struct gc_reply *reply, const struct wire_gc_col
 	reply_bound(gc, reply, q->from);
 	if (q->has_progress)
 		ring_progress_import(&gc->home.link->progress, q->progress);
-	if (q->phase >= WIRE_GC_PHASE_PROBE)
+	if (q->phase >= WIRE_GC_PHASE_INSPECT)
+		err = absent_excluded(reply, q) ? gc_seal_serve(gc, reply, q) : -EBUSY;
+	else if (q->phase >= WIRE_GC_PHASE_PROBE)
 		err = gc_exclude_serve(gc, q);
 	else if (q->phase == WIRE_GC_PHASE_FENCE)
 		err = fence(gc, q, &epochs);
@@ -202,7 +213,7 @@ void gc_owner_serve(struct gc *gc, const struct env_peer *from, const struct wir
 	} else if (reply < gc->reply + GC_REPLIES && gc->cfg.grace_ns &&
 		   (!reconfigure_reached(gc->home.ring, WIRE_RECONFIGURE_STEP_FREEZE) ||
 		    MUTANT(reconfigure_collects)) &&
-		   q->phase <= WIRE_GC_PHASE_EXCLUDE) {
+		   q->phase <= WIRE_GC_PHASE_DRAIN) {
 		*reply = (struct gc_reply){ .gc = gc, .to = *from, .answer = { .op = q->op } };
 		reply->ticket = (struct store_ticket){ .done = reply_stored, .ctx = reply };
 		if (!serve(gc, reply, q))

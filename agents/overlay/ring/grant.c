@@ -22,11 +22,30 @@ static uint64_t given_binds(const struct ring *ring, const struct ring_note *q,
 		bool binds = q->claim ? l->class == q->arc.class || l->claim :
 					l->class == q->arc.class && l->claim && !l->arc.epoch;
 
+		/* A basis is copied beside an owner whose disk hangs. An owner overrides a takeover. */
+		if (q->step == WIRE_RING_STEP_PREPARE ?
+			    l->stalled :
+			    q->step == WIRE_RING_STEP_RESUME && l->claim)
+			continue;
 		if (binds && l->until_ns > now && !xos_id_eq(&l->peer.id, &q->from.id) &&
 		    ring_arc_cut(&l->arc, a, &both) && l->until_ns > until)
 			until = l->until_ns;
 	}
 	return until;
+}
+
+/* Does an owner with a working disk, other than @but, hold a lease from this node in @a? */
+bool ring_owner_present(const struct ring *ring, const struct xos_id *but, const struct ring_arc *a)
+{
+	struct ring_arc both;
+
+	for (const struct ring_lease *l = ring->given.v; l < ring->given.v + ring->given.n; l++) {
+		if (l->class == a->class && !l->claim && !l->stalled &&
+		    l->until_ns > env_now(ring->env) && !xos_id_eq(&l->peer.id, but) &&
+		    ring_arc_cut(&l->arc, a, &both))
+			return true;
+	}
+	return false;
 }
 
 /* Does a full replica, other than who asks, hold a lease with an epoch above @epoch? */
@@ -71,10 +90,40 @@ bool ring_noted_for(const struct ring *ring, const struct xos_id *id, const stru
 	return false;
 }
 
+/* This node needs no lease for it, because it may be the only other replica that runs. */
+static uint8_t resume_judge(const struct ring *ring, const struct ring_note *q,
+			    const struct ring_arc *both)
+{
+	const struct ring_map *confirmed = ring_history_confirmed(ring);
+	struct ring_arc raised;
+
+	if ((ring_map_range(confirmed, both->class, both, NULL) > q->base ||
+	     (q->has_was && ring_arc_cut(&q->was, both, &raised) &&
+	      ring_map_range(confirmed, both->class, &raised, NULL) > q->was.epoch)) &&
+	    !MUTANT(takeover_resumes_confirmed))
+		return WIRE_RING_STATUS_PASSED;
+	return given_binds(ring, q, both) ? WIRE_RING_STATUS_LEASED : WIRE_RING_STATUS_OK;
+}
+
+/* May a takeover's epoch be recorded, as far as the state of this node goes? */
+static uint8_t record_judge(const struct ring *ring, const struct ring_note *q,
+			    const struct ring_arc *both)
+{
+	/* The lease of who is to be replaced ends with the note. Without another one all would stand still. */
+	if (q->step == WIRE_RING_STEP_CONFIRM || ring->disk.stalled ||
+	    !ring_leased_without(ring, both, 1u << q->arc.class))
+		return WIRE_RING_STATUS_NO_LEASE;
+	if (env_now(ring->env) < ring->claims_ns && !MUTANT(ring_no_wait_after_restart))
+		return WIRE_RING_STATUS_LEASED;
+	return WIRE_RING_STATUS_OK;
+}
+
 static uint8_t renew_judge(const struct ring *ring, const struct ring_note *q, bool probe,
 			   struct ring_arc *both)
 {
 	const struct ring_hard *h = &ring->hard;
+	bool resume = q->step == WIRE_RING_STEP_RESUME;
+	uint8_t status;
 	uint64_t most;
 
 	xassert(q);
@@ -83,23 +132,25 @@ static uint8_t renew_judge(const struct ring *ring, const struct ring_note *q, b
 	if (q->arc.class == h->arc.class || !ring_arc_has(&q->arc, ring_key_bytes(&q->at)) ||
 	    !ring_arc_has(&h->arc, ring_key_bytes(&q->at)) || !ring_arc_cut(&q->arc, &h->arc, both))
 		return WIRE_RING_STATUS_NO_CLASS;
+	if (q->step == WIRE_RING_STEP_WITHDRAW)
+		return WIRE_RING_STATUS_OK;
 	if (q->claim && reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE) &&
 	    !MUTANT(reconfigure_allows_takeover))
 		return WIRE_RING_STATUS_NO_LEASE;
 	/* A part of the arc that is not durably owned yet speaks for nobody. */
-	if (ring->claim.phase == CLAIM_SAVE || ring_loss_forbids(ring, both, q->claim))
+	if (ring->claim.phase == CLAIM_SAVE || ring_loss_forbids(ring, both, q->claim && !resume))
 		return WIRE_RING_STATUS_NO_LEASE;
 	most = ring_map_range(&ring->map, q->arc.class, both, NULL);
 	if (!probe && (most > q->arc.epoch || ring_was_passed(ring, q, both)) &&
 	    !MUTANT(ring_renews_passed))
 		return WIRE_RING_STATUS_PASSED;
+	if (resume)
+		return resume_judge(ring, q, both);
 	if (q->claim && !probe && ring_noted_for(ring, &q->from.id, &q->arc, both))
 		return WIRE_RING_STATUS_OK;
-	/* The lease of who is to be replaced ends with the note. Without another one all would stand still. */
-	if (q->claim && !ring_leased_without(ring, both, 1u << q->arc.class))
-		return WIRE_RING_STATUS_NO_LEASE;
-	if (q->claim && env_now(ring->env) < ring->claims_ns && !MUTANT(ring_no_wait_after_restart))
-		return WIRE_RING_STATUS_LEASED;
+	status = q->claim ? record_judge(ring, q, both) : WIRE_RING_STATUS_OK;
+	if (status != WIRE_RING_STATUS_OK)
+		return status;
 	if (given_binds(ring, q, both) && !MUTANT(ring_claim_over_lease))
 		return WIRE_RING_STATUS_LEASED;
 	return WIRE_RING_STATUS_OK;
@@ -124,6 +175,7 @@ static void lease_promise(struct ring *ring, struct ring_lease *l, const struct 
 	xassert(l->class == arc->class);
 	l->peer = q->from;
 	l->arc = *arc;
+	l->stalled = q->stalled && !q->claim;
 	l->until_ns = env_now(ring->env) + ring_lease_wait(ring);
 }
 
@@ -156,7 +208,7 @@ static bool grant_part(struct ring *ring, const struct ring_note *q, struct ring
 static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t status,
 		      const struct ring_arc *both)
 {
-	struct wire_ring_epoch map[RING_SEGS_MAX];
+	struct wire_ring_epoch map[RING_SEGS_MAX], sealed[RING_SEGS_MAX];
 	struct wire_ring_renew_answer a = {
 		.grid = ring->hard.grid,
 		.query_id = q->query_id,
@@ -188,14 +240,22 @@ static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t stat
 	a.granted = ring_arc_wire(&part);
 	if (status != WIRE_RING_STATUS_NOT_JOINED && status != WIRE_RING_STATUS_NO_CLASS)
 		a.map.n = ring_map_wire(ring, both, map);
+	a.has_confirmed = q->step && a.map.n && ring->history.kept;
+	a.confirmed = a.has_confirmed ? ring_history_highest(ring, both) : 0;
+	if (q->step == WIRE_RING_STEP_RESUME)
+		a.sealed = ring_history_export(ring, &ring->history.sealed, sealed);
 	ring_link_send(ring->link, &wire_ring_renew_answer_msg, &a, &q->from, false);
 }
 
 static void renew_grant(struct ring *ring, const struct ring_note *q, const struct ring_arc *both)
 {
-	struct ring_lease *l =
-		ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, q->claim, NULL);
+	struct ring_lease *l;
 
+	if (q->step == WIRE_RING_STEP_RESUME || q->step == WIRE_RING_STEP_WITHDRAW) {
+		renew_say(ring, q, WIRE_RING_STATUS_OK, both);
+		return;
+	}
+	l = ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, q->claim, NULL);
 	if (!l) {
 		ring->count.leases_refused++;
 		renew_say(ring, q, WIRE_RING_STATUS_BUSY, both);
@@ -208,15 +268,44 @@ static void renew_grant(struct ring *ring, const struct ring_note *q, const stru
 
 static void notes_saved(struct ring *ring);
 
+static void withdraw(struct ring *ring, const struct ring_note *q, const struct ring_arc *both)
+{
+	ring_history_withdraw(ring, both, q->base);
+	/* Without the promise, a delayed confirmation is refused. */
+	for (struct ring_lease *l = ring->given.v; l < ring->given.v + ring->given.n; l++) {
+		if (l->claim && l->class == both->class && l->arc.epoch == both->epoch)
+			l->until_ns = 0;
+	}
+}
+
+/* Return: 1 if the effect of the request is durable, 0 if not yet, or -ENOBUFS. */
+static int renew_apply(struct ring *ring, const struct ring_note *q, const struct ring_arc *both)
+{
+	int err = 0;
+
+	if (q->step == WIRE_RING_STEP_WITHDRAW)
+		withdraw(ring, q, both);
+	else
+		err = ring_map_note(&ring->map, q->arc.class, both, q->arc.epoch);
+	if (err < 0)
+		return err;
+	if (err)
+		ring_map_changed(ring);
+	if (q->claim && (q->step == WIRE_RING_STEP_FINAL || q->step == WIRE_RING_STEP_CONFIRM))
+		ring_history_confirm(ring, both);
+	if (q->claim && ring->history.synced != ring->history.ver &&
+	    !MUTANT(takeover_confirm_unsynced))
+		return 0;
+	return ring->map_synced == ring->map_ver || MUTANT(ring_epoch_unsynced);
+}
+
 /* Grant when all that is known of epochs is durable. */
 static void renew_note(struct ring *ring, const struct ring_note *q, const struct ring_arc *both)
 {
 	struct ring_note *n = NULL;
-	int err = ring_map_note(&ring->map, q->arc.class, both, q->arc.epoch);
+	int err = renew_apply(ring, q, both);
 
-	if (err > 0)
-		ring_map_changed(ring);
-	if (err >= 0 && (ring->map_synced == ring->map_ver || MUTANT(ring_epoch_unsynced))) {
+	if (err > 0) {
 		renew_grant(ring, q, both);
 		return;
 	}
@@ -230,13 +319,7 @@ static void renew_note(struct ring *ring, const struct ring_note *q, const struc
 		return;
 	}
 	xassert(!n->save.busy);
-	n->from = q->from;
-	n->query_id = q->query_id;
-	n->arc = q->arc;
-	n->at = q->at;
-	n->claim = q->claim;
-	n->has_was = q->has_was;
-	n->was = q->was;
+	*n = *q;
 	n->used = !ring_save_start(ring, &n->save, notes_saved);
 }
 
@@ -255,8 +338,27 @@ static void probe_hold(struct ring *ring, const struct ring_note *q, const struc
 	l->peer = q->from;
 	l->arc = *both;
 	l->arc.epoch = 0;
-	l->until_ns = now + min_u64(ns, ring_timeout_ns(ring, NULL));
+	/* The lease of an owner whose disk hangs must run out here and at the other grantors first. */
+	l->until_ns = now + (given_binds(ring, q, both) ? ring_lease_wait(ring) : 0) +
+		      min_u64(ns, ring_timeout_ns(ring, NULL));
 	xassert(l->claim);
+}
+
+/* Is only the lease of an owner whose disk hangs in the way of a successor that has its basis? */
+static bool evicts(const struct ring *ring, const struct ring_note *q, const struct ring_arc *both)
+{
+	struct ring_note lenient = *q;
+
+	lenient.step = WIRE_RING_STEP_PREPARE;
+	return q->step == WIRE_RING_STEP_RECORD && given_binds(ring, q, both) &&
+	       !given_binds(ring, &lenient, both);
+}
+
+/* Before feature level 3 the first probe is the only one. */
+static bool precedes_record(const struct ring *ring, const struct ring_note *q)
+{
+	return q->step != WIRE_RING_STEP_RESUME &&
+	       (q->step != WIRE_RING_STEP_PREPARE || !ring->history.kept);
 }
 
 static void renew_take(struct ring *ring, const struct ring_note *q, bool probe)
@@ -269,7 +371,9 @@ static void renew_take(struct ring *ring, const struct ring_note *q, bool probe)
 		renew_note(ring, q, &both);
 		return;
 	}
-	if (status == WIRE_RING_STATUS_OK)
+	if (status == WIRE_RING_STATUS_OK ?
+		    precedes_record(ring, q) :
+		    probe && status == WIRE_RING_STATUS_LEASED && evicts(ring, q, &both))
 		probe_hold(ring, q, &both);
 	ring->count.leases_refused += !probe;
 	renew_say(ring, q, status, &both);
@@ -297,12 +401,16 @@ bool ring_lease_recv(struct ring *ring, const struct env_peer *from, const struc
 
 	if (h->type != WIRE_RING_RENEW)
 		return false;
-	if (wire_ring_renew_body_decode(h, &m)) {
+	if (wire_ring_renew_body_decode(h, &m) || m.step > WIRE_RING_STEP_RESUME ||
+	    (m.step && !m.claim) || (m.step == WIRE_RING_STEP_PREPARE && !m.probe)) {
 		ring->count.strange++;
 	} else if (ring_grid_ok(ring, m.grid) && level_admits(ring, from, m.level)) {
 		xassert(m.arc.class < RING_CLASSES_MAX);
 		q.query_id = m.query_id;
 		q.claim = m.claim;
+		q.stalled = m.stalled && ring->history.kept;
+		q.step = m.step;
+		q.base = m.base;
 		q.has_was = m.has_was;
 		if (m.has_was)
 			ring_arc_get(&q.was, &m.was);

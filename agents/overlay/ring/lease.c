@@ -268,8 +268,8 @@ static void clocks_compare(struct ring *ring, struct ring_lease *l, uint64_t ask
 }
 
 /* The keys of @rest, up to the next takeover, in which the sender of @a is not superseded. */
-static bool grantor_current(const struct ring *ring, const struct wire_ring_renew_answer *a,
-			    const struct ring_arc *rest, struct ring_arc *part)
+bool ring_grantor_current(const struct ring *ring, const struct wire_ring_renew_answer *a,
+			  const struct ring_arc *rest, struct ring_arc *part)
 {
 	struct ring_arc arc, was;
 
@@ -331,13 +331,13 @@ void ring_renewed(const struct ring_cover *c, uint64_t sent_ns, const struct env
 			ring_disown(ring);
 		return;
 	}
-	if (claim && a->status == WIRE_RING_STATUS_LEASED && a->has_left)
-		ring_claim_wait(ring, a->left * ENV_MS);
+	if (!claim && a->status == WIRE_RING_STATUS_PASSED)
+		ring->resume.refused_ns = env_now(ring->env);
 	/*
 	 * An owner that is being replaced may know of a takeover in another class that ended half-way.
 	 * To believe it would leave two classes without a lease, and nobody to take anything over.
 	 */
-	while (grantor_current(ring, a, &rest, &part)) {
+	while (ring_grantor_current(ring, a, &rest, &part)) {
 		if (!claim && a->status == WIRE_RING_STATUS_PASSED &&
 		    (ring_arc_same(&part, both) || !ring_leased_range(ring, &part)))
 			ring->passed_ns = env_now(ring->env);

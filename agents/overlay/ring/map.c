@@ -12,8 +12,30 @@ void ring_map_anew(struct ring *ring, uint8_t replicas)
 	if (record->generation && (!ring->hard.grid || ring->hard.grid == record->grid))
 		replicas = record->replicas;
 	ring->hard.replicas = replicas;
-	ring_map_reset(&ring->map, replicas, 0);
+	ring_map_restart(ring, 0);
 	ring->map_ver++;
+}
+
+/* All classes have @epoch. */
+void ring_map_restart(struct ring *ring, uint64_t epoch)
+{
+	ring_map_reset(&ring->map, ring->hard.replicas, epoch);
+	ring->history.kept = false;
+}
+
+/* The first keys of @a that have one epoch in @class, with that class and epoch. */
+struct ring_arc ring_map_first(const struct ring_map *m, uint8_t class, const struct ring_arc *a)
+{
+	struct bytes start = ring_key_bytes(&a->start), end;
+	struct ring_arc part = *a;
+
+	part.class = class;
+	part.epoch = ring_map_get(m, class, start);
+	if (ring_map_next(m, class, start, &end) && ring_arc_has(a, end)) {
+		part.open = false;
+		ring_key_set(&part.end, end);
+	}
+	return part;
 }
 
 void ring_map_changed(struct ring *ring)

@@ -77,6 +77,7 @@ static int map_load(struct ring *ring, const struct wire_ring_record *r)
 	}
 	if (next != ring->hard.replicas)
 		ring_map_reset(m, ring->hard.replicas, 0);
+	ring_history_import(ring, &(struct ring_arc){ .open = true }, &r->confirmed, &r->sealed);
 	return 0;
 }
 
@@ -87,6 +88,7 @@ static void lost_load(struct ring_repair_status *s, const struct wire_ring_recor
 	size_t pos = 0;
 
 	s->rolled_back = r->rolled_back;
+	s->lost_epoch = r->lost_epoch;
 	while (wire_ring_arc_list_next(&r->lost, &pos, &wire) && !MUTANT(repair_loss_forgotten)) {
 		ring_arc_get(&range, &wire);
 		ring_lost_add(&s->lost, &range);
@@ -122,6 +124,7 @@ static int record_encode(const struct ring *ring, struct buf *out)
 	struct wire_ring_epoch map[RING_SEGS_MAX];
 	struct wire_ring_arc lost[RING_LOST_MAX];
 	uint8_t reconfiguration[RECONFIGURE_STORED_MAX];
+	struct history_wire history;
 	struct wire_ring_record r = {
 		.id = h->id,
 		.grid = h->grid,
@@ -147,6 +150,10 @@ static int record_encode(const struct ring *ring, struct buf *out)
 		.basis = ring_arc_wire(&ring->basis.range),
 		.lost = { .v = lost, .n = ring->repair.status.lost.n },
 		.rolled_back = ring->repair.status.rolled_back,
+		.lost_epoch = ring->repair.status.lost_epoch,
+		.has_lost_epoch = ring->repair.status.lost_epoch,
+		.confirmed = ring_history_export(ring, &ring->history.confirmed, history.confirmed),
+		.sealed = ring_history_export(ring, &ring->history.sealed, history.sealed),
 		.reconfiguration = reconfigure_encode(ring, reconfiguration),
 	};
 
@@ -177,6 +184,8 @@ static void save_done(void *ctx, int status)
 	save->busy = false;
 	if (!status && save->map_ver > save->ring->map_synced)
 		save->ring->map_synced = save->map_ver;
+	if (!status)
+		save->ring->history.synced = save->history_ver;
 	if (status)
 		ring_fail(save->ring, "a record could not be stored");
 	else if (save->ring->state != RING_FAILED && save->done)
@@ -201,6 +210,7 @@ int ring_save_start(struct ring *ring, struct ring_save *save, void (*done)(stru
 	save->ring = ring;
 	save->done = done;
 	save->map_ver = ring->map_ver;
+	save->history_ver = ring->history.ver;
 	save->ticket.done = save_done;
 	save->ticket.ctx = save;
 	err = store_submit(ring->store, &op, 1, &save->ticket);

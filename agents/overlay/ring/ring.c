@@ -15,7 +15,8 @@ size_t ring_arena_size(const struct ring_config *cfg)
 	return sizeof(struct ring) + cfg->known_max * sizeof(struct ring_known) + PAGE_ARENA_SIZE +
 	       PAGE_ITEMS_MAX * sizeof(struct store_op) + RING_RECORD_MAX + ring_members_size(cfg) +
 	       placement_size(cfg) + ring_lease_size() + PAGE_RECORD_MAX + PAGE_ROOM +
-	       RING_LIVE_LOG_MAX + ring_streams_size(cfg) + reconfigure_size() + 256;
+	       RING_LIVE_LOG_MAX + ring_streams_size(cfg) + reconfigure_size() +
+	       TAKEOVER_ARENA_SIZE + 256;
 }
 
 bool ring_grid_ok(struct ring *ring, uint64_t grid)
@@ -100,7 +101,9 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	ring_copy_init(ring);
 	ring_give_init(ring);
 	ring_lease_init(ring, arena);
+	ring_history_init(ring, arena);
 	ring_claim_init(ring);
+	ring_resume_init(ring, arena);
 	ring_shift_init(ring);
 	ring_repair_init(ring);
 	reconfigure_init(ring, arena);
@@ -128,7 +131,7 @@ static int ring_found(struct ring *ring)
 	h->complete = !h->custody;
 	h->has_arc = true;
 	h->arc = (struct ring_arc){ .open = true, .epoch = RING_EPOCH_FIRST };
-	ring_map_reset(&ring->map, h->replicas, RING_EPOCH_FIRST);
+	ring_map_restart(ring, RING_EPOCH_FIRST);
 	return ring_save_start(ring, &ring->misc, ring_own) ? -EIO : 0;
 }
 

@@ -6,6 +6,7 @@
 #include <errno.h>
 
 #include <common/base/assert.h>
+#include <common/base/minmax.h>
 #include <common/base/mutant.h>
 #include <common/base/rng.h>
 #include <overlay/ring/arc_wire.h>
@@ -20,6 +21,9 @@
 #include <overlay/ring/repair/repair_priv.h>
 #include <overlay/ring/ring.h>
 #include <overlay/ring/route.h>
+#include <overlay/ring/save.h>
+#include <overlay/ring/takeover/history.h>
+#include <overlay/ring/takeover/takeover.h>
 #include <overlay/ring/transfer/basis.h>
 #include <overlay/ring/transfer/live.h>
 #include <overlay/ring/transfer/overdue.h>
@@ -42,7 +46,7 @@
 /* A joiner that is not heard for so long has its transfer given up. */
 #define RING_GIVE_NS	 (5 * ENV_SEC)
 /* A record of the ring in the store, in bytes. */
-#define RING_RECORD_MAX	 (96 * 1024)
+#define RING_RECORD_MAX	 (176 * 1024)
 /* Leases given to others, and held from others, that are remembered. */
 #define RING_LEASES_MAX	 128
 /* Epochs that wait for the store before they are granted. */
@@ -97,22 +101,6 @@ struct ring_hard {
 	struct ring_transfer granted[RING_GRANTED_MAX];
 	bool has_was;
 	struct ring_arc was;
-};
-
-/**
- * struct ring_save - a write of the hard state under way
- * @ticket: of the store
- * @ring: the ring
- * @busy: under way
- * @map_ver: state of the map that is written
- * @done: called when it is durable; a store that fails fails the ring first
- */
-struct ring_save {
-	struct store_ticket ticket;
-	struct ring *ring;
-	bool busy;
-	uint64_t map_ver;
-	void (*done)(struct ring *ring);
 };
 
 /**
@@ -244,6 +232,7 @@ struct ring_balance {
  * struct ring_lease - a lease given or held
  * @claim: for keys that are being taken over
  * @partial: for one of several ranges that a takeover has left of the common keys
+ * @stalled: given: the disk of its holder hangs
  * @class: held: class of who gave it; given: class of who holds it
  * @peer: who holds it, or who gave it
  * @arc: which keys, and for which epoch
@@ -254,6 +243,7 @@ struct ring_balance {
 struct ring_lease {
 	bool claim;
 	bool partial;
+	bool stalled;
 	uint8_t class;
 	struct env_peer peer;
 	struct ring_arc arc;
@@ -281,6 +271,9 @@ struct ring_leases {
  * @arc: what it asked for
  * @at: key that it asked at
  * @claim: it takes the arc over
+ * @stalled: its disk hangs
+ * @step: with @claim: enum wire_ring_step
+ * @base: the second epoch of @step
  * @has_was: @was holds, see struct ring_hard
  * @was: part of @arc that had a lower epoch
  */
@@ -292,60 +285,11 @@ struct ring_note {
 	struct ring_arc arc;
 	struct ring_key at;
 	bool claim;
+	bool stalled;
+	uint8_t step;
+	uint64_t base;
 	bool has_was;
 	struct ring_arc was;
-};
-
-/**
- * enum ring_claim_phase - how far a takeover is
- * @CLAIM_NONE: there is none
- * @CLAIM_PROBE: asks whether it is possible
- * @CLAIM_NOTE: lets the other classes note the new epoch
- * @CLAIM_COPY: copies the items of enough of them
- * @CLAIM_SAVE: makes the arc its own
- */
-enum ring_claim_phase { CLAIM_NONE, CLAIM_PROBE, CLAIM_NOTE, CLAIM_COPY, CLAIM_SAVE };
-
-/**
- * struct ring_claim - keys of a failed owner, on their way to this node
- * @phase: how far it is
- * @arc: the keys, and their new epoch
- * @own: it is the node's own arc, which somebody else had begun to take over
- * @cover: the question of the phase
- * @keep: keeps the lease of the new epoch
- * @timer: next @keep
- * @save: write of the hard state
- * @map_ver: state of the map when copying began
- * @attempt: number of this attempt to copy, 0: into the node's own arc
- * @partial: with @own: only the ranges without a lease are taken back; @arc is the present one
- * @whole_refused: the last attempt was for the whole own arc, and failed at its probe
- * @emptied: with @own: the items of @arc are outdated, and the copy replaces them
- * @parting: pages are fetched only to see that the others serve all of @arc; then its items are discarded
- * @restarts: how often it had to begin anew
- * @gap: where the vacant keys begin that were seen last
- * @gap_ns: when these were seen first, 0: there are none
- * @next_ns: no attempt before
- * @wait_ns: longest lease that was in the way of this one
- */
-struct ring_claim {
-	enum ring_claim_phase phase;
-	struct ring_arc arc;
-	bool own;
-	struct ring_cover cover;
-	struct ring_cover keep;
-	struct env_timer timer;
-	struct ring_save save;
-	uint64_t map_ver;
-	uint64_t attempt;
-	bool partial;
-	bool whole_refused;
-	bool emptied;
-	bool parting;
-	uint32_t restarts;
-	struct ring_arc gap;
-	uint64_t gap_ns;
-	uint64_t next_ns;
-	uint64_t wait_ns;
 };
 
 /**
@@ -484,7 +428,9 @@ struct ring {
 	struct env_timer renew_retry;
 	uint64_t renew_retry_ns;
 	struct ring_overdue overdue;
+	struct ring_history history;
 	struct ring_claim claim;
+	struct ring_resume resume;
 	struct ring_repair repair;
 	/* The node has received a lease since its start, so it may have served. */
 	bool was_leased;
@@ -563,8 +509,6 @@ bool ring_grid_ok(struct ring *ring, uint64_t grid);
 
 /* record.c */
 int ring_load(struct ring *ring);
-int ring_save_start(struct ring *ring, struct ring_save *save, void (*done)(struct ring *ring));
-void ring_save_misc(struct ring *ring);
 
 /* known.c */
 void ring_known_add(struct ring *ring, const struct xos_id *id, const struct xos_addr *addr);
@@ -673,6 +617,8 @@ bool ring_pass_recv(struct ring *ring, const struct env_peer *from, const struct
 
 /* map.c */
 void ring_map_anew(struct ring *ring, uint8_t replicas);
+void ring_map_restart(struct ring *ring, uint64_t epoch);
+struct ring_arc ring_map_first(const struct ring_map *m, uint8_t class, const struct ring_arc *a);
 void ring_map_changed(struct ring *ring);
 bool ring_map_hear(struct ring *ring, const struct wire_ring_epoch_list *list,
 		   const struct ring_arc *a, const struct ring_arc *within, bool own);
@@ -699,12 +645,16 @@ uint64_t ring_lease_wait(const struct ring *ring);
 bool ring_may_renew(const struct ring *ring);
 void ring_renewed(const struct ring_cover *c, uint64_t sent_ns, const struct env_peer *from,
 		  const struct wire_ring_renew_answer *a, const struct ring_arc *both);
+bool ring_grantor_current(const struct ring *ring, const struct wire_ring_renew_answer *a,
+			  const struct ring_arc *rest, struct ring_arc *part);
 void ring_disown(struct ring *ring);
 void ring_rejoin(struct ring *ring);
 
 /* grant.c */
 bool ring_noted_for(const struct ring *ring, const struct xos_id *id, const struct ring_arc *arc,
 		    const struct ring_arc *part);
+bool ring_owner_present(const struct ring *ring, const struct xos_id *but,
+			const struct ring_arc *a);
 bool ring_lease_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
 
 /* Does a lease that this node holds count, until it expires? */
@@ -720,15 +670,6 @@ void ring_disk_wire(const struct ring_disk *d, struct wire_ring_member *w);
 
 /* serving.c */
 void ring_serving_notify(struct ring *ring, bool revoked);
-
-/* claim.c */
-void ring_claim_init(struct ring *ring);
-void ring_claim_tick(struct ring *ring);
-void ring_claim_stop(struct ring *ring);
-void ring_claim_wait(struct ring *ring, uint64_t ns);
-void ring_claim_stalled(struct ring *ring);
-bool ring_claim_has(const struct ring *ring, uint8_t class, struct bytes key);
-bool ring_claim_start(struct ring *ring, const struct ring_arc *arc);
 
 /* fetch.c */
 void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a);

@@ -256,7 +256,7 @@ static void probe_done(struct ring_route *route, int status, const struct env_pe
 
 static void tick_fire(void *ctx)
 {
-	static void (*const jobs[])(struct ring *) = { ring_was_tick, ring_claim_tick,
+	static void (*const jobs[])(struct ring *) = { ring_was_tick, ring_takeover_tick,
 						       ring_basis_tick, ring_demand_tick,
 						       ring_balance_tick };
 	struct ring *ring = ctx;

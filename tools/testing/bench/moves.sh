@@ -56,6 +56,7 @@ moves_leave() {
 }
 
 moves_takeover() {
+	"$XOS_BIN/xosctl" -r "$dir/0/run" config set grid.rebuild-seconds 3
 	"$top/scripts/grid" kill 3 --dir "$dir"
 	ring_wait 3
 }

@@ -129,7 +129,7 @@ rebuild() { # row, thousands of keys, bytes of a value
 	: >"$SITES_DIR/4/xosd.log"
 	start=$(date +%s%6N)
 	node_start 4
-	measure began logged "taking over keys"
+	measure began logged "copying the keys of a failed node"
 	measure ended logged "owns an arc"
 	wait_until 100 grid_serves 1 3 || bail "the replica was not rebuilt"
 	rate_row "$1" $bytes $(($(date +%s%6N) - start)) "$stream"

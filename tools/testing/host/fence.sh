@@ -16,6 +16,7 @@ collected() { [ "$(counter "$1" gc_removed_fenced)" -ge $keys ]; }
 reports() { [[ $(ctl "$1" status) =~ $2 ]]; }
 unfenced() { ! reports 0 fenced && ! reports 1 fenced; }
 whole() { ctl 1 -j ring show | jq_true '.complete and .count == 3 and all(.nodes[]; .leased)'; }
+upgraded() { ctl "$1" -j status | jq_true '."feature-level" >= 3'; }
 ended() { [ "$(grid status | jq ".nodes[$1].pid")" = null ]; }
 stop() { grid kill "$1" && wait_until 30 ended "$1"; }
 fill() { keys_set 0 kept 10 && keys_set 0 gone $keys; }
@@ -28,6 +29,7 @@ salvage_warns() {
 run_ok "a grid comes up" grid up 3
 run_ok "and is filled" wait_until 60 fill
 run_ok "the time is a grid setting" ctl 0 config set grid.fence-seconds 2
+for i in 1 2; do wait_until 60 upgraded $i || bail "the feature level does not rise"; done
 stop 0
 run_ok "keys are deleted while a node is dead" wait_until 60 delete
 run_ok "one survivor removes the tombstones" wait_until 120 collected 1
@@ -37,10 +39,10 @@ run_ok "they report the fence" wait_until 30 reports 1 'in class 0 .* is fenced'
 stop 2
 run_ok "salvage warns of the fenced node's data" salvage_warns
 grid start 0
-run_ok "with one survivor down, the node reports why it waits" wait_until 120 reports 0 'this node was fenced'
-run_fail "and serves no deleted key" ctl 0 -w 1000 key get gone:1
+run_ok "with one survivor, the node serves the remaining keys and no others" wait_until 120 only_kept 0
+run_ok "and accepts writes" wait_until 60 keys_set 0 kept 10
 grid start 2
-run_ok "with both survivors it returns" wait_until 120 whole
+run_ok "the other survivor returns" wait_until 120 whole
 run_ok "which ends the problem" wait_until 30 unfenced
 stop 1
 run_ok "it has the remaining keys and no others" wait_until 60 only_kept 0

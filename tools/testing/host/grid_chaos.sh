@@ -43,6 +43,7 @@ conf() { # node
 		insecure = yes
 		group-key = $d/group.key
 		lease-ms = $lease_ms
+		rebuild-seconds = 3
 		$([ "$1" = 1 ] && echo "create = yes" || echo "join = 10.77.0.1:$port")
 		[node]
 		machine = m$1

@@ -25,6 +25,7 @@ spawn tshark -q -i lo -f "host $addr" -w "$pcap" >"$XOS_TMP/tshark.log" 2>&1
 capture=$!
 run_ok "the capture runs" wait_until 20 test -s "$pcap"
 
+export XOS_GRID_CONF='rebuild-seconds = 5'
 run_ok "a secure grid of four comes up, three of it with tokens" grid up 4 --secure
 is "$(grep -hm 1 '^listen' "$g/0/xosd.conf")" "listen = $addr" "it is where the capture looks"
 run_ok "the ring is complete" wait_until 30 complete 2 4

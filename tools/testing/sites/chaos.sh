@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Nine nodes with certificates and default settings, installed site by site in three sites. While
+# Nine nodes with certificates, installed site by site in three sites. While
 # clients use all of them, a site is lost and returns, and the replica count goes from 3 to 5 and
 # back. The simulator's checkers then judge the clients' history (tools/testing/chaos).
 # XOS_CHAOS_SEED=s chooses the same sites again.
@@ -62,7 +62,7 @@ set_replicas() {
 		diff <(seq "$(tail -n 1 "$SITES_DIR/counted")" || echo none) "$SITES_DIR/counted"
 }
 
-SITES_SECURE=1 sites_up east/r{1,2,3} west/r{1,2,3} north/r{1,2,3}
+SITES_SECURE=1 SITES_XOSD_CONF='rebuild-seconds = 20' sites_up east/r{1,2,3} west/r{1,2,3} north/r{1,2,3}
 links_up
 grid_start 1 2 3
 seq $keys | awk '{ printf "%s fill:%d v%0100d%s", NR % 100 == 1 ? "mset" : "", $1, $1, NR % 100 ? "" : "\n" }' |

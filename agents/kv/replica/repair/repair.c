@@ -137,6 +137,22 @@ void repair_missed(struct dht *dht, uint64_t counter)
 		pass_soon(dht->repair->pass);
 }
 
+uint32_t repair_since(struct dht *dht, uint64_t since_ns)
+{
+	struct repair_pass *p = dht->repair->pass;
+	uint32_t classes = 0;
+
+	if (p->running || !p->next_ns || p->changes != ring_changes(dht->ring))
+		return 0;
+	if (p->begun_ns <= since_ns) {
+		p->next_ns = 0;
+		return 0;
+	}
+	for (uint32_t i = 0; i < p->replicas; i++)
+		classes |= (uint32_t)p->source[i].ended << i;
+	return classes;
+}
+
 bool dht_catching_up(const struct dht *dht)
 {
 	return dht->repair->pass->missed;

@@ -24,4 +24,10 @@ bool repair_unsynced(const struct dht *dht, struct bytes key);
 /* Another node has a version with this counter that this node lacks. If it is old, a pass starts soon. */
 void repair_missed(struct dht *dht, uint64_t counter);
 
+/*
+ * Start a pass soon, unless one has begun after @since_ns. Return: a bit for each class with which
+ * such a pass has compared the whole arc, including the node's own.
+ */
+uint32_t repair_since(struct dht *dht, uint64_t since_ns);
+
 #endif

@@ -184,8 +184,8 @@ int ring_fence_record(struct ring *ring, uint32_t classes, const struct ring_arc
 			return -ENOBUFS;
 		}
 		env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
-			"fencing the replica in class %u, which has been down for grid.fence-seconds; "
-			"deleted keys are now collected without it",
+			"fencing the replica in class %u, which has been down for long, "
+			"to collect deleted keys without it",
 			c);
 		ring_map_changed(ring);
 	}
@@ -209,8 +209,37 @@ bool ring_fence_holds(const struct ring *ring, uint32_t classes, const struct ri
 		    ring_arc_cut(&l->arc, range, &both) && !MUTANT(fence_over_lease))
 			return false;
 	}
-	return majority_remains(ring, classes) &&
+	return majority_remains(ring, classes) && ring->history.synced == ring->history.ver &&
 	       (ring->map_synced == ring->map_ver || MUTANT(fence_unsynced));
+}
+
+/* An owner cannot resume with a node that counts its fence as confirmed, so that needs no seal. */
+bool ring_seal_needed(const struct ring *ring, uint32_t classes, const struct ring_arc *range)
+{
+	uint64_t confirmed;
+
+	for (uint8_t c = 0; c < ring->hard.replicas; c++) {
+		const struct ring_arc fence = ring_map_first(&ring->map, c, range);
+
+		ring_map_range(ring_history_confirmed(ring), c, range, &confirmed);
+		if (classes >> c & 1 &&
+		    max_u64(confirmed, ring_history_sealed(ring, &fence)) < fence.epoch)
+			return true;
+	}
+	return false;
+}
+
+void ring_seal(struct ring *ring, uint32_t classes, const struct ring_arc *range)
+{
+	for (uint8_t c = 0; c < ring->hard.replicas; c++) {
+		const struct ring_arc fence = ring_map_first(&ring->map, c, range);
+
+		if (classes >> c & 1) {
+			xassert(ring_is_fence(fence.epoch) && ring_arc_same(&fence, range));
+			ring_history_seal(ring, &fence);
+		}
+	}
+	ring_save_misc(ring);
 }
 
 bool ring_superseded(const struct ring *ring)

@@ -56,6 +56,12 @@ int ring_fence_record(struct ring *ring, uint32_t classes, const struct ring_arc
  */
 bool ring_fence_holds(const struct ring *ring, uint32_t classes, const struct ring_arc *range);
 
+/* Must this node seal one of the fences of @classes in @range before it collects there? */
+bool ring_seal_needed(const struct ring *ring, uint32_t classes, const struct ring_arc *range);
+
+/* This node has all that any quorum has stored in @range before the fences of @classes. */
+void ring_seal(struct ring *ring, uint32_t classes, const struct ring_arc *range);
+
 /* Is this node fenced or otherwise superseded, and has it not begun to copy its arc again? */
 bool ring_superseded(const struct ring *ring);
 

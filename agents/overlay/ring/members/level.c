@@ -106,6 +106,11 @@ void level_input_set(struct ring *ring, struct level_input input)
 	ring->members->level.input = input;
 }
 
+bool members_all_listed(const struct ring *ring)
+{
+	return ring->members->level.input.all_listed;
+}
+
 uint8_t level_reported(const struct ring *ring)
 {
 	return ring->members->level.input.agents ?: feature_level(ring->env);

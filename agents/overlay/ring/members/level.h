@@ -19,6 +19,9 @@ struct level_input {
 /* Until the first call, the node holds the level of its grid back. */
 void level_input_set(struct ring *ring, struct level_input input);
 
+/* The last value of &level_input.all_listed. */
+bool members_all_listed(const struct ring *ring);
+
 /* Return: 0, -EPROTO if the stored level needs a later release, or an error of the store. */
 int level_load(struct ring *ring);
 

@@ -106,13 +106,15 @@ static void cut_slice(const struct ring *ring, struct ring_arc *gap, uint32_t sl
 bool placement_gap_limit(struct ring *ring, struct ring_arc *gap, uint64_t age_ns)
 {
 	uint32_t slices = slices_of(ring, gap), own = boundaries_in(ring, &ring->hard.arc).owners;
+	bool below = bytes_cmp(ring_key_bytes(&gap->start), ring_key_bytes(&ring->hard.arc.start)) <
+		     0;
 
 	if (!slices)
 		return true;
 	if (age_ns < (own + SLICE_ARCS) * ring->cfg.lease_ns ||
 	    own * (ring->hard.replicas - 1U) >= GRANTORS_MAX)
 		return false;
-	cut_slice(ring, gap, gap->start.len ? 0 : slices - 1);
+	cut_slice(ring, gap, below ? slices - 1 : 0);
 	ring->placement->count.takeovers_limited++;
 	return true;
 }

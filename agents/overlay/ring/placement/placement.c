@@ -29,13 +29,15 @@ void placement_init(struct ring *ring, struct arena *arena)
 	p->max = members_max(&ring->cfg);
 	p->plan.v = arena_alloc(arena, p->max * sizeof(*p->plan.v));
 	p->coordinator.moves = arena_alloc(arena, p->max * sizeof(*p->coordinator.moves));
-	placement_configure(ring, GRACE_NS, true);
+	p->grace_ns = GRACE_NS;
+	p->enabled = true;
 }
 
 void placement_configure(struct ring *ring, uint64_t grace_ns, bool enabled)
 {
 	ring->placement->grace_ns = grace_ns;
 	ring->placement->enabled = enabled;
+	ring->claim.rebuild_ns = grace_ns;
 }
 
 void placement_pause(struct ring *ring, bool paused)

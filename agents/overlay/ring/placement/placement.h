@@ -28,7 +28,8 @@ struct placement_counters {
 /**
  * placement_configure() - change the settings
  * @ring: the ring
- * @grace_ns: how long a member may be down before others change class to replace it
+ * @grace_ns: how long a member may be down before others replace it. Until the first call, a neighbour
+ *	does not wait
  * @enabled: nodes change class by themselves
  */
 void placement_configure(struct ring *ring, uint64_t grace_ns, bool enabled);

@@ -34,7 +34,7 @@ static void arc_renew(struct ring *ring, const struct change_part *p)
 		ring_lost_add(&ring->repair.status.lost, &(struct ring_arc){ .open = true });
 	h->has_arc = true;
 	h->arc.epoch = p->plan.epoch;
-	ring_map_reset(&ring->map, h->replicas, p->plan.epoch);
+	ring_map_restart(ring, p->plan.epoch);
 	ring->held.n = 0;
 	ring->given.n = 0;
 	ring->passed_ns = 0;

@@ -33,6 +33,15 @@ bool ring_loss_forbids(const struct ring *ring, const struct ring_arc *keys, boo
 				keys->open ? bytes_of(NULL, 0) : ring_key_bytes(&keys->end));
 }
 
+/* The other replicas may have collected deleted keys of @range while this node was fenced. */
+void ring_loss_fenced(struct ring *ring, const struct ring_arc *range)
+{
+	ring_lost_add(&ring->repair.status.lost, range);
+	ring->repair.status.lost_epoch = ring->hard.arc.epoch;
+	ring->repair.accepted = false;
+	ring->repair.fenced = false;
+}
+
 /* The store is an earlier state of this node. */
 void ring_loss_rollback(struct ring *ring)
 {
@@ -78,6 +87,9 @@ static bool gap_visit(void *ctx, struct bytes key, struct bytes value)
 
 	reconfigure_damaged(ring, false);
 	ring->repair.gaps = true;
+	/* The node may have served these keys since the fence, so a seal does not cover them. */
+	if (!MUTANT(seal_covers_damage))
+		ring->repair.status.lost_epoch = 0;
 	ring->misc_dirty = true;
 	range.open = end > 0;
 	if (end >= 0 && bound_get(gap.from, class, &range.start) <= 0)

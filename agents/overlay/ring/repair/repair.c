@@ -13,16 +13,18 @@
 
 static void range_next(struct ring *ring);
 
-static uint32_t other_classes(const struct ring *ring)
+/*
+ * A sealed source has all that this node had stored in a quorum. Later quorums did not include this
+ * node, so each has a member among floor(r/2) others.
+ */
+static bool sources_suffice(const struct ring *ring, uint32_t classes)
 {
-	return ((1U << ring->hard.replicas) - 1) & ~(1U << ring->hard.arc.class);
-}
+	uint8_t replicas = ring->hard.replicas;
 
-static uint32_t sources_needed(const struct ring *ring)
-{
-	return ring->repair.accepted || MUTANT(repair_from_minority) ?
-		       1 :
-		       quorum_majority(ring->hard.replicas);
+	if (ring->repair.accepted || MUTANT(repair_from_minority))
+		return classes;
+	return ring_bits(classes) >= (classes & ring->repair.sealed ? quorum_others(replicas) :
+								      quorum_majority(replicas));
 }
 
 /* The next round of ring maintenance starts again with the first range. */
@@ -46,6 +48,7 @@ void ring_repair_reset(struct ring *ring)
 	r->status.lost.n = 0;
 	r->status.rolled_back = false;
 	r->status.waiting = false;
+	r->status.lost_epoch = 0;
 	r->fenced = false;
 	r->accepted = false;
 }
@@ -116,11 +119,9 @@ static void copy_start(struct ring *ring)
 static void copy_done(struct ring *ring)
 {
 	struct ring_repair *r = &ring->repair;
-	uint32_t copies = 0;
+	uint32_t copies = ring_cover_agreed(&r->cover);
 
-	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++)
-		copies += r->cover.pass[c].ok;
-	if (copies >= (r->accepted ? ring_bits(r->sources) : sources_needed(ring)) &&
+	if ((r->accepted ? copies == r->sources : sources_suffice(ring, copies)) &&
 	    r->map_ver == ring->map_ver)
 		range_repaired(ring);
 	else
@@ -174,7 +175,10 @@ static void surveyed(struct ring_pass *p, const struct wire_ring_fetch_answer *a
 		ring_pass_end(p, false);
 		return;
 	}
-	if (intact && (!a->has_next || bytes_cmp(a->next, ring_key_bytes(&p->at)) > 0)) {
+	if (first && intact && a->sealed)
+		r->sealed |= 1U << p->class;
+	if (intact && a->sealed == (r->sealed >> p->class & 1) &&
+	    (!a->has_next || bytes_cmp(a->next, ring_key_bytes(&p->at)) > 0)) {
 		r->sources |= 1U << p->class;
 		ring_key_set(&p->next, a->has_next ? a->next : bytes_of(NULL, 0));
 		ring_pass_on(p, !a->has_next, &p->next);
@@ -208,8 +212,7 @@ static void rollback_surveyed(struct ring *ring)
 static void survey_done(struct ring *ring)
 {
 	struct ring_repair *r = &ring->repair;
-	bool enough = ring_bits(r->sources) >= sources_needed(ring) &&
-		      !(r->accepted && r->undecided);
+	bool enough = sources_suffice(ring, r->sources) && !(r->accepted && r->undecided);
 
 	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
 		if (r->sources >> c & 1 && !r->cover.pass[c].ok)
@@ -244,9 +247,10 @@ static void range_next(struct ring *ring)
 	r->phase = REPAIR_SURVEY;
 	r->changes = ring->changes;
 	r->sources = 0;
+	r->sealed = 0;
 	r->lacking = false;
 	r->undecided = false;
-	ring_cover_start(&r->cover, COVER_FETCH, &r->range, other_classes(ring));
+	ring_cover_start(&r->cover, COVER_FETCH, &r->range, ring_classes_beside(ring, &r->range));
 }
 
 /* --- rounds ------------------------------------------------------------------------ */

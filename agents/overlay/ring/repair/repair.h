@@ -14,12 +14,14 @@ struct ring;
  * struct ring_repair_status - what is lost, and the counters of repairs
  * @rolled_back: the node's hard state is outdated too; @lost then has all keys
  * @waiting: too few other classes could supply one of the ranges
+ * @lost_epoch: if a fence caused the loss, the node's epoch before that fence; else 0
  * @repaired: ranges that have been repaired
  * @lost: the lost ranges
  */
 struct ring_repair_status {
 	bool rolled_back;
 	bool waiting;
+	uint64_t lost_epoch;
 	uint64_t repaired;
 	struct ring_lost lost;
 };

@@ -19,6 +19,7 @@ enum ring_repair_phase { REPAIR_IDLE, REPAIR_SURVEY, REPAIR_COPY };
  * @changes: state of the arc when @range was chosen
  * @cover: the requests to the sources
  * @sources: a bit for each class that has the first key of @range
+ * @sealed: those of @sources that have sealed all of @range
  * @lacking: a class has lost that key too
  * @undecided: a class has responded, but cannot tell yet
  * @map_ver: state of the epoch map when the copy began
@@ -36,6 +37,7 @@ struct ring_repair {
 	uint64_t changes;
 	struct ring_cover cover;
 	uint32_t sources;
+	uint32_t sealed;
 	bool lacking;
 	bool undecided;
 	uint64_t map_ver;
@@ -47,6 +49,7 @@ struct ring_repair {
 /* loss.c */
 int ring_loss_load(struct ring *ring);
 void ring_loss_rollback(struct ring *ring);
+void ring_loss_fenced(struct ring *ring, const struct ring_arc *range);
 bool ring_loss_forbids(const struct ring *ring, const struct ring_arc *keys, bool takeover);
 
 /* repair.c */

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Takeover of keys whose owner has failed, by its neighbour or by a node that
- * joins: draw a new epoch, have it noted by floor(r/2)+1 other classes, which
- * do so only when no lease of the old owner binds them; copy the items of as
- * many; then own the keys. Until that is durable they count in no quorum.
- * Nothing of it is kept over a restart: who had not finished begins anew.
+ * Takeover of keys whose owner has failed, by its neighbour or by a joining node. The node first
+ * copies a basis (prepare.c). Then floor(r/2)+1 other classes record a new epoch, supply what
+ * differs, and confirm the epoch. Until they confirm, the owner can resume (resume.c). The keys
+ * count in no quorum before the node has saved them, and a restart cancels the takeover.
  *
- * An owner that an interrupted takeover has superseded takes its arc back in the same way. If a
+ * An owner whose confirmed successor is gone takes its arc back in the same way. If a
  * source is itself superseded in other keys, the owner takes back only the ranges without a lease.
  */
-#include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 #include <overlay/ring/quorum.h>
 #include <overlay/ring/reconfigure/reconfigure.h>
@@ -20,6 +18,30 @@
 #define STALLS_MAX   4
 /* Pause before a restart. */
 #define RESTART_NS   (200 * ENV_MS)
+/* Probes that wait for a lease once the basis is complete, and requests for confirmations. */
+#define REPEATS_MAX  3
+
+#define TO(phase) (1U << CLAIM_##phase)
+
+/* The phases that may follow each phase, besides CLAIM_NONE. */
+static const uint32_t next_phases[] = {
+	[CLAIM_NONE] = TO(CHECK),
+	[CLAIM_CHECK] = TO(MEASURE) | TO(BASIS) | TO(PROBE) | TO(NOTE),
+	[CLAIM_MEASURE] = TO(MEASURE) | TO(BASIS),
+	[CLAIM_BASIS] = TO(PROBE),
+	[CLAIM_PROBE] = TO(PROBE) | TO(NOTE),
+	[CLAIM_NOTE] = TO(COPY),
+	[CLAIM_COPY] = TO(CONFIRM) | TO(PAUSE) | TO(SAVE),
+	[CLAIM_CONFIRM] = TO(PAUSE) | TO(SAVE),
+	[CLAIM_PAUSE] = TO(PROBE) | TO(SAVE),
+	[CLAIM_SAVE] = TO(COPY),
+};
+
+void claim_enter(struct ring *ring, enum ring_claim_phase phase)
+{
+	xassert(next_phases[ring->claim.phase] >> phase & 1);
+	ring->claim.phase = phase;
+}
 
 /* Other classes that have to take part. */
 static uint32_t claim_need(const struct ring *ring)
@@ -43,7 +65,7 @@ bool ring_claim_has(const struct ring *ring, uint8_t class, struct bytes key)
 
 	xassert(class < RING_CLASSES_MAX);
 	/* Its own arc it serves as long as it holds a lease, and has all of it. */
-	return c->phase != CLAIM_NONE && !claim_own(ring) && c->arc.class == class &&
+	return c->phase >= CLAIM_PROBE && !claim_own(ring) && c->arc.class == class &&
 	       ring_arc_has(&c->arc, key);
 }
 
@@ -56,16 +78,29 @@ void ring_claim_stop(struct ring *ring)
 	ring_cover_stop(&c->cover);
 	ring_cover_stop(&c->keep);
 	env_timer_cancel(ring->env, &c->timer);
+	if (c->confirming)
+		claim_withdraw(ring);
+	c->confirming = false;
 	c->phase = CLAIM_NONE;
 	c->gap_ns = 0;
 }
 
-/* Somebody is bound for so long by a lease of these keys. */
-void ring_claim_wait(struct ring *ring, uint64_t ns)
+/* A grantor has responded for the keys @both. Return: false if it does not count. */
+bool ring_claim_answered(const struct ring_cover *cover, const struct wire_ring_renew_answer *a,
+			 const struct ring_arc *both)
 {
-	xassert(ns);
-	if (ns > ring->claim.wait_ns)
-		ring->claim.wait_ns = ns;
+	struct ring_claim *c = &cover->ring->claim;
+	struct ring_arc current;
+
+	if (a->status == WIRE_RING_STATUS_LEASED && a->has_left)
+		c->wait_ns = max_u64(c->wait_ns, a->left * ENV_MS);
+	if (c->phase == CLAIM_CHECK)
+		c->stepwise |= a->has_confirmed;
+	if (cover->what == COVER_CLAIM && a->status == WIRE_RING_STATUS_OK && !c->confirming)
+		c->earlier = max_u64(c->earlier, a->has_confirmed ? a->confirmed : UINT64_MAX);
+	return cover->step != WIRE_RING_STEP_CONFIRM ||
+	       (ring_grantor_current(cover->ring, a, both, &current) &&
+		ring_arc_same(&current, both));
 }
 
 /*
@@ -95,11 +130,12 @@ static void claim_later(struct ring *ring)
 static void claim_abort(struct ring *ring)
 {
 	struct ring_claim *c = &ring->claim;
+	bool probed = c->phase == CLAIM_CHECK || c->phase == CLAIM_PROBE;
 	uint64_t ns = ring->cfg.lease_ns;
 
 	xassert(c->phase != CLAIM_NONE && c->phase != CLAIM_SAVE);
-	c->whole_refused = c->own && !c->partial && c->phase == CLAIM_PROBE;
-	if (c->phase == CLAIM_PROBE && c->wait_ns && ring->state == RING_OWNER) {
+	c->whole_refused = c->own && !c->partial && probed;
+	if (probed && c->wait_ns && ring->state == RING_OWNER) {
 		claim_later(ring);
 		return;
 	}
@@ -114,26 +150,17 @@ static void claim_abort(struct ring *ring)
 	}
 }
 
-static uint32_t claim_yes(const struct ring_claim *c)
+static void claim_ask(struct ring *ring, struct ring_cover *cover, enum ring_cover_what what,
+		      enum wire_ring_step step)
 {
-	uint32_t classes = 0;
+	const struct ring_claim *c = &ring->claim;
 
-	xassert(!c->cover.running);
-	for (uint32_t i = 0; i < RING_CLASSES_MAX; i++)
-		classes |= (uint32_t)c->cover.pass[i].ok << i;
-	return classes;
-}
-
-static uint32_t claim_others(const struct ring *ring)
-{
-	uint32_t all = (1u << ring->hard.replicas) - 1;
-
-	xassert(ring->hard.replicas);
-	return all & ~(1u << ring->claim.arc.class);
+	cover->step = step == WIRE_RING_STEP_RECORD && !c->stepwise ? WIRE_RING_STEP_FINAL : step;
+	ring_cover_start(cover, what, &c->arc, ring_classes_beside(ring, &c->arc));
 }
 
 /* The arc that the node will own: what it claims, and what it has already. */
-static struct ring_arc claim_sum(const struct ring *ring)
+struct ring_arc claim_sum(const struct ring *ring)
 {
 	const struct ring_hard *h = &ring->hard;
 	struct ring_arc sum = ring->claim.arc;
@@ -164,8 +191,10 @@ static void claim_saved(struct ring *ring)
 	xassert(ring->hard.has_arc);
 	ring_claim_stop(ring);
 	ring->count.claims_done++;
-	if (!ring->hard.granted_n)
+	if (!ring->hard.granted_n) {
 		ring_map_trim(&ring->map, &ring->hard.arc);
+		ring_history_trim(ring);
+	}
 	ring_own(ring);
 }
 
@@ -182,15 +211,18 @@ static void claim_save(struct ring *ring)
 	h->arc = claim_sum(ring);
 	h->has_arc = true;
 	h->complete = true;
-	c->phase = CLAIM_SAVE;
+	ring_history_assume(ring, c->own ? &h->arc : &c->arc);
+	claim_enter(ring, CLAIM_SAVE);
 	ring->changes++;
 	ring_cover_stop(&c->keep);
 	ring_cover_stop(&ring->renew);
 	env_timer_cancel(ring->env, &c->timer);
-	if (!ring_save_start(ring, &c->save, claim_saved))
+	if (!ring_save_start(ring, &c->save, claim_saved)) {
+		c->confirming &= MUTANT(takeover_withdraws_saved);
 		return;
+	}
 	*h = old;
-	c->phase = CLAIM_COPY;
+	claim_enter(ring, CLAIM_COPY);
 	claim_abort(ring);
 }
 
@@ -201,7 +233,12 @@ static void claim_copy(struct ring *ring)
 	xassert(c->phase == CLAIM_COPY && !c->cover.running);
 	c->map_ver = ring->map_ver;
 	c->attempt = c->own && !c->emptied ? 0 : env_random(ring->env) | 1;
-	ring_cover_start(&c->cover, COVER_FETCH, &c->arc, claim_others(ring));
+	claim_ask(ring, &c->cover, COVER_FETCH, WIRE_RING_STEP_RECORD);
+}
+
+uint64_t claim_epoch_above(struct ring *ring, uint64_t epoch)
+{
+	return ((epoch >> 32) + 1) << 32 | env_random(ring->env) >> 32;
 }
 
 static void claim_note(struct ring *ring)
@@ -210,14 +247,18 @@ static void claim_note(struct ring *ring)
 	uint64_t most = ring_map_range(&ring->map, c->arc.class,
 				       c->partial ? &ring->hard.arc : &c->arc, NULL);
 
-	xassert(c->phase == CLAIM_PROBE);
 	if (ring->hard.has_arc && ring->hard.arc.epoch > most)
 		most = ring->hard.arc.epoch;
 	/* All ranges of a partial takeover get the epoch of the first. */
 	if (!c->arc.epoch)
-		c->arc.epoch = ((most >> 32) + 1) << 32 | env_random(ring->env) >> 32;
-	c->phase = CLAIM_NOTE;
-	ring_cover_start(&c->cover, COVER_CLAIM, &c->arc, claim_others(ring));
+		c->arc.epoch = claim_epoch_above(ring, most);
+	claim_enter(ring, CLAIM_NOTE);
+	/* The copy may destroy this node's records, so it must never resume with its present epoch. */
+	if (c->own && !MUTANT(takeover_resumes_emptied)) {
+		ring_history_confirm(ring, &c->arc);
+		ring_save_misc(ring);
+	}
+	claim_ask(ring, &c->cover, COVER_CLAIM, WIRE_RING_STEP_RECORD);
 }
 
 /* The phase has to be done again. */
@@ -279,22 +320,27 @@ static void claim_pause(struct ring *ring)
 	struct ring_claim *c = &ring->claim;
 
 	ring_cover_stop(&c->keep);
-	c->phase = CLAIM_PROBE;
+	claim_enter(ring, CLAIM_PAUSE);
 	env_timer_set(ring->env, &c->timer, ring->cfg.lease_ns / 3);
 }
 
-static void claim_probe(struct ring *ring, const struct ring_arc *arc, uint64_t epoch)
+static void claim_range_set(struct ring_claim *c, const struct ring_arc *arc, uint64_t epoch)
 {
-	struct ring_claim *c = &ring->claim;
-
-	c->phase = CLAIM_PROBE;
 	c->arc = *arc;
 	c->arc.epoch = epoch;
 	c->restarts = 0;
 	c->wait_ns = 0;
+	c->earlier = 0;
+	c->confirming = false;
 	c->parting = false;
 	c->emptied = false;
-	ring_cover_start(&c->cover, COVER_PROBE, &c->arc, claim_others(ring));
+}
+
+static void claim_probe(struct ring *ring)
+{
+	claim_enter(ring, CLAIM_PROBE);
+	ring->claim.wait_ns = 0;
+	claim_ask(ring, &ring->claim.cover, COVER_PROBE, WIRE_RING_STEP_RECORD);
 }
 
 /* A lease proves that the node is still the owner of a key, so the key needs no copy. */
@@ -303,10 +349,12 @@ static void claim_next_range(struct ring *ring)
 	struct ring_claim *c = &ring->claim;
 	struct ring_arc rest = ring->hard.arc;
 
-	if (ring_arc_after(&rest, &c->arc) && first_unleased(ring, &rest))
-		claim_probe(ring, &rest, c->arc.epoch);
-	else
+	if (ring_arc_after(&rest, &c->arc) && first_unleased(ring, &rest)) {
+		claim_range_set(c, &rest, c->arc.epoch);
+		claim_probe(ring);
+	} else {
 		claim_save(ring);
+	}
 }
 
 /* The sources have served every page, so they can do without this node's outdated items. */
@@ -327,51 +375,113 @@ static void claim_discard(struct ring *ring)
 	env_timer_set(ring->env, &c->timer, 0);
 }
 
-static void claim_step(struct ring *ring)
+static void prepared(struct ring *ring, int result)
+{
+	if (result < 0) {
+		claim_abort(ring);
+	} else if (result) {
+		ring->claim.restarts = 0;
+		claim_probe(ring);
+	}
+}
+
+static void checked(struct ring *ring, bool enough)
+{
+	if (!enough)
+		claim_abort(ring);
+	else if (!ring->claim.stepwise)
+		claim_note(ring);
+	else
+		prepared(ring, ring->claim.own || MUTANT(takeover_without_basis) ?
+				       1 :
+				       claim_prepare(ring));
+}
+
+static void probed(struct ring *ring, bool enough)
 {
 	struct ring_claim *c = &ring->claim;
-	bool enough = ring_bits(claim_yes(c)) >= claim_need(ring);
 
-	/* Or has somebody taken over a part of these keys since? */
-	if (c->phase == CLAIM_PROBE ?
-		    !enough :
-		    ring_map_range(&ring->map, c->arc.class, &c->arc, NULL) > c->arc.epoch) {
+	if (enough)
+		claim_note(ring);
+	else if (c->wait_ns && !c->own && c->restarts++ < REPEATS_MAX)
+		env_timer_set(ring->env, &c->timer, min_u64(c->wait_ns, 2 * ring_lease_wait(ring)));
+	else
 		claim_abort(ring);
+}
+
+static void recorded(struct ring *ring, bool enough)
+{
+	struct ring_claim *c = &ring->claim;
+
+	/* An epoch that only some have noted is in everybody's way: go on. */
+	if (!enough || (c->own && ring->history.synced != ring->history.ver)) {
+		claim_again(ring);
 		return;
 	}
-	switch (c->phase) {
-	case CLAIM_PROBE:
-		claim_note(ring);
-		break;
-	case CLAIM_NOTE:
-		/* An epoch that only some have noted is in everybody's way: go on. */
-		if (!enough) {
-			claim_again(ring);
-			break;
-		}
-		env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY,
-			"taking over keys of class %u, epoch %llu", c->arc.class,
-			(unsigned long long)(c->arc.epoch >> 32));
-		c->phase = CLAIM_COPY;
+	env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY, "taking over keys of class %u, epoch %llu",
+		c->arc.class, (unsigned long long)(c->arc.epoch >> 32));
+	claim_enter(ring, CLAIM_COPY);
+	c->restarts = 0;
+	env_timer_set(ring->env, &c->timer, ring->cfg.lease_ns / 3);
+	claim_copy(ring);
+}
+
+static void range_done(struct ring *ring)
+{
+	if (ring->claim.partial)
+		claim_pause(ring);
+	else
+		claim_save(ring);
+}
+
+static void copied(struct ring *ring, bool enough)
+{
+	struct ring_claim *c = &ring->claim;
+
+	if (c->parting && enough) {
+		claim_discard(ring);
+	} else if (c->parting) {
+		claim_abort(ring);
+	} else if (!MUTANT(ring_claim_skips_copy) && (!enough || c->map_ver != ring->map_ver)) {
+		claim_again(ring);
+	} else if (!c->stepwise) {
+		range_done(ring);
+	} else {
+		claim_enter(ring, CLAIM_CONFIRM);
+		c->confirming = true;
 		c->restarts = 0;
-		env_timer_set(ring->env, &c->timer, ring->cfg.lease_ns / 3);
-		claim_copy(ring);
-		break;
-	case CLAIM_COPY:
-		if (c->parting && enough)
-			claim_discard(ring);
-		else if (c->parting)
-			claim_abort(ring);
-		else if (!MUTANT(ring_claim_skips_copy) && (!enough || c->map_ver != ring->map_ver))
-			claim_again(ring);
-		else if (c->partial)
-			claim_pause(ring);
-		else
-			claim_save(ring);
-		break;
-	default:
-		xassert(!"a phase without questions");
+		claim_ask(ring, &c->cover, COVER_CLAIM, WIRE_RING_STEP_CONFIRM);
 	}
+}
+
+/* Some grantors may already refuse the owner, so this step is withdrawn unless it succeeds soon. */
+static void confirmed(struct ring *ring, bool enough)
+{
+	struct ring_claim *c = &ring->claim;
+
+	if (enough || MUTANT(takeover_saves_unconfirmed))
+		range_done(ring);
+	else if (++c->restarts >= REPEATS_MAX)
+		claim_abort(ring);
+}
+
+static void claim_step(struct ring *ring)
+{
+	static void (*const ended[CLAIM_SAVE])(struct ring *, bool) = {
+		[CLAIM_CHECK] = checked, [CLAIM_PROBE] = probed,      [CLAIM_NOTE] = recorded,
+		[CLAIM_COPY] = copied,	 [CLAIM_CONFIRM] = confirmed,
+	};
+	struct ring_claim *c = &ring->claim;
+
+	xassert(c->phase != CLAIM_NONE && c->phase < CLAIM_PAUSE);
+	/* Has the owner resumed, or another node taken over a part of these keys? */
+	if (c->phase >= CLAIM_NOTE &&
+	    ring_map_range(&ring->map, c->arc.class, &c->arc, NULL) > c->arc.epoch)
+		claim_abort(ring);
+	else if (ended[c->phase])
+		ended[c->phase](ring, ring_bits(ring_cover_agreed(&c->cover)) >= claim_need(ring));
+	else
+		prepared(ring, claim_prepare(ring));
 }
 
 /* Ask again; or keep the lease of the new epoch, and copy again when that went wrong. */
@@ -382,114 +492,71 @@ static void claim_fire(void *ctx)
 
 	if (c->phase == CLAIM_NONE) {
 		if (ring->state == RING_OWNER)
-			ring_claim_tick(ring);
+			ring_takeover_tick(ring);
 		return;
 	}
 	if (c->phase == CLAIM_PROBE) {
+		claim_probe(ring);
+		return;
+	}
+	if (c->phase == CLAIM_PAUSE) {
 		claim_next_range(ring);
 		return;
 	}
 	if (c->phase == CLAIM_NOTE) {
-		ring_cover_start(&c->cover, COVER_CLAIM, &c->arc, claim_others(ring));
+		claim_ask(ring, &c->cover, COVER_CLAIM, WIRE_RING_STEP_RECORD);
 		return;
 	}
-	xassert(c->phase == CLAIM_COPY);
+	xassert(c->phase == CLAIM_COPY || c->phase == CLAIM_CONFIRM);
 	env_timer_set(ring->env, &c->timer, ring->cfg.lease_ns / 3);
 	if (!c->keep.running)
-		ring_cover_start(&c->keep, COVER_CLAIM, &c->arc, claim_others(ring));
+		claim_ask(ring, &c->keep, COVER_CLAIM, WIRE_RING_STEP_RECORD);
 	if (c->phase == CLAIM_COPY && !c->cover.running)
 		claim_copy(ring);
+	else if (!c->cover.running)
+		claim_ask(ring, &c->cover, COVER_CLAIM, WIRE_RING_STEP_CONFIRM);
 }
 
-/* Begin to take over. Return: false when the node cannot now. */
-bool ring_claim_start(struct ring *ring, const struct ring_arc *arc)
+static bool claim_start(struct ring *ring, const struct ring_arc *arc, bool own, bool partial)
 {
 	struct ring_claim *c = &ring->claim;
 
 	if (c->phase != CLAIM_NONE || c->save.busy || ring->hard.replicas < 3 || !ring->merge ||
-	    env_now(ring->env) < c->next_ns || MUTANT(ring_never_takes_over) ||
+	    env_now(ring->env) < c->next_ns || ring->disk.stalled ||
+	    MUTANT(ring_never_takes_over) ||
 	    (reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE) &&
 	     !MUTANT(reconfigure_allows_takeover)) ||
 	    !ring_repair_yield(ring, arc))
 		return false;
 	xassert(!c->cover.running && !c->keep.running);
 	env_timer_cancel(ring->env, &c->timer);
-	c->own = false;
-	c->partial = false;
+	c->own = own;
+	c->partial = partial;
 	c->whole_refused = false;
+	c->stepwise = false;
 	ring->count.claims++;
-	claim_probe(ring, arc, 0);
+	claim_range_set(c, arc, 0);
+	claim_enter(ring, CLAIM_CHECK);
+	claim_ask(ring, &c->cover, COVER_PROBE, WIRE_RING_STEP_PREPARE);
 	return true;
 }
 
-/* Keys behind this node's arc that seem to have no owner. */
-static bool gap_above(const struct ring *ring, struct ring_arc *gap)
+/* Begin to take over as much of @arc as fits. Return: false when the node cannot now. */
+bool ring_claim_start(struct ring *ring, const struct ring_arc *arc)
 {
-	const struct ring_arc *a = &ring->hard.arc;
-	const struct ring_peer *s = &ring->succ[0];
-	int cmp;
-
-	if (a->open || !ring->succ_n)
-		return false;
-	*gap = (struct ring_arc){ .class = a->class, .open = true, .start = a->end };
-	if (s->class != a->class)
-		return true;
-	cmp = bytes_cmp(ring_key_bytes(&s->key), ring_key_bytes(&a->end));
-	if (cmp > 0) {
-		gap->open = false;
-		gap->end = s->key;
-	}
-	xassert(ring->hard.has_arc);
-	return cmp > 0 || bytes_cmp(ring_key_bytes(&s->key), ring_key_bytes(&a->start)) < 0;
+	return claim_budget(ring) && claim_start(ring, arc, false, false);
 }
 
-/* Keys before it, when it is the first of its class. */
-static bool gap_below(const struct ring *ring, struct ring_arc *gap)
+/* Begin to take this node's own arc back. */
+void ring_claim_back(struct ring *ring)
 {
-	const struct ring_arc *a = &ring->hard.arc;
-
-	xassert(ring->hard.has_arc);
-	*gap = (struct ring_arc){ .class = a->class, .end = a->start };
-	return a->start.len && ring->has_pred && ring->pred.class != a->class;
-}
-
-/* Look for keys without an owner; what has been so for as long as a lease is worth a question. */
-void ring_claim_tick(struct ring *ring)
-{
-	struct ring_claim *c = &ring->claim;
-	uint64_t now = env_now(ring->env);
-	bool passed, partial;
-	struct ring_arc gap;
-
-	xassert(ring->state == RING_OWNER);
-	if (!ring->hard.complete || ring->hard.replicas < 3 || c->phase != CLAIM_NONE)
-		return;
-	/* Somebody has begun to take this very arc over, and nobody owns it: take it back. */
-	passed = ring->passed_ns && now - ring->passed_ns < ring->cfg.lease_ns;
-	gap = ring->hard.arc;
-	if (!passed && !gap_above(ring, &gap) && !gap_below(ring, &gap)) {
-		c->gap_ns = 0;
-		return;
-	}
-	if (!c->gap_ns || !ring_arc_same(&gap, &c->gap)) {
-		c->gap = gap;
-		c->gap_ns = now;
-		return;
-	}
-	if (now - c->gap_ns < ring->cfg.lease_ns || ring->give.active || ring->purge.active ||
-	    ring->take != TAKE_NONE || ring->hard.has_taken)
-		return;
-	if (!passed && (!ring_leased(ring) || ring->hard.has_was ||
-			!placement_gap_limit(ring, &gap, now - c->gap_ns)))
-		return;
+	struct ring_arc arc = ring->hard.arc;
 	/* Raising the epoch of the other keys is safe if each takeover involves all other classes. */
-	partial = passed && c->whole_refused && claim_need(ring) == ring->hard.replicas - 1U &&
-		  !MUTANT(ring_takes_back_whole_arc) && first_unleased(ring, &gap) &&
-		  !ring_arc_same(&gap, &ring->hard.arc);
-	if (ring_claim_start(ring, &gap)) {
-		c->own = passed;
-		c->partial = partial;
-	}
+	bool partial = ring->claim.whole_refused && claim_need(ring) == ring->hard.replicas - 1U &&
+		       !MUTANT(ring_takes_back_whole_arc) && first_unleased(ring, &arc) &&
+		       !ring_arc_same(&arc, &ring->hard.arc);
+
+	claim_start(ring, &arc, true, partial);
 }
 
 void ring_claim_init(struct ring *ring)
@@ -501,4 +568,5 @@ void ring_claim_init(struct ring *ring)
 	ring_cover_init(ring, &c->keep, NULL);
 	c->timer.fire = claim_fire;
 	c->timer.ctx = ring;
+	claim_withdrawal_init(ring);
 }

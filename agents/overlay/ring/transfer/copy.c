@@ -201,6 +201,7 @@ static void copy_add(struct ring *ring, const struct wire_ring_grant *a)
 		ring_map_anew(ring, h->replicas);
 	}
 	ring_map_hear(ring, &a->map, &h->taken.arc, &h->taken.arc, true);
+	ring_history_import(ring, &h->taken.arc, &a->confirmed, &a->sealed);
 	if (h->has_arc) {
 		ring_arc_add(ring, &h->taken.arc);
 		return;

@@ -19,6 +19,13 @@ static void fetch_fill(struct copy_job *job, const struct wire_ring_fetch *q, st
 		ring_key_set(&part->end, cut);
 		part->open = false;
 	}
+	if (q->has_lost_epoch && ring->history.kept) {
+		*part = ring_map_first(&ring->history.sealed, part->class, part);
+		a->sealed = part->epoch > q->lost_epoch;
+	}
+	a->has_bytes = q->survey && q->has_bytes;
+	if (a->has_bytes)
+		a->bytes = claim_measure_serve(ring, part, q->bytes);
 	a->has_next = !part->open;
 	a->next = ring_key_bytes(&part->end);
 	if (q->survey)
@@ -64,7 +71,9 @@ static uint8_t fetch_judge(struct ring *ring, const struct env_peer *from,
 		return WIRE_RING_STATUS_NO_CLASS;
 	if (ring_lost_has(&ring->repair.status.lost, q->from) && !MUTANT(repair_loss_copied))
 		return WIRE_RING_STATUS_LOST;
-	if (q->survey)
+	if (q->basis && ring_owner_present(ring, &from->id, part))
+		return WIRE_RING_STATUS_LEASED;
+	if (q->survey || q->basis)
 		return WIRE_RING_STATUS_OK;
 	known = ring_map_get(&ring->map, arc.class, q->from);
 	if (known != arc.epoch)
@@ -175,7 +184,8 @@ static bool page_valid(struct ring_pass *p, const struct wire_copy_page *page, s
 		part.open = false;
 		ring_key_set(&part.end, page->next);
 	}
-	return ring->claim.parting || page_agrees(ring, p->class, &part, epochs);
+	return ring->claim.parting || ring->claim.phase == CLAIM_BASIS ||
+	       page_agrees(ring, p->class, &part, epochs);
 }
 
 /* A response has come for the stream of @p. */
@@ -186,7 +196,7 @@ void ring_fetched(struct ring_pass *p, const struct wire_ring_fetch_answer *a)
 	struct ring *ring = p->cover->ring;
 
 	ring->claim.parting |= items_outdated(ring, a);
-	if (a->status == WIRE_RING_STATUS_PASSED) {
+	if (a->status == WIRE_RING_STATUS_PASSED || a->status == WIRE_RING_STATUS_LEASED) {
 		ring_pass_end(p, false);
 		return;
 	}

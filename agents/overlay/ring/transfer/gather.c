@@ -155,7 +155,12 @@ void ring_gather_supplied(struct ring_pass *p)
 		return;
 	c->leader = p;
 	for (struct ring_pass *other = c->pass; other < c->pass + RING_CLASSES_MAX; other++) {
-		if (other != p && !other->follows && ring_gather_stream(other))
+		if (other == p || !other->active)
+			continue;
+		/* A basis needs only one source. */
+		if (c->ring->claim.phase == CLAIM_BASIS)
+			ring_pass_end(other, false);
+		else if (!other->follows && ring_gather_stream(other))
 			ring_gather_start(other);
 	}
 	followers_update(c);

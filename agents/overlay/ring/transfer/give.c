@@ -213,6 +213,7 @@ static void give_answer(struct ring *ring, const struct env_peer *to, uint64_t q
 	struct wire_ring_epoch map[RING_SEGS_MAX];
 	struct wire_ring_peer succ[RING_SUCC_MAX];
 	uint8_t progress[PROGRESS_LIST_MAX];
+	struct history_wire history;
 	struct wire_ring_grant a = {
 		.query_id = query_id,
 		.transfer = transfer,
@@ -220,6 +221,8 @@ static void give_answer(struct ring *ring, const struct env_peer *to, uint64_t q
 		.complete = ring->hard.complete,
 		.succ = { .v = succ, .n = ring_succ_wire(ring, succ) },
 		.map = { .v = map },
+		.confirmed = ring_history_export(ring, &ring->history.confirmed, history.confirmed),
+		.sealed = ring_history_export(ring, &ring->history.sealed, history.sealed),
 		.progress = ring_progress_export(&ring->link->progress, progress),
 		.has_progress = !MUTANT(progress_not_passed_on),
 	};

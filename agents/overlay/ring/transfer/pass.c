@@ -16,6 +16,28 @@
 
 static void pass_step(struct ring_pass *p);
 
+uint32_t ring_classes_beside(const struct ring *ring, const struct ring_arc *arc)
+{
+	return ((1U << ring->hard.replicas) - 1) & ~(1U << arc->class);
+}
+
+uint32_t ring_cover_agreed(const struct ring_cover *c)
+{
+	uint32_t classes = 0;
+
+	xassert(!c->running);
+	for (uint32_t i = 0; i < RING_CLASSES_MAX; i++)
+		classes |= (uint32_t)c->pass[i].ok << i;
+	return classes;
+}
+
+/* Is the request of use for some keys even if others have no owner? */
+static bool counts_by_key(const struct ring_cover *c)
+{
+	return c->what == COVER_RENEW || c->step == WIRE_RING_STEP_RESUME ||
+	       c->step == WIRE_RING_STEP_WITHDRAW;
+}
+
 static void pass_stop(struct ring_pass *p)
 {
 	ring_route_stop(&p->route);
@@ -87,7 +109,13 @@ void ring_renew_send(const struct ring_cover *c, const struct ring_key *at,
 		.level = FEATURE_LEVEL_MAX,
 		.has_level = true,
 		.was = ring_arc_wire(&c->ring->hard.was),
-		.has_was = c->what == COVER_RENEW && c->ring->hard.has_was,
+		.has_was = (c->what == COVER_RENEW || c->step == WIRE_RING_STEP_RESUME) &&
+			   c->ring->hard.has_was,
+		.step = c->step,
+		.has_step = c->step,
+		.base = c->base,
+		.has_base = c->base,
+		.stalled = c->ring->disk.stalled,
 	};
 
 	xassert(c->what != COVER_FETCH);
@@ -104,13 +132,20 @@ static void pass_renew(struct ring_pass *p)
 struct wire_ring_fetch ring_pass_fetch_request(const struct ring_pass *p)
 {
 	const struct ring_cover *c = p->cover;
+	const struct ring_claim *claim = &c->ring->claim;
+	bool measure = claim->phase == CLAIM_MEASURE;
 	struct wire_ring_fetch m = {
 		.grid = c->ring->hard.grid,
 		.arc = ring_arc_wire(&c->arc),
 		.from = ring_key_bytes(&p->at),
 		.takes_horizon = true,
 		.repair = c->ring->repair.phase != REPAIR_IDLE,
-		.survey = c->ring->repair.phase == REPAIR_SURVEY,
+		.survey = c->ring->repair.phase == REPAIR_SURVEY || measure,
+		.basis = claim->phase == CLAIM_BASIS || measure,
+		.bytes = claim->measure.limit - claim->measure.bytes,
+		.has_bytes = measure,
+		.lost_epoch = c->ring->repair.status.lost_epoch,
+		.has_lost_epoch = c->ring->repair.status.lost_epoch,
 	};
 
 	xassert(c->what == COVER_FETCH);
@@ -160,7 +195,7 @@ static void pass_step(struct ring_pass *p)
 static void pass_gap(struct ring_pass *p)
 {
 	p->ok = false;
-	if (p->cover->what != COVER_RENEW) {
+	if (!counts_by_key(p->cover)) {
 		/* What is not complete is of no use. */
 		ring_pass_end(p, false);
 		return;
@@ -232,7 +267,13 @@ static void pass_renewed(struct ring_pass *p, const struct env_peer *from,
 		return;
 	}
 	xassert(p->active);
-	ring_renewed(p->cover, p->sent_ns, from, a, &both);
+	if (p->cover->step == WIRE_RING_STEP_RESUME) {
+		ring_resume_answered(p->cover->ring, a, &both);
+	} else if (p->cover->step != WIRE_RING_STEP_WITHDRAW) {
+		ring_renewed(p->cover, p->sent_ns, from, a, &both);
+		if (p->cover->what != COVER_RENEW && !ring_claim_answered(p->cover, a, &both))
+			p->ok = false;
+	}
 	if (!p->active)
 		return;
 	if (a->status != WIRE_RING_STATUS_OK)
@@ -262,6 +303,8 @@ static void pass_ended(struct ring_call *call, const struct env_peer *from, cons
 		ring_pass_silent(p);
 	} else if (p->cover == &p->cover->ring->repair.cover) {
 		ring_repair_fetched(p, answer);
+	} else if (p->cover->what == COVER_FETCH && p->cover->ring->claim.phase == CLAIM_MEASURE) {
+		claim_measured(p, answer);
 	} else if (p->cover->what == COVER_FETCH) {
 		ring_fetched(p, answer);
 	} else {

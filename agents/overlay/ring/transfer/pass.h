@@ -55,6 +55,8 @@ struct ring_pass {
  * struct ring_cover - one question to the owners of a range in all other classes
  * @ring: the ring
  * @what: the question
+ * @step: for a probe or a claim: enum wire_ring_step
+ * @base: the second epoch of @step
  * @arc: the range; its class is not asked
  * @running: passes under way
  * @leader: fetch: the pass that advances @frontier, or NULL
@@ -66,6 +68,8 @@ struct ring_pass {
 struct ring_cover {
 	struct ring *ring;
 	enum ring_cover_what what;
+	uint8_t step;
+	uint64_t base;
 	struct ring_arc arc;
 	uint32_t running;
 	struct ring_pass *leader;
@@ -76,6 +80,9 @@ struct ring_cover {
 };
 
 /* pass.c */
+/* The classes other than that of @arc, and those in which all owners have agreed; a bit for each. */
+uint32_t ring_classes_beside(const struct ring *ring, const struct ring_arc *arc);
+uint32_t ring_cover_agreed(const struct ring_cover *c);
 struct wire_ring_fetch ring_pass_fetch_request(const struct ring_pass *p);
 void ring_pass_silent(struct ring_pass *p);
 /* Send the request of @c, which is no fetch, to the owner of @at. */

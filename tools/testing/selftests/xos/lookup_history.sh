@@ -43,6 +43,7 @@ grid start 2
 wait_until 120 members 4
 holds "and after an agent was killed" kernels_answer
 
+wait_until 120 ctl 0 config set grid.rebuild-seconds 5
 kill -STOP "$(pid_of 3)"
 holds "a stopped agent loses its arc" wait_until 120 taken_over 3
 kernels_answer

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * An owner that a takeover or a fence has superseded continues with a new epoch if floor(r/2) other
+ * classes have confirmed no successor. They record that epoch, so no earlier takeover can complete.
+ * Its records stay valid, except where a seal shows that deleted keys may have been collected.
+ */
+#include <overlay/ring/ring_priv.h>
+
+#include <overlay/ring/quorum.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
+
+/* Failures in a row after which the node also tries to take its arc back by a copy. */
+#define FAILURES_MAX 6
+
+/* The lowest epoch that the node may have for any of its keys. */
+static uint64_t own_epoch(const struct ring *ring)
+{
+	return ring->hard.has_was ? ring->hard.was.epoch : ring->hard.arc.epoch;
+}
+
+static bool may_resume(const struct ring *ring)
+{
+	const struct ring_hard *h = &ring->hard;
+
+	return ring->state == RING_OWNER && ring->history.kept && !ring->disk.stalled &&
+	       !ring->repair.status.rolled_back && !MUTANT(takeover_never_resumes) &&
+	       ring_map_range(&ring->history.confirmed, h->arc.class, &h->arc, NULL) <=
+		       h->arc.epoch &&
+	       !reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE);
+}
+
+/* A takeover of a neighbour's keys can be abandoned; these changes cannot. */
+static bool arc_changing(const struct ring *ring)
+{
+	return ring->give.active || ring->take != TAKE_NONE || ring->hard.has_taken ||
+	       ring->claim.phase == CLAIM_SAVE || ring->resume.save.busy;
+}
+
+void ring_resume_answered(struct ring *ring, const struct wire_ring_renew_answer *a,
+			  const struct ring_arc *both)
+{
+	struct ring_resume *r = &ring->resume;
+	struct wire_ring_epoch e;
+	struct ring_arc current;
+
+	if (r->changes != ring->changes)
+		return;
+	for (size_t pos = 0; wire_ring_epoch_list_next(&a->map, &pos, &e);) {
+		if (e.class == both->class)
+			r->highest = max_u64(r->highest, e.epoch);
+	}
+	if (a->status != WIRE_RING_STATUS_OK)
+		return;
+	/* With several grantors, one of them may know that another has been replaced. */
+	if (quorum_others(ring->hard.replicas) > 1) {
+		if (!ring_grantor_current(ring, a, both, &current) ||
+		    !ring_arc_same(&current, both))
+			return;
+		ring_map_hear(ring, &a->map, both, both, false);
+	}
+	if (!ring_history_merge(&r->granted, &a->sealed, 1U << both->class, both))
+		ring_map_note(&r->granted, a->arc.class, both,
+			      a->has_was ? a->was.epoch : a->arc.epoch);
+}
+
+/* A grantor that may have been replaced does not know what its successor has confirmed. */
+static uint32_t grantors_of(const struct ring *ring, const struct ring_arc *part)
+{
+	const struct ring_map *known =
+		quorum_others(ring->hard.replicas) > 1 ? &ring->map : ring_history_confirmed(ring);
+	uint32_t n = 0;
+
+	for (uint8_t c = 0; c < ring->hard.replicas; c++) {
+		uint64_t epoch =
+			ring_map_get(&ring->resume.granted, c, ring_key_bytes(&part->start));
+
+		n += c != ring->hard.arc.class && epoch &&
+		     (epoch >= ring_map_range(known, c, part, NULL) ||
+		      MUTANT(takeover_stale_grantor));
+	}
+	return n;
+}
+
+static bool all_granted(const struct ring *ring)
+{
+	struct ring_arc rest = ring->hard.arc, part;
+
+	do {
+		part = rest;
+		for (uint8_t c = 0; c < ring->hard.replicas; c++)
+			part = ring_map_first(&ring->resume.granted, c, &part);
+		if (grantors_of(ring, &part) < quorum_others(ring->hard.replicas))
+			return false;
+	} while (ring_arc_after(&rest, &part));
+	return true;
+}
+
+static void sealed_ranges_lose(struct ring *ring)
+{
+	struct ring_arc rest = ring->hard.arc, part;
+
+	do {
+		part = ring_map_first(&ring->resume.granted, rest.class, &rest);
+		if (part.epoch > own_epoch(ring) && !MUTANT(seal_ignored))
+			ring_loss_fenced(ring, &part);
+	} while (ring_arc_after(&rest, &part));
+}
+
+/* Whatever the node stores under the new epoch becomes durable after this record. */
+static void resume_save(struct ring *ring)
+{
+	struct ring_hard *h = &ring->hard;
+	struct ring_resume *r = &ring->resume;
+	uint64_t epoch = h->arc.epoch;
+	bool had_was = h->has_was;
+
+	xassert(r->cover.arc.epoch > epoch);
+	ring_claim_stop(ring);
+	sealed_ranges_lose(ring);
+	h->arc.epoch = r->cover.arc.epoch;
+	h->has_was = false;
+	ring->changes++;
+	if (ring_save_start(ring, &r->save, NULL)) {
+		h->arc.epoch = epoch;
+		h->has_was = had_was;
+		return;
+	}
+	env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY,
+		"resuming the arc of class %u, because no other node has replaced this one",
+		h->arc.class);
+	ring->count.resumed++;
+	ring->passed_ns = r->refused_ns = 0;
+	ring_renew_soon(ring);
+}
+
+static void round_start(struct ring *ring, enum ring_cover_what what, uint64_t epoch)
+{
+	struct ring_resume *r = &ring->resume;
+	struct ring_arc arc = ring->hard.arc;
+
+	r->changes = ring->changes;
+	r->cover.base = r->highest = arc.epoch;
+	arc.epoch = epoch;
+	ring_map_reset(&r->granted, ring->hard.replicas, 0);
+	ring_cover_start(&r->cover, what, &arc, ring_classes_beside(ring, &arc));
+}
+
+static void round_done(struct ring *ring)
+{
+	struct ring_resume *r = &ring->resume;
+
+	if (r->changes != ring->changes || !may_resume(ring) || arc_changing(ring))
+		return;
+	if (!all_granted(ring))
+		r->failures++;
+	else if (r->cover.what == COVER_PROBE)
+		round_start(ring, COVER_CLAIM, claim_epoch_above(ring, r->highest));
+	else
+		resume_save(ring);
+}
+
+static bool is_recent(const struct ring *ring, uint64_t at_ns)
+{
+	return at_ns && env_now(ring->env) - at_ns < ring->cfg.lease_ns;
+}
+
+/* Return: true if no takeover should start meanwhile. */
+bool ring_resume_tick(struct ring *ring)
+{
+	struct ring_resume *r = &ring->resume;
+
+	/* The only grantor that runs may seem to be superseded too. */
+	if (!is_recent(ring, ring->passed_ns) &&
+	    (!is_recent(ring, r->refused_ns) || ring_leased(ring))) {
+		r->failures = 0;
+		return false;
+	}
+	if (!may_resume(ring))
+		return false;
+	if (!r->cover.running && !arc_changing(ring))
+		round_start(ring, COVER_PROBE, 0);
+	return r->failures < FAILURES_MAX;
+}
+
+void ring_resume_init(struct ring *ring, struct arena *arena)
+{
+	ring_map_init(&ring->resume.granted, arena);
+	ring_cover_init(ring, &ring->resume.cover, round_done);
+	ring->resume.cover.step = WIRE_RING_STEP_RESUME;
+}
