@@ -40,6 +40,7 @@ enum fault_kind {
 	FAULT_CLONE,
 	FAULT_ABSENCE,
 	FAULT_RECOUNT,
+	FAULT_HANG,
 	FAULT_KINDS
 };
 
@@ -214,6 +215,26 @@ static void strike_sleep(struct sim *s)
 		m->drowsy = true;
 	else
 		sleep_now(m);
+}
+
+static void hang_end(void *ctx, uint64_t boots)
+{
+	struct machine *m = ctx;
+
+	if (m->node && m->boots == boots)
+		ring_disk_set(node_ring(m->node), &(struct ring_disk){ 0 });
+}
+
+/* No sync completes, sometimes for so long that the node is replaced. */
+static void strike_hang(struct sim *s)
+{
+	struct machine *m = pick_machine(s);
+
+	if (!m->node)
+		return;
+	sim_say(s, (int)m->index, "disk hangs");
+	ring_disk_set(node_ring(m->node), &(struct ring_disk){ .stalled = true });
+	sim_after(s, pick_ns(s, 10 * s->plan.lease_ms), hang_end, m, m->boots);
 }
 
 static void strike_wall(struct sim *s)
@@ -392,6 +413,7 @@ static struct fault fault_of(const struct sim *s, enum fault_kind kind)
 		[FAULT_REFOUND] = { operator_wipe_founder, p->node.refound_every_ms },
 		[FAULT_CLONE] = { operator_clone, p->node.clone_every_ms },
 		[FAULT_RECOUNT] = { operator_recount, p->node.recount_every_ms },
+		[FAULT_HANG] = { strike_hang, p->node.hang_every_ms },
 	};
 
 	return all[kind];
@@ -447,6 +469,7 @@ void faults_stop(struct sim *s)
 	operator_stop(s);
 	net_heal(s);
 	for (uint32_t i = 0; i < s->plan.nodes && !s->failed; i++) {
+		hang_end(&s->machines[i], s->machines[i].boots);
 		rot_end(&s->machines[i], s->machines[i].boots);
 		if (!s->machines[i].node && !s->machines[i].gone)
 			machine_boot(&s->machines[i]);

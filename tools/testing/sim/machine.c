@@ -9,6 +9,7 @@
 #include <overlay/ring/members/level.h>
 
 #include "chance.h"
+#include "checkers/available.h"
 #include "checkers/check.h"
 #include "checkers/placement.h"
 #include "client.h"
@@ -312,9 +313,9 @@ void machine_boot(struct machine *m)
 	}
 	identity_take(m);
 	topology_configure(m);
-	/* In every other run, a machine is upgraded by its first restart. */
+	/* In one run of six, a machine is upgraded by its first restart. */
 	level_input_set(node_ring(m->node),
-			(struct level_input){ .agents = p->seed % 2 && m->boots < 2 ?
+			(struct level_input){ .agents = p->seed % 6 == 1 && m->boots < 2 ?
 								FEATURE_LEVEL_MIN :
 								FEATURE_LEVEL_MAX,
 					      .all_listed = true });
@@ -337,6 +338,8 @@ void machine_crash(struct machine *m, bool power)
 	s->stats.crashes++;
 	s->stats.power_losses += power;
 	paths_collect(m);
+	available_crash(m);
+	m->seen.changes = 0;
 	rediswork_machine_died(m);
 	storage_crash(m);
 	net_machine_died(s, m->index, power);
@@ -471,8 +474,10 @@ void machine_leave(struct machine *m)
 	xassert(m->busy);
 	m->busy = false;
 	machine_arm(m);
-	if (!m->sim->unchecked)
+	if (!m->sim->unchecked) {
 		check_holders(m);
+		available_observe(m);
+	}
 	operator_check(m);
 	if (m->doomed && m->node)
 		machine_crash(m, false);

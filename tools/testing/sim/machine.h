@@ -63,6 +63,7 @@ struct machine_clock {
  * @mute: it is crashing; what it sends is dropped
  * @doomed: ends after this call
  * @view: what the node said of itself after its last call
+ * @seen: the states of its arc and its epochs that available_observe() has handled
  * @owed: what was acknowledged of each key when it began to take keys over
  */
 struct machine {
@@ -91,6 +92,11 @@ struct machine {
 	bool mute;
 	bool doomed;
 	struct ring_view view;
+	struct {
+		uint64_t changes;
+		uint64_t map_ver;
+		bool history;
+	} seen;
 	struct dht_version owed[PLAN_KEYS_MAX];
 };
 

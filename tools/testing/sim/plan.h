@@ -83,6 +83,7 @@ struct plan_net {
  * @sleep_every_ms: mean time between pauses that outlast a lease
  * @siege_every_ms: mean time between owners that are cut off step by step, see siege.h
  * @interrupt_every_ms: mean time between series of interrupted takeovers, see siege.h
+ * @hang_every_ms: a disk completes no sync for a while
  * @absence_every_ms: mean time between attempts to cut whole classes off until they are fenced
  * @drift_ppm: fastest a clock runs wrong
  * @wall_jump_every_ms: mean time between steps of some wall clock
@@ -116,6 +117,7 @@ struct plan_node {
 	uint32_t sleep_every_ms;
 	uint32_t siege_every_ms;
 	uint32_t interrupt_every_ms;
+	uint32_t hang_every_ms;
 	uint32_t absence_every_ms;
 	uint32_t drift_ppm;
 	uint32_t wall_jump_every_ms;

@@ -8,6 +8,7 @@
 #include <common/base/assert.h>
 #include <common/base/mutant_id.h>
 
+#include "checkers/available.h"
 #include "checkers/check.h"
 #include "checkers/placement.h"
 #include "checkers/steady.h"
@@ -98,6 +99,7 @@ static void scenario(struct sim *s)
 	sim_say(s, -1, "faults end");
 	faults_stop(s);
 	aging_stop(s);
+	check_available(s);
 	check_placement(s);
 	wait_healed(s);
 	sim_run_until(s, s->now_ns + s->plan.after_ms * ENV_MS);

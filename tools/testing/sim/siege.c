@@ -165,6 +165,11 @@ static void request_takeover(struct sim *s, const struct ring_arc *victim)
 		ring_key_set(&keys.end, history_key(&s->history, end));
 	if (!ring_arc_cut(victim, &keys, &arc))
 		return;
+	/* In every other run, no takeover gets as far as its confirmation. */
+	q.step = s->plan.seed & 4 || rng_below(&s->rng, 2) ? WIRE_RING_STEP_RECORD :
+							     WIRE_RING_STEP_FINAL;
+	q.has_step = true;
+	s->unwithdrawn |= q.step == WIRE_RING_STEP_FINAL;
 	from.id.b[1] = (uint8_t)rng_next(&s->rng);
 	q.arc = (struct wire_ring_arc){ .class = arc.class,
 					.epoch = ((arc.epoch >> 32) + 1) << 32 |
@@ -182,6 +187,7 @@ static void request_takeover(struct sim *s, const struct ring_arc *victim)
 		q.at = ring_key_bytes(&both.start);
 		if (wire_ring_renew_encode(&q, &b))
 			continue;
+		s->unwithdrawn |= !m->seen.history;
 		machine_enter(m);
 		node_recv(m->node, &from, ENV_DGRAM, buf_bytes(&b));
 		machine_leave(m);

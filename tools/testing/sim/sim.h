@@ -161,6 +161,8 @@ struct sim_stats {
  * @rng: source of the faults and the network
  * @siege: an owner that is being cut off
  * @operator: operator events in progress
+ * @replica: the machine that has last served each key in each class
+ * @unwithdrawn: an epoch may be confirmed that no node will own or withdraw
  * @faults: the phase with faults is on
  * @working: clients start new operations
  * @verbose: print a line for each event
@@ -189,6 +191,8 @@ struct sim {
 	struct rng rng;
 	struct siege siege;
 	struct operator_state operator;
+	const struct machine *replica[PLAN_KEYS_MAX][RING_CLASSES_MAX];
+	bool unwithdrawn;
 	bool faults;
 	bool working;
 	bool verbose;

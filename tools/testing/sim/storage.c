@@ -48,6 +48,10 @@ static void sync_done(void *ctx, uint64_t boots)
 		return;
 	if (!machine_ready(s, m->index, sync_done, p, boots))
 		return;
+	if (ring_disk(node_ring(m->node))->stalled) {
+		sim_after(s, 100 * ENV_MS, sync_done, p, boots);
+		return;
+	}
 	p->syncing = 0;
 	if (s->faults && chance_hit(&s->rng, s->plan.node.sync_fail_ppm)) {
 		sim_say(s, (int)m->index, "sync of the %s failed", p->is_log ? "log" : "base");

@@ -23,6 +23,7 @@ static const char *const names[] = {
 	"gc_removed",	       "pubsub_delivered",   "dht_batches",
 	"dht_ungrouped_reads", "copy_items_matched", "copy_ranges_fetched",
 	"copy_rewinds",	       "gc_removed_fenced",  "forward_served",
+	"sim_minority_dead",   "ring_resumed",
 };
 
 _Static_assert(PATHS <= PATHS_MAX, "struct sim_stats has a counter for each path");

@@ -200,6 +200,24 @@ static void fences(struct plan *p)
 	p->work.think_ms = 300;
 }
 
+/* Nodes are away or hung for about as long as their replacement takes, over slow links. */
+static void repairs(struct plan *p)
+{
+	p->replicas = p->seed % 5 ? 3 : 5;
+	p->nodes = p->replicas + 1 + (uint32_t)(p->seed / 2 % 4);
+	p->topology.rebuild_ms = 500;
+	p->quiet_ms = 6000;
+	p->active_ms = 14000 + 500 * (uint32_t)(p->seed % 23);
+	p->net.latency_us = 15000;
+	p->node.crash_every_ms = 1500;
+	p->node.hang_every_ms = p->seed & 1 ? 8000 : 0;
+	p->node.power_ppm = 500000;
+	p->node.down_ms = 10000;
+	p->work.keys = 24;
+	p->work.value_max = 400;
+	p->work.think_ms = 500;
+}
+
 /* Takeovers of overlapping ranges in all classes are recorded and never completed. */
 static void interrupted_takeovers(struct plan *p)
 {
@@ -294,6 +312,7 @@ static const struct scenario scenarios[] = {
 	{ "grid-kernel-reads", .shape = kernel_reads },
 	{ "grid-blind", .shape = blind_writes },
 	{ "grid-interrupted-takeovers", .shape = interrupted_takeovers },
+	{ "grid-repairs", .shape = repairs },
 	{ "grid-fences", .shape = fences },
 	{ "grid-redis", .shape = plan_redis },
 	{ "grid-redis-faults", .run = run_redis },

@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "checkers/available.h"
+
+#include <overlay/ring/items/fence.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
+#include <overlay/ring/ring_priv.h>
+
+#include "checkers/check.h"
+#include "checkers/paths.h"
+#include "client.h"
+#include "machine.h"
+
+/* It includes the 30 seconds for which the target of a transfer waits for a dead source. */
+#define BOUND_NS (90 * ENV_SEC)
+#define RETRY_NS (500 * ENV_MS)
+
+/* A disk has the replica of a key from when its node gets a lease for it. */
+void available_observe(struct machine *m)
+{
+	const struct ring *ring = node_ring(m->node);
+	const struct ring_arc *arc = ring_arc(ring);
+	struct sim *s = m->sim;
+
+	/* Before feature level 3, an epoch counts as confirmed when it is recorded. */
+	s->unwithdrawn |= !ring->history.kept && ring->map_ver != m->seen.map_ver && arc &&
+			  ring_classes_fenced(ring);
+	s->unwithdrawn |= ring->claim.phase >= CLAIM_NOTE && !ring->claim.stepwise;
+	s->unwithdrawn |= ring->claim.phase == CLAIM_SAVE && s->plan.replicas > 3;
+	m->seen.map_ver = ring->map_ver;
+	m->seen.history = ring->history.kept;
+	if (!arc || m->seen.changes == ring->changes || !m->view.leases)
+		return;
+	m->seen.changes = ring->changes;
+	for (uint32_t key = 0; key < s->history.key_count; key++) {
+		if (ring_arc_has(arc, history_key(&s->history, key)))
+			s->replica[key][arc->class] = m;
+	}
+}
+
+void available_crash(const struct machine *m)
+{
+	const struct ring *ring = node_ring(m->node);
+	const struct ring_claim *c = &ring->claim;
+
+	/* An owner that has just taken over may be the only one that knows of it. */
+	m->sim->unwithdrawn |= c->phase >= CLAIM_CONFIRM || c->withdrawal.left ||
+			       (ring->count.claims_done && m->seen.changes != ring->changes);
+}
+
+static const struct ring *owner_of(const struct machine *m, struct bytes key)
+{
+	const struct ring *ring = m && m->node ? node_ring(m->node) : NULL;
+
+	return ring && ring_arc(ring) && ring_arc_has(ring_arc(ring), key) ? ring : NULL;
+}
+
+static bool is_intact(const struct ring *ring, struct bytes key)
+{
+	const struct ring_repair_status *r = &ring->repair.status;
+
+	return r->lost_epoch || !ring_locks_lost(ring, key);
+}
+
+/* Is a successor of @owner confirmed, for any of its keys, by a replica that runs? */
+static bool has_confirmed_successor(const struct sim *s, const struct ring *owner)
+{
+	const struct ring_arc *arc = ring_arc(owner);
+
+	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+		if (m->node && ring_map_range(ring_history_confirmed(node_ring(m->node)),
+					      arc->class, arc, NULL) > arc->epoch)
+			return true;
+	}
+	return false;
+}
+
+/* The exceptions are those under "Limitations" in Documentation/design/takeover.rst. */
+static bool is_promised(struct sim *s, uint32_t key)
+{
+	struct bytes name = history_key(&s->history, key);
+	uint32_t intact = 0;
+
+	for (uint32_t c = 0; c < s->plan.replicas; c++) {
+		const struct ring *ring = owner_of(s->replica[key][c], name);
+
+		intact += ring && ring_arc(ring)->class == c && is_intact(ring, name) &&
+			  !(s->unwithdrawn && has_confirmed_successor(s, ring));
+	}
+	return intact > s->plan.replicas / 2;
+}
+
+static bool succeeds(struct sim *s, enum history_kind kind, uint32_t key)
+{
+	struct history_op what = { .kind = kind, .key = key, .key_end = s->history.key_count };
+	const struct machine *via = machine_any(s);
+	struct client *c = client_auditor(s);
+
+	if (!via->node || !machine_has_joined(via) || via->paused_until_ns > s->now_ns)
+		return false;
+	what.machine = via->index;
+	client_call(c, &what);
+	while (c->busy && sim_step(s))
+		;
+	return !c->status;
+}
+
+static void describe_owners(struct sim *s, uint32_t key)
+{
+	struct bytes name = history_key(&s->history, key);
+
+	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+		const struct ring *ring = owner_of(m, name);
+		struct ring_epochs e;
+
+		if (!ring)
+			continue;
+		ring_epochs(ring, name, &e);
+		sim_say(s, (int)m->index,
+			"owner in class %u: leased %d, lost ranges %u, takeover %d, was %d",
+			m->view.arc.class, ring_leased_key(ring, name), ring->repair.status.lost.n,
+			ring->claim.phase, ring->hard.has_was);
+		for (uint8_t c = 0; c < e.n; c++)
+			sim_say(s, (int)m->index, "  class %u: epoch %llx, confirmed %llx", c,
+				(unsigned long long)e.v[c],
+				(unsigned long long)ring_map_get(ring_history_confirmed(ring), c,
+								 name));
+	}
+}
+
+static void check_key(struct sim *s, uint32_t key, uint64_t until_ns)
+{
+	/* A request may fail for other reasons, such as the choice of its node. */
+	for (uint32_t tries = 0; !s->failed && is_promised(s, key); tries++) {
+		if (succeeds(s, HISTORY_GET, key) && succeeds(s, HISTORY_PUT, key)) {
+			paths_take(s, "sim_minority_dead");
+			return;
+		}
+		if (s->now_ns >= until_ns && tries >= 20) {
+			describe_owners(s, key);
+			sim_fail(
+				s, "available",
+				"key %u has a majority of intact replicas, but fails with error %d",
+				key, client_auditor(s)->status);
+		}
+		sim_run_until(s, s->now_ns + RETRY_NS);
+	}
+}
+
+/* A change of the replica count needs all members, and so does the first rise of the feature level. */
+static bool applies(const struct sim *s)
+{
+	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+		const struct ring *ring = m->node ? node_ring(m->node) : NULL;
+
+		if (ring && ring->hard.has_arc &&
+		    (!feature_level_reached(ring->env, FEATURE_LEVEL_0_4) ||
+		     reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE)))
+			return false;
+	}
+	return s->plan.replicas >= 3 && !s->plan.steady && !s->operator.refounding && !s->failed;
+}
+
+void check_available(struct sim *s)
+{
+	uint64_t until_ns = s->now_ns + BOUND_NS;
+
+	if (!applies(s))
+		return;
+	for (uint32_t i = 0; i < (s->plan.replicas - 1) / 2; i++) {
+		uint32_t host = machine_host(machine_any(s));
+
+		for (struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+			if (m->node && machine_host(m) == host)
+				machine_crash(m, true);
+		}
+	}
+	for (uint32_t key = 0; key < s->history.key_count; key++)
+		check_key(s, key, until_ns);
+	for (struct machine *m = s->machines; m < s->machines + s->plan.nodes && !s->failed; m++) {
+		if (!m->node && !m->gone)
+			machine_boot(m);
+	}
+}
