@@ -914,7 +914,8 @@ messages:
         nested-attributes: ring-arc
         doc: As in ring-renew, for the arc of the sender.
       - { name: confirmed, type: u64, doc: "With a step - the highest confirmed epoch of the class in these keys." }
-      - { name: sealed, type: nest, multi-attr: true, max-count: 256, nested-attributes: ring-epoch, doc: "With resume - as in ring-record, for the class of the request." }
+      - { name: sealed, type: nest, multi-attr: true, max-count: 256, nested-attributes: ring-epoch, doc: "With resume - as in ring-record." }
+      - { name: successors, type: nest, multi-attr: true, max-count: 256, nested-attributes: ring-epoch, doc: "With resume - confirmed, as in ring-record." }
   - name: ring-fetch
     doc: Ask for items, to copy them into an arc that is taken over.
     attributes:

@@ -204,16 +204,17 @@ static void test_last_of_class_leaves(void **state)
 static void set_grace(uint32_t n, uint64_t seconds)
 {
 	for (uint32_t i = 0; i < n; i++)
-		placement_configure(ring_of(i), seconds * ENV_SEC, true);
+		if (g->peer[i].node)
+			placement_configure(ring_of(i), seconds * ENV_SEC, true);
 }
 
 static void test_last_leaves_while_another_is_down(void **state)
 {
 	for (uint32_t down = 3; down < 5; down++) {
 		start(4, 5, "abcab", NULL);
-		set_grace(5, 3600);
 		crash(g, down, 0);
 		settle(g, 4);
+		set_grace(5, 3600);
 		run(g, 10 * ENV_SEC);
 		assert_int_equal(node_leave(g->peer[2].node), 0);
 		AWAIT(30, node_has_left(g->peer[2].node));

@@ -92,6 +92,17 @@ static void test_three_of_five(void **state)
 	return_without_other();
 }
 
+static void test_two_fenced_of_five(void **state)
+{
+	start_grid(5);
+	stop(3);
+	stop_and_delete();
+	wait_collected();
+	stop(4);
+	boot(script.g, 3);
+	return_without_other();
+}
+
 static void test_return_continues_after_crash(void **state)
 {
 	start_grid(3);
@@ -186,6 +197,7 @@ int main(void)
 		SCENARIO(test_no_fence_while_space_is_ample),
 		SCENARIO(test_fenced_node_serves_with_one_survivor),
 		SCENARIO(test_three_of_five),
+		SCENARIO(test_two_fenced_of_five),
 		SCENARIO(test_return_continues_after_crash),
 		SCENARIO(test_seal_waits_for_missed_writes),
 		SCENARIO(test_seal_waits_for_votes),

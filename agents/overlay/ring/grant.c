@@ -208,7 +208,8 @@ static bool grant_part(struct ring *ring, const struct ring_note *q, struct ring
 static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t status,
 		      const struct ring_arc *both)
 {
-	struct wire_ring_epoch map[RING_SEGS_MAX], sealed[RING_SEGS_MAX];
+	struct wire_ring_epoch map[RING_SEGS_MAX];
+	struct history_wire history;
 	struct wire_ring_renew_answer a = {
 		.grid = ring->hard.grid,
 		.query_id = q->query_id,
@@ -242,8 +243,11 @@ static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t stat
 		a.map.n = ring_map_wire(ring, both, map);
 	a.has_confirmed = q->step && a.map.n && ring->history.kept;
 	a.confirmed = a.has_confirmed ? ring_history_highest(ring, both) : 0;
-	if (q->step == WIRE_RING_STEP_RESUME)
-		a.sealed = ring_history_export(ring, &ring->history.sealed, sealed);
+	if (q->step == WIRE_RING_STEP_RESUME && a.has_confirmed) {
+		a.sealed = ring_history_export(ring, &ring->history.sealed, history.sealed);
+		a.successors =
+			ring_history_export(ring, &ring->history.confirmed, history.confirmed);
+	}
 	ring_link_send(ring->link, &wire_ring_renew_answer_msg, &a, &q->from, false);
 }
 

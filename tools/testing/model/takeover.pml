@@ -58,10 +58,12 @@
 byte own[NODES], map[NODES * 2] = 1, conf[NODES * 2] = 1, seal[NODES];
 /* An attempt: its epoch, the classes that have taken each step, and the highest earlier confirmation */
 byte epoch[NODES], recorded[NODES], copied[NODES], confirmed[NODES], below[NODES];
-/* For an owner that resumes: the epoch of its grantor in the other moving class */
+/* For an owner that resumes: the epoch of its grantor in the other moving class, to compare with below */
 byte grantor[NODES];
 /* Sets of nodes */
-byte data, lost, outdated, sealed_seen, withdrawn, confirming;
+byte data, lost, outdated, withdrawn, confirming;
+/* The classes that have shown a seal to the owner of class 0 */
+byte sealed_seen;
 /* The highest epoch, the fence of class 0, and the last node of each class that has saved */
 byte drawn = 1, fence, last[2];
 bit written;
@@ -96,7 +98,7 @@ inline finish(a)
 	confirmed[a] = 0;
 	below[a] = 0;
 	grantor[a] = 0;
-	sealed_seen = sealed_seen & ~BIT(a);
+	sealed_seen = (own[a] && !CLASS(a) && last[0] == a -> 0 : sealed_seen);
 	withdrawn = withdrawn & ~BIT(a);
 	confirming = confirming & ~BIT(a)
 }
@@ -212,11 +214,8 @@ inline request(a, b)
 		MAP(b, CLASS(a)) = epoch[a];
 		recorded[a] = recorded[a] | BIT(CLASS(b));
 		grantor[a] = (CLASS(b) < MOVING -> MAX(grantor[a], own[b]) : grantor[a]);
-		sealed_seen = sealed_seen | (!CLASS(a) && seal[b] > own[a] -> BIT(a) : 0);
-		if
-		:: HALF > 1 -> hear(a, b)
-		:: else
-		fi
+		sealed_seen = sealed_seen | (!CLASS(a) && seal[b] > own[a] -> BIT(CLASS(b)) : 0);
+		below[a] = MAX(below[a], CONF(b, 1 - CLASS(a)))
 	:: else
 	fi
 }
@@ -226,7 +225,7 @@ inline resume(a)
 	j = 1 - CLASS(a);
 	set = recorded[a];
 	if
-	:: j < MOVING && grantor[a] < (HALF > 1 -> MAP(a, j) : CONF(a, j)) && BUG != STALE_GRANTOR ->
+	:: j < MOVING && grantor[a] < MAX(below[a], CONF(a, j)) && BUG != STALE_GRANTOR ->
 		set = set & ~BIT(j)
 	:: else
 	fi;
@@ -234,7 +233,7 @@ inline resume(a)
 	:: COUNT(set) >= HALF ->
 		assert(last[CLASS(a)] == a || own[last[CLASS(a)]] > epoch[a]);
 		if
-		:: HAS(sealed_seen, a) && BUG != SEAL_IGNORED ->
+		:: !CLASS(a) && COUNT(set & ~sealed_seen) < HALF && BUG != SEAL_IGNORED ->
 			lost = lost | BIT(a);
 			data = data & ~BIT(a)
 		:: else
@@ -292,7 +291,7 @@ inline repair(a, s)
 {
 	members(a, s);
 	if
-	:: COUNT(peers) > HALF || COUNT(peers) == HALF && i ->
+	:: COUNT(peers) > HALF || i ->
 		data = data | (data & set -> BIT(a) : 0);
 		lost = lost & ~BIT(a);
 		outdated = outdated & ~BIT(a)

@@ -36,8 +36,16 @@ bool ring_loss_forbids(const struct ring *ring, const struct ring_arc *keys, boo
 /* The other replicas may have collected deleted keys of @range while this node was fenced. */
 void ring_loss_fenced(struct ring *ring, const struct ring_arc *range)
 {
-	ring_lost_add(&ring->repair.status.lost, range);
-	ring->repair.status.lost_epoch = ring->hard.arc.epoch;
+	struct ring_repair_status *s = &ring->repair.status;
+	const struct ring_arc *lost = ring_lost_from(&s->lost, ring_key_bytes(&range->start));
+	struct ring_arc both;
+
+	/* If it has not served the range since an earlier fence, the seals of that fence still suffice. */
+	if (s->lost_epoch && lost && ring_arc_cut(range, lost, &both) &&
+	    ring_arc_same(&both, range))
+		return;
+	ring_lost_add(&s->lost, range);
+	s->lost_epoch = ring->hard.arc.epoch;
 	ring->repair.accepted = false;
 	ring->repair.fenced = false;
 }

@@ -13,18 +13,13 @@
 
 static void range_next(struct ring *ring);
 
-/*
- * A sealed source has all that this node had stored in a quorum. Later quorums did not include this
- * node, so each has a member among floor(r/2) others.
- */
+/* A sealed source alone has all that this node had stored as part of a quorum. */
 static bool sources_suffice(const struct ring *ring, uint32_t classes)
 {
-	uint8_t replicas = ring->hard.replicas;
-
 	if (ring->repair.accepted || MUTANT(repair_from_minority))
 		return classes;
-	return ring_bits(classes) >= (classes & ring->repair.sealed ? quorum_others(replicas) :
-								      quorum_majority(replicas));
+	return classes & ring->repair.sealed ||
+	       ring_bits(classes) >= quorum_majority(ring->hard.replicas);
 }
 
 /* The next round of ring maintenance starts again with the first range. */
@@ -212,12 +207,16 @@ static void rollback_surveyed(struct ring *ring)
 static void survey_done(struct ring *ring)
 {
 	struct ring_repair *r = &ring->repair;
-	bool enough = sources_suffice(ring, r->sources) && !(r->accepted && r->undecided);
+	bool enough;
 
 	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
 		if (r->sources >> c & 1 && !r->cover.pass[c].ok)
 			end_lower(&r->range, ring_key_bytes(&r->cover.pass[c].at));
 	}
+	/* Without a lease, this node may not know that the source has been fenced too. */
+	if (!ring_leased_range(ring, &r->range))
+		r->sealed = 0;
+	enough = sources_suffice(ring, r->sources) && !(r->accepted && r->undecided);
 	r->status.waiting = !enough;
 	if (r->status.rolled_back && enough) {
 		rollback_surveyed(ring);

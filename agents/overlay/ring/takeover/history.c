@@ -102,8 +102,8 @@ void ring_history_seal(struct ring *ring, const struct ring_arc *a)
 		changed(ring, ring_map_note(&ring->history.sealed, a->class, a, a->epoch));
 }
 
-int ring_history_merge(struct ring_map *m, const struct wire_ring_epoch_list *list,
-		       uint32_t classes, const struct ring_arc *a)
+int ring_history_merge(struct ring_map *m, const struct wire_ring_epoch_list *list, uint8_t class,
+		       const struct ring_arc *a)
 {
 	struct wire_ring_epoch e, next = { 0 };
 	struct ring_arc entry = { 0 }, part;
@@ -114,8 +114,8 @@ int ring_history_merge(struct ring_map *m, const struct wire_ring_epoch_list *li
 		entry.open = !more || next.class != e.class;
 		ring_key_set(&entry.start, e.start);
 		ring_key_set(&entry.end, entry.open ? bytes_of(NULL, 0) : next.start);
-		if (classes >> e.class & 1 && ring_arc_cut(&entry, a, &part) &&
-		    ring_map_note(m, e.class, &part, e.epoch) < 0)
+		if (e.class == class && ring_arc_cut(&entry, a, &part) &&
+		    ring_map_note(m, a->class, &part, e.epoch) < 0)
 			return -ENOBUFS;
 	}
 	return 0;
@@ -126,7 +126,7 @@ void ring_history_import(struct ring *ring, const struct ring_arc *a,
 			 const struct wire_ring_epoch_list *sealed)
 {
 	struct ring_history *h = &ring->history;
-	uint32_t classes = (1U << ring->hard.replicas) - 1;
+	struct ring_arc keys = *a;
 
 	if (!confirmed->n) {
 		ring_history_assume(ring, a);
@@ -134,9 +134,11 @@ void ring_history_import(struct ring *ring, const struct ring_arc *a,
 	}
 	if (ring->state != RING_OWNER)
 		history_begin(ring);
-	if (h->kept && !MUTANT(takeover_history_lost))
-		changed(ring, ring_history_merge(&h->confirmed, confirmed, classes, a) ?:
-				      ring_history_merge(&h->sealed, sealed, classes, a));
+	if (MUTANT(takeover_history_lost))
+		return;
+	for (keys.class = 0; keys.class < ring->hard.replicas && h->kept; keys.class ++)
+		changed(ring, ring_history_merge(&h->confirmed, confirmed, keys.class, &keys) ?:
+				      ring_history_merge(&h->sealed, sealed, keys.class, &keys));
 }
 
 struct wire_ring_epoch_list ring_history_export(const struct ring *ring, const struct ring_map *m,

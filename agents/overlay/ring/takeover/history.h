@@ -62,9 +62,9 @@ void ring_history_import(struct ring *ring, const struct ring_arc *a,
 struct wire_ring_epoch_list ring_history_export(const struct ring *ring, const struct ring_map *m,
 						struct wire_ring_epoch *mem);
 
-/* Raise @m within @a to the epochs that @list has for @classes. Return: 0 or -ENOBUFS. */
-int ring_history_merge(struct ring_map *m, const struct wire_ring_epoch_list *list,
-		       uint32_t classes, const struct ring_arc *a);
+/* Raise @m in @a, and in its class, to the epochs that @list has for @class. Return: 0 or -ENOBUFS. */
+int ring_history_merge(struct ring_map *m, const struct wire_ring_epoch_list *list, uint8_t class,
+		       const struct ring_arc *a);
 
 /* Discard what lies outside the node's arc. */
 void ring_history_trim(struct ring *ring);

@@ -41,7 +41,7 @@ void ring_resume_answered(struct ring *ring, const struct wire_ring_renew_answer
 {
 	struct ring_resume *r = &ring->resume;
 	struct wire_ring_epoch e;
-	struct ring_arc current;
+	struct ring_arc keys = *both;
 
 	if (r->changes != ring->changes)
 		return;
@@ -49,36 +49,44 @@ void ring_resume_answered(struct ring *ring, const struct wire_ring_renew_answer
 		if (e.class == both->class)
 			r->highest = max_u64(r->highest, e.epoch);
 	}
-	if (a->status != WIRE_RING_STATUS_OK)
+	if (a->status != WIRE_RING_STATUS_OK || !a->successors.n)
 		return;
-	/* With several grantors, one of them may know that another has been replaced. */
-	if (quorum_others(ring->hard.replicas) > 1) {
-		if (!ring_grantor_current(ring, a, both, &current) ||
-		    !ring_arc_same(&current, both))
+	for (keys.class = 0; keys.class < ring->hard.replicas; keys.class ++) {
+		if (keys.class != a->arc.class &&
+		    ring_history_merge(&r->confirmed, &a->successors, keys.class, &keys))
 			return;
-		ring_map_hear(ring, &a->map, both, both, false);
 	}
-	if (!ring_history_merge(&r->granted, &a->sealed, 1U << both->class, both))
-		ring_map_note(&r->granted, a->arc.class, both,
+	keys.class = a->arc.class;
+	if (!ring_history_merge(&r->sealed, &a->sealed, both->class, &keys))
+		ring_map_note(&r->granted, keys.class, both,
 			      a->has_was ? a->was.epoch : a->arc.epoch);
 }
 
-/* A grantor that may have been replaced does not know what its successor has confirmed. */
-static uint32_t grantors_of(const struct ring *ring, const struct ring_arc *part)
+/*
+ * Narrow @part to its first keys with the same responses. Return: true if enough grantors whose seals
+ * are at most @seal_max have agreed there.
+ */
+static bool is_granted(const struct ring *ring, struct ring_arc *part, uint64_t seal_max)
 {
-	const struct ring_map *known =
-		quorum_others(ring->hard.replicas) > 1 ? &ring->map : ring_history_confirmed(ring);
+	const struct ring_resume *r = &ring->resume;
+	const struct ring_map *const maps[] = { &r->granted, &r->sealed, &r->confirmed,
+						&ring->history.confirmed };
 	uint32_t n = 0;
 
 	for (uint8_t c = 0; c < ring->hard.replicas; c++) {
-		uint64_t epoch =
-			ring_map_get(&ring->resume.granted, c, ring_key_bytes(&part->start));
+		enum { GRANTED, SEALED, THEIRS, OWN, MAPS };
+		uint64_t epoch[MAPS];
 
-		n += c != ring->hard.arc.class && epoch &&
-		     (epoch >= ring_map_range(known, c, part, NULL) ||
+		for (int i = 0; i < MAPS; i++) {
+			*part = ring_map_first(maps[i], c, part);
+			epoch[i] = part->epoch;
+		}
+		/* A grantor that may have been replaced does not know what its successor has confirmed. */
+		n += epoch[GRANTED] && epoch[SEALED] <= seal_max &&
+		     (epoch[GRANTED] >= max_u64(epoch[THEIRS], epoch[OWN]) ||
 		      MUTANT(takeover_stale_grantor));
 	}
-	return n;
+	return n >= quorum_others(ring->hard.replicas);
 }
 
 static bool all_granted(const struct ring *ring)
@@ -87,21 +95,20 @@ static bool all_granted(const struct ring *ring)
 
 	do {
 		part = rest;
-		for (uint8_t c = 0; c < ring->hard.replicas; c++)
-			part = ring_map_first(&ring->resume.granted, c, &part);
-		if (grantors_of(ring, &part) < quorum_others(ring->hard.replicas))
+		if (!is_granted(ring, &part, UINT64_MAX))
 			return false;
 	} while (ring_arc_after(&rest, &part));
 	return true;
 }
 
+/* A collection needs the seals of floor(r/2) + 1 other classes. */
 static void sealed_ranges_lose(struct ring *ring)
 {
 	struct ring_arc rest = ring->hard.arc, part;
 
 	do {
-		part = ring_map_first(&ring->resume.granted, rest.class, &rest);
-		if (part.epoch > own_epoch(ring) && !MUTANT(seal_ignored))
+		part = rest;
+		if (!is_granted(ring, &part, own_epoch(ring)) && !MUTANT(seal_ignored))
 			ring_loss_fenced(ring, &part);
 	} while (ring_arc_after(&rest, &part));
 }
@@ -142,6 +149,8 @@ static void round_start(struct ring *ring, enum ring_cover_what what, uint64_t e
 	r->cover.base = r->highest = arc.epoch;
 	arc.epoch = epoch;
 	ring_map_reset(&r->granted, ring->hard.replicas, 0);
+	ring_map_reset(&r->sealed, ring->hard.replicas, 0);
+	ring_map_reset(&r->confirmed, ring->hard.replicas, 0);
 	ring_cover_start(&r->cover, what, &arc, ring_classes_beside(ring, &arc));
 }
 
@@ -185,6 +194,8 @@ bool ring_resume_tick(struct ring *ring)
 void ring_resume_init(struct ring *ring, struct arena *arena)
 {
 	ring_map_init(&ring->resume.granted, arena);
+	ring_map_init(&ring->resume.sealed, arena);
+	ring_map_init(&ring->resume.confirmed, arena);
 	ring_cover_init(ring, &ring->resume.cover, round_done);
 	ring->resume.cover.step = WIRE_RING_STEP_RESUME;
 }

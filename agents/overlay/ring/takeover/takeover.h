@@ -7,7 +7,7 @@
 #include <overlay/ring/transfer/pass.h>
 
 /* The maps of struct ring_history and struct ring_resume. */
-#define TAKEOVER_ARENA_SIZE (3 * RING_MAP_ARENA_SIZE)
+#define TAKEOVER_ARENA_SIZE (5 * RING_MAP_ARENA_SIZE)
 
 /**
  * enum ring_claim_phase - how far a takeover is
@@ -114,7 +114,9 @@ struct ring_claim {
  * struct ring_resume - a superseded owner's attempt to continue
  * @cover: the probe, and then the request
  * @save: write of the new epoch
- * @granted: for each other class, the epochs of the owners that have agreed; for its own, their seals
+ * @granted: for each other class, the epochs of the owners that have agreed
+ * @sealed: for each other class, their seals of this node's class
+ * @confirmed: what any of them has confirmed
  * @changes: ring_changes() at the start
  * @highest: epoch of this class that any of them knows
  * @refused_ns: when a grantor last refused a lease for an epoch that no running owner has
@@ -124,6 +126,8 @@ struct ring_resume {
 	struct ring_cover cover;
 	struct ring_save save;
 	struct ring_map granted;
+	struct ring_map sealed;
+	struct ring_map confirmed;
 	uint64_t changes;
 	uint64_t highest;
 	uint64_t refused_ns;
