@@ -7,6 +7,7 @@
 #include <common/secure/server/update.h>
 #include <node/tune.h>
 #include <overlay/ring/placement/placement.h>
+#include <overlay/ring/stored.h>
 
 #define POLL_NS	      ENV_SEC
 #define POLL_FIRST_NS (100 * ENV_MS)
@@ -117,11 +118,11 @@ static void disk_polled(void *ctx, bool writable)
 {
 	const struct tuning *t = ctx;
 	struct store_disk *disk = t->agent->disk;
-	uint64_t used = store_disk_space(disk).used + store_disk_stats(disk).unmoved;
+	struct store_disk_usage usage = store_disk_usage(disk);
 
 	ring_disk_set(node_ring(t->reports.roster->config.node),
-		      &(struct ring_disk){ .capacity = used + store_disk_spare(disk),
-					   .used = used,
+		      &(struct ring_disk){ .capacity = usage.capacity,
+					   .used = usage.used,
 					   .full = store_disk_full(disk),
 					   .stalled = t->agent->watch.stalled });
 }
@@ -135,6 +136,9 @@ void tuning_init(struct tuning *t, struct agent *agent, const struct xosd_config
 	reports_init(&t->reports, roster, agent->settings);
 	agent->watch.polled = disk_polled;
 	agent->watch.ctx = t;
+	disk_polled(t, true);
+	/* A node whose disk is full must be able to record that it has handed over its keys. */
+	store_disk_exempt(agent->disk, bytes_str(RING_RECORD_KEY));
 	tune(t);
 }
 

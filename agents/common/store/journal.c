@@ -59,6 +59,7 @@ enum journal_move { MOVE_NONE, MOVE_WAITS, MOVE_WRITES };
  * struct store_journal - the store
  * @store: interface
  * @config: as opened, defaults filled in
+ * @exempt: see store_journal_exempt()
  * @move_bytes: size of @table at which a move begins
  * @log_bytes: the same for @logged
  * @table: what came since the last move began
@@ -91,6 +92,7 @@ enum journal_move { MOVE_NONE, MOVE_WAITS, MOVE_WRITES };
 struct store_journal {
 	struct store store;
 	struct store_journal_config config;
+	struct bytes exempt;
 	uint64_t move_bytes;
 	uint64_t log_bytes;
 	struct store_map table;
@@ -474,7 +476,7 @@ static int batch_check(struct store_journal *j, const struct store_op *ops, uint
 	if (grows && j->config.may_grow && !j->config.may_grow(j->config.ctx, bytes))
 		return -ENOSPC;
 	if (map_bytes(&j->table) + bytes <= j->config.table_max)
-		return j->stats.shut ? -ENOSPC : 0;
+		return j->stats.shut && !(n == 1 && bytes_eq(ops->key, j->exempt)) ? -ENOSPC : 0;
 	/* The table may be too full for this batch before it is full enough for a move. */
 	store_journal_move(j);
 	return -ENOSPC;
@@ -701,6 +703,11 @@ void store_journal_close(struct store_journal *j)
 struct store *store_journal_store(struct store_journal *j)
 {
 	return &j->store;
+}
+
+void store_journal_exempt(struct store_journal *j, struct bytes key)
+{
+	j->exempt = key;
 }
 
 void store_journal_shut(struct store_journal *j, bool shut)

@@ -112,6 +112,9 @@ struct store *store_journal_store(struct store_journal *j);
  */
 void store_journal_shut(struct store_journal *j, bool shut);
 
+/* A shut journal still accepts a batch of only @key, which must stay valid, if the log has space. */
+void store_journal_exempt(struct store_journal *j, struct bytes key);
+
 /**
  * store_journal_move_at() - change the sizes at which a move begins
  * @j: journal

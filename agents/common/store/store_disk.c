@@ -65,6 +65,7 @@
  * @journal: the journal over both
  * @table_max: limit of the journal's table
  * @sqlite_max: see struct store_disk_config
+ * @segment_bytes: of @log
  * @convert_wait: looks until a conversion may be tried again
  * @credit: disk space that added data may take before the free space is measured again
  * @low: space is so low that the files are kept as small as possible
@@ -85,6 +86,7 @@ struct store_disk {
 	struct store_journal *journal;
 	uint64_t table_max;
 	uint64_t sqlite_max;
+	uint64_t segment_bytes;
 	uint32_t convert_wait;
 	uint64_t credit;
 	bool low;
@@ -126,6 +128,12 @@ static uint64_t pages_credit(struct store_disk *d, uint64_t free, uint64_t reser
 	return pages > reserve / 2 && free > reserve / 2 ? reserve / 4 : 0;
 }
 
+static uint64_t reserve_of(const struct store_disk *d, struct store_space space)
+{
+	return min_u64(space.size / 4,
+		       store_sqlite_space(d->base).rocksdb ? ROCKS_RESERVE : RESERVE_MAX);
+}
+
 static void space_measure(struct store_disk *d)
 {
 	struct store_journal_stats stats;
@@ -136,8 +144,7 @@ static void space_measure(struct store_disk *d)
 		d->credit = RESERVE_MAX;
 		return;
 	}
-	reserve = min_u64(space.size / 4,
-			  store_sqlite_space(d->base).rocksdb ? ROCKS_RESERVE : RESERVE_MAX);
+	reserve = reserve_of(d, space);
 	store_journal_shut(d->journal, free < STORE_DISK_ROOM_MIN);
 	store_journal_stats(d->journal, &stats);
 	/* What is only in the log will take space in the database. */
@@ -206,6 +213,7 @@ static int open_log(struct store_disk *d, const struct store_disk_config *config
 			 config->folder);
 		return -EBADMSG;
 	}
+	d->segment_bytes = c.segment_bytes;
 	c.obsolete = store_journal_moved(store_sqlite_store(d->base));
 	return store_log_file_open(&c, &d->log, reason);
 }
@@ -407,7 +415,41 @@ int store_disk_full(struct store_disk *d)
 	return store_disk_refuses_all(d) ?: d->credit < STORE_DISK_ROOM_MIN ? -ENOSPC : 0;
 }
 
-uint64_t store_disk_spare(const struct store_disk *d)
+void store_disk_exempt(struct store_disk *d, struct bytes key)
 {
-	return d->credit;
+	store_journal_exempt(d->journal, key);
+}
+
+static uint64_t file_bytes(const struct store_disk *d, const char *name)
+{
+	char path[2 * PATH_BYTES_MAX];
+	struct stat st;
+
+	snprintf(path, sizeof(path), "%s/%s", d->folder, name);
+	return stat(path, &st) ? 0 : (uint64_t)st.st_size;
+}
+
+/* The database with its free pages, and the part of both logs that is released when space is low. */
+static uint64_t allocated_bytes(const struct store_disk *d, const struct store_sqlite_space *db)
+{
+	struct store_log_file_stats log;
+
+	store_log_file_stats(d->log, &log);
+	return (max_u64(log.segments, 1) - 1) * d->segment_bytes +
+	       (db->rocksdb ? db->used : file_bytes(d, "store.db") + file_bytes(d, "store.db-wal"));
+}
+
+struct store_disk_usage store_disk_usage(const struct store_disk *d)
+{
+	struct store_sqlite_space db = store_sqlite_space(d->base);
+	struct store_disk_usage usage = { .used = db.used + store_disk_stats(d).unmoved };
+	struct store_space space = store_space_at(d->folder);
+	uint64_t reserve = reserve_of(d, space), all;
+
+	if (space.size == UINT64_MAX)
+		return usage;
+	all = space.free + allocated_bytes(d, &db);
+	/* Without any free space, not even a delete can be stored. */
+	usage.capacity = all > reserve && space.free >= STORE_DISK_ROOM_MIN ? all - reserve : 1;
+	return usage;
 }

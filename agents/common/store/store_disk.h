@@ -89,8 +89,21 @@ struct store_cache_counters store_disk_cache_counters(const struct store_disk *d
  */
 struct store_journal_stats store_disk_stats(const struct store_disk *d);
 
-/* Bytes of new data that the file system takes before it counts as full. */
-uint64_t store_disk_spare(const struct store_disk *d);
+/**
+ * struct store_disk_usage - the space of a store, in bytes
+ * @capacity: what its data may take before the disk is full; 0 only if the file system has no size
+ * @used: what its data takes; more than @capacity if other files have taken the reserve
+ */
+struct store_disk_usage {
+	uint64_t capacity;
+	uint64_t used;
+};
+
+/* Measure the space. The store's own writes do not change the capacity; those of other programs do. */
+struct store_disk_usage store_disk_usage(const struct store_disk *d);
+
+/* Accept writes of @key, which must stay valid, into the preallocated log even without free space. */
+void store_disk_exempt(struct store_disk *d, struct bytes key);
 
 /* The size of the database, and its compactions. */
 struct store_sqlite_space store_disk_space(const struct store_disk *d);

@@ -9,7 +9,7 @@
 
 static struct bytes record_name(void)
 {
-	return bytes_str("r/self");
+	return bytes_str(RING_RECORD_KEY);
 }
 
 static void transfer_get(struct ring_transfer *t, uint64_t id, const struct xos_id *peer,

@@ -6,6 +6,9 @@
 #include <common/store/store.h>
 #include <overlay/ring/key.h>
 
+/* The key of the record of what the node owns. */
+#define RING_RECORD_KEY "r/self"
+
 /**
  * struct ring_stored - the ranges that a store has items of
  * @grid: identity of the grid, 0 if the node never joined one

@@ -277,6 +277,10 @@ static void test_limits(void **state)
 	assert_int_equal(store_submit(s, &op, 1, &nobody), 0);
 	store_journal_shut(journal, true);
 	assert_int_equal(store_submit(s, &op, 1, &nobody), -ENOSPC);
+	store_journal_exempt(journal, op.key);
+	assert_int_equal(store_submit(s, &op, 1, &nobody), 0);
+	op.key = bytes_str("other");
+	assert_int_equal(store_submit(s, &op, 1, &nobody), -ENOSPC);
 	store_journal_shut(journal, false);
 	assert_int_equal(store_submit(s, &op, 1, &nobody), 0);
 }

@@ -569,10 +569,28 @@ static void test_idle_database_stays_in_sqlite(void **state)
 	assert_false(conversion_requested(100));
 }
 
+static void test_usage(void **state)
+{
+	const uint64_t mib = 1024 * 1024;
+	struct store_disk_usage before;
+
+	reopen();
+	assert_int_equal(store_disk_usage(disk).capacity, 0);
+	disk_size = 1000 * mib;
+	disk_free = 564 * mib;
+	before = store_disk_usage(disk);
+	assert_in_range(before.capacity, 500 * mib, 501 * mib);
+	set(1, "only in the log");
+	assert_true(store_disk_usage(disk).used > before.used);
+	disk_free = 10 * mib;
+	assert_int_equal(store_disk_usage(disk).capacity, 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_killed, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_usage, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_upgrade, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost_log, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_wrong_key, setup, teardown),
