@@ -75,6 +75,7 @@ static void placement_counters_show(const struct placement_counters *c, node_cou
 	SHOW("placement_moves", c->moves);
 	SHOW("placement_declined", c->declined);
 	SHOW("placement_takeovers_limited", c->takeovers_limited);
+	SHOW("placement_no_space", c->no_space);
 	SHOW("placement_full", c->full);
 }
 

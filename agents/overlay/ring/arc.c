@@ -5,6 +5,8 @@
 /* Until there are items to go by, keys are taken for words. */
 #define WORD_FIRST 'a'
 #define WORD_END   ('z' + 1)
+/* Hardly any key has this many bytes of 0xff in a row. */
+#define LAST_BYTES 8
 
 struct wire_ring_arc ring_arc_wire(const struct ring_arc *a)
 {
@@ -184,6 +186,42 @@ bool ring_arc_cut_at(struct ring *ring, uint64_t n, bool round_up, struct ring_k
 	       !store_scan(ring->store, range[0], range[1], median_visit, &m) && m.found &&
 	       m.prev.len && shorten(a, ring_key_bytes(&m.prev), ring_key_bytes(&m.key), at) &&
 	       bytes_cmp(ring_key_bytes(at), ring_key_bytes(&a->start)) > 0;
+}
+
+/* The end of the arc with a size of @n. An item that does not fit stays, or the neighbour would return it. */
+bool ring_arc_end(struct ring *ring, uint64_t n, bool first, struct ring_arc *part)
+{
+	uint64_t all = ring_arc_size(ring);
+
+	xassert(n < all);
+	*part = ring->hard.arc;
+	part->open &= !first;
+	return ring_arc_cut_at(ring, first ? n : all - n, !first,
+			       first ? &part->end : &part->start);
+}
+
+/* An end of @a that leaves almost no possible key. Return: false if @a is that narrow already. */
+bool ring_arc_nearly_all(const struct ring_arc *a, bool first, struct ring_arc *part)
+{
+	struct ring_key *cut = first ? &part->end : &part->start;
+
+	*part = *a;
+	part->open &= !first;
+	if (!first) {
+		if (cut->len < RING_KEY_MAX)
+			cut->b[cut->len++] = 0;
+	} else if (!a->open && !cut->b[cut->len - 1]) {
+		cut->len--;
+	} else {
+		if (a->open)
+			cut->len = 0;
+		else
+			cut->b[cut->len - 1]--;
+		for (int i = 0; i < LAST_BYTES && cut->len < RING_KEY_MAX; i++)
+			cut->b[cut->len++] = 0xff;
+	}
+	return ring_arc_has(a, ring_key_bytes(cut)) &&
+	       !bytes_eq(ring_key_bytes(cut), ring_key_bytes(&a->start));
 }
 
 /*

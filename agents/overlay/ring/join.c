@@ -36,6 +36,8 @@ static void join_ask(struct ring *ring)
 	xassert(ring->state == RING_SEEKING && j->asked);
 	m.basis = ring_arc_wire(&ring->basis.range);
 	m.has_basis = ring->basis.kept;
+	m.capacity = ring->disk.capacity;
+	m.has_capacity = m.capacity;
 	m.query_id = ring_call_start(&j->call, WIRE_RING_JOIN_ANSWER, ASK_NS);
 	ring_link_send(ring->link, &wire_ring_join_msg, &m, &j->giver, true);
 }
@@ -55,6 +57,7 @@ static void class_count(struct ring *ring, struct ring_class *c, const struct ri
 	uint64_t size = m->moving ? m->size / 2 : m->size;
 
 	xassert(m->reachable);
+	size = space_part(2 * size, ring->disk.capacity, m->disk.capacity);
 	/* Equal ones by lot: when joiners halve one stretch of a class, borders have far to move. */
 	size += size < LOADED_MIN ? 0 : env_random_below(ring->env, size / LOT_DIV);
 	if (c->best.addr.port && !c->held &&
@@ -67,10 +70,21 @@ static void class_count(struct ring *ring, struct ring_class *c, const struct ri
 	c->width = width;
 }
 
+static void source_consider(struct ring *ring, const struct ring_member *m)
+{
+	struct ring_class *c = &ring->join.class[m->arc.class];
+
+	ring_basis_consider(ring, m);
+	if (!c->best.addr.port || !m->cached ||
+	    env_random_below(ring->env, members_count(ring)) < SOURCES_MAX)
+		class_count(ring, c, m);
+}
+
 static void join_member(struct ring_walk *walk, const struct ring_member *m)
 {
 	struct ring *ring = walk->ctx;
 	struct ring_join *j = &ring->join;
+	const struct member *listed = members_by_id(ring, &m->id);
 
 	xassert(m->arc.class < RING_CLASSES_MAX);
 	if (!m->reachable)
@@ -78,11 +92,13 @@ static void join_member(struct ring_walk *walk, const struct ring_member *m)
 	/* A survey reports all members and its end in one event. */
 	if (walk->count == 1)
 		placement_input_start(ring, 0);
+	if (m->disk.stalled && listed && placement_member_lost(ring, listed))
+		return;
 	placement_input_surveyed(ring, m);
-	ring_basis_consider(ring, m);
-	if (!j->class[m->arc.class].alive++ || !m->cached ||
-	    env_random_below(ring->env, members_count(ring)) < SOURCES_MAX)
-		class_count(ring, &j->class[m->arc.class], m);
+	j->class[m->arc.class].alive++;
+	/* A stalled disk cannot record a transfer. */
+	if (!m->disk.stalled)
+		source_consider(ring, m);
 	if (ring->cfg.machine[0] && !strcmp(m->machine, ring->cfg.machine))
 		j->machine_classes |= 1U << m->arc.class;
 	for (uint8_t i = 0; i < RING_CLASSES_MAX; i++) {
@@ -97,12 +113,13 @@ static void join_member(struct ring_walk *walk, const struct ring_member *m)
 static uint32_t join_allowed(const struct ring *ring, uint8_t replicas)
 {
 	const struct ring_join *j = &ring->join;
-	uint32_t all = (1U << replicas) - 1, held = 0, vacant = 0;
+	uint32_t all = (1U << replicas) - 1, held = 0, vacant = 0, sources = 0;
 	uint8_t target = placement_target(ring);
 
 	for (int i = 0; i < replicas; i++) {
 		held |= (uint32_t)j->class[i].held << i;
 		vacant |= (uint32_t)!j->class[i].alive << i;
+		sources |= (uint32_t)(j->class[i].best.addr.port != 0) << i;
 	}
 	if (held)
 		return j->machine_classes ? 0 : held;
@@ -113,7 +130,7 @@ static uint32_t join_allowed(const struct ring *ring, uint8_t replicas)
 			       1U << target;
 	if (j->machine_classes)
 		return j->machine_classes & all;
-	return vacant && replicas >= 3 ? vacant : all & ~vacant;
+	return vacant && replicas >= 3 ? vacant : sources;
 }
 
 /* Return: the class, or -1 to try again later. */
@@ -194,6 +211,12 @@ static void join_walked(struct ring_walk *walk)
 		return;
 	j->giver = j->class[class].best;
 	ring_basis_source(ring, j->want, &j->giver);
+	/* A basis may be what fills the disk, and the transfer replaces it. */
+	if (!j->giver.addr.port || (ring->disk.full && !ring_basis(ring))) {
+		j->obstacle = RING_OBSTACLE_BUSY;
+		ring_join_again(ring, REFUSED_NS);
+		return;
+	}
 	j->asked = 1;
 	join_ask(ring);
 }

@@ -22,6 +22,7 @@
 #include <overlay/ring/ring.h>
 #include <overlay/ring/route.h>
 #include <overlay/ring/save.h>
+#include <overlay/ring/space/usage.h>
 #include <overlay/ring/takeover/history.h>
 #include <overlay/ring/takeover/takeover.h>
 #include <overlay/ring/transfer/basis.h>
@@ -157,26 +158,34 @@ enum ring_take { TAKE_NONE, TAKE_COPY, TAKE_PENDING };
  * @rejoin: it changes class, or was started again: when nobody needs its word any more, it joins anew
  * @timer: next attempt
  * @call: offer to the neighbour
+ * @retry_ns: after a failed offer, the successor [0] or predecessor [1] gets none until then
+ * @blocked_ns: since when no neighbour has had space for a leave, or 0
+ * @cancelled_until_ns: until then ring_leave() reports that a leave has ended for lack of space
  */
 struct ring_shift {
 	bool leaving;
 	bool rejoin;
 	struct env_timer timer;
 	struct ring_call call;
+	uint64_t retry_ns[2];
+	uint64_t blocked_ns;
+	uint64_t cancelled_until_ns;
 };
 
 /**
  * struct ring_load - how much a neighbour holds
  * @id: the neighbour
- * @known: it has said so
+ * @known: it has said so, and takes part in balancing
  * @size: ring_arc_size() of its arc, or that number
  * @requests: that it gets in a second
+ * @disk: its usage_report()
  */
 struct ring_load {
 	struct xos_id id;
 	bool known;
 	uint64_t size;
 	uint64_t requests;
+	struct ring_disk disk;
 };
 
 /* Keys that stand for all requests. */
@@ -218,6 +227,9 @@ struct ring_demand {
  * @heavier: consecutive attempts in which this node was heavier than a neighbour
  * @shed_rate: the rate of requests that outweighs the items handed over because of load
  * @shed_until_ns: until when this node reports at least that rate
+ * @caught_up: since its start, the node has fetched the writes that it missed
+ * @aborted: ring_counters.transfers_aborted at the last attempt
+ * @usage: see space/usage.c
  */
 struct ring_balance {
 	uint64_t next_ns;
@@ -226,6 +238,9 @@ struct ring_balance {
 	uint32_t heavier;
 	uint64_t shed_rate;
 	uint64_t shed_until_ns;
+	bool caught_up;
+	uint64_t aborted;
+	struct ring_usage usage;
 };
 
 /**
@@ -297,7 +312,7 @@ struct ring_note {
  * @held: a node holds the class in custody
  * @alive: nodes that answered
  * @best: node to ask for a part
- * @size: ring_arc_size() of @best
+ * @size: ring_arc_size() of @best, weighted by the part that this node would get
  * @width: width of its arc
  */
 struct ring_class {
@@ -549,6 +564,8 @@ bool ring_find_recv(struct ring *ring, const struct env_peer *from, const struct
 uint64_t ring_arc_width(const struct ring_arc *a);
 bool ring_arc_without(struct ring_arc *a, const struct ring_arc *part);
 bool ring_arc_cut_at(struct ring *ring, uint64_t n, bool round_up, struct ring_key *at);
+bool ring_arc_end(struct ring *ring, uint64_t n, bool first, struct ring_arc *part);
+bool ring_arc_nearly_all(const struct ring_arc *a, bool first, struct ring_arc *part);
 uint64_t ring_arc_size(const struct ring *ring);
 uint64_t ring_arc_rank(struct ring *ring, struct bytes end);
 bool ring_arc_split(struct ring *ring, struct ring_key *at);
@@ -573,7 +590,9 @@ bool ring_copy_recv(struct ring *ring, const struct env_peer *from, const struct
 void ring_shift_init(struct ring *ring);
 bool ring_shift_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
 bool ring_shift_free(const struct ring *ring);
-void ring_shift_offer(struct ring *ring, const struct ring_peer *to, const struct ring_arc *arc);
+void ring_shift_offer(struct ring *ring, const struct ring_peer *to, const struct ring_arc *arc,
+		      uint64_t size);
+const struct ring_peer *ring_shift_target(const struct ring *ring, bool first);
 bool ring_taken_whole(const struct ring *ring);
 void ring_left(struct ring *ring);
 void ring_left_end(struct ring *ring);
@@ -584,6 +603,8 @@ bool ring_was_passed(const struct ring *ring, const struct ring_note *q,
 
 /* balance.c */
 uint64_t ring_balance_rate(const struct ring *ring);
+bool ring_balance_open(const struct ring *ring);
+const struct ring_load *ring_balance_load(const struct ring *ring, const struct ring_peer *p);
 void ring_balance_tick(struct ring *ring);
 
 /* demand.c */

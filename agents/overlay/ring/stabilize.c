@@ -32,16 +32,21 @@ void ring_complete_heard(struct ring *ring, bool complete)
 static void stabilize_ask(struct ring *ring)
 {
 	struct ring_peer self = ring_self(ring);
+	const struct ring_disk disk = usage_report(ring);
 	struct wire_ring_stabilize m = {
 		.grid = ring->hard.grid,
 		.self = ring_peer_wire(&self),
 		.complete = ring->hard.complete,
 		.items = ring->items,
-		.has_items = ring_demand_known(ring),
+		.has_items = ring_balance_open(ring),
 		.size = ring_arc_size(ring),
 		.has_size = true,
 		.requests = ring_balance_rate(ring),
 		.has_requests = ring_balance_rate(ring),
+		.capacity = disk.capacity,
+		.has_capacity = disk.capacity,
+		.used = disk.used,
+		.has_used = disk.capacity,
 	};
 
 	xassert(ring->state == RING_OWNER);
@@ -88,7 +93,11 @@ static void stabilize_ended(struct ring_call *call, const struct env_peer *from,
 	}
 	ring->stabilize_lost = 0;
 	ring_peer_get(&p, &a->self);
-	ring->balance.succ = (struct ring_load){ p.id, a->has_items, a->size, a->requests };
+	ring->balance.succ = (struct ring_load){ p.id,
+						 a->has_items,
+						 a->size,
+						 a->requests,
+						 { .capacity = a->capacity, .used = a->used } };
 	ring_offer(ring, &p, true);
 	/* What comes behind the successor, the successor knows best. */
 	if (ring->succ_n && xos_id_eq(&ring->succ[0].id, &from->id))
@@ -105,17 +114,22 @@ static void stabilize_answer(struct ring *ring, const struct env_peer *from,
 			     const struct wire_ring_stabilize *q)
 {
 	struct wire_ring_peer succ[RING_SUCC_MAX];
+	const struct ring_disk disk = usage_report(ring);
 	struct wire_ring_stabilize_answer a = {
 		.grid = ring->hard.grid,
 		.query_id = q->query_id,
 		.complete = ring->hard.complete,
 		.succ = { .v = succ },
 		.items = ring->items,
-		.has_items = ring_demand_known(ring),
+		.has_items = ring_balance_open(ring),
 		.size = ring_arc_size(ring),
 		.has_size = true,
 		.requests = ring_balance_rate(ring),
 		.has_requests = ring_balance_rate(ring),
+		.capacity = disk.capacity,
+		.has_capacity = disk.capacity,
+		.used = disk.used,
+		.has_used = disk.capacity,
 	};
 	struct ring_peer self, p;
 
@@ -131,7 +145,11 @@ static void stabilize_answer(struct ring *ring, const struct env_peer *from,
 		a.pred = ring_peer_wire(&ring->pred);
 	a.succ.n = ring_succ_wire(ring, succ);
 	ring_link_send(ring->link, &wire_ring_stabilize_answer_msg, &a, from, false);
-	ring->balance.pred = (struct ring_load){ p.id, q->has_items, q->size, q->requests };
+	ring->balance.pred = (struct ring_load){ p.id,
+						 q->has_items,
+						 q->size,
+						 q->requests,
+						 { .capacity = q->capacity, .used = q->used } };
 	ring_pred_set(ring, &p);
 	ring_offer(ring, &p, true);
 }

@@ -14,6 +14,7 @@
 #define SETTLE_NS      (5 * ENV_SEC)
 /* A smaller change of the size is not published. */
 #define SIZE_STEP_MIN  32
+#define USED_STEP_MIN  (1024 * 1024UL)
 #define MISSED_NS      (10 * ENV_SEC)
 #define DOWN_KEEP_S    (7 * 86400ULL)
 #define RETIRED_KEEP_S 86400ULL
@@ -21,9 +22,8 @@
 static bool major_change(const struct member *m, const struct wire_ring_member *w)
 {
 	return m->state != MEMBER_OWNER || m->class != w->arc.class || m->epoch != w->arc.epoch ||
-	       m->level != w->level || m->custody != w->custody ||
-	       m->disk.full != w->full || m->disk.stalled != w->stalled ||
-	       !xos_addr_eq(&m->peer.addr, &w->peer.addr) ||
+	       m->level != w->level || m->custody != w->custody || m->disk.full != w->full ||
+	       m->disk.stalled != w->stalled || !xos_addr_eq(&m->peer.addr, &w->peer.addr) ||
 	       !bytes_eq(member_bytes(m, MEMBER_MACHINE), w->machine) ||
 	       !bytes_eq(member_bytes(m, MEMBER_RACK), w->rack) ||
 	       !bytes_eq(member_bytes(m, MEMBER_SITE), w->site);
@@ -41,7 +41,8 @@ static bool minor_change(const struct member *m, const struct wire_ring_member *
 	return m->leased != w->leased || m->claiming != w->claiming || m->behind != w->behind ||
 	       distance(size, m->size) > m->size / 8 + SIZE_STEP_MIN ||
 	       distance(w->capacity, m->disk.capacity) > m->disk.capacity / 16 ||
-	       distance(w->used, m->disk.used) > m->disk.capacity / 16 ||
+	       distance(w->used, m->disk.used) >
+		       min_u64(m->disk.capacity / 16, m->disk.used / 8 + USED_STEP_MIN) ||
 	       !bytes_eq(member_bytes(m, MEMBER_START), w->arc.start) ||
 	       !bytes_eq(member_bytes(m, MEMBER_END), w->arc.end);
 }

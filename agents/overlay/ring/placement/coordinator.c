@@ -7,6 +7,7 @@
 
 #include <common/base/minmax.h>
 #include <common/base/siphash.h>
+#include <overlay/ring/space/classes.h>
 
 /* A plan waits until the membership has been stable for the first time, but at most the second. */
 #define SETTLE_NS      (4 * ENV_SEC)
@@ -25,6 +26,9 @@
 #define ABSENT_DIV     16
 /* A grid of this size is always changing, so it follows the old plan until there is a new one. */
 #define LARGE_GRID     64
+/* A new plan is due when the capacity of a class has differed by this part for this long. */
+#define DRIFT_DIV      8
+#define DRIFT_NS       (60 * ENV_SEC)
 /* In a tag: the node is already moving. */
 #define TAG_MOVING     (1U << 31)
 
@@ -33,11 +37,13 @@
  * @members: digest of the members that count, with their labels
  * @classes: digest of their classes
  * @listed: a bit for each class that has an entry in any state
- * @absent: members that count but are down
+ * @absent: members that count but are down or stalled
  * @counted: members that count, in each class
  * @staying: owners in each class that are alive and not moving
  * @arriving: nodes that are moving to each class
  * @moving: all nodes that are moving
+ * @space: of the classes
+ * @remaining: capacity of the @staying owners of each class
  */
 struct census {
 	uint64_t members;
@@ -48,6 +54,8 @@ struct census {
 	int32_t staying[RING_CLASSES_MAX];
 	uint32_t arriving[RING_CLASSES_MAX];
 	uint32_t moving;
+	struct class_space space;
+	uint64_t remaining[RING_CLASSES_MAX];
 };
 
 static bool is_leaving(const struct ring *ring, const struct xos_id *id)
@@ -95,8 +103,26 @@ static bool counts(const struct ring *ring, const struct member *m)
 {
 	if (m->state == MEMBER_DOWN)
 		return (ring->hard.replicas < 3 && !has_handed_over(ring, m)) ||
-		       env_now(ring->env) - m->since_ns < ring->placement->grace_ns;
-	return m->state != MEMBER_RETIRED && !is_leaving(ring, &m->peer.id);
+		       !placement_member_lost(ring, m);
+	return !placement_member_lost(ring, m) && !is_leaving(ring, &m->peer.id);
+}
+
+static bool is_present(const struct ring *ring, const struct member *m)
+{
+	return members_alive(ring, m) && !m->disk.stalled;
+}
+
+/* Are so many members expected back that optional moves should wait? */
+bool placement_awaits_members(const struct ring *ring)
+{
+	uint32_t absent = 0;
+
+	for (uint32_t i = 0; i < members_count(ring); i++) {
+		const struct member *m = members_at(ring, i);
+
+		absent += !is_present(ring, m) && !placement_member_lost(ring, m);
+	}
+	return absent > members_count(ring) / ABSENT_DIV;
 }
 
 static bool is_excluded(const struct ring *ring, uint64_t machine)
@@ -141,7 +167,7 @@ static void pin_unavailable(struct ring *ring, struct census *s)
 	bool affected[RING_CLASSES_MAX] = { false };
 
 	for (struct planned_node *node = plan->v; node < plan->v + plan->n; node++) {
-		if (!members_alive(ring, members_at(ring, node->tag)) ||
+		if (!is_present(ring, members_at(ring, node->tag)) ||
 		    is_excluded(ring, node->machine))
 			node->fixed = affected[node->class] = true;
 	}
@@ -157,8 +183,8 @@ static void pin_unavailable(struct ring *ring, struct census *s)
 /* Also fills the input of the planner. */
 static void census_take(struct ring *ring, struct census *s)
 {
-	*s = (struct census){ .members = ring->hard.replicas };
-	placement_input_start(ring, ring->hard.replicas);
+	*s = (struct census){ .members = ring->hard.replicas, .space = class_space_get(ring) };
+	placement_input_start(ring, ring->hard.replicas)->needed = class_space_needed(&s->space);
 	for (uint32_t i = 0; i < members_count(ring); i++) {
 		const struct member *m = members_at(ring, i);
 		const struct planned_node *node;
@@ -168,13 +194,16 @@ static void census_take(struct ring *ring, struct census *s)
 		if (!counts(ring, m))
 			continue;
 		node = placement_input_member(ring, i);
-		key[0] = m->rank ^ node->machine;
+		key[0] = m->rank ^ node->machine ^ (node->capacity != 0);
 		key[1] = (uint64_t)node->site << 32 | node->rack;
 		s->members += siphash(key, "", 0);
 		s->classes += m->rank * (m->class + 1U);
 		s->counted[m->class]++;
-		s->absent += !members_alive(ring, m);
-		s->staying[m->class] += members_alive(ring, m) && m->state == MEMBER_OWNER;
+		s->absent += !is_present(ring, m);
+		if (is_present(ring, m) && m->state == MEMBER_OWNER) {
+			s->staying[m->class]++;
+			s->remaining[m->class] += m->disk.capacity;
+		}
 	}
 	if (has_vacancy(ring, s))
 		pin_unavailable(ring, s);
@@ -229,8 +258,21 @@ static void replan(struct ring *ring, const struct census *s, uint64_t now)
 	}
 	c->planned = s->members;
 	c->classes = s->classes;
-	c->current_ns = c->progress_ns = now;
+	memcpy(c->capacity, s->space.capacity, sizeof(c->capacity));
+	c->current_ns = c->progress_ns = c->steady_ns = now;
 	ring->placement->count.plans++;
+}
+
+static bool capacity_changed(struct placement_coordinator *c, const struct census *s, uint64_t now)
+{
+	for (int i = 0; i < RING_CLASSES_MAX; i++) {
+		uint64_t least = min_u64(c->capacity[i], s->space.capacity[i]);
+
+		if (max_u64(c->capacity[i], s->space.capacity[i]) - least > least / DRIFT_DIV)
+			return now - c->steady_ns >= DRIFT_NS;
+	}
+	c->steady_ns = now;
+	return false;
 }
 
 static bool plan_is_due(struct ring *ring, const struct census *s, uint64_t now)
@@ -243,7 +285,9 @@ static bool plan_is_due(struct ring *ring, const struct census *s, uint64_t now)
 	}
 	if (s->members == c->planned) {
 		c->current_ns = now;
-		return c->n ? now - c->progress_ns >= STUCK_NS : s->classes != c->classes;
+		if (c->n)
+			return now - c->progress_ns >= STUCK_NS;
+		return s->classes != c->classes || capacity_changed(c, s, now);
 	}
 	if (has_vacancy(ring, s) && now - c->seen_ns >= SETTLE_NS / 4)
 		return true;
@@ -258,6 +302,8 @@ static void request(struct ring *ring, struct census *s, const struct placement_
 	s->moving++;
 	s->arriving[move->class]++;
 	s->staying[m->class] -= m->state == MEMBER_OWNER;
+	if (m->state == MEMBER_OWNER)
+		s->remaining[m->class] -= min_u64(s->remaining[m->class], m->disk.capacity);
 	ring_link_send(ring->link, &wire_placement_move_msg, &msg, &m->peer, false);
 }
 
@@ -297,6 +343,46 @@ static bool attempt_begin(struct ring *ring, struct placement_move *move)
 	return true;
 }
 
+/* A vacant class goes to a machine that can hold it alone, or else to several that can together. */
+static bool rebuild_fits(const struct ring *ring, uint8_t class, uint64_t capacity, uint64_t needed)
+{
+	const struct placement_coordinator *c = &ring->placement->coordinator;
+	uint64_t sum = 0, largest = 0;
+
+	for (uint32_t i = 0; i < c->n; i++) {
+		const struct member *m = members_by_id(ring, &c->moves[i].id);
+
+		if (c->moves[i].class == class) {
+			sum += m->disk.capacity;
+			largest = max_u64(largest, m->disk.capacity);
+		}
+	}
+	return capacity >= needed || (largest < needed && sum >= needed);
+}
+
+/* Can the classes hold the keys after the moves of one machine? */
+static bool machine_fits(struct ring *ring, const struct census *s,
+			 const struct placement_move *first, const struct placement_move *end)
+{
+	uint64_t needed = class_space_needed(&s->space), departing[RING_CLASSES_MAX] = { 0 },
+		 sum = 0;
+	bool fits = true;
+
+	for (const struct placement_move *move = first; needed && move < end; move++) {
+		const struct member *m = members_by_id(ring, &move->id);
+
+		sum += m->disk.capacity;
+		if (m->state == MEMBER_OWNER) {
+			departing[m->class] += m->disk.capacity;
+			fits &= s->remaining[m->class] >= needed + departing[m->class];
+		}
+	}
+	if (!s->counted[first->class] && !s->arriving[first->class])
+		fits &= rebuild_fits(ring, first->class, sum, needed);
+	ring->placement->count.no_space += !fits;
+	return fits;
+}
+
 /* The nodes of a machine move together, because none joins before all have left. */
 static void start_machine(struct ring *ring, struct census *s, struct placement_move *first,
 			  const struct placement_move *end, bool may_begin)
@@ -311,13 +397,14 @@ static void start_machine(struct ring *ring, struct census *s, struct placement_
 
 		if (move->until_ns > now)
 			moving_until_ns = move->until_ns;
-		else if (!members_alive(ring, m) || (m->state == MEMBER_OWNER &&
-						     ++departing[m->class] >= s->staying[m->class]))
+		else if (!is_present(ring, m) || (m->state == MEMBER_OWNER &&
+						  ++departing[m->class] >= s->staying[m->class]))
 			return;
 		else if (move->until_ns && now - move->until_ns < RETRY_NS)
 			may_begin = false;
 	}
-	if (!moving_until_ns && !(may_begin && attempt_begin(ring, first)))
+	if (!moving_until_ns &&
+	    !(may_begin && machine_fits(ring, s, first, end) && attempt_begin(ring, first)))
 		return;
 	for (struct placement_move *move = first; move < end; move++) {
 		if (move->until_ns > now)

@@ -30,6 +30,7 @@ struct planned_node *placement_input_member(struct ring *ring, uint32_t index)
 						   member_name(m, MEMBER_MACHINE));
 
 	node.tag = index;
+	node.capacity = m->disk.capacity;
 	return add(ring->placement, node, m->class);
 }
 
@@ -41,7 +42,8 @@ const struct class_plan *placement_plan(struct ring *ring, uint8_t classes,
 	for (uint32_t i = 0; i < members_count(ring); i++) {
 		const struct member *m = members_at(ring, i);
 
-		if (members_alive(ring, m) && !(without && xos_id_eq(&m->peer.id, without)))
+		if (members_alive(ring, m) && !placement_member_lost(ring, m) &&
+		    !(without && xos_id_eq(&m->peer.id, without)))
 			placement_input_member(ring, i);
 	}
 	class_plan_make(plan);
@@ -50,7 +52,10 @@ const struct class_plan *placement_plan(struct ring *ring, uint8_t classes,
 
 void placement_input_surveyed(struct ring *ring, const struct ring_member *m)
 {
-	add(ring->placement, planned_node_of(&m->id, m->site, m->rack, m->machine), m->arc.class);
+	struct planned_node node = planned_node_of(&m->id, m->site, m->rack, m->machine);
+
+	node.capacity = m->disk.capacity;
+	add(ring->placement, node, m->arc.class);
 }
 
 static uint8_t former_class(const struct ring *ring)
@@ -75,6 +80,7 @@ uint8_t placement_join_class(struct ring *ring, uint8_t classes)
 	uint32_t i = 0;
 
 	self.tag = 1;
+	self.capacity = ring->disk.capacity;
 	add(ring->placement, self, former_class(ring));
 	plan->classes = classes;
 	plan->keep_sizes = true;

@@ -5,6 +5,10 @@
 #include <common/base/minmax.h>
 #include <common/base/siphash.h>
 #include <overlay/ring/epochs.h>
+#include <overlay/ring/space/fit.h>
+
+/* The weight of the largest disk. Squares of the sums must not overflow. */
+#define WEIGHT_MAX 16384
 
 static uint64_t label_hash(enum domain_level level, uint64_t parent, struct bytes label)
 {
@@ -66,6 +70,25 @@ static void sort_nodes(struct planned_node *v, uint32_t n, int major)
 	}
 }
 
+/* Disks that equal the largest get exactly its weight, so their free space breaks no tie. */
+static void weigh_nodes(struct class_plan *plan)
+{
+	uint64_t largest = 0;
+
+	memset(plan->weight, 0, sizeof(plan->weight));
+	memset(plan->capacity, 0, sizeof(plan->capacity));
+	for (uint32_t i = 0; i < plan->n; i++)
+		largest = max_u64(largest, plan->v[i].capacity);
+	for (struct planned_node *node = plan->v; node < plan->v + plan->n; node++) {
+		node->weight = WEIGHT_MAX;
+		if (!space_equal(node->capacity, largest))
+			node->weight =
+				1 + (uint32_t)space_scale(WEIGHT_MAX, node->capacity, largest);
+		plan->weight[PLAN_NO_CLASS] += node->weight;
+		plan->capacity[PLAN_NO_CLASS] += node->capacity;
+	}
+}
+
 /* Start with no node assigned. */
 void layout_init(struct layout *l, struct class_plan *plan)
 {
@@ -87,6 +110,7 @@ void layout_init(struct layout *l, struct class_plan *plan)
 	sort_nodes(v, plan->n, DOMAIN_SITE);
 	memset(plan->size, 0, sizeof(plan->size));
 	plan->size[PLAN_NO_CLASS] = plan->n;
+	weigh_nodes(plan);
 	for (int level = 0; level < DOMAIN_MACHINE; level++)
 		l->level[level].with_set[0] = layout_domains(l, l->all, level);
 }
@@ -116,6 +140,15 @@ uint32_t layout_domains(const struct layout *l, struct domain parent, enum domai
 	for_each_domain(d, l, parent, level)
 		n++;
 	return n;
+}
+
+uint64_t layout_weight(const struct layout *l, struct domain d)
+{
+	uint64_t sum = 0;
+
+	for (uint32_t i = d.first; i < d.end; i++)
+		sum += l->plan->v[i].weight;
+	return sum;
 }
 
 /* Count the nodes of @d by their present class. */
@@ -167,6 +200,10 @@ void layout_set(struct layout *l, uint32_t i, uint8_t class)
 	}
 	l->plan->size[node->target]--;
 	l->plan->size[class]++;
+	l->plan->weight[node->target] -= node->weight;
+	l->plan->weight[class] += node->weight;
+	l->plan->capacity[node->target] -= node->capacity;
+	l->plan->capacity[class] += node->capacity;
 	node->target = class;
 }
 

@@ -48,6 +48,7 @@ struct layout {
 void layout_init(struct layout *l, struct class_plan *plan);
 struct domain layout_domain(const struct layout *l, uint32_t first, enum domain_level level);
 uint32_t layout_domains(const struct layout *l, struct domain parent, enum domain_level level);
+uint64_t layout_weight(const struct layout *l, struct domain d);
 void layout_present(const struct layout *l, struct domain d, uint32_t count[RING_CLASSES_MAX + 1]);
 void layout_set(struct layout *l, uint32_t i, uint8_t class);
 void layout_assign(struct layout *l, struct domain d, uint8_t class);

@@ -2,6 +2,7 @@
 /* A node's own change of class, and its messages to and from the coordinator. */
 #include <overlay/ring/placement/placement_priv.h>
 
+#include <overlay/ring/space/classes.h>
 #include <overlay/ring/stream/counters.h>
 
 #define GRACE_NS   (20 * ENV_SEC)
@@ -98,9 +99,40 @@ bool placement_can_replace(struct ring *ring)
 	return is_automatic(ring);
 }
 
+/* Can the class hold the keys without this node, if necessary after other nodes have moved to it? */
+bool placement_leave_fits(struct ring *ring)
+{
+	const struct member *self = members_by_id(ring, &ring->hard.id);
+	const struct class_space space = class_space_get(ring);
+	uint64_t needed = class_space_needed(&space);
+	uint8_t class = ring->hard.arc.class;
+	const struct class_plan *plan;
+
+	if (!needed || !self || space.capacity[class] >= needed + self->disk.capacity)
+		return true;
+	plan = placement_plan(ring, ring->hard.replicas, &ring->hard.id);
+	for (int c = 0; c < plan->classes; c++) {
+		if (plan->capacity[c] < needed &&
+		    (c == class || plan->capacity[c] < space.capacity[c]))
+			return false;
+	}
+	return is_automatic(ring);
+}
+
+/* Is @m to be replaced? With fewer than three classes no node can replace a stalled one. */
+bool placement_member_lost(const struct ring *ring, const struct member *m)
+{
+	uint64_t now = env_now(ring->env), grace_ns = ring->placement->grace_ns;
+	bool few = ring->hard.replicas && ring->hard.replicas < 3;
+
+	return m->state == MEMBER_RETIRED ||
+	       (m->state == MEMBER_DOWN && now - m->since_ns >= grace_ns) ||
+	       (m->disk.stalled && !few && now - m->stalled_ns >= grace_ns);
+}
+
 static bool can_coordinate(const struct ring *ring, const struct member *m)
 {
-	return m && members_alive(ring, m);
+	return m && members_alive(ring, m) && !placement_member_lost(ring, m);
 }
 
 /* Any possible coordinator of lower rank than @than. Ranks are random, so most searches are short. */
@@ -143,6 +175,9 @@ static bool copy_advanced(struct ring *ring)
 			 copy_counters(ring)->items_matched;
 	uint64_t copy = ring->give.t.id + ring->join.t.id + c->claims;
 
+	if (p->given != c->transfers_given)
+		p->copies = 0;
+	p->given = c->transfers_given;
 	if (items == p->items)
 		return false;
 	p->items = items;
@@ -201,7 +236,8 @@ static bool may_move(const struct ring *ring, uint8_t class)
 	const struct ring_placement *p = ring->placement;
 
 	if (!is_automatic(ring) || class >= ring->hard.replicas || ring->cfg.client ||
-	    ring->shift.leaving || (ring->state == RING_LEFT && !ring->shift.rejoin) ||
+	    ring->disk.stalled || ring->shift.leaving ||
+	    (ring->state == RING_LEFT && !ring->shift.rejoin) ||
 	    (p->target != PLAN_NO_CLASS && !p->expires_ns))
 		return false;
 	if (ring->state != RING_OWNER || p->target == class)

@@ -15,6 +15,7 @@
  * @moves: Changes of replica class that this node has completed.
  * @declined: Requests to change replica class that this node declined.
  * @takeovers_limited: Takeovers that covered only a part of a wide range without an owner.
+ * @no_space: Transfers, leaves and changes of class that were refused for lack of disk space.
  * @full: Nodes that a table of the placement had no space for.
  */
 struct placement_counters {
@@ -22,6 +23,7 @@ struct placement_counters {
 	uint64_t moves;
 	uint64_t declined;
 	uint64_t takeovers_limited;
+	uint64_t no_space;
 	uint64_t full;
 };
 

@@ -49,6 +49,8 @@ struct placement_leaving {
  * @planned: the same digest at the last plan
  * @current_ns: when the two were last equal
  * @classes: digest of the members' classes at the last plan
+ * @capacity: of each class at the last plan
+ * @steady_ns: when the capacities were last close to these
  * @progress_ns: when a move was last planned, started or confirmed
  * @n: entries in @moves
  * @moves: those that remain; the nodes of a machine are adjacent
@@ -61,6 +63,8 @@ struct placement_coordinator {
 	uint64_t planned;
 	uint64_t current_ns;
 	uint64_t classes;
+	uint64_t capacity[RING_CLASSES_MAX];
+	uint64_t steady_ns;
 	uint64_t progress_ns;
 	uint32_t n;
 	struct placement_move *moves;
@@ -81,7 +85,8 @@ struct placement_coordinator {
  * @active_ns: when the move began or last made progress
  * @items: items copied or purged, as of the last round
  * @copy: identifies the copy that last made progress
- * @copies: how many have done so in this move
+ * @copies: how many have done so since the move began or handed over a part
+ * @given: completed transfers from this node, as of the last round
  * @max: capacity of @plan and of the coordinator's moves
  * @plan: working memory, used within one event
  * @coordinator: used while this node is the coordinator
@@ -100,6 +105,7 @@ struct ring_placement {
 	uint64_t items;
 	uint64_t copy;
 	uint32_t copies;
+	uint64_t given;
 	uint32_t max;
 	struct class_plan plan;
 	struct placement_coordinator coordinator;
@@ -119,6 +125,8 @@ void placement_tick(struct ring *ring);
 bool placement_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h);
 bool placement_departing(const struct ring *ring);
 bool placement_can_replace(struct ring *ring);
+bool placement_leave_fits(struct ring *ring);
+bool placement_member_lost(const struct ring *ring, const struct member *m);
 
 /* input.c */
 struct class_plan *placement_input_start(struct ring *ring, uint8_t classes);
@@ -127,6 +135,7 @@ void placement_input_surveyed(struct ring *ring, const struct ring_member *m);
 uint8_t placement_join_class(struct ring *ring, uint8_t classes);
 
 /* coordinator.c */
+bool placement_awaits_members(const struct ring *ring);
 void coordinator_round(struct ring *ring);
 void coordinator_resign(struct ring *ring);
 void coordinator_response(struct ring *ring, const struct xos_id *from, uint8_t class,

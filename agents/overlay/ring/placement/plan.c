@@ -2,7 +2,8 @@
 /*
  * The planner improves the present assignment, builds one with the best spread, and takes the second
  * only if it is better. Each plan that moves a node lowers layout_cost(), or keeps it and lowers the
- * sum of the squared class sizes, so a series of plans cannot cycle.
+ * sum of the squared class sizes, so a series of plans cannot cycle. The size of a class is the
+ * sum of the weights of its nodes.
  */
 #include <overlay/ring/placement/layout.h>
 
@@ -10,7 +11,14 @@
 #include <overlay/ring/epochs.h>
 
 /* Classes whose sizes differ by no more than one part in this many are equal. */
-#define EQUAL_DIV 16
+#define EQUAL_DIV    16
+/*
+ * Two classes must differ by this many sixteenths of the weight that moves. No common ratio of disk
+ * sizes is near that, so a small change of free space does not tip the decision.
+ */
+#define MARGIN_16THS 23
+/* An exchange of two machines must add this part to the smallest class. */
+#define EXCHANGE_DIV 7
 
 static bool has_fixed(const struct layout *l, struct domain d)
 {
@@ -49,12 +57,12 @@ static void place_new(struct layout *l, struct domain machine)
 {
 	const struct class_plan *p = l->plan;
 	uint64_t best_cost = UINT64_MAX;
-	uint32_t best_size = 0;
+	uint64_t best_size = 0;
 	uint8_t best = 0;
 
 	for (uint8_t i = 0; i < p->classes; i++) {
 		uint8_t c = (p->salt + i) % p->classes;
-		uint32_t size = p->size[c];
+		uint64_t size = p->weight[c];
 		uint64_t cost;
 
 		layout_assign(l, machine, c);
@@ -80,29 +88,45 @@ static struct sizes sizes_of(const struct class_plan *p)
 	struct sizes s = { .least = UINT64_MAX };
 
 	for (int c = 0; c < p->classes; c++) {
-		s.least = min_u64(s.least, p->size[c]);
-		s.most = max_u64(s.most, p->size[c]);
-		s.squares += (uint64_t)p->size[c] * p->size[c];
+		s.least = min_u64(s.least, p->weight[c]);
+		s.most = max_u64(s.most, p->weight[c]);
+		s.squares += p->weight[c] * p->weight[c];
 	}
 	return s;
 }
 
-/* Bring a class to the least acceptable size, from the largest class if that can spare a machine. */
+/* The machines that may fill a class, from the best. With the first two, both classes hold the keys. */
+enum donor { DONOR_LARGEST_CLASS, DONOR_FITS, DONOR_ANY, DONORS };
+
+/* Bring a class to the least acceptable number of nodes. */
 static void replenish(struct layout *l, uint8_t class)
 {
 	const struct class_plan *p = l->plan;
 
-	for (int any = 0; any < 2; any++) {
+	for (int donor = 0; donor < DONORS; donor++) {
 		for_each_domain(d, l, l->all, DOMAIN_MACHINE) {
-			uint32_t size = p->size[p->v[d.first].target];
+			uint8_t from = p->v[d.first].target;
 
 			if (p->size[class] >= l->size_min)
 				return;
-			if (size >= l->size_min + d.end - d.first && !has_fixed(l, d) &&
-			    (any || size == sizes_of(p).most))
-				layout_assign(l, d, class);
+			if (p->size[from] < l->size_min + d.end - d.first || has_fixed(l, d) ||
+			    (donor == DONOR_LARGEST_CLASS && p->weight[from] != sizes_of(p).most))
+				continue;
+			layout_assign(l, d, class);
+			if (donor != DONOR_ANY &&
+			    min_u64(p->capacity[from], p->capacity[class]) < p->needed)
+				layout_assign(l, d, from);
 		}
 	}
+}
+
+/* A disk that is tiny beside those of class @to gains it nothing. */
+static bool is_worth_moving(const struct class_plan *p, uint64_t weight, uint8_t from, uint8_t to)
+{
+	uint64_t margin = max_u64(weight * MARGIN_16THS / 16, p->weight[from] / EQUAL_DIV);
+
+	return p->weight[to] + margin < p->weight[from] &&
+	       weight * EQUAL_DIV * p->size[to] >= p->weight[to];
 }
 
 /* Move @d to the smallest class that keeps the spread, if the gain is worth that many nodes. */
@@ -110,15 +134,14 @@ static bool shift_domain(struct layout *l, struct domain d, uint64_t *cost)
 {
 	const struct class_plan *p = l->plan;
 	uint8_t from = p->v[d.first].target, best = from;
-	uint32_t nodes = d.end - d.first;
-	uint64_t margin = max_u64(nodes + (nodes + 1) / 2, p->size[from] / EQUAL_DIV + 1);
+	uint64_t weight = layout_weight(l, d);
 
 	for (uint32_t i = d.first; i < d.end; i++) {
 		if (p->v[i].target != from)
 			return false;
 	}
 	for (uint8_t c = 0; c < p->classes; c++) {
-		if (p->size[c] + margin > p->size[from] || p->size[c] >= p->size[best])
+		if (!is_worth_moving(p, weight, from, c) || p->weight[c] >= p->weight[best])
 			continue;
 		layout_assign(l, d, c);
 		if (layout_cost(l) <= *cost)
@@ -145,19 +168,66 @@ static bool even_pass(struct layout *l, enum domain_level level, enum pass pass)
 		const struct planned_node *node = &p->v[d.first];
 
 		if (pass == PASS_ALL || node->target != node->class ||
-		    (pass == PASS_LARGEST && p->size[node->target] == sizes_of(p).most))
+		    (pass == PASS_LARGEST && p->weight[node->target] == sizes_of(p).most))
 			changed |= shift_domain(l, d, &cost);
 	}
 	return changed;
+}
+
+/* Exchange the machine @large with a smaller one of class @to, if that keeps the spread. */
+static bool exchange_machine(struct layout *l, struct domain large, uint8_t to, uint64_t cost)
+{
+	const struct class_plan *p = l->plan;
+	uint64_t weight = layout_weight(l, large), gain_min = p->weight[to] / EXCHANGE_DIV + 1;
+	uint8_t from = p->v[large.first].target;
+
+	if (weight <= gain_min || !is_worth_moving(p, gain_min, from, to))
+		return false;
+	for_each_domain(small, l, l->all, DOMAIN_MACHINE) {
+		uint64_t gain = weight - min_u64(weight, layout_weight(l, small));
+
+		if (p->v[small.first].target != to || gain < gain_min ||
+		    !is_worth_moving(p, gain, from, to))
+			continue;
+		layout_assign(l, large, to);
+		layout_assign(l, small, from);
+		if (layout_cost(l) <= cost)
+			return true;
+		layout_assign(l, small, to);
+		layout_assign(l, large, from);
+	}
+	return false;
+}
+
+/* No single move evens out a class of two small disks and one of two large disks. */
+static bool exchange(struct layout *l)
+{
+	uint64_t cost = layout_cost(l), least = sizes_of(l->plan).least;
+
+	for (uint8_t c = 0; c < l->plan->classes; c++) {
+		if (l->plan->weight[c] != least)
+			continue;
+		for_each_domain(d, l, l->all, DOMAIN_MACHINE) {
+			if (exchange_machine(l, d, c, cost))
+				return true;
+		}
+	}
+	return false;
+}
+
+static void shift_all(struct layout *l)
+{
+	/* After each change, start again with the cheapest kind of move. */
+	for (int step = 0; step < DOMAIN_LEVELS * PASSES;)
+		step = even_pass(l, DOMAIN_MACHINE - step / PASSES, step % PASSES) ? 0 : step + 1;
 }
 
 static void improve(struct layout *l, bool even)
 {
 	for (uint8_t c = 0; c < l->plan->classes; c++)
 		replenish(l, c);
-	/* After each change, start again with the cheapest kind of move. */
-	for (int step = 0; even && step < DOMAIN_LEVELS * PASSES;)
-		step = even_pass(l, DOMAIN_MACHINE - step / PASSES, step % PASSES) ? 0 : step + 1;
+	for (; even; even = exchange(l))
+		shift_all(l);
 }
 
 static void try_spread(struct layout *l)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The planner: a deterministic function from the nodes' labels and present classes to the classes
- * that they should have. See Documentation/design/placement.rst.
+ * The planner: a deterministic function from the nodes' labels, capacities and present classes to
+ * the classes that they should have. See Documentation/design/placement.rst.
  */
 #ifndef _XOS_RING_PLACEMENT_PLAN_H
 #define _XOS_RING_PLACEMENT_PLAN_H
@@ -19,6 +19,8 @@ enum domain_level { DOMAIN_SITE, DOMAIN_RACK, DOMAIN_MACHINE, DOMAIN_LEVELS };
 /**
  * struct planned_node - one node
  * @machine: hash of its machine
+ * @capacity: bytes that it can store; 0: unknown
+ * @weight: private: @capacity relative to the largest
  * @site: hash of its site
  * @rack: hash of its site and rack
  * @tag: for the caller, because the planner reorders the nodes
@@ -29,6 +31,8 @@ enum domain_level { DOMAIN_SITE, DOMAIN_RACK, DOMAIN_MACHINE, DOMAIN_LEVELS };
  */
 struct planned_node {
 	uint64_t machine;
+	uint64_t capacity;
+	uint32_t weight;
 	uint32_t site;
 	uint32_t rack;
 	uint32_t tag;
@@ -45,6 +49,9 @@ struct planned_node {
  * @classes: replica classes to plan for
  * @salt: breaks ties between classes for a node that has none
  * @keep_sizes: move no node only to even out the sizes
+ * @needed: the capacity that a class needs for the present keys, or 0
+ * @capacity: result: the sum of each class
+ * @weight: private: the sum of each class
  * @size: result: the nodes of each class
  * @exposure: result: the most classes that one site has, and one rack
  */
@@ -54,6 +61,9 @@ struct class_plan {
 	uint8_t classes;
 	uint8_t salt;
 	bool keep_sizes;
+	uint64_t needed;
+	uint64_t capacity[RING_CLASSES_MAX + 1];
+	uint64_t weight[RING_CLASSES_MAX + 1];
 	uint32_t size[RING_CLASSES_MAX + 1];
 	uint8_t exposure[DOMAIN_MACHINE];
 };

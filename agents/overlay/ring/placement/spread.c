@@ -40,7 +40,7 @@ static uint32_t least_exposure(const struct layout *l, struct domain d, enum dom
 	return limit;
 }
 
-/* The share that gets one more class: the one with racks to spare, then with most nodes per class. */
+/* The share that gets one more class: the one with racks to spare, then with most weight per class. */
 static struct share *next_share(const struct layout *l, struct share *shares, uint32_t n,
 				enum domain_level level, uint32_t limit)
 {
@@ -53,7 +53,7 @@ static struct share *next_share(const struct layout *l, struct share *shares, ui
 		if (s->quota == min_u64(limit, layout_domains(l, s->nodes, DOMAIN_MACHINE)))
 			continue;
 		merit = RING_CLASSES_MAX - least_exposure(l, s->nodes, level + 1, s->quota + 1);
-		merit = merit << 32 | (s->nodes.end - s->nodes.first) * 256 / (s->quota + 1);
+		merit = merit << 32 | layout_weight(l, s->nodes) / (s->quota + 1);
 		if (!best || merit > best_merit) {
 			best = s;
 			best_merit = merit;
@@ -67,7 +67,7 @@ static struct share *next_share(const struct layout *l, struct share *shares, ui
 static bool match_improve(const struct layout *l, struct match *best, struct domain d, uint32_t set)
 {
 	uint32_t count[RING_CLASSES_MAX + 1];
-	const uint32_t *size = l->plan->size;
+	const uint64_t *size = l->plan->weight;
 	bool improved = false;
 
 	layout_present(l, d, count);

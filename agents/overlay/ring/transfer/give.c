@@ -43,6 +43,7 @@ void ring_give_offer(struct ring *ring, const struct env_peer *to, const struct 
 	g->granting = false;
 	g->sent = 0;
 	ring_live_offer(ring);
+	usage_transfer_starts(ring);
 	g->t = (struct ring_transfer){ .peer = *to, .arc = *arc };
 	while (!g->t.id)
 		g->t.id = env_random(ring->env);
@@ -69,9 +70,10 @@ static enum wire_ring_status give_choose(struct ring *ring, const struct wire_ri
 	if (!h->complete || class != h->arc.class)
 		return WIRE_RING_STATUS_NO_CLASS;
 	ring_arc_get(&basis, &q->basis);
-	if (q->has_basis && ring_basis_part(ring, &basis, out))
+	if (q->has_basis && ring_basis_part(ring, &basis, out) &&
+	    usage_part_fits(ring, out, q->capacity))
 		return WIRE_RING_STATUS_OK;
-	if (!ring_arc_split(ring, &out->start))
+	if (!usage_split(ring, q->capacity, &out->start))
 		return WIRE_RING_STATUS_NO_CLASS;
 	out->open = h->arc.open;
 	out->end = h->arc.end;

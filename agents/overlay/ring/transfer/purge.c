@@ -4,6 +4,7 @@
 
 /* Delay when the store has no room. */
 #define PURGE_AGAIN_NS (50 * ENV_MS)
+#define PURGE_FULL_NS  (500 * ENV_MS)
 
 /* Pause between two batches while clients keep the node busy. */
 #define PURGE_YIELD_NS (10 * ENV_MS)
@@ -73,7 +74,8 @@ static void purge_step(struct ring *ring)
 	}
 	err = store_submit(ring->store, ring->ops, (uint32_t)n, &purge->ticket);
 	if (err == -ENOSPC) {
-		env_timer_set(ring->env, &purge->timer, PURGE_AGAIN_NS);
+		env_timer_set(ring->env, &purge->timer,
+			      ring->disk.full ? PURGE_FULL_NS : PURGE_AGAIN_NS);
 	} else if (err) {
 		ring_fail(ring, "the store refuses a removal");
 	} else {

@@ -11,11 +11,21 @@
 #include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/ring_priv.h>
 
+#include <common/base/minmax.h>
 #include <overlay/ring/reconfigure/reconfigure.h>
 
 /* Time between two attempts, and for the answer to an offer. */
 #define SHIFT_AGAIN_NS (400 * ENV_MS)
 #define OFFER_NS       (1000 * ENV_MS)
+/* Pause after an offer to a neighbour that is silent or not adjacent. The other one gets its turn. */
+#define RETRY_NS       (2 * OFFER_NS)
+/* A leave hands over no less than this part of the smaller disk, except at its end. */
+#define PART_MIN_DIV   128
+/* A blocked leave ends after the first time if the keys no longer fit, or else after the second. */
+#define BLOCKED_NS     (30 * ENV_SEC)
+#define BLOCKED_MAX_NS (600 * ENV_SEC)
+/* Time for the client that polls the leave to get the error. */
+#define CANCELLED_NS   (5 * ENV_SEC)
 
 /* Does the arc contain what was taken last? Else its giver has not granted it yet. */
 bool ring_taken_whole(const struct ring *ring)
@@ -93,20 +103,29 @@ bool ring_was_passed(const struct ring *ring, const struct ring_note *q,
 	return false;
 }
 
-/* A neighbour in the same class, before the node if there is one. NULL: none is known. */
-static const struct ring_peer *shift_to(const struct ring *ring)
+/* The neighbour in the same class on the side of the @first keys, or of the last. NULL: none is known. */
+static const struct ring_peer *neighbour(const struct ring *ring, bool first)
 {
+	const struct ring_peer *p = first ? &ring->pred : &ring->succ[0];
 	const struct ring_arc *a = &ring->hard.arc;
-	const struct ring_peer *s = &ring->succ[0];
+	int order;
 
 	xassert(ring->hard.has_arc);
-	if (ring->has_pred && ring->pred.class == a->class &&
-	    bytes_cmp(ring_key_bytes(&ring->pred.key), ring_key_bytes(&a->start)) < 0)
-		return &ring->pred;
-	if (ring->succ_n && s->class == a->class &&
-	    bytes_cmp(ring_key_bytes(&s->key), ring_key_bytes(&a->start)) > 0)
-		return s;
-	return NULL;
+	if (!(first ? ring->has_pred : ring->succ_n) || p->class != a->class)
+		return NULL;
+	order = bytes_cmp(ring_key_bytes(&p->key), ring_key_bytes(&a->start));
+	return (first ? order < 0 : order > 0) ? p : NULL;
+}
+
+/* That neighbour, if it is worth an offer now. */
+const struct ring_peer *ring_shift_target(const struct ring *ring, bool first)
+{
+	const struct ring_peer *p = neighbour(ring, first);
+	const struct ring_arc *a = &ring->hard.arc;
+
+	if (!p || env_now(ring->env) < ring->shift.retry_ns[first])
+		return NULL;
+	return first || (!a->open && key_eq(&p->key, &a->end)) ? p : NULL;
 }
 
 /*
@@ -126,14 +145,17 @@ bool ring_shift_free(const struct ring *ring)
 	       !reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE);
 }
 
-/* Offer @arc, all of the node's or one end of it. */
-void ring_shift_offer(struct ring *ring, const struct ring_peer *to, const struct ring_arc *arc)
+/* Offer @arc, all of the node's or one end of it, with items of @size. */
+void ring_shift_offer(struct ring *ring, const struct ring_peer *to, const struct ring_arc *arc,
+		      uint64_t size)
 {
 	struct env_peer peer = { .id = to->id, .addr = to->addr };
 	struct wire_ring_offer m = { .grid = ring->hard.grid };
 
 	xassert(ring_shift_free(ring) && !ring->shift.call.active);
 	ring_give_offer(ring, &peer, arc);
+	m.bytes = usage_bytes_of(ring, size);
+	m.has_bytes = m.bytes;
 	m.transfer = ring->give.t.id;
 	m.arc = ring_arc_wire(&ring->give.t.arc);
 	m.query_id = ring_call_start(&ring->shift.call, WIRE_RING_OFFER_ANSWER, OFFER_NS);
@@ -146,8 +168,15 @@ static void shift_answered(struct ring_call *call, const struct env_peer *from, 
 	struct ring *ring = call->ctx;
 
 	xassert(ring->state != RING_IDLE);
-	if ((!a || a->status != WIRE_RING_STATUS_OK) && ring->give.active && !ring->give.granting)
-		ring_give_abort(ring);
+	if ((a && a->status == WIRE_RING_STATUS_OK) || !ring->give.active || ring->give.granting)
+		return;
+	if (!a || a->status == WIRE_RING_STATUS_NO_CLASS) {
+		const struct ring_peer *pred = neighbour(ring, true);
+
+		ring->shift.retry_ns[pred && xos_id_eq(&pred->id, &ring->give.t.peer.id)] =
+			env_now(ring->env) + RETRY_NS;
+	}
+	ring_give_abort(ring);
 }
 
 /* Nobody needs the word of this node any more. */
@@ -177,9 +206,66 @@ static void left_forget(struct ring *ring)
 	ring_left_end(ring);
 }
 
+/*
+ * The bytes that a neighbour gets of a node that hands over its arc: UINT64_MAX for all, or else half of
+ * its free space, so that it can pass keys on before it is full. One that is leaving too gets no part.
+ */
+static uint64_t handover_bytes(const struct ring *ring, bool first)
+{
+	const struct ring_peer *to = ring_shift_target(ring, first);
+	const struct ring_load *load = to ? ring_balance_load(ring, to) : NULL;
+	const struct ring_disk disk = usage_disk(ring);
+	uint64_t free;
+
+	if (!load)
+		return to ? UINT64_MAX : 0;
+	free = space_below(&load->disk, SPACE_LIMIT);
+	if (disk.used < free)
+		return UINT64_MAX;
+	if (!load->known || free / 2 < min_u64(disk.capacity, load->disk.capacity) / PART_MIN_DIV)
+		return 0;
+	return free / 2;
+}
+
+/* Return: false if no neighbour can take anything now. */
+static bool handover_step(struct ring *ring)
+{
+	bool first = handover_bytes(ring, true) >= handover_bytes(ring, false);
+	uint64_t bytes = handover_bytes(ring, first), size = usage_size_of(ring, bytes);
+	struct ring_arc part = ring->hard.arc;
+
+	/* Once the rate is known, the neighbours have reported their disks after the last part. */
+	if (bytes != UINT64_MAX &&
+	    (!size || !ring_demand_known(ring) || !ring_arc_end(ring, size, first, &part) ||
+	     ring_live_guarded(ring, &part)))
+		return false;
+	ring_shift_offer(ring, ring_shift_target(ring, first), &part, size);
+	return true;
+}
+
+static bool lacks_space(const struct ring *ring, bool first)
+{
+	return ring_shift_target(ring, first) && handover_bytes(ring, first) != UINT64_MAX;
+}
+
+static void leave_blocked(struct ring *ring)
+{
+	struct ring_shift *s = &ring->shift;
+	uint64_t now = env_now(ring->env);
+
+	s->blocked_ns = s->blocked_ns ?: now;
+	if (now - s->blocked_ns < (placement_leave_fits(ring) ? BLOCKED_MAX_NS : BLOCKED_NS))
+		return;
+	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
+		"the leave is cancelled because the neighbours have no disk space for this node's "
+		"keys; add a machine or delete keys");
+	ring->placement->count.no_space++;
+	s->leaving = false;
+	s->cancelled_until_ns = now + CANCELLED_NS;
+}
+
 static void shift_fire(void *ctx)
 {
-	const struct ring_peer *to;
 	struct ring *ring = ctx;
 
 	if (ring->state == RING_LEFT)
@@ -188,10 +274,12 @@ static void shift_fire(void *ctx)
 		return;
 	env_timer_set(ring->env, &ring->shift.timer,
 		      SHIFT_AGAIN_NS / 2 + env_random_below(ring->env, SHIFT_AGAIN_NS));
-	to = shift_to(ring);
-	xassert(ring->hard.has_arc);
-	if (to && ring_shift_free(ring) && !ring->shift.call.active)
-		ring_shift_offer(ring, to, &ring->hard.arc);
+	if (!ring_shift_free(ring) || ring->shift.call.active)
+		return;
+	if (handover_step(ring))
+		ring->shift.blocked_ns = 0;
+	else if (ring->shift.leaving && (lacks_space(ring, true) || lacks_space(ring, false)))
+		leave_blocked(ring);
 }
 
 int ring_leave(struct ring *ring)
@@ -206,12 +294,18 @@ int ring_leave(struct ring *ring)
 	if (ring->state != RING_OWNER || !ring->hard.complete)
 		return -EAGAIN;
 	xassert(ring->hard.has_arc);
-	if (!shift_to(ring) && !placement_can_replace(ring)) {
+	if (!neighbour(ring, true) && !neighbour(ring, false) && !placement_can_replace(ring)) {
 		ring->shift.leaving = false;
 		return -EBUSY;
 	}
-	if (!ring->shift.leaving)
-		env_timer_set(ring->env, &ring->shift.timer, 0);
+	if (ring->shift.leaving)
+		return 0;
+	if (env_now(ring->env) < ring->shift.cancelled_until_ns || !placement_leave_fits(ring)) {
+		ring->placement->count.no_space++;
+		return -ENOSPC;
+	}
+	env_timer_set(ring->env, &ring->shift.timer, 0);
+	ring->shift.blocked_ns = 0;
 	ring->shift.leaving = true;
 	return 0;
 }
@@ -235,9 +329,10 @@ void ring_left(struct ring *ring)
 	env_timer_set(ring->env, &ring->shift.timer, 2 * RING_PENDING_NS);
 }
 
-/* May this node have what it is offered? */
-static uint8_t offer_judge(const struct ring *ring, const struct ring_arc *arc)
+/* May this node have what it is offered? It takes one range at a time, which reserves the space. */
+static uint8_t offer_judge(struct ring *ring, const struct ring_arc *arc, uint64_t bytes)
 {
+	const struct ring_disk disk = usage_disk(ring);
 	const struct ring_arc *mine = &ring->hard.arc;
 
 	xassert(ring->state != RING_IDLE);
@@ -250,6 +345,10 @@ static uint8_t offer_judge(const struct ring *ring, const struct ring_arc *arc)
 		return WIRE_RING_STATUS_NO_CLASS;
 	if (!ring_shift_free(ring) || ring->purge.active || ring->join.save.busy)
 		return WIRE_RING_STATUS_BUSY;
+	if (bytes >= space_below(&disk, SPACE_LIMIT)) {
+		ring->placement->count.no_space++;
+		return WIRE_RING_STATUS_BUSY;
+	}
 	return WIRE_RING_STATUS_OK;
 }
 
@@ -262,7 +361,7 @@ static void offer_take(struct ring *ring, const struct env_peer *from,
 
 	ring_arc_get(&arc, &q->arc);
 	if (ring->take == TAKE_NONE || t->id != q->transfer || !xos_id_eq(&t->peer.id, &from->id)) {
-		a.status = offer_judge(ring, &arc);
+		a.status = offer_judge(ring, &arc, q->bytes);
 		if (a.status == WIRE_RING_STATUS_OK) {
 			*t = (struct ring_transfer){ .id = q->transfer, .peer = *from, .arc = arc };
 			ring_copy_start(ring);

@@ -196,12 +196,68 @@ static void test_old_release_stays(void **state)
 		assert_int_equal(large[i].fixed, large[i].class != 2);
 }
 
+#define GIB (1ULL << 30)
+
+/* Machines without labels, two in each class. */
+static struct class_plan pairs(const uint64_t gib[6])
+{
+	for (uint32_t i = 0; i < 6; i++) {
+		large[i] = node_at(0, 0, i, i / 2);
+		large[i].capacity = gib[i] * GIB;
+	}
+	return (struct class_plan){ .v = large, .n = 6, .classes = 3 };
+}
+
+static void test_capacities_even_out(void **state)
+{
+	static const struct {
+		uint64_t gib[6], least, moves;
+	} cases[] = {
+		{ { 40, 40, 1000, 1000, 1000, 1000 }, 1000, 1 },
+		{ { 500, 500, 1000, 1000, 500, 1000 }, 1500, 2 },
+		{ { 40, 1000, 1000, 1000, 1000, 1000 }, 1040, 0 },
+		{ { 400, 100, 400, 100, 100, 100 }, 400, 2 },
+	};
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		struct class_plan plan = pairs(cases[i].gib);
+
+		assert_int_equal(apply(&plan), cases[i].moves);
+		for (int c = 0; c < 3; c++)
+			assert_true(plan.capacity[c] >= cases[i].least * GIB);
+	}
+}
+
+/* Free space varies by 2 %. A decision on the edge may tip once, but not back and forth. */
+static void test_free_space_causes_no_cycle(void **state)
+{
+	for (uint32_t seed = 0; seed < 300; seed++) {
+		struct class_plan plan = { .v = large, .n = 4 + seed % 9, .classes = 3 };
+		uint32_t plans = 0;
+
+		rng_seed(&rng, seed);
+		for (uint32_t i = 0; i < plan.n; i++) {
+			large[i] = node_at(0, seed % 2 * rng_below(&rng, 6), i, rng_below(&rng, 3));
+			large[i].tag = seed % 5 ? 1 + rng_below(&rng, 40) : 1;
+		}
+		for (int round = 0; round < 40; round++) {
+			for (uint32_t i = 0; i < plan.n; i++)
+				large[i].capacity =
+					large[i].tag * (GIB + rng_below(&rng, GIB / 50));
+			plans += apply(&plan) != 0;
+		}
+		assert_in_range(plans, 0, seed % 5 ? 4 : 1);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_histories_converge),
 		cmocka_unit_test(test_site_lost_and_back),
 		cmocka_unit_test(test_old_release_stays),
+		cmocka_unit_test(test_capacities_even_out),
+		cmocka_unit_test(test_free_space_causes_no_cycle),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
