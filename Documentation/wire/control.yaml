@@ -141,6 +141,10 @@ messages:
       - { name: feature-level-supported, type: u8, doc: "Feature level of the agent's release." }
       - { name: level-holders, type: u32, doc: Members that have not reported that level. }
       - { name: level-holder, type: nest, nested-attributes: ctl-level-holder, multi-attr: true, max-count: 8, doc: The first of them. }
+      - { name: space-usable, type: u64, doc: "Bytes that the smallest replica class can store; absent: unknown." }
+      - { name: space-used, type: u64, doc: Bytes that one replica of all keys takes. }
+      - { name: space-class, type: u8, doc: That class. }
+      - { name: space-machine, type: string, max-len: ctl-name-max, doc: Its machine with the smallest disk. }
 
   - name: ctl-ring-show
     doc: Ask for all nodes of the ring, in order. Answered by ctl-ring-node items.
@@ -172,6 +176,8 @@ messages:
       - { name: detail, type: binary, max-len: 16384, doc: "With all - the roster-detail that it has sent." }
       - { name: size, type: u64, doc: "Size of the arc: each item counts 1, and 1 more for each KiB." }
       - { name: site, type: string, max-len: ctl-name-max, doc: "Its site, may be empty." }
+      - { name: capacity, type: u64, doc: "Bytes that its store may use; absent: unknown." }
+      - { name: used, type: u64, doc: Bytes of that which are in use. }
 
   - name: ctl-ring-summary
     doc: Last item of the answer to ctl-ring-show.

@@ -3,6 +3,7 @@
 #include "requests_impl.h"
 
 #include <errno.h>
+#include <frontends/control/status_space.h>
 #include <frontends/roster/level.h>
 #include <stdio.h>
 
@@ -37,6 +38,7 @@ static void status_walked(struct roster_walk *walk)
 
 	requests_status(r->req.all, &walk->ring, &m);
 	roster_level_status(r->req.all->roster, holders, &m);
+	status_space(node_ring(r->req.all->node), &m);
 	m.seq = r->req.seq;
 	if (!wire_ctl_status_item_encode(&m, &b))
 		control_send(r->req.client, buf_bytes(&b));

@@ -123,7 +123,9 @@ void request_say_node(struct request *req, const struct ring_member *m,
 		    .behind = m->reachable && m->behind, .missing = listed ? listed->missing_s : 0,
 		    .has_missing = !m->reachable && listed && listed->missing_s,
 		    .joining = joining && !m->reachable, .detail = m->detail,
-		    .has_detail = m->detail.len);
+		    .has_detail = m->detail.len, .capacity = m->disk.capacity,
+		    .has_capacity = m->disk.capacity, .used = m->disk.used,
+		    .has_used = m->disk.capacity);
 }
 
 static void member_shown(struct ring_walk *walk, const struct ring_member *m)
@@ -268,6 +270,8 @@ void handle_ring_leave(struct requests *all, struct control_client *client, stru
 		req, err,
 		err == -EBUSY ?
 			"this is the only node of its replica class, and none can replace it; join another machine first" :
+		err == -ENOSPC ?
+			"the other nodes lack the disk space for this node's keys; join another machine or delete keys first" :
 		err == -EAGAIN ? "the node stores no keys, or the grid is not complete" :
 				 NULL);
 }

@@ -11,6 +11,7 @@
 #include "agent.h"
 #include "ring_balance.h"
 #include "ring_graph.h"
+#include "space.h"
 #include "text.h"
 
 /* How often a node that leaves is asked how far it is. */
@@ -66,6 +67,7 @@ static void show_node(const struct wire_ctl_ring_node *m)
 	if (m->site.len || (m->has_site && print_options.json))
 		print_string(print_options.details ? PRINT_ANY : PRINT_JSON, "site", "  site %s",
 			     text_of(m->site, text, sizeof(text)));
+	space_show_node(m);
 	print_close_object();
 	print_nl();
 }

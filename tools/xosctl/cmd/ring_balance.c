@@ -23,6 +23,8 @@
  * @least_machine: who that is
  * @size: of all of them; an item counts 1, and 1 more for each KiB
  * @largest: size of the largest
+ * @capacity: of all their disks
+ * @densest: the highest size of a node for each byte of its disk
  * @requests: that all of them get in a second
  * @busiest: of the one that gets most
  * @busiest_machine: who that is
@@ -37,6 +39,8 @@ struct balance {
 	char least_machine[CLIENT_TEXT_MAX];
 	uint64_t size;
 	uint64_t largest;
+	uint64_t capacity;
+	double densest;
 	uint64_t requests;
 	uint64_t busiest;
 	char busiest_machine[CLIENT_TEXT_MAX];
@@ -49,12 +53,15 @@ static uint64_t percent_of_mean(uint64_t part, uint64_t sum, uint64_t n)
 
 static void show_class(const struct balance *b)
 {
-	uint64_t mean, uneven;
+	uint64_t mean, largest;
+	bool uneven;
 
 	if (!b->nodes)
 		return;
 	mean = b->items / b->nodes;
-	uneven = percent_of_mean(b->largest, b->size, b->nodes);
+	largest = percent_of_mean(b->largest, b->size, b->nodes);
+	uneven = b->capacity ? b->densest * (double)b->capacity * 100 > (double)b->size * UNEVEN :
+			       largest > UNEVEN;
 	print_open_object(NULL);
 	print_uint(PRINT_ANY, "class", "class %s", b->class);
 	print_uint(PRINT_ANY, "nodes", "  nodes %-4s", b->nodes);
@@ -66,14 +73,14 @@ static void show_class(const struct balance *b)
 	print_string(PRINT_ANY, "most-machine", " (%s)", b->most_machine);
 	print_uint(PRINT_ANY, "most-percent", ", %s %% of the mean",
 		   percent_of_mean(b->most, b->items, b->nodes));
-	print_color_string(PRINT_TEXT, uneven > UNEVEN ? COLOR_WARN : COLOR_GOOD, NULL, "  %s",
-			   uneven > UNEVEN ? "uneven" : "even");
+	print_color_string(PRINT_TEXT, uneven ? COLOR_WARN : COLOR_GOOD, NULL, "  %s",
+			   uneven ? "uneven" : "even");
 	print_uint(PRINT_ANY, "requests", "  requests %s/s", b->requests);
 	print_uint(PRINT_ANY, "busiest", ", most %s", b->busiest);
 	print_string(PRINT_ANY, "busiest-machine", " (%s)", b->busiest_machine);
 	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "size", "  size %s", b->size);
 	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "largest-percent",
-		   ", largest %s %% of the mean", uneven);
+		   ", largest %s %% of the mean", largest);
 	print_close_object();
 	print_nl();
 }
@@ -109,6 +116,9 @@ static int node_item(void *ctx, uint16_t type, struct bytes msg)
 		m.size = m.items;
 	b->largest = m.size > b->largest ? m.size : b->largest;
 	b->size += m.size;
+	b->capacity += m.capacity;
+	if (m.capacity && (double)m.size > b->densest * (double)m.capacity)
+		b->densest = (double)m.size / (double)m.capacity;
 	b->requests += m.requests;
 	b->nodes++;
 	b->items += m.items;

@@ -10,6 +10,7 @@
 
 #include "agent.h"
 #include "problems.h"
+#include "space.h"
 #include "text.h"
 
 static void show_tolerance(const struct wire_ctl_tolerance *t)
@@ -89,6 +90,7 @@ static int show_node(const struct wire_ctl_status_item *m)
 	print_uint(PRINT_TEXT, NULL, m->insecure ? "up %s s" : "  up %s s", m->uptime_ms / 1000);
 	if (m->has_survives)
 		show_tolerance(&m->survives);
+	space_show_grid(m);
 	if (m->has_feature_level)
 		show_level(m);
 	return 0;
