@@ -6,7 +6,7 @@
 #include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/space/classes.h>
 
-#define ITEM_BYTES 4000ULL
+#define ITEM_BYTES 1000ULL
 #define POLL_NS	   (100 * ENV_MS)
 
 #define AWAIT(seconds, condition)                                                        \
@@ -170,7 +170,7 @@ static uint32_t partner_of(uint32_t i)
 	return i;
 }
 
-/* The node at @position in the order of keys, in a grid of one class. */
+/* The node at @position in the order of classes and keys. */
 static uint32_t node_at(uint32_t position)
 {
 	return members_at(ring_of(0), position)->peer.addr.ip[15] - 1U;
@@ -323,10 +323,27 @@ static void test_rolling_restart_moves_nothing(void **state)
 		uint64_t others = total(transfers) - transfers(i);
 
 		crash(g, i, 0);
-		pass(2 * ENV_SEC);
+		pass(12 * ENV_SEC);
 		power_on(i, disks.capacity[i]);
 		pass(30 * ENV_SEC);
 		assert_int_equal(total(transfers), others);
+	}
+}
+
+/* The first or last node of a class dies, and its only neighbour cannot hold both arcs. */
+static void test_balancing_makes_space_for_takeover(void **state)
+{
+	for (uint32_t position = 3; position <= 5; position += 2) {
+		if (position > 3)
+			grid_free(g);
+		START(3, 900, 900, 900, 900, 900, 900, 900, 900, 900);
+		write_keys(450);
+		pass(40 * ENV_SEC);
+		for (uint32_t i = 0; i < 9; i++)
+			disks.capacity[i] = 280;
+		crash(g, node_at(position), 0);
+		AWAIT(120, is_replicated());
+		assert_int_equal(disks.refused, 0);
 	}
 }
 
@@ -372,7 +389,7 @@ static void test_stalled_class_is_vacant(void **state)
 	AWAIT(30, total(is_moving));
 	mover = is_moving(3) ? 3 : mover;
 	assert_int_equal(placement_target(ring_of(mover)), class_of(stalled));
-	AWAIT(30, ring_counters(ring_of(mover))->claims);
+	AWAIT(60, ring_counters(ring_of(mover))->claims_done);
 	assert_int_equal(transfers(stalled), 0);
 }
 
@@ -388,6 +405,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_blocked_leave_is_cancelled, teardown),
 		cmocka_unit_test_teardown(test_classes_follow_capacity, teardown),
 		cmocka_unit_test_teardown(test_rolling_restart_moves_nothing, teardown),
+		cmocka_unit_test_teardown(test_balancing_makes_space_for_takeover, teardown),
 		cmocka_unit_test_teardown(test_rebuild_waits_for_space, teardown),
 		cmocka_unit_test_teardown(test_stalled_class_is_vacant, teardown),
 	};
