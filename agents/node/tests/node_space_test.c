@@ -391,6 +391,10 @@ static void test_stalled_class_is_vacant(void **state)
 	assert_int_equal(placement_target(ring_of(mover)), class_of(stalled));
 	AWAIT(60, ring_counters(ring_of(mover))->claims_done);
 	assert_int_equal(transfers(stalled), 0);
+	pass(30 * ENV_SEC);
+	assert_int_equal(ring_of(stalled)->state, RING_SEEKING);
+	disks.stalled[stalled] = false;
+	AWAIT(30, class_of(stalled) >= 0);
 }
 
 int main(void)

@@ -133,13 +133,19 @@ static uint32_t join_allowed(const struct ring *ring, uint8_t replicas)
 	return vacant && replicas >= 3 ? vacant : sources;
 }
 
+/* A copy that cannot finish would freeze the source's range. A basis makes way for the copy. */
+static bool can_store(const struct ring *ring)
+{
+	return !ring->disk.stalled && (!ring->disk.full || ring_basis(ring));
+}
+
 /* Return: the class, or -1 to try again later. */
 static int join_choose(struct ring *ring, uint8_t replicas)
 {
 	uint32_t allowed = join_allowed(ring, replicas);
 	int class;
 
-	if (!allowed)
+	if (!allowed || !can_store(ring))
 		return -1;
 	class = ring_bits(allowed) > 1 ? placement_join_class(ring, replicas) : 0;
 	return allowed >> class & 1 ? class : __builtin_ctz(allowed);
@@ -211,8 +217,7 @@ static void join_walked(struct ring_walk *walk)
 		return;
 	j->giver = j->class[class].best;
 	ring_basis_source(ring, j->want, &j->giver);
-	/* A basis may be what fills the disk, and the transfer replaces it. */
-	if (!j->giver.addr.port || (ring->disk.full && !ring_basis(ring))) {
+	if (!j->giver.addr.port) {
 		j->obstacle = RING_OBSTACLE_BUSY;
 		ring_join_again(ring, REFUSED_NS);
 		return;
