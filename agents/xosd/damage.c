@@ -93,7 +93,7 @@ static void fence_report(struct damage *d, const struct ring_view *view)
 	else if (fenced)
 		health_report(
 			HEALTH_replica_fenced, HEALTH_WARNING,
-			"a replica of this node's keys in class %d has been down for long and is fenced, so "
+			"a replica of this node's keys in class %d is down and is fenced, so "
 			"that deleted keys can be collected. Start or replace its node; it counts again "
 			"when it has compared its keys with the other replicas",
 			__builtin_ctz(fenced));

@@ -203,6 +203,7 @@ static void floor_raise(struct gc *gc)
 		class_start(gc, 0);
 		return;
 	}
+	s->tries += s->highest > ring_time_us(ring) + DHT_AHEAD_US;
 	if (!ring_time_status(ring) && s->highest <= gc_recent_us(gc))
 		ring_horizon_raise(ring, &(struct ring_horizon){ .floor = s->highest });
 	env_timer_set(gc->home.env, &s->timer, RETRY_NS);
@@ -212,8 +213,13 @@ static void repair_await(struct gc *gc)
 {
 	struct gc_seal *s = &gc->seal;
 	uint32_t sources = repair_since(gc->home.dht, s->drained_ns) & ~s->absent;
+	bool enough = ring_bits(sources) >= quorum_majority(s->epochs.n) || MUTANT(seal_unrepaired);
+	struct ring_view view;
 
-	if (ring_bits(sources) < quorum_majority(s->epochs.n) && !MUTANT(seal_unrepaired)) {
+	s->tries += sources && !enough;
+	ring_view_get(gc->home.ring, &view);
+	/* The target of a transfer may have its last page already, and would get the seal without the floor. */
+	if (!enough || view.moving) {
 		env_timer_set(gc->home.env, &s->timer, RETRY_NS);
 		return;
 	}

@@ -114,6 +114,23 @@ static void test_return_continues_after_crash(void **state)
 	return_without_other();
 }
 
+static void test_write_after_return_survives_crash(void **state)
+{
+	start_grid(3);
+	stop_and_delete();
+	wait_collected();
+	boot(script.g, FENCED);
+	WAIT_UNTIL(ring_at(FENCED)->repair.phase == REPAIR_COPY && !ring_at(FENCED)->misc.busy);
+	/* As if another write of the hard state were in flight. */
+	ring_at(FENCED)->misc.busy = true;
+	WAIT_UNTIL(node_serving(node_at(FENCED)));
+	partition(NODE(SURVIVOR), ALL);
+	put_settled(OTHER, "missed", "1");
+	stop(FENCED);
+	return_without_other();
+	assert_reads(SURVIVOR, "missed", "1");
+}
+
 static void test_seal_waits_for_missed_writes(void **state)
 {
 	start_grid(3);
@@ -199,6 +216,7 @@ int main(void)
 		SCENARIO(test_three_of_five),
 		SCENARIO(test_two_fenced_of_five),
 		SCENARIO(test_return_continues_after_crash),
+		SCENARIO(test_write_after_return_survives_crash),
 		SCENARIO(test_seal_waits_for_missed_writes),
 		SCENARIO(test_seal_waits_for_votes),
 		SCENARIO(test_seal_covers_missed_aborts),

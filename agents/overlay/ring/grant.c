@@ -5,9 +5,8 @@
 #include <overlay/ring/reconfigure/reconfigure.h>
 
 /*
- * Until when is this node bound in the range by a promise to another than who asks? 0: it
- * is not. Who takes over is bound by all of the class, and by whoever takes over in
- * another one; who renews only by one that has asked whether it may take over.
+ * Return: when the last promise ends that conflicts with the request in @a, or 0. A takeover conflicts
+ * with all promises in its class and with other takeovers, and a renewal only with a probe.
  */
 static uint64_t given_binds(const struct ring *ring, const struct ring_note *q,
 			    const struct ring_arc *a)
@@ -48,7 +47,7 @@ bool ring_owner_present(const struct ring *ring, const struct xos_id *but, const
 	return false;
 }
 
-/* Does a full replica, other than who asks, hold a lease with an epoch above @epoch? */
+/* Does a full replica, other than the requester, hold a lease with an epoch above @epoch? */
 static bool given_above(const struct ring *ring, const struct xos_id *asks,
 			const struct ring_arc *a, uint64_t epoch)
 {
@@ -68,9 +67,8 @@ static bool given_above(const struct ring *ring, const struct xos_id *asks,
 }
 
 /*
- * Has this node noted the epoch of @arc in @part for who takes it over, and is it still bound by
- * that? Then it was free to. To have heard of the epoch from others is not enough: it may be bound
- * to the old owner.
+ * Has this node recorded the takeover @arc in @part, and does its promise still last? An epoch from a
+ * third node's map does not count, because the old owner may still have a lease from this node.
  */
 bool ring_noted_for(const struct ring *ring, const struct xos_id *id, const struct ring_arc *arc,
 		    const struct ring_arc *part)
@@ -109,7 +107,7 @@ static uint8_t resume_judge(const struct ring *ring, const struct ring_note *q,
 static uint8_t record_judge(const struct ring *ring, const struct ring_note *q,
 			    const struct ring_arc *both)
 {
-	/* The lease of who is to be replaced ends with the note. Without another one all would stand still. */
+	/* Recording voids the lease from the node that is replaced, so this node needs another one. */
 	if (q->step == WIRE_RING_STEP_CONFIRM || ring->disk.stalled ||
 	    !ring_leased_without(ring, both, 1u << q->arc.class))
 		return WIRE_RING_STATUS_NO_LEASE;
@@ -327,10 +325,7 @@ static void renew_note(struct ring *ring, const struct ring_note *q, const struc
 	n->used = !ring_save_start(ring, &n->save, notes_saved);
 }
 
-/*
- * Nobody else gets a lease between this answer and the note, as far as that can be
- * helped: an epoch that only some have noted is in everybody's way.
- */
+/* Grant no lease between the probe and the record, so that all grantors record the epoch or none. */
 static void probe_hold(struct ring *ring, const struct ring_note *q, const struct ring_arc *both)
 {
 	uint64_t ns = ring->cfg.lease_ns / 2, now = env_now(ring->env);

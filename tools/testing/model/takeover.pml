@@ -11,7 +11,7 @@
  *   current    a node that serves is the last one of its class that has saved an epoch
  *   durable    each majority that serves has the write
  *   deleted    no node serves a record that was collected without it
- *   available  an owner whose successor is neither confirming nor done can resume with any majority
+ *   available  unless a takeover is confirming or done, or there is a fence, all grantors let the owner resume
  */
 #ifndef R
 #define R 3
@@ -126,8 +126,7 @@ inline check()
 			assert(!written || COUNT(set) <= HALF)
 		:: else
 		fi;
-		assert(i >= R || own[R] || HAS(confirming, R) || seal[1] || seal[2] || R > 3 && fence ||
-		       CONF(i, 0) <= own[0])
+		assert(i >= R || last[0] || last[1] != 1 || HAS(confirming, R) || fence || CONF(i, 0) <= own[0])
 	}
 }
 

@@ -184,7 +184,7 @@ int ring_fence_record(struct ring *ring, uint32_t classes, const struct ring_arc
 			return -ENOBUFS;
 		}
 		env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
-			"fencing the replica in class %u, which has been down for long, "
+			"fencing the replica in class %u, which is down, "
 			"to collect deleted keys without it",
 			c);
 		ring_map_changed(ring);

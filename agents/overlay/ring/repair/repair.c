@@ -74,17 +74,48 @@ static void range_leave(struct ring *ring)
 	struct ring_repair *r = &ring->repair;
 
 	r->cursor = r->range.end;
-	if (r->range.open)
+	if (r->range.open || !(r->fenced || r->status.rolled_back))
 		round_end(ring);
 	else
 		range_next(ring);
+}
+
+/* Joining two lost ranges loses the keys between them, which the node may have served meanwhile. */
+static void merges_check(struct ring_repair *r, uint64_t merged)
+{
+	if (r->status.lost.merged == merged)
+		return;
+	r->status.lost_epoch = 0;
+	r->fenced = false;
+}
+
+/*
+ * The record must precede the first write to the range. After a crash the node would otherwise replace
+ * that write by the copy of a sealed source, which may lack it.
+ */
+static bool range_release(struct ring *ring)
+{
+	struct ring_repair *r = &ring->repair;
+	uint64_t merged = r->status.lost.merged;
+
+	ring_lost_remove(&r->status.lost, &r->range);
+	merges_check(r, merged);
+	if (MUTANT(seal_repair_unsaved) ||
+	    (!r->save.busy && !ring_save_start(ring, &r->save, NULL)))
+		return true;
+	ring_lost_add(&r->status.lost, &r->range);
+	merges_check(r, merged);
+	return false;
 }
 
 static void range_repaired(struct ring *ring)
 {
 	struct ring_repair *r = &ring->repair;
 
-	ring_lost_remove(&r->status.lost, &r->range);
+	if (!range_release(ring)) {
+		round_end(ring);
+		return;
+	}
 	r->status.repaired++;
 	r->status.waiting = false;
 	ring->items = ring_arc_count(ring);
@@ -304,9 +335,12 @@ static void round_start(struct ring *ring)
 	struct ring_repair *r = &ring->repair;
 
 	if (!r->status.rolled_back) {
+		uint64_t merged = r->status.lost.merged;
+
 		if (!arc_stable(ring))
 			return;
 		ring_lost_clip(&r->status.lost, &ring->hard.arc);
+		merges_check(r, merged);
 		/* An incomplete grid has no keys, and a single replica has no sources. */
 		if (!r->status.lost.n ||
 		    (r->accepted && (!ring->hard.complete || ring->hard.replicas == 1))) {

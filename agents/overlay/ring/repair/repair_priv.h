@@ -4,6 +4,7 @@
 #define _XOS_OVERLAY_REPAIR_PRIV_H
 
 #include <overlay/ring/repair/repair.h>
+#include <overlay/ring/save.h>
 #include <overlay/ring/transfer/pass.h>
 
 enum ring_repair_phase { REPAIR_IDLE, REPAIR_SURVEY, REPAIR_COPY };
@@ -25,6 +26,7 @@ enum ring_repair_phase { REPAIR_IDLE, REPAIR_SURVEY, REPAIR_COPY };
  * @map_ver: state of the epoch map when the copy began
  * @deleting: @ticket is in flight
  * @ticket: a deletion of @gaps
+ * @save: write of the hard state without a range that has been repaired
  * @status: the durable part, and counters
  */
 struct ring_repair {
@@ -43,6 +45,7 @@ struct ring_repair {
 	uint64_t map_ver;
 	bool deleting;
 	struct store_ticket ticket;
+	struct ring_save save;
 	struct ring_repair_status status;
 };
 

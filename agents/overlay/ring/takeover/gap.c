@@ -53,7 +53,7 @@ static bool gap_above(const struct ring *ring, struct ring_arc *gap)
 
 static bool lacks_space(const struct member *m)
 {
-	return !ring_disk_writable(&m->disk) || m->disk.used > m->disk.capacity / 4 * 3;
+	return !space_below(&m->disk, SPACE_SHORT);
 }
 
 /* Does a node with enough space own the keys up to @key? It goes first. */

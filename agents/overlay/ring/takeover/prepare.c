@@ -5,41 +5,32 @@
  */
 #include <overlay/ring/ring_priv.h>
 
-/* A node with less than 1/8 of its capacity free takes nothing over. */
-#define SPARE_MIN_DIV 8
-
-/* The bytes of the next slice: three quarters of the free space. */
-uint64_t claim_budget(const struct ring *ring)
+/* The bytes of the next slice: three quarters of the free space. A basis counts as free. */
+uint64_t claim_budget(struct ring *ring)
 {
-	const struct ring_disk *d = &ring->disk;
-	uint64_t spare = d->capacity - min_u64(d->used, d->capacity);
+	uint64_t size = ring_arc_size(ring), basis = ring_basis_size(ring);
+	struct ring_disk d = ring->disk;
 
-	if (!d->capacity || MUTANT(takeover_ignores_space))
+	if (!d.capacity || MUTANT(takeover_ignores_space))
 		return UINT64_MAX;
-	/* The next copy of a joining node replaces its basis. */
 	if (!ring->hard.has_arc)
-		spare = d->capacity;
-	else if (d->full || spare < d->capacity / SPARE_MIN_DIV)
-		return 0;
-	return spare - spare / 4;
-}
-
-/* The bytes for each unit of ring_arc_size(). */
-static uint64_t ring_disk_unit(const struct ring *ring)
-{
-	return min_u64(ring->disk.used / (ring_arc_size(ring) + 1) + 1, 2048);
+		return space_below(&(struct ring_disk){ .capacity = d.capacity }, SPACE_SHORT);
+	if (basis)
+		d.used = space_scale(d.used, size, size + basis);
+	return space_below(&d, SPACE_PLANNED) ? (d.capacity - d.used) / 4 * 3 : 0;
 }
 
 /* At a source: narrow @part to its first @limit bytes. Return: its bytes. */
 uint64_t claim_measure_serve(struct ring *ring, struct ring_arc *part, uint64_t limit)
 {
-	uint64_t all = ring_arc_size(ring), unit = ring_disk_unit(ring);
+	uint64_t all = ring_arc_size(ring);
 	uint64_t from = ring_arc_rank(ring, ring_key_bytes(&part->start));
 	uint64_t to = part->open ? all : ring_arc_rank(ring, ring_key_bytes(&part->end));
-	uint64_t bytes = (to - min_u64(from, to)) * unit;
+	uint64_t bytes = usage_bytes_of(ring, to - min_u64(from, to));
 	struct ring_key cut;
 
-	if (bytes <= limit || !ring_arc_cut_at(ring, from + limit / unit + 1, true, &cut) ||
+	if (bytes <= limit ||
+	    !ring_arc_cut_at(ring, from + usage_size_of(ring, limit) + 1, true, &cut) ||
 	    !ring_arc_has(part, ring_key_bytes(&cut)))
 		return bytes;
 	part->open = false;

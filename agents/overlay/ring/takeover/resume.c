@@ -36,6 +36,20 @@ static bool arc_changing(const struct ring *ring)
 	       ring->claim.phase == CLAIM_SAVE || ring->resume.save.busy;
 }
 
+/* Where the grantor has raised its epoch by itself, the lower one shows whether it has been replaced. */
+static void grant_record(struct ring_map *granted, const struct wire_ring_renew_answer *a,
+			 const struct ring_arc *both)
+{
+	struct ring_arc was;
+
+	ring_map_note(granted, a->arc.class, both, a->arc.epoch);
+	if (!a->has_was)
+		return;
+	ring_arc_get(&was, &a->was);
+	if (ring_map_lower(granted, a->arc.class, &was, was.epoch) < 0)
+		ring_map_reset(granted, RING_CLASSES_MAX, 0);
+}
+
 void ring_resume_answered(struct ring *ring, const struct wire_ring_renew_answer *a,
 			  const struct ring_arc *both)
 {
@@ -58,8 +72,7 @@ void ring_resume_answered(struct ring *ring, const struct wire_ring_renew_answer
 	}
 	keys.class = a->arc.class;
 	if (!ring_history_merge(&r->sealed, &a->sealed, both->class, &keys))
-		ring_map_note(&r->granted, keys.class, both,
-			      a->has_was ? a->was.epoch : a->arc.epoch);
+		grant_record(&r->granted, a, both);
 }
 
 /*

@@ -12,10 +12,10 @@
 /**
  * enum ring_claim_phase - how far a takeover is
  * @CLAIM_NONE: there is none
- * @CLAIM_CHECK: asks the other classes whether the owner is gone
+ * @CLAIM_CHECK: checks with the other classes that the owner is gone
  * @CLAIM_MEASURE: finds the slice that fits on the disk
  * @CLAIM_BASIS: copies it without an epoch
- * @CLAIM_PROBE: asks whether they would record a new epoch
+ * @CLAIM_PROBE: checks that they would record a new epoch
  * @CLAIM_NOTE: lets them record it
  * @CLAIM_COPY: copies what differs from enough of them
  * @CLAIM_CONFIRM: lets them rule out a return of the owner
@@ -37,7 +37,7 @@ enum ring_claim_phase {
 
 /**
  * struct claim_measure - a pass over the keys of a takeover that adds up their disk space
- * @source: the class that is asked
+ * @source: the class that is queried
  * @limit: it stops after this many bytes
  * @bytes: so far
  * @cut: where it has stopped; empty if it has reached the end
@@ -151,7 +151,7 @@ uint64_t claim_epoch_above(struct ring *ring, uint64_t epoch);
 void ring_takeover_tick(struct ring *ring);
 
 /* prepare.c */
-uint64_t claim_budget(const struct ring *ring);
+uint64_t claim_budget(struct ring *ring);
 int claim_prepare(struct ring *ring);
 void claim_measured(struct ring_pass *p, const struct wire_ring_fetch_answer *a);
 uint64_t claim_measure_serve(struct ring *ring, struct ring_arc *part, uint64_t limit);

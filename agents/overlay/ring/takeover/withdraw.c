@@ -22,7 +22,9 @@ static void round_done(struct ring *ring)
 {
 	struct claim_withdrawal *w = &ring->claim.withdrawal;
 
-	if (ring_cover_agreed(&w->cover) != ring_classes_beside(ring, &w->cover.arc) && --w->left)
+	if (ring_cover_agreed(&w->cover) == ring_classes_beside(ring, &w->cover.arc))
+		w->left = 0;
+	else if (--w->left)
 		env_timer_set(ring->env, &w->timer, ring->cfg.lease_ns);
 }
 

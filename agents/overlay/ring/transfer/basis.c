@@ -78,6 +78,16 @@ static uint64_t range_size(struct ring *ring, const struct ring_arc *a)
 	return size;
 }
 
+uint64_t ring_basis_size(struct ring *ring)
+{
+	struct ring_arc spared;
+	uint64_t size = ring->basis.kept && ring_basis_spared(ring, &spared) ?
+				range_size(ring, &spared) :
+				0;
+
+	return size - min_u64(size, ring_arc_size(ring));
+}
+
 void ring_basis_consider(struct ring *ring, const struct ring_member *m)
 {
 	struct ring_basis *b = &ring->basis;

@@ -33,6 +33,9 @@ void ring_basis_keep(struct ring *ring, const struct ring_arc *range);
 /* Get the range of all items that must not be deleted. Return: false if there is none. */
 bool ring_basis_spared(const struct ring *ring, struct ring_arc *out);
 
+/* The size of the items that an owner keeps outside its arc. */
+uint64_t ring_basis_size(struct ring *ring);
+
 /* In each round of an owner's maintenance. */
 void ring_basis_tick(struct ring *ring);
 
