@@ -37,6 +37,7 @@ attribute-sets:
       - { name: recovered, type: u64, required: true, doc: For the grid record. }
       - { name: rtt-ms, type: u16, required: true, doc: Longest round trip from the change coordinator. }
       - { name: heads, type: nest, nested-attributes: node, multi-attr: true, max-count: 7, doc: The first node of each old and new class. }
+      - { name: vacant, type: u8, checks: {max: 127}, doc: A bit for each old class that has no node. }
   - name: reconfigure-stored
     doc: Stored - the part of ring-record that concerns the replica count.
     attributes:
@@ -47,6 +48,7 @@ attribute-sets:
       - { name: promised, type: u64, required: true, doc: Highest ballot promised. }
       - { name: accepted, type: u64, required: true, doc: "Highest ballot accepted, or 0." }
       - { name: commit, type: flag, doc: That ballot commits the change. }
+      - { name: damaged, type: flag, doc: The node substitutes for a vacant class and has lost records since its seal. }
 
 messages:
   - name: reconfigure-notice
@@ -73,6 +75,7 @@ messages:
       - { name: epoch, type: u64, required: true, doc: Highest epoch of its arc and its horizon. }
       - { name: recovered, type: u64, required: true, doc: Highest counter among its votes that recovery has committed. }
       - { name: copied, type: u64, required: true, doc: Items that it has received. }
+      - { name: moved, type: u64, doc: "Items that it has sent, compared or purged since its start." }
 
   - name: reconfigure-pull
     doc: Request a page of items, or the items that have changed.
@@ -127,3 +130,27 @@ messages:
       - { name: generation, type: u32, required: true, doc: Changes since the grid was founded. }
       - { name: target, type: u8, required: true, doc: "The count that is being changed to, or 0." }
       - { name: text, type: string, max-len: 511, required: true, doc: "The progress, or why the change has failed." }
+
+  - name: reconfigure-query
+    doc: Like reconfigure-command without a count, but permitted to every user.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+
+  - name: reconfigure-progress
+    doc: From the change coordinator to all members, and from them to client agents.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
+      - { name: command, type: u64, required: true, doc: Identifies all attempts of one command. }
+      - { name: running, type: flag, doc: The change has not ended. }
+      - { name: replicas, type: u8, checks: {min: 1, max: 7}, required: true, doc: The new count. }
+      - { name: step, type: u8, enum: reconfigure-step, required: true, doc: The current step. }
+      - { name: obstacle, type: u8, required: true, doc: "What delays or has ended it; see reconfigure.h." }
+      - { name: addr, type: addr, doc: The node that the obstacle concerns. }
+      - { name: machine, type: string, max-len: 63, required: true, doc: Its machine. }
+      - { name: machines, type: u32, required: true, doc: Machines that store keys. }
+      - { name: copied, type: u64, required: true, doc: Items that all nodes have received. }
+
+  - name: reconfigure-cancel
+    doc: To the sender of reconfigure-progress, repeated until the change ends.
+    attributes:
+      - { name: command, type: u64, required: true, doc: From that message. }

@@ -27,14 +27,25 @@ static void progress_text(const struct reconfigure_status *s, const char *node, 
 
 static void result_text(const struct reconfigure_status *s, const char *node, char *out)
 {
-	static const char *const about_node[] = {
+	static const char *const about_node[RECONFIGURE_OBSTACLES] = {
 		[RECONFIGURE_NODE_DOWN] =
 			"is down; start it, or remove it with \"xosctl node remove\"",
 		[RECONFIGURE_NODE_MOVING] =
-			"is still joining, or some keys lack a replica; see \"xosctl status\"",
+			"is still joining, or some keys lack a replica; try again when \"xosctl status\" shows no problem",
 		[RECONFIGURE_NODE_WITHDREW] =
 			"has restarted, lacks a lease or some of its keys, could not copy them, or is busy with another change; see \"xosctl status\" and its log",
 		[RECONFIGURE_NODE_SLOW] = "took too long; try again when the grid has less load",
+		[RECONFIGURE_NODE_STALLED] =
+			"has a disk that does not complete writes; repair it, or stop the node and remove it with \"xosctl node remove\"",
+		[RECONFIGURE_NODE_FULL] = "has a full disk; free space there first",
+		[RECONFIGURE_NODE_REBUILDING] =
+			"is rebuilding the replicas of a lost node; try again when it has finished",
+		[RECONFIGURE_NODE_SMALL] =
+			"has too little disk space for the copy that this change needs; free space there, or join a machine with a larger disk",
+		[RECONFIGURE_NODE_STUCK] =
+			"cannot hand over its keys; see its log, and the free space in its replica class",
+		[RECONFIGURE_NODE_OLD] =
+			"holds back the feature level; finish the upgrade of all machines first (see \"xosctl status\")",
 	};
 
 	if (s->obstacle == RECONFIGURE_FEW_MACHINES)
@@ -47,6 +58,10 @@ static void result_text(const struct reconfigure_status *s, const char *node, ch
 			out, TEXT_MAX,
 			"the grid has too many nodes (at most %d for more replicas, %d for fewer); restore a backup into a new grid instead",
 			RECONFIGURE_NODES_MAX, RECONFIGURE_ROSTER_MAX);
+	else if (s->obstacle == RECONFIGURE_NO_MAJORITY)
+		snprintf(
+			out, TEXT_MAX,
+			"no majority of the replicas is left; start the lost machines, or restore a backup into a new grid");
 	else if (s->obstacle == RECONFIGURE_CANCELLED)
 		snprintf(out, TEXT_MAX, "the change to %u was cancelled", s->replicas);
 	else if (s->obstacle)
@@ -58,7 +73,7 @@ static void result_text(const struct reconfigure_status *s, const char *node, ch
 
 static void state_say(struct request *req, const struct ring *ring)
 {
-	const struct reconfigure_status *s = reconfigure_status(ring);
+	const struct reconfigure_status *s = reconfigure_progress(ring);
 	char addr[XOS_ADDR_STR_MAX], node[RING_NAME_MAX + XOS_ADDR_STR_MAX + 16] = "a node";
 	char text[TEXT_MAX] = "";
 
@@ -77,12 +92,15 @@ static void state_say(struct request *req, const struct ring *ring)
 void handle_replicas(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct ring *ring = node_ring(all->node);
-	struct wire_reconfigure_command m;
+	struct wire_reconfigure_command m = { 0 };
+	struct wire_reconfigure_query query;
 	const char *why = NULL;
 	struct request *req;
 	int err;
 
-	if (wire_reconfigure_command_decode(msg, &m)) {
+	if (!wire_reconfigure_query_decode(msg, &query)) {
+		m.seq = query.seq;
+	} else if (wire_reconfigure_command_decode(msg, &m)) {
 		control_undecoded(client, msg);
 		return;
 	}
@@ -94,8 +112,10 @@ void handle_replicas(struct requests *all, struct control_client *client, struct
 	err = m.has_replicas ? reconfigure_start(ring, m.replicas) : 0;
 	if (!err)
 		state_say(req, ring);
+	else if (err == -EBUSY && m.replicas == ring_replicas(ring))
+		why = "the change of the replica count is being decided and cannot be cancelled now; wait for its end";
 	else if (err == -EBUSY)
-		why = "another change of the replica count is running; wait for it, or cancel it by setting the current count on the machine that began it";
+		why = "another change of the replica count is running; wait for it, or cancel it by setting the current count";
 	else if (!ring_complete(ring))
 		why = "the grid does not serve yet; join as many machines as it has replicas first";
 	else

@@ -103,10 +103,11 @@ static bool drained(void *ctx, uint64_t *recovered)
 	return replica_drained(((struct txns *)ctx)->dht->replica, recovered);
 }
 
-static int merge(void *ctx, struct bytes key, struct bytes have, struct bytes other,
+static int merge(void *ctx, struct bytes key, struct bytes have, struct bytes other, bool served,
 		 struct buf *out)
 {
-	return replica_item_merge(((struct txns *)ctx)->dht->replica, key, have, other, out);
+	return replica_item_merge(((struct txns *)ctx)->dht->replica, key, have, other, served,
+				  out);
 }
 
 void txn_reconfigure_init(struct txns *t)

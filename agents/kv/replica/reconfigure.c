@@ -26,7 +26,7 @@ bool replica_drained(struct replica *rp, uint64_t *recovered)
 
 /* Votes are not copied: all are decided before the change commits, and their requests are refused after it. */
 int replica_item_merge(struct replica *rp, struct bytes key, struct bytes have, struct bytes other,
-		       struct buf *out)
+		       bool served, struct buf *out)
 {
 	struct wire_dht_stored own = { 0 }, theirs;
 	struct dht_version version;
@@ -37,7 +37,7 @@ int replica_item_merge(struct replica *rp, struct bytes key, struct bytes have, 
 	version = (struct dht_version){ theirs.counter, theirs.writer };
 	if (dht_version_cmp(&version, &(struct dht_version){ own.counter, own.writer }) <= 0)
 		return 0;
-	if (ring_arc(rp->ring))
+	if (served)
 		dht_pins_offer(rp->dht, key, &own, &version);
 	own.counter = version.counter;
 	own.writer = version.writer;

@@ -77,7 +77,7 @@ void txn_probe_answered(struct replica *rp, const struct wire_txn_probe_answer *
 /* See struct reconfigure_user. */
 bool replica_drained(struct replica *rp, uint64_t *recovered);
 int replica_item_merge(struct replica *rp, struct bytes key, struct bytes have, struct bytes other,
-		       struct buf *out);
+		       bool served, struct buf *out);
 
 /* --- the coordinator's view of its own replica, besides dht_peek() ---------------------- */
 

@@ -2,6 +2,8 @@
 /* Answers to those who look for a position or for this node. */
 #include <overlay/ring/ring_priv.h>
 
+#include <overlay/ring/reconfigure/reconfigure.h>
+
 /* Nearer nodes in an answer. */
 #define NEARER_MAX 4
 
@@ -121,6 +123,8 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 	ring_link_send(ring->link, &wire_ring_describe_answer_msg, &a, from, false);
 	if (q->has_members && !q->client)
 		ring_members_compare(ring, from, q->grid, q->members);
+	if (q->client)
+		reconfigure_inform(ring, from);
 }
 
 void ring_detail_set(struct ring *ring,

@@ -135,6 +135,8 @@ static uint8_t renew_judge(const struct ring *ring, const struct ring_note *q, b
 	if (q->claim && reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE) &&
 	    !MUTANT(reconfigure_allows_takeover))
 		return WIRE_RING_STATUS_NO_LEASE;
+	if (reconfigure_excludes(ring, q->arc.class))
+		return WIRE_RING_STATUS_NO_LEASE;
 	/* A part of the arc that is not durably owned yet speaks for nobody. */
 	if (ring->claim.phase == CLAIM_SAVE || ring_loss_forbids(ring, both, q->claim && !resume))
 		return WIRE_RING_STATUS_NO_LEASE;

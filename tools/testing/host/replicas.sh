@@ -49,4 +49,13 @@ agent_start 1
 run_ok "the founder's file does not bring the old count back" wait_until 60 count_is 1 3
 matches "$(on 1 config show)" 'grid.replicas = 3' "config show has the count"
 
+run_ok "the count changes to 5" wait_until 120 on 2 config set replicas 5
+wait_until 180 machines_serve 5 5
+for lost in 1 2 3 4 5; do [ "$(on $lost -j status | jq .class)" != 0 ] || break; done
+first=$((lost % 5 + 1)) second=$((first % 5 + 1))
+agent_stop $lost xosd KILL
+run_ok "the machine of class 0 is removed" wait_until 60 on $first node remove "m$lost"
+run_ok "the count falls without it" wait_until 120 on $first config set replicas 3
+is "$(on $second key range from load/ to load0 | grep -c '^load/')" "$(<"$XOS_TMP/written")" "with all keys"
+
 done_testing

@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 49
+plan 54
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 command -v spin >/dev/null || bail "spin is not installed (scripts/setup debug)"
@@ -71,3 +71,9 @@ for bug in NO_FENCE NO_DRAIN NO_LAST_CHANGES SEALED_READS SEAL_VOLATILE OLD_REQU
 	is "$(check reconfigure -DOLD=1 -DNEW=3 "-D$bug")" 1 "found: a change of the replica count with $bug"
 done
 is "$(check reconfigure -DOLD=3 -DNEW=1 -DNO_MERGE)" 1 "found: a change of the replica count with NO_MERGE"
+is "$(check reconfigure -DOLD=3 -DNEW=1 -DVACANT=4)" 0 "a decrease that drops a vacant class loses no write"
+is "$(check reconfigure -DOLD=3 -DNEW=2 -DVACANT=1 -DSUBST=4)" 0 "nor does one with a substitute"
+is "$(check reconfigure -DOLD=5 -DNEW=3 -DVACANT=5 -DSUBST=24)" 0 "or with two"
+for bug in VACANT_LEASED VACANT_SOURCE; do
+	is "$(check reconfigure -DOLD=3 -DNEW=1 -DVACANT=4 "-D$bug")" 1 "found: a change of the replica count with $bug"
+done

@@ -9,6 +9,7 @@
 #include <frontends/roster/tolerance.h>
 
 #include "agent.h"
+#include "config/replicas.h"
 #include "problems.h"
 #include "space.h"
 #include "text.h"
@@ -137,6 +138,8 @@ static int show(struct args *args)
 	status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, &shown);
 	if (!shown)
 		shown = problems_show(false);
+	if (status == EXIT_OK)
+		replicas_show_pending();
 	if (status == EXIT_OK && print_options.statistics) {
 		print_open_object("counters");
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_counters, counter_item, NULL);

@@ -9,6 +9,7 @@
 
 #include "agent.h"
 #include "cmd/text.h"
+#include "print.h"
 
 #define POLL_NS	   100000000
 /* Polls between two lines of progress. */
@@ -33,18 +34,45 @@ int replicas_read(struct replicas_state *out)
 	return AGENT_REQUEST(AGENT_XOSD, reconfigure_command, state_item, out);
 }
 
+/* An agent of an earlier release refuses the query, which is no error. */
+void replicas_show_pending(void)
+{
+	struct replicas_state state = { 0 };
+	struct buf request = agent_buffer();
+	struct wire_reconfigure_query m;
+	struct client *c;
+
+	if (agent_open(AGENT_XOSD, &c) != EXIT_OK)
+		return;
+	m = (struct wire_reconfigure_query){ .seq = client_next_seq(c) };
+	if (wire_reconfigure_query_encode(&m, &request) ||
+	    client_call(c, buf_bytes(&request), state_item, &state) || !state.target ||
+	    state.target == state.count)
+		return;
+	print_break();
+	print_uint(PRINT_ANY, "replicas-target", "changing to %s replicas", state.target);
+	print_string(PRINT_ANY, "replicas-progress", " (%s)",
+		     *state.text ? state.text : "waiting for the outcome");
+	print_text("; to cancel: xosctl config set replicas %u", state.count);
+}
+
 int replicas_change(const char *value, struct replicas_state *out)
 {
 	const struct timespec pause = { .tv_nsec = POLL_NS };
 	struct replicas_state shown = { 0 };
-	int count = value[0] - '0', status;
+	int count = value[0] - '0', status, before;
 
 	if (count < 1 || count > 7 || value[1])
 		return fail(EXIT_SYNTAX, REPLICAS_SETTING ": a number from 1 to 7 is expected");
 	status = AGENT_REQUEST(AGENT_XOSD, reconfigure_command, state_item, out,
 			       .replicas = (uint8_t)count, .has_replicas = true);
+	before = out->count;
 	for (uint32_t polls = 1; status == EXIT_OK && out->target; polls++) {
 		if (polls % SHOW_POLLS == 0 && *out->text && strcmp(out->text, shown.text)) {
+			if (!*shown.text && out->count != count)
+				fprintf(stderr,
+					"replicas: the change continues if you interrupt this command; to cancel it, set the count to %u\n",
+					out->count);
 			shown = *out;
 			fprintf(stderr, "replicas: %s\n", out->text);
 		}
@@ -53,6 +81,10 @@ int replicas_change(const char *value, struct replicas_state *out)
 	}
 	if (status != EXIT_OK)
 		return status;
+	if (out->count != count && out->count != before)
+		return fail(EXIT_REFUSED,
+			    "another command has changed the replica count to %u; try again",
+			    out->count);
 	if (out->count != count)
 		return fail(EXIT_REFUSED, "the replica count stays %u: %s", out->count,
 			    *out->text ? out->text : "the change was interrupted; try again");

@@ -22,4 +22,7 @@ int replicas_read(struct replicas_state *out);
 /* Wait for the end of the change, which continues if this program ends. */
 int replicas_change(const char *value, struct replicas_state *out);
 
+/* For "status": print the pending change, if there is one. */
+void replicas_show_pending(void);
+
 #endif

@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <common/wire/generated/reconfigure.h>
+
 #include "permit.h"
 
 /* What permit_check() may add to a message, and to each step of a transaction. */
@@ -115,7 +117,7 @@ static void wait_for_rules(struct access *a, struct control_client *client, uint
 static bool is_status(uint16_t type)
 {
 	return type == WIRE_CTL_STATUS || type == WIRE_CTL_RING_SHOW || type == WIRE_CTL_COUNTERS ||
-	       type == WIRE_CTL_ATTR_SHOW;
+	       type == WIRE_CTL_ATTR_SHOW || type == WIRE_RECONFIGURE_QUERY;
 }
 
 void access_request(struct access *a, struct control_client *client, uint16_t type,

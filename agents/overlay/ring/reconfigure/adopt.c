@@ -5,15 +5,20 @@
 /* Without this, lookups would find the new classes only after several rounds of maintenance. */
 static void neighbours_update(struct ring *ring, const struct change_plan *plan)
 {
-	uint32_t n = 0;
+	struct ring_peer succ[RING_SUCC_MAX];
+	uint32_t n = ring->succ_n;
 
-	for (uint32_t i = 0; i < ring->succ_n; i++) {
-		if (ring->succ[i].class < plan->replicas)
-			ring->succ[n++] = ring->succ[i];
+	/* Substitutes change their position, and with it the order of the list. */
+	memcpy(succ, ring->succ, n * sizeof(*succ));
+	ring->succ_n = 0;
+	for (struct ring_peer *p = succ; p < succ + n; p++) {
+		if (plan->vacant >> p->class & 1)
+			continue;
+		p->class = change_class_after(plan, p->class);
+		ring_offer(ring, p, true);
 	}
-	ring->succ_n = n;
 	ring->finger_n = 0;
-	ring->has_pred &= ring->pred.class < plan->replicas;
+	ring->has_pred &= ring->pred.class < plan->replicas && !plan->vacant;
 	for (uint8_t c = 0; c < plan->replicas; c++) {
 		const struct ring_peer head = { .id = plan->head[c].id,
 						.addr = plan->head[c].addr,
@@ -30,7 +35,8 @@ static void arc_renew(struct ring *ring, const struct change_part *p)
 
 	if (p->role != ROLE(OWNER))
 		h->arc = (struct ring_arc){ .class = p->class, .open = true };
-	if (p->role == ROLE(SPARE) && !MUTANT(reconfigure_damage_served))
+	h->arc.class = change_class_after(&p->plan, h->arc.class);
+	if ((p->role == ROLE(SPARE) || p->damaged) && !MUTANT(reconfigure_damage_served))
 		ring_lost_add(&ring->repair.status.lost, &(struct ring_arc){ .open = true });
 	h->has_arc = true;
 	h->arc.epoch = p->plan.epoch;
@@ -45,7 +51,7 @@ static void arc_renew(struct ring *ring, const struct change_part *p)
 	neighbours_update(ring, &p->plan);
 }
 
-/* Every owner takes part in a change, so the arc of any other node has been taken over. */
+/* Every owner takes part in a change, so the arc of any other node has been taken over or was vacant. */
 static bool owns_after(const struct ring *ring, const struct change_part *p,
 		       const struct grid_record *record)
 {
@@ -56,7 +62,8 @@ static bool owns_after(const struct ring *ring, const struct change_part *p,
 		return record->replicas < 3 &&
 		       xos_id_eq(&p->plan.head[p->class].id, &ring->hard.id);
 	return p->role == ROLE(LEARNER) ||
-	       (ring->hard.has_arc && ring->hard.arc.class < record->replicas);
+	       (ring->hard.has_arc &&
+		change_class_after(&p->plan, ring->hard.arc.class) < record->replicas);
 }
 
 /* The node acts before this is durable: after a crash it is sealed again, and adopts the record again. */

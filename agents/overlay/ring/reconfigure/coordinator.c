@@ -3,9 +3,15 @@
 #include <overlay/ring/reconfigure/reconfigure_priv.h>
 
 #define ATTEMPTS_MAX 3
-/* Time that a node may seem to be down before an attempt, and that transfers may delay one. */
-#define DOWN_NS	     (2 * ENV_SEC)
-#define MOVING_NS    (600 * ENV_SEC)
+/* A change is refused when an obstacle has lasted this long; see change_obstacle_passes(). */
+#define OBSTACLE_NS  (2 * ENV_SEC)
+#define PASSING_NS   (8 * ENV_SEC)
+/* Time for the learners of a failed attempt to join again. */
+#define REJOIN_NS    (600 * ENV_SEC)
+/* Time that the nodes may prepare without moving any keys. */
+#define STUCK_NS     (40 * ENV_SEC)
+/* Interval of reconfigure-progress. */
+#define PUBLISH_NS   ENV_SEC
 /* Time to freeze the arcs and verify them. */
 #define FREEZE_NS    (20 * ENV_SEC)
 /* Clients time out after 5 seconds, so a longer pause than this and 8 round trips cancels the attempt. */
@@ -24,7 +30,8 @@
  * @generation: in which the attempt began
  * @step_ns: when the step began
  * @paused_ns: when clients began to wait
- * @up_ns: when no node last seemed to be down
+ * @fine_ns: when a survey last found no lasting obstacle, or a preparing node last moved keys
+ * @publish_ns: when the progress is due
  * @timer: repeats the requests
  * @walk: lists the nodes, and later verifies that they own all keys
  * @roster: the nodes
@@ -38,7 +45,8 @@ struct change_coordinator {
 	uint32_t generation;
 	uint64_t step_ns;
 	uint64_t paused_ns;
-	uint64_t up_ns;
+	uint64_t fine_ns;
+	uint64_t publish_ns;
 	struct env_timer timer;
 	struct ring_walk walk;
 	struct change_roster roster;
@@ -68,9 +76,13 @@ static void step_begin(struct ring *ring, uint8_t step)
 {
 	struct change_coordinator *c = coordinator_of(ring);
 
+	/* No step is skipped, and only the commit leads to the last one. */
+	xassert(c->status.running && c->status.step != STEP(RESUME));
+	xassert(step == STEP(NONE) || step == c->status.step + 1);
+	xassert(step != STEP(RESUME) || ring->link->record.change == c->plan.change);
 	ring_walk_stop(ring, &c->walk);
 	c->status.step = step;
-	c->step_ns = c->up_ns = env_now(ring->env);
+	c->step_ns = c->fine_ns = env_now(ring->env);
 	c->proposed = false;
 	if (step == STEP(PAUSE))
 		c->paused_ns = c->step_ns;
@@ -81,12 +93,14 @@ static void finish(struct ring *ring)
 {
 	struct change_coordinator *c = coordinator_of(ring);
 
+	xassert(c->status.step == (c->status.obstacle ? STEP(NONE) : STEP(RESUME)));
 	if (c->status.step == STEP(RESUME))
 		c->status.pause_ns = env_now(ring->env) - c->paused_ns;
 	ring->reconfigure->count.refused += c->status.obstacle != RECONFIGURE_FINE;
 	c->status.running = false;
 	ring_walk_stop(ring, &c->walk);
 	env_timer_cancel(ring->env, &c->timer);
+	change_progress_publish(ring);
 }
 
 /* @n: the node that has caused it, or NULL. */
@@ -98,7 +112,8 @@ static void attempt_cancel(struct ring *ring, enum reconfigure_obstacle why,
 	change_blame(&c->status, why, n ? &n->peer.addr : NULL, n ? n->machine : "");
 	if (c->status.step != STEP(NONE))
 		step_begin(ring, STEP(NONE));
-	if (++c->attempts == ATTEMPTS_MAX || why == RECONFIGURE_CANCELLED)
+	if (++c->attempts == ATTEMPTS_MAX || why == RECONFIGURE_CANCELLED ||
+	    why == RECONFIGURE_NODE_STUCK)
 		finish(ring);
 }
 
@@ -108,9 +123,11 @@ static void attempt_begin(struct ring *ring)
 
 	c->plan = (struct change_plan){ .change = env_random(ring->env) | 1,
 					.replicas = c->status.replicas,
+					.vacant = (uint8_t)change_coverage_vacant(
+						&c->roster.coverage, ring),
 					.recovered = ring->link->record.recovered };
-	if (!change_roster_assign(&c->roster, ring, &c->plan)) {
-		c->status.obstacle = RECONFIGURE_FEW_MACHINES;
+	change_roster_assign(&c->roster, ring, &c->plan, &c->status);
+	if (c->status.obstacle) {
 		finish(ring);
 		return;
 	}
@@ -134,15 +151,15 @@ static void survey_done(struct ring_walk *walk)
 	uint64_t now = env_now(ring->env);
 
 	*s = c->found;
-	change_roster_check(&c->roster, ring, s);
-	if (!walk->complete || !change_roster_find(&c->roster, &ring->hard.id))
+	if (walk->status || !change_roster_find(&c->roster, &ring->hard.id))
 		change_blame(s, RECONFIGURE_NODE_MOVING, NULL, "");
-	if (s->obstacle != RECONFIGURE_NODE_DOWN)
-		c->up_ns = now;
+	change_roster_check(&c->roster, ring, s);
+	if (change_obstacle_passes(s->obstacle))
+		c->fine_ns = now;
 	if (!s->obstacle)
 		attempt_begin(ring);
-	else if (s->obstacle == RECONFIGURE_MANY_NODES || now - c->up_ns > DOWN_NS ||
-		 now - c->step_ns > MOVING_NS)
+	else if (s->obstacle == RECONFIGURE_MANY_NODES || now - c->fine_ns > OBSTACLE_NS ||
+		 now - c->step_ns > (c->attempts ? REJOIN_NS : PASSING_NS))
 		finish(ring);
 }
 
@@ -150,8 +167,11 @@ static void survey_begin(struct ring *ring)
 {
 	struct change_coordinator *c = coordinator_of(ring);
 
-	c->found = (struct reconfigure_status){ .running = true, .replicas = c->status.replicas };
+	c->found = (struct reconfigure_status){ .command = c->status.command,
+						.running = true,
+						.replicas = c->status.replicas };
 	c->roster.n = 0;
+	c->roster.coverage = (struct change_coverage){ 0 };
 	c->walk = (struct ring_walk){ .member = survey_member, .done = survey_done, .ctx = ring };
 	ring_walk_start(ring, &c->walk);
 }
@@ -163,10 +183,23 @@ static void verify_member(struct ring_walk *walk, const struct ring_member *m)
 
 	if (!m->reachable)
 		return;
+	change_coverage_add(&c->roster.coverage, &m->arc);
 	if (!n || n->role != ROLE(OWNER))
 		c->roster.strangers++;
 	else if (!m->arc.start.len)
 		c->plan.head[m->arc.class] = (struct wire_node){ .id = m->id, .addr = m->addr };
+}
+
+/* A vacant class gets the head of its substitute. If it is dropped, any node fills its entry. */
+static void heads_complete(struct change_plan *plan, uint8_t classes)
+{
+	plan->head_n = (uint32_t)max_u64(plan->replicas, classes);
+	for (uint8_t c = plan->replicas; c < classes; c++)
+		plan->head[change_class_after(plan, c)] = plan->head[c];
+	for (uint8_t c = plan->replicas; c < classes; c++) {
+		if (plan->vacant >> c & 1)
+			plan->head[c] = plan->head[0];
+	}
 }
 
 /* The frozen arcs must be all arcs: a node may have joined since the survey. */
@@ -180,8 +213,9 @@ static void verify_done(struct ring_walk *walk)
 		owners += n->role == ROLE(OWNER);
 	if (c->roster.strangers && !MUTANT(reconfigure_owners_unverified)) {
 		attempt_cancel(ring, RECONFIGURE_NODE_MOVING, NULL);
-	} else if (walk->complete && walk->count >= owners) {
-		c->plan.head_n = (uint32_t)max_u64(c->plan.replicas, ring->hard.replicas);
+	} else if (!walk->status && walk->count >= owners &&
+		   change_coverage_vacant(&c->roster.coverage, ring) == c->plan.vacant) {
+		heads_complete(&c->plan, ring->hard.replicas);
 		step_begin(ring, STEP(COPY));
 	}
 }
@@ -191,6 +225,7 @@ static void verify_start(struct ring *ring)
 	struct change_coordinator *c = coordinator_of(ring);
 
 	c->roster.strangers = 0;
+	c->roster.coverage = (struct change_coverage){ 0 };
 	c->walk = (struct ring_walk){ .member = verify_member, .done = verify_done, .ctx = ring };
 	ring_walk_start(ring, &c->walk);
 }
@@ -246,6 +281,10 @@ void change_report_recv(struct ring *ring, const struct env_peer *from,
 		return;
 	}
 	n->heard_ns = env_now(ring->env);
+	if (r->moved > n->moved) {
+		n->moved = r->moved;
+		c->fine_ns = n->heard_ns;
+	}
 	n->completed = (uint8_t)max_u64(n->completed, r->completed);
 	if (step == STEP(CHECK))
 		n->ticket = r->ticket;
@@ -276,8 +315,11 @@ static void attempt_check(struct ring *ring)
 	/* A handover takes as long as its data needs, so the progress names the node instead. */
 	if (step == STEP(PREPARE) && late)
 		change_blame(&c->status, RECONFIGURE_FINE, &late->peer.addr, late->machine);
-	if ((step == STEP(FREEZE) && now - c->step_ns > FREEZE_NS) ||
-	    (step >= STEP(PAUSE) && now - c->paused_ns > PAUSE_NS + 8 * ENV_MS * c->plan.rtt_ms))
+	if (step == STEP(PREPARE) && now - c->fine_ns > STUCK_NS)
+		attempt_cancel(ring, RECONFIGURE_NODE_STUCK, late);
+	else if ((step == STEP(FREEZE) && now - c->step_ns > FREEZE_NS) ||
+		 (step >= STEP(PAUSE) &&
+		  now - c->paused_ns > PAUSE_NS + 8 * ENV_MS * c->plan.rtt_ms))
 		attempt_cancel(ring, RECONFIGURE_NODE_SLOW, late);
 	else
 		requests_send(ring);
@@ -289,6 +331,10 @@ static void coordinator_fire(void *ctx)
 	struct change_coordinator *c = coordinator_of(ring);
 
 	env_timer_set(ring->env, &c->timer, RECONFIGURE_REPEAT_NS);
+	if (env_now(ring->env) >= c->publish_ns) {
+		c->publish_ns = env_now(ring->env) + PUBLISH_NS;
+		change_progress_publish(ring);
+	}
 	if (c->status.step == STEP(RESUME)) {
 		requests_send(ring);
 		if (env_now(ring->env) - c->step_ns > RESUME_NS)
@@ -318,6 +364,17 @@ void change_coordinator_wake(struct ring *ring)
 			      c->status.step ? 0 : env_random_below(ring->env, ENV_SEC));
 }
 
+/* Return: false if the commit has been proposed. */
+bool change_coordinator_cancel(struct ring *ring)
+{
+	const struct change_coordinator *c = coordinator_of(ring);
+
+	if (c->proposed || c->status.step == STEP(RESUME))
+		return false;
+	attempt_cancel(ring, RECONFIGURE_CANCELLED, NULL);
+	return true;
+}
+
 int reconfigure_start(struct ring *ring, uint8_t replicas)
 {
 	struct change_coordinator *c = coordinator_of(ring);
@@ -326,10 +383,9 @@ int reconfigure_start(struct ring *ring, uint8_t replicas)
 		return -EINVAL;
 	if (replicas == reconfigure_target(ring))
 		return 0;
-	if (c->status.running && replicas == ring->hard.replicas && !c->proposed) {
-		attempt_cancel(ring, RECONFIGURE_CANCELLED, NULL);
+	if (replicas == ring->hard.replicas &&
+	    change_cancel(ring, reconfigure_progress(ring)->command))
 		return 0;
-	}
 	if (reconfigure_target(ring))
 		return -EBUSY;
 	if (replicas != ring->hard.replicas &&
@@ -337,10 +393,12 @@ int reconfigure_start(struct ring *ring, uint8_t replicas)
 	     (ring->state == RING_LEFT && !ring->shift.rejoin)))
 		return -EAGAIN;
 	memset(c, 0, offsetof(struct change_coordinator, timer));
+	ring->reconfigure->remote.until_ns = 0;
+	c->status.command = env_random(ring->env) | 1;
 	c->status.replicas = replicas;
 	c->status.running = replicas != ring->hard.replicas;
 	c->generation = ring->link->record.generation;
-	c->step_ns = c->up_ns = env_now(ring->env);
+	c->step_ns = c->fine_ns = env_now(ring->env);
 	if (c->status.running)
 		env_timer_set(ring->env, &c->timer, 0);
 	return 0;
@@ -349,13 +407,6 @@ int reconfigure_start(struct ring *ring, uint8_t replicas)
 const struct reconfigure_status *reconfigure_status(const struct ring *ring)
 {
 	return &coordinator_of(ring)->status;
-}
-
-uint8_t reconfigure_target(const struct ring *ring)
-{
-	const struct reconfigure_status *s = reconfigure_status(ring);
-
-	return s->running ? s->replicas : ring->reconfigure->part.plan.replicas;
 }
 
 size_t change_coordinator_size(void)

@@ -29,10 +29,16 @@ struct change_decision {
 	struct env_peer proposer;
 };
 
-/* The acceptors are the heads of the old classes; also of the new ones if that tolerates no failure. */
+/*
+ * A bit for each class whose head is an acceptor: the old classes that have nodes, and also the new
+ * ones if the old count tolerates no failure.
+ */
 static uint32_t acceptors(const struct ring *ring)
 {
-	return ring->hard.replicas >= 3 ? ring->hard.replicas : ring->reconfigure->part.plan.head_n;
+	const struct change_plan *plan = &ring->reconfigure->part.plan;
+	uint32_t n = ring->hard.replicas >= 3 ? ring->hard.replicas : plan->head_n;
+
+	return ((1U << n) - 1) & ~(uint32_t)plan->vacant;
 }
 
 static void vote_send(struct ring *ring)
@@ -45,7 +51,7 @@ static void vote_send(struct ring *ring)
 /*
  * All owners took part in @change before any node was sealed, and a commit leaves each of them sealed
  * for the rest of the generation. An owner that serves outside the change thus proves its cancellation,
- * even if the acceptors have long been replaced.
+ * even if the acceptors have long been replaced. An owner of a vacant class has no lease meanwhile.
  */
 static bool proves_cancelled(const struct ring *ring, uint64_t change)
 {
@@ -91,10 +97,10 @@ static void request_send(struct ring *ring)
 	const struct change_decision *d = ring->reconfigure->decision;
 	struct env_peer to;
 
-	for (uint32_t i = 0; i < acceptors(ring); i++) {
+	for (uint32_t i = 0; i < plan->head_n; i++) {
 		to = change_head(plan, i);
 		ring_known_refresh(ring, &to);
-		if (!(d->votes >> i & 1))
+		if ((acceptors(ring) & ~d->votes) >> i & 1)
 			ring_link_send(ring->link, &wire_reconfigure_ballot_msg, &d->request, &to,
 				       true);
 	}
@@ -115,9 +121,10 @@ void change_vote_recv(struct ring *ring, const struct env_peer *from,
 		change_part_cancel(ring);
 		return;
 	}
-	while (i < acceptors(ring) && !xos_id_eq(&p->plan.head[i].id, &from->id))
+	while (i < p->plan.head_n &&
+	       !(acceptors(ring) >> i & 1 && xos_id_eq(&p->plan.head[i].id, &from->id)))
 		i++;
-	if (i == acceptors(ring) || !d->request.ballot)
+	if (i == p->plan.head_n || !d->request.ballot)
 		return;
 	d->seen = max_u64(d->seen, v->promised);
 	if ((d->request.accept ? v->accepted : v->promised) != d->request.ballot)
@@ -127,7 +134,7 @@ void change_vote_recv(struct ring *ring, const struct env_peer *from,
 		d->request.commit = v->commit;
 	}
 	d->votes |= 1U << i;
-	if (ring_bits(d->votes) < quorum_majority(acceptors(ring)))
+	if (ring_bits(d->votes) < quorum_majority(ring_bits(acceptors(ring))))
 		return;
 	d->chosen = d->request.accept;
 	d->request.accept = true;

@@ -120,7 +120,8 @@ static int item_merge(struct ring *ring, const struct wire_ring_item *item, stru
 	*op = (struct store_op){ .key = page_key(rc->feeds->arc.class, item->key, mem) };
 	err = store_get(ring->store, op->key, &have);
 	if (!err || err == -ENOENT)
-		err = rc->user.merge(rc->user.ctx, item->key, buf_bytes(&have), item->record, &out);
+		err = rc->user.merge(rc->user.ctx, item->key, buf_bytes(&have), item->record,
+				     ring->hard.has_arc && !change_part_substitutes(ring), &out);
 	if (err || !out.len)
 		return err;
 	op->value = buf_bytes(&out);
@@ -203,7 +204,9 @@ static void class_next(struct ring *ring, uint8_t previous)
 	struct change_feeds *all = ring->reconfigure->feeds;
 
 	all->sought = all->arc;
-	all->sought.class = (uint8_t)((previous + 1) % ring->hard.replicas);
+	do
+		all->sought.class = ++previous % ring->hard.replicas;
+	while (ring->reconfigure->part.plan.vacant >> all->sought.class & 1);
 }
 
 static void owner_found(struct ring_route *route, int status, const struct env_peer *from,
@@ -243,7 +246,7 @@ void change_feeds_start(struct ring *ring, const struct ring_arc *arc)
 
 	all->arc = *arc;
 	all->classes = MUTANT(reconfigure_one_source) ? 1 : quorum_majority(ring->hard.replicas);
-	all->classes -= arc->class < ring->hard.replicas;
+	all->classes -= arc->class < ring->hard.replicas && !change_part_substitutes(ring);
 	all->found_ns = env_now(ring->env);
 	class_next(ring, arc->class);
 	ring_route_init(&all->route, ring, owner_found, NULL);

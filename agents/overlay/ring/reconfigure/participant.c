@@ -6,6 +6,7 @@
 #include <overlay/ring/reconfigure/reconfigure_priv.h>
 
 #include <overlay/ring/placement/placement.h>
+#include <overlay/ring/stream/counters.h>
 
 /* Interval at which a step is checked for completion, before and while clients wait. */
 #define POLL_NS	       (50 * ENV_MS)
@@ -28,7 +29,29 @@ bool reconfigure_defers_join(struct ring *ring)
 	return p->parked;
 }
 
-/* A learner with an incomplete copy must not serve it; see owns_after(). */
+/* Does this owner copy its keys into a vacant class? */
+bool change_part_substitutes(const struct ring *ring)
+{
+	const struct change_part *p = &ring->reconfigure->part;
+
+	return p->role == ROLE(OWNER) && ring->hard.has_arc &&
+	       change_class_after(&p->plan, ring->hard.arc.class) != ring->hard.arc.class;
+}
+
+bool reconfigure_defers_purge(const struct ring *ring)
+{
+	return reconfigure_reached(ring, STEP(FREEZE)) && change_part_substitutes(ring) &&
+	       !MUTANT(reconfigure_substitute_purged);
+}
+
+bool reconfigure_excludes(const struct ring *ring, uint8_t class)
+{
+	return reconfigure_reached(ring, STEP(FREEZE)) &&
+	       ring->reconfigure->part.plan.vacant >> class & 1 &&
+	       !MUTANT(reconfigure_vacant_leased);
+}
+
+/* A learner or substitute with an incomplete copy must not serve it; see owns_after(). */
 void reconfigure_damaged(struct ring *ring, bool rolled_back)
 {
 	struct change_part *p = &ring->reconfigure->part;
@@ -37,6 +60,7 @@ void reconfigure_damaged(struct ring *ring, bool rolled_back)
 		return;
 	if (p->role == ROLE(LEARNER))
 		p->role = ROLE(SPARE);
+	p->damaged = change_part_substitutes(ring);
 	if (rolled_back)
 		p->promised = UINT64_MAX;
 	ring->misc_dirty = true;
@@ -50,6 +74,10 @@ static void report(struct ring *ring, const struct env_peer *to, uint64_t change
 					     .ticket = rc->ticket,
 					     .epoch = ring->hard.arc.epoch,
 					     .recovered = rc->part.recovered,
+					     .moved = ring->count.items_sent +
+						      ring->count.items_purged +
+						      copy_counters(ring)->items_matched,
+					     .has_moved = true,
 					     .copied = rc->part.copied };
 
 	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++)
@@ -77,7 +105,7 @@ void change_part_clear(struct ring *ring)
 void change_part_cancel(struct ring *ring)
 {
 	struct ring_reconfigure *rc = ring->reconfigure;
-	bool parked = rc->part.parked;
+	bool parked = rc->part.parked, has_copy = reconfigure_defers_purge(ring);
 
 	env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY, "the change to %u replicas is cancelled",
 		rc->part.plan.replicas);
@@ -87,11 +115,15 @@ void change_part_cancel(struct ring *ring)
 	ring_serving_notify(ring, false);
 	if (parked)
 		ring_purge_start(ring, ring_join_start);
+	else if (has_copy)
+		ring_purge_start(ring, NULL);
 }
 
+/* Items that a cancelled attempt has left at a substitute may have been deleted since. */
 static bool arc_settled(const struct ring *ring)
 {
-	return ring->state == RING_OWNER && ring_shift_free(ring);
+	return ring->state == RING_OWNER && ring_shift_free(ring) &&
+	       !(change_part_substitutes(ring) && ring->purge.active);
 }
 
 static bool votes_drained(struct ring_reconfigure *rc)
@@ -103,12 +135,14 @@ static bool votes_drained(struct ring_reconfigure *rc)
 static void copy_start(struct ring *ring)
 {
 	const struct change_part *p = &ring->reconfigure->part;
+	struct ring_arc arc = ring->hard.arc;
 
+	arc.class = change_class_after(&p->plan, arc.class);
 	if (p->role == ROLE(LEARNER))
 		change_feeds_start(ring, &(struct ring_arc){ .class = p->class, .open = true });
 	else if (p->role == ROLE(OWNER) && p->plan.replicas < ring->hard.replicas &&
-		 ring->hard.arc.class < p->plan.replicas)
-		change_feeds_start(ring, &ring->hard.arc);
+		 arc.class < p->plan.replicas)
+		change_feeds_start(ring, &arc);
 }
 
 /* Begin the requested step, unless its precondition does not hold yet. */
@@ -116,6 +150,7 @@ static void step_enter(struct ring *ring)
 {
 	struct change_part *p = &ring->reconfigure->part;
 
+	xassert(p->completed == p->step && p->requested == p->step + 1);
 	if (p->requested == STEP(PREPARE)) {
 		placement_pause(ring, true);
 		placement_move(ring, p->role == ROLE(OWNER) ? PLAN_NO_CLASS : p->class);
@@ -151,6 +186,10 @@ static bool step_complete(struct ring *ring)
 	case STEP(PREPARE):
 		return p->role == ROLE(OWNER) ? arc_settled(ring) : p->parked;
 	case STEP(COPY):
+		/* A removed node may still run, with a lease from before the freeze. */
+		if (p->plan.vacant && env_now(ring->env) - p->step_ns < ring_lease_wait(ring) &&
+		    !MUTANT(reconfigure_lease_outlasts))
+			return false;
 		return change_feeds_poll(ring) >= CHANGE_COPY_FOLLOWS;
 	case STEP(PAUSE):
 		return !rc->user.committing(rc->user.ctx) ||
@@ -173,6 +212,8 @@ static bool can_continue(struct ring *ring)
 
 	if (env_now(ring->env) - p->heard_ns > change_patience_ns(&p->plan, p->step) ||
 	    change_feeds_poll(ring) == CHANGE_COPY_STALLED)
+		return false;
+	if (p->step < STEP(SEAL) && !ring_disk_writable(ring_disk(ring)))
 		return false;
 	if (ring->shift.leaving || (ring->state == RING_LEFT && !ring->shift.rejoin))
 		return false;
@@ -214,6 +255,9 @@ void change_part_poll(void *ctx)
 
 static bool request_valid(const struct ring *ring, const struct wire_reconfigure_request *q)
 {
+	if (q->plan.vacant >> ring->hard.replicas ||
+	    ring_bits(q->plan.vacant) >= quorum_veto(ring->hard.replicas))
+		return false;
 	if (q->role != ROLE(OWNER) &&
 	    (q->class < ring->hard.replicas || q->class >= q->plan.replicas))
 		return false;

@@ -36,6 +36,23 @@ const struct grid_record *reconfigure_record(const struct ring *ring)
 	return &ring->link->record;
 }
 
+/*
+ * The class that the owners of @class have after the commit. The first dropped classes substitute for
+ * the vacant ones that remain.
+ */
+uint8_t change_class_after(const struct change_plan *plan, uint8_t class)
+{
+	uint32_t wanted = plan->vacant & ((1U << plan->replicas) - 1);
+
+	if (class < plan->replicas || plan->vacant >> class & 1)
+		return class;
+	for (uint8_t c = plan->replicas; c < class && wanted; c++) {
+		if (!(plan->vacant >> c & 1))
+			wanted &= wanted - 1;
+	}
+	return wanted ? (uint8_t)__builtin_ctz(wanted) : class;
+}
+
 /* The result borrows @plan. */
 struct wire_reconfigure_plan change_plan_wire(const struct change_plan *plan)
 {
@@ -44,6 +61,8 @@ struct wire_reconfigure_plan change_plan_wire(const struct change_plan *plan)
 					       .epoch = plan->epoch,
 					       .recovered = plan->recovered,
 					       .rtt_ms = plan->rtt_ms,
+					       .vacant = plan->vacant,
+					       .has_vacant = plan->vacant,
 					       .heads = { .v = plan->head, .n = plan->head_n } };
 }
 
@@ -55,6 +74,7 @@ void change_plan_get(struct change_plan *plan, const struct wire_reconfigure_pla
 				      .replicas = in->replicas,
 				      .epoch = in->epoch,
 				      .recovered = in->recovered,
+				      .vacant = in->vacant,
 				      .rtt_ms = in->rtt_ms };
 	while (plan->head_n < RING_CLASSES_MAX &&
 	       wire_node_list_next(&in->heads, &pos, &plan->head[plan->head_n]))
@@ -75,6 +95,7 @@ struct bytes reconfigure_encode(const struct ring *ring, uint8_t *mem)
 		.promised = p->promised,
 		.accepted = p->accepted,
 		.commit = p->commit,
+		.damaged = p->damaged,
 	};
 	int err = 0;
 
@@ -103,6 +124,7 @@ int reconfigure_load(struct ring *ring, struct bytes stored)
 					 .step = STEP(SEAL),
 					 .promised = s.promised,
 					 .accepted = s.accepted,
+					 .damaged = s.damaged,
 					 .commit = s.commit };
 	change_plan_get(&rc->part.plan, &s.plan);
 	change_decide(ring, false);
@@ -118,6 +140,8 @@ bool reconfigure_recv(struct ring *ring, const struct env_peer *from, const stru
 		struct wire_reconfigure_items items;
 		struct wire_reconfigure_ballot ballot;
 		struct wire_reconfigure_vote vote;
+		struct wire_reconfigure_progress progress;
+		struct wire_reconfigure_cancel cancel;
 	} m;
 
 	if (!wire_reconfigure_request_body_decode(h, &m.request))
@@ -132,6 +156,10 @@ bool reconfigure_recv(struct ring *ring, const struct env_peer *from, const stru
 		change_ballot_recv(ring, from, &m.ballot);
 	else if (!wire_reconfigure_vote_body_decode(h, &m.vote))
 		change_vote_recv(ring, from, &m.vote);
+	else if (!wire_reconfigure_progress_body_decode(h, &m.progress))
+		change_progress_recv(ring, from, &m.progress);
+	else if (!wire_reconfigure_cancel_body_decode(h, &m.cancel))
+		change_cancel(ring, m.cancel.command);
 	else
 		return h->type == WIRE_RECONFIGURE_NOTICE;
 	return true;

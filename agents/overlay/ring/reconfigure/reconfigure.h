@@ -11,7 +11,7 @@
 /* Nodes of a grid whose count can decrease. The coordinator polls each of them. */
 #define RECONFIGURE_ROSTER_MAX 1024
 
-/* What delays a change, or has ended it. */
+/* What delays a change, or has ended it. The numbers are sent in reconfigure-progress. */
 enum reconfigure_obstacle {
 	RECONFIGURE_FINE,
 	RECONFIGURE_NODE_DOWN,
@@ -21,10 +21,19 @@ enum reconfigure_obstacle {
 	RECONFIGURE_FEW_MACHINES,
 	RECONFIGURE_MANY_NODES,
 	RECONFIGURE_CANCELLED,
+	RECONFIGURE_NODE_STALLED,
+	RECONFIGURE_NODE_FULL,
+	RECONFIGURE_NODE_REBUILDING,
+	RECONFIGURE_NODE_SMALL,
+	RECONFIGURE_NODE_STUCK,
+	RECONFIGURE_NODE_OLD,
+	RECONFIGURE_NO_MAJORITY,
+	RECONFIGURE_OBSTACLES
 };
 
 /**
- * struct reconfigure_status - the last change that this node has coordinated
+ * struct reconfigure_status - the progress or the result of a change
+ * @command: identifies it
  * @running: it has not ended
  * @replicas: the count that was requested
  * @step: enum wire_reconfigure_step
@@ -36,6 +45,7 @@ enum reconfigure_obstacle {
  * @pause_ns: from the pause of commits until all nodes served again
  */
 struct reconfigure_status {
+	uint64_t command;
 	bool running;
 	uint8_t replicas;
 	uint8_t step;
@@ -73,7 +83,7 @@ struct reconfigure_counters {
  * @committing: does this node manage a commit that may hold votes?
  * @drained: are all votes in its arc decided? Raises @recovered; see struct grid_record
  * @merge: append to @out the record @have with the item of @other, if that is newer. Returns 0 or a
- *	negative errno
+ *	negative errno. @served: @have is in the node's arc
  * @adopted: the count has changed; no earlier request may be sent or counted any more
  */
 struct reconfigure_user {
@@ -81,23 +91,26 @@ struct reconfigure_user {
 	bool (*committing)(void *ctx);
 	bool (*drained)(void *ctx, uint64_t *recovered);
 	int (*merge)(void *ctx, struct bytes key, struct bytes have, struct bytes other,
-		     struct buf *out);
+		     bool served, struct buf *out);
 	void (*adopted)(void *ctx);
 };
 
 void reconfigure_user_set(struct ring *ring, const struct reconfigure_user *user);
 
 /*
- * Coordinate a change to @replicas. The current count cancels this node's change.
+ * Coordinate a change to @replicas. The current count cancels the pending change of any node.
  * Return: 0; -EINVAL; -EAGAIN this node owns no arc of a complete grid; -EBUSY another change is running.
  */
 int reconfigure_start(struct ring *ring, uint8_t replicas);
 
+/* The last change that this node has coordinated. */
 const struct reconfigure_status *reconfigure_status(const struct ring *ring);
+/* The same, unless another node has reported a later one. */
+const struct reconfigure_status *reconfigure_progress(const struct ring *ring);
 const struct reconfigure_counters *reconfigure_counters(const struct ring *ring);
 const struct grid_record *reconfigure_record(const struct ring *ring);
 
-/* The count of the change that this node coordinates or takes part in, or 0. */
+/* The count of the change that this node coordinates, takes part in or has heard of, or 0. */
 uint8_t reconfigure_target(const struct ring *ring);
 
 /* Is this node at @step of a change, or beyond it? It must then obey that step's restriction. */
@@ -135,6 +148,15 @@ int reconfigure_load(struct ring *ring, struct bytes stored);
 
 /* The node is about to join. Return: true if it must keep its store and wait for the end of a change. */
 bool reconfigure_defers_join(struct ring *ring);
+
+/* Does the node hold a copy outside its arc, which no purge may delete? */
+bool reconfigure_defers_purge(const struct ring *ring);
+
+/* Does a change go on without @class? An owner of it that returns must then get no lease. */
+bool reconfigure_excludes(const struct ring *ring, uint8_t class);
+
+/* Pass the progress of a recent change on to a client agent, which the coordinator does not know. */
+void reconfigure_inform(struct ring *ring, const struct env_peer *client);
 
 /* The store has lost items or, with @rolled_back, any of its latest writes. */
 void reconfigure_damaged(struct ring *ring, bool rolled_back);

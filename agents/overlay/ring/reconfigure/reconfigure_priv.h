@@ -21,6 +21,7 @@ struct change_plan {
 	uint64_t recovered;
 	uint16_t rtt_ms;
 	uint8_t replicas;
+	uint8_t vacant;
 	uint32_t head_n;
 	struct wire_node head[RING_CLASSES_MAX];
 };
@@ -35,6 +36,7 @@ struct change_plan {
  * @step: the step whose restrictions apply
  * @completed: the last step that is complete
  * @parked: the node has no arc, and joins only after the change
+ * @damaged: see reconfigure-stored
  * @seal_saving: the write in flight contains the seal
  * @seal_durable: such a write has ended
  * @step_ns: when @step began
@@ -56,6 +58,7 @@ struct change_part {
 	uint8_t step;
 	uint8_t completed;
 	bool parked;
+	bool damaged;
 	bool seal_saving;
 	bool seal_durable;
 	uint64_t step_ns;
@@ -76,21 +79,51 @@ struct change_node {
 	uint8_t role;
 	uint8_t class;
 	uint8_t completed;
+	struct ring_disk disk;
 	uint64_t ticket;
+	uint64_t moved;
 	uint64_t copied;
 	uint64_t heard_ns;
+};
+
+/**
+ * struct change_coverage - the arcs that a walk has found so far
+ * @classes: a bit for each class that has an owner
+ * @broken: one of these has a gap or an overlap
+ * @last: the last arc
+ */
+struct change_coverage {
+	uint32_t classes;
+	bool broken;
+	struct ring_arc last;
 };
 
 /**
  * struct change_roster - the nodes of an attempt
  * @n: their number
  * @strangers: other owners that the verifying walk has found
+ * @coverage: of the current walk
  * @node: the nodes
  */
 struct change_roster {
 	uint32_t n;
 	uint32_t strangers;
+	struct change_coverage coverage;
 	struct change_node node[RECONFIGURE_ROSTER_MAX];
+};
+
+/**
+ * struct change_remote - a change that another node coordinates
+ * @status: as last reported
+ * @sender: of that report
+ * @until_ns: when it expires
+ * @cancel: the command that is to be cancelled
+ */
+struct change_remote {
+	struct reconfigure_status status;
+	struct env_peer sender;
+	uint64_t until_ns;
+	uint64_t cancel;
 };
 
 /**
@@ -103,6 +136,7 @@ struct change_roster {
  * @user: the key store
  * @count: counters
  * @coordinator: coordinator.c
+ * @remote: progress.c
  * @decision: decide.c
  * @source: source.c
  * @feeds: feed.c
@@ -116,6 +150,7 @@ struct ring_reconfigure {
 	struct reconfigure_user user;
 	struct reconfigure_counters count;
 	struct change_coordinator *coordinator;
+	struct change_remote remote;
 	struct change_decision *decision;
 	struct change_source *source;
 	struct change_feeds *feeds;
@@ -133,10 +168,12 @@ static inline uint64_t change_patience_ns(const struct change_plan *plan, uint8_
 }
 
 /* reconfigure.c */
+uint8_t change_class_after(const struct change_plan *plan, uint8_t class);
 struct wire_reconfigure_plan change_plan_wire(const struct change_plan *plan);
 void change_plan_get(struct change_plan *plan, const struct wire_reconfigure_plan *in);
 
 /* participant.c */
+bool change_part_substitutes(const struct ring *ring);
 void change_part_poll(void *ctx);
 void change_part_request(struct ring *ring, const struct env_peer *from,
 			 const struct wire_reconfigure_request *q);
@@ -171,7 +208,16 @@ void change_feeds_start(struct ring *ring, const struct ring_arc *arc);
 void change_feeds_stop(struct ring *ring);
 enum change_copy change_feeds_poll(struct ring *ring);
 
+/* progress.c */
+void change_progress_publish(struct ring *ring);
+void change_progress_recv(struct ring *ring, const struct env_peer *from,
+			  const struct wire_reconfigure_progress *m);
+bool change_cancel(struct ring *ring, uint64_t command);
+
 /* roster.c */
+void change_coverage_add(struct change_coverage *c, const struct ring_arc *arc);
+int change_coverage_vacant(const struct change_coverage *c, const struct ring *ring);
+bool change_obstacle_passes(enum reconfigure_obstacle obstacle);
 struct change_node *change_roster_find(struct change_roster *r, const struct xos_id *id);
 void change_blame(struct reconfigure_status *s, enum reconfigure_obstacle obstacle,
 		  const struct xos_addr *addr, const char *machine);
@@ -179,11 +225,13 @@ void change_roster_add(struct change_roster *r, const struct ring *ring,
 		       const struct ring_member *m, struct reconfigure_status *s);
 void change_roster_check(struct change_roster *r, const struct ring *ring,
 			 struct reconfigure_status *s);
-bool change_roster_assign(struct change_roster *r, struct ring *ring, struct change_plan *plan);
+void change_roster_assign(struct change_roster *r, struct ring *ring, struct change_plan *plan,
+			  struct reconfigure_status *s);
 
 /* coordinator.c */
 size_t change_coordinator_size(void);
 void change_coordinator_init(struct ring *ring, struct arena *arena);
+bool change_coordinator_cancel(struct ring *ring);
 void change_coordinator_wake(struct ring *ring);
 void change_report_recv(struct ring *ring, const struct env_peer *from,
 			const struct wire_reconfigure_report *r);

@@ -14,11 +14,37 @@ struct change_node *change_roster_find(struct change_roster *r, const struct xos
 	return NULL;
 }
 
+/* A walk reports the arcs in the order of their classes and keys. */
+void change_coverage_add(struct change_coverage *c, const struct ring_arc *arc)
+{
+	if (c->classes >> arc->class & 1)
+		c->broken |= c->last.open || c->last.class != arc->class ||
+			     !bytes_eq(ring_key_bytes(&c->last.end), ring_key_bytes(&arc->start));
+	else
+		c->broken |= arc->start.len || (c->classes && !c->last.open);
+	c->classes |= 1U << arc->class;
+	c->last = *arc;
+}
+
+/* Return: a bit for each class without any owner, or -1 if another class is not complete. */
+int change_coverage_vacant(const struct change_coverage *c, const struct ring *ring)
+{
+	if (c->broken || !c->last.open)
+		return -1;
+	return (int)(((1U << ring->hard.replicas) - 1) & ~c->classes);
+}
+
+/* Is it usual for a few seconds after a node has joined? */
+bool change_obstacle_passes(enum reconfigure_obstacle obstacle)
+{
+	return obstacle == RECONFIGURE_NODE_MOVING || obstacle == RECONFIGURE_NODE_OLD;
+}
+
 /* Record an obstacle. One that ends by itself hides no other. */
 void change_blame(struct reconfigure_status *s, enum reconfigure_obstacle obstacle,
 		  const struct xos_addr *addr, const char *machine)
 {
-	if (s->obstacle && obstacle == RECONFIGURE_NODE_MOVING)
+	if (s->obstacle && change_obstacle_passes(obstacle))
 		return;
 	s->obstacle = obstacle;
 	s->addr = addr ? *addr : (struct xos_addr){ 0 };
@@ -35,8 +61,11 @@ void change_roster_add(struct change_roster *r, const struct ring *ring,
 		       const struct ring_member *m, struct reconfigure_status *s)
 {
 	struct change_node *n = r->node + r->n, *first = r->node;
+	const struct member *listed = members_by_id(ring, &m->id);
 	bool increase = s->replicas > ring->hard.replicas;
 
+	if (!m->reachable && listed && listed->state == MEMBER_RETIRED)
+		return;
 	if (!m->reachable || change_roster_find(r, &m->id)) {
 		change_blame(s, RECONFIGURE_NODE_MOVING, &m->addr, m->machine);
 		return;
@@ -45,15 +74,41 @@ void change_roster_add(struct change_roster *r, const struct ring *ring,
 		change_blame(s, RECONFIGURE_MANY_NODES, NULL, "");
 		return;
 	}
+	if (m->claiming)
+		change_blame(s, RECONFIGURE_NODE_REBUILDING, &m->addr, m->machine);
+	if (!ring_disk_writable(&m->disk))
+		change_blame(s, m->disk.stalled ? RECONFIGURE_NODE_STALLED : RECONFIGURE_NODE_FULL,
+			     &m->addr, m->machine);
+	if (!feature_level_reached(ring->env, FEATURE_LEVEL_0_4) && m->level < FEATURE_LEVEL_0_4)
+		change_blame(s, RECONFIGURE_NODE_OLD, &m->addr, m->machine);
+	change_coverage_add(&r->coverage, &m->arc);
 	r->n++;
-	*n = (struct change_node){ .peer = { m->id, m->addr }, .class = m->arc.class };
+	*n = (struct change_node){ .peer = { m->id, m->addr },
+				   .class = m->arc.class,
+				   .disk = m->disk };
 	memcpy(n->machine, m->machine, sizeof(n->machine));
 	while (!same_machine(first, n))
 		first++;
 	s->machines += first == n;
 }
 
-/* Look for members that the walk has not found. */
+static void classes_check(const struct change_roster *r, const struct ring *ring,
+			  struct reconfigure_status *s)
+{
+	uint32_t present = ring_bits(r->coverage.classes);
+	int vacant = change_coverage_vacant(&r->coverage, ring);
+
+	if (vacant >= 0 && present < quorum_majority(ring->hard.replicas))
+		s->obstacle = RECONFIGURE_NO_MAJORITY;
+	else if (vacant >= 0 && present < s->replicas && s->machines < s->replicas)
+		s->obstacle = RECONFIGURE_FEW_MACHINES;
+	else if (vacant < 0 || (vacant && (present < s->replicas || !members_ready(ring))))
+		s->obstacle = RECONFIGURE_NODE_MOVING;
+	else if (!feature_level_reached(ring->env, FEATURE_LEVEL_0_4))
+		s->obstacle = RECONFIGURE_NODE_OLD;
+}
+
+/* Look for members and keys that the walk has not found. */
 void change_roster_check(struct change_roster *r, const struct ring *ring,
 			 struct reconfigure_status *s)
 {
@@ -66,6 +121,8 @@ void change_roster_check(struct change_roster *r, const struct ring *ring,
 							      RECONFIGURE_NODE_DOWN,
 				     &m->peer.addr, member_name(m, MEMBER_MACHINE));
 	}
+	if (!s->obstacle)
+		classes_check(r, ring, s);
 }
 
 /* Would each of the first @classes still have a node without the machine of @candidate? */
@@ -81,33 +138,89 @@ static bool machine_dispensable(const struct change_roster *r, const struct chan
 	return ring_bits(left) == classes;
 }
 
+/* Bytes of one replica. The smallest class has the least garbage. */
+static uint64_t replica_bytes(const struct change_roster *r)
+{
+	uint64_t used[RING_CLASSES_MAX] = { 0 }, least = 0;
+
+	for (const struct change_node *n = r->node; n < r->node + r->n; n++)
+		used[n->class] += n->disk.used;
+	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
+		if (used[c] && (!least || used[c] < least))
+			least = used[c];
+	}
+	return least;
+}
+
+/* Can both @candidate and the rest of its class store @bytes? An unknown capacity suffices. */
+static bool learner_fits(const struct change_roster *r, const struct change_node *candidate,
+			 uint64_t bytes)
+{
+	uint64_t rest = 0;
+
+	for (const struct change_node *n = r->node; n < r->node + r->n; n++) {
+		if (n->class == candidate->class && !same_machine(n, candidate))
+			rest += n->disk.capacity ?: bytes;
+	}
+	return rest >= bytes && (candidate->disk.capacity ?: bytes) >= bytes;
+}
+
 /* A node that placement would put into the new @class, or else any that the others can do without. */
 static struct change_node *learner_choose(struct change_roster *r, struct ring *ring, uint8_t class,
-					  uint8_t classes)
+					  uint8_t classes, uint64_t bytes)
 {
 	const struct class_plan *plan = placement_plan(ring, classes, NULL);
 	struct change_node *n;
 
 	for (const struct planned_node *p = plan->v; p < plan->v + plan->n; p++) {
 		n = change_roster_find(r, &members_at(ring, p->tag)->peer.id);
-		if (n && p->target == class && machine_dispensable(r, n, class))
+		if (n && p->target == class && machine_dispensable(r, n, class) &&
+		    learner_fits(r, n, bytes))
 			return n;
 	}
 	for (n = r->node; n < r->node + r->n; n++) {
-		if (machine_dispensable(r, n, class))
+		if (machine_dispensable(r, n, class) && learner_fits(r, n, bytes))
 			return n;
 	}
 	return NULL;
 }
 
-/* Choose a learner for each new class. Return: false if there are too few machines. */
-bool change_roster_assign(struct change_roster *r, struct ring *ring, struct change_plan *plan)
+/* No node can be the learner of @class: name the smallest one that could give up its arc. */
+static void learner_blame(const struct change_roster *r, uint8_t class,
+			  struct reconfigure_status *s)
 {
-	for (uint8_t c = ring->hard.replicas; c < plan->replicas; c++) {
-		struct change_node *learner = learner_choose(r, ring, c, plan->replicas);
+	const struct change_node *small = NULL;
 
-		if (!learner)
-			return false;
+	for (const struct change_node *n = r->node; n < r->node + r->n; n++) {
+		if (machine_dispensable(r, n, class) &&
+		    (!small || n->disk.capacity < small->disk.capacity))
+			small = n;
+	}
+	if (small)
+		change_blame(s, RECONFIGURE_NODE_SMALL, &small->peer.addr, small->machine);
+	else
+		change_blame(s, RECONFIGURE_FEW_MACHINES, NULL, "");
+}
+
+/* Choose a learner for each new class and check the disk space, or record an obstacle. */
+void change_roster_assign(struct change_roster *r, struct ring *ring, struct change_plan *plan,
+			  struct reconfigure_status *s)
+{
+	uint64_t bytes = replica_bytes(r);
+
+	/* A substitute stores its keys in both classes until the commit. */
+	for (const struct change_node *n = r->node; n < r->node + r->n; n++) {
+		if (change_class_after(plan, n->class) != n->class && n->disk.capacity &&
+		    n->disk.used > n->disk.capacity / 2)
+			change_blame(s, RECONFIGURE_NODE_SMALL, &n->peer.addr, n->machine);
+	}
+	for (uint8_t c = ring->hard.replicas; c < plan->replicas; c++) {
+		struct change_node *learner = learner_choose(r, ring, c, plan->replicas, bytes);
+
+		if (!learner) {
+			learner_blame(r, c, s);
+			return;
+		}
 		for (struct change_node *n = r->node; n < r->node + r->n; n++) {
 			if (!same_machine(n, learner))
 				continue;
@@ -117,5 +230,4 @@ bool change_roster_assign(struct change_roster *r, struct ring *ring, struct cha
 		plan->head[c] =
 			(struct wire_node){ .id = learner->peer.id, .addr = learner->peer.addr };
 	}
-	return true;
 }

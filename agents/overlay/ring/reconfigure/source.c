@@ -82,7 +82,8 @@ static void item_written(void *ctx, struct bytes stored, uint32_t weight)
 	struct change_source *s = ring->reconfigure->source;
 	uint64_t *slot;
 
-	if (!is_logging(ring) || !s->reader_n || !ring_arc_has(&ring->hard.arc, key))
+	if (!is_logging(ring) || !s->reader_n || stored.data[1] != ring->hard.arc.class ||
+	    !ring_arc_has(&ring->hard.arc, key))
 		return;
 	slot = &s->slot[crc32c(0, key.data, key.len) % LOG_SLOTS];
 	if (*slot >= s->read && log_has(s, *slot) && bytes_eq(log_key(s, *slot), key))

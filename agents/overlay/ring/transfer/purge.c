@@ -2,6 +2,8 @@
 /* Removes items that lie outside of the node's arc and basis, a batch at a time. */
 #include <overlay/ring/ring_priv.h>
 
+#include <overlay/ring/reconfigure/reconfigure.h>
+
 /* Delay when the store has no room. */
 #define PURGE_AGAIN_NS (50 * ENV_MS)
 #define PURGE_FULL_NS  (500 * ENV_MS)
@@ -61,6 +63,10 @@ static void purge_step(struct ring *ring)
 	xassert(!purge->busy);
 	if (ring->state == RING_FAILED)
 		return;
+	if (reconfigure_defers_purge(ring)) {
+		env_timer_set(ring->env, &purge->timer, PURGE_AGAIN_NS);
+		return;
+	}
 	n = purge_collect(ring, reads);
 	if (n < 0) {
 		ring_fail(ring, "cannot read the store");

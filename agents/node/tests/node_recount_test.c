@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Changes of the replica count after the loss of a node; their refusal and cancellation. */
+#include "reconfigure_rig.h"
+
+/* The node is lost and removed. */
+static void node_remove(uint32_t i)
+{
+	struct xos_id id = *node_id(node_at(i));
+
+	crash(script.g, i, 0);
+	for (coordinator = 0; !node_at(coordinator);)
+		coordinator++;
+	pass(5 * ENV_SEC);
+	members_retire(ring_at(coordinator), &id);
+}
+
+/* The last class has missed a write, and the removed nodes return in the end. */
+static void decrease_without(uint8_t from, uint32_t classes, uint8_t to)
+{
+	grid_start(from, from);
+	partition(NODE(CLIENT), NODE(owner_of(from - 1)));
+	put_settled(CLIENT, "k", "new");
+	restart(CLIENT);
+	heal();
+	for (uint8_t c = 0; c < from; c++) {
+		if (classes >> c & 1)
+			node_remove(owner_of(c));
+	}
+	change(to);
+	assert_in_range(reconfigure_status(ring_at(coordinator))->pause_ns, 1, ENV_SEC);
+	assert_int_equal(copies_of("new"), to);
+	assert_intact();
+	for (uint32_t i = 0; i < from; i++) {
+		if (!node_at(i))
+			boot(script.g, i);
+	}
+	settle(script.g, from);
+	assert_intact();
+}
+
+static void test_decrease_drops_a_vacant_class(void **state)
+{
+	decrease_without(5, 1 << 3, 3);
+}
+
+static void test_decrease_fills_two_vacant_classes(void **state)
+{
+	decrease_without(5, 1 << 0 | 1 << 2, 3);
+}
+
+static void test_decrease_to_two_after_a_loss(void **state)
+{
+	decrease_without(3, 1 << 0, 2);
+}
+
+static void test_decrease_needs_a_majority(void **state)
+{
+	grid_start(3, 3);
+	node_remove(2);
+	assert_refused(4, RECONFIGURE_FEW_MACHINES, "");
+	node_remove(1);
+	assert_refused(1, RECONFIGURE_NO_MAJORITY, "");
+}
+
+/* The removed node runs, but of its messages only the requests for leases arrive. */
+static bool lost_but_leases(const struct letter *l)
+{
+	return lost(l) || ((l->from == 2 || l->to == 2) && !letter_is(l, WIRE_RING_RENEW) &&
+			   !letter_is(l, WIRE_RING_RENEW_ANSWER));
+}
+
+static void test_removed_owner_gets_no_lease(void **state)
+{
+	grid_start(3, 3);
+	script.g->lost = lost_but_leases;
+	pass(10 * ENV_SEC);
+	members_retire(ring_at(coordinator), node_id(node_at(2)));
+	assert_true(ring_leased(ring_at(2)));
+	assert_int_equal(reconfigure_start(ring_at(coordinator), 1), 0);
+	WAIT_UNTIL(part_at(coordinator)->step == STEP(SEAL));
+	assert_false(ring_leased(ring_at(2)));
+}
+
+/* Return: a substitute for class 0 that has accepted the commit, and does not learn the outcome. */
+static uint32_t substitute_cut_off(void)
+{
+	uint32_t substitute;
+
+	grid_start(4, 4);
+	node_remove(owner_of(0));
+	pass(3 * ENV_SEC);
+	coordinator = owner_of(1);
+	substitute = owner_of(3);
+	change_until(3, STEP(SEAL));
+	held_step = 0;
+	WAIT_UNTIL(part_at(substitute)->commit);
+	partition(NODE(substitute), ALL);
+	return substitute;
+}
+
+static void test_substitute_restarts_sealed(void **state)
+{
+	uint32_t substitute = substitute_cut_off();
+
+	restart(substitute);
+	pass(ENV_SEC);
+	heal();
+	WAIT_UNTIL(serves(substitute, 0, "k"));
+	assert_int_equal(copies_of("old"), 3);
+}
+
+static void test_damaged_substitute_is_repaired(void **state)
+{
+	uint32_t substitute = substitute_cut_off();
+
+	lose_in_class(substitute, 0, "k", "l");
+	pass(3 * ENV_SEC);
+	restart(substitute);
+	heal();
+	WAIT_UNTIL(serves(substitute, 0, "k"));
+	assert_int_equal(copies_of("old"), 3);
+}
+
+static void test_cancelled_substitute_deletes_its_copy(void **state)
+{
+	struct ring *ring;
+
+	grid_start(3, 3);
+	node_remove(owner_of(0));
+	ring = ring_at(owner_of(2));
+	change_until(2, STEP(COPY));
+	assert_int_equal(reconfigure_start(ring, 3), 0);
+	pass(ENV_SEC);
+	assert_int_equal(page_fill(&ring->page, ring->store, 0, bytes_str(""), bytes_str(""), true,
+				   0, 0),
+			 0);
+	assert_int_equal(ring->page.n, 0);
+	assert_intact();
+}
+
+static void test_disks_refuse_a_change(void **state)
+{
+	grid_start(3, 1);
+	ring_disk_set(ring_at(1), &(struct ring_disk){ .stalled = true });
+	assert_refused(2, RECONFIGURE_NODE_STALLED, "m1");
+	ring_disk_set(ring_at(1), &(struct ring_disk){ .full = true });
+	assert_refused(2, RECONFIGURE_NODE_FULL, "m1");
+	for (uint32_t i = 0; i < 3; i++)
+		ring_disk_set(ring_at(i),
+			      &(struct ring_disk){ .capacity = (i == 2 ? 2ULL : 9ULL) << 30,
+						   .used = 1 << 30 });
+	assert_refused(3, RECONFIGURE_NODE_SMALL, "m2");
+	ring_disk_set(ring_at(2), ring_disk(ring_at(0)));
+	pass(20 * ENV_SEC);
+	assert_int_equal(ring_replicas(ring_at(0)), 1);
+	change_until(3, STEP(COPY));
+	ring_disk_set(ring_at(owner_of(0)), &(struct ring_disk){ .stalled = true });
+	pass(ENV_SEC);
+	assert_int_equal(change_end(), RECONFIGURE_NODE_STALLED);
+}
+
+static void test_refused_handover_ends_the_change(void **state)
+{
+	grid_start(3, 1);
+	drop(ALL, ALL, WIRE_RING_PULL);
+	assert_int_equal(reconfigure_start(ring_at(coordinator), 2), 0);
+	pass(30 * ENV_SEC);
+	assert_int_equal(change_end(), RECONFIGURE_NODE_STUCK);
+}
+
+static void test_change_needs_the_upgrade(void **state)
+{
+	coordinator = 0;
+	start(3);
+	for (uint32_t i = 0; i < 2; i++)
+		level_input_set(ring_at(i), (struct level_input){ FEATURE_LEVEL_MAX, true });
+	assert_refused(1, RECONFIGURE_NODE_OLD, "m2");
+	level_input_set(ring_at(2), (struct level_input){ FEATURE_LEVEL_MAX, true });
+	change(1);
+}
+
+static void test_any_node_shows_and_cancels(void **state)
+{
+	grid_start(3, 3);
+	change_until(1, STEP(COPY));
+	WAIT_UNTIL(reconfigure_progress(ring_at(CLIENT))->step == STEP(COPY));
+	for (uint32_t i = 0; i < 7; i++) {
+		assert_int_equal(reconfigure_target(ring_at(CLIENT)), 1);
+		assert_int_equal(reconfigure_start(ring_at(i % 3), 1), 0);
+		pass(ENV_SEC);
+	}
+	drop(ALL, ALL, WIRE_RECONFIGURE_CANCEL);
+	assert_int_equal(reconfigure_start(ring_at(CLIENT), 3), 0);
+	pass(2 * ENV_SEC);
+	assert_true(reconfigure_status(ring_at(coordinator))->running);
+	heal();
+	WAIT_UNTIL(!reconfigure_target(ring_at(CLIENT)));
+	assert_int_equal(reconfigure_progress(ring_at(CLIENT))->obstacle, RECONFIGURE_CANCELLED);
+	assert_int_equal(change_end(), RECONFIGURE_CANCELLED);
+	assert_int_equal(ring_replicas(ring_at(1)), 3);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		SCENARIO(test_decrease_drops_a_vacant_class),
+		SCENARIO(test_decrease_fills_two_vacant_classes),
+		SCENARIO(test_decrease_to_two_after_a_loss),
+		SCENARIO(test_decrease_needs_a_majority),
+		SCENARIO(test_removed_owner_gets_no_lease),
+		SCENARIO(test_substitute_restarts_sealed),
+		SCENARIO(test_damaged_substitute_is_repaired),
+		SCENARIO(test_cancelled_substitute_deletes_its_copy),
+		SCENARIO(test_disks_refuse_a_change),
+		SCENARIO(test_refused_handover_ends_the_change),
+		SCENARIO(test_change_needs_the_upgrade),
+		SCENARIO(test_any_node_shows_and_cancels),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
