@@ -3,8 +3,8 @@ name: copy
 protocol: xos-wire
 type-base: 0x3300
 doc: >-
-  Streamed copies. These sets travel in the attribute "stream" of ring-pull, ring-fetch and their
-  responses, whose query-id identifies the stream.
+  Streamed copies. These sets travel in the attribute "stream" of ring-pull, ring-fetch,
+  reconfigure-fetch and their responses, whose query-id identifies the stream.
 
 definitions:
   - { name: copy-items-len, type: const, value: 204800, doc: "Bytes of the packed items of a page." }
@@ -46,7 +46,7 @@ attribute-sets:
       - { name: changes, type: u64, required: true, doc: The position after it. }
       - { name: service, type: u32, required: true, doc: Microseconds that the source has spent on it. }
       - { name: items, type: binary, max-len: copy-items-len, required: true, doc: "Packed items; see agents/overlay/ring/stream/pack.h." }
-      - { name: last, type: flag, doc: "The source has no later keys. With ranges - it has sent all of them." }
+      - { name: last, type: flag, doc: "The source has no later keys. With ranges - it has sent all of them. With changes - no more will follow." }
       - { name: busy, type: flag, doc: Clients are using the source. }
       - { name: full, type: flag, doc: "The size of the page has ended it, not the range." }
 

@@ -65,6 +65,7 @@ messages:
       - { name: ticket, type: u64, required: true, doc: From the receiver's first report. }
       - { name: role, type: u8, enum: reconfigure-role, required: true, doc: The receiver's role. }
       - { name: class, type: u8, checks: {max: 6}, required: true, doc: The class of a learner. }
+      - { name: streamed, type: flag, doc: "The copy uses reconfigure-fetch. Without this flag, a node takes no part." }
 
   - name: reconfigure-report
     doc: The response to reconfigure-request; also sent when a step is complete.
@@ -78,7 +79,7 @@ messages:
       - { name: moved, type: u64, doc: "Items that it has sent, compared or purged since its start." }
 
   - name: reconfigure-pull
-    doc: Request a page of items, or the items that have changed.
+    doc: Reserved; replaced by reconfigure-fetch at feature level 3.
     attributes:
       - { name: change, type: u64, required: true, doc: From the plan. }
       - { name: query-id, type: u64, required: true, doc: Returned in the response. }
@@ -88,7 +89,7 @@ messages:
       - { name: page, type: flag, doc: Send the page at the cursor. }
 
   - name: reconfigure-items
-    doc: The response to reconfigure-pull.
+    doc: Reserved; replaced by reconfigure-page at feature level 3.
     attributes:
       - { name: query-id, type: u64, required: true, doc: From the request. }
       - { name: items, type: nest, nested-attributes: ring-item, multi-attr: true, max-count: 1024, doc: Current records. }
@@ -154,3 +155,21 @@ messages:
     doc: To the sender of reconfigure-progress, repeated until the change ends.
     attributes:
       - { name: command, type: u64, required: true, doc: From that message. }
+
+  - name: reconfigure-fetch
+    doc: A request of a streamed copy, to a frozen owner.
+    attributes:
+      - { name: change, type: u64, required: true, doc: From the plan. }
+      - { name: query-id, type: u64, required: true, doc: Identifies the stream. }
+      - { name: range, type: nest, nested-attributes: ring-arc, required: true, doc: All keys that the sender copies from the receiver. }
+      - { name: from, type: binary, max-len: key-len, required: true, doc: First key wanted. }
+      - { name: changes, type: u64, required: true, doc: Position in the change log up to which the sender has stored the records. }
+      - { name: tail, type: flag, doc: "The sender has the range, and wants only changes." }
+      - { name: stream, type: binary, max-len: 16640, required: true, doc: A copy-request. }
+
+  - name: reconfigure-page
+    doc: The response to reconfigure-fetch.
+    attributes:
+      - { name: query-id, type: u64, required: true, doc: From the request. }
+      - { name: horizon, type: binary, max-len: 256, required: true, doc: The sender's collection horizon. }
+      - { name: stream, type: binary, max-len: 207104, doc: A copy-page. }

@@ -14,7 +14,7 @@ static void progress_text(const struct reconfigure_status *s, const char *node, 
 	if (s->step >= WIRE_RECONFIGURE_STEP_PAUSE)
 		snprintf(out, TEXT_MAX, "switching to the new count");
 	else if (s->step == WIRE_RECONFIGURE_STEP_COPY)
-		snprintf(out, TEXT_MAX, "copying: %llu items received",
+		snprintf(out, TEXT_MAX, "copying: %llu items received or compared",
 			 (unsigned long long)s->copied);
 	else if (s->step >= WIRE_RECONFIGURE_STEP_PREPARE)
 		snprintf(out, TEXT_MAX,

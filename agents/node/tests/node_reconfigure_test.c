@@ -147,7 +147,7 @@ static void test_last_changes_are_copied(void **state)
 {
 	grid_start(3, 1);
 	change_until(3, STEP(COPY));
-	delay(ALL, ALL, WIRE_RECONFIGURE_PULL);
+	delay(ALL, ALL, WIRE_RECONFIGURE_FETCH);
 	put_settled(CLIENT, "k", "new");
 	held_step = 0;
 	pass(600 * ENV_MS);
@@ -165,7 +165,7 @@ static void test_writers_wait_for_a_lagging_copy(void **state)
 	grid_start(3, 1);
 	change_until(3, STEP(COPY));
 	memset(value, 'v', sizeof(value) - 1);
-	drop(ALL, ALL, WIRE_RECONFIGURE_PULL);
+	drop(ALL, ALL, WIRE_RECONFIGURE_FETCH);
 	for (uint32_t i = 0; i < KEYS; i++) {
 		key_name(key, sizeof(key), i);
 		put(CLIENT, key, value);
@@ -180,7 +180,7 @@ static void test_tombstone_outlasts_the_copy(void **state)
 {
 	grid_start(3, 1);
 	change_until(3, STEP(COPY));
-	drop(ALL, ALL, WIRE_RECONFIGURE_PULL);
+	drop(ALL, ALL, WIRE_RECONFIGURE_FETCH);
 	assert_int_equal(op_run(CLIENT, DHT_DEL, "k", NULL).op.status, 0);
 	pass(2900 * ENV_MS);
 	heal();

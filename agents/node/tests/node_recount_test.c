@@ -2,6 +2,8 @@
 /* Changes of the replica count after the loss of a node; their refusal and cancellation. */
 #include "reconfigure_rig.h"
 
+#include <overlay/ring/stream/changelog.h>
+
 /* The node is lost and removed. */
 static void node_remove(uint32_t i)
 {
@@ -200,6 +202,64 @@ static void test_any_node_shows_and_cancels(void **state)
 	assert_int_equal(ring_replicas(ring_at(1)), 3);
 }
 
+/* Release 0.3.0 copies with other messages. */
+static void test_older_coordinator_is_refused(void **state)
+{
+	struct wire_reconfigure_request q = { .plan = { .change = 1, .replicas = 1 },
+					      .step = STEP(PREPARE) };
+
+	grid_start(3, 3);
+	q.grid = ring_grid(ring_at(1));
+	q.ticket = ring_at(1)->reconfigure->ticket;
+	for (int streamed = 0; streamed < 2; streamed++) {
+		q.streamed = streamed;
+		inject(0, 1, &wire_reconfigure_request_msg, &q);
+		pass(100 * ENV_MS);
+		assert_int_equal(reconfigure_reached(ring_at(1), STEP(PREPARE)), streamed);
+	}
+}
+
+/* Write keys of @len bytes for a reader that acknowledges none. Return: how many fit. */
+static uint32_t log_capacity(struct copy_job *job, size_t len)
+{
+	const struct ring_arc all = { .open = true };
+	struct changelog *log = changelog_of(job->ring);
+	uint8_t key[PAGE_KEY_MAX] = { PAGE_PREFIX };
+	struct changelog_reader *r;
+	uint32_t n;
+
+	changelog_reset(log);
+	job->page.changes = 0;
+	r = changelog_request(job, &all, 0);
+	changelog_cover(r, &all);
+	/* One that keeps up takes the log around its end. */
+	for (n = 0; n < CHANGELOG_KEY_BYTES / len + 7; n++) {
+		memcpy(key + len - 2, &n, sizeof(n));
+		changelog_written(log, bytes_of(key, 2 + len), 1);
+		assert_int_equal(changelog_read(job, r), 0);
+		assert_int_equal(job->ring->page.n, 1);
+		assert_true(bytes_eq(job->ring->page.item->key, bytes_of(key + 2, len)));
+		assert_ptr_equal(changelog_request(job, &all, job->page.changes), r);
+	}
+	for (n = 0; !log->overflowed && n <= CHANGELOG_ENTRIES; n++) {
+		memcpy(key + 2, &n, sizeof(n));
+		changelog_written(log, bytes_of(key, 2 + len), 1);
+	}
+	assert_null(changelog_request(job, &all, job->page.changes));
+	return n - 1;
+}
+
+static void test_change_log_wraps_and_overflows(void **state)
+{
+	const struct env_peer target = { 0 };
+	struct copy_job job = { .target = &target };
+
+	start(3);
+	job.ring = ring_at(0);
+	assert_int_equal(log_capacity(&job, 15), CHANGELOG_ENTRIES - 1);
+	assert_int_equal(log_capacity(&job, 1000), CHANGELOG_KEY_BYTES / 1000);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -215,6 +275,8 @@ int main(void)
 		SCENARIO(test_refused_handover_ends_the_change),
 		SCENARIO(test_change_needs_the_upgrade),
 		SCENARIO(test_any_node_shows_and_cancels),
+		SCENARIO(test_older_coordinator_is_refused),
+		SCENARIO(test_change_log_wraps_and_overflows),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

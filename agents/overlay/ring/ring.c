@@ -15,8 +15,7 @@ size_t ring_arena_size(const struct ring_config *cfg)
 	return sizeof(struct ring) + cfg->known_max * sizeof(struct ring_known) + PAGE_ARENA_SIZE +
 	       PAGE_ITEMS_MAX * sizeof(struct store_op) + RING_RECORD_MAX + ring_members_size(cfg) +
 	       placement_size(cfg) + ring_lease_size() + PAGE_RECORD_MAX + PAGE_ROOM +
-	       RING_LIVE_LOG_MAX + ring_streams_size(cfg) + reconfigure_size() +
-	       TAKEOVER_ARENA_SIZE + 256;
+	       ring_streams_size(cfg) + reconfigure_size() + TAKEOVER_ARENA_SIZE + 256;
 }
 
 bool ring_grid_ok(struct ring *ring, uint64_t grid)
@@ -84,7 +83,6 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	ring->ops = arena_alloc(arena, PAGE_ITEMS_MAX * sizeof(*ring->ops));
 	ring->record = arena_alloc(arena, RING_RECORD_MAX);
 	ring->merge_mem = arena_alloc(arena, PAGE_RECORD_MAX + PAGE_ROOM);
-	ring->live_mem = arena_alloc(arena, RING_LIVE_LOG_MAX);
 	page_init(&ring->page, arena);
 	CDS_INIT_LIST_HEAD(&ring->calls);
 	/* Numbers of questions of an earlier life are not met again. */

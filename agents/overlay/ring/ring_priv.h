@@ -453,7 +453,6 @@ struct ring {
 		     struct buf *out);
 	void *merge_ctx;
 	uint8_t *merge_mem;
-	uint8_t *live_mem;
 	struct ring_horizons horizon;
 
 	bool has_pred;

@@ -62,6 +62,7 @@ static void requests_send(struct ring *ring)
 	struct change_coordinator *c = coordinator_of(ring);
 	struct wire_reconfigure_request q = { .grid = ring->hard.grid,
 					      .plan = change_plan_wire(&c->plan),
+					      .streamed = true,
 					      .step = c->status.step };
 
 	for (struct change_node *n = c->roster.node; n < c->roster.node + c->roster.n; n++) {

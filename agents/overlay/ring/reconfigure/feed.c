@@ -1,61 +1,38 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The copy of a range from a majority of the old classes. A feed reads one owner's part page by page,
- * and follows its changes until that owner is sealed. All feeds run concurrently.
+ * The copy of a range from a majority of the old classes. A feed streams one owner's part, and then
+ * follows its changes until that owner is sealed. The first passes run one after another, so those of
+ * later classes transfer only what differs.
  */
 #include <overlay/ring/reconfigure/reconfigure_priv.h>
 
-#include <common/base/rate.h>
+#include <overlay/ring/stream/counters.h>
+#include <overlay/ring/stream/stream.h>
 
-/* First timeout of a request. It doubles with each repetition, and falls after a quick response. */
-#define PULL_NS	 (1 * ENV_SEC)
-/* Pause when there are no changes, or the store has no space. */
-#define IDLE_NS	 (5 * ENV_MS)
-#define FULL_NS	 (50 * ENV_MS)
-/* A feed without progress for this long cancels the change. */
-#define STALL_NS (30 * ENV_SEC)
-/* Requests for changes after which a page is requested anyway, so that the copy ends. */
-#define RUN_MAX	 4
+/* An owner that is silent or not found for this long cancels the attempt, and so does a full store. */
+#define STALL_NS      (30 * ENV_SEC)
+/* Scales the pauses for a busy source. */
+#define YIELD_PERCENT 100
 
 /**
  * struct feed - the copy from one owner
- * @source: the owner
- * @state: as of the last response
- * @started: @position is valid
- * @pending: the source has more changes
- * @run: requests for changes since the last page
- * @position: in the source's log
- * @progress_ns: time of the last response that was stored
- * @timeout_ns: of a request
+ * @state: advances with the end of each stream
  * @range: the keys, in the source's class
- * @cursor: first key of the next page
- * @call: the request
- * @timer: delays the next one
- * @ticket: the write of a response; its context is NULL unless it is in flight. It may outlast the change
+ * @stream: the first pass, and then the changes
  */
 struct feed {
-	struct env_peer source;
 	enum change_copy state;
-	bool started;
-	bool pending;
-	uint32_t run;
-	uint64_t position;
-	uint64_t progress_ns;
-	uint64_t timeout_ns;
 	struct ring_arc range;
-	struct ring_key cursor;
-	struct ring_call call;
-	struct env_timer timer;
-	struct store_ticket ticket;
+	struct copy_stream stream;
 };
 
 /**
  * struct change_feeds - all feeds of this node
  * @n: their number
- * @storing: tickets in flight, including those of stopped feeds
  * @classes: source classes whose owners are not all found; the first is that of @sought
- * @found_ns: when the last one was found
- * @due_ns: see rate_take()
+ * @search_ns: since when the next owner is sought
+ * @items_before: items_seen() at the start
+ * @write: the last write into the node's own arc; it may outlast the change
  * @arc: the keys to copy, in the class in which they are stored
  * @sought: the keys that have no feed yet
  * @route: finds their first owner
@@ -63,150 +40,126 @@ struct feed {
  */
 struct change_feeds {
 	uint32_t n;
-	uint32_t storing;
 	uint32_t classes;
-	uint64_t found_ns;
-	uint64_t due_ns;
+	uint64_t search_ns;
+	uint64_t items_before;
+	uint64_t write;
 	struct ring_arc arc;
 	struct ring_arc sought;
 	struct ring_route route;
 	struct feed feed[RECONFIGURE_NODES_MAX];
 };
 
-static void feed_pull(void *ctx)
+static void feed_send(struct copy_stream *s, struct bytes from, struct bytes request)
 {
-	struct feed *f = ctx;
-	struct ring *ring = f->call.ring;
-	struct wire_reconfigure_pull q = { .change = ring->reconfigure->part.plan.change,
-					   .range = ring_arc_wire(&f->range),
-					   .cursor = ring_key_bytes(&f->cursor),
-					   .has_cursor = f->state == CHANGE_COPY_PAGES,
-					   .position = f->position,
-					   .has_position = f->started };
+	const struct feed *f = s->task.ctx;
+	const struct wire_reconfigure_fetch q = { .change = s->ring->reconfigure->part.plan.change,
+						  .query_id = s->now.id,
+						  .range = ring_arc_wire(&f->range),
+						  .from = from,
+						  .changes = s->task.changes,
+						  .tail = s->task.mode == STREAM_TAIL,
+						  .stream = request };
 
-	if (f->ticket.ctx || f->state == CHANGE_COPY_FINAL || ring->state == RING_FAILED)
-		return;
-	q.page = q.has_cursor && (!f->pending || f->run >= RUN_MAX) &&
-		 !rate_wait_ns(ring->reconfigure->feeds->due_ns, env_now(ring->env));
-	f->run = q.page ? 0 : f->run + 1;
-	q.query_id = ring_call_start(&f->call, WIRE_RECONFIGURE_ITEMS, f->timeout_ns);
-	ring_link_send(ring->link, &wire_reconfigure_pull_msg, &q, &f->source, true);
+	ring_link_send(s->ring->link, &wire_reconfigure_fetch_msg, &q, &s->task.source, true);
 }
 
-static void items_stored(void *ctx, int status)
+void change_page_recv(struct ring *ring, const struct env_peer *from,
+		      const struct wire_reconfigure_page *a)
 {
-	struct feed *f = ctx;
+	struct change_feeds *all = ring->reconfigure->feeds;
+	struct wire_copy_page page;
 
-	f->ticket.ctx = NULL;
-	f->call.ring->reconfigure->feeds->storing--;
-	if (status)
-		ring_fail(f->call.ring, "copied items could not be stored");
-	else
-		feed_pull(f);
+	for (struct feed *f = all->feed; f < all->feed + all->n; f++) {
+		if (stream_expects(&f->stream, from, a->query_id) &&
+		    stream_receive(&f->stream, a->stream, &page))
+			stream_accept(&f->stream, &page, a->horizon);
+	}
 }
 
-/* Prepare the write of one item in @op. Return: 1, 0 if it is not newer, or a negative errno. */
-static int item_merge(struct ring *ring, const struct wire_ring_item *item, struct buf *keys,
-		      struct buf *values, struct store_op *op)
+/* Nothing is collected during a change, so a record that the source has removed had no item. */
+static int feed_update(struct copy_stream *s, struct bytes key, struct bytes have,
+		       struct bytes other, struct buf *out)
 {
+	struct ring *ring = s->ring;
 	const struct ring_reconfigure *rc = ring->reconfigure;
-	struct buf have = buf_of(ring->merge_mem, PAGE_RECORD_MAX);
-	struct buf out = buf_of(values->data + values->len, values->cap - values->len);
-	uint8_t *mem = buf_reserve(keys, 2 + item->key.len);
-	int err;
+	bool served = ring->hard.has_arc && !change_part_substitutes(ring);
+	int err = other.len ? rc->user.merge(rc->user.ctx, key, have, other, served, out) : 0;
 
-	if (!mem)
-		return -ENOBUFS;
-	*op = (struct store_op){ .key = page_key(rc->feeds->arc.class, item->key, mem) };
-	err = store_get(ring->store, op->key, &have);
-	if (!err || err == -ENOENT)
-		err = rc->user.merge(rc->user.ctx, item->key, buf_bytes(&have), item->record,
-				     ring->hard.has_arc && !change_part_substitutes(ring), &out);
-	if (err || !out.len)
-		return err;
-	op->value = buf_bytes(&out);
-	values->len += out.len;
-	return 1;
-}
-
-/* Return: false if the items must be requested again. Those that fit into one write are then stored. */
-static bool items_store(struct feed *f, const struct wire_reconfigure_items *a)
-{
-	struct ring *ring = f->call.ring;
-	struct buf keys = buf_of(ring->page.mem, PAGE_ROOM);
-	struct buf values = buf_of(ring->merge_mem + PAGE_RECORD_MAX, PAGE_ROOM);
-	int result = ring_horizon_adopt(ring, a->horizon);
-	struct wire_ring_item item;
-	uint32_t n = 0;
-	size_t pos = 0;
-
-	while (result >= 0 && wire_ring_item_list_next(&a->items, &pos, &item)) {
-		result = item_merge(ring, &item, &keys, &values, &ring->ops[n]);
-		n += result > 0;
-	}
-	if (!f->run)
-		rate_take(&ring->reconfigure->feeds->due_ns, env_now(ring->env), pos,
-			  ring->cfg.move_rate);
-	f->ticket = (struct store_ticket){ .done = items_stored, .ctx = n ? f : NULL };
-	if (n && store_submit(ring->store, ring->ops, n, &f->ticket)) {
-		f->ticket.ctx = NULL;
-		return false;
-	}
-	ring->reconfigure->feeds->storing += n > 0;
-	return result >= 0;
+	if (served && out->len)
+		rc->feeds->write = stream_write_next(ring);
+	return err;
 }
 
 bool reconfigure_unsynced(const struct ring *ring, struct bytes key)
 {
 	const struct change_feeds *all = ring->reconfigure->feeds;
-	uint32_t left = all->storing;
 
-	for (const struct feed *f = all->feed; left; f++) {
-		if (!f->ticket.ctx)
-			continue;
-		if (ring_arc_has(&f->range, key))
-			return !MUTANT(reconfigure_hides_unsynced);
-		left--;
-	}
-	return false;
+	return stream_write_pending(ring, all->write) && ring_arc_has(&all->arc, key) &&
+	       !MUTANT(reconfigure_hides_unsynced);
 }
 
-static void feed_answered(struct ring_call *call, const struct env_peer *from, const void *answer)
+static void feed_ended(struct copy_stream *s, int status)
 {
-	const struct wire_reconfigure_items *a = answer;
-	struct ring *ring = call->ring;
-	struct feed *f = call->ctx;
-	uint64_t pause_ns = FULL_NS;
+	struct stream_task task = s->task;
+	struct feed *f = task.ctx;
 
-	if (!a) {
-		f->timeout_ns = min_u64(2 * f->timeout_ns, STALL_NS / 2);
-	} else if (items_store(f, a)) {
-		ring->reconfigure->count.items += a->items.n;
-		ring->reconfigure->part.copied += a->items.n;
-		f->started = true;
-		f->position = a->position;
-		f->pending = a->pending;
-		f->timeout_ns =
-			min_u64(f->timeout_ns, PULL_NS + env_now(ring->env) - f->progress_ns);
-		f->progress_ns = env_now(ring->env);
-		ring_key_set(&f->cursor, a->cursor);
-		if (!a->has_cursor)
-			f->state = a->sealed && !a->pending ? CHANGE_COPY_FINAL :
-							      CHANGE_COPY_FOLLOWS;
-		pause_ns = a->pending || !f->run ? 0 : IDLE_NS;
-	}
-	if (!f->ticket.ctx)
-		env_timer_set(ring->env, &f->timer, pause_ns);
+	xassert(f->state == (task.mode == STREAM_TAIL ? CHANGE_COPY_FOLLOWS : CHANGE_COPY_PAGES));
+	f->state = status ? CHANGE_COPY_STALLED : f->state + 1;
+	if (status)
+		env_log(s->ring->env, ENV_WARN, ENV_SUB_OVERLAY,
+			"the copy for the new replica count has failed: %s",
+			status == -ETIMEDOUT ? "its source does not respond" :
+					       "the items cannot be stored; check the disk");
+	if (f->state != CHANGE_COPY_FOLLOWS)
+		return;
+	s->ring->reconfigure->feeds->search_ns = env_now(s->ring->env);
+	task.mode = STREAM_TAIL;
+	task.range.start = task.first;
+	task.rate = 0;
+	stream_start(s->ring, s, &task);
 }
 
-static void class_next(struct ring *ring, uint8_t previous)
+static void feed_start(struct ring *ring, struct feed *f, const struct env_peer *source)
+{
+	static const struct stream_ops ops = { .send = feed_send,
+
+					       .ended = feed_ended };
+	struct stream_task task = {
+		.ops = &ops,
+		.ctx = f,
+		.source = *source,
+		.range = f->range,
+		.first = f->range.start,
+		.mode = STREAM_MERGE,
+		.rate = ring->cfg.move_rate,
+		.yield_percent = YIELD_PERCENT,
+		.patience_ns = STALL_NS,
+		.full_max_ns = STALL_NS,
+		.stored = &ring->reconfigure->count.items,
+		.update = feed_update,
+	};
+
+	xassert(!f->stream.active);
+	task.range.class = ring->reconfigure->feeds->arc.class;
+	f->state = CHANGE_COPY_PAGES;
+	stream_start(ring, &f->stream, &task);
+}
+
+/* Seek the first class from @class on that has nodes. */
+static void class_seek(struct ring *ring, uint32_t class)
 {
 	struct change_feeds *all = ring->reconfigure->feeds;
 
 	all->sought = all->arc;
 	do
-		all->sought.class = ++previous % ring->hard.replicas;
+		all->sought.class = (uint8_t)(class ++ % ring->hard.replicas);
 	while (ring->reconfigure->part.plan.vacant >> all->sought.class & 1);
+}
+
+static bool in_first_pass(const struct change_feeds *all)
+{
+	return all->n && all->feed[all->n - 1].state == CHANGE_COPY_PAGES;
 }
 
 static void owner_found(struct ring_route *route, int status, const struct env_peer *from,
@@ -217,38 +170,39 @@ static void owner_found(struct ring_route *route, int status, const struct env_p
 	struct feed *f = all->feed + all->n;
 	struct ring_arc theirs;
 
-	if (status || all->n == RECONFIGURE_NODES_MAX || f->ticket.ctx)
+	xassert(all->classes && !in_first_pass(all));
+	if (status || all->n == RECONFIGURE_NODES_MAX)
 		return;
 	ring_arc_get(&theirs, &a->arc);
 	if (!ring_arc_has(&theirs, ring_key_bytes(&all->sought.start)))
 		return;
 	all->n++;
-	all->found_ns = env_now(ring->env);
-	*f = (struct feed){ .source = *from,
-			    .state = CHANGE_COPY_PAGES,
-			    .progress_ns = all->found_ns,
-			    .timeout_ns = PULL_NS,
-			    .cursor = all->sought.start,
-			    .timer = { .fire = feed_pull, .ctx = f } };
 	ring_arc_cut(&all->sought, &theirs, &f->range);
-	ring_call_init(&f->call, ring, feed_answered, f);
-	feed_pull(f);
+	feed_start(ring, f, from);
 	if (!ring_arc_after(&all->sought, &f->range)) {
 		all->classes--;
-		class_next(ring, all->sought.class);
+		class_seek(ring, all->sought.class + 1U);
 	}
 }
 
-/* An owner's own class is part of its majority. */
+static uint64_t items_seen(const struct ring *ring)
+{
+	return ring->reconfigure->count.items + copy_counters(ring)->items_matched;
+}
+
+/* An owner's own class is part of its majority. A substitute copies that class first. */
 void change_feeds_start(struct ring *ring, const struct ring_arc *arc)
 {
 	struct change_feeds *all = ring->reconfigure->feeds;
+	bool substitute = change_part_substitutes(ring);
 
+	xassert(!all->n && !all->classes);
 	all->arc = *arc;
 	all->classes = MUTANT(reconfigure_one_source) ? 1 : quorum_majority(ring->hard.replicas);
-	all->classes -= arc->class < ring->hard.replicas && !change_part_substitutes(ring);
-	all->found_ns = env_now(ring->env);
-	class_next(ring, arc->class);
+	all->classes -= arc->class < ring->hard.replicas && !substitute;
+	all->search_ns = env_now(ring->env);
+	all->items_before = items_seen(ring);
+	class_seek(ring, substitute ? ring->hard.arc.class : arc->class + 1U);
 	ring_route_init(&all->route, ring, owner_found, NULL);
 }
 
@@ -257,17 +211,25 @@ enum change_copy change_feeds_poll(struct ring *ring)
 {
 	struct change_feeds *all = ring->reconfigure->feeds;
 	enum change_copy least = all->classes ? CHANGE_COPY_PAGES : CHANGE_COPY_FINAL;
-	uint64_t now = env_now(ring->env), oldest_ns = all->classes ? all->found_ns : now;
 
-	if (all->classes && !all->route.active)
-		ring_route_start(&all->route, all->sought.class, ring_key_bytes(&all->sought.start),
-				 false, NULL);
-	for (const struct feed *f = all->feed; f < all->feed + all->n; f++) {
-		least = min_u64(least,
-				f->ticket.ctx ? min_u64(f->state, CHANGE_COPY_FOLLOWS) : f->state);
-		oldest_ns = min_u64(oldest_ns, f->progress_ns);
+	if (all->classes && !in_first_pass(all)) {
+		if (env_now(ring->env) - all->search_ns > STALL_NS)
+			return CHANGE_COPY_STALLED;
+		if (!all->route.active)
+			ring_route_start(&all->route, all->sought.class,
+					 ring_key_bytes(&all->sought.start), false, NULL);
 	}
-	return now - oldest_ns > STALL_NS ? CHANGE_COPY_STALLED : least;
+	for (const struct feed *f = all->feed; f < all->feed + all->n; f++)
+		least = min_u64(least, f->state);
+	return least;
+}
+
+/* Items that this attempt has stored or found equal. */
+uint64_t change_feeds_items(const struct ring *ring)
+{
+	const struct change_feeds *all = ring->reconfigure->feeds;
+
+	return all->n ? items_seen(ring) - all->items_before : 0;
 }
 
 void change_feeds_stop(struct ring *ring)
@@ -275,11 +237,8 @@ void change_feeds_stop(struct ring *ring)
 	struct change_feeds *all = ring->reconfigure->feeds;
 
 	ring_route_stop(&all->route);
-	for (struct feed *f = all->feed; f < all->feed + all->n; f++) {
-		ring_call_stop(&f->call);
-		env_timer_cancel(ring->env, &f->timer);
-		f->state = CHANGE_COPY_FINAL;
-	}
+	for (struct feed *f = all->feed; f < all->feed + all->n; f++)
+		stream_stop(&f->stream);
 	if (all->n && ring->state == RING_OWNER)
 		ring->items = ring_arc_count(ring);
 	all->n = 0;

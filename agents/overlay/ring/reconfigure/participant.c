@@ -78,7 +78,7 @@ static void report(struct ring *ring, const struct env_peer *to, uint64_t change
 						      ring->count.items_purged +
 						      copy_counters(ring)->items_matched,
 					     .has_moved = true,
-					     .copied = rc->part.copied };
+					     .copied = change_feeds_items(ring) };
 
 	for (uint32_t c = 0; c < RING_CLASSES_MAX; c++)
 		r.epoch = max_u64(r.epoch, ring->horizon.latest.epoch[c]);
@@ -276,6 +276,11 @@ static uint8_t request_apply(struct ring *ring, const struct env_peer *from,
 
 	if (q->step == STEP(RESUME))
 		return ring->state != RING_OWNER || ring_leased(ring) ? STEP(RESUME) : STEP(SEAL);
+	if (!q->streamed) {
+		env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
+			"refusing a change of the replica count from an earlier release; finish the upgrade first");
+		return STEP(NONE);
+	}
 	if (!available && p->plan.change != q->plan.change)
 		return STEP(NONE);
 	if (q->step == STEP(CHECK))

@@ -5,7 +5,7 @@
 size_t reconfigure_size(void)
 {
 	return sizeof(struct ring_reconfigure) + change_coordinator_size() +
-	       change_decision_size() + change_source_size() + change_feeds_size() + 128;
+	       change_decision_size() + change_feeds_size() + 128;
 }
 
 void reconfigure_init(struct ring *ring, struct arena *arena)
@@ -17,7 +17,6 @@ void reconfigure_init(struct ring *ring, struct arena *arena)
 	rc->timer = (struct env_timer){ .fire = change_part_poll, .ctx = ring };
 	change_coordinator_init(ring, arena);
 	change_decision_init(ring, arena);
-	rc->source = arena_alloc(arena, change_source_size());
 	rc->feeds = arena_alloc(arena, change_feeds_size());
 }
 
@@ -136,8 +135,8 @@ bool reconfigure_recv(struct ring *ring, const struct env_peer *from, const stru
 	union {
 		struct wire_reconfigure_request request;
 		struct wire_reconfigure_report report;
-		struct wire_reconfigure_pull pull;
-		struct wire_reconfigure_items items;
+		struct wire_reconfigure_fetch fetch;
+		struct wire_reconfigure_page page;
 		struct wire_reconfigure_ballot ballot;
 		struct wire_reconfigure_vote vote;
 		struct wire_reconfigure_progress progress;
@@ -148,10 +147,10 @@ bool reconfigure_recv(struct ring *ring, const struct env_peer *from, const stru
 		change_part_request(ring, from, &m.request);
 	else if (!wire_reconfigure_report_body_decode(h, &m.report))
 		change_report_recv(ring, from, &m.report);
-	else if (!wire_reconfigure_pull_body_decode(h, &m.pull))
-		change_pull_recv(ring, from, &m.pull);
-	else if (!wire_reconfigure_items_body_decode(h, &m.items))
-		ring_call_answer(ring, m.items.query_id, h->type, from, &m.items);
+	else if (!wire_reconfigure_fetch_body_decode(h, &m.fetch))
+		change_fetch_recv(ring, from, &m.fetch);
+	else if (!wire_reconfigure_page_body_decode(h, &m.page))
+		change_page_recv(ring, from, &m.page);
 	else if (!wire_reconfigure_ballot_body_decode(h, &m.ballot))
 		change_ballot_recv(ring, from, &m.ballot);
 	else if (!wire_reconfigure_vote_body_decode(h, &m.vote))

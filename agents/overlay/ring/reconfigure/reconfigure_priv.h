@@ -37,6 +37,7 @@ struct change_plan {
  * @completed: the last step that is complete
  * @parked: the node has no arc, and joins only after the change
  * @damaged: see reconfigure-stored
+ * @watching: the store reports its writes for the change log
  * @seal_saving: the write in flight contains the seal
  * @seal_durable: such a write has ended
  * @step_ns: when @step began
@@ -44,7 +45,6 @@ struct change_plan {
  * @served_ns: when the node last served its whole arc, or had none
  * @arc_changes: ring_changes() when the arc was frozen
  * @recovered: for the report
- * @copied: for the report
  * @promised: as an acceptor, see reconfigure-stored; UINT64_MAX if it may have forgotten a ballot
  * @accepted: likewise
  * @commit: likewise
@@ -59,6 +59,7 @@ struct change_part {
 	uint8_t completed;
 	bool parked;
 	bool damaged;
+	bool watching;
 	bool seal_saving;
 	bool seal_durable;
 	uint64_t step_ns;
@@ -66,7 +67,6 @@ struct change_part {
 	uint64_t served_ns;
 	uint64_t arc_changes;
 	uint64_t recovered;
-	uint64_t copied;
 	uint64_t promised;
 	uint64_t accepted;
 	bool commit;
@@ -138,7 +138,6 @@ struct change_remote {
  * @coordinator: coordinator.c
  * @remote: progress.c
  * @decision: decide.c
- * @source: source.c
  * @feeds: feed.c
  */
 struct ring_reconfigure {
@@ -152,7 +151,6 @@ struct ring_reconfigure {
 	struct change_coordinator *coordinator;
 	struct change_remote remote;
 	struct change_decision *decision;
-	struct change_source *source;
 	struct change_feeds *feeds;
 };
 
@@ -195,11 +193,10 @@ void change_vote_recv(struct ring *ring, const struct env_peer *from,
 		      const struct wire_reconfigure_vote *v);
 
 /* source.c */
-size_t change_source_size(void);
 void change_source_start(struct ring *ring);
 bool change_source_failed(const struct ring *ring);
-void change_pull_recv(struct ring *ring, const struct env_peer *from,
-		      const struct wire_reconfigure_pull *q);
+void change_fetch_recv(struct ring *ring, const struct env_peer *from,
+		       const struct wire_reconfigure_fetch *q);
 
 /* feed.c; the progress of the slowest feed. */
 enum change_copy { CHANGE_COPY_STALLED, CHANGE_COPY_PAGES, CHANGE_COPY_FOLLOWS, CHANGE_COPY_FINAL };
@@ -207,6 +204,9 @@ size_t change_feeds_size(void);
 void change_feeds_start(struct ring *ring, const struct ring_arc *arc);
 void change_feeds_stop(struct ring *ring);
 enum change_copy change_feeds_poll(struct ring *ring);
+uint64_t change_feeds_items(const struct ring *ring);
+void change_page_recv(struct ring *ring, const struct env_peer *from,
+		      const struct wire_reconfigure_page *a);
 
 /* progress.c */
 void change_progress_publish(struct ring *ring);

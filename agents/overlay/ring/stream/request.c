@@ -76,6 +76,8 @@ static uint32_t run_choose(struct copy_stream *s)
 {
 	uint32_t page = s->ring->cfg.chunk_max;
 
+	if (s->task.mode == STREAM_TAIL)
+		return 0;
 	if (s->task.mode == STREAM_VERIFY)
 		return page;
 	if (s->task.mode == STREAM_FOLLOW)
@@ -102,6 +104,9 @@ static bool next_request(struct copy_stream *s)
 		return false;
 	now->released |= now->held;
 	now->held = false;
+	/* A mostly idle stream has measured no rate, and clients may be waiting for its end. */
+	if (s->task.mode == STREAM_TAIL)
+		q.size = (uint32_t)s->flow.page_max;
 	q.run = run_choose(s);
 	q.has_run = q.has_salt = q.run;
 	q.kind = q.run ? WIRE_COPY_KIND_DIGESTS : WIRE_COPY_KIND_RECORDS;

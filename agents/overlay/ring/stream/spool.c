@@ -15,6 +15,8 @@
 #define SYNC_NS	     ENV_MS
 /* Pause between requests to a source that waits for a vote to end. */
 #define POLL_NS	     (2 * ENV_MS)
+/* Pause of STREAM_TAIL at the end of the log. */
+#define TAIL_NS	     (5 * ENV_MS)
 
 /* Precedes an encoded copy-page. */
 struct spooled {
@@ -43,6 +45,23 @@ bool stream_may_write(const struct ring *ring)
 	const struct stream_spool *spool = &ring->streams->spool;
 
 	return spool->submitted - spool->synced < STREAM_WRITES && spool->unsynced < UNSYNCED_MAX;
+}
+
+bool stream_spool_busy(const struct ring *ring)
+{
+	const struct stream_spool *spool = &ring->streams->spool;
+
+	return spool->synced < spool->submitted || spool->head < spool->pages.len;
+}
+
+uint64_t stream_write_next(const struct ring *ring)
+{
+	return ring->streams->spool.submitted + 1;
+}
+
+bool stream_write_pending(const struct ring *ring, uint64_t write)
+{
+	return ring->streams->spool.synced < min_u64(write, ring->streams->spool.submitted);
 }
 
 bool stream_sync_overdue(const struct ring *ring)
@@ -97,10 +116,14 @@ static int op_merge(struct copy_stream *s, struct store_op *op, struct buf *valu
 
 	if (err && err != -ENOENT)
 		return -EIO;
-	err = s->task.ops->merge(s, buf_bytes(&have), op->value, &out);
+	if (s->task.update)
+		err = s->task.update(s, bytes_of(op->key.data + 2, op->key.len - 2),
+				     buf_bytes(&have), op->value, &out);
+	else
+		err = s->task.ops->merge(s, buf_bytes(&have), op->value, &out);
 	if (err)
 		return err == -EMSGSIZE || err == -ENOBUFS ? -EMSGSIZE : -EIO;
-	if (bytes_eq(buf_bytes(&have), buf_bytes(&out)))
+	if (s->task.update ? !out.len : bytes_eq(buf_bytes(&have), buf_bytes(&out)))
 		return 0;
 	values->len += out.len;
 	*op = (struct store_op){ .key = op->key, .value = buf_bytes(&out) };
@@ -126,7 +149,8 @@ static int batch_store(struct copy_stream *s, const struct page *items, uint32_t
 			(struct store_op){ .key = page_key(s->task.range.class, it->key, key),
 					   .value = it->record,
 					   .del = !it->record.len };
-		err = s->task.ops->merge ? op_merge(s, &ring->ops[n], &values) : 1;
+		err = s->task.ops->merge || s->task.update ? op_merge(s, &ring->ops[n], &values) :
+							     1;
 		if (err == -EMSGSIZE && n)
 			break;
 		if (err < 0)
@@ -186,7 +210,7 @@ static bool keys_valid(const struct copy_stream *s, const struct wire_copy_page 
 		if (bytes_cmp(items->item[i].key, from) < 0 || !key_before(items->item[i].key, end))
 			return false;
 	}
-	return !covers || key_before(from, end);
+	return !covers || (key_before(from, end) && s->task.mode != STREAM_TAIL);
 }
 
 /* Everything before @key is stored. */
@@ -222,6 +246,10 @@ static int position_advance(struct copy_stream *s, const struct wire_copy_page *
 		now->last = page->last || now->at_end;
 		if (!now->at_end)
 			ring_key_set(&now->at, page->next);
+	} else if (s->task.mode == STREAM_TAIL) {
+		now->last = page->last;
+		now->idle = !page->full;
+		s->depth += page->full && s->depth < STREAM_SLOTS;
 	}
 	range_advance(s, now->diffs.queue.len && !MUTANT(copy_rewind_skips_ranges) ?
 				 diffs_first(&now->diffs) :
@@ -238,7 +266,13 @@ static void pace(struct copy_stream *s, const struct wire_copy_page *page, uint6
 	uint64_t percent = max_u64(100 * items->len / s->ring->cfg.chunk_max,
 				   100 * items->n / PAGE_TRANSFER_ITEMS);
 
-	rate_take(&s->due_ns, now, items->len, s->task.rate);
+	if (s->task.mode == STREAM_TAIL) {
+		s->gap_ns = page->full ? 0 : TAIL_NS;
+		return;
+	}
+	/* Writers wait for the changes that a stream merges, so the limit would apply to them. */
+	if (page->kind != WIRE_COPY_KIND_CHANGES || s->task.mode == STREAM_REPLACE)
+		rate_take(&s->due_ns, now, items->len, s->task.rate);
 	s->ring->count.move_waits += rate_wait_ns(s->due_ns, now) != 0;
 	if (page->kind != WIRE_COPY_KIND_DIGESTS)
 		ns += (all->spool.sync_ns ?: SYNC_NS) * min_u64(percent, 100) / 100;
@@ -295,13 +329,14 @@ void stream_spool_drain(void *ctx)
 		int err = 0;
 
 		memcpy(&e, at, sizeof(e));
-		if (stream_find(ring, &e.stream->task.source, e.id))
+		if (stream_expects(e.stream, &e.stream->task.source, e.id))
 			err = page_process(e.stream, bytes_of(at + sizeof(e), e.len));
 		if (err == -EAGAIN) {
 			env_timer_set(ring->env, &spool->timer, STREAM_FULL_NS);
 			break;
 		}
 		error_handle(e.stream, err);
+		stream_wake(e.stream);
 		spool->head += sizeof(e) + e.len;
 		spool->items_done = 0;
 	}

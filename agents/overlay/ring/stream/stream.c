@@ -61,13 +61,19 @@ bool stream_complete(const struct copy_stream *s)
 	       (!s->now.diffs.queue.len || MUTANT(copy_ends_before_ranges));
 }
 
+bool stream_expects(const struct copy_stream *s, const struct env_peer *source, uint64_t id)
+{
+	return s->active && s->now.id == id && xos_id_eq(&s->task.source.id, &source->id) &&
+	       !s->error && !stream_complete(s);
+}
+
 struct copy_stream *stream_find(struct ring *ring, const struct env_peer *source, uint64_t id)
 {
 	for (uint32_t i = 0; i < STREAMS; i++) {
 		struct copy_stream *s = stream_at(ring, i);
 
-		if (s->active && s->now.id == id && xos_id_eq(&s->task.source.id, &source->id))
-			return s->error || stream_complete(s) ? NULL : s;
+		if (stream_expects(s, source, id))
+			return s;
 	}
 	return NULL;
 }
@@ -92,11 +98,22 @@ void stream_fail(struct copy_stream *s, int err)
 	stream_wake(s);
 }
 
+/* Return: the argument of stream_at(), or STREAMS for a stream in its user's memory. */
+static uint32_t index_of(const struct copy_stream *s)
+{
+	uint32_t i = 0;
+
+	while (i < STREAMS && s != stream_at(s->ring, i))
+		i++;
+	return i;
+}
+
 static void attempt_start(struct copy_stream *s)
 {
 	struct ring *ring = s->ring;
-	size_t size = diffs_size(&ring->cfg), index = (size_t)(s - ring->streams->stream);
+	size_t size = diffs_size(&ring->cfg), index = min_u64(index_of(s), STREAM_TRANSFER);
 
+	xassert(index_of(s) < STREAMS || !stream_at(ring, STREAM_TRANSFER)->active);
 	s->now = (struct stream_attempt){
 		.id = ++ring->call_seq,
 		.salt = env_random(ring->env),
@@ -135,7 +152,10 @@ static void stream_fire(void *ctx)
 	if (err && err != -EAGAIN) {
 		stream_fail(s, err);
 	} else {
-		wait_ns = min_u64(stream_request(s), err ? STREAM_FULL_NS : UINT64_MAX);
+		/* The spool does not know the streams of users, so these poll while it is busy. */
+		bool poll = err || (index_of(s) == STREAMS && stream_spool_busy(ring));
+
+		wait_ns = min_u64(stream_request(s), poll ? STREAM_FULL_NS : UINT64_MAX);
 		env_timer_set(ring->env, &s->timer, min_u64(wait_ns, stream_watch(s)));
 	}
 }

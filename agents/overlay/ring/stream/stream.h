@@ -39,8 +39,9 @@ struct stream_ops {
  * @STREAM_MERGE: they are merged with the source's
  * @STREAM_FOLLOW: the same, for records that have just been copied from another source
  * @STREAM_VERIFY: nothing; the stream only shows that the source can supply the range
+ * @STREAM_TAIL: they are merged with the changes since an earlier stream, until the source ends its log
  */
-enum stream_mode { STREAM_REPLACE, STREAM_MERGE, STREAM_FOLLOW, STREAM_VERIFY };
+enum stream_mode { STREAM_REPLACE, STREAM_MERGE, STREAM_FOLLOW, STREAM_VERIFY, STREAM_TAIL };
 
 /**
  * struct stream_task - what a stream is to do
@@ -57,6 +58,7 @@ enum stream_mode { STREAM_REPLACE, STREAM_MERGE, STREAM_FOLLOW, STREAM_VERIFY };
  * @patience_ns: silence after which a near source has failed
  * @full_max_ns: the stream fails if the store refuses its writes for this long
  * @stored: counts the items that are written
+ * @update: instead of stream_ops.merge, for a user that needs the key; an empty result keeps the record
  */
 struct stream_task {
 	const struct stream_ops *ops;
@@ -72,6 +74,8 @@ struct stream_task {
 	uint64_t patience_ns;
 	uint64_t full_max_ns;
 	uint64_t *stored;
+	int (*update)(struct copy_stream *s, struct bytes key, struct bytes have,
+		      struct bytes other, struct buf *out);
 };
 
 /**
@@ -174,11 +178,20 @@ struct copy_stream {
 	struct stream_slot slot[STREAM_SLOTS];
 };
 
-/* @index: a class or STREAM_TRANSFER. */
+/*
+ * @index: a class or STREAM_TRANSFER. A user may also have streams in its own memory. These borrow the
+ * buffer of STREAM_TRANSFER unless they are in STREAM_TAIL, and stream_find() does not return them.
+ */
 struct copy_stream *stream_at(struct ring *ring, uint32_t index);
 
 /* Return: the stream that waits for responses with @id from @source, or NULL. */
 struct copy_stream *stream_find(struct ring *ring, const struct env_peer *source, uint64_t id);
+
+bool stream_expects(const struct copy_stream *s, const struct env_peer *source, uint64_t id);
+
+/* The number of the write that is being prepared, and whether a write is submitted but not durable. */
+uint64_t stream_write_next(const struct ring *ring);
+bool stream_write_pending(const struct ring *ring, uint64_t write);
 
 /* The silence after which either side aborts. */
 uint64_t stream_timeout_ns(const struct copy_stream *s);

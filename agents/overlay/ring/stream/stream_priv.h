@@ -6,6 +6,7 @@
 #include <common/base/be.h>
 #include <common/base/minmax.h>
 #include <common/base/siphash.h>
+#include <overlay/ring/stream/changelog.h>
 #include <overlay/ring/stream/counters.h>
 #include <overlay/ring/stream/pack.h>
 #include <overlay/ring/stream/stream.h>
@@ -89,6 +90,7 @@ struct stream_spool {
  * @spool: see struct stream_spool
  * @stream: copies to this node
  * @cursor: copies from it
+ * @log: the keys that change during those
  * @packed: the packed form of a page
  * @encoded: a copy-page or copy-request
  */
@@ -99,6 +101,7 @@ struct ring_streams {
 	struct stream_spool spool;
 	struct copy_stream stream[STREAMS];
 	struct copy_cursor cursor[STREAM_CURSORS];
+	struct changelog log;
 	uint8_t packed[WIRE_COPY_ITEMS_LEN];
 	uint8_t encoded[STREAM_PAGE_MAX];
 };
@@ -159,6 +162,7 @@ bool stream_all_covered(const struct copy_stream *s);
 /* spool.c */
 void stream_spool_drain(void *ctx);
 bool stream_may_write(const struct ring *ring);
+bool stream_spool_busy(const struct ring *ring);
 bool stream_sync_overdue(const struct ring *ring);
 int stream_write(struct copy_stream *s, uint32_t n);
 

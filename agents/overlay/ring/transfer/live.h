@@ -8,35 +8,16 @@
 
 struct copy_job;
 
-/* Bytes of changed keys. At half of this the range is frozen; beyond it the transfer is aborted. */
-#define RING_LIVE_LOG_MAX (512UL * 1024)
-/* Slots of the index of the log. A key that has lost its slot is logged again. */
-#define RING_LIVE_SLOTS	  2048
-
 /**
  * struct ring_live - the changes to a range that is being transferred
  * @on: the target takes changes
  * @frozen: the range accepts no writes
  * @closed: the last page was sent: it stays frozen
- * @run: chunks of changes since the last page
- * @applied: bytes of the log that the target has stored, and that were discarded
- * @read: bytes of the log whose records were read for a chunk, including @applied
- * @log: the log without what was applied
- * @backlog: weight of the records in @log that have not been read
- * @slot: by the hash of a key, the position of its latest entry, including @applied
- * @sent: keys from here on have not been sent yet, and need no log entry
  */
 struct ring_live {
 	bool on;
 	bool frozen;
 	bool closed;
-	uint32_t run;
-	uint64_t applied;
-	uint64_t read;
-	struct buf log;
-	uint64_t backlog;
-	uint64_t slot[RING_LIVE_SLOTS];
-	struct ring_key sent;
 };
 
 void ring_live_offer(struct ring *ring);
