@@ -83,7 +83,7 @@ struct wire_ring_member ring_describe_self(const struct ring *ring)
 	};
 
 	/* Release 0.3.0 would pass the entry on without these, and the tables would never agree. */
-	if (feature_level_reached(ring->env, FEATURE_LEVEL_0_4))
+	if (level_of_grid(ring) >= FEATURE_LEVEL_0_4)
 		ring_disk_wire(&ring->disk, &self);
 	return self;
 }

@@ -251,6 +251,17 @@ static void test_last_range_hangs(void **state)
 	hang_and_lose(high, low[0], LOW, HIGH);
 }
 
+static void test_disk_hangs_before_level_rises(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	disk_hang(0, true);
+	level_raise();
+	net.g.peer[0].env.feature_level = FEATURE_LEVEL_0_4 - 1;
+	net_run(5 * ENV_SEC);
+	assert_false(feature_level_reached(&net.g.peer[0].env, FEATURE_LEVEL_0_4));
+	assert_true(members_by_id(copies[1]->ring, node_id(net.g.peer[0].node))->disk.stalled);
+}
+
 static bool is_renewal(const struct letter *l)
 {
 	return side[0] >> l->to & 1 && be16_load(l->data + WIRE_OFF_TYPE) == WIRE_RING_RENEW;
@@ -614,6 +625,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_last_range_has_no_lease, finish),
 		cmocka_unit_test_teardown(test_last_range_only_sends, finish),
 		cmocka_unit_test_teardown(test_middle_range_is_damaged, finish),
+		cmocka_unit_test_teardown(test_disk_hangs_before_level_rises, finish),
 		cmocka_unit_test_teardown(test_full_range_is_not_lost, finish),
 		cmocka_unit_test_teardown(test_flush_record_is_unreachable, finish),
 		cmocka_unit_test_teardown(test_returning_node_gets_revocation, finish),

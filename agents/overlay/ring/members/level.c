@@ -124,6 +124,11 @@ void level_heard(struct ring *ring, uint64_t grid, uint8_t level)
 		l->heard = (uint8_t)min_u64(level, FEATURE_LEVEL_MAX);
 }
 
+uint8_t level_of_grid(const struct ring *ring)
+{
+	return (uint8_t)max_u64(feature_level(ring->env), ring->members->level.heard);
+}
+
 bool level_admits(struct ring *ring, const struct env_peer *from, uint8_t attribute)
 {
 	struct member_level *l = &ring->members->level;

@@ -37,4 +37,7 @@ void level_heard(struct ring *ring, uint64_t grid, uint8_t level);
 /* May a node whose request has this level attribute get an arc or a lease? */
 bool level_admits(struct ring *ring, const struct env_peer *from, uint8_t attribute);
 
+/* The level that some member has stored. A full or hung disk keeps this node's own level below it. */
+uint8_t level_of_grid(const struct ring *ring);
+
 #endif
