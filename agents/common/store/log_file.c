@@ -266,6 +266,9 @@ static void make_room(struct store_log_file *l)
 	int tail_err = erase_stale_tail(l), err = 0;
 
 	trim_segments(l);
+	/* A recycled segment may have become the spare while a new one was being made. */
+	if (l->spare && atomic_load(&l->shed))
+		segment_spare_drop(&l->next_spare, l->dir);
 	if (!l->spare && l->firsts_n == l->firsts_max)
 		err = -EFBIG;
 	else if (!l->spare)
