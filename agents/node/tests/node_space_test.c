@@ -294,6 +294,22 @@ static void test_blocked_leave_is_cancelled(void **state)
 	assert_true(is_replicated());
 }
 
+/* The rest of the class is too small, so nodes of other classes have to move there. */
+static void test_leave_waits_for_moves(void **state)
+{
+	START(3, 220, 220, 220, 220, 480, 480, 220, 480);
+	write_keys(290);
+	pass(20 * ENV_SEC);
+	for (uint32_t i = 5; i >= 3; i--) {
+		assert_int_equal(node_leave(g->peer[i].node), 0);
+		AWAIT(60, node_has_left(g->peer[i].node));
+		pass(30 * ENV_SEC);
+	}
+	assert_int_equal(node_leave(g->peer[2].node), -ENOSPC);
+	assert_int_equal(disks.refused, 0);
+	assert_stable();
+}
+
 static uint64_t usable(void)
 {
 	const struct class_space space = class_space_get(ring_of(0));
@@ -407,6 +423,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_target_checks_space, teardown),
 		cmocka_unit_test_teardown(test_leave_in_parts, teardown),
 		cmocka_unit_test_teardown(test_blocked_leave_is_cancelled, teardown),
+		cmocka_unit_test_teardown(test_leave_waits_for_moves, teardown),
 		cmocka_unit_test_teardown(test_classes_follow_capacity, teardown),
 		cmocka_unit_test_teardown(test_rolling_restart_moves_nothing, teardown),
 		cmocka_unit_test_teardown(test_balancing_makes_space_for_takeover, teardown),

@@ -220,7 +220,7 @@ static uint64_t handover_bytes(const struct ring *ring, bool first)
 	if (!load)
 		return to ? UINT64_MAX : 0;
 	free = space_below(&load->disk, SPACE_LIMIT);
-	if (disk.used < free)
+	if (free && disk.used <= max_u64(space_below(&load->disk, SPACE_PLANNED), free / 2))
 		return UINT64_MAX;
 	if (!load->known || free / 2 < min_u64(disk.capacity, load->disk.capacity) / PART_MIN_DIV)
 		return 0;
