@@ -55,6 +55,25 @@ static void test_decrease_to_two_after_a_loss(void **state)
 	decrease_without(3, 1 << 0, 2);
 }
 
+static void test_substitute_class_of_two_nodes(void **state)
+{
+	uint32_t spare = 0, size[3] = { 0 };
+
+	grid_start(4, 3);
+	for (uint32_t i = 0; i < 4; i++) {
+		placement_configure(ring_at(i), 0, false);
+		spare = size[class_of(i)]++ ? i : spare;
+	}
+	placement_move(ring_at(spare), 2);
+	WAIT_UNTIL(placement_target(ring_at(spare)) == PLAN_NO_CLASS);
+	settle(script.g, 4);
+	node_remove(owner_of(1));
+	change(2);
+	assert_int_equal(class_of(spare), 1);
+	assert_intact();
+	settle(script.g, 3);
+}
+
 static void test_decrease_needs_a_majority(void **state)
 {
 	grid_start(3, 3);
@@ -266,6 +285,7 @@ int main(void)
 		SCENARIO(test_decrease_drops_a_vacant_class),
 		SCENARIO(test_decrease_fills_two_vacant_classes),
 		SCENARIO(test_decrease_to_two_after_a_loss),
+		SCENARIO(test_substitute_class_of_two_nodes),
 		SCENARIO(test_decrease_needs_a_majority),
 		SCENARIO(test_removed_owner_gets_no_lease),
 		SCENARIO(test_substitute_restarts_sealed),

@@ -7,7 +7,17 @@
 . "$(dirname "$0")/lib/machines.sh"
 
 count_is() { [ "$(on "$1" config get replicas)" = "$2" ]; }
+target_is() { [ "$(on "$1" -j status | jq '."replicas-target"')" = "$2" ]; }
 last_key() { on "$1" key get "load/$(<"$XOS_TMP/written")"; }
+# A change that waits for a dead machine is pending for a few seconds.
+pending_shown() {
+	local shown
+	on 2 config set replicas 1 &
+	wait_until 3 target_is 3 1
+	shown=$?
+	wait $!
+	return $shown
+}
 write_keys() {
 	local i
 	for ((i = 1; i <= 5000; i++)); do
@@ -44,6 +54,8 @@ run_ok "the count changes to 3" wait_until 120 on 1 config set grid.replicas 3
 wait_until 180 machines_serve 5 5
 agent_stop 1 xosd KILL
 run_fail_with 'm1 at .* is down' "a machine that is down is named" on 2 config set replicas 1
+run_ok "another machine's status shows a pending change" wait_until 60 pending_shown
+run_ok "and none after its refusal" wait_until 60 target_is 3 null
 run_ok "the grid serves without its founder" wait_until 60 last_key 2
 agent_start 1
 run_ok "the founder's file does not bring the old count back" wait_until 60 count_is 1 3
@@ -53,7 +65,7 @@ run_ok "the count changes to 5" wait_until 120 on 2 config set replicas 5
 wait_until 180 machines_serve 5 5
 for lost in 1 2 3 4 5; do [ "$(on $lost -j status | jq .class)" != 0 ] || break; done
 first=$((lost % 5 + 1)) second=$((first % 5 + 1))
-agent_stop $lost xosd KILL
+agent_stop "$lost" xosd KILL
 run_ok "the machine of class 0 is removed" wait_until 60 on $first node remove "m$lost"
 run_ok "the count falls without it" wait_until 120 on $first config set replicas 3
 is "$(on $second key range from load/ to load0 | grep -c '^load/')" "$(<"$XOS_TMP/written")" "with all keys"
