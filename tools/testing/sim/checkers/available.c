@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "checkers/available.h"
 
+#include <inttypes.h>
+
+#include <common/wire/generated/dht.h>
 #include <overlay/ring/items/fence.h>
 #include <overlay/ring/reconfigure/reconfigure.h>
 #include <overlay/ring/ring_priv.h>
@@ -104,6 +107,24 @@ static bool succeeds(struct sim *s, enum history_kind kind, uint32_t key)
 	return !c->status;
 }
 
+static void describe_record(const struct machine *m, struct bytes key)
+{
+	static uint8_t mem[PAGE_RECORD_MAX];
+	struct buf b = buf_of(mem, sizeof(mem));
+	uint8_t at[PAGE_KEY_MAX];
+	struct wire_dht_stored r;
+	struct wire_dht_vote v;
+
+	if (store_get(storage_store(&m->disk), page_key(m->view.arc.class, key, at), &b) ||
+	    wire_set_decode(&wire_dht_stored_set, buf_bytes(&b), &r))
+		return;
+	sim_say(m->sim, (int)m->index, "  record: version %" PRIx64 ", floors %" PRIx64 " and %" PRIx64,
+		r.counter, r.floor, ring_horizon(node_ring(m->node))->floor);
+	for (size_t pos = 0; wire_dht_vote_list_next(&r.votes, &pos, &v);)
+		sim_say(m->sim, (int)m->index, "  vote %" PRIx64 ": state %u, accepted %d, abort %d, unsure %d",
+			v.counter, v.state, v.has_accepted_round, v.abort, v.unsure);
+}
+
 static void describe_owners(struct sim *s, uint32_t key)
 {
 	struct bytes name = history_key(&s->history, key);
@@ -119,6 +140,7 @@ static void describe_owners(struct sim *s, uint32_t key)
 			"owner in class %u: leased %d, lost ranges %u, takeover %d, was %d",
 			m->view.arc.class, ring_leased_key(ring, name), ring->repair.status.lost.n,
 			ring->claim.phase, ring->hard.has_was);
+		describe_record(m, name);
 		for (uint8_t c = 0; c < e.n; c++)
 			sim_say(s, (int)m->index, "  class %u: epoch %llx, confirmed %llx", c,
 				(unsigned long long)e.v[c],
