@@ -197,7 +197,7 @@ messages:
       - { name: spared, type: binary, max-len: 8, doc: "Prepare - the key was not read, and the owner does not vote if its value starts with this. The request also has read and version 0, which only an older owner heeds." }
       - { name: except, type: binary, max-len: 8, doc: "With spared - a value that starts with this may be replaced all the same." }
       - { name: install, type: flag, doc: "Decide, for an owner that was no voter of a thrifty transaction - store the value. Only a refusal is answered." }
-      - { name: nonce, type: u64, doc: "Promise, with the value of a thrifty transaction - vote late if this is still the nonce of the answers." }
+      - { name: nonce, type: u64, doc: "Promise, with the value of a thrifty transaction - vote late if this is still the nonce of the answers. Accept - likewise disregard the floor." }
   - name: txn-answer
     doc: Answer to txn-ask; what it says is durable.
     attributes:
@@ -279,7 +279,7 @@ messages:
       - { name: chunks, type: u16, doc: "Behind - the value here has this many chunks, more than the request clears." }
       - { name: more-parts, type: u16, doc: "The same answer holds for this many of the following parts." }
       - { name: crowded, type: flag, doc: "Locked or busy - the key has no space for another read lock." }
-      - { name: nonce, type: u64, doc: "Promise for a thrifty transaction, as all below - the sender votes late if a request repeats this; 0 until it has stored a promise." }
+      - { name: nonce, type: u64, doc: "Promise - the sender disregards its floor, or votes late for a thrifty transaction (as all below), if a request repeats this; 0 until it has stored a promise." }
       - { name: superseded, type: flag, doc: It has a later version of the key. }
       - { name: latest, type: u64, doc: Counter of the latest write that it knows of. }
       - { name: spares, type: flag, doc: The transaction must not replace the value of that write. }

@@ -112,7 +112,8 @@ struct txn_op {
  * @unvoted: promise: there is no vote, and never will be
  * @takes_final: it understands a final decision
  * @given_up: it has said so, see dht_given_up()
- * @votes_late: promise for a thrifty transaction, as all below: the answer had a nonce
+ * @nonce_requested: the promise has been repeated to get @nonce
+ * @votes_late: the answer to a promise had a nonce; the next three are for thrifty transactions
  * @superseded: see txn-answer
  * @spares: see txn-answer
  * @latest: see txn-answer
@@ -135,6 +136,7 @@ struct txn_leg {
 	bool unvoted;
 	bool takes_final;
 	bool given_up;
+	bool nonce_requested;
 	bool votes_late;
 	bool superseded;
 	bool spares;

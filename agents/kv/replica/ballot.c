@@ -2,6 +2,8 @@
 /* A replica as a Paxos acceptor for the vote of its key: promises and accepted ballots. */
 #include <kv/replica/owner.h>
 
+#include <common/env/level.h>
+
 /* Never vote for the transaction, nor accept to commit it. */
 void txn_owner_shut(struct replica *rp, const struct wire_txn_ask *q)
 {
@@ -114,6 +116,29 @@ static bool accept_shut(struct txn_record *r, const struct wire_txn_ask *q)
 						      (!v->has_accepted_round || v->abort)));
 }
 
+/*
+ * Other transactions raise the floor too, and a commit that another owner has accepted would then keep
+ * its key locked until all owners are up. An abort is forgotten only when all owners know it. So if the
+ * coordinator repeats this nonce while it still holds the key itself, this owner has forgotten none.
+ * Return: false if there is no such exception. *@nonce is 0 until a promise has been stored.
+ */
+static bool floor_nonce(struct replica *rp, const struct wire_txn_ask *q, uint64_t *nonce)
+{
+	if ((q->counter <= rp->record.item.lost && !MUTANT(txn_nonce_ignores_lost)) ||
+	    !feature_level_reached(rp->env, FEATURE_LEVEL_0_4) || MUTANT(txn_floor_blocks_recovery))
+		return false;
+	*nonce = txn_held_nonce(rp, q->key, &(struct dht_version){ q->counter, q->writer });
+	return true;
+}
+
+static bool floor_waived(struct replica *rp, const struct wire_txn_ask *q)
+{
+	uint64_t nonce;
+
+	return q->nonce && floor_nonce(rp, q, &nonce) &&
+	       (q->nonce == nonce || MUTANT(txn_any_nonce));
+}
+
 uint8_t txn_owner_promise(struct replica *rp, const struct wire_txn_ask *q,
 			  struct wire_txn_answer *a)
 {
@@ -130,6 +155,8 @@ uint8_t txn_owner_promise(struct replica *rp, const struct wire_txn_ask *q,
 	a->unvoted = v->state == WIRE_DHT_VOTE_STATE_NONE;
 	if (thrifty_voters(v->scope))
 		thrifty_promise(rp, q, v, a);
+	else if (a->shut)
+		a->has_nonce = floor_nonce(rp, q, &a->nonce);
 	return ballot_save(rp, q, a, v,
 			   txn_vote_counts(quorum_majority(ring_replicas(rp->ring)), v) ?
 				   WIRE_TXN_STATE_PREPARED :
@@ -141,7 +168,8 @@ uint8_t txn_owner_accept(struct replica *rp, const struct wire_txn_ask *q,
 {
 	struct wire_dht_vote *v;
 
-	if (!q->abort && accept_shut(&rp->record, q) && !MUTANT(txn_abort_forgotten))
+	if (!q->abort && accept_shut(&rp->record, q) && !floor_waived(rp, q) &&
+	    !MUTANT(txn_abort_forgotten))
 		return WIRE_TXN_STATE_REFUSED;
 	v = owner_ballot(rp, q, a);
 	if (!v)

@@ -90,7 +90,7 @@ bool replica_ask_valid(const struct wire_txn_ask *q)
 	if (q->what == WIRE_TXN_WHAT_PREPARE && q->write &&
 	    q->has_value + q->has_delta + q->tombstone != 1)
 		return false;
-	if ((q->install || q->nonce) &&
+	if ((q->install || (q->nonce && q->what != WIRE_TXN_WHAT_ACCEPT)) &&
 	    (!q->write || q->abort || q->range || q->has_delta || q->has_value == q->tombstone))
 		return false;
 	if ((ballot && !q->round) ||

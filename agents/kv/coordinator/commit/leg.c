@@ -101,6 +101,20 @@ static enum rpc_when leg_when(const struct txn_leg *leg, bool final)
 	return RPC_DECISIONS;
 }
 
+/* Repeating the nonce of a promise shows that this node has held the key since; see floor_nonce(). */
+static void nonce_repeat(const struct txn_leg *leg, struct wire_txn_ask *m)
+{
+	const struct txn *txn = leg->txn;
+	bool thrifty = thrifty_voters(txn->vote.scope);
+
+	if (thrifty && leg->what == WIRE_TXN_WHAT_PROMISE)
+		thrifty_offer(leg, m);
+	else if (!thrifty && leg->what == WIRE_TXN_WHAT_ACCEPT && !m->abort &&
+		 (replica_own_vote(txn->txns->dht->replica, m->key, &txn->id) ||
+		  MUTANT(txn_nonce_without_vote)))
+		m->nonce = leg->nonce;
+}
+
 static int leg_send(struct txn_leg *leg, bool final)
 {
 	struct txn *txn = leg->txn;
@@ -146,8 +160,8 @@ static int leg_send(struct txn_leg *leg, bool final)
 		m.round = txn->recovery.round;
 		m.proposer = txn->recovery.proposer;
 	}
-	if (leg->what == WIRE_TXN_WHAT_PROMISE && leg->nonce)
-		thrifty_offer(leg, &m);
+	if (leg->nonce)
+		nonce_repeat(leg, &m);
 	if (leg->what != WIRE_TXN_WHAT_CHECK && leg->what < WIRE_TXN_WHAT_DECIDE) {
 		m.scope = txn->vote.scope;
 		m.has_scope = true;

@@ -150,6 +150,23 @@ void txn_promise(struct txn *txn, uint64_t round)
 	txn_arm(txn);
 }
 
+/* An owner has no nonce for its first promise, so repeat that. Return: true if there is such an owner. */
+static bool nonces_request(struct txn *txn, uint32_t part)
+{
+	bool any = false;
+
+	for (uint32_t c = 0; c < txn->classes; c++) {
+		struct txn_leg *leg = txn->part[part].leg[c];
+
+		if (leg->rpc.state == RPC_DONE && leg->votes_late && !leg->nonce &&
+		    !leg->nonce_requested) {
+			dht_rpc_retry_soon(&leg->rpc);
+			any = leg->nonce_requested = true;
+		}
+	}
+	return any;
+}
+
 /* What a ballot may propose for a key. Return: 1 prepared, 0 to abort, -1 not known yet. */
 static int promise_value(struct txn *txn, uint32_t part)
 {
@@ -182,7 +199,7 @@ static int promise_value(struct txn *txn, uint32_t part)
 	if (thrifty_voters(txn->vote.scope))
 		return thrifty_value(txn, set, best.counter ? !abort : -1);
 	if (best.counter && !MUTANT(txn_accepted_ignored))
-		return !abort;
+		return !abort && nonces_request(txn, part) ? -1 : !abort;
 	if (MUTANT(txn_takeover_aborts))
 		return 0;
 	if (MUTANT(txn_takeover_commits))
