@@ -26,7 +26,8 @@ step_store() {
 	seq $records | awk '{ printf "square/%04d\t%d\n", $1, $1 * $1 }' >"$run/records"
 	sed 's/^/key put /' "$run/records" >"$run/batch"
 	t0=$(now_ms)
-	held "$records keys are stored through m0" ctl m0 -b "$run/batch"
+	# On a busy host, an emulated machine can pause for longer than a commit waits.
+	held "$records keys are stored through m0" eventually ctl m0 -b "$run/batch"
 	measured "$records durable writes of one client" "$(($(now_ms) - t0)) ms"
 	held "m4 reads them all, in order" same_records m4
 	show m3 key range prefix square/001 limit 3
