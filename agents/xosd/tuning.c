@@ -124,7 +124,9 @@ static void disk_polled(void *ctx, bool writable)
 		      &(struct ring_disk){ .capacity = usage.capacity,
 					   .used = usage.used,
 					   .full = store_disk_full(disk),
-					   .stalled = t->agent->watch.stalled });
+					   .stalled =
+						   store_disk_blocked(disk) * DISK_WATCH_POLL_NS >=
+						   DISK_WATCH_STALL_NS });
 }
 
 void tuning_init(struct tuning *t, struct agent *agent, const struct xosd_config *config,

@@ -115,9 +115,8 @@ static void poll_disk(void *ctx)
 	report_stalled(w, stalled);
 	if (w->disk)
 		report_conversion(w);
-	w->stalled = stalled >= STALL_POLLS;
 	if (w->polled)
-		w->polled(w->ctx, !full && !w->stalled);
+		w->polled(w->ctx, !full && stalled < STALL_POLLS);
 	env_timer_set(w->env, &w->timer, DISK_WATCH_POLL_NS);
 }
 

@@ -18,7 +18,6 @@
  * @log: append log, or NULL
  * @polled: called after each poll, with false if the disk is full or stalled; or NULL
  * @ctx: its argument
- * @stalled: result of the last poll
  * @env: private: event loop, NULL while stopped
  * @directory: private: named in reports
  * @timer: private
@@ -31,7 +30,6 @@ struct disk_watch {
 	struct store_log_file *log;
 	void (*polled)(void *ctx, bool writable);
 	void *ctx;
-	bool stalled;
 	struct env *env;
 	const char *directory;
 	struct env_timer timer;

@@ -75,6 +75,8 @@
  * @idle: consecutive looks that found few new batches
  * @burst: looks for which another burst of writes is still expected
  * @unmoved: looks since the last move
+ * @held_back: batches that had been refused or delayed when the database last made progress
+ * @blocked: see store_disk_blocked()
  * @scrub: of @base
  * @folder: the directory
  */
@@ -96,6 +98,8 @@ struct store_disk {
 	uint32_t idle;
 	uint32_t burst;
 	uint32_t unmoved;
+	uint64_t held_back;
+	uint32_t blocked;
 	struct store_scrub scrub;
 	char folder[PATH_BYTES_MAX];
 };
@@ -396,8 +400,18 @@ void store_disk_look(struct store_disk *d)
 uint32_t store_disk_stalled(struct store_disk *d)
 {
 	uint32_t log = store_log_file_stalled(d->log), base = store_sqlite_stalled(d->base);
+	const struct store_journal_stats stats = store_disk_stats(d);
+	uint32_t longest = log > base ? log : base;
 
-	return log > base ? log : base;
+	if (!base)
+		d->held_back = stats.refused + stats.throttled;
+	d->blocked = d->held_back == stats.refused + stats.throttled ? log : longest;
+	return longest;
+}
+
+uint32_t store_disk_blocked(const struct store_disk *d)
+{
+	return d->blocked;
 }
 
 int store_disk_refuses_all(struct store_disk *d)

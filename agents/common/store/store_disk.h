@@ -158,6 +158,9 @@ void store_disk_look(struct store_disk *d);
  */
 uint32_t store_disk_stalled(struct store_disk *d);
 
+/* Its last result, but a slow database counts only once it holds new writes back. */
+uint32_t store_disk_blocked(const struct store_disk *d);
+
 /**
  * store_disk_full() - is the disk too full for batches that add data?
  * @d: store
