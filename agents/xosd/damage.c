@@ -97,15 +97,17 @@ static void fence_report(struct damage *d, const struct ring_view *view)
 			"that deleted keys can be collected. Start or replace its node; it counts again "
 			"when it has compared its keys with the other replicas",
 			__builtin_ctz(fenced));
-	else if (overdue && gc_load(node_gc(d->node)).tombstones)
+	else
+		health_clear(HEALTH_replica_fenced, "no replica of this node's keys is fenced");
+	if (overdue && !fenced && gc_load(node_gc(d->node)).tombstones)
 		health_report(
-			HEALTH_replica_fenced, HEALTH_WARNING,
+			HEALTH_collection_waits, HEALTH_WARNING,
 			"deleted keys are not collected while a replica in class %d is down. Start or "
 			"replace its node. Fencing begins when they take %d %% of the free disk space, or "
 			"after grid.fence-seconds if that is set",
 			__builtin_ctz(overdue), GC_FENCE_PERCENT);
 	else
-		health_clear(HEALTH_replica_fenced, "no replica of this node's keys is fenced");
+		health_clear(HEALTH_collection_waits, "deleted keys no longer wait for a replica");
 }
 
 static void look(void *ctx)

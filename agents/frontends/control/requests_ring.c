@@ -270,6 +270,8 @@ void handle_ring_leave(struct requests *all, struct control_client *client, stru
 		req, err,
 		err == -EBUSY ?
 			"this is the only node of its replica class, and none can replace it; join another machine first" :
+		err == -EHOSTDOWN ?
+			"the node that would take this node's keys is down or its disk hangs; start it, or run \"xosctl node remove\" for it, and try again" :
 		err == -ENOSPC ?
 			"the other nodes lack the disk space for this node's keys; join another machine or delete keys first" :
 		err == -EAGAIN ? "the node stores no keys, or the grid is not complete" :

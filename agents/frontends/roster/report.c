@@ -220,6 +220,8 @@ static void explain(const struct roster *r, enum ring_obstacle obstacle, char *t
 
 	if (obstacle <= RING_OBSTACLE_NO_CONTACT)
 		explain_no_contact(r, text, size);
+	else if (!ring_disk_writable(ring_disk(node_ring(r->config.node))))
+		snprintf(text, size, "its disk is full or hangs; free space or repair the disk");
 	else if (obstacle == RING_OBSTACLE_MACHINE)
 		snprintf(text, size,
 			 "a member already has the machine name \"%s\", and replicas must be on "

@@ -115,8 +115,22 @@ static void test_removed_node_is_replaced_at_once(void **state)
 	nodes_tune(100 * REBUILD_NS);
 	id = *node_id(node_at(OWNER));
 	stop(OWNER);
+	pass(15 * ENV_SEC);
+	assert_int_equal(node_leave(node_at(NEIGHBOUR)), -EHOSTDOWN);
 	members_retire(ring_at(SURVIVOR), &id);
 	pass(15 * ENV_SEC);
+	assert_true(serves(NEIGHBOUR, class, "z"));
+}
+
+static void test_restart_does_not_renew_the_wait(void **state)
+{
+	start_grid();
+	nodes_tune(100 * REBUILD_NS);
+	stop(OWNER);
+	pass(7 * REBUILD_NS);
+	restart(NEIGHBOUR);
+	nodes_tune(REBUILD_NS);
+	pass(REBUILD_NS / 2);
 	assert_true(serves(NEIGHBOUR, class, "z"));
 }
 
@@ -433,6 +447,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		SCENARIO(test_reboot_moves_nothing),
 		SCENARIO(test_removed_node_is_replaced_at_once),
+		SCENARIO(test_restart_does_not_renew_the_wait),
 		SCENARIO(test_unlisted_node_is_awaited),
 		SCENARIO(test_owner_returns_during_basis),
 		SCENARIO(test_owner_resumes_with_one_survivor),

@@ -127,6 +127,9 @@ const struct member *members_by_id(const struct ring *ring, const struct xos_id 
 /* Does @m run, and has it responded to this node's recent queries, if any? */
 bool members_alive(const struct ring *ring, const struct member *m);
 
+/* For how long @m, which is down, has been so. */
+uint64_t members_down_ns(const struct ring *ring, const struct member *m);
+
 /* Gossip peers of a node; it has about log2(n). */
 #define MEMBERS_PEERS_MAX 20
 uint32_t members_peers(const struct ring *ring, struct env_peer out[MEMBERS_PEERS_MAX]);

@@ -18,6 +18,8 @@
 #define MISSED_NS      (10 * ENV_SEC)
 #define DOWN_KEEP_S    (7 * 86400ULL)
 #define RETIRED_KEEP_S 86400ULL
+/* The permitted offset between two wall clocks. */
+#define SKEW_S	       300
 
 static bool major_change(const struct member *m, const struct wire_ring_member *w)
 {
@@ -126,6 +128,16 @@ void members_declare_down(struct ring *ring, const struct xos_id *id)
 		return;
 	ring->members->count.declared_down++;
 	state_set(ring, m, MEMBER_DOWN);
+}
+
+/* A node that has just started has only the expiry time of the entry to go by. */
+uint64_t members_down_ns(const struct ring *ring, const struct member *m)
+{
+	uint64_t latest_s = ring_time_us(ring) / 1000000 + DOWN_KEEP_S - SKEW_S;
+
+	xassert(m->state == MEMBER_DOWN);
+	return max_u64(env_now(ring->env) - m->since_ns,
+		       (latest_s - min_u64(m->expires_s ?: latest_s, latest_s)) * ENV_SEC);
 }
 
 void members_retire(struct ring *ring, const struct xos_id *id)

@@ -23,7 +23,8 @@ struct entries {
 
 static bool is_owner(const struct ring *ring, const struct member *m)
 {
-	return m->state == MEMBER_OWNER && members_alive(ring, m);
+	return m->state == MEMBER_OWNER && members_alive(ring, m) &&
+	       !placement_member_lost(ring, m);
 }
 
 /* The members of @class whose arcs start inside @range, after its first key. */

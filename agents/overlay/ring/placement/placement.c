@@ -126,7 +126,7 @@ bool placement_member_lost(const struct ring *ring, const struct member *m)
 	bool few = ring->hard.replicas && ring->hard.replicas < 3;
 
 	return m->state == MEMBER_RETIRED ||
-	       (m->state == MEMBER_DOWN && now - m->since_ns >= grace_ns) ||
+	       (m->state == MEMBER_DOWN && members_down_ns(ring, m) >= grace_ns) ||
 	       (m->disk.stalled && !few && now - m->stalled_ns >= grace_ns);
 }
 

@@ -102,7 +102,8 @@ static void classes_check(const struct change_roster *r, const struct ring *ring
 		s->obstacle = RECONFIGURE_NO_MAJORITY;
 	else if (vacant >= 0 && present < s->replicas && s->machines < s->replicas)
 		s->obstacle = RECONFIGURE_FEW_MACHINES;
-	else if (vacant < 0 || (vacant && (present < s->replicas || !members_ready(ring))))
+	else if (vacant < 0 || (vacant && (present < s->replicas || !members_ready(ring) ||
+					   !members_all_listed(ring))))
 		s->obstacle = RECONFIGURE_NODE_MOVING;
 	else if (!feature_level_reached(ring->env, FEATURE_LEVEL_0_4))
 		s->obstacle = RECONFIGURE_NODE_OLD;
@@ -152,17 +153,27 @@ static uint64_t replica_bytes(const struct change_roster *r)
 	return least;
 }
 
-/* Can both @candidate and the rest of its class store @bytes? An unknown capacity suffices. */
+/*
+ * Can @candidate store @bytes, and can its neighbours store its keys? Balancing pauses during a change, so
+ * no other node can. The roster is in the order of the ring, and an unknown capacity suffices.
+ */
 static bool learner_fits(const struct change_roster *r, const struct change_node *candidate,
 			 uint64_t bytes)
 {
-	uint64_t rest = 0;
+	uint64_t rest = 0, beside = 0;
 
 	for (const struct change_node *n = r->node; n < r->node + r->n; n++) {
-		if (n->class == candidate->class && !same_machine(n, candidate))
+		if (n->class != candidate->class || n == candidate)
+			continue;
+		if (!same_machine(n, candidate))
 			rest += n->disk.capacity ?: bytes;
+		if (n + 1 == candidate || n == candidate + 1)
+			beside +=
+				min_u64(space_below(&n->disk, SPACE_PLANNED), candidate->disk.used);
 	}
-	return rest >= bytes && (candidate->disk.capacity ?: bytes) >= bytes;
+	return rest >= bytes && (!bytes || beside >= candidate->disk.used) &&
+	       space_below(&(struct ring_disk){ .capacity = candidate->disk.capacity },
+			   SPACE_PLANNED) >= bytes;
 }
 
 /* A node that placement would put into the new @class, or else any that the others can do without. */

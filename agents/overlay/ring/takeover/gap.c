@@ -57,7 +57,7 @@ static bool lacks_space(const struct member *m)
 }
 
 /* Does a node with enough space own the keys up to @key? It goes first. */
-static bool has_taker_before(const struct ring *ring, struct bytes key)
+static bool has_space_before(const struct ring *ring, struct bytes key)
 {
 	for (uint32_t i = 0; i < members_count(ring); i++) {
 		const struct member *m = members_at(ring, i);
@@ -85,18 +85,10 @@ static bool gap_below(const struct ring *ring, struct ring_arc *gap)
 		return false;
 	if (m->disk.stalled && same_key(member_bytes(m, MEMBER_END), &a->start)) {
 		*gap = arc_of(m);
-		return !has_taker_before(ring, ring_key_bytes(&gap->start));
+		return !has_space_before(ring, ring_key_bytes(&gap->start));
 	}
 	ring_key_set(&gap->start, member_bytes(m, MEMBER_END));
 	return ring_arc_has(gap, ring_key_bytes(&gap->start));
-}
-
-/* Since when @m has been of no use. A member that is not known to have failed counts from @seen_ns. */
-static uint64_t failed_since(const struct member *m, uint64_t seen_ns)
-{
-	if (m->disk.stalled)
-		return m->stalled_ns;
-	return m->state == MEMBER_DOWN ? m->since_ns : seen_ns;
 }
 
 /*
@@ -116,8 +108,8 @@ static bool gap_due(const struct ring *ring, struct ring_arc *gap, bool below, u
 	for (uint32_t i = 0; i < members_count(ring); i++) {
 		const struct member *m = members_at(ring, i);
 
-		if (m->class != gap->class || m->state == MEMBER_RETIRED ||
-		    m->state == MEMBER_JOINING || now - failed_since(m, seen_ns) >= wait_ns)
+		if (m->class != gap->class || m->state == MEMBER_JOINING ||
+		    placement_member_lost(ring, m))
 			continue;
 		arc = arc_of(m);
 		if (!ring_arc_cut(gap, &arc, &both))

@@ -282,6 +282,34 @@ static void shift_fire(void *ctx)
 		leave_blocked(ring);
 }
 
+/* Does a member that is down or has a hung disk, and has not been replaced, own the keys on this side? */
+static bool side_failed(const struct ring *ring, bool first)
+{
+	const struct ring_arc *a = &ring->hard.arc;
+	struct bytes boundary = ring_key_bytes(first ? &a->start : &a->end);
+	bool failed = false;
+
+	for (uint32_t i = 0; i < members_count(ring) && boundary.len; i++) {
+		const struct member *m = members_at(ring, i);
+
+		if (m->class != a->class || (m->state != MEMBER_OWNER && m->state != MEMBER_DOWN) ||
+		    !bytes_eq(member_bytes(m, first ? MEMBER_END : MEMBER_START), boundary))
+			continue;
+		if (m->state == MEMBER_OWNER && !m->disk.stalled)
+			return false;
+		failed = true;
+	}
+	return failed;
+}
+
+static bool neighbours_failed(const struct ring *ring)
+{
+	bool before = side_failed(ring, true), after = side_failed(ring, false);
+
+	return (before || after) && (before || !ring->hard.arc.start.len) &&
+	       (after || ring->hard.arc.open);
+}
+
 int ring_leave(struct ring *ring)
 {
 	ring->shift.rejoin = false;
@@ -294,6 +322,10 @@ int ring_leave(struct ring *ring)
 	if (ring->state != RING_OWNER || !ring->hard.complete)
 		return -EAGAIN;
 	xassert(ring->hard.has_arc);
+	if (neighbours_failed(ring) && !ring->give.active) {
+		ring->shift.leaving = false;
+		return -EHOSTDOWN;
+	}
 	if (!neighbour(ring, true) && !neighbour(ring, false) && !placement_can_replace(ring)) {
 		ring->shift.leaving = false;
 		return -EBUSY;
