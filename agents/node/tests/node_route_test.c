@@ -51,8 +51,8 @@ static void test_owner_that_has_returned_is_found(void **state)
 
 	start(3);
 	ring = node_ring(node_at(0));
-	ring->grave[0] = (struct ring_grave){ .id = *node_id(node_at(1)), .lost = true };
-	ring->grave[0].until_ns = UINT64_MAX;
+	ring->near.grave[0] = (struct ring_grave){ .id = *node_id(node_at(1)), .lost = true };
+	ring->near.grave[0].until_ns = UINT64_MAX;
 	result = 1;
 	ring_route_init(&route, ring, on_routed, NULL);
 	ring_route_start(&route, class_of(1), bytes_str("k"), false, &through);

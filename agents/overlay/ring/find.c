@@ -41,9 +41,9 @@ static void find_answer(struct ring *ring, const struct env_peer *from,
 		a.last = !a.has_arc && !a.nearer.n;
 		if (a.last)
 			a.succ.n = ring_succ_wire(ring, succ);
-	} else if (ring->known_n) {
+	} else if (ring->known.n) {
 		/* Owners may know of nobody but this node, which has lost its disk since. */
-		const struct env_peer *p = &ring->known[q->query_id % ring->known_n].peer;
+		const struct env_peer *p = &ring->known.v[q->query_id % ring->known.n].peer;
 
 		a.other = (struct wire_node){ .id = p->id, .addr = p->addr };
 		a.has_other = true;
@@ -116,8 +116,8 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 	}
 	if (q->notice)
 		ring_notice_take(ring);
-	if (q->has_detail && ring->detail) {
-		a.detail = ring->detail(ring->detail_ctx, from, q->detail);
+	if (q->has_detail && ring->hooks.detail) {
+		a.detail = ring->hooks.detail(ring->hooks.detail_ctx, from, q->detail);
 		a.has_detail = a.detail.len;
 	}
 	ring_link_send(ring->link, &wire_ring_describe_answer_msg, &a, from, false);
@@ -132,8 +132,8 @@ void ring_detail_set(struct ring *ring,
 					     struct bytes query),
 		     void *ctx)
 {
-	ring->detail = respond;
-	ring->detail_ctx = ctx;
+	ring->hooks.detail = respond;
+	ring->hooks.detail_ctx = ctx;
 }
 
 bool ring_find_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h)
@@ -155,7 +155,7 @@ bool ring_find_recv(struct ring *ring, const struct env_peer *from, const struct
 			ring->count.strange++;
 		else if (ring_grid_ok(ring, a.grid)) {
 			ring_complete_heard(ring, a.complete);
-			if (a.has_other && ring->state == RING_OWNER && !ring->succ_n)
+			if (a.has_other && ring->state == RING_OWNER && !ring->near.succ_n)
 				ring_known_add(ring, &a.other.id, &a.other.addr);
 			ring_call_answer(ring, a.query_id, h->type, from, &a);
 		}

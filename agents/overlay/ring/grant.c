@@ -16,8 +16,8 @@ static uint64_t given_binds(const struct ring *ring, const struct ring_note *q,
 	struct ring_arc both;
 
 	xassert(q->arc.class < RING_CLASSES_MAX);
-	for (uint32_t i = 0; i < ring->given.n; i++) {
-		const struct ring_lease *l = &ring->given.v[i];
+	for (uint32_t i = 0; i < ring->grantor.given.n; i++) {
+		const struct ring_lease *l = &ring->grantor.given.v[i];
 		bool binds = q->claim ? l->class == q->arc.class || l->claim :
 					l->class == q->arc.class && l->claim && !l->arc.epoch;
 
@@ -38,7 +38,8 @@ bool ring_owner_present(const struct ring *ring, const struct xos_id *but, const
 {
 	struct ring_arc both;
 
-	for (const struct ring_lease *l = ring->given.v; l < ring->given.v + ring->given.n; l++) {
+	for (const struct ring_lease *l = ring->grantor.given.v;
+	     l < ring->grantor.given.v + ring->grantor.given.n; l++) {
 		if (l->class == a->class && !l->claim && !l->stalled &&
 		    l->until_ns > env_now(ring->env) && !xos_id_eq(&l->peer.id, but) &&
 		    ring_arc_cut(&l->arc, a, &both))
@@ -55,8 +56,8 @@ static bool given_above(const struct ring *ring, const struct xos_id *asks,
 	struct ring_arc both;
 
 	xassert(a->class < RING_CLASSES_MAX);
-	for (uint32_t i = 0; i < ring->given.n; i++) {
-		const struct ring_lease *l = &ring->given.v[i];
+	for (uint32_t i = 0; i < ring->grantor.given.n; i++) {
+		const struct ring_lease *l = &ring->grantor.given.v[i];
 
 		if (l->class == a->class && !l->claim && l->until_ns > now &&
 		    !xos_id_eq(&l->peer.id, asks) && l->arc.epoch > epoch &&
@@ -77,8 +78,8 @@ bool ring_noted_for(const struct ring *ring, const struct xos_id *id, const stru
 	struct ring_arc cut;
 
 	xassert(part->class == arc->class);
-	for (uint32_t i = 0; i < ring->given.n; i++) {
-		const struct ring_lease *l = &ring->given.v[i];
+	for (uint32_t i = 0; i < ring->grantor.given.n; i++) {
+		const struct ring_lease *l = &ring->grantor.given.v[i];
 
 		if (l->claim && l->class == arc->class && l->arc.epoch == arc->epoch &&
 		    l->until_ns > now && xos_id_eq(&l->peer.id, id) &&
@@ -111,7 +112,7 @@ static uint8_t record_judge(const struct ring *ring, const struct ring_note *q,
 	if (q->step == WIRE_RING_STEP_CONFIRM || ring->disk.stalled ||
 	    !ring_leased_without(ring, both, 1u << q->arc.class))
 		return WIRE_RING_STATUS_NO_LEASE;
-	if (env_now(ring->env) < ring->claims_ns && !MUTANT(ring_no_wait_after_restart))
+	if (env_now(ring->env) < ring->grantor.claims_ns && !MUTANT(ring_no_wait_after_restart))
 		return WIRE_RING_STATUS_LEASED;
 	return WIRE_RING_STATUS_OK;
 }
@@ -164,8 +165,8 @@ static uint32_t lease_left(const struct ring *ring, const struct ring_note *q,
 	uint64_t now = env_now(ring->env);
 
 	xassert(both->class == q->arc.class);
-	if (q->claim && ring->claims_ns > until)
-		until = ring->claims_ns;
+	if (q->claim && ring->grantor.claims_ns > until)
+		until = ring->grantor.claims_ns;
 	return until > now ? (uint32_t)((until - now) / ENV_MS + 1) : 1;
 }
 
@@ -198,7 +199,7 @@ static bool grant_part(struct ring *ring, const struct ring_note *q, struct ring
 	if (least != q->arc.epoch)
 		return false;
 	/* The requester may still rely on an earlier promise for other keys. */
-	l = ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, false,
+	l = ring_lease_get(ring, &ring->grantor.given, q->arc.class, &q->from.id, false,
 			   MUTANT(ring_promise_narrowed) ? NULL : part);
 	if (l)
 		lease_promise(ring, l, q, part);
@@ -217,7 +218,7 @@ static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t stat
 		.map = { .v = map },
 		.clock = env_now(ring->env),
 		.has_clock = true,
-		.life = ring->life,
+		.life = ring->grantor.life,
 		.has_life = true,
 	};
 	struct ring_arc part = *both;
@@ -259,7 +260,7 @@ static void renew_grant(struct ring *ring, const struct ring_note *q, const stru
 		renew_say(ring, q, WIRE_RING_STATUS_OK, both);
 		return;
 	}
-	l = ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, q->claim, NULL);
+	l = ring_lease_get(ring, &ring->grantor.given, q->arc.class, &q->from.id, q->claim, NULL);
 	if (!l) {
 		ring->count.leases_refused++;
 		renew_say(ring, q, WIRE_RING_STATUS_BUSY, both);
@@ -276,7 +277,8 @@ static void withdraw(struct ring *ring, const struct ring_note *q, const struct 
 {
 	ring_history_withdraw(ring, both, q->base);
 	/* Without the promise, a delayed confirmation is refused. */
-	for (struct ring_lease *l = ring->given.v; l < ring->given.v + ring->given.n; l++) {
+	for (struct ring_lease *l = ring->grantor.given.v;
+	     l < ring->grantor.given.v + ring->grantor.given.n; l++) {
 		if (l->claim && l->class == both->class && l->arc.epoch == both->epoch)
 			l->until_ns = 0;
 	}
@@ -314,8 +316,8 @@ static void renew_note(struct ring *ring, const struct ring_note *q, const struc
 		return;
 	}
 	for (uint32_t i = 0; i < RING_NOTES_MAX && err >= 0 && !n; i++) {
-		if (!ring->note[i].used)
-			n = &ring->note[i];
+		if (!ring->grantor.note[i].used)
+			n = &ring->grantor.note[i];
 	}
 	if (!n) {
 		ring->count.lease_room++;
@@ -332,7 +334,7 @@ static void probe_hold(struct ring *ring, const struct ring_note *q, const struc
 {
 	uint64_t ns = ring->cfg.lease_ns / 2, now = env_now(ring->env);
 	struct ring_lease *l =
-		ring_lease_get(ring, &ring->given, q->arc.class, &q->from.id, true, NULL);
+		ring_lease_get(ring, &ring->grantor.given, q->arc.class, &q->from.id, true, NULL);
 
 	if (!l || (l->until_ns > now && l->arc.epoch))
 		return;
@@ -385,7 +387,7 @@ static void notes_saved(struct ring *ring)
 {
 	xassert(ring->map_synced);
 	for (uint32_t i = 0; i < RING_NOTES_MAX; i++) {
-		struct ring_note *n = &ring->note[i];
+		struct ring_note *n = &ring->grantor.note[i];
 		struct ring_note q = *n;
 
 		if (!n->used || n->save.busy)

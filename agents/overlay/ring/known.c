@@ -23,11 +23,11 @@ static struct bytes known_name(void)
 static struct ring_known *known_slot(struct ring *ring, const struct xos_id *id,
 				     const struct xos_addr *addr)
 {
-	struct ring_known *oldest = &ring->known[0];
+	struct ring_known *oldest = &ring->known.v[0];
 
-	xassert(ring->known_n <= ring->cfg.known_max);
-	for (uint32_t i = 0; i < ring->known_n; i++) {
-		struct ring_known *k = &ring->known[i];
+	xassert(ring->known.n <= ring->cfg.known_max);
+	for (uint32_t i = 0; i < ring->known.n; i++) {
+		struct ring_known *k = &ring->known.v[i];
 
 		/* A node that was made anew has another identity at the same address. */
 		if (xos_id_eq(&k->peer.id, id) || xos_addr_eq(&k->peer.addr, addr))
@@ -35,10 +35,10 @@ static struct ring_known *known_slot(struct ring *ring, const struct xos_id *id,
 		if (k->heard_ns < oldest->heard_ns)
 			oldest = k;
 	}
-	if (ring->known_n == ring->cfg.known_max)
+	if (ring->known.n == ring->cfg.known_max)
 		return oldest;
-	ring->known[ring->known_n] = (struct ring_known){ 0 };
-	return &ring->known[ring->known_n++];
+	ring->known.v[ring->known.n] = (struct ring_known){ 0 };
+	return &ring->known.v[ring->known.n++];
 }
 
 void ring_known_add(struct ring *ring, const struct xos_id *id, const struct xos_addr *addr)
@@ -50,10 +50,10 @@ void ring_known_add(struct ring *ring, const struct xos_id *id, const struct xos
 		return;
 	k = known_slot(ring, id, addr);
 	if (!xos_id_eq(&k->peer.id, id) || !xos_addr_eq(&k->peer.addr, addr)) {
-		ring->known_dirty |= xos_id_eq(&k->peer.id, id) ||
+		ring->known.dirty |= xos_id_eq(&k->peer.id, id) ||
 				     xos_addr_eq(&k->peer.addr, addr) ||
-				     (!k->peer.addr.port && ring->known_n <= KNOWN_ENOUGH) ||
-				     env_now(ring->env) >= ring->known_saved_ns + KNOWN_RARE_NS;
+				     (!k->peer.addr.port && ring->known.n <= KNOWN_ENOUGH) ||
+				     env_now(ring->env) >= ring->known.saved_ns + KNOWN_RARE_NS;
 		k->peer = (struct env_peer){ .id = *id, .addr = *addr };
 	}
 	k->heard_ns = env_now(ring->env);
@@ -63,18 +63,18 @@ void ring_known_add(struct ring *ring, const struct xos_id *id, const struct xos
 void ring_known_refresh(const struct ring *ring, struct env_peer *peer)
 {
 	xassert(peer);
-	for (uint32_t i = 0; i < ring->known_n; i++) {
-		if (xos_id_eq(&ring->known[i].peer.id, &peer->id))
-			peer->addr = ring->known[i].peer.addr;
+	for (uint32_t i = 0; i < ring->known.n; i++) {
+		if (xos_id_eq(&ring->known.v[i].peer.id, &peer->id))
+			peer->addr = ring->known.v[i].peer.addr;
 	}
 }
 
 bool ring_known_pick(const struct ring *ring, struct env_peer *out)
 {
 	xassert(out);
-	if (!ring->known_n)
+	if (!ring->known.n)
 		return false;
-	*out = ring->known[env_random_below(ring->env, ring->known_n)].peer;
+	*out = ring->known.v[env_random_below(ring->env, ring->known.n)].peer;
 	return true;
 }
 
@@ -90,8 +90,8 @@ void ring_known_load(struct ring *ring)
 	if (store_get(ring->store, known_name(), &b) ||
 	    wire_set_decode(&wire_ring_known_set, buf_bytes(&b), &r))
 		return;
-	while (ring->known_n < ring->cfg.known_max && wire_node_list_next(&r.nodes, &pos, &node))
-		ring->known[ring->known_n++].peer =
+	while (ring->known.n < ring->cfg.known_max && wire_node_list_next(&r.nodes, &pos, &node))
+		ring->known.v[ring->known.n++].peer =
 			(struct env_peer){ .id = node.id, .addr = node.addr };
 }
 
@@ -99,8 +99,8 @@ static void known_saved(void *ctx, int status)
 {
 	struct ring *ring = ctx;
 
-	xassert(ring->known_busy);
-	ring->known_busy = false;
+	xassert(ring->known.busy);
+	ring->known.busy = false;
 	if (status)
 		ring_fail(ring, "the list of members could not be stored");
 }
@@ -113,20 +113,20 @@ void ring_known_save(struct ring *ring)
 	struct wire_ring_known r = { .nodes = { .v = nodes } };
 	uint64_t now = env_now(ring->env);
 
-	if (!ring->known_dirty || ring->known_busy || now < ring->known_saved_ns + KNOWN_SAVE_NS)
+	if (!ring->known.dirty || ring->known.busy || now < ring->known.saved_ns + KNOWN_SAVE_NS)
 		return;
-	xassert(ring->known_n <= ring->cfg.known_max);
-	for (uint32_t i = 0; i < ring->known_n && i < KNOWN_SAVE_MAX; i++)
-		nodes[r.nodes.n++] = (struct wire_node){ .id = ring->known[i].peer.id,
-							 .addr = ring->known[i].peer.addr };
+	xassert(ring->known.n <= ring->cfg.known_max);
+	for (uint32_t i = 0; i < ring->known.n && i < KNOWN_SAVE_MAX; i++)
+		nodes[r.nodes.n++] = (struct wire_node){ .id = ring->known.v[i].peer.id,
+							 .addr = ring->known.v[i].peer.addr };
 	if (wire_set_encode(&wire_ring_known_set, &r, &b))
 		xassert(!"a bounded list fits its record");
 	op.value = buf_bytes(&b);
-	ring->known_ticket.done = known_saved;
-	ring->known_ticket.ctx = ring;
-	if (store_submit(ring->store, &op, 1, &ring->known_ticket))
+	ring->known.ticket.done = known_saved;
+	ring->known.ticket.ctx = ring;
+	if (store_submit(ring->store, &op, 1, &ring->known.ticket))
 		return;
-	ring->known_busy = true;
-	ring->known_dirty = false;
-	ring->known_saved_ns = now;
+	ring->known.busy = true;
+	ring->known.dirty = false;
+	ring->known.saved_ns = now;
 }

@@ -45,7 +45,7 @@ struct ring_lease *ring_lease_get(struct ring *ring, struct ring_leases *t, uint
 	 * One that has just run out still says whom to ask. Without it the next round has a search
 	 * more, and takes so much longer that further ones run out.
 	 */
-	if (t == &ring->held && t->n < RING_LEASES_MAX)
+	if (t == &ring->lease.held && t->n < RING_LEASES_MAX)
 		keep_ns = ring->cfg.lease_ns;
 	for (uint32_t i = 0; i < t->n; i++) {
 		if (t->v[i].class == class && t->v[i].claim == claim &&
@@ -75,8 +75,8 @@ const struct ring_lease *ring_lease_peer(const struct ring *ring, uint8_t class,
 	const struct ring_lease *newest = NULL;
 
 	xassert(class < RING_CLASSES_MAX);
-	for (uint32_t i = 0; i < ring->held.n; i++) {
-		const struct ring_lease *l = &ring->held.v[i];
+	for (uint32_t i = 0; i < ring->lease.held.n; i++) {
+		const struct ring_lease *l = &ring->lease.held.v[i];
 
 		if (l->class == class && ring_arc_has(&l->arc, key) &&
 		    (!newest || l->until_ns > newest->until_ns))
@@ -87,7 +87,7 @@ const struct ring_lease *ring_lease_peer(const struct ring *ring, uint8_t class,
 
 void ring_lease_drop(struct ring *ring, uint8_t class, const struct xos_id *id)
 {
-	struct ring_leases *t = &ring->held;
+	struct ring_leases *t = &ring->lease.held;
 	uint32_t i = 0;
 
 	xassert(id);
@@ -113,8 +113,8 @@ static uint32_t leased_at(const struct ring *ring, struct bytes at, uint32_t but
 
 	xassert(h->has_arc);
 	*end = NULL;
-	for (uint32_t i = 0; i < ring->held.n; i++) {
-		const struct ring_lease *l = &ring->held.v[i];
+	for (uint32_t i = 0; i < ring->lease.held.n; i++) {
+		const struct ring_lease *l = &ring->lease.held.v[i];
 
 		if (l->until_ns <= now || !ring_lease_counts(ring, l) || but >> l->class & 1 ||
 		    !ring_arc_has(&l->arc, at))
@@ -259,9 +259,9 @@ static void clocks_compare(struct ring *ring, struct ring_lease *l, uint64_t ask
 		return;
 	off = drift_check(&l->drift, &reading, ring->cfg.drift_ppm);
 	ring->count.clock_drifts += off != 0;
-	if (!off || now < ring->drift_quiet_ns)
+	if (!off || now < ring->lease.drift_quiet_ns)
 		return;
-	ring->drift_quiet_ns = now + DRIFT_QUIET_NS;
+	ring->lease.drift_quiet_ns = now + DRIFT_QUIET_NS;
 	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
 		"the clock of %s has %s more against this one than grid.drift-ppm allows: leases are not safe",
 		xos_addr_format(&l->peer.addr, addr), off > 0 ? "gained" : "lost");
@@ -299,7 +299,7 @@ static void part_renewed(const struct ring_cover *c, uint64_t sent_ns, const str
 	} else if (a->status != WIRE_RING_STATUS_OK) {
 		return;
 	}
-	l = ring_lease_get(ring, &ring->held, a->arc.class, &from->id, claim,
+	l = ring_lease_get(ring, &ring->lease.held, a->arc.class, &from->id, claim,
 			   ring_arc_same(&part, both) ? NULL : &part);
 	/* The response to a later request may have overtaken this one. */
 	if (!l || (!claim && l->until_ns > sent_ns + ring->cfg.lease_ns))
@@ -309,7 +309,7 @@ static void part_renewed(const struct ring_cover *c, uint64_t sent_ns, const str
 	l->until_ns = (MUTANT(ring_lease_from_answer) ? env_now(ring->env) : sent_ns) +
 		      ring->cfg.lease_ns;
 	l->map_ver = same ? ring->map_ver : 0;
-	ring->was_leased = true;
+	ring->lease.was_leased = true;
 	ring_serving_notify(ring, false);
 	if (!claim)
 		clocks_compare(ring, l, sent_ns, a);
@@ -340,7 +340,7 @@ void ring_renewed(const struct ring_cover *c, uint64_t sent_ns, const struct env
 	while (ring_grantor_current(ring, a, &rest, &part)) {
 		if (!claim && a->status == WIRE_RING_STATUS_PASSED &&
 		    (ring_arc_same(&part, both) || !ring_leased_range(ring, &part)))
-			ring->passed_ns = env_now(ring->env);
+			ring->lease.passed_ns = env_now(ring->env);
 		part_renewed(c, sent_ns, from, a, both, part);
 		if (!ring_arc_after(&rest, &part))
 			break;
@@ -355,7 +355,7 @@ bool ring_may_renew(const struct ring *ring)
 
 static void renew_start(struct ring *ring)
 {
-	struct ring_cover *c = &ring->renew;
+	struct ring_cover *c = &ring->lease.renew;
 
 	xassert(ring->hard.has_arc);
 	if (!ring_may_renew(ring))
@@ -375,7 +375,7 @@ static void renew_fire(void *ctx)
 
 	if (ring->state != RING_OWNER)
 		return;
-	env_timer_set(ring->env, &ring->renew_timer,
+	env_timer_set(ring->env, &ring->lease.timer,
 		      ns - ns / 8 + env_random_below(ring->env, ns / 8));
 	renew_start(ring);
 }
@@ -387,24 +387,24 @@ static void retry_fire(void *ctx)
 
 	if (ring->state != RING_OWNER || ring_leased(ring))
 		return;
-	ring->renew_retry_ns *= 2;
-	if (ring->renew_retry_ns < ring->cfg.lease_ns / RENEWALS / 2)
-		env_timer_set(ring->env, &ring->renew_retry, ring->renew_retry_ns);
+	ring->lease.retry_ns *= 2;
+	if (ring->lease.retry_ns < ring->cfg.lease_ns / RENEWALS / 2)
+		env_timer_set(ring->env, &ring->lease.retry, ring->lease.retry_ns);
 	renew_start(ring);
 }
 
 /* The arc, its epoch or the map have changed. */
 void ring_renew_soon(struct ring *ring)
 {
-	xassert(ring->renew_timer.fire);
+	xassert(ring->lease.timer.fire);
 	if (ring->state != RING_OWNER)
 		return;
 	/* What is under way asks for what is no longer so. */
-	ring_cover_stop(&ring->renew);
+	ring_cover_stop(&ring->lease.renew);
 	ring_overdue_restart(ring);
-	env_timer_set(ring->env, &ring->renew_timer, ENV_MS);
-	ring->renew_retry_ns = RETRY_NS;
-	env_timer_set(ring->env, &ring->renew_retry, RETRY_NS);
+	env_timer_set(ring->env, &ring->lease.timer, ENV_MS);
+	ring->lease.retry_ns = RETRY_NS;
+	env_timer_set(ring->env, &ring->lease.retry, RETRY_NS);
 }
 
 /* The node has become the owner of an arc, or of more than before. */
@@ -414,7 +414,7 @@ void ring_lease_own(struct ring *ring)
 	ring->changes++;
 	ring_serving_notify(ring, true);
 	/* Whoever spoke for these keys before may have given leases that nobody here knows of. */
-	ring->claims_ns = env_now(ring->env) + ring_lease_wait(ring);
+	ring->grantor.claims_ns = env_now(ring->env) + ring_lease_wait(ring);
 	ring_renew_soon(ring);
 }
 
@@ -445,7 +445,7 @@ void ring_rejoin(struct ring *ring)
 	env_timer_cancel(ring->env, &ring->join.timer);
 	ring_repair_reset(ring);
 	ring_claim_stop(ring);
-	ring_cover_stop(&ring->renew);
+	ring_cover_stop(&ring->lease.renew);
 	ring_copy_stop(ring);
 	ring_basis_keep(ring, &h->arc);
 	ring->basis.kept = h->has_arc && !ring->cfg.client && !ring->shift.leaving;
@@ -455,14 +455,14 @@ void ring_rejoin(struct ring *ring)
 	h->has_taken = false;
 	h->has_was = false;
 	h->granted_n = 0;
-	ring->held.n = 0;
-	ring->given.n = 0;
+	ring->lease.held.n = 0;
+	ring->grantor.given.n = 0;
 	ring->items = 0;
 	ring->changes++;
 	ring_serving_notify(ring, true);
-	ring->succ_n = 0;
-	ring->finger_n = 0;
-	ring->has_pred = false;
+	ring->near.succ_n = 0;
+	ring->near.finger_n = 0;
+	ring->near.has_pred = false;
 	ring_map_anew(ring, h->replicas);
 	ring->misc_dirty = true;
 	ring->state = RING_SEEKING;
@@ -472,14 +472,14 @@ void ring_rejoin(struct ring *ring)
 
 void ring_lease_init(struct ring *ring, struct arena *arena)
 {
-	ring->given.v = arena_alloc(arena, RING_LEASES_MAX * sizeof(struct ring_lease));
-	ring->held.v = arena_alloc(arena, RING_LEASES_MAX * sizeof(struct ring_lease));
-	xassert(ring->given.v && ring->held.v);
+	ring->grantor.given.v = arena_alloc(arena, RING_LEASES_MAX * sizeof(struct ring_lease));
+	ring->lease.held.v = arena_alloc(arena, RING_LEASES_MAX * sizeof(struct ring_lease));
+	xassert(ring->grantor.given.v && ring->lease.held.v);
 	ring_map_init(&ring->map, arena);
 	ring->map_ver = 1;
 	ring->map_synced = 1;
-	ring->renew_timer.fire = renew_fire;
-	ring->renew_timer.ctx = ring;
-	ring->renew_retry = (struct env_timer){ .fire = retry_fire, .ctx = ring };
-	ring_cover_init(ring, &ring->renew, NULL);
+	ring->lease.timer.fire = renew_fire;
+	ring->lease.timer.ctx = ring;
+	ring->lease.retry = (struct env_timer){ .fire = retry_fire, .ctx = ring };
+	ring_cover_init(ring, &ring->lease.renew, NULL);
 }

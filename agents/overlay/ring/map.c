@@ -136,7 +136,8 @@ void ring_map_discard(struct ring *ring, uint8_t class, const struct ring_arc *a
 		return;
 	ring_map_changed(ring);
 	/* One that is still running must be recorded again: the source may get a lease from here. */
-	for (struct ring_lease *l = ring->given.v; l < ring->given.v + ring->given.n; l++) {
+	for (struct ring_lease *l = ring->grantor.given.v;
+	     l < ring->grantor.given.v + ring->grantor.given.n; l++) {
 		if (l->claim && l->class == class && !MUTANT(ring_discarded_still_recorded))
 			l->until_ns = 0;
 	}

@@ -71,10 +71,10 @@ struct wire_ring_peer ring_peer_wire(const struct ring_peer *p)
 
 uint32_t ring_succ_wire(const struct ring *ring, struct wire_ring_peer *out)
 {
-	xassert(ring->succ_n <= RING_SUCC_MAX);
-	for (uint32_t i = 0; i < ring->succ_n; i++)
-		out[i] = ring_peer_wire(&ring->succ[i]);
-	return ring->succ_n;
+	xassert(ring->near.succ_n <= RING_SUCC_MAX);
+	for (uint32_t i = 0; i < ring->near.succ_n; i++)
+		out[i] = ring_peer_wire(&ring->near.succ[i]);
+	return ring->near.succ_n;
 }
 
 /* Has a node that had lost its arc become an owner again since? */
@@ -91,8 +91,8 @@ bool ring_buried(const struct ring *ring, const struct xos_id *id)
 
 	xassert(id);
 	for (uint32_t i = 0; i < RING_GRAVES_MAX; i++) {
-		if (ring->grave[i].until_ns > now && xos_id_eq(&ring->grave[i].id, id) &&
-		    !has_rejoined(ring, &ring->grave[i]))
+		if (ring->near.grave[i].until_ns > now && xos_id_eq(&ring->near.grave[i].id, id) &&
+		    !has_rejoined(ring, &ring->near.grave[i]))
 			return true;
 	}
 	return false;
@@ -100,12 +100,12 @@ bool ring_buried(const struct ring *ring, const struct xos_id *id)
 
 static void grave_dig(struct ring *ring, const struct xos_id *id, bool lost)
 {
-	struct ring_grave *g = &ring->grave[ring->grave_next];
+	struct ring_grave *g = &ring->near.grave[ring->near.grave_next];
 
-	xassert(ring->grave_next < RING_GRAVES_MAX);
+	xassert(ring->near.grave_next < RING_GRAVES_MAX);
 	*g = (struct ring_grave){ .id = *id, .lost = lost };
 	g->until_ns = env_now(ring->env) + (lost ? RING_LOST_NS : RING_GRAVE_NS);
-	ring->grave_next = (ring->grave_next + 1) % RING_GRAVES_MAX;
+	ring->near.grave_next = (ring->near.grave_next + 1) % RING_GRAVES_MAX;
 }
 
 static void grave_open(struct ring *ring, const struct xos_id *id, bool lost)
@@ -113,10 +113,10 @@ static void grave_open(struct ring *ring, const struct xos_id *id, bool lost)
 	xassert(id);
 	for (uint32_t i = 0; i < RING_GRAVES_MAX; i++) {
 		/* They are dug one after the other: here, and behind, there never was one. */
-		if (!ring->grave[i].until_ns && xos_id_is_zero(&ring->grave[i].id))
+		if (!ring->near.grave[i].until_ns && xos_id_is_zero(&ring->near.grave[i].id))
 			break;
-		if (xos_id_eq(&ring->grave[i].id, id) && (lost || !ring->grave[i].lost))
-			ring->grave[i].until_ns = 0;
+		if (xos_id_eq(&ring->near.grave[i].id, id) && (lost || !ring->near.grave[i].lost))
+			ring->near.grave[i].until_ns = 0;
 	}
 }
 
@@ -129,10 +129,10 @@ void ring_heard(struct ring *ring, const struct xos_id *id)
 static bool is_neighbour(const struct ring *ring, const struct xos_id *id)
 {
 	xassert(id);
-	if (ring->has_pred && xos_id_eq(&ring->pred.id, id))
+	if (ring->near.has_pred && xos_id_eq(&ring->near.pred.id, id))
 		return true;
-	for (uint32_t i = 0; i < ring->succ_n; i++) {
-		if (xos_id_eq(&ring->succ[i].id, id))
+	for (uint32_t i = 0; i < ring->near.succ_n; i++) {
+		if (xos_id_eq(&ring->near.succ[i].id, id))
 			return true;
 	}
 	return false;
@@ -141,39 +141,40 @@ static bool is_neighbour(const struct ring *ring, const struct xos_id *id)
 /* Watch exactly the neighbours. */
 static void watch_update(struct ring *ring)
 {
-	xassert(ring->watched_n <= RING_SUCC_MAX + 1);
-	for (uint32_t i = 0; i < ring->watched_n; i++) {
-		if (!is_neighbour(ring, &ring->watched[i]))
-			suspect_unwatch(ring->suspect, ring->consumer, &ring->watched[i]);
+	xassert(ring->near.watched_n <= RING_SUCC_MAX + 1);
+	for (uint32_t i = 0; i < ring->near.watched_n; i++) {
+		if (!is_neighbour(ring, &ring->near.watched[i]))
+			suspect_unwatch(ring->suspect, ring->consumer, &ring->near.watched[i]);
 	}
-	ring->watched_n = 0;
-	for (uint32_t i = 0; i < ring->succ_n; i++) {
-		suspect_watch(ring->suspect, ring->consumer, &ring->succ[i].id,
-			      &ring->succ[i].addr);
-		ring->watched[ring->watched_n++] = ring->succ[i].id;
+	ring->near.watched_n = 0;
+	for (uint32_t i = 0; i < ring->near.succ_n; i++) {
+		suspect_watch(ring->suspect, ring->consumer, &ring->near.succ[i].id,
+			      &ring->near.succ[i].addr);
+		ring->near.watched[ring->near.watched_n++] = ring->near.succ[i].id;
 	}
-	if (!ring->has_pred)
+	if (!ring->near.has_pred)
 		return;
-	suspect_watch(ring->suspect, ring->consumer, &ring->pred.id, &ring->pred.addr);
-	for (uint32_t i = 0; i < ring->watched_n; i++) {
-		if (xos_id_eq(&ring->watched[i], &ring->pred.id))
+	suspect_watch(ring->suspect, ring->consumer, &ring->near.pred.id, &ring->near.pred.addr);
+	for (uint32_t i = 0; i < ring->near.watched_n; i++) {
+		if (xos_id_eq(&ring->near.watched[i], &ring->near.pred.id))
 			return;
 	}
-	ring->watched[ring->watched_n++] = ring->pred.id;
+	ring->near.watched[ring->near.watched_n++] = ring->near.pred.id;
 }
 
 /* The node has no arc any more. */
 void ring_watch_none(struct ring *ring)
 {
-	xassert(!ring->succ_n && !ring->has_pred);
+	xassert(!ring->near.succ_n && !ring->near.has_pred);
 	watch_update(ring);
 }
 
 static void succ_remove(struct ring *ring, uint32_t at)
 {
-	xassert(at < ring->succ_n);
-	ring->succ_n--;
-	memmove(&ring->succ[at], &ring->succ[at + 1], (ring->succ_n - at) * sizeof(ring->succ[0]));
+	xassert(at < ring->near.succ_n);
+	ring->near.succ_n--;
+	memmove(&ring->near.succ[at], &ring->near.succ[at + 1],
+		(ring->near.succ_n - at) * sizeof(ring->near.succ[0]));
 }
 
 /*
@@ -186,11 +187,11 @@ static void succ_insert(struct ring *ring, const struct ring_peer *p, bool direc
 	struct ring_peer self = ring_self(ring);
 	uint32_t at = 0, n;
 
-	for (uint32_t i = 0; i < ring->succ_n; i++) {
-		if (!xos_id_eq(&ring->succ[i].id, &p->id))
+	for (uint32_t i = 0; i < ring->near.succ_n; i++) {
+		if (!xos_id_eq(&ring->near.succ[i].id, &p->id))
 			continue;
-		if (!peer_cmp(&ring->succ[i], p)) {
-			ring->succ[i].addr = p->addr;
+		if (!peer_cmp(&ring->near.succ[i], p)) {
+			ring->near.succ[i].addr = p->addr;
 			return;
 		}
 		/* It has another position than before, or others have not heard of that. */
@@ -201,17 +202,17 @@ static void succ_insert(struct ring *ring, const struct ring_peer *p, bool direc
 	}
 	if (!peer_cmp(&self, p))
 		return;
-	n = ring->succ_n;
-	while (at < n && before_from(&self, &ring->succ[at], p))
+	n = ring->near.succ_n;
+	while (at < n && before_from(&self, &ring->near.succ[at], p))
 		at++;
 	if (at == RING_SUCC_MAX)
 		return;
 	if (n == RING_SUCC_MAX)
 		n--;
-	memmove(&ring->succ[at + 1], &ring->succ[at], (n - at) * sizeof(*p));
-	ring->succ[at] = *p;
-	ring->succ_n = n + 1;
-	xassert(ring->succ_n <= RING_SUCC_MAX);
+	memmove(&ring->near.succ[at + 1], &ring->near.succ[at], (n - at) * sizeof(*p));
+	ring->near.succ[at] = *p;
+	ring->near.succ_n = n + 1;
+	xassert(ring->near.succ_n <= RING_SUCC_MAX);
 	if (!at)
 		ring_stabilize_soon(ring);
 }
@@ -260,12 +261,12 @@ void ring_pred_set(struct ring *ring, const struct ring_peer *p)
 	if (is_self(ring, p) || !peer_cmp(&self, p))
 		return;
 	xassert(p->class < RING_CLASSES_MAX);
-	if (ring->has_pred && !xos_id_eq(&ring->pred.id, &p->id) &&
-	    !ring_peer_between(&ring->pred, p, &self))
+	if (ring->near.has_pred && !xos_id_eq(&ring->near.pred.id, &p->id) &&
+	    !ring_peer_between(&ring->near.pred, p, &self))
 		return;
-	ring->has_pred = true;
-	ring->pred = *p;
-	ring->pred_ns = env_now(ring->env);
+	ring->near.has_pred = true;
+	ring->near.pred = *p;
+	ring->near.pred_ns = env_now(ring->env);
 	watch_update(ring);
 }
 
@@ -276,23 +277,23 @@ void ring_drop(struct ring *ring, const struct xos_id *id, bool lost)
 
 	xassert(id);
 	grave_dig(ring, id, lost);
-	for (uint32_t i = 0; i < ring->succ_n; i++) {
-		if (xos_id_eq(&ring->succ[i].id, id))
+	for (uint32_t i = 0; i < ring->near.succ_n; i++) {
+		if (xos_id_eq(&ring->near.succ[i].id, id))
 			continue;
 		if (n != i)
-			ring->succ[n] = ring->succ[i];
+			ring->near.succ[n] = ring->near.succ[i];
 		n++;
 	}
-	ring->succ_n = n;
+	ring->near.succ_n = n;
 	n = 0;
-	for (uint32_t i = 0; i < ring->finger_n; i++) {
-		if (xos_id_eq(&ring->finger[i].id, id))
+	for (uint32_t i = 0; i < ring->near.finger_n; i++) {
+		if (xos_id_eq(&ring->near.finger[i].id, id))
 			break;
 		n++;
 	}
-	ring->finger_n = n;
-	if (ring->has_pred && xos_id_eq(&ring->pred.id, id))
-		ring->has_pred = false;
+	ring->near.finger_n = n;
+	if (ring->near.has_pred && xos_id_eq(&ring->near.pred.id, id))
+		ring->near.has_pred = false;
 	watch_update(ring);
 	ring_stabilize_soon(ring);
 }
@@ -341,14 +342,14 @@ uint32_t ring_nearer(const struct ring *ring, uint8_t class, struct bytes key, b
 
 	xassert(max);
 	ring_key_set(&target.key, key);
-	for (uint32_t i = 0; i < ring->succ_n + ring->finger_n + 1; i++) {
-		const struct ring_peer *p = &ring->pred;
+	for (uint32_t i = 0; i < ring->near.succ_n + ring->near.finger_n + 1; i++) {
+		const struct ring_peer *p = &ring->near.pred;
 
-		if (i < ring->succ_n)
-			p = &ring->succ[i];
-		else if (i < ring->succ_n + ring->finger_n)
-			p = &ring->finger[i - ring->succ_n];
-		else if (!ring->has_pred)
+		if (i < ring->near.succ_n)
+			p = &ring->near.succ[i];
+		else if (i < ring->near.succ_n + ring->near.finger_n)
+			p = &ring->near.finger[i - ring->near.succ_n];
+		else if (!ring->near.has_pred)
 			break;
 		if (xos_id_eq(&p->id, &ring->hard.id) || ring_buried(ring, &p->id))
 			continue;

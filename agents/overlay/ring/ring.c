@@ -79,7 +79,7 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	ring->link = link;
 	ring->suspect = suspect;
 	ring->cfg = *cfg;
-	ring->known = arena_alloc(arena, cfg->known_max * sizeof(*ring->known));
+	ring->known.v = arena_alloc(arena, cfg->known_max * sizeof(*ring->known.v));
 	ring->ops = arena_alloc(arena, PAGE_ITEMS_MAX * sizeof(*ring->ops));
 	ring->record = arena_alloc(arena, RING_RECORD_MAX);
 	ring->merge_mem = arena_alloc(arena, PAGE_RECORD_MAX + PAGE_ROOM);
@@ -87,7 +87,7 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	CDS_INIT_LIST_HEAD(&ring->calls);
 	/* Numbers of questions of an earlier life are not met again. */
 	ring->call_seq = env_random(env);
-	ring->life = ring->call_seq | 1;
+	ring->grantor.life = ring->call_seq | 1;
 	rng_seed(&ring->demand.rng, ring->call_seq);
 	consumer.ctx = ring;
 	ring->consumer = suspect_add_consumer(suspect, &consumer);
@@ -140,7 +140,7 @@ int ring_start(struct ring *ring)
 	xassert(ring->state == RING_IDLE);
 	ring->state = RING_SEEKING;
 	ring->join.heard_ns = env_now(ring->env);
-	env_timer_set(ring->env, &ring->tick, ring->cfg.stabilize_ns);
+	env_timer_set(ring->env, &ring->round.tick, ring->cfg.stabilize_ns);
 	if (h->has_arc) {
 		ring_own(ring);
 		if (ring->state == RING_OWNER && h->has_taken && ring_taken_whole(ring))
@@ -188,7 +188,7 @@ void ring_view_get(const struct ring *ring, struct ring_view *out)
 {
 	const struct xos_addr nowhere = { .port = 0 };
 
-	xassert(ring->succ_n <= RING_SUCC_MAX);
+	xassert(ring->near.succ_n <= RING_SUCC_MAX);
 	out->state = ring->state;
 	ring_arc_copy(&out->arc, &ring->hard.arc);
 	out->complete = ring->hard.complete;
@@ -204,9 +204,9 @@ void ring_view_get(const struct ring *ring, struct ring_view *out)
 	out->leaving = ring->shift.leaving ||
 		       (ring->state == RING_LEFT &&
 			(ring->give.active || ring->hard.granted_n || ring->give.save.busy));
-	out->pred = ring->has_pred ? ring->pred.addr : nowhere;
-	out->succ = ring->succ_n ? ring->succ[0].addr : nowhere;
-	out->known_n = ring->known_n;
+	out->pred = ring->near.has_pred ? ring->near.pred.addr : nowhere;
+	out->succ = ring->near.succ_n ? ring->near.succ[0].addr : nowhere;
+	out->known_n = ring->known.n;
 	out->obstacle = ring->join.obstacle;
 }
 
@@ -300,8 +300,8 @@ void ring_merge_set(struct ring *ring,
 		    void *ctx)
 {
 	xassert(merge);
-	ring->merge = merge;
-	ring->merge_ctx = ctx;
+	ring->hooks.merge = merge;
+	ring->hooks.merge_ctx = ctx;
 }
 
 const struct ring_arc *ring_arc(const struct ring *ring)
@@ -411,8 +411,8 @@ enum ring_access ring_access_range(const struct ring *ring, uint8_t class, struc
 void ring_guard_set(struct ring *ring, bool (*held)(void *ctx, struct bytes key), void *ctx)
 {
 	xassert(held);
-	ring->guard = held;
-	ring->guard_ctx = ctx;
+	ring->hooks.guard = held;
+	ring->hooks.guard_ctx = ctx;
 }
 
 struct page *ring_page(struct ring *ring)

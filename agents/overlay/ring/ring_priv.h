@@ -11,9 +11,10 @@
 #include <common/base/rng.h>
 #include <overlay/ring/arc_wire.h>
 #include <overlay/ring/call.h>
-#include <overlay/ring/drift.h>
+#include <overlay/ring/lease.h>
 #include <overlay/ring/link.h>
 #include <overlay/ring/members/level.h>
+#include <overlay/ring/neighbour.h>
 #include <overlay/ring/notice.h>
 #include <overlay/ring/transfer/page.h>
 #include <overlay/ring/items/horizon.h>
@@ -36,22 +37,12 @@
 
 /* Transfers away from a node whose joiners have not confirmed them. */
 #define RING_GRANTED_MAX 16
-/* Nodes that failed lately and are not taken from hearsay. */
-#define RING_GRAVES_MAX	 32
-/* How long they are not. */
-#define RING_GRAVE_NS	 (5 * ENV_SEC)
-/* ... and how long one that has lost its arc. */
-#define RING_LOST_NS	 (10 * ENV_SEC)
 /* Walks at once. */
 #define RING_WALKS_MAX	 8
 /* A joiner that is not heard for so long has its transfer given up. */
 #define RING_GIVE_NS	 (5 * ENV_SEC)
 /* A record of the ring in the store, in bytes. */
 #define RING_RECORD_MAX	 (176 * 1024)
-/* Leases given to others, and held from others, that are remembered. */
-#define RING_LEASES_MAX	 128
-/* Epochs that wait for the store before they are granted. */
-#define RING_NOTES_MAX	 16
 /* Levels of suspect.h: about 3 pings and about 8 pings of silence. */
 #define RING_SUSPECT_AT	 130
 #define RING_FAILED_AT	 350
@@ -244,70 +235,6 @@ struct ring_balance {
 };
 
 /**
- * struct ring_lease - a lease given or held
- * @claim: for keys that are being taken over
- * @partial: for one of several ranges that a takeover has left of the common keys
- * @stalled: given: the disk of its holder hangs
- * @class: held: class of who gave it; given: class of who holds it
- * @peer: who holds it, or who gave it
- * @arc: which keys, and for which epoch
- * @until_ns: its end
- * @map_ver: held: state of the map that its giver agreed with, 0: none
- * @drift: held: the clock of its giver
- */
-struct ring_lease {
-	bool claim;
-	bool partial;
-	bool stalled;
-	uint8_t class;
-	struct env_peer peer;
-	struct ring_arc arc;
-	uint64_t until_ns;
-	uint64_t map_ver;
-	struct drift drift;
-};
-
-/**
- * struct ring_leases - a table of them
- * @n: entries
- * @v: entries
- */
-struct ring_leases {
-	uint32_t n;
-	struct ring_lease *v;
-};
-
-/**
- * struct ring_note - a lease that is granted when an epoch is durable
- * @used: the slot is taken
- * @save: write under way
- * @from: who asked
- * @query_id: its question
- * @arc: what it asked for
- * @at: key that it asked at
- * @claim: it takes the arc over
- * @stalled: its disk hangs
- * @step: with @claim: enum wire_ring_step
- * @base: the second epoch of @step
- * @has_was: @was holds, see struct ring_hard
- * @was: part of @arc that had a lower epoch
- */
-struct ring_note {
-	bool used;
-	struct ring_save save;
-	struct env_peer from;
-	uint64_t query_id;
-	struct ring_arc arc;
-	struct ring_key at;
-	bool claim;
-	bool stalled;
-	uint8_t step;
-	uint64_t base;
-	bool has_was;
-	struct ring_arc was;
-};
-
-/**
  * struct ring_class - what a joiner counts in a walk, for one replica class
  * @held: a node holds the class in custody
  * @alive: nodes that answered
@@ -381,26 +308,17 @@ struct ring_purge {
 	uint8_t at[PAGE_KEY_MAX];
 };
 
-/**
- * struct ring_known - a member heard of
- * @peer: who
- * @heard_ns: when
- */
-struct ring_known {
-	struct env_peer peer;
-	uint64_t heard_ns;
-};
-
-/**
- * struct ring_grave - a node that failed lately
- * @id: who
- * @until_ns: end of its being ignored
- * @lost: it is alive and has no arc: only what it says as a node of the ring ends that
- */
-struct ring_grave {
-	struct xos_id id;
-	uint64_t until_ns;
-	bool lost;
+/* The calls into the layers above; see ring_merge_set() and the like. */
+struct ring_hooks {
+	int (*merge)(void *ctx, const struct ring_copy *copy, struct bytes have, struct bytes other,
+		     struct buf *out);
+	void *merge_ctx;
+	bool (*guard)(void *ctx, struct bytes key);
+	void *guard_ctx;
+	void (*serving)(void *ctx, bool revoked);
+	void *serving_ctx;
+	struct bytes (*detail)(void *ctx, const struct env_peer *from, struct bytes query);
+	void *detail_ctx;
 };
 
 struct ring {
@@ -429,75 +347,27 @@ struct ring {
 	struct ring_map map;
 	uint64_t map_ver;
 	uint64_t map_synced;
-	struct ring_leases given;
-	struct ring_leases held;
-	uint64_t claims_ns;
-	uint64_t passed_ns;
-	/* Another one after each start. */
-	uint64_t life;
-	/* Until then the log says nothing more of clocks that drift. */
-	uint64_t drift_quiet_ns;
-	struct ring_note note[RING_NOTES_MAX];
-	struct ring_cover renew;
-	struct env_timer renew_timer;
-	struct env_timer renew_retry;
-	uint64_t renew_retry_ns;
-	struct ring_overdue overdue;
+	struct ring_holder lease;
+	struct ring_grantor grantor;
 	struct ring_history history;
 	struct ring_claim claim;
 	struct ring_resume resume;
 	struct ring_repair repair;
-	/* The node has received a lease since its start, so it may have served. */
-	bool was_leased;
-	int (*merge)(void *ctx, const struct ring_copy *copy, struct bytes have, struct bytes other,
-		     struct buf *out);
-	void *merge_ctx;
 	uint8_t *merge_mem;
 	struct ring_horizons horizon;
 
-	bool has_pred;
-	uint64_t pred_ns;
-	/* Whom the last question to a successor went to, and how many before it had no answer. */
-	struct xos_id stabilize_asked;
-	uint32_t stabilize_lost;
-	struct ring_peer pred;
-	uint32_t succ_n;
-	struct ring_peer succ[RING_SUCC_MAX];
-	uint32_t finger_n;
-	struct ring_peer finger[RING_FINGER_MAX];
-	uint32_t finger_next;
-	uint32_t watched_n;
-	struct xos_id watched[RING_SUCC_MAX + 1];
-	struct ring_grave grave[RING_GRAVES_MAX];
-	uint32_t grave_next;
-	uint32_t known_n;
-	struct bytes (*detail)(void *ctx, const struct env_peer *from, struct bytes query);
-	void *detail_ctx;
-	struct ring_known *known;
-	bool known_dirty;
-	uint64_t known_saved_ns;
-	struct store_ticket known_ticket;
-	bool known_busy;
-
+	struct ring_neighbours near;
+	struct ring_round round;
+	struct ring_known_list known;
+	struct ring_hooks hooks;
 	struct cds_list_head calls;
 	uint64_t call_seq;
 	struct ring_late late;
-	struct env_timer tick;
-	bool soon;
-	uint32_t ticks;
-	struct ring_call stabilize_call;
-	struct ring_call finger_call;
-	struct ring_route probe;
-	struct ring_key probe_key;
 	struct ring_save misc;
 	bool misc_dirty;
 	struct ring_call copy_call;
 	struct ring_give give;
 	struct ring_remind remind;
-	bool (*guard)(void *ctx, struct bytes key);
-	void *guard_ctx;
-	void (*serving)(void *ctx, bool revoked);
-	void *serving_ctx;
 	struct ring_join join;
 	enum ring_take take;
 	struct ring_shift shift;

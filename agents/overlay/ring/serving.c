@@ -7,14 +7,14 @@
 
 void ring_serving_watch(struct ring *ring, ring_serving_fn changed, void *ctx)
 {
-	ring->serving = changed;
-	ring->serving_ctx = ctx;
+	ring->hooks.serving = changed;
+	ring->hooks.serving_ctx = ctx;
 }
 
 void ring_serving_notify(struct ring *ring, bool revoked)
 {
-	if (ring->serving)
-		ring->serving(ring->serving_ctx, revoked);
+	if (ring->hooks.serving)
+		ring->hooks.serving(ring->hooks.serving_ctx, revoked);
 }
 
 /*
@@ -26,7 +26,8 @@ static uint64_t leased_until(const struct ring *ring, struct bytes at, const str
 	uint64_t until[RING_CLASSES_MAX] = { 0 }, best = 0;
 
 	*end = NULL;
-	for (const struct ring_lease *l = ring->held.v; l < ring->held.v + ring->held.n; l++) {
+	for (const struct ring_lease *l = ring->lease.held.v;
+	     l < ring->lease.held.v + ring->lease.held.n; l++) {
 		if (!ring_lease_counts(ring, l) || !ring_arc_has(&l->arc, at))
 			continue;
 		if (l->until_ns > until[l->class])

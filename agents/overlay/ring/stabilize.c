@@ -50,17 +50,17 @@ static void stabilize_ask(struct ring *ring)
 	};
 
 	xassert(ring->state == RING_OWNER);
-	if (!ring->succ_n && ring->has_pred)
-		ring_offer(ring, &ring->pred, false);
-	if (!ring->succ_n || ring->stabilize_call.active)
+	if (!ring->near.succ_n && ring->near.has_pred)
+		ring_offer(ring, &ring->near.pred, false);
+	if (!ring->near.succ_n || ring->round.stabilize_call.active)
 		return;
-	if (!xos_id_eq(&ring->stabilize_asked, &ring->succ[0].id))
-		ring->stabilize_lost = 0;
-	ring->stabilize_asked = ring->succ[0].id;
-	m.query_id = ring_call_to(&ring->stabilize_call, WIRE_RING_STABILIZE_ANSWER,
-				  &ring->succ[0].addr);
+	if (!xos_id_eq(&ring->round.stabilize_asked, &ring->near.succ[0].id))
+		ring->round.stabilize_lost = 0;
+	ring->round.stabilize_asked = ring->near.succ[0].id;
+	m.query_id = ring_call_to(&ring->round.stabilize_call, WIRE_RING_STABILIZE_ANSWER,
+				  &ring->near.succ[0].addr);
 	ring_link_send(ring->link, &wire_ring_stabilize_msg, &m,
-		       &(struct env_peer){ ring->succ[0].id, ring->succ[0].addr }, false);
+		       &(struct env_peer){ ring->near.succ[0].id, ring->near.succ[0].addr }, false);
 }
 
 static bool is_between_arcs(const struct ring *ring, const struct xos_id *id)
@@ -81,17 +81,18 @@ static void stabilize_ended(struct ring_call *call, const struct env_peer *from,
 		return;
 	if (!a) {
 		/* The silence of one that has failed meanwhile is not that of the next one. */
-		if (!ring->succ_n || !xos_id_eq(&ring->stabilize_asked, &ring->succ[0].id))
+		if (!ring->near.succ_n ||
+		    !xos_id_eq(&ring->round.stabilize_asked, &ring->near.succ[0].id))
 			return;
 		/* It may be alive and have lost its arc: then it is no neighbour. */
-		if (++ring->stabilize_lost >= LOST_MAX ||
-		    is_between_arcs(ring, &ring->succ[0].id)) {
-			ring->stabilize_lost = 0;
-			ring_drop(ring, &ring->succ[0].id, true);
+		if (++ring->round.stabilize_lost >= LOST_MAX ||
+		    is_between_arcs(ring, &ring->near.succ[0].id)) {
+			ring->round.stabilize_lost = 0;
+			ring_drop(ring, &ring->near.succ[0].id, true);
 		}
 		return;
 	}
-	ring->stabilize_lost = 0;
+	ring->round.stabilize_lost = 0;
 	ring_peer_get(&p, &a->self);
 	ring->balance.succ = (struct ring_load){ p.id,
 						 a->has_items,
@@ -100,8 +101,8 @@ static void stabilize_ended(struct ring_call *call, const struct env_peer *from,
 						 { .capacity = a->capacity, .used = a->used } };
 	ring_offer(ring, &p, true);
 	/* What comes behind the successor, the successor knows best. */
-	if (ring->succ_n && xos_id_eq(&ring->succ[0].id, &from->id))
-		ring->succ_n = 1;
+	if (ring->near.succ_n && xos_id_eq(&ring->near.succ[0].id, &from->id))
+		ring->near.succ_n = 1;
 	ring_offer_list(ring, &a->succ);
 	if (a->has_pred && !xos_id_eq(&a->pred.id, &ring->hard.id) && !MUTANT(ring_pred_ignored)) {
 		ring_peer_get(&p, &a->pred);
@@ -140,9 +141,9 @@ static void stabilize_answer(struct ring *ring, const struct env_peer *from,
 	ring_peer_get(&p, &q->self);
 	/* The predecessor before this message: who asks may have to go between. */
 	a.self = ring_peer_wire(&self);
-	a.has_pred = ring->has_pred;
-	if (ring->has_pred)
-		a.pred = ring_peer_wire(&ring->pred);
+	a.has_pred = ring->near.has_pred;
+	if (ring->near.has_pred)
+		a.pred = ring_peer_wire(&ring->near.pred);
 	a.succ.n = ring_succ_wire(ring, succ);
 	ring_link_send(ring->link, &wire_ring_stabilize_answer_msg, &a, from, false);
 	ring->balance.pred = (struct ring_load){ p.id,
@@ -157,27 +158,28 @@ static void stabilize_answer(struct ring *ring, const struct env_peer *from,
 static void finger_ask(struct ring *ring)
 {
 	struct wire_ring_finger m = { .grid = ring->hard.grid };
-	uint32_t i = ring->finger_next;
+	uint32_t i = ring->round.finger_next;
 
-	xassert(ring->finger_n <= RING_FINGER_MAX);
-	if (!ring->succ_n) {
-		ring->finger_n = 0;
+	xassert(ring->near.finger_n <= RING_FINGER_MAX);
+	if (!ring->near.succ_n) {
+		ring->near.finger_n = 0;
 		return;
 	}
-	if (ring->finger_call.active)
+	if (ring->round.finger_call.active)
 		return;
-	if (!i || i >= ring->finger_n || i + 1 >= RING_FINGER_MAX) {
-		ring->finger[0] = ring->succ[0];
-		if (!ring->finger_n)
-			ring->finger_n = 1;
+	if (!i || i >= ring->near.finger_n || i + 1 >= RING_FINGER_MAX) {
+		ring->near.finger[0] = ring->near.succ[0];
+		if (!ring->near.finger_n)
+			ring->near.finger_n = 1;
 		i = 0;
 	}
-	ring->finger_next = i;
+	ring->round.finger_next = i;
 	m.index = (uint8_t)i;
-	m.query_id =
-		ring_call_to(&ring->finger_call, WIRE_RING_FINGER_ANSWER, &ring->finger[i].addr);
+	m.query_id = ring_call_to(&ring->round.finger_call, WIRE_RING_FINGER_ANSWER,
+				  &ring->near.finger[i].addr);
 	ring_link_send(ring->link, &wire_ring_finger_msg, &m,
-		       &(struct env_peer){ ring->finger[i].id, ring->finger[i].addr }, false);
+		       &(struct env_peer){ ring->near.finger[i].id, ring->near.finger[i].addr },
+		       false);
 }
 
 /* Finger i + 1 is finger i of finger i: twice as many nodes ahead. */
@@ -186,30 +188,30 @@ static void finger_ended(struct ring_call *call, const struct env_peer *from, co
 	const struct wire_ring_finger_answer *a = answer;
 	struct ring *ring = call->ctx;
 	struct ring_peer self, p;
-	uint32_t i = ring->finger_next;
+	uint32_t i = ring->round.finger_next;
 
 	xassert(i < RING_FINGER_MAX);
-	if (ring->state != RING_OWNER || i >= ring->finger_n)
+	if (ring->state != RING_OWNER || i >= ring->near.finger_n)
 		return;
 	if (!a) {
 		/* It does not answer: it, and what was learned through it, is built anew. */
-		ring->finger_n = i;
-		ring->finger_next = 0;
+		ring->near.finger_n = i;
+		ring->round.finger_next = 0;
 		return;
 	}
 	self = ring_self(ring);
 	if (a->has_finger)
 		ring_peer_get(&p, &a->finger);
 	if (!a->has_finger || xos_id_eq(&p.id, &self.id) ||
-	    !ring_peer_between(&ring->finger[i], &p, &self)) {
-		ring->finger_n = i + 1;
-		ring->finger_next = 0;
+	    !ring_peer_between(&ring->near.finger[i], &p, &self)) {
+		ring->near.finger_n = i + 1;
+		ring->round.finger_next = 0;
 		return;
 	}
-	ring->finger[i + 1] = p;
-	if (ring->finger_n < i + 2)
-		ring->finger_n = i + 2;
-	ring->finger_next = i + 1;
+	ring->near.finger[i + 1] = p;
+	if (ring->near.finger_n < i + 2)
+		ring->near.finger_n = i + 2;
+	ring->round.finger_next = i + 1;
 }
 
 static void finger_answer(struct ring *ring, const struct env_peer *from,
@@ -220,12 +222,12 @@ static void finger_answer(struct ring *ring, const struct env_peer *from,
 	xassert(q->index < RING_FINGER_MAX);
 	if (ring->state != RING_OWNER)
 		return;
-	if (!q->index && ring->succ_n) {
+	if (!q->index && ring->near.succ_n) {
 		a.has_finger = true;
-		a.finger = ring_peer_wire(&ring->succ[0]);
-	} else if (q->index < ring->finger_n) {
+		a.finger = ring_peer_wire(&ring->near.succ[0]);
+	} else if (q->index < ring->near.finger_n) {
 		a.has_finger = true;
-		a.finger = ring_peer_wire(&ring->finger[q->index]);
+		a.finger = ring_peer_wire(&ring->near.finger[q->index]);
 	}
 	ring_link_send(ring->link, &wire_ring_finger_answer_msg, &a, from, false);
 }
@@ -233,12 +235,13 @@ static void finger_answer(struct ring *ring, const struct env_peer *from,
 /* Look for the node's own neighbours through a member that may have been lost. */
 static void probe_start(struct ring *ring)
 {
-	uint64_t odds = max_u64(SEED_PROBES, ring->succ_n ? members_count(ring) / SEED_PROBES : 0);
+	uint64_t odds =
+		max_u64(SEED_PROBES, ring->near.succ_n ? members_count(ring) / SEED_PROBES : 0);
 	struct env_peer peer;
 	bool found = ring_known_pick(ring, &peer);
 
 	xassert(ring->state == RING_OWNER);
-	if (ring->probe.active || MUTANT(ring_no_merge))
+	if (ring->round.probe.active || MUTANT(ring_no_merge))
 		return;
 	if (ring->cfg.seeds_n && (!found || !env_random_below(ring->env, odds))) {
 		peer.addr = ring->cfg.seeds[env_random_below(ring->env, ring->cfg.seeds_n)];
@@ -247,9 +250,9 @@ static void probe_start(struct ring *ring)
 	if (!found || xos_addr_eq(&peer.addr, &ring->cfg.addr))
 		return;
 	/* The arc may change during the search. */
-	ring->probe_key = ring->hard.arc.start;
-	ring_route_start(&ring->probe, ring->hard.arc.class, ring_key_bytes(&ring->probe_key), true,
-			 &peer.addr);
+	ring->round.probe_key = ring->hard.arc.start;
+	ring_route_start(&ring->round.probe, ring->hard.arc.class,
+			 ring_key_bytes(&ring->round.probe_key), true, &peer.addr);
 }
 
 static void probe_done(struct ring_route *route, int status, const struct env_peer *from,
@@ -262,13 +265,13 @@ static void probe_done(struct ring_route *route, int status, const struct env_pe
 	xassert(route->before);
 	if (status || ring->state != RING_OWNER || !a->has_self)
 		return;
-	if (ring->succ_n)
-		before = ring->succ[0].id;
+	if (ring->near.succ_n)
+		before = ring->near.succ[0].id;
 	ring_peer_get(&p, &a->self);
 	ring_offer(ring, &p, true);
 	ring_pred_set(ring, &p);
 	ring_offer_list(ring, &a->succ);
-	if (ring->succ_n && !xos_id_eq(&before, &ring->succ[0].id))
+	if (ring->near.succ_n && !xos_id_eq(&before, &ring->near.succ[0].id))
 		ring->count.merges++;
 }
 
@@ -281,10 +284,11 @@ static void tick_fire(void *ctx)
 	uint64_t ns = ring->cfg.stabilize_ns;
 
 	xassert(ns);
-	ring->soon = false;
+	ring->round.soon = false;
 	if (ring->state == RING_FAILED)
 		return;
-	env_timer_set(ring->env, &ring->tick, ns - ns / 4 + env_random_below(ring->env, ns / 2));
+	env_timer_set(ring->env, &ring->round.tick,
+		      ns - ns / 4 + env_random_below(ring->env, ns / 2));
 	if (ring->state != RING_IDLE) {
 		ring_save_misc(ring);
 		ring_known_save(ring);
@@ -295,8 +299,8 @@ static void tick_fire(void *ctx)
 	}
 	if (ring->state != RING_OWNER)
 		return;
-	if (ring->has_pred && env_now(ring->env) - ring->pred_ns > PRED_ROUNDS * ns)
-		ring->has_pred = false;
+	if (ring->near.has_pred && env_now(ring->env) - ring->near.pred_ns > PRED_ROUNDS * ns)
+		ring->near.has_pred = false;
 	/* A job may end this node's ownership, for example when the store fails. */
 	for (size_t i = 0; i < sizeof(jobs) / sizeof(*jobs); i++) {
 		jobs[i](ring);
@@ -305,27 +309,27 @@ static void tick_fire(void *ctx)
 	}
 	stabilize_ask(ring);
 	finger_ask(ring);
-	if (ring->ticks++ % PROBE_ROUNDS == 0 || !ring->succ_n || !ring->has_pred)
+	if (ring->round.ticks++ % PROBE_ROUNDS == 0 || !ring->near.succ_n || !ring->near.has_pred)
 		probe_start(ring);
 }
 
 void ring_stabilize_soon(struct ring *ring)
 {
-	xassert(ring->tick.fire);
-	if (ring->state != RING_OWNER || ring->soon)
+	xassert(ring->round.tick.fire);
+	if (ring->state != RING_OWNER || ring->round.soon)
 		return;
-	ring->soon = true;
-	env_timer_set(ring->env, &ring->tick, SOON_NS);
+	ring->round.soon = true;
+	env_timer_set(ring->env, &ring->round.tick, SOON_NS);
 }
 
 void ring_stabilize_init(struct ring *ring)
 {
-	ring->tick.fire = tick_fire;
-	ring->tick.ctx = ring;
-	xassert(!env_timer_armed(&ring->tick));
-	ring_call_init(&ring->stabilize_call, ring, stabilize_ended, ring);
-	ring_call_init(&ring->finger_call, ring, finger_ended, ring);
-	ring_route_init(&ring->probe, ring, probe_done, ring);
+	ring->round.tick.fire = tick_fire;
+	ring->round.tick.ctx = ring;
+	xassert(!env_timer_armed(&ring->round.tick));
+	ring_call_init(&ring->round.stabilize_call, ring, stabilize_ended, ring);
+	ring_call_init(&ring->round.finger_call, ring, finger_ended, ring);
+	ring_route_init(&ring->round.probe, ring, probe_done, ring);
 }
 
 static void answer_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h)

@@ -40,7 +40,7 @@ static const struct ring_lease *lease_at(const struct ring *ring, const struct r
 {
 	for (const struct ring_lease *l = t->v; l < t->v + t->n; l++) {
 		if (l->class == class && ring_arc_has(&l->arc, key) &&
-		    (t == &ring->held ? lease_valid(ring, l) : promise_binds(ring, l)))
+		    (t == &ring->lease.held ? lease_valid(ring, l) : promise_binds(ring, l)))
 			return l;
 	}
 	return NULL;
@@ -55,9 +55,9 @@ static bool present_at(const struct ring *ring, uint8_t class, struct bytes key,
 	if (ring->state != RING_OWNER || class == ring->hard.arc.class)
 		return false;
 	if (presence & RING_GRANTS)
-		l = lease_at(ring, &ring->held, class, key);
+		l = lease_at(ring, &ring->lease.held, class, key);
 	if (!l && presence & RING_HOLDS)
-		l = lease_at(ring, &ring->given, class, key);
+		l = lease_at(ring, &ring->grantor.given, class, key);
 	*extent = l ? l->arc : map_entry(&ring->map, class, key);
 	return l || (presence & RING_FENCED && ring_is_fence(extent->epoch));
 }
@@ -123,7 +123,7 @@ static bool range_avoid(struct ring_arc *range, struct bytes key, const struct r
 
 bool ring_silent_range(const struct ring *ring, uint8_t class, struct ring_arc *range)
 {
-	const struct ring_leases *given = &ring->given;
+	const struct ring_leases *given = &ring->grantor.given;
 	const struct ring_lease *l;
 
 	while ((l = lease_at(ring, given, class, ring_key_bytes(&range->start)))) {
@@ -146,12 +146,12 @@ static bool majority_remains(const struct ring *ring, uint32_t classes)
 bool ring_fence_range(const struct ring *ring, uint32_t classes, struct bytes key,
 		      struct ring_arc *out)
 {
-	const struct ring_leases *given = &ring->given;
+	const struct ring_leases *given = &ring->grantor.given;
 
 	*out = ring->hard.arc;
 	/* The repair of a lost range may need the dead owner. */
 	if (ring->state != RING_OWNER || !ring_arc_has(out, key) || ring->repair.status.lost.n ||
-	    !majority_remains(ring, classes) || env_now(ring->env) < ring->claims_ns)
+	    !majority_remains(ring, classes) || env_now(ring->env) < ring->grantor.claims_ns)
 		return false;
 	for (uint8_t c = 0; c < ring->hard.replicas; c++) {
 		struct ring_arc so_far = *out, extent = *out;
@@ -195,14 +195,14 @@ int ring_fence_record(struct ring *ring, uint32_t classes, const struct ring_arc
 
 bool ring_fence_holds(const struct ring *ring, uint32_t classes, const struct ring_arc *range)
 {
-	const struct ring_leases *given = &ring->given;
+	const struct ring_leases *given = &ring->grantor.given;
 	struct ring_arc both;
 
 	if (classes & ~ring_classes_at(ring, ring_key_bytes(&range->start), RING_FENCED) &&
 	    !MUTANT(fence_not_checked))
 		return false;
 	/* The fence may come from another node's map, and an earlier owner or run may have promised. */
-	if (env_now(ring->env) < ring->claims_ns && !MUTANT(fence_no_wait_after_restart))
+	if (env_now(ring->env) < ring->grantor.claims_ns && !MUTANT(fence_no_wait_after_restart))
 		return false;
 	for (const struct ring_lease *l = given->v; l < given->v + given->n; l++) {
 		if (classes >> l->class & 1 && promise_binds(ring, l) &&
@@ -245,5 +245,6 @@ void ring_seal(struct ring *ring, uint32_t classes, const struct ring_arc *range
 bool ring_superseded(const struct ring *ring)
 {
 	return ring->state == RING_OWNER && ring->claim.phase < CLAIM_COPY && !ring_leased(ring) &&
-	       ring->passed_ns && env_now(ring->env) - ring->passed_ns < ring->cfg.lease_ns;
+	       ring->lease.passed_ns &&
+	       env_now(ring->env) - ring->lease.passed_ns < ring->cfg.lease_ns;
 }

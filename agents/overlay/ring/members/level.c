@@ -67,8 +67,8 @@ static bool knows_all_members(const struct ring *ring)
 		return false;
 	if (!s->ready || s->count.full || ring->state != RING_OWNER)
 		return false;
-	for (uint32_t i = 0; i < ring->succ_n; i++) {
-		if (!members_by_id(ring, &ring->succ[i].id))
+	for (uint32_t i = 0; i < ring->near.succ_n; i++) {
+		if (!members_by_id(ring, &ring->near.succ[i].id))
 			return false;
 	}
 	return (ring_complete(ring) && ring_leased(ring)) || MUTANT(level_raised_without_lease);

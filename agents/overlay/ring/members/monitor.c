@@ -84,7 +84,7 @@ void members_discover(struct ring *ring, const struct wire_ring_peer_list *peers
 /* The ring's own maintenance finds the other nodes after a restart or a partition. */
 static void check_successor(struct ring *ring)
 {
-	const struct ring_peer *p = &ring->succ[ring->members->rounds % ring->succ_n];
+	const struct ring_peer *p = &ring->near.succ[ring->members->rounds % ring->near.succ_n];
 	const struct member *m = members_by_id(ring, &p->id);
 
 	if (!m || m->state != MEMBER_OWNER || !members_alive(ring, m))
@@ -95,7 +95,7 @@ static void find_successor(struct ring *ring)
 {
 	const struct member *m = members_successor(ring);
 
-	if (m && (!ring->succ_n || !xos_id_eq(&ring->succ[0].id, &m->peer.id)))
+	if (m && (!ring->near.succ_n || !xos_id_eq(&ring->near.succ[0].id, &m->peer.id)))
 		probe(ring, &m->peer);
 }
 
@@ -162,7 +162,7 @@ void ring_members_tick(struct ring *ring)
 	level_tick(ring);
 	if (ring->state != RING_OWNER)
 		return;
-	if (ring->succ_n)
+	if (ring->near.succ_n)
 		check_successor(ring);
 	find_successor(ring);
 	monitor(ring);

@@ -222,8 +222,8 @@ void placement_tick(struct ring *ring)
 /* A takeover starts again when one of its sources leaves. */
 static bool supplies_takeover(const struct ring *ring)
 {
-	for (uint32_t i = 0; i < ring->given.n; i++) {
-		const struct ring_lease *l = &ring->given.v[i];
+	for (uint32_t i = 0; i < ring->grantor.given.n; i++) {
+		const struct ring_lease *l = &ring->grantor.given.v[i];
 
 		if (l->claim && l->arc.epoch && l->until_ns > env_now(ring->env))
 			return true;

@@ -6,19 +6,19 @@
 static void neighbours_update(struct ring *ring, const struct change_plan *plan)
 {
 	struct ring_peer succ[RING_SUCC_MAX];
-	uint32_t n = ring->succ_n;
+	uint32_t n = ring->near.succ_n;
 
 	/* Substitutes change their position, and with it the order of the list. */
-	memcpy(succ, ring->succ, n * sizeof(*succ));
-	ring->succ_n = 0;
+	memcpy(succ, ring->near.succ, n * sizeof(*succ));
+	ring->near.succ_n = 0;
 	for (struct ring_peer *p = succ; p < succ + n; p++) {
 		if (plan->vacant >> p->class & 1)
 			continue;
 		p->class = change_class_after(plan, p->class);
 		ring_offer(ring, p, true);
 	}
-	ring->finger_n = 0;
-	ring->has_pred &= ring->pred.class < plan->replicas && !plan->vacant;
+	ring->near.finger_n = 0;
+	ring->near.has_pred &= ring->near.pred.class < plan->replicas && !plan->vacant;
 	for (uint8_t c = 0; c < plan->replicas; c++) {
 		const struct ring_peer head = { .id = plan->head[c].id,
 						.addr = plan->head[c].addr,
@@ -41,9 +41,9 @@ static void arc_renew(struct ring *ring, const struct change_part *p)
 	h->has_arc = true;
 	h->arc.epoch = p->plan.epoch;
 	ring_map_restart(ring, p->plan.epoch);
-	ring->held.n = 0;
-	ring->given.n = 0;
-	ring->passed_ns = 0;
+	ring->lease.held.n = 0;
+	ring->grantor.given.n = 0;
+	ring->lease.passed_ns = 0;
 	ring->claim.gap_ns = 0;
 	ring_own(ring);
 	if (p->role == ROLE(SPARE) && p->promised == UINT64_MAX)

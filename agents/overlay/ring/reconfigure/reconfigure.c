@@ -13,7 +13,7 @@ void reconfigure_init(struct ring *ring, struct arena *arena)
 	struct ring_reconfigure *rc = arena_alloc(arena, sizeof(*rc));
 
 	ring->reconfigure = rc;
-	rc->ticket = ring->life;
+	rc->ticket = ring->grantor.life;
 	rc->timer = (struct env_timer){ .fire = change_part_poll, .ctx = ring };
 	change_coordinator_init(ring, arena);
 	change_decision_init(ring, arena);

@@ -215,7 +215,7 @@ static void claim_save(struct ring *ring)
 	claim_enter(ring, CLAIM_SAVE);
 	ring->changes++;
 	ring_cover_stop(&c->keep);
-	ring_cover_stop(&ring->renew);
+	ring_cover_stop(&ring->lease.renew);
 	env_timer_cancel(ring->env, &c->timer);
 	if (!ring_save_start(ring, &c->save, claim_saved)) {
 		c->confirming &= MUTANT(takeover_withdraws_saved);
@@ -281,8 +281,8 @@ static bool next_boundary(const struct ring *ring, const struct ring_arc *a, str
 	struct bytes from = *at;
 	bool found = false;
 
-	for (uint32_t i = 0; i < 2 * ring->held.n; i++) {
-		const struct ring_arc *lease = &ring->held.v[i / 2].arc;
+	for (uint32_t i = 0; i < 2 * ring->lease.held.n; i++) {
+		const struct ring_arc *lease = &ring->lease.held.v[i / 2].arc;
 		struct bytes key = ring_key_bytes(i % 2 ? &lease->end : &lease->start);
 
 		if (bytes_cmp(key, from) > 0 && ring_arc_has(a, key) &&
@@ -521,8 +521,8 @@ static bool claim_start(struct ring *ring, const struct ring_arc *arc, bool own,
 {
 	struct ring_claim *c = &ring->claim;
 
-	if (c->phase != CLAIM_NONE || c->save.busy || ring->hard.replicas < 3 || !ring->merge ||
-	    env_now(ring->env) < c->next_ns || ring->disk.stalled ||
+	if (c->phase != CLAIM_NONE || c->save.busy || ring->hard.replicas < 3 ||
+	    !ring->hooks.merge || env_now(ring->env) < c->next_ns || ring->disk.stalled ||
 	    MUTANT(ring_never_takes_over) ||
 	    (reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE) &&
 	     !MUTANT(reconfigure_allows_takeover)) ||

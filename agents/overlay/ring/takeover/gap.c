@@ -28,11 +28,11 @@ static const struct member *neighbour(const struct ring *ring, const struct ring
 static bool gap_above(const struct ring *ring, struct ring_arc *gap)
 {
 	const struct ring_arc *a = &ring->hard.arc;
-	const struct ring_peer *s = &ring->succ[0];
+	const struct ring_peer *s = &ring->near.succ[0];
 	const struct member *m;
 	int cmp;
 
-	if (a->open || !ring->succ_n)
+	if (a->open || !ring->near.succ_n)
 		return false;
 	*gap = (struct ring_arc){ .class = a->class, .open = true, .start = a->end };
 	if (s->class != a->class)
@@ -76,11 +76,11 @@ static bool gap_below(const struct ring *ring, struct ring_arc *gap)
 	const struct member *m;
 
 	*gap = (struct ring_arc){ .class = a->class, .end = a->start };
-	if (!a->start.len || !ring->has_pred)
+	if (!a->start.len || !ring->near.has_pred)
 		return false;
-	if (ring->pred.class != a->class)
+	if (ring->near.pred.class != a->class)
 		return true;
-	m = neighbour(ring, &ring->pred);
+	m = neighbour(ring, &ring->near.pred);
 	if (!m || m->open || !lacks_space(m))
 		return false;
 	if (m->disk.stalled && same_key(member_bytes(m, MEMBER_END), &a->start)) {
@@ -171,7 +171,8 @@ void ring_takeover_tick(struct ring *ring)
 	ring_history_tick(ring);
 	if (ring_resume_tick(ring) || ring->claim.phase != CLAIM_NONE)
 		return;
-	if (!ring->passed_ns || env_now(ring->env) - ring->passed_ns >= ring->cfg.lease_ns)
+	if (!ring->lease.passed_ns ||
+	    env_now(ring->env) - ring->lease.passed_ns >= ring->cfg.lease_ns)
 		gap_take(ring);
 	else if (gap_lasts(ring, &ring->hard.arc))
 		ring_claim_back(ring);

@@ -149,7 +149,7 @@ static void resume_save(struct ring *ring)
 		"resuming the arc of class %u, because no other node has replaced this one",
 		h->arc.class);
 	ring->count.resumed++;
-	ring->passed_ns = r->refused_ns = 0;
+	ring->lease.passed_ns = r->refused_ns = 0;
 	ring_renew_soon(ring);
 }
 
@@ -192,7 +192,7 @@ bool ring_resume_tick(struct ring *ring)
 	struct ring_resume *r = &ring->resume;
 
 	/* The only grantor that runs may seem to be superseded too. */
-	if (!is_recent(ring, ring->passed_ns) &&
+	if (!is_recent(ring, ring->lease.passed_ns) &&
 	    (!is_recent(ring, r->refused_ns) || ring_leased(ring))) {
 		r->failures = 0;
 		return false;

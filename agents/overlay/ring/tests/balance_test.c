@@ -21,9 +21,9 @@ static void make_unbalanced(void)
 	ring->map_ver = lease_for(2, "m", "z")->map_ver;
 	ring->cfg.balance_min = 1;
 	ring->cfg.balance_load = 1;
-	ring->pred = peer(1, "");
-	ring->has_pred = true;
-	ring->balance.pred = (struct ring_load){ .id = ring->pred.id, .known = true };
+	ring->near.pred = peer(1, "");
+	ring->near.has_pred = true;
+	ring->balance.pred = (struct ring_load){ .id = ring->near.pred.id, .known = true };
 	ring_requested(ring, bytes_str("user/0090/profile"));
 	ring->demand.rate = 120;
 	ring->demand.known = true;
@@ -65,11 +65,11 @@ static int setup_even(void **state)
 	ops.now = clock_now;
 	clock_ns = 0;
 	make_unbalanced();
-	ring->held.v[0].until_ns = UINT64_MAX;
+	ring->lease.held.v[0].until_ns = UINT64_MAX;
 	ring->balance.pred.size = ring->items;
-	ring->succ[ring->succ_n++] = peer(1, "z");
+	ring->near.succ[ring->near.succ_n++] = peer(1, "z");
 	ring->balance.succ = ring->balance.pred;
-	ring->balance.succ.id = ring->succ[0].id;
+	ring->balance.succ.id = ring->near.succ[0].id;
 	return err;
 }
 
@@ -121,7 +121,7 @@ static void test_load_goes_to_nearer_neighbour(void **state)
 	ring->balance.pred.requests = 110;
 	serve(20, 200, 0, 20);
 	assert_true(ring->give.active);
-	assert_true(xos_id_eq(&ring->give.t.peer.id, &ring->pred.id));
+	assert_true(xos_id_eq(&ring->give.t.peer.id, &ring->near.pred.id));
 }
 
 static void test_shed_load_is_reported_for_a_while(void **state)

@@ -14,8 +14,8 @@ static void test_newest_lease_names_the_owner(void **state)
 	static struct ring_lease leases[3];
 	static struct ring ring;
 
-	ring.held.v = leases;
-	ring.held.n = 3;
+	ring.lease.held.v = leases;
+	ring.lease.held.n = 3;
 	for (uint32_t newest = 0; newest < 3; newest++) {
 		for (uint32_t i = 0; i < 3; i++) {
 			leases[i].arc.open = true;

@@ -140,7 +140,7 @@ static inline void arc_set(const char *start, const char *end)
 /* A lease of another class for some keys, as this node holds it. */
 static inline struct ring_lease *lease_for(uint8_t class, const char *start, const char *end)
 {
-	struct ring_lease *l = &ring->held.v[ring->held.n++];
+	struct ring_lease *l = &ring->lease.held.v[ring->lease.held.n++];
 
 	*l = (struct ring_lease){ .class = class, .until_ns = ENV_SEC + 1, .map_ver = 7 };
 	l->arc.epoch = ring->hard.arc.epoch;

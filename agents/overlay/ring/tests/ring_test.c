@@ -27,33 +27,33 @@ static void test_successors(void **state)
 		p = peer(0, keys[8 - i]);
 		ring_offer(ring, &p, false);
 	}
-	assert_int_equal(ring->succ_n, RING_SUCC_MAX);
-	assert_memory_equal(ring->succ[0].key.b, "b", 1);
-	assert_memory_equal(ring->succ[7].key.b, "p", 1);
+	assert_int_equal(ring->near.succ_n, RING_SUCC_MAX);
+	assert_memory_equal(ring->near.succ[0].key.b, "b", 1);
+	assert_memory_equal(ring->near.succ[7].key.b, "p", 1);
 	p = peer(2, "a");
 	ring_offer(ring, &p, false);
-	assert_int_equal(ring->succ[0].class, 2);
-	assert_memory_equal(ring->succ[7].key.b, "n", 1);
+	assert_int_equal(ring->near.succ[0].class, 2);
+	assert_memory_equal(ring->near.succ[7].key.b, "n", 1);
 	ring_offer(ring, &p, false);
-	assert_int_equal(ring->succ_n, RING_SUCC_MAX);
+	assert_int_equal(ring->near.succ_n, RING_SUCC_MAX);
 	ring_drop(ring, &p.id, false);
-	assert_int_equal(ring->succ_n, RING_SUCC_MAX - 1);
-	assert_int_equal(ring->succ[0].class, 0);
+	assert_int_equal(ring->near.succ_n, RING_SUCC_MAX - 1);
+	assert_int_equal(ring->near.succ[0].class, 0);
 	/* What others still say of it does not bring it back; it does that itself. */
 	ring_offer(ring, &p, false);
-	assert_int_equal(ring->succ[0].class, 0);
+	assert_int_equal(ring->near.succ[0].class, 0);
 	ring_offer(ring, &p, true);
-	assert_int_equal(ring->succ[0].class, 2);
+	assert_int_equal(ring->near.succ[0].class, 2);
 }
 
 /* The successor is asked, and does not answer. */
 static void ask_in_vain(const struct ring_peer *fails)
 {
-	ring->tick.fire(ring->tick.ctx);
-	assert_true(ring->stabilize_call.active);
+	ring->round.tick.fire(ring->round.tick.ctx);
+	assert_true(ring->round.stabilize_call.active);
 	if (fails)
 		ring_drop(ring, &fails->id, false);
-	ring->stabilize_call.timer.fire(ring->stabilize_call.timer.ctx);
+	ring->round.stabilize_call.timer.fire(ring->round.stabilize_call.timer.ctx);
 }
 
 /* One that does not answer as a node of the ring is dropped, but not for the silence of another one. */
@@ -66,13 +66,13 @@ static void test_silent_successor(void **state)
 	ring_offer(ring, &last, true);
 	for (int i = 0; i < 4; i++)
 		ask_in_vain(NULL);
-	assert_true(xos_id_eq(&ring->succ[0].id, &dies.id));
+	assert_true(xos_id_eq(&ring->near.succ[0].id, &dies.id));
 	ask_in_vain(&dies);
 	for (int i = 0; i < 4; i++)
 		ask_in_vain(NULL);
-	assert_true(xos_id_eq(&ring->succ[0].id, &next.id));
+	assert_true(xos_id_eq(&ring->near.succ[0].id, &next.id));
 	ask_in_vain(NULL);
-	assert_true(xos_id_eq(&ring->succ[0].id, &last.id));
+	assert_true(xos_id_eq(&ring->near.succ[0].id, &last.id));
 }
 
 /* A node that the successor names as its predecessor lies in between, and becomes the successor. */
@@ -85,8 +85,8 @@ static void test_nearer_successor(void **state)
 						.has_pred = true };
 
 	ring_offer(ring, &far, true);
-	ring->stabilize_call.ended(&ring->stabilize_call, &from, &a);
-	assert_true(xos_id_eq(&ring->succ[0].id, &near.id));
+	ring->round.stabilize_call.ended(&ring->round.stabilize_call, &from, &a);
+	assert_true(xos_id_eq(&ring->near.succ[0].id, &near.id));
 }
 
 static void test_predecessor(void **state)
@@ -95,15 +95,15 @@ static void test_predecessor(void **state)
 
 	ring_pred_set(ring, &far);
 	ring_pred_set(ring, &near);
-	assert_memory_equal(ring->pred.key.b, "x", 1);
+	assert_memory_equal(ring->near.pred.key.b, "x", 1);
 	ring_pred_set(ring, &far);
-	assert_memory_equal(ring->pred.key.b, "x", 1);
+	assert_memory_equal(ring->near.pred.key.b, "x", 1);
 	ring_pred_set(ring, &behind);
-	assert_memory_equal(ring->pred.key.b, "x", 1);
+	assert_memory_equal(ring->near.pred.key.b, "x", 1);
 	ring_drop(ring, &near.id, false);
-	assert_false(ring->has_pred);
+	assert_false(ring->near.has_pred);
 	ring_pred_set(ring, &far);
-	assert_true(ring->has_pred);
+	assert_true(ring->near.has_pred);
 }
 
 static void test_nearer(void **state)
@@ -182,20 +182,20 @@ static void test_same_position(void **state)
 
 	ring_offer(ring, &next, true);
 	ring_offer(ring, &heir, true);
-	assert_memory_equal(ring->succ[0].key.b, "h", 1);
+	assert_memory_equal(ring->near.succ[0].key.b, "h", 1);
 	ring_key_set(&heir.key, bytes_str(""));
 	ring_offer(ring, &heir, false);
-	assert_int_equal(ring->succ_n, 2);
+	assert_int_equal(ring->near.succ_n, 2);
 	ring_offer(ring, &heir, true);
-	assert_int_equal(ring->succ_n, 1);
-	assert_memory_equal(ring->succ[0].key.b, "m", 1);
+	assert_int_equal(ring->near.succ_n, 1);
+	assert_memory_equal(ring->near.succ[0].key.b, "m", 1);
 	assert_int_equal(ring_nearer(ring, 2, bytes_str("b"), false, near, 2), 1);
 	assert_true(xos_id_eq(&near[0]->id, &next.id));
 	ring_pred_set(ring, &heir);
-	assert_false(ring->has_pred);
+	assert_false(ring->near.has_pred);
 	ring_pred_set(ring, &before);
 	ring_pred_set(ring, &heir);
-	assert_true(xos_id_eq(&ring->pred.id, &before.id));
+	assert_true(xos_id_eq(&ring->near.pred.id, &before.id));
 }
 
 static void split_check(const char *start, const char *end, const char *at)
@@ -414,21 +414,21 @@ static void test_probe_holds(void **state)
 	ring_map_reset(&ring->map, 3, 1);
 	own.map_ver = ring->map_ver;
 	own.arc = (struct ring_arc){ .open = true, .epoch = 1 };
-	ring->held.v[0] = own;
-	ring->held.n = 1;
+	ring->lease.held.v[0] = own;
+	ring->lease.held.n = 1;
 	/* Its only lease is of who would be replaced. */
 	assert_int_equal(ask_lease(22, 0, true), WIRE_RING_STATUS_NO_LEASE);
 	own.class = 2;
-	ring->held.v[ring->held.n++] = own;
+	ring->lease.held.v[ring->lease.held.n++] = own;
 	assert_int_equal(ask_lease(20, 2, false), WIRE_RING_STATUS_OK);
 	assert_int_equal(ask_lease(21, 2, true), WIRE_RING_STATUS_LEASED);
-	ring->given.n = 0;
+	ring->grantor.given.n = 0;
 	assert_int_equal(ask_lease(21, 2, true), WIRE_RING_STATUS_OK);
 	assert_int_equal(ask_lease(21, 2, true), WIRE_RING_STATUS_OK);
 	assert_int_equal(ask_lease(20, 2, false), WIRE_RING_STATUS_LEASED);
 	assert_int_equal(ask_lease(22, 0, true), WIRE_RING_STATUS_LEASED);
 	assert_int_equal(ask_lease(23, 0, false), WIRE_RING_STATUS_OK);
-	ring->given.n = 0;
+	ring->grantor.given.n = 0;
 	assert_int_equal(ask_lease(20, 2, false), WIRE_RING_STATUS_OK);
 	assert_int_equal(ask_lease(22, 0, true), WIRE_RING_STATUS_OK);
 }
@@ -471,17 +471,17 @@ static void test_heard_is_not_noted(void **state)
 	ring_map_reset(&ring->map, 3, 1);
 	own.map_ver = ring->map_ver;
 	own.arc = (struct ring_arc){ .open = true, .epoch = 1 };
-	ring->held.v[0] = own;
-	ring->held.n = 1;
+	ring->lease.held.v[0] = own;
+	ring->lease.held.n = 1;
 	assert_int_equal(ask_lease(20, 2, false), WIRE_RING_STATUS_OK);
 	assert_int_equal(ring_map_note(&ring->map, 2, &all, 9), 1);
 	assert_int_equal(ask(21, &m), WIRE_RING_STATUS_LEASED);
 	assert_int_equal(ask_copies(21, &all), WIRE_RING_STATUS_NO_LEASE);
-	ring->given.n = 0;
+	ring->grantor.given.n = 0;
 	assert_int_equal(ask(21, &m), WIRE_RING_STATUS_OK);
 	assert_int_equal(ask_copies(21, &all), WIRE_RING_STATUS_OK);
 	/* Now it has noted it, and may say so again without a lease; but to nobody else. */
-	ring->held.n = 0;
+	ring->lease.held.n = 0;
 	assert_int_equal(ask(21, &m), WIRE_RING_STATUS_OK);
 	assert_int_equal(ask(22, &m), WIRE_RING_STATUS_NO_LEASE);
 }
@@ -540,7 +540,7 @@ static void test_discarded_epoch_is_not_recorded(void **state)
 {
 	const struct ring_arc taken = { .class = 2, .open = true, .epoch = 9 };
 	const struct xos_id id = { { 20 } };
-	struct ring_lease *promise = ring_lease_get(ring, &ring->given, 2, &id, true, NULL);
+	struct ring_lease *promise = ring_lease_get(ring, &ring->grantor.given, 2, &id, true, NULL);
 
 	ring_map_reset(&ring->map, 3, 5);
 	assert_int_equal(ring_map_note(&ring->map, 2, &taken, 9), 1);
@@ -581,9 +581,9 @@ static void told_passed(const char *from, const char *to)
 	assert_int_equal(wire_encode(&wire_ring_renew_answer_msg, &a, &b), 0);
 	assert_int_equal(wire_header_decode(buf_bytes(&b), &h), 0);
 	assert_int_equal(wire_ring_renew_answer_body_decode(&h, &a), 0);
-	ring->renew.what = COVER_RENEW;
-	ring->renew.arc = all;
-	ring_renewed(&ring->renew, 0, &peer, &a, &all);
+	ring->lease.renew.what = COVER_RENEW;
+	ring->lease.renew.arc = all;
+	ring_renewed(&ring->lease.renew, 0, &peer, &a, &all);
 }
 
 static bool owns(const char *start, const char *end)

@@ -220,7 +220,8 @@ bool ring_balance_open(const struct ring *ring)
 /* The last report of @p, which is the predecessor or the first successor; NULL if there is none. */
 const struct ring_load *ring_balance_load(const struct ring *ring, const struct ring_peer *p)
 {
-	const struct ring_load *l = p == &ring->pred ? &ring->balance.pred : &ring->balance.succ;
+	const struct ring_load *l = p == &ring->near.pred ? &ring->balance.pred :
+							    &ring->balance.succ;
 
 	return xos_id_eq(&l->id, &p->id) ? l : NULL;
 }

@@ -84,7 +84,8 @@ static uint8_t fetch_judge(struct ring *ring, const struct env_peer *from,
 	if (ring->map_synced != ring->map_ver && !MUTANT(ring_epoch_unsynced))
 		return WIRE_RING_STATUS_BUSY;
 	/* A vote for a range that lies with a key before the arc would stay behind. */
-	if (bytes_eq(q->from, q->arc.start) && ring->guard && ring->guard(ring->guard_ctx, q->from))
+	if (bytes_eq(q->from, q->arc.start) && ring->hooks.guard &&
+	    ring->hooks.guard(ring->hooks.guard_ctx, q->from))
 		return WIRE_RING_STATUS_BUSY;
 	return WIRE_RING_STATUS_OK;
 }

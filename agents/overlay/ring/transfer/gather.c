@@ -39,7 +39,7 @@ static int gather_merge(struct copy_stream *s, struct bytes have, struct bytes o
 	const struct ring_pass *p = s->task.ctx;
 	struct ring_copy copy = { .class = p->class, .attempt = s->ring->claim.attempt };
 
-	return s->ring->merge(s->ring->merge_ctx, &copy, have, other, out);
+	return s->ring->hooks.merge(s->ring->hooks.merge_ctx, &copy, have, other, out);
 }
 
 /* A leader that replaces records would delete what a follower has merged beyond the frontier. */

@@ -122,8 +122,8 @@ static enum wire_ring_status give_begin(struct ring *ring, const struct env_peer
 		if (xos_id_eq(&ring->hard.granted[i].peer.id, &from->id))
 			return WIRE_RING_STATUS_MEMBER;
 	}
-	for (uint32_t i = 0; i < ring->succ_n; i++) {
-		if (xos_id_eq(&ring->succ[i].id, &from->id))
+	for (uint32_t i = 0; i < ring->near.succ_n; i++) {
+		if (xos_id_eq(&ring->near.succ[i].id, &from->id))
 			return WIRE_RING_STATUS_MEMBER;
 	}
 	if (g->active && !g->granting && xos_id_eq(&g->t.peer.id, &from->id)) {

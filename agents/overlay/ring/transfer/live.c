@@ -40,9 +40,10 @@ bool ring_live_guarded(struct ring *ring, const struct ring_arc *part)
 	const struct ring_arc *mine = &ring->hard.arc;
 	bool first = bytes_eq(ring_key_bytes(&part->start), ring_key_bytes(&mine->start));
 
-	if (!ring->guard || part->class != mine->class || (first && part->open))
+	if (!ring->hooks.guard || part->class != mine->class || (first && part->open))
 		return false;
-	return ring->guard(ring->guard_ctx, ring_key_bytes(first ? &part->end : &part->start));
+	return ring->hooks.guard(ring->hooks.guard_ctx,
+				 ring_key_bytes(first ? &part->end : &part->start));
 }
 
 /* The last page goes out frozen, after all changes. Until then it is read again for each request. */

@@ -17,7 +17,8 @@ static bool is_own_arc(const struct ring *ring, const struct ring_arc *a)
 static bool is_renewing(const struct ring *ring)
 {
 	return ring->state == RING_OWNER && ring->hard.has_arc && ring_may_renew(ring) &&
-	       is_own_arc(ring, &ring->renew.arc) && is_own_arc(ring, &ring->overdue.arc);
+	       is_own_arc(ring, &ring->lease.renew.arc) &&
+	       is_own_arc(ring, &ring->lease.overdue.arc);
 }
 
 static bool is_overdue(const struct ring *ring, const struct ring_lease *l, uint64_t now)
@@ -30,7 +31,7 @@ static bool is_overdue(const struct ring *ring, const struct ring_lease *l, uint
 static void check(void *ctx)
 {
 	struct ring *ring = ctx;
-	struct ring_overdue *o = &ring->overdue;
+	struct ring_overdue *o = &ring->lease.overdue;
 	uint64_t now = env_now(ring->env), id = ++ring->call_seq;
 
 	if (ring->state != RING_OWNER)
@@ -41,17 +42,18 @@ static void check(void *ctx)
 	o->round[o->next].id = id;
 	o->round[o->next].sent_ns = now;
 	o->next = (o->next + 1) % OVERDUE_ROUNDS;
-	for (const struct ring_lease *l = ring->held.v; l < ring->held.v + ring->held.n; l++) {
+	for (const struct ring_lease *l = ring->lease.held.v;
+	     l < ring->lease.held.v + ring->lease.held.n; l++) {
 		struct ring_arc both;
 
 		if (is_overdue(ring, l, now) && ring_arc_cut(&o->arc, &l->arc, &both))
-			ring_renew_send(&ring->renew, &both.start, &l->peer, id);
+			ring_renew_send(&ring->lease.renew, &both.start, &l->peer, id);
 	}
 }
 
 void ring_overdue_restart(struct ring *ring)
 {
-	struct ring_overdue *o = &ring->overdue;
+	struct ring_overdue *o = &ring->lease.overdue;
 
 	env_timer_cancel(ring->env, &o->timer);
 	*o = (struct ring_overdue){ .timer = { .fire = check, .ctx = ring },
@@ -62,7 +64,7 @@ void ring_overdue_restart(struct ring *ring)
 bool ring_overdue_recv(struct ring *ring, const struct env_peer *from,
 		       const struct wire_ring_renew_answer *a)
 {
-	const struct ring_overdue *o = &ring->overdue;
+	const struct ring_overdue *o = &ring->lease.overdue;
 	struct ring_arc arc, both;
 	uint32_t i = 0;
 
@@ -74,6 +76,6 @@ bool ring_overdue_recv(struct ring *ring, const struct env_peer *from,
 		return true;
 	ring_arc_get(&arc, &a->arc);
 	if (arc.class < ring->hard.replicas && ring_arc_cut(&o->arc, &arc, &both))
-		ring_renewed(&ring->renew, o->round[i].sent_ns, from, a, &both);
+		ring_renewed(&ring->lease.renew, o->round[i].sent_ns, from, a, &both);
 	return true;
 }

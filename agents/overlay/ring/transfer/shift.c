@@ -64,8 +64,8 @@ void ring_arc_add(struct ring *ring, const struct ring_arc *part)
 	ring->changes++;
 	ring_serving_notify(ring, true);
 	/* What the giver has promised to others is not known here. */
-	ring->claims_ns = env_now(ring->env) + ring_lease_wait(ring);
-	ring_cover_stop(&ring->renew);
+	ring->grantor.claims_ns = env_now(ring->env) + ring_lease_wait(ring);
+	ring_cover_stop(&ring->lease.renew);
 }
 
 /*
@@ -106,12 +106,12 @@ bool ring_was_passed(const struct ring *ring, const struct ring_note *q,
 /* The neighbour in the same class on the side of the @first keys, or of the last. NULL: none is known. */
 static const struct ring_peer *neighbour(const struct ring *ring, bool first)
 {
-	const struct ring_peer *p = first ? &ring->pred : &ring->succ[0];
+	const struct ring_peer *p = first ? &ring->near.pred : &ring->near.succ[0];
 	const struct ring_arc *a = &ring->hard.arc;
 	int order;
 
 	xassert(ring->hard.has_arc);
-	if (!(first ? ring->has_pred : ring->succ_n) || p->class != a->class)
+	if (!(first ? ring->near.has_pred : ring->near.succ_n) || p->class != a->class)
 		return NULL;
 	order = bytes_cmp(ring_key_bytes(&p->key), ring_key_bytes(&a->start));
 	return (first ? order < 0 : order > 0) ? p : NULL;
@@ -183,7 +183,7 @@ static void shift_answered(struct ring_call *call, const struct env_peer *from, 
 void ring_left_end(struct ring *ring)
 {
 	xassert(ring->state == RING_LEFT && !ring->hard.granted_n);
-	ring->succ_n = 0;
+	ring->near.succ_n = 0;
 	ring_watch_none(ring);
 	if (!ring->shift.rejoin)
 		return;
@@ -353,11 +353,11 @@ void ring_left(struct ring *ring)
 	ring->shift.leaving = false;
 	ring->changes++;
 	ring_call_stop(&ring->shift.call);
-	ring_cover_stop(&ring->renew);
-	ring->held.n = 0;
-	ring->given.n = 0;
-	ring->has_pred = false;
-	ring->finger_n = 0;
+	ring_cover_stop(&ring->lease.renew);
+	ring->lease.held.n = 0;
+	ring->grantor.given.n = 0;
+	ring->near.has_pred = false;
+	ring->near.finger_n = 0;
 	env_timer_set(ring->env, &ring->shift.timer, 2 * RING_PENDING_NS);
 }
 

@@ -29,8 +29,8 @@ bool witness_remembers(const struct witness *w, const struct xos_addr *addr)
 {
 	const struct ring *ring = w->ring;
 
-	for (uint32_t i = 0; i < ring->known_n && !ring->grids_mixed; i++) {
-		if (xos_addr_eq(&ring->known[i].peer.addr, addr))
+	for (uint32_t i = 0; i < ring->known.n && !ring->grids_mixed; i++) {
+		if (xos_addr_eq(&ring->known.v[i].peer.addr, addr))
 			return true;
 	}
 	return false;
@@ -47,8 +47,8 @@ static bool can_leave(const struct witness *w, const struct env_peer *from)
 	    ring->misc.busy || ring->purge.active)
 		return false;
 	/* Other nodes may not have heard that their grid is complete: they follow only their own. */
-	for (uint32_t i = 0; i < ring->known_n; i++)
-		followed |= xos_id_eq(&ring->known[i].peer.id, &from->id);
+	for (uint32_t i = 0; i < ring->known.n; i++)
+		followed |= xos_id_eq(&ring->known.v[i].peer.id, &from->id);
 	return (h->custody || followed) &&
 	       (ring->state == RING_OWNER || (ring->state == RING_SEEKING && !h->has_arc));
 }
@@ -69,7 +69,7 @@ static void grid_adopt(struct witness *w, const struct env_peer *from,
 	ring->hard.custody = 0;
 	ring_map_anew(ring, a->replicas);
 	ring->misc_dirty = true;
-	ring->known_n = 0;
+	ring->known.n = 0;
 	ring_known_add(ring, &from->id, &from->addr);
 	w->founded = 0;
 	w->dirty = true;

@@ -55,7 +55,7 @@ void witness_rolled_back(struct witness *w)
 	if (w->rollback == ROLLBACK_FOUND || w->phase > WITNESS_RUNNING ||
 	    (running && witness_rollback_refused(w)))
 		return;
-	if (running && (w->ring->was_leased || !w->ring->hard.has_arc))
+	if (running && (w->ring->lease.was_leased || !w->ring->hard.has_arc))
 		witness_stop(w, WITNESS_ROLLED_BACK, &w->self.place);
 	else
 		witness_rollback_begin(w);
