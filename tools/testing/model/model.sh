@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 600
+# time-limit: 1800
 #
 # Models of a commit and its takeover, and of leases and the takeover of keys
 # (tools/testing/model/): spin looks at every order of events, and finds bugs that
@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 54
+plan 55
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 command -v spin >/dev/null || bail "spin is not installed (scripts/setup debug)"
@@ -18,11 +18,13 @@ check() { # model, defines; prints the number of errors
 	spin -a "${@:2}" "$top/tools/testing/model/$1.pml" >spin.log 2>&1 || return 1
 	gcc -w "${optimise:--O2}" -DSAFETY -DCOLLAPSE -DMEMLIM=3000 -o pan pan.c || return 1
 	./pan -m1000000 >pan.log 2>&1
+	! grep -q 'MEMLIM bound\|out of memory\|depth too small' pan.log || return 1
 	sed -n 's/.*errors: //p' pan.log
 }
 
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1)" 0 "a manager and one who takes over never disagree"
 matches "$(grep 'states, stored' pan.log)" '^ *[0-9]{6,}' "and all states were looked at"
+is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DNONCES)" 0 "nor when nonces override the low watermark"
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=2)" 1 "found: a ballot below the promised one is accepted"
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=3)" 1 "found: an abort leaves no floor"
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=6)" 1 "found: what was accepted before is ignored"

@@ -171,8 +171,7 @@ end:	do
 	:: atomic { commit_sent && !committed[me] -> committed[me] = 1 }
 #ifdef NONCES
 	:: atomic { !floor[me] -> floor[me] = 1 }
-	:: atomic { marker[me] && (knows_abort[0] && knows_abort[1] && knows_abort[2] || BUG == 11) ->
-		marker[me] = 0 }
+	:: atomic { marker[me] && knows_abort[0] && knows_abort[1] && knows_abort[2] -> marker[me] = 0 }
 	:: atomic { abort_sent && !committed[me] && !knows_abort[me] ->
 		knows_abort[me] = 1;
 		floor[me] = 1;
