@@ -5,6 +5,7 @@
 #include <common/base/escape.h>
 #include <common/base/json_writer.h>
 #include <common/daemon/health.h>
+#include <frontends/control/status_space.h>
 #include <frontends/roster/level.h>
 #include <frontends/roster/tolerance.h>
 
@@ -51,6 +52,10 @@ static void json_member(struct json_writer *w, const struct status_view *v,
 	jsonw_bool(w, "leased", m->leased);
 	jsonw_bool(w, "claiming", m->claiming);
 	jsonw_bool(w, "repairing", m->behind);
+	if (m->disk.capacity) {
+		jsonw_uint(w, "space-used", m->disk.used);
+		jsonw_uint(w, "space-usable", m->disk.capacity);
+	}
 	jsonw_close(w, '}');
 }
 
@@ -113,6 +118,19 @@ static void json_level(struct json_writer *w, const struct roster *roster)
 	jsonw_close(w, ']');
 }
 
+static void json_space(struct json_writer *w, const struct roster *roster)
+{
+	struct wire_ctl_status_item s = { 0 };
+
+	status_space(node_ring(roster->config.node), &s);
+	if (!s.has_space_usable)
+		return;
+	jsonw_uint(w, "space-usable", s.space_usable);
+	jsonw_uint(w, "space-used", s.space_used);
+	jsonw_text(w, "space-limited-by", s.space_machine);
+	jsonw_uint(w, "space-limited-class", s.space_class);
+}
+
 void status_json(FILE *f, const struct status_view *v)
 {
 	struct json_writer w = { .output = jsonw_to_file, .ctx = f, .terminal = true };
@@ -142,6 +160,7 @@ void status_json(FILE *f, const struct status_view *v)
 		jsonw_uint(&w, "survives-racks", s->survives.racks);
 		jsonw_uint(&w, "survives-machines", s->survives.machines);
 	}
+	json_space(&w, v->roster);
 	json_level(&w, v->roster);
 	json_problems(&w, v->roster);
 	json_ring(&w, v);
