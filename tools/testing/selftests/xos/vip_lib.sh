@@ -25,7 +25,8 @@ unit_start() { # machine, units
 		case $unit in
 		xosd) launch "$1" xosd xosd --config "$d/xosd.conf" ;;
 		handoffd) launch "$1" handoffd "$handoffd" --config "$d/handoffd.conf" ;;
-		sites) launch "$1" sites frontd --sites "$d/run/sites" ;;
+		# A proxy that starts while its address is absent exits, and is started again.
+		sites) may_exit launch "$1" sites frontd --sites "$d/run/sites" ;;
 		nginx) launch "$1" nginx "$nginx" -e stderr -c "$d/nginx.conf" ;;
 		esac
 	done
