@@ -240,6 +240,28 @@ void handle_lookup(struct requests *all, struct control_client *client, struct b
 		request_end(&l->req, err, NULL);
 }
 
+static const char *leave_error_text(int err)
+{
+	switch (err) {
+	case -EBUSY:
+		return "this is the only node of its replica class, and none can replace it; join "
+		       "another machine first";
+	case -EHOSTDOWN:
+		return "the node that would take this node's keys is down or its disk hangs; start "
+		       "it, or run \"xosctl node remove\" for it, and try again";
+	case -ENOSPC:
+		return "the other nodes lack the disk space for this node's keys; join another "
+		       "machine or delete keys first";
+	case -EIO:
+		return "this node's disk hangs; repair it, or stop xosd here and run \"xosctl node "
+		       "remove\" on another machine";
+	case -EAGAIN:
+		return "the node stores no keys, or the grid is not complete";
+	default:
+		return NULL;
+	}
+}
+
 void handle_ring_leave(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_ctl_ring_leave m;
@@ -266,14 +288,5 @@ void handle_ring_leave(struct requests *all, struct control_client *client, stru
 			    .sent = view.sent,
 			    .left = node_has_left(all->node) &&
 				    (all->roster->farewell || all->config->client));
-	request_end(
-		req, err,
-		err == -EBUSY ?
-			"this is the only node of its replica class, and none can replace it; join another machine first" :
-		err == -EHOSTDOWN ?
-			"the node that would take this node's keys is down or its disk hangs; start it, or run \"xosctl node remove\" for it, and try again" :
-		err == -ENOSPC ?
-			"the other nodes lack the disk space for this node's keys; join another machine or delete keys first" :
-		err == -EAGAIN ? "the node stores no keys, or the grid is not complete" :
-				 NULL);
+	request_end(req, err, leave_error_text(err));
 }

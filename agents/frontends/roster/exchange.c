@@ -83,7 +83,7 @@ static void learn_sender(struct roster *r, const struct wire_roster_query *q)
 			roster_add(r, &q->sender, ROSTER_UP);
 	} else if (q->owner) {
 		r->urgent |= m->state != ROSTER_UP;
-	} else if (m->state != ROSTER_RETIRED) {
+	} else if (m->state != ROSTER_RETIRED && !roster_disk_hangs(r, m)) {
 		m->heard_ns = env_now(roster_env(r));
 		roster_set_state(r, m, ROSTER_JOINING);
 	}

@@ -60,6 +60,14 @@ uint32_t roster_impaired(const struct roster *r, const struct ring_member **caus
 	return n;
 }
 
+/* Once such a member has been replaced it cannot join again, so it counts as down although it responds. */
+bool roster_disk_hangs(const struct roster *r, const struct roster_member *m)
+{
+	const struct member *entry = members_by_id(node_ring(r->config.node), &m->ring.id);
+
+	return entry && entry->disk.stalled;
+}
+
 static void drop_detail(struct roster_member *m)
 {
 	free((void *)m->ring.detail.data);

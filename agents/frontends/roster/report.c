@@ -10,6 +10,7 @@
 #include <common/daemon/health.h>
 #include <common/daemon/place.h>
 #include <overlay/ring/quorum.h>
+#include <overlay/ring/space/classes.h>
 
 /* Absent members that the problem names; the rest are counted. */
 #define NAMED_MAX    3
@@ -50,10 +51,11 @@ static void report_absent(const struct roster *r)
 			continue;
 		missing_s = max_u64(missing_s, m->missing_s);
 		if (n++ < NAMED_MAX && len < sizeof(text))
-			len += (size_t)snprintf(text + len, sizeof(text) - len, "%s%s is %s",
+			len += (size_t)snprintf(text + len, sizeof(text) - len, "%s%s is %s%s",
 						len ? ", " : "",
 						place_text(m->ring.machine, &m->ring.addr, place),
-						roster_state_name(m->state));
+						roster_state_name(m->state),
+						roster_disk_hangs(r, m) ? " (its disk hangs)" : "");
 	}
 	if (!n) {
 		health_clear(HEALTH_node_down, "all members of the grid respond");
@@ -91,11 +93,18 @@ static const char *quote(const struct ring_key *key, const char *none, char out[
 	return out;
 }
 
-static const char *consequence(uint8_t up, uint8_t replicas)
+static const char *consequence(const struct roster *r, uint8_t up, uint8_t replicas)
 {
+	const struct class_space space = class_space_get(node_ring(r->config.node));
+
 	if (up < quorum_majority(replicas))
 		return "they are unavailable until a majority is back; start the missing nodes";
-	return "start the missing nodes or add machines, unless another node is already taking "
+	if (roster_count(r, ROSTER_UP) < replicas)
+		return "start the missing nodes or add machines";
+	if (space.known && space.capacity[space.limit->class] < class_space_needed(&space))
+		return "the remaining disks are too small for a rebuild; start the missing nodes, "
+		       "add machines or delete keys";
+	return "start the missing nodes or remove them, unless another node is already taking "
 	       "them over (\"xosctl ring show\")";
 }
 
@@ -150,7 +159,7 @@ static void report_ranges(const struct roster *r, uint8_t replicas)
 	else
 		health_report(HEALTH_under_replicated, HEALTH_WARNING,
 			      "%s have %u of %u replicas%s; %s", keys, worst->up, replicas, more,
-			      consequence(worst->up, replicas));
+			      consequence(r, worst->up, replicas));
 }
 
 void roster_report_grid(struct roster *r, const struct ring_walk *walk)

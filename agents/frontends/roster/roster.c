@@ -85,7 +85,7 @@ static void note_missing(struct roster *r, const struct roster_walk *walk)
 		else if (entry && entry->state == MEMBER_RETIRED)
 			roster_set_state(r, m, ROSTER_RETIRED);
 		else if (entry && entry->state == MEMBER_JOINING && members_alive(ring, entry) &&
-			 m->state != ROSTER_RETIRED)
+			 m->state != ROSTER_RETIRED && !roster_disk_hangs(r, m))
 			roster_set_state(r, m, ROSTER_JOINING);
 		else
 			roster_missed(r, m, walk->started_ns);

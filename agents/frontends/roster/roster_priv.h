@@ -15,6 +15,8 @@ static inline struct env *roster_env(const struct roster *r)
 	return env_uv_env(r->config.env);
 }
 
+bool roster_disk_hangs(const struct roster *r, const struct roster_member *m);
+
 static inline bool roster_is_self(const struct roster *r, const struct xos_id *id)
 {
 	return xos_id_eq(id, node_id(r->config.node));

@@ -385,6 +385,41 @@ static void test_rebuild_waits_for_space(void **state)
 	AWAIT(120, is_replicated());
 }
 
+static void test_full_single_node_is_relieved(void **state)
+{
+	uint32_t full;
+
+	START(3, 1000, 1000, 1000, 1000);
+	full = single_node();
+	write_keys(100);
+	disks.capacity[full] = 0;
+	AWAIT(120, !items(full) && is_replicated());
+	assert_stable();
+}
+
+/* A node is full, and the neighbour of a dead one cannot hold its keys. Two replicas remain. */
+static void test_blocked_rebuild_beside_full_node(void **state)
+{
+	uint32_t full, dead, small;
+
+	START(3, 1000, 1000, 1000, 1000, 1000, 1000);
+	full = node_at(0);
+	dead = node_at(2);
+	small = node_at(3);
+	disks.capacity[small] = 150;
+	write_keys(200);
+	disks.capacity[full] = 0;
+	AWAIT(30, !items(full));
+	crash(g, dead, 0);
+	for (int i = 0; i < 120; i++) {
+		char key[16];
+
+		pass(ENV_SEC);
+		snprintf(key, sizeof(key), "k%05u", i * 37U % disks.keys);
+		assert_int_equal(ask(g, full, DHT_PUT, key, "v").op.status, 0);
+	}
+}
+
 static uint64_t is_moving(uint32_t i)
 {
 	return placement_target(ring_of(i)) != PLAN_NO_CLASS;
@@ -402,6 +437,7 @@ static void test_stalled_class_is_vacant(void **state)
 		pass(POLL_NS);
 		assert_int_equal(total(is_moving), 0);
 	}
+	assert_int_equal(node_leave(g->peer[stalled].node), -EIO);
 	AWAIT(30, total(is_moving));
 	mover = is_moving(3) ? 3 : mover;
 	assert_int_equal(placement_target(ring_of(mover)), class_of(stalled));
@@ -428,6 +464,8 @@ int main(void)
 		cmocka_unit_test_teardown(test_rolling_restart_moves_nothing, teardown),
 		cmocka_unit_test_teardown(test_balancing_makes_space_for_takeover, teardown),
 		cmocka_unit_test_teardown(test_rebuild_waits_for_space, teardown),
+		cmocka_unit_test_teardown(test_full_single_node_is_relieved, teardown),
+		cmocka_unit_test_teardown(test_blocked_rebuild_beside_full_node, teardown),
 		cmocka_unit_test_teardown(test_stalled_class_is_vacant, teardown),
 	};
 

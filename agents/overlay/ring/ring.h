@@ -406,7 +406,8 @@ int ring_start(struct ring *ring);
  * store may be thrown away. A restart before that forgets it, one after it joins anew.
  *
  * Return: 0; -EAGAIN the node owns nothing, or the grid is not complete; -EBUSY no other
- * node has its class.
+ * node has its class; -EHOSTDOWN its neighbours have failed; -ENOSPC they lack the space; -EIO
+ * its disk hangs.
  */
 int ring_leave(struct ring *ring);
 

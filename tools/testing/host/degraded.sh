@@ -14,7 +14,8 @@ mkdir "$XOS_BAD_DISK"
 cc -D_GNU_SOURCE -shared -fPIC -o "$XOS_TMP/bad-disk.so" "$top/tools/testing/host/lib/bad-disk.c" ||
 	bail "bad-disk.c does not compile"
 
-XOS_GRID_CONF='rebuild-seconds = 3600' grid up 6 >/dev/null || bail "no grid"
+grid up 6 >/dev/null || bail "no grid"
+wait_until 60 ctl 1 config set grid.rebuild-seconds 3600 >/dev/null || bail "no setting"
 addr=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 grid kill 0
 LD_PRELOAD=$XOS_TMP/bad-disk.so grid start 0 >/dev/null
@@ -45,6 +46,7 @@ run_ok "every machine reports a disk that hangs" wait_until 120 writes_and_all_s
 	'WARNING.*machine m0 .* has a disk that hangs.*survives no loss'
 is "$(healthz 0) $(healthz 1)" "503 200" "only that node fails its health check"
 matches "$(redis 0 sentinel master mymaster)" s_down "and Sentinel agrees"
+run_fail_with 'disk hangs' "it refuses to leave" ctl 0 ring leave
 rm "$XOS_BAD_DISK/hang"
 run_ok "it counts again afterwards" wait_until 120 all_say 'survives the loss of .*1 machine'
 
@@ -67,5 +69,14 @@ run_ok "messages are delivered" wait_until 60 is_delivered
 run_ok "maxmemory is set" wait_until 60 replies OK config set maxmemory 30000 maxmemory-policy allkeys-lru
 run_ok "and keys are evicted" wait_until 120 has_fewer 1000
 run_ok "the node has not been replaced meanwhile" all_say 'survives no loss'
+
+kill -CONT "$(cat "$g/0/pid")"
+run_ok "it counts again when it continues" wait_until 120 all_say 'survives the loss of .*1 machine'
+wait_until 60 replies OK config set maxmemory 0
+wait_until 60 ctl 1 config set grid.rebuild-seconds 5 >/dev/null
+touch "$XOS_BAD_DISK/hang"
+run_ok "a hung disk is still reported after its replacement" wait_until 120 writes_and_all_say \
+	'm0 .* is down .its disk hangs.*survives the loss of .*1 machine'
+run_ok "and its machine can be removed" ctl 1 node remove m0
 grid kill 0
 done_testing

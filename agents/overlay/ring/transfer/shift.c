@@ -312,6 +312,9 @@ static bool neighbours_failed(const struct ring *ring)
 
 int ring_leave(struct ring *ring)
 {
+	/* It could not record the handover. */
+	if (ring->disk.stalled && !ring->shift.leaving && ring->state != RING_LEFT)
+		return -EIO;
 	ring->shift.rejoin = false;
 	/* Between two classes, it completes the join first. */
 	if (ring->state < RING_OWNER && placement_target(ring) != PLAN_NO_CLASS)
