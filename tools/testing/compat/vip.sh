@@ -32,7 +32,9 @@ answers() {
 	ns rt ip neigh flush dev br0
 	fetch "https://$vip/who" | grep -x 'm[123]' && fetch "http://$vip:8080/who" | grep -x 'm[123]'
 }
+# A member that has just restarted can be listed as serving before it has configured its proxy.
 serves() { # machine
+	ls m{1,2,3}/run/sites/*/frontd.conf || return
 	on "$1" key get ready && placement "$1" 'length == 3 and all(.state == "serving")' && answers
 }
 definition() {
