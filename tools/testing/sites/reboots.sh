@@ -82,6 +82,7 @@ run_ok "the wait is shortened" ctl 1 config set grid.rebuild-seconds 15
 client_stop $lost
 node_kill $lost
 run_ok "a lost machine is replaced" wait_until 1800 grid_serves 1 8
+touch "$SITES_DIR"/{1..9}/stop
 for i in {1..9}; do [ "$i" = $lost ] || client_stop "$i"; done
 prints_nothing "without a failed request" errors
 run_ok "all keys are there" wait_until 120 all_keys
