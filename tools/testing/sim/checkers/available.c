@@ -118,11 +118,13 @@ static void describe_record(const struct machine *m, struct bytes key)
 	if (store_get(storage_store(&m->disk), page_key(m->view.arc.class, key, at), &b) ||
 	    wire_set_decode(&wire_dht_stored_set, buf_bytes(&b), &r))
 		return;
-	sim_say(m->sim, (int)m->index, "  record: version %" PRIx64 ", floors %" PRIx64 " and %" PRIx64,
-		r.counter, r.floor, ring_horizon(node_ring(m->node))->floor);
+	sim_say(m->sim, (int)m->index,
+		"  record: version %" PRIx64 ", floors %" PRIx64 " and %" PRIx64, r.counter,
+		r.floor, ring_horizon(node_ring(m->node))->floor);
 	for (size_t pos = 0; wire_dht_vote_list_next(&r.votes, &pos, &v);)
-		sim_say(m->sim, (int)m->index, "  vote %" PRIx64 ": state %u, accepted %d, abort %d, unsure %d",
-			v.counter, v.state, v.has_accepted_round, v.abort, v.unsure);
+		sim_say(m->sim, (int)m->index,
+			"  vote %" PRIx64 ": state %u, accepted %d, abort %d, unsure %d", v.counter,
+			v.state, v.has_accepted_round, v.abort, v.unsure);
 }
 
 static void describe_owners(struct sim *s, uint32_t key)
