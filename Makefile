@@ -185,16 +185,7 @@ CFLAGS_tools_testing_sim_vnode     := -Itools/testing/sim
 CFLAGS_tools_testing_sim_scenarios := -Itools/testing/sim
 CFLAGS_tools_testing_sim_order := -Itools/testing/sim
 CFLAGS_tools_testing_chaos := -Itools/testing/sim
-CFLAGS_tools_xosctl       := -Itools/xosctl
-CFLAGS_tools_xosctl_admin := -Itools/xosctl
-CFLAGS_tools_xosctl_identity := -Itools/xosctl
-CFLAGS_tools_xosctl_backup := -Itools/xosctl
-CFLAGS_tools_xosctl_cmd   := -Itools/xosctl
-CFLAGS_tools_xosctl_config := -Itools/xosctl
-CFLAGS_tools_xosctl_program := -Itools/xosctl
-CFLAGS_tools_xosctl_import := -Itools/xosctl
-CFLAGS_tools_xosctl_vnode := -Itools/xosctl
-CFLAGS_tools_xosctl_vip   := -Itools/xosctl
+$(O)/tools/xosctl/%.o: CFLAGS_ALL += -Itools/xosctl
 CFLAGS_agents_common_store_rocksdb := -DROCKSDB_SONAME=\"$(ROCKSDB_SONAME)\"
 CFLAGS_agents_frontends_redis_script := $(LUA_CFLAGS)
 CFLAGS_tools_samples      := -Iagents/libxos
@@ -327,7 +318,7 @@ endef
 $(foreach t,$(TEST_SRC),$(eval $(call test_rule,$(t))))
 
 # Fuzz targets are built whole by clang, sanitizers on.
-FUZZ_LIB_SRC := $(foreach l,$(filter-out node pubsub frontends/% vnode/% dserver/core,$(LAYERS)),$(call lib_src,$(l)))
+FUZZ_LIB_SRC := $(foreach l,$(filter-out node pubsub frontends/% grid/hub grid/roster grid/syskeys grid/health vnode/% dserver/core,$(LAYERS)),$(call lib_src,$(l)))
 FUZZ_CFLAGS  := -std=gnu11 -g1 -O1 -fsanitize=fuzzer-no-link,address,undefined -D_GNU_SOURCE \
 		-Iagents -Iinclude/uapi -I$(BUILD)/gen -Itools/testing/unit/shim -I. $(PKG_CFLAGS) -pthread \
 		-DXOS_DEBUG=1 -DXOS_VERSION=\"$(VERSION)\"

@@ -14,7 +14,7 @@
 #include <common/daemon/agent.h>
 #include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
-#include <common/daemon/settings/settings.h>
+#include <grid/settings/settings.h>
 #include <common/daemon/upgrade/releases.h>
 
 #include "apps.h"

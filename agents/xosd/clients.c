@@ -8,13 +8,13 @@
 #include <common/daemon/log.h>
 #include <common/net/dns/server.h>
 #include <common/wire/generated/cache.h>
-#include <frontends/desired/hub.h>
+#include <grid/hub/hub.h>
 #include <frontends/http/api/api.h>
 #include <frontends/http/console/console.h>
 #include <frontends/http/status.h>
 #include <frontends/redis/cache/cache.h>
 #include <frontends/redis/server/redis_server.h>
-#include <frontends/roster/settings_reports.h>
+#include <grid/roster/settings_reports.h>
 
 #include "tls_names.h"
 

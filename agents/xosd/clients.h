@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSD_CLIENTS_H
 #define _XOS_XOSD_CLIENTS_H
 
-#include <common/daemon/desired/desired.h>
+#include <grid/desired/desired.h>
 #include <frontends/control/requests.h>
 #include <frontends/discovery/zone.h>
 

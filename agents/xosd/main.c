@@ -47,8 +47,8 @@
 #include "tuning.h"
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/control/requests.h>
-#include <frontends/desired/hub.h>
-#include <frontends/health/node_health.h>
+#include <grid/hub/hub.h>
+#include <grid/health/node_health.h>
 
 /* The attributes of the machine are read again so often. */
 #define ATTRIBUTES_PERIOD_NS (10 * ENV_SEC)

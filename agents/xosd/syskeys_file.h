@@ -4,7 +4,7 @@
 #define _XOS_XOSD_SYSKEYS_FILE_H
 
 #include <common/daemon/file_writer.h>
-#include <frontends/desired/hub.h>
+#include <grid/hub/hub.h>
 
 struct requests;
 

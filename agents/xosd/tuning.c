@@ -2,7 +2,7 @@
 #include "tuning.h"
 
 #include <common/daemon/conf/units.h>
-#include <common/daemon/desired/desired.h>
+#include <grid/desired/desired.h>
 #include <common/daemon/health.h>
 #include <common/secure/server/update.h>
 #include <node/tune.h>

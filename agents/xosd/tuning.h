@@ -7,7 +7,7 @@
 #ifndef _XOS_XOSD_TUNING_H
 #define _XOS_XOSD_TUNING_H
 
-#include <frontends/roster/settings_reports.h>
+#include <grid/roster/settings_reports.h>
 #include <xosd/config.h>
 
 /* @differ_ns: since when a shared setting has differed. @informed: the members have reported. */

@@ -6,7 +6,7 @@
 #include <unistd.h>
 #include <uv.h>
 
-#include <common/daemon/desired/messages.h>
+#include <grid/desired/messages.h>
 
 #include "admin/members.h"
 #include "agent.h"

@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSCTL_DESIRED_H
 #define _XOS_XOSCTL_DESIRED_H
 
-#include <common/daemon/desired/state.h>
+#include <grid/desired/state.h>
 
 /* The latest version, for free(). If the store is unavailable, xosd's copy and a warning. */
 int desired_read(struct desired_state **out);

@@ -12,14 +12,14 @@
 #include <common/base/assert.h>
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/datadir.h>
-#include <common/daemon/desired/source.h>
+#include <grid/desired/source.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
 #include <common/daemon/notify.h>
 #include <common/daemon/sandbox.h>
-#include <common/daemon/settings/settings.h>
+#include <grid/settings/settings.h>
 #include <common/daemon/upgrade/releases.h>
-#include <common/daemon/users/users.h>
+#include <grid/users/users.h>
 #include <common/env/socket.h>
 #include <common/net/listener_probe.h>
 #include <common/secure/pki/lifetime.h>

@@ -6,7 +6,7 @@
 #include <sys/socket.h>
 
 #include <common/daemon/control.h>
-#include <common/daemon/users/users.h>
+#include <grid/users/users.h>
 #include <common/env/ratelimit.h>
 #include <common/env/slots.h>
 

@@ -10,7 +10,7 @@
 #include <common/base/assert.h>
 #include <common/base/list.h>
 #include <common/daemon/ask.h>
-#include <common/daemon/users/users.h>
+#include <grid/users/users.h>
 #include <common/env/ratelimit.h>
 #include <common/wire/generated/control.h>
 

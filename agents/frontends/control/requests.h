@@ -19,7 +19,7 @@
 #include <common/store/store_disk.h>
 #include <common/wire/generated/control.h>
 
-#include <frontends/roster/roster.h>
+#include <grid/roster/roster.h>
 #include <kv/runner/session.h>
 #include <node/kernel_lookup.h>
 #include <node/node.h>

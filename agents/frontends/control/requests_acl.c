@@ -10,7 +10,7 @@
 #include <kv/acl/acl.h>
 #include <common/base/assert.h>
 #include <kv/api/txn.h>
-#include <frontends/desired/hub.h>
+#include <grid/hub/hub.h>
 
 _Static_assert(WIRE_CTL_ACL_MAX == ACL_TEXT_MAX, "length of the rules");
 

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <frontends/desired/hub.h>
+#include <grid/hub/hub.h>
 #include <common/env/level.h>
 
 #define FOLLOW_NS ENV_SEC

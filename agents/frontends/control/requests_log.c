@@ -6,7 +6,7 @@
 #include <errno.h>
 
 #include <common/daemon/log_ctl.h>
-#include <frontends/desired/hub.h>
+#include <grid/hub/hub.h>
 #include <common/net/dns/answer.h>
 
 void handle_log_set(struct requests *all, struct control_client *client, struct bytes msg)

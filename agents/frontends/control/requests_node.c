@@ -4,7 +4,7 @@
 
 #include <errno.h>
 #include <frontends/control/status_space.h>
-#include <frontends/roster/level.h>
+#include <grid/roster/level.h>
 #include <stdio.h>
 
 struct roster_request {

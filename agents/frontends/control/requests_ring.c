@@ -5,7 +5,7 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include <frontends/roster/tolerance.h>
+#include <grid/roster/tolerance.h>
 #include <overlay/ring/placement/placement.h>
 
 static const char *const state_names[] = {

@@ -3,7 +3,7 @@
 #include "requests_impl.h"
 
 #include <common/wire/generated/settings.h>
-#include <frontends/roster/settings_reports.h>
+#include <grid/roster/settings_reports.h>
 
 #define POLL_NS (20 * ENV_MS)
 

@@ -8,7 +8,7 @@
 #define _XOS_CONTROL_SYSTEM_KEYS_H
 
 #include <directory/spaces.h>
-#include <frontends/desired/sync.h>
+#include <grid/hub/sync.h>
 #include <kv/acl/acl.h>
 #include <pubsub/pubsub.h>
 

@@ -8,7 +8,7 @@
 
 #include <common/daemon/config.h>
 #include <common/net/dns/answer.h>
-#include <frontends/roster/roster.h>
+#include <grid/roster/roster.h>
 #include <select/routing/select.h>
 
 /* When the last fetch started and when one last ended; 0 for never. */

@@ -4,7 +4,7 @@
 #define _XOS_DISCOVERY_TARGETS_H
 
 #include <common/net/pages.h>
-#include <frontends/roster/settings_reports.h>
+#include <grid/roster/settings_reports.h>
 
 #define TARGETS_PATH "/targets.json"
 

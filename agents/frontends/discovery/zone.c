@@ -4,11 +4,11 @@
 #include <strings.h>
 
 #include <common/base/be.h>
-#include <common/daemon/desired/desired.h>
+#include <grid/desired/desired.h>
 #include <common/daemon/health.h>
-#include <frontends/roster/detail.h>
+#include <grid/roster/detail.h>
 #include <overlay/ring/members/ability.h>
-#include <frontends/roster/roster_priv.h>
+#include <grid/roster/roster_priv.h>
 
 /**
  * struct search - one lookup

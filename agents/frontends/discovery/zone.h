@@ -3,7 +3,7 @@
 #ifndef _XOS_DISCOVERY_ZONE_H
 #define _XOS_DISCOVERY_ZONE_H
 
-#include <frontends/roster/settings_reports.h>
+#include <grid/roster/settings_reports.h>
 
 #include "sources.h"
 

@@ -6,11 +6,11 @@
 
 #include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
-#include <frontends/desired/backups.h>
-#include <frontends/desired/hub.h>
+#include <grid/hub/backups.h>
+#include <grid/hub/hub.h>
 #include <common/nl/generated/xos_lookup_user.h>
 #include <frontends/discovery/targets.h>
-#include <frontends/roster/level.h>
+#include <grid/roster/level.h>
 #include <kv/api/node_txn.h>
 
 #include "console/console.h"

@@ -6,8 +6,8 @@
 #include <common/base/json_writer.h>
 #include <common/daemon/health.h>
 #include <frontends/control/status_space.h>
-#include <frontends/roster/level.h>
-#include <frontends/roster/tolerance.h>
+#include <grid/roster/level.h>
+#include <grid/roster/tolerance.h>
 
 const char *status_key_text(const struct ring_key *k, char text[STATUS_KEY_TEXT_MAX])
 {

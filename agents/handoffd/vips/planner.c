@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 #include <common/base/crc32c.h>
-#include <common/daemon/desired/placement.h>
+#include <grid/desired/placement.h>
 #include <common/daemon/log.h>
 #include <common/net/resolve.h>
 #include <dserver/grid/plan.h>

@@ -7,7 +7,7 @@
 #ifndef _XOS_HANDOFFD_VIPS_VIPS_H
 #define _XOS_HANDOFFD_VIPS_VIPS_H
 
-#include <common/daemon/desired/desired.h>
+#include <grid/desired/desired.h>
 #include <handoffd/apps.h>
 #include <handoffd/check.h>
 #include <handoffd/config.h>

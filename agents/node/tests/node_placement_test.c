@@ -4,7 +4,7 @@
 #include "node_rig.h"
 
 #include <common/wire/generated/placement.h>
-#include <frontends/roster/roster_priv.h>
+#include <grid/roster/roster_priv.h>
 #include <overlay/ring/members/members_priv.h>
 #include <overlay/ring/placement/placement.h>
 

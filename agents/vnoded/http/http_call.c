@@ -7,9 +7,9 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
-#include <common/daemon/desired/desired.h>
+#include <grid/desired/desired.h>
 #include <common/base/be.h>
-#include <common/daemon/users/users.h>
+#include <grid/users/users.h>
 
 /* Seconds after which a client may try again what is known not to be done. */
 #define RETRY_S 1

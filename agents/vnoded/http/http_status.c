@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <common/daemon/desired/desired.h>
+#include <grid/desired/desired.h>
 #include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
 #include <common/net/pages.h>

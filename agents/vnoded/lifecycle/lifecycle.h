@@ -3,7 +3,7 @@
 #ifndef _XOS_VNODED_LIFECYCLE_H
 #define _XOS_VNODED_LIFECYCLE_H
 
-#include <common/daemon/desired/desired.h>
+#include <grid/desired/desired.h>
 #include <common/wire/generated/deploy.h>
 #include <vnoded/vnoded.h>
 

@@ -3,7 +3,7 @@
 #ifndef _XOS_VNODED_REGISTRY_H
 #define _XOS_VNODED_REGISTRY_H
 
-#include <common/daemon/desired/placement.h>
+#include <grid/desired/placement.h>
 
 #include "lifecycle.h"
 

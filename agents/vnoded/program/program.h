@@ -4,7 +4,7 @@
 #define _XOS_VNODED_PROGRAM_PROGRAM_H
 
 #include <common/daemon/control.h>
-#include <common/daemon/desired/desired.h>
+#include <grid/desired/desired.h>
 #include <common/wire/generated/vnode.h>
 #include <vnode/volume/volume.h>
 

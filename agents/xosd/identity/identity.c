@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include <common/base/hex.h>
-#include <common/daemon/settings/settings.h>
+#include <grid/settings/settings.h>
 #include <common/secure/grid/grid.h>
 
 static void audit(struct identity *x, struct control_client *client, const char *what,

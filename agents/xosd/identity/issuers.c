@@ -7,7 +7,7 @@
 #include "issuers.h"
 
 #include <common/daemon/health.h>
-#include <common/daemon/users/users.h>
+#include <grid/users/users.h>
 #include <common/secure/grid/grid.h>
 
 #define POLL_NS	   ENV_SEC

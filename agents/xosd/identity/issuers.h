@@ -4,7 +4,7 @@
 #define _XOS_XOSD_ISSUERS_H
 
 #include <common/daemon/agent.h>
-#include <frontends/roster/roster.h>
+#include <grid/roster/roster.h>
 
 /**
  * struct issuers - zeroed, it does nothing

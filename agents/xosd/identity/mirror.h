@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSD_MIRROR_H
 #define _XOS_XOSD_MIRROR_H
 
-#include <common/daemon/users/users.h>
+#include <grid/users/users.h>
 #include <common/daemon/agent.h>
 
 /* @busy: @update is in flight. */

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include <common/env/socket.h>
-#include <frontends/roster/tolerance.h>
+#include <grid/roster/tolerance.h>
 
 #include "agent.h"
 #include "cmd/cmd.h"

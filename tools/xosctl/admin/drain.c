@@ -7,8 +7,8 @@
 #include <unistd.h>
 #include <uv.h>
 
-#include <frontends/roster/detail.h>
-#include <frontends/roster/ranges.h>
+#include <grid/roster/detail.h>
+#include <grid/roster/ranges.h>
 #include <overlay/ring/quorum.h>
 
 #include "agent.h"

@@ -4,7 +4,7 @@
 #define _XOS_XOSCTL_MEMBERS_H
 
 #include <common/wire/generated/control.h>
-#include <frontends/roster/detail.h>
+#include <grid/roster/detail.h>
 
 #include "xosctl.h"
 

@@ -15,7 +15,7 @@
 #ifndef _XOS_XOSCTL_BACKUP_FORMAT_H
 #define _XOS_XOSCTL_BACKUP_FORMAT_H
 
-#include "cmd/backup.h"
+#include "backup/backup.h"
 
 #define BACKUP_VERSION	3
 #define BACKUP_GAPS_MAX 65536

@@ -6,7 +6,7 @@
 #include <frontends/control/system_keys.h>
 #include <frontends/redis/keyspace/name.h>
 
-#include "cmd/backup.h"
+#include "backup/backup.h"
 
 /* Followed by the id of a collection that a restore is still writing. The value is its key. */
 #define UNFINISHED_PREFIX     "\xffrestore/"

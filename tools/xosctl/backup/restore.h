@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The stages of a restore. cmd/restore.c runs them in order. */
+/* The stages of a restore. restore.c runs them in order. */
 #ifndef _XOS_XOSCTL_BACKUP_RESTORE_H
 #define _XOS_XOSCTL_BACKUP_RESTORE_H
 

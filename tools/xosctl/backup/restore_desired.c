@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include <frontends/desired/backups.h>
+#include <grid/hub/backups.h>
 
 #include "desired.h"
 

@@ -6,7 +6,7 @@
 #include <limits.h>
 
 #include <common/wire/generated/control.h>
-#include <frontends/desired/backups.h>
+#include <grid/hub/backups.h>
 
 #include "xosctl.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include <common/wire/generated/control.h>
-#include <frontends/roster/tolerance.h>
+#include <grid/roster/tolerance.h>
 
 #include "agent.h"
 #include "config/replicas.h"

@@ -3,8 +3,8 @@
 #ifndef _XOS_XOSCTL_CONFIG_CATALOG_H
 #define _XOS_XOSCTL_CONFIG_CATALOG_H
 
-#include <common/daemon/desired/state.h>
-#include <common/daemon/settings/names.h>
+#include <grid/desired/state.h>
+#include <grid/settings/names.h>
 
 /* @name is the full name; in a section of pairs, catalog_next() puts NAME for the key. */
 struct catalog_entry {

@@ -3,7 +3,7 @@
 
 #include <errno.h>
 
-#include <common/daemon/settings/report.h>
+#include <grid/settings/report.h>
 #include <common/wire/generated/settings.h>
 
 #include "agent.h"

@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSCTL_CONFIG_MACHINES_H
 #define _XOS_XOSCTL_CONFIG_MACHINES_H
 
-#include <common/daemon/desired/state.h>
+#include <grid/desired/state.h>
 
 /* Print what each machine reports on the settings that begin with @prefix. Return: exit status. */
 int config_machines_show(const char *prefix);

@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSCTL_LOCAL_H
 #define _XOS_XOSCTL_LOCAL_H
 
-#include <common/daemon/users/entries.h>
+#include <grid/users/entries.h>
 #include <common/secure/pki/bundle.h>
 
 #include "xosctl.h"

@@ -4,7 +4,7 @@
 
 #include <common/wire/generated/deploy.h>
 
-#include "cmd/backup.h"
+#include "backup/backup.h"
 #include "cmd/text.h"
 
 #define VERSION		 1

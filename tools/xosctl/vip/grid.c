@@ -5,7 +5,7 @@
 #include <unistd.h>
 #include <uv.h>
 
-#include <common/daemon/desired/messages.h>
+#include <grid/desired/messages.h>
 
 #include "agent.h"
 #include "cmd/text.h"

@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSCTL_VIP_GRID_H
 #define _XOS_XOSCTL_VIP_GRID_H
 
-#include <common/daemon/desired/state.h>
+#include <grid/desired/state.h>
 #include <dserver/grid/entry.h>
 
 #include "xosctl.h"

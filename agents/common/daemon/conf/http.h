@@ -3,7 +3,7 @@
 #ifndef _XOS_DAEMON_CONF_HTTP_H
 #define _XOS_DAEMON_CONF_HTTP_H
 
-#include <common/daemon/settings/settings.h>
+#include <grid/settings/settings.h>
 #include <common/net/pages.h>
 
 /* Rows for an option table (rows.h); @what names what is served. */

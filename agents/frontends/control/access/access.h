@@ -3,7 +3,7 @@
 #ifndef _XOS_CONTROL_ACCESS_H
 #define _XOS_CONTROL_ACCESS_H
 
-#include <common/daemon/users/users.h>
+#include <grid/users/users.h>
 #include <common/env/ratelimit.h>
 #include <frontends/control/requests.h>
 #include <kv/acl/acl.h>

@@ -5,8 +5,8 @@
 #include <inttypes.h>
 
 #include <common/daemon/health.h>
-#include <frontends/roster/detail.h>
-#include <frontends/roster/tolerance.h>
+#include <grid/roster/detail.h>
+#include <grid/roster/tolerance.h>
 
 #define CHART(id, title)                                                          \
 	"<section><h2>" title "</h2><p><span class=\"reads\">reads <b id=\"" id   \

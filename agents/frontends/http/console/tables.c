@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <time.h>
 
-#include <frontends/roster/detail.h>
+#include <grid/roster/detail.h>
 #include <overlay/ring/members/ability.h>
 #include <overlay/ring/quorum.h>
 

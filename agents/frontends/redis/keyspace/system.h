@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The stored keys that commands on any other key depend on. Each node has copies (frontends/syskeys). */
+/* The stored keys that commands on any other key depend on. Each node has copies (grid/syskeys). */
 #ifndef _XOS_REDIS_KEYSPACE_SYSTEM_H
 #define _XOS_REDIS_KEYSPACE_SYSTEM_H
 

@@ -4,7 +4,7 @@
 #define _XOS_XOSD_REDIS_PEER_H
 
 #include <common/base/list.h>
-#include <common/daemon/users/users.h>
+#include <grid/users/users.h>
 #include <common/net/listener.h>
 #include <common/env/ratelimit.h>
 #include <common/net/conn.h>

@@ -5,7 +5,7 @@
 
 #include <common/base/be.h>
 #include <frontends/redis/keyspace/system.h>
-#include <frontends/syskeys/syskeys_priv.h>
+#include <grid/syskeys/syskeys_priv.h>
 #include <kv/acl/expire.h>
 #include <kv/api/fallback.h>
 #include <overlay/ring/members/level.h>

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <cmocka.h>
+
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
+#include <grid/desired/placement.h>
+#include <grid/hub/backups.h>
+
+#define ORIGIN 7
+
+static struct desired_state *s;
+
+static int apply(const struct desired_change *changes, uint32_t n)
+{
+	struct desired_state *next;
+	int err = desired_state_apply(s, changes, n, ORIGIN + s->version, &next);
+
+	if (!err) {
+		free(s);
+		s = next;
+	}
+	return err;
+}
+
+static int put(const char *kind, const char *name, struct bytes value)
+{
+	return apply(&(struct desired_change){ .kind = kind, .name = name, .value = value }, 1);
+}
+
+static int setup(void **state)
+{
+	return desired_state_decode(bytes_of(NULL, 0), &s) || put("user", "b", bytes_str("1")) ||
+	       put("secret-key", "k", bytes_str("hidden")) || put("user", "a", bytes_str(""));
+}
+
+static int teardown(void **state)
+{
+	free(s);
+	return 0;
+}
+
+static void test_conditional_update_is_atomic(void **state)
+{
+	struct desired_change c[] = { { .kind = "user", .name = "a", .remove = true },
+				      { .kind = "user", .name = "b", .conditional = true } };
+
+	assert_int_equal(apply(c, 2), -EEXIST);
+	assert_string_equal(desired_next(s, "user", NULL)->name, "a");
+	c[1].expected = 1;
+	assert_int_equal(apply(c, 2), 0);
+	assert_null(desired_find(s, "user", "a"));
+	assert_int_equal(desired_find(s, "user", "b")->version, 4);
+	assert_int_equal(s->origin, ORIGIN);
+	assert_null(desired_next(s, "use", NULL));
+	c[0].name = "b";
+	assert_int_equal(apply(c, 2), -EINVAL);
+	assert_int_equal(put("user", "", bytes_str("x")), -EINVAL);
+	assert_int_equal(put("user", "c", bytes_of(NULL, DESIRED_STATE_MAX)), -E2BIG);
+}
+
+static void test_secrets_are_filtered(void **state)
+{
+	struct desired_state *shown;
+
+	assert_int_equal(desired_state_public(s, &shown), 0);
+	assert_int_equal(shown->n, 2);
+	assert_null(memmem(shown->encoded.data, shown->encoded.len, "hidden", 6));
+	free(shown);
+}
+
+static void test_older_state_never_wins(void **state)
+{
+	struct desired_state empty = { .version = 0 };
+
+	assert_true(desired_state_supersedes(s, false, ORIGIN, 2));
+	assert_true(desired_state_supersedes(s, false, 0, 0));
+	assert_false(desired_state_supersedes(s, true, ORIGIN, 3));
+	assert_false(desired_state_supersedes(s, true, ORIGIN, 4));
+	assert_false(desired_state_supersedes(s, false, ORIGIN + 1, 1));
+	assert_true(desired_state_supersedes(s, true, ORIGIN + 1, 9));
+	assert_false(desired_state_supersedes(&empty, true, ORIGIN, 3));
+}
+
+/* With a corrected checksum, a change may decode, but only to entries inside the encoding. */
+static void test_every_changed_bit(void **state)
+{
+	size_t len = s->encoded.len;
+	uint8_t *copy = test_malloc(len);
+
+	for (size_t bit = 0; bit < 8 * len; bit++) {
+		struct desired_state *d = NULL;
+
+		memcpy(copy, s->encoded.data, len);
+		copy[bit / 8] ^= 1 << bit % 8;
+		assert_int_equal(desired_state_decode(bytes_of(copy, len), &d), -EBADMSG);
+		be32_store(copy + len - 4, crc32c(0, copy, len - 4));
+		if (desired_state_decode(bytes_of(copy, len), &d))
+			continue;
+		for (const struct desired_entry *e = d->entries; e < d->entries + d->n; e++)
+			assert_true(e->value.data + e->value.len <= d->encoded.data + len - 4);
+		free(d);
+	}
+	test_free(copy);
+}
+
+static void test_placement_spreads_over_racks(void **state)
+{
+	struct placement_machine v[] = {
+		{ .name = "a", .rack = "1", .used = true },
+		{ .name = "b", .rack = "1", .used = true },
+		{ .name = "c", .rack = "1" },
+		{ .name = "d", .rack = "2" },
+		{ .name = "e", .rack = "2" },
+		{ .name = "f", .rack = "3" },
+	};
+
+	placement_spread(v, 6);
+	for (int i = 0; i < 6; i++)
+		assert_int_equal(v[i].name[0], "abdfec"[i]);
+}
+
+static void test_placement_spreads_over_sites(void **state)
+{
+	struct placement_machine v[] = {
+		{ .name = "a", .site = "east", .rack = "1", .used = true },
+		{ .name = "b", .site = "east", .rack = "1" },
+		{ .name = "c", .site = "east", .rack = "2" },
+		{ .name = "d", .site = "west", .rack = "1" },
+		{ .name = "e", .site = "west", .rack = "1" },
+		{ .name = "f", .site = "north", .rack = "1" },
+	};
+
+	placement_spread(v, 6);
+	for (int i = 0; i < 6; i++)
+		assert_int_equal(v[i].name[0], "adfceb"[i]);
+}
+
+static void put_set(const char *kind, const char *name, const struct wire_set *set, const void *v)
+{
+	uint8_t mem[256];
+	struct buf b = buf_of(mem, sizeof(mem));
+
+	assert_int_equal(wire_set_encode(set, v, &b), 0);
+	assert_int_equal(put(kind, name, buf_bytes(&b)), 0);
+}
+
+static void test_age_of_backups(void **state)
+{
+	struct backups_summary sum;
+
+	assert_false(backups_summarize(s, 1000, &sum));
+	put_set(BACKUP_SCHEDULE_KIND, BACKUP_SCHEDULE_NAME, &wire_backup_schedule_set,
+		&(struct wire_backup_schedule){ .every_s = 60, .since = 1000 });
+	assert_true(backups_summarize(s, 2000, &sum));
+	assert_true(sum.age_s == 1000 && sum.age_s > sum.max_age_s);
+	put_set(BACKUP_RESULT_KIND, "m1", &wire_backup_result_set,
+		&(struct wire_backup_result){
+			.complete = 1900, .ended = 1990, .error = bytes_str("full") });
+	put_set(BACKUP_RESULT_KIND, "wrong-clock", &wire_backup_result_set,
+		&(struct wire_backup_result){ .complete = 900000 });
+	backups_summarize(s, 2000, &sum);
+	assert_int_equal(sum.age_s, 100);
+	assert_string_equal(sum.failed, "m1");
+	backups_summarize(s, 9000, &sum);
+	assert_null(sum.failed);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(test_conditional_update_is_atomic),
+		TEST(test_secrets_are_filtered),
+		TEST(test_older_state_never_wins),
+		TEST(test_every_changed_bit),
+		TEST(test_placement_spreads_over_racks),
+		TEST(test_placement_spreads_over_sites),
+		TEST(test_age_of_backups),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

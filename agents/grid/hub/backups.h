@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Scheduled backups in the desired state. "xosctl backup run" makes them; xosd reports their age. */
+#ifndef _XOS_DESIRED_BACKUPS_H
+#define _XOS_DESIRED_BACKUPS_H
+
+#include <grid/desired/state.h>
+#include <common/wire/generated/desired.h>
+
+#define BACKUP_SCHEDULE_KIND "backup"
+#define BACKUP_SCHEDULE_NAME "schedule"
+/* One entry for each machine that has tried a backup. */
+#define BACKUP_RESULT_KIND   "backup-result"
+/* A failed backup is repeated after this time, or after the interval if that is shorter. */
+#define BACKUP_RETRY_S	     600
+
+/* Return: false if backups are not scheduled. */
+bool backups_schedule(const struct desired_state *s, struct wire_backup_schedule *out);
+
+/* All zero if the machine has no result. */
+struct wire_backup_result backups_result(const struct desired_state *s, const char *machine);
+
+/**
+ * struct backups_summary - the state of all scheduled backups
+ * @age_s: of the newest complete backup; without one, of the schedule
+ * @max_age_s: above this, backups are overdue
+ * @failed: a machine whose last attempt failed recently, or NULL
+ */
+struct backups_summary {
+	uint64_t age_s;
+	uint64_t max_age_s;
+	const char *failed;
+};
+
+/* Return: false if backups are not scheduled. */
+bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct backups_summary *out);
+
+/* Report or clear the problem "backup". */
+void backups_report(const struct desired_state *s, uint64_t now_s);
+
+#endif

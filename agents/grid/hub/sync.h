@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Keeps xosd's copy of the desired state equal to that in the store, and commits updates. */
+#ifndef _XOS_DESIRED_SYNC_H
+#define _XOS_DESIRED_SYNC_H
+
+#include <grid/desired/source.h>
+#include <grid/syskeys/syskeys.h>
+
+/* The encoded state, and its digest, which the nodes poll. */
+#define DESIRED_KEY	   DHT_RESERVED "desired"
+#define DESIRED_KEY_LEN	   (sizeof(DESIRED_KEY) - 1)
+#define DESIRED_DIGEST_KEY DHT_RESERVED "desired-digest"
+
+/**
+ * struct desired_job - a read or an update
+ * @changes: borrowed until @done
+ * @n: their number; 0 only brings the copy up to date
+ * @done: called once, later; desired_current() then has the result. @err is an error of
+ *	desired_state_apply() or of a transaction
+ * @ctx: its argument
+ * @node: private
+ * @deadline_ns: private
+ * @round: private: the first comparison with the store that is recent enough for it
+ */
+struct desired_job {
+	const struct desired_change *changes;
+	uint32_t n;
+	void (*done)(void *ctx, int err);
+	void *ctx;
+	struct cds_list_head node;
+	uint64_t deadline_ns;
+	uint64_t round;
+};
+
+struct desired_sync;
+
+/* Return: NULL without memory. */
+struct desired_sync *desired_sync_create(struct desired *d, struct node *node,
+					 struct syskeys *syskeys);
+/* All jobs must have ended. NULL is ignored. */
+void desired_sync_destroy(struct desired_sync *s);
+
+/* Once the node may send: compare the copy with the store every second. */
+void desired_sync_start(struct desired_sync *s);
+/* Compare them without waiting for that. */
+void desired_sync_poke(struct desired_sync *s);
+/* The copy of SYSKEY_DESIRED may have changed; see &syskeys_config.changed. */
+void desired_sync_copied(struct desired_sync *s, bool from_peer);
+
+void desired_sync_submit(struct desired_sync *s, struct desired_job *job);
+/* An update may still commit. */
+void desired_sync_cancel(struct desired_sync *s, struct desired_job *job);
+
+#endif

@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * What nodes exchange during a walk. The query introduces its sender and lists members that it
+ * misses. The response has the node's own health, the members that it misses, and those of the
+ * query that it knows to be retired. Earlier releases ignore the query.
+ */
+#include "roster_priv.h"
+
+#include <sys/statvfs.h>
+
+#include <common/base/be.h>
+#include <common/base/minmax.h>
+#include <common/daemon/health.h>
+#include <common/wire/generated/members.h>
+#include <grid/hub/hub.h>
+#include <kv/api/node_txn.h>
+#include <select/routing/select.h>
+
+#define QUERY_ABSENT_MAX  WIRE_ROSTER_QUERY_ABSENT_COUNT_MAX
+#define DETAIL_ABSENT_MAX WIRE_ROSTER_DETAIL_ABSENT_COUNT_MAX
+#define FIRST_PROBLEMS	  WIRE_ROSTER_DETAIL_PROBLEMS_COUNT_MAX
+#define PROBLEMS_MAX	  (FIRST_PROBLEMS + WIRE_ROSTER_DETAIL_MORE_PROBLEMS_COUNT_MAX)
+#define DISK_PERIOD_NS	  (5 * ENV_SEC)
+
+/* Successive calls list different members if not all of them fit. */
+static void list_absent(struct roster *r, enum roster_state from, struct wire_roster_entry *v,
+			uint32_t *n, uint32_t max)
+{
+	for (uint32_t i = 0; i < r->n && *n < max; i++) {
+		const struct roster_member *m = r->members[r->rotation++ % r->n];
+
+		if (m->state >= from && m->state <= ROSTER_DOWN)
+			v[(*n)++] = roster_entry_of(m);
+	}
+}
+
+struct bytes roster_query(struct roster *r, struct roster_walk *walk)
+{
+	const struct roster_member *retired = roster_find(r, &r->retired);
+	const struct node_config *c = r->config.node_config;
+	struct buf b = buf_of(walk->query, sizeof(walk->query));
+	struct wire_roster_entry absent[QUERY_ABSENT_MAX];
+	struct wire_roster_query q = { .has_sender = !c->client, .absent.v = absent };
+	struct ring_view view;
+
+	node_view(r->config.node, &view);
+	walk->leaving = !c->client && node_has_left(r->config.node);
+	q.services = walk->services;
+	q.desired = desired_current(r->config.hub->desired)->version;
+	q.has_desired = true;
+	q.owner = view.state == RING_OWNER;
+	q.sender = (struct wire_roster_entry){ .id = *node_id(r->config.node),
+					       .addr = c->addr,
+					       .machine = bytes_str(c->machine),
+					       .rack = bytes_str(c->rack),
+					       .class = q.owner ? view.arc.class : 0,
+					       .retired = walk->leaving };
+	if (retired && retired->state == ROSTER_RETIRED)
+		absent[q.absent.n++] = roster_entry_of(retired);
+	list_absent(r, ROSTER_SUSPECT, absent, &q.absent.n, QUERY_ABSENT_MAX);
+	return wire_set_encode(&wire_roster_query_set, &q, &b) ? bytes_of(NULL, 0) : buf_bytes(&b);
+}
+
+static void learn_retired(struct roster *r, const struct wire_roster_entry *e)
+{
+	struct roster_member *m = roster_find(r, &e->id);
+
+	if (m)
+		roster_set_state(r, m, ROSTER_RETIRED);
+	else
+		roster_add(r, e, ROSTER_RETIRED);
+}
+
+static void learn_sender(struct roster *r, const struct wire_roster_query *q)
+{
+	struct roster_member *m = roster_find(r, &q->sender.id);
+
+	if (q->sender.retired) {
+		learn_retired(r, &q->sender);
+	} else if (!m) {
+		/* A node that has never owned an arc is no member: nobody would miss it. */
+		if (q->owner)
+			roster_add(r, &q->sender, ROSTER_UP);
+	} else if (q->owner) {
+		r->urgent |= m->state != ROSTER_UP;
+	} else if (m->state != ROSTER_RETIRED && !roster_disk_hangs(r, m)) {
+		m->heard_ns = env_now(roster_env(r));
+		roster_set_state(r, m, ROSTER_JOINING);
+	}
+}
+
+/* Hearsay never overrides a response from the member itself. */
+static void learn_absent(struct roster *r, const struct wire_roster_entry *e, bool down)
+{
+	const struct roster_member *m = roster_find(r, &e->id);
+
+	if (roster_is_self(r, &e->id))
+		return;
+	if (m && m->state == ROSTER_UP)
+		r->urgent = true;
+	if (e->retired && !(m && m->seen_ns + ENV_SEC > env_now(roster_env(r))))
+		learn_retired(r, e);
+	else if (!e->retired && !m && down)
+		roster_add(r, e, ROSTER_DOWN);
+}
+
+static struct bytes pack_histogram(const struct histogram *h, uint8_t out[HISTOGRAM_BUCKETS * 4])
+{
+	for (size_t i = 0; i < HISTOGRAM_BUCKETS; i++)
+		be32_store(out + 4 * i, (uint32_t)h->bucket[i]);
+	return bytes_of(out, HISTOGRAM_BUCKETS * 4UL);
+}
+
+/* Every node reports the problems of the whole grid itself. */
+static bool concerns_grid(const struct problem *p)
+{
+	static const enum health_id ids[] = { HEALTH_node_down, HEALTH_under_replicated,
+					      HEALTH_peer_clock, HEALTH_peer_failure,
+					      HEALTH_deployment_failing };
+
+	for (size_t i = 0; i < sizeof(ids) / sizeof(*ids); i++) {
+		if (bytes_eq(p->name, bytes_str(health_get(ids[i])->name)))
+			return true;
+	}
+	return false;
+}
+
+/* Critical ones first (rank 2), then other failures (1), then the rest (0). */
+static void list_problems(const struct roster *r, struct wire_roster_detail *d,
+			  struct wire_roster_problem v[PROBLEMS_MAX], int lowest_rank)
+{
+	struct problem p;
+	uint32_t n = 0;
+
+	for (int rank = 2; rank >= lowest_rank; rank--) {
+		for (uint32_t pos = 0; n < PROBLEMS_MAX && roster_machine_problem(r, &pos, &p);) {
+			if (p.critical + problem_is_failure(&p) != rank || concerns_grid(&p))
+				continue;
+			v[n++] = (struct wire_roster_problem){
+				.name = p.name,
+				.text = p.text,
+				.critical = p.critical,
+				.agent = p.agent,
+				.has_agent = !bytes_eq(p.agent, bytes_str("xosd")),
+			};
+		}
+	}
+	d->problems.v = v;
+	d->problems.n = min_u64(n, FIRST_PROBLEMS);
+	d->more_problems.v = v + d->problems.n;
+	d->more_problems.n = n - d->problems.n;
+}
+
+static uint64_t number_of(const struct attr_set *set, const char *name)
+{
+	struct attr a;
+
+	return set && attr_set_get(set, bytes_str(name), &a) && a.type == ATTR_INT ? a.num : 0;
+}
+
+static void measure_load(const struct roster *r, struct wire_roster_detail *d)
+{
+	const struct attr_set *fixed = select_attributes(r->config.hub->select);
+	const struct attr_set *now = select_dynamic(r->config.hub->select);
+
+	d->has_load = now != NULL;
+	d->load.load1 = number_of(now, "load1");
+	d->load.cores = number_of(fixed, "cores");
+	d->load.memory = number_of(fixed, "memory");
+	d->load.memory_free = min_u64(number_of(now, "memory-free"), d->load.memory);
+}
+
+/* A longer response would travel on a stream, and the streams of this node fail. */
+static void fit_datagram(struct wire_roster_detail *d)
+{
+	d->problems.n = 1;
+	d->more_problems.n = d->absent.n = d->services.n = d->agents.n = 0;
+	d->has_reads = d->has_commits = d->has_vnodes = d->has_load = false;
+}
+
+void roster_measure_disk(struct roster *r)
+{
+	uint64_t now = env_now(roster_env(r));
+	struct statvfs fs;
+
+	if ((r->disk_ns && now - r->disk_ns < DISK_PERIOD_NS) || statvfs(r->config.data_dir, &fs))
+		return;
+	r->disk_ns = now;
+	r->disk_free = (uint64_t)fs.f_bavail * fs.f_frsize;
+	r->disk_size = (uint64_t)fs.f_blocks * fs.f_frsize;
+}
+
+static struct bytes encode_to_fit(struct wire_roster_detail *d, uint8_t *mem, size_t size)
+{
+	struct buf b = buf_of(mem, size);
+
+	if (!wire_set_encode(&wire_roster_detail_set, d, &b))
+		return buf_bytes(&b);
+	/* Many problems leave no space for the services. */
+	d->omitted += d->services.n;
+	d->has_omitted = true;
+	d->services.n = 0;
+	b = buf_of(mem, size);
+	return wire_set_encode(&wire_roster_detail_set, d, &b) ? bytes_of(NULL, 0) : buf_bytes(&b);
+}
+
+static struct bytes encode_detail(struct roster *r, struct wire_roster_entry_list absent,
+				  bool others, bool remote)
+{
+	struct wire_roster_service services[WIRE_ROSTER_DETAIL_SERVICES_COUNT_MAX];
+	struct wire_roster_agent agents[WIRE_ROSTER_DETAIL_AGENTS_COUNT_MAX];
+	uint8_t reads[HISTOGRAM_BUCKETS * 4], commits[HISTOGRAM_BUCKETS * 4];
+	struct wire_roster_problem problems[PROBLEMS_MAX];
+	struct wire_roster_detail d;
+	struct secure_expiry expiry;
+
+	roster_measure_disk(r);
+	secure_expiry(r->config.secure, &expiry);
+	d = (struct wire_roster_detail){
+		.version = bytes_str(XOS_VERSION),
+		.uptime_ms = (env_now(roster_env(r)) - r->started_ns) / ENV_MS,
+		.disk_free = r->disk_free,
+		.disk_size = r->disk_size,
+		.expires = (uint64_t)expiry.until,
+		.has_expires = secure_who(r->config.secure) != NULL,
+		.reads = pack_histogram(dht_latency(node_dht(r->config.node)), reads),
+		.has_reads = true,
+		.commits = pack_histogram(txns_latency(node_txns(r->config.node)), commits),
+		.has_commits = true,
+		.vnodes = roster_agents_vnodes(r),
+		.has_vnodes = true,
+		.absent = absent,
+		.services.v = services,
+		.agents = { .v = agents, .n = others ? hub_list(r->config.hub, agents) : 0 },
+		.drained = r->config.hub->drained,
+	};
+	list_problems(r, &d, problems, 0);
+	if (others) {
+		roster_agents_list(r, &d, services);
+		measure_load(r, &d);
+	}
+	if (remote && health_get(HEALTH_requests_failing)->level && node_leased(r->config.node))
+		fit_datagram(&d);
+	return encode_to_fit(&d, r->detail, sizeof(r->detail));
+}
+
+/* What the surveys of other nodes need if they do not query this one. */
+void roster_publish(struct roster *r)
+{
+	struct wire_roster_detail d = { .version = bytes_str(XOS_VERSION),
+					.vnodes = roster_agents_vnodes(r),
+					.has_vnodes = true };
+	struct wire_roster_problem problems[PROBLEMS_MAX];
+	struct wire_roster_service services[WIRE_ROSTER_DETAIL_SERVICES_COUNT_MAX];
+	uint8_t mem[WIRE_MEMBERS_SUMMARY_LEN];
+
+	list_problems(r, &d, problems, 1);
+	d.problems.n = min_u64(d.problems.n, 1);
+	d.more_problems.n = 0;
+	d.settings = r->settings;
+	d.has_settings = d.settings.len <= WIRE_ROSTER_DETAIL_SETTINGS_LEN_MAX;
+	d.services.v = services;
+	roster_agents_list(r, &d, services);
+	members_summary_set(node_ring(r->config.node), encode_to_fit(&d, mem, sizeof(mem)));
+}
+
+struct bytes roster_respond(void *ctx, const struct env_peer *from, struct bytes query)
+{
+	struct wire_roster_entry absent[DETAIL_ABSENT_MAX], e;
+	struct wire_roster_entry_list list = { .v = absent };
+	struct wire_roster_query q;
+	struct roster *r = ctx;
+	size_t pos = 0;
+
+	if (wire_set_decode(&wire_roster_query_set, query, &q)) {
+		r->count.malformed++;
+		return bytes_of(NULL, 0);
+	}
+	if (roster_is_self(r, &from->id))
+		return encode_detail(r, list, q.services, false);
+	if (r->config.hub->sync && q.desired > desired_current(r->config.hub->desired)->version)
+		desired_sync_poke(r->config.hub->sync);
+	if (q.has_sender && xos_id_eq(&q.sender.id, &from->id))
+		learn_sender(r, &q);
+	while (wire_roster_entry_list_next(&q.absent, &pos, &e)) {
+		const struct roster_member *m;
+
+		learn_absent(r, &e, false);
+		m = roster_find(r, &e.id);
+		if (!e.retired && m && m->state == ROSTER_RETIRED)
+			absent[list.n++] = roster_entry_of(m);
+	}
+	list_absent(r, ROSTER_DOWN, absent, &list.n, DETAIL_ABSENT_MAX);
+	return encode_detail(r, list, q.services, true);
+}
+
+void roster_learn(struct roster *r, struct bytes detail)
+{
+	struct wire_roster_detail d;
+	struct wire_roster_entry e;
+	size_t pos = 0;
+
+	if (wire_set_decode(&wire_roster_detail_set, detail, &d)) {
+		r->count.malformed++;
+		return;
+	}
+	while (wire_roster_entry_list_next(&d.absent, &pos, &e))
+		learn_absent(r, &e, true);
+}
+
+bool roster_detail_of(const struct roster_member *m, struct wire_roster_detail *out)
+{
+	return m->ring.detail.len && !wire_set_decode(&wire_roster_detail_set, m->ring.detail, out);
+}

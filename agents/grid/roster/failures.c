@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Makes a failure anywhere in the grid a problem of every node. */
+#include "roster_priv.h"
+
+#include <stdio.h>
+
+#include <grid/hub/hub.h>
+
+#include "detail.h"
+
+/* A virtual node may have no replica for this long while it is deployed or restarted. */
+#define MISSING_NS (12 * ENV_SEC)
+
+static void add_failure(struct roster_failures *f, const char *machine, const struct problem *p)
+{
+	const uint8_t *advice = p->text.len ? memchr(p->text.data, ';', p->text.len) : NULL;
+	uint32_t kind = crc32c(0, p->name.data, p->name.len);
+	size_t len = strlen(f->text);
+
+	f->n++;
+	for (uint32_t i = 0; i < f->named; i++) {
+		if (f->kinds[i] == kind)
+			return;
+	}
+	if (f->named == FAILURES_NAMED)
+		return;
+	f->kinds[f->named++] = kind;
+	snprintf(f->text + len, sizeof(f->text) - len, "%s%.*s on %s reports \"%.*s\"",
+		 len ? "; " : "", (int)p->agent.len, (const char *)p->agent.data, machine,
+		 (int)(advice ? (size_t)(advice - p->text.data) : p->text.len),
+		 (const char *)p->text.data);
+}
+
+void roster_failures_add(struct roster *r, struct roster_failures *f, const struct ring_member *m)
+{
+	struct wire_roster_detail d;
+	struct problem p;
+	size_t pos = 0;
+
+	if (!m->detail.len || wire_set_decode(&wire_roster_detail_set, m->detail, &d))
+		return;
+	f->vnodes_unknown |= !d.has_vnodes;
+	for (size_t i = 0; i + 2 <= d.vnodes.len; i += 2) {
+		uint16_t bit = be16_load(d.vnodes.data + i);
+
+		f->vnodes[bit / 8] |= 1U << bit % 8;
+	}
+	while (!roster_is_self(r, &m->id) && detail_problem_next(&d, &pos, &p)) {
+		if (problem_is_failure(&p))
+			add_failure(f, m->machine, &p);
+	}
+}
+
+static void report_missing(struct roster *r, const struct roster_failures *f)
+{
+	uint64_t now = env_now(roster_env(r));
+	char names[HEALTH_TEXT_MAX / 2] = "";
+
+	desired_for_each(e, desired_current(r->config.hub->desired), "vnode") {
+		uint16_t bit = roster_vnode_bit(bytes_str(e->name));
+
+		if (!(f->vnodes[bit / 8] & 1U << bit % 8))
+			health_list_add(names, sizeof(names), e->name);
+	}
+	if (!*names) {
+		r->missing_ns = 0;
+		health_clear(HEALTH_deployment_failing, "all deployed virtual nodes have replicas");
+		return;
+	}
+	if (!r->missing_ns)
+		r->missing_ns = now;
+	if (now - r->missing_ns < MISSING_NS)
+		r->urgent = true;
+	else
+		health_report(
+			HEALTH_deployment_failing, HEALTH_WARNING,
+			"no machine that responds has a replica of virtual node %s; start its "
+			"machines and their vnoded, or restore it from a backup",
+			names);
+}
+
+void roster_failures_report(struct roster *r, const struct roster_failures *f)
+{
+	if (!f->vnodes_unknown)
+		report_missing(r, f);
+	if (f->n)
+		health_report(HEALTH_peer_failure, HEALTH_WARNING,
+			      "%s; \"xosctl doctor\" lists the %u failure%s on other machines",
+			      f->text, f->n, f->n > 1 ? "s" : "");
+	else
+		health_clear(HEALTH_peer_failure, "no other machine reports a failure");
+}

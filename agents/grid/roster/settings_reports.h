@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The reports of the roster's members on their settings (grid/settings/report.h). They come
+ * with the member table. Nodes exchange them directly for a command, when a file changes,
+ * or if one is not in that table. Nodes that store no keys are not in the roster; they are listed while they respond.
+ */
+#ifndef _XOS_ROSTER_SETTINGS_REPORTS_H
+#define _XOS_ROSTER_SETTINGS_REPORTS_H
+
+#include <grid/settings/settings.h>
+
+#include "roster.h"
+
+/* A node that has not responded by then is unreachable, or runs a release without settings. */
+#define REPORTS_WAIT_NS (3 * ENV_SEC)
+
+/**
+ * struct machine_report - the last report of one node
+ * @node: in &settings_reports.machines
+ * @peer: the node
+ * @machine: its machine
+ * @text: the report, on the heap; empty if it has sent none
+ * @down: the roster has it as down
+ * @published: its report is in the member table
+ * @version: of the entry that it was last taken from
+ * @checksum: of the report in that entry
+ * @asked_ns: when the last request was sent
+ * @answered_ns: when the last request that it has answered was sent
+ * @silent_ns: when the first request after that was sent; 0 if there is none
+ */
+struct machine_report {
+	struct cds_list_head node;
+	struct env_peer peer;
+	char machine[RING_NAME_MAX];
+	struct bytes text;
+	bool down;
+	bool published;
+	uint64_t version;
+	uint32_t checksum;
+	uint64_t asked_ns;
+	uint64_t answered_ns;
+	uint64_t silent_ns;
+};
+
+/* @machines begins with @own. Exchanges before @stale_ns are repeated. */
+struct settings_reports {
+	struct roster *roster;
+	const struct settings *settings;
+	struct cds_list_head machines;
+	uint32_t n;
+	struct machine_report own;
+	uint64_t stale_ns;
+	/* When the report of this machine last changed. */
+	uint64_t changed_ns;
+	/* The member table answers the request of the start, which has this time. */
+	uint64_t started_ns;
+	/* Sum of the roster's walks and members when @machines was last compared with it. */
+	uint64_t followed;
+};
+
+void reports_init(struct settings_reports *r, struct roster *roster,
+		  const struct settings *settings);
+/* Harmless for a zeroed @r. */
+void reports_exit(struct settings_reports *r);
+
+/* Send the requests that are due; call it about once a second. */
+void reports_poll(struct settings_reports *r);
+
+/* Request all reports again. Return: the time for reports_complete(). */
+uint64_t reports_refresh(struct settings_reports *r);
+
+/* Has every running node answered a request from @since_ns or later, or had the time for it? */
+bool reports_complete(const struct settings_reports *r, uint64_t since_ns);
+
+/* Return: whether the message was a report. */
+bool reports_recv(struct settings_reports *r, const struct env_peer *from,
+		  const struct wire_header *h);
+
+#endif

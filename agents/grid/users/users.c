@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <grid/users/users.h>
+
+#include <stdlib.h>
+
+#include <common/daemon/agent.h>
+#include <common/secure/grid/grid.h>
+#include <common/secure/pki/authority.h>
+#include <common/wire/generated/control.h>
+#include <common/wire/generated/hctl.h>
+#include <common/wire/generated/vctl.h>
+
+struct users {
+	struct agent *agent;
+	struct desired_watch desired;
+	struct env_timer revoked;
+	struct cds_list_head watches;
+};
+
+struct user_view users_view(const struct users *u)
+{
+	return (struct user_view){ desired_current(u->agent->desired),
+				   secure_records(u->agent->secure) };
+}
+
+void users_watch(struct users *u, struct desired_watch *w)
+{
+	cds_list_add_tail(&w->node, &u->watches);
+}
+
+static void notify(void *ctx)
+{
+	struct desired_watch *w, *next;
+	struct users *u = ctx;
+
+	cds_list_for_each_entry_safe(w, next, &u->watches, node)
+		w->changed(w->ctx);
+}
+
+static void add_kind(struct records *records, enum record_kind as, const struct desired_state *s,
+		     const char *kind)
+{
+	struct xos_id id;
+
+	desired_for_each(e, s, kind) {
+		if (!authority_parse_id(e->name, &id))
+			records_add(records, as, &id);
+	}
+}
+
+static void desired_changed(void *ctx)
+{
+	struct users *u = ctx;
+	struct records *records = secure_records(u->agent->secure);
+	struct user_view view = users_view(u);
+
+	if (records) {
+		add_kind(records, RECORD_REVOKED, view.state, DESIRED_REVOKED);
+		add_kind(records, RECORD_HOLDER, view.state, DESIRED_ISSUER);
+		credential_for_each(c, view) {
+			if (c.value.has_fingerprint && !c.revoked)
+				records_add(records, RECORD_ENROLLED, &c.value.fingerprint);
+		}
+		secure_records_commit(u->agent->secure);
+	}
+	notify(u);
+}
+
+struct users *users_create(struct agent *a)
+{
+	struct users *u = malloc(sizeof(*u));
+
+	if (!u)
+		return NULL;
+	*u = (struct users){ .agent = a,
+			     .desired = { .changed = desired_changed, .ctx = u },
+			     .revoked = { .fire = notify, .ctx = u } };
+	CDS_INIT_LIST_HEAD(&u->watches);
+	desired_watch(a->desired, &u->desired);
+	desired_changed(u);
+	secure_on_revocation(a->secure, &u->revoked);
+	return u;
+}
+
+void users_destroy(struct users *u)
+{
+	if (!u)
+		return;
+	secure_on_revocation(u->agent->secure, NULL);
+	env_timer_cancel(env_uv_env(u->agent->env), &u->revoked);
+	desired_unwatch(&u->desired);
+	free(u);
+}
+
+bool users_deleted(void *users, const char *name)
+{
+	const struct users *u = users;
+	const struct desired_entry *e;
+	struct wire_identity_user value;
+
+	/* The usual name without rules. No user can have it. */
+	if (!strcmp(name, "default"))
+		return false;
+	e = desired_find(desired_current(u->agent->desired), DESIRED_USER, name);
+	return e && !wire_set_decode(&wire_identity_user_set, e->value, &value) && value.deleted;
+}
+
+bool users_permit_service(const struct users *u, const char *user, uint16_t type, struct bytes msg)
+{
+	const struct desired_state *s = users_view(u).state;
+	union {
+		struct wire_vctl_session session;
+		struct wire_vctl_call call;
+		struct wire_vctl_read read;
+	} m;
+
+	switch (type) {
+	case WIRE_VCTL_SESSION:
+		return !wire_vctl_session_decode(msg, &m.session) &&
+		       user_may_call(s, user, m.session.name);
+	case WIRE_VCTL_CALL:
+		return !wire_vctl_call_decode(msg, &m.call) && user_may_call(s, user, m.call.name);
+	case WIRE_VCTL_READ:
+		return !wire_vctl_read_decode(msg, &m.read) && user_may_call(s, user, m.read.name);
+	default:
+		/* What the status pages show to every user. */
+		return type == WIRE_VCTL_SHOW || type == WIRE_HCTL_STATUS ||
+		       type == WIRE_CTL_COUNTERS;
+	}
+}

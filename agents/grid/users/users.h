@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The grid's users in an agent (&agent.users). Passes the revocations and certificates in the
+ * desired state to the guard, and notifies the servers whose clients have no certificate.
+ */
+#ifndef _XOS_USERS_H
+#define _XOS_USERS_H
+
+#include <grid/desired/desired.h>
+#include <grid/users/entries.h>
+
+struct users;
+
+/* After the agent's guard was created. Return: NULL without memory. */
+struct users *users_create(struct agent *a);
+/* Before the event loop is destroyed. NULL is ignored. */
+void users_destroy(struct users *u);
+
+/* Valid until the caller returns to the event loop. */
+struct user_view users_view(const struct users *u);
+
+/* As desired_watch(), but also for revocations that come from peers. Ends with desired_unwatch(). */
+void users_watch(struct users *u, struct desired_watch *w);
+
+/* Was a user of this name deleted? For acl_deleted_set(); @users is a struct users. */
+bool users_deleted(void *users, const char *name);
+
+/* May a Unix account that is mapped to @user send this request to vnoded or handoffd? */
+bool users_permit_service(const struct users *u, const char *user, uint16_t type, struct bytes msg);
+
+#endif

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "backup.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <libgen.h>
+#include <limits.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
+
+#include "agent.h"
+#include "backup/keys.h"
+#include "stream.h"
+#include "cmd/text.h"
+
+#define HEADER	 16
+#define SUM_LEN	 4
+#define PATH_LEN 4096
+
+void backup_key_set(struct backup_key *k, struct bytes from)
+{
+	k->len = from.len;
+	if (from.len)
+		memcpy(k->b, from.data, from.len);
+}
+
+bool backup_take_prefix(struct args *args, struct backup_range *range, int *status)
+{
+	struct bytes prefix;
+	char *word;
+
+	if (!args_match(args, "prefix"))
+		return false;
+	word = args_next(args);
+	*status = EXIT_OK;
+	if (!word || text_unescape(word, &prefix) || !prefix.len || prefix.len > WIRE_CTL_KEY_MAX) {
+		*status = fail(EXIT_SYNTAX, "prefix: a key of 1 to %d bytes is expected",
+			       WIRE_CTL_KEY_MAX);
+		return true;
+	}
+	range_of_prefix(range, prefix);
+	return true;
+}
+
+static const char *backup_part_path(const char *path)
+{
+	static char text[PATH_LEN];
+
+	snprintf(text, sizeof(text), "%s.part", path);
+	return text;
+}
+
+/* Open it for nobody but this program. Return: the descriptor, or -errno. */
+static int open_alone(const char *path)
+{
+	struct stat held, there;
+	int fd;
+
+	for (;;) {
+		fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+		if (fd < 0)
+			return -errno;
+		if (flock(fd, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
+			close(fd);
+			return -EBUSY;
+		}
+		/* Whoever had it until now may have put it in its place. */
+		if (!fstat(fd, &held) && !stat(path, &there) && held.st_ino == there.st_ino)
+			return fd;
+		close(fd);
+	}
+}
+
+int backup_create(struct backup_file *f, const char *path)
+{
+	int fd, err;
+
+	*f = (struct backup_file){ .spooled = stream_is_output(path) };
+	if (f->spooled)
+		return stream_check_binary(path) ?: stream_temp_file(&f->f);
+	fd = open_alone(backup_part_path(path));
+	if (fd < 0)
+		return fail(EXIT_REFUSED, "%s: %s", path, strerror(-fd));
+	f->f = ftruncate(fd, 0) ? NULL : fdopen(fd, "w+");
+	if (f->f)
+		return EXIT_OK;
+	err = errno;
+	close(fd);
+	return fail(EXIT_REFUSED, "%s: %s", path, strerror(err));
+}
+
+int backup_write_status(const struct backup_file *f, int err)
+{
+	if (err && f->spooled)
+		return stream_temp_failed(-err);
+	return err ? fail(EXIT_REFUSED, "the file cannot be written: %s", strerror(-err)) : EXIT_OK;
+}
+
+int backup_put(struct backup_file *f, struct bytes data)
+{
+	f->sum = crc32c(f->sum, data.data, data.len);
+	return !data.len || fwrite(data.data, 1, data.len, f->f) == data.len ? 0 : -errno;
+}
+
+int backup_finish(struct backup_file *f)
+{
+	uint8_t sum[SUM_LEN];
+
+	be32_store(sum, f->sum);
+	if (fwrite(sum, 1, sizeof(sum), f->f) != sizeof(sum) || fflush(f->f))
+		return -errno;
+	return !f->spooled && fsync(fileno(f->f)) ? -errno : 0;
+}
+
+/* Make the rename of @f to @path durable. Return: 0 or an errno. */
+static int sync_directory(const struct backup_file *f, const char *path)
+{
+	char copy[PATH_MAX];
+	int fd, err;
+
+	snprintf(copy, sizeof(copy), "%s", path);
+	fd = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	/* A directory may be writable without being readable. */
+	if (fd < 0)
+		return syncfs(fileno(f->f)) ? errno : 0;
+	/* EINVAL: the file system does not sync directories. */
+	err = fsync(fd) && errno != EINVAL ? errno : 0;
+	close(fd);
+	return err;
+}
+
+static int rename_into_place(struct backup_file *f, const char *path)
+{
+	int err = rename(backup_part_path(path), path) ? errno : 0;
+
+	if (err)
+		unlink(backup_part_path(path));
+	else
+		err = sync_directory(f, path);
+	return err ? fail(EXIT_REFUSED, "%s: %s", path, strerror(err)) : EXIT_OK;
+}
+
+static int copy_to_stream(struct backup_file *f, const char *path)
+{
+	int status = stream_deliver(f->f, path);
+
+	if (status == EXIT_OK && stream_is_stdout(path) && dup2(STDERR_FILENO, STDOUT_FILENO) < 0)
+		return fail(EXIT_REFUSED, "cannot close standard output: %s", strerror(errno));
+	return status;
+}
+
+int backup_close(struct backup_file *f, const char *path, int status)
+{
+	if (status == EXIT_OK)
+		status = f->spooled ? copy_to_stream(f, path) : rename_into_place(f, path);
+	else if (!f->spooled)
+		unlink(backup_part_path(path));
+	fclose(f->f);
+	return status;
+}
+
+struct bytes backup_next(struct backup_file *f, uint16_t *type)
+{
+	const size_t most = CLIENT_MSG_MAX + WIRE_CTL_LARGE_MAX;
+	uint8_t *room = LARGE_STATIC(most);
+	struct wire_header h;
+	struct bytes msg;
+	size_t len;
+
+	if (fread(room, 1, HEADER, f->f) != HEADER ||
+	    wire_local_frame_len(bytes_of(room, HEADER), &len) || len < HEADER || len > most ||
+	    fread(room + HEADER, 1, len - HEADER, f->f) != len - HEADER)
+		return bytes_of(NULL, 0);
+	msg = bytes_of(room, len);
+	if (wire_header_decode(msg, &h))
+		return bytes_of(NULL, 0);
+	*type = h.type;
+	f->sum = crc32c(f->sum, msg.data, msg.len);
+	return msg;
+}
+
+bool backup_sum_ok(struct backup_file *f)
+{
+	uint8_t sum[SUM_LEN];
+
+	return fread(sum, 1, sizeof(sum), f->f) == sizeof(sum) && be32_load(sum) == f->sum &&
+	       fgetc(f->f) == EOF;
+}

@@ -1,0 +1,583 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Backups of the key store; backup/format.h describes the file.
+ *
+ * The store goes on while a snapshot of it is read (agents/kv/api/snapshot.h). What has changed since is
+ * read again, until all was the same twice (the double collect of Afek et al., Atomic Snapshots of
+ * Shared Memory, 1993). So it does no harm that an owner which was restarted lets a late transaction
+ * into the snapshot; and where none can be kept, keys that are at rest are still of one moment.
+ */
+#include "cmd/cmd.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <search.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include <common/base/be.h>
+#include <common/base/siphash.h>
+#include <common/wire/generated/control.h>
+
+#include "agent.h"
+#include "backup/check.h"
+#include "backup/grid.h"
+#include "backup/scheduled.h"
+#include "vnode/vnode_backup.h"
+#include "progress.h"
+#include "stream.h"
+
+#define PART_ITEMS    256
+/* How often all is read, at most; then the file tells of no single moment. */
+#define PASSES_MAX    10
+/* Snapshots that are tried before the keys are read as they are. */
+#define SNAPSHOTS_MAX 3
+/* Without a snapshot: how often a collection is read until it holds still. */
+#define REREADS_MAX   20
+/* A third of the time for which one is kept. */
+#define PIN_AGAIN_S   10
+/* In the place of an exit status: the snapshot is lost, and nothing was said of it. */
+#define SNAPSHOT_LOST (-1)
+
+/**
+ * struct part - keys that were read together
+ * @next: the part behind it
+ * @sum: of keys, versions and values
+ * @system: it includes system keys
+ * @from_len: length of its first key
+ * @to_len: length of the key after it; 0: there is no end
+ * @keys: those two keys
+ */
+struct part {
+	struct part *next;
+	uint64_t sum;
+	bool system;
+	uint16_t from_len;
+	uint16_t to_len;
+	uint8_t keys[];
+};
+
+/**
+ * struct collection - a hash, list or set whose header was read
+ * @next: the one that was found before it
+ * @id: in the keys of its elements
+ * @len: length of @key
+ * @key: its key
+ */
+struct collection {
+	struct collection *next;
+	struct redis_id id;
+	uint16_t len;
+	uint8_t key[];
+};
+
+/**
+ * struct reading - one part being read
+ * @agent: who is asked
+ * @at: time of the snapshot, 0: there is none
+ * @pinned: when it was pinned last
+ * @data: its items, as they came
+ * @len: bytes of them
+ * @cap: room in @data
+ * @items: how many
+ * @total: items read in all parts and passes
+ * @sum: see struct part
+ * @last: last key
+ * @value: its value, in @data
+ * @file: the backup
+ * @parts: all parts so far
+ * @parts_end: where the next one is linked
+ * @collect: add the collections that are read to @found
+ * @found: collections, the latest first
+ * @expanded: the latest of them whose elements have parts
+ * @ids: @found as a search tree
+ */
+struct reading {
+	struct client *agent;
+	uint64_t at;
+	time_t pinned;
+	uint8_t *data;
+	size_t len;
+	size_t cap;
+	uint64_t items;
+	uint64_t total;
+	uint64_t sum;
+	struct backup_key last;
+	struct bytes value;
+	struct backup_file *file;
+	struct part *parts;
+	struct part **parts_end;
+	bool collect;
+	struct collection *found;
+	struct collection *expanded;
+	void *ids;
+};
+
+static int by_id(const void *a, const void *b)
+{
+	const struct collection *x = a, *y = b;
+
+	return memcmp(&x->id, &y->id, sizeof(x->id));
+}
+
+static int collection_add(struct reading *r, struct bytes key, const struct redis_id *id)
+{
+	struct collection *c = malloc(sizeof(*c) + key.len), **in_tree;
+
+	if (!c)
+		return -ENOMEM;
+	*c = (struct collection){ .next = r->found, .id = *id, .len = (uint16_t)key.len };
+	memcpy(c->key, key.data, key.len);
+	in_tree = tsearch(c, &r->ids, by_id);
+	if (in_tree && *in_tree == c)
+		r->found = c;
+	else
+		free(c);
+	return in_tree ? 0 : -ENOMEM;
+}
+
+/* The whole name of a long Redis key is stored like the only element of a collection. */
+static int name_add(struct reading *r, struct bytes key)
+{
+	uint8_t buf[NAME_ITEM_LEN];
+	struct bytes name = name_item_key(key, buf);
+	struct redis_id id;
+
+	if (collection_part(name, bytes_of(NULL, 0), &id) != PART_ELEMENT)
+		return 0;
+	return collection_add(r, name, &id);
+}
+
+static void sum_add(struct reading *r, struct bytes b)
+{
+	const uint64_t key[2] = { r->sum, b.len };
+
+	r->sum = siphash(key, b.data, b.len);
+}
+
+static int item_read(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_ctl_key_item m;
+	struct reading *r = ctx;
+	struct redis_value v;
+	uint8_t version[8];
+
+	if (type != WIRE_CTL_KEY_ITEM || wire_ctl_key_item_decode(msg, &m))
+		return -EPROTO;
+	while (r->len + msg.len > r->cap) {
+		r->cap = r->cap ? 2 * r->cap : 1024 * 1024;
+		r->data = realloc(r->data, r->cap);
+		if (!r->data)
+			return -ENOMEM;
+	}
+	memcpy(r->data + r->len, msg.data, msg.len);
+	r->value = bytes_of(r->data + r->len + (m.value.len ? m.value.data - msg.data : 0),
+			    m.value.len);
+	r->len += msg.len;
+	r->items++;
+	progress_show("backup: %" PRIu64 " items read", ++r->total);
+	be64_store(version, m.version);
+	sum_add(r, m.key);
+	sum_add(r, bytes_of(version, sizeof(version)));
+	sum_add(r, m.value);
+	backup_key_set(&r->last, m.key);
+	if (r->collect && name_add(r, m.key))
+		return -ENOMEM;
+	if (r->collect && collection_decode(m.key, m.value, &v))
+		return collection_add(r, m.key, &v.id);
+	return 0;
+}
+
+static int item_pinned(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_ctl_key_pinned m;
+	struct reading *r = ctx;
+
+	if (type != WIRE_CTL_KEY_PINNED || wire_ctl_key_pinned_decode(msg, &m))
+		return -EPROTO;
+	r->at = m.at;
+	return 0;
+}
+
+/* Make a snapshot, or keep the one that there is. */
+static bool pin(struct reading *r)
+{
+	struct wire_ctl_key_pin m = { .seq = client_next_seq(r->agent), .at = r->at };
+	struct buf b = agent_buffer();
+
+	r->pinned = time(NULL);
+	return !wire_ctl_key_pin_encode(&m, &b) &&
+	       !client_call(r->agent, buf_bytes(&b), item_pinned, r);
+}
+
+static int read_part(struct reading *r, const struct backup_range *range, bool system,
+		     uint64_t limit)
+{
+	struct wire_ctl_key_range m = {
+		.from = backup_key_of(&range->from),
+		.to = backup_key_of(&range->to),
+		.limit = limit,
+		.at = r->at,
+		.has_at = r->at,
+		.system = system,
+	};
+	struct buf b = agent_buffer();
+	int err;
+
+	if (r->at && labs(time(NULL) - r->pinned) >= PIN_AGAIN_S)
+		pin(r);
+	r->len = 0;
+	r->items = 0;
+	r->sum = 0;
+	m.seq = client_next_seq(r->agent);
+	err = wire_ctl_key_range_encode(&m, &b);
+	if (!err)
+		err = client_call(r->agent, buf_bytes(&b), item_read, r);
+	return err == -ESTALE && r->at ? SNAPSHOT_LOST : agent_verdict(r->agent, err);
+}
+
+/* Write what was read last as the content of @range. */
+static int write_part(struct reading *r, const struct backup_range *range)
+{
+	int err = format_write_range(r->file, range);
+
+	return backup_write_status(r->file,
+				   err ? err : backup_put(r->file, bytes_of(r->data, r->len)));
+}
+
+static int part_add(struct reading *r, const struct backup_range *range, bool system)
+{
+	struct part *p = malloc(sizeof(*p) + range->from.len + range->to.len);
+
+	if (!p)
+		return fail(EXIT_REFUSED, "out of memory");
+	*p = (struct part){ .sum = r->sum,
+			    .system = system,
+			    .from_len = (uint16_t)range->from.len,
+			    .to_len = (uint16_t)range->to.len };
+	memcpy(p->keys, range->from.b, p->from_len);
+	memcpy(p->keys + p->from_len, range->to.b, p->to_len);
+	*r->parts_end = p;
+	r->parts_end = &p->next;
+	return write_part(r, range);
+}
+
+/* Read a range into new parts of PART_ITEMS items each. */
+static int read_range(struct reading *r, const struct backup_range *range, bool system)
+{
+	struct backup_range part = *range;
+
+	for (;;) {
+		int status = read_part(r, &part, system, PART_ITEMS);
+		bool more;
+
+		if (status != EXIT_OK)
+			return status;
+		more = r->items == PART_ITEMS && key_advance(&r->last) &&
+		       range_has(range, backup_key_of(&r->last));
+		if (more)
+			part.to = r->last;
+		status = part_add(r, &part, system);
+		if (status != EXIT_OK || !more)
+			return status;
+		part = (struct backup_range){ .from = part.to, .to = range->to };
+	}
+}
+
+/* Elements are stored outside the prefix of their key: add those of newly found collections. */
+static int read_elements(struct reading *r)
+{
+	struct collection *end = r->expanded;
+	struct backup_range elements;
+	int status = EXIT_OK;
+
+	r->expanded = r->found;
+	for (struct collection *c = r->found; c != end && status == EXIT_OK; c = c->next) {
+		range_of_elements(&elements, &c->id);
+		status = read_range(r, &elements, false);
+	}
+	return status;
+}
+
+static int next_pass(struct reading *r, uint64_t *changed)
+{
+	struct backup_range range;
+	int status = EXIT_OK;
+
+	*changed = 0;
+	for (struct part *p = r->parts; p && status == EXIT_OK; p = p->next) {
+		backup_key_set(&range.from, bytes_of(p->keys, p->from_len));
+		backup_key_set(&range.to, bytes_of(p->keys + p->from_len, p->to_len));
+		status = read_part(r, &range, p->system, 0);
+		if (status != EXIT_OK || r->sum == p->sum)
+			continue;
+		++*changed;
+		p->sum = r->sum;
+		status = write_part(r, &range);
+	}
+	return status;
+}
+
+/* The header changes with every element, so equal headers enclose a consistent reading. */
+static int reread_collection(struct reading *r, struct bytes key)
+{
+	struct backup_range header, elements;
+	int status = EXIT_OK;
+	struct redis_value v;
+	uint64_t sum = 0;
+
+	range_of_key(&header, key);
+	for (int i = 0; i < REREADS_MAX && status == EXIT_OK; i++) {
+		status = read_part(r, &header, false, 0);
+		if (status != EXIT_OK || (i && r->sum == sum))
+			break;
+		sum = r->sum;
+		status = write_part(r, &header);
+		if (status != EXIT_OK || !r->items || !collection_decode(key, r->value, &v))
+			break;
+		range_of_elements(&elements, &v.id);
+		status = read_range(r, &elements, false);
+	}
+	return status;
+}
+
+/* The keys never held still together: get at least each object from one moment. */
+static int reread_objects(struct reading *r, bool system)
+{
+	/* Topics before their messages, so that no message that a topic counts is missed. */
+	static const char topic_order[] = { TOPIC_HEAD, TOPIC_BATCH };
+	struct backup_range range;
+	int status = EXIT_OK;
+
+	r->collect = false;
+	for (struct collection *c = r->found; c && status == EXIT_OK; c = c->next)
+		status = reread_collection(r, bytes_of(c->key, c->len));
+	for (size_t i = 0; system && i < sizeof(topic_order) && status == EXIT_OK; i++) {
+		range_of_topics(&range, topic_order[i]);
+		status = read_range(r, &range, true);
+	}
+	return status;
+}
+
+static void reading_free(struct reading *r)
+{
+	struct part *next;
+
+	for (struct part *p = r->parts; p; p = next) {
+		next = p->next;
+		free(p);
+	}
+	tdestroy(r->ids, free);
+	free(r->data);
+}
+
+static void say_done(uint64_t items, uint64_t changed)
+{
+	print_open_object(NULL);
+	print_uint(PRINT_ANY, "items", "%s items", items);
+	print_bool(PRINT_JSON, "moment", NULL, !changed);
+	if (!changed)
+		print_text(", all as they were at one moment");
+	else
+		print_text(", each as it was at some moment: %" PRIu64
+			   " parts still changed when they were read for the last time",
+			   changed);
+	print_close_object();
+	print_nl();
+}
+
+/**
+ * struct job - a backup
+ * @path: of its file
+ * @header: what it is of
+ * @strict: it has to be of one moment, and complete
+ * @snapshots: that may still be tried
+ * @changed: parts that changed in the last pass
+ * @report: what the file contains
+ */
+struct job {
+	const char *path;
+	struct backup_header header;
+	bool strict;
+	int snapshots;
+	uint64_t changed;
+	struct backup_report report;
+};
+
+static int read_all(struct reading *r, struct job *job)
+{
+	bool prefix = !range_is_all(&job->header.range);
+	struct backup_range rules;
+	int status;
+
+	r->collect = prefix || !r->at;
+	status = read_range(r, &job->header.range, job->header.system);
+	/* With the rules, a restore of the prefix can warn if its grid has none. */
+	range_of_key(&rules, bytes_of(ACL_KEY, ACL_KEY_LEN));
+	if (status == EXIT_OK && prefix)
+		status = read_range(r, &rules, true);
+	job->changed = 1;
+	for (int i = 1; i < PASSES_MAX && status == EXIT_OK && job->changed; i++) {
+		if (prefix)
+			status = read_elements(r);
+		if (status == EXIT_OK)
+			status = next_pass(r, &job->changed);
+	}
+	if (status != EXIT_OK || !job->changed)
+		return status;
+	if (job->strict)
+		return fail(EXIT_REFUSED,
+			    "no snapshot is kept, and the keys change faster than they are read");
+	return reread_objects(r, job->header.system);
+}
+
+/* Read the new file back before it replaces the previous backup. */
+static int check_file(struct job *job, FILE *f)
+{
+	int status = EXIT_OK;
+	struct backup_index ix = { .name = job->path, .status = &status };
+
+	index_open(&ix, f);
+	backup_check(&ix, &job->header.range, true, &job->report);
+	index_close(&ix);
+	if (status == EXIT_OK && job->report.incomplete && job->strict)
+		return fail(EXIT_REFUSED, "%" PRIu64 " objects are incomplete; %s was not written",
+			    job->report.incomplete, job->path);
+	return status;
+}
+
+static int backup_to(struct backup_file *f, struct client *agent, struct job *job)
+{
+	struct reading r = { .agent = agent, .file = f, .parts_end = &r.parts };
+	int status = backup_write_status(f, format_write_header(f, &job->header));
+
+	if (status == EXIT_OK && job->snapshots-- > 0 && !pin(&r))
+		status = SNAPSHOT_LOST;
+	if (status == EXIT_OK)
+		status = read_all(&r, job);
+	reading_free(&r);
+	if (status == EXIT_OK)
+		status = backup_write_status(f, format_write_end(f, !job->changed));
+	return status == EXIT_OK ? check_file(job, f->f) : status;
+}
+
+/* A full backup includes the system keys, unless the agent is too old to show them. */
+static int choose_scope(struct job *job, struct client *agent)
+{
+	int err;
+
+	if (!range_is_all(&job->header.range))
+		return EXIT_OK;
+	err = grid_probe_system(agent, false);
+	job->header.system = !err;
+	if (err != -EOPNOTSUPP)
+		return agent_verdict(agent, err);
+	backup_notice("xosd is older than xosctl, so this backup contains no permissions, "
+		      "namespaces or topics; restart xosd to include them");
+	return EXIT_OK;
+}
+
+static int run_job(struct job *job)
+{
+	struct backup_file f;
+	struct client *agent;
+	int status = agent_open(AGENT_XOSD, &agent);
+
+	if (status == EXIT_OK)
+		status = choose_scope(job, agent);
+	if (status != EXIT_OK)
+		return status;
+	do {
+		status = backup_create(&f, job->path);
+		if (status == EXIT_OK)
+			status = backup_close(&f, job->path, backup_to(&f, agent, job));
+	} while (status == SNAPSHOT_LOST);
+	if (status != EXIT_OK)
+		return status;
+	say_done(job->report.items, job->changed);
+	if (!job->report.incomplete)
+		return EXIT_OK;
+	return fail(EXIT_REFUSED,
+		    "%s was written, but %" PRIu64 " objects in it are incomplete: %s", job->path,
+		    job->report.incomplete,
+		    job->changed ? "they changed while they were read; repeat the backup" :
+				   "they are damaged in the grid; delete or restore them");
+}
+
+static int verify(struct args *args)
+{
+	const char *path = args_next(args);
+	int status;
+	FILE *f;
+
+	if (!path)
+		return fail(EXIT_SYNTAX, "a file is expected");
+	if (args_end(args))
+		return EXIT_SYNTAX;
+	status = stream_open_input(path, &f);
+	if (status != EXIT_OK)
+		return status;
+	status = vnode_backup_is(f) ? vnode_backup_verify(f, path) : backup_verify(f, path);
+	fclose(f);
+	return status;
+}
+
+/* Alone, or before an option of a backup, these words name its file. */
+static bool match_command(struct args *args, const char *word)
+{
+	struct args rest = *args;
+
+	if (!args_match(&rest, word) || !rest.argc || args_match(&rest, "strict") ||
+	    args_match(&rest, "prefix"))
+		return false;
+	*args = rest;
+	return true;
+}
+
+static int backup(struct args *args)
+{
+	struct job job = { .snapshots = SNAPSHOTS_MAX };
+	int status = EXIT_OK;
+
+	if (args_match(args, "verify"))
+		return verify(args);
+	if (match_command(args, "schedule"))
+		return backup_schedule(args);
+	if (match_command(args, "run"))
+		return backup_run(args);
+	job.path = args_next(args);
+	if (!job.path)
+		return fail(EXIT_SYNTAX, "a file is expected");
+	while (args->argc && status == EXIT_OK) {
+		if (args_match(args, "strict"))
+			job.strict = true;
+		else if (!backup_take_prefix(args, &job.header.range, &status))
+			status = args_end(args);
+	}
+	return status == EXIT_OK ? run_job(&job) : status;
+}
+
+static const struct command commands[] = {
+	{ "", "FILE [ prefix KEY ] [ strict ]",
+	  "write keys, permissions, namespaces and topics to a file ('-': standard output), as they "
+	  "were at one moment; 'strict' fails if that is not possible",
+	  backup },
+	{ "", "verify FILE", "check that a backup is undamaged and complete; needs no grid",
+	  verify },
+	{ "",
+	  "schedule [ every TIME ] [ keep N ] [ copies N ] [ dir DIRECTORY ] [ where QUERY... ]",
+	  "let the grid back up keys and virtual nodes regularly", backup_schedule },
+	{ "", "schedule { show | off }", "show the schedule and the newest backups, or end it",
+	  backup_schedule },
+	{ "", "run { now | due }",
+	  "make a scheduled backup on this machine, at once or if it is due", backup_run },
+	{ 0 },
+};
+
+const struct object object_backup = {
+	.name = "backup",
+	.help = "write a backup while the grid serves",
+	.commands = commands,
+	.direct = true,
+};

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "vip_kernel.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <common/nl/nl_sock.h>
+#include <common/nl/generated/xos_handoff_user.h>
+
+#include "cmd/cmd.h"
+
+static const char *const state_names[] = { "active", "draining", "down" };
+
+static void print_ip(const char *key, const char *fmt, const uint8_t *ip, uint16_t port)
+{
+	struct xos_addr a = { .port = port };
+
+	memcpy(a.ip, ip, sizeof(a.ip));
+	print_addr(PRINT_ANY, key, fmt, &a);
+}
+
+/* All counters of a set; in text those that are 0 only with -ss. */
+static void print_counters(const struct xnl_set *set, const void *stats)
+{
+	char fmt[80];
+	uint64_t value;
+
+	for (uint16_t i = 0; i < set->n; i++) {
+		const struct xnl_field *f = &set->fields[i];
+
+		if (f->kind != XNL_K_INT || f->size != sizeof(value))
+			continue;
+		memcpy(&value, (const uint8_t *)stats + f->offset, sizeof(value));
+		snprintf(fmt, sizeof(fmt), "  %s %%s", f->name);
+		print_uint(value || print_options.statistics > 1 ? PRINT_ANY : PRINT_JSON, f->name,
+			   fmt, value);
+	}
+}
+
+static void print_stats(const struct xnl_set *set, const void *stats)
+{
+	if (!print_options.statistics && !print_options.json)
+		return;
+	print_open_object("stats");
+	print_break();
+	print_counters(set, stats);
+	print_close_object();
+}
+
+static int vip_item(void *arg, const struct xos_handoff_vip *v)
+{
+	/* The table changed meanwhile; what was printed is still true of its moment. */
+	if (!v)
+		return 0;
+	print_open_object(NULL);
+	print_ip("vip", "vip %s", v->addr, v->port);
+	print_bool(PRINT_JSON, "contact", NULL, v->flags & XOS_HANDOFF_VIP_FLAGS_CONTACT);
+	print_bool(PRINT_JSON, "member", NULL, v->flags & XOS_HANDOFF_VIP_FLAGS_MEMBER);
+	print_bool(PRINT_JSON, "reverse", NULL, v->flags & XOS_HANDOFF_VIP_FLAGS_REVERSE);
+	print_text("%s%s%s", v->flags & XOS_HANDOFF_VIP_FLAGS_CONTACT ? "  contact" : "",
+		   v->flags & XOS_HANDOFF_VIP_FLAGS_MEMBER ? "  member" : "",
+		   v->flags & XOS_HANDOFF_VIP_FLAGS_REVERSE ? "  reverse" : "");
+	print_uint(PRINT_ANY, "members", "  members %s", v->members);
+	print_uint(PRINT_ANY, "clients", "  clients %s", v->clients);
+	print_uint(PRINT_ANY, "gates", "  gates %s", v->gates);
+	print_uint(PRINT_ANY, "bindings", "  bindings %s", v->bindings);
+	print_stats(&xos_handoff_vip_stats_attrs, &v->stats);
+	print_close_object();
+	print_nl();
+	return 0;
+}
+
+static int member_item(void *arg, const struct xos_handoff_member *m)
+{
+	if (!m)
+		return 0;
+	print_open_object(NULL);
+	print_ip("vip", "vip %s", m->vip_addr, m->vip_port);
+	print_uint(PRINT_ANY, "number", "  member %s", m->id);
+	print_ip("care-of", "  %s", m->care_of, 0);
+	print_uint(PRINT_ANY, "weight", "  weight %s", m->weight);
+	print_string(PRINT_ANY, "state", "  %s", m->state < 3 ? state_names[m->state] : "?");
+	print_stats(&xos_handoff_member_stats_attrs, &m->stats);
+	print_close_object();
+	print_nl();
+	return 0;
+}
+
+int vip_kernel(struct args *args)
+{
+	int status = args_end(args), err;
+	struct xos_handoff_stats stats;
+	struct xnl_sock *s;
+
+	if (status != EXIT_OK)
+		return status;
+	err = xnl_open(&xos_handoff_family, NULL, &s);
+	if (err)
+		return fail(EXIT_UNREACHABLE, "xos_handoff: %s",
+			    err == -ENOENT ? "the module is not loaded" : strerror(-err));
+	print_open_object(NULL);
+	print_open_array("vips");
+	err = xos_handoff_vip_get_dump(s, vip_item, NULL);
+	print_close_array();
+	print_open_array("members");
+	err = err ? err : xos_handoff_member_get_dump(s, NULL, member_item, NULL);
+	print_close_array();
+	err = err ? err : xos_handoff_stats_get(s, &stats);
+	if (!err) {
+		print_text("all");
+		print_uint(PRINT_ANY, "held-packets", "  held %s packets", stats.held_packets);
+		print_uint(PRINT_ANY, "held-bytes", ", %s bytes", stats.held_bytes);
+		print_stats(&xos_handoff_stats_attrs, &stats);
+		print_nl();
+	}
+	print_close_object();
+	if (err)
+		status = fail(EXIT_REFUSED, "%s", xnl_error_text(s));
+	xnl_close(s);
+	return status;
+}

@@ -1,0 +1,719 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmd/cmd.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <vnode/container/vnode.h>
+#include <common/wire/generated/control.h>
+#include <common/wire/generated/hctl.h>
+#include <common/wire/generated/vctl.h>
+
+#include "agent.h"
+#include "program/program.h"
+#include "cmd/text.h"
+#include "vnode/deploy.h"
+#include "vnode_backup.h"
+
+#define VNODED_PORT	 7430
+#define TIME_MAX_DEFAULT 5000
+#define MEMORY_MIB	 1024
+#define MEMORY_MIB_MAX	 1048576
+#define ARGS_LEN	 WIRE_VH_ARGS_MAX
+
+static const char *const result_texts[] = {
+	"done",
+	"the service crashed or hung; the request was skipped",
+	"no replica leads",
+	"the outcome is unknown: the request may have been executed",
+	"too many requests are in progress; not executed, try again",
+	"the session does not exist or was evicted; open a new one",
+	"the request number is out of sequence; not executed",
+	"there is no such virtual node",
+	"the operation is not declared read-only; not executed",
+};
+
+static int counters_cmd(struct args *args)
+{
+	int status = args_end(args);
+
+	if (status != EXIT_OK)
+		return status;
+	print_open_object(NULL);
+	status = AGENT_REQUEST(AGENT_VNODED, ctl_counters, counter_item, NULL);
+	print_close_object();
+	if (status == EXIT_OK)
+		print_nl();
+	return status;
+}
+
+static int take_name(struct args *args, struct bytes *name)
+{
+	const char *word = args_next(args);
+
+	if (!word || !*word || strlen(word) > WIRE_VN_NAME_MAX)
+		return fail(EXIT_SYNTAX, "the name of a virtual node is expected");
+	*name = bytes_str(word);
+	return EXIT_OK;
+}
+
+static int take_policy(struct args *args, uint32_t *out)
+{
+	const char *word = args_next(args);
+
+	for (uint32_t i = 0; word && i <= WIRE_VN_POLICY_HOT; i++) {
+		if (!strcmp(word, vnode_policy_name(i))) {
+			*out = i;
+			return EXIT_OK;
+		}
+	}
+	return fail(EXIT_SYNTAX, "policy: active, semi-active, hot, warm or cold is expected");
+}
+
+static int take_scheduler(struct args *args, uint32_t *out)
+{
+	const char *word = args_next(args);
+	int kind = word ? vsched_kind_parse(word, strlen(word)) : -EINVAL;
+
+	if (kind < 0)
+		return fail(EXIT_SYNTAX, "scheduler: seq, sat, mat, lsa, pds or ord is expected");
+	*out = (uint32_t)kind;
+	return EXIT_OK;
+}
+
+static int take_entropy(struct args *args, bool *fresh)
+{
+	const char *word = args_next(args);
+
+	*fresh = word && !strcmp(word, "fresh");
+	if (*fresh || (word && !strcmp(word, "fixed")))
+		return EXIT_OK;
+	return fail(EXIT_SYNTAX, "entropy: fixed or fresh is expected");
+}
+
+struct members {
+	uint32_t n;
+	struct xos_addr v[WIRE_VN_MEMBERS_MAX];
+};
+
+static int take_members(struct args *args, struct members *out)
+{
+	while (args->argc) {
+		if (out->n == WIRE_VN_MEMBERS_MAX)
+			return fail(EXIT_SYNTAX, "members: more than %d", WIRE_VN_MEMBERS_MAX);
+		if (args_address(args, "members", VNODED_PORT, false, &out->v[out->n++]))
+			return EXIT_SYNTAX;
+	}
+	return out->n ? EXIT_OK : fail(EXIT_SYNTAX, "members ADDRESS... is expected");
+}
+
+/* Who collects the members of a distributed server. */
+struct vip_members {
+	struct xos_addr vip;
+	struct members *out;
+	uint32_t serving;
+};
+
+static int vip_member(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct vip_members *v = ctx;
+	struct wire_hctl_member m;
+
+	if (type != WIRE_HCTL_MEMBER || wire_hctl_member_decode(msg, &m))
+		return -EPROTO;
+	if (!xos_addr_eq(&m.vip, &v->vip) || !m.member.weight || ++v->serving > WIRE_VN_MEMBERS_MAX)
+		return 0;
+	m.member.addr.port = VNODED_PORT;
+	v->out->v[v->serving - 1] = m.member.addr;
+	return 0;
+}
+
+/* A replica at every member that gets clients, because a member serves only its own replicas. */
+static int take_vip(struct args *args, struct members *out)
+{
+	struct vip_members v = { .out = out };
+	int status = args_address(args, "vip", 0, true, &v.vip);
+
+	if (status == EXIT_OK)
+		status = AGENT_REQUEST(AGENT_HANDOFFD, hctl_member_show, vip_member, &v);
+	if (status != EXIT_OK)
+		return status;
+	if (!v.serving || v.serving > WIRE_VN_MEMBERS_MAX)
+		return fail(
+			EXIT_REFUSED,
+			"the vip has %u members with a weight, and a virtual node needs 1 to %d;"
+			" see 'xosctl member show'",
+			v.serving, WIRE_VN_MEMBERS_MAX);
+	out->n = v.serving;
+	return EXIT_OK;
+}
+
+/* "create" passes @members, and "deploy" passes @placement. */
+static int take_about(struct args *args, struct wire_vn_about *a, struct members *members,
+		      struct wire_deploy_place *placement, bool *wait)
+{
+	unsigned long time_ms = TIME_MAX_DEFAULT, memory = MEMORY_MIB;
+	int status = EXIT_OK;
+
+	while (status == EXIT_OK && args->argc) {
+		if (members && args_match(args, "service")) {
+			a->path = bytes_str(args->argc ? args_next(args) : "");
+		} else if (args_match(args, "config")) {
+			a->config = bytes_str(args->argc ? args_next(args) : "");
+		} else if (args_match(args, "policy")) {
+			status = take_policy(args, &a->policy);
+		} else if (args_match(args, "scheduler")) {
+			status = take_scheduler(args, &a->scheduler);
+		} else if (args_match(args, "time-max")) {
+			status = args_uint(args, "time-max", 86400000, &time_ms);
+		} else if (args_match(args, "memory-max")) {
+			status = args_uint(args, "memory-max", MEMORY_MIB_MAX, &memory);
+		} else if (args_match(args, "entropy")) {
+			status = take_entropy(args, &a->fresh_entropy);
+		} else if (args_match(args, "nowait")) {
+			*wait = false;
+		} else if (members && args_match(args, "vip")) {
+			status = take_vip(args, members);
+		} else if (members && args_match(args, "members")) {
+			status = take_members(args, members);
+		} else if (!placement || !vnode_take_placement(args, placement, &status)) {
+			return args_end(args);
+		}
+	}
+	a->time_max_ms = time_ms;
+	a->memory_max = (uint64_t)memory << 20;
+	if (status == EXIT_OK && members && (!a->path.len || !members->n))
+		return fail(EXIT_SYNTAX, "service FILE and members ADDRESS... are expected");
+	return status;
+}
+
+static int created_item(void *reported, uint16_t type, struct bytes msg)
+{
+	struct wire_vctl_created m;
+
+	if (wire_vctl_created_decode(msg, &m))
+		return -EPROTO;
+	*(bool *)reported = true;
+	if (m.start_draws)
+		fprintf(stderr, "xosctl: warning: %s\n", start_draws_warning);
+	return 0;
+}
+
+static int created_verdict(struct client *c, int err)
+{
+	if (err != -EINPROGRESS)
+		return agent_verdict(c, err);
+	fputs("xosctl: the virtual node exists, but its service is still starting; see 'xosctl vnode show'\n",
+	      stderr);
+	return EXIT_OK;
+}
+
+static int vnode_create_cmd(struct args *args)
+{
+	struct wire_vctl_create m = { .about = { .scheduler = VSCHED_SAT, .config = bytes_str("") },
+				      .has_wait_ms = true,
+				      .report = true };
+	struct buf b = agent_buffer();
+	struct members members = { .n = 0 };
+	int status = take_name(args, &m.about.name), err;
+	bool reported = false;
+	struct client *c;
+
+	if (status == EXIT_OK)
+		status = take_about(args, &m.about, &members, NULL, &m.has_wait_ms);
+	if (status == EXIT_OK)
+		status = agent_open(AGENT_VNODED, &c);
+	if (status != EXIT_OK)
+		return status;
+	m.seq = client_next_seq(c);
+	m.members = (struct wire_addr_list){ .v = members.v, .n = members.n };
+	/* The agent has to respond before this command times out. */
+	m.wait_ms = xosctl.timeout_ms / 3 * 2;
+	if (wire_vctl_create_encode(&m, &b))
+		return fail(EXIT_SYNTAX, "an argument is too long");
+	err = client_call(c, buf_bytes(&b), created_item, &reported);
+	if ((!err || err == -EINPROGRESS) && m.about.fresh_entropy && !reported)
+		return fail(EXIT_REFUSED,
+			    "this vnoded is too old for entropy fresh and created the virtual node"
+			    " without it; upgrade, then run 'xosctl vnode entropy NAME fresh'");
+	return created_verdict(c, err);
+}
+
+static int deploy_cmd(struct args *args)
+{
+	struct wire_deploy_create m = { .about = { .scheduler = VSCHED_SAT } };
+	struct wire_deploy_place placement = { 0 };
+	int status = take_name(args, &m.about.name);
+	const char *path = args_next(args);
+	bool wait = true, reported = false;
+	char file[FILE_NAME_SIZE];
+	struct client *c;
+	struct buf b;
+
+	if (status == EXIT_OK && (!path || !*path))
+		return fail(EXIT_SYNTAX, "a service file is expected");
+	status = status ?: take_about(args, &m.about, NULL, &placement, &wait);
+	status = status ?: vnode_open_patient(&c);
+	status = status ?: vnode_stage(m.about.name, path, file);
+	if (status != EXIT_OK)
+		return status;
+	m.seq = client_next_seq(c);
+	m.about.path = bytes_str(file);
+	m.replicas = placement.replicas;
+	m.where = placement.where;
+	m.wait_ms = wait ? c->timeout_ms / 3 : 0;
+	b = agent_buffer();
+	if (wire_deploy_create_encode(&m, &b))
+		return fail(EXIT_SYNTAX, "an argument is too long");
+	status = created_verdict(c, client_call(c, buf_bytes(&b), created_item, &reported));
+	return status == EXIT_OK && wait ? vnode_show_one(m.about.name) : status;
+}
+
+static int place_cmd(struct args *args)
+{
+	struct bytes name;
+
+	return take_name(args, &name) ?: vnode_place(name, args);
+}
+
+static int delete_cmd(struct args *args)
+{
+	bool everywhere = true;
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK) {
+		everywhere = !args_match(args, "here");
+		status = args_end(args);
+	}
+	if (status != EXIT_OK)
+		return status;
+	return AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name,
+			     .everywhere = everywhere);
+}
+
+/* What the service said goes out as it is; how it went is the exit status. */
+static int reply_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_vctl_reply m, *out = ctx;
+
+	if (type != WIRE_VCTL_REPLY || wire_vctl_reply_decode(msg, &m))
+		return -EPROTO;
+	*out = m;
+	if (m.result != WIRE_VN_RESULT_OK && m.error == ENOTRECOVERABLE)
+		fail(EXIT_REFUSED, "%.*s", (int)m.data.len, (const char *)m.data.data);
+	if (out->result == WIRE_VN_RESULT_OK && m.data.len) {
+		fwrite(m.data.data, 1, m.data.len, stdout);
+		if (m.data.data[m.data.len - 1] != '\n')
+			putchar('\n');
+	}
+	return 0;
+}
+
+static int judge(int status, const struct wire_vctl_reply *m)
+{
+	uint32_t n = sizeof(result_texts) / sizeof(*result_texts);
+
+	if (status != EXIT_OK)
+		return status;
+	if (m->result == WIRE_VN_RESULT_BUSY && m->error == ENOTRECOVERABLE)
+		return fail(EXIT_REFUSED, "the service has stopped; not executed");
+	if (m->result != WIRE_VN_RESULT_OK)
+		return fail(EXIT_REFUSED, "%s", m->result < n ? result_texts[m->result] : "failed");
+	if (m->error)
+		return fail(EXIT_REFUSED, "the service returned an error: %s",
+			    strerror((int)m->error));
+	return EXIT_OK;
+}
+
+/* Why the replicas could not be changed stands in the reply. */
+static int change_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_vctl_reply m, *out = ctx;
+	char text[CLIENT_TEXT_MAX];
+
+	if (type != WIRE_VCTL_REPLY || wire_vctl_reply_decode(msg, &m))
+		return -EPROTO;
+	*out = m;
+	if (m.error) {
+		fail(EXIT_REFUSED, "%s", text_of(m.data, text, sizeof(text)));
+		out->result = WIRE_VN_RESULT_OK;
+	}
+	return 0;
+}
+
+/* The words that follow are the arguments, with one space between them. */
+static int take_words(struct args *args, char *out, size_t size)
+{
+	size_t len = 0;
+
+	*out = '\0';
+	while (args->argc) {
+		const char *word = args_next(args);
+		int n = snprintf(out + len, size - len, "%s%s", len ? " " : "", word);
+
+		if ((size_t)n >= size - len)
+			return fail(EXIT_SYNTAX, "the arguments are too long");
+		len += (size_t)n;
+	}
+	return EXIT_OK;
+}
+
+static int call_cmd(struct args *args)
+{
+	static char text[ARGS_LEN];
+	unsigned long session = 0, number = 0;
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	const char *operation;
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK && args_match(args, "session")) {
+		status = args_uint(args, "session", (unsigned long)-1, &session);
+		if (status == EXIT_OK)
+			status = args_uint(args, "number", (unsigned long)-1, &number);
+		if (status == EXIT_OK && !session)
+			return fail(EXIT_SYNTAX, "session: there is no session 0");
+	}
+	if (status != EXIT_OK)
+		return status;
+	operation = args_next(args);
+	if (!operation || !*operation)
+		return fail(EXIT_SYNTAX, "an operation of the service is expected");
+	status = take_words(args, text, sizeof(text));
+	if (status != EXIT_OK)
+		return status;
+	status = AGENT_REQUEST(AGENT_VNODED, vctl_call, reply_item, &m, .name = name,
+			       .operation = bytes_str(operation), .args = bytes_str(text),
+			       .session = session, .has_session = session != 0, .number = number,
+			       .has_number = session != 0);
+	return judge(status, &m);
+}
+
+static int session_cmd(struct args *args)
+{
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK)
+		status = args_end(args);
+	if (status != EXIT_OK)
+		return status;
+	status = judge(AGENT_REQUEST(AGENT_VNODED, vctl_session, reply_item, &m, .name = name), &m);
+	if (status == EXIT_OK)
+		printf("%llu\n", (unsigned long long)m.index);
+	return status;
+}
+
+static int switch_cmd(struct args *args, bool policy)
+{
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	uint32_t value = 0;
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK)
+		status = policy ? take_policy(args, &value) : take_scheduler(args, &value);
+	if (status == EXIT_OK)
+		status = args_end(args);
+	if (status != EXIT_OK)
+		return status;
+	status = AGENT_REQUEST(AGENT_VNODED, vctl_switch, reply_item, &m, .name = name,
+			       .policy = value, .has_policy = policy, .scheduler = value,
+			       .has_scheduler = !policy);
+	return judge(status, &m);
+}
+
+static int entropy_cmd(struct args *args)
+{
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	bool fresh = false;
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK)
+		status = take_entropy(args, &fresh);
+	if (status == EXIT_OK)
+		status = args_end(args);
+	if (status != EXIT_OK)
+		return status;
+	status = AGENT_REQUEST(AGENT_VNODED, vctl_entropy, reply_item, &m, .name = name,
+			       .fresh = fresh);
+	return judge(status, &m);
+}
+
+static int policy_cmd(struct args *args)
+{
+	return switch_cmd(args, true);
+}
+
+static int scheduler_cmd(struct args *args)
+{
+	return switch_cmd(args, false);
+}
+
+/* A line for each scheduler; the one to take is kept. */
+static int advice_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_vctl_advice m;
+	char text[CLIENT_TEXT_MAX];
+	int *best = ctx;
+
+	if (type != WIRE_VCTL_ADVICE || wire_vctl_advice_decode(msg, &m))
+		return -EPROTO;
+	if (m.best)
+		*best = vsched_kind_parse((const char *)m.scheduler.data, m.scheduler.len);
+	print_open_object(NULL);
+	print_string(PRINT_ANY, "scheduler", "%s", text_of(m.scheduler, text, sizeof(text)));
+	if (m.obstacle.len)
+		print_string(PRINT_ANY, "obstacle", "  cannot order %s",
+			     text_of(m.obstacle, text, sizeof(text)));
+	else
+		print_uint(PRINT_ANY, "rate", "  %s requests a second", m.rate);
+	print_text("%s%s", m.current ? "  now" : "", m.best ? "  best" : "");
+	print_bool(PRINT_JSON, "current", NULL, m.current);
+	print_bool(PRINT_JSON, "best", NULL, m.best);
+	print_close_object();
+	print_nl();
+	return 0;
+}
+
+static int advise_cmd(struct args *args)
+{
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	struct bytes name;
+	bool follow = false;
+	int best = -EINVAL, status = take_name(args, &name);
+
+	if (status == EXIT_OK) {
+		follow = args_match(args, "switch");
+		status = args_end(args);
+	}
+	if (status != EXIT_OK)
+		return status;
+	print_open_array(NULL);
+	status = AGENT_REQUEST(AGENT_VNODED, vctl_advise, advice_item, &best, .name = name);
+	print_close_array();
+	if (status != EXIT_OK || !follow || best < 0)
+		return status;
+	status = AGENT_REQUEST(AGENT_VNODED, vctl_switch, reply_item, &m, .name = name,
+			       .scheduler = (uint32_t)best, .has_scheduler = true);
+	return judge(status, &m);
+}
+
+/* What a trial came to, then how the order went. */
+static int upgrade_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_vctl_tried m;
+
+	if (type != WIRE_VCTL_TRIED)
+		return reply_item(ctx, type, msg);
+	if (wire_vctl_tried_decode(msg, &m))
+		return -EPROTO;
+	print_open_object(NULL);
+	print_uint(PRINT_ANY, "requests", "tried: %s requests done again,", m.requests);
+	print_uint(PRINT_ANY, "bytes", " %s bytes of state, all as before", m.bytes);
+	print_close_object();
+	print_nl();
+	return 0;
+}
+
+static int upgrade_cmd(struct args *args)
+{
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	char staged[FILE_NAME_SIZE];
+	const char *file = NULL;
+	bool untried = false;
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK) {
+		file = args_next(args);
+		if (!file || !*file)
+			return fail(EXIT_SYNTAX, "a service file is expected");
+		untried = args_match(args, "untried");
+		status = args_end(args) ?: vnode_stage_upgrade(name, &file, staged);
+	}
+	if (status != EXIT_OK)
+		return status;
+	status = AGENT_REQUEST(AGENT_VNODED, vctl_upgrade, upgrade_item, &m, .name = name,
+			       .path = bytes_str(file), .untried = untried);
+	return judge(status, &m);
+}
+
+static int skip_cmd(struct args *args)
+{
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	unsigned long index = 0;
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK)
+		status = args_uint(args, "index", (unsigned long)-1, &index);
+	if (status == EXIT_OK)
+		status = args_end(args);
+	if (status != EXIT_OK)
+		return status;
+	status = AGENT_REQUEST(AGENT_VNODED, vctl_skip, reply_item, &m, .name = name,
+			       .index = index);
+	return judge(status, &m);
+}
+
+static int take_node(struct args *args, struct xos_addr *out)
+{
+	return args_address(args, "node", VNODED_PORT, false, out);
+}
+
+static int change_replicas(struct bytes name, const struct xos_addr *add,
+			   const struct xos_addr *remove)
+{
+	struct xos_addr none = { .port = 0 };
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	int status;
+
+	status = AGENT_REQUEST(AGENT_VNODED, vctl_replica, change_item, &m, .name = name,
+			       .add = add ? *add : none, .has_add = add,
+			       .remove = remove ? *remove : none, .has_remove = remove);
+	return status == EXIT_OK && m.error ? EXIT_REFUSED : judge(status, &m);
+}
+
+static int replica_cmd(struct args *args)
+{
+	const char *what = args_next(args);
+	struct xos_addr first, second;
+	bool replace = what && !strcmp(what, "replace");
+	struct bytes name;
+	int status;
+
+	if (!what || (!replace && strcmp(what, "add") && strcmp(what, "remove")))
+		return fail(EXIT_SYNTAX, "replica: add, remove or replace is expected");
+	status = take_name(args, &name);
+	if (status == EXIT_OK)
+		status = take_node(args, &first);
+	if (status == EXIT_OK && replace)
+		status = take_node(args, &second);
+	if (status == EXIT_OK)
+		status = args_end(args);
+	if (status != EXIT_OK)
+		return status;
+	if (replace)
+		return change_replicas(name, &second, &first);
+	return strcmp(what, "add") ? change_replicas(name, NULL, &first) :
+				     change_replicas(name, &first, NULL);
+}
+
+static int file_cmd(struct args *args,
+		    int (*fn)(struct bytes name, const char *path, struct args *rest))
+{
+	const char *path = NULL;
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK) {
+		path = args_next(args);
+		status = path ? EXIT_OK : fail(EXIT_SYNTAX, "a file is expected");
+	}
+	return status == EXIT_OK ? fn(name, path, args) : status;
+}
+
+static int snapshot_cmd(struct args *args)
+{
+	struct bytes name;
+	int status = take_name(args, &name);
+
+	if (status == EXIT_OK)
+		status = args_end(args);
+	return status == EXIT_OK ? vnode_snapshot(name) : status;
+}
+
+static int resume_cmd(struct args *args)
+{
+	struct bytes name;
+	int status = take_name(args, &name) ?: args_end(args);
+
+	return status == EXIT_OK ? vnode_resume(name, false) : status;
+}
+
+static int monitor_cmd(struct args *args)
+{
+	return monitor_agent(AGENT_VNODED, args);
+}
+
+static int backup_cmd(struct args *args)
+{
+	return file_cmd(args, vnode_backup);
+}
+
+static int restore_cmd(struct args *args)
+{
+	return file_cmd(args, vnode_restore);
+}
+
+static const struct command vnode_commands[] = {
+	{ "show", "[ NAME | all ]",
+	  "show the replicas here, or one or all virtual nodes of the grid", vnode_show },
+	{ "deploy",
+	  "NAME FILE [ replicas N ] [ where QUERY ] [ config TEXT ] [ policy POLICY ]"
+	  " [ scheduler SCHEDULER ] [ entropy fixed|fresh ] [ time-max MS ] [ memory-max MIB ] [ nowait ]",
+	  "run a service on machines that the grid selects and replaces", deploy_cmd },
+	{ "run",
+	  "NAME data DIRECTORY [ from DIRECTORY ] port PORT [ replicas N ] [ where QUERY ] " PROGRAM_USAGE
+	  " -- COMMAND...",
+	  "run an unmodified program with a replicated directory", program_run_cmd },
+	{ "status", "NAME [ here ]", "show where and how a program runs", program_status_cmd },
+	{ "logs", "NAME [ follow ] [ here ]", "print its latest output", program_logs_cmd },
+	{ "restart", "NAME [ data DIRECTORY ] [ port PORT ] " PROGRAM_USAGE " [ -- COMMAND... ]",
+	  "restart it, optionally with other options or another command", program_restart_cmd },
+	{ "grow", "NAME SIZE", "enlarge its volume, which restarts it", program_grow_cmd },
+	{ "move", "NAME [ to NODE ]", "stop it and start it at another replica", program_move_cmd },
+	{ "export", "NAME DIRECTORY", "copy its files into a plain directory, while it serves",
+	  program_export_cmd },
+	{ "place", "NAME [ replicas N ] [ where QUERY ] [ nowait ]",
+	  "change the number of its replicas, or the query for their machines", place_cmd },
+	{ "create",
+	  "NAME service FILE [ config TEXT ] [ policy POLICY ] [ scheduler SCHEDULER ]"
+	  " [ entropy fixed|fresh ] [ time-max MS ] [ memory-max MIB ] [ nowait ]"
+	  " { members ADDRESS... | vip ADDRESS }",
+	  "create one with a replica at each address, and wait for its service", vnode_create_cmd },
+	{ "check", "FILE [ requests FILE ] [ config TEXT ] [ host PROGRAM ]",
+	  "run a service on local hosts and report whether it is deterministic", vnode_check_cmd },
+	{ "call", "NAME [ session N NUMBER ] OPERATION [ ARGUMENT... ]",
+	  "call an operation; with a session it is executed exactly once", call_cmd },
+	{ "session", "NAME", "open a session and print its number", session_cmd },
+	{ "policy", "NAME active|semi-active|hot|warm|cold", "change the replication policy",
+	  policy_cmd },
+	{ "scheduler", "NAME seq|sat|mat|lsa|pds|ord", "change the thread scheduler",
+	  scheduler_cmd },
+	{ "advise", "NAME [ switch ]", "recommend a scheduler, and optionally switch to it",
+	  advise_cmd },
+	{ "upgrade", "NAME FILE [ untried ]",
+	  "switch to another service file, after replaying recent requests with it", upgrade_cmd },
+	{ "replica", "add NAME NODE | remove NAME NODE | replace NAME OLD NEW",
+	  "add, remove or replace a replica, or change its address", replica_cmd },
+	{ "skip", "NAME INDEX",
+	  "let the leader skip a failing request that may have been acknowledged", skip_cmd },
+	{ "resume", "NAME",
+	  "continue after all replicas have diverged, with the results of the replay", resume_cmd },
+	{ "snapshot", "NAME", "take a snapshot of the local replica and truncate its log",
+	  snapshot_cmd },
+	{ "backup", "NAME FILE", "write its state and sessions into a file, while it serves",
+	  backup_cmd },
+	{ "restore", "NAME FILE [ listen PORT ] [ replicas N ] [ where QUERY ]",
+	  "recreate it from such a file; a program takes the options of run", restore_cmd },
+	{ "monitor", "", "the replicas here, then every change, until interrupted; -t for times",
+	  monitor_cmd },
+	{ "counters", "", "counters of vnoded; -s -s for those that are 0, too", counters_cmd },
+	{ "delete", "NAME [ here ]", "permanently delete all its replicas, or only the local one",
+	  delete_cmd },
+	{ "entropy", "NAME fixed|fresh",
+	  "give start the same random bytes each time, or new ones (policy hot)", entropy_cmd },
+	{ 0 },
+};
+
+const struct object object_vnode = {
+	.name = "vnode",
+	.help = "services that run on several machines as if on one",
+	.commands = vnode_commands,
+};

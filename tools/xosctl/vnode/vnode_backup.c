@@ -1,0 +1,361 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "vnode_backup.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <common/base/be.h>
+#include <common/base/crc32c.h>
+#include <common/wire/generated/vctl.h>
+#include <vnode/container/vnode.h>
+
+#include "agent.h"
+#include "backup/backup.h"
+#include "program/program.h"
+#include "stream.h"
+#include "vnode/deploy.h"
+
+/* Older readers would ignore the group's secret (version 2), or its revision, entropy, log and files (3). */
+#define VERSION	  3
+#define HEADER	  16
+#define SUM_LEN	  4
+/* How often is asked again for what is not there yet, and how often at most. */
+#define AGAIN_MS  50
+#define TRIES_MAX 600
+/* Snapshots that may replace each other while one is read. */
+#define NEWER_MAX 20
+
+/* --- backup ----------------------------------------------------------------------------- */
+
+static int chunk_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	if (type != WIRE_VCTL_CHUNK || wire_vctl_chunk_decode(msg, ctx))
+		return -EPROTO;
+	return 0;
+}
+
+#define CHUNK_REQUEST(from, out, ...)                                                   \
+	AGENT_REQUEST(AGENT_VNODED, vctl_backup, chunk_item, out, .name = (from)->name, \
+		      .at = (from)->info.m.at, .has_at = (from)->info.m.has_at, __VA_ARGS__)
+
+static int put_header(struct backup_file *o, const struct vnode_source *from,
+		      const struct wire_vctl_backed *backed)
+{
+	struct wire_vctl_file m = { .version = VERSION,
+				    .name = from->name,
+				    .backed = *backed,
+				    .prologue = from->records,
+				    .has_prologue = from->records != 0 };
+	uint8_t room[512];
+	struct buf b = buf_of(room, sizeof(room));
+
+	if (wire_vctl_file_encode(&m, &b))
+		return -EMSGSIZE;
+	o->sum = 0;
+	rewind(o->f);
+	if (ftruncate(fileno(o->f), 0))
+		return -errno;
+	return backup_put(o, buf_bytes(&b)) ?:
+		       from->records	    ? backup_put(o, buf_bytes(&from->prologue)) :
+					      0;
+}
+
+/*
+ * Wait for a snapshot that has all that is applied now; a large one takes as long as it takes.
+ * Who led when it was asked first has all that was acknowledged before, whoever leads later.
+ * A service that does not run takes none; the backup is then its last snapshot and the log.
+ */
+static int wait_fresh(const struct vnode_source *from, bool here, struct wire_vctl_chunk *m)
+{
+	uint64_t target = 0;
+	int status;
+
+	for (int i = 0; i < TRIES_MAX; i += !m->making) {
+		status = CHUNK_REQUEST(from, m, .fresh = !m->making, .here = here || target);
+		if (status != EXIT_OK)
+			return status;
+		if (m->stopped && here)
+			return fail(
+				EXIT_REFUSED,
+				"cannot take a snapshot, because the service does not run here; see 'xosctl vnode show'");
+		if (m->stopped && !m->making)
+			return CHUNK_REQUEST(from, m, .here = true, .log = true);
+		if (!target)
+			target = m->applied;
+		if (m->backed.snapshot && m->backed.index >= target)
+			return EXIT_OK;
+		pause_ms(AGAIN_MS);
+	}
+	return fail(EXIT_TIMEOUT, "cannot take a snapshot, because running requests do not finish");
+}
+
+static int write_chunks(const struct vnode_source *from, struct backup_file *o,
+			struct wire_vctl_chunk *m)
+{
+	struct wire_vctl_backed now = { .snapshot = 0 };
+	int status = EXIT_OK, newer = 0, empty = 0, err = 0;
+	bool log = m->stopped;
+
+	for (uint32_t n = 0; status == EXIT_OK && !err;) {
+		if (!newer || m->backed.snapshot != now.snapshot) {
+			if (newer++ == NEWER_MAX)
+				return fail(
+					EXIT_REFUSED,
+					"new snapshots replace the one being read; raise log-scale or reduce the load");
+			now = m->backed;
+			n = 0;
+			err = put_header(o, from, &now);
+		} else if (!m->chunk.len) {
+			pause_ms(AGAIN_MS);
+			if (++empty == TRIES_MAX)
+				return fail(
+					EXIT_TIMEOUT,
+					"the new snapshot does not become durable; check the disk");
+		} else {
+			err = backup_put(o, m->chunk);
+			n++;
+		}
+		/* While a new snapshot is being made durable, the response describes none. */
+		if ((n && n == now.chunks + now.entries) || err)
+			break;
+		status = CHUNK_REQUEST(from, m, .number = n, .here = true, .log = log);
+	}
+	if (status == EXIT_OK && !err)
+		status = vnode_prologue_check(from);
+	if (status == EXIT_OK && !err)
+		err = backup_finish(o);
+	return err ? backup_write_status(o, err) : status;
+}
+
+int vnode_snapshot(struct bytes name)
+{
+	struct wire_vctl_chunk m = { .seq = 0 };
+	int status = wait_fresh(&(struct vnode_source){ .name = name }, true, &m);
+
+	if (status != EXIT_OK)
+		return status;
+	print_open_object(NULL);
+	print_uint(PRINT_ANY, "snapshot", "snapshot %s", m.backed.index);
+	print_uint(PRINT_ANY, "chunks", "  chunks %s", m.backed.chunks);
+	print_close_object();
+	print_nl();
+	return EXIT_OK;
+}
+
+static int back_up(struct vnode_source *from, const char *path)
+{
+	struct wire_vctl_chunk m = { .seq = 0 };
+	int status = wait_fresh(from, false, &m) ?: vnode_prologue_read(from, m.stopped);
+	struct backup_file o;
+
+	if (status != EXIT_OK)
+		return status;
+	if (m.stopped)
+		fputs("xosctl: the service does not run; saving its last snapshot and the log after it\n",
+		      stderr);
+	if (m.alone)
+		fprintf(stderr, "xosctl: no replica leads: "
+				"the most recently acknowledged requests may be missing\n");
+	return backup_create(&o, path) ?: backup_close(&o, path, write_chunks(from, &o, &m));
+}
+
+int vnode_backup(struct bytes name, const char *path, struct args *rest)
+{
+	struct vnode_source from = { .name = name };
+	int status = args_end(rest) ?: vnode_describe(name, &from.info);
+
+	if (status == EXIT_OK && vnode_file_is_program(from.info.m.file))
+		return program_backup(name, path, from.info.m.replicas, from.info.m.where);
+	status = status ?: back_up(&from, path);
+	free(from.prologue.data);
+	return status;
+}
+
+/* --- restore ---------------------------------------------------------------------------- */
+
+/* The next message of the file; empty at its end, or where it is none. */
+static struct bytes next(FILE *f)
+{
+	static uint8_t room[WIRE_VCTL_CHUNK_MAX + 4096];
+	size_t len;
+
+	if (fread(room, 1, HEADER, f) != HEADER || wire_frame_len(bytes_of(room, HEADER), &len) ||
+	    len < HEADER || len > sizeof(room) ||
+	    fread(room + HEADER, 1, len - HEADER, f) != len - HEADER)
+		return bytes_of(NULL, 0);
+	return bytes_of(room, len);
+}
+
+static bool whole(FILE *f, struct wire_vctl_file *m, char *name)
+{
+	struct bytes b = next(f);
+	uint8_t sum[SUM_LEN];
+	uint32_t crc;
+
+	if (wire_vctl_file_decode(b, m) || !m->version || m->version > VERSION)
+		return false;
+	/* it has to outlive the message */
+	memcpy(name, m->name.data, m->name.len);
+	m->name.data = (uint8_t *)name;
+	crc = crc32c(0, b.data, b.len);
+	for (uint32_t i = 0; i < m->prologue + m->backed.chunks + m->backed.entries; i++) {
+		b = next(f);
+		if (!b.len)
+			return false;
+		crc = crc32c(crc, b.data, b.len);
+	}
+	return fread(sum, 1, sizeof(sum), f) == sizeof(sum) && be32_load(sum) == crc &&
+	       fgetc(f) == EOF;
+}
+
+static int not_whole(const struct wire_vctl_file *m, const char *path)
+{
+	if (m->version <= VERSION)
+		return fail(EXIT_REFUSED, "%s: not a whole backup", path);
+	return fail(EXIT_REFUSED,
+		    "%s: the backup has format version %u, and this xosctl reads up to %d; use a "
+		    "later release of XOS",
+		    path, m->version, VERSION);
+}
+
+bool vnode_backup_is(FILE *f)
+{
+	struct wire_vctl_file m;
+	bool is = !wire_vctl_file_decode(next(f), &m);
+
+	rewind(f);
+	return is || program_backup_is(f);
+}
+
+int vnode_backup_verify(FILE *f, const char *path)
+{
+	struct wire_vctl_file m = { .version = 0 };
+	char name[WIRE_VN_NAME_MAX + 1] = "";
+
+	if (program_backup_is(f))
+		return program_backup_verify(f, path);
+	if (!whole(f, &m, name))
+		return not_whole(&m, path);
+	print_open_object(NULL);
+	print_uint(PRINT_ANY, "format", "format %s", m.version);
+	print_string(PRINT_ANY, "vnode", ", virtual node %s", name);
+	print_uint(PRINT_ANY, "snapshot", ": snapshot %s", m.backed.index);
+	print_close_object();
+	print_nl();
+	return EXIT_OK;
+}
+
+static int group_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	if (type != WIRE_VCTL_RESTORED || wire_vctl_restored_decode(msg, ctx))
+		return -EPROTO;
+	return 0;
+}
+
+/* Ask until it is not "again" any more. */
+#define UNTIL_DONE(msg, ...)                                                                      \
+	({                                                                                        \
+		struct client *_c;                                                                \
+		int _err = -EAGAIN, _status = agent_open(AGENT_VNODED, &_c);                      \
+                                                                                                  \
+		for (int _i = 0; _status == EXIT_OK && _err == -EAGAIN && _i < TRIES_MAX; _i++) { \
+			struct buf _b = agent_buffer();                                           \
+			struct wire_##msg _m = { .seq = client_next_seq(_c), __VA_ARGS__ };       \
+                                                                                                  \
+			if (_i)                                                                   \
+				pause_ms(AGAIN_MS);                                               \
+			_err = wire_##msg##_encode(&_m, &_b) ?                                    \
+				       -EMSGSIZE :                                                \
+				       client_call(_c, buf_bytes(&_b), NULL, NULL);               \
+		}                                                                                 \
+		_status == EXIT_OK ? agent_verdict(_c, _err) : _status;                           \
+	})
+
+static int send_chunks(FILE *f, const struct wire_vctl_file *m, uint64_t group)
+{
+	int status = EXIT_OK;
+
+	for (uint32_t i = 0; status == EXIT_OK && i < m->backed.chunks + m->backed.entries; i++) {
+		struct bytes chunk = next(f);
+
+		status =
+			UNTIL_DONE(vctl_restore_chunk, .group = group, .number = i, .chunk = chunk);
+	}
+	return status == EXIT_OK ? UNTIL_DONE(vctl_restore_end, .group = group) : status;
+}
+
+static int resume_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	return type != WIRE_VCTL_REPLY || wire_vctl_reply_decode(msg, ctx) ? -EPROTO : 0;
+}
+
+int vnode_resume(struct bytes name, bool restored)
+{
+	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	int status = AGENT_REQUEST(AGENT_VNODED, vctl_resume, resume_item, &m, .name = name);
+
+	if (status != EXIT_OK || m.result != WIRE_VN_RESULT_OK)
+		return fail(
+			status ?: EXIT_REFUSED,
+			"the virtual node has no leader or is still replaying its log; see 'xosctl vnode show'");
+	if (m.error)
+		return restored ?
+			       EXIT_OK :
+			       fail(EXIT_REFUSED,
+				    "nothing to resume: the leader has not diverged from the log");
+	fputs("xosctl: the log replays with other results than it records; the service continues with"
+	      " these, so values that clients have seen may have changed\n",
+	      stderr);
+	return EXIT_OK;
+}
+
+static int restore_from(FILE *f, struct bytes name, const char *path)
+{
+	struct wire_vctl_restored made = { .group = 0 };
+	char its_name[WIRE_VN_NAME_MAX + 1] = "";
+	struct wire_vctl_file m = { .version = 0 };
+	struct vnode_info info = { 0 };
+	int status = EXIT_OK;
+
+	if (!whole(f, &m, its_name))
+		return not_whole(&m, path);
+	if (!bytes_eq(name, m.name))
+		return fail(EXIT_REFUSED, "%s is a backup of %s", path, its_name);
+	rewind(f);
+	next(f);
+	for (uint32_t i = 0; i < m.prologue && status == EXIT_OK; i++)
+		status = vnode_prologue_apply(next(f), &info);
+	if (status == EXIT_OK)
+		status = AGENT_REQUEST(AGENT_VNODED, vctl_restore, group_item, &made, .name = name,
+				       .backed = m.backed, .service = info.m.file,
+				       .has_service = true, .replicas = info.m.replicas,
+				       .has_replicas = true, .where = info.m.where,
+				       .has_where = true);
+	if (status != EXIT_OK)
+		return status;
+	status = send_chunks(f, &m, made.group) ?: vnode_await_start(name);
+	if (status != EXIT_OK)
+		AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name,
+			      .everywhere = true);
+	else if (m.backed.entries)
+		status = vnode_resume(name, true);
+	return status;
+}
+
+int vnode_restore(struct bytes name, const char *path, struct args *rest)
+{
+	FILE *f;
+	int status = stream_open_input(path, &f);
+
+	if (status != EXIT_OK)
+		return status;
+	if (program_backup_is(f))
+		status = program_backup_restore(name, f, path, rest);
+	else
+		status = args_end(rest) ?: restore_from(f, name, path);
+	fclose(f);
+	return status;
+}
