@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
-#include <vnoded/lifecycle/names.h>
+#include <vnode/lifecycle/names.h>
 #include <vnoded/service/files.h>
 
 static struct wire_vctl_backed backed_of(const struct order_backup *b)

@@ -13,7 +13,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
-#include <vnoded/lifecycle/names.h>
+#include <vnode/lifecycle/names.h>
 #include <vnoded/service/files.h>
 
 #define CREATE_NS (5 * ENV_SEC)

@@ -15,7 +15,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
-#include <vnoded/lifecycle/names.h>
+#include <vnode/lifecycle/names.h>
 
 /* The others are asked so often, for so long. */
 #define ASK_NS	   (500 * ENV_MS)

@@ -15,7 +15,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
-#include <vnoded/lifecycle/plan.h>
+#include <vnode/lifecycle/plan.h>
 #include <vnoded/service/service.h>
 
 #define STEP_NS	   (100 * ENV_MS)

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
-#include <vnoded/lifecycle/registry.h>
+#include <vnode/lifecycle/registry.h>
 
 bool place_name_valid(struct bytes name)
 {

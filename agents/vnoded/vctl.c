@@ -12,8 +12,8 @@
 #include <common/daemon/health.h>
 #include <common/daemon/log_ctl.h>
 #include <common/wire/generated/control.h>
-#include <vnoded/lifecycle/plan.h>
-#include <vnoded/lifecycle/registry.h>
+#include <vnode/lifecycle/plan.h>
+#include <vnode/lifecycle/registry.h>
 #include <vnoded/service/service.h>
 
 /* The limit of vctl-item. */

@@ -3,7 +3,7 @@
 #include "program_impl.h"
 
 #include <dserver/grid/entry.h>
-#include <vnoded/lifecycle/registry.h>
+#include <vnode/lifecycle/registry.h>
 
 /* Time for the local copy of the desired state to show an update. */
 #define PAUSE_NS ENV_SEC

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
-#include <vnoded/lifecycle/selection.h>
+#include <vnode/lifecycle/selection.h>
 
 #include "files.h"
 #include "service.h"

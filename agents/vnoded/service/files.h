@@ -6,7 +6,7 @@
 #ifndef _XOS_VNODED_FILES_H
 #define _XOS_VNODED_FILES_H
 
-#include <vnoded/lifecycle/lifecycle.h>
+#include <vnode/lifecycle/lifecycle.h>
 
 #include "file_name.h"
 

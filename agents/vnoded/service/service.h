@@ -3,7 +3,7 @@
 #ifndef _XOS_VNODED_SERVICE_H
 #define _XOS_VNODED_SERVICE_H
 
-#include <vnoded/lifecycle/survey.h>
+#include <vnode/lifecycle/survey.h>
 
 /* The file that the log names, and the one that wrote the latest snapshot; "" if unknown. */
 const char *service_file(const struct replica *r);

@@ -7,7 +7,7 @@
 
 #include <ctype.h>
 
-#include <vnoded/lifecycle/plan.h>
+#include <vnode/lifecycle/plan.h>
 
 static struct order_info info;
 static struct plan_member facts[ORDER_MEMBERS_MAX];
