@@ -39,6 +39,13 @@ attribute-sets:
       - { name: where, type: string, max-len: deploy-where-max, required: true, doc: Query that selects their machines. }
       - { name: moving, type: flag, doc: "The query has changed, and replicas may still be on machines that do not match." }
       - { name: creator, type: addr, required: true, doc: The vnoded that claimed the name. }
+      - { name: follows-spec, type: flag, doc: "The replicas and the query are a copy of the deploy-spec, which takes precedence." }
+
+  - name: deploy-spec
+    doc: The value of an entry of kind vnode-spec. A virtual node that is placed by hand has none.
+    attributes:
+      - { name: replicas, type: u32, required: true, checks: {max: 7}, doc: Number of replicas to maintain. }
+      - { name: where, type: string, max-len: deploy-where-max, required: true, doc: Query that selects their machines. }
 
   - name: deploy-tombstone
     doc: The value of an entry of kind vnode-ended. The entry is named by the group, in 16 hexadecimal digits.

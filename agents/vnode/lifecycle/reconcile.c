@@ -84,7 +84,8 @@ static void stored(void *ctx, int err, struct bytes why)
 
 static void store(struct reconciler *c)
 {
-	if (registry_update(c->d, &c->update, &c->listing, 0))
+	if (c->group ? registry_observe(c->d, &c->update, &c->listing) :
+		       registry_update(c->d, &c->update, &c->listing, 0))
 		turn_end(c, AGAIN_NS);
 }
 
@@ -210,7 +211,8 @@ static bool turn_valid(const struct reconciler *c, const struct order_info *info
 		if (info->members.v[i].tag != c->members.v[i].tag)
 			return false;
 	}
-	return info->members.n == c->members.n && now.version == c->listing.version;
+	return info->members.n == c->members.n && now.version == c->listing.version &&
+	       now.replicas == c->listing.replicas && !strcmp(now.where, c->listing.where);
 }
 
 static void decide(void *ctx, int err, struct bytes why)
@@ -360,7 +362,7 @@ static void turn_begin(struct reconciler *c, struct replica *r, const struct ord
 
 	c->busy = true;
 	c->group = l->group = r->id;
-	c->dirty = listing_set_members(l, &info->members) ||
+	c->dirty = listing_set_members(l, &info->members) || l->outdated ||
 		   l->origin != desired_current(desired)->origin;
 	if (!listed)
 		l->creator = *vnoded_addr(c->d);

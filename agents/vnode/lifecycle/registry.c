@@ -33,11 +33,24 @@ enum registry_fate registry_fate(const struct vnoded *d, uint64_t group)
 	return m.superseded ? REGISTRY_SUPERSEDED : REGISTRY_DELETED;
 }
 
+/* Return: whether the spec is only in the entry that release 0.3.0 wrote, and @out moves it. */
+static bool migration(const struct desired_state *s, const char *name, struct desired_change *out,
+		      uint8_t memory[VNODE_SPEC_SIZE_MAX])
+{
+	const struct desired_entry *e = desired_find(s, VNODE_SPEC_KIND, name);
+	struct vnode_spec spec;
+
+	vnode_spec_find(s, name, &spec);
+	*out = vnode_spec_change(s, name, &spec, memory);
+	return e ? !bytes_eq(e->value, out->value) : !out->remove;
+}
+
 bool registry_find(const struct vnoded *d, struct bytes name, struct listing *out)
 {
 	struct wire_deploy_member member;
 	const struct desired_entry *e;
 	struct wire_deploy_entry m;
+	struct vnode_spec spec;
 	size_t pos = 0;
 
 	memset(out, 0, sizeof(*out));
@@ -53,10 +66,13 @@ bool registry_find(const struct vnoded *d, struct bytes name, struct listing *ou
 		return false;
 	out->group = m.group;
 	out->origin = m.origin;
-	out->replicas = m.replicas;
-	out->moving = m.moving;
+	vnode_spec_find(state_of(d), out->name, &spec);
+	out->replicas = spec.replicas;
+	out->moving = !bytes_eq(m.where, bytes_str(spec.where));
+	out->outdated = out->moving || m.replicas != spec.replicas || !m.follows_spec;
+	out->moving |= m.moving;
 	out->creator = m.creator;
-	string_set(out->where, sizeof(out->where), m.where);
+	memcpy(out->where, spec.where, sizeof(out->where));
 	while (wire_deploy_member_list_next(&m.members, &pos, &member)) {
 		struct listing_member *to = &out->members[out->n++];
 
@@ -93,7 +109,8 @@ static int encode(const struct vnoded *d, const struct listing *l, struct buf *o
 					     .replicas = l->replicas,
 					     .where = bytes_str(l->where),
 					     .moving = l->moving,
-					     .creator = l->creator };
+					     .creator = l->creator,
+					     .follows_spec = true };
 
 	for (uint32_t i = 0; i < l->n; i++) {
 		const struct listing_member *from = &l->members[i];
@@ -128,7 +145,8 @@ int registry_update(struct vnoded *d, struct desired_update *u, const struct lis
 	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX], tombstone_memory[64];
 	struct buf tombstone = buf_of(tombstone_memory, sizeof(tombstone_memory));
 	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
-	struct desired_change changes[3];
+	struct desired_change changes[4];
+	uint8_t spec_memory[VNODE_SPEC_SIZE_MAX];
 	char group[GROUP_DIGITS + 1];
 	uint32_t n = 0;
 
@@ -142,6 +160,13 @@ int registry_update(struct vnoded *d, struct desired_update *u, const struct lis
 							.remove = !l->group,
 							.conditional = true,
 							.expected = l->version };
+	if (l) {
+		struct vnode_spec spec = { .replicas = l->group ? l->replicas : 0 };
+
+		memcpy(spec.where, l->where, sizeof(spec.where));
+		changes[n] = vnode_spec_change(state_of(d), l->name, &spec, spec_memory);
+		changes[n++].conditional = false;
+	}
 	if (ended)
 		changes[n++] = (struct desired_change){ .kind = TOMBSTONE_KIND,
 							.name = group_format(ended, group),
@@ -151,6 +176,21 @@ int registry_update(struct vnoded *d, struct desired_update *u, const struct lis
 							.name = surplus->name,
 							.remove = true };
 	return desired_update(d->agent.desired, u, changes, n);
+}
+
+int registry_observe(struct vnoded *d, struct desired_update *u, const struct listing *l)
+{
+	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX], spec_memory[VNODE_SPEC_SIZE_MAX];
+	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
+	struct desired_change changes[2] = {
+		{ .kind = VNODE_KIND, .name = l->name, .conditional = true, .expected = l->version }
+	};
+
+	if (encode(d, l, &entry))
+		return -EINVAL;
+	changes[0].value = buf_bytes(&entry);
+	return desired_update(d->agent.desired, u, changes,
+			      1 + migration(state_of(d), l->name, &changes[1], spec_memory));
 }
 
 struct listing_member *listing_member(struct listing *l, const struct xos_addr *addr)

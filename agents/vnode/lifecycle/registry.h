@@ -4,10 +4,11 @@
 #define _XOS_VNODED_REGISTRY_H
 
 #include <grid/desired/placement.h>
+#include <grid/desired/vnode_spec.h>
 
 #include "lifecycle.h"
 
-#define REGISTRY_KIND		"vnode"
+#define REGISTRY_KIND		VNODE_KIND
 /* Beyond this the oldest tombstone is dropped, and a replica that returns has to be deleted by hand. */
 #define REGISTRY_TOMBSTONES_MAX 1024
 
@@ -20,12 +21,14 @@ struct listing_member {
 
 /*
  * A decoded deploy-entry. @version is that of the entry, or 0 if the name has none. @ended: the
- * entry names a group that has a tombstone.
+ * entry names a group that has a tombstone. @replicas and @where are those of the vnode_spec;
+ * @outdated: the two entries differ in them.
  */
 struct listing {
 	char name[WIRE_VN_NAME_MAX + 1];
 	uint64_t version;
 	bool ended;
+	bool outdated;
 	uint64_t group;
 	uint64_t origin;
 	uint32_t replicas;
@@ -53,7 +56,7 @@ bool registry_foreign(const struct vnoded *d, uint64_t origin);
 enum registry_fate registry_fate(const struct vnoded *d, uint64_t group);
 
 /**
- * registry_update() - change an entry and end a group, atomically
+ * registry_update() - change an entry and its vnode_spec, and end a group, atomically
  * @d: daemon
  * @u: as for desired_update()
  * @l: replaces the entry of version @l->version, or removes it if @l->group is 0; may be NULL
@@ -63,6 +66,9 @@ enum registry_fate registry_fate(const struct vnoded *d, uint64_t group);
  */
 int registry_update(struct vnoded *d, struct desired_update *u, const struct listing *l,
 		    uint64_t ended);
+
+/* The leader reports its members. This never changes what is wanted. */
+int registry_observe(struct vnoded *d, struct desired_update *u, const struct listing *l);
 
 struct listing_member *listing_member(struct listing *l, const struct xos_addr *addr);
 /* List the voters among @members. Return: whether they differ from those before. */

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Which entries of the desired state are wanted by the administrator, and which are observed. */
+#ifndef _XOS_DESIRED_KINDS_H
+#define _XOS_DESIRED_KINDS_H
+
+#include <string.h>
+
+#include <grid/desired/state.h>
+
+/* Machines that are being retired, by name. */
+#define DESIRED_RETIRE "retire"
+
+/* Only agents write these kinds. An old value of one would be a false report. */
+static inline bool desired_kind_observed(const char *kind)
+{
+	static const char *const kinds[] = {
+		"backup-result",
+		"vip-placement",
+		"vnode",
+		"vnode-ended",
+	};
+
+	for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++) {
+		if (!strcmp(kind, kinds[i]))
+			return true;
+	}
+	return false;
+}
+
+/* May the kind be exported and restored? The maintenance of a machine is not configuration. */
+static inline bool desired_kind_wanted(const char *kind)
+{
+	return !desired_kind_observed(kind) && strcmp(kind, DESIRED_DRAIN) &&
+	       strcmp(kind, DESIRED_RETIRE);
+}
+
+#endif
