@@ -11,6 +11,7 @@
 #include <common/net/resolve.h>
 
 #include "cmd/cmd.h"
+#include "confirm.h"
 #include "lines.h"
 #include "options.h"
 #include "usage.h"
@@ -232,6 +233,7 @@ void help_all(bool error)
 	      "         -n, --netns NETNS                  -r, --run-dir DIRECTORY\n"
 	      "         -w, --wait MILLISECONDS            timeout for a response\n"
 	      "         -b, --batch FILE                   commands from a file, '-' for standard input\n"
+	      "         -y, --yes                          do not ask before destructive commands\n"
 	      "         -h, --help                         help for the object\n"
 	      "         --                                 the remaining words are not options\n"
 	      "Exit status: 0 ok, 1 syntax, 2 refused, 3 not reachable, 4 timed out\n",
@@ -284,7 +286,7 @@ static bool asks_for_help(const struct args *args, const char *usage)
 }
 
 static int run_command(const struct object *object, const struct command *command,
-		       struct args *args)
+		       const char *typed, struct args *args)
 {
 	int status = EXIT_OK;
 
@@ -301,7 +303,7 @@ static int run_command(const struct object *object, const struct command *comman
 	if (object->verbatim && xosctl.inner_quotes)
 		return fail(EXIT_SYNTAX, "%s", LINES_INNER_QUOTES);
 	running_usage = command->usage;
-	return command->run(args);
+	return confirm_command(object, command, typed, args) ?: command->run(args);
 }
 
 int run_line(int argc, char **argv)
@@ -326,7 +328,7 @@ int run_line(int argc, char **argv)
 	    find_command(&object_topic, *args.argv))
 		object = &object_topic;
 	if (object->direct)
-		return run_command(object, object->commands, &args);
+		return run_command(object, object->commands, NULL, &args);
 	status = options_leading(&args);
 	if (status != EXIT_OK)
 		return status;
@@ -334,5 +336,6 @@ int run_line(int argc, char **argv)
 		return run_help(object);
 	word = args_next(&args);
 	command = word ? find_command(object, word) : object->commands;
-	return command ? run_command(object, command, &args) : refuse_unknown(object, word, &args);
+	return command ? run_command(object, command, word, &args) :
+			 refuse_unknown(object, word, &args);
 }

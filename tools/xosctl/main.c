@@ -16,6 +16,7 @@ struct xosctl xosctl = { .run_dir = "/run/xos", .timeout_ms = XOSCTL_TIMEOUT_MS 
 static int run_batch(const char *path)
 {
 	const struct print_options shared = print_options;
+	const bool yes = xosctl.yes;
 	char *words[LINE_WORDS_MAX];
 	struct lines lines;
 	int n, status = lines_open(&lines, path);
@@ -25,6 +26,7 @@ static int run_batch(const char *path)
 	while (status == EXIT_OK && (n = lines_next(&lines, words))) {
 		xosctl.batch_line = lines.number;
 		xosctl.help = xosctl.version = false;
+		xosctl.yes = yes;
 		print_options = shared;
 		xosctl.inner_quotes = lines.inner_quotes;
 		if (n < 0)

@@ -23,7 +23,7 @@ static const struct option {
 	{ "stats", 's', false },  { "oneline", 'o', false }, { "timestamp", 't', false },
 	{ "color", 'c', false },  { "colour", 'c', false },  { "netns", 'n', true },
 	{ "run-dir", 'r', true }, { "wait", 'w', true },     { "batch", 'b', true },
-	{ NULL, 0, false },
+	{ "yes", 'y', false },	  { NULL, 0, false },
 };
 
 static int enter_netns(const char *name)
@@ -65,6 +65,7 @@ static void set_flag(char letter)
 	print_options.color |= letter == 'c';
 	xosctl.help |= letter == 'h';
 	xosctl.version |= letter == 'V';
+	xosctl.yes |= letter == 'y';
 }
 
 static int set_value(char letter, const char *value)

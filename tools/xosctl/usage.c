@@ -79,6 +79,19 @@ bool usage_data_follows(const char *usage, const char *word)
 	return find_keyword(&usage, word) && next_token(&usage, token) && is_data(token);
 }
 
+enum usage_value usage_value(const char *usage, const char *word)
+{
+	char token[TOKEN_SIZE];
+
+	if (!find_keyword(&usage, word) || !next_token(&usage, token) ||
+	    !isalpha((unsigned char)*token))
+		return USAGE_NONE;
+	if (strstr(token, "..."))
+		return USAGE_REST;
+	return strchr(token, '=') || !strncmp(usage, " ]..", strlen(" ]..")) ? USAGE_MANY :
+									       USAGE_ONE;
+}
+
 void usage_suggest(const char *usage, struct suggestion *s)
 {
 	char token[TOKEN_SIZE];

@@ -53,6 +53,17 @@ bool usage_has_keyword(const char *usage, const char *word);
 bool usage_data_follows(const char *usage, const char *word);
 
 /**
+ * enum usage_value - what follows a word
+ * @USAGE_NONE: it is a flag, or no keyword
+ * @USAGE_ONE: a value, as in "[ keep N ]"
+ * @USAGE_MANY: a value each time, as in "[ addr ADDRESS ]..." and "[ option NAME=VALUE ]"
+ * @USAGE_REST: the rest of the line, as in "[ where QUERY... ]"
+ */
+enum usage_value { USAGE_NONE, USAGE_ONE, USAGE_MANY, USAGE_REST };
+
+enum usage_value usage_value(const char *usage, const char *word);
+
+/**
  * usage_suggest() - offer all keywords
  * @usage: usage text
  * @s: the search

@@ -79,6 +79,7 @@ extern const struct object *const objects[];
  * @timeout_ms: how long to wait for an answer
  * @help: print the help instead of running the command
  * @version: print the version instead
+ * @yes: answer all questions with yes
  * @batch: the file of -b, or NULL
  * @batch_line: number of its line that is running; 0 outside a batch
  * @inner_quotes: of that line, as in struct lines
@@ -88,6 +89,7 @@ struct xosctl {
 	unsigned int timeout_ms;
 	bool help;
 	bool version;
+	bool yes;
 	const char *batch;
 	unsigned int batch_line;
 	bool inner_quotes;
