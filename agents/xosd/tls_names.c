@@ -7,7 +7,7 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include <grid/settings/names.h>
+#include <common/daemon/conf/names.h>
 #include <common/secure/pki/sign.h>
 
 const char *tls_name_check(const char *value)

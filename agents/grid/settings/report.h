@@ -8,7 +8,7 @@
 
 #include <common/base/addr.h>
 #include <common/base/buf.h>
-#include <grid/settings/names.h>
+#include <common/daemon/conf/names.h>
 
 /* Bytes of one agent's report; further lines are left out. */
 #define REPORT_MAX  (16 * 1024)

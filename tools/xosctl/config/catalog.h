@@ -4,7 +4,7 @@
 #define _XOS_XOSCTL_CONFIG_CATALOG_H
 
 #include <grid/desired/state.h>
-#include <grid/settings/names.h>
+#include <common/daemon/conf/names.h>
 
 /* @name is the full name; in a section of pairs, catalog_next() puts NAME for the key. */
 struct catalog_entry {

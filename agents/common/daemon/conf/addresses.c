@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include <common/daemon/args.h>
-#include <grid/settings/names.h>
+#include <common/daemon/conf/names.h>
 #include <common/env/socket.h>
 #include <common/net/resolve.h>
 #include <common/secure/file.h>

@@ -14,7 +14,7 @@
 #include <common/base/assert.h>
 #include <common/daemon/conf/addresses.h>
 #include <common/daemon/datadir.h>
-#include <grid/settings/names.h>
+#include <common/daemon/conf/names.h>
 #include <common/env/socket.h>
 #include <common/net/resolve.h>
 

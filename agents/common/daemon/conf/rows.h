@@ -3,7 +3,7 @@
 #ifndef _XOS_DAEMON_CONF_ROWS_H
 #define _XOS_DAEMON_CONF_ROWS_H
 
-#include <grid/settings/names.h>
+#include <common/daemon/conf/names.h>
 
 /* clang-format off */
 #define ROW(scope, section, name, type, field, def, min, max, check, doc) \

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <grid/settings/names.h>
+#include <common/daemon/conf/names.h>
 
 #include <errno.h>
 #include <inttypes.h>
