@@ -18,6 +18,7 @@
 #include <handoffd/front.h>
 #include <handoffd/ways.h>
 #include <common/wire/generated/dserver.h>
+#include <grid/settings/settings.h>
 
 int handoffd_config_vip(const char *text, struct xos_addr *vip, struct xos_addr *contact,
 			struct xos_addr *standby)

@@ -16,6 +16,8 @@
 #include <common/daemon/log.h>
 #include <grid/settings/settings.h>
 #include <common/daemon/upgrade/releases.h>
+#include <grid/agent/service.h>
+#include <grid/users/users.h>
 
 #include "apps.h"
 #include "check.h"
@@ -287,7 +289,8 @@ static int setup_identity(struct handoffd *h)
 	struct agent *a = &h->agent;
 	int err;
 
-	if (check_releases(h) || agent_as_root(a) || agent_become(a, caps) || agent_identify(a))
+	if (check_releases(h) || agent_as_root(a) || agent_become(a, caps) ||
+	    agent_identify(a, &grid_follower))
 		return -1;
 	err = secure_key_derive(h->config.agent.insecure ? &a->key : &a->credentials.seed,
 				SEED_LABEL, h->kernel.seed, KERNEL_SEED_LEN);
@@ -387,7 +390,7 @@ static int setup_sockets(struct handoffd *h)
 					.ctx = &h->hctl };
 	struct control_config c = { .path = h->control_path,
 				    .gid = privs_socket_group(h->config.agent.group),
-				    .users = h->agent.users,
+				    .accounts = users_accounts(h->agent.users),
 				    .request = rights_request };
 	int err;
 

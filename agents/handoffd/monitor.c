@@ -9,6 +9,7 @@
 #include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
 #include <common/nl/generated/xos_handoff_user.h>
+#include <grid/settings/settings.h>
 
 static void put_agent(FILE *f, struct hctl *h)
 {
@@ -108,5 +109,5 @@ static int move(void *ctx, bool tls, const struct xos_addr *addr, char *reason)
 
 void monitor_init(struct monitor *m)
 {
-	conf_http_listen(m->agent, move, m);
+	settings_listen_http(m->agent, move, m);
 }

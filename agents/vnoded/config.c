@@ -13,6 +13,7 @@
 #include <common/daemon/conf/preflight.h>
 #include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
+#include <grid/settings/settings.h>
 #include <select/lang/query.h>
 #include <vnode/container/vnode.h>
 

@@ -11,6 +11,8 @@
 #include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
 #include <common/daemon/upgrade/releases.h>
+#include <grid/agent/service.h>
+#include <grid/users/users.h>
 
 #include <vnoded/http/http.h>
 #include <vnoded/service/files.h>
@@ -41,7 +43,8 @@ static int setup_identity(struct vnoded *d)
 	struct agent *a = &d->agent;
 
 	programs_prepare(d);
-	return agent_as_root(a) || agent_become(a, caps) || agent_identify(a) ? -1 : 0;
+	return agent_as_root(a) || agent_become(a, caps) || agent_identify(a, &grid_follower) ? -1 :
+												0;
 }
 
 static void recv_message(void *ctx, const struct env_peer *from, enum env_channel channel,
@@ -98,7 +101,7 @@ static int setup_control(struct vnoded *d)
 					.ctx = d };
 	struct control_config c = { .path = d->control_path,
 				    .gid = privs_socket_group(d->config.agent.group),
-				    .users = d->agent.users,
+				    .accounts = users_accounts(d->agent.users),
 				    .request = control_request,
 				    .closed = vctl_closed,
 				    .ctx = d };

@@ -4,6 +4,7 @@
 #include <errno.h>
 
 #include <common/daemon/conf/http.h>
+#include <grid/settings/settings.h>
 
 #include <vnoded/http/http.h>
 
@@ -51,7 +52,7 @@ int vnoded_settings_start(struct vnoded *d)
 					       .ctx = d,
 					       .no_implied_address = true };
 
-	conf_http_listen(&d->agent, move_http, d);
+	settings_listen_http(&d->agent, move_http, d);
 	settings_listen(d->agent.settings, &vip);
 	return settings_start(d->agent.settings, apply, d);
 }

@@ -8,6 +8,7 @@
 #include <common/daemon/log.h>
 #include <common/net/dns/server.h>
 #include <common/wire/generated/cache.h>
+#include <grid/settings/settings.h>
 #include <grid/hub/hub.h>
 #include <frontends/http/api/api.h>
 #include <frontends/http/console/console.h>
@@ -273,7 +274,7 @@ void clients_init(struct clients *x, struct agent *agent, struct xosd_config *co
 	node_frontend_set(x->node, frontend_recv, x);
 	for (size_t i = 0; i < sizeof(listeners) / sizeof(*listeners); i++)
 		settings_listen(agent->settings, &listeners[i]);
-	conf_http_listen(agent, move_http, x);
+	settings_listen_http(agent, move_http, x);
 }
 
 void clients_stop(struct clients *x)
@@ -287,4 +288,15 @@ void clients_stop(struct clients *x)
 	desired_update_cancel(&x->cache_update);
 	redis_server_destroy(x->redis);
 	x->redis = NULL;
+}
+
+struct clients_left clients_dismiss(void *clients, enum dismissal how)
+{
+	struct requests *all = ((struct clients *)clients)->requests;
+
+	requests_dismiss(all, how);
+	return (struct clients_left){
+		.redis = all->redis ? redis_server_dismiss(all->redis, how) : 0,
+		.http = all->pages ? pages_dismiss(all->pages, how != DISMISS_NONE) : 0,
+	};
 }

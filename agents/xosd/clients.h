@@ -3,7 +3,7 @@
 #ifndef _XOS_XOSD_CLIENTS_H
 #define _XOS_XOSD_CLIENTS_H
 
-#include <grid/desired/desired.h>
+#include <grid/health/node_health.h>
 #include <frontends/control/requests.h>
 #include <frontends/discovery/zone.h>
 
@@ -31,6 +31,9 @@ void clients_init(struct clients *x, struct agent *agent, struct xosd_config *co
 
 /* After each change of the settings. */
 void clients_configure(struct clients *x);
+
+/* For &probe_targets.dismiss. */
+struct clients_left clients_dismiss(void *clients, enum dismissal how);
 
 /* Harmless for a zeroed @x. */
 void clients_stop(struct clients *x);

@@ -13,6 +13,7 @@
 #include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
 #include <common/env/io/threads.h>
+#include <grid/settings/settings.h>
 #include <frontends/discovery/sources.h>
 #include <frontends/redis/cache/cache.h>
 #include <overlay/ring/ring.h>

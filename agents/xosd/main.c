@@ -25,6 +25,8 @@
 #include <common/env/socket.h>
 #include <common/secure/pki/join.h>
 #include <common/secure/proof.h>
+#include <grid/agent/service.h>
+#include <grid/users/users.h>
 #include <overlay/ring/call.h>
 
 #include "attr_machine.h"
@@ -155,7 +157,7 @@ static int setup_identity(struct xosd *x)
 		return agent_fail("token", reason);
 	err = agent_become(&x->agent, caps) || (join && join_with_token(x));
 	secure_blob_wipe(&x->token);
-	return err || agent_identify(&x->agent) ? -1 : 0;
+	return err || agent_identify(&x->agent, &grid_source) ? -1 : 0;
 }
 
 /* The kernel answers lookups with the keys that this agent has. */
@@ -406,13 +408,12 @@ static int setup_hub(struct xosd *x)
 {
 	int err;
 
-	x->agent.has_store = true;
 	x->hub = (struct desired_hub){ .desired = x->agent.desired,
 				       .select = x->select,
 				       .attributes_changed = attributes_changed,
 				       .ctx = x };
 	x->requests.hub = &x->hub;
-	err = syskeys_file_open(&x->syskeys, &x->requests, x->node);
+	err = syskeys_file_open(&x->syskeys, &x->agent, &x->requests, x->node);
 	if (!err)
 		err = hub_open(&x->hub, x->node, x->config.machine);
 	return err ? agent_fail_errno("desired state", err) : 0;
@@ -420,13 +421,10 @@ static int setup_hub(struct xosd *x)
 
 static int setup_roster(struct xosd *x)
 {
-	const struct roster_config c = { .env = x->agent.env,
+	const struct roster_config c = { .host = x->agent.host,
 					 .node = x->node,
 					 .node_config = &x->node_config,
 					 .store = store_disk_store(x->agent.disk),
-					 .secure = x->agent.secure,
-					 .data_dir = x->config.agent.data_dir,
-					 .run_dir = x->config.agent.run_dir,
 					 .hub = &x->hub };
 
 	x->roster = roster_create(&c);
@@ -521,7 +519,7 @@ static int setup_control(struct xosd *x)
 {
 	struct control_config c = { .path = x->control_path,
 				    .gid = x->socket_group,
-				    .users = x->agent.users,
+				    .accounts = users_accounts(x->agent.users),
 				    .request = identity_request,
 				    .ctx = &x->identity };
 	int err;
@@ -572,7 +570,17 @@ static int setup_settings(struct xosd *x)
 
 static int setup_health(struct xosd *x)
 {
-	x->health = node_health_create(&x->requests, x->agent.desired);
+	const struct probe_targets targets = { .env = x->agent.env,
+					       .node = x->node,
+					       .config = &x->node_config,
+					       .roster = x->roster,
+					       .select = x->select,
+					       .directory = x->directory,
+					       .count = &x->requests.health,
+					       .dismiss = clients_dismiss,
+					       .ctx = &x->clients };
+
+	x->health = node_health_create(&targets, x->agent.desired);
 	return x->health ? 0 : agent_fail_errno("memory", -ENOMEM);
 }
 

@@ -3,33 +3,27 @@
 #ifndef _XOS_XOSD_SYSKEYS_FILE_H
 #define _XOS_XOSD_SYSKEYS_FILE_H
 
-#include <common/daemon/file_writer.h>
+#include <grid/agent/copy_file.h>
 #include <grid/hub/hub.h>
 
+struct agent;
 struct requests;
 
 /**
  * struct syskeys_file - the file system-keys
  * @hub: has the copies
  * @requests: has the front ends, which cache the permissions
- * @env: environment
- * @writer: writes @image
- * @image: contents of the file that is being written
- * @dirty: there are changes that are in neither
- * @timer: starts the next write
+ * @file: saves the copies
  */
 struct syskeys_file {
 	struct desired_hub *hub;
 	struct requests *requests;
-	struct env *env;
-	struct file_writer writer;
-	struct buf image;
-	bool dirty;
-	struct env_timer timer;
+	struct copy_file file;
 };
 
 /* Create @requests->hub->syskeys from the file, before hub_open(). Return: 0 or a negative errno. */
-int syskeys_file_open(struct syskeys_file *f, struct requests *requests, struct node *node);
+int syskeys_file_open(struct syskeys_file *f, const struct agent *agent, struct requests *requests,
+		      struct node *node);
 /* After hub_close(). Harmless for a zeroed @f. */
 void syskeys_file_close(struct syskeys_file *f);
 

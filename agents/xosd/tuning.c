@@ -135,7 +135,7 @@ void tuning_init(struct tuning *t, struct agent *agent, const struct xosd_config
 	t->agent = agent;
 	t->config = config;
 	t->timer = (struct env_timer){ .fire = poll_members, .ctx = t };
-	reports_init(&t->reports, roster, agent->settings);
+	reports_init(&t->reports, roster);
 	agent->watch.polled = disk_polled;
 	agent->watch.ctx = t;
 	disk_polled(t, true);

@@ -8,6 +8,7 @@
 #define _XOS_XOSD_TUNING_H
 
 #include <grid/roster/settings_reports.h>
+#include <grid/settings/settings.h>
 #include <xosd/config.h>
 
 /* @differ_ns: since when a shared setting has differed. @informed: the members have reported. */

@@ -12,14 +12,11 @@
 #include <common/base/assert.h>
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/datadir.h>
-#include <grid/desired/source.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
 #include <common/daemon/notify.h>
 #include <common/daemon/sandbox.h>
-#include <grid/settings/settings.h>
 #include <common/daemon/upgrade/releases.h>
-#include <grid/users/users.h>
 #include <common/env/socket.h>
 #include <common/net/listener_probe.h>
 #include <common/secure/pki/lifetime.h>
@@ -92,7 +89,7 @@ static int load_credentials(struct agent *a)
 	return 0;
 }
 
-int agent_identify(struct agent *a)
+int agent_identify(struct agent *a, const struct agent_service *service)
 {
 	const struct agent_config *c = a->config;
 	char reason[DATADIR_REASON_MAX];
@@ -103,8 +100,8 @@ int agent_identify(struct agent *a)
 		return agent_fail("data-dir", reason);
 	conf_legacy_end(c->data_dir);
 	releases_checked(c->data_dir);
-	a->desired = desired_open(a);
-	return a->desired && !settings_open(a) ? place_open(a) : -1;
+	a->service = service;
+	return service->open(a) ?: place_open(a);
 }
 
 /* The limit that a process begins with is for programs that use select(2). */
@@ -156,7 +153,7 @@ int agent_network(struct agent *a, uint32_t conns_max)
 	xassert(!xos_addr_parse(c->listen, (uint16_t)c->port, &env_config.listen));
 	if (*c->advertise)
 		xassert(!xos_addr_parse(c->advertise, 0, &env_config.advertise));
-	err = env_uv_create(&env_config, &a->env) ?: desired_attach(a->desired);
+	err = env_uv_create(&env_config, &a->env);
 	if (err)
 		return agent_fail_errno("event loop", err);
 	log_pairs_apply(env_uv_env(a->env), &c->log);
@@ -164,9 +161,8 @@ int agent_network(struct agent *a, uint32_t conns_max)
 	secure_key_wipe(&a->key);
 	if (err)
 		return agent_fail_errno("authentication", err);
-	a->users = users_create(a);
-	if (!a->users)
-		return agent_fail_errno("users", -ENOMEM);
+	if (a->service->attach(a))
+		return -1;
 	if (c->insecure)
 		log_say(ENV_WARN,
 			"INSECURE: anyone who has the group key is a member of this grid");
@@ -286,7 +282,7 @@ void agent_reload(void *ctx)
 {
 	struct agent *a = ctx;
 
-	if (!settings_reload(a->settings))
+	if (!a->service->reload(a))
 		return;
 	secure_reload(a->secure);
 	log_pairs_apply(env_uv_env(a->env), &a->config->log);
@@ -351,11 +347,8 @@ static void check_listeners(void *ctx)
 
 int agent_run(struct agent *a)
 {
-	if (!a->has_store) {
-		a->follower = desired_follow(a->desired);
-		if (!a->follower)
-			return -agent_fail_errno("desired state", -ENOMEM);
-	}
+	if (a->service->run && a->service->run(a))
+		return 1;
 	a->expiry = (struct env_timer){ .fire = check_expiry, .ctx = a };
 	check_expiry(a);
 	a->listeners = (struct env_timer){ .fire = check_listeners, .ctx = a };
@@ -369,9 +362,6 @@ int agent_run(struct agent *a)
 
 void agent_end(struct agent *a)
 {
-	settings_close(a->settings);
-	desired_unfollow(a->follower);
-	desired_detach(a->desired);
 	disk_watch_stop(&a->watch);
 	store_sqlite_close(a->store);
 	store_disk_close(a->disk);
@@ -382,11 +372,13 @@ void agent_end(struct agent *a)
 			env_uv_signal_del(a->signals[i]);
 		env_uv_async_del(a->store_wake);
 	}
-	users_destroy(a->users);
+	if (a->host)
+		a->service->detach(a);
 	secure_stop(a->secure);
 	env_uv_destroy(a->env);
 	secure_destroy(a->secure);
-	desired_close(a->desired);
+	if (a->host)
+		a->service->close(a);
 	credentials_exit(&a->credentials);
 	secure_key_wipe(&a->key);
 	if (a->lock_fd >= 0)

@@ -72,6 +72,24 @@ struct agent_config {
 	struct config_origin origin;
 };
 
+/**
+ * struct agent_service - callbacks into the grid service; an int is 0, or -1 after logging why
+ * @open: the data directory is locked; may change the configuration
+ * @attach: the event loop and the guard exist, and no peer can connect yet
+ * @run: the agent is about to serve; may be NULL
+ * @reload: read the configuration file again; returns false if nothing has changed
+ * @detach: before the event loop is destroyed
+ * @close: after that
+ */
+struct agent_service {
+	int (*open)(struct agent *a);
+	int (*attach)(struct agent *a);
+	int (*run)(struct agent *a);
+	bool (*reload)(struct agent *a);
+	void (*detach)(struct agent *a);
+	void (*close)(struct agent *a);
+};
+
 #define AGENT_SIGNALS 3
 
 /**
@@ -101,8 +119,8 @@ struct agent_config {
  * @listeners: probes the ports for clients
  * @watchdog: tells the service manager that the loop runs
  * @desired: the grid's desired state, from agent_identify() on
- * @has_store: set by xosd, which updates @desired itself
- * @follower: updates @desired in the other agents
+ * @service: maintains @users, @settings, @desired and @host, which are opaque in this directory
+ * @host: its state; NULL if it has nothing to release
  */
 struct agent {
 	struct agent_config *config;
@@ -130,8 +148,8 @@ struct agent {
 	struct env_timer listeners;
 	struct env_timer watchdog;
 	struct desired *desired;
-	bool has_store;
-	struct desired_follower *follower;
+	const struct agent_service *service;
+	struct grid_host *host;
 };
 
 /**
@@ -182,13 +200,14 @@ int agent_become(struct agent *a, const int *caps);
 /**
  * agent_identify() - load the credentials, and lock the data folder
  * @a: agent
+ * @service: see grid/agent/service.h
  *
  * Identity and the grid's name come from the certificate; in insecure mode from the
  * data folder and the configuration.
  *
  * Return: 0 or -1.
  */
-int agent_identify(struct agent *a);
+int agent_identify(struct agent *a, const struct agent_service *service);
 
 /**
  * agent_network() - make the event loop, and listen; with as many descriptors as the system allows

@@ -58,7 +58,7 @@ typedef void (*control_request_fn)(void *ctx, struct control_client *client, uin
  * struct control_config - a control socket
  * @path: where; what is there and is a socket is replaced
  * @gid: group that may connect; (gid_t)-1 for none
- * @users: also admit mapped accounts, whose requests @request must check; may be NULL
+ * @accounts: also admit mapped accounts, whose requests @request must check; may be NULL
  * @request: called for each request
  * @closed: called when a client is gone, before its last reference is put; may be NULL
  * @ctx: argument of both
@@ -66,7 +66,7 @@ typedef void (*control_request_fn)(void *ctx, struct control_client *client, uin
 struct control_config {
 	const char *path;
 	gid_t gid;
-	struct users *users;
+	struct control_accounts *accounts;
 	control_request_fn request;
 	void (*closed)(void *ctx, struct control_client *client);
 	void *ctx;
@@ -145,8 +145,8 @@ void control_local_set_user(struct control_client *c, const char *name, bool adm
 /* The user for whom a client acts. Valid as long as @c. */
 const struct xos_user *control_client_user(struct control_client *c);
 
-/* For an account that is mapped to a user of the grid, &control_config.users; otherwise NULL. */
-const struct users *control_client_mapped(const struct control_client *c);
+/* For an account that is mapped to a user of the grid, &control_config.accounts; otherwise NULL. */
+const struct control_accounts *control_client_mapped(const struct control_client *c);
 
 /* Was it made by control_local_open()? */
 bool control_client_local(const struct control_client *c);

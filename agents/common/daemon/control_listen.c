@@ -39,53 +39,49 @@ static bool is_admin(const struct ucred *cred)
 	return !cred->uid || cred->uid == geteuid();
 }
 
-static struct credential mapping_of(const struct control_server *s, const struct ucred *cred)
+static struct account_mapping mapping_of(const struct control_server *s, const struct ucred *cred)
 {
-	struct credential c = { 0 };
+	const struct control_accounts *a = s->config.accounts;
 
-	if (s->config.users && !is_admin(cred))
-		credential_by_uid(users_view(s->config.users), cred->uid, &c);
-	return c;
+	return a && !is_admin(cred) ? a->find(a->ctx, cred->uid) : (struct account_mapping){ 0 };
 }
 
 /* A mapping overrides the group, so that an account gains nothing when its user is deleted. */
 static bool may_connect(const struct control_server *s, int fd, struct ucred *cred,
-			struct credential *mapping)
+			struct account_mapping *mapping)
 {
 	socklen_t len = sizeof(*cred);
 
 	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, cred, &len))
 		return false;
 	*mapping = mapping_of(s, cred);
-	if (mapping->entry)
+	if (*mapping->user)
 		return !mapping->revoked;
 	return is_admin(cred) || in_group(fd, cred, s->config.gid);
 }
 
-static void accounts_changed(void *ctx)
+void control_accounts_changed(const struct control_accounts *accounts)
 {
-	struct control_server *s = ctx;
+	struct control_server *s = accounts->server;
 	mode_t mode = s->config.gid == (gid_t)-1 ? 0600 : 0660;
 	struct control_client *c, *next;
 
-	credential_for_each(mapping, users_view(s->config.users)) {
-		if (mapping.value.has_uid && !mapping.revoked)
-			mode = 0666;
-	}
+	if (accounts->any(accounts->ctx))
+		mode = 0666;
 	if (chmod(s->config.path, mode))
 		env_log(env_uv_env(s->env), ENV_WARN, ENV_SUB_CONTROL,
 			"cannot set the mode of %s: %s", s->config.path, strerror(errno));
 	cds_list_for_each_entry_safe(c, next, &s->clients, node) {
-		const struct credential now = mapping_of(s, &c->cred);
+		const struct account_mapping now = mapping_of(s, &c->cred);
 
 		if (now.revoked || strcmp(now.user, c->mapped ? c->user.name : "") != 0)
 			control_client_close(c);
 	}
 }
 
-const struct users *control_client_mapped(const struct control_client *c)
+const struct control_accounts *control_client_mapped(const struct control_client *c)
 {
-	return c->mapped ? c->server->config.users : NULL;
+	return c->mapped ? c->server->config.accounts : NULL;
 }
 
 static void say_refused(struct control_server *s, const struct ucred *cred, const char *why)
@@ -167,7 +163,7 @@ static void listen_again(void *ctx)
 static void server_ready(void *ctx, int events)
 {
 	struct control_server *s = ctx;
-	struct credential mapping = { 0 };
+	struct account_mapping mapping = { 0 };
 	struct ucred cred;
 	int fd = -1;
 
@@ -249,10 +245,10 @@ int control_server_create(struct env_uv *env, const struct control_config *confi
 		control_server_destroy(s);
 		return err;
 	}
-	if (config->users) {
-		s->accounts = (struct desired_watch){ .changed = accounts_changed, .ctx = s };
-		users_watch(config->users, &s->accounts);
-		accounts_changed(s);
+	if (config->accounts) {
+		xassert(!config->accounts->server);
+		config->accounts->server = s;
+		control_accounts_changed(config->accounts);
 	}
 	*out = s;
 	return 0;
@@ -266,7 +262,8 @@ void control_server_destroy(struct control_server *s)
 		return;
 	cds_list_for_each_entry_safe(c, next, &s->clients, node)
 		control_client_close(c);
-	desired_unwatch(&s->accounts);
+	if (s->config.accounts)
+		s->config.accounts->server = NULL;
 	env_timer_cancel(env_uv_env(s->env), &s->again);
 	env_uv_poll_del(s->poll);
 	env_uv_async_del(s->wake);

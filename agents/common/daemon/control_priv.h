@@ -6,7 +6,7 @@
 #include <sys/socket.h>
 
 #include <common/daemon/control.h>
-#include <grid/users/users.h>
+#include <common/daemon/control_accounts.h>
 #include <common/env/ratelimit.h>
 #include <common/env/slots.h>
 
@@ -59,7 +59,6 @@ struct control_server {
 	struct control_counters counters;
 	struct ratelimit limit;
 	struct slots slots;
-	struct desired_watch accounts;
 	unsigned int pipes;
 	int fd;
 	uint8_t room[CONTROL_MSG_MAX];

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <common/daemon/place.h>
 
-#include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -46,20 +45,6 @@ static bool text_read(const struct agent *a, const char *name, char *out, size_t
 		close(fd);
 	out[n < 0 ? 0 : n] = 0;
 	return n >= 0;
-}
-
-const char *place_text(const char *machine, const struct xos_addr *addr, char *out)
-{
-	char text[XOS_ADDR_STR_MAX];
-
-	xos_addr_format(addr, text);
-	if (*machine)
-		snprintf(out, PLACE_TEXT_MAX, "machine %.63s (%s)", machine, text);
-	else
-		snprintf(out, PLACE_TEXT_MAX, "the node at %s", text);
-	for (char *c = out; *c; c++)
-		*c = iscntrl((unsigned char)*c) ? '?' : *c;
-	return out;
 }
 
 static int refusal_log(const struct agent *a, const char *why)

@@ -10,7 +10,7 @@
 #include <common/base/assert.h>
 #include <common/base/list.h>
 #include <common/daemon/ask.h>
-#include <grid/users/users.h>
+#include <common/daemon/control_accounts.h>
 #include <common/env/ratelimit.h>
 #include <common/wire/generated/control.h>
 
@@ -129,11 +129,11 @@ static void answered(void *ctx, int err, struct bytes text)
 static bool refuse_mapped(struct rights *r, struct control_client *client, uint16_t type,
 			  struct bytes msg)
 {
-	const struct users *users = control_client_mapped(client);
+	const struct control_accounts *accounts = control_client_mapped(client);
 	const char *user = control_client_user(client)->name;
 	char text[CONTROL_TEXT_MAX];
 
-	if (!users || users_permit_service(users, user, type, msg))
+	if (!accounts || accounts->permits(accounts->ctx, user, type, msg))
 		return false;
 	snprintf(text, sizeof(text),
 		 "user %s may only call the virtual nodes that 'xosctl user show' lists for it",

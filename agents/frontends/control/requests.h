@@ -19,6 +19,8 @@
 #include <common/store/store_disk.h>
 #include <common/wire/generated/control.h>
 
+#include <common/secure/secure.h>
+#include <grid/health/counters.h>
 #include <grid/roster/roster.h>
 #include <kv/runner/session.h>
 #include <node/kernel_lookup.h>
@@ -61,18 +63,6 @@ struct api_counters {
 	uint64_t denied;
 	uint64_t throttled;
 	uint64_t json_waits;
-};
-
-/**
- * struct health_counters - since start
- * @probes: Requests that the node has made to check its own services.
- * @probes_failed: Health probes that failed.
- * @waits_ended: Waiting requests that were ended because the node could not serve or was drained.
- */
-struct health_counters {
-	uint64_t probes;
-	uint64_t probes_failed;
-	uint64_t waits_ended;
 };
 
 /**

@@ -10,12 +10,7 @@
 #include <directory/spaces.h>
 #include <grid/hub/sync.h>
 #include <kv/acl/acl.h>
-#include <pubsub/pubsub.h>
-
-/* Letters after PUBSUB_PREFIX. */
-#define TOPIC_HEAD   't'
-#define TOPIC_BATCH  'b'
-#define TOPIC_CURSOR 'c'
+#include <pubsub/key_kinds.h>
 
 /* Does the key store a topic, its messages, or the position of a named subscriber? */
 static inline bool system_key_of_topic(struct bytes key)

@@ -199,12 +199,12 @@ static void put_roster(FILE *f, struct roster *r)
 {
 	char addr[XOS_ADDR_STR_MAX];
 	bool any = false;
+	const struct host_status host = host_status(r->config.host);
 
-	roster_measure_disk(r);
 	metrics_gauge(f, "disk_free_bytes", "bytes", "Space available in the data directory.",
-		      (double)r->disk_free);
+		      (double)host.disk_free);
 	metrics_gauge(f, "disk_size_bytes", "bytes", "Size of the data directory's file system.",
-		      (double)r->disk_size);
+		      (double)host.disk_size);
 	metrics_gauge(f, "grid_nodes", NULL, "Members of the grid, whether they respond or not.",
 		      r->n - roster_count(r, ROSTER_RETIRED));
 	metrics_gauge(f, "grid_nodes_up", NULL, "Members that own an arc and respond to this node.",

@@ -11,12 +11,11 @@
 #define _XOS_DESIRED_H
 
 #include <common/base/list.h>
-#include <common/daemon/ask.h>
 #include <grid/desired/state.h>
+#include <grid/host/host.h>
 
 #define DESIRED_BUSY_MAX 200
 
-struct agent;
 struct desired;
 
 /**
@@ -73,12 +72,14 @@ bool desired_drained(const struct desired *d);
  *	outcome is unknown. The agent's copy may follow after this call
  * @ctx: its argument
  * @version: on success, the new version
+ * @host: private
  * @ask: private
  */
 struct desired_update {
 	void (*done)(void *ctx, int err, struct bytes why);
 	void *ctx;
 	uint64_t version;
+	struct grid_host *host;
 	struct ask ask;
 };
 
@@ -88,9 +89,7 @@ int desired_update(struct desired *d, struct desired_update *u,
 /* Harmless for an update that is zeroed or has ended. */
 void desired_update_cancel(struct desired_update *u);
 
-/* Read an agent's copy without locking it; empty if there is none. Return: 0 or a negative errno. */
-int desired_load(const char *data_dir, struct desired_state **out);
-
+struct grid_host *desired_host(const struct desired *d);
 struct desired_counters *desired_counters(struct desired *d);
 
 #endif

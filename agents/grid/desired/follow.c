@@ -4,7 +4,6 @@
 
 #include <stdlib.h>
 
-#include <common/daemon/agent.h>
 #include <common/daemon/control.h>
 #include <common/env/level.h>
 
@@ -16,6 +15,9 @@
 
 struct desired_follower {
 	struct desired *desired;
+	struct grid_host *host;
+	struct bytes agent;
+	struct xos_addr addr;
 	struct env_timer timer;
 	struct desired_response response;
 	int err;
@@ -26,14 +28,13 @@ static void request_next(void *ctx)
 {
 	struct desired_follower *f = ctx;
 	const struct desired_state *s = desired_current(f->desired);
-	const struct agent *a = desired_agent(f->desired);
 	uint8_t mem[WIRE_DESIRED_FOLLOW_SIZE_MAX];
 	struct buf b = buf_of(mem, sizeof(mem));
 	char why[DESIRED_BUSY_MAX];
 	const struct wire_desired_follow m = {
 		.seq = 1,
-		.agent = bytes_of(a->program, strcspn(a->program, " ")),
-		.addr = env_uv_self(a->env)->addr,
+		.agent = f->agent,
+		.addr = f->addr,
 		.origin = s->origin,
 		.version = s->version,
 		.saved = desired_saved(f->desired),
@@ -42,9 +43,8 @@ static void request_next(void *ctx)
 		.has_level = true,
 	};
 
-	if (wire_desired_follow_encode(&m, &b) ||
-	    ask_begin(&f->ask, a->config->run_dir, buf_bytes(&b)))
-		env_timer_set(env_uv_env(a->env), &f->timer, RETRY_NS);
+	if (wire_desired_follow_encode(&m, &b) || host_ask_begin(f->host, &f->ask, buf_bytes(&b)))
+		env_timer_set(f->host->env, &f->timer, RETRY_NS);
 }
 
 static void response_item(void *ctx, uint16_t type, struct bytes msg)
@@ -61,7 +61,7 @@ static int apply(struct desired *d, const struct desired_response *r)
 	int err;
 
 	desired_set_machine(d, r->machine);
-	env_uv_env(desired_agent(d)->env)->feature_level = r->head.level;
+	desired_host(d)->env->feature_level = r->head.level;
 	if (!r->len) {
 		if (r->head.fresh && r->head.origin == current->origin &&
 		    r->head.version == current->version)
@@ -71,8 +71,10 @@ static int apply(struct desired *d, const struct desired_response *r)
 	err = desired_state_decode(bytes_of(r->data, r->len), &s);
 	if (err)
 		desired_counters(d)->malformed++;
-	else
+	else if (desired_state_supersedes(s, r->head.fresh, current->origin, current->version))
 		desired_adopt(d, s, r->head.fresh);
+	else
+		free(s);
 	return err;
 }
 
@@ -84,10 +86,11 @@ static void response_done(void *ctx, int err, struct bytes text)
 	free(f->response.data);
 	f->response = (struct desired_response){ .len = 0 };
 	f->err = 0;
-	env_timer_set(env_uv_env(f->ask.env), &f->timer, err ? RETRY_NS : PAUSE_NS);
+	env_timer_set(f->host->env, &f->timer, err ? RETRY_NS : PAUSE_NS);
 }
 
-struct desired_follower *desired_follow(struct desired *d)
+struct desired_follower *desired_follow(struct desired *d, const char *program,
+					const struct xos_addr *addr)
 {
 	struct desired_follower *f = calloc(1, sizeof(*f));
 
@@ -95,7 +98,9 @@ struct desired_follower *desired_follow(struct desired *d)
 		return NULL;
 	f->desired = d;
 	f->timer = (struct env_timer){ .fire = request_next, .ctx = f };
-	f->ask.env = desired_agent(d)->env;
+	f->host = desired_host(d);
+	f->agent = bytes_of(program, strcspn(program, " "));
+	f->addr = *addr;
 	f->ask.item = response_item;
 	f->ask.done = response_done;
 	f->ask.ctx = f;
@@ -107,8 +112,8 @@ void desired_unfollow(struct desired_follower *f)
 {
 	if (!f)
 		return;
-	ask_end(&f->ask);
-	env_timer_cancel(env_uv_env(f->ask.env), &f->timer);
+	host_ask_end(f->host, &f->ask);
+	env_timer_cancel(f->host->env, &f->timer);
 	free(f->response.data);
 	free(f);
 }
@@ -135,17 +140,18 @@ int desired_update(struct desired *d, struct desired_update *u,
 	struct buf b = buf_of(malloc(CONTROL_MSG_MAX), CONTROL_MSG_MAX);
 	int err = b.data ? desired_update_encode(1, changes, n, &b) : -ENOMEM;
 
-	u->ask.env = desired_agent(d)->env;
+	u->host = desired_host(d);
 	u->ask.item = update_item;
 	u->ask.done = update_done;
 	u->ask.ctx = u;
 	if (!err)
-		err = ask_begin(&u->ask, desired_agent(d)->config->run_dir, buf_bytes(&b));
+		err = host_ask_begin(u->host, &u->ask, buf_bytes(&b));
 	free(b.data);
 	return err;
 }
 
 void desired_update_cancel(struct desired_update *u)
 {
-	ask_end(&u->ask);
+	if (u->host)
+		host_ask_end(u->host, &u->ask);
 }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "placement.h"
 
+#include <stdio.h>
+
 #include <common/base/siphash.h>
-#include <common/daemon/agent.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/desired.h>
 
@@ -107,14 +108,14 @@ int placement_start(struct desired *d, struct placement *p, struct bytes query)
 	p->n = 0;
 	p->ranked = false;
 	p->desired = d;
-	p->ask.env = desired_agent(d)->env;
 	p->ask.item = response_item;
 	p->ask.done = response_done;
 	p->ask.ctx = p;
-	return ask_begin(&p->ask, desired_agent(d)->config->run_dir, buf_bytes(&b));
+	return host_ask_begin(desired_host(d), &p->ask, buf_bytes(&b));
 }
 
 void placement_cancel(struct placement *p)
 {
-	ask_end(&p->ask);
+	if (p->desired)
+		host_ask_end(desired_host(p->desired), &p->ask);
 }

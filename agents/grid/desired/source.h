@@ -7,15 +7,18 @@
 
 #define DESIRED_MACHINE_MAX 64
 
-/* Load the copy from the data directory. Return: NULL after logging an error. */
-struct desired *desired_open(struct agent *a);
-/* Once the agent has its event loop. Return: 0 or a negative errno. */
-int desired_attach(struct desired *d);
-/* Before and after the event loop is destroyed. NULL is ignored. */
-void desired_detach(struct desired *d);
-void desired_close(struct desired *d);
+/* @image: an earlier desired_image(), or empty. Return: as desired_state_decode(). */
+int desired_create(struct grid_host *host, struct bytes image, struct desired **out);
+/* NULL is ignored. */
+void desired_destroy(struct desired *d);
 
-struct agent *desired_agent(const struct desired *d);
+/* The copy, encoded for the disk. Its @data is for free(), and NULL without memory. */
+struct buf desired_image(struct desired *d);
+/* The last image is durable, unless there is a @failure. */
+void desired_image_saved(struct desired *d, const char *failure);
+
+/* Assert the invariants. */
+void desired_check(const struct desired *d);
 
 /* Make @s, which is then owned by @d, the current version. @fresh implies desired_confirm(). */
 void desired_adopt(struct desired *d, struct desired_state *s, bool fresh);
@@ -31,7 +34,8 @@ const char *desired_busy(struct desired *d, char why[DESIRED_BUSY_MAX]);
 struct desired_follower;
 
 /* Follow the xosd of this machine, whenever it runs. Return: NULL without memory. */
-struct desired_follower *desired_follow(struct desired *d);
+struct desired_follower *desired_follow(struct desired *d, const char *program,
+					const struct xos_addr *addr);
 void desired_unfollow(struct desired_follower *f);
 
 #endif

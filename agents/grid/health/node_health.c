@@ -5,23 +5,21 @@
 #include <stdlib.h>
 
 #include <common/daemon/health.h>
-#include <frontends/redis/server/redis_server.h>
+#include <kv/api/node_txn.h>
 
 #include "probes.h"
 
 /* A node that catches up faster than this reports no problem. */
 #define BEHIND_TICKS PROBE_TICKS(2 * ENV_SEC)
 
-/* @redis_clients and @http_clients: those that remain while clients are sent away. */
 struct node_health {
-	struct requests *all;
+	struct probe_targets all;
 	struct desired *desired;
 	struct desired_watch watch;
 	struct env_timer timer;
 	struct quorum_probe quorum;
 	struct service_probes *services;
-	uint32_t redis_clients;
-	uint32_t http_clients;
+	struct clients_left clients;
 	uint32_t behind_ticks;
 };
 
@@ -29,7 +27,7 @@ static enum dismissal dismissal_of(const struct node_health *h)
 {
 	if (h->quorum.failing)
 		return DISMISS_OUTAGE;
-	if (desired_drained(h->desired) || txn_time_status(node_txns(h->all->node)) == -ETIME)
+	if (desired_drained(h->desired) || txn_time_status(node_txns(h->all.node)) == -ETIME)
 		return DISMISS_GRACEFUL;
 	return DISMISS_NONE;
 }
@@ -37,12 +35,8 @@ static enum dismissal dismissal_of(const struct node_health *h)
 static void dismiss_clients(void *ctx)
 {
 	struct node_health *h = ctx;
-	enum dismissal how = dismissal_of(h);
-	struct requests *all = h->all;
 
-	requests_dismiss(all, how);
-	h->redis_clients = all->redis ? redis_server_dismiss(all->redis, how) : 0;
-	h->http_clients = all->pages ? pages_dismiss(all->pages, how != DISMISS_NONE) : 0;
+	h->clients = h->all.dismiss(h->all.ctx, dismissal_of(h));
 }
 
 static bool clients_remain(void *ctx, char why[DESIRED_BUSY_MAX])
@@ -50,13 +44,13 @@ static bool clients_remain(void *ctx, char why[DESIRED_BUSY_MAX])
 	const struct node_health *h = ctx;
 
 	snprintf(why, DESIRED_BUSY_MAX, "%u Redis and %u HTTP clients are still connected",
-		 h->redis_clients, h->http_clients);
-	return h->redis_clients || h->http_clients;
+		 h->clients.redis, h->clients.http);
+	return h->clients.redis || h->clients.http;
 }
 
 static void check_catch_up(struct node_health *h)
 {
-	h->behind_ticks = dht_catching_up(node_dht(h->all->node)) ? h->behind_ticks + 1 : 0;
+	h->behind_ticks = dht_catching_up(node_dht(h->all.node)) ? h->behind_ticks + 1 : 0;
 	if (h->behind_ticks < BEHIND_TICKS)
 		health_clear(HEALTH_replica_behind, "this node has caught up");
 	else
@@ -69,7 +63,7 @@ static void tick(void *ctx)
 {
 	struct node_health *h = ctx;
 
-	env_timer_set(env_uv_env(h->all->env), &h->timer, PROBE_TICK_NS);
+	env_timer_set(env_uv_env(h->all.env), &h->timer, PROBE_TICK_NS);
 	check_catch_up(h);
 	quorum_probe_tick(&h->quorum);
 	if (h->quorum.active)
@@ -77,18 +71,18 @@ static void tick(void *ctx)
 	dismiss_clients(h);
 }
 
-struct node_health *node_health_create(struct requests *all, struct desired *desired)
+struct node_health *node_health_create(const struct probe_targets *all, struct desired *desired)
 {
 	struct node_health *h = calloc(1, sizeof(*h));
 
 	if (h)
-		h->services = service_probes_create(all);
+		h->services = service_probes_create(&h->all);
 	if (!h || !h->services) {
 		free(h);
 		return NULL;
 	}
-	h->all = all;
-	h->quorum.all = all;
+	h->all = *all;
+	h->quorum.all = &h->all;
 	h->desired = desired;
 	h->watch = (struct desired_watch){ .changed = dismiss_clients,
 					   .busy = clients_remain,
@@ -103,7 +97,7 @@ void node_health_destroy(struct node_health *h)
 {
 	if (!h)
 		return;
-	env_timer_cancel(env_uv_env(h->all->env), &h->timer);
+	env_timer_cancel(env_uv_env(h->all.env), &h->timer);
 	desired_unwatch(&h->watch);
 	quorum_probe_stop(&h->quorum);
 	service_probes_destroy(h->services);

@@ -8,7 +8,7 @@
 
 #include <errno.h>
 
-#include <frontends/control/requests.h>
+#include "node_health.h"
 
 #define PROBE_TICK_NS	(250 * ENV_MS)
 #define PROBE_TICKS(ns) ((uint32_t)((ns) / PROBE_TICK_NS))
@@ -35,7 +35,7 @@ struct probe_read {
  * @reads: the reads
  */
 struct quorum_probe {
-	struct requests *all;
+	const struct probe_targets *all;
 	bool active;
 	bool failing;
 	uint32_t silent;
@@ -61,7 +61,7 @@ void quorum_probe_tick(struct quorum_probe *q);
 void quorum_probe_stop(struct quorum_probe *q);
 
 /* Return: NULL without memory. */
-struct service_probes *service_probes_create(struct requests *all);
+struct service_probes *service_probes_create(const struct probe_targets *all);
 /* With @cut_off, the probes that need the key store pause: their failure is known. */
 void service_probes_tick(struct service_probes *s, bool cut_off);
 void service_probes_destroy(struct service_probes *s);

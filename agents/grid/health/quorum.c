@@ -68,7 +68,7 @@ static void read_start(struct quorum_probe *q, struct dht_op *op, struct bytes k
 			       .timeout_ns = QUORUM_READS * PROBE_TICK_NS };
 	if (reserved)
 		op->timeout_ns = patience_ns(q);
-	q->all->health.probes++;
+	q->all->count->probes++;
 	dht_op_start(node_dht(q->all->node), op);
 }
 
@@ -77,7 +77,7 @@ static void read_done(struct dht_op *op)
 	struct quorum_probe *q = op->ctx;
 
 	if (!probe_read_succeeded(op)) {
-		q->all->health.probes_failed++;
+		q->all->count->probes_failed++;
 		return;
 	}
 	q->silent = 0;
@@ -133,7 +133,7 @@ static void report(struct quorum_probe *q)
 			      "the other nodes");
 }
 
-static bool is_member(const struct requests *all)
+static bool is_member(const struct probe_targets *all)
 {
 	struct ring_view view;
 

@@ -5,8 +5,11 @@
 #include <stdlib.h>
 
 #include <common/daemon/health.h>
-#include <frontends/control/system_keys.h>
+#include <directory/directory.h>
+#include <directory/spaces.h>
 #include <kv/api/node_txn.h>
+#include <pubsub/key_kinds.h>
+#include <select/routing/select.h>
 
 #define PERIOD_TICKS	 PROBE_TICKS(5 * ENV_SEC)
 #define RETRY_TICKS	 PROBE_TICKS(ENV_SEC)
@@ -31,7 +34,7 @@ struct progress {
 };
 
 struct service_probes {
-	struct requests *all;
+	const struct probe_targets *all;
 	struct progress progress[SERVICES];
 	struct probe_read range;
 	struct probe_read topic;
@@ -230,8 +233,8 @@ static void finish(struct service_probes *s, enum service which, bool success)
 {
 	struct progress *p = &s->progress[which];
 
-	s->all->health.probes++;
-	s->all->health.probes_failed += !success;
+	s->all->count->probes++;
+	s->all->count->probes_failed += !success;
 	if (success) {
 		*p = (struct progress){ .pause = PERIOD_TICKS };
 		health_clear(services[which].problem, services[which].recovery);
@@ -261,7 +264,7 @@ void service_probes_tick(struct service_probes *s, bool cut_off)
 	}
 }
 
-struct service_probes *service_probes_create(struct requests *all)
+struct service_probes *service_probes_create(const struct probe_targets *all)
 {
 	struct service_probes *s = calloc(1, sizeof(*s));
 

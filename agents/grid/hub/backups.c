@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include <common/daemon/health.h>
+#include <common/daemon/health_table.h>
 
 /* Covers the period of the timer and the allowed difference of clocks. */
 #define SLACK_S 360
@@ -47,25 +47,25 @@ bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct bac
 	return true;
 }
 
-void backups_report(const struct desired_state *s, uint64_t now_s)
+void backups_report(struct health_table *health, const struct desired_state *s, uint64_t now_s)
 {
 	struct backups_summary sum;
 
 	if (!backups_summarize(s, now_s, &sum)) {
-		health_clear(HEALTH_backup, "no backups are scheduled");
+		health_unset(health, HEALTH_backup, "no backups are scheduled");
 	} else if (sum.failed) {
 		struct bytes why = backups_result(s, sum.failed).error;
 
-		health_report(HEALTH_backup, HEALTH_WARNING,
-			      "the scheduled backup on %s failed: %.*s; correct that and run "
-			      "\"xosctl backup run now\" there",
-			      sum.failed, (int)why.len, why.data);
+		health_set(health, HEALTH_backup, HEALTH_WARNING,
+			   "the scheduled backup on %s failed: %.*s; correct that and run "
+			   "\"xosctl backup run now\" there",
+			   sum.failed, (int)why.len, why.data);
 	} else if (sum.age_s > sum.max_age_s) {
-		health_report(HEALTH_backup, HEALTH_WARNING,
-			      "no scheduled backup has completed for %" PRIu64 " minutes; check "
-			      "\"xosctl backup schedule show\" and xos-backup.timer",
-			      sum.age_s / 60);
+		health_set(health, HEALTH_backup, HEALTH_WARNING,
+			   "no scheduled backup has completed for %" PRIu64 " minutes; check "
+			   "\"xosctl backup schedule show\" and xos-backup.timer",
+			   sum.age_s / 60);
 	} else {
-		health_clear(HEALTH_backup, "the scheduled backups are up to date");
+		health_unset(health, HEALTH_backup, "the scheduled backups are up to date");
 	}
 }

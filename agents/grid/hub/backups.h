@@ -34,7 +34,9 @@ struct backups_summary {
 /* Return: false if backups are not scheduled. */
 bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct backups_summary *out);
 
+struct health_table;
+
 /* Report or clear the problem "backup". */
-void backups_report(const struct desired_state *s, uint64_t now_s);
+void backups_report(struct health_table *health, const struct desired_state *s, uint64_t now_s);
 
 #endif

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "hub.h"
 
-#include <common/daemon/agent.h>
+#include <stdio.h>
+
 #include <common/env/level.h>
 
 #include "backups.h"
@@ -12,7 +13,7 @@
 
 static struct env *env_of(const struct desired_hub *h)
 {
-	return env_uv_env(desired_agent(h->desired)->env);
+	return desired_host(h->desired)->env;
 }
 
 static uint64_t now_ns(const struct desired_hub *h)
@@ -29,7 +30,8 @@ static void check_backups(void *ctx)
 {
 	struct desired_hub *h = ctx;
 
-	backups_report(desired_current(h->desired), env_wall(env_of(h)) / ENV_SEC);
+	backups_report(desired_host(h->desired)->health, desired_current(h->desired),
+		       env_wall(env_of(h)) / ENV_SEC);
 	env_timer_set(env_of(h), &h->timer, BACKUPS_NS);
 }
 

@@ -7,8 +7,7 @@
 
 #include <stdlib.h>
 
-#include <common/daemon/agent.h>
-#include <common/daemon/log.h>
+#include <common/base/assert.h>
 #include <kv/api/txn.h>
 
 #define POLL_NS	   ENV_SEC
@@ -79,6 +78,7 @@ static struct desired_job *due_job(struct desired_sync *s)
 
 static void round_end(struct desired_sync *s)
 {
+	xassert(s->running && !s->next);
 	s->running = false;
 	env_timer_set(s->env, &s->timer, s->poked || !cds_list_empty(&s->jobs) ? 0 : POLL_NS);
 }
@@ -121,6 +121,8 @@ static void committed(struct txn_run *run)
 	bool conflict = run->status == -EEXIST || run->status == -ECANCELED;
 	struct desired_state *next = s->next;
 
+	/* The copy has not changed since the update was derived from it. */
+	xassert(!next || next->version == desired_current(s->desired)->version + 1);
 	s->next = NULL;
 	if (next && !run->status)
 		syskeys_written(s->syskeys, SYSKEY_DESIRED, &run->version, next->encoded);
@@ -212,7 +214,7 @@ static void state_read(struct dht_op *op)
 	if (state->version < copy->version) {
 		free(state);
 		desired_counters(s->desired)->restored++;
-		log_say(ENV_WARN,
+		env_log(s->env, ENV_WARN, ENV_SUB_MAIN,
 			"the store has lost the desired state; restoring this node's copy");
 		commit(s, copy);
 		return;
@@ -261,6 +263,7 @@ static void round_start(void *ctx)
 	struct desired_sync *s = ctx;
 	bool idle = !s->poked && cds_list_empty(&s->jobs);
 
+	xassert(!s->running && !s->next && !s->committing);
 	s->running = true;
 	s->poked = false;
 	s->round++;
@@ -317,7 +320,7 @@ struct desired_sync *desired_sync_create(struct desired *d, struct node *node,
 	s->desired = d;
 	s->node = node;
 	s->syskeys = syskeys;
-	s->env = env_uv_env(desired_agent(d)->env);
+	s->env = desired_host(d)->env;
 	s->timer = (struct env_timer){ .fire = round_start, .ctx = s };
 	CDS_INIT_LIST_HEAD(&s->jobs);
 	return s;

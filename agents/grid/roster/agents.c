@@ -133,7 +133,7 @@ static int send_request(struct roster_agent *a)
 		err = wire_vctl_show_encode(&(struct wire_vctl_show){ .seq = 1 }, &b);
 	else
 		err = wire_hctl_vip_show_encode(&(struct wire_hctl_vip_show){ .seq = 1 }, &b);
-	return err ? err : ask_begin(&a->ask, a->roster->config.run_dir, buf_bytes(&b));
+	return err ? err : host_ask_begin(a->roster->config.host, &a->ask, buf_bytes(&b));
 }
 
 /* An agent that exits removes its socket, and one that is killed leaves it behind. */
@@ -165,10 +165,11 @@ static void report_agents(const struct roster *r)
 		health_list_add(text, sizeof(text), one);
 	}
 	if (*text)
-		health_report(HEALTH_agent_failing, HEALTH_WARNING,
-			      "%s; check its log and restart it", text);
+		health_set(roster_health(r), HEALTH_agent_failing, HEALTH_WARNING,
+			   "%s; check its log and restart it", text);
 	else
-		health_clear(HEALTH_agent_failing, "the agents of this machine respond again");
+		health_unset(roster_health(r), HEALTH_agent_failing,
+			     "the agents of this machine respond again");
 }
 
 static void finish(struct roster_agent *a, int err)
@@ -219,7 +220,6 @@ void roster_agents_start(struct roster *r)
 			return;
 		a->roster = r;
 		a->vnoded = !i;
-		a->ask.env = r->config.env;
 		a->ask.agent = a->vnoded ? "vnoded" : "handoffd";
 		a->ask.item = item;
 		a->ask.done = answered;
@@ -233,7 +233,7 @@ void roster_agents_start(struct roster *r)
 void roster_stop(struct roster *r)
 {
 	for (int i = 0; r && i < ROSTER_AGENTS && r->agents[i]; i++) {
-		ask_end(&r->agents[i]->ask);
+		host_ask_end(r->config.host, &r->agents[i]->ask);
 		env_timer_cancel(roster_env(r), &r->agents[i]->timer);
 		free(r->agents[i]);
 		r->agents[i] = NULL;
@@ -285,7 +285,7 @@ bool roster_machine_problem(const struct roster *r, uint32_t *pos, struct proble
 	uint32_t at;
 
 	while (*pos < HEALTH_COUNT) {
-		if (health_problem_of((*pos)++, "xosd", out))
+		if (health_describe(roster_health(r), (*pos)++, "xosd", out))
 			return true;
 	}
 	at = (*pos)++ - HEALTH_COUNT;

@@ -6,8 +6,6 @@
  */
 #include "roster_priv.h"
 
-#include <sys/statvfs.h>
-
 #include <common/base/be.h>
 #include <common/base/minmax.h>
 #include <common/daemon/health.h>
@@ -20,7 +18,6 @@
 #define DETAIL_ABSENT_MAX WIRE_ROSTER_DETAIL_ABSENT_COUNT_MAX
 #define FIRST_PROBLEMS	  WIRE_ROSTER_DETAIL_PROBLEMS_COUNT_MAX
 #define PROBLEMS_MAX	  (FIRST_PROBLEMS + WIRE_ROSTER_DETAIL_MORE_PROBLEMS_COUNT_MAX)
-#define DISK_PERIOD_NS	  (5 * ENV_SEC)
 
 /* Successive calls list different members if not all of them fit. */
 static void list_absent(struct roster *r, enum roster_state from, struct wire_roster_entry *v,
@@ -119,7 +116,7 @@ static bool concerns_grid(const struct problem *p)
 					      HEALTH_deployment_failing };
 
 	for (size_t i = 0; i < sizeof(ids) / sizeof(*ids); i++) {
-		if (bytes_eq(p->name, bytes_str(health_get(ids[i])->name)))
+		if (bytes_eq(p->name, bytes_str(health_name(ids[i]))))
 			return true;
 	}
 	return false;
@@ -178,18 +175,6 @@ static void fit_datagram(struct wire_roster_detail *d)
 	d->has_reads = d->has_commits = d->has_vnodes = d->has_load = false;
 }
 
-void roster_measure_disk(struct roster *r)
-{
-	uint64_t now = env_now(roster_env(r));
-	struct statvfs fs;
-
-	if ((r->disk_ns && now - r->disk_ns < DISK_PERIOD_NS) || statvfs(r->config.data_dir, &fs))
-		return;
-	r->disk_ns = now;
-	r->disk_free = (uint64_t)fs.f_bavail * fs.f_frsize;
-	r->disk_size = (uint64_t)fs.f_blocks * fs.f_frsize;
-}
-
 static struct bytes encode_to_fit(struct wire_roster_detail *d, uint8_t *mem, size_t size)
 {
 	struct buf b = buf_of(mem, size);
@@ -212,17 +197,15 @@ static struct bytes encode_detail(struct roster *r, struct wire_roster_entry_lis
 	uint8_t reads[HISTOGRAM_BUCKETS * 4], commits[HISTOGRAM_BUCKETS * 4];
 	struct wire_roster_problem problems[PROBLEMS_MAX];
 	struct wire_roster_detail d;
-	struct secure_expiry expiry;
+	const struct host_status status = host_status(r->config.host);
 
-	roster_measure_disk(r);
-	secure_expiry(r->config.secure, &expiry);
 	d = (struct wire_roster_detail){
 		.version = bytes_str(XOS_VERSION),
 		.uptime_ms = (env_now(roster_env(r)) - r->started_ns) / ENV_MS,
-		.disk_free = r->disk_free,
-		.disk_size = r->disk_size,
-		.expires = (uint64_t)expiry.until,
-		.has_expires = secure_who(r->config.secure) != NULL,
+		.disk_free = status.disk_free,
+		.disk_size = status.disk_size,
+		.expires = status.expires_s,
+		.has_expires = status.expires_s != 0,
 		.reads = pack_histogram(dht_latency(node_dht(r->config.node)), reads),
 		.has_reads = true,
 		.commits = pack_histogram(txns_latency(node_txns(r->config.node)), commits),
@@ -239,7 +222,8 @@ static struct bytes encode_detail(struct roster *r, struct wire_roster_entry_lis
 		roster_agents_list(r, &d, services);
 		measure_load(r, &d);
 	}
-	if (remote && health_get(HEALTH_requests_failing)->level && node_leased(r->config.node))
+	if (remote && roster_health(r)->problems[HEALTH_requests_failing].level &&
+	    node_leased(r->config.node))
 		fit_datagram(&d);
 	return encode_to_fit(&d, r->detail, sizeof(r->detail));
 }

@@ -64,7 +64,8 @@ static void report_missing(struct roster *r, const struct roster_failures *f)
 	}
 	if (!*names) {
 		r->missing_ns = 0;
-		health_clear(HEALTH_deployment_failing, "all deployed virtual nodes have replicas");
+		health_unset(roster_health(r), HEALTH_deployment_failing,
+			     "all deployed virtual nodes have replicas");
 		return;
 	}
 	if (!r->missing_ns)
@@ -72,11 +73,10 @@ static void report_missing(struct roster *r, const struct roster_failures *f)
 	if (now - r->missing_ns < MISSING_NS)
 		r->urgent = true;
 	else
-		health_report(
-			HEALTH_deployment_failing, HEALTH_WARNING,
-			"no machine that responds has a replica of virtual node %s; start its "
-			"machines and their vnoded, or restore it from a backup",
-			names);
+		health_set(roster_health(r), HEALTH_deployment_failing, HEALTH_WARNING,
+			   "no machine that responds has a replica of virtual node %s; start its "
+			   "machines and their vnoded, or restore it from a backup",
+			   names);
 }
 
 void roster_failures_report(struct roster *r, const struct roster_failures *f)
@@ -84,9 +84,10 @@ void roster_failures_report(struct roster *r, const struct roster_failures *f)
 	if (!f->vnodes_unknown)
 		report_missing(r, f);
 	if (f->n)
-		health_report(HEALTH_peer_failure, HEALTH_WARNING,
-			      "%s; \"xosctl doctor\" lists the %u failure%s on other machines",
-			      f->text, f->n, f->n > 1 ? "s" : "");
+		health_set(roster_health(r), HEALTH_peer_failure, HEALTH_WARNING,
+			   "%s; \"xosctl doctor\" lists the %u failure%s on other machines",
+			   f->text, f->n, f->n > 1 ? "s" : "");
 	else
-		health_clear(HEALTH_peer_failure, "no other machine reports a failure");
+		health_unset(roster_health(r), HEALTH_peer_failure,
+			     "no other machine reports a failure");
 }

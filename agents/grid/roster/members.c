@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include <common/daemon/log.h>
 #include <common/daemon/place.h>
 
 #define RECORD_KEY  "r/roster"
@@ -148,7 +147,8 @@ void roster_set_state(struct roster *r, struct roster_member *m, enum roster_sta
 	if (m->state == state)
 		return;
 	if ((state >= ROSTER_DOWN || m->state >= ROSTER_DOWN) && !roster_is_self(r, &m->ring.id)) {
-		log_say(ENV_INFO, "%s is %s", place_text(m->ring.machine, &m->ring.addr, place),
+		env_log(roster_env(r), ENV_INFO, ENV_SUB_MAIN, "%s is %s",
+			place_text(m->ring.machine, &m->ring.addr, place),
 			roster_state_name(state));
 		r->dirty = true;
 	}
@@ -265,6 +265,19 @@ static int by_position(const void *a, const void *b)
 void roster_sort(struct roster *r)
 {
 	qsort(r->members, r->n, sizeof(struct roster_member *), by_position);
+}
+
+void roster_check(const struct roster *r)
+{
+	xassert(r->n <= ROSTER_MAX);
+	for (uint32_t i = 0; i < r->n; i++) {
+		const struct roster_member *m = r->members[i];
+
+		/* Only a member that is up counts as a replica, or reports on its services. */
+		xassert(m->state == ROSTER_UP || (!m->ring.reachable && !m->ring.detail.len));
+		xassert(m->state != ROSTER_SUSPECT || m->misses);
+		xassert(m->state > ROSTER_JOINING || !m->misses);
+	}
 }
 
 static bool has_name(const struct roster_member *m, const char *name)

@@ -58,7 +58,7 @@ static void report_absent(const struct roster *r)
 						roster_disk_hangs(r, m) ? " (its disk hangs)" : "");
 	}
 	if (!n) {
-		health_clear(HEALTH_node_down, "all members of the grid respond");
+		health_unset(roster_health(r), HEALTH_node_down, "all members of the grid respond");
 		return;
 	}
 	if (n > NAMED_MAX && len < sizeof(text))
@@ -66,19 +66,18 @@ static void report_absent(const struct roster *r)
 			 n - NAMED_MAX);
 	wait_s = rebuild_wait_s(r, missing_s);
 	if (wait_s) {
-		health_report(
-			HEALTH_node_down, HEALTH_WARNING,
+		health_set(
+			roster_health(r), HEALTH_node_down, HEALTH_WARNING,
 			"%.290s; check xosd and the network there. Other machines will rebuild %s "
 			"keys in about %" PRIu64 " s (grid.rebuild-seconds); \"xosctl node remove "
 			"NAME\" starts that now, if the machine will not return",
 			text, n > 1 ? "their" : "its", wait_s);
 		return;
 	}
-	health_report(
-		HEALTH_node_down, HEALTH_WARNING,
-		"%.380s; check xosd and the network there, or run \"xosctl node remove NAME\" "
-		"if the machine will not return",
-		text);
+	health_set(roster_health(r), HEALTH_node_down, HEALTH_WARNING,
+		   "%.380s; check xosd and the network there, or run \"xosctl node remove NAME\" "
+		   "if the machine will not return",
+		   text);
 }
 
 static const char *quote(const struct ring_key *key, const char *none, char out[QUOTED_SIZE])
@@ -129,9 +128,9 @@ static void report_impaired(const struct roster *r, const char *keys, uint8_t up
 	xassert(n && m);
 	if (n > 1)
 		snprintf(more, sizeof(more), " (one of %u such nodes; see \"xosctl doctor\")", n);
-	health_report(HEALTH_under_replicated, HEALTH_WARNING,
-		      "%s have %u of %u replicas that accept writes: %s %s%s", keys, up, replicas,
-		      place_text(m->machine, &m->addr, place), impairment(r, m), more);
+	health_set(roster_health(r), HEALTH_under_replicated, HEALTH_WARNING,
+		   "%s have %u of %u replicas that accept writes: %s %s%s", keys, up, replicas,
+		   place_text(m->machine, &m->addr, place), impairment(r, m), more);
 }
 
 static void report_ranges(const struct roster *r, uint8_t replicas)
@@ -141,10 +140,10 @@ static void report_ranges(const struct roster *r, uint8_t replicas)
 	const struct range *worst = ranges_worst(r->ranges);
 
 	if (!ring_complete(node_ring(r->config.node))) {
-		health_report(HEALTH_under_replicated, HEALTH_WARNING,
-			      "the grid has %u of the %u machines that it needs before it serves "
-			      "keys; join more machines",
-			      worst->up, replicas);
+		health_set(roster_health(r), HEALTH_under_replicated, HEALTH_WARNING,
+			   "the grid has %u of the %u machines that it needs before it serves "
+			   "keys; join more machines",
+			   worst->up, replicas);
 		return;
 	}
 	if (r->ranges->n > 1)
@@ -157,9 +156,9 @@ static void report_ranges(const struct roster *r, uint8_t replicas)
 	if (r->impaired)
 		report_impaired(r, keys, worst->up, replicas);
 	else
-		health_report(HEALTH_under_replicated, HEALTH_WARNING,
-			      "%s have %u of %u replicas%s; %s", keys, worst->up, replicas, more,
-			      consequence(r, worst->up, replicas));
+		health_set(roster_health(r), HEALTH_under_replicated, HEALTH_WARNING,
+			   "%s have %u of %u replicas%s; %s", keys, worst->up, replicas, more,
+			   consequence(r, worst->up, replicas));
 }
 
 void roster_report_grid(struct roster *r, const struct ring_walk *walk)
@@ -171,7 +170,8 @@ void roster_report_grid(struct roster *r, const struct ring_walk *walk)
 		return;
 	if (!r->ranges->n) {
 		r->ranges_ns = 0;
-		health_clear(HEALTH_under_replicated, "every key has all its replicas");
+		health_unset(roster_health(r), HEALTH_under_replicated,
+			     "every key has all its replicas");
 		return;
 	}
 	if (!r->ranges_ns)
@@ -182,24 +182,18 @@ void roster_report_grid(struct roster *r, const struct ring_walk *walk)
 
 static void explain_no_contact(const struct roster *r, char *text, size_t size)
 {
-	const struct secure_counters *s = secure_counters(r->config.secure);
+	const char *refusal = host_status(r->config.host).refusal;
 	const struct node_config *c = r->config.node_config;
 	char addr[XOS_ADDR_STR_MAX];
 	const char *advice =
 		"check that xosd runs there, and that its port is open for TCP and UDP in both "
 		"directions";
 
-	if (health_get(HEALTH_old_release)->level != HEALTH_OK)
+	if (roster_health(r)->problems[HEALTH_old_release].level != HEALTH_OK)
 		advice = "its release is too old, so install release " FEATURE_RELEASE_MIN
 			 " on all machines first";
-	else if (s->stream_authority || s->stream_vo || s->stream_revoked)
-		advice = "a certificate was refused, so check that both nodes have credentials of "
-			 "the same virtual organisation (see the log)";
-	else if (s->stream_expired || s->stream_not_yet)
-		advice = "a certificate is expired or not valid yet, so check the clocks";
-	else if (s->stream_auth || s->stream_hello)
-		advice = "authentication fails, so check the credentials or the group key, and the "
-			 "grid's name (see the log)";
+	else if (refusal)
+		advice = refusal;
 	else if (c->seeds_n && xos_addr_is_loopback(&c->addr) && !xos_addr_is_loopback(c->seeds))
 		advice = "this node listens on a loopback address, so set \"listen\" in xosd.conf";
 	if (c->seeds_n)
@@ -249,7 +243,7 @@ void roster_report_join(struct roster *r, const struct ring_view *view)
 
 	if (view->state != RING_SEEKING) {
 		r->seeking_ns = 0;
-		health_clear(HEALTH_cannot_join, "this node is joining the grid");
+		health_unset(roster_health(r), HEALTH_cannot_join, "this node is joining the grid");
 		return;
 	}
 	if (!r->seeking_ns)
@@ -257,5 +251,6 @@ void roster_report_join(struct roster *r, const struct ring_view *view)
 	if (now - r->seeking_ns < (busy ? JOIN_BUSY_NS : JOIN_NS))
 		return;
 	explain(r, view->obstacle, text, sizeof(text));
-	health_report(HEALTH_cannot_join, HEALTH_WARNING, "this node cannot join: %.480s", text);
+	health_set(roster_health(r), HEALTH_cannot_join, HEALTH_WARNING,
+		   "this node cannot join: %.480s", text);
 }

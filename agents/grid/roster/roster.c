@@ -156,6 +156,7 @@ static void walked(struct ring_walk *ring)
 	if (ring->count)
 		ranges_adopt(r, walk);
 	ranges_free(walk);
+	roster_check(r);
 	roster_report_grid(r, ring);
 	roster_failures_report(r, &walk->failures);
 	if (r->walked_ns < walk->repeat_until_ns && met_transfer(r))

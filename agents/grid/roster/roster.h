@@ -11,9 +11,8 @@
 #define _XOS_ROSTER_H
 
 #include <common/base/list.h>
-#include <common/env/env_uv.h>
-#include <common/secure/secure.h>
 #include <common/wire/generated/overlay.h>
+#include <grid/host/host.h>
 #include <node/node.h>
 
 #include "failures.h"
@@ -60,23 +59,17 @@ struct roster_member {
 
 /**
  * struct roster_config - what the roster uses
- * @env: event loop
+ * @host: xosd
  * @node: this node
  * @node_config: its configuration
  * @store: its store
- * @secure: its certificates
- * @data_dir: its data directory
- * @run_dir: directory of the control sockets of the machine's agents
  * @hub: the desired state
  */
 struct roster_config {
-	struct env_uv *env;
+	struct grid_host *host;
 	struct node *node;
 	const struct node_config *node_config;
 	struct store *store;
-	struct secure *secure;
-	const char *data_dir;
-	const char *run_dir;
 	struct desired_hub *hub;
 };
 
@@ -131,7 +124,7 @@ struct roster_walk {
 };
 
 /**
- * struct roster - others may read the fields up to @count, @farewell and those of the disk
+ * struct roster - others may read the fields up to @count and @farewell
  * @config: from roster_create()
  * @n: entries in @members
  * @members: in the order of the ring as of the last walk
@@ -156,9 +149,6 @@ struct roster_walk {
  * @dirty: the stored list is out of date
  * @saving: @ticket is in flight
  * @ticket: write of the stored list
- * @disk_ns: when @disk_free and @disk_size were measured
- * @disk_free: bytes available in the data directory
- * @disk_size: size of its file system
  * @agents: pollers of the machine's other agents
  * @detail: the response to the last query
  */
@@ -188,9 +178,6 @@ struct roster {
 	bool dirty;
 	bool saving;
 	struct store_ticket ticket;
-	uint64_t disk_ns;
-	uint64_t disk_free;
-	uint64_t disk_size;
 	struct roster_agent *agents[ROSTER_AGENTS];
 	uint8_t detail[ROSTER_DETAIL_MAX];
 };
@@ -213,8 +200,8 @@ int roster_walk_start(struct roster *r, struct roster_walk *walk);
 /* Cancel a walk; harmless if it has ended. */
 void roster_walk_cancel(struct roster_walk *walk);
 
-/* Update @r->disk_free and @r->disk_size, unless they are recent. */
-void roster_measure_disk(struct roster *r);
+/* Assert the invariants. */
+void roster_check(const struct roster *r);
 
 /* The member with this identity, or NULL. */
 struct roster_member *roster_find(const struct roster *r, const struct xos_id *id);

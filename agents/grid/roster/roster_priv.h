@@ -12,7 +12,12 @@
 
 static inline struct env *roster_env(const struct roster *r)
 {
-	return env_uv_env(r->config.env);
+	return r->config.host->env;
+}
+
+static inline struct health_table *roster_health(const struct roster *r)
+{
+	return r->config.host->health;
 }
 
 bool roster_disk_hangs(const struct roster *r, const struct roster_member *m);

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "settings_reports.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 #include <common/base/crc32c.h>
 #include <common/wire/generated/settings.h>
@@ -37,21 +35,6 @@ static bool set_text(struct machine_report *m, struct bytes text)
 	return true;
 }
 
-static size_t read_agent(const struct settings_reports *r, const char *agent, uint8_t *out)
-{
-	char path[AGENT_PATH_MAX];
-	ssize_t n;
-	int fd;
-
-	snprintf(path, sizeof(path), REPORT_FILE, r->roster->config.run_dir, agent);
-	fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-	if (fd < 0)
-		return 0;
-	n = read(fd, out, REPORT_MAX);
-	close(fd);
-	return n > 0 ? (size_t)n : 0;
-}
-
 static uint32_t overrides_checksum(struct bytes text)
 {
 	struct report_line line;
@@ -66,22 +49,20 @@ static uint32_t overrides_checksum(struct bytes text)
 
 static void update_own(struct settings_reports *r)
 {
-	struct bytes xosd = settings_report(r->settings);
-	uint8_t text[WIRE_SETTINGS_REPORT_LEN];
-	size_t len = xosd.len;
+	struct grid_host *host = r->roster->config.host;
+	uint8_t mem[WIRE_SETTINGS_REPORT_LEN];
+	struct buf text = buf_of(mem, sizeof(mem));
 
-	memcpy(text, xosd.data, len);
-	len += read_agent(r, "vnoded", text + len);
-	len += read_agent(r, "handoffd", text + len);
+	host->ops->settings(host, &text);
 	/* The others must learn of a longer retention at once, or they delete what it covers. */
 	if (r->own.text.len &&
-	    overrides_checksum(r->own.text) != overrides_checksum(bytes_of(text, len)))
+	    overrides_checksum(r->own.text) != overrides_checksum(buf_bytes(&text)))
 		r->stale_ns = now_of(r);
-	if (set_text(&r->own, bytes_of(text, len)))
+	if (set_text(&r->own, buf_bytes(&text)))
 		r->changed_ns = now_of(r);
 	r->roster->settings = r->own.text;
 	r->own.published = !r->roster->config.node_config->client &&
-			   len <= WIRE_ROSTER_DETAIL_SETTINGS_LEN_MAX;
+			   text.len <= WIRE_ROSTER_DETAIL_SETTINGS_LEN_MAX;
 }
 
 static struct machine_report *find_or_add(struct settings_reports *r, const struct env_peer *peer,
@@ -281,11 +262,11 @@ bool reports_recv(struct settings_reports *r, const struct env_peer *from,
 	return true;
 }
 
-void reports_init(struct settings_reports *r, struct roster *roster,
-		  const struct settings *settings)
+void reports_init(struct settings_reports *r, struct roster *roster)
 {
-	*r = (struct settings_reports){ .roster = roster, .settings = settings, .n = 1 };
-	r->own.peer = *env_uv_self(roster->config.env);
+	*r = (struct settings_reports){ .roster = roster, .n = 1 };
+	r->own.peer = (struct env_peer){ *node_id(roster->config.node),
+					 roster->config.node_config->addr };
 	r->own.answered_ns = UINT64_MAX;
 	r->started_ns = r->stale_ns = now_of(r);
 	memcpy(r->own.machine, roster->config.node_config->machine, sizeof(r->own.machine));

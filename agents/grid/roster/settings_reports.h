@@ -7,7 +7,7 @@
 #ifndef _XOS_ROSTER_SETTINGS_REPORTS_H
 #define _XOS_ROSTER_SETTINGS_REPORTS_H
 
-#include <grid/settings/settings.h>
+#include <grid/settings/report.h>
 
 #include "roster.h"
 
@@ -45,7 +45,6 @@ struct machine_report {
 /* @machines begins with @own. Exchanges before @stale_ns are repeated. */
 struct settings_reports {
 	struct roster *roster;
-	const struct settings *settings;
 	struct cds_list_head machines;
 	uint32_t n;
 	struct machine_report own;
@@ -58,8 +57,7 @@ struct settings_reports {
 	uint64_t followed;
 };
 
-void reports_init(struct settings_reports *r, struct roster *roster,
-		  const struct settings *settings);
+void reports_init(struct settings_reports *r, struct roster *roster);
 /* Harmless for a zeroed @r. */
 void reports_exit(struct settings_reports *r);
 

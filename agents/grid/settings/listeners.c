@@ -163,3 +163,15 @@ void settings_listeners_report(const struct settings *s, struct buf *report, boo
 			report_add(report, REPORT_FAILED, name, l->error);
 	}
 }
+
+void settings_listen_http(struct agent *a, settings_move_fn move, void *ctx)
+{
+	const struct agent_http_config *c = &a->config->http;
+
+	settings_listen(a->settings,
+			&(struct settings_listener){ c->listen, &c->port, PREFLIGHT_LOOPBACK, move,
+						     ctx, true });
+	settings_listen(a->settings,
+			&(struct settings_listener){ c->tls_listen, &c->tls_port, PREFLIGHT_TLS,
+						     move, ctx, false });
+}

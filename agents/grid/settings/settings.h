@@ -41,6 +41,9 @@ int settings_open(struct agent *a);
 /* Before settings_start(); @l is copied. */
 void settings_listen(struct settings *s, const struct settings_listener *l);
 
+/* The same for the two HTTP listeners that every agent has. */
+void settings_listen_http(struct agent *a, settings_move_fn move, void *ctx);
+
 /* Close the listener of this port, so that it is opened again; for the callback below. */
 void settings_reopen(struct settings *s, const uint64_t *port);
 

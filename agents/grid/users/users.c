@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include <common/daemon/agent.h>
+#include <common/daemon/control_accounts.h>
 #include <common/secure/grid/grid.h>
 #include <common/secure/pki/authority.h>
 #include <common/wire/generated/control.h>
@@ -15,6 +16,7 @@ struct users {
 	struct desired_watch desired;
 	struct env_timer revoked;
 	struct cds_list_head watches;
+	struct control_accounts accounts;
 };
 
 struct user_view users_view(const struct users *u)
@@ -33,6 +35,8 @@ static void notify(void *ctx)
 	struct desired_watch *w, *next;
 	struct users *u = ctx;
 
+	if (u->accounts.server)
+		control_accounts_changed(&u->accounts);
 	cds_list_for_each_entry_safe(w, next, &u->watches, node)
 		w->changed(w->ctx);
 }
@@ -66,6 +70,55 @@ static void desired_changed(void *ctx)
 	notify(u);
 }
 
+static struct account_mapping account_find(void *u, uid_t uid)
+{
+	struct account_mapping mapping;
+	struct credential c;
+
+	credential_by_uid(users_view(u), uid, &c);
+	memcpy(mapping.user, c.user, sizeof(mapping.user));
+	mapping.revoked = c.revoked;
+	return mapping;
+}
+
+static bool account_any(void *u)
+{
+	credential_for_each(c, users_view(u)) {
+		if (c.value.has_uid && !c.revoked)
+			return true;
+	}
+	return false;
+}
+
+static bool account_permits(void *u, const char *user, uint16_t type, struct bytes msg)
+{
+	const struct desired_state *s = users_view(u).state;
+	union {
+		struct wire_vctl_session session;
+		struct wire_vctl_call call;
+		struct wire_vctl_read read;
+	} m;
+
+	switch (type) {
+	case WIRE_VCTL_SESSION:
+		return !wire_vctl_session_decode(msg, &m.session) &&
+		       user_may_call(s, user, m.session.name);
+	case WIRE_VCTL_CALL:
+		return !wire_vctl_call_decode(msg, &m.call) && user_may_call(s, user, m.call.name);
+	case WIRE_VCTL_READ:
+		return !wire_vctl_read_decode(msg, &m.read) && user_may_call(s, user, m.read.name);
+	default:
+		/* What the status pages show to every user. */
+		return type == WIRE_VCTL_SHOW || type == WIRE_HCTL_STATUS ||
+		       type == WIRE_CTL_COUNTERS;
+	}
+}
+
+struct control_accounts *users_accounts(struct users *u)
+{
+	return &u->accounts;
+}
+
 struct users *users_create(struct agent *a)
 {
 	struct users *u = malloc(sizeof(*u));
@@ -73,6 +126,7 @@ struct users *users_create(struct agent *a)
 	if (!u)
 		return NULL;
 	*u = (struct users){ .agent = a,
+			     .accounts = { account_find, account_any, account_permits, u, NULL },
 			     .desired = { .changed = desired_changed, .ctx = u },
 			     .revoked = { .fire = notify, .ctx = u } };
 	CDS_INIT_LIST_HEAD(&u->watches);
@@ -103,28 +157,4 @@ bool users_deleted(void *users, const char *name)
 		return false;
 	e = desired_find(desired_current(u->agent->desired), DESIRED_USER, name);
 	return e && !wire_set_decode(&wire_identity_user_set, e->value, &value) && value.deleted;
-}
-
-bool users_permit_service(const struct users *u, const char *user, uint16_t type, struct bytes msg)
-{
-	const struct desired_state *s = users_view(u).state;
-	union {
-		struct wire_vctl_session session;
-		struct wire_vctl_call call;
-		struct wire_vctl_read read;
-	} m;
-
-	switch (type) {
-	case WIRE_VCTL_SESSION:
-		return !wire_vctl_session_decode(msg, &m.session) &&
-		       user_may_call(s, user, m.session.name);
-	case WIRE_VCTL_CALL:
-		return !wire_vctl_call_decode(msg, &m.call) && user_may_call(s, user, m.call.name);
-	case WIRE_VCTL_READ:
-		return !wire_vctl_read_decode(msg, &m.read) && user_may_call(s, user, m.read.name);
-	default:
-		/* What the status pages show to every user. */
-		return type == WIRE_VCTL_SHOW || type == WIRE_HCTL_STATUS ||
-		       type == WIRE_CTL_COUNTERS;
-	}
 }

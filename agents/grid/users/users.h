@@ -9,6 +9,7 @@
 #include <grid/desired/desired.h>
 #include <grid/users/entries.h>
 
+struct agent;
 struct users;
 
 /* After the agent's guard was created. Return: NULL without memory. */
@@ -25,7 +26,7 @@ void users_watch(struct users *u, struct desired_watch *w);
 /* Was a user of this name deleted? For acl_deleted_set(); @users is a struct users. */
 bool users_deleted(void *users, const char *name);
 
-/* May a Unix account that is mapped to @user send this request to vnoded or handoffd? */
-bool users_permit_service(const struct users *u, const char *user, uint16_t type, struct bytes msg);
+/* For &control_config.accounts. */
+struct control_accounts *users_accounts(struct users *u);
 
 #endif

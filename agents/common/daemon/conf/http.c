@@ -20,15 +20,3 @@ void conf_http_preflight(struct preflight *p)
 	if (c->tls_port)
 		preflight_listener(p, c->tls_listen, &c->tls_port, PREFLIGHT_TLS);
 }
-
-void conf_http_listen(struct agent *a, settings_move_fn move, void *ctx)
-{
-	const struct agent_http_config *c = &a->config->http;
-
-	settings_listen(a->settings,
-			&(struct settings_listener){ c->listen, &c->port, PREFLIGHT_LOOPBACK, move,
-						     ctx, true });
-	settings_listen(a->settings,
-			&(struct settings_listener){ c->tls_listen, &c->tls_port, PREFLIGHT_TLS,
-						     move, ctx, false });
-}

@@ -3,7 +3,9 @@
 #ifndef _XOS_DAEMON_CONF_HTTP_H
 #define _XOS_DAEMON_CONF_HTTP_H
 
-#include <grid/settings/settings.h>
+#include <common/daemon/agent.h>
+#include <common/daemon/conf/names.h>
+#include <common/daemon/conf/preflight.h>
 #include <common/net/pages.h>
 
 /* Rows for an option table (rows.h); @what names what is served. */
@@ -32,8 +34,5 @@ void conf_http_resolve(struct args *a, struct agent_config *c);
 
 /* For --check-config, after preflight_agent(). */
 void conf_http_preflight(struct preflight *p);
-
-/* Register both listeners with settings_listen(). */
-void conf_http_listen(struct agent *a, settings_move_fn move, void *ctx);
 
 #endif

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <common/daemon/health_table.h>
+
+#include <stdio.h>
+
+const char *health_name(enum health_id id)
+{
+	static const char *const names[] = {
+#define HEALTH_DEF(name, help) #name,
+#include <common/daemon/health.def>
+#undef HEALTH_DEF
+	};
+
+	return names[id];
+}
+
+void health_vset(struct health_table *t, enum health_id id, enum health_level level,
+		 const char *fmt, va_list args)
+{
+	struct health_problem *p = &t->problems[id];
+	enum health_level before = p->level;
+
+	vsnprintf(p->text, sizeof(p->text), fmt, args);
+	p->level = level;
+	if (t->reported)
+		t->reported(id, before, p->text);
+}
+
+void health_set(struct health_table *t, enum health_id id, enum health_level level, const char *fmt,
+		...)
+{
+	va_list args;
+
+	va_start(args, fmt);
+	health_vset(t, id, level, fmt, args);
+	va_end(args);
+}
+
+void health_unset(struct health_table *t, enum health_id id, const char *text)
+{
+	struct health_problem *p = &t->problems[id];
+	enum health_level before = p->level;
+
+	p->level = HEALTH_OK;
+	p->text[0] = 0;
+	if (before != HEALTH_OK && t->reported)
+		t->reported(id, before, text);
+}
+
+bool health_describe(const struct health_table *t, enum health_id id, const char *agent,
+		     struct problem *out)
+{
+	const struct health_problem *p = &t->problems[id];
+
+	*out = (struct problem){ bytes_str(agent), bytes_str(health_name(id)), bytes_str(p->text),
+				 p->level == HEALTH_CRITICAL };
+	return p->level != HEALTH_OK;
+}
+
+void health_list_add(char *list, size_t size, const char *name)
+{
+	size_t len = strlen(list);
+
+	if ((size_t)snprintf(list + len, size - len, "%s%s", len ? ", " : "", name) >= size - len)
+		memcpy(list + size - sizeof("..."), "...", sizeof("..."));
+}
