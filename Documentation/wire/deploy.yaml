@@ -168,6 +168,7 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
       - { name: item, type: flag, doc: Send that replica's vctl-item after it. }
+      - { name: about, type: flag, doc: Include the definition. An operator needs the permission place. }
 
   - name: deploy-info
     doc: The files and the placement of a virtual node; also a record of a backup.
@@ -178,10 +179,11 @@ messages:
       - { name: snapshot-file, type: string, max-len: vh-path-max, required: true, doc: The one that wrote the latest snapshot. }
       - { name: replicas, type: u32, required: true, doc: As in deploy-entry. }
       - { name: where, type: string, max-len: deploy-where-max, required: true, doc: As in deploy-entry. }
-      - { name: settled, type: u64, required: true, doc: "The version of its entry if the replicas are placed accordingly, otherwise 0." }
+      - { name: settled, type: u64, required: true, doc: "The version of the desired state if the replicas are placed accordingly, otherwise 0." }
       - { name: started, type: flag, doc: As in deploy-status. }
       - { name: failure, type: binary, max-len: deploy-text-max, required: true, doc: Why the service has not started. }
       - { name: problem, type: binary, max-len: deploy-text-max, required: true, doc: Why the replicas cannot be placed. }
+      - { name: about, type: nest, nested-attributes: vn-about, doc: "The definition, if it was requested and is known." }
 
   - name: deploy-list
     doc: Requests a deploy-name for each virtual node that is registered in the grid or has a replica here.

@@ -14,6 +14,22 @@ attribute-sets:
       - { name: name, type: string, max-len: 255, required: true, doc: Its name. }
       - { name: value, type: binary, max-len: 98304, doc: Its new value; absent to remove it. }
       - { name: expected, type: u64, doc: "Version that the entry must have; 0 if it must not exist." }
+      - { name: touch, type: flag, doc: Give the entry a new version even if its value is the same. }
+  - name: history-change
+    doc: One change in the history. The values of secret kinds are empty.
+    attributes:
+      - { name: kind, type: string, max-len: 31, required: true, doc: Kind of the entry. }
+      - { name: name, type: string, max-len: 255, required: true, doc: Its name. }
+      - { name: before, type: binary, max-len: 98304, doc: Its previous value; absent if it was added. }
+      - { name: after, type: binary, max-len: 98304, doc: Its new value; absent if it was removed. }
+  - name: history-record
+    doc: The value of an entry of the kind "secret-history". The entry is named by its version, in 20 digits.
+    attributes:
+      - { name: time, type: u64, required: true, doc: Seconds since 1970. }
+      - { name: machine, type: string, max-len: 63, required: true, doc: Where the command ran. }
+      - { name: person, type: binary, max-len: 64, required: true, doc: The account that ran it; empty for an agent. }
+      - { name: command, type: binary, max-len: 64, required: true, doc: Its first words. }
+      - { name: changes, type: nest, nested-attributes: history-change, multi-attr: true, max-count: 8192, doc: What it changed. }
   - name: backup-schedule
     doc: The value of the entry "schedule" of the kind "backup".
     attributes:
@@ -68,10 +84,13 @@ messages:
       - { name: data, type: binary, max-len: 49152, required: true, doc: The bytes. }
 
   - name: desired-update
-    doc: Apply all changes or none; for administrators. The response is a desired-head.
+    doc: >-
+      Apply all changes or none; for administrators. The response is a desired-head with the
+      version since which they hold. An update that changes nothing makes no version.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
-      - { name: changes, type: nest, nested-attributes: desired-change, multi-attr: true, max-count: 64, doc: The changes. }
+      - { name: changes, type: nest, nested-attributes: desired-change, multi-attr: true, max-count: 8192, doc: The changes. }
+      - { name: author, type: binary, max-len: 8388608, doc: "A history-record with the person, the command, and the changes that it made outside the desired state." }
 
   - name: desired-select
     doc: Find machines for a service. The response is that of ctl-select, with the agent's address, the rack and the site shown.

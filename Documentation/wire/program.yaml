@@ -50,11 +50,12 @@ messages:
       - { name: data, type: string, min-len: 2, max-len: prog-text-max, required: true, doc: Where the program sees its directory. }
       - { name: user, type: string, min-len: 1, max-len: 64, required: true, doc: Account that runs it. }
       - { name: port, type: u16, required: true, doc: Where the program listens. }
-      - { name: listen, type: u16, required: true, doc: Where clients connect. }
+      - { name: listen, type: u16, required: true, doc: "Where clients connect; from feature level 3 on, 0 for nowhere." }
       - { name: check, type: string, max-len: prog-text-max, required: true, doc: "Shell command or HTTP path that tests it, or empty." }
       - { name: http, type: flag, doc: Clients speak HTTP. }
       - { name: proxy, type: flag, doc: Connections begin with a PROXY protocol header. }
       - { name: vip, type: addr, doc: Distributed server at which clients also connect. }
+      - { name: secrets, type: binary, max-len: 4096, doc: "VARIABLE=SECRET pairs, each ended by NUL. Needs feature level 3." }
 
   - name: prog-request
     doc: Control request, answered by vctl-reply. With an error, the reply's data is a text.

@@ -7,6 +7,7 @@
 #include <common/base/crc32c.h>
 #include <common/wire/codec.h>
 #include <common/wire/generated/control.h>
+#include <common/wire/generated/desired.h>
 
 const struct wire_field wire_elem_u8 = { .kind = WIRE_K_U8, .max = UINT8_MAX };
 const struct wire_field wire_elem_u16 = { .kind = WIRE_K_U16, .max = UINT16_MAX };
@@ -218,7 +219,8 @@ static uint32_t msg_crc(const uint8_t *msg, size_t len)
 
 static size_t len_max(uint16_t type)
 {
-	bool fragments = type >> 8 == WIRE_CTL_FRAGMENT >> 8 || type == WIRE_SCTL_GROUP_MESSAGE;
+	bool fragments = type >> 8 == WIRE_CTL_FRAGMENT >> 8 || type == WIRE_SCTL_GROUP_MESSAGE ||
+			 type == WIRE_DESIRED_UPDATE;
 
 	return fragments ? WIRE_CTL_MESSAGE_MAX : WIRE_MSG_LEN_MAX;
 }

@@ -10,14 +10,13 @@
 
 #define FOLLOW_NS ENV_SEC
 
-/* A desired-read or a desired-update. The values of @changes point into @msg. */
+/* A desired-read or a desired-update. What @changes and @author point to follows them, up to @end. */
 struct job_request {
 	struct request req;
 	struct desired_job job;
-	struct desired_change changes[DESIRED_CHANGES_MAX];
-	char kinds[DESIRED_CHANGES_MAX][DESIRED_KIND_MAX + 1];
-	char names[DESIRED_CHANGES_MAX][DESIRED_NAME_MAX + 1];
-	uint8_t msg[];
+	struct wire_history_record author;
+	char *end;
+	struct desired_change changes[];
 };
 
 /* @origin and @version describe the follower's copy. */
@@ -42,6 +41,15 @@ static void send_parts(struct request *req, struct bytes rest)
 	}
 }
 
+static void send_head(struct request *req, uint64_t version, bool fresh)
+{
+	const struct desired *d = req->all->hub->desired;
+
+	REQUEST_SAY(req, desired_head, .origin = desired_current(d)->origin, .version = version,
+		    .machine = bytes_str(desired_machine(d)), .fresh = fresh,
+		    .level = feature_level(env_uv_env(req->all->env)), .has_level = true);
+}
+
 static void respond(struct request *req, bool fresh, bool with_state)
 {
 	const struct desired *d = req->all->hub->desired;
@@ -53,9 +61,7 @@ static void respond(struct request *req, bool fresh, bool with_state)
 		request_end(req, -ENOMEM, NULL);
 		return;
 	}
-	REQUEST_SAY(req, desired_head, .origin = s->origin, .version = s->version,
-		    .machine = bytes_str(desired_machine(d)), .fresh = fresh,
-		    .level = feature_level(env_uv_env(req->all->env)), .has_level = true);
+	send_head(req, s->version, fresh);
 	if (with_state)
 		send_parts(req, filtered ? filtered->encoded : s->encoded);
 	free(filtered);
@@ -100,59 +106,102 @@ static const char *update_error(int err)
 	}
 }
 
-static void update_done(void *ctx, int err)
+/* Clients wait until an entry is applied in this version, so a repeated update gets the old one. */
+static uint64_t holds_since(const struct job_request *r)
 {
-	if (err)
-		request_end(ctx, err, update_error(err));
-	else
-		respond(ctx, true, false);
+	const struct desired_state *s = desired_current(r->req.all->hub->desired);
+	uint64_t version = 0;
+
+	for (const struct desired_change *c = r->changes; c < r->changes + r->job.n; c++) {
+		const struct desired_entry *e = desired_find(s, c->kind, c->name);
+
+		if (!e)
+			return s->version;
+		version = e->version > version ? e->version : version;
+	}
+	return version && !r->author.changes.n ? version : s->version;
 }
 
-/* Return: whether the client may make the change. */
-static bool add_change(struct job_request *r, const struct wire_desired_change *c)
+static void update_done(void *ctx, int err)
 {
-	bool admin = control_client_admin(r->req.client);
-	char what[DESIRED_KIND_MAX + 16];
-	uint32_t i = r->job.n++;
+	if (!err)
+		send_head(ctx, holds_since(ctx), true);
+	request_end(ctx, err, err ? update_error(err) : NULL);
+}
 
-	memcpy(r->kinds[i], c->kind.data, c->kind.len);
-	memcpy(r->names[i], c->name.data, c->name.len);
-	r->changes[i] = (struct desired_change){ .kind = r->kinds[i],
-						 .name = r->names[i],
-						 .value = c->value,
-						 .remove = !c->has_value,
-						 .conditional = c->has_expected,
-						 .expected = c->expected };
-	snprintf(what, sizeof(what), "%s %s", c->has_value ? "set" : "remove",
-		 admin ? r->kinds[i] : "entry");
-	control_audit(env_uv_env(r->req.all->env), r->req.client, what, c->name, admin);
-	return admin;
+/* Copy an attribute and terminate it. That takes less space than it has in the message. */
+static const char *retain(struct job_request *r, struct bytes value)
+{
+	char *copy = r->end;
+
+	if (value.len)
+		memcpy(copy, value.data, value.len);
+	r->end += value.len + 1;
+	return copy;
+}
+
+static void add_change(struct job_request *r, const struct wire_desired_change *c)
+{
+	struct desired_change *to = &r->changes[r->job.n++];
+	char what[DESIRED_KIND_MAX + 16];
+
+	*to = (struct desired_change){ .kind = retain(r, c->kind),
+				       .name = retain(r, c->name),
+				       .value = bytes_of(retain(r, c->value), c->value.len),
+				       .remove = !c->has_value,
+				       .touch = c->touch,
+				       .conditional = c->has_expected,
+				       .expected = c->expected };
+	snprintf(what, sizeof(what), "%s %s", c->has_value ? "set" : "remove", to->kind);
+	control_audit(env_uv_env(r->req.all->env), r->req.client, what, c->name, true);
+}
+
+static void refuse_update(struct requests *all, struct control_client *client,
+			  const struct wire_desired_update *m)
+{
+	struct wire_desired_change c = { .has_value = true };
+	size_t pos = 0;
+
+	wire_desired_change_list_next(&m->changes, &pos, &c);
+	control_audit(env_uv_env(all->env), client, c.has_value ? "set entry" : "remove entry",
+		      c.name, false);
+	all->denied++;
+	control_done(client, m->seq, -EPERM, "only root and the agent's own user may do this");
 }
 
 void handle_desired_update(struct requests *all, struct control_client *client, struct bytes msg)
 {
-	struct job_request *r =
-		request_start(all, client, control_number(msg), sizeof(*r) + msg.len, cancel_job);
 	struct wire_desired_change c;
 	struct wire_desired_update m;
+	struct job_request *r;
 	size_t pos = 0;
 
+	if (wire_desired_update_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	if (!control_client_admin(client)) {
+		refuse_update(all, client, &m);
+		return;
+	}
+	r = request_start(all, client, m.seq,
+			  sizeof(*r) + m.changes.n * sizeof(*r->changes) + msg.len, cancel_job);
 	if (!r)
 		return;
-	memcpy(r->msg, msg.data, msg.len);
-	if (wire_desired_update_decode(bytes_of(r->msg, msg.len), &m)) {
+	r->end = (char *)(r->changes + m.changes.n);
+	m.author = bytes_of(retain(r, m.author), m.author.len);
+	if (m.has_author && wire_set_decode(&wire_history_record_set, m.author, &r->author)) {
 		control_undecoded(client, msg);
 		request_free(&r->req);
 		return;
 	}
-	r->job = (struct desired_job){ .changes = r->changes, .done = update_done, .ctx = r };
-	while (wire_desired_change_list_next(&m.changes, &pos, &c)) {
-		if (add_change(r, &c))
-			continue;
-		all->denied++;
-		request_end(&r->req, -EPERM, "only root and the agent's own user may do this");
-		return;
-	}
+	r->author.time = env_wall(env_uv_env(all->env)) / ENV_SEC;
+	r->author.machine = bytes_str(desired_machine(all->hub->desired));
+	r->job = (struct desired_job){
+		.changes = r->changes, .author = &r->author, .done = update_done, .ctx = r
+	};
+	while (wire_desired_change_list_next(&m.changes, &pos, &c))
+		add_change(r, &c);
 	desired_sync_submit(all->hub->sync, &r->job);
 }
 

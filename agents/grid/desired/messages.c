@@ -32,20 +32,33 @@ int desired_response_add(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
-int desired_update_encode(uint32_t seq, const struct desired_change *changes, uint32_t n,
-			  struct buf *out)
+int desired_update_encode_as(struct bytes author, uint32_t seq,
+			     const struct desired_change *changes, uint32_t n, struct buf *out)
 {
-	struct wire_desired_change v[DESIRED_CHANGES_MAX];
-	const struct wire_desired_update m = { .seq = seq, .changes = { .v = v, .n = n } };
+	struct wire_desired_change *v = calloc(n + 1, sizeof(*v));
+	const struct wire_desired_update m = { .seq = seq,
+					       .changes = { .v = v, .n = n },
+					       .author = author,
+					       .has_author = author.len };
+	int err;
 
-	if (n > DESIRED_CHANGES_MAX)
-		return -EMSGSIZE;
+	if (!v)
+		return -ENOMEM;
 	for (uint32_t i = 0; i < n; i++)
 		v[i] = (struct wire_desired_change){ .kind = bytes_str(changes[i].kind),
 						     .name = bytes_str(changes[i].name),
 						     .value = changes[i].value,
 						     .has_value = !changes[i].remove,
 						     .expected = changes[i].expected,
-						     .has_expected = changes[i].conditional };
-	return wire_desired_update_encode(&m, out) ? -EMSGSIZE : 0;
+						     .has_expected = changes[i].conditional,
+						     .touch = changes[i].touch };
+	err = wire_desired_update_encode(&m, out) ? -EMSGSIZE : 0;
+	free(v);
+	return err;
+}
+
+int desired_update_encode(uint32_t seq, const struct desired_change *changes, uint32_t n,
+			  struct buf *out)
+{
+	return desired_update_encode_as(bytes_of(NULL, 0), seq, changes, n, out);
 }

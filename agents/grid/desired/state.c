@@ -153,42 +153,57 @@ static struct desired_state *draft_new(uint64_t origin, uint64_t version, uint32
 	return s;
 }
 
-static bool is_changed(const char *kind, const char *name, const struct desired_change *v,
-		       uint32_t n)
+bool desired_change_alters(const struct desired_change *c, const struct desired_entry *e)
 {
-	for (uint32_t i = 0; i < n; i++) {
-		if (!strcmp(name, v[i].name) && !strcmp(kind, v[i].kind))
-			return true;
+	return e ? c->remove || !bytes_eq(e->value, c->value) : !c->remove;
+}
+
+/*
+ * Give the empty @draft one entry for each change, sorted, with version 0 for a removal.
+ * Return: the number of changes that have an effect, or an error of desired_state_apply().
+ */
+static int draft_changes(struct desired_state *draft, const struct desired_state *s,
+			 const struct desired_change *changes, uint32_t n)
+{
+	bool conflict = false;
+	int effective = 0;
+
+	for (const struct desired_change *c = changes; c < changes + n; c++) {
+		const struct desired_entry *e = desired_find(s, c->kind, c->name);
+		bool effect = c->touch || desired_change_alters(c, e);
+		uint64_t version = e && !effect ? e->version : draft->version;
+
+		conflict |= c->conditional && c->expected != (e ? e->version : 0);
+		effective += effect;
+		draft->entries[draft->n++] = (struct desired_entry){ c->kind, c->name, c->value,
+								     c->remove ? 0 : version };
 	}
-	return false;
+	qsort(draft->entries, n, sizeof(*draft->entries), entry_cmp);
+	for (uint32_t i = 1; i < n; i++) {
+		if (!entry_cmp(&draft->entries[i - 1], &draft->entries[i]))
+			return -EINVAL;
+	}
+	return conflict ? -EEXIST : effective;
 }
 
 int desired_state_apply(const struct desired_state *s, const struct desired_change *changes,
 			uint32_t n, uint64_t origin, struct desired_state **out)
 {
-	const struct desired_change *c;
-	const struct desired_entry *e;
-	struct desired_state *draft;
+	struct desired_state *draft =
+		draft_new(s->version ? s->origin : origin, s->version + 1, s->n + n);
+	int effective = draft ? draft_changes(draft, s, changes, n) : -ENOMEM;
 
-	for (c = changes; c < changes + n; c++) {
-		e = desired_find(s, c->kind, c->name);
-		if (is_changed(c->kind, c->name, changes, (uint32_t)(c - changes)))
-			return -EINVAL;
-		if (c->conditional && c->expected != (e ? e->version : 0))
-			return -EEXIST;
+	if (effective <= 0) {
+		free(draft);
+		return effective ?: desired_state_decode(s->encoded, out);
 	}
-	draft = draft_new(s->version ? s->origin : origin, s->version + 1, s->n + n);
-	if (!draft)
-		return -ENOMEM;
-	for (e = s->entries; e < s->entries + s->n; e++) {
-		if (!is_changed(e->kind, e->name, changes, n))
+	for (const struct desired_entry *e = s->entries; e < s->entries + s->n; e++) {
+		if (!bsearch(e, draft->entries, n, sizeof(*e), entry_cmp))
 			draft->entries[draft->n++] = *e;
 	}
-	for (c = changes; c < changes + n; c++) {
-		if (!c->remove)
-			draft->entries[draft->n++] = (struct desired_entry){ c->kind, c->name,
-									     c->value,
-									     draft->version };
+	while (n--) {
+		if (!draft->entries[n].version)
+			draft->entries[n] = draft->entries[--draft->n];
 	}
 	return finish(draft, out);
 }

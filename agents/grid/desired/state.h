@@ -15,17 +15,21 @@
 #define DESIRED_STATE_MAX   (8UL * 1024 * 1024)
 #define DESIRED_KIND_MAX    31
 #define DESIRED_NAME_MAX    255
-/* One update travels in one control message, so all its values share this limit. */
 #define DESIRED_VALUE_MAX   (96 * 1024)
+/* Changes in one update. */
+#define DESIRED_UPDATE_MAX  8192
+/* An agent's update is one packet: it has this many changes, and DESIRED_VALUE_MAX bytes in all. */
 #define DESIRED_CHANGES_MAX 64
 #define DESIRED_DIGEST_LEN  32
 
 /* Only administrators and agents can read the kinds that begin with this. */
-#define DESIRED_SECRET	"secret-"
+#define DESIRED_SECRET	     "secret-"
+/* By name: the values of "xosctl secret". */
+#define DESIRED_SECRET_VALUE DESIRED_SECRET "value"
 /* A restore adds entries of this kind, and never replaces one. */
-#define DESIRED_REVOKED "revoked"
+#define DESIRED_REVOKED	     "revoked"
 /* Machines in maintenance, by name. */
-#define DESIRED_DRAIN	"drain"
+#define DESIRED_DRAIN	     "drain"
 
 /* @version is that of the state in which the entry last changed. */
 struct desired_entry {
@@ -57,6 +61,7 @@ struct desired_state {
  * @name: its name
  * @value: its new value
  * @remove: remove the entry, if it exists
+ * @touch: give the entry a new version even if it has this value already
  * @conditional: the whole update fails unless the entry has the version @expected
  * @expected: 0 if the entry must not exist
  */
@@ -65,6 +70,7 @@ struct desired_change {
 	const char *name;
 	struct bytes value;
 	bool remove;
+	bool touch;
 	bool conditional;
 	uint64_t expected;
 };
@@ -80,10 +86,15 @@ int desired_state_decode(struct bytes encoded, struct desired_state **out);
  * @origin: used if @s is the empty state
  * @out: result
  *
+ * An entry that keeps its value keeps its version. If all do, @out is a copy of @s.
+ *
  * Return: 0; -EEXIST if a condition does not hold; -EINVAL; -E2BIG; -ENOMEM.
  */
 int desired_state_apply(const struct desired_state *s, const struct desired_change *changes,
 			uint32_t n, uint64_t origin, struct desired_state **out);
+
+/* Does @c add, remove or give another value to its entry @e, which may be NULL? */
+bool desired_change_alters(const struct desired_change *c, const struct desired_entry *e);
 
 /* The same version without the secret kinds. Return: 0 or -ENOMEM. */
 int desired_state_public(const struct desired_state *s, struct desired_state **out);

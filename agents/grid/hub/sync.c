@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <grid/desired/history.h>
 #include <kv/api/txn.h>
 
 #define POLL_NS	   ENV_SEC
@@ -171,8 +172,8 @@ static int prepare(struct desired_sync *s, const struct desired_job *job)
 
 	if (env_now(s->env) > job->deadline_ns)
 		return -ECANCELED;
-	err = desired_state_apply(desired_current(s->desired), job->changes, job->n,
-				  env_random(s->env) | 1, &s->next);
+	err = history_apply(desired_current(s->desired), job->changes, job->n,
+			    env_random(s->env) | 1, job->author, &s->next);
 	desired_counters(s->desired)->too_large += err == -E2BIG;
 	return err;
 }
@@ -184,7 +185,7 @@ static void run_jobs(struct desired_sync *s)
 
 	desired_confirm(s->desired);
 	while ((job = due_job(s))) {
-		int err = job->n ? prepare(s, job) : 0;
+		int err = job->n || job->author ? prepare(s, job) : 0;
 
 		if (s->next) {
 			s->committing = job;

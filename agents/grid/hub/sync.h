@@ -14,7 +14,8 @@
 /**
  * struct desired_job - a read or an update
  * @changes: borrowed until @done
- * @n: their number; 0 only brings the copy up to date
+ * @n: their number; with 0 and no @author, the job only brings the copy up to date
+ * @author: see history_apply(); borrowed until @done
  * @done: called once, later; desired_current() then has the result. @err is an error of
  *	desired_state_apply() or of a transaction
  * @ctx: its argument
@@ -25,6 +26,7 @@
 struct desired_job {
 	const struct desired_change *changes;
 	uint32_t n;
+	const struct wire_history_record *author;
 	void (*done)(void *ctx, int err);
 	void *ctx;
 	struct cds_list_head node;

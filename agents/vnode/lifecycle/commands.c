@@ -126,6 +126,7 @@ static void describe(struct vnoded *d, struct control_client *client,
 {
 	struct replica *r = vctl_replica(d, client, m->seq, m->name);
 	struct order_info info;
+	struct wire_vn_about about = { .policy = 0 };
 	bool started, settled;
 	const char *failure;
 	struct listing l;
@@ -138,12 +139,16 @@ static void describe(struct vnoded *d, struct control_client *client,
 	started = replica_started(r, &failure);
 	settled = !l.moving && !info.changing && !listing_set_members(&l, &info.members) &&
 		  l.n == l.replicas && info.members.n == l.n;
+	if (m->about && vnode_about(r->core))
+		vnode_about_write(vnode_about(r->core), &about);
 	CONTROL_SAY(client, m->seq, deploy_info, .at = *vnoded_addr(d),
 		    .has_at = forward_origin(d, client) != NULL, .file = bytes_str(service_file(r)),
 		    .snapshot_file = bytes_str(service_snapshot_file(r)), .replicas = l.replicas,
-		    .where = bytes_str(l.where), .settled = settled ? l.version : 0,
+		    .where = bytes_str(l.where),
+		    .settled = settled ? desired_current(d->agent.desired)->version : 0,
 		    .started = started, .failure = bytes_str(failure),
-		    .problem = bytes_str(r->grid.problem));
+		    .problem = bytes_str(r->grid.problem), .about = about,
+		    .has_about = about.name.len);
 	if (m->item)
 		vctl_show_replica(client, m->seq, r);
 	control_done(client, m->seq, 0, NULL);

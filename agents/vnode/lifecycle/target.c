@@ -36,7 +36,8 @@ bool vctl_target(uint16_t type, struct bytes msg, struct vctl_target *out)
 		       .route = m.everywhere ? VCTL_REPLICA : VCTL_HERE,
 		       .audit = "delete virtual node")
 		TARGET(VCTL_ADVISE, vctl_advise, .name = m.name, .route = VCTL_REPLICA)
-		TARGET(DEPLOY_DESCRIBE, deploy_describe, .name = m.name, .route = VCTL_LEADER)
+		TARGET(DEPLOY_DESCRIBE, deploy_describe, .name = m.name, .route = VCTL_LEADER,
+		       .restricted = m.about)
 		/* An operator may read the replicas of the own machine without a permission. */
 		TARGET(VCTL_BACKUP, vctl_backup, .name = m.name, .at = m.at, .restricted = m.has_at,
 		       .route = m.has_at ? VCTL_AT : VCTL_HERE,

@@ -83,12 +83,13 @@ static int put_accounts(struct job *j)
 	return EXIT_OK;
 }
 
-/* Every update rewrites the user's entry, so that of two concurrent commands one fails. */
+/* A change of credentials touches the user's entry, so that of two concurrent commands one fails. */
 static int commit(struct job *j, uint64_t *version)
 {
 	const struct wire_identity_user value = {
 		.call = { .v = j->args.calls, .n = j->args.calls_n }, .deleted = j->deleted
 	};
+	bool credentials = j->n;
 	int status = EXIT_OK;
 
 	j->changes[j->n++] = (struct desired_change){
@@ -97,6 +98,7 @@ static int commit(struct job *j, uint64_t *version)
 		.value = j->args.permissions || !j->entry ?
 				 encode(j, &wire_identity_user_set, &value) :
 				 j->entry->value,
+		.touch = credentials,
 		.conditional = true,
 		.expected = j->entry ? j->entry->version : 0,
 	};

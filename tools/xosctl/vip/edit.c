@@ -296,11 +296,13 @@ static struct desired_change removal(const char *kind, const char *name)
 }
 
 /* Append at most VIP_PORTS_MAX + 2 changes. */
-static int edit_changes(struct edit *e, struct desired_change *out, uint32_t *n)
+static int edit_changes(struct edit *e, const struct desired_state *state,
+			struct desired_change *out, uint32_t *n)
 {
 	struct vip_spec *s = &e->vip.spec;
 	int status = grid_vip_change(&e->vip, e->encoded, &out[*n]);
 	bool gone = e->kind == EDIT_DEL && !s->ports_n;
+	struct desired_change *spec = &out[*n];
 
 	out[(*n)++].remove = gone;
 	if (gone)
@@ -321,6 +323,9 @@ static int edit_changes(struct edit *e, struct desired_change *out, uint32_t *n)
 				.value = buf_bytes(&e->ports[i].chains)
 			};
 	}
+	/* The members report the version of the spec, also after a change of certificates. */
+	for (const struct desired_change *c = spec + 1; c < out + *n; c++)
+		spec->touch |= desired_change_alters(c, desired_find(state, c->kind, c->name));
 	return status;
 }
 
@@ -357,7 +362,7 @@ static int edit_run(struct args *args, enum edit_kind kind)
 	for (status = desired_read(&s); status == EXIT_OK && addresses && n < ADDRESSES_MAX; n++) {
 		edits[n].kind = kind;
 		status = edit_parse(&edits[n], strsep(&addresses, ","), *args, s) ?:
-				 edit_changes(&edits[n], changes, &changes_n);
+				 edit_changes(&edits[n], s, changes, &changes_n);
 	}
 	if (status == EXIT_OK &&
 	    (addresses ||

@@ -5,6 +5,7 @@
 #include <unistd.h>
 #include <uv.h>
 
+#include <common/base/minmax.h>
 #include <grid/desired/messages.h>
 
 #include "agent.h"
@@ -260,7 +261,8 @@ int grid_vip_await(const struct xos_addr *addr, uint64_t version)
 	int status;
 
 	while ((status = poll_vip(&s, &v)) == EXIT_OK && uv_hrtime() < deadline) {
-		if (!applied && v.placement.applied >= version && v.placement.announced) {
+		if (!applied && v.placement.applied >= min_u64(version, v.version) &&
+		    v.placement.announced) {
 			applied = true;
 			deadline = uv_hrtime() + SETTLE_NS;
 		}

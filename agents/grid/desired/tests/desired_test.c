@@ -8,6 +8,7 @@
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <grid/desired/history.h>
 #include <grid/desired/placement.h>
 #include <grid/hub/backups.h>
 
@@ -61,6 +62,78 @@ static void test_conditional_update_is_atomic(void **state)
 	assert_int_equal(apply(c, 2), -EINVAL);
 	assert_int_equal(put("user", "", bytes_str("x")), -EINVAL);
 	assert_int_equal(put("user", "c", bytes_of(NULL, DESIRED_STATE_MAX)), -E2BIG);
+}
+
+static void test_unchanged_entry_keeps_its_version(void **state)
+{
+	struct desired_change c[] = { { .kind = "user", .name = "b", .value = bytes_str("1") },
+				      { .kind = "user", .name = "absent", .remove = true },
+				      { .kind = "user", .name = "c" } };
+
+	assert_int_equal(apply(c, 2), 0);
+	assert_int_equal(s->version, 3);
+	assert_int_equal(apply(c, 3), 0);
+	assert_int_equal(desired_find(s, "user", "b")->version, 1);
+	assert_int_equal(desired_find(s, "user", "c")->version, 4);
+	c[0].touch = true;
+	assert_int_equal(apply(c, 1), 0);
+	assert_int_equal(desired_find(s, "user", "b")->version, 5);
+}
+
+/* Return: the number of records afterwards; the latest is in @last. */
+static int put_recorded(const char *kind, struct bytes value, struct wire_history_record *last)
+{
+	const struct desired_change c = { .kind = kind, .name = "b", .value = value };
+	const struct wire_history_record author = { .person = bytes_str("admin") };
+	struct desired_state *next;
+	int n = 0;
+
+	assert_int_equal(history_apply(s, &c, 1, ORIGIN, &author, &next), 0);
+	if (next) {
+		assert_int_equal(next->version, s->version + 1);
+		free(s);
+		s = next;
+	}
+	desired_for_each(e, s, HISTORY_KIND)
+		n += history_decode(e, last);
+	return n;
+}
+
+static void test_history_has_changes_but_no_secrets(void **state)
+{
+	struct wire_history_record r;
+	struct wire_history_change c;
+	size_t pos = 0;
+	char text[64];
+
+	assert_int_equal(put_recorded("user", bytes_str("1"), &r), 0);
+	assert_int_equal(put_recorded("vip-placement", bytes_str("1"), &r), 0);
+	assert_int_equal(put_recorded("user", bytes_str("2"), &r), 1);
+	assert_true(wire_history_change_list_next(&r.changes, &pos, &c));
+	assert_true(bytes_eq(c.before, bytes_str("1")) && bytes_eq(c.after, bytes_str("2")));
+	put_recorded(DESIRED_SECRET_VALUE, bytes_str("first"), &r);
+	put_recorded(DESIRED_SECRET_VALUE, bytes_str("second"), &r);
+	assert_string_equal(history_summary(&r, text, sizeof(text)), "changed secret b");
+	assert_null(memmem(s->encoded.data, s->encoded.len, "first", 5));
+}
+
+static void test_history_is_bounded_and_blocks_no_change(void **state)
+{
+	uint8_t *large = test_calloc(1, DESIRED_STATE_MAX);
+	struct wire_history_record r;
+	int n = 0;
+
+	for (int i = 0; i < HISTORY_RECORDS_MAX + 5; i++)
+		n = put_recorded("user", bytes_of(large, i), &r);
+	assert_int_equal(n, HISTORY_RECORDS_MAX);
+	for (int i = 0; i < 5; i++)
+		n = put_recorded("user", bytes_of(large, DESIRED_VALUE_MAX - i), &r);
+	assert_int_equal(n, HISTORY_BYTES_MAX / (2 * DESIRED_VALUE_MAX));
+	assert_int_equal(put("user", "c", bytes_of(large, DESIRED_STATE_MAX - s->encoded.len - 32)),
+			 0);
+	assert_int_equal(put_recorded(DESIRED_REVOKED, bytes_str(""), &r), 0);
+	assert_non_null(desired_find(s, DESIRED_REVOKED, "b"));
+	test_free(large);
 }
 
 static void test_secrets_are_filtered(void **state)
@@ -177,6 +250,9 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(test_conditional_update_is_atomic),
 		TEST(test_secrets_are_filtered),
+		TEST(test_unchanged_entry_keeps_its_version),
+		TEST(test_history_has_changes_but_no_secrets),
+		TEST(test_history_is_bounded_and_blocks_no_change),
 		TEST(test_older_state_never_wins),
 		TEST(test_every_changed_bit),
 		TEST(test_placement_spreads_over_racks),
