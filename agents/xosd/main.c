@@ -424,7 +424,6 @@ static int setup_roster(struct xosd *x)
 	const struct roster_config c = { .host = x->agent.host,
 					 .node = x->node,
 					 .node_config = &x->node_config,
-					 .store = store_disk_store(x->agent.disk),
 					 .hub = &x->hub };
 
 	x->roster = roster_create(&c);

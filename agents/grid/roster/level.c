@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The member table loses a member that is down when all nodes restart, and after a week. The roster does not. */
+/* A member that is down loses its entry when all nodes restart, and after a week. Its record remains. */
 #include "level.h"
 
 #include "roster_priv.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The list of members and its record in the store. Earlier releases ignore that record. */
+/* The members of the member table, with what walks have observed of them. */
 #include "roster_priv.h"
 
 #include <errno.h>
@@ -9,13 +9,8 @@
 
 #include <common/daemon/place.h>
 
-#define RECORD_KEY  "r/roster"
-#define STORED_MAX  WIRE_ROSTER_RECORD_ENTRIES_COUNT_MAX
-#define RECORD_MAX  (STORED_MAX * 256UL)
-/* Retired members that are kept, to inform nodes that were off. */
-#define RETIRED_MAX 256
 /* Hexadecimal digits that select a member by its identity. */
-#define ID_MIN	    4
+#define ID_MIN 4
 
 const char *roster_state_name(enum roster_state state)
 {
@@ -84,32 +79,16 @@ static void copy_detail(struct roster_member *m, struct bytes detail)
 	m->ring.detail = bytes_of(copy, detail.len);
 }
 
-/* Evict the member that was retired first, if there are too many or the list is full. */
-static void evict_retired(struct roster *r)
-{
-	uint32_t oldest = r->n;
-
-	if (r->n < ROSTER_MAX && roster_count(r, ROSTER_RETIRED) < RETIRED_MAX)
-		return;
-	for (uint32_t i = 0; i < r->n; i++) {
-		if (r->members[i]->state == ROSTER_RETIRED &&
-		    (oldest == r->n || r->members[i]->missing_s < r->members[oldest]->missing_s))
-			oldest = i;
-	}
-	if (oldest == r->n)
-		return;
-	free(r->members[oldest]);
-	r->members[oldest] = r->members[--r->n];
-}
-
 /* @e is not listed yet. Return: NULL if the list is full. */
 struct roster_member *roster_add(struct roster *r, const struct wire_roster_entry *e,
 				 enum roster_state state)
 {
-	struct roster_member *m;
+	const struct member_record *known = members_record(roster_ring(r), &e->id);
+	bool retired = known && known->standing == STANDING_RETIRED;
+	struct roster_member *m = NULL;
 
-	evict_retired(r);
-	m = r->n < ROSTER_MAX ? calloc(1, sizeof(*m)) : NULL;
+	if (r->n < ROSTER_MAX && (retired || members_record_set(roster_ring(r), e)))
+		m = calloc(1, sizeof(*m));
 	if (!m) {
 		r->count.full++;
 		return NULL;
@@ -121,10 +100,9 @@ struct roster_member *roster_add(struct roster *r, const struct wire_roster_entr
 		memcpy(m->ring.machine, e->machine.data, e->machine.len);
 	if (e->rack.len)
 		memcpy(m->ring.rack, e->rack.data, e->rack.len);
-	m->state = state;
+	m->state = retired ? ROSTER_RETIRED : state;
 	m->missing_s = e->missing;
 	r->members[r->n++] = m;
-	r->dirty = true;
 	return m;
 }
 
@@ -140,18 +118,25 @@ struct wire_roster_entry roster_entry_of(const struct roster_member *m)
 					   .retired = m->state == ROSTER_RETIRED };
 }
 
+static void record(struct roster *r, const struct roster_member *m)
+{
+	struct wire_roster_entry e = roster_entry_of(m);
+
+	/* Only a response as an owner undoes a removal. */
+	e.retired |= m->state != ROSTER_UP && roster_standing(r, m) == STANDING_RETIRED;
+	members_record_set(roster_ring(r), &e);
+}
+
 void roster_set_state(struct roster *r, struct roster_member *m, enum roster_state state)
 {
 	char place[PLACE_TEXT_MAX];
 
 	if (m->state == state)
 		return;
-	if ((state >= ROSTER_DOWN || m->state >= ROSTER_DOWN) && !roster_is_self(r, &m->ring.id)) {
+	if ((state >= ROSTER_DOWN || m->state >= ROSTER_DOWN) && !roster_is_self(r, &m->ring.id))
 		env_log(roster_env(r), ENV_INFO, ENV_SUB_MAIN, "%s is %s",
 			place_text(m->ring.machine, &m->ring.addr, place),
 			roster_state_name(state));
-		r->dirty = true;
-	}
 	if (state == ROSTER_RETIRED)
 		members_retire(node_ring(r->config.node), &m->ring.id);
 	m->state = state;
@@ -165,6 +150,8 @@ void roster_set_state(struct roster *r, struct roster_member *m, enum roster_sta
 	} else if (!m->missing_s) {
 		m->missing_s = env_wall(roster_env(r)) / ENV_SEC;
 	}
+	if (state != ROSTER_SUSPECT)
+		record(r, m);
 }
 
 /* A machine that was reinstalled has a new identity at its old address. */
@@ -190,10 +177,6 @@ struct roster_member *roster_seen(struct roster *r, const struct ring_member *ri
 		m = roster_add(r, &e, ROSTER_UP);
 	if (!m || !ring->reachable)
 		return m;
-	r->dirty |= !xos_addr_eq(&m->ring.addr, &ring->addr) ||
-		    m->ring.arc.class != ring->arc.class ||
-		    strcmp(m->ring.machine, ring->machine) != 0 ||
-		    strcmp(m->ring.rack, ring->rack) != 0;
 	/* A full walk in flight keeps its exact figures here. */
 	if (!ring->cached || !r->walking) {
 		if (keep_detail)
@@ -205,38 +188,48 @@ struct roster_member *roster_seen(struct roster *r, const struct ring_member *ri
 	m->seen_ns = env_now(roster_env(r));
 	m->heard_ns = 0;
 	roster_set_state(r, m, ROSTER_UP);
+	record(r, m);
 	if (!ring->cached)
 		retire_predecessors(r, m);
 	return m;
 }
 
-/* Add the members that have failed before any walk or survey of this node has met them. */
+static void import(struct roster *r, const struct member_record *from)
+{
+	const struct wire_roster_entry e = member_record_wire(from);
+	const struct member *entry = members_by_id(roster_ring(r), &e.id);
+	enum roster_state state = e.has_missing ? ROSTER_DOWN : ROSTER_UP;
+	struct roster_member *m;
+
+	/* The next walk finds a member that runs. */
+	if (from->standing == STANDING_CONTACT || (entry && members_alive(roster_ring(r), entry)))
+		return;
+	m = roster_find(r, &e.id) ?: roster_add(r, &e, state);
+	if (m && !m->ring.machine[0]) {
+		memcpy(m->ring.machine, from->machine, RING_NAME_MAX);
+		memcpy(m->ring.rack, from->rack, RING_NAME_MAX);
+	}
+	if (m && entry && !m->ring.site[0])
+		snprintf(m->ring.site, RING_NAME_MAX, "%s", member_name(entry, MEMBER_SITE));
+	/* The table may have lacked the entry when the member was removed. */
+	if (e.retired && entry && entry->state == MEMBER_DOWN)
+		members_retire(roster_ring(r), &e.id);
+}
+
+/* Follow the records of the member table. */
 void roster_import(struct roster *r)
 {
-	struct ring *ring = node_ring(r->config.node);
+	const struct member_record *from;
 
-	for (uint32_t i = 0; i < members_count(ring); i++) {
-		const struct member *from = members_at(ring, i);
-		const struct wire_roster_entry e = { .id = from->peer.id,
-						     .addr = from->peer.addr,
-						     .class = from->class };
-		struct roster_member *m;
-
-		if (from->state == MEMBER_RETIRED || members_alive(ring, from))
+	for (uint32_t i = r->n; i--;) {
+		if (roster_standing(r, r->members[i]) != STANDING_CONTACT)
 			continue;
-		m = roster_find(r, &e.id) ?: roster_add(r, &e, ROSTER_UP);
-		/* The table may have lacked the entry when the member was removed. */
-		if (m && m->state == ROSTER_RETIRED && from->state == MEMBER_DOWN) {
-			members_retire(ring, &e.id);
-			continue;
-		}
-		if (!m || m->ring.machine[0])
-			continue;
-		snprintf(m->ring.machine, RING_NAME_MAX, "%s", member_name(from, MEMBER_MACHINE));
-		snprintf(m->ring.rack, RING_NAME_MAX, "%s", member_name(from, MEMBER_RACK));
-		snprintf(m->ring.site, RING_NAME_MAX, "%s", member_name(from, MEMBER_SITE));
-		r->dirty = true;
+		drop_detail(r->members[i]);
+		free(r->members[i]);
+		r->members[i] = r->members[--r->n];
 	}
+	for (uint32_t i = 0; (from = members_record_at(roster_ring(r), i)); i++)
+		import(r, from);
 }
 
 /* A walk that started at @started_ns has ended without a response from @m. */
@@ -314,65 +307,6 @@ int roster_remove(struct roster *r, const char *name)
 		return err;
 	roster_set_state(r, found, ROSTER_RETIRED);
 	r->retired = found->ring.id;
-	roster_save(r);
+	members_save(roster_ring(r), true);
 	return 0;
-}
-
-void roster_load(struct roster *r)
-{
-	struct buf b = buf_of(malloc(RECORD_MAX), RECORD_MAX);
-	struct wire_roster_record record;
-	struct wire_roster_entry e;
-	size_t pos = 0;
-
-	if (b.data && !store_get(r->config.store, bytes_str(RECORD_KEY), &b) &&
-	    !wire_set_decode(&wire_roster_record_set, buf_bytes(&b), &record)) {
-		while (wire_roster_entry_list_next(&record.entries, &pos, &e))
-			roster_add(r, &e,
-				   e.retired	 ? ROSTER_RETIRED :
-				   e.has_missing ? ROSTER_DOWN :
-						   ROSTER_UP);
-	}
-	free(b.data);
-	r->dirty = false;
-}
-
-static void saved(void *ctx, int status)
-{
-	struct roster *r = ctx;
-
-	r->saving = false;
-}
-
-/* If the store has no space, the next call tries again. */
-void roster_save(struct roster *r)
-{
-	struct wire_roster_record record = { .entries.n = 0 };
-	struct store_op op = { .key = bytes_str(RECORD_KEY) };
-	struct wire_roster_entry *entries;
-	struct buf b;
-
-	if (!r->dirty || r->saving)
-		return;
-	entries = malloc(STORED_MAX * sizeof(*entries) + RECORD_MAX);
-	if (!entries)
-		return;
-	b = buf_of(entries + STORED_MAX, RECORD_MAX);
-	record.entries.v = entries;
-	/* Members that are up come last: the next walk finds those that do not fit. */
-	for (int state = ROSTER_RETIRED; state >= ROSTER_UP; state--) {
-		for (uint32_t i = 0; i < r->n && record.entries.n < STORED_MAX; i++) {
-			if ((int)r->members[i]->state != state)
-				continue;
-			entries[record.entries.n] = roster_entry_of(r->members[i]);
-			entries[record.entries.n++].has_missing = state >= ROSTER_DOWN;
-		}
-	}
-	r->ticket = (struct store_ticket){ .done = saved, .ctx = r };
-	if (!wire_set_encode(&wire_roster_record_set, &record, &b)) {
-		op.value = buf_bytes(&b);
-		r->saving = !store_submit(r->config.store, &op, 1, &r->ticket);
-		r->dirty = !r->saving;
-	}
-	free(entries);
 }

@@ -82,7 +82,8 @@ static void note_missing(struct roster *r, const struct roster_walk *walk)
 			continue;
 		if (roster_is_self(r, &m->ring.id))
 			roster_set_state(r, m, walk->leaving ? ROSTER_RETIRED : ROSTER_JOINING);
-		else if (entry && entry->state == MEMBER_RETIRED)
+		else if (roster_standing(r, m) == STANDING_RETIRED ||
+			 (entry && entry->state == MEMBER_RETIRED))
 			roster_set_state(r, m, ROSTER_RETIRED);
 		else if (entry && entry->state == MEMBER_JOINING && members_alive(ring, entry) &&
 			 m->state != ROSTER_RETIRED && !roster_disk_hangs(r, m))
@@ -234,7 +235,6 @@ static void poll_node(void *ctx)
 		roster_level_update(r);
 		if (!r->walk.ring.state && walk_is_due(r, &view) && !roster_walk_start(r, &r->walk))
 			r->urgent = false;
-		roster_save(r);
 	}
 	env_timer_set(roster_env(r), &r->timer, POLL_NS);
 }
@@ -249,7 +249,7 @@ struct roster *roster_create(const struct roster_config *config)
 	r->walk.survey = true;
 	r->started_ns = env_now(roster_env(r));
 	r->timer = (struct env_timer){ .fire = poll_node, .ctx = r };
-	roster_load(r);
+	roster_import(r);
 	ring_detail_set(node_ring(config->node), roster_respond, r);
 	return r;
 }

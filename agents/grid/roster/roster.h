@@ -4,8 +4,8 @@
  * down. The ring drops a failed node within seconds; the roster keeps it until it returns, is
  * replaced at its address, or is removed.
  *
- * Each node keeps its own roster, from walks and surveys of the ring, so that it needs no quorum. They
- * also spread who has joined, left or been removed. Only the feature level waits for the roster.
+ * The list is that of the member table's records, so it needs no quorum. The roster adds what walks
+ * and surveys observe. They also spread the records of members whose entries are no longer gossiped.
  */
 #ifndef _XOS_ROSTER_H
 #define _XOS_ROSTER_H
@@ -18,7 +18,7 @@
 #include "failures.h"
 #include "ranges.h"
 
-/* Members that are listed; retired ones are evicted first. */
+/* Members that are listed, including retired ones. */
 #define ROSTER_MAX	  4096
 /* A member that does not respond is suspect at first, and down after this time. */
 #define ROSTER_DOWN_NS	  (4 * ENV_SEC)
@@ -62,14 +62,12 @@ struct roster_member {
  * @host: xosd
  * @node: this node
  * @node_config: its configuration
- * @store: its store
  * @hub: the desired state
  */
 struct roster_config {
 	struct grid_host *host;
 	struct node *node;
 	const struct node_config *node_config;
-	struct store *store;
 	struct desired_hub *hub;
 };
 
@@ -146,9 +144,6 @@ struct roster_walk {
  * @farewell: other nodes have been informed that this one has left
  * @retired: the member that was removed last
  * @rotation: index at which the next list of absent members starts
- * @dirty: the stored list is out of date
- * @saving: @ticket is in flight
- * @ticket: write of the stored list
  * @agents: pollers of the machine's other agents
  * @detail: the response to the last query
  */
@@ -175,14 +170,11 @@ struct roster {
 	bool farewell;
 	struct xos_id retired;
 	uint32_t rotation;
-	bool dirty;
-	bool saving;
-	struct store_ticket ticket;
 	struct roster_agent *agents[ROSTER_AGENTS];
 	uint8_t detail[ROSTER_DETAIL_MAX];
 };
 
-/* Load the stored list and answer queries; sends nothing. Returns NULL without memory. */
+/* List the recorded members and answer queries; sends nothing. Returns NULL without memory. */
 struct roster *roster_create(const struct roster_config *config);
 
 /* Begin the periodic walks, once the node may send. */

@@ -7,6 +7,7 @@
 
 #include <overlay/ring/members/ability.h>
 #include <overlay/ring/members/level.h>
+#include <overlay/ring/members/records.h>
 
 #include "roster.h"
 
@@ -18,6 +19,19 @@ static inline struct env *roster_env(const struct roster *r)
 static inline struct health_table *roster_health(const struct roster *r)
 {
 	return r->config.host->health;
+}
+
+static inline struct ring *roster_ring(const struct roster *r)
+{
+	return node_ring(r->config.node);
+}
+
+static inline enum member_standing roster_standing(const struct roster *r,
+						   const struct roster_member *m)
+{
+	const struct member_record *record = members_record(roster_ring(r), &m->ring.id);
+
+	return record ? record->standing : STANDING_CONTACT;
 }
 
 bool roster_disk_hangs(const struct roster *r, const struct roster_member *m);
@@ -47,8 +61,6 @@ struct roster_member *roster_seen(struct roster *r, const struct ring_member *ri
 void roster_missed(struct roster *r, struct roster_member *m, uint64_t started_ns);
 uint32_t roster_impaired(const struct roster *r, const struct ring_member **cause);
 void roster_sort(struct roster *r);
-void roster_load(struct roster *r);
-void roster_save(struct roster *r);
 
 /* exchange.c */
 void roster_import(struct roster *r);

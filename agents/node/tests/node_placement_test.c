@@ -302,12 +302,13 @@ static void test_rebuild_with_unreachable_member(void **state)
 static void test_roster_repeats_removal(void **state)
 {
 	static struct roster roster;
-	const struct wire_roster_entry e = { .id = lose_class() };
-	struct roster_member *m = roster_add(&roster, &e, ROSTER_RETIRED);
+	const struct wire_roster_entry e = { .id = lose_class(), .retired = true };
 
 	roster.config.node = g->peer[0].node;
+	roster_add(&roster, &e, ROSTER_RETIRED);
 	roster_import(&roster);
-	free(m);
+	while (roster.n)
+		free(roster.members[--roster.n]);
 	AWAIT(20, size_of(0) && size_of(1) && size_of(2));
 	finish(4);
 }

@@ -20,12 +20,13 @@ static void find_answer(struct ring *ring, const struct env_peer *from,
 		.succ = { .v = succ },
 	};
 	const struct ring_peer *near[NEARER_MAX];
+	struct env_peer other;
 	struct ring_peer self;
 
 	xassert(q->class < RING_CLASSES_MAX);
 	ring->count.finds++;
 	if (!q->client)
-		ring_known_add(ring, &from->id, &from->addr);
+		members_heard(ring, &from->id, &from->addr);
 	if (ring->state == RING_OWNER) {
 		self = ring_self(ring);
 		a.self = ring_peer_wire(&self);
@@ -41,11 +42,9 @@ static void find_answer(struct ring *ring, const struct env_peer *from,
 		a.last = !a.has_arc && !a.nearer.n;
 		if (a.last)
 			a.succ.n = ring_succ_wire(ring, succ);
-	} else if (ring->known.n) {
+	} else if (ring_known_pick(ring, &other)) {
 		/* Owners may know of nobody but this node, which has lost its disk since. */
-		const struct env_peer *p = &ring->known.v[q->query_id % ring->known.n].peer;
-
-		a.other = (struct wire_node){ .id = p->id, .addr = p->addr };
+		a.other = (struct wire_node){ .id = other.id, .addr = other.addr };
 		a.has_other = true;
 	}
 	ring_link_send(ring->link, &wire_ring_find_answer_msg, &a, from, false);
@@ -106,7 +105,7 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 
 	xassert(from);
 	if (!q->client)
-		ring_known_add(ring, &from->id, &from->addr);
+		members_heard(ring, &from->id, &from->addr);
 	if (ring->state == RING_OWNER) {
 		a.has_member = true;
 		a.member = ring_describe_self(ring);
@@ -156,7 +155,7 @@ bool ring_find_recv(struct ring *ring, const struct env_peer *from, const struct
 		else if (ring_grid_ok(ring, a.grid)) {
 			ring_complete_heard(ring, a.complete);
 			if (a.has_other && ring->state == RING_OWNER && !ring->near.succ_n)
-				ring_known_add(ring, &a.other.id, &a.other.addr);
+				members_heard(ring, &a.other.id, &a.other.addr);
 			ring_call_answer(ring, a.query_id, h->type, from, &a);
 		}
 		return true;

@@ -249,7 +249,7 @@ void ring_offer_list(struct ring *ring, const struct wire_ring_peer_list *list)
 		ring_peer_get(&p, &w);
 		ring_offer(ring, &p, false);
 		if (!xos_id_eq(&w.id, &ring->hard.id))
-			ring_known_add(ring, &w.id, &w.addr);
+			members_heard(ring, &w.id, &w.addr);
 	}
 }
 

@@ -15,16 +15,6 @@
 #define RING_LOST_NS	(10 * ENV_SEC)
 
 /**
- * struct ring_known - a member heard of
- * @peer: who
- * @heard_ns: when
- */
-struct ring_known {
-	struct env_peer peer;
-	uint64_t heard_ns;
-};
-
-/**
  * struct ring_grave - a node that failed lately
  * @id: who
  * @until_ns: end of its being ignored
@@ -34,24 +24,6 @@ struct ring_grave {
 	struct xos_id id;
 	uint64_t until_ns;
 	bool lost;
-};
-
-/**
- * struct ring_known_list - members to contact after a restart or a partition (known.c)
- * @n: entries of @v
- * @v: the members
- * @dirty: they differ from the stored list
- * @saved_ns: when that was written
- * @ticket: its write
- * @busy: @ticket is in flight
- */
-struct ring_known_list {
-	uint32_t n;
-	struct ring_known *v;
-	bool dirty;
-	uint64_t saved_ns;
-	struct store_ticket ticket;
-	bool busy;
 };
 
 /**

@@ -12,10 +12,10 @@ size_t ring_arena_size(const struct ring_config *cfg)
 {
 	xassert(cfg->known_max);
 	/* A few bytes an allocation for alignment; the pool of walks is measured by its user. */
-	return sizeof(struct ring) + cfg->known_max * sizeof(struct ring_known) + PAGE_ARENA_SIZE +
-	       PAGE_ITEMS_MAX * sizeof(struct store_op) + RING_RECORD_MAX + ring_members_size(cfg) +
-	       placement_size(cfg) + ring_lease_size() + PAGE_RECORD_MAX + PAGE_ROOM +
-	       ring_streams_size(cfg) + reconfigure_size() + TAKEOVER_ARENA_SIZE + 256;
+	return sizeof(struct ring) + PAGE_ARENA_SIZE + PAGE_ITEMS_MAX * sizeof(struct store_op) +
+	       RING_RECORD_MAX + ring_members_size(cfg) + placement_size(cfg) + ring_lease_size() +
+	       PAGE_RECORD_MAX + PAGE_ROOM + ring_streams_size(cfg) + reconfigure_size() +
+	       TAKEOVER_ARENA_SIZE + 256;
 }
 
 bool ring_grid_ok(struct ring *ring, uint64_t grid)
@@ -79,7 +79,6 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	ring->link = link;
 	ring->suspect = suspect;
 	ring->cfg = *cfg;
-	ring->known.v = arena_alloc(arena, cfg->known_max * sizeof(*ring->known.v));
 	ring->ops = arena_alloc(arena, PAGE_ITEMS_MAX * sizeof(*ring->ops));
 	ring->record = arena_alloc(arena, RING_RECORD_MAX);
 	ring->merge_mem = arena_alloc(arena, PAGE_RECORD_MAX + PAGE_ROOM);
@@ -111,7 +110,7 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	if (err)
 		return err;
 	ring->hard.id = cfg->id;
-	ring_known_load(ring);
+	members_load(ring);
 	placement_init(ring, arena);
 	*out = ring;
 	return 0;
@@ -180,7 +179,7 @@ bool ring_recv(struct ring *ring, const struct env_peer *from, const struct wire
 	/* These may come from clients: see find.c. */
 	if (h->type != WIRE_RING_FIND && h->type != WIRE_RING_DESCRIBE &&
 	    h->type >> 8 == WIRE_RING_FIND >> 8 && !ring->foreign)
-		ring_known_add(ring, &from->id, &from->addr);
+		members_heard(ring, &from->id, &from->addr);
 	return true;
 }
 
@@ -206,7 +205,7 @@ void ring_view_get(const struct ring *ring, struct ring_view *out)
 			(ring->give.active || ring->hard.granted_n || ring->give.save.busy));
 	out->pred = ring->near.has_pred ? ring->near.pred.addr : nowhere;
 	out->succ = ring->near.succ_n ? ring->near.succ[0].addr : nowhere;
-	out->known_n = ring->known.n;
+	out->known_n = members_known(ring);
 	out->obstacle = ring->join.obstacle;
 }
 

@@ -14,6 +14,7 @@
 #include <overlay/ring/lease.h>
 #include <overlay/ring/link.h>
 #include <overlay/ring/members/level.h>
+#include <overlay/ring/members/records.h>
 #include <overlay/ring/neighbour.h>
 #include <overlay/ring/notice.h>
 #include <overlay/ring/transfer/page.h>
@@ -358,7 +359,6 @@ struct ring {
 
 	struct ring_neighbours near;
 	struct ring_round round;
-	struct ring_known_list known;
 	struct ring_hooks hooks;
 	struct cds_list_head calls;
 	uint64_t call_seq;
@@ -393,12 +393,6 @@ bool ring_grid_ok(struct ring *ring, uint64_t grid);
 
 /* record.c */
 int ring_load(struct ring *ring);
-
-/* known.c */
-void ring_known_add(struct ring *ring, const struct xos_id *id, const struct xos_addr *addr);
-void ring_known_refresh(const struct ring *ring, struct env_peer *peer);
-void ring_known_load(struct ring *ring);
-void ring_known_save(struct ring *ring);
 
 /* neighbour.c */
 int ring_pos_cmp(uint8_t class_a, struct bytes key_a, uint8_t class_b, struct bytes key_b);

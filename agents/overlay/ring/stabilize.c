@@ -107,7 +107,7 @@ static void stabilize_ended(struct ring_call *call, const struct env_peer *from,
 	if (a->has_pred && !xos_id_eq(&a->pred.id, &ring->hard.id) && !MUTANT(ring_pred_ignored)) {
 		ring_peer_get(&p, &a->pred);
 		ring_offer(ring, &p, false);
-		ring_known_add(ring, &p.id, &p.addr);
+		members_heard(ring, &p.id, &p.addr);
 	}
 }
 
@@ -291,7 +291,7 @@ static void tick_fire(void *ctx)
 		      ns - ns / 4 + env_random_below(ring->env, ns / 2));
 	if (ring->state != RING_IDLE) {
 		ring_save_misc(ring);
-		ring_known_save(ring);
+		members_save(ring, false);
 		ring_remind_tick(ring);
 		ring_repair_tick(ring);
 		ring_members_tick(ring);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The member table: each node's copy of who is in the grid, where, and in which state. Gossip keeps
- * it within seconds of the truth at a constant cost for an idle node. It is a hint, kept in memory
- * only; no quorum depends on it. Documentation/design/members.rst lists the decisions that do.
+ * it within seconds of the truth at a constant cost for an idle node. It is a hint, of which records.h
+ * is stored; no quorum depends on it. Documentation/design/members.rst lists the decisions that do.
  */
 #ifndef _XOS_RING_MEMBERS_H
 #define _XOS_RING_MEMBERS_H

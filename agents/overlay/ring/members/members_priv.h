@@ -50,6 +50,37 @@ struct member_table {
 };
 
 /**
+ * struct member_records - the records (records.c), and their copy in the store (stored.c)
+ * @n: their number
+ * @max: their limit
+ * @by_id: in the order of identities; the rest are free records, or NULL
+ * @memory: for records
+ * @dirty: they differ from the stored ones
+ * @saving: @ticket is in flight
+ * @save_ns: the next write is not before, unless it is urgent
+ * @ticket: the write
+ * @image: memory for encoding them
+ */
+struct member_records {
+	uint32_t n;
+	uint32_t max;
+	struct member_record **by_id;
+	struct member_record *memory;
+	bool dirty;
+	bool saving;
+	uint64_t save_ns;
+	struct store_ticket ticket;
+	struct member_image *image;
+};
+
+#define MEMBERS_STORED_MAX WIRE_ROSTER_RECORD_ENTRIES_COUNT_MAX
+
+struct member_image {
+	struct wire_roster_entry entries[MEMBERS_STORED_MAX];
+	uint8_t encoded[MEMBERS_STORED_MAX * 256];
+};
+
+/**
  * struct member_query - a ring-describe that is repeated until it gets a response (query.c)
  * @call: the attempt in flight
  * @peer: the node
@@ -92,6 +123,7 @@ struct member_level {
 /**
  * struct ring_members - the state of this directory
  * @table: the entries
+ * @records: their stored part
  * @ready: see members_ready()
  * @rounds: rounds of gossip so far
  * @round_ns: the next one is not before
@@ -111,6 +143,7 @@ struct member_level {
  */
 struct ring_members {
 	struct member_table table;
+	struct member_records records;
 	bool ready;
 	uint32_t rounds;
 	uint64_t round_ns;
@@ -183,6 +216,11 @@ struct member *member_table_find(const struct member_table *t, const struct xos_
 bool member_table_merge(struct ring *ring, const struct wire_members_entry *e);
 void member_table_expire(struct ring *ring);
 struct wire_members_entry member_entry(const struct member *m);
+
+/* records.c */
+size_t member_records_size(const struct ring_config *cfg);
+void member_records_init(struct ring *ring, struct arena *arena);
+void member_record_follow(struct ring *ring, const struct member *old, const struct member *m);
 
 /* sync.c */
 void members_sync_init(struct ring *ring);

@@ -176,7 +176,7 @@ uint32_t members_max(const struct ring_config *cfg)
 size_t ring_members_size(const struct ring_config *cfg)
 {
 	return sizeof(struct ring_members) + member_table_size(members_max(cfg)) +
-	       RING_WALKS_MAX * (sizeof(struct walk) + 16) + 32;
+	       member_records_size(cfg) + RING_WALKS_MAX * (sizeof(struct walk) + 16) + 32;
 }
 
 void ring_members_init(struct ring *ring, struct arena *arena)
@@ -185,6 +185,7 @@ void ring_members_init(struct ring *ring, struct arena *arena)
 
 	ring->members = s;
 	member_table_init(&s->table, arena, members_max(&ring->cfg));
+	member_records_init(ring, arena);
 	pool_init(&s->walks, arena, sizeof(struct walk), RING_WALKS_MAX);
 	s->walks.zeroed = offsetof(struct walk, next);
 	members_sync_init(ring);

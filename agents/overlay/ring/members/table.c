@@ -303,6 +303,7 @@ bool member_table_merge(struct ring *ring, const struct wire_members_entry *e)
 	in.m.stalled_ns = old && old->disk.stalled ? old->stalled_ns : env_now(ring->env);
 	/* The first copy of a table is no news to other nodes. */
 	in.m.recent_until = old || s->ready ? s->rounds + MEMBERS_RECENT_ROUNDS : 0;
+	member_record_follow(ring, old, &in.m);
 	if (!entry_store(&s->table, old, &in.m)) {
 		s->count.full++;
 		return false;

@@ -120,7 +120,7 @@ void walk_visit(struct walk *w, int i, const struct wire_ring_describe_answer *a
 	m.detail = a->detail;
 	w->pub->replicas = a->replicas;
 	w->pub->grid = a->grid;
-	ring_known_add(w->ring, &a->member.peer.id, &a->member.peer.addr);
+	members_heard(w->ring, &a->member.peer.id, &a->member.peer.addr);
 	visit_owner(w, &m, &a->member);
 }
 

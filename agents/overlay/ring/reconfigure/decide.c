@@ -99,7 +99,7 @@ static void request_send(struct ring *ring)
 
 	for (uint32_t i = 0; i < plan->head_n; i++) {
 		to = change_head(plan, i);
-		ring_known_refresh(ring, &to);
+		members_address(ring, &to);
 		if ((acceptors(ring) & ~d->votes) >> i & 1)
 			ring_link_send(ring->link, &wire_reconfigure_ballot_msg, &d->request, &to,
 				       true);

@@ -260,7 +260,7 @@ static void give_granted(struct ring *ring)
 	if (!ring->hard.has_arc || p.class != ring->hard.arc.class ||
 	    bytes_cmp(ring_key_bytes(&p.key), ring_key_bytes(&ring->hard.arc.start)) > 0)
 		ring_offer(ring, &p, true);
-	ring_known_add(ring, &p.id, &p.addr);
+	members_heard(ring, &p.id, &p.addr);
 	ring->items = ring_arc_count(ring);
 	ring_purge_start(ring, NULL);
 	ring_stabilize_soon(ring);

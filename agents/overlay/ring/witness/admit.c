@@ -47,7 +47,7 @@ static struct witness_record *record_get(struct witness *w, const struct env_pee
 		w->records_n++;
 	}
 	/* The original may run an earlier release, or report to other witnesses. */
-	ring_known_refresh(w->ring, &before);
+	members_address(w->ring, &before);
 	w->record[at] = (struct witness_record){ .id = from->id,
 						 .last.place.addr = before.addr,
 						 .heard_ns = env_now(w->env) };
@@ -172,7 +172,7 @@ void witness_admit(struct witness *w, const struct env_peer *from, const struct 
 	rec->heard_ns = env_now(w->env);
 	rec->ahead_us = (int64_t)(r->wall - r->time);
 	if (!r->client && w->phase == WITNESS_RUNNING)
-		ring_known_add(w->ring, &from->id, &from->addr);
+		members_heard(w->ring, &from->id, &from->addr);
 }
 
 /* May this node start its ring, given the responses so far? None of them was a refusal. */

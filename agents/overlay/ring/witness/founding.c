@@ -29,8 +29,8 @@ bool witness_remembers(const struct witness *w, const struct xos_addr *addr)
 {
 	const struct ring *ring = w->ring;
 
-	for (uint32_t i = 0; i < ring->known.n && !ring->grids_mixed; i++) {
-		if (xos_addr_eq(&ring->known.v[i].peer.addr, addr))
+	for (uint32_t i = 0; i < members_known(ring) && !ring->grids_mixed; i++) {
+		if (xos_addr_eq(&members_record_at(ring, i)->peer.addr, addr))
 			return true;
 	}
 	return false;
@@ -47,8 +47,7 @@ static bool can_leave(const struct witness *w, const struct env_peer *from)
 	    ring->misc.busy || ring->purge.active)
 		return false;
 	/* Other nodes may not have heard that their grid is complete: they follow only their own. */
-	for (uint32_t i = 0; i < ring->known.n; i++)
-		followed |= xos_id_eq(&ring->known.v[i].peer.id, &from->id);
+	followed |= members_record(ring, &from->id) != NULL;
 	return (h->custody || followed) &&
 	       (ring->state == RING_OWNER || (ring->state == RING_SEEKING && !h->has_arc));
 }
@@ -69,8 +68,8 @@ static void grid_adopt(struct witness *w, const struct env_peer *from,
 	ring->hard.custody = 0;
 	ring_map_anew(ring, a->replicas);
 	ring->misc_dirty = true;
-	ring->known.n = 0;
-	ring_known_add(ring, &from->id, &from->addr);
+	members_records_reset(ring);
+	members_heard(ring, &from->id, &from->addr);
 	w->founded = 0;
 	w->dirty = true;
 	if (ring->hard.has_arc)

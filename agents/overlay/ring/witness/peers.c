@@ -76,9 +76,10 @@ static void peers_fill(struct witness *w)
 		for (uint32_t i = 0; i < ring->cfg.seeds_n && i < WITNESS_PEERS / 2; i++)
 			witness_peer_add(w, &ring->cfg.seeds[(first + i) % ring->cfg.seeds_n]);
 	}
-	first = ring->known.n ? (uint32_t)env_random_below(w->env, ring->known.n) : 0;
-	for (uint32_t i = 0; i < ring->known.n && slot_to_fill(w); i++)
-		witness_peer_add(w, &ring->known.v[(first + i) % ring->known.n].peer.addr);
+	first = members_known(ring) ? (uint32_t)env_random_below(w->env, members_known(ring)) : 0;
+	for (uint32_t i = 0; i < members_known(ring) && slot_to_fill(w); i++)
+		witness_peer_add(
+			w, &members_record_at(ring, (first + i) % members_known(ring))->peer.addr);
 }
 
 bool witness_is_seed(const struct ring *ring, const struct xos_addr *addr)
@@ -95,7 +96,8 @@ static void peers_spread(struct witness *w)
 {
 	uint64_t slot;
 
-	if (w->phase != WITNESS_RUNNING || w->stepped_ns || w->ring->known.n <= 2 * WITNESS_PEERS)
+	if (w->phase != WITNESS_RUNNING || w->stepped_ns ||
+	    members_known(w->ring) <= 2 * WITNESS_PEERS)
 		return;
 	slot = env_random_below(w->env, (uint64_t)WITNESS_PEERS * ROTATE_ROUNDS);
 	for (uint32_t i = 0; i < WITNESS_PEERS; i++) {

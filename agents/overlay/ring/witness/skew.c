@@ -60,7 +60,7 @@ static bool serves_alone(const struct witness *w)
 	const struct ring *ring = w->ring;
 
 	return ring->hard.replicas == 1 && ring->hard.has_arc &&
-	       (!ring->known.n || env_now(w->env) - w->stepped_ns >= ALONE_NS);
+	       (!members_known(ring) || env_now(w->env) - w->stepped_ns >= ALONE_NS);
 }
 
 void witness_clock_judge(struct witness *w)
@@ -86,7 +86,7 @@ void witness_clock_judge(struct witness *w)
 	confirmed = w->clock.confirmed;
 	ring_clock_decide(&w->clock, votes, n, own_vote);
 	/* The silence of peers confirms nothing. */
-	if (!n && w->ring->known.n)
+	if (!n && members_known(w->ring))
 		w->clock.confirmed = confirmed;
 }
 

@@ -99,9 +99,9 @@ static void tick(void *ctx)
 	/* The members heard of while two grids responded are not all members of this one. */
 	if (ring->grids_mixed && ring->state == RING_OWNER) {
 		ring->grids_mixed = false;
-		ring->known.n = 0;
+		members_records_reset(ring);
 		for (uint32_t i = 0; i < ring->near.succ_n; i++)
-			ring_known_add(ring, &ring->near.succ[i].id, &ring->near.succ[i].addr);
+			members_heard(ring, &ring->near.succ[i].id, &ring->near.succ[i].addr);
 	}
 	if (in_flight || (!is_urgent(w) && env_now(w->env) - w->round_ns < witness_round_ns(w)))
 		return;

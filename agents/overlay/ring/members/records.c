@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The records of the member table. Through them a node finds its grid after a restart or a partition. */
+#include <overlay/ring/members/members_priv.h>
+
+/* A retired member that is drawn as a contact is accepted once in this many times. */
+#define RETIRED_ODDS 8
+
+static uint32_t records_max(const struct ring_config *cfg)
+{
+	return members_max(cfg) + cfg->known_max + MEMBERS_RETIRED_MAX;
+}
+
+size_t member_records_size(const struct ring_config *cfg)
+{
+	return records_max(cfg) * (sizeof(struct member_record) + sizeof(struct member_record *)) +
+	       sizeof(struct member_image) + 64;
+}
+
+void member_records_init(struct ring *ring, struct arena *arena)
+{
+	struct member_records *t = &ring->members->records;
+
+	t->max = records_max(&ring->cfg);
+	t->by_id = arena_alloc(arena, t->max * sizeof(struct member_record *));
+	t->memory = arena_alloc(arena, t->max * sizeof(*t->memory));
+	t->image = arena_alloc(arena, sizeof(*t->image));
+}
+
+/* The index of the first record with a higher identity. */
+static uint32_t index_after(const struct member_records *t, const struct xos_id *id)
+{
+	uint32_t low = 0, high = t->n;
+
+	while (low < high) {
+		uint32_t mid = (low + high) / 2;
+
+		if (memcmp(&t->by_id[mid]->peer.id, id, sizeof(*id)) <= 0)
+			low = mid + 1;
+		else
+			high = mid;
+	}
+	return low;
+}
+
+static struct member_record *find(const struct member_records *t, const struct xos_id *id)
+{
+	uint32_t i = index_after(t, id);
+
+	return i && xos_id_eq(&t->by_id[i - 1]->peer.id, id) ? t->by_id[i - 1] : NULL;
+}
+
+static struct member_record *add(struct ring *ring, const struct xos_id *id,
+				 const struct xos_addr *addr)
+{
+	struct member_records *t = &ring->members->records;
+	uint32_t at = index_after(t, id);
+	struct member_record *r;
+
+	if (t->n == t->max) {
+		ring->members->count.full++;
+		return NULL;
+	}
+	r = t->by_id[t->n] ?: &t->memory[t->n];
+	*r = (struct member_record){ .peer = { *id, *addr } };
+	memmove(t->by_id + at + 1, t->by_id + at, (t->n++ - at) * sizeof(struct member_record *));
+	t->by_id[at] = r;
+	t->dirty = true;
+	return r;
+}
+
+static void drop(struct member_records *t, struct member_record *r)
+{
+	uint32_t at = index_after(t, &r->peer.id) - 1;
+
+	/* A member is listed until it is retired. */
+	xassert(t->by_id[at] == r && r->standing != STANDING_MEMBER);
+	memmove(t->by_id + at, t->by_id + at + 1, (--t->n - at) * sizeof(struct member_record *));
+	t->by_id[t->n] = r;
+}
+
+/* Drop the oldest record with this standing if there are @max of them. */
+static void evict(struct member_records *t, enum member_standing standing, uint32_t max)
+{
+	struct member_record *oldest = NULL;
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < t->n; i++) {
+		struct member_record *r = t->by_id[i];
+
+		if (r->standing != standing)
+			continue;
+		n++;
+		if (!oldest || (standing == STANDING_CONTACT ? r->heard_ns < oldest->heard_ns :
+							       r->missing_s < oldest->missing_s))
+			oldest = r;
+	}
+	xassert(n <= max);
+	if (oldest && n == max)
+		drop(t, oldest);
+}
+
+void members_heard(struct ring *ring, const struct xos_id *id, const struct xos_addr *addr)
+{
+	struct member_records *t = &ring->members->records;
+	struct member_record *r = find(t, id);
+
+	if (xos_id_eq(id, &ring->hard.id) || xos_addr_eq(addr, &ring->cfg.addr))
+		return;
+	if (!r) {
+		/* A machine that was reinstalled has a new identity at its old address. */
+		for (uint32_t i = t->n; i--;) {
+			if (t->by_id[i]->standing == STANDING_CONTACT &&
+			    xos_addr_eq(&t->by_id[i]->peer.addr, addr))
+				drop(t, t->by_id[i]);
+		}
+		evict(t, STANDING_CONTACT, ring->cfg.known_max);
+		r = add(ring, id, addr);
+	}
+	if (!r)
+		return;
+	t->dirty |= !xos_addr_eq(&r->peer.addr, addr);
+	r->peer.addr = *addr;
+	r->heard_ns = env_now(ring->env);
+}
+
+/* Return: whether the name has changed. A source that knows only the identity passes no name. */
+static bool name_set(char name[RING_NAME_MAX], struct bytes to)
+{
+	xassert(to.len < RING_NAME_MAX);
+	if (!to.len || bytes_eq(bytes_str(name), to))
+		return false;
+	memcpy(name, to.data, to.len);
+	name[to.len] = 0;
+	return true;
+}
+
+bool members_record_set(struct ring *ring, const struct wire_roster_entry *e)
+{
+	enum member_standing standing = e->retired ? STANDING_RETIRED : STANDING_MEMBER;
+	struct member_records *t = &ring->members->records;
+	struct member_record *r = find(t, &e->id) ?: add(ring, &e->id, &e->addr);
+	uint64_t missing_s = e->has_missing ? e->missing : 0;
+
+	if (!r)
+		return false;
+	if (e->retired && r->standing != standing)
+		evict(t, standing, MEMBERS_RETIRED_MAX);
+	if (e->retired && !missing_s)
+		missing_s = env_wall(ring->env) / ENV_SEC;
+	t->dirty |= r->standing != standing || r->class != e->class || r->missing_s != missing_s;
+	t->dirty |= name_set(r->machine, e->machine);
+	t->dirty |= name_set(r->rack, e->rack);
+	r->standing = standing;
+	r->class = e->class;
+	r->missing_s = missing_s;
+	return true;
+}
+
+struct wire_roster_entry member_record_wire(const struct member_record *r)
+{
+	return (struct wire_roster_entry){ .id = r->peer.id,
+					   .addr = r->peer.addr,
+					   .machine = bytes_str(r->machine),
+					   .rack = bytes_str(r->rack),
+					   .class = r->class,
+					   .missing = r->missing_s,
+					   .has_missing = r->missing_s != 0,
+					   .retired = r->standing == STANDING_RETIRED };
+}
+
+/* The entry @m replaces @old, which may be NULL. */
+void member_record_follow(struct ring *ring, const struct member *old, const struct member *m)
+{
+	struct member_record *r = find(&ring->members->records, &m->peer.id);
+	struct wire_roster_entry e = { .id = m->peer.id, .addr = m->peer.addr };
+
+	/* The address from which a node has sent is more recent than gossip about it. */
+	if (r && old && xos_addr_eq(&r->peer.addr, &old->peer.addr)) {
+		ring->members->records.dirty |= !xos_addr_eq(&r->peer.addr, &m->peer.addr);
+		r->peer.addr = m->peer.addr;
+	}
+	if (r)
+		e = member_record_wire(r);
+	/* An entry may date from before a removal, so it does not undo one. */
+	e.retired |= m->state == MEMBER_RETIRED;
+	e.class = m->class;
+	e.machine = member_bytes(m, MEMBER_MACHINE);
+	e.rack = member_bytes(m, MEMBER_RACK);
+	members_record_set(ring, &e);
+}
+
+void members_records_reset(struct ring *ring)
+{
+	struct ring_members *s = ring->members;
+
+	s->records.n = 0;
+	s->records.dirty = true;
+	for (uint32_t i = 0; s->table.grid == ring->hard.grid && i < s->table.n; i++)
+		member_record_follow(ring, NULL, s->table.by_rank[i]);
+}
+
+const struct member_record *members_record(const struct ring *ring, const struct xos_id *id)
+{
+	return find(&ring->members->records, id);
+}
+
+uint32_t members_known(const struct ring *ring)
+{
+	return ring->members->records.n - (members_record(ring, &ring->hard.id) != NULL);
+}
+
+const struct member_record *members_record_at(const struct ring *ring, uint32_t i)
+{
+	const struct member_records *t = &ring->members->records;
+
+	return i < t->n ? t->by_id[(index_after(t, &ring->hard.id) + i) % t->n] : NULL;
+}
+
+void members_address(const struct ring *ring, struct env_peer *peer)
+{
+	const struct member_record *r = members_record(ring, &peer->id);
+
+	if (r && !xos_id_eq(&peer->id, &ring->hard.id) &&
+	    !xos_addr_eq(&r->peer.addr, &ring->cfg.addr))
+		peer->addr = r->peer.addr;
+}
+
+/* Retired members are tried too, because the sides of a partition may have removed each other. */
+bool ring_known_pick(const struct ring *ring, struct env_peer *out)
+{
+	uint32_t n = members_known(ring);
+	uint64_t draw = n ? env_random_below(ring->env, (uint64_t)n * RETIRED_ODDS) : 0;
+	bool found = false;
+
+	for (uint32_t i = 0; i < n; i++) {
+		const struct member_record *r =
+			members_record_at(ring, (draw / RETIRED_ODDS + i) % n);
+
+		if (xos_addr_eq(&r->peer.addr, &ring->cfg.addr))
+			continue;
+		*out = r->peer;
+		found = true;
+		if (r->standing != STANDING_RETIRED || draw % RETIRED_ODDS == 0)
+			break;
+	}
+	return found;
+}
