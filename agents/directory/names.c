@@ -3,6 +3,7 @@
 #include <directory/dir_priv.h>
 
 #include <common/base/assert.h>
+#include <directory/expire.h>
 #include <kv/api/outage.h>
 
 /* They are read again after this time; sooner for one that another node may just have made. */
@@ -70,9 +71,14 @@ void names_want(struct directory *d, struct dir_task *t)
 		tell_all(d, n->known ? 0 : err);
 }
 
-void directory_changed(struct directory *d)
+void directory_expire(struct directory *d)
 {
 	d->names.changed = true;
+}
+
+void directory_changed(struct directory *d)
+{
+	directory_expire(d);
 	if (d->cfg.dht)
 		dht_fallback_changed(d->cfg.dht, bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN));
 }

@@ -6,11 +6,12 @@
 
 #include <common/daemon/agent.h>
 #include <common/daemon/log.h>
+#include <directory/expire.h>
 #include <directory/spaces.h>
 #include <frontends/control/access/access.h>
 #include <frontends/redis/keyspace/system.h>
 #include <frontends/redis/server/redis_server.h>
-#include <kv/acl/expire.h>
+#include <grid/syskeys/rules.h>
 
 #define FILE_NAME "system-keys"
 /* Changes that come together share a write. */
@@ -43,17 +44,37 @@ static void saved(void *ctx, const char *failure)
 			failure);
 }
 
-static void changed(void *ctx, enum syskey key, bool from_peer)
+static void changed(void *ctx)
 {
 	struct syskeys_file *f = ctx;
 
 	copy_file_changed(&f->file);
-	if (key == SYSKEY_DESIRED)
-		desired_sync_copied(f->hub->sync, from_peer);
-	if (key == SYSKEY_ACL && f->requests->access)
-		acl_expire(f->requests->access->acl);
-	if (key == SYSKEY_ACL && f->requests->redis)
-		acl_expire(redis_server_acl(f->requests->redis));
+}
+
+static void rules_event(void *ctx, enum syskey_event event, const struct dht_version *version)
+{
+	struct requests *all = ctx;
+
+	if (all->access)
+		syskey_notify_acl(all->access->acl, event, version);
+	if (all->redis)
+		syskey_notify_acl(redis_server_acl(all->redis), event, version);
+}
+
+static void spaces_event(void *ctx, enum syskey_event event, const struct dht_version *version)
+{
+	struct requests *all = ctx;
+
+	if (all->directory && syskey_event_is_change(event))
+		directory_expire(all->directory);
+}
+
+static void keyspace_event(void *ctx, enum syskey_event event, const struct dht_version *version)
+{
+	struct requests *all = ctx;
+
+	if (all->redis && syskey_event_is_change(event))
+		notify_setting_expire(redis_server_redis(all->redis));
 }
 
 int syskeys_file_open(struct syskeys_file *f, const struct agent *agent, struct requests *requests,
@@ -64,7 +85,6 @@ int syskeys_file_open(struct syskeys_file *f, const struct agent *agent, struct 
 	struct buf image;
 
 	*f = (struct syskeys_file){ .hub = hub,
-				    .requests = requests,
 				    .file = { .image = encode,
 					      .saved = saved,
 					      .ctx = f,
@@ -73,7 +93,15 @@ int syskeys_file_open(struct syskeys_file *f, const struct agent *agent, struct 
 	copy_file_read(&f->file, agent->config->data_dir, FILE_NAME, &image);
 	hub->syskeys = syskeys_create(&config, buf_bytes(&image));
 	free(image.data);
-	return hub->syskeys ? copy_file_open(&f->file, agent->env) : -ENOMEM;
+	if (!hub->syskeys)
+		return -ENOMEM;
+	syskeys_subscribe(hub->syskeys, SYSKEY_ACL,
+			  (struct syskey_subscriber){ rules_event, requests, false });
+	syskeys_subscribe(hub->syskeys, SYSKEY_SPACES,
+			  (struct syskey_subscriber){ spaces_event, requests, false });
+	syskeys_subscribe(hub->syskeys, SYSKEY_EVENTS,
+			  (struct syskey_subscriber){ keyspace_event, requests, false });
+	return copy_file_open(&f->file, agent->env);
 }
 
 void syskeys_file_close(struct syskeys_file *f)

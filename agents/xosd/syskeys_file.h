@@ -12,12 +12,10 @@ struct requests;
 /**
  * struct syskeys_file - the file system-keys
  * @hub: has the copies
- * @requests: has the front ends, which cache the permissions
  * @file: saves the copies
  */
 struct syskeys_file {
 	struct desired_hub *hub;
-	struct requests *requests;
 	struct copy_file file;
 };
 

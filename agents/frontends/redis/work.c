@@ -326,8 +326,7 @@ void work_end(struct work *w, int status)
 		admit_result(&r->admit, status);
 	/* After a timeout the change may have happened too. */
 	if (w->effects.sets_notify) {
-		r->notify_since_us = txn_now(r->config.txns);
-		r->notify_until_us = 0;
+		notify_setting_expire(r);
 		dht_fallback_changed(r->config.dht, bytes_str(REDIS_EVENTS_KEY));
 	}
 	if (work_repeats(w, status))

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * One round reads the digest, reads the state if the digest differs from that of the copy, and
- * then commits at most one update, on the condition that the digest is unchanged.
+ * then commits at most one update, on the condition that the digest is unchanged. A round runs
+ * only for a job, or when there is a sign that the store differs from the copy.
  */
 #include "sync.h"
 
@@ -11,7 +12,6 @@
 #include <grid/desired/history.h>
 #include <kv/api/txn.h>
 
-#define POLL_NS	   ENV_SEC
 #define READ_NS	   (3 * ENV_SEC)
 /* An update starts no new attempt after this time. */
 #define UPDATE_NS  (6 * ENV_SEC)
@@ -24,7 +24,7 @@
  * struct desired_sync - the connection between the copy and the store
  * @desired: the copy
  * @node: the store
- * @syskeys: spreads the state between the nodes
+ * @syskeys: polls the state, and spreads it between the nodes
  * @env: environment
  * @timer: starts the next round
  * @round: number of rounds started
@@ -81,7 +81,8 @@ static void round_end(struct desired_sync *s)
 {
 	xassert(s->running && !s->next);
 	s->running = false;
-	env_timer_set(s->env, &s->timer, s->poked || !cds_list_empty(&s->jobs) ? 0 : POLL_NS);
+	if (s->poked || !cds_list_empty(&s->jobs))
+		env_timer_set(s->env, &s->timer, 0);
 }
 
 static bool equals_gossip(const struct desired_sync *s)
@@ -262,16 +263,12 @@ static void digest_read(struct dht_op *op)
 static void round_start(void *ctx)
 {
 	struct desired_sync *s = ctx;
-	bool idle = !s->poked && cds_list_empty(&s->jobs);
 
 	xassert(!s->running && !s->next && !s->committing);
 	s->running = true;
 	s->poked = false;
 	s->round++;
-	if (idle && syskeys_replace_poll(s->syskeys, SYSKEY_DESIRED) && equals_gossip(s))
-		run_jobs(s);
-	else
-		read_key(s, &s->digest_read, DIGEST_KEY, digest_read);
+	read_key(s, &s->digest_read, DIGEST_KEY, digest_read);
 }
 
 void desired_sync_start(struct desired_sync *s)
@@ -286,12 +283,17 @@ void desired_sync_poke(struct desired_sync *s)
 		env_timer_set(s->env, &s->timer, 0);
 }
 
-void desired_sync_copied(struct desired_sync *s, bool from_peer)
+static void record_event(void *ctx, enum syskey_event event, const struct dht_version *version)
 {
-	if (equals_gossip(s))
+	struct desired_sync *s = ctx;
+
+	if (equals_gossip(s)) {
+		if (event == SYSKEY_READ || event == SYSKEY_VOUCHED)
+			desired_confirm(s->desired);
 		return;
+	}
 	/* The later steps of a round depend on the current version. */
-	if (from_peer && (!s->running || s->digest_read.state))
+	if (event == SYSKEY_PULLED && (!s->running || s->digest_read.state))
 		adopt_gossip(s);
 	desired_sync_poke(s);
 }
@@ -324,6 +326,8 @@ struct desired_sync *desired_sync_create(struct desired *d, struct node *node,
 	s->env = desired_host(d)->env;
 	s->timer = (struct env_timer){ .fire = round_start, .ctx = s };
 	CDS_INIT_LIST_HEAD(&s->jobs);
+	syskeys_subscribe(syskeys, SYSKEY_DESIRED,
+			  (struct syskey_subscriber){ record_event, s, true });
 	return s;
 }
 
@@ -331,6 +335,7 @@ void desired_sync_destroy(struct desired_sync *s)
 {
 	if (!s)
 		return;
+	syskeys_subscribe(s->syskeys, SYSKEY_DESIRED, (struct syskey_subscriber){ 0 });
 	dht_op_stop(node_dht(s->node), &s->digest_read);
 	dht_op_stop(node_dht(s->node), &s->state_read);
 	txn_run_stop(node_txns(s->node), &s->run);

@@ -6,7 +6,7 @@
 #include <grid/desired/source.h>
 #include <grid/syskeys/syskeys.h>
 
-/* The encoded state, and its digest, which the nodes poll. */
+/* The encoded state, and its digest, on which updates are conditional. */
 #define DESIRED_KEY	   DHT_RESERVED "desired"
 #define DESIRED_KEY_LEN	   (sizeof(DESIRED_KEY) - 1)
 #define DESIRED_DIGEST_KEY DHT_RESERVED "desired-digest"
@@ -42,12 +42,10 @@ struct desired_sync *desired_sync_create(struct desired *d, struct node *node,
 /* All jobs must have ended. NULL is ignored. */
 void desired_sync_destroy(struct desired_sync *s);
 
-/* Once the node may send: compare the copy with the store every second. */
+/* Once the node may send: compare the copy with the store. */
 void desired_sync_start(struct desired_sync *s);
-/* Compare them without waiting for that. */
+/* Compare them again. */
 void desired_sync_poke(struct desired_sync *s);
-/* The copy of SYSKEY_DESIRED may have changed; see &syskeys_config.changed. */
-void desired_sync_copied(struct desired_sync *s, bool from_peer);
 
 void desired_sync_submit(struct desired_sync *s, struct desired_job *job);
 /* An update may still commit. */

@@ -2,11 +2,17 @@
 /* Reading the system keys from the store, and deciding when a copy may stand in for them. */
 #include "syskeys_priv.h"
 
+#include <common/base/assert.h>
 #include <common/base/mutant.h>
+#include <kv/acl/acl.h>
 #include <kv/base/outage.h>
 
-/* Each node polls this often. In a large grid, all together poll as often as &polled_max nodes do. */
+/* Each node polls an unused key this often. In a large grid, all together poll as often as &polled_max nodes do. */
 #define POLL_NS	     (5 * ENV_SEC)
+/* A key is polled on each tick for this long after a request, which is as long as any cache keeps it. */
+#define USED_NS	     ACL_OLD_NS
+/* Such a poll answers requests until the next one is overdue. */
+#define POLLED_NS    (3 * SYSKEYS_TICK_NS / 2)
 /* A copy replaces polling for this long after any node has read its version. */
 #define CONFIRMED_NS (25 * ENV_SEC)
 /* After a gap in the contact, the first peer that responds may be out of date too. */
@@ -26,10 +32,25 @@ static enum syskey key_of(const struct syskey_copy *c)
 
 static void read_start(struct syskey_copy *c);
 
-static void report_change(const struct syskey_copy *c, bool from_peer)
+static void report_change(const struct syskey_copy *c)
 {
 	if (c->all->started)
-		c->all->config.changed(c->all->config.ctx, key_of(c), from_peer);
+		c->all->config.changed(c->all->config.ctx);
+}
+
+static void notify(const struct syskey_copy *c, enum syskey_event event)
+{
+	const struct syskey_subscriber *to = &c->all->subscriber[key_of(c)];
+
+	if (c->all->started && to->notify)
+		to->notify(to->ctx, event,
+			   &(struct dht_version){ c->version.counter, c->version.writer });
+}
+
+void syskeys_subscribe(struct syskeys *s, enum syskey key, struct syskey_subscriber subscriber)
+{
+	xassert(!subscriber.notify || !s->subscriber[key].notify);
+	s->subscriber[key] = subscriber;
 }
 
 void syskey_notice(struct syskey_copy *c, uint64_t ns)
@@ -38,14 +59,14 @@ void syskey_notice(struct syskey_copy *c, uint64_t ns)
 
 	c->notice_ns = max_u64(c->notice_ns, env_now(c->all->env) + ns);
 	if (first)
-		report_change(c, false);
+		report_change(c);
 }
 
 static void notice_check(struct syskey_copy *c)
 {
 	if (c->confirmed_ns > c->notice_ns) {
 		c->notice_ns = 0;
-		report_change(c, false);
+		report_change(c);
 	} else if (env_now(c->all->env) > c->notice_ns) {
 		read_start(c);
 	}
@@ -67,7 +88,8 @@ void syskey_install(struct syskey_copy *c, const struct wire_syskeys_version *v,
 		syskey_notice(c, RING_NOTICE_NS);
 	if (s->started)
 		env_timer_set(s->env, &s->spread, 0);
-	report_change(c, from_peer);
+	report_change(c);
+	notify(c, from_peer ? SYSKEY_PULLED : SYSKEY_CHANGED);
 }
 
 /* Take a version that is the latest in the store. Return: 0 or a negative errno. */
@@ -113,7 +135,7 @@ static void members_set(struct syskey_copy *c)
 	    max_u64(now, before) - min_u64(now, before) <= before / 32)
 		return;
 	c->version.members = now;
-	report_change(c, false);
+	report_change(c);
 }
 
 static void read_done(struct dht_op *op)
@@ -126,7 +148,7 @@ static void read_done(struct dht_op *op)
 	if (c->failing) {
 		syskey_pull(c);
 	} else {
-		c->confirmed_ns = c->read_ns;
+		c->confirmed_ns = c->polled_ns = c->read_ns;
 		/* Versions start again when a key is collected, or lost for good. */
 		if (c->covered.order > c->version.order)
 			c->version.order =
@@ -135,6 +157,8 @@ static void read_done(struct dht_op *op)
 	}
 	if (c->doubts)
 		read_start(c);
+	else
+		notify(c, c->failing ? SYSKEY_FAILED : SYSKEY_READ);
 }
 
 static void read_start(struct syskey_copy *c)
@@ -237,6 +261,24 @@ static bool no_flush_since(struct syskeys *s, const struct syskey_copy *c)
 	       ring_notice_none(s->ring, c->confirmed_ns);
 }
 
+static bool is_polled(const struct syskey_copy *c)
+{
+	uint64_t now = env_now(c->all->env);
+
+	return c->polling && now < c->polled_ns + POLLED_NS && !c->doubts && !c->failing &&
+	       !syskey_outdated(c);
+}
+
+/* The flush record must be exact, and so must the lookup of a namespace that has just been created. */
+static void note_use(struct syskey_copy *c)
+{
+	uint64_t now = env_now(c->all->env);
+
+	c->polling &= now < c->used_until_ns;
+	if (key_of(c) != SYSKEY_FLUSH && key_of(c) != SYSKEY_SPACES)
+		c->used_until_ns = now + USED_NS;
+}
+
 static bool stands_in(struct syskeys *s, struct syskey_copy *c, bool late)
 {
 	/* No flush can begin while an owner cannot commit. */
@@ -248,7 +290,7 @@ static bool stands_in(struct syskeys *s, struct syskey_copy *c, bool late)
 	}
 	if (key_of(c) == SYSKEY_FLUSH)
 		return c->failing && no_flush_since(s, c);
-	return syskeys_replace_poll(s, key_of(c)) ||
+	return is_polled(c) || syskeys_replace_poll(s, key_of(c)) ||
 	       (c->failing && !c->doubts && is_informed(s, c));
 }
 
@@ -256,6 +298,8 @@ static int fallback_get(void *ctx, struct bytes key, bool late, struct dht_item 
 {
 	struct syskey_copy *c = copy_find(ctx, key);
 
+	if (c)
+		note_use(c);
 	if (!c || !stands_in(ctx, c, late))
 		return -EAGAIN;
 	*item = (struct dht_item){ .key = key,
@@ -323,6 +367,17 @@ static bool poll_due(struct syskeys *s)
 	return true;
 }
 
+static void refresh(struct syskey_copy *c)
+{
+	struct syskeys *s = c->all;
+
+	c->polling = env_now(s->env) < c->used_until_ns;
+	if (syskeys_replace_poll(s, key_of(c)))
+		notify(c, SYSKEY_VOUCHED);
+	else if (c->polling || s->subscriber[key_of(c)].eager)
+		read_start(c);
+}
+
 static void tick(void *ctx)
 {
 	struct syskeys *s = ctx;
@@ -346,6 +401,7 @@ static void tick(void *ctx)
 			notice_check(c);
 		if (poll || c->doubts || syskey_outdated(c))
 			read_start(c);
+		refresh(c);
 	}
 	syskeys_gossip(s,
 		       !s->contact_ns || env_now(s->env) - s->contact_ns > 3 * SYSKEYS_TICK_NS / 2);

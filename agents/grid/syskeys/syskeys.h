@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Each node's copies of the system keys: the few keys that requests for other keys depend on. They stand
- * in for a range that is lost, and spare its owners the polling of a large grid. See
+ * in for a range that is lost, and only they are refreshed by polling. See
  * Documentation/design/outage.rst.
  */
 #ifndef _XOS_SYSKEYS_H
@@ -17,14 +17,14 @@ enum syskey { SYSKEY_ACL, SYSKEY_DESIRED, SYSKEY_SPACES, SYSKEY_EVENTS, SYSKEY_F
  * @node: the node
  * @keys: the name of each enum syskey; borrowed
  * @polled_max: in a grid of more members, readers use the copies even while the replicas respond
- * @changed: syskeys_image() has changed because of @key; @from_peer: by a value from another node's copy
+ * @changed: syskeys_image() has changed
  * @ctx: its argument
  */
 struct syskeys_config {
 	struct node *node;
 	const struct bytes *keys;
 	uint32_t polled_max;
-	void (*changed)(void *ctx, enum syskey key, bool from_peer);
+	void (*changed)(void *ctx);
 	void *ctx;
 };
 
@@ -39,6 +39,31 @@ struct syskeys *syskeys_create(const struct syskeys_config *config, struct bytes
 void syskeys_start(struct syskeys *s);
 /* NULL is ignored. */
 void syskeys_destroy(struct syskeys *s);
+
+/**
+ * enum syskey_event - what a subscriber is told
+ * @SYSKEY_CHANGED: the copy has a new value from the store
+ * @SYSKEY_PULLED: it has a new value from another node's copy
+ * @SYSKEY_READ: this node has just found it equal to the store's
+ * @SYSKEY_VOUCHED: in a large grid, another node has done so recently
+ * @SYSKEY_FAILED: the key could not be read
+ */
+enum syskey_event { SYSKEY_CHANGED, SYSKEY_PULLED, SYSKEY_READ, SYSKEY_VOUCHED, SYSKEY_FAILED };
+
+static inline bool syskey_event_is_change(enum syskey_event event)
+{
+	return event == SYSKEY_CHANGED || event == SYSKEY_PULLED;
+}
+
+/* With @eager, the key is checked every second even while no request uses it. */
+struct syskey_subscriber {
+	void (*notify)(void *ctx, enum syskey_event event, const struct dht_version *version);
+	void *ctx;
+	bool eager;
+};
+
+/* A key has one subscriber. A zeroed one ends the subscription. */
+void syskeys_subscribe(struct syskeys *s, enum syskey key, struct syskey_subscriber subscriber);
 
 /* Return: whether the message is about the copies. */
 bool syskeys_recv(struct syskeys *s, const struct env_peer *from, const struct wire_header *h);

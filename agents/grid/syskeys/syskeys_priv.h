@@ -40,6 +40,9 @@ struct syskey_pull {
  * @op: reads the key
  * @known: the version that @op need not return
  * @read_ns: when @op began
+ * @polled_ns: when this node began its last read that succeeded
+ * @used_until_ns: until then, a cache may hold the result of a recent request for the key
+ * @polling: the last tick was before @used_until_ns
  * @doubts: reads that have to end before the copy is trusted again
  * @failing: the last read has failed, or is late
  * @pull: fetches the value from @source
@@ -56,6 +59,9 @@ struct syskey_copy {
 	struct dht_op op;
 	struct dht_version known;
 	uint64_t read_ns;
+	uint64_t polled_ns;
+	uint64_t used_until_ns;
+	bool polling;
 	uint32_t doubts;
 	bool failing;
 	struct syskey_pull pull;
@@ -78,6 +84,7 @@ struct syskey_copy {
  * @contact_ns: when the last request was sent that a peer has responded to, or 0
  * @contact_since_ns: since when such responses have come without a gap
  * @copy: the copies
+ * @subscriber: of each
  */
 struct syskeys {
 	struct syskeys_config config;
@@ -95,6 +102,7 @@ struct syskeys {
 	uint64_t contact_ns;
 	uint64_t contact_since_ns;
 	struct syskey_copy copy[SYSKEYS];
+	struct syskey_subscriber subscriber[SYSKEYS];
 };
 
 static inline bool syskey_same(const struct wire_syskeys_version *a,

@@ -181,6 +181,12 @@ void acl_expire(struct acl *a)
 		a->config.ready(a->config.ctx);
 }
 
+void acl_confirm(struct acl *a, const struct dht_version *version)
+{
+	if (a->known && !dht_version_cmp(version, &a->version))
+		a->stale_ns = env_now(a->config.env) + ACL_STALE_NS;
+}
+
 void acl_outdate(struct acl *a)
 {
 	dht_fallback_changed(a->config.dht, bytes_of(ACL_KEY, ACL_KEY_LEN));

@@ -78,6 +78,12 @@ enum call_result notify_setting_get(struct call *c, uint32_t *flags)
 	return CALL_DONE;
 }
 
+void notify_setting_expire(struct redis *r)
+{
+	r->notify_since_us = txn_now(r->config.txns);
+	r->notify_until_us = 0;
+}
+
 enum call_result notify_setting_set(struct call *c, uint32_t flags)
 {
 	struct bytes key = bytes_str(REDIS_EVENTS_KEY);

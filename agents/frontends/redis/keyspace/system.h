@@ -15,4 +15,9 @@ static inline bool redis_key_is_system(struct bytes key)
 	       bytes_eq(key, bytes_str(REDIS_FLUSH_KEY));
 }
 
+struct redis;
+
+/* REDIS_EVENTS_KEY has changed: read it again before the next use. */
+void notify_setting_expire(struct redis *r);
+
 #endif

@@ -5,8 +5,8 @@
 
 #include <common/base/be.h>
 #include <frontends/redis/keyspace/system.h>
+#include <grid/syskeys/rules.h>
 #include <grid/syskeys/syskeys_priv.h>
-#include <kv/acl/expire.h>
 #include <kv/api/fallback.h>
 #include <overlay/ring/members/level.h>
 #include <overlay/ring/placement/placement.h>
@@ -29,14 +29,12 @@ static bool is_cut(const struct letter *l)
 	       (side[1] >> l->from & side[0] >> l->to & 1);
 }
 
-static void save(void *ctx, enum syskey key, bool from_peer)
+static void save(void *ctx)
 {
 	struct buf *file = ctx;
 
 	free(file->data);
 	*file = syskeys_image(copies[file - files]);
-	if (key == SYSKEY_ACL)
-		acl_expire(net.acl[file - files]);
 }
 
 static bool recv_both(void *ctx, const struct env_peer *from, const struct wire_header *h)
@@ -51,6 +49,8 @@ static void copies_up(uint32_t i)
 
 	copies[i] = syskeys_create(&config, buf_bytes(&files[i]));
 	node_frontend_set(config.node, recv_both, &net.redis[i]);
+	syskeys_subscribe(copies[i], SYSKEY_ACL,
+			  (struct syskey_subscriber){ syskey_notify_acl, net.acl[i], false });
 	syskeys_start(copies[i]);
 }
 
@@ -469,6 +469,44 @@ static void test_new_user_gets_new_rules(void **state)
 		check_error(client_of(high[i]), "SET k v", "NOPERM");
 }
 
+static void use_rules(uint32_t node, uint64_t ns)
+{
+	for (uint64_t end = net.g.now_ns + ns; net.g.now_ns < end; net_run(100 * ENV_MS))
+		acl_state(net.acl[node]);
+}
+
+static void test_poll_alone_revokes_in_time(void **state)
+{
+	const struct dht_counters *dht;
+	uint64_t direct;
+
+	start(SYSKEYS_POLLED_MAX);
+	net.g.lost = is_gossip;
+	dht = dht_counters(node_dht(net.g.peer[1].node));
+	use_rules(1, 3 * ENV_SEC);
+	direct = acl_counters(net.acl[1])->reads - dht->fallback_reads;
+	for (int i = 0; i < 10; i++) {
+		rules_set(0, i % 2 ? "default read\n" : "bob read\n");
+		use_rules(1, ACL_FRESH_NS);
+		assert_int_equal(acl_read_only(net.acl[1], "default"), i % 2);
+	}
+	use_rules(1, 20 * ENV_SEC);
+	/* The copy has answered the reads of the cache. */
+	assert_in_range(acl_counters(net.acl[1])->reads - dht->fallback_reads - direct, 0, 2);
+}
+
+static void test_polled_rules_expire_in_time(void **state)
+{
+	start(SYSKEYS_POLLED_MAX);
+	rules_set(0, "bob read\n");
+	use_rules(1, 2 * ACL_STALE_NS);
+	cut(1U << 1, ~(1U << 1));
+	use_rules(1, ACL_STALE_NS - 2 * ENV_SEC);
+	assert_int_equal(acl_state(net.acl[1]), ACL_READY);
+	use_rules(1, 2 * ENV_SEC);
+	assert_int_not_equal(acl_state(net.acl[1]), ACL_READY);
+}
+
 static void keys_fill(uint32_t via)
 {
 	/* The keys must stay in the first range. */
@@ -634,6 +672,8 @@ int main(void)
 		cmocka_unit_test_teardown(test_large_grid_does_not_poll, finish),
 		cmocka_unit_test_teardown(test_notice_reaches_distant_nodes, finish),
 		cmocka_unit_test_teardown(test_new_user_gets_new_rules, finish),
+		cmocka_unit_test_teardown(test_poll_alone_revokes_in_time, finish),
+		cmocka_unit_test_teardown(test_polled_rules_expire_in_time, finish),
 		cmocka_unit_test_teardown(test_notice_invalidates_copy, finish),
 		cmocka_unit_test_teardown(test_copy_is_confirmed_after_flush, finish),
 		cmocka_unit_test_teardown(test_damaged_file_is_ignored, finish),
