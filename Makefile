@@ -92,7 +92,8 @@ obj      = $(patsubst %.c,$(O)/%.o,$(1))
 LAYER_LIBS := $(LAYERS:%=$(O)/agents/%.a) $(LLHTTP_LIB)
 LIBXOS_SRC := $(call lib_src,libxos)
 # What a program is made of besides its main.c is linkable by tests and the simulator.
-ALL_LIBS   := $(LIB_DIRS:%=$(O)/agents/%.a) $(LLHTTP_LIB)
+PRODUCT_LIBS := $(LIB_DIRS:%=$(O)/agents/%.a) $(LLHTTP_LIB)
+ALL_LIBS   := $(PRODUCT_LIBS) $(O)/agents/common/tests.a
 
 XOSCTL_SRC := $(wildcard tools/xosctl/*.c tools/xosctl/*/*.c)
 SAMPLE_SRC := $(wildcard tools/samples/*.c)
@@ -199,12 +200,12 @@ $(O)/agents/$(1).a: $(call obj,$(filter-out agents/$(1)/main.c,$(call lib_src,$(
 	@rm -f $$@
 	$$(Q)ar rcs $$@ $$^
 endef
-$(foreach l,$(LIB_DIRS),$(eval $(call layer_rule,$(l))))
+$(foreach l,$(LIB_DIRS) common/tests,$(eval $(call layer_rule,$(l))))
 
 link = $(Q)$(CC) $(LDFLAGS_ALL) -o $@ $(1) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(PKG_LIBS) -lm
 
 define prog_rule
-$(O)/bin/$(1): $(O)/agents/$(1)/main.o $(ALL_LIBS)
+$(O)/bin/$(1): $(O)/agents/$(1)/main.o $(PRODUCT_LIBS)
 	@mkdir -p $$(@D)
 	$$(call say,LD,$$@)
 	$$(call link,$$<)
@@ -228,7 +229,7 @@ $(O)/bin/xos-runner: $(O)/agents/runner/main.o $(RUNNER_LIBS)
 	$(call say,LD,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^
 
-$(O)/bin/xosctl: $(call obj,$(XOSCTL_SRC)) $(ALL_LIBS)
+$(O)/bin/xosctl: $(call obj,$(XOSCTL_SRC)) $(PRODUCT_LIBS)
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
 	$(call link,$(filter %.o,$^) -lhiredis)
@@ -266,7 +267,7 @@ $(O)/bin/xos-scale: $(call obj,$(SCALE_SRC)) $(ALL_LIBS)
 	$(call say,LD,$@)
 	$(call link,$(filter %.o,$^))
 
-$(SAMPLES): $(O)/bin/%: $(O)/tools/samples/%.o $(ALL_LIBS)
+$(SAMPLES): $(O)/bin/%: $(O)/tools/samples/%.o $(PRODUCT_LIBS)
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
 	$(call link,$<)

@@ -9,7 +9,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include <common/env/timers_env.h>
+#include <common/tests/timers_env.h>
 #include <directory/directory.h>
 
 static struct timers_env env;

@@ -15,7 +15,7 @@
 #include <common/base/assert.h>
 #include <common/base/rng.h>
 #include <directory/dir_priv.h>
-#include <common/env/timers_pass.h>
+#include <common/tests/timers_pass.h>
 
 #define NODES	  200
 #define DELAY_NS  ENV_MS

@@ -16,7 +16,7 @@
 #include <common/base/rng.h>
 #include <common/env/timers.h>
 #include <overlay/ring/transfer/page.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 #include <common/wire/generated/dht.h>
 #include <common/wire/generated/overlay.h>
 #include <common/wire/generated/txn.h>

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
-#include <common/env/timers_pass.h>
+#include <common/tests/timers_pass.h>
 #include <vnoded/vnoded.h>
 
 #define GROUP	   9

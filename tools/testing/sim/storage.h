@@ -8,7 +8,7 @@
 #define _XOS_SIM_STORAGE_H
 
 #include <common/store/journal.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 
 struct machine;
 

@@ -11,7 +11,7 @@
 #include <common/base/rng.h>
 #include <common/store/journal.h>
 #include <common/store/map.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 
 #define KEYS 40
 

@@ -10,7 +10,7 @@
 #include <common/base/rng.h>
 #include <common/store/journal.h>
 #include <common/store/patch.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 
 #define LEN 8000
 

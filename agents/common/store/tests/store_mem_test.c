@@ -8,7 +8,7 @@
 
 #include <common/base/rng.h>
 #include <common/store/record.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 
 /* Reports in the order they came. */
 static struct seen {

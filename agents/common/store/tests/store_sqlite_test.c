@@ -15,7 +15,7 @@
 #include <common/base/be.h>
 #include <common/base/rng.h>
 #include <common/store/page_sum.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 #include <common/store/database.h>
 
 #include "test_disk.h"

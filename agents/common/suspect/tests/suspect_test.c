@@ -8,7 +8,7 @@
 
 #include <errno.h>
 
-#include <common/env/timers_pass.h>
+#include <common/tests/timers_pass.h>
 #include <common/suspect/suspect.h>
 #include <common/wire/generated/suspect.h>
 

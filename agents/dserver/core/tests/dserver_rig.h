@@ -15,7 +15,7 @@
 
 #include <dserver/core/dserver.h>
 #include <common/env/timers.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 
 #define TIMERS	   256
 #define SENT_MAX   512

@@ -12,7 +12,7 @@
 #include <cmocka.h>
 
 #include <overlay/ring/ring_priv.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 
 static struct env env;
 static struct env_ops ops;

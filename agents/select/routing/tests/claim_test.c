@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <common/env/timers_env.h>
+#include <common/tests/timers_env.h>
 #include <select/routing/releases.h>
 #include <select/routing/select.h>
 

@@ -14,7 +14,7 @@
 #include <sys/mman.h>
 
 #include <common/base/assert.h>
-#include <common/env/timers_pass.h>
+#include <common/tests/timers_pass.h>
 #include <vnode/container/vnode.h>
 
 #define TIMERS_MAX 16

@@ -19,7 +19,7 @@
 #include <common/env/timers.h>
 #include <vnode/order/backup.h>
 #include <vnode/order/order.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 
 #define NODES_MAX   5
 #define QUEUE_MAX   4096

@@ -17,7 +17,7 @@
 #include <common/base/crc32c.h>
 #include <common/base/rng.h>
 #include <common/env/timers.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 #include <common/wire/generated/order.h>
 #include <vnode/order/key.h>
 #include <vnode/order/order_priv.h>

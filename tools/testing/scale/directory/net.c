@@ -6,7 +6,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
-#include <common/env/timers_pass.h>
+#include <common/tests/timers_pass.h>
 
 #define DELAY_NS	ENV_MS
 #define JOIN_NS		(60 * ENV_SEC)

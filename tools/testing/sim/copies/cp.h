@@ -18,7 +18,7 @@
 #include <common/base/rng.h>
 #include <dserver/core/dserver.h>
 #include <common/env/timers.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 
 #include "events.h"
 #include "run.h"

@@ -10,7 +10,7 @@
 #include <common/base/rng.h>
 #include <directory/directory.h>
 #include <common/env/timers.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 #include <node/node.h>
 
 #include "run.h"

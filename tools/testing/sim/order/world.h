@@ -11,7 +11,7 @@
 #include <common/env/timers.h>
 #include <common/suspect/suspect.h>
 #include <vnode/order/timing.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 
 #include "run.h"
 #include "sim.h"

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include <common/base/rng.h>
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 #include <overlay/ring/items/zones.h>
 
 #define KEYS	40000

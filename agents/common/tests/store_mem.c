@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <common/store/store_mem.h>
+#include <common/tests/store_mem.h>
 
 #include <errno.h>
 #include <stdlib.h>

@@ -4,7 +4,7 @@
 #define _XOS_ENV_TIMERS_ENV_H
 
 #include <common/base/rng.h>
-#include <common/env/timers_pass.h>
+#include <common/tests/timers_pass.h>
 
 #define TIMERS_ENV_MAX 256
 
