@@ -15,7 +15,7 @@
 #include <common/base/assert.h>
 #include <common/base/rng.h>
 #include <directory/dir_priv.h>
-#include <common/tests/timers_pass.h>
+#include <common/tests/test_env.h>
 
 #define NODES	  200
 #define DELAY_NS  ENV_MS
@@ -24,7 +24,10 @@
 #define LOOKUPS	  200
 
 struct peer {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	struct env_peer self;
 	struct directory *d;
 	void *mem;
@@ -49,26 +52,6 @@ static struct grid {
 	/* hears nothing; NULL: all do */
 	const struct peer *deaf;
 } grid;
-
-static uint64_t test_now(struct env *env)
-{
-	return grid.now_ns;
-}
-
-static uint64_t test_random(struct env *env)
-{
-	return rng_next(&grid.rng);
-}
-
-static void test_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&grid.timers, timer, grid.now_ns + delay_ns);
-}
-
-static void test_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&grid.timers, timer);
-}
 
 static void arrive(void *ctx)
 {
@@ -102,15 +85,6 @@ static int test_send(struct env *env, const struct xos_addr *to, enum env_channe
 	return 0;
 }
 
-static const struct env_ops ops = {
-	.now = test_now,
-	.wall = test_now,
-	.random = test_random,
-	.timer_set = test_timer_set,
-	.timer_cancel = test_timer_cancel,
-	.send = test_send,
-};
-
 static void pass(uint64_t ns)
 {
 	timers_pass(&grid.timers, &grid.now_ns, ns);
@@ -135,7 +109,8 @@ static void start(uint32_t i)
 	size_t size = directory_arena_size(&cfg);
 	struct arena arena;
 
-	p->env.ops = &ops;
+	test_env_init(&p->test, &grid.now_ns, &grid.timers, &grid.rng);
+	p->test.ops.send = test_send;
 	p->self.addr.ip[14] = (uint8_t)(i >> 8);
 	p->self.addr.ip[15] = (uint8_t)i;
 	for (uint32_t k = 0; k < XOS_ID_LEN; k++)
@@ -185,7 +160,7 @@ static void test_lookups(void **state)
 	uint32_t bits = 32 - (uint32_t)__builtin_clz(grid.n);
 
 	for (uint32_t i = 0; i < LOOKUPS; i++) {
-		struct trie_key place = { .w = { test_random(NULL), test_random(NULL) } };
+		struct trie_key place = { .w = { rng_next(&grid.rng), rng_next(&grid.rng) } };
 		struct kad_look *look;
 
 		seen.asker = (uint32_t)rng_below(&grid.rng, grid.n);

@@ -57,13 +57,9 @@ static inline int far_send(struct env *env, const struct xos_addr *to, enum env_
 /* For the nodes that are running. */
 static inline void far_set(struct far_link link)
 {
-	static struct env_ops ops;
-
-	ops = test_ops;
-	ops.send = far_send;
 	far = link;
 	for (uint32_t i = 0; i < NODES_MAX; i++)
-		script.g->peer[i].env.ops = &ops;
+		script.g->peer[i].test.ops.send = far_send;
 }
 
 static inline void copy_configure(struct node_config *cfg, uint32_t i)

@@ -14,7 +14,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/rng.h>
-#include <common/env/timers.h>
+#include <common/tests/test_env.h>
 #include <overlay/ring/transfer/page.h>
 #include <common/tests/store_mem.h>
 #include <common/wire/generated/dht.h>
@@ -44,7 +44,10 @@ static bool rig_legacy;
 	})
 
 struct peer {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	struct grid *grid;
 	uint32_t index;
 	struct node *node;
@@ -120,21 +123,6 @@ static inline uint64_t test_wall(struct env *env)
 	return test_now(env) + peer_of(env)->ahead_ns;
 }
 
-static inline uint64_t test_random(struct env *env)
-{
-	return rng_next(&peer_of(env)->grid->rng);
-}
-
-static inline void test_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&peer_of(env)->timers, timer, peer_of(env)->grid->now_ns + delay_ns);
-}
-
-static inline void test_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&peer_of(env)->timers, timer);
-}
-
 static inline void letter_queue(struct grid *g, struct letter *l)
 {
 	struct letter **at = &g->letters;
@@ -172,24 +160,6 @@ static inline int test_send(struct env *env, const struct xos_addr *to, enum env
 	return 0;
 }
 
-static inline void test_log(struct env *env, enum env_level level, enum env_subsys subsys,
-			    const char *fmt, va_list args)
-{
-	char line[256];
-
-	vsnprintf(line, sizeof(line), fmt, args);
-}
-
-static const struct env_ops test_ops = {
-	.now = test_now,
-	.wall = test_wall,
-	.random = test_random,
-	.timer_set = test_timer_set,
-	.timer_cancel = test_timer_cancel,
-	.send = test_send,
-	.log = test_log,
-};
-
 static inline void on_wakeup(void *ctx)
 {
 	struct peer *p = ctx;
@@ -221,7 +191,10 @@ static inline void boot(struct grid *g, uint32_t i)
 		g->configure(&cfg, i);
 	if (!p->disk)
 		p->disk = store_mem_create(&disk);
-	p->env.ops = &test_ops;
+	test_env_init(&p->test, &g->now_ns, &p->timers, &g->rng);
+	p->test.ops.now = test_now;
+	p->test.ops.wall = test_wall;
+	p->test.ops.send = test_send;
 	p->grid = g;
 	p->index = i;
 	p->sync_ns = UINT64_MAX;

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
-#include <common/tests/timers_pass.h>
+#include <common/tests/test_env.h>
 #include <vnoded/vnoded.h>
 
 #define GROUP	   9
@@ -19,7 +19,10 @@
 #define KEYS_MAX   100
 
 static struct world {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	uint64_t now_ns;
 	uint64_t dice;
 	struct timers timers;
@@ -46,24 +49,9 @@ static struct world {
 
 /* --- environment ----------------------------------------------------------------- */
 
-static uint64_t env_clock(struct env *env)
-{
-	return w.now_ns;
-}
-
 static uint64_t env_dice(struct env *env)
 {
 	return w.dice += 2;
-}
-
-static void env_arm(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&w.timers, timer, w.now_ns + delay_ns);
-}
-
-static void env_disarm(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&w.timers, timer);
 }
 
 static int env_post(struct env *env, const struct xos_addr *to, enum env_channel channel,
@@ -85,15 +73,6 @@ static int env_post(struct env *env, const struct xos_addr *to, enum env_channel
 	}
 	return 0;
 }
-
-static const struct env_ops ops = {
-	.now = env_clock,
-	.wall = env_clock,
-	.random = env_dice,
-	.timer_set = env_arm,
-	.timer_cancel = env_disarm,
-	.send = env_post,
-};
 
 struct env *env_uv_env(struct env_uv *e)
 {
@@ -263,7 +242,9 @@ static void role(bool leads, uint8_t leader)
 static int setup(void **state)
 {
 	memset(&w, 0, sizeof(w));
-	w.env.ops = &ops;
+	test_env_init(&w.test, &w.now_ns, &w.timers, NULL);
+	w.test.ops.random = env_dice;
+	w.test.ops.send = env_post;
 	w.now_ns = ENV_SEC;
 	w.dice = 1001;
 	timers_init(&w.timers, w.slots, TIMERS_MAX);

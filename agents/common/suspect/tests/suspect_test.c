@@ -8,7 +8,7 @@
 
 #include <errno.h>
 
-#include <common/tests/timers_pass.h>
+#include <common/tests/test_env.h>
 #include <common/suspect/suspect.h>
 #include <common/wire/generated/suspect.h>
 
@@ -16,7 +16,10 @@
 #define WATCHES 4
 
 static struct {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	uint64_t now_ns;
 	struct timers timers;
 	struct timers_entry heap[4];
@@ -31,24 +34,9 @@ static struct told {
 	struct suspect *unwatch;
 } told;
 
-static uint64_t now(struct env *env)
-{
-	return world.now_ns;
-}
-
 static uint64_t draw(struct env *env)
 {
 	return 0x8000000000000000ULL;
-}
-
-static void timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&world.timers, timer, world.now_ns + delay_ns);
-}
-
-static void timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&world.timers, timer);
 }
 
 static int send_it(struct env *env, const struct xos_addr *to, enum env_channel channel,
@@ -68,15 +56,6 @@ static int send_it(struct env *env, const struct xos_addr *to, enum env_channel 
 	}
 	return 0;
 }
-
-static const struct env_ops ops = {
-	.now = now,
-	.wall = now,
-	.random = draw,
-	.timer_set = timer_set,
-	.timer_cancel = timer_cancel,
-	.send = send_it,
-};
 
 static void run(uint64_t ns)
 {
@@ -115,7 +94,9 @@ static void make(struct suspect *s)
 	memset(&world, 0, sizeof(world));
 	memset(&told, 0, sizeof(told));
 	memset(mem, 0, sizeof(mem));
-	world.env.ops = &ops;
+	test_env_init(&world.test, &world.now_ns, &world.timers, NULL);
+	world.test.ops.random = draw;
+	world.test.ops.send = send_it;
 	world.now_ns = ENV_SEC;
 	timers_init(&world.timers, world.heap, 3);
 	arena_init(&arena, mem, sizeof(mem));

@@ -121,7 +121,7 @@ static void restart(uint8_t i)
 	struct arena arena;
 
 	timers_env_init(&n->env, ++net.starts, n->env.now + ENV_SEC);
-	n->env.ops.send = send_letter;
+	n->env.test.ops.send = send_letter;
 	n->self = (struct env_peer){ .id = { { i + 1 } }, .addr.port = i };
 	n->saving = false;
 	free(n->mem);

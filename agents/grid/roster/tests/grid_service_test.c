@@ -1,0 +1,306 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The desired state and the roster on whole nodes, in virtual time. */
+#include <node/tests/node_rig.h>
+
+#include <common/wire/generated/syskeys.h>
+#include <grid/hub/hub.h>
+#include <grid/roster/roster_priv.h>
+
+static struct machine {
+	struct grid_host host;
+	struct health_table health;
+	struct node_config config;
+	struct desired_hub hub;
+	struct roster *roster;
+	struct buf file;
+	void *memory;
+	struct xos_id id;
+} machines[NODES_MAX];
+
+static struct grid *g;
+static struct bytes keys[SYSKEYS];
+
+static int no_agent(struct grid_host *h, struct ask *ask, struct bytes request)
+{
+	return -ENOENT;
+}
+
+static void no_request(struct grid_host *h, struct ask *ask)
+{
+}
+
+static void ignore(void *ctx)
+{
+}
+
+static void save(struct grid_host *h)
+{
+	struct machine *m = (struct machine *)h;
+
+	free(m->file.data);
+	m->file = desired_image(m->hub.desired);
+}
+
+static struct host_status status(struct grid_host *h)
+{
+	return (struct host_status){ 0 };
+}
+
+static bool no_peer(void *ctx, struct env_peer *out)
+{
+	return false;
+}
+
+static bool recv_copies(void *ctx, const struct env_peer *from, const struct wire_header *h)
+{
+	return syskeys_recv(ctx, from, h);
+}
+
+static void keep_config(struct node_config *cfg, uint32_t i)
+{
+	machines[i].config = *cfg;
+}
+
+static void start(uint32_t i)
+{
+	static const struct grid_host_ops ops = { no_agent, no_request, save, status, NULL };
+	const struct select_config select = { .bootstrap = no_peer };
+	struct machine *m = &machines[i];
+	struct arena arena;
+	struct node *node;
+
+	*m = (struct machine){ .host = { &ops, &g->peer[i].env, &m->health },
+			       .hub.attributes_changed = ignore,
+			       .file = m->file,
+			       .memory = calloc(1, select_arena_size(&select)) };
+	boot(g, i);
+	node = g->peer[i].node;
+	m->id = *node_id(node);
+	arena_init(&arena, m->memory, select_arena_size(&select));
+	m->hub.select =
+		select_init(&arena, m->host.env, &(struct env_peer){ m->id, addr_of(i) }, &select);
+	m->hub.syskeys = syskeys_create(&(struct syskeys_config){ node, keys, SYSKEYS_POLLED_MAX,
+								  ignore, NULL },
+					bytes_of(NULL, 0));
+	node_frontend_set(node, recv_copies, m->hub.syskeys);
+	assert_int_equal(desired_create(&m->host, buf_bytes(&m->file), &m->hub.desired), 0);
+	assert_int_equal(hub_open(&m->hub, node, m->config.machine), 0);
+	m->roster = roster_create(&(struct roster_config){
+		.host = &m->host, .node = node, .node_config = &m->config, .hub = &m->hub });
+	roster_start(m->roster);
+	desired_sync_start(m->hub.sync);
+	syskeys_start(m->hub.syskeys);
+}
+
+static void stop(uint32_t i)
+{
+	struct machine *m = &machines[i];
+
+	roster_stop(m->roster);
+	hub_close(&m->hub);
+	syskeys_destroy(m->hub.syskeys);
+	crash(g, i, 0);
+	roster_destroy(m->roster);
+	desired_destroy(m->hub.desired);
+	free(m->memory);
+}
+
+static void stop_all(void)
+{
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		if (g->peer[i].node)
+			stop(i);
+	}
+}
+
+static int setup(void **state)
+{
+	for (int i = 0; i < SYSKEYS; i++)
+		keys[i] = bytes_of("unused", i + 1);
+	keys[SYSKEY_DESIRED] = bytes_of(DESIRED_KEY, DESIRED_KEY_LEN);
+	g = grid_new(1);
+	g->configure = keep_config;
+	for (uint32_t i = 0; i < 3; i++)
+		start(i);
+	settle(g, 3);
+	run(g, 5 * ENV_SEC);
+	return 0;
+}
+
+static int teardown(void **state)
+{
+	stop_all();
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		free(machines[i].file.data);
+	memset(machines, 0, sizeof(machines));
+	grid_free(g);
+	return 0;
+}
+
+static void job_done(void *ctx, int err)
+{
+	assert_int_equal(err, 0);
+	--*(uint32_t *)ctx;
+}
+
+/* The first @n machines each add an entry at the same time. */
+static void update(uint32_t n)
+{
+	struct desired_change changes[NODES_MAX];
+	struct desired_job jobs[NODES_MAX];
+
+	for (uint32_t i = 0; i < n; i++) {
+		changes[i] = (struct desired_change){ .kind = DESIRED_REVOKED,
+						      .name = machines[i].config.machine };
+		jobs[i] = (struct desired_job){
+			.changes = &changes[i], .n = 1, .done = job_done, .ctx = &n
+		};
+		desired_sync_submit(machines[i].hub.sync, &jobs[i]);
+	}
+	while (n)
+		step(g);
+}
+
+static bool has_entry(uint32_t at, uint32_t of)
+{
+	return desired_find(desired_current(machines[at].hub.desired), DESIRED_REVOKED,
+			    machines[of].config.machine);
+}
+
+static bool is_news(const struct letter *l)
+{
+	uint16_t type = be16_load(l->data + WIRE_OFF_TYPE);
+
+	return type == WIRE_SYSKEYS_GOSSIP || type == WIRE_RING_DESCRIBE;
+}
+
+static void test_concurrent_updates_arrive_without_gossip(void **state)
+{
+	g->lost = is_news;
+	update(3);
+	run(g, 1100 * ENV_MS);
+	for (uint32_t i = 0; i < 9; i++)
+		assert_true(has_entry(i / 3, i % 3));
+}
+
+static void test_copy_is_fresh_only_with_a_quorum(void **state)
+{
+	update(1);
+	for (int i = 0; i < 60; i++) {
+		run(g, ENV_SEC);
+		assert_true(desired_fresh(machines[2].hub.desired));
+	}
+	stop(0);
+	stop(1);
+	run(g, 6 * ENV_SEC);
+	assert_false(desired_fresh(machines[2].hub.desired));
+	stop(2);
+	start(2);
+	assert_true(has_entry(2, 0));
+	start(1);
+	run(g, 20 * ENV_SEC);
+	assert_true(desired_fresh(machines[2].hub.desired));
+}
+
+static void test_lost_state_is_written_back(void **state)
+{
+	update(1);
+	stop_all();
+	for (uint32_t i = 0; i < 3; i++) {
+		store_mem_destroy(g->peer[i].disk);
+		g->peer[i].disk = NULL;
+		if (i)
+			machines[i].file.len = 0;
+		start(i);
+	}
+	run(g, 30 * ENV_SEC);
+	assert_true(has_entry(2, 0));
+	assert_int_equal(desired_counters(machines[0].hub.desired)->restored, 1);
+}
+
+static void assert_lists(uint32_t at, uint32_t who, enum roster_state state)
+{
+	const struct roster_member *m = roster_find(machines[at].roster, &machines[who].id);
+
+	assert_non_null(m);
+	assert_int_equal(m->state, state);
+	assert_string_equal(m->ring.machine, machines[who].config.machine);
+}
+
+static void test_members_need_no_quorum(void **state)
+{
+	stop_all();
+	start(1);
+	run(g, 30 * ENV_SEC);
+	assert_lists(1, 0, ROSTER_DOWN);
+	assert_lists(1, 2, ROSTER_DOWN);
+	assert_non_null(strstr(machines[1].health.problems[HEALTH_node_down].text, "machine m2"));
+	assert_int_equal(roster_remove(machines[1].roster, "m0"), 0);
+	run(g, 10 * ENV_MS);
+	stop(1);
+	start(1);
+	assert_lists(1, 0, ROSTER_RETIRED);
+	assert_lists(1, 2, ROSTER_DOWN);
+	/* The seed is gone, and this node has missed its removal. */
+	start(2);
+	run(g, 30 * ENV_SEC);
+	for (uint32_t i = 1; i < 3; i++) {
+		assert_true(node_serving(g->peer[i].node));
+		assert_lists(i, 0, ROSTER_RETIRED);
+		assert_int_equal(machines[i].health.problems[HEALTH_node_down].level, HEALTH_OK);
+	}
+	start(0);
+	run(g, 30 * ENV_SEC);
+	stop(1);
+	start(1);
+	assert_lists(1, 0, ROSTER_UP);
+}
+
+static void test_new_member_learns_of_dead_one(void **state)
+{
+	stop_all();
+	start(0);
+	start(1);
+	start(3);
+	run(g, 120 * ENV_SEC);
+	stop(3);
+	start(3);
+	assert_lists(3, 2, ROSTER_DOWN);
+}
+
+static void test_no_member_is_evicted(void **state)
+{
+	struct ring *ring = node_ring(g->peer[0].node);
+	struct wire_roster_entry e = { .addr = addr_of(5), .retired = true };
+
+	for (e.addr.port = 1; e.addr.port < 2000; e.addr.port++) {
+		be16_store(e.id.b, e.addr.port);
+		members_heard(ring, &e.id, &e.addr);
+		if (e.addr.port % 2 == 0)
+			assert_true(members_record_set(ring, &e));
+	}
+	assert_int_equal(members_known(ring), 2 + 256 + MEMBERS_RETIRED_MAX);
+	members_save(ring, true);
+	run(g, 10 * ENV_MS);
+	stop(0);
+	start(0);
+	assert_int_equal(roster_count(machines[0].roster, ROSTER_UP), 3);
+	assert_int_equal(roster_count(machines[0].roster, ROSTER_RETIRED), MEMBERS_RETIRED_MAX);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(test_concurrent_updates_arrive_without_gossip,
+						setup, teardown),
+		cmocka_unit_test_setup_teardown(test_copy_is_fresh_only_with_a_quorum, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_lost_state_is_written_back, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_members_need_no_quorum, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_new_member_learns_of_dead_one, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_no_member_is_evicted, setup, teardown),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
