@@ -331,6 +331,8 @@ static void test_switched_off_after_leaving(void **state)
 		settle(g, --n);
 	}
 	AWAIT(90, size_of(0) == 2 && size_of(1) == 2);
+	/* Until gossip brings the new owner, node 0 has only members that are down for its keys. */
+	run(g, 3 * ENV_SEC);
 	finish(4);
 }
 
