@@ -58,6 +58,7 @@ install-agents: agents
 	$(INSTALL_DATA) agents/xosd/xos.tmpfiles $(D)$(prefix)/lib/tmpfiles.d/xos.conf
 	$(INSTALL_DATA) agents/xosd/xos-backup.timer $(D)$(unitdir)/xos-backup.timer
 	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-backup.service >$(D)$(unitdir)/xos-backup.service
+	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-restore.service >$(D)$(unitdir)/xos-restore.service
 	$(INSTALL_BIN) $(O)/bin/xos-runner $(D)$(sbindir)/xos-runner
 	sed 's,/usr/sbin,$(sbindir),' agents/runner/xos-runner.service >$(D)$(unitdir)/xos-runner.service
 	$(INSTALL_BIN) agents/xosd/xos-probe $(D)$(sbindir)/xos-probe
@@ -78,6 +79,7 @@ uninstall:
 	rm -f $(D)$(compdir)/xosctl $(D)$(sysusersdir)/xos.conf
 	rm -f $(D)$(unitdir)/xosd.service $(D)$(unitdir)/handoffd.service
 	rm -f $(D)$(sbindir)/xos-probe $(D)$(unitdir)/xos-probe.service $(D)$(unitdir)/xos-probe.timer
+	rm -f $(D)$(unitdir)/xos-restore.service
 	rm -f $(D)$(unitdir)/xos-backup.service $(D)$(unitdir)/xos-backup.timer $(D)$(prefix)/lib/tmpfiles.d/xos.conf
 	rm -f $(INSTALLED_MAN)
 	rm -f $(D)$(sbindir)/xos-runner $(D)$(unitdir)/xos-runner.service

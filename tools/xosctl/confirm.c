@@ -193,6 +193,10 @@ int confirm_command(const struct object *object, const struct command *command, 
 
 	if (status != EXIT_OK || !typed || args->argc < usage_operands(command->usage).required)
 		return status;
+	/* "node retire NAME cancel" */
+	if (args->argc && usage_has_keyword(command->usage, "cancel") &&
+	    !strcmp(args->argv[args->argc - 1], "cancel"))
+		return EXIT_OK;
 	for (const struct destructive *d = destructive; d->object; d++) {
 		if (!strcmp(d->object, object->name) && !strcmp(d->command, command->name) &&
 		    (!d->word || (args->argc && !strcmp(d->word, *args->argv))))

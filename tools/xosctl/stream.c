@@ -3,14 +3,16 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
+#include <ftw.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "xosctl.h"
+#include <common/base/suggest.h>
+
+#include "confirm.h"
 
 #define COPY_BYTES (64 * 1024)
 
@@ -98,8 +100,66 @@ int stream_check_binary(const char *path)
 	return EXIT_OK;
 }
 
-/* Return: 0 or an errno. */
-static int copy(FILE *from, FILE *to)
+int stream_check_name(const char *path)
+{
+	static const char *const commands[] = {
+		"list",	  "ls",	 "show",   "status", "info",  "history", "schedule", "verify",
+		"check",  "run", "now",	   "due",    "off",   "create",	 "start",    "stop",
+		"delete", "del", "remove", "rm",     "prune", "restore", "encrypt",  "strict",
+	};
+	struct suggestion s = { .typed = path };
+
+	for (size_t i = 0; i < sizeof(commands) / sizeof(*commands); i++)
+		suggest_offer(&s, commands[i]);
+	/* Swapped or missing letters are a mistake. Other letters make a name: "last", "run1". */
+	if (!*s.best || !access(path, F_OK) ||
+	    (s.distance &&
+	     (*path != *s.best || path[strspn(path, s.best)] || strlen(path) > strlen(s.best))))
+		return EXIT_OK;
+	return fail(EXIT_SYNTAX,
+		    "'%s' looks like a command, but a file is expected here; see --help, "
+		    "or write ./%s for a file of that name",
+		    path, path);
+}
+
+int stream_target(const char *path, char out[PATH_MAX])
+{
+	struct stat link, target;
+
+	if (!*path || snprintf(out, PATH_MAX, "%s", path) >= PATH_MAX)
+		return fail(EXIT_REFUSED, "the name of the file is empty or too long");
+	if (lstat(path, &link) || !S_ISLNK(link.st_mode))
+		return EXIT_OK;
+	/* A missing target may be on a file system that is not mounted. */
+	if (stat(path, &target) || !realpath(path, out))
+		return fail(EXIT_REFUSED,
+			    "cannot follow the symbolic link %s: %s; name its target instead", path,
+			    strerror(errno));
+	if (link.st_uid && link.st_uid != geteuid() && link.st_uid != target.st_uid)
+		return fail(EXIT_REFUSED,
+			    "%s is another user's symbolic link to %s; name the file itself", path,
+			    out);
+	return EXIT_OK;
+}
+
+void stream_close(FILE **f)
+{
+	if (*f)
+		fclose(*f);
+	*f = NULL;
+}
+
+static int remove_entry(const char *path, const struct stat *st, int type, struct FTW *where)
+{
+	return remove(path);
+}
+
+int stream_remove_tree(const char *path)
+{
+	return nftw(path, remove_entry, 4, FTW_DEPTH | FTW_PHYS) && errno != ENOENT ? -1 : 0;
+}
+
+int stream_copy(FILE *from, FILE *to)
 {
 	char buffer[COPY_BYTES];
 	size_t len;
@@ -114,15 +174,20 @@ static int copy(FILE *from, FILE *to)
 int stream_deliver(FILE *from, const char *path)
 {
 	bool standard = stream_is_stdout(path);
-	FILE *to = standard ? stdout : fopen(path, "we");
 	void (*on_pipe)(int);
+	struct stat st;
+	FILE *to;
 	int err;
 
+	if (!standard && !stat(path, &st) && S_ISBLK(st.st_mode) &&
+	    confirm_or_warn("%s is a block device, whose contents are overwritten.", path))
+		return EXIT_REFUSED;
+	to = standard ? stdout : fopen(path, "we");
 	if (!to)
 		return fail(EXIT_REFUSED, "%s: %s", path, strerror(errno));
 	on_pipe = signal(SIGPIPE, SIG_IGN);
 	rewind(from);
-	err = copy(from, to);
+	err = stream_copy(from, to);
 	/* EINVAL: a pipe or a device has nothing to sync. */
 	if (!err && fsync(fileno(to)) && errno != EINVAL)
 		err = errno;
@@ -179,7 +244,7 @@ static int spool(FILE *from, const char *name, FILE **out)
 	status = stream_temp_file(&temp);
 	if (!temp)
 		return status;
-	err = copy(from, temp);
+	err = stream_copy(from, temp);
 	if (err) {
 		fclose(temp);
 		return ferror(from) ? fail(EXIT_REFUSED, "%s: %s", name, strerror(err)) :

@@ -8,6 +8,7 @@
 #ifndef _XOS_XOSCTL_STREAM_H
 #define _XOS_XOSCTL_STREAM_H
 
+#include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
 
@@ -28,6 +29,21 @@ bool stream_is_stdout(const char *path);
 
 /* Fail if binary data written to @path would reach a terminal or be mixed with messages. */
 int stream_check_binary(const char *path);
+
+/* Fail if the name of a new file is probably a command, such as "list" or "verfy". */
+int stream_check_name(const char *path);
+
+/* The file to replace when writing to @path: the target if it is a symbolic link. */
+int stream_target(const char *path, char out[PATH_MAX]);
+
+/* Return: 0 or an errno. */
+int stream_copy(FILE *from, FILE *to);
+
+/* Close *@f unless it is NULL, and set it to NULL. */
+void stream_close(FILE **f);
+
+/* Delete a directory with its contents, if it exists. Return: 0, or -1 and errno. */
+int stream_remove_tree(const char *path);
 
 /* Copy all of the seekable file @from to the stream @path. */
 int stream_deliver(FILE *from, const char *path);

@@ -14,7 +14,8 @@
 static inline bool desired_kind_observed(const char *kind)
 {
 	static const char *const kinds[] = {
-		"backup-result", "lock", "secret-history", "vip-placement", "vnode", "vnode-ended",
+		"backup-restore", "backup-result", "lock",	  "secret-history",
+		"vip-placement",  "vnode",	   "vnode-ended",
 	};
 
 	for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++) {

@@ -49,9 +49,17 @@ bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct bac
 
 void backups_report(struct health_table *health, const struct desired_state *s, uint64_t now_s)
 {
+	const struct desired_entry *restore = desired_next(s, BACKUP_RESTORE_KIND, NULL);
 	struct backups_summary sum;
+	bool scheduled = backups_summarize(s, now_s, &sum);
 
-	if (!backups_summarize(s, now_s, &sum)) {
+	/* The schedule is restored last. Setting one also ends the report of a machine that is lost. */
+	if (restore && !scheduled) {
+		health_set(
+			health, HEALTH_backup, HEALTH_WARNING,
+			"%s has not finished restoring the backup (\"xosctl init resume\"): %.*s",
+			restore->name, (int)restore->value.len, restore->value.data);
+	} else if (!scheduled) {
 		health_unset(health, HEALTH_backup, "no backups are scheduled");
 	} else if (sum.failed) {
 		struct bytes why = backups_result(s, sum.failed).error;

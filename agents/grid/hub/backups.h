@@ -10,6 +10,8 @@
 #define BACKUP_SCHEDULE_NAME "schedule"
 /* One entry for each machine that has tried a backup. */
 #define BACKUP_RESULT_KIND   "backup-result"
+/* While "xosctl init from" restores a backup: its progress as text, by machine. */
+#define BACKUP_RESTORE_KIND  "backup-restore"
 /* A failed backup is repeated after this time, or after the interval if that is shorter. */
 #define BACKUP_RETRY_S	     600
 

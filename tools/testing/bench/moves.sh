@@ -51,7 +51,7 @@ moves_rebalance() {
 }
 
 moves_leave() {
-	"$XOS_BIN/xosctl" -r "$dir/4/run" ring leave
+	"$XOS_BIN/xosctl" -r "$dir/4/run" -y ring leave
 	ring_wait 4
 }
 

@@ -127,8 +127,8 @@ for clients in 1 16 64 256; do
 	create "one$clients" 1
 	beside "three replicas" "$("$load" "vnode_alone_c$clients" add $clients "$(ops_of $clients)" "one$clients" "$dir/1/run")" \
 		"$(head -n 1 "$dir/rows")" | head -n 1
-	ctl 1 vnode delete "three$clients"
-	ctl 1 vnode delete "one$clients"
+	ctl 1 -y vnode delete "three$clients"
+	ctl 1 -y vnode delete "one$clients"
 done
 
 # --- pauses -----------------------------------------------------------------------------------
@@ -222,11 +222,11 @@ overload() {
 }
 
 turns=$(((kills + 4) / 5))
-ctl 1 vnode delete gap
+ctl 1 -y vnode delete gap
 create_of vn-ballast.so 1 calm 1 2 3
 wrongly overload "in $((3 * turns)) s" overload
 for ms in 50 100 200 1000; do wrongly "pause$ms" "in $turns" pauses $ms; done
-ctl 1 vnode delete calm
+ctl 1 -y vnode delete calm
 
 # --- a large state ----------------------------------------------------------------------------
 

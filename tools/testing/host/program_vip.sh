@@ -43,6 +43,10 @@ on m1 vnode place site where 'machine == m2' >/dev/null
 holds "the vip follows the replica" wait_until 120 only_on m2
 holds "and serves there" wait_until 60 serves $vip:8000
 
+on m2 vnode backup site site.backup
+TMPDIR=$PWD run_ok "it is restored in place" on m2 vnode restore site site.backup replace
+holds "with its vip" wait_until 60 serves $vip:8000
+
 run_ok "its address and port change" on m2 vnode restart site vip 192.0.2.101:80
 holds "the new ones serve" wait_until 60 serves 192.0.2.101
 holds "and the old vip is removed" wait_until 60 vips 192.0.2.101

@@ -99,8 +99,8 @@ grid down
 
 grid up 2 --replicas 1 --vnodes >/dev/null || bail "no second grid"
 ctl 0 -w 60000 restore "$t/keys.backup" >/dev/null || bail "the keys cannot be restored"
-without_replica() { vnode 0 show all | grep -q 'no replica of that virtual node responds'; }
-holds "a restored entry starts no service" wait_until 60 without_replica
+wait_until 60 vnode 0 show all
+is "$(vnode 0 show all | grep -cw sum)" 0 "a restore of the keys registers no virtual node"
 run_ok "the backup alone restores it" vnode 0 restore sum "$t/sum.backup"
 grown() { shows 0 sum '.voters == 2 and (.placement | test("no machine"))' && has_sum 1; }
 holds "it grows as far as there are machines" wait_until 120 grown

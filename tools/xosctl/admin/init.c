@@ -12,6 +12,7 @@
 #include <common/secure/grid/grid.h>
 #include <common/secure/pki/token.h>
 
+#include "backup/rebuild.h"
 #include "cmd/cmd.h"
 #include "cmd/vo.h"
 #include "identity/revoke.h"
@@ -22,7 +23,9 @@
 #define PASSPHRASE_BYTES 24
 
 #define INVITE_USAGE "[ minutes N ] [ dir DIRECTORY ] [ passphrase-fd N ]"
-#define INIT_USAGE   "[ name NAME ] [ replicas N ] " INVITE_USAGE "\n           " SETUP_USAGE
+#define INIT_USAGE                                                               \
+	"[ name NAME ] [ replicas N ] " INVITE_USAGE "\n           " SETUP_USAGE \
+	"\n           " REBUILD_USAGE
 
 /* The words about the authority. */
 struct signing {
@@ -206,7 +209,7 @@ static int found_grid(struct setup *s, const struct signing *g, struct authority
 	print_uint(PRINT_ANY, "replicas", " with replicas = %s.", s->config.replicas);
 	print_string(PRINT_ANY, "authority", " Its certificate authority is in %s; back it up.\n",
 		     g->dir);
-	status = setup_start(s);
+	status = setup_start(s) ?: rebuild_start(s);
 	if (status == EXIT_OK)
 		status = local_load(&l, s->config.agent.credentials) ?:
 				 print_join_line(s, g, &l, a->key);
@@ -216,11 +219,11 @@ static int found_grid(struct setup *s, const struct signing *g, struct authority
 	return status;
 }
 
-static int init(struct args *args)
+static int init_grid(struct args *args)
 {
 	static struct setup s;
 	int status = setup_begin(&s, args, INIT_USAGE);
-	const struct setting settings[] = { { "grid", "replicas", s.replicas }, { 0 } };
+	struct setting settings[] = { { "grid", "replicas", NULL }, { 0 } };
 	unsigned long replicas;
 	struct authority a;
 	struct signing g;
@@ -238,9 +241,10 @@ static int init(struct args *args)
 		return fail(EXIT_REFUSED,
 			    "%s is set up to join a grid; to found a new one, remove its \"join\"",
 			    s.path);
-	status = setup_configure(&s, NULL, settings);
+	status = read_signing(&s, &g) ?: rebuild_prepare(&s, g.dir);
+	settings->value = s.replicas;
 	if (status == EXIT_OK)
-		status = read_signing(&s, &g);
+		status = setup_configure(&s, NULL, settings);
 	if (status == EXIT_OK)
 		status = setup_data_dir(&s);
 	if (status == EXIT_OK)
@@ -250,6 +254,11 @@ static int init(struct args *args)
 	status = found_grid(&s, &g, &a);
 	authority_close(&a);
 	return status;
+}
+
+static int init(struct args *args)
+{
+	return args_match(args, "resume") ? rebuild_resume(args) : init_grid(args);
 }
 
 static int revoke_join_lines(struct local_node *l, struct authority *a)
@@ -339,6 +348,8 @@ static int invite(struct args *args)
 
 static const struct command init_commands[] = {
 	{ "run", INIT_USAGE, "found a grid, start xosd, and print the line that joins it", init },
+	{ "run", REBUILD_RESUME_USAGE,
+	  "continue the restore of 'init from', and wait until it is complete", init },
 	{ 0 },
 };
 

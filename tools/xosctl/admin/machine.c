@@ -16,6 +16,7 @@
 
 #include <common/daemon/conf/syntax.h>
 
+#include "stream.h"
 #include "xosctl.h"
 
 static const char *find_program(const char *name, char path[PATH_MAX])
@@ -200,9 +201,12 @@ int machine_configure(const char *path, const struct setting *settings)
 {
 	struct stat st = { .st_mode = 0644, .st_uid = geteuid(), .st_gid = getegid() };
 	struct secure_blob old = { NULL, 0 };
-	char reason[SECURE_REASON_MAX], *text;
-	int err = stat(path, &st) ? 0 : secure_text_read(path, false, &old, reason);
+	char reason[SECURE_REASON_MAX], target[PATH_MAX], *text;
+	int err;
 
+	if (stream_target(path, target))
+		return EXIT_REFUSED;
+	err = stat(path, &st) ? 0 : secure_text_read(path, false, &old, reason);
 	if (err)
 		return fail(EXIT_REFUSED, "%s", reason);
 	text = strdup(old.data ? (const char *)old.data : "");
@@ -213,7 +217,7 @@ int machine_configure(const char *path, const struct setting *settings)
 	}
 	if (!text)
 		return fail(EXIT_REFUSED, "%s", strerror(ENOMEM));
-	err = secure_file_write(path, st.st_mode & 0777, text, strlen(text), reason);
+	err = secure_file_write(target, st.st_mode & 0777, text, strlen(text), reason);
 	free(text);
 	if (err)
 		return fail(EXIT_REFUSED, "%s", reason);

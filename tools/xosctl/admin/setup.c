@@ -57,6 +57,8 @@ int setup_begin(struct setup *s, struct args *args, const char *usage)
 		{ "minutes", &s->minutes },
 		{ "dir", &s->dir },
 		{ "passphrase-fd", &s->passphrase_fd },
+		{ "from", &s->from },
+		{ "identity", &s->identity },
 	};
 
 	*s = (struct setup){ .path = XOSD_CONFIG_PATH };
@@ -70,6 +72,7 @@ int setup_begin(struct setup *s, struct args *args, const char *usage)
 			return args_end(args);
 		args_next(args);
 		s->no_start |= !strcmp(keyword, "no-start");
+		s->partial |= !strcmp(keyword, "partial");
 		for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
 			if (!strcmp(keyword, words[i].keyword))
 				value = words[i].value;

@@ -27,6 +27,9 @@
  * @dir: "dir", of the authority
  * @minutes: "minutes", the lifetime of the token
  * @passphrase_fd: "passphrase-fd"
+ * @from: "from", a backup
+ * @identity: "identity", its private key
+ * @partial: "partial"
  * @no_start: "no-start"
  * @config: what the file says, with the machine and the credentials filled in
  * @user: the user that xosd runs as
@@ -43,6 +46,9 @@ struct setup {
 	const char *dir;
 	const char *minutes;
 	const char *passphrase_fd;
+	const char *from;
+	const char *identity;
+	bool partial;
 	bool no_start;
 	struct xosd_config config;
 	struct privs user;

@@ -3,6 +3,7 @@
 #ifndef _XOS_XOSCTL_BACKUP_H
 #define _XOS_XOSCTL_BACKUP_H
 
+#include <limits.h>
 #include <stdio.h>
 
 #include <common/wire/generated/control.h>
@@ -25,12 +26,16 @@ struct backup_range {
  * struct backup_file - a file that is written or read
  * @f: file
  * @sum: CRC-32C of what was put or got
- * @spooled: @f is a temporary file, which backup_close() copies to a stream
+ * @spooled: @f is a temporary file, which backup_close() copies to a stream or encrypts
+ * @recipients: the keys to encrypt it to, or NULL
+ * @target: otherwise, the file that it replaces
  */
 struct backup_file {
 	FILE *f;
 	uint32_t sum;
 	bool spooled;
+	const char *recipients;
+	char target[PATH_MAX];
 };
 
 static inline struct bytes backup_key_of(const struct backup_key *k)
@@ -55,6 +60,8 @@ bool backup_take_prefix(struct args *args, struct backup_range *range, int *stat
  * @f->f can be read back. Return: an enum xosctl_exit.
  */
 int backup_create(struct backup_file *f, const char *path);
+/* The same. Unless @recipients is empty, only encrypted data reaches the directory of @path. */
+int backup_create_for(struct backup_file *f, const char *path, const char *recipients);
 int backup_put(struct backup_file *f, struct bytes data);
 
 /* The checksum, and everything onto the disk. Return: 0 or -errno. */

@@ -14,13 +14,13 @@
 #include <common/base/crc32c.h>
 
 #include "agent.h"
+#include "backup/age.h"
 #include "backup/keys.h"
 #include "stream.h"
 #include "cmd/text.h"
 
-#define HEADER	 16
-#define SUM_LEN	 4
-#define PATH_LEN 4096
+#define HEADER	16
+#define SUM_LEN 4
 
 void backup_key_set(struct backup_key *k, struct bytes from)
 {
@@ -49,7 +49,7 @@ bool backup_take_prefix(struct args *args, struct backup_range *range, int *stat
 
 static const char *backup_part_path(const char *path)
 {
-	static char text[PATH_LEN];
+	static char text[PATH_MAX + sizeof(".part")];
 
 	snprintf(text, sizeof(text), "%s.part", path);
 	return text;
@@ -62,7 +62,7 @@ static int open_alone(const char *path)
 	int fd;
 
 	for (;;) {
-		fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+		fd = open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
 		if (fd < 0)
 			return -errno;
 		if (flock(fd, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
@@ -78,20 +78,32 @@ static int open_alone(const char *path)
 
 int backup_create(struct backup_file *f, const char *path)
 {
-	int fd, err;
+	int fd, err, status;
 
 	*f = (struct backup_file){ .spooled = stream_is_output(path) };
 	if (f->spooled)
 		return stream_check_binary(path) ?: stream_temp_file(&f->f);
-	fd = open_alone(backup_part_path(path));
+	status = stream_target(path, f->target);
+	if (status != EXIT_OK)
+		return status;
+	fd = open_alone(backup_part_path(f->target));
 	if (fd < 0)
-		return fail(EXIT_REFUSED, "%s: %s", path, strerror(-fd));
+		return fail(EXIT_REFUSED, "%s: %s",
+			    fd == -ELOOP ? backup_part_path(f->target) : path, strerror(-fd));
 	f->f = ftruncate(fd, 0) ? NULL : fdopen(fd, "w+");
 	if (f->f)
 		return EXIT_OK;
 	err = errno;
 	close(fd);
 	return fail(EXIT_REFUSED, "%s: %s", path, strerror(err));
+}
+
+int backup_create_for(struct backup_file *f, const char *path, const char *recipients)
+{
+	if (!*recipients)
+		return backup_create(f, path);
+	*f = (struct backup_file){ .spooled = true, .recipients = recipients };
+	return stream_check_binary(path) ?: stream_temp_file(&f->f);
 }
 
 int backup_write_status(const struct backup_file *f, int err)
@@ -154,12 +166,29 @@ static int copy_to_stream(struct backup_file *f, const char *path)
 	return status;
 }
 
-int backup_close(struct backup_file *f, const char *path, int status)
+static int deliver(struct backup_file *f, const char *path, int status)
 {
 	if (status == EXIT_OK)
-		status = f->spooled ? copy_to_stream(f, path) : rename_into_place(f, path);
+		status = f->spooled ? copy_to_stream(f, path) : rename_into_place(f, f->target);
 	else if (!f->spooled)
-		unlink(backup_part_path(path));
+		unlink(backup_part_path(f->target));
+	fclose(f->f);
+	return status;
+}
+
+int backup_close(struct backup_file *f, const char *path, int status)
+{
+	struct backup_file out;
+
+	if (status != EXIT_OK || !f->recipients)
+		return deliver(f, path, status);
+	status = backup_create(&out, path);
+	if (status == EXIT_OK) {
+		status = age_encrypt(f->f, out.f, f->recipients);
+		if (status == EXIT_OK && !out.spooled && fsync(fileno(out.f)))
+			status = backup_write_status(&out, -errno);
+		status = deliver(&out, path, status);
+	}
 	fclose(f->f);
 	return status;
 }

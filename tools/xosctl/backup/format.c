@@ -26,6 +26,14 @@ int format_write_range(struct backup_file *f, const struct backup_range *r)
 	return wire_ctl_key_range_encode(&m, &b) ? -EMSGSIZE : backup_put(f, buf_bytes(&b));
 }
 
+int format_write_item(struct backup_file *f, struct bytes key, struct bytes value)
+{
+	struct wire_ctl_key_item m = { .key = key, .value = value };
+	struct buf b = agent_buffer();
+
+	return wire_ctl_key_item_encode(&m, &b) ? -EMSGSIZE : backup_put(f, buf_bytes(&b));
+}
+
 int format_write_header(struct backup_file *f, const struct backup_header *h)
 {
 	uint8_t fixed[FIXED_LEN] = MAGIC;

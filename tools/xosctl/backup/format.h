@@ -15,10 +15,20 @@
 #ifndef _XOS_XOSCTL_BACKUP_FORMAT_H
 #define _XOS_XOSCTL_BACKUP_FORMAT_H
 
+#include <kv/api/dht.h>
+
 #include "backup/backup.h"
 
 #define BACKUP_VERSION	3
 #define BACKUP_GAPS_MAX 65536
+
+/*
+ * Optional items for "init from": the replica count as one digit and, in an encrypted backup, the
+ * archive of authority.h. Their keys are reserved, so the restore of every release skips them.
+ */
+#define BACKUP_KEY(name)    bytes_of(DHT_RESERVED name, DHT_RESERVED_LEN + sizeof(name) - 1)
+#define BACKUP_KEY_REPLICAS BACKUP_KEY("backup/replicas")
+#define BACKUP_KEY_ARCHIVE  BACKUP_KEY("backup/archive")
 
 /**
  * struct backup_header - the beginning of a file
@@ -41,6 +51,7 @@ struct backup_header {
 /* These return 0 or a negative errno. format_write_end() also syncs the file. */
 int format_write_header(struct backup_file *f, const struct backup_header *h);
 int format_write_range(struct backup_file *f, const struct backup_range *r);
+int format_write_item(struct backup_file *f, struct bytes key, struct bytes value);
 int format_write_end(struct backup_file *f, bool moment);
 
 /* Return: 0; -EPROTONOSUPPORT for a later @h->version; -EBADMSG; -ENOMEM. */

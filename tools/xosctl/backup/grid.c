@@ -81,7 +81,7 @@ int grid_probe_system(struct client *c, bool write)
 /* The steps only write and delete, so it is safe to repeat them after an unknown outcome. */
 void grid_flush(struct grid *g)
 {
-	struct client *c = g->n ? agent(g) : NULL;
+	struct client *c = g->n && !g->dry_run ? agent(g) : NULL;
 	time_t began = now_s();
 	int err;
 

@@ -13,6 +13,7 @@
 /**
  * struct grid - a connection and its pending writes
  * @status: exit status shared with the caller. After the first error nothing is read or written
+ * @dry_run: writes are discarded
  * @changed: a write has been sent
  * @steps: pending writes
  * @n: how many
@@ -23,6 +24,7 @@
  */
 struct grid {
 	int *status;
+	bool dry_run;
 	bool changed;
 	struct wire_ctl_txn_step steps[BATCH_STEPS_MAX];
 	uint32_t n;

@@ -21,12 +21,18 @@
 #include <common/wire/generated/control.h>
 
 #include "agent.h"
+#include "backup/age.h"
+#include "backup/authority.h"
 #include "backup/check.h"
 #include "backup/grid.h"
 #include "backup/scheduled.h"
+#include "config/replicas.h"
 #include "vnode/vnode_backup.h"
 #include "progress.h"
 #include "stream.h"
+#include "usage.h"
+
+#define FILE_USAGE "FILE [ prefix KEY ] [ strict ] [ encrypt RECIPIENT ]..."
 
 #define PART_ITEMS    256
 /* How often all is read, at most; then the file tells of no single moment. */
@@ -390,6 +396,7 @@ static void say_done(uint64_t items, uint64_t changed)
 /**
  * struct job - a backup
  * @path: of its file
+ * @recipients: the keys to encrypt it to; may be empty
  * @header: what it is of
  * @strict: it has to be of one moment, and complete
  * @snapshots: that may still be tried
@@ -398,6 +405,7 @@ static void say_done(uint64_t items, uint64_t changed)
  */
 struct job {
 	const char *path;
+	char recipients[AGE_RECIPIENTS_SIZE];
 	struct backup_header header;
 	bool strict;
 	int snapshots;
@@ -447,6 +455,21 @@ static int check_file(struct job *job, FILE *f)
 	return status;
 }
 
+/* What "init from" needs besides the contents of the store. */
+static int write_grid_items(struct backup_file *f)
+{
+	const uint8_t replicas = '0' + replicas_count();
+	struct secure_blob archive = { NULL, 0 };
+	int err = 0, status = f->recipients ? authority_archive(&archive) : EXIT_OK;
+
+	if (replicas != '0')
+		err = format_write_item(f, BACKUP_KEY_REPLICAS, bytes_of(&replicas, 1));
+	if (!err && archive.len)
+		err = format_write_item(f, BACKUP_KEY_ARCHIVE, bytes_of(archive.data, archive.len));
+	secure_blob_wipe(&archive);
+	return status ?: backup_write_status(f, err);
+}
+
 static int backup_to(struct backup_file *f, struct client *agent, struct job *job)
 {
 	struct reading r = { .agent = agent, .file = f, .parts_end = &r.parts };
@@ -457,6 +480,8 @@ static int backup_to(struct backup_file *f, struct client *agent, struct job *jo
 	if (status == EXIT_OK)
 		status = read_all(&r, job);
 	reading_free(&r);
+	if (status == EXIT_OK && job->header.system)
+		status = write_grid_items(f);
 	if (status == EXIT_OK)
 		status = backup_write_status(f, format_write_end(f, !job->changed));
 	return status == EXIT_OK ? check_file(job, f->f) : status;
@@ -489,13 +514,15 @@ static int run_job(struct job *job)
 	if (status != EXIT_OK)
 		return status;
 	do {
-		status = backup_create(&f, job->path);
+		status = backup_create_for(&f, job->path, job->recipients);
 		if (status == EXIT_OK)
 			status = backup_close(&f, job->path, backup_to(&f, agent, job));
 	} while (status == SNAPSHOT_LOST);
 	if (status != EXIT_OK)
 		return status;
 	say_done(job->report.items, job->changed);
+	if (job->header.system && !*job->recipients)
+		backup_warn_unencrypted();
 	if (!job->report.incomplete)
 		return EXIT_OK;
 	return fail(EXIT_REFUSED,
@@ -508,14 +535,15 @@ static int run_job(struct job *job)
 static int verify(struct args *args)
 {
 	const char *path = args_next(args);
-	int status;
-	FILE *f;
+	FILE *f = NULL, *identity = NULL;
+	int status = EXIT_OK;
 
 	if (!path)
 		return fail(EXIT_SYNTAX, "a file is expected");
-	if (args_end(args))
-		return EXIT_SYNTAX;
-	status = stream_open_input(path, &f);
+	if (args_match(args, "identity"))
+		status = age_take_identity(args, &identity);
+	status = status ?: args_end(args) ?: age_open_input(path, identity, &f);
+	stream_close(&identity);
 	if (status != EXIT_OK)
 		return status;
 	status = vnode_backup_is(f) ? vnode_backup_verify(f, path) : backup_verify(f, path);
@@ -523,7 +551,7 @@ static int verify(struct args *args)
 	return status;
 }
 
-/* Alone, or before an option of a backup, these words name its file. */
+/* Alone, or before an option of a backup, these words are no command. */
 static bool match_command(struct args *args, const char *word)
 {
 	struct args rest = *args;
@@ -546,12 +574,19 @@ static int backup(struct args *args)
 		return backup_schedule(args);
 	if (match_command(args, "run"))
 		return backup_run(args);
+	if (args->argc == 1 && usage_has_keyword("list ls show status", *args->argv))
+		return backup_list();
 	job.path = args_next(args);
 	if (!job.path)
 		return fail(EXIT_SYNTAX, "a file is expected");
+	/* Before an option of a backup, any word names its file. */
+	if (!args->argc || !usage_has_keyword(FILE_USAGE, *args->argv))
+		status = stream_check_name(job.path);
 	while (args->argc && status == EXIT_OK) {
 		if (args_match(args, "strict"))
 			job.strict = true;
+		else if (args_match(args, "encrypt"))
+			status = age_take_recipients(args, job.recipients);
 		else if (!backup_take_prefix(args, &job.header.range, &status))
 			status = args_end(args);
 	}
@@ -559,17 +594,20 @@ static int backup(struct args *args)
 }
 
 static const struct command commands[] = {
-	{ "", "FILE [ prefix KEY ] [ strict ]",
+	{ "", FILE_USAGE,
 	  "write keys, permissions, namespaces and topics to a file ('-': standard output), as they "
 	  "were at one moment; 'strict' fails if that is not possible",
 	  backup },
-	{ "", "verify FILE", "check that a backup is undamaged and complete; needs no grid",
-	  verify },
-	{ "",
-	  "schedule [ every TIME ] [ keep N ] [ copies N ] [ dir DIRECTORY ] [ where QUERY... ]",
+	{ "", "verify FILE [ identity FILE ]",
+	  "check that a backup is undamaged and complete; needs no grid", verify },
+	{ "", "schedule " BACKUP_SCHEDULE_USAGE,
 	  "let the grid back up keys and virtual nodes regularly", backup_schedule },
 	{ "", "schedule { show | off }", "show the schedule and the newest backups, or end it",
 	  backup_schedule },
+	{ "", "schedule authority [ DIRECTORY ]",
+	  "add the certificate authority on this machine to the encrypted backups",
+	  backup_schedule },
+	{ "", "list", "show the schedule, and the scheduled backups on this machine", backup },
 	{ "", "run { now | due }",
 	  "make a scheduled backup on this machine, at once or if it is due", backup_run },
 	{ 0 },

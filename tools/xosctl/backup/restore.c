@@ -4,7 +4,9 @@
 
 #include <inttypes.h>
 
+#include "backup/age.h"
 #include "backup/restore.h"
+#include "confirm.h"
 #include "stream.h"
 
 static void check(struct restore *r)
@@ -43,20 +45,67 @@ static void apply(struct restore *r)
 		backup_notice("the restore is incomplete; run it again with 'replace'");
 }
 
-static void restore_file(struct restore *r, bool keys_only)
+/* On a terminal, "replace" shows its changes and asks before it makes them. */
+static void preview(struct restore *r)
+{
+	if (r->status || !r->replace || r->grid.dry_run || !confirm_asks())
+		return;
+	r->grid.dry_run = true;
+	apply(r);
+	r->status = r->status ?:
+			    confirm("The restore writes %" PRIu64 " keys and removes %" PRIu64 ".",
+				    r->written, r->removed);
+	r->grid.dry_run = false;
+	r->naming = NAMING_OFF;
+	r->written = r->removed = 0;
+}
+
+static void print_counts(const struct restore *r)
+{
+	print_uint(PRINT_ANY, "written",
+		   r->grid.dry_run ? "dry run: %s keys would be written" : "%s keys written",
+		   r->written);
+	print_uint(PRINT_ANY, "removed", ", %s removed", r->removed);
+}
+
+static void run(struct restore *r)
+{
+	bool listing = r->naming == NAMING_RESULT;
+
+	if (r->status)
+		return;
+	if (listing) {
+		print_open_object(NULL);
+		print_open_array("changes");
+	}
+	apply(r);
+	if (listing)
+		print_close_array();
+	else if (r->status)
+		return;
+	else
+		print_open_object(NULL);
+	if (!r->status)
+		print_counts(r);
+	print_close_object();
+	print_nl();
+}
+
+static void restore_file(struct restore *r, FILE *identity, bool keys_only)
 {
 	const struct backup_header *h = &r->index.header;
 	char text[RANGE_TEXT_MAX];
 	FILE *f;
 
-	r->status = stream_open_input(r->index.name, &f);
+	r->status = age_open_input(r->index.name, identity, &f);
 	if (r->status)
 		return;
 	index_open(&r->index, f);
 	r->system = h->system && !keys_only && range_is_all(&r->want);
 	if (range_intersect(&r->want, &h->range)) {
 		check(r);
-		apply(r);
+		preview(r);
+		run(r);
 	} else if (!r->status) {
 		r->status = fail(EXIT_REFUSED, "nothing to restore: the backup is of %s",
 				 range_text(&h->range, text));
@@ -65,10 +114,24 @@ static void restore_file(struct restore *r, bool keys_only)
 	fclose(f);
 }
 
+int restore_into_new_grid(const char *path)
+{
+	static struct restore r;
+
+	r = (struct restore){ .index = { .name = path, .status = &r.status },
+			      .grid.status = &r.status,
+			      .replace = true,
+			      .partial = true,
+			      .new_grid = true };
+	restore_file(&r, NULL, false);
+	return r.status;
+}
+
 static int restore(struct args *args)
 {
 	static struct restore r;
 	bool keys_only = false;
+	FILE *identity = NULL;
 
 	r = (struct restore){ .index = { .name = args_next(args), .status = &r.status },
 			      .grid.status = &r.status };
@@ -81,18 +144,20 @@ static int restore(struct args *args)
 			r.partial = true;
 		else if (args_match(args, "keys-only"))
 			keys_only = true;
+		else if (args_match(args, "dry-run"))
+			r.grid.dry_run = true;
+		else if (args_match(args, "identity"))
+			r.status = age_take_identity(args, &identity);
 		else if (!backup_take_prefix(args, &r.want, &r.status))
 			r.status = args_end(args);
 	}
+	if (r.grid.dry_run || r.replace)
+		r.naming = r.grid.dry_run ? NAMING_RESULT : NAMING_NOTICES;
 	if (r.status == EXIT_OK)
-		restore_file(&r, keys_only);
+		restore_file(&r, identity, keys_only);
+	stream_close(&identity);
 	if (r.status != EXIT_OK)
 		return r.status;
-	print_open_object(NULL);
-	print_uint(PRINT_ANY, "written", "%s keys written", r.written);
-	print_uint(PRINT_ANY, "removed", ", %s removed", r.removed);
-	print_close_object();
-	print_nl();
 	if (r.topics_skipped)
 		return fail(EXIT_REFUSED,
 			    "%" PRIu64 " topics already have messages and were not restored; "
@@ -102,9 +167,11 @@ static int restore(struct args *args)
 }
 
 static const struct command commands[] = {
-	{ "", "FILE [ prefix KEY ] [ replace ] [ keys-only ] [ partial ]",
+	{ "",
+	  "FILE [ prefix KEY ] [ replace ] [ keys-only ] [ partial ] [ dry-run ] [ identity FILE ]",
 	  "restore keys, permissions, namespaces and topics; 'replace' overwrites existing data "
-	  "and removes what the backup lacks; 'partial' accepts incomplete objects",
+	  "and removes what the backup lacks; 'partial' accepts incomplete objects; 'dry-run' only "
+	  "lists the changes",
 	  restore },
 	{ 0 },
 };

@@ -6,6 +6,12 @@
 #include "check.h"
 #include "grid.h"
 
+/* Changed keys that are named on standard error without -d. */
+#define RESTORE_KEYS_NAMED_MAX 20
+
+/* Where changes are named: nowhere, on standard error, or as the command's result. */
+enum restore_naming { NAMING_OFF, NAMING_NOTICES, NAMING_RESULT };
+
 /**
  * struct restore - a restore
  * @status: exit status so far; after an error the stages do nothing
@@ -13,6 +19,9 @@
  * @replace: overwrite and remove what the grid has
  * @partial: restore what is left of incomplete objects
  * @system: restore permissions, namespaces and topics too
+ * @new_grid: for "init from": remove nothing, and leave the desired state to restore_entries()
+ * @naming: where changes are named
+ * @keys_changed: counts towards RESTORE_KEYS_NAMED_MAX
  * @index: the backup
  * @report: what it contains
  * @grid: the grid
@@ -26,6 +35,9 @@ struct restore {
 	bool replace;
 	bool partial;
 	bool system;
+	bool new_grid;
+	enum restore_naming naming;
+	uint64_t keys_changed;
 	struct backup_index index;
 	struct backup_report report;
 	struct grid grid;
@@ -46,5 +58,24 @@ void restore_settings(struct restore *r);
 void restore_desired(struct restore *r);
 void restore_keys(struct restore *r);
 void restore_topics(struct restore *r);
+
+/* Name one change. @action is "add", "change", "overwrite" (perhaps with the same) or "remove". */
+void restore_change(struct restore *r, const char *action, const char *kind, struct bytes name);
+void restore_change_text(struct restore *r, const char *action, const char *kind, const char *text);
+void restore_change_key(struct restore *r, const char *action, struct bytes key);
+/* Name the lines in which two texts differ. */
+void restore_change_lines(struct restore *r, const char *kind, struct bytes old, struct bytes new);
+
+/**
+ * enum restore_phase - when "init from" restores an entry of the desired state
+ * @RESTORE_BEFORE_DATA: limits and retention times must apply to the restored data
+ * @RESTORE_AFTER_KEYS: it admits clients, which must not see a part of the keys
+ * @RESTORE_AFTER_ALL: the schedule, so that no backup of half a grid displaces a whole one
+ */
+enum restore_phase { RESTORE_BEFORE_DATA, RESTORE_AFTER_KEYS, RESTORE_AFTER_ALL };
+
+/* For "init from"; both can be repeated, and return an exit status. Existing entries stay. */
+int restore_entries(const struct desired_state *saved, enum restore_phase phase);
+int restore_into_new_grid(const char *path);
 
 #endif

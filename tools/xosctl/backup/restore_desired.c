@@ -1,87 +1,172 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Merge the desired state of a backup into that of the grid. No entry is removed. */
+/* Merge the wanted entries of a backup into the grid's desired state. No entry is removed. */
 #include "restore.h"
 
 #include <stdlib.h>
 
+#include <common/base/minmax.h>
+#include <common/daemon/conf/names.h>
+#include <dserver/grid/entry.h>
+#include <grid/desired/kinds.h>
+#include <grid/desired/vnode_spec.h>
 #include <grid/hub/backups.h>
+#include <grid/users/entries.h>
 
+#include "authority.h"
 #include "desired.h"
+#include "program/program.h"
 
-struct batch {
-	struct desired_change changes[DESIRED_CHANGES_MAX];
-	uint32_t n;
-	size_t bytes;
-};
-
-/* These describe the machines at the time of the backup, not what the administrator wants. */
-static bool is_transient(const char *kind)
+static bool is_kind(const struct desired_entry *e, const char *kind)
 {
-	static const char *const kinds[] = { DESIRED_DRAIN, BACKUP_RESULT_KIND };
-
-	for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++) {
-		if (!strcmp(kind, kinds[i]))
-			return true;
-	}
-	return false;
+	return !strcmp(e->kind, kind);
 }
 
-static void flush(struct restore *r, struct batch *b)
+static bool is_program_vip(const struct desired_entry *e)
 {
-	if (b->n && !r->status) {
-		r->grid.changed = true;
-		r->status = desired_write(b->changes, b->n, NULL);
-	}
-	b->n = 0;
-	b->bytes = 0;
+	struct vip_spec spec;
+
+	return e && is_kind(e, VIP_KIND) && !vip_spec_decode(e->value, &spec) && spec.owner.len;
 }
 
-static void merge(struct restore *r, struct batch *b, const struct desired_entry *saved,
-		  const struct desired_state *current)
+static bool is_restorable(const struct desired_state *saved, const struct desired_entry *e)
 {
-	const struct desired_entry *e = desired_find(current, saved->kind, saved->name);
+	/* Which machines hold an issuer key is observed, but a revoked one restricts trust. */
+	if (is_kind(e, DESIRED_ISSUER))
+		return desired_find(saved, DESIRED_REVOKED, e->name);
+	/* A placement returns with its virtual node. By itself it would remove live replicas. */
+	return desired_kind_wanted(e->kind) && !is_kind(e, VNODE_SPEC_KIND);
+}
 
-	if (is_transient(saved->kind) ||
-	    (e && (bytes_eq(e->value, saved->value) || !strcmp(e->kind, DESIRED_REVOKED))))
-		return;
-	if (e && !r->replace) {
-		char text[KEY_TEXT_MAX];
+static struct desired_change change_of(const struct desired_entry *saved,
+				       const struct desired_entry *current)
+{
+	return (struct desired_change){ .kind = saved->kind,
+					.name = saved->name,
+					.value = saved->value,
+					.conditional = true,
+					.expected = current ? current->version : 0 };
+}
 
+static void name_entry(struct restore *r, const struct desired_entry *saved,
+		       const struct desired_entry *current)
+{
+	struct bytes was = current ? current->value : bytes_str("the default");
+	struct wire_identity_credential credential;
+	char text[KEY_TEXT_MAX];
+
+	if (is_kind(saved, SETTING_KIND) || is_kind(saved, DESIRED_ISSUERS))
+		snprintf(text, sizeof(text), "%s from %.*s to %.*s", saved->name, (int)was.len,
+			 was.data, (int)saved->value.len, saved->value.data);
+	else if (is_kind(saved, DESIRED_CREDENTIAL) &&
+		 !wire_set_decode(&wire_identity_credential_set, saved->value, &credential))
+		snprintf(text, sizeof(text), "%s of user %.*s", saved->name,
+			 (int)credential.user.len, credential.user.data);
+	else
+		snprintf(text, sizeof(text), "%s", saved->name);
+	restore_change_text(r, current ? "change" : "add", saved->kind, text);
+}
+
+static bool should_merge(struct restore *r, const struct desired_entry *saved,
+			 const struct desired_entry *e)
+{
+	char text[KEY_TEXT_MAX];
+
+	if (is_kind(saved, SEALED_KIND) || is_program_vip(saved) || is_program_vip(e) ||
+	    (e && (bytes_eq(e->value, saved->value) || is_kind(e, DESIRED_REVOKED))))
+		return false;
+	if (e && !r->replace)
 		backup_notice("the grid's %s '%s' differs from the backup and stays; 'replace' "
 			      "overwrites it",
 			      e->kind, key_text(bytes_str(e->name), text));
-		return;
+	return !e || r->replace;
+}
+
+static int write_changes(const struct desired_change *changes, uint32_t n, uint64_t *version)
+{
+	int status = EXIT_OK;
+
+	for (uint32_t i = 0; i < n && !status; i += DESIRED_UPDATE_MAX)
+		status = desired_write(changes + i, (uint32_t)min_u64(n - i, DESIRED_UPDATE_MAX),
+				       version);
+	return status;
+}
+
+static int merge(struct restore *r, const struct desired_state *saved,
+		 const struct desired_state *current)
+{
+	struct desired_change *changes = calloc(saved->n, sizeof(*changes));
+	int status = EXIT_OK;
+	uint32_t n = 0;
+
+	if (!changes)
+		return fail(EXIT_REFUSED, "out of memory");
+	/* Revocations first, in case the restore takes several updates and is interrupted. */
+	for (int revocations = 1; revocations >= 0; revocations--) {
+		for (const struct desired_entry *e = saved->entries; e < saved->entries + saved->n;
+		     e++) {
+			const struct desired_entry *now = desired_find(current, e->kind, e->name);
+
+			if (is_kind(e, DESIRED_REVOKED) != revocations ||
+			    !is_restorable(saved, e) || !should_merge(r, e, now))
+				continue;
+			name_entry(r, e, now);
+			changes[n++] = change_of(e, now);
+		}
 	}
-	if (b->n == DESIRED_CHANGES_MAX || b->bytes + saved->value.len > DESIRED_VALUE_MAX)
-		flush(r, b);
-	b->bytes += saved->value.len;
-	b->changes[b->n++] = (struct desired_change){ .kind = saved->kind,
-						      .name = saved->name,
-						      .value = saved->value,
-						      .conditional = true,
-						      .expected = e ? e->version : 0 };
+	if (n && !r->grid.dry_run) {
+		r->grid.changed = true;
+		status = write_changes(changes, n, NULL);
+	}
+	free(changes);
+	return status;
 }
 
 void restore_desired(struct restore *r)
 {
 	struct desired_state *saved, *current = NULL;
-	struct batch b = { .n = 0 };
 
-	if (r->status || !r->report.desired)
+	if (r->status || !r->report.desired || r->new_grid)
 		return;
 	saved = check_desired(&r->index);
 	if (saved)
-		r->status = desired_read(&current);
-	if (current) {
-		/* Revocations first, in case the restore is interrupted. */
-		desired_for_each(e, saved, DESIRED_REVOKED)
-			merge(r, &b, e, current);
-		for (uint32_t i = 0; i < saved->n; i++) {
-			if (strcmp(saved->entries[i].kind, DESIRED_REVOKED))
-				merge(r, &b, &saved->entries[i], current);
-		}
-		flush(r, &b);
-	}
+		r->status = desired_read(&current) ?: merge(r, saved, current);
 	free(saved);
 	free(current);
+}
+
+static enum restore_phase phase_of(const struct desired_entry *e)
+{
+	if (is_kind(e, BACKUP_SCHEDULE_KIND))
+		return RESTORE_AFTER_ALL;
+	if (is_kind(e, VIP_KIND) || is_kind(e, DESIRED_CREDENTIAL) ||
+	    (is_kind(e, SETTING_KIND) && (strstr(e->name, "port") || strstr(e->name, "listen"))))
+		return RESTORE_AFTER_KEYS;
+	return RESTORE_BEFORE_DATA;
+}
+
+int restore_entries(const struct desired_state *saved, enum restore_phase phase)
+{
+	struct desired_change *changes = calloc(saved->n + 1, sizeof(*changes));
+	struct desired_state *current = NULL;
+	uint64_t version = 0;
+	uint32_t n = 0;
+	int status;
+
+	if (!changes)
+		return fail(EXIT_REFUSED, "out of memory");
+	status = desired_read(&current);
+	for (const struct desired_entry *e = saved->entries;
+	     !status && e < saved->entries + saved->n; e++) {
+		if (phase_of(e) != phase || !is_restorable(saved, e) ||
+		    desired_find(current, e->kind, e->name))
+			continue;
+		if (is_program_vip(e))
+			status = program_vip_release(e);
+		else
+			changes[n++] = change_of(e, NULL);
+	}
+	status = status ?: write_changes(changes, n, &version);
+	free(changes);
+	free(current);
+	return status == EXIT_OK && n ? desired_await(version) : status;
 }

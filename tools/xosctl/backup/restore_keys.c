@@ -40,6 +40,8 @@ struct merge {
 
 bool restore_covers(const struct restore *r, const struct backup_range *range)
 {
+	if (r->new_grid)
+		return false;
 	for (uint32_t i = 0; i < r->index.header.gaps_n; i++) {
 		struct backup_range gap = r->index.header.gaps[i];
 
@@ -177,6 +179,10 @@ static void put_item(struct merge *m, const struct backup_item *item,
 	struct redis_value v, old;
 	bool had = current && collection_decode(key, current->value, &old);
 
+	if (!current)
+		restore_change_key(r, "add", key);
+	else if (!bytes_eq(current->value, item->value))
+		restore_change_key(r, had ? "overwrite" : "change", key);
 	put_name(r, key);
 	if (collection_decode(key, item->value, &v)) {
 		put_collection(m, key, &v, had ? &old : NULL);
@@ -190,7 +196,8 @@ static void put_item(struct merge *m, const struct backup_item *item,
 	}
 	grid_put(&r->grid, key, item->value);
 	r->written++;
-	progress_show("restore: %llu keys written", (unsigned long long)r->written);
+	progress_show("restore: %llu keys %s", (unsigned long long)r->written,
+		      r->grid.dry_run ? "compared" : "written");
 }
 
 /* The restore of an operator leaves the records of the directory as they are. */
@@ -225,6 +232,8 @@ static void remove_item(struct merge *m, struct bytes key, struct bytes value)
 	if (!restore_covers(r, &range) || is_off_limits(m, key) ||
 	    (part != PART_NONE && !index_has_id(&r->index, IDS_REPLACED, &id)))
 		return;
+	if (part == PART_NONE)
+		restore_change_key(r, "remove", key);
 	if (collection_decode(key, value, &old)) {
 		grid_reserve(&r->grid, SWITCH_STEPS, SWITCH_KEY_BYTES, SWITCH_BYTES);
 		mark_garbage(&r->grid, &old.id, old.type);
@@ -309,7 +318,7 @@ void restore_keys(struct restore *r)
 	struct backup_range visible = { .to = { 1, { REDIS_HIDDEN } } };
 	struct backup_range hidden = { .from = visible.to };
 	/* If no previous collection survives, their elements go now and not in the background. */
-	bool sweep = r->replace && range_is_all(&r->want) && !r->report.gaps &&
+	bool sweep = r->replace && !r->new_grid && range_is_all(&r->want) && !r->report.gaps &&
 		     !r->report.incomplete;
 	struct merge m = { .r = r };
 

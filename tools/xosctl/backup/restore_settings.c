@@ -137,6 +137,9 @@ static void restore_rules(struct restore *r)
 			backup_notice("the backup has no permission rules; those of the grid stay");
 		return;
 	}
+	restore_change_lines(r, "permission", s.current.value, s.saved.value);
+	if (r->status || r->grid.dry_run)
+		return;
 	if (s.differs) {
 		r->grid.changed = true;
 		r->status = AGENT_REQUEST(AGENT_XOSD, ctl_acl_set, NULL, NULL,
@@ -158,6 +161,9 @@ static void restore_namespaces(struct restore *r)
 	setting_read(r, NAMESPACES, &s);
 	if (r->status || !s.differs ||
 	    (!s.saved.value.len && (!r->replace || !restore_covers(r, &range))))
+		return;
+	restore_change_lines(r, "namespace", s.current.value, s.saved.value);
+	if (r->status || r->grid.dry_run)
 		return;
 	r->grid.changed = true;
 	r->status = AGENT_REQUEST(AGENT_XOSD, dctl_spaces_set, NULL, NULL, .old = s.current.value,

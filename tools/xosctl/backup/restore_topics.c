@@ -25,6 +25,23 @@ static void put_set(struct restore *r, struct bytes key, const struct wire_set *
 		r->status = fail(EXIT_REFUSED, "%s: cannot encode a topic", r->index.name);
 }
 
+/* The key of a cursor ends with the length of the topic's name, that name, and the subscriber's. */
+static void name_item(struct restore *r, const char *action, struct bytes key)
+{
+	const size_t at = PUBSUB_PREFIX_LEN + 1 + sizeof(uint16_t);
+	char topic[KEY_TEXT_MAX], name[KEY_TEXT_MAX], text[RANGE_TEXT_MAX];
+	size_t len = key.len < at ? 0 : be16_load(key.data + at - sizeof(uint16_t));
+
+	if (key.data[PUBSUB_PREFIX_LEN] == TOPIC_HEAD)
+		restore_change(r, action, "topic", pubsub_topic_of(key));
+	if (key.data[PUBSUB_PREFIX_LEN] != TOPIC_CURSOR || at + len > key.len)
+		return;
+	snprintf(text, sizeof(text), "%s of topic %s",
+		 key_text(bytes_of(key.data + at + len, key.len - at - len), name),
+		 key_text(bytes_of(key.data + at, len), topic));
+	restore_change_text(r, action, "subscriber", text);
+}
+
 /* Delete the items of a range: all, or only those that the backup does not have. */
 static void delete_range(struct restore *r, const struct backup_range *range, bool all)
 {
@@ -33,8 +50,10 @@ static void delete_range(struct restore *r, const struct backup_range *range, bo
 
 	grid_scan_begin(&scan, &r->grid, range, true);
 	while (grid_scan_next(&scan)) {
-		if (all || !index_get(&r->index, scan.key, &item))
-			grid_delete(&r->grid, scan.key);
+		if (!all && index_get(&r->index, scan.key, &item))
+			continue;
+		name_item(r, "remove", scan.key);
+		grid_delete(&r->grid, scan.key);
 	}
 	grid_scan_end(&scan);
 	grid_flush(&r->grid);
@@ -99,6 +118,7 @@ static bool put_topic(struct restore *r, const struct backup_item *item)
 		current.bytes = 0;
 		put_set(r, key, &wire_pubsub_topic_set, &current);
 	}
+	name_item(r, stored.value.len ? "overwrite" : "add", key);
 	put_batches(r, topic, &head, shift);
 	put_cursors(r, topic, &head, shift);
 	head.first += shift;

@@ -6,6 +6,7 @@
 #include "scheduled.h"
 
 #include <grp.h>
+#include <pwd.h>
 #include <stdlib.h>
 #include <sys/socket.h>
 #include <time.h>
@@ -14,12 +15,14 @@
 #include <common/base/minmax.h>
 
 #include "agent.h"
+#include "authority.h"
 #include "cmd/text.h"
 #include "desired.h"
 
 /* Root acts as xosd's user, like the timer, which could otherwise not delete the files later. */
 static int become_agent_user(void)
 {
+	const struct passwd *account;
 	struct ucred agent;
 	socklen_t len = sizeof(agent);
 	struct client *c;
@@ -29,22 +32,35 @@ static int become_agent_user(void)
 		return status;
 	if (getsockopt(c->fd, SOL_SOCKET, SO_PEERCRED, &agent, &len))
 		return fail(EXIT_UNREACHABLE, "cannot identify xosd: %s", strerror(errno));
-	if (geteuid() != agent.uid &&
-	    (setgroups(0, NULL) || setgid(agent.gid) || setuid(agent.uid)))
+	if (geteuid() == agent.uid)
+		return EXIT_OK;
+	/* The upload command reads its configuration from the home directory. */
+	account = getpwuid(agent.uid);
+	setenv("HOME", account ? account->pw_dir : "/", 1);
+	if (setgroups(0, NULL) || setgid(agent.gid) || setuid(agent.uid))
 		return fail(EXIT_REFUSED, "only root and the agent's own user may do this");
 	return EXIT_OK;
 }
 
 /* Intervals are counted from 1970, so the time of day does not drift. */
+static bool interval_has_backup(const struct wire_backup_schedule *s,
+				const struct wire_backup_result *last)
+{
+	return (uint64_t)time(NULL) / s->every_s == last->complete / s->every_s;
+}
+
+static bool upload_failed(const struct wire_backup_result *r)
+{
+	return bytes_has_prefix(r->error, bytes_str(SET_UPLOAD_FAILED));
+}
+
 static bool is_due(const struct wire_backup_schedule *s, const struct wire_backup_result *last)
 {
-	uint64_t now = (uint64_t)time(NULL);
-
 	if (last->ended < s->since)
 		return true;
 	if (last->error.len)
-		return now - last->ended >= min_u64(s->every_s, BACKUP_RETRY_S);
-	return now / s->every_s != last->complete / s->every_s;
+		return (uint64_t)time(NULL) - last->ended >= min_u64(s->every_s, BACKUP_RETRY_S);
+	return !interval_has_backup(s, last) || last->complete < s->since;
 }
 
 static int record(const char *machine, const struct wire_backup_result *r)
@@ -59,33 +75,52 @@ static int record(const char *machine, const struct wire_backup_result *r)
 	return desired_write(&c, 1, NULL);
 }
 
+/* The timer deletes old backups once in an interval, however often the schedule changes. */
 static int make_backup(const struct desired_state *state, const struct wire_backup_schedule *s,
-		       const char *machine)
+		       const char *machine, bool timer)
 {
 	struct wire_backup_result result = backups_result(state, machine);
+	bool repeated = timer && interval_has_backup(s, &result);
+	bool only_upload = repeated && upload_failed(&result) && result.complete >= s->since;
+	struct backup_set set = { .schedule = s, .lock = -1 };
 	uint64_t began = (uint64_t)time(NULL);
-	struct backup_set set = { .lock = -1 };
+	char path[PATH_MAX];
 	int status;
 
 	snprintf(set.parent, sizeof(set.parent), "%.*s/%s", (int)s->directory.len,
 		 s->directory.data, machine);
 	if (!backup_set_begin(&set))
 		return fail(EXIT_REFUSED, "another backup is being written to %s", set.parent);
-	backup_set_add(&set, NULL);
-	desired_for_each(e, state, "vnode")
-		backup_set_add(&set, e->name);
-	backup_set_end(&set, began, s->keep);
-	result.ended = (uint64_t)time(NULL);
-	result.error = bytes_str(set.error);
-	if (!*set.error) {
+	if (!only_upload) {
+		backup_set_add(&set, NULL);
+		desired_for_each(e, state, "vnode")
+			backup_set_add(&set, e->name);
+	}
+	backup_set_end(&set, began);
+	if (!*set.error && !only_upload) {
 		result.complete = began;
 		result.path = bytes_str(set.path);
 	}
+	if (!*set.error && !repeated)
+		retention_apply(&set, began);
+	backup_set_upload(&set);
+	result.ended = (uint64_t)time(NULL);
+	result.error = bytes_str(set.error);
 	status = record(machine, &result);
+	if (set.lock >= 0)
+		close(set.lock);
 	if (*set.error)
-		return fail(EXIT_REFUSED, "the backup is incomplete: %s", set.error);
+		return fail(EXIT_REFUSED, "the backup is %s: %s",
+			    upload_failed(&result) ? "written, but not copied off the grid" :
+						     "incomplete",
+			    set.error);
+	if (s->recipients.len)
+		authority_check_sealed();
+	else
+		backup_warn_unencrypted();
 	print_open_object(NULL);
-	print_string(PRINT_ANY, "path", "%s is written and verified", set.path);
+	print_string(PRINT_ANY, "path", "%s is written and verified",
+		     text_of(result.path, path, sizeof(path)));
 	print_close_object();
 	print_nl();
 	return status;
@@ -100,7 +135,7 @@ static int make_if_due(const struct desired_state *state, const struct wire_back
 
 	for (uint32_t i = 0; i < chosen.n; i++) {
 		if (!strcmp(chosen.names[i], machine))
-			return make_backup(state, s, machine);
+			return make_backup(state, s, machine, true);
 	}
 	return status;
 }
@@ -117,9 +152,14 @@ int backup_run(struct args *args)
 	if (xosctl.batch)
 		return fail(EXIT_SYNTAX,
 			    "'backup run' changes the user and cannot be part of a batch");
-	status = args_end(args) ?: become_agent_user() ?: desired_read(&state);
+	status = args_end(args);
+	/* Only root can read the authority. A backup without it is better than none. */
+	if (status == EXIT_OK && now)
+		authority_seal(NULL);
+	status = status ?: become_agent_user() ?: desired_read(&state);
 	if (status == EXIT_OK && backups_schedule(state, &s))
-		status = (now ? make_backup : make_if_due)(state, &s, desired_local_machine());
+		status = now ? make_backup(state, &s, desired_local_machine(), false) :
+			       make_if_due(state, &s, desired_local_machine());
 	else if (status == EXIT_OK && now)
 		status = fail(EXIT_REFUSED, "no backups are scheduled; see \"xosctl backup help\"");
 	free(state);

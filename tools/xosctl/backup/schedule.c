@@ -8,13 +8,19 @@
 #include <unistd.h>
 
 #include <common/daemon/conf/units.h>
+#include <common/env/level.h>
+#include <grid/desired/messages.h>
 
+#include "age.h"
 #include "agent.h"
+#include "authority.h"
 #include "cmd/text.h"
 #include "desired.h"
 
-#define KEEP_MAX  10000
-#define WHERE_MAX WIRE_BACKUP_SCHEDULE_WHERE_LEN_MAX
+#define KEEP_MAX     10000
+/* A new grid reaches its feature level a few seconds after it begins to serve. */
+#define LEVEL_WAIT_S 30
+#define WHERE_MAX    WIRE_BACKUP_SCHEDULE_WHERE_LEN_MAX
 
 static int machine_item(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -37,25 +43,65 @@ int backup_machines_find(const struct wire_backup_schedule *s, struct backup_mac
 	return AGENT_REQUEST(AGENT_XOSD, ctl_select, machine_item, out, .query = bytes_str(query));
 }
 
-static void print_interval(uint32_t s)
+static const char *interval_text(uint32_t s, char *out, size_t size)
 {
-	print_uint(PRINT_JSON, "every-s", NULL, s);
 	if (s % 60)
-		print_text("every %us", s);
+		snprintf(out, size, "%us", s);
 	else if (s % 3600)
-		print_text("every %umin", s / 60);
+		snprintf(out, size, "%umin", s / 60);
 	else
-		print_text("every %uh", s / 3600);
+		snprintf(out, size, "%uh", s / 3600);
+	return out;
+}
+
+void backup_schedule_options(struct bytes value,
+			     void (*put)(void *ctx, const char *option, const char *text),
+			     void *ctx)
+{
+	char text[BACKUP_SCHEDULE_MAX];
+	struct wire_backup_schedule s;
+
+	if (wire_set_decode(&wire_backup_schedule_set, value, &s))
+		return;
+	snprintf(text, sizeof(text), "%ud", s.every_s / 86400);
+	put(ctx, "every", s.every_s % 86400 ? interval_text(s.every_s, text, sizeof(text)) : text);
+	snprintf(text, sizeof(text), "%u", s.keep);
+	put(ctx, "keep", text);
+	snprintf(text, sizeof(text), "%u", s.copies);
+	put(ctx, "copies", text);
+	put(ctx, "dir", text_of(s.directory, text, sizeof(text)));
+	if (s.recipients.len)
+		put(ctx, "encrypt", text_of(s.recipients, text, sizeof(text)));
+	if (s.upload.len)
+		put(ctx, "upload", text_of(s.upload, text, sizeof(text)));
+	if (s.where.len)
+		put(ctx, "where", text_of(s.where, text, sizeof(text)));
+}
+
+void backup_warn_unencrypted(void)
+{
+	fflush(stdout);
+	if (!print_options.json)
+		fputs("Warning: without \"encrypt PUBLIC-KEY\", a backup has all data and secrets in clear "
+		      "text, and lacks the certificate authority.\n",
+		      stderr);
 }
 
 static void print_schedule(const struct wire_backup_schedule *s, const struct backup_machines *on)
 {
-	char text[WHERE_MAX + 1];
+	char text[BACKUP_SCHEDULE_MAX];
 
-	print_interval(s->every_s);
+	print_uint(PRINT_JSON, "every-s", NULL, s->every_s);
+	print_text("every %s", interval_text(s->every_s, text, sizeof(text)));
 	print_uint(PRINT_ANY, "keep", " keep %s", s->keep);
 	print_uint(PRINT_ANY, "copies", " copies %s", s->copies);
 	print_string(PRINT_ANY, "dir", " dir %s", text_of(s->directory, text, sizeof(text)));
+	if (s->recipients.len)
+		print_string(PRINT_ANY, "encrypt", " encrypt %s",
+			     text_of(s->recipients, text, sizeof(text)));
+	if (s->upload.len)
+		print_string(PRINT_ANY, "upload", " upload '%s'",
+			     text_of(s->upload, text, sizeof(text)));
 	if (s->where.len)
 		print_string(PRINT_ANY, "where", " where %s",
 			     text_of(s->where, text, sizeof(text)));
@@ -91,7 +137,28 @@ static void print_results(const struct desired_state *state)
 	print_close_array();
 }
 
-static int show(void)
+static void print_set(void *ctx, const char *path, uint32_t newer)
+{
+	print_break();
+	print_string(PRINT_ANY, NULL, "  %s", path);
+}
+
+static void print_local_sets(const struct wire_backup_schedule *s)
+{
+	char parent[PATH_MAX / 4];
+
+	snprintf(parent, sizeof(parent), "%.*s/%s", (int)s->directory.len, s->directory.data,
+		 desired_local_machine());
+	print_break();
+	print_text("on this machine:");
+	if (access(parent, R_OK))
+		print_text(" %s", errno == ENOENT ? "none" : strerror(errno));
+	print_open_array("local");
+	backup_sets_visit(parent, print_set, NULL);
+	print_close_array();
+}
+
+static int show(bool local)
 {
 	struct desired_state *state = NULL;
 	struct wire_backup_schedule s;
@@ -109,11 +176,20 @@ static int show(void)
 		else
 			print_text("no backups are scheduled");
 		print_results(state);
+		if (scheduled && local)
+			print_local_sets(&s);
 		print_close_object();
 		print_nl();
 	}
+	if (status == EXIT_OK && scheduled && s.recipients.len)
+		authority_check_sealed();
 	free(state);
 	return status;
+}
+
+int backup_list(void)
+{
+	return show(true);
 }
 
 static int parse_interval(struct args *args, uint32_t *out)
@@ -128,6 +204,11 @@ static int parse_interval(struct args *args, uint32_t *out)
 	if (!word || !*word || isdigit((unsigned char)word[strlen(word) - 1]))
 		return fail(EXIT_SYNTAX,
 			    "'every' needs a time with its unit, such as 30min, 6h or 1d");
+	if (conf_unit_ambiguous(&o, word))
+		return fail(
+			EXIT_SYNTAX,
+			"every: '%s' could mean minutes or months; use 'min', or days as in 30d",
+			word);
 	if (conf_number_parse(&o, word, &seconds, reason))
 		return fail(EXIT_SYNTAX, "%s", reason);
 	*out = (uint32_t)seconds;
@@ -173,7 +254,34 @@ static int parse_where(struct args *args, struct bytes *out)
 	return EXIT_OK;
 }
 
-static int parse(struct args *args, struct wire_backup_schedule *s)
+static int parse_recipients(struct args *args, char *recipients, struct bytes *out)
+{
+	int status = EXIT_OK;
+
+	if (args_match(args, "off"))
+		*recipients = '\0';
+	else
+		status = age_take_recipients(args, recipients);
+	*out = bytes_str(recipients);
+	return status;
+}
+
+static int parse_upload(struct args *args, struct bytes *out)
+{
+	const char *word = args_next(args);
+
+	if (!word || !*word)
+		return fail(EXIT_SYNTAX,
+			    "'upload' needs a shell command as one argument, or 'off'");
+	*out = bytes_str(strcmp(word, "off") ? word : "");
+	if (out->len && !strchr(word, '$'))
+		fputs("Warning: the upload command does not use \"$1\", the backup's directory; put "
+		      "the command in single quotes.\n",
+		      stderr);
+	return EXIT_OK;
+}
+
+static int parse(struct args *args, struct wire_backup_schedule *s, char *recipients)
 {
 	int status = EXIT_OK;
 
@@ -186,6 +294,10 @@ static int parse(struct args *args, struct wire_backup_schedule *s)
 			status = parse_count(args, "copies", BACKUP_COPIES_MAX, &s->copies);
 		else if (args_match(args, "dir"))
 			status = parse_directory(args, &s->directory);
+		else if (args_match(args, "encrypt"))
+			status = parse_recipients(args, recipients, &s->recipients);
+		else if (args_match(args, "upload"))
+			status = parse_upload(args, &s->upload);
 		else if (args_match(args, "where"))
 			status = parse_where(args, &s->where);
 		else
@@ -194,39 +306,89 @@ static int parse(struct args *args, struct wire_backup_schedule *s)
 	return status;
 }
 
-/* Options that are not given keep their value: a default for "keep" would delete backups. */
-static int set(struct args *args, const struct desired_state *state, struct desired_change *c)
+/* A machine of release 0.3.0 would ignore these options, and write backups in clear text. */
+static int await_level(void)
 {
-	struct wire_backup_schedule s;
+	for (int i = 0; i < LEVEL_WAIT_S; i++, sleep(1)) {
+		struct desired_response r = { .len = 0 };
+		int status = AGENT_REQUEST(AGENT_XOSD, desired_read, desired_response_add, &r);
+
+		free(r.data);
+		if (status != EXIT_OK || r.head.level >= FEATURE_LEVEL_0_4)
+			return status;
+	}
+	return fail(
+		EXIT_REFUSED,
+		"'encrypt' and 'upload' need release 0.4.0 on all machines; see \"xosctl node show\"");
+}
+
+int backup_schedule_encode(struct args *words, const struct desired_state *state, bool defaults,
+			   struct buf *out)
+{
+	struct wire_backup_schedule old, s = { .every_s = 86400,
+					       .keep = 7,
+					       .copies = 2,
+					       .directory = bytes_str("/var/backups/xos"),
+					       .where = bytes_str("") };
+	bool exists = backups_schedule(state, &old);
+	char recipients[AGE_RECIPIENTS_SIZE] = "";
 	struct backup_machines on;
-	uint8_t mem[2 * PATH_MAX];
-	struct buf b = buf_of(mem, sizeof(mem));
 	int status;
 
-	if (!backups_schedule(state, &s))
-		s = (struct wire_backup_schedule){ .every_s = 86400,
-						   .keep = 7,
-						   .copies = 2,
-						   .directory = bytes_str("/var/backups/xos"),
-						   .where = bytes_str("") };
-	s.since = (uint64_t)time(NULL);
-	status = parse(args, &s);
-	if (status == EXIT_OK)
-		status = backup_machines_find(&s, &on);
+	if (exists && !defaults)
+		s = old;
+	status = parse(words, &s, recipients) ?: backup_machines_find(&s, &on);
 	if (status != EXIT_OK)
 		return status;
 	if (!on.n)
 		return fail(EXIT_REFUSED,
 			    "no machine matches the query; the schedule is unchanged");
-	if (wire_set_encode(&wire_backup_schedule_set, &s, &b))
-		return fail(EXIT_SYNTAX, "the directory's name is too long, or is not UTF-8");
+	s.has_recipients = s.recipients.len;
+	s.has_upload = s.upload.len;
+	/* Only a new destination or key makes a backup due before the next interval. */
+	s.since = (uint64_t)time(NULL);
+	if (exists && bytes_eq(s.directory, old.directory) &&
+	    bytes_eq(s.recipients, old.recipients) && bytes_eq(s.upload, old.upload))
+		s.since = old.since;
+	if (wire_set_encode(&wire_backup_schedule_set, &s, out))
+		return fail(EXIT_SYNTAX,
+			    "the directory's name or the command is too long, or is not UTF-8");
+	return s.has_recipients || s.has_upload ? await_level() : EXIT_OK;
+}
+
+/* Options that are not given keep their value. */
+static int set(struct args *args, const struct desired_state *state, struct desired_change *c)
+{
+	uint8_t mem[BACKUP_SCHEDULE_MAX];
+	struct buf b = buf_of(mem, sizeof(mem));
+	int status = backup_schedule_encode(args, state, false, &b);
+	struct wire_backup_schedule s;
+
 	c->value = buf_bytes(&b);
-	status = desired_write(c, 1, NULL);
-	if (status == EXIT_OK && access("/run/systemd/system", F_OK))
+	status = status ?: desired_write(c, 1, NULL);
+	if (status != EXIT_OK)
+		return status;
+	if (access("/run/systemd/system", F_OK))
 		fputs("Warning: without systemd, run \"xosctl backup run due\" every minute on each "
 		      "machine, for example from cron.\n",
 		      stderr);
-	return status;
+	if (!wire_set_decode(&wire_backup_schedule_set, c->value, &s) && s.recipients.len)
+		return authority_seal(NULL);
+	backup_warn_unencrypted();
+	return EXIT_OK;
+}
+
+static int add_authority(struct args *args, const struct desired_state *state)
+{
+	const char *dir = args_next(args);
+	struct wire_backup_schedule s;
+	int status = args_end(args);
+
+	if (status == EXIT_OK && (!backups_schedule(state, &s) || !s.recipients.len))
+		return fail(EXIT_REFUSED, "only encrypted backups hold the authority; first run "
+					  "\"xosctl backup schedule encrypt PUBLIC-KEY\"");
+	status = status ?: authority_check_directory(dir);
+	return status ?: authority_seal(dir);
 }
 
 int backup_schedule(struct args *args)
@@ -236,12 +398,14 @@ int backup_schedule(struct args *args)
 	int status;
 
 	if (args_match(args, "show"))
-		return args_end(args) ?: show();
+		return args_end(args) ?: show(false);
 	c.remove = args_match(args, "off");
 	if (c.remove)
 		status = args_end(args) ?: desired_write(&c, 1, NULL);
+	else if (args_match(args, "authority"))
+		status = desired_read(&state) ?: add_authority(args, state);
 	else
 		status = desired_read(&state) ?: set(args, state, &c);
 	free(state);
-	return status ?: show();
+	return status ?: show(false);
 }

@@ -10,7 +10,18 @@
 
 #include "xosctl.h"
 
-#define BACKUP_COPIES_MAX 16
+#define BACKUP_COPIES_MAX   16
+#define BACKUP_SCHEDULE_MAX (12 * 1024)
+#define BACKUP_SCHEDULE_USAGE                                      \
+	"[ every TIME ] [ keep N ] [ copies N ] [ dir DIRECTORY ]" \
+	" [ encrypt RECIPIENT ]... [ upload COMMAND ] [ where QUERY... ]"
+
+#define SET_NAME_FORMAT	  "%Y%m%dT%H%M%SZ"
+#define SET_NAME_LEN	  16
+#define SET_KEYS	  "keys"
+#define SET_FILE_SIZE	  (sizeof("vnode-") + 3UL * DESIRED_NAME_MAX)
+/* Begins the error of a run in which only the upload has failed. */
+#define SET_UPLOAD_FAILED "the upload command"
 
 /* The machines that make backups now. */
 struct backup_machines {
@@ -21,18 +32,36 @@ struct backup_machines {
 /* schedule.c */
 int backup_schedule(struct args *args);
 int backup_machines_find(const struct wire_backup_schedule *s, struct backup_machines *out);
+int backup_list(void);
+void backup_warn_unencrypted(void);
+
+/*
+ * Check the options in @words, and encode the schedule. Omitted options keep their value in @state,
+ * or with @defaults get their default. An unchanged schedule has the same encoding.
+ */
+int backup_schedule_encode(struct args *words, const struct desired_state *state, bool defaults,
+			   struct buf *out);
+/* Pass each option of an encoded schedule to @put, in the syntax of the command. */
+void backup_schedule_options(struct bytes value,
+			     void (*put)(void *ctx, const char *option, const char *text),
+			     void *ctx);
+
+/* authority.c: after a change of the schedule, add the authority to its backups, or warn. */
+int backup_authority_seal(void);
 
 /* run.c */
 int backup_run(struct args *args);
 
 /**
  * struct backup_set - a directory with the backups of keys and virtual nodes from one run
+ * @schedule: set by the caller
  * @parent: the machine's directory of such sets; set by the caller
  * @lock: its descriptor, locked; -1 if that failed
  * @path: the set
  * @error: the first thing that failed; empty if nothing did
  */
 struct backup_set {
+	const struct wire_backup_schedule *schedule;
 	char parent[PATH_MAX / 4];
 	int lock;
 	char path[PATH_MAX / 2];
@@ -43,7 +72,22 @@ struct backup_set {
 bool backup_set_begin(struct backup_set *set);
 /* Write and verify the backup of a virtual node, or with NULL that of the keys. */
 void backup_set_add(struct backup_set *set, const char *vnode);
-/* Unless something failed, name the set after @time_s and delete all but the newest @keep. */
-void backup_set_end(struct backup_set *set, uint64_t time_s, uint32_t keep);
+/* Unless something failed, name the set after @time_s. An empty set is removed. */
+void backup_set_end(struct backup_set *set, uint64_t time_s);
+/* Run the schedule's command for each complete set that has not been uploaded. */
+void backup_set_upload(struct backup_set *set);
+/* Write a small file into the set. */
+void backup_set_write(struct backup_set *set, const char *name, const char *text);
+/* Delete the set @name in @set->parent. */
+void backup_set_remove(struct backup_set *set, const char *name);
+/* The name of a virtual node's file, without the suffix of encryption. Return: @out. */
+const char *backup_set_file(const char *vnode, char out[SET_FILE_SIZE]);
+
+/* retention.c: visit the complete sets, the oldest first. @newer sets follow. */
+void backup_sets_visit(const char *parent,
+		       void (*visit)(void *ctx, const char *path, uint32_t newer), void *ctx);
+void retention_record(struct backup_set *set);
+/* Delete the sets that the complete @set makes obsolete. */
+void retention_apply(struct backup_set *set, uint64_t now_s);
 
 #endif

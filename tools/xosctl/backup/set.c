@@ -6,23 +6,28 @@
 #include "scheduled.h"
 
 #include <ctype.h>
-#include <dirent.h>
 #include <fcntl.h>
-#include <ftw.h>
-#include <spawn.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <sys/file.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
-#define RUNNING	    "running"
-#define INCOMPLETE  "incomplete"
-#define TIME_FORMAT "%Y%m%dT%H%M%SZ"
-#define TIME_LEN    16
+#include <common/base/minmax.h>
+
+#include "age.h"
+#include "child.h"
+#include "cmd/text.h"
+#include "stream.h"
+
+#define RUNNING		     "running"
+#define INCOMPLETE	     "incomplete"
+/* An empty file in each set that has to be uploaded. */
+#define UPLOAD_DUE	     ".upload"
+/* An upload delays the next backup, so it is ended after one interval, but not before this time. */
+#define UPLOAD_TIMEOUT_MIN_S 3600
+/* The exit status of timeout(1). */
+#define TIMED_OUT	     124
 
 static void failed(struct backup_set *set, const char *what, const char *why)
 {
@@ -30,17 +35,12 @@ static void failed(struct backup_set *set, const char *what, const char *why)
 		snprintf(set->error, sizeof(set->error), "%.100s: %.190s", what, why);
 }
 
-static int remove_entry(const char *path, const struct stat *st, int type, struct FTW *where)
-{
-	return remove(path);
-}
-
-static void remove_set(struct backup_set *set, const char *name)
+void backup_set_remove(struct backup_set *set, const char *name)
 {
 	char path[PATH_MAX];
 
 	snprintf(path, sizeof(path), "%s/%s", set->parent, name);
-	if (nftw(path, remove_entry, 4, FTW_DEPTH | FTW_PHYS) && errno != ENOENT)
+	if (stream_remove_tree(path))
 		failed(set, path, strerror(errno));
 }
 
@@ -67,127 +67,115 @@ bool backup_set_begin(struct backup_set *set)
 		return false;
 	}
 	snprintf(set->path, sizeof(set->path), "%s/" RUNNING, set->parent);
-	remove_set(set, RUNNING);
+	backup_set_remove(set, RUNNING);
 	make_directory(set, set->path);
 	return true;
 }
 
-/* The last line of a command's messages, as printable ASCII. */
-static void failed_with_output(struct backup_set *set, const char *what, int fd)
+void backup_set_write(struct backup_set *set, const char *name, const char *text)
 {
-	char text[1024] = "", *line;
-	off_t from = lseek(fd, 0, SEEK_END) - (off_t)(sizeof(text) - 1);
-	ssize_t n = pread(fd, text, sizeof(text) - 1, from > 0 ? from : 0);
+	char path[PATH_MAX];
+	FILE *f;
 
-	while (n > 0 && strchr(".\n", text[n - 1]))
-		text[--n] = 0;
-	line = strrchr(text, '\n');
-	line = line ? line + 1 : text;
-	if (!strncmp(line, "Error: ", strlen("Error: ")))
-		line += strlen("Error: ");
-	for (char *c = line; *c; c++)
-		*c = isascii(*c) && isprint(*c) ? *c : '?';
-	failed(set, what, *line ? line : "xosctl could not be started, or was killed");
-}
-
-/* In a process of its own, so that the failure of one backup cannot end the others. */
-static bool run_xosctl(struct backup_set *set, const char *what, const char *const words[4])
-{
-	char timeout[16];
-	const char *argv[] = { "xosctl", "-r", xosctl.run_dir, "-w",	 timeout, words[0],
-			       words[1], "--", words[2],       words[3], NULL };
-	int status = -1, out = memfd_create("messages", MFD_CLOEXEC);
-	posix_spawn_file_actions_t actions;
-	pid_t pid;
-
-	if (out < 0) {
-		failed(set, what, strerror(errno));
-		return false;
-	}
-	snprintf(timeout, sizeof(timeout), "%u", xosctl.timeout_ms);
-	posix_spawn_file_actions_init(&actions);
-	posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
-	posix_spawn_file_actions_adddup2(&actions, out, STDERR_FILENO);
-	if (!posix_spawn(&pid, "/proc/self/exe", &actions, NULL, (char *const *)argv, environ))
-		waitpid(pid, &status, 0);
-	posix_spawn_file_actions_destroy(&actions);
-	if (status)
-		failed_with_output(set, what, out);
-	close(out);
-	return !status;
+	snprintf(path, sizeof(path), "%s/%s", set->path, name);
+	f = fopen(path, "we");
+	if (!f || fputs(text, f) < 0 || fflush(f) || fsync(fileno(f)))
+		failed(set, path, strerror(errno));
+	stream_close(&f);
 }
 
 /* A virtual node's name may contain any character. */
-static void vnode_file_name(const char *vnode, char *out)
+const char *backup_set_file(const char *vnode, char out[SET_FILE_SIZE])
 {
-	out = stpcpy(out, "vnode-");
+	char *end = stpcpy(out, "vnode-");
+
 	for (const unsigned char *c = (const unsigned char *)vnode; *c; c++) {
 		bool plain = isascii(*c) && (isalnum(*c) || strchr("._-", *c));
 
-		out += snprintf(out, sizeof("%XX"), plain ? "%c" : "%%%02X", *c);
+		end += snprintf(end, sizeof("%XX"), plain ? "%c" : "%%%02X", *c);
 	}
+	return out;
 }
 
+/* In a process of its own, so that the failure of one backup cannot end the others. */
 void backup_set_add(struct backup_set *set, const char *vnode)
 {
-	char path[PATH_MAX], name[sizeof("vnode-") + 3 * DESIRED_NAME_MAX] = "keys";
-	const char *const of_keys[4] = { "backup", path, "strict" };
-	const char *const of_vnode[4] = { "vnode", "backup", vnode, path };
-	const char *const verify[4] = { "backup", "verify", path };
+	char path[PATH_MAX], name[SET_FILE_SIZE] = SET_KEYS, keys[AGE_RECIPIENTS_SIZE], timeout[16];
+	const char *encrypt = set->schedule->recipients.len ? "encrypt" : NULL;
+	const char *const of_keys[] = { "xosctl", "-r",	    xosctl.run_dir, "-w", timeout, "backup",
+					path,	  "strict", encrypt,	    keys, NULL };
+	const char *const of_vnode[] = { "xosctl", "-r", xosctl.run_dir, "-w", timeout, "vnode",
+					 "backup", "--", vnode,		 path, encrypt, keys,
+					 NULL };
+	struct child c = { .in = NULL };
 
 	if (set->lock < 0)
 		return;
 	if (vnode)
-		vnode_file_name(vnode, name);
-	snprintf(path, sizeof(path), "%s/%s", set->path, name);
-	/* A backup of the keys verifies itself. */
-	if (run_xosctl(set, name, vnode ? of_vnode : of_keys) && vnode)
-		run_xosctl(set, name, verify);
+		backup_set_file(vnode, name);
+	if (encrypt)
+		text_of(set->schedule->recipients, keys, sizeof(keys));
+	snprintf(timeout, sizeof(timeout), "%u", xosctl.timeout_ms);
+	snprintf(path, sizeof(path), "%s/%s%s", set->path, name, encrypt ? AGE_SUFFIX : "");
+	if (child_run(&c, vnode ? of_vnode : of_keys))
+		failed(set, name, c.error);
 }
 
-static int is_complete_set(const struct dirent *e)
+void backup_set_end(struct backup_set *set, uint64_t time_s)
 {
-	struct tm tm;
-
-	return strlen(e->d_name) == TIME_LEN &&
-	       strptime(e->d_name, TIME_FORMAT, &tm) == e->d_name + TIME_LEN;
-}
-
-/* @newest stays even if the clock has been set back. */
-static void apply_retention(struct backup_set *set, const char *newest, uint32_t keep)
-{
-	struct dirent **v = NULL;
-	int n = scandir(set->parent, &v, is_complete_set, alphasort);
-	uint32_t kept = 1;
-
-	while (n-- > 0) {
-		if (strcmp(v[n]->d_name, newest) && ++kept > keep)
-			remove_set(set, v[n]->d_name);
-		free(v[n]);
-	}
-	free(v);
-}
-
-void backup_set_end(struct backup_set *set, uint64_t time_s, uint32_t keep)
-{
-	char name[TIME_LEN + 1] = INCOMPLETE;
+	char name[SET_NAME_LEN + 1] = INCOMPLETE;
 	time_t t = (time_t)time_s;
 	struct tm tm;
 
-	if (set->lock < 0)
-		return;
 	/* A run that saved nothing leaves the previous incomplete set. */
-	if (rmdir(set->path)) {
-		if (!*set->error)
-			strftime(name, sizeof(name), TIME_FORMAT, gmtime_r(&t, &tm));
-		remove_set(set, name);
-		if (renameat(set->lock, RUNNING, set->lock, name) || fsync(set->lock))
-			failed(set, set->path, strerror(errno));
-		snprintf(set->path, sizeof(set->path), "%s/%s", set->parent, name);
-	}
-	if (!*set->error) {
-		remove_set(set, INCOMPLETE);
-		apply_retention(set, name, keep);
-	}
-	close(set->lock);
+	if (set->lock < 0 || !rmdir(set->path))
+		return;
+	retention_record(set);
+	if (set->schedule->upload.len)
+		backup_set_write(set, UPLOAD_DUE, "");
+	if (!*set->error)
+		strftime(name, sizeof(name), SET_NAME_FORMAT, gmtime_r(&t, &tm));
+	backup_set_remove(set, name);
+	if (renameat(set->lock, RUNNING, set->lock, name) || fsync(set->lock))
+		failed(set, set->path, strerror(errno));
+	snprintf(set->path, sizeof(set->path), "%s/%s", set->parent, name);
+	if (!*set->error)
+		backup_set_remove(set, INCOMPLETE);
+}
+
+/* All sets share the time limit @until. A set that fails does not hold back the newer ones. */
+struct upload {
+	struct backup_set *set;
+	time_t until;
+};
+
+static void upload_one(void *ctx, const char *path, uint32_t newer)
+{
+	char mark[PATH_MAX], seconds[24], command[WIRE_BACKUP_SCHEDULE_UPLOAD_LEN_MAX + 1];
+	const char *const argv[] = { "timeout", "-k",	 "10", seconds, "/bin/sh",
+				     "-c",	command, "sh", path,	NULL };
+	struct child c = { .in = NULL };
+	struct upload *u = ctx;
+	long left = (long)(u->until - time(NULL));
+	int status;
+
+	snprintf(mark, sizeof(mark), "%s/" UPLOAD_DUE, path);
+	if (access(mark, F_OK))
+		return;
+	snprintf(seconds, sizeof(seconds), "%ld", left);
+	text_of(u->set->schedule->upload, command, sizeof(command));
+	status = left > 0 ? child_run(&c, argv) : TIMED_OUT;
+	if (status)
+		failed(u->set, SET_UPLOAD_FAILED, status == TIMED_OUT ? "timed out" : c.error);
+	else
+		unlink(mark);
+}
+
+void backup_set_upload(struct backup_set *set)
+{
+	struct upload u = { set, time(NULL) + (time_t)max_u64(set->schedule->every_s,
+							      UPLOAD_TIMEOUT_MIN_S) };
+
+	if (set->lock >= 0 && set->schedule->upload.len)
+		backup_sets_visit(set->parent, upload_one, &u);
 }

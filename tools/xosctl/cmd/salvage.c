@@ -493,6 +493,8 @@ static int salvage(struct args *args)
 	const char *path = args_next(args);
 	int status;
 
+	if (path && stream_check_name(path))
+		return EXIT_SYNTAX;
 	if (!path || !stream_is_output(path))
 		return salvage_with(args, path, path);
 	snprintf(dir, sizeof(dir), "%s/xosctl.XXXXXX", stream_temp_dir());

@@ -15,6 +15,7 @@
 #include <common/secure/pki/bundle.h>
 #include <common/secure/pki/token.h>
 
+#include "backup/authority.h"
 #include "identity/revoke.h"
 #include "stream.h"
 #include "vo.h"
@@ -167,6 +168,16 @@ static int open_grid(struct local_node *l, struct authority *a)
 	return status;
 }
 
+/* Scheduled backups have a copy of the directory. The command has succeeded even if that fails. */
+static int reseal(const struct vo_args *v, int status)
+{
+	if (status == EXIT_OK && authority_seal(v->dir))
+		fputs("Warning: scheduled backups still have the previous state of the authority; "
+		      "run \"xosctl backup schedule authority\".\n",
+		      stderr);
+	return status;
+}
+
 static int init(struct args *args)
 {
 	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "", reason[SECURE_REASON_MAX];
@@ -237,7 +248,7 @@ static int issue(struct args *args)
 						 v.out ? v.out : name, time(NULL), reason))
 		status = fail(EXIT_REFUSED, "%s", reason);
 	authority_close(&a);
-	return status;
+	return reseal(&v, status);
 }
 
 static int revoke_member(struct args *args)
@@ -305,7 +316,7 @@ static int change_authority(struct args *args, bool retire)
 		authority_close(&a);
 	}
 	explicit_bzero(passphrase, sizeof(passphrase));
-	return status;
+	return reseal(&v, status);
 }
 
 static int rotate(struct args *args)
@@ -501,7 +512,7 @@ static int renew(struct args *args)
 		authority_close(&a);
 	}
 	bundle_exit(&request);
-	return status;
+	return reseal(&v, status);
 }
 
 #define WHERE "[ dir DIRECTORY ] [ passphrase-fd N ]"

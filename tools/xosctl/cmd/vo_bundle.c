@@ -52,7 +52,11 @@ int vo_write(const char *path, unsigned int mode, const gnutls_datum_t *text)
 	FILE *f;
 
 	if (path && !stream_is_output(path)) {
-		if (secure_file_write(path, mode, text->data, text->size, reason))
+		char target[PATH_MAX];
+
+		if (stream_target(path, target))
+			return EXIT_REFUSED;
+		if (secure_file_write(target, mode, text->data, text->size, reason))
 			return fail(EXIT_REFUSED, "%s", reason);
 		return EXIT_OK;
 	}

@@ -2,7 +2,10 @@
 /* config: the settings of the grid. */
 #include <stdlib.h>
 
+#include <common/daemon/conf/units.h>
+
 #include "cmd/cmd.h"
+#include "confirm.h"
 #include "desired.h"
 #include "catalog.h"
 #include "machines.h"
@@ -195,6 +198,9 @@ static int read_change(struct args *args, struct update *u, bool remove)
 		if (!strcmp(u->settings[i].name, setting->name))
 			return fail(EXIT_SYNTAX, "%s is given twice", setting->name);
 	}
+	if (!remove && conf_unit_ambiguous(setting->option, value) &&
+	    confirm_or_warn("%s: '%s' means minutes, not months.", setting->name, value))
+		return EXIT_REFUSED;
 	u->changes[u->n++] = (struct desired_change){ .kind = SETTING_KIND,
 						      .name = setting->name,
 						      .value = bytes_str(remove ? "" : value),

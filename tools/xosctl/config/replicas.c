@@ -35,7 +35,7 @@ int replicas_read(struct replicas_state *out)
 }
 
 /* An agent of an earlier release refuses the query, which is no error. */
-void replicas_show_pending(void)
+static struct replicas_state query(void)
 {
 	struct replicas_state state = { 0 };
 	struct buf request = agent_buffer();
@@ -43,11 +43,23 @@ void replicas_show_pending(void)
 	struct client *c;
 
 	if (agent_open(AGENT_XOSD, &c) != EXIT_OK)
-		return;
+		return state;
 	m = (struct wire_reconfigure_query){ .seq = client_next_seq(c) };
-	if (wire_reconfigure_query_encode(&m, &request) ||
-	    client_call(c, buf_bytes(&request), state_item, &state) || !state.target ||
-	    state.target == state.count)
+	if (!wire_reconfigure_query_encode(&m, &request))
+		client_call(c, buf_bytes(&request), state_item, &state);
+	return state;
+}
+
+uint8_t replicas_count(void)
+{
+	return query().count;
+}
+
+void replicas_show_pending(void)
+{
+	const struct replicas_state state = query();
+
+	if (!state.target || state.target == state.count)
 		return;
 	print_break();
 	print_uint(PRINT_ANY, "replicas-target", "changing to %s replicas", state.target);

@@ -22,6 +22,9 @@ int replicas_read(struct replicas_state *out);
 /* Wait for the end of the change, which continues if this program ends. */
 int replicas_change(const char *value, struct replicas_state *out);
 
+/* The replica count, or 0 if xosd does not report it. */
+uint8_t replicas_count(void);
+
 /* For "status": print the pending change, if there is one. */
 void replicas_show_pending(void);
 

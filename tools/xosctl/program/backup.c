@@ -2,10 +2,14 @@
 /* Backup files of programs; prog-file in Documentation/wire/program.yaml has the format. */
 #include "program_impl.h"
 
+#include <stdlib.h>
+
 #include <common/wire/generated/deploy.h>
+#include <dserver/grid/entry.h>
 
 #include "backup/backup.h"
 #include "cmd/text.h"
+#include "desired.h"
 
 #define VERSION		 1
 #define REPLICAS_DEFAULT 3
@@ -29,14 +33,15 @@ static int put_message(struct backup_file *f, const struct wire_msg *type, const
 	return backup_write_status(f, wire_encode(type, m, &b)) ?: put(f, buf_bytes(&b));
 }
 
-int program_backup(struct bytes name, const char *path, uint32_t replicas, struct bytes where)
+int program_backup(struct bytes name, const char *path, const char *recipients, uint32_t replicas,
+		   struct bytes where)
 {
 	struct wire_prog_file head = {
 		.version = VERSION, .name = name, .replicas = replicas, .where = where
 	};
 	struct remote r = { .name = name };
 	struct backup_file f;
-	int status = backup_create(&f, path);
+	int status = backup_create_for(&f, path, recipients);
 
 	if (status != EXIT_OK)
 		return status;
@@ -45,7 +50,8 @@ int program_backup(struct bytes name, const char *path, uint32_t replicas, struc
 		status = put_message(&f, &wire_vol_config_msg,
 				     &(struct wire_vol_config){ .size = r.status.size,
 								.meta = r.status.spec });
-	return backup_close(&f, path, status ?: backup_write_status(&f, backup_finish(&f)));
+	status = status ?: backup_write_status(&f, backup_finish(&f));
+	return backup_close(&f, path, status ?: vnode_backup_check(f.f, path));
 }
 
 bool program_backup_is(FILE *f)
@@ -86,6 +92,13 @@ static int read_whole(FILE *file, const char *path, struct summary *s)
 	return EXIT_OK;
 }
 
+int program_backup_check(FILE *f, const char *path)
+{
+	struct summary s = { .name = "" };
+
+	return read_whole(f, path, &s);
+}
+
 int program_backup_verify(FILE *f, const char *path)
 {
 	struct summary s = { .name = "" };
@@ -120,16 +133,68 @@ static int backup_contents(FILE *file, change_fn take, void *ctx)
 	return status;
 }
 
-int program_backup_restore(struct bytes name, FILE *f, const char *path, struct args *args)
+int program_is_defined(struct bytes name, bool *defined)
+{
+	struct remote r = { .name = name };
+	int status = remote_status(&r);
+
+	*defined = r.status.spec.len;
+	return status;
+}
+
+int program_vip_release(const struct desired_entry *vip)
+{
+	struct desired_change c = { .kind = VIP_KIND, .name = vip->name };
+	struct buf b = buf_of(LARGE_STATIC(WIRE_VIP_SPEC_SIZE_MAX), WIRE_VIP_SPEC_SIZE_MAX);
+	struct vip_spec spec;
+	int err = vip_spec_decode(vip->value, &spec);
+
+	spec.owner = spec.machines = bytes_str("");
+	if (err || vip_spec_encode(&spec, &b))
+		return fail(EXIT_REFUSED, "the entry of vip %s is damaged", vip->name);
+	c.value = buf_bytes(&b);
+	return desired_write(&c, 1, NULL);
+}
+
+/* vnoded removes the vip of a deleted program, and with it options such as "via". */
+static int delete_keeping_vip(struct bytes name, const struct wire_prog_spec *spec)
+{
+	struct desired_state *state = NULL;
+	int status = spec->has_vip ? desired_read(&state) : EXIT_OK;
+	char text[XOS_ADDR_STR_MAX];
+	const struct desired_entry *e =
+		state ? desired_find(state, VIP_KIND, vip_entry_name(&spec->vip, text)) : NULL;
+
+	status = status ?: vnode_delete(name);
+	if (status == EXIT_OK && e)
+		status = program_vip_release(e);
+	free(state);
+	return status;
+}
+
+int program_backup_restore(const struct vnode_restore *from, enum vnode_restore_step step)
 {
 	struct summary s = { .name = "" };
 	struct definition *d = &s.definition;
-	struct remote r = { .name = name };
-	int status = read_whole(f, path, &s);
+	struct remote r = { .name = from->name };
+	int status = read_whole(from->file, from->path, &s);
+	struct args options = from->options;
+	struct wire_vol_config checked;
 	uint64_t size = d->size;
 
-	status = status ?: definition_parse(args, d);
+	if (from->placement.replicas) {
+		d->replicas =
+			from->placement.replicas == REPLICAS_DEFAULT ? 0 : from->placement.replicas;
+		d->where = from->placement.where;
+	}
+	status = status ?: definition_parse(&options, d);
 	if (status == EXIT_OK && (d->from || d->size < size))
 		return fail(EXIT_SYNTAX, "a restore takes neither from nor a smaller size");
-	return status ?: program_create(&r, d, backup_contents, f) ?: program_await(&r, 1);
+	if (status == EXIT_OK && step != RESTORE_CREATE)
+		status = definition_encode(d, &checked) ?: program_vip_check(&r, d);
+	if (status != EXIT_OK || step == RESTORE_CHECK)
+		return status;
+	if (step == RESTORE_DELETE)
+		return delete_keeping_vip(r.name, &d->spec);
+	return program_create(&r, d, backup_contents, from->file) ?: program_await(&r, 1);
 }

@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 
+#include "vnode/vnode_backup.h"
 #include "xosctl.h"
 
 #define PROGRAM_USAGE                                                                      \
@@ -20,11 +21,19 @@ int program_logs_cmd(struct args *args);
 int program_export_cmd(struct args *args);
 
 /* @replicas and @where are recorded for a restore. */
-int program_backup(struct bytes name, const char *path, uint32_t replicas, struct bytes where);
+int program_backup(struct bytes name, const char *path, const char *recipients, uint32_t replicas,
+		   struct bytes where);
 /* Does the file begin as the backup of a program? */
 bool program_backup_is(FILE *f);
 int program_backup_verify(FILE *f, const char *path);
-/* @args may override the recorded options. */
-int program_backup_restore(struct bytes name, FILE *f, const char *path, struct args *args);
+int program_backup_check(FILE *f, const char *path);
+int program_backup_restore(const struct vnode_restore *from, enum vnode_restore_step step);
+/* A program gets its definition when its volume is complete. */
+int program_is_defined(struct bytes name, bool *defined);
+/*
+ * Store a program's vip without its owner. It then keeps its options while the program is absent,
+ * and the restored program takes it over.
+ */
+int program_vip_release(const struct desired_entry *vip);
 
 #endif

@@ -13,6 +13,7 @@
 #include <vnode/container/vnode.h>
 
 #include "agent.h"
+#include "backup/age.h"
 #include "backup/backup.h"
 #include "program/program.h"
 #include "stream.h"
@@ -145,7 +146,7 @@ int vnode_snapshot(struct bytes name)
 	return EXIT_OK;
 }
 
-static int back_up(struct vnode_source *from, const char *path)
+static int back_up(struct vnode_source *from, const char *path, const char *recipients)
 {
 	struct wire_vctl_chunk m = { .seq = 0 };
 	int status = wait_fresh(from, false, &m) ?: vnode_prologue_read(from, m.stopped);
@@ -159,17 +160,25 @@ static int back_up(struct vnode_source *from, const char *path)
 	if (m.alone)
 		fprintf(stderr, "xosctl: no replica leads: "
 				"the most recently acknowledged requests may be missing\n");
-	return backup_create(&o, path) ?: backup_close(&o, path, write_chunks(from, &o, &m));
+	status = backup_create_for(&o, path, recipients);
+	if (status != EXIT_OK)
+		return status;
+	return backup_close(&o, path, write_chunks(from, &o, &m) ?: vnode_backup_check(o.f, path));
 }
 
 int vnode_backup(struct bytes name, const char *path, struct args *rest)
 {
 	struct vnode_source from = { .name = name };
-	int status = args_end(rest) ?: vnode_describe(name, &from.info);
+	char recipients[AGE_RECIPIENTS_SIZE] = "";
+	int status = stream_check_name(path);
 
+	while (status == EXIT_OK && args_match(rest, "encrypt"))
+		status = age_take_recipients(rest, recipients);
+	status = status ?: args_end(rest) ?: vnode_describe(name, &from.info);
 	if (status == EXIT_OK && vnode_file_is_program(from.info.m.file))
-		return program_backup(name, path, from.info.m.replicas, from.info.m.where);
-	status = status ?: back_up(&from, path);
+		return program_backup(name, path, recipients, from.info.m.replicas,
+				      from.info.m.where);
+	status = status ?: back_up(&from, path, recipients);
 	free(from.prologue.data);
 	return status;
 }
@@ -228,6 +237,17 @@ bool vnode_backup_is(FILE *f)
 
 	rewind(f);
 	return is || program_backup_is(f);
+}
+
+int vnode_backup_check(FILE *f, const char *path)
+{
+	struct wire_vctl_file m = { .version = 0 };
+	char name[WIRE_VN_NAME_MAX + 1];
+
+	rewind(f);
+	if (program_backup_is(f))
+		return program_backup_check(f, path);
+	return whole(f, &m, name) ? EXIT_OK : not_whole(&m, path);
 }
 
 int vnode_backup_verify(FILE *f, const char *path)
@@ -312,50 +332,60 @@ int vnode_resume(struct bytes name, bool restored)
 	return EXIT_OK;
 }
 
-static int restore_from(FILE *f, struct bytes name, const char *path)
+int vnode_delete(struct bytes name)
+{
+	return AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name,
+			     .everywhere = true);
+}
+
+static int take_placement(const struct vnode_restore *r, struct wire_deploy_place *out)
+{
+	struct args options = r->options;
+	int status = EXIT_OK;
+
+	*out = (struct wire_deploy_place){ .replicas = r->placement.replicas,
+					   .where = bytes_str(r->placement.where),
+					   .has_where = r->placement.replicas };
+	while (status == EXIT_OK && vnode_take_placement(&options, out, &status))
+		;
+	return status ?: args_end(&options);
+}
+
+int vnode_service_restore(const struct vnode_restore *r, enum vnode_restore_step step)
 {
 	struct wire_vctl_restored made = { .group = 0 };
 	char its_name[WIRE_VN_NAME_MAX + 1] = "";
 	struct wire_vctl_file m = { .version = 0 };
 	struct vnode_info info = { 0 };
-	int status = EXIT_OK;
+	struct wire_deploy_place place;
+	int status = take_placement(r, &place);
+	struct bytes name = r->name;
+	FILE *f = r->file;
 
+	if (status != EXIT_OK || step == RESTORE_DELETE)
+		return status ?: vnode_delete(name);
 	if (!whole(f, &m, its_name))
-		return not_whole(&m, path);
+		return not_whole(&m, r->path);
 	if (!bytes_eq(name, m.name))
-		return fail(EXIT_REFUSED, "%s is a backup of %s", path, its_name);
+		return fail(EXIT_REFUSED, "%s is a backup of %s", r->path, its_name);
+	if (step == RESTORE_CHECK)
+		return EXIT_OK;
 	rewind(f);
 	next(f);
 	for (uint32_t i = 0; i < m.prologue && status == EXIT_OK; i++)
 		status = vnode_prologue_apply(next(f), &info);
 	if (status == EXIT_OK)
-		status = AGENT_REQUEST(AGENT_VNODED, vctl_restore, group_item, &made, .name = name,
-				       .backed = m.backed, .service = info.m.file,
-				       .has_service = true, .replicas = info.m.replicas,
-				       .has_replicas = true, .where = info.m.where,
-				       .has_where = true);
+		status = AGENT_REQUEST(
+			AGENT_VNODED, vctl_restore, group_item, &made, .name = name,
+			.backed = m.backed, .service = info.m.file, .has_service = true,
+			.replicas = place.replicas ?: info.m.replicas, .has_replicas = true,
+			.where = place.has_where ? place.where : info.m.where, .has_where = true);
 	if (status != EXIT_OK)
 		return status;
 	status = send_chunks(f, &m, made.group) ?: vnode_await_start(name);
 	if (status != EXIT_OK)
-		AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name,
-			      .everywhere = true);
+		vnode_delete(name);
 	else if (m.backed.entries)
 		status = vnode_resume(name, true);
-	return status;
-}
-
-int vnode_restore(struct bytes name, const char *path, struct args *rest)
-{
-	FILE *f;
-	int status = stream_open_input(path, &f);
-
-	if (status != EXIT_OK)
-		return status;
-	if (program_backup_is(f))
-		status = program_backup_restore(name, f, path, rest);
-	else
-		status = args_end(rest) ?: restore_from(f, name, path);
-	fclose(f);
 	return status;
 }

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include <common/base/bytes.h>
+#include <grid/desired/vnode_spec.h>
 
 #include "xosctl.h"
 
@@ -31,17 +32,50 @@ int vnode_backup(struct bytes name, const char *path, struct args *rest);
  * vnode_restore() - make a virtual node of one replica from such a file
  * @name: its name, the one it had
  * @path: file; checked whole before anything is made
- * @rest: options of a program
+ * @rest: further words
  *
  * Return: an enum xosctl_exit.
  */
 int vnode_restore(struct bytes name, const char *path, struct args *rest);
+
+/* For "init from": restore it with its placement in @saved, unless that has been done. */
+int vnode_rebuild(const struct desired_state *saved, const char *name, const char *path);
+
+/**
+ * struct vnode_restore - a restore of a service or a program
+ * @name: of the virtual node
+ * @path: of the backup, for messages
+ * @file: the backup, decrypted
+ * @placement: overrides that of the backup, unless it has no replicas
+ * @options: override both
+ */
+struct vnode_restore {
+	struct bytes name;
+	const char *path;
+	FILE *file;
+	struct vnode_spec placement;
+	struct args options;
+};
+
+/**
+ * enum vnode_restore_step - what to do after the file and the options have been checked
+ * @RESTORE_CHECK: nothing
+ * @RESTORE_DELETE: delete the virtual node that has the name
+ * @RESTORE_CREATE: create the virtual node
+ */
+enum vnode_restore_step { RESTORE_CHECK, RESTORE_DELETE, RESTORE_CREATE };
+
+/* Delete all replicas. */
+int vnode_delete(struct bytes name);
+int vnode_service_restore(const struct vnode_restore *r, enum vnode_restore_step step);
 
 /* Does the file begin as the backup of a virtual node? */
 bool vnode_backup_is(FILE *f);
 
 /* Check such a file without an agent. Return: an enum xosctl_exit. */
 int vnode_backup_verify(FILE *f, const char *path);
+/* The same from the start of @f, without a result line. */
+int vnode_backup_check(FILE *f, const char *path);
 
 /* Accept a replay that differs from the log. @restored: it is no error if it does not differ. */
 int vnode_resume(struct bytes name, bool restored);

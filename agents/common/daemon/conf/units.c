@@ -93,6 +93,12 @@ static bool convert(const struct base *base, const char *p, unsigned __int128 *o
 	return size && value * size % divisor == 0;
 }
 
+bool conf_unit_ambiguous(const struct config_option *o, const char *text)
+{
+	return (size_t)o->type < sizeof(bases) / sizeof(*bases) && bases[o->type].units == times &&
+	       !strcmp(text + strspn(text, "0123456789. \t"), "M");
+}
+
 int conf_number_parse(const struct config_option *o, const char *text, uint64_t *out, char *reason)
 {
 	const struct base *base = &bases[o->type];

@@ -16,4 +16,7 @@
  */
 int conf_number_parse(const struct config_option *o, const char *text, uint64_t *out, char *reason);
 
+/* Is it a time such as "1M"? conf_number_parse() reads minutes, but a person may mean months. */
+bool conf_unit_ambiguous(const struct config_option *o, const char *text);
+
 #endif

@@ -1,0 +1,122 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 600
+#
+# Mistakes at the command line, encryption, uploads, retention, and what a restore changes.
+# shellcheck disable=SC2016 # the upload command expands $1
+
+. "$(dirname "$0")/lib/machines.sh"
+
+x() { on 1 "$@"; }
+answer() { XOS_NO_QUESTIONS='' XOS_RUN_DIR=$g/1/run script -qec "xosctl ${*:2}" /dev/null <<<"$1"; }
+sql() { x vnode call db sql "$1"; }
+reports() { x -j status | jq -r '.problems[]? | select(.name == "backup") | .text' | grep -E "$1"; }
+schedule() { x backup schedule "$@" >out 2>&1; }
+aged_set() { # days ago, time of day, interval and keep
+	local name
+	name=sets/m1/$(date -ud "$1 days ago" +%Y%m%d)T$2Z
+	mkdir -p "$name" && echo "$3" >"$name/.retention" && echo "$name"
+}
+
+grid_built
+cd "$XOS_TMP" || bail "no directory"
+export TMPDIR=$XOS_TMP
+for name in key other; do age-keygen -o $name 2>out || bail "age is not installed"; done
+public=$(age-keygen -y key)
+machine_init 1 replicas 1
+wait_until 90 x key put k saved || bail "no grid"
+agent_start 1 vnoded
+wait_until 90 x vnode deploy db vn-sqlite.so || bail "no virtual node"
+sql 'CREATE TABLE t(n); INSERT INTO t VALUES (1)' >out
+
+# --- words and files --------------------------------------------------------------------------
+matches "$(x backup list)" 'no backups are scheduled' "'backup list' lists"
+for word in lsit verfy schedule now; do
+	run_fail_with 'looks like a command' "'$word' is no file" x backup $word
+done
+matches "$(x backup last 2>&1)" 'items.*Warning: without "encrypt' "'last' is one, with a warning about clear text"
+: >target
+ln -s target link
+ln -s unmounted/keys dangling
+x backup link >out 2>&1
+run_ok "a backup follows a link" test -L link -a -s target
+x vo token node out link
+run_ok "so does a token" grep -q BEGIN target
+run_fail_with 'cannot follow' "a link to nowhere is refused" x backup dangling
+run_fail_with 'minutes or months' "so is an ambiguous unit" x backup schedule every 1M
+matches "$(x backup part prefix a prefix k 2>&1)" "given twice.*'a' is ignored.*1 items" "a script is warned of a repeated option"
+run_fail_with cancelled "and a terminal is asked" answer n key range prefix a prefix k
+run_ok "but not about a value that equals a keyword" answer n key range from to to z
+run_fail_with '"vnode delete db" deletes.*cancelled' "a destructive command asks, with its full name" answer '' vnode d db
+for name in t1 t2; do x topic publish $name m >out; done
+run_ok "'y' confirms" answer y topic delete t1
+run_ok "and so does -y" answer n topic delete t2 -y
+
+# --- restore ----------------------------------------------------------------------------------
+x user add contractor write '' >out
+x config set topics.messages 77 >out
+x backup old encrypt "$public" >out
+x vnode backup db db.age encrypt "$public"
+run_fail "an encrypted backup shows no data" grep -qaE 'contractor|CREATE TABLE' old db.age
+run_fail_with 'identity FILE' "it needs a key" x restore old replace
+run_fail_with 'no identity matched' "the right one" x backup verify old identity other
+run_ok "age alone decrypts it" x backup verify <(age -d -i key old)
+run_fail_with 'public key' "a private key is no recipient" x backup new encrypt "$(tail -n 1 key)"
+
+x user set contractor read public: >out
+x config set topics.messages 88 >out
+x key put k changed
+x key put newer 1
+sql 'INSERT INTO t VALUES (2)' >out
+x vnode place db replicas 1 where 'has machine' nowait
+run_ok "the restore of a virtual node has a dry run" x vnode restore db db.age identity key replace dry-run
+is "$(sql 'SELECT sum(n) FROM t')" 3 "which changes nothing"
+holds "a virtual node is restored in place" x vnode restore db db.age identity key replace
+is "$(sql 'SELECT sum(n) FROM t')" 1 "with the data of the backup"
+matches "$(x vnode show db)" 'has machine' "and its present placement"
+
+changes='remove permission contractor read public:
+add permission contractor write
+change setting topics.messages from 88 to 77
+change key k
+remove key newer'
+is "$(x restore old replace dry-run identity <(cat key) | sed '$d')" "$changes" \
+	"a dry run names each change, and none is to the virtual node"
+run_fail_with cancelled "a terminal is asked" answer n restore old replace identity key
+is "$(x key get k) $(x acl show contractor)" "changed contractor read public:" "neither changes anything"
+is "$(x restore old replace identity key 2>&1 | sed -nE 's/^xosctl: ((add|change|remove) )/\1/p')" "$changes" \
+	"the restore names the same changes"
+is "$(x -j restore old replace dry-run identity key | jq -c .changes)" '[]' "and has made them"
+
+# --- retention and uploads --------------------------------------------------------------------
+expired=$(aged_set 9 000000 '86400 5')
+daily=$(aged_set 2 000000 '86400 5')
+extra=$(aged_set 2 120000 '86400 5')
+schedule every 366d keep 1 dir "$PWD/sets"
+first=$(x -j backup run due | jq -r .path)
+run_ok "a new schedule deletes only what the old one would" test ! -e "$expired" -a -d "$daily" -a ! -e "$extra"
+sleep 1
+schedule every 366d keep 1 dir "$PWD/sets"
+schedule copies 1
+prints_nothing "a repeated or changed schedule makes no backup due" x backup run due
+schedule encrypt "$public" upload 'cp -r "$1" -t '"$PWD/remote"
+run_fail_with 'not copied off the grid' "a new key does, and its upload fails" x backup run due
+run_ok "that backup displaces none" test -d "$first"
+run_ok "the grid reports the failure" wait_until 60 reports 'upload command: cp: .*remote'
+mkdir remote
+sleep 1
+schedule keep 3
+x backup run now >out
+is "$(find remote -name keys.age -o -name vnode-db.age | wc -l)" 4 "the next run also uploads the missed backup"
+
+# --- init from; backup_rebuild.sh has several machines, clients and programs ------------------
+agent_stop 1 vnoded
+agent_stop 1
+sets=(remote/*)
+machine_init 2 from "${sets[1]}" identity key
+agent_start 2 vnoded
+run_ok "a grid of one machine is rebuilt" timeout 300 xosctl init resume config "$g/2/xosd.conf"
+is "$(on 2 key get k) $(on 2 vnode call db sql 'SELECT n FROM t')" "saved 1" "with its data"
+run_ok "and its authority" cmp "$g"/[12]/.xos/vo/authority.key
+
+done_testing

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Encryption with the program age(1). Recipients are public keys, separated by commas. An identity
+ * is a file with private keys. Functions that return int print their error and return an exit status.
+ */
+#ifndef _XOS_XOSCTL_BACKUP_AGE_H
+#define _XOS_XOSCTL_BACKUP_AGE_H
+
+#include <stdio.h>
+
+#include <common/wire/generated/desired.h>
+
+#include "xosctl.h"
+
+#define AGE_SUFFIX	    ".age"
+#define AGE_RECIPIENTS_SIZE (WIRE_BACKUP_SCHEDULE_RECIPIENTS_LEN_MAX + 1)
+
+/* Check the next word, and append it to @recipients. */
+int age_take_recipients(struct args *args, char recipients[AGE_RECIPIENTS_SIZE]);
+
+/* Read the identity file that the next word names into memory, so that it may be a pipe. */
+int age_take_identity(struct args *args, FILE **identity);
+
+int age_encrypt(FILE *in, FILE *out, const char *recipients);
+/* @name is that of @in, for messages. @identity may be NULL, which is an error. */
+int age_decrypt(FILE *in, FILE *out, FILE *identity, const char *name);
+
+/* Is the seekable file @f encrypted? */
+bool age_detect(FILE *f);
+
+/* As stream_open_input(), but an encrypted file is decrypted into a temporary one. */
+int age_open_input(const char *path, FILE *identity, FILE **out);
+
+/* A file in memory with @contents, for secrets; NULL after an error, which is printed. */
+FILE *age_memory_file(struct bytes contents);
+
+#endif

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * "init from BACKUP". A new grid stores nothing until enough machines have joined, so init only
+ * restores the authority, and copies the verified backup into the data directory. "init resume",
+ * started in the background, restores each file when it can, and then deletes it.
+ *
+ * Functions that return int print their error and return an exit status.
+ */
+#ifndef _XOS_XOSCTL_BACKUP_REBUILD_H
+#define _XOS_XOSCTL_BACKUP_REBUILD_H
+
+#include "admin/setup.h"
+
+#define REBUILD_USAGE	     "[ from BACKUP [ identity FILE ] [ partial ] ]"
+#define REBUILD_RESUME_USAGE "resume [ config FILE ]"
+
+/* In the data directory. It has the files of a backup set, decrypted, and the backup's desired state. */
+#define REBUILD_DIR   "pending-restore"
+#define REBUILD_STATE "state"
+
+/* Before the grid is founded, also without "from". Sets @s->replicas unless it was given. */
+int rebuild_prepare(struct setup *s, const char *authority_dir);
+
+/* After xosd was started: start "init resume", unless systemd has done so. */
+int rebuild_start(const struct setup *s);
+
+int rebuild_resume(struct args *args);
+
+#endif

@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Verify a backup, copy it into the data directory, and restore its authority. */
+#include "rebuild.h"
+
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <grid/desired/vnode_spec.h>
+
+#include "age.h"
+#include "authority.h"
+#include "check.h"
+#include "confirm.h"
+#include "scheduled.h"
+#include "stream.h"
+#include "vnode/vnode_backup.h"
+
+/**
+ * struct rebuild - the preparation
+ * @setup: the command line
+ * @is_set: the backup is a directory, and not only a file with keys
+ * @identity: the private key, or NULL
+ * @dir: the copy
+ * @saved: the backup's desired state
+ * @archive: the backup's authority
+ */
+struct rebuild {
+	struct setup *setup;
+	bool is_set;
+	FILE *identity;
+	char dir[SECURE_PATH_MAX];
+	struct desired_state *saved;
+	struct secure_blob archive;
+};
+
+static bool find_file(const struct rebuild *b, const char *name, char path[PATH_MAX])
+{
+	snprintf(path, PATH_MAX, "%s/%s", b->setup->from, name);
+	if (access(path, F_OK))
+		snprintf(path, PATH_MAX, "%s/%s" AGE_SUFFIX, b->setup->from, name);
+	return !access(path, F_OK);
+}
+
+static int create(const struct rebuild *b, const char *name, FILE **out)
+{
+	char path[PATH_MAX];
+
+	snprintf(path, sizeof(path), "%s/%s", b->dir, name);
+	*out = fopen(path, "w+xe");
+	return *out ? EXIT_OK : fail(EXIT_REFUSED, "%s: %s", path, strerror(errno));
+}
+
+static int finish(const struct rebuild *b, FILE *f, int err)
+{
+	if (err || fflush(f) || fsync(fileno(f)))
+		return fail(EXIT_REFUSED, "cannot copy the backup to %s: %s", b->dir,
+			    strerror(err ?: errno));
+	return EXIT_OK;
+}
+
+static int stage(const struct rebuild *b, const char *name, FILE *from)
+{
+	FILE *to;
+	int status = create(b, name, &to);
+
+	rewind(from);
+	status = status ?: finish(b, to, stream_copy(from, to));
+	stream_close(&to);
+	return status;
+}
+
+/* The agents' user reads the copy, which must therefore lack the authority. */
+static int stage_items(const struct rebuild *b, struct backup_index *ix)
+{
+	struct backup_file to = { .sum = 0 };
+	int err, status = create(b, SET_KEYS, &to.f);
+	struct backup_item item;
+
+	if (status != EXIT_OK)
+		return status;
+	err = format_write_header(&to, &ix->header);
+	index_for_each(ix, &ix->header.range, item) {
+		if (!err && !bytes_eq(backup_key_of(&item.key), BACKUP_KEY_ARCHIVE))
+			err = format_write_item(&to, backup_key_of(&item.key), item.value);
+	}
+	status = *ix->status ?: finish(b, to.f, -(err ?: format_write_end(&to, ix->moment)));
+	fclose(to.f);
+	return status;
+}
+
+static int read_keys(struct rebuild *b, struct backup_index *ix, const struct backup_report *report)
+{
+	static char replicas[2];
+	struct backup_item item;
+
+	if ((report->incomplete || report->gaps || !range_is_all(&ix->header.range)) &&
+	    !b->setup->partial)
+		return fail(EXIT_REFUSED,
+			    "%s has only a part of the keys; add 'partial' to accept that",
+			    ix->name);
+	if (!b->setup->replicas && index_get(ix, BACKUP_KEY_REPLICAS, &item) &&
+	    item.value.len == 1) {
+		*replicas = (char)*item.value.data;
+		b->setup->replicas = replicas;
+	}
+	b->saved = check_desired(ix);
+	if (!b->saved && desired_state_decode(bytes_str(""), &b->saved))
+		return fail(EXIT_REFUSED, "out of memory");
+	return index_get(ix, BACKUP_KEY_ARCHIVE, &item) ? archive_append(&b->archive, item.value) :
+							  EXIT_OK;
+}
+
+static int stage_keys(struct rebuild *b)
+{
+	char path[PATH_MAX];
+	int status;
+	struct backup_index ix = { .name = b->is_set ? path : b->setup->from, .status = &status };
+	struct backup_report report;
+	FILE *f;
+
+	if (b->is_set && !find_file(b, SET_KEYS, path))
+		return fail(EXIT_REFUSED,
+			    "%s has no file \"" SET_KEYS "\"; give the directory of one "
+			    "backup, which is named after its time",
+			    b->setup->from);
+	status = age_open_input(ix.name, b->identity, &f);
+	if (status != EXIT_OK)
+		return status;
+	index_open(&ix, f);
+	backup_check(&ix, &ix.header.range, true, &report);
+	status = status ?: read_keys(b, &ix, &report) ?: stage_items(b, &ix);
+	index_close(&ix);
+	fclose(f);
+	return status;
+}
+
+static int stage_vnode(const struct rebuild *b, const char *vnode)
+{
+	char name[SET_FILE_SIZE], path[PATH_MAX];
+	int status;
+	FILE *f;
+
+	if (!find_file(b, backup_set_file(vnode, name), path)) {
+		if (!b->setup->partial)
+			return fail(
+				EXIT_REFUSED,
+				"the backup lacks the virtual node %s; give a directory "
+				"that also has the file %s, or add 'partial' to continue without it",
+				vnode, name);
+		backup_notice("the backup lacks the virtual node %s", vnode);
+		return EXIT_OK;
+	}
+	status = age_open_input(path, b->identity, &f) ?: vnode_backup_check(f, path);
+	status = status ?: stage(b, name, f);
+	stream_close(&f);
+	return status;
+}
+
+static int stage_state(const struct rebuild *b)
+{
+	FILE *f = age_memory_file(b->saved->encoded);
+	int status = f ? stage(b, REBUILD_STATE, f) : EXIT_REFUSED;
+
+	stream_close(&f);
+	return status;
+}
+
+/* The new grid's backups must not contain an authority that is not its own. */
+static int drop_sealed(struct rebuild *b)
+{
+	const struct desired_change c = { .kind = SEALED_KIND,
+					  .name = SEALED_NAME,
+					  .remove = true };
+	struct desired_state *next;
+
+	if (desired_state_apply(b->saved, &c, 1, b->saved->origin, &next))
+		return fail(EXIT_REFUSED, "out of memory");
+	free(b->saved);
+	b->saved = next;
+	return EXIT_OK;
+}
+
+static int restore_authority(struct rebuild *b, const char *dir)
+{
+	const struct desired_entry *sealed = desired_find(b->saved, SEALED_KIND, SEALED_NAME);
+	char path[SECURE_PATH_MAX];
+
+	if (sealed && !archive_has_authority(&b->archive) &&
+	    authority_unseal(sealed->value, b->identity, &b->archive)) {
+		if (!b->setup->partial)
+			return fail(
+				EXIT_REFUSED,
+				"the authority may need an earlier key of the schedule; "
+				"add that to the identity file, or add 'partial' to continue without it");
+		if (drop_sealed(b))
+			return EXIT_REFUSED;
+	}
+	if (archive_has_authority(&b->archive))
+		return authority_install(&b->archive, dir);
+	if (access(secure_path(path, dir, "authority.pem"), F_OK))
+		return confirm_or_warn(
+			"Neither the backup nor %s has the certificate authority. The grid "
+			"gets a new one, and TLS clients need new files from \"xosctl user renew\".",
+			dir);
+	backup_notice("the backup has no certificate authority; using the one in %s", dir);
+	return EXIT_OK;
+}
+
+static int prepare(struct rebuild *b, const char *authority_dir)
+{
+	struct setup *s = b->setup;
+	int status = setup_data_dir(s);
+
+	if (status == EXIT_OK && s->identity)
+		status =
+			age_take_identity(&(struct args){ 1, (char **)&s->identity }, &b->identity);
+	if (status == EXIT_OK && mkdir(b->dir, 0700))
+		status = fail(EXIT_REFUSED, "%s: %s", b->dir, strerror(errno));
+	status = status ?: stage_keys(b);
+	if (status != EXIT_OK)
+		return status;
+	desired_for_each(e, b->saved, VNODE_KIND)
+		status = status ?: stage_vnode(b, e->name);
+	status = status ?: restore_authority(b, authority_dir);
+	status =
+		status ?:
+			 authority_install_trust(&b->archive, b->saved, s->config.agent.credentials);
+	return status ?: stage_state(b) ?: machine_give(b->dir, &s->user);
+}
+
+static bool is_within(const char *path, const char *dir)
+{
+	char inner[PATH_MAX], outer[PATH_MAX];
+
+	return realpath(path, inner) && realpath(dir, outer) &&
+	       bytes_has_prefix(bytes_str(inner), bytes_str(outer)) &&
+	       strchr("/", inner[strlen(outer)]);
+}
+
+int rebuild_prepare(struct setup *s, const char *authority_dir)
+{
+	struct rebuild b = { .setup = s };
+	struct stat st;
+	int status;
+
+	if (!s->from && (s->identity || s->partial))
+		return fail(EXIT_SYNTAX, "'identity' and 'partial' need \"from BACKUP\"");
+	secure_path(b.dir, s->config.agent.data_dir, REBUILD_DIR);
+	if (s->from && is_within(s->from, b.dir))
+		return fail(EXIT_REFUSED, "%s is for temporary files; move the backup elsewhere",
+			    b.dir);
+	/* An interrupted attempt may have left a copy. */
+	if (stream_remove_tree(b.dir) && s->from)
+		return fail(EXIT_REFUSED, "%s: %s", b.dir, strerror(errno));
+	if (!s->from)
+		return EXIT_OK;
+	b.is_set = !stat(s->from, &st) && S_ISDIR(st.st_mode);
+	status = prepare(&b, authority_dir);
+	if (status != EXIT_OK)
+		stream_remove_tree(b.dir);
+	secure_blob_wipe(&b.archive);
+	stream_close(&b.identity);
+	free(b.saved);
+	return status;
+}

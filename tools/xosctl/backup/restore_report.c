@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Name the changes of a restore. */
+#include "restore.h"
+
+#include <stdlib.h>
+
+#include "progress.h"
+
+struct line_set {
+	size_t n;
+	struct bytes *v;
+};
+
+void restore_change(struct restore *r, const char *action, const char *kind, struct bytes name)
+{
+	char text[KEY_TEXT_MAX];
+
+	if (r->status || r->naming == NAMING_OFF)
+		return;
+	name.len = name.len < WIRE_CTL_KEY_MAX ? name.len : WIRE_CTL_KEY_MAX;
+	restore_change_text(r, action, kind, key_text(name, text));
+}
+
+void restore_change_text(struct restore *r, const char *action, const char *kind, const char *text)
+{
+	if (r->status || r->naming == NAMING_OFF)
+		return;
+	if (r->naming == NAMING_NOTICES) {
+		backup_notice("%s %s %s", action, kind, text);
+		return;
+	}
+	progress_clear();
+	print_open_object(NULL);
+	print_string(PRINT_ANY, "action", "%s", action);
+	print_string(PRINT_ANY, "kind", " %s", kind);
+	print_string(PRINT_ANY, "name", " %s\n", text);
+	print_close_object();
+}
+
+void restore_change_key(struct restore *r, const char *action, struct bytes key)
+{
+	if (r->naming != NAMING_NOTICES || print_options.details ||
+	    ++r->keys_changed <= RESTORE_KEYS_NAMED_MAX)
+		restore_change(r, action, "key", key);
+	else if (r->keys_changed == RESTORE_KEYS_NAMED_MAX + 1)
+		backup_notice("further keys change; -d and 'dry-run' name all of them");
+}
+
+static int by_text(const void *a, const void *b)
+{
+	return bytes_cmp(*(const struct bytes *)a, *(const struct bytes *)b);
+}
+
+static struct line_set lines_of(struct bytes text)
+{
+	struct line_set set = { .v = calloc(text.len / 2 + 1, sizeof(*set.v)) };
+
+	for (size_t at = 0, start = 0; set.v && at <= text.len; at++) {
+		if (at < text.len && text.data[at] != '\n')
+			continue;
+		if (at > start)
+			set.v[set.n++] = bytes_of(text.data + start, at - start);
+		start = at + 1;
+	}
+	if (set.v)
+		qsort(set.v, set.n, sizeof(*set.v), by_text);
+	return set;
+}
+
+/* The rule "none" grants nothing, and is stored with a reserved prefix. */
+static bool is_rule_none(const char *line)
+{
+	const struct acl_rule none = acl_none(bytes_of(line, strcspn(line, " ")));
+	char memory[4 * ACL_NAME_MAX];
+	struct buf b = buf_of(memory, sizeof(memory));
+
+	return acl_add(bytes_str(""), &none, &b) >= 0 && b.len &&
+	       bytes_eq(bytes_of(memory, b.len - 1), bytes_str(line));
+}
+
+static void name_missing(struct restore *r, const char *action, const char *kind,
+			 const struct line_set *all, const struct line_set *other)
+{
+	char line[KEY_TEXT_MAX];
+
+	for (size_t i = 0; i < all->n; i++) {
+		if (bsearch(&all->v[i], other->v, other->n, sizeof(*other->v), by_text))
+			continue;
+		snprintf(line, sizeof(line), "%.*s", (int)all->v[i].len, all->v[i].data);
+		if (is_rule_none(line)) {
+			/* xosd keeps it unless the user gains another rule, which is named. */
+			if (!strcmp(action, "remove"))
+				continue;
+			memcpy(strchrnul(line, ' '), " none", sizeof(" none"));
+		}
+		restore_change_text(r, action, kind, line);
+	}
+}
+
+void restore_change_lines(struct restore *r, const char *kind, struct bytes old, struct bytes new)
+{
+	struct line_set before = lines_of(old), after = lines_of(new);
+
+	if (before.v && after.v) {
+		name_missing(r, "remove", kind, &before, &after);
+		name_missing(r, "add", kind, &after, &before);
+	} else {
+		r->status = fail(EXIT_REFUSED, "out of memory");
+	}
+	free(before.v);
+	free(after.v);
+}

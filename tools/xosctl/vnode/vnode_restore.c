@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Restore a service or a program: under a free name, in place, or into a rebuilt grid. */
+#include "vnode_backup.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <grid/desired/vnode_spec.h>
+#include <vnode/container/vnode.h>
+
+#include "backup/age.h"
+#include "backup/check.h"
+#include "cmd/text.h"
+#include "confirm.h"
+#include "deploy.h"
+#include "desired.h"
+#include "program/program.h"
+#include "stream.h"
+#include "usage.h"
+
+static int run(const struct vnode_restore *r, enum vnode_restore_step step)
+{
+	rewind(r->file);
+	return program_backup_is(r->file) ? program_backup_restore(r, step) :
+					    vnode_service_restore(r, step);
+}
+
+/* The grid replaces replicas that were placed by hand with the same number. */
+static bool find_placement(const struct desired_state *state, const char *name,
+			   struct vnode_spec *out)
+{
+	const struct desired_entry *e = desired_find(state, VNODE_KIND, name);
+	struct wire_deploy_entry entry;
+
+	if (!e)
+		return false;
+	if (!vnode_spec_find(state, name, out) &&
+	    !wire_set_decode(&wire_deploy_entry_set, e->value, &entry))
+		out->replicas = entry.members.n;
+	return true;
+}
+
+static bool responds(struct bytes name, struct vnode_info *info)
+{
+	struct client *c;
+
+	return !agent_open(AGENT_VNODED, &c) &&
+	       !vnode_describe_call(c, name, vnode_info_item, info);
+}
+
+static int delete_and_restore(const struct vnode_restore *r)
+{
+	return run(r, RESTORE_DELETE) ?: run(r, RESTORE_CREATE);
+}
+
+static int roll_back(const struct vnode_restore *failed, const char *path)
+{
+	struct vnode_restore r = { .name = failed->name,
+				   .path = path,
+				   .placement = failed->placement };
+	int status = stream_open_input(path, &r.file);
+	struct vnode_info info;
+
+	backup_notice("returning to the previous state");
+	if (status == EXIT_OK)
+		status = responds(r.name, &info) ? delete_and_restore(&r) : run(&r, RESTORE_CREATE);
+	stream_close(&r.file);
+	return status;
+}
+
+/* The present state is saved first, because the backup may turn out not to start. */
+static int replace(const struct vnode_restore *r)
+{
+	char dir[PATH_MAX / 2], path[PATH_MAX];
+	int status;
+
+	snprintf(dir, sizeof(dir), "%s/xosctl.XXXXXX", stream_temp_dir());
+	if (!mkdtemp(dir))
+		return stream_temp_failed(errno);
+	snprintf(path, sizeof(path), "%s/previous", dir);
+	status = vnode_backup(r->name, path, &(struct args){ 0 });
+	if (status != EXIT_OK) {
+		rmdir(dir);
+		return fail(status,
+			    "cannot save the present state, so nothing was changed; to "
+			    "discard it, run \"xosctl vnode delete %.*s\" first",
+			    (int)r->name.len, r->name.data);
+	}
+	backup_notice("the present state is in %s until the restore has succeeded", path);
+	status = delete_and_restore(r);
+	if (status == EXIT_OK || (status == EXIT_REFUSED && roll_back(r, path) == EXIT_OK))
+		stream_remove_tree(dir);
+	else
+		backup_notice("the previous state remains in %s", path);
+	return status;
+}
+
+/* A vnoded can run without xosd, and then has no placements. */
+static int find_existing(struct vnode_restore *r, const char *name, bool *exists)
+{
+	struct desired_state *state = NULL;
+	struct client xosd, *vnoded;
+	int status = agent_open(AGENT_VNODED, &vnoded);
+	struct vnode_info info;
+
+	if (status == EXIT_OK && !agent_connect(AGENT_XOSD, xosctl.timeout_ms, &xosd)) {
+		client_close(&xosd);
+		status = desired_read(&state);
+	}
+	*exists = status == EXIT_OK && responds(r->name, &info);
+	if (state)
+		find_placement(state, name, &r->placement);
+	else if (*exists)
+		backup_notice(
+			"without xosd it gets one replica; add the others with \"xosctl vnode replica add\"");
+	free(state);
+	return status;
+}
+
+static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
+{
+	char name[WIRE_VN_NAME_MAX + 1];
+	bool exists = false;
+	int status;
+
+	if (!in_place && !dry_run)
+		return run(r, RESTORE_CREATE);
+	status = find_existing(r, text_of(r->name, name, sizeof(name)), &exists) ?:
+			 run(r, RESTORE_CHECK);
+	if (status != EXIT_OK)
+		return status;
+	if (exists && !in_place)
+		return fail(EXIT_REFUSED, "%s exists already; add 'replace' to restore it in place",
+			    name);
+	if (!dry_run && exists)
+		status = confirm("%s loses all changes since the backup.", name) ?: replace(r);
+	else if (!dry_run)
+		status = run(r, RESTORE_CREATE);
+	/* A program has printed where it runs. */
+	if (status != EXIT_OK || (!dry_run && print_options.json))
+		return status;
+	print_open_object(NULL);
+	print_string(PRINT_ANY, "action", "%s", exists ? "replace" : "add");
+	print_string(PRINT_ANY, "name", " virtual node %s", name);
+	print_text(dry_run ? "; dry run, nothing was changed" : ": done");
+	print_close_object();
+	print_nl();
+	return EXIT_OK;
+}
+
+/* Pass the next option, with its value, on to the service or the program. */
+static void pass_on(struct args *from, struct args *to)
+{
+	static const char usage[] =
+		"data DIRECTORY port PORT replicas N where QUERY " PROGRAM_USAGE;
+	int n = strcmp(*from->argv, "--") ? 1 + (usage_value(usage, *from->argv) != USAGE_NONE) :
+					    from->argc;
+
+	while (n-- && from->argc)
+		to->argv[to->argc++] = args_next(from);
+}
+
+int vnode_restore(struct bytes name, const char *path, struct args *rest)
+{
+	struct vnode_restore r = { .name = name, .path = path, .options.argv = rest->argv };
+	bool in_place = false, dry_run = false;
+	int status = EXIT_OK;
+	FILE *identity = NULL;
+
+	while (status == EXIT_OK && rest->argc) {
+		if (args_match(rest, "replace"))
+			in_place = true;
+		else if (args_match(rest, "dry-run"))
+			dry_run = true;
+		else if (args_match(rest, "identity"))
+			status = age_take_identity(rest, &identity);
+		else
+			pass_on(rest, &r.options);
+	}
+	status = status ?: age_open_input(path, identity, &r.file);
+	status = status ?: restore(&r, in_place, dry_run);
+	stream_close(&identity);
+	stream_close(&r.file);
+	return status;
+}
+
+int vnode_rebuild(const struct desired_state *saved, const char *name, const char *path)
+{
+	struct vnode_restore r = { .name = bytes_str(name), .path = path };
+	struct vnode_info info;
+	bool complete = true;
+	int status = stream_open_input(path, &r.file);
+
+	if (status != EXIT_OK)
+		return status;
+	find_placement(saved, name, &r.placement);
+	/* An interrupted attempt leaves a virtual node that has no program or no service file yet. */
+	if (!responds(r.name, &info))
+		status = run(&r, RESTORE_CREATE);
+	else if (vnode_file_is_program(info.m.file))
+		status = program_is_defined(r.name, &complete);
+	else if (!info.m.file.len)
+		complete = false;
+	else if (!info.m.started)
+		status = fail(EXIT_REFUSED,
+			      "its service has not started; see \"xosctl vnode show %s\"", name);
+	if (status == EXIT_OK && !complete)
+		status = delete_and_restore(&r);
+	fclose(r.file);
+	return status;
+}
