@@ -19,11 +19,17 @@
 #include "machine.h"
 
 #define CONNECT_S 2
+/* The one result of the check "placement" that a problem can explain. */
+#define TOLERANCE "tolerance"
 
 enum verdict { GOOD, NOTE, WARN, FAIL };
 
 struct doctor {
 	struct grid_members members;
+	/* The results of checks have no agent, and their verdict as the tag. */
+	struct diagnosis diagnosis;
+	/* The machine that the current check is about, or NULL. */
+	const char *machine;
 	/* Findings above NOTE in the current check. */
 	unsigned int findings;
 	bool failed;
@@ -32,8 +38,6 @@ struct doctor {
 __attribute__((format(printf, 4, 5))) static void report(struct doctor *d, enum verdict v,
 							 const char *check, const char *fmt, ...)
 {
-	static const char *const names[] = { "ok", "note", "warning", "failed" };
-	static const enum print_color colors[] = { COLOR_GOOD, COLOR_NONE, COLOR_WARN, COLOR_BAD };
 	char text[2 * CLIENT_TEXT_MAX];
 	va_list args;
 
@@ -41,22 +45,85 @@ __attribute__((format(printf, 4, 5))) static void report(struct doctor *d, enum 
 	vsnprintf(text, sizeof(text), fmt, args);
 	va_end(args);
 	d->findings += v > NOTE;
-	d->failed |= v == FAIL;
+	diagnosis_add(&d->diagnosis, d->machine ?: "",
+		      &(struct problem){ .name = bytes_str(check), .text = bytes_str(text) }, v);
+}
+
+static enum verdict verdict_of(const struct finding *f)
+{
+	const struct problem *p = &f->problem;
+
+	if (!p->agent.len)
+		return f->tag;
+	return problem_is_failure(p) || bytes_eq(p->name, bytes_str("cannot_join")) ? FAIL : WARN;
+}
+
+static void print_finding(const struct finding *f)
+{
+	static const char *const names[] = { "ok", "note", "warning", "failed" };
+	static const enum print_color colors[] = { COLOR_GOOD, COLOR_NONE, COLOR_WARN, COLOR_BAD };
+	const struct bytes shown = print_options.json ? f->problem.text : f->shown;
+	const char *name = (const char *)f->problem.name.data;
+	const char *check = strcmp(name, TOLERANCE) ? name : "placement";
+	char text[3 * CLIENT_TEXT_MAX], who[DIAGNOSIS_WHO_SIZE] = "";
+	enum verdict v = verdict_of(f);
+
+	if (f->problem.agent.len) {
+		check = strstr(name, "clock") ? "clocks" : "problems";
+		if (print_options.json)
+			snprintf(who, sizeof(who), "%s on %s", f->problem.agent.data,
+				 f->machine.data);
+		else
+			finding_reporters(f, who);
+	}
+	snprintf(text, sizeof(text), "%s%s%.*s", who, *who ? ": " : "", (int)shown.len, shown.data);
 	print_open_object(NULL);
 	print_color_string(PRINT_ANY, colors[v], "result", "%-8s", names[v]);
 	print_string(PRINT_ANY, "check", "%-13s", check);
-	print_string(PRINT_ANY, "text", "%s", text);
+	print_string(PRINT_ANY, "text", f->cause ? "    %s" : "%s", text);
+	if (*who)
+		print_string(PRINT_JSON, "name", NULL, name);
+	if (f->cause)
+		print_string(PRINT_JSON, "cause", NULL, (const char *)f->cause->problem.name.data);
 	print_close_object();
 	print_nl();
+}
+
+/* JSON has every report in full. */
+static void print_diagnosis(struct doctor *d)
+{
+	diagnosis_finish(&d->diagnosis);
+	d->failed |= d->diagnosis.dropped != 0;
+	print_open_array(NULL);
+	for (const struct finding *f = d->diagnosis.first; f; f = f->next) {
+		d->failed |= verdict_of(f) == FAIL;
+		if (print_options.json || (!f->cause && !f->original))
+			print_finding(f);
+		if (print_options.json || !diagnosis_next(d->diagnosis.first, f))
+			continue;
+		print_text("%23sas a result:\n", "");
+		diagnosis_for_each(consequence, &d->diagnosis, f)
+			print_finding(consequence);
+	}
+	print_close_array();
+}
+
+static void each_member(struct doctor *d,
+			void (*one)(struct doctor *d, const struct grid_member *m))
+{
+	d->findings = 0;
+	for (uint32_t i = 0; i < d->members.n; i++) {
+		d->machine = d->members.v[i].machine;
+		one(d, &d->members.v[i]);
+	}
+	d->machine = NULL;
 }
 
 /* Run a check on each member, and print @good if it has found nothing. */
 static void check_members(struct doctor *d, const char *check, const char *good,
 			  void (*one)(struct doctor *d, const struct grid_member *m))
 {
-	d->findings = 0;
-	for (uint32_t i = 0; i < d->members.n; i++)
-		one(d, &d->members.v[i]);
+	each_member(d, one);
 	if (!d->findings && d->members.n)
 		report(d, GOOD, check, "%s", good);
 }
@@ -143,9 +210,7 @@ static int check_versions(void *ctx, uint16_t type, struct bytes msg)
 
 	if (type != WIRE_CTL_STATUS_ITEM || wire_ctl_status_item_decode(msg, &m))
 		return -EPROTO;
-	d->findings = 0;
-	for (uint32_t i = 0; i < d->members.n; i++)
-		check_version(d, &d->members.v[i]);
+	each_member(d, check_version);
 	while (wire_ctl_level_holder_list_next(&m.level_holder, &pos, &holder))
 		report(d, WARN, "versions",
 		       "%s has not reported feature level %u; upgrade and restart xosd, vnoded and "
@@ -156,37 +221,12 @@ static int check_versions(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
-static void report_problem(struct doctor *d, const char *where, const struct problem *p)
-{
-	bool serious = problem_is_failure(p) || bytes_eq(p->name, bytes_str("cannot_join"));
-	bool clock = memmem(p->name.data, p->name.len, "clock", strlen("clock"));
-
-	report(d, serious ? FAIL : WARN, clock ? "clocks" : "problems", "%.*s on %s: %.*s",
-	       (int)p->agent.len, (const char *)p->agent.data, where, (int)p->text.len,
-	       (const char *)p->text.data);
-}
-
-static void local_problem(void *ctx, const struct problem *p)
-{
-	/* It summarises problems that are listed one by one. */
-	if (!bytes_eq(p->name, bytes_str("peer_failure")))
-		report_problem(ctx, "this machine", p);
-}
-
 static void check_problems(struct doctor *d)
 {
-	struct problem p;
+	uint32_t before = d->diagnosis.n;
 
-	d->findings = 0;
-	problems_visit(true, local_problem, d);
-	for (uint32_t i = 0; i < d->members.n; i++) {
-		const struct grid_member *m = &d->members.v[i];
-		size_t pos = 0;
-
-		while (m->has_detail && !m->node.self && detail_problem_next(&m->detail, &pos, &p))
-			report_problem(d, m->machine, &p);
-	}
-	if (!d->findings && d->members.n)
+	problems_collect(&d->diagnosis, &d->members);
+	if (d->diagnosis.n == before && d->members.n)
 		report(d, GOOD, "problems", "no agent reports a problem or a wrong clock");
 }
 
@@ -229,7 +269,7 @@ static int check_placement(void *ctx, uint16_t type, struct bytes msg)
 		return 0;
 	if (s.survives.sites < s.planned.sites || s.survives.racks < s.planned.racks ||
 	    s.survives.machines < s.planned.machines)
-		report(d, WARN, "placement",
+		report(d, WARN, TOLERANCE,
 		       "the grid survives %s, but could survive %s; nodes move by themselves if all are up, upgraded and able to write, and grid.class-moves is on",
 		       tolerance_text(&s.survives, now), tolerance_text(&s.planned, planned));
 	else
@@ -300,7 +340,6 @@ static int doctor(struct args *args)
 
 	if (status != EXIT_OK)
 		return status;
-	print_open_array(NULL);
 	check_agent(&d, config);
 	check_problems(&d);
 	check_members(&d, "ports", "all members respond", check_port);
@@ -313,7 +352,8 @@ static int doctor(struct args *args)
 		d.failed |= AGENT_REQUEST(AGENT_XOSD, ctl_status, check_versions, &d) != EXIT_OK;
 	check_module(&d, "xos_lookup", "xosd answers lookups itself");
 	check_module(&d, "xos_handoff", "distributed servers are not available");
-	print_close_array();
+	print_diagnosis(&d);
+	diagnosis_free(&d.diagnosis);
 	members_free(&d.members);
 	return d.failed ? EXIT_REFUSED : EXIT_OK;
 }

@@ -79,7 +79,7 @@ static void show_frame(const struct grid_members *now, const struct grid_members
 	if (isatty(STDOUT_FILENO))
 		print_text(CLEAR_SCREEN);
 	print_open_object(NULL);
-	if (problems_show(true))
+	if (problems_show(true, false))
 		print_text("\n");
 	print_uint(PRINT_ANY, "nodes-up", "nodes %s", up);
 	print_uint(PRINT_ANY, "nodes-known", "/%s up", now->n);

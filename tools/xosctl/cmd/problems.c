@@ -6,12 +6,14 @@
 
 #include <common/wire/generated/control.h>
 
+#include "admin/members.h"
 #include "agent.h"
 #include "cmd.h"
 #include "text.h"
 
 /* One agent that hangs must not delay the status of the others for long. */
 #define PROBLEMS_TIMEOUT_MS 3000
+#define THIS_MACHINE	    "this machine"
 
 struct problems {
 	const char *agent;
@@ -97,16 +99,112 @@ void problems_visit(bool with_xosd, void (*visit)(void *ctx, const struct proble
 	query_agent(&p, AGENT_HANDOFFD);
 }
 
-static void print_one(void *ctx, const struct problem *p)
+static void add_local(void *ctx, const struct problem *p)
 {
-	problem_print(ctx, p);
+	diagnosis_add(ctx, THIS_MACHINE, p, 0);
 }
 
-unsigned int problems_show(bool with_xosd)
+static struct diagnosis local_problems(bool with_xosd)
 {
-	struct problem_list list = { .count = 0 };
+	struct diagnosis local = { 0 };
 
-	problems_visit(with_xosd, print_one, &list);
-	problem_list_end(&list);
+	problems_visit(with_xosd, add_local, &local);
+	return local;
+}
+
+/* Return: the name under which the @local problems were added. */
+static const char *merge(struct diagnosis *d, const struct diagnosis *local,
+			 const struct grid_members *members)
+{
+	const char *self = THIS_MACHINE;
+	struct problem p;
+
+	for (uint32_t i = 0; i < members->n; i++) {
+		const struct grid_member *m = &members->v[i];
+
+		diagnosis_add_member(d, m->machine, m->node.class,
+				     m->node.level && !m->node.joining);
+		if (m->node.self)
+			self = m->machine;
+	}
+	for (const struct finding *f = local->first; f; f = f->next)
+		diagnosis_add(d, self, &f->problem, 0);
+	for (uint32_t i = 0; i < members->n; i++) {
+		const struct grid_member *m = &members->v[i];
+		size_t pos = 0;
+
+		while (m->has_detail && !m->node.self && detail_problem_next(&m->detail, &pos, &p))
+			diagnosis_add(d, m->machine, &p, 0);
+	}
+	return self;
+}
+
+void problems_collect(struct diagnosis *d, const struct grid_members *members)
+{
+	struct diagnosis local = local_problems(true);
+
+	merge(d, &local, members);
+	diagnosis_free(&local);
+}
+
+static void print_finding(const struct finding *f, struct bytes self)
+{
+	char text[CLIENT_TEXT_MAX + 1], who[DIAGNOSIS_WHO_SIZE];
+
+	print_color_string(PRINT_TEXT, f->problem.critical ? COLOR_BAD : COLOR_WARN, NULL, "%s",
+			   problem_label(&f->problem));
+	print_string(PRINT_TEXT, NULL, " %s",
+		     text_of(bytes_eq(f->machine, self) ? f->problem.agent :
+							  bytes_str(finding_reporters(f, who)),
+			     text, sizeof(text)));
+	print_string(PRINT_TEXT, NULL, ": %s", text_of(f->shown, text, sizeof(text)));
+}
+
+static unsigned int print_causes(const struct diagnosis *d, struct bytes self)
+{
+	unsigned int n = 0;
+
+	diagnosis_for_each(cause, d, NULL) {
+		bool relevant = cause->failure || bytes_eq(cause->machine, self);
+
+		diagnosis_for_each(f, d, cause)
+			relevant |= bytes_eq(f->machine, self);
+		if (!relevant)
+			continue;
+		if (n++)
+			print_text("%s", print_options.oneline ? "\\" : "\n");
+		print_finding(cause, self);
+		if (diagnosis_next(d->first, cause) && !print_options.oneline)
+			print_text("\n  as a result:");
+		diagnosis_for_each(f, d, cause) {
+			print_break();
+			print_finding(f, self);
+		}
+	}
+	return n;
+}
+
+unsigned int problems_show(bool with_xosd, bool with_grid)
+{
+	struct diagnosis local = local_problems(with_xosd), all = { 0 };
+	struct problem_list list = { .count = 0 };
+	struct grid_members members = { 0 };
+
+	if (print_options.json) {
+		for (const struct finding *f = local.first; f; f = f->next)
+			problem_print(&list, &f->problem);
+		problem_list_end(&list);
+	} else if (local.n) {
+		const char *self;
+
+		if (with_grid)
+			members_get(&members);
+		self = merge(&all, &local, &members);
+		diagnosis_finish(&all);
+		list.count = print_causes(&all, bytes_str(self));
+	}
+	members_free(&members);
+	diagnosis_free(&local);
+	diagnosis_free(&all);
 	return list.count;
 }

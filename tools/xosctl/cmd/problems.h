@@ -3,7 +3,9 @@
 #ifndef _XOS_XOSCTL_PROBLEMS_H
 #define _XOS_XOSCTL_PROBLEMS_H
 
-#include <common/daemon/problem.h>
+#include <grid/diagnosis/diagnosis.h>
+
+struct grid_members;
 
 /**
  * struct problem_list - problems being printed, as lines or as the JSON array "problems"
@@ -21,7 +23,13 @@ void problem_list_end(const struct problem_list *list);
 /* Call @visit for each problem of vnoded, handoffd and, if @with_xosd, xosd. */
 void problems_visit(bool with_xosd, void (*visit)(void *ctx, const struct problem *p), void *ctx);
 
-/* Print those problems without ending the last line, and return their number. */
-unsigned int problems_show(bool with_xosd);
+/* Add the problems of this machine's agents and of all other @members. */
+void problems_collect(struct diagnosis *d, const struct grid_members *members);
+
+/*
+ * Print the problems of vnoded, handoffd and, if @with_xosd, xosd, and return their number. With
+ * @with_grid, the text also has their causes and the failures on other machines. The last line is not ended.
+ */
+unsigned int problems_show(bool with_xosd, bool with_grid);
 
 #endif

@@ -53,7 +53,7 @@ static void show_level(const struct wire_ctl_status_item *m)
 		print_text(" and %u more", m->level_holders - m->level_holder.n);
 }
 
-static int show_node(const struct wire_ctl_status_item *m)
+static void show_node(const struct wire_ctl_status_item *m)
 {
 	enum print_color color = COLOR_WARN;
 	char text[CLIENT_TEXT_MAX];
@@ -94,21 +94,13 @@ static int show_node(const struct wire_ctl_status_item *m)
 	space_show_grid(m);
 	if (m->has_feature_level)
 		show_level(m);
-	return 0;
 }
 
-/* Problems are printed first but requested second: the status request brings them up to date. */
 static int status_item(void *ctx, uint16_t type, struct bytes msg)
 {
-	struct wire_ctl_status_item m;
-	bool *shown = ctx;
+	void *copy = memcpy(LARGE_STATIC(WIRE_CTL_MESSAGE_MAX), msg.data, msg.len);
 
-	if (type != WIRE_CTL_STATUS_ITEM || wire_ctl_status_item_decode(msg, &m))
-		return -EPROTO;
-	if (problems_show(true))
-		print_text("%s", print_options.oneline ? "\\" : "\n");
-	*shown = true;
-	return show_node(&m);
+	return wire_ctl_status_item_decode(bytes_of(copy, msg.len), ctx) ? -EPROTO : 0;
 }
 
 int counter_item(void *ctx, uint16_t type, struct bytes msg)
@@ -130,16 +122,22 @@ int counter_item(void *ctx, uint16_t type, struct bytes msg)
 static int show(struct args *args)
 {
 	int status = args_end(args);
-	bool shown = false;
+	struct wire_ctl_status_item m = { 0 };
+	bool shown;
 
 	if (status != EXIT_OK)
 		return status;
 	print_open_object(NULL);
-	status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, &shown);
-	if (!shown)
-		shown = problems_show(false);
-	if (status == EXIT_OK)
+	status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, &m);
+	/* Problems are printed first but requested second: the status request brings them up to date. */
+	shown = problems_show(status == EXIT_OK, m.nodes_known > 1);
+	if (status == EXIT_OK) {
+		if (shown)
+			print_text("%s", print_options.oneline ? "\\" : "\n");
+		shown = true;
+		show_node(&m);
 		replicas_show_pending();
+	}
 	if (status == EXIT_OK && print_options.statistics) {
 		print_open_object("counters");
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_counters, counter_item, NULL);
