@@ -65,6 +65,20 @@ static void tune(struct tuning *t)
 	node_tune(own->node, &c, !t->informed || !desired_fresh(t->agent->desired));
 }
 
+/* A machine that hangs keeps its old report. Only one from after this machine's change counts. */
+static bool is_confirmed(const struct tuning *t, struct machine_report *m)
+{
+	uint64_t now = env_now(env_uv_env(t->agent->env)),
+		 since_ns = t->reports.changed_ns + POLL_NS;
+
+	if (m->answered_ns >= since_ns)
+		return true;
+	/* The next poll requests its report. */
+	if (now >= since_ns + DIFFER_NS && now >= m->asked_ns + DIFFER_NS)
+		m->asked_ns = 0;
+	return false;
+}
+
 static const struct machine_report *find_difference(const struct tuning *t, struct report_line *own,
 						    struct report_line *theirs)
 {
@@ -74,7 +88,7 @@ static const struct machine_report *find_difference(const struct tuning *t, stru
 	while (report_next(&rest, REPORT_SHARED, own)) {
 		cds_list_for_each_entry(m, &t->reports.machines, node) {
 			if (!m->down && report_find(m->text, REPORT_SHARED, own->name, theirs) &&
-			    strcmp(own->value, theirs->value))
+			    strcmp(own->value, theirs->value) && is_confirmed(t, m))
 				return m;
 		}
 	}

@@ -212,8 +212,8 @@ static const struct {
 		   "\"xosctl ring show\"",
 		   "the range of keys can be read again" },
 	[WRITES] = { writes_start, HEALTH_writes_failing, true,
-		     "writes of keys fail; no majority of the replicas stores them, so check the "
-		     "disks with \"xosctl doctor\"",
+		     "writes of keys fail; no majority of the replicas stores them, and \"xosctl doctor\" "
+		     "names the machines that are down or cannot write",
 		     "writes succeed again" },
 	[TOPICS] = { topics_start, HEALTH_topics_failing, true,
 		     "reads of topics fail; no majority of their replicas responds, see \"xosctl "

@@ -36,19 +36,58 @@ static uint64_t rebuild_wait_s(const struct roster *r, uint64_t missing_s)
 	return missing_s + r->rebuild_s - now_s;
 }
 
+/* Walks also miss a node that has just given up its arc, as in a leave. Its monitor does not. */
+static bool has_failed(const struct roster *r, const struct roster_member *m)
+{
+	const struct member *entry;
+
+	if (m->state != ROSTER_SUSPECT || m->misses < 2)
+		return m->state == ROSTER_DOWN;
+	entry = members_by_id(node_ring(r->config.node), &m->ring.id);
+	return !entry || entry->state == MEMBER_DOWN;
+}
+
+/* @down: one of the @n absent members that is more than suspect, or NULL. */
+static void advise(const struct roster *r, const char *text, uint32_t n,
+		   const struct roster_member *down, uint64_t wait_s)
+{
+	char advice[240] = "", addr[XOS_ADDR_STR_MAX];
+
+	if (down) {
+		const char *name = *down->ring.machine ? down->ring.machine :
+							 xos_addr_format(&down->ring.addr, addr);
+
+		if (wait_s)
+			snprintf(advice, sizeof(advice),
+				 ". Other machines will rebuild %s keys in about %" PRIu64
+				 " s (grid.rebuild-seconds); \"xosctl node remove %s\" starts that "
+				 "now, if that machine will not return",
+				 n > 1 ? "their" : "its", wait_s, name);
+		else
+			snprintf(
+				advice, sizeof(advice),
+				", or run \"xosctl node remove %s\" if that machine will not return",
+				name);
+	}
+	health_set(roster_health(r), HEALTH_node_down, HEALTH_WARNING,
+		   "%.280s; check xosd and the network there%s", text, advice);
+}
+
 static void report_absent(const struct roster *r)
 {
 	char text[HEALTH_TEXT_MAX], place[PLACE_TEXT_MAX];
-	uint64_t missing_s = 0, wait_s;
+	const struct roster_member *down = NULL;
+	uint64_t missing_s = 0;
 	uint32_t n = 0;
 	size_t len = 0;
 
 	for (uint32_t i = 0; i < r->n; i++) {
 		const struct roster_member *m = r->members[i];
 
-		/* One walk can miss a node while the ring changes. */
-		if (m->state != ROSTER_DOWN && (m->state != ROSTER_SUSPECT || m->misses < 2))
+		if (!has_failed(r, m))
 			continue;
+		if (!down && m->state == ROSTER_DOWN)
+			down = m;
 		missing_s = max_u64(missing_s, m->missing_s);
 		if (n++ < NAMED_MAX && len < sizeof(text))
 			len += (size_t)snprintf(text + len, sizeof(text) - len, "%s%s is %s%s",
@@ -64,20 +103,7 @@ static void report_absent(const struct roster *r)
 	if (n > NAMED_MAX && len < sizeof(text))
 		snprintf(text + len, sizeof(text) - len, ", and %u more (\"xosctl node show\")",
 			 n - NAMED_MAX);
-	wait_s = rebuild_wait_s(r, missing_s);
-	if (wait_s) {
-		health_set(
-			roster_health(r), HEALTH_node_down, HEALTH_WARNING,
-			"%.290s; check xosd and the network there. Other machines will rebuild %s "
-			"keys in about %" PRIu64 " s (grid.rebuild-seconds); \"xosctl node remove "
-			"NAME\" starts that now, if the machine will not return",
-			text, n > 1 ? "their" : "its", wait_s);
-		return;
-	}
-	health_set(roster_health(r), HEALTH_node_down, HEALTH_WARNING,
-		   "%.380s; check xosd and the network there, or run \"xosctl node remove NAME\" "
-		   "if the machine will not return",
-		   text);
+	advise(r, text, n, down, rebuild_wait_s(r, missing_s));
 }
 
 static const char *quote(const struct ring_key *key, const char *none, char out[QUOTED_SIZE])
@@ -97,13 +123,15 @@ static const char *consequence(const struct roster *r, uint8_t up, uint8_t repli
 	const struct class_space space = class_space_get(node_ring(r->config.node));
 
 	if (up < quorum_majority(replicas))
-		return "they are unavailable until a majority is back; start the missing nodes";
+		return ", so they are unavailable until a majority is back; start the missing nodes";
 	if (roster_count(r, ROSTER_UP) < replicas)
-		return "start the missing nodes or add machines";
+		return "; start the missing nodes or add machines";
 	if (space.known && space.capacity[space.limit->class] < class_space_needed(&space))
-		return "the remaining disks are too small for a rebuild; start the missing nodes, "
+		return ", and the remaining disks are too small for a rebuild; start the missing nodes, "
 		       "add machines or delete keys";
-	return "start the missing nodes or remove them, unless another node is already taking "
+	if (!roster_count(r, ROSTER_DOWN))
+		return "; \"xosctl ring show\" shows whether a node is taking them over";
+	return "; start the missing nodes or remove them, unless another node is already taking "
 	       "them over (\"xosctl ring show\")";
 }
 
@@ -157,7 +185,7 @@ static void report_ranges(const struct roster *r, uint8_t replicas)
 		report_impaired(r, keys, worst->up, replicas);
 	else
 		health_set(roster_health(r), HEALTH_under_replicated, HEALTH_WARNING,
-			   "%s have %u of %u replicas%s; %s", keys, worst->up, replicas, more,
+			   "%s have %u of %u replicas%s%s", keys, worst->up, replicas, more,
 			   consequence(r, worst->up, replicas));
 }
 
