@@ -61,7 +61,8 @@ void vctl_show_replica(struct control_client *client, uint32_t seq, const struct
 		.running = vnode_running(r->core), .committed = info.commit,
 		.applied = info.applied, .snapshot = info.snapshot, .requests = s->requests,
 		.answered = s->answered, .reads = s->reads, .skipped = s->skipped,
-		.restarts = s->restarts, .diverged = s->diverged, .keyed = vnode_keyed(r->core),
+		.restarts = r->program ? program_starts(r->program) : s->restarts,
+		.diverged = s->diverged, .keyed = vnode_keyed(r->core),
 		.revision = vnode_revision(r->core), .has_revision = true,
 		.fresh_entropy = a->fresh_entropy, .start_draws = vnode_start_draws(r->core),
 		.failure = failure_of(r, &info), .members = { .v = members, .n = info.members.n });

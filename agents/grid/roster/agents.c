@@ -85,6 +85,9 @@ static void add_vnode(struct findings *f, const struct wire_vctl_item *v)
 	else
 		snprintf(state, sizeof(state), "%s, %.*s, %u of %u replicas vote", role,
 			 (int)v->host.len, (const char *)v->host.data, up, v->replicas);
+	if (v->restarts > 1)
+		snprintf(state + strlen(state), sizeof(state) - strlen(state),
+			 ", started %llu times", (unsigned long long)v->restarts);
 	add_service(f, true, v->name, state,
 		    (v->leader || v->has_leader_addr) && !v->has_outage && up == v->replicas);
 	if (f->vnodes_len < sizeof(f->vnodes)) {

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include <common/daemon/health.h>
+#include <common/daemon/place.h>
 
 /* Shorter faults are part of a start or a handover. */
 #define REPORT_AFTER_NS (4 * ENV_SEC)
@@ -17,6 +18,7 @@ static enum health_level judge_members(const struct local_vip *v, char *text)
 {
 	const struct group_member *bad = NULL;
 	uint32_t weighted = 0, serving = 0;
+	char name[PLACE_MACHINE_MAX], place[PLACE_TEXT_MAX];
 
 	for (uint32_t i = 0; i < v->group->n; i++) {
 		const struct group_member *m = &v->group->member[i];
@@ -29,10 +31,12 @@ static enum health_level judge_members(const struct local_vip *v, char *text)
 		else
 			serving += m->weight > 0;
 	}
-	if (bad)
+	if (bad) {
+		snprintf(name, sizeof(name), "%.*s", (int)bad->name_len, bad->name);
 		return FOUND(serving ? HEALTH_WARNING : HEALTH_CRITICAL,
-			     "%u of %u members serve; %.*s %s", serving, weighted,
-			     (int)bad->name_len, bad->name, local_member_fault(v, bad));
+			     "%u of %u members serve: %s %s", serving, weighted,
+			     place_text(name, &bad->addr, place), local_member_fault(v, bad));
+	}
 	if (!serving && (weighted || v->managed))
 		return FOUND(
 			HEALTH_CRITICAL,

@@ -5,6 +5,7 @@
 #include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
 #include <common/daemon/probe/padding.h>
+#include <grid/desired/machines.h>
 
 /* Longer than an election and the start of a service. */
 #define PATIENCE_ROUNDS 5
@@ -93,15 +94,22 @@ static struct census count_voters(struct replica *r, const struct order_info *in
 	return c;
 }
 
+static const char *absent_place(const struct replica *r, const struct census *c, char *out)
+{
+	return desired_place(desired_current(r->d->agent.desired), &c->absent->addr, out);
+}
+
 /* Return: true if a call through this replica would fail now; the reason is then set. */
 static bool calls_fail(struct replica *r, const struct census *c, bool log_serves)
 {
 	bool follows = r->role != ORDER_LEADER && c->leader_responds && log_serves;
 	struct replica_health *h = &r->health;
+	char place[PLACE_TEXT_MAX];
 
-	if (c->responding <= c->voters / 2 && !follows)
-		snprintf(h->reason, sizeof(h->reason), "only %u of %u replicas respond",
-			 c->responding, c->voters);
+	if (c->absent && c->responding <= c->voters / 2 && !follows)
+		snprintf(h->reason, sizeof(h->reason),
+			 "only %u of %u replicas respond, and not the one at %s", c->responding,
+			 c->voters, absent_place(r, c, place));
 	else if (h->leader_rounds)
 		memcpy(h->reason, h->leader_reason, sizeof(h->reason));
 	else if (!c->leader_responds)
@@ -123,7 +131,7 @@ static void finding_add(struct finding *f, const struct replica *r, const char *
 
 static void probe_replica(struct replica *r, struct round *round)
 {
-	char why[VNODE_REASON_SIZE], addr[XOS_ADDR_STR_MAX];
+	char why[VNODE_REASON_SIZE], place[PLACE_TEXT_MAX];
 	struct replica_health *h = &r->health;
 	struct order_info info;
 	bool fault, serves;
@@ -147,7 +155,7 @@ static void probe_replica(struct replica *r, struct round *round)
 	h->degraded_rounds = fault || c.absent ? h->degraded_rounds + 1 : 0;
 	if (c.absent)
 		snprintf(why, sizeof(why), "%u of %u replicas respond, but not the one at %s",
-			 c.responding, c.voters, xos_addr_format(&c.absent->addr, addr));
+			 c.responding, c.voters, absent_place(r, &c, place));
 	if (replica_outage(r))
 		finding_add(&round->failing, r, h->reason);
 	else if (h->degraded_rounds >= PATIENCE_ROUNDS)

@@ -102,6 +102,8 @@ bool program_stopped(struct program *p, uint64_t elapsed_ns);
 bool program_serving(const struct program *p);
 /* Why it could not run here, or "". */
 const char *program_obstacle(const struct program *p);
+/* How often this vnoded has started the program. */
+uint64_t program_starts(const struct program *p);
 /* Return: NULL, or why this replica does not do its part; @cause has details. */
 const char *program_fault(const struct program *p, const char **cause);
 const char *program_state_name(const struct program *p);

@@ -43,6 +43,7 @@ struct instance {
  * @transfer: pass the leadership on instead of running the program
  * @transfer_to: tag of the target, or 0 for any
  * @full_transfer_ns: no transfer because of a full disk before then
+ * @starts: of the program on this machine
  * @failures: consecutive ones
  * @failure: reason of the latest, or ""
  */
@@ -53,6 +54,7 @@ struct supervisor {
 	bool transfer;
 	uint64_t transfer_to;
 	uint64_t full_transfer_ns;
+	uint64_t starts;
 	uint32_t failures;
 	char failure[PROGRAM_TEXT_MAX];
 };

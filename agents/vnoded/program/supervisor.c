@@ -93,6 +93,11 @@ enum order_status program_transfer(struct program *p, uint64_t tag)
 	return ORDER_BAD;
 }
 
+uint64_t program_starts(const struct program *p)
+{
+	return p->supervisor.starts;
+}
+
 static void start(struct program *p)
 {
 	struct programs *all = &p->d->programs;
@@ -102,6 +107,7 @@ static void start(struct program *p)
 			"vnoded lacks CAP_SYS_RESOURCE, so volumes can stall when the machine runs out of memory");
 	all->warn_flusher = false;
 	all->stats.starts++;
+	p->supervisor.starts++;
 	log_say(ENV_INFO, "%s: starting the program", replica_name(p->replica));
 	if (p->instance.version != p->version)
 		forget_failures(&p->supervisor);

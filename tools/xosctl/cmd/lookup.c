@@ -10,6 +10,7 @@
 
 #include "agent.h"
 #include "text.h"
+#include "machine_names.h"
 
 static int owner_item(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -39,7 +40,7 @@ static int get(struct args *args)
 		return fail(EXIT_SYNTAX, word ? "the key: a backslash starts \\\\ or \\xHH" :
 						"the key is missing");
 	if (args_match(args, "via")) {
-		if (args_address(args, "via", 7400, false, &via))
+		if (args_xosd(args, "via", &via))
 			return EXIT_SYNTAX;
 		has_via = true;
 	}
@@ -196,7 +197,7 @@ static int reads(struct args *args)
 static const struct command commands[] = {
 	{ "show", "", "list the sockets attached to xos_lookup; -s adds counters", show },
 	{ "reads", "", "show how many reads kernels and agents have answered", reads },
-	{ "get", "KEY [ via ADDRESS ]",
+	{ "get", "KEY [ via NODE ]",
 	  "show the owners of a key; 'via' queries that node over the network", get },
 	{ 0 },
 };

@@ -8,6 +8,7 @@
 
 #include "stream.h"
 #include "vnode/deploy.h"
+#include "machine_names.h"
 
 /* Longer than an election. */
 #define LEADERLESS_POLLS (3 * POLLS_IN_S)
@@ -200,6 +201,8 @@ int program_status_cmd(struct args *args)
 		print_uint(PRINT_ANY, "free-mib", ", %s MiB free", s->available >> 20);
 	print_replicas("current", &s->current);
 	print_replicas("lagging", &s->lagging);
+	print_machines("machines", &s->current, &s->node);
+	print_machines("machines that lag", &s->lagging, &s->node);
 	problem = s->leaderless ?
 			  bytes_str("no replica leads; a majority must be up and reachable") :
 			  s->problem;

@@ -12,6 +12,7 @@
 #include "progress.h"
 #include "stream.h"
 #include "vnode/deploy.h"
+#include "machine_names.h"
 
 #define SIZE_DEFAULT (10ULL << 30)
 #define START_POLLS  (60 * POLLS_IN_S)
@@ -48,6 +49,7 @@ static int report_running(const struct remote *r)
 	print_open_object(NULL);
 	print_bytes(PRINT_ANY, "name", "%s", r->name);
 	print_addr(PRINT_ANY, "node", " is running at %s", &r->status.node);
+	print_machines("machines", &r->status.current, &r->status.node);
 	print_close_object();
 	print_nl();
 	return EXIT_OK;
@@ -56,7 +58,7 @@ static int report_running(const struct remote *r)
 int program_await(struct remote *r, uint64_t version)
 {
 	const struct wire_prog_status *s = &r->status;
-	char node[XOS_ADDR_STR_MAX];
+	char node[PLACE_TEXT_MAX];
 	bool stable;
 
 	for (int i = 0; i < START_POLLS; i++, usleep(POLL_US)) {
@@ -71,7 +73,7 @@ int program_await(struct remote *r, uint64_t version)
 		if (stable || s->state == WIRE_PROG_STATE_FAILED) {
 			print_last_output(r);
 			return fail(EXIT_REFUSED, "%.*s does not start at %s: %.*s", TEXT(r->name),
-				    xos_addr_format(&s->node, node), TEXT(s->problem));
+				    machine_name(&s->node, node), TEXT(s->problem));
 		}
 	}
 	print_last_output(r);
@@ -206,7 +208,7 @@ int program_move_cmd(struct args *args)
 
 	m.has_to = args_match(args, "to") || args->argc;
 	if (status == EXIT_OK && m.has_to)
-		status = args_address(args, "node", VNODED_PORT, false, &m.to);
+		status = args_replica(args, r.name, &m.to);
 	status = status ?: args_end(args) ?: remote_status(&r);
 	from = s->node;
 	for (int i = 0; status == EXIT_OK && i < START_POLLS; i++, usleep(POLL_US)) {

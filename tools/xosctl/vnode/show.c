@@ -7,6 +7,7 @@
 
 #include "cmd/text.h"
 #include "deploy.h"
+#include "machine_names.h"
 
 const char start_draws_warning[] =
 	"the service draws random bytes in start, and gets the same ones after every restart and"
@@ -93,6 +94,7 @@ static int vnode_item(void *ctx, uint16_t type, struct bytes msg)
 	print_string(m.fresh_entropy ? PRINT_ANY : PRINT_JSON, "entropy", "  entropy %s",
 		     m.fresh_entropy ? "fresh" : "fixed");
 	print_members(&m.members);
+	print_machines("machines", &m.members, &m.leader_addr);
 	if (ctx)
 		print_placement(ctx);
 	if (m.start_draws) {

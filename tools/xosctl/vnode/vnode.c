@@ -15,6 +15,7 @@
 #include "cmd/text.h"
 #include "vnode/deploy.h"
 #include "vnode_backup.h"
+#include "machine_names.h"
 
 #define VNODED_PORT	 7430
 #define TIME_MAX_DEFAULT 5000
@@ -102,7 +103,7 @@ static int take_members(struct args *args, struct members *out)
 	while (args->argc) {
 		if (out->n == WIRE_VN_MEMBERS_MAX)
 			return fail(EXIT_SYNTAX, "members: more than %d", WIRE_VN_MEMBERS_MAX);
-		if (args_address(args, "members", VNODED_PORT, false, &out->v[out->n++]))
+		if (args_vnoded(args, "members", &out->v[out->n++]))
 			return EXIT_SYNTAX;
 	}
 	return out->n ? EXIT_OK : fail(EXIT_SYNTAX, "members ADDRESS... is expected");
@@ -561,11 +562,6 @@ static int skip_cmd(struct args *args)
 	return judge(status, &m);
 }
 
-static int take_node(struct args *args, struct xos_addr *out)
-{
-	return args_address(args, "node", VNODED_PORT, false, out);
-}
-
 static int change_replicas(struct bytes name, const struct xos_addr *add,
 			   const struct xos_addr *remove)
 {
@@ -591,9 +587,10 @@ static int replica_cmd(struct args *args)
 		return fail(EXIT_SYNTAX, "replica: add, remove or replace is expected");
 	status = take_name(args, &name);
 	if (status == EXIT_OK)
-		status = take_node(args, &first);
+		status = strcmp(what, "add") ? args_replica(args, name, &first) :
+					       args_vnoded(args, "node", &first);
 	if (status == EXIT_OK && replace)
-		status = take_node(args, &second);
+		status = args_vnoded(args, "node", &second);
 	if (status == EXIT_OK)
 		status = args_end(args);
 	if (status != EXIT_OK)
@@ -675,7 +672,7 @@ static const struct command vnode_commands[] = {
 	{ "create",
 	  "NAME service FILE [ config TEXT ] [ policy POLICY ] [ scheduler SCHEDULER ]"
 	  " [ entropy fixed|fresh ] [ time-max MS ] [ memory-max MIB ] [ nowait ]"
-	  " { members ADDRESS... | vip ADDRESS }",
+	  " { members NODE... | vip ADDRESS }",
 	  "create one with a replica at each address, and wait for its service", vnode_create_cmd },
 	{ "check", "FILE [ requests FILE ] [ config TEXT ] [ host PROGRAM ]",
 	  "run a service on local hosts and report whether it is deterministic", vnode_check_cmd },

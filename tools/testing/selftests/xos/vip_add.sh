@@ -38,7 +38,7 @@ unit_start "$former" handoffd
 unit_start "$serving" nginx
 ns "$former" nft 'table ip wall { chain in { type filter hook prerouting priority -500; udp dport 4754 drop; }; }'
 on m1 member undrain "$serving" vip $vip
-blocked() { on "$contact" status | grep "vip $vip: 1 of 2 members serve; $former does not answer through the tunnel"; }
+blocked() { on "$contact" status | grep "vip $vip: 1 of 2 members serve: machine $former .* does not answer through the tunnel"; }
 run_ok "status names a member whose tunnel is blocked" wait_until 60 blocked
 is "$(answers)" "$contact" "and the other one gets all clients"
 
