@@ -12,6 +12,7 @@
 #include <grid/hub/hub.h>
 #include <frontends/http/api/api.h>
 #include <frontends/http/console/console.h>
+#include <frontends/http/console/events.h>
 #include <frontends/http/status.h>
 #include <frontends/redis/cache/cache.h>
 #include <frontends/redis/server/redis_server.h>
@@ -171,12 +172,15 @@ static int move_http(void *ctx, bool tls, const struct xos_addr *addr, char *rea
 
 	if (!x->api)
 		x->api = api_create(&api);
-	if (x->api && !x->pages)
+	if (!x->site.events)
+		x->site = (struct status_site){ x->requests, x->agent->config->run_dir,
+						events_create(x->requests) };
+	if (x->api && x->site.events && !x->pages)
 		x->pages = pages_create(&(struct pages_config){ .env = x->agent->env,
 								.secure = x->agent->secure,
 								.show = status_show,
 								.welcome = console_welcome,
-								.ctx = x->requests,
+								.ctx = &x->site,
 								.api = api_serve,
 								.api_ctx = x->api });
 	x->requests->pages = x->pages;
@@ -282,6 +286,7 @@ void clients_stop(struct clients *x)
 	dns_server_destroy(x->dns);
 	sources_exit(&x->zone.sources);
 	pages_destroy(x->pages);
+	events_destroy(x->site.events);
 	api_destroy(x->api);
 	if (x->node)
 		node_frontend_set(x->node, NULL, NULL);

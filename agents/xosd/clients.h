@@ -6,6 +6,7 @@
 #include <grid/health/node_health.h>
 #include <frontends/control/requests.h>
 #include <frontends/discovery/zone.h>
+#include <frontends/http/status.h>
 
 #include "config.h"
 
@@ -19,6 +20,7 @@ struct clients {
 	bool redis_clients;
 	struct desired_update cache_update;
 	struct pages *pages;
+	struct status_site site;
 	struct api *api;
 	struct grid_zone zone;
 	struct dns_server *dns;

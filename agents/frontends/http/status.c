@@ -14,29 +14,39 @@
 #include <kv/api/node_txn.h>
 
 #include "console/console.h"
+#include "console/inspect.h"
 
 /**
  * struct status_page - a page that waits for a walk of the ring
  * @page: page
- * @all: what the agent knows
- * @write: writes it
- * @type: its media type
+ * @site: what the agent knows
+ * @route: the page of the console; NULL for status.json
+ * @name: the object that it is about
  * @walk: the walk
+ * @inspection: precedes the walk; present only if @route needs it
  */
 struct status_page {
 	struct page *page;
-	const struct requests *all;
-	void (*write)(FILE *f, const struct status_view *v);
-	const char *type;
+	const struct status_site *site;
+	const struct console_route *route;
+	char name[STATUS_NAME_SIZE];
 	struct roster_walk walk;
+	struct inspection inspection[];
 };
 
 /* --- pages that walk the ring ------------------------------------------------------------ */
+
+static bool is_admin(const struct page *page)
+{
+	return page_who(page) && page_who(page)->role == SECURE_ROLE_ADMIN;
+}
 
 static void cancelled(void *ctx)
 {
 	struct status_page *s = ctx;
 
+	if (s->route && s->route->inspect)
+		inspection_cancel(s->inspection);
 	roster_walk_cancel(&s->walk);
 	free(s);
 }
@@ -44,41 +54,71 @@ static void cancelled(void *ctx)
 static void walked(struct roster_walk *walk)
 {
 	struct status_page *s = walk->ctx;
-	struct status_view v = { .walk = &walk->ring, .roster = s->all->roster };
+	const struct requests *all = s->site->requests;
+	struct status_view v = {
+		.walk = &walk->ring,
+		.roster = all->roster,
+		.site = s->site,
+		.desired = desired_current(all->hub->desired),
+		.now_s = env_wall(env_uv_env(all->env)) / ENV_SEC,
+		.admin = is_admin(s->page),
+		.name = s->name,
+		.inspection = s->inspection,
+	};
 	char *text = NULL;
 	size_t len = 0;
 	FILE *f = open_memstream(&text, &len);
+	int status = 200;
 
-	requests_status(s->all, &walk->ring, &v.node);
-	if (f)
-		s->write(f, &v);
+	requests_status(all, &walk->ring, &v.node);
+	if (f && s->route)
+		status = console_page(f, s->route, &v);
+	else if (f)
+		status_json(f, &v);
 	if (!f || fclose(f))
 		page_refuse(s->page, 507, "out of memory");
 	else
-		page_show(s->page, 200, s->type, bytes_of(text, len));
+		page_show(s->page, status, s->route ? PAGE_HTML : PAGE_JSON, bytes_of(text, len));
 	free(text);
 	free(s);
 }
 
-static void show_ring(const struct requests *all, struct page *page, const char *type,
-		      void (*write)(FILE *f, const struct status_view *v))
+static void walk_ring(void *ctx)
 {
-	struct status_page *s = calloc(1, sizeof(*s));
+	struct status_page *s = ctx;
+
+	s->walk = (struct roster_walk){
+		.done = walked, .ctx = s, .services = s->route != NULL, .steady = true
+	};
+	if (roster_walk_start(s->site->requests->roster, &s->walk)) {
+		page_refuse(s->page, 503, "too many status requests are in flight; try again");
+		free(s);
+	}
+}
+
+static void show_ring(const struct status_site *site, struct page *page,
+		      const struct console_route *route, const char *name)
+{
+	bool inspect = route && route->inspect;
+	struct status_page *s = calloc(1, sizeof(*s) + inspect * sizeof(*s->inspection));
 
 	if (!s) {
 		page_refuse(page, 507, "out of memory");
 		return;
 	}
-	*s = (struct status_page){ .page = page, .all = all, .write = write, .type = type };
-	s->walk = (struct roster_walk){
-		.done = walked, .ctx = s, .services = write == console_page, .steady = true
-	};
-	if (roster_walk_start(all->roster, &s->walk)) {
-		page_refuse(page, 503, "too many status requests are in flight; try again");
-		free(s);
+	*s = (struct status_page){ .page = page, .site = site, .route = route };
+	snprintf(s->name, sizeof(s->name), "%s", name);
+	page_later(page, cancelled, s);
+	if (!inspect) {
+		walk_ring(s);
 		return;
 	}
-	page_later(page, cancelled, s);
+	s->inspection->run_dir = site->run_dir;
+	s->inspection->name = bytes_str(s->name);
+	s->inspection->logs = route->inspect == INSPECT_LOGS;
+	s->inspection->done = walk_ring;
+	s->inspection->ctx = s;
+	inspection_start(s->inspection, site->requests->env);
 }
 
 /* --- pages of this node alone ------------------------------------------------------------ */
@@ -344,16 +384,21 @@ static void show_health(const struct requests *all, struct page *page)
 
 void status_show(void *ctx, struct page *page, struct bytes path)
 {
-	const struct requests *all = ctx;
+	const struct status_site *site = ctx;
+	const struct requests *all = site->requests;
+	char name[STATUS_NAME_SIZE];
+	const struct console_route *route = console_route(path, name);
 	struct bytes asset;
 	const char *type = console_asset(path, &asset);
 
 	if (type)
 		page_show(page, 200, type, asset);
-	else if (bytes_eq(path, bytes_str("/")))
-		show_ring(all, page, PAGE_HTML, console_page);
+	else if (route && route->inspect == INSPECT_LOGS && !is_admin(page))
+		page_refuse(page, 403, "logs need an administrator's certificate on the TLS port");
+	else if (route)
+		show_ring(site, page, route, name);
 	else if (bytes_eq(path, bytes_str("/status.json")))
-		show_ring(all, page, PAGE_JSON, status_json);
+		show_ring(site, page, NULL, "");
 	else if (bytes_eq(path, bytes_str("/metrics")))
 		show_metrics(all, page);
 	else if (bytes_eq(path, bytes_str(TARGETS_PATH)))

@@ -80,7 +80,7 @@ is "$page" "$shown" "and ring show"
 web 3 / -D "$XOS_TMP/head" >"$XOS_TMP/page"
 matches "$(cat "$XOS_TMP/head")" "text/html.*default-src 'none'" "the console may load nothing from elsewhere"
 is "$(grep -c '<tr><th scope="row">' "$XOS_TMP/page")" 4 "it has a row a node"
-is "$(grep -oE '(src|href)="[^"]*"' "$XOS_TMP/page" | grep -cv '="/[a-z]')" 0 "and leads nowhere else"
+is "$(grep -oE '(src|href)="[^"]*"' "$XOS_TMP/page" | grep -cv '="/["a-z]')" 0 "and leads nowhere else"
 is "$(grep -o '<script[^>]*>' "$XOS_TMP/page")" '<script src="/console.js">' "nor has it inline scripts"
 run_ok "and is well-formed" python3 -c '
 import sys

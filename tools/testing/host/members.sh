@@ -34,7 +34,7 @@ grid kill 2
 run_ok "node show names a dead node" wait_until 60 lists 0 "m0=up m1=up m2=failed"
 run_ok "status starts with it" wait_until 60 leads 0 "^WARNING xosd: machine m2 \\($host:7402\\) is down"
 run_ok "and reports the keys that lack a replica" wait_until 60 reports 1 under_replicated 'have 2 of 3 replicas'
-run_ok "the console names it" wait_until 60 shows 1 / '>m2</th><td class="state bad">down'
+run_ok "the console names it" wait_until 60 shows 1 / '>m2</a></th><td class="state bad">down'
 run_ok "so do the metrics" wait_until 60 shows 0 /metrics '^xos_peer_down\{machine="m2"'
 run_ok "doctor says what to do" wait_until 60 doctor_says 'failed +ports +m2 refuses connections.*status 2'
 completes() { [ "$(XOS_RUN_DIR=$g/0/run "$XOS_BIN/xosctl" --complete node remove)" = m2 ]; }

@@ -39,8 +39,7 @@ static int digit(uint8_t c)
 	return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
 }
 
-/* Undo %XX into @room; false: it does not fit, or is none. */
-static bool decode(struct bytes text, uint8_t *room, size_t size, struct bytes *out)
+bool web_unescape(struct bytes text, uint8_t *room, size_t size, struct bytes *out)
 {
 	size_t n = 0;
 
@@ -78,8 +77,8 @@ static bool take_path(struct bytes path, struct web_call_room *room, struct web_
 		c->path = bytes_of(slash, operation.len + 1);
 		name.len = (size_t)(slash - name.data);
 	}
-	return decode(name, room->name, sizeof(room->name), &c->name) &&
-	       decode(operation, room->operation, sizeof(room->operation), &c->operation);
+	return web_unescape(name, room->name, sizeof(room->name), &c->name) &&
+	       web_unescape(operation, room->operation, sizeof(room->operation), &c->operation);
 }
 
 static void shorten(struct web_call *c)
@@ -169,7 +168,7 @@ bool web_call_of(const struct web_request *q, bool local, struct web_call_room *
 		return wrong(f, 404, "a target is /NAME/OPERATION");
 	if (c->read_only && q->body.len)
 		return wrong(f, 400, "GET has no body; arguments are the query");
-	if (c->read_only && !decode(c->query, room->args, sizeof(room->args), &c->args))
+	if (c->read_only && !web_unescape(c->query, room->args, sizeof(room->args), &c->args))
 		return wrong(f, 400, "the query cannot be decoded");
 	if (!q->has[WEB_KEY])
 		return true;

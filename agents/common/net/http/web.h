@@ -252,6 +252,9 @@ bool web_api_of(const struct web_request *q, bool tls, struct bytes *path, struc
 /* Does the body have this media type, whatever its parameters? */
 bool web_has_type(const struct web_request *q, const char *type);
 
+/* Undo %XX into @room. Return: false if @text is malformed or does not fit. */
+bool web_unescape(struct bytes text, uint8_t *room, size_t size, struct bytes *out);
+
 /**
  * struct web_reply - a reply
  * @status: of HTTP

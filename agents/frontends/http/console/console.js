@@ -230,10 +230,21 @@ async function runQuery(event) {
 	}
 }
 
-async function refreshPage() {
-	const response = await request('/');
+// Change only what differs, so that scroll positions, the focus and a click in progress survive.
+function update(shown, fresh) {
+	if (shown.isEqualNode(fresh))
+		return;
+	if (shown.childNodes.length !== fresh.childNodes.length || !shown.cloneNode().isEqualNode(fresh.cloneNode()))
+		shown.replaceWith(fresh);
+	else
+		[...fresh.childNodes].forEach((child, i) => update(shown.childNodes[i], child));
+}
 
-	if (!response.ok)
+async function refreshPage() {
+	const response = await request(location.pathname);
+
+	// The page of a deleted object says so itself.
+	if (!response.ok && response.status !== 404)
 		throw new Error((await response.text()).trim());
 	const page = new DOMParser().parseFromString(await response.text(), 'text/html');
 
@@ -243,7 +254,7 @@ async function refreshPage() {
 
 		// Replacing a part would drop the user's selection in it.
 		if (getSelection().isCollapsed || !getSelection().containsNode(shown, true))
-			shown.replaceWith(part);
+			update(shown, part);
 	}
 }
 
@@ -268,8 +279,10 @@ async function refresh() {
 
 for (const part of document.querySelectorAll('.scripted'))
 	part.hidden = false;
-byId('select').addEventListener('submit', runQuery);
-sample();
-refreshList('topic-list', 'Topics', topicList);
-refreshList('claim-list', 'Claims', claimList);
+if (byId('select')) {
+	byId('select').addEventListener('submit', runQuery);
+	sample();
+	refreshList('topic-list', 'Topics', topicList);
+	refreshList('claim-list', 'Claims', claimList);
+}
 setTimeout(refresh, REFRESH_MS / 2);

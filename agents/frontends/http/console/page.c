@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The frame of the console, its problems and its overview. */
+/* The routes of the console, the frame of its pages, and the overview. */
 #include "console.h"
 
 #include <inttypes.h>
 
-#include <common/daemon/health.h>
-#include <grid/roster/detail.h>
 #include <grid/roster/tolerance.h>
 
 #define CHART(id, title)                                                          \
@@ -43,58 +41,6 @@ static const char footer[] =
 	"<footer>xosd " XOS_VERSION ". For programs: <a href=\"/status.json\">status.json</a>, "
 	"<a href=\"/metrics\">metrics</a>, <a href=\"" PAGES_HEALTH "\">health</a></footer></main>"
 	"<script src=\"" CONSOLE_SCRIPT "\"></script></body></html>\n";
-
-void console_text(FILE *f, struct bytes text)
-{
-	for (size_t i = 0; i < text.len; i++) {
-		uint8_t c = text.data[i];
-
-		if (c == '<' || c == '>' || c == '&' || c == '"')
-			fprintf(f, "&#%d;", c);
-		else
-			fputc(c, f);
-	}
-}
-
-/* With @f NULL, only count. */
-static unsigned int put_problem(FILE *f, const char *machine, const struct problem *p,
-				bool critical)
-{
-	if (p->critical != critical || !f)
-		return p->critical == critical;
-	fprintf(f, "<p><span class=\"state %s\">%s</span> <span class=\"dim\">",
-		problem_is_failure(p) ? "bad" : "warn", problem_label(p));
-	console_text(f, p->agent);
-	fputs(" on ", f);
-	console_text(f, bytes_str(machine));
-	fputs(":</span> ", f);
-	console_text(f, p->text);
-	fputs("</p>\n", f);
-	return 1;
-}
-
-static unsigned int put_problems(FILE *f, const struct status_view *v, bool critical)
-{
-	struct wire_roster_detail d;
-	unsigned int n = 0;
-	struct problem p;
-
-	for (uint32_t pos = 0; roster_machine_problem(v->roster, &pos, &p);) {
-		if (!bytes_eq(p.name, bytes_str(health_get(HEALTH_peer_failure)->name)))
-			n += put_problem(f, v->roster->config.node_config->machine, &p, critical);
-	}
-	for (uint32_t i = 0; i < v->roster->n; i++) {
-		const struct roster_member *m = v->roster->members[i];
-		bool self = xos_id_eq(&m->ring.id, &v->node.id);
-		size_t pos = 0;
-
-		if (self || !roster_detail_of(m, &d))
-			continue;
-		while (detail_problem_next(&d, &pos, &p))
-			n += put_problem(f, m->ring.machine, &p, critical);
-	}
-	return n;
-}
 
 /* One segment for each node. A circle of radius 15.9155 is 100 long, so a segment is a dash. */
 static void put_ring(FILE *f, const struct status_view *v)
@@ -148,13 +94,56 @@ static void put_overview(FILE *f, const struct status_view *v)
 		s->insecure ? "shared group key" : "mutual TLS");
 }
 
-static void put_head(FILE *f, const struct status_view *v, unsigned int problems)
+static void put_grid(FILE *f, const struct status_view *v)
+{
+	console_ranges(f, v);
+	put_overview(f, v);
+	console_nodes(f, v);
+	fputs("<div class=\"pair\" id=\"services\">", f);
+	console_services(f, v);
+	fputs("</div>", f);
+}
+
+static const struct console_route routes[] = {
+	{ "/", "Grid", put_grid, NULL, INSPECT_NOTHING },
+	{ "/backups", "Backups", console_backups, NULL, INSPECT_NOTHING },
+	{ "/events", "Events", console_events, NULL, INSPECT_NOTHING },
+	{ LINK_TO_MACHINE, "Machine", console_machine, console_has_machine, INSPECT_NOTHING },
+	{ LINK_TO_VNODE, "Virtual node", console_vnode, console_has_vnode, INSPECT_STATUS },
+	{ LINK_TO_LOGS, "Logs of", console_logs, console_has_vnode, INSPECT_LOGS },
+	{ LINK_TO_VIP, "Vip", console_vip, console_has_vip, INSPECT_NOTHING },
+	{ 0 },
+};
+
+const struct console_route *console_route(struct bytes path, char name[STATUS_NAME_SIZE])
+{
+	for (const struct console_route *r = routes; r->path; r++) {
+		size_t len = strlen(r->path);
+		struct bytes decoded;
+
+		if (!bytes_has_prefix(path, bytes_str(r->path)) ||
+		    !r->exists != (path.len == len) ||
+		    !web_unescape(bytes_of(path.data + len, path.len - len), (uint8_t *)name,
+				  STATUS_NAME_SIZE - 1, &decoded))
+			continue;
+		name[decoded.len] = 0;
+		return strlen(name) == decoded.len ? r : NULL;
+	}
+	return NULL;
+}
+
+static void put_head(FILE *f, const struct console_route *route, const struct status_view *v,
+		     unsigned int problems)
 {
 	fputs("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
 	      "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>",
 	      f);
 	if (problems)
 		fprintf(f, "(%u) ", problems);
+	if (route != routes) {
+		console_text(f, bytes_str(*v->name ? v->name : route->title));
+		fputs(" - ", f);
+	}
 	console_text(f, v->node.grid);
 	fputs(" - XOS</title><link rel=\"stylesheet\" href=\"" CONSOLE_STYLE
 	      "\"></head><body data-bounds=\"",
@@ -164,37 +153,52 @@ static void put_head(FILE *f, const struct status_view *v, unsigned int problems
 	fputs("\"><main><section id=\"stale\" role=\"alert\" hidden></section>\n", f);
 }
 
-void console_page(FILE *f, const struct status_view *v)
+static void put_header(FILE *f, const struct console_route *route, const struct status_view *v,
+		       const struct diagnosis *d)
 {
-	unsigned int critical = put_problems(NULL, v, true);
-	unsigned int problems = critical + put_problems(NULL, v, false);
-	bool all_up = v->node.nodes_up == v->node.nodes_known && v->walk->complete;
+	bool all_up = v->node.nodes_up == v->node.nodes_known && v->walk->complete, failure = false;
+	unsigned int problems = 0;
 
-	put_head(f, v, problems);
-	fputs("<div class=\"live\" id=\"summary\"><header><h1>Grid ", f);
-	console_text(f, v->node.grid);
-	if (problems)
-		fprintf(f, "</h1><span class=\"state %s\">%u problem%s", critical ? "bad" : "warn",
-			problems, problems > 1 ? "s" : "");
-	else
-		fprintf(f, "</h1><span class=\"state %s\">%s", all_up ? "good" : "warn",
-			all_up ? "healthy" : "degraded");
-	fputs("</span><span class=\"dim\">seen from ", f);
-	console_text(f, v->node.machine);
-	fputs(" (", f);
-	console_text(f, v->node.state);
-	fputs(")</span></header>\n", f);
-	if (problems) {
-		fputs("<section id=\"problems\"><h2>Problems</h2>", f);
-		put_problems(f, v, true);
-		put_problems(f, v, false);
-		fputs("</section>\n", f);
+	diagnosis_for_each(cause, d, NULL) {
+		problems++;
+		failure |= cause->failure;
 	}
-	console_ranges(f, v);
-	put_overview(f, v);
-	console_nodes(f, v);
-	fprintf(f, "</div>%s<div class=\"live pair\" id=\"services\">", charts);
-	console_services(f, v, true);
-	console_services(f, v, false);
-	fprintf(f, "</div>%s%s", api_parts, footer);
+	put_head(f, route, v, problems);
+	fputs("<div class=\"live\" id=\"summary\"><header><nav>", f);
+	for (const struct console_route *r = routes; !r->exists; r++)
+		fprintf(f, "<a href=\"%s\"%s>%s</a>", r->path,
+			r == route ? " aria-current=\"page\"" : "", r->title);
+	fputs("</nav>", f);
+	if (problems)
+		html_element(f, "span", failure ? "state bad" : "state warn", "%u problem%s",
+			     problems, problems > 1 ? "s" : "");
+	else
+		html_element(f, "span", all_up ? "state good" : "state warn", "%s",
+			     all_up ? "healthy" : "degraded");
+	html_element(f, "span", "dim", "seen from %.*s (%.*s)", BYTES_ARG(v->node.machine),
+		     BYTES_ARG(v->node.state));
+	fputs("</header>\n", f);
+	html_element(f, "h1", "", "%s %.*s", route->title,
+		     BYTES_ARG(route == routes ? v->node.grid : bytes_str(v->name)));
+}
+
+int console_page(FILE *f, const struct console_route *route, const struct status_view *v)
+{
+	bool exists = !route->exists || route->exists(v);
+	struct diagnosis d = { 0 };
+
+	console_diagnose(v, &d);
+	put_header(f, route, v, &d);
+	if (exists) {
+		console_problems(f, &d, v->name);
+		route->write(f, v);
+	} else {
+		fputs("<section><p>The grid has none of this name.</p></section>", f);
+	}
+	diagnosis_free(&d);
+	fputs("</div>", f);
+	if (route == routes)
+		fprintf(f, "%s%s", charts, api_parts);
+	fputs(footer, f);
+	return exists ? 200 : 404;
 }

@@ -45,28 +45,6 @@ const char *console_member_state(const struct roster_member *m)
 	return m->ring.moving ? "moving keys" : "serving";
 }
 
-/* @heads ends with NULL. */
-static void table_begin(FILE *f, const char *id, const char *title, const char *const *heads)
-{
-	fprintf(f, "<section id=\"%s\"><h2>%s</h2><table><thead><tr>", id, title);
-	for (; *heads; heads++)
-		fprintf(f, "<th scope=\"col\">%s</th>", *heads);
-	fputs("</tr></thead><tbody>\n", f);
-}
-
-static void table_end(FILE *f, const char *note)
-{
-	fprintf(f, "</tbody></table>%s%s%s</section>\n", note ? "<p class=\"dim\">" : "",
-		note ? note : "", note ? "</p>" : "");
-}
-
-static void put_cell(FILE *f, const char *class, struct bytes text)
-{
-	fprintf(f, "<td class=\"%s\">", class);
-	console_text(f, text);
-	fputs("</td>", f);
-}
-
 static void put_key(FILE *f, const struct ring_key *key, const char *none)
 {
 	char text[STATUS_KEY_TEXT_MAX];
@@ -84,7 +62,7 @@ void console_ranges(FILE *f, const struct status_view *v)
 
 	if (!r || !r->n)
 		return;
-	table_begin(f, "ranges", "Under-replicated ranges", heads);
+	html_table_begin(f, "ranges", "Under-replicated ranges", heads);
 	for (const struct range *range = r->v; range < r->v + r->n; range++) {
 		bool quorum = range->up >= quorum_majority(v->walk->replicas) &&
 			      ring_complete(node_ring(v->roster->config.node));
@@ -98,7 +76,7 @@ void console_ranges(FILE *f, const struct status_view *v)
 			v->roster->impaired ? "not writable" :
 					      "unavailable");
 	}
-	table_end(f, r->truncated ? "There are more ranges than are listed." : NULL);
+	html_table_end(f, r->truncated ? "There are more ranges than are listed." : NULL);
 }
 
 static void put_histogram(FILE *f, const char *name, struct bytes packed)
@@ -111,17 +89,10 @@ static void put_histogram(FILE *f, const char *name, struct bytes packed)
 
 static void put_space(FILE *f, uint64_t available, uint64_t size, bool low)
 {
-	static const char prefixes[] = "KMGTPE";
-	const char *prefix = prefixes;
-	uint64_t unit = 1024;
-
-	for (; size / unit >= 1024; prefix++)
-		unit *= 1024;
-	fprintf(f, "<td class=\"%s\">", low ? "state warn" : "");
 	if (size)
-		fprintf(f, "%.1f of %.1f %ciB", (double)available / (double)unit,
-			(double)size / (double)unit, *prefix);
-	fputs("</td>", f);
+		html_cell(f, low ? "state warn" : "", "%s", html_size(available).text);
+	else
+		fputs("<td></td>", f);
 }
 
 static void put_detail(FILE *f, const struct roster_member *m, const struct wire_roster_detail *d)
@@ -156,24 +127,21 @@ static void put_detail(FILE *f, const struct roster_member *m, const struct wire
 
 static void put_node(FILE *f, const struct roster_member *m)
 {
-	char addr[XOS_ADDR_STR_MAX], since[32];
-	time_t missing = (time_t)m->missing_s;
+	char addr[XOS_ADDR_STR_MAX];
 	struct wire_roster_detail d;
-	struct tm tm;
 
-	fputs("<tr><th scope=\"row\">", f);
-	console_text(f, bytes_str(*m->ring.machine ? m->ring.machine : "(unknown)"));
-	fprintf(f, "</th><td class=\"state %s\">%s</td><td><code>%s</code></td>",
+	fputs("<tr>", f);
+	html_link_cell(f, LINK_TO_MACHINE, bytes_str(m->ring.machine));
+	fprintf(f, "<td class=\"state %s\">%s</td><td><code>%s</code></td>",
 		console_member_class(m), console_member_state(m),
 		xos_addr_format(&m->ring.addr, addr));
-	put_cell(f, "", bytes_str(m->ring.site));
-	put_cell(f, "", bytes_str(m->ring.rack));
+	html_cell(f, "", "%s", m->ring.site);
+	html_cell(f, "", "%s", m->ring.rack);
 	fprintf(f, "<td>%u</td>", m->ring.arc.class);
 	if (m->state != ROSTER_UP) {
 		fputs("<td colspan=\"7\" class=\"dim\">", f);
-		if (missing && gmtime_r(&missing, &tm) &&
-		    strftime(since, sizeof(since), "%F %T", &tm))
-			fprintf(f, "no response since %s UTC", since);
+		if (m->missing_s)
+			fprintf(f, "no response since %s", html_time(m->missing_s).text);
 		fputs("</td></tr>\n", f);
 		return;
 	}
@@ -193,7 +161,7 @@ void console_nodes(FILE *f, const struct status_view *v)
 					     "Load",	"Memory free", "Disk free", "Certificate",
 					     "Version", NULL };
 
-	table_begin(f, "nodes", "Nodes", heads);
+	html_table_begin(f, "nodes", "Nodes", heads);
 	/* Those that need attention come first. */
 	for (int state = ROSTER_DOWN; state >= ROSTER_UP; state--) {
 		for (uint32_t i = 0; i < v->roster->n; i++) {
@@ -201,36 +169,5 @@ void console_nodes(FILE *f, const struct status_view *v)
 				put_node(f, v->roster->members[i]);
 		}
 	}
-	table_end(f, NULL);
-}
-
-void console_services(FILE *f, const struct status_view *v, bool vnodes)
-{
-	const char *const heads[] = { vnodes ? "Name" : "Address", "Machine", "State", NULL };
-	const char *note = "None runs on the machines that respond.";
-	struct wire_roster_service s;
-	struct wire_roster_detail d;
-	bool omitted = false;
-
-	table_begin(f, vnodes ? "vnodes" : "servers",
-		    vnodes ? "Virtual nodes" : "Distributed servers", heads);
-	for (uint32_t i = 0; i < v->roster->n; i++) {
-		const struct roster_member *m = v->roster->members[i];
-		size_t pos = 0;
-
-		if (!roster_detail_of(m, &d))
-			continue;
-		while (wire_roster_service_list_next(&d.services, &pos, &s)) {
-			if (s.vnode != vnodes)
-				continue;
-			fputs("<tr>", f);
-			put_cell(f, "state", s.name);
-			put_cell(f, "", bytes_str(m->ring.machine));
-			put_cell(f, s.good ? "" : "state warn", s.state);
-			fputs("</tr>\n", f);
-			omitted |= d.omitted != 0;
-			note = NULL;
-		}
-	}
-	table_end(f, omitted ? "Some machines run more than are listed; use xosctl there." : note);
+	html_table_end(f, NULL);
 }

@@ -97,7 +97,7 @@ def main():
     browser.execute_script("window.sameDocument = true")
     shows("all nodes are listed with load, disk and certificate", "#nodes",
           r"(m\d\s+serving.*?on \d+ core.*?[GT]iB\s+\d+ days.*?){3}")
-    shows("a virtual node of another machine is listed", "#vnodes", r"counter\s+m0\s+leader")
+    shows("a virtual node of another machine is listed", "#vnodes", r"counter\s+m0\s+m0: leader")
     shows("the throughput graph follows the load", "#rate-commits", r"[1-9].*/s", load)
     shows("so does the latency graph", "#p99-commits", r"\d ms", load)
     shows("topics are listed", "#topic-list", r"news\s+\d+\s+\d+",
@@ -113,6 +113,7 @@ def main():
 
     grid("kill", "2")
     shows("a dead node appears under problems", "#problems", r"machine m2 .* is down")
+    shows("with its consequence below it", "#problems li", "2 of 3 replicas")
     shows("with the range that lacks a replica", "#ranges", r"2 of 3\s+available")
     if os.environ.get("XOS_SCREENSHOT"):
         screenshot(os.environ["XOS_SCREENSHOT"])
@@ -128,9 +129,13 @@ def main():
         "return performance.getEntriesByType('resource').map(e => e.name)")
     check("nothing is loaded from elsewhere",
           loaded and all(u.startswith(URL) for u in loaded), loaded)
+    check("the page was never reloaded", browser.execute_script("return window.sameDocument"))
+    browser.execute_script("document.querySelector('#nodes a[href$=m2]').click()")
+    shows("a link leads to the page of a machine", "#facts", re.escape(MARKUP))
+    shows("with its ports", "#ports", r"http.tls-port\s+\S+:9502\s+open")
+    shows("and its events", "#events", "machine m2 is up")
     errors = [e for e in browser.get_log("browser") if e["source"] != "network"]
     check("no script or policy error", not errors, errors)
-    check("the page was never reloaded", browser.execute_script("return window.sameDocument"))
     grid("kill", "1")
     shows("the page says when its node is gone", "#stale", "out of date")
 

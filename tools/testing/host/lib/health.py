@@ -60,7 +60,7 @@ def drain():
         ctl(1, "node drain m0 wait 0")
         waiters.leave(waiters.network, "ESHUTDOWN", since)
         shows("/healthz fails", lambda: get(HTTP, "/healthz"), "^503 drained")
-        shows("the console shows it", lambda: get(HTTP + 1, "/"), ">m0</th><td[^>]*>drained")
+        shows("the console shows it", lambda: get(HTTP + 1, "/"), ">m0</a></th><td[^>]*>drained")
         check("the Sentinel client moves", until(lambda: writes_to(client)))
         shows("the machine is safe to stop", lambda: ctl(1, "node drain m0").stdout,
               "drained and safe")
