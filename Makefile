@@ -80,7 +80,7 @@ LDFLAGS_ALL = $(LDFLAGS) $(LDFLAGS_$(VARIANT)) -pthread
 PROGRAMS   := xosd handoffd vnoded frontd
 AGENT_DIRS := $(sort $(patsubst agents/%/,%,$(dir $(wildcard agents/*/*.c agents/*/*/*.c agents/*/*/*/*.c))))
 LIB_DIRS   := $(filter-out %/tests %/generated vnode/host,$(AGENT_DIRS))
-LAYERS     := $(filter-out libxos runner vnode/lifecycle $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
+LAYERS     := $(filter-out libxos runner vnode/lifecycle% $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
 
 # The HELP texts of the counters in /metrics.
 HELP_H   := $(BUILD)/gen/counter_help.h

@@ -105,3 +105,8 @@ messages:
     doc: Precedes the machines of a desired-select whose query orders them.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
+
+  - name: desired-leave-cancel
+    doc: End a ctl-ring-leave that has not finished; for administrators.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }

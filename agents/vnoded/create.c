@@ -280,8 +280,9 @@ static void take_founded(struct vnoded *d, const struct env_peer *from,
 		return;
 	if (m->error) {
 		create_fail(c, -(int)m->error, &from->addr,
-			    m->error == ENOSPC ? "has reached its groups-max" :
-						 "cannot create its replica; see its log");
+			    m->error == ESHUTDOWN ? "is being retired" :
+			    m->error == ENOSPC	  ? "has reached its groups-max" :
+						    "cannot create its replica; see its log");
 		return;
 	}
 	c->founded |= 1U << i;

@@ -15,7 +15,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
-#include <vnode/lifecycle/plan.h>
+#include <vnode/lifecycle/core/plan.h>
 #include <vnoded/service/service.h>
 
 #define STEP_NS	   (100 * ENV_MS)
@@ -380,6 +380,8 @@ static void take_join(struct vnoded *d, const struct env_peer *from, const struc
 	int err = other && other != r ? -EEXIST : 0;
 
 	repair_allow(d, m->group);
+	if (!r && desired_retiring(d->agent.desired))
+		err = -ESHUTDOWN;
 	if (!r && !err && !storage_renew(d))
 		err = -EIO;
 	if (!r && !err)
@@ -450,6 +452,8 @@ static void take_joined(struct vnoded *d, const struct env_peer *from,
 	if (m->error || info.members.n == ORDER_MEMBERS_MAX) {
 		change_end(
 			c, WIRE_VN_RESULT_OK, m->error ? (int)m->error : ENOSPC,
+			m->error == ESHUTDOWN ?
+				"the new node's machine is being retired" :
 			m->error == EEXIST ?
 				"the new node has an old replica, or one of that name: delete it there" :
 				"the new node has reached its groups-max, or the group has too many members");

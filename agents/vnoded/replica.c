@@ -9,6 +9,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
+#include <grid/desired/desired.h>
 #include <vnode/order/replay.h>
 #include <vnoded/service/files.h>
 #include <vnoded/service/service.h>
@@ -673,6 +674,8 @@ int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct orde
 
 	if (r)
 		return 0;
+	if (desired_retiring(d->agent.desired))
+		return -ESHUTDOWN;
 	r = replica_new(d, id);
 	if (!r)
 		return -ENOMEM;

@@ -12,7 +12,7 @@
 #include <common/daemon/health.h>
 #include <common/daemon/log_ctl.h>
 #include <common/wire/generated/control.h>
-#include <vnode/lifecycle/plan.h>
+#include <vnode/lifecycle/core/plan.h>
 #include <vnode/lifecycle/registry.h>
 #include <vnoded/service/service.h>
 

@@ -7,6 +7,7 @@
 #include <common/daemon/agent.h>
 #include <common/daemon/control.h>
 #include <common/daemon/rights.h>
+#include <vnode/lifecycle/core/reconcile.h>
 #include <vnode/order/backup.h>
 #include <vnode/order/order.h>
 #include <common/store/log_file.h>
@@ -37,8 +38,6 @@
 #define VNODED_PLACES_MAX     256
 /* Other vnodeds that are asked about a name; those that are likely to have it come first. */
 #define VNODED_PEERS_MAX      256
-/* Length of the identity of a group in hexadecimal. */
-#define GROUP_DIGITS	      16
 /* Machines that the failure detector watches; of further ones only the log misses heartbeats. */
 #define VNODED_WATCHED_MAX    256
 /* Clients of xosctl vnode monitor at once; further ones are refused. */
@@ -76,28 +75,6 @@ struct revisions {
 	struct xos_id member[ORDER_MEMBERS_MAX];
 	uint32_t revision[ORDER_MEMBERS_MAX];
 	uint32_t n;
-};
-
-/**
- * struct replica_grid - the state that lifecycle/ keeps for a replica
- * @turn_ns: earliest time of its next turn in the reconciler
- * @attempts: machines that were tried since the voters last changed
- * @lookup_ns: earliest time to look up the machines of its members again
- * @lookups: how often that was done
- * @orphan_ns: when it next asks whether it is still a member
- * @drain: NULL unless the machine is drained
- * @alias: replaces its name after a restore has superseded the group; otherwise empty
- * @problem: why it is not placed as desired, or empty
- */
-struct replica_grid {
-	uint64_t turn_ns;
-	uint32_t attempts;
-	uint64_t lookup_ns;
-	uint32_t lookups;
-	uint64_t orphan_ns;
-	struct drain *drain;
-	char alias[GROUP_DIGITS + 1];
-	char problem[256];
 };
 
 /**

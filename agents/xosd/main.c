@@ -50,6 +50,7 @@
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/control/requests.h>
 #include <grid/hub/hub.h>
+#include <grid/machines/departure.h>
 #include <grid/health/node_health.h>
 
 /* The attributes of the machine are read again so often. */
@@ -75,6 +76,7 @@ struct xosd {
 	struct desired_hub hub;
 	struct syskeys_file syskeys;
 	struct roster *roster;
+	struct departure departure;
 	struct claims claims;
 	struct lookup_service lookup;
 	struct select *select;
@@ -428,6 +430,9 @@ static int setup_roster(struct xosd *x)
 
 	x->roster = roster_create(&c);
 	x->requests.roster = x->roster;
+	x->requests.departure = &x->departure;
+	if (x->roster)
+		departure_start(&x->departure, x->roster);
 	return x->roster ? 0 : agent_fail_errno("memory", -ENOMEM);
 }
 
@@ -596,6 +601,7 @@ static void teardown(struct xosd *x)
 	claims_exit(&x->claims);
 	claim_poll_stop(&x->claim_poll);
 	claim_file_close(&x->claim_file);
+	departure_stop(&x->departure);
 	roster_stop(x->roster);
 	hub_close(&x->hub);
 	syskeys_file_close(&x->syskeys);

@@ -41,16 +41,26 @@ int desired_read(struct desired_state **out)
 
 int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *version)
 {
+	return desired_try_write(changes, n, version, NULL);
+}
+
+int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t *version,
+		      bool *conflict)
+{
 	struct desired_response r = { .len = 0 };
 	struct buf b = agent_buffer();
 	struct client *c;
-	int status = agent_open(AGENT_XOSD, &c);
+	int err, status = agent_open(AGENT_XOSD, &c);
 
 	if (status != EXIT_OK)
 		return status;
 	if (desired_update_encode(client_next_seq(c), changes, n, &b))
 		return fail(EXIT_SYNTAX, "a name or a value is too long, or there are too many");
-	status = agent_call(c, buf_bytes(&b), desired_response_add, &r);
+	err = client_call(c, buf_bytes(&b), desired_response_add, &r);
+	if (conflict && (err == -EEXIST || err == -ECANCELED))
+		*conflict = true;
+	else
+		status = agent_verdict(c, err);
 	free(r.data);
 	if (version)
 		*version = r.head.version;

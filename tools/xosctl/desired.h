@@ -13,6 +13,9 @@ const char *desired_local_machine(void);
 
 /* Apply all @changes or none; for administrators. @version may be NULL. */
 int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *version);
+/* The same, but losing against another update sets @conflict, unless that is NULL, and is no error. */
+int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t *version,
+		      bool *conflict);
 
 /*
  * Wait a few seconds until every reachable agent has applied @version. A warning on standard error

@@ -143,6 +143,8 @@ static const struct command *find_exact(const struct object *object, const char 
 /* Abbreviations of these commands were released with another meaning. */
 static bool needs_full_name(const struct object *object, const struct command *c)
 {
+	if (!strcmp(object->name, "node"))
+		return !strcmp(c->name, "retire");
 	if (!strcmp(object->name, "vip"))
 		return !strcmp(c->name, "add");
 	return !strcmp(object->name, "vnode") &&

@@ -58,6 +58,7 @@ static const struct {
 	{ WIRE_DCTL_SPACES_SHOW, QUEUE_NONE, handle_dir_spaces_show },
 	{ WIRE_DCTL_SPACES_SET, QUEUE_NONE, handle_dir_spaces_set },
 	{ WIRE_CTL_RING_LEAVE, QUEUE_NONE, handle_ring_leave },
+	{ WIRE_DESIRED_LEAVE_CANCEL, QUEUE_NONE, handle_leave_cancel },
 	{ WIRE_RECONFIGURE_COMMAND, QUEUE_NONE, handle_replicas },
 	{ WIRE_RECONFIGURE_QUERY, QUEUE_NONE, handle_replicas },
 	{ WIRE_CTL_KEY_TRACE, QUEUE_READ, handle_key_trace },

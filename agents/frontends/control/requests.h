@@ -70,6 +70,7 @@ struct api_counters {
  * @env: event loop
  * @node: ring node
  * @roster: members of the grid
+ * @departure: takes this node out of the ring
  * @hub: the desired state
  * @lookup: lookups over the network
  * @select: selection of machines
@@ -108,6 +109,7 @@ struct requests {
 	struct env_uv *env;
 	struct node *node;
 	struct roster *roster;
+	struct departure *departure;
 	struct desired_hub *hub;
 	struct lookup_service *lookup;
 	struct select *select;

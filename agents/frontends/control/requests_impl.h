@@ -184,6 +184,7 @@ void handle_status(struct requests *all, struct control_client *client, struct b
 void handle_ring_show(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_node_remove(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_replicas(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_leave_cancel(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_ring_leave(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_monitor(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_get(struct requests *all, struct control_client *client, struct bytes msg);

@@ -101,8 +101,7 @@ static void removal_checked(struct roster_walk *walk)
 	if (!err)
 		walk_then(r, removal_spread);
 	else if (err == -EBUSY)
-		request_end(&r->req, err,
-			    "that node is running; to retire it, run \"xosctl ring leave\" on it");
+		request_end(&r->req, err, "that node is running; use \"xosctl node retire\"");
 	else if (err == -ENOTUNIQ)
 		request_end(&r->req, err,
 			    "several nodes match; give the identity from \"xosctl node show\"");

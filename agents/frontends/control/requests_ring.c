@@ -7,6 +7,7 @@
 
 #include <grid/roster/tolerance.h>
 #include <overlay/ring/placement/placement.h>
+#include <grid/machines/departure.h>
 
 static const char *const state_names[] = {
 	[RING_IDLE] = "starting",   [RING_SEEKING] = "seeking", [RING_COPYING] = "joining",
@@ -240,28 +241,6 @@ void handle_lookup(struct requests *all, struct control_client *client, struct b
 		request_end(&l->req, err, NULL);
 }
 
-static const char *leave_error_text(int err)
-{
-	switch (err) {
-	case -EBUSY:
-		return "this is the only node of its replica class, and none can replace it; join "
-		       "another machine first";
-	case -EHOSTDOWN:
-		return "the node that would take this node's keys is down or its disk hangs; start "
-		       "it, or run \"xosctl node remove\" for it, and try again";
-	case -ENOSPC:
-		return "the other nodes lack the disk space for this node's keys; join another "
-		       "machine or delete keys first";
-	case -EIO:
-		return "this node's disk hangs; repair it, or stop xosd here and run \"xosctl node "
-		       "remove\" on another machine";
-	case -EAGAIN:
-		return "the node stores no keys, or the grid is not complete";
-	default:
-		return NULL;
-	}
-}
-
 void handle_ring_leave(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_ctl_ring_leave m;
@@ -281,12 +260,23 @@ void handle_ring_leave(struct requests *all, struct control_client *client, stru
 	req = request_start(all, client, m.seq, sizeof(*req), NULL);
 	if (!req)
 		return;
-	err = node_leave(all->node);
+	err = departure_leave(all->departure);
 	node_view(all->node, &view);
 	if (!err)
 		REQUEST_SAY(req, ctl_ring_leaving, .items = node_items(all->node),
 			    .sent = view.sent,
 			    .left = node_has_left(all->node) &&
 				    (all->roster->farewell || all->config->client));
-	request_end(req, err, leave_error_text(err));
+	request_end(req, err, err ? all->departure->text : NULL);
+}
+
+void handle_leave_cancel(struct requests *all, struct control_client *client, struct bytes msg)
+{
+	uint32_t seq = control_number(msg);
+	int err;
+
+	if (!request_admin(all, client, seq, "ring-leave-cancel"))
+		return;
+	err = departure_cancel(all->departure);
+	control_done(client, seq, err, "%s", err ? all->departure->text : "");
 }

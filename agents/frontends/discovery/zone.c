@@ -3,6 +3,7 @@
 
 #include <strings.h>
 
+#include <grid/desired/maintenance.h>
 #include <common/base/be.h>
 #include <grid/desired/desired.h>
 #include <common/daemon/health.h>
@@ -83,7 +84,7 @@ static bool is_available(const struct search *s, const struct machine_report *m)
 	const struct roster_member *member = member_of(s, m);
 
 	return (!member || member->state <= ROSTER_JOINING) &&
-	       !desired_find(desired_current(s->zone->desired), DESIRED_DRAIN, m->machine);
+	       !machine_drained(desired_current(s->zone->desired), m->machine);
 }
 
 static bool is_healthy(const struct roster_member *member)

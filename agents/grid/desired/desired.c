@@ -11,6 +11,8 @@
 
 #include <common/base/assert.h>
 
+#include "maintenance.h"
+
 #define FRESH_NS (5 * ENV_SEC)
 
 /**
@@ -167,15 +169,15 @@ void desired_set_machine(struct desired *d, const char *machine)
 
 const char *desired_busy(struct desired *d, char why[DESIRED_BUSY_MAX])
 {
+	char one[DESIRED_BUSY_MAX];
 	struct desired_watch *w;
 
-	if (!desired_drained(d))
-		return "";
+	why[0] = '\0';
 	cds_list_for_each_entry(w, &d->watches, node) {
-		if (w->busy && w->busy(w->ctx, why))
-			return why;
+		if (desired_drained(d) && w->busy && w->busy(w->ctx, one))
+			reason_add(why, DESIRED_BUSY_MAX, "%s", one);
 	}
-	return "";
+	return why;
 }
 
 void desired_watch(struct desired *d, struct desired_watch *w)
@@ -206,7 +208,12 @@ const char *desired_machine(const struct desired *d)
 
 bool desired_drained(const struct desired *d)
 {
-	return desired_find(d->state, DESIRED_DRAIN, d->machine);
+	return machine_drained(d->state, d->machine);
+}
+
+bool desired_retiring(const struct desired *d)
+{
+	return machine_retiring(d->state, d->machine);
 }
 
 uint64_t desired_saved(const struct desired *d)

@@ -63,8 +63,10 @@ bool desired_fresh(const struct desired *d);
 /* The machine's name in xosd; empty if this agent has never reached an xosd. */
 const char *desired_machine(const struct desired *d);
 
-/* Is this machine drained ("xosctl node drain")? */
+/* Is this machine drained ("xosctl node drain"), or being retired? */
 bool desired_drained(const struct desired *d);
+/* Is it being retired ("xosctl node retire")? Then its agents accept no new data. */
+bool desired_retiring(const struct desired *d);
 
 /**
  * struct desired_update - an atomic update by an agent, xosd included

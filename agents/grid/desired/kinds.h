@@ -8,14 +8,16 @@
 #include <grid/desired/state.h>
 
 /* Machines that are being retired, by name. */
-#define DESIRED_RETIRE "retire"
+#define DESIRED_RETIRE	    "retire"
+/* Has the entry that serialises drains and retirements. */
+#define DESIRED_MAINTENANCE "maintenance"
 
-/* Only agents write these kinds. An old value of one would be a false report. */
+/* No administrator sets these kinds. An old value of one would be a false report. */
 static inline bool desired_kind_observed(const char *kind)
 {
 	static const char *const kinds[] = {
-		"backup-restore", "backup-result", "lock",	  "secret-history",
-		"vip-placement",  "vnode",	   "vnode-ended",
+		"backup-restore", "backup-result", "lock",  DESIRED_MAINTENANCE,
+		"secret-history", "vip-placement", "vnode", "vnode-ended",
 	};
 
 	for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++) {

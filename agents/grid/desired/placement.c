@@ -7,6 +7,7 @@
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/desired.h>
 
+#include "maintenance.h"
 #include "source.h"
 
 static char *copy_text(char *to, size_t size, struct bytes text)
@@ -59,7 +60,7 @@ static void response_item(void *ctx, uint16_t type, struct bytes msg)
 		return;
 	for (uint32_t i = 0; i < p->used_n; i++)
 		m.used |= xos_addr_eq(&p->used[i], &m.addr);
-	if (!m.used && desired_find(desired_current(p->desired), DESIRED_DRAIN, m.name))
+	if (!m.used && machine_drained(desired_current(p->desired), m.name))
 		return;
 	if (!m.used)
 		m.rank = p->ranked ? 1 : siphash(key, m.name, strlen(m.name)) | 1;

@@ -120,7 +120,7 @@ void hub_attributes(const struct desired_hub *h, struct attr_set *set)
 	for (int i = 0; i < HUB_FOLLOWERS_MAX; i++) {
 		const struct hub_follower *f = &h->followers[i];
 
-		if (!runs(h, f))
+		if (!runs(h, f) || (h->leaving && !strcmp(f->name, "vnoded")))
 			continue;
 		snprintf(name, sizeof(name), "agent.%s", f->name);
 		attr_set_put(set,

@@ -32,6 +32,7 @@ struct hub_follower {
  * @watch: follows drains
  * @timer: checks the age of the scheduled backups
  * @drained: as @select was last told
+ * @leaving: the node is leaving the ring, so the machine must get no new replica
  * @busy: why xosd cannot stop yet
  * @followers: the other agents
  */
@@ -45,6 +46,7 @@ struct desired_hub {
 	struct desired_watch watch;
 	struct env_timer timer;
 	bool drained;
+	bool leaving;
 	char busy[DESIRED_BUSY_MAX];
 	struct hub_follower followers[HUB_FOLLOWERS_MAX];
 };

@@ -9,8 +9,7 @@
 
 #include <common/daemon/place.h>
 
-/* Hexadecimal digits that select a member by its identity. */
-#define ID_MIN 4
+#include "name.h"
 
 const char *roster_state_name(enum roster_state state)
 {
@@ -273,19 +272,6 @@ void roster_check(const struct roster *r)
 	}
 }
 
-static bool has_name(const struct roster_member *m, const char *name)
-{
-	char id[2 * XOS_ID_LEN + 1];
-	struct xos_addr addr;
-
-	for (size_t i = 0; i < XOS_ID_LEN; i++)
-		snprintf(id + 2 * i, 3, "%02x", m->ring.id.b[i]);
-	return (*name && !strcmp(name, m->ring.machine)) ||
-	       (strlen(name) >= ID_MIN && !strncasecmp(id, name, strlen(name))) ||
-	       (!xos_addr_parse(name, m->ring.addr.port, &addr) &&
-		xos_addr_eq(&addr, &m->ring.addr));
-}
-
 int roster_remove(struct roster *r, const char *name)
 {
 	struct roster_member *found = NULL;
@@ -294,7 +280,8 @@ int roster_remove(struct roster *r, const char *name)
 	for (uint32_t i = 0; i < r->n; i++) {
 		struct roster_member *m = r->members[i];
 
-		if (m->state == ROSTER_RETIRED || !has_name(m, name))
+		if (m->state == ROSTER_RETIRED ||
+		    !member_has_name(m->ring.machine, &m->ring.id, &m->ring.addr, name))
 			continue;
 		if (!roster_is_absent(m))
 			err = -EBUSY;

@@ -5,6 +5,7 @@
 
 #include <dserver/grid/entry.h>
 #include <handoffd/echo.h>
+#include <handoffd/planner/planner.h>
 #include <handoffd/vips/vips.h>
 
 /* A contact node sends the group every 5 s. After this silence the vip has none. */
@@ -57,7 +58,7 @@ struct uplink {
  * @address_error: why the loopback device does not have the address, or NULL
  * @failing_ns: since when it has had a problem; 0 if it has none
  * @broken: the problem is reported
- * @planner: owned by planner.c
+ * @planner: NULL before the first local_plan()
  * @paths: owned by paths.c
  * @backends: owned by health.c
  */
@@ -104,13 +105,8 @@ void paths_probe(struct local_vip *v);
 enum path_state paths_state(const struct local_vip *v, uint32_t member);
 void paths_close(struct local_vip *v);
 
-/* planner.c */
-void planner_run(struct local_vip *v);
-/* Did the last search find no eligible machine? */
-bool planner_found_none(const struct local_vip *v);
-/* Does no member of the placement run? */
-bool planner_abandoned(const struct local_vip *v);
-void planner_close(struct local_vip *v);
+/* observe.c */
+void local_plan(struct local_vip *v);
 
 /* problems.c */
 void problems_report(struct vips *all);

@@ -7,6 +7,7 @@
 
 #include <common/daemon/health.h>
 #include <common/daemon/place.h>
+#include <grid/desired/maintenance.h>
 
 /* Shorter faults are part of a start or a handover. */
 #define REPORT_AFTER_NS (4 * ENV_SEC)
@@ -41,7 +42,7 @@ static enum health_level judge_members(const struct local_vip *v, char *text)
 		return FOUND(
 			HEALTH_CRITICAL,
 			"all members are drained or have weight 0; see \"xosctl member show\"");
-	if (planner_found_none(v))
+	if (planner_found_none(v->planner))
 		return FOUND(HEALTH_WARNING, "no machine matches, so the previous members stay; "
 					     "correct it with \"xosctl vip change\"");
 	if (v->group->n < v->spec.members)
@@ -79,7 +80,7 @@ static enum health_level judge(const struct local_vip *v, char *text)
 			v->join_error == -EEXIST ?
 				"it is also in handoffd.conf; remove it there and restart handoffd" :
 				"this machine has too many vips to serve it");
-	if (!local_serves(v) && v->spec_version && planner_abandoned(v))
+	if (!local_serves(v) && v->spec_version && planner_abandoned(v->planner, &v->placement))
 		return FOUND(HEALTH_CRITICAL,
 			     "no eligible machine runs handoffd; see \"xosctl vip show\"");
 	if (!local_serves(v))
@@ -135,22 +136,19 @@ void problems_report(struct vips *all)
 		health_clear(HEALTH_vip_degraded, "no vip is degraded any more");
 }
 
-static bool vip_busy(const struct local_vip *v, char why[DESIRED_BUSY_MAX])
+static void vip_busy(const struct local_vip *v, char why[DESIRED_BUSY_MAX])
 {
 	const struct group_member *self = group_find_addr(v->group, &v->all->kernel->self);
 	const struct dserver_drain *drain = dserver_drain(v->all->core, &v->addr);
 
 	if (self && !drain->on)
-		snprintf(why, DESIRED_BUSY_MAX, "no other member takes the clients of vip %s yet",
-			 v->name);
+		reason_add(why, DESIRED_BUSY_MAX, "no other member takes the clients of vip %s yet",
+			   v->name);
 	else if (self && drain->left)
-		snprintf(why, DESIRED_BUSY_MAX, "vip %s has %u connection%s here", v->name,
-			 drain->left, drain->left == 1 ? "" : "s");
+		reason_add(why, DESIRED_BUSY_MAX, "vip %s has %u connection%s here", v->name,
+			   drain->left, drain->left == 1 ? "" : "s");
 	else if (v->group->self_contact || v->uplink.held)
-		snprintf(why, DESIRED_BUSY_MAX, "no standby has taken over vip %s yet", v->name);
-	else
-		return false;
-	return true;
+		reason_add(why, DESIRED_BUSY_MAX, "no standby has taken over vip %s yet", v->name);
 }
 
 bool problems_busy(void *ctx, char why[DESIRED_BUSY_MAX])
@@ -160,15 +158,16 @@ bool problems_busy(void *ctx, char why[DESIRED_BUSY_MAX])
 	struct local_vip *v;
 	uint32_t pos = 0;
 
+	why[0] = '\0';
 	cds_list_for_each_entry(v, &all->list, node) {
-		if (local_serves(v) && vip_busy(v, why))
-			return true;
+		if (local_serves(v))
+			vip_busy(v, why);
 	}
 	while (dserver_move_next(all->core, &pos, &move)) {
 		if (!strcmp(move.state, "lingering"))
 			continue;
-		snprintf(why, DESIRED_BUSY_MAX, "a connection is still moving");
-		return true;
+		reason_add(why, DESIRED_BUSY_MAX, "a connection is still moving");
+		break;
 	}
-	return false;
+	return *why;
 }

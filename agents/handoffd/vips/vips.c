@@ -52,7 +52,7 @@ static void stop_checks(struct local_vip *v)
 static void destroy(struct local_vip *v)
 {
 	stop_checks(v);
-	planner_close(v);
+	planner_destroy(v->planner);
 	cds_list_del(&v->node);
 	free(v);
 }
@@ -185,7 +185,7 @@ static void pass(void *ctx)
 			paths_probe(v);
 		}
 		if (v->spec_version)
-			planner_run(v);
+			local_plan(v);
 	}
 	problems_report(all);
 	if (all->stop_ns && (now >= all->stop_ns || !awaits_standby(all)))

@@ -6,7 +6,7 @@
 #include <common/base/assert.h>
 #include <vnoded/service/service.h>
 
-#include "plan.h"
+#include "core/plan.h"
 #include "selection.h"
 
 /* The leader may be updating the same entry, or be about to register it. */
@@ -63,7 +63,7 @@ static void placing_store(void *ctx)
 		l.moving |= p->new_query;
 		if (p->new_query)
 			memcpy(l.where, wanted->where, sizeof(l.where));
-		err = registry_update(p->d, &p->update, &l, 0);
+		err = listing_update(p->d->agent.desired, &p->update, &l, 0);
 	}
 	if (err)
 		placing_stored(p, err, bytes_of(NULL, 0));

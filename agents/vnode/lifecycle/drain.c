@@ -3,7 +3,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "plan.h"
+#include <grid/desired/maintenance.h>
+
+#include "core/plan.h"
 #include "survey.h"
 
 /* A failed transfer stalls proposals for an election timeout, so it is not repeated at once. */
@@ -96,26 +98,19 @@ bool drain_busy(void *ctx, char why[DESIRED_BUSY_MAX])
 	struct order_info info;
 	struct replica *r;
 
+	why[0] = '\0';
 	cds_list_for_each_entry(r, &d->replicas, node) {
-		uint32_t voters, others;
+		const char *obstacle = NULL;
 
 		order_group_info(r->group, &info);
-		voters = plan_voters(&info.members);
-		others = successors(r, &info, tags);
-		if (!voters || *r->grid.alias)
-			continue;
-		if (others <= voters / 2)
-			snprintf(
-				why, DESIRED_BUSY_MAX,
-				"virtual node %s would lose its majority: %u of its %u replicas are up on"
-				" machines that are not drained",
-				replica_name(r), others, voters);
-		else if (r->role == ORDER_LEADER || !info.leader || info.changing)
-			snprintf(why, DESIRED_BUSY_MAX, "virtual node %s is changing its %s",
-				 replica_name(r), info.changing ? "replicas" : "leader");
-		else
-			continue;
-		return true;
+		if (desired_retiring(d->agent.desired))
+			obstacle = *r->grid.alias ? "was superseded and is not deleted" :
+						    "has a replica here";
+		else if (!*r->grid.alias)
+			obstacle = plan_drain_obstacle(&info, successors(r, &info, tags));
+		if (obstacle)
+			reason_add(why, DESIRED_BUSY_MAX, "%s%s %s", *why ? "" : "virtual node ",
+				   replica_name(r), obstacle);
 	}
-	return false;
+	return *why;
 }

@@ -4,22 +4,12 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include <common/base/minmax.h>
 #include <vnoded/service/files.h>
 
 #include "names.h"
 #include "selection.h"
 
 #define POLL_NS (250 * ENV_MS)
-
-void string_set(char *to, size_t size, struct bytes from)
-{
-	size_t len = min_u64(from.len, size - 1);
-
-	if (len)
-		memcpy(to, from.data, len);
-	to[len] = '\0';
-}
 
 void vnoded_send(struct vnoded *d, const struct xos_addr *to, const struct wire_msg *type,
 		 const void *m)
@@ -65,8 +55,73 @@ static void poll_replicas(void *ctx)
 	programs_poll_vips(d);
 }
 
+static bool next_replica(void *ctx, struct reconcile_group *g)
+{
+	struct vnoded *d = ctx;
+	struct cds_list_head *at = g->grid ? &cds_list_entry(g->grid, struct replica, grid)->node :
+					     &d->replicas;
+	struct replica *r;
+
+	if (at->next == &d->replicas)
+		return false;
+	r = cds_list_entry(at->next, struct replica, node);
+	g->grid = &r->grid;
+	g->name = replica_name(r);
+	g->leads = r->role == ORDER_LEADER;
+	g->occupied = r->change || r->removal || r->upgrade;
+	order_group_info(r->group, &g->info);
+	return true;
+}
+
+static bool is_suspected(void *ctx, const struct xos_id *node)
+{
+	return detector_state(ctx, node) == SUSPECT_SUSPECTED;
+}
+
+static void change_members(void *ctx, struct replica_grid *grid, const struct wire_vn_change *m,
+			   bool repair)
+{
+	struct vnoded *d = ctx;
+
+	d->replaced += repair;
+	change_begin(cds_list_entry(grid, struct replica, grid), 0, m);
+}
+
+static void contest_done(void *ctx, int err, const char *why)
+{
+	struct lifecycle *l = ctx;
+
+	name_claim_end(l->contest, false);
+	reconciler_claimed(l->reconciler, err);
+}
+
+static void contest_name(void *ctx, const struct listing *listing)
+{
+	struct vnoded *d = ctx;
+	struct name_claim *c = d->lifecycle->contest;
+
+	c->listing = *listing;
+	c->recovery = true;
+	c->done = contest_done;
+	c->ctx = d->lifecycle;
+	name_claim(d, c);
+}
+
+static const struct reconcile_ops reconcile_ops = {
+	.next = next_replica,
+	.suspected = is_suspected,
+	.change = change_members,
+	.claim = contest_name,
+};
+
 int lifecycle_begin(struct vnoded *d)
 {
+	const struct reconcile_config config = { .ops = &reconcile_ops,
+						 .ctx = d,
+						 .desired = d->agent.desired,
+						 .self = *vnoded_addr(d),
+						 .spares = d->config.spares,
+						 .replace_after_s = &d->config.replace_after_s };
 	struct lifecycle *l = calloc(1, sizeof(*l));
 
 	if (!l)
@@ -83,7 +138,8 @@ int lifecycle_begin(struct vnoded *d)
 	desired_watch(d->agent.desired, &l->watch);
 	l->timer = (struct env_timer){ .fire = poll_replicas, .ctx = d };
 	env_timer_set(vnoded_env(d), &l->timer, 0);
-	l->reconciler = reconciler_create(d);
+	l->contest = calloc(1, sizeof(*l->contest));
+	l->reconciler = l->contest ? reconciler_create(&config) : NULL;
 	return l->reconciler && !files_begin(d) ? 0 : agent_fail_errno("memory", -ENOMEM);
 }
 
@@ -95,11 +151,12 @@ void lifecycle_end(struct vnoded *d)
 		return;
 	env_timer_cancel(vnoded_env(d), &l->timer);
 	desired_unwatch(&l->watch);
-	reconciler_destroy(l->reconciler);
 	desired_update_cancel(&d->programs.vip_update);
 	selections_end(d);
 	placings_end(d);
 	names_end(d);
+	reconciler_destroy(l->reconciler);
+	free(l->contest);
 	forwards_end(d);
 	files_end(d);
 	free(l);

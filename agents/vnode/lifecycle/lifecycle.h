@@ -7,10 +7,10 @@
 #include <common/wire/generated/deploy.h>
 #include <vnoded/vnoded.h>
 
+#include "core/listing.h"
+
 /* Forwarded commands in each direction, and selections; further ones are refused. */
 #define LIFECYCLE_COMMANDS_MAX 64
-
-struct reconciler;
 
 /**
  * struct lifecycle - the operations in progress
@@ -21,7 +21,8 @@ struct reconciler;
  * @placings: "vnode place" commands
  * @forwarded: commands that another vnoded executes
  * @accepted: commands of other vnodeds
- * @reconciler: see reconcile.c
+ * @reconciler: see core/reconcile.h
+ * @contest: its claim
  * @watch: reports whether a drained machine can stop
  * @timer: polls the replicas
  */
@@ -34,6 +35,7 @@ struct lifecycle {
 	struct cds_list_head forwarded;
 	struct cds_list_head accepted;
 	struct reconciler *reconciler;
+	struct name_claim *contest;
 	struct desired_watch watch;
 	struct env_timer timer;
 };
@@ -53,9 +55,6 @@ static inline const struct xos_addr *vnoded_addr(const struct vnoded *d)
 	return &env_uv_self(d->agent.env)->addr;
 }
 
-/* Copy @from into a string of @size bytes, truncating it. */
-void string_set(char *to, size_t size, struct bytes from);
-
 void vnoded_send(struct vnoded *d, const struct xos_addr *to, const struct wire_msg *type,
 		 const void *m);
 
@@ -70,12 +69,6 @@ bool lifecycle_recv(struct vnoded *d, const struct env_peer *from, const struct 
 
 /* Does @list have LIFECYCLE_COMMANDS_MAX entries? Counts the refusal. */
 bool lifecycle_full(struct vnoded *d, const struct cds_list_head *list);
-
-/* --- reconcile.c ------------------------------------------------------------------------ */
-
-struct reconciler *reconciler_create(struct vnoded *d);
-void reconciler_destroy(struct reconciler *c);
-void reconciler_poll(struct reconciler *c);
 
 /* --- retire.c --------------------------------------------------------------------------- */
 

@@ -12,6 +12,8 @@
 
 #include <common/base/assert.h>
 
+#include "core/plan.h"
+
 #define CLAIM_NS   (8 * ENV_SEC)
 #define RELEASE_NS (2 * ENV_SEC)
 
@@ -40,7 +42,8 @@ static void ask_peers(struct name_claim *c)
 
 	place_peers(c->d, name, &peers);
 	peer_set_add(&peers, vnoded_addr(c->d));
-	if (registry_find(c->d, name, &holder) && !registry_foreign(c->d, holder.origin))
+	if (registry_find(c->d, name, &holder) &&
+	    !listing_foreign(c->d->agent.desired, holder.origin))
 		peer_set_add(&peers, &holder.creator);
 	c->listing.version = holder.version;
 	c->survey.query = (struct wire_deploy_query){ .group = holder.group, .name = name };
@@ -70,7 +73,8 @@ static uint32_t silent_members(const struct name_claim *c, const struct listing 
 {
 	uint32_t n = 0;
 
-	for (uint32_t i = 0; i < holder->n && !registry_foreign(c->d, holder->origin); i++) {
+	for (uint32_t i = 0; i < holder->n && !listing_foreign(c->d->agent.desired, holder->origin);
+	     i++) {
 		const struct survey_peer *p = survey_find(&c->survey, &holder->members[i].addr);
 
 		n += !p || !p->heard_ns;
@@ -113,7 +117,7 @@ static void store(struct name_claim *c, uint64_t superseded)
 	survey_stop(&c->survey);
 	c->exclusive = true;
 	if (!may_register_later(c) || desired_fresh(c->d->agent.desired))
-		err = registry_update(c->d, &c->update, &c->listing, superseded);
+		err = listing_update(c->d->agent.desired, &c->update, &c->listing, superseded);
 	c->written = !err;
 	if (err)
 		stored(c, err, bytes_of(NULL, 0));
@@ -125,12 +129,17 @@ static void claim_poll(void *ctx)
 	const struct xos_addr *rival = find_rival(c);
 	char text[CONTROL_TEXT_MAX], addr[XOS_ADDR_STR_MAX];
 	struct listing holder;
-	uint32_t silent;
+	enum plan_claim plan;
 
 	registry_find(c->d, bytes_str(c->listing.name), &holder);
-	silent = silent_members(c, &holder);
+	plan = plan_claim(holder.n, silent_members(c, &holder), c->recovery);
 	if (holder.group == c->listing.group) {
 		claim_done(c, 0, "");
+	} else if (desired_retiring(c->d->agent.desired) &&
+		   listing_member(&c->listing, vnoded_addr(c->d))) {
+		claim_done(
+			c, -EBUSY,
+			"this machine is being retired, so it takes no replica; use another one");
 	} else if (rival) {
 		snprintf(text, sizeof(text),
 			 "a virtual node of that name exists already, with a replica at %s",
@@ -143,7 +152,7 @@ static void claim_poll(void *ctx)
 		ask_peers(c);
 	} else if (c->outdated || !survey_complete(&c->survey)) {
 		return;
-	} else if (silent && (!c->recovery || silent == holder.n)) {
+	} else if (plan == PLAN_REFUSE) {
 		snprintf(
 			text, sizeof(text),
 			"a virtual node of that name exists, but its replicas do not respond; if they"
@@ -151,7 +160,7 @@ static void claim_poll(void *ctx)
 			holder.name);
 		claim_done(c, -EEXIST, text);
 	} else {
-		store(c, silent ? holder.group : 0);
+		store(c, plan == PLAN_SUPERSEDE ? holder.group : 0);
 	}
 }
 
@@ -200,7 +209,7 @@ static void released(void *ctx, int err, struct bytes why)
 	bool failed = err && *x->otherwise;
 
 	/* The tombstone is enough; reconcile.c removes an entry that it has made obsolete. */
-	if (err == -EEXIST && !registry_update(x->d, &x->update, NULL, x->group))
+	if (err == -EEXIST && !listing_update(x->d->agent.desired, &x->update, NULL, x->group))
 		return;
 	if (x->client) {
 		if (failed)
@@ -225,11 +234,12 @@ static void release_store(void *ctx)
 {
 	struct release *x = ctx;
 	struct listing l;
-	bool listed = registry_find(x->d, bytes_str(registry_name(x->d, x->group)), &l);
+	bool listed =
+		registry_find(x->d, bytes_str(listing_name(x->d->agent.desired, x->group)), &l);
 
 	l.group = 0;
 	if (!desired_fresh(x->d->agent.desired) ||
-	    registry_update(x->d, &x->update, listed ? &l : NULL, x->group))
+	    listing_update(x->d->agent.desired, &x->update, listed ? &l : NULL, x->group))
 		released(x, -EAGAIN, bytes_of(NULL, 0));
 }
 

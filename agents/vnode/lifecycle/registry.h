@@ -1,77 +1,33 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The entries of virtual nodes in the grid's desired state; see deploy.yaml for their fields. */
+/* The listings in this vnoded's copy of the desired state. */
 #ifndef _XOS_VNODED_REGISTRY_H
 #define _XOS_VNODED_REGISTRY_H
 
-#include <grid/desired/placement.h>
-#include <grid/desired/vnode_spec.h>
-
+#include "core/listing.h"
 #include "lifecycle.h"
 
-#define REGISTRY_KIND		VNODE_KIND
-/* Beyond this the oldest tombstone is dropped, and a replica that returns has to be deleted by hand. */
-#define REGISTRY_TOMBSTONES_MAX 1024
-
-struct listing_member {
-	struct xos_addr addr;
-	char machine[PLACEMENT_NAME_MAX];
-	bool checked;
-	bool in_roster;
-};
-
-/*
- * A decoded deploy-entry. @version is that of the entry, or 0 if the name has none. @ended: the
- * entry names a group that has a tombstone. @replicas and @where are those of the vnode_spec;
- * @outdated: the two entries differ in them.
- */
-struct listing {
-	char name[WIRE_VN_NAME_MAX + 1];
-	uint64_t version;
-	bool ended;
-	bool outdated;
-	uint64_t group;
-	uint64_t origin;
-	uint32_t replicas;
-	char where[WIRE_DEPLOY_WHERE_MAX + 1];
-	bool moving;
-	struct xos_addr creator;
-	uint32_t n;
-	struct listing_member members[WIRE_VN_MEMBERS_MAX];
-};
-
-enum registry_fate { REGISTRY_LIVE, REGISTRY_DELETED, REGISTRY_SUPERSEDED };
+#define REGISTRY_KIND VNODE_KIND
 
 /* Has this vnoded ever reached an xosd? */
-bool registry_in_use(const struct vnoded *d);
+static inline bool registry_in_use(const struct vnoded *d)
+{
+	return *desired_machine(d->agent.desired);
+}
 
-/* Return: false if no live group has the name; then only the fields before the group are set. */
-bool registry_find(const struct vnoded *d, struct bytes name, struct listing *out);
+static inline bool registry_find(const struct vnoded *d, struct bytes name, struct listing *out)
+{
+	return listing_find(d->agent.desired, name, out);
+}
+
 /* The same for the name of @r, if the entry is about its group. */
-bool registry_of(const struct replica *r, struct listing *out);
-/* Return: the name under which @group is registered, or "". */
-const char *registry_name(const struct vnoded *d, uint64_t group);
+static inline bool registry_of(const struct replica *r, struct listing *out)
+{
+	return registry_find(r->d, bytes_str(replica_name(r)), out) && out->group == r->id;
+}
 
-/* Was an entry with this origin restored from the backup of another grid? */
-bool registry_foreign(const struct vnoded *d, uint64_t origin);
-enum registry_fate registry_fate(const struct vnoded *d, uint64_t group);
-
-/**
- * registry_update() - change an entry and its vnode_spec, and end a group, atomically
- * @d: daemon
- * @u: as for desired_update()
- * @l: replaces the entry of version @l->version, or removes it if @l->group is 0; may be NULL
- * @ended: gets a tombstone, unless it is 0. It is superseded if @l has a group, otherwise deleted
- *
- * Return: as desired_update().
- */
-int registry_update(struct vnoded *d, struct desired_update *u, const struct listing *l,
-		    uint64_t ended);
-
-/* The leader reports its members. This never changes what is wanted. */
-int registry_observe(struct vnoded *d, struct desired_update *u, const struct listing *l);
-
-struct listing_member *listing_member(struct listing *l, const struct xos_addr *addr);
-/* List the voters among @members. Return: whether they differ from those before. */
-bool listing_set_members(struct listing *l, const struct order_members *members);
+static inline enum registry_fate registry_fate(const struct vnoded *d, uint64_t group)
+{
+	return listing_fate(d->agent.desired, group);
+}
 
 #endif

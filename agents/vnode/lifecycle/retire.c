@@ -8,7 +8,7 @@
 
 #include <common/daemon/log.h>
 
-#include "plan.h"
+#include "core/plan.h"
 #include "registry.h"
 
 #define ASK_NS ENV_SEC
@@ -25,7 +25,7 @@ static void ask_leader(struct replica *r, const struct order_info *info)
 
 	for (uint32_t i = 0; i < info->members.n; i++)
 		m.has_last |= info->members.v[i].tag == info->tag;
-	place_peers(r->d, bytes_str(registry_name(r->d, r->id)), &peers);
+	place_peers(r->d, bytes_str(listing_name(r->d->agent.desired, r->id)), &peers);
 	for (uint32_t i = 0; i < peers.n; i++)
 		vnoded_send(r->d, &peers.v[i], &wire_deploy_orphan_msg, &m);
 }

@@ -7,6 +7,7 @@
 #include "issuers.h"
 
 #include <common/daemon/health.h>
+#include <grid/desired/maintenance.h>
 #include <grid/users/users.h>
 #include <common/secure/grid/grid.h>
 
@@ -22,7 +23,8 @@
  * @records: the trust records
  * @recorded: holders that are neither revoked nor removed
  * @running: those of them that run
- * @before: those of these whose identity is lower than this node's
+ * @retiring: those of these whose machines are being retired
+ * @before: running ones whose identity is lower than this node's
  * @other: one of these that responded last time, except this node; port 0 if there is none
  * @seeds: addresses of other holders, the running ones first
  * @seeds_n: their number
@@ -34,6 +36,7 @@ struct survey {
 	struct records *records;
 	uint32_t recorded;
 	uint32_t running;
+	uint32_t retiring;
 	uint32_t before;
 	struct xos_addr other;
 	struct xos_addr seeds[SECURE_SEEDS_MAX];
@@ -62,6 +65,11 @@ static bool holder_runs(const struct issuers *i, const struct xos_id *id,
 	return peer.issuer && (!m || m->state < ROSTER_DOWN);
 }
 
+static bool is_retiring(const struct issuers *i, const struct roster_member *m)
+{
+	return m && machine_retiring(desired_current(i->agent->desired), m->ring.machine);
+}
+
 static void count_holders(struct survey *v, bool running)
 {
 	struct issuers *i = v->issuers;
@@ -76,6 +84,7 @@ static void count_holders(struct survey *v, bool running)
 			continue;
 		v->recorded++;
 		v->running += running;
+		v->retiring += running && is_retiring(i, m);
 		v->before += running && order < 0;
 		if (m && order && v->seeds_n < SECURE_SEEDS_MAX)
 			v->seeds[v->seeds_n++] = m->ring.addr;
@@ -126,7 +135,7 @@ static void rate_peer(void *ctx, const struct secure_peer *peer)
 	int score = !m ? 1 : rack_has_holder(v, m->ring.rack) ? 2 : 3;
 
 	if (!peer->accepts || records_has(v->records, RECORD_HOLDER, &peer->id) ||
-	    (m && m->state >= ROSTER_SUSPECT))
+	    (m && m->state >= ROSTER_SUSPECT) || is_retiring(v->issuers, m))
 		return;
 	if (score > v->score || (score == v->score && xos_id_cmp(&peer->id, &v->best) < 0)) {
 		v->best = peer->id;
@@ -139,8 +148,8 @@ static void appoint(struct survey *v, uint32_t wanted, uint64_t now)
 	struct issuers *i = v->issuers;
 	struct secure *secure = i->agent->secure;
 
-	if (secure_shares_issuer(secure) &&
-	    (v->recorded < wanted || (i->short_ns && now - i->short_ns >= REPLACE_NS)))
+	if (secure_shares_issuer(secure) && (v->recorded - v->retiring < wanted ||
+					     (i->short_ns && now - i->short_ns >= REPLACE_NS)))
 		secure_peers_visit(secure, rate_peer, v);
 	i->able_ns = v->score ? i->able_ns ?: now : 0;
 	if (!v->score || now - i->able_ns < v->before * STAGGER_NS)
@@ -163,6 +172,27 @@ static uint32_t holders_expected(const struct survey *v, uint32_t wanted)
 		possible = records_first(v->records, RECORD_HOLDER) <
 			   records_first(v->records, RECORD_HOLDER + 1);
 	return possible < wanted ? possible : wanted;
+}
+
+/* After appoint(). A holder that is down does not delay a retirement for ever. */
+static const char *handover_obstacle(const struct survey *v, uint32_t wanted, uint64_t now)
+{
+	struct issuers *i = v->issuers;
+	uint32_t staying = v->running - v->retiring;
+
+	if (!secure_is_issuer(i->agent->secure) || staying >= wanted)
+		return NULL;
+	if (v->score || (v->running < v->recorded && now < i->appointed_ns + REPLACE_NS))
+		return "the issuer key is being copied";
+	return staying ? NULL : "no other machine has an issuer key (see 'xosctl issuer share')";
+}
+
+static bool handover_busy(void *ctx, char why[DESIRED_BUSY_MAX])
+{
+	const struct issuers *i = ctx;
+
+	snprintf(why, DESIRED_BUSY_MAX, "%s", i->obstacle ?: "");
+	return i->obstacle && desired_retiring(i->agent->desired);
 }
 
 static void poll_issuers(void *ctx)
@@ -189,6 +219,10 @@ static void poll_issuers(void *ctx)
 				    "Start a machine that 'xosctl issuer show' lists, or run "
 				    "'xosctl vo issue issuer' with the authority");
 	appoint(&v, wanted, now);
+	if (v.score)
+		i->appointed_ns = now;
+	i->obstacle = desired_retiring(i->agent->desired) ? handover_obstacle(&v, wanted, now) :
+							    "the issuer key is not checked yet";
 }
 
 void issuers_start(struct issuers *i, struct agent *agent, const struct roster *roster,
@@ -196,13 +230,16 @@ void issuers_start(struct issuers *i, struct agent *agent, const struct roster *
 {
 	*i = (struct issuers){ .agent = agent,
 			       .roster = roster,
+			       .watch = { .busy = handover_busy, .ctx = i },
 			       .timer = { .fire = poll_issuers, .ctx = i } };
 	secure_hold_issuer(agent->secure, &(struct secure_holding){ accepts, &i->timer });
+	desired_watch(agent->desired, &i->watch);
 	poll_issuers(i);
 }
 
 void issuers_stop(struct issuers *i)
 {
+	desired_unwatch(&i->watch);
 	if (i->agent)
 		env_timer_cancel(env_uv_env(i->agent->env), &i->timer);
 }

@@ -4,6 +4,7 @@
 #define _XOS_XOSD_ISSUERS_H
 
 #include <common/daemon/agent.h>
+#include <grid/desired/desired.h>
 #include <grid/roster/roster.h>
 
 /**
@@ -13,6 +14,9 @@
  * @timer: polls
  * @short_ns: since when too few machines have held the key; 0 if enough do
  * @able_ns: since when this node could have appointed a further one; 0 if it cannot
+ * @appointed_ns: when it last could
+ * @watch: delays the retirement of this machine
+ * @obstacle: why that would cost the grid a holder, or NULL
  */
 struct issuers {
 	struct agent *agent;
@@ -20,6 +24,9 @@ struct issuers {
 	struct env_timer timer;
 	uint64_t short_ns;
 	uint64_t able_ns;
+	uint64_t appointed_ns;
+	struct desired_watch watch;
+	const char *obstacle;
 };
 
 /* @accepts: this machine may be given the key. */

@@ -33,7 +33,7 @@ run_ok "vnoded has the same state" wait_until 60 same_copy 2/vnoded 5/data
 
 writers=()
 for i in 1 3 4 5; do
-	on $i node drain m$i wait 0 >/dev/null 2>&1 &
+	on $i node drain m$i wait 0 force >/dev/null 2>&1 &
 	writers+=($!)
 done
 wait "${writers[@]}"

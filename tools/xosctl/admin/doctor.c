@@ -128,7 +128,7 @@ static void check_members(struct doctor *d, const char *check, const char *good,
 		report(d, GOOD, check, "%s", good);
 }
 
-static int tcp_error(const struct xos_addr *addr)
+int tcp_error(const struct xos_addr *addr)
 {
 	const struct timeval limit = { .tv_sec = CONNECT_S };
 	int fd = socket_dual_stack(SOCK_STREAM), err = 0;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* node drain, node undrain. The agents do the work; this marks the machine and waits for them. */
+/* node drain, undrain and retire. grid/machines decides, and the agents do the work. */
 #include "members.h"
 
 #include <stdio.h>
@@ -7,237 +7,233 @@
 #include <unistd.h>
 #include <uv.h>
 
-#include <grid/roster/detail.h>
-#include <grid/roster/ranges.h>
-#include <overlay/ring/quorum.h>
+#include <common/base/minmax.h>
+#include <grid/desired/messages.h>
+#include <grid/machines/command.h>
 
 #include "agent.h"
 #include "desired.h"
-#include "progress.h"
 
-#define WAIT_S	   60
-#define WAIT_MAX_S (7 * 86400)
-#define POLL_US	   500000
-#define REASON_MAX 512
+#define SECOND_NS     1000000000ULL
+#define DRAIN_WAIT_S  60
+#define WAIT_MAX_S    (7 * 86400)
+/* A machine that has just joined is ready to take over within this time. */
+#define ADMISSION_S   10
+/* Between two lines of progress in a log. */
+#define PROGRESS_NS   (2 * SECOND_NS)
+#define POLL_US	      500000
+/* Updates that may lose against other commands after the waiting time. */
+#define CONFLICTS_MAX 20
 
-/**
- * struct drain - one command
- * @machine: the machine
- * @version: of the desired state in which it was marked
- * @replicas: copies of each key
- * @reason: why it is not safe to stop; empty if it is
- * @final: waiting will not change that
- */
-struct drain {
-	const char *machine;
-	uint64_t version;
-	uint8_t replicas;
-	char reason[REASON_MAX];
-	bool final;
-};
-
-static bool is_drained(const struct desired_state *s, const struct grid_member *m)
+static int status_item(void *ctx, uint16_t type, struct bytes msg)
 {
-	return desired_find(s, DESIRED_DRAIN, m->machine);
+	struct wire_ctl_status_item m;
+	struct machine_view *v = ctx;
+
+	if (type == WIRE_CTL_STATUS_ITEM && !wire_ctl_status_item_decode(msg, &m))
+		v->replicas = m.replicas;
+	return 0;
 }
 
-static struct ring_arc arc_of(const struct grid_member *m)
+/* Updates are conditional, so an old copy of the state needs no warning. */
+int grid_view_get(struct grid_view *g)
 {
-	struct ring_arc arc = { .class = m->node.class, .open = !m->node.has_end };
+	struct desired_response r = { .len = 0 };
+	int status = EXIT_OK;
 
-	ring_key_set(&arc.start, m->node.start);
-	ring_key_set(&arc.end, m->node.end);
-	return arc;
-}
-
-static bool has_bad_disk(const struct grid_member *m)
-{
-	struct problem p;
-	size_t pos = 0;
-
-	while (m->has_detail && detail_problem_next(&m->detail, &pos, &p)) {
-		if (bytes_eq(p.agent, bytes_str("xosd")) &&
-		    (bytes_eq(p.name, bytes_str("disk_full")) ||
-		     bytes_eq(p.name, bytes_str("disk_stalled"))))
-			return true;
-	}
-	return false;
-}
-
-/* Other drained machines count as stopped: their administrators may stop them at any time. */
-static void check_keys(struct drain *d, const struct grid_members *all,
-		       const struct desired_state *s)
-{
-	char others[REASON_MAX / 2] = "";
-	static struct ranges ranges;
-	uint8_t left = d->replicas;
-	size_t len = 0;
-
-	memset(&ranges, 0, sizeof(ranges));
-	for (const struct grid_member *m = all->v; m < all->v + all->n; m++) {
-		struct ring_arc arc = arc_of(m);
-		const char *absent = is_drained(s, m) ? "drained" :
-				     m->node.level    ? "down" :
-				     m->node.no_lease ? "not serving" :
-				     has_bad_disk(m)  ? "unable to write to its disk" :
-							NULL;
-
-		if (!absent)
-			ranges_add(&ranges, &arc);
-		else if (strcmp(m->machine, d->machine) && len < sizeof(others))
-			len += (size_t)snprintf(others + len, sizeof(others) - len, "; %s is %s",
-						m->machine, absent);
-	}
-	ranges_end(&ranges, d->replicas);
-	for (uint32_t i = 0; i < ranges.n; i++)
-		left = ranges.v[i].up < left ? ranges.v[i].up : left;
-	if (left < quorum_majority(d->replicas))
-		snprintf(d->reason, sizeof(d->reason),
-			 "some keys would have %u of %u replicas and be unavailable%s", left,
-			 d->replicas, others);
-	else if (ranges.truncated)
-		snprintf(d->reason, sizeof(d->reason), "too many key ranges lack a replica%s",
-			 others);
-	d->final = d->replicas < 3;
-}
-
-static void check_agents(struct drain *d, const struct grid_member *m)
-{
-	struct wire_roster_agent a;
-	size_t pos = 0;
-
-	if (m->node.level || !m->has_detail || !m->detail.agents.n) {
-		snprintf(d->reason, sizeof(d->reason), "it %s, so its services cannot be checked",
-			 m->node.level ? "does not respond" : "runs an earlier release");
-		d->final = m->node.level != 1;
-		return;
-	}
-	while (wire_roster_agent_list_next(&m->detail.agents, &pos, &a)) {
-		struct bytes why = a.saved < d->version ? bytes_str("has not begun to drain") :
-							  a.busy;
-
-		if (!a.silent && why.len)
-			snprintf(d->reason, sizeof(d->reason), "%.*s: %.*s", (int)a.name.len,
-				 a.name.data, (int)why.len, why.data);
-	}
-}
-
-static int check(struct drain *d)
-{
-	struct desired_state *s = NULL;
-	struct grid_members all;
-	int status = members_get(&all) ?: desired_read(&s);
-
-	d->reason[0] = 0;
-	if (status == EXIT_OK && !desired_find(s, DESIRED_DRAIN, d->machine))
-		status = fail(EXIT_REFUSED, "another command has undrained %s", d->machine);
-	for (uint32_t i = 0; i < all.n; i++) {
-		if (!strcmp(all.v[i].machine, d->machine))
-			check_agents(d, &all.v[i]);
-	}
-	if (status == EXIT_OK && !*d->reason)
-		check_keys(d, &all, s);
-	free(s);
-	members_free(&all);
+	grid_view_free(g);
+	if (!g->view.replicas)
+		status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, &g->view);
+	status = status ?: AGENT_REQUEST(AGENT_XOSD, desired_read, desired_response_add, &r);
+	if (status == EXIT_OK && desired_state_decode(bytes_of(r.data, r.len), &g->state))
+		status = fail(EXIT_UNREACHABLE, "cannot decode the desired state from xosd");
+	free(r.data);
+	status = status ?: members_get(&g->members);
+	g->view.state = g->state;
+	g->view.level = r.head.level;
+	g->view.members = g->members.v;
+	g->view.n = g->members.n;
 	return status;
 }
 
-static int require_member(const char *machine)
+void grid_view_free(struct grid_view *g)
 {
-	struct grid_members all;
-	int status = members_get(&all);
-	bool found = false;
+	members_free(&g->members);
+	free(g->state);
+	g->state = NULL;
+}
 
-	for (uint32_t i = 0; i < all.n; i++)
-		found |= !strcmp(all.v[i].machine, machine);
-	members_free(&all);
-	if (status == EXIT_OK && !found)
+/* A machine that has left the grid may still have an entry of @kind. */
+static int view_of_machine(struct grid_view *g, const char *machine, const char *kind)
+{
+	int status = grid_view_get(g);
+
+	if (status == EXIT_OK && !view_find(&g->view, machine) &&
+	    !desired_find(g->state, kind, machine))
 		return fail(EXIT_REFUSED,
 			    "the grid has no machine \"%s\"; see \"xosctl node show\"", machine);
 	return status;
 }
 
-static int status_item(void *ctx, uint16_t type, struct bytes msg)
+static void show_progress(const struct machine_command *c, bool log)
 {
-	struct wire_ctl_status_item m;
-	struct drain *d = ctx;
+	static char shown[MACHINE_REASONS_MAX];
+	static uint64_t shown_ns;
 
-	if (type == WIRE_CTL_STATUS_ITEM && !wire_ctl_status_item_decode(msg, &m))
-		d->replicas = m.replicas;
-	return 0;
+	/* The list is too long for a line that is overwritten. */
+	if (print_options.json || !(log || isatty(STDERR_FILENO)) || !*c->why ||
+	    !strcmp(shown, c->why) || uv_hrtime() - shown_ns < PROGRESS_NS)
+		return;
+	fprintf(stderr, "%s: %s\n", c->machine, c->why);
+	memcpy(shown, c->why, sizeof(shown));
+	shown_ns = uv_hrtime();
 }
 
-static int await_safe(struct drain *d, unsigned long wait_s)
+static int run(struct machine_command *c, bool retire, unsigned long wait_s,
+	       enum machine_verdict *verdict)
 {
-	uint64_t deadline = uv_hrtime() + wait_s * 1000000000ULL;
-	int status;
+	machine_step_fn *step = retire ? machine_retire_step : machine_drain_step;
+	struct grid_view g = { .state = NULL };
+	uint64_t start_ns = uv_hrtime(), version;
+	int status = view_of_machine(&g, c->machine, retire ? DESIRED_RETIRE : DESIRED_DRAIN);
+	uint32_t conflicts = 0;
 
-	while ((status = check(d)) == EXIT_OK && *d->reason && !d->final &&
-	       uv_hrtime() < deadline) {
-		progress_show("drain: %s", d->reason);
-		usleep(POLL_US);
+	for (; status == EXIT_OK; status = grid_view_get(&g)) {
+		uint64_t limit_s = retire && !c->version ? min_u64(wait_s, ADMISSION_S) : wait_s;
+		bool expired = uv_hrtime() - start_ns >= limit_s * SECOND_NS, conflict = false;
+
+		*verdict = step(c, &g.view, expired);
+		if (*verdict == MACHINE_WAIT) {
+			show_progress(c, retire && c->version);
+			usleep(POLL_US);
+		} else if (*verdict == MACHINE_WRITE) {
+			status = desired_try_write(c->changes, c->n, &version,
+						   conflicts < CONFLICTS_MAX ? &conflict : NULL);
+			conflicts += conflict && expired;
+			*verdict = status || conflict ? MACHINE_WAIT :
+							machine_command_stored(c, version);
+		}
+		if (status != EXIT_OK || *verdict != MACHINE_WAIT)
+			break;
 	}
-	progress_clear();
+	grid_view_free(&g);
 	return status;
+}
+
+/* MACHINE [ wait SECONDS ] [ @flag ] */
+static int parse(struct args *args, struct machine_command *c, unsigned long *wait_s,
+		 const char *flag, bool *flagged)
+{
+	c->machine = args_next(args);
+	if (!c->machine)
+		return fail(EXIT_SYNTAX, "the machine's name is missing");
+	*flagged = args_match(args, flag);
+	if (args_match(args, "wait") && args_uint(args, "wait", WAIT_MAX_S, wait_s))
+		return EXIT_SYNTAX;
+	*flagged = *flagged || args_match(args, flag);
+	return args_end(args);
+}
+
+static int print_result(const char *key, const char *fmt, const char *machine, bool safe)
+{
+	print_open_object(NULL);
+	print_string(PRINT_ANY, key, fmt, machine);
+	if (safe)
+		print_bool(PRINT_JSON, "safe", NULL, true);
+	print_close_object();
+	print_nl();
+	return EXIT_OK;
 }
 
 int node_drain(struct args *args)
 {
-	struct drain d = { .machine = args_next(args) };
-	const struct desired_change mark = { .kind = DESIRED_DRAIN, .name = d.machine };
-	unsigned long wait_s = WAIT_S;
-	int status;
+	struct machine_command c = { .machine = NULL };
+	enum machine_verdict verdict = MACHINE_WAIT;
+	unsigned long wait_s = DRAIN_WAIT_S;
+	int status = parse(args, &c, &wait_s, "force", &c.force) ?:
+								   run(&c, false, wait_s, &verdict);
 
-	if (!d.machine)
-		return fail(EXIT_SYNTAX, "the machine's name is missing");
-	if ((args_match(args, "wait") && args_uint(args, "wait", WAIT_MAX_S, &wait_s)) ||
-	    args_end(args))
-		return EXIT_SYNTAX;
-	status = require_member(d.machine);
-	if (status == EXIT_OK)
-		status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, &d);
-	if (status == EXIT_OK)
-		status = desired_write(&mark, 1, &d.version);
-	if (status == EXIT_OK)
-		status = await_safe(&d, wait_s);
 	if (status != EXIT_OK)
 		return status;
-	if (*d.reason)
+	if (verdict == MACHINE_REFUSED)
+		return fail(
+			EXIT_REFUSED,
+			"%s is not safe to stop: %s. The drain is not in force: try again later, "
+			"or add \"force\" to accept an outage",
+			c.machine, c.why);
+	if (verdict == MACHINE_UNFINISHED)
 		return fail(
 			EXIT_REFUSED,
 			"%s is not safe to stop: %s. It stays drained: repeat the command to wait "
 			"longer, or run \"xosctl node undrain %s\"",
-			d.machine, d.reason, d.machine);
-	print_open_object(NULL);
-	print_string(PRINT_ANY, "drained", "%s is drained and safe to stop", d.machine);
-	print_bool(PRINT_JSON, "safe", NULL, true);
-	print_close_object();
-	print_nl();
-	return EXIT_OK;
+			c.machine, c.why, c.machine);
+	return print_result("drained", "%s is drained and safe to stop", c.machine, true);
+}
+
+static int unmark(const char *kind, const char *machine)
+{
+	const struct desired_change c = { .kind = kind, .name = machine, .remove = true };
+	uint64_t version;
+
+	return desired_write(&c, 1, &version) ?: desired_await(version);
 }
 
 int node_undrain(struct args *args)
 {
 	const char *machine = args_next(args);
-	const struct desired_change c = { .kind = DESIRED_DRAIN, .name = machine, .remove = true };
-	struct desired_state *s = NULL;
-	uint64_t version;
+	struct grid_view g = { .state = NULL };
 	int status;
 
 	if (!machine)
 		return fail(EXIT_SYNTAX, "the machine's name is missing");
-	status = args_end(args) ?: desired_read(&s);
-	/* A machine that was removed while it was drained is no member. */
-	if (status == EXIT_OK && !desired_find(s, DESIRED_DRAIN, machine))
-		status = require_member(machine);
-	free(s);
-	if (status == EXIT_OK)
-		status = desired_write(&c, 1, &version) ?: desired_await(version);
+	status = args_end(args) ?: view_of_machine(&g, machine, DESIRED_DRAIN);
+	if (status == EXIT_OK && view_find(&g.view, machine) && machine_retiring(g.state, machine))
+		status = fail(EXIT_REFUSED,
+			      "%s is being retired; run \"xosctl node retire %s cancel\" first",
+			      machine, machine);
+	grid_view_free(&g);
+	status = status ?: unmark(DESIRED_DRAIN, machine);
+	return status ?: print_result("undrained", "%s is in service", machine, false);
+}
+
+static int cancel_retirement(const char *machine)
+{
+	struct grid_view g = { .state = NULL };
+	int status = view_of_machine(&g, machine, DESIRED_RETIRE);
+	bool member;
+
+	status = status ?: unmark(DESIRED_RETIRE, machine) ?: grid_view_get(&g);
+	member = status == EXIT_OK && view_find(&g.view, machine);
+	grid_view_free(&g);
 	if (status != EXIT_OK)
 		return status;
-	print_open_object(NULL);
-	print_string(PRINT_ANY, "undrained", "%s is in service", machine);
-	print_close_object();
-	print_nl();
-	return EXIT_OK;
+	return print_result("cancelled",
+			    member ? "%s stays in the grid" :
+				     "%s has left already; it joins again when its xosd restarts",
+			    machine, false);
+}
+
+int node_retire(struct args *args)
+{
+	struct machine_command c = { .machine = NULL };
+	enum machine_verdict verdict = MACHINE_WAIT;
+	unsigned long wait_s = WAIT_MAX_S;
+	bool cancel = false;
+	int status = parse(args, &c, &wait_s, "cancel", &cancel);
+
+	if (status == EXIT_OK && cancel)
+		return cancel_retirement(c.machine);
+	status = status ?: run(&c, true, wait_s, &verdict);
+	if (status != EXIT_OK)
+		return status;
+	if (verdict == MACHINE_REFUSED)
+		return fail(EXIT_REFUSED, "cannot retire %s: %s", c.machine, c.why);
+	if (verdict == MACHINE_UNFINISHED)
+		return fail(EXIT_TIMEOUT,
+			    "%s is not retired yet: %s. The grid continues: repeat the command to "
+			    "wait, or run \"xosctl node retire %s cancel\"",
+			    c.machine, c.why, c.machine);
+	return print_result("retired",
+			    "%s is retired; its agents may be disabled and its data removed",
+			    c.machine, true);
 }

@@ -3,26 +3,9 @@
 #ifndef _XOS_XOSCTL_MEMBERS_H
 #define _XOS_XOSCTL_MEMBERS_H
 
-#include <common/wire/generated/control.h>
-#include <grid/roster/detail.h>
+#include <grid/machines/view.h>
 
 #include "xosctl.h"
-
-/**
- * struct grid_member - one member
- * @node: as the agent sent it
- * @machine: its machine as text; empty if unknown
- * @detail: its own report, if @has_detail
- * @has_detail: false if it is down or runs an earlier release
- * @message: memory that @node and @detail point into
- */
-struct grid_member {
-	struct wire_ctl_ring_node node;
-	char machine[WIRE_CTL_NAME_MAX + 1];
-	struct wire_roster_detail detail;
-	bool has_detail;
-	void *message;
-};
 
 struct grid_members {
 	uint32_t n;
@@ -37,7 +20,20 @@ void members_free(struct grid_members *members);
 const char *member_level(const struct grid_member *m);
 enum print_color member_color(const struct grid_member *m);
 
-/* drain.c */
+/* doctor.c. Return: 0 if @addr accepts a connection, or an errno. */
+int tcp_error(const struct xos_addr *addr);
+
+/* Zeroed before the first use. @view borrows the other fields. */
+struct grid_view {
+	struct machine_view view;
+	struct grid_members members;
+	struct desired_state *state;
+};
+
+/* drain.c. Read or refresh @g, which is for grid_view_free() in any case. */
+int grid_view_get(struct grid_view *g);
+void grid_view_free(struct grid_view *g);
+int node_retire(struct args *args);
 int node_drain(struct args *args);
 int node_undrain(struct args *args);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* node: list the members of the grid, and retire dead ones. */
+/* node: list the members of the grid, and remove dead ones. */
 #include "members.h"
 
 #include <errno.h>
@@ -7,6 +7,8 @@
 #include <time.h>
 
 #include <common/net/resolve.h>
+#include <grid/machines/command.h>
+#include <grid/roster/name.h>
 
 #include "agent.h"
 #include "cmd/cmd.h"
@@ -65,6 +67,20 @@ enum print_color member_color(const struct grid_member *m)
 	return m->node.level == 0 ? COLOR_GOOD : m->node.level == 1 ? COLOR_WARN : COLOR_BAD;
 }
 
+static void show_busy(const struct wire_roster_detail *d)
+{
+	char list[MACHINE_REASONS_MAX] = "";
+	struct wire_roster_agent a;
+	size_t pos = 0;
+
+	while (wire_roster_agent_list_next(&d->agents, &pos, &a)) {
+		if (!a.silent && a.busy.len)
+			reason_add(list, sizeof(list), "%.*s", (int)a.busy.len, a.busy.data);
+	}
+	if (*list)
+		print_string(PRINT_ANY, "waiting-for", " (%s)", list);
+}
+
 static void show_detail(const struct wire_roster_detail *d)
 {
 	enum print_type where = print_options.details ? PRINT_ANY : PRINT_JSON;
@@ -76,6 +92,7 @@ static void show_detail(const struct wire_roster_detail *d)
 	if (d->drained) {
 		print_text("  drained");
 		print_bool(PRINT_JSON, "drained", NULL, true);
+		show_busy(d);
 	}
 	print_string(where, "version", "  version %s", text_of(d->version, text, sizeof(text)));
 	print_uint(PRINT_JSON, "uptime-ms", NULL, d->uptime_ms);
@@ -165,10 +182,41 @@ static int translate_host(const char **name, char address[XOS_ADDR_STR_MAX])
 	return status;
 }
 
+static bool vnoded_runs(const struct xos_addr *addr)
+{
+	return !tcp_error(addr);
+}
+
+/* xosd itself refuses a node that is unknown, ambiguous or running. */
+static int check_removal(const char *node, bool force, char warnings[MACHINE_REASONS_MAX])
+{
+	struct grid_view g = { .state = NULL };
+	int status = grid_view_get(&g);
+
+	view_for_each(m, &g.view) {
+		bool replaced;
+
+		if (status != EXIT_OK || !m->node.level || m->node.joining ||
+		    !member_has_name(m->machine, &m->node.id, &m->node.addr, node))
+			continue;
+		replaced = !view_find(&g.view, m->machine)->node.level;
+		if (!machine_remove_check(&g.view, replaced ? "" : m->machine,
+					  force ? NULL : vnoded_runs, warnings))
+			status = fail(
+				EXIT_REFUSED,
+				"cannot remove %s: %s. Start its xosd and run \"xosctl node retire "
+				"%s\", or stop its vnoded; if the machine hangs, add \"force\"",
+				m->machine, warnings, m->machine);
+	}
+	grid_view_free(&g);
+	return status;
+}
+
 static int remove_member(struct args *args)
 {
 	const char *name = args_next(args), *node = name;
-	char address[XOS_ADDR_STR_MAX];
+	char address[XOS_ADDR_STR_MAX], warnings[MACHINE_REASONS_MAX] = "";
+	bool force = args_match(args, "force");
 	int status;
 
 	if (!name)
@@ -176,11 +224,14 @@ static int remove_member(struct args *args)
 	status = args_end(args);
 	if (status == EXIT_OK && strchr(name, '.'))
 		status = translate_host(&node, address);
+	status = status ?: check_removal(node, force, warnings);
 	if (status == EXIT_OK)
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_node_remove, NULL, NULL,
 				       .node = bytes_str(node));
 	if (status != EXIT_OK)
 		return status;
+	if (*warnings)
+		fprintf(stderr, "Warning: %s.\n", warnings);
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "removed", "%s no longer counts as a member", name);
 	print_close_object();
@@ -191,12 +242,14 @@ static int remove_member(struct args *args)
 static const struct command commands[] = {
 	{ "show", "", "all members, including failed ones; -d adds version, disk and problems",
 	  show },
-	{ "remove", "NODE", "retire a failed node, given by machine, address or identity",
+	{ "remove", "NODE [ force ]", "remove a failed node, given by machine, address or identity",
 	  remove_member },
-	{ "drain", "MACHINE [ wait SECONDS ]",
+	{ "drain", "MACHINE [ wait SECONDS ] [ force ]",
 	  "move leaders and clients off a machine, and say whether it is safe to stop",
 	  node_drain },
 	{ "undrain", "MACHINE", "return a drained machine to service", node_undrain },
+	{ "retire", "MACHINE [ wait SECONDS ] [ cancel ]",
+	  "move keys, replicas, vips and the issuer key off a machine for good", node_retire },
 	{ 0 },
 };
 

@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include <common/wire/generated/control.h>
+#include <common/wire/generated/desired.h>
 
 #include "agent.h"
 #include "ring_balance.h"
@@ -127,14 +128,31 @@ static void leave_progress(const struct wire_ctl_ring_leaving *m)
 		fprintf(stderr, "leaving: %llu items sent, including updates\n", sent);
 }
 
+static int cancel_leave(void)
+{
+	int status = AGENT_REQUEST(AGENT_XOSD, desired_leave_cancel, NULL, NULL);
+
+	if (status != EXIT_OK)
+		return status;
+	print_open_object(NULL);
+	print_bool(PRINT_JSON, "left", NULL, false);
+	print_text("the node stays in the ring");
+	print_close_object();
+	print_nl();
+	return EXIT_OK;
+}
+
 /* The node goes on leaving when this program ends. */
 static int leave(struct args *args)
 {
 	const struct timespec pause = { .tv_nsec = LEAVE_LOOK_NS };
 	struct wire_ctl_ring_leaving m = { .left = false };
+	bool cancel = args_match(args, "cancel");
 	int status = args_end(args);
 	uint64_t shown = UINT64_MAX;
 
+	if (status == EXIT_OK && cancel)
+		return cancel_leave();
 	for (uint32_t polls = 0; status == EXIT_OK && !m.left; polls++) {
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_ring_leave, leaving_item, &m);
 		if (status != EXIT_OK || m.left)
@@ -159,7 +177,8 @@ static const struct command commands[] = {
 	{ "show", "", "list the nodes in ring order, with their key ranges", show },
 	{ "balance", "", "show how evenly the items are distributed", ring_balance },
 	{ "graph", "", "print the ring in Graphviz format", ring_graph },
-	{ "leave", "", "transfer this node's keys to a neighbour and leave the ring", leave },
+	{ "leave", "[ cancel ]", "transfer this node's keys to a neighbour and leave the ring",
+	  leave },
 	{ 0 },
 };
 

@@ -13,6 +13,7 @@
 
 #include <common/base/minmax.h>
 #include <overlay/ring/reconfigure/reconfigure.h>
+#include <overlay/ring/transfer/leave.h>
 
 /* Time between two attempts, and for the answer to an offer. */
 #define SHIFT_AGAIN_NS (400 * ENV_MS)
@@ -342,6 +343,16 @@ int ring_leave(struct ring *ring)
 	env_timer_set(ring->env, &ring->shift.timer, 0);
 	ring->shift.blocked_ns = 0;
 	ring->shift.leaving = true;
+	return 0;
+}
+
+int ring_leave_cancel(struct ring *ring)
+{
+	if (ring->state == RING_LEFT && !ring->shift.rejoin)
+		return -EALREADY;
+	if (ring->shift.leaving && ring->give.active && !ring->give.granting)
+		ring_give_abort(ring);
+	ring->shift.leaving = false;
 	return 0;
 }
 

@@ -57,7 +57,7 @@ def drain():
     client = sentinel_client()
     with Waiters(0) as waiters:
         since = now()
-        ctl(1, "node drain m0 wait 0")
+        ctl(1, "node drain m0 wait 0 force")
         waiters.leave(waiters.network, "ESHUTDOWN", since)
         shows("/healthz fails", lambda: get(HTTP, "/healthz"), "^503 drained")
         shows("the console shows it", lambda: get(HTTP + 1, "/"), ">m0</a></th><td[^>]*>drained")

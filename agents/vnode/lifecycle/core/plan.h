@@ -14,15 +14,17 @@
 /**
  * struct plan_member - what the grid knows about a member
  * @lost: its machine has been silent for too long, or was removed
- * @misplaced: its machine does not match a changed query
+ * @misplaced: its machine does not match a changed query, or is being retired
  * @rack: name of its rack
  * @site: name of its site
+ * @drained: its machine may stop at any time
  */
 struct plan_member {
 	bool lost;
 	bool misplaced;
 	const char *rack;
 	const char *site;
+	bool drained;
 };
 
 /* Indexes of members, or PLAN_NONE. @add is a learner, or PLAN_NEW for a further machine. */
@@ -42,5 +44,17 @@ bool plan_may_remove(const struct order_info *info, uint32_t member);
 
 /* Can the replica with @info be sure that the sender of @m has been removed from the group? */
 bool plan_may_retire(const struct order_info *info, const struct wire_deploy_orphan *m);
+
+/* What a claim does to a registered name if no vnoded that responds has its group. */
+enum plan_claim { PLAN_TAKE, PLAN_SUPERSEDE, PLAN_REFUSE };
+
+/* @silent of the registered @voters have not responded. @recovery: the new group has data. */
+enum plan_claim plan_claim(uint32_t voters, uint32_t silent, bool recovery);
+
+/*
+ * What keeps the drained machine of a replica from stopping, as the end of a sentence; or NULL.
+ * @successors: the other voters that have caught up, on machines that are not drained.
+ */
+const char *plan_drain_obstacle(const struct order_info *info, uint32_t successors);
 
 #endif

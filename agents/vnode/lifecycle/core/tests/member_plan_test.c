@@ -7,12 +7,12 @@
 
 #include <ctype.h>
 
-#include <vnode/lifecycle/plan.h>
+#include <vnode/lifecycle/core/plan.h>
 
 static struct order_info info;
 static struct plan_member facts[ORDER_MEMBERS_MAX];
 
-/* A letter for each member: Up, Silent, Lost or Misplaced; in lower case a learner. The first leads. */
+/* A letter for each member: Up, Silent, Lost, Drained or Misplaced; in lower case a learner. The first leads. */
 static void group(const char *members)
 {
 	static const char *const racks[] = { "a", "b", "c", "a", "d" };
@@ -26,7 +26,8 @@ static void group(const char *members)
 					    .roles = isupper(members[i]) ? ORDER_VOTER : 0 };
 		memset(&m->id, (int)m->tag, sizeof(m->id));
 		info.heard_ns[i] = state == 'S' || state == 'L' ? PLAN_SILENCE_NS : 0;
-		facts[i] = (struct plan_member){ state == 'L', state == 'M', racks[i], "" };
+		facts[i] = (struct plan_member){ state == 'L', state == 'M', racks[i], "",
+						 state == 'D' };
 	}
 }
 
@@ -43,6 +44,7 @@ static void test_next_step(void **state)
 		{ "UULs", 3, { PLAN_NONE, PLAN_NONE } }, { "UULl", 3, { PLAN_NONE, 3 } },
 		{ "UUUu", 3, { PLAN_NONE, 3 } },	 { "UUUUU", 3, { PLAN_NONE, 3 } },
 		{ "USUUU", 3, { PLAN_NONE, 1 } },	 { "UMS", 1, { PLAN_NONE, PLAN_NONE } },
+		{ "UUDUU", 3, { PLAN_NONE, 2 } },	 { "UMD", 2, { PLAN_NONE, PLAN_NONE } },
 	};
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {

@@ -12,12 +12,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/assert.h>
 #include <common/base/crc32c.h>
-#include <common/daemon/health.h>
-#include <common/daemon/log.h>
+#include <common/base/mutant.h>
 #include <common/wire/generated/control.h>
+#include <grid/desired/maintenance.h>
+#include <grid/host/host.h>
 
-#include "names.h"
+#include "listing.h"
 #include "plan.h"
 
 /* Pauses of a group after a turn: that changed something, and that could not. */
@@ -30,13 +32,15 @@
 
 /**
  * struct reconciler - the current turn
- * @d: daemon
+ * @config: from reconciler_create()
+ * @host: the agent
  * @busy: a turn is in progress
  * @group: whose
  * @listing: its entry
  * @dirty: @listing has to be stored
  * @members: its members when the turn began
  * @addrs: their addresses
+ * @machines: their machines; empty if unknown
  * @sites: their sites
  * @racks: their racks
  * @in_roster: for each member of @listing
@@ -44,17 +48,18 @@
  * @swept: version of the desired state that has no obsolete entries
  * @placement: query for machines
  * @roster: query for the members of the grid
- * @claim: takes the name from an entry of another group
  * @update: stores @listing
  */
 struct reconciler {
-	struct vnoded *d;
+	struct reconcile_config config;
+	struct grid_host *host;
 	bool busy;
 	uint64_t group;
 	struct listing listing;
 	bool dirty;
 	struct order_members members;
 	struct xos_addr addrs[ORDER_MEMBERS_MAX];
+	char machines[ORDER_MEMBERS_MAX][PLACEMENT_NAME_MAX];
 	char sites[ORDER_MEMBERS_MAX][PLACEMENT_NAME_MAX];
 	char racks[ORDER_MEMBERS_MAX][PLACEMENT_NAME_MAX];
 	bool in_roster[WIRE_VN_MEMBERS_MAX];
@@ -62,18 +67,33 @@ struct reconciler {
 	uint64_t swept;
 	struct placement placement;
 	struct ask roster;
-	struct name_claim claim;
 	struct desired_update update;
 };
 
-#define SET_PROBLEM(r, ...) snprintf((r)->grid.problem, sizeof((r)->grid.problem), __VA_ARGS__)
+#define SET_PROBLEM(r, ...) snprintf((r)->grid->problem, sizeof((r)->grid->problem), __VA_ARGS__)
+
+static bool next_group(const struct reconciler *c, struct reconcile_group *r)
+{
+	return c->config.ops->next(c->config.ctx, r);
+}
+
+/* The replica whose turn it is may have been closed during a request. */
+static bool turn_group(const struct reconciler *c, struct reconcile_group *r)
+{
+	xassert(c->busy);
+	for (r->grid = NULL; next_group(c, r);) {
+		if (r->info.id == c->group)
+			return true;
+	}
+	return false;
+}
 
 static void turn_end(struct reconciler *c, uint64_t pause_ns)
 {
-	struct replica *r = replica_by_id(c->d, c->group);
+	struct reconcile_group r;
 
-	if (r)
-		r->grid.turn_ns = vnoded_now(c->d) + pause_ns;
+	if (turn_group(c, &r))
+		r.grid->turn_ns = env_now(c->host->env) + pause_ns;
 	c->busy = false;
 }
 
@@ -84,16 +104,20 @@ static void stored(void *ctx, int err, struct bytes why)
 
 static void store(struct reconciler *c)
 {
-	if (c->group ? registry_observe(c->d, &c->update, &c->listing) :
-		       registry_update(c->d, &c->update, &c->listing, 0))
+	if (c->group ? listing_observe(c->config.desired, &c->update, &c->listing) :
+		       listing_update(c->config.desired, &c->update, &c->listing, 0))
 		turn_end(c, AGAIN_NS);
 }
 
-static bool may_change(const struct replica *r, struct order_info *info)
+static bool may_change(const struct reconcile_group *r)
 {
-	order_group_info(r->group, info);
-	return r->role == ORDER_LEADER && !info->changing && !r->change && !r->removal &&
-	       !r->upgrade && *replica_name(r) && !*r->grid.alias;
+	return r->leads && !r->info.changing && !r->occupied && *r->name && !*r->grid->alias;
+}
+
+static bool is_retiring(const struct reconciler *c, const char *machine)
+{
+	return machine_retiring(desired_current(c->config.desired), machine) &&
+	       !MUTANT(retire_keeps_replicas);
 }
 
 static bool is_silent(const struct order_info *info, uint32_t i)
@@ -105,7 +129,7 @@ static bool is_silent(const struct order_info *info, uint32_t i)
 
 static bool placed_by_hand(const struct reconciler *c)
 {
-	return !c->listing.replicas && !*c->d->config.spares;
+	return !c->listing.replicas && !*c->config.spares;
 }
 
 static bool is_lost(struct reconciler *c, const struct order_info *info, uint32_t i)
@@ -119,8 +143,8 @@ static bool is_lost(struct reconciler *c, const struct order_info *info, uint32_
 	if (placed_by_hand(c))
 		return info->heard_ns[i] >= REPORT_NS;
 	/* A machine that is only slow, or briefly away, must not cost a transfer of all state. */
-	return info->heard_ns[i] >= c->d->config.replace_after_s * ENV_SEC &&
-	       detector_state(c->d, &info->members.v[i].id) != SUSPECT_SUSPECTED;
+	return info->heard_ns[i] >= *c->config.replace_after_s * ENV_SEC &&
+	       !c->config.ops->suspected(c->config.ctx, &info->members.v[i].id);
 }
 
 static const struct placement_machine *machine_at(const struct placement *p,
@@ -159,8 +183,8 @@ static bool choose(const struct reconciler *c, int leaving, uint32_t attempt, st
 }
 
 /* Return: whether a change has begun. */
-static bool carry_out(struct reconciler *c, struct replica *r, const struct order_info *info,
-		      struct plan plan, bool lost)
+static bool carry_out(struct reconciler *c, const struct reconcile_group *r, struct plan plan,
+		      bool lost)
 {
 	struct wire_vn_change m = { .has_add = plan.add != PLAN_NONE,
 				    .has_remove = plan.remove != PLAN_NONE };
@@ -171,33 +195,35 @@ static bool carry_out(struct reconciler *c, struct replica *r, const struct orde
 	if (plan.add >= 0)
 		m.add = c->addrs[plan.add];
 	xos_addr_format(&m.remove, old);
-	if (placed_by_hand(c)) {
+	if (lost && placed_by_hand(c)) {
 		SET_PROBLEM(r,
 			    "the replica at %s is down; to have it replaced, run 'xosctl vnode"
 			    " place %s replicas %u'",
 			    old, c->listing.name, c->listing.n);
 		return false;
 	}
-	if (plan.add == PLAN_NEW && !choose(c, plan.remove, r->grid.attempts++, &m.add)) {
+	if (plan.add == PLAN_NEW && !choose(c, plan.remove, r->grid->attempts++, &m.add)) {
 		SET_PROBLEM(r, "no machine can take %s%s; add one, or see 'xosctl vnode place'",
 			    m.has_remove ? "the replica of " : "a further replica",
 			    m.has_remove ? old : "");
-		r->grid.attempts = 0;
+		r->grid->attempts = 0;
 		return false;
 	}
 	xos_addr_format(&m.add, new);
 	if (lost && m.has_add)
-		log_say(ENV_WARN,
+		env_log(c->host->env, ENV_WARN, ENV_SUB_MAIN,
 			"%s: %s has been silent for %llu s; replacing its replica with one at %s",
 			c->listing.name, old,
-			(unsigned long long)(info->heard_ns[plan.remove] / ENV_SEC), new);
+			(unsigned long long)(r->info.heard_ns[plan.remove] / ENV_SEC), new);
 	else
-		log_say(ENV_INFO, "%s: changing the replicas: add %s, remove %s", c->listing.name,
+		env_log(c->host->env, ENV_INFO, ENV_SUB_MAIN,
+			"%s: changing the replicas: add %s, remove %s", c->listing.name,
 			m.has_add ? new : "none", m.has_remove ? old : "none");
-	if (r->grid.attempts <= 1)
-		r->grid.problem[0] = '\0';
-	c->d->replaced += lost && m.has_add;
-	change_begin(r, 0, &m);
+	if (r->grid->attempts <= 1)
+		r->grid->problem[0] = '\0';
+	for (uint32_t i = 0; plan.add == PLAN_NEW && i < c->members.n; i++)
+		xassert(!xos_addr_eq(&m.add, &c->addrs[i]));
+	c->config.ops->change(c->config.ctx, r->grid, &m, lost && m.has_add);
 	return true;
 }
 
@@ -206,7 +232,7 @@ static bool turn_valid(const struct reconciler *c, const struct order_info *info
 {
 	struct listing now;
 
-	registry_find(c->d, bytes_str(c->listing.name), &now);
+	listing_find(c->config.desired, bytes_str(c->listing.name), &now);
 	for (uint32_t i = 0; i < info->members.n; i++) {
 		if (info->members.v[i].tag != c->members.v[i].tag)
 			return false;
@@ -215,42 +241,59 @@ static bool turn_valid(const struct reconciler *c, const struct order_info *info
 	       now.replicas == c->listing.replicas && !strcmp(now.where, c->listing.where);
 }
 
+/* A group without a spec changes only for a member that is lost or retiring. */
+static bool step_allowed(const struct reconciler *c, struct plan plan,
+			 const struct plan_member *facts)
+{
+	if (plan.remove == PLAN_NONE)
+		return plan.add != PLAN_NONE && c->listing.replicas;
+	if (facts[plan.remove].lost)
+		return true;
+	/* An old copy of the desired state may ask for fewer replicas than are wanted now. */
+	if (!desired_fresh(c->config.desired) && !MUTANT(place_follows_stale_spec))
+		return false;
+	return c->listing.replicas || facts[plan.remove].misplaced;
+}
+
 static void decide(void *ctx, int err, struct bytes why)
 {
 	struct reconciler *c = ctx;
-	struct replica *r = replica_by_id(c->d, c->group);
+	const struct desired_state *state = desired_current(c->config.desired);
 	struct plan_member facts[ORDER_MEMBERS_MAX] = { 0 };
-	bool misplaced = false, lost, begun = false;
-	struct order_info info;
+	bool misplaced = false, begun = false;
+	struct reconcile_group group, *r = &group;
 	struct plan plan;
 
-	if (!r || !may_change(r, &info) || !turn_valid(c, &info)) {
+	if (!turn_group(c, r) || !may_change(r) || !turn_valid(c, &r->info)) {
 		turn_end(c, NEXT_NS);
 		return;
 	}
 	/* An incomplete result has usable machines, but does not show that a member is misplaced. */
 	for (uint32_t i = 0; i < c->members.n; i++) {
-		facts[i].lost = is_lost(c, &info, i);
+		bool retiring = is_retiring(c, c->machines[i]);
+
+		facts[i].lost = is_lost(c, &r->info, i);
 		facts[i].misplaced = c->listing.moving && !err &&
 				     !machine_at(&c->placement, &c->addrs[i]);
+		misplaced |= facts[i].misplaced;
+		facts[i].misplaced |= retiring;
+		facts[i].drained = desired_find(state, DESIRED_DRAIN, c->machines[i]);
 		facts[i].site = c->sites[i];
 		facts[i].rack = c->racks[i];
-		misplaced |= facts[i].misplaced;
 	}
-	plan = plan_next(&info, facts, c->listing.replicas ?: c->listing.n);
-	lost = plan.remove >= 0 && facts[plan.remove].lost;
-	if (lost || (c->listing.replicas && (plan.add != PLAN_NONE || plan.remove != PLAN_NONE)))
-		begun = carry_out(c, r, &info, plan, lost);
+	plan = plan_next(&r->info, facts, c->listing.replicas ?: c->listing.n);
+	if (step_allowed(c, plan, facts))
+		begun = carry_out(c, r, plan, plan.remove >= 0 && facts[plan.remove].lost);
 	else
-		r->grid.problem[0] = '\0';
+		r->grid->problem[0] = '\0';
 	if (c->listing.moving && !err && !misplaced) {
 		c->listing.moving = false;
 		c->dirty = true;
 	}
-	if (c->dirty && desired_fresh(c->d->agent.desired))
+	if (c->dirty && desired_fresh(c->config.desired))
 		store(c);
 	else
-		turn_end(c, begun && r->grid.attempts <= 1 ? NEXT_NS : AGAIN_NS);
+		turn_end(c, begun && r->grid->attempts <= 1 ? NEXT_NS : AGAIN_NS);
 }
 
 /* --- 2: queries to xosd ----------------------------------------------------------------- */
@@ -259,7 +302,7 @@ static void find_machines(struct reconciler *c, const char *query,
 			  void (*done)(void *ctx, int err, struct bytes why))
 {
 	c->placement.done = done;
-	if (placement_start(c->d->agent.desired, &c->placement, bytes_str(query)))
+	if (placement_start(c->config.desired, &c->placement, bytes_str(query)))
 		turn_end(c, AGAIN_NS);
 }
 
@@ -289,7 +332,7 @@ static void roster_done(void *ctx, int err, struct bytes why)
 		m->in_roster = c->in_roster[i] || !machine_at(&c->placement, &m->addr);
 		m->checked = c->dirty = true;
 	}
-	find_machines(c, c->listing.replicas ? c->listing.where : c->d->config.spares, decide);
+	find_machines(c, c->listing.replicas ? c->listing.where : c->config.spares, decide);
 }
 
 static void members_found(void *ctx, int err, struct bytes why)
@@ -302,6 +345,10 @@ static void members_found(void *ctx, int err, struct bytes why)
 		const struct placement_machine *found = machine_at(&c->placement, &c->addrs[i]);
 		struct listing_member *m = listing_member(&c->listing, &c->addrs[i]);
 
+		string_set(c->machines[i], sizeof(c->machines[i]),
+			   bytes_str(found ? found->name :
+				     m	   ? m->machine :
+					     ""));
 		string_set(c->sites[i], sizeof(c->sites[i]), bytes_str(found ? found->site : ""));
 		string_set(c->racks[i], sizeof(c->racks[i]), bytes_str(found ? found->rack : ""));
 		if (found && m && strcmp(m->machine, found->name)) {
@@ -311,27 +358,32 @@ static void members_found(void *ctx, int err, struct bytes why)
 	}
 	memset(c->in_roster, 0, sizeof(c->in_roster));
 	if (wire_ctl_ring_show_encode(&(struct wire_ctl_ring_show){ .seq = 1, .all = true }, &b) ||
-	    ask_begin(&c->roster, c->d->config.agent.run_dir, buf_bytes(&b)))
+	    host_ask_begin(c->host, &c->roster, buf_bytes(&b)))
 		turn_end(c, AGAIN_NS);
 }
 
 /* --- 1: the entry ----------------------------------------------------------------------- */
 
-static void claimed(void *ctx, int err, const char *why)
+void reconciler_claimed(struct reconciler *c, int err)
 {
-	struct reconciler *c = ctx;
-	struct replica *r = replica_by_id(c->d, c->group);
+	struct reconcile_group r;
 
-	if (r && err == -EEXIST)
+	if (turn_group(c, &r) && err == -EEXIST)
 		SET_PROBLEM(
-			r, "the grid routes this name to another virtual node; back up one of them,"
-			   " and delete it on a machine that has a replica of it");
-	name_claim_end(&c->claim, false);
+			&r,
+			"the grid routes this name to another virtual node; back up one of them,"
+			" and delete it on a machine that has a replica of it");
 	turn_end(c, AGAIN_NS);
 }
 
-static bool needs_change(const struct listing *l, const struct order_info *info)
+static bool needs_change(const struct reconciler *c, const struct order_info *info)
 {
+	const struct listing *l = &c->listing;
+
+	for (uint32_t i = 0; i < l->n; i++) {
+		if (is_retiring(c, l->members[i].machine))
+			return true;
+	}
 	for (uint32_t i = 0; i < info->members.n; i++) {
 		if (is_silent(info, i))
 			return true;
@@ -339,41 +391,41 @@ static bool needs_change(const struct listing *l, const struct order_info *info)
 	return l->replicas && (l->moving || l->n != l->replicas || info->members.n != l->n);
 }
 
-static bool lookup_due(struct replica *r, const struct listing *l)
+static bool lookup_due(const struct reconcile_group *r, const struct listing *l, uint64_t now)
 {
-	uint64_t now = vnoded_now(r->d);
 	bool checked = true;
 
 	for (uint32_t i = 0; i < l->n; i++)
 		checked &= l->members[i].checked;
-	if (checked || now < r->grid.lookup_ns)
+	if (checked || now < r->grid->lookup_ns)
 		return false;
-	r->grid.lookup_ns = now + (ENV_SEC << r->grid.lookups);
-	r->grid.lookups += r->grid.lookups < LOOKUP_DOUBLINGS;
+	r->grid->lookup_ns = now + (ENV_SEC << r->grid->lookups);
+	r->grid->lookups += r->grid->lookups < LOOKUP_DOUBLINGS;
 	return true;
 }
 
-static void turn_begin(struct reconciler *c, struct replica *r, const struct order_info *info)
+static void turn_begin(struct reconciler *c, const struct reconcile_group *r)
 {
-	const struct desired *desired = c->d->agent.desired;
+	const struct order_info *info = &r->info;
+	const struct desired *desired = c->config.desired;
 	struct listing *l = &c->listing;
-	bool listed = registry_find(c->d, bytes_str(replica_name(r)), l);
-	bool contested = listed && l->group != r->id;
+	bool listed = listing_find(c->config.desired, bytes_str(r->name), l);
+	bool contested = listed && l->group != info->id;
 
+	xassert(!c->busy && may_change(r));
 	c->busy = true;
-	c->group = l->group = r->id;
+	c->group = l->group = info->id;
 	c->dirty = listing_set_members(l, &info->members) || l->outdated ||
 		   l->origin != desired_current(desired)->origin;
 	if (!listed)
-		l->creator = *vnoded_addr(c->d);
+		l->creator = c->config.self;
 	if (contested) {
-		c->claim.listing = *l;
-		name_claim(c->d, &c->claim);
+		c->config.ops->claim(c->config.ctx, l);
 	} else if (c->dirty && desired_fresh(desired)) {
-		r->grid.attempts = r->grid.lookups = 0;
-		r->grid.lookup_ns = 0;
+		r->grid->attempts = r->grid->lookups = 0;
+		r->grid->lookup_ns = 0;
 		store(c);
-	} else if (needs_change(l, info) || lookup_due(r, l)) {
+	} else if (needs_change(c, info) || lookup_due(r, l, env_now(c->host->env))) {
 		c->members = info->members;
 		for (uint32_t i = 0; i < c->members.n; i++)
 			c->addrs[i] = c->members.v[i].addr;
@@ -381,7 +433,7 @@ static void turn_begin(struct reconciler *c, struct replica *r, const struct ord
 		c->placement.seed = crc32c(0, l->name, strlen(l->name));
 		find_machines(c, "", members_found);
 	} else {
-		r->grid.problem[0] = '\0';
+		r->grid->problem[0] = '\0';
 		turn_end(c, NEXT_NS);
 	}
 }
@@ -389,13 +441,14 @@ static void turn_begin(struct reconciler *c, struct replica *r, const struct ord
 /* Remove an entry whose group has a tombstone. */
 static void sweep(struct reconciler *c)
 {
-	const struct desired_state *state = desired_current(c->d->agent.desired);
+	const struct desired_state *state = desired_current(c->config.desired);
 
-	if (c->swept == state->version || !desired_fresh(c->d->agent.desired))
+	if (c->swept == state->version || !desired_fresh(c->config.desired))
 		return;
 	c->swept = state->version;
-	desired_for_each(e, state, REGISTRY_KIND) {
-		if (registry_find(c->d, bytes_str(e->name), &c->listing) || !c->listing.ended)
+	desired_for_each(e, state, VNODE_KIND) {
+		if (listing_find(c->config.desired, bytes_str(e->name), &c->listing) ||
+		    !c->listing.ended)
 			continue;
 		c->busy = true;
 		c->group = 0;
@@ -404,70 +457,61 @@ static void sweep(struct reconciler *c)
 	}
 }
 
-static void report_problems(struct vnoded *d)
+static void report_problems(struct reconciler *c)
 {
-	struct replica *r;
+	struct reconcile_group r = { .grid = NULL };
 
-	cds_list_for_each_entry(r, &d->replicas, node) {
-		if (r->role != ORDER_LEADER && !*r->grid.alias)
-			r->grid.problem[0] = '\0';
-		if (!*r->grid.problem)
+	while (next_group(c, &r)) {
+		if (!r.leads && !*r.grid->alias)
+			r.grid->problem[0] = '\0';
+		if (!*r.grid->problem || MUTANT(place_hides_shortage))
 			continue;
-		health_report(HEALTH_vnode_placement, HEALTH_WARNING, "virtual node %s: %s",
-			      replica_name(r), r->grid.problem);
+		health_set(c->host->health, HEALTH_vnode_placement, HEALTH_WARNING,
+			   "virtual node %s: %s", r.name, r.grid->problem);
 		return;
 	}
-	health_clear(HEALTH_vnode_placement,
+	health_unset(c->host->health, HEALTH_vnode_placement,
 		     "no virtual node that is led here waits for a machine");
 }
 
-/* The group that has waited longest, and its state. */
-static struct replica *next_due(struct vnoded *d, uint64_t now, struct order_info *info)
+/* The group that has waited longest. */
+static bool next_due(const struct reconciler *c, uint64_t now, struct reconcile_group *next)
 {
-	struct replica *r, *next = NULL;
+	struct reconcile_group r = { .grid = NULL };
 
-	cds_list_for_each_entry(r, &d->replicas, node) {
-		if (r->grid.turn_ns <= (next ? next->grid.turn_ns : now) && may_change(r, info))
-			next = r;
+	for (next->grid = NULL; next_group(c, &r);) {
+		if (r.grid->turn_ns <= (next->grid ? next->grid->turn_ns : now) && may_change(&r))
+			*next = r;
 	}
-	if (next)
-		order_group_info(next->group, info);
-	return next;
+	return next->grid;
 }
 
 void reconciler_poll(struct reconciler *c)
 {
-	uint64_t now = vnoded_now(c->d);
-	struct order_info info;
+	uint64_t now = env_now(c->host->env);
+	struct reconcile_group r;
 
-	report_problems(c->d);
+	report_problems(c);
 	if (!c->busy)
 		sweep(c);
-	while (!c->busy && registry_in_use(c->d)) {
-		struct replica *r = next_due(c->d, now, &info);
-
-		if (!r)
-			break;
-		turn_begin(c, r, &info);
-	}
+	while (!c->busy && *desired_machine(c->config.desired) && next_due(c, now, &r))
+		turn_begin(c, &r);
 }
 
-struct reconciler *reconciler_create(struct vnoded *d)
+struct reconciler *reconciler_create(const struct reconcile_config *config)
 {
 	struct reconciler *c = calloc(1, sizeof(*c));
 
 	if (!c)
 		return NULL;
-	c->d = d;
+	c->config = *config;
+	c->host = desired_host(config->desired);
 	c->placement.agent = "vnoded";
 	c->placement.used = c->addrs;
-	c->roster.env = d->agent.env;
 	c->roster.item = roster_item;
 	c->roster.done = roster_done;
-	c->claim.recovery = true;
-	c->claim.done = claimed;
 	c->update.done = stored;
-	c->placement.ctx = c->roster.ctx = c->claim.ctx = c->update.ctx = c;
+	c->placement.ctx = c->roster.ctx = c->update.ctx = c;
 	return c;
 }
 
@@ -476,8 +520,7 @@ void reconciler_destroy(struct reconciler *c)
 	if (!c)
 		return;
 	placement_cancel(&c->placement);
-	ask_end(&c->roster);
-	name_claim_end(&c->claim, false);
+	host_ask_end(c->host, &c->roster);
 	desired_update_cancel(&c->update);
 	free(c);
 }

@@ -4,14 +4,17 @@
  * only if there is no placement or its contact node is gone. Every write is conditional and needs
  * the store's quorum, so a machine that is cut off changes nothing.
  */
-#include "local.h"
+#include "planner.h"
 
+#include <errno.h>
 #include <stdlib.h>
 
+#include <common/base/assert.h>
 #include <common/base/crc32c.h>
+#include <common/base/mutant.h>
+#include <grid/desired/maintenance.h>
 #include <grid/desired/placement.h>
-#include <common/daemon/log.h>
-#include <common/net/resolve.h>
+#include <grid/host/host.h>
 #include <dserver/grid/plan.h>
 
 #define SEARCH_NS	  (5 * ENV_SEC)
@@ -44,6 +47,9 @@ enum search_step { SEARCH_IDLE, SEARCH_RUNNING, SEARCH_MATCHING };
 
 /**
  * struct planner - this agent's part in the placement of one vip
+ * @desired: the agent's copy of the desired state
+ * @env: environment
+ * @name: of the vip's entries
  * @step: of the search
  * @in_flight: @search has not ended
  * @err: its result
@@ -63,6 +69,9 @@ enum search_step { SEARCH_IDLE, SEARCH_RUNNING, SEARCH_MATCHING };
  * @update: request to the store
  */
 struct planner {
+	struct desired *desired;
+	struct env *env;
+	char name[XOS_ADDR_STR_MAX];
 	enum search_step step;
 	bool in_flight;
 	int err;
@@ -81,11 +90,6 @@ struct planner {
 	struct placement search;
 	struct desired_update update;
 };
-
-static bool is_contact(const struct local_vip *v)
-{
-	return local_serves(v) && v->group->self_contact;
-}
 
 static void track_placement(struct planner *p, const struct vip_placement *placement)
 {
@@ -111,15 +115,14 @@ static void search_done(void *ctx, int err, struct bytes why)
 	p->err = err;
 }
 
-static void search_start(struct local_vip *v, enum search_step step, struct bytes query)
+static void search_start(struct planner *p, const struct planner_view *v, enum search_step step,
+			 struct bytes query)
 {
-	struct planner *p = v->planner;
-
-	for (uint32_t i = 0; i < v->placement.n; i++)
-		p->used[i] = v->placement.members[i].addr;
-	p->search.used_n = v->placement.n;
+	for (uint32_t i = 0; i < v->placement->n; i++)
+		p->used[i] = v->placement->members[i].addr;
+	p->search.used_n = v->placement->n;
 	p->step = step;
-	p->err = placement_start(v->all->agent->desired, &p->search, query);
+	p->err = placement_start(p->desired, &p->search, query);
 	p->in_flight = !p->err;
 }
 
@@ -132,27 +135,30 @@ static bool search_found(const struct planner *p, const struct xos_addr *addr)
 	return false;
 }
 
-static void take_running(struct local_vip *v, uint64_t now)
+static void take_running(struct planner *p, const struct planner_view *v, uint64_t now)
 {
-	struct planner *p = v->planner;
-
 	p->machines = p->search.n;
-	for (struct tracked *t = p->tracked; t < p->tracked + v->placement.n; t++)
+	for (struct tracked *t = p->tracked; t < p->tracked + v->placement->n; t++)
 		t->missing_ns = search_found(p, &t->addr) ? 0 : t->missing_ns ?: now;
 }
 
-/* The members of a vip need addresses of one family that the others can reach. */
-static bool can_tunnel(const struct local_vip *v, const struct xos_addr *addr)
+static bool is_v4(const struct xos_addr *addr)
 {
-	const struct xos_addr *model = v->placement.n ? &v->placement.contact :
-							&v->all->kernel->self;
+	static const uint8_t mapped[] = { [10] = 0xff, 0xff };
 
-	return !xos_addr_is_loopback(addr) && resolve_is_v4(addr) == resolve_is_v4(model);
+	return !memcmp(addr->ip, mapped, sizeof(mapped));
 }
 
-static void take_matching(struct local_vip *v, uint64_t now)
+/* The members of a vip need addresses of one family that the others can reach. */
+static bool can_tunnel(const struct planner_view *v, const struct xos_addr *addr)
 {
-	struct planner *p = v->planner;
+	const struct xos_addr *model = v->placement->n ? &v->placement->contact : &v->self;
+
+	return !xos_addr_is_loopback(addr) && is_v4(addr) == is_v4(model);
+}
+
+static void take_matching(struct planner *p, const struct planner_view *v, uint64_t now)
+{
 	bool doubt = false;
 
 	p->candidates_n = 0;
@@ -160,13 +166,13 @@ static void take_matching(struct local_vip *v, uint64_t now)
 		const struct placement_machine *m = &p->search.machines[i];
 		char *name = memcpy(p->names[p->candidates_n], m->name, sizeof(m->name));
 
-		if (*name && vip_spec_allows(&v->spec, bytes_str(name), &m->addr) &&
+		if (*name && vip_spec_allows(v->spec, bytes_str(name), &m->addr) &&
 		    can_tunnel(v, &m->addr))
 			p->candidates[p->candidates_n++] =
 				(struct wire_vip_member){ .name = bytes_str(name),
 							  .addr = m->addr };
 	}
-	for (uint32_t i = 0; i < v->placement.n; i++) {
+	for (uint32_t i = 0; i < v->placement->n; i++) {
 		struct tracked *t = &p->tracked[i];
 
 		if (search_found(p, &t->addr))
@@ -177,21 +183,18 @@ static void take_matching(struct local_vip *v, uint64_t now)
 	p->step = SEARCH_IDLE;
 	p->searched = doubt ? 0 : p->search_version;
 	p->searched_ns = now;
-	p->search_ns =
-		now + SEARCH_NS * (local_serves(v) ? 1 : 1 + p->machines / OUTSIDE_SEARCHERS);
+	p->search_ns = now + SEARCH_NS * (v->serves ? 1 : 1 + p->machines / OUTSIDE_SEARCHERS);
 }
 
-static void search_advance(struct local_vip *v, uint64_t now)
+static void search_advance(struct planner *p, const struct planner_view *v, uint64_t now)
 {
-	struct planner *p = v->planner;
-
 	if (p->in_flight)
 		return;
 	if (p->step == SEARCH_IDLE) {
 		if (now < p->search_ns && (p->err || p->searched == v->spec_version))
 			return;
 		p->search_version = v->spec_version;
-		search_start(v, SEARCH_RUNNING, bytes_str(""));
+		search_start(p, v, SEARCH_RUNNING, bytes_str(""));
 		return;
 	}
 	if (p->err) {
@@ -200,11 +203,11 @@ static void search_advance(struct local_vip *v, uint64_t now)
 		return;
 	}
 	if (p->step == SEARCH_RUNNING)
-		take_running(v, now);
-	if (p->step == SEARCH_RUNNING && v->spec.query.len)
-		search_start(v, SEARCH_MATCHING, v->spec.query);
+		take_running(p, v, now);
+	if (p->step == SEARCH_RUNNING && v->spec->query.len)
+		search_start(p, v, SEARCH_MATCHING, v->spec->query);
 	else
-		take_matching(v, now);
+		take_matching(p, v, now);
 }
 
 /* Results are discarded while this agent has no use for them, so that none is old when it has. */
@@ -219,77 +222,40 @@ static void search_reset(struct planner *p)
 
 /* --- the contact node -------------------------------------------------------------------- */
 
-static void apply_members(struct local_vip *v)
-{
-	struct group_member list[VIP_MEMBERS_MAX];
-
-	for (uint32_t i = 0; i < v->placement.n; i++) {
-		const struct wire_vip_member *m = &v->placement.members[i];
-		const struct wire_vip_override o = vip_spec_override(&v->spec, m->name);
-
-		list[i] = (struct group_member){
-			.name_len = (uint8_t)m->name.len,
-			.addr = m->addr,
-			.weight = o.weight,
-			.state = o.drain || m->leaving ? WIRE_DS_MEMBER_STATE_DRAINING :
-							 WIRE_DS_MEMBER_STATE_ACTIVE,
-			.deadline_s = o.has_deadline_s ? o.deadline_s : v->spec.deadline_s,
-		};
-		memcpy(list[i].name, m->name.data, m->name.len);
-	}
-	dserver_members_set(v->all->core, &v->addr, list, v->placement.n);
-}
-
-static uint32_t member_state(const struct local_vip *v, const struct group_member *m)
-{
-	if (!m || (!m->boot && m->life != WIRE_DS_MEMBER_LIFE_FAILED))
-		return WIRE_VIP_STATE_STARTING;
-	if (m->life != WIRE_DS_MEMBER_LIFE_ALIVE)
-		return WIRE_VIP_STATE_DOWN;
-	if (m->state == WIRE_DS_MEMBER_STATE_DRAINING)
-		return m->has_left && !m->left ? WIRE_VIP_STATE_DRAINED : WIRE_VIP_STATE_DRAINING;
-	if (local_member_fault(v, m))
-		return WIRE_VIP_STATE_UNHEALTHY;
-	return m->reported && paths_state(v, m->number) != PATH_PENDING ? WIRE_VIP_STATE_SERVING :
-									  WIRE_VIP_STATE_STARTING;
-}
-
-static void observe_group(struct local_vip *v, struct vip_plan *plan, uint64_t now)
+static void observe_group(struct planner *p, const struct planner_view *v, struct vip_plan *plan,
+			  uint64_t now)
 {
 	struct vip_placement *next = &plan->placement;
 
-	if (!xos_addr_eq(&next->contact, &v->group->contact))
+	if (!xos_addr_eq(&next->contact, &v->self))
 		next->standby = next->contact;
-	next->contact = v->group->contact;
-	next->announced = v->uplink.held && !*v->uplink.fault;
+	next->contact = v->self;
+	next->announced = v->announced;
 	next->applied = v->spec_version;
 	for (uint32_t i = 0; i < next->n; i++) {
-		struct tracked *t = &v->planner->tracked[i];
-		const struct group_member *m = group_find_addr(v->group, &t->addr);
-		bool failed = !m || m->life == WIRE_DS_MEMBER_LIFE_FAILED;
+		struct tracked *t = &p->tracked[i];
+		const struct planner_member *m = &v->members[i];
 		uint64_t down;
 
-		t->down_ns = m && m->life == WIRE_DS_MEMBER_LIFE_ALIVE ? 0 : t->down_ns ?: now;
+		t->down_ns = m->alive ? 0 : t->down_ns ?: now;
 		down = t->down_ns ? now - t->down_ns : 0;
-		next->members[i].state = member_state(v, m);
+		next->members[i].state = m->state;
 		plan->facts[i].lost = down >= LOST_NS;
-		plan->facts[i].expired = down >= (failed ? EXPIRED_NS : 10 * EXPIRED_NS);
-		plan->facts[i].fitness = m ? m->health.fitness : 0;
+		plan->facts[i].expired = down >= (m->failed ? EXPIRED_NS : 10 * EXPIRED_NS);
+		plan->facts[i].fitness = m->fitness;
 	}
 }
 
 /* --- the other agents -------------------------------------------------------------------- */
 
-bool planner_found_none(const struct local_vip *v)
+bool planner_found_none(const struct planner *p)
 {
-	return v->planner && v->planner->searched && !v->planner->candidates_n;
+	return p && p->searched && !p->candidates_n;
 }
 
-bool planner_abandoned(const struct local_vip *v)
+bool planner_abandoned(const struct planner *p, const struct vip_placement *placement)
 {
-	const struct planner *p = v->planner;
-
-	for (uint32_t i = 0; p && i < v->placement.n; i++) {
+	for (uint32_t i = 0; p && i < placement->n; i++) {
 		if (!p->tracked[i].missing_ns ||
 		    p->searched_ns < p->tracked[i].missing_ns + LOST_NS)
 			return false;
@@ -298,48 +264,51 @@ bool planner_abandoned(const struct local_vip *v)
 }
 
 /* Return: whether the vip needs a new contact node. Members decide that as long as one runs. */
-static bool observe_searches(struct local_vip *v, struct vip_plan *plan)
+static bool observe_searches(struct planner *p, const struct planner_view *v, struct vip_plan *plan)
 {
 	struct vip_placement *next = &plan->placement;
 
 	for (uint32_t i = 0; i < next->n; i++) {
-		plan->facts[i].lost = v->planner->tracked[i].missing_ns;
+		plan->facts[i].lost = p->tracked[i].missing_ns;
 		if (plan->facts[i].lost)
 			next->members[i].state = WIRE_VIP_STATE_DOWN;
 		else if (xos_addr_eq(&next->members[i].addr, &next->contact))
 			return false;
 	}
 	next->announced = false;
-	return local_serves(v) || planner_abandoned(v);
+	return v->serves || planner_abandoned(p, v->placement);
 }
 
 /* --- writing ----------------------------------------------------------------------------- */
 
 static void write_done(void *ctx, int err, struct bytes why)
 {
-	struct local_vip *v = ctx;
+	struct planner *p = ctx;
 
-	v->planner->writing = false;
-	v->planner->write_ns = env_now(v->all->env) + WRITE_NS;
+	p->writing = false;
+	p->write_ns = env_now(p->env) + WRITE_NS;
 	if (err && err != -EEXIST)
-		log_say(ENV_WARN, "cannot store the placement of vip %s, retrying: %s", v->name,
+		env_log(p->env, ENV_WARN, ENV_SUB_MAIN,
+			"cannot store the placement of vip %s, retrying: %s", p->name,
 			strerror(-err));
 }
 
-static void write_placement(struct local_vip *v, const struct vip_placement *next)
+static void write_placement(struct planner *p, const struct planner_view *v,
+			    const struct vip_placement *next)
 {
-	struct desired *d = v->all->agent->desired;
+	struct desired *d = p->desired;
 	const struct desired_entry *old =
-		desired_find(desired_current(d), VIP_PLACEMENT_KIND, v->name);
+		desired_find(desired_current(d), VIP_PLACEMENT_KIND, p->name);
 	struct desired_change change = { .kind = VIP_PLACEMENT_KIND,
-					 .name = v->name,
+					 .name = p->name,
 					 .conditional = true,
 					 .expected = v->placement_version };
 	uint8_t mem[WIRE_VIP_PLACEMENT_SIZE_MAX];
 	struct buf b = buf_of(mem, sizeof(mem));
-	struct planner *p = v->planner;
 
-	if (p->writing || env_now(v->all->env) < p->write_ns || vip_placement_encode(next, &b))
+	/* Members follow only the highest generation, so a lower one would be ignored for good. */
+	xassert(next->generation >= v->placement->generation && next->generation >= v->generation);
+	if (p->writing || env_now(p->env) < p->write_ns || vip_placement_encode(next, &b))
 		return;
 	change.value = buf_bytes(&b);
 	if (!old || !bytes_eq(old->value, change.value))
@@ -347,98 +316,89 @@ static void write_placement(struct local_vip *v, const struct vip_placement *nex
 }
 
 /* The clock keeps generations rising when a vip is deleted and added again. */
-static uint64_t generation_after(const struct local_vip *v, uint64_t generation)
+static uint64_t generation_after(const struct planner *p, uint64_t generation)
 {
-	uint64_t ms = env_wall(v->all->env) / ENV_MS;
+	uint64_t ms = env_wall(p->env) / ENV_MS;
 
 	return ms > generation ? ms : generation + 1;
 }
 
-static bool machine_drained(const struct local_vip *v, struct bytes machine)
+static void replan(struct planner *p, const struct planner_view *v, uint64_t now)
 {
-	char name[WIRE_VIP_NAME_MAX + 1] = "";
-
-	memcpy(name, machine.data, machine.len);
-	return desired_find(desired_current(v->all->agent->desired), DESIRED_DRAIN, name);
-}
-
-static void replan(struct local_vip *v, uint64_t now)
-{
-	const struct planner *p = v->planner;
-	struct vip_plan plan = { .placement = v->placement,
-				 .wanted = v->spec.members,
+	const struct desired_state *state = desired_current(p->desired);
+	struct vip_plan plan = { .placement = *v->placement,
+				 .wanted = v->spec->members,
 				 .candidates = p->candidates,
 				 .candidates_n = p->candidates_n,
-				 .generation = generation_after(v, v->placement.generation) };
+				 .generation = generation_after(p, v->placement->generation) };
 
-	for (uint32_t i = 0; i < v->placement.n; i++) {
-		const struct wire_vip_member *m = &v->placement.members[i];
+	for (uint32_t i = 0; i < v->placement->n; i++) {
+		const struct wire_vip_member *m = &v->placement->members[i];
+		char name[WIRE_VIP_NAME_MAX + 1] = "";
 
-		plan.facts[i].drained = machine_drained(v, m->name);
-		plan.facts[i].rejected = p->tracked[i].rejections == REJECTIONS ||
-					 !vip_spec_allows(&v->spec, m->name, &m->addr);
+		memcpy(name, m->name.data, m->name.len);
+		plan.facts[i].drained = machine_drained(state, name);
+		plan.facts[i].rejected =
+			(machine_retiring(state, name) && !MUTANT(retire_keeps_vip)) ||
+			p->tracked[i].rejections == REJECTIONS ||
+			!vip_spec_allows(v->spec, m->name, &m->addr);
 	}
-	if (is_contact(v))
-		observe_group(v, &plan, now);
-	else if (!observe_searches(v, &plan))
+	if (v->contact)
+		observe_group(p, v, &plan, now);
+	else if (!observe_searches(p, v, &plan))
 		return;
 	/* Without a successor, the states still show that the vip is down. */
 	if (vip_plan_next(&plan) || plan.placement.n)
-		write_placement(v, &plan.placement);
+		write_placement(p, v, &plan.placement);
 }
 
-static struct planner *planner_create(struct local_vip *v)
+struct planner *planner_create(struct desired *desired, const struct xos_addr *vip)
 {
 	struct planner *p = calloc(1, sizeof(*p));
 
 	if (!p)
 		return NULL;
+	p->desired = desired;
+	p->env = desired_host(desired)->env;
+	vip_entry_name(vip, p->name);
 	p->search.agent = "handoffd";
 	p->search.used = p->used;
-	p->search.seed = crc32c(0, v->addr.ip, sizeof(v->addr.ip));
+	p->search.seed = crc32c(0, vip->ip, sizeof(vip->ip));
 	p->search.done = search_done;
 	p->search.ctx = p;
 	p->update.done = write_done;
-	p->update.ctx = v;
+	p->update.ctx = p;
 	return p;
 }
 
-void planner_run(struct local_vip *v)
+void planner_step(struct planner *p, const struct planner_view *v)
 {
-	struct dserver_view view = { .silent_ns = VIP_ORPHANED_NS };
-	uint64_t now = env_now(v->all->env);
+	uint64_t now = env_now(p->env);
 
-	v->planner = v->planner ?: planner_create(v);
-	if (!v->planner)
-		return;
-	if (local_serves(v))
-		view = dserver_view(v->all->core, &v->addr);
-	if (!desired_fresh(v->all->agent->desired) ||
-	    (!is_contact(v) && view.silent_ns < VIP_ORPHANED_NS)) {
-		search_reset(v->planner);
+	xassert(v->spec_version && (v->serves || !v->contact));
+	if (!desired_fresh(p->desired) || (!v->contact && !v->orphaned)) {
+		search_reset(p);
 		return;
 	}
 	/* Either this copy lags and the write fails, or an old backup has been restored. */
-	if (view.roles.generation > v->placement.generation) {
-		struct vip_placement next = v->placement;
+	if (v->generation > v->placement->generation) {
+		struct vip_placement next = *v->placement;
 
-		next.generation = generation_after(v, view.roles.generation);
-		write_placement(v, &next);
+		next.generation = generation_after(p, v->generation);
+		write_placement(p, v, &next);
 		return;
 	}
-	if (is_contact(v))
-		apply_members(v);
-	track_placement(v->planner, &v->placement);
-	search_advance(v, now);
-	if (v->planner->searched == v->spec_version)
-		replan(v, now);
+	track_placement(p, v->placement);
+	search_advance(p, v, now);
+	if (p->searched == v->spec_version)
+		replan(p, v, now);
 }
 
-void planner_close(struct local_vip *v)
+void planner_destroy(struct planner *p)
 {
-	if (!v->planner)
+	if (!p)
 		return;
-	placement_cancel(&v->planner->search);
-	desired_update_cancel(&v->planner->update);
-	free(v->planner);
+	placement_cancel(&p->search);
+	desired_update_cancel(&p->update);
+	free(p);
 }

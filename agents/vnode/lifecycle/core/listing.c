@@ -1,34 +1,42 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "registry.h"
+#include "listing.h"
 
 #include <errno.h>
+#include <stdio.h>
+
+#include <common/base/minmax.h>
 
 #define TOMBSTONE_KIND "vnode-ended"
 
-static const struct desired_state *state_of(const struct vnoded *d)
+void string_set(char *to, size_t size, struct bytes from)
 {
-	return desired_current(d->agent.desired);
+	size_t len = min_u64(from.len, size - 1);
+
+	if (len)
+		memcpy(to, from.data, len);
+	to[len] = '\0';
 }
 
-bool registry_in_use(const struct vnoded *d)
+static const char *tombstone_name(uint64_t group, char out[GROUP_DIGITS + 1])
 {
-	return *desired_machine(d->agent.desired);
+	snprintf(out, GROUP_DIGITS + 1, "%016llx", (unsigned long long)group);
+	return out;
 }
 
-bool registry_foreign(const struct vnoded *d, uint64_t origin)
+bool listing_foreign(const struct desired *d, uint64_t origin)
 {
-	return origin && origin != state_of(d)->origin;
+	return origin && origin != desired_current(d)->origin;
 }
 
-enum registry_fate registry_fate(const struct vnoded *d, uint64_t group)
+enum registry_fate listing_fate(const struct desired *d, uint64_t group)
 {
 	char name[GROUP_DIGITS + 1];
 	const struct desired_entry *e =
-		desired_find(state_of(d), TOMBSTONE_KIND, group_format(group, name));
+		desired_find(desired_current(d), TOMBSTONE_KIND, tombstone_name(group, name));
 	struct wire_deploy_tombstone m;
 
 	if (!e || wire_set_decode(&wire_deploy_tombstone_set, e->value, &m) ||
-	    registry_foreign(d, m.origin))
+	    listing_foreign(d, m.origin))
 		return REGISTRY_LIVE;
 	return m.superseded ? REGISTRY_SUPERSEDED : REGISTRY_DELETED;
 }
@@ -45,7 +53,7 @@ static bool migration(const struct desired_state *s, const char *name, struct de
 	return e ? !bytes_eq(e->value, out->value) : !out->remove;
 }
 
-bool registry_find(const struct vnoded *d, struct bytes name, struct listing *out)
+bool listing_find(const struct desired *d, struct bytes name, struct listing *out)
 {
 	struct wire_deploy_member member;
 	const struct desired_entry *e;
@@ -55,18 +63,18 @@ bool registry_find(const struct vnoded *d, struct bytes name, struct listing *ou
 
 	memset(out, 0, sizeof(*out));
 	string_set(out->name, sizeof(out->name), name);
-	e = desired_find(state_of(d), REGISTRY_KIND, out->name);
+	e = desired_find(desired_current(d), VNODE_KIND, out->name);
 	if (!e)
 		return false;
 	out->version = e->version;
 	if (wire_set_decode(&wire_deploy_entry_set, e->value, &m))
 		return false;
-	out->ended = registry_fate(d, m.group) != REGISTRY_LIVE;
+	out->ended = listing_fate(d, m.group) != REGISTRY_LIVE;
 	if (out->ended)
 		return false;
 	out->group = m.group;
 	out->origin = m.origin;
-	vnode_spec_find(state_of(d), out->name, &spec);
+	vnode_spec_find(desired_current(d), out->name, &spec);
 	out->replicas = spec.replicas;
 	out->moving = !bytes_eq(m.where, bytes_str(spec.where));
 	out->outdated = out->moving || m.replicas != spec.replicas || !m.follows_spec;
@@ -84,27 +92,22 @@ bool registry_find(const struct vnoded *d, struct bytes name, struct listing *ou
 	return true;
 }
 
-bool registry_of(const struct replica *r, struct listing *out)
-{
-	return registry_find(r->d, bytes_str(replica_name(r)), out) && out->group == r->id;
-}
-
-const char *registry_name(const struct vnoded *d, uint64_t group)
+const char *listing_name(const struct desired *d, uint64_t group)
 {
 	struct wire_deploy_entry m;
 
-	desired_for_each(e, state_of(d), REGISTRY_KIND) {
+	desired_for_each(e, desired_current(d), VNODE_KIND) {
 		if (!wire_set_decode(&wire_deploy_entry_set, e->value, &m) && m.group == group)
 			return e->name;
 	}
 	return "";
 }
 
-static int encode(const struct vnoded *d, const struct listing *l, struct buf *out)
+static int encode(const struct desired *d, const struct listing *l, struct buf *out)
 {
 	struct wire_deploy_member members[WIRE_VN_MEMBERS_MAX];
 	const struct wire_deploy_entry m = { .group = l->group,
-					     .origin = state_of(d)->origin,
+					     .origin = desired_current(d)->origin,
 					     .members = { .v = members, .n = l->n },
 					     .replicas = l->replicas,
 					     .where = bytes_str(l->where),
@@ -123,12 +126,12 @@ static int encode(const struct vnoded *d, const struct listing *l, struct buf *o
 	return wire_set_encode(&wire_deploy_entry_set, &m, out);
 }
 
-static const struct desired_entry *surplus_tombstone(const struct vnoded *d)
+static const struct desired_entry *surplus_tombstone(const struct desired *d)
 {
 	const struct desired_entry *oldest = NULL;
 	uint32_t n = 0;
 
-	desired_for_each(e, state_of(d), TOMBSTONE_KIND) {
+	desired_for_each(e, desired_current(d), TOMBSTONE_KIND) {
 		if (!oldest || e->version < oldest->version)
 			oldest = e;
 		n++;
@@ -136,10 +139,10 @@ static const struct desired_entry *surplus_tombstone(const struct vnoded *d)
 	return n >= REGISTRY_TOMBSTONES_MAX ? oldest : NULL;
 }
 
-int registry_update(struct vnoded *d, struct desired_update *u, const struct listing *l,
-		    uint64_t ended)
+int listing_update(struct desired *d, struct desired_update *u, const struct listing *l,
+		   uint64_t ended)
 {
-	const struct wire_deploy_tombstone m = { .origin = state_of(d)->origin,
+	const struct wire_deploy_tombstone m = { .origin = desired_current(d)->origin,
 						 .superseded = l && l->group };
 	const struct desired_entry *surplus = ended ? surplus_tombstone(d) : NULL;
 	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX], tombstone_memory[64];
@@ -154,7 +157,7 @@ int registry_update(struct vnoded *d, struct desired_update *u, const struct lis
 	    wire_set_encode(&wire_deploy_tombstone_set, &m, &tombstone))
 		return -EINVAL;
 	if (l)
-		changes[n++] = (struct desired_change){ .kind = REGISTRY_KIND,
+		changes[n++] = (struct desired_change){ .kind = VNODE_KIND,
 							.name = l->name,
 							.value = buf_bytes(&entry),
 							.remove = !l->group,
@@ -164,21 +167,21 @@ int registry_update(struct vnoded *d, struct desired_update *u, const struct lis
 		struct vnode_spec spec = { .replicas = l->group ? l->replicas : 0 };
 
 		memcpy(spec.where, l->where, sizeof(spec.where));
-		changes[n] = vnode_spec_change(state_of(d), l->name, &spec, spec_memory);
+		changes[n] = vnode_spec_change(desired_current(d), l->name, &spec, spec_memory);
 		changes[n++].conditional = false;
 	}
 	if (ended)
 		changes[n++] = (struct desired_change){ .kind = TOMBSTONE_KIND,
-							.name = group_format(ended, group),
+							.name = tombstone_name(ended, group),
 							.value = buf_bytes(&tombstone) };
 	if (surplus && strcmp(surplus->name, group))
 		changes[n++] = (struct desired_change){ .kind = TOMBSTONE_KIND,
 							.name = surplus->name,
 							.remove = true };
-	return desired_update(d->agent.desired, u, changes, n);
+	return desired_update(d, u, changes, n);
 }
 
-int registry_observe(struct vnoded *d, struct desired_update *u, const struct listing *l)
+int listing_observe(struct desired *d, struct desired_update *u, const struct listing *l)
 {
 	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX], spec_memory[VNODE_SPEC_SIZE_MAX];
 	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
@@ -189,8 +192,8 @@ int registry_observe(struct vnoded *d, struct desired_update *u, const struct li
 	if (encode(d, l, &entry))
 		return -EINVAL;
 	changes[0].value = buf_bytes(&entry);
-	return desired_update(d->agent.desired, u, changes,
-			      1 + migration(state_of(d), l->name, &changes[1], spec_memory));
+	return desired_update(d, u, changes,
+			      1 + migration(desired_current(d), l->name, &changes[1], spec_memory));
 }
 
 struct listing_member *listing_member(struct listing *l, const struct xos_addr *addr)

@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The keys go last: a node that has left the ring is no longer listed, so nothing would report
+ * what else is still on its machine.
+ */
+#include "departure.h"
+
+#include <common/base/assert.h>
+#include <common/base/mutant.h>
+#include <grid/hub/hub.h>
+#include <grid/roster/roster_priv.h>
+#include <overlay/ring/transfer/leave.h>
+
+#include "command.h"
+
+#define POLL_NS	     (500 * ENV_MS)
+/* The other agents of the machine report to a new xosd within this time. */
+#define REPORT_NS    (3 * ENV_SEC)
+#define CANCELLED_NS (2 * ENV_SEC)
+
+#define STATUS(d, ...)	    snprintf((d)->status, sizeof((d)->status), __VA_ARGS__)
+#define REFUSE(d, err, ...) (snprintf((d)->text, sizeof((d)->text), __VA_ARGS__), (err))
+
+static struct desired *copy_of(const struct departure *d)
+{
+	return d->roster->config.hub->desired;
+}
+
+static const struct desired_entry *mark_of(const struct departure *d)
+{
+	return desired_find(desired_current(copy_of(d)), DESIRED_RETIRE,
+			    desired_machine(copy_of(d)));
+}
+
+static const char *leave_error_text(int err)
+{
+	switch (err) {
+	case -EBUSY:
+		return "this is the only node of its replica class, and none can replace it; join "
+		       "another machine first";
+	case -EHOSTDOWN:
+		return "the node that would take this node's keys is down or its disk hangs; start "
+		       "it, or run \"xosctl node remove\" for it, and try again";
+	case -ENOSPC:
+		return "the other nodes lack the disk space for this node's keys; join another "
+		       "machine or delete keys first";
+	case -EIO:
+		return "this node's disk hangs; repair it, or stop xosd here and run \"xosctl node "
+		       "remove\" on another machine";
+	case -EAGAIN:
+		return "the node stores no keys, or the grid is not complete";
+	default:
+		return strerror(-err);
+	}
+}
+
+/* The registry covers a vnoded that is stopped, and its own report covers unregistered groups. */
+static bool has_replicas(const struct departure *d, char names[DESIRED_BUSY_MAX])
+{
+	const struct machine_view v = { .state = desired_current(copy_of(d)) };
+	struct machine_replica r = { .entry = NULL };
+
+	names[0] = '\0';
+	while (view_replica_next(&v, desired_machine(copy_of(d)), &r))
+		health_list_add(names, DESIRED_BUSY_MAX, r.entry->name);
+	if (!*names && roster_agents_vnodes(d->roster).len)
+		health_list_add(names, DESIRED_BUSY_MAX, "see \"xosctl vnode show\"");
+	return *names && !MUTANT(leave_strands_replica);
+}
+
+static void set_cause(struct departure *d, enum departure_cause cause)
+{
+	struct desired_hub *hub = d->roster->config.hub;
+
+	if (d->cause == cause)
+		return;
+	d->cause = cause;
+	hub->leaving = cause != DEPARTURE_NONE;
+	hub->attributes_changed(hub->ctx);
+}
+
+static int leave(struct departure *d, enum departure_cause cause)
+{
+	int err = node_leave(d->roster->config.node);
+
+	set_cause(d, err ? DEPARTURE_NONE : cause);
+	return err;
+}
+
+static int stay(struct departure *d)
+{
+	int err = ring_leave_cancel(node_ring(d->roster->config.node));
+
+	if (!err)
+		set_cause(d, DEPARTURE_NONE);
+	return err;
+}
+
+int departure_leave(struct departure *d)
+{
+	char names[DESIRED_BUSY_MAX];
+	int err;
+
+	if (has_replicas(d, names))
+		return REFUSE(d, -EBUSY,
+			      "virtual nodes have replicas on this machine (%s); \"xosctl node "
+			      "retire %.63s\" moves them and the keys",
+			      names, desired_machine(copy_of(d)));
+	if (mark_of(d) && d->cause != DEPARTURE_RETIREMENT)
+		return REFUSE(d, -EBUSY,
+			      "this machine is being retired; see \"xosctl node retire\"");
+	if (env_now(roster_env(d->roster)) < d->cancelled_until_ns)
+		return REFUSE(d, -ECANCELED, "another command has just cancelled the leave");
+	err = leave(d, d->cause ?: DEPARTURE_COMMAND);
+	return err ? REFUSE(d, err, "%s", leave_error_text(err)) : 0;
+}
+
+int departure_cancel(struct departure *d)
+{
+	if (mark_of(d))
+		return REFUSE(
+			d, -EBUSY,
+			"this machine is being retired; run \"xosctl node retire %.63s cancel\"",
+			desired_machine(copy_of(d)));
+	if (!d->cause)
+		return 0;
+	if (stay(d))
+		return REFUSE(d, -EALREADY,
+			      "the node has left already; restart xosd to join again");
+	d->cancelled_until_ns = env_now(roster_env(d->roster)) + CANCELLED_NS;
+	return 0;
+}
+
+/* An agent that has applied the retirement accepts no new work, so it stays idle. */
+static bool agents_idle(struct departure *d, uint64_t version)
+{
+	struct wire_roster_agent agents[HUB_FOLLOWERS_MAX + 1];
+	uint32_t n = hub_list(d->roster->config.hub, agents);
+	bool idle = env_now(roster_env(d->roster)) - d->started_ns >= REPORT_NS;
+
+	for (const struct wire_roster_agent *a = agents; a < agents + n; a++) {
+		/* Only vnoded has data while it is stopped. */
+		if ((a->saved >= version && !a->busy.len) ||
+		    (a->silent && !bytes_eq(a->name, bytes_str("vnoded"))))
+			continue;
+		if (a->silent)
+			STATUS(d,
+			       "vnoded does not respond (start it, or restart xosd if it is not used)");
+		idle = false;
+	}
+	return idle || MUTANT(retire_keys_first);
+}
+
+static void retire(struct departure *d, const struct desired_entry *mark)
+{
+	struct node *node = d->roster->config.node;
+	char names[DESIRED_BUSY_MAX];
+	struct ring_view view;
+	int err;
+
+	if (!d->cause && (!agents_idle(d, mark->version) || !desired_fresh(copy_of(d)))) {
+		if (!*d->status)
+			STATUS(d, "retiring, the keys move last");
+		return;
+	}
+	if (has_replicas(d, names)) {
+		STATUS(d, "waiting for virtual nodes (%.160s)", names);
+		return;
+	}
+	err = leave(d, DEPARTURE_RETIREMENT);
+	node_view(node, &view);
+	if (err)
+		STATUS(d, "%s", leave_error_text(err));
+	else
+		STATUS(d, "moving the keys, %llu of %llu items sent",
+		       (unsigned long long)min_u64(view.sent, view.items),
+		       (unsigned long long)view.items);
+}
+
+static void written(void *ctx, int err, struct bytes why)
+{
+	struct departure *d = ctx;
+
+	d->writing = false;
+}
+
+/* This is a new machine with the name of a retired one. */
+static void unmark(struct departure *d, const struct desired_entry *mark)
+{
+	const struct desired_change changes[] = {
+		{ .kind = DESIRED_RETIRE,
+		  .name = mark->name,
+		  .remove = true,
+		  .conditional = true,
+		  .expected = mark->version },
+		{ .kind = DESIRED_DRAIN, .name = mark->name, .remove = true },
+	};
+
+	for (uint32_t i = 0; i < d->roster->n; i++) {
+		const struct roster_member *m = d->roster->members[i];
+
+		if (m->state < ROSTER_DOWN && retirement_names(mark, &m->ring.id))
+			return;
+	}
+	if (!d->writing && desired_fresh(copy_of(d)))
+		d->writing = !desired_update(copy_of(d), &d->update, changes, 2);
+}
+
+static void poll_departure(void *ctx)
+{
+	struct departure *d = ctx;
+	const struct desired_entry *mark = mark_of(d);
+	struct node *node = d->roster->config.node;
+	bool retiring = retirement_names(mark, node_id(node));
+	char names[DESIRED_BUSY_MAX];
+	struct ring_view view;
+
+	env_timer_set(roster_env(d->roster), &d->timer, POLL_NS);
+	d->status[0] = '\0';
+	node_view(node, &view);
+	/* The ring itself ends a leave that finds no space. */
+	if (d->cause &&
+	    (!view.leaving || has_replicas(d, names) ||
+	     (d->cause == DEPARTURE_RETIREMENT && !retiring && !MUTANT(retire_cancel_ignored))))
+		stay(d);
+	if (retiring)
+		retire(d, mark);
+	else if (mark)
+		unmark(d, mark);
+	/* A retiring machine is never reported as safe to stop, and a leaving one gets no replica. */
+	xassert(retiring == (*d->status != '\0'));
+	xassert(d->roster->config.hub->leaving == (d->cause != DEPARTURE_NONE));
+}
+
+/* A cancellation takes effect before xosd reports its version as applied. */
+static void state_changed(void *ctx)
+{
+	struct departure *d = ctx;
+
+	env_timer_set(roster_env(d->roster), &d->timer, 0);
+}
+
+static bool report(void *ctx, char why[DESIRED_BUSY_MAX])
+{
+	const struct departure *d = ctx;
+
+	memcpy(why, d->status, sizeof(d->status));
+	return *why;
+}
+
+void departure_start(struct departure *d, struct roster *roster)
+{
+	d->roster = roster;
+	d->started_ns = env_now(roster_env(roster));
+	d->update.done = written;
+	d->update.ctx = d;
+	d->watch = (struct desired_watch){ .changed = state_changed, .busy = report, .ctx = d };
+	d->timer = (struct env_timer){ .fire = poll_departure, .ctx = d };
+	desired_watch(copy_of(d), &d->watch);
+	env_timer_set(roster_env(roster), &d->timer, POLL_NS);
+}
+
+void departure_stop(struct departure *d)
+{
+	if (!d->roster)
+		return;
+	env_timer_cancel(roster_env(d->roster), &d->timer);
+	desired_unwatch(&d->watch);
+	desired_update_cancel(&d->update);
+}

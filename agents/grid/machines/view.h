@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Whether the grid can do without a machine, from one walk of the ring and the desired state. */
+#ifndef _XOS_MACHINES_VIEW_H
+#define _XOS_MACHINES_VIEW_H
+
+#include <common/wire/generated/control.h>
+#include <grid/desired/maintenance.h>
+#include <grid/roster/detail.h>
+
+#define MACHINE_REASONS_MAX 2048
+
+/**
+ * struct grid_member - one member
+ * @node: as the agent sent it
+ * @machine: its machine as text; empty if unknown
+ * @detail: its own report, if @has_detail
+ * @has_detail: false if it is down or runs an earlier release
+ * @message: memory that @node and @detail point into
+ */
+struct grid_member {
+	struct wire_ctl_ring_node node;
+	char machine[WIRE_CTL_NAME_MAX + 1];
+	struct wire_roster_detail detail;
+	bool has_detail;
+	void *message;
+};
+
+/**
+ * struct machine_view - the grid as one node sees it
+ * @state: the desired state
+ * @members: in the order of the ring
+ * @n: their number
+ * @replicas: copies of each key
+ * @level: feature level of the grid
+ */
+struct machine_view {
+	const struct desired_state *state;
+	const struct grid_member *members;
+	uint32_t n;
+	uint8_t replicas;
+	uint8_t level;
+};
+
+#define view_for_each(m, v) \
+	for (const struct grid_member *(m) = (v)->members; (m) < (v)->members + (v)->n; (m)++)
+
+/**
+ * struct machine_replica - a virtual node with a voter on a machine; zeroed before the first
+ * @entry: its entry, which has its name
+ * @addr: the vnoded of that voter
+ * @by_hand: the grid does not replace its lost replicas
+ * @voters: number of its voters
+ * @up: those that run on other machines
+ * @undrained: those of these whose machines are not drained
+ * @lacking: further machines that it needs to replace this voter and the retiring ones
+ */
+struct machine_replica {
+	const struct desired_entry *entry;
+	struct xos_addr addr;
+	bool by_hand;
+	uint32_t voters;
+	uint32_t up;
+	uint32_t undrained;
+	uint32_t lacking;
+};
+
+/* The member of this name, preferably one that responds; or NULL. */
+const struct grid_member *view_find(const struct machine_view *v, const char *machine);
+
+/* Iterate over the virtual nodes of @machine. The counts need the members of @v. */
+bool view_replica_next(const struct machine_view *v, const char *machine,
+		       struct machine_replica *r);
+
+/* The fewest replicas of any key on members that respond. */
+uint8_t view_keys_up(const struct machine_view *v);
+
+/* Each check adds its objections to @why, which has MACHINE_REASONS_MAX bytes. */
+
+/* Do all keys and virtual nodes keep a majority if @machine and all drained machines stop? */
+void view_check_stop(const struct machine_view *v, const char *machine, char *why);
+/* Can the machines that stay take everything from @machine and the retiring ones? */
+void view_check_retire(const struct machine_view *v, const char *machine, char *why);
+/* Have the agents of @machine applied @version, and finished their work? */
+void view_check_agents(const struct machine_view *v, const char *machine, uint64_t version,
+		       char *why);
+
+#endif

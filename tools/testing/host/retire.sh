@@ -1,0 +1,60 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 900
+# runs-in: soak
+#
+# Two of three machines are replaced. No command leaves a replica behind or drains a needed machine.
+
+. "$(dirname "$0")/lib/machines.sh"
+
+hosts() { [ "$(on 3 select as hosts "$1" | sort | xargs)" = "$2" ]; }
+has_sum() { [ "$(on 3 vnode call "$1" get)" = '7 1' ]; }
+registered() { [[ $(on 1 ring leave 2>&1) == *'replicas on this machine (manual, sum)'* ]]; }
+says() { [[ $(on "${@:2}" 2>&1) =~ $1 ]]; } # pattern, machine, arguments
+
+machines_up 3
+for i in 1 2 3; do agent_start $i vnoded; done
+wait_until 60 hosts 'has agent.vnoded' 'm1 m2 m3' || bail "no vnoded"
+wait_until 60 on 1 key put greeting hello
+on 1 -w 120000 vnode deploy sum vn-counter.so >/dev/null || bail "cannot deploy"
+on 1 -w 120000 vnode create manual service vn-counter.so members "$(address 1)" >/dev/null
+for name in sum manual; do on 1 -w 60000 vnode call $name add 7 >/dev/null; done
+
+holds "ring leave names the replicas that it would strand" wait_until 60 registered
+run_ok "cancelling no leave is harmless" on 1 ring leave cancel
+run_fail_with 'no machine "m9"' "retire checks the name" on 3 node retire m9
+holds "a needed machine is not retired" wait_until 60 says 'keys need 3.*virtual node sum' 3 node retire m1 wait 0
+run_ok "one machine is drained" on 3 node drain m2 wait 120
+holds "a second drain names all obstacles" wait_until 60 \
+	says 'keys would.*manual would.*sum would.*m2 is drained.*not in force' 3 node drain m1 wait 0
+holds "and has no effect" wait_until 60 hosts 'has drained' m2
+on 3 node undrain m2 >/dev/null
+
+for i in 4 5; do machine_join $i && agent_start $i vnoded; done
+wait_until 180 machines_serve 3 5 || bail "the new machines do not serve"
+wait_until 60 on 3 select 'machine == m2 limit 1 min 1 claim 10min as job take cores = 1'
+holds "a retirement waits for a claim" wait_until 60 says 'not retired yet.*claims remain' 3 node retire m2 wait 2
+run_fail_with 'being retired' "undrain does not end it" on 3 node undrain m2
+holds "cancel does" says 'm2 stays' 4 node retire m2 cancel
+on 3 claim release job >/dev/null
+
+on 2 node retire m2 wait 300 >"$XOS_TMP/m2" 2>&1 &
+second=$!
+run_ok "a machine is retired from another one" on 5 node retire m1 wait 300
+wait $second
+matches "$(<"$XOS_TMP/m2")" 'm2 is retired' "and one by itself at the same time"
+for i in 1 2; do for agent in xosd vnoded; do agent_stop $i $agent KILL; done; done
+run_ok "the command can be repeated" on 4 node retire m1 wait 60
+for name in sum manual; do holds "$name has moved" wait_until 60 has_sum $name; done
+run_ok "so have the keys" wait_until 60 on 4 key get greeting
+for i in 4 5; do run_ok "m$i has the issuer key" test -s "$g/$i/data/credentials/issuer.key"; done
+
+wait_until 60 says 'machine \(.*sum' 5 ring leave
+agent_stop 5
+run_fail_with 'vnoded still runs' "a machine with a running replica is not removed" on 3 -w 60000 node remove m5
+agent_stop 5 vnoded
+agent_stop 4
+holds "removing one warns of a lost majority" says 'Warning: some keys have no majority.*no longer counts' \
+	3 -w 60000 node rem m5
+
+done_testing
