@@ -1,0 +1,549 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The life cycle of whole machines: directed scenarios, then random commands and faults.
+ * XOS_SEED is the first seed, XOS_SEEDS the number of random runs; XOS_VERBOSE prints the events.
+ */
+#include "admin_rig.h"
+
+#define ACTIONS 40
+
+#define drain(at, target, wait_s)  command(at, machine_drain_step, target, wait_s)
+#define retire(at, target, wait_s) command(at, machine_retire_step, target, wait_s)
+#define must(admin)		   assert_int_equal(result(admin), MACHINE_DONE)
+
+static struct raft_model *const db = &groups[0];
+
+static uint64_t option(const char *name, uint64_t otherwise)
+{
+	const char *text = getenv(name);
+
+	return text ? strtoull(text, NULL, 0) : otherwise;
+}
+
+static uint32_t running(void)
+{
+	uint32_t set = 0;
+
+	for_each_machine(m)
+		set |= (uint32_t)m->up << m->index;
+	return set;
+}
+
+static uint32_t one_of(uint32_t set)
+{
+	uint32_t i;
+
+	xassert(set);
+	do
+		i = draw(NODES_MAX);
+	while (!has(set, i));
+	return i;
+}
+
+static uint32_t marked(const char *kind)
+{
+	uint32_t set = 0;
+
+	for_each_machine(m)
+		set |= (uint32_t)(m->installed && desired_find(latest(), kind, m->name))
+		       << m->index;
+	return set;
+}
+
+/* The machines on which this agent reports the problem. */
+static uint32_t reporting(int agent, enum health_id problem)
+{
+	uint32_t set = 0;
+
+	for_each_machine(m)
+		set |= (uint32_t)(m->up && m->agent[agent].health.problems[problem].level)
+		       << m->index;
+	return set;
+}
+
+static bool ring_whole(void)
+{
+	for_each_machine(m) {
+		if (m->up && (!node_leased(m->node) || !desired_fresh(m->hub.desired) ||
+			      placement_target(node_ring(m->node)) != PLAN_NO_CLASS ||
+			      !feature_level_reached(m->env, FEATURE_LEVEL_0_4) ||
+			      roster_count(m->roster, ROSTER_UP) != size_of(running())))
+			return false;
+	}
+	return !reporting(XOSD, HEALTH_under_replicated) && !reporting(XOSD, HEALTH_node_down);
+}
+
+static uint32_t matching(const struct vnode_spec *spec)
+{
+	uint32_t set = 0;
+
+	for (const char *digit = spec->where; *digit; digit++)
+		set |= 1U << (*digit - '0');
+	return running() & (set ?: ~0U);
+}
+
+/* The groups are as wanted, as far as the machines allow. Their entries and problems say so. */
+static bool groups_settled(void)
+{
+	uint32_t short_of_machines = 0;
+	struct vnode_spec spec;
+	struct listing l;
+
+	for_each_group(g) {
+		uint32_t listed = 0;
+
+		if (!g->voters)
+			continue;
+		if (g->leader == NO_ONE || g->change_ns || g->stored != g->voters ||
+		    !listing_find(machines[g->leader].hub.desired, bytes_str(g->name), &l))
+			return false;
+		for (uint32_t i = 0; i < l.n; i++)
+			listed |= (uint32_t)l.members[i].in_roster << index_at(&l.members[i].addr);
+		if (listed != g->voters)
+			return false;
+		if (!vnode_spec_find(latest(), g->name, &spec) ||
+		    (size_of(g->voters) == spec.replicas && !(g->voters & ~matching(&spec))))
+			continue;
+		if (matching(&spec) & ~g->voters || size_of(g->voters) > spec.replicas)
+			return false;
+		short_of_machines |= 1U << g->leader;
+	}
+	return reporting(VNODED, HEALTH_vnode_placement) == short_of_machines;
+}
+
+static bool vip_settled(uint32_t eligible)
+{
+	const struct desired_entry *e = desired_find(latest(), VIP_KIND, VIP_NAME);
+	struct vip_placement p;
+	struct vip_spec spec;
+
+	xassert(e);
+	assert_int_equal(vip_spec_decode(e->value, &spec), 0);
+	vip_placement_of(latest(), &p);
+	for (uint32_t i = 0; i < p.n; i++) {
+		if (p.members[i].state != WIRE_VIP_STATE_SERVING ||
+		    !has(eligible, index_at(&p.members[i].addr)))
+			return false;
+	}
+	return p.n == (spec.members ?: size_of(eligible)) && index_at(&p.contact) == vip_contact;
+}
+
+static void deploy(struct raft_model *g, uint32_t voters, bool by_hand)
+{
+	g->voters = g->stored = voters;
+	if (!by_hand)
+		must(place(0, g, size_of(voters), ""));
+	WITHIN(30, groups_settled());
+}
+
+static int teardown(void **state)
+{
+	if (!net)
+		return 0;
+	for_each_machine(m)
+		scrap(m);
+	grid_free(net);
+	net = NULL;
+	return 0;
+}
+
+static void begin_seed(uint32_t n, uint64_t seed)
+{
+	net = grid_new(seed);
+	founded = false;
+	cut_off = vip_generation = 0;
+	vip_contact = NO_ONE;
+	replace_after_s = 20;
+	for_each_group(g)
+		*g = (struct raft_model){ .name = { 'v', (char)('0' + (g - groups)) },
+					  .leader = NO_ONE };
+	for_each_machine(m) {
+		m->index = (uint32_t)(m - machines);
+		snprintf(m->name, sizeof(m->name), "m%c", '0' + m->index);
+		if (m->index < n)
+			power_on(m);
+	}
+	WITHIN(120, ring_whole());
+	fill(net, KEYS);
+}
+
+static void begin(uint32_t n)
+{
+	begin_seed(n, option("XOS_SEED", 1));
+}
+
+/* --- drains ------------------------------------------------------------------------------ */
+
+static void test_one_of_concurrent_drains_is_admitted(void **state)
+{
+	struct admin *a[3];
+	uint32_t done = 0;
+
+	begin(3);
+	for (uint32_t i = 0; i < 3; i++)
+		a[i] = drain(i, i, 5);
+	for (int i = 0; i < 30; i++, tick())
+		assert_in_range(size_of(marked(DESIRED_DRAIN)), 0, 1);
+	for (uint32_t i = 0; i < 3; i++)
+		done |= (uint32_t)(result(a[i]) == MACHINE_DONE) << i;
+	assert_int_equal(size_of(done), 1);
+	assert_int_equal(marked(DESIRED_DRAIN), done);
+}
+
+static void test_drain_names_every_virtual_node(void **state)
+{
+	struct admin *a;
+
+	begin(3);
+	deploy(&groups[0], 0x1, false);
+	deploy(&groups[1], 0x3, false);
+	a = drain(2, 0, 2);
+	assert_int_equal(result(a), MACHINE_REFUSED);
+	assert_true(strstr(a->command.why, "v0 would") && strstr(a->command.why, "v1 would"));
+	assert_int_equal(marked(DESIRED_DRAIN), 0);
+}
+
+static void test_only_unconfirmed_drain_is_withdrawn(void **state)
+{
+	begin(3);
+	assert_int_equal(result(drain(1, 0, 0)), MACHINE_UNFINISHED);
+	power_off(&machines[2]);
+	assert_int_equal(result(drain(1, 0, 5)), MACHINE_REFUSED);
+	assert_int_equal(marked(DESIRED_DRAIN), 0);
+	power_on(&machines[2]);
+	must(drain(1, 0, 60));
+	power_off(&machines[2]);
+	assert_int_equal(result(drain(1, 0, 5)), MACHINE_UNFINISHED);
+	assert_int_equal(marked(DESIRED_DRAIN), 0x1);
+}
+
+/* --- placement --------------------------------------------------------------------------- */
+
+static void test_group_does_not_shrink_onto_drained_machine(void **state)
+{
+	begin(3);
+	deploy(db, 0x7, false);
+	must(drain(1, 0, 30));
+	must(place(1, db, 2, "01"));
+	pass_time(10);
+	must(unmark(1, DESIRED_DRAIN, 0));
+	WITHIN(30, db->voters == 0x3);
+}
+
+static void test_leader_without_xosd_removes_no_replica(void **state)
+{
+	struct rig_agent *leader;
+
+	begin(3);
+	deploy(db, 0x7, false);
+	leader = &machines[db->leader].agent[VNODED];
+	db->change_ns = UINT64_MAX;
+	must(place(0, db, 1, ""));
+	pass_time(3);
+	desired_unfollow(leader->follower);
+	leader->follower = NULL;
+	must(place(0, db, 3, ""));
+	pass_time(10);
+	db->change_ns = 0;
+	pass_time(10);
+	assert_int_equal(db->voters, 0x7);
+}
+
+static void test_shortage_is_reported_until_it_ends(void **state)
+{
+	begin(3);
+	deploy(db, 0x7, false);
+	must(place(0, db, 4, ""));
+	WITHIN(30, reporting(VNODED, HEALTH_vnode_placement));
+	power_on(&machines[3]);
+	WITHIN(60, db->voters == 0xf && groups_settled());
+}
+
+/* The entry as release 0.3.0 writes it for "vnode place". */
+static void test_place_by_previous_release_is_adopted(void **state)
+{
+	uint8_t memory[2 * WIRE_DEPLOY_WHERE_MAX];
+	struct buf b = buf_of(memory, sizeof(memory));
+	struct vnode_spec spec;
+
+	begin(3);
+	deploy(db, 0x1, false);
+	assert_int_equal(wire_set_encode(&wire_deploy_entry_set,
+					 &(struct wire_deploy_entry){ .group = 1, .replicas = 3 },
+					 &b),
+			 0);
+	must(edit(0, (struct desired_change){
+			     .kind = VNODE_KIND, .name = db->name, .value = buf_bytes(&b) }));
+	WITHIN(30, db->voters == 0x7 && groups_settled());
+	must(edit(0,
+		  (struct desired_change){ .kind = VNODE_KIND, .name = db->name, .remove = true }));
+	assert_true(vnode_spec_find(latest(), db->name, &spec) && spec.replicas == 3);
+}
+
+/* --- retirement -------------------------------------------------------------------------- */
+
+static void test_all_machines_are_replaced_at_once(void **state)
+{
+	struct admin *a[3];
+
+	begin(3);
+	deploy(&groups[0], 0x7, false);
+	deploy(&groups[1], 0x1, true);
+	must(vip_set(0, 2));
+	WITHIN(30, vip_settled(0x7));
+	for (uint32_t i = 3; i < 6; i++)
+		power_on(&machines[i]);
+	WITHIN(120, ring_whole());
+	for (uint32_t i = 0; i < 3; i++)
+		a[i] = retire(2 * i, i, 200);
+	for (uint32_t i = 0; i < 3; i++)
+		must(a[i]);
+	WITHIN(10, vip_settled(0x38));
+	for (uint32_t i = 0; i < 3; i++)
+		scrap(&machines[i]);
+	must(retire(3, 0, 20));
+	WITHIN(60, ring_whole() && groups_settled());
+	check_all(net, 3, KEYS);
+}
+
+static void test_retirement_needs_enough_machines(void **state)
+{
+	struct admin *a, *b;
+
+	begin(4);
+	a = retire(0, 0, 0);
+	b = retire(1, 1, 0);
+	assert_true((result(a) == MACHINE_REFUSED) != (result(b) == MACHINE_REFUSED));
+	assert_int_equal(size_of(marked(DESIRED_RETIRE)), 1);
+}
+
+static void test_keys_move_last_and_name_is_reused(void **state)
+{
+	begin(4);
+	vip_contact = 3;
+	assert_int_equal(result(retire(0, 3, 30)), MACHINE_UNFINISHED);
+	assert_false(node_has_left(machines[3].node));
+	vip_contact = NO_ONE;
+	power_off(&machines[3]);
+	power_on(&machines[3]);
+	must(retire(1, 3, 120));
+	scrap(&machines[3]);
+	power_on(&machines[3]);
+	WITHIN(120, ring_whole() && !marked(DESIRED_RETIRE));
+}
+
+static bool loses_offers(const struct letter *l)
+{
+	return be16_load(l->data + WIRE_OFF_TYPE) == WIRE_RING_OFFER;
+}
+
+static void test_cancel_keeps_the_keys(void **state)
+{
+	struct departure *d = &machines[3].departure;
+
+	begin(4);
+	net->lost = loses_offers;
+	assert_int_equal(departure_leave(d), 0);
+	pass_time(2);
+	assert_int_equal(departure_cancel(d), 0);
+	assert_int_equal(departure_leave(d), -ECANCELED);
+	assert_int_equal(result(retire(0, 3, 10)), MACHINE_UNFINISHED);
+	assert_int_equal(d->cause, DEPARTURE_RETIREMENT);
+	must(unmark(0, DESIRED_RETIRE, 3));
+	pass_time(3);
+	net->lost = NULL;
+	pass_time(20);
+	WITHIN(60, ring_whole());
+}
+
+static bool vnoded_left_running;
+
+static bool vnoded_runs(const struct xos_addr *addr)
+{
+	return vnoded_left_running;
+}
+
+static enum machine_verdict remove_step(struct machine_command *c, const struct machine_view *v,
+					bool expired)
+{
+	return machine_remove_check(v, c->machine, vnoded_runs, c->why) ? MACHINE_DONE :
+									  MACHINE_REFUSED;
+}
+
+static void test_leave_and_remove_strand_no_replica(void **state)
+{
+	struct admin *a;
+
+	begin(4);
+	deploy(db, 0xe, false);
+	assert_int_equal(departure_leave(&machines[3].departure), -EBUSY);
+	power_off(&machines[3]);
+	vnoded_left_running = true;
+	assert_int_equal(result(command(0, remove_step, 3, 0)), MACHINE_REFUSED);
+	vnoded_left_running = false;
+	power_off(&machines[2]);
+	power_off(&machines[1]);
+	a = command(0, remove_step, 3, 0);
+	must(a);
+	assert_true(strstr(a->command.why, "keys have no majority") &&
+		    strstr(a->command.why, "v0 has no majority"));
+}
+
+/* --- random commands and faults ---------------------------------------------------------- */
+
+/* The administrator scraps a machine as soon as a command allows it. */
+static void scrap_released(void)
+{
+	for_each_machine(m) {
+		if (has(retired, m->index) ||
+		    (m->up && m->departure.cause == DEPARTURE_COMMAND && m->roster->farewell &&
+		     !departure_leave(&m->departure))) {
+			check_empty(m);
+			scrap(m);
+		}
+	}
+}
+
+static void random_command(uint32_t at, uint32_t target)
+{
+	static const char *const queries[] = { "", "", "0123", "2345", "024" };
+
+	switch (draw(12)) {
+	case 0 ... 2:
+		drain(at, target, draw(20));
+		break;
+	case 3 ... 4:
+		unmark(at, DESIRED_DRAIN, one_of(marked(DESIRED_DRAIN) ?: 1));
+		break;
+	case 5 ... 6:
+		retire(at, target, draw(60));
+		break;
+	case 7:
+		unmark(at, DESIRED_RETIRE, target);
+		break;
+	case 8 ... 9:
+		place(at, &groups[draw(GROUPS)], 1 + draw(5), queries[draw(5)]);
+		break;
+	case 10:
+		vip_set(at, draw(4));
+		break;
+	default:
+		trace("m%u: ring leave, or cancel", at);
+		if (machines[at].departure.cause)
+			departure_cancel(&machines[at].departure);
+		else
+			departure_leave(&machines[at].departure);
+	}
+}
+
+static void random_action(void)
+{
+	uint32_t target = one_of(running()), kind = draw(12);
+	uint32_t off = ((1U << NODES_MAX) - 1) & ~running();
+
+	if (cut_off && kind < 4)
+		partition(0);
+	else if (kind == 0)
+		partition(1U << target | 1U << draw(NODES_MAX));
+	else if (kind == 4 && size_of(running()) > 3)
+		power_off(&machines[target]);
+	else if (kind > 8 && off)
+		power_on(&machines[one_of(off)]);
+	else
+		random_command(one_of(running()), target);
+	for (uint32_t ticks = draw(2) * draw(40); ticks; ticks--) {
+		tick();
+		scrap_released();
+	}
+}
+
+/* With all faults and commands over, every machine returns to service. */
+static void converge(void)
+{
+	partition(0);
+	for (int i = 0; i < ADMINS; i++)
+		admin_end(&admins[i]);
+	for_each_machine(m) {
+		if (!m->up)
+			power_on(m);
+	}
+	pass_time(20);
+	for_each_machine(m) {
+		WITHIN(120,
+		       result(unmark(one_of(running()), DESIRED_RETIRE, m->index)) == MACHINE_DONE);
+		WITHIN(120,
+		       result(unmark(one_of(running()), DESIRED_DRAIN, m->index)) == MACHINE_DONE);
+	}
+	pass_time(3);
+	for_each_machine(m) {
+		if (departure_cancel(&m->departure)) {
+			power_off(m);
+			power_on(m);
+		}
+	}
+	WITHIN(300, ring_whole());
+	WITHIN(300, groups_settled());
+	WITHIN(300, vip_settled(running()));
+}
+
+/* A dead machine is reported everywhere until it is removed, and then everything is replaced. */
+static void lose_machine(void)
+{
+	struct machine *m = &machines[draw(NODES_MAX)];
+
+	for_each_group(g)
+		must(place(0, g, 3, ""));
+	WITHIN(120, groups_settled());
+	replace_after_s = 3600;
+	scrap(m);
+	WITHIN(60, reporting(XOSD, HEALTH_node_down) == running());
+	WITHIN(10, !roster_remove(machines[one_of(running())].roster, m->name));
+	WITHIN(200, ring_whole() && groups_settled());
+}
+
+static void test_random_commands_and_faults(void **state)
+{
+	uint64_t first = option("XOS_SEED", 1), n = option("XOS_SEEDS", 2);
+
+	memset(verdicts, 0, sizeof(verdicts));
+	for (uint64_t seed = first; seed < first + n; seed++) {
+		print_message("seed %llu\n", (unsigned long long)seed);
+		begin_seed(4 + seed % 2, seed);
+		deploy(&groups[0], 0x7, false);
+		deploy(&groups[1], 0xe, false);
+		must(vip_set(0, 2));
+		for (int i = 0; i < ACTIONS; i++)
+			random_action();
+		converge();
+		lose_machine();
+		check_all(net, one_of(running()), KEYS);
+		teardown(NULL);
+	}
+	for (int i = 0; i < 2; i++)
+		print_message("%s: %u done, %u refused, %u unfinished\n", i ? "retire" : "drain",
+			      verdicts[i][MACHINE_DONE], verdicts[i][MACHINE_REFUSED],
+			      verdicts[i][MACHINE_UNFINISHED]);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_teardown(test_one_of_concurrent_drains_is_admitted, teardown),
+		cmocka_unit_test_teardown(test_drain_names_every_virtual_node, teardown),
+		cmocka_unit_test_teardown(test_only_unconfirmed_drain_is_withdrawn, teardown),
+		cmocka_unit_test_teardown(test_group_does_not_shrink_onto_drained_machine,
+					  teardown),
+		cmocka_unit_test_teardown(test_leader_without_xosd_removes_no_replica, teardown),
+		cmocka_unit_test_teardown(test_shortage_is_reported_until_it_ends, teardown),
+		cmocka_unit_test_teardown(test_place_by_previous_release_is_adopted, teardown),
+		cmocka_unit_test_teardown(test_all_machines_are_replaced_at_once, teardown),
+		cmocka_unit_test_teardown(test_retirement_needs_enough_machines, teardown),
+		cmocka_unit_test_teardown(test_keys_move_last_and_name_is_reused, teardown),
+		cmocka_unit_test_teardown(test_cancel_keeps_the_keys, teardown),
+		cmocka_unit_test_teardown(test_leave_and_remove_strand_no_replica, teardown),
+		cmocka_unit_test_teardown(test_random_commands_and_faults, teardown),
+	};
+
+	cmocka_set_test_filter(getenv("XOS_TEST"));
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
