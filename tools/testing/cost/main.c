@@ -4,7 +4,7 @@
  * syncs; and, when valgrind counts them, instructions. The grid is simulated without faults, so that the same
  * build gives the same figures whatever else the host does.
  *
- *	xos-cost NODES put|get|add|gap|grow|words|full OPERATIONS
+ *	xos-cost NODES put|get|add|gap|grow|words|full OPERATIONS [SEED]
  *
  * What the nodes say to each other all the time is measured first, and taken off. With "gap" the
  * last node stops without a word, and clients of the others write a few keys: longest_ms is the longest
@@ -380,18 +380,20 @@ int main(int argc, char **argv)
 	struct load *load;
 	uint32_t nodes;
 
-	nodes = argc == 4 ? (uint32_t)strtoul(argv[1], NULL, 10) : 0;
-	operations = argc == 4 ? strtoul(argv[3], NULL, 10) : 0;
+	nodes = argc >= 4 ? (uint32_t)strtoul(argv[1], NULL, 10) : 0;
+	operations = argc >= 4 ? strtoul(argv[3], NULL, 10) : 0;
 	load = calloc(1, sizeof(*load) + nodes * WORKERS_FULL * sizeof(load->worker[0]));
 	xassert(load);
-	while (argc == 4 && load->kind < KINDS && strcmp(argv[2], kinds[load->kind]))
+	while (argc >= 4 && load->kind < KINDS && strcmp(argv[2], kinds[load->kind]))
 		load->kind++;
 	if (!nodes || nodes > PLAN_NODES_MAX || !operations || load->kind == KINDS) {
 		fprintf(stderr,
-			"usage: xos-cost NODES put|get|add|gap|grow|words|full OPERATIONS\n");
+			"usage: xos-cost NODES put|get|add|gap|grow|words|full OPERATIONS [SEED]\n");
 		return 2;
 	}
 	load->sim = grid(nodes, load->kind);
+	if (argc > 4)
+		rng_seed(&load->sim->rng, strtoull(argv[4], NULL, 10));
 	if (load->kind == GROW)
 		grow(load, nodes);
 	else

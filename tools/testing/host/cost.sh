@@ -22,12 +22,15 @@ plan 10
 command -v valgrind >/dev/null || bail "valgrind is not installed (scripts/setup)"
 
 measure() { # operation; prints instructions and messages of one
-	local out=$XOS_TMP/$1
+	local out=$XOS_TMP/$1 seed
 	valgrind --tool=callgrind --callgrind-out-file=/dev/null --log-file="$out.log" \
 		'--toggle-collect=xos_cost_measured*' "$prog" 3 "$1" $operations >"$out" || return 1
-	"$prog" 3 "$1" $message_operations >"$out" || return 1
-	jq -r --argjson ir "$(sed -n 's/.*Collected : //p' "$out.log")" --argjson n $operations \
-		'"\($ir / $n | floor) \(.messages)"' "$out"
+	# In about one run of three, the timing gives smaller batches. Added messages show in every run.
+	for seed in 1 2 3 4 5 6; do
+		"$prog" 3 "$1" $message_operations $seed || return 1
+	done >"$out"
+	jq -rs --argjson ir "$(sed -n 's/.*Collected : //p' "$out.log")" --argjson n $operations \
+		'"\($ir / $n | floor) \(map(.messages) | min)"' "$out"
 }
 
 # Not more than 10 % above what is recorded.
