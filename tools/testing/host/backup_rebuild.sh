@@ -40,9 +40,13 @@ fill() {
 		inside 1 'echo kept >file; sync file'
 }
 fill >out 2>&1 || bail "cannot fill the grid: $(tail -n 3 out)"
-holds "a machine without the authority makes the backup" on 2 backup run now
+# After this, the grid accepts only those certificates of its issuer that it has recorded.
+wait_until 90 test -s "$g/3/data/credentials/issuer.key"
+for agent in vnoded xosd; do agent_stop 3 $agent; done
+run_ok "a holder of the issuer key is revoked" on 1 vo revoke m3
+holds "a machine without the authority makes the backup" wait_until 120 on 2 backup run now
 cp "$g/1/.xos/vo/authority.key" "$g/1/data/credentials/browser-authority.pem" .
-for agent in vnoded xosd; do for i in 1 2 3; do agent_stop $i $agent; done; done
+for agent in vnoded xosd; do for i in 1 2; do agent_stop $i $agent; done; done
 rm -rf "$g"/[123]/{data,vnoded,.xos} sets
 
 machine_files 4
