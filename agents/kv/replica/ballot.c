@@ -3,6 +3,7 @@
 #include <kv/replica/owner.h>
 
 #include <common/env/level.h>
+#include <overlay/ring/items/horizon.h>
 
 /* Never vote for the transaction, nor accept to commit it. */
 void txn_owner_shut(struct replica *rp, const struct wire_txn_ask *q)
@@ -117,6 +118,20 @@ static bool accept_shut(struct txn_record *r, const struct wire_txn_ask *q)
 }
 
 /*
+ * Up to this counter, the record may lack an abort that another owner does not know of. A repair from
+ * one sealed source leaves only the node's low watermark, and a second fenced owner can keep its vote.
+ */
+static uint64_t aborts_lost(const struct replica *rp)
+{
+	uint32_t replicas = ring_replicas(rp->ring);
+	uint64_t lost = MUTANT(txn_nonce_ignores_lost) ? 0 : rp->record.item.lost;
+
+	if (replicas - quorum_majority(replicas) < 2 || MUTANT(txn_nonce_ignores_seal))
+		return lost;
+	return max_u64(lost, ring_horizon(rp->ring)->floor);
+}
+
+/*
  * Other transactions raise the floor too, and a commit that another owner has accepted would then keep
  * its key locked until all owners are up. An abort is forgotten only when all owners know it. So if the
  * coordinator repeats this nonce while it still holds the key itself, this owner has forgotten none.
@@ -124,8 +139,8 @@ static bool accept_shut(struct txn_record *r, const struct wire_txn_ask *q)
  */
 static bool floor_nonce(struct replica *rp, const struct wire_txn_ask *q, uint64_t *nonce)
 {
-	if ((q->counter <= rp->record.item.lost && !MUTANT(txn_nonce_ignores_lost)) ||
-	    !feature_level_reached(rp->env, FEATURE_LEVEL_0_4) || MUTANT(txn_floor_blocks_recovery))
+	if (q->counter <= aborts_lost(rp) || !feature_level_reached(rp->env, FEATURE_LEVEL_0_4) ||
+	    MUTANT(txn_floor_blocks_recovery))
 		return false;
 	*nonce = txn_held_nonce(rp, q->key, &(struct dht_version){ q->counter, q->writer });
 	return true;

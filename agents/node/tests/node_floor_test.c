@@ -101,6 +101,17 @@ static void test_no_nonce_for_dropped_aborts(void **state)
 	assert_int_equal(nonce_of(1000), 0);
 }
 
+/* With five replicas, a second fenced owner may still have a vote that the seal has not waited for. */
+static void test_no_nonce_below_the_floor_of_a_seal(void **state)
+{
+	start_current(5);
+	floor_raise(3000);
+	assert_int_equal(
+		ring_horizon_raise(ring_at(UNVOTED), &(struct ring_horizon){ .floor = 1500 }), 0);
+	assert_int_equal(nonce_of(1000), 0);
+	assert_true(nonce_of(2000));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -108,6 +119,7 @@ int main(void)
 		SCENARIO(test_only_a_holder_waives_the_floor),
 		SCENARIO(test_nonce_ends_with_the_promise),
 		SCENARIO(test_no_nonce_for_dropped_aborts),
+		SCENARIO(test_no_nonce_below_the_floor_of_a_seal),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 55
+plan 58
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 command -v spin >/dev/null || bail "spin is not installed (scripts/setup debug)"
@@ -24,12 +24,16 @@ check() { # model, defines; prints the number of errors
 
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1)" 0 "a manager and one who takes over never disagree"
 matches "$(grep 'states, stored' pan.log)" '^ *[0-9]{6,}' "and all states were looked at"
-is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DNONCES)" 0 "nor when nonces override the low watermark"
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=2)" 1 "found: a ballot below the promised one is accepted"
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=3)" 1 "found: an abort leaves no floor"
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=6)" 1 "found: what was accepted before is ignored"
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=9)" 1 "found: to accept the manager's abort leaves no floor"
 is "$(check txn_commit -DKEYS=1 -DSETTLERS=1 -DBUG=10)" 1 "found: one owner without room aborts"
+
+is "$(check txn_nonce)" 0 "three ballots agree although nonces override the low watermark"
+is "$(check txn_nonce -DBUG=1)" 1 "found: a marker is deleted before all owners know of the abort"
+is "$(check txn_nonce -DBUG=2)" 1 "found: a coordinator without a vote repeats a nonce"
+is "$(check txn_nonce -DBUG=3)" 1 "found: a nonce outlasts its promise"
 
 # Thrifty commits. The manager's own abort multiplies the states, so the larger models leave it out.
 is "$(check txn_thrifty -DTAKEOVERS=1)" 0 "the manager and recovery agree about a thrifty write"

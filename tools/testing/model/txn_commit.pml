@@ -17,9 +17,6 @@
  * when it has no room for a promise. When too few others are left for a majority, that
  * one aborts without a ballot.
  *
- * With -DNONCES an owner that has promised keeps a marker until all owners know of the abort. It
- * disregards its floor for a coordinator that saw a vote still in place after that owner's promise.
- *
  * Claims (each an assertion of this file):
  *   agreement   nobody decides to commit when another decides to abort
  *   validity    what is committed was prepared by a majority of each key
@@ -54,19 +51,6 @@ bit committed[N];
 bit floor[N];
 /* What an owner has ever voted, for validity only. */
 bit ever[N];
-
-#ifdef NONCES
-bit marker[N];
-bit knows_abort[N];
-/* The nonce of this promise is valid; the request to accept repeats it. */
-bit nonce[BALLOTS * N];
-bit waived[BALLOTS * N];
-#define WAIVED(b, o) (waived[(b) * N + (o)] && nonce[(b) * N + (o)])
-#define OPEN(o)	     (!committed[o] && !marker[o])
-#else
-#define WAIVED(b, o) 0
-#define OPEN(o)	     (!committed[o])
-#endif
 
 /* Messages sent: to all owners of a key, and answers of single owners. */
 bit prepare_sent = 0;
@@ -136,7 +120,7 @@ proctype owner(byte me)
 
 end:	do
 	/* Prepare: vote, when nothing higher was promised and nothing forbids it. */
-	:: atomic { prepare_sent && OPEN(me) && !floor[me] && vote[me] == NONE &&
+	:: atomic { prepare_sent && !committed[me] && !floor[me] && vote[me] == NONE &&
 		    (promised[me] == 0 || BUG == 1) ->
 		vote[me] = PREPARED;
 		ever[me] = 1;
@@ -144,43 +128,32 @@ end:	do
 	:: atomic { prepare_sent && vote[me] == PREPARED && promised[me] == 0 && !answer0[me] ->
 		answer0[me] = 1 }
 	/* Promise. */
-	:: atomic { promise_sent[2] && OPEN(me) && promised[me] <= 2 && !promise_has[2 * N + me] ->
+	:: atomic { promise_sent[2] && !committed[me] && promised[me] <= 2 && !promise_has[2 * N + me] ->
 		b = 2; goto promise }
 #if SETTLERS > 1
-	:: atomic { promise_sent[3] && OPEN(me) && promised[me] <= 3 && !promise_has[3 * N + me] ->
+	:: atomic { promise_sent[3] && !committed[me] && promised[me] <= 3 && !promise_has[3 * N + me] ->
 		b = 3; goto promise }
 #endif
 	/* Accept. */
-	:: atomic { accept_sent[1 * KEYS + key] && OPEN(me) && (promised[me] <= 1 || BUG == 2) &&
+	:: atomic { accept_sent[1 * KEYS + key] && !committed[me] && (promised[me] <= 1 || BUG == 2) &&
 		    !accept_done[1 * N + me] -> b = 1; goto accept }
-	:: atomic { accept_sent[2 * KEYS + key] && OPEN(me) && promised[me] <= 2 &&
+	:: atomic { accept_sent[2 * KEYS + key] && !committed[me] && promised[me] <= 2 &&
 		    !accept_done[2 * N + me] -> b = 2; goto accept }
 #if SETTLERS > 1
-	:: atomic { accept_sent[3 * KEYS + key] && OPEN(me) && promised[me] <= 3 &&
+	:: atomic { accept_sent[3 * KEYS + key] && !committed[me] && promised[me] <= 3 &&
 		    !accept_done[3 * N + me] -> b = 3; goto accept }
 #endif
 	/* Without memory of a ballot. */
-	:: atomic { promise_sent[2] && OPEN(me) && !floor[me] && vote[me] == NONE &&
+	:: atomic { promise_sent[2] && !committed[me] && !floor[me] && vote[me] == NONE &&
 		    promised[me] == 0 && accepted_in[me] == 0 -> floor[me] = 1 }
-	:: atomic { accept_sent[1 * KEYS + key] == ABORT && OPEN(me) &&
+	:: atomic { accept_sent[1 * KEYS + key] == ABORT && !committed[me] &&
 		    !accept_done[1 * N + me] && vote[me] == NONE && promised[me] == 0 &&
 		    accepted_in[me] == 0 ->
 		floor[me] = (BUG != 9);
 		accept_done[1 * N + me] = 1 }
 	/* The decision. */
 	:: atomic { commit_sent && !committed[me] -> committed[me] = 1 }
-#ifdef NONCES
-	:: atomic { !floor[me] -> floor[me] = 1 }
-	:: atomic { marker[me] && knows_abort[0] && knows_abort[1] && knows_abort[2] -> marker[me] = 0 }
-	:: atomic { abort_sent && !committed[me] && !knows_abort[me] ->
-		knows_abort[me] = 1;
-		floor[me] = 1;
-		marker[me] = (promised[me] != 0);
-		nonce[2 * N + me] = 0;
-		nonce[(BALLOTS - 1) * N + me] = 0;
-#else
 	:: atomic { abort_sent && !committed[me] && (vote[me] || promised[me] || accepted_in[me]) ->
-#endif
 		if
 		:: promised[me] && BUG != 3 &&
 		   (BUG != 8 || accepted_in[me]) -> floor[me] = 1
@@ -196,9 +169,6 @@ promise:
 	atomic {
 		promised[me] = b;
 		promise_has[b * N + me] = 1;
-#ifdef NONCES
-		nonce[b * N + me] = 1;
-#endif
 		promise_vote[b * N + me] = vote[me];
 		promise_in[b * N + me] = accepted_in[me];
 		promise_value[b * N + me] = accepted[me];
@@ -209,7 +179,7 @@ accept:
 	atomic {
 		if
 		:: accept_sent[b * KEYS + key] == PREPARED && floor[me] && vote[me] == NONE &&
-		   accepted_in[me] == 0 && BUG != 4 && !WAIVED(b, me)
+		   accepted_in[me] == 0 && BUG != 4
 		:: else ->
 			promised[me] = b;
 			accepted_in[me] = b;
@@ -381,12 +351,6 @@ proctype settler(byte b)
 	:: goto done
 	od;
 	atomic {
-#ifdef NONCES
-		for (i : 0 .. OWNERS - 1) {
-			waived[b * N + i] = bad == 255 && promise_has[b * N + i] && (vote[0] || vote[1] || vote[2])
-		}
-		i = 0;
-#endif
 		do
 		:: k < KEYS ->
 			if
