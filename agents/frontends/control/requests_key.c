@@ -41,7 +41,7 @@ const char *request_key_text(int status)
 	case -EAGAIN:
 		return "the grid does not serve yet: it needs one machine for each replica; join more machines";
 	case -EHOSTUNREACH:
-		return "no majority of the key's replicas responds; see 'xosctl status'";
+		return "no majority of the key's replicas responds, or a transaction without a majority has locked the key; see 'xosctl status'";
 	case -ETIME:
 		return "the clock of this node is wrong; nothing was done; correct it or use another node";
 	case -ETIMEDOUT:

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include <common/wire/generated/dht.h>
+#include <common/wire/generated/txn.h>
 #include <overlay/ring/items/fence.h>
 #include <overlay/ring/reconfigure/reconfigure.h>
 #include <overlay/ring/ring_priv.h>
@@ -92,6 +93,69 @@ static bool is_promised(struct sim *s, uint32_t key)
 	return intact > s->plan.replicas / 2;
 }
 
+/* @r is valid until the next call. */
+static bool record_read(const struct machine *m, struct bytes key, struct wire_dht_stored *r)
+{
+	static uint8_t mem[PAGE_RECORD_MAX];
+	struct buf b = buf_of(mem, sizeof(mem));
+	uint8_t at[PAGE_KEY_MAX];
+
+	return !store_get(storage_store(&m->disk), page_key(m->view.arc.class, key, at), &b) &&
+	       !wire_set_decode(&wire_dht_stored_set, buf_bytes(&b), r);
+}
+
+/* Transactions also have keys outside the history, such as their idempotency records. */
+static bool has_majority(struct sim *s, struct bytes name)
+{
+	uint32_t classes = 0;
+
+	for (uint32_t key = 0; key < s->history.key_count; key++) {
+		if (bytes_eq(history_key(&s->history, key), name))
+			return is_promised(s, key);
+	}
+	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+		const struct ring *ring = owner_of(m, name);
+
+		if (ring && is_intact(ring, name) &&
+		    !(s->unwithdrawn && has_confirmed_successor(s, ring)))
+			classes |= 1U << ring_arc(ring)->class;
+	}
+	return ring_bits(classes) > s->plan.replicas / 2;
+}
+
+static bool is_undecidable(struct sim *s, const struct wire_dht_vote *v)
+{
+	struct wire_txn_scope scope;
+	struct wire_txn_part part;
+
+	if (v->state != WIRE_DHT_VOTE_STATE_PREPARED ||
+	    wire_set_decode(&wire_txn_scope_set, v->scope, &scope))
+		return false;
+	for (size_t pos = 0; wire_txn_part_list_next(&scope.parts, &pos, &part);) {
+		if (!has_majority(s, part.key))
+			return true;
+	}
+	return false;
+}
+
+/* Is @key locked by a transaction that may have committed, but has another key without a majority? */
+static bool awaits_lost_key(struct sim *s, uint32_t key)
+{
+	struct bytes name = history_key(&s->history, key);
+	struct wire_dht_stored r;
+	struct wire_dht_vote v;
+
+	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+		if (!owner_of(m, name) || !record_read(m, name, &r))
+			continue;
+		for (size_t pos = 0; wire_dht_vote_list_next(&r.votes, &pos, &v);) {
+			if (is_undecidable(s, &v))
+				return true;
+		}
+	}
+	return false;
+}
+
 static bool succeeds(struct sim *s, enum history_kind kind, uint32_t key)
 {
 	struct history_op what = { .kind = kind, .key = key, .key_end = s->history.key_count };
@@ -109,14 +173,10 @@ static bool succeeds(struct sim *s, enum history_kind kind, uint32_t key)
 
 static void describe_record(const struct machine *m, struct bytes key)
 {
-	static uint8_t mem[PAGE_RECORD_MAX];
-	struct buf b = buf_of(mem, sizeof(mem));
-	uint8_t at[PAGE_KEY_MAX];
 	struct wire_dht_stored r;
 	struct wire_dht_vote v;
 
-	if (store_get(storage_store(&m->disk), page_key(m->view.arc.class, key, at), &b) ||
-	    wire_set_decode(&wire_dht_stored_set, buf_bytes(&b), &r))
+	if (!record_read(m, key, &r))
 		return;
 	sim_say(m->sim, (int)m->index,
 		"  record: version %" PRIx64 ", floors %" PRIx64 " and %" PRIx64, r.counter,
@@ -160,6 +220,8 @@ static void check_key(struct sim *s, uint32_t key, uint64_t until_ns)
 			return;
 		}
 		if (s->now_ns >= until_ns && tries >= 20) {
+			if (awaits_lost_key(s, key))
+				return;
 			describe_owners(s, key);
 			sim_fail(
 				s, "available",
