@@ -40,6 +40,7 @@ static void ring_counters_show(const struct ring_counters *c, node_counter_fn vi
 	SHOW("ring_claims", c->claims);
 	SHOW("ring_claims_done", c->claims_done);
 	SHOW("ring_claims_withdrawn", c->claims_withdrawn);
+	SHOW("ring_withdrawals_abandoned", c->withdrawals_abandoned);
 	SHOW("ring_resumed", c->resumed);
 	SHOW("ring_claim_items", c->claim_items);
 	SHOW("ring_passed", c->passed);
@@ -153,6 +154,7 @@ static void dht_counters_show(const struct dht_counters *c, node_counter_fn visi
 	SHOW("dht_repair_demands", c->repair_demands);
 	SHOW("dht_repair_demands_full", c->repair_demands_full);
 	SHOW("dht_outage_refused", c->outage_refused);
+	SHOW("dht_outage_table_full", c->outage_table_full);
 	SHOW("dht_fallback_reads", c->fallback_reads);
 }
 

@@ -321,6 +321,7 @@ struct dht_config {
  * @repair_demands: Keys and ranges that this replica fetched because a request needed them.
  * @repair_demands_full: Such fetches that did not start because too many were in flight.
  * @outage_refused: Requests that failed at once because a majority of the replicas was down.
+ * @outage_table_full: Unavailable ranges that were evicted from the full table of such ranges.
  * @fallback_reads: Reads of system keys that were served from this node's copy.
  */
 struct dht_counters {
@@ -370,6 +371,7 @@ struct dht_counters {
 	uint64_t repair_demands;
 	uint64_t repair_demands_full;
 	uint64_t outage_refused;
+	uint64_t outage_table_full;
 	uint64_t fallback_reads;
 };
 

@@ -192,6 +192,15 @@ static struct dht_stuck *stuck_slot(struct dht_outage *o, uint64_t owners)
 	return oldest;
 }
 
+static void stuck_record(struct dht *dht, uint64_t owners)
+{
+	struct dht_stuck *s = stuck_slot(&dht->outage, owners);
+	uint64_t now = env_now(dht->env);
+
+	dht->count.outage_table_full += s->owners != owners && now < s->until_ns;
+	*s = (struct dht_stuck){ owners, now + PROVEN_NS };
+}
+
 bool dht_key_lost(struct dht *dht, struct bytes key)
 {
 	const struct faults f = faults_at(dht, key);
@@ -240,8 +249,7 @@ bool dht_outage_ends_read(struct dht *dht, struct bytes key, struct dht_obstacle
 	if (!is_veto(dht, refused | (met.storing & f.stalled), met.pending & f.down))
 		return false;
 	if (refused)
-		*stuck_slot(&dht->outage, f.owners) =
-			(struct dht_stuck){ f.owners, env_now(dht->env) + PROVEN_NS };
+		stuck_record(dht, f.owners);
 	return may_fail && refuse(dht, key);
 }
 

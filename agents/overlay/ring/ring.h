@@ -300,6 +300,7 @@ struct ring_config {
  * @claims_done: ... that came to their end
  * @claim_items: items copied in them
  * @claims_withdrawn: Takeovers that were withdrawn because too few replicas confirmed them.
+ * @withdrawals_abandoned: Withdrawals of takeovers that ended before all replicas had responded.
  * @resumed: Times that this node has continued as an owner after an unfinished takeover or a fence.
  * @passed: arcs lost because somebody else had taken them over
  * @borders_moved: parts of the arc offered to a neighbour that holds less
@@ -331,6 +332,7 @@ struct ring_counters {
 	uint64_t claims_done;
 	uint64_t claim_items;
 	uint64_t claims_withdrawn;
+	uint64_t withdrawals_abandoned;
 	uint64_t resumed;
 	uint64_t passed;
 	uint64_t borders_moved;

@@ -26,6 +26,8 @@ static void round_done(struct ring *ring)
 		w->left = 0;
 	else if (--w->left)
 		env_timer_set(ring->env, &w->timer, ring->cfg.lease_ns);
+	else
+		ring->count.withdrawals_abandoned++;
 }
 
 void claim_withdraw(struct ring *ring)
