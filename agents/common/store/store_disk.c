@@ -406,7 +406,7 @@ uint32_t store_disk_stalled(struct store_disk *d)
 	if (!base)
 		d->held_back = stats.refused + stats.throttled;
 	d->blocked = d->held_back == stats.refused + stats.throttled ? log : longest;
-	return longest;
+	return d->blocked;
 }
 
 uint32_t store_disk_blocked(const struct store_disk *d)

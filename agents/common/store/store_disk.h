@@ -154,11 +154,12 @@ void store_disk_look(struct store_disk *d);
  * store_disk_stalled() - sample the progress of both writers; see store_writer_stalled()
  * @d: store
  *
- * Return: the number of intervals for which the oldest current commit has been running.
+ * Return: the number of intervals for which the oldest current commit has been running. A slow
+ * database counts only once it holds new writes back.
  */
 uint32_t store_disk_stalled(struct store_disk *d);
 
-/* Its last result, but a slow database counts only once it holds new writes back. */
+/* Its last result. */
 uint32_t store_disk_blocked(const struct store_disk *d);
 
 /**

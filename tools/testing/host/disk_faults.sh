@@ -71,6 +71,15 @@ rm "$XOS_BAD_DISK/full-write"
 run_ok "it recovers without a write to prompt it" wait_until 60 healthy
 run_ok "and accepts writes" wait_until 60 replies OK set stable 2
 
+touch "$XOS_BAD_DISK/hang-db"
+wait_until 60 replies OK set slow 1
+run_ok "a background commit hangs" wait_until 120 test -e "$XOS_BAD_DISK/hanging"
+# Longer than the threshold of disk_stalled.
+sleep 7
+run_ok "writes continue in the log" wait_until 60 replies OK set slow 2
+is "$(metric xos_problem_disk_stalled)" 0 "so the disk does not count as hung"
+rm "$XOS_BAD_DISK/hang-db"
+
 touch "$XOS_BAD_DISK/hang"
 writer_start hang
 run_ok "a sync that hangs is reported" wait_until 60 has_problem disk_stalled

@@ -4,6 +4,7 @@
  * directory $XOS_BAD_DISK:
  *
  *   hang        syncs do not return
+ *   hang-db     syncs of the database do not return, and create the file "hanging"
  *   full-write  writes fail with ENOSPC, even to allocated blocks, as with copy-on-write
  *   full-sync   syncs fail with ENOSPC, as with delayed allocation
  *   quota       writes fail with EDQUOT
@@ -11,10 +12,12 @@
  * statvfs(3) keeps reporting free space, as it may in all these cases.
  */
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -29,9 +32,22 @@ static bool fault(const char *name)
 	return !access(path, F_OK);
 }
 
+static bool database_hangs(int fd)
+{
+	char path[PATH_MAX], target[PATH_MAX] = "";
+
+	snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
+	if (!fault("hang-db") || readlink(path, target, sizeof(target) - 1) < 0 ||
+	    !strstr(target, "/store.db"))
+		return false;
+	snprintf(path, sizeof(path), "%s/hanging", getenv("XOS_BAD_DISK"));
+	close(creat(path, 0600));
+	return true;
+}
+
 static int sync_with(long call, int fd)
 {
-	for (int i = 0; i < HANG_POLLS_MAX && fault("hang"); i++)
+	for (int i = 0; i < HANG_POLLS_MAX && (fault("hang") || database_hangs(fd)); i++)
 		usleep(HANG_POLL_US);
 	if (!fault("full-sync"))
 		return (int)syscall(call, fd);
