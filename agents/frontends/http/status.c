@@ -12,6 +12,7 @@
 #include <frontends/discovery/targets.h>
 #include <grid/roster/level.h>
 #include <kv/api/node_txn.h>
+#include <overlay/ring/placement/placement.h>
 
 #include "console/console.h"
 #include "console/inspect.h"
@@ -350,6 +351,13 @@ static void show_metrics(const struct requests *all, struct page *page)
 		     ((double)env_wall(env) - (double)(env_now(env) - all->started_ns)) / 1e9);
 }
 
+/* Such a node has no arc, but serves its clients through the others. */
+static bool is_client(const struct requests *all)
+{
+	return (all->config->client && node_has_left(all->node)) ||
+	       placement_target(node_ring(all->node)) != PLAN_NO_CLASS;
+}
+
 /* Return: why a load balancer should avoid this node, or NULL. */
 static const char *out_of_service(const struct requests *all)
 {
@@ -357,7 +365,7 @@ static const char *out_of_service(const struct requests *all)
 
 	if (problem)
 		return problem->text;
-	if (!node_serving(all->node) && !(all->config->client && node_has_left(all->node)))
+	if (!node_serving(all->node) && !is_client(all))
 		return "not serving";
 	return all->dismissal == DISMISS_NONE ? NULL : "drained";
 }
