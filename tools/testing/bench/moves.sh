@@ -41,7 +41,7 @@ skew() {
 moves_rebalance() {
 	for _ in $(seq 1800); do
 		sleep 1
-		if "$XOS_BIN/xosctl" -r "$dir/0/run" -j ring balance | jq -e 'all(."most-percent" <= 105)'; then
+		if "$XOS_BIN/xosctl" -r "$dir/0/run" -j ring balance | jq -en 'input | length > 0 and all(."most-percent" <= 105)'; then
 			return 0
 		fi
 		[ -d "$dir/0" ] || break

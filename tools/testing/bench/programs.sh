@@ -34,7 +34,7 @@ serve() { # directory, port, options
 	pids+=($!)
 	await "$pg/pg_isready" -p "$2"
 }
-whole() { ctl 0 -j vnode status db | jq -e '.state == "running" and (.current | length) == 3'; }
+whole() { ctl 0 -j vnode status db | jq -en 'input | .state == "running" and (.current | length) == 3'; }
 primary() { echo $(($(ctl 0 -j vnode status db | jq -r '.node | split(":")[1]') - 10400)); }
 tps() { "$pg/pgbench" -n -c 16 -j 2 -T "$seconds" -p "$@" | awk '/^tps/ { print int($3) }'; }
 compare() { # name, peer, its port, distance from the primary, options of pgbench

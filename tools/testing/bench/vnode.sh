@@ -74,7 +74,7 @@ node_start() { # number
 leads() { # name
 	local i
 	for i in "${!pids[@]}"; do
-		ctl "$i" -j vnode show | jq -e ".[] | select(.name == \"$1\" and .leader and .host == \"ready\")" >/dev/null &&
+		ctl "$i" -j vnode show | jq -en "input | .[] | select(.name == \"$1\" and .leader and .host == \"ready\")" >/dev/null &&
 			echo "$i" && return
 	done
 	return 1
@@ -254,7 +254,7 @@ done
 create_of vn-ballast.so "$state" large 1 2 3
 # the new replica is to get a snapshot, not the entries since the beginning, which are kept for a while
 past_trailing() {
-	"$load" warm gap 256 200 large "${dirs[@]}" && ctl 1 -j vnode show | jq -e '.[0].applied > 5000'
+	"$load" warm gap 256 200 large "${dirs[@]}" && ctl 1 -j vnode show | jq -en 'input | .[0].applied > 5000'
 }
 until_done 300 past_trailing
 for i in 1 2 3; do ctl $i vnode snapshot large >&2; done

@@ -48,8 +48,8 @@ abandoned=$(counter 0 requests_abandoned)
 # Writes stall only until the node has detected the outage, so they must be queued when it begins.
 # runner_session_test checks in virtual time how long they wait.
 kill -STOP "$(<"$g/2/pid")" "$(<"$g/3/pid")"
-run_ok "a batch does not wait long for a stalled one" wait_until 60 counted requests_batches_split "$split"
-run_ok "the writes behind a stalled one are never started" wait_until 60 counted requests_abandoned $((abandoned + 100))
+run_ok "a stalled batch is split" wait_until 60 counted requests_batches_split "$split"
+run_ok "the writes after a stalled one are never started" wait_until 60 counted requests_abandoned $((abandoned + 100))
 wait $!
 grid kill 2
 grid kill 3

@@ -10,7 +10,7 @@ keys=${XOS_KEYS:-1000000}
 disks_mib=('' 4000 4000 4000 400 800 1600 1600 400 800)
 lost=2
 clients=()
-plan 8
+plan 9
 
 counter() { ctl "$1" -j -s status | jq ".counters.$2"; }
 fill() {
@@ -36,6 +36,10 @@ client_start() {
 }
 client_stop() { touch "$SITES_DIR/$1/stop" && wait "${clients[$1]}"; }
 errors() { awk '!/^(OK|[0-9]+)$/ && n++ < 20 { print FILENAME ": " $0 }' "$SITES_DIR"/*/replies; }
+all_were_served() {
+	local i
+	for i in {1..9}; do [ "$(wc -l <"$SITES_DIR/$i/replies")" -ge 100 ] || return; done
+}
 
 moves() {
 	local i
@@ -77,6 +81,7 @@ done
 is "$(copies)" "$before" "the reboots replace no node"
 diag "items that load balancing has moved since: $(moves | paste -sd ' ')"
 prints_nothing "and fail no request" errors
+run_ok "of at least 100 at each machine" all_were_served
 
 run_ok "the wait is shortened" ctl 1 config set grid.rebuild-seconds 15
 client_stop $lost

@@ -8,9 +8,9 @@
 . "$(dirname "$0")/containers.sh"
 
 has_key() { [ "$(on "$1" xosctl key get greeting)" = hello ]; }
-serves() { on "$1" xosctl -j ring show | jq -e '.complete and (.nodes | length == 3 and all(.leased))'; }
+serves() { on "$1" xosctl -j ring show | jq_true '.complete and (.nodes | length == 3 and all(.leased))'; }
 has_sum() { [ "$(on "$1" xosctl vnode call db query "'SELECT sum(n) FROM t'")" = 5 ]; }
-has_replica() { on "$1" xosctl -j vnode show | jq -e '.[0] | .voters == 3 and .replicas == 3'; }
+has_replica() { on "$1" xosctl -j vnode show | jq_true '.[0] | .voters == 3 and .replicas == 3'; }
 
 make_machines alpha beta gamma delta
 

@@ -32,7 +32,7 @@ ctl() { # programs, node, arguments
 	"$1/xosctl" -r "$g/$2/run" "${@:3}"
 }
 complete() { # programs, node
-	ctl "$1" "$2" -j ring show | jq -e ".complete and .count == $nodes" >/dev/null
+	ctl "$1" "$2" -j ring show | jq_true ".complete and .count == $nodes" >/dev/null
 }
 exe_of() { # node
 	readlink -f "/proc/$(cat "$g/$1/pid")/exe"

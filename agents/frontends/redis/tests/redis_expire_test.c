@@ -48,6 +48,30 @@ static void test_expired_keys_go(void **state)
 		assert_int_equal(node_items(net.g.peer[i].node), 3);
 }
 
+/* A client sets the key again after the search has found it, at each step of the deletion. */
+static void test_key_set_again_stays(void **state)
+{
+	for (uint32_t delay = 0; delay < 12; delay++) {
+		uint32_t node = 0;
+		struct conn *c = conn_to(0);
+
+		expect(c, "SET k old PX 1000", "OK");
+		conn_close(c);
+		for (uint32_t steps = 0; !net.redis[node]->expiring; node = (node + 1) % NODES) {
+			assert_true(steps++ < 100000);
+			if (!node)
+				net_step();
+		}
+		for (uint32_t i = 0; i < delay; i++)
+			net_step();
+		c = conn_to((node + 1) % NODES);
+		expect(c, "SET k new", "OK");
+		net_run(2 * ENV_SEC);
+		expect(c, "GET k", "new");
+		conn_close(c);
+	}
+}
+
 /* More collections at once than a node can remember. */
 static void test_elements_go(void **state)
 {
@@ -138,6 +162,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(test_expired_keys_go),
+		TEST(test_key_set_again_stays),
 		TEST(test_elements_go),
 		TEST(test_writers_wait_when_deletion_falls_behind),
 		TEST(test_writers_wait_for_another_node),

@@ -14,7 +14,7 @@ path_ms=0
 old=$XOS_TOP/build/last-release/handoffd
 [ -x "$old" ] || skip_all "the last release is not built (make last-release)"
 
-all_alive() { ctl n -j member show | jq -e 'all(.life == "alive" and .healthy)'; }
+all_alive() { ctl n -j member show | jq_true 'all(.life == "alive" and .healthy)'; }
 upgrade() { # namespace
 	agent_stop "$1" TERM
 	grid_agent "$1"

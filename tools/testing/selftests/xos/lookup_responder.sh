@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib.sh"
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 44
+plan 45
 
 tool=$XOS_HELPERS/lookup_tool
 key=$XOS_TMP/group.key
@@ -135,10 +135,15 @@ is "$(for i in 1 2 3 4; do tell key $i; done | sort | uniq -c | tr -s ' ')" \
 is "$(responders a),$(responders b)" 1,0 "another namespace sees no responder"
 server_stop KILL
 is "$(responders a)" 0 "the responder goes with the agent, killed as it was"
+addr=192.0.2.1:7400
+ns a ip addr add 192.0.2.1/24 dev eth0
+ns b ip addr add 192.0.2.2/24 dev eth0
+wait_until 20 ns b ping -c 1 -W 2 192.0.2.1 >/dev/null
 server_start
 tell attach >/dev/null
 tell key >/dev/null
 tell table >/dev/null
+is "$(ask apple),$(tell passed)" "$answer_a,0" "the module answers over IPv4 too"
 spawn ip netns exec "$(ns_name b)" "$tool" ask "$addr" "$key" apple good 100000
 run_unload "the module can be removed under load" xos_lookup
 server_stop || true
