@@ -19,6 +19,9 @@ refuses_to_start() { # agent, directory
 	files "$2" >before
 	run_fail_with "runs release 0.1.0 or 0.2.0. Install release 0.3.0 on all machines first" \
 		"$1 names the release to install first" bounded "${build[new]}/bin/$1" --config "$2/$1.conf"
+	may_exit timeout 60 "${build[new]}/bin/$1" --config "$2/$1.conf" 2>/dev/null
+	is "RestartPreventExitStatus=$?" "$(grep ^RestartPrevent "$XOS_TOP/agents/$1/$1.service")" \
+		"systemd does not restart it"
 	files "$2" >after
 	same_file before after "and has changed no file"
 }

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <linux/capability.h>
 #include <signal.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -30,6 +31,7 @@
 /* A refused peer is reported for this long. */
 #define REPORT_NS    (30 * ENV_SEC)
 /* Exit status of the process that checks. */
+/* The units do not restart after it: an attempt during a network outage would miss the old peers. */
 #define EXIT_TOO_OLD 3
 
 struct check {
@@ -163,7 +165,7 @@ static int check_run(struct check *c)
 		return 0;
 	log_say(ENV_ERR,
 		"cannot start: the peer at %s runs release 0.1.0 or 0.2.0. Install release " FEATURE_RELEASE_MIN
-		" on all machines first, or stop the agents on all of them and then upgrade. %s is unchanged, so the previous release can start again",
+		" on all machines first, or stop the agents on all of them and then upgrade. %s is unchanged",
 		last_refused(r, addr), a->config->data_dir);
 	return EXIT_TOO_OLD;
 }
@@ -192,6 +194,8 @@ int releases_check(struct agent *a, const struct xos_addr *seeds, uint32_t n)
 	if (WIFSIGNALED(status))
 		return agent_fail("cannot check the releases of the peers",
 				  strsignal(WTERMSIG(status)));
+	if (WEXITSTATUS(status) == EXIT_TOO_OLD)
+		exit(EXIT_TOO_OLD);
 	return status ? -1 : 0;
 }
 

@@ -12,6 +12,7 @@
  * @n: their number
  *
  * Only the first start on the data of an earlier release is checked, which takes up to 5 seconds.
+ * If a peer is too old, the process exits.
  *
  * Return: 0, or -1 after logging the reason.
  */
