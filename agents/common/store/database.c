@@ -252,6 +252,8 @@ void store_sqlite_close(struct store_sqlite *s)
 {
 	if (!s)
 		return;
+	/* A checkpoint in the last commit would wait for an open read transaction. */
+	engines_refresh(s->engines);
 	store_writer_stop(&s->writer);
 	store_map_clear(&s->pending);
 	db_close(s);
