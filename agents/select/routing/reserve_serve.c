@@ -112,7 +112,7 @@ static void apply(struct select *s, const struct wire_select_claim *m, struct re
 	}
 	r->given = true;
 	r->provisional = reserve_apply(s, &s->scratch, m);
-	/* A node of an older release sends no confirmation. */
+	/* The form without an owner has neither a token nor a confirmation. */
 	if (r->provisional && (!m->has_owner || MUTANT(select_claims_unconfirmed)))
 		reserve_confirm(s, m);
 	changed(s);
