@@ -20,14 +20,16 @@ find_replica() { # key
 	addr=$(ctl m0 -j lookup get "$1" | jq -ern 'input | map(.addr) | max') && victim=$(machine_at "$addr")
 }
 
+# Sets t0.
+write_batch() { t0=$(now_ms) && ctl m0 -b "$run/batch"; }
+
 step_store() {
 	local t0 victim
 	step "keys and topics survive the loss of a machine"
 	seq $records | awk '{ printf "square/%04d\t%d\n", $1, $1 * $1 }' >"$run/records"
 	sed 's/^/key put /' "$run/records" >"$run/batch"
-	t0=$(now_ms)
 	# On a busy host, an emulated machine can pause for longer than a commit waits.
-	held "$records keys are stored through m0" eventually ctl m0 -b "$run/batch"
+	held "$records keys are stored through m0" eventually write_batch
 	measured "$records durable writes of one client" "$(($(now_ms) - t0)) ms"
 	held "m4 reads them all, in order" same_records m4
 	show m3 key range prefix square/001 limit 3
