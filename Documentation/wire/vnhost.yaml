@@ -143,6 +143,7 @@ messages:
       - { name: operations, type: nest, nested-attributes: vh-operation, multi-attr: true, max-count: vh-operations-max, doc: What it says about its operations. }
       - { name: http, type: flag, doc: An operation ends at the first slash of the path. }
       - { name: start-draws, type: flag, doc: "In start or restore the service drew random bytes that are the same at each start." }
+      - { name: replies-vary, type: flag, doc: Equal states may give different replies. }
 
   - name: vh-failed
     doc: From the host - the service does not run; the host ends.

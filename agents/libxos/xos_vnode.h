@@ -95,7 +95,12 @@ struct xos_vnode_request {
  * every method, and the operation is the first segment of the path. Without this flag the
  * requests whose meaning the service would miss are refused: PUT, or POST with a query.
  */
-#define XOS_VNODE_HTTP 1U
+#define XOS_VNODE_HTTP	       1U
+/*
+ * Flag of a service: a reply may show things that are not part of the state, such as a cache or the
+ * version of a library. Replicas then compare only digests, the lock order and the state.
+ */
+#define XOS_VNODE_REPLIES_VARY 2U
 
 /**
  * struct xos_vnode_operation - what is known about an operation
@@ -133,7 +138,7 @@ typedef long (*xos_vnode_read_fn)(void *ctx, void *data, size_t len);
  * @changes: write what has changed since it, @apply or @restore was called last; no request
  *	runs meanwhile. Only the policy hot asks. NULL: it takes a whole snapshot each time
  * @apply: read what @changes of another replica wrote, and change the state so
- * @flags: 0 or XOS_VNODE_HTTP
+ * @flags: any of XOS_VNODE_HTTP, XOS_VNODE_REPLIES_VARY
  * @fingerprint: write the state so that equal states give equal bytes; no request runs meanwhile.
  *	Replicas regularly compare a hash of these bytes. NULL: @snapshot does that
  *

@@ -314,19 +314,29 @@ void audit_tick(struct vnode *v)
 	a->due_ns = env_now(v->env) + BUSY_NS;
 }
 
+static void leave_unverified(struct vnode *v)
+{
+	complain(v,
+		 "%s: the state at log index %llu is not verified: earlier requests do not finish",
+		 v->about.name, (unsigned long long)v->audit.awaited);
+	v->stats.states_uncompared++;
+	v->verify.recorded.index = 0;
+}
+
+void audit_pass(struct vnode *v)
+{
+	leave_unverified(v);
+	abandon(v);
+	feed(v);
+}
+
 static void waited(void *ctx)
 {
 	struct vnode *v = ctx;
 
 	if (v->audit.awaited && v->audit.awaited == v->verify.recorded.index &&
-	    v->audit.ended == v->host_ended) {
-		complain(
-			v,
-			"%s: the state at log index %llu is not verified: earlier requests do not finish",
-			v->about.name, (unsigned long long)v->audit.awaited);
-		v->stats.states_uncompared++;
-		v->verify.recorded.index = 0;
-	}
+	    v->audit.ended == v->host_ended)
+		leave_unverified(v);
 	/* The wait costs nothing while no entry follows. */
 	if (v->kept_n && v->kept[v->kept_n - 1].index != v->audit.round.index)
 		abandon(v);

@@ -70,6 +70,9 @@ bool audit_feed(struct vnode *v, struct kept *k, bool in_order);
 /* Is the host waiting at a vn-audit? */
 bool audit_holds(const struct vnode *v);
 
+/* Let the host pass the recorded audit at which it waits. */
+void audit_pass(struct vnode *v);
+
 void audit_hashed(struct vnode *v, const struct wire_vh_state *m);
 
 /* The host ends; the role changed; a snapshot of another replica replaces the state. */

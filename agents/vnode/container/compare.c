@@ -45,6 +45,7 @@ static void meet(struct vnode *v, const struct vprint *p)
 	const struct kept *k;
 	struct vprint *was = slot_of(v, p->index);
 	bool effects = p->has_effect && was->has_effect && p->index > v->skipped_at;
+	bool same_reply = was->reply == p->reply || v->rules.replies_vary;
 
 	if (v->diverged || p->index <= v->restored_at || p->index < was->index)
 		return;
@@ -56,14 +57,13 @@ static void meet(struct vnode *v, const struct vprint *p)
 	v->stats.compared += was->mine != was->told && was->mine != p->mine;
 	was->mine |= p->mine;
 	was->told |= p->told;
-	if (was->reply == p->reply && (!effects || was->effect == p->effect))
+	if (same_reply && (!effects || was->effect == p->effect))
 		return;
 	k = kept_find(v, p->index);
 	if ((k && k->skipped) || p->index < v->verify.accepted)
 		return;
 	v->stats.diverged++;
-	verify_failed(v, was->reply != p->reply ? "the reply" : "the digest or lock order",
-		      p->index);
+	verify_failed(v, same_reply ? "the digest or lock order" : "the reply", p->index);
 }
 
 void compare_mine(struct vnode *v, const struct wire_vh_reply *m)
@@ -89,6 +89,11 @@ void compare_told(struct vnode *v, const struct wire_vn_done *m)
 		p.has_effect = wire_u64_list_next(&m->effects, &effect_at, &p.effect);
 		meet(v, &p);
 	}
+}
+
+bool compare_recorded(const struct vnode *v, uint64_t index)
+{
+	return slot_of(v, index)->index == index && slot_of(v, index)->told;
 }
 
 void compare_untold(struct vnode *v, struct vdone *d)

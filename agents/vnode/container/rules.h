@@ -13,6 +13,7 @@
  * @base_fresh: the group had fresh entropy at the last snapshot
  * @host_fresh: the host has it
  * @start_draws: the latest host drew fixed random bytes while it started
+ * @replies_vary: its service has XOS_VNODE_REPLIES_VARY
  */
 struct vrules {
 	bool revised;
@@ -21,6 +22,7 @@ struct vrules {
 	bool base_fresh;
 	bool host_fresh;
 	bool start_draws;
+	bool replies_vary;
 };
 
 /* The secret and the revision in a vn-spec: the first entry, or the head of a snapshot. */

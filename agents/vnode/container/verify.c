@@ -9,6 +9,9 @@
  */
 #include "vnode_impl.h"
 
+/* Ticks after which an idle host is known to wait for an entry. */
+#define STALL_TICKS 20
+
 void verify_record(struct vnode *v, const struct wire_vn_state *m)
 {
 	struct vverify *r = &v->verify;
@@ -96,10 +99,60 @@ static void try_resume(struct vnode *v)
 	env_timer_set(v->env, &v->again, 0);
 }
 
+/* A running request that, according to the log, finished with the entries that the host has. */
+static const struct kept *unfinished(const struct vnode *v)
+{
+	bool at_audit = v->audit.awaited && audit_holds(v);
+
+	if (!fed_all(v, at_audit ? v->audit.awaited - 1 : v->applied) || v->blocked)
+		return NULL;
+	for (const struct kept *k = v->kept; k < v->kept + v->kept_n; k++) {
+		if (k->type == WIRE_VN_REQUEST && k->sent && !k->ended && !k->hot &&
+		    k->index > v->verify.accepted && k->index > v->skipped_at &&
+		    (at_audit || (k->final && compare_recorded(v, k->index))))
+			return k;
+	}
+	return NULL;
+}
+
+static bool host_idle(const struct vnode *v)
+{
+	const struct progress *p = v->ops->progress(v->ctx);
+	struct vnode_usage usage;
+
+	for (int i = 0; p && i < PROGRESS_SLOTS; i++) {
+		if (p->slot[i].index && p->slot[i].computing)
+			return false;
+	}
+	return p && v->ops->usage && v->ops->usage(v->ctx, 0, &usage) && !usage.wants_cpu;
+}
+
+/* A request that sleeps, waits or calls where it did not before needs an entry that the log lacks. */
+static void check_stall(struct vnode *v)
+{
+	struct vverify_host *h = &v->verify.host;
+	bool pending = v->host == VNODE_HOST_READY && v->running && h->ended == v->host_ended;
+	const struct kept *k = pending ? unfinished(v) : NULL;
+
+	h->ended = v->host_ended;
+	h->idle_ticks = k && host_idle(v) ? h->idle_ticks + 1 : 0;
+	if (!k || h->idle_ticks < STALL_TICKS)
+		return;
+	h->idle_ticks = 0;
+	/* A leader's decisions may follow the audit in the log. */
+	if (host_is_free(v) && v->audit.awaited) {
+		audit_pass(v);
+		return;
+	}
+	v->stats.diverged++;
+	verify_failed(v, "a wait of the request", k->index);
+}
+
 void verify_tick(struct vnode *v)
 {
 	uint64_t accepted = v->verify.accepted;
 
+	check_stall(v);
 	if (v->diverged)
 		try_resume(v);
 	/* Only a snapshot preserves the accepted state: the next replay may differ again. */

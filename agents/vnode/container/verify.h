@@ -12,6 +12,8 @@
  * @state: its latest hash
  * @compared: one of its hashes has been compared
  * @differs: log index of the latest comparison if that failed, else 0
+ * @idle_ticks: consecutive ticks at which it was idle although it has to finish a request
+ * @ended: vnode.host_ended at the last tick
  */
 struct vverify_host {
 	uint64_t passed;
@@ -19,6 +21,8 @@ struct vverify_host {
 	struct wire_vh_state state;
 	bool compared;
 	uint64_t differs;
+	uint32_t idle_ticks;
+	uint64_t ended;
 };
 
 /**

@@ -700,6 +700,9 @@ void compare_start(struct vnode *v, struct arena *arena);
 void compare_mine(struct vnode *v, const struct wire_vh_reply *m);
 void compare_told(struct vnode *v, const struct wire_vn_done *m);
 
+/* Has a leader finished this request? */
+bool compare_recorded(const struct vnode *v, uint64_t index);
+
 /* Hashes for one vn-done; @next is the first index that was not looked at. */
 struct vdone {
 	uint64_t indexes[WIRE_VN_DONE_MAX];

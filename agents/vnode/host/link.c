@@ -286,6 +286,8 @@ static void ready(void)
 	random_adopt_libraries(object);
 	m.start_draws = start_draws && !runtime.fresh_entropy;
 	m.http = runtime.service->abi >= ABI_HTTP && runtime.service->flags & XOS_VNODE_HTTP;
+	m.replies_vary = runtime.service->abi >= ABI_HTTP &&
+			 runtime.service->flags & XOS_VNODE_REPLIES_VARY;
 	for (; o && o->name && n < WIRE_VH_OPERATIONS_MAX; o++)
 		v[n++] = (struct wire_vh_operation){
 			.name = bytes_str(o->name),

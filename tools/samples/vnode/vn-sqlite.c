@@ -15,7 +15,8 @@
  * All clients share one connection, and a snapshot holds only the database and two
  * settings. So a request is one transaction, and whatever else would outlive it in
  * the connection (an open transaction, a setting, a temporary table, an attached
- * database) is refused.
+ * database) is refused. A reply may still show the connection or the library, as that of
+ * EXPLAIN does, so replicas compare the rows that are written instead of the replies.
  *
  * Links: -lsqlite3 -ljansson
  */
@@ -34,6 +35,7 @@
  * @loading: it loads a dump
  * @checked: the statement being prepared is the client's
  * @begun: the client's BEGIN has had no COMMIT yet
+ * @reload: it may have changed the schema or the statistics
  * @verb: "BEGIN", "COMMIT" or "ROLLBACK" if the statement is one of these
  * @refusal: why the statement is not allowed
  * @settings: what the statement sets them to
@@ -45,6 +47,7 @@ struct request {
 	bool loading;
 	bool checked;
 	bool begun;
+	bool reload;
 	const char *verb;
 	const char *refusal;
 	unsigned int settings;
@@ -120,6 +123,27 @@ static bool take_setting(const char *name, const char *value)
 	return true;
 }
 
+/* Their rows depend on the history of the connection, and a statement could store them. */
+static const char *check_read(const char *table)
+{
+	static const char *const local[] = { "pragma_data_version", "sqlite_dbpage",
+					     "sqlite_memstat", "sqlite_stmt", NULL };
+
+	if (current.query || !listed(local, table))
+		return NULL;
+	return "this table differs between the replicas; read it with the operation 'query'";
+}
+
+static bool changes_schema(int action, const char *table)
+{
+	/* The first use of a virtual table also reports an update of sqlite_master. */
+	if (action == SQLITE_UPDATE)
+		return !sqlite3_strnicmp(table, "sqlite_stat", strlen("sqlite_stat"));
+	if (action == SQLITE_INSERT || action == SQLITE_DELETE)
+		return !sqlite3_strnicmp(table, "sqlite_", strlen("sqlite_"));
+	return action == SQLITE_ANALYZE || action == SQLITE_ALTER_TABLE;
+}
+
 static const char *check(int action, const char *a, const char *b, const char *schema)
 {
 	switch (action) {
@@ -131,6 +155,8 @@ static const char *check(int action, const char *a, const char *b, const char *s
 	case SQLITE_TRANSACTION:
 	case SQLITE_SAVEPOINT:
 		return current.query ? "a query cannot begin or end a transaction" : NULL;
+	case SQLITE_READ:
+		return check_read(a);
 	case SQLITE_FUNCTION:
 		return sqlite3_stricmp(b, "fts3_tokenizer") ? NULL :
 							      "fts3_tokenizer() is not supported";
@@ -149,6 +175,7 @@ static int authorize(void *ctx, int action, const char *a, const char *b, const 
 {
 	const char *refusal;
 
+	current.reload |= current.checked && changes_schema(action, a);
 	if (current.checked && action == SQLITE_PRAGMA && take_setting(a, b))
 		return SQLITE_IGNORE;
 	refusal = current.checked ? check(action, a, b, schema) : NULL;
@@ -374,6 +401,9 @@ static int sql(const struct xos_vnode_request *r, char *text, bool query)
 				    .loading = !strcmp(r->operation, "load"),
 				    .changes_before = sqlite3_total_changes64(db) };
 	err = dispatch(r, text);
+	/* Query plans must be those of a replica that loads the schema from a snapshot. */
+	if (current.reload && !query)
+		sqlite3_exec(db, "PRAGMA writable_schema=RESET", NULL, NULL, NULL);
 	if (err)
 		xos_vnode_reply(current.error, strlen(current.error));
 	current = (struct request){ .query = false };
@@ -476,6 +506,6 @@ const struct xos_vnode_service xos_vnode_service = {
 	.restore = state_restore,
 	.stop = stop,
 	.operations = operations,
-	.flags = XOS_VNODE_HTTP,
+	.flags = XOS_VNODE_HTTP | XOS_VNODE_REPLIES_VARY,
 	.fingerprint = state_fingerprint,
 };

@@ -72,4 +72,16 @@ END
 crash_nodes 1 2 3
 for i in 1 2 3; do start $i; done
 is "$(read_all state get) $(read_all reply get)" "acc cc" "the decision survives a restart"
+
+echo b >"$version"
+create_ready sleep vn-drift.so config "$version"
+before=$(compared)
+once 1 sleep sleep >"$d/out"
+wait_until 60 audited "$before"
+crash_nodes 1 2 3
+echo c >"$version"
+for i in 1 2 3; do start $i; done
+run_ok "a replay that sleeps where it did not before names the command" wait_until 120 all_name_command sleep
+run_ok "which resumes it" wait_until 60 ctl 2 -w 60000 vnode resume sleep
+is "$(read_all sleep get)" . "with its request"
 done_testing

@@ -43,6 +43,8 @@ done <<-'SQL'
 	PRAGMA is not supported|PRAGMA query_only=ON
 	PRAGMA is not supported|PRAGMA case_sensitive_like=ON
 	ATTACH|ATTACH ':memory:' AS other
+	differs between|INSERT INTO t SELECT 100 + count(*) FROM sqlite_stmt
+	differs between|CREATE VIEW x AS SELECT * FROM pragma_data_version; SELECT * FROM x
 	temporary|CREATE TEMP TABLE x(v)
 	temporary|CREATE TABLE temp.x(v)
 	temporary|CREATE TEMP VIEW x AS SELECT 1
@@ -110,6 +112,23 @@ is "$(web load --data-binary "@$d/file")$(web query -d 'SELECT count(*) FROM j')
 holds "all replicas restart again" restart_from_snapshots
 is "$(read_all db query 'PRAGMA foreign_keys') $(read_all db query 'PRAGMA recursive_triggers')" "0 1" \
 	"settings that a request has changed survive"
+
+# The first execution has a used connection, and the replay a new one.
+sql "CREATE TABLE p(a, b); CREATE INDEX pa ON p(a); CREATE INDEX pb ON p(b); CREATE TABLE seen(v);
+	INSERT INTO p VALUES(1, 3), (2, 2), (3, 1); ANALYZE p" >"$d/out"
+sql "UPDATE sqlite_stat1 SET stat = '3 1 unordered' WHERE idx = 'pb'" >"$d/out"
+sql "INSERT INTO f VALUES('c'); SELECT * FROM f" >"$d/out"
+for i in 1 2 3; do ctl $i vnode snapshot db >"$d/out"; done
+for statement in 'SELECT count(*) FROM sqlite_stmt' 'PRAGMA data_version' 'EXPLAIN SELECT * FROM f' 'SELECT f FROM f' \
+	'INSERT INTO seen SELECT a FROM p WHERE a > 0 AND b > 0' 'INSERT INTO seen SELECT name FROM pragma_table_list' \
+	'INSERT INTO seen SELECT sum(unused) FROM dbstat' ANALYZE; do
+	web request -d "[\"$statement\"]" >"$d/out"
+done
+seen=$(read_all db query 'SELECT group_concat(v) FROM seen')
+crash_nodes 1 2 3
+for i in 1 2 3; do start $i; done
+is "$(read_all db query 'SELECT group_concat(v) FROM seen')" "${seen:-rows}" "statements that see the connection are replayed"
+
 compared() { sql 'INSERT INTO t VALUES(random())' && [ $(($(counter 1 states_compared) + $(counter 2 states_compared))) -gt 0 ]; }
 run_ok "replicas compare their databases" wait_until 120 compared
 is "$(sum_of db diverged)" 0 "no replica diverged"

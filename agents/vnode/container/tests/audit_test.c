@@ -205,6 +205,62 @@ static void test_resume_covers_only_earlier_entries(void **state)
 	end();
 }
 
+static void test_new_wait_in_replay_stops(void **state)
+{
+	for (int variant = 0; variant < 4; variant++) {
+		uint64_t index;
+
+		begin(WIRE_VN_POLICY_ACTIVE);
+		vnode_role(w.v, variant & 1);
+		index = request();
+		leader_did(index, "a", 1);
+		if (variant & 2) {
+			audit();
+			assert_true(APPLY(vn_state, .index = w.index, .hash = 1, .has_hash = true));
+		}
+		ready();
+		/* A host that is only slow has not diverged. */
+		pass(10 * ENV_SEC);
+		assert_false(vnode_diverged(w.v));
+		w.idle = true;
+		pass(3 * ENV_SEC);
+		assert_int_equal(vnode_host_state(w.v), VNODE_HOST_BROKEN);
+		assert_non_null(strstr(vnode_failure(w.v), "'xosctl vnode resume test'"));
+		assert_true(APPLY(vn_resume, .unused = 0));
+		pass(250 * ENV_MS);
+		ready();
+		pass(10 * ENV_SEC);
+		host_did(index, "a", 2);
+		assert_int_equal(w.answered, index);
+		end();
+	}
+}
+
+static void test_first_execution_may_wait(void **state)
+{
+	begin_as(false);
+	request();
+	audit();
+	w.idle = true;
+	pass(60 * ENV_SEC);
+	assert_false(vnode_diverged(w.v));
+	end();
+}
+
+static void test_varying_replies_leave_the_digest(void **state)
+{
+	begin(WIRE_VN_POLICY_ACTIVE);
+	HOST_SAYS(vh_ready, .name = bytes_str("test"), .replies_vary = true);
+	for (uint64_t digest = 1; digest <= 2; digest++) {
+		uint64_t index = request();
+
+		leader_did(index, "old", 1);
+		host_did(index, "new", digest);
+		assert_int_equal(vnode_diverged(w.v), digest != 1);
+	}
+	end();
+}
+
 static void piece(uint64_t upload, uint32_t offset)
 {
 	static const uint8_t data[1000];
@@ -251,6 +307,9 @@ int main(void)
 		cmocka_unit_test(test_unverified_state_is_not_used),
 		cmocka_unit_test(test_wrong_state_does_not_lead),
 		cmocka_unit_test(test_resume_covers_only_earlier_entries),
+		cmocka_unit_test(test_new_wait_in_replay_stops),
+		cmocka_unit_test(test_first_execution_may_wait),
+		cmocka_unit_test(test_varying_replies_leave_the_digest),
 		cmocka_unit_test(test_upload_outlives_snapshot),
 	};
 

@@ -50,6 +50,7 @@ static struct world {
 	bool mine;
 	bool behind;
 	bool starved;
+	bool idle;
 	/* The entry after the next one, if it is committed. */
 	struct bytes ahead;
 	struct progress progress;
@@ -150,7 +151,7 @@ static bool op_peek(void *ctx, uint64_t index, struct bytes *data)
 
 static bool op_usage(void *ctx, uint32_t tid, struct vnode_usage *out)
 {
-	*out = (struct vnode_usage){ .cpu_ns = w.starved ? 0 : w.now_ns, .wants_cpu = true };
+	*out = (struct vnode_usage){ .cpu_ns = w.starved ? 0 : w.now_ns, .wants_cpu = !w.idle };
 	return true;
 }
 

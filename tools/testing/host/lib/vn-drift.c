@@ -2,10 +2,12 @@
 /*
  * A service whose results depend on its environment, as if on a library: the first character of the
  * file that its configuration names. "reply" returns it, and "state" only stores it.
+ * "sleep" stores a dot, and sleeps first in version c.
  */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <xos_vnode.h>
 
@@ -31,6 +33,10 @@ static int invoke(void *state, const struct xos_vnode_request *r)
 		return 0;
 	if (len == sizeof(history) - 1)
 		return ENOSPC;
+	if (!strcmp(r->operation, "sleep")) {
+		history[len] = '.';
+		return version == 'c' ? usleep(4000000) : 0;
+	}
 	history[len] = version;
 	return strcmp(r->operation, "reply") != 0 ? 0 : -xos_vnode_reply(&version, 1);
 }
