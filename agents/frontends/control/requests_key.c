@@ -39,7 +39,7 @@ const char *request_key_text(int status)
 	case -ENOENT:
 		return "there is no such key";
 	case -EAGAIN:
-		return "the grid does not serve yet: it needs one machine for each replica; join more machines";
+		return "the grid does not serve yet: it needs one machine for each replica; join more machines, or run \"xosctl config set replicas 1\"";
 	case -EHOSTUNREACH:
 		return "no majority of the key's replicas responds, or a transaction without a majority has locked the key; see 'xosctl status'";
 	case -ETIME:

@@ -5,7 +5,7 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include <overlay/ring/reconfigure/reconfigure.h>
+#include <overlay/ring/reconfigure/refound.h>
 
 #define TEXT_MAX 512
 
@@ -61,7 +61,7 @@ static void result_text(const struct reconfigure_status *s, const char *node, ch
 	else if (s->obstacle == RECONFIGURE_NO_MAJORITY)
 		snprintf(
 			out, TEXT_MAX,
-			"no majority of the replicas is left; start the lost machines, or restore a backup into a new grid");
+			"no majority of the replicas is left; start the lost machines, or see \"xosctl recover\"");
 	else if (s->obstacle == RECONFIGURE_CANCELLED)
 		snprintf(out, TEXT_MAX, "the change to %u was cancelled", s->replicas);
 	else if (s->obstacle)
@@ -110,14 +110,18 @@ void handle_replicas(struct requests *all, struct control_client *client, struct
 	if (!req)
 		return;
 	err = m.has_replicas ? reconfigure_start(ring, m.replicas) : 0;
+	if (err == -EAGAIN)
+		err = reconfigure_refound(ring, m.replicas);
 	if (!err)
 		state_say(req, ring);
 	else if (err == -EBUSY && m.replicas == ring_replicas(ring))
 		why = "the change of the replica count is being decided and cannot be cancelled now; wait for its end";
 	else if (err == -EBUSY)
 		why = "another change of the replica count is running; wait for it, or cancel it by setting the current count";
+	else if (err == -EINPROGRESS || err == -ENOSPC)
+		why = "this node cannot store the change now; check its disk, and try again";
 	else if (!ring_complete(ring))
-		why = "the grid does not serve yet; join as many machines as it has replicas first";
+		why = "the grid does not serve yet; run the command on the machine that founded it";
 	else
 		why = "this node stores no keys; run the command on a machine that does";
 	request_end(req, err, why);

@@ -48,7 +48,7 @@ const char *request_txn_text(int status)
 		return "conflict with another transaction, or a key has another version than expected; "
 		       "nothing was done";
 	case -EAGAIN:
-		return "the grid does not serve yet: it needs one machine for each replica; join more machines";
+		return "the grid does not serve yet: it needs one machine for each replica; join more machines, or run \"xosctl config set replicas 1\"";
 	case -EHOSTUNREACH:
 		return "no majority of a key's replicas responds; nothing was done; see 'xosctl status'";
 	case -ETIME:

@@ -2,6 +2,7 @@
 /* Changes of the replica count after the loss of a node; their refusal and cancellation. */
 #include "reconfigure_rig.h"
 
+#include <overlay/ring/reconfigure/refound.h>
 #include <overlay/ring/stream/changelog.h>
 
 /* The node is lost and removed. */
@@ -279,6 +280,57 @@ static void test_change_log_wraps_and_overflows(void **state)
 	assert_int_equal(log_capacity(&job, 1000), CHANGELOG_KEY_BYTES / 1000);
 }
 
+/* A grid of three replicas has only @nodes machines, and is changed to @replicas. */
+static void refound_begin(uint32_t nodes, uint8_t replicas)
+{
+	script.g->replicas = 3;
+	for (uint32_t i = 0; i < nodes; i++)
+		boot(script.g, i);
+	pass(5 * ENV_SEC);
+	assert_false(ring_complete(ring_at(0)));
+	if (nodes > 1)
+		assert_int_equal(reconfigure_refound(ring_at(1), replicas), -EAGAIN);
+	assert_int_equal(reconfigure_refound(ring_at(0), replicas), 0);
+	/* Nothing is published before it is durable. */
+	assert_int_equal(reconfigure_record(ring_at(0))->generation, 0);
+}
+
+static void refound_and_grow(uint32_t nodes, uint8_t replicas)
+{
+	refound_begin(nodes, replicas);
+	WAIT_UNTIL(ring_complete(ring_at(0)));
+	settle(script.g, nodes);
+	fill(script.g, KEYS);
+	assert_int_equal(reconfigure_refound(ring_at(0), 3), -EAGAIN);
+	restart(0);
+	for (uint32_t i = nodes; i < 3; i++)
+		boot(script.g, i);
+	settle(script.g, 3);
+	for (uint32_t i = 0; i < 3; i++)
+		level_input_set(ring_at(i), (struct level_input){ FEATURE_LEVEL_MAX, true });
+	coordinator = 0;
+	change(3);
+	settle(script.g, 3);
+	crash(script.g, 0, 0);
+	pass(5 * ENV_SEC);
+	check_all(script.g, 1, KEYS);
+}
+
+static void test_founder_serves_alone(void **state)
+{
+	refound_and_grow(1, 1);
+}
+
+static void test_two_machines_take_one_replica(void **state)
+{
+	refound_and_grow(2, 1);
+}
+
+static void test_two_machines_take_two_replicas(void **state)
+{
+	refound_and_grow(2, 2);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -297,6 +349,9 @@ int main(void)
 		SCENARIO(test_any_node_shows_and_cancels),
 		SCENARIO(test_older_coordinator_is_refused),
 		SCENARIO(test_change_log_wraps_and_overflows),
+		SCENARIO(test_founder_serves_alone),
+		SCENARIO(test_two_machines_take_one_replica),
+		SCENARIO(test_two_machines_take_two_replicas),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -275,6 +275,9 @@ static int check_placement(void *ctx, uint16_t type, struct bytes msg)
 	else
 		report(d, s.survives.machines ? GOOD : NOTE, "placement", "the grid survives %s",
 		       tolerance_text(&s.survives, now));
+	if (s.replicas < 3 && s.nodes_up >= 3)
+		report(d, NOTE, "replicas",
+		       "the loss of one machine makes keys unavailable; run \"xosctl config set replicas 3\"");
 	check_labels(d, true, s.planned.sites);
 	check_labels(d, false, s.planned.racks);
 	return 0;

@@ -189,6 +189,17 @@ static int print_join_line(const struct setup *s, const struct signing *g, struc
 	return EXIT_OK;
 }
 
+static void print_growth(unsigned int replicas)
+{
+	if (replicas == 1)
+		print_text(SETUP_GROWTH_ADVICE);
+	else
+		print_text(
+			"The grid serves once it has %u machines. To start with this one alone, and "
+			"add others later, run: xosctl config set replicas 1\n",
+			replicas);
+}
+
 static int found_grid(struct setup *s, const struct signing *g, struct authority *a)
 {
 	int status = issue(s, a, SECURE_ROLE_NODE, "");
@@ -210,6 +221,8 @@ static int found_grid(struct setup *s, const struct signing *g, struct authority
 	print_string(PRINT_ANY, "authority", " Its certificate authority is in %s; back it up.\n",
 		     g->dir);
 	status = setup_start(s) ?: rebuild_start(s);
+	if (status == EXIT_OK)
+		print_growth((unsigned int)s->config.replicas);
 	if (status == EXIT_OK)
 		status = local_load(&l, s->config.agent.credentials) ?:
 				 print_join_line(s, g, &l, a->key);

@@ -274,6 +274,11 @@ static void start_agent(const char *unit)
 			unit, failure);
 }
 
+bool setup_has_units(const struct setup *s)
+{
+	return !strcmp(s->path, XOSD_CONFIG_PATH) && !access("/run/systemd/system", F_OK);
+}
+
 int setup_start(struct setup *s)
 {
 	static const char *const enable[] = { "systemctl", "enable", "xosd", NULL };
@@ -282,8 +287,7 @@ int setup_start(struct setup *s)
 	int status;
 
 	print_string(PRINT_JSON, "machine", NULL, s->config.machine);
-	if (s->no_start || strcmp(s->path, XOSD_CONFIG_PATH) != 0 ||
-	    access("/run/systemd/system", F_OK)) {
+	if (s->no_start || !setup_has_units(s)) {
 		print_string(PRINT_JSON, "state", NULL, "stopped");
 		print_text("Machine %s is set up. Start its agent with: xosd --config %s\n",
 			   s->config.machine, s->path);

@@ -10,6 +10,9 @@
 #define SETUP_VNODED_IDENTITY	"/var/lib/xos-vnode/identity"
 #define SETUP_HANDOFFD_IDENTITY "/var/lib/xos-handoff/identity"
 
+#define SETUP_GROWTH_ADVICE \
+	"Each key has one copy. When three machines have joined, run: xosctl config set replicas 3\n"
+
 #define SETUP_USAGE                                                               \
 	"[ listen ADDRESS ] [ advertise ADDRESS ] [ machine NAME ] [ rack NAME ]" \
 	"\n           [ site NAME ] [ config FILE ] [ no-start ]"
@@ -68,6 +71,9 @@ int setup_data_dir(struct setup *s);
 
 /* Run xosd with the configuration and one option. */
 int setup_xosd(const struct setup *s, const char *option);
+
+/* Does systemd run the agents of this configuration? */
+bool setup_has_units(const struct setup *s);
 
 /* Start xosd under systemd and wait until it has joined; or say how to start it. */
 int setup_start(struct setup *s);

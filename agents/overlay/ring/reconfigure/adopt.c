@@ -51,6 +51,25 @@ static void arc_renew(struct ring *ring, const struct change_part *p)
 	neighbours_update(ring, &p->plan);
 }
 
+/* The founder of a grid that has never served takes all other classes back, and their nodes join again. */
+static void founder_renew(struct ring *ring)
+{
+	struct ring_hard *h = &ring->hard;
+
+	xassert(h->has_arc && !h->arc.class && !h->complete);
+	ring_give_stop(ring);
+	h->custody = (uint8_t)((1U << h->replicas) - 2);
+	h->complete = !h->custody;
+	ring_map_restart(ring, h->arc.epoch);
+	ring->lease.held.n = 0;
+	ring->grantor.given.n = 0;
+	ring->near.succ_n = 0;
+	ring->near.finger_n = 0;
+	ring->near.has_pred = false;
+	ring_watch_none(ring);
+	ring_own(ring);
+}
+
 /* Every owner takes part in a change, so the arc of any other node has been taken over or was vacant. */
 static bool owns_after(const struct ring *ring, const struct change_part *p,
 		       const struct grid_record *record)
@@ -86,7 +105,9 @@ void change_adopt(struct ring *ring, const struct grid_record *record)
 	ring->link->record = *record;
 	ring_map_anew(ring, record->replicas);
 	h->granted_n = 0;
-	if (owns_after(ring, &part, record))
+	if (part.plan.change == record->change && h->custody)
+		founder_renew(ring);
+	else if (owns_after(ring, &part, record))
 		arc_renew(ring, &part);
 	else if (ring->state == RING_LEFT)
 		ring_left_end(ring);

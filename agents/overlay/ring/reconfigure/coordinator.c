@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The node that has received the command takes all nodes through the steps. It stores nothing. */
 #include <overlay/ring/reconfigure/reconfigure_priv.h>
+#include <overlay/ring/reconfigure/refound.h>
 
 #define ATTEMPTS_MAX 3
 /* A change is refused when an obstacle has lasted this long; see change_obstacle_passes(). */
@@ -403,6 +404,68 @@ int reconfigure_start(struct ring *ring, uint8_t replicas)
 	if (c->status.running)
 		env_timer_set(ring->env, &c->timer, 0);
 	return 0;
+}
+
+static struct grid_record refound_record(const struct ring *ring)
+{
+	const struct change_coordinator *c = coordinator_of(ring);
+
+	return (struct grid_record){ .grid = ring->hard.grid,
+				     .change = c->status.command,
+				     .generation = c->generation + 1,
+				     .replicas = c->status.replicas,
+				     .level = FEATURE_LEVEL_0_3 };
+}
+
+static void refound_saved(struct ring *ring)
+{
+	const struct grid_record record = refound_record(ring);
+
+	coordinator_of(ring)->status.running = false;
+	ring->give.save.busy = false;
+	ring->reconfigure->part.plan.change = record.change;
+	change_adopt(ring, &record);
+}
+
+/* Store the result first: a node that has adopted it must never meet a founder that has lost it. */
+static int refound_save(struct ring *ring)
+{
+	const struct grid_record record = ring->link->record;
+	struct ring_hard *h = &ring->hard, old = *h;
+	int err;
+
+	ring->link->record = refound_record(ring);
+	h->replicas = ring->link->record.replicas;
+	h->custody = (uint8_t)((1U << h->replicas) - 2);
+	h->complete = !h->custody;
+	h->granted_n = 0;
+	ring_map_restart(ring, h->arc.epoch);
+	err = ring_save_start(ring, &ring->misc, refound_saved);
+	ring->link->record = record;
+	*h = old;
+	ring_map_restart(ring, h->arc.epoch);
+	return err;
+}
+
+int reconfigure_refound(struct ring *ring, uint8_t replicas)
+{
+	struct change_coordinator *c = coordinator_of(ring);
+	int err;
+
+	if (!replicas || replicas > RING_CLASSES_MAX)
+		return -EINVAL;
+	if (!ring->hard.custody || ring->state != RING_OWNER)
+		return -EAGAIN;
+	if (ring->misc.busy || ring->give.save.busy)
+		return -EINPROGRESS;
+	memset(c, 0, offsetof(struct change_coordinator, timer));
+	c->status.command = env_random(ring->env) | 1;
+	c->status.replicas = replicas;
+	c->generation = ring->link->record.generation;
+	err = refound_save(ring);
+	/* Until it is stored, the change cannot be cancelled and no class is granted. */
+	c->status.running = c->proposed = ring->give.save.busy = !err;
+	return err;
 }
 
 const struct reconfigure_status *reconfigure_status(const struct ring *ring)
