@@ -135,12 +135,23 @@ static void preflight(struct args *a, const struct vnoded_config *c)
 	conf_http_preflight(&p);
 }
 
+static int take_recover(void *recover, int option, const char *value)
+{
+	*(bool *)recover = true;
+	return 0;
+}
+
 int vnoded_config_args(int argc, char **argv, struct vnoded_config *c)
 {
+	static const struct option more[] = { { "recover", no_argument, NULL, ARGS_MORE }, { 0 } };
+	static bool recover;
 	static const struct args_program program = { .name = "vnoded",
 						     .path = VNODED_CONFIG_PATH,
 						     .options = vnoded_options,
-						     .more_usage = "" };
+						     .more = more,
+						     .more_usage = "",
+						     .take = take_recover,
+						     .ctx = &recover };
 	const char *bad;
 	struct args a;
 	int status;
@@ -152,6 +163,7 @@ int vnoded_config_args(int argc, char **argv, struct vnoded_config *c)
 	settings_origin(&c->agent, &a, sizeof(*c));
 	if (!*c->agent.grid && c->agent.insecure)
 		strcpy(c->agent.grid, "xos");
+	c->recover = recover;
 	if (c->log_scale & (c->log_scale - 1))
 		args_refuse_option(&a, &c->log_scale, "a power of two is expected");
 	bad = log_pairs_bad(&c->agent.log);

@@ -11,6 +11,7 @@
 /**
  * struct vnoded_config - what the file says
  * @agent: what every agent has
+ * @recover: --recover
  * @services: folder of the services
  * @host: program that hosts a service
  * @accept_code: fetch service files from other machines
@@ -37,6 +38,7 @@
  */
 struct vnoded_config {
 	struct agent_config agent;
+	bool recover;
 	char services[CONFIG_TEXT_MAX];
 	char host[CONFIG_TEXT_MAX];
 	bool accept_code;

@@ -10,11 +10,13 @@
 #include <common/base/assert.h>
 #include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
+#include <common/daemon/recovery.h>
 #include <common/daemon/upgrade/releases.h>
 #include <grid/agent/service.h>
 #include <grid/users/users.h>
 
 #include <vnoded/http/http.h>
+#include <vnoded/recover.h>
 #include <vnoded/service/files.h>
 #include <vnoded/settings.h>
 
@@ -158,6 +160,24 @@ static void teardown(struct vnoded *d)
 	keeper_end(&d->keeper);
 }
 
+/* Return: the exit status. */
+static int run(struct vnoded *d)
+{
+	if (agent_begin(&d->agent, &d->config.agent, VNODED_PROGRAM) ||
+	    releases_check(&d->agent, NULL, 0) || files_make_directory(d) || setup_keeper(d) ||
+	    setup_identity(d) || recovery_check(&d->agent, d->config.recover) ||
+	    agent_network(&d->agent, 0) || setup_keeper_watch(d) || storage_begin(d))
+		return 1;
+	if (d->config.recover)
+		return recover_groups(d);
+	if (lifecycle_begin(d) || setup_replicas(d) || setup_control(d) ||
+	    vnoded_settings_start(d) || agent_signals(&d->agent, agent_reload, &d->agent) ||
+	    agent_sandbox())
+		return 1;
+	log_say(ENV_INFO, VNODED_PROGRAM ", grid %s", d->config.agent.grid);
+	return agent_run(&d->agent) ?: shutdown_snapshots(d);
+}
+
 int main(int argc, char **argv)
 {
 	struct vnoded *d = calloc(1, sizeof(*d));
@@ -180,18 +200,7 @@ int main(int argc, char **argv)
 		free(d);
 		return status;
 	}
-	status = 1;
-	if (!agent_begin(&d->agent, &d->config.agent, VNODED_PROGRAM) &&
-	    !releases_check(&d->agent, NULL, 0) && !files_make_directory(d) && !setup_keeper(d) &&
-	    !setup_identity(d) && !agent_network(&d->agent, 0) && !setup_keeper_watch(d) &&
-	    !storage_begin(d) && !lifecycle_begin(d) && !setup_replicas(d) && !setup_control(d) &&
-	    !vnoded_settings_start(d) && !agent_signals(&d->agent, agent_reload, &d->agent) &&
-	    !agent_sandbox()) {
-		log_say(ENV_INFO, VNODED_PROGRAM ", grid %s", d->config.agent.grid);
-		status = agent_run(&d->agent);
-		if (!status)
-			status = shutdown_snapshots(d);
-	}
+	status = run(d);
 	teardown(d);
 	free(d);
 	return status;

@@ -276,6 +276,9 @@ void clients_init(struct clients *x, struct agent *agent, struct xosd_config *co
 	memcpy(x->names, config->agent.tls.names, sizeof(x->names));
 	init_zone(x);
 	node_frontend_set(x->node, frontend_recv, x);
+	/* No client may see a part of the keys, or see them without their permissions. */
+	if (config->recover_fill)
+		return;
 	for (size_t i = 0; i < sizeof(listeners) / sizeof(*listeners); i++)
 		settings_listen(agent->settings, &listeners[i]);
 	settings_listen_http(agent, move_http, x);

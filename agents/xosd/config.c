@@ -12,6 +12,7 @@
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
+#include <common/daemon/recovery.h>
 #include <common/env/io/threads.h>
 #include <grid/settings/settings.h>
 #include <frontends/discovery/sources.h>
@@ -243,13 +244,14 @@ const struct config_option xosd_options[] = {
 	{ 0 },
 };
 
-enum { OPT_CREATE = ARGS_MORE, OPT_INIT, OPT_JOIN, OPT_TOKEN };
+enum { OPT_CREATE = ARGS_MORE, OPT_INIT, OPT_JOIN, OPT_TOKEN, OPT_RECOVER };
 
 static const struct option more_options[] = {
 	{ "create", no_argument, NULL, OPT_CREATE },
 	{ "init", no_argument, NULL, OPT_INIT },
 	{ "join", required_argument, NULL, OPT_JOIN },
 	{ "token-file", required_argument, NULL, OPT_TOKEN },
+	{ "recover", required_argument, NULL, OPT_RECOVER },
 	{ 0 },
 };
 
@@ -265,6 +267,7 @@ struct asked {
 	bool init;
 	struct config_list join;
 	const char *token;
+	const char *recover;
 };
 
 static int add_join(struct asked *a, const char *value)
@@ -289,6 +292,8 @@ static int take_option(void *ctx, int option, const char *value)
 		return add_join(a, value);
 	if (option == OPT_TOKEN)
 		a->token = value;
+	else if (option == OPT_RECOVER)
+		a->recover = value;
 	else if (option == OPT_INIT)
 		a->init = true;
 	else
@@ -352,6 +357,23 @@ static void resolve_names(struct args *a, struct xosd_config *c)
 	preflight_advertised(a, &c->agent, false);
 }
 
+static void setup_recovery(struct args *a, struct xosd_config *c, const char *step)
+{
+	static const char suffix[] = "/" RECOVERY_RUN_DIR;
+	size_t len = strlen(c->agent.run_dir);
+
+	c->recover_revoke = !strcmp(step, "revoke");
+	c->create = c->recover_fill = !strcmp(step, "fill");
+	c->join.n = 0;
+	c->replicas = 1;
+	if (!c->recover_revoke && !c->recover_fill)
+		args_refuse(a, 0, "--recover: 'revoke' or 'fill' is expected");
+	else if (len + sizeof(suffix) > CONFIG_TEXT_MAX)
+		args_refuse_option(a, c->agent.run_dir, "the path is too long");
+	else
+		memcpy(c->agent.run_dir + len, suffix, sizeof(suffix));
+}
+
 int xosd_config_args(int argc, char **argv, struct xosd_config *c)
 {
 	struct asked asked = { .create = false };
@@ -390,6 +412,8 @@ int xosd_config_args(int argc, char **argv, struct xosd_config *c)
 		strcpy(c->machine, "localhost");
 	if (!*c->dc)
 		memcpy(c->dc, c->site, sizeof(c->dc));
+	if (asked.recover)
+		setup_recovery(&a, c, asked.recover);
 	conf_legacy_check(&a, c->agent.data_dir);
 	check_whole(&a, c);
 	setup_tls(&a, c);

@@ -19,6 +19,8 @@
  * @replicas_set: the file sets @replicas
  * @create: found the grid
  * @init: found the grid and exit
+ * @recover_revoke: revoke all other members and exit
+ * @recover_fill: found a grid of one replica that only "xosctl recover" can reach
  * @client: hold no keys
  * @join: nodes to join through
  * @machine: name of the machine; the host's name by default
@@ -89,6 +91,8 @@ struct xosd_config {
 	bool replicas_set;
 	bool create;
 	bool init;
+	bool recover_revoke;
+	bool recover_fill;
 	bool client;
 	struct config_list join;
 	char machine[CONFIG_TEXT_MAX];

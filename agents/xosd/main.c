@@ -20,6 +20,7 @@
 #include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
 #include <common/daemon/probe/padding.h>
+#include <common/daemon/recovery.h>
 #include <common/daemon/upgrade/releases.h>
 #include <common/env/io/threads.h>
 #include <common/env/socket.h>
@@ -613,6 +614,16 @@ static void teardown(struct xosd *x)
 		munmap(x->memory, x->memory_size);
 }
 
+/* Removed members too: one that is started again would otherwise be accepted. */
+static int revoke_members(struct xosd *x)
+{
+	for (uint32_t i = 0; i < x->roster->n; i++) {
+		if (recovery_revoke(&x->agent, &x->roster->members[i]->ring.id))
+			return 1;
+	}
+	return 0;
+}
+
 /* Return: the exit status. */
 static int run(struct xosd *x)
 {
@@ -623,12 +634,16 @@ static int run(struct xosd *x)
 		return 1;
 	setup_seeds(x);
 	if (releases_check(&x->agent, x->agent.renewal.seeds, x->agent.renewal.seeds_n) ||
-	    setup_identity(x) || setup_network(x) || setup_io_threads(x) ||
+	    setup_identity(x) ||
+	    recovery_check(&x->agent, x->config.recover_revoke || x->config.recover_fill) ||
+	    setup_network(x) || setup_io_threads(x) ||
 	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024,
 			x->config.sqlite_mib * 1024 * 1024) ||
 	    setup_node(x) || setup_hub(x) || setup_roster(x) ||
 	    claim_file_open(&x->claim_file, x->agent.env, x->config.agent.data_dir, x->select))
 		return 1;
+	if (x->config.recover_revoke)
+		return revoke_members(x);
 	tuning_init(&x->tuning, &x->agent, &x->config, x->roster);
 	x->socket_group = privs_socket_group(x->config.agent.group);
 	if (agent_signals(&x->agent, agent_reload, &x->agent) || agent_sandbox())

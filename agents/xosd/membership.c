@@ -59,7 +59,7 @@ static void member_remember(struct membership *m, const struct ring_view *ring)
 void membership_configure(struct membership *m, struct node_config *c)
 {
 	c->accept_copy = m->agent->place.accepted;
-	if (m->config->init)
+	if (m->config->init || m->config->recover_fill)
 		return;
 	c->create = c->create && !was_member(m);
 	/* With more replicas, a new grid serves nothing until other machines have joined it. */

@@ -56,6 +56,14 @@ static void agent_forget(struct client *c)
 	}
 }
 
+void agent_disconnect_all(void)
+{
+	for (size_t i = 0; i < sizeof(agents) / sizeof(*agents); i++) {
+		if (agents[i].open)
+			agent_forget(&agents[i].client);
+	}
+}
+
 int agent_call(struct client *c, struct bytes request, client_item_fn item, void *ctx)
 {
 	return agent_verdict(c, client_call(c, request, item, ctx));

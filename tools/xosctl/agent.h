@@ -52,6 +52,9 @@ int agent_call(struct client *c, struct bytes request, client_item_fn item, void
  */
 int agent_verdict(struct client *c, int err);
 
+/* Close the connections of agent_open(), because the agents restart. */
+void agent_disconnect_all(void);
+
 /* Room for one request. */
 struct buf agent_buffer(void);
 

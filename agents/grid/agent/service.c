@@ -138,6 +138,22 @@ static int load(struct daemon_host *d, struct desired **out)
 	return err;
 }
 
+int desired_load(const char *data_dir, struct desired_state **out)
+{
+	struct copy_file file = { .ctx = NULL };
+	struct buf image;
+	int err = copy_file_read(&file, data_dir, FILE_NAME, &image);
+
+	if (!err && image.len <= DESIRED_MACHINE_MAX)
+		err = -ENOENT;
+	if (!err)
+		err = desired_state_decode(bytes_of(image.data + DESIRED_MACHINE_MAX,
+						    image.len - DESIRED_MACHINE_MAX),
+					   out);
+	free(image.data);
+	return err;
+}
+
 static int service_open(struct agent *a)
 {
 	struct daemon_host *d = malloc(sizeof(*d));

@@ -10,4 +10,9 @@ extern const struct agent_service grid_source;
 /* For the other agents, which follow xosd. */
 extern const struct agent_service grid_follower;
 
+struct desired_state;
+
+/* The copy in an agent's data directory, for free(). Return: 0 or a negative errno. */
+int desired_load(const char *data_dir, struct desired_state **out);
+
 #endif

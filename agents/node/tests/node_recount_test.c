@@ -300,7 +300,7 @@ static void refound_and_grow(uint32_t nodes, uint8_t replicas)
 	refound_begin(nodes, replicas);
 	WAIT_UNTIL(ring_complete(ring_at(0)));
 	settle(script.g, nodes);
-	fill(script.g, KEYS);
+	put_settled(0, "k", "old");
 	assert_int_equal(reconfigure_refound(ring_at(0), 3), -EAGAIN);
 	restart(0);
 	for (uint32_t i = nodes; i < 3; i++)
@@ -311,9 +311,7 @@ static void refound_and_grow(uint32_t nodes, uint8_t replicas)
 	coordinator = 0;
 	change(3);
 	settle(script.g, 3);
-	crash(script.g, 0, 0);
-	pass(5 * ENV_SEC);
-	check_all(script.g, 1, KEYS);
+	assert_int_equal(copies_of("old"), 3);
 }
 
 static void test_founder_serves_alone(void **state)

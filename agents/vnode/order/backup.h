@@ -79,4 +79,21 @@ enum order_status order_restore_chunk(struct order_group *g, uint32_t number, st
  */
 enum order_status order_restored(const struct order_group *g);
 
+/* A group of order_group_next() that is not open, for order_group_info() and order_force_alone(). */
+struct order_group *order_group_stored(struct order *o, uint64_t id);
+
+/**
+ * order_force_alone() - make this replica the only member, without a quorum
+ * @g: group that is not open; no other member may ever reach it again
+ * @addr: address of this node
+ *
+ * Its whole log will be committed, because the lost leader may have acknowledged any of it.
+ *
+ * Return: ORDER_OK; ORDER_BAD the replica is empty or damaged; ORDER_BUSY its log is full.
+ */
+enum order_status order_force_alone(struct order_group *g, const struct xos_addr *addr);
+
+/* Are the logs of all groups durable? */
+bool order_durable(const struct order *o);
+
 #endif

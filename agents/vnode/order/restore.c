@@ -139,3 +139,48 @@ enum order_status order_restored(const struct order_group *g)
 		return ORDER_BUSY;
 	return member_votes(g) ? ORDER_OK : ORDER_BAD;
 }
+
+struct order_group *order_group_stored(struct order *o, uint64_t id)
+{
+	struct order_group *g = order_find(o, id);
+
+	xassert(g && !g->open);
+	return g;
+}
+
+enum order_status order_force_alone(struct order_group *g, const struct xos_addr *addr)
+{
+	const struct order_member self = {
+		.id = g->o->self, .addr = *addr, .tag = g->tag, .roles = ORDER_VOTER
+	};
+	uint64_t last = g->log.last;
+	struct osnap meta;
+
+	xassert(!g->open);
+	if (g->members.n == 1 && member_votes(g) && !g->rollback.fence)
+		return ORDER_OK;
+	if (!last || (g->snap.id && snap_load_meta(g, g->snap.id, &meta)))
+		return ORDER_BAD;
+	if (!olog_room(&g->log, WIRE_ORDER_SNAPSHOT_SIZE_MAX, 1, 0))
+		return ORDER_BUSY;
+	g->term++;
+	g->vote = g->tag;
+	g->hard_dirty = true;
+	/* Whatever this replica has lost, no other one has it any more. */
+	g->rollback.fence = ORDER_UNFENCED;
+	disk_marks(g);
+	members_append(g, &(struct order_members){ .n = 1, .v = { self } });
+	/* The time of the log never goes back, whatever this machine's clock says. */
+	olog_at(&g->log, last + 1)->time =
+		(last < g->log.first ? g->snap.time : olog_at(&g->log, last)->time) + 1;
+	return ORDER_OK;
+}
+
+bool order_durable(const struct order *o)
+{
+	for (uint32_t i = 0; i < o->group_n; i++) {
+		if (o->group[i].used && o->group[i].stable < o->group[i].log.last)
+			return false;
+	}
+	return true;
+}

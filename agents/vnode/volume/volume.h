@@ -23,6 +23,12 @@ struct volume;
 /* The image is a file of blocks, and a table with a log index and checksums for each extent. */
 enum volume_file { VOLUME_DATA, VOLUME_TABLE, VOLUME_FILES };
 
+/* Stored, big-endian. A record of zeros describes an extent that was never written. */
+struct extent_record {
+	uint8_t index[8];
+	uint8_t sum[VOLUME_EXTENT / VOLUME_BLOCK][4];
+};
+
 /**
  * struct volume_ops - the owner of a volume; errors are negative errnos
  * @read: read from a file; what was never written is zero

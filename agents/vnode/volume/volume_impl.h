@@ -16,12 +16,6 @@
 /* Further batches for one request of a distant replica. They fill half of a send queue. */
 #define EXTRA_BATCHES  3
 
-/* Stored, big-endian. A record of zeros describes an extent that was never written. */
-struct extent_record {
-	uint8_t index[8];
-	uint8_t sum[VOLUME_EXTENT / VOLUME_BLOCK][4];
-};
-
 /**
  * struct volume_image - see extents.c
  * @index: each block has contents that it had at this log index or a later one

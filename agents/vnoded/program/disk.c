@@ -11,6 +11,7 @@
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/base/minmax.h>
 
 #define FORMAT	     1
 /* The table's file begins with a block for the header. */
@@ -253,4 +254,25 @@ void volume_disk_delete(const char *data_dir, uint64_t group)
 
 	for (int i = 0; i < VOLUME_FILES; i++)
 		unlink(path_of(data_dir, group, i, path));
+}
+
+uint64_t volume_disk_newest(const char *data_dir, uint64_t group)
+{
+	char path[PATH_MAX];
+	FILE *f = fopen(path_of(data_dir, group, VOLUME_TABLE, path), "re");
+	struct extent_record record;
+	uint64_t newest = 0;
+	struct header h;
+
+	if (!f)
+		return errno == ENOENT ? 0 : UINT64_MAX;
+	if (fread(&h, sizeof(h), 1, f) == 1 && !fseek(f, HEADER_BYTES, SEEK_SET)) {
+		newest = be64_load(h.base);
+		while (fread(&record, sizeof(record), 1, f) == 1)
+			newest = max_u64(newest, be64_load(record.index));
+	}
+	if (ferror(f))
+		newest = UINT64_MAX;
+	fclose(f);
+	return newest;
 }

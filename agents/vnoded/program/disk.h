@@ -22,6 +22,9 @@ int volume_disk_open(const struct volume_disk_config *config, struct volume_setu
 void volume_disk_close(struct volume_disk *f);
 void volume_disk_delete(const char *data_dir, uint64_t group);
 
+/* The highest log index whose effects a closed image has: 0 if there is none, UINT64_MAX on error. */
+uint64_t volume_disk_newest(const char *data_dir, uint64_t group);
+
 /* As in struct volume_ops. */
 int volume_disk_read(struct volume_disk *f, enum volume_file file, uint64_t offset, void *out,
 		     size_t len);

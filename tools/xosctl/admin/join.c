@@ -79,6 +79,10 @@ static int join_with(struct setup *s, const struct secure_blob *token, const cha
 		status = setup_xosd(s, "--check-config");
 	if (status != EXIT_OK)
 		return status;
+	if (member && setup_has_data(s) && !print_options.json)
+		fprintf(stderr,
+			"xosctl: this machine keeps its identity and data. If it was revoked, as by "
+			"\"xosctl recover\", stop its agents and erase their data directories first.\n");
 	print_open_object(NULL);
 	status = setup_start(s);
 	print_close_object();

@@ -10,6 +10,7 @@
 #include <netinet/in.h>
 #include <spawn.h>
 #include <stdlib.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -67,6 +68,22 @@ int machine_run(const char *const *argv, char *output, size_t size)
 		read_output(fds[0], output, size);
 	close(fds[0]);
 	return err || waitpid(pid, &status, 0) < 0 || !WIFEXITED(status) ? -1 : WEXITSTATUS(status);
+}
+
+pid_t machine_spawn(const char *const *argv, int output, int hidden)
+{
+	char path[PATH_MAX];
+	const char *program = find_program(argv[0], path);
+	pid_t pid = fork();
+
+	if (pid)
+		return pid;
+	prctl(PR_SET_PDEATHSIG, SIGTERM);
+	close(hidden);
+	if (dup2(output, STDOUT_FILENO) >= 0 && dup2(output, STDERR_FILENO) >= 0)
+		execvp(program, (char *const *)argv);
+	perror(program);
+	_exit(1);
 }
 
 static void default_interface(char name[IF_NAMESIZE])

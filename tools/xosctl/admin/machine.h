@@ -15,6 +15,9 @@
  */
 int machine_run(const char *const *argv, char *output, size_t size);
 
+/* Start a program that prints to @output and lacks the descriptor @hidden. Return: as fork(2). */
+pid_t machine_spawn(const char *const *argv, int output, int hidden);
+
 /* A global address of this machine, preferably on the default route's interface; false if none. */
 bool machine_address(struct xos_addr *out);
 

@@ -14,6 +14,7 @@ extern const struct object object_topic;
 extern const struct object object_backup;
 extern const struct object object_restore;
 extern const struct object object_salvage;
+extern const struct object object_recover;
 extern const struct object object_import;
 extern const struct object object_select;
 extern const struct object object_claim;

@@ -24,10 +24,13 @@
 #include <common/store/database.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dht.h>
+#include <grid/desired/vnode_spec.h>
+#include <grid/hub/sync.h>
 
 #include "agent.h"
 #include "backup/check.h"
 #include "backup/coverage.h"
+#include "salvage.h"
 #include "stream.h"
 
 #define PATH_LEN 4096
@@ -68,6 +71,7 @@ struct source {
  * @header: of the backup
  * @report: what the backup contains
  * @file: backup
+ * @recovery: for "xosctl recover", the version of the desired state that it has; otherwise NULL
  */
 struct salvage {
 	struct store_sqlite *merged;
@@ -86,6 +90,7 @@ struct salvage {
 	struct backup_header header;
 	struct backup_report report;
 	struct backup_file file;
+	const uint64_t *recovery;
 };
 
 static void wakeup(void *ctx)
@@ -248,11 +253,30 @@ static int take_folder(struct salvage *s, const char *dir)
 
 /* --- the backup --------------------------------------------------------------------------- */
 
+static bool desired_wanted(const struct salvage *s, struct bytes value)
+{
+	struct desired_state *state;
+	bool wanted;
+
+	if (desired_state_decode(value, &state))
+		return true;
+	wanted = !s->recovery || state->version > *s->recovery;
+	if (!s->recovery && desired_next(state, VNODE_KIND, NULL))
+		backup_notice(
+			"the data of virtual nodes is not in this file, and a new grid cannot "
+			"open it; to keep it, leave the data directories in their places and "
+			"run 'xosctl recover' instead of 'init'");
+	free(state);
+	return wanted;
+}
+
 static int put_value(struct salvage *s, struct bytes key, struct bytes value, uint64_t version)
 {
 	struct buf b = agent_buffer();
 	struct wire_ctl_key_item m = { .key = key, .value = value, .version = version };
 
+	if (bytes_eq(key, bytes_of(DESIRED_KEY, DESIRED_KEY_LEN)) && !desired_wanted(s, value))
+		return 0;
 	return wire_ctl_key_item_encode(&m, &b) ? -EMSGSIZE : backup_put(&s->file, buf_bytes(&b));
 }
 
@@ -441,13 +465,18 @@ static int salvage_to(struct salvage *s, struct args *args, const char *path)
 	if (status == EXIT_OK)
 		status = check_file(s, path);
 	status = backup_close(&s->file, path, status);
-	if (status == EXIT_OK)
+	if (status == EXIT_OK && !s->recovery)
 		say_done(s);
+	else if (status == EXIT_OK && s->doubts)
+		backup_notice("%" PRIu64
+			      " copies of keys had a transaction in flight, which is left out",
+			      s->doubts);
 	return status;
 }
 
 /* The merged store is kept in the file @scratch.merge. */
-static int salvage_with(struct args *args, const char *path, const char *scratch)
+static int salvage_with(struct args *args, const char *path, const char *scratch,
+			const uint64_t *recovery)
 {
 	static struct salvage s;
 	char merged[PATH_LEN], reason[STORE_REASON_MAX];
@@ -457,7 +486,7 @@ static int salvage_with(struct args *args, const char *path, const char *scratch
 	mode_t mask;
 	int status;
 
-	s = (struct salvage){ .header.system = true };
+	s = (struct salvage){ .header.system = true, .recovery = recovery };
 	s.header.partial = args->argc && !strcmp(args->argv[args->argc - 1], "partial");
 	args->argc -= s.header.partial;
 	if (!path || !args->argc)
@@ -487,6 +516,11 @@ static int salvage_with(struct args *args, const char *path, const char *scratch
 	return status;
 }
 
+int salvage_for_recovery(const char *path, struct args *args, uint64_t desired_version)
+{
+	return salvage_with(args, path, path, &desired_version);
+}
+
 static int salvage(struct args *args)
 {
 	char dir[PATH_LEN / 2], scratch[sizeof(dir) + sizeof("/keys")];
@@ -496,12 +530,12 @@ static int salvage(struct args *args)
 	if (path && stream_check_name(path))
 		return EXIT_SYNTAX;
 	if (!path || !stream_is_output(path))
-		return salvage_with(args, path, path);
+		return salvage_with(args, path, path, NULL);
 	snprintf(dir, sizeof(dir), "%s/xosctl.XXXXXX", stream_temp_dir());
 	if (!mkdtemp(dir))
 		return stream_temp_failed(errno);
 	snprintf(scratch, sizeof(scratch), "%s/keys", dir);
-	status = stream_check_binary(path) ?: salvage_with(args, path, scratch);
+	status = stream_check_binary(path) ?: salvage_with(args, path, scratch, NULL);
 	rmdir(dir);
 	return status;
 }

@@ -185,10 +185,36 @@ static void test_diverged_group_keeps_its_leader(void **state)
 	assert_false(order_rebuild_stuck(rig.g));
 }
 
+static void test_forced_replica_commits_its_whole_log(void **state)
+{
+	const struct xos_addr addr = member(1).addr;
+	uint64_t last;
+
+	start(3);
+	append(2, 0, 0, "x");
+	pass(SOON_MS);
+	last = info().last;
+	assert_true(info().commit < last);
+	assert_false(votes_for(marked(2, 3, 1), last));
+	assert_int_equal(info().fence, ORDER_ROLLED_BACK);
+	order_group_close(rig.g);
+	for (int i = 0; i < 2; i++)
+		assert_int_equal(order_force_alone(rig.g, &addr), ORDER_OK);
+	assert_int_equal(info().last, last + 1);
+	assert_false(order_durable(rig.g->o));
+	pass(SOON_MS);
+	assert_true(order_durable(rig.g->o));
+	restart_unchecked();
+	pass(LONG_MS);
+	assert_int_equal(info().role, ORDER_LEADER);
+	assert_true(info().applied > last);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		SCENARIO(test_rolled_back_replica_does_not_vote),
+		SCENARIO(test_forced_replica_commits_its_whole_log),
 		SCENARIO(test_rolled_back_leader_does_not_commit),
 		SCENARIO(test_heartbeat_reveals_rollback),
 		SCENARIO(test_fence_survives_restart),

@@ -1,0 +1,43 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 600
+#
+# "xosctl recover" on a survivor that has only a part of the keys, and whose xosd is stopped.
+
+. "$(dirname "$0")/lib/machines.sh"
+
+recover() { on 2 -y -w 60000 recover config "$g/2/xosd.conf" "$@"; }
+keys() { on "$1" key range prefix k limit 1000 | wc -l; }
+has_all() { [ "$(keys 2)" = "$before" ]; }
+alice_reads() {
+	local d=$XOS_TMP/alice
+	[ "$(redis-cli -h "$(address 2)" -p 6380 --tls --cacert "$d/authorities.pem" --cert "$d/certificate.pem" \
+		--key "$d/key.pem" get k)" = v ]
+}
+
+grid_built
+machine_init 1 replicas 1
+wait_until 90 on 1 key put k v
+seq -f 'key put k%03.0f v' 100 | on 1 -b - >/dev/null
+on 1 user add alice read k out "$XOS_TMP/alice" >/dev/null
+on 1 config set redis.tls-listen self redis.tls-port 6380 >/dev/null
+before=$(keys 1)
+machine_join 2
+wait_until 120 machines_serve 2 2 || bail "the grid does not serve"
+wait_until 60 on 2 user show alice
+
+run_fail_with 'majority responds' "a grid that works is not recovered" recover
+run_fail_with 'no data directory' "a wrong directory is refused" recover from "$XOS_TMP"
+agent_stop 1
+run_fail_with 'step of "xosctl recover"' "no step runs by itself" xosd --config "$g/1/xosd.conf" --recover=revoke
+run_fail_with 'no data for the keys.*partial.*no data was changed' "missing keys stop it" recover
+prints_nothing "and leave nothing behind" find "$g/2" -name '*recover*'
+run_fail_with 'another recovery' "two do not run at once" \
+	flock "$g/2/data" xosctl -y -w 200 recover config "$g/2/xosd.conf"
+mkdir "$XOS_TMP/spare"
+is "$(recover -j from "$g/1/data" dir "$XOS_TMP/spare" 2>"$XOS_TMP/plan" | jq -r .originals)" "$XOS_TMP/spare/xos.before-recovery.1" \
+	"another machine's directory supplies them"
+agent_start 2
+run_ok "the survivor has all $before keys" wait_until 90 has_all
+run_ok "and a client connects as before" wait_until 60 alice_reads
+done_testing

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What a recovery checks and shows before it changes anything. */
+#include "recover.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <common/wire/generated/deploy.h>
+#include <common/wire/generated/vctl.h>
+#include <grid/agent/service.h>
+#include <grid/desired/vnode_spec.h>
+
+#include "admin/members.h"
+#include "agent.h"
+#include "cmd/text.h"
+#include "confirm.h"
+
+/* An xosd that has just started has not met the other members yet. */
+#define UPTIME_MIN_MS 5000
+#define SURVEYS_MAX   60
+#define LEVEL_SUSPECT 1
+
+static int status_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	return type == WIRE_CTL_STATUS_ITEM && wire_ctl_status_item_decode(msg, ctx) ? -EPROTO : 0;
+}
+
+/* @decided: no member is merely suspected. */
+static int check_members(const struct grid_members *all, uint8_t replicas, bool *decided)
+{
+	const struct grid_member *other = NULL;
+	uint32_t up = 1;
+
+	*decided = true;
+	for (const struct grid_member *m = all->v; m < all->v + all->n; m++) {
+		if (m->node.self)
+			continue;
+		*decided &= m->node.level != LEVEL_SUSPECT;
+		if (m->node.level && !m->node.joining)
+			continue;
+		other = m;
+		up++;
+	}
+	if (other && up > all->n / 2)
+		return fail(
+			EXIT_REFUSED,
+			"a majority responds (%u of %u machines), so nothing was changed. Replace dead "
+			"machines with \"xosctl node remove\". Only if keys stay unavailable, stop the "
+			"agents on all other machines and give their data with \"from DIRECTORY\"",
+			up, all->n);
+	if (other)
+		return fail(
+			EXIT_REFUSED,
+			"machine %s still responds. Back up the virtual nodes that have no replica here, "
+			"stop its agents, and give a copy of its data directory with \"from DIRECTORY\"",
+			other->machine);
+	if (all->n == 1 && replicas == 1 && !all->v->node.has_start && !all->v->node.has_end)
+		return fail(EXIT_REFUSED,
+			    "there is nothing to recover: this machine is the whole grid; "
+			    "\"xosctl invite\" adds others");
+	return EXIT_OK;
+}
+
+static int replica_item(void *name, uint16_t type, struct bytes msg)
+{
+	struct wire_vctl_item m;
+
+	if (!wire_vctl_item_decode(msg, &m) && m.voters > 1 && (m.leader || m.has_leader_addr))
+		text_of(m.name, name, CLIENT_TEXT_MAX);
+	return 0;
+}
+
+/* The other machines may have lost only their xosd. */
+static int check_groups(void)
+{
+	char name[CLIENT_TEXT_MAX] = "";
+	int status = EXIT_OK;
+
+	if (agents_running(AGENT_VNODED))
+		status = AGENT_REQUEST(AGENT_VNODED, vctl_show, replica_item, name);
+	if (status != EXIT_OK || !*name)
+		return status;
+	return fail(EXIT_REFUSED,
+		    "a majority of virtual node %s responds, so other machines still run; start "
+		    "xosd there, or stop vnoded too",
+		    name);
+}
+
+static int check_alone(struct grid_members *members)
+{
+	for (int i = 0; i < SURVEYS_MAX; i++) {
+		struct wire_ctl_status_item self = { .uptime_ms = 0 };
+		int status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, &self);
+		bool decided = false;
+
+		members_free(members);
+		status = status ?: members_get(members);
+		status = status ?: check_members(members, self.replicas, &decided);
+		if (status != EXIT_OK || (decided && self.uptime_ms >= UPTIME_MIN_MS))
+			return status ?: check_groups();
+		sleep(1);
+	}
+	return fail(EXIT_TIMEOUT,
+		    "some machines are neither up nor down; see \"xosctl node show\"");
+}
+
+/* A member without a machine name may be this one. */
+static bool has_replica(const struct recovery *r, const struct desired_entry *e)
+{
+	struct wire_deploy_member member;
+	struct wire_deploy_entry m;
+	size_t pos = 0;
+
+	if (!r->has_vnoded || wire_set_decode(&wire_deploy_entry_set, e->value, &m))
+		return false;
+	while (wire_deploy_member_list_next(&m.members, &pos, &member)) {
+		if (!member.machine.len ||
+		    bytes_eq(member.machine, bytes_str(r->setup.config.machine)))
+			return true;
+	}
+	return false;
+}
+
+static void show_losses(const struct recovery *r, const struct grid_members *all)
+{
+	struct desired_state *state;
+
+	fprintf(stderr, "The grid will continue on %s alone. All other machines will be revoked:",
+		r->setup.config.machine);
+	for (uint32_t i = 0; i < all->n; i++) {
+		if (!all->v[i].node.self)
+			fprintf(stderr, " %s", all->v[i].machine);
+	}
+	fputs("\nWhat may be lost:\n"
+	      "  keys, topics, users, settings: acknowledged changes that had not reached this machine;"
+	      " transactions may be partial\n",
+	      stderr);
+	if (desired_load(r->setup.config.agent.data_dir, &state))
+		return;
+	desired_for_each(e, state, VNODE_KIND)
+		fprintf(stderr, "  virtual node %s: %s\n", e->name,
+			has_replica(r, e) ?
+				"acknowledged requests that had not reached this machine" :
+				"EVERYTHING, because it has no replica here; afterwards delete it and restore its backup");
+	if (!r->has_vnoded && desired_next(state, VNODE_KIND, NULL))
+		fprintf(stderr,
+			"If vnoded has data here, but does not use %s, give \"vnoded-config FILE\".\n",
+			r->vnoded_path);
+	free(state);
+}
+
+int recover_survey(struct recovery *r)
+{
+	struct grid_members members = { .n = 0 };
+	int status = EXIT_OK;
+
+	if (!agents_running(AGENT_XOSD))
+		status = setup_has_units(&r->setup) ? agents_start_units() : agents_spawn(r, NULL);
+	status = status ?: check_alone(&members);
+	if (status == EXIT_OK) {
+		show_losses(r, &members);
+		status =
+			confirm_required("All other machines must be off, and stay off until their "
+					 "data is erased.");
+	}
+	/* A machine may have returned while the question was open. */
+	status = status ?: check_alone(&members);
+	members_free(&members);
+	return status;
+}
