@@ -139,9 +139,10 @@ static void check_stall(struct vnode *v)
 	if (!k || h->idle_ticks < STALL_TICKS)
 		return;
 	h->idle_ticks = 0;
-	/* A leader's decisions may follow the audit in the log. */
-	if (host_is_free(v) && v->audit.awaited) {
-		audit_pass(v);
+	/* It may wait for a leader's decisions later in the log, so only the time limit applies. */
+	if (host_is_free(v)) {
+		if (v->audit.awaited)
+			audit_pass(v);
 		return;
 	}
 	v->stats.diverged++;

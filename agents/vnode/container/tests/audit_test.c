@@ -236,6 +236,22 @@ static void test_new_wait_in_replay_stops(void **state)
 	}
 }
 
+static void test_decisions_may_follow_the_audit(void **state)
+{
+	begin(WIRE_VN_POLICY_SEMI_ACTIVE);
+	leader_did(request(), "a", 1);
+	audit();
+	assert_true(APPLY(vn_state, .index = w.index, .hash = 1, .has_hash = true));
+	request();
+	ready();
+	assert_int_equal(w.requests, 1);
+	w.idle = true;
+	pass(10 * ENV_SEC);
+	assert_int_equal(w.requests, 2);
+	assert_false(vnode_diverged(w.v));
+	end();
+}
+
 static void test_first_execution_may_wait(void **state)
 {
 	begin_as(false);
@@ -308,6 +324,7 @@ int main(void)
 		cmocka_unit_test(test_wrong_state_does_not_lead),
 		cmocka_unit_test(test_resume_covers_only_earlier_entries),
 		cmocka_unit_test(test_new_wait_in_replay_stops),
+		cmocka_unit_test(test_decisions_may_follow_the_audit),
 		cmocka_unit_test(test_first_execution_may_wait),
 		cmocka_unit_test(test_varying_replies_leave_the_digest),
 		cmocka_unit_test(test_upload_outlives_snapshot),
