@@ -63,7 +63,7 @@ int recover_groups(struct vnoded *d)
 	memset(vnoded_env(d)->log_level, ENV_WARN, ENV_SUB_COUNT);
 	while ((id = order_group_next(d->order, id))) {
 		struct order_group *g = order_group_stored(d->order, id);
-		const char *name = registry_name(d, id), *obstacle;
+		const char *name = listing_name(d->agent.desired, id), *obstacle;
 		struct order_info info;
 
 		order_group_info(g, &info);
