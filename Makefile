@@ -186,7 +186,7 @@ CFLAGS_tools_testing_sim_vnode     := -Itools/testing/sim
 CFLAGS_tools_testing_sim_scenarios := -Itools/testing/sim
 CFLAGS_tools_testing_sim_order := -Itools/testing/sim
 CFLAGS_tools_testing_chaos := -Itools/testing/sim
-$(O)/tools/xosctl/%.o: CFLAGS_ALL += -Itools/xosctl
+$(foreach d,$(sort $(dir $(XOSCTL_SRC))),$(eval CFLAGS_$(subst /,_,$(d:/=)) := -Itools/xosctl))
 CFLAGS_agents_common_store_rocksdb := -DROCKSDB_SONAME=\"$(ROCKSDB_SONAME)\"
 CFLAGS_agents_frontends_redis_script := $(LUA_CFLAGS)
 CFLAGS_tools_samples      := -Iagents/libxos
