@@ -16,6 +16,7 @@
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
 #include <vnode/lifecycle/names.h>
+#include <grid/desired/machines.h>
 
 /* The others are asked so often, for so long. */
 #define ASK_NS	   (500 * ENV_MS)
@@ -66,15 +67,16 @@ void removal_abandon(struct replica *r)
 
 static void removal_end(struct removal *x)
 {
-	char text[CONTROL_TEXT_MAX + ORDER_MEMBERS_MAX * XOS_ADDR_STR_MAX] =
+	char text[CONTROL_TEXT_MAX + ORDER_MEMBERS_MAX * PLACE_TEXT_MAX] =
 		"deleted, except for the replicas that do not respond; run 'vnode delete NAME here' at:";
-	char addr[XOS_ADDR_STR_MAX];
+	char addr[PLACE_TEXT_MAX];
 	struct replica *r = x->r;
 	size_t len = strlen(text);
 
 	for (uint32_t i = 0; i < x->others.n; i++)
 		len += (size_t)snprintf(text + len, sizeof(text) - len, " %s",
-					xos_addr_format(&x->others.v[i].addr, addr));
+					desired_place(desired_current(r->d->agent.desired),
+						      &x->others.v[i].addr, addr));
 	name_release(r->d, r->id, x->client, x->seq, x->others.n ? text : NULL);
 	removal_free(x);
 	replica_close(r, true);
@@ -166,7 +168,7 @@ static void take_deleted(struct vnoded *d, const struct env_peer *from,
 {
 	struct replica *r = replica_by_id(d, m->group);
 	struct removal *x = r ? r->removal : NULL;
-	char addr[XOS_ADDR_STR_MAX];
+	char addr[PLACE_TEXT_MAX];
 	uint32_t i = 0;
 
 	while (x && i < x->others.n && !xos_addr_eq(&x->others.v[i].addr, &from->addr))
@@ -177,7 +179,7 @@ static void take_deleted(struct vnoded *d, const struct env_peer *from,
 		control_done(
 			x->client, x->seq, -(int)m->error,
 			"%s reports that the local replica is no longer a member; add 'here' to delete only it",
-			xos_addr_format(&from->addr, addr));
+			desired_place(desired_current(x->r->d->agent.desired), &from->addr, addr));
 		removal_free(x);
 		return;
 	}

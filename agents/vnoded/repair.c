@@ -19,6 +19,7 @@
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
 #include <vnode/order/replay.h>
+#include <grid/desired/machines.h>
 
 #define POLL_NS	   (250 * ENV_MS)
 #define SILENCE_NS ENV_SEC
@@ -104,14 +105,14 @@ static bool change_member(struct replica *r, struct order_members members, uint3
 			  struct order_member to, const char *event)
 {
 	struct order_op op = { .done = ignore_outcome };
-	char addr[XOS_ADDR_STR_MAX];
+	char addr[PLACE_TEXT_MAX];
 
 	members.v[i] = to;
 	if (order_change(r->group, &members, &op) != ORDER_OK)
 		return false;
 	order_cancel(&op);
 	log_say(to.roles ? ENV_INFO : ENV_WARN, "%s: the replica at %s %s", replica_name(r),
-		xos_addr_format(&to.addr, addr), event);
+		desired_place(desired_current(r->d->agent.desired), &to.addr, addr), event);
 	return true;
 }
 

@@ -51,9 +51,16 @@ static bool has_failed(const struct roster *r, const struct roster_member *m)
 static void advise(const struct roster *r, const char *text, uint32_t n,
 		   const struct roster_member *down, uint64_t wait_s)
 {
+	const struct range *worst = r->ranges ? ranges_worst(r->ranges) : NULL;
+	const struct ring *ring = node_ring(r->config.node);
 	char advice[240] = "", addr[XOS_ADDR_STR_MAX];
 
-	if (down) {
+	if (down && worst && ring_complete(ring) &&
+	    worst->up < quorum_majority(ring_replicas(ring))) {
+		snprintf(
+			advice, sizeof(advice),
+			" and here. If the majority is lost for good, see \"xosctl recover help\"");
+	} else if (down) {
 		const char *name = *down->ring.machine ? down->ring.machine :
 							 xos_addr_format(&down->ring.addr, addr);
 

@@ -9,6 +9,7 @@
 
 #include <common/daemon/log.h>
 #include <common/wire/generated/control.h>
+#include <grid/desired/machines.h>
 
 #include "names.h"
 
@@ -78,7 +79,7 @@ static bool is_last(struct bytes msg)
 static void keepalive(void *ctx)
 {
 	struct command *c = ctx;
-	char addr[XOS_ADDR_STR_MAX];
+	char addr[PLACE_TEXT_MAX];
 
 	if (control_client_open(c->client) && vnoded_now(c->d) - c->heard_ns < SILENCE_NS) {
 		VNODED_SEND(c->d, &c->peer, deploy_command, .ticket = c->ticket);
@@ -88,7 +89,7 @@ static void keepalive(void *ctx)
 	control_done(
 		c->client, c->target.seq, -ETIMEDOUT,
 		"the replica at %s stopped responding, so the outcome is unknown; see 'xosctl vnode show all'",
-		xos_addr_format(&c->peer, addr));
+		desired_place(desired_current(c->d->agent.desired), &c->peer, addr));
 	command_free(c);
 }
 

@@ -15,6 +15,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
+#include <grid/desired/machines.h>
 
 #include "files.h"
 #include "service.h"
@@ -171,7 +172,7 @@ static void confirm(void *ctx)
 	bool waiting, applied = vnode_about(u->r->core) && replica_applied(u->r) >= u->answer.index;
 	const struct survey_peer *broken = find_broken(u, &waiting);
 	uint64_t now = vnoded_now(u->r->d);
-	char addr[XOS_ADDR_STR_MAX];
+	char addr[PLACE_TEXT_MAX];
 
 	if (u->call)
 		return;
@@ -188,7 +189,9 @@ static void confirm(void *ctx)
 		finish(u);
 	} else if (applied && broken && !*u->failure && now - u->broken_ns > BROKEN_NS) {
 		snprintf(u->failure, sizeof(u->failure), "the service fails at %s: %.256s",
-			 xos_addr_format(&broken->addr, addr), broken->failure);
+			 desired_place(desired_current(u->r->d->agent.desired), &broken->addr,
+				       addr),
+			 broken->failure);
 		order_switch(u, u->previous);
 	} else if (overdue(u)) {
 		fail(u, -ETIMEDOUT,
@@ -220,7 +223,7 @@ static void check_voters(void *ctx)
 {
 	struct upgrade *u = ctx;
 	bool ready = survey_complete(&u->survey);
-	char addr[XOS_ADDR_STR_MAX];
+	char addr[PLACE_TEXT_MAX];
 	uint32_t passed = 0;
 
 	if (cancelled(u))
@@ -232,8 +235,8 @@ static void check_voters(void *ctx)
 
 		if (why) {
 			fail(u, -ENOEXEC, "the replica at %s cannot run the new file: %s%s",
-			     xos_addr_format(&p->addr, addr), why,
-			     copy ? "; give a path, such as ./FILE, to have it copied" : "");
+			     desired_place(desired_current(u->r->d->agent.desired), &p->addr, addr),
+			     why, copy ? "; give a path, such as ./FILE, to have it copied" : "");
 			return;
 		}
 		ready &= !p->status.file_error || survey_silent(&u->survey, p);

@@ -65,4 +65,9 @@ soon "the console counts one problem" shows bob / ' 1 problem .*app lacks a repl
 soon "the dead machine's page has what ran there" shows bob /machine/m2 'app its machine does not respond'
 soon "and the events have its failure" shows bob /events 'Recent events.*machine m2 is down'
 holds "its replica is replaced by name" ctl 0 -w 120000 vnode replica replace app m2 m3
+
+grid kill 1
+grid kill 0
+soon "without a majority, the console still has one cause" shows bob /vnode/app \
+	' 1 problem .*xosctl recover.*requests for keys and topics fail.*calls of virtual node app fail'
 done_testing

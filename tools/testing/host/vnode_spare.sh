@@ -77,14 +77,14 @@ members_are() { # how many, seen at each
 }
 run_ok "a machine that is gone is replaced by one that matches and can" wait_until 90 moved
 run_ok "there are three replicas, as before" wait_until 30 members_are 3
-run_fail "the machine without a vnoded was not tried" grep -h "replica with one at 127.53.$NET.7" "$d"/?/log
+run_fail "the machine without a vnoded was not tried" grep -h "replica with one at .*127.53.$NET.7" "$d"/?/log
 run_ok "it was said, and counted" test "$(all_replaced)" -ge 1
-matches "$(cat "$d"/?/log)" "counter: 127.53.$NET.3:7430 has been silent for .* s; replacing its replica" \
+matches "$(cat "$d"/?/log)" "counter: [^:]*127.53.$NET.3:7430.? has been silent for .* s; replacing its replica" \
 	"with the machine that was silent"
 run_ok "and that it worked" wait_until 30 grep -q 'counter: the replica is replaced' "$d"/?/log
 run_fail "no machine was tried in a rack that has a replica" \
-	grep -h "replica with one at 127.53.$NET.[56]" "$d"/?/log
-is "$(grep -h 'replacing its replica' "$d"/?/log | grep -vc "127.53.$NET.3:7430 has been silent")" 0 \
+	grep -h "replica with one at .*127.53.$NET.[56]" "$d"/?/log
+is "$(grep -h 'replacing its replica' "$d"/?/log | grep -Evc "127.53.$NET.3:7430.? has been silent")" 0 \
 	"no other one was replaced"
 
 # The next one: nobody is left that could.

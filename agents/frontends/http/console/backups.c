@@ -21,6 +21,8 @@ static void put_schedule(FILE *f, const struct status_view *v)
 	html_fact(f, "Every", "", "%s", html_duration(s.every_s).text);
 	html_fact(f, "Machines", "", "%u", s.copies);
 	html_fact(f, "Kept on each", "", "%u", s.keep);
+	html_fact(f, "Encrypted", s.recipients.len ? "" : "warn", s.recipients.len ? "yes" : "no");
+	html_fact(f, "Copied off the grid", "", s.upload.len ? "yes" : "no");
 	html_fact(f, "Directory", "wide", "%.*s", BYTES_ARG(s.directory));
 	html_fact(f, "Placed where", "wide", "%.*s", BYTES_ARG(s.where));
 }

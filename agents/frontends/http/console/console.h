@@ -47,7 +47,7 @@ const char *console_asset(struct bytes path, struct bytes *data);
 
 /* tables.c: "good", "warn" or "bad"; and the state in words. */
 const char *console_member_class(const struct roster_member *m);
-const char *console_member_state(const struct roster_member *m);
+const char *console_member_state(const struct status_view *v, const struct roster_member *m);
 void console_ranges(FILE *f, const struct status_view *v);
 void console_nodes(FILE *f, const struct status_view *v);
 

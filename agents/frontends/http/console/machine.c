@@ -69,7 +69,7 @@ static void put_member(FILE *f, const struct status_view *v, const struct roster
 	struct wire_roster_detail d;
 
 	html_facts_begin(f, "facts", "Node");
-	html_fact(f, "State", console_member_class(m), "%s", console_member_state(m));
+	html_fact(f, "State", console_member_class(m), "%s", console_member_state(v, m));
 	html_fact(f, "No response since", "", "%s", html_time(m->missing_s).text);
 	html_fact(f, "Address", "", "%s", xos_addr_format(&m->ring.addr, addr));
 	html_fact(f, "Site", "", "%s", m->ring.site);

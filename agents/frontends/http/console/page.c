@@ -61,7 +61,7 @@ static void put_ring(FILE *f, const struct status_view *v)
 			console_member_class(m), piece - gap, 100 - piece + gap, 25 - at++ * piece);
 		console_text(f, bytes_str(m->ring.machine));
 		fprintf(f, ", class %u: %s</title></circle>", m->ring.arc.class,
-			console_member_state(m));
+			console_member_state(v, m));
 	}
 	fprintf(f,
 		"<text x=\"20\" y=\"20.5\" font-size=\"6\" font-weight=\"600\">%u/%u</text>"

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <time.h>
 
+#include <grid/desired/maintenance.h>
 #include <grid/roster/detail.h>
 #include <overlay/ring/members/ability.h>
 #include <overlay/ring/quorum.h>
@@ -28,14 +29,14 @@ const char *console_member_class(const struct roster_member *m)
 		       "warn";
 }
 
-const char *console_member_state(const struct roster_member *m)
+const char *console_member_state(const struct status_view *v, const struct roster_member *m)
 {
 	if (m->state != ROSTER_UP)
 		return roster_state_name(m->state);
 	if (detail_is_failing(m->ring.detail))
 		return "failing";
 	if (is_drained(m))
-		return "drained";
+		return machine_retiring(v->desired, m->ring.machine) ? "retiring" : "drained";
 	if (m->ring.claiming)
 		return "taking over";
 	if (!m->ring.leased)
@@ -125,7 +126,7 @@ static void put_detail(FILE *f, const struct roster_member *m, const struct wire
 	fputs("</td>", f);
 }
 
-static void put_node(FILE *f, const struct roster_member *m)
+static void put_node(FILE *f, const struct status_view *v, const struct roster_member *m)
 {
 	char addr[XOS_ADDR_STR_MAX];
 	struct wire_roster_detail d;
@@ -133,7 +134,7 @@ static void put_node(FILE *f, const struct roster_member *m)
 	fputs("<tr>", f);
 	html_link_cell(f, LINK_TO_MACHINE, bytes_str(m->ring.machine));
 	fprintf(f, "<td class=\"state %s\">%s</td><td><code>%s</code></td>",
-		console_member_class(m), console_member_state(m),
+		console_member_class(m), console_member_state(v, m),
 		xos_addr_format(&m->ring.addr, addr));
 	html_cell(f, "", "%s", m->ring.site);
 	html_cell(f, "", "%s", m->ring.rack);
@@ -166,7 +167,7 @@ void console_nodes(FILE *f, const struct status_view *v)
 	for (int state = ROSTER_DOWN; state >= ROSTER_UP; state--) {
 		for (uint32_t i = 0; i < v->roster->n; i++) {
 			if ((int)v->roster->members[i]->state == state)
-				put_node(f, v->roster->members[i]);
+				put_node(f, v, v->roster->members[i]);
 		}
 	}
 	html_table_end(f, NULL);

@@ -15,7 +15,7 @@ static void put_group(FILE *f, const struct status_view *v, const struct wire_vc
 	uint32_t up = m->has_responding ? m->responding : m->voters;
 	char name[PLACE_TEXT_MAX];
 
-	html_fact(f, "State", m->has_outage ? "bad" : "", "%.*s",
+	html_fact(f, "State", m->has_outage ? "wide bad" : "", "%.*s",
 		  BYTES_ARG(m->has_outage ? m->outage : m->host));
 	html_fact(f, "Leader", m->has_leader_addr ? "" : "bad", "%s",
 		  m->has_leader_addr ? desired_machine_at(v->desired, &m->leader_addr, name) :

@@ -18,6 +18,7 @@
 #include <common/wire/generated/control.h>
 #include <grid/desired/maintenance.h>
 #include <grid/host/host.h>
+#include <grid/desired/machines.h>
 
 #include "listing.h"
 #include "plan.h"
@@ -188,16 +189,17 @@ static bool carry_out(struct reconciler *c, const struct reconcile_group *r, str
 {
 	struct wire_vn_change m = { .has_add = plan.add != PLAN_NONE,
 				    .has_remove = plan.remove != PLAN_NONE };
-	char old[XOS_ADDR_STR_MAX], new[XOS_ADDR_STR_MAX];
+	char old[PLACE_TEXT_MAX], new[PLACE_TEXT_MAX];
+	const struct placement_machine *added;
 
 	if (m.has_remove)
 		m.remove = c->addrs[plan.remove];
 	if (plan.add >= 0)
 		m.add = c->addrs[plan.add];
-	xos_addr_format(&m.remove, old);
+	desired_place(desired_current(c->config.desired), &m.remove, old);
 	if (lost && placed_by_hand(c)) {
 		SET_PROBLEM(r,
-			    "the replica at %s is down; to have it replaced, run 'xosctl vnode"
+			    "the replica at %.100s is down; to have it replaced, run 'xosctl vnode"
 			    " place %s replicas %u'",
 			    old, c->listing.name, c->listing.n);
 		return false;
@@ -209,7 +211,8 @@ static bool carry_out(struct reconciler *c, const struct reconcile_group *r, str
 		r->grid->attempts = 0;
 		return false;
 	}
-	xos_addr_format(&m.add, new);
+	added = machine_at(&c->placement, &m.add);
+	place_text(added ? added->name : "", &m.add, new);
 	if (lost && m.has_add)
 		env_log(c->host->env, ENV_WARN, ENV_SUB_MAIN,
 			"%s: %s has been silent for %llu s; replacing its replica with one at %s",
