@@ -48,7 +48,8 @@ bool plan_may_remove(const struct order_info *info, uint32_t member)
 /* The group must not come to depend on a machine that was reported as safe to stop. */
 static bool may_shrink(const struct order_info *info, const struct plan_member *facts, uint32_t i)
 {
-	bool useful = responds(info, i) && !facts[i].drained;
+	/* A silent member may return before the drained one stops. */
+	bool useful = !facts[i].drained;
 
 	return majority_without(info, useful && !MUTANT(place_relies_on_drained) ? facts : NULL, i);
 }

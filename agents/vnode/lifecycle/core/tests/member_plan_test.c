@@ -45,6 +45,7 @@ static void test_next_step(void **state)
 		{ "UUUu", 3, { PLAN_NONE, 3 } },	 { "UUUUU", 3, { PLAN_NONE, 3 } },
 		{ "USUUU", 3, { PLAN_NONE, 1 } },	 { "UMS", 1, { PLAN_NONE, PLAN_NONE } },
 		{ "UUDUU", 3, { PLAN_NONE, 2 } },	 { "UMD", 2, { PLAN_NONE, PLAN_NONE } },
+		{ "USD", 2, { PLAN_NONE, PLAN_NONE } },
 	};
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
