@@ -79,17 +79,21 @@ static bool has_confirmed_successor(const struct sim *s, const struct ring *owne
 }
 
 /* The exceptions are those under "Limitations" in Documentation/design/takeover.rst. */
-static bool is_promised(struct sim *s, uint32_t key)
+static bool replica_counts(struct sim *s, uint32_t key, uint32_t class)
 {
 	struct bytes name = history_key(&s->history, key);
+	const struct ring *ring = owner_of(s->replica[key][class], name);
+
+	return ring && ring_arc(ring)->class == class && is_intact(ring, name) &&
+	       !(s->unwithdrawn && has_confirmed_successor(s, ring));
+}
+
+static bool is_promised(struct sim *s, uint32_t key)
+{
 	uint32_t intact = 0;
 
-	for (uint32_t c = 0; c < s->plan.replicas; c++) {
-		const struct ring *ring = owner_of(s->replica[key][c], name);
-
-		intact += ring && ring_arc(ring)->class == c && is_intact(ring, name) &&
-			  !(s->unwithdrawn && has_confirmed_successor(s, ring));
-	}
+	for (uint32_t c = 0; c < s->plan.replicas; c++)
+		intact += replica_counts(s, key, c);
 	return intact > s->plan.replicas / 2;
 }
 
@@ -138,22 +142,30 @@ static bool is_undecidable(struct sim *s, const struct wire_dht_vote *v)
 	return false;
 }
 
-/* Is @key locked by a transaction that may have committed, but has another key without a majority? */
-static bool awaits_lost_key(struct sim *s, uint32_t key)
+static bool has_undecidable_vote(const struct machine *m, struct bytes name)
 {
-	struct bytes name = history_key(&s->history, key);
 	struct wire_dht_stored r;
 	struct wire_dht_vote v;
 
-	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
-		if (!owner_of(m, name) || !record_read(m, name, &r))
-			continue;
-		for (size_t pos = 0; wire_dht_vote_list_next(&r.votes, &pos, &v);) {
-			if (is_undecidable(s, &v))
-				return true;
-		}
+	if (!record_read(m, name, &r))
+		return false;
+	for (size_t pos = 0; wire_dht_vote_list_next(&r.votes, &pos, &v);) {
+		if (is_undecidable(m->sim, &v))
+			return true;
 	}
 	return false;
+}
+
+/* Does every majority of @key have a vote of a transaction with another key that has no majority? */
+static bool awaits_lost_key(struct sim *s, uint32_t key)
+{
+	struct bytes name = history_key(&s->history, key);
+	uint32_t unlocked = 0;
+
+	for (uint32_t c = 0; c < s->plan.replicas; c++)
+		unlocked += replica_counts(s, key, c) &&
+			    !has_undecidable_vote(s->replica[key][c], name);
+	return unlocked <= s->plan.replicas / 2;
 }
 
 static bool succeeds(struct sim *s, enum history_kind kind, uint32_t key)
