@@ -30,7 +30,6 @@
 #define POLL_NS	     (20 * ENV_MS)
 /* A refused peer is reported for this long. */
 #define REPORT_NS    (30 * ENV_SEC)
-/* Exit status of the process that checks. */
 /* The units do not restart after it: an attempt during a network outage would miss the old peers. */
 #define EXIT_TOO_OLD 3
 
