@@ -12,6 +12,7 @@
 #include "checkers/check.h"
 #include "checkers/paths.h"
 #include "client.h"
+#include "hostile/aging.h"
 #include "machine.h"
 
 /* It includes the 30 seconds for which the target of a transfer waits for a dead source. */
@@ -272,6 +273,7 @@ void check_available(struct sim *s)
 				machine_crash(m, true);
 		}
 	}
+	aging_outage(s);
 	for (uint32_t key = 0; key < s->history.key_count; key++)
 		check_key(s, key, until_ns);
 	for (struct machine *m = s->machines; m < s->machines + s->plan.nodes && !s->failed; m++) {

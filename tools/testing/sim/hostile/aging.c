@@ -264,6 +264,18 @@ void aging_stop(struct sim *s)
 		renew(s, &s->machines[i]);
 }
 
+void aging_outage(struct sim *s)
+{
+	bool expired = false;
+
+	if (!s->aging || s->machines[0].node)
+		return;
+	for (uint32_t i = 1; i < s->plan.nodes; i++)
+		expired |= s->machines[i].ward && aging_state(&s->machines[i]) != AGING_VALID;
+	for (uint32_t i = 1; i < s->plan.nodes && expired; i++)
+		renew(s, &s->machines[i]);
+}
+
 void aging_exit(struct sim *s)
 {
 	struct aging *a = s->aging;

@@ -31,6 +31,9 @@ void aging_start(struct sim *s);
 /* The faults have ended: the operator renews what only the authority can renew. */
 void aging_stop(struct sim *s);
 
+/* Machines stay down. If the issuer is one of them, the operator renews the expired certificates. */
+void aging_outage(struct sim *s);
+
 void aging_exit(struct sim *s);
 
 /* Seconds by which the date has jumped so far. */
