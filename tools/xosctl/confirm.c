@@ -4,12 +4,14 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "progress.h"
 #include "usage.h"
 
-#define QUESTION_MAX 2048
+#define QUESTION_MAX	  2048
+#define PROCESS_TEXT_SIZE 256
 
 enum unasked { UNASKED_CONTINUE, UNASKED_WARN, UNASKED_FAIL };
 
@@ -37,7 +39,7 @@ static const struct destructive {
 	{ 0 },
 };
 
-bool confirm_asks(void)
+static bool can_ask(void)
 {
 	const char *off = getenv("XOS_NO_QUESTIONS");
 	pid_t foreground = tcgetpgrp(STDIN_FILENO);
@@ -45,6 +47,71 @@ bool confirm_asks(void)
 	/* A background job would be stopped when it reads the answer. */
 	return !xosctl.yes && !xosctl.batch && !(off && *off) && isatty(STDIN_FILENO) &&
 	       isatty(STDERR_FILENO) && (foreground <= 0 || foreground == getpgrp());
+}
+
+/* Read the start of a file in /proc/@pid, padded with at least two NULs. */
+static void read_process(pid_t pid, const char *file, char text[PROCESS_TEXT_SIZE])
+{
+	FILE *f;
+
+	snprintf(text, PROCESS_TEXT_SIZE, "/proc/%d/%s", (int)pid, file);
+	f = fopen(text, "re");
+	memset(text, 0, PROCESS_TEXT_SIZE);
+	if (!f)
+		return;
+	text[fread(text, 1, PROCESS_TEXT_SIZE - 2, f)] = '\0';
+	fclose(f);
+}
+
+static pid_t parent_of(pid_t pid)
+{
+	char text[PROCESS_TEXT_SIZE];
+	const char *field;
+
+	read_process(pid, "status", text);
+	field = strstr(text, "\nPPid:");
+	return field ? (pid_t)strtol(field + strlen("\nPPid:"), NULL, 10) : 0;
+}
+
+/* Does the process only run a command line for its own parent? */
+static bool is_wrapper(pid_t pid)
+{
+	char argv[PROCESS_TEXT_SIZE];
+	const char *name;
+
+	read_process(pid, "cmdline", argv);
+	name = basename(argv);
+	return usage_has_keyword("sudo doas su runuser time timeout", name) ||
+	       (usage_has_keyword("sh bash dash zsh", name + (*name == '-')) &&
+		!strcmp(argv + strlen(argv) + 1, "-c"));
+}
+
+/* Assume so if the process belongs to another user. */
+static bool shares_terminal(pid_t pid)
+{
+	char path[PROCESS_TEXT_SIZE];
+	struct stat theirs, ours;
+
+	snprintf(path, sizeof(path), "/proc/%d/fd/%d", (int)pid, STDIN_FILENO);
+	return tcgetpgrp(STDIN_FILENO) > 0 || stat(path, &theirs) || fstat(STDIN_FILENO, &ours) ||
+	       theirs.st_rdev == ours.st_rdev;
+}
+
+/* An interactive shell gives each command a process group. A script runs it in its own. */
+static bool run_by_script(void)
+{
+	pid_t command = getpid(), caller = getppid();
+
+	while (caller > 0 && is_wrapper(caller)) {
+		command = caller;
+		caller = parent_of(caller);
+	}
+	return caller > 0 && getpgid(caller) == getpgid(command) && shares_terminal(caller);
+}
+
+bool confirm_asks(void)
+{
+	return can_ask() && !run_by_script();
 }
 
 static bool answer_is_yes(void)
@@ -65,7 +132,7 @@ __attribute__((format(printf, 2, 0))) static int ask(enum unasked unasked, const
 
 	vsnprintf(text, sizeof(text), fmt, args);
 	progress_clear();
-	if (confirm_asks()) {
+	if (unasked == UNASKED_FAIL ? can_ask() : confirm_asks()) {
 		fflush(stdout);
 		fprintf(stderr, "%s Continue? [y/N] ", text);
 		return answer_is_yes() ? EXIT_OK : fail(EXIT_REFUSED, "cancelled");

@@ -8,7 +8,8 @@
 . "$(dirname "$0")/lib/machines.sh"
 
 x() { on 1 "$@"; }
-answer() { XOS_NO_QUESTIONS='' XOS_RUN_DIR=$g/1/run script -qec "xosctl ${*:2}" /dev/null <<<"$1"; }
+terminal() { XOS_NO_QUESTIONS='' SHELL=/bin/sh XOS_RUN_DIR=$g/1/run script -qec "$2" /dev/null <<<"$1"; }
+answer() { terminal "$1" "xosctl ${*:2}"; }
 sql() { x vnode call db sql "$1"; }
 reports() { x -j status | jq -r '.problems[]? | select(.name == "backup") | .text' | grep -E "$1"; }
 schedule() { x backup schedule "$@" >out 2>&1; }
@@ -48,9 +49,12 @@ matches "$(x backup part prefix a prefix k 2>&1)" "given twice.*'a' is ignored.*
 run_fail_with cancelled "and a terminal is asked" answer n key range prefix a prefix k
 run_ok "but not about a value that equals a keyword" answer n key range from to to z
 run_fail_with '"vnode delete db" deletes.*cancelled' "a destructive command asks, with its full name" answer '' vnode d db
-for name in t1 t2; do x topic publish $name m >out; done
+for name in t1 t2 t3; do x topic publish $name m >out; done
 run_ok "'y' confirms" answer y topic delete t1
 run_ok "and so does -y" answer n topic delete t2 -y
+echo 'xosctl topic delete t3; exit $?' >cleanup.sh
+run_fail_with cancelled "a shell with job control is asked" terminal n 'sh -m cleanup.sh'
+run_ok "a script that was started from a terminal is not" terminal n 'sh cleanup.sh'
 
 # --- restore ----------------------------------------------------------------------------------
 x user add contractor write '' >out

@@ -170,7 +170,7 @@ int vnode_backup(struct bytes name, const char *path, struct args *rest)
 {
 	struct vnode_source from = { .name = name };
 	char recipients[AGE_RECIPIENTS_SIZE] = "";
-	int status = stream_check_name(path);
+	int status = bytes_eq(name, bytes_str(path)) ? EXIT_OK : stream_check_name(path);
 
 	while (status == EXIT_OK && args_match(rest, "encrypt"))
 		status = age_take_recipients(rest, recipients);
