@@ -10,7 +10,7 @@
 #include "progress.h"
 #include "usage.h"
 
-#define QUESTION_MAX	  2048
+#define QUESTION_MAX	  8192
 #define PROCESS_TEXT_SIZE 256
 
 enum unasked { UNASKED_CONTINUE, UNASKED_WARN, UNASKED_FAIL };

@@ -113,6 +113,14 @@ schedule keep 3
 x backup run now >out
 is "$(find remote -name keys.age -o -name vnode-db.age | wc -l)" 4 "the next run also uploads the missed backup"
 
+# Another home directory stands for a machine without the authority.
+HOME=$PWD xosctl -r "$g/1/run" backup schedule encrypt "$(age-keygen -y other)" >out 2>&1
+x vo issue client later >out 2>&1
+schedule keep 4
+run_ok "the authority is not encrypted to a key that was set elsewhere" grep -q 'still needs the previous key' out
+run_ok "until its owner agrees" schedule authority
+run_fail "which ends the warning" grep Warning out
+
 # --- init from; backup_rebuild.sh has several machines, clients and programs ------------------
 agent_stop 1 vnoded
 agent_stop 1

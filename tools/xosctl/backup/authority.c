@@ -20,16 +20,24 @@
 
 #define CERTIFICATE "authority.pem"
 #define ISSUED	    "issued"
+/* The keys to which the owner of the directory has agreed to encrypt it. */
+#define APPROVED    "backup-keys"
 /* A longer list of issued certificates would not fit into the sealed copy, and is left out. */
 #define ISSUED_MAX  (DESIRED_VALUE_MAX / 2)
 
 /* The certificate marks a directory as complete, so it is written last. */
 static const char *const authority_files[] = {
-	"authority.key",    "authority.token",
-	VO_PASSPHRASE_FILE, CREDENTIALS_AUTHORITIES,
-	"successor.pem",    CREDENTIALS_REVOKED,
-	CREDENTIALS_SEED,   ISSUED,
-	CERTIFICATE,	    NULL,
+	"authority.key",
+	"authority.token",
+	VO_PASSPHRASE_FILE,
+	CREDENTIALS_AUTHORITIES,
+	"successor.pem",
+	CREDENTIALS_REVOKED,
+	CREDENTIALS_SEED,
+	ISSUED,
+	APPROVED,
+	CERTIFICATE,
+	NULL,
 };
 
 /* Digests that precede the encrypted archive in the sealed copy. */
@@ -37,6 +45,8 @@ struct sealed_header {
 	struct xos_id recipients;
 	struct xos_id archive;
 };
+
+static char approved[AGE_RECIPIENTS_SIZE];
 
 int archive_append(struct secure_blob *archive, struct bytes data)
 {
@@ -126,6 +136,11 @@ static bool is_current(const char *dir, const struct trust *grid)
 	return current;
 }
 
+static const char *dir_or_default(const char *dir, char path[SECURE_PATH_MAX])
+{
+	return dir ?: secure_path(path, getenv("HOME") ?: "", ".xos/vo");
+}
+
 /* The result is empty in an insecure grid, and for a user who is no administrator. */
 static int collect(const char *dir, bool to_seal, struct secure_blob *out)
 {
@@ -133,7 +148,7 @@ static int collect(const char *dir, bool to_seal, struct secure_blob *out)
 	int status = local_reachable() ? local_open(&l) : EXIT_OK;
 	char path[SECURE_PATH_MAX];
 
-	dir = dir ?: secure_path(path, getenv("HOME") ?: "", ".xos/vo");
+	dir = dir_or_default(dir, path);
 	if (status == EXIT_OK && *l.dir && is_current(dir, &l.trust)) {
 		for (const char *const *name = authority_files; *name && !status; name++)
 			status = archive_add(out, dir, *name,
@@ -217,17 +232,52 @@ static int store_sealed(const struct desired_state *state, struct bytes keys, st
 	return status;
 }
 
+void authority_approve(struct bytes keys)
+{
+	text_of(keys, approved, sizeof(approved));
+}
+
+/* Any member can write the schedule, and must not obtain the authority by naming its own key. */
+static int check_approved(const char *dir, struct bytes keys, struct secure_blob *archive)
+{
+	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
+	struct bytes known;
+
+	if (archive_find(archive, APPROVED, &known) && bytes_eq(known, keys))
+		return EXIT_OK;
+	secure_blob_wipe(archive);
+	if (!bytes_eq(keys, bytes_str(approved))) {
+		fputs("Warning: the schedule's keys were not set here, so the authority is not "
+		      "encrypted to them. If they are yours, run \"xosctl backup schedule authority\".\n",
+		      stderr);
+		return EXIT_OK;
+	}
+	if (secure_file_write(secure_path(path, dir, APPROVED), 0600, keys.data, keys.len, reason))
+		return fail(EXIT_REFUSED, "%s", reason);
+	return collect(dir, true, archive);
+}
+
 int authority_seal(const char *dir)
 {
+	char home[SECURE_PATH_MAX], path[SECURE_PATH_MAX];
 	struct secure_blob archive = { NULL, 0 };
 	struct desired_state *state = NULL;
 	struct wire_backup_schedule s;
-	int status = collect(dir, true, &archive);
+	int status;
 
+	dir = dir_or_default(dir, home);
+	/* Without encrypted backups, the "vo" commands do not depend on the store. */
+	if (!*approved && access(secure_path(path, dir, APPROVED), F_OK))
+		return EXIT_OK;
+	status = collect(dir, true, &archive);
 	if (status == EXIT_OK && archive_has_authority(&archive))
 		status = desired_read(&state);
-	if (state && backups_schedule(state, &s) && s.recipients.len)
-		status = store_sealed(state, s.recipients, bytes_of(archive.data, archive.len));
+	if (state && backups_schedule(state, &s) && s.recipients.len) {
+		status = check_approved(dir, s.recipients, &archive);
+		if (status == EXIT_OK && archive_has_authority(&archive))
+			status = store_sealed(state, s.recipients,
+					      bytes_of(archive.data, archive.len));
+	}
 	secure_blob_wipe(&archive);
 	free(state);
 	return status;

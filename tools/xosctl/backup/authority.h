@@ -26,6 +26,8 @@
 /* Archive what this user can read here, and warn if the backup will lack the authority. */
 int authority_archive(struct secure_blob *out);
 
+/* The user has named @keys. authority_seal() uses only these, or those that it used last. */
+void authority_approve(struct bytes keys);
 /* Update the sealed copy if this grid's authority is in @dir; NULL is the default directory. */
 int authority_seal(const char *dir);
 /* Fail if it is not. */

@@ -15,6 +15,7 @@
 #include "agent.h"
 #include "authority.h"
 #include "cmd/text.h"
+#include "confirm.h"
 #include "desired.h"
 
 #define KEEP_MAX     10000
@@ -263,6 +264,7 @@ static int parse_recipients(struct args *args, char *recipients, struct bytes *o
 	else
 		status = age_take_recipients(args, recipients);
 	*out = bytes_str(recipients);
+	authority_approve(*out);
 	return status;
 }
 
@@ -384,10 +386,16 @@ static int add_authority(struct args *args, const struct desired_state *state)
 	struct wire_backup_schedule s;
 	int status = args_end(args);
 
-	if (status == EXIT_OK && (!backups_schedule(state, &s) || !s.recipients.len))
+	if (status != EXIT_OK)
+		return status;
+	if (!backups_schedule(state, &s) || !s.recipients.len)
 		return fail(EXIT_REFUSED, "only encrypted backups hold the authority; first run "
 					  "\"xosctl backup schedule encrypt PUBLIC-KEY\"");
-	status = status ?: authority_check_directory(dir);
+	status = authority_check_directory(dir);
+	status = status ?:
+			  confirm("The owners of these keys get the certificate authority: %.*s.",
+				  (int)s.recipients.len, s.recipients.data);
+	authority_approve(s.recipients);
 	return status ?: authority_seal(dir);
 }
 
