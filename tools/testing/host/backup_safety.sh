@@ -125,10 +125,17 @@ run_fail "which ends the warning" grep Warning out
 agent_stop 1 vnoded
 agent_stop 1
 sets=(remote/*)
+machine_files 3
+run_fail_with 'not a valid machine name' "'init from' can fail after it has decrypted the backup" \
+	on 3 init from "${sets[1]}" identity key machine 'm 3' config "$g/3/xosd.conf"
+run_fail "and then leaves no copy" test -e "$g/3/data/pending-restore"
 machine_init 2 from "${sets[1]}" identity key
 agent_start 2 vnoded
 run_ok "a grid of one machine is rebuilt" timeout 300 xosctl init resume config "$g/2/xosd.conf"
 is "$(on 2 key get k) $(on 2 vnode call db sql 'SELECT n FROM t')" "saved 1" "with its data"
 run_ok "and its authority" cmp "$g"/[12]/.xos/vo/authority.key
+mkdir "$g/3/data/pending-restore"
+machine_join 3
+run_fail "'join' discards the copy of an interrupted attempt" test -e "$g/3/data/pending-restore"
 
 done_testing

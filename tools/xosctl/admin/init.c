@@ -255,17 +255,20 @@ static int init_grid(struct args *args)
 			    "%s is set up to join a grid; to found a new one, remove its \"join\"",
 			    s.path);
 	status = read_signing(&s, &g) ?: rebuild_prepare(&s, g.dir);
+	if (status != EXIT_OK)
+		return status;
 	settings->value = s.replicas;
-	if (status == EXIT_OK)
-		status = setup_configure(&s, NULL, settings);
+	status = setup_configure(&s, NULL, settings);
 	if (status == EXIT_OK)
 		status = setup_data_dir(&s);
 	if (status == EXIT_OK)
 		status = open_authority(&s, &g, &a);
+	if (status == EXIT_OK) {
+		status = found_grid(&s, &g, &a);
+		authority_close(&a);
+	}
 	if (status != EXIT_OK)
-		return status;
-	status = found_grid(&s, &g, &a);
-	authority_close(&a);
+		rebuild_discard(&s);
 	return status;
 }
 

@@ -10,6 +10,7 @@
 #include <common/net/resolve.h>
 #include <common/secure/pki/join.h>
 
+#include "backup/rebuild.h"
 #include "cmd/cmd.h"
 #include "invitation.h"
 
@@ -72,7 +73,7 @@ static int join_with(struct setup *s, const struct secure_blob *token, const cha
 			    "%s belongs to another grid, or the token is damaged; to discard that "
 			    "data, stop xosd and move the directory away",
 			    s->config.agent.data_dir);
-	status = setup_configure(s, &r->v[0], settings);
+	status = rebuild_discard(s) ?: setup_configure(s, &r->v[0], settings);
 	if (status == EXIT_OK && !member)
 		status = get_credentials(s, token, seed, r);
 	if (status == EXIT_OK && !setup_has_data(s))

@@ -21,6 +21,9 @@
 /* Before the grid is founded, also without "from". Sets @s->replicas unless it was given. */
 int rebuild_prepare(struct setup *s, const char *authority_dir);
 
+/* Delete the copy of an attempt that founded no grid. It would overwrite the keys of another. */
+int rebuild_discard(const struct setup *s);
+
 /* After xosd was started: start "init resume", unless systemd has done so. */
 int rebuild_start(const struct setup *s);
 

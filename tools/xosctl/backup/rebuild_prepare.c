@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <common/secure/server/server.h>
 #include <grid/desired/vnode_spec.h>
 
 #include "age.h"
@@ -238,6 +239,18 @@ static bool is_within(const char *path, const char *dir)
 	       strchr("/", inner[strlen(outer)]);
 }
 
+int rebuild_discard(const struct setup *s)
+{
+	char dir[SECURE_PATH_MAX], path[SECURE_PATH_MAX];
+
+	if (setup_has_data(s) ||
+	    access(secure_path(dir, s->config.agent.data_dir, REBUILD_DIR), F_OK))
+		return EXIT_OK;
+	unlink(secure_path(path, s->config.agent.credentials, SERVER_ROOT_FILE));
+	return stream_remove_tree(dir) ? fail(EXIT_REFUSED, "%s: %s", dir, strerror(errno)) :
+					 EXIT_OK;
+}
+
 int rebuild_prepare(struct setup *s, const char *authority_dir)
 {
 	struct rebuild b = { .setup = s };
@@ -250,15 +263,13 @@ int rebuild_prepare(struct setup *s, const char *authority_dir)
 	if (s->from && is_within(s->from, b.dir))
 		return fail(EXIT_REFUSED, "%s is for temporary files; move the backup elsewhere",
 			    b.dir);
-	/* An interrupted attempt may have left a copy. */
-	if (stream_remove_tree(b.dir) && s->from)
-		return fail(EXIT_REFUSED, "%s: %s", b.dir, strerror(errno));
-	if (!s->from)
-		return EXIT_OK;
+	status = rebuild_discard(s);
+	if (status != EXIT_OK || !s->from)
+		return status;
 	b.is_set = !stat(s->from, &st) && S_ISDIR(st.st_mode);
 	status = prepare(&b, authority_dir);
 	if (status != EXIT_OK)
-		stream_remove_tree(b.dir);
+		rebuild_discard(s);
 	secure_blob_wipe(&b.archive);
 	stream_close(&b.identity);
 	free(b.saved);

@@ -227,8 +227,7 @@ int rebuild_start(const struct setup *s)
 	if (!s->from)
 		return EXIT_OK;
 	/* xosd.service starts xos-restore.service. */
-	if ((strcmp(s->path, XOSD_CONFIG_PATH) != 0 || access("/run/systemd/system", F_OK)) &&
-	    child_call(&c, detach, s->path))
+	if (!setup_has_units(s) && child_call(&c, detach, s->path))
 		return fail(EXIT_REFUSED,
 			    "cannot start the restore: %s; run \"xosctl init resume\"", c.error);
 	print_string(PRINT_ANY, "from", "The backup %s is verified. ", s->from);
