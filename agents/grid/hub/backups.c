@@ -47,14 +47,20 @@ bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct bac
 	return true;
 }
 
+bool backups_restore_superseded(const struct desired_state *s, const struct desired_entry *restore)
+{
+	const struct desired_entry *e = desired_find(s, BACKUP_SCHEDULE_KIND, BACKUP_SCHEDULE_NAME);
+
+	return e && restore && e->version > restore->version;
+}
+
 void backups_report(struct health_table *health, const struct desired_state *s, uint64_t now_s)
 {
 	const struct desired_entry *restore = desired_next(s, BACKUP_RESTORE_KIND, NULL);
 	struct backups_summary sum;
 	bool scheduled = backups_summarize(s, now_s, &sum);
 
-	/* The schedule is restored last. Setting one also ends the report of a machine that is lost. */
-	if (restore && !scheduled) {
+	if (restore && !backups_restore_superseded(s, restore)) {
 		health_set(
 			health, HEALTH_backup, HEALTH_WARNING,
 			"%s has not finished restoring the backup (\"xosctl init resume\"): %.*s",

@@ -41,4 +41,7 @@ struct health_table;
 /* Report or clear the problem "backup". */
 void backups_report(struct health_table *health, const struct desired_state *s, uint64_t now_s);
 
+/* A later schedule ends the report of a machine that is lost. A running restore reports again. */
+bool backups_restore_superseded(const struct desired_state *s, const struct desired_entry *restore);
+
 #endif

@@ -11,7 +11,7 @@ x() { on 1 "$@"; }
 terminal() { XOS_NO_QUESTIONS='' SHELL=/bin/sh XOS_RUN_DIR=$g/1/run script -qec "$2" /dev/null <<<"$1"; }
 answer() { terminal "$1" "xosctl ${*:2}"; }
 sql() { x vnode call db sql "$1"; }
-reports() { x -j status | jq -r '.problems[]? | select(.name == "backup") | .text' | grep -E "$1"; }
+reports() { on "${2:-1}" -j status | jq -r '.problems[]? | select(.name == "backup") | .text' | grep -E "$1"; }
 schedule() { x backup schedule "$@" >out 2>&1; }
 aged_set() { # days ago, time of day, interval and keep
 	local name
@@ -130,7 +130,16 @@ run_fail_with 'not a valid machine name' "'init from' can fail after it has decr
 	on 3 init from "${sets[1]}" identity key machine 'm 3' config "$g/3/xosd.conf"
 run_fail "and then leaves no copy" test -e "$g/3/data/pending-restore"
 machine_init 2 from "${sets[1]}" identity key
+# A directory in place of the file delays the restore of the virtual node.
+pending=$g/2/data/pending-restore/vnode-db
+cp "$pending" vnode-db
+ln -sf "$PWD" "$pending"
 agent_start 2 vnoded
+wait_until 90 on 2 vnode deploy db vn-sqlite.so
+on 2 backup schedule dir "$PWD/sets" >out 2>&1
+mv -T vnode-db "$pending"
+run_ok "an empty virtual node does not count as restored" wait_until 120 reports 'vnode-db yet: another command' 2
+on 2 vnode delete db
 run_ok "a grid of one machine is rebuilt" timeout 300 xosctl init resume config "$g/2/xosd.conf"
 is "$(on 2 key get k) $(on 2 vnode call db sql 'SELECT n FROM t')" "saved 1" "with its data"
 run_ok "and its authority" cmp "$g"/[12]/.xos/vo/authority.key

@@ -59,6 +59,8 @@ static int report(const void *text)
 	struct desired_state *state = NULL;
 	int status = desired_read(&state);
 
+	c.touch = text && state &&
+		  backups_restore_superseded(state, desired_find(state, c.kind, c.name));
 	free(state);
 	return status ?: desired_write(&c, 1, NULL);
 }

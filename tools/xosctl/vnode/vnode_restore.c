@@ -2,6 +2,7 @@
 /* Restore a service or a program: under a free name, in place, or into a rebuilt grid. */
 #include "vnode_backup.h"
 
+#include <fcntl.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -185,19 +186,41 @@ int vnode_restore(struct bytes name, const char *path, struct args *rest)
 	return status;
 }
 
+/* The file @mark exists while the virtual node may be the work of this restore. */
+static int create_marked(const struct vnode_restore *r, const char *mark)
+{
+	int status, fd = open(mark, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	struct vnode_info info;
+
+	if (fd < 0 && errno != EEXIST)
+		return fail(EXIT_REFUSED, "%s: %s", mark, strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	status = run(r, RESTORE_CREATE);
+	if (fd >= 0 && status == EXIT_REFUSED && !responds(r->name, &info))
+		unlink(mark);
+	return status;
+}
+
 int vnode_rebuild(const struct desired_state *saved, const char *name, const char *path)
 {
 	struct vnode_restore r = { .name = bytes_str(name), .path = path };
 	struct vnode_info info;
 	bool complete = true;
-	int status = stream_open_input(path, &r.file);
+	char mark[PATH_MAX];
+	struct client *vnoded;
+	int status = agent_open(AGENT_VNODED, &vnoded) ?: stream_open_input(path, &r.file);
 
 	if (status != EXIT_OK)
 		return status;
+	snprintf(mark, sizeof(mark), "%s+started", path);
 	find_placement(saved, name, &r.placement);
 	/* An interrupted attempt leaves a virtual node that has no program or no service file yet. */
 	if (!responds(r.name, &info))
-		status = run(&r, RESTORE_CREATE);
+		status = create_marked(&r, mark);
+	else if (access(mark, F_OK))
+		status = fail(EXIT_REFUSED,
+			      "another command has created it; delete either it or %s", path);
 	else if (vnode_file_is_program(info.m.file))
 		status = program_is_defined(r.name, &complete);
 	else if (!info.m.file.len)
