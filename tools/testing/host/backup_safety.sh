@@ -91,6 +91,9 @@ is "$(x key get k) $(x acl show contractor)" "changed contractor read public:" "
 is "$(x restore old replace identity key 2>&1 | sed -nE 's/^xosctl: ((add|change|remove) )/\1/p')" "$changes" \
 	"the restore names the same changes"
 is "$(x -j restore old replace dry-run identity key | jq -c .changes)" '[]' "and has made them"
+x key put k changed
+answer y restore old replace identity key >out
+is "$(x key get k)" saved "it also makes them after 'y'"
 
 # --- retention and uploads --------------------------------------------------------------------
 expired=$(aged_set 9 000000 '86400 5')
@@ -106,6 +109,8 @@ prints_nothing "a repeated or changed schedule makes no backup due" x backup run
 schedule encrypt "$public" upload 'cp -r "$1" -t '"$PWD/remote"
 run_fail_with 'not copied off the grid' "a new key does, and its upload fails" x backup run due
 run_ok "that backup displaces none" test -d "$first"
+matches "$(x restore "$first/keys" replace dry-run)" "remove backup-option encrypt $public" \
+	"a restore names the options of the schedule that it would end"
 run_ok "the grid reports the failure" wait_until 60 reports 'upload command: cp: .*remote'
 mkdir remote
 sleep 1

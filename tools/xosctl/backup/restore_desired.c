@@ -15,6 +15,7 @@
 #include "authority.h"
 #include "desired.h"
 #include "program/program.h"
+#include "scheduled.h"
 
 static bool is_kind(const struct desired_entry *e, const char *kind)
 {
@@ -47,6 +48,25 @@ static struct desired_change change_of(const struct desired_entry *saved,
 					.expected = current ? current->version : 0 };
 }
 
+static void put_option(void *lines, const char *option, const char *text)
+{
+	size_t len = strlen(lines);
+
+	snprintf((char *)lines + len, BACKUP_SCHEDULE_MAX - len, "%s %s\n", option, text);
+}
+
+/* An older schedule may end encryption or uploads. */
+static void name_schedule(struct restore *r, const struct desired_entry *saved,
+			  const struct desired_entry *current)
+{
+	char before[BACKUP_SCHEDULE_MAX] = "", after[BACKUP_SCHEDULE_MAX] = "";
+
+	if (current)
+		backup_schedule_options(current->value, put_option, before);
+	backup_schedule_options(saved->value, put_option, after);
+	restore_change_lines(r, "backup-option", bytes_str(before), bytes_str(after));
+}
+
 static void name_entry(struct restore *r, const struct desired_entry *saved,
 		       const struct desired_entry *current)
 {
@@ -64,6 +84,8 @@ static void name_entry(struct restore *r, const struct desired_entry *saved,
 	else
 		snprintf(text, sizeof(text), "%s", saved->name);
 	restore_change_text(r, current ? "change" : "add", saved->kind, text);
+	if (is_kind(saved, BACKUP_SCHEDULE_KIND))
+		name_schedule(r, saved, current);
 }
 
 static bool should_merge(struct restore *r, const struct desired_entry *saved,

@@ -179,9 +179,10 @@ static void put_item(struct merge *m, const struct backup_item *item,
 	struct redis_value v, old;
 	bool had = current && collection_decode(key, current->value, &old);
 
+	/* The elements of two collections may differ although their headers are equal. */
 	if (!current)
 		restore_change_key(r, "add", key);
-	else if (!bytes_eq(current->value, item->value))
+	else if (had || !bytes_eq(current->value, item->value))
 		restore_change_key(r, had ? "overwrite" : "change", key);
 	put_name(r, key);
 	if (collection_decode(key, item->value, &v)) {
