@@ -106,7 +106,7 @@ sleep 1
 schedule every 366d keep 1 dir "$PWD/sets"
 schedule copies 1
 prints_nothing "a repeated or changed schedule makes no backup due" x backup run due
-schedule encrypt "$public" upload 'cp -r "$1" -t '"$PWD/remote"
+schedule encrypt "$public" upload '! (: </dev/tty) && cp -r "$1" -t '"$PWD/remote"
 run_fail_with 'not copied off the grid' "a new key does, and its upload fails" x backup run due
 run_ok "that backup displaces none" test -d "$first"
 matches "$(x restore "$first/keys" replace dry-run)" "remove backup-option encrypt $public" \
@@ -115,8 +115,8 @@ run_ok "the grid reports the failure" wait_until 60 reports 'upload command: cp:
 mkdir remote
 sleep 1
 schedule keep 3
-x backup run now >out
-is "$(find remote -name keys.age -o -name vnode-db.age | wc -l)" 4 "the next run also uploads the missed backup"
+answer '' backup run now >out
+is "$(find remote -name keys.age -o -name vnode-db.age | wc -l)" 4 "the next run also uploads the missed backup, without a terminal"
 
 # Another home directory stands for a machine without the authority.
 HOME=$PWD xosctl -r "$g/1/run" backup schedule encrypt "$(age-keygen -y other)" >out 2>&1

@@ -19,6 +19,20 @@
 #include "cmd/text.h"
 #include "desired.h"
 
+/* The upload command must neither see nor depend on the credentials in root's environment. */
+static void reset_environment(const char *home)
+{
+	const char *path = getenv("PATH"), *temp = getenv("TMPDIR");
+
+	/* This does not free the strings. */
+	clearenv();
+	setenv("HOME", home, 1);
+	if (path)
+		setenv("PATH", path, 1);
+	if (temp)
+		setenv("TMPDIR", temp, 1);
+}
+
 /* Root acts as xosd's user, like the timer, which could otherwise not delete the files later. */
 static int become_agent_user(void)
 {
@@ -34,9 +48,8 @@ static int become_agent_user(void)
 		return fail(EXIT_UNREACHABLE, "cannot identify xosd: %s", strerror(errno));
 	if (geteuid() == agent.uid)
 		return EXIT_OK;
-	/* The upload command reads its configuration from the home directory. */
 	account = getpwuid(agent.uid);
-	setenv("HOME", account ? account->pw_dir : "/", 1);
+	reset_environment(account ? account->pw_dir : "/");
 	if (setgroups(0, NULL) || setgid(agent.gid) || setuid(agent.uid))
 		return fail(EXIT_REFUSED, "only root and the agent's own user may do this");
 	return EXIT_OK;

@@ -152,8 +152,9 @@ struct upload {
 static void upload_one(void *ctx, const char *path, uint32_t newer)
 {
 	char mark[PATH_MAX], seconds[24], command[WIRE_BACKUP_SCHEDULE_UPLOAD_LEN_MAX + 1];
-	const char *const argv[] = { "timeout", "-k",	 "10", seconds, "/bin/sh",
-				     "-c",	command, "sh", path,	NULL };
+	/* In a new session, the command cannot use the terminal of root, or wait for a password. */
+	const char *const argv[] = { "setsid", "env",	  "-C", "/",	 "timeout", "-k", "10",
+				     seconds,  "/bin/sh", "-c", command, "sh",	    path, NULL };
 	struct child c = { .in = NULL };
 	struct upload *u = ctx;
 	long left = (long)(u->until - time(NULL));
