@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 
 [ "$(id -u)" = 0 ] || skip_all "switching users needs root"
-plan 17
+plan 18
 
 grid_built
 d=$XOS_TMP
@@ -40,6 +40,7 @@ run_ok "a node serves" wait_until 60 ctl 0 key put k saved
 operator backup "$d/files/keys" >"$d/out"
 ctl 0 topic publish news one >"$d/out"
 run_ok "an operator makes a full backup" operator backup "$d/files/all"
+run_fail_with 'only root' "it cannot set an upload command" operator backup schedule upload true
 ctl 0 key put k changed
 run_fail_with "run the restore as root" "but cannot restore its topics" \
 	operator restore "$d/files/all" replace
