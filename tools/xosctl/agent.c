@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 struct buf agent_buffer(void)
 {
@@ -62,6 +64,26 @@ void agent_disconnect_all(void)
 		if (agents[i].open)
 			agent_forget(&agents[i].client);
 	}
+}
+
+void agent_set_timeout(unsigned int timeout_ms)
+{
+	xosctl.timeout_ms = timeout_ms;
+	for (size_t i = 0; i < sizeof(agents) / sizeof(*agents); i++)
+		agents[i].client.timeout_ms = timeout_ms;
+}
+
+int agent_need_admin(void)
+{
+	struct ucred agent;
+	socklen_t len = sizeof(agent);
+	struct client *c = NULL;
+	int status = agent_open(AGENT_XOSD, &c);
+
+	if (!c || !geteuid() ||
+	    (!getsockopt(c->fd, SOL_SOCKET, SO_PEERCRED, &agent, &len) && agent.uid == geteuid()))
+		return status;
+	return fail(EXIT_REFUSED, "only root and the agent's own user may do this");
 }
 
 int agent_call(struct client *c, struct bytes request, client_item_fn item, void *ctx)

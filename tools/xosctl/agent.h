@@ -52,8 +52,12 @@ int agent_call(struct client *c, struct bytes request, client_item_fn item, void
  */
 int agent_verdict(struct client *c, int err);
 
-/* Close the connections of agent_open(), because the agents restart. */
+/* Close the connections of agent_open(), in a child process or when the agents restart. */
 void agent_disconnect_all(void);
+/* Change the option -w, also for the open connections. */
+void agent_set_timeout(unsigned int timeout_ms);
+/* Fail unless xosd takes this process for an administrator. Return: an enum xosctl_exit. */
+int agent_need_admin(void);
 
 /* Room for one request. */
 struct buf agent_buffer(void);

@@ -27,6 +27,7 @@ static const struct destructive {
 	{ "node", "remove", NULL, "removes the machine from the grid permanently" },
 	{ "node", "retire", NULL, "moves everything off the machine and removes it from the grid" },
 	{ "ring", "leave", NULL, "removes this machine from the grid" },
+	{ "secret", "delete", NULL, "deletes the value permanently" },
 	{ "topic", "delete", NULL, "deletes the topic's messages permanently" },
 	{ "topic", "ungroup", NULL, "deletes the group with its position in the topic" },
 	{ "user", "del", NULL, "revokes the user's credentials permanently" },

@@ -6,13 +6,17 @@
 #include <unistd.h>
 #include <uv.h>
 
+#include <common/env/level.h>
 #include <grid/desired/messages.h>
 
 #include "admin/members.h"
 #include "agent.h"
+#include "gridfile/record.h"
 
-#define AWAIT_NS (5 * 1000000000ULL)
-#define POLL_US	 100000
+#define AWAIT_NS     (5 * 1000000000ULL)
+#define POLL_US	     100000
+/* A new grid reaches its feature level a few seconds after it begins to serve. */
+#define LEVEL_WAIT_S 30
 
 static char local_machine[WIRE_DESIRED_HEAD_MACHINE_LEN_MAX + 1];
 
@@ -21,7 +25,7 @@ const char *desired_local_machine(void)
 	return local_machine;
 }
 
-int desired_read(struct desired_state **out)
+static int read_state(bool need_fresh, struct desired_state **out)
 {
 	struct desired_response r = { .len = 0 };
 	int status = AGENT_REQUEST(AGENT_XOSD, desired_read, desired_response_add, &r);
@@ -32,11 +36,46 @@ int desired_read(struct desired_state **out)
 	if (err)
 		return fail(EXIT_UNREACHABLE, "cannot decode the desired state from xosd: %s",
 			    strerror(-err));
+	if (status == EXIT_OK && !r.head.fresh && need_fresh)
+		return fail(EXIT_REFUSED, "the store is unavailable; see \"xosctl status\"");
 	if (status == EXIT_OK && !r.head.fresh)
 		fputs("Warning: the store is unavailable, so this machine's copy of the desired "
 		      "state is used; it may be out of date.\n",
 		      stderr);
 	return status;
+}
+
+int desired_read(struct desired_state **out)
+{
+	return read_state(false, out);
+}
+
+int desired_read_fresh(struct desired_state **out)
+{
+	return agent_need_admin() ?: read_state(true, out);
+}
+
+int desired_read_latest(const struct desired_state **out)
+{
+	struct desired_state *s = NULL;
+	int status = desired_read_fresh(&s);
+
+	*out = s ? scratch_adopt(s) : NULL;
+	return status;
+}
+
+int desired_await_level(const char *options)
+{
+	for (int i = 0; i < LEVEL_WAIT_S; i++, sleep(1)) {
+		struct desired_response r = { .len = 0 };
+		int status = AGENT_REQUEST(AGENT_XOSD, desired_read, desired_response_add, &r);
+
+		free(r.data);
+		if (status != EXIT_OK || r.head.level >= FEATURE_LEVEL_0_4)
+			return status;
+	}
+	return fail(EXIT_REFUSED, "%s need release 0.4.0 on all machines; see \"xosctl node show\"",
+		    options);
 }
 
 int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *version)
@@ -54,7 +93,7 @@ int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t
 
 	if (status != EXIT_OK)
 		return status;
-	if (desired_update_encode(client_next_seq(c), changes, n, &b))
+	if (desired_update_encode_as(record_author(), client_next_seq(c), changes, n, &b))
 		return fail(EXIT_SYNTAX, "a name or a value is too long, or there are too many");
 	err = client_call(c, buf_bytes(&b), desired_response_add, &r);
 	if (conflict && (err == -EEXIST || err == -ECANCELED))
@@ -62,6 +101,8 @@ int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t
 	else
 		status = agent_verdict(c, err);
 	free(r.data);
+	if (status == EXIT_OK)
+		record_clear();
 	if (version)
 		*version = r.head.version;
 	return status;

@@ -7,6 +7,12 @@
 
 /* The latest version, for free(). If the store is unavailable, xosd's copy and a warning. */
 int desired_read(struct desired_state **out);
+/* The same for administrators only, and an error if the store is unavailable. */
+int desired_read_fresh(struct desired_state **out);
+/* As desired_read_fresh(), in scratch memory. */
+int desired_read_latest(const struct desired_state **out);
+/* Wait briefly for the feature level of this release, which @options need. */
+int desired_await_level(const char *options);
 
 /* The name of this machine, after desired_read(). */
 const char *desired_local_machine(void);

@@ -12,10 +12,12 @@
 
 #include "cmd/cmd.h"
 #include "confirm.h"
+#include "failure.h"
+#include "gridfile/record.h"
 #include "lines.h"
 #include "options.h"
-#include "usage.h"
 #include "progress.h"
+#include "usage.h"
 
 /* Words that people try, and the commands that they stand for if an object has no such command. */
 static const struct {
@@ -30,6 +32,8 @@ static const struct {
 
 /* Usage text of the command that is running. */
 static const char *running_usage = "";
+
+struct failure_options failure_options;
 
 char *args_next(struct args *args)
 {
@@ -97,9 +101,14 @@ int fail(int status, const char *fmt, ...)
 	char *text;
 	int len;
 
+	if (failure_options.quiet)
+		return status;
 	va_start(args, fmt);
 	len = vasprintf(&text, fmt, args);
 	va_end(args);
+	if (len >= 0 && failure_options.context)
+		len = asprintf(&text, "%s: %s", failure_options.context,
+			       (char *)scratch_adopt(text));
 	if (len < 0)
 		abort();
 	progress_clear();
@@ -305,7 +314,8 @@ static int run_command(const struct object *object, const struct command *comman
 	if (object->verbatim && xosctl.inner_quotes)
 		return fail(EXIT_SYNTAX, "%s", LINES_INNER_QUOTES);
 	running_usage = command->usage;
-	return confirm_command(object, command, typed, args) ?: command->run(args);
+	return confirm_command(object, command, typed, args) ?:
+							       record_command(object, command, args);
 }
 
 int run_line(int argc, char **argv)

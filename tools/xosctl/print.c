@@ -9,6 +9,7 @@
 #include <common/base/json_writer.h>
 #include <common/base/textfile.h>
 
+#include "failure.h"
 #include "progress.h"
 #include "stream.h"
 
@@ -19,14 +20,21 @@ static const char *const color_on[] = {
 	[COLOR_BAD] = "\033[31m", [COLOR_KEY] = "\033[36m",
 };
 
+static bool muted;
+
+void print_mute(bool on)
+{
+	muted = on;
+}
+
 static bool to_json(enum print_type type)
 {
-	return print_options.json && type != PRINT_TEXT;
+	return !muted && print_options.json && type != PRINT_TEXT;
 }
 
 static bool to_text(enum print_type type)
 {
-	return !print_options.json && type != PRINT_JSON;
+	return !muted && !print_options.json && type != PRINT_JSON;
 }
 
 static struct json_writer *json(void)
@@ -55,37 +63,37 @@ void print_json_error(const char *message, int status, const char *file, unsigne
 void print_open_object(const char *key)
 {
 	progress_clear();
-	if (print_options.json)
+	if (to_json(PRINT_ANY))
 		jsonw_open(json(), key, '{');
 }
 
 void print_close_object(void)
 {
-	if (print_options.json)
+	if (to_json(PRINT_ANY))
 		jsonw_close(json(), '}');
 }
 
 void print_open_array(const char *key)
 {
-	if (print_options.json)
+	if (to_json(PRINT_ANY))
 		jsonw_open(json(), key, '[');
 }
 
 void print_close_array(void)
 {
-	if (print_options.json)
+	if (to_json(PRINT_ANY))
 		jsonw_close(json(), ']');
 }
 
 void print_nl(void)
 {
-	if (!print_options.json)
+	if (to_text(PRINT_ANY))
 		putchar('\n');
 }
 
 void print_break(void)
 {
-	if (!print_options.json)
+	if (to_text(PRINT_ANY))
 		fputs(print_options.oneline ? "\\" : "\n    ", stdout);
 }
 
@@ -209,7 +217,7 @@ void print_text(const char *fmt, ...)
 {
 	va_list args;
 
-	if (print_options.json)
+	if (!to_text(PRINT_ANY))
 		return;
 	va_start(args, fmt);
 	vprintf(fmt, args);

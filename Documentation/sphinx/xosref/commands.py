@@ -6,6 +6,10 @@ import textwrap
 from . import csource, rst
 
 OBJECT = r"const struct object (object_\w+) = "
+SECTIONS = {"users": "user_words", "acl": "acl_words", "vips": "vip_words",
+            "services": "service_words", "programs": "program_words"}
+FORMS = {"WORD_FLAG": "yes or no", "WORD_COMMAS": "list of {}", "WORD_MANY": "list of {}",
+         "WORD_REST": "list of {}", "WORD_PAIRS": "mapping, or list of {}"}
 
 
 def usage_lines(text: str, variable: str) -> list[str]:
@@ -30,3 +34,16 @@ def synopsis() -> str:
     if not order or set(order) != set(usages):
         raise csource.SourceError("tools/xosctl/objects.c does not match the command tables")
     return rst.block("code-block:: none", "\n\n".join("\n".join(usages[name]) for name in order))
+
+
+def file_keys() -> str:
+    """Return a table of keys for each section of the grid file."""
+    page = ""
+    for section, table in SECTIONS.items():
+        path, = csource.files("tools/xosctl/**/*.c", rf"struct word {table}\[\] = ")
+        rows = [[rst.literal(csource.string(name)),
+                 FORMS.get(form, "{}").format(rst.literal(csource.string(operand))),
+                 rst.escape(csource.string(text))]
+                for name, operand, form, *_, text in csource.rows(csource.preprocess(path), table)]
+        page += rst.heading(section) + rst.table(["Key", "Value", "Meaning"], rows)
+    return page

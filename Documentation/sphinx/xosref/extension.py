@@ -17,6 +17,7 @@ GENERATORS: dict[str, Callable[[str, list[str]], str]] = {
     "counters": metrics.counters,
     "gauges": lambda *_: metrics.gauges(),
     "grammar": lambda *_: grammar.productions(),
+    "gridfile": lambda *_: commands.file_keys(),
     "limits": lambda *_: limits.table(),
     "man": lambda path, _: manpage.html(path),
     "module-parameters": lambda *_: options.module_parameters(),

@@ -8,6 +8,7 @@
 
 #include "device.h"
 #include "gateway/gateway.h"
+#include "secrets.h"
 
 #include <common/env/socket.h>
 
@@ -70,13 +71,28 @@ static void closed(void *ctx)
 	supervisor_ended(ctx);
 }
 
+bool instance_outdated(const struct program *p)
+{
+	uint64_t secrets = program_secrets_version(&p->spec, desired_current(p->d->agent.desired));
+
+	return p->instance.version != p->version || (secrets && secrets != p->instance.secrets);
+}
+
 void instance_start(struct program *p)
 {
+	const struct desired_state *state = desired_current(p->d->agent.desired);
+	uint8_t memory[WIRE_VOL_META_MAX];
+	struct buf resolved = buf_of(memory, sizeof(memory));
 	const struct volume_state *volume = volume_state(p->volume);
 	struct wire_run_start m = { .spec = volume->config.meta };
 	const char *refusal = programs_refusal(p->d);
 	struct instance *i = &p->instance;
 
+	if (!refusal && p->spec.secrets.len) {
+		refusal = program_secrets_resolve(&p->spec, state, &resolved);
+		m.spec = buf_bytes(&resolved);
+	}
+	i->secrets = program_secrets_version(&p->spec, state);
 	i->term = volume->term;
 	i->version = volume->config.version;
 	i->proxy = p->spec.proxy;

@@ -16,6 +16,7 @@
  * @link: open while it has processes
  * @term: in which it was started
  * @version: of the configuration that it was started with
+ * @secrets: program_secrets_version() at that time
  * @proxy: that configuration has the PROXY protocol
  * @device: its volume
  * @sockets: delivers sockets of its network namespace, or -1
@@ -27,6 +28,7 @@ struct instance {
 	struct runner_link link;
 	uint64_t term;
 	uint64_t version;
+	uint64_t secrets;
 	bool proxy;
 	struct device *device;
 	int sockets;
@@ -98,6 +100,8 @@ struct program {
 
 /* instance.c */
 void instance_start(struct program *p);
+/* Has the configuration or one of its secrets changed since the last start? */
+bool instance_outdated(const struct program *p);
 /* Reset the clients' connections and have the program exit. */
 void instance_stop(struct program *p);
 /* End it as a power cut would. Harmless if there is none. */

@@ -109,7 +109,7 @@ static void start(struct program *p)
 	all->stats.starts++;
 	p->supervisor.starts++;
 	log_say(ENV_INFO, "%s: starting the program", replica_name(p->replica));
-	if (p->instance.version != p->version)
+	if (instance_outdated(p))
 		forget_failures(&p->supervisor);
 	enter(p, WIRE_PROG_STATE_STARTING);
 	instance_start(p);
@@ -126,11 +126,11 @@ static void step_inactive(struct program *p, uint64_t now)
 		s->transfer = false;
 		s->not_before_ns = 0;
 		p->instance.available = UINT64_MAX;
-		if (now - s->since_ns > STANDBY_RESET_NS || p->instance.version != p->version)
+		if (now - s->since_ns > STANDBY_RESET_NS || instance_outdated(p))
 			forget_failures(s);
 	}
 	/* A new configuration may cure the failure. */
-	if (s->state == WIRE_PROG_STATE_FAILED && p->instance.version != p->version) {
+	if (s->state == WIRE_PROG_STATE_FAILED && instance_outdated(p)) {
 		s->transfer = false;
 		s->not_before_ns = 0;
 	}
@@ -154,7 +154,7 @@ static void step_active(struct program *p, uint64_t now)
 	case WIRE_PROG_STATE_RUNNING:
 		if (program_serving(p) && now - s->since_ns > STABLE_NS)
 			forget_failures(s);
-		if (s->transfer || p->d->stopping || p->instance.version != p->version)
+		if (s->transfer || p->d->stopping || instance_outdated(p))
 			enter(p, WIRE_PROG_STATE_DRAINING);
 		break;
 	case WIRE_PROG_STATE_DRAINING:

@@ -12,7 +12,7 @@ struct xos_addr program_vip(const struct program *p)
 {
 	struct xos_addr addr = p->spec.vip;
 
-	addr.port = addr.port ?: p->spec.listen;
+	addr.port = addr.port ?: p->spec.listen ?: p->spec.port;
 	return p->spec.has_vip ? addr : (struct xos_addr){ .port = 0 };
 }
 

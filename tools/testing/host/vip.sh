@@ -118,6 +118,10 @@ on m3 vip add 192.0.2.101,2001:db8::101 port 8080 machines m3 >/dev/null
 is "$(ns rt curl -sg --noproxy '*' -m 30 http://{192.0.2.101,'[2001:db8::101]'}:8080/who | xargs)" "m3 m3" \
 	"a vip can have both families"
 
+is "$(on m1 export | on m2 apply - prune nowait)" "No changes." "an export describes these vips"
+holds "a file adds a vip" on m1 apply - <<<'vips: {192.0.2.102: {port: 8080, machines: [m3]}}'
+run_ok "which serves when the command returns" only m3 192.0.2.102 192.0.2.102
+
 holds "handoffd exits with status 0" unit_stop "$heir" handoffd
 on m1 vip del $vip nowait
 unit_start "$heir" handoffd

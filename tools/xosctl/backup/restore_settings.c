@@ -9,6 +9,7 @@
 
 #include "agent.h"
 #include "cmd/acl.h"
+#include "cmd/acl.h"
 
 #define RULES		bytes_of(ACL_KEY, ACL_KEY_LEN)
 #define NAMESPACES	bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN)
@@ -147,6 +148,7 @@ static void restore_rules(struct restore *r)
 					  .new = s.saved.value);
 		if (r->status)
 			return;
+		acl_note_changes(s.current.value, s.saved.value);
 		backup_notice("permission rules restored; waiting until all nodes enforce them");
 	}
 	rules_wait(s.differs ? 0 : s.version);

@@ -8,8 +8,6 @@
 #include <unistd.h>
 
 #include <common/daemon/conf/units.h>
-#include <common/env/level.h>
-#include <grid/desired/messages.h>
 
 #include "age.h"
 #include "agent.h"
@@ -18,10 +16,8 @@
 #include "confirm.h"
 #include "desired.h"
 
-#define KEEP_MAX     10000
-/* A new grid reaches its feature level a few seconds after it begins to serve. */
-#define LEVEL_WAIT_S 30
-#define WHERE_MAX    WIRE_BACKUP_SCHEDULE_WHERE_LEN_MAX
+#define KEEP_MAX  10000
+#define WHERE_MAX WIRE_BACKUP_SCHEDULE_WHERE_LEN_MAX
 
 static int machine_item(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -308,22 +304,6 @@ static int parse(struct args *args, struct wire_backup_schedule *s, char *recipi
 	return status;
 }
 
-/* A machine of release 0.3.0 would ignore these options, and write backups in clear text. */
-static int await_level(void)
-{
-	for (int i = 0; i < LEVEL_WAIT_S; i++, sleep(1)) {
-		struct desired_response r = { .len = 0 };
-		int status = AGENT_REQUEST(AGENT_XOSD, desired_read, desired_response_add, &r);
-
-		free(r.data);
-		if (status != EXIT_OK || r.head.level >= FEATURE_LEVEL_0_4)
-			return status;
-	}
-	return fail(
-		EXIT_REFUSED,
-		"'encrypt' and 'upload' need release 0.4.0 on all machines; see \"xosctl node show\"");
-}
-
 int backup_schedule_encode(struct args *words, const struct desired_state *state, bool defaults,
 			   struct buf *out)
 {
@@ -355,7 +335,9 @@ int backup_schedule_encode(struct args *words, const struct desired_state *state
 	if (wire_set_encode(&wire_backup_schedule_set, &s, out))
 		return fail(EXIT_SYNTAX,
 			    "the directory's name or the command is too long, or is not UTF-8");
-	return s.has_recipients || s.has_upload ? await_level() : EXIT_OK;
+	/* A machine of release 0.3.0 would ignore these options, and write backups in clear text. */
+	return s.has_recipients || s.has_upload ? desired_await_level("'encrypt' and 'upload'") :
+						  EXIT_OK;
 }
 
 /* Options that are not given keep their value. */

@@ -2,6 +2,7 @@
 #include "cmd.h"
 
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 #include <uv.h>
@@ -11,6 +12,7 @@
 
 #include "acl.h"
 #include "agent.h"
+#include "gridfile/record.h"
 #include "text.h"
 
 /* How often a change is tried again when somebody else changes something. */
@@ -71,16 +73,20 @@ static void print_rule(const struct acl_rule *rule)
 	print_nl();
 }
 
-int acl_rules_get(const struct acl_rules **out)
+static int parse_text(const struct acl_rules **out)
 {
 	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
-	int status = read_text();
 	uint32_t line;
 
 	*out = rules;
-	if (status == EXIT_OK && acl_parse(rules, have_text(), &line))
+	if (acl_parse(rules, have_text(), &line))
 		return fail(EXIT_REFUSED, "line %u of the rules is invalid", line);
-	return status;
+	return EXIT_OK;
+}
+
+int acl_rules_get(const struct acl_rules **out)
+{
+	return read_text() ?: parse_text(out);
 }
 
 static int show(struct args *args)
@@ -129,12 +135,65 @@ static int take_rule(struct args *args, bool whole, struct acl_rule *rule)
 	return args_end(args);
 }
 
+static int invalid_rule(void)
+{
+	return fail(
+		EXIT_SYNTAX,
+		"a name must consist of letters, digits, '.', '-' and '_'; place and handoff are "
+		"for operators, the other permissions for users");
+}
+
 static int too_many(void)
 {
 	return fail(
 		EXIT_REFUSED,
 		"there are too many rules: the limits are %d rules and %d MiB; delete unused ones",
 		ACL_RULES_MAX, ACL_TEXT_MAX >> 20);
+}
+
+struct bytes acl_lines_of(const struct acl_rules *rules, struct bytes who)
+{
+	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
+	uint32_t n;
+
+	for (const struct acl_rule *r = acl_rules_of(rules, who, &n); n--; r++)
+		acl_add(bytes_str(""), r, &out);
+	return scratch_copy(buf_bytes(&out));
+}
+
+static bool same_rule(const struct acl_rule *a, const struct acl_rule *b)
+{
+	return bytes_eq(a->who, b->who) && a->right == b->right && a->items == b->items &&
+	       bytes_eq(a->prefix, b->prefix);
+}
+
+void acl_note_changes(struct bytes before, struct bytes after)
+{
+	struct acl_rules *a = LARGE_STATIC(sizeof(*a)), *b = LARGE_STATIC(sizeof(*b));
+	struct name_set noted = { .n = 0 };
+	uint32_t line, i = 0, j = 0;
+
+	if (acl_parse(a, before, &line) || acl_parse(b, after, &line))
+		return;
+	while (i < a->n || j < b->n) {
+		struct bytes who, was, is;
+
+		if (i < a->n && j < b->n && same_rule(&a->v[i], &b->v[j])) {
+			i++;
+			j++;
+			continue;
+		}
+		if (j == b->n || (i < a->n && bytes_cmp(a->v[i].who, b->v[j].who) <= 0))
+			who = a->v[i++].who;
+		else
+			who = b->v[j++].who;
+		if (!name_set_add(&noted, scratch_text(who)))
+			continue;
+		was = acl_lines_of(a, who);
+		is = acl_lines_of(b, who);
+		history_note(RULES_KIND, scratch_text(who), was.len ? &was : NULL,
+			     is.len ? &is : NULL);
+	}
 }
 
 /* Pause for a random time that grows with each conflict. */
@@ -164,6 +223,8 @@ static int write_text(struct bytes text, bool widen, bool *again)
 	err = client_call(c, buf_bytes(&b), NULL, NULL);
 	if (!err && c->text[0])
 		fprintf(stderr, "Warning: %s.\n", c->text);
+	if (!err)
+		acl_note_changes(have_text(), text);
 	*again = err == -EEXIST;
 	return *again ? EXIT_REFUSED : agent_verdict(c, err);
 }
@@ -185,10 +246,7 @@ static int change(const struct acl_rule *rule, bool add)
 			return status;
 		err = add ? acl_add(have_text(), rule, &out) : acl_del(have_text(), rule, &out);
 		if (err == -EINVAL)
-			return fail(
-				EXIT_SYNTAX,
-				"a name must consist of letters, digits, '.', '-' and '_'; place and handoff are "
-				"for operators, the other permissions for users");
+			return invalid_rule();
 		/* The agent does this too, unless it is of release 0.2.0 or older. */
 		locked = err < 0 || widen ? 0 :
 					    acl_keep_restricted(have_text(), &out, rules, &line);
@@ -207,40 +265,78 @@ static int change(const struct acl_rule *rule, bool add)
 		       status;
 }
 
-/* Add or delete a rule; @t then points to a copy. Return: as acl_add() or acl_del(). */
-static int edit(struct text *t, int (*how)(struct bytes, const struct acl_rule *, struct buf *),
-		const struct acl_rule *rule)
+int acl_lines_make(const char *who, const struct acl_rule *rules, uint32_t n, bool inherit,
+		   struct bytes *out)
 {
-	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
-	int ret = how(bytes_of(t->data, t->len), rule, &out);
+	const struct acl_rule none = acl_none(bytes_str(who));
+	uint8_t *memory[] = { LARGE_STATIC(ACL_TEXT_MAX), LARGE_STATIC(ACL_TEXT_MAX) };
+	struct bytes text = bytes_str("");
 
-	t->data = memcpy(LARGE_STATIC(ACL_TEXT_MAX), out.data, out.len);
-	t->len = out.len;
-	return ret;
+	for (uint32_t i = inherit; i <= n; i++) {
+		struct buf next = buf_of(memory[i % 2], ACL_TEXT_MAX);
+		int err = acl_add(text, i ? &rules[i - 1] : &none, &next);
+
+		if (err)
+			return err == -EINVAL ? invalid_rule() : too_many();
+		text = buf_bytes(&next);
+	}
+	*out = scratch_copy(text);
+	return EXIT_OK;
+}
+
+static int name_order(const void *a, const void *b)
+{
+	return strcmp(((const struct desired_change *)a)->name,
+		      ((const struct desired_change *)b)->name);
+}
+
+/* Both lists are sorted by name. Return: 0 or -EMSGSIZE. */
+static int merge(const struct acl_rules *rules, const struct desired_change *changes, uint32_t n,
+		 struct buf *out)
+{
+	const struct acl_rule *r = rules->v, *end = r + rules->n;
+	int err = 0;
+
+	for (const struct desired_change *c = changes; c < changes + n; c++) {
+		for (; r < end && bytes_cmp(r->who, bytes_str(c->name)) <= 0; r++) {
+			if (!bytes_eq(r->who, bytes_str(c->name)))
+				err = err ?: acl_add(bytes_str(""), r, out);
+		}
+		err = err ?: buf_append(out, c->value.data, c->value.len);
+	}
+	for (; r < end; r++)
+		err = err ?: acl_add(bytes_str(""), r, out);
+	return err;
+}
+
+int acl_lines_store(struct desired_change *changes, uint32_t n)
+{
+	int status = EXIT_OK;
+	bool again = n;
+
+	qsort(changes, n, sizeof(*changes), name_order);
+	for (int i = 0; i < TRIES && again; i++) {
+		struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
+		const struct acl_rules *rules;
+
+		status = read_for_attempt(i) ?: parse_text(&rules);
+		if (status != EXIT_OK)
+			return status;
+		if (merge(rules, changes, n, &out))
+			return too_many();
+		if (bytes_eq(buf_bytes(&out), have_text()))
+			return EXIT_OK;
+		status = write_text(buf_bytes(&out), true, &again);
+	}
+	return again ? fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again") :
+		       status;
 }
 
 int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n)
 {
-	const struct acl_rule all = { .who = bytes_str(who) }, none = acl_none(all.who);
-	bool again = true;
+	struct desired_change c = { .name = who };
 
-	for (int i = 0; i < TRIES; i++) {
-		int status = read_for_attempt(i), err;
-		struct text t = have;
-
-		if (status != EXIT_OK)
-			return status;
-		edit(&t, acl_del, &all);
-		err = edit(&t, acl_add, &none);
-		for (uint32_t k = 0; k < n && !err; k++)
-			err = edit(&t, acl_add, &rules[k]);
-		if (err)
-			return too_many();
-		status = write_text(bytes_of(t.data, t.len), false, &again);
-		if (!again)
-			return status;
-	}
-	return fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again");
+	return acl_lines_make(who, rules, n, false, &c.value) ?: acl_lines_store(&c, 1);
 }
 
 int acl_none_remove(const char *who)

@@ -3,6 +3,7 @@
 #ifndef _XOS_XOSCTL_ACL_H
 #define _XOS_XOSCTL_ACL_H
 
+#include <grid/desired/state.h>
 #include <kv/acl/acl.h>
 
 /* *@out is valid until the next call. */
@@ -13,5 +14,15 @@ int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n)
 
 /* Remove the rule "none" of @who. */
 int acl_none_remove(const char *who);
+
+/* The text of the rules of @who, in scratch memory. */
+struct bytes acl_lines_of(const struct acl_rules *rules, struct bytes who);
+/* The same for new rules. Without a permission, @who gets "none" unless it is to @inherit. */
+int acl_lines_make(const char *who, const struct acl_rule *rules, uint32_t n, bool inherit,
+		   struct bytes *out);
+/* Atomically give each name of @changes the lines in its value. Sorts @changes. */
+int acl_lines_store(struct desired_change *changes, uint32_t n);
+/* Note for the history how two texts of all rules differ. */
+void acl_note_changes(struct bytes before, struct bytes after);
 
 #endif

@@ -98,23 +98,33 @@ int catalog_find(const char *typed, struct catalog_entry *out)
 		    typed);
 }
 
+static int load_value(const struct catalog_entry *c, const char *name, struct bytes value)
+{
+	const char *key = setting_key(catalog_agent(c), c->option, name);
+	char reason[CONFIG_REASON_MAX];
+
+	/* The reason begins with the key. */
+	if (key && setting_parse(c->option, key, value, agents[c->agent].config, reason))
+		return fail(EXIT_SYNTAX, "%.*s%s", (int)(key - name), name, reason);
+	return EXIT_OK;
+}
+
+int catalog_check_value(const struct catalog_entry *e, struct bytes value)
+{
+	memset(&model, 0, sizeof(model));
+	return load_value(e, e->name, value);
+}
+
 /* Settings that a later release has stored are skipped. */
 static int load_model(const struct desired_state *s)
 {
-	char reason[CONFIG_REASON_MAX];
-
 	memset(&model, 0, sizeof(model));
 	for (int i = 0; i < AGENTS; i++)
 		config_defaults(agents[i].options, agents[i].config);
 	for (struct catalog_entry c = { 0 }; catalog_next(&c);) {
 		desired_for_each(e, s, SETTING_KIND) {
-			const char *key = setting_key(catalog_agent(&c), c.option, e->name);
-
-			/* The reason begins with the key. */
-			if (key &&
-			    setting_parse(c.option, key, e->value, agents[c.agent].config, reason))
-				return fail(EXIT_SYNTAX, "%.*s%s", (int)(key - e->name), e->name,
-					    reason);
+			if (load_value(&c, e->name, e->value))
+				return EXIT_SYNTAX;
 		}
 	}
 	return EXIT_OK;

@@ -23,6 +23,7 @@ const char *catalog_agent(const struct catalog_entry *e);
 /* The agent's name may be left out if no earlier agent has the option. Only grid settings pass. */
 int catalog_find(const char *typed, struct catalog_entry *out);
 
+int catalog_check_value(const struct catalog_entry *e, struct bytes value);
 /* Check each change, and the settings that result from all of them. */
 int catalog_check(const struct desired_state *state, const struct desired_change *changes,
 		  uint32_t n);

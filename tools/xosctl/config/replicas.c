@@ -10,6 +10,7 @@
 #include "agent.h"
 #include "cmd/text.h"
 #include "print.h"
+#include "scratch.h"
 
 #define POLL_NS	   100000000
 /* Polls between two lines of progress. */
@@ -68,14 +69,26 @@ void replicas_show_pending(void)
 	print_text("; to cancel: xosctl config set replicas %u", state.count);
 }
 
+struct bytes replicas_text(uint8_t count)
+{
+	return bytes_str(scratch_printf("%u", count));
+}
+
+int replicas_check(const char *value)
+{
+	if (*value < '1' || *value > '7' || value[1])
+		return fail(EXIT_SYNTAX, REPLICAS_SETTING ": a number from 1 to 7 is expected");
+	return EXIT_OK;
+}
+
 int replicas_change(const char *value, struct replicas_state *out)
 {
 	const struct timespec pause = { .tv_nsec = POLL_NS };
 	struct replicas_state shown = { 0 };
 	int count = value[0] - '0', status, before;
 
-	if (count < 1 || count > 7 || value[1])
-		return fail(EXIT_SYNTAX, REPLICAS_SETTING ": a number from 1 to 7 is expected");
+	if (replicas_check(value))
+		return EXIT_SYNTAX;
 	status = AGENT_REQUEST(AGENT_XOSD, reconfigure_command, state_item, out,
 			       .replicas = (uint8_t)count, .has_replicas = true);
 	before = out->count;

@@ -6,6 +6,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include <common/base/bytes.h>
+
 #define REPLICAS_SETTING "grid.replicas"
 
 /* See reconfigure-state. */
@@ -16,8 +18,12 @@ struct replicas_state {
 	char text[512];
 };
 
+/* In scratch memory. */
+struct bytes replicas_text(uint8_t count);
+
 /* These report their error and return an exit status. */
 int replicas_read(struct replicas_state *out);
+int replicas_check(const char *value);
 
 /* Wait for the end of the change, which continues if this program ends. */
 int replicas_change(const char *value, struct replicas_state *out);

@@ -64,6 +64,12 @@ static void put_credential(struct job *j, struct xos_id id,
 	j->n++;
 }
 
+int user_account_taken(const struct credential *c)
+{
+	return fail(EXIT_REFUSED, "account %u is mapped to user %s; run 'xosctl user unmap %s %u'",
+		    c->value.uid, c->user, c->user, c->value.uid);
+}
+
 static int put_accounts(struct job *j)
 {
 	struct wire_identity_credential value = { .user = bytes_str(j->args.name),
@@ -75,10 +81,7 @@ static int put_accounts(struct job *j)
 		if (!credential_by_uid(j->view, value.uid, &c) || c.revoked)
 			put_credential(j, authority_new_id(), &value);
 		else if (strcmp(c.user, j->args.name) != 0)
-			return fail(
-				EXIT_REFUSED,
-				"account %u is mapped to user %s; run 'xosctl user unmap %s %u'",
-				value.uid, c.user, c.user, value.uid);
+			return user_account_taken(&c);
 	}
 	return EXIT_OK;
 }
@@ -295,16 +298,15 @@ static int del(struct args *args)
 }
 
 #define PERMISSIONS \
-	"[ all | none | { read | write | publish | subscribe | items=N | call } PREFIX ]..."
+	USER_RULE_WORDS(WORD_USAGE) "\n           [ items=N PREFIX ]..." USER_CALL_WORDS(WORD_USAGE)
 #define FILES "[ out DIRECTORY ] [ days N ]"
 
 static const struct command commands[] = {
 	{ "show", "[ NAME ]", "list users with their permissions and credentials", user_show },
-	{ "add", "NAME " PERMISSIONS "\n           [ account ACCOUNT ]... " FILES,
+	{ "add", "NAME" PERMISSIONS "\n           [ account ACCOUNT ]... " FILES,
 	  "create a user with only these permissions, and print its password and certificate files",
 	  add },
-	{ "set", "NAME " PERMISSIONS, "replace the permissions; 'all' is every key and topic",
-	  set },
+	{ "set", "NAME" PERMISSIONS, "replace the permissions; 'all' is every key and topic", set },
 	{ "renew", "NAME [ keep ] " FILES,
 	  "make a new password and certificate, and revoke the old ones unless 'keep' is given",
 	  renew },

@@ -5,9 +5,20 @@
 
 #include "cmd/acl.h"
 #include "local.h"
+#include "words.h"
 
-#define USER_RULES_MAX	  64
+#define USER_RULES_MAX	  1024
 #define USER_ACCOUNTS_MAX 32
+
+#define USER_RULE_WORDS(X)                                                                  \
+	X(FLAG, "all", "", all_type, rules, "write, publish and subscribe for all names")   \
+	X(FLAG, "none", "", word_flag, permissions, "no permissions, which is the default") \
+	X(MANY, "read", "PREFIX", right_type, rules, "keys that it may read")               \
+	X(MANY, "write", "PREFIX", right_type, rules, "keys that it may read and write")    \
+	X(MANY, "publish", "PREFIX", right_type, rules, "topics that it may publish to")    \
+	X(MANY, "subscribe", "PREFIX", right_type, rules, "topics that it may read")
+#define USER_CALL_WORDS(X) \
+	X(MANY, "call", "PREFIX", call_type, calls, "virtual nodes that it may call")
 
 /* The groups of words that a command accepts. */
 enum user_words { WORDS_PERMISSIONS = 1, WORDS_ACCOUNTS = 2, WORDS_FILES = 4, WORDS_KEEP = 8 };
@@ -16,6 +27,7 @@ enum user_words { WORDS_PERMISSIONS = 1, WORDS_ACCOUNTS = 2, WORDS_FILES = 4, WO
 struct user_args {
 	const char *name;
 	bool permissions;
+	bool inherit;
 	struct acl_rule rules[USER_RULES_MAX];
 	uint32_t rules_n;
 	struct bytes calls[WIRE_IDENTITY_CALLS_MAX];
@@ -27,6 +39,12 @@ struct user_args {
 	bool keep;
 };
 
+/* The keys of the sections "users" and "acl" of the grid file, for a struct user_args. */
+extern const struct word user_words[], acl_words[];
+
+int user_check_name(const char *name);
+/* Refuse to map the account of @c to another user. */
+int user_account_taken(const struct credential *c);
 /* Parse the name and the groups in @words. */
 int user_args_parse(struct args *args, unsigned int words, struct user_args *u);
 

@@ -5,6 +5,7 @@
 
 #include "cmd/text.h"
 #include "stream.h"
+#include "usage.h"
 
 #define CALL_PREFIX_MAX 128
 
@@ -20,14 +21,8 @@ static bool is_keyword(const char *word)
 	return acl_right_parse(bytes_str(word), &rule);
 }
 
-/* A forgotten prefix must not grant everything, nor turn the next keyword into one. */
-static int take_prefix(struct args *args, size_t max, struct bytes *out)
+static int parse_prefix(const char *right, char *word, size_t max, struct bytes *out)
 {
-	const char *right = args_next(args);
-	char *word = args_next(args);
-
-	if (!word || is_keyword(word))
-		return fail(EXIT_SYNTAX, "%s: a prefix is missing; '' stands for all names", right);
 	if (*word && word[strlen(word) - 1] == '*')
 		return fail(
 			EXIT_SYNTAX,
@@ -50,28 +45,49 @@ static int add_rule(struct user_args *u, struct acl_rule rule)
 	return EXIT_OK;
 }
 
-static int take_permission(struct args *args, struct user_args *u)
+static int add_right(struct user_args *u, const char *right, char *prefix)
 {
 	struct acl_rule rule = { .right = ACL_NONE };
 
-	u->permissions = true;
-	if (args_match(args, "none"))
-		return EXIT_OK;
-	if (args_match(args, "all"))
-		return add_rule(u, (struct acl_rule){ .right = ACL_WRITE })	      ?:
-			       add_rule(u, (struct acl_rule){ .right = ACL_PUBLISH }) ?:
-			       add_rule(u, (struct acl_rule){ .right = ACL_SUBSCRIBE });
-	if (!strcmp(*args->argv, "call")) {
-		if (u->calls_n == WIRE_IDENTITY_CALLS_MAX)
-			return fail(EXIT_SYNTAX, "call: more than %u prefixes", u->calls_n);
-		return take_prefix(args, CALL_PREFIX_MAX, &u->calls[u->calls_n++]);
-	}
-	if (!acl_right_parse(bytes_str(*args->argv), &rule) || rule.right >= ACL_PLACE)
-		return args_end(args);
-	return take_prefix(args, DHT_KEY_MAX, &rule.prefix) ?: add_rule(u, rule);
+	if (!acl_right_parse(bytes_str(right), &rule))
+		return fail(EXIT_SYNTAX, "%s: a number is expected", right);
+	return parse_prefix(right, prefix, DHT_KEY_MAX, &rule.prefix) ?: add_rule(u, rule);
 }
 
-static int take_account(struct args *args, struct user_args *u)
+static int take_right(struct args *args, const struct word *w, void *member)
+{
+	return add_right(word_target(w, member), w->name, args_next(args));
+}
+
+static int take_quota(struct args *args, const struct word *w, void *member)
+{
+	char *prefix = args_next(args), *number = strrchr(prefix, '=');
+
+	if (!number)
+		return fail(EXIT_SYNTAX, "items: {PREFIX: N} is expected");
+	*number++ = '\0';
+	return add_right(word_target(w, member), scratch_printf("items=%s", number), prefix);
+}
+
+static int take_all(struct args *args, const struct word *w, void *member)
+{
+	struct user_args *u = word_target(w, member);
+
+	return add_rule(u, (struct acl_rule){ .right = ACL_WRITE })	      ?:
+		       add_rule(u, (struct acl_rule){ .right = ACL_PUBLISH }) ?:
+		       add_rule(u, (struct acl_rule){ .right = ACL_SUBSCRIBE });
+}
+
+static int take_call(struct args *args, const struct word *w, void *member)
+{
+	struct user_args *u = word_target(w, member);
+
+	if (u->calls_n == WIRE_IDENTITY_CALLS_MAX)
+		return fail(EXIT_SYNTAX, "call: more than %u prefixes", u->calls_n);
+	return parse_prefix(w->name, args_next(args), CALL_PREFIX_MAX, &u->calls[u->calls_n++]);
+}
+
+static int add_account(struct args *args, struct user_args *u)
 {
 	const char *word = args->argc ? *args->argv : "";
 	const struct passwd *account = getpwnam(word);
@@ -96,6 +112,64 @@ static int take_account(struct args *args, struct user_args *u)
 	return EXIT_OK;
 }
 
+static int take_account(struct args *args, const struct word *w, void *member)
+{
+	return add_account(args, word_target(w, member));
+}
+
+static const struct word_type all_type = { .take = take_all };
+static const struct word_type right_type = { .take = take_right };
+static const struct word_type quota_type = { .take = take_quota };
+static const struct word_type call_type = { .take = take_call };
+static const struct word_type account_type = { .take = take_account };
+
+#define WORD_TARGET struct user_args
+#define FILE_WORDS(X)                                                      \
+	X(PAIRS, "items", "PREFIX=N", quota_type, rules, "quotas of keys") \
+	X(FLAG, "inherit", "", word_flag, inherit,                         \
+	  "without permissions of its own, it has those of @client or @operator")
+
+/* clang-format off */
+const struct word user_words[] = {
+	USER_RULE_WORDS(WORD_ROW)
+	USER_CALL_WORDS(WORD_ROW)
+	FILE_WORDS(WORD_ROW)
+	WORD_ROW(MANY, "account", "ACCOUNT", account_type, uids,
+		 "Unix accounts that act as this user")
+	{ 0 },
+};
+
+const struct word acl_words[] = {
+	USER_RULE_WORDS(WORD_ROW)
+	FILE_WORDS(WORD_ROW)
+	WORD_ROW(MANY, "place", "PREFIX", right_type, rules,
+		 "virtual nodes that an operator may manage")
+	WORD_ROW(MANY, "handoff", "PREFIX", right_type, rules,
+		 "vips that an operator may manage")
+	{ 0 },
+};
+/* clang-format on */
+
+/* A forgotten prefix must not grant everything, nor turn the next keyword into one. */
+static int take_permission(struct args *args, struct user_args *u)
+{
+	const char *word = *args->argv;
+	const struct word *w = words_find(user_words, word);
+	struct acl_rule rule;
+	bool quota = acl_right_parse(bytes_str(word), &rule) && rule.right == ACL_ITEMS;
+
+	u->permissions = true;
+	if (!quota &&
+	    !usage_has_keyword(USER_RULE_WORDS(WORD_USAGE) USER_CALL_WORDS(WORD_USAGE), word))
+		return args_end(args);
+	if ((quota || w->form == WORD_MANY) && (args->argc < 2 || is_keyword(args->argv[1])))
+		return fail(EXIT_SYNTAX, "%s: a prefix is missing; '' stands for all names", word);
+	if (!quota)
+		return words_take(user_words, args, u);
+	args_next(args);
+	return add_right(u, word, args_next(args));
+}
+
 static int take_word(struct args *args, unsigned int words, struct user_args *u)
 {
 	if (words & WORDS_FILES && args_match(args, "out")) {
@@ -111,25 +185,31 @@ static int take_word(struct args *args, unsigned int words, struct user_args *u)
 		u->keep = true;
 	} else if (words & WORDS_ACCOUNTS &&
 		   (args_match(args, "account") || words == WORDS_ACCOUNTS)) {
-		return take_account(args, u);
+		return add_account(args, u);
 	} else {
 		return words & WORDS_PERMISSIONS ? take_permission(args, u) : args_end(args);
 	}
 	return EXIT_OK;
 }
 
+int user_check_name(const char *name)
+{
+	if (!name || !cert_name_good(name))
+		return fail(EXIT_SYNTAX,
+			    "a name is expected: 1 to 63 letters, digits, '.', '-' and '_'");
+	if (!strcasecmp(name, "default"))
+		return fail(EXIT_SYNTAX, "'default' stands for the clients without a name; choose "
+					 "another name");
+	return EXIT_OK;
+}
+
 int user_args_parse(struct args *args, unsigned int words, struct user_args *u)
 {
-	int status = EXIT_OK;
+	int status;
 
 	*u = (struct user_args){ .name = args_next(args), .days = LIFETIME_USER_DAYS };
 	u->out = u->name;
-	if (!u->name || !cert_name_good(u->name))
-		return fail(EXIT_SYNTAX,
-			    "a name is expected: 1 to 63 letters, digits, '.', '-' and '_'");
-	if (!strcasecmp(u->name, "default"))
-		return fail(EXIT_SYNTAX, "'default' stands for the clients without a name; choose "
-					 "another name");
+	status = user_check_name(u->name);
 	while (args->argc && status == EXIT_OK)
 		status = take_word(args, words, u);
 	if (status == EXIT_OK && words == WORDS_ACCOUNTS && !u->uids_n)

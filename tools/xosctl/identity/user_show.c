@@ -43,6 +43,9 @@ static void print_credential(const struct credential *c)
 	const struct passwd *account = c->value.has_uid ? getpwuid(c->value.uid) : NULL;
 	char date[LIFETIME_DATE_MAX];
 
+	/* The credential of a user from the grid file, before "user renew". */
+	if (!c->value.has_uid && !c->value.has_password)
+		return;
 	print_break();
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "id", "    %s", c->entry->name);

@@ -191,7 +191,7 @@ int program_backup_restore(const struct vnode_restore *from, enum vnode_restore_
 	if (status == EXIT_OK && (d->from || d->size < size))
 		return fail(EXIT_SYNTAX, "a restore takes neither from nor a smaller size");
 	if (status == EXIT_OK && step != RESTORE_CREATE)
-		status = definition_encode(d, &checked) ?: program_vip_check(&r, d);
+		status = definition_encode(d, &checked) ?: program_check(&r, d);
 	if (status != EXIT_OK || step == RESTORE_CHECK)
 		return status;
 	if (step == RESTORE_DELETE)

@@ -10,8 +10,9 @@
 #include <runner/loop.h>
 
 /* ext4 would leave a smaller last block group unused. */
-#define SIZE_UNIT (16ULL << 20)
-#define SIZE_MIN  (2 * SIZE_UNIT)
+#define SIZE_UNIT    (16ULL << 20)
+#define SIZE_MIN     (2 * SIZE_UNIT)
+#define SIZE_DEFAULT (10ULL << 30)
 
 int definition_size(struct args *args, uint64_t *size)
 {
@@ -26,35 +27,66 @@ int definition_size(struct args *args, uint64_t *size)
 	return EXIT_OK;
 }
 
-static int take_word(struct args *args, const char *what, const char **out)
+static int take_size(struct args *args, const struct word *w, void *member)
 {
-	*out = args_next(args) ?: "--";
-	return strcmp(*out, "--") ? EXIT_OK : fail(EXIT_SYNTAX, "%s: a value is missing", what);
+	return definition_size(args, member);
 }
 
-static int take_text(struct args *args, const char *what, struct bytes *out)
+static void show_size(const void *member, const struct word *w, struct fields *out)
 {
-	const char *word;
-	int status = take_word(args, what, &word);
+	unsigned long long mib = *(const uint64_t *)member >> 20;
 
-	*out = bytes_str(word);
+	fields_add(out, w->name,
+		   mib % 1024 ? scratch_printf("%lluM", mib) : scratch_printf("%lluG", mib / 1024));
+}
+
+static int take_string(struct args *args, const struct word *w, void *member)
+{
+	struct bytes text = { 0 };
+	int status = word_take_text(args, w, &text);
+
+	*(const char **)member = (const char *)text.data;
 	return status;
 }
 
-static int take_positive(struct args *args, const char *what, unsigned long max, unsigned long *out)
+static void show_string(const void *member, const struct word *w, struct fields *out)
 {
-	return args_uint(args, what, max, out) ?:
-		       *out		       ? EXIT_OK :
-						 fail(EXIT_SYNTAX, "%s: 0 is not allowed", what);
+	const char *text = *(const char *const *)member;
+
+	if (text && *text)
+		fields_add(out, w->name, text);
 }
 
-static int take_port(struct args *args, const char *what, uint16_t *out)
+static int take_listen(struct args *args, const struct word *w, void *member)
 {
-	unsigned long port = 0;
-	int status = take_positive(args, what, UINT16_MAX, &port);
+	struct definition *d = word_target(w, member);
 
-	*out = (uint16_t)port;
-	return status;
+	d->listen_on_port = false;
+	d->spec.listen = 0;
+	return args_match(args, "off") ? EXIT_OK : word_take_number(args, w, member);
+}
+
+static void show_listen(const void *member, const struct word *w, struct fields *out)
+{
+	uint16_t port = *(const uint16_t *)member;
+
+	fields_add(out, w->name, port ? scratch_printf("%u", port) : "off");
+}
+
+static int take_vip(struct args *args, const struct word *w, void *member)
+{
+	struct wire_prog_spec *s = member;
+
+	s->has_vip = !args_match(args, "off");
+	return s->has_vip ? args_address(args, w->name, 0, true, &s->vip) : EXIT_OK;
+}
+
+static void show_vip(const void *member, const struct word *w, struct fields *out)
+{
+	const struct wire_prog_spec *s = member;
+
+	if (s->has_vip)
+		fields_add(out, w->name, xos_addr_format(&s->vip, scratch_alloc(XOS_ADDR_STR_MAX)));
 }
 
 static int append_word(struct buf *b, const char *word)
@@ -64,23 +96,53 @@ static int append_word(struct buf *b, const char *word)
 	return fail(EXIT_SYNTAX, "the command or the environment exceeds %zu bytes", b->cap);
 }
 
-/* A variable replaces an earlier one of its name. */
-static int take_env(struct args *args, struct definition *d)
+/* Move @pairs to @to, without the variable that @word sets. With @add, @word comes first. */
+static int replace_pair(struct bytes *pairs, struct buf to, const char *word, bool add)
 {
-	const char *word = args_next(args) ?: "", *old = (const char *)d->spec.env.data;
-	uint8_t memory[sizeof(d->env)];
-	struct buf b = buf_of(memory, sizeof(memory));
-	size_t name = strcspn(word, "=");
-	int status = append_word(&b, word);
+	const char *old = (const char *)pairs->data;
+	uint8_t memory[WIRE_PROG_WORDS_MAX];
+	struct buf b = buf_of(memory, to.cap);
+	int status = add ? append_word(&b, word) : EXIT_OK;
 
-	if (!name || !word[name])
-		return fail(EXIT_SYNTAX, "env: NAME=VALUE is expected");
-	for (size_t at = 0; status == EXIT_OK && at < d->spec.env.len; at += strlen(old + at) + 1) {
-		if (strncmp(old + at, word, name + 1))
+	for (size_t at = 0; status == EXIT_OK && at < pairs->len; at += strlen(old + at) + 1) {
+		if (strncmp(old + at, word, strcspn(word, "=") + 1))
 			status = append_word(&b, old + at);
 	}
-	d->spec.env = bytes_of(memcpy(d->env, memory, b.len), b.len);
+	*pairs = bytes_of(memcpy(to.data, memory, b.len), b.len);
 	return status;
+}
+
+/* A variable replaces an earlier one of its name, whether or not that is a secret. */
+static int take_variable(struct args *args, const struct word *w, void *member)
+{
+	struct definition *d = word_target(w, member);
+	const char *word = args_next(args) ?: "";
+	bool secret = member == &d->spec.secrets;
+	size_t name = strcspn(word, "=" FIELD_NEST FIELD_LIST FIELD_EMPTY);
+	int status;
+
+	if (!name || word[name] != '=')
+		return fail(EXIT_SYNTAX, "%s: %s is expected", w->name, w->operand);
+	status = replace_pair(&d->spec.env, buf_of(d->env, sizeof(d->env)), word, !secret);
+	return status ?:
+			replace_pair(&d->spec.secrets, buf_of(d->secrets, sizeof(d->secrets)), word,
+				     secret);
+}
+
+static void show_variables(const void *member, const struct word *w, struct fields *out)
+{
+	const char *suffix = strcmp(w->name, "secret") ? "" : FIELD_NEST "secret";
+	const struct bytes *pairs = member;
+	const char *text = scratch_text(*pairs);
+	uint32_t first = out->n;
+
+	for (const char *pair = text; pair < text + pairs->len; pair += strlen(pair) + 1) {
+		int name = (int)strcspn(pair, "=");
+
+		fields_add(out, scratch_printf("env" FIELD_NEST "%.*s%s", name, pair, suffix),
+			   pair + name + !!pair[name]);
+	}
+	fields_sort(out, first);
 }
 
 /* A command from a directory that only the caller's PATH has, such as a virtualenv, gets its path. */
@@ -100,60 +162,74 @@ static const char *resolve_command(const char *name, char *path)
 	return name;
 }
 
-static int take_command(struct args *args, struct definition *d)
+static int set_command(struct definition *d, const char *first, struct args *args)
 {
 	struct buf b = buf_of(d->command, sizeof(d->command));
-	char path[PATH_MAX];
-	int status;
+	int status = append_word(&b, first);
 
-	if (!args->argc || !**args->argv)
-		return fail(EXIT_SYNTAX, "a command is expected after --");
-	status = append_word(&b, resolve_command(args_next(args), path));
 	while (status == EXIT_OK && args->argc)
 		status = append_word(&b, args_next(args));
 	d->spec.command = buf_bytes(&b);
 	return status;
 }
 
-static bool take_flag(struct args *args, const char *name, bool *flag)
+/* A file means the same for every caller, so PATH is not searched. */
+static int take_command(struct args *args, const struct word *w, void *member)
 {
-	if (!args_match(args, name))
-		return false;
-	*flag = !args_match(args, "off");
-	return true;
+	if (!args->argc || !**args->argv)
+		return fail(EXIT_SYNTAX, "the command is empty");
+	return set_command(word_target(w, member), args_next(args), args);
+}
+
+static void show_command(const void *member, const struct word *w, struct fields *out)
+{
+	const struct bytes *words = member;
+	const char *text = scratch_text(*words);
+
+	for (size_t at = 0; at < words->len; at += strlen(text + at) + 1)
+		fields_add(out, "command" FIELD_LIST, text + at);
+}
+
+static const struct word_type command_type = { .take = take_command, .show = show_command };
+static const struct word_type port_type = WORD_NUMBER(.min = 1, .max = UINT16_MAX);
+static const struct word_type replicas_type = WORD_NUMBER(.min = 1, .max = WIRE_VN_MEMBERS_MAX);
+static const struct word_type source_type = { .take = take_string };
+static const struct word_type string_type = { .take = take_string, .show = show_string };
+static const struct word_type size_type = { .take = take_size, .show = show_size };
+static const struct word_type env_type = { .take = take_variable, .show = show_variables };
+static const struct word_type vip_type = { .take = take_vip, .show = show_vip };
+static const struct word_type listen_type = {
+	.take = take_listen, .show = show_listen, .min = 1, .max = UINT16_MAX
+};
+
+#define WORD_TARGET struct definition
+
+/* clang-format off */
+const struct word program_words[] = {
+	WORD_ROW(REST, "command", "WORD", command_type, spec.command,
+		 "required; the program and its arguments")
+	PROGRAM_REQUIRED_WORDS(WORD_ROW)
+	PROGRAM_CREATION_WORDS(WORD_ROW)
+	PROGRAM_WORDS(WORD_ROW)
+	{ 0 },
+};
+/* clang-format on */
+
+void definition_defaults(struct definition *d)
+{
+	d->spec.user = bytes_str("nobody");
+	d->size = SIZE_DEFAULT;
 }
 
 static int take_option(struct args *args, struct definition *d)
 {
-	struct wire_prog_spec *s = &d->spec;
+	char path[PATH_MAX];
 
-	if (args_match(args, "--"))
-		return take_command(args, d);
-	if (args_match(args, "data"))
-		return take_text(args, "data", &s->data);
-	if (args_match(args, "from"))
-		return take_word(args, "from", &d->from);
-	if (args_match(args, "user"))
-		return take_text(args, "user", &s->user);
-	if (args_match(args, "port"))
-		return take_port(args, "port", &s->port);
-	if (args_match(args, "listen"))
-		return take_port(args, "listen", &s->listen);
-	if (args_match(args, "replicas"))
-		return take_positive(args, "replicas", WIRE_VN_MEMBERS_MAX, &d->replicas);
-	if (args_match(args, "where"))
-		return take_word(args, "where", &d->where);
-	if (args_match(args, "size"))
-		return definition_size(args, &d->size);
-	if (args_match(args, "env"))
-		return take_env(args, d);
-	if (args_match(args, "check"))
-		return take_text(args, "check", &s->check);
-	if (take_flag(args, "vip", &s->has_vip))
-		return s->has_vip ? args_address(args, "vip", 0, true, &s->vip) : EXIT_OK;
-	if (take_flag(args, "http", &s->http) || take_flag(args, "proxy", &s->proxy))
-		return EXIT_OK;
-	return args_end(args);
+	if (!args_match(args, "--"))
+		return words_take(program_words, args, d);
+	if (!args->argc || !**args->argv)
+		return fail(EXIT_SYNTAX, "a command is expected after --");
+	return set_command(d, resolve_command(args_next(args), path), args);
 }
 
 int definition_parse(struct args *args, struct definition *d)
@@ -176,7 +252,9 @@ int definition_encode(struct definition *d, struct wire_vol_config *out)
 		return fail(EXIT_SYNTAX, "data: an absolute path other than / is expected");
 	if (bytes_eq(s->user, bytes_str("root")))
 		return fail(EXIT_REFUSED, "a program cannot run as root; choose another user");
-	s->listen = s->listen ?: s->port;
+	if (d->listen_on_port)
+		s->listen = s->port;
+	s->has_secrets = s->secrets.len;
 	if (wire_prog_spec_encode(s, &b))
 		return fail(EXIT_SYNTAX, "data, user or check is empty, too long or not UTF-8");
 	out->meta = buf_bytes(&b);

@@ -85,14 +85,19 @@ static int need_root(void)
 		       EXIT_OK;
 }
 
-int image_create(FILE *image, uint64_t size, const char *from)
+int image_check(const char *from)
 {
 	DIR *dir = opendir(from ?: "/");
 
 	if (!dir)
 		return fail(EXIT_REFUSED, "from: %s: %m", from);
 	closedir(dir);
-	if (need_root())
+	return need_root();
+}
+
+int image_create(FILE *image, uint64_t size, const char *from)
+{
+	if (image_check(from))
 		return EXIT_REFUSED;
 	if (ftruncate(fileno(image), (off_t)size))
 		return stream_temp_failed(errno);

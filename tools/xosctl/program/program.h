@@ -6,11 +6,38 @@
 #include <stdio.h>
 
 #include "vnode/vnode_backup.h"
-#include "xosctl.h"
+#include "words.h"
 
-#define PROGRAM_USAGE                                                                      \
-	"[ user USER ] [ listen PORT ] [ size SIZE ] [ env NAME=VALUE ]... [ check TEXT ]" \
-	" [ http ] [ proxy ] [ vip ADDRESS ]"
+#define PROGRAM_REQUIRED_WORDS(X)                                      \
+	X(ONE, "data", "DIRECTORY", word_text, spec.data,              \
+	  "required; where the program sees its replicated directory") \
+	X(ONE, "port", "PORT", port_type, spec.port, "required; where the program listens")
+#define PROGRAM_CREATION_WORDS(X)                                                         \
+	X(PATH, "from", "DIRECTORY", source_type, from, "first contents of a new volume") \
+	X(ONE, "replicas", "N", replicas_type, replicas,                                  \
+	  "number of replicas; 3 for a new program")                                      \
+	X(ONE, "where", "QUERY", string_type, where, "selects their machines")
+#define PROGRAM_WORDS(X)                                                                           \
+	X(ONE, "user", "USER", word_text, spec.user,                                               \
+	  "the account that runs it; by default nobody")                                           \
+	X(ONE, "listen", "PORT", listen_type, spec.listen,                                         \
+	  "where clients connect on the machines, or off")                                         \
+	X(ONE, "size", "SIZE", size_type, size, "size of the volume; 10G for a new one")           \
+	X(PAIRS, "env", "NAME=VALUE", env_type, spec.env,                                          \
+	  "environment; a value may be {secret: NAME}")                                            \
+	X(PAIRS, "secret", "NAME=SECRET", env_type, spec.secrets,                                  \
+	  "variables that get the value of a secret")                                              \
+	X(ONE, "check", "TEXT", word_text, spec.check, "shell command or HTTP path that tests it") \
+	X(FLAG, "http", "", word_flag, spec.http, "clients speak HTTP")                            \
+	X(FLAG, "proxy", "", word_flag, spec.proxy,                                                \
+	  "connections begin with a PROXY protocol header")                                        \
+	X(ONE, "vip", "ADDRESS", vip_type, spec, "an address at which clients connect")
+
+#define PROGRAM_RUN_USAGE                                                                     \
+	"NAME" PROGRAM_REQUIRED_WORDS(WORD_USAGE_REQUIRED) PROGRAM_CREATION_WORDS(WORD_USAGE) \
+		PROGRAM_WORDS(WORD_USAGE) " -- COMMAND..."
+#define PROGRAM_RESTART_USAGE \
+	"NAME" PROGRAM_REQUIRED_WORDS(WORD_USAGE) PROGRAM_WORDS(WORD_USAGE) " [ -- COMMAND... ]"
 
 int program_run_cmd(struct args *args);
 int program_restart_cmd(struct args *args);

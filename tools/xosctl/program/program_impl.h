@@ -3,15 +3,17 @@
 #define _XOS_XOSCTL_PROGRAM_IMPL_H
 
 #include <common/wire/generated/program.h>
+#include <grid/desired/state.h>
 #include <vnode/volume/volume.h>
 
 #include "agent.h"
 #include "program.h"
 
-#define POLL_US	   50000
-#define POLLS_IN_S (1000000 / POLL_US)
+#define POLL_US	    50000
+#define POLLS_IN_S  (1000000 / POLL_US)
+#define START_POLLS (60 * POLLS_IN_S)
 /* For printf("%.*s"). */
-#define TEXT(b)	   (int)(b).len, (const char *)(b).data
+#define TEXT(b)	    (int)(b).len, (const char *)(b).data
 
 /**
  * struct remote - a program at vnoded
@@ -35,15 +37,17 @@ struct remote {
 	uint8_t status_memory[WIRE_VH_REPLY_MAX];
 };
 
-/* What the command line says about a program. */
+/* The options of a program. With @listen_on_port, "listen" defaults to its port and not to off. */
 struct definition {
 	struct wire_prog_spec spec;
 	uint64_t size;
 	const char *from;
 	unsigned long replicas;
 	const char *where;
+	bool listen_on_port;
 	uint8_t command[WIRE_PROG_WORDS_MAX];
 	uint8_t env[WIRE_PROG_WORDS_MAX];
+	uint8_t secrets[WIRE_PROG_SPEC_SECRETS_LEN_MAX];
 	uint8_t encoded[WIRE_VOL_META_MAX];
 };
 
@@ -62,6 +66,8 @@ int remote_status_anyway(struct remote *r);
 int remote_print_logs(struct remote *r, struct wire_prog_logs *cursor, FILE *to);
 
 /* definition.c */
+extern const struct word program_words[];
+void definition_defaults(struct definition *d);
 int definition_size(struct args *args, uint64_t *size);
 int definition_parse(struct args *args, struct definition *d);
 /* Check @d, and set the size and meta of @out. */
@@ -69,11 +75,19 @@ int definition_encode(struct definition *d, struct wire_vol_config *out);
 
 /* run.c: create the virtual node, fill its volume, and start the program. */
 int program_create(struct remote *r, struct definition *d, contents_fn contents, FILE *from);
+/* The same with a new file system, and wait. A program that does not start is deleted. */
+int program_run(struct remote *r, struct definition *d);
+/* Restart with another definition, after remote_status(). */
+int program_change(struct remote *r, struct definition *d);
+/* Check @d against the grid: its secrets, its vip and the feature level. */
+int program_check(const struct remote *r, const struct definition *d);
+int program_check_in(const struct desired_state *s, struct bytes name, const struct definition *d);
+int program_check_secrets(const struct desired_state *s, const struct definition *d);
 /* Wait until @version serves. EXIT_REFUSED: it has failed. */
 int program_await(struct remote *r, uint64_t version);
 
 /* vip.c; both do nothing for a program without a vip. */
-int program_vip_check(const struct remote *r, const struct definition *d);
+int program_vip_check(const struct desired_state *s, struct bytes name, const struct definition *d);
 void program_vip_await(const struct remote *r);
 
 /* transfer.c */
@@ -82,6 +96,8 @@ int transfer_upload(struct remote *r, contents_fn contents, FILE *from);
 int transfer_download(struct remote *r, change_fn take, void *ctx);
 
 /* image.c */
+/* Could image_create() copy @from, which may be NULL? */
+int image_check(const char *from);
 int image_create(FILE *image, uint64_t size, const char *from);
 int image_contents(FILE *image, change_fn take, void *ctx);
 

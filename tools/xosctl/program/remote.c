@@ -165,7 +165,8 @@ static void print_spec(const struct wire_prog_spec *spec)
 	print_bytes(PRINT_ANY, "data", "data %s", spec->data);
 	print_bytes(PRINT_ANY, "user", "  user %s", spec->user);
 	print_uint(PRINT_ANY, "port", "  port %s", spec->port);
-	print_uint(PRINT_ANY, "listen", "  listen %s", spec->listen);
+	print_uint(PRINT_ANY, "listen", spec->listen ? "  listen %s" : "  listen off",
+		   spec->listen);
 	print_text("%s%s", spec->http ? "  http" : "", spec->proxy ? "  proxy" : "");
 	print_bool(PRINT_JSON, "http", NULL, spec->http);
 	print_bool(PRINT_JSON, "proxy", NULL, spec->proxy);

@@ -8,14 +8,14 @@
 #include <common/wire/generated/deploy.h>
 #include <common/wire/generated/vctl.h>
 #include <vnode/container/vnode.h>
+#include <vnoded/program/secrets.h>
 
+#include "desired.h"
 #include "progress.h"
 #include "stream.h"
 #include "vnode/deploy.h"
 #include "machine_names.h"
 
-#define SIZE_DEFAULT (10ULL << 30)
-#define START_POLLS  (60 * POLLS_IN_S)
 /* A program that exits right after it has opened its port has not started. */
 #define STABLE_MS    500
 #define OUTPUT_LINES 10
@@ -91,13 +91,44 @@ static int ignore_item(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
+int program_check_secrets(const struct desired_state *s, const struct definition *d)
+{
+	struct buf resolved = scratch_buf(WIRE_VOL_META_MAX);
+	const char *why = program_secrets_resolve(&d->spec, s, &resolved);
+
+	return why ? fail(EXIT_REFUSED, "%s", why) : EXIT_OK;
+}
+
+static bool needs_level(const struct definition *d)
+{
+	return d->spec.secrets.len || !d->spec.listen;
+}
+
+int program_check_in(const struct desired_state *s, struct bytes name, const struct definition *d)
+{
+	int status = program_check_secrets(s, d) ?: program_vip_check(s, name, d);
+
+	return status || !needs_level(d) ?
+		       status :
+		       desired_await_level("secrets and programs without 'listen'");
+}
+
+int program_check(const struct remote *r, const struct definition *d)
+{
+	struct desired_state *s;
+
+	if (!d->spec.has_vip && !needs_level(d))
+		return EXIT_OK;
+	return desired_read(&s) ?: program_check_in(scratch_adopt(s), r->name, d);
+}
+
 int program_create(struct remote *r, struct definition *d, contents_fn contents, FILE *from)
 {
 	struct wire_vn_about about = { .name = r->name,
 				       .path = bytes_str(VNODE_PROGRAM_FILE),
 				       .policy = WIRE_VN_POLICY_PROGRAM };
 	struct wire_vol_config config = { .version = 1 };
-	int status = definition_encode(d, &config) ?: program_vip_check(r, d);
+	int status = definition_encode(d, &config) ?: program_check(r, d);
 
 	if (status == EXIT_OK)
 		status = AGENT_REQUEST(AGENT_VNODED, deploy_create, ignore_item, NULL,
@@ -112,28 +143,34 @@ int program_create(struct remote *r, struct definition *d, contents_fn contents,
 	return status;
 }
 
-int program_run_cmd(struct args *args)
+int program_run(struct remote *r, struct definition *d)
 {
-	struct definition d = { .spec.user = bytes_str("nobody"), .size = SIZE_DEFAULT };
-	struct remote r = { .here = false };
 	struct wire_vol_config checked;
 	struct client *agent;
 	FILE *image;
-	int status = remote_name(args, &r) ?: definition_parse(args, &d);
+	int status = definition_encode(d, &checked);
 
-	status = status ?: definition_encode(&d, &checked);
 	status = status ?: vnode_open_patient(&agent) ?: stream_temp_file(&image);
 	if (status != EXIT_OK)
 		return status;
-	status = image_create(image, d.size, d.from) ?:
-						       program_create(&r, &d, image_contents, image);
+	status = image_create(image, d->size, d->from);
+	status = status ?: program_create(r, d, image_contents, image);
 	fclose(image);
 	if (status != EXIT_OK)
 		return status;
-	status = program_await(&r, 1);
+	status = program_await(r, 1);
 	if (status == EXIT_REFUSED)
-		discard(&r);
+		discard(r);
 	return status;
+}
+
+int program_run_cmd(struct args *args)
+{
+	struct definition d = { .listen_on_port = true };
+	struct remote r = { .here = false };
+
+	definition_defaults(&d);
+	return remote_name(args, &r) ?: definition_parse(args, &d) ?: program_run(&r, &d);
 }
 
 static int current_definition(struct remote *r, struct definition *d)
@@ -149,7 +186,7 @@ static int current_definition(struct remote *r, struct definition *d)
 }
 
 /* A definition that does not start is replaced by the previous one, unless that was failing too. */
-static int change(struct remote *r, struct definition *d)
+int program_change(struct remote *r, struct definition *d)
 {
 	static uint8_t memory[WIRE_VOL_META_MAX];
 	const struct wire_prog_status *s = &r->status;
@@ -164,7 +201,7 @@ static int change(struct remote *r, struct definition *d)
 	if (d->size < s->size)
 		return fail(EXIT_REFUSED, "the volume has %llu MiB and cannot shrink",
 			    (unsigned long long)s->size >> 20);
-	status = definition_encode(d, &config) ?: program_vip_check(r, d);
+	status = definition_encode(d, &config) ?: program_check(r, d);
 	status = status ?: remote_call(r, &wire_vol_config_msg, &config);
 	if (status != EXIT_OK)
 		return status;
@@ -185,7 +222,7 @@ int program_restart_cmd(struct args *args)
 	struct remote r = { .here = false };
 	int status = remote_name(args, &r) ?: current_definition(&r, &d);
 
-	return status ?: definition_parse(args, &d) ?: change(&r, &d);
+	return status ?: definition_parse(args, &d) ?: program_change(&r, &d);
 }
 
 int program_grow_cmd(struct args *args)
@@ -195,7 +232,7 @@ int program_grow_cmd(struct args *args)
 	int status = remote_name(args, &r) ?: current_definition(&r, &d);
 
 	status = status ?: definition_size(args, &d.size) ?: args_end(args);
-	return status != EXIT_OK || d.size == r.status.size ? status : change(&r, &d);
+	return status != EXIT_OK || d.size == r.status.size ? status : program_change(&r, &d);
 }
 
 int program_move_cmd(struct args *args)

@@ -5,20 +5,18 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "desired.h"
 #include "progress.h"
 #include "vip/grid.h"
 
 #define SERVE_POLLS (60 * 1000000 / VIP_POLL_US)
 
-int program_vip_check(const struct remote *r, const struct definition *d)
+int program_vip_check(const struct desired_state *s, struct bytes name, const struct definition *d)
 {
-	uint16_t port = d->spec.vip.port ?: d->spec.listen;
-	struct desired_state *s = NULL;
+	uint16_t port = d->spec.vip.port ?: d->spec.listen ?: d->spec.port;
 	struct grid_vip old, v;
-	int status = d->spec.has_vip ? desired_read(&s) : EXIT_OK;
+	int status = EXIT_OK;
 
-	if (!s)
+	if (!d->spec.has_vip)
 		return status;
 	if (!grid_vip_find(s, &d->spec.vip, &old)) {
 		v = old;
@@ -29,13 +27,12 @@ int program_vip_check(const struct remote *r, const struct definition *d)
 			fprintf(stderr,
 				"xosctl: for via, dev or force, first run 'xosctl vip add %s port %u' with them\n",
 				v.name, port);
-	} else if (!vip_spec_available(&old.spec, r->name, port)) {
+	} else if (!vip_spec_available(&old.spec, name, port)) {
 		status = fail(
 			EXIT_REFUSED,
 			"vip %s has another server (see 'xosctl vip show'); give another address, or 'vip off'",
 			old.name);
 	}
-	free(s);
 	return status;
 }
 

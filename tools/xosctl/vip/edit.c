@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vip add, vip change and vip del. The command line is applied to each of its addresses. */
-#include "grid.h"
+#include "edit.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,46 +14,6 @@
 /* One for each family. */
 #define ADDRESSES_MAX 2
 
-enum edit_kind { EDIT_ADD, EDIT_CHANGE, EDIT_DEL };
-
-/*
- * What the command line gives for a port. The first @kept bytes of @options are from earlier commands.
- * @chains.data is NULL unless it names certificates.
- */
-struct port_edit {
-	char secret_name[XOS_ADDR_STR_MAX];
-	char options[WIRE_VIP_PORT_OPTIONS_LEN_MAX + 1];
-	size_t kept;
-	struct buf chains;
-	uint8_t chains_mem[DESIRED_VALUE_MAX];
-};
-
-/**
- * struct edit - the change of one address
- * @kind: the command
- * @old: the vip before it
- * @vip: and after it
- * @port: the port that the following words apply to, or NULL
- * @nowait: "nowait"
- * @force: "force"
- * @query: the words of the query, joined
- * @ports: parallel to the ports of @vip
- * @removed: names of the secrets of @old
- * @encoded: the new spec
- */
-struct edit {
-	enum edit_kind kind;
-	struct grid_vip old;
-	struct grid_vip vip;
-	struct wire_vip_port *port;
-	bool nowait;
-	bool force;
-	char query[WIRE_VIP_SPEC_QUERY_LEN_MAX + 1];
-	struct port_edit ports[VIP_PORTS_MAX];
-	char removed[VIP_PORTS_MAX][XOS_ADDR_STR_MAX];
-	uint8_t encoded[WIRE_VIP_SPEC_SIZE_MAX];
-};
-
 static struct wire_vip_port *find_port(struct vip_spec *s, unsigned long port)
 {
 	for (uint32_t i = 0; i < s->ports_n; i++) {
@@ -63,7 +23,7 @@ static struct wire_vip_port *find_port(struct vip_spec *s, unsigned long port)
 	return NULL;
 }
 
-static int use_port(struct edit *e, unsigned long port)
+int edit_port(struct edit *e, unsigned long port)
 {
 	struct vip_spec *s = &e->vip.spec;
 
@@ -107,11 +67,12 @@ static int take_number(struct args *args, const char *keyword, unsigned long max
 }
 
 /* An unquoted query ends at the next keyword. */
-static int take_query(struct edit *e, struct args *args)
+static int take_query(struct args *args, const struct word *w, void *member)
 {
+	struct edit *e = word_target(w, member);
 	size_t len = 0;
 
-	while (args->argc && (!len || !usage_has_keyword("port " VIP_PORT_USAGE, *args->argv))) {
+	while (args->argc && (!len || !usage_has_keyword("port" VIP_PORT_USAGE, *args->argv))) {
 		len += (size_t)snprintf(e->query + len, sizeof(e->query) - len, "%s ",
 					args_next(args));
 		if (len >= sizeof(e->query))
@@ -180,6 +141,16 @@ static int take_option(struct wire_vip_port *p, struct port_edit *given, const c
 	return EXIT_OK;
 }
 
+int edit_certificate(struct edit *e, const char *certificate, const char *key)
+{
+	struct port_edit *given = &e->ports[e->port - e->vip.spec.ports];
+
+	e->port->tls = true;
+	if (!given->chains.data)
+		given->chains = buf_of(given->chains_mem, sizeof(given->chains_mem));
+	return vip_load_certificate(certificate, key, &given->chains);
+}
+
 static int take_port_setting(struct edit *e, struct args *args, const char *keyword)
 {
 	struct bytes value = bytes_str(""), key = { 0 };
@@ -201,20 +172,71 @@ static int take_port_setting(struct edit *e, struct args *args, const char *keyw
 		return EXIT_OK;
 	if (args_match(args, "key") && take_text(args, "key", &key))
 		return EXIT_SYNTAX;
-	if (!given->chains.data)
-		given->chains = buf_of(given->chains_mem, sizeof(given->chains_mem));
-	return vip_load_certificate((const char *)value.data, (const char *)key.data,
-				    &given->chains);
+	return edit_certificate(e, (const char *)value.data, (const char *)key.data);
 }
+
+static int take_port_word(struct args *args, const struct word *w, void *member)
+{
+	return take_port_setting(word_target(w, member), args, w->name);
+}
+
+static int take_text_word(struct args *args, const struct word *w, void *member)
+{
+	return take_text(args, w->name, member);
+}
+
+static int take_number_word(struct args *args, const struct word *w, void *member)
+{
+	return take_number(args, w->name, w->type->max, member);
+}
+
+static int take_via(struct args *args, const struct word *w, void *member)
+{
+	*(struct xos_addr *)member = (struct xos_addr){ .port = 0 };
+	return args_match(args, "none") ? EXIT_OK : args_address(args, w->name, 0, false, member);
+}
+
+static void show_via(const void *member, const struct word *w, struct fields *out)
+{
+	if (!xos_addr_is_zero(member))
+		fields_add(out, w->name, xos_addr_format(member, scratch_alloc(XOS_ADDR_STR_MAX)));
+}
+
+static const struct word_type port_type = { .take = take_port_word };
+static const struct word_type query_type = { .take = take_query, .show = word_show_text };
+static const struct word_type text_type = { .take = take_text_word, .show = word_show_text };
+static const struct word_type via_type = { .take = take_via, .show = show_via };
+static const struct word_type members_type = { .take = take_number_word,
+					       .show = word_show_number,
+					       .max = VIP_MEMBERS_MAX };
+static const struct word_type deadline_type = { .take = take_number_word,
+						.show = word_show_number,
+						.max = VIP_DEADLINE_MAX_S };
+
+#define WORD_TARGET struct edit
+
+/* clang-format off */
+const struct word vip_port_words[] = {
+	VIP_PORT_WORDS(WORD_ROW)
+	{ 0 },
+};
+
+const struct word vip_words[] = {
+	WORD_ROW(MANY, "port", "N", word_custom, port,
+		 "required; as a mapping, it gives each port its own next four options")
+	VIP_PORT_WORDS(WORD_ROW)
+	VIP_WORDS(WORD_ROW)
+	{ 0 },
+};
+/* clang-format on */
 
 static int take_word(struct edit *e, struct args *args)
 {
-	struct vip_spec *s = &e->vip.spec;
 	const char *word = *args->argv;
 	uint32_t port;
 
 	if (args_match(args, "port"))
-		return take_number(args, word, UINT16_MAX, &port) ?: use_port(e, port);
+		return take_number(args, word, UINT16_MAX, &port) ?: edit_port(e, port);
 	if (args_match(args, "force") || args_match(args, "nowait")) {
 		e->force |= !strcmp(word, "force");
 		e->nowait |= !strcmp(word, "nowait");
@@ -222,25 +244,9 @@ static int take_word(struct edit *e, struct args *args)
 	}
 	if (e->kind == EDIT_DEL)
 		return args_end(args);
-	if (args_match(args, "server") || args_match(args, "certificate") ||
-	    args_match(args, "option"))
+	if (args_match(args, "certificate"))
 		return take_port_setting(e, args, word);
-	if (args_match(args, "where"))
-		return take_query(e, args);
-	if (args_match(args, "machines"))
-		return take_text(args, word, &s->machines);
-	if (args_match(args, "dev"))
-		return take_text(args, word, &s->dev);
-	if (args_match(args, "check"))
-		return take_text(args, word, &s->check);
-	if (args_match(args, "members"))
-		return take_number(args, word, VIP_MEMBERS_MAX, &s->members);
-	if (args_match(args, "drain-deadline"))
-		return take_number(args, word, VIP_DEADLINE_MAX_S, &s->deadline_s);
-	if (!args_match(args, "via"))
-		return args_end(args);
-	s->via = (struct xos_addr){ .port = 0 };
-	return args_match(args, "none") ? EXIT_OK : args_address(args, word, 0, false, &s->via);
+	return words_take(vip_words, args, e);
 }
 
 static int edit_parse(struct edit *e, char *address, struct args args,
@@ -256,7 +262,7 @@ static int edit_parse(struct edit *e, char *address, struct args args,
 		return fail(EXIT_REFUSED, "the grid has no vip %s; see \"xosctl vip show\"",
 			    e->old.name);
 	e->vip = e->old;
-	status = addr.port ? use_port(e, addr.port) : EXIT_OK;
+	status = addr.port ? edit_port(e, addr.port) : EXIT_OK;
 	while (status == EXIT_OK && args.argc)
 		status = take_word(e, &args);
 	if (status != EXIT_OK)
@@ -295,9 +301,8 @@ static struct desired_change removal(const char *kind, const char *name)
 	return (struct desired_change){ .kind = kind, .name = name, .remove = true };
 }
 
-/* Append at most VIP_PORTS_MAX + 2 changes. */
-static int edit_changes(struct edit *e, const struct desired_state *state,
-			struct desired_change *out, uint32_t *n)
+int edit_changes(struct edit *e, const struct desired_state *state, struct desired_change *out,
+		 uint32_t *n)
 {
 	struct vip_spec *s = &e->vip.spec;
 	int status = grid_vip_change(&e->vip, e->encoded, &out[*n]);
@@ -346,7 +351,7 @@ static int edits_await(const struct edit *edits, uint32_t n, uint64_t version)
 
 static int edit_run(struct args *args, enum edit_kind kind)
 {
-	struct desired_change changes[ADDRESSES_MAX * (VIP_PORTS_MAX + 2)];
+	struct desired_change changes[ADDRESSES_MAX * EDIT_CHANGES_MAX];
 	char *addresses = args_next(args);
 	struct desired_state *s = NULL;
 	uint32_t n = 0, changes_n = 0;

@@ -6,13 +6,28 @@
 #include <grid/desired/state.h>
 #include <dserver/grid/entry.h>
 
-#include "xosctl.h"
+#include "words.h"
 
-#define VIP_PORT_USAGE                                                                        \
-	"[ server HOST:PORT ] [ certificate FILE [ key FILE ] ]"                              \
-	"\n           [ option NAME=VALUE ] [ where QUERY ] [ machines NAMES ] [ members N ]" \
-	"\n           [ via ADDRESS ] [ dev NAME ] [ check URL ] [ drain-deadline SECONDS ]"  \
-	"\n           [ nowait ] [ force ]"
+#define VIP_PORT_WORDS(X)                                                    \
+	X(ONE, "server", "HOST:PORT", port_type, port,                       \
+	  "the HTTP server on each member to which frontd forwards")         \
+	X(PATH, "certificate", "FILE", word_custom, port,                    \
+	  "PEM chain for HTTPS, or a list; 'stored' keeps the present ones") \
+	X(PATH, "key", "FILE", word_custom, port,                            \
+	  "the key of each chain, unless the chain's file has it")           \
+	X(PAIRS, "option", "NAME=VALUE", port_type, port, "options of frontd")
+#define VIP_WORDS(X)                                                                               \
+	X(ONE, "where", "QUERY", query_type, vip.spec.query, "selects the members")                \
+	X(COMMAS, "machines", "NAMES", text_type, vip.spec.machines, "the only eligible machines") \
+	X(ONE, "members", "N", members_type, vip.spec.members,                                     \
+	  "number of members; by default all eligible machines")                                   \
+	X(ONE, "via", "ADDRESS", via_type, vip.spec.via, "the router's next hop for a routed vip") \
+	X(ONE, "dev", "NAME", text_type, vip.spec.dev, "the interface towards the clients")        \
+	X(ONE, "check", "URL", text_type, vip.spec.check, "health check of each member")           \
+	X(ONE, "drain-deadline", "SECONDS", deadline_type, vip.spec.deadline_s,                    \
+	  "when a drain closes the connections that cannot move")                                  \
+	X(FLAG, "force", "", word_custom, force, "skip the checks of machines and network")
+#define VIP_PORT_USAGE VIP_PORT_WORDS(WORD_USAGE) "\n          " VIP_WORDS(WORD_USAGE) " [ nowait ]"
 
 #define VIP_POLL_US	   250000
 #define VIP_DEADLINE_MAX_S (7 * 86400)

@@ -178,9 +178,9 @@ static int vip_agent(struct args *args)
 
 static const struct command vip_commands[] = {
 	{ "show", "", "list the vips of the grid and of this machine", vip_show },
-	{ "add", "ADDRESS port N " VIP_PORT_USAGE,
+	{ "add", "ADDRESS port N" VIP_PORT_USAGE,
 	  "create a distributed server, or add a port to one", vip_add },
-	{ "change", "ADDRESS [ port N ] " VIP_PORT_USAGE,
+	{ "change", "ADDRESS [ port N ]" VIP_PORT_USAGE,
 	  "change its settings; the value none removes one", vip_change },
 	{ "del", "ADDRESS [ port N ] [ nowait ] [ force ]", "delete it, or one of its ports",
 	  vip_del },

@@ -47,6 +47,10 @@ int vnode_await_start(struct bytes name);
 bool vnode_take_placement(struct args *args, struct wire_deploy_place *out, int *status);
 int vnode_place(struct bytes name, struct args *args);
 
+/* Get the name with the hash for a file that vnoded has. */
+int vnode_import(struct bytes name, const char *installed, char file[FILE_NAME_SIZE]);
+/* Report the result of file_load(). */
+int vnode_file_verdict(const char *path, int err);
 /* Give vnoded the file at @path, or else the installed one of that name, as @file. */
 int vnode_stage(struct bytes name, const char *path, char file[FILE_NAME_SIZE]);
 /* The same, and point *@path to @file, unless the virtual node stays with installed files. */

@@ -38,6 +38,22 @@ static int upload(const char *file, struct bytes content)
 	return status;
 }
 
+int vnode_import(struct bytes name, const char *installed, char file[FILE_NAME_SIZE])
+{
+	return AGENT_REQUEST(AGENT_VNODED, deploy_import, imported_item, file, .name = name,
+			     .file = bytes_str(installed));
+}
+
+int vnode_file_verdict(const char *path, int err)
+{
+	if (err == -EFBIG)
+		return fail(EXIT_REFUSED, "%s is larger than %d MiB", path, FILE_SIZE_MAX >> 20);
+	if (err)
+		return fail(EXIT_REFUSED, "%s: %s", path,
+			    err == -ENOEXEC ? "not a shared object" : strerror(-err));
+	return EXIT_OK;
+}
+
 int vnode_stage(struct bytes name, const char *path, char file[FILE_NAME_SIZE])
 {
 	struct bytes content;
@@ -45,13 +61,9 @@ int vnode_stage(struct bytes name, const char *path, char file[FILE_NAME_SIZE])
 
 	*file = '\0';
 	if ((err == -ENOENT || err == -EACCES) && !strchr(path, '/'))
-		return AGENT_REQUEST(AGENT_VNODED, deploy_import, imported_item, file, .name = name,
-				     .file = bytes_str(path));
-	if (err == -EFBIG)
-		return fail(EXIT_REFUSED, "%s is larger than %d MiB", path, FILE_SIZE_MAX >> 20);
+		return vnode_import(name, path, file);
 	if (err)
-		return fail(EXIT_REFUSED, "%s: %s", path,
-			    err == -ENOEXEC ? "not a shared object" : strerror(-err));
+		return vnode_file_verdict(path, err);
 	file_name_of(path, content, file);
 	status = upload(file, content);
 	free((void *)content.data);

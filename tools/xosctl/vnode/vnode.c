@@ -11,17 +11,16 @@
 #include <common/wire/generated/vctl.h>
 
 #include "agent.h"
-#include "program/program.h"
 #include "cmd/text.h"
+#include "program/program.h"
+#include "usage.h"
 #include "vnode/deploy.h"
+#include "vnode/service.h"
 #include "vnode_backup.h"
 #include "machine_names.h"
 
-#define VNODED_PORT	 7430
-#define TIME_MAX_DEFAULT 5000
-#define MEMORY_MIB	 1024
-#define MEMORY_MIB_MAX	 1048576
-#define ARGS_LEN	 WIRE_VH_ARGS_MAX
+#define VNODED_PORT 7430
+#define ARGS_LEN    WIRE_VH_ARGS_MAX
 
 static const char *const result_texts[] = {
 	"done",
@@ -57,40 +56,6 @@ static int take_name(struct args *args, struct bytes *name)
 		return fail(EXIT_SYNTAX, "the name of a virtual node is expected");
 	*name = bytes_str(word);
 	return EXIT_OK;
-}
-
-static int take_policy(struct args *args, uint32_t *out)
-{
-	const char *word = args_next(args);
-
-	for (uint32_t i = 0; word && i <= WIRE_VN_POLICY_HOT; i++) {
-		if (!strcmp(word, vnode_policy_name(i))) {
-			*out = i;
-			return EXIT_OK;
-		}
-	}
-	return fail(EXIT_SYNTAX, "policy: active, semi-active, hot, warm or cold is expected");
-}
-
-static int take_scheduler(struct args *args, uint32_t *out)
-{
-	const char *word = args_next(args);
-	int kind = word ? vsched_kind_parse(word, strlen(word)) : -EINVAL;
-
-	if (kind < 0)
-		return fail(EXIT_SYNTAX, "scheduler: seq, sat, mat, lsa, pds or ord is expected");
-	*out = (uint32_t)kind;
-	return EXIT_OK;
-}
-
-static int take_entropy(struct args *args, bool *fresh)
-{
-	const char *word = args_next(args);
-
-	*fresh = word && !strcmp(word, "fresh");
-	if (*fresh || (word && !strcmp(word, "fixed")))
-		return EXIT_OK;
-	return fail(EXIT_SYNTAX, "entropy: fixed or fresh is expected");
 }
 
 struct members {
@@ -150,41 +115,26 @@ static int take_vip(struct args *args, struct members *out)
 	return EXIT_OK;
 }
 
-/* "create" passes @members, and "deploy" passes @placement. */
-static int take_about(struct args *args, struct wire_vn_about *a, struct members *members,
-		      struct wire_deploy_place *placement, bool *wait)
+/* Only "create" passes @members. */
+static int take_options(struct args *args, struct service_options *o, struct members *members,
+			bool *wait)
 {
-	unsigned long time_ms = TIME_MAX_DEFAULT, memory = MEMORY_MIB;
+	const char *refused = members ? SERVICE_PLACEMENT_WORDS(WORD_USAGE) : "service";
 	int status = EXIT_OK;
 
 	while (status == EXIT_OK && args->argc) {
-		if (members && args_match(args, "service")) {
-			a->path = bytes_str(args->argc ? args_next(args) : "");
-		} else if (args_match(args, "config")) {
-			a->config = bytes_str(args->argc ? args_next(args) : "");
-		} else if (args_match(args, "policy")) {
-			status = take_policy(args, &a->policy);
-		} else if (args_match(args, "scheduler")) {
-			status = take_scheduler(args, &a->scheduler);
-		} else if (args_match(args, "time-max")) {
-			status = args_uint(args, "time-max", 86400000, &time_ms);
-		} else if (args_match(args, "memory-max")) {
-			status = args_uint(args, "memory-max", MEMORY_MIB_MAX, &memory);
-		} else if (args_match(args, "entropy")) {
-			status = take_entropy(args, &a->fresh_entropy);
-		} else if (args_match(args, "nowait")) {
+		if (args_match(args, "nowait"))
 			*wait = false;
-		} else if (members && args_match(args, "vip")) {
+		else if (members && args_match(args, "vip"))
 			status = take_vip(args, members);
-		} else if (members && args_match(args, "members")) {
+		else if (members && args_match(args, "members"))
 			status = take_members(args, members);
-		} else if (!placement || !vnode_take_placement(args, placement, &status)) {
-			return args_end(args);
-		}
+		else if (usage_has_keyword(refused, *args->argv))
+			status = args_end(args);
+		else
+			status = words_take(service_words, args, o);
 	}
-	a->time_max_ms = time_ms;
-	a->memory_max = (uint64_t)memory << 20;
-	if (status == EXIT_OK && members && (!a->path.len || !members->n))
+	if (status == EXIT_OK && members && (!o->about.path.len || !members->n))
 		return fail(EXIT_SYNTAX, "service FILE and members ADDRESS... are expected");
 	return status;
 }
@@ -212,22 +162,22 @@ static int created_verdict(struct client *c, int err)
 
 static int vnode_create_cmd(struct args *args)
 {
-	struct wire_vctl_create m = { .about = { .scheduler = VSCHED_SAT, .config = bytes_str("") },
-				      .has_wait_ms = true,
-				      .report = true };
+	struct wire_vctl_create m = { .has_wait_ms = true, .report = true };
 	struct buf b = agent_buffer();
 	struct members members = { .n = 0 };
 	int status = take_name(args, &m.about.name), err;
+	struct service_options o = service_defaults(m.about.name);
 	bool reported = false;
 	struct client *c;
 
 	if (status == EXIT_OK)
-		status = take_about(args, &m.about, &members, NULL, &m.has_wait_ms);
+		status = take_options(args, &o, &members, &m.has_wait_ms);
 	if (status == EXIT_OK)
 		status = agent_open(AGENT_VNODED, &c);
 	if (status != EXIT_OK)
 		return status;
 	m.seq = client_next_seq(c);
+	m.about = service_about(&o);
 	m.members = (struct wire_addr_list){ .v = members.v, .n = members.n };
 	/* The agent has to respond before this command times out. */
 	m.wait_ms = xosctl.timeout_ms / 3 * 2;
@@ -241,34 +191,40 @@ static int vnode_create_cmd(struct args *args)
 	return created_verdict(c, err);
 }
 
-static int deploy_cmd(struct args *args)
+int service_deploy(const struct service_options *o, const char *path, bool wait)
 {
-	struct wire_deploy_create m = { .about = { .scheduler = VSCHED_SAT } };
-	struct wire_deploy_place placement = { 0 };
-	int status = take_name(args, &m.about.name);
-	const char *path = args_next(args);
-	bool wait = true, reported = false;
+	struct wire_deploy_create m = { .about = service_about(o),
+					.replicas = o->replicas,
+					.where = o->where };
 	char file[FILE_NAME_SIZE];
+	bool reported = false;
 	struct client *c;
 	struct buf b;
+	int status = vnode_open_patient(&c) ?: vnode_stage(m.about.name, path, file);
 
-	if (status == EXIT_OK && (!path || !*path))
-		return fail(EXIT_SYNTAX, "a service file is expected");
-	status = status ?: take_about(args, &m.about, NULL, &placement, &wait);
-	status = status ?: vnode_open_patient(&c);
-	status = status ?: vnode_stage(m.about.name, path, file);
 	if (status != EXIT_OK)
 		return status;
 	m.seq = client_next_seq(c);
 	m.about.path = bytes_str(file);
-	m.replicas = placement.replicas;
-	m.where = placement.where;
 	m.wait_ms = wait ? c->timeout_ms / 3 : 0;
 	b = agent_buffer();
 	if (wire_deploy_create_encode(&m, &b))
 		return fail(EXIT_SYNTAX, "an argument is too long");
 	status = created_verdict(c, client_call(c, buf_bytes(&b), created_item, &reported));
 	return status == EXIT_OK && wait ? vnode_show_one(m.about.name) : status;
+}
+
+static int deploy_cmd(struct args *args)
+{
+	struct bytes name = { 0 };
+	int status = take_name(args, &name);
+	struct service_options o = service_defaults(name);
+	const char *path = args_next(args);
+	bool wait = true;
+
+	if (status == EXIT_OK && (!path || !*path))
+		return fail(EXIT_SYNTAX, "a service file is expected");
+	return status ?: take_options(args, &o, NULL, &wait) ?: service_deploy(&o, path, wait);
 }
 
 static int place_cmd(struct args *args)
@@ -416,7 +372,8 @@ static int switch_cmd(struct args *args, bool policy)
 	int status = take_name(args, &name);
 
 	if (status == EXIT_OK)
-		status = policy ? take_policy(args, &value) : take_scheduler(args, &value);
+		status = policy ? service_take_policy(args, &value) :
+				  service_take_scheduler(args, &value);
 	if (status == EXIT_OK)
 		status = args_end(args);
 	if (status != EXIT_OK)
@@ -435,7 +392,7 @@ static int entropy_cmd(struct args *args)
 	int status = take_name(args, &name);
 
 	if (status == EXIT_OK)
-		status = take_entropy(args, &fresh);
+		status = service_take_entropy(args, &fresh);
 	if (status == EXIT_OK)
 		status = args_end(args);
 	if (status != EXIT_OK)
@@ -651,17 +608,13 @@ static int restore_cmd(struct args *args)
 static const struct command vnode_commands[] = {
 	{ "show", "[ NAME | all ]",
 	  "show the replicas here, or one or all virtual nodes of the grid", vnode_show },
-	{ "deploy",
-	  "NAME FILE [ replicas N ] [ where QUERY ] [ config TEXT ] [ policy POLICY ]"
-	  " [ scheduler SCHEDULER ] [ entropy fixed|fresh ] [ time-max MS ] [ memory-max MIB ] [ nowait ]",
+	{ "deploy", "NAME FILE" SERVICE_PLACEMENT_WORDS(WORD_USAGE) SERVICE_USAGE,
 	  "run a service on machines that the grid selects and replaces", deploy_cmd },
-	{ "run",
-	  "NAME data DIRECTORY [ from DIRECTORY ] port PORT [ replicas N ] [ where QUERY ] " PROGRAM_USAGE
-	  " -- COMMAND...",
-	  "run an unmodified program with a replicated directory", program_run_cmd },
+	{ "run", PROGRAM_RUN_USAGE, "run an unmodified program with a replicated directory",
+	  program_run_cmd },
 	{ "status", "NAME [ here ]", "show where and how a program runs", program_status_cmd },
 	{ "logs", "NAME [ follow ] [ here ]", "print its latest output", program_logs_cmd },
-	{ "restart", "NAME [ data DIRECTORY ] [ port PORT ] " PROGRAM_USAGE " [ -- COMMAND... ]",
+	{ "restart", PROGRAM_RESTART_USAGE,
 	  "restart it, optionally with other options or another command", program_restart_cmd },
 	{ "grow", "NAME SIZE", "enlarge its volume, which restarts it", program_grow_cmd },
 	{ "move", "NAME [ to NODE ]", "stop it and start it at another replica", program_move_cmd },
@@ -669,10 +622,7 @@ static const struct command vnode_commands[] = {
 	  program_export_cmd },
 	{ "place", "NAME [ replicas N ] [ where QUERY ] [ nowait ]",
 	  "change the number of its replicas, or the query for their machines", place_cmd },
-	{ "create",
-	  "NAME service FILE [ config TEXT ] [ policy POLICY ] [ scheduler SCHEDULER ]"
-	  " [ entropy fixed|fresh ] [ time-max MS ] [ memory-max MIB ] [ nowait ]"
-	  " { members NODE... | vip ADDRESS }",
+	{ "create", "NAME service FILE" SERVICE_USAGE " { members NODE... | vip ADDRESS }",
 	  "create one with a replica at each address, and wait for its service", vnode_create_cmd },
 	{ "check", "FILE [ requests FILE ] [ config TEXT ] [ host PROGRAM ]",
 	  "run a service on local hosts and report whether it is deterministic", vnode_check_cmd },

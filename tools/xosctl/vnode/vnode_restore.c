@@ -154,7 +154,7 @@ static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 static void pass_on(struct args *from, struct args *to)
 {
 	static const char usage[] =
-		"data DIRECTORY port PORT replicas N where QUERY " PROGRAM_USAGE;
+		"data DIRECTORY port PORT replicas N where QUERY" PROGRAM_WORDS(WORD_USAGE);
 	int n = strcmp(*from->argv, "--") ? 1 + (usage_value(usage, *from->argv) != USAGE_NONE) :
 					    from->argc;
 

@@ -225,7 +225,8 @@ void gateway_disconnect(struct gateway *g)
 static int listen_directly(struct gateway *g, struct xos_addr *addr)
 {
 	const struct vnoded_config *config = &g->program->d->config;
-	uint64_t port = g->program->spec.listen + config->program_port_offset;
+	uint16_t wanted = g->program->spec.listen;
+	uint64_t port = wanted ? wanted + config->program_port_offset : 0;
 	int err = port > UINT16_MAX ? -ERANGE : xos_addr_parse(config->program_listen, 0, addr);
 
 	addr->port = (uint16_t)port;
@@ -235,7 +236,7 @@ static int listen_directly(struct gateway *g, struct xos_addr *addr)
 		listener_close(&g->vip.listener);
 	g->addr = *addr;
 	listener_close(&g->listener);
-	g->listen_error = err ?: listener_move(&g->listener, false, addr);
+	g->listen_error = err || !port ? err : listener_move(&g->listener, false, addr);
 	return g->listen_error;
 }
 

@@ -1,0 +1,140 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# The grid file on one machine: settings, users, vips, the backup schedule, secrets and the history.
+
+. "$(dirname "$0")/lib/machines.sh"
+
+grid_built
+machine_init 1 replicas 1
+wait_until 120 on 1 key put probe 1 || bail "the grid does not serve"
+cd "$XOS_TMP" || exit
+
+x() { on 1 "$@"; }
+# No handoffd runs, so no vip serves.
+apply() { x apply "$@" nowait; }
+latest() { x -j history last 1 | jq -r ".[0] | $1"; }
+differs() { x diff "$@"; echo "status $?"; }
+refused() { # pattern, file
+	printf '%b\n' "$2" >bad.yaml
+	run_fail_with "$1" "refused: $1" apply bad.yaml
+}
+
+mkdir site
+x user add old read old: out site/old >/dev/null
+cat >site/grid.yaml <<EOF
+x-reader: &reader {read: [no, 1.10, 022, "80:80"], call: db}
+settings:
+  grid: {rebuild-seconds: 600}
+  tls.name: [a.example, b.example]
+users:
+  shop: {write: ["shop:", "a b", 'star\x2a'], items: {"shop:": 1000}, account: 4321}
+  report:
+    <<: *reader
+    call: [all]
+acl:
+  "@client": {none: yes}
+vips:
+  192.0.2.80:
+    force: yes
+    machines: [m1, m2]
+    port:
+      443: {server: "127.0.0.1:8080", certificate: old/certificate.pem, key: old/key.pem, option: {timeout: 80}}
+      25:
+backup: {where: cores > 0, every: 1d, keep: 14, dir: $XOS_TMP/backups}
+EOF
+x export >empty.yaml
+before=$(latest .version)
+matches "$(differs site/grid.yaml)" '\+ setting grid.rebuild-seconds.*\+ vip 192.0.2.80.*status 5$' "diff lists the changes"
+
+good='settings: {grid.rebuild-seconds: 5}\nusers:\n  good: {all: yes}\n'
+refused "yaml:4: .*'wirte'.*'write'" "$good  b: {wirte: x}"
+refused "yaml:4: 'good' is given twice" "$good  good: {}"
+refused "yaml:4: .*'vip'.*'vips'" "${good}vip: {}"
+refused 'yaml:5: write: the value is missing' "$good  b:\n    write:"
+refused 'yaml:4: .*tab' "$good\tb: {}"
+refused 'yaml:4: .*typographic' "$good  b: {read: \xe2\x80\x9cx\xe2\x80\x9d}"
+refused 'yaml:4: tags' "$good  b: {read: !secret x}"
+refused 'yaml:5: a second document' "$good---\nusers: {}"
+refused 'yaml:4: .*cannot be a vip' "${good}vips: {127.0.0.9: {port: 80}}"
+refused 'yaml:4: .*has none for port' "${good}vips: {192.0.2.9: {port: 443, certificate: stored}}"
+refused 'yaml:4: .*keep' "${good}backup: {keep: 0}"
+refused 'yaml:3: redis.port' 'settings:\n  tls.name: a\n  redis.port: many'
+refused 'redis.tls-port is given twice' 'settings: {redis.tls-port: 1, redis: {tls_port: 2}}'
+refused 'is empty' '# nothing'
+refused 'too deeply' "$(printf '[%.0s' {1..99})"
+refused 'no anchor' 'users: &a {b: *a}'
+refused 'too large' "x-0: &a x\n$(printf 'x-%d: &a [*a, *a, *a, *a]\\n' {1..30})"
+is "$(x export)" "$(cat empty.yaml)" "neither diff nor a refused file changes anything"
+
+SUDO_USER=operator holds "the file is applied" apply site/grid.yaml
+first=$(latest .version)
+is "$(x -j history | jq -r ".[] | select(.version > $before) | [.person, .machine, .command] | join(\" \")")" \
+	"operator m1 apply" "as one version, with the person behind sudo"
+is "$(x -j acl show report | jq -r '[.[].prefix] | sort | join(" ")')" "022 1.10 80:80 no" "values mean what was typed"
+is "$(x config get tls.name)" a.example,b.example "the commands see its settings"
+matches "$(x user renew shop out shop)" password "a new user gets its credentials from renew"
+
+unchanged=$(latest .version)
+is "$(apply site/grid.yaml)" "No changes." "the second time nothing changes"
+x config set grid.rebuild-seconds 600 >/dev/null
+x user set report read 80:80 read no read 1.10 read 022 call '\x61ll'
+x vip change 192.0.2.80 machines m1,m2 force nowait
+x backup schedule every 24h >/dev/null 2>&1
+is "$(latest .version)" "$unchanged" "nor do commands that repeat it"
+x export >first.yaml
+is "$(differs first.yaml prune)" "status 0" "an export equals the grid"
+is "$(x -j export | differs - prune)" "status 0" "also as JSON"
+is "$(sed '1s/^/\xef\xbb\xbf/; s/$/\r/' first.yaml | differs - prune)" "status 0" "with CRLF and a byte order mark"
+is "$(iconv -t UTF-16 first.yaml | differs - prune)" "status 0" "and as UTF-16"
+
+x config set grid.rebuild-seconds 900 redis.maxmemory 10M >/dev/null
+matches "$(x history last 1)" 'on m1: config set.*600 -> 900' "the history has the previous value"
+x acl add report write extra
+x user map report 4322
+x user add later none out later >/dev/null
+x vip add 192.0.2.81 port 80 force nowait
+x backup schedule off >/dev/null
+x export version "$first" >earlier.yaml
+is "$(grep -v '^#' earlier.yaml)" "$(cat first.yaml)" "an earlier version is exported as it was"
+holds "it is applied" apply earlier.yaml
+matches "$(x export)" 'maxmemory.*later.*192.0.2.81' "what it lacks is left alone"
+holds "until it is pruned" apply earlier.yaml prune
+is "$(x export)" "$(cat first.yaml)" "which completes the rollback"
+run_fail_with 'has the versions' "an unknown version is refused" x export version 999999
+
+is "$(x secret set db <<<first-value)" "secret db added" "a secret is set"
+is "$(printf 'first-value\r\n' | x secret set db)" "secret db unchanged" "without its line end"
+run_fail_with 'is empty' "an empty one is refused" x secret set db </dev/null
+is "$({
+	x secret set db <<<second-value
+	x secret set db third-value
+	x secret list && x history && x export && cat "$g/1/xosd.log"
+} 2>&1 | grep -cE '(first|second|third)-value|PRIVATE KEY')" 0 "no secret or key is printed"
+is "$(x secret delete db)$(x secret list)" "secret db removed" "a secret is deleted"
+
+many() { # value
+	printf 'settings: {grid.rebuild-seconds: %d}\nusers:\n' "$1"
+	printf "  user%d: {write: $1, call: $(printf '%0120d' "$1")}\n" {1..600}
+}
+many 111 >a.yaml
+many 222 >b.yaml
+apply a.yaml >a.out 2>&1 &
+holds "a file with 1800 entries is applied" apply b.yaml
+holds "and another one at the same time" wait $!
+is "$({ differs a.yaml; differs b.yaml; } | grep -c 'status 0')" 1 "they do not mix"
+
+# This command stops with the lock, because its output is not read.
+many 333 >c.yaml
+mkfifo output
+exec 5<>output
+XOS_RUN_DIR=$g/1/run spawn xosctl apply c.yaml >output
+holder=$!
+read -rt 60 _ <&5
+many 444 | apply - >waiter.out 2>&1 &
+waiter=$!
+run_ok "a second command waits for the first" wait_until 60 grep -q "Waiting.*process $holder" waiter.out
+stop $holder KILL
+holds "and continues when that is killed" wait $waiter
+is "$(many 444 | differs -)" "status 0" "with all of its file"
+done_testing

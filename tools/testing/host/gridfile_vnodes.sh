@@ -1,0 +1,75 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Services, programs and their secrets in the grid file.
+# shellcheck disable=SC2016 # expanded by the program
+
+. "$(dirname "$0")/lib/grid.sh"
+. "$(dirname "$0")/lib/program.sh"
+
+[ "$(ip -o link show up | wc -l)" = 1 ] || skip_all "run it with tools/testing/isolated"
+addr=$(grid up 3 --vnodes | jq -r '.nodes[0].vnode | split(":")[0]')
+wait_until 120 ctl 0 key put probe 1
+wait_until 60 vnodeds_found 0 3
+install -m 644 "$top/tools/testing/host/lib/program_shell.py" shell.py
+inside() { /usr/bin/python3 -IS shell.py "$addr" 900 "$1" </dev/null; }
+edited() { sed "$2" site/grid.yaml >site/edited.yaml && ctl 0 "$1" site/edited.yaml; } # command, script
+
+mkdir -p site/initial
+echo hello >site/initial/greeting
+cp "$top/build/release/lib/vn-counter.so" site/sum.so
+cat >site/grid.yaml <<EOF
+services:
+  sum: {service: sum.so, replicas: 2}
+programs:
+  app:
+    command: [/usr/bin/python3, -IS, $XOS_TMP/shell.py, serve, 80]
+    data: $XOS_TMP/srv/app
+    from: initial
+    size: 32M
+    port: 80
+    env: {MODE: 022, TEXT: "a: \"b\"\n", PASSWORD: {secret: db}}
+EOF
+run_fail_with "yaml:4: there is no secret 'db'" "a missing secret is named" ctl 0 apply site/grid.yaml
+ctl 1 secret set db <<<first-value >/dev/null
+run_fail_with 'absent: No such file' "so is a missing directory" edited apply s/initial/absent/
+prints_nothing "before anything is created" ctl 0 vnode show all
+run_fail_with 'program app: .*cannot execute' "a program that does not start is an error" edited apply s/python3/absent/
+holds "the corrected file completes the work" ctl 0 apply site/grid.yaml
+prints_nothing "without 'listen', no port is open" ss -Hltn 'sport < 1024'
+matches "$(edited apply '$a\    listen: 900')" 'app \(restarts\).*listen: off -> 900' "a change names its restart"
+is "$(inside 'echo $MODE $PASSWORD $(cat greeting); echo kept >note')" "022 first-value hello" \
+	"the program has its variables, its secret and its files"
+first=$(ctl 2 -j history last 1 | jq '.[0].version')
+rm -r site/initial
+is "$(ctl 2 apply site/grid.yaml)" "No changes." "omitting 'listen' changes nothing, and 'from' is not needed again"
+ctl 1 export >first.yaml
+is "$(ctl 2 apply - prune <first.yaml)" "No changes." "an export equals the grid"
+
+matches "$(ctl 2 secret set db <<<second-value)" 'app restarted' "a new secret restarts the program"
+is "$(inside 'echo $PASSWORD')" second-value "with its value"
+run_fail_with 'uses this secret' "it cannot be deleted" ctl 0 secret delete db
+is "$({ ctl 0 history && ctl 0 export && ctl 0 vnode status app; } | grep -c second-value)" 0 "and is not shown"
+
+run_fail_with 'previous command' "a change that fails is undone" edited apply s/python3/absent/
+matches "$(ctl 1 history last 1)" 'absent.* -> /usr/bin/python3' "also in the history"
+run_fail_with 'are fixed' "an option that cannot change is refused" edited apply 's/replicas: 2/config: x/'
+
+ctl 1 vnode restart app env MODE=077 >/dev/null
+matches "$(ctl 0 history last 1)" 'vnode restart.*env MODE: 022 -> 077' "commands are in the history of every machine"
+echo >>site/sum.so
+holds "a service gets a new file, policy and placement" edited apply '/^programs/,$d; s/replicas: 2/replicas: 3, policy: hot/'
+matches "$(ctl 0 vnode show sum)" "$(sha256sum <site/sum.so | cut -c1-64).*policy hot.*voters 3" "and has them"
+echo >>site/sum.so
+run_fail_with 'untried: yes' "an upgrade without a trial is refused" edited diff 's/replicas: 2/policy: hot/'
+holds "unless the file allows it" edited apply '/^programs/,$d; s/replicas: 2/policy: hot, untried: yes/'
+holds "a repeated placement returns" ctl 0 vnode place sum replicas 3
+ctl 2 export version "$first" | sed '/ service: /a\    untried: yes' >earlier.yaml
+holds "an earlier version is applied" ctl 0 apply earlier.yaml
+is "$(ctl 1 export)" "$(cat first.yaml)" "and restores both definitions"
+
+matches "$(ctl 0 apply - prune <<<'{}')" 'app holds data.*sum holds data' "prune names what it keeps"
+is "$(inside 'cat note')" kept "and the data is there"
+ctl 0 vnode delete app
+holds "the program is deleted by its command" wait_until 60 volumes_released
+done_testing

@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* apply and diff. */
+#include <grid/desired/history.h>
+
+#include "cmd/acl.h"
+#include "cmd/cmd.h"
+#include "config/catalog.h"
+#include "config/machines.h"
+#include "confirm.h"
+#include "desired.h"
+#include "failure.h"
+#include "lock.h"
+#include "record.h"
+#include "stream.h"
+#include "vnodes.h"
+
+/* Exit status of "diff". */
+#define EXIT_DIFFERS 5
+
+struct job {
+	struct doc file;
+	bool prune;
+	bool nowait;
+	struct plan plan;
+	struct apply_lock lock;
+	uint64_t version;
+};
+
+static int begin(struct args *args, bool applies, struct job *j)
+{
+	const char *path = NULL;
+
+	while (args->argc) {
+		if (args_match(args, "prune"))
+			j->prune = true;
+		else if (applies && args_match(args, "nowait"))
+			j->nowait = true;
+		else if (path)
+			return args_end(args);
+		else
+			path = args_next(args);
+	}
+	if (!path)
+		return fail(EXIT_SYNTAX, "a file is expected, or '-' for standard input");
+	return doc_read(path, &j->file) ?: plan_make(&j->file, j->prune, &j->plan);
+}
+
+static bool has_changes(const struct plan *p, bool removals)
+{
+	for (uint32_t i = 0; i < p->n; i++) {
+		if (p->v[i].changes && !(removals && p->v[i].after))
+			return true;
+	}
+	return false;
+}
+
+static void print_plan(const struct plan *p)
+{
+	print_bool(PRINT_JSON, "changed", NULL, has_changes(p, false));
+	print_open_array("changes");
+	for (uint32_t i = 0; i < p->n; i++) {
+		const struct step *s = &p->v[i];
+
+		if (s->changes)
+			change_print_effect(s->kind, s->name, s->before, s->after, s->effect);
+	}
+	print_close_array();
+	print_open_array("kept");
+	for (uint32_t i = 0; i < p->kept.n; i++)
+		print_string(PRINT_ANY, NULL,
+			     "%s holds data and is not pruned; see \"xosctl vnode delete\".\n",
+			     p->kept.v[i].value);
+	print_close_array();
+}
+
+static int diff(struct args *args)
+{
+	struct job j = { .prune = false };
+	int status = begin(args, false, &j);
+
+	if (status != EXIT_OK)
+		return status;
+	print_open_object(NULL);
+	print_plan(&j.plan);
+	print_close_object();
+	return has_changes(&j.plan, false) ? EXIT_DIFFERS : EXIT_OK;
+}
+
+/* The plan stays valid if taking the lock was the only update since it was made. */
+static int take_lock(struct job *j)
+{
+	const struct desired_state *seen = j->plan.state;
+	uint64_t version = 0;
+	int status;
+
+	if (!has_changes(&j->plan, false) && !lock_is_taken(seen))
+		return EXIT_OK;
+	status = lock_take(&j->lock, &version);
+	if (status != EXIT_OK || (version == seen->version + 1 && !lock_is_taken(seen)))
+		return status;
+	return plan_make(&j->file, j->prune, &j->plan);
+}
+
+/* With @kind NULL, note the steps of all kinds. */
+static void note_steps(const struct plan *p, const char *kind)
+{
+	record_clear();
+	for (const struct step *s = p->v; s < p->v + p->n; s++) {
+		if (s->type == STEP_NOTED && (!kind || !strcmp(s->kind, kind)))
+			history_note(s->kind, s->name, s->before, s->after);
+	}
+}
+
+/* The rules come first, so that a new account never has the default permissions. */
+static int store(struct job *j)
+{
+	const struct changes rules = plan_changes(&j->plan, RULES_KIND),
+			     c = plan_changes(&j->plan, NULL);
+	int status = lock_check(&j->lock) ?: acl_lines_store(rules.v, rules.n);
+
+	if (status != EXIT_OK)
+		return status;
+	note_steps(&j->plan, NULL);
+	failure_options.context = rules.n ? "after changing the permissions" : NULL;
+	status = desired_write(c.v, c.n, &j->version);
+	failure_options.context = NULL;
+	if (status != EXIT_OK)
+		note_steps(&j->plan, RULES_KIND);
+	return status;
+}
+
+/* The history lists this step as done. Correct it by what the grid has now. */
+static void note_outcome(const struct step *s)
+{
+	const struct desired_state *state;
+	struct deployed now;
+
+	failure_options.quiet = true;
+	if (!strcmp(s->kind, REPLICAS_KIND) || desired_read_latest(&state) ||
+	    deployed_read(state, s->name, &now))
+		history_note(s->kind, s->name, s->after, s->before);
+	else
+		history_note(s->kind, s->name, s->after, now.kind ? &now.value : NULL);
+	failure_options.quiet = false;
+}
+
+static int call(int (*fn)(const struct step *s), const struct step *s)
+{
+	int status;
+
+	failure_options.context = scratch_printf("%s %s", history_label(s->kind), s->name);
+	print_mute(true);
+	status = fn(s);
+	print_mute(false);
+	failure_options.context = NULL;
+	return status;
+}
+
+/* Later programs may depend on earlier ones, so the first failure ends the run. */
+static int run_steps(struct job *j, int status)
+{
+	for (const struct step *s = j->plan.v; s < j->plan.v + j->plan.n; s++) {
+		if (!s->changes || !s->run)
+			continue;
+		if (status == EXIT_OK)
+			status = lock_check(&j->lock) ?: call(s->run, s);
+		else if (!print_options.json)
+			fprintf(stderr, "Skipped: %s %s.\n", history_label(s->kind), s->name);
+		if (status != EXIT_OK && s->type == STEP_NOTED)
+			note_outcome(s);
+	}
+	if (status != EXIT_OK && !print_options.json)
+		fputs("The other changes are in force. Correct the cause, and apply the file again.\n",
+		      stderr);
+	return status;
+}
+
+static int carry_out(struct job *j)
+{
+	const struct changes settings = plan_changes(&j->plan, SETTING_KIND);
+	int status = stream_flush_stdout();
+
+	if (status == EXIT_OK && j->prune && has_changes(&j->plan, true))
+		status = confirm("This removes the entries that are marked with '-'.");
+	status = status ?: store(j);
+	if (status != EXIT_OK)
+		return status;
+	status = desired_await(j->version);
+	if (status == EXIT_OK && settings.n)
+		status = config_machines_warn(settings.v, settings.n);
+	return run_steps(j, status);
+}
+
+static int apply(struct args *args)
+{
+	struct job j = { .prune = false };
+	int status = begin(args, true, &j) ?: take_lock(&j);
+
+	if (status == EXIT_OK && !print_options.json)
+		print_plan(&j.plan);
+	if (status == EXIT_OK && has_changes(&j.plan, false))
+		status = carry_out(&j);
+	lock_release(&j.lock);
+	for (uint32_t i = 0; i < j.plan.n && status == EXIT_OK && !j.nowait; i++) {
+		if (j.plan.v[i].await)
+			status = call(j.plan.v[i].await, &j.plan.v[i]);
+	}
+	if (status != EXIT_OK)
+		return status;
+	print_open_object(NULL);
+	if (print_options.json)
+		print_plan(&j.plan);
+	if (j.version)
+		print_uint(PRINT_ANY, "version", "Applied as version %s.\n", j.version);
+	else
+		print_text("No changes.\n");
+	print_close_object();
+	return EXIT_OK;
+}
+
+static const struct command apply_commands[] = {
+	{ "", "FILE [ prune ] [ nowait ]",
+	  "make the grid agree with a YAML file; 'prune' removes what it lacks, except for data",
+	  apply },
+	{ 0 },
+};
+
+const struct object object_apply = {
+	.name = "apply",
+	.help = "make the grid agree with a file",
+	.commands = apply_commands,
+	.direct = true,
+	.exact = true,
+};
+
+static const struct command diff_commands[] = {
+	{ "", "FILE [ prune ]",
+	  "show what apply would change; the exit status is 5 if there is anything", diff },
+	{ 0 },
+};
+
+const struct object object_diff = {
+	.name = "diff",
+	.help = "compare a file with the grid",
+	.commands = diff_commands,
+	.direct = true,
+	.exact = true,
+};

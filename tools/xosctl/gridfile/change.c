@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "change.h"
+
+#include <grid/desired/history.h>
+#include <grid/users/entries.h>
+
+#include "backup/scheduled.h"
+#include "config/catalog.h"
+#include "plan.h"
+#include "vip/grid.h"
+
+static void describe_text(struct bytes value, struct fields *out)
+{
+	fields_add(out, "value", scratch_text(value));
+}
+
+static const struct {
+	const char *kind;
+	void (*describe)(struct bytes value, struct fields *out);
+} kinds[] = {
+	{ SETTING_KIND, describe_text },
+	{ REPLICAS_KIND, describe_text },
+	{ DESIRED_ISSUERS, describe_text },
+	{ DESIRED_USER, describe_user },
+	{ DESIRED_CREDENTIAL, describe_credential },
+	{ RULES_KIND, describe_rules },
+	{ VIP_KIND, describe_vip },
+	{ PROGRAM_KIND, fields_decode },
+	{ SERVICE_KIND, fields_decode },
+	{ BACKUP_SCHEDULE_KIND, describe_schedule },
+};
+
+bool change_describe(const char *kind, struct bytes value, struct fields *out)
+{
+	for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++) {
+		if (!strcmp(kind, kinds[i].kind)) {
+			kinds[i].describe(value, out);
+			return true;
+		}
+	}
+	return false;
+}
+
+bool change_differs(const char *kind, const struct bytes *before, const struct bytes *after)
+{
+	struct fields a = { .n = 0 }, b = { .n = 0 };
+
+	if (!before || !after)
+		return before || after;
+	if (bytes_eq(*before, *after))
+		return false;
+	return !change_describe(kind, *before, &a) || !change_describe(kind, *after, &b) ||
+	       !bytes_eq(fields_encode(&a), fields_encode(&b));
+}
+
+/* Return: the values of @key as one text, or NULL if it has none. */
+static const char *values_of(const struct fields *f, const char *key)
+{
+	const char *all = NULL;
+
+	for (uint32_t i = 0; i < f->n; i++) {
+		const char *value = f->v[i].value;
+
+		if (strcmp(f->v[i].key, key) != 0)
+			continue;
+		if (!*value || (strchr(key, *FIELD_LIST) && strchr(value, ' ')))
+			value = scratch_printf("'%s'", value);
+		all = all ? scratch_printf("%s %s", all, value) : value;
+	}
+	return all;
+}
+
+static void print_option(const char *key, const char *before, const char *after, bool both)
+{
+	char *words = scratch_text(bytes_of(key, strcspn(key, FIELD_LIST FIELD_EMPTY)));
+
+	if (before && after && !strcmp(before, after))
+		return;
+	for (char *c = words; (c = strchr(c, *FIELD_NEST));)
+		*c = ' ';
+	print_break();
+	print_open_object(NULL);
+	print_bytes(PRINT_ANY, "option", "%s: ", bytes_str(words));
+	if (before)
+		print_bytes(PRINT_ANY, "before", "%s", bytes_str(before));
+	if (both)
+		print_text("%s -> %s", before ? "" : "(not set)", after ? "" : "(not set)");
+	if (after)
+		print_bytes(PRINT_ANY, "after", "%s", bytes_str(after));
+	print_close_object();
+}
+
+void change_print_effect(const char *kind, const char *name, const struct bytes *before,
+			 const struct bytes *after, const char *effect)
+{
+	struct fields was = { .n = 0 }, is = { .n = 0 };
+	struct name_set shown = { .n = 0 };
+
+	if (before)
+		change_describe(kind, *before, &was);
+	if (after)
+		change_describe(kind, *after, &is);
+	if (!strcmp(kind, DESIRED_CREDENTIAL) && !was.n && !is.n)
+		return;
+	print_open_object(NULL);
+	print_string(PRINT_JSON, "action", NULL, history_verb(before, after));
+	print_text("%c", "+-~"[before ? 1 + !!after : 0]);
+	print_string(PRINT_ANY, "kind", " %s", history_label(kind));
+	print_bytes(PRINT_ANY, "name", " %s", bytes_str(name));
+	if (effect)
+		print_color_string(PRINT_ANY, COLOR_WARN, "effect", " (%s)", effect);
+	print_open_array("options");
+	for (uint32_t i = 0; i < is.n + was.n; i++) {
+		const char *key = i < is.n ? is.v[i].key : was.v[i - is.n].key;
+
+		if (name_set_add(&shown, key))
+			print_option(key, values_of(&was, key), values_of(&is, key),
+				     before && after);
+	}
+	print_close_array();
+	print_close_object();
+	print_nl();
+}
+
+void change_print(const char *kind, const char *name, const struct bytes *before,
+		  const struct bytes *after)
+{
+	change_print_effect(kind, name, before, after, NULL);
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Changes in the words of the commands. A value is NULL if the entry is absent. */
+#ifndef _XOS_XOSCTL_GRIDFILE_CHANGE_H
+#define _XOS_XOSCTL_GRIDFILE_CHANGE_H
+
+#include "words.h"
+
+/* Kinds for what is stored outside the desired state. They occur only in plans and in the history. */
+/* By name: the lines of its access rules. */
+#define RULES_KIND    "permissions"
+/* The replica count as text. */
+#define REPLICAS_KIND "replicas"
+/* By name: encoded fields; empty if they could not be read. */
+#define PROGRAM_KIND  "program"
+#define SERVICE_KIND  "service"
+
+/* Append the options of an entry. Return: false if its kind has none that may be shown. */
+bool change_describe(const char *kind, struct bytes value, struct fields *out);
+bool change_differs(const char *kind, const struct bytes *before, const struct bytes *after);
+/* Print lines of text, or one JSON object. @effect may be NULL. */
+void change_print_effect(const char *kind, const char *name, const struct bytes *before,
+			 const struct bytes *after, const char *effect);
+void change_print(const char *kind, const char *name, const struct bytes *before,
+		  const struct bytes *after);
+
+#endif

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "plan.h"
+
+#include <stdarg.h>
+
+#include <common/base/suggest.h>
+
+#include "desired.h"
+#include "failure.h"
+
+const struct section *const sections[] = {
+	&section_settings, &section_users,    &section_acl,    &section_vips,
+	&section_services, &section_programs, &section_backup, NULL,
+};
+
+int plan_name(struct plan *p, const char *kind, const char *name)
+{
+	if (name_set_add(&p->named, scratch_printf("%s %s", kind, name)))
+		return EXIT_OK;
+	return fail(EXIT_SYNTAX, "%s %s is given twice", kind, name);
+}
+
+bool plan_prunes(struct plan *p, const char *kind, const char *name)
+{
+	return p->prune && name_set_add(&p->named, scratch_printf("%s %s", kind, name));
+}
+
+static const struct bytes *retain(const struct bytes *value)
+{
+	struct bytes *copy = value ? scratch_alloc(sizeof(*copy)) : NULL;
+
+	if (copy)
+		*copy = scratch_copy(*value);
+	return copy;
+}
+
+struct step *plan_add(struct plan *p, enum step_type type, const char *kind, const char *name,
+		      const struct bytes *before, const struct bytes *after)
+{
+	struct step *s = SCRATCH_PUSH(p);
+
+	*s = (struct step){ .type = type,
+			    .kind = kind,
+			    .name = scratch_text(bytes_str(name)),
+			    .before = retain(before),
+			    .after = retain(after),
+			    .changes = change_differs(kind, before, after) };
+	return s;
+}
+
+struct step *plan_store(struct plan *p, const char *kind, const char *name,
+			const struct bytes *value)
+{
+	const struct desired_entry *e = desired_find(p->state, kind, name);
+
+	return plan_add(p, STEP_STORED, kind, name, e ? &e->value : NULL, value);
+}
+
+struct changes plan_changes(const struct plan *p, const char *kind)
+{
+	struct changes c = { .v = scratch_alloc(p->n * sizeof(*c.v)) };
+
+	for (uint32_t i = 0; i < p->n; i++) {
+		const struct step *s = &p->v[i];
+		const struct desired_entry *e;
+
+		if (!s->changes || (kind ? strcmp(s->kind, kind) != 0 : s->type != STEP_STORED))
+			continue;
+		e = desired_find(p->state, s->kind, s->name);
+		c.v[c.n++] = (struct desired_change){ .kind = s->kind,
+						      .name = s->name,
+						      .value = s->after ? *s->after : bytes_str(""),
+						      .remove = !s->after,
+						      .touch = true,
+						      .conditional = true,
+						      .expected = e ? e->version : 0 };
+	}
+	return c;
+}
+
+int changes_preview(const struct desired_state *s, struct changes c,
+		    const struct desired_state **out)
+{
+	struct desired_state *next;
+	int err = c.n ? desired_state_apply(s, c.v, c.n, 1, &next) : 0;
+
+	*out = err || !c.n ? s : scratch_adopt(next);
+	if (err == -E2BIG)
+		return fail(EXIT_REFUSED, "the grid's desired state would exceed %lu MiB",
+			    DESIRED_STATE_MAX >> 20);
+	return err ? fail(EXIT_REFUSED, "cannot combine the changes: %s", strerror(-err)) : EXIT_OK;
+}
+
+int step_command(const struct object *object, const char *command, ...)
+{
+	const struct command *c = object->commands;
+	struct {
+		char **v;
+		uint32_t n;
+	} words = { .n = 0 };
+	va_list args;
+
+	va_start(args, command);
+	for (const char *word; (word = va_arg(args, const char *));)
+		*SCRATCH_PUSH(&words) = scratch_text(bytes_str(word));
+	va_end(args);
+	while (strcmp(c->name, command) != 0)
+		c++;
+	return c->run(&(struct args){ (int)words.n, words.v });
+}
+
+/* Keys that begin with "x-" are a place for anchors. */
+static int check_section(const struct doc *t)
+{
+	struct suggestion nearest = { .typed = t->key };
+
+	for (const struct section *const *s = sections; *s; s++) {
+		if (!strcmp(t->key, (*s)->name))
+			return EXIT_OK;
+		suggest_offer(&nearest, (*s)->name);
+	}
+	return strncmp(t->key, "x-", 2) ? doc_unknown(t, nearest.best) : EXIT_OK;
+}
+
+int plan_make(const struct doc *file, bool prune, struct plan *out)
+{
+	const struct doc absent = { .file = file->file, .line = file->line };
+	int status = doc_need_map(file);
+	const struct desired_state *next;
+	uint32_t changes = 0;
+
+	*out = (struct plan){ .prune = prune };
+	doc_for_each(t, file)
+		status = status ?: check_section(t);
+	failure_options.context = NULL;
+	status = status ?: desired_read_latest(&out->state);
+	for (const struct section *const *s = sections; *s && status == EXIT_OK; s++) {
+		const struct doc *t = doc_find(file, (*s)->name) ?: &absent;
+
+		status = doc_need_map(t) ?: (*s)->plan(out, t);
+	}
+	failure_options.context = NULL;
+	for (uint32_t i = 0; i < out->n; i++)
+		changes += out->v[i].changes;
+	if (status == EXIT_OK && changes > DESIRED_UPDATE_MAX)
+		return fail(
+			EXIT_REFUSED,
+			"the file changes %u entries, and the limit is %d; apply a part of it first",
+			changes, DESIRED_UPDATE_MAX);
+	return status ?: changes_preview(out->state, plan_changes(out, NULL), &next);
+}

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The differences between a grid file and the grid. Making a plan checks the file and changes
+ * nothing. Functions that return int report their error and return an exit status.
+ */
+#ifndef _XOS_XOSCTL_GRIDFILE_PLAN_H
+#define _XOS_XOSCTL_GRIDFILE_PLAN_H
+
+#include <grid/desired/state.h>
+
+#include "change.h"
+#include "doc.h"
+
+/**
+ * enum step_type - how a step is carried out
+ * @STEP_STORED: it is part of the one update of the desired state
+ * @STEP_NOTED: it changes something else, and that update records it in the history
+ * @STEP_COMMAND: it runs a command that makes its own updates
+ */
+enum step_type { STEP_STORED, STEP_NOTED, STEP_COMMAND };
+
+/**
+ * struct step - one thing that the file names, or that is pruned
+ * @type: how it is changed
+ * @kind: of its entry
+ * @name: of its entry
+ * @before: its value, or NULL
+ * @after: the value that it gets, or NULL
+ * @changes: they differ
+ * @effect: what clients notice of the change, or NULL
+ * @run: called after the update if it @changes; may be NULL
+ * @await: waits until the thing runs, changed or not; may be NULL
+ * @ctx: for both
+ */
+struct step {
+	enum step_type type;
+	const char *kind;
+	const char *name;
+	const struct bytes *before;
+	const struct bytes *after;
+	bool changes;
+	const char *effect;
+	int (*run)(const struct step *s);
+	int (*await)(const struct step *s);
+	void *ctx;
+};
+
+/* @named: see plan_name(). @kept: what "prune" leaves because it holds data. */
+struct plan {
+	const struct desired_state *state;
+	bool prune;
+	struct name_set named;
+	struct fields kept;
+	struct step *v;
+	uint32_t n;
+};
+
+struct changes {
+	struct desired_change *v;
+	uint32_t n;
+};
+
+/**
+ * struct section - a key at the top of the file
+ * @name: the key
+ * @plan: adds its steps. If the file lacks the section, @t is empty and has no key
+ * @export: fills it from a state that also has the kinds of change.h
+ */
+struct section {
+	const char *name;
+	int (*plan)(struct plan *p, const struct doc *t);
+	void (*export)(const struct desired_state *s, struct doc *out);
+};
+
+/* In the order of their steps, and ended by NULL. */
+extern const struct section *const sections[];
+extern const struct section section_settings, section_users, section_acl, section_vips,
+	section_services, section_programs, section_backup;
+
+int plan_make(const struct doc *file, bool prune, struct plan *out);
+/* The file names this entry. Fails if it has done so before, perhaps in another spelling. */
+int plan_name(struct plan *p, const char *kind, const char *name);
+/* Once for each entry, after its section was read: is it to be removed? */
+bool plan_prunes(struct plan *p, const char *kind, const char *name);
+
+/* Both copy the name and the values. Return: the step, until the next one is added. */
+struct step *plan_add(struct plan *p, enum step_type type, const char *kind, const char *name,
+		      const struct bytes *before, const struct bytes *after);
+struct step *plan_store(struct plan *p, const char *kind, const char *name,
+			const struct bytes *value);
+
+/* The changes of one @kind so far; with NULL, the update of the desired state. */
+struct changes plan_changes(const struct plan *p, const char *kind);
+/* @s with the changes, in scratch memory. */
+int changes_preview(const struct desired_state *s, struct changes c,
+		    const struct desired_state **out);
+
+/* Run a command without its question; NULL ends the arguments. */
+__attribute__((sentinel)) int step_command(const struct object *object, const char *command, ...);
+
+/* For change_describe(). */
+void describe_user(struct bytes value, struct fields *out);
+void describe_credential(struct bytes value, struct fields *out);
+void describe_rules(struct bytes value, struct fields *out);
+void describe_vip(struct bytes value, struct fields *out);
+void describe_schedule(struct bytes value, struct fields *out);
+
+/* vips.c: wait until a member serves. */
+int vip_await_serving(const struct xos_addr *addr);
+
+#endif

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The section "programs". */
+#include "vnodes.h"
+
+#include "cmd/cmd.h"
+#include "vip/grid.h"
+
+struct program_step {
+	struct deployed old;
+	struct definition wanted;
+};
+
+/* Return: a copy with only the options that "vnode restart" takes. */
+static struct definition *without_placement(const struct definition *d)
+{
+	struct definition *copy = scratch_alloc(sizeof(*copy));
+
+	*copy = *d;
+	copy->from = copy->where = NULL;
+	copy->replicas = 0;
+	return copy;
+}
+
+static bool restarts(const struct program_step *x)
+{
+	return x->old.kind &&
+	       !bytes_eq(deployed_encode(program_words, without_placement(x->old.program)),
+			 deployed_encode(program_words, without_placement(&x->wanted)));
+}
+
+/* A volume without a definition is left by an interrupted creation. No program has written to it. */
+static int discard_unfinished(struct remote *r, const char *name)
+{
+	int status = remote_status(r);
+
+	if (status == EXIT_OK && (r->status.version || !r->status.term))
+		return fail(EXIT_REFUSED, "another command is creating it; try again");
+	return status ?: step_command(&object_vnode, "delete", name, NULL);
+}
+
+static int run_program(const struct step *s)
+{
+	struct remote r = { .name = bytes_str(s->name) };
+	struct program_step *x = s->ctx;
+	int status = x->old.unfinished ? discard_unfinished(&r, s->name) : EXIT_OK;
+
+	if (!x->old.kind)
+		return status ?: program_run(&r, &x->wanted);
+	if (restarts(x))
+		status = remote_status(&r) ?: program_change(&r, without_placement(&x->wanted));
+	return status ?:
+			deployed_place(s->name, &x->old, (uint32_t)x->wanted.replicas,
+				       x->wanted.where);
+}
+
+static int await_program(const struct step *s)
+{
+	const struct wire_prog_spec *spec = &((const struct program_step *)s->ctx)->wanted.spec;
+	struct remote r = { .name = bytes_str(s->name) };
+	int status = remote_status(&r) ?: program_await(&r, r.status.version);
+
+	return status || !spec->has_vip ? status : vip_await_serving(&spec->vip);
+}
+
+/* A default must not open or close a port, remove replicas, or grow the volume of a program. */
+static int take_definition(struct program_step *x, const struct doc *t)
+{
+	const struct definition *old = x->old.program;
+	struct definition *d = &x->wanted;
+	struct wire_vol_config checked;
+	int status;
+
+	definition_defaults(d);
+	d->where = "";
+	if (old) {
+		d->spec.listen = old->spec.listen;
+		d->replicas = old->replicas;
+		d->size = old->size;
+	}
+	status = doc_options(t, program_words, d);
+	if (status == EXIT_OK && (!d->spec.command.len || !d->spec.data.len || !d->spec.port))
+		return fail(EXIT_SYNTAX, "%s: 'command', 'data' and 'port' are required", t->key);
+	if (status == EXIT_OK && old && d->size < old->size) {
+		fprintf(stderr, "Warning: the volume of %s cannot shrink; it keeps its %llu MiB.\n",
+			t->key, (unsigned long long)old->size >> 20);
+		d->size = old->size;
+	}
+	return status ?: definition_encode(d, &checked);
+}
+
+static int check_change(struct plan *p, const char *name, const struct program_step *x)
+{
+	const struct definition *d = &x->wanted;
+	const struct desired_state *planned;
+	int status = x->old.kind ? EXIT_OK : image_check(d->from);
+
+	status = status ?: changes_preview(p->state, plan_changes(p, VIP_KIND), &planned);
+	status = status ?: program_check_in(planned, bytes_str(name), d);
+	return status ?: deployed_check_placement(&x->old, (uint32_t)d->replicas, d->where);
+}
+
+static int plan_program(struct plan *p, const struct doc *t)
+{
+	struct program_step *x = scratch_alloc(sizeof(*x));
+	const struct wire_prog_spec *spec = &x->wanted.spec;
+	int status = deployed_find(p, t, PROGRAM_KIND, &x->old) ?: take_definition(x, t);
+	char vip[XOS_ADDR_STR_MAX];
+	struct bytes value;
+	struct step *s;
+
+	if (status == EXIT_OK && spec->has_vip)
+		status = plan_name(p, "the address", vip_entry_name(&spec->vip, vip));
+	if (status != EXIT_OK)
+		return status;
+	value = deployed_encode(program_words, &x->wanted);
+	s = plan_add(p, STEP_NOTED, PROGRAM_KIND, t->key, x->old.kind ? &x->old.value : NULL,
+		     &value);
+	if (x->old.kind)
+		s->effect = restarts(x) ? "restarts" : "restarts if its primary has to move";
+	else if (!spec->listen && !spec->has_vip)
+		s->effect = "clients cannot connect without \"listen\" or \"vip\"";
+	s->run = run_program;
+	s->await = await_program;
+	s->ctx = x;
+	return s->changes ? check_change(p, t->key, x) : EXIT_OK;
+}
+
+static int plan_programs(struct plan *p, const struct doc *t)
+{
+	int status = EXIT_OK;
+
+	doc_for_each(child, t)
+		status = status ?: plan_program(p, child);
+	/* The services have been named before. */
+	desired_for_each(e, p->state, VNODE_KIND) {
+		if (plan_prunes(p, e->kind, e->name))
+			fields_add(&p->kept, e->kind, e->name);
+	}
+	return status;
+}
+
+static void export_programs(const struct desired_state *s, struct doc *out)
+{
+	deployed_export(s, PROGRAM_KIND, out);
+}
+
+const struct section section_programs = { "programs", plan_programs, export_programs };

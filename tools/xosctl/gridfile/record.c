@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "record.h"
+
+#include <pwd.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <common/base/minmax.h>
+#include <grid/desired/history.h>
+
+#include "cmd/cmd.h"
+#include "desired.h"
+#include "failure.h"
+#include "usage.h"
+#include "vnodes.h"
+
+/* A command that repairs a virtual node must not wait long for its definition. */
+#define OBSERVE_MS 2000
+/* The commands of "vnode" that change a definition. Their first argument is the name. */
+#define VNODE_COMMANDS \
+	"create delete deploy entropy grow place policy restart restore run scheduler upgrade"
+
+static char running[WIRE_HISTORY_RECORD_COMMAND_LEN_MAX + 1];
+static struct {
+	struct wire_history_change *v;
+	uint32_t n;
+} notes;
+
+const char *record_person(void)
+{
+	static char person[WIRE_HISTORY_RECORD_PERSON_LEN_MAX + 1];
+	const char *name = getenv("SUDO_USER") ?: getenv("DOAS_USER");
+	const struct passwd *account;
+
+	if (*person)
+		return person;
+	if (!name || !*name)
+		name = getlogin();
+	account = name ? NULL : getpwuid(getuid());
+	if (name || account)
+		snprintf(person, sizeof(person), "%s", account ? account->pw_name : name);
+	else
+		snprintf(person, sizeof(person), "uid %u", getuid());
+	return person;
+}
+
+static struct bytes noted(const struct bytes *value)
+{
+	return value && value->len <= DESIRED_VALUE_MAX ? scratch_copy(*value) : bytes_str("");
+}
+
+void history_note(const char *kind, const char *name, const struct bytes *before,
+		  const struct bytes *after)
+{
+	if (notes.n < DESIRED_UPDATE_MAX && change_differs(kind, before, after))
+		*SCRATCH_PUSH(&notes) = (struct wire_history_change){
+			.kind = bytes_str(kind),
+			.name = scratch_copy(bytes_str(name)),
+			.before = noted(before),
+			.has_before = before,
+			.after = noted(after),
+			.has_after = after,
+		};
+}
+
+struct bytes record_author(void)
+{
+	const struct wire_history_record r = { .person = bytes_str(record_person()),
+					       .command = bytes_str(running),
+					       .changes = { .v = notes.v, .n = notes.n } };
+	struct buf b = buf_of(LARGE_STATIC(DESIRED_STATE_MAX), DESIRED_STATE_MAX);
+
+	return wire_set_encode(&wire_history_record_set, &r, &b) ? bytes_str("") : buf_bytes(&b);
+}
+
+void record_clear(void)
+{
+	notes.n = 0;
+}
+
+/* Read a definition without a message. Return: false if the history cannot be written. */
+static bool observe(const char *name, struct deployed *out)
+{
+	unsigned int timeout_ms = xosctl.timeout_ms;
+	const struct desired_state *state;
+	bool writable;
+
+	failure_options.quiet = true;
+	agent_set_timeout((unsigned int)min_u64(timeout_ms, OBSERVE_MS));
+	writable = !desired_read_latest(&state);
+	if (writable)
+		deployed_read(state, name, out);
+	agent_set_timeout(timeout_ms);
+	failure_options.quiet = false;
+	return writable;
+}
+
+/* The definition of a virtual node is in its own log, so it is read before and after the command. */
+static int run_observed(const struct command *command, struct args *args)
+{
+	struct deployed before = { .kind = NULL }, after = { .kind = NULL };
+	bool deletes = !strcmp(command->name, "delete");
+	const char *name = *args->argv;
+	bool recorded = !(deletes && args->argc > 1) && observe(name, &before);
+	int status = command->run(args);
+
+	if (!recorded || status == EXIT_SYNTAX || (deletes ? status : !observe(name, &after)))
+		return status;
+	/* A command that fails may have changed something, too. */
+	if (status == EXIT_OK || (after.value.len && (!before.kind || before.value.len)))
+		deployed_note(name, &before, &after);
+	return status;
+}
+
+int record_command(const struct object *object, const struct command *command, struct args *args)
+{
+	static unsigned int depth;
+	int status;
+
+	if (!depth++)
+		snprintf(running, sizeof(running), "%s%s%s", object->name,
+			 object->direct ? "" : " ", object->direct ? "" : command->name);
+	if (object == &object_vnode && args->argc &&
+	    usage_has_keyword(VNODE_COMMANDS, command->name))
+		status = run_observed(command, args);
+	else
+		status = command->run(args);
+	if (--depth)
+		return status;
+	failure_options = (struct failure_options){ .quiet = true };
+	if (notes.n && desired_write(NULL, 0, NULL))
+		fputs("Warning: the store is unavailable, so the history may lack this change.\n",
+		      stderr);
+	failure_options.quiet = false;
+	record_clear();
+	scratch_release();
+	return status;
+}

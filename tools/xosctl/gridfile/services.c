@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The section "services". */
+#include "vnodes.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <vnode/container/vnode.h>
+
+#include "cmd/cmd.h"
+#include "failure.h"
+
+/* @source is the file as the commands take it, and @file its name with the hash. */
+struct service_step {
+	struct deployed old;
+	struct service_options wanted;
+	const char *source;
+	char file[FILE_NAME_SIZE];
+};
+
+/* A name without a directory is a file beside the grid file, or else one that vnoded has. */
+static int locate(struct service_step *x, const struct doc *t, const char *given)
+{
+	struct bytes content;
+	int status;
+
+	x->source = doc_path(t, given);
+	if (!strchr(given, '/') && access(x->source, F_OK)) {
+		x->source = x->file;
+		return vnode_import(x->wanted.about.name, given, x->file);
+	}
+	status = vnode_file_verdict(x->source, file_load(x->source, &content));
+	if (status == EXIT_OK)
+		file_name_of(x->source, content, x->file);
+	free((void *)content.data);
+	return status;
+}
+
+/* An export names a file as NAME@HASH. In another grid, NAME with that content will do. */
+static int locate_hashed(struct service_step *x, const struct doc *t, const char *given)
+{
+	const char *label = scratch_text(bytes_of(given, strcspn(given, "@")));
+	bool found;
+
+	failure_options.quiet = true;
+	found = !locate(x, t, given) || !locate(x, t, label);
+	failure_options.quiet = false;
+	if (found && !strcmp(x->file, given))
+		return EXIT_OK;
+	return fail(
+		EXIT_REFUSED,
+		"service: this machine has no %s with that hash; give its path, or use a machine that has run it",
+		label);
+}
+
+static int resolve_file(struct service_step *x, const struct doc *t)
+{
+	struct bytes *path = &x->wanted.about.path;
+	int status;
+
+	if (!path->len)
+		return fail(EXIT_SYNTAX, "%s: 'service: FILE' is missing", t->key);
+	if (bytes_eq(*path, x->old.service.about.path))
+		return EXIT_OK;
+	status = (file_is_hashed(*path) ? locate_hashed : locate)(x, t, scratch_text(*path));
+	*path = bytes_str(x->file);
+	return status;
+}
+
+static bool upgrades(const struct service_step *x)
+{
+	return x->old.kind && !bytes_eq(x->old.service.about.path, x->wanted.about.path);
+}
+
+static int check_options(const struct service_step *x)
+{
+	const struct service_options *was = &x->old.service, *is = &x->wanted;
+
+	if (is->about.fresh_entropy && is->about.policy != WIRE_VN_POLICY_HOT)
+		return fail(EXIT_SYNTAX, "entropy fresh needs the policy hot");
+	if (x->old.kind &&
+	    (!bytes_eq(was->about.config, is->about.config) ||
+	     was->about.time_max_ms != is->about.time_max_ms || was->memory_mib != is->memory_mib))
+		return fail(
+			EXIT_REFUSED,
+			"config, time-max and memory-max are fixed when a service is created; give the values that \"xosctl export\" shows, or use a new name");
+	if (upgrades(x) && !is->untried && was->about.policy == WIRE_VN_POLICY_HOT)
+		return fail(EXIT_REFUSED,
+			    "the policy hot allows no trial of a new file; add 'untried: yes'");
+	return deployed_check_placement(&x->old, is->replicas, scratch_text(is->where));
+}
+
+static int run_if(bool needed, const char *command, const struct step *s, const char *value)
+{
+	return needed ? step_command(&object_vnode, command, s->name, value, NULL) : EXIT_OK;
+}
+
+static int run_upgrade(const struct step *s)
+{
+	const struct service_step *x = s->ctx;
+
+	if (!upgrades(x))
+		return EXIT_OK;
+	return step_command(&object_vnode, "upgrade", s->name, x->source,
+			    x->wanted.untried ? "untried" : NULL, NULL);
+}
+
+/* The policy hot allows no trial of a new file, and only it allows fresh entropy. */
+static int run_service(const struct step *s)
+{
+	const struct service_step *x = s->ctx;
+	const struct wire_vn_about *was = &x->old.service.about, *is = &x->wanted.about;
+	const char *policy = vnode_policy_name(is->policy), *scheduler = vsched_name(is->scheduler);
+	const char *where = scratch_text(x->wanted.where);
+	int status;
+
+	if (!x->old.kind)
+		return service_deploy(&x->wanted, x->source, true);
+	status = run_if(was->fresh_entropy && !is->fresh_entropy, "entropy", s, "fixed");
+	status = status ?: run_upgrade(s);
+	status = status ?: run_if(was->policy != is->policy, "policy", s, policy);
+	status = status ?: run_if(was->scheduler != is->scheduler, "scheduler", s, scheduler);
+	status = status ?: run_if(!was->fresh_entropy && is->fresh_entropy, "entropy", s, "fresh");
+	return status ?: deployed_place(s->name, &x->old, x->wanted.replicas, where);
+}
+
+static int serving_item(void *serves, uint16_t type, struct bytes msg)
+{
+	struct wire_deploy_info info;
+	struct wire_vctl_item item;
+
+	if (!wire_deploy_info_decode(msg, &info))
+		*(bool *)serves = info.started;
+	else if (!wire_vctl_item_decode(msg, &item))
+		*(bool *)serves &= item.leader && !item.has_outage;
+	return 0;
+}
+
+static int await_service(const struct step *s)
+{
+	int status = vnode_await_start(bytes_str(s->name));
+	bool serves = false;
+
+	for (int i = 0; i < START_POLLS && status == EXIT_OK; i++, usleep(POLL_US)) {
+		status = AGENT_REQUEST(AGENT_VNODED, deploy_describe, serving_item, &serves,
+				       .name = bytes_str(s->name), .item = true);
+		if (serves)
+			return status;
+	}
+	return status ?:
+			fail(EXIT_TIMEOUT, "it does not serve; see 'xosctl vnode show %s'", s->name);
+}
+
+static int plan_service(struct plan *p, const struct doc *t)
+{
+	struct service_step *x = scratch_alloc(sizeof(*x));
+	int status = deployed_find(p, t, SERVICE_KIND, &x->old);
+	struct bytes value;
+	struct step *s;
+
+	x->wanted = service_defaults(bytes_str(t->key));
+	x->wanted.replicas = x->old.placement.replicas;
+	status = status ?: doc_options(t, service_words, &x->wanted);
+	if (status == EXIT_OK && doc_find(t, "untried"))
+		status = doc_flag(doc_find(t, "untried"), &x->wanted.untried);
+	doc_blame(t);
+	status = status ?: resolve_file(x, t) ?: check_options(x);
+	if (status != EXIT_OK)
+		return status;
+	value = deployed_encode(service_words, &x->wanted);
+	s = plan_add(p, STEP_NOTED, SERVICE_KIND, t->key, x->old.kind ? &x->old.value : NULL,
+		     &value);
+	if (upgrades(x))
+		s->effect = "restarts with the new file";
+	s->run = run_service;
+	s->await = await_service;
+	s->ctx = x;
+	return EXIT_OK;
+}
+
+static int plan_services(struct plan *p, const struct doc *t)
+{
+	int status = EXIT_OK;
+
+	doc_for_each(child, t)
+		status = status ?: plan_service(p, child);
+	return status;
+}
+
+static void export_services(const struct desired_state *s, struct doc *out)
+{
+	deployed_export(s, SERVICE_KIND, out);
+}
+
+const struct section section_services = { "services", plan_services, export_services };

@@ -1,0 +1,291 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The sections "users" and "acl". A user exists while it has a valid credential, so a new one gets
+ * a credential that admits no client. "user renew" replaces it.
+ */
+#include "plan.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include <common/base/escape.h>
+#include <common/base/hex.h>
+#include <common/secure/pki/authority.h>
+
+#include "cmd/cmd.h"
+#include "identity/user.h"
+#include "large.h"
+
+struct valid_credentials {
+	struct credential *v;
+	uint32_t n;
+};
+
+/* The commands refuse a final '*', which looks like a pattern. */
+static const char *prefix_text(struct bytes prefix)
+{
+	bool star = prefix.len && prefix.data[prefix.len - 1] == '*';
+	struct buf b = scratch_buf(4 * prefix.len + 1);
+
+	escape_put(bytes_of(prefix.data, prefix.len - star), &b);
+	if (star)
+		buf_append(&b, "\\x2a", 4);
+	return (const char *)b.data;
+}
+
+void describe_rules(struct bytes value, struct fields *out)
+{
+	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
+	uint32_t line, first = out->n;
+	char right[ACL_RIGHT_MAX];
+	bool restricted = false;
+
+	acl_parse(rules, value, &line);
+	for (const struct acl_rule *r = rules->v; r < rules->v + rules->n; r++) {
+		const char *prefix = prefix_text(r->prefix);
+
+		restricted |= r->right != ACL_ITEMS;
+		if (acl_is_none(r))
+			fields_add(out, "none", "yes");
+		else if (r->right == ACL_ITEMS)
+			fields_add(out, "items" FIELD_LIST,
+				   scratch_printf("%s=%" PRIu64, prefix, r->items));
+		else
+			fields_add(out, scratch_printf("%s" FIELD_LIST, acl_right_text(r, right)),
+				   prefix);
+	}
+	if (rules->n && !restricted)
+		fields_add(out, "inherit", "yes");
+	fields_sort(out, first);
+}
+
+void describe_user(struct bytes value, struct fields *out)
+{
+	struct wire_identity_user user;
+	uint32_t first = out->n;
+	struct bytes prefix;
+	size_t pos = 0;
+
+	if (wire_set_decode(&wire_identity_user_set, value, &user))
+		return;
+	while (wire_bytes_list_next(&user.call, &pos, &prefix))
+		fields_add(out, "call" FIELD_LIST, prefix_text(prefix));
+	if (user.deleted)
+		fields_add(out, "deleted", "yes");
+	fields_sort(out, first);
+}
+
+void describe_credential(struct bytes value, struct fields *out)
+{
+	struct wire_identity_credential c;
+
+	if (wire_set_decode(&wire_identity_credential_set, value, &c) ||
+	    (!c.has_uid && !c.has_password))
+		return;
+	fields_add(out, "user", scratch_text(c.user));
+	if (c.has_uid)
+		fields_add(out, "account", scratch_printf("%u", c.uid));
+}
+
+static struct valid_credentials credentials_of(const struct desired_state *s)
+{
+	const struct user_view view = { s, NULL };
+	struct valid_credentials valid = { .n = 0 };
+
+	credential_for_each(c, view) {
+		if (!c.revoked)
+			*SCRATCH_PUSH(&valid) = c;
+	}
+	return valid;
+}
+
+static bool user_exists(const struct valid_credentials *valid, const char *name)
+{
+	for (uint32_t i = 0; i < valid->n; i++) {
+		if (!strcmp(valid->v[i].user, name))
+			return true;
+	}
+	return false;
+}
+
+static struct step *store_encoded(struct plan *p, const char *kind, const char *name,
+				  const struct wire_set *set, const void *m)
+{
+	struct buf b = buf_of(LARGE_STATIC(DESIRED_VALUE_MAX), DESIRED_VALUE_MAX);
+	struct bytes value;
+
+	/* The options have been checked against the limits of the encoding. */
+	if (wire_set_encode(set, m, &b))
+		abort();
+	value = buf_bytes(&b);
+	return plan_store(p, kind, name, &value);
+}
+
+/* Without a @uid, it only makes the user exist. */
+static void add_credential(struct plan *p, const char *user, uint32_t uid)
+{
+	const struct wire_identity_credential c = { .user = bytes_str(user),
+						    .uid = uid,
+						    .has_uid = uid };
+	const struct xos_id id = authority_new_id();
+	char name[ID_TEXT_MAX];
+
+	store_encoded(p, DESIRED_CREDENTIAL, hex_format(id.b, XOS_ID_LEN, name),
+		      &wire_identity_credential_set, &c);
+}
+
+static int run_unmap(const struct step *s)
+{
+	const struct credential *c = s->ctx;
+
+	return step_command(&object_user, "unmap", c->user, scratch_printf("%u", c->value.uid),
+			    NULL);
+}
+
+static int plan_accounts(struct plan *p, const struct user_args *u,
+			 const struct valid_credentials *valid)
+{
+	bool mapped[USER_ACCOUNTS_MAX] = { false };
+	int status = EXIT_OK;
+
+	for (uint32_t i = 0; i < valid->n; i++) {
+		struct credential *c = &valid->v[i];
+		bool own = c->value.has_uid && !strcmp(c->user, u->name);
+		uint32_t at = 0;
+		struct step *s;
+
+		while (at < u->uids_n && u->uids[at] != c->value.uid)
+			at++;
+		if (at < u->uids_n && !own)
+			return user_account_taken(c);
+		if (at < u->uids_n) {
+			mapped[at] = true;
+		} else if (own) {
+			s = plan_add(p, STEP_COMMAND, DESIRED_CREDENTIAL, c->entry->name,
+				     &c->entry->value, NULL);
+			s->run = run_unmap;
+			s->ctx = c;
+		}
+	}
+	for (uint32_t i = 0; i < u->uids_n && status == EXIT_OK; i++) {
+		status = plan_name(p, "account", scratch_printf("%u", u->uids[i]));
+		if (!mapped[i])
+			add_credential(p, u->name, u->uids[i]);
+	}
+	return status;
+}
+
+static int plan_rules(struct plan *p, const struct user_args *u, const struct acl_rules *rules)
+{
+	struct bytes after, before = acl_lines_of(rules, bytes_str(u->name));
+	int status = acl_lines_make(u->name, u->rules, u->rules_n, u->inherit, &after);
+
+	if (status == EXIT_OK)
+		plan_add(p, STEP_NOTED, RULES_KIND, u->name, before.len ? &before : NULL,
+			 after.len ? &after : NULL);
+	return status ?: plan_name(p, "name", u->name);
+}
+
+static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules *rules,
+		     const struct valid_credentials *valid)
+{
+	struct user_args u = { .name = t->key };
+	int status = doc_options(t, user_words, &u) ?: user_check_name(u.name);
+	const struct wire_identity_user value = { .call = { .v = u.calls, .n = u.calls_n } };
+	struct step *s;
+
+	if (status != EXIT_OK)
+		return status;
+	s = store_encoded(p, DESIRED_USER, u.name, &wire_identity_user_set, &value);
+	if (!user_exists(valid, u.name)) {
+		s->changes = true;
+		s->before = NULL;
+		s->effect = scratch_printf("\"xosctl user renew %s\" makes its password", u.name);
+		add_credential(p, u.name, 0);
+	}
+	return plan_name(p, DESIRED_USER, u.name) ?:
+		       plan_rules(p, &u, rules)	  ?:
+						    plan_accounts(p, &u, valid);
+}
+
+static int run_delete(const struct step *s)
+{
+	return step_command(&object_user, "del", s->name, NULL);
+}
+
+static int plan_users(struct plan *p, const struct doc *t)
+{
+	const struct valid_credentials valid = credentials_of(p->state);
+	const struct acl_rules *rules = NULL;
+	int status = t->n ? acl_rules_get(&rules) : EXIT_OK;
+
+	doc_for_each(child, t)
+		status = status ?: plan_user(p, child, rules, &valid);
+	desired_for_each(e, p->state, DESIRED_USER) {
+		if (plan_prunes(p, e->kind, e->name) && user_exists(&valid, e->name)) {
+			struct step *s =
+				plan_add(p, STEP_COMMAND, e->kind, e->name, &e->value, NULL);
+
+			s->effect = "revokes its credentials permanently";
+			s->run = run_delete;
+		}
+	}
+	return status;
+}
+
+static void export_users(const struct desired_state *s, struct doc *out)
+{
+	const struct valid_credentials valid = credentials_of(s);
+
+	desired_for_each(e, s, DESIRED_USER) {
+		const struct desired_entry *rules = desired_find(s, RULES_KIND, e->name);
+		struct fields f = { .n = 0 };
+
+		if (!user_exists(&valid, e->name))
+			continue;
+		if (rules)
+			describe_rules(rules->value, &f);
+		else
+			fields_add(&f, "inherit", "yes");
+		describe_user(e->value, &f);
+		for (uint32_t i = 0; i < valid.n; i++) {
+			if (valid.v[i].value.has_uid && !strcmp(valid.v[i].user, e->name))
+				fields_add(&f, "account" FIELD_LIST,
+					   scratch_printf("%u", valid.v[i].value.uid));
+		}
+		fields_sort(&f, 0);
+		doc_add_fields(doc_add(out, e->name), &f);
+	}
+}
+
+const struct section section_users = { "users", plan_users, export_users };
+
+/* These rules are never pruned, because a name without rules has the default permissions. */
+static int plan_acl(struct plan *p, const struct doc *t)
+{
+	const struct acl_rules *rules = NULL;
+	int status = t->n ? acl_rules_get(&rules) : EXIT_OK;
+
+	doc_for_each(child, t) {
+		struct user_args u = { .name = child->key };
+
+		status = status ?: doc_options(child, acl_words, &u) ?: plan_rules(p, &u, rules);
+	}
+	return status;
+}
+
+static void export_acl(const struct desired_state *s, struct doc *out)
+{
+	const struct valid_credentials valid = credentials_of(s);
+
+	desired_for_each(e, s, RULES_KIND) {
+		struct fields f = { .n = 0 };
+
+		if (user_exists(&valid, e->name))
+			continue;
+		describe_rules(e->value, &f);
+		doc_add_fields(doc_add(out, e->name), &f);
+	}
+}
+
+const struct section section_acl = { "acl", plan_acl, export_acl };
