@@ -91,6 +91,7 @@ is "$(x key get k) $(x acl show contractor)" "changed contractor read public:" "
 is "$(x restore old replace identity key 2>&1 | sed -nE 's/^xosctl: ((add|change|remove) )/\1/p')" "$changes" \
 	"the restore names the same changes"
 is "$(x -j restore old replace dry-run identity key | jq -c .changes)" '[]' "and has made them"
+matches "$(x -j history | jq -c '.[] | select(.command == "restore")')" contractor "the history has its permissions"
 x key put k changed
 answer y restore old replace identity key >out
 is "$(x key get k)" saved "it also makes them after 'y'"
@@ -125,6 +126,8 @@ schedule keep 4
 run_ok "the authority is not encrypted to a key that was set elsewhere" grep -q 'still needs the previous key' out
 run_ok "until its owner agrees" schedule authority
 run_fail "which ends the warning" grep Warning out
+x apply - <<<"backup: {dir: $PWD/sets, encrypt: $public}" >out 2>&1
+is "$(x -j backup schedule show 2>&1 | jq -r .encrypt 2>&1)" "$public" "a key in the grid file needs no further step"
 
 # --- init from; backup_rebuild.sh has several machines, clients and programs ------------------
 agent_stop 1 vnoded
