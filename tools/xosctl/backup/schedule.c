@@ -341,22 +341,22 @@ int backup_schedule_encode(struct args *words, const struct desired_state *state
 }
 
 /* Options that are not given keep their value. */
-static int set(struct args *args, const struct desired_state *state, struct desired_change *c)
+static int set(struct args *args, const struct desired_state *state, struct desired_change c)
 {
 	uint8_t mem[BACKUP_SCHEDULE_MAX];
 	struct buf b = buf_of(mem, sizeof(mem));
 	int status = backup_schedule_encode(args, state, false, &b);
 	struct wire_backup_schedule s;
 
-	c->value = buf_bytes(&b);
-	status = status ?: desired_write(c, 1, NULL);
+	c.value = buf_bytes(&b);
+	status = status ?: desired_write(&c, 1, NULL);
 	if (status != EXIT_OK)
 		return status;
 	if (access("/run/systemd/system", F_OK))
 		fputs("Warning: without systemd, run \"xosctl backup run due\" every minute on each "
 		      "machine, for example from cron.\n",
 		      stderr);
-	if (!wire_set_decode(&wire_backup_schedule_set, c->value, &s) && s.recipients.len)
+	if (!wire_set_decode(&wire_backup_schedule_set, c.value, &s) && s.recipients.len)
 		return authority_seal(NULL);
 	backup_warn_unencrypted();
 	return EXIT_OK;
@@ -395,7 +395,7 @@ int backup_schedule(struct args *args)
 	else if (args_match(args, "authority"))
 		status = desired_read(&state) ?: add_authority(args, state);
 	else
-		status = desired_read(&state) ?: set(args, state, &c);
+		status = desired_read(&state) ?: set(args, state, c);
 	free(state);
 	return status ?: show(false);
 }
