@@ -42,7 +42,7 @@ static int begin(struct args *args, bool applies, struct job *j)
 	}
 	if (!path)
 		return fail(EXIT_SYNTAX, "a file is expected, or '-' for standard input");
-	return doc_read(path, &j->file) ?: plan_make(&j->file, j->prune, &j->plan);
+	return doc_read(path, &j->file);
 }
 
 static bool has_changes(const struct plan *p, bool removals)
@@ -76,7 +76,7 @@ static void print_plan(const struct plan *p)
 static int diff(struct args *args)
 {
 	struct job j = { .prune = false };
-	int status = begin(args, false, &j);
+	int status = begin(args, false, &j) ?: plan_make(&j.file, j.prune, &j.plan);
 
 	if (status != EXIT_OK)
 		return status;
@@ -194,8 +194,11 @@ static int carry_out(struct job *j)
 static int apply(struct args *args)
 {
 	struct job j = { .prune = false };
-	int status = begin(args, true, &j) ?: take_lock(&j);
+	int status = begin(args, true, &j);
 
+	if (status != EXIT_OK)
+		return status;
+	status = plan_make(&j.file, j.prune, &j.plan) ?: take_lock(&j);
 	if (status == EXIT_OK && !print_options.json)
 		print_plan(&j.plan);
 	if (status == EXIT_OK && has_changes(&j.plan, false))
