@@ -18,7 +18,7 @@
 #define EXIT_DIFFERS 5
 
 struct job {
-	struct doc file;
+	struct doc *file;
 	bool prune;
 	bool nowait;
 	struct plan plan;
@@ -42,7 +42,8 @@ static int begin(struct args *args, bool applies, struct job *j)
 	}
 	if (!path)
 		return fail(EXIT_SYNTAX, "a file is expected, or '-' for standard input");
-	return doc_read(path, &j->file);
+	j->file = scratch_alloc(sizeof(*j->file));
+	return doc_read(path, j->file);
 }
 
 static bool has_changes(const struct plan *p, bool removals)
@@ -76,7 +77,7 @@ static void print_plan(const struct plan *p)
 static int diff(struct args *args)
 {
 	struct job j = { .prune = false };
-	int status = begin(args, false, &j) ?: plan_make(&j.file, j.prune, &j.plan);
+	int status = begin(args, false, &j) ?: plan_make(j.file, j.prune, &j.plan);
 
 	if (status != EXIT_OK)
 		return status;
@@ -98,7 +99,7 @@ static int take_lock(struct job *j)
 	status = lock_take(&j->lock, &version);
 	if (status != EXIT_OK || (version == seen->version + 1 && !lock_is_taken(seen)))
 		return status;
-	return plan_make(&j->file, j->prune, &j->plan);
+	return plan_make(j->file, j->prune, &j->plan);
 }
 
 /* With @kind NULL, note the steps of all kinds. */
@@ -198,7 +199,7 @@ static int apply(struct args *args)
 
 	if (status != EXIT_OK)
 		return status;
-	status = plan_make(&j.file, j.prune, &j.plan) ?: take_lock(&j);
+	status = plan_make(j.file, j.prune, &j.plan) ?: take_lock(&j);
 	if (status == EXIT_OK && !print_options.json)
 		print_plan(&j.plan);
 	if (status == EXIT_OK && has_changes(&j.plan, false))
