@@ -14,9 +14,11 @@ enum link {
 	/* Nothing, but enough members are absent to leave keys without a majority. */
 	LINK_MAJORITY,
 	LINK_MACHINE,
+	/* The machine, which the consequence must name. */
+	LINK_NAMED,
 	/* The machine, and the cause names the agent that reports the consequence. */
 	LINK_AGENT,
-	/* The virtual node whose name begins the text of the cause. */
+	/* The virtual node whose name begins the text of the cause, and no other one. */
 	LINK_VNODE,
 };
 
@@ -37,20 +39,21 @@ static const struct rule {
 	{ "node_down", "requests_failing " REQUESTS, LINK_MAJORITY, false },
 	{ "requests_failing", REQUESTS, LINK_MACHINE, false },
 	{ "disk_full disk_stalled", "writes_failing", LINK_GRID, false },
-	{ "node_down", "under_replicated writes_failing tolerance", LINK_GRID, false },
-	{ "node_down", "collection_waits issuers deployment_failing", LINK_GRID, true },
+	{ "node_down", "under_replicated tolerance", LINK_GRID, false },
+	{ "node_down", "writes_failing collection_waits issuers deployment_failing", LINK_GRID,
+	  true },
 	{ "node_down", SERVICES " versions", LINK_MACHINE, false },
 	{ "node_down", PLANNERS " ports", LINK_MACHINE, true },
 	{ "node_down", "replica_fenced", LINK_GRID, true },
-	{ "disk_full disk_stalled replica_damaged replica_behind", "under_replicated", LINK_MACHINE,
+	{ "disk_full disk_stalled replica_damaged replica_behind", "under_replicated", LINK_NAMED,
 	  false },
 	{ "under_replicated", "tolerance", LINK_GRID, false },
 	{ "agent_failing", SERVICES " not_running not_responding", LINK_AGENT, false },
 	{ "agent_failing", PLANNERS, LINK_AGENT, true },
 	{ "vnode_storage", SERVICES, LINK_MACHINE, false },
-	{ "vnode_program vnode_replica", SERVICES, LINK_VNODE, false },
+	{ "vnode_program vnode_replica", SERVICES, LINK_VNODE, true },
 	{ "disk_full", "disks desired_state", LINK_MACHINE, false },
-	{ "clock", "peer_clock", LINK_MACHINE, false },
+	{ "clock", "peer_clock", LINK_MACHINE, true },
 	{ "certificate issuer_certificate", "certificates", LINK_MACHINE, false },
 };
 
@@ -160,6 +163,15 @@ static struct bytes text_until(const struct finding *f, const char *ends)
 	return bytes_of(f->strings, strcspn(f->strings, ends));
 }
 
+/* The word after "virtual node". In a list of names it ends with a comma, and so equals no name. */
+static struct bytes named_vnode(const struct finding *f)
+{
+	const char *name = strstr(f->strings, "virtual node ");
+
+	name = name ? name + strlen("virtual node ") : "";
+	return bytes_of(name, strcspn(name, " "));
+}
+
 static bool same_machine(const struct diagnosis *d, const struct finding *cause,
 			 const struct finding *f)
 {
@@ -184,11 +196,13 @@ static bool is_linked(const struct diagnosis *d, enum link link, const struct fi
 		return d->classes && 2U * __builtin_popcount(d->absent_classes) >= d->classes;
 	case LINK_MACHINE:
 		return same_machine(d, cause, f);
+	case LINK_NAMED:
+		return f->named.len && same_machine(d, cause, f);
 	case LINK_AGENT:
 		return same_machine(d, cause, f) &&
 		       text_mentions(cause->problem.text, f->problem.agent);
 	case LINK_VNODE:
-		return !f->named.len && text_mentions(text_until(f, ":"), text_until(cause, ": "));
+		return !f->named.len && bytes_eq(named_vnode(f), text_until(cause, ": "));
 	}
 	return false;
 }

@@ -114,6 +114,35 @@ static void test_program_explains_only_its_own_calls(void **state)
 	expect("vnode_program![ vnode_failing]vnode_failing![]");
 }
 
+static void test_other_virtual_nodes_are_no_consequence(void **state)
+{
+	grid("");
+	add("m0", "vnoded", "vnode_replica", "virtual node (group 01): damaged");
+	add("m0", "vnoded", "vnode_program", "db: status 7");
+	add("m1", "vnoded", "vnode_failing", "calls of virtual node web fail: no leader");
+	add("m2", "vnoded", "vnode_failing",
+	    "calls of virtual node db, web fail: it keeps failing");
+	expect("vnode_replica[]vnode_program[]vnode_failing![]vnode_failing![]");
+}
+
+static void test_own_disk_does_not_explain_missing_machines(void **state)
+{
+	grid("");
+	add("m0", "xosd", "disk_full", "full");
+	add("m0", "xosd", "under_replicated", "the grid has 2 of the 3 machines; join more");
+	expect("disk_full[]under_replicated[]");
+}
+
+static void test_second_wrong_clock_is_shown(void **state)
+{
+	grid("");
+	add("m1", "xosd", "clock", "wrong");
+	add("m0", "xosd", "peer_clock",
+	    "machine m1 (::1) is ahead; machine m2 (::2) is ahead; check");
+	expect("clock[ peer_clock]");
+	assert_true(text_mentions(d.last->shown, bytes_str("m2")));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -123,6 +152,9 @@ int main(void)
 		cmocka_unit_test_teardown(test_dead_agent_explains_only_its_services, reset),
 		cmocka_unit_test_teardown(test_chain_leads_to_its_root, reset),
 		cmocka_unit_test_teardown(test_program_explains_only_its_own_calls, reset),
+		cmocka_unit_test_teardown(test_other_virtual_nodes_are_no_consequence, reset),
+		cmocka_unit_test_teardown(test_own_disk_does_not_explain_missing_machines, reset),
+		cmocka_unit_test_teardown(test_second_wrong_clock_is_shown, reset),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
