@@ -29,7 +29,7 @@ holds "a program starts" ctl 3 vnode run app data "$XOS_TMP/srv" size 32M port 8
 wait_until 90 program_whole 0 app
 soon "it moves to a machine given by name" ctl 3 vnode move app to m1
 soon "and its status names that" says 'machines.* m1 \(leader\)' 3 vnode status app
-ctl 3 vnode restart app >/dev/null
+matches "$(ctl 3 vnode restart app)" '^app is running at [^ ]*$' "a script gets one result line"
 soon "its page has restarts, ports and volume" shows bob /vnode/app \
 	'Leader m1 .*Restarts on the leader [1-9].*Port for clients 900.*Volume 32.0 MiB'
 run_fail "a user does not see the command" shows bob /vnode/app http.server
@@ -61,10 +61,16 @@ soon "status has one cause, with the name in its advice" says \
 soon "doctor merges equal consequences" says 'as a result:.*problems {9}vnoded on m., m.: virtual node app' 3 doctor
 is "$(ctl 3 -j doctor | jq -r '.[] | select(.name == "vnode_degraded" or .check == "ports").cause' | xargs)" \
 	"node_down node_down node_down" "but not in JSON"
+soon "where local problems are those of this machine" says 'xosd on this machine: machine m2' 3 -j doctor
 soon "the console counts one problem" shows bob / ' 1 problem .*app lacks a replica'
 soon "the dead machine's page has what ran there" shows bob /machine/m2 'app its machine does not respond'
 soon "and the events have its failure" shows bob /events 'Recent events.*machine m2 is down'
 holds "its replica is replaced by name" ctl 0 -w 120000 vnode replica replace app m2 m3
+
+kill -STOP "$(cat "$g/0/vnoded.pid")" "$(cat "$g/1/vnoded.pid")"
+soon "status names a machine that has the same failure" says 'reported by xosd on m0, m1' 0 status
+run_fail "a client gives up on a page that waits for vnoded" curl -s -m 1 "http://$host:9400/vnode/app"
+matches "$(curl -s -m 60 "http://$host:9400/vnode/app")" 'Details are missing' "the next one gets it"
 
 grid kill 1
 grid kill 0

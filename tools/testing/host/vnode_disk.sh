@@ -20,7 +20,7 @@ done
 run_ok "a virtual node is created" create counter vn-counter.so
 run_ok "it gets a leader" wait_until 60 ready counter
 
-problems() { ctl "$1" status | grep -E '(WARNING|CRITICAL) vnoded'; }
+problems() { ctl "$1" status | grep -E '(WARNING|CRITICAL) vnoded:'; }
 healthy() { ! problems "$1"; }
 healthz() { curl -s -o /dev/null -w '%{http_code}' "http://$(address "$1"):8080/healthz"; }
 metric() { curl -s -H 'Accept: application/openmetrics-text' "http://$(address "$1"):8080/metrics" | "$top/tools/testing/openmetrics" "$2"; }

@@ -72,7 +72,8 @@ static void print_finding(const struct finding *f)
 		check = strstr(name, "clock") ? "clocks" : "problems";
 		if (print_options.json)
 			snprintf(who, sizeof(who), "%s on %s", f->problem.agent.data,
-				 f->machine.data);
+				 f->tag == PROBLEM_LOCAL ? THIS_MACHINE :
+							   (const char *)f->machine.data);
 		else
 			finding_reporters(f, who);
 	}

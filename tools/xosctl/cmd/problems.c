@@ -13,7 +13,6 @@
 
 /* One agent that hangs must not delay the status of the others for long. */
 #define PROBLEMS_TIMEOUT_MS 3000
-#define THIS_MACHINE	    "this machine"
 
 struct problems {
 	const char *agent;
@@ -128,7 +127,7 @@ static const char *merge(struct diagnosis *d, const struct diagnosis *local,
 			self = m->machine;
 	}
 	for (const struct finding *f = local->first; f; f = f->next)
-		diagnosis_add(d, self, &f->problem, 0);
+		diagnosis_add(d, self, &f->problem, PROBLEM_LOCAL);
 	for (uint32_t i = 0; i < members->n; i++) {
 		const struct grid_member *m = &members->v[i];
 		size_t pos = 0;
@@ -147,6 +146,15 @@ void problems_collect(struct diagnosis *d, const struct grid_members *members)
 	diagnosis_free(&local);
 }
 
+static bool is_repeated(const struct finding *f)
+{
+	const struct finding *other = f->next;
+
+	while (other && other->original != f)
+		other = other->next;
+	return other;
+}
+
 static void print_finding(const struct finding *f, struct bytes self)
 {
 	char text[CLIENT_TEXT_MAX + 1], who[DIAGNOSIS_WHO_SIZE];
@@ -158,6 +166,9 @@ static void print_finding(const struct finding *f, struct bytes self)
 							  bytes_str(finding_reporters(f, who)),
 			     text, sizeof(text)));
 	print_string(PRINT_TEXT, NULL, ": %s", text_of(f->shown, text, sizeof(text)));
+	if (f->failure && bytes_eq(f->machine, self) && is_repeated(f))
+		print_string(PRINT_TEXT, NULL, " (reported by %s)",
+			     text_of(bytes_str(finding_reporters(f, who)), text, sizeof(text)));
 }
 
 static unsigned int print_causes(const struct diagnosis *d, struct bytes self)

@@ -5,6 +5,10 @@
 
 #include <grid/diagnosis/diagnosis.h>
 
+#define THIS_MACHINE  "this machine"
+/* The tag that problems_collect() gives the problems of this machine. */
+#define PROBLEM_LOCAL 1
+
 struct grid_members;
 
 /**

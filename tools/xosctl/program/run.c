@@ -49,7 +49,9 @@ static int report_running(const struct remote *r)
 	print_open_object(NULL);
 	print_bytes(PRINT_ANY, "name", "%s", r->name);
 	print_addr(PRINT_ANY, "node", " is running at %s", &r->status.node);
-	print_machines("machines", &r->status.current, &r->status.node);
+	/* Scripts read the address from the end of the output. */
+	if (isatty(STDOUT_FILENO))
+		print_machines("machines", &r->status.current, &r->status.node);
 	print_close_object();
 	print_nl();
 	return EXIT_OK;

@@ -71,7 +71,7 @@ static int take_members(struct args *args, struct members *out)
 		if (args_vnoded(args, "members", &out->v[out->n++]))
 			return EXIT_SYNTAX;
 	}
-	return out->n ? EXIT_OK : fail(EXIT_SYNTAX, "members ADDRESS... is expected");
+	return out->n ? EXIT_OK : fail(EXIT_SYNTAX, "members NODE... is expected");
 }
 
 /* Who collects the members of a distributed server. */
@@ -135,7 +135,7 @@ static int take_options(struct args *args, struct service_options *o, struct mem
 			status = words_take(service_words, args, o);
 	}
 	if (status == EXIT_OK && members && (!o->about.path.len || !members->n))
-		return fail(EXIT_SYNTAX, "service FILE and members ADDRESS... are expected");
+		return fail(EXIT_SYNTAX, "service FILE and members NODE... are expected");
 	return status;
 }
 
