@@ -25,6 +25,14 @@ struct wire_backup_result backups_result(const struct desired_state *s, const ch
 	return (struct wire_backup_result){ .ended = 0 };
 }
 
+struct bytes backups_public_error(struct bytes error)
+{
+	if (!bytes_has_prefix(error, bytes_str(SET_UPLOAD_FAILED)))
+		return error;
+	return bytes_str(SET_UPLOAD_FAILED
+			 " did not succeed (see \"xosctl backup schedule show\")");
+}
+
 bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct backups_summary *out)
 {
 	struct wire_backup_schedule schedule;
@@ -68,7 +76,7 @@ void backups_report(struct health_table *health, const struct desired_state *s, 
 	} else if (!scheduled) {
 		health_unset(health, HEALTH_backup, "no backups are scheduled");
 	} else if (sum.failed) {
-		struct bytes why = backups_result(s, sum.failed).error;
+		struct bytes why = backups_public_error(backups_result(s, sum.failed).error);
 
 		health_set(health, HEALTH_backup, HEALTH_WARNING,
 			   "the scheduled backup on %s failed: %.*s; correct that and run "

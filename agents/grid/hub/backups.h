@@ -14,12 +14,17 @@
 #define BACKUP_RESTORE_KIND  "backup-restore"
 /* A failed backup is repeated after this time, or after the interval if that is shorter. */
 #define BACKUP_RETRY_S	     600
+/* Begins the error of a run in which only the upload has failed. */
+#define SET_UPLOAD_FAILED    "the upload command"
 
 /* Return: false if backups are not scheduled. */
 bool backups_schedule(const struct desired_state *s, struct wire_backup_schedule *out);
 
 /* All zero if the machine has no result. */
 struct wire_backup_result backups_result(const struct desired_state *s, const char *machine);
+
+/* The @error of a result for all users. The output of the upload command can hold credentials. */
+struct bytes backups_public_error(struct bytes error);
 
 /**
  * struct backups_summary - the state of all scheduled backups

@@ -112,7 +112,8 @@ run_fail_with 'not copied off the grid' "a new key does, and its upload fails" x
 run_ok "that backup displaces none" test -d "$first"
 matches "$(x restore "$first/keys" replace dry-run)" "remove backup-option encrypt $public" \
 	"a restore names the options of the schedule that it would end"
-run_ok "the grid reports the failure" wait_until 60 reports 'upload command: cp: .*remote'
+run_ok "the grid reports the failure" wait_until 60 reports 'upload command did not succeed'
+matches "$(x backup schedule show)" 'upload command: cp: .*remote' "and the schedule has its output"
 mkdir remote
 sleep 1
 schedule keep 3

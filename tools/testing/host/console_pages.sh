@@ -50,6 +50,12 @@ ctl 0 backup run now >/dev/null
 soon "backups are listed" shows bob /backups 'Every 24 h.* m0 .*succeeded'
 soon "an administrator sees the history" shows carol /events 'Changes.*added backup'
 run_fail "a user does not" shows bob /events 'added backup'
+ctl 0 backup schedule upload "echo \$1 token=hidden | cut -d' ' -f2 >&2; false" >/dev/null
+wait_until 60 says token=hidden 0 backup schedule show
+ctl 0 backup run now >/dev/null 2>&1
+soon "an administrator sees why an upload failed" shows carol /backups 'Problems.*upload.*token=hidden'
+run_fail "a user does not" shows bob /backups hidden
+ctl 0 backup schedule off >/dev/null
 
 kill -STOP "$(cat "$g/2/pid")"
 wait_until 60 ctl 0 config set topics.messages 777

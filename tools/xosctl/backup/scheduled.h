@@ -16,12 +16,10 @@
 	"[ every TIME ] [ keep N ] [ copies N ] [ dir DIRECTORY ]" \
 	" [ encrypt RECIPIENT ]... [ upload COMMAND ] [ where QUERY... ]"
 
-#define SET_NAME_FORMAT	  "%Y%m%dT%H%M%SZ"
-#define SET_NAME_LEN	  16
-#define SET_KEYS	  "keys"
-#define SET_FILE_SIZE	  (sizeof("vnode-") + 3UL * DESIRED_NAME_MAX)
-/* Begins the error of a run in which only the upload has failed. */
-#define SET_UPLOAD_FAILED "the upload command"
+#define SET_NAME_FORMAT "%Y%m%dT%H%M%SZ"
+#define SET_NAME_LEN	16
+#define SET_KEYS	"keys"
+#define SET_FILE_SIZE	(sizeof("vnode-") + 3UL * DESIRED_NAME_MAX)
 
 /* The machines that make backups now. */
 struct backup_machines {

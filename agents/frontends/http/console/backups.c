@@ -40,6 +40,8 @@ void console_backups(FILE *f, const struct status_view *v)
 	desired_for_each(e, v->desired, BACKUP_RESULT_KIND) {
 		struct wire_backup_result r = backups_result(v->desired, e->name);
 
+		if (!v->admin)
+			r.error = backups_public_error(r.error);
 		fputs("<tr>", f);
 		html_link_cell(f, LINK_TO_MACHINE, bytes_str(e->name));
 		html_cell(f, "", "%s", r.complete ? html_time(r.complete).text : "none");
