@@ -111,13 +111,13 @@ static struct bytes pack_histogram(const struct histogram *h, uint8_t out[HISTOG
 /* Every node reports the problems of the whole grid itself. */
 static bool concerns_grid(const struct problem *p)
 {
-	static const enum health_id ids[] = { HEALTH_node_down, HEALTH_under_replicated,
-					      HEALTH_peer_clock, HEALTH_peer_failure,
-					      HEALTH_deployment_failing };
+	static const enum health_id ids[] = { HEALTH_node_down,		 HEALTH_under_replicated,
+					      HEALTH_peer_clock,	 HEALTH_peer_failure,
+					      HEALTH_deployment_failing, HEALTH_vip_down };
 
 	for (size_t i = 0; i < sizeof(ids) / sizeof(*ids); i++) {
 		if (bytes_eq(p->name, bytes_str(health_name(ids[i]))))
-			return true;
+			return bytes_eq(p->agent, bytes_str("xosd"));
 	}
 	return false;
 }

@@ -8,7 +8,7 @@
 
 #include "detail.h"
 
-/* A virtual node may have no replica for this long while it is deployed or restarted. */
+/* A virtual node or a vip may have no machine for this long while it is deployed or restarted. */
 #define MISSING_NS (12 * ENV_SEC)
 
 static void add_failure(struct roster_failures *f, const char *machine, const struct problem *p)
@@ -45,15 +45,28 @@ void roster_failures_add(struct roster *r, struct roster_failures *f, const stru
 
 		f->vnodes[bit / 8] |= 1U << bit % 8;
 	}
-	while (!roster_is_self(r, &m->id) && detail_problem_next(&d, &pos, &p)) {
-		if (problem_is_failure(&p))
+	while (detail_problem_next(&d, &pos, &p)) {
+		f->vip_down |= bytes_eq(p.name, bytes_str(health_name(HEALTH_vip_down)));
+		if (!roster_is_self(r, &m->id) && problem_is_failure(&p))
 			add_failure(f, m->machine, &p);
 	}
 }
 
-static void report_missing(struct roster *r, const struct roster_failures *f)
+/* Has a @fault lasted for MISSING_NS? Until then, walks are repeated. */
+static bool persists(struct roster *r, uint64_t *since_ns, bool fault)
 {
 	uint64_t now = env_now(roster_env(r));
+
+	if (!fault || !*since_ns)
+		*since_ns = fault ? now : 0;
+	if (fault && now - *since_ns >= MISSING_NS)
+		return true;
+	r->urgent |= fault;
+	return false;
+}
+
+static void report_missing(struct roster *r, const struct roster_failures *f)
+{
 	char names[HEALTH_TEXT_MAX / 2] = "";
 
 	desired_for_each(e, desired_current(r->config.hub->desired), "vnode") {
@@ -62,27 +75,40 @@ static void report_missing(struct roster *r, const struct roster_failures *f)
 		if (!(f->vnodes[bit / 8] & 1U << bit % 8))
 			health_list_add(names, sizeof(names), e->name);
 	}
-	if (!*names) {
-		r->missing_ns = 0;
+	if (!*names)
 		health_unset(roster_health(r), HEALTH_deployment_failing,
 			     "all deployed virtual nodes have replicas");
-		return;
-	}
-	if (!r->missing_ns)
-		r->missing_ns = now;
-	if (now - r->missing_ns < MISSING_NS)
-		r->urgent = true;
-	else
+	if (persists(r, &r->missing_ns, *names))
 		health_set(roster_health(r), HEALTH_deployment_failing, HEALTH_WARNING,
 			   "no machine that responds has a replica of virtual node %s; start its "
 			   "machines and their vnoded, or restore it from a backup",
 			   names);
 }
 
+/* handoffd reports the faults of vips, but a grid may have no handoffd at all. */
+static void report_unplaced(struct roster *r, const struct roster_failures *f)
+{
+	const struct desired_state *s = desired_current(r->config.hub->desired);
+	char names[HEALTH_TEXT_MAX / 2] = "";
+
+	desired_for_each(e, s, "vip") {
+		if (!f->vip_down && !desired_find(s, "vip-placement", e->name))
+			health_list_add(names, sizeof(names), e->name);
+	}
+	if (persists(r, &r->unplaced_ns, *names))
+		health_set(
+			roster_health(r), HEALTH_vip_down, HEALTH_WARNING,
+			"no machine serves vip %s; start handoffd on its machines, or delete the vip",
+			names);
+	else
+		health_unset(roster_health(r), HEALTH_vip_down, "no vip waits for a handoffd");
+}
+
 void roster_failures_report(struct roster *r, const struct roster_failures *f)
 {
 	if (!f->vnodes_unknown)
 		report_missing(r, f);
+	report_unplaced(r, f);
 	if (f->n)
 		health_set(roster_health(r), HEALTH_peer_failure, HEALTH_WARNING,
 			   "%s; \"xosctl doctor\" lists the %u failure%s on other machines",

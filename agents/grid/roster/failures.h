@@ -16,6 +16,7 @@
  * @named: those of them that are in @text
  * @kinds: checksums of their names
  * @text: their descriptions
+ * @vip_down: a handoffd reports that problem
  * @vnodes_unknown: a member has not listed its virtual nodes
  * @vnodes: the virtual nodes that have a replica, by the checksum of their name
  */
@@ -24,6 +25,7 @@ struct roster_failures {
 	uint32_t named;
 	uint32_t kinds[FAILURES_NAMED];
 	char text[HEALTH_TEXT_MAX - 96];
+	bool vip_down;
 	bool vnodes_unknown;
 	uint8_t vnodes[FAILURES_VNODE_BITS / 8];
 };

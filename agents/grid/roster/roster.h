@@ -138,6 +138,7 @@ struct roster_walk {
  * @started_ns: creation of the roster
  * @ranges_ns: since when all walks have found under-replicated ranges; 0 if the last did not
  * @seeking_ns: since when the node has been trying to join; 0 if it is not
+ * @unplaced_ns: since when a vip has had no members; 0 if all have some
  * @missing_ns: since when all walks have missed a deployed virtual node; 0 if the last did not
  * @events: sum of the node's event counters at the last periodic walk
  * @urgent: the next periodic walk should start as soon as it may
@@ -164,6 +165,7 @@ struct roster {
 	uint64_t started_ns;
 	uint64_t ranges_ns;
 	uint64_t seeking_ns;
+	uint64_t unplaced_ns;
 	uint64_t missing_ns;
 	uint64_t events;
 	bool urgent;

@@ -45,6 +45,9 @@ openssl req -x509 -newkey ed25519 -nodes -days 10 -subj '/CN=shop' -addext subje
 	-keyout site.key -out site.pem 2>/dev/null
 ctl 0 vip add 192.0.2.80 port 443 server 127.0.0.1:8080 certificate site.pem key site.key force nowait
 soon "a vip has its ports and certificates" shows bob /vip/192.0.2.80 '443 HTTPS.*shop.example.*days left'
+soon "without any handoffd, it is a problem" shows bob / ' 1 problem .*no machine serves vip 192.0.2.80'
+ctl 0 vip del 192.0.2.80 >/dev/null
+soon "until it is deleted" shows bob / ' healthy '
 ctl 0 backup schedule every 1d copies 4 dir "$XOS_TMP/backups" >/dev/null
 ctl 0 backup run now >/dev/null
 soon "backups are listed" shows bob /backups 'Every 24 h.* m0 .*succeeded'
