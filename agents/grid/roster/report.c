@@ -175,10 +175,11 @@ static void report_ranges(const struct roster *r, uint8_t replicas)
 	const struct range *worst = ranges_worst(r->ranges);
 
 	if (!ring_complete(node_ring(r->config.node))) {
-		health_set(roster_health(r), HEALTH_under_replicated, HEALTH_WARNING,
-			   "the grid has %u of the %u machines that it needs before it serves "
-			   "keys; join more machines",
-			   worst->up, replicas);
+		health_set(
+			roster_health(r), HEALTH_under_replicated, HEALTH_WARNING,
+			"the grid has %u of the %u machines that it needs before it serves "
+			"keys; join more machines, or run \"xosctl config set replicas 1\" on the first",
+			worst->up, replicas);
 		return;
 	}
 	if (r->ranges->n > 1)

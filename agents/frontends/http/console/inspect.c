@@ -25,7 +25,12 @@ static void finish(void *ctx)
 {
 	struct inspection *x = ctx;
 
-	if (x->ask.poll && !x->log_len)
+	if (x->ask.poll && x->log_len)
+		set_error(
+			x,
+			bytes_str(
+				"later output has not arrived in time; see \"xosctl vnode logs\""));
+	else if (x->ask.poll)
 		set_error(x, bytes_str("its leader or this machine's vnoded does not respond"));
 	inspection_cancel(x);
 	x->done(x->ctx);
@@ -92,7 +97,9 @@ static void answered(void *ctx, int err, struct bytes text)
 	uint8_t memory[128];
 	struct buf body = buf_of(memory, sizeof(memory));
 
-	if (err)
+	if (err == -ECONNRESET)
+		set_error(x, bytes_str("vnoded closed the connection"));
+	else if (err)
 		set_error(x, text.len ? text : bytes_str(strerror(-err)));
 	if (err || !x->more ||
 	    (x->logs ? wire_prog_logs_encode(&x->cursor, &body) :

@@ -93,7 +93,7 @@ void console_logs(FILE *f, const struct status_view *v)
 	fputs("<section id=\"logs\"><h2>Latest output of ", f);
 	html_link(f, LINK_TO_VNODE, bytes_str(v->name), "", NULL);
 	fputs("</h2>", f);
-	if (!x->log_len)
+	if (*x->error || !x->log_len)
 		html_element(f, "p", "dim", "%s", *x->error ? x->error : "There is none.");
 	fputs("<div class=\"tail\"><pre>", f);
 	console_text(f, bytes_of(x->log, x->log_len));
