@@ -16,7 +16,7 @@ bool vnode_spec_find(const struct desired_state *s, const char *name, struct vno
 	}
 	/* Release 0.3.0 has only the observed entry, and drops the flag when it writes that. */
 	if (observed && !wire_set_decode(&wire_deploy_entry_set, observed->value, &entry) &&
-	    (!wanted || (!entry.follows_spec && observed->version > wanted->version)))
+	    !entry.follows_spec && (!wanted || observed->version > wanted->version))
 		m = (struct wire_deploy_spec){ .replicas = entry.replicas, .where = entry.where };
 	*out = (struct vnode_spec){ .replicas = m.replicas };
 	if (m.where.len)

@@ -91,13 +91,12 @@ static bool may_register_later(const struct name_claim *c)
 static void stored(void *ctx, int err, struct bytes why)
 {
 	struct name_claim *c = ctx;
-	uint64_t rejected = c->listing.version;
 	char text[CONTROL_TEXT_MAX], reason[200];
 
 	if (err == -EEXIST) {
 		c->written = c->exclusive = false;
 		ask_peers(c);
-		c->outdated = c->listing.version == rejected;
+		c->outdated = true;
 	} else if (!err || may_register_later(c) || !registry_in_use(c->d)) {
 		claim_done(c, 0, "");
 	} else {
@@ -116,6 +115,7 @@ static void store(struct name_claim *c, uint64_t superseded)
 
 	survey_stop(&c->survey);
 	c->exclusive = true;
+	c->basis = desired_current(c->d->agent.desired)->version;
 	if (!may_register_later(c) || desired_fresh(c->d->agent.desired))
 		err = listing_update(c->d->agent.desired, &c->update, &c->listing, superseded);
 	c->written = !err;
@@ -133,6 +133,7 @@ static void claim_poll(void *ctx)
 
 	registry_find(c->d, bytes_str(c->listing.name), &holder);
 	plan = plan_claim(holder.n, silent_members(c, &holder), c->recovery);
+	c->outdated &= desired_current(c->d->agent.desired)->version == c->basis;
 	if (holder.group == c->listing.group) {
 		claim_done(c, 0, "");
 	} else if (desired_retiring(c->d->agent.desired) &&
@@ -148,7 +149,6 @@ static void claim_poll(void *ctx)
 	} else if (vnoded_now(c->d) - c->since_ns > CLAIM_NS) {
 		claim_done(c, -EAGAIN, "another command is changing that name; try again");
 	} else if (holder.version != c->listing.version) {
-		c->outdated = false;
 		ask_peers(c);
 	} else if (c->outdated || !survey_complete(&c->survey)) {
 		return;

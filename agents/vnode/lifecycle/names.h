@@ -18,7 +18,8 @@
  * @survey: private
  * @update: private
  * @written: private: an entry may have been stored
- * @outdated: private: the store has rejected the version of the entry in the local copy
+ * @outdated: private: the store has rejected an update that was based on @basis
+ * @basis: private: version of the local copy at the last update
  * @exclusive: private: competing claims are refused
  * @since_ns: private
  */
@@ -33,6 +34,7 @@ struct name_claim {
 	struct desired_update update;
 	bool written;
 	bool outdated;
+	uint64_t basis;
 	bool exclusive;
 	uint64_t since_ns;
 };

@@ -280,6 +280,40 @@ static void test_place_by_previous_release_is_adopted(void **state)
 	assert_true(vnode_spec_find(latest(), db->name, &spec) && spec.replicas == 3);
 }
 
+static void test_removed_spec_stays_removed(void **state)
+{
+	struct vnode_spec spec;
+
+	begin(3);
+	deploy(db, 0x7, false);
+	must(place(0, db, 0, ""));
+	pass_time(5);
+	assert_false(vnode_spec_find(latest(), db->name, &spec));
+}
+
+static void record_error(void *ctx, int err, struct bytes why)
+{
+	*(int *)ctx = err;
+}
+
+static void test_old_listing_does_not_overwrite_spec(void **state)
+{
+	struct rig_agent *stale = &machines[1].agent[VNODED];
+	int err = 1;
+	struct desired_update u = { .done = record_error, .ctx = &err };
+	struct listing l;
+
+	begin(3);
+	deploy(db, 0x7, false);
+	pass_time(5);
+	db->change_ns = UINT64_MAX;
+	assert_true(listing_find(stale->desired, bytes_str(db->name), &l));
+	place(1, db, 3, "012");
+	assert_int_equal(listing_update(stale->desired, &u, &l, 0), 0);
+	WITHIN(10, err != 1);
+	assert_int_equal(err, -EEXIST);
+}
+
 /* --- retirement -------------------------------------------------------------------------- */
 
 static void test_all_machines_are_replaced_at_once(void **state)
@@ -541,6 +575,8 @@ int main(void)
 		cmocka_unit_test_teardown(test_keys_move_last_and_name_is_reused, teardown),
 		cmocka_unit_test_teardown(test_cancel_keeps_the_keys, teardown),
 		cmocka_unit_test_teardown(test_leave_and_remove_strand_no_replica, teardown),
+		cmocka_unit_test_teardown(test_removed_spec_stays_removed, teardown),
+		cmocka_unit_test_teardown(test_old_listing_does_not_overwrite_spec, teardown),
 		cmocka_unit_test_teardown(test_random_commands_and_faults, teardown),
 	};
 

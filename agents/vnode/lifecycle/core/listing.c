@@ -167,8 +167,7 @@ int listing_update(struct desired *d, struct desired_update *u, const struct lis
 		struct vnode_spec spec = { .replicas = l->group ? l->replicas : 0 };
 
 		memcpy(spec.where, l->where, sizeof(spec.where));
-		changes[n] = vnode_spec_change(desired_current(d), l->name, &spec, spec_memory);
-		changes[n++].conditional = false;
+		changes[n++] = vnode_spec_change(desired_current(d), l->name, &spec, spec_memory);
 	}
 	if (ended)
 		changes[n++] = (struct desired_change){ .kind = TOMBSTONE_KIND,
