@@ -7,6 +7,7 @@
 #include "command.h"
 
 #include <common/base/assert.h>
+#include <common/base/minmax.h>
 #include <common/base/mutant.h>
 #include <common/daemon/health_table.h>
 #include <common/env/level.h>
@@ -74,6 +75,10 @@ static bool check_drain(struct machine_command *c, const struct machine_view *v)
 		       silent ? "does not respond" : "runs an earlier release");
 		return !m || m->node.level != 1;
 	}
+	view_for_each(other, v) {
+		if (other->node.level == 1 && !strcmp(other->machine, c->machine))
+			OBJECT(c->why, "one of its nodes is joining or does not respond");
+	}
 	view_check_stop(v, c->machine, c->why);
 	return v->replicas < 3;
 }
@@ -100,7 +105,7 @@ enum machine_verdict machine_drain_step(struct machine_command *c, const struct 
 		return write_then(c, v, MACHINE_WAIT);
 	}
 	if (mark)
-		view_check_agents(v, c->machine, c->version, c->why);
+		view_check_agents(v, c->machine, max_u64(c->version, mark->version), c->why);
 	if (!*c->why) {
 		xassert(mark && c->version);
 		change(c, v, DESIRED_DRAIN, c->machine);
@@ -145,18 +150,20 @@ static void drop_oldest(struct machine_command *c, const struct machine_view *v)
 static enum machine_verdict admit_retirement(struct machine_command *c,
 					     const struct machine_view *v, bool expired)
 {
+	bool responds = false;
 	uint32_t n = 0;
 
 	view_for_each(m, v) {
-		if (strcmp(m->machine, c->machine) || (m->node.level && !m->node.joining))
+		if (strcmp(m->machine, c->machine))
 			continue;
 		if (n == RETIRE_NODES_MAX) {
 			OBJECT(c->why, "it runs more than %u nodes", RETIRE_NODES_MAX);
 			return MACHINE_REFUSED;
 		}
 		c->nodes[n++] = m->node.id;
+		responds |= !m->node.level || m->node.joining;
 	}
-	if (!n)
+	if (!responds)
 		OBJECT(c->why, "it does not respond (start it, or run \"xosctl node remove %s\")",
 		       c->machine);
 	else if (v->level < FEATURE_LEVEL_0_4)
@@ -191,8 +198,7 @@ static void check_retirement(struct machine_command *c, const struct machine_vie
 
 	view_check_agents(v, c->machine, mark->version, c->why);
 	view_for_each(m, v) {
-		if (*c->why || strcmp(m->machine, c->machine) ||
-		    !retirement_names(mark, &m->node.id))
+		if (*c->why || strcmp(m->machine, c->machine))
 			continue;
 		if (m->node.level > 1)
 			OBJECT(c->why, "it is down (start it, or run \"xosctl node remove %s\")",
@@ -205,20 +211,27 @@ static void check_retirement(struct machine_command *c, const struct machine_vie
 			OBJECT(c->why, "virtual node %s still counts on it", r.entry->name);
 		check_placements(c, v);
 	}
-	/* A node that is new or cut off may lack a member in its list. */
-	if (!*c->why && view_keys_up(v) < quorum_majority(v->replicas))
-		OBJECT(c->why, "some keys have no majority on the other machines");
+	if (!*c->why)
+		view_check_keys(v, c->machine, c->why);
+}
+
+static bool names_all_nodes(const struct desired_entry *mark, const struct machine_view *v)
+{
+	view_for_each(m, v) {
+		if (!strcmp(m->machine, mark->name) && !retirement_names(mark, &m->node.id))
+			return false;
+	}
+	return true;
 }
 
 enum machine_verdict machine_retire_step(struct machine_command *c, const struct machine_view *v,
 					 bool expired)
 {
 	const struct desired_entry *mark = desired_find(v->state, DESIRED_RETIRE, c->machine);
-	const struct grid_member *m = view_find(v, c->machine);
 
 	if (!step_begin(c, v))
 		return !expired ? MACHINE_WAIT : c->version ? MACHINE_UNFINISHED : MACHINE_REFUSED;
-	if (!c->version && (!mark || (m && !retirement_names(mark, &m->node.id))))
+	if (!c->version && (!mark || !names_all_nodes(mark, v)))
 		return admit_retirement(c, v, expired);
 	if (!mark) {
 		OBJECT(c->why, "another command has cancelled the retirement");
@@ -228,7 +241,7 @@ enum machine_verdict machine_retire_step(struct machine_command *c, const struct
 	check_retirement(c, v, mark);
 	if (*c->why)
 		return expired ? MACHINE_UNFINISHED : MACHINE_WAIT;
-	xassert(!m || !retirement_names(mark, &m->node.id));
+	xassert(!view_find(v, c->machine));
 	return MACHINE_DONE;
 }
 

@@ -235,6 +235,17 @@ void view_check_retire(const struct machine_view *v, const char *machine, char *
 	name_absent(v, machine, why);
 }
 
+/* A node stops being a member when it grants its last range, before the target has recorded that. */
+void view_check_keys(const struct machine_view *v, const char *machine, char *why)
+{
+	uint8_t up = view_keys_up(v);
+
+	if (up < v->replicas)
+		OBJECT(why, "some keys have only %u of %u replicas on the other machines", up,
+		       v->replicas);
+	name_absent(v, machine, why);
+}
+
 void view_check_agents(const struct machine_view *v, const char *machine, uint64_t version,
 		       char *why)
 {

@@ -80,6 +80,8 @@ uint8_t view_keys_up(const struct machine_view *v);
 void view_check_stop(const struct machine_view *v, const char *machine, char *why);
 /* Can the machines that stay take everything from @machine and the retiring ones? */
 void view_check_retire(const struct machine_view *v, const char *machine, char *why);
+/* Do all keys have all their replicas, now that @machine is no member? */
+void view_check_keys(const struct machine_view *v, const char *machine, char *why);
 /* Have the agents of @machine applied @version, and finished their work? */
 void view_check_agents(const struct machine_view *v, const char *machine, uint64_t version,
 		       char *why);

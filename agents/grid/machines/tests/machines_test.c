@@ -217,6 +217,23 @@ static void test_only_unconfirmed_drain_is_withdrawn(void **state)
 	assert_int_equal(marked(DESIRED_DRAIN), 0x1);
 }
 
+static void test_drain_ignores_reports_on_an_earlier_drain(void **state)
+{
+	struct rig_agent *agent = &machines[0].agent[VNODED];
+	struct admin *a;
+
+	begin(3);
+	vip_contact = 0;
+	a = drain(1, 0, 7);
+	pass_time(2);
+	desired_unfollow(agent->follower);
+	agent->follower = NULL;
+	must(edit(1, (struct desired_change){ .kind = DESIRED_DRAIN, .name = "m0" }));
+	vip_contact = NO_ONE;
+	assert_int_equal(result(a), MACHINE_UNFINISHED);
+	assert_string_equal(a->command.why, "vnoded: has not begun to drain");
+}
+
 /* --- placement --------------------------------------------------------------------------- */
 
 static void test_group_does_not_shrink_onto_drained_machine(void **state)
@@ -388,6 +405,50 @@ static void test_cancel_keeps_the_keys(void **state)
 	net->lost = NULL;
 	pass_time(20);
 	WITHIN(60, ring_whole());
+}
+
+static bool loses_grants(const struct letter *l)
+{
+	return l->from == 3 && be16_load(l->data + WIRE_OFF_TYPE) == WIRE_RING_GRANT;
+}
+
+static void test_retirement_waits_for_the_last_transfer(void **state)
+{
+	struct admin *a;
+
+	begin(4);
+	net->lost = loses_grants;
+	a = retire(0, 3, 200);
+	WITHIN(60, !ring_arc(node_ring(machines[3].node)));
+	pass_time(4);
+	power_off(&machines[3]);
+	pass_time(3);
+	assert_non_null(a->at);
+	assert_non_null(strstr(a->command.why, "only 2 of 3"));
+	net->lost = NULL;
+	power_on(&machines[3]);
+	must(a);
+}
+
+/* As if both nodes ran on m3. */
+static enum machine_verdict retire_m3_with_m4(struct machine_command *c,
+					      const struct machine_view *v, bool expired)
+{
+	((struct grid_member *)view_find(v, "m4"))->machine[1] = '3';
+	return machine_retire_step(c, v, expired);
+}
+
+static void test_retirement_names_a_silent_node(void **state)
+{
+	struct admin *a;
+
+	begin(5);
+	power_off(&machines[4]);
+	pass_time(10);
+	a = command(0, retire_m3_with_m4, 3, 0);
+	assert_int_equal(result(a), MACHINE_UNFINISHED);
+	assert_int_equal(desired_find(latest(), DESIRED_RETIRE, "m3")->value.len,
+			 2 * sizeof(struct xos_id));
 }
 
 static bool vnoded_left_running;
@@ -577,6 +638,9 @@ int main(void)
 		cmocka_unit_test_teardown(test_leave_and_remove_strand_no_replica, teardown),
 		cmocka_unit_test_teardown(test_removed_spec_stays_removed, teardown),
 		cmocka_unit_test_teardown(test_old_listing_does_not_overwrite_spec, teardown),
+		cmocka_unit_test_teardown(test_retirement_waits_for_the_last_transfer, teardown),
+		cmocka_unit_test_teardown(test_retirement_names_a_silent_node, teardown),
+		cmocka_unit_test_teardown(test_drain_ignores_reports_on_an_earlier_drain, teardown),
 		cmocka_unit_test_teardown(test_random_commands_and_faults, teardown),
 	};
 
