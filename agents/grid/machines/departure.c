@@ -9,6 +9,7 @@
 #include <common/base/mutant.h>
 #include <grid/hub/hub.h>
 #include <grid/roster/roster_priv.h>
+#include <node/retired.h>
 #include <overlay/ring/transfer/leave.h>
 
 #include "command.h"
@@ -122,7 +123,7 @@ int departure_cancel(struct departure *d)
 			d, -EBUSY,
 			"this machine is being retired; run \"xosctl node retire %.63s cancel\"",
 			desired_machine(copy_of(d)));
-	if (!d->cause)
+	if (!d->cause && !d->roster->farewell)
 		return 0;
 	if (stay(d))
 		return REFUSE(d, -EALREADY,
@@ -256,6 +257,11 @@ void departure_start(struct departure *d, struct roster *roster)
 	d->update.ctx = d;
 	d->watch = (struct desired_watch){ .changed = state_changed, .busy = report, .ctx = d };
 	d->timer = (struct env_timer){ .fire = poll_departure, .ctx = d };
+	if (retirement_names(mark_of(d), node_id(roster->config.node)) &&
+	    node_skip_join(roster->config.node))
+		env_log(roster_env(roster), ENV_WARN, ENV_SUB_MAIN,
+			"this machine is retired and does not join; to use it again, run \"xosctl node retire %s cancel\" here and restart xosd",
+			desired_machine(copy_of(d)));
 	desired_watch(copy_of(d), &d->watch);
 	env_timer_set(roster_env(roster), &d->timer, POLL_NS);
 }

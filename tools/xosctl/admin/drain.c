@@ -207,10 +207,12 @@ static int cancel_retirement(const char *machine)
 	grid_view_free(&g);
 	if (status != EXIT_OK)
 		return status;
-	return print_result("cancelled",
-			    member ? "%s stays in the grid" :
-				     "%s has left already; it joins again when its xosd restarts",
-			    machine, false);
+	return print_result(
+		"cancelled",
+		member ?
+			"%s stays in the grid" :
+			"%s has left already; to have it join again, repeat this command there and restart its xosd",
+		machine, false);
 }
 
 int node_retire(struct args *args)

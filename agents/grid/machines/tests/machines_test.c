@@ -451,6 +451,23 @@ static void test_retirement_names_a_silent_node(void **state)
 			 2 * sizeof(struct xos_id));
 }
 
+static void test_retired_node_does_not_join_again(void **state)
+{
+	struct machine *m = &machines[3];
+
+	begin(4);
+	must(retire(0, 3, 120));
+	power_off(m);
+	power_on(m);
+	for (int i = 0; i < 80; i++, tick())
+		assert_null(ring_arc(node_ring(m->node)));
+	must(retire(0, 3, 5));
+	must(unmark(3, DESIRED_RETIRE, 3));
+	power_off(m);
+	power_on(m);
+	WITHIN(120, ring_whole());
+}
+
 static bool vnoded_left_running;
 
 static bool vnoded_runs(const struct xos_addr *addr)
@@ -641,6 +658,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_retirement_waits_for_the_last_transfer, teardown),
 		cmocka_unit_test_teardown(test_retirement_names_a_silent_node, teardown),
 		cmocka_unit_test_teardown(test_drain_ignores_reports_on_an_earlier_drain, teardown),
+		cmocka_unit_test_teardown(test_retired_node_does_not_join_again, teardown),
 		cmocka_unit_test_teardown(test_random_commands_and_faults, teardown),
 	};
 
