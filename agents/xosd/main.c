@@ -422,13 +422,30 @@ static int setup_hub(struct xosd *x)
 	return err ? agent_fail_errno("desired state", err) : 0;
 }
 
+static void save_departure(void *ctx)
+{
+	struct xosd *x = ctx;
+	char path[SECURE_PATH_MAX];
+	FILE *f;
+
+	secure_path(path, x->config.agent.data_dir, DEPARTURE_HOSTS_FILE);
+	f = fopen(path, "we");
+	if (!f || fclose(f) || (!x->departure.hosts && unlink(path)))
+		log_say(ENV_WARN, "cannot update %s: %s", path, strerror(errno));
+}
+
 static int setup_roster(struct xosd *x)
 {
 	const struct roster_config c = { .host = x->agent.host,
 					 .node = x->node,
 					 .node_config = &x->node_config,
 					 .hub = &x->hub };
+	char path[SECURE_PATH_MAX];
 
+	secure_path(path, x->config.agent.data_dir, DEPARTURE_HOSTS_FILE);
+	x->departure = (struct departure){ .hosts = !access(path, F_OK),
+					   .save = save_departure,
+					   .ctx = x };
 	x->roster = roster_create(&c);
 	x->requests.roster = x->roster;
 	x->requests.departure = &x->departure;

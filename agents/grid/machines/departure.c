@@ -55,7 +55,7 @@ static const char *leave_error_text(int err)
 	}
 }
 
-/* The registry covers a vnoded that is stopped, and its own report covers unregistered groups. */
+/* The registry lists only voters of registered groups. The last report of vnoded has the others. */
 static bool has_replicas(const struct departure *d, char names[DESIRED_BUSY_MAX])
 {
 	const struct machine_view v = { .state = desired_current(copy_of(d)) };
@@ -66,7 +66,21 @@ static bool has_replicas(const struct departure *d, char names[DESIRED_BUSY_MAX]
 		health_list_add(names, DESIRED_BUSY_MAX, r.entry->name);
 	if (!*names && roster_agents_vnodes(d->roster).len)
 		health_list_add(names, DESIRED_BUSY_MAX, "see \"xosctl vnode show\"");
+	if (!*names && d->hosts && !roster_vnoded_responds(d->roster))
+		health_list_add(names, DESIRED_BUSY_MAX,
+				"start vnoded; if its data is gone, remove " DEPARTURE_HOSTS_FILE
+				" from the data directory and restart xosd");
 	return *names && !MUTANT(leave_strands_replica);
+}
+
+static void track_vnoded(struct departure *d)
+{
+	bool hosts = roster_agents_vnodes(d->roster).len;
+
+	if (hosts == d->hosts || !roster_vnoded_responds(d->roster))
+		return;
+	d->hosts = hosts;
+	d->save(d->ctx);
 }
 
 static void set_cause(struct departure *d, enum departure_cause cause)
@@ -218,6 +232,7 @@ static void poll_departure(void *ctx)
 
 	env_timer_set(roster_env(d->roster), &d->timer, POLL_NS);
 	d->status[0] = '\0';
+	track_vnoded(d);
 	node_view(node, &view);
 	/* The ring itself ends a leave that finds no space. */
 	if (d->cause &&

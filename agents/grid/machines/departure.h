@@ -7,11 +7,17 @@
 
 struct roster;
 
+/* Exists in the data directory of xosd while &departure.hosts is set. */
+#define DEPARTURE_HOSTS_FILE "has-replicas"
+
 /* Why the node is handing over its keys. */
 enum departure_cause { DEPARTURE_NONE, DEPARTURE_COMMAND, DEPARTURE_RETIREMENT };
 
 /**
- * struct departure - zeroed before departure_start()
+ * struct departure - zeroed before departure_start(), but for the fields up to @ctx
+ * @hosts: vnoded had replicas when it last responded
+ * @save: keeps @hosts for the next start
+ * @ctx: its argument
  * @roster: has the node and the hub
  * @cause: see there
  * @started_ns: start of xosd
@@ -24,6 +30,9 @@ enum departure_cause { DEPARTURE_NONE, DEPARTURE_COMMAND, DEPARTURE_RETIREMENT }
  * @update: removes the entries of an earlier machine of this name
  */
 struct departure {
+	bool hosts;
+	void (*save)(void *ctx);
+	void *ctx;
 	struct roster *roster;
 	enum departure_cause cause;
 	uint64_t started_ns;

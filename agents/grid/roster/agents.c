@@ -44,6 +44,7 @@ struct roster_agent {
 	/* Consecutive polls that failed, and the error of the last. */
 	uint32_t misses;
 	int error;
+	bool responded;
 	/* The names of its services when it last responded. */
 	char ran[STRING_SIZE];
 	/* One is shown while the other is filled. */
@@ -180,6 +181,7 @@ static void finish(struct roster_agent *a, int err)
 	const struct findings *f = &a->findings[!a->shown];
 
 	a->error = err;
+	a->responded = !err;
 	a->misses = err ? a->misses + 1 : 0;
 	if (!err || f->services_n)
 		a->ran[0] = 0;
@@ -255,6 +257,12 @@ void roster_agents_list(const struct roster *r, struct wire_roster_detail *d,
 		d->omitted += f->omitted;
 	}
 	d->has_omitted = d->omitted != 0;
+}
+
+/* Otherwise roster_agents_vnodes() is empty, whatever vnoded stores. */
+bool roster_vnoded_responds(const struct roster *r)
+{
+	return r->agents[0] && r->agents[0]->responded;
 }
 
 /* Return: 0 while an agent may be running and has not reported its level. */

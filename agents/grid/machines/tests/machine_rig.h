@@ -42,6 +42,8 @@ struct machine {
 	char name[8];
 	bool installed;
 	bool up;
+	bool hosts_file;
+	bool vnoded_mute;
 	struct env *env;
 	struct node *node;
 	struct node_config config;
@@ -287,7 +289,7 @@ static inline int rig_ask_begin(struct grid_host *h, struct ask *ask, struct byt
 	struct machine *m = ((struct rig_agent *)h)->machine;
 	struct call *c;
 
-	if (ask->agent && strcmp(ask->agent, "vnoded"))
+	if (ask->agent && (strcmp(ask->agent, "vnoded") || m->vnoded_mute))
 		return -ENOENT;
 	c = calloc(1, sizeof(*c) + request.len);
 	xassert(c);
@@ -419,6 +421,13 @@ static inline void configure_node(struct node_config *cfg, uint32_t i)
 	founded = true;
 }
 
+static inline void save_departure(void *ctx)
+{
+	struct machine *m = ctx;
+
+	m->hosts_file = m->departure.hosts;
+}
+
 static inline void agents_start(struct machine *m)
 {
 	struct peer *p = &net->peer[m - machines];
@@ -439,7 +448,8 @@ static inline void agents_start(struct machine *m)
 							   .node_config = &m->config,
 							   .hub = &m->hub });
 	roster_start(m->roster);
-	memset(&m->departure, 0, sizeof(m->departure));
+	m->departure =
+		(struct departure){ .hosts = m->hosts_file, .save = save_departure, .ctx = m };
 	departure_start(&m->departure, m->roster);
 }
 
@@ -472,7 +482,7 @@ static inline void agents_erase(struct machine *m)
 		free(m->agent[i].file.data);
 		m->agent[i].file = buf_of(NULL, 0);
 	}
-	m->installed = false;
+	m->installed = m->hosts_file = m->vnoded_mute = false;
 }
 
 #endif

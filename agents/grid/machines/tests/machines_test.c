@@ -468,6 +468,26 @@ static void test_retired_node_does_not_join_again(void **state)
 	WITHIN(120, ring_whole());
 }
 
+static void test_stopped_vnoded_is_not_forgotten(void **state)
+{
+	struct machine *m = &machines[3];
+
+	begin(4);
+	/* A replica of a group that is not registered. */
+	db->stored = 0x8;
+	pass_time(5);
+	power_off(m);
+	m->vnoded_mute = true;
+	power_on(m);
+	pass_time(10);
+	assert_int_equal(departure_leave(&m->departure), -EBUSY);
+	assert_non_null(strstr(m->departure.text, "start vnoded"));
+	db->stored = 0;
+	m->vnoded_mute = false;
+	must(retire(0, 3, 120));
+	assert_false(m->hosts_file);
+}
+
 static bool vnoded_left_running;
 
 static bool vnoded_runs(const struct xos_addr *addr)
@@ -659,6 +679,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_retirement_names_a_silent_node, teardown),
 		cmocka_unit_test_teardown(test_drain_ignores_reports_on_an_earlier_drain, teardown),
 		cmocka_unit_test_teardown(test_retired_node_does_not_join_again, teardown),
+		cmocka_unit_test_teardown(test_stopped_vnoded_is_not_forgotten, teardown),
 		cmocka_unit_test_teardown(test_random_commands_and_faults, teardown),
 	};
 
