@@ -113,10 +113,13 @@ uint8_t hub_follower_level(const struct desired_hub *h, const char *name)
 void hub_attributes(const struct desired_hub *h, struct attr_set *set)
 {
 	const struct attr drained = { .name = bytes_str("drained"), .type = ATTR_BOOL, .num = 1 };
+	const struct attr retired = { .name = bytes_str("retired"), .type = ATTR_BOOL, .num = 1 };
 	char name[ATTR_NAME_MAX], addr[XOS_ADDR_STR_MAX];
 
 	if (h->drained)
 		attr_set_put(set, &drained);
+	if (h->retired)
+		attr_set_put(set, &retired);
 	for (int i = 0; i < HUB_FOLLOWERS_MAX; i++) {
 		const struct hub_follower *f = &h->followers[i];
 

@@ -33,6 +33,7 @@ struct hub_follower {
  * @timer: checks the age of the scheduled backups
  * @drained: as @select was last told
  * @leaving: the node is leaving the ring, so the machine must get no new replica
+ * @retired: its retirement is complete
  * @busy: why xosd cannot stop yet
  * @followers: the other agents
  */
@@ -47,6 +48,7 @@ struct desired_hub {
 	struct env_timer timer;
 	bool drained;
 	bool leaving;
+	bool retired;
 	char busy[DESIRED_BUSY_MAX];
 	struct hub_follower followers[HUB_FOLLOWERS_MAX];
 };
@@ -59,7 +61,7 @@ void hub_close(struct desired_hub *h);
 /* Record a report. Return: whether the agent has just appeared. */
 bool hub_follower_seen(struct desired_hub *h, const struct wire_desired_follow *m);
 
-/* Add "drained", and "agent.NAME" for each running agent. */
+/* Add "drained", "retired", and "agent.NAME" for each running agent. */
 void hub_attributes(const struct desired_hub *h, struct attr_set *set);
 
 /* Describe xosd and its followers for a roster-detail. Return: their number. */

@@ -150,6 +150,7 @@ static void drop_oldest(struct machine_command *c, const struct machine_view *v)
 static enum machine_verdict admit_retirement(struct machine_command *c,
 					     const struct machine_view *v, bool expired)
 {
+	const struct machine_match *found;
 	bool responds = false;
 	uint32_t n = 0;
 
@@ -162,6 +163,12 @@ static enum machine_verdict admit_retirement(struct machine_command *c,
 		}
 		c->nodes[n++] = m->node.id;
 		responds |= !m->node.level || m->node.joining;
+	}
+	/* A node with "client = yes" is no member. */
+	for (uint32_t i = n ? 0 : view_unretired(v, c->machine, &found);
+	     i-- && n < RETIRE_NODES_MAX;) {
+		c->nodes[n++] = found[i].id;
+		responds = true;
 	}
 	if (!responds)
 		OBJECT(c->why, "it does not respond (start it, or run \"xosctl node remove %s\")",
@@ -195,6 +202,7 @@ static void check_retirement(struct machine_command *c, const struct machine_vie
 			     const struct desired_entry *mark)
 {
 	struct machine_replica r = { .entry = NULL };
+	const struct machine_match *found;
 
 	view_check_agents(v, c->machine, mark->version, c->why);
 	view_for_each(m, v) {
@@ -213,6 +221,9 @@ static void check_retirement(struct machine_command *c, const struct machine_vie
 	}
 	if (!*c->why)
 		view_check_keys(v, c->machine, c->why);
+	if (!*c->why && view_unretired(v, c->machine, &found))
+		OBJECT(c->why,
+		       "its agents have not finished (check its claims, vips, vnoded and issuer key)");
 }
 
 static bool names_all_nodes(const struct desired_entry *mark, const struct machine_view *v)
@@ -277,7 +288,7 @@ bool machine_remove_check(const struct machine_view *v, const char *machine,
 			       "virtual node %s was placed by hand: \"xosctl vnode place %s replicas "
 			       "%u\" replaces its replica",
 			       name, name, r.voters);
-		else if (r.lacking)
+		else if (!view_replica_movable(v, machine, &r))
 			OBJECT(why, "virtual node %s lacks a replica until another machine joins",
 			       name);
 	}

@@ -104,7 +104,8 @@ static int leave(struct departure *d, enum departure_cause cause)
 
 static int stay(struct departure *d)
 {
-	int err = ring_leave_cancel(node_ring(d->roster->config.node));
+	const struct roster_config *c = &d->roster->config;
+	int err = c->node_config->client ? 0 : ring_leave_cancel(node_ring(c->node));
 
 	if (!err)
 		set_cause(d, DEPARTURE_NONE);
@@ -192,6 +193,19 @@ static void retire(struct departure *d, const struct desired_entry *mark)
 		       (unsigned long long)view.items);
 }
 
+/* No walk reaches a node outside the ring, so it reports the end with an attribute. */
+static void publish_retired(struct departure *d, const struct desired_entry *mark)
+{
+	struct desired_hub *hub = d->roster->config.hub;
+	bool retired = mark && d->cause && node_has_left(d->roster->config.node) &&
+		       (hub->retired || agents_idle(d, mark->version));
+
+	if (hub->retired == retired)
+		return;
+	hub->retired = retired;
+	hub->attributes_changed(hub->ctx);
+}
+
 static void written(void *ctx, int err, struct bytes why)
 {
 	struct departure *d = ctx;
@@ -236,9 +250,10 @@ static void poll_departure(void *ctx)
 	node_view(node, &view);
 	/* The ring itself ends a leave that finds no space. */
 	if (d->cause &&
-	    (!view.leaving || has_replicas(d, names) ||
+	    ((!view.leaving && view.state != RING_LEFT) || has_replicas(d, names) ||
 	     (d->cause == DEPARTURE_RETIREMENT && !retiring && !MUTANT(retire_cancel_ignored))))
 		stay(d);
+	publish_retired(d, retiring ? mark : NULL);
 	if (retiring)
 		retire(d, mark);
 	else if (mark)

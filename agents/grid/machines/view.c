@@ -6,6 +6,8 @@
 #include <common/base/assert.h>
 #include <common/base/minmax.h>
 #include <common/base/mutant.h>
+#include <dserver/grid/entry.h>
+#include <grid/desired/machines.h>
 #include <grid/desired/vnode_spec.h>
 #include <grid/roster/ranges.h>
 #include <overlay/ring/quorum.h>
@@ -21,6 +23,24 @@ const struct grid_member *view_find(const struct machine_view *v, const char *ma
 			found = m;
 	}
 	return found;
+}
+
+uint32_t view_unretired(const struct machine_view *v, const char *machine,
+			const struct machine_match **out)
+{
+	char query[2 * WIRE_CTL_NAME_MAX];
+
+	if (strlen(machine) > WIRE_CTL_NAME_MAX || strchr(machine, '"'))
+		return 0;
+	snprintf(query, sizeof(query), "machine == \"%s\" and not has retired", machine);
+	return v->select("vnoded", bytes_str(query), out);
+}
+
+static bool takes_work(const struct machine_view *v, const struct machine_match *m,
+		       const char *leaving)
+{
+	return m->agent.port && strcmp(m->machine, leaving) &&
+	       !machine_drained(v->state, m->machine);
 }
 
 /* --- keys -------------------------------------------------------------------------------- */
@@ -114,20 +134,12 @@ static void machine_of(const struct machine_view *v, const struct wire_deploy_me
 		 name.len ? (const char *)name.data : "");
 }
 
-static bool takes_replicas(const struct machine_view *v, const struct grid_member *m,
-			   const char *leaving)
-{
-	return m && runs_vnoded(m) && strcmp(m->machine, leaving) &&
-	       !machine_drained(v->state, m->machine);
-}
-
 /* Return: whether @machine has one of the voters. */
 static bool count_voters(const struct machine_view *v, const char *machine,
 			 const struct wire_deploy_entry *entry, struct machine_replica *r)
 {
 	char name[WIRE_CTL_NAME_MAX + 1];
 	struct wire_deploy_member voter;
-	uint32_t places = 0, needed;
 	struct vnode_spec spec;
 	bool found = false;
 	size_t pos = 0;
@@ -148,14 +160,8 @@ static bool count_voters(const struct machine_view *v, const char *machine,
 		up = m ? runs_vnoded(m) : !voter.in_roster;
 		r->up += up;
 		r->undrained += up && !machine_drained(v->state, name);
-		places += !takes_replicas(v, m, machine) && !machine_retiring(v->state, name) &&
-			  (m || up);
 	}
-	view_for_each(m, v)
-		places += found && takes_replicas(v, m, machine);
 	r->by_hand = !vnode_spec_find(v->state, r->entry->name, &spec);
-	needed = (uint32_t)min_u64(r->voters, spec.replicas ?: r->voters);
-	r->lacking = needed > places ? needed - places : 0;
 	xassert(r->undrained <= r->up && r->up + found <= r->voters);
 	return found;
 }
@@ -174,6 +180,64 @@ bool view_replica_next(const struct machine_view *v, const char *machine, struct
 			return true;
 	}
 	return false;
+}
+
+static bool is_voter(const struct desired_entry *e, const struct xos_addr *addr)
+{
+	struct wire_deploy_member voter;
+
+	for (size_t pos = 0; desired_replica_next(e, &pos, &voter);) {
+		if (xos_addr_eq(&voter.addr, addr))
+			return true;
+	}
+	return false;
+}
+
+bool view_replica_movable(const struct machine_view *v, const char *machine,
+			  const struct machine_replica *r)
+{
+	char name[WIRE_CTL_NAME_MAX + 1];
+	const struct machine_match *found;
+	struct wire_deploy_member voter;
+	struct vnode_spec spec;
+	uint32_t places = 0;
+
+	for (size_t pos = 0; desired_replica_next(r->entry, &pos, &voter);) {
+		machine_of(v, &voter, name);
+		places += strcmp(name, machine) && !machine_retiring(v->state, name) &&
+			  (!voter.in_roster || view_find(v, name));
+	}
+	vnode_spec_find(v->state, r->entry->name, &spec);
+	for (uint32_t i = v->select("vnoded", bytes_str(spec.where), &found); i--;)
+		places += takes_work(v, &found[i], machine) && !is_voter(r->entry, &found[i].agent);
+	return places >= min_u64(r->voters, spec.replicas ?: r->voters);
+}
+
+/* --- vips -------------------------------------------------------------------------------- */
+
+static bool vip_needs(const struct machine_view *v, const struct desired_entry *vip,
+		      const char *machine)
+{
+	const struct desired_entry *e = desired_find(v->state, VIP_PLACEMENT_KIND, vip->name);
+	const struct machine_match *found;
+	struct vip_placement placement;
+	struct vip_spec spec;
+	bool member = false;
+
+	/* The vip of a program follows its replicas. */
+	if (!e || vip_placement_decode(e->value, &placement) ||
+	    vip_spec_decode(vip->value, &spec) || spec.owner.len)
+		return false;
+	for (uint32_t i = 0; i < placement.n; i++)
+		member |= bytes_eq(placement.members[i].name, bytes_str(machine));
+	if (!member)
+		return false;
+	for (uint32_t i = v->select("handoffd", spec.query, &found); i--;) {
+		if (takes_work(v, &found[i], machine) &&
+		    vip_spec_allows(&spec, bytes_str(found[i].machine), &found[i].agent))
+			return false;
+	}
+	return true;
 }
 
 /* --- checks ------------------------------------------------------------------------------ */
@@ -226,11 +290,17 @@ void view_check_retire(const struct machine_view *v, const char *machine, char *
 	else if (!serving)
 		OBJECT(why, "no machine would serve clients (undrain one first)");
 	while (view_replica_next(v, machine, &r)) {
-		if (r.lacking)
+		if (!view_replica_movable(v, machine, &r))
 			OBJECT(why,
 			       "no other machine can take the replica of virtual node %s (start vnoded "
-			       "on one, or see \"xosctl vnode place\")",
+			       "on one that matches its query, or see \"xosctl vnode place\")",
 			       r.entry->name);
+	}
+	desired_for_each(e, v->state, VIP_KIND) {
+		if (vip_needs(v, e, machine))
+			OBJECT(why,
+			       "no other machine can serve vip %s (start handoffd on one that it allows, or see \"xosctl vip change\")",
+			       e->name);
 	}
 	name_absent(v, machine, why);
 }

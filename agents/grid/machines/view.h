@@ -25,6 +25,18 @@ struct grid_member {
 	void *message;
 };
 
+/* A running node that matches a query, also one with "client = yes". */
+struct machine_match {
+	char machine[WIRE_CTL_NAME_MAX + 1];
+	struct xos_id id;
+	/* Of the requested agent; the port is 0 if that does not run or takes no work. */
+	struct xos_addr agent;
+};
+
+/* Return: the number of matches. *@out is valid until the next call. Silent machines are missing. */
+typedef uint32_t machine_select_fn(const char *agent, struct bytes query,
+				   const struct machine_match **out);
+
 /**
  * struct machine_view - the grid as one node sees it
  * @state: the desired state
@@ -32,6 +44,7 @@ struct grid_member {
  * @n: their number
  * @replicas: copies of each key
  * @level: feature level of the grid
+ * @select: queries the selection service
  */
 struct machine_view {
 	const struct desired_state *state;
@@ -39,6 +52,7 @@ struct machine_view {
 	uint32_t n;
 	uint8_t replicas;
 	uint8_t level;
+	machine_select_fn *select;
 };
 
 #define view_for_each(m, v) \
@@ -52,7 +66,6 @@ struct machine_view {
  * @voters: number of its voters
  * @up: those that run on other machines
  * @undrained: those of these whose machines are not drained
- * @lacking: further machines that it needs to replace this voter and the retiring ones
  */
 struct machine_replica {
 	const struct desired_entry *entry;
@@ -61,7 +74,6 @@ struct machine_replica {
 	uint32_t voters;
 	uint32_t up;
 	uint32_t undrained;
-	uint32_t lacking;
 };
 
 /* The member of this name, preferably one that responds; or NULL. */
@@ -70,6 +82,14 @@ const struct grid_member *view_find(const struct machine_view *v, const char *ma
 /* Iterate over the virtual nodes of @machine. The counts need the members of @v. */
 bool view_replica_next(const struct machine_view *v, const char *machine,
 		       struct machine_replica *r);
+
+/* Do enough machines match its query to replace its voters on @machine and the retiring ones? */
+bool view_replica_movable(const struct machine_view *v, const char *machine,
+			  const struct machine_replica *r);
+
+/* The running nodes of @machine that have not finished a retirement; as machine_select_fn. */
+uint32_t view_unretired(const struct machine_view *v, const char *machine,
+			const struct machine_match **out);
 
 /* The fewest replicas of any key on members that respond. */
 uint8_t view_keys_up(const struct machine_view *v);

@@ -49,6 +49,7 @@ int grid_view_get(struct grid_view *g)
 		status = fail(EXIT_UNREACHABLE, "cannot decode the desired state from xosd");
 	free(r.data);
 	status = status ?: members_get(&g->members);
+	g->view.select = machines_select;
 	g->view.state = g->state;
 	g->view.level = r.head.level;
 	g->view.members = g->members.v;
@@ -67,9 +68,11 @@ void grid_view_free(struct grid_view *g)
 static int view_of_machine(struct grid_view *g, const char *machine, const char *kind)
 {
 	int status = grid_view_get(g);
+	const struct machine_match *found;
 
 	if (status == EXIT_OK && !view_find(&g->view, machine) &&
-	    !desired_find(g->state, kind, machine))
+	    !desired_find(g->state, kind, machine) &&
+	    (strcmp(kind, DESIRED_RETIRE) != 0 || !view_unretired(&g->view, machine, &found)))
 		return fail(EXIT_REFUSED,
 			    "the grid has no machine \"%s\"; see \"xosctl node show\"", machine);
 	return status;
@@ -211,7 +214,7 @@ static int cancel_retirement(const char *machine)
 		"cancelled",
 		member ?
 			"%s stays in the grid" :
-			"%s has left already; to have it join again, repeat this command there and restart its xosd",
+			"%s is outside the ring; if it is to store keys, repeat this command there and restart its xosd",
 		machine, false);
 }
 

@@ -23,6 +23,9 @@ enum print_color member_color(const struct grid_member *m);
 /* doctor.c. Return: 0 if @addr accepts a connection, or an errno. */
 int tcp_error(const struct xos_addr *addr);
 
+/* matches.c */
+machine_select_fn machines_select;
+
 /* Zeroed before the first use. @view borrows the other fields. */
 struct grid_view {
 	struct machine_view view;

@@ -131,6 +131,27 @@ static inline void admin_ask(struct admin *a, uint16_t type,
 	host_ask_begin(&a->at->agent[XOSD].host, &a->ask, bytes_of(request, sizeof(request)));
 }
 
+static const struct machine *deciding;
+
+static inline uint32_t admin_select(const char *agent, struct bytes query,
+				    const struct machine_match **out)
+{
+	static struct machine_match found[NODES_MAX];
+	int which = strcmp(agent, "vnoded") ? HANDOFFD : VNODED;
+	uint32_t n = 0;
+
+	for_each_machine(m) {
+		if (!selected(deciding, m, query))
+			continue;
+		found[n] = (struct machine_match){ .id = *node_id(m->node) };
+		if (hub_follower_level(&m->hub, agent) && !m->hub.leaving)
+			found[n].agent = agent_addr(m->index, which);
+		memcpy(found[n++].machine, m->name, sizeof(m->name));
+	}
+	*out = found;
+	return n;
+}
+
 static inline void admin_decide(void *ctx, int err, struct bytes why)
 {
 	struct admin *a = ctx;
@@ -145,6 +166,8 @@ static inline void admin_decide(void *ctx, int err, struct bytes why)
 		return;
 	}
 	v.state = state;
+	v.select = admin_select;
+	deciding = a->at;
 	verdict = a->step(&a->command, &v, net->now_ns >= a->deadline_ns);
 	if (verdict == MACHINE_WRITE)
 		admin_write(a, a->command.changes, a->command.n);
@@ -213,9 +236,14 @@ static inline struct admin *place(uint32_t at, const struct raft_model *g, uint3
 	return edit(at, vnode_spec_change(latest(), g->name, &spec, memory));
 }
 
-static inline struct admin *vip_set(uint32_t at, uint32_t members)
+static inline struct admin *vip_set_on(uint32_t at, uint32_t members, const char *names,
+				       const char *query)
 {
-	const struct vip_spec spec = { .members = members, .ports_n = 1, .ports[0].port = 80 };
+	const struct vip_spec spec = { .members = members,
+				       .machines = bytes_str(names),
+				       .query = bytes_str(query),
+				       .ports_n = 1,
+				       .ports[0].port = 80 };
 	static uint8_t memory[WIRE_VIP_SPEC_SIZE_MAX];
 	struct buf b = buf_of(memory, sizeof(memory));
 
@@ -223,6 +251,8 @@ static inline struct admin *vip_set(uint32_t at, uint32_t members)
 	return edit(at, (struct desired_change){
 				.kind = VIP_KIND, .name = VIP_NAME, .value = buf_bytes(&b) });
 }
+
+#define vip_set(at, members) vip_set_on(at, members, "", "")
 
 /* --- machines ---------------------------------------------------------------------------- */
 

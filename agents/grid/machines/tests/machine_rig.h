@@ -42,6 +42,7 @@ struct machine {
 	char name[8];
 	bool installed;
 	bool up;
+	bool client;
 	bool hosts_file;
 	bool vnoded_mute;
 	struct env *env;
@@ -239,6 +240,17 @@ static inline void respond_members(struct roster_walk *walk)
 	call_end(c, r->n ? 0 : -EHOSTUNREACH);
 }
 
+/* The query of view_unretired() has the digit in the name of the machine. */
+static inline bool selected(const struct machine *from, const struct machine *m, struct bytes query)
+{
+	struct attr a;
+
+	return reaches(from->index, m->index) &&
+	       (!query.len || memchr(query.data, m->name[1], query.len)) &&
+	       !(bytes_has_prefix(query, bytes_str("machine")) &&
+		 attr_set_get(select_attributes(m->hub.select), bytes_str("retired"), &a));
+}
+
 static inline void respond_selection(struct call *c)
 {
 	struct wire_ctl_shown shown[3] = { 0 };
@@ -249,8 +261,7 @@ static inline void respond_selection(struct call *c)
 	assert_int_equal(wire_desired_select_decode(c->request, &q), 0);
 	snprintf(name, sizeof(name), "agent.%.*s", (int)q.agent.len, q.agent.data);
 	for_each_machine(m) {
-		if (!reaches(c->machine->index, m->index) ||
-		    (q.query.len && !memchr(q.query.data, m->name[1], q.query.len)) ||
+		if (!selected(c->machine, m, q.query) ||
 		    !attr_set_get(select_attributes(m->hub.select), bytes_str(name), &addr))
 			continue;
 		shown[0].value = addr.text;
@@ -411,6 +422,7 @@ static inline void hub_boot(struct machine *m)
 static inline void configure_node(struct node_config *cfg, uint32_t i)
 {
 	cfg->create = !founded;
+	cfg->client = machines[i].client;
 	cfg->ops_max = 32;
 	cfg->seeds_n = 0;
 	for_each_machine(m) {
@@ -482,7 +494,7 @@ static inline void agents_erase(struct machine *m)
 		free(m->agent[i].file.data);
 		m->agent[i].file = buf_of(NULL, 0);
 	}
-	m->installed = m->hosts_file = m->vnoded_mute = false;
+	m->installed = m->client = m->hosts_file = m->vnoded_mute = false;
 }
 
 #endif

@@ -488,6 +488,48 @@ static void test_stopped_vnoded_is_not_forgotten(void **state)
 	assert_false(m->hosts_file);
 }
 
+static void retirement_refused(const char *why)
+{
+	struct admin *a = retire(0, 2, 2);
+
+	assert_int_equal(result(a), MACHINE_REFUSED);
+	assert_non_null(strstr(a->command.why, why));
+}
+
+static void test_retirement_needs_a_matching_machine(void **state)
+{
+	begin(4);
+	deploy(db, 0x7, false);
+	must(place(0, db, 3, "012"));
+	retirement_refused("virtual node v0");
+	must(place(0, db, 3, "0123"));
+	must(vip_set_on(0, 1, "m2", ""));
+	WITHIN(30, vip_settled(0x4));
+	retirement_refused("vip " VIP_NAME);
+	must(vip_set_on(0, 1, "", "2"));
+	retirement_refused("vip " VIP_NAME);
+	must(vip_set_on(0, 1, "m2,m3", "23"));
+	must(retire(0, 2, 120));
+}
+
+static void test_client_takes_a_replica_and_is_retired(void **state)
+{
+	begin(4);
+	deploy(db, 0xf, false);
+	machines[4].client = true;
+	power_on(&machines[4]);
+	must(retire(0, 3, 120));
+	assert_int_equal(db->voters, 0x17);
+	must(place(0, db, 3, "0124"));
+	vip_contact = 4;
+	assert_int_equal(result(retire(0, 4, 20)), MACHINE_UNFINISHED);
+	vip_contact = NO_ONE;
+	must(retire(0, 4, 120));
+	must(unmark(0, DESIRED_RETIRE, 4));
+	must(place(0, db, 4, ""));
+	WITHIN(60, db->voters == 0x17);
+}
+
 static bool vnoded_left_running;
 
 static bool vnoded_runs(const struct xos_addr *addr)
@@ -680,6 +722,8 @@ int main(void)
 		cmocka_unit_test_teardown(test_drain_ignores_reports_on_an_earlier_drain, teardown),
 		cmocka_unit_test_teardown(test_retired_node_does_not_join_again, teardown),
 		cmocka_unit_test_teardown(test_stopped_vnoded_is_not_forgotten, teardown),
+		cmocka_unit_test_teardown(test_retirement_needs_a_matching_machine, teardown),
+		cmocka_unit_test_teardown(test_client_takes_a_replica_and_is_retired, teardown),
 		cmocka_unit_test_teardown(test_random_commands_and_faults, teardown),
 	};
 
