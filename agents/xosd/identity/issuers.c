@@ -2,12 +2,15 @@
 /*
  * Any holder may appoint another, without a quorum: the first machine can be lost before the
  * store has ever been available. Holders wait in the order of their identities, so that usually
- * only one acts. A key is never taken back, because a copy cannot be proven deleted.
+ * only one acts. A retired machine deletes its key but stays on record as a holder, because a copy
+ * cannot be proven deleted.
  */
 #include "issuers.h"
 
 #include <common/daemon/health.h>
+#include <common/daemon/log.h>
 #include <grid/desired/maintenance.h>
+#include <grid/machines/command.h>
 #include <grid/users/users.h>
 #include <common/secure/grid/grid.h>
 
@@ -24,6 +27,7 @@
  * @recorded: holders that are neither revoked nor removed
  * @running: those of them that run
  * @retiring: those of these whose machines are being retired
+ * @successor: a member that stays has reported on a stream that it has a key
  * @before: running ones whose identity is lower than this node's
  * @other: one of these that responded last time, except this node; port 0 if there is none
  * @seeds: addresses of other holders, the running ones first
@@ -37,6 +41,7 @@ struct survey {
 	uint32_t recorded;
 	uint32_t running;
 	uint32_t retiring;
+	bool successor;
 	uint32_t before;
 	struct xos_addr other;
 	struct xos_addr seeds[SECURE_SEEDS_MAX];
@@ -187,12 +192,48 @@ static const char *handover_obstacle(const struct survey *v, uint32_t wanted, ui
 	return staying ? NULL : "no other machine has an issuer key (see 'xosctl issuer share')";
 }
 
+static bool is_marked(const struct agent *a)
+{
+	return retirement_names(desired_find(desired_current(a->desired), DESIRED_RETIRE,
+					     desired_machine(a->desired)),
+				&a->id);
+}
+
+static void find_successor(void *ctx, const struct secure_peer *peer)
+{
+	struct survey *v = ctx;
+	const struct roster_member *m = roster_find(v->issuers->roster, &peer->id);
+
+	v->successor |= peer->issuer && m && m->state == ROSTER_UP && !is_retiring(v->issuers, m);
+}
+
+/* A key that is not shared has no copy, so it stays. */
+static void drop_key(struct survey *v)
+{
+	struct issuers *i = v->issuers;
+	int err;
+
+	if (i->dropped || !secure_shares_issuer(i->agent->secure) || !is_marked(i->agent))
+		return;
+	secure_peers_visit(i->agent->secure, find_successor, v);
+	if (!v->successor || !desired_fresh(i->agent->desired))
+		return;
+	i->dropped = true;
+	err = secure_drop_issuer(i->agent->secure);
+	if (err)
+		log_say(ENV_WARN, "cannot delete the issuer key: %s; erase this machine's disk",
+			strerror(-err));
+	else
+		log_say(ENV_INFO, "audit: deleted the issuer key of this retired machine");
+}
+
 static bool handover_busy(void *ctx, char why[DESIRED_BUSY_MAX])
 {
 	const struct issuers *i = ctx;
+	bool unchecked = !i->left && node_has_left(i->roster->config.node);
 
-	snprintf(why, DESIRED_BUSY_MAX, "%s", i->obstacle ?: "");
-	return i->obstacle && desired_retiring(i->agent->desired);
+	snprintf(why, DESIRED_BUSY_MAX, "%s", i->obstacle ?: "the issuer key is being deleted");
+	return (i->obstacle || unchecked) && desired_retiring(i->agent->desired);
 }
 
 static void poll_issuers(void *ctx)
@@ -223,6 +264,9 @@ static void poll_issuers(void *ctx)
 		i->appointed_ns = now;
 	i->obstacle = desired_retiring(i->agent->desired) ? handover_obstacle(&v, wanted, now) :
 							    "the issuer key is not checked yet";
+	i->left = node_has_left(i->roster->config.node);
+	if (i->left && !i->obstacle)
+		drop_key(&v);
 }
 
 void issuers_start(struct issuers *i, struct agent *agent, const struct roster *roster,
@@ -232,7 +276,8 @@ void issuers_start(struct issuers *i, struct agent *agent, const struct roster *
 			       .roster = roster,
 			       .watch = { .busy = handover_busy, .ctx = i },
 			       .timer = { .fire = poll_issuers, .ctx = i } };
-	secure_hold_issuer(agent->secure, &(struct secure_holding){ accepts, &i->timer });
+	secure_hold_issuer(agent->secure,
+			   &(struct secure_holding){ accepts && !is_marked(agent), &i->timer });
 	desired_watch(agent->desired, &i->watch);
 	poll_issuers(i);
 }

@@ -17,6 +17,8 @@
  * @appointed_ns: when it last could
  * @watch: delays the retirement of this machine
  * @obstacle: why that would cost the grid a holder, or NULL
+ * @left: the last poll saw that this node has left the ring
+ * @dropped: it has tried to delete its key
  */
 struct issuers {
 	struct agent *agent;
@@ -27,6 +29,8 @@ struct issuers {
 	uint64_t appointed_ns;
 	struct desired_watch watch;
 	const char *obstacle;
+	bool left;
+	bool dropped;
 };
 
 /* @accepts: this machine may be given the key. */

@@ -43,6 +43,12 @@ second=$!
 run_ok "a machine is retired from another one" on 5 node retire m1 wait 300
 wait $second
 matches "$(<"$XOS_TMP/m2")" 'm2 is retired' "and one by itself at the same time"
+for i in 1 2; do holds "m$i deletes its issuer key" wait_until 60 test ! -e "$g/$i/data/credentials/issuer.key"; done
+agent_stop 1
+agent_start 1
+holds "a retired machine stays out after a restart" wait_until 90 hosts 'has retired' 'm1 m2'
+run_ok "and logs why" grep -q 'retired and does not join' "$g/1/xosd.log"
+run_ok "and gets no issuer key" test ! -e "$g/1/data/credentials/issuer.key"
 for i in 1 2; do for agent in xosd vnoded; do agent_stop $i $agent KILL; done; done
 run_ok "the command can be repeated" on 4 node retire m1 wait 60
 for name in sum manual; do holds "$name has moved" wait_until 60 has_sum $name; done

@@ -8,6 +8,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #define OFFER_AGAIN_S 10
 #define FILES	      3
@@ -85,6 +86,23 @@ void secure_hold_issuer(struct secure *s, const struct secure_holding *config)
 	};
 	secure_blob_wipe(&text);
 	secure_records_commit(s);
+}
+
+int secure_drop_issuer(struct secure *s)
+{
+	char path[SECURE_PATH_MAX];
+	int err = 0;
+
+	s->member->holder.config.accepts = false;
+	/* Credentials with the certificate but without its key would not load. */
+	for (int i = FILES; i-- && !err;) {
+		if (unlink(secure_path(path, s->member->credentials.dir, files[i])) &&
+		    errno != ENOENT)
+			err = -errno;
+	}
+	secure_reload(s);
+	secure_records_commit(s);
+	return err;
 }
 
 void secure_peers_visit(const struct secure *s,
