@@ -38,6 +38,8 @@ run_fail_with 'being retired' "undrain does not end it" on 3 node undrain m2
 holds "cancel does" says 'm2 stays' 4 node retire m2 cancel
 on 3 claim release job >/dev/null
 
+on 1 backup schedule every 1d to "$g/backups" >/dev/null 2>&1
+run_ok "m1 makes a backup" wait_until 120 on 1 backup run now
 on 2 node retire m2 wait 300 >"$XOS_TMP/m2" 2>&1 &
 second=$!
 run_ok "a machine is retired from another one" on 5 node retire m1 wait 300
@@ -50,7 +52,8 @@ holds "a retired machine stays out after a restart" wait_until 90 hosts 'has ret
 run_ok "and logs why" grep -q 'retired and does not join' "$g/1/xosd.log"
 run_ok "and gets no issuer key" test ! -e "$g/1/data/credentials/issuer.key"
 for i in 1 2; do for agent in xosd vnoded; do agent_stop $i $agent KILL; done; done
-run_ok "the command can be repeated" on 4 node retire m1 wait 60
+holds "the command can be repeated, and names what stays" \
+	says '\.xos/vo.*backups on m1.*/backups/m1/.*m1 is retired' 4 node retire m1 wait 60
 for name in sum manual; do holds "$name has moved" wait_until 60 has_sum $name; done
 run_ok "so have the keys" wait_until 60 on 4 key get greeting
 for i in 4 5; do run_ok "m$i has the issuer key" test -s "$g/$i/data/credentials/issuer.key"; done

@@ -9,9 +9,11 @@
 
 #include <common/base/minmax.h>
 #include <grid/desired/messages.h>
+#include <grid/hub/backups.h>
 #include <grid/machines/command.h>
 
 #include "agent.h"
+#include "cmd/text.h"
 #include "desired.h"
 
 #define SECOND_NS     1000000000ULL
@@ -28,10 +30,12 @@
 static int status_item(void *ctx, uint16_t type, struct bytes msg)
 {
 	struct wire_ctl_status_item m;
-	struct machine_view *v = ctx;
+	struct grid_view *g = ctx;
 
-	if (type == WIRE_CTL_STATUS_ITEM && !wire_ctl_status_item_decode(msg, &m))
-		v->replicas = m.replicas;
+	if (type == WIRE_CTL_STATUS_ITEM && !wire_ctl_status_item_decode(msg, &m)) {
+		g->view.replicas = m.replicas;
+		g->insecure = m.insecure;
+	}
 	return 0;
 }
 
@@ -43,7 +47,7 @@ int grid_view_get(struct grid_view *g)
 
 	grid_view_free(g);
 	if (!g->view.replicas)
-		status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, &g->view);
+		status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, g);
 	status = status ?: AGENT_REQUEST(AGENT_XOSD, desired_read, desired_response_add, &r);
 	if (status == EXIT_OK && desired_state_decode(bytes_of(r.data, r.len), &g->state))
 		status = fail(EXIT_UNREACHABLE, "cannot decode the desired state from xosd");
@@ -92,6 +96,22 @@ static void show_progress(const struct machine_command *c, bool log)
 	shown_ns = uv_hrtime();
 }
 
+/* The agents cannot see the authority, so the grid does not know which machine has it. */
+static void name_remaining_files(const struct grid_view *g, const char *machine)
+{
+	const struct wire_backup_result last = backups_result(g->state, machine);
+	char path[WIRE_BACKUP_RESULT_PATH_LEN_MAX + 1];
+
+	if (!g->insecure)
+		fprintf(stderr,
+			"Warning: if \"xosctl init\" ran on %s, /root/.xos/vo there may be the only copy of the certificate authority; copy it before you erase the machine.\n",
+			machine);
+	if (last.complete)
+		fprintf(stderr,
+			"Warning: the scheduled backups on %s were not moved; copy those that you need. The newest is %s.\n",
+			machine, text_of(last.path, path, sizeof(path)));
+}
+
 static int run(struct machine_command *c, bool retire, unsigned long wait_s,
 	       enum machine_verdict *verdict)
 {
@@ -119,6 +139,8 @@ static int run(struct machine_command *c, bool retire, unsigned long wait_s,
 		if (status != EXIT_OK || *verdict != MACHINE_WAIT)
 			break;
 	}
+	if (retire && *verdict == MACHINE_DONE)
+		name_remaining_files(&g, c->machine);
 	grid_view_free(&g);
 	return status;
 }
@@ -238,7 +260,8 @@ int node_retire(struct args *args)
 			    "%s is not retired yet: %s. The grid continues: repeat the command to "
 			    "wait, or run \"xosctl node retire %s cancel\"",
 			    c.machine, c.why, c.machine);
-	return print_result("retired",
-			    "%s is retired; its agents may be disabled and its data removed",
-			    c.machine, true);
+	return print_result(
+		"retired",
+		"%s is retired; its agents may be disabled and their data directories removed",
+		c.machine, true);
 }

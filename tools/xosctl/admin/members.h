@@ -31,6 +31,7 @@ struct grid_view {
 	struct machine_view view;
 	struct grid_members members;
 	struct desired_state *state;
+	bool insecure;
 };
 
 /* drain.c. Read or refresh @g, which is for grid_view_free() in any case. */

@@ -14,6 +14,7 @@
 #include "cmd/cmd.h"
 #include "cmd/problems.h"
 #include "cmd/text.h"
+#include "confirm.h"
 
 static int member_item(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -225,13 +226,13 @@ static int remove_member(struct args *args)
 	if (status == EXIT_OK && strchr(name, '.'))
 		status = translate_host(&node, address);
 	status = status ?: check_removal(node, force, warnings);
+	if (status == EXIT_OK && *warnings)
+		status = confirm_or_warn("%s.", warnings);
 	if (status == EXIT_OK)
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_node_remove, NULL, NULL,
 				       .node = bytes_str(node));
 	if (status != EXIT_OK)
 		return status;
-	if (*warnings)
-		fprintf(stderr, "Warning: %s.\n", warnings);
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "removed", "%s no longer counts as a member", name);
 	print_close_object();
