@@ -10,6 +10,7 @@
 hosts() { [ "$(on 3 select as hosts "$1" | sort | xargs)" = "$2" ]; }
 has_sum() { [ "$(on 3 vnode call "$1" get)" = '7 1' ]; }
 registered() { [[ $(on 1 ring leave 2>&1) == *'replicas on this machine (manual, sum)'* ]]; }
+listed_on_m6() { [ -e "$g/6/data/has-replicas" ] && says 'machine \(manual' 6 ring leave; }
 says() { [[ $(on "${@:2}" 2>&1) =~ $1 ]]; } # pattern, machine, arguments
 
 machines_up 3
@@ -38,7 +39,7 @@ run_fail_with 'being retired' "undrain does not end it" on 3 node undrain m2
 holds "cancel does" says 'm2 stays' 4 node retire m2 cancel
 on 3 claim release job >/dev/null
 
-on 1 backup schedule every 1d to "$g/backups" >/dev/null 2>&1
+on 1 backup schedule every 1d dir "$g/backups" >/dev/null 2>&1
 run_ok "m1 makes a backup" wait_until 120 on 1 backup run now
 on 2 node retire m2 wait 300 >"$XOS_TMP/m2" 2>&1 &
 second=$!
@@ -57,6 +58,21 @@ holds "the command can be repeated, and names what stays" \
 for name in sum manual; do holds "$name has moved" wait_until 60 has_sum $name; done
 run_ok "so have the keys" wait_until 60 on 4 key get greeting
 for i in 4 5; do run_ok "m$i has the issuer key" test -s "$g/$i/data/credentials/issuer.key"; done
+
+machine_files 6
+printf '%s\n' '[grid]' 'client = yes' >>"$g/6/xosd.conf"
+invitation=$(on 3 invite | grep '^xosctl join')
+HOME=$g/6 XOS_RUN_DIR=$g/6/run wait_until 90 bash -c \
+	"$invitation machine m6 listen $(address 6) config $g/6/xosd.conf" >/dev/null
+for agent in xosd vnoded; do agent_start 6 $agent; done
+wait_until 90 on 3 vnode place manual replicas 1 where 'machine == m6'
+holds "a machine without keys takes a replica" wait_until 90 listed_on_m6
+holds "and is no member" machines_serve 3 3
+holds "a query without another match prevents a retirement" says 'cannot retire.*virtual node manual' 3 node retire m6 wait 0
+wait_until 60 on 3 vnode place manual replicas 1 where 'machine in (m3, m6)'
+run_ok "a machine without keys is retired" on 3 node retire m6 wait 300
+for agent in xosd vnoded; do agent_stop 6 $agent KILL; done
+holds "and its replica has moved" wait_until 60 has_sum manual
 
 wait_until 60 says 'machine \(.*sum' 5 ring leave
 agent_stop 5

@@ -28,7 +28,29 @@ struct admin {
 static struct admin admins[ADMINS];
 /* Machines that a command has reported as retired. */
 static uint32_t retired;
-static uint32_t verdicts[2][MACHINE_UNFINISHED + 1];
+
+enum { DRAIN, RETIRE, REMOVE, COMMANDS };
+
+static const char *const command_names[COMMANDS] = { "drain", "retire", "remove" };
+static uint32_t verdicts[COMMANDS][MACHINE_UNFINISHED + 1];
+static bool vnoded_left_running;
+
+static inline bool vnoded_runs(const struct xos_addr *addr)
+{
+	return vnoded_left_running;
+}
+
+static inline enum machine_verdict remove_step(struct machine_command *c,
+					       const struct machine_view *v, bool expired)
+{
+	return machine_remove_check(v, c->machine, vnoded_runs, c->why) ? MACHINE_DONE :
+									  MACHINE_REFUSED;
+}
+
+static inline int kind_of(const struct admin *a)
+{
+	return a->step == machine_drain_step ? DRAIN : a->step == remove_step ? REMOVE : RETIRE;
+}
 
 static inline void admin_forget(struct admin *a)
 {
@@ -56,24 +78,72 @@ static inline void check_empty(const struct machine *m)
 	}
 }
 
+/* A bit for each class of @key that it stores. A range counts until its transfer is acknowledged. */
+static inline uint32_t classes_on(const struct machine *m, struct bytes key)
+{
+	const struct ring_hard *h = m->up ? &node_ring(m->node)->hard : &m->last;
+	uint32_t classes = (uint32_t)(h->has_arc && ring_arc_has(&h->arc, key)) << h->arc.class;
+
+	for (const struct ring_transfer *t = h->granted; t < h->granted + h->granted_n; t++)
+		classes |= (uint32_t)ring_arc_has(&t->arc, key) << t->arc.class;
+	return classes;
+}
+
+static inline void check_keys(uint32_t without, uint32_t replicas)
+{
+	char key[32];
+
+	for (uint32_t i = 0; i < KEYS; i++) {
+		uint32_t classes = 0;
+
+		key_name(key, sizeof(key), i);
+		for_each_machine(m) {
+			if (m->installed && !has(without, m->index))
+				classes |= classes_on(m, bytes_str(key));
+		}
+		if (size_of(classes) < replicas)
+			fail_msg("%#x may go, but %s has only classes %#x elsewhere", without, key,
+				 classes);
+	}
+}
+
+static inline uint32_t confirmed_drains(void)
+{
+	const struct desired_state *s = latest();
+	uint32_t set = 0;
+
+	for_each_machine(m) {
+		const struct desired_entry *e = desired_find(s, DESIRED_DRAIN, m->name);
+
+		set |= (uint32_t)(e && !e->value.len) << m->index;
+	}
+	return set;
+}
+
 static inline void admin_conclude(struct admin *a, enum machine_verdict verdict)
 {
-	bool retire = a->step == machine_retire_step;
+	bool retire = kind_of(a) == RETIRE;
 	const struct desired_entry *mark =
 		desired_find(latest(), retire ? DESIRED_RETIRE : DESIRED_DRAIN, a->target->name);
 
+	if (verdict == MACHINE_DONE && kind_of(a) == REMOVE &&
+	    roster_remove(a->at->roster, a->target->name))
+		verdict = MACHINE_REFUSED;
 	a->verdict = verdict;
 	a->waiting = verdict == MACHINE_WAIT;
 	if (a->waiting)
 		return;
-	trace("%s %s: verdict %d: %s", retire ? "retire" : "drain", a->target->name, verdict,
+	trace("%s %s: verdict %d: %s", command_names[kind_of(a)], a->target->name, verdict,
 	      a->command.why);
-	verdicts[retire][verdict]++;
+	verdicts[kind_of(a)][verdict]++;
+	if (verdict == MACHINE_DONE && kind_of(a) == DRAIN)
+		check_keys(confirmed_drains(), 2);
 	if (verdict == MACHINE_REFUSED && mark && mark->version <= a->command.version)
 		fail_msg("a refused command is in force on %s", a->target->name);
 	if (verdict == MACHINE_DONE && retire && a->target->up &&
 	    retirement_names(mark, node_id(a->target->node))) {
 		check_empty(a->target);
+		check_keys(1U << a->target->index, 3);
 		assert_int_not_equal(vip_contact, a->target->index);
 		retired |= 1U << a->target->index;
 	}
@@ -205,7 +275,7 @@ static inline struct admin *command(uint32_t at, machine_step_fn *fn, uint32_t t
 	a->command.machine = a->target->name;
 	a->deadline_ns = net->now_ns + wait_s * ENV_SEC;
 	a->waiting = true;
-	trace("m%u: %s m%u", at, fn == machine_retire_step ? "retire" : "drain", target);
+	trace("m%u: %s m%u", at, command_names[kind_of(a)], target);
 	return a;
 }
 
@@ -289,14 +359,8 @@ static inline void scrap(struct machine *m)
 /* Whatever is reported as safe to stop can stop, all at once. */
 static inline void check_invariants(void)
 {
-	const struct desired_state *s = latest();
-	uint32_t stoppable = 0;
+	uint32_t stoppable = confirmed_drains();
 
-	for_each_machine(m) {
-		const struct desired_entry *e = desired_find(s, DESIRED_DRAIN, m->name);
-
-		stoppable |= (uint32_t)(e && !e->value.len) << m->index;
-	}
 	for_each_group(g) {
 		if (g->voters && !is_majority(g->stored, g->voters))
 			fail_msg("%s has lost its majority for good", g->name);

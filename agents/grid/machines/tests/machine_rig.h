@@ -18,6 +18,7 @@
 #include <grid/machines/departure.h>
 #include <grid/roster/roster.h>
 #include <overlay/ring/placement/placement.h>
+#include <overlay/ring/ring_priv.h>
 
 #define FOLLOW_NS  (300 * ENV_MS)
 #define REBUILD_NS (30 * ENV_SEC)
@@ -53,6 +54,8 @@ struct machine {
 	struct desired_hub hub;
 	struct roster *roster;
 	struct departure departure;
+	/* Its ranges when it crashed. */
+	struct ring_hard last;
 	struct cds_list_head calls;
 };
 
@@ -472,6 +475,7 @@ static inline void agents_crash(struct machine *m)
 
 	cds_list_for_each_entry_safe(c, next, &m->calls, node)
 		call_free(c);
+	m->last = node_ring(m->node)->hard;
 	departure_stop(&m->departure);
 	roster_stop(m->roster);
 	hub_close(&m->hub);

@@ -6,6 +6,8 @@
 #include "admin_rig.h"
 
 #define ACTIONS 40
+/* Enough runs for every command to succeed, and for refusals. */
+#define SEEDS	8
 
 #define drain(at, target, wait_s)  command(at, machine_drain_step, target, wait_s)
 #define retire(at, target, wait_s) command(at, machine_retire_step, target, wait_s)
@@ -530,20 +532,6 @@ static void test_client_takes_a_replica_and_is_retired(void **state)
 	WITHIN(60, db->voters == 0x17);
 }
 
-static bool vnoded_left_running;
-
-static bool vnoded_runs(const struct xos_addr *addr)
-{
-	return vnoded_left_running;
-}
-
-static enum machine_verdict remove_step(struct machine_command *c, const struct machine_view *v,
-					bool expired)
-{
-	return machine_remove_check(v, c->machine, vnoded_runs, c->why) ? MACHINE_DONE :
-									  MACHINE_REFUSED;
-}
-
 static void test_leave_and_remove_strand_no_replica(void **state)
 {
 	struct admin *a;
@@ -623,6 +611,8 @@ static void random_action(void)
 		power_off(&machines[target]);
 	else if (kind > 8 && off)
 		power_on(&machines[one_of(off)]);
+	else if (kind == 5 && off)
+		command(target, remove_step, one_of(off), 0);
 	else
 		random_command(one_of(running()), target);
 	for (uint32_t ticks = draw(2) * draw(40); ticks; ticks--) {
@@ -675,9 +665,16 @@ static void lose_machine(void)
 	WITHIN(200, ring_whole() && groups_settled());
 }
 
+static bool all_outcomes_seen(void)
+{
+	return verdicts[DRAIN][MACHINE_DONE] && verdicts[DRAIN][MACHINE_REFUSED] &&
+	       verdicts[RETIRE][MACHINE_DONE] && verdicts[RETIRE][MACHINE_REFUSED] &&
+	       verdicts[REMOVE][MACHINE_DONE];
+}
+
 static void test_random_commands_and_faults(void **state)
 {
-	uint64_t first = option("XOS_SEED", 1), n = option("XOS_SEEDS", 2);
+	uint64_t first = option("XOS_SEED", 1), n = option("XOS_SEEDS", SEEDS);
 
 	memset(verdicts, 0, sizeof(verdicts));
 	for (uint64_t seed = first; seed < first + n; seed++) {
@@ -693,10 +690,11 @@ static void test_random_commands_and_faults(void **state)
 		check_all(net, one_of(running()), KEYS);
 		teardown(NULL);
 	}
-	for (int i = 0; i < 2; i++)
-		print_message("%s: %u done, %u refused, %u unfinished\n", i ? "retire" : "drain",
+	for (int i = 0; i < COMMANDS; i++)
+		print_message("%s: %u done, %u refused, %u unfinished\n", command_names[i],
 			      verdicts[i][MACHINE_DONE], verdicts[i][MACHINE_REFUSED],
 			      verdicts[i][MACHINE_UNFINISHED]);
+	assert_true(n < SEEDS || all_outcomes_seen());
 }
 
 int main(void)
