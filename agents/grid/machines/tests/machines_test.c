@@ -661,7 +661,7 @@ static void lose_machine(void)
 	replace_after_s = 3600;
 	scrap(m);
 	WITHIN(60, reporting(XOSD, HEALTH_node_down) == running());
-	WITHIN(10, !roster_remove(machines[one_of(running())].roster, m->name));
+	WITHIN(10, result(command(one_of(running()), remove_step, m->index, 0)) == MACHINE_DONE);
 	WITHIN(200, ring_whole() && groups_settled());
 }
 
