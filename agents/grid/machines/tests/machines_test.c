@@ -329,7 +329,7 @@ static void test_old_listing_does_not_overwrite_spec(void **state)
 	assert_true(listing_find(stale->desired, bytes_str(db->name), &l));
 	place(1, db, 3, "012");
 	assert_int_equal(listing_update(stale->desired, &u, &l, 0), 0);
-	WITHIN(10, err != 1);
+	pass_time(5);
 	assert_int_equal(err, -EEXIST);
 }
 
