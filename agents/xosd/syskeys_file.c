@@ -11,12 +11,12 @@
 #include <frontends/control/access/access.h>
 #include <frontends/redis/keyspace/system.h>
 #include <frontends/redis/server/redis_server.h>
+#include <grid/syskeys/image.h>
 #include <grid/syskeys/rules.h>
 
-#define FILE_NAME "system-keys"
 /* Changes that come together share a write. */
-#define DELAY_NS  (20 * ENV_MS)
-#define RETRY_NS  (60 * ENV_SEC)
+#define DELAY_NS (20 * ENV_MS)
+#define RETRY_NS (60 * ENV_SEC)
 
 #define KEY(text)                                         \
 	{                                                 \
@@ -90,7 +90,7 @@ int syskeys_file_open(struct syskeys_file *f, const struct agent *agent, struct 
 					      .ctx = f,
 					      .delay_ns = DELAY_NS,
 					      .retry_ns = RETRY_NS } };
-	copy_file_read(&f->file, agent->config->data_dir, FILE_NAME, &image);
+	copy_file_read(&f->file, agent->config->data_dir, SYSKEYS_FILE, &image);
 	hub->syskeys = syskeys_create(&config, buf_bytes(&image));
 	free(image.data);
 	if (!hub->syskeys)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Exchanging versions and values with the gossip peers of the member table. The image has the same encoding. */
+#include "image.h"
 #include "syskeys_priv.h"
 
 #include <common/base/be.h>
@@ -233,15 +234,9 @@ void syskeys_load(struct syskeys *s, struct bytes image)
 {
 	struct wire_syskeys_part part;
 
-	for (size_t at = sizeof(uint32_t); at <= image.len; at += sizeof(uint32_t)) {
-		size_t len = be32_load(image.data + at - sizeof(uint32_t));
-
-		if (len > image.len - at ||
-		    wire_syskeys_part_decode(bytes_of(image.data + at, len), &part))
-			return;
+	while (syskeys_image_next(&image, &part)) {
 		s->grid = part.grid;
 		if (part.version.key < SYSKEYS)
 			part_take(&s->copy[part.version.key], &part);
-		at += len;
 	}
 }

@@ -15,16 +15,22 @@ alice_reads() {
 		--key "$d/key.pem" get k)" = v ]
 }
 
+# As in the packages, root runs the command and another user owns the data.
+# shellcheck disable=SC2034
+[ "$UID" != 0 ] || machine_user=nobody
+chmod a+x "$XOS_TMP"
 grid_built
 machine_init 1 replicas 1
 wait_until 90 on 1 key put k v
 seq -f 'key put k%03.0f v' 100 | on 1 -b - >/dev/null
 on 1 user add alice read k out "$XOS_TMP/alice" >/dev/null
 on 1 config set redis.tls-listen self redis.tls-port 6380 >/dev/null
+on 1 acl add bob read secret/
 before=$(keys 1)
 machine_join 2
 wait_until 120 machines_serve 2 2 || bail "the grid does not serve"
 wait_until 60 on 2 user show alice
+for m in 1 2; do wait_until 60 grep -q secret/ "$g/$m/data/system-keys"; done
 
 run_fail_with 'majority responds' "a grid that works is not recovered" recover
 run_fail_with 'no data directory' "a wrong directory is refused" recover from "$XOS_TMP"
@@ -34,10 +40,20 @@ run_fail_with 'no data for the keys.*partial.*no data was changed' "missing keys
 prints_nothing "and leave nothing behind" find "$g/2" -name '*recover*'
 run_fail_with 'another recovery' "two do not run at once" \
 	flock "$g/2/data" xosctl -y -w 200 recover config "$g/2/xosd.conf"
+for m in 1 2; do
+	cp -a "$g/$m/data" "$XOS_TMP/copy$m"
+	on $m salvage "$XOS_TMP/part$m" "$XOS_TMP/copy$m" partial >/dev/null 2>&1
+done
 mkdir "$XOS_TMP/spare"
 is "$(recover -j from "$g/1/data" dir "$XOS_TMP/spare" 2>"$XOS_TMP/plan" | jq -r .originals)" "$XOS_TMP/spare/xos.before-recovery.1" \
 	"another machine's directory supplies them"
+prints_nothing "all files have one owner" find "$g/2/data" ! -uid "$(stat -c %u "$g/2/data")"
 agent_start 2
 run_ok "the survivor has all $before keys" wait_until 90 has_all
 run_ok "and a client connects as before" wait_until 60 alice_reads
+for m in 1 2; do
+	on 2 acl del bob read secret/ >/dev/null 2>&1
+	on 2 restore "$XOS_TMP/part$m" replace >/dev/null 2>&1
+	matches "$(on 2 acl show)" secret/ "the part of m$m alone has the permission rules"
+done
 done_testing

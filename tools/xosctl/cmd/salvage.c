@@ -24,8 +24,11 @@
 #include <common/store/database.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dht.h>
+#include <grid/agent/copy_file.h>
 #include <grid/desired/vnode_spec.h>
 #include <grid/hub/sync.h>
+#include <grid/syskeys/image.h>
+#include <grid/syskeys/syskeys.h>
 
 #include "agent.h"
 #include "backup/check.h"
@@ -53,6 +56,12 @@ struct source {
 	uint64_t filled;
 };
 
+/* The newest intact copy of a system key in the files SYSKEYS_FILE. */
+struct cached {
+	struct wire_syskeys_version version;
+	struct buf value;
+};
+
 /**
  * struct salvage - keys found so far
  * @merged: the newest record of each, in a store of its own
@@ -71,6 +80,7 @@ struct source {
  * @header: of the backup
  * @report: what the backup contains
  * @file: backup
+ * @cached: by enum syskey
  * @recovery: for "xosctl recover", the version of the desired state that it has; otherwise NULL
  */
 struct salvage {
@@ -90,6 +100,7 @@ struct salvage {
 	struct backup_header header;
 	struct backup_report report;
 	struct backup_file file;
+	struct cached cached[SYSKEYS];
 	const uint64_t *recovery;
 };
 
@@ -251,6 +262,76 @@ static int take_folder(struct salvage *s, const char *dir)
 	return err ? fail(EXIT_REFUSED, "%s: %s", dir, strerror(-err)) : EXIT_OK;
 }
 
+/* --- cached system keys ------------------------------------------------------------------- */
+
+/* Every node caches these. A grid without its permission rules would be open to all clients. */
+static const struct bytes cached_keys[SYSKEYS] = {
+	[SYSKEY_ACL] = { (const uint8_t *)ACL_KEY, ACL_KEY_LEN },
+	[SYSKEY_SPACES] = { (const uint8_t *)DIR_SPACES_KEY, DIR_SPACES_KEY_LEN },
+};
+
+static int cached_take(struct cached *best, enum syskey key, struct bytes image)
+{
+	struct cached c = { .value = buf_of(malloc(image.len + 1), image.len) };
+	struct wire_syskeys_part part;
+
+	if (!c.value.data)
+		return -ENOMEM;
+	while (syskeys_image_next(&image, &part)) {
+		if (part.version.key == key && !buf_append(&c.value, part.data.data, part.data.len))
+			c.version = part.version;
+	}
+	if (c.value.len != c.version.len || c.version.order <= best->version.order) {
+		free(c.value.data);
+		return 0;
+	}
+	free(best->value.data);
+	*best = c;
+	return 0;
+}
+
+static void cached_read(struct salvage *s, const char *dir)
+{
+	struct copy_file file = { .ctx = NULL };
+	struct buf image;
+	int err = copy_file_read(&file, dir, SYSKEYS_FILE, &image);
+
+	for (enum syskey i = 0; i < SYSKEYS && !err; i++) {
+		if (cached_keys[i].len)
+			err = cached_take(&s->cached[i], i, buf_bytes(&image));
+	}
+	free(image.data);
+	if (err)
+		backup_notice("%s/" SYSKEYS_FILE ": %s", dir, strerror(-err));
+}
+
+static const struct cached *cached_find(const struct salvage *s, struct bytes key)
+{
+	for (enum syskey i = 0; i < SYSKEYS; i++) {
+		if (s->cached[i].value.len && bytes_eq(key, cached_keys[i]))
+			return &s->cached[i];
+	}
+	return NULL;
+}
+
+/* A tombstone older than any item makes the scan of the merged store visit each cached key. */
+static int cached_mark(struct salvage *s)
+{
+	const struct wire_dht_stored oldest = { .tombstone = true };
+	int err = 0;
+
+	for (enum syskey i = 0; i < SYSKEYS && !err; i++) {
+		struct store_op op = { .value.data = NULL };
+
+		if (cached_keys[i].len)
+			err = newest(s, cached_keys[i], &oldest, &op);
+		if (err > 0)
+			err = store_page(s, &op, 1);
+		free((void *)op.value.data);
+	}
+	return err;
+}
+
 /* --- the backup --------------------------------------------------------------------------- */
 
 static bool desired_wanted(const struct salvage *s, struct bytes value)
@@ -282,8 +363,11 @@ static int put_value(struct salvage *s, struct bytes key, struct bytes value, ui
 
 static int large_lost(struct salvage *s, struct bytes key)
 {
+	const struct cached *c = cached_find(s, key);
 	char text[KEY_TEXT_MAX];
 
+	if (c)
+		return put_value(s, key, buf_bytes(&c->value), c->version.counter);
 	backup_notice("%s: a part of this large value is missing", key_text(key, text));
 	s->large_lost++;
 	return 0;
@@ -325,7 +409,12 @@ static bool put_item(void *ctx, struct bytes key, struct bytes record)
 {
 	struct bytes value = bytes_of(record.data + HEAD_LEN, record.len - HEAD_LEN);
 	struct salvage *s = ctx;
+	const struct cached *c = cached_find(s, key);
 
+	if (c && !coverage_has(&s->coverage, key)) {
+		s->status = put_value(s, key, buf_bytes(&c->value), c->version.counter);
+		return !s->status;
+	}
 	if (record.data[16] || dht_key_internal(key))
 		return true;
 	/* The store cannot be read from inside its scan. */
@@ -361,6 +450,7 @@ static int put_all(struct salvage *s)
 
 	err = err ? err : format_write_header(&s->file, &s->header);
 	err = err ? err : format_write_range(&s->file, &s->header.range);
+	err = err ? err : cached_mark(s);
 	err = err ? err : put_items(s);
 	err = err ? err : format_write_end(&s->file, false);
 	return backup_write_status(&s->file, err);
@@ -446,6 +536,7 @@ static int take_sources(struct salvage *s, struct args *args)
 		if (all[i].filling)
 			status = take_folder(s, all[i].dir);
 		warn_outdated(s, &all[i]);
+		cached_read(s, all[i].dir);
 	}
 	s->source = NULL;
 	free(all);
@@ -513,6 +604,8 @@ static int salvage_with(struct args *args, const char *path, const char *scratch
 	free(s.header.gaps);
 	store_sqlite_remove(merged);
 	free(memory);
+	for (enum syskey i = 0; i < SYSKEYS; i++)
+		free(s.cached[i].value.data);
 	return status;
 }
 

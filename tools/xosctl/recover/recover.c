@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include <grid/desired/kinds.h>
+#include <grid/syskeys/image.h>
 #include <xosd/recover.h>
 
 #include "agent.h"
@@ -125,7 +126,7 @@ static int stop_and_commit(struct recovery *r)
 {
 	int locks[2], status;
 
-	progress(*r->kept ? "continuing the interrupted recovery" :
+	progress(*r->kept ? "continuing the interrupted recovery, with the keys that it salvaged" :
 			    "stopping the agents and copying their data");
 	status = agents_stop(r, locks);
 	if (status == EXIT_OK && !*r->kept)
@@ -174,7 +175,7 @@ static int exclude_others(struct recovery *r)
 static bool belongs_to_store(const char *name)
 {
 	static const char *const others[] = { RECOVER_REPLICATED, RECOVER_PENDING, RECOVER_KEPT,
-					      "system-keys", "copy-accepted" };
+					      SYSKEYS_FILE, "copy-accepted" };
 
 	for (size_t i = 0; i < sizeof(others) / sizeof(*others); i++) {
 		if (!strcmp(name, others[i]))

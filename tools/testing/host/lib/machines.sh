@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Machines that are set up as the manual says, with "xosctl init" and "xosctl join".
 # Machine N is called mN, has the address 127.0.80.N, and keeps its files and its home in $g/N.
+# The agents switch to $machine_user, if that is set.
 # shellcheck shell=bash
 
 # shellcheck source-path=SCRIPTDIR
@@ -15,9 +16,9 @@ on() { HOME=$g/$1 XOS_RUN_DIR=$g/$1/run xosctl "${@:2}"; } # machine, arguments
 machine_files() { # machine
 	local d=$g/$1
 	mkdir -p "$d"
-	printf '%s\n' '[node]' "data-dir = $d/data" "run-dir = $d/run" 'user =' >"$d/xosd.conf"
+	printf '%s\n' '[node]' "data-dir = $d/data" "run-dir = $d/run" "user = ${machine_user:-}" >"$d/xosd.conf"
 	printf '%s\n' '[grid]' "credentials = $d/data/credentials" '[node]' "listen = $(address "$1")" \
-		"data-dir = $d/vnoded" "run-dir = $d/run" 'user =' \
+		"data-dir = $d/vnoded" "run-dir = $d/run" "user = ${machine_user:-}" \
 		'[vnode]' "services = $top/build/release/lib" "host = $XOS_BIN/xos-vnhost" >"$d/vnoded.conf"
 }
 
