@@ -56,6 +56,13 @@ static uint32_t follow_slots(struct vnode *v, const struct progress *p, bool *wa
 	return computing;
 }
 
+/* The host waits without limit at an audit that is the last entry, which holds nothing back. */
+static bool log_held(const struct vnode *v)
+{
+	return v->drain_until_ns || v->blocked ||
+	       (audit_holds(v) && v->kept_n && !fed_all(v, v->kept[v->kept_n - 1].index - 1));
+}
+
 /* Return: true if a request is computing, or waits for another virtual node. */
 static bool sample(struct vnode *v, const struct progress *p, uint64_t passed_ns)
 {
@@ -64,7 +71,7 @@ static bool sample(struct vnode *v, const struct progress *p, uint64_t passed_ns
 	uint64_t waited_ns = 0;
 
 	/* While the log is held up, so are the entries that end waits. */
-	if (waiting && !v->drain_until_ns && !v->blocked && !audit_holds(v))
+	if (waiting && !log_held(v))
 		waited_ns = charge(v, 0, &v->host_meter, passed_ns, computing ? computing : 1);
 	else
 		v->host_meter.valid = false;

@@ -304,6 +304,27 @@ static void test_held_full(void **state)
 	end();
 }
 
+/* Without clients, the audit stays the last entry and the host waits at it. */
+static void test_idle_audit_keeps_time_limit(void **state)
+{
+	for (int leader = 0; leader < 2; leader++) {
+		uint64_t index;
+
+		begin_with((struct wire_vn_about){ .policy = WIRE_VN_POLICY_SEMI_ACTIVE,
+						   .time_max_ms = LIMIT_MS });
+		index = request();
+		leader_did(index, "a", 1);
+		vnode_role(w.v, leader);
+		HOST_SAYS(vh_ready, .name = bytes_str("test"));
+		w.progress.slot[0] = (struct progress_slot){ .index = index };
+		w.idle = true;
+		assert_true(APPLY(vn_audit, .unused = 0));
+		pass(6 * LIMIT_MS * ENV_MS);
+		assert_non_null(strstr(vnode_failure(w.v), "takes too long"));
+		end();
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -311,6 +332,7 @@ int main(void)
 		cmocka_unit_test(test_unnamed_culprit),
 		cmocka_unit_test(test_answered_not_skipped),
 		cmocka_unit_test(test_slow_replay_not_skipped),
+		cmocka_unit_test(test_idle_audit_keeps_time_limit),
 		cmocka_unit_test(test_only_timeouts_extend_replay),
 		cmocka_unit_test(test_inherited_not_skipped),
 		cmocka_unit_test(test_no_skip_while_behind),
