@@ -88,7 +88,7 @@ static void fence_report(struct damage *d, const struct ring_view *view)
 			HEALTH_replica_fenced, HEALTH_CRITICAL,
 			"this node was fenced or replaced while it was away, so its data is outdated. It "
 			"keeps the data, and serves again when %u other replicas are up to copy from. Start "
-			"the missing nodes; if they are lost, see \"xosctl salvage help\"",
+			"the missing nodes; if they are lost, see \"xosctl recover help\"",
 			sources);
 	else if (fenced)
 		health_report(

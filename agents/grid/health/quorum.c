@@ -130,7 +130,7 @@ static void report(struct quorum_probe *q)
 		      node_leased(q->all->node) ?
 			      "heartbeats arrive, so check the MTU and the firewall for TCP" :
 			      "it reaches no majority of the replicas, so check the network and "
-			      "the other nodes");
+			      "the other nodes. If they are lost, see \"xosctl recover help\"");
 }
 
 static bool is_member(const struct probe_targets *all)

@@ -130,7 +130,8 @@ static const char *consequence(const struct roster *r, uint8_t up, uint8_t repli
 	const struct class_space space = class_space_get(node_ring(r->config.node));
 
 	if (up < quorum_majority(replicas))
-		return ", so they are unavailable until a majority is back; start the missing nodes";
+		return ", so they are unavailable until a majority is back; start the missing nodes, "
+		       "or see \"xosctl recover help\" if they are lost";
 	if (roster_count(r, ROSTER_UP) < replicas)
 		return "; start the missing nodes or add machines";
 	if (space.known && space.capacity[space.limit->class] < class_space_needed(&space))

@@ -25,6 +25,7 @@ put() { # machine, value
 		on "$1" vnode call db sql "CREATE TABLE IF NOT EXISTS t(v); DELETE FROM t; INSERT INTO t VALUES('$2')"
 }
 has() { [ "$(on "$1" key get k) $(on "$1" vnode call db query 'SELECT v FROM t') $(cache "$1" get k)" = "$2 $2 $2" ]; }
+advises() { [[ $(on "$1" status 2>&1) == *"xosctl $2"* ]]; }
 voters() { on "$1" -j vnode show | jq_true "map(select(.voters == $2)) | length == 2"; }
 grow() { # a member, two new machines
 	join_line=$(on "$1" -j invite config "$g/$1/xosd.conf" | jq -r .join)
@@ -48,6 +49,7 @@ interrupt() { # program, pattern
 machine_files 1
 advice=$(on 1 init machine m1 listen "$(address 1)" config "$g/1/xosd.conf" | sed -n 's/.*run: xosctl //p')
 boot 1
+run_ok "status repeats the advice" wait_until 90 advises 1 "$advice"
 # shellcheck disable=SC2086
 run_ok "the advice of a plain init works" wait_until 60 on 1 $advice
 wait_until 60 vnodeds_found 1 1
@@ -73,6 +75,7 @@ wait_until 60 has 2 two
 agent_stop 1 xosd KILL
 run_fail_with 'majority of virtual node' "also that of a virtual node" recover -y
 agent_stop 1 vnoded KILL
+run_ok "status names the command" wait_until 90 advises 2 recover
 unconfirmed() { ! recover >"$XOS_TMP/plan" 2>&1 && grep 'must be off' "$XOS_TMP/plan"; }
 run_ok "it needs a confirmation" wait_until 60 unconfirmed
 matches "$(<"$XOS_TMP/plan")" 'db: acknowledged.*elsewhere: EVERYTHING' "and says what may be lost"
