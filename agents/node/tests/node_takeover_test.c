@@ -376,6 +376,36 @@ static void test_hung_first_node_is_replaced(void **state)
 	WAIT_UNTIL(serves(OWNER, class, ""));
 }
 
+/* The grantors must not take turns at renewing its lease. */
+static void test_hung_node_with_one_lease_is_replaced(void **state)
+{
+	start_grid();
+	drop(NODE(OWNER), NODE(SOURCE), WIRE_RING_RENEW);
+	pass(5 * ENV_SEC);
+	hang(OWNER);
+	wait_phase(NEIGHBOUR, CLAIM_PROBE);
+	pass(50 * ENV_MS);
+	heal();
+	wait_serves(NEIGHBOUR);
+	assert_int_equal(ring_at(NEIGHBOUR)->count.claims, 1);
+}
+
+static void test_disk_hangs_during_a_transfer(void **state)
+{
+	struct ring *source;
+	struct ring_arc part;
+
+	start_grid();
+	source = ring_at(NEIGHBOUR);
+	assert_true(ring_arc_end(source, 5, false, &part));
+	ring_shift_offer(source, ring_shift_target(source, false), &part, 5);
+	WAIT_UNTIL(ring_at(OWNER)->hard.has_taken);
+	hang(NEIGHBOUR);
+	WAIT_UNTIL(source->give.granting);
+	pass(RING_PENDING_NS);
+	WAIT_UNTIL(serves(OWNER, class, ""));
+}
+
 static void test_needed_hung_node_keeps_its_lease(void **state)
 {
 	start_grid();
@@ -463,6 +493,8 @@ int main(void)
 		SCENARIO(test_no_resumption_after_own_copy),
 		SCENARIO(test_hung_disk_is_replaced),
 		SCENARIO(test_hung_first_node_is_replaced),
+		SCENARIO(test_hung_node_with_one_lease_is_replaced),
+		SCENARIO(test_disk_hangs_during_a_transfer),
 		SCENARIO(test_needed_hung_node_keeps_its_lease),
 		SCENARIO(test_gap_is_taken_from_both_ends),
 		SCENARIO(test_last_slice_adjoins_the_arc),

@@ -20,15 +20,17 @@ static uint64_t given_binds(const struct ring *ring, const struct ring_note *q,
 		const struct ring_lease *l = &ring->grantor.given.v[i];
 		bool binds = q->claim ? l->class == q->arc.class || l->claim :
 					l->class == q->arc.class && l->claim && !l->arc.epoch;
+		/* After a probe, the leases of an owner whose disk hangs must run out at all grantors. */
+		uint64_t end = l->until_ns + (q->stalled && !q->claim ? ring_lease_wait(ring) : 0);
 
 		/* A basis is copied beside an owner whose disk hangs. An owner overrides a takeover. */
 		if (q->step == WIRE_RING_STEP_PREPARE ?
 			    l->stalled :
 			    q->step == WIRE_RING_STEP_RESUME && l->claim)
 			continue;
-		if (binds && l->until_ns > now && !xos_id_eq(&l->peer.id, &q->from.id) &&
-		    ring_arc_cut(&l->arc, a, &both) && l->until_ns > until)
-			until = l->until_ns;
+		if (binds && end > now && !xos_id_eq(&l->peer.id, &q->from.id) &&
+		    ring_arc_cut(&l->arc, a, &both) && end > until)
+			until = end;
 	}
 	return until;
 }
@@ -341,9 +343,7 @@ static void probe_hold(struct ring *ring, const struct ring_note *q, const struc
 	l->peer = q->from;
 	l->arc = *both;
 	l->arc.epoch = 0;
-	/* The lease of an owner whose disk hangs must run out here and at the other grantors first. */
-	l->until_ns = now + (given_binds(ring, q, both) ? ring_lease_wait(ring) : 0) +
-		      min_u64(ns, ring_timeout_ns(ring, NULL));
+	l->until_ns = now + min_u64(ns, ring_timeout_ns(ring, NULL));
 	xassert(l->claim);
 }
 
