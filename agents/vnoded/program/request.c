@@ -68,6 +68,8 @@ static struct wire_vn_answer load(struct program *p, struct wire_prog_load *m)
 
 	if (volume_state(p->volume)->config.version)
 		return refuse(EEXIST, "the volume is in use");
+	/* The age of an empty volume shows "xosctl apply" whether a command still fills it. */
+	p->supervisor.since_ns = env_now(p->env);
 	while (m->changes.len && !err)
 		err = volume_change_next(&m->changes, &change) ?
 			      volume_write(p->volume, m->term, &change) :

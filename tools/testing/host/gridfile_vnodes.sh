@@ -35,7 +35,21 @@ ctl 1 secret set db <<<first-value >/dev/null
 run_fail_with 'absent: No such file' "so is a missing directory" edited apply s/initial/absent/
 prints_nothing "before anything is created" ctl 0 vnode show all
 run_fail_with 'program app: .*cannot execute' "a program that does not start is an error" edited apply s/python3/absent/
-holds "the corrected file completes the work" ctl 0 apply site/grid.yaml
+
+# Each lseek() of this command takes 0.3 s, so it fills its volume for minutes.
+mkdir large
+head -c 40M /dev/zero | tr '\0' x >large/file
+ASAN_OPTIONS=detect_leaks=0 spawn strace -D -o trace -e trace=lseek -e inject=lseek:delay_enter=300ms \
+	"$XOS_BIN/xosctl" -r "$g/1/run" vnode run app data "$XOS_TMP/srv/app" from large size 64M port 80 -- true >stalled.out 2>&1
+stalled=$!
+wait_until 120 grep -qs SEEK_DATA trace || bail "the upload does not begin: $(cat stalled.out)"
+run_fail_with 'another command is creating' "a volume that is being filled is left alone" ctl 0 apply site/grid.yaml
+kill -STOP $stalled
+holds "an abandoned one is replaced" wait_until 120 ctl 0 apply site/grid.yaml
+kill -CONT $stalled
+wait $stalled
+matches "$(cat stalled.out)" 'volume is in use' "the stalled command fails"
+is "$(ctl 0 apply site/grid.yaml)" "No changes." "and does not delete the program"
 prints_nothing "without 'listen', no port is open" ss -Hltn 'sport < 1024'
 matches "$(edited apply '$a\    listen: 900')" 'app \(restarts\).*listen: off -> 900' "a change names its restart"
 is "$(inside 'echo $MODE $PASSWORD $(cat greeting); echo kept >note')" "022 first-value hello" \

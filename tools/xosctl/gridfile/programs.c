@@ -5,6 +5,9 @@
 #include "cmd/cmd.h"
 #include "vip/grid.h"
 
+/* An unfinished volume that gets no data for this long is abandoned. */
+#define ABANDONED_MS 10000
+
 struct program_step {
 	struct deployed old;
 	struct definition wanted;
@@ -28,13 +31,18 @@ static bool restarts(const struct program_step *x)
 			 deployed_encode(program_words, without_placement(&x->wanted)));
 }
 
-/* A volume without a definition is left by an interrupted creation. No program has written to it. */
+/* No program has written to a volume without a definition, but a command may still be filling it. */
 static int discard_unfinished(struct remote *r, const char *name)
 {
+	const struct wire_prog_status *s = &r->status;
 	int status = remote_status(r);
 
-	if (status == EXIT_OK && (r->status.version || !r->status.term))
-		return fail(EXIT_REFUSED, "another command is creating it; try again");
+	if (status == EXIT_OK && !s->version && s->state_ms < ABANDONED_MS) {
+		pause_ms((uint32_t)(ABANDONED_MS + ABANDONED_MS / 10 - s->state_ms));
+		status = remote_status(r);
+	}
+	if (status == EXIT_OK && (s->version || !s->term || s->state_ms < ABANDONED_MS))
+		return fail(EXIT_REFUSED, "another command is creating or restoring it; try again");
 	return status ?: step_command(&object_vnode, "delete", name, NULL);
 }
 
@@ -117,6 +125,8 @@ static int plan_program(struct plan *p, const struct doc *t)
 		     &value);
 	if (x->old.kind)
 		s->effect = restarts(x) ? "restarts" : "restarts if its primary has to move";
+	else if (x->old.unfinished)
+		s->effect = "discards the volume of an interrupted creation or restore";
 	else if (!spec->listen && !spec->has_vip)
 		s->effect = "clients cannot connect without \"listen\" or \"vip\"";
 	s->run = run_program;

@@ -11,6 +11,7 @@
 #include <vnoded/program/secrets.h>
 
 #include "desired.h"
+#include "failure.h"
 #include "progress.h"
 #include "stream.h"
 #include "vnode/deploy.h"
@@ -88,6 +89,17 @@ static void discard(const struct remote *r)
 	AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = r->name, .everywhere = true);
 }
 
+/* While this command was stalled, "apply" may have created the program again. */
+static bool completed_by_another(struct remote *r)
+{
+	bool completed;
+
+	failure_options.quiet = true;
+	completed = remote_status(r) == EXIT_OK && r->status.version;
+	failure_options.quiet = false;
+	return completed;
+}
+
 static int ignore_item(void *ctx, uint16_t type, struct bytes msg)
 {
 	return 0;
@@ -141,7 +153,8 @@ int program_create(struct remote *r, struct definition *d, contents_fn contents,
 	status = transfer_upload(r, contents, from);
 	if (status == EXIT_OK)
 		return remote_call(r, &wire_vol_config_msg, &config);
-	discard(r);
+	if (!completed_by_another(r))
+		discard(r);
 	return status;
 }
 
@@ -161,7 +174,7 @@ int program_run(struct remote *r, struct definition *d)
 	if (status != EXIT_OK)
 		return status;
 	status = program_await(r, 1);
-	if (status == EXIT_REFUSED)
+	if (status == EXIT_REFUSED && r->status.version == 1)
 		discard(r);
 	return status;
 }
