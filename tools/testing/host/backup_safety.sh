@@ -127,7 +127,13 @@ schedule keep 4
 run_ok "the authority is not encrypted to a key that was set elsewhere" grep -q 'still needs the previous key' out
 run_ok "until its owner agrees" schedule authority
 run_fail "which ends the warning" grep Warning out
-x apply - <<<"backup: {dir: $PWD/sets, encrypt: $public}" >out 2>&1
+matches "$(x apply - <<<"backup: {dir: $PWD/sets}" 2>&1)" 'in clear text' "a grid file without a key gets the warning"
+echo "backup: {dir: $PWD/sets, encrypt: $public}" >grid.yaml
+HOME=$PWD xosctl -r "$g/1/run" apply grid.yaml >out 2>&1
+matches "$(x apply grid.yaml 2>&1)" 'needs the previous key.*No changes' "an unchanged file repeats the one about the authority"
+schedule keep 4
+echo 'services: {broken: {service: /bin/true}}' >>grid.yaml
+run_fail_with 'other changes are in force' "a service fails after the schedule is stored" x apply grid.yaml
 is "$(x -j backup schedule show 2>&1 | jq -r .encrypt 2>&1)" "$public" "a key in the grid file needs no further step"
 
 # --- init from; backup_rebuild.sh has several machines, clients and programs ------------------

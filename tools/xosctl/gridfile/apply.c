@@ -161,7 +161,7 @@ static int call(int (*fn)(const struct step *s), const struct step *s)
 static int run_steps(struct job *j, int status)
 {
 	for (const struct step *s = j->plan.v; s < j->plan.v + j->plan.n; s++) {
-		if (!s->changes || !s->run)
+		if (!s->changes || !s->run || s->type == STEP_STORED)
 			continue;
 		if (status == EXIT_OK)
 			status = lock_check(&j->lock) ?: call(s->run, s);
@@ -186,7 +186,12 @@ static int carry_out(struct job *j)
 	status = status ?: store(j);
 	if (status != EXIT_OK)
 		return status;
-	status = desired_await(j->version);
+	/* These come first, because a repeated command finds their entries unchanged. */
+	for (const struct step *s = j->plan.v; s < j->plan.v + j->plan.n; s++) {
+		if (s->changes && s->run && s->type == STEP_STORED)
+			status = call(s->run, s) ?: status;
+	}
+	status = status ?: desired_await(j->version);
 	if (status == EXIT_OK && settings.n)
 		status = config_machines_warn(settings.v, settings.n);
 	return run_steps(j, status);

@@ -2,6 +2,7 @@
 /* The sections "settings" and "backup". */
 #include "plan.h"
 
+#include "backup/authority.h"
 #include "backup/scheduled.h"
 #include "config/catalog.h"
 #include "config/replicas.h"
@@ -108,7 +109,21 @@ void describe_schedule(struct bytes value, struct fields *out)
 
 static int seal_authority(const struct step *s)
 {
-	return backup_authority_seal();
+	struct wire_backup_schedule schedule;
+
+	if (!wire_set_decode(&wire_backup_schedule_set, *s->after, &schedule) &&
+	    schedule.recipients.len)
+		return backup_authority_seal();
+	backup_warn_unencrypted();
+	return EXIT_OK;
+}
+
+/* An earlier command may have been interrupted, or have run on a machine without the authority. */
+static int check_authority(const struct step *s)
+{
+	if (!s->changes)
+		authority_check_sealed();
+	return EXIT_OK;
 }
 
 static int add_words(const struct doc *t, struct args *words)
@@ -147,9 +162,12 @@ static int plan_backup(struct plan *p, const struct doc *t)
 	doc_blame(t);
 	status = status ?: backup_schedule_encode(&words, p->state, true, &b);
 	value = buf_bytes(&b);
-	if (status == EXIT_OK)
-		plan_store(p, BACKUP_SCHEDULE_KIND, BACKUP_SCHEDULE_NAME, &value)->run =
-			seal_authority;
+	if (status == EXIT_OK) {
+		struct step *s = plan_store(p, BACKUP_SCHEDULE_KIND, BACKUP_SCHEDULE_NAME, &value);
+
+		s->run = seal_authority;
+		s->await = check_authority;
+	}
 	return status;
 }
 
