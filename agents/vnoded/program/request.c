@@ -36,7 +36,7 @@ static struct wire_vn_answer status(struct program *p)
 		.state = p->supervisor.state,
 		.state_ms = (env_now(p->env) - p->supervisor.since_ns) / ENV_MS,
 		.version = volume->config.version,
-		.started = p->instance.version,
+		.started = instance_outdated(p) ? 0 : p->instance.version,
 		.spec = volume->config.meta,
 		.size = volume->config.size,
 		.available = p->instance.available,
