@@ -38,7 +38,7 @@ void describe_rules(struct bytes value, struct fields *out)
 	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
 	uint32_t line, first = out->n;
 	char right[ACL_RIGHT_MAX];
-	bool restricted = false;
+	bool restricted = false, granted = false;
 
 	acl_parse(rules, value, &line);
 	for (const struct acl_rule *r = rules->v; r < rules->v + rules->n; r++) {
@@ -46,16 +46,17 @@ void describe_rules(struct bytes value, struct fields *out)
 
 		restricted |= r->right != ACL_ITEMS;
 		if (acl_is_none(r))
-			fields_add(out, "none", "yes");
-		else if (r->right == ACL_ITEMS)
+			continue;
+		granted |= r->right != ACL_ITEMS;
+		if (r->right == ACL_ITEMS)
 			fields_add(out, "items" FIELD_LIST,
 				   scratch_printf("%s=%" PRIu64, prefix, r->items));
 		else
 			fields_add(out, scratch_printf("%s" FIELD_LIST, acl_right_text(r, right)),
 				   prefix);
 	}
-	if (rules->n && !restricted)
-		fields_add(out, "inherit", "yes");
+	if (rules->n && !granted)
+		fields_add(out, restricted ? "none" : "inherit", "yes");
 	fields_sort(out, first);
 }
 
@@ -175,11 +176,26 @@ static int plan_accounts(struct plan *p, const struct user_args *u,
 	return status;
 }
 
+static bool grants(const struct user_args *u)
+{
+	for (uint32_t i = 0; i < u->rules_n; i++) {
+		if (u->rules[i].right != ACL_ITEMS)
+			return true;
+	}
+	return u->inherit;
+}
+
 static int plan_rules(struct plan *p, const struct user_args *u, const struct acl_rules *rules)
 {
 	struct bytes after, before = acl_lines_of(rules, bytes_str(u->name));
 	int status = acl_lines_make(u->name, u->rules, u->rules_n, u->inherit, &after);
 
+	/* In a file, only "none" sets this. */
+	if (status == EXIT_OK && u->permissions && grants(u))
+		return fail(
+			EXIT_SYNTAX,
+			"%s: 'none' contradicts its permissions or 'inherit'; remove one of them",
+			u->name);
 	if (status == EXIT_OK)
 		plan_add(p, STEP_NOTED, RULES_KIND, u->name, before.len ? &before : NULL,
 			 after.len ? &after : NULL);
