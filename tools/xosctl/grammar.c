@@ -198,6 +198,9 @@ static int refuse_unknown(const struct object *object, const char *word, const s
 						len ? ", " : "", name);
 	}
 	options_want_json(rest);
+	if (len && !strchr(matches, ','))
+		return fail(EXIT_SYNTAX, "%s '%s' is unknown; did you mean '%s'?", kind, word,
+			    matches);
 	if (len)
 		return fail(EXIT_SYNTAX, "%s '%s' is ambiguous: %s", kind, word, matches);
 	if (*s.best)

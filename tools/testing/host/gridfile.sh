@@ -104,6 +104,7 @@ matches "$(x export)" 'maxmemory.*later.*192.0.2.81' "what it lacks is left alon
 holds "until it is pruned" apply earlier.yaml prune
 is "$(x export)" "$(cat first.yaml)" "which completes the rollback"
 run_fail_with 'has the versions' "an unknown version is refused" x export version 999999
+run_fail_with "did you mean 'history'" "an abbreviation gets the full word" x hist
 
 is "$(x secret set db <<<first-value)" "secret db added" "a secret is set"
 is "$(printf 'first-value\r\n' | x secret set db)" "secret db unchanged" "without its line end"

@@ -9,7 +9,6 @@
 
 #include "agent.h"
 #include "cmd/acl.h"
-#include "cmd/acl.h"
 
 #define RULES		bytes_of(ACL_KEY, ACL_KEY_LEN)
 #define NAMESPACES	bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN)
