@@ -45,7 +45,11 @@ static void put_program(FILE *f, const struct status_view *v, const struct wire_
 	html_fact(f, "State", s->state == WIRE_PROG_STATE_RUNNING ? "good" : "warn", "%s for %s",
 		  wire_prog_state_name(s->state) ?: "unknown",
 		  html_duration(s->state_ms / 1000).text);
-	html_fact(f, "Port for clients", "", "%u (%s)", spec.listen, spec.http ? "HTTP" : "TCP");
+	if (spec.listen)
+		html_fact(f, "Port for clients", "", "%u (%s)", spec.listen,
+			  spec.http ? "HTTP" : "TCP");
+	else
+		html_fact(f, "Port for clients", "", "none on the machines");
 	html_fact(f, "Port of the program", "", "%u", spec.port);
 	if (spec.has_vip)
 		html_link_fact(f, "Vip", LINK_TO_VIP, bytes_str(vip_entry_name(&spec.vip, vip)));
