@@ -120,6 +120,21 @@ many() { # value
 	printf 'settings: {grid.rebuild-seconds: %d}\nusers:\n' "$1"
 	printf "  user%d: {write: $1, call: $(printf '%0120d' "$1")}\n" {1..600}
 }
+
+# The first command blocks on its output, and its lock is not renewed, as on a hung machine.
+many 555 >hung.yaml
+mkfifo hung
+XOS_RUN_DIR=$g/1/run spawn sh -c 'exec xosctl apply hung.yaml >hung 2>hung.out'
+holder=$!
+exec 6<hung
+read -rt 60 _ <&6
+kill -KILL "$(pgrep -P $holder)"
+matches "$(apply - <<<'settings: {grid.rebuild-seconds: 666}' 2>&1)" 'Waiting.*Applied' "a lock that is not renewed expires"
+cat <&6 >/dev/null
+wait $holder
+matches "$? $(cat hung.out)" '^2 .*took over' "its holder then fails"
+is "$(x export | grep -c 555)" 0 "and changes nothing"
+
 many 111 >a.yaml
 many 222 >b.yaml
 apply a.yaml >a.out 2>&1 &

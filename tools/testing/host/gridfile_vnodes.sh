@@ -86,4 +86,8 @@ matches "$(ctl 0 apply - prune <<<'{}')" 'app holds data.*sum holds data' "prune
 is "$(inside 'cat note')" kept "and the data is there"
 ctl 0 vnode delete app
 holds "the program is deleted by its command" wait_until 60 volumes_released
+
+echo 'settings: {grid.replicas: 1}' >replicas.yaml
+holds "a file changes the replica count" ctl 0 apply replicas.yaml
+is "$(ctl 0 config get grid.replicas) $(ctl 0 apply replicas.yaml)" "1 No changes." "once"
 done_testing

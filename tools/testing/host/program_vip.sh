@@ -50,6 +50,10 @@ holds "with its vip" wait_until 60 serves $vip:8000
 run_ok "its address and port change" on m2 vnode restart site vip 192.0.2.101:80
 holds "the new ones serve" wait_until 60 serves 192.0.2.101
 holds "and the old vip is removed" wait_until 60 vips 192.0.2.101
+on m1 export | sed 's/192.0.2.101:80/192.0.2.102/; s/listen: 8000/listen: off/' >grid.yaml
+holds "a file changes the vip, and closes the port on the machines" on m1 apply grid.yaml prune
+holds "the vip has the program's port" wait_until 60 serves 192.0.2.102:8000
+is "$(on m2 apply grid.yaml prune)" "No changes." "and is not pruned"
 on m2 vnode delete site
 holds "deleting the program removes its vip" wait_until 60 vips ""
 
