@@ -6,6 +6,7 @@
 #include <errno.h>
 
 #include <common/daemon/log_ctl.h>
+#include <grid/desired/history.h>
 #include <grid/hub/hub.h>
 #include <common/net/dns/answer.h>
 
@@ -319,6 +320,7 @@ void requests_counters(const struct requests *all, node_counter_fn visit, void *
 	node_counters(all->node, visit, ctx);
 	say_health(&req, all);
 	say_desired(&req, desired_counters(all->hub->desired));
+	SAY(&req, "history", desired_sync_history(all->hub->sync), dropped);
 	SAY(&req, "api", &all->api, requests);
 	SAY(&req, "api", &all->api, failed);
 	SAY(&req, "api", &all->api, denied);

@@ -150,6 +150,15 @@ int history_apply(const struct desired_state *s, const struct desired_change *ch
 	return err;
 }
 
+uint32_t history_dropped(const struct desired_state *s, const struct desired_state *next)
+{
+	uint32_t n = 0;
+
+	desired_for_each(e, s, HISTORY_KIND)
+		n += !desired_find(next, e->kind, e->name);
+	return n;
+}
+
 const char *history_label(const char *kind)
 {
 	static const char *const labels[][2] = {

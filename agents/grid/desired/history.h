@@ -20,6 +20,17 @@ int history_apply(const struct desired_state *s, const struct desired_change *ch
 		  uint64_t origin, const struct wire_history_record *author,
 		  struct desired_state **out);
 
+/**
+ * struct history_counters - events since the start
+ * @dropped: Records of the history that updates through this node removed because of its limits.
+ */
+struct history_counters {
+	uint64_t dropped;
+};
+
+/* The number of records of @s that @next lacks. */
+uint32_t history_dropped(const struct desired_state *s, const struct desired_state *next);
+
 /* Return: false if @e is malformed, or was copied from another version by a restore. */
 bool history_decode(const struct desired_entry *e, struct wire_history_record *out);
 

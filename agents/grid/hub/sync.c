@@ -39,6 +39,7 @@
  * @state_read: reads the state
  * @run: the commit
  * @steps: its steps
+ * @history: counters
  */
 struct desired_sync {
 	struct desired *desired;
@@ -58,6 +59,7 @@ struct desired_sync {
 	struct dht_op state_read;
 	struct txn_run run;
 	struct txn_step steps[2];
+	struct history_counters history;
 };
 
 static void job_end(struct desired_job *job, int err)
@@ -126,12 +128,13 @@ static void committed(struct txn_run *run)
 	/* The copy has not changed since the update was derived from it. */
 	xassert(!next || next->version == desired_current(s->desired)->version + 1);
 	s->next = NULL;
-	if (next && !run->status)
+	if (next && !run->status) {
+		s->history.dropped += history_dropped(desired_current(s->desired), next);
 		syskeys_written(s->syskeys, SYSKEY_DESIRED, &run->version, next->encoded);
-	if (next && !run->status)
 		desired_adopt(s->desired, next, true);
-	else
+	} else {
 		free(next);
+	}
 	if (conflict) {
 		s->running = false;
 		env_timer_set(s->env, &s->timer, env_random_below(s->env, BACKOFF_NS));
@@ -311,6 +314,11 @@ void desired_sync_cancel(struct desired_sync *s, struct desired_job *job)
 	cds_list_del_init(&job->node);
 	if (s->committing == job)
 		s->committing = NULL;
+}
+
+const struct history_counters *desired_sync_history(const struct desired_sync *s)
+{
+	return &s->history;
 }
 
 struct desired_sync *desired_sync_create(struct desired *d, struct node *node,

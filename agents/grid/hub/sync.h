@@ -51,4 +51,6 @@ void desired_sync_submit(struct desired_sync *s, struct desired_job *job);
 /* An update may still commit. */
 void desired_sync_cancel(struct desired_sync *s, struct desired_job *job);
 
+const struct history_counters *desired_sync_history(const struct desired_sync *s);
+
 #endif

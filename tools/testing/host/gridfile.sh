@@ -155,4 +155,5 @@ run_ok "a second command waits for the first" wait_until 60 grep -q "Waiting.*pr
 stop $holder KILL
 holds "and continues when that is killed" wait $waiter
 is "$(many 444 | differs -)" "status 0" "with all of its file"
+run_ok "records that no longer fit are counted" test "$(x -j -s status | jq .counters.history_dropped)" -gt 0
 done_testing
