@@ -334,3 +334,4 @@ messages:
     doc: To the host, after vh-secret and before the first request that needs it - revision 3 of the execution rules applies.
     attributes:
       - { name: since, type: u64, required: true, doc: As in vh-secret. }
+      - { name: revision4-since, type: u64, doc: As in vn-spec. The message is sent again when the group moves to revision 4. }

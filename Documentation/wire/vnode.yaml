@@ -29,8 +29,8 @@ definitions:
       Revision 2 applies to the requests of a group that are ordered after its secret.
   - name: vn-revision-max
     type: const
-    value: 3
-    doc: Latest revision that this version implements. Revision 3 applies to the requests after a vn-revise.
+    value: 4
+    doc: Latest revision that this version implements. Revisions from 3 on apply to the requests after a vn-revise.
   - name: vn-policy
     type: enum
     doc: Which replicas do the work.
@@ -98,6 +98,7 @@ messages:
       - { name: secret, type: binary, min-len: vh-secret-len, max-len: vh-secret-len, doc: Key of the random number generator of the group. }
       - { name: secret-since, type: u64, doc: "Log index after which the secret applies; 0 or absent: from the start." }
       - { name: revision3-since, type: u64, doc: "Log index after which revision 3 applies; 0: from the start; absent: not yet." }
+      - { name: revision4-since, type: u64, doc: The same for revision 4. }
 
   - name: vn-request
     doc: Entry - a request.

@@ -476,6 +476,7 @@ static void say_about(void *ctx)
 	vnode_secret_draw(env_of(r), secret);
 	m.has_secret = r->revisions.founded >= REVISION_SECRET;
 	m.has_revision3_since = r->revisions.founded >= REVISION_STREAMS;
+	m.has_revision4_since = r->revisions.founded >= REVISION_SQLITE;
 	r->revisions.proposed = r->revisions.founded;
 	xassert(!wire_vn_spec_encode(&m, &b));
 	op_propose(r, buf_bytes(&b));

@@ -8,11 +8,13 @@
  * @REVISION_FIRST: release 0.1.0; random numbers are predictable
  * @REVISION_SECRET: release 0.2.0; each thread has one stream, keyed by the secret of the group
  * @REVISION_STREAMS: each source has its own stream, and reading a clock does not advance it
+ * @REVISION_SQLITE: the SQLite service reloads a changed schema and stores no connection state
  */
 enum vnode_revision {
 	REVISION_FIRST = 1,
 	REVISION_SECRET,
 	REVISION_STREAMS,
+	REVISION_SQLITE,
 };
 
 #endif

@@ -9,7 +9,7 @@ uint32_t vnode_revision(const struct vnode *v)
 {
 	if (!vnode_keyed(v))
 		return REVISION_FIRST;
-	return v->rules.revised ? REVISION_STREAMS : REVISION_SECRET;
+	return v->rules.revision ? v->rules.revision : REVISION_SECRET;
 }
 
 void vnode_revision_propose(struct vnode *v, uint32_t revision)
@@ -22,10 +22,13 @@ void vnode_revision_propose(struct vnode *v, uint32_t revision)
 
 void rules_revise(struct vnode *v, uint32_t revision, uint64_t since)
 {
-	if (revision != REVISION_STREAMS || vnode_revision(v) != REVISION_SECRET)
+	if (!vnode_keyed(v) || revision > WIRE_VN_REVISION_MAX)
 		return;
-	v->rules.revised = true;
-	v->rules.since = since;
+	for (uint32_t next = vnode_revision(v) + 1; next <= revision; next++) {
+		v->rules.revision = next;
+		v->rules.since[next] = since;
+		v->rules.host_revised = false;
+	}
 }
 
 void rules_load(struct vnode *v, const struct wire_vn_spec *m)
@@ -33,23 +36,29 @@ void rules_load(struct vnode *v, const struct wire_vn_spec *m)
 	secret_set(v, m->secret, m->secret_since);
 	if (m->has_revision3_since)
 		rules_revise(v, REVISION_STREAMS, m->revision3_since);
+	if (m->has_revision4_since)
+		rules_revise(v, REVISION_SQLITE, m->revision4_since);
 	v->rules.base_fresh = m->about.fresh_entropy;
 }
 
 void rules_save(const struct vnode *v, struct wire_vn_spec *m)
 {
 	secret_save(v, m);
-	m->has_revision3_since = v->rules.revised && !MUTANT(vnode_revision_not_saved);
-	m->revision3_since = v->rules.since;
+	m->has_revision3_since = v->rules.revision && !MUTANT(vnode_revision_not_saved);
+	m->revision3_since = v->rules.since[REVISION_STREAMS];
+	m->has_revision4_since = v->rules.revision >= REVISION_SQLITE;
+	m->revision4_since = v->rules.since[REVISION_SQLITE];
 }
 
 void rules_send(struct vnode *v)
 {
 	secret_send(v);
-	if (!v->rules.revised || v->rules.host_revised)
+	if (!v->rules.revision || v->rules.host_revised)
 		return;
 	v->rules.host_revised = true;
-	HOST_SEND(v, vh_revise, .since = v->rules.since);
+	HOST_SEND(v, vh_revise, .since = v->rules.since[REVISION_STREAMS],
+		  .revision4_since = v->rules.since[REVISION_SQLITE],
+		  .has_revision4_since = v->rules.revision >= REVISION_SQLITE);
 }
 
 uint64_t rules_time(struct vnode *v)

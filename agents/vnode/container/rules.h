@@ -7,17 +7,17 @@
 
 /**
  * struct vrules - execution rules of a group beyond its secret
- * @revised: revision 3 applies
- * @since: after this log index
- * @host_revised: the host has been notified
+ * @revision: the current one if it is at least 3, else 0
+ * @since: for each revision from 3 to @revision, the log index after which it applies
+ * @host_revised: the host has been notified of @revision
  * @base_fresh: the group had fresh entropy at the last snapshot
  * @host_fresh: the host has it
  * @start_draws: the latest host drew fixed random bytes while it started
  * @replies_vary: its service has XOS_VNODE_REPLIES_VARY
  */
 struct vrules {
-	bool revised;
-	uint64_t since;
+	uint32_t revision;
+	uint64_t since[WIRE_VN_REVISION_MAX + 1];
 	bool host_revised;
 	bool base_fresh;
 	bool host_fresh;

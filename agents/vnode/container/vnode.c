@@ -410,7 +410,7 @@ void vnode_forget(struct vnode *v)
 	v->drain_until_ns = 0;
 	v->awaits_skip = 0;
 	v->secret.known = false;
-	v->rules.revised = false;
+	v->rules.revision = 0;
 	v->rebuilding = false;
 	env_timer_cancel(v->env, &v->again);
 	fault_clear(v);

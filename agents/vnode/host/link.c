@@ -482,6 +482,13 @@ static void call_returned(const struct wire_vh_return *m)
 		runtime_die("too many wake-ups wait");
 }
 
+static void revise(const struct wire_vh_revise *m)
+{
+	rules_set(REVISION_STREAMS, m->since);
+	if (m->has_revision4_since)
+		rules_set(REVISION_SQLITE, m->revision4_since);
+}
+
 static int handle(struct bytes msg)
 {
 	union {
@@ -511,7 +518,7 @@ static int handle(struct bytes msg)
 	else if (h.type == WIRE_VH_SECRET && !wire_vh_secret_body_decode(&h, &m.secret))
 		stream_secret(&m.secret);
 	else if (h.type == WIRE_VH_REVISE && !wire_vh_revise_body_decode(&h, &m.revise))
-		rules_set(REVISION_STREAMS, m.revise.since);
+		revise(&m.revise);
 	else if (!runtime.service)
 		return -EPROTO;
 	else if (h.type == WIRE_VH_CHUNK && !wire_vh_chunk_body_decode(&h, &m.chunk))

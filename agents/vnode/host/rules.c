@@ -9,6 +9,7 @@
 static _Atomic uint64_t revision_since[WIRE_VN_REVISION_MAX + 1] = {
 	[REVISION_SECRET] = NEVER,
 	[REVISION_STREAMS] = NEVER,
+	[REVISION_SQLITE] = NEVER,
 };
 
 void rules_set(enum vnode_revision revision, uint64_t since)
@@ -21,7 +22,7 @@ bool rules_apply(const struct vn_request *rq, enum vnode_revision revision)
 	uint64_t since = atomic_load(&revision_since[revision]);
 
 	/* With fresh entropy nothing is replayed, so start need not keep its original rules. */
-	if (!since || runtime.fresh_entropy)
+	if (!since || (runtime.fresh_entropy && since != NEVER))
 		return true;
 	if (rq && rq->read)
 		return revision == REVISION_SECRET || since != NEVER;

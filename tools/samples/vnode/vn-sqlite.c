@@ -35,6 +35,7 @@
  * @loading: it loads a dump
  * @checked: the statement being prepared is the client's
  * @begun: the client's BEGIN has had no COMMIT yet
+ * @strict: revision 4 applies; earlier requests must replay with the same results and locks
  * @reload: it may have changed the schema or the statistics
  * @verb: "BEGIN", "COMMIT" or "ROLLBACK" if the statement is one of these
  * @refusal: why the statement is not allowed
@@ -47,6 +48,7 @@ struct request {
 	bool loading;
 	bool checked;
 	bool begun;
+	bool strict;
 	bool reload;
 	const char *verb;
 	const char *refusal;
@@ -156,7 +158,7 @@ static const char *check(int action, const char *a, const char *b, const char *s
 	case SQLITE_SAVEPOINT:
 		return current.query ? "a query cannot begin or end a transaction" : NULL;
 	case SQLITE_READ:
-		return check_read(a);
+		return current.strict ? check_read(a) : NULL;
 	case SQLITE_FUNCTION:
 		return sqlite3_stricmp(b, "fts3_tokenizer") ? NULL :
 							      "fts3_tokenizer() is not supported";
@@ -399,10 +401,11 @@ static int sql(const struct xos_vnode_request *r, char *text, bool query)
 	sqlite3_set_last_insert_rowid(db, 0);
 	current = (struct request){ .query = query,
 				    .loading = !strcmp(r->operation, "load"),
+				    .strict = xos_vnode_revision() >= 4,
 				    .changes_before = sqlite3_total_changes64(db) };
 	err = dispatch(r, text);
 	/* Query plans must be those of a replica that loads the schema from a snapshot. */
-	if (current.reload && !query)
+	if (current.strict && current.reload && !query)
 		sqlite3_exec(db, "PRAGMA writable_schema=RESET", NULL, NULL, NULL);
 	if (err)
 		xos_vnode_reply(current.error, strlen(current.error));

@@ -19,8 +19,11 @@
 #include "stream.h"
 #include "vnode/deploy.h"
 
-/* Older readers would ignore the group's secret (version 2), or its revision, entropy, log and files (3). */
-#define VERSION	  3
+/*
+ * Older readers would ignore the group's secret (version 2), its revision, entropy, log and files (3),
+ * or the start of revision 4 (4).
+ */
+#define VERSION	  4
 #define HEADER	  16
 #define SUM_LEN	  4
 /* How often is asked again for what is not there yet, and how often at most. */

@@ -92,6 +92,34 @@ static void test_revision_survives_snapshot(void **state)
 	sent.revise.since = 0;
 	vnode_restored(w.v, w.index);
 	assert_int_equal(sent.revise.since, since);
+	assert_false(sent.revise.has_revision4_since);
+	end();
+}
+
+static void test_each_revision_keeps_its_index(void **state)
+{
+	uint64_t third, fourth, index;
+
+	begin_revised(WIRE_VN_POLICY_ACTIVE);
+	third = w.index;
+	index = request();
+	host_did(index, "done", 1);
+	leader_did(index, "done", 1);
+	assert_true(APPLY(vn_revise, .revision = REVISION_SQLITE));
+	fourth = w.index;
+	for (uint32_t revision = 0; revision <= WIRE_VN_REVISION_MAX + 1; revision++)
+		assert_true(APPLY(vn_revise, .revision = revision));
+	index = request();
+	assert_int_equal(sent.revise.revision4_since, fourth);
+	host_did(index, "done", 1);
+	leader_did(index, "done", 1);
+	vnode_snapshot_wanted(w.v);
+	HOST_SAYS(vh_chunk, .last = true);
+	vnode_forget(w.v);
+	sent.revise = (struct wire_vh_revise){ .since = 0 };
+	vnode_restored(w.v, w.index);
+	assert_int_equal(sent.revise.since, third);
+	assert_int_equal(sent.revise.revision4_since, fourth);
 	end();
 }
 
@@ -132,6 +160,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_revision_survives_snapshot),
+		cmocka_unit_test(test_each_revision_keeps_its_index),
 		cmocka_unit_test(test_fresh_entropy_needs_hot),
 		cmocka_unit_test(test_replay_keeps_fixed_entropy),
 		cmocka_unit_test(test_deciding_host_gets_group_time),

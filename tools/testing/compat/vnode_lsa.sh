@@ -1,0 +1,54 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# releases: 0.3.0
+#
+# The SQLite service executes requests of revision 3 as the release did, in a replay and beside
+# replicas of the release. Under the scheduler lsa, one more lock operation would make them hang.
+
+. "$(dirname "$0")/lib/release.sh"
+
+declare -A version=([old]=${build[old]} [new]=${build[new]})
+NODES=3 NET=171 adds=0 XOS_VNODE_BUILD=${build[new]}
+unset build
+. "$compat/../host/lib/vnode.sh"
+
+boot() { # version, nodes...
+	local i from=${version[$1]}
+
+	for i in "${@:2}"; do
+		sed -i "s,^host = .*,host = $from/bin/xos-vnhost,; s,^services = .*,services = $from/lib," \
+			"$d/$i/conf"
+		bin=$from/bin start "$i"
+	done
+}
+add_table() { once 1 db sql "CREATE TABLE t$1(v)"; }
+# Revision 4 refuses this statement.
+add_row() { once 1 db sql "INSERT INTO t1 SELECT $1 + 0 * count(*) FROM sqlite_stmt"; }
+work() { add_table "$1" && add_row "$1"; }
+rows() { read_all db query 'SELECT group_concat(v) FROM t1'; }
+at_revision() { [ "$(field 1 db revision)" = "$1" ]; }
+
+boot old 1 2 3
+create_ready db vn-sqlite.so scheduler lsa
+must "the release changes the schema and reads sqlite_stmt" work 1
+crash_nodes 1 2
+boot new 1 2
+is "$(rows)" 1 "new replicas replay its log"
+must "a mixed group accepts the same requests" work 2
+is "$(rows)" 1,2 "its replicas agree"
+run_ok "and it stays at revision 3" at_revision 3
+
+crash_nodes 1 2 3
+boot new 1 2 3
+is "$(rows)" 1,2 "the log replays without a replica of the release"
+must "the group moves to revision 4" eventually at_revision 4
+run_fail_with 'this table differs' "which refuses to store sqlite_stmt" add_row 9
+must "it changes the schema" add_table 3
+is "$(rows)" 1,2 "serves a read, which is not in the log"
+must "and a write" once 1 db sql 'INSERT INTO t1 VALUES(3)'
+
+crash_nodes 1 2 3
+boot new 1 2 3
+is "$(rows)" 1,2,3 "the log replays across the change"
+lacks "no replica diverged" 'service (does not run|died)|differs (between|from the log)' "$d"/?/log
+done_testing
