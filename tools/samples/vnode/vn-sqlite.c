@@ -384,6 +384,16 @@ static int dispatch(const struct xos_vnode_request *r, char *text)
 	return !current.query && is_vacuum(text) ? vacuum() : in_transaction(text_statements, text);
 }
 
+/*
+ * Query plans must be those of a replica that loads the schema from a snapshot. Load it at once:
+ * if a read outside the log did that, the next request would take more locks in a replay.
+ */
+static void reload_schema(void)
+{
+	sqlite3_exec(db, "PRAGMA writable_schema=RESET; SELECT 1 FROM sqlite_master LIMIT 0", NULL,
+		     NULL, NULL);
+}
+
 static int sql(const struct xos_vnode_request *r, char *text, bool query)
 {
 	sqlite3_int64 rowid;
@@ -404,9 +414,8 @@ static int sql(const struct xos_vnode_request *r, char *text, bool query)
 				    .strict = xos_vnode_revision() >= 4,
 				    .changes_before = sqlite3_total_changes64(db) };
 	err = dispatch(r, text);
-	/* Query plans must be those of a replica that loads the schema from a snapshot. */
 	if (current.strict && current.reload && !query)
-		sqlite3_exec(db, "PRAGMA writable_schema=RESET", NULL, NULL, NULL);
+		reload_schema();
 	if (err)
 		xos_vnode_reply(current.error, strlen(current.error));
 	current = (struct request){ .query = false };

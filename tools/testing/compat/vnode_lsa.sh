@@ -43,12 +43,15 @@ boot new 1 2 3
 is "$(rows)" 1,2 "the log replays without a replica of the release"
 must "the group moves to revision 4" eventually at_revision 4
 run_fail_with 'this table differs' "which refuses to store sqlite_stmt" add_row 9
-must "it changes the schema" add_table 3
-is "$(rows)" 1,2 "serves a read, which is not in the log"
-must "and a write" once 1 db sql 'INSERT INTO t1 VALUES(3)'
+# The leader serves reads outside the log. They must not change the locks of the next write.
+for n in 3 4 5 6; do
+	must "it changes the schema" add_table $n
+	is "$(rows)" "$(seq -s, $((n - 1)))" "serves reads"
+	must "and a write" once 1 db sql "INSERT INTO t1 VALUES($n)"
+done
 
 crash_nodes 1 2 3
 boot new 1 2 3
-is "$(rows)" 1,2,3 "the log replays across the change"
+is "$(rows)" 1,2,3,4,5,6 "the log replays across the change"
 lacks "no replica diverged" 'service (does not run|died)|differs (between|from the log)' "$d"/?/log
 done_testing
