@@ -120,13 +120,15 @@ static bool accept_shut(struct txn_record *r, const struct wire_txn_ask *q)
 /*
  * Up to this counter, the record may lack an abort that another owner does not know of. A repair from
  * one sealed source leaves only the node's low watermark, and a second fenced owner can keep its vote.
+ * Keys that still have their first epoch were never repaired.
  */
 static uint64_t aborts_lost(const struct replica *rp)
 {
 	uint32_t replicas = ring_replicas(rp->ring);
 	uint64_t lost = MUTANT(txn_nonce_ignores_lost) ? 0 : rp->record.item.lost;
 
-	if (replicas - quorum_majority(replicas) < 2 || MUTANT(txn_nonce_ignores_seal))
+	if (replicas - quorum_majority(replicas) < 2 ||
+	    ring_arc(rp->ring)->epoch == RING_EPOCH_FIRST || MUTANT(txn_nonce_ignores_seal))
 		return lost;
 	return max_u64(lost, ring_horizon(rp->ring)->floor);
 }

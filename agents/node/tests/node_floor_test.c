@@ -108,6 +108,11 @@ static void test_no_nonce_below_the_floor_of_a_seal(void **state)
 	floor_raise(3000);
 	assert_int_equal(
 		ring_horizon_raise(ring_at(UNVOTED), &(struct ring_horizon){ .floor = 1500 }), 0);
+	assert_true(nonce_of(900));
+	/* As before a repair. */
+	ring_at(UNVOTED)->hard.arc.epoch++;
+	ring_renew_soon(ring_at(UNVOTED));
+	pass(ENV_SEC);
 	assert_int_equal(nonce_of(1000), 0);
 	assert_true(nonce_of(2000));
 }
