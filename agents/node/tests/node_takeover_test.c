@@ -3,6 +3,8 @@
 #define NODES_MAX 10
 #include "takeover_rig.h"
 
+#include <overlay/ring/members/members_priv.h>
+
 #define KEYS	   52
 #define REBUILD_NS (60 * ENV_SEC)
 
@@ -347,6 +349,23 @@ static void test_no_resumption_after_own_copy(void **state)
 	wait_serves(OWNER);
 }
 
+/* Its messages show that an owner runs, even before the member table does. */
+static void test_owner_that_responds_is_not_lost(void **state)
+{
+	script.g->replicas = 1;
+	start(1);
+	put(0, "a", "old");
+	put(0, "m", "old");
+	put(0, "z", "old");
+	add(1);
+	assert_true(serves(1, 0, "z"));
+	drop(NODE(1), NODE(0), WIRE_MEMBERS_ENTRIES);
+	members_declare_down(ring_at(0), node_id(node_at(1)));
+	pass(20 * ENV_SEC);
+	assert_int_equal(members_by_id(ring_at(0), node_id(node_at(1)))->state, MEMBER_DOWN);
+	assert_reads(0, "z", "old");
+}
+
 /* --- disks ------------------------------------------------------------------------- */
 
 static void hang(uint32_t i)
@@ -491,6 +510,7 @@ int main(void)
 		SCENARIO(test_withdrawal_keeps_earlier_confirmation),
 		SCENARIO(test_two_replaced_owners_do_not_resume),
 		SCENARIO(test_no_resumption_after_own_copy),
+		SCENARIO(test_owner_that_responds_is_not_lost),
 		SCENARIO(test_hung_disk_is_replaced),
 		SCENARIO(test_hung_first_node_is_replaced),
 		SCENARIO(test_hung_node_with_one_lease_is_replaced),

@@ -240,7 +240,8 @@ static void config_make(struct machine *m, struct node_config *cfg)
 		/* Clients ask for outcomes at the end of a run. */
 		.ids_ns = 86400 * ENV_SEC,
 		/* Single messages can be lost and reordered in more ways. */
-		.unbatched = p->seed % 4 == 3 && m->index % 3,
+		/* Unlike a real node, such a one counts as down until its member entry is corrected. */
+		.unbatched = p->seed % 4 == 3 && p->replicas >= 3 && m->index % 3,
 	};
 	/*
 	 * Identities in certificates begin with a bit 0. A certificate outlives the disk:
