@@ -244,13 +244,19 @@ static uint8_t diversity(const struct layout *l, enum domain_level level)
 	return fewest[occupied];
 }
 
-/* Lower is better: first the nodes that classes lack, then the spread over sites, then over racks. */
+/*
+ * Lower is better: first the nodes that classes lack, then the classes that cannot hold the present
+ * keys, then the spread over sites, then over racks.
+ */
 uint64_t layout_cost(const struct layout *l)
 {
 	uint64_t cost = 0;
 
 	for (int c = 0; c < l->plan->classes; c++)
 		cost += l->size_min - min_u64(l->size_min, l->plan->size[c]);
+	cost <<= 4;
+	for (int c = 0; c < l->plan->classes; c++)
+		cost += l->plan->capacity[c] < l->plan->needed / SPACE_MARKS * SPACE_PLANNED;
 	for (int level = 0; level < DOMAIN_MACHINE; level++) {
 		cost = cost << 4 | (uint64_t)(RING_CLASSES_MAX - diversity(l, level));
 		cost = cost << 4 | layout_exposure(l, level);

@@ -228,6 +228,53 @@ static void test_capacities_even_out(void **state)
 	}
 }
 
+static void rack_capacity_set(struct class_plan *plan, uint32_t rack, uint64_t capacity)
+{
+	for (uint32_t i = 0; i < plan->n; i++) {
+		if (large[i].rack == node_at(0, rack, 0, 0).rack)
+			large[i].capacity = capacity;
+	}
+}
+
+/* Racks 1 and 2 have two machines each, and rack 3 has one. */
+static void test_full_rack_gets_a_spare(void **state)
+{
+	struct class_plan plan = { .v = large, .n = 5, .classes = 3, .needed = 80 * GIB };
+
+	for (uint32_t i = 0; i < plan.n; i++) {
+		large[i] = node_at(0, i % 3 + 1, i, i % 3);
+		large[i].capacity = 200 * GIB;
+	}
+	rack_capacity_set(&plan, 3, 75 * GIB);
+	assert_int_equal(apply(&plan), 0);
+	rack_capacity_set(&plan, 3, 1);
+	assert_int_equal(apply(&plan), 1);
+	for (int c = 0; c < 3; c++)
+		assert_true(plan.capacity[c] >= plan.needed);
+	assert_int_equal(apply(&plan), 0);
+	rack_capacity_set(&plan, 3, 200 * GIB);
+	assert_int_equal(apply(&plan), 1);
+	assert_int_equal(plan.exposure[DOMAIN_RACK], 1);
+}
+
+/* With one disk full, no layout of racks makes the plans cycle. */
+static void test_relief_causes_no_cycle(void **state)
+{
+	for (uint32_t seed = 0; seed < 2000; seed++) {
+		struct class_plan plan = { .v = large, .n = 4 + seed % 6, .classes = 3 };
+		uint32_t plans = 0;
+
+		rng_seed(&rng, seed);
+		plan.needed = (1 + rng_below(&rng, 400)) * GIB;
+		for (uint32_t i = 0; i < plan.n; i++) {
+			large[i] = node_at(0, rng_below(&rng, 5), i, rng_below(&rng, 3));
+			large[i].capacity = i ? (1 + rng_below(&rng, 4)) * 100 * GIB : 1;
+		}
+		while (apply(&plan))
+			assert_true(++plans < 8);
+	}
+}
+
 /* Free space varies by 2 %. A decision on the edge may tip once, but not back and forth. */
 static void test_free_space_causes_no_cycle(void **state)
 {
@@ -257,6 +304,8 @@ int main(void)
 		cmocka_unit_test(test_site_lost_and_back),
 		cmocka_unit_test(test_old_release_stays),
 		cmocka_unit_test(test_capacities_even_out),
+		cmocka_unit_test(test_full_rack_gets_a_spare),
+		cmocka_unit_test(test_relief_causes_no_cycle),
 		cmocka_unit_test(test_free_space_causes_no_cycle),
 	};
 
