@@ -55,7 +55,7 @@ static void advise(const struct roster *r, const char *text, uint32_t n,
 	const struct ring *ring = node_ring(r->config.node);
 	char advice[240] = "", addr[XOS_ADDR_STR_MAX];
 
-	if (down && worst && ring_complete(ring) &&
+	if (down && worst && !r->impaired && ring_complete(ring) &&
 	    worst->up < quorum_majority(ring_replicas(ring))) {
 		snprintf(
 			advice, sizeof(advice),
@@ -165,7 +165,8 @@ static void report_impaired(const struct roster *r, const char *keys, uint8_t up
 	if (n > 1)
 		snprintf(more, sizeof(more), " (one of %u such nodes; see \"xosctl doctor\")", n);
 	health_set(roster_health(r), HEALTH_under_replicated, HEALTH_WARNING,
-		   "%s have %u of %u replicas that accept writes: %s %s%s", keys, up, replicas,
+		   "%s have %u of %u replicas that accept writes%s: %s %s%s", keys, up, replicas,
+		   up < quorum_majority(replicas) ? ", so writes fail" : "",
 		   place_text(m->machine, &m->addr, place), impairment(r, m), more);
 }
 

@@ -51,6 +51,7 @@ rm "$XOS_BAD_DISK/hang"
 run_ok "it counts again afterwards" wait_until 120 all_say 'survives the loss of .*1 machine'
 
 kill -STOP "$(cat "$g/0/pid")"
+matches "$(ctl 1 status)" 'nodes [2-5]/6 up' "status finds the others right after the first node stops"
 run_ok "status says when a dead node is replaced" wait_until 120 all_say \
 	'm0 .* is down.*rebuild its keys in about [0-9]+ s.*node remove.*survives no loss'
 for how in sync async; do
