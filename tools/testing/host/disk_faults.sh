@@ -72,7 +72,7 @@ run_ok "it recovers without a write to prompt it" wait_until 60 healthy
 run_ok "and accepts writes" wait_until 60 replies OK set stable 2
 
 touch "$XOS_BAD_DISK/hang-db"
-wait_until 60 replies OK set slow 1
+wait_until 60 replies OK set slow "$value"
 run_ok "a background commit hangs" wait_until 120 test -e "$XOS_BAD_DISK/hanging"
 # Longer than the threshold of disk_stalled.
 sleep 7
