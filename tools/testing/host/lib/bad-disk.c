@@ -41,7 +41,7 @@ static bool database_hangs(int fd)
 	    !strstr(target, "/store.db"))
 		return false;
 	snprintf(path, sizeof(path), "%s/hanging", getenv("XOS_BAD_DISK"));
-	close(creat(path, 0600));
+	close(open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
 	return true;
 }
 
