@@ -16,10 +16,8 @@
 #define IDLE_GAPS   10
 
 /* The pause before a steady walk is repeated, and the time after which it is not. */
-#define REPEAT_NS    (100 * ENV_MS)
-#define STEADY_NS    (700 * ENV_MS)
-/* Repeats of a steady walk that has found no node to start at. */
-#define RESTARTS_MAX 1
+#define REPEAT_NS (100 * ENV_MS)
+#define STEADY_NS (700 * ENV_MS)
 
 static uint64_t gap_ns(const struct roster *r)
 {
@@ -149,9 +147,9 @@ static void walked(struct ring_walk *ring)
 
 	r->count.walks++;
 	r->walking -= !walk->survey;
-	/* The first node of the ring has just stopped responding. That says nothing about the others. */
-	if (walk->steady && !ring->count && node_leased(r->config.node) &&
-	    walk->restarts++ < RESTARTS_MAX) {
+	/* The first node of the ring has just stopped responding. A survey does not depend on it. */
+	if (walk->steady && !ring->count && node_leased(r->config.node) && !walk->survey) {
+		walk->survey = true;
 		ranges_free(walk);
 		env_timer_set(roster_env(r), &walk->repeat, REPEAT_NS);
 		return;

@@ -95,7 +95,6 @@ struct roster_counters {
  * @started_ns: private
  * @repeat: private
  * @repeat_until_ns: private
- * @restarts: private
  * @leaving: private: the query announces that this node has left
  * @cached: private: the last member came from the member table
  * @ranges: private: from the members that respond
@@ -114,7 +113,6 @@ struct roster_walk {
 	uint64_t started_ns;
 	struct env_timer repeat;
 	uint64_t repeat_until_ns;
-	uint8_t restarts;
 	bool leaving;
 	bool cached;
 	struct ranges *ranges;
