@@ -182,9 +182,11 @@ mkfifo "$XOS_TMP/silence"
 tls 1 <>"$XOS_TMP/silence" >/dev/null 2>&1 &
 exec 5<>"/dev/tcp/$host/8501"
 printf '\026\003\001' >&5
-as mallory 2 <"$XOS_TMP/say" >"$XOS_TMP/mallory.out" 2>&1 &
+# The clients above may still be reading their pipe.
+mkfifo "$XOS_TMP/mallory.in"
+as mallory 2 <"$XOS_TMP/mallory.in" >"$XOS_TMP/mallory.out" 2>&1 &
 pid=$!
-exec 6>"$XOS_TMP/say"
+exec 6>"$XOS_TMP/mallory.in"
 echo "set mine 1" >&6
 run_ok "a client is served" wait_until 20 grep -q OK "$XOS_TMP/mallory.out"
 before_closed=$(counter 2 secure_guest_closed)
