@@ -119,6 +119,13 @@ static void power_on(uint32_t i, uint64_t capacity)
 	AWAIT(30, class_of(i) >= 0);
 }
 
+static bool three_racks;
+
+static void rack_configure(struct node_config *cfg, uint32_t i)
+{
+	snprintf(cfg->rack, sizeof(cfg->rack), "r%u", i % 3);
+}
+
 static void start(uint8_t replicas, const uint64_t *capacity)
 {
 	uint32_t n = 0;
@@ -127,6 +134,8 @@ static void start(uint8_t replicas, const uint64_t *capacity)
 	g = grid_new(1);
 	g->replicas = replicas;
 	g->balance_min = 4;
+	g->configure = three_racks ? rack_configure : NULL;
+	three_racks = false;
 	for (; capacity[n]; n++) {
 		power_on(n, capacity[n]);
 		pass(ENV_SEC);
@@ -397,6 +406,17 @@ static void test_full_single_node_is_relieved(void **state)
 	assert_stable();
 }
 
+static void test_outgrown_rack_is_relieved(void **state)
+{
+	three_racks = true;
+	START(3, 2000, 2000, 100, 2000, 2000);
+	assert_int_equal(single_node(), 2);
+	write_keys(200);
+	AWAIT(180, is_replicated());
+	pass(60 * ENV_SEC);
+	assert_stable();
+}
+
 /* A node is full, and the neighbour of a dead one cannot hold its keys. Two replicas remain. */
 static void test_blocked_rebuild_beside_full_node(void **state)
 {
@@ -465,6 +485,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_balancing_makes_space_for_takeover, teardown),
 		cmocka_unit_test_teardown(test_rebuild_waits_for_space, teardown),
 		cmocka_unit_test_teardown(test_full_single_node_is_relieved, teardown),
+		cmocka_unit_test_teardown(test_outgrown_rack_is_relieved, teardown),
 		cmocka_unit_test_teardown(test_blocked_rebuild_beside_full_node, teardown),
 		cmocka_unit_test_teardown(test_stalled_class_is_vacant, teardown),
 	};

@@ -239,8 +239,10 @@ static void config_make(struct machine *m, struct node_config *cfg)
 		.collect_off = !machine_collects(m->sim),
 		/* Clients ask for outcomes at the end of a run. */
 		.ids_ns = 86400 * ENV_SEC,
-		/* Single messages can be lost and reordered in more ways. */
-		/* Unlike a real node, such a one counts as down until its member entry is corrected. */
+		/*
+		 * Single messages can be lost and reordered in more ways. Unlike a real node, an
+		 * unbatched one counts as down until its member entry is corrected.
+		 */
 		.unbatched = p->seed % 4 == 3 && p->replicas >= 3 && m->index % 3,
 	};
 	/*

@@ -231,6 +231,12 @@ void coordinator_response(struct ring *ring, const struct xos_id *from, uint8_t 
 		c->progress_ns = env_now(ring->env);
 }
 
+/* A class that the keys have outgrown counts as empty, so that this causes a new plan too. */
+static uint64_t useful_capacity(const struct census *s, int class)
+{
+	return s->space.capacity[class] < s->space.data ? 0 : s->space.capacity[class];
+}
+
 /* A node that is moving is planned as if it had arrived. */
 static void replan(struct ring *ring, const struct census *s, uint64_t now)
 {
@@ -258,7 +264,8 @@ static void replan(struct ring *ring, const struct census *s, uint64_t now)
 	}
 	c->planned = s->members;
 	c->classes = s->classes;
-	memcpy(c->capacity, s->space.capacity, sizeof(c->capacity));
+	for (int i = 0; i < RING_CLASSES_MAX; i++)
+		c->capacity[i] = useful_capacity(s, i);
 	c->current_ns = c->progress_ns = c->steady_ns = now;
 	ring->placement->count.plans++;
 }
@@ -266,9 +273,9 @@ static void replan(struct ring *ring, const struct census *s, uint64_t now)
 static bool capacity_changed(struct placement_coordinator *c, const struct census *s, uint64_t now)
 {
 	for (int i = 0; i < RING_CLASSES_MAX; i++) {
-		uint64_t least = min_u64(c->capacity[i], s->space.capacity[i]);
+		uint64_t least = min_u64(c->capacity[i], useful_capacity(s, i));
 
-		if (max_u64(c->capacity[i], s->space.capacity[i]) - least > least / DRIFT_DIV)
+		if (max_u64(c->capacity[i], useful_capacity(s, i)) - least > least / DRIFT_DIV)
 			return now - c->steady_ns >= DRIFT_NS;
 	}
 	c->steady_ns = now;

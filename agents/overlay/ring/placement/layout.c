@@ -255,6 +255,7 @@ uint64_t layout_cost(const struct layout *l)
 	for (int c = 0; c < l->plan->classes; c++)
 		cost += l->size_min - min_u64(l->size_min, l->plan->size[c]);
 	cost <<= 4;
+	/* Without the reserve that a move needs, so a spare does not move back at once. */
 	for (int c = 0; c < l->plan->classes; c++)
 		cost += l->plan->capacity[c] < l->plan->needed / SPACE_MARKS * SPACE_PLANNED;
 	for (int level = 0; level < DOMAIN_MACHINE; level++) {

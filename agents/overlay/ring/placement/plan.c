@@ -144,7 +144,8 @@ static bool shift_domain(struct layout *l, struct domain d, uint64_t *cost)
 		if (!is_worth_moving(p, weight, from, c) || p->weight[c] >= p->weight[best])
 			continue;
 		layout_assign(l, d, c);
-		if (layout_cost(l) <= *cost)
+		/* The coordinator would refuse a move that leaves its class no reserve. */
+		if (layout_cost(l) <= *cost && p->capacity[from] >= p->needed)
 			best = c;
 		layout_assign(l, d, from);
 	}

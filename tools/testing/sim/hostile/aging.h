@@ -31,7 +31,7 @@ void aging_start(struct sim *s);
 /* The faults have ended: the operator renews what only the authority can renew. */
 void aging_stop(struct sim *s);
 
-/* Machines stay down. If the issuer is one of them, the operator renews the expired certificates. */
+/* Machines stay down. If the issuer is one and a certificate has expired, the operator renews all. */
 void aging_outage(struct sim *s);
 
 void aging_exit(struct sim *s);
