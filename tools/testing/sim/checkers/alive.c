@@ -9,6 +9,13 @@
 #define ALIVE_SCANS   2
 /* Virtual time in which a healed grid has to answer. */
 #define ALIVE_TIME_NS (120 * ENV_SEC)
+/* Attempts of a range read that gets no slot. */
+#define SLOT_TRIES    4
+
+static uint64_t slots_refused(const struct machine *m)
+{
+	return m->node ? dht_counters(node_dht(m->node))->ops_refused : 0;
+}
 
 /* One operation through some node; in a healed grid it has to succeed. */
 static uint64_t call(struct sim *s, enum history_kind kind, uint32_t key)
@@ -24,9 +31,17 @@ static uint64_t call(struct sim *s, enum history_kind kind, uint32_t key)
 
 	if (s->failed)
 		return HISTORY_ABSENT;
-	client_call(c, &what);
-	while (c->busy && s->now_ns < until && sim_step(s))
-		;
+	/* With the smallest limits, the last read of a backup can hold the only slot for ranges. */
+	for (uint32_t tries = 0; tries < SLOT_TRIES; tries++) {
+		uint64_t refused = slots_refused(&s->machines[what.machine]);
+
+		client_call(c, &what);
+		while (c->busy && s->now_ns < until && sim_step(s))
+			;
+		if (c->busy || !c->status || kind != HISTORY_RANGE ||
+		    slots_refused(&s->machines[what.machine]) == refused)
+			break;
+	}
 	if (c->busy)
 		sim_fail(s, "alive", "n%02u does not answer about key %u", what.machine, key);
 	else if (c->status)

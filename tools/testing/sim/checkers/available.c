@@ -5,7 +5,6 @@
 
 #include <common/wire/generated/dht.h>
 #include <common/wire/generated/txn.h>
-#include <overlay/ring/items/fence.h>
 #include <overlay/ring/reconfigure/reconfigure.h>
 #include <overlay/ring/ring_priv.h>
 
@@ -19,6 +18,15 @@
 #define BOUND_NS (90 * ENV_SEC)
 #define RETRY_NS (500 * ENV_MS)
 
+static bool knows_later_epoch(const struct ring *ring)
+{
+	for (uint8_t c = 0; c < ring->hard.replicas; c++) {
+		if (ring_map_range(&ring->map, c, ring_arc(ring), NULL) > RING_EPOCH_FIRST)
+			return true;
+	}
+	return false;
+}
+
 /* A disk has the replica of a key from when its node gets a lease for it. */
 void available_observe(struct machine *m)
 {
@@ -28,7 +36,7 @@ void available_observe(struct machine *m)
 
 	/* Before feature level 3, an epoch counts as confirmed when it is recorded. */
 	s->unwithdrawn |= !ring->history.kept && ring->map_ver != m->seen.map_ver && arc &&
-			  ring_classes_fenced(ring);
+			  knows_later_epoch(ring);
 	s->unwithdrawn |= ring->claim.phase >= CLAIM_NOTE && !ring->claim.stepwise;
 	s->unwithdrawn |= ring->claim.phase == CLAIM_SAVE && s->plan.replicas > 3;
 	m->seen.map_ver = ring->map_ver;
