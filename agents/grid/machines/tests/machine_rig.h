@@ -82,7 +82,8 @@ static bool founded;
 
 #define for_each_machine(m) for (struct machine * (m) = machines; (m) < machines + NODES_MAX; (m)++)
 
-static inline void vnoded_respond(struct call *c);
+/* Defined by service_rig.h. */
+void vnoded_respond(struct call *c);
 
 __attribute__((format(printf, 1, 2))) static inline void trace(const char *fmt, ...)
 {

@@ -225,7 +225,7 @@ static inline bool vnoded_busy(void *ctx, char why[DESIRED_BUSY_MAX])
 	return *why;
 }
 
-static inline void vnoded_respond(struct call *c)
+void vnoded_respond(struct call *c)
 {
 	for_each_group(g) {
 		if (c->type == WIRE_VCTL_SHOW && has(g->stored, c->machine->index))
