@@ -142,6 +142,7 @@ static inline void admin_conclude(struct admin *a, enum machine_verdict verdict)
 		fail_msg("a refused command is in force on %s", a->target->name);
 	if (verdict == MACHINE_DONE && retire && a->target->up &&
 	    retirement_names(mark, node_id(a->target->node))) {
+		xassert(a->target->index < NODES_MAX);
 		check_empty(a->target);
 		check_keys(1U << a->target->index, 3);
 		assert_int_not_equal(vip_contact, a->target->index);
