@@ -216,6 +216,7 @@ messages:
       - { name: at, type: u64, doc: "Read this snapshot (ctl-key-pin); ESTALE when it was not kept." }
       - { name: system, type: flag, doc: "Include the reserved keys of permissions, namespaces and topics." }
       - { name: bytes, type: u32, doc: "End with the item that brings keys and values to this many bytes." }
+      - { name: subkeys, type: flag, doc: "With system - the client accepts batches that are subkeys of their topics." }
 
   - name: ctl-key-item
     doc: An item.

@@ -9,6 +9,8 @@
 
 bool name_is_marked(struct bytes name)
 {
+	if (name.len && memmem(name.data, name.len, SUBKEY_MARK, SUBKEY_MARK_LEN))
+		return true;
 	return name.len >= RECEIPT_MARK_LEN &&
 	       !memcmp(name.data + name.len - RECEIPT_MARK_LEN, RECEIPT_MARK, RECEIPT_MARK_LEN);
 }

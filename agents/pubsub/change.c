@@ -24,15 +24,6 @@ struct bytes pubsub_key(uint8_t *mem, char letter, struct bytes topic, struct by
 	return bytes_of(mem, len + more.len);
 }
 
-struct bytes key_batch(uint8_t *mem, struct bytes topic, uint64_t last)
-{
-	uint8_t number[8];
-
-	xassert(topic.len);
-	be64_store(number, last);
-	return pubsub_key(mem, 'b', topic, bytes_of(number, sizeof(number)));
-}
-
 struct bytes key_after(uint8_t *mem, struct bytes prefix)
 {
 	while (prefix.data[prefix.len - 1] == UINT8_MAX)

@@ -2,10 +2,18 @@
 /* Reads that wait for their turn, so that any number of them leaves slots to the node's other users. */
 #include <pubsub/pubsub_priv.h>
 
+static void op_try(void *ctx);
+
 static void op_done(struct dht_op *op)
 {
 	struct queued_op *q = cds_list_entry(op, struct queued_op, op);
+	struct dht_op next;
 
+	if (q->search.topic.len && batch_search_next(&q->search, op, &next)) {
+		q->op = next;
+		op_try(q);
+		return;
+	}
 	budget_return(&q->turn);
 	q->done(op);
 }
@@ -21,15 +29,34 @@ static void op_try(void *ctx)
 	}
 }
 
-void queued_op_start(struct pubsub *p, struct queued_op *q, const struct dht_op *op)
+static void op_queue(struct pubsub *p, struct queued_op *q, const struct dht_op *op,
+		     const struct batch_search *search)
 {
 	xassert(!queued_op_active(q));
 	*q = (struct queued_op){
 		.p = p, .op = *op, .done = op->done, .turn = { .granted = op_try, .ctx = q }
 	};
+	q->search = *search;
 	q->op.done = op_done;
 	if (budget_take(op->kind == DHT_RANGE ? &p->ranges : &p->gets, &q->turn, 1))
 		op_try(q);
+}
+
+void queued_op_start(struct pubsub *p, struct queued_op *q, const struct dht_op *op)
+{
+	op_queue(p, q, op, &(struct batch_search){ 0 });
+}
+
+void queued_search_start(struct pubsub *p, struct queued_op *q, struct dht_op op,
+			 struct bytes topic, uint64_t number, uint8_t *keys)
+{
+	struct batch_search search = { .topic = topic,
+				       .number = number,
+				       .layout = batch_layout(p->home.env) };
+
+	search.keys = keys;
+	batch_search_first(&search, &op);
+	op_queue(p, q, &op, &search);
 }
 
 void queued_op_stop(struct queued_op *q)

@@ -44,8 +44,8 @@ struct wire_header;
 #define PUBSUB_LARGE_MAX   (16 * 1024 * 1024)
 /*
  * Keys of the grid's own, each with one of these letters and the topic:
- *	t  the topic, a pubsub-topic
- *	b  messages, a pubsub-batch; also the number of the last one
+ *	t  the topic, a pubsub-topic; its subkeys have messages, a pubsub-batch each (batches.h)
+ *	b  the same messages in the other layout
  *	m  nodes that have subscribers, a pubsub-members
  *	c  a subscriber with a name, a pubsub-cursor; also the name
  * and the list of all patterns, a pubsub-members, under the letter p.

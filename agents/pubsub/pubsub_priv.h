@@ -9,6 +9,7 @@
 #include <common/base/minmax.h>
 #include <common/base/mutant.h>
 #include <common/base/slab.h>
+#include <pubsub/batches.h>
 #include <pubsub/pubsub.h>
 #include <pubsub/retain.h>
 #include <common/wire/generated/pubsub.h>
@@ -69,7 +70,7 @@ static inline uint64_t topic_charge(const struct wire_pubsub_topic *head, size_t
 	return topic_size(head) + (head->next - head->first + 1) * name_len + TOPIC_ITEM_MAX;
 }
 
-/* Would the store take a key that ends with @name for a receipt, and so hide and delete it? */
+/* Would the store take a key that ends with @name for a receipt or a subkey, and so hide it? */
 bool name_is_marked(struct bytes name);
 
 static inline bool topic_is_valid(struct bytes topic)
@@ -135,10 +136,11 @@ struct change {
 	bool active;
 };
 
-/* A read that waits for a slot (op.c). @done gets @op. */
+/* A read that waits for a slot (op.c). @done gets @op. @search has a topic if it reads batches. */
 struct queued_op {
 	struct pubsub *p;
 	struct dht_op op;
+	struct batch_search search;
 	void (*done)(struct dht_op *op);
 	struct budget_claim turn;
 };
@@ -227,11 +229,12 @@ struct trim_pause {
  * @removal: (@all) who still waits for a reply
  * @topic: which
  * @get: reads keys
- * @key: first key of @get
- * @end: and the one behind the last
+ * @key: first key of @get; of batches, both keys
+ * @end: the key after the last
  * @change: removes
  * @old: oldest batches of the topic
  * @old_n: how many
+ * @layout: of those
  * @gone: ... of them that this attempt removes
  * @messages: messages in them
  * @evicted: those of them that go because of accounts.c
@@ -249,11 +252,12 @@ struct trimmer {
 	struct pubsub_removal *removal;
 	struct name topic;
 	struct queued_op get;
-	uint8_t key[DHT_KEY_MAX];
+	uint8_t key[DHT_KEY_MAX + PUBSUB_KEY_MAX];
 	uint8_t end[PUBSUB_KEY_MAX];
 	struct change change;
 	struct old old[CHANGE_KEYS - 2];
 	uint32_t old_n;
+	enum batch_layout layout;
 	uint32_t gone;
 	uint64_t messages;
 	uint64_t evicted;
@@ -426,10 +430,6 @@ uint32_t pubsub_bucket(const struct pubsub *p, struct bytes name);
 
 /* --- change.c --------------------------------------------------------------------- */
 
-/* Bytes of the key of a batch besides its topic: prefix, letter, length and number. */
-#define BATCH_KEY_EXTRA (PUBSUB_PREFIX_LEN + 1 + 2 + 8)
-
-struct bytes key_batch(uint8_t *mem, struct bytes topic, uint64_t last);
 /* The first key after all that start with @prefix, which is from pubsub_key(). */
 struct bytes key_after(uint8_t *mem, struct bytes prefix);
 
@@ -459,6 +459,9 @@ void change_give_up(struct change *c, int status);
 
 /* --- op.c --------------------------------------------------------------------------- */
 void queued_op_start(struct pubsub *p, struct queued_op *q, const struct dht_op *op);
+/* Read the batches of @topic from message @number on. See struct batch_search for @keys. */
+void queued_search_start(struct pubsub *p, struct queued_op *q, struct dht_op op,
+			 struct bytes topic, uint64_t number, uint8_t *keys);
 void queued_op_stop(struct queued_op *q);
 
 /* --- members.c: lists of nodes ------------------------------------------------------ */

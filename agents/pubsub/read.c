@@ -314,12 +314,9 @@ static void log_read(struct dht_op *op)
 
 static void read_log(struct reading *g)
 {
-	struct dht_op op = { .done = log_read, .ctx = g, .kind = DHT_RANGE, .own = true };
+	struct dht_op op = { .done = log_read, .ctx = g, .limit = READ_ITEMS };
 
-	op.limit = READ_ITEMS;
-	op.key = key_batch(g->keys, g->read->topic, g->next);
-	op.to = key_batch(g->keys + op.key.len, g->read->topic, UINT64_MAX);
-	queued_op_start(g->p, &g->get, &op);
+	queued_search_start(g->p, &g->get, op, g->read->topic, g->next, g->keys);
 }
 
 bool pubsub_read_next(const struct pubsub_read *read, struct pubsub_read_pos *pos,

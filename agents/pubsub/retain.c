@@ -7,7 +7,6 @@
  */
 #include <pubsub/pubsub_priv.h>
 
-#include <common/base/be.h>
 #include <pubsub/group.h>
 
 /* See struct trim_pause. */
@@ -154,7 +153,8 @@ static void take_old(struct trimmer *t)
 		head->dropped = min_u64(old->time, head->time);
 		head->has_dropped = true;
 		change_write(&t->change,
-			     key_batch(change_key(&t->change), name_bytes(&t->topic), old->last),
+			     batch_key(change_key(&t->change), t->layout, name_bytes(&t->topic),
+				       old->last),
 			     bytes_of(NULL, 0));
 	}
 	if (t->gone < t->old_n)
@@ -275,7 +275,7 @@ static void trim_end(struct change *c, int status)
 static struct old old_large(const struct dht_item *item)
 {
 	struct wire_pubsub_batch empty = { .messages = { .v = &(struct bytes){ 0 }, .n = 1 } };
-	uint64_t number = be64_load(item->key.data + item->key.len - sizeof(number));
+	uint64_t number = batch_key_last(item->key);
 	uint8_t mem[64];
 	struct buf frame = buf_of(mem, sizeof(mem));
 
@@ -339,12 +339,15 @@ static void old_read(struct dht_op *op)
 		trim_over(t, op->status);
 		return;
 	}
-	t->old_n = 0;
+	t->layout = t->get.search.layout;
 	while (t->old_n < sizeof(t->old) / sizeof(*t->old) && dht_op_item(op, &pos, &item)) {
 		struct old *old = &t->old[t->old_n];
 		struct bytes data;
 		size_t at = 0;
 
+		if (t->old_n && batch_first(&item) != old[-1].last + 1 &&
+		    !MUTANT(pubsub_trim_skips_layout))
+			break;
 		if (item.len > DHT_INLINE_MAX) {
 			t->old[t->old_n++] = old_large(&item);
 			continue;
@@ -365,20 +368,34 @@ static void old_read(struct dht_op *op)
 /* Read the oldest batches. */
 static void trim_read(struct trimmer *t)
 {
-	struct bytes topic = name_bytes(&t->topic);
-	struct dht_op op = { .done = old_read, .ctx = t, .kind = DHT_RANGE, .own = true };
+	struct dht_op op = { .done = old_read, .ctx = t, .brief = true };
 
-	op.brief = true;
 	op.limit = sizeof(t->old) / sizeof(*t->old);
-	op.key = key_batch(t->key, topic, 0);
-	op.to = key_batch(t->end, topic, UINT64_MAX);
-	queued_op_start(t->p, &t->get, &op);
+	t->old_n = 0;
+	if (t->head.first == t->head.next)
+		readers_start(t);
+	else
+		queued_search_start(t->p, &t->get, op, name_bytes(&t->topic), t->head.first,
+				    t->key);
+}
+
+static void head_read(struct dht_op *op)
+{
+	struct trimmer *t = op->ctx;
+
+	if (op->status == -ENOENT)
+		alerts_update(t, false);
+	if (op->status || wire_set_decode(&wire_pubsub_topic_set, op->value, &t->head))
+		trim_over(t, op->status);
+	else
+		trim_read(t);
 }
 
 /* @turn has been granted, so a trimmer is free. */
 static void trim_start(struct pubsub *p, struct budget_claim *turn, struct bytes topic,
 		       struct pubsub_removal *removal)
 {
+	struct dht_op op = { .done = head_read, .kind = DHT_GET };
 	struct trimmer *t = p->trimmer;
 
 	while (t->turn.budget)
@@ -395,7 +412,9 @@ static void trim_start(struct pubsub *p, struct budget_claim *turn, struct bytes
 	};
 	budget_move(&t->turn, turn);
 	name_set(&t->topic, topic);
-	trim_read(t);
+	op.ctx = t;
+	op.key = pubsub_key(t->key, TOPIC_HEAD, topic, bytes_of(NULL, 0));
+	queued_op_start(p, &t->get, &op);
 }
 
 bool topic_trim(struct pubsub *p, struct bytes topic)

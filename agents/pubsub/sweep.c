@@ -110,6 +110,7 @@ static void page_start(void *ctx)
 		.done = page_read, .ctx = p, .kind = DHT_RANGE, .own = true, .limit = SWEEP_PAGE
 	};
 
+	op.shallow = true;
 	for (struct sweep *s = &p->sweep; s->due_at < s->due_n; s->due_at++) {
 		if (topic_trim(p, name_bytes(&s->due[s->due_at])))
 			continue;

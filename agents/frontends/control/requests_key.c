@@ -7,6 +7,7 @@
 #include <kv/api/dht.h>
 #include <kv/api/snapshot.h>
 
+#include "backup_view.h"
 #include "system_keys.h"
 #include "write_order.h"
 
@@ -271,6 +272,10 @@ void handle_key_range(struct requests *all, struct control_client *client, struc
 
 	if (wire_ctl_key_range_decode(msg, &m)) {
 		control_undecoded(client, msg);
+		return;
+	}
+	if (backup_view_needed(&m)) {
+		backup_view_start(all, client, &m);
 		return;
 	}
 	k = key_start(all, client, m.seq, m.from, bytes_of(NULL, 0), true);

@@ -197,6 +197,7 @@ static void list_page(void *ctx)
 				 .ctx = t,
 				 .kind = DHT_RANGE,
 				 .own = true,
+				 .shallow = true,
 				 .key = t->op.key,
 				 .to = t->op.to,
 				 .limit = PAGE_ITEMS };

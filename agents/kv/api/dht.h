@@ -42,7 +42,7 @@ struct wire_ring_arc;
 #define DHT_RESERVED_LEN   5
 /* Items in one page of a range. */
 #define DHT_PAGE_ITEMS_MAX 1024
-/* How far time follows other nodes that are ahead: as far as clocks may differ (install.rst). */
+/* How far time follows other nodes that are ahead: as far as clocks may differ (clocks.rst). */
 #define DHT_AHEAD_US	   (300 * (ENV_SEC / 1000))
 
 /**
@@ -119,6 +119,7 @@ struct dht_wait {
  *	Without it such a value is alone on its page, and extends the time allowed
  * @wants_whole: get: asked before a value above DHT_INLINE_MAX is read; false acts as @brief. May be NULL
  * @listing: range: of every value return only the first DHT_LISTED_LEN bytes
+ * @shallow: range: omit subkeys (api/subkey.h)
  * @fallback: get: the result may come from a local copy (api/outage.h)
  * @copied: result: it does
  * @status: result:
@@ -161,6 +162,7 @@ struct dht_op {
 	bool own;
 	bool brief;
 	bool listing;
+	bool shallow;
 	bool fallback;
 	bool copied;
 	int status;

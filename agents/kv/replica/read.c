@@ -14,6 +14,7 @@
 #include <overlay/ring/items/prefetch.h>
 #include <overlay/ring/reconfigure/reconfigure.h>
 #include <kv/api/receipt.h>
+#include <kv/api/subkey.h>
 
 /* Store key of a batch that only waits for those before it. */
 #define BARRIER_KEY "d/barrier"
@@ -431,6 +432,7 @@ static bool scan_end(const struct ring_arc *arc, const struct wire_dht_scan *q, 
  * @page: memory of their keys and values, their number, and where the scan has stopped
  * @scanned: bytes of the records that were read
  * @damaged: one of them could not be decoded
+ * @skip_to: the scan has stopped at subkeys, and continues here; or empty
  */
 struct scan {
 	const struct wire_dht_scan *q;
@@ -438,6 +440,7 @@ struct scan {
 	struct page *page;
 	size_t scanned;
 	bool damaged;
+	struct ring_key skip_to;
 };
 
 static bool scan_visit(void *ctx, struct bytes key, struct bytes record)
@@ -450,6 +453,10 @@ static bool scan_visit(void *ctx, struct bytes key, struct bytes record)
 
 	if (dht_key_receipt(e.key) && !MUTANT(forward_receipt_listed))
 		return true;
+	if (q->shallow && dht_key_subkey(e.key)) {
+		scan->skip_to.len = (uint16_t)subkeys_end(e.key, scan->skip_to.b).len;
+		return false;
+	}
 	scan->damaged = wire_set_decode(&wire_dht_stored_set, record, &s);
 	if (scan->damaged)
 		return false;
@@ -470,6 +477,19 @@ static bool scan_visit(void *ctx, struct bytes key, struct bytes record)
 	e.record.value = p->item[p->n - 1].record;
 	scan->items[p->n - 1] = e;
 	return true;
+}
+
+static int scan_store(struct scan *scan, struct store *store, struct bytes to, bool open)
+{
+	struct bytes from = scan->q->from;
+	int err;
+
+	do {
+		scan->skip_to.len = 0;
+		err = page_scan(store, scan->q->class, from, to, open, scan_visit, scan);
+		from = ring_key_bytes(&scan->skip_to);
+	} while (!err && from.len);
+	return scan->damaged ? -EIO : err;
 }
 
 /* Fill in the items. Return: 0 or -EIO. */
@@ -493,9 +513,7 @@ static int scan_fill(struct dht *dht, const struct wire_dht_scan *q, struct wire
 	page_clear(p, q->limit, q->room);
 	/* A snapshot needs the tombstones. Other readers read a key singly if only some pages have it. */
 	if ((q->at && ring_horizon_removed(dht->ring, q->at)) ||
-	    page_scan(q->at ? dht->store : zones_view(dht->store, ZONE_VISIBLE), q->class, q->from,
-		      to, open, scan_visit, &scan) ||
-	    scan.damaged)
+	    scan_store(&scan, q->at ? dht->store : zones_view(dht->store, ZONE_VISIBLE), to, open))
 		return -EIO;
 	for (struct wire_dht_entry *e = items; e < items + p->n; e++) {
 		if (q->at)

@@ -440,23 +440,94 @@ static void test_subscriber_has_owner(void **state)
 	assert_int_equal(confirm_as("alice", next + 1), 0);
 }
 
-static void test_names_of_receipts_are_refused(void **state)
+static void assert_refused(struct bytes mark)
 {
-	const struct bytes mark = bytes_of(RECEIPT_MARK, RECEIPT_MARK_LEN);
 	struct pubsub_read read = { .topic = bytes_of(mark.data, 3),
 				    .name = bytes_of(mark.data + 3, mark.len - 3) };
 	struct pubsub_action action = { .verb = PUBSUB_PUBLISH, .topic = mark };
 	struct pubsub_txn t = { .run = &(struct txn_run){ 0 }, .actions = &action, .actions_n = 1 };
 	struct group_call call = { .topic = bytes_str("topic"), .name = mark, .count = 1 };
-	struct pubsub *p;
+	struct pubsub *p = node_pubsub(node_at(0));
 
-	start(3);
-	p = node_pubsub(node_at(0));
 	assert_int_equal(pubsub_publish(p, &(struct pubsub_post){ .topic = mark }), -EINVAL);
 	assert_int_equal(pubsub_follow(p, &(struct pubsub_sub){ .topic = mark }), -EINVAL);
 	assert_int_equal(pubsub_read(p, &read), -EINVAL);
 	assert_int_equal(pubsub_txn_start(p, &t), -EINVAL);
 	assert_int_equal(group_call_start(p, &call), -EINVAL);
+}
+
+static void test_marked_names_are_refused(void **state)
+{
+	start(3);
+	assert_refused(bytes_of(RECEIPT_MARK, RECEIPT_MARK_LEN));
+	assert_refused(bytes_of("a" SUBKEY_MARK "b", SUBKEY_MARK_LEN + 2));
+}
+
+static void on_range(struct dht_op *op)
+{
+	assert_int_equal(op->status, 0);
+	assert_false(op->more);
+	op->ctx = op;
+}
+
+static uint32_t stored_items(char letter, bool shallow)
+{
+	struct dht_op op = { .done = on_range, .kind = DHT_RANGE, .own = true, .shallow = shallow };
+	uint8_t from[] = PUBSUB_PREFIX, to[sizeof(from)];
+
+	from[PUBSUB_PREFIX_LEN] = (uint8_t)letter;
+	op.key = bytes_of(from, sizeof(from));
+	op.to = key_after(to, op.key);
+	assert_int_equal(dht_op_start(node_dht(node_at(0)), &op), 0);
+	WAIT_UNTIL(op.ctx);
+	return op.count;
+}
+
+/* Upper-case messages become subkeys. */
+static void publish_in_both_layouts(const char *messages)
+{
+	for (; *messages; messages++) {
+		script.g->peer[0].env.feature_level = *messages < 'a' ? FEATURE_LEVEL_0_4 :
+									FEATURE_LEVEL_0_3;
+		publish(0, (char[]){ *messages, 0 });
+	}
+}
+
+static void test_both_layouts_are_read_in_order(void **state)
+{
+	const char *const pages[] = { "ab", "C", "d", "EF", "" };
+	uint64_t next = 0;
+
+	start_subscribed();
+	drop(ALL, ALL, WIRE_PUBSUB_NEWS);
+	publish_in_both_layouts("abCdEF");
+	assert_received("abCdEF");
+	pubsub_leave(node_pubsub(node_at(SUBSCRIBER)), &inbox.sub);
+	for (size_t i = 0; i < sizeof(pages) / sizeof(*pages); i++)
+		next = read_by_name(0, next, pages[i]);
+}
+
+static void test_both_layouts_are_trimmed(void **state)
+{
+	start(3);
+	publish_in_both_layouts("aBcDe");
+	assert_int_equal(stored_items(TOPIC_BATCH, false), 3);
+	node_pubsub(node_at(0))->cfg.keep = 1;
+	publish_in_both_layouts("F");
+	pass(5 * ENV_SEC);
+	assert_int_equal(stored_items(TOPIC_BATCH, false), 0);
+	assert_int_equal(stored_items(TOPIC_HEAD, false), 2);
+	read_by_name(1, 0, "F");
+}
+
+static void test_shallow_range_has_only_topics(void **state)
+{
+	start(3);
+	publish_in_both_layouts("ABC");
+	publish(0, "Dtopi");
+	publish(0, "Etopic2");
+	assert_int_equal(stored_items(TOPIC_HEAD, false), 8);
+	assert_int_equal(stored_items(TOPIC_HEAD, true), 3);
 }
 
 int main(void)
@@ -479,7 +550,10 @@ int main(void)
 		SCENARIO(test_unlisted_node_is_notified),
 		SCENARIO(test_unconfirmed_messages_come_again),
 		SCENARIO(test_subscriber_has_owner),
-		SCENARIO(test_names_of_receipts_are_refused),
+		SCENARIO(test_marked_names_are_refused),
+		SCENARIO(test_both_layouts_are_read_in_order),
+		SCENARIO(test_both_layouts_are_trimmed),
+		SCENARIO(test_shallow_range_has_only_topics),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

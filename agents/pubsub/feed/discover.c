@@ -54,6 +54,7 @@ static void page_start(struct pubsub *p, struct bytes from, struct bytes to)
 
 	op.key = bytes_of(memmove(p->discovery->from, from.data, from.len), from.len);
 	op.to = to;
+	op.shallow = true;
 	queued_op_start(p, &p->discovery->get, &op);
 }
 

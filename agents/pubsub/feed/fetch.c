@@ -33,8 +33,10 @@ struct feed_read {
 	uint64_t low;
 	uint64_t high;
 	struct dht_op op;
-	uint8_t from[PUBSUB_KEY_MAX];
-	uint8_t to[PUBSUB_KEY_MAX];
+	/* A read of messages ends with @found. */
+	struct batch_search search;
+	void (*found)(struct dht_op *op);
+	uint8_t keys[2 * PUBSUB_KEY_MAX];
 };
 
 /**
@@ -236,7 +238,7 @@ static void read_topic(struct feed_read *r)
 	r->changed = r->feed->changed;
 	r->began_ns = env_now(r->p->home.env);
 	r->op = (struct dht_op){ .done = topic_read, .ctx = r, .kind = DHT_GET };
-	r->op.key = pubsub_key(r->from, 't', feed_name(r->feed), bytes_of(NULL, 0));
+	r->op.key = pubsub_key(r->keys, 't', feed_name(r->feed), bytes_of(NULL, 0));
 	read_start(r);
 }
 
@@ -266,13 +268,30 @@ static void messages_read(struct dht_op *op)
 		read_topic(r);
 }
 
+static void batches_read(struct dht_op *op)
+{
+	struct feed_read *r = op->ctx;
+	struct dht_op next;
+
+	if (!batch_search_next(&r->search, op, &next)) {
+		r->found(op);
+		return;
+	}
+	r->op = next;
+	read_start(r);
+}
+
 static void read_batches(struct feed_read *r, uint64_t from, uint64_t n,
 			 void (*done)(struct dht_op *op))
 {
-	r->op = (struct dht_op){ .done = done, .ctx = r, .kind = DHT_RANGE, .own = true };
+	r->found = done;
+	r->search = (struct batch_search){ .topic = feed_name(r->feed),
+					   .number = from,
+					   .keys = r->keys,
+					   .layout = batch_layout(r->p->home.env) };
+	r->op = (struct dht_op){ .done = batches_read, .ctx = r };
 	r->op.limit = (uint32_t)min_u64(n, FETCH_ITEMS);
-	r->op.key = key_batch(r->from, feed_name(r->feed), from);
-	r->op.to = key_batch(r->to, feed_name(r->feed), UINT64_MAX);
+	batch_search_first(&r->search, &r->op);
 	read_start(r);
 }
 

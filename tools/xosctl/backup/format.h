@@ -10,7 +10,8 @@
  *	CRC-32C of the above (4)
  *
  * Version 1 lacks the first line. It has no gaps and no system keys, and a backup of a prefix
- * lacks the elements of its collections. Version 2 lacks the desired state.
+ * lacks the elements of its collections. Version 2 lacks the desired state. Version 3 has no
+ * batches that are subkeys of their topics (pubsub/batches.h).
  */
 #ifndef _XOS_XOSCTL_BACKUP_FORMAT_H
 #define _XOS_XOSCTL_BACKUP_FORMAT_H
@@ -19,7 +20,7 @@
 
 #include "backup/backup.h"
 
-#define BACKUP_VERSION	3
+#define BACKUP_VERSION	4
 #define BACKUP_GAPS_MAX 65536
 
 /*

@@ -187,7 +187,8 @@ static int page_request(struct grid_scan *s, struct client *c)
 					.limit = PAGE_ITEMS,
 					.bytes = PAGE_BYTES,
 					.has_bytes = true,
-					.system = s->system };
+					.system = s->system,
+					.subkeys = true };
 
 	s->len = 0;
 	s->at = 0;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Ordered access to the items of a backup file. Opening it checks every checksum and builds an
- * index of the keys in a temporary SQLite database; the values stay in the file.
+ * index of the keys in a temporary SQLite database; the values stay in the file. The index has
+ * every batch of a topic under its BATCH_SEPARATE key, which a grid of any feature level accepts.
  */
 #ifndef _XOS_XOSCTL_BACKUP_INDEX_H
 #define _XOS_XOSCTL_BACKUP_INDEX_H
@@ -9,7 +10,15 @@
 #include "format.h"
 #include "keys.h"
 
-enum index_query { QUERY_PUT, QUERY_CLEAR, QUERY_SEEK, QUERY_ADD_ID, QUERY_HAS_ID, QUERIES };
+enum index_query {
+	QUERY_PUT,
+	QUERY_CLEAR,
+	QUERY_SEEK,
+	QUERY_REKEY,
+	QUERY_ADD_ID,
+	QUERY_HAS_ID,
+	QUERIES
+};
 
 /**
  * struct backup_index - an open backup

@@ -227,6 +227,7 @@ static int read_part(struct reading *r, const struct backup_range *range, bool s
 		.at = r->at,
 		.has_at = r->at,
 		.system = system,
+		.subkeys = true,
 	};
 	struct buf b = agent_buffer();
 	int err;

@@ -11,6 +11,7 @@
 #include <errno.h>
 
 #include <common/base/be.h>
+#include <pubsub/batches.h>
 
 #include "large.h"
 
@@ -32,7 +33,7 @@ static void name_item(struct restore *r, const char *action, struct bytes key)
 	char topic[KEY_TEXT_MAX], name[KEY_TEXT_MAX], text[RANGE_TEXT_MAX];
 	size_t len = key.len < at ? 0 : be16_load(key.data + at - sizeof(uint16_t));
 
-	if (key.data[PUBSUB_PREFIX_LEN] == TOPIC_HEAD)
+	if (key.data[PUBSUB_PREFIX_LEN] == TOPIC_HEAD && !dht_key_subkey(key))
 		restore_change(r, action, "topic", pubsub_topic_of(key));
 	if (key.data[PUBSUB_PREFIX_LEN] != TOPIC_CURSOR || at + len > key.len)
 		return;
@@ -42,15 +43,44 @@ static void name_item(struct restore *r, const char *action, struct bytes key)
 	restore_change_text(r, action, "subscriber", text);
 }
 
+/* Does the backup have the topic of this batch or cursor key? */
+static bool has_topic(struct restore *r, struct bytes key)
+{
+	const size_t at = PUBSUB_PREFIX_LEN + 1 + sizeof(uint16_t);
+	uint8_t head[PUBSUB_KEY_MAX];
+	struct backup_item item;
+	size_t len;
+
+	if (dht_key_subkey(key))
+		return index_get(&r->index, subkey_parent(key), &item);
+	if (key.len < at)
+		return false;
+	len = be16_load(key.data + at - sizeof(uint16_t));
+	return len <= PUBSUB_TOPIC_MAX && at + len <= key.len &&
+	       index_get(&r->index,
+			 pubsub_key(head, TOPIC_HEAD, bytes_of(key.data + at, len),
+				    bytes_of(NULL, 0)),
+			 &item);
+}
+
+/* The batches of a topic in the backup stay until put_topic() has emptied it. */
+static bool is_kept(struct restore *r, struct bytes key)
+{
+	struct backup_item item;
+
+	if (dht_key_subkey(key) || key.data[PUBSUB_PREFIX_LEN] == TOPIC_BATCH)
+		return has_topic(r, key);
+	return index_get(&r->index, key, &item);
+}
+
 /* Delete the items of a range: all, or only those that the backup does not have. */
 static void delete_range(struct restore *r, const struct backup_range *range, bool all)
 {
-	struct backup_item item;
 	struct grid_scan scan;
 
 	grid_scan_begin(&scan, &r->grid, range, true);
 	while (grid_scan_next(&scan)) {
-		if (!all && index_get(&r->index, scan.key, &item))
+		if (!all && is_kept(r, scan.key))
 			continue;
 		name_item(r, "remove", scan.key);
 		grid_delete(&r->grid, scan.key);
@@ -62,11 +92,14 @@ static void delete_range(struct restore *r, const struct backup_range *range, bo
 static void put_batches(struct restore *r, struct bytes topic, const struct wire_pubsub_topic *head,
 			uint64_t shift)
 {
-	uint8_t key[PUBSUB_KEY_MAX], last[sizeof(uint64_t)];
+	uint8_t key[PUBSUB_KEY_MAX];
 	struct wire_pubsub_batch b;
 	struct backup_range range;
 	struct backup_item item;
 
+	range_of_prefix(&range,
+			pubsub_key(key, TOPIC_HEAD, topic, bytes_of(SUBKEY_MARK, SUBKEY_MARK_LEN)));
+	delete_range(r, &range, true);
 	range_of_topic(&range, TOPIC_BATCH, topic);
 	delete_range(r, &range, true);
 	index_for_each(&r->index, &range, item) {
@@ -74,8 +107,7 @@ static void put_batches(struct restore *r, struct bytes topic, const struct wire
 		    b.first < head->first || b.first >= head->next)
 			continue;
 		b.first += shift;
-		be64_store(last, b.first + b.messages.n - 1);
-		put_set(r, pubsub_key(key, TOPIC_BATCH, topic, bytes_of(last, sizeof(last))),
+		put_set(r, batch_key(key, BATCH_SEPARATE, topic, b.first + b.messages.n - 1),
 			&wire_pubsub_batch_set, &b);
 	}
 }
@@ -127,29 +159,10 @@ static bool put_topic(struct restore *r, const struct backup_item *item)
 	return true;
 }
 
-/* Does the backup have the topic of this batch or cursor key? */
-static bool has_topic(struct restore *r, struct bytes key)
-{
-	const size_t at = PUBSUB_PREFIX_LEN + 1 + sizeof(uint16_t);
-	uint8_t head[PUBSUB_KEY_MAX];
-	struct backup_item item;
-	size_t len;
-
-	if (key.len < at)
-		return false;
-	len = be16_load(key.data + at - sizeof(uint16_t));
-	return len <= PUBSUB_TOPIC_MAX && at + len <= key.len &&
-	       index_get(&r->index,
-			 pubsub_key(head, TOPIC_HEAD, bytes_of(key.data + at, len),
-				    bytes_of(NULL, 0)),
-			 &item);
-}
-
 /* Remove the topics, messages and named subscribers that were created after the backup. */
 static void remove_others(struct restore *r)
 {
 	struct backup_range range;
-	struct grid_scan scan;
 
 	range_of_prefix(&range, bytes_of(PUBSUB_PREFIX, PUBSUB_PREFIX_LEN));
 	if (!restore_covers(r, &range))
@@ -159,12 +172,7 @@ static void remove_others(struct restore *r)
 	range_of_topics(&range, TOPIC_CURSOR);
 	delete_range(r, &range, false);
 	range_of_topics(&range, TOPIC_BATCH);
-	grid_scan_begin(&scan, &r->grid, &range, true);
-	while (grid_scan_next(&scan)) {
-		if (!has_topic(r, scan.key))
-			grid_delete(&r->grid, scan.key);
-	}
-	grid_scan_end(&scan);
+	delete_range(r, &range, false);
 }
 
 void restore_topics(struct restore *r)

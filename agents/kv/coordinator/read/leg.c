@@ -67,6 +67,7 @@ static int leg_send_scan(struct dht_leg *leg)
 		.room = DHT_PAGE_ROOM - 2048,
 		.chunks = true,
 		.listing = task->op->listing,
+		.shallow = task->op->shallow,
 		.repair_from = leg->repair_from - 1,
 		.has_repair_from = leg->repair_from,
 	};

@@ -3,6 +3,7 @@
 #include <kv/base/changes.h>
 
 #include <kv/api/receipt.h>
+#include <kv/api/subkey.h>
 
 /* A stream ends if it is not renewed for this time. */
 #define LISTENER_NS (2 * DHT_CHANGES_MISSES * DHT_CHANGES_TICK_NS)
@@ -70,7 +71,8 @@ void reporter_offer(struct reporter *r, struct bytes key, const struct dht_versi
 		uint8_t *entry;
 
 		if (bytes_cmp(key, l->from) < 0 || bytes_cmp(key, l->to) >= 0 ||
-		    dht_key_reserved(key) != dht_key_reserved(l->from) || dht_key_receipt(key))
+		    dht_key_reserved(key) != dht_key_reserved(l->from) || dht_key_receipt(key) ||
+		    dht_key_subkey(key))
 			continue;
 		while (!(entry = buf_reserve(&l->keys, CHANGE_KEY + key.len)))
 			report(r, l, false);
