@@ -24,6 +24,7 @@ definitions:
     value: 512
     doc: Greatest number of nodes in a list, and of children of a listed node.
   - { name: pubsub-label-len, type: const, value: 8192, doc: "Greatest length of a stored name of an alias, in bytes." }
+  - { name: pubsub-users, type: const, value: 256, doc: Greatest number of overdrawn users. }
 
 attribute-sets:
   - name: pubsub-member
@@ -165,6 +166,10 @@ attribute-sets:
         type: flag
         doc: Of a consumer group - the next fetch prefers new messages to overdue ones.
       - { name: blocks, type: flag, doc: "Of a consumer group - its backlog may make the topic refuse messages. Release 0.3.0 drops it." }
+  - name: pubsub-overdrawn
+    doc: Stored - the users who may not publish, because their backlogs are far above a limit.
+    attributes:
+      - { name: users, type: u32, multi-attr: true, max-count: pubsub-users, doc: Hashes of their names. }
 
 messages:
   - name: pubsub-news

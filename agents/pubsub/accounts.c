@@ -2,7 +2,7 @@
 /*
  * The limits on all topics of the grid, and on those of one user. One node adds up the topics in each
  * sweep. For an account above its limit it lowers a maximum age from sweep to sweep, and evicts older
- * messages until the excess is gone. Nothing is stored, so any node can take over.
+ * messages until the excess is gone. The sums are not stored, so any node can take over.
  */
 #include <pubsub/pubsub_priv.h>
 
@@ -15,6 +15,8 @@
 #define TOTAL_MIN	(UINT64_C(4) * 1024 * 1024)
 /* A topic is large if this many of its size reach the limit. */
 #define LARGE_TOPICS	64
+/* A user is overdrawn if the backlogs besides the largest exceed a limit this many times. */
+#define OVERDRAWN_TIMES 2
 
 /* The topics that any group holds, and those of them that refuse messages at a limit. */
 enum backlog_kind { BACKLOG_ANY, BACKLOG_BLOCKING, BACKLOG_KINDS };
@@ -26,6 +28,7 @@ enum backlog_kind { BACKLOG_ANY, BACKLOG_BLOCKING, BACKLOG_KINDS };
  * @named: of those with HOLD_NAMED
  * @backlog: of those that a group holds
  * @backlogs: their number
+ * @largest: of those with BACKLOG_BLOCKING
  * @age_us: of the oldest message
  */
 struct tally {
@@ -34,6 +37,7 @@ struct tally {
 	uint64_t named;
 	uint64_t backlog[BACKLOG_KINDS];
 	uint64_t backlogs[BACKLOG_KINDS];
+	uint64_t largest;
 	uint64_t age_us;
 };
 
@@ -115,6 +119,8 @@ static void tally_add(struct tally *t, const struct wire_pubsub_topic *head, uin
 		t->age_us = max_u64(t->age_us, now - min_u64(now, head->since));
 	if (head->hold == HOLD_NAMED)
 		t->named += size;
+	if (is_backlog(head, BACKLOG_BLOCKING))
+		t->largest = max_u64(t->largest, size);
 	for (enum backlog_kind k = 0; k < BACKLOG_KINDS && is_backlog(head, k); k++) {
 		t->backlog[k] += size;
 		t->backlogs[k]++;
@@ -271,6 +277,24 @@ static void parts_plan(struct accounts *u, uint64_t total)
 		u->reserved += reserved_by(&u->user[i], u->part);
 }
 
+static void overdrawn_plan(struct pubsub *p, uint64_t limit)
+{
+	const struct accounts *u = p->accounts;
+	struct user_list list = { 0 };
+
+	for (const struct account *a = u->user; u->has_users && a < u->user + TOPIC_USERS_MAX;
+	     a++) {
+		if ((a->tally.backlog[BACKLOG_BLOCKING] - a->tally.largest) / OVERDRAWN_TIMES <=
+		    limit)
+			continue;
+		if (list.n < WIRE_PUBSUB_USERS)
+			list.v[list.n++] = a->user;
+		else
+			p->count.users_full++;
+	}
+	overdrawn_store(p, &list);
+}
+
 bool accounts_plan(struct pubsub *p, bool measured)
 {
 	uint64_t total = UINT64_MAX, quota = UINT64_MAX;
@@ -282,6 +306,7 @@ bool accounts_plan(struct pubsub *p, bool measured)
 	if (u->measured) {
 		total = grid_limit(p);
 		quota = p->limits.user_bytes ?: UINT64_MAX;
+		overdrawn_plan(p, min_u64(quota, total));
 	}
 	parts_plan(u, total);
 	for (struct account *a = u->user; u->has_users && a < u->user + TOPIC_USERS_MAX; a++) {

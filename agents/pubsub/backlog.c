@@ -16,7 +16,7 @@ bool pubsub_group_idle(const struct pubsub *p, uint64_t time_us)
 	return !p->keep_all && time_us + p->limits.abandon_ns / 1000 < txn_now(p->home.txns);
 }
 
-static bool topic_of_events(struct bytes topic)
+bool topic_of_events(struct bytes topic)
 {
 	return bytes_has_prefix(topic, bytes_str("__keyspace@")) ||
 	       bytes_has_prefix(topic, bytes_str("__keyevent@"));

@@ -24,7 +24,7 @@ size_t pubsub_arena_size(const struct pubsub_config *cfg)
 	return sizeof(struct pubsub) + heap_arena_size(cfg->memory) + publisher_arena_size(cfg) +
 	       feeds_arena_size(cfg) + registrar_arena_size() + patterns_arena_size(cfg) +
 	       listing_arena_size() + inbox_arena_size() + poller_arena_size() +
-	       discovery_arena_size() + accounts_arena_size() +
+	       discovery_arena_size() + accounts_arena_size() + overdrawn_arena_size() +
 	       cfg->cursors_max * (sizeof(struct change) + 16) + 256;
 }
 
@@ -49,6 +49,7 @@ struct pubsub *pubsub_init(struct arena *arena, const struct pubsub_home *home,
 	poller_init(p, arena);
 	p->discovery = arena_alloc(arena, discovery_arena_size());
 	p->accounts = arena_alloc(arena, accounts_arena_size());
+	p->overdrawn = arena_alloc(arena, overdrawn_arena_size());
 	p->listed_max = NEWS_FAN;
 	CDS_INIT_LIST_HEAD(&p->parents);
 	CDS_INIT_LIST_HEAD(&p->children);

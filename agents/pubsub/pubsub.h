@@ -48,7 +48,7 @@ struct wire_header;
  *	b  the same messages in the other layout
  *	m  nodes that have subscribers, a pubsub-members
  *	c  a subscriber with a name, a pubsub-cursor; also the name
- * and the list of all patterns, a pubsub-members, under the letter p.
+ * The list of all patterns, a pubsub-members, is under the letter p, and a pubsub-overdrawn under o.
  */
 #define PUBSUB_PREFIX	   DHT_RESERVED "topic/"
 #define PUBSUB_PREFIX_LEN  (DHT_RESERVED_LEN + 6)
@@ -261,8 +261,10 @@ struct pubsub_config {
 	X(abandoned, "pubsub_abandoned",                                                          \
 	  "Times that messages were removed which an abandoned consumer group had not "           \
 	  "processed.");                                                                          \
+	X(overdrawn, "pubsub_overdrawn",                                                          \
+	  "Messages refused because the backlogs of their user are far above a limit.");          \
 	X(users_full, "pubsub_users_full",                                                        \
-	  "Topics that were charged to no user because the table of users was full.");            \
+	  "Times that a user was not limited because a table of users was full.");                \
 	X(relays_lost, "pubsub_relays_lost",                                                      \
 	  "Times that the node which relays the notifications of a topic stopped responding.");   \
 	X(strange, "pubsub_strange",                                                              \
@@ -331,7 +333,7 @@ bool pubsub_recv(struct pubsub *p, const struct env_peer *from, const struct wir
  * Messages of one topic or sender keep the order in which they are given here.
  *
  * Return: 0 (then @post->done follows, later); -EINVAL no topic; -EMSGSIZE topic or message
- * too long.
+ * too long; PUBSUB_FULL.
  */
 int pubsub_publish(struct pubsub *p, struct pubsub_post *post);
 

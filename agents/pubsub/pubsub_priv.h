@@ -363,6 +363,7 @@ struct item_turns {
  * @parents: see feed/relay.c
  * @children: the same
  * @accounts: see accounts.c
+ * @overdrawn: see overdrawn.c
  * @alert: see struct alert
  * @refusing: the item of the topic of PUBSUB_ALERT_FULL
  * @paused: see struct trim_pause
@@ -401,6 +402,7 @@ struct pubsub {
 	struct cds_list_head parents;
 	struct cds_list_head children;
 	struct accounts *accounts;
+	struct overdrawn *overdrawn;
 	struct alert alert[PUBSUB_ALERTS];
 	struct wire_pubsub_topic refusing;
 	struct trim_pause paused[BUCKETS];
@@ -515,6 +517,7 @@ bool topic_is_full(const struct pubsub *p, const struct wire_pubsub_topic *head)
 bool topic_trim(struct pubsub *p, struct bytes topic);
 
 /* --- backlog.c ---------------------------------------------------------------------- */
+bool topic_of_events(struct bytes topic);
 /* Account for the stored position of a group or a named subscriber. */
 void readers_add(struct trimmer *t, const struct dht_item *item);
 enum topic_hold readers_hold(const struct trimmer *t, const struct old *old);
@@ -556,6 +559,18 @@ bool accounts_exceeded(const struct pubsub *p);
 bool accounts_watched(const struct pubsub *p);
 struct pubsub_refusal accounts_refusal(const struct pubsub *p, uint32_t user);
 struct pressure accounts_pressure(const struct pubsub *p, const struct wire_pubsub_topic *head);
+
+/* --- overdrawn.c -------------------------------------------------------------------- */
+
+struct user_list {
+	uint32_t n;
+	uint32_t v[WIRE_PUBSUB_USERS];
+};
+
+size_t overdrawn_arena_size(void);
+void overdrawn_store(struct pubsub *p, const struct user_list *users);
+/* Return: 0 if @user may publish, else PUBSUB_FULL. */
+int user_admit(struct pubsub *p, uint32_t user, struct bytes topic);
 
 /* --- sweep.c ------------------------------------------------------------------------ */
 void sweep_start(struct pubsub *p);

@@ -90,7 +90,9 @@ void handle_topic_publish(struct requests *all, struct control_client *client, s
 	t->post.place.user = fair_user(control_client_user(client)->name);
 	t->post.sender = (uintptr_t)client;
 	err = pubsub_publish(node_pubsub(all->node), &t->post);
-	if (err)
+	if (err == PUBSUB_FULL)
+		request_end(&t->req, err, request_txn_text(err));
+	else if (err)
 		refuse(t, err);
 }
 

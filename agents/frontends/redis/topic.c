@@ -10,7 +10,7 @@
 #include <frontends/redis/sched/forward.h>
 
 #define FULL_ERROR \
-	"OOM a consumer group of this channel has too large a backlog (topics.backlog-mib, user-mib or total-mib); see 'xosctl doctor'"
+	"OOM a consumer group has too large a backlog of this channel or this user (topics.backlog-mib, user-mib or total-mib); see 'xosctl doctor'"
 
 /**
  * struct redis_post - a PUBLISH that is under way
@@ -39,15 +39,21 @@ bool publish_needs_transaction(const struct bytes *argv)
 	       pubsub_is_alias(topic_of(argv, mem));
 }
 
+static void publish_error(struct resp_reply *reply, int status)
+{
+	if (status == PUBSUB_FULL)
+		resp_error(reply, FULL_ERROR);
+	else
+		work_error(reply, status);
+}
+
 static void published(struct pubsub_post *post)
 {
 	struct redis_post *p = post->ctx;
 	struct cmd *cmd = p->cmd;
 
-	if (post->status == PUBSUB_FULL)
-		resp_error(&cmd->reply, FULL_ERROR);
-	else if (post->status)
-		work_error(&cmd->reply, post->status);
+	if (post->status)
+		publish_error(&cmd->reply, post->status);
 	else
 		resp_int(&cmd->reply, post->receivers);
 	cds_list_del(&p->node);
@@ -302,7 +308,7 @@ enum call_result cmd_publish(struct call *c)
 	}
 	if (err) {
 		free(p);
-		work_error(c->reply, err);
+		publish_error(c->reply, err);
 		return CALL_FAILED;
 	}
 	cds_list_add_tail(&p->node, &c->r->posts);

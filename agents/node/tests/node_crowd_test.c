@@ -538,7 +538,8 @@ static uint32_t offer(struct bytes topic, uint32_t user, uint32_t n)
 					    .place.user = user };
 
 		post.data = bytes_of(data, sizeof(data));
-		assert_int_equal(pubsub_publish(topics(1), &post), 0);
+		if (pubsub_publish(topics(1), &post) == PUBSUB_FULL)
+			continue;
 		await_ended(1);
 		accepted += !post.status;
 	}
@@ -747,6 +748,27 @@ static void test_quota_applies_within_seconds(void **state)
 	assert_true(r.user == 2 && r.allowed == 20 * UNIT && r.used > r.allowed);
 }
 
+static void test_further_topics_do_not_evade_the_quota(void **state)
+{
+	uint32_t accepted = 0;
+
+	begin_limited(0, (struct pubsub_limits){ .user_bytes = 20 * UNIT });
+	pass(30 * ENV_SEC);
+	for (uint32_t i = 0; i < 30; i++) {
+		consume(name(i), false);
+		accepted += offer(name(i), 2, 10);
+		pass(ENV_SEC);
+	}
+	assert_in_range(accepted, 40, 100);
+	assert_int_equal(offer(name(30), 1, 1), 1);
+	assert_int_equal(offer(bytes_str("__keyevent@0__:set"), 2, 1), 1);
+	for (uint32_t i = 0; i < 30; i++)
+		accepted -= consume(name(i), false);
+	assert_int_equal(accepted, 0);
+	pass(5 * ENV_SEC);
+	assert_int_equal(offer(name(31), 2, 1), 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -779,6 +801,7 @@ int main(void)
 		SCENARIO(test_grid_limit_counts_topics),
 		SCENARIO(test_backlog_leaves_others_their_part),
 		SCENARIO(test_quota_applies_within_seconds),
+		SCENARIO(test_further_topics_do_not_evade_the_quota),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
