@@ -6,12 +6,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include <common/daemon/log_ctl.h>
 #include <common/net/resolve.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/hctl.h>
+#include <common/wire/generated/vctl.h>
 
 /* A connection that has just come takes a moment until it may go on: so long, so often. */
 #define AGAIN_NS (50 * ENV_MS)
@@ -104,7 +104,7 @@ static void status_mip(const struct mip *mip, struct wire_hctl_status_item *m)
 	m->has_lost = true;
 }
 
-static void status(struct hctl *h, struct control_client *client, uint32_t seq)
+static void status(struct hctl *h, struct control_client *client, const struct wire_hctl_status *q)
 {
 	const struct dserver_stats *s = dserver_stats(h->core);
 	struct dserver_move_info info;
@@ -118,7 +118,7 @@ static void status(struct hctl *h, struct control_client *client, uint32_t seq)
 	while (dserver_move_next(h->core, &pos, &info))
 		moves++;
 	m = (struct wire_hctl_status_item){
-		.seq = seq,
+		.seq = q->seq,
 		.version = bytes_str(XOS_VERSION),
 		.name = bytes_str(h->name),
 		.addr = env_uv_self(h->env)->addr,
@@ -160,10 +160,11 @@ static void status(struct hctl *h, struct control_client *client, uint32_t seq)
 		status_mip(h->mip, &m);
 	if (!wire_hctl_status_item_encode(&m, &room))
 		control_send(client, buf_bytes(&room));
-	control_done(client, seq, 0, NULL);
+	control_done(client, q->seq, 0, NULL);
 }
 
-static void vip_show(struct hctl *h, struct control_client *client, uint32_t seq)
+static void vip_show(struct hctl *h, struct control_client *client,
+		     const struct wire_hctl_vip_show *m)
 {
 	const struct group *g;
 	uint32_t pos = 0;
@@ -171,17 +172,18 @@ static void vip_show(struct hctl *h, struct control_client *client, uint32_t seq
 	while ((g = dserver_vip_next(h->core, &pos))) {
 		const struct dserver_drain *d = dserver_drain(h->core, &g->vip);
 
-		CONTROL_SAY(client, seq, hctl_vip, .vip = g->vip, .contact = g->contact,
+		CONTROL_SAY(client, m->seq, hctl_vip, .vip = g->vip, .contact = g->contact,
 			    .self_contact = g->self_contact, .version = g->version, .members = g->n,
 			    .draining = d->on, .left = d->left, .moved = d->moved,
 			    .failed = d->failed, .closed = d->closed, .has_closed = true,
 			    .broken = vips_broken(h->vips, &g->vip),
 			    .tunnel = !g->self_contact && ways_tunnel(h->ways, &g->vip));
 	}
-	control_done(client, seq, 0, NULL);
+	control_done(client, m->seq, 0, NULL);
 }
 
-static void member_show(struct hctl *h, struct control_client *client, uint32_t seq)
+static void member_show(struct hctl *h, struct control_client *client,
+			const struct wire_hctl_member_show *q)
 {
 	const struct group *g;
 	uint32_t pos = 0;
@@ -190,7 +192,7 @@ static void member_show(struct hctl *h, struct control_client *client, uint32_t 
 		for (uint32_t i = 0; i < g->n; i++) {
 			const struct group_member *m = &g->member[i];
 
-			CONTROL_SAY(client, seq, hctl_member, .vip = g->vip,
+			CONTROL_SAY(client, q->seq, hctl_member, .vip = g->vip,
 				    .member = { .number = m->number,
 						.name = group_member_name(m),
 						.addr = m->addr,
@@ -205,7 +207,7 @@ static void member_show(struct hctl *h, struct control_client *client, uint32_t 
 				    .has_rate = m->has_left);
 		}
 	}
-	control_done(client, seq, 0, NULL);
+	control_done(client, q->seq, 0, NULL);
 }
 
 static const char *member_text(int err)
@@ -265,6 +267,17 @@ static void member_set(struct hctl *h, struct control_client *client,
 				 (m->has_addr ? GROUP_SET_ADDR : 0) |
 					 (m->has_weight ? GROUP_SET_WEIGHT : 0) |
 					 (m->has_state ? GROUP_SET_STATE | GROUP_SET_DEADLINE : 0));
+	done_text(client, m->seq, err, member_text(err));
+}
+
+static void member_del(struct hctl *h, struct control_client *client,
+		       const struct wire_hctl_member_del *m)
+{
+	int err;
+
+	control_audit(env_uv_env(h->env), client, "delete member", m->name, true);
+	err = vips_managed(h->vips, &m->vip) ? -EROFS :
+					       dserver_member_del(h->core, &m->vip, m->name);
 	done_text(client, m->seq, err, member_text(err));
 }
 
@@ -341,84 +354,60 @@ static void move(struct hctl *h, struct control_client *client, const struct wir
 	waiter_begin(h, w);
 }
 
-bool hctl_need(uint16_t type, struct bytes msg, struct rights_need *need)
+static void probe(struct hctl *h, struct control_client *client,
+		  const struct wire_hctl_address_probe *m)
 {
-	union {
-		struct wire_hctl_member_set set;
-		struct wire_hctl_member_del del;
-		struct wire_hctl_address_probe probe;
-		struct wire_hctl_move move;
-	} m;
-	const struct xos_addr *vip;
+	vips_probe(h->vips, client, m);
+}
 
-	if (type == WIRE_HCTL_MEMBER_SET && !wire_hctl_member_set_decode(msg, &m.set)) {
-		need->seq = m.set.seq;
-		vip = &m.set.vip;
-	} else if (type == WIRE_HCTL_MEMBER_DEL && !wire_hctl_member_del_decode(msg, &m.del)) {
-		need->seq = m.del.seq;
-		vip = &m.del.vip;
-	} else if (type == WIRE_HCTL_MOVE && !wire_hctl_move_decode(msg, &m.move)) {
-		need->seq = m.move.seq;
-		vip = &m.move.server;
-	} else if (type == WIRE_HCTL_ADDRESS_PROBE &&
-		   !wire_hctl_address_probe_decode(msg, &m.probe)) {
-		need->seq = m.probe.seq;
-		vip = &m.probe.addr;
-	} else {
-		return false;
-	}
-	need->right = "handoff";
+static void levels_show(struct hctl *h, struct control_client *client,
+			const struct wire_ctl_log_show *m)
+{
+	log_ctl_show(env_uv_env(h->env), client, m->seq);
+}
+
+static void level_set(struct hctl *h, struct control_client *client,
+		      const struct wire_ctl_log_set *m)
+{
+	log_ctl_set(env_uv_env(h->env), client, m);
+}
+
+/* For requests that a user may send to another agent: the error is not about permissions. */
+static void unsupported(struct hctl *h, struct control_client *client, struct bytes msg)
+{
+	dispatch_unsupported(&h->dispatcher, client, msg);
+}
+
+/* An address as the rules name it. Valid until the next call. */
+static struct bytes vip_text(const struct xos_addr *vip)
+{
+	static char text[INET6_ADDRSTRLEN];
+
 	if (resolve_is_v4(vip))
-		inet_ntop(AF_INET, vip->ip + 12, need->text, sizeof(need->text));
+		inet_ntop(AF_INET, vip->ip + 12, text, sizeof(text));
 	else
-		inet_ntop(AF_INET6, vip->ip, need->text, sizeof(need->text));
-	need->object = bytes_str(need->text);
-	return true;
+		inet_ntop(AF_INET6, vip->ip, text, sizeof(text));
+	return bytes_str(text);
 }
 
-void hctl_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg, int fd)
-{
-	union {
-		struct wire_hctl_status status;
-		struct wire_hctl_vip_show vip_show;
-		struct wire_hctl_member_show member_show;
-		struct wire_hctl_member_set member_set;
-		struct wire_hctl_member_del member_del;
-		struct wire_hctl_move move;
-		struct wire_hctl_address_probe probe;
-		struct wire_ctl_log_show log_show;
-		struct wire_ctl_log_set log_set;
-	} m;
-	struct hctl *h = ctx;
-	int err;
+/* clang-format off */
+#define REQUESTS(ROW, RAW)                                                                         \
+	ROW(hctl_status, ALLOW_ALL, 0, status)                                                     \
+	ROW(hctl_vip_show, ALLOW_OPERATORS, 0, vip_show)                                           \
+	ROW(hctl_member_show, ALLOW_OPERATORS, 0, member_show)                                     \
+	ROW(ctl_log_show, ALLOW_OPERATORS, 0, levels_show)                                         \
+	ROW(hctl_member_set, ALLOW_BY_RULE, 0, member_set, .name = vip_text(&m->vip))              \
+	ROW(hctl_member_del, ALLOW_BY_RULE, 0, member_del, .name = vip_text(&m->vip))              \
+	ROW(hctl_move, ALLOW_BY_RULE, 0, move, .name = vip_text(&m->server))                       \
+	ROW(hctl_address_probe, ALLOW_BY_RULE, 0, probe, .name = vip_text(&m->addr))               \
+	ROW(ctl_log_set, ALLOW_ADMINS_AUDITED, 0, level_set, .audit = "set a log level")           \
+	RAW(ctl_counters, ALLOW_ALL, 0, unsupported)                                               \
+	RAW(vctl_show, ALLOW_ALL, 0, unsupported)                                                  \
+	RAW(vctl_session, ALLOW_USERS, 0, unsupported, .name = m->name)                            \
+	RAW(vctl_call, ALLOW_USERS, 0, unsupported, .name = m->name)                               \
+	RAW(vctl_read, ALLOW_USERS, 0, unsupported, .name = m->name)
+/* clang-format on */
 
-	if (fd >= 0)
-		close(fd);
-	if (type == WIRE_HCTL_STATUS && !wire_hctl_status_decode(msg, &m.status))
-		status(h, client, m.status.seq);
-	else if (type == WIRE_HCTL_VIP_SHOW && !wire_hctl_vip_show_decode(msg, &m.vip_show))
-		vip_show(h, client, m.vip_show.seq);
-	else if (type == WIRE_HCTL_MEMBER_SHOW &&
-		 !wire_hctl_member_show_decode(msg, &m.member_show))
-		member_show(h, client, m.member_show.seq);
-	else if (type == WIRE_HCTL_MEMBER_SET && !wire_hctl_member_set_decode(msg, &m.member_set))
-		member_set(h, client, &m.member_set);
-	else if (type == WIRE_HCTL_MEMBER_DEL && !wire_hctl_member_del_decode(msg, &m.member_del)) {
-		control_audit(env_uv_env(h->env), client, "delete member", m.member_del.name, true);
-		err = vips_managed(h->vips, &m.member_del.vip) ?
-			      -EROFS :
-			      dserver_member_del(h->core, &m.member_del.vip, m.member_del.name);
-		done_text(client, m.member_del.seq, err, member_text(err));
-	} else if (type == WIRE_HCTL_MOVE && !wire_hctl_move_decode(msg, &m.move))
-		move(h, client, &m.move);
-	else if (type == WIRE_HCTL_ADDRESS_PROBE && !wire_hctl_address_probe_decode(msg, &m.probe))
-		vips_probe(h->vips, client, &m.probe);
-	else if (type == WIRE_CTL_LOG_SHOW && !wire_ctl_log_show_decode(msg, &m.log_show))
-		log_ctl_show(env_uv_env(h->env), client, m.log_show.seq);
-	else if (type == WIRE_CTL_LOG_SET && !wire_ctl_log_set_decode(msg, &m.log_set))
-		log_ctl_set(env_uv_env(h->env), client, &m.log_set);
-	else
-		control_done(client, control_number(msg), -EOPNOTSUPP,
-			     "handoffd does not know, or cannot decode, requests of type 0x%04x",
-			     type);
-}
+DISPATCH_ROWS(rows, REQUESTS);
+
+const struct dispatch_table hctl_table = { .agent = "handoffd", .rows = rows, .right = "handoff" };

@@ -3,7 +3,7 @@
 #ifndef _XOS_HANDOFFD_HCTL_H
 #define _XOS_HANDOFFD_HCTL_H
 
-#include <common/daemon/rights.h>
+#include <common/daemon/dispatch.h>
 
 #include "apps.h"
 #include "kernel.h"
@@ -24,6 +24,7 @@
  * @ways: the way back to the clients
  * @vips: the state of the vips
  * @name: name of this node
+ * @dispatcher: for hctl_table
  * @moves: private: moves that somebody waits for
  * @count: private: how many
  * @again: private: queued moves are tried again
@@ -37,6 +38,7 @@ struct hctl {
 	const struct ways *ways;
 	struct vips *vips;
 	const char *name;
+	struct dispatcher dispatcher;
 	struct cds_list_head moves;
 	uint32_t count;
 	struct env_timer again;
@@ -48,18 +50,7 @@ struct hctl {
  */
 void hctl_init(struct hctl *h);
 
-/**
- * hctl_handle() - control_request_fn of handoffd
- * @ctx: struct hctl
- * @client: who asks
- * @type: message type
- * @msg: message
- * @fd: closed
- */
-void hctl_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg, int fd);
-
-/* What changes a distributed server needs the right to hand off; see struct rights_config. */
-bool hctl_need(uint16_t type, struct bytes msg, struct rights_need *need);
+extern const struct dispatch_table hctl_table;
 
 /**
  * hctl_moved() - a move ended

@@ -55,7 +55,6 @@ struct handoffd {
 	struct vips vips;
 	struct hctl hctl;
 	struct monitor monitor;
-	struct rights *rights;
 	struct control_server *control;
 	char control_path[AGENT_PATH_MAX];
 	char apps_path[AGENT_PATH_MAX];
@@ -404,21 +403,15 @@ static int setup_kernel(struct handoffd *h)
 
 static int setup_sockets(struct handoffd *h)
 {
-	struct rights_config rights = { .env = h->agent.env,
-					.run_dir = h->config.agent.run_dir,
-					.need = hctl_need,
-					.handle = hctl_handle,
-					.ctx = &h->hctl };
 	struct control_config c = { .path = h->control_path,
 				    .gid = privs_socket_group(h->config.agent.group),
 				    .accounts = users_accounts(h->agent.users),
-				    .request = rights_request };
+				    .request = dispatch_request,
+				    .ctx = &h->hctl.dispatcher };
 	int err;
 
-	h->rights = rights_create(&rights);
-	if (!h->rights)
-		return agent_fail_errno("rights", -ENOMEM);
-	c.ctx = h->rights;
+	dispatcher_init(&h->hctl.dispatcher, &hctl_table, h->agent.env, h->config.agent.run_dir,
+			&h->hctl);
 	snprintf(h->control_path, sizeof(h->control_path), "%s/handoffd.sock",
 		 h->config.agent.run_dir);
 	snprintf(h->apps_path, sizeof(h->apps_path), "%s/handoff-app.sock",
@@ -521,7 +514,7 @@ static int setup_settings(struct handoffd *h)
 static void teardown(struct handoffd *h)
 {
 	pages_destroy(h->monitor.pages);
-	rights_destroy(h->rights);
+	dispatcher_exit(&h->hctl.dispatcher);
 	control_server_destroy(h->control);
 	if (h->control)
 		hctl_exit(&h->hctl);

@@ -92,16 +92,11 @@ static int setup_replicas(struct vnoded *d)
 static void control_request(void *ctx, struct control_client *client, uint16_t type,
 			    struct bytes msg, int fd)
 {
-	rights_request(((struct vnoded *)ctx)->rights, client, type, msg, fd);
+	dispatch_request(&((struct vnoded *)ctx)->dispatcher, client, type, msg, fd);
 }
 
 static int setup_control(struct vnoded *d)
 {
-	struct rights_config rights = { .env = d->agent.env,
-					.run_dir = d->config.agent.run_dir,
-					.need = vctl_need,
-					.handle = vctl_handle,
-					.ctx = d };
 	struct control_config c = { .path = d->control_path,
 				    .gid = privs_socket_group(d->config.agent.group),
 				    .accounts = users_accounts(d->agent.users),
@@ -110,9 +105,7 @@ static int setup_control(struct vnoded *d)
 				    .ctx = d };
 	int err;
 
-	d->rights = rights_create(&rights);
-	if (!d->rights)
-		return agent_fail_errno("rights", -ENOMEM);
+	dispatcher_init(&d->dispatcher, &vctl_table, d->agent.env, d->config.agent.run_dir, d);
 	snprintf(d->control_path, sizeof(d->control_path), "%s/vnoded.sock",
 		 d->config.agent.run_dir);
 	err = control_server_create(d->agent.env, &c, &d->control);
@@ -152,7 +145,7 @@ static void teardown(struct vnoded *d)
 	creates_end(d);
 	storage_close(d);
 	lifecycle_end(d);
-	rights_destroy(d->rights);
+	dispatcher_exit(&d->dispatcher);
 	control_server_destroy(d->control);
 	if (d->keeper_watch)
 		env_uv_poll_del(d->keeper_watch);

@@ -6,12 +6,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include <common/base/assert.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log_ctl.h>
 #include <common/wire/generated/control.h>
+#include <common/wire/generated/hctl.h>
 #include <vnode/lifecycle/core/plan.h>
 #include <vnode/lifecycle/registry.h>
 #include <vnoded/service/service.h>
@@ -68,13 +68,13 @@ void vctl_show_replica(struct control_client *client, uint32_t seq, const struct
 		.failure = failure_of(r, &info), .members = { .v = members, .n = info.members.n });
 }
 
-static void show(struct vnoded *d, struct control_client *client, uint32_t seq)
+static void show(struct vnoded *d, struct control_client *client, const struct wire_vctl_show *m)
 {
 	struct replica *r;
 
 	cds_list_for_each_entry(r, &d->replicas, node)
-		vctl_show_replica(client, seq, r);
-	control_done(client, seq, 0, NULL);
+		vctl_show_replica(client, m->seq, r);
+	control_done(client, m->seq, 0, NULL);
 }
 
 /* Who changed what, for the log. */
@@ -184,6 +184,12 @@ static void change(struct vnoded *d, struct control_client *client,
 	q.group = r->id;
 	q.args = buf_bytes(&b);
 	call_from_client(d, client, m->seq, &q);
+}
+
+static void switch_policy(struct vnoded *d, struct control_client *client,
+			  const struct wire_vctl_switch *m)
+{
+	change(d, client, m, NULL);
 }
 
 static void entropy(struct vnoded *d, struct control_client *client,
@@ -414,12 +420,13 @@ static void send_counter(void *ctx, const char *name, const char *help, uint64_t
 	CONTROL_SAY(r->client, r->seq, ctl_counter, .name = bytes_str(name), .value = value);
 }
 
-static void counters(struct vnoded *d, struct control_client *client, uint32_t seq)
+static void counters(struct vnoded *d, struct control_client *client,
+		     const struct wire_ctl_counters *m)
 {
-	struct counters_request request = { client, seq };
+	struct counters_request request = { client, m->seq };
 
 	vnoded_counters(d, &(struct counter_sink){ send_counter, &request });
-	control_done(client, seq, 0, NULL);
+	control_done(client, m->seq, 0, NULL);
 }
 
 void vctl_closed(void *ctx, struct control_client *client)
@@ -428,97 +435,79 @@ void vctl_closed(void *ctx, struct control_client *client)
 	monitors_of_client_end(ctx, client);
 }
 
-/* Backups and recovery. Return: false: it is about something else. */
-static bool handle_backup(struct vnoded *d, struct control_client *client, uint16_t type,
-			  struct bytes msg)
+static void monitor(struct vnoded *d, struct control_client *client,
+		    const struct wire_ctl_monitor *m)
 {
-	union {
-		struct wire_vctl_backup backup;
-		struct wire_vctl_restore restore;
-		struct wire_vctl_restore_chunk chunk;
-		struct wire_vctl_restore_end end;
-		struct wire_vctl_resume resume;
-	} m;
-
-	if (type == WIRE_VCTL_BACKUP && !wire_vctl_backup_decode(msg, &m.backup))
-		backup(d, client, &m.backup);
-	else if (type == WIRE_VCTL_RESTORE && !wire_vctl_restore_decode(msg, &m.restore))
-		restore(d, client, &m.restore);
-	else if (type == WIRE_VCTL_RESTORE_CHUNK && !wire_vctl_restore_chunk_decode(msg, &m.chunk))
-		restore_chunk_from_client(d, client, &m.chunk);
-	else if (type == WIRE_VCTL_RESTORE_END && !wire_vctl_restore_end_decode(msg, &m.end))
-		restore_end_from_client(d, client, &m.end);
-	else if (type == WIRE_VCTL_RESUME && !wire_vctl_resume_decode(msg, &m.resume))
-		resume(d, client, &m.resume);
-	else
-		return false;
-	return true;
+	monitor_from_client(d, client, m->seq);
 }
 
-void vctl_execute(struct vnoded *d, struct control_client *client, uint16_t type, struct bytes msg)
+static void levels_show(struct vnoded *d, struct control_client *client,
+			const struct wire_ctl_log_show *m)
 {
-	union {
-		struct wire_vctl_show show;
-		struct wire_vctl_create create;
-		struct wire_vctl_delete delete;
-		struct wire_vctl_session session;
-		struct wire_vctl_call call;
-		struct wire_vctl_read read;
-		struct wire_vctl_switch change;
-		struct wire_vctl_entropy entropy;
-		struct wire_vctl_upgrade upgrade;
-		struct wire_vctl_replica replica;
-		struct wire_vctl_advise advise;
-		struct wire_vctl_skip skip;
-		struct wire_ctl_counters counters;
-		struct wire_ctl_monitor monitor;
-		struct wire_ctl_log_show log_show;
-		struct wire_ctl_log_set log_set;
-	} m;
-
-	if (type == WIRE_VCTL_SHOW && !wire_vctl_show_decode(msg, &m.show))
-		show(d, client, m.show.seq);
-	else if (type == WIRE_VCTL_CREATE && !wire_vctl_create_decode(msg, &m.create))
-		create(d, client, &m.create);
-	else if (type == WIRE_VCTL_DELETE && !wire_vctl_delete_decode(msg, &m.delete))
-		forget(d, client, &m.delete);
-	else if (type == WIRE_VCTL_SESSION && !wire_vctl_session_decode(msg, &m.session))
-		session(d, client, &m.session);
-	else if (type == WIRE_VCTL_CALL && !wire_vctl_call_decode(msg, &m.call))
-		call(d, client, &m.call);
-	else if (type == WIRE_VCTL_READ && !wire_vctl_read_decode(msg, &m.read))
-		read_only(d, client, &m.read);
-	else if (type == WIRE_VCTL_SWITCH && !wire_vctl_switch_decode(msg, &m.change))
-		change(d, client, &m.change, NULL);
-	else if (type == WIRE_VCTL_ENTROPY && !wire_vctl_entropy_decode(msg, &m.entropy))
-		entropy(d, client, &m.entropy);
-	else if (type == WIRE_VCTL_UPGRADE && !wire_vctl_upgrade_decode(msg, &m.upgrade))
-		upgrade(d, client, &m.upgrade);
-	else if (type == WIRE_VCTL_REPLICA && !wire_vctl_replica_decode(msg, &m.replica))
-		replicas(d, client, &m.replica);
-	else if (type == WIRE_VCTL_ADVISE && !wire_vctl_advise_decode(msg, &m.advise))
-		advise_about(d, client, &m.advise);
-	else if (type == WIRE_VCTL_SKIP && !wire_vctl_skip_decode(msg, &m.skip))
-		skip(d, client, &m.skip);
-	else if (type == WIRE_CTL_COUNTERS && !wire_ctl_counters_decode(msg, &m.counters))
-		counters(d, client, m.counters.seq);
-	else if (type == WIRE_CTL_MONITOR && !wire_ctl_monitor_decode(msg, &m.monitor))
-		monitor_from_client(d, client, m.monitor.seq);
-	else if (type == WIRE_CTL_LOG_SHOW && !wire_ctl_log_show_decode(msg, &m.log_show))
-		log_ctl_show(env_uv_env(d->agent.env), client, m.log_show.seq);
-	else if (type == WIRE_CTL_LOG_SET && !wire_ctl_log_set_decode(msg, &m.log_set))
-		log_ctl_set(env_uv_env(d->agent.env), client, &m.log_set);
-	else if (!handle_backup(d, client, type, msg) && !lifecycle_request(d, client, type, msg) &&
-		 !programs_control(d, client, msg))
-		control_done(client, control_number(msg), -EOPNOTSUPP,
-			     "vnoded does not know, or cannot decode, requests of type 0x%04x",
-			     type);
+	log_ctl_show(vnoded_env(d), client, m->seq);
 }
 
-void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg, int fd)
+static void level_set(struct vnoded *d, struct control_client *client,
+		      const struct wire_ctl_log_set *m)
 {
-	if (fd >= 0)
-		close(fd);
-	if (!forward_request(ctx, client, type, msg))
-		vctl_execute(ctx, client, type, msg);
+	log_ctl_set(vnoded_env(d), client, m);
 }
+
+/* For requests that a user may send to another agent: the error is not about permissions. */
+static void unsupported(struct vnoded *d, struct control_client *client, struct bytes msg)
+{
+	dispatch_unsupported(&d->dispatcher, client, msg);
+}
+
+/* clang-format off */
+#define REQUESTS(ROW, RAW)                                                                         \
+	ROW(vctl_call, ALLOW_USERS, VCTL_HERE, call, .name = m->name)                              \
+	ROW(vctl_read, ALLOW_USERS, VCTL_HERE, read_only, .name = m->name)                         \
+	ROW(vctl_session, ALLOW_USERS, VCTL_HERE, session, .name = m->name)                        \
+	ROW(vctl_show, ALLOW_ALL, VCTL_HERE, show)                                                 \
+	ROW(ctl_counters, ALLOW_ALL, VCTL_HERE, counters)                                          \
+	RAW(hctl_status, ALLOW_ALL, VCTL_HERE, unsupported)                                        \
+	ROW(ctl_monitor, ALLOW_OPERATORS, VCTL_HERE, monitor)                                      \
+	ROW(ctl_log_show, ALLOW_OPERATORS, VCTL_HERE, levels_show)                                 \
+	ROW(deploy_list, ALLOW_OPERATORS, VCTL_HERE, lifecycle_list)                               \
+	ROW(vctl_advise, ALLOW_OPERATORS, VCTL_REPLICA, advise_about, .name = m->name)             \
+	ROW(vctl_restore_chunk, ALLOW_OPERATORS, VCTL_HERE, restore_chunk_from_client)             \
+	ROW(vctl_restore_end, ALLOW_OPERATORS, VCTL_HERE, restore_end_from_client)                 \
+	ROW(vctl_restore, ALLOW_BY_RULE, VCTL_HERE, restore, .name = m->name)                      \
+	ROW(vctl_create, ALLOW_BY_RULE, VCTL_HERE, create, .name = m->about.name)                  \
+	ROW(deploy_create, ALLOW_BY_RULE, VCTL_HERE, service_deploy, .name = m->about.name)        \
+	ROW(deploy_import, ALLOW_BY_RULE, VCTL_HERE, service_import, .name = m->name)              \
+	ROW(deploy_place, ALLOW_BY_RULE, VCTL_REPLICA, lifecycle_place, .name = m->name,           \
+	    .audit = "place virtual node")                                                         \
+	ROW(vctl_switch, ALLOW_BY_RULE, VCTL_REPLICA, switch_policy, .name = m->name,              \
+	    .audit = "switch virtual node")                                                        \
+	ROW(vctl_entropy, ALLOW_BY_RULE, VCTL_REPLICA, entropy, .name = m->name,                   \
+	    .audit = "switch virtual node")                                                        \
+	ROW(vctl_upgrade, ALLOW_BY_RULE, VCTL_REPLICA, upgrade, .name = m->name,                   \
+	    .audit = "upgrade virtual node")                                                       \
+	ROW(vctl_replica, ALLOW_BY_RULE, VCTL_REPLICA, replicas, .name = m->name,                  \
+	    .audit = "change the replicas of virtual node")                                        \
+	ROW(vctl_resume, ALLOW_BY_RULE, VCTL_REPLICA, resume, .name = m->name,                     \
+	    .audit = "resume virtual node")                                                        \
+	ROW(vctl_skip, ALLOW_BY_RULE, VCTL_REPLICA, skip, .name = m->name,                         \
+	    .audit = "allow skipping a request of virtual node")                                   \
+	ROW(vctl_delete, ALLOW_BY_RULE, VCTL_REPLICA, forget, .name = m->name,                     \
+	    .here = !m->everywhere, .audit = "delete virtual node")                                \
+	ROW(deploy_describe, ALLOW_BY_RULE, VCTL_LEADER, lifecycle_describe, .name = m->name,      \
+	    .exempt = !m->about)                                                                   \
+	/* An operator may read the replicas of this machine without a permission. */              \
+	ROW(vctl_backup, ALLOW_BY_RULE, VCTL_AT, backup, .name = m->name, .at = m->at,             \
+	    .here = !m->has_at, .exempt = !m->has_at,                                              \
+	    .audit = m->fresh && !m->here ? "back up virtual node" : NULL)                         \
+	ROW(deploy_download, ALLOW_BY_RULE, VCTL_AT, service_download, .name = m->name,            \
+	    .at = m->at, .here = !m->has_at, .exempt = !m->has_at)                                 \
+	ROW(deploy_data, ALLOW_BY_HANDLER, VCTL_HERE, service_upload)                              \
+	ROW(prog_request, ALLOW_BY_HANDLER, VCTL_HERE, programs_control)                           \
+	ROW(ctl_log_set, ALLOW_ADMINS_AUDITED, VCTL_HERE, level_set, .audit = "set a log level")
+/* clang-format on */
+
+DISPATCH_ROWS(rows, REQUESTS);
+
+const struct dispatch_table vctl_table = {
+	.agent = "vnoded", .rows = rows, .right = "place", .enqueue = forward_request
+};

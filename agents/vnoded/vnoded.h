@@ -8,7 +8,7 @@
 #include <common/base/index.h>
 #include <common/daemon/agent.h>
 #include <common/daemon/control.h>
-#include <common/daemon/rights.h>
+#include <common/daemon/dispatch.h>
 #include <vnode/lifecycle/core/reconcile.h>
 #include <vnode/order/backup.h>
 #include <vnode/order/order.h>
@@ -194,7 +194,7 @@ struct vnoded {
 	struct arena arena;
 	struct order *order;
 	char control_path[AGENT_PATH_MAX];
-	struct rights *rights;
+	struct dispatcher dispatcher;
 	struct control_server *control;
 	struct http_server *http;
 	struct monitor monitors[VNODED_MONITORS_MAX];
@@ -676,14 +676,12 @@ enum suspect_state detector_state(const struct vnoded *d, const struct xos_id *i
 
 /* --- vctl.c ---------------------------------------------------------------------------- */
 
-void vctl_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg, int fd);
+extern const struct dispatch_table vctl_table;
+
 /* Without a replica here the call is relayed. */
 void vctl_call_named(struct vnoded *d, struct control_client *client, uint32_t seq,
 		     struct bytes name, struct call_request *q);
 void vctl_closed(void *ctx, struct control_client *client);
-
-/* Handle a request here, without forwarding it. */
-void vctl_execute(struct vnoded *d, struct control_client *client, uint16_t type, struct bytes msg);
 
 /* Return: the local replica, or NULL after refusing the request. */
 struct replica *vctl_replica(struct vnoded *d, struct control_client *client, uint32_t seq,
@@ -692,32 +690,6 @@ void vctl_show_replica(struct control_client *client, uint32_t seq, const struct
 
 /* Where a request runs: here, at any replica, at the leader if there is one, or at a given vnoded. */
 enum vctl_route { VCTL_HERE, VCTL_REPLICA, VCTL_LEADER, VCTL_AT };
-
-/**
- * struct vctl_target - a request that manages a virtual node; see lifecycle/target.c
- * @type: message type
- * @seq: its number
- * @name: of the virtual node; points into the message
- * @route: where it runs
- * @at: for VCTL_AT
- * @restricted: an operator needs the permission "place"
- * @audit: logged when it is forwarded; may be NULL
- */
-struct vctl_target {
-	uint16_t type;
-	uint32_t seq;
-	struct bytes name;
-	enum vctl_route route;
-	struct xos_addr at;
-	bool restricted;
-	const char *audit;
-};
-
-/* Return: false for any other request. */
-bool vctl_target(uint16_t type, struct bytes msg, struct vctl_target *out);
-
-/* See struct rights_config. */
-bool vctl_need(uint16_t type, struct bytes msg, struct rights_need *need);
 
 void vnoded_counters(struct vnoded *d, const struct counter_sink *to);
 

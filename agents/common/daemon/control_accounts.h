@@ -18,14 +18,14 @@ struct account_mapping {
  * struct control_accounts - the mappings, for one socket
  * @find: the mapping of an account
  * @any: is there a mapping that is not revoked?
- * @permits: may an account that is mapped to @user send this request to vnoded or handoffd?
+ * @may_call: may @user call this virtual node?
  * @ctx: their argument
  * @server: the socket, while it exists
  */
 struct control_accounts {
 	struct account_mapping (*find)(void *ctx, uid_t uid);
 	bool (*any)(void *ctx);
-	bool (*permits)(void *ctx, const char *user, uint16_t type, struct bytes msg);
+	bool (*may_call)(void *ctx, const char *user, struct bytes vnode);
 	void *ctx;
 	struct control_server *server;
 };

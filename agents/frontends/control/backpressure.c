@@ -19,7 +19,7 @@ _Static_assert(QUEUE_SELECTIONS + QUEUE_RENEWALS + DIRECTORY_QUERIES <= SELECT_C
 /* A request that its handler has not seen yet. */
 struct queued_request {
 	struct request req;
-	request_handler_fn handle;
+	const struct dispatch_row *row;
 	size_t len;
 	uint8_t msg[];
 };
@@ -64,18 +64,18 @@ static void enqueue(struct request *req, struct budget *queue, size_t amount,
 }
 
 /* The handler's request_start() takes over @all->admitted. */
-static void dispatch(struct requests *all, struct control_client *client, request_handler_fn handle,
-		     struct bytes msg)
+static void dispatch(struct requests *all, struct control_client *client,
+		     const struct dispatch_row *row, struct bytes msg)
 {
 	control_large_answer(client);
-	handle(all, client, msg);
+	dispatch_run(&all->dispatcher, client, row, msg);
 	budget_return(&all->admitted);
 }
 
-void request_dispatch(struct request *req, request_handler_fn handle, struct bytes msg)
+void request_dispatch(struct request *req, const struct dispatch_row *row, struct bytes msg)
 {
 	budget_move(&req->all->admitted, &req->claim);
-	dispatch(req->all, req->client, handle, msg);
+	dispatch(req->all, req->client, row, msg);
 	request_free(req);
 }
 
@@ -85,11 +85,11 @@ static void queued_admitted(void *ctx)
 	struct request *req = &q->req;
 
 	control_release(req->client, &req->wait);
-	request_dispatch(req, q->handle, bytes_of(q->msg, q->len));
+	request_dispatch(req, q->row, bytes_of(q->msg, q->len));
 }
 
 void request_admit(struct requests *all, struct control_client *client, enum request_queue queue,
-		   request_handler_fn handle, struct bytes msg)
+		   const struct dispatch_row *row, struct bytes msg)
 {
 	struct queued_request *q;
 
@@ -97,14 +97,14 @@ void request_admit(struct requests *all, struct control_client *client, enum req
 	if (budget_available(&all->queue[queue], 1)) {
 		all->admitted.place.user = user_of(client);
 		budget_take(&all->queue[queue], &all->admitted, 1);
-		dispatch(all, client, handle, msg);
+		dispatch(all, client, row, msg);
 		return;
 	}
 	q = request_new(all, client, control_number(msg), sizeof(*q) + msg.len, cancel_waiting,
 			false);
 	if (!q)
 		return;
-	q->handle = handle;
+	q->row = row;
 	q->len = msg.len;
 	memcpy(q->msg, msg.data, msg.len);
 	enqueue(&q->req, &all->queue[queue], 1, queued_admitted);

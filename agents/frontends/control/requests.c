@@ -3,101 +3,116 @@
 
 #include <errno.h>
 #include <stdlib.h>
-#include <unistd.h>
 
-#include <common/wire/generated/desired.h>
+#include <common/wire/generated/reconfigure.h>
 #include <common/wire/generated/settings.h>
 
+#include "access/access.h"
+#include "access/permit.h"
 #include "requests_impl.h"
 #include "write_order.h"
 
-static const struct {
-	uint16_t type;
-	enum request_queue queue;
-	request_handler_fn handle;
-} handlers[] = {
-	{ WIRE_CTL_STATUS, QUEUE_NONE, handle_status },
-	{ WIRE_CTL_RING_SHOW, QUEUE_NONE, handle_ring_show },
-	{ WIRE_CTL_NODE_REMOVE, QUEUE_NONE, handle_node_remove },
-	{ WIRE_CTL_MONITOR, QUEUE_NONE, handle_monitor },
-	{ WIRE_CTL_KEY_GET, QUEUE_READ, handle_key_get },
-	{ WIRE_CTL_KEY_PUT, QUEUE_WRITE, handle_key_put },
-	{ WIRE_CTL_KEY_DEL, QUEUE_WRITE, handle_key_del },
-	{ WIRE_CTL_KEY_RANGE, QUEUE_RANGE, handle_key_range },
-	{ WIRE_CTL_LOOKUP, QUEUE_READ, handle_lookup },
-	{ WIRE_SETTINGS_SHOW, QUEUE_NONE, handle_settings_show },
-	{ WIRE_CTL_LOG_SET, QUEUE_NONE, handle_log_set },
-	{ WIRE_CTL_LOG_SHOW, QUEUE_NONE, handle_log_show },
-	{ WIRE_CTL_COUNTERS, QUEUE_NONE, handle_counters },
-	{ WIRE_CTL_SELECT, QUEUE_SELECT, handle_select },
-	{ WIRE_CTL_ATTR_SHOW, QUEUE_NONE, handle_attr_show },
-	{ WIRE_CTL_ATTR_SET, QUEUE_NONE, handle_attr_set },
-	{ WIRE_CTL_TXN, QUEUE_WRITE, handle_txn },
-	{ WIRE_CTL_TXN_OUTCOME, QUEUE_WRITE, handle_txn_outcome },
-	{ WIRE_CTL_ACL_SHOW, QUEUE_NONE, handle_acl_show },
-	{ WIRE_CTL_ACL_SET, QUEUE_NONE, handle_acl_set },
-	{ WIRE_CTL_MAY, QUEUE_NONE, handle_may },
-	{ WIRE_CTL_TOPIC_LIST, QUEUE_RANGE, handle_topic_list },
-	{ WIRE_CTL_TOPIC_READ, QUEUE_NONE, handle_topic_read },
-	{ WIRE_CTL_TOPIC_PUBLISH, QUEUE_PUBLISH, handle_topic_publish },
-	{ WIRE_CTL_TOPIC_DELETE, QUEUE_NONE, handle_topic_delete },
-	{ WIRE_SCTL_CLAIM_RENEW, QUEUE_RENEW, handle_claim_renew },
-	{ WIRE_SCTL_CLAIM_RELEASE, QUEUE_RENEW, handle_claim_release },
-	{ WIRE_SCTL_CLAIM_LIST, QUEUE_SELECT, handle_claim_list },
-	{ WIRE_SCTL_GROUP_FETCH, QUEUE_NONE, handle_group_fetch },
-	{ WIRE_SCTL_GROUP_ACK, QUEUE_WRITE, handle_group_ack },
-	{ WIRE_SCTL_GROUP_LIST, QUEUE_RANGE, handle_group_list },
-	{ WIRE_SCTL_GROUP_DELETE, QUEUE_WRITE, handle_group_delete },
-	{ WIRE_DCTL_PROVIDE, QUEUE_DIRECTORY, handle_dir_provide },
-	{ WIRE_DCTL_WITHDRAW, QUEUE_DIRECTORY, handle_dir_withdraw },
-	{ WIRE_DCTL_UPDATE, QUEUE_DIRECTORY, handle_dir_update },
-	{ WIRE_DCTL_WATCH, QUEUE_NONE, handle_dir_watch },
-	{ WIRE_DCTL_UNWATCH, QUEUE_NONE, handle_dir_unwatch },
-	{ WIRE_DCTL_QUERY, QUEUE_DIRECTORY, handle_dir_query },
-	{ WIRE_DCTL_SELECT, QUEUE_DIRECTORY, handle_dir_select },
-	{ WIRE_DCTL_SPACES_SHOW, QUEUE_NONE, handle_dir_spaces_show },
-	{ WIRE_DCTL_SPACES_SET, QUEUE_NONE, handle_dir_spaces_set },
-	{ WIRE_CTL_RING_LEAVE, QUEUE_NONE, handle_ring_leave },
-	{ WIRE_DESIRED_LEAVE_CANCEL, QUEUE_NONE, handle_leave_cancel },
-	{ WIRE_RECONFIGURE_COMMAND, QUEUE_NONE, handle_replicas },
-	{ WIRE_RECONFIGURE_QUERY, QUEUE_NONE, handle_replicas },
-	{ WIRE_CTL_KEY_TRACE, QUEUE_READ, handle_key_trace },
-	{ WIRE_CTL_KEY_PIN, QUEUE_NONE, handle_key_pin },
-	{ WIRE_DESIRED_READ, QUEUE_NONE, handle_desired_read },
-	{ WIRE_DESIRED_FOLLOW, QUEUE_NONE, handle_desired_follow },
-	{ WIRE_DESIRED_UPDATE, QUEUE_NONE, handle_desired_update },
-	{ WIRE_DESIRED_SELECT, QUEUE_SELECT, handle_desired_select },
-};
+/* QUEUE_WRITE, after the earlier writes of the connection. */
+#define QUEUE_ORDERED REQUEST_QUEUES
+
+/* clang-format off */
+#define REQUESTS(ROW, RAW)                                                                         \
+	RAW(ctl_key_get, ALLOW_USERS, QUEUE_READ, handle_key_get, .check = permit_key_get)         \
+	RAW(ctl_key_put, ALLOW_USERS, QUEUE_ORDERED, handle_key_put, .check = permit_key_put)      \
+	RAW(ctl_key_del, ALLOW_USERS, QUEUE_ORDERED, handle_key_del, .check = permit_key_del)      \
+	RAW(ctl_key_range, ALLOW_USERS, QUEUE_RANGE, handle_key_range, .check = permit_key_range)  \
+	ROW(ctl_select, ALLOW_USERS, QUEUE_SELECT, handle_select, .check = permit_select)          \
+	RAW(ctl_txn, ALLOW_USERS, QUEUE_ORDERED, handle_txn, .check = permit_txn)                  \
+	RAW(ctl_txn_outcome, ALLOW_USERS, QUEUE_WRITE, handle_txn_outcome,                         \
+	    .check = permit_txn_outcome)                                                           \
+	RAW(ctl_topic_list, ALLOW_USERS, QUEUE_RANGE, handle_topic_list,                           \
+	    .check = permit_topic_list)                                                            \
+	RAW(ctl_topic_read, ALLOW_USERS, QUEUE_NONE, handle_topic_read,                            \
+	    .check = permit_subscribe, .name = m->topic)                                           \
+	RAW(ctl_topic_publish, ALLOW_USERS, QUEUE_PUBLISH, handle_topic_publish,                   \
+	    .check = permit_topic_publish)                                                         \
+	RAW(ctl_topic_delete, ALLOW_USERS, QUEUE_NONE, handle_topic_delete,                        \
+	    .check = permit_topic_delete)                                                          \
+	ROW(sctl_claim_renew, ALLOW_USERS, QUEUE_RENEW, handle_claim_renew, .check = permit_job,   \
+	    .name = m->job)                                                                        \
+	ROW(sctl_claim_release, ALLOW_USERS, QUEUE_RENEW, handle_claim_release,                    \
+	    .check = permit_job, .name = m->job)                                                   \
+	ROW(sctl_claim_list, ALLOW_USERS, QUEUE_SELECT, handle_claim_list, .check = permit_all)    \
+	ROW(sctl_group_fetch, ALLOW_USERS, QUEUE_NONE, handle_group_fetch,                         \
+	    .check = permit_subscribe, .name = m->topic)                                           \
+	ROW(sctl_group_ack, ALLOW_USERS, QUEUE_WRITE, handle_group_ack,                            \
+	    .check = permit_subscribe, .name = m->topic)                                           \
+	ROW(sctl_group_list, ALLOW_USERS, QUEUE_RANGE, handle_group_list,                          \
+	    .check = permit_subscribe, .name = m->topic)                                           \
+	ROW(sctl_group_delete, ALLOW_USERS, QUEUE_WRITE, handle_group_delete,                      \
+	    .check = permit_subscribe, .name = m->topic)                                           \
+	RAW(dctl_provide, ALLOW_USERS, QUEUE_DIRECTORY, handle_dir_provide,                        \
+	    .check = permit_directory)                                                             \
+	RAW(dctl_withdraw, ALLOW_USERS, QUEUE_DIRECTORY, handle_dir_withdraw,                      \
+	    .check = permit_directory)                                                             \
+	RAW(dctl_update, ALLOW_USERS, QUEUE_DIRECTORY, handle_dir_update,                          \
+	    .check = permit_directory)                                                             \
+	RAW(dctl_watch, ALLOW_USERS, QUEUE_NONE, handle_dir_watch, .check = permit_directory)      \
+	ROW(dctl_unwatch, ALLOW_USERS, QUEUE_NONE, handle_dir_unwatch, .check = permit_all)        \
+	RAW(dctl_query, ALLOW_USERS, QUEUE_DIRECTORY, handle_dir_query, .check = permit_directory) \
+	RAW(dctl_select, ALLOW_USERS, QUEUE_DIRECTORY, handle_dir_select,                          \
+	    .check = permit_select_from)                                                           \
+	ROW(dctl_spaces_show, ALLOW_USERS, QUEUE_NONE, handle_dir_spaces_show,                     \
+	    .check = permit_all)                                                                   \
+	ROW(ctl_status, ALLOW_ALL, QUEUE_NONE, handle_status)                                      \
+	ROW(ctl_ring_show, ALLOW_ALL, QUEUE_NONE, handle_ring_show)                                \
+	ROW(ctl_counters, ALLOW_ALL, QUEUE_NONE, handle_counters)                                  \
+	ROW(ctl_attr_show, ALLOW_ALL, QUEUE_NONE, handle_attr_show)                                \
+	RAW(reconfigure_query, ALLOW_ALL, QUEUE_NONE, handle_replicas)                             \
+	RAW(ctl_monitor, ALLOW_OPERATORS, QUEUE_NONE, handle_monitor)                              \
+	ROW(ctl_lookup, ALLOW_OPERATORS, QUEUE_READ, handle_lookup)                                \
+	RAW(settings_show, ALLOW_OPERATORS, QUEUE_NONE, handle_settings_show)                      \
+	ROW(ctl_log_show, ALLOW_OPERATORS, QUEUE_NONE, handle_log_show)                            \
+	ROW(ctl_acl_show, ALLOW_OPERATORS, QUEUE_NONE, handle_acl_show)                            \
+	RAW(ctl_may, ALLOW_OPERATORS, QUEUE_NONE, handle_may)                                      \
+	RAW(ctl_key_trace, ALLOW_OPERATORS, QUEUE_READ, handle_key_trace)                          \
+	RAW(ctl_key_pin, ALLOW_OPERATORS, QUEUE_NONE, handle_key_pin)                              \
+	RAW(desired_read, ALLOW_OPERATORS, QUEUE_NONE, handle_desired_read)                        \
+	ROW(desired_follow, ALLOW_OPERATORS, QUEUE_NONE, handle_desired_follow)                    \
+	ROW(desired_select, ALLOW_OPERATORS, QUEUE_SELECT, handle_desired_select)                  \
+	ROW(ctl_attr_set, ALLOW_BY_HANDLER, QUEUE_NONE, handle_attr_set)                           \
+	ROW(ctl_ring_leave, ALLOW_BY_HANDLER, QUEUE_NONE, handle_ring_leave)                       \
+	RAW(desired_leave_cancel, ALLOW_BY_HANDLER, QUEUE_NONE, handle_leave_cancel)               \
+	RAW(reconfigure_command, ALLOW_BY_HANDLER, QUEUE_NONE, handle_replicas)                    \
+	RAW(desired_update, ALLOW_BY_HANDLER, QUEUE_NONE, handle_desired_update)                   \
+	ROW(ctl_node_remove, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_node_remove,                 \
+	    .audit = "node-remove")                                                                \
+	ROW(ctl_log_set, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_log_set,                         \
+	    .audit = "set a log level")                                                            \
+	RAW(ctl_acl_set, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_acl_set,                         \
+	    .audit = "change the permissions of users")                                            \
+	RAW(dctl_spaces_set, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_dir_spaces_set,              \
+	    .audit = "change the namespaces of the directory")
+/* clang-format on */
+
+DISPATCH_ROWS(rows, REQUESTS);
+
+static void enqueue(void *all, struct control_client *client, const struct dispatch_row *row,
+		    struct bytes msg)
+{
+	if (row->queue == QUEUE_ORDERED)
+		write_order_admit(all, client, row, msg);
+	else
+		request_admit(all, client, row->queue, row, msg);
+}
+
+const struct dispatch_table requests_table = { .agent = "xosd",
+					       .rows = rows,
+					       .ebadmsg = true,
+					       .check_user = access_request,
+					       .enqueue = enqueue };
 
 void requests_init(struct requests *r)
 {
 	CDS_INIT_LIST_HEAD(&r->in_flight);
+	dispatcher_init(&r->dispatcher, &requests_table, r->env, NULL, r);
 	admission_init(r);
 	write_order_init(r);
-}
-
-void requests_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg,
-		     int fd)
-{
-	struct requests *r = ctx;
-
-	if (fd >= 0)
-		close(fd);
-	for (size_t i = 0; i < sizeof(handlers) / sizeof(*handlers); i++) {
-		if (handlers[i].type != type)
-			continue;
-		if (handlers[i].queue == QUEUE_NONE)
-			handlers[i].handle(r, client, msg);
-		else if (type == WIRE_CTL_KEY_PUT || type == WIRE_CTL_KEY_DEL ||
-			 type == WIRE_CTL_TXN)
-			write_order_admit(r, client, type, handlers[i].handle, msg);
-		else
-			request_admit(r, client, handlers[i].queue, handlers[i].handle, msg);
-		return;
-	}
-	control_done(client, control_number(msg), -EOPNOTSUPP,
-		     "xosd does not know requests of type 0x%04x; it may be older than this client",
-		     type);
 }
 
 bool request_admin(struct requests *all, struct control_client *client, uint32_t seq,

@@ -8,7 +8,7 @@
 #define _XOS_XOSD_REQUESTS_H
 
 #include <common/base/counter.h>
-#include <common/daemon/control.h>
+#include <common/daemon/dispatch.h>
 #include <common/net/dismissal.h>
 #include <common/net/pages.h>
 #include <directory/directory.h>
@@ -91,7 +91,8 @@ struct api_counters {
  * @key_users: private: steps of the transactions in QUEUE_WRITE, by the hash of their key
  * @sessions: private: the order of the writes of each connection
  * @releases_unlogged: releases of claims that missed a machine and could not be logged
- * @denied: requests refused because of who asked
+ * @denied: requests refused because of who asked, besides those that @dispatcher counts
+ * @dispatcher: for requests_table
  */
 struct requests {
 	struct env_uv *env;
@@ -130,6 +131,7 @@ struct requests {
 	REQUESTS_COUNTERS(COUNTER_FIELD);
 	uint64_t releases_unlogged;
 	uint64_t denied;
+	struct dispatcher dispatcher;
 };
 
 /**
@@ -138,16 +140,7 @@ struct requests {
  */
 void requests_init(struct requests *r);
 
-/**
- * requests_handle() - control_request_fn of xosd
- * @ctx: struct requests
- * @client: who asks
- * @type: message type
- * @msg: message
- * @fd: closed; no request of xosd takes one
- */
-void requests_handle(void *ctx, struct control_client *client, uint16_t type, struct bytes msg,
-		     int fd);
+extern const struct dispatch_table requests_table;
 
 /* Report all counters of the agent, in a fixed order. */
 void requests_counters(const struct requests *r, const struct counter_sink *to);

@@ -28,45 +28,37 @@ static bool job_valid(struct control_client *client, uint32_t seq, struct bytes 
 	return job.len;
 }
 
-void handle_claim_renew(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_claim_renew(struct requests *all, struct control_client *client,
+			const struct wire_sctl_claim_renew *m)
 {
 	char text[TEXT_MAX], job[CLAIM_QUOTED_MAX];
-	struct wire_sctl_claim_renew m;
 
-	if (wire_sctl_claim_renew_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	if (m.ttl_ms < QUERY_CLAIM_MIN_MS || m.ttl_ms > QUERY_CLAIM_MAX_MS ||
-	    m.min > QUERY_CLAIM_MAX) {
-		control_done(client, m.seq, -EINVAL,
+	if (m->ttl_ms < QUERY_CLAIM_MIN_MS || m->ttl_ms > QUERY_CLAIM_MAX_MS ||
+	    m->min > QUERY_CLAIM_MAX) {
+		control_done(client, m->seq, -EINVAL,
 			     "a claim lasts from 1 second to 1 day, and has at most 256 machines");
 		return;
 	}
-	snprintf(text, sizeof(text), "true renew %ums as %s min %u", m.ttl_ms,
-		 claim_quote(m.job, job), m.min ? m.min : 1);
-	if (job_valid(client, m.seq, m.job))
-		request_select(all, client, m.seq,
-			       &(struct select_args){ .text = bytes_str(text), .owner = m.owner });
+	snprintf(text, sizeof(text), "true renew %ums as %s min %u", m->ttl_ms,
+		 claim_quote(m->job, job), m->min ? m->min : 1);
+	if (job_valid(client, m->seq, m->job))
+		request_select(all, client, m->seq,
+			       &(struct select_args){ .text = bytes_str(text), .owner = m->owner });
 }
 
-void handle_claim_release(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_claim_release(struct requests *all, struct control_client *client,
+			  const struct wire_sctl_claim_release *m)
 {
 	char text[TEXT_MAX], job[CLAIM_QUOTED_MAX], machine[CLAIM_QUOTED_MAX];
-	struct wire_sctl_claim_release m;
 
-	if (wire_sctl_claim_release_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
 	snprintf(text, sizeof(text), "%s%s release %s min 1",
-		 m.has_machine ? "machine == " : "true",
-		 m.has_machine ? claim_quote(m.machine, machine) : "", claim_quote(m.job, job));
-	if (job_valid(client, m.seq, m.job))
-		request_select(all, client, m.seq,
+		 m->has_machine ? "machine == " : "true",
+		 m->has_machine ? claim_quote(m->machine, machine) : "", claim_quote(m->job, job));
+	if (job_valid(client, m->seq, m->job))
+		request_select(all, client, m->seq,
 			       &(struct select_args){ .text = bytes_str(text),
-						      .owner = m.owner,
-						      .one_machine = m.has_machine });
+						      .owner = m->owner,
+						      .one_machine = m->has_machine });
 }
 
 void request_say_claim(struct request *req, const struct found *f,
@@ -139,20 +131,16 @@ static void page_done(struct select_op *op)
 	request_end(&r->req, 0, NULL);
 }
 
-void handle_claim_list(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_claim_list(struct requests *all, struct control_client *client,
+		       const struct wire_sctl_claim_list *m)
 {
-	struct wire_sctl_claim_list m;
 	struct list_request *r;
 
-	if (wire_sctl_claim_list_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	r = request_start(all, client, m.seq, sizeof(*r), cancel_list);
+	r = request_start(all, client, m->seq, sizeof(*r), cancel_list);
 	if (!r)
 		return;
-	if (m.job.len)
-		claim_quote(m.job, r->job);
+	if (m->job.len)
+		claim_quote(m->job, r->job);
 	r->op = (struct select_op){
 		.found = machine_listed, .listed = claim_listed, .done = page_done, .ctx = r
 	};

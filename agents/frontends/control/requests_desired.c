@@ -232,25 +232,21 @@ static void follow_end(void *ctx)
 	respond(&r->req, desired_fresh(r->req.all->hub->desired), follower_lags(r));
 }
 
-void handle_desired_follow(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_desired_follow(struct requests *all, struct control_client *client,
+			   const struct wire_desired_follow *m)
 {
 	bool admin = control_client_admin(client);
-	struct wire_desired_follow m;
 	struct follow_request *r;
 
-	if (wire_desired_follow_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
 	/* Users' subscriptions must not keep a revocation from the other agents. */
-	r = request_new(all, client, m.seq, sizeof(*r), cancel_follow, !admin);
+	r = request_new(all, client, m->seq, sizeof(*r), cancel_follow, !admin);
 	if (!r)
 		return;
-	r->origin = m.origin;
-	r->version = m.version;
+	r->origin = m->origin;
+	r->version = m->version;
 	r->watch = (struct desired_watch){ .changed = follow_end, .ctx = r };
 	r->timer = (struct env_timer){ .fire = follow_end, .ctx = r };
-	if ((admin && hub_follower_seen(all->hub, &m)) || follower_lags(r)) {
+	if ((admin && hub_follower_seen(all->hub, m)) || follower_lags(r)) {
 		follow_end(r);
 		return;
 	}
@@ -258,30 +254,26 @@ void handle_desired_follow(struct requests *all, struct control_client *client, 
 	env_timer_set(env_uv_env(all->env), &r->timer, FOLLOW_NS);
 }
 
-void handle_desired_select(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_desired_select(struct requests *all, struct control_client *client,
+			   const struct wire_desired_select *m)
 {
 	char text[QUERY_TEXT_MAX + 1];
-	struct wire_desired_select m;
 	struct query_error why;
 	struct query q;
 
-	if (wire_desired_select_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	if (query_parse(m.query, &q, &why)) {
+	if (query_parse(m->query, &q, &why)) {
 		query_error_format(&why, text, sizeof(text));
-		control_done(client, m.seq, -EINVAL, "where: %.400s", text);
+		control_done(client, m->seq, -EINVAL, "where: %.400s", text);
 		return;
 	}
 	if (q.claim || q.show_n || q.mode) {
-		control_done(client, m.seq, -EINVAL,
+		control_done(client, m->seq, -EINVAL,
 			     "where: 'show', 'count', 'explain' and claims cannot be used here");
 		return;
 	}
 	if (q.orders_n || q.prefers_n)
-		CONTROL_SAY(client, m.seq, desired_ranked);
-	snprintf(text, sizeof(text), "%.*s show agent.%.*s, rack, dc", (int)m.query.len,
-		 m.query.data, (int)m.agent.len, m.agent.data);
-	request_select(all, client, m.seq, &(struct select_args){ .text = bytes_str(text) });
+		CONTROL_SAY(client, m->seq, desired_ranked);
+	snprintf(text, sizeof(text), "%.*s show agent.%.*s, rack, dc", (int)m->query.len,
+		 m->query.data, (int)m->agent.len, m->agent.data);
+	request_select(all, client, m->seq, &(struct select_args){ .text = bytes_str(text) });
 }

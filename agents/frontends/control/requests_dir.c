@@ -490,16 +490,12 @@ static void spaces_read(struct txn_run *run)
 	request_end(&s->req, status, request_txn_text(status));
 }
 
-void handle_dir_spaces_show(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_dir_spaces_show(struct requests *all, struct control_client *client,
+			    const struct wire_dctl_spaces_show *m)
 {
-	struct wire_dctl_spaces_show m;
 	struct spaces_request *s;
 
-	if (wire_dctl_spaces_show_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	s = request_start(all, client, m.seq, sizeof(*s), cancel_spaces);
+	s = request_start(all, client, m->seq, sizeof(*s), cancel_spaces);
 	if (!s)
 		return;
 	s->step.kind = TXN_READ;
@@ -540,8 +536,7 @@ void handle_dir_spaces_set(struct requests *all, struct control_client *client, 
 		control_undecoded(client, msg);
 		return;
 	}
-	if (!request_admin(all, client, m.seq, "change the namespaces of the directory") ||
-	    spaces_check(client, m.seq, m.new))
+	if (spaces_check(client, m.seq, m.new))
 		return;
 	s = request_start(all, client, m.seq, sizeof(*s) + msg.len, cancel_spaces);
 	if (!s)

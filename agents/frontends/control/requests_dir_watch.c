@@ -404,20 +404,16 @@ void handle_dir_watch(struct requests *all, struct control_client *client, struc
 	read_now(w);
 }
 
-void handle_dir_unwatch(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_dir_unwatch(struct requests *all, struct control_client *client,
+			const struct wire_dctl_unwatch *m)
 {
-	struct wire_dctl_unwatch m;
 	struct request *req;
 
-	if (wire_dctl_unwatch_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
 	cds_list_for_each_entry(req, &all->in_flight, node) {
-		if (as_watch(req) && req->client == client && req->seq == m.watch) {
+		if (as_watch(req) && req->client == client && req->seq == m->watch) {
 			watch_end(as_watch(req), 0, NULL);
 			break;
 		}
 	}
-	control_done(client, m.seq, 0, NULL);
+	control_done(client, m->seq, 0, NULL);
 }

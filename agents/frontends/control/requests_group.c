@@ -137,30 +137,26 @@ static void fetched(struct group_call *c)
 	call_end(c->ctx, c->status, request_txn_text(c->status));
 }
 
-void handle_group_fetch(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_group_fetch(struct requests *all, struct control_client *client,
+			const struct wire_sctl_group_fetch *m)
 {
-	struct wire_sctl_group_fetch m;
 	struct call_request *r;
 
-	if (wire_sctl_group_fetch_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	r = request_start(all, client, m.seq, sizeof(*r), cancel_call);
+	r = request_start(all, client, m->seq, sizeof(*r), cancel_call);
 	if (!r)
 		return;
 	r->call = (struct group_call){
 		.done = fetched,
 		.wanted = consumer_there,
 		.buffer = fetch_buffer,
-		.latest = m.latest,
-		.count = m.count ? m.count : 1,
-		.wait_ns = (m.wait_ms < WAIT_MAX_MS ? m.wait_ms : WAIT_MAX_MS) * ENV_MS,
-		.ack_ns = (m.ack_ms ? m.ack_ms : ACK_DEFAULT_MS) * ENV_MS,
+		.latest = m->latest,
+		.count = m->count ? m->count : 1,
+		.wait_ns = (m->wait_ms < WAIT_MAX_MS ? m->wait_ms : WAIT_MAX_MS) * ENV_MS,
+		.ack_ns = (m->ack_ms ? m->ack_ms : ACK_DEFAULT_MS) * ENV_MS,
 	};
-	if (m.wait_ms)
+	if (m->wait_ms)
 		request_may_dismiss(&r->req, DISMISS_GRACEFUL);
-	call_start(r, m.topic, m.group);
+	call_start(r, m->topic, m->group);
 }
 
 static void acked(struct group_call *c)
@@ -175,27 +171,23 @@ static void acked(struct group_call *c)
 	call_end(c->ctx, c->status, text);
 }
 
-void handle_group_ack(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_group_ack(struct requests *all, struct control_client *client,
+		      const struct wire_sctl_group_ack *m)
 {
-	struct wire_sctl_group_ack m;
 	struct call_request *r;
 	size_t pos = 0;
 	uint64_t number;
 
-	if (wire_sctl_group_ack_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	r = request_start(all, client, m.seq, sizeof(*r), cancel_call);
+	r = request_start(all, client, m->seq, sizeof(*r), cancel_call);
 	if (!r)
 		return;
 	r->call = (struct group_call){ .done = acked,
 				       .numbers = r->numbers,
-				       .retry = m.has_retry_ms,
-				       .ack_ns = m.retry_ms * ENV_MS };
-	while (wire_u64_list_next(&m.numbers, &pos, &number))
+				       .retry = m->has_retry_ms,
+				       .ack_ns = m->retry_ms * ENV_MS };
+	while (wire_u64_list_next(&m->numbers, &pos, &number))
 		r->numbers[r->call.count++] = number;
-	call_start(r, m.topic, m.group);
+	call_start(r, m->topic, m->group);
 }
 
 static void cancel_list(struct request *req)
@@ -276,25 +268,21 @@ static void topic_read(struct dht_op *op)
 		list_page(r);
 }
 
-void handle_group_list(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_group_list(struct requests *all, struct control_client *client,
+		       const struct wire_sctl_group_list *m)
 {
 	const struct bytes none = bytes_of(NULL, 0);
-	struct wire_sctl_group_list m;
 	struct list_request *r;
 
-	if (wire_sctl_group_list_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	r = request_start(all, client, m.seq, sizeof(*r), cancel_list);
+	r = request_start(all, client, m->seq, sizeof(*r), cancel_list);
 	if (!r)
 		return;
-	r->from_len = r->prefix_len = group_key(r->from, m.topic, none).len;
+	r->from_len = r->prefix_len = group_key(r->from, m->topic, none).len;
 	memcpy(r->to, r->from, r->prefix_len);
 	r->to[r->prefix_len - 1]++;
 	list_read(r, (struct dht_op){ .done = topic_read,
 				      .kind = DHT_GET,
-				      .key = pubsub_key(r->topic, 't', m.topic, none) });
+				      .key = pubsub_key(r->topic, 't', m->topic, none) });
 }
 
 static void cancel_delete(struct request *req)
@@ -360,20 +348,16 @@ static void owner_read(struct txn_run *run)
 	}
 }
 
-void handle_group_delete(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_group_delete(struct requests *all, struct control_client *client,
+			 const struct wire_sctl_group_delete *m)
 {
-	struct wire_sctl_group_delete m;
 	struct delete_request *r;
 
-	if (wire_sctl_group_delete_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	r = request_start(all, client, m.seq, sizeof(*r), cancel_delete);
+	r = request_start(all, client, m->seq, sizeof(*r), cancel_delete);
 	if (!r)
 		return;
 	r->step[0] =
-		(struct txn_step){ .kind = TXN_READ, .key = group_key(r->key, m.topic, m.group) };
-	r->shares = request_consumer(&r->req, m.topic).shares;
+		(struct txn_step){ .kind = TXN_READ, .key = group_key(r->key, m->topic, m->group) };
+	r->shares = request_consumer(&r->req, m->topic).shares;
 	delete_run(r, 1, owner_read);
 }

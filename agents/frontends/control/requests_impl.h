@@ -5,6 +5,8 @@
 
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dctl.h>
+#include <common/wire/generated/desired.h>
+#include <common/wire/generated/sctl.h>
 #include <pubsub/pubsub.h>
 #include <kv/api/txn.h>
 
@@ -12,9 +14,6 @@
 
 /* Directory operations of all watches at once, so that other clients keep the rest. */
 #define WATCH_OPS_MAX (DIRECTORY_OPS_MAX / 4)
-
-typedef void (*request_handler_fn)(struct requests *all, struct control_client *client,
-				   struct bytes msg);
 
 /* A further operation of a request, and what it has to wait for. */
 struct request_next {
@@ -117,12 +116,12 @@ void request_free(struct request *req);
 
 void admission_init(struct requests *all);
 
-/* Pass the admission of @req to the request that @handle starts, and free @req. */
-void request_dispatch(struct request *req, request_handler_fn handle, struct bytes msg);
+/* Pass the admission of @req to the request that the handler of @row starts, and free @req. */
+void request_dispatch(struct request *req, const struct dispatch_row *row, struct bytes msg);
 
-/* Call @handle when @queue admits the request. */
+/* Call the handler of @row when @queue admits the request. */
 void request_admit(struct requests *all, struct control_client *client, enum request_queue queue,
-		   request_handler_fn handle, struct bytes msg);
+		   const struct dispatch_row *row, struct bytes msg);
 
 /*
  * Call @run when the request may read the next page of a range, or a large value. The request must have
@@ -177,12 +176,16 @@ void request_say_node(struct request *req, const struct ring_member *m,
 void request_members(struct requests *all, struct control_client *client, uint32_t seq);
 
 /* Handlers, one a message; @msg is of the type they are for. */
-void handle_status(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_ring_show(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_node_remove(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_status(struct requests *all, struct control_client *client,
+		   const struct wire_ctl_status *m);
+void handle_ring_show(struct requests *all, struct control_client *client,
+		      const struct wire_ctl_ring_show *m);
+void handle_node_remove(struct requests *all, struct control_client *client,
+			const struct wire_ctl_node_remove *m);
 void handle_replicas(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_leave_cancel(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_ring_leave(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_ring_leave(struct requests *all, struct control_client *client,
+		       const struct wire_ctl_ring_leave *m);
 void handle_monitor(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_get(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_put(struct requests *all, struct control_client *client, struct bytes msg);
@@ -190,9 +193,12 @@ void handle_key_del(struct requests *all, struct control_client *client, struct 
 void handle_key_range(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_pin(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_trace(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_lookup(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_select(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_attr_show(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_lookup(struct requests *all, struct control_client *client,
+		   const struct wire_ctl_lookup *m);
+void handle_select(struct requests *all, struct control_client *client,
+		   const struct wire_ctl_select *m);
+void handle_attr_show(struct requests *all, struct control_client *client,
+		      const struct wire_ctl_attr_show *m);
 /* Write the warnings about a select query that has ended. */
 void request_select_warnings(struct requests *all, const struct select_op *op, struct bytes text,
 			     char out[NOTES_TEXT_MAX]);
@@ -217,22 +223,33 @@ void request_select(struct requests *all, struct control_client *client, uint32_
 void request_where_columns(const char *lines, uint32_t where_at, char *out, size_t size);
 void request_say_claim(struct request *req, const struct found *f,
 		       const struct wire_select_reservation *claim);
-void handle_claim_renew(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_claim_release(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_claim_list(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_claim_renew(struct requests *all, struct control_client *client,
+			const struct wire_sctl_claim_renew *m);
+void handle_claim_release(struct requests *all, struct control_client *client,
+			  const struct wire_sctl_claim_release *m);
+void handle_claim_list(struct requests *all, struct control_client *client,
+		       const struct wire_sctl_claim_list *m);
 /* The client as a consumer in the groups of a topic. */
 struct pubsub_user request_consumer(const struct request *req, struct bytes topic);
-void handle_group_fetch(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_group_ack(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_group_list(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_group_delete(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_attr_set(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_group_fetch(struct requests *all, struct control_client *client,
+			const struct wire_sctl_group_fetch *m);
+void handle_group_ack(struct requests *all, struct control_client *client,
+		      const struct wire_sctl_group_ack *m);
+void handle_group_list(struct requests *all, struct control_client *client,
+		       const struct wire_sctl_group_list *m);
+void handle_group_delete(struct requests *all, struct control_client *client,
+			 const struct wire_sctl_group_delete *m);
+void handle_attr_set(struct requests *all, struct control_client *client,
+		     const struct wire_ctl_attr_set *m);
 void handle_settings_show(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_log_set(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_log_show(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_log_set(struct requests *all, struct control_client *client,
+		    const struct wire_ctl_log_set *m);
+void handle_log_show(struct requests *all, struct control_client *client,
+		     const struct wire_ctl_log_show *m);
 void handle_txn(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_txn_outcome(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_acl_show(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_acl_show(struct requests *all, struct control_client *client,
+		     const struct wire_ctl_acl_show *m);
 void handle_acl_set(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_may(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_topic_list(struct requests *all, struct control_client *client, struct bytes msg);
@@ -243,15 +260,20 @@ void handle_dir_provide(struct requests *all, struct control_client *client, str
 void handle_dir_withdraw(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_dir_update(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_dir_watch(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_dir_unwatch(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_dir_unwatch(struct requests *all, struct control_client *client,
+			const struct wire_dctl_unwatch *m);
 void handle_dir_query(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_dir_select(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_dir_spaces_show(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_dir_spaces_show(struct requests *all, struct control_client *client,
+			    const struct wire_dctl_spaces_show *m);
 void handle_dir_spaces_set(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_desired_read(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_desired_follow(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_desired_follow(struct requests *all, struct control_client *client,
+			   const struct wire_desired_follow *m);
 void handle_desired_update(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_desired_select(struct requests *all, struct control_client *client, struct bytes msg);
-void handle_counters(struct requests *all, struct control_client *client, struct bytes msg);
+void handle_desired_select(struct requests *all, struct control_client *client,
+			   const struct wire_desired_select *m);
+void handle_counters(struct requests *all, struct control_client *client,
+		     const struct wire_ctl_counters *m);
 
 #endif

@@ -10,26 +10,16 @@
 #include <grid/hub/hub.h>
 #include <common/net/dns/answer.h>
 
-void handle_log_set(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_log_set(struct requests *all, struct control_client *client,
+		    const struct wire_ctl_log_set *m)
 {
-	struct wire_ctl_log_set m;
-
-	if (wire_ctl_log_set_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	all->denied += !control_client_admin(client);
-	log_ctl_set(env_uv_env(all->env), client, &m);
+	log_ctl_set(env_uv_env(all->env), client, m);
 }
 
-void handle_log_show(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_log_show(struct requests *all, struct control_client *client,
+		     const struct wire_ctl_log_show *m)
 {
-	struct wire_ctl_log_show m;
-
-	if (wire_ctl_log_show_decode(msg, &m))
-		control_undecoded(client, msg);
-	else
-		log_ctl_show(env_uv_env(all->env), client, m.seq);
+	log_ctl_show(env_uv_env(all->env), client, m->seq);
 }
 
 static void report_store(const struct store_disk *store, const struct counter_sink *to)
@@ -80,7 +70,7 @@ void requests_counters(const struct requests *all, const struct counter_sink *to
 	COUNTERS_REPORT(to, SECURE_COUNTERS, secure_counters(all->secure));
 	counter_report(to, "control_denied",
 		       "Control requests refused because the caller lacks permission.",
-		       all->denied);
+		       all->denied + all->dispatcher.denied);
 	if (all->redis)
 		report_redis(all->redis, to);
 	if (all->pages)
@@ -100,16 +90,12 @@ static void counter_seen(void *ctx, const char *name, const char *help, uint64_t
 	REQUEST_SAY(req, ctl_counter, .name = bytes_str(name), .value = value);
 }
 
-void handle_counters(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_counters(struct requests *all, struct control_client *client,
+		     const struct wire_ctl_counters *m)
 {
 	struct request req = { .client = client };
-	struct wire_ctl_counters m;
 
-	if (wire_ctl_counters_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	req.seq = m.seq;
+	req.seq = m->seq;
 	requests_counters(all, &(struct counter_sink){ counter_seen, &req });
-	control_done(client, m.seq, 0, NULL);
+	control_done(client, m->seq, 0, NULL);
 }

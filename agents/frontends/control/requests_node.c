@@ -45,16 +45,12 @@ static void status_walked(struct roster_walk *walk)
 	request_end(&r->req, 0, NULL);
 }
 
-void handle_status(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_status(struct requests *all, struct control_client *client,
+		   const struct wire_ctl_status *m)
 {
 	struct roster_request *r;
-	struct wire_ctl_status m;
 
-	if (wire_ctl_status_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	r = request_start(all, client, m.seq, sizeof(*r), cancel);
+	r = request_start(all, client, m->seq, sizeof(*r), cancel);
 	if (!r)
 		return;
 	r->walk.steady = true;
@@ -109,21 +105,15 @@ static void removal_checked(struct roster_walk *walk)
 		request_end(&r->req, err, "the grid has no such node; see \"xosctl node show\"");
 }
 
-void handle_node_remove(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_node_remove(struct requests *all, struct control_client *client,
+			const struct wire_ctl_node_remove *m)
 {
-	struct wire_ctl_node_remove m;
 	struct roster_request *r;
 
-	if (wire_ctl_node_remove_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	if (!request_admin(all, client, m.seq, "node-remove"))
-		return;
-	r = request_start(all, client, m.seq, sizeof(*r), cancel);
+	r = request_start(all, client, m->seq, sizeof(*r), cancel);
 	if (!r)
 		return;
-	if (m.node.len)
-		memcpy(r->name, m.node.data, m.node.len);
+	if (m->node.len)
+		memcpy(r->name, m->node.data, m->node.len);
 	walk_then(r, removal_checked);
 }

@@ -157,16 +157,13 @@ static void ring_shown(struct ring_walk *walk)
 	request_end(&w->req, walk->status, request_walk_text(walk->status));
 }
 
-void handle_ring_show(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_ring_show(struct requests *all, struct control_client *client,
+		      const struct wire_ctl_ring_show *m)
 {
-	struct wire_ctl_ring_show m;
-
-	if (wire_ctl_ring_show_decode(msg, &m))
-		control_undecoded(client, msg);
-	else if (m.all)
-		request_members(all, client, m.seq);
+	if (m->all)
+		request_members(all, client, m->seq);
 	else
-		walk_start(all, client, m.seq, member_shown, ring_shown);
+		walk_start(all, client, m->seq, member_shown, ring_shown);
 }
 
 /* A lookup, by this node itself or by asking another over the network. */
@@ -216,52 +213,44 @@ static void looked_up(struct dht_lookup *own)
 	request_end(&l->req, own->status, NULL);
 }
 
-void handle_lookup(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_lookup(struct requests *all, struct control_client *client,
+		   const struct wire_ctl_lookup *m)
 {
-	struct wire_ctl_lookup m;
 	struct lookup_request *l;
 	int err;
 
-	if (wire_ctl_lookup_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	l = request_start(all, client, m.seq, sizeof(*l), cancel_lookup);
+	l = request_start(all, client, m->seq, sizeof(*l), cancel_lookup);
 	if (!l)
 		return;
-	memcpy(l->key, m.key.data, m.key.len);
-	if (m.has_via) {
+	memcpy(l->key, m->key.data, m->key.len);
+	if (m->has_via) {
 		l->ask = (struct lookup_ask){
-			.done = asked, .ctx = l, .via = m.via, .key = bytes_of(l->key, m.key.len)
+			.done = asked, .ctx = l, .via = m->via, .key = bytes_of(l->key, m->key.len)
 		};
 		err = lookup_ask(all->lookup, &l->ask);
 	} else {
 		l->own.done = looked_up;
 		l->own.ctx = l;
-		l->own.key = bytes_of(l->key, m.key.len);
+		l->own.key = bytes_of(l->key, m->key.len);
 		err = node_lookup(all->node, &l->own);
 	}
 	if (err)
 		request_end(&l->req, err, NULL);
 }
 
-void handle_ring_leave(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_ring_leave(struct requests *all, struct control_client *client,
+		       const struct wire_ctl_ring_leave *m)
 {
-	struct wire_ctl_ring_leave m;
 	struct ring_view view;
 	struct request *req;
 	int err;
 
-	if (wire_ctl_ring_leave_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
 	/* The client repeats the request to see the progress, which is not worth an audit line. */
 	node_view(all->node, &view);
 	if (!((view.leaving || view.state == RING_LEFT) && control_client_admin(client)) &&
-	    !request_admin(all, client, m.seq, "ring-leave"))
+	    !request_admin(all, client, m->seq, "ring-leave"))
 		return;
-	req = request_start(all, client, m.seq, sizeof(*req), NULL);
+	req = request_start(all, client, m->seq, sizeof(*req), NULL);
 	if (!req)
 		return;
 	err = departure_leave(all->departure);

@@ -196,14 +196,10 @@ void request_select(struct requests *all, struct control_client *client, uint32_
 	}
 }
 
-void handle_select(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_select(struct requests *all, struct control_client *client,
+		   const struct wire_ctl_select *m)
 {
-	struct wire_ctl_select m;
-
-	if (wire_ctl_select_decode(msg, &m))
-		control_undecoded(client, msg);
-	else
-		request_select(all, client, m.seq, &(struct select_args){ .text = m.query });
+	request_select(all, client, m->seq, &(struct select_args){ .text = m->query });
 }
 
 /* How many of the first bits of a key are of this attribute? */
@@ -217,7 +213,8 @@ static uint8_t axis_bits(const struct space *s, struct bytes name)
 	return n;
 }
 
-void handle_attr_show(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_attr_show(struct requests *all, struct control_client *client,
+		      const struct wire_ctl_attr_show *m)
 {
 	static const char *const types[ATTR_TYPE_COUNT] = {
 		[ATTR_NONE] = "none", [ATTR_INT] = "number",	  [ATTR_STRING] = "string",
@@ -226,15 +223,10 @@ void handle_attr_show(struct requests *all, struct control_client *client, struc
 	const struct attr_set *set = select_attributes(all->select);
 	const struct space *space = select_space(all->select);
 	struct request req = { .client = client };
-	struct wire_ctl_attr_show m;
 	char text[ATTR_STR_MAX + 1];
 	struct attr a;
 
-	if (wire_ctl_attr_show_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	req.seq = m.seq;
+	req.seq = m->seq;
 	for (uint32_t i = 0; i < set->n; i++) {
 		size_t len;
 
@@ -251,27 +243,23 @@ void handle_attr_show(struct requests *all, struct control_client *client, struc
 			    .axis_bits = axis_bits(space, a.name),
 			    .has_axis_bits = space_axis_find(space, a.name) >= 0);
 	}
-	control_done(client, m.seq, 0, NULL);
+	control_done(client, m->seq, 0, NULL);
 }
 
-void handle_attr_set(struct requests *all, struct control_client *client, struct bytes msg)
+void handle_attr_set(struct requests *all, struct control_client *client,
+		     const struct wire_ctl_attr_set *m)
 {
 	char reason[SECURE_REASON_MAX], what[WIRE_CTL_NAME_MAX + 16];
-	struct wire_ctl_attr_set m;
 	int err;
 
-	if (wire_ctl_attr_set_decode(msg, &m)) {
-		control_undecoded(client, msg);
+	snprintf(what, sizeof(what), "attr set %.*s", (int)m->name.len, (const char *)m->name.data);
+	if (!request_admin(all, client, m->seq, what))
 		return;
-	}
-	snprintf(what, sizeof(what), "attr set %.*s", (int)m.name.len, (const char *)m.name.data);
-	if (!request_admin(all, client, m.seq, what))
-		return;
-	err = attr_files_keep(all->attributes, m.name, m.has_value ? &m.value : NULL, reason);
+	err = attr_files_keep(all->attributes, m->name, m->has_value ? &m->value : NULL, reason);
 	if (err) {
-		control_done(client, m.seq, err, "%s", reason);
+		control_done(client, m->seq, err, "%s", reason);
 		return;
 	}
 	all->attributes_changed(all->ctx);
-	control_done(client, m.seq, 0, NULL);
+	control_done(client, m->seq, 0, NULL);
 }

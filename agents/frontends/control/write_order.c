@@ -21,7 +21,7 @@ _Static_assert(sizeof(struct write_order) <= CONTROL_STATE_BYTES, "it is the cli
 struct queued_write {
 	struct request req;
 	struct kv_write write;
-	request_handler_fn handle;
+	const struct dispatch_row *row;
 	size_t len;
 	uint8_t msg[];
 };
@@ -60,7 +60,7 @@ static void write_start(struct kv_write *w)
 {
 	struct queued_write *q = queued_of(w);
 
-	request_dispatch(&q->req, q->handle, bytes_of(q->msg, q->len));
+	request_dispatch(&q->req, q->row, bytes_of(q->msg, q->len));
 }
 
 static void write_end(struct kv_write *w, int status, bool started)
@@ -143,16 +143,16 @@ static enum kv_write_kind write_decode(struct queued_write *q, uint16_t type)
 	return type == WIRE_CTL_KEY_PUT ? KV_PUT : KV_DELETE;
 }
 
-void write_order_admit(struct requests *all, struct control_client *client, uint16_t type,
-		       request_handler_fn handle, struct bytes msg)
+void write_order_admit(struct requests *all, struct control_client *client,
+		       const struct dispatch_row *row, struct bytes msg)
 {
 	struct write_order *o = control_client_state(client);
-	bool txn = type == WIRE_CTL_TXN;
+	bool txn = row->msg->type == WIRE_CTL_TXN;
 	struct queued_write *q;
 
 	/* If it waits for admission, the connection is not read, so no later write can pass it. */
 	if (kv_session_ready(&o->session, txn) || (txn && !request_txn_writes(msg))) {
-		request_admit(all, client, QUEUE_WRITE, handle, msg);
+		request_admit(all, client, QUEUE_WRITE, row, msg);
 		return;
 	}
 	q = request_new(all, client, control_number(msg), sizeof(*q) + msg.len, write_cancel,
@@ -160,10 +160,10 @@ void write_order_admit(struct requests *all, struct control_client *client, uint
 	if (!q)
 		return;
 	q->req.ordered = true;
-	q->handle = handle;
+	q->row = row;
 	q->len = msg.len;
 	memcpy(q->msg, msg.data, msg.len);
-	q->write.kind = write_decode(q, type);
+	q->write.kind = write_decode(q, row->msg->type);
 	/* A request that came in fragments fills the queue: the hold keeps its claim on the server's memory. */
 	q->write.bytes = msg.len > CONTROL_MSG_MAX ? WRITE_QUEUE_BYTES : msg.len;
 	o->client = client;

@@ -8,8 +8,8 @@
 void write_order_init(struct requests *all);
 
 /* As request_admit(), for a put, a delete or a transaction. It first waits for earlier writes. */
-void write_order_admit(struct requests *all, struct control_client *client, uint16_t type,
-		       request_handler_fn handle, struct bytes msg);
+void write_order_admit(struct requests *all, struct control_client *client,
+		       const struct dispatch_row *row, struct bytes msg);
 
 /* A handler starts a write, which may be a transaction. Later writes wait until @req is freed. */
 void write_order_enter(struct request *req, bool txn);

@@ -7,9 +7,6 @@
 #include <common/daemon/control_accounts.h>
 #include <common/secure/grid/grid.h>
 #include <common/secure/pki/authority.h>
-#include <common/wire/generated/control.h>
-#include <common/wire/generated/hctl.h>
-#include <common/wire/generated/vctl.h>
 
 struct users {
 	struct agent *agent;
@@ -90,28 +87,9 @@ static bool account_any(void *u)
 	return false;
 }
 
-static bool account_permits(void *u, const char *user, uint16_t type, struct bytes msg)
+static bool account_may_call(void *u, const char *user, struct bytes vnode)
 {
-	const struct desired_state *s = users_view(u).state;
-	union {
-		struct wire_vctl_session session;
-		struct wire_vctl_call call;
-		struct wire_vctl_read read;
-	} m;
-
-	switch (type) {
-	case WIRE_VCTL_SESSION:
-		return !wire_vctl_session_decode(msg, &m.session) &&
-		       user_may_call(s, user, m.session.name);
-	case WIRE_VCTL_CALL:
-		return !wire_vctl_call_decode(msg, &m.call) && user_may_call(s, user, m.call.name);
-	case WIRE_VCTL_READ:
-		return !wire_vctl_read_decode(msg, &m.read) && user_may_call(s, user, m.read.name);
-	default:
-		/* What the status pages show to every user. */
-		return type == WIRE_VCTL_SHOW || type == WIRE_HCTL_STATUS ||
-		       type == WIRE_CTL_COUNTERS;
-	}
+	return user_may_call(users_view(u).state, user, vnode);
 }
 
 struct control_accounts *users_accounts(struct users *u)
@@ -126,7 +104,7 @@ struct users *users_create(struct agent *a)
 	if (!u)
 		return NULL;
 	*u = (struct users){ .agent = a,
-			     .accounts = { account_find, account_any, account_permits, u, NULL },
+			     .accounts = { account_find, account_any, account_may_call, u, NULL },
 			     .desired = { .changed = desired_changed, .ctx = u },
 			     .revoked = { .fire = notify, .ctx = u } };
 	CDS_INIT_LIST_HEAD(&u->watches);

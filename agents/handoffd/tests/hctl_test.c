@@ -13,19 +13,20 @@
 
 static uint8_t room[1024];
 
-static void needs(struct buf *b, uint32_t seq, const char *object)
+static void needs(struct buf *b, const char *object)
 {
-	struct rights_need need;
+	const struct dispatch_row *row;
+	struct dispatch_target t;
 	struct wire_header h;
 
 	assert_int_equal(wire_header_decode(buf_bytes(b), &h), 0);
-	assert_true(hctl_need(h.type, buf_bytes(b), &need));
-	assert_int_equal(need.seq, seq);
-	assert_string_equal(need.right, "handoff");
-	assert_true(bytes_eq(need.object, bytes_str(object)));
-	/* What cannot be decoded is refused by who handles it. */
+	row = dispatch_find(&hctl_table, h.type);
+	assert_int_equal(row->permission, ALLOW_BY_RULE);
+	assert_string_equal(hctl_table.right, "handoff");
+	assert_true(dispatch_target(row, buf_bytes(b), &t));
+	assert_true(bytes_eq(t.name, bytes_str(object)) && !t.exempt);
 	b->len--;
-	assert_false(hctl_need(h.type, buf_bytes(b), &need));
+	assert_false(dispatch_target(row, buf_bytes(b), &t));
 }
 
 static void test_changes(void **state)
@@ -37,25 +38,21 @@ static void test_changes(void **state)
 
 	assert_int_equal(xos_addr_parse("2001:db8::1", 0, &set.vip), 0);
 	assert_int_equal(wire_hctl_member_set_encode(&set, &b), 0);
-	needs(&b, 1, "2001:db8::1");
+	needs(&b, "2001:db8::1");
 	b.len = 0;
 	assert_int_equal(xos_addr_parse("2001:db8::2", 0, &del.vip), 0);
 	assert_int_equal(wire_hctl_member_del_encode(&del, &b), 0);
-	needs(&b, 2, "2001:db8::2");
+	needs(&b, "2001:db8::2");
 	b.len = 0;
 	assert_int_equal(xos_addr_parse("[2001:db8::3]:80", 0, &move.server), 0);
 	assert_int_equal(wire_hctl_move_encode(&move, &b), 0);
-	needs(&b, 3, "2001:db8::3");
+	needs(&b, "2001:db8::3");
 }
 
 static void test_questions(void **state)
 {
-	struct buf b = buf_of(room, sizeof(room));
-	struct wire_hctl_member_show show = { .seq = 1 };
-	struct rights_need need;
-
-	assert_int_equal(wire_hctl_member_show_encode(&show, &b), 0);
-	assert_false(hctl_need(WIRE_HCTL_MEMBER_SHOW, buf_bytes(&b), &need));
+	assert_int_equal(dispatch_find(&hctl_table, WIRE_HCTL_MEMBER_SHOW)->permission,
+			 ALLOW_OPERATORS);
 }
 
 int main(void)

@@ -77,8 +77,8 @@ static void placing_checked(void *ctx, int err, const char *why)
 		placing_store(ctx);
 }
 
-static void place(struct vnoded *d, struct control_client *client,
-		  const struct wire_deploy_place *m)
+void lifecycle_place(struct vnoded *d, struct control_client *client,
+		     const struct wire_deploy_place *m)
 {
 	struct replica *r = vctl_replica(d, client, m->seq, m->name);
 	struct order_info info;
@@ -121,8 +121,8 @@ void placings_end(struct vnoded *d)
 		placing_end(p, -ESHUTDOWN, "vnoded is stopping");
 }
 
-static void describe(struct vnoded *d, struct control_client *client,
-		     const struct wire_deploy_describe *m)
+void lifecycle_describe(struct vnoded *d, struct control_client *client,
+			const struct wire_deploy_describe *m)
 {
 	struct replica *r = vctl_replica(d, client, m->seq, m->name);
 	struct order_info info;
@@ -154,38 +154,19 @@ static void describe(struct vnoded *d, struct control_client *client,
 	control_done(client, m->seq, 0, NULL);
 }
 
-static void list(struct vnoded *d, struct control_client *client, uint32_t seq)
+void lifecycle_list(struct vnoded *d, struct control_client *client,
+		    const struct wire_deploy_list *m)
 {
 	struct replica *r;
 	struct listing l;
 
 	desired_for_each(e, desired_current(d->agent.desired), REGISTRY_KIND) {
 		if (registry_find(d, bytes_str(e->name), &l))
-			CONTROL_SAY(client, seq, deploy_name, .name = bytes_str(e->name));
+			CONTROL_SAY(client, m->seq, deploy_name, .name = bytes_str(e->name));
 	}
 	cds_list_for_each_entry(r, &d->replicas, node) {
 		if (*replica_name(r) && !registry_find(d, bytes_str(replica_name(r)), &l))
-			CONTROL_SAY(client, seq, deploy_name, .name = bytes_str(l.name));
+			CONTROL_SAY(client, m->seq, deploy_name, .name = bytes_str(l.name));
 	}
-	control_done(client, seq, 0, NULL);
-}
-
-bool lifecycle_request(struct vnoded *d, struct control_client *client, uint16_t type,
-		       struct bytes msg)
-{
-	union {
-		struct wire_deploy_place place;
-		struct wire_deploy_describe describe;
-		struct wire_deploy_list list;
-	} m;
-
-	if (type == WIRE_DEPLOY_PLACE && !wire_deploy_place_decode(msg, &m.place))
-		place(d, client, &m.place);
-	else if (type == WIRE_DEPLOY_DESCRIBE && !wire_deploy_describe_decode(msg, &m.describe))
-		describe(d, client, &m.describe);
-	else if (type == WIRE_DEPLOY_LIST && !wire_deploy_list_decode(msg, &m.list))
-		list(d, client, m.list.seq);
-	else
-		return service_request(d, client, type, msg);
-	return true;
+	control_done(client, m->seq, 0, NULL);
 }

@@ -27,7 +27,9 @@
  * @timer: keepalive, or expiry
  * @survey: finds a replica
  * @version: of the registry entry on which @survey is based
- * @target: of @request
+ * @row: of @request
+ * @seq: its number
+ * @target: its target
  * @len: of @request
  * @request: only at the sender
  */
@@ -41,7 +43,9 @@ struct command {
 	struct env_timer timer;
 	struct survey survey;
 	uint64_t version;
-	struct vctl_target target;
+	const struct dispatch_row *row;
+	uint32_t seq;
+	struct dispatch_target target;
 	size_t len;
 	uint8_t request[];
 };
@@ -87,7 +91,7 @@ static void keepalive(void *ctx)
 		return;
 	}
 	control_done(
-		c->client, c->target.seq, -ETIMEDOUT,
+		c->client, c->seq, -ETIMEDOUT,
 		"the replica at %s stopped responding, so the outcome is unknown; see 'xosctl vnode show all'",
 		desired_place(desired_current(c->d->agent.desired), &c->peer, addr));
 	command_free(c);
@@ -122,17 +126,17 @@ static void no_replica(struct command *c, const struct listing *l)
 	struct wire_vctl_delete m;
 
 	if (!l->group)
-		control_done(c->client, c->target.seq, -ENOENT, VNODED_NOT_FOUND);
+		control_done(c->client, c->seq, -ENOENT, VNODED_NOT_FOUND);
 	else if (!wire_vctl_delete_decode(bytes_of(c->request, c->len), &m) && m.has_group &&
 		 m.group != l->group)
-		control_done(c->client, c->target.seq, -EIDRM, VNODED_REPLACED);
-	else if (c->target.type == WIRE_VCTL_DELETE)
+		control_done(c->client, c->seq, -EIDRM, VNODED_REPLACED);
+	else if (c->row->msg->type == WIRE_VCTL_DELETE)
 		name_release(
-			c->d, l->group, c->client, c->target.seq,
+			c->d, l->group, c->client, c->seq,
 			"no replica responds, and the grid's store is unavailable; see 'xosctl status'");
 	else
 		control_done(
-			c->client, c->target.seq, -EHOSTUNREACH,
+			c->client, c->seq, -EHOSTUNREACH,
 			"no replica of that virtual node responds; start its machines, or restore it from a backup");
 }
 
@@ -169,54 +173,59 @@ static void located(void *ctx)
 		locate(c);
 	} else if (!patient) {
 		if (local)
-			vctl_execute(c->d, c->client, c->target.type, bytes_of(c->request, c->len));
+			dispatch_run(&c->d->dispatcher, c->client, c->row,
+				     bytes_of(c->request, c->len));
 		else
 			no_replica(c, &l);
 		command_free(c);
 	}
 }
 
-static bool runs_here(struct vnoded *d, const struct vctl_target *t)
+static bool runs_here(struct vnoded *d, enum vctl_route route, const struct dispatch_target *t)
 {
 	struct replica *r = replica_by_name(d, t->name);
 	struct order_member leader;
 
-	if (t->route == VCTL_AT)
+	if (route == VCTL_AT)
 		return false;
 	if (!r)
-		return t->route == VCTL_HERE || place_uncertain(d, t->name);
-	return t->route != VCTL_LEADER || r->role == ORDER_LEADER ||
-	       !order_leader(r->group, &leader);
+		return place_uncertain(d, t->name);
+	return route != VCTL_LEADER || r->role == ORDER_LEADER || !order_leader(r->group, &leader);
 }
 
-bool forward_request(struct vnoded *d, struct control_client *client, uint16_t type,
+void forward_request(void *ctx, struct control_client *client, const struct dispatch_row *row,
 		     struct bytes msg)
 {
-	struct vctl_target t;
+	struct dispatch_target t;
+	struct vnoded *d = ctx;
 	struct command *c;
 
-	if (!vctl_target(type, msg, &t) || runs_here(d, &t))
-		return false;
+	if (!dispatch_target(row, msg, &t) || t.here || runs_here(d, row->queue, &t)) {
+		dispatch_run(&d->dispatcher, client, row, msg);
+		return;
+	}
 	c = lifecycle_full(d, &d->lifecycle->forwarded) ? NULL : calloc(1, sizeof(*c) + msg.len);
 	if (!c) {
-		control_done(client, t.seq, -EBUSY, "too many commands are in progress; try again");
-		return true;
+		control_done(client, control_number(msg), -EBUSY,
+			     "too many commands are in progress; try again");
+		return;
 	}
 	if (t.audit)
 		control_audit(vnoded_env(d), client, t.audit, t.name, true);
 	c->d = d;
 	c->client = control_client_get(client);
+	c->row = row;
+	c->seq = control_number(msg);
 	c->len = msg.len;
 	memcpy(c->request, msg.data, msg.len);
-	vctl_target(type, bytes_of(c->request, c->len), &c->target);
+	dispatch_target(row, bytes_of(c->request, c->len), &c->target);
 	c->survey.poll = located;
 	c->survey.ctx = c;
 	cds_list_add(&c->node, &d->lifecycle->forwarded);
-	if (t.route == VCTL_AT)
+	if (row->queue == VCTL_AT)
 		send_request(c, t.at);
 	else
 		locate(c);
-	return true;
 }
 
 static void take_response(struct vnoded *d, const struct env_peer *from,
@@ -259,7 +268,8 @@ static void take_command(struct vnoded *d, const struct env_peer *from,
 {
 	struct command *c = command_find(&d->lifecycle->accepted, from, m->ticket);
 	char addr[PLACE_TEXT_MAX];
-	struct vctl_target t;
+	const struct dispatch_row *row;
+	struct dispatch_target t;
 	struct wire_header h;
 
 	if (c) {
@@ -267,8 +277,9 @@ static void take_command(struct vnoded *d, const struct env_peer *from,
 		VNODED_SEND(d, &c->peer, deploy_response, .ticket = c->ticket);
 		return;
 	}
-	if (wire_header_decode(m->request, &h) || !vctl_target(h.type, m->request, &t) ||
-	    t.route == VCTL_HERE || lifecycle_full(d, &d->lifecycle->accepted))
+	row = wire_header_decode(m->request, &h) ? NULL : dispatch_find(&vctl_table, h.type);
+	if (!row || row->queue == VCTL_HERE || !dispatch_target(row, m->request, &t) || t.here ||
+	    lifecycle_full(d, &d->lifecycle->accepted))
 		return;
 	c = calloc(1, sizeof(*c));
 	if (c)
@@ -287,7 +298,7 @@ static void take_command(struct vnoded *d, const struct env_peer *from,
 	c->timer = (struct env_timer){ .fire = expire, .ctx = c };
 	env_timer_set(vnoded_env(d), &c->timer, SILENCE_NS);
 	cds_list_add(&c->node, &d->lifecycle->accepted);
-	vctl_execute(d, c->client, h.type, m->request);
+	dispatch_run(&d->dispatcher, c->client, row, m->request);
 }
 
 const struct xos_addr *forward_origin(struct vnoded *d, const struct control_client *client)

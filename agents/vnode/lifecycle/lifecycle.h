@@ -85,8 +85,8 @@ bool drain_busy(void *ctx, char why[DESIRED_BUSY_MAX]);
 
 /* --- forward.c -------------------------------------------------------------------------- */
 
-/* Return: false if the request has to be handled here. */
-bool forward_request(struct vnoded *d, struct control_client *client, uint16_t type,
+/* See &dispatch_table.enqueue; @ctx is the daemon. */
+void forward_request(void *ctx, struct control_client *client, const struct dispatch_row *row,
 		     struct bytes msg);
 bool forward_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
 /* The vnoded for which @client stands, or NULL for a client of this machine. */
@@ -95,9 +95,12 @@ void forwards_end(struct vnoded *d);
 
 /* --- commands.c ------------------------------------------------------------------------- */
 
-/* Return: false if it is no deploy-* request. */
-bool lifecycle_request(struct vnoded *d, struct control_client *client, uint16_t type,
-		       struct bytes msg);
+void lifecycle_place(struct vnoded *d, struct control_client *client,
+		     const struct wire_deploy_place *m);
+void lifecycle_describe(struct vnoded *d, struct control_client *client,
+			const struct wire_deploy_describe *m);
+void lifecycle_list(struct vnoded *d, struct control_client *client,
+		    const struct wire_deploy_list *m);
 /* After selections_end(). */
 void placings_end(struct vnoded *d);
 

@@ -6,6 +6,7 @@
 #include <common/base/counter.h>
 #include <common/daemon/control.h>
 #include <grid/desired/desired.h>
+#include <common/wire/generated/program.h>
 #include <common/wire/generated/vnode.h>
 #include <vnode/volume/volume.h>
 
@@ -100,7 +101,9 @@ const char *programs_admit(const struct vnoded *d, uint64_t group, struct bytes 
 
 /* Return: false if the message is not about programs. */
 bool programs_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
-bool programs_control(struct vnoded *d, struct control_client *client, struct bytes msg);
+
+void programs_control(struct vnoded *d, struct control_client *client,
+		      const struct wire_prog_request *m);
 
 /* Maintain the vips and claims of programs in the desired state, and report their problems. */
 void programs_poll(struct vnoded *d);

@@ -277,42 +277,39 @@ static bool send_address(struct vnoded *d, struct control_client *client,
 	return true;
 }
 
-bool programs_control(struct vnoded *d, struct control_client *client, struct bytes msg)
+void programs_control(struct vnoded *d, struct control_client *client,
+		      const struct wire_prog_request *m)
 {
 	struct call_request q = { .kind = CALL_PROGRAM };
-	struct wire_prog_request m;
 	struct wire_prog_exec exec;
 	struct wire_vol_config config;
 	struct wire_vn_answer a;
 	const struct replica *r;
 
-	if (wire_prog_request_decode(msg, &m))
-		return false;
-	r = replica_by_name(d, m.name);
-	if (!wire_vol_config_decode(m.body, &config))
-		control_audit(env_uv_env(d->agent.env), client, "run program", m.name,
+	r = replica_by_name(d, m->name);
+	if (!wire_vol_config_decode(m->body, &config))
+		control_audit(env_uv_env(d->agent.env), client, "run program", m->name,
 			      control_client_admin(client));
-	if (!wire_prog_exec_decode(m.body, &exec) && !exec.session)
+	if (!wire_prog_exec_decode(m->body, &exec) && !exec.session)
 		control_audit(env_uv_env(d->agent.env), client, "execute a command in program",
-			      m.name, control_client_admin(client));
+			      m->name, control_client_admin(client));
 	if (!control_client_admin(client)) {
-		control_done(client, m.seq, -EPERM, PROGRAM_ADMINS_ONLY);
-	} else if (r && m.group && m.group != r->id) {
-		control_done(client, m.seq, -EIDRM, VNODED_REPLACED);
-	} else if (!m.here) {
-		q.only_group = m.group;
-		q.args = m.body;
-		vctl_call_named(d, client, m.seq, m.name, &q);
-	} else if (send_address(d, client, &m)) {
-		control_done(client, m.seq, 0, NULL);
+		control_done(client, m->seq, -EPERM, PROGRAM_ADMINS_ONLY);
+	} else if (r && m->group && m->group != r->id) {
+		control_done(client, m->seq, -EIDRM, VNODED_REPLACED);
+	} else if (!m->here) {
+		q.only_group = m->group;
+		q.args = m->body;
+		vctl_call_named(d, client, m->seq, m->name, &q);
+	} else if (send_address(d, client, m)) {
+		control_done(client, m->seq, 0, NULL);
 	} else if (r && r->program) {
-		a = serve(r->program, m.body, true);
-		CONTROL_SAY(client, m.seq, vctl_reply, .result = a.result, .error = a.error,
+		a = serve(r->program, m->body, true);
+		CONTROL_SAY(client, m->seq, vctl_reply, .result = a.result, .error = a.error,
 			    .data = a.data);
-		control_done(client, m.seq, 0, NULL);
+		control_done(client, m->seq, 0, NULL);
 	} else {
-		control_done(client, m.seq, r ? -ENOEXEC : -ENOENT,
+		control_done(client, m->seq, r ? -ENOEXEC : -ENOENT,
 			     "no replica of such a program is here");
 	}
-	return true;
 }

@@ -44,8 +44,8 @@ static void selected(void *ctx, int err, const char *why)
 	free(x);
 }
 
-static void deploy(struct vnoded *d, struct control_client *client,
-		   const struct wire_deploy_create *m)
+void service_deploy(struct vnoded *d, struct control_client *client,
+		    const struct wire_deploy_create *m)
 {
 	int err = files_prepare(d, m->about.path, NULL);
 	struct deployment *x;
@@ -81,8 +81,8 @@ static void deploy(struct vnoded *d, struct control_client *client,
 }
 
 /* A service runs as the agents' user on other machines, so operators cannot bring their own. */
-static void upload(struct vnoded *d, struct control_client *client,
-		   const struct wire_deploy_data *m)
+void service_upload(struct vnoded *d, struct control_client *client,
+		    const struct wire_deploy_data *m)
 {
 	bool admin = control_client_admin(client);
 	int err = files_prepare(d, m->part.file, NULL);
@@ -101,8 +101,8 @@ static void upload(struct vnoded *d, struct control_client *client,
 	file_done(d, client, m->seq, m->part.file, err == -EINPROGRESS ? 0 : err);
 }
 
-static void import(struct vnoded *d, struct control_client *client,
-		   const struct wire_deploy_import *m)
+void service_import(struct vnoded *d, struct control_client *client,
+		    const struct wire_deploy_import *m)
 {
 	char name[FILE_NAME_SIZE];
 	int err = files_import(d, m->file, name);
@@ -112,8 +112,8 @@ static void import(struct vnoded *d, struct control_client *client,
 	file_done(d, client, m->seq, m->file, err);
 }
 
-static void download(struct vnoded *d, struct control_client *client,
-		     const struct wire_deploy_download *m)
+void service_download(struct vnoded *d, struct control_client *client,
+		      const struct wire_deploy_download *m)
 {
 	struct wire_deploy_part part = { .file = m->file, .offset = m->offset };
 	struct replica *r = vctl_replica(d, client, m->seq, m->name);
@@ -130,27 +130,4 @@ static void download(struct vnoded *d, struct control_client *client,
 	if (!err)
 		CONTROL_SAY(client, m->seq, deploy_data, .part = part);
 	file_done(d, client, m->seq, m->file, err);
-}
-
-bool service_request(struct vnoded *d, struct control_client *client, uint16_t type,
-		     struct bytes msg)
-{
-	union {
-		struct wire_deploy_create create;
-		struct wire_deploy_data data;
-		struct wire_deploy_import import;
-		struct wire_deploy_download download;
-	} m;
-
-	if (type == WIRE_DEPLOY_CREATE && !wire_deploy_create_decode(msg, &m.create))
-		deploy(d, client, &m.create);
-	else if (type == WIRE_DEPLOY_DATA && !wire_deploy_data_decode(msg, &m.data))
-		upload(d, client, &m.data);
-	else if (type == WIRE_DEPLOY_IMPORT && !wire_deploy_import_decode(msg, &m.import))
-		import(d, client, &m.import);
-	else if (type == WIRE_DEPLOY_DOWNLOAD && !wire_deploy_download_decode(msg, &m.download))
-		download(d, client, &m.download);
-	else
-		return false;
-	return true;
 }

@@ -14,9 +14,14 @@ bool service_uses(const struct replica *r, struct bytes file);
 void service_status(struct vnoded *d, struct replica *r, const struct xos_addr *asker,
 		    const struct wire_deploy_query *q, struct survey_peer *out);
 
-/* Return: false if the request is not about deploying a service. */
-bool service_request(struct vnoded *d, struct control_client *client, uint16_t type,
-		     struct bytes msg);
+void service_deploy(struct vnoded *d, struct control_client *client,
+		    const struct wire_deploy_create *m);
+void service_upload(struct vnoded *d, struct control_client *client,
+		    const struct wire_deploy_data *m);
+void service_import(struct vnoded *d, struct control_client *client,
+		    const struct wire_deploy_import *m);
+void service_download(struct vnoded *d, struct control_client *client,
+		      const struct wire_deploy_download *m);
 
 void upgrade_from_client(struct replica *r, struct control_client *client,
 			 const struct wire_vctl_upgrade *m);

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <stdio.h>
-#include <unistd.h>
 
 #include <common/base/hex.h>
 #include <grid/settings/settings.h>
@@ -120,26 +119,23 @@ static void sign(struct identity *x, struct control_client *client,
 	control_done(client, m->seq, 0, NULL);
 }
 
+/* clang-format off */
+#define REQUESTS(ROW, RAW)                                                                         \
+	ROW(identity_update, ALLOW_ADMINS, 0, update)                                              \
+	ROW(identity_sign, ALLOW_ADMINS, 0, sign)
+/* clang-format on */
+
+DISPATCH_ROWS(rows, REQUESTS);
+
+static const struct dispatch_table table = { .agent = "xosd", .rows = rows, .ebadmsg = true };
+
 void identity_request(void *ctx, struct control_client *client, uint16_t type, struct bytes msg,
 		      int fd)
 {
-	struct wire_identity_update change;
-	struct wire_identity_sign order;
 	struct identity *x = ctx;
 
-	if (fd >= 0)
-		close(fd);
-	if (type != WIRE_IDENTITY_UPDATE && type != WIRE_IDENTITY_SIGN)
-		access_request(&x->access, client, type, msg);
-	else if (!control_client_admin(client))
-		control_done(client, control_number(msg), -EPERM,
-			     "only root and the agent's own user may do this");
-	else if (type == WIRE_IDENTITY_UPDATE && !wire_identity_update_decode(msg, &change))
-		update(x, client, &change);
-	else if (type == WIRE_IDENTITY_SIGN && !wire_identity_sign_decode(msg, &order))
-		sign(x, client, &order);
-	else
-		control_undecoded(client, msg);
+	dispatch_request(dispatch_find(&table, type) ? &x->dispatcher : x->others, client, type,
+			 msg, fd);
 }
 
 int identity_start(struct identity *x, struct agent *agent, const struct xosd_config *config,
@@ -147,6 +143,8 @@ int identity_start(struct identity *x, struct agent *agent, const struct xosd_co
 {
 	x->agent = agent;
 	x->config = config;
+	x->others = &requests->dispatcher;
+	dispatcher_init(&x->dispatcher, &table, agent->env, NULL, x);
 	if (!config->agent.insecure) {
 		issuers_start(&x->issuers, agent, requests->roster, !config->client);
 		mirror_start(&x->mirror, agent);

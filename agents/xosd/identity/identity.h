@@ -13,6 +13,8 @@ struct identity {
 	struct agent *agent;
 	const struct xosd_config *config;
 	struct access access;
+	struct dispatcher dispatcher;
+	struct dispatcher *others;
 	struct issuers issuers;
 	struct mirror mirror;
 };

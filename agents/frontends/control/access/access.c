@@ -4,8 +4,6 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include <common/wire/generated/reconfigure.h>
-
 #include "permit.h"
 
 /* What permit_check() may add to a message, and to each step of a transaction. */
@@ -81,7 +79,8 @@ static void check(struct access *a, struct control_client *client, uint16_t type
 		control_done(client, control_number(msg), err, "%s",
 			     err == -EACCES ? error : strerror(-err));
 	else
-		requests_handle(a->requests, client, type, buf_bytes(&out), -1);
+		dispatch_admit(&a->requests->dispatcher, client,
+			       dispatch_find(&requests_table, type), buf_bytes(&out));
 	free(out.data);
 	free(p.m);
 }
@@ -113,20 +112,10 @@ static void wait_for_rules(struct access *a, struct control_client *client, uint
 	control_hold(client, &w->hold);
 }
 
-/* What the console shows to every user, also while the rules cannot be read. */
-static bool is_status(uint16_t type)
+void access_request(void *requests, struct control_client *client, uint16_t type, struct bytes msg)
 {
-	return type == WIRE_CTL_STATUS || type == WIRE_CTL_RING_SHOW || type == WIRE_CTL_COUNTERS ||
-	       type == WIRE_CTL_ATTR_SHOW || type == WIRE_RECONFIGURE_QUERY;
-}
+	struct access *a = ((struct requests *)requests)->access;
 
-void access_request(struct access *a, struct control_client *client, uint16_t type,
-		    struct bytes msg)
-{
-	if (!control_client_mapped(client) || is_status(type)) {
-		requests_handle(a->requests, client, type, msg, -1);
-		return;
-	}
 	switch (acl_state(a->acl)) {
 	case ACL_READY:
 		check(a, client, type, msg);
@@ -150,7 +139,7 @@ static void rules_read(void *ctx)
 
 		/* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): waiting_free() unlinks the entry */
 		control_release(w->client, &w->hold);
-		access_request(a, w->client, w->type, bytes_of(w->msg, w->len));
+		access_request(a->requests, w->client, w->type, bytes_of(w->msg, w->len));
 		waiting_free(w);
 	}
 	if (a->ready)

@@ -35,8 +35,7 @@ int access_init(struct access *a, struct requests *requests, struct users *users
 /* After the control socket was closed. Harmless for a zeroed @a. */
 void access_exit(struct access *a);
 
-/* Pass a request to requests_handle(), if its client may send it. */
-void access_request(struct access *a, struct control_client *client, uint16_t type,
-		    struct bytes msg);
+/* See &dispatch_table.check_user. */
+void access_request(void *requests, struct control_client *client, uint16_t type, struct bytes msg);
 
 #endif

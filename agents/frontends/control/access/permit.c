@@ -7,7 +7,6 @@
 #include <stdio.h>
 
 #include <common/wire/generated/dctl.h>
-#include <common/wire/generated/sctl.h>
 #include <frontends/control/requests.h>
 #include <frontends/redis/keyspace/keyspace.h>
 
@@ -107,27 +106,27 @@ static int own_id(struct permit *r, struct bytes *id)
 	return 0;
 }
 
-static int permit_all(struct permit *r)
+int permit_all(struct permit *r)
 {
 	return 0;
 }
 
-static int permit_key_get(struct permit *r)
+int permit_key_get(struct permit *r)
 {
 	return need_key(r, ACL_READ, ((const struct wire_ctl_key_get *)r->m)->key);
 }
 
-static int permit_key_put(struct permit *r)
+int permit_key_put(struct permit *r)
 {
 	return need_add(r, ((const struct wire_ctl_key_put *)r->m)->key);
 }
 
-static int permit_key_del(struct permit *r)
+int permit_key_del(struct permit *r)
 {
 	return need_key(r, ACL_WRITE, ((const struct wire_ctl_key_del *)r->m)->key);
 }
 
-static int permit_key_range(struct permit *r)
+int permit_key_range(struct permit *r)
 {
 	struct wire_ctl_key_range *m = r->m;
 
@@ -162,7 +161,7 @@ static int permit_step(struct permit *r, struct wire_ctl_txn_step *s)
 	}
 }
 
-static int permit_txn(struct permit *r)
+int permit_txn(struct permit *r)
 {
 	struct wire_ctl_txn *m = r->m;
 
@@ -176,7 +175,7 @@ static int permit_txn(struct permit *r)
 	return m->id.len ? own_id(r, &m->id) : 0;
 }
 
-static int permit_txn_outcome(struct permit *r)
+int permit_txn_outcome(struct permit *r)
 {
 	return own_id(r, &((struct wire_ctl_txn_outcome *)r->m)->id);
 }
@@ -189,7 +188,7 @@ static bool changes_claims(struct bytes text, struct query *q)
 	return !query_parse(text, q, &why) && query_changes_claims(q);
 }
 
-static int permit_select(struct permit *r)
+int permit_select(struct permit *r)
 {
 	const struct wire_ctl_select *m = r->m;
 	struct query q;
@@ -198,7 +197,7 @@ static int permit_select(struct permit *r)
 }
 
 /* The directory has its own readers and writers; it is told who the user is. */
-static int permit_directory(struct permit *r)
+int permit_directory(struct permit *r)
 {
 	const struct wire_set *set = r->type->set;
 	uint8_t *m = r->m;
@@ -215,7 +214,7 @@ static int permit_directory(struct permit *r)
 	return 0;
 }
 
-static int permit_select_from(struct permit *r)
+int permit_select_from(struct permit *r)
 {
 	const struct wire_dctl_select *m = r->m;
 	uint8_t text[WHERE_TEXT_MAX];
@@ -234,97 +233,42 @@ bool permit_only_looks(const struct wire_msg *type, const void *m)
 	       !changes_claims(((const struct wire_ctl_select *)m)->query, &q);
 }
 
-static int permit_claim_renew(struct permit *r)
+int permit_job(struct permit *r)
 {
-	return need_job(r, ((const struct wire_sctl_claim_renew *)r->m)->job);
+	return need_job(r, r->name);
 }
 
-static int permit_claim_release(struct permit *r)
-{
-	return need_job(r, ((const struct wire_sctl_claim_release *)r->m)->job);
-}
-
-static int permit_topic_list(struct permit *r)
+int permit_topic_list(struct permit *r)
 {
 	const struct wire_ctl_topic_list *m = r->m;
 
 	return need(r, ACL_PUBLISH, m->topic) ? need(r, ACL_SUBSCRIBE, m->topic) : 0;
 }
 
-static int permit_topic_publish(struct permit *r)
+int permit_topic_publish(struct permit *r)
 {
 	return need(r, ACL_PUBLISH, ((const struct wire_ctl_topic_publish *)r->m)->topic);
 }
 
-static int permit_topic_read(struct permit *r)
+int permit_subscribe(struct permit *r)
 {
-	return need(r, ACL_SUBSCRIBE, ((const struct wire_ctl_topic_read *)r->m)->topic);
+	return need(r, ACL_SUBSCRIBE, r->name);
 }
 
-static int permit_topic_delete(struct permit *r)
+int permit_topic_delete(struct permit *r)
 {
 	const struct wire_ctl_topic_delete *m = r->m;
 
 	return need(r, ACL_PUBLISH, m->topic) ? -EACCES : need(r, ACL_SUBSCRIBE, m->topic);
 }
 
-static int permit_group_fetch(struct permit *r)
-{
-	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_fetch *)r->m)->topic);
-}
-
-static int permit_group_ack(struct permit *r)
-{
-	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_ack *)r->m)->topic);
-}
-
-static int permit_group_list(struct permit *r)
-{
-	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_list *)r->m)->topic);
-}
-
-static int permit_group_delete(struct permit *r)
-{
-	return need(r, ACL_SUBSCRIBE, ((const struct wire_sctl_group_delete *)r->m)->topic);
-}
-
-static const struct {
-	const struct wire_msg *type;
-	int (*check)(struct permit *r);
-} checks[] = {
-	{ &wire_ctl_key_get_msg, permit_key_get },
-	{ &wire_ctl_key_put_msg, permit_key_put },
-	{ &wire_ctl_key_del_msg, permit_key_del },
-	{ &wire_ctl_key_range_msg, permit_key_range },
-	{ &wire_ctl_txn_msg, permit_txn },
-	{ &wire_ctl_txn_outcome_msg, permit_txn_outcome },
-	{ &wire_ctl_select_msg, permit_select },
-	{ &wire_dctl_select_msg, permit_select_from },
-	{ &wire_sctl_claim_list_msg, permit_all },
-	{ &wire_sctl_claim_renew_msg, permit_claim_renew },
-	{ &wire_sctl_claim_release_msg, permit_claim_release },
-	{ &wire_dctl_provide_msg, permit_directory },
-	{ &wire_dctl_withdraw_msg, permit_directory },
-	{ &wire_dctl_update_msg, permit_directory },
-	{ &wire_dctl_query_msg, permit_directory },
-	{ &wire_dctl_watch_msg, permit_directory },
-	{ &wire_dctl_unwatch_msg, permit_all },
-	{ &wire_dctl_spaces_show_msg, permit_all },
-	{ &wire_ctl_topic_list_msg, permit_topic_list },
-	{ &wire_ctl_topic_publish_msg, permit_topic_publish },
-	{ &wire_ctl_topic_read_msg, permit_topic_read },
-	{ &wire_ctl_topic_delete_msg, permit_topic_delete },
-	{ &wire_sctl_group_fetch_msg, permit_group_fetch },
-	{ &wire_sctl_group_ack_msg, permit_group_ack },
-	{ &wire_sctl_group_list_msg, permit_group_list },
-	{ &wire_sctl_group_delete_msg, permit_group_delete },
-};
-
 int permit_check(struct permit *r)
 {
-	for (size_t i = 0; i < sizeof(checks) / sizeof(*checks); i++) {
-		if (checks[i].type == r->type)
-			return checks[i].check(r);
-	}
-	return deny(r, "only administrators may do this");
+	const struct dispatch_row *row = dispatch_find(&requests_table, r->type->type);
+	struct dispatch_target t = { 0 };
+
+	if (row && row->permission == ALLOW_USERS)
+		t = row->target(r->m);
+	r->name = t.name;
+	return t.check ? t.check(r) : deny(r, "only administrators may do this");
 }

@@ -292,7 +292,8 @@ static void send_request(struct call *c)
 		api_request_free(&c->request);
 	page_charge(c->page, b.len);
 	if (!err)
-		requests_handle(c->api->config.requests, c->client, type->type, buf_bytes(&b), -1);
+		dispatch_request(&c->api->config.requests->dispatcher, c->client, type->type,
+				 buf_bytes(&b), -1);
 	free(b.data);
 	if (err == -EINVAL)
 		api_fail(&c->request, err, "a name or query contains a zero byte");
