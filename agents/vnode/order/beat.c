@@ -130,7 +130,7 @@ static bool beat_take(struct order *o, const struct env_peer *from, const struct
 			o->stats.strange++;
 			continue;
 		}
-		if (!rollback_admit(g, from, &b.head))
+		if (!rollback_admit(g, from, &b.head) || elect_rival(g, &b.head))
 			continue;
 		v[n] = (struct wire_order_beat_reply){ 0 };
 		beat_one(g, from, &b, &v[n]);

@@ -389,11 +389,28 @@ static int replay_record(void *ctx, uint64_t seq, struct bytes record)
 	return err;
 }
 
+/* Entries that a later record has replaced are never decoded, and must not prevent the start. */
+static bool memberships_valid(const struct order_group *g)
+{
+	struct order_members members;
+
+	for (uint64_t i = g->snap.index + 1; i <= g->log.last; i++) {
+		const struct oentry *e = olog_at(&g->log, i);
+
+		if (e->kind == WIRE_ORDER_KIND_MEMBERS &&
+		    members_decode(olog_data(&g->log, e), &members))
+			return false;
+	}
+	return true;
+}
+
 static int replayed(struct order_group *g)
 {
 	if (!g->disk.base_seq || g->log.first > g->snap.index + 1 ||
 	    g->log.prev_term == TERM_UNKNOWN)
 		return -EBADMSG;
+	if (!memberships_valid(g))
+		return -EPROTO;
 	g->disk.written = g->log.last;
 	g->disk.stable = g->log.last;
 	g->commit = g->snap.index;

@@ -332,12 +332,20 @@ void elect_recv_vote_answer(struct order_group *g, const struct wire_order_vote_
 	count_votes(g);
 }
 
+bool elect_rival(struct order_group *g, const struct wire_order_head *h)
+{
+	bool rival = g->role == ORDER_LEADER && h->term == g->term;
+
+	g->o->stats.second_leader += rival;
+	return rival;
+}
+
 bool elect_hear_leader(struct order_group *g, const struct env_peer *from,
 		       const struct wire_order_head *h)
 {
 	if (h->term < g->term)
 		return false;
-	/* One leader a term. */
+	/* The caller has checked elect_rival(). */
 	xassert(h->term > g->term || g->role != ORDER_LEADER);
 	g->elect.leader_id = from->id;
 	g->elect.leader_addr = from->addr;

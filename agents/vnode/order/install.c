@@ -222,6 +222,8 @@ void install_recv(struct order_group *g, const struct env_peer *from,
 {
 	struct omake *k = &g->get;
 
+	if (elect_rival(g, &m->head))
+		return;
 	if (!elect_hear_leader(g, from, &m->head)) {
 		struct wire_order_install_answer a = { .head = order_head(g, m->head.from) };
 

@@ -235,20 +235,22 @@ struct order_config {
 	uint32_t snapshots_max;
 };
 
-#define ORDER_COUNTERS(X)                                                                      \
-	X(proposed, "order_proposed", "Log entries accepted from clients.");                   \
-	X(duplicates, "order_duplicates", "Requests that were already in the log.");           \
-	X(evicted, "order_evicted", "Sessions evicted.");                                      \
-	X(reads, "order_reads", "Linearisable reads served.");                                 \
-	X(refused, "order_refused", "Proposals and reads refused because of a limit.");        \
-	X(log_full, "order_log_full", "Entries refused because the log in memory was full.");  \
-	X(campaigns, "order_campaigns", "Elections started.");                                 \
-	X(won, "order_won", "Elections won.");                                                 \
-	X(snapshots, "order_snapshots", "Snapshots taken.");                                   \
-	X(installed, "order_installed", "Snapshots received from a leader and installed.");    \
-	X(clock_overruled, "order_clock_overruled",                                            \
-	  "Log entries whose timestamp differs from the leader's clock by more than 500 ms."); \
-	X(fenced, "order_fenced",                                                              \
+#define ORDER_COUNTERS(X)                                                                          \
+	X(proposed, "order_proposed", "Log entries accepted from clients.");                       \
+	X(duplicates, "order_duplicates", "Requests that were already in the log.");               \
+	X(evicted, "order_evicted", "Sessions evicted.");                                          \
+	X(reads, "order_reads", "Linearisable reads served.");                                     \
+	X(refused, "order_refused", "Proposals and reads refused because of a limit.");            \
+	X(log_full, "order_log_full", "Entries refused because the log in memory was full.");      \
+	X(campaigns, "order_campaigns", "Elections started.");                                     \
+	X(won, "order_won", "Elections won.");                                                     \
+	X(snapshots, "order_snapshots", "Snapshots taken.");                                       \
+	X(installed, "order_installed", "Snapshots received from a leader and installed.");        \
+	X(clock_overruled, "order_clock_overruled",                                                \
+	  "Log entries whose timestamp differs from the leader's clock by more than 500 ms.");     \
+	X(second_leader, "order_second_leader",                                                    \
+	  "Messages dropped because their sender claimed to lead the same term as this replica."); \
+	X(fenced, "order_fenced",                                                                  \
 	  "Replicas that were excluded from elections and commits because of a rollback.")
 
 /**

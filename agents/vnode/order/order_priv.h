@@ -223,6 +223,11 @@ void elect_recv_vote_answer(struct order_group *g, const struct wire_order_vote_
 void elect_recv_lead(struct order_group *g, const struct wire_order_lead *m);
 void elect_transfer(struct order_group *g);
 void elect_notify(struct order_group *g);
+/*
+ * Does the sender claim to lead the term that this member leads? The message is then counted, and
+ * must get no response: one of the same term would count towards the sender's quorum.
+ */
+bool elect_rival(struct order_group *g, const struct wire_order_head *h);
 /* A message of a leader of @term: follow it. False: it is a former one. */
 bool elect_hear_leader(struct order_group *g, const struct env_peer *from,
 		       const struct wire_order_head *h);

@@ -290,6 +290,8 @@ void replicate_recv_append(struct order_group *g, const struct env_peer *from,
 	uint64_t index, last = g->log.last;
 	size_t pos = 0;
 
+	if (elect_rival(g, &m->head))
+		return;
 	if (!elect_hear_leader(g, from, &m->head)) {
 		struct wire_order_append_answer a = { .head = order_head(g, m->head.from) };
 

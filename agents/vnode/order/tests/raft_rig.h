@@ -61,6 +61,7 @@ static struct rig {
 	/* Wall clocks minus @now_ns, by tag. Another member with 0 sends none, as 0.2.0 does. */
 	uint64_t wall_ns[ORDER_MEMBERS_MAX + 1];
 	/* What the member has sent. */
+	uint32_t responses_to_leader;
 	uint32_t votes_granted;
 	uint32_t pre_votes_requested;
 	uint64_t acknowledged;
@@ -117,8 +118,13 @@ static int rig_send(struct env *env, const struct xos_addr *to, enum env_channel
 	struct wire_order_beat beat;
 	struct wire_order_check check;
 	struct wire_order_lead lead;
+	struct wire_header h;
 	size_t pos = 0;
 
+	assert_int_equal(wire_header_decode(msg, &h), 0);
+	rig.responses_to_leader += h.type == WIRE_ORDER_BEAT_ANSWER ||
+				   h.type == WIRE_ORDER_APPEND_ANSWER ||
+				   h.type == WIRE_ORDER_INSTALL_ANSWER;
 	if (!wire_order_vote_answer_decode(msg, &vote))
 		rig.votes_granted += vote.granted;
 	else if (!wire_order_vote_decode(msg, &request))
@@ -208,7 +214,7 @@ static inline struct order_members voters(uint8_t first, uint8_t last)
 	return m;
 }
 
-static inline void boot(void)
+static inline int try_boot(void)
 {
 	size_t size = order_arena_size(&config);
 	struct xos_id id = member(SELF).id;
@@ -222,7 +228,12 @@ static inline void boot(void)
 	memset(rig.applied, 0, sizeof(rig.applied));
 	rig.order = order_init(&arena, &rig.env, store_mem_log(rig.log), store_mem_store(rig.store),
 			       &id, &config);
-	assert_int_equal(order_start(rig.order), 0);
+	return order_start(rig.order);
+}
+
+static inline void boot(void)
+{
+	assert_int_equal(try_boot(), 0);
 }
 
 static inline int setup(void **state)

@@ -2,6 +2,8 @@
 /* Directed scenarios for the rules of Raft (Documentation/design/order.rst). */
 #include "raft_rig.h"
 
+#include <errno.h>
+
 /* --- elections ------------------------------------------------------------------- */
 
 static void test_vote_waits_for_sync(void **state)
@@ -344,6 +346,51 @@ static void test_full_log_keeps_reserve(void **state)
 	assert_true(c.succeeded);
 }
 
+/* --- invalid input --------------------------------------------------------------- */
+
+static void test_second_leader_is_dropped(void **state)
+{
+	start_leading(3);
+	heartbeat(1, 1);
+	append(1, 1, 1, "a");
+	send_chunk(1, 0);
+	assert_int_equal(order_stats(rig.order)->second_leader, 3);
+	assert_int_equal(rig.responses_to_leader, 0);
+	assert_int_equal(info().role, ORDER_LEADER);
+	assert_int_equal(info().last, 1);
+	heartbeat(2, 1);
+	assert_int_equal(info().role, ORDER_FOLLOWER);
+	assert_int_equal(rig.responses_to_leader, 1);
+}
+
+static void store_invalid_membership(void)
+{
+	struct oentry e = { .kind = WIRE_ORDER_KIND_MEMBERS, .term = 1 };
+
+	start(3);
+	append(1, 0, 0, "a");
+	olog_push(&rig.g->log, &e, bytes_str("invalid"));
+	rig.g->members_index = 2;
+	order_touch(rig.g);
+	pass(SOON_MS);
+	assert_int_equal(rig.g->disk.stable, 2);
+}
+
+static void test_invalid_membership_fails_replay(void **state)
+{
+	store_invalid_membership();
+	store_mem_log_crash(rig.log, 0, 0);
+	assert_int_equal(try_boot(), -EPROTO);
+}
+
+static void test_replaced_membership_is_not_validated(void **state)
+{
+	store_invalid_membership();
+	append(2, 1, 1, "b");
+	restart();
+	assert_int_equal(info().last, 2);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -370,6 +417,9 @@ int main(void)
 		SCENARIO(test_request_key_survives_snapshot),
 		SCENARIO(test_eviction_follows_log),
 		SCENARIO(test_full_log_keeps_reserve),
+		SCENARIO(test_second_leader_is_dropped),
+		SCENARIO(test_invalid_membership_fails_replay),
+		SCENARIO(test_replaced_membership_is_not_validated),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -371,6 +371,7 @@ void host_leave(struct host *h)
 	h->busy = false;
 	/* No disk is rolled back here, so a fence is a false alarm or a lost committed entry. */
 	xassert(!order_stats(h->order)->fenced);
+	xassert(!order_stats(h->order)->second_leader);
 	if (++h->events % HOST_CHECK_EVENTS == 0)
 		order_check(h->order);
 	if (h->doomed || order_failed(h->order)) {
