@@ -158,7 +158,7 @@ $(CONSOLE_INC): $(BUILD)/gen/%.inc: agents/frontends/http/console/%
 $(O)/agents/frontends/http/console/assets.o: $(CONSOLE_INC)
 
 # Kernel sources compiled in userspace see the shim headers first.
-CFLAGS_tools_testing_unit := -Itools/testing/unit/shim -I.
+CFLAGS_tools_testing_unit := -Itools/testing/unit/shim -I. -iquote tools/xosctl
 CFLAGS_tools_testing_sim  := -Itools/testing/sim
 CFLAGS_tools_testing_cost := -Itools/testing/sim
 CFLAGS_tools_testing_scale_ring := -Itools/testing/sim

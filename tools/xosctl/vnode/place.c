@@ -108,15 +108,17 @@ static int placed_item(void *ctx, uint16_t type, struct bytes msg)
 static int await_placement(struct client *c, struct bytes name, uint64_t version)
 {
 	time_t until = time(NULL) + c->timeout_ms / 1000;
-	uint32_t problem_ms = 0;
+	uint32_t error_ms = 0, problem_ms = 0;
 	struct vnode_info info;
 
 	do {
 		int err = vnode_describe_call(c, name, vnode_info_item, &info);
 
 		/* The leader may be leaving the group at this moment. */
-		problem_ms = err || info.m.problem.len ? problem_ms + POLL_MS : 0;
-		if (err && (!*c->text || problem_ms > ELECTION_MS || time(NULL) >= until))
+		error_ms = err ? error_ms + POLL_MS : 0;
+		if (!err)
+			problem_ms = info.m.problem.len ? problem_ms + POLL_MS : 0;
+		if (err && (!*c->text || error_ms > ELECTION_MS || time(NULL) >= until))
 			return agent_verdict(c, err);
 		if (info.m.settled >= version)
 			return EXIT_OK;
