@@ -42,7 +42,7 @@ static struct call *call_new(struct vnoded *d, const struct call_request *q, siz
 {
 	size_t args = q->args.len + missing, large = args > WIRE_VH_ARGS_MAX ? args : 0;
 	size_t len = args + q->operation.len + q->http.len + q->name.len;
-	bool fits = d->call_count < VNODED_CALLS_MAX &&
+	bool fits = d->by_ticket.n < VNODED_CALLS_MAX &&
 		    d->call_bytes + large <= VNODED_CALL_BYTES_MAX;
 	struct call *c = fits ? calloc(1, sizeof(*c) + len) : NULL;
 	uint8_t *at;
@@ -69,7 +69,6 @@ static struct call *call_new(struct vnoded *d, const struct call_request *q, siz
 	c->first = q->session & ORDER_KEY ? applied(c) : 0;
 	cds_list_add_tail(&c->node, &d->calls);
 	index_add(&d->by_ticket, &c->by_ticket, ticket_hash(c->ticket));
-	d->call_count++;
 	return c;
 }
 
@@ -84,7 +83,7 @@ void call_free(struct call *c)
 	index_del(&c->d->by_ticket, &c->by_ticket);
 	if (c->of_peer)
 		index_del(&c->d->by_peer_ticket, &c->by_peer_ticket);
-	if (!--c->d->call_count) {
+	if (!c->d->by_ticket.n) {
 		index_clear(&c->d->by_ticket);
 		index_clear(&c->d->by_peer_ticket);
 	}

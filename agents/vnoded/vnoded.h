@@ -214,7 +214,6 @@ struct vnoded {
 	struct cds_list_head calls;
 	struct index by_ticket;
 	struct index by_peer_ticket;
-	uint32_t call_count;
 	size_t call_bytes;
 	uint32_t groups_max;
 	struct histogram call_latency;

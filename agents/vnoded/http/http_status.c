@@ -45,7 +45,7 @@ static void put_metrics(FILE *f, const void *ctx)
 		replicas++;
 	metrics_gauge(f, "vnode_replicas", NULL, "Replicas of virtual nodes on this machine.",
 		      replicas);
-	metrics_gauge(f, "vnode_calls", NULL, "Calls of virtual nodes in flight.", d->call_count);
+	metrics_gauge(f, "vnode_calls", NULL, "Calls of virtual nodes in flight.", d->by_ticket.n);
 	metrics_histogram(f, "vnode_call_duration_seconds",
 			  "Duration of the calls that clients make through this vnoded.",
 			  &d->call_latency);

@@ -325,7 +325,7 @@ static void test_sent_again(void **state)
 	from_peer(5);
 	check(5);
 	assert_int_equal(w.proposals, 1);
-	assert_int_equal(w.d.call_count, 1);
+	assert_int_equal(w.d.by_ticket.n, 1);
 	assert_int_equal(w.answers, 0);
 	from_peer(6);
 	assert_int_equal(w.proposals, 2);
@@ -480,6 +480,18 @@ static void test_change_of_leader(void **state)
 	assert_int_equal(w.result, WIRE_VN_RESULT_OK);
 }
 
+static void test_calls_max(void **state)
+{
+	role(true, 1);
+	for (uint32_t round = 1; round <= 2; round++) {
+		for (uint32_t i = 0; i <= VNODED_CALLS_MAX; i++)
+			ask(0);
+		assert_int_equal(w.d.calls_full, round);
+		calls_end(&w.d, 0);
+		assert_null(w.d.by_ticket.bucket);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -491,6 +503,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_lost, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_change, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_change_of_leader, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_calls_max, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
