@@ -39,9 +39,8 @@
  * @start_draws: one of them drew fixed random bytes meanwhile
  * @report: the client expects a vctl-created
  * @wait_until_ns: the client waits for the service until then; 0: it does not
- * @fail_at_ns: all members must have their replica by then
  * @claim: of the name
- * @timer: repeats requests, and gives up
+ * @retry: repeats the requests of the current step
  */
 struct create {
 	struct cds_list_head node;
@@ -58,9 +57,8 @@ struct create {
 	bool start_draws;
 	bool report;
 	uint64_t wait_until_ns;
-	uint64_t fail_at_ns;
 	struct name_claim claim;
-	struct env_timer timer;
+	struct retry retry;
 };
 
 static uint8_t room[65536];
@@ -88,7 +86,7 @@ static void say(struct vnoded *d, const struct xos_addr *to, struct bytes msg)
 
 static void create_free(struct create *c)
 {
-	env_timer_cancel(env_uv_env(c->d->agent.env), &c->timer);
+	retry_stop(&c->retry);
 	name_claim_end(&c->claim, false);
 	control_client_put(c->client);
 	cds_list_del(&c->node);
@@ -253,7 +251,6 @@ void create_probed(struct vnoded *d, const struct env_peer *from, const struct w
 static void await_service(void *ctx)
 {
 	struct create *c = ctx;
-	struct env *env = env_uv_env(c->d->agent.env);
 	const struct replica *r = replica_by_id(c->d, c->group);
 	int self = member_at(c, &env_uv_self(c->d->agent.env)->addr);
 	const char *failure = "";
@@ -262,7 +259,7 @@ static void await_service(void *ctx)
 	c->start_draws |= r && vnode_start_draws(r->core);
 	if (self >= 0 && !member_started(c, (uint32_t)self, started, bytes_str(failure)))
 		return;
-	if (env_now(env) >= c->wait_until_ns) {
+	if (vnoded_now(c->d) >= c->wait_until_ns) {
 		create_done(c, -EINPROGRESS, "the service is still starting");
 		return;
 	}
@@ -270,7 +267,6 @@ static void await_service(void *ctx)
 		if ((int)i != self && !(c->started & 1U << i))
 			SAY(c->d, &c->members.v[i].addr, vn_probe, .group = c->group);
 	}
-	env_timer_set(env, &c->timer, PROBE_NS);
 }
 
 static void take_founded(struct vnoded *d, const struct env_peer *from,
@@ -296,8 +292,7 @@ static void take_founded(struct vnoded *d, const struct env_peer *from,
 		create_done(c, 0, NULL);
 		return;
 	}
-	c->timer.fire = await_service;
-	env_timer_set(env_uv_env(d->agent.env), &c->timer, PROBE_NS);
+	retry_start(&c->retry, d, PROBE_NS, await_service, c);
 }
 
 /* Each request draws a new tag; the requester uses the first offer that it receives. */
@@ -366,16 +361,14 @@ static void ask_all(struct create *c, struct bytes name)
 static void resend(void *ctx)
 {
 	struct create *c = ctx;
-	struct env *env = env_uv_env(c->d->agent.env);
 	bool founding = c->offered == all_of(c);
 	uint32_t first = (uint32_t)__builtin_ctz(~(founding ? c->founded : c->offered));
 
-	if (env_now(env) >= c->fail_at_ns) {
+	if (retry_expired(&c->retry, NULL, 0, CREATE_NS)) {
 		create_fail(c, -ETIMEDOUT, &c->members.v[first].addr,
 			    "does not respond; check that its vnoded is running and reachable");
 		return;
 	}
-	env_timer_set(env, &c->timer, RESEND_NS);
 	if (founding)
 		found_all(c);
 	else
@@ -399,8 +392,6 @@ static struct create *create_new(struct vnoded *d, struct control_client *client
 		c->wait_until_ns = env_now(env_uv_env(d->agent.env)) + m->wait_ms * ENV_MS;
 	c->group = env_random(env_uv_env(d->agent.env)) | 1;
 	vnode_about_read(&m->about, &c->about);
-	c->timer.fire = resend;
-	c->timer.ctx = c;
 	cds_list_add_tail(&c->node, &d->creates);
 	d->create_count++;
 	while (wire_addr_list_next(&m->members, &pos, &addr) && c->members.n < ORDER_VOTERS_MAX)
@@ -419,8 +410,7 @@ static void claimed(void *ctx, int err, const char *why)
 		create_free(c);
 		return;
 	}
-	c->fail_at_ns = vnoded_now(c->d) + CREATE_NS;
-	resend(c);
+	retry_start(&c->retry, c->d, RESEND_NS, resend, c);
 }
 
 static void claim_name(struct create *c, const struct listing *placement)

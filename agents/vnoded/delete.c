@@ -29,8 +29,7 @@
  * @seq: number of its request
  * @tag: identity of @r
  * @others: members that have a replica still
- * @until_ns: they are not waited for any longer
- * @timer: asks them
+ * @retry: asks them
  */
 struct removal {
 	struct replica *r;
@@ -38,18 +37,12 @@ struct removal {
 	uint32_t seq;
 	uint64_t tag;
 	struct order_members others;
-	uint64_t until_ns;
-	struct env_timer timer;
+	struct retry retry;
 };
-
-static struct env *env_of(const struct vnoded *d)
-{
-	return env_uv_env(d->agent.env);
-}
 
 static void removal_free(struct removal *x)
 {
-	env_timer_cancel(env_of(x->r->d), &x->timer);
+	retry_stop(&x->retry);
 	control_client_put(x->client);
 	x->r->removal = NULL;
 	free(x);
@@ -85,19 +78,14 @@ static void removal_end(struct removal *x)
 static void ask(void *ctx)
 {
 	struct removal *x = ctx;
-	struct vnoded *d = x->r->d;
-	struct wire_vn_delete m = { .group = x->r->id, .tag = x->tag };
-	uint8_t room[64];
-	struct buf b = buf_of(room, sizeof(room));
 
-	if (!x->others.n || env_now(env_of(d)) >= x->until_ns) {
+	if (!x->others.n || retry_expired(&x->retry, NULL, 0, SILENCE_NS)) {
 		removal_end(x);
 		return;
 	}
-	xassert(!wire_vn_delete_encode(&m, &b));
 	for (uint32_t i = 0; i < x->others.n; i++)
-		env_send(env_of(d), &x->others.v[i].addr, ENV_STREAM, buf_bytes(&b));
-	env_timer_set(env_of(d), &x->timer, ASK_NS);
+		VNODED_SEND(x->r->d, &x->others.v[i].addr, vn_delete, .group = x->r->id,
+			    .tag = x->tag);
 }
 
 void delete_from_client(struct replica *r, struct control_client *client, uint32_t seq)
@@ -120,11 +108,8 @@ void delete_from_client(struct replica *r, struct control_client *client, uint32
 		if (info.members.v[i].tag != info.tag)
 			x->others.v[x->others.n++] = info.members.v[i];
 	}
-	x->until_ns = env_now(env_of(r->d)) + SILENCE_NS;
-	x->timer.fire = ask;
-	x->timer.ctx = x;
 	r->removal = x;
-	ask(x);
+	retry_start(&x->retry, r->d, ASK_NS, ask, x);
 }
 
 /* --- what others say --------------------------------------------------------------------- */
@@ -154,13 +139,8 @@ static int delete_here(struct vnoded *d, const struct wire_vn_delete *m)
 static void take_delete(struct vnoded *d, const struct env_peer *from,
 			const struct wire_vn_delete *m)
 {
-	struct wire_vn_deleted answer = { .group = m->group };
-	uint8_t room[64];
-	struct buf b = buf_of(room, sizeof(room));
-
-	answer.error = (uint32_t)-delete_here(d, m);
-	xassert(!wire_vn_deleted_encode(&answer, &b));
-	env_send(env_of(d), &from->addr, ENV_STREAM, buf_bytes(&b));
+	VNODED_SEND(d, &from->addr, vn_deleted, .group = m->group,
+		    .error = (uint32_t)-delete_here(d, m));
 }
 
 static void take_deleted(struct vnoded *d, const struct env_peer *from,

@@ -13,7 +13,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <common/base/assert.h>
 #include <common/daemon/log.h>
 #include <grid/desired/machines.h>
 #include <vnode/lifecycle/core/plan.h>
@@ -39,7 +38,7 @@
  * @left: the replica that goes, 0 while it is not known
  * @left_silent: it does not respond
  * @since_ns: when it began
- * @asked_ns: when the new node was asked last
+ * @join: requests an empty replica from the new node
  * @heard: the new node has answered
  * @moved: the replica stays, at a new address
  * @survey: of the new node
@@ -60,7 +59,7 @@ struct change {
 	struct order_member left;
 	bool left_silent;
 	uint64_t since_ns;
-	uint64_t asked_ns;
+	struct retry join;
 	bool heard;
 	bool moved;
 	struct survey survey;
@@ -84,16 +83,12 @@ static int member_at(const struct order_members *m, const struct xos_addr *addr)
 	return -1;
 }
 
-static void send_to(struct vnoded *d, const struct xos_addr *to, const struct buf *b)
-{
-	env_send(env_uv_env(d->agent.env), to, ENV_STREAM, buf_bytes(b));
-}
-
 static void change_free(struct change *c)
 {
 	env_timer_cancel(env_of(c), &c->timer);
 	if (c->ordered)
 		order_cancel(&c->op);
+	retry_stop(&c->join);
 	survey_stop(&c->survey);
 	c->r->change = NULL;
 	free(c);
@@ -143,12 +138,7 @@ static void replica_leave(struct replica *r)
 
 static void leave_send(struct vnoded *d, uint64_t group, uint64_t tag, const struct xos_addr *to)
 {
-	struct wire_vn_leave m = { .group = group, .tag = tag };
-	uint8_t room[64];
-	struct buf b = buf_of(room, sizeof(room));
-
-	xassert(!wire_vn_leave_encode(&m, &b));
-	send_to(d, to, &b);
+	VNODED_SEND(d, to, vn_leave, .group = group, .tag = tag);
 }
 
 static void leave_done(struct change *c)
@@ -178,6 +168,7 @@ static void order_it(struct change *c, const struct order_members *want)
 {
 	enum order_status s;
 
+	retry_stop(&c->join);
 	memset(&c->op, 0, sizeof(c->op));
 	c->op.done = ordered;
 	c->op.ctx = c;
@@ -215,32 +206,35 @@ static bool learner_fit(struct change *c)
 	       (p->status.started || !replica_started(c->r, &failure));
 }
 
+static void send_join(void *ctx)
+{
+	struct change *c = ctx;
+
+	VNODED_SEND(c->r->d, &c->add, vn_join, .group = c->r->id,
+		    .name = bytes_str(replica_name(c->r)));
+}
+
 /* Have the new node make an empty replica, until it answers. */
 static void ask_new(struct change *c)
 {
-	struct wire_vn_join m = { .group = c->r->id, .name = bytes_str(replica_name(c->r)) };
-	uint64_t now = env_now(env_of(c));
 	const struct survey_peer *p = c->survey.peers;
 	bool has_file = p->heard_ns && !p->status.file_error;
-	uint8_t room[256];
-	struct buf b = buf_of(room, sizeof(room));
 
 	if (p->status.file_error && p->status.file_error != EINPROGRESS) {
 		note_failure(c, p->failure);
 		change_end(c, WIRE_VN_RESULT_OK, ENOEXEC, c->failure);
 		return;
 	}
-	if (!c->heard && now - (p->heard_ns ?: c->since_ns) > SILENCE_NS) {
+	if (!c->heard && retry_expired(&c->survey.retry, &c->add, p->heard_ns, SILENCE_NS)) {
 		change_end(
 			c, WIRE_VN_RESULT_OK, ETIMEDOUT,
 			"the new node does not respond; check that its vnoded is running and reachable");
 		return;
 	}
-	if (has_file && (!c->asked_ns || now - c->asked_ns >= JOIN_NS)) {
-		c->asked_ns = now;
-		xassert(!wire_vn_join_encode(&m, &b));
-		send_to(c->r->d, &c->add, &b);
-	}
+	if (!has_file)
+		retry_stop(&c->join);
+	else if (!retry_active(&c->join))
+		retry_start(&c->join, c->r->d, JOIN_NS, send_join, c);
 	env_timer_set(env_of(c), &c->timer, STEP_NS);
 }
 
@@ -376,8 +370,6 @@ static void take_join(struct vnoded *d, const struct env_peer *from, const struc
 					 .has_revision = true,
 					 .revision = WIRE_VN_REVISION_MAX };
 	struct order_info info;
-	uint8_t room[64];
-	struct buf b = buf_of(room, sizeof(room));
 	int err = other && other != r ? -EEXIST : 0;
 
 	repair_allow(d, m->group);
@@ -394,8 +386,7 @@ static void take_join(struct vnoded *d, const struct env_peer *from, const struc
 		err = info.members.n ? -EEXIST : 0;
 	}
 	answer.error = (uint32_t)-err;
-	xassert(!wire_vn_joined_encode(&answer, &b));
-	send_to(d, &from->addr, &b);
+	vnoded_send(d, &from->addr, &wire_vn_joined_msg, &answer);
 }
 
 /*

@@ -14,10 +14,10 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include <common/base/assert.h>
 #include <common/daemon/datadir.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
+#include <vnode/lifecycle/lifecycle.h>
 #include <vnode/order/replay.h>
 #include <grid/desired/machines.h>
 
@@ -26,26 +26,10 @@
 /* A file of this name records that the administrator has deleted the replica of a group. */
 #define TOMBSTONE  "%016llx.del"
 
-static struct env *env_of(const struct vnoded *d)
-{
-	return env_uv_env(d->agent.env);
-}
-
 /* All other tags are odd, so that any leader knows which learners to promote. */
 static bool is_successor(uint64_t tag)
 {
 	return !(tag & 1);
-}
-
-static void send_to(struct vnoded *d, const struct xos_addr *to, const struct wire_msg *type,
-		    const void *m)
-{
-	uint8_t memory[WIRE_VN_INSPECT_SIZE_MAX];
-	struct buf b = buf_of(memory, sizeof(memory));
-	int err = wire_encode(type, m, &b);
-
-	xassert(!err);
-	env_send(env_of(d), to, ENV_STREAM, buf_bytes(&b));
 }
 
 /* --- reports ---------------------------------------------------------------------------- */
@@ -127,7 +111,7 @@ static void poll_members(struct replica *r, const struct order_info *info)
 						 .has_demoted = !m.roles };
 
 		if (info->heard_ns[i] >= SILENCE_NS) {
-			send_to(r->d, &m.addr, &wire_vn_inspect_msg, &query);
+			vnoded_send(r->d, &m.addr, &wire_vn_inspect_msg, &query);
 		} else if (!m.roles && is_successor(m.tag) && info->match[i]) {
 			m.roles = ORDER_VOTER;
 			r->d->repaired += change_member(r, info->members, i, m, "is repaired");
@@ -194,7 +178,7 @@ static bool has_lost_data(const struct order_info *info)
 static uint64_t create_successor(struct vnoded *d, struct replica *r,
 				 const struct wire_vn_inspect *m)
 {
-	uint64_t tag = env_random(env_of(d)) << 2 | 2;
+	uint64_t tag = env_random(vnoded_env(d)) << 2 | 2;
 	struct order_info info;
 
 	if (r) {
@@ -237,7 +221,7 @@ static void take_inspect(struct vnoded *d, const struct env_peer *from,
 		report_health(d);
 	lost.successor = m->has_demoted ? create_successor(d, r, m) : 0;
 	lost.has_successor = lost.successor != 0;
-	send_to(d, &from->addr, &wire_vn_lost_msg, &lost);
+	vnoded_send(d, &from->addr, &wire_vn_lost_msg, &lost);
 }
 
 /* The leader's queries do not reach a copy that runs at another address. */
@@ -247,7 +231,7 @@ static void announce_loss(struct replica *r, const struct order_info *info)
 
 	for (uint32_t i = 0; i < info->members.n; i++) {
 		if (info->members.v[i].tag != info->tag)
-			send_to(r->d, &info->members.v[i].addr, &wire_vn_lost_msg, &lost);
+			vnoded_send(r->d, &info->members.v[i].addr, &wire_vn_lost_msg, &lost);
 	}
 }
 
@@ -271,7 +255,6 @@ static void poll_replicas(void *ctx)
 	struct order_info info;
 	struct replica *r;
 
-	env_timer_set(env_of(d), &d->repair_timer, POLL_NS);
 	report_health(d);
 	cds_list_for_each_entry(r, &d->replicas, node) {
 		order_group_info(r->group, &info);
@@ -284,12 +267,11 @@ static void poll_replicas(void *ctx)
 
 void repairs_begin(struct vnoded *d)
 {
-	d->repair_timer = (struct env_timer){ .fire = poll_replicas, .ctx = d };
-	poll_replicas(d);
+	retry_start(&d->repair, d, POLL_NS, poll_replicas, d);
+	report_health(d);
 }
 
 void repairs_end(struct vnoded *d)
 {
-	if (d->repair_timer.fire)
-		env_timer_cancel(env_of(d), &d->repair_timer);
+	retry_stop(&d->repair);
 }

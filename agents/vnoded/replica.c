@@ -643,7 +643,7 @@ static void replica_free(struct replica *r)
 	vnode_stop(r->core);
 	env_timer_cancel(env_of(r), &r->resume);
 	env_timer_cancel(env_of(r), &r->spec);
-	env_timer_cancel(env_of(r), &r->revisions.probe);
+	retry_stop(&r->revisions.probe);
 	replied_close(&r->replied);
 	hostio_end(&r->host);
 	image_exit(&r->image);

@@ -12,11 +12,6 @@
 
 #define PROBE_NS (500 * ENV_MS)
 
-static struct env *env_of(const struct replica *r)
-{
-	return env_uv_env(r->d->agent.env);
-}
-
 /* Return: 0 if the member has not replied to the latest probe. */
 static uint32_t revision_of(const struct replica *r, const struct xos_id *id)
 {
@@ -67,32 +62,27 @@ static void propose_if_all_upgraded(struct replica *r)
 static void probe(void *ctx)
 {
 	struct replica *r = ctx;
-	struct wire_vn_probe m = { .group = r->id };
-	uint8_t room[64];
-	struct buf b = buf_of(room, sizeof(room));
 	struct order_info info;
 
 	/* A program executes no requests, and ignores the entry that starts a revision. */
 	if (r->role != ORDER_LEADER || r->program ||
-	    vnode_revision(r->core) == WIRE_VN_REVISION_MAX)
+	    vnode_revision(r->core) == WIRE_VN_REVISION_MAX) {
+		retry_stop(&r->revisions.probe);
 		return;
-	env_timer_set(env_of(r), &r->revisions.probe, PROBE_NS);
+	}
 	/* An earlier answer may be from before a rollback. */
 	r->revisions.n = 0;
-	xassert(!wire_vn_probe_encode(&m, &b));
 	order_group_info(r->group, &info);
 	for (uint32_t i = 0; outdated(r) && i < info.members.n; i++) {
 		if (!revision_of(r, &info.members.v[i].id))
-			env_send(env_of(r), &info.members.v[i].addr, ENV_STREAM, buf_bytes(&b));
+			VNODED_SEND(r->d, &info.members.v[i].addr, vn_probe, .group = r->id);
 	}
 	propose_if_all_upgraded(r);
 }
 
 void revision_lead(struct replica *r)
 {
-	r->revisions.probe.fire = probe;
-	r->revisions.probe.ctx = r;
-	env_timer_set(env_of(r), &r->revisions.probe, 0);
+	retry_start(&r->revisions.probe, r->d, PROBE_NS, probe, r);
 }
 
 bool revision_admits(const struct replica *r, uint32_t revision)

@@ -26,6 +26,7 @@
 #include "image.h"
 #include "program/program.h"
 #include "replied.h"
+#include "retry.h"
 #include "usage.h"
 
 /* Calls of clients at once; further ones are refused. */
@@ -72,7 +73,7 @@ struct http_server;
 struct revisions {
 	uint32_t founded;
 	uint32_t proposed;
-	struct env_timer probe;
+	struct retry probe;
 	struct xos_id member[ORDER_MEMBERS_MAX];
 	uint32_t revision[ORDER_MEMBERS_MAX];
 	uint32_t n;
@@ -206,7 +207,7 @@ struct vnoded {
 	struct lifecycle *lifecycle;
 	struct files *files;
 	char files_dir[AGENT_PATH_MAX];
-	struct env_timer repair_timer;
+	struct retry repair;
 	struct cds_list_head replicas;
 	struct cds_list_head nested;
 	struct cds_list_head places;

@@ -161,7 +161,7 @@ static void located(void *ctx)
 	struct command *c = ctx;
 	const struct survey_peer *best = best_replica(&c->survey);
 	/* An election may be in progress, or the copy of the registry may lag. */
-	bool patient = vnoded_now(c->d) - c->survey.since_ns < SURVEY_SILENCE_NS &&
+	bool patient = vnoded_now(c->d) - c->survey.retry.since_ns < SURVEY_SILENCE_NS &&
 		       (best || registry_in_use(c->d) || !survey_complete(&c->survey));
 	bool local = replica_by_name(c->d, c->target.name);
 	struct listing l;

@@ -65,7 +65,7 @@ static const struct xos_addr *find_rival(const struct name_claim *c)
 		if ((s->group && s->group != own) || (s->claiming && s->claiming != own))
 			return &c->survey.peers[i].addr;
 	}
-	if (place && place->group != own && place_choose(place, c->survey.since_ns))
+	if (place && place->group != own && place_choose(place, c->survey.retry.since_ns))
 		return &place->member[place->at];
 	return NULL;
 }

@@ -50,7 +50,8 @@ static const char *obstacle(const struct selection *s, const struct survey_peer 
 		return "it has reached its groups-max";
 	if (p->status.file_error != EINPROGRESS)
 		return p->status.file_error ? p->failure : NULL;
-	return vnoded_now(s->d) - s->survey.since_ns > COPY_NS ? "the file does not arrive" : NULL;
+	return vnoded_now(s->d) - s->survey.retry.since_ns > COPY_NS ? "the file does not arrive" :
+								       NULL;
 }
 
 static void poll_machines(void *ctx)

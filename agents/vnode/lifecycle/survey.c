@@ -49,29 +49,32 @@ static void describe(struct vnoded *d, const struct xos_addr *asker,
 	out->heard_ns = vnoded_now(d);
 }
 
-static void tick(void *ctx)
+static void notify(void *ctx)
 {
 	struct survey *s = ctx;
-	uint64_t now = vnoded_now(s->d);
-	bool due = !s->sent_ns || now - s->sent_ns >= RESEND_NS;
 
-	if (due)
-		s->sent_ns = now;
-	for (struct survey_peer *p = s->peers; due && p < s->peers + s->n; p++) {
+	if (s->poll)
+		s->poll(s->ctx);
+}
+
+static void query_peers(void *ctx)
+{
+	struct survey *s = ctx;
+
+	for (struct survey_peer *p = s->peers; p < s->peers + s->n; p++) {
 		if (xos_addr_eq(&p->addr, vnoded_addr(s->d)))
 			describe(s->d, NULL, &s->query, p);
 		else
 			vnoded_send(s->d, &p->addr, &wire_deploy_query_msg, &s->query);
 	}
-	env_timer_set(vnoded_env(s->d), &s->timer, s->sent_ns + RESEND_NS - now);
-	if (s->poll)
-		s->poll(s->ctx);
+	notify(s);
 }
 
 void survey_stop(struct survey *s)
 {
 	if (!s->peers)
 		return;
+	retry_stop(&s->retry);
 	env_timer_cancel(vnoded_env(s->d), &s->timer);
 	cds_list_del(&s->node);
 	free(s->peers);
@@ -88,12 +91,10 @@ void survey_start(struct vnoded *d, struct survey *s, const struct xos_addr *pee
 		s->peers[s->n].addr = peers[s->n];
 	s->d = d;
 	s->query.ticket = env_random(vnoded_env(d)) | 1;
-	s->since_ns = vnoded_now(d);
-	s->sent_ns = 0;
 	s->hints = 0;
-	s->timer = (struct env_timer){ .fire = tick, .ctx = s };
+	s->timer = (struct env_timer){ .fire = notify, .ctx = s };
 	cds_list_add(&s->node, &d->lifecycle->surveys);
-	env_timer_set(vnoded_env(d), &s->timer, 0);
+	retry_start(&s->retry, d, RESEND_NS, query_peers, s);
 }
 
 void survey_voters(struct replica *r, struct survey *s)
@@ -113,8 +114,7 @@ void survey_voters(struct replica *r, struct survey *s)
 
 bool survey_silent(const struct survey *s, const struct survey_peer *p)
 {
-	return vnoded_now(s->d) - (p->heard_ns ?: s->since_ns) >=
-	       SURVEY_SILENCE_NS + RTT_FIRST_CONTACT * detector_rtt_ns(s->d, &p->addr);
+	return retry_expired(&s->retry, &p->addr, p->heard_ns, SURVEY_SILENCE_NS);
 }
 
 bool survey_complete(const struct survey *s)

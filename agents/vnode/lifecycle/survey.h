@@ -19,16 +19,15 @@ struct survey_peer {
 /**
  * struct survey - zeroed before the first use
  * @query: set by the caller, except for the ticket; its texts are borrowed
- * @poll: called after replies and every 100 ms; may stop or restart the survey, or be NULL
+ * @poll: called after replies and each round of queries; may stop or restart the survey, or be NULL
  * @ctx: its argument
  * @peers: the latest replies; NULL while the survey is stopped
  * @n: their number
  * @hints: how many of them other peers have suggested, in a survey about a name
  * @d: private
  * @node: private
- * @since_ns: when it started
- * @sent_ns: private
- * @timer: private
+ * @retry: repeats the query
+ * @timer: defers @poll after a reply
  */
 struct survey {
 	struct wire_deploy_query query;
@@ -39,8 +38,7 @@ struct survey {
 	uint32_t hints;
 	struct vnoded *d;
 	struct cds_list_head node;
-	uint64_t since_ns;
-	uint64_t sent_ns;
+	struct retry retry;
 	struct env_timer timer;
 };
 

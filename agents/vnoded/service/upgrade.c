@@ -87,7 +87,7 @@ void upgrade_abandon(struct replica *r)
 
 static bool overdue(const struct upgrade *u)
 {
-	return vnoded_now(u->r->d) - u->survey.since_ns > STEP_NS;
+	return vnoded_now(u->r->d) - u->survey.retry.since_ns > STEP_NS;
 }
 
 /* Return: true if the upgrade has ended before the switch. */
