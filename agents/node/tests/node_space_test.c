@@ -316,6 +316,8 @@ static void test_leave_waits_for_moves(void **state)
 	}
 	assert_int_equal(node_leave(g->peer[2].node), -ENOSPC);
 	assert_int_equal(disks.refused, 0);
+	/* Balancing may continue after the last leave. */
+	pass(90 * ENV_SEC);
 	assert_stable();
 }
 
