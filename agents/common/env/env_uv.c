@@ -29,6 +29,8 @@
 #define TIMER_ROUNDS	   8
 /* After a round of this length the sockets come first: the pause of a sliced job is over by then. */
 #define ROUND_LONG_NS	   ENV_MS
+/* Under load each response cancels a timeout. One needless wake-up then costs less than the system calls. */
+#define POSTPONED_MAX	   2
 
 struct env_uv_poll {
 	uv_poll_t uv;
@@ -201,8 +203,10 @@ static void timer_ready(uv_poll_t *poll, int status, int events)
 	uint64_t ticks;
 
 	/* EAGAIN when it was set anew between the wakeup and this read. */
-	if (read(e->timer_fd, &ticks, sizeof(ticks)) == sizeof(ticks))
+	if (read(e->timer_fd, &ticks, sizeof(ticks)) == sizeof(ticks)) {
 		e->armed_ns = UINT64_MAX;
+		e->postponed = 0;
+	}
 }
 
 static void timer_arm(struct env_uv *e)
@@ -210,9 +214,13 @@ static void timer_arm(struct env_uv *e)
 	uint64_t next = timers_next(&e->timers), now, delay;
 	struct itimerspec its = { 0 };
 
-	/* Timers are often put off: to wake up once for nothing costs less than to set it each time. */
-	if (next >= e->armed_ns)
+	if (next == e->armed_ns || next == UINT64_MAX)
 		return;
+	if (next > e->armed_ns) {
+		if (e->postponed == POSTPONED_MAX)
+			return;
+		e->postponed++;
+	}
 	/* Relative, as libfaketime shifts absolute times of any clock. All zero would disarm. */
 	now = clock_ns(CLOCK_BOOTTIME);
 	delay = next > now ? next - now : 1;

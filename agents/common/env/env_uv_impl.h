@@ -48,6 +48,7 @@ struct net_peer {
  * @prepare: runs before the loop waits: fires timers, flushes streams, arms @timer_fd
  * @timer_fd: timerfd on CLOCK_BOOTTIME for the earliest timer
  * @armed_ns: what @timer_fd is set to; UINT64_MAX: nothing
+ * @postponed: how often @timer_fd was set to a later time since it last expired
  * @timers: heap
  * @random: random bytes not yet used
  * @random_left: how many
@@ -95,6 +96,7 @@ struct env_uv {
 	uv_prepare_t prepare;
 	int timer_fd;
 	uint64_t armed_ns;
+	uint32_t postponed;
 	struct timers timers;
 	uint8_t random[ENV_UV_RANDOM_BUF];
 	uint32_t random_left;
