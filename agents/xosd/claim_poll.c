@@ -33,7 +33,7 @@ static void poll_next(void *ctx)
 
 	if (!job.len) {
 		p->pos = 0;
-		env_timer_set(p->env, &p->timer, PASS_NS);
+		env_timer_set_aligned(p->env, &p->timer, PASS_NS);
 		return;
 	}
 	p->op = (struct dht_op){

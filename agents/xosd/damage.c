@@ -117,7 +117,7 @@ static void look(void *ctx)
 	struct ring_view view;
 	char path[AGENT_PATH_MAX];
 
-	env_timer_set(env_uv_env(d->agent->env), &d->timer, LOOK_NS);
+	env_timer_set_aligned(env_uv_env(d->agent->env), &d->timer, LOOK_NS);
 	node_view(d->node, &view);
 	if (!d->replicated && view.complete && view.replicas >= 3)
 		d->replicated = recover_mark(d->agent, RECOVER_REPLICATED);

@@ -278,7 +278,7 @@ static void read_attributes(void *ctx)
 	hub_attributes(&x->hub, select_attributes(x->select));
 	select_changed(x->select);
 	claim_file_check(&x->claim_file);
-	env_timer_set(env_uv_env(x->agent.env), &x->attributes, ATTRIBUTES_PERIOD_NS);
+	env_timer_set_aligned(env_uv_env(x->agent.env), &x->attributes, ATTRIBUTES_PERIOD_NS);
 }
 
 /* For a query that wants them fresh. It is under way, so the node moves only after it. */

@@ -225,7 +225,7 @@ static void poll_node(void *ctx)
 		m->waiting = false;
 		env_uv_stop(m->agent->env, GO_ON);
 	}
-	env_timer_set(env, &m->timer, m->waiting ? START_POLL_NS : POLL_NS);
+	env_timer_set_aligned(env, &m->timer, m->waiting ? START_POLL_NS : POLL_NS);
 }
 
 int membership_wait(struct membership *m)

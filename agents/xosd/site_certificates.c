@@ -131,7 +131,7 @@ static void check(void *ctx)
 	uint64_t now_s = env_wall(env) / ENV_SEC;
 	struct witness_view clock;
 
-	env_timer_set(env, &sc->timer, CHECK_NS);
+	env_timer_set_aligned(env, &sc->timer, CHECK_NS);
 	if (!all || all->version != s->version) {
 		all = certificates_read(s, all);
 		if (!all)

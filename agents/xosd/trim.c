@@ -13,7 +13,7 @@ static void trim_run(void *ctx)
 
 	if (mallinfo2().fordblks > FREE_MAX)
 		malloc_trim(0);
-	env_timer_set(t->env, &t->timer, PERIOD_NS);
+	env_timer_set_aligned(t->env, &t->timer, PERIOD_NS);
 }
 
 void trim_start(struct trim *t, struct env *env)

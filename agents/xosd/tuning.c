@@ -207,7 +207,7 @@ static void poll_members(void *ctx)
 	tune(t);
 	topics_report(t, node_pubsub(t->reports.roster->config.node));
 	report_difference(t, env_now(env));
-	env_timer_set(env, &t->timer, t->informed ? POLL_NS : POLL_FIRST_NS);
+	env_timer_set_aligned(env, &t->timer, t->informed ? POLL_NS : POLL_FIRST_NS);
 }
 
 static void disk_polled(void *ctx, bool writable)

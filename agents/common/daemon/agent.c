@@ -326,7 +326,7 @@ static void check_expiry(void *ctx)
 	publish_notice(HEALTH_server_certificate, &e.server,
 		       "the certificate of the client ports is valid");
 	releases_report(a);
-	env_timer_set(env_uv_env(a->env), &a->expiry, EXPIRY_NS);
+	env_timer_set_aligned(env_uv_env(a->env), &a->expiry, EXPIRY_NS);
 }
 
 static void check_listeners(void *ctx)
@@ -342,7 +342,7 @@ static void check_listeners(void *ctx)
 			      xos_addr_format(failing, addr));
 	else
 		health_clear(HEALTH_listener_failing, "all listeners accept connections again");
-	env_timer_set(env_uv_env(a->env), &a->listeners, LISTENER_PROBE_NS);
+	env_timer_set_aligned(env_uv_env(a->env), &a->listeners, LISTENER_PROBE_NS);
 }
 
 int agent_run(struct agent *a)

@@ -117,7 +117,7 @@ static void poll_disk(void *ctx)
 		report_conversion(w);
 	if (w->polled)
 		w->polled(w->ctx, !full && stalled < STALL_POLLS);
-	env_timer_set(w->env, &w->timer, DISK_WATCH_POLL_NS);
+	env_timer_set_aligned(w->env, &w->timer, DISK_WATCH_POLL_NS);
 }
 
 void disk_watch_start(struct disk_watch *w, struct env *env, const char *directory)

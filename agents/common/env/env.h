@@ -22,6 +22,9 @@ struct env;
 #define ENV_MS	1000000ULL
 #define ENV_SEC (1000 * ENV_MS)
 
+/* Periodic timers expire on a common tick, so that they share one wake-up of the process. */
+#define ENV_TICK_NS (250 * ENV_MS)
+
 /* Largest message on a stream, header included. */
 #define ENV_STREAM_MSG_MAX (1024 * 1024)
 /* Largest message in a datagram: 1280 (IPv6 minimum MTU) - 48 (IPv6, UDP) - 48 (envelope). */
@@ -131,11 +134,13 @@ struct env_ops {
  * @ops: its functions
  * @log_level: lines above this level are dropped before they are formatted
  * @feature_level: see level.h
+ * @tick_phase: random offset of the ticks in ns, so that nodes do not send in step; 0: no ticks
  */
 struct env {
 	const struct env_ops *ops;
 	uint8_t log_level[ENV_SUB_COUNT];
 	uint8_t feature_level;
+	uint32_t tick_phase;
 };
 
 static inline uint64_t env_now(struct env *env)
@@ -168,6 +173,31 @@ static inline uint64_t env_random_below(struct env *env, uint64_t n)
 static inline void env_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
 {
 	env->ops->timer_set(env, timer, delay_ns);
+}
+
+static inline bool env_tick_divides(const struct env *env, uint64_t period_ns)
+{
+	return env->tick_phase && period_ns && period_ns % ENV_TICK_NS == 0;
+}
+
+/**
+ * env_timer_set_aligned() - arm a timer for its next period
+ * @env: environment
+ * @timer: timer
+ * @period_ns: the longest delay; exact unless it is a multiple of ENV_TICK_NS
+ *
+ * The deadline is rounded down to a tick. A timer that its callback arms again keeps its rate, but
+ * a single delay can be up to one tick short. Do not use this for a timeout or a minimum wait.
+ *
+ * Return: the delay.
+ */
+static inline uint64_t env_timer_set_aligned(struct env *env, struct env_timer *timer,
+					     uint64_t period_ns)
+{
+	if (env_tick_divides(env, period_ns))
+		period_ns -= (env_now(env) + env->tick_phase) % ENV_TICK_NS;
+	env_timer_set(env, timer, period_ns);
+	return period_ns;
 }
 
 static inline void env_timer_cancel(struct env *env, struct env_timer *timer)

@@ -308,6 +308,7 @@ int env_uv_create(const struct env_uv_config *config, struct env_uv **out)
 	CDS_INIT_LIST_HEAD(&e->conns);
 	CDS_INIT_LIST_HEAD(&e->flush);
 	client_memory_init(&e->client_memory, &e->env);
+	e->env.tick_phase = 1 + (uint32_t)env_random_below(&e->env, ENV_TICK_NS);
 	e->hash_key[0] = op_random(&e->env);
 	e->hash_key[1] = op_random(&e->env);
 	/* The connections' own timers come on top of those of the cores. */

@@ -79,6 +79,10 @@ static void ping(struct suspect *s, const struct suspect_watch *w)
 
 static void round_arm(struct suspect *s)
 {
+	if (env_tick_divides(s->env, s->ping_ns)) {
+		env_timer_set_aligned(s->env, &s->timer, s->ping_ns);
+		return;
+	}
 	/* A tenth of jitter keeps nodes from pinging in step. */
 	env_timer_set(s->env, &s->timer,
 		      s->ping_ns - s->ping_ns / 20 + env_random_below(s->env, s->ping_ns / 10 + 1));

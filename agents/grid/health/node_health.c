@@ -63,7 +63,7 @@ static void tick(void *ctx)
 {
 	struct node_health *h = ctx;
 
-	env_timer_set(env_uv_env(h->all.env), &h->timer, PROBE_TICK_NS);
+	env_timer_set_aligned(env_uv_env(h->all.env), &h->timer, PROBE_TICK_NS);
 	check_catch_up(h);
 	quorum_probe_tick(&h->quorum);
 	if (h->quorum.active)

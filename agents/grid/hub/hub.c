@@ -32,7 +32,7 @@ static void check_backups(void *ctx)
 
 	backups_report(desired_host(h->desired)->health, desired_current(h->desired),
 		       env_wall(env_of(h)) / ENV_SEC);
-	env_timer_set(env_of(h), &h->timer, BACKUPS_NS);
+	env_timer_set_aligned(env_of(h), &h->timer, BACKUPS_NS);
 }
 
 static void state_changed(void *ctx)

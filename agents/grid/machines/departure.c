@@ -262,7 +262,7 @@ static void poll_departure(void *ctx)
 	char names[DESIRED_BUSY_MAX];
 	struct ring_view view;
 
-	env_timer_set(roster_env(d->roster), &d->timer, POLL_NS);
+	env_timer_set_aligned(roster_env(d->roster), &d->timer, POLL_NS);
 	d->status[0] = '\0';
 	track_vnoded(d);
 	node_view(node, &view);

@@ -189,7 +189,7 @@ static void finish(struct roster_agent *a, int err)
 		health_list_add(a->ran, sizeof(a->ran), f->strings[i][0]);
 	a->shown = !a->shown;
 	report_agents(a->roster);
-	env_timer_set(roster_env(a->roster), &a->timer, PERIOD_NS);
+	env_timer_set_aligned(roster_env(a->roster), &a->timer, PERIOD_NS);
 }
 
 static void answered(void *ctx, int err, struct bytes text)

@@ -243,7 +243,7 @@ static void poll_node(void *ctx)
 		if (!r->walk.ring.state && walk_is_due(r, &view) && !roster_walk_start(r, &r->walk))
 			r->urgent = false;
 	}
-	env_timer_set(roster_env(r), &r->timer, POLL_NS);
+	env_timer_set_aligned(roster_env(r), &r->timer, POLL_NS);
 }
 
 struct roster *roster_create(const struct roster_config *config)

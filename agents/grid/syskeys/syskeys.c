@@ -383,7 +383,7 @@ static void tick(void *ctx)
 	struct syskeys *s = ctx;
 	bool poll;
 
-	env_timer_set(s->env, &s->timer, SYSKEYS_TICK_NS);
+	env_timer_set_aligned(s->env, &s->timer, SYSKEYS_TICK_NS);
 	if (!ring_complete(s->ring))
 		return;
 	if (s->grid && s->grid != ring_grid(s->ring))

@@ -85,7 +85,10 @@ static void absence_tick(void *ctx)
 	struct ring *ring = gc->home.ring;
 	uint32_t silent = other_classes(gc) & ~ring_classes_present(ring, RING_HOLDS | RING_FENCED);
 
-	env_timer_set(gc->home.env, &a->timer, silent ? TICK_NS : 4 * TICK_NS);
+	if (silent)
+		env_timer_set(gc->home.env, &a->timer, TICK_NS);
+	else
+		env_timer_set_aligned(gc->home.env, &a->timer, 4 * TICK_NS);
 	a->overdue = 0;
 	silences_update(gc, silent);
 	for (struct gc_silence *s = a->silence; s < a->silence + a->n; s++) {

@@ -84,7 +84,10 @@ static void batch_end(struct gc *gc, uint64_t pause_ns)
 	r->full = false;
 	r->horizon = 0;
 	r->keys.len = 0;
-	env_timer_set(gc->home.env, &r->timer, pause_ns + r->pause_ns);
+	if (pause_ns)
+		env_timer_set(gc->home.env, &r->timer, pause_ns + r->pause_ns);
+	else
+		env_timer_set_aligned(gc->home.env, &r->timer, r->pause_ns);
 	r->pause_ns = 0;
 }
 

@@ -83,7 +83,7 @@ static void ids_fire(void *ctx)
 				     .steps_n = 2 * ids->n,
 				     .strict = true };
 	if (!ids->n)
-		env_timer_set(gc->home.env, &ids->timer, ids->pause_ns);
+		env_timer_set_aligned(gc->home.env, &ids->timer, ids->pause_ns);
 	else if (txn_own_start(gc->txns, &ids->run))
 		env_timer_set(gc->home.env, &ids->timer, GC_PASS_NS);
 }

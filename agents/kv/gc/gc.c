@@ -47,7 +47,7 @@ static void gc_tick(void *ctx)
 	struct ring *ring = gc->home.ring;
 	uint64_t now_us = ring_time_us(ring);
 
-	env_timer_set(gc->home.env, &gc->tick, TICK_NS);
+	env_timer_set_aligned(gc->home.env, &gc->tick, TICK_NS);
 	if (ring_time_status(ring) || ring_horizon(ring)->floor <= now_us + DHT_AHEAD_US) {
 		gc->ahead = 0;
 		return;

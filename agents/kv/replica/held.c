@@ -374,7 +374,6 @@ static void farthest_update(struct replica *rp, uint64_t now)
 	/* A node whose own timers are that late lacks CPU time, and has measured that. */
 	if (!rp->dht->farthest_ns && now > rp->sweep_ns + ns / 2)
 		ns = 0;
-	rp->sweep_ns = now + TXN_SWEEP_NS;
 	if (now >= rp->window_end_ns) {
 		rp->least_ns[1] = rp->least_ns[0];
 		rp->least_ns[0] = ns;
@@ -388,12 +387,13 @@ static void farthest_update(struct replica *rp, uint64_t now)
 static void held_sweep(void *ctx)
 {
 	struct replica *rp = ctx;
-	uint64_t now = env_now(rp->env);
+	uint64_t now = env_now(rp->env), period_ns;
 
 	farthest_update(rp, now);
 	txn_held_sync(rp);
 	txn_writers_sweep(rp);
-	env_timer_set(rp->env, &rp->sweep, TXN_SWEEP_NS);
+	period_ns = rp->held_n || rp->group_n ? TXN_SWEEP_NS : ENV_TICK_NS;
+	rp->sweep_ns = now + env_timer_set_aligned(rp->env, &rp->sweep, period_ns);
 	if (!ring_complete(rp->ring) || MUTANT(txn_never_settles))
 		return;
 	/* Votes that block a request go first, and may use any slot. */

@@ -382,8 +382,11 @@ static void renew_fire(void *ctx)
 
 	if (ring->state != RING_OWNER)
 		return;
-	env_timer_set(ring->env, &ring->lease.timer,
-		      ns - ns / 8 + env_random_below(ring->env, ns / 8));
+	if (env_tick_divides(ring->env, ns))
+		env_timer_set_aligned(ring->env, &ring->lease.timer, ns);
+	else
+		env_timer_set(ring->env, &ring->lease.timer,
+			      ns - ns / 8 + env_random_below(ring->env, ns / 8));
 	renew_start(ring);
 }
 

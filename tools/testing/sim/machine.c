@@ -188,6 +188,8 @@ void machine_init(struct sim *s, uint32_t index)
 
 	*m = (struct machine){ .sim = s, .index = index, .addr = net_addr(index) };
 	m->env.ops = &machine_ops;
+	/* The offset of the clock makes the phase random. */
+	m->env.tick_phase = 1;
 	memset(m->env.log_level, s->verbose ? ENV_DEBUG : ENV_ERR, sizeof(m->env.log_level));
 	rng_seed(&m->rng, s->plan.seed * 1009 + index);
 	m->clock.offset_ns = (int64_t)rng_below(&s->rng, MACHINE_UPTIME_NS);

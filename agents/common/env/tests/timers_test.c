@@ -7,6 +7,7 @@
 
 #include <common/base/rng.h>
 #include <common/env/timers.h>
+#include <common/tests/test_env.h>
 
 #define N 200
 
@@ -44,9 +45,34 @@ static void test_order(void **state)
 	assert_true(timers_next(&t) == UINT64_MAX);
 }
 
+static void test_aligned(void **state)
+{
+	const uint64_t period = 2 * ENV_TICK_NS;
+	struct env_timer timer = { 0 };
+	struct timers_entry mem[2];
+	struct test_env e = { 0 };
+	struct timers t;
+	uint64_t now = 7;
+
+	timers_init(&t, mem, 1);
+	test_env_init(&e, &now, &t, NULL);
+	assert_int_equal(env_timer_set_aligned(&e.env, &timer, period), period);
+	e.env.tick_phase = 100;
+	assert_int_equal(env_timer_set_aligned(&e.env, &timer, 0), 0);
+	assert_int_equal(env_timer_set_aligned(&e.env, &timer, period + 1), period + 1);
+	/* However late within a tick the callback runs, the timer keeps its phase and its rate. */
+	for (uint64_t i = 0; i < 6; i++) {
+		assert_in_range(env_timer_set_aligned(&e.env, &timer, period), ENV_TICK_NS + 1,
+				period);
+		assert_int_equal(timers_next(&t), (i + 1) * period - e.env.tick_phase);
+		now = timers_next(&t) + i * (ENV_TICK_NS - 1) / 4;
+	}
+}
+
 int main(void)
 {
-	const struct CMUnitTest tests[] = { cmocka_unit_test(test_order) };
+	const struct CMUnitTest tests[] = { cmocka_unit_test(test_order),
+					    cmocka_unit_test(test_aligned) };
 
 	return cmocka_run_group_tests_name("timers", tests, NULL, NULL);
 }

@@ -202,7 +202,8 @@ static void take_view(void *ctx)
 		observe_problem(e, e->all->config->machine, &p);
 	observe_desired(e, desired_current(e->all->hub->desired));
 	end_view(e);
-	env_timer_set(e->env, &e->timer, PERIOD_NS + r->n * PERIOD_EACH_NS);
+	env_timer_set_aligned(e->env, &e->timer,
+			      PERIOD_NS + r->n * PERIOD_EACH_NS / ENV_TICK_NS * ENV_TICK_NS);
 }
 
 struct events *events_create(const struct requests *all)

@@ -152,7 +152,7 @@ static void expire_step(void *ctx)
 		do
 			pause_ns += gc_expired(r->config.gc, batch_take, &b);
 		while (++zones < STEP_ZONES && !b.full && pause_ns < STEP_PAUSE_NS);
-		env_timer_set(r->config.env, &r->expire_timer, pause_ns);
+		env_timer_set_aligned(r->config.env, &r->expire_timer, pause_ns);
 		cmd = delete_batch_cmd(&b.keys, b.marks ? &command_marks : &command_keys);
 		if (!cmd)
 			return;

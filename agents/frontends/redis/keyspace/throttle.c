@@ -12,7 +12,7 @@
 #define BEHIND_TICKS 5
 /* Nodes that are polled at each tick; without writers, one in IDLE_TICKS. */
 #define POLLS	     4
-#define IDLE_TICKS   5
+#define IDLE_TICKS   4
 /* Deleted collections that may wait behind a large one. */
 #define GARBAGE_FEW  8
 
@@ -71,6 +71,14 @@ void throttle_recv(struct redis *r, const struct env_peer *from, const struct wi
 	}
 }
 
+static bool is_idle(const struct redis *r)
+{
+	const struct throttle *t = &r->throttle;
+
+	return !t->wrote && !r->admit.writers && !r->admit.window && !t->behind && !t->deleting &&
+	       !t->last.collecting;
+}
+
 static void throttle_tick(void *ctx)
 {
 	struct redis *r = ctx;
@@ -81,9 +89,9 @@ static void throttle_tick(void *ctx)
 	t->behind -= !behind && t->behind;
 	admit_window_adjust(&r->admit, t->lagging || t->peer_lagging);
 	peers_poll(r);
+	env_timer_set_aligned(r->config.env, &t->timer, is_idle(r) ? ENV_TICK_NS : TICK_NS);
 	t->peer_lagging = false;
 	t->wrote = false;
-	env_timer_set(r->config.env, &t->timer, TICK_NS);
 }
 
 static bool writer_start(void *ctx)

@@ -261,7 +261,7 @@ void redis_peers_tick(void *server)
 	struct redis_server *s = server;
 
 	hang_check(s);
-	env_timer_set(env_uv_env(s->env), &s->tick, TICK_NS);
+	env_timer_set_aligned(env_uv_env(s->env), &s->tick, TICK_NS);
 }
 
 static void peer_ready(void *ctx, int events)

@@ -531,7 +531,10 @@ static void repair_tick(void *ctx)
 		if (!wait_ns && env_now(p->dht->env) - since_ns > SCAN_SLACK_NS)
 			wait_ns = SCAN_SLACK_NS;
 	}
-	env_timer_set(p->dht->env, &p->timer, wait_ns ?: REST_NS);
+	if (wait_ns)
+		env_timer_set(p->dht->env, &p->timer, wait_ns);
+	else
+		env_timer_set_aligned(p->dht->env, &p->timer, REST_NS);
 }
 
 size_t repair_size(const struct dht_config *cfg)

@@ -36,7 +36,7 @@ static void check(void *ctx)
 
 	if (ring->state != RING_OWNER)
 		return;
-	env_timer_set(ring->env, &o->timer, ring->cfg.lease_ns / OVERDUE_ROUNDS);
+	env_timer_set_aligned(ring->env, &o->timer, ring->cfg.lease_ns / OVERDUE_ROUNDS);
 	if (!is_renewing(ring))
 		return;
 	o->round[o->next].id = id;

@@ -4,6 +4,8 @@
 
 /* Rounds of ring maintenance for each round of reports, where that is longer than the minimum. */
 #define STABILIZE_ROUNDS 4
+/* A round starts this much early rather than a tick late. */
+#define ROUND_EARLY_NS	 (ENV_TICK_NS * 7 / 8)
 
 size_t witness_arena_size(void)
 {
@@ -81,6 +83,11 @@ static bool is_copy(const struct witness *w)
 	return w->phase > WITNESS_RUNNING && w->phase != WITNESS_SUPERSEDED;
 }
 
+static bool round_due_within(const struct witness *w, uint64_t ns)
+{
+	return is_urgent(w) || env_now(w->env) - w->round_ns + ns >= witness_round_ns(w);
+}
+
 static void tick(void *ctx)
 {
 	struct witness *w = ctx;
@@ -103,8 +110,14 @@ static void tick(void *ctx)
 		for (uint32_t i = 0; i < ring->near.succ_n; i++)
 			members_heard(ring, &ring->near.succ[i].id, &ring->near.succ[i].addr);
 	}
-	if (in_flight || (!is_urgent(w) && env_now(w->env) - w->round_ns < witness_round_ns(w)))
+	if (in_flight)
 		return;
+	if (!round_due_within(w, ROUND_EARLY_NS)) {
+		/* The common tick is shorter, and a busy node would save its progress more often. */
+		if (!ring->link->progress.saving || round_due_within(w, WITNESS_TICK_NS))
+			env_timer_set_aligned(w->env, &w->timer, ENV_TICK_NS);
+		return;
+	}
 	if (w->phase == WITNESS_RUNNING)
 		witness_save(w);
 	witness_peers_report(w);
