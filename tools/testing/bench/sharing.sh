@@ -72,19 +72,27 @@ shared() { # row, load
 	compare "$rows" "$1_cpu" "one node" "$1_one_cpu"
 }
 
-topics_busiest() { # nodes
-	grow "$1"
-	for _ in $(seq "$turns"); do
-		measure "topics_n$1" topics $((256 * $1)) $((4 * seconds)) 0 $(($1 - 1))
-	done | median "topics_n$1_busiest"
+topics_run() { # nodes
+	measure "topics_n$1" topics $((256 * $1)) $((4 * seconds)) 0 $(($1 - 1))
 }
 
+# The two grids take turns, because the speed of a shared machine drifts.
 topics_speedup() {
-	local few many
+	local rows few many
 	new_grid 3
-	clients warm topics 768 $((4 * seconds)) 0 2 >/dev/null
-	few=$(topics_busiest 3)
-	many=$(topics_busiest "$nodes")
+	topics_run 3 >/dev/null
+	grow "$nodes"
+	dir=$second_dir new_grid 3
+	dir=$second_dir topics_run 3 >/dev/null
+	rows=$(
+		for _ in $(seq "$turns"); do
+			dir=$second_dir topics_run 3
+			topics_run "$nodes"
+		done
+	)
+	dir=$second_dir grid down
+	few=$(median topics_n3_busiest <<<"$rows")
+	many=$(median "topics_n${nodes}_busiest" <<<"$rows")
 	jq -sc '.[], {name: "topics_speedup", value: (.[0].value / .[1].value * 100 | round / 100), unit: "x"}' \
 		<<<"$few $many"
 }

@@ -4,10 +4,12 @@
 
 # shellcheck source=tools/testing/bench/lib/filled.sh
 . "$(dirname "${BASH_SOURCE[0]}")/filled.sh"
-dir=$top/build/bench-grid
+first_dir=$top/build/bench-grid
+second_dir=$first_dir-2
+dir=$first_dir
 
 grid() { "$top/scripts/grid" "$@" --dir "$dir" >/dev/null; }
-trap 'peers_stop; [ ! -f "$dir/nodes" ] || grid down' EXIT
+trap 'peers_stop; for dir in "$first_dir" "$second_dir"; do [ ! -f "$dir/nodes" ] || grid down; done' EXIT
 
 # Transfers and the repair after them are no part of a request, so wait for five quiet seconds.
 grow() { # nodes
