@@ -132,9 +132,7 @@ static struct pubsub_config pubsub_config_fill(const struct node_config *cfg)
 
 	xassert(cfg);
 	return (struct pubsub_config){
-		.outboxes_max = ops < 16     ? 4 :
-				ops / 4 < 32 ? ops / 4 :
-					       32,
+		.outboxes_max = ops < OPS_MAX ? (uint32_t)max_u64(ops / 4, 4) : OPS_MAX / 2,
 		.memory = dht_config_fill(cfg).heap_bytes / 2,
 		.discard = cfg->discard,
 		.leases_max = ops < OPS_MAX ? ops * 2 : OPS_MAX * 2,

@@ -46,6 +46,7 @@ static void change_drop(struct change *c)
 static void change_over(struct change *c, int status)
 {
 	xassert(c->active && !c->txn);
+	dht_guard_end(&c->guard);
 	c->active = false;
 	c->end(c, status);
 }
@@ -72,6 +73,7 @@ static void change_attempt(void *ctx)
 
 	xassert(c->active && !c->txn);
 	c->n = 0;
+	c->began_ns = env_now(c->p->home.env);
 	if (c->prepare && !c->prepare(c, &options.until))
 		return;
 	err = txn_retry_begin(&c->retry, c->p->home.txns, &options, &c->txn, change_attempt);
@@ -106,6 +108,7 @@ void change_stop(struct change *c)
 		return;
 	change_drop(c);
 	txn_retry_end(&c->retry);
+	dht_guard_end(&c->guard);
 	c->active = false;
 }
 
@@ -135,11 +138,28 @@ uint8_t *change_key(struct change *c)
 	return c->key[c->n];
 }
 
+/* A lone publisher does not enter the wait queue, so even a small change counts as one that needs a guard. */
+static void change_guard(struct change *c)
+{
+	const struct dht_loser loser = { .age = c->retry.age,
+					 .tries = c->retry.lost,
+					 .keys = (uint32_t)max_u64(c->steps.n, CHANGE_KEYS),
+					 .writes = true,
+					 .started_ns = c->began_ns,
+					 .list = c->guards,
+					 .ctx = c->ctx };
+
+	if (c->guards && !MUTANT(pubsub_change_starves))
+		dht_guard_lost(c->p->home.dht, &c->guard, &loser);
+}
+
 void change_lost(struct change *c)
 {
 	change_drop(c);
 	c->p->count.conflicts++;
-	if (!txn_retry_lost(&c->retry, change_attempt))
+	if (txn_retry_lost(&c->retry, change_attempt))
+		change_guard(c);
+	else
 		change_over(c, -ECANCELED);
 }
 

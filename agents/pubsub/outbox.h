@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Messages on their way to the store (publish.c), and then to the subscribers' nodes (announce.c). */
+/* Messages on their way to the store (assign.c, publish.c), and then to the subscribers' nodes (announce.c). */
 #ifndef _XOS_PUBSUB_OUTBOX_H
 #define _XOS_PUBSUB_OUTBOX_H
 
@@ -7,18 +7,24 @@
 #include <pubsub/pubsub_priv.h>
 
 /* Topics or senders that share a slot take turns. A prime, because a sender may be an address. */
-#define PUBLISH_SLOTS 2039
+#define SENDER_SLOTS 2039
+/* A topic's slot also caches its list of nodes, so a node with little memory uses fewer. */
+#define TOPIC_SLOTS  8191
 
 /**
  * struct lane - orders the messages of a topic or a sender
  * @owner: the outbox that has its oldest messages, or NULL
  * @id: the hash of the topic, or the sender, that used it last
  * @blocked: the last struct publisher.round in which one of its messages had to wait
+ * @skipped: the same for the pass that takes only the topics of one arc
+ * @window: of a sender: the most topics of its outbox; 0: no limit
  */
 struct lane {
 	struct outbox *owner;
 	uint64_t id;
 	uint64_t blocked;
+	uint64_t skipped;
+	uint32_t window;
 };
 
 /**
@@ -57,6 +63,7 @@ enum outbox_state {
 	OUTBOX_FREE,
 	OUTBOX_FILLING,
 	OUTBOX_STORING,
+	OUTBOX_FORWARDED,
 	OUTBOX_AWAITS_PATTERNS,
 	OUTBOX_COUNTING,
 	OUTBOX_LINGERING,
@@ -126,6 +133,9 @@ struct pattern_cache {
  * @timer: assigns them
  * @round: counts those passes
  * @busy: outboxes in use
+ * @forwarded: those of them that wait for a delegate
+ * @saturated: the last pass has left none free
+ * @slots: entries of @topic that are used
  * @count_ops: last struct outbox.count_op
  * @counts_paused_ns: no counts are requested until then, because a node has not responded
  * @patterns: see struct pattern_cache
@@ -139,13 +149,31 @@ struct publisher {
 	struct env_timer timer;
 	uint64_t round;
 	uint32_t busy;
+	uint32_t forwarded;
+	bool saturated;
+	uint32_t slots;
 	uint64_t count_ops;
 	uint64_t counts_paused_ns;
 	struct pattern_cache patterns;
-	struct topic_slot topic[PUBLISH_SLOTS];
-	struct lane sender[PUBLISH_SLOTS];
+	struct topic_slot topic[TOPIC_SLOTS];
+	struct lane sender[SENDER_SLOTS];
 	struct outbox outbox[];
 };
+
+static inline struct topic_slot *slot_at(struct publisher *all, uint64_t hash)
+{
+	return &all->topic[hash % all->slots];
+}
+
+static inline struct topic_slot *slot_of(struct publisher *all, const struct pubsub_post *post)
+{
+	return slot_at(all, post->hash);
+}
+
+static inline struct lane *sender_lane(struct publisher *all, const struct pubsub_post *post)
+{
+	return post->sender ? &all->sender[post->sender % SENDER_SLOTS] : &slot_of(all, post)->lane;
+}
 
 static inline struct bytes part_topic(const struct part *t)
 {
@@ -155,6 +183,13 @@ static inline struct bytes part_topic(const struct part *t)
 size_t publisher_arena_size(const struct pubsub_config *cfg);
 void publisher_init(struct pubsub *p, struct arena *arena);
 void dispatch_soon(struct pubsub *p);
+/* Timer callbacks, for struct pubsub and struct outbox. */
+void outboxes_fill(void *ctx);
+void outbox_free(void *ctx);
+/* @o has failed: add the waiting messages that fail with it. */
+void outbox_take_followers(struct outbox *o);
+/* @o has had no effect: its messages wait again, for outboxes with fewer topics. */
+void outbox_split(struct outbox *o);
 /* Return: NULL if all are busy. */
 struct outbox *outbox_open(struct pubsub *p);
 /* Find or add a topic whose lane no other outbox owns. Return: NULL if it does not fit. */

@@ -1,65 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/*
- * Groups messages into transactions, and stores them. Messages share a transaction if they share a
- * topic or a sender. Each topic and each sender is in at most one transaction at a time, which
- * keeps the order of both. Users take turns.
- */
+/* Stores the messages of an outbox in one transaction, and replies to their publishers. */
 #include <pubsub/forward/forward.h>
 
-/* Waiting messages of one user that are examined at once. */
-#define SCAN_MAX 16384
-
-static struct pubsub_post *post_of(struct fair_entry *e)
-{
-	return caa_container_of(e, struct pubsub_post, place);
-}
-
-static struct topic_slot *slot_of(struct publisher *all, const struct pubsub_post *post)
-{
-	return &all->topic[post->hash % PUBLISH_SLOTS];
-}
-
-static struct lane *sender_lane(struct publisher *all, const struct pubsub_post *post)
-{
-	return post->sender ? &all->sender[post->sender % PUBLISH_SLOTS] :
-			      &slot_of(all, post)->lane;
-}
-
-void dispatch_soon(struct pubsub *p)
-{
-	if (!env_timer_armed(&p->publisher->timer) &&
-	    (!fair_empty(&p->publisher->waiting) || !cds_list_empty(&p->publisher->remotes)))
-		env_timer_set(p->home.env, &p->publisher->timer, 0);
-}
-
-/* The next attempt would fare no better, and would overtake a message whose outcome is open. */
-static void followers_take(struct outbox *o, struct fair_entry *first)
-{
-	struct publisher *all = o->change.p->publisher;
-
-	fair_for_each(e, first) {
-		struct pubsub_post *post = post_of(e);
-		const struct lane *topic = &slot_of(all, post)->lane,
-				  *sender = sender_lane(all, post);
-
-		if ((topic->owner == o && topic->id == post->hash) ||
-		    (sender->owner == o && sender->id == post->sender)) {
-			fair_del(e);
-			cds_list_add_tail(&post->node, &o->posts);
-		}
-	}
-}
-
-static void outbox_free(void *ctx)
-{
-	struct outbox *o = ctx;
-
-	while (o->lanes_n)
-		o->lane[--o->lanes_n]->owner = NULL;
-	o->state = OUTBOX_FREE;
-	o->change.p->publisher->busy--;
-	dispatch_soon(o->change.p);
-}
+/* Bytes of struct pubsub_config.memory for each slot of a topic. */
+#define SLOT_BYTES 8192
 
 void outbox_awaited(struct outbox *o)
 {
@@ -77,10 +21,8 @@ void outbox_end(struct outbox *o, int status)
 		o->timer = (struct env_timer){ .fire = outbox_free, .ctx = o };
 		env_timer_set(p->home.env, &o->timer, o->linger_ns);
 	}
-	if (status) {
-		fair_for_each_user(first, &p->publisher->waiting)
-			followers_take(o, first);
-	}
+	if (status && !cds_list_empty(&o->posts))
+		outbox_take_followers(o);
 	while (!cds_list_empty(&o->posts)) {
 		struct pubsub_post *post =
 			cds_list_first_entry(&o->posts, struct pubsub_post, node);
@@ -120,10 +62,14 @@ int topic_open(struct pubsub *p, uint64_t now, const struct bytes *stored,
 	return 0;
 }
 
-/* Busy topics use the wait queue. Otherwise one node could win every conflict, and never forward. */
+/*
+ * Busy topics use the wait queue. Otherwise one node could win every conflict, and never forward.
+ * On a saturated node, two messages show only that they had to wait.
+ */
 static bool takes_turns(const struct outbox *o)
 {
-	return o->remotes_n || o->messages >= 2 * o->parts ||
+	return o->remotes_n ||
+	       (o->messages >= 2 * o->parts && !o->change.p->publisher->saturated) ||
 	       (o->change.retry.lost && o->parts == 1);
 }
 
@@ -262,106 +208,6 @@ struct outbox *outbox_open(struct pubsub *p)
 	return o;
 }
 
-static void lane_take(struct outbox *o, struct lane *lane, uint64_t id)
-{
-	if (lane->owner)
-		return;
-	lane->owner = o;
-	lane->id = id;
-	o->lane[o->lanes_n++] = lane;
-}
-
-struct part *outbox_part(struct outbox *o, struct bytes topic, uint64_t hash)
-{
-	struct topic_slot *slot = &o->change.p->publisher->topic[hash % PUBLISH_SLOTS];
-	struct part *t = o->part + o->parts;
-
-	if (slot->lane.owner)
-		return bytes_eq(part_topic(slot->part), topic) ? slot->part : NULL;
-	if (!change_fits(o->parts + 1, o->names_len + topic.len))
-		return NULL;
-	o->parts++;
-	o->names_len += topic.len;
-	t->outbox = o;
-	t->slot = slot;
-	t->head_key = pubsub_key(t->head_key_mem, 't', topic, bytes_of(NULL, 0));
-	slot->part = t;
-	if (slot->lane.id != hash)
-		slot_clear(o->change.p, slot);
-	lane_take(o, &slot->lane, hash);
-	return t;
-}
-
-/* Return: false if the message has to wait. */
-static bool post_assign(struct pubsub *p, struct pubsub_post *post)
-{
-	struct publisher *all = p->publisher;
-	struct topic_slot *slot = slot_of(all, post);
-	struct lane *sender = sender_lane(all, post);
-	struct outbox *o;
-
-	if (slot->lane.blocked == all->round || sender->blocked == all->round)
-		return false;
-	o = slot->lane.owner ?: sender->owner ?: outbox_open(p);
-	if (!o || o->state != OUTBOX_FILLING || (sender->owner && sender->owner != o) ||
-	    !batch_fits(o->messages + 1, o->bytes + post->data.len) ||
-	    !outbox_part(o, post->topic, post->hash))
-		return false;
-	lane_take(o, sender, post->sender);
-	o->messages++;
-	o->bytes += post->data.len;
-	fair_del(&post->place);
-	cds_list_add_tail(&post->node, &o->posts);
-	return true;
-}
-
-/* Return: true if any message of this user was assigned. */
-static bool user_assign(struct pubsub *p, struct fair_entry *first)
-{
-	struct publisher *all = p->publisher;
-	bool any = false;
-	uint32_t n = 0;
-
-	fair_for_each(e, first) {
-		if (n++ == SCAN_MAX)
-			break;
-		if (post_assign(p, post_of(e))) {
-			any = true;
-			continue;
-		}
-		slot_of(all, post_of(e))->lane.blocked = all->round;
-		sender_lane(all, post_of(e))->blocked = all->round;
-	}
-	return any;
-}
-
-static void dispatch(void *ctx)
-{
-	struct pubsub *p = ctx;
-	struct publisher *all = p->publisher;
-	const struct fair_entry *served = NULL;
-
-	if (all->busy == p->cfg.outboxes_max)
-		return;
-	all->round++;
-	/* Either side could fill every outbox of a topic. */
-	if (!cds_list_empty(&all->remotes) && env_random_below(p->home.env, 4))
-		outbox_remotes_assign(p);
-	fair_for_each_user(first, &all->waiting) {
-		if (user_assign(p, first) && !served)
-			served = first;
-	}
-	if (served)
-		fair_move(&all->waiting, served->user, false);
-	outbox_remotes_assign(p);
-	for (struct outbox *o = all->outbox; o < all->outbox + p->cfg.outboxes_max; o++) {
-		if (o->state != OUTBOX_FILLING)
-			continue;
-		o->state = OUTBOX_STORING;
-		change_start(&o->change);
-	}
-}
-
 size_t publisher_arena_size(const struct pubsub_config *cfg)
 {
 	return sizeof(struct publisher) + cfg->outboxes_max * sizeof(struct outbox);
@@ -370,9 +216,11 @@ size_t publisher_arena_size(const struct pubsub_config *cfg)
 void publisher_init(struct pubsub *p, struct arena *arena)
 {
 	p->publisher = arena_alloc(arena, publisher_arena_size(&p->cfg));
+	p->publisher->slots =
+		(uint32_t)min_u64(max_u64(p->cfg.memory / SLOT_BYTES, SENDER_SLOTS), TOPIC_SLOTS);
 	fair_init(&p->publisher->waiting);
 	CDS_INIT_LIST_HEAD(&p->publisher->remotes);
-	p->publisher->timer = (struct env_timer){ .fire = dispatch, .ctx = p };
+	p->publisher->timer = (struct env_timer){ .fire = outboxes_fill, .ctx = p };
 }
 
 int pubsub_publish(struct pubsub *p, struct pubsub_post *post)

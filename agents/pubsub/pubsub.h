@@ -261,6 +261,8 @@ struct pubsub_config {
 	X(abandoned, "pubsub_abandoned",                                                          \
 	  "Times that messages were removed which an abandoned consumer group had not "           \
 	  "processed.");                                                                          \
+	X(split, "pubsub_split",                                                                  \
+	  "Publications to several topics that were split because of repeated conflicts.");       \
 	X(overdrawn, "pubsub_overdrawn",                                                          \
 	  "Messages refused because the backlogs of their user are far above a limit.");          \
 	X(users_full, "pubsub_users_full",                                                        \

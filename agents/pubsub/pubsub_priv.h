@@ -9,6 +9,7 @@
 #include <common/base/minmax.h>
 #include <common/base/mutant.h>
 #include <common/base/slab.h>
+#include <kv/api/guard.h>
 #include <pubsub/batches.h>
 #include <pubsub/pubsub.h>
 #include <pubsub/retain.h>
@@ -107,7 +108,10 @@ struct change_steps {
  * @got: has read a key: @status 0 or -ENOENT, @value valid during the call
  * @end: is over: 0; -ECANCELED others came first until the time was over; as struct txn_commit
  * @prepare: before each attempt, if set; may bound its version. Returns false to make none
+ * @guards: if set, lists the keys whose other writers must wait after repeated conflicts; gets @ctx
  * @ctx: of its owner
+ * @guard: of those keys, or NULL
+ * @began_ns: start of the last attempt
  * @txn: attempt under way
  * @read: a read
  * @n: writes
@@ -124,7 +128,10 @@ struct change {
 	void (*got)(struct change *c, int status, struct bytes value);
 	void (*end)(struct change *c, int status);
 	bool (*prepare)(struct change *c, uint64_t *until);
+	void (*guards)(void *ctx, struct dht_guard_list *list);
 	void *ctx;
+	struct dht_guard *guard;
+	uint64_t began_ns;
 	struct txn *txn;
 	struct txn_step read;
 	uint32_t n;

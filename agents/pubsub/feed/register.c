@@ -5,6 +5,9 @@
  *
  * An entry is a lease. Beyond struct pubsub_config.leases_max topics, the entries last for
  * LONG_LEASE_NS and depend on the node's session instead (listing.c), which is a single lease.
+ *
+ * A transaction on the item of a busy topic would always lose against its publishers. A mere
+ * renewal therefore does not read the item, and any other change guards it after conflicts.
  */
 #include <pubsub/feed/feed.h>
 
@@ -16,12 +19,15 @@
 #define REGISTRATIONS 4
 /* Attempts that may time out before the subscriptions fail. */
 #define ATTEMPTS      3
+/* A topic is busy if it has a message of at most this age. */
+#define BUSY_US	      (DHT_GUARD_MAX_NS / 1000)
 
 /**
  * struct entry - a topic of a transaction
  * @feed: its feed
  * @count: subscriptions when the attempt began
  * @status: -EBADMSG: its items are damaged; -ECANCELED: its list did not fit in this transaction
+ * @renews: only the lease is expected to change, so @head is not read
  * @exists: it has an item
  * @changed: publishers must read the list again
  * @attaches: the list stays as it is, and the feed attaches to @parent
@@ -38,6 +44,7 @@ struct entry {
 	struct pubsub_feed *feed;
 	uint32_t count;
 	int status;
+	bool renews;
 	bool exists;
 	bool changed;
 	bool attaches;
@@ -60,6 +67,7 @@ struct registration {
 	uint32_t n;
 	struct entry entry[CHANGE_TOPICS_MAX];
 	struct txn_step step[2 * CHANGE_TOPICS_MAX];
+	struct entry *step_entry[2 * CHANGE_TOPICS_MAX];
 	struct buf lists;
 	uint8_t lists_mem[2 * MEMBERS_ROOM];
 };
@@ -144,10 +152,10 @@ static int list_update(struct registration *r, struct entry *e, struct bytes sto
 static int item_read(struct change *c, uint32_t i, const struct bytes *stored)
 {
 	struct registration *r = c->ctx;
-	struct entry *e = &r->entry[i / 2];
+	struct entry *e = r->step_entry[i];
 	uint64_t now = txn_now(c->p->home.txns);
 
-	if (i % 2) {
+	if (r->step[i].key.data == e->members_key.data) {
 		e->status = e->status ?: list_update(r, e, stored ? *stored : bytes_of(NULL, 0));
 		return 0;
 	}
@@ -158,12 +166,30 @@ static int item_read(struct change *c, uint32_t i, const struct bytes *stored)
 	return 0;
 }
 
+/* An entry may have expired meanwhile. */
+static bool heads_missing(struct registration *r)
+{
+	bool missing = false;
+
+	for (struct entry *e = r->entry; e < r->entry + r->n; e++) {
+		if (e->status || !e->renews || !(e->changed || e->attaches))
+			continue;
+		e->renews = false;
+		missing = true;
+	}
+	return missing;
+}
+
 static void items_write(struct change *c)
 {
 	uint64_t now = txn_now(c->p->home.txns);
 	struct registration *r = c->ctx;
 	uint32_t n = 0;
 
+	if (heads_missing(r)) {
+		change_lost(c);
+		return;
+	}
 	for (struct entry *e = r->entry; e < r->entry + r->n; e++) {
 		struct buf text = buf_of(e->text, sizeof(e->text));
 
@@ -172,7 +198,7 @@ static void items_write(struct change *c)
 		if (!e->attaches)
 			r->step[n++] = change_step(e->members_key, e->members);
 		/* An item that is only read is validated too. */
-		if (e->exists ? !e->changed : !e->count)
+		if (e->renews || (e->exists ? !e->changed : !e->count))
 			continue;
 		e->head.changes = now > e->head.changes ? now : e->head.changes + 1;
 		if (e->head.first == e->head.next)
@@ -206,10 +232,27 @@ static bool probe_next(struct registration *r)
 	return probe;
 }
 
+static void heads_guard(void *ctx, struct dht_guard_list *list)
+{
+	const struct registration *r = ctx;
+	uint64_t now = txn_now(r->change.p->home.txns);
+
+	for (const struct entry *e = r->entry; e < r->entry + r->n; e++) {
+		if (!e->renews && topic_newest(&e->head) + BUSY_US > now)
+			dht_guard_key(list, e->head_key);
+	}
+}
+
+static void read_add(struct registration *r, uint32_t *n, struct entry *e, struct bytes key)
+{
+	r->step_entry[*n] = e;
+	r->step[(*n)++] = (struct txn_step){ .kind = TXN_READ, .key = key };
+}
+
 static void attempt_begin(struct change *c)
 {
 	struct registration *r = c->ctx;
-	struct txn_step *s = r->step;
+	uint32_t n = 0;
 
 	r->probe = probe_next(r);
 	if (r->probe)
@@ -219,10 +262,11 @@ static void attempt_begin(struct change *c)
 	for (struct entry *e = r->entry; e < r->entry + r->n; e++) {
 		e->count = e->feed->subs_n;
 		e->status = 0;
-		*s++ = (struct txn_step){ .kind = TXN_READ, .key = e->head_key };
-		*s++ = (struct txn_step){ .kind = TXN_READ, .key = e->members_key };
+		if (!e->renews)
+			read_add(r, &n, e, e->head_key);
+		read_add(r, &n, e, e->members_key);
 	}
-	change_steps(c, r->step, 2 * r->n, item_read, items_write);
+	change_steps(c, r->step, n, item_read, items_write);
 }
 
 static void listed_set(struct pubsub *p, struct pubsub_feed *f, uint32_t count)
@@ -239,11 +283,12 @@ static void entry_stored(struct registration *r, const struct entry *e)
 	uint64_t now = env_now(p->home.env);
 
 	/* A feed that patterns have used may still deliver earlier messages. */
-	if (!f->listed && cds_list_empty(&f->subs))
+	if (!e->renews && !f->listed && cds_list_empty(&f->subs))
 		f->from = e->head.next;
 	if (!f->first)
 		feed_track(p, f, e->head.next, topic_newest(&e->head));
-	if (!e->attaches && f->next >= e->head.next && f->stamp < r->change.commit.version.counter)
+	if (!e->renews && !e->attaches && f->next >= e->head.next &&
+	    f->stamp < r->change.commit.version.counter)
 		f->stamp = r->change.commit.version.counter;
 	f->failures = f->attempts = 0;
 	f->stale = false;
@@ -329,11 +374,13 @@ static void registration_start(struct pubsub *p, struct registration *r, bool lo
 		cds_list_del_init(&f->queued);
 		f->registering = true;
 		e->feed = f;
+		e->renews = f->first && f->listed && f->listed == f->subs_n && !f->parent;
 		e->head_key = pubsub_key(e->key_mem[0], 't', feed_name(f), none);
 		e->members_key = pubsub_key(e->key_mem[1], 'm', feed_name(f), none);
 	}
 	r->long_lease = long_lease;
 	change_init(&r->change, p, attempt_begin, registration_end, r);
+	r->change.guards = heads_guard;
 	change_start(&r->change);
 }
 

@@ -2,11 +2,15 @@
 /*
  * Forwarded publications. The delegate stores the messages of other nodes before its own. Each origin
  * then announces its messages itself, which keeps those of one sender in order across topics.
+ *
+ * Two nodes may be each other's delegates, so a job of another node never waits for a forwarded outbox.
  */
 #include <pubsub/forward/forward.h>
 
 /* Bytes of the result for one topic. */
-#define HEAD_COST 256
+#define HEAD_COST	256
+/* Several topics are split after this many conflicts. Forwarding starts earlier, but they may have different delegates. */
+#define SPLIT_CONFLICTS 6
 
 /**
  * struct outbox_remote - the messages of another node; in struct pubsub.memory
@@ -87,17 +91,21 @@ static int results_decode(struct outbox *o, struct bytes results)
 static void forwarded(void *ctx, int status, struct bytes results, struct dht_version version)
 {
 	struct change *c = ctx;
+	struct outbox *o = c->ctx;
 
+	xassert(o->state == OUTBOX_FORWARDED);
+	o->state = OUTBOX_STORING;
+	c->p->publisher->forwarded--;
 	if (status == -ECANCELED) {
 		change_lost(c);
 		return;
 	}
 	change_stop(c);
-	status = status ?: results_decode(c->ctx, results);
+	status = status ?: results_decode(o, results);
 	if (status)
-		outbox_end(c->ctx, status);
+		outbox_end(o, status);
 	else
-		outbox_announce(c->ctx);
+		outbox_announce(o);
 }
 
 static bool outbox_forward(struct outbox *o, struct bytes key)
@@ -105,7 +113,11 @@ static bool outbox_forward(struct outbox *o, struct bytes key)
 	uint8_t mem[WIRE_FORWARD_LIST_LEN];
 	struct buf list = buf_of(mem, sizeof(mem)), batches = buf_of(o->mem, sizeof(o->mem));
 	struct txn_retry *retry = &o->change.retry;
+	struct pubsub *p = o->change.p;
 
+	/* The last outbox is left for the jobs of other nodes. */
+	if (p->publisher->forwarded + 1 == p->cfg.outboxes_max)
+		return false;
 	for (struct part *t = o->part; t < o->part + o->parts; t++) {
 		t->head = (struct wire_pubsub_topic){ 0 };
 		t->status = 0;
@@ -119,9 +131,15 @@ static bool outbox_forward(struct outbox *o, struct bytes key)
 		if (!forward_list_encode(&list, &wire_forward_publication_set, &m))
 			return false;
 	}
-	o->linger_ns = forward_linger_ns(forwarder_of(o->change.p), FORWARD_PUBLISH, key);
-	return forward_send(forwarder_of(o->change.p), FORWARD_PUBLISH, key, buf_bytes(&list),
-			    retry, retry->deadline_ns, forwarded);
+	o->linger_ns = forward_linger_ns(forwarder_of(p), FORWARD_PUBLISH, key);
+	if (!forward_send(forwarder_of(p), FORWARD_PUBLISH, key, buf_bytes(&list), retry,
+			  retry->deadline_ns, forwarded))
+		return false;
+	o->state = OUTBOX_FORWARDED;
+	p->publisher->forwarded++;
+	if (!cds_list_empty(&p->publisher->remotes))
+		dispatch_soon(p);
+	return true;
 }
 
 /* --- the delegate --------------------------------------------------------------- */
@@ -143,6 +161,11 @@ bool outbox_prepare(struct change *c, uint64_t *until)
 	struct outbox *o = c->ctx;
 	struct bytes key = { 0 };
 
+	if (o->parts > 1 && c->retry.lost >= SPLIT_CONFLICTS && !MUTANT(pubsub_pipeline_starves)) {
+		outbox_split(o);
+		change_give_up(c, -ECANCELED);
+		return false;
+	}
 	cds_list_for_each_entry_safe(r, next, &o->remotes, node) {
 		if (!forward_job_valid(f, r->job, until))
 			remote_end(c->p, r, NULL);
@@ -185,7 +208,7 @@ static bool remote_decode(struct pubsub *p, struct outbox_remote *r, struct byte
 
 static struct lane *lane_of(struct pubsub *p, const struct remote_topic *t)
 {
-	return &p->publisher->topic[t->hash % PUBLISH_SLOTS].lane;
+	return &slot_at(p->publisher, t->hash)->lane;
 }
 
 bool outbox_serve(void *ctx, struct forward_job *job, struct bytes key, struct bytes operations)
@@ -247,11 +270,26 @@ static bool remote_assign(struct pubsub *p, struct outbox_remote *r)
 	return true;
 }
 
+static bool awaits_forwarded(struct pubsub *p, const struct outbox_remote *r)
+{
+	for (uint32_t i = 0; i < r->n && !MUTANT(forward_publish_deadlocks); i++) {
+		const struct outbox *o = lane_of(p, &r->topic[i])->owner;
+
+		if (o && o->state == OUTBOX_FORWARDED)
+			return true;
+	}
+	return false;
+}
+
 void outbox_remotes_assign(struct pubsub *p)
 {
 	struct outbox_remote *r, *next;
 
 	cds_list_for_each_entry_safe(r, next, &p->publisher->remotes, node) {
+		if (awaits_forwarded(p, r)) {
+			remote_end(p, r, NULL);
+			continue;
+		}
 		if (remote_assign(p, r))
 			continue;
 		for (uint32_t i = 0; i < r->n; i++)
