@@ -201,6 +201,8 @@ static int stage_topic(struct pubsub_txn *t, struct pubsub_action *first,
 				   .head = read->status ? bytes_of(NULL, 0) : read->result };
 	struct wire_pubsub_topic head;
 
+	for (uint32_t i = 0; i < t->actions_n; i++)
+		s.consumes |= t->actions[i].verb == PUBSUB_ACK;
 	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		if (a->first != first)
 			continue;

@@ -6,6 +6,8 @@
  */
 #include <pubsub/pubsub_priv.h>
 
+#include <common/env/level.h>
+
 /* The copy is read this often while it is in use or lists a user. */
 #define REFRESH_NS ENV_SEC
 
@@ -38,7 +40,7 @@ static struct bytes list_key(uint8_t *mem)
 
 static void copy_refresh(struct pubsub *p);
 
-/* A list that cannot be read refuses nobody. */
+/* A list that cannot be read refuses no user. */
 static void copy_read(struct dht_op *op)
 {
 	struct pubsub *p = op->ctx;
@@ -116,9 +118,12 @@ void overdrawn_store(struct pubsub *p, const struct user_list *users)
 {
 	struct overdrawn *o = p->overdrawn;
 
+	/* A node of release 0.3.0 that takes over the sweep would never clear the list. */
+	if (!feature_level_reached(p->home.env, FEATURE_LEVEL_0_4))
+		return;
 	/* Another node may have made the previous sweep. */
 	copy_refresh(p);
-	if (o->change.active ||
+	if (o->change.active || (p->sweep.cut_short && users->n <= o->copy.n) ||
 	    (users->n == o->copy.n && !memcmp(users->v, o->copy.v, users->n * sizeof(*users->v))))
 		return;
 	o->wanted = *users;

@@ -2,6 +2,7 @@
 /* Topics with many readers and consumers, and many topics (Documentation/design/pubsub.rst). */
 #include "script_rig.h"
 
+#include <common/env/level.h>
 #include <common/wire/generated/changes.h>
 #include <node/tune.h>
 #include <pubsub/atomic.h>
@@ -748,11 +749,31 @@ static void test_quota_applies_within_seconds(void **state)
 	assert_true(r.user == 2 && r.allowed == 20 * UNIT && r.used > r.allowed);
 }
 
+/* Acknowledge a message of topic 0, and publish the result in the same transaction. */
+static void process_as(uint32_t user)
+{
+	struct pubsub_action actions[] = {
+		{ .verb = PUBSUB_ACK, .topic = name(0), .data = name(0) },
+		{ .verb = PUBSUB_PUBLISH, .topic = name(40), .data = name(0) }
+	};
+	struct txn_run run = { .done = on_committed };
+	struct pubsub_txn t = { .run = &run, .actions = actions, .actions_n = 2, .user = user };
+
+	CALL(0, 0, .count = 1);
+	await_ended(1);
+	actions->number = memory->v->m.number;
+	run.ctx = t.mem = malloc(pubsub_txn_size(&t));
+	assert_int_equal(pubsub_txn_start(topics(1), &t), 0);
+	await_ended(1);
+}
+
 static void test_further_topics_do_not_evade_the_quota(void **state)
 {
 	uint32_t accepted = 0;
 
 	begin_limited(0, (struct pubsub_limits){ .user_bytes = 20 * UNIT });
+	for (uint32_t i = 0; i < 3; i++)
+		script.g->peer[i].env.feature_level = FEATURE_LEVEL_0_4;
 	pass(30 * ENV_SEC);
 	for (uint32_t i = 0; i < 30; i++) {
 		consume(name(i), false);
@@ -760,6 +781,8 @@ static void test_further_topics_do_not_evade_the_quota(void **state)
 		pass(ENV_SEC);
 	}
 	assert_in_range(accepted, 40, 100);
+	process_as(2);
+	accepted--;
 	assert_int_equal(offer(name(30), 1, 1), 1);
 	assert_int_equal(offer(bytes_str("__keyevent@0__:set"), 2, 1), 1);
 	for (uint32_t i = 0; i < 30; i++)
