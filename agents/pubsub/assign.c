@@ -16,7 +16,7 @@
 
 /* Waiting messages of one user that are examined at once. */
 #define SCAN_MAX     16384
-/* A saturated node waits until only this part of its outboxes is busy. */
+/* A saturated node waits until only this part of its outboxes is busy, apart from forwarded ones. */
 #define REFILL_DIV   8
 /* Some may be stuck, so that wait is at most a multiple of the time that the first one took, and a limit. */
 #define REFILL_TIMES 3
@@ -97,7 +97,7 @@ void outbox_free(void *ctx)
 	if (all->busy + 1 == p->cfg.outboxes_max)
 		env_timer_set(env, &all->timer,
 			      min_u64(REFILL_TIMES * (env_now(env) - o->opened_ns), REFILL_NS));
-	else if (all->saturated && all->busy <= p->cfg.outboxes_max / REFILL_DIV)
+	else if (all->saturated && all->busy - all->forwarded <= p->cfg.outboxes_max / REFILL_DIV)
 		env_timer_set(env, &all->timer, 0);
 	else
 		dispatch_soon(p);
