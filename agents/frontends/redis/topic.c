@@ -5,6 +5,7 @@
  */
 #include <frontends/redis/redis_priv.h>
 
+#include <kv/api/subkey.h>
 #include <pubsub/alias.h>
 #include <kv/api/outage.h>
 #include <frontends/redis/sched/forward.h>
@@ -141,6 +142,7 @@ static bool message_wrap(struct work *w, struct bytes channel, struct pubsub_sta
 static bool topic_lost(const struct call *c, struct bytes topic)
 {
 	static const char letters[] = { 't', 'b', 'm', 'p' };
+	const struct bytes newest = bytes_of(SUBKEY_MARK "\xff", SUBKEY_MARK_LEN + 1);
 	const struct bytes none = bytes_of(NULL, 0);
 	uint8_t key[PUBSUB_KEY_MAX];
 
@@ -149,7 +151,7 @@ static bool topic_lost(const struct call *c, struct bytes topic)
 				 pubsub_key(key, *l, *l == 'p' ? none : topic, none)))
 			return true;
 	}
-	return false;
+	return dht_key_lost(c->r->config.dht, pubsub_key(key, 't', topic, newest));
 }
 
 enum call_result topic_notify(struct call *c, struct bytes channel, struct bytes data)
