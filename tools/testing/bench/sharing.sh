@@ -76,7 +76,7 @@ topics_run() { # nodes
 	measure "topics_n$1" topics $((256 * $1)) $((4 * seconds)) 0 $(($1 - 1))
 }
 
-# The two grids take turns, because the speed of a shared machine drifts.
+# The two grids run alternately, because the speed of a shared machine drifts.
 topics_speedup() {
 	local rows few many
 	new_grid 3

@@ -102,8 +102,8 @@ traced -y -e trace=fsync,rename,renameat,renameat2 -- backup "$d/synced" prefix 
 matches "$(tr '\n' ' ' <"$d/trace")" "fsync.[0-9]+<$d/synced.part>.* rename.* fsync.[0-9]+<$d>" \
 	"the file is synced before the rename, its directory after"
 cp "$d/prefix" "$d/later"
-printf '\x04' | dd of="$d/later" bs=1 seek=11 conv=notrunc status=none
-run_fail_with "format version 4.*later release" "a later format is refused" ctl 0 restore "$d/later"
+printf '\x05' | dd of="$d/later" bs=1 seek=11 conv=notrunc status=none
+run_fail_with "format version 5.*later release" "a later format is refused" ctl 0 restore "$d/later"
 head -c -1 "$d/prefix" >"$d/short"
 run_fail_with "not a whole backup" "verify refuses a truncated file" ctl 0 backup verify "$d/short"
 run_fail_with 'has no file "keys"' "and a directory without a backup" ctl 0 backup verify "$d"
