@@ -162,7 +162,7 @@ messages:
       - { name: group, type: u64, required: true, doc: Identity of its group. }
 
   - name: vctl-restore-chunk
-    doc: The next chunk of the backup. Refused with EAGAIN when it has to be sent again.
+    doc: The next chunk of the backup. Refused with EAGAIN when it has to be sent again, and with EPERM unless this user is restoring the group.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: group, type: u64, required: true, doc: Identity of the group. }

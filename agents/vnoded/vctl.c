@@ -471,7 +471,7 @@ static void unsupported(struct vnoded *d, struct control_client *client, struct 
 	ROW(ctl_log_show, ALLOW_OPERATORS, VCTL_HERE, levels_show)                                 \
 	ROW(deploy_list, ALLOW_OPERATORS, VCTL_HERE, lifecycle_list)                               \
 	ROW(vctl_advise, ALLOW_OPERATORS, VCTL_REPLICA, advise_about, .name = m->name)             \
-	ROW(vctl_restore_chunk, ALLOW_OPERATORS, VCTL_HERE, restore_chunk_from_client)             \
+	ROW(vctl_restore_chunk, ALLOW_BY_HANDLER, VCTL_HERE, restore_chunk_from_client)            \
 	ROW(vctl_restore_end, ALLOW_OPERATORS, VCTL_HERE, restore_end_from_client)                 \
 	ROW(vctl_restore, ALLOW_BY_RULE, VCTL_HERE, restore, .name = m->name)                      \
 	ROW(vctl_create, ALLOW_BY_RULE, VCTL_HERE, create, .name = m->about.name)                  \

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 18
+plan 24
 
 NODES=1 NET=38
 adds=0
@@ -65,6 +65,17 @@ run_fail_with 'rules of the grid do not allow' "then nothing" make_one 12346 mai
 run_ok "the log says who was refused" \
 	grep -qE 'audit: user 12346, process [0-9]+: right to place mail-2, refused$' "$d/1/log"
 run_fail_with 'place and handoff are for operators' "a user of the grid has no such right" ctl 1 acl add alice place web-
+
+# The chunks are empty, so one that passes the permission check fails with EBADMSG.
+request() { python3 -B "$top/tools/testing/host/lib/vnode_restore.py" "$d/1/run" "$gid" "$@"; }
+is "$(request 12345 begin web-5)" OK "an operator starts a restore"
+is "$(request 12346 chunk web-5)" EPERM "an operator cannot add to another user's restore"
+is "$(request 12345 chunk web-5)" EBADMSG "the chunks of the user who started it are read"
+is "$(request 0 chunk root-1)" EPERM "a replica that is not being restored takes none"
+{ ctl 1 vnode backup web-2 "$d/backup" && ctl 1 vnode delete web-2; } >"$d/out" || bail "$(cat "$d/out")"
+chmod 644 "$d/backup"
+run_ok "an operator restores a backup" operator 12345 vnode restore web-2 "$d/backup"
+is "$(request 12345 chunk web-2)" EPERM "a completed restore takes no more chunks"
 
 kill -TERM "$vnoded" "$xosd"
 ended() { wait "$vnoded" && wait "$xosd"; }
