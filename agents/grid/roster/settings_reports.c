@@ -181,7 +181,8 @@ static bool is_due(const struct settings_reports *r, const struct machine_report
 	if (r->stale_ns == r->started_ns && r->n > RING_SAMPLE_MAX &&
 	    !members_ready(node_ring(r->roster->config.node)))
 		return false;
-	if (m->asked_ns < r->stale_ns || (retry && age_ns >= ENV_SEC))
+	/* The poll timer is aligned, so its period can be up to a tick short. */
+	if (m->asked_ns < r->stale_ns || (retry && age_ns >= ENV_SEC - ENV_TICK_NS))
 		return true;
 	return !(m->published && r->own.published) &&
 	       (m->asked_ns < r->changed_ns || age_ns >= PERIOD_NS + r->n * ENV_SEC);
