@@ -29,7 +29,7 @@
  * @seq: number of its request
  * @tag: identity of @r
  * @others: members that have a replica still
- * @retry: asks them
+ * @retry: repeats the delete request
  */
 struct removal {
 	struct replica *r;

@@ -19,13 +19,14 @@
 
 /*
  * Administrators (root and the agent's own user) may send every request. Operators are members of
- * the agents' group. Users are mapped accounts and clients of the HTTP API.
+ * the agents' group. Users are mapped accounts. The dispatcher treats clients of the HTTP API as
+ * administrators; only permit_check() in frontends/http/api/api.c restricts them.
  */
 enum dispatch_permission {
 	ALLOW_ADMINS, /* the default: others are refused before the request is decoded */
 	ALLOW_ADMINS_AUDITED, /* each attempt is logged, and refusals are counted */
 	ALLOW_BY_HANDLER, /* operators reach the handler, which must check them */
-	ALLOW_BY_RULE, /* operators, if the grid's rules give them the table's right to the target */
+	ALLOW_BY_RULE, /* operators, if the rules give them the table's permission for the target */
 	ALLOW_OPERATORS,
 	ALLOW_USERS, /* operators, and users with a permission for the target */
 	ALLOW_ALL, /* every client of the socket, even while the rules cannot be read */

@@ -91,7 +91,8 @@ struct api_counters {
  * @key_users: private: steps of the transactions in QUEUE_WRITE, by the hash of their key
  * @sessions: private: the order of the writes of each connection
  * @releases_unlogged: releases of claims that missed a machine and could not be logged
- * @denied: requests refused because of who asked, besides those that @dispatcher counts
+ * @denied: requests refused because the caller lacks permission, besides those that
+ *	@dispatcher counts
  * @dispatcher: for requests_table
  */
 struct requests {
