@@ -1,0 +1,306 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Backlogs, and the limits of the grid and of a user (Documentation/design/pubsub.rst). */
+#include "topics_rig.h"
+
+/* What a message of offer() counts toward a backlog. */
+#define UNIT UINT64_C(1000)
+
+static void begin_limited(uint64_t keep, struct pubsub_limits limits)
+{
+	begin();
+	for (uint32_t i = 0; i < 3; i++) {
+		node_tune(node_at(i), &(struct node_config){ .keep_messages = keep }, false);
+		pubsub_limits_set(topics(i), &limits);
+	}
+}
+
+static void on_offered(struct pubsub_post *post)
+{
+	assert_true(!post->status || post->status == PUBSUB_FULL);
+	ended++;
+}
+
+/* Return: how many of @n messages were accepted. */
+static uint32_t offer(struct bytes topic, uint32_t user, uint32_t n)
+{
+	static const uint8_t data[UNIT - STORED_COST];
+	uint32_t accepted = 0;
+
+	while (n--) {
+		struct pubsub_post post = { .done = on_offered,
+					    .topic = topic,
+					    .place.user = user };
+
+		post.data = bytes_of(data, sizeof(data));
+		if (pubsub_publish(topics(1), &post) == PUBSUB_FULL)
+			continue;
+		await_ended(1);
+		accepted += !post.status;
+	}
+	return accepted;
+}
+
+/* Fetch and acknowledge all messages; the first call creates the group. Return: their number. */
+static uint32_t consume(struct bytes topic, bool expect_loss)
+{
+	uint64_t numbers[GROUP_FETCH_MAX];
+
+	for (received = 0;; expect_loss = false) {
+		CALL(0, 2, .topic = topic, .count = GROUP_FETCH_MAX);
+		await_ended(1);
+		assert_int_equal(call->lost, expect_loss);
+		if (!call->n)
+			return received;
+		for (uint32_t i = 0; i < call->n; i++)
+			numbers[i] = memory->v[i].m.number;
+		CALL(1, 2, .topic = topic, .numbers = numbers, .count = call->n);
+		await_ended(1);
+	}
+}
+
+static bool alerted(enum pubsub_alert which)
+{
+	return pubsub_alert(topics(0), which).len || pubsub_alert(topics(1), which).len ||
+	       pubsub_alert(topics(2), which).len;
+}
+
+static void test_backlog_waits_up_to_its_limit(void **state)
+{
+	const struct bytes events = bytes_str("__keyevent@0__:set");
+
+	begin_limited(8, (struct pubsub_limits){ .backlog_bytes = 40 * UNIT });
+	consume(name(0), false);
+	consume(events, false);
+	assert_int_equal(offer(name(0), 0, 60), 41);
+	assert_int_equal(offer(name(1), 0, 60), 60);
+	assert_int_equal(offer(events, 0, 60), 60);
+	/* A pending message is awaited too. */
+	CALL(0, 0, .count = 2);
+	await_ended(1);
+	pass(601 * ENV_SEC);
+	assert_true(alerted(PUBSUB_ALERT_FULL));
+	assert_int_equal(consume(name(0), false), 41);
+	assert_int_equal(consume(events, true), 40);
+	pass(3 * ENV_SEC);
+	assert_false(alerted(PUBSUB_ALERT_FULL));
+	assert_int_equal(offer(name(0), 0, 10), 10);
+}
+
+static void test_explicit_retention_ignores_groups(void **state)
+{
+	begin_limited(7, (struct pubsub_limits){ .fixed_messages = true });
+	consume(name(0), false);
+	offer(name(0), 0, 30);
+	pass(30 * ENV_SEC);
+	assert_int_equal(consume(name(0), true), 7);
+}
+
+static void test_abandoned_group_holds_nothing(void **state)
+{
+	begin_limited(7, (struct pubsub_limits){ .abandon_ns = 60 * ENV_SEC });
+	consume(name(0), false);
+	/* The time without messages does not count. */
+	pass(70 * ENV_SEC);
+	offer(name(0), 0, 30);
+	pass(50 * ENV_SEC);
+	assert_false(alerted(PUBSUB_ALERT_ABANDONED));
+	WAIT_UNTIL(alerted(PUBSUB_ALERT_ABANDONED));
+	offer(name(0), 0, 30);
+	pass(30 * ENV_SEC);
+	assert_int_equal(consume(name(0), true), 7);
+	WAIT_UNTIL(!alerted(PUBSUB_ALERT_ABANDONED));
+	offer(name(0), 0, 30);
+	assert_int_equal(consume(name(0), false), 30);
+}
+
+/* A named subscriber awaits topic 0, and a group topic 1. Of the others, 3 is older than 2. */
+static void test_grid_limit_evicts_oldest_unawaited(void **state)
+{
+	struct pubsub_read read;
+
+	begin_limited(0, (struct pubsub_limits){ .total_bytes = 40 * UNIT });
+	consume(name(1), false);
+	offer(name(0), 0, 10);
+	offer(name(1), 0, 10);
+	read_start(&read, 0);
+	await_ended(1);
+	offer(name(3), 0, 15);
+	pass(60 * ENV_SEC);
+	offer(name(2), 0, 15);
+	pass(60 * ENV_SEC);
+	for (uint32_t i = 0; i < 4; i++)
+		assert_int_equal(consume(name(i), false), ((uint32_t[]){ 10, 10, 15, 0 })[i]);
+}
+
+static void test_quota_limits_only_its_user(void **state)
+{
+	begin_limited(0, (struct pubsub_limits){ .user_bytes = 20 * UNIT });
+	offer(name(0), 1, 15);
+	offer(name(1), 2, 15);
+	for (uint32_t i = 2; i < 4; i++) {
+		consume(name(i), false);
+		offer(name(i), 2, i == 2 ? 2 : 30);
+	}
+	pass(90 * ENV_SEC);
+	assert_int_equal(offer(name(2), 2, 1), 1);
+	assert_int_equal(offer(name(3), 2, 1), 0);
+	for (uint32_t i = 0; i < 4; i++)
+		assert_int_equal(consume(name(i), false), ((uint32_t[]){ 15, 0, 3, 30 })[i]);
+	pass(3 * ENV_SEC);
+	assert_int_equal(offer(name(3), 2, 1), 1);
+}
+
+static void test_backlogs_block_only_their_user(void **state)
+{
+	begin_limited(0, (struct pubsub_limits){ .total_bytes = 30 * UNIT });
+	for (uint32_t i = 0; i < 10; i++) {
+		consume(name(i), false);
+		offer(name(i), i ? 2 : 1, i > 1 ? 1 : 10 + 20 * i);
+	}
+	pass(90 * ENV_SEC);
+	assert_int_equal(offer(name(0), 1, 1), 1);
+	assert_int_equal(offer(name(1), 2, 1), 0);
+}
+
+static void test_group_of_a_reader_blocks_no_publisher(void **state)
+{
+	begin_limited(8, (struct pubsub_limits){ .backlog_bytes = 40 * UNIT,
+						 .user_bytes = 20 * UNIT });
+	for (uint32_t i = 0; i < 2; i++) {
+		CALL(0, 0, .topic = name(i), .user.name = bytes_str("reader"));
+		await_ended(1);
+		assert_int_equal(offer(name(i), i, 60), 60);
+	}
+	consume(name(2), false);
+	offer(name(2), 1, 12);
+	pass(90 * ENV_SEC);
+	assert_int_equal(offer(name(2), 1, 1), 1);
+	assert_int_equal(consume(name(0), true), 40);
+	assert_in_range(consume(name(1), true), 1, 20);
+}
+
+static void test_failing_job_blocks_no_queue(void **state)
+{
+	uint64_t number;
+
+	begin_limited(8, (struct pubsub_limits){ .backlog_bytes = 40 * UNIT });
+	number = publish(0, 1);
+	CALL(0, 0, .count = 1);
+	await_ended(1);
+	for (uint32_t i = 0; i < 10; i++) {
+		assert_int_equal(offer(name(0), 0, 6), 6);
+		assert_int_equal(consume(name(0), false), 6);
+		pass(ENV_SEC);
+		assert_true(i >= 6 || !pubsub_counters(topics(1))->trimmed);
+	}
+	CALL(0, 0, .numbers = &number, .retry = true);
+	await_ended(1);
+	pass(ENV_SEC);
+	assert_int_equal(consume(name(0), true), 0);
+}
+
+/* The messages alone are below the limit, and the items of the emptied topics above it. */
+static void test_grid_limit_counts_topics(void **state)
+{
+	begin_limited(0, (struct pubsub_limits){ .total_bytes = 2 * UNIT });
+	for (uint32_t i = 0; i < 20; i++)
+		publish(i, 1);
+	pass(EMPTY_KEEP_NS + 60 * ENV_SEC);
+	assert_in_range(removed(), 8, 20);
+}
+
+/* User 2 fills the grid. User 1 is within a third of the limit, and user 3 above it. */
+static void test_backlog_leaves_others_their_part(void **state)
+{
+	begin_limited(0, (struct pubsub_limits){ .total_bytes = 90 * UNIT });
+	offer(name(0), 1, 5);
+	offer(name(2), 3, 40);
+	consume(name(1), false);
+	offer(name(1), 2, 80);
+	pass(90 * ENV_SEC);
+	assert_int_equal(offer(name(1), 2, 1), 0);
+	assert_string_equal(pubsub_refusal(topics(0)).setting, "topics.total-mib");
+	assert_int_equal(pubsub_refusal(topics(0)).value, 90 * UNIT);
+	assert_int_equal(consume(name(0), false), 5);
+	assert_in_range(consume(name(2), false), 10, 30);
+}
+
+static void test_quota_applies_within_seconds(void **state)
+{
+	struct pubsub_refusal r;
+
+	begin_limited(0, (struct pubsub_limits){ .user_bytes = 20 * UNIT });
+	pass(30 * ENV_SEC);
+	for (uint32_t i = 0; i < 3; i++) {
+		consume(name(i), false);
+		offer(name(i), 2, 30);
+		pass((i ? 2 : 5) * ENV_SEC);
+		assert_int_equal(offer(name(i), 2, 1), 0);
+	}
+	r = pubsub_refusal(topics(0));
+	assert_string_equal(r.setting, "topics.user-mib");
+	assert_true(r.user == 2 && r.allowed == 20 * UNIT && r.used > r.allowed);
+}
+
+/* Acknowledge a message of topic 0, and publish the result in the same transaction. */
+static void process_as(uint32_t user)
+{
+	struct pubsub_action actions[] = {
+		{ .verb = PUBSUB_ACK, .topic = name(0), .data = name(0) },
+		{ .verb = PUBSUB_PUBLISH, .topic = name(40), .data = name(0) }
+	};
+	struct txn_run run = { .done = on_committed };
+	struct pubsub_txn t = { .run = &run, .actions = actions, .actions_n = 2, .user = user };
+
+	CALL(0, 0, .count = 1);
+	await_ended(1);
+	actions->number = memory->v->m.number;
+	run.ctx = t.mem = malloc(pubsub_txn_size(&t));
+	assert_int_equal(pubsub_txn_start(topics(1), &t), 0);
+	await_ended(1);
+}
+
+static void test_further_topics_do_not_evade_the_quota(void **state)
+{
+	uint32_t accepted = 0;
+
+	begin_limited(0, (struct pubsub_limits){ .user_bytes = 20 * UNIT });
+	for (uint32_t i = 0; i < 3; i++)
+		script.g->peer[i].env.feature_level = FEATURE_LEVEL_0_4;
+	pass(30 * ENV_SEC);
+	for (uint32_t i = 0; i < 30; i++) {
+		consume(name(i), false);
+		accepted += offer(name(i), 2, 10);
+		pass(ENV_SEC);
+	}
+	assert_in_range(accepted, 40, 100);
+	process_as(2);
+	accepted--;
+	assert_int_equal(offer(name(30), 1, 1), 1);
+	assert_int_equal(offer(bytes_str("__keyevent@0__:set"), 2, 1), 1);
+	for (uint32_t i = 0; i < 30; i++)
+		accepted -= consume(name(i), false);
+	assert_int_equal(accepted, 0);
+	pass(5 * ENV_SEC);
+	assert_int_equal(offer(name(31), 2, 1), 1);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		SCENARIO(test_backlog_waits_up_to_its_limit),
+		SCENARIO(test_explicit_retention_ignores_groups),
+		SCENARIO(test_abandoned_group_holds_nothing),
+		SCENARIO(test_grid_limit_evicts_oldest_unawaited),
+		SCENARIO(test_quota_limits_only_its_user),
+		SCENARIO(test_backlogs_block_only_their_user),
+		SCENARIO(test_group_of_a_reader_blocks_no_publisher),
+		SCENARIO(test_failing_job_blocks_no_queue),
+		SCENARIO(test_grid_limit_counts_topics),
+		SCENARIO(test_backlog_leaves_others_their_part),
+		SCENARIO(test_quota_applies_within_seconds),
+		SCENARIO(test_further_topics_do_not_evade_the_quota),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
