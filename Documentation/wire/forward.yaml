@@ -56,7 +56,7 @@ attribute-sets:
     attributes:
       - { name: topic, type: binary, max-len: 512, required: true, doc: The topic. }
       - { name: batch, type: binary, max-len: forward-list-len, required: true, doc: A pubsub-batch without a number or a time. }
-      - { name: user, type: u32, required: true, doc: The number of the last publisher. }
+      - { name: user, type: u32, required: true, doc: The number of the main publisher. }
 
   - name: forward-consume
     doc: An operation of kind 3, which is a fetch or an acknowledgement. The list starts with the topic and the name of the group.

@@ -89,13 +89,14 @@ attribute-sets:
         doc: No message that is kept is older than this hybrid time, in microseconds. An empty topic is kept until then.
       - { name: previous, type: u64, doc: "Time of the message before the newest batch, or 0. Release 0.3.0 drops this attribute and the following." }
       - { name: dropped, type: u64, doc: Time of the newest message that was removed. }
-      - { name: user, type: u32, doc: Hash of the name of the user who published last. }
+      - { name: user, type: u32, doc: Hash of the name of the user to whom the topic is charged. }
       - name: hold
         type: u8
         doc: >-
           What awaited the oldest message when the topic was last trimmed - 1, a named subscriber; 2, a
           consumer group; 3, a group, and the topic refuses messages because of the limit of the grid or the user;
           4, a group that loses the message at a limit.
+      - { name: lead, type: u32, doc: Bytes that other users must publish before the topic is charged to one of them. }
   - name: pubsub-members
     doc: Stored - the nodes with subscribers of a topic, or of patterns.
     attributes:

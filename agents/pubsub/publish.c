@@ -62,6 +62,26 @@ int topic_open(struct pubsub *p, uint64_t now, const struct bytes *stored,
 	return 0;
 }
 
+/* A weighted majority vote (Boyer and Moore), so that a small message cannot take over a large topic. */
+void topic_append(struct wire_pubsub_topic *head, uint32_t user, uint32_t messages, size_t bytes)
+{
+	uint64_t size = bytes + (uint64_t)messages * STORED_COST;
+	uint64_t lead = min_u64(head->lead, topic_size(head));
+
+	if (head->user == user) {
+		lead += size;
+	} else if (lead >= size) {
+		lead -= size;
+	} else {
+		lead = size - lead;
+		head->user = user;
+	}
+	head->lead = (uint32_t)min_u64(lead, UINT32_MAX);
+	head->has_lead = true;
+	head->next += messages;
+	head->bytes += bytes;
+}
+
 /*
  * Busy topics use the wait queue. Otherwise one node could win every conflict, and never forward.
  * On a saturated node, two messages show only that they had to wait.
@@ -102,9 +122,8 @@ static void part_encode(struct outbox *o, struct part *t, struct buf *mem)
 	cds_list_for_each_entry(post, &o->posts, node) {
 		if (slot_of(o->change.p->publisher, post) != t->slot || t->status)
 			continue;
-		post->number = t->head.next++;
-		t->head.bytes += post->data.len;
-		t->head.user = post->place.user;
+		post->number = t->head.next;
+		topic_append(&t->head, post->place.user, 1, post->data.len);
 		v[b.messages.n++] = post->data;
 	}
 	t->batch = pubsub_encode(&wire_pubsub_batch_set, &b, mem);

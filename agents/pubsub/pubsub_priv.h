@@ -508,6 +508,8 @@ void members_send(struct pubsub *p, const struct audience *a, const struct wire_
 /* Prepare @head for new messages; @stored is NULL for a new topic. Return: 0 or -EBADMSG. */
 int topic_open(struct pubsub *p, uint64_t now, const struct bytes *stored,
 	       struct wire_pubsub_topic *head);
+/* Append messages of @user, with @bytes in all. */
+void topic_append(struct wire_pubsub_topic *head, uint32_t user, uint32_t messages, size_t bytes);
 /* Does one item hold so many messages, with so many bytes in all? */
 bool batch_fits(uint32_t messages, size_t bytes);
 

@@ -12,7 +12,7 @@ void pubsub_retention_set(struct pubsub *p, const struct pubsub_config *cfg, boo
  * struct pubsub_limits - the limits beyond the retention of one topic
  * @backlog_bytes: a larger topic refuses messages while a consumer group awaits its oldest one
  * @total_bytes: of all topics; 0: derived from @maxmemory and the disks
- * @user_bytes: of the topics that one user has published to last; 0: none
+ * @user_bytes: of the topics that are charged to one user; 0: none
  * @maxmemory: the limit on the grid's keys; 0: none
  * @abandon_ns: a group that leaves a message untouched for this time no longer holds any
  * @fixed_messages: struct pubsub_config.keep was set explicitly, and so does not wait for groups
@@ -47,7 +47,7 @@ struct bytes pubsub_alert(const struct pubsub *p, enum pubsub_alert which);
  * @value: of @setting
  * @used: the backlog of the topic, or all backlogs of @user
  * @allowed: the part of @value that applies to @used
- * @user: from fair_user(): the last publisher
+ * @user: from fair_user(): to whom the topic is charged
  */
 struct pubsub_refusal {
 	const char *setting;

@@ -33,10 +33,9 @@ int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem)
 		return -EBADMSG;
 	if (topic_admit(p, s->topic, &head) || (!s->consumes && user_admit(p, s->user, s->topic)))
 		return PUBSUB_FULL;
-	head.user = s->user;
-	batch.first = head.next++;
+	batch.first = head.next;
 	batch.time = head.time;
-	head.bytes += s->data.len;
+	topic_append(&head, s->user, 1, s->data.len);
 	s->batch_key = batch_key(buf_reserve(mem, PUBSUB_KEY_MAX), batch_layout(p->home.env),
 				 s->topic, batch.first);
 	s->batch = pubsub_encode(&wire_pubsub_batch_set, &batch, mem);

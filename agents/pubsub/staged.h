@@ -27,7 +27,7 @@ static inline bool pubsub_is_exact(struct bytes topic)
  * @topic: 1 to PUBSUB_TOPIC_MAX bytes
  * @data: at most PUBSUB_LARGE_MAX bytes
  * @now_us: hybrid time; the same in repeated calls, since the key of the batch may depend on it
- * @user: from fair_user(): the publisher, to whom the topic is charged; or 0
+ * @user: from fair_user(): the publisher, or 0
  * @consumes: its transaction also acknowledges a message, so an overdrawn user may publish it
  * @members: the item 'm' of the topic, read after @head; empty if there is none
  * @patterns: the item 'p'; empty if there is none. Neither needs validation at commit

@@ -150,6 +150,20 @@ static void test_quota_limits_only_its_user(void **state)
 	assert_int_equal(offer(name(3), 2, 1), 1);
 }
 
+static void test_small_message_takes_over_no_topic(void **state)
+{
+	begin_limited(0, (struct pubsub_limits){ .user_bytes = 20 * UNIT });
+	consume(name(0), false);
+	consume(name(1), false);
+	offer(name(0), 1, 15);
+	offer(name(0), 2, 1);
+	offer(name(1), 1, 1);
+	offer(name(1), 2, 30);
+	pass(90 * ENV_SEC);
+	assert_int_equal(offer(name(0), 1, 1), 1);
+	assert_int_equal(offer(name(1), 2, 1), 0);
+}
+
 static void test_backlogs_block_only_their_user(void **state)
 {
 	begin_limited(0, (struct pubsub_limits){ .total_bytes = 30 * UNIT });
@@ -293,6 +307,7 @@ int main(void)
 		SCENARIO(test_abandoned_group_holds_nothing),
 		SCENARIO(test_grid_limit_evicts_oldest_unawaited),
 		SCENARIO(test_quota_limits_only_its_user),
+		SCENARIO(test_small_message_takes_over_no_topic),
 		SCENARIO(test_backlogs_block_only_their_user),
 		SCENARIO(test_group_of_a_reader_blocks_no_publisher),
 		SCENARIO(test_failing_job_blocks_no_queue),

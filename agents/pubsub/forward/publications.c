@@ -324,13 +324,10 @@ uint32_t outbox_remotes_number(struct outbox *o, struct txn_step *step)
 		for (const struct remote_topic *t = r->topic; t < r->topic + r->n; t++) {
 			struct wire_pubsub_topic *head = &t->part->head;
 
-			head->next += t->messages.n;
-			head->bytes += t->bytes;
+			topic_append(head, t->user, t->messages.n, t->bytes);
 			fits &= forward_list_encode(&r->results, &wire_pubsub_topic_set, head);
-			if (t->messages.n) {
-				head->user = t->user;
+			if (t->messages.n)
 				head->previous = head->time;
-			}
 		}
 		be64_store(stamp, txn_age(o->change.p->home.txns));
 		fits &= forward_list_add(&r->results, bytes_of(stamp, sizeof(stamp)));
