@@ -6,7 +6,9 @@
 #include <overlay/ring/call.h>
 
 /* Time for a node with a cover (feed/listing.c) to report its matching subscriptions. */
-#define COUNT_NS ENV_SEC
+#define COUNT_NS       ENV_SEC
+/* A cached list must stay valid this long, because the outbox may still wait for other reads. */
+#define LIST_MARGIN_US (LEASE_NS / 6 / 1000)
 
 static struct bytes patterns_of(const struct pubsub *p)
 {
@@ -195,7 +197,8 @@ void outbox_announce(struct outbox *o)
 
 	o->pending = 0;
 	for (struct part *t = o->part; t < o->part + o->parts; t++) {
-		if (t->slot->changes == t->head.changes && t->slot->until > txn_now(p->home.txns))
+		if (t->slot->changes == t->head.changes &&
+		    t->slot->until > txn_now(p->home.txns) + LIST_MARGIN_US)
 			continue;
 		t->op = (struct dht_op){ .done = members_read, .ctx = t, .kind = DHT_GET };
 		t->op.key = pubsub_key(t->key_mem, 'm', part_topic(t), bytes_of(NULL, 0));

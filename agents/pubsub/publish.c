@@ -191,6 +191,8 @@ static void outbox_stored(struct change *c, int status)
 	bool stored = !status && (o->messages || !cds_list_empty(&o->remotes));
 
 	outbox_remotes_end(o, status);
+	if (status == -ECANCELED && o->parts > 1 && !MUTANT(pubsub_pipeline_starves))
+		outbox_split(o);
 	if (!stored) {
 		outbox_end(o, status);
 		return;

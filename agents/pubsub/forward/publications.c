@@ -162,7 +162,6 @@ bool outbox_prepare(struct change *c, uint64_t *until)
 	struct bytes key = { 0 };
 
 	if (o->parts > 1 && c->retry.lost >= SPLIT_CONFLICTS && !MUTANT(pubsub_pipeline_starves)) {
-		outbox_split(o);
 		change_give_up(c, -ECANCELED);
 		return false;
 	}
