@@ -399,13 +399,14 @@ static bool needs_change(const struct reconciler *c, const struct order_info *in
 	return l->replicas && (l->moving || l->n != l->replicas || info->members.n != l->n);
 }
 
+/* A machine that was outside the roster at its first check may join later. */
 static bool lookup_due(const struct reconcile_group *r, const struct listing *l, uint64_t now)
 {
-	bool checked = true;
+	bool all_found = true;
 
 	for (uint32_t i = 0; i < l->n; i++)
-		checked &= l->members[i].checked;
-	if (checked || now < r->grid->lookup_ns)
+		all_found &= l->members[i].in_roster;
+	if (all_found || now < r->grid->lookup_ns)
 		return false;
 	r->grid->lookup_ns = now + (ENV_SEC << r->grid->lookups);
 	r->grid->lookups += r->grid->lookups < LOOKUP_DOUBLINGS;
