@@ -78,7 +78,7 @@ static void topics_tune(const struct tuning *t, struct pubsub *p)
 static void refusal_describe(const struct tuning *t, struct pubsub_refusal r, char *out,
 			     size_t size)
 {
-	const char *user = "its last publisher";
+	const char *user = "its main publisher";
 	const double mib = 1 << 20;
 
 	desired_for_each(e, desired_current(t->agent->desired), DESIRED_USER) {
