@@ -123,7 +123,7 @@ void overdrawn_store(struct pubsub *p, const struct user_list *users)
 		return;
 	/* Another node may have made the previous sweep. */
 	copy_refresh(p);
-	if (o->change.active || (p->sweep.cut_short && users->n <= o->copy.n) ||
+	if (o->change.active ||
 	    (users->n == o->copy.n && !memcmp(users->v, o->copy.v, users->n * sizeof(*users->v))))
 		return;
 	o->wanted = *users;

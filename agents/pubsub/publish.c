@@ -66,7 +66,7 @@ int topic_open(struct pubsub *p, uint64_t now, const struct bytes *stored,
 void topic_append(struct wire_pubsub_topic *head, uint32_t user, uint32_t messages, size_t bytes)
 {
 	uint64_t size = bytes + (uint64_t)messages * STORED_COST;
-	uint64_t lead = min_u64(head->lead, topic_size(head));
+	uint64_t lead = min_u64(head->has_lead ? head->lead : UINT64_MAX, topic_size(head));
 
 	if (head->user == user) {
 		lead += size;

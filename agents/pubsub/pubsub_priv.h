@@ -280,7 +280,6 @@ struct trimmer {
  * @timer: next page
  * @began_ns: when this pass began
  * @whole: it covers all topics of the grid, for accounts.c
- * @cut_short: its last page could not be read
  * @get: reads a page
  * @from: its first key
  * @from_len: its length; 0 between passes
@@ -293,7 +292,6 @@ struct sweep {
 	struct env_timer timer;
 	uint64_t began_ns;
 	bool whole;
-	bool cut_short;
 	struct queued_op get;
 	uint8_t from[DHT_KEY_MAX];
 	size_t from_len;

@@ -47,7 +47,6 @@ static void page_read(struct dht_op *op)
 	size_t pos = 0;
 
 	s->due_n = s->due_at = 0;
-	s->cut_short = op->status;
 	while (!op->status && dht_op_item(op, &pos, &item)) {
 		struct bytes topic = pubsub_topic_of(item.key);
 
