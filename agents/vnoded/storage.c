@@ -218,7 +218,9 @@ static int storage_open(struct vnoded *d)
 	if (err == -EBADMSG)
 		return run_without_files(d, "a synced record of the log is corrupt or missing");
 	if (err == -EPROTO)
-		return agent_fail("log", "a record is invalid or was written by a later release");
+		return agent_fail(
+			"log",
+			"a record is invalid or was written by a later release; install that release, or restore a backup");
 	if (err)
 		return agent_fail_errno("log", err);
 	d->agent.watch = (struct disk_watch){

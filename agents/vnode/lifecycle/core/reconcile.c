@@ -29,7 +29,7 @@
 #define AGAIN_NS	 (3 * ENV_SEC)
 /* A silent replica that nothing will replace is reported after this. */
 #define REPORT_NS	 (20 * ENV_SEC)
-/* A member without xosd never gets a machine name, so these lookups back off. */
+/* A member without xosd or without keys is never found, so these lookups back off. */
 #define LOOKUP_DOUBLINGS 8
 
 /**
