@@ -122,13 +122,15 @@ static int query_send(struct dispatcher *d, const struct waiting *w)
 
 static void query_next(struct dispatcher *d)
 {
-	while (!cds_list_empty(&d->waiting)) {
-		int err = query_send(d, first(d));
+	struct waiting *w, *next;
+
+	cds_list_for_each_entry_safe(w, next, &d->waiting, node) {
+		int err = query_send(d, w);
 
 		if (!err)
 			return;
-		waiting_refuse(d, first(d), err, bytes_str(strerror(-err)));
-		waiting_free(d, first(d));
+		waiting_refuse(d, w, err, bytes_str(strerror(-err)));
+		waiting_free(d, w);
 	}
 }
 
@@ -252,7 +254,11 @@ void dispatcher_init(struct dispatcher *d, const struct dispatch_table *table, s
 
 void dispatcher_exit(struct dispatcher *d)
 {
+	struct waiting *w, *next;
+
 	ask_end(&d->ask);
-	while (d->count)
-		waiting_free(d, first(d));
+	if (!d->count)
+		return;
+	cds_list_for_each_entry_safe(w, next, &d->waiting, node)
+		waiting_free(d, w);
 }

@@ -9,7 +9,7 @@
 
 #undef fail
 #define nanosleep(t, left) ((void)(t))
-#include "tools/xosctl/vnode/place.c"
+#include "tools/xosctl/vnode/place.c" /* NOLINT(bugprone-suspicious-include) */
 
 /* Only the rest of place.c uses these. */
 struct xosctl xosctl;
