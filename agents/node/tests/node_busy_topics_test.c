@@ -128,13 +128,32 @@ static void test_one_busy_topic_is_registered(void **state)
 	}
 }
 
+static void list_last_head(void *ctx, struct dht_guard_list *list)
+{
+	uint8_t key[PUBSUB_KEY_MAX];
+
+	dht_guard_key(list, pubsub_key(key, TOPIC_HEAD, name(TOPICS - 1), bytes_of(NULL, 0)));
+}
+
+/* The guard makes every transaction with the last topic lose. */
 static void test_pipeline_gets_through(void **state)
 {
+	const struct dht_loser older = {
+		.age = 1, .tries = 1, .ranges = true, .list = list_last_head
+	};
+	struct dht_guard *guard = NULL;
+
 	begin(64);
-	load_start();
+	publish(0, 2, 1, TOPICS - 1);
+	WAIT_UNTIL(!pending);
+	assert_true(dht_guard_lost(node_dht(node_at(2)), &guard, &older));
+	pass(10 * ENV_MS);
 	for (size_t i = 0; i < TOPICS; i++)
 		publish(i, 2, 1, i);
-	assert_ends_within(4 * ENV_SEC);
+	pass(3 * ENV_SEC);
+	assert_in_range(pending, 1, TOPICS / 2);
+	dht_guard_end(&guard);
+	assert_ends_within(ENV_SEC);
 	for (size_t i = 1; i < TOPICS; i++)
 		assert_true(post[i - 1].number < post[i].number);
 }
