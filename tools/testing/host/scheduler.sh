@@ -60,8 +60,12 @@ grid start 1
 run_ok "14 jobs with 17 slots are all placed" wait_until 240 drained 0
 
 read_events() {
-	timeout 30 curl -sf "http://$host:9402/v1/topics/read" --json '{"topic": "job-events", "oldest": true}' |
-		jq -c '.messages[].message | fromjson' >"$XOS_TMP/events"
+	local from='"oldest": true' page
+	while page=$(timeout 30 curl -sf "http://$host:9402/v1/topics/read" --json "{\"topic\": \"job-events\", $from}") &&
+		[[ $page == *'"number"'* && $page =~ \"next\":([0-9]+) ]]; do
+		jq -c '.messages[].message | fromjson' <<<"$page"
+		from="\"confirm\": ${BASH_REMATCH[1]}"
+	done >"$XOS_TMP/events"
 	test "$(wc -l <"$XOS_TMP/events")" = "$1"
 }
 events() { wait_until 60 read_events "$1" && jq -r "$2" "$XOS_TMP/events" | sort; }

@@ -190,7 +190,7 @@ const struct api_route api_routes[] = {
 	  .fields = FIELDS(TOPIC, MUST("message", "The message.")),
 	  .items = { MERGE(ctl_topic_published) } },
 	{ .path = "topics/read",
-	  .doc = "Read the next messages. 'lost' is true if retention has removed some.",
+	  .doc = "Read some of the next messages; an empty list means that there are none. 'lost' is true if retention has removed some.",
 	  .msg = &wire_ctl_topic_read_msg,
 	  .fields = FIELDS(TOPIC, MAY("name", "A subscriber whose position the grid stores."),
 			   MAY("confirm",
