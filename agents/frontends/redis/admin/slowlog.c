@@ -9,18 +9,26 @@
 #define BYTES_KEPT  128
 #define GET_DEFAULT 10
 
-/* @reply is its element of SLOWLOG GET, which is the same in both protocol versions. */
+/*
+ * Under load every command may be slow, so an entry is a plain copy, and only SLOWLOG GET formats it.
+ * @len has the lengths of the first arguments, and is followed by the kept bytes of each.
+ */
 struct slow_entry {
 	struct cds_list_head node;
+	int64_t id;
+	uint64_t time_us;
+	uint64_t took_ns;
 	char user[CLIENT_USER_MAX];
-	struct resp_reply reply;
+	char addr[CLIENT_ADDR_MAX];
+	char name[CLIENT_NAME_MAX];
+	uint32_t argc;
+	size_t len[];
 };
 
 static void entry_free(struct redis *r, struct slow_entry *e)
 {
 	cds_list_del(&e->node);
 	r->slowlog.n--;
-	free(e->reply.data);
 	free(e);
 }
 
@@ -34,51 +42,75 @@ void slowlog_trim(struct redis *r, uint64_t keep)
 	}
 }
 
-static void arg_write(struct resp_reply *out, const struct cmd *cmd, uint32_t i)
+static struct bytes arg_get(const struct cmd *cmd, uint32_t i)
 {
-	struct bytes arg = cmd->argv[i];
-	char text[2 * BYTES_KEPT];
+	bool secret = cmd->def->exec == cmd_auth || cmd->def->exec == cmd_hello ||
+		      cmd->def->exec == cmd_acl;
 
-	if (i == ARGS_KEPT - 1 && cmd->argc > ARGS_KEPT) {
-		snprintf(text, sizeof(text), "... (%u more arguments)", cmd->argc - i);
-		arg = bytes_str(text);
-	} else if (i && (cmd->def->exec == cmd_auth || cmd->def->exec == cmd_hello ||
-			 cmd->def->exec == cmd_acl)) {
-		arg = bytes_str("(redacted)");
-	} else if (arg.len > BYTES_KEPT) {
-		snprintf(text + BYTES_KEPT, BYTES_KEPT, "... (%zu more bytes)",
-			 arg.len - BYTES_KEPT);
-		arg = bytes_of(memcpy(text, arg.data, BYTES_KEPT),
-			       BYTES_KEPT + strlen(text + BYTES_KEPT));
-	}
-	resp_bulk(out, arg);
+	return i && secret ? bytes_str("(redacted)") : cmd->argv[i];
 }
 
 void slowlog_add(const struct cmd *cmd)
 {
-	uint32_t argc = cmd->argc < ARGS_KEPT ? cmd->argc : ARGS_KEPT;
-	struct slow_entry *e = malloc(sizeof(*e));
+	size_t n = min_u64(cmd->argc, ARGS_KEPT);
+	struct slow_entry *e = malloc(sizeof(*e) + n * (sizeof(*e->len) + BYTES_KEPT));
+	const char *user = client_user(cmd->client);
 	struct redis *r = cmd->r;
+	void *text;
 
 	if (!e)
 		return;
-	snprintf(e->user, sizeof(e->user), "%s", client_user(cmd->client));
-	e->reply = (struct resp_reply){ .grow = reply_grow, .proto = 2 };
-	resp_array(&e->reply, 6);
-	resp_int(&e->reply, r->slowlog.next_id++);
-	resp_int(&e->reply, (int64_t)(txn_now(r->config.txns) / 1000000));
-	resp_int(&e->reply, (int64_t)(cmd->took_ns / 1000));
-	resp_array(&e->reply, argc);
-	for (uint32_t i = 0; i < argc; i++)
-		arg_write(&e->reply, cmd, i);
-	resp_text(&e->reply, cmd->client->addr);
-	resp_text(&e->reply, cmd->client->name);
+	e->id = r->slowlog.next_id++;
+	e->time_us = txn_now(r->config.txns);
+	e->took_ns = cmd->took_ns;
+	e->argc = cmd->argc;
+	*(char *)mempcpy(e->user, user, strnlen(user, sizeof(e->user) - 1)) = 0;
+	memcpy(e->addr, cmd->client->addr, sizeof(e->addr));
+	memcpy(e->name, cmd->client->name, sizeof(e->name));
+	text = e->len + n;
+	for (uint32_t i = 0; i < n; i++) {
+		struct bytes arg = arg_get(cmd, i);
+
+		e->len[i] = arg.len;
+		if (arg.len)
+			text = mempcpy(text, arg.data, min_u64(arg.len, BYTES_KEPT));
+	}
 	cds_list_add(&e->node, &r->slowlog.entries);
 	r->slowlog.n++;
-	if (e->reply.full)
-		entry_free(r, e);
-	else
-		slowlog_trim(r, r->slowlog.max_len);
+	slowlog_trim(r, r->slowlog.max_len);
+}
+
+static void args_write(struct resp_reply *out, const struct slow_entry *e)
+{
+	size_t n = min_u64(e->argc, ARGS_KEPT);
+	const char *kept = (const char *)(e->len + n);
+
+	resp_array(out, n);
+	for (uint32_t i = 0; i < n; i++) {
+		size_t len = min_u64(e->len[i], BYTES_KEPT);
+		char text[2 * BYTES_KEPT];
+
+		memcpy(text, kept, len);
+		kept += len;
+		if (i == ARGS_KEPT - 1 && e->argc > ARGS_KEPT)
+			len = (size_t)snprintf(text, sizeof(text), "... (%u more arguments)",
+					       e->argc - i);
+		else if (e->len[i] > BYTES_KEPT)
+			len += (size_t)snprintf(text + len, BYTES_KEPT, "... (%zu more bytes)",
+						e->len[i] - len);
+		resp_bulk(out, bytes_of(text, len));
+	}
+}
+
+static void entry_write(struct resp_reply *out, const struct slow_entry *e)
+{
+	resp_array(out, 6);
+	resp_int(out, e->id);
+	resp_int(out, (int64_t)(e->time_us / 1000000));
+	resp_int(out, (int64_t)(e->took_ns / 1000));
+	args_write(out, e);
+	resp_text(out, e->addr);
+	resp_text(out, e->name);
 }
 
 /* Arguments contain keys, values and messages, so those of others need the permissions for all. */
@@ -114,7 +146,7 @@ static enum call_result slowlog_get(struct call *c)
 	resp_array(c->reply, (size_t)n);
 	cds_list_for_each_entry(e, &c->r->slowlog.entries, node) {
 		if (is_visible(c, e, ACL_READ) && n-- > 0)
-			reply_append(c->reply, bytes_of(e->reply.data, e->reply.len));
+			entry_write(c->reply, e);
 	}
 	return CALL_DONE;
 }
