@@ -26,7 +26,8 @@ struct entry {
 
 /*
  * Positions count the bytes ever appended. An entry is intact while @head is at most @size past
- * it. @head starts above @size, so a zeroed slot is not intact.
+ * it. @head starts above @size, so a zeroed slot is not intact. @lap is the position at which it last
+ * wrapped around, which saves a division for each lookup.
  */
 struct store_cache {
 	struct store store;
@@ -34,6 +35,7 @@ struct store_cache {
 	uint8_t *buffer;
 	size_t size;
 	uint64_t head;
+	uint64_t lap;
 	uint64_t (*bucket)[WAYS];
 	size_t bucket_n;
 	bool huge;
@@ -54,24 +56,35 @@ static struct store_cache *cache_of(struct store *store)
 
 static struct entry *entry_at(const struct store_cache *c, uint64_t position)
 {
-	return (struct entry *)(c->buffer + position % c->size);
+	return (struct entry *)(c->buffer +
+				(position - c->lap + (position < c->lap ? c->size : 0)));
+}
+
+/* The high bits of a hash select the bucket, and the low ones are the tag. */
+static uint64_t *bucket_of(const struct store_cache *c, uint32_t hash)
+{
+	return c->bucket[(uint64_t)hash * c->bucket_n >> 32];
+}
+
+static bool slot_matches(const struct store_cache *c, uint64_t slot, uint32_t hash)
+{
+	return (uint8_t)slot == (uint8_t)hash && c->head - (slot >> TAG_BITS) <= c->size;
 }
 
 static struct place find(const struct store_cache *c, struct bytes key)
 {
 	uint32_t hash = crc32c(0, key.data, key.len);
-	uint64_t *slot = c->bucket[hash % c->bucket_n];
-	struct place p = { .slot = slot, .tag = (uint8_t)(hash >> (32 - TAG_BITS)) };
+	uint64_t *slot = bucket_of(c, hash);
+	struct place p = { .slot = slot, .tag = (uint8_t)hash };
 
 	for (uint32_t i = 0; i < WAYS; i++) {
-		uint64_t position = slot[i] >> TAG_BITS;
 		struct entry *e;
 
 		if (slot[i] < *p.slot)
 			p.slot = &slot[i];
-		if ((uint8_t)slot[i] != p.tag || c->head - position > c->size)
+		if (!slot_matches(c, slot[i], hash))
 			continue;
-		e = entry_at(c, position);
+		e = entry_at(c, slot[i] >> TAG_BITS);
 		if (bytes_eq(bytes_of(e->data, e->key_len), key))
 			return (struct place){ &slot[i], e, p.tag };
 	}
@@ -82,11 +95,10 @@ static struct entry *append(struct store_cache *c, const struct place *p, struct
 			    size_t value_len)
 {
 	size_t len = (sizeof(struct entry) + key.len + value_len + 1) & ~(size_t)1;
-	size_t left = c->size - c->head % c->size;
 	struct entry *e;
 
-	if (len > left)
-		c->head += left;
+	if (c->head + len > c->lap + c->size)
+		c->head = c->lap += c->size;
 	e = entry_at(c, c->head);
 	*p->slot = c->head << TAG_BITS | p->tag;
 	c->head += len;
@@ -149,13 +161,13 @@ static void cache_prefetch(struct store *store, const struct bytes *keys, uint32
 
 	for (uint32_t i = 0; i < n; i++) {
 		hash[i] = crc32c(0, keys[i].data, keys[i].len);
-		__builtin_prefetch(c->bucket[hash[i] % c->bucket_n]);
+		__builtin_prefetch(bucket_of(c, hash[i]));
 	}
 	for (uint32_t i = 0; i < n; i++) {
-		const uint64_t *slot = c->bucket[hash[i] % c->bucket_n];
+		const uint64_t *slot = bucket_of(c, hash[i]);
 
 		for (uint32_t way = 0; way < WAYS; way++) {
-			if ((uint8_t)slot[way] == hash[i] >> (32 - TAG_BITS))
+			if (slot_matches(c, slot[way], hash[i]))
 				store_prefetch_lines(entry_at(c, slot[way] >> TAG_BITS));
 		}
 	}
@@ -198,7 +210,7 @@ struct store_cache *store_cache_open(struct store *base, size_t bytes)
 	c->store.ops = &cache_ops;
 	c->base = base;
 	c->size = (bytes > ENTRY_MAX ? bytes : ENTRY_MAX) & ~(size_t)1;
-	c->head = 2 * (uint64_t)c->size;
+	c->head = c->lap = 2 * (uint64_t)c->size;
 	c->bucket_n = c->size / BYTES_PER_BUCKET;
 	c->buffer = huge_alloc(c->size);
 	c->bucket = huge_alloc(c->bucket_n * sizeof(*c->bucket));
