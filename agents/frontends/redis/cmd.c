@@ -2,6 +2,7 @@
 /* A command: its arguments, its keys, its reply. */
 #include <frontends/redis/redis_priv.h>
 
+#include <common/base/prefetch.h>
 #include <common/base/siphash.h>
 
 /* Memory that a command keeps for the next one. */
@@ -45,6 +46,7 @@ static struct cmd *cmd_take(struct redis *r)
 	if (r->spare_n) {
 		r->spare_n--;
 		cmd = cds_list_first_entry(&r->spare, struct cmd, node);
+		prefetch_range(cmd->node.next, sizeof(*cmd));
 		cds_list_del(&cmd->node);
 		return cmd;
 	}

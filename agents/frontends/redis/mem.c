@@ -158,6 +158,21 @@ void item_guess(struct work *w, struct item *item)
 	item_arrived(item);
 }
 
+void guesses_prefetch(struct work *w)
+{
+	struct bytes keys[DHT_PEEK_AHEAD];
+	uint32_t n = 0;
+
+	if (w->at % DHT_PEEK_AHEAD || w->batch.writes || !w->set.guesses)
+		return;
+	for (uint32_t i = w->at; i < w->cmds_n && i < w->at + DHT_PEEK_AHEAD; i++) {
+		if (w->cmd[i]->argc > 1 && !w->cmd[i]->db)
+			keys[n++] = w->cmd[i]->argv[1];
+	}
+	if (n > 1)
+		dht_peek_prefetch(w->r->config.dht, keys, n);
+}
+
 bool guesses_stale(struct work *w)
 {
 	for (uint32_t i = 0; w->batch.writes && i < w->items_n && i < RECHECKS_MAX; i++) {

@@ -94,6 +94,7 @@ static int item_read(struct item *item)
 				     .kind = DHT_GET,
 				     .key = item->key,
 				     .at = snapshot_time(w, item->key),
+				     .known = item->known && item->guessed ? &item->version : NULL,
 				     .wants_whole = item_wants_whole,
 				     .fallback = item->advisory && redis_key_is_system(item->key),
 				     .brief = !item->whole || work_validates(w) };

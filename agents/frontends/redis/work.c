@@ -13,6 +13,7 @@
 
 #include <common/base/mutant.h>
 #include <common/base/poison.h>
+#include <common/base/prefetch.h>
 #include <frontends/redis/push/push.h>
 #include <frontends/redis/keyspace/system.h>
 #include <frontends/redis/sched/forward.h>
@@ -343,6 +344,8 @@ void work_end(struct work *w, int status)
 	}
 	if (work_repeats(w, status))
 		return;
+	for (uint32_t i = 0; i < n; i++)
+		prefetch_range(w->cmd[i], sizeof(struct cmd));
 	combine_plug(&r->combiner);
 	if (!status)
 		work_committed(w);
@@ -354,6 +357,7 @@ void work_end(struct work *w, int status)
 
 		if (!cmd)
 			continue;
+		prefetch_range(cmd->reply.data, min_u64(cmd->reply.len, 256));
 		cmd->took_ns = w->exec.script_ns;
 		cmd->more_replies = next && next->client == cmd->client;
 		if (!status && !cmd->reply.full &&
@@ -578,6 +582,7 @@ static void pass_commands(void *ctx)
 	     w->at++) {
 		if (w->at && !slices_continue(w))
 			break;
+		guesses_prefetch(w);
 		w->exec.replies += work_call(w, w->cmd[w->at]);
 		if (w->status || (w->refusal && !w->wait))
 			break;

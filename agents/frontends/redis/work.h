@@ -592,6 +592,8 @@ struct item *work_item(struct work *w, struct bytes key);
 bool item_keep(struct item *item, struct bytes value, uint32_t len);
 /* Take an item from this node's replica, if possible. work_commit() validates it. */
 void item_guess(struct work *w, struct item *item);
+/* Before each command of a pass: prefetch the keys that the next ones will probably guess. */
+void guesses_prefetch(struct work *w);
 /* Has the replica got a newer version of a key that a writer has guessed? It would lose then. */
 bool guesses_stale(struct work *w);
 enum call_result work_get(struct work *w, struct bytes key, struct item **out);

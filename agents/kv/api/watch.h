@@ -43,6 +43,10 @@ void dht_watch(struct dht *dht, struct bytes key, const struct dht_version *vers
  */
 int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *item);
 
+/* Start loading the records that dht_peek() is about to read, so that the cache misses overlap. */
+#define DHT_PEEK_AHEAD 16
+void dht_peek_prefetch(struct dht *dht, const struct bytes *keys, uint32_t n);
+
 /* Inside of the dht. */
 size_t hints_size(const struct dht_config *cfg);
 void hints_init(struct dht *dht, struct arena *arena);

@@ -49,9 +49,6 @@ int replica_get(struct dht *dht, uint8_t class, struct bytes key, struct wire_dh
 void replica_write_confirm(struct dht *dht, const struct env_peer *from,
 			   const struct wire_dht_write *q);
 void replica_scan(struct dht *dht, const struct env_peer *from, const struct wire_dht_scan *q);
-/* Serve a read that has waited in its key's queue. */
-void replica_read_resume(struct dht *dht, const struct replica_origin *from,
-			 const struct wire_dht_read *q);
 bool dht_replica_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 
 /* held.c */

@@ -44,7 +44,7 @@ static void place_answer(struct dht *dht, struct place *p)
 	xassert(!p->turn);
 	p->q.key = ring_key_bytes(&p->key);
 	p->q.waits = false;
-	replica_read_resume(dht, &p->from, &p->q);
+	replica_read_one(dht, &p->from, &p->q, REPLICA_DEFERRED);
 }
 
 /* Answer if that is still to be done, and give the place to the last one. */

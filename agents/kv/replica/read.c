@@ -191,6 +191,19 @@ int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *i
 	return s.counter && !s.tombstone ? 0 : -ENOENT;
 }
 
+void dht_peek_prefetch(struct dht *dht, const struct bytes *keys, uint32_t n)
+{
+	const struct ring_arc *arc = ring_arc(dht->ring);
+	struct page_prefetch ahead;
+
+	page_prefetch_init(&ahead);
+	for (uint32_t i = 0; arc && i < n; i++) {
+		if (keys[i].len <= DHT_KEY_MAX)
+			page_prefetch_add(&ahead, arc->class, keys[i]);
+	}
+	page_prefetch_run(&ahead, dht->store);
+}
+
 static void read_serve(struct dht *dht, const struct replica_origin *from,
 		       const struct wire_dht_read *q, const struct replica_span *span,
 		       enum replica_wait wait)
@@ -265,10 +278,10 @@ void replica_read(struct dht *dht, const struct replica_origin *from, const stru
 		read_serve(dht, from, &q[i], &span, REPLICA_AT_ONCE);
 }
 
-void replica_read_resume(struct dht *dht, const struct replica_origin *from,
-			 const struct wire_dht_read *q)
+void replica_read_one(struct dht *dht, const struct replica_origin *from,
+		      const struct wire_dht_read *q, enum replica_wait wait)
 {
-	read_serve(dht, from, q, &any_key, REPLICA_DEFERRED);
+	read_serve(dht, from, q, &any_key, wait);
 }
 
 static void write_stored(void *ctx, int status)

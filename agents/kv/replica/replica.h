@@ -70,6 +70,9 @@ void replica_serve(struct replica *rp, const struct replica_origin *from,
 		   const struct wire_txn_ask *q, uint32_t n);
 void replica_read(struct dht *dht, const struct replica_origin *from, const struct wire_dht_read *q,
 		  uint32_t n);
+/* Serve a single read. @wait is REPLICA_DEFERRED if it has waited in its key's queue. */
+void replica_read_one(struct dht *dht, const struct replica_origin *from,
+		      const struct wire_dht_read *q, enum replica_wait wait);
 /* Take a scan, a write-back, or a message about pins, watches, guards or repair. Return: false for others. */
 bool replica_recv(struct dht *dht, const struct env_peer *from, const struct wire_header *h);
 void txn_probe_answered(struct replica *rp, const struct wire_txn_probe_answer *a);

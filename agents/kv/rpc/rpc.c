@@ -79,6 +79,28 @@ static bool results_recv(struct rpc *rpc, const struct env_peer *from, const str
 	return true;
 }
 
+/* Anything but a plain result may start further requests, so it waits for the event loop. */
+static void local_result(const struct replica_origin *to, const struct wire_dht_read_answer *a,
+			 enum replica_wait wait)
+{
+	struct rpc *rpc = to->ctx;
+
+	if (wait == REPLICA_AT_ONCE && a->status == WIRE_DHT_STATUS_OK && !a->in_doubt)
+		rpc->client.read(rpc->dht, &to->peer, a);
+	else
+		rpc_batch_sink.read(to, a, wait);
+}
+
+void rpc_read_local(struct rpc *rpc, const struct wire_dht_read *q)
+{
+	static const struct replica_sink sink = { .read = local_result };
+	const struct replica_origin self = { .peer = rpc->dht->link->self,
+					     .sink = &sink,
+					     .ctx = rpc };
+
+	replica_read_one(rpc->dht, &self, q, REPLICA_AT_ONCE);
+}
+
 bool rpc_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_header *h)
 {
 	bool valid;

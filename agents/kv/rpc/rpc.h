@@ -40,6 +40,9 @@ void rpc_init(struct dht *dht, struct arena *arena, const struct txn_config *cfg
 /* Take a message with requests or results, in any encoding. Return: false if it is another one. */
 bool rpc_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_header *h);
 
+/* Read this node's own replica. The coordinator may get the result before this returns. */
+void rpc_read_local(struct rpc *rpc, const struct wire_dht_read *q);
+
 /* Queue a request, which is copied. Return: as ring_link_send(). */
 int rpc_ask(struct rpc *rpc, const struct env_peer *to, const struct wire_txn_ask *q,
 	    enum rpc_when when);

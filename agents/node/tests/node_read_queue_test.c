@@ -180,6 +180,45 @@ static void test_reads_keep_a_timeout_of_the_client(void **state)
 	assert_int_not_equal(slow_reads_run(5 * ENV_SEC), 0);
 }
 
+static void validation_start(struct asked *a, const struct dht_version *known)
+{
+	*a = (struct asked){ .op = { .done = on_done, .ctx = a, .kind = DHT_GET, .known = known } };
+	a->op.key = bytes_str("k");
+	assert_int_equal(node_op(node_at(0), &a->op), 0);
+	assert_false(a->done);
+}
+
+static void test_validation_needs_more_than_the_local_replica(void **state)
+{
+	struct dht_version known;
+
+	grid_start();
+	known = op_run(0, DHT_GET, "k", NULL).op.version;
+	reads_delay();
+	validation_start(reads, &known);
+	pass(100 * ENV_MS);
+	assert_false(reads->done);
+	heal();
+	deliver_delayed();
+	reads_finish(1);
+	put_settled(1, "k", "newer");
+	validation_start(reads, &known);
+	reads_finish(1);
+	assert_int_equal(reads->op.len, 5);
+}
+
+static void test_validation_with_one_replica_ends_after_its_start(void **state)
+{
+	struct dht_version known;
+
+	script.g->replicas = 1;
+	start(1);
+	put(0, "k", "old");
+	known = op_run(0, DHT_GET, "k", NULL).op.version;
+	validation_start(reads, &known);
+	reads_finish(1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -192,6 +231,8 @@ int main(void)
 		SCENARIO(test_waiting_is_no_timeout_for_a_transaction),
 		SCENARIO(test_successful_reads_postpone_the_deadline),
 		SCENARIO(test_reads_keep_a_timeout_of_the_client),
+		SCENARIO(test_validation_needs_more_than_the_local_replica),
+		SCENARIO(test_validation_with_one_replica_ends_after_its_start),
 	};
 
 	return run_in_both_encodings(tests);

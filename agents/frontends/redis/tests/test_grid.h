@@ -299,6 +299,10 @@ int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *i
 	return -EAGAIN;
 }
 
+void dht_peek_prefetch(struct dht *dht, const struct bytes *keys, uint32_t n)
+{
+}
+
 uint64_t txn_now(const struct txns *txns)
 {
 	return grid.wall_ms * 1000;

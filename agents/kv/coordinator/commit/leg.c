@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The requests of a transaction to the owners of its keys, and their replies. */
+#include <common/base/prefetch.h>
 #include <kv/coordinator/txn_priv.h>
 #include <kv/api/hot.h>
 
@@ -327,6 +328,16 @@ static void promise_note(struct txn_leg *leg, const struct wire_txn_answer *a)
 	leg->latest = a->latest;
 }
 
+/* Results come in the order of the keys, whose requests have left the CPU cache meanwhile. */
+static inline __attribute__((always_inline)) void next_keys_prefetch(const struct txn *txn,
+								     uint32_t part)
+{
+	for (uint32_t c = 0; part + 1 < txn->part_n && c < txn->classes; c++)
+		prefetch_range(txn->part[part + 1].leg[c], sizeof(struct txn_leg));
+	if (part + 2 < txn->part_n)
+		prefetch_range(txn->part[part + 2].leg, sizeof(txn->part->leg));
+}
+
 void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wire_txn_answer *a)
 {
 	struct txn_leg *leg = leg_find(t, from, a);
@@ -339,6 +350,7 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 		return;
 	}
 	txn = leg->txn;
+	next_keys_prefetch(txn, a->part);
 	if (a->has_seen && a->seen > txn->seen)
 		txn->seen = a->seen;
 	/* The next transaction of this node begins where this one might have come too late. */

@@ -3,6 +3,7 @@
 #ifndef _XOS_KV_COORDINATOR_READ_DHT_PRIV_H
 #define _XOS_KV_COORDINATOR_READ_DHT_PRIV_H
 
+#include <common/base/prefetch.h>
 #include <kv/rpc/rpc.h>
 
 /* First pause before a replica in doubt is asked again; it doubles five times. */
@@ -201,7 +202,7 @@ struct dht_entry {
  * @extended: chunks for which the deadline has been extended
  * @range: for a range
  * @step: called after each answer
- * @next_free: in the list of its set
+ * @next_free: in the list of its set; while in use, the task that probably started after it
  * @armed_ns: when @timer fires, if it is armed
  * @in_wave: its requests wait for the next wave (rpc_wave_join())
  * @turn_us: see dht-read
@@ -271,6 +272,11 @@ struct dht_reads {
 	struct pool ranges;
 	struct histogram latency;
 };
+
+static inline size_t dht_task_size(uint32_t replicas)
+{
+	return offsetof(struct dht_task, leg) + replicas * sizeof(struct dht_leg);
+}
 
 /* Time of the snapshot that is read, 0: none. */
 static inline uint64_t dht_task_at(const struct dht_task *task)

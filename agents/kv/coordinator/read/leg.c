@@ -5,6 +5,19 @@
 #include <kv/api/guard.h>
 #include <kv/api/hot.h>
 
+/*
+ * A client that validates a version has just read it from this node's replica, so the record is in the CPU
+ * cache. The result must not complete the majority, because a read never ends within its start.
+ */
+static bool leg_reads_at_once(const struct dht_leg *leg)
+{
+	const struct dht_task *task = leg->task;
+
+	return task->in_wave && task->op->known && !task->op->own && leg->rpc.tries == 1 &&
+	       xos_id_eq(&leg->rpc.owner.id, &task->dht->link->self.id) &&
+	       dht_task_done(task) + 1 < dht_task_quorum(task);
+}
+
 static int leg_send_read(struct dht_leg *leg)
 {
 	struct dht_task *task = leg->task;
@@ -24,6 +37,10 @@ static int leg_send_read(struct dht_leg *leg)
 	m.age = m.waits ? task->op->age : 0;
 	if (leg->fetch)
 		m.value_max = task->set->value_max;
+	if (leg_reads_at_once(leg)) {
+		rpc_read_local(task->dht->rpc, &m);
+		return 0;
+	}
 	return rpc_read(task->dht->rpc, &leg->rpc.owner, &m, task->in_wave ? RPC_READS : RPC_NOW);
 }
 
@@ -265,6 +282,9 @@ void dht_leg_read_answer(struct dht *dht, const struct env_peer *from,
 		leg_doubt(leg, a->guarded);
 		return;
 	}
+	/* Results come in the order of the requests, which have left the CPU cache meanwhile. */
+	prefetch_range(leg->task->op, sizeof(struct dht_op));
+	prefetch_range(leg->task->next_free, dht_task_size(leg->task->replicas));
 	leg_done(leg, a->epochs);
 	dht_read_answer(leg, a);
 	leg->task->step(leg->task);

@@ -189,7 +189,9 @@ struct dht_task *dht_task_get(struct dht *dht, enum dht_slots slots)
 	task = set->free ?: &set->task[set->made++];
 	set->free = task->next_free;
 	xassert(!task->used && !env_timer_armed(&task->timer));
+	prefetch_range(set->free, dht_task_size(task->replicas));
 	memset(task, 0, offsetof(struct dht_task, leg));
+	task->next_free = set->free;
 	task->dht = dht;
 	task->mem = set->mem + (size_t)(task - set->task) * (set->value_max + BUFFER_GAP);
 	task->slot = (uint32_t)(task - dht->reads->task);
