@@ -4,10 +4,11 @@
 # Rows: single-key writes, reads and read-modify-writes through a grid of three
 # agents with r = 3 on this host, through libxos and the control sockets, durable (a real
 # sync on the disk that build/ lies on); and the same of an etcd of three members on that
-# disk, through its gRPC interface. Then both again with certificates between the servers (_tls;
+# disk, through its gRPC interface. Then the writes again with certificates between the servers (_tls;
 # before, etcd has no TLS and the agents have it with a group key). Clients are
 # on the same host and have none. _cpu: of all three servers, for an operation. XOS_BENCH_OPS scales the runs.
 # hot: all clients add to one key, through three agents and through one.
+# XOS_BENCH_ETCD names the program of a second etcd release, for the rows _other.
 set -eu
 
 . "$(dirname "$0")/lib/peers.sh"
@@ -37,7 +38,7 @@ measure() { # row, what, clients
 			rows+=$(with_cpu "${peer_pids[*]}" "$etcd_load" "etcd_$row" "$2" "$3" "$its_n" "${endpoints[@]}")
 	done
 	for name in "$row" "${row}_cpu"; do
-		beside etcd "$(median "$name" <<<"$rows")" "$(median "etcd_$name" <<<"$rows")"
+		beside "$peer" "$(median "$name" <<<"$rows")" "$(median "etcd_$name" <<<"$rows")"
 	done
 }
 
@@ -46,18 +47,31 @@ hot() { # clients
 		"$("$load" "hot_one_c$1" hot "$1" "$(ops_of "$1")" "${dirs[0]}")"
 }
 
-for tls in "" _tls; do
-	"$top/scripts/grid" up 3 ${tls:+--secure} --dir "$dir" >&2
+up() { # suffix of the rows, "_tls" for certificates
+	"$top/scripts/grid" up 3 ${2:+--secure} --dir "$dir" >&2
 	if [ -n "$peer" ]; then
-		etcd_up 127.0.0.1 ${tls:+--peer-auto-tls}
+		etcd_up 127.0.0.1 ${2:+--peer-auto-tls}
 		"$etcd_load" fill put 64 "$((5 * ops))" "${endpoints[@]}" >/dev/null
 	fi
-	warm_up "write${tls}_new_c64" "${dirs[@]}"
+	warm_up "write$1_new_c64" "${dirs[@]}"
+}
+
+for tls in "" _tls; do
+	up "$tls" "$tls"
 	for clients in 1 16 64 256; do
 		measure "write$tls" put $clients
-		measure "read$tls" get $clients
-		measure "rmw$tls" rmw $clients
-		[ -n "$tls" ] || hot $clients
+		[ -z "$tls" ] || continue
+		measure read get $clients
+		measure rmw rmw $clients
+		hot $clients
 	done
 	down
 done
+if [ -n "$peer" ] && [ -n "${XOS_BENCH_ETCD:-}" ]; then
+	etcd=$XOS_BENCH_ETCD
+	peer="etcd $("$etcd" --version | sed -n 's/^etcd Version: //p')"
+	up _other ""
+	measure write_other put 64
+	measure read_other get 64
+	measure rmw_other rmw 64
+fi

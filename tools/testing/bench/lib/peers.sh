@@ -72,25 +72,29 @@ with_cpu() { # pids, load generator, row, what, clients, operations, further arg
 
 # --- etcd: three members on this disk ----------------------------------------------------
 
+etcd=etcd
 etcd_dir=$top/build/bench-etcd
 etcd_load=$top/build/bench-peer/etcd_load
 endpoints=()
 
 # The load generator speaks gRPC as etcd's own library does, from Debian's sources of it.
 etcd_build() {
-	local source=$top/tools/testing/bench/peer/etcd_load.go
-	peer_has etcd go && [ -d /usr/share/gocode/src/go.etcd.io/etcd/clientv3 ] || return 1
+	local source=$top/tools/testing/bench/peer/etcd_load.go client=go.etcd.io/etcd/clientv3
+	# etcd 3.5 has moved the package.
+	[ -d /usr/share/gocode/src/$client ] || client=go.etcd.io/etcd/client/v3
+	peer_has etcd go && [ -d /usr/share/gocode/src/$client ] || return 1
 	[ ! "$etcd_load" -nt "$source" ] || return 0
 	mkdir -p "${etcd_load%/*}"
+	sed "s,go.etcd.io/etcd/clientv3,$client," "$source" >"$etcd_load.go"
 	GO111MODULE=off GOPATH=/usr/share/gocode GOCACHE=${etcd_load%/*}/cache GOFLAGS="" \
-		go build -p 2 -o "$etcd_load" "$source"
+		go build -p 2 -o "$etcd_load" "$etcd_load.go"
 }
 
 # Start a member; its process is peer_pids[NUMBER].
 etcd_member() { # number, new or existing
 	local peers=$etcd_scheme://$etcd_host:$((8380 + $1)) clients=http://$etcd_host:$((8370 + $1)) members="" i
 	for i in 0 1 2; do members+=${members:+,}m$i=$etcd_scheme://$etcd_host:$((8380 + i)); done
-	etcd --name "m$1" --data-dir "$etcd_dir/$1" --initial-cluster "$members" --initial-cluster-state "$2" \
+	"$etcd" --name "m$1" --data-dir "$etcd_dir/$1" --initial-cluster "$members" --initial-cluster-state "$2" \
 		--listen-peer-urls "$peers" --initial-advertise-peer-urls "$peers" \
 		--listen-client-urls "$clients" --advertise-client-urls "$clients" \
 		"${etcd_args[@]}" >>"$etcd_dir/log$1" 2>&1 &
