@@ -7,7 +7,7 @@ from sphinx.application import Sphinx
 from sphinx.util import logging
 from sphinx.util.docutils import SphinxDirective, SphinxRole
 
-from . import api, commands, grammar, limits, manpage, metrics, options
+from . import api, commands, grammar, limits, manpage, metrics, mutants, options
 from .csource import SourceError
 
 # A generator takes the directive's argument and content, and returns reStructuredText.
@@ -21,6 +21,7 @@ GENERATORS: dict[str, Callable[[str, list[str]], str]] = {
     "limits": lambda *_: limits.table(),
     "man": lambda path, _: manpage.html(path),
     "module-parameters": lambda *_: options.module_parameters(),
+    "mutants": lambda *_: mutants.table(),
     "options": lambda agent, _: options.agent_options(agent),
 }
 
