@@ -20,6 +20,9 @@ MUTANTS = "agents/common/base/mutants.def"
 # An inline literal of either markup, or a test's name in any context.
 CANDIDATE = re.compile(r"`([\w./*-]+(?:\(\))?(?=`|,B`)|[\w./-]+\.sh\b)"
                        r"|\b(test_\w+|\w+_test)\b(?![.*])")
+# Manual pages have no markup for literals, so every word is a candidate.
+ROFF_ESCAPE = re.compile(r"\\(f.)?")
+ROFF_WORD = re.compile(r"([\w./-]*\w)(\(| \(\))?")
 SOURCE = re.compile(r"(agents|Documentation|kernel|scripts|tools)/.*|.*[\w*]\.(c|h|mk|pml|py|sh)")
 CONSTANT = re.compile(r"[A-Z][A-Z0-9]*(_[A-Z0-9*]+)+")
 IDENTIFIER = re.compile(r"[a-z][a-z0-9]*(_[a-z0-9*]+)+")
@@ -72,16 +75,24 @@ class Tree:
         return None if found or name in FOREIGN or EXEMPT.search(name) else kind
 
 
+def candidates(page: str, line: str) -> list[str]:
+    """Return the words in a line of a page that may name something in the tree."""
+    if page.endswith(MANUAL_PAGES):
+        return [f"{word}()" if call else word
+                for word, call in ROFF_WORD.findall(ROFF_ESCAPE.sub("", line))]
+    return [literal or test for literal, test in CANDIDATE.findall(line)]
+
+
 def missing(root: Path) -> Iterator[str]:
     """Report each missing name with its page and line."""
     listed = history.git_fields(root, "ls-files", "-z", "-co", "--exclude-standard")
     files = sorted(path for path in set(listed) if (root / path).is_file())
     tree = Tree(root, files)
-    for page in (path for path in files if path.endswith(PAGES)):
+    for page in (path for path in files if path.endswith(PAGES + MANUAL_PAGES)):
         text = (root / page).read_text()
         if "\n.. Do not edit directly" in text:
             continue
         for number, line in enumerate(text.splitlines(), 1):
-            for literal, test in CANDIDATE.findall(line):
-                if kind := tree.lacks(literal or test):
-                    yield f"{page}:{number}: there is no {kind} {literal or test}"
+            for name in candidates(page, line):
+                if kind := tree.lacks(name):
+                    yield f"{page}:{number}: there is no {kind} {name}"
