@@ -13,26 +13,23 @@
 
 void pairs_init(struct pairs *p, const uint64_t key[2])
 {
-	p->key[0] = key[0];
-	p->key[1] = key[1];
-	for (int i = 0; i < PAIR_BUCKETS; i++) {
-		CDS_INIT_LIST_HEAD(&p->by_id[i]);
-		CDS_INIT_LIST_HEAD(&p->by_addr[i]);
-	}
+	*p = (struct pairs){ .key = { key[0], key[1] } };
+	index_init(&p->by_id, p->bucket[0], PAIR_BUCKETS);
+	index_init(&p->by_addr, p->bucket[1], PAIR_BUCKETS);
 }
 
-static struct cds_list_head *id_bucket(struct pairs *p, const struct xos_id *id)
+static uint64_t id_hash(const struct pairs *p, const struct xos_id *id)
 {
-	return &p->by_id[siphash(p->key, id->b, XOS_ID_LEN) % PAIR_BUCKETS];
+	return siphash(p->key, id->b, XOS_ID_LEN);
 }
 
-static struct cds_list_head *addr_bucket(struct pairs *p, const struct xos_addr *addr)
+static uint64_t addr_hash(const struct pairs *p, const struct xos_addr *addr)
 {
 	uint8_t key[18];
 
 	memcpy(key, addr->ip, 16);
 	be16_store(key + 16, addr->port);
-	return &p->by_addr[siphash(p->key, key, sizeof(key)) % PAIR_BUCKETS];
+	return siphash(p->key, key, sizeof(key));
 }
 
 int pair_add(struct pairs *p, struct pair *pair, gnutls_session_t tls, bool client)
@@ -60,24 +57,26 @@ int pair_add(struct pairs *p, struct pair *pair, gnutls_session_t tls, bool clie
 		return -EIO;
 	}
 	pair->counter = 1;
-	cds_list_add(&pair->by_id, id_bucket(p, &pair->id));
+	pair->table = p;
+	index_link(&p->by_id, &pair->by_id, id_hash(p, &pair->id));
 	return 0;
 }
 
 void pair_reach(struct pairs *p, struct pair *pair, const struct xos_addr *addr)
 {
-	if (!pair->by_id.next)
+	if (!pair->table)
 		return;
 	pair->addr = *addr;
-	cds_list_add(&pair->by_addr, addr_bucket(p, addr));
+	pair->has_addr = true;
+	index_link(&p->by_addr, &pair->by_addr, addr_hash(p, addr));
 }
 
 void pair_del(struct pair *pair)
 {
-	if (pair->by_id.next)
-		cds_list_del(&pair->by_id);
-	if (pair->by_addr.next)
-		cds_list_del(&pair->by_addr);
+	if (pair->table)
+		index_del(&pair->table->by_id, &pair->by_id);
+	if (pair->has_addr)
+		index_del(&pair->table->by_addr, &pair->by_addr);
 	if (pair->send)
 		gnutls_aead_cipher_deinit(pair->send);
 	if (pair->recv)
@@ -89,7 +88,7 @@ struct pair *pair_to(struct pairs *p, const struct env_peer *to)
 {
 	struct pair *pair;
 
-	cds_list_for_each_entry(pair, addr_bucket(p, &to->addr), by_addr) {
+	index_for_each_hash(pair, &p->by_addr, addr_hash(p, &to->addr), by_addr) {
 		if (xos_addr_eq(&pair->addr, &to->addr) &&
 		    (xos_id_is_zero(&to->id) || xos_id_eq(&pair->id, &to->id)))
 			return pair;
@@ -101,7 +100,7 @@ struct pair *pair_from(struct pairs *p, const struct xos_id *id, uint16_t key_id
 {
 	struct pair *pair;
 
-	cds_list_for_each_entry(pair, id_bucket(p, id), by_id) {
+	index_for_each_hash(pair, &p->by_id, id_hash(p, id), by_id) {
 		if (pair->key_id == key_id && xos_id_eq(&pair->id, id))
 			return pair;
 	}

@@ -17,15 +17,17 @@
 
 #include <common/base/addr.h>
 #include <common/base/id.h>
-#include <common/base/list.h>
+#include <common/base/index.h>
 #include <common/env/env.h>
 
 #define PAIR_BUCKETS 256
 
 /**
  * struct pair - keys with one peer
- * @by_id: in struct pairs, while there are keys
- * @by_addr: same, once it is known where the peer listens
+ * @table: the one that it is in, while there are keys
+ * @by_id: in @table
+ * @by_addr: same, if @has_addr
+ * @has_addr: @addr is known
  * @id: the peer
  * @addr: where it listens
  * @key_id: number of the keys in the envelope
@@ -36,8 +38,10 @@
  * @seen: see replay_window()
  */
 struct pair {
-	struct cds_list_head by_id;
-	struct cds_list_head by_addr;
+	struct pairs *table;
+	struct index_node by_id;
+	struct index_node by_addr;
+	bool has_addr;
 	struct xos_id id;
 	struct xos_addr addr;
 	uint16_t key_id;
@@ -51,13 +55,15 @@ struct pair {
 /**
  * struct pairs - all keys with peers; as many as there are streams
  * @key: of the hash
- * @by_id: buckets
- * @by_addr: buckets
+ * @by_id: all pairs
+ * @by_addr: those with an address
+ * @bucket: of both; fixed, so that the newest pair is found first
  */
 struct pairs {
 	uint64_t key[2];
-	struct cds_list_head by_id[PAIR_BUCKETS];
-	struct cds_list_head by_addr[PAIR_BUCKETS];
+	struct index by_id;
+	struct index by_addr;
+	struct index_node *bucket[2][PAIR_BUCKETS];
 };
 
 /**
