@@ -4,9 +4,10 @@
 #include <stdlib.h>
 
 #include <common/base/crc32c.h>
+#include <common/base/index.h>
 
 struct slot_owner {
-	struct slot_owner *next;
+	struct index_node by_name;
 	struct cds_list_head slots;
 	uint32_t count;
 	uint32_t rank;
@@ -14,10 +15,10 @@ struct slot_owner {
 	uint8_t name[];
 };
 
-/* Two arrays in one: the owners by descending count, and their hash table. */
+/* The owners by name, and by descending count. */
 struct slot_index {
-	struct slot_owner *ranked;
-	struct slot_owner *bucket;
+	struct index by_name;
+	struct slot_owner *ranked[];
 };
 
 void slots_init(struct slots *s, uint32_t limit, const struct slots_policy *policy)
@@ -25,38 +26,31 @@ void slots_init(struct slots *s, uint32_t limit, const struct slots_policy *poli
 	*s = (struct slots){ .policy = *policy, .limit = limit };
 }
 
-/* Return: the link to this owner, or the end of its bucket. */
-static struct slot_owner **link_of(struct slots *s, struct bytes name)
-{
-	struct slot_owner **o = &s->index[crc32c(0, name.data, name.len) % s->capacity].bucket;
-
-	while (*o && !bytes_eq(bytes_of((*o)->name, (*o)->len), name))
-		o = &(*o)->next;
-	return o;
-}
-
 static struct slot_owner *owner_find(struct slots *s, struct bytes name)
 {
-	return s->owners ? *link_of(s, name) : NULL;
+	struct slot_owner *o;
+
+	if (!s->owners)
+		return NULL;
+	index_for_each_hash(o, &s->index->by_name, crc32c(0, name.data, name.len), by_name) {
+		if (bytes_eq(bytes_of(o->name, o->len), name))
+			return o;
+	}
+	return NULL;
 }
 
-static void owner_insert(struct slots *s, struct slot_owner *o)
+static bool ranks_grow(struct slots *s)
 {
-	o->next = NULL;
-	s->index[o->rank].ranked = *link_of(s, bytes_of(o->name, o->len)) = o;
-}
-
-static bool index_grow(struct slots *s)
-{
-	struct slot_index *old = s->index, *index = calloc(2 * s->capacity + 1, sizeof(*index));
+	uint32_t capacity = 2 * s->capacity + 1;
+	struct slot_index *index =
+		realloc(s->index, sizeof(*index) + capacity * sizeof(struct slot_owner *));
 
 	if (!index)
 		return false;
+	if (!s->capacity)
+		index->by_name = (struct index){ 0 };
 	s->index = index;
-	s->capacity = 2 * s->capacity + 1;
-	for (uint32_t i = 0; i < s->owners; i++)
-		owner_insert(s, old[i].ranked);
-	free(old);
+	s->capacity = capacity;
 	return true;
 }
 
@@ -68,7 +62,7 @@ static uint32_t owners_above(const struct slots *s, uint32_t count)
 	while (low < high) {
 		uint32_t middle = (low + high) / 2;
 
-		if (s->index[middle].ranked->count > count)
+		if (s->index->ranked[middle]->count > count)
 			low = middle + 1;
 		else
 			high = middle;
@@ -78,22 +72,22 @@ static uint32_t owners_above(const struct slots *s, uint32_t count)
 
 static void rank_swap(struct slots *s, struct slot_owner *o, uint32_t rank)
 {
-	s->index[o->rank].ranked = s->index[rank].ranked;
-	s->index[o->rank].ranked->rank = o->rank;
-	s->index[rank].ranked = o;
+	s->index->ranked[o->rank] = s->index->ranked[rank];
+	s->index->ranked[o->rank]->rank = o->rank;
+	s->index->ranked[rank] = o;
 	o->rank = rank;
 }
 
 /* @own: connections that the owner of the new one has. */
 static struct slot *victim_find(struct slots *s, uint32_t own)
 {
-	uint32_t largest = s->owners ? owners_above(s, s->index->ranked->count - 1) : 0;
+	uint32_t largest = s->owners ? owners_above(s, s->index->ranked[0]->count - 1) : 0;
 	uint32_t left = SLOTS_SCAN_MAX;
 	struct slot *victim = NULL;
 	uint64_t longest_ns = 0;
 
 	for (uint32_t i = 0; i < s->owners && left; i++) {
-		struct slot_owner *o = s->index[i < largest ? s->cursor++ % largest : i].ranked;
+		struct slot_owner *o = s->index->ranked[i < largest ? s->cursor++ % largest : i];
 
 		/* An owner that has more than its share replaces only its own connections. */
 		if (o->count < (victim ? victim->owner->count : own))
@@ -138,7 +132,7 @@ bool slots_add(struct slots *s, struct slot *slot, struct bytes owner)
 
 	if (!o) {
 		o = calloc(1, sizeof(*o) + owner.len);
-		if (!o || (s->owners == s->capacity && !index_grow(s))) {
+		if (!o || (s->owners == s->capacity && !ranks_grow(s))) {
 			free(o);
 			return false;
 		}
@@ -146,7 +140,8 @@ bool slots_add(struct slots *s, struct slot *slot, struct bytes owner)
 		memcpy(o->name, owner.data, owner.len);
 		CDS_INIT_LIST_HEAD(&o->slots);
 		o->rank = s->owners++;
-		owner_insert(s, o);
+		s->index->ranked[o->rank] = o;
+		index_add(&s->index->by_name, &o->by_name, crc32c(0, owner.data, owner.len));
 	}
 	rank_swap(s, o, owners_above(s, o->count));
 	o->count++;
@@ -172,10 +167,11 @@ void slot_release(struct slot *slot)
 	rank_swap(s, o, owners_above(s, o->count - 1) - 1);
 	if (--o->count)
 		return;
-	*link_of(s, bytes_of(o->name, o->len)) = o->next;
+	index_del(&s->index->by_name, &o->by_name);
 	free(o);
 	if (--s->owners)
 		return;
+	index_clear(&s->index->by_name);
 	free(s->index);
 	s->index = NULL;
 	s->capacity = 0;
