@@ -14,7 +14,7 @@ struct away *away_find(struct mip6 *m, const struct mip6_pair *pair)
 {
 	struct away *a;
 
-	cds_list_for_each_entry(a, &m->away_by[pair_bucket(m, pair)], node) {
+	index_for_each_hash(a, &m->away_by, pair_hash(m, pair), node) {
 		if (pair_eq(&a->pair, pair))
 			return a;
 	}
@@ -25,9 +25,9 @@ static struct away *away_new(struct mip6 *m, const struct mip6_pair *pair)
 {
 	struct away *a = NULL;
 
-	if (!cds_list_empty(&m->away_free)) {
-		a = cds_list_first_entry(&m->away_free, struct away, node);
-		cds_list_del(&a->node);
+	if (m->away_free) {
+		a = m->away_free;
+		m->away_free = a->next_free;
 	} else if (m->away_top < MIP6_CLIENTS_MAX) {
 		a = &m->away[m->away_top++];
 	} else {
@@ -36,15 +36,16 @@ static struct away *away_new(struct mip6 *m, const struct mip6_pair *pair)
 	}
 	*a = (struct away){ .m = m, .pair = *pair };
 	a->timer = (struct env_timer){ .fire = away_fire, .ctx = a };
-	cds_list_add(&a->node, &m->away_by[pair_bucket(m, pair)]);
+	index_link(&m->away_by, &a->node, pair_hash(m, pair));
 	return a;
 }
 
 static void away_free(struct away *a)
 {
 	env_timer_cancel(a->m->c.env, &a->timer);
-	cds_list_del(&a->node);
-	cds_list_add(&a->node, &a->m->away_free);
+	index_del(&a->m->away_by, &a->node);
+	a->next_free = a->m->away_free;
+	a->m->away_free = a;
 	a->state = AWAY_FREE;
 }
 

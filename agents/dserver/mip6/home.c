@@ -18,7 +18,7 @@ struct home *home_find(struct mip6 *m, const struct mip6_pair *pair)
 {
 	struct home *h;
 
-	cds_list_for_each_entry(h, &m->home_by[pair_bucket(m, pair)], node) {
+	index_for_each_hash(h, &m->home_by, pair_hash(m, pair), node) {
 		if (pair_eq(&h->pair, pair))
 			return h;
 	}
@@ -31,9 +31,9 @@ static struct home *home_get(struct mip6 *m, const struct mip6_pair *pair)
 
 	if (h)
 		return h;
-	if (!cds_list_empty(&m->home_free)) {
-		h = cds_list_first_entry(&m->home_free, struct home, node);
-		cds_list_del(&h->node);
+	if (m->home_free) {
+		h = m->home_free;
+		m->home_free = h->next_free;
 	} else if (m->home_top < MIP6_CLIENTS_MAX) {
 		h = &m->home[m->home_top++];
 	} else {
@@ -44,15 +44,16 @@ static struct home *home_get(struct mip6 *m, const struct mip6_pair *pair)
 	h->timer = (struct env_timer){ .fire = home_fire, .ctx = h };
 	/* The first number is drawn at random; a client that knows better says so. */
 	h->seq_next = (uint16_t)env_random(m->c.env);
-	cds_list_add(&h->node, &m->home_by[pair_bucket(m, pair)]);
+	index_link(&m->home_by, &h->node, pair_hash(m, pair));
 	return h;
 }
 
 static void home_free(struct home *h)
 {
 	env_timer_cancel(h->m->c.env, &h->timer);
-	cds_list_del(&h->node);
-	cds_list_add(&h->node, &h->m->home_free);
+	index_del(&h->m->home_by, &h->node);
+	h->next_free = h->m->home_free;
+	h->m->home_free = h;
 	h->state = HOME_FREE;
 }
 

@@ -4,7 +4,7 @@
 #define _XOS_MIP6_INTERNAL_H
 
 #include <common/base/assert.h>
-#include <common/base/list.h>
+#include <common/base/index.h>
 #include <common/base/mutant.h>
 #include <dserver/mip6/mip6.h>
 #include <common/wire/generated/mip6.h>
@@ -38,6 +38,7 @@ enum away_state { AWAY_FREE, AWAY_TEST, AWAY_SENT, AWAY_BOUND, AWAY_BUSY, AWAY_R
  * struct away - a client that this member serves
  * @m: core
  * @node: in its bucket
+ * @next_free: while the slot is free
  * @pair: vip and client
  * @timer: of the state
  * @state: enum away_state
@@ -69,7 +70,8 @@ enum away_state { AWAY_FREE, AWAY_TEST, AWAY_SENT, AWAY_BOUND, AWAY_BUSY, AWAY_R
  */
 struct away {
 	struct mip6 *m;
-	struct cds_list_head node;
+	struct index_node node;
+	struct away *next_free;
 	struct mip6_pair pair;
 	struct env_timer timer;
 	enum away_state state;
@@ -113,6 +115,7 @@ enum home_state { HOME_FREE, HOME_IDLE, HOME_TEST, HOME_REMOVE };
  * struct home - a client that the contact node made a home test with
  * @m: core
  * @node: in its bucket
+ * @next_free: while the slot is free
  * @pair: vip and client
  * @timer: of the state
  * @state: enum home_state
@@ -131,7 +134,8 @@ enum home_state { HOME_FREE, HOME_IDLE, HOME_TEST, HOME_REMOVE };
  */
 struct home {
 	struct mip6 *m;
-	struct cds_list_head node;
+	struct index_node node;
+	struct home *next_free;
 	struct mip6_pair pair;
 	struct env_timer timer;
 	enum home_state state;
@@ -160,8 +164,8 @@ struct home {
  * @away_top: slots that were ever used
  * @home: slots
  * @home_top: slots that were ever used
- * @away_by: BUCKETS lists
- * @home_by: BUCKETS lists
+ * @away_by: slots in use, by pair_hash()
+ * @home_by: slots in use, by pair_hash()
  * @away_free: slots that are free again
  * @home_free: likewise
  */
@@ -175,16 +179,16 @@ struct mip6 {
 	uint32_t away_top;
 	struct home *home;
 	uint32_t home_top;
-	struct cds_list_head *away_by;
-	struct cds_list_head *home_by;
-	struct cds_list_head away_free;
-	struct cds_list_head home_free;
+	struct index away_by;
+	struct index home_by;
+	struct away *away_free;
+	struct home *home_free;
 };
 
 #define OPS(m, op, ...) ((m)->c.ops->op((m)->c.ops_ctx, ##__VA_ARGS__))
 
 /* mip6.c */
-uint32_t pair_bucket(const struct mip6 *m, const struct mip6_pair *pair);
+uint64_t pair_hash(const struct mip6 *m, const struct mip6_pair *pair);
 bool pair_eq(const struct mip6_pair *a, const struct mip6_pair *b);
 void random_cookie(struct mip6 *m, uint8_t *cookie);
 bool rate_ok(struct mip6 *m, uint64_t *last_ns);

@@ -16,14 +16,8 @@ struct mip6 *mip6_init(const struct mip6_config *c)
 	m->key[1] = env_random(c->env);
 	m->away = arena_alloc(c->arena, MIP6_CLIENTS_MAX * sizeof(*m->away));
 	m->home = arena_alloc(c->arena, MIP6_CLIENTS_MAX * sizeof(*m->home));
-	CDS_INIT_LIST_HEAD(&m->away_free);
-	CDS_INIT_LIST_HEAD(&m->home_free);
-	m->away_by = arena_alloc(c->arena, BUCKETS * sizeof(*m->away_by));
-	m->home_by = arena_alloc(c->arena, BUCKETS * sizeof(*m->home_by));
-	for (uint32_t i = 0; i < BUCKETS; i++) {
-		CDS_INIT_LIST_HEAD(&m->away_by[i]);
-		CDS_INIT_LIST_HEAD(&m->home_by[i]);
-	}
+	index_init(&m->away_by, arena_alloc(c->arena, BUCKETS * sizeof(void *)), BUCKETS);
+	index_init(&m->home_by, arena_alloc(c->arena, BUCKETS * sizeof(void *)), BUCKETS);
 	return m;
 }
 
@@ -33,9 +27,9 @@ const struct mip6_stats *mip6_stats(const struct mip6 *m)
 }
 
 /* By the client alone: a care-of test does not say which vip it is for. */
-uint32_t pair_bucket(const struct mip6 *m, const struct mip6_pair *pair)
+uint64_t pair_hash(const struct mip6 *m, const struct mip6_pair *pair)
 {
-	return (uint32_t)siphash(m->key, pair->client, sizeof(pair->client)) % BUCKETS;
+	return siphash(m->key, pair->client, sizeof(pair->client));
 }
 
 /* A binding is per home address: the port does not count. */
@@ -110,7 +104,7 @@ static struct away *away_by_cookie(struct mip6 *m, const uint8_t *client, const 
 	struct mip6_pair pair = pair_of(m->c.self.ip, client);
 	struct away *a;
 
-	cds_list_for_each_entry(a, &m->away_by[pair_bucket(m, &pair)], node) {
+	index_for_each_hash(a, &m->away_by, pair_hash(m, &pair), node) {
 		if (a->state == AWAY_TEST && !memcmp(a->pair.client, client, MH_IP_LEN) &&
 		    !memcmp(a->cookie, mh->cookie, MH_COOKIE_LEN))
 			return a;
@@ -206,7 +200,7 @@ void mip6_packet(struct mip6 *m, const uint8_t *from, const uint8_t *to, struct 
 void mip6_unable(struct mip6 *m, const uint8_t *client, const uint8_t *home)
 {
 	struct mip6_pair pair = pair_of(home, client);
-	struct away *a, *next;
+	struct away *a;
 	struct home *h;
 
 	if (!is_care_of(m, home)) {
@@ -218,7 +212,7 @@ void mip6_unable(struct mip6 *m, const uint8_t *client, const uint8_t *home)
 			home_unable(h);
 		return;
 	}
-	cds_list_for_each_entry_safe(a, next, &m->away_by[pair_bucket(m, &pair)], node) {
+	index_for_each_hash(a, &m->away_by, pair_hash(m, &pair), node) {
 		if (!memcmp(a->pair.client, client, MH_IP_LEN) &&
 		    (a->state == AWAY_TEST || a->state == AWAY_SENT))
 			away_unable(a);
