@@ -5,6 +5,7 @@
 
 #include <urcu/hlist.h>
 
+#include <common/base/index.h>
 #include <pubsub/alias.h>
 #include <pubsub/pubsub_priv.h>
 
@@ -85,7 +86,7 @@ static inline struct due *due_take(struct cds_list_head *queue, uint64_t now)
  * @name: topic or pattern
  */
 struct pubsub_feed {
-	struct cds_hlist_node by_name;
+	struct index_node by_name;
 	struct cds_hlist_node by_anchor;
 	struct cds_list_head subs;
 	struct cds_list_head waiting;
@@ -133,10 +134,14 @@ static inline bool feed_lags(const struct pubsub_feed *f)
 	return f->want > f->next || f->changed > f->stamp || f->seeking;
 }
 
-/* Buckets of a hash table of feeds. */
-static inline size_t feed_buckets(const struct pubsub_config *cfg)
+/* Buckets of a hash table of feeds: a power of two. */
+static inline uint32_t feed_buckets(const struct pubsub_config *cfg)
 {
-	return 1 + cfg->memory / 2048;
+	uint32_t n = 1;
+
+	while (n < cfg->memory / 2048)
+		n *= 2;
+	return n;
 }
 
 /* follow.c */

@@ -13,7 +13,7 @@
 
 /**
  * struct feeds - all feeds
- * @n: their number
+ * @by_name: finds and counts them
  * @quiet_n: the number of quiet ones
  * @quiet: those, least recently used first
  * @channel_bytes: of all struct pubsub_feed.channel
@@ -21,10 +21,10 @@
  * @delayed: and after DELAY_NS
  * @soon: for @touched
  * @tick: for the other queues, while there are feeds
- * @bucket: by name
+ * @bucket: of @by_name
  */
 struct feeds {
-	uint32_t n;
+	struct index by_name;
 	uint32_t quiet_n;
 	struct cds_list_head quiet;
 	size_t channel_bytes;
@@ -32,19 +32,14 @@ struct feeds {
 	struct cds_list_head delayed;
 	struct env_timer soon;
 	struct env_timer tick;
-	struct cds_hlist_head bucket[];
+	struct index_node *bucket[];
 };
-
-static struct cds_hlist_head *bucket_of(struct pubsub *p, struct bytes name)
-{
-	return &p->feeds->bucket[pubsub_hash(p, name) % feed_buckets(&p->cfg)];
-}
 
 struct pubsub_feed *feed_find(struct pubsub *p, struct bytes name, bool pattern)
 {
-	for (struct cds_hlist_node *n = bucket_of(p, name)->next; n; n = n->next) {
-		struct pubsub_feed *f = cds_list_entry(n, struct pubsub_feed, by_name);
+	struct pubsub_feed *f;
 
+	index_for_each_hash(f, &p->feeds->by_name, pubsub_hash(p, name), by_name) {
 		if (f->pattern == pattern && bytes_eq(feed_name(f), name))
 			return f;
 	}
@@ -97,8 +92,7 @@ static void feed_free(struct pubsub *p, struct pubsub_feed *f)
 	quiet_end(p, f);
 	feed_untrack(p, f);
 	cds_list_del(&f->check.node);
-	cds_hlist_del(&f->by_name);
-	p->feeds->n--;
+	index_del(&p->feeds->by_name, &f->by_name);
 	p->feeds->channel_bytes -= f->channel.len;
 	if (f->channel.data)
 		slab_free(&p->memory, f->channel.data);
@@ -161,12 +155,11 @@ static struct pubsub_feed *feed_new(struct pubsub *p, struct bytes name, bool pa
 	CDS_INIT_LIST_HEAD(&f->check.node);
 	CDS_INIT_LIST_HEAD(&f->lease.node);
 	CDS_INIT_LIST_HEAD(&f->poll.node);
-	cds_hlist_add_head(&f->by_name, bucket_of(p, name));
+	index_link(&p->feeds->by_name, &f->by_name, pubsub_hash(p, name));
 	if (pattern) {
 		patterns_add(p, f);
 		listing_add(p, f);
 	}
-	p->feeds->n++;
 	if (!env_timer_armed(&p->feeds->tick))
 		env_timer_set(p->home.env, &p->feeds->tick, TICK_NS);
 	return f;
@@ -306,19 +299,20 @@ static void tick(void *ctx)
 	relays_tick(p);
 	feeds_examine(p);
 	poller_tick(p);
-	if (p->feeds->n)
+	if (p->feeds->by_name.n)
 		env_timer_set(p->home.env, &p->feeds->tick, TICK_NS);
 }
 
 size_t feeds_arena_size(const struct pubsub_config *cfg)
 {
-	return sizeof(struct feeds) + feed_buckets(cfg) * sizeof(struct cds_hlist_head);
+	return sizeof(struct feeds) + feed_buckets(cfg) * sizeof(struct index_node *);
 }
 
 void feeds_init(struct pubsub *p, struct arena *arena)
 {
 	struct feeds *all = p->feeds = arena_alloc(arena, feeds_arena_size(&p->cfg));
 
+	index_init(&all->by_name, all->bucket, feed_buckets(&p->cfg));
 	CDS_INIT_LIST_HEAD(&all->quiet);
 	CDS_INIT_LIST_HEAD(&all->touched);
 	CDS_INIT_LIST_HEAD(&all->delayed);

@@ -17,7 +17,9 @@ struct shape {
 	uint32_t patterns;
 };
 
+/* Not a struct index: any number of patterns may have the same anchors, and each leaves in constant time. */
 struct patterns {
+	uint32_t mask;
 	uint32_t shapes;
 	struct shape shape[(ANCHOR_HEAD_MAX + 1) * (ANCHOR_TAIL_MAX + 1)];
 	struct cds_hlist_head bucket[];
@@ -64,7 +66,7 @@ static struct cds_hlist_head *bucket_of(struct pubsub *p, const struct shape *s,
 
 	if (s->tail)
 		hash += 3 * pubsub_hash(p, bytes_of(name.data + name.len - s->tail, s->tail));
-	return &p->patterns->bucket[hash % feed_buckets(&p->cfg)];
+	return &p->patterns->bucket[hash & p->patterns->mask];
 }
 
 void patterns_add(struct pubsub *p, struct pubsub_feed *f)
@@ -177,4 +179,5 @@ size_t patterns_arena_size(const struct pubsub_config *cfg)
 void patterns_init(struct pubsub *p, struct arena *arena)
 {
 	p->patterns = arena_alloc(arena, patterns_arena_size(&p->cfg));
+	p->patterns->mask = feed_buckets(&p->cfg) - 1;
 }
