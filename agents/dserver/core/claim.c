@@ -29,7 +29,7 @@ static struct claim *claim_slot(struct dserver *d, const struct dserver_conn *co
 {
 	struct claim *oldest = NULL;
 
-	front_steered(d, conn, hash);
+	*hash = dserver_conn_hash(conn);
 	*hash = ((*hash ^ m->owner) * 0x100000001b3ULL ^ m->epoch) * 0x9e3779b97f4a7c15ULL;
 	for (uint32_t i = 0; i < CLAIM_SLOTS; i++) {
 		struct claim *c = &d->claim[((*hash >> 32) + i) % CLAIMS_MAX];

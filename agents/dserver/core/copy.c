@@ -8,14 +8,6 @@
 
 #include <errno.h>
 
-static uint64_t conn_hash(struct dserver *d, const struct dserver_conn *conn)
-{
-	uint64_t hash;
-
-	front_steered(d, conn, &hash);
-	return hash;
-}
-
 void copies_init(struct dserver *d)
 {
 	struct arena *a = d->c.arena;
@@ -33,10 +25,8 @@ struct copy *copy_find(struct dserver *d, const struct dserver_conn *conn, bool 
 {
 	struct copy *c;
 
-	index_for_each_hash(c, &d->by_copy, conn_hash(d, conn), node) {
-		if ((c->state <= COPY_FENCED) == own &&
-		    xos_addr_eq(&c->conn.server, &conn->server) &&
-		    xos_addr_eq(&c->conn.client, &conn->client))
+	index_for_each_hash(c, &d->by_copy, dserver_conn_hash(conn), node) {
+		if ((c->state <= COPY_FENCED) == own && dserver_conn_eq(&c->conn, conn))
 			return c;
 	}
 	return NULL;
@@ -201,7 +191,7 @@ struct copy *copy_new(struct dserver *d, const struct dserver_conn *conn, enum c
 	c->conn = *conn;
 	c->state = state;
 	c->timer = (struct env_timer){ .fire = copy_fire, .ctx = c };
-	index_link(&d->by_copy, &c->node, conn_hash(d, conn));
+	index_link(&d->by_copy, &c->node, dserver_conn_hash(conn));
 	cds_list_add_tail(&c->all, &d->copies);
 	CDS_INIT_LIST_HEAD(&c->orphan);
 	d->copies_kept += state >= COPY_KEPT;
@@ -230,7 +220,6 @@ static const struct group_member *keeper_of(const struct vip *v, const struct co
 {
 	const struct group_member *m = group_find_number(&v->group, c->member);
 	uint32_t n = 0, nth;
-	uint64_t hash;
 
 	if (can_keep(v->d, m))
 		return m;
@@ -238,8 +227,7 @@ static const struct group_member *keeper_of(const struct vip *v, const struct co
 		n += candidate(v, c, &v->group.member[i]);
 	if (c->refused >= n)
 		return NULL;
-	front_steered(v->d, &c->conn, &hash);
-	nth = (uint32_t)(hash + c->refused) % n;
+	nth = (uint32_t)(dserver_conn_hash(&c->conn) + c->refused) % n;
 	for (uint32_t i = 0; i < v->group.n; i++) {
 		m = &v->group.member[i];
 		if (candidate(v, c, m) && !nth--)

@@ -98,6 +98,10 @@ struct dserver_conn {
 	struct xos_addr client;
 };
 
+/* Both ignore the vip. The hash is not secret, and is the same on all nodes. */
+uint64_t dserver_conn_hash(const struct dserver_conn *conn);
+bool dserver_conn_eq(const struct dserver_conn *a, const struct dserver_conn *b);
+
 /**
  * enum dserver_gate - what happens to packets of a connection that arrive
  * @DSERVER_LOCAL: delivered here

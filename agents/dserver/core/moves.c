@@ -11,14 +11,17 @@ static uint32_t tx_hash(const struct xos_id *tx)
 	return h;
 }
 
-static uint32_t conn_hash(const struct dserver_conn *conn)
+uint64_t dserver_conn_hash(const struct dserver_conn *conn)
 {
-	uint32_t h = (uint32_t)conn->server.port << 16 | conn->client.port;
+	const struct xos_addr *end[2] = { &conn->client, &conn->server };
+	uint64_t h = 0xcbf29ce484222325ULL;
 
-	/* Not secret: clients that collide only slow each other's moves. */
-	for (int i = 0; i < 16; i++)
-		h = h * 31 + conn->client.ip[i];
-	return h;
+	for (int i = 0; i < 2; i++) {
+		for (int j = 0; j < 16; j++)
+			h = (h ^ end[i]->ip[j]) * 0x100000001b3ULL;
+		h = (h ^ end[i]->port) * 0x100000001b3ULL;
+	}
+	return h ^ h >> 29;
 }
 
 void moves_init(struct dserver *d)
@@ -41,7 +44,7 @@ struct move *move_find(struct dserver *d, const struct xos_id *tx)
 	return NULL;
 }
 
-static bool conn_eq(const struct dserver_conn *a, const struct dserver_conn *b)
+bool dserver_conn_eq(const struct dserver_conn *a, const struct dserver_conn *b)
 {
 	return xos_addr_eq(&a->server, &b->server) && xos_addr_eq(&a->client, &b->client);
 }
@@ -51,8 +54,8 @@ struct move *move_find_conn(struct dserver *d, const struct dserver_conn *conn)
 {
 	struct move *m;
 
-	index_for_each_hash(m, &d->by_conn, conn_hash(conn), by_conn) {
-		if (conn_eq(&m->conn, conn))
+	index_for_each_hash(m, &d->by_conn, dserver_conn_hash(conn), by_conn) {
+		if (dserver_conn_eq(&m->conn, conn))
 			return m;
 	}
 	return NULL;
@@ -95,7 +98,7 @@ struct move *move_new(struct dserver *d, const struct xos_id *tx, const struct d
 	/* Not free from here on; the caller sets what it is. */
 	m->state = DONOR_PREPARE;
 	index_link(&d->by_tx, &m->by_tx, tx_hash(tx));
-	index_link(&d->by_conn, &m->by_conn, conn_hash(conn));
+	index_link(&d->by_conn, &m->by_conn, dserver_conn_hash(conn));
 	return m;
 }
 

@@ -482,15 +482,7 @@ void front_entries(struct vip *v, uint64_t entries)
 /* A member's list may be older than what was said about one of its connections. */
 uint64_t *front_steered(struct dserver *d, const struct dserver_conn *conn, uint64_t *hash)
 {
-	const struct xos_addr *end[2] = { &conn->client, &conn->server };
-	uint64_t h = 0xcbf29ce484222325ULL;
-
-	for (int i = 0; i < 2; i++) {
-		for (int j = 0; j < 16; j++)
-			h = (h ^ end[i]->ip[j]) * 0x100000001b3ULL;
-		h = (h ^ end[i]->port) * 0x100000001b3ULL;
-	}
-	*hash = h ^ h >> 29;
+	*hash = dserver_conn_hash(conn);
 	return &d->steered[*hash % REPOINTS_MAX];
 }
 
