@@ -301,6 +301,7 @@ static void handle_listen(struct apps *a, struct control_client *client,
 		app->exclusive = m->exclusive;
 		app->probed = bytes_eq(m->name, bytes_str("frontd"));
 		app->timer = (struct env_timer){ .fire = app_settled, .ctx = app };
+		CDS_INIT_LIST_HEAD(&app->guards);
 		cds_list_add_tail(&app->node, &a->list);
 		a->count++;
 		env_timer_set(env_uv_env(a->env), &app->timer, APPS_REOFFER_NS);
@@ -438,8 +439,6 @@ int apps_open(struct apps *a, const char *path, gid_t gid)
 	a->opened_ns = env_now(env_uv_env(a->env));
 	CDS_INIT_LIST_HEAD(&a->list);
 	CDS_INIT_LIST_HEAD(&a->socks);
-	for (int i = 0; i < APPS_BUCKETS; i++)
-		CDS_INIT_LIST_HEAD(&a->guarded[i]);
 	a->scratch = malloc(REPAIR_SCRATCH_LEN);
 	a->record = malloc(WIRE_DS_RECORD_MAX);
 	if (!a->scratch || !a->record)
@@ -465,6 +464,7 @@ void apps_close(struct apps *a)
 	/* A frozen socket stays frozen: the program keeps it, and offers it to the next life. */
 	cds_list_for_each_entry_safe(s, next_sock, &a->socks, node)
 		app_sock_forget(s);
+	index_clear(&a->guarded);
 	free(a->scratch);
 	free(a->record);
 }

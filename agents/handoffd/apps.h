@@ -6,12 +6,12 @@
 #ifndef _XOS_HANDOFFD_APPS_H
 #define _XOS_HANDOFFD_APPS_H
 
+#include <common/base/index.h>
 #include <common/daemon/control.h>
 #include <dserver/core/dserver.h>
 
 /* Programs at once. */
 #define APPS_MAX	64
-#define APPS_BUCKETS	16384
 /* After a program has registered: time to offer what it had parked. */
 #define APPS_REOFFER_NS (200 * ENV_MS)
 
@@ -24,7 +24,7 @@
  * @list: of struct app
  * @count: its length
  * @socks: of struct app_sock: sockets that belong to a move
- * @guarded: APPS_BUCKETS lists of the sockets of copied connections
+ * @guarded: the sockets of copied connections
  * @scratch: room for a dump
  * @record: room for a record
  * @refused: programs refused, too many
@@ -38,7 +38,7 @@ struct apps {
 	struct cds_list_head list;
 	uint32_t count;
 	struct cds_list_head socks;
-	struct cds_list_head guarded[APPS_BUCKETS];
+	struct index guarded;
 	uint8_t *scratch;
 	uint8_t *record;
 	uint64_t refused;

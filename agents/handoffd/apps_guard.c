@@ -12,29 +12,23 @@
 
 /**
  * struct guard - the socket of a copied connection
- * @node: in its bucket
+ * @by_conn: in struct apps
+ * @node: in @app
  * @app: the program
  * @conn: the connection
  * @fd: duplicate of the program's descriptor
  */
 struct guard {
+	struct index_node by_conn;
 	struct cds_list_head node;
 	struct app *app;
 	struct dserver_conn conn;
 	int fd;
 };
 
-static struct cds_list_head *bucket_of(struct apps *a, const struct dserver_conn *conn)
-{
-	uint32_t hash = conn->client.port;
-
-	for (size_t i = 0; i < sizeof(conn->client.ip); i++)
-		hash = hash * 31 + conn->client.ip[i];
-	return &a->guarded[hash % APPS_BUCKETS];
-}
-
 static void guard_free(struct guard *g)
 {
+	index_del(&g->app->all->guarded, &g->by_conn);
 	cds_list_del(&g->node);
 	close(g->fd);
 	free(g);
@@ -44,9 +38,8 @@ void guard_del(struct apps *a, const struct dserver_conn *conn)
 {
 	struct guard *g;
 
-	cds_list_for_each_entry(g, bucket_of(a, conn), node) {
-		if (xos_addr_eq(&g->conn.client, &conn->client) &&
-		    xos_addr_eq(&g->conn.server, &conn->server)) {
+	index_for_each_hash(g, &a->guarded, dserver_conn_hash(conn), by_conn) {
+		if (dserver_conn_eq(&g->conn, conn)) {
 			guard_free(g);
 			return;
 		}
@@ -68,7 +61,8 @@ void guard_add(struct app *app, const struct dserver_conn *conn, int fd)
 		free(g);
 		return;
 	}
-	cds_list_add(&g->node, bucket_of(app->all, conn));
+	index_add(&app->all->guarded, &g->by_conn, dserver_conn_hash(conn));
+	cds_list_add(&g->node, &app->guards);
 }
 
 /* The program has @died, or else this agent ends and the program keeps its connections. */
@@ -77,15 +71,11 @@ void guards_end(struct app *app, bool died)
 	struct apps *a = app->all;
 	struct guard *g, *next;
 
-	for (int i = 0; i < APPS_BUCKETS; i++) {
-		cds_list_for_each_entry_safe(g, next, &a->guarded[i], node) {
-			if (g->app != app)
-				continue;
-			if (died && !repair_sending(g->fd))
-				dserver_uncopy(a->core, &g->conn);
-			else if (died && dserver_abandon(a->core, &g->conn))
-				repair_discard(g->fd);
-			guard_free(g);
-		}
+	cds_list_for_each_entry_safe(g, next, &app->guards, node) {
+		if (died && !repair_sending(g->fd))
+			dserver_uncopy(a->core, &g->conn);
+		else if (died && dserver_abandon(a->core, &g->conn))
+			repair_discard(g->fd);
+		guard_free(g);
 	}
 }

@@ -14,6 +14,7 @@
  * @client: its connection
  * @server: address and port that it serves
  * @timer: it had the time to offer what it kept; the next probe is due; or it is gone
+ * @guards: the sockets of its copied connections
  * @rescues: it can go on with connections of members that died
  * @exclusive: its connections must never be continued twice
  * @draining: it is about to exit, and has requested a drain
@@ -26,6 +27,7 @@ struct app {
 	struct control_client *client;
 	struct xos_addr server;
 	struct env_timer timer;
+	struct cds_list_head guards;
 	bool rescues;
 	bool exclusive;
 	bool draining;
