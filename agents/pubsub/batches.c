@@ -25,6 +25,18 @@ struct bytes batch_key(uint8_t *mem, enum batch_layout layout, struct bytes topi
 			  bytes_of(suffix + SUBKEY_MARK_LEN, sizeof(last)));
 }
 
+bool pubsub_key_split(struct bytes key, struct bytes *topic, struct bytes *more)
+{
+	const size_t at = PUBSUB_PREFIX_LEN + 1 + sizeof(uint16_t);
+	size_t len = key.len < at ? 0 : be16_load(key.data + at - sizeof(uint16_t));
+
+	if (len > PUBSUB_TOPIC_MAX || at + len > key.len)
+		return false;
+	*topic = bytes_of(key.data + at, len);
+	*more = bytes_of(key.data + at + len, key.len - at - len);
+	return true;
+}
+
 struct bytes subkey_topic(struct bytes key)
 {
 	if (!dht_key_subkey(key) || key.len > BATCH_KEY_EXTRA + PUBSUB_TOPIC_MAX ||

@@ -28,6 +28,9 @@ static inline uint64_t batch_key_last(struct bytes key)
 	return be64_load(key.data + key.len - sizeof(uint64_t));
 }
 
+/* Undo pubsub_key() for any letter but TOPIC_HEAD. Return: false if @key is malformed. */
+bool pubsub_key_split(struct bytes key, struct bytes *topic, struct bytes *more);
+
 /* Return: the topic of a batch of BATCH_SUBKEY; empty for any other key. */
 struct bytes subkey_topic(struct bytes key);
 

@@ -16,8 +16,6 @@
 #define PAGE_ITEMS 256
 /* The next topic is usually among the first few. */
 #define PAGE_HEADS 32
-/* Where the name of the topic begins in the key of a batch. */
-#define NAME_AT	   (PUBSUB_PREFIX_LEN + 1 + sizeof(uint16_t))
 
 #define LETTER_KEY(letter) bytes_of(PUBSUB_PREFIX letter, PUBSUB_PREFIX_LEN + 1)
 #define BATCHES_BEGIN	   LETTER_KEY("b")
@@ -119,11 +117,11 @@ static void items_read(struct dht_op *op)
 /* Return: empty unless @key is that of a batch, or follows it by further bytes. */
 static struct bytes topic_of(const struct ring_key *key)
 {
-	size_t len = key->len < NAME_AT ? 0 : be16_load(key->b + NAME_AT - sizeof(uint16_t));
+	struct bytes topic, more;
 
-	if (len > PUBSUB_TOPIC_MAX || key->len < NAME_AT + len + sizeof(uint64_t))
-		len = 0;
-	return bytes_of(key->b + NAME_AT, len);
+	if (!pubsub_key_split(ring_key_bytes(key), &topic, &more) || more.len < sizeof(uint64_t))
+		return bytes_of(NULL, 0);
+	return topic;
 }
 
 static void head_consider(struct backup_view *v, const struct dht_item *item)
@@ -207,7 +205,7 @@ static void batches_step(struct backup_view *v)
 		heads_scan(v, pubsub_key(v->keys, TOPIC_HEAD, topic, bytes_of(NULL, 0)));
 		return;
 	}
-	number += v->from.len > NAME_AT + topic.len + sizeof(number);
+	number += v->from.b + v->from.len > topic.data + topic.len + sizeof(number);
 	v->search = (struct batch_search){
 		.topic = topic, .number = number, .keys = v->keys, .layout = BATCH_SUBKEY
 	};

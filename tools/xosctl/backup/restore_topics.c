@@ -10,7 +10,6 @@
 
 #include <errno.h>
 
-#include <common/base/be.h>
 #include <pubsub/batches.h>
 
 #include "large.h"
@@ -26,41 +25,31 @@ static void put_set(struct restore *r, struct bytes key, const struct wire_set *
 		r->status = fail(EXIT_REFUSED, "%s: cannot encode a topic", r->index.name);
 }
 
-/* The key of a cursor ends with the length of the topic's name, that name, and the subscriber's. */
 static void name_item(struct restore *r, const char *action, struct bytes key)
 {
-	const size_t at = PUBSUB_PREFIX_LEN + 1 + sizeof(uint16_t);
-	char topic[KEY_TEXT_MAX], name[KEY_TEXT_MAX], text[RANGE_TEXT_MAX];
-	size_t len = key.len < at ? 0 : be16_load(key.data + at - sizeof(uint16_t));
+	char topic_text[KEY_TEXT_MAX], name_text[KEY_TEXT_MAX], text[RANGE_TEXT_MAX];
+	struct bytes topic, name;
 
 	if (key.data[PUBSUB_PREFIX_LEN] == TOPIC_HEAD && !dht_key_subkey(key))
 		restore_change(r, action, "topic", pubsub_topic_of(key));
-	if (key.data[PUBSUB_PREFIX_LEN] != TOPIC_CURSOR || at + len > key.len)
+	if (key.data[PUBSUB_PREFIX_LEN] != TOPIC_CURSOR || !pubsub_key_split(key, &topic, &name))
 		return;
-	snprintf(text, sizeof(text), "%s of topic %s",
-		 key_text(bytes_of(key.data + at + len, key.len - at - len), name),
-		 key_text(bytes_of(key.data + at, len), topic));
+	snprintf(text, sizeof(text), "%s of topic %s", key_text(name, name_text),
+		 key_text(topic, topic_text));
 	restore_change_text(r, action, "subscriber", text);
 }
 
 /* Does the backup have the topic of this batch or cursor key? */
 static bool has_topic(struct restore *r, struct bytes key)
 {
-	const size_t at = PUBSUB_PREFIX_LEN + 1 + sizeof(uint16_t);
 	uint8_t head[PUBSUB_KEY_MAX];
 	struct backup_item item;
-	size_t len;
+	struct bytes topic, more;
 
 	if (dht_key_subkey(key))
 		return index_get(&r->index, subkey_parent(key), &item);
-	if (key.len < at)
-		return false;
-	len = be16_load(key.data + at - sizeof(uint16_t));
-	return len <= PUBSUB_TOPIC_MAX && at + len <= key.len &&
-	       index_get(&r->index,
-			 pubsub_key(head, TOPIC_HEAD, bytes_of(key.data + at, len),
-				    bytes_of(NULL, 0)),
-			 &item);
+	return pubsub_key_split(key, &topic, &more) &&
+	       index_get(&r->index, pubsub_key(head, TOPIC_HEAD, topic, bytes_of(NULL, 0)), &item);
 }
 
 /* The batches of a topic in the backup stay until put_topic() has emptied it. */
