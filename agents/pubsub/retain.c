@@ -287,6 +287,20 @@ static struct old old_large(const struct dht_item *item)
 			     .large = true };
 }
 
+/* Return: false if the batch is malformed. */
+static bool old_decode(const struct dht_item *item, struct old *old)
+{
+	struct wire_pubsub_batch b;
+	struct bytes data;
+
+	if (wire_set_decode(&wire_pubsub_batch_set, item->value, &b))
+		return false;
+	*old = (struct old){ .first = b.first, .last = b.first + b.messages.n - 1, .time = b.time };
+	for (size_t at = 0; wire_bytes_list_next(&b.messages, &at, &data);)
+		old->bytes += data.len;
+	return true;
+}
+
 static void readers_read(struct dht_op *op);
 
 static void readers_page(struct trimmer *t, struct bytes from, struct bytes to)
@@ -331,7 +345,6 @@ static void readers_start(struct trimmer *t)
 static void old_read(struct dht_op *op)
 {
 	struct trimmer *t = op->ctx;
-	struct wire_pubsub_batch b;
 	struct dht_item item;
 	size_t pos = 0;
 
@@ -342,24 +355,15 @@ static void old_read(struct dht_op *op)
 	t->layout = t->get.search.layout;
 	while (t->old_n < sizeof(t->old) / sizeof(*t->old) && dht_op_item(op, &pos, &item)) {
 		struct old *old = &t->old[t->old_n];
-		struct bytes data;
-		size_t at = 0;
 
-		if (t->old_n && batch_first(&item) != old[-1].last + 1 &&
-		    !MUTANT(pubsub_trim_skips_layout))
-			break;
 		if (item.len > DHT_INLINE_MAX) {
-			t->old[t->old_n++] = old_large(&item);
-			continue;
-		}
-		if (wire_set_decode(&wire_pubsub_batch_set, item.value, &b)) {
+			*old = old_large(&item);
+		} else if (!old_decode(&item, old)) {
 			t->p->count.strange++;
 			break;
 		}
-		*old = (struct old){ .first = b.first, .time = b.time };
-		old->last = b.first + b.messages.n - 1;
-		while (wire_bytes_list_next(&b.messages, &at, &data))
-			old->bytes += data.len;
+		if (t->old_n && old->first != old[-1].last + 1 && !MUTANT(pubsub_trim_skips_layout))
+			break;
 		t->old_n++;
 	}
 	readers_start(t);
