@@ -79,8 +79,8 @@ LDFLAGS_ALL = $(LDFLAGS) $(LDFLAGS_$(VARIANT)) -pthread
 # scripts/check-layers holds the rule for what may include what.
 PROGRAMS   := xosd handoffd vnoded frontd
 AGENT_DIRS := $(sort $(patsubst agents/%/,%,$(dir $(wildcard agents/*/*.c agents/*/*/*.c agents/*/*/*/*.c))))
-LIB_DIRS   := $(filter-out %/tests %/generated vnode/host runner/uplink,$(AGENT_DIRS))
-LAYERS     := $(filter-out libxos runner vnode/lifecycle% $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
+LIB_DIRS   := $(filter-out %/tests %/generated vnode/host vnode/runner/uplink,$(AGENT_DIRS))
+LAYERS     := $(filter-out libxos vnode/runner vnode/lifecycle% $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
 
 lib_src  = $(wildcard agents/$(1)/*.c agents/$(1)/generated/*.c)
 obj      = $(patsubst %.c,$(O)/%.o,$(1))
@@ -213,13 +213,13 @@ $(O)/bin/xos-vnhost: $(call obj,$(VNHOST_SRC)) $(VNHOST_LIBS) $(VNHOST_SHOWS)
 		-Wl,--start-group $(VNHOST_LIBS) -Wl,--end-group -ldl -lnettle
 
 # It runs as root, and links no library but libc.
-RUNNER_LIBS := $(foreach l,runner common/daemon common/wire common/base,$(O)/agents/$(l).a)
-$(O)/bin/xos-runner: $(O)/agents/runner/main.o $(RUNNER_LIBS) | $(O)/bin/xos-uplink
+RUNNER_LIBS := $(foreach l,vnode/runner common/daemon common/wire common/base,$(O)/agents/$(l).a)
+$(O)/bin/xos-runner: $(O)/agents/vnode/runner/main.o $(RUNNER_LIBS) | $(O)/bin/xos-uplink
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^
 
-$(O)/bin/xos-uplink: $(O)/agents/runner/uplink/main.o $(O)/agents/common/daemon.a
+$(O)/bin/xos-uplink: $(O)/agents/vnode/runner/uplink/main.o $(O)/agents/common/daemon.a
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^ -lslirp -lseccomp

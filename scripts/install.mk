@@ -61,7 +61,7 @@ install-agents: agents
 	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-restore.service >$(D)$(unitdir)/xos-restore.service
 	$(INSTALL_BIN) $(O)/bin/xos-runner $(D)$(sbindir)/xos-runner
 	$(INSTALL_BIN) $(O)/bin/xos-uplink $(D)$(sbindir)/xos-uplink
-	sed 's,/usr/sbin,$(sbindir),' agents/runner/xos-runner.service >$(D)$(unitdir)/xos-runner.service
+	sed 's,/usr/sbin,$(sbindir),' agents/vnode/runner/xos-runner.service >$(D)$(unitdir)/xos-runner.service
 	$(INSTALL_BIN) agents/xosd/xos-probe $(D)$(sbindir)/xos-probe
 	$(INSTALL_DATA) agents/xosd/xos-probe.timer $(D)$(unitdir)/xos-probe.timer
 	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-probe.service >$(D)$(unitdir)/xos-probe.service

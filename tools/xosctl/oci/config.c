@@ -6,7 +6,7 @@
 #include <signal.h>
 #include <stdlib.h>
 
-#include <runner/oci.h>
+#include <vnode/runner/oci.h>
 
 #include "scratch.h"
 #include "xosctl.h"

@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <runner/oci.h>
+#include <vnode/runner/oci.h>
 
 #include "backup/child.h"
 #include "progress.h"

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include <common/daemon/conf/units.h>
-#include <runner/loop.h>
+#include <vnode/runner/loop.h>
 
 #include "oci/oci.h"
 #include "vip/site.h"

@@ -13,8 +13,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <runner/loop.h>
-#include <runner/runner.h>
+#include <vnode/runner/loop.h>
+#include <vnode/runner/runner.h>
 
 #include "stream.h"
 
