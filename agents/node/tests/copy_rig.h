@@ -3,7 +3,7 @@
 #ifndef _XOS_NODE_COPY_RIG_H
 #define _XOS_NODE_COPY_RIG_H
 
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <common/base/siphash.h>
 #include <overlay/ring/stream/counters.h>

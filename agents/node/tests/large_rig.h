@@ -3,7 +3,7 @@
 #ifndef _XOS_NODE_LARGE_RIG_H
 #define _XOS_NODE_LARGE_RIG_H
 
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <kv/api/chunk.h>
 #include <kv/api/node_txn.h>

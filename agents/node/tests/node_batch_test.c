@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Batches of messages, reads of a majority, and writes that read only the local replica. */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <common/wire/generated/overlay.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Publishers and subscribers of many busy topics (Documentation/design/pubsub.rst). */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <common/env/level.h>
 #include <pubsub/forward/forward.h>

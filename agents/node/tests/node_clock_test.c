@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One wrong wall clock among whole nodes. */
-#include "node_rig.h"
+#include <common/tests/node_rig.h>
 
 #include <errno.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Directed scenarios for the safety rules of Paxos commit (Documentation/design/txn.rst). */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #define MANAGER	 0
 #define OTHERS	 (NODE(1) | NODE(2))

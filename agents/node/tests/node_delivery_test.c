@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Directed scenarios for the delivery guarantees of topics (Documentation/design/pubsub.rst). */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <common/env/level.h>
 #include <common/wire/generated/changes.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Requests for votes that carry a delta instead of the value. */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <kv/api/node_txn.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Garbage collection without a dead replica (Documentation/design/gc.rst). */
 #define NODES_MAX 7
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <common/wire/generated/gc.h>
 #include <kv/gc/gc.h>

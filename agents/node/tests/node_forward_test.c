@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Near nodes share a topic, a consumer group or a namespace (Documentation/design/forward.rst). */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <common/env/level.h>
 #include <directory/directory.h>

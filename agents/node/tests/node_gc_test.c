@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Directed scenarios for garbage collection (Documentation/design/gc.rst). */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <common/wire/generated/gc.h>
 #include <kv/api/snapshot.h>

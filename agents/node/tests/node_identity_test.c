@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Copied and moved disks, and a founder that has lost its disk. */
-#include "node_rig.h"
+#include <common/tests/node_rig.h>
 
 #include <errno.h>
 

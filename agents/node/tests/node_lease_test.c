@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Directed scenarios for the safety rules of leases and takeovers (Documentation/design/ring.rst). */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <overlay/ring/items/horizon.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* When the feature level rises, that it lasts, and whom it excludes. */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <overlay/ring/members/level.h>
 #include <overlay/ring/reconfigure/reconfigure.h>

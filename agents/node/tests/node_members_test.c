@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The member table, and the walks and surveys that use it. */
-#include <node/tests/node_rig.h>
+#include <common/tests/node_rig.h>
 
 #include <overlay/ring/members/members.h>
 

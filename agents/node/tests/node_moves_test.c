@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Whole nodes whose arcs move: joins, leaves, borders between neighbours. */
-#include "node_rig.h"
+#include <common/tests/node_rig.h>
 
 /* A join is the first eight, a leave the last eight. */
 static const uint16_t types[] = { WIRE_RING_JOIN,	 WIRE_RING_JOIN_ANSWER,	  WIRE_RING_PULL,

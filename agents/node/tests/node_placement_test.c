@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Whole nodes that change their replica class. */
 #define NODES_MAX 36
-#include "node_rig.h"
+#include <common/tests/node_rig.h>
 
 #include <common/wire/generated/placement.h>
 #include <grid/roster/roster_priv.h>

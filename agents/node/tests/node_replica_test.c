@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Directed scenarios for reads, snapshots and repair when replicas differ (Documentation/design/dht.rst). */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <kv/api/snapshot.h>
 

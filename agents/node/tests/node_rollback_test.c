@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A node whose disk, or whole machine, returns to an earlier state. */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <malloc.h>
 

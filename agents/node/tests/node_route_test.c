@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Searches for the owner of a key. */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <overlay/ring/ring_priv.h>
 

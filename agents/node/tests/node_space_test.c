@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Whole nodes with disks of different sizes. Capacities are given in items. */
 #define NODES_MAX 9
-#include "node_rig.h"
+#include <common/tests/node_rig.h>
 
 #include <overlay/ring/placement/placement_priv.h>
 #include <overlay/ring/space/classes.h>

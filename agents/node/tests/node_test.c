@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Whole nodes: founding, limits, restarts. What moves between them: node_moves_test.c. */
-#include "node_rig.h"
+#include <common/tests/node_rig.h>
 
 /* Before every class is given out nothing is served; then everything is. */
 static void test_founding(void **state)

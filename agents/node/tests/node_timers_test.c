@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Timeouts and leases on long and lossy links. All times are virtual. */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <common/wire/generated/suspect.h>
 #include <overlay/ring/call.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Topics at whole nodes. */
-#include "node_rig.h"
+#include <common/tests/node_rig.h>
 
 /* A node of the rig tracks 256 topics for patterns. */
 #define TOPICS 300

@@ -3,7 +3,7 @@
  * Directed scenarios for the safety rules of joining and leaving. Most have one replica class, so
  * that neither a lease nor another replica hides a mistake.
  */
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #define ITEMS 52
 /* In the part that a joining node gets. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Transactions of whole nodes: many at once, limits, clocks that are wrong. */
-#include "node_rig.h"
+#include <common/tests/node_rig.h>
 
 #include <errno.h>
 

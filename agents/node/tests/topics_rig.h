@@ -3,7 +3,7 @@
 #ifndef _XOS_NODE_TOPICS_RIG_H
 #define _XOS_NODE_TOPICS_RIG_H
 
-#include "script_rig.h"
+#include <common/tests/script_rig.h>
 
 #include <common/env/level.h>
 #include <common/wire/generated/changes.h>

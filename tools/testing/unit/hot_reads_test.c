@@ -3,7 +3,7 @@
  * Directed scenarios for reads that kernels answer (Documentation/design/lookup.rst): whole nodes,
  * each with the module's own read path.
  */
-#include <node/tests/script_rig.h>
+#include <common/tests/script_rig.h>
 
 #include <gnutls/crypto.h>
 #include <signal.h>

@@ -6,7 +6,7 @@
 #ifndef _XOS_REDIS_TEST_NODES_H
 #define _XOS_REDIS_TEST_NODES_H
 
-#include <node/tests/node_rig.h>
+#include <common/tests/node_rig.h>
 
 #include <frontends/redis/redis_priv.h>
 

@@ -7,7 +7,7 @@
 #ifndef _XOS_MACHINE_RIG_H
 #define _XOS_MACHINE_RIG_H
 
-#include <node/tests/node_rig.h>
+#include <common/tests/node_rig.h>
 
 #include <common/env/level.h>
 #include <common/wire/generated/vctl.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The desired state and the roster on whole nodes, in virtual time. */
-#include <node/tests/node_rig.h>
+#include <common/tests/node_rig.h>
 
 #include <common/wire/generated/syskeys.h>
 #include <grid/hub/hub.h>

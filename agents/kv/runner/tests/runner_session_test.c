@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The order of the writes of a session, on five whole nodes. The test is the front end. */
-#include <node/tests/node_rig.h>
+#include <common/tests/node_rig.h>
 
 #include <kv/runner/session.h>
 

@@ -7,7 +7,7 @@
 #ifndef _XOS_NODE_SCRIPT_RIG_H
 #define _XOS_NODE_SCRIPT_RIG_H
 
-#include "node_rig.h"
+#include <common/tests/node_rig.h>
 
 #include <errno.h>
 

@@ -21,7 +21,7 @@
 #include <common/wire/generated/overlay.h>
 #include <common/wire/generated/txn.h>
 #include <node/node.h>
-#include <node/tests/letter.h>
+#include <common/tests/letter.h>
 
 #ifndef NODES_MAX
 #define NODES_MAX 6
