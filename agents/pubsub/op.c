@@ -34,11 +34,15 @@ static void op_queue(struct pubsub *p, struct queued_op *q, const struct dht_op 
 {
 	xassert(!queued_op_active(q));
 	*q = (struct queued_op){
-		.p = p, .op = *op, .done = op->done, .turn = { .granted = op_try, .ctx = q }
+		.p = p,
+		.op = *op,
+		.done = op->done,
+		.turn = { .granted = op_try, .ctx = q },
+		.immediate = q->immediate,
 	};
 	q->search = *search;
 	q->op.done = op_done;
-	if (budget_take(op->kind == DHT_RANGE ? &p->ranges : &p->gets, &q->turn, 1))
+	if (q->immediate || budget_take(op->kind == DHT_RANGE ? &p->ranges : &p->gets, &q->turn, 1))
 		op_try(q);
 }
 

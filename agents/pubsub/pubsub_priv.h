@@ -143,13 +143,17 @@ struct change {
 	bool active;
 };
 
-/* A read that waits for a slot (op.c). @done gets @op. @search has a topic if it reads batches. */
+/*
+ * A read that waits for a slot (op.c). @done gets @op. @search has a topic if it reads batches.
+ * An owner that limits its reads itself sets @immediate. They take no slot, and dht_op_stop() ends them.
+ */
 struct queued_op {
 	struct pubsub *p;
 	struct dht_op op;
 	struct batch_search search;
 	void (*done)(struct dht_op *op);
 	struct budget_claim turn;
+	bool immediate;
 };
 
 static inline bool queued_op_active(const struct queued_op *q)

@@ -32,10 +32,7 @@ struct feed_read {
 	/* While the feed is seeking, the first message that is due is one of these or between them. */
 	uint64_t low;
 	uint64_t high;
-	struct dht_op op;
-	/* A read of messages ends with @found. */
-	struct batch_search search;
-	void (*found)(struct dht_op *op);
+	struct queued_op get;
 	uint8_t keys[2 * PUBSUB_KEY_MAX];
 };
 
@@ -139,7 +136,7 @@ static void read_end(struct feed_read *r, uint64_t end)
 		feed_suspect(p, f);
 	/* Their notifications may be in flight, and have to sort before this one. */
 	if (end > f->next && end > f->want)
-		inbox_expect(p, feed_name(f), end, r->op.version.counter + 1);
+		inbox_expect(p, feed_name(f), end, r->get.op.version.counter + 1);
 	inbox_run(p);
 	polls_start(p);
 }
@@ -224,22 +221,15 @@ static void topic_read(struct dht_op *op)
 	}
 }
 
-static void read_start(struct feed_read *r)
-{
-	int err = dht_op_start(r->p->home.dht, &r->op);
-
-	/* It waits for a slot, and the keys are valid. */
-	xassert(!err);
-}
-
 static void read_topic(struct feed_read *r)
 {
+	struct dht_op op = { .done = topic_read, .ctx = r, .kind = DHT_GET };
+
 	r->want = r->feed->want;
 	r->changed = r->feed->changed;
 	r->began_ns = env_now(r->p->home.env);
-	r->op = (struct dht_op){ .done = topic_read, .ctx = r, .kind = DHT_GET };
-	r->op.key = pubsub_key(r->keys, 't', feed_name(r->feed), bytes_of(NULL, 0));
-	read_start(r);
+	op.key = pubsub_key(r->keys, 't', feed_name(r->feed), bytes_of(NULL, 0));
+	queued_op_start(r->p, &r->get, &op);
 }
 
 static void messages_read(struct dht_op *op)
@@ -268,31 +258,12 @@ static void messages_read(struct dht_op *op)
 		read_topic(r);
 }
 
-static void batches_read(struct dht_op *op)
-{
-	struct feed_read *r = op->ctx;
-	struct dht_op next;
-
-	if (!batch_search_next(&r->search, op, &next)) {
-		r->found(op);
-		return;
-	}
-	r->op = next;
-	read_start(r);
-}
-
 static void read_batches(struct feed_read *r, uint64_t from, uint64_t n,
 			 void (*done)(struct dht_op *op))
 {
-	r->found = done;
-	r->search = (struct batch_search){ .topic = feed_name(r->feed),
-					   .number = from,
-					   .keys = r->keys,
-					   .layout = batch_layout(r->p->home.env) };
-	r->op = (struct dht_op){ .done = batches_read, .ctx = r };
-	r->op.limit = (uint32_t)min_u64(n, FETCH_ITEMS);
-	batch_search_first(&r->search, &r->op);
-	read_start(r);
+	struct dht_op op = { .done = done, .ctx = r, .limit = (uint32_t)min_u64(n, FETCH_ITEMS) };
+
+	queued_search_start(r->p, &r->get, op, feed_name(r->feed), from, r->keys);
 }
 
 static void read_messages(struct feed_read *r)
@@ -377,6 +348,7 @@ bool feed_read(struct pubsub *p, struct pubsub_feed *f)
 	p->poller->reads_n++;
 	r->p = p;
 	r->feed = f;
+	r->get.immediate = true;
 	f->read = r;
 	read_next(r);
 	return true;
@@ -398,7 +370,7 @@ void feed_untrack(struct pubsub *p, struct pubsub_feed *f)
 	cds_list_del(&f->poll.node);
 	if (!f->read)
 		return;
-	dht_op_stop(p->home.dht, &f->read->op);
+	dht_op_stop(p->home.dht, &f->read->get.op);
 	read_release(f->read);
 }
 
