@@ -73,7 +73,6 @@ static void change_attempt(void *ctx)
 
 	xassert(c->active && !c->txn);
 	c->n = 0;
-	c->began_ns = env_now(c->p->home.env);
 	if (c->prepare && !c->prepare(c, &options.until))
 		return;
 	err = txn_retry_begin(&c->retry, c->p->home.txns, &options, &c->txn, change_attempt);
@@ -138,14 +137,14 @@ uint8_t *change_key(struct change *c)
 	return c->key[c->n];
 }
 
-/* A lone publisher does not enter the wait queue, so even a small change counts as one that needs a guard. */
+/* A lone publisher does not enter the wait queue. */
 static void change_guard(struct change *c)
 {
 	const struct dht_loser loser = { .age = c->retry.age,
 					 .tries = c->retry.lost,
-					 .keys = (uint32_t)max_u64(c->steps.n, CHANGE_KEYS),
+					 .keys = c->steps.n,
 					 .writes = true,
-					 .started_ns = c->began_ns,
+					 .unqueued = true,
 					 .list = c->guards,
 					 .ctx = c->ctx };
 

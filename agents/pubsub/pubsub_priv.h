@@ -111,7 +111,6 @@ struct change_steps {
  * @guards: if set, lists the keys whose other writers must wait after repeated conflicts; gets @ctx
  * @ctx: of its owner
  * @guard: of those keys, or NULL
- * @began_ns: start of the last attempt
  * @txn: attempt under way
  * @read: a read
  * @n: writes
@@ -131,7 +130,6 @@ struct change {
 	void (*guards)(void *ctx, struct dht_guard_list *list);
 	void *ctx;
 	struct dht_guard *guard;
-	uint64_t began_ns;
 	struct txn *txn;
 	struct txn_step read;
 	uint32_t n;

@@ -33,7 +33,8 @@ struct dht_guard_list;
  * @ranges: it has read ranges
  * @bytes: of the values that it has read and written
  * @writes: it writes
- * @started_ns: when the attempt began
+ * @unqueued: its competitors may bypass the wait queues, so even a few keys need a guard
+ * @started_ns: with @ranges: when the attempt began
  * @deadline_ns: its deadline, which is postponed to the end of a new guard; may be NULL
  * @list: calls dht_guard_key() and dht_guard_range() for all that is to be guarded; is called several times
  * @ctx: its argument
@@ -45,6 +46,7 @@ struct dht_loser {
 	size_t bytes;
 	bool ranges;
 	bool writes;
+	bool unqueued;
 	uint64_t started_ns;
 	uint64_t *deadline_ns;
 	void (*list)(void *ctx, struct dht_guard_list *list);

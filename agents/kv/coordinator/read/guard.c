@@ -112,7 +112,8 @@ static bool needs_guard(struct dht *dht, const struct dht_loser *loser)
 		return true;
 	if (!loser->writes || loser->keys > MEDIUM_KEYS)
 		return loser->tries >= GUARD_TRIES;
-	return loser->tries >= MEDIUM_TRIES && (loser->ranges || loser->keys > SMALL_KEYS);
+	return loser->tries >= MEDIUM_TRIES &&
+	       (loser->ranges || loser->unqueued || loser->keys > SMALL_KEYS);
 }
 
 static struct dht_guard *guard_new(struct dht *dht, const struct dht_loser *loser)
