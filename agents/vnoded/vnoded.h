@@ -222,7 +222,6 @@ struct vnoded {
 	size_t call_bytes;
 	uint32_t groups_max;
 	struct histogram call_latency;
-	uint64_t last_ticket;
 	bool disk_failed;
 	bool stopping;
 	struct cds_list_head creates;

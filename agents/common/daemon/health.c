@@ -55,11 +55,6 @@ const struct health_problem *health_get(enum health_id id)
 	return &table.problems[id];
 }
 
-bool health_problem_of(enum health_id id, const char *agent, struct problem *out)
-{
-	return health_describe(&table, id, agent, out);
-}
-
 const struct health_problem *health_critical(void)
 {
 	for (int id = 0; id < HEALTH_COUNT; id++) {

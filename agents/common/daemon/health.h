@@ -76,9 +76,6 @@ const struct health_problem *health_get(enum health_id id);
 /* Append to a comma-separated list of @size bytes, which ends with "..." once it is full. */
 void health_list_add(char *list, size_t size, const char *name);
 
-/* Describe a problem of this process, which is @agent; false if the problem is absent. */
-bool health_problem_of(enum health_id id, const char *agent, struct problem *out);
-
 /**
  * health_critical() - find a reason why the agent cannot do its job
  *

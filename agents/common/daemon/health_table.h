@@ -20,13 +20,14 @@ struct health_table {
 /* The table of health_report(), which logs. */
 struct health_table *health_of_process(void);
 
-/* As health_report(), health_clear() and health_problem_of(). */
+/* As health_report() and health_clear(). */
 __attribute__((format(printf, 4, 5))) void health_set(struct health_table *t, enum health_id id,
 						      enum health_level level, const char *fmt,
 						      ...);
 void health_vset(struct health_table *t, enum health_id id, enum health_level level,
 		 const char *fmt, va_list args);
 void health_unset(struct health_table *t, enum health_id id, const char *text);
+/* Describe a problem of @agent; false if the problem is absent. */
 bool health_describe(const struct health_table *t, enum health_id id, const char *agent,
 		     struct problem *out);
 

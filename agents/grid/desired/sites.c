@@ -188,15 +188,6 @@ const struct site *sites_at(const struct sites *all, const struct xos_addr *vip)
 	return NULL;
 }
 
-bool sites_have_program(const struct sites *all, const struct xos_addr *vip)
-{
-	sites_for_each(s, all) {
-		if (s->program.len && site_port(s, vip))
-			return true;
-	}
-	return false;
-}
-
 static bool add_port(struct vip_spec *spec, uint16_t port, bool tls)
 {
 	for (struct wire_vip_port *p = spec->ports; p < spec->ports + spec->ports_n; p++) {

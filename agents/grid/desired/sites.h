@@ -71,7 +71,6 @@ bool site_healthy_at(const struct desired_state *state, const struct site *s,
 
 /* Return: one of the sites at @vip, or NULL. */
 const struct site *sites_at(const struct sites *all, const struct xos_addr *vip);
-bool sites_have_program(const struct sites *all, const struct xos_addr *vip);
 
 /* Add its ports to @spec, which must then not be stored. Return: 0, or a port that it cannot have. */
 uint16_t site_add_ports(const struct site *s, const struct xos_addr *vip, struct vip_spec *spec);

@@ -88,16 +88,6 @@ static void attr_set_remove(struct attr_set *set, uint32_t place)
 			set->v[i].text_off -= gone.text_len;
 }
 
-bool attr_set_del(struct attr_set *set, struct bytes name)
-{
-	uint32_t place;
-
-	if (!attr_set_find(set, name, &place))
-		return false;
-	attr_set_remove(set, place);
-	return true;
-}
-
 int attr_set_put(struct attr_set *set, const struct attr *a)
 {
 	bool has_text = a->type == ATTR_STRING || a->type == ATTR_VERSION;

@@ -89,15 +89,6 @@ void attr_set_init(struct attr_set *set);
 int attr_set_put(struct attr_set *set, const struct attr *a);
 
 /**
- * attr_set_del() - remove an attribute
- * @set: set
- * @name: lower case
- *
- * Return: whether it was there.
- */
-bool attr_set_del(struct attr_set *set, struct bytes name);
-
-/**
  * attr_set_get() - find an attribute
  * @set: set
  * @name: lower case

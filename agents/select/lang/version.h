@@ -51,17 +51,6 @@ struct bytes version_pad(struct bytes v, uint8_t *out);
 bool version_same(struct bytes v, struct bytes pattern);
 
 /**
- * version_code() - a number that keeps the order
- * @v: version
- *
- * Holds the first four dotted numbers, 16 bits each. For every a <= b,
- * code(a) <= code(b); distinct versions may share a code.
- *
- * Return: the code.
- */
-uint64_t version_code(struct bytes v);
-
-/**
  * version_key() - append bytes that keep the order
  * @v: version
  * @out: what does not fit is left out

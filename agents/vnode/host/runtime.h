@@ -32,10 +32,8 @@
 #define ABI_CHANGES 3
 #define ABI_HTTP    4
 
-/* Requests that were read and did not end. */
-#define RUNTIME_REQUESTS_MAX PROGRESS_SLOTS
 /* Idle threads that are kept. */
-#define RUNTIME_WORKERS_MAX  64
+#define RUNTIME_WORKERS_MAX 64
 
 struct vn_call;
 struct vn_http;

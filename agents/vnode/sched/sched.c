@@ -546,11 +546,6 @@ int vsched_wake(struct vsched *s, uint64_t request, uint64_t name, uint32_t wait
 	return 0;
 }
 
-bool vsched_idle(const struct vsched *s)
-{
-	return s->live && !s->running;
-}
-
 uint32_t vsched_threads(const struct vsched *s)
 {
 	return s->live;

@@ -411,14 +411,6 @@ int vsched_decision(struct vsched *s, uint64_t mutex, uint64_t thread, uint64_t 
 void vsched_op(struct vsched *s, struct vthread *t);
 
 /**
- * vsched_idle() - can nothing go on without a further event?
- * @s: scheduler
- *
- * Return: true when there are threads and each of them waits.
- */
-bool vsched_idle(const struct vsched *s);
-
-/**
  * vsched_threads() - threads that did not end
  * @s: scheduler
  *

@@ -230,12 +230,6 @@ enum call_result reply_null_array(struct call *c)
 	return CALL_DONE;
 }
 
-enum call_result reply_empty(struct call *c)
-{
-	resp_array(c->reply, 0);
-	return CALL_DONE;
-}
-
 enum call_result reply_double(struct call *c, double n)
 {
 	char text[DOUBLE_TEXT_MAX];
@@ -254,11 +248,6 @@ enum call_result reply_help(struct call *c, const char *const *lines)
 	for (size_t i = 0; i < n; i++)
 		resp_simple(c->reply, lines[i]);
 	return CALL_DONE;
-}
-
-enum call_result call_wrong_type(struct call *c)
-{
-	return call_error(c, "WRONGTYPE Operation against a key holding the wrong kind of value");
 }
 
 enum call_result call_no_key(struct call *c)

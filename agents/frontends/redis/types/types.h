@@ -93,11 +93,9 @@ enum call_result reply_int(struct call *c, int64_t n);
 enum call_result reply_bulk(struct call *c, struct bytes s);
 enum call_result reply_null(struct call *c);
 enum call_result reply_null_array(struct call *c);
-enum call_result reply_empty(struct call *c);
 enum call_result reply_double(struct call *c, double n);
 /* @lines ends with NULL. */
 enum call_result reply_help(struct call *c, const char *const *lines);
-enum call_result call_wrong_type(struct call *c);
 enum call_result call_no_key(struct call *c);
 /* The error for a subcommand that does not exist, or has the wrong number of arguments. */
 enum call_result call_unknown_subcommand(struct call *c, const char *command);

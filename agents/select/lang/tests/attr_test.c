@@ -94,36 +94,6 @@ static void test_version(void **state)
 	assert_int_equal(version_cmp(bytes_str("1.01"), bytes_str("1.1")), 0);
 }
 
-/* The code never contradicts the order, on many random versions over a small alphabet. */
-static void test_version_code(void **state)
-{
-	static const char alphabet[] = "0019.~a-:..";
-	struct rng rng;
-
-	rng_seed(&rng, 1);
-	for (int i = 0; i < 300000; i++) {
-		char text[2][10];
-		struct bytes v[2];
-		uint64_t code[2];
-		int c;
-
-		for (int k = 0; k < 2; k++) {
-			size_t len = rng_below(&rng, sizeof(text[k]));
-
-			for (size_t b = 0; b < len; b++)
-				text[k][b] = alphabet[rng_below(&rng, sizeof(alphabet) - 1)];
-			v[k] = bytes_of(text[k], len);
-			code[k] = version_code(v[k]);
-		}
-		c = version_cmp(v[0], v[1]);
-		assert_int_equal(version_cmp(v[1], v[0]), -c);
-		if ((c <= 0 && code[0] > code[1]) || (c >= 0 && code[0] < code[1]))
-			fail_msg("%.*s (%llx) %d %.*s (%llx)", (int)v[0].len, text[0],
-				 (unsigned long long)code[0], c, (int)v[1].len, text[1],
-				 (unsigned long long)code[1]);
-	}
-}
-
 /* Keys of whole versions are in the order of the versions, and equal when these are. */
 static void test_version_key(void **state)
 {
@@ -250,12 +220,7 @@ static void test_set(void **state)
 	assert_true(bytes_eq(out.text, bytes_str("r1000")));
 	assert_true(attr_set_get(&set, bytes_str("zone"), &out));
 	assert_true(bytes_eq(out.text, bytes_str("eu")));
-	assert_true(attr_set_del(&set, bytes_str("arch")));
-	assert_false(attr_set_del(&set, bytes_str("arch")));
-	assert_true(attr_set_get(&set, bytes_str("zone"), &out));
-	assert_true(bytes_eq(out.text, bytes_str("eu")));
-	assert_false(attr_set_get(&set, bytes_str("arch"), &out));
-	assert_int_equal(set.used, 7);
+	assert_int_equal(set.used, 13);
 }
 
 static void test_set_bounds(void **state)
@@ -298,11 +263,10 @@ static void test_set_bounds(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_number),	     cmocka_unit_test(test_version),
-		cmocka_unit_test(test_version_code), cmocka_unit_test(test_names),
-		cmocka_unit_test(test_parse),	     cmocka_unit_test(test_set),
-		cmocka_unit_test(test_set_bounds),   cmocka_unit_test(test_version_key),
-		cmocka_unit_test(test_format),
+		cmocka_unit_test(test_number),	    cmocka_unit_test(test_version),
+		cmocka_unit_test(test_names),	    cmocka_unit_test(test_parse),
+		cmocka_unit_test(test_set),	    cmocka_unit_test(test_set_bounds),
+		cmocka_unit_test(test_version_key), cmocka_unit_test(test_format),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
