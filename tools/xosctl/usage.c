@@ -92,12 +92,28 @@ enum usage_value usage_value(const char *usage, const char *word)
 									       USAGE_ONE;
 }
 
+static bool is_required(const char *usage, const char *word)
+{
+	const char *end = usage;
+	int depth = 0;
+
+	if (!find_keyword(&end, word))
+		return false;
+	for (; usage < end; usage++)
+		depth += (*usage == '[' || *usage == '{') - (*usage == ']' || *usage == '}');
+	return !depth;
+}
+
 bool usage_repeats_after(const char *usage, const char *word, const char *head)
 {
 	char token[TOKEN_SIZE];
 	const char *at = usage;
 
-	if (!find_keyword(&at, word) || !find_keyword(&usage, head) || at < usage)
+	if (!find_keyword(&at, word))
+		return false;
+	if (usage_has_keyword(at, word) && is_required(usage, head))
+		return true;
+	if (!find_keyword(&usage, head) || at < usage)
 		return false;
 	return find_keyword(&usage, head) && at < usage && next_token(&usage, token) &&
 	       next_token(&usage, token) && !strcmp(token, "...");

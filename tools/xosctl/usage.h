@@ -63,7 +63,10 @@ enum usage_value { USAGE_NONE, USAGE_ONE, USAGE_MANY, USAGE_REST };
 
 enum usage_value usage_value(const char *usage, const char *word);
 
-/* May @word follow again after @head? In "port N [ server S ] [ port N ... ]", both may after "port". */
+/*
+ * May @word follow again after @head? In "port N [ server S ] [ port N ... ]", both may after "port".
+ * In "from A [ user U ] to A [ user U ]", "user" may after "from" and "to".
+ */
 bool usage_repeats_after(const char *usage, const char *word, const char *head);
 
 /**

@@ -112,4 +112,8 @@ restore stream "150110000000000000000100000000000000011d1d0000000a00010100010101
 	0101010101000001010167010101010000000000000001000000000000000161e507cca20100000101016361e507cca2010000
 	61e507cca201000001000000000000000100000000000000015000641678cac01bb132" >out
 is "$(target xpending stream g | xargs)" "1 1-1 1-1 c 1" "and a stream of Valkey 9.1"
+
+repeats() { ctl 0 import "$@" nonsense 2>&1 | grep -c 'given twice'; }
+is "$(repeats from "$host" user a to "$host" user b)" 0 "each server has its own options"
+is "$(repeats from "$host" user a cacert c user b to "$host")" 1 "but only one value for each"
 done_testing
