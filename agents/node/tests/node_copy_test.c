@@ -172,7 +172,7 @@ static void target_disk_fails(bool full)
 
 	copy_start(3);
 	begin(false, 200, 500, (struct far_link){ .rtt_ns = 80 * ENV_MS, .rate = MBIT });
-	source = ring_at(ring_at(TARGET)->join.t.peer.addr.ip[15] - 1U);
+	source = ring_at(ring_at(TARGET)->take.t.peer.addr.ip[15] - 1U);
 	if (full)
 		target_set_full(true);
 	else
@@ -295,7 +295,7 @@ static void test_page_at_wrong_position(void **state)
 	page.sequence = s->now.received;
 	assert_int_equal(wire_set_encode(&wire_copy_page_set, &page, &b), 0);
 	chunk.query_id = s->now.id;
-	chunk.transfer = ring_at(TARGET)->join.t.id;
+	chunk.transfer = ring_at(TARGET)->take.t.id;
 	chunk.stream = buf_bytes(&b);
 	inject(s->task.source.addr.ip[15] - 1U, TARGET, &wire_ring_chunk_msg, &chunk);
 	finish();

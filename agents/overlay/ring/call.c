@@ -36,8 +36,8 @@ static uint64_t call_begin(struct ring_call *call, uint16_t expect, uint64_t tim
 	call->active = true;
 	call->expect = expect;
 	call->sent_ns = 0;
-	call->id = ++ring->call_seq;
-	cds_list_add_tail(&call->node, &ring->calls);
+	call->id = ++ring->calls.seq;
+	cds_list_add_tail(&call->node, &ring->calls.list);
 	env_timer_set(ring->env, &call->timer, timeout_ns);
 	return call->id;
 }
@@ -92,7 +92,7 @@ void ring_call_stop(struct ring_call *call)
 		return;
 	xassert(call->ring);
 	if (call->sent_ns)
-		late_add(&call->ring->late, call);
+		late_add(&call->ring->calls.late, call);
 	call->active = false;
 	cds_list_del(&call->node);
 	env_timer_cancel(call->ring->env, &call->timer);
@@ -104,7 +104,7 @@ void ring_call_answer(struct ring *ring, uint64_t id, uint16_t type, const struc
 	struct ring_call *call;
 
 	xassert(answer);
-	cds_list_for_each_entry(call, &ring->calls, node) {
+	cds_list_for_each_entry(call, &ring->calls.list, node) {
 		if (call->id != id || call->expect != type)
 			continue;
 		sample(ring, from, &call->sent_ns);
@@ -114,7 +114,7 @@ void ring_call_answer(struct ring *ring, uint64_t id, uint16_t type, const struc
 	}
 	ring->count.answers_late++;
 	for (uint32_t i = 0; i < RING_LATE_MAX; i++) {
-		if (ring->late.call[i].id == id)
-			sample(ring, from, &ring->late.call[i].sent_ns);
+		if (ring->calls.late.call[i].id == id)
+			sample(ring, from, &ring->calls.late.call[i].sent_ns);
 	}
 }

@@ -234,7 +234,7 @@ void ring_join_start(struct ring *ring)
 	ring->state = RING_SEEKING;
 	j->asked = 0;
 	/* Of a transfer that ended with the loss of the arc. */
-	if (j->save.busy) {
+	if (ring->take.save.busy) {
 		ring_join_again(ring, AGAIN_NS);
 		return;
 	}
@@ -304,10 +304,10 @@ static void join_answered(struct ring_call *call, const struct env_peer *from, c
 	j->obstacle = RING_OBSTACLE_NONE;
 	ring->hard.grid = a->grid;
 	ring_map_anew(ring, a->replicas);
-	memset(&j->t, 0, sizeof(j->t));
-	j->t.id = a->transfer;
-	j->t.peer = *from;
-	ring_arc_get(&j->t.arc, &a->arc);
+	memset(&ring->take.t, 0, sizeof(ring->take.t));
+	ring->take.t.id = a->transfer;
+	ring->take.t.peer = *from;
+	ring_arc_get(&ring->take.t.arc, &a->arc);
 	ring_copy_start(ring);
 }
 
@@ -318,7 +318,7 @@ static void join_fire(void *ctx)
 	xassert(!ring->join.call.active);
 	if (ring->state == RING_SEEKING)
 		ring_join_start(ring);
-	else if (ring->state == RING_COPYING || ring->state == RING_PENDING || ring->take)
+	else if (ring->state == RING_COPYING || ring->state == RING_PENDING || ring->take.phase)
 		ring_copy_again(ring);
 }
 

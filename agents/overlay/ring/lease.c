@@ -236,7 +236,7 @@ static bool retreat(struct ring *ring, const struct wire_ring_epoch_list *list,
 	struct ring_hard *h = &ring->hard;
 	struct ring_arc part;
 
-	if (ring->give.active || ring->claim.phase != CLAIM_NONE || ring->take != TAKE_NONE ||
+	if (ring->give.active || ring->claim.phase != CLAIM_NONE || ring->take.phase != TAKE_NONE ||
 	    h->has_taken || !passed_part(ring, list, both, &part))
 		return false;
 	xassert(part.class == h->arc.class);
@@ -357,7 +357,7 @@ void ring_renewed(const struct ring_cover *c, uint64_t sent_ns, const struct env
 bool ring_may_renew(const struct ring *ring)
 {
 	return ring->hard.complete && ring->hard.replicas >= 3 && ring->claim.phase != CLAIM_SAVE &&
-	       !ring->join.save.busy;
+	       !ring->take.save.busy;
 }
 
 static void renew_start(struct ring *ring)
@@ -460,7 +460,7 @@ void ring_rejoin(struct ring *ring)
 	ring_basis_keep(ring, &h->arc);
 	ring->basis.kept = h->has_arc && !ring->cfg.client && !ring->shift.leaving;
 	ring_give_stop(ring);
-	ring->take = TAKE_NONE;
+	ring->take.phase = TAKE_NONE;
 	h->has_arc = false;
 	h->has_taken = false;
 	h->has_was = false;

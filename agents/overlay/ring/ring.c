@@ -22,12 +22,12 @@ bool ring_grid_ok(struct ring *ring, uint64_t grid)
 {
 	xassert(ring->state != RING_IDLE);
 	if (grid && !ring->hard.grid) {
-		ring->grids_mixed |= ring->grid_heard && ring->grid_heard != grid;
-		ring->grid_heard = grid;
+		ring->grids.mixed |= ring->grids.heard && ring->grids.heard != grid;
+		ring->grids.heard = grid;
 	}
 	if (!grid || !ring->hard.grid || grid == ring->hard.grid)
 		return true;
-	ring->foreign = true;
+	ring->grids.foreign = true;
 	ring->count.wrong_grid++;
 	return false;
 }
@@ -83,11 +83,11 @@ int ring_init(struct arena *arena, struct env *env, struct store *store, struct 
 	ring->record = arena_alloc(arena, RING_RECORD_MAX);
 	ring->merge_mem = arena_alloc(arena, PAGE_RECORD_MAX + PAGE_ROOM);
 	page_init(&ring->page, arena);
-	CDS_INIT_LIST_HEAD(&ring->calls);
+	CDS_INIT_LIST_HEAD(&ring->calls.list);
 	/* Numbers of questions of an earlier life are not met again. */
-	ring->call_seq = env_random(env);
-	ring->grantor.life = ring->call_seq | 1;
-	rng_seed(&ring->demand.rng, ring->call_seq);
+	ring->calls.seq = env_random(env);
+	ring->grantor.life = ring->calls.seq | 1;
+	rng_seed(&ring->demand.rng, ring->calls.seq);
 	consumer.ctx = ring;
 	ring->consumer = suspect_add_consumer(suspect, &consumer);
 	ring_members_init(ring, arena);
@@ -138,7 +138,7 @@ int ring_start(struct ring *ring)
 
 	xassert(ring->state == RING_IDLE);
 	ring->state = RING_SEEKING;
-	ring->join.heard_ns = env_now(ring->env);
+	ring->take.heard_ns = env_now(ring->env);
 	env_timer_set(ring->env, &ring->round.tick, ring->cfg.stabilize_ns);
 	if (h->has_arc) {
 		ring_own(ring);
@@ -168,7 +168,7 @@ bool ring_recv(struct ring *ring, const struct env_peer *from, const struct wire
 		return false;
 	if (ring->state == RING_FAILED || ring->state == RING_IDLE)
 		return true;
-	ring->foreign = false;
+	ring->grids.foreign = false;
 	if (!(ring_find_recv(ring, from, h) || ring_stabilize_recv(ring, from, h) ||
 	      ring_members_recv(ring, from, h) || ring_give_recv(ring, from, h) ||
 	      ring_join_recv(ring, from, h) || ring_copy_recv(ring, from, h) ||
@@ -178,7 +178,7 @@ bool ring_recv(struct ring *ring, const struct env_peer *from, const struct wire
 		ring->count.strange++;
 	/* These may come from clients: see find.c. */
 	if (h->type != WIRE_RING_FIND && h->type != WIRE_RING_DESCRIBE &&
-	    h->type >> 8 == WIRE_RING_FIND >> 8 && !ring->foreign)
+	    h->type >> 8 == WIRE_RING_FIND >> 8 && !ring->grids.foreign)
 		members_heard(ring, &from->id, &from->addr);
 	return true;
 }

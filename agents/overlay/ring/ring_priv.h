@@ -137,12 +137,34 @@ struct ring_remind {
 };
 
 /**
- * enum ring_take - how far an owner is that gets more from its neighbour
+ * enum ring_take_phase - how far an owner is that gets more from its neighbour
  * @TAKE_NONE: it does not
  * @TAKE_COPY: copies the items
  * @TAKE_PENDING: has them durable, waits for the giver's word
  */
-enum ring_take { TAKE_NONE, TAKE_COPY, TAKE_PENDING };
+enum ring_take_phase { TAKE_NONE, TAKE_COPY, TAKE_PENDING };
+
+/**
+ * struct ring_take - the target's side of a transfer (transfer/copy.c)
+ * @phase: of an owner; a joining node uses enum ring_state instead
+ * @t: the transfer
+ * @copied: its items are durable
+ * @call: request to the source
+ * @save: write of the hard state
+ * @heard_ns: last progress
+ * @route: search for the owner of the range, if the source is silent
+ * @elsewhere: that owner is a third node
+ */
+struct ring_take {
+	enum ring_take_phase phase;
+	struct ring_transfer t;
+	bool copied;
+	struct ring_call call;
+	struct ring_save save;
+	uint64_t heard_ns;
+	struct ring_route route;
+	bool elsewhere;
+};
 
 /**
  * struct ring_shift - an arc that is handed to a neighbour
@@ -257,17 +279,11 @@ struct ring_class {
  * @class: what it has counted
  * @machine_classes: bit of each class that has a node of this machine
  * @attempts: surveys since the node last owned an arc
- * @timer: next attempt
+ * @timer: next attempt, also of struct ring_take
  * @call: question to the giver
- * @save: write of the hard state
  * @giver: whom it asks
  * @want: class that it asks for
  * @asked: how often it has asked this giver
- * @t: transfer under way
- * @copied: its items are durable
- * @heard_ns: last progress
- * @route: search for the owner of what a silent giver was to hand over
- * @elsewhere: ... which is a third node
  * @obstacle: why the last attempt failed
  */
 struct ring_join {
@@ -277,15 +293,9 @@ struct ring_join {
 	uint32_t attempts;
 	struct env_timer timer;
 	struct ring_call call;
-	struct ring_save save;
 	struct env_peer giver;
 	uint8_t want;
 	uint32_t asked;
-	struct ring_transfer t;
-	bool copied;
-	uint64_t heard_ns;
-	struct ring_route route;
-	bool elsewhere;
 	enum ring_obstacle obstacle;
 };
 
@@ -322,6 +332,25 @@ struct ring_hooks {
 	void *detail_ctx;
 };
 
+/* The requests in flight (call.c). @seq is the number of the latest one. */
+struct ring_calls {
+	struct cds_list_head list;
+	uint64_t seq;
+	struct ring_late late;
+};
+
+/**
+ * struct ring_grids - what ring_grid_ok() has seen of other grids
+ * @foreign: the message being handled is from another grid
+ * @heard: the last grid heard of while the node had none
+ * @mixed: there were several
+ */
+struct ring_grids {
+	bool foreign;
+	uint64_t heard;
+	bool mixed;
+};
+
 struct ring {
 	struct env *env;
 	struct store *store;
@@ -336,11 +365,7 @@ struct ring {
 	struct ring_disk disk;
 	/* NULL: the wall clock is not compared with others. */
 	const struct ring_clock *clock;
-	/* The message being handled is from another grid. */
-	bool foreign;
-	/* While the node had no grid: the last one heard of, and whether there were several. */
-	uint64_t grid_heard;
-	bool grids_mixed;
+	struct ring_grids grids;
 	/* The node is a copy, or belongs to a second grid. */
 	bool stopped;
 
@@ -360,16 +385,13 @@ struct ring {
 	struct ring_neighbours near;
 	struct ring_round round;
 	struct ring_hooks hooks;
-	struct cds_list_head calls;
-	uint64_t call_seq;
-	struct ring_late late;
+	struct ring_calls calls;
 	struct ring_save misc;
 	bool misc_dirty;
-	struct ring_call copy_call;
 	struct ring_give give;
 	struct ring_remind remind;
 	struct ring_join join;
-	enum ring_take take;
+	struct ring_take take;
 	struct ring_shift shift;
 	struct ring_balance balance;
 	struct ring_demand demand;

@@ -173,7 +173,7 @@ static bool copy_advanced(struct ring *ring)
 	const struct ring_counters *c = &ring->count;
 	uint64_t items = c->items_sent + c->items_taken + c->claim_items + c->items_purged +
 			 copy_counters(ring)->items_matched;
-	uint64_t copy = ring->give.t.id + ring->join.t.id + c->claims;
+	uint64_t copy = ring->give.t.id + ring->take.t.id + c->claims;
 
 	if (p->given != c->transfers_given)
 		p->copies = 0;

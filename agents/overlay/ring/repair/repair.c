@@ -326,7 +326,7 @@ static void fence(struct ring *ring)
 /* Neither the arc nor its epoch is about to change. */
 static bool arc_stable(const struct ring *ring)
 {
-	return !ring->hard.has_taken && !ring->hard.has_was && ring->take == TAKE_NONE &&
+	return !ring->hard.has_taken && !ring->hard.has_was && ring->take.phase == TAKE_NONE &&
 	       !ring->give.active;
 }
 
@@ -371,7 +371,7 @@ void ring_repair_tick(struct ring *ring)
 	if (!ring->hard.has_arc && !ring->hard.has_taken)
 		ring_repair_reset(ring);
 	if (r->status.lost.n && ring->state == RING_OWNER && !r->gaps && !ring->claim.save.busy &&
-	    !r->deleting && !ring->join.save.busy && ring->claim.phase == CLAIM_NONE &&
+	    !r->deleting && !ring->take.save.busy && ring->claim.phase == CLAIM_NONE &&
 	    !reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE))
 		round_start(ring);
 }

@@ -115,7 +115,7 @@ static void attempt_start(struct copy_stream *s)
 
 	xassert(index_of(s) < STREAMS || !stream_at(ring, STREAM_TRANSFER)->active);
 	s->now = (struct stream_attempt){
-		.id = ++ring->call_seq,
+		.id = ++ring->calls.seq,
 		.salt = env_random(ring->env),
 		.fill = 100,
 		.at = s->task.range.start,

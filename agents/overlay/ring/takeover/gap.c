@@ -137,7 +137,7 @@ static bool gap_lasts(struct ring *ring, const struct ring_arc *gap)
 		c->gap_ns = now;
 	}
 	return now - c->gap_ns >= ring->cfg.lease_ns && !ring->give.active && !ring->purge.active &&
-	       ring->take == TAKE_NONE && !ring->hard.has_taken;
+	       ring->take.phase == TAKE_NONE && !ring->hard.has_taken;
 }
 
 static bool is_due(const struct ring *ring, struct ring_arc gap, bool below)

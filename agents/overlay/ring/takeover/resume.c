@@ -32,7 +32,7 @@ static bool may_resume(const struct ring *ring)
 /* A takeover of a neighbour's keys can be abandoned; these changes cannot. */
 static bool arc_changing(const struct ring *ring)
 {
-	return ring->give.active || ring->take != TAKE_NONE || ring->hard.has_taken ||
+	return ring->give.active || ring->take.phase != TAKE_NONE || ring->hard.has_taken ||
 	       ring->claim.phase == CLAIM_SAVE || ring->resume.save.busy;
 }
 

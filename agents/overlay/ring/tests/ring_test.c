@@ -441,7 +441,7 @@ static uint8_t ask_copies(uint8_t id, const struct ring_arc *arc)
 						   .size = 4096,
 						   .credit = 4096 };
 	struct wire_ring_fetch m = { .grid = ring->hard.grid,
-				     .query_id = ++ring->call_seq,
+				     .query_id = ++ring->calls.seq,
 				     .arc = ring_arc_wire(arc),
 				     .has_stream = true };
 	uint8_t mem[512], stream_mem[128];

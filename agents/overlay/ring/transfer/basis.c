@@ -52,7 +52,7 @@ void ring_basis_tick(struct ring *ring)
 		return;
 	/* A purge would also delete the items that are arriving. */
 	if (!b->until_ns || (!MUTANT(copy_basis_expires_in_transfer) &&
-			     (ring->take != TAKE_NONE || ring->hard.has_taken ||
+			     (ring->take.phase != TAKE_NONE || ring->hard.has_taken ||
 			      ring->claim.phase != CLAIM_NONE))) {
 		b->until_ns = now + LINGER_NS;
 		return;

@@ -21,16 +21,17 @@
 /* An owner may copy, too: what its neighbour hands over. It serves its own arc meanwhile. */
 static bool copying(const struct ring *ring)
 {
-	xassert(ring->take == TAKE_NONE || ring->state == RING_OWNER || ring->state == RING_FAILED);
+	xassert(ring->take.phase == TAKE_NONE || ring->state == RING_OWNER ||
+		ring->state == RING_FAILED);
 	return ring->state == RING_COPYING ||
-	       (ring->state == RING_OWNER && ring->take == TAKE_COPY);
+	       (ring->state == RING_OWNER && ring->take.phase == TAKE_COPY);
 }
 
 static bool pending(const struct ring *ring)
 {
 	xassert(ring->state != RING_IDLE);
 	return ring->state == RING_PENDING ||
-	       (ring->state == RING_OWNER && ring->take == TAKE_PENDING);
+	       (ring->state == RING_OWNER && ring->take.phase == TAKE_PENDING);
 }
 
 static void copy_purged(struct ring *ring)
@@ -43,8 +44,8 @@ static void copy_purged(struct ring *ring)
 
 void ring_copy_stop(struct ring *ring)
 {
-	ring->join.copied = false;
-	ring_call_stop(&ring->copy_call);
+	ring->take.copied = false;
+	ring_call_stop(&ring->take.call);
 	stream_stop(stream_at(ring, STREAM_TRANSFER));
 }
 
@@ -54,7 +55,7 @@ static void copy_abandon(struct ring *ring)
 	xassert(!ring->hard.has_taken);
 	ring_copy_stop(ring);
 	if (ring->hard.has_arc) {
-		ring->take = TAKE_NONE;
+		ring->take.phase = TAKE_NONE;
 		ring_purge_start(ring, NULL);
 		return;
 	}
@@ -67,7 +68,7 @@ static void copy_pull(struct copy_stream *s, struct bytes from, struct bytes req
 {
 	struct wire_ring_pull m = {
 		.query_id = s->now.id,
-		.transfer = s->ring->join.t.id,
+		.transfer = s->ring->take.t.id,
 		.from = from,
 		.changes = s->task.changes,
 		.has_changes = true,
@@ -86,7 +87,7 @@ static void copy_commit(struct ring *ring)
 
 	xassert(pending(ring) && ring->hard.has_taken);
 	members_address(ring, &t->peer);
-	m.query_id = ring_call_start(&ring->copy_call, WIRE_RING_GRANT, COMMIT_NS);
+	m.query_id = ring_call_start(&ring->take.call, WIRE_RING_GRANT, COMMIT_NS);
 	ring_link_send(ring->link, &wire_ring_commit_msg, &m, &t->peer, true);
 }
 
@@ -97,33 +98,33 @@ void ring_pending_start(struct ring *ring)
 	if (!ring->hard.has_taken)
 		return;
 	if (ring->hard.has_arc)
-		ring->take = TAKE_PENDING;
+		ring->take.phase = TAKE_PENDING;
 	else
 		ring->state = RING_PENDING;
-	ring->join.copied = false;
-	ring->join.heard_ns = env_now(ring->env);
-	ring_route_stop(&ring->join.route);
-	ring->join.elsewhere = false;
+	ring->take.copied = false;
+	ring->take.heard_ns = env_now(ring->env);
+	ring_route_stop(&ring->take.route);
+	ring->take.elsewhere = false;
 	copy_commit(ring);
 }
 
 /* All items are durable: so must be the record of the transfer, before the giver hears of it. */
 static void copy_done(struct ring *ring)
 {
-	struct ring_join *j = &ring->join;
+	struct ring_take *take = &ring->take;
 
-	xassert(copying(ring) && j->copied);
+	xassert(copying(ring) && take->copied);
 	if (MUTANT(ring_joiner_serves_early) && !ring->hard.has_arc) {
-		ring->hard.arc = j->t.arc;
+		ring->hard.arc = take->t.arc;
 		ring->hard.has_arc = true;
 		ring_own(ring);
 		return;
 	}
-	ring->hard.taken = j->t;
+	ring->hard.taken = take->t;
 	ring->hard.has_taken = true;
 	if (MUTANT(ring_taker_serves_early) && ring->hard.has_arc)
-		ring_arc_add(ring, &j->t.arc);
-	if (ring_save_start(ring, &j->save, ring_pending_start)) {
+		ring_arc_add(ring, &take->t.arc);
+	if (ring_save_start(ring, &take->save, ring_pending_start)) {
 		ring->hard.has_taken = false;
 		ring_join_again(ring, AGAIN_NS);
 	}
@@ -144,7 +145,7 @@ static void copy_streamed(struct copy_stream *s, int status)
 {
 	struct ring *ring = s->ring;
 
-	ring->join.copied = !status;
+	ring->take.copied = !status;
 	if (!status)
 		copy_done(ring);
 	else if (status == -ENOSPC)
@@ -163,7 +164,7 @@ static void copy_chunk(struct ring *ring, const struct env_peer *from,
 
 	if (stream_find(ring, from, a->query_id) != s)
 		return;
-	if (a->status || a->transfer != ring->join.t.id) {
+	if (a->status || a->transfer != ring->take.t.id) {
 		copy_abandon(ring);
 		return;
 	}
@@ -176,8 +177,8 @@ static void copy_owned(struct ring *ring)
 	/* Between the two the arc may have been lost. */
 	if (!ring->hard.has_arc || !ring->hard.has_taken)
 		return;
-	ring->take = TAKE_NONE;
-	ring->join.heard_ns = env_now(ring->env);
+	ring->take.phase = TAKE_NONE;
+	ring->take.heard_ns = env_now(ring->env);
 	ring_own(ring);
 	xassert(ring->state == RING_OWNER || ring->state == RING_FAILED);
 	if (ring->state == RING_OWNER)
@@ -236,7 +237,7 @@ static void copy_granted(struct ring *ring, const struct wire_ring_grant *a)
 	xassert(h->has_taken);
 	if (a->status != WIRE_RING_STATUS_OK) {
 		h->has_taken = false;
-		if (!ring_save_start(ring, &ring->join.save, copy_disowned))
+		if (!ring_save_start(ring, &ring->take.save, copy_disowned))
 			return;
 		h->has_taken = true;
 		ring_join_again(ring, AGAIN_NS);
@@ -244,7 +245,7 @@ static void copy_granted(struct ring *ring, const struct wire_ring_grant *a)
 	}
 	ring_progress_import(&ring->link->progress, a->progress);
 	copy_add(ring, a);
-	if (ring_save_start(ring, &ring->join.save, copy_owned)) {
+	if (ring_save_start(ring, &ring->take.save, copy_owned)) {
 		*h = old;
 		ring_join_again(ring, AGAIN_NS);
 		return;
@@ -258,7 +259,7 @@ static void copy_found(struct ring_route *route, int status, const struct env_pe
 	struct ring *ring = route->ctx;
 
 	if (!status && pending(ring) && !xos_id_eq(&from->id, &ring->hard.taken.peer.id))
-		ring->join.elsewhere = true;
+		ring->take.elsewhere = true;
 }
 
 /*
@@ -269,14 +270,14 @@ static void copy_found(struct ring_route *route, int status, const struct env_pe
 static bool giver_needless(struct ring *ring)
 {
 	const struct ring_arc *a = &ring->hard.taken.arc;
-	struct ring_join *j = &ring->join;
+	struct ring_take *take = &ring->take;
 
-	if (env_now(ring->env) - j->heard_ns <= RING_PENDING_NS)
+	if (env_now(ring->env) - take->heard_ns <= RING_PENDING_NS)
 		return false;
-	if (ring->hard.replicas >= 3 || j->elsewhere)
+	if (ring->hard.replicas >= 3 || take->elsewhere)
 		return true;
-	if (!j->route.active)
-		ring_route_start(&j->route, a->class, ring_key_bytes(&a->start), false, NULL);
+	if (!take->route.active)
+		ring_route_start(&take->route, a->class, ring_key_bytes(&a->start), false, NULL);
 	return false;
 }
 
@@ -287,7 +288,7 @@ static void copy_forsaken(struct ring *ring)
 	xassert(h->has_taken);
 	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY, "the source of a key transfer has failed");
 	h->has_taken = false;
-	if (!ring_save_start(ring, &ring->join.save, copy_disowned))
+	if (!ring_save_start(ring, &ring->take.save, copy_disowned))
 		return;
 	h->has_taken = true;
 	ring_join_again(ring, AGAIN_NS);
@@ -296,10 +297,10 @@ static void copy_forsaken(struct ring *ring)
 static void copy_ended(struct ring_call *call, const struct env_peer *from, const void *answer)
 {
 	struct ring *ring = call->ctx;
-	struct ring_join *j = &ring->join;
+	struct ring_take *take = &ring->take;
 
 	xassert(ring->state != RING_IDLE);
-	if (pending(ring) && !j->save.busy) {
+	if (pending(ring) && !take->save.busy) {
 		const struct wire_ring_grant *a = answer;
 
 		if (a && a->transfer == ring->hard.taken.id &&
@@ -316,20 +317,20 @@ static void copy_ended(struct ring_call *call, const struct env_peer *from, cons
 static bool is_stalled(struct ring *ring)
 {
 	return stream_at(ring, STREAM_TRANSFER)->error == -ENOSPC &&
-	       (ring->take == TAKE_COPY || ring->claim.phase == CLAIM_NONE);
+	       (ring->take.phase == TAKE_COPY || ring->claim.phase == CLAIM_NONE);
 }
 
 /* The pause is over. */
 void ring_copy_again(struct ring *ring)
 {
-	struct ring_join *j = &ring->join;
+	struct ring_take *take = &ring->take;
 
-	if (j->save.busy || ring->copy_call.active || (!copying(ring) && !pending(ring)))
+	if (take->save.busy || ring->take.call.active || (!copying(ring) && !pending(ring)))
 		return;
 	xassert(ring->state != RING_FAILED);
 	if (pending(ring))
 		copy_commit(ring);
-	else if (j->copied)
+	else if (take->copied)
 		copy_done(ring);
 	else if (is_stalled(ring))
 		copy_abandon(ring);
@@ -338,12 +339,12 @@ void ring_copy_again(struct ring *ring)
 void ring_copy_start(struct ring *ring)
 {
 	static const struct stream_ops ops = { .send = copy_pull, .ended = copy_streamed };
-	struct ring_join *j = &ring->join;
+	struct ring_take *take = &ring->take;
 	const struct stream_task task = {
 		.ops = &ops,
-		.source = j->t.peer,
-		.range = j->t.arc,
-		.first = j->t.arc.start,
+		.source = take->t.peer,
+		.range = take->t.arc,
+		.first = take->t.arc.start,
 		.mode = STREAM_REPLACE,
 		.rate = ring->cfg.move_rate,
 		.yield_percent = YIELD_PERCENT,
@@ -353,10 +354,10 @@ void ring_copy_start(struct ring *ring)
 	};
 
 	if (ring->hard.has_arc) {
-		ring->take = TAKE_COPY;
+		ring->take.phase = TAKE_COPY;
 	} else {
 		ring->state = RING_COPYING;
-		ring_basis_keep(ring, &j->t.arc);
+		ring_basis_keep(ring, &take->t.arc);
 		ring_purge_start(ring, NULL);
 	}
 	ring_copy_stop(ring);
@@ -370,7 +371,7 @@ void ring_settle_start(struct ring *ring)
 
 	xassert(ring->state == RING_OWNER && ring->hard.has_taken);
 	members_address(ring, &ring->hard.taken.peer);
-	m.query_id = ring_call_start(&ring->copy_call, WIRE_RING_SETTLE_ANSWER, 2 * PULL_NS);
+	m.query_id = ring_call_start(&ring->take.call, WIRE_RING_SETTLE_ANSWER, 2 * PULL_NS);
 	ring_link_send(ring->link, &wire_ring_settle_msg, &m, &ring->hard.taken.peer, true);
 }
 
@@ -381,7 +382,7 @@ static void settle_ended(struct ring *ring, const struct wire_ring_settle_answer
 	xassert(ring->hard.has_arc);
 	/* A source that has left never replies. One that returns recovers by itself (remind.c). */
 	if ((!a || a->transfer != ring->hard.taken.id) &&
-	    env_now(ring->env) - ring->join.heard_ns < RING_PENDING_NS) {
+	    env_now(ring->env) - ring->take.heard_ns < RING_PENDING_NS) {
 		ring_settle_start(ring);
 		return;
 	}
@@ -394,7 +395,7 @@ static void call_ended(struct ring_call *call, const struct env_peer *from, cons
 	struct ring *ring = call->ctx;
 
 	xassert(ring->state != RING_IDLE);
-	if (ring->state == RING_OWNER && ring->take == TAKE_NONE)
+	if (ring->state == RING_OWNER && ring->take.phase == TAKE_NONE)
 		settle_ended(ring, answer);
 	else
 		copy_ended(call, from, answer);
@@ -402,9 +403,9 @@ static void call_ended(struct ring_call *call, const struct env_peer *from, cons
 
 void ring_copy_init(struct ring *ring)
 {
-	xassert(!ring->copy_call.active);
-	ring_call_init(&ring->copy_call, ring, call_ended, ring);
-	ring_route_init(&ring->join.route, ring, copy_found, ring);
+	xassert(!ring->take.call.active);
+	ring_call_init(&ring->take.call, ring, call_ended, ring);
+	ring_route_init(&ring->take.route, ring, copy_found, ring);
 }
 
 bool ring_copy_recv(struct ring *ring, const struct env_peer *from, const struct wire_header *h)

@@ -133,7 +133,8 @@ static enum wire_ring_status give_begin(struct ring *ring, const struct env_peer
 	/* Who wants to leave takes joiners, too: it may need one to leave to. */
 	if (g->active || ring->hard.granted_n == RING_GRANTED_MAX ||
 	    reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_PREPARE) ||
-	    ring->claim.phase != CLAIM_NONE || ring->take != TAKE_NONE || ring->hard.has_was ||
+	    ring->claim.phase != CLAIM_NONE || ring->take.phase != TAKE_NONE ||
+	    ring->hard.has_was ||
 	    (ring->repair.status.lost.n && !MUTANT(repair_loss_transferred))) {
 		ring->count.transfers_refused++;
 		return WIRE_RING_STATUS_BUSY;

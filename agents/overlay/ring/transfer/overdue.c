@@ -32,7 +32,7 @@ static void check(void *ctx)
 {
 	struct ring *ring = ctx;
 	struct ring_overdue *o = &ring->lease.overdue;
-	uint64_t now = env_now(ring->env), id = ++ring->call_seq;
+	uint64_t now = env_now(ring->env), id = ++ring->calls.seq;
 
 	if (ring->state != RING_OWNER)
 		return;

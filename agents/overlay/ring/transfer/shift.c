@@ -78,7 +78,7 @@ void ring_was_tick(struct ring *ring)
 	struct ring_hard *h = &ring->hard;
 
 	xassert(ring->state == RING_OWNER);
-	if (!h->has_was || ring->join.save.busy || !ring_leased(ring))
+	if (!h->has_was || ring->take.save.busy || !ring_leased(ring))
 		return;
 	h->has_was = false;
 	ring->misc_dirty = true;
@@ -140,7 +140,7 @@ bool ring_shift_free(const struct ring *ring)
 
 	xassert(ring->state == RING_OWNER);
 	return h->complete && !h->has_taken && !h->has_was && h->granted_n < RING_GRANTED_MAX &&
-	       ring->take == TAKE_NONE && !ring->give.active && !ring->give.save.busy &&
+	       ring->take.phase == TAKE_NONE && !ring->give.active && !ring->give.save.busy &&
 	       ring->claim.phase == CLAIM_NONE && !ring->claim.save.busy && ring_leased(ring) &&
 	       !ring->repair.status.lost.n &&
 	       !reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE);
@@ -399,7 +399,7 @@ static uint8_t offer_judge(struct ring *ring, const struct ring_arc *arc, uint64
 	     (mine->open || !key_eq(&mine->end, &arc->start))) ||
 	    (arc->open && (mine->open || !key_eq(&mine->end, &arc->start))))
 		return WIRE_RING_STATUS_NO_CLASS;
-	if (!ring_shift_free(ring) || ring->purge.active || ring->join.save.busy)
+	if (!ring_shift_free(ring) || ring->purge.active || ring->take.save.busy)
 		return WIRE_RING_STATUS_BUSY;
 	if (bytes >= space_below(&disk, SPACE_LIMIT)) {
 		ring->placement->count.no_space++;
@@ -412,18 +412,19 @@ static void offer_take(struct ring *ring, const struct env_peer *from,
 		       const struct wire_ring_offer *q)
 {
 	struct wire_ring_offer_answer a = { .grid = ring->hard.grid, .query_id = q->query_id };
-	struct ring_transfer *t = &ring->join.t;
+	struct ring_transfer *t = &ring->take.t;
 	struct ring_arc arc;
 
 	ring_arc_get(&arc, &q->arc);
-	if (ring->take == TAKE_NONE || t->id != q->transfer || !xos_id_eq(&t->peer.id, &from->id)) {
+	if (ring->take.phase == TAKE_NONE || t->id != q->transfer ||
+	    !xos_id_eq(&t->peer.id, &from->id)) {
 		a.status = offer_judge(ring, &arc, q->bytes);
 		if (a.status == WIRE_RING_STATUS_OK) {
 			*t = (struct ring_transfer){ .id = q->transfer, .peer = *from, .arc = arc };
 			ring_copy_start(ring);
 		}
 	}
-	xassert(a.status || ring->take != TAKE_NONE);
+	xassert(a.status || ring->take.phase != TAKE_NONE);
 	ring_link_send(ring->link, &wire_ring_offer_answer_msg, &a, from, true);
 }
 

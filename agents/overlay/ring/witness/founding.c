@@ -29,7 +29,7 @@ bool witness_remembers(const struct witness *w, const struct xos_addr *addr)
 {
 	const struct ring *ring = w->ring;
 
-	for (uint32_t i = 0; i < members_known(ring) && !ring->grids_mixed; i++) {
+	for (uint32_t i = 0; i < members_known(ring) && !ring->grids.mixed; i++) {
 		if (xos_addr_eq(&members_record_at(ring, i)->peer.addr, addr))
 			return true;
 	}
@@ -43,7 +43,7 @@ static bool can_leave(const struct witness *w, const struct env_peer *from)
 	const struct ring_hard *h = &ring->hard;
 	bool followed = witness_is_seed(ring, &from->addr);
 
-	if (h->complete || ring->give.granting || ring->give.save.busy || ring->join.save.busy ||
+	if (h->complete || ring->give.granting || ring->give.save.busy || ring->take.save.busy ||
 	    ring->misc.busy || ring->purge.active)
 		return false;
 	/* Other nodes may not have heard that their grid is complete: they follow only their own. */

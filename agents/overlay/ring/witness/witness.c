@@ -104,8 +104,8 @@ static void tick(void *ctx)
 		round_close(w);
 	start_if_admitted(w);
 	/* The members heard of while two grids responded are not all members of this one. */
-	if (ring->grids_mixed && ring->state == RING_OWNER) {
-		ring->grids_mixed = false;
+	if (ring->grids.mixed && ring->state == RING_OWNER) {
+		ring->grids.mixed = false;
 		members_records_reset(ring);
 		for (uint32_t i = 0; i < ring->near.succ_n; i++)
 			members_heard(ring, &ring->near.succ[i].id, &ring->near.succ[i].addr);
@@ -298,9 +298,9 @@ bool witness_recv(struct witness *w, const struct env_peer *from, enum env_chann
 
 void witness_received(struct witness *w, const struct env_peer *from)
 {
-	if (w->ring->foreign)
+	if (w->ring->grids.foreign)
 		witness_inquire(w, &from->addr);
-	w->ring->foreign = false;
+	w->ring->grids.foreign = false;
 }
 
 enum witness_phase witness_phase(const struct witness *w)
