@@ -103,7 +103,7 @@ static void outbox_send(struct outbox *o)
 		outbox_end(o, 0);
 		return;
 	}
-	o->state = OUTBOX_COUNTING;
+	outbox_enter(o, OUTBOX_COUNTING);
 	o->timer = (struct env_timer){ .fire = counts_late, .ctx = o };
 	env_timer_set(o->change.p->home.env, &o->timer,
 		      COUNT_NS + RTT_FIRST_CONTACT * ring_rtt_ns(o->change.p->home.ring, NULL));
@@ -146,7 +146,7 @@ static void patterns_await(struct outbox *o)
 		outbox_send(o);
 		return;
 	}
-	o->state = OUTBOX_AWAITS_PATTERNS;
+	outbox_enter(o, OUTBOX_AWAITS_PATTERNS);
 	if (cache->reading)
 		return;
 	cache->reading = true;

@@ -92,7 +92,7 @@ void outbox_free(void *ctx)
 
 	while (o->lanes_n)
 		lane_release(o, o->lane[--o->lanes_n]);
-	o->state = OUTBOX_FREE;
+	outbox_enter(o, OUTBOX_FREE);
 	all->busy--;
 	if (all->busy + 1 == p->cfg.outboxes_max)
 		env_timer_set(env, &all->timer,
@@ -241,7 +241,7 @@ void outboxes_fill(void *ctx)
 	for (struct outbox *o = all->outbox; o < all->outbox + p->cfg.outboxes_max; o++) {
 		if (o->state != OUTBOX_FILLING)
 			continue;
-		o->state = OUTBOX_STORING;
+		outbox_enter(o, OUTBOX_STORING);
 		change_start(&o->change);
 	}
 }

@@ -182,6 +182,7 @@ static inline struct bytes part_topic(const struct part *t)
 
 size_t publisher_arena_size(const struct pubsub_config *cfg);
 void publisher_init(struct pubsub *p, struct arena *arena);
+void outbox_enter(struct outbox *o, enum outbox_state state);
 void dispatch_soon(struct pubsub *p);
 /* Timer callbacks, for struct pubsub and struct outbox. */
 void outboxes_fill(void *ctx);

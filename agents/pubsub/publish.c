@@ -5,6 +5,25 @@
 /* Bytes of struct pubsub_config.memory for each slot of a topic. */
 #define SLOT_BYTES 8192
 
+#define TO(state) (1U << OUTBOX_##state)
+#define TO_END	  (TO(LINGERING) | TO(FREE))
+
+static const uint32_t successors[] = {
+	[OUTBOX_FREE] = TO(FILLING),
+	[OUTBOX_FILLING] = TO(STORING),
+	[OUTBOX_STORING] = TO(FORWARDED) | TO(AWAITS_PATTERNS) | TO(COUNTING) | TO_END,
+	[OUTBOX_FORWARDED] = TO(STORING),
+	[OUTBOX_AWAITS_PATTERNS] = TO(AWAITS_PATTERNS) | TO(COUNTING) | TO_END,
+	[OUTBOX_COUNTING] = TO_END,
+	[OUTBOX_LINGERING] = TO(FREE),
+};
+
+void outbox_enter(struct outbox *o, enum outbox_state state)
+{
+	xassert(successors[o->state] >> state & 1);
+	o->state = state;
+}
+
 void outbox_awaited(struct outbox *o)
 {
 	if (o && o->state == OUTBOX_LINGERING && o->messages && !--o->messages)
@@ -17,7 +36,7 @@ void outbox_end(struct outbox *o, int status)
 
 	o->messages += o->remotes_n;
 	if (o->linger_ns && o->messages && p->publisher->busy <= p->cfg.outboxes_max / 2) {
-		o->state = OUTBOX_LINGERING;
+		outbox_enter(o, OUTBOX_LINGERING);
 		o->timer = (struct env_timer){ .fire = outbox_free, .ctx = o };
 		env_timer_set(p->home.env, &o->timer, o->linger_ns);
 	}
@@ -217,7 +236,7 @@ struct outbox *outbox_open(struct pubsub *p)
 	while (o->state != OUTBOX_FREE)
 		o++;
 	p->publisher->busy++;
-	o->state = OUTBOX_FILLING;
+	outbox_enter(o, OUTBOX_FILLING);
 	o->opened_ns = env_now(p->home.env);
 	o->parts = o->messages = o->remotes_n = 0;
 	o->bytes = o->names_len = 0;

@@ -60,7 +60,7 @@ static void acceptor_abort(struct move *m, int err, const char *text)
 		OPS(d, drop, &m->tx);
 	m->socket = false;
 	buf_free(m);
-	m->state = ACC_ABORT;
+	move_enter(m, ACC_ABORT);
 	m->error = (uint32_t)-err;
 	if (text != m->why.text) {
 		len = len < sizeof(m->why.text) ? len : sizeof(m->why.text) - 1;
@@ -160,7 +160,7 @@ static void acceptor_hold(struct move *m)
 		return;
 	}
 	copy_unfence(d, &m->conn);
-	m->state = ACC_HOLD;
+	move_enter(m, ACC_HOLD);
 	m->held_ns = env_now(d->c.env);
 	move_timer(m, DSERVER_HOLD_NS);
 	send_tx(d, &m->peer, WIRE_DS_READY, &m->tx);
@@ -186,7 +186,7 @@ void acceptor_state(struct dserver *d, const struct env_peer *from, const struct
 		memcpy(m->buf->app, s->app.data, s->app.len);
 	m->buf->app_len = (uint32_t)s->app.len;
 	m->term = s->term > m->term ? s->term : m->term;
-	m->state = ACC_PARK;
+	move_enter(m, ACC_PARK);
 	err = OPS(d, restore, &m->tx, s->record, &m->why);
 	if (err) {
 		acceptor_abort(m, err, m->why.text);
@@ -220,7 +220,7 @@ static void acceptor_live(struct move *m)
 	OPS(d, go, &m->tx, m->term);
 	m->socket = false;
 	buf_free(m);
-	m->state = ACC_LIVE;
+	move_enter(m, ACC_LIVE);
 	d->stats.moves_in++;
 	if (m->held_ns)
 		histogram_add(&d->stats.pause, env_now(d->c.env) - m->held_ns);
@@ -251,7 +251,7 @@ void acceptor_parked(struct move *m, int err)
 		/* Not lost: the record is there, another application may come. */
 		OPS(m->d, drop, &m->tx);
 		m->socket = false;
-		m->state = ACC_RECOVER;
+		move_enter(m, ACC_RECOVER);
 		move_timer(m, DSERVER_RETRY_NS);
 		return;
 	}
@@ -259,7 +259,7 @@ void acceptor_parked(struct move *m, int err)
 		return;
 	env_timer_cancel(m->d->c.env, &m->timer);
 	if (!err) {
-		m->state = ACC_COMMIT;
+		move_enter(m, ACC_COMMIT);
 		err = record_put(m, RECORD_COMMITTED);
 	}
 	if (!err && MUTANT(dserver_thaw_before_commit)) {
@@ -342,7 +342,7 @@ void acceptor_aborted(struct move *m)
 	else if (donor)
 		OPS(d, gate_set, &m->conn, DSERVER_DIVERT, false, donor);
 	buf_free(m);
-	m->state = ACC_LINGER;
+	move_enter(m, ACC_LINGER);
 	move_timer(m, DSERVER_LINGER_NS);
 }
 
@@ -358,7 +358,7 @@ void acceptor_repointed(struct move *m, uint32_t error)
 			error);
 		return;
 	}
-	m->state = ACC_FINISH;
+	move_enter(m, ACC_FINISH);
 	send_tx(d, &m->peer, WIRE_DS_FINISH, &m->tx);
 	move_timer(m, DSERVER_RETRY_NS);
 }
@@ -466,7 +466,7 @@ static void recover_present(struct move *m)
 {
 	OPS(m->d, gate_set, &m->conn, DSERVER_LOCAL, true, 0);
 	buf_free(m);
-	m->state = ACC_LIVE;
+	move_enter(m, ACC_LIVE);
 	move_timer(m, DSERVER_RETRY_NS);
 }
 
@@ -495,7 +495,7 @@ void acceptor_service_up(struct move *m)
 	}
 	if (!err) {
 		m->socket = true;
-		m->state = ACC_REPARK;
+		move_enter(m, ACC_REPARK);
 		err = OPS(d, park, &m->tx, &m->conn, &m->peer,
 			  bytes_of(m->buf->app, m->buf->app_len));
 	}
@@ -505,7 +505,7 @@ void acceptor_service_up(struct move *m)
 		if (m->socket)
 			OPS(d, drop, &m->tx);
 		m->socket = false;
-		m->state = ACC_RECOVER;
+		move_enter(m, ACC_RECOVER);
 		move_timer(m, DSERVER_RETRY_NS);
 	}
 }

@@ -114,7 +114,7 @@ void donor_ready(struct move *m)
 	if (m->state != DONOR_PREPARE)
 		return;
 	/* Durable before the first gate: a later life of this agent finds what it diverts. */
-	m->state = DONOR_STORE;
+	move_enter(m, DONOR_STORE);
 	move_timer(m, DSERVER_HOLD_NS / 2);
 	err = record_put(m, RECORD_BEGUN);
 	if (err)
@@ -131,7 +131,7 @@ void donor_proceed(struct move *m)
 
 	if (m->state != DONOR_STORE || m->syncing || !owner_may_move(d, &m->conn))
 		return;
-	m->state = DONOR_RELEASE;
+	move_enter(m, DONOR_RELEASE);
 	move_timer(m, DSERVER_PREPARE_NS);
 	err = OPS(d, release, &m->tx, &m->conn, &m->peer);
 	if (err)
@@ -212,7 +212,7 @@ void donor_released(struct move *m, int err, struct bytes app, uint32_t term)
 		return;
 	}
 	/* From here on only the acceptor knows. */
-	m->state = DONOR_SENT;
+	move_enter(m, DONOR_SENT);
 	move_timer(m, DSERVER_RETRY_NS);
 }
 
@@ -232,7 +232,7 @@ void donor_committed(struct move *m)
 	if (m->socket)
 		OPS(d, drop, &m->tx);
 	m->socket = false;
-	m->state = DONOR_DIVERT;
+	move_enter(m, DONOR_DIVERT);
 	move_timer(m, DSERVER_ASK_NS);
 	d->stats.moves_out++;
 	donor_write_committed(m);
@@ -242,7 +242,7 @@ void donor_committed(struct move *m)
 /* The contact node steers by the new place; stragglers follow for a while. */
 static void donor_linger(struct move *m)
 {
-	m->state = DONOR_LINGER;
+	move_enter(m, DONOR_LINGER);
 	move_timer(m, MUTANT(dserver_no_linger) ? 0 : DSERVER_LINGER_NS);
 }
 
@@ -268,7 +268,7 @@ static void donor_outcome_unknown(struct move *m)
 static void donor_abort_early(struct move *m, uint32_t error)
 {
 	if (error == ENOENT) {
-		m->state = DONOR_GONE;
+		move_enter(m, DONOR_GONE);
 		move_timer(m, DSERVER_LINGER_NS);
 	} else if (m->settled) {
 		donor_cancel(m, -ECONNRESET, "the application has lost the connection");
@@ -390,7 +390,7 @@ void donor_reoffered(struct move *m)
 	}
 	if (m->state == DONOR_GONE) {
 		/* Had it been committed, the socket had been closed before that was forgotten. */
-		m->state = DONOR_SENT;
+		move_enter(m, DONOR_SENT);
 		m->socket = true;
 		donor_outcome_unknown(m);
 		donor_cancel(m, -ECANCELED, "the agent was restarted");

@@ -547,6 +547,7 @@ struct move *move_find(struct dserver *d, const struct xos_id *tx);
 struct move *move_find_conn(struct dserver *d, const struct dserver_conn *conn);
 struct move *move_new(struct dserver *d, const struct xos_id *tx, const struct dserver_conn *conn,
 		      const struct xos_addr *peer);
+void move_enter(struct move *m, enum move_state state);
 bool move_room(const struct dserver *d);
 void move_free(struct move *m);
 void move_forget(struct move *m);

@@ -2,6 +2,33 @@
 /* The moves of a node: slots, found by identity and by connection. */
 #include "internal.h"
 
+#define TO(state) (1U << (state))
+
+/* The other states that may follow each one. A move that is read from the store starts in a later one. */
+static const uint32_t successors[] = {
+	[DONOR_PREPARE] = TO(DONOR_STORE),
+	[DONOR_STORE] = TO(DONOR_RELEASE),
+	[DONOR_RELEASE] = TO(DONOR_SENT),
+	[DONOR_SENT] = TO(DONOR_DIVERT) | TO(DONOR_GONE),
+	[DONOR_DIVERT] = TO(DONOR_LINGER),
+	[DONOR_GONE] = TO(DONOR_SENT),
+	[ACC_STORE] = TO(ACC_HOLD) | TO(ACC_ABORT) | TO(ACC_LINGER),
+	[ACC_HOLD] = TO(ACC_PARK) | TO(ACC_ABORT) | TO(ACC_LINGER),
+	[ACC_PARK] = TO(ACC_COMMIT) | TO(ACC_ABORT),
+	[ACC_COMMIT] = TO(ACC_LIVE) | TO(ACC_ABORT),
+	[ACC_RECOVER] = TO(ACC_REPARK) | TO(ACC_LIVE),
+	[ACC_REPARK] = TO(ACC_RECOVER) | TO(ACC_LIVE),
+	[ACC_LIVE] = TO(ACC_FINISH),
+	[ACC_ABORT] = TO(ACC_LINGER),
+	[ACC_LINGER] = 0,
+};
+
+void move_enter(struct move *m, enum move_state state)
+{
+	xassert(state == m->state || successors[m->state] & TO(state));
+	m->state = state;
+}
+
 static uint32_t tx_hash(const struct xos_id *tx)
 {
 	uint32_t h;

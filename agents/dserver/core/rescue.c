@@ -29,6 +29,13 @@
 
 static void rescue_next(struct dserver *d);
 
+/* A backup's copy passes through its states in order. */
+static void rescue_advance(struct copy *c, enum copy_state state)
+{
+	xassert(state == c->state + 1);
+	c->state = state;
+}
+
 static bool under_way(const struct copy *c)
 {
 	return c->state >= COPY_CLAIM && c->state <= COPY_HAND;
@@ -108,7 +115,6 @@ static void rescue_begin(struct copy *c)
 {
 	struct dserver *d = c->d;
 
-	c->state = COPY_CLAIM;
 	d->rescues++;
 	c->until_ns = env_now(d->c.env) + GIVE_UP_NS;
 	for (int i = 0; i < 2; i++) {
@@ -134,7 +140,7 @@ static void rescue_next(struct dserver *d)
 		if (c->state != COPY_ORPHAN)
 			continue;
 		/* Not from here: this may be inside of a walk over all. */
-		c->state = COPY_CLAIM;
+		rescue_advance(c, COPY_CLAIM);
 		d->rescues++;
 		c->until_ns = 0;
 		copy_timer(c, 0);
@@ -150,7 +156,7 @@ void rescue_orphan(struct copy *c, bool fast)
 		copy_free(c);
 		return;
 	}
-	c->state = COPY_ORPHAN;
+	rescue_advance(c, COPY_ORPHAN);
 	cds_list_add_tail(&c->orphan, &c->d->orphans);
 	c->fast = fast;
 	c->orphaned_ns = env_now(c->d->c.env);
@@ -183,7 +189,7 @@ void rescue_claimed(struct copy *c, uint32_t error)
 		rescue_fail(c, why.text);
 		return;
 	}
-	c->state = COPY_ASK;
+	rescue_advance(c, COPY_ASK);
 	c->until_ns = now + GIVE_UP_NS;
 	c->asked_ns = 0;
 	OPS(d, gate_set, &c->conn, DSERVER_LOCAL, true, 0);
@@ -215,7 +221,7 @@ static void rescue_hand(struct copy *c, uint32_t missing)
 		return;
 	}
 	copy_load(c, &record, &app);
-	c->state = COPY_HAND;
+	rescue_advance(c, COPY_HAND);
 	copy_timer(c, GIVE_UP_NS);
 	v = vip_find(d, &c->conn.vip);
 	owner = v ? group_find_number(&v->group, c->member) : NULL;
@@ -316,7 +322,7 @@ void rescue_parked(struct dserver *d, const struct xos_id *tx, int err)
 	OPS(d, go, &c->tx, c->term + 1);
 	d->stats.rescued++;
 	d->rescues--;
-	c->state = COPY_DONE;
+	rescue_advance(c, COPY_DONE);
 	cds_list_del_init(&c->orphan);
 	copy_timer(c, DSERVER_RETRY_NS);
 	rescue_next(d);

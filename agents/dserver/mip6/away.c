@@ -49,6 +49,24 @@ static void away_free(struct away *a)
 	a->state = AWAY_FREE;
 }
 
+#define TO(state) (1U << AWAY_##state)
+
+/* The states that may follow each one, besides AWAY_FREE. */
+static const uint32_t successors[] = {
+	[AWAY_FREE] = TO(TEST),
+	[AWAY_TEST] = TO(TEST) | TO(SENT) | TO(BUSY) | TO(REST),
+	[AWAY_SENT] = TO(TEST) | TO(SENT) | TO(BOUND) | TO(REST),
+	[AWAY_BOUND] = TO(TEST) | TO(REST),
+	[AWAY_BUSY] = TO(TEST) | TO(BUSY) | TO(REST),
+	[AWAY_REST] = TO(TEST) | TO(REST),
+};
+
+static void away_enter(struct away *a, enum away_state state)
+{
+	xassert(successors[a->state] >> state & 1);
+	a->state = state;
+}
+
 static void arm(struct away *a, uint64_t delay_ns)
 {
 	env_timer_set(a->m->c.env, &a->timer, delay_ns);
@@ -89,7 +107,7 @@ static void rest(struct away *a, uint64_t delay_ns)
 {
 	bool holds = a->home.since_ns;
 
-	a->state = AWAY_REST;
+	away_enter(a, AWAY_REST);
 	a->retry_ns = UINT64_MAX;
 	a->home.since_ns = a->care.since_ns = 0;
 	arm(a, delay_ns);
@@ -141,7 +159,7 @@ static void test(struct away *a)
 	struct mip6 *m = a->m;
 	struct mh_packet p;
 
-	a->state = AWAY_TEST;
+	away_enter(a, AWAY_TEST);
 	arm(a, MIP6_FIRST_ACK_NS << a->tries);
 	if (!token_fresh(m, &a->care, MIP6_TOKEN_FRESH_NS) && rate_ok(m, &a->care_rate_ns)) {
 		mh_test_init(&p, MH_COTI, m->c.self.ip, a->pair.client, a->cookie);
@@ -179,7 +197,7 @@ static void update(struct away *a)
 	};
 	struct mh_packet p;
 
-	a->state = AWAY_SENT;
+	away_enter(a, AWAY_SENT);
 	if (!rate_ok(m, &a->update_rate_ns)) {
 		arm(a, MIP6_UPDATE_RATE_NS);
 		return;
@@ -241,7 +259,7 @@ static void token_refused(struct away *a, uint32_t error)
 {
 	switch (error) {
 	case EBUSY:
-		a->state = AWAY_BUSY;
+		away_enter(a, AWAY_BUSY);
 		arm(a, MIP6_BUSY_NS);
 		break;
 	case EOPNOTSUPP:
@@ -326,7 +344,7 @@ static void bound(struct away *a, uint16_t units)
 		rest(a, MIP6_REST_NS);
 		return;
 	}
-	a->state = AWAY_BOUND;
+	away_enter(a, AWAY_BOUND);
 	a->redo = 0;
 	a->until_ns = a->sent_ns + life_ns;
 	a->m->stats.bound++;

@@ -94,7 +94,7 @@ static void forwarded(void *ctx, int status, struct bytes results, struct dht_ve
 	struct outbox *o = c->ctx;
 
 	xassert(o->state == OUTBOX_FORWARDED);
-	o->state = OUTBOX_STORING;
+	outbox_enter(o, OUTBOX_STORING);
 	c->p->publisher->forwarded--;
 	if (status == -ECANCELED) {
 		change_lost(c);
@@ -135,7 +135,7 @@ static bool outbox_forward(struct outbox *o, struct bytes key)
 	if (!forward_send(forwarder_of(p), FORWARD_PUBLISH, key, buf_bytes(&list), retry,
 			  retry->deadline_ns, forwarded))
 		return false;
-	o->state = OUTBOX_FORWARDED;
+	outbox_enter(o, OUTBOX_FORWARDED);
 	p->publisher->forwarded++;
 	if (!cds_list_empty(&p->publisher->remotes))
 		dispatch_soon(p);
