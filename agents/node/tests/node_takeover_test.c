@@ -491,6 +491,19 @@ static void test_last_slice_adjoins_the_arc(void **state)
 	assert_int_equal(view_of(OWNER).items, KEYS + 1);
 }
 
+/* Its takeover times out, which must not make it join again. */
+static void test_failed_joining_node_stays_failed(void **state)
+{
+	start_classes(3);
+	stop(NEIGHBOUR);
+	boot(script.g, OWNER);
+	wait_phase(OWNER, CLAIM_PROBE);
+	ring_fail(ring_at(OWNER), "cannot read the store");
+	wait_phase(OWNER, CLAIM_NONE);
+	pass(20 * ENV_SEC);
+	assert_int_equal(view_of(OWNER).state, RING_FAILED);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -518,6 +531,7 @@ int main(void)
 		SCENARIO(test_needed_hung_node_keeps_its_lease),
 		SCENARIO(test_gap_is_taken_from_both_ends),
 		SCENARIO(test_last_slice_adjoins_the_arc),
+		SCENARIO(test_failed_joining_node_stays_failed),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

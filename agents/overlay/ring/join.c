@@ -170,7 +170,7 @@ static bool join_claim(struct ring *ring, uint8_t class, uint8_t replicas)
 							    RING_OBSTACLE_MAJORITY;
 	/* A place elsewhere would leave the keys without a node: rather wait. */
 	if (others >= quorum_majority(replicas) && ring_claim_start(ring, &arc))
-		ring->state = RING_COPYING;
+		ring_enter(ring, RING_COPYING);
 	else
 		ring_join_again(ring, vacant ? AGAIN_NS : ring->cfg.lease_ns);
 	return true;
@@ -189,7 +189,7 @@ static void client_walked(struct ring_walk *walk)
 	}
 	ring->join.obstacle = walk->count ? RING_OBSTACLE_INCOMPLETE : RING_OBSTACLE_NO_CONTACT;
 	if (ring->hard.complete)
-		ring->state = RING_LEFT;
+		ring_enter(ring, RING_LEFT);
 	else
 		ring_join_again(ring, AGAIN_NS);
 }
@@ -231,7 +231,7 @@ void ring_join_start(struct ring *ring)
 	struct ring_join *j = &ring->join;
 
 	xassert(!ring->hard.has_arc && !ring->hard.has_taken);
-	ring->state = RING_SEEKING;
+	ring_enter(ring, RING_SEEKING);
 	j->asked = 0;
 	/* Of a transfer that ended with the loss of the arc. */
 	if (ring->take.save.busy) {

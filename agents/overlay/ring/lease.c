@@ -475,7 +475,7 @@ void ring_rejoin(struct ring *ring)
 	ring->near.has_pred = false;
 	ring_map_anew(ring, h->replicas);
 	ring->misc_dirty = true;
-	ring->state = RING_SEEKING;
+	ring_enter(ring, RING_SEEKING);
 	ring_watch_none(ring);
 	ring_purge_start(ring, disown_purged);
 }

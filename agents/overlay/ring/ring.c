@@ -32,6 +32,29 @@ bool ring_grid_ok(struct ring *ring, uint64_t grid)
 	return false;
 }
 
+#define TO(state) (1U << RING_##state)
+/* A new grid record, or the end of a write or a purge, leads to these whatever has happened meanwhile. */
+#define TO_ALWAYS (TO(SEEKING) | TO(OWNER) | TO(LEFT))
+
+/* The states that may follow each one, besides RING_FAILED. */
+static const uint32_t successors[] = {
+	[RING_IDLE] = TO(SEEKING),
+	[RING_SEEKING] = TO_ALWAYS | TO(COPYING) | TO(PENDING),
+	[RING_COPYING] = TO_ALWAYS | TO(PENDING),
+	[RING_PENDING] = TO_ALWAYS,
+	[RING_OWNER] = TO_ALWAYS,
+	[RING_LEFT] = TO_ALWAYS | TO(PENDING),
+};
+
+/* A failure is final, although the requests that were in flight still time out. */
+void ring_enter(struct ring *ring, enum ring_state state)
+{
+	if (ring->state == RING_FAILED)
+		return;
+	xassert(successors[ring->state] >> state & 1);
+	ring->state = state;
+}
+
 /* The node cannot go on: it serves nothing and says nothing from now on. */
 void ring_fail(struct ring *ring, const char *what)
 {
@@ -48,7 +71,7 @@ void ring_own(struct ring *ring)
 	const struct ring_arc *a = &ring->hard.arc;
 
 	xassert(ring->hard.has_arc);
-	ring->state = RING_OWNER;
+	ring_enter(ring, RING_OWNER);
 	ring->join.attempts = 0;
 	ring_notice_take(ring);
 	ring->items = ring_arc_count(ring);
@@ -137,7 +160,7 @@ int ring_start(struct ring *ring)
 	const struct ring_hard *h = &ring->hard;
 
 	xassert(ring->state == RING_IDLE);
-	ring->state = RING_SEEKING;
+	ring_enter(ring, RING_SEEKING);
 	ring->take.heard_ns = env_now(ring->env);
 	env_timer_set(ring->env, &ring->round.tick, ring->cfg.stabilize_ns);
 	if (h->has_arc) {

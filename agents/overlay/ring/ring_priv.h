@@ -409,6 +409,7 @@ struct ring {
 };
 
 /* ring.c */
+void ring_enter(struct ring *ring, enum ring_state state);
 void ring_fail(struct ring *ring, const char *what);
 void ring_own(struct ring *ring);
 bool ring_grid_ok(struct ring *ring, uint64_t grid);

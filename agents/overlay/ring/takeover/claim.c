@@ -144,7 +144,7 @@ static void claim_abort(struct ring *ring)
 	if (ring->hard.has_arc) {
 		ring_purge_start(ring, NULL);
 	} else {
-		ring->state = RING_SEEKING;
+		ring_enter(ring, RING_SEEKING);
 		ring->join.asked = 0;
 		ring_purge_start(ring, ring_join_start);
 	}

@@ -37,7 +37,7 @@ static bool pending(const struct ring *ring)
 static void copy_purged(struct ring *ring)
 {
 	xassert(!ring->hard.has_arc);
-	ring->state = RING_SEEKING;
+	ring_enter(ring, RING_SEEKING);
 	ring->join.asked = 0;
 	ring_join_again(ring, AGAIN_NS);
 }
@@ -59,7 +59,7 @@ static void copy_abandon(struct ring *ring)
 		ring_purge_start(ring, NULL);
 		return;
 	}
-	ring->state = RING_SEEKING;
+	ring_enter(ring, RING_SEEKING);
 	ring->join.asked = 0;
 	ring_purge_start(ring, copy_purged);
 }
@@ -100,7 +100,7 @@ void ring_pending_start(struct ring *ring)
 	if (ring->hard.has_arc)
 		ring->take.phase = TAKE_PENDING;
 	else
-		ring->state = RING_PENDING;
+		ring_enter(ring, RING_PENDING);
 	ring->take.copied = false;
 	ring->take.heard_ns = env_now(ring->env);
 	ring_route_stop(&ring->take.route);
@@ -356,7 +356,7 @@ void ring_copy_start(struct ring *ring)
 	if (ring->hard.has_arc) {
 		ring->take.phase = TAKE_COPY;
 	} else {
-		ring->state = RING_COPYING;
+		ring_enter(ring, RING_COPYING);
 		ring_basis_keep(ring, &take->t.arc);
 		ring_purge_start(ring, NULL);
 	}

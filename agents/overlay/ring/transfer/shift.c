@@ -189,7 +189,7 @@ void ring_left_end(struct ring *ring)
 	if (!ring->shift.rejoin)
 		return;
 	ring->shift.rejoin = false;
-	ring->state = RING_SEEKING;
+	ring_enter(ring, RING_SEEKING);
 	ring_purge_start(ring, ring_join_start);
 }
 
@@ -373,7 +373,7 @@ void ring_left(struct ring *ring)
 	ring->shift.rejoin = !ring->shift.leaving;
 	env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY, "%s",
 		ring->shift.rejoin ? "has handed over its arc" : "has left the ring");
-	ring->state = RING_LEFT;
+	ring_enter(ring, RING_LEFT);
 	ring->shift.leaving = false;
 	ring->changes++;
 	ring_call_stop(&ring->shift.call);
