@@ -12,6 +12,7 @@
 #include "chance.h"
 #include "checkers/available.h"
 #include "checkers/check.h"
+#include "checkers/cores.h"
 #include "checkers/placement.h"
 #include "client.h"
 #include "faults.h"
@@ -490,6 +491,8 @@ void machine_leave(struct machine *m)
 	if (!m->sim->unchecked) {
 		check_holders(m);
 		available_observe(m);
+		if (check_cores_due(m->sim->hash))
+			check_cores(m);
 	}
 	operator_check(m);
 	if (m->doomed && m->node)

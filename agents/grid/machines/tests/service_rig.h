@@ -11,8 +11,7 @@
 
 #include <common/wire/generated/dserver.h>
 #include <handoffd/planner/planner.h>
-#include <vnode/lifecycle/core/listing.h>
-#include <vnode/lifecycle/core/plan.h>
+#include <vnode/lifecycle/core/tests/invariants.h>
 
 #define GROUPS	 2
 #define NO_ONE	 UINT32_MAX
@@ -340,6 +339,17 @@ static inline void services_stop(struct machine *m)
 	planner_destroy(planners[m->index].vip);
 }
 
+static inline bool ask_in_flight(void *machine, const struct ask *ask)
+{
+	const struct call *c;
+
+	cds_list_for_each_entry(c, &((struct machine *)machine)->calls, node) {
+		if (c->ask == ask)
+			return true;
+	}
+	return false;
+}
+
 static inline void services_tick(void)
 {
 	for_each_group(g)
@@ -349,6 +359,7 @@ static inline void services_tick(void)
 		if (!m->up)
 			continue;
 		reconciler_poll(planners[m->index].reconciler);
+		reconciler_check(planners[m->index].reconciler, ask_in_flight, m);
 		vip_plan(m);
 	}
 }

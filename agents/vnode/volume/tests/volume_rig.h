@@ -18,7 +18,7 @@
 #include <common/env/timers.h>
 #include <common/tests/store_mem.h>
 #include <vnode/volume/barrier.h>
-#include <vnode/volume/volume_impl.h>
+#include <vnode/volume/tests/invariants.h>
 
 #define NODES	    3
 #define GROUP	    9
@@ -353,6 +353,7 @@ static inline void run_node(struct node *n)
 	while ((timer = timers_pop(&n->timers, world.now_ns)))
 		timer->fire(timer->ctx);
 	supervise(n);
+	volume_check(n->volume);
 }
 
 static inline void pass(uint32_t ms)

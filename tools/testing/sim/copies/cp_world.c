@@ -5,6 +5,7 @@
 
 #include <common/base/assert.h>
 #include <common/wire/wire.h>
+#include <dserver/core/tests/invariants.h>
 
 #include "chance.h"
 #include "cp.h"
@@ -131,6 +132,7 @@ static void message_arrives(void *ctx, uint64_t arg)
 	from.id.b[0] = (uint8_t)(m->from + 1);
 	if (!n->dead && n->cut == n->w->node[m->from].cut) {
 		dserver_recv(n->core, &from, bytes_of(m->data, m->len));
+		dserver_check(n->core);
 		cp_leave(n);
 	}
 	free(m);

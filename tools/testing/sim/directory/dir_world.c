@@ -10,8 +10,10 @@
 #include <common/base/siphash.h>
 #include <common/base/crc32c.h>
 #include <overlay/ring/call.h>
+#include <directory/tests/invariants.h>
 
 #include "chance.h"
+#include "checkers/cores.h"
 
 #define DELAY_NS (2 * ENV_MS)
 #define SYNC_NS	 ENV_MS
@@ -67,6 +69,8 @@ static void arrive(void *ctx)
 			directory_recv(to->d, &l->from->self, msg);
 		else if (to->node)
 			node_recv(to->node, &l->from->self, l->channel, msg);
+		if (check_cores_due(to->w->hash))
+			directory_check(to->d);
 	}
 	free(l);
 }

@@ -5,6 +5,7 @@
 
 #include <common/base/assert.h>
 #include <common/wire/wire.h>
+#include <dserver/core/tests/invariants.h>
 
 #include "chance.h"
 #include "ds.h"
@@ -118,6 +119,7 @@ static void message_arrives(void *ctx, uint64_t arg)
 	if (n->core && m->epoch == l->epoch && n->w->now_ns >= l->cut_until_ns &&
 	    n->side == n->w->node[m->from].side) {
 		dserver_recv(n->core, &from, bytes_of(m->data, m->len));
+		dserver_check(n->core);
 		ds_leave(n);
 	}
 	free(m);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <dserver/mip6/tests/invariants.h>
 
 #include "chance.h"
 
@@ -83,6 +84,8 @@ static void arrive(void *ctx)
 	} else {
 		mip6_packet(l->node->m, l->client->ip, l->dst, msg);
 	}
+	if (!l->to_client)
+		mip6_check(l->node->m);
 	free(l);
 }
 

@@ -7,8 +7,10 @@
 
 #include <common/base/assert.h>
 #include <common/base/siphash.h>
+#include <select/routing/tests/invariants.h>
 
 #include "chance.h"
+#include "checkers/cores.h"
 
 #define DELAY_NS     (2 * ENV_MS)
 #define STEP_NS	     (300 * ENV_MS)
@@ -62,6 +64,8 @@ static void arrive(void *ctx)
 	w->hash = (w->hash ^ l->len ^ w->now_ns) * 0x9e3779b97f4a7c15ULL;
 	if (!l->to->dead && !l->from->dead)
 		select_recv(l->to->s, &l->from->self, bytes_of(l->bytes, l->len));
+	if (!l->to->dead && check_cores_due(w->hash))
+		select_check(l->to->s);
 	free(l);
 }
 

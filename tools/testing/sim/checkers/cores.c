@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cores.h"
+
+#include <stdlib.h>
+
+#include <kv/coordinator/tests/invariants.h>
+#include <kv/replica/tests/invariants.h>
+#include <kv/runner/tests/invariants.h>
+#include <overlay/ring/tests/invariants.h>
+#include <pubsub/tests/invariants.h>
+
+#include "machine.h"
+#include "publog.h"
+
+#define CHECK_EVERY 128
+
+bool check_cores_due(uint64_t hash)
+{
+	static int all = -1;
+
+	if (all < 0)
+		all = getenv("XOS_CHECK_ALL") != NULL;
+	return all || (hash >> 32) % CHECK_EVERY == 0;
+}
+
+void check_cores(const struct machine *m)
+{
+	const struct pubwork *work = m->sim->pubwork;
+
+	ring_check(node_ring(m->node));
+	replica_check(node_dht(m->node)->replica);
+	txns_check(node_txns(m->node));
+	runner_check(txns_runner(node_txns(m->node)));
+	pubsub_check(node_pubsub(m->node));
+	for (uint32_t i = 0; work && i < PUBWORK_CLIENTS; i++) {
+		const struct pubwork_client *c = &work->client[i];
+
+		if (c->busy && c->machine == m && c->sub.feed)
+			pubsub_feed_check(node_pubsub(m->node), c->sub.feed);
+	}
+}
