@@ -65,7 +65,7 @@ void queued_search_start(struct pubsub *p, struct queued_op *q, struct dht_op op
 
 void queued_op_stop(struct queued_op *q)
 {
-	if (!queued_op_active(q))
+	if (!queued_op_active(q) && !q->immediate)
 		return;
 	if (!q->turn.waits)
 		dht_op_stop(q->p->home.dht, &q->op);

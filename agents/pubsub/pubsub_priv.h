@@ -143,7 +143,7 @@ struct change {
 
 /*
  * A read that waits for a slot (op.c). @done gets @op. @search has a topic if it reads batches.
- * An owner that limits its reads itself sets @immediate. They take no slot, and dht_op_stop() ends them.
+ * An owner that limits its reads itself sets @immediate. They take no slot.
  */
 struct queued_op {
 	struct pubsub *p;

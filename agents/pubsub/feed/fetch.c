@@ -370,7 +370,7 @@ void feed_untrack(struct pubsub *p, struct pubsub_feed *f)
 	cds_list_del(&f->poll.node);
 	if (!f->read)
 		return;
-	dht_op_stop(p->home.dht, &f->read->get.op);
+	queued_op_stop(&f->read->get);
 	read_release(f->read);
 }
 
