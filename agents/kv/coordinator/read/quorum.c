@@ -182,7 +182,6 @@ void dht_read_answer(struct dht_leg *leg, const struct wire_dht_read_answer *a)
 	if (dht_version_cmp(&leg->version, &task->best) < (task->bare ? 0 : 1) ||
 	    (MUTANT(dht_read_trusts_first) && task->best.counter && !task->bare))
 		return;
-	/* A replica of release 0.1.0 sends a value of any length. */
 	task->bare = (!a->record.tombstone && !a->record.has_value) ||
 		     a->record.value.len > task->set->value_max;
 	task->best = leg->version;

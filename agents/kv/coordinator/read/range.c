@@ -171,7 +171,7 @@ static void range_end_large(struct dht_range *r, const struct dht_entry *e)
 	range_end(r, 0, more, more ? next : bytes_of(NULL, 0));
 }
 
-/* Single reads, and replicas of release 0.1.0, return more than a listing shows. */
+/* Single reads return more than a listing shows. */
 static void entry_shorten(const struct dht_range *r, struct dht_entry *e)
 {
 	if (r->task->op->listing && e->value.len > DHT_LISTED_LEN)
