@@ -46,10 +46,10 @@ everywhere() {
 
 machine_add() { # name
 	local dir=/run/machines/$1
-	machines+=("$1")
 	mkdir -p "$dir"/{root,upper,work}
 	mount -t overlay overlay -o "lowerdir=$installed:/,upperdir=$dir/upper,workdir=$dir/work" "$dir/root" ||
 		skip_all "the root directory does not support an overlay"
+	machines+=("$1")
 	echo "192.0.2.${#machines[@]} $1" >>/run/guide/hosts
 	spawn unshare --mount --net --uts "$lib/guide/boot" "$1" "192.0.2.${#machines[@]}" "$dir/root"
 	wait_until 60 test -s "/run/guide/$1.pid" || bail "$1 does not boot"
