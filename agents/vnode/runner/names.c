@@ -69,7 +69,7 @@ void names_update(const struct job *j)
 	}
 }
 
-void names_create(const struct job *j)
+void name_files_create(const struct job *j)
 {
 	for (struct name_file *f = files; f->path; f++)
 		f->fd = root_add_file(j, f->path, job_id_base(j), 0644);

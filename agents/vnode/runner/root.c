@@ -263,7 +263,7 @@ void root_build(struct job *j)
 	find_shared_parents(j);
 	if (*j->data)
 		mount_volume(j);
-	names_create(j);
+	name_files_create(j);
 	each_secret(j, add_secret);
 	/* Up to here, no symbolic link in the image or the volume can lead to a file of the machine. */
 	if (j->image)

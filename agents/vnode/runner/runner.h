@@ -160,7 +160,7 @@ void mirror_watch(void);
 void mirror_update(const struct job *j, bool all);
 
 /* names.c */
-void names_create(const struct job *j);
+void name_files_create(const struct job *j);
 void names_update(const struct job *j);
 
 /* mount.c */
