@@ -338,6 +338,10 @@ class Topic(Client):
     def destroy(self) -> None:
         self.publish()
         self.call("topics/delete")
+        for _ in range(60):
+            if not any(topic["messages"] for topic in self.call("topics/list")["topics"]):
+                break
+            time.sleep(1)
 
 
 class Website(Client):

@@ -125,8 +125,8 @@ event_retire() {
 event_replace_dead() {
 	local status=0
 	power_off "$1" KILL && machine_discard "$1" && sleep 10 && others_serve &&
-		already='no (member|node|machine)' repeated m1 node remove "$1" &&
-		repeated m1 vo revoke "$1" || status=1
+		already='no such node' repeated m1 node remove "$1" &&
+		already='revoked already' repeated m1 vo revoke "$1" || status=1
 	machine_add && return $status
 }
 
@@ -160,7 +160,7 @@ event_users() {
 	already=exists repeated "$1" user add "$user" read guest: &&
 		repeated "$1" user set "$user" write guest: &&
 		admin "$1" user renew "$user" out "$user.new" && writes_as "$user.new" &&
-		already='no (such )?user' repeated "$1" user del "$user" && ! writes_as "$user.new"
+		already='no user' repeated "$1" user del "$user" && ! writes_as "$user.new"
 }
 
 event_doctor() {
