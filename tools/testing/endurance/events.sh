@@ -3,7 +3,7 @@
 #
 # Faults and administrator commands. Each event takes a machine, and leaves five machines running.
 
-events=${XOS_EVENTS:-kill_agent kill_agent kill_machine hang hang partition partition
+events=${XOS_EVENTS:-kill_agent kill_agent kill_machine hang partition failover failover failover
 	reboot retire replace_dead backup settings users doctor}
 deck=()
 last_machine=5
@@ -70,6 +70,22 @@ event_partition() {
 	if [ "$side" = "v$1" ]; then outage || status=1; else sleep $((1 + RANDOM % 20)); fi
 	ns rt nft delete table bridge cut && return $status
 }
+
+# Leaders and the vip collect on m1, which is never killed. Move them away, and fail one's machine.
+event_failover() {
+	local faults=(kill_agent kill_machine kill_machine hang partition) roles=(db app vip) role fault m
+	role=${roles[RANDOM % 3]} fault=${faults[RANDOM % 5]}
+	repeated "$1" node drain m1 wait 300 && repeated "$1" node undrain m1 && eventually grid_whole || return
+	if [ "$role" = vip ]; then
+		m=$(holders)
+	else
+		m=$(reply leader_of "$role") || return
+	fi
+	[ "$m" != m1 ] || fault=hang
+	echo "$fault of $m, which leads $role"
+	"event_$fault" "$m"
+}
+leader_of() { on m1 vnode show "$1" | grep -oP 'leader 192\.0\.2\.1\K\d+' | sed 's/^/m/' | grep -m 1 .; }
 
 # --- commands ----------------------------------------------------------------
 
