@@ -82,7 +82,7 @@ static const char *absence(const struct machine_view *v, const struct grid_membe
 	if (machine_drained(v->state, m->machine) && !MUTANT(drain_counts_drained))
 		return machine_retiring(v->state, m->machine) ? "being retired" : "drained";
 	if (m->node.level)
-		return m->node.joining ? "joining" : "down";
+		return m->node.joining ? "joining" : m->node.level > 1 ? "down" : "suspect";
 	if (m->node.no_lease)
 		return "not serving";
 	return has_bad_disk(m) ? "unable to write to its disk" : NULL;

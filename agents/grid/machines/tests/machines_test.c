@@ -453,6 +453,19 @@ static void test_retirement_names_a_silent_node(void **state)
 			 2 * sizeof(struct xos_id));
 }
 
+static void test_suspect_machine_is_not_called_down(void **state)
+{
+	const struct grid_member members[] = { { .machine = "m1", .node.level = 1 },
+					       { .machine = "m2", .node.level = 2 } };
+	struct machine_view v = { .members = members, .n = 2, .replicas = 3 };
+	struct machine_command c = { .why = "" };
+
+	begin(3);
+	v.state = latest();
+	view_check_keys(&v, "m0", c.why);
+	assert_non_null(strstr(c.why, "m1 is suspect; m2 is down"));
+}
+
 static void test_retired_node_does_not_join_again(void **state)
 {
 	struct machine *m = &machines[3];
@@ -724,6 +737,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_retirement_waits_for_the_last_transfer, teardown),
 		cmocka_unit_test_teardown(test_retirement_names_a_silent_node, teardown),
 		cmocka_unit_test_teardown(test_drain_ignores_reports_on_an_earlier_drain, teardown),
+		cmocka_unit_test_teardown(test_suspect_machine_is_not_called_down, teardown),
 		cmocka_unit_test_teardown(test_retired_node_does_not_join_again, teardown),
 		cmocka_unit_test_teardown(test_stopped_vnoded_is_not_forgotten, teardown),
 		cmocka_unit_test_teardown(test_retirement_needs_a_matching_machine, teardown),
