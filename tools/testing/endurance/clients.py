@@ -339,7 +339,7 @@ class Topic(Client):
         self.publish()
         self.call("topics/delete")
         for _ in range(60):
-            if not any(topic["messages"] for topic in self.call("topics/list")["topics"]):
+            if all(t["first"] == t["next"] for t in self.call("topics/list")["topics"]):
                 break
             time.sleep(1)
 
