@@ -12,6 +12,8 @@ round=0
 # Events are drawn without replacement, so each occurs equally often.
 next_event() {
 	local i event m
+	# An event draws more or fewer numbers depending on the state of the grid.
+	RANDOM=$((seed + 7919 * round))
 	((${#deck[@]})) || read -rd '' -a deck <<<"$events"
 	i=$((RANDOM % ${#deck[@]}))
 	event=${deck[i]}

@@ -29,12 +29,15 @@ def fill(machine: str) -> None:
 
     The clients would take hours to touch all their pages, which would look like a leak.
     """
-    def call(_: int) -> None:
+    def call(_: int) -> bool:
         with suppress(OSError), closing(Library(machine, "xos_vnode_open")) as library:
             library.sql(f"SELECT length('{'x' * 16384}')")
+            return True
+        return False
 
     with ThreadPoolExecutor(16) as pool:
-        list(pool.map(call, range(5000)))
+        if sum(pool.map(call, range(5000))) < 4096:
+            sys.exit("too few calls succeeded to fill the buffers")
 
 
 def add_process(usage: Counter[str], name: str, pid: str) -> None:

@@ -93,7 +93,6 @@ must "it has every service" services_create
 spawn ip netns exec "$(ns_name cl)" python3 -Bu "$here/clients.py" "$vip" "$seed" &>clients.log
 clients=$!
 phase "the clients start" eventually test -s progress
-RANDOM=$seed
 phase "a backup before the upgrade" backups admin m1
 for m in "${machines[@]}"; do phase "$m is upgraded" upgrade "$m"; done
 phase "the feature level rises, and the service is upgraded" upgrade_finish

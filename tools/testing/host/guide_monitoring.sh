@@ -8,7 +8,7 @@
 needs prometheus
 grid_of m1 m2 m3
 block_run 'http.port'
-shows serving 'curl -sS http://localhost:9400/healthz'
+shows serving 'curl -fsS http://localhost:9400/healthz'
 
 block_run 'user add prometheus'
 block_text 'scrape_configs' >prometheus.yml
