@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <common/base/prefetch.h>
 
-#define ARENA_ALIGN 16
+#define ARENA_ALIGN	  16
+#define POOL_PREFETCH_MAX 320
 
 void arena_init(struct arena *a, void *mem, size_t size)
 {
@@ -39,8 +41,8 @@ void *pool_get(struct pool *p)
 	if (piece) {
 		memcpy(&p->free, piece, sizeof(void *));
 		/* Pieces are often taken in a row, long after their last use. */
-		for (size_t at = 0; p->free && at < p->zeroed && at < 320; at += 64)
-			__builtin_prefetch((const char *)p->free + at, 1);
+		prefetch_range(p->free,
+			       p->zeroed < POOL_PREFETCH_MAX ? p->zeroed : POOL_PREFETCH_MAX);
 		memset(piece, 0, p->zeroed);
 	} else if (p->made < p->limit) {
 		piece = p->pieces + p->size * p->made++;

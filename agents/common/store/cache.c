@@ -168,7 +168,8 @@ static void cache_prefetch(struct store *store, const struct bytes *keys, uint32
 
 		for (uint32_t way = 0; way < WAYS; way++) {
 			if (slot_matches(c, slot[way], hash[i]))
-				store_prefetch_lines(entry_at(c, slot[way] >> TAG_BITS));
+				prefetch_range(entry_at(c, slot[way] >> TAG_BITS),
+					       STORE_RECORD_TYPICAL);
 		}
 	}
 }

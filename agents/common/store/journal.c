@@ -348,7 +348,7 @@ static void journal_read(struct store *store, struct store_read *reads, uint32_t
 			r->err = item->del ? -ENOENT : 0;
 			r->value = store_item_value(item);
 			r->memo = item->memo;
-			store_prefetch_lines(r->value.data);
+			prefetch_range(r->value.data, STORE_RECORD_TYPICAL);
 		} else {
 			store_read_copies(j->config.base, r, 1, copies);
 		}

@@ -365,7 +365,7 @@ bool store_map_prefetch_item(const struct store_map *map, uint32_t hash)
 
 		if (s->hash != hash)
 			continue;
-		store_prefetch_lines(s->item);
+		prefetch_range(s->item, STORE_RECORD_TYPICAL);
 		return true;
 	}
 	return false;

@@ -22,6 +22,7 @@
 #include <common/base/buf.h>
 #include <common/base/bytes.h>
 #include <common/base/list.h>
+#include <common/base/prefetch.h>
 
 #define STORE_KEY_MAX	   2048
 #define STORE_VALUE_MAX	   (512 * 1024)
@@ -210,11 +211,7 @@ static inline void store_read(struct store *store, struct store_read *reads, uin
 	(store->ops->read ?: store_read_copies)(store, reads, n, copies);
 }
 
-/* For implementations: prefetch enough cache lines for a typical key and value. */
-static inline void store_prefetch_lines(const void *at)
-{
-	for (size_t i = 0; i < 4; i++)
-		__builtin_prefetch((const char *)at + 64 * i);
-}
+/* The bytes of a typical record, to prefetch before its length is known. */
+#define STORE_RECORD_TYPICAL 256
 
 #endif

@@ -7,6 +7,7 @@
 #ifndef _XOS_KV_API_WATCH_H
 #define _XOS_KV_API_WATCH_H
 
+#include <common/store/store.h>
 #include <kv/api/dht.h>
 
 /* An owner keeps a watch for this long. */
@@ -44,7 +45,7 @@ void dht_watch(struct dht *dht, struct bytes key, const struct dht_version *vers
 int dht_peek(struct dht *dht, struct bytes key, uint64_t age, struct dht_item *item);
 
 /* Start loading the records that dht_peek() is about to read, so that the cache misses overlap. */
-#define DHT_PEEK_AHEAD 16
+#define DHT_PEEK_AHEAD STORE_PREFETCH_MAX
 void dht_peek_prefetch(struct dht *dht, const struct bytes *keys, uint32_t n);
 
 /* Inside of the dht. */

@@ -261,7 +261,7 @@ static void results_send(struct txn_write *w, bool durable)
 		struct txn_result *r = w->results;
 
 		w->results = r->next;
-		store_prefetch_lines(r->next ?: r);
+		prefetch_range(r->next ?: r, STORE_RECORD_TYPICAL);
 		if (durable)
 			w->to.sink->txn(&w->to, &r->answer,
 					w->ticket.lazy ? REPLICA_DEFERRED : REPLICA_SYNCED);
