@@ -46,11 +46,12 @@ static uint64_t retention(const struct tuning *t, const uint64_t *field)
 	struct machine_report *m;
 	struct report_line line;
 
+	xassert(o->scope & CONFIG_SHARED);
 	if (!settings_is_default(t->agent->settings, field))
 		return longest;
 	settings_name_of(t->agent->settings, field, name);
 	cds_list_for_each_entry(m, &t->reports.machines, node) {
-		if (report_find(m->text, REPORT_OVERRIDE, name, &line) &&
+		if (m->overrides_shared && report_find(m->text, REPORT_OVERRIDE, name, &line) &&
 		    !conf_number_parse(o, line.value, &theirs, reason) && theirs > longest)
 			longest = theirs;
 	}
@@ -163,15 +164,12 @@ static bool is_confirmed(const struct tuning *t, struct machine_report *m)
 static const struct machine_report *find_difference(const struct tuning *t, struct report_line *own,
 						    struct report_line *theirs)
 {
-	struct bytes rest = t->reports.own.text;
 	struct machine_report *m;
 
-	while (report_next(&rest, REPORT_SHARED, own)) {
-		cds_list_for_each_entry(m, &t->reports.machines, node) {
-			if (!m->down && report_find(m->text, REPORT_SHARED, own->name, theirs) &&
-			    strcmp(own->value, theirs->value) && is_confirmed(t, m))
-				return m;
-		}
+	cds_list_for_each_entry(m, &t->reports.machines, node) {
+		if (m->differs && !m->down && is_confirmed(t, m) &&
+		    report_differs(t->reports.own.text, m->text, own, theirs))
+			return m;
 	}
 	return NULL;
 }

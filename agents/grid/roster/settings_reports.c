@@ -21,8 +21,20 @@ static uint64_t now_of(const struct settings_reports *r)
 	return env_now(roster_env(r->roster));
 }
 
+/* Reports rarely change, and a large grid has too many to read them in every poll. */
+static void evaluate(const struct settings_reports *r, struct machine_report *m)
+{
+	struct report_line line, other;
+	struct bytes rest = m->text;
+
+	m->differs = report_differs(r->own.text, m->text, &line, &other);
+	m->overrides_shared = false;
+	while (report_next(&rest, REPORT_OVERRIDE, &line))
+		m->overrides_shared |= report_find(m->text, REPORT_SHARED, line.name, &other);
+}
+
 /* Return: whether the text has changed. */
-static bool set_text(struct machine_report *m, struct bytes text)
+static bool set_text(const struct settings_reports *r, struct machine_report *m, struct bytes text)
 {
 	uint8_t *copy = bytes_eq(m->text, text) ? NULL : malloc(text.len + 1);
 
@@ -32,6 +44,7 @@ static bool set_text(struct machine_report *m, struct bytes text)
 		memcpy(copy, text.data, text.len);
 	free((void *)m->text.data);
 	m->text = bytes_of(copy, text.len);
+	evaluate(r, m);
 	return true;
 }
 
@@ -52,14 +65,18 @@ static void update_own(struct settings_reports *r)
 	struct grid_host *host = r->roster->config.host;
 	uint8_t mem[WIRE_SETTINGS_REPORT_LEN];
 	struct buf text = buf_of(mem, sizeof(mem));
+	struct machine_report *m;
 
 	host->ops->settings(host, &text);
 	/* The others must learn of a longer retention at once, or they delete what it covers. */
 	if (r->own.text.len &&
 	    overrides_checksum(r->own.text) != overrides_checksum(buf_bytes(&text)))
 		r->stale_ns = now_of(r);
-	if (set_text(&r->own, buf_bytes(&text)))
+	if (set_text(r, &r->own, buf_bytes(&text))) {
 		r->changed_ns = now_of(r);
+		cds_list_for_each_entry(m, &r->machines, node)
+			evaluate(r, m);
+	}
 	r->roster->settings = r->own.text;
 	r->own.published = !r->roster->config.node_config->client &&
 			   text.len <= WIRE_ROSTER_DETAIL_SETTINGS_LEN_MAX;
@@ -154,7 +171,7 @@ static void follow_table(struct settings_reports *r, struct machine_report *m)
 	    m->checksum == crc32c(0, d.settings.data, d.settings.len))
 		return;
 	m->checksum = crc32c(0, d.settings.data, d.settings.len);
-	set_text(m, d.settings);
+	set_text(r, m, d.settings);
 	/* A member that has joined since the last request need not answer it. */
 	if (!m->asked_ns && r->own.published)
 		m->asked_ns = m->answered_ns = r->stale_ns;
@@ -251,7 +268,7 @@ bool reports_recv(struct settings_reports *r, const struct env_peer *from,
 	}
 	m = find_or_add(r, from, in.machine);
 	if (m)
-		set_text(m, in.text);
+		set_text(r, m, in.text);
 	if (!in.response) {
 		update_own(r);
 		send_own(r, from, in.sent, true);

@@ -20,6 +20,8 @@
  * @peer: the node
  * @machine: its machine
  * @text: the report, on the heap; empty if it has sent none
+ * @differs: a shared setting in @text has another value than on this node
+ * @overrides_shared: its file sets a shared setting
  * @down: the roster has it as down
  * @published: its report is in the member table
  * @version: of the entry that it was last taken from
@@ -33,6 +35,8 @@ struct machine_report {
 	struct env_peer peer;
 	char machine[RING_NAME_MAX];
 	struct bytes text;
+	bool differs;
+	bool overrides_shared;
 	bool down;
 	bool published;
 	uint64_t version;

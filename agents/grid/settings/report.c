@@ -24,15 +24,18 @@ static struct bytes split(struct bytes *rest, char separator)
 	return head;
 }
 
-bool report_next(struct bytes *rest, const char *keyword, struct report_line *out)
+/* Take the next line with @keyword, and with @name unless that is NULL. */
+static bool take(struct bytes *rest, const char *keyword, const char *name, struct report_line *out)
 {
 	while (rest->len) {
-		struct bytes line = split(rest, '\n'), name;
+		struct bytes line = split(rest, '\n'), found;
 
 		if (!bytes_eq(split(&line, ' '), bytes_str(keyword)))
 			continue;
-		name = split(&line, ' ');
-		snprintf(out->name, sizeof(out->name), "%.*s", (int)name.len, name.data);
+		found = split(&line, ' ');
+		if (name && !bytes_eq(found, bytes_str(name)))
+			continue;
+		snprintf(out->name, sizeof(out->name), "%.*s", (int)found.len, found.data);
 		snprintf(out->value, sizeof(out->value), "%.*s", (int)line.len,
 			 line.len ? (const char *)line.data : "");
 		return true;
@@ -40,11 +43,23 @@ bool report_next(struct bytes *rest, const char *keyword, struct report_line *ou
 	return false;
 }
 
+bool report_next(struct bytes *rest, const char *keyword, struct report_line *out)
+{
+	return take(rest, keyword, NULL, out);
+}
+
 bool report_find(struct bytes report, const char *keyword, const char *name,
 		 struct report_line *out)
 {
-	while (report_next(&report, keyword, out)) {
-		if (!strcmp(out->name, name))
+	return take(&report, keyword, name, out);
+}
+
+bool report_differs(struct bytes a, struct bytes b, struct report_line *in_a,
+		    struct report_line *in_b)
+{
+	while (report_next(&a, REPORT_SHARED, in_a)) {
+		if (report_find(b, REPORT_SHARED, in_a->name, in_b) &&
+		    strcmp(in_a->value, in_b->value) != 0)
 			return true;
 	}
 	return false;

@@ -44,6 +44,10 @@ bool report_next(struct bytes *rest, const char *keyword, struct report_line *ou
 bool report_find(struct bytes report, const char *keyword, const char *name,
 		 struct report_line *out);
 
+/* Find the first shared setting that both reports have, with different values. */
+bool report_differs(struct bytes a, struct bytes b, struct report_line *in_a,
+		    struct report_line *in_b);
+
 /* As report_find(), for a line whose value is an address. */
 bool report_address(struct bytes report, const char *keyword, const char *name,
 		    struct xos_addr *out);
