@@ -50,6 +50,30 @@ struct rpc_peer {
 };
 
 /**
+ * struct rpc_batch - entries for one node
+ * @node: in &rpc.urgent or &rpc.waiting
+ * @peer: the destination
+ * @direction: what the entries are
+ * @when: a bit for the enum rpc_when of each
+ * @n: their number
+ * @awaits: a request among them gets a result
+ * @echo_ns: results: for each enum replica_wait, the time in the first request
+ * @last: see struct entry_context
+ * @entries: the encoded entries, in the BATCH_BYTES after this structure
+ */
+struct rpc_batch {
+	struct cds_list_head node;
+	struct rpc_peer *peer;
+	enum rpc_direction direction;
+	uint32_t when;
+	uint32_t n;
+	bool awaits;
+	uint64_t echo_ns[REPLICA_DEFERRED + 1];
+	struct entry_context last;
+	struct buf entries;
+};
+
+/**
  * struct rpc_wave - the operations of one kind that are in their first round trip
  * @active: their number
  * @queued: those whose requests are not sent yet

@@ -5,6 +5,7 @@
 
 #include <kv/coordinator/tests/invariants.h>
 #include <kv/replica/tests/invariants.h>
+#include <kv/rpc/tests/invariants.h>
 #include <kv/runner/tests/invariants.h>
 #include <overlay/ring/tests/invariants.h>
 #include <pubsub/tests/invariants.h>
@@ -29,6 +30,7 @@ void check_cores(const struct machine *m)
 
 	ring_check(node_ring(m->node));
 	replica_check(node_dht(m->node)->replica);
+	rpc_check(node_dht(m->node)->rpc);
 	txns_check(node_txns(m->node));
 	runner_check(txns_runner(node_txns(m->node)));
 	pubsub_check(node_pubsub(m->node));
