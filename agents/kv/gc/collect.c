@@ -55,27 +55,6 @@ static void round_send(struct gc_call *call)
 	ring_link_send(call->gc->home.link, &wire_gc_collect_msg, &m, &call->owner, true);
 }
 
-static void phase_start(struct gc *gc, uint8_t phase)
-{
-	struct gc_round *r = &gc->round;
-
-	r->phase = phase;
-	r->waiting = 0;
-	if (phase == WIRE_GC_PHASE_FENCE) {
-		r->end = r->n;
-		r->checks = 0;
-	} else if (phase == WIRE_GC_PHASE_CHECK) {
-		r->checks++;
-		memset(r->confirmed, 0xff, sizeof(r->confirmed));
-	}
-	for (uint32_t c = 0; c < ring_replicas(gc->home.ring); c++) {
-		if (r->absent >> c & 1)
-			continue;
-		r->waiting++;
-		gc_call_start(&r->call[c], r->record[r->first].key);
-	}
-}
-
 static void batch_end(struct gc *gc, uint64_t pause_ns)
 {
 	struct gc_round *r = &gc->round;
@@ -102,6 +81,30 @@ static void round_failed(struct gc_call *call)
 	gc->count.rounds_failed++;
 	batch_end(gc, FAILED_NS << r->fails);
 	r->fails += r->fails < FAILS_MAX;
+}
+
+static void phase_start(struct gc *gc, uint8_t phase)
+{
+	struct gc_round *r = &gc->round;
+
+	r->phase = phase;
+	r->waiting = 0;
+	if (phase == WIRE_GC_PHASE_FENCE) {
+		r->end = r->n;
+		r->checks = 0;
+	} else if (phase == WIRE_GC_PHASE_CHECK) {
+		r->checks++;
+		memset(r->confirmed, 0xff, sizeof(r->confirmed));
+	}
+	for (uint32_t c = 0; c < ring_replicas(gc->home.ring); c++) {
+		if (r->absent >> c & 1)
+			continue;
+		r->waiting++;
+		gc_call_start(&r->call[c], r->record[r->first].key);
+	}
+	/* A lower replica count may have left only the classes that the round leaves out. */
+	if (!r->waiting)
+		round_failed(r->call);
 }
 
 /* A fence that only some owners accept would obstruct a node that the others can reach: probe first. */

@@ -2,6 +2,7 @@
 /* Changes of the replica count after the loss of a node; their refusal and cancellation. */
 #include "reconfigure_rig.h"
 
+#include <kv/gc/gc_priv.h>
 #include <overlay/ring/reconfigure/refound.h>
 #include <overlay/ring/stream/changelog.h>
 
@@ -329,6 +330,21 @@ static void test_two_machines_take_two_replicas(void **state)
 	refound_and_grow(2, 2);
 }
 
+/* A round that left out class 0 was waiting for its second check when the count became 1. */
+static void test_collection_round_without_classes_ends(void **state)
+{
+	struct gc_round *r;
+
+	grid_start(3, 1);
+	r = &node_gc(node_at(0))->round;
+	WAIT_UNTIL(!r->n);
+	r->record[0] = (struct wire_dht_seen){ .key = bytes_str("gone") };
+	r->n = r->end = r->checks = 1;
+	r->phase = WIRE_GC_PHASE_CHECK;
+	r->absent = 1;
+	WAIT_UNTIL(!r->n);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -347,6 +363,7 @@ int main(void)
 		SCENARIO(test_any_node_shows_and_cancels),
 		SCENARIO(test_older_coordinator_is_refused),
 		SCENARIO(test_change_log_wraps_and_overflows),
+		SCENARIO(test_collection_round_without_classes_ends),
 		SCENARIO(test_founder_serves_alone),
 		SCENARIO(test_two_machines_take_one_replica),
 		SCENARIO(test_two_machines_take_two_replicas),
