@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include <kv/coordinator/tests/invariants.h>
+#include <kv/gc/tests/invariants.h>
 #include <kv/replica/tests/invariants.h>
 #include <kv/rpc/tests/invariants.h>
 #include <kv/runner/tests/invariants.h>
@@ -33,6 +34,7 @@ void check_cores(const struct machine *m)
 	rpc_check(node_dht(m->node)->rpc);
 	txns_check(node_txns(m->node));
 	runner_check(txns_runner(node_txns(m->node)));
+	gc_check(node_gc(m->node), witness_phase(node_witness(m->node)) == WITNESS_RUNNING);
 	pubsub_check(node_pubsub(m->node));
 	for (uint32_t i = 0; work && i < PUBWORK_CLIENTS; i++) {
 		const struct pubwork_client *c = &work->client[i];
