@@ -13,6 +13,7 @@
 #include <common/base/assert.h>
 #include <frontends/redis/redis.h>
 #include <frontends/redis/value.h>
+#include <kv/acl/tests/invariants.h>
 
 #include "chance.h"
 #include "checkers/check.h"
@@ -155,8 +156,10 @@ static struct redis *engine_get(struct machine *m)
 				       .version = "sim" };
 	struct arena arena;
 
-	if (e->redis)
+	if (e->redis) {
+		acl_check(e->acl);
 		return e->redis;
+	}
 	e->acl_memory = calloc(1, acl_arena_size());
 	xassert(e->acl_memory);
 	arena_init(&arena, e->acl_memory, acl_arena_size());

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
-#include <kv/acl/acl.h>
+#include <kv/acl/tests/invariants.h>
 #include <kv/api/outage.h>
 #include <common/base/rng.h>
 
@@ -26,6 +26,14 @@ static struct {
 	int ready;
 	uint64_t version;
 } fake;
+
+static struct acl *a;
+
+static void check(void)
+{
+	acl_check(a);
+	assert_int_equal(a->reading, fake.op != NULL);
+}
 
 int dht_op_start(struct dht *dht, struct dht_op *op)
 {
@@ -53,6 +61,7 @@ static void answer(int status, struct bytes value)
 	struct dht_op *op = fake.op;
 
 	assert_non_null(op);
+	check();
 	fake.op = NULL;
 	op->status = status;
 	op->version.counter = ++fake.version;
@@ -60,6 +69,7 @@ static void answer(int status, struct bytes value)
 	op->value = op->brief && value.len > DHT_INLINE_MAX ? bytes_of(value.data, DHT_BRIEF_LEN) :
 							      value;
 	op->done(op);
+	check();
 }
 
 static uint64_t fake_now(struct env *env)
@@ -69,12 +79,14 @@ static uint64_t fake_now(struct env *env)
 
 static void fake_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
 {
+	timer->slot = 1;
 	fake.timer = timer;
 	fake.fire_ns = fake.now_ns + delay_ns;
 }
 
 static void fake_cancel(struct env *env, struct env_timer *timer)
 {
+	timer->slot = 0;
 	fake.timer = NULL;
 }
 
@@ -96,9 +108,10 @@ static void later(uint64_t ns)
 
 	fake.now_ns += ns;
 	if (t && fake.fire_ns <= fake.now_ns) {
-		fake.timer = NULL;
+		fake_cancel(&fake.env, t);
 		t->fire(t->ctx);
 	}
+	check();
 }
 
 static void on_ready(void *ctx)
@@ -107,7 +120,6 @@ static void on_ready(void *ctx)
 }
 
 static void *memory;
-static struct acl *a;
 
 static int setup(void **state)
 {
@@ -125,6 +137,7 @@ static int setup(void **state)
 
 static int teardown(void **state)
 {
+	check();
 	acl_stop(a);
 	assert_null(fake.op);
 	free(memory);
