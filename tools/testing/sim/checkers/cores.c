@@ -8,6 +8,7 @@
 #include <kv/replica/tests/invariants.h>
 #include <kv/rpc/tests/invariants.h>
 #include <kv/runner/tests/invariants.h>
+#include <overlay/ring/placement/tests/invariants.h>
 #include <overlay/ring/tests/invariants.h>
 #include <pubsub/tests/invariants.h>
 
@@ -30,6 +31,7 @@ void check_cores(const struct machine *m)
 	const struct pubwork *work = m->sim->pubwork;
 
 	ring_check(node_ring(m->node));
+	placement_check(node_ring(m->node));
 	replica_check(node_dht(m->node)->replica);
 	rpc_check(node_dht(m->node)->rpc);
 	txns_check(node_txns(m->node));
