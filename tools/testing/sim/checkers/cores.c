@@ -11,6 +11,7 @@
 #include <overlay/ring/placement/tests/invariants.h>
 #include <overlay/ring/stream/tests/invariants.h>
 #include <overlay/ring/tests/invariants.h>
+#include <overlay/ring/witness/tests/invariants.h>
 #include <pubsub/tests/invariants.h>
 
 #include "machine.h"
@@ -34,6 +35,7 @@ void check_cores(const struct machine *m)
 	ring_check(node_ring(m->node));
 	placement_check(node_ring(m->node));
 	streams_check(node_ring(m->node));
+	witness_check(node_witness(m->node));
 	replica_check(node_dht(m->node)->replica);
 	rpc_check(node_dht(m->node)->rpc);
 	txns_check(node_txns(m->node));
