@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The node that has received the command takes all nodes through the steps. It stores nothing. */
-#include <overlay/ring/reconfigure/reconfigure_priv.h>
+#include <overlay/ring/reconfigure/state.h>
 #include <overlay/ring/reconfigure/refound.h>
 
 #define ATTEMPTS_MAX 3
@@ -20,38 +20,6 @@
 #define RTT_MAX_MS   500
 /* Time for all nodes to serve after the commit; the change has succeeded anyway. */
 #define RESUME_NS    (10 * ENV_SEC)
-
-/**
- * struct change_coordinator - the change that this node coordinates
- * @status: its step is none while the ring is surveyed for an attempt
- * @found: the result of the survey in flight
- * @plan: of the current attempt
- * @attempts: that have failed
- * @proposed: the commit has been proposed, so only a ballot can cancel the attempt
- * @generation: in which the attempt began
- * @step_ns: when the step began
- * @paused_ns: when clients began to wait
- * @fine_ns: when a survey last found no lasting obstacle, or a preparing node last moved keys
- * @publish_ns: when the progress is due
- * @timer: repeats the requests
- * @walk: lists the nodes, and later verifies that they own all keys
- * @roster: the nodes
- */
-struct change_coordinator {
-	struct reconfigure_status status;
-	struct reconfigure_status found;
-	struct change_plan plan;
-	uint32_t attempts;
-	bool proposed;
-	uint32_t generation;
-	uint64_t step_ns;
-	uint64_t paused_ns;
-	uint64_t fine_ns;
-	uint64_t publish_ns;
-	struct env_timer timer;
-	struct ring_walk walk;
-	struct change_roster roster;
-};
 
 static struct change_coordinator *coordinator_of(const struct ring *ring)
 {

@@ -3,31 +3,7 @@
  * The outcome of a change, by single-decree Paxos. Only the coordinator proposes to commit, in ballot 1.
  * Any sealed node may run a later ballot, which cancels the change unless it finds that proposal.
  */
-#include <overlay/ring/reconfigure/reconfigure_priv.h>
-
-/**
- * struct change_decision - this node as a proposer and as an acceptor
- * @request: the current phase; its change is 0 if the node proposes nothing
- * @votes: a bit for each acceptor that has followed it
- * @best: highest accepted ballot among the promises
- * @seen: highest promised ballot of any acceptor
- * @chosen: a majority has accepted @request
- * @timer: repeats @request, or applies the outcome
- * @save: write of the acceptor's state
- * @vote: that state
- * @proposer: gets @vote when it is durable
- */
-struct change_decision {
-	struct wire_reconfigure_ballot request;
-	uint32_t votes;
-	uint64_t best;
-	uint64_t seen;
-	bool chosen;
-	struct env_timer timer;
-	struct ring_save save;
-	struct wire_reconfigure_vote vote;
-	struct env_peer proposer;
-};
+#include <overlay/ring/reconfigure/state.h>
 
 /*
  * A bit for each class whose head is an acceptor: the old classes that have nodes, and also the new

@@ -4,51 +4,14 @@
  * follows its changes until that owner is sealed. The first passes run one after another, so those of
  * later classes transfer only what differs.
  */
-#include <overlay/ring/reconfigure/reconfigure_priv.h>
+#include <overlay/ring/reconfigure/state.h>
 
 #include <overlay/ring/stream/counters.h>
-#include <overlay/ring/stream/stream.h>
 
 /* An owner that is silent or not found for this long cancels the attempt, and so does a full store. */
 #define STALL_NS      (30 * ENV_SEC)
 /* Scales the pauses for a busy source. */
 #define YIELD_PERCENT 100
-
-/**
- * struct feed - the copy from one owner
- * @state: advances with the end of each stream
- * @range: the keys, in the source's class
- * @stream: the first pass, and then the changes
- */
-struct feed {
-	enum change_copy state;
-	struct ring_arc range;
-	struct copy_stream stream;
-};
-
-/**
- * struct change_feeds - all feeds of this node
- * @n: their number
- * @classes: source classes whose owners are not all found; the first is that of @sought
- * @search_ns: since when the next owner is sought
- * @items_before: items_seen() at the start
- * @write: the last write into the node's own arc; it may outlast the change
- * @arc: the keys to copy, in the class in which they are stored
- * @sought: the keys that have no feed yet
- * @route: finds their first owner
- * @feed: the feeds
- */
-struct change_feeds {
-	uint32_t n;
-	uint32_t classes;
-	uint64_t search_ns;
-	uint64_t items_before;
-	uint64_t write;
-	struct ring_arc arc;
-	struct ring_arc sought;
-	struct ring_route route;
-	struct feed feed[RECONFIGURE_NODES_MAX];
-};
 
 static void feed_send(struct copy_stream *s, struct bytes from, struct bytes request)
 {

@@ -9,6 +9,7 @@
 #include <kv/rpc/tests/invariants.h>
 #include <kv/runner/tests/invariants.h>
 #include <overlay/ring/placement/tests/invariants.h>
+#include <overlay/ring/reconfigure/tests/invariants.h>
 #include <overlay/ring/stream/tests/invariants.h>
 #include <overlay/ring/tests/invariants.h>
 #include <overlay/ring/witness/tests/invariants.h>
@@ -36,6 +37,7 @@ void check_cores(const struct machine *m)
 	placement_check(node_ring(m->node));
 	streams_check(node_ring(m->node));
 	witness_check(node_witness(m->node));
+	reconfigure_check(node_ring(m->node));
 	replica_check(node_dht(m->node)->replica);
 	rpc_check(node_dht(m->node)->rpc);
 	txns_check(node_txns(m->node));
