@@ -7,8 +7,10 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <vnode/sched/tests/invariants.h>
 
 #include "chance.h"
+#include "checkers/cores.h"
 
 #define REPLAYS	   5
 #define UNIT_NS	   1000
@@ -349,6 +351,8 @@ static void world_run(struct world *w)
 	while (!w->problem && events_pop(&w->events, &e)) {
 		w->now = e.at_ns;
 		e.fire(e.ctx, e.arg);
+		if (check_cores_due(vsched_mix(w->now, budget)))
+			vsched_check(w->s);
 		if (!--budget)
 			w->problem = "it does not end";
 	}
