@@ -10,7 +10,7 @@
 #include "machine_rig.h"
 
 #include <common/wire/generated/dserver.h>
-#include <handoffd/planner/planner.h>
+#include <handoffd/planner/tests/invariants.h>
 #include <vnode/lifecycle/core/tests/invariants.h>
 
 #define GROUPS	 2
@@ -361,6 +361,7 @@ static inline void services_tick(void)
 		reconciler_poll(planners[m->index].reconciler);
 		reconciler_check(planners[m->index].reconciler, ask_in_flight, m);
 		vip_plan(m);
+		planner_check(planners[m->index].vip, ask_in_flight, m);
 	}
 }
 
