@@ -4,6 +4,7 @@
 #define _XOS_OVERLAY_RING_TESTS_INVARIANTS_H
 
 #include <overlay/ring/members/members_priv.h>
+#include <overlay/ring/reconfigure/reconfigure.h>
 #include <overlay/ring/ring_priv.h>
 
 /* The state agrees with the hard state, except while a new arc is being stored. */
@@ -15,6 +16,10 @@ static inline void ring_check_state(const struct ring *ring)
 	xassert(env_timer_armed(&ring->round.tick) && !ring->stopped);
 	xassert(!h->custody || !h->complete);
 	xassert(!ring->purge.active || ring->purge.busy || env_timer_armed(&ring->purge.timer));
+	/* ring_rejoin() stops neither of these, so none of its callers may meet one. */
+	if (ring->join.walk.state || ring->join.call.active)
+		xassert(ring->state == RING_SEEKING && !h->has_arc &&
+			!reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_PREPARE));
 	if (ring->state == RING_OWNER)
 		xassert(h->has_arc && env_timer_armed(&ring->lease.timer));
 	else if (h->has_arc)
