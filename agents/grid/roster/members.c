@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <strings.h>
 
+#include <common/base/crc32c.h>
 #include <common/daemon/place.h>
 
 #include "name.h"
@@ -18,11 +19,18 @@ const char *roster_state_name(enum roster_state state)
 	return names[state];
 }
 
+uint64_t roster_hash(const struct xos_id *id)
+{
+	return crc32c(0, id, sizeof(*id));
+}
+
 struct roster_member *roster_find(const struct roster *r, const struct xos_id *id)
 {
-	for (uint32_t i = 0; i < r->n; i++) {
-		if (xos_id_eq(&r->members[i]->ring.id, id))
-			return r->members[i];
+	struct roster_member *m;
+
+	index_for_each_hash(m, &r->by_id, roster_hash(id), by_id) {
+		if (xos_id_eq(&m->ring.id, id))
+			return m;
 	}
 	return NULL;
 }
@@ -102,6 +110,7 @@ struct roster_member *roster_add(struct roster *r, const struct wire_roster_entr
 	m->state = retired ? ROSTER_RETIRED : state;
 	m->missing_s = e->missing;
 	r->members[r->n++] = m;
+	index_add(&r->by_id, &m->by_id, roster_hash(&e->id));
 	return m;
 }
 
@@ -224,6 +233,7 @@ void roster_import(struct roster *r)
 		if (roster_standing(r, r->members[i]) != STANDING_CONTACT)
 			continue;
 		drop_detail(r->members[i]);
+		index_del(&r->by_id, &r->members[i]->by_id);
 		free(r->members[i]);
 		r->members[i] = r->members[--r->n];
 	}
@@ -261,7 +271,7 @@ void roster_sort(struct roster *r)
 
 void roster_check(const struct roster *r)
 {
-	xassert(r->n <= ROSTER_MAX);
+	xassert(r->n <= ROSTER_MAX && r->n == r->by_id.n);
 	for (uint32_t i = 0; i < r->n; i++) {
 		const struct roster_member *m = r->members[i];
 

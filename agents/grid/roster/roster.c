@@ -275,6 +275,7 @@ void roster_destroy(struct roster *r)
 		free((void *)r->members[i]->ring.detail.data);
 		free(r->members[i]);
 	}
+	index_clear(&r->by_id);
 	ranges_free(&r->walk);
 	free(r->ranges);
 	free(r);

@@ -11,6 +11,7 @@
 #define _XOS_ROSTER_H
 
 #include <common/base/counter.h>
+#include <common/base/index.h>
 #include <common/base/list.h>
 #include <common/wire/generated/overlay.h>
 #include <grid/host/host.h>
@@ -40,6 +41,7 @@ enum roster_state { ROSTER_UP, ROSTER_JOINING, ROSTER_SUSPECT, ROSTER_DOWN, ROST
 
 /**
  * struct roster_member - one member
+ * @by_id: in &roster.by_id
  * @ring: what it last said about itself; @ring.detail is its roster-detail, on the heap
  * @state: how it is
  * @missing_s: when it stopped responding, in seconds since 1970; 0 while it responds
@@ -49,6 +51,7 @@ enum roster_state { ROSTER_UP, ROSTER_JOINING, ROSTER_SUSPECT, ROSTER_DOWN, ROST
  * @misses: walks that missed it since then
  */
 struct roster_member {
+	struct index_node by_id;
 	struct ring_member ring;
 	enum roster_state state;
 	uint64_t missing_s;
@@ -130,6 +133,7 @@ struct roster_walk {
  * @impaired: @ranges does not count members that respond but accept no writes, and there is one
  * @rebuild_s: grid.rebuild-seconds; the agent sets it
  * @count: counters
+ * @by_id: @members by identity
  * @timer: polls the node
  * @walk: the periodic survey
  * @walking: full walks in flight
@@ -157,6 +161,7 @@ struct roster {
 	uint64_t rebuild_s;
 	struct roster_counters count;
 
+	struct index by_id;
 	struct env_timer timer;
 	struct roster_walk walk;
 	uint32_t walking;

@@ -87,7 +87,7 @@ static struct machine_report *find_or_add(struct settings_reports *r, const stru
 {
 	struct machine_report *m, *found = NULL;
 
-	cds_list_for_each_entry(m, &r->machines, node) {
+	index_for_each_hash(m, &r->by_id, roster_hash(&peer->id), by_id) {
 		if (xos_id_eq(&m->peer.id, &peer->id)) {
 			found = m;
 			break;
@@ -100,6 +100,7 @@ static struct machine_report *find_or_add(struct settings_reports *r, const stru
 			return NULL;
 		}
 		cds_list_add_tail(&found->node, &r->machines);
+		index_add(&r->by_id, &found->by_id, roster_hash(&peer->id));
 		r->n++;
 	}
 	found->peer = *peer;
@@ -110,6 +111,7 @@ static struct machine_report *find_or_add(struct settings_reports *r, const stru
 static void drop(struct settings_reports *r, struct machine_report *m)
 {
 	cds_list_del(&m->node);
+	index_del(&r->by_id, &m->by_id);
 	free((void *)m->text.data);
 	if (m != &r->own)
 		free(m);
@@ -290,6 +292,7 @@ void reports_init(struct settings_reports *r, struct roster *roster)
 	memcpy(r->own.machine, roster->config.node_config->machine, sizeof(r->own.machine));
 	CDS_INIT_LIST_HEAD(&r->machines);
 	cds_list_add(&r->own.node, &r->machines);
+	index_add(&r->by_id, &r->own.by_id, roster_hash(&r->own.peer.id));
 }
 
 void reports_exit(struct settings_reports *r)
@@ -301,4 +304,5 @@ void reports_exit(struct settings_reports *r)
 	r->roster->settings = bytes_of(NULL, 0);
 	cds_list_for_each_entry_safe(m, next, &r->machines, node)
 		drop(r, m);
+	index_clear(&r->by_id);
 }

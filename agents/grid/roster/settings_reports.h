@@ -17,6 +17,7 @@
 /**
  * struct machine_report - the last report of one node
  * @node: in &settings_reports.machines
+ * @by_id: in &settings_reports.by_id
  * @peer: the node
  * @machine: its machine
  * @text: the report, on the heap; empty if it has sent none
@@ -32,6 +33,7 @@
  */
 struct machine_report {
 	struct cds_list_head node;
+	struct index_node by_id;
 	struct env_peer peer;
 	char machine[RING_NAME_MAX];
 	struct bytes text;
@@ -50,6 +52,7 @@ struct machine_report {
 struct settings_reports {
 	struct roster *roster;
 	struct cds_list_head machines;
+	struct index by_id;
 	uint32_t n;
 	struct machine_report own;
 	uint64_t stale_ns;
