@@ -28,7 +28,7 @@ struct probe_read {
  * @failing: the problem requests_failing is reported
  * @silent: ticks since a request last succeeded
  * @successes: consecutive probes that succeeded while @failing
- * @next: index of the member whose range is read next
+ * @next: reads of other ranges so far
  * @padded_ns: when padding was last sent
  * @completed: requests of clients that had succeeded at the last tick
  * @received: bytes that had arrived from peers at the last tick

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * An idle node reads one key of its own range each second. When that read is late, it reads the
- * ranges of the other members too: the loss of one range is no reason to send all clients away.
+ * An idle node reads one key of its own range each second. When that read is late, it reads
+ * ranges of other members too: the loss of one range is no reason to send all clients away.
  */
 #include "probes.h"
 
@@ -11,6 +11,7 @@
 #include <kv/api/node_txn.h>
 
 #define PERIOD_TICKS	PROBE_TICKS(ENV_SEC)
+#define OTHER_RANGES	8
 #define PATIENCE_MIN_NS (4 * ENV_SEC)
 /* The first read on a new connection can succeed without padding. */
 #define RECOVERY_READS	3
@@ -93,18 +94,36 @@ static void read_done(struct dht_op *op)
 	health_clear(HEALTH_requests_failing, "requests through this node succeed again");
 }
 
+/*
+ * Each node takes turns among its own few ranges, spread over the keys. An overloaded grid thus gets
+ * neither ever more connections nor all probes at one member.
+ */
+static const struct ring_arc *other_range(struct quorum_probe *q)
+{
+	const struct roster *roster = q->all->roster;
+	uint32_t up = roster_count(roster, ROSTER_UP);
+	uint64_t step = up / max_u64(ring_replicas(node_ring(q->all->node)), 1) / OTHER_RANGES + 1;
+	uint64_t at = roster_hash(node_id(q->all->node)) + q->next++ % OTHER_RANGES * step;
+
+	/* The arcs of absent members are out of date, or unknown. */
+	for (uint32_t i = 0, seen = 0; up && i < roster->n; i++) {
+		if (roster->members[i]->state == ROSTER_UP && seen++ == at % up)
+			return &roster->members[i]->ring.arc;
+	}
+	return NULL;
+}
+
 static void read_next(struct quorum_probe *q)
 {
 	const struct ring_arc *arc = dht_arc(node_dht(q->all->node));
-	const struct roster *roster = q->all->roster;
 	struct probe_read *r = q->reads;
 
 	while (r < q->reads + QUORUM_READS && r->op.state)
 		r++;
 	if (r == q->reads + QUORUM_READS)
 		return;
-	if (roster->n && (!arc || q->silent > PERIOD_TICKS))
-		arc = &roster->members[q->next++ % roster->n]->ring.arc;
+	if (!arc || q->silent > PERIOD_TICKS)
+		arc = other_range(q) ?: arc;
 	read_start(q, &r->op, probe_key(r, arc), r == q->reads);
 }
 

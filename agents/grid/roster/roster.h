@@ -202,6 +202,8 @@ void roster_walk_cancel(struct roster_walk *walk);
 /* Assert the invariants. */
 void roster_check(const struct roster *r);
 
+uint64_t roster_hash(const struct xos_id *id);
+
 /* The member with this identity, or NULL. */
 struct roster_member *roster_find(const struct roster *r, const struct xos_id *id);
 

@@ -52,7 +52,6 @@ static inline uint16_t roster_vnode_bit(struct bytes name)
 }
 
 /* members.c */
-uint64_t roster_hash(const struct xos_id *id);
 struct roster_member *roster_add(struct roster *r, const struct wire_roster_entry *e,
 				 enum roster_state state);
 struct wire_roster_entry roster_entry_of(const struct roster_member *m);
