@@ -9,6 +9,8 @@
 #define RANDOM_PAGE	128
 /* Pause between two looks for collections without key, and as much again at most, drawn. */
 #define GARBAGE_LOOK_NS (30 * ENV_SEC)
+/* All nodes scan the same range. The pause grows by that time for this many of them. */
+#define GARBAGE_LOOKERS 16
 
 /* --- SCAN ------------------------------------------------------------------------- */
 
@@ -545,9 +547,10 @@ static void garbage_look(void *ctx)
 
 void garbage_start(struct redis *r)
 {
+	uint32_t peers = r->config.peers ? r->config.peers(r->config.peers_ctx, NULL) : 0;
+	uint64_t period_ns = GARBAGE_LOOK_NS * (1 + peers / GARBAGE_LOOKERS);
 	struct env *env = r->config.env;
 
 	r->garbage_timer = (struct env_timer){ .fire = garbage_look, .ctx = r };
-	env_timer_set(env, &r->garbage_timer,
-		      GARBAGE_LOOK_NS + env_random_below(env, GARBAGE_LOOK_NS));
+	env_timer_set(env, &r->garbage_timer, GARBAGE_LOOK_NS + env_random_below(env, period_ns));
 }
