@@ -259,7 +259,7 @@ const struct config_option xosd_options[] = {
 		"maximum number of concurrent client operations"),
 	RESTART("limits", "members", CONFIG_UINT, known_max, "256", 8, NODE_KNOWN_MAX, NULL,
 		"maximum number of grid members that this node tracks"),
-	RESTART("limits", "connections", CONFIG_UINT, conns_max, "1024", 8, 65536, NULL,
+	RESTART("limits", "connections", CONFIG_UINT, conns_max, "4096", 8, 65536, NULL,
 		"maximum number of connections to other agents"),
 	RESTART("limits", "io-threads", CONFIG_STRING, io_threads, "auto", 1, 0, check_io_threads,
 		"threads for the sockets and TLS of Redis clients, HTTP clients and other agents, up to 16;"
