@@ -8,13 +8,14 @@
 #include "order/world.h"
 
 /* Virtual time in which healed groups have to agree, and clients to be answered. */
-#define RUN_HEAL_NS   (90 * ENV_SEC)
-#define RUN_LOOK_NS   (250 * ENV_MS)
-#define RUN_AFTER_NS  (2 * ENV_SEC)
-#define RUN_DEAF_NS   (8 * ENV_SEC)
+#define RUN_HEAL_NS	(90 * ENV_SEC)
+#define RUN_LOOK_NS	(250 * ENV_MS)
+#define RUN_AFTER_NS	(2 * ENV_SEC)
+#define RUN_DEAF_NS	(8 * ENV_SEC)
+#define RUN_SPLIT_VOTES 2
 /* Between sites: time for an election, and time without one. */
-#define RUN_ELECT_NS  (6 * ENV_SEC)
-#define RUN_STEADY_NS (30 * ENV_SEC)
+#define RUN_ELECT_NS	(6 * ENV_SEC)
+#define RUN_STEADY_NS	(30 * ENV_SEC)
 
 static void shape_steady(struct world *w)
 {
@@ -167,13 +168,34 @@ static void scenario(struct world *w)
 	wait_settled(w);
 }
 
+static uint64_t campaigns(const struct world *w)
+{
+	uint64_t n = 0;
+
+	for (uint32_t i = 0; i < w->host_n; i++)
+		n += w->hosts[i].order ? order_stats(w->hosts[i].order)->campaigns : 0;
+	return n;
+}
+
+/* Random timeouts make a split vote rare, but not impossible. Only that is given more time. */
+static void await_election(struct world *w)
+{
+	for (uint32_t i = 0; i <= RUN_SPLIT_VOTES; i++) {
+		uint64_t before = campaigns(w);
+
+		sim_run_until(&w->s, w->s.now_ns + RUN_ELECT_NS);
+		if (admin_leader(w, 0) || campaigns(w) < before + 2)
+			return;
+	}
+}
+
 /* A leader is elected in time and stays, and the clients' requests succeed. */
 static void expect_stable_leader(struct world *w)
 {
 	struct sim *s = &w->s;
 	struct sim_stats before;
 
-	sim_run_until(s, s->now_ns + RUN_ELECT_NS);
+	await_election(w);
 	before = s->stats;
 	sim_run_until(s, s->now_ns + RUN_STEADY_NS);
 	if (!admin_leader(w, 0) || s->stats.elections != before.elections)
