@@ -27,8 +27,10 @@ static struct app *pick(struct user *u, bool any)
 {
 	struct app *leader = admin_leader(u->w, u->group);
 	struct app *a = &u->w->hosts[rng_below(&u->w->s.rng, u->w->host_n)].app[u->group];
+	/* After a few wrong guesses it would give up, which a steady run counts as a failure. */
+	bool careful = u->keyed && u->w->s.plan.steady;
 
-	if (leader && !any && !chance_hit(&u->w->s.rng, CHANCE_CERTAIN / 8))
+	if (leader && !any && (careful || !chance_hit(&u->w->s.rng, CHANCE_CERTAIN / 8)))
 		a = leader;
 	return a->g && a->host->paused_until_ns <= u->w->s.now_ns ? a : NULL;
 }
