@@ -2,6 +2,10 @@
 /* Topics with many readers and consumers, and many topics (Documentation/design/pubsub.rst). */
 #include "topics_rig.h"
 
+/* The rig has a constant of that name too. */
+#undef DELAY_NS
+#include <pubsub/feed/feed.h>
+
 /* --- subscribers ----------------------------------------------------------------- */
 
 /* The first half is stopped at various stages. */
@@ -59,6 +63,47 @@ static void test_many_topics_are_registered_and_polled(void **state)
 	heal();
 	pass(5 * ENV_SEC);
 	assert_int_equal(received, TOPICS / 10 + 1);
+}
+
+#define CHANNELS 900
+
+static uint32_t feeds_left(const struct pubsub_sub *sub)
+{
+	uint32_t n = 0;
+
+	for (uint32_t i = 0; i < CHANNELS; i++)
+		n += feed_find(topics(1), sub[i].topic, false) != NULL;
+	return n;
+}
+
+/* One subscription is to a new topic, and two are to the last one that awaits its removal. */
+static void test_removals_delay_no_subscription(void **state)
+{
+	static struct pubsub_sub sub[CHANNELS], late[3];
+	static char channel[CHANNELS][8];
+
+	begin();
+	for (uint32_t i = 0; i < CHANNELS; i++) {
+		snprintf(channel[i], sizeof(channel[i]), "c%u", i);
+		sub[i] = (struct pubsub_sub){ .ready = on_ready,
+					      .message = on_message,
+					      .topic = bytes_str(channel[i]),
+					      .counted = true };
+		late[i % 3] = sub[i];
+		assert_int_equal(pubsub_follow(topics(1), &sub[i]), 0);
+	}
+	WAIT_UNTIL(ended == CHANNELS);
+	for (uint32_t i = 0; i < CHANNELS; i++)
+		pubsub_leave(topics(1), &sub[i]);
+	WAIT_UNTIL(feeds_left(sub) < CHANNELS);
+	for (uint32_t i = 0; i < 3; i++) {
+		late[i].topic = i ? sub[CHANNELS - 1].topic : name(0);
+		assert_int_equal(pubsub_follow(topics(1), &late[i]), 0);
+	}
+	WAIT_UNTIL(ended == CHANNELS + 3);
+	assert_true(feeds_left(sub) > CHANNELS / 3);
+	pass(10 * ENV_SEC);
+	assert_int_equal(feeds_left(sub), 1);
 }
 
 /* The publisher has just cached the empty list of patterns. */
@@ -392,6 +437,7 @@ int main(void)
 		SCENARIO(test_many_readers_wait),
 		SCENARIO(test_many_topics_are_registered_and_polled),
 		SCENARIO(test_expired_topics_go_in_one_pass),
+		SCENARIO(test_removals_delay_no_subscription),
 		SCENARIO(test_patterns_wait_together),
 		SCENARIO(test_deletes_wait_for_their_turn),
 		SCENARIO(test_unknown_retention_keeps_messages),

@@ -72,9 +72,13 @@ struct registration {
 	uint8_t lists_mem[2 * MEMBERS_ROOM];
 };
 
-/* @listed counts the registered topics. Some of them may depend on the @session. */
+/*
+ * @listed counts the registered topics. Some of them may depend on the @session. Topics without
+ * subscribers wait in @removals, so that the many of a closed connection delay no subscription.
+ */
 struct registrar {
 	struct cds_list_head queue;
+	struct cds_list_head removals;
 	struct cds_list_head short_leases;
 	struct cds_list_head long_leases;
 	uint32_t listed;
@@ -326,11 +330,15 @@ static void feed_failed(struct pubsub *p, struct pubsub_feed *f, int status)
 		subs_begin(p, &f->waiting, p->serial, f->listed ? 0 : status);
 }
 
-static struct pubsub_feed *queue_first(struct registrar *all)
+/* Half of the transactions prefer each queue. */
+static struct pubsub_feed *queue_first(struct registrar *all, const struct registration *r)
 {
-	return cds_list_empty(&all->queue) ?
-		       NULL :
-		       cds_list_first_entry(&all->queue, struct pubsub_feed, queued);
+	bool removes = cds_list_empty(&all->queue) ||
+		       ((r - all->txn) % 2 && !cds_list_empty(&all->removals));
+	struct cds_list_head *queue = removes ? &all->removals : &all->queue;
+
+	return cds_list_empty(queue) ? NULL :
+				       cds_list_first_entry(queue, struct pubsub_feed, queued);
 }
 
 static void registration_end(struct change *c, int status)
@@ -354,7 +362,8 @@ static void registration_end(struct change *c, int status)
 	}
 	r->n = 0;
 	/* Each further transaction would take as long to fail. */
-	while ((status == -EHOSTUNREACH || status == -EAGAIN) && (f = queue_first(p->registrar))) {
+	while ((status == -EHOSTUNREACH || status == -EAGAIN) &&
+	       (f = queue_first(p->registrar, r))) {
 		cds_list_del_init(&f->queued);
 		feed_failed(p, f, status);
 		feed_check(p, f, true);
@@ -367,7 +376,7 @@ static void registration_start(struct pubsub *p, struct registration *r, bool lo
 	struct pubsub_feed *f;
 	size_t names_len = 0;
 
-	while ((f = queue_first(p->registrar)) && change_fits(r->n + 1, names_len + f->len)) {
+	while ((f = queue_first(p->registrar, r)) && change_fits(r->n + 1, names_len + f->len)) {
 		struct entry *e = &r->entry[r->n++];
 
 		names_len += f->len;
@@ -390,8 +399,11 @@ void registrar_add(struct pubsub *p, struct pubsub_feed *f)
 		listed_set(p, f, f->subs_n);
 		relay_request(p, f, f->listed);
 		feed_check(p, f, false);
-	} else if (!f->registering && cds_list_empty(&f->queued)) {
-		cds_list_add_tail(&f->queued, &p->registrar->queue);
+	} else if (!f->registering && (cds_list_empty(&f->queued) || (f->removal && f->subs_n))) {
+		f->removal = !f->subs_n;
+		cds_list_del(&f->queued);
+		cds_list_add_tail(&f->queued,
+				  f->removal ? &p->registrar->removals : &p->registrar->queue);
 	}
 }
 
@@ -404,6 +416,7 @@ static bool lease_renew(struct pubsub *p, struct cds_list_head *leases)
 		return false;
 	f = cds_list_entry(d, struct pubsub_feed, lease);
 	f->stale = true;
+	f->removal = false;
 	/* It must not expire behind a backlog of new subscriptions. */
 	if (!f->registering)
 		cds_list_move(&f->queued, &p->registrar->queue);
@@ -424,7 +437,7 @@ void registrar_run(struct pubsub *p)
 	for (uint32_t i = 0; i < CHANGE_TOPICS_MAX / 2 && lease_renew(p, &all->long_leases); i++)
 		;
 	for (struct registration *r = all->txn; r < all->txn + REGISTRATIONS; r++) {
-		if (!r->n && queue_first(all))
+		if (!r->n && queue_first(all, r))
 			registration_start(p, r, many && session);
 	}
 }
@@ -438,6 +451,7 @@ void registrar_init(struct pubsub *p, struct arena *arena)
 {
 	p->registrar = arena_alloc(arena, registrar_arena_size());
 	CDS_INIT_LIST_HEAD(&p->registrar->queue);
+	CDS_INIT_LIST_HEAD(&p->registrar->removals);
 	CDS_INIT_LIST_HEAD(&p->registrar->short_leases);
 	CDS_INIT_LIST_HEAD(&p->registrar->long_leases);
 }
