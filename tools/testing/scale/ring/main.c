@@ -153,6 +153,9 @@ static void site_lose(struct large *g, struct cut *cut)
 static void site_return(struct large *g, struct cut *cut)
 {
 	net_mend(&g->sim, cut);
+	/* Its nodes refuse requests until they have heard from the others again. */
+	if (options.partition)
+		large_run(g, ENV_SEC);
 	g->lost_site = SITES;
 	for (struct machine *m = g->sim.machines; m < g->sim.machines + g->started; m++) {
 		if (!m->node && !m->gone)
