@@ -81,7 +81,7 @@ static inline struct due *due_take(struct cds_list_head *queue, uint64_t now)
  * @pattern: it is a pattern
  * @quiet: only patterns want this topic
  * @stale: it must be registered even if @listed is right
- * @removal: if it is queued, then as a topic without subscribers
+ * @removal: if it is queued, then as a topic that has only lost subscribers
  * @registering: that transaction is in flight
  * @suspect: @poll is in the queue of topics that may have missed a notification
  * @name: topic or pattern

@@ -73,7 +73,7 @@ struct registration {
 };
 
 /*
- * @listed counts the registered topics. Some of them may depend on the @session. Topics without
+ * @listed counts the registered topics. Some of them may depend on the @session. Topics that lost
  * subscribers wait in @removals, so that the many of a closed connection delay no subscription.
  */
 struct registrar {
@@ -395,12 +395,15 @@ static void registration_start(struct pubsub *p, struct registration *r, bool lo
 
 void registrar_add(struct pubsub *p, struct pubsub_feed *f)
 {
+	bool removal = !f->subs_n ||
+		       (f->subs_n < f->listed && !f->stale && cds_list_empty(&f->waiting));
+
 	if (f->parent && !f->stale) {
 		listed_set(p, f, f->subs_n);
 		relay_request(p, f, f->listed);
 		feed_check(p, f, false);
-	} else if (!f->registering && (cds_list_empty(&f->queued) || (f->removal && f->subs_n))) {
-		f->removal = !f->subs_n;
+	} else if (!f->registering && (cds_list_empty(&f->queued) || (f->removal && !removal))) {
+		f->removal = removal;
 		cds_list_del(&f->queued);
 		cds_list_add_tail(&f->queued,
 				  f->removal ? &p->registrar->removals : &p->registrar->queue);
@@ -427,6 +430,8 @@ void registrar_run(struct pubsub *p)
 {
 	struct registrar *all = p->registrar;
 	bool many = all->listed > p->cfg.leases_max, session;
+	/* Long leases get half of what the transactions take from the queue. */
+	uint32_t renewals = CHANGE_TOPICS_MAX / (cds_list_empty(&all->removals) ? 2 : 4);
 
 	all->session = many || (all->session && all->listed);
 	session = listing_session(p, all->session);
@@ -434,7 +439,7 @@ void registrar_run(struct pubsub *p)
 		poller_stream(p, many);
 	while (lease_renew(p, &all->short_leases))
 		;
-	for (uint32_t i = 0; i < CHANGE_TOPICS_MAX / 2 && lease_renew(p, &all->long_leases); i++)
+	for (uint32_t i = 0; i < renewals && lease_renew(p, &all->long_leases); i++)
 		;
 	for (struct registration *r = all->txn; r < all->txn + REGISTRATIONS; r++) {
 		if (!r->n && queue_first(all, r))
