@@ -95,7 +95,7 @@ static void read_done(struct dht_op *op)
 }
 
 /*
- * Each node takes turns among its own few ranges, spread over the keys. An overloaded grid thus gets
+ * Each node cycles through its own few ranges, spread over the keys. An overloaded grid thus gets
  * neither ever more connections nor all probes at one member.
  */
 static const struct ring_arc *other_range(struct quorum_probe *q)

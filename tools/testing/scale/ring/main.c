@@ -153,7 +153,7 @@ static void site_lose(struct large *g, struct cut *cut)
 static void site_return(struct large *g, struct cut *cut)
 {
 	net_mend(&g->sim, cut);
-	/* Its nodes refuse requests until they have heard from the others again. */
+	/* Its nodes refuse requests until heartbeats arrive again. */
 	if (options.partition)
 		large_run(g, ENV_SEC);
 	g->lost_site = SITES;
