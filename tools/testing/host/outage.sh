@@ -24,6 +24,10 @@ as() { # user, node, command
 	REDISCLI_AUTH=${password[$1]} redis-cli -e -h "$host" -p $((8400 + $2)) --user "$1" "${@:3}" 2>&1
 }
 wait_until 60 as bob 5 set z/bob 1
+# Its seed node will be down, so it must have stored the other members.
+for i in 2 3 4; do
+	wait_until 60 env LC_ALL=C grep -raqP "\\x00\\x02m$i" "$g/5/data/store.log" || bail "m$i is not stored"
+done
 grid kill 5
 ctl 0 dir namespace add jobs backend ring
 ctl 0 user set alice write z/ items=2 z/few/ >/dev/null
