@@ -335,7 +335,7 @@ static uint64_t items_reserved(struct redis *r, struct bytes prefix)
 /* Between two counts, producers can use the whole quota at each node. */
 static uint64_t consumer_limit(const struct redis *r, uint64_t quota)
 {
-	uint64_t peers = r->config.peers ? r->config.peers(r->config.peers_ctx, NULL) : 0;
+	uint64_t peers = peers_list(r, NULL);
 	uint64_t factor = CONSUMER_FACTOR * (peers + 1);
 
 	return min_u64(quota, UINT64_MAX / factor) * factor;

@@ -121,3 +121,22 @@ const struct redis_counters *redis_counters(const struct redis *r)
 {
 	return &r->counters;
 }
+
+uint32_t peers_list(const struct redis *r, struct env_peer *out)
+{
+	return r->config.peers ? r->config.peers(r->config.peers_ctx, out) : 0;
+}
+
+uint32_t peers_send(struct redis *r, const struct wire_msg *type, const void *m)
+{
+	uint32_t n = peers_list(r, NULL), sent = 0;
+	struct env_peer *peers = n ? calloc(n, sizeof(*peers)) : NULL;
+
+	if (!peers)
+		return 0;
+	peers_list(r, peers);
+	for (uint32_t i = 0; i < n; i++)
+		sent += !ring_link_send(r->config.link, type, m, &peers[i], true);
+	free(peers);
+	return sent;
+}

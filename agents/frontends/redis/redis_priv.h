@@ -617,6 +617,10 @@ void client_drop_unstarted(struct redis_client *c);
 /* redis.c */
 /* Memory of commands, transactions and replies. Keys are on disk. */
 size_t memory_used(const struct redis *r);
+/* See &redis_config.peers. */
+uint32_t peers_list(const struct redis *r, struct env_peer *out);
+/* Send a message to all other nodes that are up. Return: how many it was sent to. */
+uint32_t peers_send(struct redis *r, const struct wire_msg *type, const void *m);
 
 /* rights.c */
 /* Are the permissions or item counts that a command needs still being read? */

@@ -4,6 +4,7 @@
 
 #include <common/base/glob.h>
 #include <common/base/rng.h>
+#include <overlay/ring/members/members.h>
 
 /* Keys among which RANDOMKEY chooses. */
 #define RANDOM_PAGE	128
@@ -547,8 +548,8 @@ static void garbage_look(void *ctx)
 
 void garbage_start(struct redis *r)
 {
-	uint32_t peers = r->config.peers ? r->config.peers(r->config.peers_ctx, NULL) : 0;
-	uint64_t period_ns = GARBAGE_LOOK_NS * (1 + peers / GARBAGE_LOOKERS);
+	uint32_t members = r->config.ring ? members_count(r->config.ring) : 0;
+	uint64_t period_ns = GARBAGE_LOOK_NS * (1 + members / GARBAGE_LOOKERS);
 	struct env *env = r->config.env;
 
 	r->garbage_timer = (struct env_timer){ .fire = garbage_look, .ctx = r };

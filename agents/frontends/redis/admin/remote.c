@@ -59,7 +59,7 @@ bool remote_start(struct cmd *cmd, const struct wire_redis_clients *request,
 		  const struct clients_result *result)
 {
 	struct redis *r = cmd->r;
-	uint32_t n = r->config.peers ? r->config.peers(r->config.peers_ctx, NULL) : 0;
+	uint32_t n = peers_list(r, NULL);
 	struct remote *m = NULL;
 
 	if (n)
@@ -74,7 +74,7 @@ bool remote_start(struct cmd *cmd, const struct wire_redis_clients *request,
 	m->request.caller.data = memcpy(m->caller, request->caller.data, request->caller.len);
 	if (request->ids.len)
 		m->request.ids.data = memcpy(m->pending + n, request->ids.data, request->ids.len);
-	r->config.peers(r->config.peers_ctx, m->pending);
+	peers_list(r, m->pending);
 	for (uint32_t i = 0; i < n; i++) {
 		if (remote_send(m, &m->pending[i], 0))
 			m->pending[m->n++] = m->pending[i];

@@ -61,7 +61,7 @@ static struct sentinel_list list_get(const struct redis *r, bool tls, bool faile
 
 	if (!r->config.sentinels)
 		return list;
-	max = r->config.peers(r->config.peers_ctx, NULL) + FAILED_MIN;
+	max = peers_list(r, NULL) + FAILED_MIN;
 	list.addr = calloc(max + 1, sizeof(*list.addr));
 	if (!list.addr)
 		return list;

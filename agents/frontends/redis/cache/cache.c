@@ -15,20 +15,6 @@ uint64_t cache_hash(uint64_t seed, struct bytes key)
 	return siphash((const uint64_t[2]){ seed, 0 }, key.data, key.len);
 }
 
-uint32_t cache_broadcast(struct redis *r, const struct wire_msg *type, const void *m)
-{
-	uint32_t n = r->config.peers ? r->config.peers(r->config.peers_ctx, NULL) : 0, sent = 0;
-	struct env_peer *peers = n ? malloc(n * sizeof(*peers)) : NULL;
-
-	if (!peers)
-		return 0;
-	r->config.peers(r->config.peers_ctx, peers);
-	for (uint32_t i = 0; i < n; i++)
-		sent += !ring_link_send(r->config.link, type, m, &peers[i], true);
-	free(peers);
-	return sent;
-}
-
 void redis_cache_set(struct redis *r, uint64_t maxmemory, const char *policy)
 {
 	const struct evict_policy *found = evict_policy_find(bytes_str(policy));
@@ -74,8 +60,7 @@ void redis_cache_stored(struct redis *r, uint64_t version, const char *error)
 	struct waiting_change *w = change_first(r);
 
 	if (!error)
-		cache_broadcast(r, &wire_cache_changed_msg,
-				&(struct wire_cache_changed){ version });
+		peers_send(r, &wire_cache_changed_msg, &(struct wire_cache_changed){ version });
 	cds_list_del(&w->node);
 	if (!cds_list_empty(&r->cache->changes))
 		change_start(r);

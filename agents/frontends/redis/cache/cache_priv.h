@@ -175,8 +175,6 @@ struct redis_cache {
 /* cache.c */
 /* The same on all nodes. */
 uint64_t cache_hash(uint64_t seed, struct bytes key);
-/* Return: the number of nodes that it was sent to. */
-uint32_t cache_broadcast(struct redis *r, const struct wire_msg *type, const void *m);
 
 /* usage.c */
 void usage_init(struct redis *r);

@@ -93,7 +93,7 @@ void usage_measure(struct redis *r)
 				      .exhausted = own.exhausted };
 	memset(u->class, 0, sizeof(u->class));
 	u->added_before = u->added;
-	u->awaited = 1 + cache_broadcast(r, &wire_cache_poll_msg, &m);
+	u->awaited = 1 + peers_send(r, &wire_cache_poll_msg, &m);
 	env_timer_set(r->config.env, &u->timer, u->slow ? LATE_NS : WAIT_NS);
 	usage_take(r, &own);
 }

@@ -43,12 +43,12 @@ static void peers_poll(struct redis *r)
 	struct throttle *t = &r->throttle;
 	const struct wire_redis_load m = { .writing = t->wrote || r->admit.writers };
 	uint32_t polls = m.writing ? POLLS : t->ticks++ % IDLE_TICKS == 0;
-	uint32_t n = polls && r->config.peers ? r->config.peers(r->config.peers_ctx, NULL) : 0;
+	uint32_t n = polls ? peers_list(r, NULL) : 0;
 	struct env_peer *peers = n ? malloc(n * sizeof(*peers)) : NULL;
 
 	if (!peers)
 		return;
-	r->config.peers(r->config.peers_ctx, peers);
+	peers_list(r, peers);
 	/* Nodes that start together must not all poll the same member. */
 	t->polled = t->polled ?: env_random_below(r->config.env, n);
 	for (uint32_t i = 0; i < polls && i < n; i++)

@@ -16,20 +16,6 @@ struct source {
 	uint32_t ticks;
 };
 
-uint32_t peers_send(struct redis *r, const struct wire_msg *msg, const void *m)
-{
-	uint32_t n = r->config.peers ? r->config.peers(r->config.peers_ctx, NULL) : 0;
-	struct env_peer *peers = n ? calloc(n, sizeof(*peers)) : NULL;
-
-	if (!peers)
-		return 0;
-	r->config.peers(r->config.peers_ctx, peers);
-	for (uint32_t i = 0; i < n; i++)
-		ring_link_send(r->config.link, msg, m, &peers[i], true);
-	free(peers);
-	return n;
-}
-
 /* A user may redirect only to its own clients. Redirections form no chain, and so no cycle. */
 static struct tracker *target_find(struct redis *r, uint64_t id, struct bytes caller, bool admin)
 {
@@ -54,7 +40,8 @@ static bool remote_send(struct tracker *t, struct wire_changes_invalidate m)
 	m.caller = bytes_str(client_user(t->client));
 	m.admin = t->client->admin;
 	if (!to->found) {
-		to->asked += peers_send(r, &wire_changes_invalidate_msg, &m);
+		peers_send(r, &wire_changes_invalidate_msg, &m);
+		to->asked += peers_list(r, NULL);
 		return to->asked;
 	}
 	m.sequence = ++to->sequence;

@@ -145,7 +145,5 @@ void redirects_tick(struct redis *r);
 /* The client, which may be a target, has disconnected. */
 void redirects_drop(struct tracker *t);
 bool redirect_recv(struct redis *r, const struct env_peer *from, const struct wire_header *h);
-/* Send a message to all other nodes. Return: their number. */
-uint32_t peers_send(struct redis *r, const struct wire_msg *msg, const void *m);
 
 #endif
