@@ -94,14 +94,13 @@ static struct machine_report *find_or_add(struct settings_reports *r, const stru
 		}
 	}
 	if (!found) {
-		found = r->n < ROSTER_MAX ? calloc(1, sizeof(*found)) : NULL;
+		found = r->by_id.n < ROSTER_MAX ? calloc(1, sizeof(*found)) : NULL;
 		if (!found) {
 			r->roster->count.full++;
 			return NULL;
 		}
 		cds_list_add_tail(&found->node, &r->machines);
 		index_add(&r->by_id, &found->by_id, roster_hash(&peer->id));
-		r->n++;
 	}
 	found->peer = *peer;
 	snprintf(found->machine, sizeof(found->machine), "%.*s", (int)machine.len, machine.data);
@@ -115,7 +114,6 @@ static void drop(struct settings_reports *r, struct machine_report *m)
 	free((void *)m->text.data);
 	if (m != &r->own)
 		free(m);
-	r->n--;
 }
 
 static bool is_silent(const struct settings_reports *r, const struct machine_report *m)
@@ -197,14 +195,14 @@ static bool is_due(const struct settings_reports *r, const struct machine_report
 
 	if (m == &r->own || m->down)
 		return false;
-	if (r->stale_ns == r->started_ns && r->n > RING_SAMPLE_MAX &&
+	if (r->stale_ns == r->started_ns && r->by_id.n > RING_SAMPLE_MAX &&
 	    !members_ready(node_ring(r->roster->config.node)))
 		return false;
 	/* The poll timer is aligned, so its period can be up to a tick short. */
 	if (m->asked_ns < r->stale_ns || (retry && age_ns >= ENV_SEC - ENV_TICK_NS))
 		return true;
 	return !(m->published && r->own.published) &&
-	       (m->asked_ns < r->changed_ns || age_ns >= PERIOD_NS + r->n * ENV_SEC);
+	       (m->asked_ns < r->changed_ns || age_ns >= PERIOD_NS + r->by_id.n * ENV_SEC);
 }
 
 void reports_poll(struct settings_reports *r)
@@ -284,7 +282,7 @@ bool reports_recv(struct settings_reports *r, const struct env_peer *from,
 
 void reports_init(struct settings_reports *r, struct roster *roster)
 {
-	*r = (struct settings_reports){ .roster = roster, .n = 1 };
+	*r = (struct settings_reports){ .roster = roster };
 	r->own.peer = (struct env_peer){ *node_id(roster->config.node),
 					 roster->config.node_config->addr };
 	r->own.answered_ns = UINT64_MAX;

@@ -53,7 +53,6 @@ struct settings_reports {
 	struct roster *roster;
 	struct cds_list_head machines;
 	struct index by_id;
-	uint32_t n;
 	struct machine_report own;
 	uint64_t stale_ns;
 	/* When the report of this machine last changed. */
