@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <common/base/minmax.h>
 #include <common/base/prefetch.h>
 
 #define ARENA_ALIGN	  16
@@ -41,8 +42,7 @@ void *pool_get(struct pool *p)
 	if (piece) {
 		memcpy(&p->free, piece, sizeof(void *));
 		/* Pieces are often taken in a row, long after their last use. */
-		prefetch_range(p->free,
-			       p->zeroed < POOL_PREFETCH_MAX ? p->zeroed : POOL_PREFETCH_MAX);
+		prefetch_range(p->free, min_u64(p->zeroed, POOL_PREFETCH_MAX));
 		memset(piece, 0, p->zeroed);
 	} else if (p->made < p->limit) {
 		piece = p->pieces + p->size * p->made++;
