@@ -128,12 +128,31 @@ void control_client_close(struct control_client *c)
 	c->queued = 0;
 	arriving_drop(c);
 	account_close(&c->account);
-	env_timer_cancel(env_uv_env(c->server->env), &c->evicted);
+	env_timer_cancel(env_uv_env(c->server->env), &c->closing);
 	slot_release(&c->slot);
 	client_remove(c);
 	if (c->server->config.closed)
 		c->server->config.closed(c->server->config.ctx, c);
 	control_client_put(c);
+}
+
+static void close_fire(void *ctx)
+{
+	control_client_close(ctx);
+}
+
+/* Closing runs callbacks that free the client's requests, and the caller may be using one. */
+static void client_close_later(void *ctx)
+{
+	struct control_client *c = ctx;
+
+	if (!env_timer_armed(&c->closing))
+		env_timer_set(env_uv_env(c->server->env), &c->closing, 0);
+}
+
+static bool client_usable(const struct control_client *c)
+{
+	return c->fd >= 0 && !env_timer_armed(&c->closing);
 }
 
 bool control_client_behind(const struct control_client *c)
@@ -148,7 +167,8 @@ bool control_client_admits(struct control_client *c, size_t bytes)
 
 static bool client_may_read(struct control_client *c)
 {
-	return cds_list_empty(&c->holds) && !c->memory.waits && !control_client_behind(c);
+	return client_usable(c) && cds_list_empty(&c->holds) && !c->memory.waits &&
+	       !control_client_behind(c);
 }
 
 static void client_watch(void *ctx)
@@ -223,7 +243,7 @@ static int client_enqueue(struct control_client *c, struct bytes msg)
 		q = malloc(sizeof(*q) + msg.len);
 	if (!q) {
 		c->server->counters.overflow++;
-		control_client_close(c);
+		client_close_later(c);
 		return -ECONNRESET;
 	}
 	q->len = msg.len;
@@ -247,7 +267,7 @@ static int client_send(struct control_client *c, struct bytes msg)
 	ssize_t n = c->queued ? 0 : client_write(c, msg);
 
 	if (n < 0) {
-		control_client_close(c);
+		client_close_later(c);
 		return -ECONNRESET;
 	}
 	if ((size_t)n == msg.len)
@@ -272,7 +292,7 @@ static void pack_turn(void *ctx)
 
 _Static_assert(PACK_MAX <= PIPE_BUF, "a pipe takes a pack whole or not at all");
 
-/* Send the pack now if that works. An error is left to the timer, so that callers keep their client. */
+/* Send the pack now if that works. An error is left to the timer. */
 static void pack_try(struct control_client *c)
 {
 	if (!c->packed || c->queued || client_write(c, bytes_of(c->pack, c->packed)) <= 0)
@@ -305,7 +325,7 @@ int control_send(struct control_client *c, struct bytes msg)
 		c->sink(c->sink_ctx, msg);
 		return 0;
 	}
-	if (c->fd < 0)
+	if (!client_usable(c))
 		return -ECONNRESET;
 	if (c->packed + msg.len > PACK_MAX)
 		err = pack_send(c);
@@ -324,7 +344,7 @@ int control_send_fd(struct control_client *c, struct bytes msg, int fd)
 {
 	int err;
 
-	if (c->fd < 0 || c->replies.poll || pack_send(c))
+	if (!client_usable(c) || c->replies.poll || pack_send(c))
 		return -ECONNRESET;
 	if (c->queued)
 		return -EAGAIN;
@@ -615,24 +635,11 @@ static void client_ready(void *ctx, int events)
 
 	if (events & ENV_UV_WRITE && c->queued)
 		client_flush(c);
-	if (events & ENV_UV_READ && c->fd >= 0 && client_may_read(c))
+	if (events & ENV_UV_READ && client_may_read(c))
 		client_read(c);
 	else
 		client_watch(c);
 	control_client_put(c);
-}
-
-static void evicted_close(void *ctx)
-{
-	control_client_close(ctx);
-}
-
-static void client_evict(void *ctx)
-{
-	struct control_client *c = ctx;
-
-	c->evicted = (struct env_timer){ .fire = evicted_close, .ctx = c };
-	env_timer_set(env_uv_env(c->server->env), &c->evicted, 0);
 }
 
 /* Count the client against the limits of its user. Return: 0 or -ENOMEM. */
@@ -641,7 +648,7 @@ static int client_register(struct control_client *c)
 	char user[16];
 
 	snprintf(user, sizeof(user), "@%u", (unsigned int)c->cred.uid);
-	c->account = (struct account){ .evict = client_evict, .ctx = c };
+	c->account = (struct account){ .evict = client_close_later, .ctx = c };
 	c->slot.ctx = c;
 	if (!slots_add(&c->server->slots, &c->slot, bytes_of(&c->cred.uid, sizeof(c->cred.uid))))
 		return -ENOMEM;
@@ -663,6 +670,7 @@ int control_client_create(struct control_server *s, int fd, const struct ucred *
 	control_local_set_user(c, user, false);
 	c->refs = 1;
 	c->turn = (struct env_timer){ .fire = pack_turn, .ctx = c };
+	c->closing = (struct env_timer){ .fire = close_fire, .ctx = c };
 	CDS_INIT_LIST_HEAD(&c->queue);
 	CDS_INIT_LIST_HEAD(&c->waits);
 	CDS_INIT_LIST_HEAD(&c->holds);

@@ -217,7 +217,9 @@ void control_audit(struct env *env, const struct control_client *c, const char *
  * @c: client
  * @msg: whole message, copied
  *
- * Return: 0; -ECONNRESET when the client is gone or had to be closed.
+ * After a failure the event loop closes the client, so no callback runs during this call.
+ *
+ * Return: 0; -ECONNRESET when the client is gone or will be closed.
  */
 int control_send(struct control_client *c, struct bytes msg);
 

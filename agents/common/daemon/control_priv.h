@@ -41,7 +41,7 @@ struct control_client {
 	struct budget_claim memory;
 	struct account account;
 	struct account *local_account;
-	struct env_timer evicted;
+	struct env_timer closing;
 	struct slot slot;
 	bool local;
 	void (*sink)(void *ctx, struct bytes msg);

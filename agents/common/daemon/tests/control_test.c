@@ -47,6 +47,9 @@ struct fixture {
 	struct control_wait wait[3];
 	struct control_client *client;
 	int called;
+	bool in_request;
+	int closed;
+	int closed_in_request;
 };
 
 static void say_page(void *ctx)
@@ -119,6 +122,7 @@ static void request(void *ctx, struct control_client *client, uint16_t type, str
 	struct wire_ctl_status status;
 	struct fixture *f = ctx;
 
+	f->in_request = true;
 	if (type == WIRE_CTL_STATUS && !wire_ctl_status_decode(msg, &status)) {
 		if (fd >= 0)
 			answer_fd(client, status.seq, fd);
@@ -132,6 +136,15 @@ static void request(void *ctx, struct control_client *client, uint16_t type, str
 		CONTROL_SAY(client, 1, ctl_done, .error = 0);
 		control_done(client, 2, 0, NULL);
 	}
+	f->in_request = false;
+}
+
+static void closed(void *ctx, struct control_client *client)
+{
+	struct fixture *f = ctx;
+
+	f->closed++;
+	f->closed_in_request += f->in_request;
 }
 
 static int child_connect(const struct fixture *f)
@@ -298,6 +311,16 @@ static int child_leaves(const struct fixture *f)
 	return 0;
 }
 
+/* The reply fails, and only that tells the server to close the connection. */
+static int child_refuses_reply(const struct fixture *f)
+{
+	struct pollfd p = { .fd = child_connect(f) };
+
+	shutdown(p.fd, SHUT_RD);
+	send_status(p.fd, 7, -1);
+	return poll(&p, 1, 60000) != 1 || !(p.revents & POLLHUP);
+}
+
 static int child_three_wait(const struct fixture *f)
 {
 	struct wire_ctl_attr_show m = { .seq = 1 };
@@ -377,7 +400,7 @@ static void run_child(struct fixture *f, int (*child)(const struct fixture *f))
 
 static int setup(void **state)
 {
-	struct control_config config = { .gid = (gid_t)-1, .request = request };
+	struct control_config config = { .gid = (gid_t)-1, .request = request, .closed = closed };
 	struct env_uv_config env_config = { .timers_max = 0 };
 	struct fixture *f = calloc(1, sizeof(*f));
 
@@ -465,6 +488,16 @@ static void test_client_that_leaves(void **state)
 	assert_int_equal(f->answers, 2);
 }
 
+/* The callback frees the request that is being answered. */
+static void test_failed_send_runs_no_callback(void **state)
+{
+	struct fixture *f = *state;
+
+	run_child(f, child_refuses_reply);
+	assert_int_equal(f->closed, 1);
+	assert_int_equal(f->closed_in_request, 0);
+}
+
 static void test_large_request_waits_for_memory(void **state)
 {
 	struct fixture *f = *state;
@@ -506,6 +539,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_long_answers_at_once, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_wait_stops, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_client_that_leaves, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_failed_send_runs_no_callback, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_no_descriptors, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_large_request_waits_for_memory, setup,
 						teardown),
