@@ -217,7 +217,7 @@ void control_audit(struct env *env, const struct control_client *c, const char *
  * @c: client
  * @msg: whole message, copied
  *
- * After a failure the event loop closes the client, so no callback runs during this call.
+ * After a failure the event loop closes the client, so the caller's request stays valid.
  *
  * Return: 0; -ECONNRESET when the client is gone or will be closed.
  */
