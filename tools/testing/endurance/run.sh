@@ -97,8 +97,6 @@ phase "a backup before the upgrade" backups admin m1
 for m in "${machines[@]}"; do phase "$m is upgraded" upgrade "$m"; done
 phase "the feature level rises, and the service is upgraded" upgrade_finish
 phase "the service's buffers are filled" python3 -B "$here/growth.py" fill m1
-# xosd keeps freed memory for reuse, so the first use of a command is a step that does not recur.
-for event in backup settings users doctor; do phase "first use on m1: $event" "event_$event" m1; done
 
 spawn python3 -B "$here/growth.py" sample m1 "xosd=${pid[m1.xosd]}" "vnoded=${pid[m1.vnoded]}" \
 	"handoffd=${pid[m1.handoffd]}" "frontd=${pid[m1.sites]}" "runner=${pid[m1.runner]}" >usage.log
