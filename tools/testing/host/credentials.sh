@@ -118,5 +118,14 @@ agent_stop 3
 agent_stop 1
 matches "$(on 2 user del idle 2>&1)" 'revocation is in force' "a revocation needs no quorum"
 run_ok "to take effect" locked_out 2 idle2
+has_rule() { on 2 acl show | grep -E '\bidle +read'; }
+rule_removed() {
+	on 2 user del idle
+	on 2 acl show >rules && ! grep -E '\bidle +read' rules
+}
+agent_start 1
+agent_start 3
+run_ok "that deletion has left the user's rule" wait_until 90 has_rule
+run_ok "repeating it removes the rule" wait_until 90 rule_removed
 
 done_testing

@@ -205,14 +205,26 @@ static int renew_user(struct job *j)
 	return j->args.keep ? desired_await(version) : revoke_credentials(j, false);
 }
 
+/* A deletion that was interrupted, or had no quorum, has only revoked the credentials. */
+static bool deletion_unfinished(const struct job *j)
+{
+	struct wire_identity_user value;
+
+	return j->entry && !exists(j) &&
+	       !wire_set_decode(&wire_identity_user_set, j->entry->value, &value) && !value.deleted;
+}
+
 /* Its accounts stay mapped, and so locked out even if they are in the agents' group. */
 static int delete_user(struct job *j)
 {
-	int status = check_exists(j) ?: revoke_credentials(j, true);
 	uint64_t version = 0;
+	int status;
 
-	if (status != EXIT_OK || (*j->node.dir && !j->node.status.has_stored))
-		return status;
+	if (!deletion_unfinished(j)) {
+		status = check_exists(j) ?: revoke_credentials(j, true);
+		if (status != EXIT_OK || (*j->node.dir && !j->node.status.has_stored))
+			return status;
+	}
 	/* Nodes of earlier releases do not know the revocation, but they enforce the rules. */
 	j->args.permissions = true;
 	j->deleted = true;
