@@ -401,7 +401,8 @@ void control_wake_drained(void *ctx)
 	do {
 		again = false;
 		cds_list_for_each_entry(c, &s->clients, node) {
-			if (!cds_list_empty(&c->waits) && !c->queued) {
+			if (!cds_list_empty(&c->waits) && !c->queued &&
+			    !env_timer_armed(&c->closing)) {
 				client_drained(c);
 				again = true;
 				break;
