@@ -217,14 +217,12 @@ static bool deletion_unfinished(const struct job *j)
 /* Its accounts stay mapped, and so locked out even if they are in the agents' group. */
 static int delete_user(struct job *j)
 {
+	int status = deletion_unfinished(j) ? EXIT_OK : check_exists(j);
 	uint64_t version = 0;
-	int status;
 
-	if (!deletion_unfinished(j)) {
-		status = check_exists(j) ?: revoke_credentials(j, true);
-		if (status != EXIT_OK || (*j->node.dir && !j->node.status.has_stored))
-			return status;
-	}
+	status = status ?: revoke_credentials(j, true);
+	if (status != EXIT_OK || (*j->node.dir && !j->node.status.has_stored))
+		return status;
 	/* Nodes of earlier releases do not know the revocation, but they enforce the rules. */
 	j->args.permissions = true;
 	j->deleted = true;
