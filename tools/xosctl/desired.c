@@ -85,11 +85,11 @@ int desired_await_level_for(const char *options, int seconds)
 
 int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *version)
 {
-	return desired_try_write(changes, n, version, NULL);
+	return desired_try_write(changes, n, version, NULL, NULL);
 }
 
 int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t *version,
-		      bool *conflict)
+		      bool *conflict, bool *timed_out)
 {
 	struct desired_response r = { .len = 0 };
 	struct buf b = agent_buffer();
@@ -101,10 +101,14 @@ int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t
 	if (desired_update_encode_as(record_author(), client_next_seq(c), changes, n, &b))
 		return fail(EXIT_SYNTAX, "a name or a value is too long, or there are too many");
 	err = client_call(c, buf_bytes(&b), desired_response_add, &r);
-	if (conflict && (err == -EEXIST || err == -ECANCELED))
+	if (conflict && (err == -EEXIST || err == -ECANCELED)) {
 		*conflict = true;
-	else
+	} else if (timed_out && err == -ETIMEDOUT) {
+		*timed_out = true;
+		agent_disconnect_all();
+	} else {
 		status = agent_verdict(c, err);
+	}
 	free(r.data);
 	if (status == EXIT_OK)
 		record_clear();

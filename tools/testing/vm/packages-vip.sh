@@ -32,8 +32,6 @@ start_nginx() { # machine
 answers() { fetch --http1.1 -H 'Connection: close' --no-globoff "$1://$vip/who?[1-30]" 2>&1 | sort -u | xargs; }
 served_by() { [ "$(answers "$1")" = "${*:2}" ]; } # scheme, machines
 all_run() { [ "$(ctl m1 select has agent.handoffd | grep -cw 'm[0-9]')" = 5 ]; }
-# Five machines share one emulated CPU, so the command's write may time out (status 4).
-drain() { ctl m4 node drain "$1" wait 300 || { [ $? = 4 ] && ctl m4 node drain "$1" wait 300; }; }
 
 for m in "${machines[@]}"; do
 	ns "$m" sysctl -qw net.ipv6.conf.eth0.disable_ipv6=1
@@ -56,7 +54,7 @@ run_ok "and HTTPS" wait_until 100 served_by https "${machines[@]}"
 [ "$_failed" -eq 0 ] || bail "the vip does not serve"
 
 download_begin https://$vip/file
-run_ok "the machine of a download drains" drain "$serving"
+run_ok "the machine of a download drains" ctl m4 node drain "$serving" wait 300
 run_ok "and stops its servers" on "$serving" systemctl stop nginx frontd-sites
 holds "the download completes" download_end
 on "$serving" systemctl start nginx frontd-sites
@@ -71,7 +69,7 @@ download_begin https://$vip/copy
 matches "$(ctl m4 node drain "$serving" wait 70 2>&1)" "not safe to stop: handoffd" \
 	"a drain waits for a download whose ETag differs between the machines"
 holds "that download completes" download_end
-run_ok "and so does the drain" drain "$serving"
+run_ok "and so does the drain" ctl m4 node drain "$serving" wait 300
 run_ok "the machine is undrained" ctl m4 node undrain "$serving"
 
 download_begin https://$vip/file

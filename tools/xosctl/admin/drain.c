@@ -122,10 +122,13 @@ static int run(struct machine_command *c, bool retire, unsigned long wait_s,
 	uint64_t start_ns = uv_hrtime(), version;
 	int status = view_of_machine(&g, c->machine, retire ? DESIRED_RETIRE : DESIRED_DRAIN);
 	uint32_t conflicts = 0;
+	/* An update that timed out may still be stored, until a later one changes the guard. */
+	bool in_doubt = false;
 
 	for (; status == EXIT_OK; status = grid_view_get(&g)) {
 		uint64_t limit_s = retire && !c->version ? min_u64(wait_s, ADMISSION_S) : wait_s;
-		bool expired = uv_hrtime() - start_ns >= limit_s * SECOND_NS, conflict = false;
+		bool expired = uv_hrtime() - start_ns >= limit_s * SECOND_NS;
+		bool conflict = false, timed_out = false, stored;
 
 		*verdict = step(c, &g.view, expired);
 		if (*verdict == MACHINE_WAIT) {
@@ -133,14 +136,21 @@ static int run(struct machine_command *c, bool retire, unsigned long wait_s,
 			usleep(POLL_US);
 		} else if (*verdict == MACHINE_WRITE) {
 			status = desired_try_write(c->changes, c->n, &version,
-						   conflicts < CONFLICTS_MAX ? &conflict : NULL);
+						   conflicts < CONFLICTS_MAX ? &conflict : NULL,
+						   expired ? NULL : &timed_out);
 			conflicts += conflict && expired;
-			*verdict = status || conflict ? MACHINE_WAIT :
-							machine_command_stored(c, version);
+			stored = status == EXIT_OK && !conflict && !timed_out;
+			in_doubt = !stored && (in_doubt || timed_out);
+			*verdict = stored ? machine_command_stored(c, version) : MACHINE_WAIT;
 		}
 		if (status != EXIT_OK || *verdict != MACHINE_WAIT)
 			break;
 	}
+	if (in_doubt && *verdict == MACHINE_REFUSED)
+		status = fail(EXIT_TIMEOUT,
+			      "%s is not safe to stop: %s. An update timed out and may be in "
+			      "force; see \"xosctl status\"",
+			      c->machine, c->why);
 	if (retire && *verdict == MACHINE_DONE)
 		name_remaining_files(&g, c->machine);
 	grid_view_free(&g);

@@ -105,7 +105,7 @@ static int store(const char *name, const struct wire_acme_record *r, struct byte
 	v->value = buf_bytes(&b);
 	for (; now_s() < until_s; sleep(1)) {
 		bool conflict = false, changed;
-		int status = desired_try_write(v, chain.len ? 2 : 1, version, &conflict);
+		int status = desired_try_write(v, chain.len ? 2 : 1, version, &conflict, NULL);
 		struct desired_state *s = NULL;
 		const struct desired_entry *e;
 
@@ -143,7 +143,7 @@ static int create_account_key(void)
 		return fail(EXIT_REFUSED, "cannot create an ACME account key: %s",
 			    gnutls_strerror(err));
 	c.value = bytes_of(pem, len);
-	return desired_try_write(&c, 1, NULL, &conflict);
+	return desired_try_write(&c, 1, NULL, &conflict, NULL);
 }
 
 static int order(const struct wire_acme_job *job, const struct desired_state *s,
