@@ -82,6 +82,13 @@ bool credential_by_uid(struct user_view v, uint32_t uid, struct credential *out)
 	return out->entry;
 }
 
+bool user_deleted(const struct desired_entry *e)
+{
+	struct wire_identity_user value;
+
+	return e && !wire_set_decode(&wire_identity_user_set, e->value, &value) && value.deleted;
+}
+
 bool user_may_call(const struct desired_state *s, const char *user, struct bytes vnode)
 {
 	const struct desired_entry *e = desired_find(s, DESIRED_USER, user);

@@ -57,6 +57,9 @@ bool credential_by_uid(struct user_view v, uint32_t uid, struct credential *out)
 
 void password_hash(struct bytes password, uint8_t out[PASSWORD_HASH_LEN]);
 
+/* Has "xosctl user del" completed for this entry of kind DESIRED_USER? @e may be NULL. */
+bool user_deleted(const struct desired_entry *e);
+
 /* Names that "xosctl user" has never created may call every virtual node. */
 bool user_may_call(const struct desired_state *s, const char *user, struct bytes vnode);
 

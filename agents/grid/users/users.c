@@ -127,12 +127,9 @@ void users_destroy(struct users *u)
 bool users_deleted(void *users, const char *name)
 {
 	const struct users *u = users;
-	const struct desired_entry *e;
-	struct wire_identity_user value;
 
 	/* The usual name without rules. No user can have it. */
 	if (!strcmp(name, "default"))
 		return false;
-	e = desired_find(desired_current(u->agent->desired), DESIRED_USER, name);
-	return e && !wire_set_decode(&wire_identity_user_set, e->value, &value) && value.deleted;
+	return user_deleted(desired_find(desired_current(u->agent->desired), DESIRED_USER, name));
 }

@@ -150,6 +150,7 @@ x user add late none >out
 schedule encrypt "$(age-keygen -y other)"
 x restore rekeyed replace >out 2>&1
 matches "$(<out)" 'user audit stays deleted' "a restore says that it brings no deleted user back"
+is "$(x acl show | grep -cE '^audit +read')" 0 "nor its permissions"
 is "$(x history last 1 | grep -cE 'user audit|permissions late')" 0 "and records only what it changes"
 matches "$(<out)" 'needs the previous key' "it warns if the restored schedule's key does not open the authority"
 latest=$(HOME=$PWD xosctl -r "$g/1/run" -j backup run now 2>out | jq -r .path)

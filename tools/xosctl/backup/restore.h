@@ -63,6 +63,15 @@ void restore_keys_check(struct restore *r);
 /* Permissions and namespaces. Returns when every node enforces the permissions. */
 void restore_settings(struct restore *r);
 void restore_desired(struct restore *r);
+
+/* In scratch memory. */
+struct name_list {
+	const char **v;
+	uint32_t n;
+};
+
+/* The users that were deleted after the backup and stay deleted. */
+void restore_deleted_users(struct restore *r, struct name_list *out);
 void restore_keys(struct restore *r);
 void restore_topics(struct restore *r);
 

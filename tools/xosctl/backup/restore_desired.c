@@ -71,19 +71,38 @@ static bool stays_deleted(const struct desired_state *saved, const struct desire
 			  const struct desired_entry *e)
 {
 	const struct user_view then = { saved, NULL }, now = { current, NULL };
-	struct wire_identity_user user;
 
-	if (!e || !is_kind(e, DESIRED_USER) ||
-	    wire_set_decode(&wire_identity_user_set, e->value, &user) || !user.deleted)
+	if (!e || !is_kind(e, DESIRED_USER) || !user_deleted(e))
 		return false;
 	credential_for_each(c, then) {
 		if (!strcmp(c.user, e->name) && !c.revoked && !user_view_revoked(now, &c.id))
 			return false;
 	}
-	backup_notice(
-		"user %s stays deleted, because a restore undoes no revocation; \"xosctl user add\" or the grid file creates it again",
-		e->name);
 	return true;
+}
+
+static bool has_desired(const struct restore *r)
+{
+	return !r->status && r->report.desired && !r->new_grid;
+}
+
+void restore_deleted_users(struct restore *r, struct name_list *out)
+{
+	struct desired_state *saved = has_desired(r) ? check_desired(&r->index) : NULL;
+	struct desired_state *current = NULL;
+
+	if (!saved)
+		return;
+	r->status = desired_read(&current);
+	if (r->status == EXIT_OK) {
+		desired_for_each(e, current, DESIRED_USER) {
+			if (!user_deleted(desired_find(saved, e->kind, e->name)) &&
+			    stays_deleted(saved, current, e))
+				*SCRATCH_PUSH(out) = scratch_printf("%s", e->name);
+		}
+	}
+	free(saved);
+	free(current);
 }
 
 static int write_changes(const struct desired_change *changes, uint32_t n, uint64_t *version)
@@ -114,9 +133,14 @@ static int merge(struct restore *r, const struct desired_state *saved,
 
 			if (is_kind(e, DESIRED_REVOKED) != revocations ||
 			    !is_restorable(saved, e) ||
-			    !(acme_restores(saved, current, e) || should_merge(r, e, now)) ||
-			    stays_deleted(saved, current, now))
+			    !(acme_restores(saved, current, e) || should_merge(r, e, now)))
 				continue;
+			if (stays_deleted(saved, current, now)) {
+				backup_notice(
+					"user %s stays deleted, because a restore undoes no revocation; \"xosctl user add\" or the grid file creates it again",
+					e->name);
+				continue;
+			}
 			schedule |= is_kind(e, BACKUP_SCHEDULE_KIND);
 			restore_change_text(r, now ? "change" : "add", e->kind,
 					    change_text(e->kind, e->name, now ? &now->value : NULL,
@@ -138,7 +162,7 @@ void restore_desired(struct restore *r)
 {
 	struct desired_state *saved, *current = NULL;
 
-	if (r->status || !r->report.desired || r->new_grid)
+	if (!has_desired(r))
 		return;
 	saved = check_desired(&r->index);
 	if (saved)

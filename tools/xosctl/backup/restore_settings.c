@@ -31,11 +31,23 @@ struct setting {
 	bool differs;
 };
 
+/* The old rules of a deleted user would admit every other certificate with its name. */
+static void skip_deleted_users(struct restore *r, struct setting *s)
+{
+	struct name_list deleted = { .n = 0 };
+
+	restore_deleted_users(r, &deleted);
+	if (deleted.n)
+		r->status = acl_lines_take(&s->saved.value, s->current.value, deleted.v, deleted.n);
+}
+
 static void setting_read(struct restore *r, struct bytes key, struct setting *s)
 {
 	if (!index_get(&r->index, key, &s->saved))
 		s->saved.value = bytes_of(NULL, 0);
 	s->exists = grid_get(&r->grid, key, &s->current, &s->version);
+	if (r->system && s->saved.value.len && bytes_eq(key, RULES))
+		skip_deleted_users(r, s);
 	s->differs = !bytes_eq(s->saved.value, s->current.value);
 }
 

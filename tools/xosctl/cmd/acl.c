@@ -309,6 +309,27 @@ static int merge(const struct acl_rules *rules, const struct desired_change *cha
 	return err;
 }
 
+int acl_lines_take(struct bytes *text, struct bytes from, const char *const *names, uint32_t n)
+{
+	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
+	struct acl_rules *source = LARGE_STATIC(sizeof(*source));
+	struct desired_change *changes = scratch_alloc(n * sizeof(*changes));
+	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
+	uint32_t line;
+
+	if (acl_parse(rules, *text, &line) || acl_parse(source, from, &line))
+		return fail(EXIT_REFUSED, "line %u of the permission rules is invalid", line);
+	for (uint32_t i = 0; i < n; i++) {
+		changes[i].name = names[i];
+		changes[i].value = acl_lines_of(source, bytes_str(names[i]));
+	}
+	qsort(changes, n, sizeof(*changes), name_order);
+	if (merge(rules, changes, n, &out))
+		return too_many();
+	*text = scratch_copy(buf_bytes(&out));
+	return EXIT_OK;
+}
+
 int acl_lines_store(struct desired_change *changes, uint32_t n)
 {
 	int status = EXIT_OK;

@@ -20,6 +20,8 @@ struct bytes acl_lines_of(const struct acl_rules *rules, struct bytes who);
 /* The same for new rules. Without a permission, @who gets "none" unless it is to @inherit. */
 int acl_lines_make(const char *who, const struct acl_rule *rules, uint32_t n, bool inherit,
 		   struct bytes *out);
+/* In the rules *@text, replace the lines of @names with those in @from. Uses scratch memory. */
+int acl_lines_take(struct bytes *text, struct bytes from, const char *const *names, uint32_t n);
 /* Atomically give each name of @changes the lines in its value. Sorts @changes. */
 int acl_lines_store(struct desired_change *changes, uint32_t n);
 /* Note for the history how two texts of all rules differ. */

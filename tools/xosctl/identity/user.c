@@ -205,19 +205,11 @@ static int renew_user(struct job *j)
 	return j->args.keep ? desired_await(version) : revoke_credentials(j, false);
 }
 
-/* A deletion that was interrupted, or had no quorum, has only revoked the credentials. */
-static bool deletion_unfinished(const struct job *j)
-{
-	struct wire_identity_user value;
-
-	return j->entry && !exists(j) &&
-	       !wire_set_decode(&wire_identity_user_set, j->entry->value, &value) && !value.deleted;
-}
-
 /* Its accounts stay mapped, and so locked out even if they are in the agents' group. */
 static int delete_user(struct job *j)
 {
-	int status = deletion_unfinished(j) ? EXIT_OK : check_exists(j);
+	/* A deletion that was interrupted, or had no quorum, has only revoked the credentials. */
+	int status = j->entry && !user_deleted(j->entry) ? EXIT_OK : check_exists(j);
 	uint64_t version = 0;
 
 	status = status ?: revoke_credentials(j, true);
