@@ -28,6 +28,11 @@ run_ok "its job can renew it" wait_until 60 on 1 select 'true renew 10min as old
 on 1 claim release old >/dev/null
 run_fail "a new job cannot claim the machine" on 1 select 'machine == m2 limit 1 min 1 claim 1min as new'
 matches "$(on 5 node drain m2)" 'safe to stop' "without claims it is safe to stop"
+on 5 node undrain m2 >/dev/null
+spawn python3 "$(dirname "$0")/lib/drop_request.py" "$g/5/run/xosd.sock" "$XOS_TMP/xosd.sock" guard >"$XOS_TMP/proxy.out"
+wait_until 60 test -S "$XOS_TMP/xosd.sock"
+is "$("$XOS_BIN/xosctl" -r "$XOS_TMP" node drain m2 wait 150 2>&1; cat "$XOS_TMP/proxy.out")" \
+	$'m2 is drained and safe to stop\ndropped' "a drain repeats an update that times out"
 matches "$(on 3 node show)" 'm2 [^m]*drained' "node show marks it"
 run_ok "vnoded has the same state" wait_until 60 same_copy 2/vnoded 5/data
 
