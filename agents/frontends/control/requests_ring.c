@@ -257,9 +257,7 @@ void handle_ring_leave(struct requests *all, struct control_client *client,
 	node_view(all->node, &view);
 	if (!err)
 		REQUEST_SAY(req, ctl_ring_leaving, .items = node_items(all->node),
-			    .sent = view.sent,
-			    .left = node_has_left(all->node) &&
-				    (all->roster->farewell || all->config->client));
+			    .sent = view.sent, .left = departure_complete(all->departure));
 	request_end(req, err, err ? all->departure->text : NULL);
 }
 

@@ -17,6 +17,8 @@
 /* The other agents of the machine report to a new xosd within this time. */
 #define REPORT_NS    (3 * ENV_SEC)
 #define CANCELLED_NS (2 * ENV_SEC)
+/* A replica that was placed here just before the leave began arrives within this time. */
+#define ARRIVAL_NS   (2 * ENV_SEC)
 
 #define STATUS(d, ...)	    snprintf((d)->status, sizeof((d)->status), __VA_ARGS__)
 #define REFUSE(d, err, ...) (snprintf((d)->text, sizeof((d)->text), __VA_ARGS__), (err))
@@ -89,6 +91,7 @@ static void set_cause(struct departure *d, enum departure_cause cause)
 	if (d->cause == cause)
 		return;
 	d->cause = cause;
+	d->cause_ns = env_now(roster_env(d->roster));
 	hub->leaving = cause != DEPARTURE_NONE;
 	hub->attributes_changed(hub->ctx);
 }
@@ -128,6 +131,16 @@ int departure_leave(struct departure *d)
 		return REFUSE(d, -ECANCELED, "another command has just cancelled the leave");
 	err = leave(d, d->cause ?: DEPARTURE_COMMAND);
 	return err ? REFUSE(d, err, "%s", leave_error_text(err)) : 0;
+}
+
+/* A node with few keys leaves in less time than vnoded needs to report a new replica. */
+bool departure_complete(const struct departure *d)
+{
+	const struct roster *r = d->roster;
+
+	if (roster_vnoded_responds(r) && roster_vnoded_asked_ns(r) < d->cause_ns + ARRIVAL_NS)
+		return false;
+	return node_has_left(r->config.node) && (r->farewell || r->config.node_config->client);
 }
 
 int departure_cancel(struct departure *d)

@@ -20,6 +20,7 @@ enum departure_cause { DEPARTURE_NONE, DEPARTURE_COMMAND, DEPARTURE_RETIREMENT }
  * @ctx: its argument
  * @roster: has the node and the hub
  * @cause: see there
+ * @cause_ns: when it last changed
  * @started_ns: start of xosd
  * @cancelled_until_ns: until then a client that polls its leave learns that it was cancelled
  * @status: progress of a retirement
@@ -35,6 +36,7 @@ struct departure {
 	void *ctx;
 	struct roster *roster;
 	enum departure_cause cause;
+	uint64_t cause_ns;
 	uint64_t started_ns;
 	uint64_t cancelled_until_ns;
 	char status[DESIRED_BUSY_MAX];
@@ -52,5 +54,8 @@ void departure_stop(struct departure *d);
 /* Both return 0, or a negative errno and a message in @d->text. Both can be repeated. */
 int departure_leave(struct departure *d);
 int departure_cancel(struct departure *d);
+
+/* After departure_leave() has returned 0: may the agents be stopped and their data removed? */
+bool departure_complete(const struct departure *d);
 
 #endif

@@ -5,6 +5,8 @@
  */
 #include "admin_rig.h"
 
+#include <grid/roster/roster_priv.h>
+
 #define ACTIONS 40
 /* Enough runs for every command to succeed, and for refusals. */
 #define SEEDS	8
@@ -570,6 +572,22 @@ static void test_leave_and_remove_strand_no_replica(void **state)
 		    strstr(a->command.why, "v0 has no majority"));
 }
 
+static void test_leave_notices_new_replica(void **state)
+{
+	struct departure *d = &machines[3].departure;
+	uint64_t asked_ns;
+
+	begin(4);
+	asked_ns = roster_vnoded_asked_ns(d->roster);
+	WITHIN(10, roster_vnoded_asked_ns(d->roster) != asked_ns);
+	db->stored = 0x8;
+	assert_int_equal(departure_leave(d), 0);
+	WITHIN(20, departure_leave(d) || departure_complete(d));
+	assert_int_equal(departure_leave(d), -EBUSY);
+	db->stored = 0;
+	WITHIN(20, !departure_leave(d) && departure_complete(d));
+}
+
 /* --- random commands and faults ---------------------------------------------------------- */
 
 /* The administrator scraps a machine as soon as a command allows it. */
@@ -577,8 +595,8 @@ static void scrap_released(void)
 {
 	for_each_machine(m) {
 		if (has(retired, m->index) ||
-		    (m->up && m->departure.cause == DEPARTURE_COMMAND && m->roster->farewell &&
-		     !departure_leave(&m->departure))) {
+		    (m->up && m->departure.cause == DEPARTURE_COMMAND &&
+		     departure_complete(&m->departure) && !departure_leave(&m->departure))) {
 			check_empty(m);
 			scrap(m);
 		}
@@ -732,6 +750,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_keys_move_last_and_name_is_reused, teardown),
 		cmocka_unit_test_teardown(test_cancel_keeps_the_keys, teardown),
 		cmocka_unit_test_teardown(test_leave_and_remove_strand_no_replica, teardown),
+		cmocka_unit_test_teardown(test_leave_notices_new_replica, teardown),
 		cmocka_unit_test_teardown(test_removed_spec_stays_removed, teardown),
 		cmocka_unit_test_teardown(test_old_listing_does_not_overwrite_spec, teardown),
 		cmocka_unit_test_teardown(test_retirement_waits_for_the_last_transfer, teardown),
