@@ -89,7 +89,7 @@ void monitor_from_client(struct vnoded *d, struct control_client *client, uint32
 	look(d);
 	*m = (struct monitor){ .client = client, .seq = seq };
 	cds_list_for_each_entry(r, &d->replicas, node) {
-		if (m->client && describe(r, line))
+		if (describe(r, line))
 			say(d, m, "vnode", "exists", line);
 	}
 }
