@@ -105,6 +105,7 @@ void held_describe(const struct directory *d, uint64_t bucket, struct wire_dir_a
  * @copies: most holders that any record had
  * @found_own: a record of this node was found
  * @found_foreign: and the user may not replace it
+ * @unverified: a node that may hold the record from before a restart did not reply
  * @near_n: in @near
  * @near: the nodes nearest to the bucket
  * @silent_n: nodes that did not reply
@@ -130,6 +131,7 @@ struct dir_search {
 	uint32_t copies;
 	bool found_own;
 	bool found_foreign;
+	bool unverified;
 	uint32_t near_n;
 	struct env_peer near[KAD_K];
 	uint32_t silent_n;
@@ -556,6 +558,7 @@ void names_want(struct directory *d, struct dir_task *t);
  * @count: counters
  * @names: namespaces
  * @incarnation: chosen at start; not 0
+ * @joined_ns: until then, the routing table may lack the holders of this node's earlier records
  * @found_pool: memory of what is found
  * @held: records kept for others
  * @own: records provided with backend kad
@@ -588,6 +591,7 @@ struct directory {
 	struct directory_counters count;
 	struct dir_names names;
 	uint64_t incarnation;
+	uint64_t joined_ns;
 	struct pool found_pool;
 	struct table held;
 	struct own own;

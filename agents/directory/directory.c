@@ -56,6 +56,7 @@ struct directory *directory_init(struct arena *arena, struct env *env, const str
 	kad.rtts = d->cfg.rtts;
 	kad_init(&d->kad, env, self, &kad);
 	d->incarnation = env_random(env) | 1;
+	d->joined_ns = UINT64_MAX;
 	table_init(&d->held, arena, d->cfg.held_max, &d->count.evicted);
 	pool_init(&d->found_pool, arena, sizeof(struct dir_piece), found_max(&d->cfg));
 	own_init(d, arena);
@@ -66,6 +67,7 @@ struct directory *directory_init(struct arena *arena, struct env *env, const str
 
 void directory_run(struct directory *d)
 {
+	d->joined_ns = env_now(d->env) + d->cfg.cycle_ns;
 	kad_run(&d->kad);
 	clean_run(d);
 }

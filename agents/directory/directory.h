@@ -124,7 +124,7 @@ struct directory_item {
  *	-EOPNOTSUPP: this needs backend ring; changes: or the query has clauses;
  *	-ESTALE: changes: the log does not continue at @position;
  *	-ECANCELED: provide, withdraw: somebody else changed the record meanwhile;
- *	-EHOSTUNREACH: nobody took the record, or the key store does not answer;
+ *	-EHOSTUNREACH: no node took the record, or a holder or the key store does not respond;
  *	-EAGAIN, -ETIMEDOUT: as struct txn_run
  * @shows: result of directory_start(): the query names the attributes that it wants to see
  * @outcome: result of a query
@@ -199,6 +199,7 @@ struct directory_op {
  * @republish_ns: time between two checks of the holders of a record, 0: 60 s
  * @clean_ns: expired records are removed from the key store so often, 0: 60 s
  * @bootstrap: names another node; see struct kad_config
+ * @next_member: lists the other nodes of the grid, from *@pos 0 on; false at the end. May be NULL
  * @serves: does this node look after the part of the key store where @key is?
  * @sign: appends the proof that this node made a record; may be NULL
  * @verify: returns 0 if @proof shows that @provider made a record; may be NULL
@@ -217,6 +218,7 @@ struct directory_config {
 	uint64_t republish_ns;
 	uint64_t clean_ns;
 	bool (*bootstrap)(void *ctx, struct env_peer *out);
+	bool (*next_member)(void *ctx, uint32_t *pos, struct env_peer *out);
 	bool (*serves)(void *ctx, struct bytes key);
 	int (*sign)(void *ctx, struct bytes record, struct buf *proof);
 	int (*verify)(void *ctx, const struct xos_id *provider, struct bytes record,

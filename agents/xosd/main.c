@@ -30,6 +30,7 @@
 #include <grid/agent/service.h>
 #include <grid/users/users.h>
 #include <overlay/ring/call.h>
+#include <overlay/ring/members/records.h>
 
 #include "attr_machine.h"
 #include "claim_file.h"
@@ -348,6 +349,21 @@ static bool select_bootstrap(void *ctx, struct env_peer *out)
 	return false;
 }
 
+static bool next_member(void *ctx, uint32_t *pos, struct env_peer *out)
+{
+	struct xosd *x = ctx;
+	const struct ring *ring = node_ring(x->node);
+
+	while (*pos < members_known(ring)) {
+		const struct member_record *r = members_record_at(ring, (*pos)++);
+
+		*out = r->peer;
+		if (r->standing != STANDING_RETIRED)
+			return true;
+	}
+	return false;
+}
+
 static bool serves(void *ctx, struct bytes key)
 {
 	struct xosd *x = ctx;
@@ -390,6 +406,7 @@ static int verify_record(void *ctx, const struct xos_id *provider, struct bytes 
 
 static void setup_directory(struct xosd *x)
 {
+	x->directory_config.next_member = next_member;
 	x->directory_config.sign = sign_record;
 	x->directory_config.verify = verify_record;
 	x->directory_config.rtts = ring_rtts(node_ring(x->node));

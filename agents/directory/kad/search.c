@@ -26,6 +26,12 @@ static bool uses_index(const struct dir_task *t)
 	return t->plan.n != 0;
 }
 
+/* A change soon after a start cannot rely on the routing table to lead to its record. */
+static bool is_early_change(const struct dir_task *t)
+{
+	return t->op->kind != DIRECTORY_QUERY && env_now(t->d->env) < t->d->joined_ns;
+}
+
 /* --- replies --------------------------------------------------------------------------- */
 
 /* A holder could also replay an old record; its signature covers when it expires. */
@@ -195,6 +201,8 @@ static void change_found(struct dir_task *t)
 
 	if (t->search.found_foreign)
 		err = -EPERM;
+	else if (t->search.unverified && !t->search.found_own && t->op->user.len)
+		err = -EHOSTUNREACH;
 	else if (t->op->kind == DIRECTORY_PROVIDE || t->search.found_own || t->missing)
 		err = own_change(t);
 	if (err)
@@ -322,6 +330,7 @@ static void remember_silent(struct dir_search *s, const struct env_peer *peer)
 static void judge(struct dir_task *t, const struct kad_look *look)
 {
 	struct dir_search *s = &t->search;
+	uint32_t replicas = t->space.loss_ppb ? DIR_REPLICAS_MAX : t->space.replicas;
 	uint32_t silent = 0;
 
 	s->near_n = 0;
@@ -329,6 +338,8 @@ static void judge(struct dir_task *t, const struct kad_look *look)
 		const struct kad_cand *c = &look->cand[i];
 
 		silent += c->state == KAD_FAILED && i < KAD_K;
+		/* The other holders may have restarted too, so this one may have the only copy. */
+		s->unverified |= c->state == KAD_FAILED && i < replicas && is_early_change(t);
 		if (c->state == KAD_FAILED)
 			remember_silent(s, &c->peer);
 		else if (c->state == KAD_DONE && s->near_n < KAD_K)
@@ -364,6 +375,15 @@ static void look_done(struct kad_look *look)
 	s->check_from = doubt->id;
 	s->check_end = 0;
 	look_start(t);
+}
+
+static void add_members(const struct directory *d, struct kad_look *look)
+{
+	struct env_peer peer;
+	uint32_t pos = 0;
+
+	while (d->cfg.next_member && d->cfg.next_member(d->cfg.ctx, &pos, &peer))
+		kad_look_add(look, &peer, 0);
 }
 
 static void look_start(void *ctx)
@@ -402,6 +422,8 @@ static void look_start(void *ctx)
 		kad_look_skip(s->look, &s->silent[i]);
 	for (uint32_t i = 0; i < s->near_n; i++)
 		kad_look_add(s->look, &s->near[i], 0);
+	if (is_early_change(t))
+		add_members(t->d, s->look);
 	s->look->want = want;
 	s->look->reply = look_reply;
 	s->look->done = look_done;
@@ -439,6 +461,7 @@ void search_start(struct dir_task *t)
 	s->ordered = s->unindexed = false;
 	s->found_own = false;
 	s->found_foreign = false;
+	s->unverified = false;
 	s->resuming = !t->ranked && t->after.len == POS_LEN && t->after.pos[1] <= PHT_DEPTH;
 	t->plan.n = 0;
 	if (!by_key(t)) {

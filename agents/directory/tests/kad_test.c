@@ -9,6 +9,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -100,12 +101,23 @@ static bool bootstrap(void *ctx, struct env_peer *out)
 	return true;
 }
 
+static bool next_member(void *ctx, uint32_t *pos, struct env_peer *out)
+{
+	if (*pos == grid.n)
+		return false;
+	*out = grid.peer[(*pos)++].self;
+	return true;
+}
+
 static void start(uint32_t i)
 {
 	struct peer *p = &grid.peer[i];
-	struct directory_config cfg = {
-		.held_max = 16, .own_max = 1, .page_max = 4, .bootstrap = bootstrap, .ctx = p
-	};
+	struct directory_config cfg = { .held_max = 16,
+					.own_max = 1,
+					.page_max = 4,
+					.bootstrap = bootstrap,
+					.next_member = next_member,
+					.ctx = p };
 	size_t size = directory_arena_size(&cfg);
 	struct arena arena;
 
@@ -113,7 +125,8 @@ static void start(uint32_t i)
 	p->test.ops.send = test_send;
 	p->self.addr.ip[14] = (uint8_t)(i >> 8);
 	p->self.addr.ip[15] = (uint8_t)i;
-	for (uint32_t k = 0; k < XOS_ID_LEN; k++)
+	/* A node that restarts keeps its identity. */
+	for (uint32_t k = 0; k < XOS_ID_LEN && !p->d; k++)
 		p->self.id.b[k] = (uint8_t)rng_next(&grid.rng);
 	/* Hardly any of it is touched. */
 	p->mem = calloc(1, size);
@@ -256,7 +269,7 @@ static void op_done(struct directory_op *op)
 	*(bool *)op->ctx = true;
 }
 
-static void run(uint32_t at, struct directory_op *op)
+static int run(uint32_t at, struct directory_op *op)
 {
 	struct query_error err;
 	bool done = false;
@@ -269,7 +282,7 @@ static void run(uint32_t at, struct directory_op *op)
 	for (int i = 0; i < 1000 && !done; i++)
 		pass(20 * DELAY_NS);
 	assert_true(done);
-	assert_int_equal(op->status, 0);
+	return op->status;
 }
 
 static void provide(const char *job_state)
@@ -284,14 +297,14 @@ static void provide(const char *job_state)
 	assert_int_equal(attr_set_put(&set, &a), 0);
 	op.attrs = &set;
 	op.ttl_ms = 3600 * 1000;
-	run(PROVIDER, &op);
+	assert_int_equal(run(PROVIDER, &op), 0);
 }
 
 static uint32_t count(const char *text)
 {
 	struct directory_op op = { .kind = DIRECTORY_QUERY, .text = bytes_str(text) };
 
-	run(ASKER, &op);
+	assert_int_equal(run(ASKER, &op), 0);
 	assert_int_equal(op.outcome, DIRECTORY_COMPLETE);
 	return op.count;
 }
@@ -315,6 +328,53 @@ static void test_holder_that_missed_a_change(void **state)
 	assert_int_equal(count("state == open"), 0);
 	assert_int_equal(count("state == done"), 1);
 	assert_int_equal(count("state != failed"), 1);
+}
+
+/* Node 0 has no bootstrap peer, so it comes back with an empty routing table. */
+static void restart_first(void)
+{
+	struct directory *d = grid.peer->d;
+
+	timers_cancel(&grid.timers, &d->kad.timer);
+	timers_cancel(&grid.timers, &d->own.timer);
+	for (uint32_t i = 0; i < KAD_LOOKS; i++)
+		timers_cancel(&grid.timers, &d->kad.look[i].timer);
+	for (uint32_t i = 0; i < OWN_SENDS_MAX; i++)
+		timers_cancel(&grid.timers, &d->own.send[i].timer);
+	free(grid.peer->mem);
+	start(0);
+}
+
+static int offer(const char *user, const char *key)
+{
+	static struct attr_set none;
+
+	return run(0, &(struct directory_op){ .kind = DIRECTORY_PROVIDE,
+					      .key = bytes_str(key),
+					      .user = bytes_str(user),
+					      .attrs = &none });
+}
+
+static void test_author_after_restart(void **state)
+{
+	assert_int_equal(offer("alice", "offer"), 0);
+	restart_first();
+	assert_int_equal(offer("bob", "offer"), -EPERM);
+	assert_int_equal(offer("alice", "offer"), 0);
+	restart_first();
+	assert_int_equal(offer("bob", "unused"), 0);
+}
+
+static void test_author_with_silent_holders(void **state)
+{
+	restart_first();
+	assert_int_equal(offer("alice", "offer"), 0);
+	restart_first();
+	grid.deaf = grid.peer;
+	assert_int_equal(offer("bob", "offer"), -EHOSTUNREACH);
+	assert_int_equal(offer("", "machine"), 0);
+	grid.deaf = NULL;
+	assert_int_equal(offer("bob", "offer"), -EPERM);
 }
 
 static int up(void **state)
@@ -358,6 +418,8 @@ int main(void)
 		cmocka_unit_test(test_lookups),
 		cmocka_unit_test(test_holder_that_missed_a_change),
 		cmocka_unit_test(test_dead_replacements_are_not_named),
+		cmocka_unit_test(test_author_after_restart),
+		cmocka_unit_test(test_author_with_silent_holders),
 	};
 
 	return cmocka_run_group_tests_name("kademlia", tests, up, down);

@@ -66,7 +66,7 @@ const char *request_dir_text(int status)
 	case -ECANCELED:
 		return "the record was changed concurrently; try again";
 	case -EHOSTUNREACH:
-		return "no node stores the record, or the key store does not respond; see 'xosctl status'";
+		return "a node that stores the record, or the key store, does not respond; try again, or see 'xosctl status'";
 	default:
 		return request_txn_text(status);
 	}
