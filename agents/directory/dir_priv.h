@@ -4,6 +4,7 @@
 #define _XOS_DIRECTORY_DIR_PRIV_H
 
 #include <common/base/list.h>
+#include <directory/deleted.h>
 #include <directory/directory.h>
 #include <directory/index.h>
 #include <directory/kad/own.h>
@@ -530,6 +531,11 @@ bool record_matches(const struct query *q, const struct wire_dir_record *m, stru
  * @read_ns: when
  * @version: of the item that they were read from
  * @understood: no line of it was left out
+ * @deleted: cutoffs of the names that were deleted
+ * @deleted_read: reads them
+ * @deleted_for: @version when that read began
+ * @deleted_reading: it is in flight
+ * @deleted_failed: it has failed for this version; operations do not wait for the retries
  */
 struct dir_names {
 	struct dir_spaces all;
@@ -540,10 +546,17 @@ struct dir_names {
 	uint64_t read_ns;
 	struct dht_version version;
 	bool understood;
+	struct dir_deleted deleted;
+	struct dht_op deleted_read;
+	struct dht_version deleted_for;
+	bool deleted_reading;
+	bool deleted_failed;
 };
 
 /* Call task_ready() when the namespaces are known; perhaps at once. */
 void names_want(struct directory *d, struct dir_task *t);
+/* Records on kad with a lower version belong to a deleted namespace of this name. */
+uint64_t names_cutoff(const struct directory *d, struct bytes space);
 
 /* --- all ----------------------------------------------------------------------------------- */
 

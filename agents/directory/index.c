@@ -70,6 +70,12 @@ static void all_below(struct dir_range *r)
 	r->to[r->to_len - 1]++;
 }
 
+void dir_index_space(const struct dir_space *s, struct dir_range *out)
+{
+	out->from_len = (uint16_t)(begin(s, 0, out->from).len - 1);
+	all_below(out);
+}
+
 void dir_index_records(const struct dir_space *s, struct dir_range *out)
 {
 	out->from_len = (uint16_t)begin(s, 'r', out->from).len;

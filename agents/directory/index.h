@@ -79,6 +79,8 @@ uint16_t dir_index_used(const struct dir_spaces *all, struct bytes key,
 			const struct dir_space **records_of);
 /* Is this the key of a head, of a change, or of an entry in an expiry index? */
 bool dir_index_internal(struct bytes key);
+/* All keys of a namespace. */
+void dir_index_space(const struct dir_space *s, struct dir_range *out);
 /* All records of a namespace. */
 void dir_index_records(const struct dir_space *s, struct dir_range *out);
 /* The key of one record. */

@@ -22,7 +22,7 @@ static const struct destructive {
 	const char *word;
 	const char *effect;
 } destructive[] = {
-	{ "dir", "namespace", "delete", "deletes the namespace" },
+	{ "dir", "namespace", "delete", "deletes the namespace and its records" },
 	{ "site", "del", NULL, "stops serving the host name, and deletes uploaded certificates" },
 	{ "member", "del", NULL, "removes the server from the vip" },
 	{ "node", "remove", NULL, "removes the machine from the grid permanently" },

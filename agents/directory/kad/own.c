@@ -21,6 +21,7 @@ struct version {
 	struct table_share *share;
 	struct wire_dir_held held;
 	uint64_t id;
+	uint64_t number;
 	uint64_t until_ns;
 	bool gone;
 	uint8_t data[TABLE_DATA_MAX];
@@ -117,6 +118,7 @@ static struct table_entry *put(struct directory *d, uint64_t bucket, const struc
 		fail_task(d, v->id, -ENOBUFS);
 		return NULL;
 	}
+	e->version = v->number;
 	e->gone = v->gone;
 	e->acked = 0;
 	e->retried = false;
@@ -144,6 +146,7 @@ static void version_of(struct directory *d, const struct table_entry *e, struct 
 	v->share = &d->own.table.share[e->share];
 	v->held = table_read(e, 0, v->data);
 	v->id = e->by_id.minor;
+	v->number = e->version;
 	v->until_ns = table_until(e);
 	v->gone = e->gone;
 }
@@ -163,6 +166,7 @@ static int make_version(struct directory *d, const struct dir_space *s, struct w
 	v->held =
 		(struct wire_dir_held){ .record = buf_bytes(&record), .proof = buf_bytes(&proof) };
 	v->id = dir_record_id(m);
+	v->number = m->version;
 	v->gone = m->gone;
 	v->share = table_share(&d->own.table, m->space, env_now(d->env), true);
 	return v->share ? 0 : -ENOBUFS;
@@ -206,6 +210,7 @@ static bool mark(struct own_bucket *b, uint32_t digit, const struct table_entry 
 	v.share = copy.share;
 	v.held = (struct wire_dir_held){ .record = buf_bytes(&record) };
 	v.id = digit;
+	v.number = 0;
 	v.gone = false;
 	/* Twice as long, so that most later entries find it in place. */
 	v.until_ns = 2 * copy.until_ns - now < max ? 2 * copy.until_ns - now : max;
@@ -533,6 +538,8 @@ int own_change(struct dir_task *t)
 	table_expire(&d->own.table, now);
 	if (!may_replace(t))
 		return -EPERM;
+	/* The node that added the namespace may have a faster clock. */
+	d->last_stamp = max_u64(d->last_stamp, names_cutoff(d, t->op->space));
 	/* The version before this one is left for tombstones in indexes. */
 	task_stamp(d);
 	m = task_record(t, task_stamp(d));

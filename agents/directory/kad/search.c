@@ -65,6 +65,8 @@ static void take_copy(struct dir_task *t, const struct wire_dir_held *held)
 		d->count.malformed++;
 		return;
 	}
+	if (m.version < names_cutoff(d, m.space))
+		return;
 	id = dir_record_id(&m);
 	p = dir_map_find(&s->window, id);
 	if (id < s->from || (s->end && id >= s->end) || (s->checking && !p))

@@ -84,3 +84,16 @@ struct tree_node *tree_first(struct tree_node *root)
 		root = root->child[0];
 	return root;
 }
+
+struct tree_node *tree_next(struct tree_node *root, const struct tree_node *n)
+{
+	struct tree_node *best = NULL;
+
+	while (root) {
+		bool after = is_below(n, root->major, root->minor);
+
+		best = after ? root : best;
+		root = root->child[!after];
+	}
+	return best;
+}

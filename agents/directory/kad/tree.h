@@ -25,5 +25,7 @@ struct tree_node *tree_from(struct tree_node *root, uint64_t major, uint64_t min
 struct tree_node *tree_find(struct tree_node *root, uint64_t major, uint64_t minor);
 /* The node with the lowest key, or NULL. */
 struct tree_node *tree_first(struct tree_node *root);
+/* The node after @n, or NULL. */
+struct tree_node *tree_next(struct tree_node *root, const struct tree_node *n);
 
 #endif

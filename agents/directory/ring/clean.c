@@ -151,7 +151,7 @@ static void purge(struct dir_task *t)
 		task_end(t, err);
 }
 
-/* A namespace that was deleted by mistake can be added again, with its records, for a while. */
+/* Nodes may still use a deleted namespace for a while, from their caches. */
 static bool deletions_are_final(const struct directory *d)
 {
 	const struct dir_names *n = &d->names;

@@ -10,6 +10,7 @@
 #include <stdio.h>
 
 #include <common/base/rng.h>
+#include <directory/deleted.h>
 #include <directory/dir_priv.h>
 #include <select/lang/eval.h>
 
@@ -272,9 +273,26 @@ static void test_keys_lie_apart(void **state)
 	assert_true(!in_plan(&key, 1, a));
 }
 
+static void test_deleted_names(void **state)
+{
+	static struct dir_deleted all;
+
+	for (uint64_t space = 1; space <= DIR_DELETED_MAX; space++)
+		dir_deleted_put(&all, space, space);
+	dir_deleted_put(&all, 1, 1000);
+	dir_deleted_put(&all, 999, 1001);
+	assert_int_equal(dir_deleted_cutoff(&all, 1), 1000);
+	assert_int_equal(dir_deleted_cutoff(&all, 2), 0);
+	assert_int_equal(dir_deleted_cutoff(&all, 3), 3);
+	assert_int_equal(dir_deleted_cutoff(&all, 999), 1001);
+	dir_deleted_load(&all, bytes_str("short"));
+	assert_int_equal(all.len, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_deleted_names),
 		cmocka_unit_test(test_record),
 		cmocka_unit_test(test_spaces),
 		cmocka_unit_test(test_plans_hold_what_matches),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Requests about the directory: records, and the namespaces that they are in. */
+/* Requests about the records of the directory. */
 #include "requests_impl.h"
 
 #include <errno.h>
@@ -15,8 +15,6 @@ _Static_assert(WIRE_DCTL_SPACES_MAX == DIR_SPACES_TEXT &&
 		       WIRE_DCTL_ATTRS_MAX == WIRE_DIR_ATTRS_MAX &&
 		       WIRE_DCTL_KEY_MAX == DIR_KEY_MAX && WIRE_DCTL_SPACE_MAX == DIR_SPACE_MAX,
 	       "sizes of the directory");
-
-/* --- records --------------------------------------------------------------------------- */
 
 #define PAGE_RETRY_NS (20 * ENV_MS)
 
@@ -447,104 +445,4 @@ void handle_dir_query(struct requests *all, struct control_client *client, struc
 	r->retry = (struct env_timer){ .fire = query_page, .ctx = r };
 	if (request_dir_user(&r->req, m.user, r->user, &r->op))
 		query_page(r);
-}
-
-/* --- namespaces ------------------------------------------------------------------------- */
-
-/* One step: the text is read, or replaced when it is still what somebody saw. */
-struct spaces_request {
-	struct request req;
-	struct txn_run run;
-	struct txn_step step;
-	uint8_t msg[];
-};
-
-static void cancel_spaces(struct request *req)
-{
-	struct spaces_request *s = (struct spaces_request *)req;
-
-	txn_run_stop(node_txns(req->all->node), &s->run);
-}
-
-static void spaces_start(struct spaces_request *s, void (*done)(struct txn_run *run))
-{
-	int err;
-
-	s->step.key = bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN);
-	s->run = (struct txn_run){
-		.done = done, .ctx = s, .steps = &s->step, .steps_n = 1, .strict = true
-	};
-	err = txn_own_start(node_txns(s->req.all->node), &s->run);
-	if (err)
-		request_end(&s->req, err, request_txn_text(err));
-}
-
-static void spaces_read(struct txn_run *run)
-{
-	struct spaces_request *s = run->ctx;
-	int status = run->status ? run->status : s->step.status;
-
-	if (!status || status == -ENOENT)
-		REQUEST_SAY(&s->req, dctl_spaces, .text = s->step.result, .has_text = !status);
-	status = status == -ENOENT ? 0 : status;
-	request_end(&s->req, status, request_txn_text(status));
-}
-
-void handle_dir_spaces_show(struct requests *all, struct control_client *client,
-			    const struct wire_dctl_spaces_show *m)
-{
-	struct spaces_request *s;
-
-	s = request_start(all, client, m->seq, sizeof(*s), cancel_spaces);
-	if (!s)
-		return;
-	s->step.kind = TXN_READ;
-	spaces_start(s, spaces_read);
-}
-
-static void spaces_written(struct txn_run *run)
-{
-	struct spaces_request *s = run->ctx;
-
-	directory_changed(s->req.all->directory);
-	request_end(&s->req, run->status,
-		    run->status == -EEXIST ? "the namespaces were changed concurrently; try again" :
-					     request_txn_text(run->status));
-}
-
-/* The agents must understand what they will read. */
-static int spaces_check(struct control_client *client, uint32_t seq, struct bytes text)
-{
-	struct dir_spaces *all = malloc(sizeof(*all));
-	uint32_t line = 0;
-	int err = all ? dir_spaces_parse(text, all, &line) : -ENOMEM;
-
-	free(all);
-	if (err == -EINVAL)
-		control_done(client, seq, err, "line %u is not a valid namespace definition", line);
-	else if (err)
-		control_done(client, seq, err, "there are too many namespaces");
-	return err;
-}
-
-void handle_dir_spaces_set(struct requests *all, struct control_client *client, struct bytes msg)
-{
-	struct wire_dctl_spaces_set m;
-	struct spaces_request *s;
-
-	if (wire_dctl_spaces_set_decode(msg, &m)) {
-		control_undecoded(client, msg);
-		return;
-	}
-	if (spaces_check(client, m.seq, m.new))
-		return;
-	s = request_start(all, client, m.seq, sizeof(*s) + msg.len, cancel_spaces);
-	if (!s)
-		return;
-	memcpy(s->msg, msg.data, msg.len);
-	xassert(!wire_dctl_spaces_set_decode(bytes_of(s->msg, msg.len), &m));
-	s->step = (struct txn_step){
-		.kind = TXN_TEST_SET, .absent = !m.has_old, .expect = m.old, .value = m.new
-	};
-	spaces_start(s, spaces_written);
 }
