@@ -64,6 +64,9 @@ for space in kad ring; do
 	gets "$space: a user cannot replace another's record" 403 bob directory/provide "$(record $space offer)"
 	gets "$space: a read-only user adds none" 403 eve directory/provide "$(record $space new)"
 done
+# A provide succeeds with one holder, and only node 1 will keep its memory.
+replicated() { post 200 alice directory/provide "$(record kad offer)" && grep -q '"holders":2' "$XOS_TMP/reply"; }
+wait_until 60 replicated || bail "node 1 does not hold the record"
 gets "unless the namespace lists it as a writer" 200 eve directory/provide "$(record invited new)"
 gets "a machine's record cannot be replaced" 403 bob directory/provide "$(record nodes m0)"
 gets "or withdrawn" 403 bob directory/withdraw "$(record nodes m0)"
