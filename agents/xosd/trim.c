@@ -3,15 +3,16 @@
 
 #include <malloc.h>
 
-#define PERIOD_NS (10 * ENV_SEC)
-/* Nothing is returned up to this much free memory, because steady traffic reuses it. */
-#define FREE_MAX  (32UL * 1024 * 1024)
+#define PERIOD_NS    (10 * ENV_SEC)
+/* Steady traffic reuses this much free memory, so less is returned only every FULL_PERIODS. */
+#define FREE_MAX     (32UL * 1024 * 1024)
+#define FULL_PERIODS 6
 
 static void trim_run(void *ctx)
 {
 	struct trim *t = ctx;
 
-	if (mallinfo2().fordblks > FREE_MAX)
+	if (++t->periods % FULL_PERIODS == 0 || mallinfo2().fordblks > FREE_MAX)
 		malloc_trim(0);
 	env_timer_set_aligned(t->env, &t->timer, PERIOD_NS);
 }

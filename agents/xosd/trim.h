@@ -8,6 +8,7 @@
 struct trim {
 	struct env *env;
 	struct env_timer timer;
+	uint32_t periods;
 };
 
 /* @t is in use until the event loop ends. */
