@@ -298,6 +298,39 @@ static void keep_fallback(const struct vnode_restore *from, struct bytes saved,
 	failure_options.quiet = false;
 }
 
+static const char *option_text(const struct definition *d, const char *name)
+{
+	const struct word table[] = { *words_find(program_words, name), { 0 } };
+	struct fields f = { .n = 0 };
+	const char *text = "off";
+
+	words_show(table, d, &f);
+	for (uint32_t i = 0; i < f.n; i++)
+		text = i ? scratch_printf("%s,%s", text, f.v[i].value) : f.v[i].value;
+	return text;
+}
+
+/* The definition is that of the backup. Clients and the free space depend on these two options. */
+static void warn_of_changes(struct bytes name, const struct definition *d)
+{
+	static const char *const options[] = { "listen", "size", NULL };
+	struct definition *present = scratch_alloc(sizeof(*present));
+	struct remote r = { .name = name };
+	bool known;
+
+	failure_options.quiet = true;
+	known = !remote_status(&r) && !wire_prog_spec_decode(r.status.spec, &present->spec);
+	failure_options.quiet = false;
+	present->size = r.status.size;
+	for (const char *const *o = options; known && *o; o++) {
+		const char *before = option_text(present, *o), *after = option_text(d, *o);
+
+		if (strcmp(before, after) != 0)
+			fprintf(stderr, "xosctl: warning: the restore changes '%s' from %s to %s\n",
+				*o, before, after);
+	}
+}
+
 int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step step)
 {
 	struct summary s = { .name = "" };
@@ -317,6 +350,8 @@ int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step s
 	status = status ?: take_options(from->options, d, &checked);
 	if (status == EXIT_OK && step != RESTORE_CREATE)
 		status = check_replacement(r.name, d) ?: oci_prepare(d);
+	if (status == EXIT_OK && step == RESTORE_CHECK && from->hosts_n)
+		warn_of_changes(r.name, d);
 	if (status != EXIT_OK || step == RESTORE_CHECK)
 		return status;
 	if (step == RESTORE_DELETE)

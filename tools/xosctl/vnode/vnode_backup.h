@@ -52,6 +52,7 @@ enum vnode_restore_purpose { RESTORE_COPY, RESTORE_REPLACE, RESTORE_ROLLBACK, RE
  * @options: override both
  * @hosts: the vnodeds of the virtual node that it replaces; a program stays on them
  * @hosts_n: their number
+ * @origin: of the grid's desired state, or 0 if that was not read
  * @purpose: why it is restored
  * @created: group of the program that it has created, or 0; a rollback deletes no other
  */
@@ -63,6 +64,7 @@ struct vnode_restore {
 	struct args options;
 	struct xos_addr hosts[WIRE_VN_MEMBERS_MAX];
 	uint32_t hosts_n;
+	uint64_t origin;
 	enum vnode_restore_purpose purpose;
 	uint64_t created;
 };

@@ -23,6 +23,7 @@
 #include "failure.h"
 #include "machine_names.h"
 #include "program/program_impl.h"
+#include "saved_placement.h"
 #include "stream.h"
 #include "usage.h"
 
@@ -105,9 +106,9 @@ static int replace(struct vnode_restore *r)
 	if (!mkdtemp(dir))
 		return stream_temp_failed(errno);
 	snprintf(path, sizeof(path), "%s/previous", dir);
-	status = vnode_backup(r->name, path, &(struct args){ 0 });
+	status = vnode_backup(r->name, path, &(struct args){ 0 }) ?: saved_placement_write(r, dir);
 	if (status != EXIT_OK) {
-		rmdir(dir);
+		stream_remove_tree(dir);
 		return fail(status,
 			    "cannot save the present state, so nothing was changed; to "
 			    "discard it, run \"xosctl vnode delete %.*s\" first",
@@ -189,6 +190,7 @@ static int find_existing(struct vnode_restore *r, const char *name, bool *exists
 	*exists = status == EXIT_OK && responds(r->name, &info);
 	if (*exists)
 		status = check_same(r, name, info.m.file);
+	r->origin = state ? state->origin : 0;
 	if (state && *exists)
 		find_hosts(r, state, name);
 	if (state)
@@ -224,8 +226,10 @@ static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 	if (!in_place && !dry_run)
 		return create(r);
 	name_leftovers();
-	status = find_existing(r, text_of(r->name, name, sizeof(name)), &exists) ?:
-			 run(r, RESTORE_CHECK);
+	status = find_existing(r, text_of(r->name, name, sizeof(name)), &exists);
+	if (status == EXIT_OK && in_place && !exists)
+		saved_placement_read(r);
+	status = status ?: run(r, RESTORE_CHECK);
 	if (status != EXIT_OK)
 		return status;
 	if (exists && !in_place)
@@ -235,6 +239,8 @@ static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 		status = confirm("%s loses all changes since the backup.", name) ?: replace(r);
 	else if (!dry_run)
 		status = run(r, RESTORE_CREATE);
+	if (status == EXIT_OK && !dry_run)
+		saved_placement_remove(r);
 	if (status == EXIT_OK && exists && !dry_run)
 		name_hosts(r, name);
 	/* A program has printed where it runs. */
