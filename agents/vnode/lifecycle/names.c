@@ -23,6 +23,7 @@ struct release {
 	struct vnoded *d;
 	struct desired_update update;
 	struct env_timer retry;
+	struct survey survey;
 	uint64_t group;
 	struct control_client *client;
 	uint32_t seq;
@@ -204,6 +205,75 @@ uint64_t name_claimed_for(struct vnoded *d, struct bytes name)
 	return 0;
 }
 
+static void release_free(struct release *x)
+{
+	env_timer_cancel(vnoded_env(x->d), &x->retry);
+	desired_update_cancel(&x->update);
+	survey_stop(&x->survey);
+	cds_list_del(&x->node);
+	free(x);
+}
+
+static bool release_find(const struct release *x, struct listing *out)
+{
+	return registry_find(x->d, bytes_str(listing_name(x->d->agent.desired, x->group)), out);
+}
+
+static void recheck_later(void *ctx, int err, struct bytes why)
+{
+	struct release *x = ctx;
+
+	env_timer_set(vnoded_env(x->d), &x->retry, RELEASE_NS);
+}
+
+static void recheck_poll(void *ctx)
+{
+	struct release *x = ctx;
+	struct listing l;
+	bool gone, leads = false;
+
+	if (!survey_complete(&x->survey))
+		return;
+	gone = release_find(x, &l);
+	for (uint32_t i = 0; i < l.n; i++) {
+		const struct survey_peer *p = survey_find(&x->survey, &l.members[i].addr);
+
+		gone &= p && p->heard_ns && !p->status.group;
+		leads |= p && p->status.leader;
+	}
+	survey_stop(&x->survey);
+	l.group = 0;
+	if (leads)
+		release_free(x);
+	else if (!gone || listing_update(x->d->agent.desired, &x->update, &l, 0))
+		recheck_later(x, 0, bytes_of(NULL, 0));
+}
+
+/*
+ * The deletion has failed, but the silent replicas may still execute it. They may also be a majority
+ * that continues to serve, so no tombstone follows: the entry is removed when all of them are gone.
+ */
+static void recheck(void *ctx)
+{
+	struct xos_addr voters[WIRE_VN_MEMBERS_MAX];
+	struct release *x = ctx;
+	struct listing l;
+
+	if (!release_find(x, &l)) {
+		release_free(x);
+		return;
+	}
+	x->update.done = recheck_later;
+	if (!desired_fresh(x->d->agent.desired)) {
+		recheck_later(x, 0, bytes_of(NULL, 0));
+		return;
+	}
+	for (uint32_t i = 0; i < l.n; i++)
+		voters[i] = l.members[i].addr;
+	x->survey = (struct survey){ .query.group = x->group, .poll = recheck_poll, .ctx = x };
+	survey_start(x->d, &x->survey, voters, l.n);
+}
+
 static void released(void *ctx, int err, struct bytes why)
 {
 	struct release *x = ctx;
@@ -220,23 +290,20 @@ static void released(void *ctx, int err, struct bytes why)
 		control_client_put(x->client);
 		x->client = NULL;
 	}
-	/* All replicas are gone, so the entry has to follow when the store is back. */
-	if (err && err != -ESHUTDOWN && !failed && registry_in_use(x->d)) {
+	if (failed)
+		x->retry.fire = recheck;
+	/* The entry has to follow the replicas when the store is back. */
+	if (err && err != -ESHUTDOWN && registry_in_use(x->d))
 		env_timer_set(vnoded_env(x->d), &x->retry, RELEASE_NS);
-		return;
-	}
-	env_timer_cancel(vnoded_env(x->d), &x->retry);
-	desired_update_cancel(&x->update);
-	cds_list_del(&x->node);
-	free(x);
+	else
+		release_free(x);
 }
 
 static void release_store(void *ctx)
 {
 	struct release *x = ctx;
 	struct listing l;
-	bool listed =
-		registry_find(x->d, bytes_str(listing_name(x->d->agent.desired, x->group)), &l);
+	bool listed = release_find(x, &l);
 
 	l.group = 0;
 	if (!desired_fresh(x->d->agent.desired) ||
