@@ -256,6 +256,14 @@ static void await_service(void *ctx)
 	const char *failure = "";
 	bool started = r && replica_started(r, &failure);
 
+	/* A deleted replica never reports a start, and the claim would block the name. */
+	if ((self >= 0 && !r) || registry_fate(c->d, c->group) != REGISTRY_LIVE) {
+		control_done(
+			c->client, c->seq, -ECANCELED,
+			"another command has deleted the virtual node, or its replica here, before the service started");
+		create_free(c);
+		return;
+	}
 	c->start_draws |= r && vnode_start_draws(r->core);
 	if (self >= 0 && !member_started(c, (uint32_t)self, started, bytes_str(failure)))
 		return;
