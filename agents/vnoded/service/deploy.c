@@ -36,7 +36,11 @@ static void selected(void *ctx, int err, const char *why)
 	for (uint32_t i = 0; i < l->n; i++)
 		members[i] = l->members[i].addr;
 	x->request.members = (struct wire_addr_list){ .v = members, .n = l->n };
-	if (err)
+	/* The machines may lack only the ports and the memory that the existing one has. */
+	if (err == -ENOSPC && place_registered(x->d, bytes_str(l->name)))
+		control_done(x->client, x->request.seq, -EEXIST,
+			     "a virtual node of that name exists already");
+	else if (err)
 		control_done(x->client, x->request.seq, err, "%s", why);
 	else if (control_client_open(x->client))
 		create_from_client(x->d, x->client, &x->request, l);
