@@ -7,8 +7,10 @@
 #include <fts.h>
 #include <limits.h>
 #include <sched.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <sys/mount.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -98,23 +100,44 @@ static int copy_mounted(FILE *image, const char *point, const char *dir, enum di
 	return EXIT_OK;
 }
 
+static char mount_point[PATH_MAX];
+
+/* The process group has only this child and its cp. */
+static void abort_copy(int sig)
+{
+	kill(0, SIGTERM);
+	wait(NULL);
+	umount2(mount_point, MNT_DETACH);
+	rmdir(mount_point);
+	raise(SIGKILL);
+}
+
+static int abort_copy_with(pid_t parent)
+{
+	if (setsid() < 0 || signal(SIGTERM, abort_copy) == SIG_ERR ||
+	    prctl(PR_SET_PDEATHSIG, SIGTERM))
+		return fail(EXIT_REFUSED, "cannot start the copy: %m");
+	if (getppid() != parent)
+		raise(SIGTERM);
+	return EXIT_OK;
+}
+
 /* A child mounts the image in its own namespace, so no way of ending leaves it mounted. */
 static int copy(FILE *image, const char *dir, enum direction direction)
 {
-	char point[PATH_MAX];
+	pid_t parent = getpid(), pid;
 	int status = -1;
-	pid_t pid;
 
-	snprintf(point, sizeof(point), "%s/xos-volume.XXXXXX", stream_temp_dir());
-	if (!mkdtemp(point))
+	snprintf(mount_point, sizeof(mount_point), "%s/xos-volume.XXXXXX", stream_temp_dir());
+	if (!mkdtemp(mount_point))
 		return stream_temp_failed(errno);
 	fflush(NULL);
 	pid = fork();
 	if (!pid)
-		_exit(copy_mounted(image, point, dir, direction));
+		_exit(abort_copy_with(parent) ?: copy_mounted(image, mount_point, dir, direction));
 	if (pid > 0)
 		waitpid(pid, &status, 0);
-	rmdir(point);
+	rmdir(mount_point);
 	return WIFEXITED(status) ? WEXITSTATUS(status) :
 				   fail(EXIT_REFUSED, "the copy was interrupted");
 }

@@ -2,6 +2,7 @@
 /* Starting, changing and moving a program. */
 #include "program_impl.h"
 
+#include <signal.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -289,17 +290,41 @@ int program_create(struct remote *r, struct definition *d, contents_fn contents,
 	return status;
 }
 
+static void report_interruption(int sig)
+{
+	static const char text[] =
+		"\nxosctl: interrupted; the program is kept even if it does not start; see 'xosctl vnode status'\n";
+
+	(void)!write(STDERR_FILENO, text, sizeof(text) - 1);
+	signal(sig, SIG_DFL);
+	raise(sig);
+}
+
+static void replace_handlers(sighandler_t from, sighandler_t to)
+{
+	static const int signals[] = { SIGINT, SIGTERM, 0 };
+	struct sigaction old;
+
+	for (const int *sig = signals; *sig; sig++) {
+		if (!sigaction(*sig, NULL, &old) && old.sa_handler == from)
+			signal(*sig, to);
+	}
+}
+
 int program_await_new(struct remote *r, bool keep)
 {
 	uint64_t version = 1;
-	int status = await_version(r, version, false, true);
 	struct wire_prog_spec spec;
+	int status;
 
+	replace_handlers(SIG_DFL, report_interruption);
+	status = await_version(r, version, false, true);
 	if (status == EXIT_REFUSED && r->status.version == 2 &&
 	    !wire_prog_spec_decode(r->status.spec, &spec) && spec.has_undone) {
 		fputs(RETURNING, stderr);
 		status = program_await(r, ++version);
 	}
+	replace_handlers(report_interruption, SIG_DFL);
 	if (status == EXIT_REFUSED && !keep && r->status.version == version)
 		program_discard(r);
 	return status;
