@@ -1,0 +1,88 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Commands on virtual nodes that are interrupted, repeated, or run without a majority.
+# shellcheck disable=SC2016 # expanded by other shells
+
+. "$(dirname "$0")/lib/grid.sh"
+. "$(dirname "$0")/lib/program.sh"
+
+[ "$(ip -o link show up | wc -l)" = 1 ] || skip_all "run it with tools/testing/isolated"
+grid up 3 --vnodes >grid.json || bail "no grid"
+wait_until 120 ctl 0 key put probe 1
+wait_until 60 vnodeds_found 0 3
+command=("$XOS_BIN/xosctl" -r "$g/0/run" -w 600000 vnode)
+vnode() { "${command[@]}" "$@"; }
+placement() { vnode show "$1" | grep -o 'desired replicas.*'; }
+has_replica() { ctl "$1" -j vnode show | jq_true "any(.name == \"$2\")"; } # node, name
+
+# The command dies at its first message, which precedes the deletion; the test does that instead.
+interrupt_restore() { # name
+	mkdir "$1.tmp"
+	# shellcheck disable=SC2094
+	TMPDIR=$PWD/$1.tmp strace -o trace -P "$PWD/messages" -e inject=write:signal=KILL \
+		"${command[@]}" restore "$1" "$1.backup" replace 2>messages
+	vnode delete "$1"
+}
+app=(app stopped replicas 3 data "$XOS_TMP/app" size 32M port 80 listen 2000 source client -- true)
+vnode deploy sum vn-counter.so >/dev/null || bail "no service"
+vnode run "${app[@]}" >/dev/null || bail "no program"
+run_fail_with 'exists already' "a repeated run does not blame its own port" vnode run "${app[@]}"
+for name in sum app; do
+	wait_until 60 vnode backup $name $name.backup
+	wait_until 60 vnode place $name replicas 2 where 'machine != m2'
+	interrupt_restore $name 2>/dev/null
+	TMPDIR=$PWD/$name.tmp run_ok "the restore of $name is repeated" vnode restore $name $name.backup replace
+	is "$(placement $name)" 'desired replicas 2  where machine != m2' "and keeps the placement"
+	prints_nothing "which no later restore inherits" find $name.tmp -name 'placement*'
+done
+vnode restart app stopped listen 2100 size 64M >/dev/null
+matches "$(vnode restore app app.backup replace dry-run 2>&1)" "listen' from 2100 to 2000.*size' from 64M to 32M" \
+	"a restore warns of another port and size"
+
+printf '#!/bin/sh\nexec flock -F copying sleep 999\n' >slow-cp
+chmod +x slow-cp
+mkdir export.tmp
+TMPDIR=$PWD/export.tmp spawn unshare --mount sh -c 'mount --bind slow-cp /bin/cp && exec "$@"' - \
+	"${command[@]}" export app exported >export.out 2>&1
+wait_until 60 eval '! flock -n copying true' || bail "the copy does not begin: $(cat export.out)"
+stop $! KILL
+holds "a killed export stops copying" wait_until 30 flock -n copying true
+holds "and leaves no temporary directory" wait_until 30 rmdir export.tmp
+
+spawn "${command[@]}" run deaf port 80 listen off start-timeout 600 -- sh -c 'echo waiting; exec sleep 999' >run.out 2>&1
+wait_until 120 eval 'vnode logs deaf | grep waiting'
+stop $!
+matches "$? $(cat run.out)" '^143 .*the program is kept' "an interrupted run reports what it leaves"
+for name in deaf app sum; do vnode delete $name; done
+
+"${CC:-gcc}" -shared -fPIC -o slow.so -include unistd.h -xc - \
+	<<<'__attribute__((constructor)) static void hang(void) { for (;;) sleep(999); }'
+for m in 0 1; do
+	spawn "${command[@]}" deploy slow$m ./slow.so replicas 1 where "machine == m$m" time-max 600000 >deploy.out 2>&1
+	wait_until 60 has_replica $m slow$m
+	vnode delete slow$m
+	holds "a deletion ends the wait for a service on m$m" wait_until 30 grep 'has deleted' deploy.out
+	stop $!
+	holds "and frees the name" vnode deploy slow$m vn-counter.so replicas 3
+done
+
+signal_majority() { cat "$g"/[12]/{,vnoded.}pid | xargs kill "-$1"; }
+unlisted() { ! vnode show all 2>&1 | grep -w "$1"; }
+signal_majority STOP
+run_fail_with 'deleted, except' "a deletion without a majority is incomplete" vnode delete slow0
+signal_majority CONT
+holds "it completes when the machines continue" wait_until 60 unlisted slow0
+
+# These replicas never receive the request.
+wait_until 60 vnode call slow1 add 7
+signal_majority STOP
+run_fail_with 'deleted, except' "another one is lost in a crash" vnode delete slow1
+for i in 1 2; do grid kill $i; done
+for i in 1 2; do grid start $i; done
+wait_until 120 ctl 0 key put probe 1
+holds "the majority then repairs the virtual node" wait_until 120 has_replica 0 slow1
+sleep 5
+holds "and keeps its data" wait_until 60 eval 'vnode call slow1 get | grep "^[1-9]"'
+wait_until 60 volumes_released
+done_testing
