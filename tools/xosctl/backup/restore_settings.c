@@ -19,6 +19,7 @@
  * struct setting - one text in the backup and in the grid; empty where there is none
  * @saved: in the backup
  * @current: in the grid
+ * @in_backup: it has a text, also if nothing of that is to be restored
  * @exists: the grid has the item, possibly empty
  * @version: of that item
  * @differs: the texts differ
@@ -26,6 +27,7 @@
 struct setting {
 	struct backup_item saved;
 	struct backup_item current;
+	bool in_backup;
 	bool exists;
 	uint64_t version;
 	bool differs;
@@ -46,7 +48,8 @@ static void setting_read(struct restore *r, struct bytes key, struct setting *s)
 	if (!index_get(&r->index, key, &s->saved))
 		s->saved.value = bytes_of(NULL, 0);
 	s->exists = grid_get(&r->grid, key, &s->current, &s->version);
-	if (r->system && s->saved.value.len && bytes_eq(key, RULES))
+	s->in_backup = s->saved.value.len;
+	if (r->system && s->in_backup && bytes_eq(key, RULES))
 		skip_deleted_users(r, s);
 	s->differs = !bytes_eq(s->saved.value, s->current.value);
 }
@@ -56,7 +59,7 @@ static void refuse_conflict(struct restore *r, struct bytes key, const char *wha
 	struct setting s;
 
 	setting_read(r, key, &s);
-	if (!r->status && s.differs && s.saved.value.len && s.current.value.len)
+	if (!r->status && s.differs && s.in_backup && s.current.value.len)
 		r->status =
 			fail(EXIT_REFUSED,
 			     "the grid has other %s than the backup; 'replace' overwrites them, "
@@ -156,7 +159,7 @@ static void restore_rules(struct restore *r)
 	if (r->status)
 		return;
 	/* No rules means no restrictions, so a restore never removes the last rule. */
-	if (!s.saved.value.len) {
+	if (!s.in_backup) {
 		if (s.differs)
 			backup_notice("the backup has no permission rules; those of the grid stay");
 		return;

@@ -234,29 +234,25 @@ static int run_delete(const struct step *s)
 	return step_command(&object_user, "del", s->name, NULL);
 }
 
-/* An interrupted deletion has revoked the credentials, and left rules that the file lacks. */
-static bool half_deleted(const struct plan *p, const struct acl_rules *rules,
-			 const struct desired_entry *user)
+/* An interrupted deletion has only revoked the credentials. A name under "acl" keeps its rules. */
+static bool half_deleted(const struct plan *p, const struct desired_entry *user)
 {
 	const struct doc *acl = doc_find(p->file, section_acl.name);
 
-	return !user_deleted(user) && acl_lines_of(rules, bytes_str(user->name)).len &&
-	       !(acl && doc_find(acl, user->name));
+	return !user_deleted(user) && !(acl && doc_find(acl, user->name));
 }
 
 static int plan_users(struct plan *p, const struct doc *t)
 {
 	const struct valid_credentials valid = credentials_of(p->state);
 	const struct acl_rules *rules = NULL;
-	int status = t->n || p->prune ? acl_rules_get(&rules) : EXIT_OK;
+	int status = t->n ? acl_rules_get(&rules) : EXIT_OK;
 
 	doc_for_each(child, t)
 		status = status ?: plan_user(p, child, rules, &valid);
-	if (status != EXIT_OK)
-		return status;
 	desired_for_each(e, p->state, DESIRED_USER) {
 		if (plan_prunes(p, e->kind, e->name) &&
-		    (user_exists(&valid, e->name) || half_deleted(p, rules, e))) {
+		    (user_exists(&valid, e->name) || half_deleted(p, e))) {
 			struct step *s =
 				plan_add(p, STEP_COMMAND, e->kind, e->name, &e->value, NULL);
 
