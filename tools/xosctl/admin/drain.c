@@ -137,7 +137,8 @@ static int run(struct machine_command *c, bool retire, unsigned long wait_s,
 		} else if (*verdict == MACHINE_WRITE) {
 			status = desired_try_write(c->changes, c->n, &version,
 						   conflicts < CONFLICTS_MAX ? &conflict : NULL,
-						   expired ? NULL : &timed_out);
+						   expired || c->changes->remove ? NULL :
+										   &timed_out);
 			conflicts += conflict && expired;
 			stored = status == EXIT_OK && !conflict && !timed_out;
 			in_doubt = !stored && (in_doubt || timed_out);
