@@ -138,7 +138,7 @@ bool departure_complete(const struct departure *d)
 {
 	const struct roster *r = d->roster;
 
-	if (roster_vnoded_responds(r) && roster_vnoded_asked_ns(r) < d->cause_ns + ARRIVAL_NS)
+	if (roster_vnoded_responds(r) && roster_vnoded_requested_ns(r) < d->cause_ns + ARRIVAL_NS)
 		return false;
 	return node_has_left(r->config.node) && (r->farewell || r->config.node_config->client);
 }

@@ -23,7 +23,7 @@
 
 /* The results of one poll; the wire structs point into @strings. */
 struct findings {
-	uint64_t asked_ns;
+	uint64_t requested_ns;
 	uint32_t services_n;
 	uint32_t omitted;
 	struct wire_roster_service services[ITEMS_MAX];
@@ -211,7 +211,7 @@ static void poll_agent(void *ctx)
 
 	f->services_n = f->problems_n = f->omitted = 0;
 	f->vnodes_len = 0;
-	f->asked_ns = env_now(roster_env(a->roster));
+	f->requested_ns = env_now(roster_env(a->roster));
 	a->asking_problems = false;
 	err = send_request(a);
 	if (err)
@@ -268,9 +268,9 @@ bool roster_vnoded_responds(const struct roster *r)
 }
 
 /* When roster_agents_vnodes() was requested; 0 before the first poll has ended. */
-uint64_t roster_vnoded_asked_ns(const struct roster *r)
+uint64_t roster_vnoded_requested_ns(const struct roster *r)
 {
-	return r->agents[0] ? r->agents[0]->findings[r->agents[0]->shown].asked_ns : 0;
+	return r->agents[0] ? r->agents[0]->findings[r->agents[0]->shown].requested_ns : 0;
 }
 
 /* Return: 0 while an agent may be running and has not reported its level. */

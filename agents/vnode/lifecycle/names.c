@@ -103,10 +103,9 @@ static void stored(void *ctx, int err, struct bytes why)
 		claim_done(c, 0, "");
 	} else {
 		string_set(reason, sizeof(reason), why.len ? why : bytes_str(strerror(-err)));
-		snprintf(
-			text, sizeof(text),
-			"cannot register the name with xosd, so nothing was created: %s; see 'xosctl status'",
-			reason);
+		snprintf(text, sizeof(text),
+			 "cannot register the name with xosd, so nothing was created: %s%s", reason,
+			 strstr(reason, "xosctl") ? "" : "; see 'xosctl status'");
 		claim_done(c, err, text);
 	}
 }

@@ -94,7 +94,7 @@ run_ok "the ring keeps its five nodes" wait_until 60 complete 0 5
 run_ok "another grid comes up beside it" "$top/scripts/grid" up 2 --replicas 2 --dir "$g-two"
 is "$("$XOS_BIN/xosctl" -r "$g-two/0/run" key get fruit/apple 2>&1)" "Error: there is no such key." "and has keys of its own"
 run_ok "it goes down" "$top/scripts/grid" down --dir "$g-two"
-# Give the second folder the checksum of the first.
+# Give the second directory the checksum of the first.
 mkdir "$XOS_TMP/bin"
 printf '#!/bin/sh\necho %s\n' "$(printf %s "$g" | cksum)" >"$XOS_TMP/bin/cksum"
 chmod +x "$XOS_TMP/bin/cksum"

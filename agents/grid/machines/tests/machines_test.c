@@ -575,11 +575,11 @@ static void test_leave_and_remove_strand_no_replica(void **state)
 static void test_leave_notices_new_replica(void **state)
 {
 	struct departure *d = &machines[3].departure;
-	uint64_t asked_ns;
+	uint64_t requested_ns;
 
 	begin(4);
-	asked_ns = roster_vnoded_asked_ns(d->roster);
-	WITHIN(10, roster_vnoded_asked_ns(d->roster) != asked_ns);
+	requested_ns = roster_vnoded_requested_ns(d->roster);
+	WITHIN(10, roster_vnoded_requested_ns(d->roster) != requested_ns);
 	db->stored = 0x8;
 	assert_int_equal(departure_leave(d), 0);
 	WITHIN(20, departure_leave(d) || departure_complete(d));
