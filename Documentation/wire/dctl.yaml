@@ -45,7 +45,8 @@ messages:
   - name: dctl-spaces-set
     doc: >-
       Change the namespaces, when they are still what somebody saw. Refused with
-      EEXIST when they are not, and with EINVAL when a line is wrong.
+      EEXIST when they are not, and with EINVAL when a line is wrong. Adding a deleted
+      namespace first removes its keys, with a dctl-progress after each batch.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: old, type: binary, max-len: dctl-spaces-max, doc: "What there is; absent: nothing." }

@@ -349,16 +349,21 @@ static bool select_bootstrap(void *ctx, struct env_peer *out)
 	return false;
 }
 
+/* A provider replaces a silent holder of its records well within this time. */
+#define HOLDER_REPLACED_S 300
+
 static bool next_member(void *ctx, uint32_t *pos, struct env_peer *out)
 {
 	struct xosd *x = ctx;
 	const struct ring *ring = node_ring(x->node);
+	uint64_t now_s = env_wall(env_uv_env(x->agent.env)) / ENV_SEC;
 
 	while (*pos < members_known(ring)) {
 		const struct member_record *r = members_record_at(ring, (*pos)++);
 
 		*out = r->peer;
-		if (r->standing != STANDING_RETIRED)
+		if (r->standing != STANDING_RETIRED &&
+		    (!r->missing_s || now_s < r->missing_s + HOLDER_REPLACED_S))
 			return true;
 	}
 	return false;

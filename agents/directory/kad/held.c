@@ -114,7 +114,8 @@ void held_put(struct directory *d, const struct xos_id *provider, const struct w
 	uint64_t bucket, id;
 
 	a->refused = !may_store(d, provider, in, &m);
-	if (a->refused)
+	if (a->refused ||
+	    (!in->has_child && in->held.left_ms && m.version < names_cutoff(d, m.space)))
 		return;
 	expire(d);
 	bucket = in->has_bucket ? in->bucket : dir_space_hash(m.space);

@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 13
+plan 15
 
 grid_built
 
@@ -42,3 +42,12 @@ for b in ring kad; do
 	has "$b: a later change keeps new records" 0 ${b}1 1 'n == 1'
 	has "$b: another namespace keeps its records" 0 ${b}2 1
 done
+
+wait_until 60 delete ring1 >/dev/null
+must ctl 0 backup "$XOS_TMP/backup"
+grid down
+grid up 1 --replicas 1 >/dev/null || bail "no second grid"
+must ctl 0 restore "$XOS_TMP/backup" replace
+must add ring1 backend ring
+has "a backup does not carry the records into another grid" 0 ring1 0
+has "unlike those of a namespace that exists" 0 ring2 1

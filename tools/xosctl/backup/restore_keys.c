@@ -14,10 +14,11 @@
 #include <sys/random.h>
 
 #include <common/base/be.h>
-#include <directory/spaces.h>
+#include <directory/index.h>
 
 #include "agent.h"
 #include "progress.h"
+#include "scratch.h"
 
 /* The last writes of a collection: header, garbage mark, removal of the unfinished mark. */
 #define SWITCH_STEPS	 3
@@ -28,12 +29,14 @@
  * struct merge - state of the stage
  * @r: the restore
  * @salt: XORed into the ids of collections; zero if the grid has no elements to collide with
+ * @namespaces: those of the backup, or NULL
  * @probed: @is_operator is known
  * @is_operator: the caller may not write the keys of the directory
  */
 struct merge {
 	struct restore *r;
 	struct redis_id salt;
+	const struct dir_spaces *namespaces;
 	bool probed;
 	bool is_operator;
 };
@@ -219,6 +222,28 @@ static bool is_off_limits(struct merge *m, struct bytes key)
 	return m->is_operator;
 }
 
+/* Return: NULL unless the namespaces of the backup are known, and restored with its keys. */
+static const struct dir_spaces *saved_namespaces(struct restore *r)
+{
+	struct dir_spaces *all = scratch_alloc(sizeof(*all));
+	struct backup_item item;
+	uint32_t line = 0;
+
+	if (!r->system ||
+	    !index_get(&r->index, bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN), &item) ||
+	    dir_spaces_parse(item.value, all, &line))
+		return NULL;
+	return all;
+}
+
+/* A backup has the keys of a deleted namespace until they are collected. They must not return. */
+static bool is_directory_garbage(const struct merge *m, struct bytes key)
+{
+	const struct dir_space *s;
+
+	return m->namespaces && dir_owns_key(key) && !dir_index_used(m->namespaces, key, &s);
+}
+
 /* The backup has no such item. */
 static void remove_item(struct merge *m, struct bytes key, struct bytes value)
 {
@@ -259,7 +284,8 @@ static void merge_range(struct merge *m, const struct backup_range *range)
 		struct bytes key = backup_key_of(&item.key);
 		bool same;
 
-		if (!stands_alone(r, &item) || is_off_limits(m, key))
+		if (!stands_alone(r, &item) || is_off_limits(m, key) ||
+		    is_directory_garbage(m, key))
 			continue;
 		for (; more && bytes_cmp(scan.key, key) < 0; more = grid_scan_next(&scan))
 			remove_item(m, scan.key, scan.value);
@@ -322,7 +348,7 @@ void restore_keys(struct restore *r)
 	/* If no previous collection survives, their elements go now and not in the background. */
 	bool sweep = r->replace && !r->new_grid && range_is_all(&r->want) && !r->report.gaps &&
 		     !r->report.incomplete;
-	struct merge m = { .r = r };
+	struct merge m = { .r = r, .namespaces = saved_namespaces(r) };
 
 	drop_unfinished(r);
 	if (scan_ids(r, sweep) && getentropy(m.salt.b, sizeof(m.salt.b)))
