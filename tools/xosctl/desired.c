@@ -55,6 +55,15 @@ int desired_read_fresh(struct desired_state **out)
 	return agent_need_admin() ?: read_state(true, out);
 }
 
+int desired_check_store(void)
+{
+	struct desired_state *s = NULL;
+	int status = read_state(true, &s);
+
+	free(s);
+	return status;
+}
+
 int desired_read_latest(const struct desired_state **out)
 {
 	struct desired_state *s = NULL;

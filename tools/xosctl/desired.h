@@ -15,6 +15,9 @@ int desired_read_latest(const struct desired_state **out);
 int desired_await_level(const char *options);
 int desired_await_level_for(const char *options, int seconds);
 
+/* Fail unless this machine can read the desired state from the store now. */
+int desired_check_store(void);
+
 /* The name of this machine, after desired_read(). */
 const char *desired_local_machine(void);
 

@@ -37,7 +37,10 @@ wait_until 60 on 3 select 'machine == m2 limit 1 min 1 claim 10min as job take c
 holds "a retirement waits for a claim" wait_until 60 says 'not retired yet.*claims remain' 3 node retire m2 wait 2
 holds "status says so" wait_until 60 says 'retiring m2 .*claims remain' 4 status
 run_fail_with 'being retired' "undrain does not end it" on 3 node undrain m2
-holds "cancel does" says 'm2 stays' 4 node retire m2 cancel
+wait_until 60 on 3 vnode backup sum "$XOS_TMP/sum.backup"
+holds "a restore there is refused before it deletes anything" wait_until 60 \
+	says 'restore the service on another' 2 vnode restore sum "$XOS_TMP/sum.backup" replace dry-run
+holds "cancel ends the retirement" says 'm2 stays' 4 node retire m2 cancel
 on 3 claim release job >/dev/null
 
 on 1 backup schedule every 1d dir "$g/backups" >/dev/null 2>&1

@@ -18,11 +18,11 @@ has_replica() { ctl "$1" -j vnode show | jq_true "any(.name == \"$2\")"; } # nod
 
 # The command dies at its first message, which precedes the deletion; the test does that instead.
 interrupt_restore() { # name
-	mkdir "$1.tmp"
+	mkdir -p "$1.tmp"
 	# shellcheck disable=SC2094
 	TMPDIR=$PWD/$1.tmp strace -o trace -P "$PWD/messages" -e inject=write:signal=KILL \
 		"${command[@]}" restore "$1" "$1.backup" replace 2>messages
-	vnode delete "$1"
+	compgen -G "$1.tmp/*/placement-*" && vnode delete "$1"
 }
 app=(app stopped replicas 3 data "$XOS_TMP/app" size 32M port 80 listen 2000 source client -- true)
 vnode deploy sum vn-counter.so >/dev/null || bail "no service"
@@ -31,7 +31,9 @@ run_fail_with 'exists already' "a repeated run does not blame its own port" vnod
 for name in sum app; do
 	wait_until 60 vnode backup $name $name.backup
 	wait_until 60 vnode place $name replicas 2 where 'machine != m2'
-	interrupt_restore $name 2>/dev/null
+	TMPDIR=$PWD run_fail_with 'too few machines.*nothing was changed' "a restore of $name checks its query first" \
+		vnode restore $name $name.backup replace where 'machine == absent'
+	wait_until 120 interrupt_restore $name
 	TMPDIR=$PWD/$name.tmp run_ok "the restore of $name is repeated" vnode restore $name $name.backup replace
 	is "$(placement $name)" 'desired replicas 2  where machine != m2' "and keeps the placement"
 	prints_nothing "which no later restore inherits" find $name.tmp -name 'placement*'
@@ -68,8 +70,14 @@ for m in 0 1; do
 done
 
 signal_majority() { cat "$g"/[12]/{,vnoded.}pid | xargs kill "-$1"; }
-unlisted() { ! vnode show all 2>&1 | grep -w "$1"; }
+unlisted() { vnode show all >shown 2>&1 && ! grep -w "$1" shown; }
+wait_until 60 vnode backup slow1 slow1.backup
+matches "$(TMPDIR=$PWD vnode restore slow1 slow1.backup replace 2>&1 && vnode show slow1)" \
+	'fewer replicas|done.*voters 3' "a restore waits for the replicas of a service"
 signal_majority STOP
+TMPDIR=$PWD run_fail_with 'Error: the store is unavailable' "it is refused on a machine that is cut off" \
+	vnode restore slow1 slow1.backup replace
+holds "and deletes nothing" has_replica 0 slow1
 run_fail_with 'deleted, except' "a deletion without a majority is incomplete" vnode delete slow0
 signal_majority CONT
 holds "it completes when the machines continue" wait_until 60 unlisted slow0

@@ -69,7 +69,7 @@ static void read_file(struct vnode_restore *r, const char *path)
 				     wire_addr_list_next(&m.prefer, &pos, &r->hosts[r->hosts_n]);)
 			r->hosts_n++;
 		backup_notice(
-			"the placement defaults to that before the interrupted restore: replicas %u%s%s",
+			"using the placement from before the interrupted restore: replicas %u%s%s",
 			m.replicas, m.where.len ? " where " : "", r->placement.where);
 	}
 	secure_blob_wipe(&file);

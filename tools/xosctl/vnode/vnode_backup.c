@@ -15,7 +15,7 @@
 #include "agent.h"
 #include "backup/age.h"
 #include "backup/backup.h"
-#include "program/program.h"
+#include "program/program_impl.h"
 #include "stream.h"
 #include "vnode/deploy.h"
 
@@ -371,7 +371,13 @@ static int take_placement(const struct vnode_restore *r, struct wire_deploy_plac
 	return status ?: args_end(&options);
 }
 
-int vnode_service_restore(const struct vnode_restore *r, enum vnode_restore_step step)
+/* A concurrent restore may have taken the name meanwhile. */
+static int delete_created(const struct vnode_restore *r)
+{
+	return program_discard(&(struct remote){ .name = r->name, .group = r->created });
+}
+
+int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 {
 	struct wire_vctl_restored made = { .group = 0 };
 	char its_name[WIRE_VN_NAME_MAX + 1] = "";
@@ -382,14 +388,18 @@ int vnode_service_restore(const struct vnode_restore *r, enum vnode_restore_step
 	struct bytes name = r->name;
 	FILE *f = r->file;
 
-	if (status != EXIT_OK || step == RESTORE_DELETE)
-		return status ?: vnode_delete(name);
+	if (status != EXIT_OK)
+		return status;
+	if (step == RESTORE_DELETE)
+		return r->purpose == RESTORE_ROLLBACK ? delete_created(r) : vnode_delete(name);
 	if (!whole(f, &m, its_name))
 		return not_whole(&m, r->path);
 	if (!bytes_eq(name, m.name))
 		return fail(EXIT_REFUSED, "%s is a backup of %s", r->path, its_name);
-	if (step == RESTORE_CHECK)
-		return EXIT_OK;
+	if (place.where.len && r->purpose == RESTORE_COPY)
+		status = vnode_check_machines(place.where, 1);
+	if (status != EXIT_OK || step == RESTORE_CHECK)
+		return status;
 	rewind(f);
 	next(f);
 	for (uint32_t i = 0; i < m.prologue && status == EXIT_OK; i++)
@@ -402,9 +412,10 @@ int vnode_service_restore(const struct vnode_restore *r, enum vnode_restore_step
 			.where = place.has_where ? place.where : info.m.where, .has_where = true);
 	if (status != EXIT_OK)
 		return status;
+	r->created = made.group;
 	status = send_chunks(f, &m, made.group) ?: vnode_await_start(name);
 	if (status != EXIT_OK)
-		vnode_delete(name);
+		delete_created(r);
 	else if (m.backed.entries)
 		status = vnode_resume(name, true);
 	return status;

@@ -54,7 +54,7 @@ enum vnode_restore_purpose { RESTORE_COPY, RESTORE_REPLACE, RESTORE_ROLLBACK, RE
  * @hosts_n: their number
  * @origin: of the grid's desired state, or 0 if that was not read
  * @purpose: why it is restored
- * @created: group of the program that it has created, or 0; a rollback deletes no other
+ * @created: the group that it has created, or 0; a rollback deletes no other
  */
 struct vnode_restore {
 	struct bytes name;
@@ -79,7 +79,7 @@ enum vnode_restore_step { RESTORE_CHECK, RESTORE_DELETE, RESTORE_CREATE };
 
 /* Delete all replicas. */
 int vnode_delete(struct bytes name);
-int vnode_service_restore(const struct vnode_restore *r, enum vnode_restore_step step);
+int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step);
 
 /* Does the file begin as the backup of a virtual node? */
 bool vnode_backup_is(FILE *f);

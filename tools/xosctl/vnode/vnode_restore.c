@@ -6,6 +6,7 @@
 #include <glob.h>
 #include <limits.h>
 #include <stdlib.h>
+#include <time.h>
 #include <unistd.h>
 
 #include <common/wire/generated/program.h>
@@ -26,6 +27,9 @@
 #include "saved_placement.h"
 #include "stream.h"
 #include "usage.h"
+
+#define COPY_WAIT_S  30
+#define COPY_POLL_MS 200
 
 static int run(struct vnode_restore *r, enum vnode_restore_step step)
 {
@@ -92,6 +96,12 @@ static void name_leftovers(void)
 	globfree(&found);
 }
 
+/* A machine that is cut off could delete the virtual node, but not create it again. */
+static int check_connected(const struct vnode_restore *r)
+{
+	return r->origin ? desired_check_store() : EXIT_OK;
+}
+
 /* The present state is saved first, because the backup may turn out not to start. */
 static int replace(struct vnode_restore *r)
 {
@@ -113,6 +123,12 @@ static int replace(struct vnode_restore *r)
 			    "cannot save the present state, so nothing was changed; to "
 			    "discard it, run \"xosctl vnode delete %.*s\" first",
 			    (int)r->name.len, r->name.data);
+	}
+	/* Again, because the confirmation and the backup take time. */
+	status = check_connected(r);
+	if (status != EXIT_OK) {
+		stream_remove_tree(dir);
+		return status;
 	}
 	backup_notice("the present state is in %s until the restore has succeeded", path);
 	status = delete_and_restore(r);
@@ -136,7 +152,7 @@ static void find_hosts(struct vnode_restore *r, const struct desired_state *stat
 }
 
 /* The clients of a program connect to the machines of its replicas. */
-static void name_hosts(const struct vnode_restore *r, const char *name)
+static void name_hosts(const char *name)
 {
 	const struct desired_state *state = desired_peek(true);
 	char machine[PLACE_TEXT_MAX], list[WIRE_VN_MEMBERS_MAX * (PLACE_TEXT_MAX + 1)] = "",
@@ -146,11 +162,43 @@ static void name_hosts(const struct vnode_restore *r, const char *name)
 	for (size_t pos = 0;
 	     state && desired_replica_next(desired_find(state, VNODE_KIND, name), &pos, &m);)
 		end = stpcpy(stpcpy(end, " "), desired_machine_at(state, &m.addr, machine));
-	rewind(r->file);
-	if (*list && program_backup_is(r->file))
+	if (*list)
 		backup_notice("%s is now on%s", name, list);
-	else if (r->hosts_n)
-		backup_notice("%s has started here, and the grid selects its machines again", name);
+}
+
+static bool has_replicas(const char *name, uint32_t before)
+{
+	const struct desired_state *state = desired_peek(true);
+	struct wire_deploy_member m;
+	struct vnode_spec spec;
+	uint32_t n = 0;
+
+	if (!state || !vnode_spec_find(state, name, &spec))
+		return false;
+	for (size_t pos = 0; desired_replica_next(desired_find(state, VNODE_KIND, name), &pos, &m);)
+		n++;
+	return n >= before || n >= spec.replicas;
+}
+
+/* A service starts with one replica, so at first it does not survive the loss of this machine. */
+static void await_replicas(const struct vnode_restore *r, const char *name)
+{
+	time_t until = time(NULL) + COPY_WAIT_S;
+
+	rewind(r->file);
+	if (program_backup_is(r->file)) {
+		name_hosts(name);
+		return;
+	}
+	while (r->hosts_n > 1 && !has_replicas(name, r->hosts_n)) {
+		if (time(NULL) >= until) {
+			backup_notice(
+				"%s still has fewer replicas than before; see \"xosctl vnode show %s\"",
+				name, name);
+			return;
+		}
+		pause_ms(COPY_POLL_MS);
+	}
 }
 
 /* Only under a free name may a program's backup become another virtual node. */
@@ -190,6 +238,11 @@ static int find_existing(struct vnode_restore *r, const char *name, bool *exists
 	*exists = status == EXIT_OK && responds(r->name, &info);
 	if (*exists)
 		status = check_same(r, name, info.m.file);
+	rewind(r->file);
+	if (status == EXIT_OK && state && machine_retiring(state, desired_local_machine()) &&
+	    !program_backup_is(r->file))
+		status = fail(EXIT_REFUSED,
+			      "this machine is being retired; restore the service on another");
 	r->origin = state ? state->origin : 0;
 	if (state && *exists)
 		find_hosts(r, state, name);
@@ -205,6 +258,7 @@ static int find_existing(struct vnode_restore *r, const char *name, bool *exists
 static int create(struct vnode_restore *r)
 {
 	bool quiet = failure_options.quiet, existed;
+	const struct desired_state *state;
 	struct vnode_info info;
 	int status;
 
@@ -212,6 +266,11 @@ static int create(struct vnode_restore *r)
 	existed = responds(r->name, &info);
 	failure_options.quiet = quiet;
 	status = run(r, RESTORE_CREATE);
+	state = status == EXIT_OK ? desired_peek(false) : NULL;
+	if (state) {
+		r->origin = state->origin;
+		saved_placement_remove(r);
+	}
 	if (status == EXIT_REFUSED && existed && !print_options.json)
 		backup_notice("to restore an existing virtual node in place, add 'replace'");
 	return status;
@@ -229,6 +288,8 @@ static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 	status = find_existing(r, text_of(r->name, name, sizeof(name)), &exists);
 	if (status == EXIT_OK && in_place && !exists)
 		saved_placement_read(r);
+	if (status == EXIT_OK && in_place && exists)
+		status = check_connected(r);
 	status = status ?: run(r, RESTORE_CHECK);
 	if (status != EXIT_OK)
 		return status;
@@ -242,7 +303,7 @@ static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 	if (status == EXIT_OK && !dry_run)
 		saved_placement_remove(r);
 	if (status == EXIT_OK && exists && !dry_run)
-		name_hosts(r, name);
+		await_replicas(r, name);
 	/* A program has printed where it runs. */
 	if (status != EXIT_OK || (!dry_run && print_options.json))
 		return status;
