@@ -61,7 +61,7 @@ void removal_abandon(struct replica *r)
 static void removal_end(struct removal *x)
 {
 	char text[CONTROL_TEXT_MAX + ORDER_MEMBERS_MAX * PLACE_TEXT_MAX] =
-		"deleted, except for the replicas that do not respond; if it remains when they return, repeat the command at:";
+		"deleted, except for the replicas that do not respond; if the virtual node remains when they return, repeat the command at:";
 	char addr[PLACE_TEXT_MAX];
 	struct replica *r = x->r;
 	size_t len = strlen(text);

@@ -81,7 +81,8 @@ static void report_missing(struct roster *r, const struct roster_failures *f)
 	if (persists(r, &r->missing_ns, *names))
 		health_set(roster_health(r), HEALTH_deployment_failing, HEALTH_WARNING,
 			   "no machine that responds has a replica of virtual node %s; start its "
-			   "machines and their vnoded, restore it from a backup, or delete it",
+			   "machines and their vnoded, or restore it from a backup; if it is no "
+			   "longer needed, delete it",
 			   names);
 }
 

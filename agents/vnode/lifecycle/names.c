@@ -250,7 +250,8 @@ static void recheck_poll(void *ctx)
 
 /*
  * The deletion has failed, but the silent replicas may still execute it. They may also be a majority
- * that continues to serve, so no tombstone follows: the entry is removed when all of them are gone.
+ * that continues to serve, so the tombstone is not retried: the entry is removed when all of them
+ * are gone.
  */
 static void recheck(void *ctx)
 {

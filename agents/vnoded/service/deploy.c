@@ -39,7 +39,7 @@ static void selected(void *ctx, int err, const char *why)
 	/* The machines may lack only the ports and the memory that the existing one has. */
 	if (err == -ENOSPC && place_registered(x->d, bytes_str(l->name)))
 		control_done(x->client, x->request.seq, -EEXIST,
-			     "a virtual node of that name exists already");
+			     "a virtual node of that name exists already; also, %s", why);
 	else if (err)
 		control_done(x->client, x->request.seq, err, "%s", why);
 	else if (control_client_open(x->client))

@@ -19,7 +19,7 @@
  * struct setting - one text in the backup and in the grid; empty where there is none
  * @saved: in the backup
  * @current: in the grid
- * @in_backup: it has a text, also if nothing of that is to be restored
+ * @in_backup: the backup has a text, even if none of it is restored
  * @exists: the grid has the item, possibly empty
  * @version: of that item
  * @differs: the texts differ
