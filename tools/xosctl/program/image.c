@@ -107,6 +107,7 @@ static void abort_copy(int sig)
 {
 	kill(0, SIGTERM);
 	wait(NULL);
+	/* NOLINTNEXTLINE(bugprone-signal-handler): a plain system call */
 	umount2(mount_point, MNT_DETACH);
 	rmdir(mount_point);
 	raise(SIGKILL);
