@@ -317,6 +317,16 @@ uint16_t dir_index_used(const struct dir_spaces *all, struct bytes key,
 	return (uint16_t)(key.len - rest.len);
 }
 
+struct bytes dir_index_name(struct bytes key)
+{
+	struct bytes rest, name;
+
+	if (!dir_owns_key(key))
+		return bytes_str("");
+	rest = bytes_of(key.data + 2, key.len - 2);
+	return take_name(&rest, &name) && name.len <= DIR_SPACE_MAX ? name : bytes_str("");
+}
+
 bool dir_index_internal(struct bytes key)
 {
 	struct bytes rest = bytes_of(key.data + 2, key.len - 2), name;

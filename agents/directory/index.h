@@ -77,6 +77,8 @@ void dir_index_all(struct dir_range *out);
  */
 uint16_t dir_index_used(const struct dir_spaces *all, struct bytes key,
 			const struct dir_space **records_of);
+/* The name of the namespace in any key; empty if it has none. */
+struct bytes dir_index_name(struct bytes key);
 /* Is this the key of a head, of a change, or of an entry in an expiry index? */
 bool dir_index_internal(struct bytes key);
 /* All keys of a namespace. */

@@ -14,10 +14,10 @@
 #include <sys/random.h>
 
 #include <common/base/be.h>
-#include <directory/index.h>
 
 #include "agent.h"
 #include "progress.h"
+#include "restore_directory.h"
 #include "scratch.h"
 
 /* The last writes of a collection: header, garbage mark, removal of the unfinished mark. */
@@ -30,6 +30,7 @@
  * @r: the restore
  * @salt: XORed into the ids of collections; zero if the grid has no elements to collide with
  * @namespaces: those of the backup, or NULL
+ * @space: the namespace whose keys are being changed
  * @probed: @is_operator is known
  * @is_operator: the caller may not write the keys of the directory
  */
@@ -37,6 +38,7 @@ struct merge {
 	struct restore *r;
 	struct redis_id salt;
 	const struct dir_spaces *namespaces;
+	struct dir_space space;
 	bool probed;
 	bool is_operator;
 };
@@ -182,6 +184,11 @@ static void put_item(struct merge *m, const struct backup_item *item,
 	struct redis_value v, old;
 	bool had = current && collection_decode(key, current->value, &old);
 
+	restore_dir_advance(&r->grid, &m->space, key);
+	if (restore_dir_put_head(&r->grid, key, item->value)) {
+		r->written++;
+		return;
+	}
 	/* The elements of two collections may differ although their headers are equal. */
 	r->uncompared |= had;
 	if (!current)
@@ -236,14 +243,6 @@ static const struct dir_spaces *saved_namespaces(struct restore *r)
 	return all;
 }
 
-/* A backup has the keys of a deleted namespace until they are collected. They must not return. */
-static bool is_directory_garbage(const struct merge *m, struct bytes key)
-{
-	const struct dir_space *s;
-
-	return m->namespaces && dir_owns_key(key) && !dir_index_used(m->namespaces, key, &s);
-}
-
 /* The backup has no such item. */
 static void remove_item(struct merge *m, struct bytes key, struct bytes value)
 {
@@ -259,6 +258,11 @@ static void remove_item(struct merge *m, struct bytes key, struct bytes value)
 	if (!restore_covers(r, &range) || is_off_limits(m, key) ||
 	    (part != PART_NONE && !index_has_id(&r->index, IDS_REPLACED, &id)))
 		return;
+	restore_dir_advance(&r->grid, &m->space, key);
+	if (restore_dir_is_log(key, value)) {
+		grid_delete(&r->grid, key);
+		return;
+	}
 	if (part == PART_NONE)
 		restore_change_key(r, "remove", key);
 	if (collection_decode(key, value, &old)) {
@@ -285,7 +289,8 @@ static void merge_range(struct merge *m, const struct backup_range *range)
 		bool same;
 
 		if (!stands_alone(r, &item) || is_off_limits(m, key) ||
-		    is_directory_garbage(m, key))
+		    restore_dir_is_garbage(m->namespaces, key, item.value) ||
+		    restore_dir_is_log(key, item.value))
 			continue;
 		for (; more && bytes_cmp(scan.key, key) < 0; more = grid_scan_next(&scan))
 			remove_item(m, scan.key, scan.value);
@@ -297,6 +302,7 @@ static void merge_range(struct merge *m, const struct backup_range *range)
 	for (; more; more = grid_scan_next(&scan))
 		remove_item(m, scan.key, scan.value);
 	grid_scan_end(&scan);
+	restore_dir_advance(&r->grid, &m->space, bytes_str(""));
 	grid_flush(&r->grid);
 }
 
