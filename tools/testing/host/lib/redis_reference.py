@@ -69,6 +69,13 @@ def valid_bit_range(command):
                         " ".join([command[0], *command[2:]]))
 
 
+def unsigned_zeros(reply):
+    """Redis keeps the sign of a zero score in only one of its encodings, and XOS never does."""
+    if type(reply) in (list, tuple):
+        return type(reply)(map(unsigned_zeros, reply))
+    return b"0" if reply == b"-0" else reply
+
+
 class Reference(Connection):
     def __init__(self, host, port):
         super().__init__(host, port)
@@ -84,7 +91,7 @@ class Reference(Connection):
 
     def same(self, expected, got):
         """Later versions count a group's progress differently once a stream has been trimmed."""
-        return expected == got or (
+        return expected == got or unsigned_zeros(expected) == got or (
             self.newer and without_fields(PROGRESS, expected) == without_fields(PROGRESS, got))
 
     def prepared(self, command):
