@@ -38,6 +38,10 @@ for name in sum app; do
 	is "$(placement $name)" 'desired replicas 2  where machine != m2' "and keeps the placement"
 	prints_nothing "which no later restore inherits" find $name.tmp -name 'placement*'
 done
+ctl 0 node drain m2 force wait 0 >/dev/null 2>&1
+run_fail_with 'too few machines.*2 of 3' "a drained machine takes no new replica" \
+	vnode restore app app.backup replace replicas 3 where 'has machine' dry-run
+wait_until 60 ctl 0 node undrain m2
 vnode restart app stopped listen 2100 size 64M >/dev/null
 matches "$(vnode restore app app.backup replace dry-run 2>&1)" "listen' from 2100 to 2000.*size' from 64M to 32M" \
 	"a restore warns of another port and size"
@@ -74,6 +78,7 @@ unlisted() { vnode show all >shown 2>&1 && ! grep -w "$1" shown; }
 wait_until 60 vnode backup slow1 slow1.backup
 matches "$(TMPDIR=$PWD vnode restore slow1 slow1.backup replace 2>&1 && vnode show slow1)" \
 	'fewer replicas|done.*voters 3' "a restore waits for the replicas of a service"
+wait_until 120 eval 'vnode show slow1 | grep "voters 3"'
 signal_majority STOP
 TMPDIR=$PWD run_fail_with 'Error: the store is unavailable' "it is refused on a machine that is cut off" \
 	vnode restore slow1 slow1.backup replace

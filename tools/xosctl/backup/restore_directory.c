@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * A restore changes records without logging the changes, so it must invalidate the positions of
- * all watches. It starts a new log before the records of a namespace, in case it is interrupted,
- * and again after them, for the watches that began in between.
+ * all watches. It starts a new log when it writes the head of a namespace, in case it is
+ * interrupted, and again after the records, for the watches that began in between.
  */
 #include "restore_directory.h"
 

@@ -7,7 +7,7 @@
 
 #include "grid.h"
 
-/* Is this left of a deleted namespace or index? @all: the backup's namespaces, or NULL. */
+/* Is this a remnant of a deleted namespace or index? @all: the backup's namespaces, or NULL. */
 bool restore_dir_is_garbage(const struct dir_spaces *all, struct bytes key, struct bytes value);
 bool restore_dir_is_log(struct bytes key, struct bytes value);
 /* Write the head of a namespace with a new, empty log. Return: its position; 0 for other items. */

@@ -105,24 +105,32 @@ bool vnode_take_placement(struct args *args, struct wire_deploy_place *out, int 
 	return true;
 }
 
-static uint32_t count_machines(struct bytes where)
+static uint32_t count_machines(const struct desired_state *state, struct bytes where,
+			       const struct xos_addr *hosts, uint32_t hosts_n)
 {
 	const struct machine_match *found;
 	uint32_t n = 0;
 
-	for (uint32_t i = machines_select("vnoded", where, &found); i--;)
-		n += found[i].agent.port != 0;
+	for (uint32_t i = machines_select("vnoded", where, &found); i--;) {
+		bool takes = found[i].agent.port && !machine_drained(state, found[i].machine);
+
+		for (uint32_t j = 0; j < hosts_n; j++)
+			takes |= xos_addr_eq(&hosts[j], &found[i].agent);
+		n += takes;
+	}
 	return n;
 }
 
-int vnode_check_machines(struct bytes where, uint32_t needed)
+int vnode_check_machines(struct bytes where, uint32_t needed, const struct xos_addr *hosts,
+			 uint32_t hosts_n)
 {
+	const struct desired_state *state = desired_peek(true);
 	time_t until = time(NULL) + APPEAR_S;
 	uint32_t n;
 
-	if (!desired_peek(true))
+	if (!state)
 		return EXIT_OK;
-	while ((n = count_machines(where)) < needed && time(NULL) < until)
+	while ((n = count_machines(state, where, hosts, hosts_n)) < needed && time(NULL) < until)
 		pause_ms(5L * POLL_MS);
 	if (n >= needed)
 		return EXIT_OK;

@@ -396,8 +396,9 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 		return not_whole(&m, r->path);
 	if (!bytes_eq(name, m.name))
 		return fail(EXIT_REFUSED, "%s is a backup of %s", r->path, its_name);
-	if (place.where.len && r->purpose == RESTORE_COPY)
-		status = vnode_check_machines(place.where, 1);
+	/* With nothing to replace, it may start here and wait for matching machines. */
+	if (step == RESTORE_CHECK && place.where.len && r->hosts_n)
+		status = vnode_check_machines(place.where, 1, r->hosts, r->hosts_n);
 	if (status != EXIT_OK || step == RESTORE_CHECK)
 		return status;
 	rewind(f);

@@ -239,8 +239,8 @@ static int find_existing(struct vnode_restore *r, const char *name, bool *exists
 	if (*exists)
 		status = check_same(r, name, info.m.file);
 	rewind(r->file);
-	if (status == EXIT_OK && state && machine_retiring(state, desired_local_machine()) &&
-	    !program_backup_is(r->file))
+	if (status == EXIT_OK && *exists && state &&
+	    machine_retiring(state, desired_local_machine()) && !program_backup_is(r->file))
 		status = fail(EXIT_REFUSED,
 			      "this machine is being retired; restore the service on another");
 	r->origin = state ? state->origin : 0;
