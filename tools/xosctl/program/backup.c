@@ -15,7 +15,6 @@
 #include "failure.h"
 #include "gridfile/plan.h"
 #include "oci/oci.h"
-#include "vnode/deploy.h"
 
 #define VERSION		  2
 #define COMPRESSION_LEVEL 1
@@ -352,8 +351,8 @@ int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step s
 	if (status == EXIT_OK && step != RESTORE_CREATE)
 		status = check_replacement(r.name, d) ?: oci_prepare(d);
 	if (status == EXIT_OK && step == RESTORE_CHECK)
-		status = vnode_check_machines(bytes_str(d->where ?: ""), (uint32_t)d->replicas ?: 1,
-					      from->hosts, from->hosts_n);
+		status = vnode_restore_check_machines(from, bytes_str(d->where ?: ""),
+						      (uint32_t)d->replicas ?: 1);
 	if (status == EXIT_OK && step == RESTORE_CHECK && from->hosts_n)
 		warn_of_changes(r.name, d);
 	if (status != EXIT_OK || step == RESTORE_CHECK)

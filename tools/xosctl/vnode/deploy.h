@@ -46,12 +46,6 @@ int vnode_await_start(struct bytes name);
 /* Return: false if the next word is neither "replicas" nor "where". */
 bool vnode_take_placement(struct args *args, struct wire_deploy_place *out, int *status);
 int vnode_place(struct bytes name, struct args *args);
-/*
- * Do @needed machines match the query and take replicas? A drained one counts only if it is among
- * the present @hosts. Without xosd, nothing is checked.
- */
-int vnode_check_machines(struct bytes where, uint32_t needed, const struct xos_addr *hosts,
-			 uint32_t hosts_n);
 
 /* Get the name with the hash for a file that vnoded has. */
 int vnode_import(struct bytes name, const char *installed, char file[FILE_NAME_SIZE]);

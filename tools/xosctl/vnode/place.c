@@ -3,10 +3,7 @@
 #include <errno.h>
 #include <time.h>
 
-#include "admin/members.h"
 #include "deploy.h"
-#include "machine_names.h"
-#include "scratch.h"
 
 #define PATIENT_MS  600000
 #define POLL_MS	    100
@@ -14,8 +11,6 @@
 #define PROBLEM_MS  20000
 /* How long requests may fail while the group has no leader. */
 #define ELECTION_MS 5000
-/* A vnoded that has just started appears in selections within this time. */
-#define APPEAR_S    5
 
 void pause_ms(long ms)
 {
@@ -103,42 +98,6 @@ bool vnode_take_placement(struct args *args, struct wire_deploy_place *out, int 
 	else
 		*status = fail(EXIT_SYNTAX, "where: a query is expected, as one argument");
 	return true;
-}
-
-static uint32_t count_machines(const struct desired_state *state, struct bytes where,
-			       const struct xos_addr *hosts, uint32_t hosts_n)
-{
-	const struct machine_match *found;
-	uint32_t n = 0;
-
-	for (uint32_t i = machines_select("vnoded", where, &found); i--;) {
-		bool takes = found[i].agent.port && !machine_drained(state, found[i].machine);
-
-		for (uint32_t j = 0; j < hosts_n; j++)
-			takes |= xos_addr_eq(&hosts[j], &found[i].agent);
-		n += takes;
-	}
-	return n;
-}
-
-int vnode_check_machines(struct bytes where, uint32_t needed, const struct xos_addr *hosts,
-			 uint32_t hosts_n)
-{
-	const struct desired_state *state = desired_peek(true);
-	time_t until = time(NULL) + APPEAR_S;
-	uint32_t n;
-
-	if (!state)
-		return EXIT_OK;
-	while ((n = count_machines(state, where, hosts, hosts_n)) < needed && time(NULL) < until)
-		pause_ms(5L * POLL_MS);
-	if (n >= needed)
-		return EXIT_OK;
-	return fail(
-		EXIT_REFUSED,
-		"too few machines can take a replica: %u of %u; nothing was changed. Check the query "
-		"'%s' with 'xosctl select', or give another 'where' or 'replicas'",
-		n, needed, where.len ? scratch_text(where) : "true");
 }
 
 static int placed_item(void *ctx, uint16_t type, struct bytes msg)

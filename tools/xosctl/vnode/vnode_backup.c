@@ -398,7 +398,7 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 		return fail(EXIT_REFUSED, "%s is a backup of %s", r->path, its_name);
 	/* With nothing to replace, it may start here and wait for matching machines. */
 	if (step == RESTORE_CHECK && place.where.len && r->hosts_n)
-		status = vnode_check_machines(place.where, 1, r->hosts, r->hosts_n);
+		status = vnode_restore_check_machines(r, place.where, 1);
 	if (status != EXIT_OK || step == RESTORE_CHECK)
 		return status;
 	rewind(f);

@@ -77,6 +77,13 @@ struct vnode_restore {
  */
 enum vnode_restore_step { RESTORE_CHECK, RESTORE_DELETE, RESTORE_CREATE };
 
+/*
+ * Do @needed machines match the query and take replicas? A drained one counts only if it has a
+ * replica now. Without xosd, nothing is checked. Return: an enum xosctl_exit.
+ */
+int vnode_restore_check_machines(const struct vnode_restore *r, struct bytes where,
+				 uint32_t needed);
+
 /* Delete all replicas. */
 int vnode_delete(struct bytes name);
 int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step);

@@ -14,6 +14,7 @@
 #include <grid/desired/maintenance.h>
 #include <vnode/container/vnode.h>
 
+#include "admin/members.h"
 #include "backup/age.h"
 #include "backup/check.h"
 #include "backup/scheduled.h"
@@ -28,8 +29,10 @@
 #include "stream.h"
 #include "usage.h"
 
-#define COPY_WAIT_S  30
-#define COPY_POLL_MS 200
+/* A vnoded that has just started appears in selections within this time. */
+#define APPEAR_S    5
+#define COPY_WAIT_S 30
+#define POLL_MS	    200
 
 static int run(struct vnode_restore *r, enum vnode_restore_step step)
 {
@@ -94,6 +97,41 @@ static void name_leftovers(void)
 			"a running or interrupted restore has saved %s; keep it until the virtual node in it is restored",
 			found.gl_pathv[i]);
 	globfree(&found);
+}
+
+static uint32_t count_machines(const struct vnode_restore *r, const struct desired_state *state,
+			       struct bytes where)
+{
+	const struct machine_match *found;
+	uint32_t n = 0;
+
+	for (uint32_t i = machines_select("vnoded", where, &found); i--;) {
+		bool takes = found[i].agent.port && !machine_drained(state, found[i].machine);
+
+		for (uint32_t j = 0; j < r->hosts_n; j++)
+			takes |= xos_addr_eq(&r->hosts[j], &found[i].agent);
+		n += takes;
+	}
+	return n;
+}
+
+int vnode_restore_check_machines(const struct vnode_restore *r, struct bytes where, uint32_t needed)
+{
+	const struct desired_state *state = desired_peek(true);
+	time_t until = time(NULL) + APPEAR_S;
+	uint32_t n;
+
+	if (!state)
+		return EXIT_OK;
+	while ((n = count_machines(r, state, where)) < needed && time(NULL) < until)
+		pause_ms(POLL_MS);
+	if (n >= needed)
+		return EXIT_OK;
+	return fail(
+		EXIT_REFUSED,
+		"too few machines can take a replica: %u of %u; nothing was changed. Check the query "
+		"'%s' with 'xosctl select', or give another 'where' or 'replicas'",
+		n, needed, where.len ? scratch_text(where) : "true");
 }
 
 /* A machine that is cut off could delete the virtual node, but not create it again. */
@@ -197,7 +235,7 @@ static void await_replicas(const struct vnode_restore *r, const char *name)
 				name, name);
 			return;
 		}
-		pause_ms(COPY_POLL_MS);
+		pause_ms(POLL_MS);
 	}
 }
 
