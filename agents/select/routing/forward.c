@@ -20,20 +20,25 @@ uint64_t forward_wait_ns(const struct forward *f, const struct xos_addr *peer)
 	return f->cfg->wait_ns + rtt_table_path_ns(f->cfg->rtts, peer, env_now(f->env));
 }
 
-/* A new visit; an answer that is only kept in case of a loss makes room for it. */
-static struct visit *visit_new(struct forward *f, struct map *map, struct forward_plan *plan)
+bool forward_reclaim(struct forward *f)
 {
-	struct visit *v = map ? pool_get(f->cfg->visits) : NULL, *old;
+	struct visit *v;
 
-	if (!v && map) {
-		cds_list_for_each_entry(old, &f->visits, node) {
-			if (!old->over)
-				continue;
-			visit_free(old);
-			v = pool_get(f->cfg->visits);
-			break;
+	cds_list_for_each_entry(v, &f->visits, node) {
+		if (v->over) {
+			visit_free(v);
+			return true;
 		}
 	}
+	return false;
+}
+
+static struct visit *visit_new(struct forward *f, struct map *map, struct forward_plan *plan)
+{
+	struct visit *v = map ? pool_get(f->cfg->visits) : NULL;
+
+	if (!v && map && forward_reclaim(f))
+		v = pool_get(f->cfg->visits);
 	if (!v) {
 		f->count.refused++;
 		f->cfg->plan_put(f->ctx, plan);

@@ -315,6 +315,9 @@ void forward_cancel(struct forward *f, struct visit *v);
  */
 void forward_query(struct forward *f, const struct env_peer *from, const struct forward_query *q);
 
+/* Free the oldest response that is kept only for retransmission. Return: false if none is. */
+bool forward_reclaim(struct forward *f);
+
 /**
  * forward_answer() - an answer of another node
  * @f: engine

@@ -303,8 +303,11 @@ static void answer_arrived(struct select *s, const struct env_peer *from, struct
 	a.depth = m.depth;
 	notes_decode(&a.found.notes, m.notes);
 	room = !m.has_tally || get_tally(s, &m.tally, &a.found);
-	while (room && wire_select_found_list_next(&m.found, &pos, &f))
-		room = get_found(s, &f, &a.found);
+	while (room && wire_select_found_list_next(&m.found, &pos, &f)) {
+		do {
+			room = get_found(s, &f, &a.found);
+		} while (!room && forward_reclaim(&s->forward));
+	}
 	if (m.has_count)
 		a.found.count = m.count;
 	if (!room) {
