@@ -21,7 +21,8 @@ differences:
   range: An extension that returns keys and values in order.
   scan hscan sscan hgetall hkeys hvals smembers sunion sinter sdiff: Names come in the order of their bytes.
   zscan: Members come in the order of their bytes, or in a small set in that of their scores.
-  zadd zincrby geoadd: A member has at most 1,048,568 bytes (1 MiB minus 8). A score of -0 is stored as 0.
+  geoadd: A member has at most 1,048,568 bytes (1 MiB minus 8).
+  zadd zincrby: A member has at most 1,048,568 bytes (1 MiB minus 8). A score of -0 is stored as 0.
   spop srandmember hrandfield: >-
     Above 8,192 elements, the choice is uniform only after the node has scanned the collection,
     which takes one such command per 8,000 elements. A request for more than 1,024 elements is
