@@ -38,7 +38,7 @@ for name in sum app; do
 	is "$(placement $name)" 'desired replicas 2  where machine != m2' "and keeps the placement"
 	prints_nothing "which no later restore inherits" find $name.tmp -name 'placement*'
 done
-ctl 0 node drain m2 force wait 0 >/dev/null 2>&1
+wait_until 60 eval 'ctl 0 node drain m2 force wait 0; ctl 2 attr show | grep ^drained'
 run_fail_with 'too few machines.*2 of 3' "a drained machine takes no new replica" \
 	vnode restore app app.backup replace replicas 3 where 'has machine' dry-run
 wait_until 60 ctl 0 node undrain m2

@@ -397,7 +397,7 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	if (!bytes_eq(name, m.name))
 		return fail(EXIT_REFUSED, "%s is a backup of %s", r->path, its_name);
 	/* With nothing to replace, it may start here and wait for matching machines. */
-	if (step == RESTORE_CHECK && place.where.len && r->hosts_n)
+	if (step == RESTORE_CHECK && place.where.len && r->exists)
 		status = vnode_restore_check_machines(r, place.where, 1);
 	if (status != EXIT_OK || step == RESTORE_CHECK)
 		return status;

@@ -52,6 +52,7 @@ enum vnode_restore_purpose { RESTORE_COPY, RESTORE_REPLACE, RESTORE_ROLLBACK, RE
  * @options: override both
  * @hosts: the vnodeds of the virtual node that it replaces; a program stays on them
  * @hosts_n: their number
+ * @exists: a virtual node of this name responds
  * @origin: of the grid's desired state, or 0 if that was not read
  * @purpose: why it is restored
  * @created: the group that it has created, or 0; a rollback deletes no other
@@ -64,6 +65,7 @@ struct vnode_restore {
 	struct args options;
 	struct xos_addr hosts[WIRE_VN_MEMBERS_MAX];
 	uint32_t hosts_n;
+	bool exists;
 	uint64_t origin;
 	enum vnode_restore_purpose purpose;
 	uint64_t created;
@@ -79,7 +81,7 @@ enum vnode_restore_step { RESTORE_CHECK, RESTORE_DELETE, RESTORE_CREATE };
 
 /*
  * Do @needed machines match the query and take replicas? A drained one counts only if it has a
- * replica now. Without xosd, nothing is checked. Return: an enum xosctl_exit.
+ * replica now, a retiring one never. Without xosd, nothing is checked. Return: an enum xosctl_exit.
  */
 int vnode_restore_check_machines(const struct vnode_restore *r, struct bytes where,
 				 uint32_t needed);

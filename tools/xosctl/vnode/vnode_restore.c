@@ -130,7 +130,7 @@ int vnode_restore_check_machines(const struct vnode_restore *r, struct bytes whe
 	return fail(
 		EXIT_REFUSED,
 		"too few machines can take a replica: %u of %u; nothing was changed. Check the query "
-		"'%s' with 'xosctl select', or give another 'where' or 'replicas'",
+		"'%s' with 'xosctl select', undrain machines, or give another 'where' or 'replicas'",
 		n, needed, where.len ? scratch_text(where) : "true");
 }
 
@@ -262,7 +262,7 @@ static int check_same(const struct vnode_restore *r, const char *name, struct by
 }
 
 /* A vnoded can run without xosd, and then has no placements. */
-static int find_existing(struct vnode_restore *r, const char *name, bool *exists)
+static int find_existing(struct vnode_restore *r, const char *name)
 {
 	struct desired_state *state = NULL;
 	struct client xosd, *vnoded;
@@ -273,20 +273,20 @@ static int find_existing(struct vnode_restore *r, const char *name, bool *exists
 		client_close(&xosd);
 		status = desired_read(&state);
 	}
-	*exists = status == EXIT_OK && responds(r->name, &info);
-	if (*exists)
+	r->exists = status == EXIT_OK && responds(r->name, &info);
+	if (r->exists)
 		status = check_same(r, name, info.m.file);
 	rewind(r->file);
-	if (status == EXIT_OK && *exists && state &&
+	if (status == EXIT_OK && r->exists && state &&
 	    machine_retiring(state, desired_local_machine()) && !program_backup_is(r->file))
 		status = fail(EXIT_REFUSED,
 			      "this machine is being retired; restore the service on another");
 	r->origin = state ? state->origin : 0;
-	if (state && *exists)
+	if (state && r->exists)
 		find_hosts(r, state, name);
 	if (state)
 		find_placement(state, name, &r->placement);
-	else if (*exists)
+	else if (r->exists)
 		backup_notice(
 			"without xosd it gets one replica; add the others with \"xosctl vnode replica add\"");
 	free(state);
@@ -317,36 +317,35 @@ static int create(struct vnode_restore *r)
 static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 {
 	char name[WIRE_VN_NAME_MAX + 1];
-	bool exists = false;
 	int status;
 
 	if (!in_place && !dry_run)
 		return create(r);
 	name_leftovers();
-	status = find_existing(r, text_of(r->name, name, sizeof(name)), &exists);
-	if (status == EXIT_OK && in_place && !exists)
+	status = find_existing(r, text_of(r->name, name, sizeof(name)));
+	if (status == EXIT_OK && in_place && !r->exists)
 		saved_placement_read(r);
-	if (status == EXIT_OK && in_place && exists)
+	if (status == EXIT_OK && in_place && r->exists)
 		status = check_connected(r);
 	status = status ?: run(r, RESTORE_CHECK);
 	if (status != EXIT_OK)
 		return status;
-	if (exists && !in_place)
+	if (r->exists && !in_place)
 		return fail(EXIT_REFUSED, "%s exists already; add 'replace' to restore it in place",
 			    name);
-	if (!dry_run && exists)
+	if (!dry_run && r->exists)
 		status = confirm("%s loses all changes since the backup.", name) ?: replace(r);
 	else if (!dry_run)
 		status = run(r, RESTORE_CREATE);
 	if (status == EXIT_OK && !dry_run)
 		saved_placement_remove(r);
-	if (status == EXIT_OK && exists && !dry_run)
+	if (status == EXIT_OK && r->exists && !dry_run)
 		await_replicas(r, name);
 	/* A program has printed where it runs. */
 	if (status != EXIT_OK || (!dry_run && print_options.json))
 		return status;
 	print_open_object(NULL);
-	print_string(PRINT_ANY, "action", "%s", exists ? "replace" : "add");
+	print_string(PRINT_ANY, "action", "%s", r->exists ? "replace" : "add");
 	print_string(PRINT_ANY, "name", " virtual node %s", name);
 	print_text(dry_run ? "; dry run, nothing was changed" : ": done");
 	print_close_object();
