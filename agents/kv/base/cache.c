@@ -91,22 +91,15 @@ const struct dht_cached *dht_cache_next(const struct dht *dht, const struct dht_
 
 static struct dht_gap *gap_of(struct dht *dht, uint8_t class, struct bytes key)
 {
-	struct dht_gap *gap = &dht->cache.first_gap[class];
-	struct bytes best = bytes_of(NULL, 0);
+	struct dht_cache *cache = &dht->cache;
 
-	for (struct dht_cached *c = dht->cache.entry; c < dht->cache.entry + dht->cfg.cache_max;
-	     c++) {
-		struct bytes start;
+	for (uint32_t i = sorted_after(cache, class, key); i > cache->first[class]; i--) {
+		struct dht_cached *c = cache->sorted[i - 1];
 
-		if (!c->used || c->arc.class != class)
-			continue;
-		start = ring_key_bytes(&c->arc.start);
-		if (bytes_cmp(start, key) < 0 && bytes_cmp(start, best) >= 0) {
-			best = start;
-			gap = &c->gap;
-		}
+		if (c->used && !bytes_eq(ring_key_bytes(&c->arc.start), key))
+			return &c->gap;
 	}
-	return gap;
+	return &cache->first_gap[class];
 }
 
 /*
@@ -202,9 +195,9 @@ void dht_cache_clear(struct dht *dht)
 void dht_cache_drop(struct dht *dht, const struct xos_id *owner)
 {
 	xassert(owner);
-	for (uint32_t i = 0; i < dht->cfg.cache_max; i++) {
-		if (dht->cache.entry[i].used && xos_id_eq(&dht->cache.entry[i].owner.id, owner))
-			dht->cache.entry[i].used = 0;
+	for (uint32_t i = 0; i < dht->cache.first[RING_CLASSES_MAX]; i++) {
+		if (xos_id_eq(&dht->cache.sorted[i]->owner.id, owner))
+			dht->cache.sorted[i]->used = 0;
 	}
 }
 
