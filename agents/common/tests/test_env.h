@@ -15,11 +15,20 @@ struct test_env {
 	const uint64_t *now_ns;
 	struct timers *timers;
 	struct rng *rng;
+	/* The wall clock minus *@now_ns. */
+	uint64_t wall_ns;
+	/* Lines logged. */
+	uint32_t lines;
 };
 
 static inline uint64_t test_clock(struct env *env)
 {
 	return *((struct test_env *)env)->now_ns;
+}
+
+static inline uint64_t test_wall_clock(struct env *env)
+{
+	return env_now(env) + ((struct test_env *)env)->wall_ns;
 }
 
 static inline uint64_t test_random(struct env *env)
@@ -44,15 +53,16 @@ static inline void test_log(struct env *env, enum env_level level, enum env_subs
 	char line[256];
 
 	vsnprintf(line, sizeof(line), fmt, args);
+	((struct test_env *)env)->lines++;
 }
 
-/* Leaves the log levels and the feature level as they are. */
+/* Leaves the log levels, the feature level and @t->wall_ns as they are. */
 static inline void test_env_init(struct test_env *t, const uint64_t *now_ns, struct timers *timers,
 				 struct rng *rng)
 {
 	t->env.ops = &t->ops;
 	t->ops = (struct env_ops){ .now = test_clock,
-				   .wall = test_clock,
+				   .wall = test_wall_clock,
 				   .random = test_random,
 				   .timer_set = test_timer_set,
 				   .timer_cancel = test_timer_cancel,
