@@ -15,8 +15,8 @@
 #include <glob.h>
 #include <stdlib.h>
 
-#include <common/base/rng.h>
-#include <common/env/timers.h>
+#include <common/tests/test_env.h>
+#include <common/tests/test_msg.h>
 #include <vnode/order/backup.h>
 #include <vnode/order/order.h>
 #include <vnode/order/tests/invariants.h>
@@ -32,7 +32,10 @@
 #define UPDATE_FLAG "XOS_TRACE_UPDATE"
 
 struct node {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	int index;
 	struct timers timers;
 	struct timers_entry slots[TIMERS_MAX + 1];
@@ -52,21 +55,13 @@ struct node {
 	char state[1024];
 };
 
-struct letter {
-	uint64_t at_ns;
-	int from;
-	int to;
-	size_t len;
-	uint8_t *data;
-};
-
 static struct world {
 	uint64_t now_ns;
 	int n;
 	struct node node[NODES_MAX];
 	bool cut[NODES_MAX][NODES_MAX];
-	struct letter queue[QUEUE_MAX];
-	size_t queued;
+	struct timers net;
+	struct timers_entry queue[QUEUE_MAX + 1];
 	struct order_members members;
 	struct order_op ops[OPS_MAX];
 	bool quiet;
@@ -88,55 +83,27 @@ __attribute__((format(printf, 1, 2))) static void say(const char *fmt, ...)
 
 /* --- environment ----------------------------------------------------------------- */
 
-static uint64_t env_clock(struct env *env)
+static void deliver(const struct test_msg *m)
 {
-	return w.now_ns;
-}
+	const struct node *from = m->from, *to = m->to;
+	const struct order_member *sender = &w.members.v[from->index];
+	struct env_peer peer = { .id = sender->id, .addr = sender->addr };
+	struct wire_header h;
 
-static uint64_t env_dice(struct env *env)
-{
-	return rng_next(&((struct node *)env)->rng);
-}
-
-static void env_arm(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&((struct node *)env)->timers, timer, w.now_ns + delay_ns);
-}
-
-static void env_disarm(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&((struct node *)env)->timers, timer);
+	assert_int_equal(wire_header_decode(m->bytes, &h), 0);
+	if (to->order && !w.cut[from->index][to->index])
+		assert_true(order_recv(to->order, &peer, &h));
 }
 
 static int env_post(struct env *env, const struct xos_addr *to, enum env_channel channel,
 		    struct bytes msg)
 {
-	struct letter *l = &w.queue[w.queued++];
-
-	assert_true(w.queued < QUEUE_MAX && to->ip[15] < NODES_MAX);
-	*l = (struct letter){ .at_ns = w.now_ns + ENV_MS, .from = ((struct node *)env)->index };
-	l->to = to->ip[15];
+	assert_true(to->ip[15] < NODES_MAX);
 	((struct node *)env)->sent++;
-	l->len = msg.len;
-	l->data = malloc(msg.len);
-	memcpy(l->data, msg.data, msg.len);
+	test_msg_post(&w.net, test_msg_new(env, &w.node[to->ip[15]], channel, msg),
+		      w.now_ns + ENV_MS, deliver);
 	return 0;
 }
-
-static void env_line(struct env *env, enum env_level level, enum env_subsys subsys, const char *fmt,
-		     va_list args)
-{
-}
-
-static const struct env_ops ops = {
-	.now = env_clock,
-	.wall = env_clock,
-	.random = env_dice,
-	.timer_set = env_arm,
-	.timer_cancel = env_disarm,
-	.send = env_post,
-	.log = env_line,
-};
 
 /* --- service: a text that grows -------------------------------------------------- */
 
@@ -223,7 +190,8 @@ static void node_boot(struct node *n)
 	n->memory = calloc(1, size);
 	arena_init(&arena, n->memory, size);
 	timers_init(&n->timers, n->slots, TIMERS_MAX);
-	n->env.ops = &ops;
+	test_env_init(&n->test, &w.now_ns, &n->timers, &n->rng);
+	n->test.ops.send = env_post;
 	n->order = order_init(&arena, &n->env, store_mem_log(n->log), store_mem_store(n->store),
 			      &id, &config);
 	n->state_len = 0;
@@ -269,6 +237,7 @@ static void world_start(int n)
 		m->roles = ORDER_VOTER;
 	}
 	w.n = n;
+	timers_init(&w.net, w.queue, QUEUE_MAX);
 	for (int i = 0; i < n; i++) {
 		w.node[i].index = i;
 		rng_seed(&w.node[i].rng, (uint64_t)i);
@@ -280,8 +249,7 @@ static void world_start(int n)
 
 static void world_end(void)
 {
-	for (size_t i = 0; i < w.queued; i++)
-		free(w.queue[i].data);
+	test_msgs_drop(&w.net);
 	for (int i = 0; i < w.n; i++) {
 		free(w.node[i].memory);
 		store_mem_log_destroy(w.node[i].log);
@@ -290,37 +258,17 @@ static void world_end(void)
 	memset(&w, 0, sizeof(w));
 }
 
-static void deliver(const struct letter *l)
-{
-	struct node *to = &w.node[l->to];
-	struct env_peer from = { .id = w.members.v[l->from].id, .addr = w.members.v[l->from].addr };
-	struct wire_header h;
-
-	assert_int_equal(wire_header_decode(bytes_of(l->data, l->len), &h), 0);
-	if (to->order && !w.cut[l->from][l->to])
-		assert_true(order_recv(to->order, &from, &h));
-}
-
 /* One millisecond: what was on its way arrives, timers fire, disks are synced. */
 static void step(void)
 {
-	size_t n = w.queued;
-
 	w.now_ns += ENV_MS;
-	for (size_t i = 0; i < n; i++) {
-		deliver(&w.queue[i]);
-		free(w.queue[i].data);
-	}
-	memmove(w.queue, w.queue + n, (w.queued - n) * sizeof(w.queue[0]));
-	w.queued -= n;
+	timers_pass(&w.net, &w.now_ns, 0);
 	for (int i = 0; i < w.n; i++) {
 		struct node *d = &w.node[i];
-		struct env_timer *t;
 
 		if (!d->order)
 			continue;
-		while ((t = timers_pop(&d->timers, w.now_ns)))
-			t->fire(t->ctx);
+		timers_pass(&d->timers, &w.now_ns, 0);
 		if (!d->slow_disk)
 			store_mem_log_sync(d->log, STORE_MEM_ALL);
 		if (!d->slow_store)

@@ -15,9 +15,8 @@
 #include <cmocka.h>
 
 #include <common/base/crc32c.h>
-#include <common/base/rng.h>
-#include <common/env/timers.h>
 #include <common/tests/store_mem.h>
+#include <common/tests/test_env.h>
 #include <common/wire/generated/order.h>
 #include <vnode/order/key.h>
 #include <vnode/order/order_priv.h>
@@ -43,7 +42,10 @@ static const struct order_config config = {
 };
 
 static struct rig {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	uint64_t now_ns;
 	struct rng rng;
 	struct timers timers;
@@ -77,11 +79,6 @@ static struct rig {
 
 /* --- environment and service ----------------------------------------------------- */
 
-static uint64_t rig_now(struct env *env)
-{
-	return rig.now_ns;
-}
-
 static uint64_t wall_of(uint32_t tag)
 {
 	return rig.now_ns + rig.wall_ns[tag];
@@ -90,21 +87,6 @@ static uint64_t wall_of(uint32_t tag)
 static uint64_t rig_wall(struct env *env)
 {
 	return wall_of(SELF);
-}
-
-static uint64_t rig_random(struct env *env)
-{
-	return rng_next(&rig.rng);
-}
-
-static void rig_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&rig.timers, timer, rig.now_ns + delay_ns);
-}
-
-static void rig_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&rig.timers, timer);
 }
 
 static int rig_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
@@ -142,21 +124,6 @@ static int rig_send(struct env *env, const struct xos_addr *to, enum env_channel
 		rig.round = item.round;
 	return 0;
 }
-
-static void rig_log(struct env *env, enum env_level level, enum env_subsys subsys, const char *fmt,
-		    va_list args)
-{
-}
-
-static const struct env_ops rig_ops = {
-	.now = rig_now,
-	.wall = rig_wall,
-	.random = rig_random,
-	.timer_set = rig_timer_set,
-	.timer_cancel = rig_timer_cancel,
-	.send = rig_send,
-	.log = rig_log,
-};
 
 static bool service_restore_data(void *ctx, struct bytes data)
 {
@@ -240,7 +207,10 @@ static inline int setup(void **state)
 {
 	const char *seed = getenv("XOS_SEED");
 
-	rig = (struct rig){ .env.ops = &rig_ops, .now_ns = ENV_SEC };
+	rig = (struct rig){ .now_ns = ENV_SEC };
+	test_env_init(&rig.test, &rig.now_ns, &rig.timers, &rig.rng);
+	rig.test.ops.wall = rig_wall;
+	rig.test.ops.send = rig_send;
 	rng_seed(&rig.rng, seed ? strtoull(seed, NULL, 0) : 1);
 	rig.log = store_mem_log_create(NULL);
 	rig.store = store_mem_create(NULL);
@@ -303,11 +273,8 @@ static inline void reply_to_heartbeat(void)
 static inline void pass(uint32_t ms)
 {
 	while (ms--) {
-		struct env_timer *timer;
-
 		rig.now_ns += ENV_MS;
-		while ((timer = timers_pop(&rig.timers, rig.now_ns)))
-			timer->fire(timer->ctx);
+		timers_pass(&rig.timers, &rig.now_ns, 0);
 		if (!rig.disk_stalled)
 			store_mem_log_sync(rig.log, STORE_MEM_ALL);
 		if (!rig.store_stalled)
