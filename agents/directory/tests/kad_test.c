@@ -17,6 +17,7 @@
 #include <common/base/rng.h>
 #include <directory/dir_priv.h>
 #include <common/tests/test_env.h>
+#include <common/tests/test_msg.h>
 
 #define NODES	  200
 #define DELAY_NS  ENV_MS
@@ -34,14 +35,6 @@ struct peer {
 	void *mem;
 };
 
-struct letter {
-	struct env_timer timer;
-	uint32_t from;
-	uint32_t to;
-	size_t len;
-	uint8_t data[];
-};
-
 static struct grid {
 	struct timers timers;
 	struct timers_entry *heap;
@@ -54,14 +47,12 @@ static struct grid {
 	const struct peer *deaf;
 } grid;
 
-static void arrive(void *ctx)
+static void arrive(const struct test_msg *m)
 {
-	struct letter *l = ctx;
+	const struct peer *from = m->from, *to = m->to;
 
-	if (grid.deaf != &grid.peer[l->to])
-		directory_recv(grid.peer[l->to].d, &grid.peer[l->from].self,
-			       bytes_of(l->data, l->len));
-	free(l);
+	if (grid.deaf != to)
+		directory_recv(to->d, &from->self, m->bytes);
 }
 
 /* The index of a node is in its address. */
@@ -73,15 +64,8 @@ static uint32_t index_of(const struct xos_addr *a)
 static int test_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
 		     struct bytes msg)
 {
-	struct letter *l = malloc(sizeof(*l) + msg.len);
-
-	assert_non_null(l);
-	l->timer = (struct env_timer){ .fire = arrive, .ctx = l };
-	l->from = (uint32_t)((struct peer *)env - grid.peer);
-	l->to = index_of(to);
-	l->len = msg.len;
-	memcpy(l->data, msg.data, msg.len);
-	timers_set(&grid.timers, &l->timer, grid.now_ns + DELAY_NS);
+	test_msg_post(&grid.timers, test_msg_new(env, &grid.peer[index_of(to)], channel, msg),
+		      grid.now_ns + DELAY_NS, arrive);
 	grid.sent++;
 	return 0;
 }
@@ -398,12 +382,7 @@ static int up(void **state)
 
 static int down(void **state)
 {
-	while (timers_next(&grid.timers) != UINT64_MAX) {
-		struct env_timer *t = timers_pop(&grid.timers, UINT64_MAX - 1);
-
-		if (t->fire == arrive)
-			free(t->ctx);
-	}
+	test_msgs_drop(&grid.timers);
 	for (uint32_t i = 0; i < grid.n; i++)
 		free(grid.peer[i].mem);
 	free(grid.peer);

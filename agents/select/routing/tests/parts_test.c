@@ -6,19 +6,13 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include <common/tests/timers_env.h>
 #include <select/routing/forward_priv.h>
 
 #define ENTRIES 8
 
 static const struct trie_config table = { .candidates = 3, .near_max = 4, .entries_max = ENTRIES };
 static const struct forward_config config = { .candidates = 3, .blind = true };
-
-static uint64_t test_random(struct env *env)
-{
-	return 0;
-}
-
-static const struct env_ops ops = { .random = test_random };
 
 /* Nodes are called by the first byte of their keys. */
 static void learn(struct trie *t, uint8_t key)
@@ -36,12 +30,13 @@ static void test_moved(void **state)
 		struct trie_mark mark[ENTRIES];
 		struct contact v[ENTRIES];
 	} mem;
-	struct env env = { .ops = &ops };
-	struct forward f = { .cfg = &config, .env = &env };
+	struct timers_env t;
+	struct forward f = { .cfg = &config, .env = &t.env };
 	struct map map = { .space = NULL };
 	static struct visit v;
 	struct wait w = { .part = 0 };
 
+	timers_env_init(&t, 1, 0);
 	trie_init(&map.gossip.trie, &table, &mem, &self, &before);
 	learn(&map.gossip.trie, 0x80);
 	learn(&map.gossip.trie, 0xc0);
