@@ -8,6 +8,7 @@
 #define _XOS_REDIS_TEST_GRID_H
 
 #include <common/base/glob.h>
+#include <common/tests/test_env.h>
 #include <frontends/redis/tests/test_stubs.h>
 
 #define GRID_KEYS    512
@@ -60,12 +61,6 @@ struct txn {
 	uint64_t until;
 };
 
-/* Timers that are set. */
-struct grid_timer {
-	struct env_timer *timer;
-	uint64_t fire_ns;
-};
-
 /**
  * struct test_grid - the grid
  * @item: sorted by key
@@ -81,17 +76,20 @@ struct grid_timer {
  * @applied: how many did something, or only looked
  */
 static struct test_grid {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	uint64_t now_ns;
 	uint64_t wall_ms;
-	uint64_t random;
+	struct rng rng;
 	struct grid_item item[GRID_KEYS];
 	uint32_t n;
 	uint64_t version;
 	struct grid_pending pending[GRID_PENDING];
 	uint32_t pending_n;
-	struct grid_timer timer[GRID_TIMERS];
-	uint32_t timers_n;
+	struct timers timers;
+	struct timers_entry heap[GRID_TIMERS + 1];
 	uint32_t page;
 	void (*between)(void);
 	int status;
@@ -110,45 +108,10 @@ static struct test_grid {
 
 /* --- the environment --------------------------------------------------------------------- */
 
-static uint64_t grid_now(struct env *env)
-{
-	return grid.now_ns;
-}
-
 static uint64_t grid_wall(struct env *env)
 {
 	return grid.wall_ms * ENV_MS;
 }
-
-static uint64_t grid_random(struct env *env)
-{
-	return grid.random += 0x9e3779b97f4a7c15;
-}
-
-static void grid_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	for (uint32_t i = 0; i < grid.timers_n; i++) {
-		if (grid.timer[i].timer == timer)
-			grid.timer[i--] = grid.timer[--grid.timers_n];
-	}
-	timer->slot = 0;
-}
-
-static void grid_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	grid_timer_cancel(env, timer);
-	assert_true(grid.timers_n < GRID_TIMERS);
-	grid.timer[grid.timers_n++] = (struct grid_timer){ timer, grid.now_ns + delay_ns };
-	timer->slot = 1;
-}
-
-static const struct env_ops grid_ops = {
-	.now = grid_now,
-	.wall = grid_wall,
-	.random = grid_random,
-	.timer_set = grid_timer_set,
-	.timer_cancel = grid_timer_cancel,
-};
 
 /* --- items ------------------------------------------------------------------------------- */
 
@@ -567,32 +530,15 @@ static bool grid_next(void)
 /* Let all end that is to end within a time, timers too. */
 static void grid_run(uint64_t ns)
 {
-	uint64_t until = grid.now_ns + ns;
+	uint64_t until = grid.now_ns + ns, next;
 
-	while (true) {
-		struct grid_timer *first = NULL, t;
-
-		if (grid_next())
+	do {
+		while (grid_next())
 			continue;
-		for (uint32_t i = 0; i < grid.timers_n; i++) {
-			if (!first || grid.timer[i].fire_ns < first->fire_ns)
-				first = &grid.timer[i];
-		}
-		if (!first || first->fire_ns > until)
-			break;
-		t = *first;
-		*first = grid.timer[--grid.timers_n];
-		if (grid.now_ns < t.fire_ns) {
-			grid.wall_ms += (t.fire_ns - grid.now_ns) / ENV_MS;
-			grid.now_ns = t.fire_ns;
-		}
-		t.timer->slot = 0;
-		t.timer->fire(t.timer->ctx);
-	}
-	if (grid.now_ns >= until)
-		return;
-	grid.wall_ms += (until - grid.now_ns) / ENV_MS;
-	grid.now_ns = until;
+		next = max_u64(grid.now_ns, min_u64(timers_next(&grid.timers), until));
+		grid.wall_ms += (next - grid.now_ns) / ENV_MS;
+		grid.now_ns = next;
+	} while (timers_step(&grid.timers, &grid.now_ns, until));
 }
 
 /* --- a client ---------------------------------------------------------------------------- */
@@ -661,7 +607,10 @@ static int grid_up(void **state)
 	};
 
 	memset(&grid, 0, sizeof(grid));
-	grid.env.ops = &grid_ops;
+	test_env_init(&grid.test, &grid.now_ns, &grid.timers, &grid.rng);
+	grid.test.ops.wall = grid_wall;
+	timers_init(&grid.timers, grid.heap, GRID_TIMERS);
+	rng_seed(&grid.rng, 1);
 	grid.now_ns = ENV_SEC;
 	grid.wall_ms = 1700000000000;
 	grid.page = 3;
