@@ -20,8 +20,6 @@ struct nlmsghdr;
 
 /* Sets nest at most this deep; scripts/gen refuses more. */
 #define XNL_DEPTH_MAX 5
-/* Lists in one set, at most. */
-#define XNL_LIST_MAX  8
 /* A struct member that is there or not by itself (flag, list). */
 #define XNL_HAS_NONE  UINT16_MAX
 

@@ -371,35 +371,6 @@ err_free:
 	return err;
 }
 
-int xnl_adopt(const struct xnl_family *family, int fd, struct xnl_sock **out)
-{
-	struct xnl_sock *s = calloc(1, sizeof(*s));
-	int err;
-
-	if (!s) {
-		err = -ENOMEM;
-		goto err_close_fd;
-	}
-	s->family = family;
-	s->mnl = mnl_socket_fdopen(fd);
-	if (!s->mnl) {
-		err = -errno;
-		goto err_free;
-	}
-	err = sock_setup(s);
-	if (err) {
-		xnl_close(s);
-		return err;
-	}
-	*out = s;
-	return 0;
-err_free:
-	free(s);
-err_close_fd:
-	close(fd);
-	return err;
-}
-
 void xnl_close(struct xnl_sock *s)
 {
 	if (!s)

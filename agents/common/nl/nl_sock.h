@@ -91,16 +91,6 @@ struct xnl_event {
 int xnl_open(const struct xnl_family *family, const char *netns, struct xnl_sock **out);
 
 /**
- * xnl_adopt() - take over a netlink socket that another process opened
- * @family: whom it talks to
- * @fd: the socket; taken over, on failure it is closed
- * @out: the socket; xnl_close() frees it
- *
- * Return: as xnl_open().
- */
-int xnl_adopt(const struct xnl_family *family, int fd, struct xnl_sock **out);
-
-/**
  * xnl_close() - close a socket
  * @s: socket, or NULL
  */

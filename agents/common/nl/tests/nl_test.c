@@ -456,7 +456,7 @@ static void test_kernel(void **state)
 	assert_int_equal(xnl_do(s, &ctrl_ops[2], NULL, NULL), -EOPNOTSUPP);
 
 	assert_int_equal(xnl_join(s, "nothing"), -ENOENT);
-	assert_int_equal(xnl_adopt(&ctrl_family, dup(xnl_fd(s)), &t), 0);
+	assert_int_equal(xnl_open(&ctrl_family, NULL, &t), 0);
 	assert_int_equal(xnl_join(t, "notify"), 0);
 	assert_int_equal(xnl_events(t, no_event, NULL), 0);
 	xnl_close(t);
@@ -487,18 +487,6 @@ static void test_netns(void **state)
 	xnl_close(s);
 }
 
-/* A descriptor that is no netlink socket is refused, and closed. */
-static void test_adopt(void **state)
-{
-	struct xnl_sock *s;
-	int fds[2];
-
-	assert_int_equal(pipe(fds), 0);
-	assert_true(xnl_adopt(&ctrl_family, fds[0], &s) < 0);
-	assert_int_equal(close(fds[0]), -1);
-	assert_int_equal(close(fds[1]), 0);
-}
-
 /* The kernel's text and the name of the attribute come back. */
 static void test_extack(void **state)
 {
@@ -519,19 +507,12 @@ static void test_extack(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_round_trip),
-		cmocka_unit_test(test_empty),
-		cmocka_unit_test(test_no_room),
-		cmocka_unit_test(test_truncation),
-		cmocka_unit_test(test_bad_values),
-		cmocka_unit_test(test_duplicate),
-		cmocka_unit_test(test_bad_requests),
-		cmocka_unit_test(test_attr_path),
-		cmocka_unit_test(test_generated_tables),
-		cmocka_unit_test(test_generated_struct),
-		cmocka_unit_test(test_kernel),
-		cmocka_unit_test(test_netns),
-		cmocka_unit_test(test_adopt),
+		cmocka_unit_test(test_round_trip),	 cmocka_unit_test(test_empty),
+		cmocka_unit_test(test_no_room),		 cmocka_unit_test(test_truncation),
+		cmocka_unit_test(test_bad_values),	 cmocka_unit_test(test_duplicate),
+		cmocka_unit_test(test_bad_requests),	 cmocka_unit_test(test_attr_path),
+		cmocka_unit_test(test_generated_tables), cmocka_unit_test(test_generated_struct),
+		cmocka_unit_test(test_kernel),		 cmocka_unit_test(test_netns),
 		cmocka_unit_test(test_extack),
 	};
 
