@@ -11,24 +11,12 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/tests/timers_env.h>
 #include <directory/dir_priv.h>
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 static const struct env_peer sender = { .id = { { 2 } } };
-
-static uint64_t zero(struct env *env)
-{
-	return ENV_SEC;
-}
-
-static void timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-}
-
-static void timer_cancel(struct env *env, struct env_timer *timer)
-{
-}
 
 static int take(struct env *env, const struct xos_addr *to, enum env_channel channel,
 		struct bytes msg)
@@ -42,16 +30,9 @@ static bool nobody(void *ctx, struct env_peer *out)
 	return false;
 }
 
-static const struct env_ops ops = { .now = zero,
-				    .wall = zero,
-				    .random = zero,
-				    .timer_set = timer_set,
-				    .timer_cancel = timer_cancel,
-				    .send = take };
-
 static struct directory *node(void)
 {
-	static struct env env = { .ops = &ops };
+	static struct timers_env t;
 	static struct directory *d;
 	const struct directory_config cfg = { .held_max = 8, .own_max = 1, .bootstrap = nobody };
 	const struct env_peer self = { .id = { { 1 } } };
@@ -60,8 +41,10 @@ static struct directory *node(void)
 	if (!d) {
 		size_t size = directory_arena_size(&cfg);
 
+		timers_env_init(&t, 1, ENV_SEC);
+		t.test.ops.send = take;
 		arena_init(&arena, calloc(1, size), size);
-		d = directory_init(&arena, &env, &self, &cfg);
+		d = directory_init(&arena, &t.env, &self, &cfg);
 	}
 	return d;
 }

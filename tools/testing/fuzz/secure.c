@@ -11,10 +11,10 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
-#include <common/base/rng.h>
 #include <common/net/guest.h>
 #include <common/secure/pki/issuer.h>
 #include <common/secure/secure_impl.h>
+#include <common/tests/timers_env.h>
 
 #define NOW	 1800000000LL
 #define PASSWORD "fuzzing only"
@@ -23,50 +23,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 enum what { DGRAM, STREAM, CERTIFICATE, LIST, TOKEN, TOKEN_FILE, PEM, GUEST, WHAT_COUNT };
 
-static struct env env;
-static struct rng rng;
+static struct timers_env fake;
 static struct authority vo;
 static struct secure *node;
 static gnutls_datum_t cert, list, token_pem;
 static struct token token;
 static uint8_t dgram[256];
 static size_t dgram_len;
-
-static uint64_t fake_time(struct env *e)
-{
-	return NOW * ENV_SEC;
-}
-
-static uint64_t fake_random(struct env *e)
-{
-	return rng_next(&rng);
-}
-
-static void fake_timer_set(struct env *e, struct env_timer *timer, uint64_t delay_ns)
-{
-}
-
-static void fake_timer_cancel(struct env *e, struct env_timer *timer)
-{
-}
-
-static void fake_log(struct env *e, enum env_level level, enum env_subsys subsys, const char *fmt,
-		     va_list args)
-{
-	char line[512];
-
-	/* Formatted and thrown away: a format that reads too far is found. */
-	vsnprintf(line, sizeof(line), fmt, args);
-}
-
-static const struct env_ops ops = {
-	.now = fake_time,
-	.wall = fake_time,
-	.random = fake_random,
-	.timer_set = fake_timer_set,
-	.timer_cancel = fake_timer_cancel,
-	.log = fake_log,
-};
 
 static void issue(enum secure_role role, const char *name, const char *dir)
 {
@@ -107,9 +70,8 @@ static void setup(void)
 	struct credentials c;
 	struct trust trust;
 
-	env.ops = &ops;
-	memset(env.log_level, ENV_DEBUG, sizeof(env.log_level));
-	rng_seed(&rng, 1);
+	timers_env_init(&fake, 1, NOW * ENV_SEC);
+	memset(fake.env.log_level, ENV_DEBUG, sizeof(fake.env.log_level));
 	xassert(mkdtemp(dir));
 	secure_path(path, dir, "vo");
 	xassert(!authority_create(path, "grid", PASSWORD, NOW, reason));
@@ -126,7 +88,7 @@ static void setup(void)
 	trust_exit(&trust);
 	config.id = c.who.id;
 	config.credentials = &c;
-	xassert(!secure_create(&env, &config, &node));
+	xassert(!secure_create(&fake.env, &config, &node));
 	xassert(keyring_make(&node->member->keyring, 1, NOW, 1) == 1);
 	make_dgram();
 	snprintf(command, sizeof(command), "rm -rf %s", dir);

@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include <common/env/client_memory.h>
+#include <common/tests/timers_env.h>
 
 #define MIB ((size_t)1 << 20)
 
@@ -13,12 +14,7 @@ enum { ALICE_1, ALICE_2, BOB, ACCOUNTS };
 
 static struct client_memory memory;
 static struct account accounts[ACCOUNTS], *evicted;
-static uint64_t clock_ns;
-
-static uint64_t clock_read(struct env *env)
-{
-	return clock_ns;
-}
+static struct timers_env t;
 
 static void evict(void *ctx)
 {
@@ -27,10 +23,8 @@ static void evict(void *ctx)
 
 static int setup(void **state)
 {
-	static const struct env_ops ops = { .now = clock_read };
-	static struct env env = { .ops = &ops };
-
-	client_memory_init(&memory, &env);
+	timers_env_init(&t, 1, 0);
+	client_memory_init(&memory, &t.env);
 	memory.limit = 100 * MIB;
 	evicted = NULL;
 	for (int i = 0; i < ACCOUNTS; i++) {
@@ -66,11 +60,11 @@ static void test_only_stalled_readers_are_closed(void **state)
 {
 	account_output(&accounts[ALICE_1], true, false);
 	account_output(&accounts[ALICE_2], true, false);
-	clock_ns += CLIENT_MEMORY_STALL_NS - 1;
+	t.now += CLIENT_MEMORY_STALL_NS - 1;
 	account_output(&accounts[ALICE_1], true, true);
 	account_output(&accounts[ALICE_2], true, false);
 	assert_false(account_admits(&accounts[ALICE_1], MIB));
-	clock_ns++;
+	t.now++;
 	assert_true(account_admits(&accounts[ALICE_1], MIB));
 	assert_ptr_equal(evicted, &accounts[ALICE_2]);
 	assert_int_equal(memory.evicted, 1);

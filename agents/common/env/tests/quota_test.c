@@ -6,33 +6,19 @@
 #include <cmocka.h>
 
 #include <common/env/quota.h>
+#include <common/tests/timers_env.h>
 
-static uint64_t now_ns;
-static uint32_t lines;
-
-static uint64_t fake_now(struct env *env)
-{
-	return now_ns;
-}
-
-static void fake_log(struct env *env, enum env_level level, enum env_subsys subsys, const char *fmt,
-		     va_list args)
-{
-	lines++;
-}
-
-static const struct env_ops ops = { .now = fake_now, .log = fake_log };
-static struct env env = { .ops = &ops, .log_level = { [ENV_SUB_CONTROL] = ENV_WARN } };
+static struct timers_env t;
 static struct ratelimit limit;
 static uint64_t refused;
 
 static void begin(struct quota_users *users, const struct quota *quota)
 {
-	now_ns = 1000 * ENV_SEC;
-	lines = 0;
+	timers_env_init(&t, 1, 1000 * ENV_SEC);
+	t.env.log_level[ENV_SUB_CONTROL] = ENV_WARN;
 	refused = 0;
 	limit = (struct ratelimit){ .used = 0 };
-	quota_init(users, &env, quota, &limit, &refused);
+	quota_init(users, &t.env, quota, &limit, &refused);
 }
 
 static void test_connections(void **state)
@@ -47,7 +33,7 @@ static void test_connections(void **state)
 	assert_ptr_equal(quota_get(&users, "alice"), alice);
 	assert_null(quota_get(&users, "alice"));
 	assert_int_equal(refused, 1);
-	assert_int_equal(lines, 1);
+	assert_int_equal(t.test.lines, 1);
 	/* Others have their own. */
 	bob = quota_get(&users, "bob");
 	assert_non_null(bob);
@@ -79,7 +65,7 @@ static void test_rates(void **state)
 	/* What is scarcer counts. */
 	quota_spend(&users, alice, 0, 5000);
 	assert_int_equal(quota_wait_ns(&users, alice), 4 * ENV_SEC);
-	now_ns += 4 * ENV_SEC;
+	t.now += 4 * ENV_SEC;
 	assert_int_equal(quota_wait_ns(&users, alice), 0);
 	/* Somebody without a quota. */
 	quota_spend(&users, NULL, 1000, 1000000);
@@ -103,7 +89,7 @@ static void test_comes_back(void **state)
 	quota_put(&users, u);
 	u = quota_get(&users, "alice");
 	assert_int_equal(quota_wait_ns(&users, u), 4 * ENV_SEC);
-	now_ns += 5 * ENV_SEC;
+	t.now += 5 * ENV_SEC;
 	quota_put(&users, u);
 	assert_true(cds_list_empty(&users.list));
 	u = quota_get(&users, "alice");

@@ -236,12 +236,12 @@ static void test_churn(void **state)
 	struct xos_id stranger = { 0 };
 
 	while (secure_counters(a)->guest_opened < 60) {
-		int i = (int)rng_below(&fake.rng, USERS);
+		int i = (int)rng_below(&fake.time.rng, USERS);
 
 		assert_true(time(NULL) < limit);
 		if (!i || !users[i].served || users[i].received)
 			user_open(i, true, MIB);
-		be64_store(stranger.b, rng_next(&fake.rng));
+		be64_store(stranger.b, rng_next(&fake.time.rng));
 		revoke_now(&stranger);
 		step();
 	}

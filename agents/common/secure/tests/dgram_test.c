@@ -13,23 +13,6 @@
 
 #include "test_members.h"
 
-/* A member with a clock of its own. */
-static int64_t skew_s;
-
-static uint64_t skewed_wall(struct env *env)
-{
-	return (uint64_t)(fake.now_s + skew_s) * ENV_SEC;
-}
-
-static const struct env_ops skewed_ops = {
-	.now = fake_now,
-	.wall = skewed_wall,
-	.random = fake_random,
-	.timer_set = fake_timer_set,
-	.timer_cancel = fake_timer_cancel,
-	.log = fake_log,
-};
-
 static uint8_t mem[2048];
 static struct xos_id from;
 static struct bytes got;
@@ -380,12 +363,11 @@ static void test_dgram_skew(void **state)
 	issue(&vo, SECURE_ROLE_NODE, "s0", 10, NULL);
 	issue(&vo, SECURE_ROLE_NODE, "s1", 10, NULL);
 	for (int k = 0; k < 2; k++) {
-		struct env clock = { .ops = &skewed_ops };
+		struct test_env clock = fake.time.test;
 		struct secure *c;
 
-		memcpy(clock.log_level, fake.env.log_level, sizeof(clock.log_level));
-		skew_s = skews[k];
-		c = make_in(&clock, k ? "s1" : "s0");
+		clock.wall_ns += (uint64_t)skews[k] * ENV_SEC;
+		c = make_in(&clock.env, k ? "s1" : "s0");
 		open_between(a, c);
 		assert_true(opened());
 		/* Who makes the new keys has a clock that is ahead, and then one that is behind. */

@@ -17,47 +17,13 @@
 #include <common/secure/release.h>
 #include <common/secure/replay.h>
 #include <common/secure/secure.h>
+#include <common/tests/timers_env.h>
 #include <common/wire/generated/peer.h>
 #include <common/wire/generated/types.h>
 
 #include "test_ends.h"
 
-/* --- an environment with a clock of its own ---------------------------------- */
-
-static struct fake {
-	struct env env;
-	struct rng rng;
-	uint64_t wall;
-	int lines;
-} fake;
-
-static uint64_t fake_now(struct env *env)
-{
-	return ENV_SEC;
-}
-
-static uint64_t fake_wall(struct env *env)
-{
-	return fake.wall;
-}
-
-static uint64_t fake_random(struct env *env)
-{
-	return rng_next(&fake.rng);
-}
-
-static void fake_log(struct env *env, enum env_level level, enum env_subsys subsys, const char *fmt,
-		     va_list args)
-{
-	fake.lines++;
-}
-
-static const struct env_ops fake_ops = {
-	.now = fake_now,
-	.wall = fake_wall,
-	.random = fake_random,
-	.log = fake_log,
-};
+static struct timers_env fake;
 
 static const struct secure_key key_a = { "0123456789abcdef0123456789abcde" };
 static const struct secure_key key_b = { "0123456789abcdef0123456789abcdE" };
@@ -82,9 +48,8 @@ static struct secure *a, *b;
 
 static int setup(void **state)
 {
-	fake = (struct fake){ .env = { .ops = &fake_ops }, .wall = 1000000 };
+	timers_env_init(&fake, 1, 1000000);
 	memset(fake.env.log_level, ENV_DEBUG, sizeof(fake.env.log_level));
-	rng_seed(&fake.rng, 1);
 	a = make(&key_a, 1, "grid");
 	b = make(&key_a, 2, "grid");
 	return 0;
@@ -262,7 +227,7 @@ static void test_dgram_good(void **state)
 	assert_int_equal(from.b[0], 1);
 	assert_true(bytes_eq(msg, bytes_str("hello")));
 	assert_int_equal(open_by(b, sealed(a, "")), 0);
-	assert_int_equal(fake.lines, 0);
+	assert_int_equal(fake.test.lines, 0);
 }
 
 /* The MAC is what the layout says, and its key is the one that the kernel is given. */
@@ -311,7 +276,7 @@ static void test_dgram_refused(void **state)
 	memset(mem, 0xa5, sizeof(mem));
 	assert_int_equal(open_by(b, bytes_of(mem, sizeof(mem))), -EBADMSG);
 	/* Many refusals, few lines. */
-	assert_true(fake.lines < 30);
+	assert_true(fake.test.lines < 30);
 }
 
 /* Answers of the kernel have counters of their own. */
@@ -335,7 +300,7 @@ static void test_restart_is_no_replay(void **state)
 	assert_int_equal(open_by(b, sealed(a, "1")), 0);
 	assert_int_equal(open_by(b, sealed(a, "2")), 0);
 	secure_destroy(a);
-	fake.wall += 5;
+	fake.test.wall_ns += 5;
 	a = make(&key_a, 1, "grid");
 	assert_int_equal(open_by(b, sealed(a, "3")), 0);
 }
@@ -415,7 +380,7 @@ static void test_stream_good(void **state)
 		assert_int_equal(client.msgs, 50);
 		close_both();
 	}
-	assert_int_equal(fake.lines, 0);
+	assert_int_equal(fake.test.lines, 0);
 }
 
 /* Messages that are written at once need fewer records. */

@@ -9,19 +9,21 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include <common/base/rng.h>
 #include <common/secure/pki/authority.h>
 #include <common/secure/secure_impl.h>
+#include <common/tests/timers_env.h>
 
 #define NOW	 1800000000LL
 #define DAY	 86400LL
 #define PASSWORD "correct horse battery"
 
-/* --- an environment with a clock and a timer of its own ------------------------------ */
+/* --- an environment with a clock in seconds, which keeps its log --------------------- */
 
 static struct fake {
-	struct env env;
-	struct rng rng;
+	union {
+		struct env env;
+		struct timers_env time;
+	};
 	int64_t now_s;
 	char lines[8192];
 } fake;
@@ -29,26 +31,6 @@ static struct fake {
 static uint64_t fake_now(struct env *env)
 {
 	return (uint64_t)(fake.now_s - NOW + 1) * ENV_SEC;
-}
-
-static uint64_t fake_wall(struct env *env)
-{
-	return (uint64_t)fake.now_s * ENV_SEC;
-}
-
-static uint64_t fake_random(struct env *env)
-{
-	return rng_next(&fake.rng);
-}
-
-static void fake_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timer->slot = 1;
-}
-
-static void fake_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timer->slot = 0;
 }
 
 static void fake_log(struct env *env, enum env_level level, enum env_subsys subsys, const char *fmt,
@@ -59,14 +41,15 @@ static void fake_log(struct env *env, enum env_level level, enum env_subsys subs
 	vsnprintf(fake.lines + len, sizeof(fake.lines) - len, fmt, args);
 }
 
-static const struct env_ops fake_ops = {
-	.now = fake_now,
-	.wall = fake_wall,
-	.random = fake_random,
-	.timer_set = fake_timer_set,
-	.timer_cancel = fake_timer_cancel,
-	.log = fake_log,
-};
+static void fake_init(void)
+{
+	fake = (struct fake){ .now_s = NOW };
+	timers_env_init(&fake.time, 1, 0);
+	fake.time.test.wall_ns = (NOW - 1) * ENV_SEC;
+	fake.time.test.ops.now = fake_now;
+	fake.time.test.ops.log = fake_log;
+	memset(fake.env.log_level, ENV_DEBUG, sizeof(fake.env.log_level));
+}
 
 /* --- an authority and members --------------------------------------------------------- */
 
@@ -192,9 +175,7 @@ static struct secure *a, *b;
 
 static inline int setup(void **state)
 {
-	fake = (struct fake){ .env = { .ops = &fake_ops }, .now_s = NOW };
-	memset(fake.env.log_level, ENV_DEBUG, sizeof(fake.env.log_level));
-	rng_seed(&fake.rng, 1);
+	fake_init();
 	issue(&vo, SECURE_ROLE_NODE, "a", 10, NULL);
 	issue(&vo, SECURE_ROLE_NODE, "b", 10, NULL);
 	a = make("a");

@@ -65,7 +65,7 @@ static void boot(uint32_t members, unsigned int heard)
 					 .reached = 2,
 					 .generation = 5,
 					 .sender = agent(0) };
-	rig.env.feature_level = FEATURE_LEVEL_0_4;
+	rig.time.env.feature_level = FEATURE_LEVEL_0_4;
 	rig.probe_ns = DSERVER_PROBE_NS;
 	rig.contact_serves = true;
 	start(1, 0, NULL);
@@ -216,7 +216,7 @@ static void test_isolation_leaves_no_member_reached(void **state)
 static void test_beacons_wait_for_the_level(void **state)
 {
 	boot(2, CONTACT_HOST);
-	rig.env.feature_level = FEATURE_LEVEL_0_3;
+	rig.time.env.feature_level = FEATURE_LEVEL_0_3;
 	run(10000, ROUTER);
 	assert_true(rig.front && !rig.beacons);
 }

@@ -13,11 +13,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/tests/timers_env.h>
 #include <dserver/core/dserver.h>
-#include <common/env/timers.h>
 #include <common/tests/store_mem.h>
 
-#define TIMERS	   256
 #define SENT_MAX   512
 #define MESSAGE	   4096
 #define START_NS   (1000 * ENV_SEC)
@@ -34,11 +33,7 @@ struct message {
 
 /* What one test works with. */
 static struct rig {
-	struct env env;
-	struct timers timers;
-	struct timers_entry heap[TIMERS + 1];
-	uint64_t now_ns;
-	uint64_t random;
+	struct timers_env time;
 	struct store_mem *disk;
 	void *memory;
 	struct dserver *d;
@@ -108,26 +103,6 @@ static inline struct dserver_conn conn(uint32_t i)
 
 /* --- its world --------------------------------------------------------------------------- */
 
-static inline uint64_t rig_now(struct env *env)
-{
-	return rig.now_ns;
-}
-
-static inline uint64_t rig_random(struct env *env)
-{
-	return rig.random += 0x9e3779b97f4a7c15ULL;
-}
-
-static inline void rig_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&rig.timers, timer, rig.now_ns + delay_ns);
-}
-
-static inline void rig_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&rig.timers, timer);
-}
-
 static inline int rig_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
 			   struct bytes msg)
 {
@@ -142,21 +117,6 @@ static inline int rig_send(struct env *env, const struct xos_addr *to, enum env_
 	memcpy(m->data, msg.data, msg.len);
 	return 0;
 }
-
-static inline void rig_log(struct env *env, enum env_level level, enum env_subsys subsys,
-			   const char *fmt, va_list args)
-{
-}
-
-static const struct env_ops env_ops = {
-	.now = rig_now,
-	.wall = rig_now,
-	.random = rig_random,
-	.timer_set = rig_timer_set,
-	.timer_cancel = rig_timer_cancel,
-	.send = rig_send,
-	.log = rig_log,
-};
 
 static inline int op_gate_set(void *ctx, const struct dserver_conn *c, enum dserver_gate in,
 			      bool pass, uint32_t member)
@@ -381,20 +341,13 @@ static const struct dserver_ops ops = {
 
 static inline void pass(uint64_t ns)
 {
-	uint64_t end = rig.now_ns + ns;
-	struct env_timer *t;
+	uint64_t end = rig.time.now + ns;
 
-	while (store_mem_sync(rig.disk, STORE_MEM_ALL))
-		;
-	while (timers_next(&rig.timers) <= end) {
-		if (timers_next(&rig.timers) > rig.now_ns)
-			rig.now_ns = timers_next(&rig.timers);
-		t = timers_pop(&rig.timers, rig.now_ns);
-		t->fire(t->ctx);
+	do {
 		while (store_mem_sync(rig.disk, STORE_MEM_ALL))
 			;
-	}
-	rig.now_ns = end;
+	} while (timers_step(&rig.time.timers, &rig.time.now, end));
+	rig.time.now = end;
 }
 
 /* As pass(), while a router answers: this node is not isolated. */
@@ -410,7 +363,7 @@ static inline void pass_with_router(uint64_t ns)
 /* Time goes by and the agent does not run. */
 static inline void oversleep(uint64_t ns)
 {
-	rig.now_ns += ns;
+	rig.time.now += ns;
 	pass(ENV_MS);
 }
 
@@ -418,7 +371,7 @@ static inline void oversleep(uint64_t ns)
 static inline void start(uint32_t self, uint32_t vips, const struct xos_addr *standby)
 {
 	struct xos_addr contact = agent(0), v;
-	struct dserver_config c = { .env = &rig.env,
+	struct dserver_config c = { .env = &rig.time.env,
 				    .store = store_mem_store(rig.disk),
 				    .ops = &ops,
 				    .name = "self",
@@ -432,7 +385,7 @@ static inline void start(uint32_t self, uint32_t vips, const struct xos_addr *st
 	assert_non_null(rig.memory);
 	arena_init(&arena, rig.memory, DSERVER_ARENA_LEN);
 	c.arena = &arena;
-	timers_init(&rig.timers, rig.heap, TIMERS);
+	timers_init(&rig.time.timers, rig.time.heap, TIMERS_ENV_MAX);
 	rig.self = self;
 	rig.d = dserver_init(&c);
 	for (uint32_t i = 0; i < vips; i++) {
@@ -445,8 +398,9 @@ static inline void start(uint32_t self, uint32_t vips, const struct xos_addr *st
 
 static inline int setup(void **state)
 {
-	rig = (struct rig){ .now_ns = START_NS };
-	rig.env.ops = &env_ops;
+	memset(&rig, 0, sizeof(rig));
+	timers_env_init(&rig.time, 1, START_NS);
+	rig.time.test.ops.send = rig_send;
 	rig.disk = store_mem_create(NULL);
 	return rig.disk ? 0 : -1;
 }

@@ -208,7 +208,7 @@ static void test_ports_are_judged_separately(void **state)
 	/* An agent of the previous release could not follow a list of ports. */
 	report_down(2, PORTS(80, 99));
 	assert_true(gets_port(1, 80) && !gets_clients(2));
-	rig.env.feature_level = FEATURE_LEVEL_0_4;
+	rig.time.env.feature_level = FEATURE_LEVEL_0_4;
 	dserver_path_set(rig.d, &address, 2, true, PORTS(25));
 	assert_true(gets_port(1, 80) && !gets_port(2, 80));
 	assert_true(!gets_port(1, 25) && gets_port(2, 25));

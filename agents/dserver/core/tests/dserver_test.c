@@ -256,7 +256,7 @@ static void vips_of_a_pair_are_taken_over_together(void **state)
 	assert_false(rig.front);
 	/* Of the second one was heard last. */
 	SAY(0, here, .vip = v, .version = 10);
-	while (!rig.front && rig.now_ns < START_NS + 60 * ENV_SEC)
+	while (!rig.front && rig.time.now < START_NS + 60 * ENV_SEC)
 		pass(ENV_MS);
 	assert_int_equal(rig.steers_at_front, 2);
 }
@@ -270,7 +270,7 @@ static void who_oversleeps_blames_nobody(void **state)
 	SAY(0, clients, .vip = vip(0), .first = true);
 	oversleep(2 * DSERVER_TAKEOVER_NS);
 	assert_false(rig.front);
-	while (!rig.front && rig.now_ns < START_NS + 60 * ENV_SEC)
+	while (!rig.front && rig.time.now < START_NS + 60 * ENV_SEC)
 		pass_with_router(ENV_MS);
 	assert_true(rig.front);
 	/* Before it has looked at the members for the first time, and later. */
@@ -289,7 +289,7 @@ static void who_takes_over_lives(void **state)
 	/* The former contact node had given it up. */
 	say_group(10, 1, 3, 2);
 	SAY(0, clients, .vip = vip(0), .first = true);
-	while (!rig.front && rig.now_ns < START_NS + 60 * ENV_SEC)
+	while (!rig.front && rig.time.now < START_NS + 60 * ENV_SEC)
 		pass_with_router(ENV_MS);
 	assert_true(rig.front);
 	assert_int_equal(group_find_addr(dserver_group(rig.d, &v), &standby)->life,

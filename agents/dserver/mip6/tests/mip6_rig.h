@@ -15,23 +15,18 @@
 #include <nettle/hmac.h>
 #include <stdlib.h>
 
-#include <common/env/timers.h>
+#include <common/tests/timers_env.h>
 #include <dserver/mip6/mip6.h>
 #include <common/wire/generated/mip6.h>
 
 #define SENT_MAX 64
-#define TIMERS	 64
 #define IP6_LEN	 40
 #define HAO_LEN	 24
 #define START_NS (1000 * ENV_SEC)
 
 /* What one test works with. */
 static struct rig {
-	struct env env;
-	struct timers timers;
-	struct timers_entry heap[TIMERS + 1];
-	uint64_t now_ns;
-	uint64_t random;
+	struct timers_env time;
 	struct mip6 *m;
 	void *memory;
 	struct mip6_pair pair;
@@ -54,27 +49,6 @@ static const uint8_t stranger[MH_IP_LEN] = { 0x20, 1, 0xd, 0xb8, 0, 0xd, [15] = 
 
 /* --- the node's world ---------------------------------------------------------------- */
 
-static inline uint64_t rig_now(struct env *env)
-{
-	return rig.now_ns;
-}
-
-static inline uint64_t rig_random(struct env *env)
-{
-	return rig.random += 0x9e3779b97f4a7c15ULL;
-}
-
-static inline void rig_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timer->deadline_ns = rig.now_ns + delay_ns;
-	timers_set(&rig.timers, timer, timer->deadline_ns);
-}
-
-static inline void rig_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&rig.timers, timer);
-}
-
 static inline int rig_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
 			   struct bytes msg)
 {
@@ -89,19 +63,10 @@ static inline int rig_send(struct env *env, const struct xos_addr *to, enum env_
 	return 0;
 }
 
-static const struct env_ops env_ops = {
-	.now = rig_now,
-	.wall = rig_now,
-	.random = rig_random,
-	.timer_set = rig_timer_set,
-	.timer_cancel = rig_timer_cancel,
-	.send = rig_send,
-};
-
 static inline void op_send(void *ctx, const struct mh_packet *p)
 {
 	assert_true(rig.sent_n < SENT_MAX);
-	rig.sent_ns[rig.sent_n] = rig.now_ns;
+	rig.sent_ns[rig.sent_n] = rig.time.now;
 	rig.sent[rig.sent_n++] = *p;
 }
 
@@ -141,36 +106,21 @@ static inline void scan(void)
 /* Time passes; the daemon looks at its connections once a second. */
 static inline void pass(uint64_t ns)
 {
-	uint64_t end = rig.now_ns + ns, next_scan = rig.now_ns + ENV_SEC;
-	struct env_timer *t;
-
-	for (;;) {
-		uint64_t timer = timers_next(&rig.timers);
-		uint64_t next = timer < next_scan ? timer : next_scan;
-
-		if (next > end)
-			break;
-		if (next > rig.now_ns)
-			rig.now_ns = next;
-		t = timers_pop(&rig.timers, next);
-		if (t)
-			t->fire(t->ctx);
-		if (next == next_scan) {
-			scan();
-			next_scan += ENV_SEC;
-		}
+	for (; ns >= ENV_SEC; ns -= ENV_SEC) {
+		timers_env_pass(&rig.time, ENV_SEC);
+		scan();
 	}
-	rig.now_ns = end;
+	timers_env_pass(&rig.time, ns);
 }
 
 static inline int setup(void **state)
 {
-	struct mip6_config c = { .env = &rig.env, .ops = &ops, .self = self };
+	struct mip6_config c = { .env = &rig.time.env, .ops = &ops, .self = self };
 	struct arena arena;
 
-	rig = (struct rig){ .now_ns = START_NS, .connected = true, .contact = self };
-	rig.env.ops = &env_ops;
-	timers_init(&rig.timers, rig.heap, TIMERS);
+	rig = (struct rig){ .connected = true, .contact = self };
+	timers_env_init(&rig.time, 1, START_NS);
+	rig.time.test.ops.send = rig_send;
 	rig.pair.vip = vip;
 	memcpy(rig.pair.client, client, MH_IP_LEN);
 	memset(rig.token[0], 0x11, MH_TOKEN_LEN);

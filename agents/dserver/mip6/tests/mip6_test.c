@@ -98,7 +98,7 @@ static void old_tokens_are_not_used(void **state)
 	pass(2 * ENV_SEC);
 	answer_care();
 	/* The client says nothing; at the last repetition both tokens are too old. */
-	rig.now_ns += MIP6_TOKEN_NS;
+	rig.time.now += MIP6_TOKEN_NS;
 	forget_sent();
 	pass(20 * ENV_SEC);
 	assert_int_equal(sent(MH_BU, NULL), 0);

@@ -11,16 +11,14 @@
 #include <kv/acl/tests/invariants.h>
 #include <kv/api/outage.h>
 #include <common/base/rng.h>
+#include <common/tests/timers_env.h>
 
 #define B(text) bytes_of(text, sizeof(text) - 1)
 
 /* --- the dht that this test plays ------------------------------------------------------ */
 
 static struct {
-	struct env env;
-	uint64_t now_ns;
-	struct env_timer *timer;
-	uint64_t fire_ns;
+	struct timers_env time;
 	struct dht_op *op;
 	int refuse;
 	int ready;
@@ -72,45 +70,10 @@ static void answer(int status, struct bytes value)
 	check();
 }
 
-static uint64_t fake_now(struct env *env)
-{
-	return fake.now_ns;
-}
-
-static void fake_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timer->slot = 1;
-	fake.timer = timer;
-	fake.fire_ns = fake.now_ns + delay_ns;
-}
-
-static void fake_cancel(struct env *env, struct env_timer *timer)
-{
-	timer->slot = 0;
-	fake.timer = NULL;
-}
-
-static void fake_log(struct env *env, enum env_level level, enum env_subsys subsys, const char *fmt,
-		     va_list args)
-{
-}
-
-static const struct env_ops fake_ops = {
-	.now = fake_now,
-	.timer_set = fake_set,
-	.timer_cancel = fake_cancel,
-	.log = fake_log,
-};
-
 static void later(uint64_t ns)
 {
-	struct env_timer *t = fake.timer;
-
-	fake.now_ns += ns;
-	if (t && fake.fire_ns <= fake.now_ns) {
-		fake_cancel(&fake.env, t);
-		t->fire(t->ctx);
-	}
+	fake.time.now += ns;
+	timers_env_pass(&fake.time, 0);
 	check();
 }
 
@@ -123,12 +86,11 @@ static void *memory;
 
 static int setup(void **state)
 {
-	struct acl_config config = { .env = &fake.env, .ready = on_ready };
+	struct acl_config config = { .env = &fake.time.env, .ready = on_ready };
 	struct arena arena;
 
 	memset(&fake, 0, sizeof(fake));
-	fake.env.ops = &fake_ops;
-	fake.now_ns = ENV_SEC;
+	timers_env_init(&fake.time, 1, ENV_SEC);
 	memory = calloc(1, acl_arena_size());
 	arena_init(&arena, memory, acl_arena_size());
 	a = acl_init(&arena, &config);

@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include <common/tests/timers_env.h>
 #include <overlay/gossip/gossip.h>
 
 #define SAMPLE	   4
@@ -17,7 +18,7 @@
 
 /* A node alone; of what it sends the test keeps the last question, and who was greeted. */
 struct world {
-	struct env env;
+	struct timers_env time;
 	struct gossip g;
 	struct gossip_counters count;
 	struct {
@@ -37,31 +38,6 @@ static struct contact node(uint8_t number, uint64_t key)
 {
 	return (struct contact){ .peer.id.b = { number }, .key = { { key << 56, 0 } } };
 }
-
-static uint64_t w_now(struct env *env)
-{
-	return ENV_SEC;
-}
-
-static uint64_t w_random(struct env *env)
-{
-	return 0;
-}
-
-static void w_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-}
-
-static void w_timer_cancel(struct env *env, struct env_timer *timer)
-{
-}
-
-static const struct env_ops ops = {
-	.now = w_now,
-	.random = w_random,
-	.timer_set = w_timer_set,
-	.timer_cancel = w_timer_cancel,
-};
 
 static void w_send(void *ctx, const struct env_peer *to, const struct gossip_msg *msg)
 {
@@ -111,8 +87,9 @@ static void test_greets_all(void **state)
 			     far[] = { node(1, FAR_KEY), node(2, 2), node(3, 1) };
 	const struct contact near[] = { node(3, 1), node(4, 4), node(1, FAR_KEY) };
 
-	w = (struct world){ .env.ops = &ops };
-	gossip_init(&w.g, &config, &w.env, NULL, &self, 0, &w.mem, &w.count);
+	memset(&w, 0, sizeof(w));
+	timers_env_init(&w.time, 1, ENV_SEC);
+	gossip_init(&w.g, &config, &w.time.env, NULL, &self, 0, &w.mem, &w.count);
 	gossip_start(&w.g);
 	answer(far, 3, false);
 	assert_false(w.g.joined);
@@ -131,8 +108,9 @@ static void begin(void)
 {
 	const struct contact self = node(7, 0);
 
-	w = (struct world){ .env.ops = &ops };
-	gossip_init(&w.g, &config, &w.env, NULL, &self, 0, &w.mem, &w.count);
+	memset(&w, 0, sizeof(w));
+	timers_env_init(&w.time, 1, ENV_SEC);
+	gossip_init(&w.g, &config, &w.time.env, NULL, &self, 0, &w.mem, &w.count);
 	gossip_start(&w.g);
 }
 

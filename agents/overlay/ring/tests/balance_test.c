@@ -50,20 +50,12 @@ static void test_no_offer_after_read_error(void **state)
 	assert_false(ring->give.active);
 }
 
-static uint64_t clock_ns;
-
-static uint64_t clock_now(struct env *e)
-{
-	return clock_ns;
-}
-
 /* Both neighbours have as many items as this node, and no requests. */
 static int setup_even(void **state)
 {
 	int err = setup(state);
 
-	ops.now = clock_now;
-	clock_ns = 0;
+	env.now = 0;
 	make_unbalanced();
 	ring->lease.held.v[0].until_ns = UINT64_MAX;
 	ring->balance.pred.size = ring->items;
@@ -83,7 +75,7 @@ static void serve(uint32_t seconds, uint32_t rate, uint32_t first, uint32_t n)
 			snprintf(key, sizeof(key), "user/%04u/profile", first + i % n);
 			ring_requested(ring, bytes_str(key));
 		}
-		clock_ns += ENV_SEC / 2;
+		env.now += ENV_SEC / 2;
 		ring_demand_tick(ring);
 		ring_balance_tick(ring);
 	}

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
-#include <common/env/timers.h>
+#include <common/tests/timers_env.h>
 #include <common/wire/generated/dht.h>
 #include <common/wire/generated/overlay.h>
 #include <overlay/ring/link.h>
@@ -17,33 +17,15 @@ static const struct env_peer self = { .id = { { 1 } }, .addr = { .port = 1 } };
 static const struct env_peer peer = { .id = { { 2 } }, .addr = { .port = 2 } };
 
 static struct {
-	struct env env;
+	struct timers_env time;
 	struct ring_link link;
 	void *memory;
-	uint64_t now_ns;
-	struct timers timers;
-	struct timers_entry heap[4];
 	int error;
 	/* Messages given to the link, messages that have arrived, and the packets of those. */
 	uint64_t queued;
 	uint64_t arrived;
 	uint32_t packets;
 } t;
-
-static uint64_t now(struct env *env)
-{
-	return t.now_ns;
-}
-
-static void timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&t.timers, timer, t.now_ns + delay_ns);
-}
-
-static void timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&t.timers, timer);
-}
 
 static void arrive(const struct wire_header *h)
 {
@@ -90,27 +72,19 @@ static int queue(size_t value_len)
 
 static void pass(uint64_t ns)
 {
-	struct env_timer *timer;
-
-	t.now_ns += ns;
-	while ((timer = timers_pop(&t.timers, t.now_ns)))
-		timer->fire(timer->ctx);
+	timers_env_pass(&t.time, ns);
 }
 
 static int setup(void **state)
 {
-	static const struct env_ops ops = { .now = now,
-					    .timer_set = timer_set,
-					    .timer_cancel = timer_cancel,
-					    .send = send_packet };
 	struct arena arena;
 
 	memset(&t, 0, sizeof(t));
-	t.env.ops = &ops;
+	timers_env_init(&t.time, 1, 0);
+	t.time.test.ops.send = send_packet;
 	t.memory = calloc(1, RING_LINK_ARENA_SIZE);
-	timers_init(&t.timers, t.heap, 3);
 	arena_init(&arena, t.memory, RING_LINK_ARENA_SIZE);
-	ring_link_init(&t.link, &arena, &t.env, &self);
+	ring_link_init(&t.link, &arena, &t.time.env, &self);
 	ring_link_heard(&t.link, &peer, &(struct wire_header){ .flags = WIRE_FLAG_BATCHES });
 	return 0;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* One node that owns an arc, with a store in memory and a clock that does not advance. */
+/* One node that owns an arc, with a store in memory and timers that do not fire. */
 #ifndef _XOS_RING_FIXTURE_H
 #define _XOS_RING_FIXTURE_H
 
@@ -13,39 +13,14 @@
 
 #include <overlay/ring/ring_priv.h>
 #include <common/tests/store_mem.h>
+#include <common/tests/timers_env.h>
 
-static struct env env;
-static struct env_ops ops;
+static struct timers_env env;
 static struct ring *ring;
 static struct ring_link *ring_out;
 static struct suspect suspect;
 static struct store_mem *disk;
 static void *memory;
-
-static inline uint64_t now(struct env *e)
-{
-	return ENV_SEC;
-}
-
-static inline uint64_t draw(struct env *e)
-{
-	static uint64_t x = 1;
-
-	return x = x * 6364136223846793005ULL + 1442695040888963407ULL;
-}
-
-static inline void timer_set(struct env *e, struct env_timer *timer, uint64_t delay_ns)
-{
-}
-
-static inline void timer_cancel(struct env *e, struct env_timer *timer)
-{
-}
-
-static inline void discard_log(struct env *e, enum env_level level, enum env_subsys subsys,
-			       const char *fmt, va_list args)
-{
-}
 
 /* What was answered last to who asked for a lease, or for copies. */
 static uint8_t answered;
@@ -87,20 +62,17 @@ static inline int setup(void **state)
 	size_t size = ring_arena_size(&cfg) + RING_LINK_ARENA_SIZE + 65536;
 	struct arena arena;
 
-	ops = (struct env_ops){ .now = now, .wall = now, .random = draw, .timer_set = timer_set };
-	ops.timer_cancel = timer_cancel;
-	ops.send = send_it;
-	ops.log = discard_log;
-	env.ops = &ops;
+	timers_env_init(&env, 1, ENV_SEC);
+	env.test.ops.send = send_it;
 	cfg.id = self.id;
 	cfg.addr = self.addr;
 	memory = calloc(1, size);
 	arena_init(&arena, memory, size);
 	disk = store_mem_create(NULL);
 	ring_out = arena_alloc(&arena, sizeof(*ring_out));
-	ring_link_init(ring_out, &arena, &env, &self);
-	suspect_init(&suspect, &arena, &env, ENV_SEC, 32);
-	if (ring_init(&arena, &env, store_mem_store(disk), ring_out, &suspect, &cfg, &ring))
+	ring_link_init(ring_out, &arena, &env.env, &self);
+	suspect_init(&suspect, &arena, &env.env, ENV_SEC, 32);
+	if (ring_init(&arena, &env.env, store_mem_store(disk), ring_out, &suspect, &cfg, &ring))
 		return -1;
 	ring->state = RING_OWNER;
 	ring->hard.has_arc = true;

@@ -14,20 +14,16 @@
 #include <sys/mman.h>
 
 #include <common/base/assert.h>
-#include <common/tests/timers_pass.h>
+#include <common/tests/timers_env.h>
 #include <vnode/container/tests/invariants.h>
 #include <vnode/container/vnode.h>
 
-#define TIMERS_MAX 16
-#define MAKER	   5
+#define MAKER  5
 /* Chunks of a state that no host is sent at once. */
-#define CHUNKS	   100
+#define CHUNKS 100
 
 static struct world {
-	struct env env;
-	uint64_t now_ns;
-	struct timers timers;
-	struct timers_entry slots[TIMERS_MAX + 1];
+	struct timers_env time;
 	struct vnode *v;
 	void *memory;
 	uint64_t index;
@@ -38,7 +34,6 @@ static struct world {
 	uint32_t unfit;
 	uint32_t rebuilds;
 	uint32_t told;
-	uint32_t lines;
 	uint8_t proposal[32768];
 	size_t proposed;
 	size_t taken;
@@ -60,41 +55,6 @@ static struct world {
 
 /* --- environment ----------------------------------------------------------------- */
 
-static uint64_t env_clock(struct env *env)
-{
-	return w.now_ns;
-}
-
-static uint64_t env_dice(struct env *env)
-{
-	return w.now_ns * 7 + 4;
-}
-
-static void env_arm(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&w.timers, timer, w.now_ns + delay_ns);
-}
-
-static void env_disarm(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&w.timers, timer);
-}
-
-static void env_line(struct env *env, enum env_level level, enum env_subsys subsys, const char *fmt,
-		     va_list args)
-{
-	w.lines++;
-}
-
-static const struct env_ops env_ops = {
-	.now = env_clock,
-	.wall = env_clock,
-	.random = env_dice,
-	.timer_set = env_arm,
-	.timer_cancel = env_disarm,
-	.log = env_line,
-};
-
 /* Tests that fill the log would take quadratic time, so a long log is checked less often. */
 static inline void check_invariants(void)
 {
@@ -104,7 +64,7 @@ static inline void check_invariants(void)
 
 static inline void pass(uint64_t ns)
 {
-	timers_pass(&w.timers, &w.now_ns, ns);
+	timers_env_pass(&w.time, ns);
 	check_invariants();
 }
 
@@ -161,7 +121,7 @@ static bool op_peek(void *ctx, uint64_t index, struct bytes *data)
 
 static bool op_usage(void *ctx, uint32_t tid, struct vnode_usage *out)
 {
-	*out = (struct vnode_usage){ .cpu_ns = w.starved ? 0 : w.now_ns, .wants_cpu = !w.idle };
+	*out = (struct vnode_usage){ .cpu_ns = w.starved ? 0 : w.time.now, .wants_cpu = !w.idle };
 	return true;
 }
 
@@ -264,7 +224,7 @@ static const struct vnode_ops ops = {
 static bool apply(struct bytes entry)
 {
 	struct vnode_entry e = {
-		.index = w.index + 1, .time_ns = w.now_ns, .mine = w.mine, .data = entry
+		.index = w.index + 1, .time_ns = w.time.now, .mine = w.mine, .data = entry
 	};
 	bool taken;
 
@@ -305,14 +265,12 @@ static void begin_with(struct wire_vn_about about)
 	struct arena arena;
 
 	memset(&w, 0, sizeof(w));
-	w.env.ops = &env_ops;
-	w.now_ns = ENV_SEC;
-	timers_init(&w.timers, w.slots, TIMERS_MAX);
+	timers_env_init(&w.time, 1, ENV_SEC);
 	w.memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
 			MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
 	assert_true(w.memory != MAP_FAILED);
 	arena_init(&arena, w.memory, size);
-	w.v = vnode_create(&arena, 1, &w.env, &ops, &w, "/services", 1);
+	w.v = vnode_create(&arena, 1, &w.time.env, &ops, &w, "/services", 1);
 	about.name = bytes_str("test");
 	about.path = bytes_str("test.so");
 	about.config = bytes_str("");

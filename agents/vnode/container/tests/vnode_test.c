@@ -86,13 +86,13 @@ static void test_said_once(void **state)
 		HOST_SAYS(vh_failed, .text = bytes_str("no such file"));
 		pass(6 * ENV_SEC);
 	}
-	assert_int_equal(w.lines, 1);
+	assert_int_equal(w.time.test.lines, 1);
 	HOST_SAYS(vh_failed, .text = bytes_str("no such function"));
 	pass(6 * ENV_SEC);
-	assert_int_equal(w.lines, 2);
+	assert_int_equal(w.time.test.lines, 2);
 	HOST_SAYS(vh_ready, .name = bytes_str("test"));
 	HOST_SAYS(vh_failed, .text = bytes_str("no such function"));
-	assert_int_equal(w.lines, 3);
+	assert_int_equal(w.time.test.lines, 3);
 	end();
 }
 

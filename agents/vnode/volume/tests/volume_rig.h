@@ -13,10 +13,10 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
-#include <common/base/rng.h>
 #include <common/env/level.h>
-#include <common/env/timers.h>
 #include <common/tests/store_mem.h>
+#include <common/tests/test_env.h>
+#include <common/tests/test_msg.h>
 #include <vnode/volume/barrier.h>
 #include <vnode/volume/tests/invariants.h>
 
@@ -27,6 +27,7 @@
 #define BLOCKS	    (EXTENTS * PER_EXTENT)
 #define SECTOR	    512
 #define TIMERS	    16
+#define PACKETS	    16384
 #define PATIENCE_MS 30000
 
 struct disk {
@@ -35,7 +36,10 @@ struct disk {
 };
 
 struct node {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	struct env_peer self;
 	struct timers timers;
 	struct timers_entry slots[TIMERS + 1];
@@ -65,19 +69,13 @@ struct node {
 	uint64_t freeze_ns;
 };
 
-struct packet {
-	struct cds_list_head list;
-	struct node *from;
-	struct node *to;
-	uint64_t due_ns;
-	size_t len;
-	uint8_t data[];
-};
-
 static struct {
 	uint64_t now_ns;
 	struct rng rng;
-	struct cds_list_head packets;
+	struct timers packets;
+	struct timers_entry slots[PACKETS + 1];
+	/* When the last packet arrives. None overtakes another. */
+	uint64_t due_ns;
 	uint32_t loss_percent;
 	uint32_t delay_ms;
 	/* Further vol-batch messages that are delivered. */
@@ -100,49 +98,6 @@ static inline uint32_t below(uint32_t n)
 {
 	return (uint32_t)(rng_next(&world.rng) % n);
 }
-
-static uint64_t sim_now(struct env *env)
-{
-	return world.now_ns;
-}
-
-static uint64_t sim_random(struct env *env)
-{
-	return rng_next(&world.rng);
-}
-
-static void sim_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&((struct node *)env)->timers, timer, world.now_ns + delay_ns);
-}
-
-static void sim_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&((struct node *)env)->timers, timer);
-}
-
-static int sim_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
-		    struct bytes msg)
-{
-	struct packet *p = malloc(sizeof(*p) + msg.len);
-
-	xassert(p);
-	p->from = (struct node *)env;
-	p->to = &world.node[to->port - 1];
-	p->due_ns = world.now_ns + (1 + below(world.delay_ms + 1)) * ENV_MS;
-	p->len = msg.len;
-	memcpy(p->data, msg.data, msg.len);
-	cds_list_add_tail(&p->list, &world.packets);
-	return 0;
-}
-
-static void sim_log(struct env *env, enum env_level level, enum env_subsys subsys, const char *fmt,
-		    va_list args)
-{
-}
-
-static const struct env_ops sim_ops = { sim_now,	  sim_now,  sim_random,	   sim_timer_set,
-					sim_timer_cancel, sim_send, .log = sim_log };
 
 static uint8_t *cached(struct node *n, enum volume_file file, uint64_t offset)
 {
@@ -291,29 +246,39 @@ static inline void power_cut(struct node *n)
 	boot(n, NULL);
 }
 
-static inline void deliver(const struct packet *p)
+static inline void deliver(const struct test_msg *m)
 {
-	struct bytes msg = bytes_of(p->data, p->len);
+	const struct node *from = m->from, *to = m->to;
 	struct wire_vol_fetch fetch;
 	struct wire_vol_batch batch;
 	struct wire_vol_block block;
 	struct wire_header h;
 
-	if (p->from->cut_off || p->to->cut_off || p->to->deaf || p->to->paused ||
+	if (from->cut_off || to->cut_off || to->deaf || to->paused ||
 	    below(100) < world.loss_percent)
 		return;
-	assert_int_equal(wire_header_decode(msg, &h), 0);
-	if (order_recv(p->to->order, &p->from->self, &h))
+	assert_int_equal(wire_header_decode(m->bytes, &h), 0);
+	if (order_recv(to->order, &from->self, &h))
 		return;
 	if (h.type == WIRE_VOL_FETCH && !wire_vol_fetch_body_decode(&h, &fetch)) {
 		world.fetches++;
-		volume_recv_fetch(p->to->volume, &p->from->self, &fetch);
+		volume_recv_fetch(to->volume, &from->self, &fetch);
 	} else if (h.type == WIRE_VOL_BLOCK && !wire_vol_block_body_decode(&h, &block)) {
-		volume_recv_block(p->to->volume, &p->from->self, &block);
+		volume_recv_block(to->volume, &from->self, &block);
 	} else if (world.batches && !wire_vol_batch_body_decode(&h, &batch)) {
 		world.batches--;
-		volume_recv_batch(p->to->volume, &p->from->self, &batch);
+		volume_recv_batch(to->volume, &from->self, &batch);
 	}
+}
+
+static int sim_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
+		    struct bytes msg)
+{
+	world.due_ns =
+		max_u64(world.due_ns, world.now_ns + (1 + below(world.delay_ms + 1)) * ENV_MS);
+	test_msg_post(&world.packets, test_msg_new(env, &world.node[to->port - 1], channel, msg),
+		      world.due_ns, deliver);
+	return 0;
 }
 
 static inline bool runs(const struct node *n)
@@ -340,8 +305,6 @@ static inline void supervise(struct node *n)
 
 static inline void run_node(struct node *n)
 {
-	struct env_timer *timer;
-
 	store_mem_log_sync(n->log, STORE_MEM_ALL);
 	store_mem_sync(n->store, STORE_MEM_ALL);
 	if (n->syncing && !n->sync_stalled && !below(8)) {
@@ -350,8 +313,7 @@ static inline void run_node(struct node *n)
 		n->syncing = false;
 		volume_synced(n->volume, 0);
 	}
-	while ((timer = timers_pop(&n->timers, world.now_ns)))
-		timer->fire(timer->ctx);
+	timers_pass(&n->timers, &world.now_ns, 0);
 	supervise(n);
 	volume_check(n->volume);
 }
@@ -359,16 +321,8 @@ static inline void run_node(struct node *n)
 static inline void pass(uint32_t ms)
 {
 	while (ms--) {
-		struct packet *p, *next;
-
 		world.now_ns += ENV_MS;
-		cds_list_for_each_entry_safe(p, next, &world.packets, list) {
-			if (p->due_ns > world.now_ns)
-				break;
-			cds_list_del(&p->list);
-			deliver(p);
-			free(p);
-		}
+		timers_pass(&world.packets, &world.now_ns, 0);
 		for_each_node(n) {
 			if (!n->paused)
 				run_node(n);
@@ -390,11 +344,12 @@ static inline void world_create(uint64_t seed)
 	world.now_ns = ENV_SEC;
 	world.batches = UINT32_MAX;
 	rng_seed(&world.rng, seed);
-	CDS_INIT_LIST_HEAD(&world.packets);
+	timers_init(&world.packets, world.slots, PACKETS);
 	for_each_node(n) {
 		uint8_t tag = (uint8_t)(members.n + 1);
 
-		n->env.ops = &sim_ops;
+		test_env_init(&n->test, &world.now_ns, &n->timers, &world.rng);
+		n->test.ops.send = sim_send;
 		n->env.feature_level = FEATURE_LEVEL_0_4;
 		n->self = (struct env_peer){ .id.b = { tag }, .addr.port = tag };
 		n->log = store_mem_log_create(NULL);
@@ -409,10 +364,7 @@ static inline void world_create(uint64_t seed)
 
 static inline void world_destroy(void)
 {
-	struct packet *p, *next;
-
-	cds_list_for_each_entry_safe(p, next, &world.packets, list)
-		free(p);
+	test_msgs_drop(&world.packets);
 	for_each_node(n) {
 		store_mem_log_destroy(n->log);
 		store_mem_destroy(n->store);

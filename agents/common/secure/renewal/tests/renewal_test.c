@@ -67,16 +67,12 @@ static void join(const char *name, uint32_t days)
 /* Tests change the authority, so each has its own. Decrypting the key is slow, so it is reused. */
 static int grid_setup(void **state)
 {
-	static struct env_ops ops;
 	static int n;
 	char command[3 * SECURE_PATH_MAX];
 	gnutls_privkey_t key = vo.key;
 
-	ops = fake_ops;
-	ops.send = fake_send;
-	fake = (struct fake){ .env = { .ops = &ops }, .now_s = NOW };
-	memset(fake.env.log_level, ENV_DEBUG, sizeof(fake.env.log_level));
-	rng_seed(&fake.rng, 1);
+	fake_init();
+	fake.time.test.ops.send = fake_send;
 	policy = (struct secure_renewal_config){ .node_days = 0 };
 	for (int i = 0; i < 3; i++)
 		snprintf(names[i], sizeof(names[i]), "%c%d", "inv"[i], n);

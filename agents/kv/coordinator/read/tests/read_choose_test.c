@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include <common/tests/timers_env.h>
 #include <kv/coordinator/read/dht_priv.h>
 
 #define REPLICAS   3
@@ -59,20 +60,15 @@ void dht_leg_start(struct dht_leg *leg)
 	asked |= 1u << leg->rpc.class;
 }
 
-static uint64_t clock_now(struct env *env)
-{
-	return ENV_SEC;
-}
-
 /* Return: a bit for each class that is asked, given the distances of their owners. */
 static uint32_t ask(uint64_t a, uint64_t b, uint64_t c)
 {
-	static const struct env_ops ops = { .now = clock_now };
-	struct env env = { .ops = &ops };
-	struct dht dht = { .env = &env, .cfg.op_ns = TIMEOUT_NS };
+	struct timers_env t;
+	struct dht dht = { .env = &t.env, .cfg.op_ns = TIMEOUT_NS };
 	struct dht_op op = { .kind = DHT_GET };
 	struct dht_task task = { .dht = &dht, .op = &op, .replicas = REPLICAS };
 
+	timers_env_init(&t, 1, ENV_SEC);
 	distances[0] = a;
 	distances[1] = b;
 	distances[2] = c;
