@@ -8,8 +8,7 @@
 #ifndef _XOS_SIM_MIP_H
 #define _XOS_SIM_MIP_H
 
-#include <common/base/rng.h>
-#include <common/env/timers.h>
+#include <common/tests/test_env.h>
 #include <dserver/mip6/mip6.h>
 
 #include "run.h"
@@ -27,6 +26,7 @@ enum mip_kind { MIP_ABLE, MIP_UNABLE, MIP_DEAF };
 /**
  * struct mip_node - the contact node (the first) or a member
  * @env: its environment
+ * @test: the implementation of @env
  * @w: world
  * @m: core
  * @self: where its agent listens
@@ -35,7 +35,10 @@ enum mip_kind { MIP_ABLE, MIP_UNABLE, MIP_DEAF };
  * @until_ns: for each client: the kernel sends from the care-of address until then
  */
 struct mip_node {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	struct mip_world *w;
 	struct mip6 *m;
 	struct env_peer self;

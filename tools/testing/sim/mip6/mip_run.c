@@ -43,29 +43,6 @@ static struct mip_node *node_of(struct env *env)
 	return (struct mip_node *)env;
 }
 
-static uint64_t mip_now(struct env *env)
-{
-	return node_of(env)->w->now_ns;
-}
-
-static uint64_t mip_random(struct env *env)
-{
-	return rng_next(&node_of(env)->w->rng);
-}
-
-static void mip_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	struct mip_world *w = node_of(env)->w;
-
-	timer->deadline_ns = w->now_ns + delay_ns;
-	timers_set(&w->timers, timer, w->now_ns + delay_ns);
-}
-
-static void mip_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&node_of(env)->w->timers, timer);
-}
-
 static void arrive(void *ctx)
 {
 	struct letter *l = ctx;
@@ -134,15 +111,6 @@ static int mip_send(struct env *env, const struct xos_addr *to, enum env_channel
 	post(n->w, l);
 	return 0;
 }
-
-static const struct env_ops env_ops = {
-	.now = mip_now,
-	.wall = mip_now,
-	.random = mip_random,
-	.timer_set = mip_timer_set,
-	.timer_cancel = mip_timer_cancel,
-	.send = mip_send,
-};
 
 void mip_fail(struct mip_world *w, const char *checker, const char *fmt, ...)
 {
@@ -278,7 +246,8 @@ static void node_start(struct mip_world *w, uint32_t i)
 	struct arena arena;
 
 	n->w = w;
-	n->env.ops = &env_ops;
+	test_env_init(&n->test, &w->now_ns, &w->timers, &w->rng);
+	n->test.ops.send = mip_send;
 	n->self.addr =
 		(struct xos_addr){ .ip = { 0x20, 1, [15] = (uint8_t)(i + 1) }, .port = 7410 };
 	n->mem = calloc(1, MIP6_ARENA_LEN);
@@ -290,7 +259,7 @@ static void node_start(struct mip_world *w, uint32_t i)
 	c.self = n->self.addr;
 	n->m = mip6_init(&c);
 	n->scan = (struct env_timer){ .fire = scan, .ctx = n };
-	timers_set(&w->timers, &n->scan, rng_below(&w->rng, SCAN_NS));
+	timers_set(&w->timers, &n->scan, w->now_ns + rng_below(&w->rng, SCAN_NS));
 }
 
 static void world_init(struct mip_world *w, uint64_t seed, struct run_result *out)
@@ -316,15 +285,7 @@ static void world_init(struct mip_world *w, uint64_t seed, struct run_result *ou
 
 static void pass(struct mip_world *w, uint64_t ns)
 {
-	uint64_t end = w->now_ns + ns;
-	struct env_timer *t;
-
-	while (timers_next(&w->timers) <= end) {
-		w->now_ns = timers_next(&w->timers);
-		t = timers_pop(&w->timers, w->now_ns);
-		t->fire(t->ctx);
-	}
-	w->now_ns = end;
+	timers_pass(&w->timers, &w->now_ns, ns);
 }
 
 /* A connection goes to another member, ends, or begins. */
