@@ -6,7 +6,6 @@
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
-#include <common/tests/timers_pass.h>
 
 #define DELAY_NS	ENV_MS
 #define JOIN_NS		(60 * ENV_SEC)
@@ -22,26 +21,6 @@ struct letter {
 };
 
 struct net net;
-
-static uint64_t net_now(struct env *env)
-{
-	return net.now_ns;
-}
-
-static uint64_t net_random(struct env *env)
-{
-	return rng_next(&net.rng);
-}
-
-static void net_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	timers_set(&net.timers, timer, net.now_ns + delay_ns);
-}
-
-static void net_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&net.timers, timer);
-}
 
 /* An address is the slot of a node; the port tells its successive occupants apart. */
 static void arrive(void *ctx)
@@ -70,13 +49,6 @@ static int net_send(struct env *env, const struct xos_addr *to, enum env_channel
 	net.bytes += msg.len;
 	return 0;
 }
-
-static const struct env_ops ops = { .now = net_now,
-				    .wall = net_now,
-				    .random = net_random,
-				    .timer_set = net_timer_set,
-				    .timer_cancel = net_timer_cancel,
-				    .send = net_send };
 
 static bool bootstrap(void *ctx, struct env_peer *out)
 {
@@ -107,7 +79,8 @@ static void start(uint32_t i)
 	struct arena arena;
 	uint32_t line;
 
-	m->env.ops = &ops;
+	test_env_init(&m->test, &net.now_ns, &net.timers, &net.rng);
+	m->test.ops.send = net_send;
 	m->self.addr.port++;
 	be32_store(m->self.addr.ip + 12, i);
 	be64_store(m->self.id.b, rng_next(&net.rng));

@@ -3,19 +3,22 @@
 #ifndef _XOS_SCALE_DIRECTORY_NET_H
 #define _XOS_SCALE_DIRECTORY_NET_H
 
-#include <common/base/rng.h>
-#include <common/env/timers.h>
+#include <common/tests/test_env.h>
 #include <directory/dir_priv.h>
 
 /**
  * struct machine - a node; when it fails, another with a new identity takes its slot
  * @env: its environment
+ * @test: the implementation of @env
  * @self: identity and address
  * @d: its directory
  * @mem: memory of @d
  */
 struct machine {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	struct env_peer self;
 	struct directory *d;
 	void *mem;

@@ -15,9 +15,8 @@
 #ifndef _XOS_SIM_CP_H
 #define _XOS_SIM_CP_H
 
-#include <common/base/rng.h>
+#include <common/tests/test_env.h>
 #include <dserver/core/dserver.h>
-#include <common/env/timers.h>
 #include <common/tests/store_mem.h>
 
 #include "events.h"
@@ -97,6 +96,7 @@ struct cp_gate {
 /**
  * struct cp_node - a machine
  * @env: the agent's door to the outside
+ * @test: the implementation of @env
  * @w: world
  * @index: which one
  * @name: its name
@@ -113,7 +113,10 @@ struct cp_gate {
  * @table: (contact node) who serves each connection
  */
 struct cp_node {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	struct cp_world *w;
 	uint32_t index;
 	char name[8];

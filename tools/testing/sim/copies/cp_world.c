@@ -96,33 +96,6 @@ uint32_t cp_index(const struct dserver_conn *conn)
 
 /* --- environment --------------------------------------------------------------------- */
 
-static uint64_t node_now(struct env *env)
-{
-	return ((struct cp_node *)env)->w->now_ns;
-}
-
-static uint64_t node_wall(struct env *env)
-{
-	return WALL_NS + node_now(env);
-}
-
-static uint64_t node_random(struct env *env)
-{
-	return rng_next(&((struct cp_node *)env)->w->rng);
-}
-
-static void node_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	struct cp_node *n = (struct cp_node *)env;
-
-	timers_set(&n->timers, timer, n->w->now_ns + delay_ns);
-}
-
-static void node_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&((struct cp_node *)env)->timers, timer);
-}
-
 static void message_arrives(void *ctx, uint64_t arg)
 {
 	struct message *m = ctx;
@@ -169,16 +142,6 @@ static void node_log(struct env *env, enum env_level level, enum env_subsys subs
 	vsnprintf(line, sizeof(line), fmt, args);
 	cp_say(n->w, "n%u log: %s", n->index, line);
 }
-
-static const struct env_ops node_ops = {
-	.now = node_now,
-	.wall = node_wall,
-	.random = node_random,
-	.timer_set = node_timer_set,
-	.timer_cancel = node_timer_cancel,
-	.send = node_send,
-	.log = node_log,
-};
 
 /* --- machines -------------------------------------------------------------------------- */
 
@@ -409,7 +372,10 @@ static void run(uint64_t seed, bool harsh, const struct run_options *opt, struct
 		struct cp_node *n = &w->node[i];
 		struct store_mem_config disk = { .wakeup = disk_wakeup, .ctx = n };
 
-		n->env.ops = &node_ops;
+		test_env_init(&n->test, &w->now_ns, &n->timers, &w->rng);
+		n->test.wall_ns = WALL_NS;
+		n->test.ops.send = node_send;
+		n->test.ops.log = node_log;
 		memset(n->env.log_level, ENV_DEBUG, sizeof(n->env.log_level));
 		n->w = w;
 		n->index = i;

@@ -7,9 +7,9 @@
 #ifndef _XOS_SIM_DIR_H
 #define _XOS_SIM_DIR_H
 
-#include <common/base/rng.h>
+#include <common/tests/test_env.h>
+#include <common/tests/test_msg.h>
 #include <directory/directory.h>
-#include <common/env/timers.h>
 #include <common/tests/store_mem.h>
 #include <node/node.h>
 
@@ -25,6 +25,7 @@ struct dir_world;
 /**
  * struct dir_node - a machine
  * @env: its environment
+ * @test: the implementation of @env
  * @w: world
  * @self: identity and address
  * @d: its directory
@@ -37,7 +38,10 @@ struct dir_world;
  * @dead: it is gone
  */
 struct dir_node {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	struct dir_world *w;
 	struct env_peer self;
 	struct directory *d;
@@ -102,7 +106,7 @@ struct dir_world {
 	uint32_t loss_ppm;
 	struct wan wan;
 	uint64_t last_ns[DIR_NODES_MAX][DIR_NODES_MAX];
-	struct dir_letter *replay[DIR_REPLAY_MAX];
+	struct test_msg *replay[DIR_REPLAY_MAX];
 	uint32_t replay_n;
 	uint64_t hash;
 	struct dir_truth truth[DIR_RECORDS_MAX];

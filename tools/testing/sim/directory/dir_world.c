@@ -20,71 +20,26 @@
 /* A doubled message comes once more within this time. */
 #define AGAIN_NS (5 * ENV_SEC)
 
-struct dir_letter {
-	struct env_timer timer;
-	struct dir_node *from;
-	struct dir_node *to;
-	enum env_channel channel;
-	size_t len;
-	uint8_t bytes[];
-};
-
 static struct dir_node *node_of(struct env *env)
 {
 	return caa_container_of(env, struct dir_node, env);
 }
 
-static uint64_t dir_now(struct env *env)
+static void arrive(const struct test_msg *l)
 {
-	return node_of(env)->w->now_ns;
-}
-
-static uint64_t dir_random(struct env *env)
-{
-	return rng_next(&node_of(env)->w->rng);
-}
-
-static void dir_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	struct dir_world *w = node_of(env)->w;
-
-	timers_set(&w->timers, timer, w->now_ns + delay_ns);
-}
-
-static void dir_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&node_of(env)->w->timers, timer);
-}
-
-static void arrive(void *ctx)
-{
-	struct dir_letter *l = ctx;
-	struct dir_node *to = l->to;
-	struct bytes msg = bytes_of(l->bytes, l->len);
+	const struct dir_node *from = l->from, *to = l->to;
+	struct bytes msg = l->bytes;
 	struct wire_header h;
 
-	to->w->hash = (to->w->hash ^ l->len ^ to->w->now_ns) * 0x9e3779b97f4a7c15ULL;
-	if (!to->dead && !l->from->dead) {
+	to->w->hash = (to->w->hash ^ l->bytes.len ^ to->w->now_ns) * 0x9e3779b97f4a7c15ULL;
+	if (!to->dead && !from->dead) {
 		if (!wire_header_decode(msg, &h) && directory_takes(h.type))
-			directory_recv(to->d, &l->from->self, msg);
+			directory_recv(to->d, &from->self, msg);
 		else if (to->node)
-			node_recv(to->node, &l->from->self, l->channel, msg);
+			node_recv(to->node, &from->self, l->channel, msg);
 		if (check_cores_due(to->w->hash))
 			directory_check(to->d);
 	}
-	free(l);
-}
-
-static struct dir_letter *letter_new(struct dir_node *from, struct dir_node *to,
-				     enum env_channel channel, struct bytes msg)
-{
-	struct dir_letter *l = malloc(sizeof(*l) + msg.len);
-
-	xassert(l);
-	*l = (struct dir_letter){ .from = from, .to = to, .channel = channel, .len = msg.len };
-	l->timer = (struct env_timer){ .fire = arrive, .ctx = l };
-	memcpy(l->bytes, msg.data, msg.len);
-	return l;
 }
 
 static void reseal(uint8_t *msg)
@@ -94,28 +49,29 @@ static void reseal(uint8_t *msg)
 }
 
 /* Change "true" to "fake" wherever a reply has it, as a dishonest holder could. */
-static void tamper(struct dir_letter *l)
+static void tamper(struct test_msg *l)
 {
 	uint8_t *at;
 
-	if (be16_load(l->bytes + 4) != WIRE_DIR_ANSWER)
+	if (be16_load(l->data + 4) != WIRE_DIR_ANSWER)
 		return;
-	while ((at = memmem(l->bytes, l->len, "true", 4)))
+	while ((at = memmem(l->data, l->bytes.len, "true", 4)))
 		memcpy(at, "fake", 4);
-	at = memmem(l->bytes, l->len, "fake", 4);
-	for (uint8_t *record = at; record && record > l->bytes; record--) {
-		if (memcmp(record, l->bytes, 4) == 0 && be16_load(record + 4) == WIRE_DIR_RECORD) {
+	at = memmem(l->data, l->bytes.len, "fake", 4);
+	for (uint8_t *record = at; record && record > l->data; record--) {
+		if (memcmp(record, l->data, 4) == 0 && be16_load(record + 4) == WIRE_DIR_RECORD) {
 			reseal(record);
 			break;
 		}
 	}
-	reseal(l->bytes);
+	reseal(l->data);
 }
 
-static void post(struct dir_world *w, struct dir_letter *l, uint64_t delay_ns)
+static void post(struct dir_world *w, struct test_msg *l, uint64_t delay_ns)
 {
+	const struct dir_node *from = l->from, *to = l->to;
 	uint64_t at = w->now_ns + DELAY_NS + rng_below(&w->rng, DELAY_NS) + delay_ns;
-	uint64_t *last = &w->last_ns[l->from - w->node][l->to - w->node];
+	uint64_t *last = &w->last_ns[from - w->node][to - w->node];
 
 	if (w->tampers)
 		tamper(l);
@@ -123,28 +79,28 @@ static void post(struct dir_world *w, struct dir_letter *l, uint64_t delay_ns)
 		at = at > *last ? at : *last;
 		*last = at + 1;
 	}
-	timers_set(&w->timers, &l->timer, at);
+	test_msg_post(&w->timers, l, at, arrive);
 }
 
 /* The last messages that store a record are kept, for dir_replay(). */
 static void keep(struct dir_world *w, struct dir_node *from, struct dir_node *to, struct bytes msg)
 {
-	struct dir_letter **place = &w->replay[w->replay_n % DIR_REPLAY_MAX];
+	struct test_msg **place = &w->replay[w->replay_n % DIR_REPLAY_MAX];
 	struct wire_header h;
 
 	if (wire_header_decode(msg, &h) || h.type != WIRE_DIR_STORE)
 		return;
 	free(*place);
-	*place = letter_new(from, to, ENV_DGRAM, msg);
+	*place = test_msg_new(from, to, ENV_DGRAM, msg);
 	w->replay_n++;
 }
 
 void dir_replay(struct dir_world *w)
 {
 	for (uint32_t i = 0; i < DIR_REPLAY_MAX && i < w->replay_n; i++) {
-		const struct dir_letter *l = w->replay[i];
+		const struct test_msg *l = w->replay[i];
 
-		post(w, letter_new(l->from, l->to, ENV_DGRAM, bytes_of(l->bytes, l->len)), 0);
+		post(w, test_msg_new(l->from, l->to, ENV_DGRAM, l->bytes), 0);
 	}
 	dir_pass(w, 4 * DELAY_NS);
 }
@@ -164,38 +120,15 @@ static int dir_send(struct env *env, const struct xos_addr *to, enum env_channel
 		return 0;
 	far_ns = wan_lossy_ns(&w->wan, &w->rng, far_ns, channel == ENV_STREAM, msg.len);
 	if (far_ns != WAN_LOST)
-		post(w, letter_new(from, dest, channel, msg), far_ns);
+		post(w, test_msg_new(from, dest, channel, msg), far_ns);
 	if (channel == ENV_DGRAM && chance_hit(&w->rng, w->loss_ppm))
-		post(w, letter_new(from, dest, channel, msg), rng_below(&w->rng, AGAIN_NS));
+		post(w, test_msg_new(from, dest, channel, msg), rng_below(&w->rng, AGAIN_NS));
 	return 0;
 }
 
-static void dir_log(struct env *env, enum env_level level, enum env_subsys subsys, const char *fmt,
-		    va_list args)
-{
-}
-
-static const struct env_ops ops = {
-	.now = dir_now,
-	.wall = dir_now,
-	.random = dir_random,
-	.timer_set = dir_timer_set,
-	.timer_cancel = dir_timer_cancel,
-	.send = dir_send,
-	.log = dir_log,
-};
-
 void dir_pass(struct dir_world *w, uint64_t ns)
 {
-	uint64_t end = w->now_ns + ns;
-	struct env_timer *t;
-
-	while (timers_next(&w->timers) <= end) {
-		w->now_ns = timers_next(&w->timers);
-		t = timers_pop(&w->timers, w->now_ns);
-		t->fire(t->ctx);
-	}
-	w->now_ns = end;
+	timers_pass(&w->timers, &w->now_ns, ns);
 }
 
 void dir_fail(struct dir_world *w, const char *checker, const char *fmt, ...)
@@ -345,7 +278,8 @@ void dir_node_start(struct dir_world *w)
 	size_t size;
 
 	xassert(w->n < DIR_NODES_MAX);
-	n->env.ops = &ops;
+	test_env_init(&n->test, &w->now_ns, &w->timers, &w->rng);
+	n->test.ops.send = dir_send;
 	n->w = w;
 	n->self = (struct env_peer){ .addr = { .port = (uint16_t)(w->n + 1) } };
 	for (uint32_t i = 0; i < XOS_ID_LEN; i++)
@@ -372,13 +306,7 @@ void dir_world_init(struct dir_world *w, uint64_t seed, struct run_result *out)
 
 void dir_world_exit(struct dir_world *w)
 {
-	struct env_timer *t;
-
-	while (timers_next(&w->timers) != UINT64_MAX) {
-		t = timers_pop(&w->timers, timers_next(&w->timers));
-		if (t->fire == arrive)
-			free(t->ctx);
-	}
+	test_msgs_drop(&w->timers);
 	for (uint32_t i = 0; i < DIR_REPLAY_MAX; i++)
 		free(w->replay[i]);
 	for (uint32_t i = 0; i < w->n; i++) {

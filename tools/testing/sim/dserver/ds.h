@@ -12,9 +12,8 @@
 #define _XOS_SIM_DS_H
 
 #include <common/base/arena.h>
-#include <common/base/rng.h>
+#include <common/tests/test_env.h>
 #include <dserver/core/dserver.h>
-#include <common/env/timers.h>
 #include <common/tests/store_mem.h>
 
 #include "events.h"
@@ -108,6 +107,7 @@ struct ds_sock {
 /**
  * struct ds_node - a machine: agent, kernel, program, disk
  * @env: the agent's door to the outside
+ * @test: the implementation of @env
  * @w: world
  * @index: which one
  * @name: its name in the group
@@ -129,7 +129,10 @@ struct ds_sock {
  * @table: (kernel of a contact node) number of the member that serves each connection, 0 for none
  */
 struct ds_node {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	struct ds_world *w;
 	uint32_t index;
 	char name[8];

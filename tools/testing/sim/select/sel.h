@@ -8,8 +8,7 @@
 #ifndef _XOS_SIM_SEL_H
 #define _XOS_SIM_SEL_H
 
-#include <common/base/rng.h>
-#include <common/env/timers.h>
+#include <common/tests/test_env.h>
 #include <select/lang/eval.h>
 #include <select/routing/select.h>
 
@@ -26,6 +25,7 @@ struct sel_world;
 /**
  * struct sel_node - a machine
  * @env: its environment
+ * @test: the implementation of @env
  * @w: world
  * @self: identity and address
  * @s: core
@@ -37,7 +37,10 @@ struct sel_world;
  * @name: name of the machine
  */
 struct sel_node {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	struct sel_world *w;
 	struct env_peer self;
 	struct select *s;

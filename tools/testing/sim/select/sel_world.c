@@ -7,6 +7,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/siphash.h>
+#include <common/tests/test_msg.h>
 #include <select/routing/tests/invariants.h>
 
 #include "chance.h"
@@ -21,52 +22,16 @@
 #define SURVEY_EVERY 4
 #define SURVEY_SIZE  64
 
-struct letter {
-	struct env_timer timer;
-	struct sel_node *from;
-	struct sel_node *to;
-	size_t len;
-	uint8_t bytes[];
-};
-
-static struct sel_world *world_of(struct env *env)
+static void arrive(const struct test_msg *m)
 {
-	return caa_container_of(env, struct sel_node, env)->w;
-}
+	const struct sel_node *from = m->from, *to = m->to;
+	struct sel_world *w = to->w;
 
-static uint64_t sel_now(struct env *env)
-{
-	return world_of(env)->now_ns;
-}
-
-static uint64_t sel_random(struct env *env)
-{
-	return rng_next(&world_of(env)->rng);
-}
-
-static void sel_timer_set(struct env *env, struct env_timer *timer, uint64_t delay_ns)
-{
-	struct sel_world *w = world_of(env);
-
-	timers_set(&w->timers, timer, w->now_ns + delay_ns);
-}
-
-static void sel_timer_cancel(struct env *env, struct env_timer *timer)
-{
-	timers_cancel(&world_of(env)->timers, timer);
-}
-
-static void arrive(void *ctx)
-{
-	struct letter *l = ctx;
-	struct sel_world *w = l->to->w;
-
-	w->hash = (w->hash ^ l->len ^ w->now_ns) * 0x9e3779b97f4a7c15ULL;
-	if (!l->to->dead && !l->from->dead)
-		select_recv(l->to->s, &l->from->self, bytes_of(l->bytes, l->len));
-	if (!l->to->dead && check_cores_due(w->hash))
-		select_check(l->to->s);
-	free(l);
+	w->hash = (w->hash ^ m->bytes.len ^ w->now_ns) * 0x9e3779b97f4a7c15ULL;
+	if (!to->dead && !from->dead)
+		select_recv(to->s, &from->self, m->bytes);
+	if (!to->dead && check_cores_due(w->hash))
+		select_check(to->s);
 }
 
 static int sel_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
@@ -75,7 +40,6 @@ static int sel_send(struct env *env, const struct xos_addr *to, enum env_channel
 	struct sel_node *from = caa_container_of(env, struct sel_node, env);
 	struct sel_world *w = from->w;
 	uint64_t far_ns = wan_delay_ns(&w->wan, from->self.addr.port, to->port, w->now_ns);
-	struct letter *l;
 
 	xassert(to->port < w->size);
 	if (far_ns)
@@ -87,38 +51,14 @@ static int sel_send(struct env *env, const struct xos_addr *to, enum env_channel
 		return 0;
 	if (channel == ENV_DGRAM && chance_hit(&w->rng, w->loss_ppm))
 		return 0;
-	l = malloc(sizeof(*l) + msg.len);
-	xassert(l);
-	l->timer = (struct env_timer){ .fire = arrive, .ctx = l };
-	l->from = from;
-	l->to = &w->node[to->port];
-	l->len = msg.len;
-	memcpy(l->bytes, msg.data, msg.len);
-	timers_set(&w->timers, &l->timer,
-		   w->now_ns + far_ns + DELAY_NS + rng_below(&w->rng, DELAY_NS));
+	test_msg_post(&w->timers, test_msg_new(from, &w->node[to->port], channel, msg),
+		      w->now_ns + far_ns + DELAY_NS + rng_below(&w->rng, DELAY_NS), arrive);
 	return 0;
 }
 
-static const struct env_ops ops = {
-	.now = sel_now,
-	.wall = sel_now,
-	.random = sel_random,
-	.timer_set = sel_timer_set,
-	.timer_cancel = sel_timer_cancel,
-	.send = sel_send,
-};
-
 void sel_pass(struct sel_world *w, uint64_t ns)
 {
-	uint64_t end = w->now_ns + ns;
-	struct env_timer *t;
-
-	while (timers_next(&w->timers) <= end) {
-		w->now_ns = timers_next(&w->timers);
-		t = timers_pop(&w->timers, w->now_ns);
-		t->fire(t->ctx);
-	}
-	w->now_ns = end;
+	timers_pass(&w->timers, &w->now_ns, ns);
 }
 
 void sel_fail(struct sel_world *w, const char *checker, const char *fmt, ...)
@@ -206,7 +146,8 @@ void sel_node_start(struct sel_world *w)
 	size_t size;
 
 	xassert(i < w->size);
-	n->env.ops = &ops;
+	test_env_init(&n->test, &w->now_ns, &w->timers, &w->rng);
+	n->test.ops.send = sel_send;
 	n->w = w;
 	n->self = (struct env_peer){ .addr = { .port = (uint16_t)i } };
 	n->self.id.b[0] = (uint8_t)(i + 1);
@@ -246,13 +187,7 @@ void sel_world_init(struct sel_world *w, uint64_t seed, struct run_result *out)
 
 void sel_world_exit(struct sel_world *w)
 {
-	struct env_timer *t;
-
-	while (timers_next(&w->timers) != UINT64_MAX) {
-		t = timers_pop(&w->timers, timers_next(&w->timers));
-		if (t->fire == arrive)
-			free(t->ctx);
-	}
+	test_msgs_drop(&w->timers);
 	for (uint32_t i = 0; i < w->n; i++)
 		free(w->node[i].mem);
 }

@@ -48,16 +48,6 @@ static struct vreplica *replica_of(struct env *env)
 	return (struct vreplica *)env;
 }
 
-static uint64_t env_op_now(struct env *env)
-{
-	return replica_of(env)->w->now;
-}
-
-static uint64_t env_op_random(struct env *env)
-{
-	return rng_next(&replica_of(env)->w->r);
-}
-
 static void timer_fires(void *ctx, uint64_t arg)
 {
 	struct env_timer *t = ctx;
@@ -80,20 +70,6 @@ static void env_op_timer_cancel(struct env *env, struct env_timer *t)
 {
 	t->slot = 0;
 }
-
-static void env_op_log(struct env *env, enum env_level level, enum env_subsys subsys,
-		       const char *fmt, va_list args)
-{
-}
-
-static const struct env_ops env_ops = {
-	.now = env_op_now,
-	.wall = env_op_now,
-	.random = env_op_random,
-	.timer_set = env_op_timer_set,
-	.timer_cancel = env_op_timer_cancel,
-	.log = env_op_log,
-};
 
 /* --- the log ----------------------------------------------------------------------------- */
 
@@ -754,7 +730,9 @@ static void world_init(struct vworld *w, uint64_t seed)
 	for (int i = 0; i < VWORLD_REPLICAS; i++) {
 		struct vreplica *r = &w->replica[i];
 
-		r->env.ops = &env_ops;
+		test_env_init(&r->test, &w->now, NULL, &w->r);
+		r->test.ops.timer_set = env_op_timer_set;
+		r->test.ops.timer_cancel = env_op_timer_cancel;
 		r->w = w;
 		r->host.r = r;
 		replica_begin(r);

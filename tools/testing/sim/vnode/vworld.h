@@ -10,7 +10,7 @@
 #ifndef _XOS_SIM_VWORLD_H
 #define _XOS_SIM_VWORLD_H
 
-#include <common/base/rng.h>
+#include <common/tests/test_env.h>
 #include <vnode/container/vnode.h>
 
 #include "events.h"
@@ -124,6 +124,7 @@ struct vimage {
 /**
  * struct vreplica - a replica
  * @env: its environment
+ * @test: the implementation of @env
  * @w: world
  * @v: container
  * @memory: of the container
@@ -146,7 +147,10 @@ struct vimage {
  * @host: host
  */
 struct vreplica {
-	struct env env;
+	union {
+		struct env env;
+		struct test_env test;
+	};
 	struct vworld *w;
 	struct vnode *v;
 	void *memory;
