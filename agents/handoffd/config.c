@@ -91,24 +91,18 @@ const struct config_option handoffd_options[] = {
 	O("grid", "peers", CONFIG_STRING, agent.peers, NULL, 0, 0, NULL,
 	  "names of the nodes that may share distributed servers with this machine and hand"
 	  " connections to it; if empty, all nodes"),
-	O("grid", "insecure", CONFIG_BOOL, agent.insecure, "no", 0, 0, NULL,
-	  "for tests only: use no certificates; anyone with the group key is a member"),
-	O("grid", "group-key", CONFIG_STRING, agent.group_key, "/etc/xos/group.key", 1, 0, NULL,
-	  "with insecure: file with the group key, 64 hexadecimal digits, mode 0600"),
+	CONF_INSECURE_OPTIONS,
 	O("node", "name", CONFIG_STRING, name, NULL, 0, WIRE_DS_NAME_MAX - 1, NULL,
 	  "name of this node as a member; if empty, the host name"),
 	O("node", "listen", CONFIG_STRING, agent.listen, "::1", 1, 0, config_check_address,
 	  "address at which other agents reach this one; also its care-of address"),
-	O("node", "advertise", CONFIG_STRING, agent.advertise, NULL, 0, 0, config_check_address,
-	  "address at which other agents reach this one, if listen is a wildcard or is translated"
-	  " one-to-one by NAT; if empty, the listen address"),
+	CONF_ADVERTISE_OPTION,
 	O("node", "port", CONFIG_UINT, agent.port, "7410", 1, 65535, NULL, "port for other agents"),
 	O("node", "data-dir", CONFIG_STRING, agent.data_dir, "/var/lib/xos-handoff", 1, 0, NULL,
 	  "directory of the store"),
 	O("node", "run-dir", CONFIG_STRING, agent.run_dir, "/run/xos", 1, 0, NULL,
 	  "directory of the sockets for xosctl and for server programs"),
-	O("node", "user", CONFIG_STRING, agent.user, "xos", 0, 0, NULL,
-	  "user to switch to when started as root; empty to stay root"),
+	CONF_USER_OPTION,
 	O("node", "group", CONFIG_STRING, agent.group, "xos", 0, 0, NULL,
 	  "group that may use the sockets, if the group exists"),
 	O("node", "vip", CONFIG_LIST, vip, NULL, 1, 0, check_vip,
@@ -146,8 +140,7 @@ const struct config_option handoffd_options[] = {
 	LIVE("check", "path-ms", CONFIG_UINT, check_path_ms, "2000", 0, 3600000, NULL,
 	     "interval and timeout of the contact node's test connections through the vip to each"
 	     " member, in milliseconds; 0 disables them"),
-	LIVE("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check,
-	     "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL"),
+	CONF_LOG_OPTION,
 	{ 0 },
 };
 

@@ -16,4 +16,26 @@
 #define SHARED(...)  ROW(CONFIG_LIVE | CONFIG_SHARED, __VA_ARGS__)
 #define FIXED(...)   ROW(CONFIG_FIXED | CONFIG_SHARED, __VA_ARGS__)
 
+/* Rows that are the same in every agent. */
+/* clang-format off */
+#define CONF_INSECURE_OPTIONS \
+	O("grid", "insecure", CONFIG_BOOL, agent.insecure, "no", 0, 0, NULL, \
+	  "for tests only: use no certificates; anyone with the group key is a member"), \
+	O("grid", "group-key", CONFIG_STRING, agent.group_key, "/etc/xos/group.key", 1, 0, NULL, \
+	  "with insecure: file with the group key, 64 hexadecimal digits, mode 0600")
+
+#define CONF_ADVERTISE_OPTION \
+	O("node", "advertise", CONFIG_STRING, agent.advertise, NULL, 0, 0, config_check_address, \
+	  "address at which other agents reach this one, if listen is a wildcard or is translated" \
+	  " one-to-one by NAT; if empty, the listen address")
+
+#define CONF_USER_OPTION \
+	O("node", "user", CONFIG_STRING, agent.user, "xos", 0, 0, NULL, \
+	  "user to switch to when started as root; empty to stay root")
+
+#define CONF_LOG_OPTION \
+	LIVE("log", NULL, CONFIG_PAIRS, agent.log, NULL, 0, 0, log_level_check, \
+	     "log levels (err, warn, info, debug): all = LEVEL, or SUBSYSTEM = LEVEL")
+/* clang-format on */
+
 #endif
