@@ -13,6 +13,7 @@
 
 #include <common/base/crc32c.h>
 #include <common/daemon/log.h>
+#include <common/secure/file.h>
 
 #define GRID_MAX 64
 #define TEXT_MAX 256
@@ -280,4 +281,21 @@ int datadir_open(const char *path, const char *grid, struct xos_id *id, int *loc
 	else
 		identity_repair(path, &i);
 	return err;
+}
+
+bool datadir_has(const char *path, const char *name)
+{
+	char file[SECURE_PATH_MAX];
+
+	return !access(secure_path(file, path, name), F_OK);
+}
+
+void datadir_mark(const char *path, const char *name)
+{
+	char file[SECURE_PATH_MAX];
+	int fd = open(secure_path(file, path, name), O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW,
+		      0600);
+
+	if (fd >= 0)
+		close(fd);
 }

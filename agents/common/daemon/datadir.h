@@ -65,6 +65,10 @@ int datadir_open(const char *path, const char *grid, struct xos_id *id, int *loc
  */
 int datadir_write(const char *path, const char *name, const char *text, char *reason);
 
+bool datadir_has(const char *path, const char *name);
+/* Create an empty file. It is not synced and errors are ignored, so it may only save work. */
+void datadir_mark(const char *path, const char *name);
+
 /* Append a line with the checksum of @text, a string in a buffer of @size bytes. */
 void datadir_checksum_add(char *text, size_t size);
 /* Remove that line. Return: 0, -ENODATA if there is none, or -EBADMSG if it does not match. */

@@ -1,20 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <common/daemon/conf/legacy.h>
 
-#include <fcntl.h>
 #include <string.h>
-#include <unistd.h>
 
-#include <common/secure/file.h>
+#include <common/daemon/datadir.h>
 
 #define MARKER "config-syntax-2"
-
-static bool has_file(const char *dir, const char *name)
-{
-	char path[SECURE_PATH_MAX];
-
-	return !access(secure_path(path, dir, name), F_OK);
-}
 
 static int refuse(struct args *a, const struct config_source *s)
 {
@@ -32,9 +23,9 @@ int conf_legacy_check(struct args *a, const char *data_dir)
 {
 	const struct config_source *dir = args_source(a, data_dir);
 
-	if (dir->legacy_line && has_file(dir->legacy, "identity"))
+	if (dir->legacy_line && datadir_has(dir->legacy, "identity"))
 		return refuse(a, dir);
-	if (!has_file(data_dir, "identity") || has_file(data_dir, MARKER))
+	if (!datadir_has(data_dir, "identity") || datadir_has(data_dir, MARKER))
 		return 0;
 	/* The data was found at the new reading of data-dir, so that one is settled. */
 	for (const struct config_source *s = a->sources; s < a->sources + CONFIG_OPTIONS_MAX; s++) {
@@ -46,11 +37,6 @@ int conf_legacy_check(struct args *a, const char *data_dir)
 
 void conf_legacy_end(const char *data_dir)
 {
-	char path[SECURE_PATH_MAX];
-	int fd = open(secure_path(path, data_dir, MARKER),
-		      O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-
 	/* Without the file, the next start is only stricter than it needs to be. */
-	if (fd >= 0)
-		close(fd);
+	datadir_mark(data_dir, MARKER);
 }

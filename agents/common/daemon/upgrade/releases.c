@@ -2,7 +2,6 @@
 #include <common/daemon/upgrade/releases.h>
 
 #include <errno.h>
-#include <fcntl.h>
 #include <linux/capability.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -169,13 +168,6 @@ static int check_run(struct check *c)
 	return EXIT_TOO_OLD;
 }
 
-static bool has_file(const char *dir, const char *name)
-{
-	char path[SECURE_PATH_MAX];
-
-	return !access(secure_path(path, dir, name), F_OK);
-}
-
 /* A child process does it, because it drops the privileges that the agent still needs. */
 int releases_check(struct agent *a, const struct xos_addr *seeds, uint32_t n)
 {
@@ -183,7 +175,8 @@ int releases_check(struct agent *a, const struct xos_addr *seeds, uint32_t n)
 	int status = 0;
 	pid_t pid;
 
-	if (!has_file(a->config->data_dir, "identity") || has_file(a->config->data_dir, MARKER))
+	if (!datadir_has(a->config->data_dir, "identity") ||
+	    datadir_has(a->config->data_dir, MARKER))
 		return 0;
 	pid = fork();
 	if (!pid)
@@ -200,13 +193,8 @@ int releases_check(struct agent *a, const struct xos_addr *seeds, uint32_t n)
 
 void releases_checked(const char *data_dir)
 {
-	char path[SECURE_PATH_MAX];
-	int fd = open(secure_path(path, data_dir, MARKER),
-		      O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-
 	/* Without the file, the next start checks again. */
-	if (fd >= 0)
-		close(fd);
+	datadir_mark(data_dir, MARKER);
 }
 
 void releases_report(const struct agent *a)
