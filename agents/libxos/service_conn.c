@@ -5,21 +5,21 @@
 #include <errno.h>
 #include <stdlib.h>
 
-static struct cds_list_head *bucket_of(struct xos_service *s, const struct xos_addr *client)
+static uint32_t hash_of(const struct xos_addr *client)
 {
 	uint32_t h = client->port;
 
 	/* Not secret: a client that collides only slows its own group's lookups. */
 	for (int i = 0; i < 16; i++)
 		h = h * 31 + client->ip[i];
-	return &s->bucket[h % SERVICE_BUCKETS];
+	return h;
 }
 
 struct service_conn *service_conn_by_client(struct xos_service *s, const struct xos_addr *client)
 {
 	struct service_conn *c;
 
-	cds_list_for_each_entry(c, bucket_of(s, client), node) {
+	index_for_each_hash(c, &s->by_client, hash_of(client), node) {
 		if (xos_addr_eq(&c->client, client))
 			return c;
 	}
@@ -72,7 +72,7 @@ struct service_conn *service_conn_add(struct xos_service *s, int fd, const struc
 	if (xos_addr_eq(&s->by_fd[fd].client, client))
 		c->term = s->by_fd[fd].term;
 	s->by_fd[fd] = (struct service_slot){ .conn = c };
-	cds_list_add(&c->node, bucket_of(s, client));
+	index_link(&s->by_client, &c->node, hash_of(client));
 	return c;
 }
 
@@ -91,7 +91,7 @@ void service_conn_del(struct xos_service *s, struct service_conn *c)
 	service_conn_state(s, c, CONN_OURS);
 	if (service_conn_by_fd(s, c->fd) == c)
 		s->by_fd[c->fd].conn = NULL;
-	cds_list_del(&c->node);
+	index_del(&s->by_client, &c->node);
 	free(c->app);
 	free(c);
 }

@@ -7,6 +7,7 @@
 #include <stdbool.h>
 
 #include <common/base/buf.h>
+#include <common/base/index.h>
 #include <common/base/list.h>
 #include <common/wire/generated/service.h>
 
@@ -54,7 +55,7 @@ enum service_conn_state {
  * @moving: in the service's list of those that were asked or are parked
  */
 struct service_conn {
-	struct cds_list_head node;
+	struct index_node node;
 	struct cds_list_head moving;
 	int fd;
 	struct xos_addr client;
@@ -109,7 +110,8 @@ struct service_slot {
  * @threaded: @thread runs
  * @thread: of xos_service_start()
  * @lock: all below, @agent's sending, and the connections; never held in callbacks
- * @bucket: connections by client
+ * @by_client: connections by client
+ * @bucket: its buckets
  * @by_fd: connections by descriptor
  * @by_fd_n: entries in it
  * @moving: connections that were asked or are parked
@@ -135,7 +137,8 @@ struct xos_service {
 	bool threaded;
 	pthread_t thread;
 	pthread_mutex_t lock;
-	struct cds_list_head bucket[SERVICE_BUCKETS];
+	struct index by_client;
+	struct index_node *bucket[SERVICE_BUCKETS];
 	struct service_slot *by_fd;
 	size_t by_fd_n;
 	struct cds_list_head moving;

@@ -81,8 +81,7 @@ static int service_open(const struct xos_service_config *config, bool exclusive,
 	s->drain = -EINPROGRESS;
 	s->listener = s->epoll = s->agent = s->timer = s->wake = -1;
 	pthread_mutex_init(&s->lock, NULL);
-	for (int i = 0; i < SERVICE_BUCKETS; i++)
-		CDS_INIT_LIST_HEAD(&s->bucket[i]);
+	index_init(&s->by_client, s->bucket, SERVICE_BUCKETS);
 	CDS_INIT_LIST_HEAD(&s->moving);
 	snprintf(s->name, sizeof(s->name), "%s", config->name ? config->name : "");
 	err = -ENAMETOOLONG;
@@ -307,14 +306,14 @@ int xos_service_drain(struct xos_service *s)
 static void service_free(struct xos_service *s)
 {
 	const int fds[] = { s->listener, s->agent, s->timer, s->wake, s->epoll };
-	struct service_conn *c, *next;
+	struct service_conn *c;
 
 	if (s->threaded) {
 		eventfd_write(s->wake, 1);
 		pthread_join(s->thread, NULL);
 	}
 	for (int i = 0; i < SERVICE_BUCKETS; i++) {
-		cds_list_for_each_entry_safe(c, next, &s->bucket[i], node) {
+		while ((c = index_entry(s->bucket[i], struct service_conn, node))) {
 			if (c->state == CONN_PARKED)
 				close(c->fd);
 			service_conn_del(s, c);

@@ -11,29 +11,33 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <common/base/index.h>
 #include <common/base/siphash.h>
 
 #define BUCKETS 4096
 
 struct entry {
 	struct vn_object o;
-	struct entry *next;
+	struct index_node node;
 };
 
-static struct entry *table[BUCKETS];
+static struct index_node *bucket[BUCKETS];
+static struct index table = { .bucket = bucket, .mask = BUCKETS - 1 };
 
-static struct entry **bucket(const void *addr)
+static uint64_t hash_of(const void *addr)
 {
-	return &table[((uintptr_t)addr >> 3) * 0x9e3779b97f4a7c15ULL >> 52];
+	return ((uintptr_t)addr >> 3) * 0x9e3779b97f4a7c15ULL >> 52;
 }
 
-static struct entry **find(const void *addr)
+static struct entry *find(const void *addr)
 {
-	struct entry **at = bucket(addr);
+	struct entry *e;
 
-	while (*at && (*at)->o.addr != addr)
-		at = &(*at)->next;
-	return at;
+	index_for_each_hash(e, &table, hash_of(addr), node) {
+		if (e->o.addr == addr)
+			break;
+	}
+	return e;
 }
 
 static uint64_t name_of(const void *addr, bool *in_file)
@@ -84,7 +88,7 @@ struct vn_object *object_known(const void *addr)
 	struct entry *e;
 
 	runtime_lock();
-	e = *find(addr);
+	e = find(addr);
 	runtime_unlock();
 	return e ? &e->o : NULL;
 }
@@ -96,24 +100,23 @@ struct vn_object *object_known(const void *addr)
 static struct vn_object *object_add(const void *addr, enum vn_kind kind, uint64_t name,
 				    bool compared)
 {
-	struct entry *fresh = calloc(1, sizeof(*fresh)), **at;
-	struct vn_object *o;
+	struct entry *fresh = calloc(1, sizeof(*fresh)), *e;
 
 	if (!fresh)
 		runtime_die("no memory");
 	runtime_lock();
-	at = find(addr);
-	if (!*at) {
+	e = find(addr);
+	if (!e) {
 		fill(&fresh->o, addr, kind, name);
 		if (fresh->o.mutex)
 			fresh->o.mutex->compared = compared;
-		*at = fresh;
+		index_link(&table, &fresh->node, hash_of(addr));
+		e = fresh;
 		fresh = NULL;
 	}
-	o = &(*at)->o;
 	runtime_unlock();
 	free(fresh);
-	return o;
+	return &e->o;
 }
 
 /*
@@ -151,12 +154,11 @@ struct vn_object *object_new(const void *addr, enum vn_kind kind)
 
 int object_forget(const void *addr)
 {
-	struct entry **at, *e;
+	struct entry *e;
 	int err = 0;
 
 	runtime_lock();
-	at = find(addr);
-	e = *at;
+	e = find(addr);
 	if (e && e->o.mutex)
 		err = vsched_mutex_free(runtime.sched, e->o.mutex);
 	if (e && !err) {
@@ -164,7 +166,7 @@ int object_forget(const void *addr)
 		err = e->o.cond ? vsched_cond_free(runtime.sched, e->o.cond) : 0;
 	}
 	if (e && !err) {
-		*at = e->next;
+		index_del(&table, &e->node);
 		free(e);
 	}
 	runtime_unlock();
