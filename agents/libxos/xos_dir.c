@@ -124,13 +124,6 @@ struct read_op {
 	int stopped;
 };
 
-static const char *text_in(struct buf *mem, struct bytes text)
-{
-	const char *at = (const char *)mem->data + mem->len;
-
-	return buf_append(mem, text.data, text.len) || buf_append(mem, "", 1) ? "" : at;
-}
-
 static void copy_text(char *out, size_t size, struct bytes text)
 {
 	(void)snprintf(out, size, "%.*s", (int)text.len, text.len ? (const char *)text.data : "");

@@ -102,4 +102,12 @@ void xos_waited_done(void *ctx, int err);
  */
 int xos_wait(struct xos *x, int err, const struct xos_waited *w);
 
+/* Append @text and a NUL to @mem. Return: the string, or "" if it does not fit. */
+static inline const char *text_in(struct buf *mem, struct bytes text)
+{
+	const char *at = (const char *)mem->data + mem->len;
+
+	return buf_append(mem, text.data, text.len) || buf_append(mem, "", 1) ? "" : at;
+}
+
 #endif

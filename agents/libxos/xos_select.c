@@ -22,14 +22,6 @@ struct select_op {
 	struct xos_select_report report;
 };
 
-/* With a NUL behind it, in memory that holds all texts of one machine. */
-static const char *text_in(struct buf *mem, struct bytes text)
-{
-	const char *at = (const char *)mem->data + mem->len;
-
-	return buf_append(mem, text.data, text.len) || buf_append(mem, "", 1) ? "" : at;
-}
-
 static int machine_seen(struct select_op *s, struct bytes msg)
 {
 	uint8_t texts[(XOS_SHOWN_MAX + 1) * (CLIENT_TEXT_MAX + 1)];

@@ -126,6 +126,11 @@ extern const struct vsched_class vsched_seq, vsched_sat, vsched_mat, vsched_lsa,
 /* Let a thread compute, with the result that stands in it. */
 void vs_resume(struct vsched *s, struct vthread *t);
 
+static inline struct vthread *vs_first_waiter(struct vsched *s, struct vmutex *m)
+{
+	return cds_list_first_entry(&m->waiters, struct vthread, node);
+}
+
 /* Do the operation of @t. Return: true when it goes on, false when it waits now. */
 bool vs_exec(struct vsched *s, struct vthread *t);
 

@@ -103,11 +103,6 @@ static struct vthread *next(struct vsched *s, struct vmutex *m)
 	return w;
 }
 
-static void granted(struct vsched *s, struct vthread *t)
-{
-	vs_resume(s, t);
-}
-
 static struct vmutex *mutex_named(struct vsched *s, uint64_t name)
 {
 	struct vmutex *m;
@@ -177,6 +172,6 @@ const struct vsched_class vsched_lsa = {
 	.wake = wake,
 	.op = op,
 	.next = next,
-	.granted = granted,
+	.granted = vs_resume,
 	.over = over,
 };

@@ -172,16 +172,11 @@ static void op(struct vsched *s, struct vthread *t)
 	}
 }
 
-static struct vthread *next(struct vsched *s, struct vmutex *m)
-{
-	return cds_list_first_entry(&m->waiters, struct vthread, node);
-}
-
 const struct vsched_class vsched_mat = {
 	.name = "mat",
 	.request = request,
 	.wake = wake,
 	.op = op,
-	.next = next,
+	.next = vs_first_waiter,
 	.granted = internal,
 };

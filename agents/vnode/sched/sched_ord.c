@@ -192,11 +192,6 @@ static bool notified(struct vsched *s, struct vthread *t)
 	return false;
 }
 
-static void granted(struct vsched *s, struct vthread *t)
-{
-	vs_resume(s, t);
-}
-
 const struct vsched_class vsched_ord = {
 	.name = "ord",
 	.trylock_waits = true,
@@ -204,7 +199,7 @@ const struct vsched_class vsched_ord = {
 	.wake = wake,
 	.op = op,
 	.next = next,
-	.granted = granted,
+	.granted = vs_resume,
 	.released = released,
 	.notified = notified,
 };

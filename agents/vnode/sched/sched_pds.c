@@ -219,16 +219,6 @@ static void op(struct vsched *s, struct vthread *t)
 	try_round(s);
 }
 
-static struct vthread *next(struct vsched *s, struct vmutex *m)
-{
-	return cds_list_first_entry(&m->waiters, struct vthread, node);
-}
-
-static void granted(struct vsched *s, struct vthread *t)
-{
-	vs_resume(s, t);
-}
-
 /* It asks for its mutex in the next round. */
 static bool notified(struct vsched *s, struct vthread *t)
 {
@@ -241,7 +231,7 @@ const struct vsched_class vsched_pds = {
 	.request = request,
 	.wake = wake,
 	.op = op,
-	.next = next,
-	.granted = granted,
+	.next = vs_first_waiter,
+	.granted = vs_resume,
 	.notified = notified,
 };

@@ -140,17 +140,12 @@ static void op(struct vsched *s, struct vthread *t)
 	dispatch(s);
 }
 
-static struct vthread *next(struct vsched *s, struct vmutex *m)
-{
-	return cds_list_first_entry(&m->waiters, struct vthread, node);
-}
-
 const struct vsched_class vsched_seq = {
 	.name = "seq",
 	.request = ext_request,
 	.wake = ext_wake,
 	.op = op,
-	.next = next,
+	.next = vs_first_waiter,
 	.granted = internal,
 };
 
@@ -159,6 +154,6 @@ const struct vsched_class vsched_sat = {
 	.request = ext_request,
 	.wake = ext_wake,
 	.op = op,
-	.next = next,
+	.next = vs_first_waiter,
 	.granted = internal,
 };

@@ -2,6 +2,7 @@
 /* What a request asks of which virtual node, or which page. */
 #include <strings.h>
 
+#include <common/base/hex.h>
 #include <common/net/http/head.h>
 #include <common/net/http/web.h>
 
@@ -31,14 +32,6 @@ static enum web_form form_of(const struct web_request *q)
 	return WEB_RAW;
 }
 
-static int digit(uint8_t c)
-{
-	if (c >= '0' && c <= '9')
-		return c - '0';
-	c |= 0x20;
-	return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
 bool web_unescape(struct bytes text, uint8_t *room, size_t size, struct bytes *out)
 {
 	size_t n = 0;
@@ -50,8 +43,8 @@ bool web_unescape(struct bytes text, uint8_t *room, size_t size, struct bytes *o
 			return false;
 		room[n] = text.data[i];
 		if (text.data[i] == '%') {
-			hi = i + 2 < text.len ? digit(text.data[i + 1]) : -1;
-			lo = i + 2 < text.len ? digit(text.data[i + 2]) : -1;
+			hi = i + 2 < text.len ? hex_digit(text.data[i + 1]) : -1;
+			lo = i + 2 < text.len ? hex_digit(text.data[i + 2]) : -1;
 			if (hi < 0 || lo < 0)
 				return false;
 			room[n] = (uint8_t)(hi << 4 | lo);
