@@ -97,6 +97,7 @@ attribute-sets:
           consumer group; 3, a group, and the topic refuses messages because of the limit of the grid or the user;
           4, a group that loses the message at a limit.
       - { name: lead, type: u32, doc: Bytes that other users must publish before the topic is charged to one of them. }
+      - { name: deleted, type: u64, doc: "While the topic is being deleted - the messages before this number are still to be removed." }
   - name: pubsub-members
     doc: Stored - the nodes with subscribers of a topic, or of patterns.
     attributes:

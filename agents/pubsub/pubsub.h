@@ -394,7 +394,8 @@ void pubsub_read_stop(struct pubsub *p, struct pubsub_read *read);
 /**
  * struct pubsub_removal - delete a topic; in memory of the caller
  * @done: called once, never from inside pubsub_delete(), with a status as of struct txn_commit.
- *	The removal of a long topic continues afterwards. Later messages are not removed
+ *	The removal of a long topic continues afterwards, at another node if this one stops.
+ *	Later messages are not removed
  * @ctx: of the caller
  * @topic: borrowed until @done
  * @p: private

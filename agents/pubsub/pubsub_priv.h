@@ -79,6 +79,12 @@ static inline bool topic_is_valid(struct bytes topic)
 	return topic.len && !name_is_marked(topic);
 }
 
+/* Return: the number of the oldest message that is not being deleted. */
+static inline uint64_t topic_oldest(const struct wire_pubsub_topic *head)
+{
+	return max_u64(head->first, min_u64(head->deleted, head->next));
+}
+
 /* Return: the time of the last message that was published, or 0. */
 static inline uint64_t topic_newest(const struct wire_pubsub_topic *head)
 {
@@ -522,7 +528,7 @@ void news_send(struct pubsub *p, struct wire_pubsub_news *news, const struct wir
 void read_stop_waiting(struct pubsub_read *read);
 
 /* --- retain.c ----------------------------------------------------------------------- */
-/* Does a topic have more than it is to keep, or is it too old? */
+/* Does a topic have more than it is to keep, is it too old, or is it being deleted? */
 bool topic_is_full(const struct pubsub *p, const struct wire_pubsub_topic *head);
 /* Remove what it does not keep. Return: false if all trimmers are busy with other topics. */
 bool topic_trim(struct pubsub *p, struct bytes topic);

@@ -103,7 +103,7 @@ static void begin_at_topic(struct reading *g, int status, struct bytes value)
 		change_give_up(c, -EBADMSG);
 		return;
 	} else {
-		g->next = g->read->oldest ? head.first : head.next;
+		g->next = g->read->oldest ? topic_oldest(&head) : head.next;
 	}
 	if (g->read->name.len)
 		cursor_write(g, g->read->user.name);
@@ -275,10 +275,10 @@ static void head_read(struct dht_op *op)
 		wait_for_more(g);
 		return;
 	}
-	if (head.first > g->next) {
+	if (topic_oldest(&head) > g->next) {
 		g->p->count.lost++;
 		g->read->lost = true;
-		g->next = head.first;
+		g->next = topic_oldest(&head);
 	}
 	arm(g, g->expects && !g->woken ? AGAIN_NS : 0);
 	g->expects = true;

@@ -36,6 +36,8 @@ bool topic_is_full(const struct pubsub *p, const struct wire_pubsub_topic *head)
 	uint64_t now = txn_now(p->home.txns), old = p->cfg.keep_ns / 1000;
 	const struct pressure pressure = accounts_pressure(p, head);
 
+	if (head->first < topic_oldest(head))
+		return true;
 	if (head->first == head->next) {
 		if (pressure.recent && head->dropped)
 			old = min_u64(old, EMPTY_KEEP_NS / 1000);
@@ -216,9 +218,21 @@ static void remove_topic(struct trimmer *t, struct bytes members)
 	change_commit(&t->change);
 }
 
+/* The item records a deletion until its last message is gone, so that any trimmer continues it. */
+static void deletion_adopt(struct trimmer *t)
+{
+	if (t->all && !t->before)
+		t->before = t->head.next;
+	if (t->head.first == topic_oldest(&t->head))
+		return;
+	t->all = true;
+	t->before = max_u64(t->before, topic_oldest(&t->head));
+}
+
 static void trim_got(struct change *c, int status, struct bytes value)
 {
 	struct trimmer *t = c->ctx;
+	uint64_t deleted;
 
 	if (t->empty) {
 		remove_topic(t, value);
@@ -228,10 +242,12 @@ static void trim_got(struct change *c, int status, struct bytes value)
 		change_give_up(c, status);
 		return;
 	}
-	if (!t->before)
-		t->before = t->head.next;
+	deletion_adopt(t);
 	take_old(t);
-	if (c->n || t->head.hold != hold_of(t)) {
+	deleted = t->head.first < t->before ? t->before : 0;
+	if (c->n || t->head.hold != hold_of(t) || t->head.deleted != deleted) {
+		t->head.deleted = deleted;
+		t->head.has_deleted = deleted;
 		t->head.hold = hold_of(t);
 		t->head.has_hold = t->head.hold;
 		write_head(t, true);

@@ -181,6 +181,38 @@ static void test_delete_keeps_later_messages(void **state)
 	assert_int_equal(received, 1);
 }
 
+/* The name of topic 0 is used again before another node continues. */
+static void test_delete_outlives_its_node(void **state)
+{
+	struct pubsub_removal r[2];
+	struct pubsub_read read;
+	uint64_t trimmed = 0;
+
+	begin();
+	for (uint32_t i = 0; i < 2; i++)
+		publish(i, 100);
+	for (uint32_t i = 0; i < 2; i++) {
+		r[i] = (struct pubsub_removal){ .done = on_removed, .topic = name(i) };
+		assert_int_equal(pubsub_delete(topics(1), &r[i]), 0);
+	}
+	await_ended(2);
+	trimmed = pubsub_counters(topics(1))->trimmed;
+	assert_true(trimmed < 100);
+	restart(1);
+	CALL(0, 2, .count = 10);
+	await_ended(1);
+	assert_int_equal(received, 0);
+	publish(0, 1);
+	pass(60 * ENV_SEC);
+	assert_int_equal(removed(), 1);
+	read_start(&read, 1);
+	await_ended(1);
+	assert_int_equal(received, 1);
+	for (uint32_t i = 0; i < 3; i++)
+		trimmed += pubsub_counters(topics(i))->trimmed;
+	assert_int_equal(trimmed, 200);
+}
+
 static void test_unknown_retention_keeps_messages(void **state)
 {
 	const struct node_config cfg = { .keep_messages = 8 };
@@ -442,6 +474,7 @@ int main(void)
 		SCENARIO(test_deletes_wait_for_their_turn),
 		SCENARIO(test_unknown_retention_keeps_messages),
 		SCENARIO(test_delete_keeps_later_messages),
+		SCENARIO(test_delete_outlives_its_node),
 		SCENARIO(test_delete_of_long_messages_replies_early),
 		SCENARIO(test_nodes_share_the_messages),
 		SCENARIO(test_one_acknowledgement_succeeds),
