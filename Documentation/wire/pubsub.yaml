@@ -172,6 +172,7 @@ attribute-sets:
     doc: Stored - the users who may not publish, because their backlogs are far above a limit.
     attributes:
       - { name: users, type: u32, multi-attr: true, max-count: pubsub-users, doc: Hashes of their names. }
+      - { name: barred, type: u32, doc: The first this many may not even publish together with an acknowledgement. }
 
 messages:
   - name: pubsub-news

@@ -17,6 +17,8 @@
 #define LARGE_TOPICS	64
 /* A user is overdrawn if the backlogs besides the largest exceed a limit this many times. */
 #define OVERDRAWN_TIMES 2
+/* From here on, the user may not even publish the result of a job with its acknowledgement. */
+#define BARRED_TIMES	4
 
 /* The topics that any group holds, and those of them that refuse messages at a limit. */
 enum backlog_kind { BACKLOG_ANY, BACKLOG_BLOCKING, BACKLOG_KINDS };
@@ -277,21 +279,30 @@ static void parts_plan(struct accounts *u, uint64_t total)
 		u->reserved += reserved_by(&u->user[i], u->part);
 }
 
-static void overdrawn_plan(struct pubsub *p, uint64_t limit)
+static void overdrawn_add(struct pubsub *p, struct user_list *list, uint64_t limit, bool barred)
 {
 	const struct accounts *u = p->accounts;
-	struct user_list list = { 0 };
 
 	for (const struct account *a = u->user; u->has_users && a < u->user + TOPIC_USERS_MAX;
 	     a++) {
-		if ((a->tally.backlog[BACKLOG_BLOCKING] - a->tally.largest) / OVERDRAWN_TIMES <=
-		    limit)
+		uint64_t size = a->tally.backlog[BACKLOG_BLOCKING] - a->tally.largest;
+
+		if (size / OVERDRAWN_TIMES <= limit || (size / BARRED_TIMES > limit) != barred)
 			continue;
-		if (list.n < WIRE_PUBSUB_USERS)
-			list.v[list.n++] = a->user;
+		if (list->n < WIRE_PUBSUB_USERS)
+			list->v[list->n++] = a->user;
 		else
 			p->count.users_full++;
 	}
+}
+
+static void overdrawn_plan(struct pubsub *p, uint64_t limit)
+{
+	struct user_list list = { 0 };
+
+	overdrawn_add(p, &list, limit, true);
+	list.barred = list.n;
+	overdrawn_add(p, &list, limit, false);
 	overdrawn_store(p, &list);
 }
 

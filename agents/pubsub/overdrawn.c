@@ -48,9 +48,10 @@ static void copy_read(struct dht_op *op)
 	struct wire_pubsub_overdrawn stored;
 	size_t pos = 0;
 
-	copy->n = 0;
+	copy->n = copy->barred = 0;
 	if (op->status || wire_set_decode(&wire_pubsub_overdrawn_set, op->value, &stored))
 		return;
+	copy->barred = (uint32_t)min_u64(stored.barred, stored.users.n);
 	while (copy->n < stored.users.n)
 		wire_u32_list_next(&stored.users, &pos, &copy->v[copy->n++]);
 	copy_refresh(p);
@@ -76,14 +77,14 @@ static void copy_refresh(struct pubsub *p)
 	env_timer_set(p->home.env, &o->timer, o->due_ns - min_u64(o->due_ns, env_now(p->home.env)));
 }
 
-int user_admit(struct pubsub *p, uint32_t user, struct bytes topic)
+int user_admit(struct pubsub *p, uint32_t user, struct bytes topic, bool consumes)
 {
 	const struct user_list *copy = &p->overdrawn->copy;
 
 	if (!user || p->keep_all || topic_of_events(topic))
 		return 0;
 	copy_refresh(p);
-	for (uint32_t i = 0; i < copy->n; i++) {
+	for (uint32_t i = 0; i < (consumes ? copy->barred : copy->n); i++) {
 		if (copy->v[i] != user)
 			continue;
 		p->count.overdrawn++;
@@ -95,8 +96,9 @@ int user_admit(struct pubsub *p, uint32_t user, struct bytes topic)
 static void list_write(struct change *c)
 {
 	struct overdrawn *o = c->ctx;
-	const struct wire_pubsub_overdrawn list = { .users = { .v = o->wanted.v,
-							       .n = o->wanted.n } };
+	const struct wire_pubsub_overdrawn list = { .users = { .v = o->wanted.v, .n = o->wanted.n },
+						    .barred = o->wanted.barred,
+						    .has_barred = true };
 	struct buf text = buf_of(o->text, sizeof(o->text));
 	struct bytes value = pubsub_encode(&wire_pubsub_overdrawn_set, &list, &text);
 
@@ -123,8 +125,8 @@ void overdrawn_store(struct pubsub *p, const struct user_list *users)
 		return;
 	/* Another node may have made the previous sweep. */
 	copy_refresh(p);
-	if (o->change.active ||
-	    (users->n == o->copy.n && !memcmp(users->v, o->copy.v, users->n * sizeof(*users->v))))
+	if (o->change.active || (users->n == o->copy.n && users->barred == o->copy.barred &&
+				 !memcmp(users->v, o->copy.v, users->n * sizeof(*users->v))))
 		return;
 	o->wanted = *users;
 	change_init(&o->change, p, list_write, list_written, o);

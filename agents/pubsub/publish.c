@@ -269,7 +269,7 @@ int pubsub_publish(struct pubsub *p, struct pubsub_post *post)
 		return -EINVAL;
 	if (post->topic.len > PUBSUB_TOPIC_MAX || post->data.len > PUBSUB_MESSAGE_MAX)
 		return -EMSGSIZE;
-	if (user_admit(p, post->place.user, post->topic))
+	if (user_admit(p, post->place.user, post->topic, false))
 		return PUBSUB_FULL;
 	post->hash = pubsub_hash(p, post->topic);
 	outbox_awaited(slot_of(p->publisher, post)->lane.owner ?:

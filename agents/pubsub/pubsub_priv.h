@@ -579,15 +579,17 @@ struct pressure accounts_pressure(const struct pubsub *p, const struct wire_pubs
 
 /* --- overdrawn.c -------------------------------------------------------------------- */
 
+/* The first @barred users may not even publish together with an acknowledgement. */
 struct user_list {
 	uint32_t n;
+	uint32_t barred;
 	uint32_t v[WIRE_PUBSUB_USERS];
 };
 
 size_t overdrawn_arena_size(void);
 void overdrawn_store(struct pubsub *p, const struct user_list *users);
-/* Return: 0 if @user may publish, else PUBSUB_FULL. */
-int user_admit(struct pubsub *p, uint32_t user, struct bytes topic);
+/* Return: 0 if @user may publish, else PUBSUB_FULL. @consumes: as in struct pubsub_staged. */
+int user_admit(struct pubsub *p, uint32_t user, struct bytes topic, bool consumes);
 
 /* --- sweep.c ------------------------------------------------------------------------ */
 void sweep_start(struct pubsub *p);

@@ -31,7 +31,7 @@ int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem)
 	xassert(mem->cap - mem->len >= PUBSUB_STAGE_MEM + s->data.len);
 	if (topic_open(p, s->now_us, s->head.len ? &s->head : NULL, &head))
 		return -EBADMSG;
-	if (topic_admit(p, s->topic, &head) || (!s->consumes && user_admit(p, s->user, s->topic)))
+	if (topic_admit(p, s->topic, &head) || user_admit(p, s->user, s->topic, s->consumes))
 		return PUBSUB_FULL;
 	batch.first = head.next;
 	batch.time = head.time;

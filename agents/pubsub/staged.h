@@ -28,7 +28,7 @@ static inline bool pubsub_is_exact(struct bytes topic)
  * @data: at most PUBSUB_LARGE_MAX bytes
  * @now_us: hybrid time; the same in repeated calls, since the key of the batch may depend on it
  * @user: from fair_user(): the publisher, or 0
- * @consumes: its transaction also acknowledges a message, so an overdrawn user may publish it
+ * @consumes: its transaction also acknowledges a message, so a higher limit applies to @user
  * @members: the item 'm' of the topic, read after @head; empty if there is none
  * @patterns: the item 'p'; empty if there is none. Neither needs validation at commit
  * @head: the item 't', empty if there is none; result: the value to write there

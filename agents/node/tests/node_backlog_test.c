@@ -256,39 +256,52 @@ static void test_quota_applies_within_seconds(void **state)
 	assert_true(r.user == 2 && r.allowed == 20 * UNIT && r.used > r.allowed);
 }
 
-/* Acknowledge a message of topic 0, and publish the result in the same transaction. */
-static void process_as(uint32_t user)
+static void on_processed(struct txn_run *run)
 {
+	ended++;
+}
+
+/* Acknowledge a message of topic 0, and publish a result to @topic in the same transaction. */
+static int process_as(uint32_t user, struct bytes topic, size_t len)
+{
+	static const uint8_t data[30 * UNIT];
 	struct pubsub_action actions[] = {
 		{ .verb = PUBSUB_ACK, .topic = name(0), .data = name(0) },
-		{ .verb = PUBSUB_PUBLISH, .topic = name(40), .data = name(0) }
+		{ .verb = PUBSUB_PUBLISH, .topic = topic, .data = bytes_of(data, len) }
 	};
-	struct txn_run run = { .done = on_committed };
+	struct txn_run run = { .done = on_processed };
 	struct pubsub_txn t = { .run = &run, .actions = actions, .actions_n = 2, .user = user };
 
 	CALL(0, 0, .count = 1);
 	await_ended(1);
 	actions->number = memory->v->m.number;
-	run.ctx = t.mem = malloc(pubsub_txn_size(&t));
+	t.mem = malloc(pubsub_txn_size(&t));
 	assert_int_equal(pubsub_txn_start(topics(1), &t), 0);
 	await_ended(1);
+	free(t.mem);
+	return run.status;
+}
+
+static void begin_with_quota(void)
+{
+	begin_limited(0, (struct pubsub_limits){ .user_bytes = 20 * UNIT });
+	for (uint32_t i = 0; i < 3; i++)
+		script.g->peer[i].env.feature_level = FEATURE_LEVEL_0_4;
+	pass(30 * ENV_SEC);
 }
 
 static void test_further_topics_do_not_evade_the_quota(void **state)
 {
 	uint32_t accepted = 0;
 
-	begin_limited(0, (struct pubsub_limits){ .user_bytes = 20 * UNIT });
-	for (uint32_t i = 0; i < 3; i++)
-		script.g->peer[i].env.feature_level = FEATURE_LEVEL_0_4;
-	pass(30 * ENV_SEC);
+	begin_with_quota();
 	for (uint32_t i = 0; i < 30; i++) {
 		consume(name(i), false);
 		accepted += offer(name(i), 2, 10);
 		pass(ENV_SEC);
 	}
 	assert_in_range(accepted, 40, 100);
-	process_as(2);
+	assert_int_equal(process_as(2, name(40), 1), 0);
 	accepted--;
 	assert_int_equal(offer(name(30), 1, 1), 1);
 	assert_int_equal(offer(bytes_str("__keyevent@0__:set"), 2, 1), 1);
@@ -297,6 +310,25 @@ static void test_further_topics_do_not_evade_the_quota(void **state)
 	assert_int_equal(accepted, 0);
 	pass(5 * ENV_SEC);
 	assert_int_equal(offer(name(31), 2, 1), 1);
+}
+
+/* Each small job has a large result in a further topic. */
+static void test_acknowledgements_do_not_evade_the_quota(void **state)
+{
+	uint32_t accepted = 0;
+
+	begin_with_quota();
+	publish(0, 21);
+	for (uint32_t i = 1; i <= 20; i++) {
+		consume(name(i), false);
+		accepted += !process_as(2, name(i), 15 * UNIT);
+		pass(2 * ENV_SEC);
+	}
+	assert_in_range(accepted, 6, 10);
+	for (uint32_t i = 4; i <= accepted; i++)
+		consume(name(i), false);
+	pass(5 * ENV_SEC);
+	assert_int_equal(process_as(2, name(21), 1), 0);
 }
 
 int main(void)
@@ -315,6 +347,7 @@ int main(void)
 		SCENARIO(test_backlog_leaves_others_their_part),
 		SCENARIO(test_quota_applies_within_seconds),
 		SCENARIO(test_further_topics_do_not_evade_the_quota),
+		SCENARIO(test_acknowledgements_do_not_evade_the_quota),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
