@@ -67,43 +67,84 @@ static void test_many_topics_are_registered_and_polled(void **state)
 
 #define CHANNELS 900
 
-static uint32_t feeds_left(const struct pubsub_sub *sub)
+static char channel[CHANNELS][8];
+
+static void follow(struct pubsub_sub *sub, struct bytes topic)
+{
+	*sub = (struct pubsub_sub){
+		.ready = on_ready, .message = on_message, .topic = topic, .counted = true
+	};
+	assert_int_equal(pubsub_follow(topics(1), sub), 0);
+}
+
+static void follow_channels(struct pubsub_sub *sub)
+{
+	for (uint32_t i = 0; i < CHANNELS; i++) {
+		snprintf(channel[i], sizeof(channel[i]), "c%u", i);
+		follow(&sub[i], bytes_str(channel[i]));
+	}
+}
+
+static uint32_t channels_listed_above(uint32_t count)
 {
 	uint32_t n = 0;
 
-	for (uint32_t i = 0; i < CHANNELS; i++)
-		n += feed_find(topics(1), sub[i].topic, false) != NULL;
+	for (uint32_t i = 0; i < CHANNELS; i++) {
+		const struct pubsub_feed *f = feed_find(topics(1), bytes_str(channel[i]), false);
+
+		n += f && (!count || f->listed > count);
+	}
 	return n;
 }
 
 /* One subscription is to a new topic, and two are to the last one that awaits its removal. */
-static void test_removals_delay_no_subscription(void **state)
+static void subscribe_during_removals(bool shared)
 {
-	static struct pubsub_sub sub[CHANNELS], late[3];
-	static char channel[CHANNELS][8];
+	static struct pubsub_sub sub[CHANNELS], staying[CHANNELS], late[3];
 
 	begin();
-	for (uint32_t i = 0; i < CHANNELS; i++) {
-		snprintf(channel[i], sizeof(channel[i]), "c%u", i);
-		sub[i] = (struct pubsub_sub){ .ready = on_ready,
-					      .message = on_message,
-					      .topic = bytes_str(channel[i]),
-					      .counted = true };
-		late[i % 3] = sub[i];
-		assert_int_equal(pubsub_follow(topics(1), &sub[i]), 0);
-	}
-	WAIT_UNTIL(ended == CHANNELS);
+	follow_channels(sub);
+	if (shared)
+		follow_channels(staying);
+	await_ended((1 + shared) * CHANNELS);
 	for (uint32_t i = 0; i < CHANNELS; i++)
 		pubsub_leave(topics(1), &sub[i]);
-	WAIT_UNTIL(feeds_left(sub) < CHANNELS);
-	for (uint32_t i = 0; i < 3; i++) {
-		late[i].topic = i ? sub[CHANNELS - 1].topic : name(0);
-		assert_int_equal(pubsub_follow(topics(1), &late[i]), 0);
-	}
-	WAIT_UNTIL(ended == CHANNELS + 3);
-	assert_true(feeds_left(sub) > CHANNELS / 3);
+	WAIT_UNTIL(channels_listed_above(shared) < CHANNELS);
+	for (uint32_t i = 0; i < 3; i++)
+		follow(&late[i], i ? sub[CHANNELS - 1].topic : name(0));
+	await_ended(3);
+	assert_true(channels_listed_above(shared) > CHANNELS / 3);
 	pass(10 * ENV_SEC);
-	assert_int_equal(feeds_left(sub), 1);
+	assert_int_equal(channels_listed_above(shared), 1);
+}
+
+static void test_removals_delay_no_subscription(void **state)
+{
+	subscribe_during_removals(false);
+}
+
+static void test_removals_from_shared_channels_delay_no_subscription(void **state)
+{
+	subscribe_during_removals(true);
+}
+
+static void test_failed_renewal_keeps_its_priority(void **state)
+{
+	static struct pubsub_sub sub[CHANNELS], old;
+
+	begin();
+	follow(&old, name(0));
+	await_ended(1);
+	drop(NODE(1), ALL, TXN(PREPARE));
+	WAIT_UNTIL(old.feed->failures);
+	heal();
+	delay(NODE(1), ALL, TXN(PREPARE));
+	follow_channels(sub);
+	WAIT_UNTIL(!cds_list_empty(&old.feed->queued));
+	heal();
+	deliver_delayed();
+	WAIT_UNTIL(!old.feed->stale);
+	assert_true(ended < CHANNELS / 2);
 }
 
 /* The publisher has just cached the empty list of patterns. */
@@ -470,6 +511,8 @@ int main(void)
 		SCENARIO(test_many_topics_are_registered_and_polled),
 		SCENARIO(test_expired_topics_go_in_one_pass),
 		SCENARIO(test_removals_delay_no_subscription),
+		SCENARIO(test_removals_from_shared_channels_delay_no_subscription),
+		SCENARIO(test_failed_renewal_keeps_its_priority),
 		SCENARIO(test_patterns_wait_together),
 		SCENARIO(test_deletes_wait_for_their_turn),
 		SCENARIO(test_unknown_retention_keeps_messages),

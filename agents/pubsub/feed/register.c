@@ -393,6 +393,16 @@ static void registration_start(struct pubsub *p, struct registration *r, bool lo
 	change_start(&r->change);
 }
 
+/*
+ * Is the lease due, and its renewal has failed? That keeps its priority only for LEASE_NS, so that
+ * topics which are unavailable for long cannot starve new subscriptions.
+ */
+static bool renewal_overdue(struct pubsub *p, struct pubsub_feed *f)
+{
+	return f->stale && f->listed && cds_list_empty(&f->lease.node) &&
+	       env_now(p->home.env) < f->lease.due_ns + LEASE_NS;
+}
+
 void registrar_add(struct pubsub *p, struct pubsub_feed *f)
 {
 	bool removal = !f->subs_n ||
@@ -405,8 +415,12 @@ void registrar_add(struct pubsub *p, struct pubsub_feed *f)
 	} else if (!f->registering && (cds_list_empty(&f->queued) || (f->removal && !removal))) {
 		f->removal = removal;
 		cds_list_del(&f->queued);
-		cds_list_add_tail(&f->queued,
-				  f->removal ? &p->registrar->removals : &p->registrar->queue);
+		if (removal)
+			cds_list_add_tail(&f->queued, &p->registrar->removals);
+		else if (renewal_overdue(p, f))
+			cds_list_add(&f->queued, &p->registrar->queue);
+		else
+			cds_list_add_tail(&f->queued, &p->registrar->queue);
 	}
 }
 
