@@ -251,6 +251,28 @@ static void test_fetch_gets_no_response(void **state)
 	assert_fetched(last);
 }
 
+/* The user would become the owner of a new group, which could not be encoded. */
+static void test_fetch_of_invalid_user_is_refused(void **state)
+{
+	const struct wire_forward_consume fetch = { .user = bytes_str("\xff"), .count = 1 };
+	uint8_t mem[128];
+	struct buf list = buf_of(mem, sizeof(mem));
+	struct wire_forward_request m = {
+		.kind = FORWARD_GROUP, .key = bytes_str("k"), .nonce = 1, .has_receipt = true
+	};
+
+	begin();
+	forward_list_add(&list, bytes_str("t"));
+	forward_list_add(&list, bytes_str("g"));
+	forward_list_encode(&list, &wire_forward_consume_set, &fetch);
+	m.operations = buf_bytes(&list);
+	m.grid = ring_grid(node_ring(node_at(0)));
+	m.until = txn_now(node_txns(node_at(1))) + ENV_SEC / 1000;
+	inject(0, 1, &wire_forward_request_msg, &m);
+	pass(ENV_SEC);
+	assert_int_equal(pubsub_counters(node_pubsub(node_at(1)))->strange, 1);
+}
+
 static void test_fetch_waits_at_its_origin(void **state)
 {
 	uint64_t last = start_fetching(), sent = forwards(origin)->sent;
@@ -529,6 +551,7 @@ int main(void)
 		SCENARIO(test_busy_publisher_starves_no_node),
 		SCENARIO(test_publication_waits_for_guard),
 		SCENARIO(test_fetch_gets_no_response),
+		SCENARIO(test_fetch_of_invalid_user_is_refused),
 		SCENARIO(test_fetch_waits_at_its_origin),
 		SCENARIO(test_acknowledgement_has_its_user),
 		SCENARIO(test_record_gets_no_response),

@@ -5,6 +5,8 @@
  */
 #include <pubsub/forward/forward.h>
 
+#include <common/wire/codec.h>
+
 /* Calls of one job; further ones wait for the next. Bytes of the outcome of one. */
 #define CALLS_MAX    64
 #define OUTCOME_COST 80
@@ -158,7 +160,7 @@ static bool calls_decode(struct group_remote *remote, struct bytes list)
 		size_t pos = 0;
 
 		if (!forward_list_decode(list, &at, &wire_forward_consume_set, &m) ||
-		    (m.numbers.n && m.numbers.n != m.count))
+		    (m.numbers.n && m.numbers.n != m.count) || !wire_string_ok(m.user))
 			return false;
 		remote->call[remote->n] = (struct group_call){
 			.done = call_done,
@@ -192,6 +194,7 @@ bool group_serve(void *ctx, struct forward_job *job, struct bytes key, struct by
 	operations.data = memcpy(remote->operations, operations.data, operations.len);
 	/* Only a bad name fails, and all calls have the same. */
 	if (!calls_decode(remote, operations) || group_call_start(p, remote->call)) {
+		p->count.strange++;
 		heap_free(dht_heap(p->home.dht), remote);
 		return false;
 	}

@@ -226,6 +226,7 @@ bool outbox_serve(void *ctx, struct forward_job *job, struct bytes key, struct b
 	r->results = buf_of(r->mem + operations.len, results_len);
 	operations.data = memcpy(r->mem, operations.data, operations.len);
 	if (!remote_decode(p, r, operations)) {
+		p->count.strange++;
 		slab_free(&p->memory, r);
 		return false;
 	}
