@@ -155,6 +155,8 @@ static void lead_begin(struct order_group *g)
 	elect_notify(g);
 }
 
+static bool may_stand(struct order_group *g);
+
 static void count_votes(struct order_group *g)
 {
 	uint32_t yes = 0, no = 0;
@@ -166,6 +168,8 @@ static void count_votes(struct order_group *g)
 	if (members_quorum(&g->members, yes)) {
 		if (g->role != ORDER_ASKING)
 			lead_begin(g);
+		else if (!may_stand(g)) /* The disk may have filled during the pre-vote. */
+			elect_follow(g, g->term, 0);
 		else if (!outage_delays_election(g))
 			elect_start(g, false);
 	} else if (members_quorum(&g->members, no)) {

@@ -9,6 +9,9 @@
 #include <vnode/order/order_priv.h>
 #include <vnode/order/replay.h>
 
+/* No log gets this long. Later indexes must stay below ORDER_KEY, as they identify sessions. */
+#define INSTALL_INDEX_MAX (ORDER_KEY / 2)
+
 /* --- the leader ------------------------------------------------------------------ */
 
 /**
@@ -176,7 +179,8 @@ static void get_begin(struct order_group *g, const struct wire_order_install *m)
 	/* Writes of an aborted transfer may still be in flight, even for the same snapshot. */
 	g->install.gen++;
 	*k = (struct omake){ .active = true };
-	if (snap_from_wire(&m->base, &k->s) || !k->s.members.n || !k->s.id || !m->chunks) {
+	if (snap_from_wire(&m->base, &k->s) || !k->s.members.n || !k->s.id || !m->chunks ||
+	    k->s.index > INSTALL_INDEX_MAX) {
 		k->active = false;
 		g->o->stats.strange++;
 		return;
@@ -275,8 +279,7 @@ static void log_replace(struct order_group *g, const struct osnap *s)
 	/* Nothing of the log is durable before the record that says so. */
 	g->disk.stable = 0;
 	g->commit = s->index;
-	if (g->follow.matched < s->index)
-		g->follow.matched = s->index;
+	g->follow.matched = s->index;
 	members_set(g, &s->members, s->index);
 }
 

@@ -200,6 +200,11 @@ static void truncate(struct order_group *g, uint64_t index)
 		g->disk.written = index - 1;
 	if (g->disk.stable >= index)
 		g->disk.stable = index - 1;
+	/* Only if the leader contradicts itself, or the term has two. */
+	if (g->follow.matched >= index) {
+		g->o->stats.strange++;
+		g->follow.matched = index - 1;
+	}
 	members_revert(g, index);
 }
 

@@ -363,6 +363,47 @@ static void test_second_leader_is_dropped(void **state)
 	assert_int_equal(rig.responses_to_leader, 1);
 }
 
+/* The disk fills while the pre-vote is in flight. */
+static void test_pre_vote_of_read_only_member_ends(void **state)
+{
+	struct wire_order_vote_answer m = { head(2, 1), .pre = true, .granted = true };
+
+	start(3);
+	while (info().role != ORDER_ASKING)
+		pass(SOON_MS);
+	order_read_only(rig.order, true);
+	receive(2, &wire_order_vote_answer_msg, &m);
+	assert_int_equal(info().role, ORDER_FOLLOWER);
+	assert_int_equal(info().term, 0);
+}
+
+/* Leader 3 of term 2 has sent entries 1 to 3, and then contradicts itself. */
+static void test_replaced_entries_are_not_committed(void **state)
+{
+	struct wire_order_entry e = { .kind = WIRE_ORDER_KIND_DATA, .term = 1 };
+	struct wire_order_append m = { head(3, 2), .entries = { .v = &e, .n = 1 } };
+
+	start(3);
+	for (uint64_t i = 0; i < 3; i++)
+		append(2, i, i ? 2 : 0, "a");
+	receive(3, &wire_order_append_msg, &m);
+	heartbeat(2, 3);
+	assert_true(info().commit <= info().last);
+}
+
+static void test_snapshot_with_impossible_index_is_dropped(void **state)
+{
+	struct osnap s = { .id = 9, .index = UINT64_MAX, .members = voters(SELF, 3) };
+	struct wire_order_install m = { head(2, 1), .chunks = 1 };
+	struct wire_order_member v[ORDER_MEMBERS_MAX];
+
+	start(3);
+	snap_to_wire(&s, v, &m.base);
+	receive(2, &wire_order_install_msg, &m);
+	assert_int_equal(order_stats(rig.order)->strange, 1);
+	assert_false(rig.g->get.active);
+}
+
 static void store_invalid_membership(void)
 {
 	struct oentry e = { .kind = WIRE_ORDER_KIND_MEMBERS, .term = 1 };
@@ -418,6 +459,9 @@ int main(void)
 		SCENARIO(test_eviction_follows_log),
 		SCENARIO(test_full_log_keeps_reserve),
 		SCENARIO(test_second_leader_is_dropped),
+		SCENARIO(test_pre_vote_of_read_only_member_ends),
+		SCENARIO(test_replaced_entries_are_not_committed),
+		SCENARIO(test_snapshot_with_impossible_index_is_dropped),
 		SCENARIO(test_invalid_membership_fails_replay),
 		SCENARIO(test_replaced_membership_is_not_validated),
 	};
