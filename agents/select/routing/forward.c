@@ -33,12 +33,28 @@ bool forward_reclaim(struct forward *f)
 	return false;
 }
 
+void *forward_get(struct forward *f, struct pool *pool)
+{
+	void *mem;
+
+	while (!(mem = pool_get(pool)) && forward_reclaim(f))
+		;
+	return mem;
+}
+
+bool forward_add(struct forward *f, struct found_list *l, const struct found *one)
+{
+	while (!found_add(l, f->cfg->pieces, one)) {
+		if (!forward_reclaim(f))
+			return false;
+	}
+	return true;
+}
+
 static struct visit *visit_new(struct forward *f, struct map *map, struct forward_plan *plan)
 {
-	struct visit *v = map ? pool_get(f->cfg->visits) : NULL;
+	struct visit *v = map ? forward_get(f, f->cfg->visits) : NULL;
 
-	if (!v && map && forward_reclaim(f))
-		v = pool_get(f->cfg->visits);
 	if (!v) {
 		f->count.refused++;
 		f->cfg->plan_put(f->ctx, plan);

@@ -318,6 +318,10 @@ void forward_query(struct forward *f, const struct env_peer *from, const struct 
 /* Free the oldest response that is kept only for retransmission. Return: false if none is. */
 bool forward_reclaim(struct forward *f);
 
+/* As pool_get() and found_add(), but they fail only when forward_reclaim() does. */
+void *forward_get(struct forward *f, struct pool *pool);
+bool forward_add(struct forward *f, struct found_list *l, const struct found *one);
+
 /**
  * forward_answer() - an answer of another node
  * @f: engine

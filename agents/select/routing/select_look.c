@@ -168,10 +168,10 @@ static bool add(struct select *s, const struct forward_plan *plan, const struct 
 	if (attr_set_get(&s->attributes, bytes_str("machine"), &a) && a.type == ATTR_STRING &&
 	    a.text.len < FORWARD_NAME_MAX)
 		memcpy(self.name, a.text.data, a.text.len);
-	self.extra = rank.on || q->show_n ? pool_get(&s->extras) : NULL;
+	self.extra = rank.on || q->show_n ? forward_get(&s->forward, &s->extras) : NULL;
 	if (self.extra)
 		*self.extra = e;
-	if ((self.extra || !(rank.on || q->show_n)) && found_add(out, &s->pieces, &self))
+	if ((self.extra || !(rank.on || q->show_n)) && forward_add(&s->forward, out, &self))
 		return true;
 	found_extra_put(self.extra);
 	s->count.crowded++;
@@ -182,7 +182,7 @@ static bool add(struct select *s, const struct forward_plan *plan, const struct 
 static bool explain(struct select *s, const struct query *q, const struct attr_set *set,
 		    struct found_list *out)
 {
-	struct found_tally *t = pool_get(&s->tallies);
+	struct found_tally *t = forward_get(&s->forward, &s->tallies);
 	bool removed = false;
 
 	if (!t) {

@@ -241,7 +241,7 @@ static bool get_found(struct select *s, const struct wire_select_found *f, struc
 	if (f->machine.len < sizeof(one.name))
 		memcpy(one.name, f->machine.data, f->machine.len);
 	if (f->has_key) {
-		struct found_extra *e = pool_get(&s->extras);
+		struct found_extra *e = forward_get(&s->forward, &s->extras);
 
 		if (!e)
 			return false;
@@ -257,7 +257,7 @@ static bool get_found(struct select *s, const struct wire_select_found *f, struc
 		}
 		one.extra = e;
 	}
-	if (found_add(out, &s->pieces, &one))
+	if (forward_add(&s->forward, out, &one))
 		return true;
 	found_extra_put(one.extra);
 	return false;
@@ -266,7 +266,7 @@ static bool get_found(struct select *s, const struct wire_select_found *f, struc
 /* Counts of an answer; false when there is no room for them. */
 static bool get_tally(struct select *s, const struct wire_select_tally *in, struct found_list *out)
 {
-	struct found_tally *t = pool_get(&s->tallies);
+	struct found_tally *t = forward_get(&s->forward, &s->tallies);
 	struct wire_select_condition c;
 	size_t pos = 0;
 
@@ -303,11 +303,8 @@ static void answer_arrived(struct select *s, const struct env_peer *from, struct
 	a.depth = m.depth;
 	notes_decode(&a.found.notes, m.notes);
 	room = !m.has_tally || get_tally(s, &m.tally, &a.found);
-	while (room && wire_select_found_list_next(&m.found, &pos, &f)) {
-		do {
-			room = get_found(s, &f, &a.found);
-		} while (!room && forward_reclaim(&s->forward));
-	}
+	while (room && wire_select_found_list_next(&m.found, &pos, &f))
+		room = get_found(s, &f, &a.found);
 	if (m.has_count)
 		a.found.count = m.count;
 	if (!room) {

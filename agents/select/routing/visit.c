@@ -213,8 +213,12 @@ static void covered(struct visit *v, const struct wait *w, struct forward_answer
 	p->given = !p->leaf && w->quota && a->found.n >= w->quota ? a->found.n : 0;
 	if (!w->again)
 		found_join(&v->answer.found, pieces, &a->found);
-	else if (!found_join_new(&v->answer.found, pieces, &a->found, v->want))
-		v->answer.missing++;
+	while (w->again && !found_join_new(&v->answer.found, pieces, &a->found, v->want)) {
+		if (!forward_reclaim(v->f)) {
+			v->answer.missing++;
+			break;
+		}
+	}
 	if (v->f->cfg->trim)
 		v->f->cfg->trim(v->f->ctx, v->plan, &v->answer.found);
 	if (v->more && v->answer.found.n)

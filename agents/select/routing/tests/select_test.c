@@ -10,7 +10,8 @@
 #include <stdlib.h>
 
 #include <common/tests/timers_env.h>
-#include <select/routing/select.h>
+#include <select/routing/forward_priv.h>
+#include <select/routing/select_priv.h>
 
 struct world {
 	struct timers_env env;
@@ -380,6 +381,40 @@ static void test_claims_at_once(void **state)
 	assert_int_equal(w.found, 0);
 }
 
+/* A response that is kept for retransmission has all the buffers of @pool. */
+static void keep_response(struct pool *pool)
+{
+	struct forward *f = &w.s->forward;
+	struct forward_plan *plan;
+	struct query_error err;
+	struct visit *v;
+
+	assert_int_equal(select_plan_new(w.s, atlas_now(&w.s->atlas), bytes_str("true"),
+					 bytes_str(""), &err, &plan),
+			 0);
+	v = forward_start(f, plan, 0, 0, NULL, NULL);
+	env_timer_cancel(f->env, &v->timer);
+	v->over = true;
+	for (bool fits = true; fits;) {
+		struct found one = { .extra = pool == &w.s->extras ? pool_get(pool) : NULL };
+
+		if (one.extra)
+			one.extra->home = pool;
+		fits = (one.extra || pool != &w.s->extras) &&
+		       found_add(&v->answer.found, &w.s->pieces, &one);
+	}
+	assert_null(pool_get(pool));
+}
+
+static void test_own_match_frees_kept_responses(void **state)
+{
+	select_alone(w.s);
+	keep_response(&w.s->pieces);
+	assert_int_equal(count("true"), 1);
+	keep_response(&w.s->extras);
+	assert_int_equal(count("order by cores"), 1);
+}
+
 static void test_refusals(void **state)
 {
 	static struct select_op many[SELECT_QUERIES_MAX + 1];
@@ -408,11 +443,13 @@ static void test_refusals(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(test_alone),	TEST(test_limit_and_min),    TEST(test_one_of_one),
-		TEST(test_count),	TEST(test_explain),	     TEST(test_show),
-		TEST(test_claim),	TEST(test_claim_for_nobody), TEST(test_claims_at_once),
-		TEST(test_claim_parts), TEST(test_claim_durable),    TEST(test_where),
-		TEST(test_refusals),
+		TEST(test_alone),	   TEST(test_limit_and_min),
+		TEST(test_one_of_one),	   TEST(test_count),
+		TEST(test_explain),	   TEST(test_show),
+		TEST(test_claim),	   TEST(test_claim_for_nobody),
+		TEST(test_claims_at_once), TEST(test_claim_parts),
+		TEST(test_claim_durable),  TEST(test_where),
+		TEST(test_refusals),	   TEST(test_own_match_frees_kept_responses),
 	};
 
 	return cmocka_run_group_tests_name("select", tests, NULL, NULL);
