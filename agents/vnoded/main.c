@@ -15,7 +15,7 @@
 #include <grid/agent/service.h>
 #include <grid/users/users.h>
 
-#include <vnoded/program/gateway/relay.h>
+#include <vnode/program/gateway/relay.h>
 #include <vnoded/http/http.h>
 #include <vnoded/recover.h>
 #include <vnoded/service/files.h>

@@ -7,7 +7,7 @@
 #include <common/daemon/recovery.h>
 #include <vnode/lifecycle/registry.h>
 #include <vnode/order/backup.h>
-#include <vnoded/program/disk.h>
+#include <vnode/program/disk.h>
 
 #define POLL_NS (10 * ENV_MS)
 

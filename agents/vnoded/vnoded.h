@@ -12,6 +12,7 @@
 #include <vnode/lifecycle/core/reconcile.h>
 #include <vnode/order/backup.h>
 #include <vnode/order/order.h>
+#include <vnode/program/program.h>
 #include <common/store/log_file.h>
 #include <common/store/database.h>
 #include <common/suspect/suspect.h>
@@ -24,7 +25,6 @@
 #include "health/health.h"
 #include "hostio.h"
 #include "image.h"
-#include "program/program.h"
 #include "replied.h"
 #include "retry.h"
 #include "usage.h"

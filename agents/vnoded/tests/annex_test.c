@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <vnoded/program/annex.h>
+#include <vnode/program/annex.h>
 
 static struct volume_state volume;
 static struct annex annex;

@@ -11,8 +11,8 @@
 #include <common/env/descriptors.h>
 #include <common/env/level.h>
 #include <common/tests/test_env.h>
-#include <vnoded/program/gateway/relay.h>
-#include <vnoded/program/gateway/trunk.h>
+#include <vnode/program/gateway/relay.h>
+#include <vnode/program/gateway/trunk.h>
 
 static const struct env_peer peer = { .id = { { 1 } } };
 static struct test_env env;

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
-#include <vnoded/program/disk.h>
+#include <vnode/program/disk.h>
 
 int env_uv_async_add(struct env_uv *e, void (*wake)(void *ctx), void *ctx,
 		     struct env_uv_async **out)

@@ -5,7 +5,7 @@
 #include <common/base/textfile.h>
 #include <common/secure/pki/authority.h>
 #include <grid/desired/history.h>
-#include <vnoded/program/secrets.h>
+#include <vnode/program/secrets.h>
 
 #include "cmd/cmd.h"
 #include "desired.h"

@@ -11,7 +11,7 @@
 #include <grid/desired/claims.h>
 #include <grid/desired/vnode_spec.h>
 #include <vnode/container/vnode.h>
-#include <vnoded/program/secrets.h>
+#include <vnode/program/secrets.h>
 
 #include "cmd/cmd.h"
 #include "desired.h"

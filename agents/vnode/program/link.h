@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A connection to xos-runner. */
-#ifndef _XOS_VNODED_PROGRAM_LINK_H
-#define _XOS_VNODED_PROGRAM_LINK_H
+#ifndef _XOS_VNODE_PROGRAM_LINK_H
+#define _XOS_VNODE_PROGRAM_LINK_H
 
 #include <sys/types.h>
 

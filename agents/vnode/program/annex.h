@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The primary's allocator for the annex of a volume, which holds the program's container images. */
-#ifndef _XOS_VNODED_PROGRAM_ANNEX_H
-#define _XOS_VNODED_PROGRAM_ANNEX_H
+#ifndef _XOS_VNODE_PROGRAM_ANNEX_H
+#define _XOS_VNODE_PROGRAM_ANNEX_H
 
 #include <common/wire/generated/program.h>
 #include <vnode/volume/volume.h>

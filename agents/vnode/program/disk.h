@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The files of a volume's image, in DATA-DIR/volumes, with a thread that syncs them. */
-#ifndef _XOS_VNODED_PROGRAM_DISK_H
-#define _XOS_VNODED_PROGRAM_DISK_H
+#ifndef _XOS_VNODE_PROGRAM_DISK_H
+#define _XOS_VNODE_PROGRAM_DISK_H
 
 #include <common/env/env_uv.h>
 #include <vnode/volume/volume.h>

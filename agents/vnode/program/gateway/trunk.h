@@ -3,8 +3,8 @@
  * A trunk has the connected streams from the clients of one gateway to the program of another. Its
  * segments are numbered, so one keepalive shows that none of its streams has lost a segment.
  */
-#ifndef _XOS_VNODED_PROGRAM_TRUNK_H
-#define _XOS_VNODED_PROGRAM_TRUNK_H
+#ifndef _XOS_VNODE_PROGRAM_TRUNK_H
+#define _XOS_VNODE_PROGRAM_TRUNK_H
 
 #include "stream.h"
 

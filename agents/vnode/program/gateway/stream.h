@@ -3,12 +3,12 @@
  * A connection has two streams: one with the client's socket, and one at the primary with the
  * program's. They exchange gw-segment messages, by a function call if both are on one machine.
  */
-#ifndef _XOS_VNODED_PROGRAM_STREAM_H
-#define _XOS_VNODED_PROGRAM_STREAM_H
+#ifndef _XOS_VNODE_PROGRAM_STREAM_H
+#define _XOS_VNODE_PROGRAM_STREAM_H
 
 #include <common/base/index.h>
 #include <common/net/listener.h>
-#include <vnoded/program/program_impl.h>
+#include <vnode/program/program_impl.h>
 
 #include "gateway.h"
 

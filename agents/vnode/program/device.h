@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A volume as a single FUSE file, served on the event loop. */
-#ifndef _XOS_VNODED_PROGRAM_DEVICE_H
-#define _XOS_VNODED_PROGRAM_DEVICE_H
+#ifndef _XOS_VNODE_PROGRAM_DEVICE_H
+#define _XOS_VNODE_PROGRAM_DEVICE_H
 
 #include <common/env/env_uv.h>
 #include <vnode/volume/volume.h>

@@ -3,8 +3,8 @@
  * Carries the requests of this machine's frontd to the primary of a program, or to the server of
  * another member of the vip. The relay is the gateway of a program without a replica.
  */
-#ifndef _XOS_VNODED_PROGRAM_RELAY_H
-#define _XOS_VNODED_PROGRAM_RELAY_H
+#ifndef _XOS_VNODE_PROGRAM_RELAY_H
+#define _XOS_VNODE_PROGRAM_RELAY_H
 
 #include "stream.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Accepts a program's clients on every replica, and connects them to the program on the primary. */
-#ifndef _XOS_VNODED_PROGRAM_GATEWAY_H
-#define _XOS_VNODED_PROGRAM_GATEWAY_H
+#ifndef _XOS_VNODE_PROGRAM_GATEWAY_H
+#define _XOS_VNODE_PROGRAM_GATEWAY_H
 
 #include <common/env/env.h>
 #include <common/wire/generated/program.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Virtual nodes that run an unmodified program: what the rest of vnoded uses. */
-#ifndef _XOS_VNODED_PROGRAM_PROGRAM_H
-#define _XOS_VNODED_PROGRAM_PROGRAM_H
+#ifndef _XOS_VNODE_PROGRAM_PROGRAM_H
+#define _XOS_VNODE_PROGRAM_PROGRAM_H
 
 #include <common/base/counter.h>
 #include <common/daemon/control.h>

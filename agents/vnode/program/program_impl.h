@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#ifndef _XOS_VNODED_PROGRAM_PROGRAM_IMPL_H
-#define _XOS_VNODED_PROGRAM_PROGRAM_IMPL_H
+#ifndef _XOS_VNODE_PROGRAM_PROGRAM_IMPL_H
+#define _XOS_VNODE_PROGRAM_PROGRAM_IMPL_H
 
 #include <common/wire/program_spec.h>
 #include <vnode/volume/barrier.h>

@@ -4,8 +4,8 @@
  * a stream of its own. The request is sent only after a primary has connected that stream, so the
  * gateway knows which requests no program has seen.
  */
-#ifndef _XOS_VNODED_PROGRAM_WEB_H
-#define _XOS_VNODED_PROGRAM_WEB_H
+#ifndef _XOS_VNODE_PROGRAM_WEB_H
+#define _XOS_VNODE_PROGRAM_WEB_H
 
 #include <common/env/slots.h>
 #include <common/net/proxy/proxy.h>
