@@ -56,6 +56,13 @@ static const char *leave_error_text(int err)
 	}
 }
 
+static bool vnoded_hangs(const struct departure *d)
+{
+	int err = roster_vnoded_error(d->roster);
+
+	return err == -ETIMEDOUT || err == -EAGAIN;
+}
+
 /* The registry lists only voters of registered groups. The last report of vnoded has the others. */
 static bool has_replicas(const struct departure *d, char names[DESIRED_BUSY_MAX])
 {
@@ -67,6 +74,9 @@ static bool has_replicas(const struct departure *d, char names[DESIRED_BUSY_MAX]
 		health_list_add(names, DESIRED_BUSY_MAX, r.entry->name);
 	if (!*names && roster_agents_vnodes(d->roster).len)
 		health_list_add(names, DESIRED_BUSY_MAX, "see \"xosctl vnode show\"");
+	if (!*names && d->hosts && vnoded_hangs(d))
+		health_list_add(names, DESIRED_BUSY_MAX,
+				"unconfirmed, because vnoded does not respond; restart it");
 	if (!*names && d->hosts && !roster_vnoded_responds(d->roster))
 		health_list_add(names, DESIRED_BUSY_MAX,
 				"start vnoded; if its data is gone, remove " DEPARTURE_HOSTS_FILE
@@ -74,11 +84,13 @@ static bool has_replicas(const struct departure *d, char names[DESIRED_BUSY_MAX]
 	return *names && !MUTANT(leave_strands_replica);
 }
 
+/* One that hangs may have taken a replica since its last report, unless it is retiring and idle. */
 static void track_vnoded(struct departure *d)
 {
-	bool hosts = roster_agents_vnodes(d->roster).len;
+	bool unknown = vnoded_hangs(d) && d->cause != DEPARTURE_RETIREMENT;
+	bool hosts = unknown || roster_agents_vnodes(d->roster).len;
 
-	if (hosts == d->hosts || !roster_vnoded_responds(d->roster))
+	if (hosts == d->hosts || !(unknown || roster_vnoded_responds(d->roster)))
 		return;
 	d->hosts = hosts;
 	d->save(d->ctx);
@@ -119,6 +131,7 @@ int departure_leave(struct departure *d)
 	char names[DESIRED_BUSY_MAX];
 	int err;
 
+	track_vnoded(d);
 	if (has_replicas(d, names))
 		return REFUSE(d, -EBUSY,
 			      "virtual nodes have replicas on this machine (%s); \"xosctl node "
@@ -138,7 +151,7 @@ bool departure_complete(const struct departure *d)
 {
 	const struct roster *r = d->roster;
 
-	if (roster_vnoded_responds(r) && roster_vnoded_requested_ns(r) < d->cause_ns + ARRIVAL_NS)
+	if (!roster_vnoded_error(r) && roster_vnoded_requested_ns(r) < d->cause_ns + ARRIVAL_NS)
 		return false;
 	return node_has_left(r->config.node) && (r->farewell || r->config.node_config->client);
 }

@@ -15,7 +15,7 @@ enum departure_cause { DEPARTURE_NONE, DEPARTURE_COMMAND, DEPARTURE_RETIREMENT }
 
 /**
  * struct departure - zeroed before departure_start(), but for the fields up to @ctx
- * @hosts: vnoded had replicas when it last responded
+ * @hosts: vnoded had replicas when it last responded, or has hung since
  * @save: keeps @hosts for the next start
  * @ctx: its argument
  * @roster: has the node and the hub

@@ -267,6 +267,12 @@ bool roster_vnoded_responds(const struct roster *r)
 	return r->agents[0] && r->agents[0]->responded;
 }
 
+/* Of the last poll; 0 before the first has ended. */
+int roster_vnoded_error(const struct roster *r)
+{
+	return r->agents[0] ? r->agents[0]->error : -ENOENT;
+}
+
 /* When roster_agents_vnodes() was requested; 0 before the first poll has ended. */
 uint64_t roster_vnoded_requested_ns(const struct roster *r)
 {

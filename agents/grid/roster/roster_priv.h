@@ -75,6 +75,7 @@ void roster_agents_list(const struct roster *r, struct wire_roster_detail *d,
 			struct wire_roster_service *services);
 struct bytes roster_agents_vnodes(const struct roster *r);
 bool roster_vnoded_responds(const struct roster *r);
+int roster_vnoded_error(const struct roster *r);
 uint64_t roster_vnoded_requested_ns(const struct roster *r);
 uint8_t roster_agents_level(const struct roster *r);
 

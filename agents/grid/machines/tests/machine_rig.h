@@ -46,6 +46,7 @@ struct machine {
 	bool client;
 	bool hosts_file;
 	bool vnoded_mute;
+	bool vnoded_hangs;
 	struct env *env;
 	struct node *node;
 	struct node_config config;
@@ -290,7 +291,9 @@ static inline void call_run(void *ctx)
 	struct call *c = ctx;
 	struct machine *m = c->machine;
 
-	if (c->ask->agent) {
+	if (c->ask->agent && m->vnoded_hangs) {
+		call_end(c, -ETIMEDOUT);
+	} else if (c->ask->agent) {
 		vnoded_respond(c);
 	} else if (c->type == WIRE_DESIRED_FOLLOW) {
 		assert_int_equal(wire_desired_follow_decode(c->request, &follow), 0);
@@ -508,7 +511,7 @@ static inline void agents_erase(struct machine *m)
 		free(m->agent[i].file.data);
 		m->agent[i].file = buf_of(NULL, 0);
 	}
-	m->installed = m->client = m->hosts_file = m->vnoded_mute = false;
+	m->installed = m->client = m->hosts_file = m->vnoded_mute = m->vnoded_hangs = false;
 }
 
 #endif

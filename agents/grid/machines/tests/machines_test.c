@@ -588,6 +588,25 @@ static void test_leave_notices_new_replica(void **state)
 	WITHIN(20, !departure_leave(d) && departure_complete(d));
 }
 
+static void test_leave_waits_for_hung_vnoded(void **state)
+{
+	struct machine *m = &machines[3];
+	struct departure *d = &m->departure;
+
+	begin(4);
+	m->vnoded_hangs = true;
+	assert_int_equal(departure_leave(d), 0);
+	WITHIN(20, departure_leave(d) || departure_complete(d));
+	assert_int_equal(departure_leave(d), -EBUSY);
+	assert_non_null(strstr(d->text, "vnoded does not respond"));
+	/* Killing it is no report. */
+	m->vnoded_mute = true;
+	pass_time(5);
+	assert_int_equal(departure_leave(d), -EBUSY);
+	m->vnoded_mute = m->vnoded_hangs = false;
+	WITHIN(20, !departure_leave(d) && departure_complete(d));
+}
+
 /* --- random commands and faults ---------------------------------------------------------- */
 
 /* The administrator scraps a machine as soon as a command allows it. */
@@ -751,6 +770,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_cancel_keeps_the_keys, teardown),
 		cmocka_unit_test_teardown(test_leave_and_remove_strand_no_replica, teardown),
 		cmocka_unit_test_teardown(test_leave_notices_new_replica, teardown),
+		cmocka_unit_test_teardown(test_leave_waits_for_hung_vnoded, teardown),
 		cmocka_unit_test_teardown(test_removed_spec_stays_removed, teardown),
 		cmocka_unit_test_teardown(test_old_listing_does_not_overwrite_spec, teardown),
 		cmocka_unit_test_teardown(test_retirement_waits_for_the_last_transfer, teardown),
