@@ -61,6 +61,11 @@ wait_until 120 eval 'vnode logs deaf | grep waiting'
 stop $!
 matches "$? $(cat run.out)" '^143 .*the program is kept' "an interrupted run reports what it leaves"
 for name in deaf app sum; do vnode delete $name; done
+run_fail_with 'too few machines' "a restore under a free name checks its query too" \
+	vnode restore sum sum.backup where 'machine == absent'
+matches "$(vnode restore sum sum.backup replicas 2 where 'machine == m0' 2>&1)" 'only 1 of 2 replicas' \
+	"and warns if the service cannot get all its replicas"
+vnode delete sum
 
 "${CC:-gcc}" -shared -fPIC -o slow.so -include unistd.h -xc - \
 	<<<'__attribute__((constructor)) static void hang(void) { for (;;) sleep(999); }'
@@ -79,13 +84,31 @@ wait_until 60 vnode backup slow1 slow1.backup
 matches "$(TMPDIR=$PWD vnode restore slow1 slow1.backup replace 2>&1 && vnode show slow1)" \
 	'fewer replicas|done.*voters 3' "a restore waits for the replicas of a service"
 wait_until 120 eval 'vnode show slow1 | grep "voters 3"'
+# This restore stops at the message between its last check and the deletion.
+wait_until 60 vnode call slow0 add 5
+wait_until 60 vnode backup slow0 slow0.backup
+wait_until 60 vnode call slow0 add 1
+mkdir slow0.tmp
+restore_slow0() { TMPDIR=$PWD/slow0.tmp vnode restore slow0 "$1" replace; }
+TMPDIR=$PWD/slow0.tmp spawn strace -o trace -P "$PWD/late" -e inject=write:signal=STOP:when=1 \
+	sh -c 'echo $$ >late.pid && exec "$@" 2>late' - "${command[@]}" restore slow0 slow0.backup replace
+late=$!
+wait_until 60 grep 'stopped by SIGSTOP' trace || bail "the restore does not stop"
 signal_majority STOP
 TMPDIR=$PWD run_fail_with 'Error: the store is unavailable' "it is refused on a machine that is cut off" \
 	vnode restore slow1 slow1.backup replace
 holds "and deletes nothing" has_replica 0 slow1
-run_fail_with 'deleted, except' "a deletion without a majority is incomplete" vnode delete slow0
+kill -CONT "$(<late.pid)"
+wait $late
+matches "$(<late)" 'deleted, except.*backup was not loaded.*repeat the command.*restore slow0 /.*/previous replace' \
+	"a deletion without a majority is incomplete, and the restore says how to continue"
+run_fail_with 'Error: the store is unavailable' "the repeated one waits for the majority" restore_slow0 slow0.backup
 signal_majority CONT
 holds "it completes when the machines continue" wait_until 60 unlisted slow0
+wait_until 60 restore_slow0 slow0.backup
+matches "$(vnode call slow0 get)" '^5 ' "the restore can then be finished"
+wait_until 60 restore_slow0 "$(grep -om1 '/[^ ]*/previous' late)"
+matches "$(vnode call slow0 get)" '^6 ' "or undone"
 
 # These replicas never receive the request.
 wait_until 60 vnode call slow1 add 7

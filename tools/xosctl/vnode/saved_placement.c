@@ -53,7 +53,7 @@ int saved_placement_write(const struct vnode_restore *r, const char *dir)
 	return err ? stream_temp_failed(-err) : EXIT_OK;
 }
 
-static void read_file(struct vnode_restore *r, const char *path)
+static bool read_file(struct vnode_restore *r, const char *path)
 {
 	char reason[SECURE_REASON_MAX];
 	struct wire_deploy_create m;
@@ -61,8 +61,9 @@ static void read_file(struct vnode_restore *r, const char *path)
 
 	/* Other users can write to the temporary directory, so the owner is checked. */
 	if (secure_file_read(path, true, &file, reason))
-		return;
-	if (!wire_deploy_create_decode(bytes_of(file.data, file.len), &m) && m.replicas) {
+		return false;
+	if (!r->placement.replicas &&
+	    !wire_deploy_create_decode(bytes_of(file.data, file.len), &m) && m.replicas) {
 		r->placement.replicas = m.replicas;
 		text_of(m.where, r->placement.where, sizeof(r->placement.where));
 		for (size_t pos = 0; r->hosts_n < WIRE_VN_MEMBERS_MAX &&
@@ -73,15 +74,18 @@ static void read_file(struct vnode_restore *r, const char *path)
 			m.replicas, m.where.len ? " where " : "", r->placement.where);
 	}
 	secure_blob_wipe(&file);
+	return true;
 }
 
-void saved_placement_read(struct vnode_restore *r)
+bool saved_placement_read(struct vnode_restore *r)
 {
+	bool any = false;
 	glob_t found;
 
 	if (!find_files(r, &found))
-		return;
-	for (size_t i = 0; i < found.gl_pathc && !r->placement.replicas; i++)
-		read_file(r, found.gl_pathv[i]);
+		return false;
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		any |= read_file(r, found.gl_pathv[i]);
 	globfree(&found);
+	return any;
 }

@@ -377,6 +377,18 @@ static int delete_created(const struct vnode_restore *r)
 	return program_discard(&(struct remote){ .name = r->name, .group = r->created });
 }
 
+/*
+ * With nothing to replace, only a query from the command line must match. The machines of an
+ * earlier one may be lost; the service then starts here and waits for others.
+ */
+static bool needs_match(const struct vnode_restore *r, enum vnode_restore_step step,
+			struct bytes where)
+{
+	if (r->exists)
+		return where.len && step == RESTORE_CHECK;
+	return where.len && !bytes_eq(where, bytes_str(r->placement.where));
+}
+
 int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 {
 	struct wire_vctl_restored made = { .group = 0 };
@@ -396,8 +408,7 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 		return not_whole(&m, r->path);
 	if (!bytes_eq(name, m.name))
 		return fail(EXIT_REFUSED, "%s is a backup of %s", r->path, its_name);
-	/* With nothing to replace, it may start here and wait for matching machines. */
-	if (step == RESTORE_CHECK && place.where.len && r->exists)
+	if (needs_match(r, step, place.where))
 		status = vnode_restore_check_machines(r, place.where, 1);
 	if (status != EXIT_OK || step == RESTORE_CHECK)
 		return status;
@@ -405,12 +416,14 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	next(f);
 	for (uint32_t i = 0; i < m.prologue && status == EXIT_OK; i++)
 		status = vnode_prologue_apply(next(f), &info);
+	place.replicas = place.replicas ?: info.m.replicas;
+	place.where = place.has_where ? place.where : info.m.where;
 	if (status == EXIT_OK)
-		status = AGENT_REQUEST(
-			AGENT_VNODED, vctl_restore, group_item, &made, .name = name,
-			.backed = m.backed, .service = info.m.file, .has_service = true,
-			.replicas = place.replicas ?: info.m.replicas, .has_replicas = true,
-			.where = place.has_where ? place.where : info.m.where, .has_where = true);
+		status = AGENT_REQUEST(AGENT_VNODED, vctl_restore, group_item, &made, .name = name,
+				       .backed = m.backed, .service = info.m.file,
+				       .has_service = true, .replicas = place.replicas,
+				       .has_replicas = true, .where = place.where,
+				       .has_where = true);
 	if (status != EXIT_OK)
 		return status;
 	r->created = made.group;
@@ -419,5 +432,7 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 		delete_created(r);
 	else if (m.backed.entries)
 		status = vnode_resume(name, true);
+	if (status == EXIT_OK && r->purpose != RESTORE_GRID)
+		vnode_restore_warn_of_machines(r, place.where, place.replicas);
 	return status;
 }

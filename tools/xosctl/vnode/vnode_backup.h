@@ -85,6 +85,8 @@ enum vnode_restore_step { RESTORE_CHECK, RESTORE_DELETE, RESTORE_CREATE };
  */
 int vnode_restore_check_machines(const struct vnode_restore *r, struct bytes where,
 				 uint32_t needed);
+void vnode_restore_warn_of_machines(const struct vnode_restore *r, struct bytes where,
+				    uint32_t replicas);
 
 /* Delete all replicas. */
 int vnode_delete(struct bytes name);

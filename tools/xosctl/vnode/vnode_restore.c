@@ -134,10 +134,45 @@ int vnode_restore_check_machines(const struct vnode_restore *r, struct bytes whe
 		n, needed, where.len ? scratch_text(where) : "true");
 }
 
+void vnode_restore_warn_of_machines(const struct vnode_restore *r, struct bytes where,
+				    uint32_t replicas)
+{
+	const struct desired_state *state = where.len ? desired_peek(false) : NULL;
+	uint32_t n = state ? count_machines(r, state, where) : replicas;
+
+	if (n < replicas)
+		backup_notice(
+			"warning: the query '%s' finds machines for only %u of %u replicas; add machines, or change it with \"xosctl vnode place\"",
+			scratch_text(where), n, replicas);
+}
+
 /* A machine that is cut off could delete the virtual node, but not create it again. */
 static int check_connected(const struct vnode_restore *r)
 {
 	return r->origin ? desired_check_store() : EXIT_OK;
+}
+
+/* @saved is the file with the present state. Return: whether that file is still needed. */
+static bool exchange(struct vnode_restore *r, const char *saved, int *status)
+{
+	const char *name = scratch_text(r->name);
+
+	*status = run(r, RESTORE_DELETE);
+	if (*status != EXIT_OK) {
+		backup_notice(
+			"the backup was not loaded, because the deletion of %s is not confirmed; replicas that did not respond may still serve, or delete it later",
+			name);
+	} else {
+		*status = run(r, RESTORE_CREATE);
+		if (*status == EXIT_OK ||
+		    (*status == EXIT_REFUSED && roll_back(r, saved) == EXIT_OK))
+			return false;
+		backup_notice("%s was deleted, and its replacement is not known to run", name);
+	}
+	backup_notice(
+		"when \"xosctl status\" shows that the grid serves, repeat the command to finish the restore, or return to the previous state with \"xosctl vnode restore %s %s replace\"",
+		name, saved);
+	return true;
 }
 
 /* The present state is saved first, because the backup may turn out not to start. */
@@ -169,11 +204,8 @@ static int replace(struct vnode_restore *r)
 		return status;
 	}
 	backup_notice("the present state is in %s until the restore has succeeded", path);
-	status = delete_and_restore(r);
-	if (status == EXIT_OK || (status == EXIT_REFUSED && roll_back(r, path) == EXIT_OK))
+	if (!exchange(r, path, &status))
 		stream_remove_tree(dir);
-	else
-		backup_notice("the previous state remains in %s", path);
 	return status;
 }
 
@@ -323,9 +355,8 @@ static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 		return create(r);
 	name_leftovers();
 	status = find_existing(r, text_of(r->name, name, sizeof(name)));
-	if (status == EXIT_OK && in_place && !r->exists)
-		saved_placement_read(r);
-	if (status == EXIT_OK && in_place && r->exists)
+	/* After an incomplete deletion, a majority may still serve beyond a partition. */
+	if (status == EXIT_OK && in_place && (r->exists || saved_placement_read(r)))
 		status = check_connected(r);
 	status = status ?: run(r, RESTORE_CHECK);
 	if (status != EXIT_OK)
