@@ -98,6 +98,19 @@ void grid_flush(struct grid *g)
 	g->system = false;
 }
 
+bool grid_test_set(struct grid *g, struct bytes key, struct bytes old, struct bytes value)
+{
+	const struct wire_ctl_txn_step step = { .kind = WIRE_CTL_TXN_KIND_TEST_SET,
+						.key = key,
+						.value = value,
+						.has_value = true,
+						.expect = old,
+						.has_expect = true };
+	struct client *c = agent(g);
+
+	return c && !transact(c, &step, 1, false);
+}
+
 bool grid_reserve(struct grid *g, uint64_t steps, size_t key_bytes, size_t bytes)
 {
 	if (steps > BATCH_STEPS_MAX || key_bytes > BATCH_KEY_BYTES_MAX || bytes > BATCH_BYTES_MAX)

@@ -39,6 +39,8 @@ bool grid_reserve(struct grid *g, uint64_t steps, size_t key_bytes, size_t bytes
 void grid_put(struct grid *g, struct bytes key, struct bytes value);
 void grid_delete(struct grid *g, struct bytes key);
 void grid_flush(struct grid *g);
+/* Write at once, if @key has the value @old. Return: false otherwise, and after any error. */
+bool grid_test_set(struct grid *g, struct bytes key, struct bytes old, struct bytes value);
 
 /**
  * struct grid_scan - items of a range, in order

@@ -10,6 +10,11 @@
 
 #include <directory/record.h>
 
+#include "check.h"
+
+/* Attempts to count the records of a namespace while clients change them. */
+#define COUNT_TRIES 3
+
 /* This must match no more than is_garbage() in directory/ring/clean.c. */
 bool restore_dir_is_garbage(const struct dir_spaces *all, struct bytes key, struct bytes value)
 {
@@ -49,6 +54,47 @@ uint64_t restore_dir_put_head(struct grid *g, struct bytes key, struct bytes val
 	return start;
 }
 
+/* The head counts the keys of the expiry index. */
+static uint64_t count_records(struct grid *g, const struct dir_space *s)
+{
+	const struct bytes any = { 0 };
+	uint8_t key[RING_DIR_KEY_MAX];
+	struct backup_range range;
+	struct grid_scan scan;
+	uint64_t n = 0;
+
+	backup_key_set(&range.from, bytes_of(key, dir_index_expiry(s, 0, any, key)));
+	backup_key_set(&range.to, bytes_of(key, dir_index_expiry(s, UINT64_MAX, any, key)));
+	grid_scan_begin(&scan, g, &range, false);
+	while (grid_scan_next(&scan))
+		n++;
+	grid_scan_end(&scan);
+	return n;
+}
+
+/* Clients and the garbage collector may have added or removed records during the restore. */
+static void recount(struct grid *g, const struct dir_space *s)
+{
+	uint8_t name[RING_DIR_KEY_MAX], data[WIRE_DIR_HEAD_SIZE_MAX];
+	struct bytes key = bytes_of(name, dir_index_head(s, name));
+	struct wire_dir_head head;
+	struct backup_item old;
+
+	for (int i = 0; i < COUNT_TRIES; i++) {
+		struct buf b = buf_of(data, sizeof(data));
+
+		if (!grid_get(g, key, &old, NULL) || wire_dir_head_decode(old.value, &head))
+			return;
+		head.records = count_records(g, s);
+		if (*g->status || wire_dir_head_encode(&head, &b) ||
+		    grid_test_set(g, key, old.value, buf_bytes(&b)))
+			return;
+	}
+	backup_notice(
+		"namespace %s keeps changing, so the count for its quota may be wrong; stop its writers and repeat the restore with 'replace'",
+		s->name);
+}
+
 static void restart_log(struct grid *g, const struct dir_space *s)
 {
 	uint8_t key[RING_DIR_KEY_MAX];
@@ -79,8 +125,10 @@ void restore_dir_advance(struct grid *g, struct dir_space *at, struct bytes key)
 
 	if (g->dry_run || bytes_eq(name, bytes_str(at->name)))
 		return;
-	if (at->name[0])
+	if (at->name[0]) {
 		restart_log(g, at);
+		recount(g, at);
+	}
 	memcpy(at->name, name.data, name.len);
 	at->name[name.len] = 0;
 }
