@@ -283,6 +283,45 @@ static bool is_listed(const char *users, struct bytes user)
 	return false;
 }
 
+/* A word NAME=USER,.. without @user. An empty list would admit all users. */
+static int put_others(struct bytes word, struct bytes user, struct buf *out)
+{
+	struct bytes name = cut(&word, '=');
+	int err = buf_append(out, name.data, name.len);
+	const char *sep = "=";
+
+	while (word.len && !err) {
+		struct bytes one = cut(&word, ',');
+
+		if (bytes_eq(one, user))
+			continue;
+		err = buf_append(out, sep, 1) ?: buf_append(out, one.data, one.len);
+		sep = ",";
+	}
+	return err || *sep == ',' ? err : buf_append(out, "=@0", 3);
+}
+
+int dir_spaces_without_user(struct bytes text, struct bytes user, struct buf *out)
+{
+	int err = 0;
+
+	while (text.len && !err) {
+		struct bytes line = cut(&text, '\n');
+
+		while (line.len && !err) {
+			struct bytes word = cut(&line, ' ');
+
+			if (bytes_has_prefix(word, bytes_str("readers=")) ||
+			    bytes_has_prefix(word, bytes_str("writers=")))
+				err = put_others(word, user, out);
+			else
+				err = buf_append(out, word.data, word.len);
+			err = err ?: buf_append(out, line.len ? " " : "\n", 1);
+		}
+	}
+	return err ? -EMSGSIZE : 0;
+}
+
 bool dir_space_allows(const struct dir_space *s, struct bytes user, bool write)
 {
 	if (!user.len || is_listed(s->writers, user))

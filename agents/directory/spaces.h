@@ -124,6 +124,9 @@ int dir_spaces_without(struct bytes text, struct bytes name, struct buf *out);
  */
 int dir_spaces_with(struct bytes text, struct bytes line, struct buf *out);
 
+/* The text without @user among readers and writers; "@0" replaces the last. Return: 0, -EMSGSIZE. */
+int dir_spaces_without_user(struct bytes text, struct bytes user, struct buf *out);
+
 /* The line of a namespace, without its newline; empty if there is none. */
 struct bytes dir_spaces_line(struct bytes text, struct bytes name);
 

@@ -25,7 +25,9 @@ export TMPDIR=$XOS_TMP
 for name in key other; do age-keygen -o $name 2>out || bail "age is not installed"; done
 public=$(age-keygen -y key)
 machine_init 1 replicas 1
-wait_until 90 x key put k saved || bail "no grid"
+wait_until 90 x topic publish t1 m || bail "no grid"
+matches "$(x backup topics 2>&1)" 'also has 1 topics' "a backup without keys does not look empty"
+wait_until 90 x key put k saved
 x config set selections.reports 'cores > 0' topics.messages 777 dns.port 0 >out
 agent_start 1 vnoded
 wait_until 90 x vnode deploy db vn-sqlite.so || bail "no virtual node"
@@ -144,13 +146,18 @@ run_fail_with 'other changes are in force' "a service fails after the schedule i
 is "$(x -j backup schedule show 2>&1 | jq -r .encrypt 2>&1)" "$public" "a key in the grid file needs no further step"
 
 x apply - <<<'users: {audit: {read: a}}' >out
+x dir namespace add books readers audit writers auditor,audit,@7
 x backup rekeyed >out 2>&1
 x user del audit >out
-x user add late none >out
+closed='readers @0 writers auditor,@7'
+matches "$(x dir namespace)" "$closed" "a deleted user leaves the namespaces, which stay restricted"
+x user add late call db >out
 schedule encrypt "$(age-keygen -y other)"
 x restore rekeyed replace >out 2>&1
 matches "$(<out)" 'user audit stays deleted' "a restore says that it brings no deleted user back"
 is "$(x acl show | grep -cE '^audit +read')" 0 "nor its permissions"
+matches "$(x dir namespace)" "$closed" "also in namespaces"
+is "$(x user show late | grep -c call) $(grep -c 'change user late' out)" "0 1" "a later user loses 'call'"
 is "$(x history last 1 | grep -cE 'user audit|permissions late')" 0 "and records only what it changes"
 matches "$(<out)" 'needs the previous key' "it warns if the restored schedule's key does not open the authority"
 latest=$(HOME=$PWD xosctl -r "$g/1/run" -j backup run now 2>out | jq -r .path)

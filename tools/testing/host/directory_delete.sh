@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 23
+plan 26
 
 grid_built
 
@@ -93,3 +93,17 @@ wait_until 60 delete ring2 >/dev/null
 must add ring2 backend ring
 must load 0 ring2 2
 stale "a namespace that is added again does not reuse positions"
+
+# The head of the backup with other records, as after a write during a restore.
+must ctl 0 dir namespace set ring2 quota 2
+must ctl 0 restore "$XOS_TMP/second" prefix '\xffd\x05ring2h' replace
+run_fail_with 'is full' "a restore counts the records that it leaves" ctl 0 dir provide ring2 k3 n=1
+
+must delete kad1
+must add kad1 index n readers bob
+must load 0 kad1 2
+must load 0 kad2 1
+must ctl 0 dir namespace set kad2 quota 5
+must ctl 0 restore "$XOS_TMP/second" replace
+has "kad: records do not pass to the readers of the backup" 0 kad1 0
+has "kad: they stay if only the quota differs" 0 kad2 1

@@ -522,6 +522,9 @@ static int run_job(struct job *job)
 	if (status != EXIT_OK)
 		return status;
 	say_done(job->report.items, job->changed);
+	if (!job->report.items && job->report.topics && !print_options.json)
+		backup_notice("the backup also has %" PRIu64 " topics, which do not count as items",
+			      job->report.topics);
 	if (job->header.system && !*job->recipients)
 		backup_warn_unencrypted();
 	if (!job->report.incomplete)

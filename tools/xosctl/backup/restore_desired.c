@@ -115,10 +115,33 @@ static int write_changes(const struct desired_change *changes, uint32_t n, uint6
 	return status;
 }
 
+/* A user that the backup lacks loses "call" whenever it loses its rules. Return: changes added. */
+static uint32_t remove_calls(struct restore *r, const struct desired_state *saved,
+			     const struct desired_state *current, struct desired_change *out)
+{
+	/* The encoding of an identity-user without attributes. */
+	const struct bytes none = bytes_str("");
+	struct wire_identity_user user;
+	uint32_t n = 0;
+
+	if (!r->replace || r->refill || !r->report.rules)
+		return 0;
+	desired_for_each(e, current, DESIRED_USER) {
+		if (desired_find(saved, e->kind, e->name) ||
+		    wire_set_decode(&wire_identity_user_set, e->value, &user) || !user.call.n)
+			continue;
+		restore_change_text(r, "change", e->kind,
+				    change_text(e->kind, e->name, &e->value, none));
+		out[n] = change_of(e, e);
+		out[n++].value = none;
+	}
+	return n;
+}
+
 static int merge(struct restore *r, const struct desired_state *saved,
 		 const struct desired_state *current)
 {
-	struct desired_change *changes = calloc(saved->n, sizeof(*changes));
+	struct desired_change *changes = calloc(saved->n + current->n, sizeof(*changes));
 	bool schedule = false;
 	int status = EXIT_OK;
 	uint32_t n = 0;
@@ -148,6 +171,7 @@ static int merge(struct restore *r, const struct desired_state *saved,
 			changes[n++] = change_of(e, now);
 		}
 	}
+	n += remove_calls(r, saved, current, changes + n);
 	if (n && !r->grid.dry_run) {
 		r->grid.changed = true;
 		status = write_changes(changes, n, NULL);

@@ -9,6 +9,7 @@
 
 #include "agent.h"
 #include "cmd/acl.h"
+#include "scratch.h"
 
 #define RULES		bytes_of(ACL_KEY, ACL_KEY_LEN)
 #define NAMESPACES	bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN)
@@ -33,14 +34,26 @@ struct setting {
 	bool differs;
 };
 
-/* The old rules of a deleted user would admit every other certificate with its name. */
-static void skip_deleted_users(struct restore *r, struct setting *s)
+static int remove_from_namespaces(struct bytes *text, const char *user)
+{
+	struct buf b = scratch_buf((size_t)DIR_SPACES_TEXT);
+
+	if (dir_spaces_without_user(*text, bytes_str(user), &b))
+		return fail(EXIT_REFUSED, "there are too many namespaces");
+	*text = buf_bytes(&b);
+	return EXIT_OK;
+}
+
+/* The old permissions of a deleted user would admit every other certificate with its name. */
+static void skip_deleted_users(struct restore *r, struct bytes key, struct setting *s)
 {
 	struct name_list deleted = { .n = 0 };
 
 	restore_deleted_users(r, &deleted);
-	if (deleted.n)
+	if (deleted.n && bytes_eq(key, RULES))
 		r->status = acl_lines_take(&s->saved.value, s->current.value, deleted.v, deleted.n);
+	for (uint32_t i = 0; i < deleted.n && !r->status && bytes_eq(key, NAMESPACES); i++)
+		r->status = remove_from_namespaces(&s->saved.value, deleted.v[i]);
 }
 
 static void setting_read(struct restore *r, struct bytes key, struct setting *s)
@@ -49,8 +62,8 @@ static void setting_read(struct restore *r, struct bytes key, struct setting *s)
 		s->saved.value = bytes_of(NULL, 0);
 	s->exists = grid_get(&r->grid, key, &s->current, &s->version);
 	s->in_backup = s->saved.value.len;
-	if (r->system && s->in_backup && bytes_eq(key, RULES))
-		skip_deleted_users(r, s);
+	if (r->system && s->in_backup)
+		skip_deleted_users(r, key, s);
 	s->differs = !bytes_eq(s->saved.value, s->current.value);
 }
 
@@ -182,10 +195,56 @@ static void restore_rules(struct restore *r)
 	rules_wait(s.differs ? 0 : s.version);
 }
 
+/* Are records of @a found by the queries of @b, and by the same users? */
+static bool records_suit(const struct dir_space *a, const struct dir_space *b)
+{
+	bool same = a->parts == b->parts && a->is_signed == b->is_signed &&
+		    a->index_n == b->index_n && !strcmp(a->readers, b->readers) &&
+		    !strcmp(a->writers, b->writers);
+
+	for (uint32_t i = 0; same && i < a->index_n; i++)
+		same = !strcmp(a->index[i], b->index[i]);
+	return same;
+}
+
+/*
+ * Records on kad are not in a backup, so they would outlive their definition. Deleting the
+ * namespace first discards them. Return: the grid's text without such namespaces.
+ */
+static struct bytes without_unsuited(struct restore *r, const struct setting *s)
+{
+	struct dir_spaces *now = scratch_alloc(sizeof(*now)), *then = scratch_alloc(sizeof(*then));
+	struct bytes text = s->current.value;
+	uint32_t line;
+
+	if (dir_spaces_parse(text, now, &line) || dir_spaces_parse(s->saved.value, then, &line))
+		return text;
+	for (const struct dir_space *a = now->v; a < now->v + now->n; a++) {
+		const struct dir_space *b = dir_spaces_find(then, bytes_str(a->name));
+		struct buf rest;
+
+		if (!b || a->backend != DIR_KAD || b->backend != DIR_KAD || records_suit(a, b) ||
+		    !strcmp(a->name, DIR_NODES))
+			continue;
+		restore_change_text(r, "remove", "records", a->name);
+		rest = scratch_buf(text.len + 1);
+		dir_spaces_without(text, bytes_str(a->name), &rest);
+		text = buf_bytes(&rest);
+	}
+	return text;
+}
+
+static int set_namespaces(const struct setting *s, struct bytes old, struct bytes new)
+{
+	return AGENT_REQUEST(AGENT_XOSD, dctl_spaces_set, NULL, NULL, .old = old,
+			     .has_old = s->exists, .new = new);
+}
+
 static void restore_namespaces(struct restore *r)
 {
 	struct backup_range range;
 	struct setting s;
+	struct bytes kept;
 
 	range_of_key(&range, NAMESPACES);
 	setting_read(r, NAMESPACES, &s);
@@ -193,11 +252,13 @@ static void restore_namespaces(struct restore *r)
 	    (!s.saved.value.len && (!r->replace || !restore_covers(r, &range))))
 		return;
 	restore_change_lines(r, "namespace", s.current.value, s.saved.value);
+	kept = without_unsuited(r, &s);
 	if (r->status || r->grid.dry_run)
 		return;
 	r->grid.changed = true;
-	r->status = AGENT_REQUEST(AGENT_XOSD, dctl_spaces_set, NULL, NULL, .old = s.current.value,
-				  .has_old = s.exists, .new = s.saved.value);
+	if (kept.len != s.current.value.len)
+		r->status = set_namespaces(&s, s.current.value, kept);
+	r->status = r->status ?: set_namespaces(&s, kept, s.saved.value);
 }
 
 void restore_settings(struct restore *r)

@@ -53,6 +53,9 @@ extern const struct object object_top;
  */
 int monitor_agent(const char *agent, struct args *args);
 
+/* Remove a name from the readers and writers of all namespaces. Return: an enum xosctl_exit. */
+int dir_remove_user(const char *user);
+
 /* "vnode check" */
 int vnode_check_cmd(struct args *args);
 

@@ -138,7 +138,7 @@ static int write_text(struct bytes text, bool *again)
 
 #define SPACE_LINE_MAX 1536
 
-enum action { SPACE_ADD, SPACE_SET, SPACE_DELETE };
+enum action { SPACE_ADD, SPACE_SET, SPACE_DELETE, SPACES_REMOVE_USER };
 
 /* Is there a word " NAME=" in @options for the option that @word sets? */
 static bool is_replaced(const char *word, const char *options)
@@ -194,6 +194,10 @@ static int make_text(enum action action, const char *name, const char *options, 
 	struct buf rest = buf_of(others, sizeof(others));
 	char line[SPACE_LINE_MAX] = "";
 
+	if (action == SPACES_REMOVE_USER)
+		return dir_spaces_without_user(have_text(), bytes_str(name), out) ?
+			       fail(EXIT_REFUSED, "there are too many namespaces") :
+			       EXIT_OK;
 	if (action == SPACE_DELETE && !old.len)
 		return fail(EXIT_REFUSED, "there is no namespace '%s' that can be removed", name);
 	if (action == SPACE_DELETE && !strcmp(name, DIR_NODES) && restricts(old))
@@ -225,13 +229,19 @@ static int change_spaces(enum action action, const char *name, const char *optio
 
 		status = read_text();
 		status = status == EXIT_OK ? make_text(action, name, options, &out) : status;
-		if (status != EXIT_OK)
+		if (status != EXIT_OK ||
+		    (action == SPACES_REMOVE_USER && bytes_eq(buf_bytes(&out), have_text())))
 			return status;
 		status = write_text(buf_bytes(&out), &again);
 	}
 	return again ? fail(EXIT_REFUSED,
 			    "the namespaces keep being changed concurrently; try again") :
 		       status;
+}
+
+int dir_remove_user(const char *user)
+{
+	return change_spaces(SPACES_REMOVE_USER, user, NULL);
 }
 
 /* NAME [ OPTION VALUE ]... Options that decide where records are stored cannot be set later. */

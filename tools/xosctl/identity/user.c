@@ -218,7 +218,7 @@ static int delete_user(struct job *j)
 	/* Nodes of earlier releases do not know the revocation, but they enforce the rules. */
 	j->args.permissions = true;
 	j->deleted = true;
-	status = commit(j, &version);
+	status = dir_remove_user(j->args.name) ?: commit(j, &version);
 	/* The user's entry takes the place of the rule. */
 	return status || !desired_everywhere(version) ? status : acl_none_remove(j->args.name);
 }
