@@ -178,8 +178,8 @@ const struct config_option xosd_options[] = {
 	LIVE("redis", "sentinel-peers", CONFIG_BOOL, redis_sentinel_peers, "yes", 0, 0, NULL,
 	     "name other nodes in Sentinel replies; turn it off if clients on the nodes' own network cannot reach all of them"),
 	LIVE("redis", "user-connections", CONFIG_UINT, user_connections, "0", 0, 60000, NULL,
-	     "maximum connections per user; 0 for no limit. Each certificate is a user; all other"
-	     " clients are the user default"),
+	     "maximum connections per user; 0 for no limit. Clients that have not logged in as a"
+	     " user, by certificate or password, count as the user default"),
 	LIVE("redis", "user-requests", CONFIG_UINT, user_requests, "0", 0, 1000000000, NULL,
 	     "requests per second per user, above which the user is throttled; 0 for no limit"),
 	LIVE("redis", "user-bytes", CONFIG_BYTES, user_bytes, "0", 0, 1000000000000, NULL,
