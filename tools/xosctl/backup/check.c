@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include <common/base/be.h>
+#include <common/base/minmax.h>
 
 #include "authority.h"
 #include "progress.h"
@@ -92,6 +93,9 @@ int check_topic(struct backup_index *ix, const struct backup_item *item,
 	if (!topic.len || topic.len > PUBSUB_TOPIC_MAX ||
 	    wire_set_decode(&wire_pubsub_topic_set, item->value, head))
 		return -EBADMSG;
+	/* The backup was made during a deletion of the topic. */
+	head->first = max_u64(head->first, min_u64(head->deleted, head->next));
+	head->has_deleted = false;
 	head->bytes = 0;
 	range_of_topic(&batches, TOPIC_BATCH, topic);
 	index_for_each(ix, &batches, batch) {

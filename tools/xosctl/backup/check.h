@@ -56,7 +56,7 @@ struct elements_found check_collection(struct backup_index *ix, const struct red
 
 /*
  * Decode the topic in @item into @head, reduced to its newest messages that are all in the
- * backup. Return: 0; -ENODATA if messages other than the oldest are missing; -EBADMSG.
+ * backup and not deleted. Return: 0; -ENODATA if messages other than the oldest are missing; -EBADMSG.
  */
 int check_topic(struct backup_index *ix, const struct backup_item *item,
 		struct wire_pubsub_topic *head);
