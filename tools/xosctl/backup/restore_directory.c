@@ -72,22 +72,29 @@ static uint64_t count_records(struct grid *g, const struct dir_space *s)
 	return n;
 }
 
-/* Clients and the garbage collector may have added or removed records during the restore. */
+/*
+ * Clients and the garbage collector may have added or removed records during the restore. A renewal
+ * moves a key of the index, which a scan can then count twice. It changes only the head's version.
+ */
 static void recount(struct grid *g, const struct dir_space *s)
 {
 	uint8_t name[RING_DIR_KEY_MAX], data[WIRE_DIR_HEAD_SIZE_MAX];
 	struct bytes key = bytes_of(name, dir_index_head(s, name));
 	struct wire_dir_head head;
+	uint64_t before, after, records;
 	struct backup_item old;
 
 	for (int i = 0; i < COUNT_TRIES; i++) {
 		struct buf b = buf_of(data, sizeof(data));
 
-		if (!grid_get(g, key, &old, NULL) || wire_dir_head_decode(old.value, &head))
+		if (!grid_get(g, key, &old, &before))
 			return;
-		head.records = count_records(g, s);
+		records = count_records(g, s);
+		if (!grid_get(g, key, &old, &after) || wire_dir_head_decode(old.value, &head))
+			return;
+		head.records = records;
 		if (*g->status || wire_dir_head_encode(&head, &b) ||
-		    grid_test_set(g, key, old.value, buf_bytes(&b)))
+		    (before == after && grid_test_set(g, key, old.value, buf_bytes(&b))))
 			return;
 	}
 	backup_notice(
