@@ -7,6 +7,7 @@
  */
 #include <pubsub/pubsub_priv.h>
 
+#include <common/env/level.h>
 #include <pubsub/group.h>
 
 /* See struct trim_pause. */
@@ -218,9 +219,20 @@ static void remove_topic(struct trimmer *t, struct bytes members)
 	change_commit(&t->change);
 }
 
+/* Has a restore replaced the topic since the deletion began? Release 0.3.0 drops the record too. */
+static bool deletion_withdrawn(const struct trimmer *t)
+{
+	return !t->removal && t->head.first < t->before && !t->head.has_deleted &&
+	       feature_level_reached(t->p->home.env, FEATURE_LEVEL_0_4);
+}
+
 /* The item records a deletion until its last message is gone, so that any trimmer continues it. */
 static void deletion_adopt(struct trimmer *t)
 {
+	if (deletion_withdrawn(t)) {
+		t->all = false;
+		t->before = 0;
+	}
 	if (t->all && !t->before)
 		t->before = t->head.next;
 	if (t->head.first == topic_oldest(&t->head))

@@ -4,6 +4,7 @@
 
 /* The rig has a constant of that name too. */
 #undef DELAY_NS
+#include <common/env/level.h>
 #include <pubsub/feed/feed.h>
 
 /* --- subscribers ----------------------------------------------------------------- */
@@ -252,6 +253,70 @@ static void test_delete_outlives_its_node(void **state)
 	for (uint32_t i = 0; i < 3; i++)
 		trimmed += pubsub_counters(topics(i))->trimmed;
 	assert_int_equal(trimmed, 200);
+}
+
+static uint64_t restored;
+
+/* As a restore leaves it, or a publisher of release 0.3.0. */
+static void head_without_deletion(struct change *c, int status, struct bytes value)
+{
+	static uint8_t mem[TOPIC_ITEM_MAX];
+	struct buf text = buf_of(mem, sizeof(mem));
+	struct wire_pubsub_topic head;
+
+	assert_int_equal(wire_set_decode(&wire_pubsub_topic_set, value, &head), 0);
+	assert_true(head.has_deleted);
+	head.has_deleted = false;
+	restored = head.next - head.first;
+	change_write(c, c->read.key, pubsub_encode(&wire_pubsub_topic_set, &head, &text));
+	change_commit(c);
+}
+
+static void head_read(struct change *c)
+{
+	c->got = head_without_deletion;
+	change_read(c, 't', name(0), bytes_of(NULL, 0));
+}
+
+static void head_written(struct change *c, int status)
+{
+	assert_int_equal(status, 0);
+	ended++;
+}
+
+/* Return: the messages that remain if the topic's item is replaced during a deletion. */
+static uint64_t replace_during_delete(uint32_t level)
+{
+	struct pubsub_removal r = { .done = on_removed, .topic = name(0) };
+	static struct change c;
+
+	begin();
+	for (uint32_t i = 0; i < 3; i++)
+		script.g->peer[i].env.feature_level = level;
+	publish(0, 100);
+	assert_int_equal(pubsub_delete(topics(1), &r), 0);
+	await_ended(1);
+	delay(NODE(1), ALL, WIRE_DHT_SCAN);
+	change_init(&c, topics(0), head_read, head_written, NULL);
+	change_start(&c);
+	await_ended(1);
+	heal();
+	deliver_delayed();
+	pass(10 * ENV_SEC);
+	assert_true(restored > 0);
+	return 100 - pubsub_counters(topics(1))->trimmed;
+}
+
+static void test_restore_ends_a_deletion(void **state)
+{
+	uint64_t remaining = replace_during_delete(FEATURE_LEVEL_0_4);
+
+	assert_int_equal(remaining, restored);
+}
+
+static void test_previous_release_ends_no_deletion(void **state)
+{
+	assert_int_equal(replace_during_delete(FEATURE_LEVEL_0_4 - 1), 0);
 }
 
 static void test_unknown_retention_keeps_messages(void **state)
@@ -518,6 +583,8 @@ int main(void)
 		SCENARIO(test_unknown_retention_keeps_messages),
 		SCENARIO(test_delete_keeps_later_messages),
 		SCENARIO(test_delete_outlives_its_node),
+		SCENARIO(test_restore_ends_a_deletion),
+		SCENARIO(test_previous_release_ends_no_deletion),
 		SCENARIO(test_delete_of_long_messages_replies_early),
 		SCENARIO(test_nodes_share_the_messages),
 		SCENARIO(test_one_acknowledgement_succeeds),
