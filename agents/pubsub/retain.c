@@ -229,10 +229,6 @@ static bool deletion_withdrawn(const struct trimmer *t)
 /* The item records a deletion until its last message is gone, so that any trimmer continues it. */
 static void deletion_adopt(struct trimmer *t)
 {
-	if (deletion_withdrawn(t)) {
-		t->all = false;
-		t->before = 0;
-	}
 	if (t->all && !t->before)
 		t->before = t->head.next;
 	if (t->head.first == topic_oldest(&t->head))
@@ -252,6 +248,10 @@ static void trim_got(struct change *c, int status, struct bytes value)
 	}
 	if (status || wire_set_decode(&wire_pubsub_topic_set, value, &t->head)) {
 		change_give_up(c, status);
+		return;
+	}
+	if (deletion_withdrawn(t)) {
+		change_give_up(c, 0);
 		return;
 	}
 	deletion_adopt(t);
