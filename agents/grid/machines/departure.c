@@ -134,8 +134,10 @@ int departure_leave(struct departure *d)
 	track_vnoded(d);
 	if (has_replicas(d, names))
 		return REFUSE(d, -EBUSY,
-			      "virtual nodes have replicas on this machine (%s); \"xosctl node "
+			      "%svirtual nodes have replicas on this machine (%s); \"xosctl node "
 			      "retire %.63s\" moves them and the keys",
+			      node_has_left(d->roster->config.node) ? "the keys have left, but " :
+								      "",
 			      names, desired_machine(copy_of(d)));
 	if (mark_of(d) && d->cause != DEPARTURE_RETIREMENT)
 		return REFUSE(d, -EBUSY,

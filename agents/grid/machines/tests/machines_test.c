@@ -599,6 +599,8 @@ static void test_leave_waits_for_hung_vnoded(void **state)
 	WITHIN(20, departure_leave(d) || departure_complete(d));
 	assert_int_equal(departure_leave(d), -EBUSY);
 	assert_non_null(strstr(d->text, "vnoded does not respond"));
+	assert_true(node_has_left(m->node));
+	assert_non_null(strstr(d->text, "the keys have left"));
 	/* Killing it is no report. */
 	m->vnoded_mute = true;
 	pass_time(5);
