@@ -152,6 +152,11 @@ x user del audit >out
 closed='readers @0 writers auditor,@7'
 matches "$(x dir namespace)" "$closed" "a deleted user leaves the namespaces, which stay restricted"
 x user add late call db >out
+id=$(x -j user add half read a | jq -r .id)
+x dir namespace add notes readers half,@7
+x vo revoke "$id" >out
+x user add half read b >out
+matches "$(x dir namespace)" 'notes .*readers @7' "a new user inherits nothing from an interrupted deletion"
 schedule encrypt "$(age-keygen -y other)"
 x restore rekeyed replace >out 2>&1
 matches "$(<out)" 'user audit stays deleted' "a restore says that it brings no deleted user back"

@@ -176,9 +176,16 @@ static int new_secrets(struct job *j, uint64_t *version)
 	return status;
 }
 
+/* A deletion that was interrupted, or had no quorum, has only revoked the credentials. */
+static bool half_deleted(const struct job *j)
+{
+	return j->entry && !user_deleted(j->entry) && !exists(j);
+}
+
 static int add_user(struct job *j)
 {
 	uint64_t version = 0;
+	int status;
 
 	if (exists(j))
 		return fail(EXIT_REFUSED, "user '%s' exists; see 'xosctl user set' and 'renew'",
@@ -187,7 +194,10 @@ static int add_user(struct job *j)
 		fputs("Warning: no permissions were given; grant them with 'xosctl user set'.\n",
 		      stderr);
 	j->args.permissions = true;
-	return put_accounts(j) ?: new_secrets(j, &version) ?: desired_await(version);
+	status = put_accounts(j);
+	if (status == EXIT_OK && half_deleted(j))
+		status = dir_remove_user(j->args.name);
+	return status ?: new_secrets(j, &version) ?: desired_await(version);
 }
 
 static int change_user(struct job *j)
@@ -208,8 +218,7 @@ static int renew_user(struct job *j)
 /* Its accounts stay mapped, and so locked out even if they are in the agents' group. */
 static int delete_user(struct job *j)
 {
-	/* A deletion that was interrupted, or had no quorum, has only revoked the credentials. */
-	int status = j->entry && !user_deleted(j->entry) ? EXIT_OK : check_exists(j);
+	int status = half_deleted(j) ? EXIT_OK : check_exists(j);
 	uint64_t version = 0;
 
 	status = status ?: revoke_credentials(j, true);
