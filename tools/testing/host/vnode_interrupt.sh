@@ -61,6 +61,7 @@ wait_until 120 eval 'vnode logs deaf | grep waiting'
 stop $!
 matches "$? $(cat run.out)" '^143 .*the program is kept' "an interrupted run reports what it leaves"
 for name in deaf app sum; do vnode delete $name; done
+run_fail_with 'where: .*expected' "a restore reports a malformed query" vnode restore sum sum.backup where 'machine =='
 run_fail_with 'too few machines' "a restore under a free name checks its query too" \
 	vnode restore sum sum.backup where 'machine == absent'
 matches "$(vnode restore sum sum.backup replicas 2 where 'machine == m0' 2>&1)" 'only 1 of 2 replicas' \

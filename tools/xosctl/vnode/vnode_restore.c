@@ -12,6 +12,7 @@
 #include <common/wire/generated/program.h>
 #include <grid/desired/machines.h>
 #include <grid/desired/maintenance.h>
+#include <select/lang/query.h>
 #include <vnode/container/vnode.h>
 
 #include "admin/members.h"
@@ -115,14 +116,27 @@ static uint32_t count_machines(const struct vnode_restore *r, const struct desir
 	return n;
 }
 
+static int check_syntax(struct bytes where)
+{
+	static struct query query;
+	char text[QUERY_ERROR_MAX + 24];
+	struct query_error err;
+
+	if (!where.len || !query_parse(where, &query, &err))
+		return EXIT_OK;
+	query_error_format(&err, text, sizeof(text));
+	return fail(EXIT_SYNTAX, "where: %s", text);
+}
+
 int vnode_restore_check_machines(const struct vnode_restore *r, struct bytes where, uint32_t needed)
 {
 	const struct desired_state *state = desired_peek(true);
 	time_t until = time(NULL) + APPEAR_S;
+	int status = check_syntax(where);
 	uint32_t n;
 
-	if (!state)
-		return EXIT_OK;
+	if (status != EXIT_OK || !state)
+		return status;
 	while ((n = count_machines(r, state, where)) < needed && time(NULL) < until)
 		pause_ms(POLL_MS);
 	if (n >= needed)
