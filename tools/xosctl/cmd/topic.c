@@ -99,7 +99,7 @@ static void report_loss(struct progress *p)
 {
 	p->lost = true;
 	fail(EXIT_REFUSED,
-	     "messages were discarded before this subscriber read them; raise the limits (xosctl config show topics), or read sooner");
+	     "messages were discarded before this subscriber read them; unless the topic was deleted, raise the limits (xosctl config show topics), or read sooner");
 	if (!print_options.json)
 		return;
 	print_open_object(NULL);

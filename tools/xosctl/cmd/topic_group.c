@@ -111,7 +111,7 @@ int topic_fetch(struct args *args)
 	if (status == EXIT_OK && f.lost)
 		return fail(
 			EXIT_REFUSED,
-			"messages were discarded before this group acknowledged them; raise the limits (xosctl config show topics), or consume sooner");
+			"messages were discarded before this group acknowledged them; unless the topic was deleted, raise the limits (xosctl config show topics), or consume sooner");
 	return status;
 }
 
