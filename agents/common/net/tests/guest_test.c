@@ -323,7 +323,7 @@ static void test_insecure(void **state)
 
 	assert_int_equal(secure_create(&fake.env, &config, &s), 0);
 	assert_int_equal(guest_new(s, &user_at, &owner, &g), -ENOTSUP);
-	secure_destroy(s);
+	destroy(s);
 }
 
 int main(void)

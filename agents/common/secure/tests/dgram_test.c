@@ -313,7 +313,7 @@ static void test_dgram_revoked(void **state)
 	assert_int_equal(sealed(c, "127.0.0.1", WIRE_RING_FIND, &d), 0);
 	assert_int_equal(open_by(a, d), -ENOKEY);
 	close_both();
-	secure_destroy(c);
+	destroy(c);
 }
 
 /*
@@ -351,7 +351,7 @@ static void test_dgram_silenced(void **state)
 	assert_int_equal(open_by(a, d), 0);
 	assert_int_equal(open_by(a, d), -EALREADY);
 	close_both();
-	secure_destroy(c);
+	destroy(c);
 }
 
 /* Up to the greatest difference of clocks that is allowed, no datagram is refused. */
@@ -388,7 +388,7 @@ static void test_dgram_skew(void **state)
 		assert_int_equal(
 			secure_counters(a)->keys_refused + secure_counters(c)->keys_refused, 0);
 		close_both();
-		secure_destroy(c);
+		destroy(c);
 	}
 }
 
@@ -408,7 +408,7 @@ static void test_dgram_strangers(void **state)
 
 		open_between(c, other_c);
 		close_both();
-		secure_destroy(other_c);
+		destroy(other_c);
 	}
 	assert_int_equal(sealed(c, "127.0.0.1", WIRE_RING_FIND, &d), 0);
 	assert_int_equal(open_by(a, d), -ENOKEY);
@@ -417,7 +417,7 @@ static void test_dgram_strangers(void **state)
 	assert_int_equal(sealed(c, "127.0.0.1", WIRE_RING_FIND, &d), 0);
 	assert_int_equal(open_by(a, d), 0);
 	close_both();
-	secure_destroy(c);
+	destroy(c);
 }
 
 static void test_keyring(void **state)

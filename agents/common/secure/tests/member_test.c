@@ -94,7 +94,7 @@ static void test_wrong_authority(void **state)
 	s = make("c");
 	trusts_all(s);
 	REFUSED(s, stream_authority, "not signed by an authority");
-	secure_destroy(s);
+	destroy(s);
 }
 
 static void test_wrong_role(void **state)
@@ -106,7 +106,7 @@ static void test_wrong_role(void **state)
 		issue(&vo, roles[i], "r", 10, NULL);
 		s = make_as("r", roles[i]);
 		REFUSED(s, stream_role, "role is not allowed here");
-		secure_destroy(s);
+		destroy(s);
 	}
 }
 
@@ -119,7 +119,7 @@ static void test_wrong_time(void **state)
 	fake.now_s = NOW + 5 * DAY;
 	/* Its own clock does not count: it is the other end that looks. */
 	REFUSED(s, stream_expired, "has expired");
-	secure_destroy(s);
+	destroy(s);
 	fake.now_s = NOW + DAY;
 	issue(&vo, SECURE_ROLE_NODE, "d", 5, NULL);
 	fake.now_s = NOW + DAY - CERT_SKEW_S - 1;
@@ -139,7 +139,7 @@ static void test_wrong_time(void **state)
 	open_between(s, a);
 	assert_true(opened());
 	close_both();
-	secure_destroy(s);
+	destroy(s);
 }
 
 /* An agent that has to do with some nodes only has to do with no other. */
@@ -163,7 +163,7 @@ static void test_peers_only(void **state)
 		assert_non_null(strstr(fake.lines, "node a is not among the peers"));
 		close_both();
 	}
-	secure_destroy(c);
+	destroy(c);
 }
 
 /* Another's identity in the greeting. */
@@ -193,7 +193,7 @@ static void test_wrong_address(void **state)
 	issue(&vo, SECURE_ROLE_NODE, "e", 10, "127.0.0.9");
 	s = make("e");
 	REFUSED(s, stream_name, "does not name the address");
-	secure_destroy(s);
+	destroy(s);
 	issue(&vo, SECURE_ROLE_NODE, "e", 10, "127.0.0.2");
 	s = make("e");
 	open_between(a, s);
@@ -210,7 +210,7 @@ static void test_wrong_address(void **state)
 	assert_null(pair_from(&a->member->pairs, &sp.id, client.session->pair.key_id));
 	assert_int_equal(secure_counters(a)->stream_name, 3);
 	close_both();
-	secure_destroy(s);
+	destroy(s);
 }
 
 /* Who has only the group key of insecure mode gets nowhere, and nobody falls back to it. */
@@ -237,7 +237,7 @@ static void test_downgrade(void **state)
 	pump(1000);
 	assert_int_equal(client.opened + server.opened, 0);
 	close_both();
-	secure_destroy(s);
+	destroy(s);
 }
 
 /* TLS 1.3 has no second handshake: one that begins in an open stream ends it. */
@@ -362,8 +362,8 @@ static void test_proof(void **state)
 	fake.now_s += 11 * DAY;
 	assert_int_equal(secure_verify(a, id, data, buf_bytes(&proof)), -EKEYREJECTED);
 	fake.now_s -= 11 * DAY;
-	secure_destroy(signer);
-	secure_destroy(stranger);
+	destroy(signer);
+	destroy(stranger);
 }
 
 static void test_revoked(void **state)
@@ -397,12 +397,12 @@ static void test_revoked(void **state)
 	assert_int_equal(server.opened, 0);
 	assert_int_equal(secure_counters(b)->stream_revoked, 1);
 	close_both();
-	secure_destroy(b);
+	destroy(b);
 	b = make("b");
 	open_between(c, b);
 	assert_int_equal(server.opened, 0);
 	close_both();
-	secure_destroy(c);
+	destroy(c);
 }
 
 /* A list that is older than it should be is reported, and still counts. */
@@ -422,7 +422,7 @@ static void test_old_list(void **state)
 	assert_int_equal(secure_counters(a)->trust_stale, 1);
 	assert_non_null(strstr(fake.lines, "stays in force"));
 	REFUSED(c, stream_revoked, "is revoked");
-	secure_destroy(c);
+	destroy(c);
 }
 
 /* A list that no authority signed changes nothing. */
@@ -522,7 +522,7 @@ static void test_rotated(void **state)
 	assert_int_equal(server.err, -EACCES);
 	assert_int_equal(secure_counters(b)->stream_authority, 1);
 	close_both();
-	secure_destroy(c);
+	destroy(c);
 }
 
 int main(void)

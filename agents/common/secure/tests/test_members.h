@@ -171,6 +171,12 @@ static inline struct secure *make(const char *name)
 	return make_as(name, SECURE_ROLE_NODE);
 }
 
+static inline void destroy(struct secure *s)
+{
+	secure_stop(s);
+	secure_destroy(s);
+}
+
 static struct secure *a, *b;
 
 static inline int setup(void **state)
@@ -185,8 +191,8 @@ static inline int setup(void **state)
 
 static inline int teardown(void **state)
 {
-	secure_destroy(a);
-	secure_destroy(b);
+	destroy(a);
+	destroy(b);
 	return 0;
 }
 

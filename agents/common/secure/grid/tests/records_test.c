@@ -53,7 +53,7 @@ static struct secure *signed_node(struct secure *by, const char *name, struct se
 	assert_int_equal(issuer_renew(c, secure_who(as ?: s), public, 5, NOW, &crt), 0);
 	write_pair(secure_path(path, dir(name), CREDENTIALS_CERTIFICATE), crt, c->issuer);
 	gnutls_x509_crt_deinit(crt);
-	secure_destroy(s);
+	destroy(s);
 	return make(name);
 }
 
@@ -64,11 +64,11 @@ static void test_concurrent_revocations(void **state)
 	record(a, RECORD_REVOKED, x->id);
 	record(b, RECORD_REVOKED, y->id);
 	assert_true(meet(a, b));
-	secure_destroy(b);
+	destroy(b);
 	b = make("b");
 	assert_false(meet(x, b) || meet(y, b) || meet(x, a) || meet(y, a));
-	secure_destroy(x);
-	secure_destroy(y);
+	destroy(x);
+	destroy(y);
 }
 
 static void test_old_authority_backup(void **state)
@@ -82,13 +82,13 @@ static void test_old_authority_backup(void **state)
 	tick(a);
 	assert_int_equal(authority_revoke(&backup, "second", NOW + 9, reason), 0);
 	assert_int_equal(credentials_write_trust(&backup.trust, dir("a"), reason), 0);
-	secure_destroy(a);
+	destroy(a);
 	a = make("a");
 	assert_false(meet(first, a));
 	assert_false(meet(second, a));
 	authority_close(&backup);
-	secure_destroy(first);
-	secure_destroy(second);
+	destroy(first);
+	destroy(second);
 }
 
 static void test_authority_stays(void **state)
@@ -106,8 +106,8 @@ static void test_key_needs_record(void **state)
 	record(from, RECORD_HOLDER, to->id);
 	assert_true(meet(from, to));
 	assert_true(secure_shares_issuer(to));
-	secure_destroy(from);
-	secure_destroy(to);
+	destroy(from);
+	destroy(to);
 }
 
 static void test_key_kept(void **state)
@@ -121,8 +121,8 @@ static void test_key_kept(void **state)
 	assert_int_equal(secure_share_issuer(from, true, reason), 0);
 	assert_true(meet(from, to));
 	assert_true(secure_is_issuer(to));
-	secure_destroy(from);
-	secure_destroy(to);
+	destroy(from);
+	destroy(to);
 }
 
 static void test_revoked_holder(void **state)
@@ -137,10 +137,10 @@ static void test_revoked_holder(void **state)
 	assert_true(meet(member, a));
 	assert_false(meet(unknown, a));
 	assert_false(meet(twin, a));
-	secure_destroy(lost);
-	secure_destroy(member);
-	secure_destroy(unknown);
-	secure_destroy(twin);
+	destroy(lost);
+	destroy(member);
+	destroy(unknown);
+	destroy(twin);
 }
 
 static void test_records_full(void **state)
@@ -200,9 +200,9 @@ static void test_node_learns_of_its_revocation(void **state)
 	assert_true(learns_of_revocation(s, peer));
 	record(s, RECORD_REVOKED, peer->id);
 	assert_false(learns_of_revocation(s, peer));
-	secure_destroy(s);
-	secure_destroy(peer);
-	secure_destroy(signer);
+	destroy(s);
+	destroy(peer);
+	destroy(signer);
 }
 
 int main(void)

@@ -282,8 +282,8 @@ static void test_renewal(void **state)
 	}
 	assert_int_equal(secure_counters(i)->renew_refused, 1);
 	close_both();
-	secure_destroy(m);
-	secure_destroy(i);
+	destroy(m);
+	destroy(i);
 }
 
 /* An idle stream stays when one end will ask the other for a certificate, which may be in a month. */
@@ -308,8 +308,8 @@ static void test_issuer_kept(void **state)
 	assert_false(needed(client.session));
 	assert_false(needed(server.session));
 	close_both();
-	secure_destroy(m);
-	secure_destroy(i);
+	destroy(m);
+	destroy(i);
 }
 
 /* An issuer whose own certificate has ended refuses, and uses no token up. */
@@ -372,8 +372,8 @@ static void test_renewal_elsewhere(void **state)
 	for (int i = 0; i < 4; i++)
 		end_exit(&ends[i]);
 	for (int i = 0; i < 2; i++)
-		secure_destroy(issuers[i]);
-	secure_destroy(m);
+		destroy(issuers[i]);
+	destroy(m);
 }
 
 /* --- tokens that the grid is asked about ------------------------------------------------ */
@@ -533,7 +533,7 @@ static void test_claim(void **state)
 	}
 	assert_int_equal(secure_counters(s)->joins, 4);
 	assert_int_equal(secure_counters(s)->join_refused, 4);
-	secure_destroy(s);
+	destroy(s);
 }
 
 /* A token that says itself that it is no good is not even asked about. */
@@ -549,7 +549,7 @@ static void test_claim_bad(void **state)
 	assert_int_equal(grid.asked, 0);
 	end_exit(&server);
 	newcomer_close();
-	secure_destroy(s);
+	destroy(s);
 }
 
 /* Who asked is gone, or the guard is, before the grid has answered. */
@@ -570,7 +570,7 @@ static void test_claim_gone(void **state)
 			secure_claimed(grid.claim, 0);
 	}
 	assert_int_equal(secure_counters(s)->joins, 0);
-	secure_destroy(s);
+	destroy(s);
 }
 
 int main(void)

@@ -39,7 +39,7 @@ static struct secure *start(const char *name)
 
 static void restart(struct secure **s, const char *name)
 {
-	secure_destroy(*s);
+	destroy(*s);
 	*s = start(name);
 }
 
@@ -94,8 +94,8 @@ static int grid_setup(void **state)
 
 static int grid_teardown(void **state)
 {
-	secure_destroy(issuer);
-	secure_destroy(node);
+	destroy(issuer);
+	destroy(node);
 	return 0;
 }
 
