@@ -16,6 +16,8 @@
  * them: each one lost costs its sender the time of a retry, which is a second.
  */
 #define ENV_DGRAM_ROOM (4 * 1024 * 1024)
+/* Datagrams that are read between two slices. */
+#define DRAIN_MAX      256
 
 int env_tcp_open(uv_tcp_t *tcp)
 {
@@ -99,6 +101,22 @@ static void dgram_recv(uv_udp_t *udp, ssize_t len, const uv_buf_t *buf, const st
 		return;
 	env_stream_heard(e, &from.addr);
 	env_uv_deliver(e, &from, ENV_DGRAM, msg);
+}
+
+void env_dgram_drain(struct env_uv *e)
+{
+	const uv_buf_t buf = uv_buf_init((char *)e->read_buf, sizeof(e->read_buf));
+	int fd = env_uv_dgram_fd(e);
+
+	for (uint32_t i = 0; fd >= 0 && i < DRAIN_MAX; i++) {
+		union socket_addr from;
+		socklen_t from_len = sizeof(from);
+		ssize_t len = recvfrom(fd, buf.base, buf.len, MSG_DONTWAIT, &from.any, &from_len);
+
+		if (len < 0)
+			return;
+		dgram_recv(&e->udp, len, &buf, &from.any, 0);
+	}
 }
 
 /*

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/base/minmax.h>
 #include <common/env/env_uv_impl.h>
 #include <common/env/io/threads.h>
 #include <common/env/socket.h>
@@ -514,10 +515,24 @@ static void poll_ready(uv_poll_t *uv, int status, int events)
 	env_uv_socket_served(e);
 }
 
+/* Datagrams come first, because they may cancel a timeout. */
+static void slice_end(struct env_uv *e)
+{
+	env_dgram_drain(e);
+	e->timers_yield = false;
+	events_flush(e);
+	e->slice_ns = uv_hrtime();
+}
+
 void env_uv_socket_served(struct env_uv *e)
 {
+	/* libuv takes its time when the loop wakes up. */
+	uint64_t since_ns = max_u64(e->slice_ns, uv_now(&e->loop) * ENV_MS);
+
 	env_uv_event(e, false);
-	if (++e->unflushed == ENV_UV_FLUSH_EVENTS)
+	if (uv_hrtime() >= since_ns + ENV_UV_SLICE_NS)
+		slice_end(e);
+	else if (++e->unflushed == ENV_UV_FLUSH_EVENTS)
 		events_flush(e);
 }
 

@@ -16,6 +16,11 @@
 
 #define ENV_UV_READ_BUF	  (64 * 1024)
 #define ENV_UV_RANDOM_BUF 1024
+/*
+ * One iteration of libuv reads up to 2 MiB from each ready stream, which takes seconds if the requests
+ * wait for a disk. Datagrams and timers keep the leases, so they are served after each such slice.
+ */
+#define ENV_UV_SLICE_NS	  (10 * ENV_MS)
 
 struct net_conn;
 
@@ -56,7 +61,8 @@ struct net_peer {
  * @event_now: env_now() of it; 0: nobody has asked yet
  * @event_wall: env_wall() of it, in the same way
  * @unflushed: descriptor events since timers last ran
- * @timers_yield: timers wait until all ready descriptors have been served
+ * @timers_yield: timers wait until all ready descriptors have been served, or a slice has ended
+ * @slice_ns: uv_hrtime() at the end of the last slice
  * @source: local address to send from; a wildcard lets the kernel choose
  * @udp: datagram socket
  * @udp_family: its address family
@@ -105,6 +111,7 @@ struct env_uv {
 	uint64_t event_wall;
 	uint32_t unflushed;
 	bool timers_yield;
+	uint64_t slice_ns;
 	struct xos_addr source;
 	uv_udp_t udp;
 	int udp_family;
@@ -146,7 +153,7 @@ static inline void env_uv_event(struct env_uv *e, bool begins)
 	e->event_now = e->event_wall = 0;
 }
 
-/* End the event of a socket, and flush after every ENV_UV_FLUSH_EVENTS of them. */
+/* End the event of a socket, and flush after every ENV_UV_FLUSH_EVENTS of them or ENV_UV_SLICE_NS. */
 void env_uv_socket_served(struct env_uv *e);
 
 /**
@@ -175,6 +182,9 @@ int env_tcp_open(uv_tcp_t *tcp);
  * Return: 0 or a negative errno; nothing is left open then.
  */
 int env_dgram_open(struct env_uv *e, const struct xos_addr *addr);
+
+/* Deliver the datagrams that have arrived. @e->read_buf must be unused. */
+void env_dgram_drain(struct env_uv *e);
 
 /**
  * env_dgram_send() - send a message as a datagram
