@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 26
+plan 27
 
 grid_built
 
@@ -101,9 +101,11 @@ run_fail_with 'is full' "a restore counts the records that it leaves" ctl 0 dir 
 
 must delete kad1
 must add kad1 index n readers bob
+must delete kad2
+must add kad2 index n
 must load 0 kad1 2
 must load 0 kad2 1
-must ctl 0 dir namespace set kad2 quota 5
 must ctl 0 restore "$XOS_TMP/second" replace
-has "kad: records do not pass to the readers of the backup" 0 kad1 0
-has "kad: they stay if only the quota differs" 0 kad2 1
+has "kad: a restore of other indexes discards the records" 0 kad2 0
+has "kad: they stay if only the readers and the quota differ" 0 kad1 2
+matches "$(ctl 0 dir namespace | grep '^kad1 ')" 'index n quota 3$' "kad: which are those of the backup"

@@ -195,12 +195,11 @@ static void restore_rules(struct restore *r)
 	rules_wait(s.differs ? 0 : s.version);
 }
 
-/* Are records of @a found by the queries of @b, and by the same users? */
+/* Are records of @a found by the queries of @b? */
 static bool records_suit(const struct dir_space *a, const struct dir_space *b)
 {
 	bool same = a->parts == b->parts && a->is_signed == b->is_signed &&
-		    a->index_n == b->index_n && !strcmp(a->readers, b->readers) &&
-		    !strcmp(a->writers, b->writers);
+		    a->index_n == b->index_n;
 
 	for (uint32_t i = 0; same && i < a->index_n; i++)
 		same = !strcmp(a->index[i], b->index[i]);
