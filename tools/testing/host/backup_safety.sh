@@ -145,6 +145,16 @@ echo 'services: {broken: {service: /bin/true}}' >>grid.yaml
 run_fail_with 'other changes are in force' "a service fails after the schedule is stored" x apply grid.yaml
 is "$(x -j backup schedule show 2>&1 | jq -r .encrypt 2>&1)" "$public" "a key in the grid file needs no further step"
 
+# The list of namespaces is too full for '@0' to replace the name.
+x user add q read a call db >out
+seq -f "dir namespace add n%g readers q writers $(printf "w%049d," 1 2 3 4)$(printf w%045d 5)" 10 69 | x -b -
+x user del q >out 2>&1
+matches "$? $(<out)" '^2 .*may still have access to directory namespaces' "'user del' names the step that fails"
+is "$(x acl show q) $(x history last 1 | grep -c 'call: db -> ')" "q none 1" "and removes the other permissions"
+x dir namespace delete n10
+run_ok "it can be repeated" x user del q
+seq -f 'dir namespace delete n%g' 11 69 | x -b -
+
 x apply - <<<'users: {audit: {read: a}}' >out
 x dir namespace add books readers audit writers auditor,audit,@7
 x backup rekeyed >out 2>&1

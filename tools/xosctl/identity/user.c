@@ -87,13 +87,12 @@ static int put_accounts(struct job *j)
 }
 
 /* A change of credentials touches the user's entry, so that of two concurrent commands one fails. */
-static int commit(struct job *j, uint64_t *version)
+static int store_entry(struct job *j, uint64_t *version)
 {
 	const struct wire_identity_user value = {
 		.call = { .v = j->args.calls, .n = j->args.calls_n }, .deleted = j->deleted
 	};
 	bool credentials = j->n;
-	int status = EXIT_OK;
 
 	j->changes[j->n++] = (struct desired_change){
 		.kind = DESIRED_USER,
@@ -105,10 +104,17 @@ static int commit(struct job *j, uint64_t *version)
 		.conditional = true,
 		.expected = j->entry ? j->entry->version : 0,
 	};
+	return desired_write(j->changes, j->n, version);
+}
+
+static int commit(struct job *j, uint64_t *version)
+{
+	int status = EXIT_OK;
+
 	/* First, so that a credential never works with the permissions of @client. */
 	if (j->args.permissions)
 		status = acl_rules_replace(j->args.name, j->args.rules, j->args.rules_n);
-	return status ?: desired_write(j->changes, j->n, version);
+	return status ?: store_entry(j, version);
 }
 
 static int commit_and_wait(struct job *j)
@@ -215,21 +221,37 @@ static int renew_user(struct job *j)
 	return j->args.keep ? desired_await(version) : revoke_credentials(j, false);
 }
 
+/* A failed step of a deletion does not stop the others. Return: the first failure. */
+static int deletion_step(const struct job *j, int before, int status, const char *what)
+{
+	if (status != EXIT_OK)
+		fprintf(stderr,
+			"Warning: user %s may still have %s; repeat 'xosctl user del %s'.\n",
+			j->args.name, what, j->args.name);
+	return before ?: status;
+}
+
 /* Its accounts stay mapped, and so locked out even if they are in the agents' group. */
 static int delete_user(struct job *j)
 {
 	int status = half_deleted(j) ? EXIT_OK : check_exists(j);
+	const char *name = j->args.name;
 	uint64_t version = 0;
 
-	status = status ?: revoke_credentials(j, true);
-	if (status != EXIT_OK || (*j->node.dir && !j->node.status.has_stored))
+	if (status != EXIT_OK)
+		return status;
+	status = deletion_step(j, status, revoke_credentials(j, true), "valid credentials");
+	if (status == EXIT_OK && *j->node.dir && !j->node.status.has_stored)
 		return status;
 	/* Nodes of earlier releases do not know the revocation, but they enforce the rules. */
+	status = deletion_step(j, status, acl_rules_replace(name, NULL, 0), "permission rules");
+	status = deletion_step(j, status, dir_remove_user(name), "access to directory namespaces");
+	/* Without this mark, "user del" and "user add" finish the deletion later. */
+	j->deleted = status == EXIT_OK;
 	j->args.permissions = true;
-	j->deleted = true;
-	status = dir_remove_user(j->args.name) ?: commit(j, &version);
+	status = deletion_step(j, status, store_entry(j, &version), "the permission 'call'");
 	/* The user's entry takes the place of the rule. */
-	return status || !desired_everywhere(version) ? status : acl_none_remove(j->args.name);
+	return status || !desired_everywhere(version) ? status : acl_none_remove(name);
 }
 
 static int unmap_user(struct job *j)
