@@ -4,7 +4,7 @@
 # quick: last
 #
 # Topics with messages from before and after an upgrade are read, saved, restored and deleted whole,
-# also by the xosctl of the release.
+# also by the xosctl of the release. A deletion survives a node of the release that rewrites the topic.
 
 . "$(dirname "$0")/lib/grid.sh"
 
@@ -26,6 +26,8 @@ contents() {
 	done
 }
 is_whole() { contents >actual && same_file expected actual "$1"; }
+retained() { ctl old 1 -j topic list | jq ".[] | select(.topic == \"$1\") | .messages"; }
+retains() { [ "$(retained "$1")" = "$2" ]; } # topic, messages
 upgraded() { ctl new 0 -j status | jq -en 'input | ."feature-level" >= 3'; }
 # A backup has every stored batch, also one that its topic no longer counts.
 stores_none() { ctl new 0 backup all && ! grep -aq "$1" all; }
@@ -33,6 +35,17 @@ stores_none() { ctl new 0 backup all && ! grep -aq "$1" all; }
 for topic in "${topics[@]}"; do seq -f "$topic%g" "$([ "$topic" = long ] && echo 300 || echo 4)"; done >expected
 must "a grid of the release starts" grid_up old group-key
 must "it stores messages" fill 1 2 2
+if release_is_last; then
+	must "and a topic that takes many transactions to delete" redis_all 0 < <(seq -f 'PUBLISH gone %g' 400)
+	must "node 0 stops" grid_stop TERM 0
+	must "and is upgraded" grid_start new 0
+	must "it begins to delete the topic" ctl new 0 topic delete gone
+	must "an old node publishes meanwhile, which drops the mark of the deletion" ctl old 1 topic publish gone later
+	diag "messages at that time: $(retained gone)"
+	must "the deletion ends" eventually retains gone 1
+	is "$(bounded "${build[old]}/bin/xosctl" -r "$g/1/run" topic subscribe gone oldest count 1)" later "and spares that message"
+	must "the old node deletes the rest" ctl old 1 topic delete gone
+fi
 must "it stops" grid_stop TERM 0 1 2
 must "and is upgraded" grid_start new 0 1 2
 must "the feature level rises" eventually upgraded
