@@ -79,12 +79,6 @@ static inline bool topic_is_valid(struct bytes topic)
 	return topic.len && !name_is_marked(topic);
 }
 
-/* Return: the number of the oldest message that is not being deleted. */
-static inline uint64_t topic_oldest(const struct wire_pubsub_topic *head)
-{
-	return max_u64(head->first, min_u64(head->deleted, head->next));
-}
-
 /* Return: the time of the last message that was published, or 0. */
 static inline uint64_t topic_newest(const struct wire_pubsub_topic *head)
 {

@@ -3,7 +3,15 @@
 #ifndef _XOS_PUBSUB_RETAIN_H
 #define _XOS_PUBSUB_RETAIN_H
 
+#include <common/base/minmax.h>
+#include <common/wire/generated/pubsub.h>
 #include <pubsub/pubsub.h>
+
+/* Return: the number of the oldest message that is not being deleted. */
+static inline uint64_t topic_oldest(const struct wire_pubsub_topic *head)
+{
+	return max_u64(head->first, min_u64(head->deleted, head->next));
+}
 
 /* Take the limits of retention from @cfg; with @keep_all there are none. */
 void pubsub_retention_set(struct pubsub *p, const struct pubsub_config *cfg, bool keep_all);

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include <common/base/be.h>
-#include <common/base/minmax.h>
+#include <pubsub/retain.h>
 
 #include "authority.h"
 #include "progress.h"
@@ -94,7 +94,7 @@ int check_topic(struct backup_index *ix, const struct backup_item *item,
 	    wire_set_decode(&wire_pubsub_topic_set, item->value, head))
 		return -EBADMSG;
 	/* The backup was made during a deletion of the topic. */
-	head->first = max_u64(head->first, min_u64(head->deleted, head->next));
+	head->first = topic_oldest(head);
 	head->has_deleted = false;
 	head->bytes = 0;
 	range_of_topic(&batches, TOPIC_BATCH, topic);

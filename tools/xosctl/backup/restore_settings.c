@@ -9,6 +9,7 @@
 
 #include "agent.h"
 #include "cmd/acl.h"
+#include "cmd/cmd.h"
 #include "scratch.h"
 
 #define RULES		bytes_of(ACL_KEY, ACL_KEY_LEN)
@@ -34,16 +35,6 @@ struct setting {
 	bool differs;
 };
 
-static int remove_from_namespaces(struct bytes *text, const char *user)
-{
-	struct buf b = scratch_buf((size_t)DIR_SPACES_TEXT);
-
-	if (dir_spaces_without_user(*text, bytes_str(user), &b))
-		return fail(EXIT_REFUSED, "there are too many namespaces");
-	*text = buf_bytes(&b);
-	return EXIT_OK;
-}
-
 /* The old permissions of a deleted user would admit every other certificate with its name. */
 static void skip_deleted_users(struct restore *r, struct bytes key, struct setting *s)
 {
@@ -53,7 +44,7 @@ static void skip_deleted_users(struct restore *r, struct bytes key, struct setti
 	if (deleted.n && bytes_eq(key, RULES))
 		r->status = acl_lines_take(&s->saved.value, s->current.value, deleted.v, deleted.n);
 	for (uint32_t i = 0; i < deleted.n && !r->status && bytes_eq(key, NAMESPACES); i++)
-		r->status = remove_from_namespaces(&s->saved.value, deleted.v[i]);
+		r->status = dir_text_remove_user(&s->saved.value, deleted.v[i]);
 }
 
 static void setting_read(struct restore *r, struct bytes key, struct setting *s)

@@ -55,6 +55,8 @@ int monitor_agent(const char *agent, struct args *args);
 
 /* Remove a name from the readers and writers of all namespaces. Return: an enum xosctl_exit. */
 int dir_remove_user(const char *user);
+/* The same in a text. If that changes, @text then points to scratch memory. */
+int dir_text_remove_user(struct bytes *text, const char *user);
 
 /* "vnode check" */
 int vnode_check_cmd(struct args *args);

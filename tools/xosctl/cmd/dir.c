@@ -11,6 +11,7 @@
 
 #include "agent.h"
 #include "dir_watch.h"
+#include "scratch.h"
 #include "select_where.h"
 #include "text.h"
 
@@ -138,7 +139,14 @@ static int write_text(struct bytes text, bool *again)
 
 #define SPACE_LINE_MAX 1536
 
-enum action { SPACE_ADD, SPACE_SET, SPACE_DELETE, SPACES_REMOVE_USER };
+enum action { SPACE_ADD, SPACE_SET, SPACE_DELETE };
+
+/* A change of one namespace. */
+struct edit {
+	enum action action;
+	const char *name;
+	const char *options;
+};
 
 /* Is there a word " NAME=" in @options for the option that @word sets? */
 static bool is_replaced(const char *word, const char *options)
@@ -186,18 +194,16 @@ static bool restricts(struct bytes line)
 	       (*all.v->readers || *all.v->writers || all.v->quota);
 }
 
-/* The text that was read, with the change. */
-static int make_text(enum action action, const char *name, const char *options, struct buf *out)
+static int edit_space(struct bytes *text, const void *ctx)
 {
-	static uint8_t others[DIR_SPACES_TEXT];
-	struct bytes old = dir_spaces_line(have_text(), bytes_str(name));
-	struct buf rest = buf_of(others, sizeof(others));
+	const struct edit *e = ctx;
+	const enum action action = e->action;
+	const char *name = e->name;
+	static uint8_t others[DIR_SPACES_TEXT], result[DIR_SPACES_TEXT];
+	struct buf rest = buf_of(others, sizeof(others)), out = buf_of(result, sizeof(result));
+	struct bytes old = dir_spaces_line(*text, bytes_str(name));
 	char line[SPACE_LINE_MAX] = "";
 
-	if (action == SPACES_REMOVE_USER)
-		return dir_spaces_without_user(have_text(), bytes_str(name), out) ?
-			       fail(EXIT_REFUSED, "there are too many namespaces") :
-			       EXIT_OK;
 	if (action == SPACE_DELETE && !old.len)
 		return fail(EXIT_REFUSED, "there is no namespace '%s' that can be removed", name);
 	if (action == SPACE_DELETE && !strcmp(name, DIR_NODES) && restricts(old))
@@ -210,29 +216,46 @@ static int make_text(enum action action, const char *name, const char *options, 
 		return fail(EXIT_REFUSED, "there is no namespace '%s'", name);
 	if (action == SPACE_SET && !old.len)
 		old = bytes_str(name);
-	if (action != SPACE_DELETE && make_line(name, old, options, line) != EXIT_OK)
+	if (action != SPACE_DELETE && make_line(name, old, e->options, line) != EXIT_OK)
 		return EXIT_SYNTAX;
-	if (dir_spaces_without(have_text(), bytes_str(name), &rest) < 0 ||
-	    dir_spaces_with(buf_bytes(&rest), bytes_str(line), out))
+	if (dir_spaces_without(*text, bytes_str(name), &rest) < 0 ||
+	    dir_spaces_with(buf_bytes(&rest), bytes_str(line), &out))
 		return fail(EXIT_REFUSED, "there are too many namespaces");
+	*text = buf_bytes(&out);
 	return EXIT_OK;
 }
 
-static int change_spaces(enum action action, const char *name, const char *options)
+int dir_text_remove_user(struct bytes *text, const char *user)
 {
-	static uint8_t room[DIR_SPACES_TEXT];
+	struct buf out = scratch_buf((size_t)DIR_SPACES_TEXT);
+
+	if (dir_spaces_without_user(*text, bytes_str(user), &out))
+		return fail(EXIT_REFUSED, "there are too many namespaces");
+	if (!bytes_eq(buf_bytes(&out), *text))
+		*text = buf_bytes(&out);
+	return EXIT_OK;
+}
+
+static int edit_users(struct bytes *text, const void *user)
+{
+	return dir_text_remove_user(text, user);
+}
+
+/* Nothing is written if @edit leaves its text in place. */
+static int change_spaces(int (*edit)(struct bytes *text, const void *ctx), const void *ctx)
+{
 	bool again = true;
 	int status = EXIT_OK;
 
 	for (int i = 0; i < TRIES && again; i++) {
-		struct buf out = buf_of(room, sizeof(room));
+		struct bytes text;
 
 		status = read_text();
-		status = status == EXIT_OK ? make_text(action, name, options, &out) : status;
-		if (status != EXIT_OK ||
-		    (action == SPACES_REMOVE_USER && bytes_eq(buf_bytes(&out), have_text())))
+		text = have_text();
+		status = status ?: edit(&text, ctx);
+		if (status != EXIT_OK || text.data == have.data)
 			return status;
-		status = write_text(buf_bytes(&out), &again);
+		status = write_text(text, &again);
 	}
 	return again ? fail(EXIT_REFUSED,
 			    "the namespaces keep being changed concurrently; try again") :
@@ -241,7 +264,7 @@ static int change_spaces(enum action action, const char *name, const char *optio
 
 int dir_remove_user(const char *user)
 {
-	return change_spaces(SPACES_REMOVE_USER, user, NULL);
+	return change_spaces(edit_users, user);
 }
 
 /* NAME [ OPTION VALUE ]... Options that decide where records are stored cannot be set later. */
@@ -277,7 +300,7 @@ static int space_options(struct args *args, enum action action)
 	}
 	if (action == SPACE_ADD && make_line(name, bytes_of(NULL, 0), options, line) != EXIT_OK)
 		return EXIT_SYNTAX;
-	return change_spaces(action, name, options);
+	return change_spaces(edit_space, &(struct edit){ action, name, options });
 }
 
 static int space_delete(struct args *args)
@@ -286,7 +309,9 @@ static int space_delete(struct args *args)
 
 	if (!name)
 		return fail(EXIT_SYNTAX, "the name of the namespace is missing");
-	return args_end(args) == EXIT_OK ? change_spaces(SPACE_DELETE, name, NULL) : EXIT_SYNTAX;
+	if (args_end(args) != EXIT_OK)
+		return EXIT_SYNTAX;
+	return change_spaces(edit_space, &(struct edit){ SPACE_DELETE, name, NULL });
 }
 
 static int namespace(struct args *args)

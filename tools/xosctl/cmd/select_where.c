@@ -6,6 +6,7 @@
 #include <directory/spaces.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dctl.h>
+#include <select/lang/query.h>
 
 #include "dir_watch.h"
 #include "text.h"
@@ -51,6 +52,18 @@ void select_warn(struct bytes warnings)
 		start = end + 1;
 	}
 	print_close_array();
+}
+
+int select_check_syntax(const char *option, struct bytes text)
+{
+	static struct query query;
+	char reason[QUERY_ERROR_MAX + 24];
+	struct query_error err;
+
+	if (!text.len || !query_parse(text, &query, &err))
+		return EXIT_OK;
+	query_error_format(&err, reason, sizeof(reason));
+	return fail(EXIT_SYNTAX, "%s: %s", option, reason);
 }
 
 struct bytes select_where_text(void)

@@ -30,6 +30,9 @@ int select_ask(struct bytes query, client_item_fn item, void *ctx);
  */
 void select_warn(struct bytes warnings);
 
+/* Report a malformed query as the value of @option. Return: an enum xosctl_exit. */
+int select_check_syntax(const char *option, struct bytes text);
+
 /* What follows "where" on the command line; empty if there is no second step. */
 struct bytes select_where_text(void);
 

@@ -8,11 +8,11 @@
 #include <common/daemon/log.h>
 #include <frontends/discovery/sources.h>
 #include <handoffd/config.h>
-#include <select/lang/query.h>
 #include <vnoded/config.h>
 #include <xosd/config.h>
 #include <xosd/tls_names.h>
 
+#include "cmd/select_where.h"
 #include "replicas.h"
 #include "xosctl.h"
 
@@ -202,10 +202,6 @@ static int check_agents(void)
 
 static int check_services(void)
 {
-	static struct query query;
-	char text[QUERY_ERROR_MAX + 24];
-	struct query_error err;
-
 	for (uint32_t i = 0; i < model.xosd.tls_names.n; i++) {
 		if (!tls_names_add(&model.xosd, model.xosd.tls_names.v[i]))
 			return fail(EXIT_SYNTAX,
@@ -217,10 +213,7 @@ static int check_services(void)
 			    selections_bad(&model.xosd.selections));
 	if (model.vnoded.http_vip_certificates && !model.vnoded.http_vip_tls)
 		return fail(EXIT_SYNTAX, "vnoded.http.vip-certificates needs vnoded.http.vip-tls");
-	if (!*model.vnoded.spares || !query_parse(bytes_str(model.vnoded.spares), &query, &err))
-		return EXIT_OK;
-	query_error_format(&err, text, sizeof(text));
-	return fail(EXIT_SYNTAX, "vnoded.vnode.spares: %s", text);
+	return select_check_syntax("vnoded.vnode.spares", bytes_str(model.vnoded.spares));
 }
 
 #define GROUPS_MIN 16

@@ -12,13 +12,13 @@
 #include <common/wire/generated/program.h>
 #include <grid/desired/machines.h>
 #include <grid/desired/maintenance.h>
-#include <select/lang/query.h>
 #include <vnode/container/vnode.h>
 
 #include "admin/members.h"
 #include "backup/age.h"
 #include "backup/check.h"
 #include "backup/scheduled.h"
+#include "cmd/select_where.h"
 #include "cmd/text.h"
 #include "confirm.h"
 #include "deploy.h"
@@ -116,23 +116,11 @@ static uint32_t count_machines(const struct vnode_restore *r, const struct desir
 	return n;
 }
 
-static int check_syntax(struct bytes where)
-{
-	static struct query query;
-	char text[QUERY_ERROR_MAX + 24];
-	struct query_error err;
-
-	if (!where.len || !query_parse(where, &query, &err))
-		return EXIT_OK;
-	query_error_format(&err, text, sizeof(text));
-	return fail(EXIT_SYNTAX, "where: %s", text);
-}
-
 int vnode_restore_check_machines(const struct vnode_restore *r, struct bytes where, uint32_t needed)
 {
 	const struct desired_state *state = desired_peek(true);
 	time_t until = time(NULL) + APPEAR_S;
-	int status = check_syntax(where);
+	int status = select_check_syntax("where", where);
 	uint32_t n;
 
 	if (status != EXIT_OK || !state)
