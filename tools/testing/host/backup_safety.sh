@@ -156,9 +156,13 @@ run_ok "it can be repeated" x user del q
 seq -f 'dir namespace delete n%g' 11 69 | x -b -
 
 x apply - <<<'users: {audit: {read: a}}' >out
+x user renew audit out audit >renewed
+x dir namespace add jobs backend ring index n
 x dir namespace add books readers audit writers auditor,audit,@7
 x backup rekeyed >out 2>&1
 x user del audit >out
+wait_until 30 x dir provide jobs j1 n=1 >out
+x topic fetch t4 g2
 closed='readers @0 writers auditor,@7'
 matches "$(x dir namespace)" "$closed" "a deleted user leaves the namespaces, which stay restricted"
 x user add late call db >out
@@ -170,6 +174,9 @@ matches "$(x dir namespace)" 'notes .*readers @7' "a new user inherits nothing f
 schedule encrypt "$(age-keygen -y other)"
 x restore rekeyed replace >out 2>&1
 matches "$(<out)" 'user audit stays deleted' "a restore says that it brings no deleted user back"
+run_fail "nor its revoked password" grep 'add credential' out
+matches "$(<out)" 'remove record j1 of namespace jobs.*remove group g2 of topic t4' "it names records and consumer groups"
+run_fail "and not their keys" grep -F '\x' out
 is "$(x acl show | grep -cE '^audit +read')" 0 "nor its permissions"
 matches "$(x dir namespace)" "$closed" "also in namespaces"
 is "$(x user show late | grep -c call) $(grep -c 'change user late' out)" "0 1" "a later user loses 'call'"

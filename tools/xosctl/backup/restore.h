@@ -23,6 +23,7 @@ enum restore_naming { NAMING_OFF, NAMING_NOTICES, NAMING_RESULT };
  * @refill: the store is new, and gets back what the grid had; that is no change for the history
  * @naming: where changes are named
  * @keys_changed: keys that are added, changed or removed
+ * @keys_named: those of them that are no internal keys of the directory
  * @uncompared: some of them are collections, whose elements may be equal
  * @index: the backup
  * @report: what it contains
@@ -41,6 +42,7 @@ struct restore {
 	bool refill;
 	enum restore_naming naming;
 	uint64_t keys_changed;
+	uint64_t keys_named;
 	bool uncompared;
 	struct backup_index index;
 	struct backup_report report;
@@ -78,7 +80,8 @@ void restore_topics(struct restore *r);
 /* Name one change. @action is "add", "change", "overwrite" (perhaps with the same) or "remove". */
 void restore_change(struct restore *r, const char *action, const char *kind, struct bytes name);
 void restore_change_text(struct restore *r, const char *action, const char *kind, const char *text);
-void restore_change_key(struct restore *r, const char *action, struct bytes key);
+void restore_change_key(struct restore *r, const char *action, struct bytes key,
+			struct bytes value);
 /* Name the lines in which two texts differ. */
 void restore_change_lines(struct restore *r, const char *kind, struct bytes old, struct bytes new);
 

@@ -50,6 +50,15 @@ static struct desired_change change_of(const struct desired_entry *saved,
 					.expected = current ? current->version : 0 };
 }
 
+/* A revoked password or certificate only takes space. A revoked mapping locks its account out. */
+static bool is_spent_credential(const struct desired_state *current, const struct desired_entry *e)
+{
+	struct wire_identity_credential c;
+
+	return is_kind(e, DESIRED_CREDENTIAL) && desired_find(current, DESIRED_REVOKED, e->name) &&
+	       !wire_set_decode(&wire_identity_credential_set, e->value, &c) && !c.has_uid;
+}
+
 static bool should_merge(struct restore *r, const struct desired_entry *saved,
 			 const struct desired_entry *e)
 {
@@ -155,7 +164,7 @@ static int merge(struct restore *r, const struct desired_state *saved,
 			const struct desired_entry *now = desired_find(current, e->kind, e->name);
 
 			if (is_kind(e, DESIRED_REVOKED) != revocations ||
-			    !is_restorable(saved, e) ||
+			    !is_restorable(saved, e) || is_spent_credential(current, e) ||
 			    !(acme_restores(saved, current, e) || should_merge(r, e, now)))
 				continue;
 			if (stays_deleted(saved, current, now)) {

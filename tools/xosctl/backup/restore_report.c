@@ -4,6 +4,8 @@
 
 #include <stdlib.h>
 
+#include <directory/index.h>
+
 #include "progress.h"
 
 struct line_set {
@@ -37,13 +39,44 @@ void restore_change_text(struct restore *r, const char *action, const char *kind
 	print_close_object();
 }
 
-void restore_change_key(struct restore *r, const char *action, struct bytes key)
+static bool is_record_key(struct bytes space, struct bytes key)
 {
-	if (++r->keys_changed <= RESTORE_KEYS_NAMED_MAX || r->naming != NAMING_NOTICES ||
-	    print_options.details)
+	struct dir_range records;
+	struct dir_space s = { 0 };
+
+	memcpy(s.name, space.data, space.len);
+	dir_index_records(&s, &records);
+	return bytes_has_prefix(key, dir_range_from(&records));
+}
+
+static void name_record(struct restore *r, const char *action, struct bytes space, struct bytes key)
+{
+	char space_text[KEY_TEXT_MAX], name_text[KEY_TEXT_MAX], text[RANGE_TEXT_MAX];
+
+	snprintf(text, sizeof(text), "%s of namespace %s", key_text(key, name_text),
+		 key_text(space, space_text));
+	restore_change_text(r, action, "record", text);
+}
+
+void restore_change_key(struct restore *r, const char *action, struct bytes key, struct bytes value)
+{
+	struct bytes space = dir_index_name(key);
+	struct wire_dir_record m;
+	bool record = space.len && !wire_dir_record_decode(value, &m);
+
+	r->keys_changed++;
+	/* The head and the index entries of a namespace follow from its records. */
+	if (record ? !is_record_key(space, key) : space.len && dir_index_internal(key))
+		return;
+	if (++r->keys_named > RESTORE_KEYS_NAMED_MAX && r->naming == NAMING_NOTICES &&
+	    !print_options.details) {
+		if (r->keys_named == RESTORE_KEYS_NAMED_MAX + 1)
+			backup_notice("further keys change; -d and 'dry-run' name all of them");
+	} else if (record) {
+		name_record(r, action, space, m.key);
+	} else {
 		restore_change(r, action, "key", key);
-	else if (r->keys_changed == RESTORE_KEYS_NAMED_MAX + 1)
-		backup_notice("further keys change; -d and 'dry-run' name all of them");
+	}
 }
 
 static int by_text(const void *a, const void *b)

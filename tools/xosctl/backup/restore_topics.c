@@ -11,6 +11,7 @@
 #include <errno.h>
 
 #include <pubsub/batches.h>
+#include <pubsub/group.h>
 
 #include "large.h"
 
@@ -28,15 +29,20 @@ static void put_set(struct restore *r, struct bytes key, const struct wire_set *
 static void name_item(struct restore *r, const char *action, struct bytes key)
 {
 	char topic_text[KEY_TEXT_MAX], name_text[KEY_TEXT_MAX], text[RANGE_TEXT_MAX];
+	const char *kind = "subscriber";
 	struct bytes topic, name;
 
 	if (key.data[PUBSUB_PREFIX_LEN] == TOPIC_HEAD && !dht_key_subkey(key))
 		restore_change(r, action, "topic", pubsub_topic_of(key));
 	if (key.data[PUBSUB_PREFIX_LEN] != TOPIC_CURSOR || !pubsub_key_split(key, &topic, &name))
 		return;
+	if (bytes_has_prefix(name, bytes_of(GROUP_MARK, GROUP_MARK_LEN))) {
+		name = bytes_of(name.data + GROUP_MARK_LEN, name.len - GROUP_MARK_LEN);
+		kind = "group";
+	}
 	snprintf(text, sizeof(text), "%s of topic %s", key_text(name, name_text),
 		 key_text(topic, topic_text));
-	restore_change_text(r, action, "subscriber", text);
+	restore_change_text(r, action, kind, text);
 }
 
 /* Does the backup have the topic of this batch or cursor key? */
