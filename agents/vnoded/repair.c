@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #include <common/daemon/datadir.h>
-#include <common/daemon/health.h>
+#include <common/daemon/health_summary.h>
 #include <common/daemon/log.h>
 #include <vnode/lifecycle/lifecycle.h>
 #include <vnode/order/replay.h>
@@ -52,10 +52,13 @@ const char *repair_reason(const struct order_info *info)
 
 static void report_health(struct vnoded *d)
 {
+	struct health_summary s = { 0 };
+
 	for (uint64_t id = 0; (id = order_group_next(d->order, id));) {
 		struct replica *r = replica_by_id(d, id);
 		struct order_info info = { .damaged = order_group_unreadable(d->order, id) };
-		const char *reason;
+		const char *reason, *name = r ? replica_name(r) : "";
+		char group[32];
 
 		if (r)
 			order_group_info(r->group, &info);
@@ -63,12 +66,15 @@ static void report_health(struct vnoded *d)
 							      repair_reason(&info);
 		if (!reason)
 			continue;
-		health_report(HEALTH_vnode_replica, HEALTH_WARNING, "%s (group %016llx): %s",
-			      r && *replica_name(r) ? replica_name(r) : "virtual node",
-			      (unsigned long long)id, reason);
-		return;
+		snprintf(group, sizeof(group), "group %016llx", (unsigned long long)id);
+		health_summary_add(&s, *name ? name : group, "%s (%s): %s",
+				   *name ? name : "virtual node", group, reason);
 	}
-	health_clear(HEALTH_vnode_replica, "no replica here is excluded or stopped any more");
+	if (*s.text)
+		health_report(HEALTH_vnode_replica, HEALTH_WARNING, "%s", s.text);
+	else
+		health_clear(HEALTH_vnode_replica,
+			     "no replica here is excluded or stopped any more");
 }
 
 /* --- the leader ------------------------------------------------------------------------- */

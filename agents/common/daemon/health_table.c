@@ -3,6 +3,9 @@
 
 #include <stdio.h>
 
+#include <common/base/minmax.h>
+#include <common/daemon/health_summary.h>
+
 const char *health_name(enum health_id id)
 {
 	static const char *const names[] = {
@@ -68,4 +71,24 @@ void health_list_add(char *list, size_t size, const char *name)
 	}
 	if ((size_t)snprintf(list + len, size - len, "%s%s", len ? ", " : "", name) >= size - len)
 		memcpy(list + size - sizeof("..."), "...", sizeof("..."));
+}
+
+void health_summary_add(struct health_summary *s, const char *name, const char *fmt, ...)
+{
+	static const char lead[] = "; also check ";
+	va_list args;
+	size_t at;
+
+	if (!*s->text) {
+		va_start(args, fmt);
+		vsnprintf(s->text, sizeof(s->text), fmt, args);
+		va_end(args);
+		s->first_len = strlen(s->text);
+		return;
+	}
+	health_list_add(s->others, sizeof(s->others), name);
+	/* The names displace the end of a long description. */
+	at = min_u64(s->first_len, sizeof(s->text) - sizeof(lead) - strlen(s->others));
+	memcpy(s->text + at, lead, strlen(lead));
+	memcpy(s->text + at + strlen(lead), s->others, strlen(s->others) + 1);
 }

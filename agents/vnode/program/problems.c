@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include <common/daemon/health.h>
+#include <common/daemon/health_summary.h>
 
 #include "gateway/gateway.h"
 
@@ -155,16 +155,17 @@ const char *program_fault(const struct program *p, const char **cause)
 
 void programs_report_health(struct vnoded *d)
 {
+	struct health_summary s = { 0 };
 	const struct replica *r;
 
 	cds_list_for_each_entry(r, &d->replicas, node) {
 		const char *problem = r->program ? program_problem(r->program) : "";
 
-		if (!*problem)
-			continue;
-		health_report(HEALTH_vnode_program, HEALTH_WARNING, "%s: %s", replica_name(r),
-			      problem);
-		return;
+		if (*problem)
+			health_summary_add(&s, replica_name(r), "%s: %s", replica_name(r), problem);
 	}
-	health_clear(HEALTH_vnode_program, "no program here has a problem any more");
+	if (*s.text)
+		health_report(HEALTH_vnode_program, HEALTH_WARNING, "%s", s.text);
+	else
+		health_clear(HEALTH_vnode_program, "no program here has a problem any more");
 }

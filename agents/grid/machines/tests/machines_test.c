@@ -272,10 +272,14 @@ static void test_leader_without_xosd_removes_no_replica(void **state)
 
 static void test_shortage_is_reported_until_it_ends(void **state)
 {
+	const char *text = machines[0].agent[VNODED].health.problems[HEALTH_vnode_placement].text;
+
 	begin(3);
-	deploy(db, 0x7, false);
-	must(place(0, db, 4, ""));
-	WITHIN(30, reporting(VNODED, HEALTH_vnode_placement));
+	for_each_group(g)
+		deploy(g, 0x1, false);
+	for_each_group(g)
+		must(place(0, g, 4, ""));
+	WITHIN(30, strstr(text, groups[0].name) && strstr(text, groups[1].name));
 	power_on(&machines[3]);
 	WITHIN(60, db->voters == 0xf && groups_settled());
 }

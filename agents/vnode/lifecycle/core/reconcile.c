@@ -15,6 +15,7 @@
 #include <common/base/assert.h>
 #include <common/base/crc32c.h>
 #include <common/base/mutant.h>
+#include <common/daemon/health_summary.h>
 #include <common/wire/generated/control.h>
 #include <grid/desired/claims.h>
 #include <grid/desired/maintenance.h>
@@ -428,18 +429,20 @@ static void sweep(struct reconciler *c)
 static void report_problems(struct reconciler *c)
 {
 	struct reconcile_group r = { .grid = NULL };
+	struct health_summary s = { 0 };
 
 	while (next_group(c, &r)) {
 		if (!r.leads && !*r.grid->alias)
 			r.grid->problem[0] = '\0';
-		if (!*r.grid->problem || MUTANT(place_hides_shortage))
-			continue;
-		health_set(c->host->health, HEALTH_vnode_placement, HEALTH_WARNING,
-			   "virtual node %s: %s", r.name, r.grid->problem);
-		return;
+		if (*r.grid->problem && !MUTANT(place_hides_shortage))
+			health_summary_add(&s, r.name, "virtual node %s: %s", r.name,
+					   r.grid->problem);
 	}
-	health_unset(c->host->health, HEALTH_vnode_placement,
-		     "no virtual node that is led here waits for a machine");
+	if (*s.text)
+		health_set(c->host->health, HEALTH_vnode_placement, HEALTH_WARNING, "%s", s.text);
+	else
+		health_unset(c->host->health, HEALTH_vnode_placement,
+			     "no virtual node that is led here waits for a machine");
 }
 
 /* The group that has waited longest. */
