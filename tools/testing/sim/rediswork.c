@@ -12,6 +12,7 @@
 
 #include <common/base/assert.h>
 #include <frontends/redis/redis.h>
+#include <frontends/redis/tests/invariants.h>
 #include <frontends/redis/value.h>
 #include <kv/acl/tests/invariants.h>
 
@@ -462,6 +463,14 @@ bool rediswork_own(const struct sim *s, struct bytes key)
 	if (key.len >= REDIS_ELEM_PREFIX && key.data[0] == REDIS_HIDDEN)
 		return key.data[1] == REDIS_ELEM || key.data[1] == REDIS_GARBAGE;
 	return bytes_eq(key, bytes_str("queue")) || bytes_has_prefix(key, bytes_str("list"));
+}
+
+void rediswork_check_engine(const struct machine *m)
+{
+	const struct rediswork *w = m->sim->rediswork;
+
+	if (w && w->engine[m->index].redis)
+		redis_check(w->engine[m->index].redis);
 }
 
 void rediswork_machine_died(struct machine *m)

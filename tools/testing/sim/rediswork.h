@@ -18,6 +18,9 @@ void rediswork_start(struct sim *s);
 /* Is it a key of these clients, or an item of one of their lists? */
 bool rediswork_own(const struct sim *s, struct bytes key);
 
+/* Check the invariants of a machine's Redis engine, if it has one. */
+void rediswork_check_engine(const struct machine *m);
+
 /* Stop the Redis engine of a machine, without a message. Its commands have unknown outcomes. */
 void rediswork_machine_died(struct machine *m);
 

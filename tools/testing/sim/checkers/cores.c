@@ -3,8 +3,10 @@
 
 #include <stdlib.h>
 
+#include <kv/coordinator/read/tests/invariants.h>
 #include <kv/coordinator/tests/invariants.h>
 #include <kv/gc/tests/invariants.h>
+#include <kv/replica/repair/tests/invariants.h>
 #include <kv/replica/tests/invariants.h>
 #include <kv/rpc/tests/invariants.h>
 #include <kv/runner/tests/invariants.h>
@@ -17,6 +19,7 @@
 
 #include "machine.h"
 #include "publog.h"
+#include "rediswork.h"
 
 #define CHECK_EVERY 128
 
@@ -39,10 +42,13 @@ void check_cores(const struct machine *m)
 	witness_check(node_witness(m->node));
 	reconfigure_check(node_ring(m->node));
 	replica_check(node_dht(m->node)->replica);
+	repair_check(node_dht(m->node)->repair);
+	reads_check(node_dht(m->node));
 	rpc_check(node_dht(m->node)->rpc);
 	txns_check(node_txns(m->node));
 	runner_check(txns_runner(node_txns(m->node)));
 	gc_check(node_gc(m->node), witness_phase(node_witness(m->node)) == WITNESS_RUNNING);
+	rediswork_check_engine(m);
 	pubsub_check(node_pubsub(m->node));
 	for (uint32_t i = 0; work && i < PUBWORK_CLIENTS; i++) {
 		const struct pubwork_client *c = &work->client[i];
