@@ -182,11 +182,6 @@ static void take_offer(struct vnoded *d, const struct env_peer *from, const stru
 
 	if (i < 0 || c->offered & 1U << i)
 		return;
-	if (c->about.fresh_entropy && m->revision < REVISION_STREAMS) {
-		create_fail(c, -EPROTO, &from->addr,
-			    "runs a vnoded that does not support entropy fresh; upgrade it first");
-		return;
-	}
 	if (!m->tag) {
 		create_fail(c, -EEXIST, &from->addr, "has a virtual node of that name");
 		return;
@@ -295,8 +290,7 @@ static void take_founded(struct vnoded *d, const struct env_peer *from,
 	c->founded |= 1U << i;
 	if (c->founded != all_of(c))
 		return;
-	/* Members of revision 1 do not report on their service. */
-	if (!c->wait_until_ns || c->revision < REVISION_SECRET) {
+	if (!c->wait_until_ns) {
 		create_done(c, 0, NULL);
 		return;
 	}

@@ -87,9 +87,6 @@ void revision_lead(struct replica *r)
 
 bool revision_admits(const struct replica *r, uint32_t revision)
 {
-	/* Revision 1 sends none. */
-	if (!revision)
-		revision = REVISION_FIRST;
 	return revision >= WIRE_VN_REVISION_MAX ||
 	       (outdated(r) && replica_current(r) && revision >= vnode_revision(r->core) &&
 		revision >= r->revisions.proposed);

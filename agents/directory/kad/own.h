@@ -23,7 +23,7 @@ struct dir_task;
 /**
  * struct own_holder - a node that holds the entries of a bucket, or did
  * @peer: the node
- * @incarnation: changes when it loses its records; 0 for the first release, which does not say
+ * @incarnation: changes when it loses its records
  * @used: this slot is in use
  * @drop: it is no longer among the nearest
  * @failed: it did not reply; nothing is sent to it until the next lookup

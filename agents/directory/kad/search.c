@@ -112,9 +112,6 @@ static void look_reply(struct kad_look *look, const struct wire_dir_answer *m)
 {
 	struct dir_task *t = look->ctx;
 
-	/* The first release holds no index. */
-	if (uses_index(t) && !m->has_incarnation)
-		return;
 	notes_decode(&t->notes, m->notes);
 	take_reply(t, m);
 	look->enough = t->space.first && t->op->by_key && t->search.window.n;
@@ -350,9 +347,6 @@ static void judge(struct dir_task *t, const struct kad_look *look)
 	if (!look->enough &&
 	    silent + s->overflows >= holders_of(t, t->space.loss_ppb ? s->copies : 0))
 		t->missing = true;
-	/* A holder of an older version may have filtered out records that match. */
-	t->missing |= notes_legacy(&t->notes) && t->op->kind == DIRECTORY_QUERY &&
-		      (t->query.needs & QUERY_NEEDS_SYNTAX);
 	t->op->asked += look->asked;
 	t->op->hops = look->hops > t->op->hops ? look->hops : t->op->hops;
 }
@@ -405,8 +399,6 @@ static void look_start(void *ctx)
 	dir_place(want.space, want.part, &place);
 	if (uses_index(t)) {
 		want.bucket = pht_bucket(pht_root(&t->space, s->stage), s->prefix, s->depth);
-		/* For the first release, this is a part without records. */
-		want.part = want.parts = 1;
 		pht_place(want.bucket, &place);
 	}
 	s->look = kad_look_new(&t->d->kad, &place);

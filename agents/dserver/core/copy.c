@@ -380,7 +380,7 @@ static int own_assign(struct vip *v, struct copy *c, const struct group_member *
 		return to ? -ENOSPC : -EHOSTDOWN;
 	}
 	if (c->member != to->number)
-		c->stored = c->unconfirming = false;
+		c->stored = false;
 	else if (c->exclusive)
 		return 1;
 	c->member = to->number;
@@ -522,7 +522,6 @@ static void recv_copied(struct dserver *d, const struct env_peer *from,
 		owner_voided(c, m->number);
 	if (m->voided || c->step != OWN_COPYING || !c->waits || c->number != m->number)
 		return;
-	c->unconfirming = !m->confirms;
 	c->stored = c->stored || !m->error;
 	env_timer_cancel(d->c.env, &c->timer);
 	c->waits = false;
@@ -636,6 +635,7 @@ static void recv_copy(struct dserver *d, const struct env_peer *from, const stru
 
 	answer.error = keep(d, from, m, &answer.term);
 	answer.has_error = answer.error != 0;
+	/* Without this, release 0.3.0 does not wait for the confirmation of ds-uncopy. */
 	answer.confirms = true;
 	answer.has_term = answer.term > m->term;
 	if (!wire_ds_copied_encode(&answer, &out))

@@ -374,7 +374,6 @@ enum own_step { OWN_COPYING, OWN_VOIDING, OWN_VOID, OWN_RETAINING };
  * @given: (own) no copy exists; the entry only retains @term, before or after a move
  * @step: (own) what must happen before the next copy
  * @stored: (own) the present keeper has confirmed a copy
- * @unconfirming: (own) the keeper is of a release that does not confirm ds-uncopy
  * @void_number: (own) of the ds-uncopy that waits for confirmation
  * @heard_ns: (kept) when it came
  * @boot: (kept) life of the owner's agent then
@@ -410,7 +409,6 @@ struct copy {
 	bool given;
 	enum own_step step;
 	bool stored;
-	bool unconfirming;
 	uint64_t void_number;
 	uint64_t heard_ns;
 	uint64_t boot;

@@ -159,8 +159,7 @@ void owner_retained(struct copy *c, uint32_t error)
 static void send_void(struct copy *c, const struct vip *v)
 {
 	send_uncopy(c, c->member, true);
-	if (c->unconfirming ||
-	    (c->exclusive && (exclusive_ruled_out(v, c) || MUTANT(dserver_revoke_unconfirmed))))
+	if (c->exclusive && (exclusive_ruled_out(v, c) || MUTANT(dserver_revoke_unconfirmed)))
 		owner_voided(c, c->void_number);
 }
 

@@ -67,7 +67,7 @@ static bool is_first(struct select *s, const struct reservation *r)
 	return is_live(s, r) && (!r->follows || next_of(s, holder_of(r), NULL) == r);
 }
 
-/* A node of an older release names no owner; it means the first job of that name. */
+/* Release 0.3.0 forwards queries of older nodes, which name no owner and mean the first job of that name. */
 static struct job job_of(struct select *s, const struct query *q, struct bytes owner)
 {
 	for (const struct reservation *r = s->reserved.v; r < table_end(s) && !owner.len; r++) {

@@ -112,8 +112,7 @@ static void apply(struct select *s, const struct wire_select_claim *m, struct re
 	}
 	r->given = true;
 	r->provisional = reserve_apply(s, &s->scratch, m);
-	/* The form without an owner has neither a token nor a confirmation. */
-	if (r->provisional && (!m->has_owner || MUTANT(select_claims_unconfirmed)))
+	if (r->provisional && MUTANT(select_claims_unconfirmed))
 		reserve_confirm(s, m);
 	changed(s);
 	r->version = s->server.version > s->server.saved ? s->server.version : 0;
@@ -126,7 +125,7 @@ static bool serve_change(struct select *s, const struct env_peer *from,
 	uint64_t token = *token_of(s, q) + env_now(s->env) / TOKEN_NS;
 	struct reserve_recent *r = recent_find(&s->server, m->ask_id);
 
-	if (!r && m->has_owner && m->token != token && !MUTANT(select_claims_any_token)) {
+	if (!r && m->token != token && !MUTANT(select_claims_any_token)) {
 		out->token = token;
 		out->has_token = true;
 		return true;

@@ -50,7 +50,7 @@ static void ask_peers(struct name_claim *c)
 	c->listing.version = holder.version;
 	c->survey.query = (struct wire_deploy_query){ .group = holder.group, .name = name };
 	survey_start(c->d, &c->survey, peers.v, peers.n);
-	/* Earlier releases reply only to this. */
+	/* A neighbour may reply from another address than the configured one, which the survey ignores. */
 	place_ask(c->d, name, 0);
 }
 

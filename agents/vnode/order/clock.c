@@ -36,8 +36,7 @@ void oclock_report(struct order_group *g, uint64_t tag, uint64_t wall_ns)
 
 	if (p)
 		p->clock = (struct oclock_report){ .offset_ns = wall_ns - env_now(g->o->env),
-						   .replied = true,
-						   .has_offset = wall_ns != 0 };
+						   .replied = true };
 }
 
 static struct bounds majority_bounds(const struct order_group *g, uint64_t now, uint64_t wall)
@@ -50,7 +49,7 @@ static struct bounds majority_bounds(const struct order_group *g, uint64_t now, 
 		if (!r->replied && g->members.v[i].tag != g->tag &&
 		    !MUTANT(order_time_counts_silent))
 			continue;
-		clocks[i] = r->has_offset ? now + r->offset_ns : wall;
+		clocks[i] = r->replied ? now + r->offset_ns : wall;
 		inverted[i] = ~clocks[i];
 	}
 	return (struct bounds){ .low = members_reached(&g->members, clocks),

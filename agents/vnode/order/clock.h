@@ -14,12 +14,10 @@
  * struct oclock_report - the last report of a member's wall clock
  * @offset_ns: that clock minus the local monotonic clock, modulo 2^64
  * @replied: the member has replied since the election began
- * @has_offset: with its clock, which releases before 0.3.0 do not send
  */
 struct oclock_report {
 	uint64_t offset_ns;
 	bool replied;
-	bool has_offset;
 };
 
 /**
@@ -36,7 +34,7 @@ struct oclock {
 	uint64_t warn_ns;
 };
 
-/* A member has replied to a vote request or a heartbeat; @wall_ns is 0 if it sent no clock. */
+/* A member has replied to a vote request or a heartbeat. */
 void oclock_report(struct order_group *g, uint64_t tag, uint64_t wall_ns);
 
 /* The group has reached @time_ns, so later times continue from there. */

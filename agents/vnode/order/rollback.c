@@ -163,9 +163,6 @@ bool rollback_admit(struct order_group *g, const struct env_peer *from,
 		    const struct wire_order_head *h)
 {
 	compare_marks(g, h);
-	/* Releases before 0.3.0 keep no marks and do not respond to a check. */
-	if (!h->has_mark)
-		responded(g, h->from);
 	if (rollback_known(g, h->from) != MARK_FORKED)
 		return rollback_cleared(g);
 	send_check(g, from, h->from, (struct wire_order_check){ 0 });

@@ -693,38 +693,6 @@ static void test_each_direction_has_its_nonce(void **state)
 	assert_rfc8439(kernels.reply, 1);
 }
 
-/* Release 0.2.0 requests and grants sessions for another cipher. */
-static void test_no_session_with_old_node(void **state)
-{
-	static const uint8_t secret[WIRE_HOT_SECRET_LEN];
-	const struct wire_hot_open_answer granted = {
-		.op = 1,
-		.has_session = true,
-		.session = { .secret = bytes_of(secret, sizeof(secret)),
-			     .id_key = bytes_of(secret, WIRE_HOT_ID_KEY_LEN),
-			     .lifetime_ms = 1000 },
-	};
-	struct wire_hot_open request = { .op = 1 };
-	struct hot_peer *peer;
-	struct hot *hot;
-
-	start_warm();
-	hot = node_hot(node_at(0));
-	peer = hot->peer;
-	*peer = (struct hot_peer){ .peer = peer->peer, .open_op = granted.op };
-	hot_peer_opened(hot, &peer->peer, &granted);
-	assert_int_equal(peer->end_ns, 0);
-	assert_int_equal(hot->count.malformed, 0);
-
-	hot->count.sessions = 0;
-	request.grid = ring_grid(hot->dht->ring);
-	hot_grant(hot, &peer->peer, &request);
-	assert_int_equal(hot->count.sessions, 0);
-	request.aead = true;
-	hot_grant(hot, &peer->peer, &request);
-	assert_int_equal(hot->count.sessions, 1);
-}
-
 #define TEST(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
 
 int main(void)
@@ -753,7 +721,6 @@ int main(void)
 		TEST(test_altered_reply),
 		TEST(test_requests_are_checked),
 		TEST(test_each_direction_has_its_nonce),
-		TEST(test_no_session_with_old_node),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

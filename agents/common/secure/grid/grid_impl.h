@@ -45,13 +45,11 @@ struct signed_users {
 
 /**
  * struct grid_peer - per stream
- * @capable: the peer's release knows these messages
  * @theirs: what the peer has announced
  * @ours: what was announced to it
  * @offer_at: earliest time to send the issuer key again, in seconds of uptime
  */
 struct grid_peer {
-	bool capable;
 	struct wire_peer_issuer theirs;
 	struct wire_peer_issuer ours;
 	int64_t offer_at;
@@ -65,7 +63,6 @@ void grid_keep_revocations(struct secure *s);
 /* Record a certificate that the issuer on this machine has signed. */
 void grid_enrol(struct secure *s, gnutls_x509_crt_t crt);
 void grid_hello_fill(struct env_session *session, struct wire_peer_hello *hello);
-/* Is the stream open, to a capable peer? */
 bool grid_session_ready(const struct env_session *session);
 
 /* These return 0, or a negative errno that ends the session. */

@@ -18,7 +18,7 @@ void secure_on_revocation(struct secure *s, struct env_timer *timer)
 
 bool grid_session_ready(const struct env_session *session)
 {
-	return session->step == STEP_OPEN && !session->ended && session->grid.capable;
+	return session->step == STEP_OPEN && !session->ended;
 }
 
 int grid_send(struct env_session *session, const struct wire_msg *type, const void *m)
@@ -179,17 +179,16 @@ int grid_hello_recv(struct env_session *session, const struct wire_peer_hello *h
 	struct records *set = &session->secure->member->records.set;
 	int err = 0;
 
-	session->grid.capable = hello->has_records;
 	holder_peer_set(session, &(struct wire_peer_issuer){ .issuer = hello->issuer,
 							     .rank = hello->issuer_rank,
 							     .has_rank = hello->has_issuer_rank });
-	if (hello->has_records && hello->records != set->digest) {
+	if (hello->records != set->digest) {
 		struct bytes msg = records_encode(set, false);
 
 		err = msg.data ? session_send(session, msg) : -ENOMEM;
 		free((void *)msg.data);
 	}
-	/* An issuer of an earlier release has enrolled nothing. The next tick commits this. */
+	/* Releases before 0.3.0 issued certificates without enrolling them. The next tick commits this. */
 	if (session->has_issuer && !set->enrolled_only)
 		records_add(set, RECORD_ENROLLED, &session->who.fingerprint);
 	return err;

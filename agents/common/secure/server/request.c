@@ -190,7 +190,6 @@ static void send_request(struct secure *s, struct env_session *issuer, const gnu
 				     .has_server_names = true };
 	struct buf out = buf_of(mem, sizeof(mem));
 
-	/* An issuer of the first release ignores the rest, and renews the node's certificate. */
 	if (!sign_key_public(s->member->credentials.key, public) &&
 	    !wire_peer_renew_encode(&m, &out))
 		renew_send(s, issuer, buf_bytes(&out));

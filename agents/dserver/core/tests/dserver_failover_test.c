@@ -62,18 +62,6 @@ static void test_move_waits_until_copy_is_void(void **state)
 	assert_int_equal(copy(3), 0);
 }
 
-static void test_move_does_not_wait_for_earlier_release(void **state)
-{
-	struct xos_id tx;
-
-	own_connection();
-	assert_int_equal(copy(2), 0);
-	SAY(PEER, copied, CONN(conn(0)), .number = 2);
-	tx = prepare_move();
-	pass(ENV_MS);
-	assert_true(xos_id_eq(&rig.released, &tx));
-}
-
 static void test_drain_does_not_count_a_busy_program(void **state)
 {
 	static const int errors[] = { -EAGAIN, -EIO };
@@ -562,7 +550,6 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(test_move_waits_until_copy_is_void),
-		TEST(test_move_does_not_wait_for_earlier_release),
 		TEST(test_drain_does_not_count_a_busy_program),
 		TEST(test_backup_confirms_only_in_the_owners_epoch),
 		TEST(test_suspected_owner_asks_to_retain),

@@ -29,7 +29,7 @@ void hot_grant(struct hot *hot, const struct env_peer *from, const struct wire_h
 	uint64_t now = env_now(env);
 	struct hot_grant *g = NULL;
 
-	if (hot->host.table && q->aead && q->grid == ring_grid(hot->dht->ring))
+	if (hot->host.table && q->grid == ring_grid(hot->dht->ring))
 		g = grant_slot(hot, &from->id, now);
 	if (g) {
 		for (size_t i = 0; i < sizeof(secret); i += 8)

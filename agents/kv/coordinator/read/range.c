@@ -345,7 +345,7 @@ static bool range_repair(struct dht_range *r, struct bytes key, const size_t *po
 	uint32_t differing = 1;
 	struct dht_entry e;
 
-	/* A replica of an older release does not fetch. */
+	/* A replica does not fetch if it knows no source, or has no free job. */
 	if (r->repaired && bytes_eq(key, ring_key_bytes(&r->cursor)))
 		r->in_vain++;
 	if (r->singly || r->in_vain >= REPAIRS_IN_VAIN)

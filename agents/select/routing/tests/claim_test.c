@@ -343,34 +343,26 @@ static void test_full_bucket(void **state)
 	assert_int_equal(log_release(&bucket, "bob", "true release j", 2 * DAY_US), 0);
 }
 
-/* A request as release 0.2.0 sends it: without owner, token or confirmation. */
-static void old_request(uint64_t id, const char *text, bool withdraw)
-{
-	const struct wire_select_claim m = { .ask_id = id,
-					     .text = bytes_str(text),
-					     .release = withdraw,
-					     .attempt = id,
-					     .has_attempt = true };
-	uint8_t mem[256];
-	struct buf b = buf_of(mem, sizeof(mem));
-
-	assert_int_equal(wire_select_claim_encode(&m, &b), 0);
-	select_recv(node[1].s, &node->self, buf_bytes(&b));
-}
-
-static void test_older_node(void **state)
+/* Releases before 0.3.0 stored no owner. Any user may renew such a claim, and then owns it. */
+static void test_stored_claim_without_owner(void **state)
 {
 	const struct select_claimant root = { .admin = true };
+	const struct wire_select_part cores = { .name = bytes_str("cores"), .amount = 5 };
+	const struct wire_select_reservation one = { .job = bytes_str("j"),
+						     .left_ms = 3600 * 1000,
+						     .parts = { .v = &cores, .n = 1 } };
+	const struct wire_select_reservations all = { .claims = { .v = &one, .n = 1 } };
+	struct buf file = buf_of(node[1].file, sizeof(node[1].file));
 
-	old_request(1, "limit 1 claim 1h as j take cores = 5", false);
+	assert_int_equal(wire_set_encode(&wire_select_reservations_set, &all, &file), 0);
+	node[1].file_len = file.len;
+	restart(1);
+	pass(30 * ENV_SEC);
 	assert_int_equal(run_for(root, "true renew 1h as j"), 1);
 	assert_int_equal(run("alice", "true renew 1h as j"), 1);
-	old_request(2, "limit 1 claim 1h as j take cores = 3", false);
-	old_request(2, "limit 1 claim 1h as j take cores = 3", true);
 	assert_int_equal(run("bob", "true release j"), 0);
-	assert_int_equal(free_cores(), 5);
-	old_request(3, "true release j", false);
-	old_request(1, "limit 1 claim 1h as j take cores = 5", false);
+	assert_int_equal(free_cores(), 3);
+	assert_int_equal(run("alice", "true release j"), 1);
 	assert_int_equal(free_cores(), 8);
 }
 
@@ -422,7 +414,7 @@ int main(void)
 		TEST(test_delayed_requests),
 		TEST(test_release_while_down),
 		cmocka_unit_test(test_full_bucket),
-		TEST(test_older_node),
+		TEST(test_stored_claim_without_owner),
 		TEST(test_usage),
 		TEST(test_usage_race),
 	};

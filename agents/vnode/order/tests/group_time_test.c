@@ -95,13 +95,6 @@ static void test_one_late_clock_does_not_slow_time(void **state)
 	assert_int_equal(stamp(), wall_of(SELF));
 }
 
-static void test_old_members_accept_leader_clock(void **state)
-{
-	CLOCKS(RIGHT);
-	start_leading(3);
-	assert_int_equal(stamp(), wall_of(SELF));
-}
-
 static void test_read_has_time_of_leader(void **state)
 {
 	struct wire_order_read_answer m = { head(2, 1), .index = 1, .time_ns = RIGHT,
@@ -129,7 +122,6 @@ int main(void)
 		SCENARIO(test_time_advances_while_ahead),
 		SCENARIO(test_time_never_decreases),
 		SCENARIO(test_one_late_clock_does_not_slow_time),
-		SCENARIO(test_old_members_accept_leader_clock),
 		SCENARIO(test_read_has_time_of_leader),
 	};
 

@@ -60,7 +60,7 @@ static struct rig {
 	bool store_stalled;
 	/* Bits, by tag, of the members that reply to heartbeats. */
 	uint32_t alive;
-	/* Wall clocks minus @now_ns, by tag. Another member with 0 sends none, as 0.2.0 does. */
+	/* Wall clocks minus @now_ns, by tag. */
 	uint64_t wall_ns[ORDER_MEMBERS_MAX + 1];
 	/* What the member has sent. */
 	uint32_t responses_to_leader;
@@ -263,7 +263,7 @@ static inline void reply_to_heartbeat(void)
 		struct wire_order_beat_answer m = { .replies = { .v = &r, .n = 1 } };
 
 		m.wall_ns = wall_of(tag);
-		m.has_wall_ns = rig.wall_ns[tag];
+		m.has_wall_ns = true;
 		if (rig.alive >> tag & 1)
 			receive(tag, &wire_order_beat_answer_msg, &m);
 	}
@@ -361,7 +361,7 @@ static inline void win_election(void)
 			struct wire_order_vote_answer m = { head(tag, term), pre, .granted = true };
 
 			m.wall_ns = wall_of(tag);
-			m.has_wall_ns = rig.wall_ns[tag];
+			m.has_wall_ns = true;
 			receive(tag, &wire_order_vote_answer_msg, &m);
 		}
 		pass(SOON_MS);
