@@ -41,6 +41,8 @@ struct dht {
 	const struct dht_fallback *fallback;
 	/* dht_distance_ns() of the farthest peer, as of the last sweep of the votes. */
 	uint64_t farthest_ns;
+	/* When slow votes last halved a congestion window. */
+	uint64_t congested_ns;
 
 	/* kv/replica; @record and @stored are buffers of PAGE_RECORD_MAX bytes. */
 	struct replica *replica;

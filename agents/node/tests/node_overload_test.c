@@ -175,6 +175,46 @@ static void test_blocked_commits_leave_the_window(void **state)
 	assert_int_equal(census_of(0).votes, 2 * ADMITTED);
 }
 
+static struct bulk adding;
+
+/* Two owners keep a lock, because they neither get the decision nor can recover it. */
+static void add_behind_a_lock(void)
+{
+	grid_start();
+	drop(ALL, ALL, TXN(DECIDE));
+	drop(ALL, ALL, TXN(PROMISE));
+	put(0, "k0000", "1");
+	bulk_make(&adding, TXN_ADD, 1, "");
+	adding.step[0].number = 1;
+	bulk_start(&adding, 1);
+}
+
+static void test_slow_votes_extend_the_wait_for_a_lock(void **state)
+{
+	add_behind_a_lock();
+	for (uint32_t i = 0; i < 20; i++) {
+		snprintf(keys[i], sizeof(keys[i]), "k%02u", i);
+		delay(ALL, NODE(1), WIRE_TXN_ANSWER);
+		op_start(&writes[i], 1, DHT_PUT, keys[i], "v");
+		pass(600 * ENV_MS);
+		script.rule_n--;
+		deliver_delayed();
+		WAIT_UNTIL(writes[i].done);
+	}
+	assert_false(adding.done);
+	heal();
+	WAIT_UNTIL(adding.done);
+	assert_int_equal(adding.run.status, 0);
+	assert_reads(2, "k0000", "2");
+}
+
+static void test_wait_for_a_lock_ends_without_congestion(void **state)
+{
+	add_behind_a_lock();
+	pass(6 * ENV_SEC);
+	assert_true(adding.done && adding.run.status);
+}
+
 static struct txn *open_txn[256];
 
 static void slots_take(void)
@@ -318,6 +358,8 @@ int main(void)
 		SCENARIO(test_short_values_have_a_window),
 		SCENARIO(test_unreachable_owners_keep_the_window),
 		SCENARIO(test_blocked_commits_leave_the_window),
+		SCENARIO(test_slow_votes_extend_the_wait_for_a_lock),
+		SCENARIO(test_wait_for_a_lock_ends_without_congestion),
 		SCENARIO(test_free_slot_goes_to_the_first_waiter),
 		SCENARIO(test_waiting_for_a_slot_is_no_timeout),
 		SCENARIO(test_wait_for_a_slot_ends_without_progress),

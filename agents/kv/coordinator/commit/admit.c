@@ -229,6 +229,7 @@ void txn_admit_voted(struct txn *txn)
 	if (took > SLOW_NS + 2 * q->fastest_ns +
 			   min_u64(SLOW_ROUND_TRIPS * t->dht->farthest_ns, SLOW_DISTANT_NS)) {
 		window_halve(txn);
+		t->dht->congested_ns = env_now(t->env);
 		t->count.slowdowns++;
 	} else if (2 * q->bytes >= q->window || !cds_list_empty(&q->waiting)) {
 		q->window += (size_t)((uint64_t)step * txn->admit.queue_bytes / q->bytes);

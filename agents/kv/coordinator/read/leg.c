@@ -216,6 +216,19 @@ static struct dht_leg *leg_find(struct dht *dht, uint64_t id, uint8_t class,
 	return dht_rpc_awaits(&leg->rpc, from) ? leg : NULL;
 }
 
+/*
+ * A commit keeps its locks for up to three round trips, which take seconds while the owners are overloaded.
+ * A writer that has used half of its time on such a lock gets more, as it does behind a guard.
+ */
+static bool holder_is_slow(const struct dht_task *task)
+{
+	struct dht *dht = task->dht;
+
+	return dht->congested_ns > task->started_ns &&
+	       env_now(dht->env) >= task->started_ns / 2 + task->deadline_ns / 2 &&
+	       !dht_outage_possible(dht);
+}
+
 /* A transaction is about to write the key: it is settled at once, or will be by its owner. */
 static void leg_doubt(struct dht_leg *leg, bool guarded)
 {
@@ -225,7 +238,7 @@ static void leg_doubt(struct dht_leg *leg, bool guarded)
 
 	xassert(leg->rpc.state == RPC_ASKED);
 	/* A long wait for a guard takes no slot, which its holder may need, and is no timeout. */
-	if (guarded && task->op->age &&
+	if (task->op->age && (guarded || holder_is_slow(task)) &&
 	    (ns > DHT_GUARD_RETRY_NS || task->set->used > task->set->n / 4)) {
 		dht_task_end(task, -EBUSY);
 		return;
