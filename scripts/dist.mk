@@ -5,7 +5,7 @@
 
 DIST_NAME := xos-$(VERSION)
 
-.PHONY: dist deb deb-prebuilt check-debian13
+.PHONY: dist deb deb-prebuilt check-debian13 image-debian13
 dist:
 	$(Q)rm -rf $(BUILD)/dist
 	$(Q)scripts/make-dist $(VERSION) $(BUILD)/dist/$(DIST_NAME)
@@ -28,6 +28,12 @@ check-debian13:
 	@tools/testing/debian13 sh -c 'scripts/setup deb && scripts/packages/install ccache && \
 		CCACHE_DIR=/root/.cache/ccache DEB_BUILD_OPTIONS=noautodbgsym make deb' >&2
 	@tools/testing/debian13 --discard tools/testing/check-installed
+
+# For the package test on Debian 13, after check-debian13. In that system, /mnt is this build directory.
+image-debian13:
+	$(Q)rm -rf build/deb-test13 && mkdir build/deb-test13
+	$(Q)tools/testing/debian13 --discard sh -c 'cp build/deb/xos_*.deb build/deb/libxos*.deb /mnt/deb-test13 && \
+		tools/testing/prepare-packages --install /mnt/deb-test13' >&2
 
 # For the package test: the same packaging around the programs that are built already.
 deb-prebuilt:

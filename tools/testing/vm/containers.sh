@@ -3,6 +3,7 @@
 #
 # Machines for the package tests, at 192.0.2.1 and up. Each is a container with its own systemd, journal
 # and minimal Debian system, which has no source tree and no compiler. Source lib.sh first.
+# XOS_PACKAGES names the directory that prepare-packages has filled.
 
 [ -n "${XOS_VM:-}" ] || bail "this test runs in the VM; see make vm-packages"
 
@@ -69,7 +70,8 @@ make_machines() { # names
 	modprobe -a loop fuse tun nft_chain_nat nft_nat nft_ct bridge veth
 	echo +cpu +memory >/sys/fs/cgroup/cgroup.subtree_control
 	devices=(/dev/fuse /dev/net/tun /dev/loop*)
-	mount -o loop,ro "$XOS_TOP/build/deb-test/root.img" "$XOS_TMP/image" || bail "no image; run make deb-prebuilt"
+	mount -o loop,ro "$XOS_TOP/${XOS_PACKAGES:-build/deb-test}/root.img" "$XOS_TMP/image" ||
+		bail "no image; run make deb-prebuilt"
 	at_exit "umount -l $XOS_TMP/image"
 	ns_add switch "$@"
 	ns switch ip link add name lan up type bridge
