@@ -128,7 +128,7 @@ struct dht_wait {
  *	-EAGAIN: the grid does not serve, because replica classes are still to be
  *	given out. Nothing was done;
  *	-EHOSTUNREACH: a majority of the owners did not answer. Nothing was done;
- *	-EBUSY: get with @age: an older transaction guards the key; try again later;
+ *	-EBUSY: get with @age: another transaction guards the key or is slow; try again later;
  *	-ESTALE: too few owners have kept the snapshot;
  *	-EIO: a chunk of a large value is missing or stale;
  *	-ENOBUFS: no memory for a large value became free in time;

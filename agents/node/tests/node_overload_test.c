@@ -189,23 +189,37 @@ static void add_behind_a_lock(void)
 	bulk_start(&adding, 1);
 }
 
-static void test_slow_votes_extend_the_wait_for_a_lock(void **state)
+/* The addition's node gets votes and the results of reads after a second. */
+static void congest(uint32_t seconds)
 {
-	add_behind_a_lock();
-	for (uint32_t i = 0; i < 20; i++) {
+	for (uint32_t i = 0; i < seconds; i++) {
 		snprintf(keys[i], sizeof(keys[i]), "k%02u", i);
 		delay(ALL, NODE(1), WIRE_TXN_ANSWER);
+		delay(ALL, NODE(1), WIRE_DHT_READ_ANSWER);
 		op_start(&writes[i], 1, DHT_PUT, keys[i], "v");
-		pass(600 * ENV_MS);
-		script.rule_n--;
+		pass(ENV_SEC - 10 * ENV_MS);
+		script.rule_n -= 2;
 		deliver_delayed();
 		WAIT_UNTIL(writes[i].done);
 	}
+}
+
+static void test_slow_votes_extend_the_wait_for_a_lock(void **state)
+{
+	add_behind_a_lock();
+	congest(15);
 	assert_false(adding.done);
 	heal();
 	WAIT_UNTIL(adding.done);
 	assert_int_equal(adding.run.status, 0);
 	assert_reads(2, "k0000", "2");
+}
+
+static void test_extended_wait_for_a_lock_ends(void **state)
+{
+	add_behind_a_lock();
+	congest(40);
+	assert_true(adding.done && adding.run.status);
 }
 
 static void test_wait_for_a_lock_ends_without_congestion(void **state)
@@ -359,6 +373,7 @@ int main(void)
 		SCENARIO(test_unreachable_owners_keep_the_window),
 		SCENARIO(test_blocked_commits_leave_the_window),
 		SCENARIO(test_slow_votes_extend_the_wait_for_a_lock),
+		SCENARIO(test_extended_wait_for_a_lock_ends),
 		SCENARIO(test_wait_for_a_lock_ends_without_congestion),
 		SCENARIO(test_free_slot_goes_to_the_first_waiter),
 		SCENARIO(test_waiting_for_a_slot_is_no_timeout),

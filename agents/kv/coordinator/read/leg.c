@@ -5,6 +5,9 @@
 #include <kv/api/guard.h>
 #include <kv/api/hot.h>
 
+/* Slow votes extend the wait for a lock until the transaction is this old. */
+#define SLOW_LOCK_MAX_NS (30 * ENV_SEC)
+
 /*
  * A client that validates a version has just read it from this node's replica, so the record is in the CPU
  * cache. The result must not complete the majority, because a read never ends within its start.
@@ -224,7 +227,8 @@ static bool holder_is_slow(const struct dht_task *task)
 {
 	struct dht *dht = task->dht;
 
-	return dht->congested_ns > task->started_ns &&
+	return task->op->age && dht->congested_ns > task->started_ns &&
+	       ring_time_us(dht->ring) < task->op->age + SLOW_LOCK_MAX_NS / 1000 &&
 	       env_now(dht->env) >= task->started_ns / 2 + task->deadline_ns / 2 &&
 	       !dht_outage_possible(dht);
 }
@@ -238,8 +242,9 @@ static void leg_doubt(struct dht_leg *leg, bool guarded)
 
 	xassert(leg->rpc.state == RPC_ASKED);
 	/* A long wait for a guard takes no slot, which its holder may need, and is no timeout. */
-	if (task->op->age && (guarded || holder_is_slow(task)) &&
-	    (ns > DHT_GUARD_RETRY_NS || task->set->used > task->set->n / 4)) {
+	if (holder_is_slow(task) ||
+	    (guarded && task->op->age &&
+	     (ns > DHT_GUARD_RETRY_NS || task->set->used > task->set->n / 4))) {
 		dht_task_end(task, -EBUSY);
 		return;
 	}
