@@ -389,7 +389,7 @@ static void conn_read(uv_stream_t *stream, ssize_t len, const uv_buf_t *buf)
 	err = c->e->guard->ops->session_feed(c->session, bytes_of(buf->base, (size_t)len));
 	if (!err) {
 		conn_offload(c);
-		env_uv_socket_served(c->e);
+		env_uv_slice_check(c->e);
 		return;
 	}
 	/* An alert that says why goes out if it can. */

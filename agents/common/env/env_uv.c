@@ -515,9 +515,12 @@ static void poll_ready(uv_poll_t *uv, int status, int events)
 	env_uv_socket_served(e);
 }
 
-/* Datagrams come first, because they may cancel a timeout. */
-static void slice_end(struct env_uv *e)
+void env_uv_slice_check(struct env_uv *e)
 {
+	/* libuv takes its time when the loop wakes up. */
+	if (uv_hrtime() < max_u64(e->slice_ns, uv_now(&e->loop) * ENV_MS) + ENV_UV_SLICE_NS)
+		return;
+	/* Datagrams come first, because they may cancel a timeout. */
 	env_dgram_drain(e);
 	e->timers_yield = false;
 	events_flush(e);
@@ -526,13 +529,9 @@ static void slice_end(struct env_uv *e)
 
 void env_uv_socket_served(struct env_uv *e)
 {
-	/* libuv takes its time when the loop wakes up. */
-	uint64_t since_ns = max_u64(e->slice_ns, uv_now(&e->loop) * ENV_MS);
-
 	env_uv_event(e, false);
-	if (uv_hrtime() >= since_ns + ENV_UV_SLICE_NS)
-		slice_end(e);
-	else if (++e->unflushed == ENV_UV_FLUSH_EVENTS)
+	env_uv_slice_check(e);
+	if (++e->unflushed == ENV_UV_FLUSH_EVENTS)
 		events_flush(e);
 }
 

@@ -43,7 +43,7 @@ struct env_uv_signal;
  * @idle_timeout_ms: a connection without traffic that the guard does not need is closed (60000)
  * @log: writes a line; NULL: to stderr
  * @log_ctx: argument of @log
- * @before_wait: called before the loop waits, and after ENV_UV_FLUSH_EVENTS events; may be NULL
+ * @before_wait: called before the loop waits, and now and then between events; may be NULL
  * @before_ctx: argument of @before_wait
  */
 struct env_uv_config {

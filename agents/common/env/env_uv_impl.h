@@ -153,7 +153,10 @@ static inline void env_uv_event(struct env_uv *e, bool begins)
 	e->event_now = e->event_wall = 0;
 }
 
-/* End the event of a socket, and flush after every ENV_UV_FLUSH_EVENTS of them or ENV_UV_SLICE_NS. */
+/* Between two events: serve datagrams and timers if ENV_UV_SLICE_NS have passed. */
+void env_uv_slice_check(struct env_uv *e);
+
+/* End the event of a socket, check the slice, and flush after every ENV_UV_FLUSH_EVENTS of them. */
 void env_uv_socket_served(struct env_uv *e);
 
 /**

@@ -80,6 +80,8 @@ static void test_loop(void **state)
 	env_uv_destroy(o.e);
 }
 
+/* As the start of the current slice: it never ends, however long the test is preempted. */
+#define NO_SLICES (UINT64_MAX / 2)
 #define READY_FDS (2 * ENV_UV_FLUSH_EVENTS)
 
 struct crowd {
@@ -113,6 +115,7 @@ static void test_timer_between_events(void **state)
 	int fd[READY_FDS];
 
 	assert_int_equal(env_uv_create(&(struct env_uv_config){ 0 }, &c.e), 0);
+	c.e->slice_ns = NO_SLICES;
 	for (int i = 0; i < READY_FDS; i++) {
 		fd[i] = eventfd(1, 0);
 		assert_int_equal(
@@ -158,6 +161,7 @@ static void test_descriptors_between_slices(void **state)
 	int fd = eventfd(1, 0);
 
 	assert_int_equal(env_uv_create(&(struct env_uv_config){ 0 }, &s.e), 0);
+	s.e->slice_ns = NO_SLICES;
 	assert_int_equal(env_uv_poll_add(s.e, fd, ENV_UV_READ, slice_count, &s, &poll), 0);
 	env_timer_set(env_uv_env(s.e), &s.timer, 0);
 	env_uv_run(s.e);
