@@ -26,7 +26,7 @@ messages:
     attributes:
       - { name: grid, type: u64, required: true, doc: Identity of the grid. }
       - { name: op, type: u64, required: true, doc: "Chosen by the coordinator, returned in the answer." }
-      - { name: aead, type: flag, doc: The coordinator uses ChaCha20-Poly1305. Without it no session is granted. }
+      - { name: aead, type: flag, doc: The coordinator uses ChaCha20-Poly1305. }
   - name: hot-open-answer
     doc: Answer to hot-open.
     attributes:

@@ -25,7 +25,7 @@ definitions:
     type: const
     value: 2
     doc: >-
-      First revision of the execution rules that agents announce. Revision 1 is implied where none is sent.
+      First revision of the execution rules that agents announce.
       Revision 2 applies to the requests of a group that are ordered after its secret.
   - name: vn-revision-max
     type: const
