@@ -151,6 +151,8 @@ seq -f "dir namespace add n%g readers q writers $(printf "w%049d," 1 2 3 4)$(pri
 x user del q >out 2>&1
 matches "$? $(<out)" '^2 .*may still have access to directory namespaces' "'user del' names the step that fails"
 is "$(x acl show q) $(x history last 1 | grep -c 'call: db -> ')" "q none 1" "and removes the other permissions"
+x apply - <<<'users: {q: {read: b}}' >out 2>&1
+is "$? $(x acl show q) $(x user show | grep -c '^q ')" "2 q none 0" "apply creates no user that would inherit namespaces"
 x dir namespace delete n10
 run_ok "it can be repeated" x user del q
 seq -f 'dir namespace delete n%g' 11 69 | x -b -
@@ -171,6 +173,10 @@ x dir namespace add notes readers half,@7
 x vo revoke "$id" >out
 x user add half read b >out
 matches "$(x dir namespace)" 'notes .*readers @7' "a new user inherits nothing from an interrupted deletion"
+x dir namespace set notes readers half,@7
+x vo revoke half >out
+matches "$(x apply - <<<'users: {half: {read: c}}') $(x dir namespace)" 'user half .removes the name.*notes [^@]*readers @7' \
+	"nor does one from a grid file, whose plan says so"
 schedule encrypt "$(age-keygen -y other)"
 x restore rekeyed replace >out 2>&1
 matches "$(<out)" 'user audit stays deleted' "a restore says that it brings no deleted user back"

@@ -273,6 +273,17 @@ static int run_steps(struct job *j, int status)
 	return status;
 }
 
+static int prepare_stored(struct job *j)
+{
+	int status = EXIT_OK;
+
+	for (const struct step *s = j->plan.v; s < j->plan.v + j->plan.n; s++) {
+		if (s->changes && s->prepare && s->type == STEP_STORED)
+			status = status ?: lock_check(&j->lock) ?: call(s->prepare, s);
+	}
+	return status;
+}
+
 static int carry_out(struct job *j)
 {
 	const struct changes settings = plan_changes(&j->plan, SETTING_KIND);
@@ -284,7 +295,7 @@ static int carry_out(struct job *j)
 		if (s->changes && s->asks)
 			status = status ?: confirm("The change of %s %s.", s->name, s->effect);
 	}
-	status = status ?: store(j);
+	status = status ?: prepare_stored(j) ?: store(j);
 	if (status != EXIT_OK)
 		return status;
 	/* These come first, because a repeated command finds their entries unchanged. */

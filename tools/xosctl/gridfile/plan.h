@@ -31,7 +31,8 @@ enum step_type { STEP_STORED, STEP_NOTED, STEP_COMMAND };
  * @done: and has succeeded
  * @effect: what clients notice of the change, or NULL
  * @asks: a typed command asks before it causes @effect
- * @prepare: called before @run and in the main process, so later steps share its result; may be NULL
+ * @prepare: called before @run and in the main process, so later steps share its result; may be NULL.
+ *	For STEP_STORED it precedes the update, which its failure prevents
  * @run: called after the update if it @changes; may be NULL
  * @await: waits until the thing runs, changed or not; may be NULL
  * @ctx: for these functions

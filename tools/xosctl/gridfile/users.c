@@ -207,9 +207,15 @@ static int plan_rules(struct plan *p, const struct user_args *u, const struct ac
 	return plan_name(p, "name", u->name);
 }
 
+static int leave_namespaces(const struct step *s)
+{
+	return dir_remove_user(s->name);
+}
+
 static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules *rules,
 		     const struct valid_credentials *valid)
 {
+	const struct user_view view = { p->state, NULL };
 	struct user_args u = { .name = t->key };
 	int status = doc_options(t, user_words, &u) ?: user_check_name(u.name);
 	const struct wire_identity_user value = { .call = { .v = u.calls, .n = u.calls_n } };
@@ -222,6 +228,11 @@ static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules
 		s->changes = true;
 		s->before = NULL;
 		s->effect = scratch_printf("\"xosctl user renew %s\" makes its password", u.name);
+		if (user_half_deleted(view, u.name)) {
+			s->prepare = leave_namespaces;
+			s->effect = scratch_printf("removes the name from directory namespaces; %s",
+						   s->effect);
+		}
 		add_credential(p, u.name, 0);
 	}
 	return plan_name(p, DESIRED_USER, u.name) ?:
@@ -234,17 +245,17 @@ static int run_delete(const struct step *s)
 	return step_command(&object_user, "del", s->name, NULL);
 }
 
-/* An interrupted deletion has only revoked the credentials. A name under "acl" keeps its rules. */
-static bool half_deleted(const struct plan *p, const struct desired_entry *user)
+static bool keeps_rules(const struct plan *p, const char *name)
 {
 	const struct doc *acl = doc_find(p->file, section_acl.name);
 
-	return !user_deleted(user) && !(acl && doc_find(acl, user->name));
+	return acl && doc_find(acl, name);
 }
 
 static int plan_users(struct plan *p, const struct doc *t)
 {
 	const struct valid_credentials valid = credentials_of(p->state);
+	const struct user_view view = { p->state, NULL };
 	const struct acl_rules *rules = NULL;
 	int status = t->n ? acl_rules_get(&rules) : EXIT_OK;
 
@@ -252,7 +263,8 @@ static int plan_users(struct plan *p, const struct doc *t)
 		status = status ?: plan_user(p, child, rules, &valid);
 	desired_for_each(e, p->state, DESIRED_USER) {
 		if (plan_prunes(p, e->kind, e->name) &&
-		    (user_exists(&valid, e->name) || half_deleted(p, e))) {
+		    (user_exists(&valid, e->name) ||
+		     (user_half_deleted(view, e->name) && !keeps_rules(p, e->name)))) {
 			struct step *s =
 				plan_add(p, STEP_COMMAND, e->kind, e->name, &e->value, NULL);
 

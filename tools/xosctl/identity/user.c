@@ -129,13 +129,25 @@ static bool is_own(const struct job *j, const struct credential *c)
 	return !strcmp(c->user, j->args.name);
 }
 
-static bool exists(const struct job *j)
+static bool has_credential(struct user_view view, const char *name)
 {
-	credential_for_each(c, j->view) {
-		if (is_own(j, &c) && !c.revoked)
+	credential_for_each(c, view) {
+		if (!c.revoked && !strcmp(c.user, name))
 			return true;
 	}
 	return false;
+}
+
+static bool exists(const struct job *j)
+{
+	return has_credential(j->view, j->args.name);
+}
+
+bool user_half_deleted(struct user_view view, const char *name)
+{
+	const struct desired_entry *e = desired_find(view.state, DESIRED_USER, name);
+
+	return e && !user_deleted(e) && !has_credential(view, name);
 }
 
 static int check_exists(const struct job *j)
@@ -182,12 +194,6 @@ static int new_secrets(struct job *j, uint64_t *version)
 	return status;
 }
 
-/* A deletion that was interrupted, or had no quorum, has only revoked the credentials. */
-static bool half_deleted(const struct job *j)
-{
-	return j->entry && !user_deleted(j->entry) && !exists(j);
-}
-
 static int add_user(struct job *j)
 {
 	uint64_t version = 0;
@@ -201,7 +207,7 @@ static int add_user(struct job *j)
 		      stderr);
 	j->args.permissions = true;
 	status = put_accounts(j);
-	if (status == EXIT_OK && half_deleted(j))
+	if (status == EXIT_OK && user_half_deleted(j->view, j->args.name))
 		status = dir_remove_user(j->args.name);
 	return status ?: new_secrets(j, &version) ?: desired_await(version);
 }
@@ -234,8 +240,8 @@ static int deletion_step(const struct job *j, int before, int status, const char
 /* Its accounts stay mapped, and so locked out even if they are in the agents' group. */
 static int delete_user(struct job *j)
 {
-	int status = half_deleted(j) ? EXIT_OK : check_exists(j);
 	const char *name = j->args.name;
+	int status = user_half_deleted(j->view, name) ? EXIT_OK : check_exists(j);
 	uint64_t version = 0;
 
 	if (status != EXIT_OK)
@@ -246,7 +252,7 @@ static int delete_user(struct job *j)
 	/* Nodes of earlier releases do not know the revocation, but they enforce the rules. */
 	status = deletion_step(j, status, acl_rules_replace(name, NULL, 0), "permission rules");
 	status = deletion_step(j, status, dir_remove_user(name), "access to directory namespaces");
-	/* Without this mark, "user del" and "user add" finish the deletion later. */
+	/* Without this mark, "user del", "user add" and "apply" finish the deletion later. */
 	j->deleted = status == EXIT_OK;
 	j->args.permissions = true;
 	status = deletion_step(j, status, store_entry(j, &version), "the permission 'call'");

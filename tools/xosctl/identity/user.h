@@ -43,6 +43,11 @@ struct user_args {
 extern const struct word user_words[], acl_words[];
 
 int user_check_name(const char *name);
+/*
+ * Are all credentials of this user revoked, without the mark of a completed deletion? Both an
+ * unfinished "user del" and "vo revoke" leave this state. An expired certificate does not.
+ */
+bool user_half_deleted(struct user_view view, const char *name);
 /* Refuse to map the account of @c to another user. */
 int user_account_taken(const struct credential *c);
 /* Parse the name and the groups in @words. */
