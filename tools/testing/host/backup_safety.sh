@@ -148,9 +148,17 @@ is "$(x -j backup schedule show 2>&1 | jq -r .encrypt 2>&1)" "$public" "a key in
 # The list of namespaces is too full for '@0' to replace the name.
 x user add q read a call db >out
 seq -f "dir namespace add n%g readers q writers $(printf "w%049d," 1 2 3 4)$(printf w%045d 5)" 10 69 | x -b -
+x user add revoked read a >out
+x backup whole >out 2>&1
+x user set revoked write a >out
+x vo revoke revoked >out
 x user del q >out 2>&1
 matches "$? $(<out)" '^2 .*may still have access to directory namespaces' "'user del' names the step that fails"
 is "$(x acl show q) $(x history last 1 | grep -c 'call: db -> ')" "q none 1" "and removes the other permissions"
+x restore whole replace >out 2>&1
+is "$(x acl show q) $(grep -c 'change user q' out)" "q none 0" "a restore does not give them back"
+matches "$(<out)" 'user q has no valid credentials' "and names the user"
+is "$(x acl show revoked)" "revoked read a" "a user that was only revoked gets the rules of the backup"
 x apply - <<<'users: {q: {read: b}}' >out 2>&1
 is "$? $(x acl show q) $(x user show | grep -c '^q ')" "2 q none 0" "apply creates no user that would inherit namespaces"
 x dir namespace delete n10
@@ -161,7 +169,11 @@ x apply - <<<'users: {audit: {read: a}}' >out
 x user renew audit out audit >renewed
 x dir namespace add jobs backend ring index n
 x dir namespace add books readers audit writers auditor,audit,@7
+x user add cut read a >out
+x dir namespace add drafts readers cut,@7
 x backup rekeyed >out 2>&1
+x vo revoke cut >out
+x dir namespace set drafts readers @7
 x user del audit >out
 wait_until 30 x dir provide jobs j1 n=1 >out
 x topic fetch t4 g2
@@ -185,6 +197,7 @@ matches "$(<out)" 'remove record j1 of namespace jobs.*remove group g2 of topic 
 run_fail "and not their keys" grep -F '\x' out
 is "$(x acl show | grep -cE '^audit +read')" 0 "nor its permissions"
 matches "$(x dir namespace)" "$closed" "also in namespaces"
+matches "$(x dir namespace | grep drafts)" 'readers @7' "even if the deletion was interrupted"
 is "$(x user show late | grep -c call) $(grep -c 'change user late' out)" "0 1" "a later user loses 'call'"
 is "$(x history last 1 | grep -cE 'user audit|permissions late')" 0 "and records only what it changes"
 matches "$(<out)" 'needs the previous key' "it warns if the restored schedule's key does not open the authority"

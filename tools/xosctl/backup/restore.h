@@ -72,8 +72,8 @@ struct name_list {
 	uint32_t n;
 };
 
-/* The users that were deleted after the backup and stay deleted. */
-void restore_deleted_users(struct restore *r, struct name_list *out);
+/* The users that were deleted, or half deleted, after the backup and stay so. */
+void restore_deleted_users(struct restore *r, struct name_list *deleted, struct name_list *half);
 void restore_keys(struct restore *r);
 void restore_topics(struct restore *r);
 

@@ -17,6 +17,7 @@
 #include "config/catalog.h"
 #include "desired.h"
 #include "gridfile/change.h"
+#include "identity/user.h"
 #include "program/program.h"
 
 static bool is_kind(const struct desired_entry *e, const char *kind)
@@ -76,18 +77,41 @@ static bool should_merge(struct restore *r, const struct desired_entry *saved,
 }
 
 /* A user exists while it has a valid credential. */
-static bool stays_deleted(const struct desired_state *saved, const struct desired_state *current,
-			  const struct desired_entry *e)
+static bool regains_credential(const struct desired_state *saved,
+			       const struct desired_state *current, const char *name)
 {
 	const struct user_view then = { saved, NULL }, now = { current, NULL };
 
-	if (!e || !is_kind(e, DESIRED_USER) || !user_deleted(e))
-		return false;
 	credential_for_each(c, then) {
-		if (!strcmp(c.user, e->name) && !c.revoked && !user_view_revoked(now, &c.id))
-			return false;
+		if (!strcmp(c.user, name) && !c.revoked && !user_view_revoked(now, &c.id))
+			return true;
 	}
-	return true;
+	return false;
+}
+
+static bool stays_deleted(const struct desired_state *saved, const struct desired_state *current,
+			  const struct desired_entry *e)
+{
+	return e && is_kind(e, DESIRED_USER) && user_deleted(e) &&
+	       !regains_credential(saved, current, e->name);
+}
+
+/* What the backup grants to a name that had no valid credentials then is restored as usual. */
+static bool stays_half_deleted(const struct desired_state *saved,
+			       const struct desired_state *current, const struct desired_entry *e)
+{
+	const struct user_view then = { saved, NULL }, now = { current, NULL };
+
+	return e && is_kind(e, DESIRED_USER) && user_half_deleted(now, e->name) &&
+	       !user_deleted(desired_find(saved, e->kind, e->name)) &&
+	       !user_half_deleted(then, e->name) && !regains_credential(saved, current, e->name);
+}
+
+static bool has_calls(const struct desired_entry *e)
+{
+	struct wire_identity_user user;
+
+	return !wire_set_decode(&wire_identity_user_set, e->value, &user) && user.call.n;
 }
 
 static bool has_desired(const struct restore *r)
@@ -95,7 +119,7 @@ static bool has_desired(const struct restore *r)
 	return !r->status && r->report.desired && !r->new_grid;
 }
 
-void restore_deleted_users(struct restore *r, struct name_list *out)
+void restore_deleted_users(struct restore *r, struct name_list *deleted, struct name_list *half)
 {
 	struct desired_state *saved = has_desired(r) ? check_desired(&r->index) : NULL;
 	struct desired_state *current = NULL;
@@ -107,7 +131,9 @@ void restore_deleted_users(struct restore *r, struct name_list *out)
 		desired_for_each(e, current, DESIRED_USER) {
 			if (!user_deleted(desired_find(saved, e->kind, e->name)) &&
 			    stays_deleted(saved, current, e))
-				*SCRATCH_PUSH(out) = scratch_printf("%s", e->name);
+				*SCRATCH_PUSH(deleted) = scratch_printf("%s", e->name);
+			else if (stays_half_deleted(saved, current, e))
+				*SCRATCH_PUSH(half) = scratch_printf("%s", e->name);
 		}
 	}
 	free(saved);
@@ -130,14 +156,12 @@ static uint32_t remove_calls(struct restore *r, const struct desired_state *save
 {
 	/* The encoding of an identity-user without attributes. */
 	const struct bytes none = bytes_str("");
-	struct wire_identity_user user;
 	uint32_t n = 0;
 
 	if (!r->replace || r->refill || !r->report.rules)
 		return 0;
 	desired_for_each(e, current, DESIRED_USER) {
-		if (desired_find(saved, e->kind, e->name) ||
-		    wire_set_decode(&wire_identity_user_set, e->value, &user) || !user.call.n)
+		if (desired_find(saved, e->kind, e->name) || !has_calls(e))
 			continue;
 		restore_change_text(r, "change", e->kind,
 				    change_text(e->kind, e->name, &e->value, none));
@@ -157,6 +181,12 @@ static int merge(struct restore *r, const struct desired_state *saved,
 
 	if (!changes)
 		return fail(EXIT_REFUSED, "out of memory");
+	desired_for_each(e, current, DESIRED_USER) {
+		if (stays_half_deleted(saved, current, e))
+			backup_notice(
+				"user %s has no valid credentials, and does not get back what a deletion has removed; \"xosctl user del %s\" removes its other permissions",
+				e->name, e->name);
+	}
 	/* Revocations first, in case the restore takes several updates and is interrupted. */
 	for (int revocations = 1; revocations >= 0; revocations--) {
 		for (const struct desired_entry *e = saved->entries; e < saved->entries + saved->n;
@@ -173,6 +203,8 @@ static int merge(struct restore *r, const struct desired_state *saved,
 					e->name);
 				continue;
 			}
+			if (stays_half_deleted(saved, current, now) && !has_calls(now))
+				continue;
 			schedule |= is_kind(e, BACKUP_SCHEDULE_KIND);
 			restore_change_text(r, now ? "change" : "add", e->kind,
 					    change_text(e->kind, e->name, now ? &now->value : NULL,

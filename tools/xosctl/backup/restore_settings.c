@@ -35,12 +35,36 @@ struct setting {
 	bool differs;
 };
 
-/* The old permissions of a deleted user would admit every other certificate with its name. */
+/* Is the text of @key as "user del" leaves it for @name? */
+static bool is_removed(struct bytes key, struct bytes text, const char *name)
+{
+	struct buf rest = buf_of(LARGE_STATIC(DIR_SPACES_TEXT), DIR_SPACES_TEXT);
+	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
+	const struct acl_rule *own;
+	uint32_t line, n;
+
+	if (bytes_eq(key, NAMESPACES))
+		return !dir_spaces_without_user(text, bytes_str(name), &rest) &&
+		       bytes_eq(buf_bytes(&rest), text);
+	if (acl_parse(rules, text, &line))
+		return false;
+	own = acl_rules_of(rules, bytes_str(name), &n);
+	return n == 1 && acl_is_none(own);
+}
+
+/*
+ * The old permissions of a deleted user would admit every other certificate with its name. A half
+ * deleted one may only have been revoked, so it counts as deleted just where its access is gone.
+ */
 static void skip_deleted_users(struct restore *r, struct bytes key, struct setting *s)
 {
-	struct name_list deleted = { .n = 0 };
+	struct name_list deleted = { .n = 0 }, half = { .n = 0 };
 
-	restore_deleted_users(r, &deleted);
+	restore_deleted_users(r, &deleted, &half);
+	for (uint32_t i = 0; i < half.n; i++) {
+		if (is_removed(key, s->current.value, half.v[i]))
+			*SCRATCH_PUSH(&deleted) = half.v[i];
+	}
 	if (deleted.n && bytes_eq(key, RULES))
 		r->status = acl_lines_take(&s->saved.value, s->current.value, deleted.v, deleted.n);
 	for (uint32_t i = 0; i < deleted.n && !r->status && bytes_eq(key, NAMESPACES); i++)
