@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 59
+plan 63
 
 grid_built
 d=$XOS_TMP
@@ -84,6 +84,25 @@ run_ok "and restores it" ctl 0 restore "$d/gaps" replace
 is "$(redis 0 lrange gaps 0 -1 | xargs)" "$(seq 1000 | sed '400d; 700i new' | xargs)" "in order"
 redis 0 del gaps >"$d/out"
 
+# --- what 'replace' names ---------------------------------------------------------------------
+{
+	seq -f 'hset n:h%g f v' 25
+	printf '%s\n' 'rpush n:l a b' 'sadd n:s a' 'xadd n:x 1 f v' "zadd n:z $(seq -s ' ' 600)"
+} | redis 0 >"$d/out"
+ctl 0 backup "$d/names" prefix n: >"$d/out"
+{
+	seq -f 'del n:h%g' 21
+	printf '%s\n' 'hset n:h25 f w' 'lpop n:l' 'lpush n:l a' 'rpush n:l c' 'rpop n:l' 'zincrby n:z 1 2' 'set n:zzz precious'
+} | redis 0 >"$d/out"
+is "$(ctl 0 restore "$d/names" replace dry-run | grep -v ^add | sed 's/.*; //' | xargs)" \
+	'change key n:h25 change key n:z remove key n:zzz 24 differ' "a dry run names only the collections that differ"
+matches "$(ctl 0 restore "$d/names" replace 2>&1 | grep -v 'add key' | tr '\n' ' ')" \
+	'^xosctl: remove key n:zzz xosctl: add 1 more keys.* overwrite 8 collections' "no other change hides a removal"
+redis 0 set n:zzz precious >"$d/out"
+matches "$(ctl 0 -d restore "$d/names" replace 2>&1 | tr '\n' ' ')" '^xosctl: remove key n:zzz xosctl: overwrite key n:h1 ' \
+	"-d names overwritten keys last"
+redis 0 keys 'n:*' | xargs echo del | redis 0 >"$d/out"
+
 # --- a damaged collection ---------------------------------------------------------------------
 ctl 0 key put 'bad' '\xf5xR\x01\x02\x00\x00\x00\x00\x00\x00\x00\x00IIIIIIIIIIIIIIII\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00'
 ctl 0 key put '\xffeIIIIIIIIIIIIIIIIf' v
@@ -155,6 +174,7 @@ is "$(messages news as reader count 2)" "two three" "a named subscriber continue
 for m in four five; do ctl 0 topic publish news $m; done >"$d/out"
 ctl 0 topic publish later x >"$d/out"
 last=$(ctl 0 -j topic subscribe news as reader count 2 | jq -s '.[-1].number')
+matches "$(ctl 0 restore "$d/full" replace dry-run)" 'change topic news' "a topic with other messages is named"
 run_ok "replace takes topics back" ctl 0 restore "$d/full" replace
 is "$(ctl 0 topic list | grep -c later) $(messages news oldest count 3)" "0 one two three" \
 	"to the messages of the backup"

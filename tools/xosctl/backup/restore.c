@@ -43,6 +43,7 @@ static void apply(struct restore *r)
 	restore_keys(r);
 	if (r->system)
 		restore_topics(r);
+	restore_changes_end(r);
 	if (r->status && r->grid.changed)
 		backup_notice("the restore is incomplete; run it again with 'replace'");
 }
@@ -55,11 +56,14 @@ static void preview(struct restore *r)
 	r->grid.dry_run = true;
 	apply(r);
 	r->status = r->status ?:
-			    confirm("The restore writes %" PRIu64 " keys and removes %" PRIu64 ".",
-				    r->written, r->removed);
+				confirm("The restore removes %" PRIu64 " keys, changes %" PRIu64
+					" and adds %" PRIu64 ".",
+					r->changes.keys[KEY_REMOVE], r->changes.keys[KEY_CHANGE],
+					r->changes.keys[KEY_ADD]);
 	r->grid.dry_run = false;
 	r->naming = NAMING_OFF;
 	r->written = r->removed = 0;
+	r->changes = (struct restore_changes){ 0 };
 }
 
 static void print_counts(const struct restore *r)
@@ -70,7 +74,8 @@ static void print_counts(const struct restore *r)
 	print_uint(PRINT_ANY, "removed", ", %s removed", r->removed);
 	if (r->grid.dry_run)
 		print_uint(PRINT_ANY, "differing",
-			   r->uncompared ? "; at most %s differ" : "; %s differ", r->keys_changed);
+			   r->changes.keys[KEY_OVERWRITE] ? "; at most %s differ" : "; %s differ",
+			   r->changes.items);
 }
 
 static void run(struct restore *r)

@@ -6,8 +6,33 @@
 #include "check.h"
 #include "grid.h"
 
-/* Changed keys that are named on standard error without -d. */
+/* Keys that are named on standard error without -d, for each kind of change. */
 #define RESTORE_KEYS_NAMED_MAX 20
+
+/* What a restore does to a key. After KEY_OVERWRITE its content may or may not be the same. */
+enum key_change { KEY_REMOVE, KEY_CHANGE, KEY_ADD, KEY_OVERWRITE, KEY_SAME };
+
+/* In scratch memory. */
+struct name_list {
+	const char **v;
+	uint32_t n;
+};
+
+/**
+ * struct restore_changes - what one pass of a restore has found
+ * @items: items that are, or may be, added, changed or removed
+ * @keys: those of them that are no internal keys of the directory, by enum key_change
+ * @topics: topics that are overwritten, perhaps with the same content
+ * @last_keys: overwritten keys, to be named after all known differences
+ * @last_topics: the same for topics
+ */
+struct restore_changes {
+	uint64_t items;
+	uint64_t keys[KEY_SAME];
+	uint64_t topics;
+	struct name_list last_keys;
+	struct name_list last_topics;
+};
 
 /* Where changes are named: nowhere, on standard error, or as the command's result. */
 enum restore_naming { NAMING_OFF, NAMING_NOTICES, NAMING_RESULT };
@@ -22,9 +47,7 @@ enum restore_naming { NAMING_OFF, NAMING_NOTICES, NAMING_RESULT };
  * @new_grid: for "init from": remove nothing, and leave the desired state to restore_entries()
  * @refill: the store is new, and gets back what the grid had; that is no change for the history
  * @naming: where changes are named
- * @keys_changed: keys that are added, changed or removed
- * @keys_named: those of them that are no internal keys of the directory
- * @uncompared: some of them are collections, whose elements may be equal
+ * @changes: what changes
  * @index: the backup
  * @report: what it contains
  * @grid: the grid
@@ -41,9 +64,7 @@ struct restore {
 	bool new_grid;
 	bool refill;
 	enum restore_naming naming;
-	uint64_t keys_changed;
-	uint64_t keys_named;
-	bool uncompared;
+	struct restore_changes changes;
 	struct backup_index index;
 	struct backup_report report;
 	struct grid grid;
@@ -66,22 +87,22 @@ void restore_keys_check(struct restore *r);
 void restore_settings(struct restore *r);
 void restore_desired(struct restore *r);
 
-/* In scratch memory. */
-struct name_list {
-	const char **v;
-	uint32_t n;
-};
-
 /* The users that were deleted, or half deleted, after the backup and stay so. */
 void restore_deleted_users(struct restore *r, struct name_list *deleted, struct name_list *half);
 void restore_keys(struct restore *r);
 void restore_topics(struct restore *r);
 
-/* Name one change. @action is "add", "change", "overwrite" (perhaps with the same) or "remove". */
+/* Name one change. @action is "add", "change" or "remove". */
 void restore_change(struct restore *r, const char *action, const char *kind, struct bytes name);
 void restore_change_text(struct restore *r, const char *action, const char *kind, const char *text);
-void restore_change_key(struct restore *r, const char *action, struct bytes key,
+void restore_change_key(struct restore *r, enum key_change change, struct bytes key,
 			struct bytes value);
+void restore_overwrite_topic(struct restore *r, struct bytes topic);
+/* Name or count what the calls above have left out. */
+void restore_changes_end(struct restore *r);
+/* Compare the values of @key in the backup and in the grid. Only a dry run reads elements. */
+enum key_change restore_compare(struct restore *r, struct bytes key, struct bytes saved,
+				struct bytes current);
 /* Name the lines in which two texts differ. */
 void restore_change_lines(struct restore *r, const char *kind, struct bytes old, struct bytes new);
 

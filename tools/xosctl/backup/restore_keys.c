@@ -189,12 +189,9 @@ static void put_item(struct merge *m, const struct backup_item *item,
 		r->written++;
 		return;
 	}
-	/* The elements of two collections may differ although their headers are equal. */
-	r->uncompared |= had;
-	if (!current)
-		restore_change_key(r, "add", key, item->value);
-	else if (had || !bytes_eq(current->value, item->value))
-		restore_change_key(r, had ? "overwrite" : "change", key, item->value);
+	restore_change_key(r,
+			   current ? restore_compare(r, key, item->value, current->value) : KEY_ADD,
+			   key, item->value);
 	put_name(r, key);
 	if (collection_decode(key, item->value, &v)) {
 		put_collection(m, key, &v, had ? &old : NULL);
@@ -264,7 +261,7 @@ static void remove_item(struct merge *m, struct bytes key, struct bytes value)
 		return;
 	}
 	if (part == PART_NONE)
-		restore_change_key(r, "remove", key, value);
+		restore_change_key(r, KEY_REMOVE, key, value);
 	if (collection_decode(key, value, &old)) {
 		grid_reserve(&r->grid, SWITCH_STEPS, SWITCH_KEY_BYTES, SWITCH_BYTES);
 		mark_garbage(&r->grid, &old.id, old.type);

@@ -2,11 +2,20 @@
 /* Name the changes of a restore. */
 #include "restore.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 
 #include <directory/index.h>
 
 #include "progress.h"
+#include "scratch.h"
+
+static const char *const actions[KEY_SAME] = {
+	[KEY_REMOVE] = "remove",
+	[KEY_CHANGE] = "change",
+	[KEY_ADD] = "add",
+	[KEY_OVERWRITE] = "overwrite",
+};
 
 struct line_set {
 	size_t n;
@@ -58,25 +67,67 @@ static void name_record(struct restore *r, const char *action, struct bytes spac
 	restore_change_text(r, action, "record", text);
 }
 
-void restore_change_key(struct restore *r, const char *action, struct bytes key, struct bytes value)
+static bool names_all(const struct restore *r)
+{
+	return r->naming == NAMING_RESULT || (r->naming == NAMING_NOTICES && print_options.details);
+}
+
+static void name_last(struct restore *r, struct name_list *list, struct bytes name)
+{
+	char text[KEY_TEXT_MAX];
+
+	if (names_all(r))
+		*SCRATCH_PUSH(list) = scratch_printf("%s", key_text(name, text));
+}
+
+void restore_change_key(struct restore *r, enum key_change change, struct bytes key,
+			struct bytes value)
 {
 	struct bytes space = dir_index_name(key);
 	struct wire_dir_record m;
 	bool record = space.len && !wire_dir_record_decode(value, &m);
 
-	r->keys_changed++;
+	if (change == KEY_SAME)
+		return;
+	r->changes.items++;
 	/* The head and the index entries of a namespace follow from its records. */
 	if (record ? !is_record_key(space, key) : space.len && dir_index_internal(key))
 		return;
-	if (++r->keys_named > RESTORE_KEYS_NAMED_MAX && r->naming == NAMING_NOTICES &&
-	    !print_options.details) {
-		if (r->keys_named == RESTORE_KEYS_NAMED_MAX + 1)
-			backup_notice("further keys change; -d and 'dry-run' name all of them");
-	} else if (record) {
-		name_record(r, action, space, m.key);
-	} else {
-		restore_change(r, action, "key", key);
+	if (++r->changes.keys[change] > RESTORE_KEYS_NAMED_MAX && !names_all(r))
+		return;
+	if (change == KEY_OVERWRITE)
+		name_last(r, &r->changes.last_keys, key);
+	else if (record)
+		name_record(r, actions[change], space, m.key);
+	else
+		restore_change(r, actions[change], "key", key);
+}
+
+void restore_overwrite_topic(struct restore *r, struct bytes topic)
+{
+	r->changes.topics++;
+	name_last(r, &r->changes.last_topics, topic);
+}
+
+void restore_changes_end(struct restore *r)
+{
+	const struct restore_changes *c = &r->changes;
+
+	for (uint32_t i = 0; i < c->last_keys.n; i++)
+		restore_change_text(r, actions[KEY_OVERWRITE], "key", c->last_keys.v[i]);
+	for (uint32_t i = 0; i < c->last_topics.n; i++)
+		restore_change_text(r, actions[KEY_OVERWRITE], "topic", c->last_topics.v[i]);
+	if (r->status || r->naming == NAMING_OFF || names_all(r))
+		return;
+	for (int i = 0; i < KEY_OVERWRITE; i++) {
+		if (c->keys[i] > RESTORE_KEYS_NAMED_MAX)
+			backup_notice("%s %" PRIu64 " more keys; -d and 'dry-run' name all of them",
+				      actions[i], c->keys[i] - RESTORE_KEYS_NAMED_MAX);
 	}
+	if (c->keys[KEY_OVERWRITE] || c->topics)
+		backup_notice("overwrite %" PRIu64 " collections and %" PRIu64
+			      " topics that may be unchanged; -d and 'dry-run' name them",
+			      c->keys[KEY_OVERWRITE], c->topics);
 }
 
 static int by_text(const void *a, const void *b)

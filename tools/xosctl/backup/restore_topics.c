@@ -123,6 +123,19 @@ static void put_cursors(struct restore *r, struct bytes topic, const struct wire
 	}
 }
 
+/* Equal messages do not rule out that subscribers have advanced. */
+static void name_replaced(struct restore *r, struct bytes key,
+			  const struct wire_pubsub_topic *saved,
+			  const struct wire_pubsub_topic *current)
+{
+	uint64_t n = saved->next - saved->first;
+
+	if (n != current->next - current->first || (n && saved->time != current->time))
+		name_item(r, "change", key);
+	else
+		restore_overwrite_topic(r, pubsub_topic_of(key));
+}
+
 /* Return: false if the grid's topic has messages, which only 'replace' overwrites. */
 static bool put_topic(struct restore *r, const struct backup_item *item)
 {
@@ -137,6 +150,7 @@ static bool put_topic(struct restore *r, const struct backup_item *item)
 	    !wire_set_decode(&wire_pubsub_topic_set, stored.value, &current)) {
 		if (!r->replace && current.first != current.next)
 			return false;
+		name_replaced(r, key, &head, &current);
 		shift = current.next > head.next ? current.next - head.next : 0;
 		/* This counts changes to the list of subscribed nodes, which stays as it is. */
 		head.changes = current.changes;
@@ -144,8 +158,9 @@ static bool put_topic(struct restore *r, const struct backup_item *item)
 		current.first = current.next;
 		current.bytes = 0;
 		put_set(r, key, &wire_pubsub_topic_set, &current);
+	} else {
+		name_item(r, stored.value.len ? "change" : "add", key);
 	}
-	name_item(r, stored.value.len ? "overwrite" : "add", key);
 	put_batches(r, topic, &head, shift);
 	put_cursors(r, topic, &head, shift);
 	head.first += shift;
