@@ -34,6 +34,13 @@ bool restore_dir_is_log(struct bytes key, struct bytes value)
 	return dir_owns_key(key) && dir_index_internal(key) && !wire_dir_change_decode(value, &c);
 }
 
+bool restore_dir_is_head(struct bytes key, struct bytes value)
+{
+	struct wire_dir_head head;
+
+	return dir_owns_key(key) && dir_index_internal(key) && !wire_dir_head_decode(value, &head);
+}
+
 uint64_t restore_dir_put_head(struct grid *g, struct bytes key, struct bytes value)
 {
 	uint8_t data[WIRE_DIR_HEAD_SIZE_MAX];

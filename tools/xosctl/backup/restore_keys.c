@@ -362,20 +362,70 @@ void restore_keys(struct restore *r)
 		merge_range(&m, &hidden);
 }
 
+/* Return: NULL if the namespaces of the grid are not known. */
+static const struct dir_spaces *current_namespaces(struct restore *r)
+{
+	struct dir_spaces *all = scratch_alloc(sizeof(*all));
+	struct backup_item item;
+	uint32_t line = 0;
+
+	if (!grid_get(&r->grid, bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN), &item, NULL) ||
+	    dir_spaces_parse(item.value, all, &line))
+		return NULL;
+	return all;
+}
+
+/* Until its keys are deleted, they look like any others to a scan. */
+static bool flush_is_running(struct restore *r)
+{
+	struct backup_item item;
+
+	return grid_get(&r->grid, bytes_str(REDIS_FLUSH_KEY), &item, NULL);
+}
+
+static int refuse_key(struct restore *r, struct bytes key, struct bytes value)
+{
+	struct bytes space = dir_index_name(key);
+	struct wire_dir_record m;
+	char text[KEY_TEXT_MAX];
+	const char *what;
+
+	if (flush_is_running(r))
+		return fail(
+			EXIT_REFUSED,
+			"a FLUSHALL or FLUSHDB is still deleting keys in the background; nothing was restored. Repeat the restore when it has finished");
+	if (space.len && !wire_dir_record_decode(value, &m))
+		what = scratch_printf("the records of namespace %s", key_text(space, text));
+	else
+		what = scratch_printf("'%s'", key_text(key, text));
+	if (r->status)
+		return r->status;
+	return fail(EXIT_REFUSED,
+		    "there are keys already, such as %s; add 'replace' to overwrite them and delete"
+		    " those that the backup lacks",
+		    what);
+}
+
+/*
+ * The remains of a deleted namespace are no obstacle: xosd purges them before it adds the name again,
+ * and the collector's deletions fail once the list of namespaces has changed. Nor are the head and
+ * the log of a namespace without records, because a restore starts a new log and counts again.
+ */
 void restore_keys_check(struct restore *r)
 {
-	char text[KEY_TEXT_MAX];
+	const struct dir_spaces *namespaces = NULL;
 	struct grid_scan scan;
 	struct redis_id id;
 
 	grid_scan_begin(&scan, &r->grid, &r->want, false);
 	while (!r->replace && grid_scan_next(&scan)) {
-		if (collection_part(scan.key, scan.value, &id) == PART_NONE)
-			r->status = fail(
-				EXIT_REFUSED,
-				"there are keys already, such as '%s'; add 'replace' to overwrite them and delete"
-				" those that the backup lacks",
-				key_text(scan.key, text));
+		if (dir_owns_key(scan.key) && !namespaces)
+			namespaces = current_namespaces(r);
+		if (collection_part(scan.key, scan.value, &id) == PART_NONE &&
+		    !restore_dir_is_garbage(namespaces, scan.key, scan.value) &&
+		    !restore_dir_is_log(scan.key, scan.value) &&
+		    !restore_dir_is_head(scan.key, scan.value))
+			r->status = refuse_key(r, scan.key, scan.value);
 	}
 	grid_scan_end(&scan);
 }
