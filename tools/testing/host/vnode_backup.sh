@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 23
+plan 24
 
 NODES=4 NET=34
 adds=60
@@ -51,6 +51,9 @@ is "$(ctl 4 vnode call counter session "$session" 1 add 7)" "7 1" "what its sess
 ctl 4 vnode call counter log | sort >"$d/there"
 { echo 7; cut -d' ' -f1 "$d/before"; } | sort >"$d/told"
 is "$(comm -13 "$d/there" "$d/told" | wc -l)" 0 "all that was acknowledged before the backup is there"
+mkdir -p "$d/tmp/xosctl.left" && cp "$d/file" "$d/tmp/xosctl.left/previous"
+matches "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1)" 'saved virtual node counter in .*/previous' \
+	"the file of an interrupted restore is named with its virtual node"
 run_ok "it can go again" ctl 4 vnode delete counter
 
 # Two of three are lost, for good: the leader and another one.

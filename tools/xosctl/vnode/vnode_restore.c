@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include <common/wire/generated/program.h>
+#include <common/wire/generated/vctl.h>
 #include <grid/desired/machines.h>
 #include <grid/desired/maintenance.h>
 #include <vnode/container/vnode.h>
@@ -86,6 +87,30 @@ static int roll_back(const struct vnode_restore *failed, const char *path)
 	return status;
 }
 
+/* Return: the name of the virtual node in a backup; NULL if that cannot be read. */
+static const char *name_in(const char *path)
+{
+	/* Other users can write to the temporary directory, so this may be a FIFO. */
+	int fd = open(path, O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
+	struct backup_file file = { .f = fd < 0 ? NULL : fdopen(fd, "r") };
+	char *text = scratch_alloc(KEY_TEXT_MAX);
+	struct wire_prog_file program;
+	struct wire_vctl_file service;
+	struct bytes head;
+	uint16_t type;
+
+	if (!file.f) {
+		if (fd >= 0)
+			close(fd);
+		return NULL;
+	}
+	head = backup_next(&file, &type);
+	fclose(file.f);
+	if (!wire_prog_file_decode(head, &program))
+		return key_text(program.name, text);
+	return wire_vctl_file_decode(head, &service) ? NULL : key_text(service.name, text);
+}
+
 /* They are not deleted, because one may be the only copy of a state. */
 static void name_leftovers(void)
 {
@@ -93,10 +118,18 @@ static void name_leftovers(void)
 
 	if (glob(scratch_printf("%s/xosctl.*/previous", stream_temp_dir()), 0, NULL, &found))
 		return;
-	for (size_t i = 0; i < found.gl_pathc; i++)
-		backup_notice(
-			"a running or interrupted restore has saved %s; keep it until the virtual node in it is restored",
-			found.gl_pathv[i]);
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		const char *path = found.gl_pathv[i], *name = name_in(path);
+
+		if (name)
+			backup_notice(
+				"a running or interrupted restore has saved virtual node %s in %s; once %s is restored, you can delete that directory",
+				name, path, name);
+		else
+			backup_notice(
+				"a running or interrupted restore has saved %s, which cannot be read",
+				path);
+	}
 	globfree(&found);
 }
 
