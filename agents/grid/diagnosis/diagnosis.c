@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/daemon/health.h>
+
 /*
  * What a cause and its consequence must have in common. A problem concerns the machine that it
  * names, or else the one that reports it. node_down concerns all absent members.
@@ -77,6 +79,16 @@ bool text_mentions(struct bytes text, struct bytes name)
 	return false;
 }
 
+bool problem_is_outage(const struct problem *p)
+{
+	return problem_is_failure(p) || text_mentions(bytes_str("cannot_join vip_down"), p->name);
+}
+
+const char *problem_severity(const struct problem *p)
+{
+	return problem_label(&(struct problem){ .critical = problem_is_outage(p) });
+}
+
 struct bytes problem_facts(const struct problem *p)
 {
 	const uint8_t *advice = p->text.len ? memchr(p->text.data, ';', p->text.len) : NULL;
@@ -123,7 +135,7 @@ static struct finding *finding_new(const char *machine, const struct problem *p)
 	f->problem.critical = p->critical;
 	f->machine = copy(&to, bytes_str(machine));
 	f->named = named_machine(f->strings);
-	f->failure = problem_is_failure(p);
+	f->failure = problem_is_outage(p);
 	return f;
 }
 
@@ -167,13 +179,25 @@ static struct bytes text_until(const struct finding *f, const char *ends)
 	return bytes_of(f->strings, strcspn(f->strings, ends));
 }
 
-/* The word after "virtual node". In a list of names it ends with a comma, and so equals no name. */
-static struct bytes named_vnode(const struct finding *f)
+/* The NAMES of "virtual node[s] NAMES lack[s] a replica:" and "... NAMES fail:", or nothing. */
+static struct bytes named_vnodes(struct bytes whole)
 {
-	const char *name = strstr(f->strings, "virtual node ");
+	const char *text = (const char *)whole.data, *start = strstr(text, "virtual node");
+	const char *end = strstr(text, " lacks a replica:") ?: strstr(text, " lack a replica:");
 
-	name = name ? name + strlen("virtual node ") : "";
-	return bytes_of(name, strcspn(name, " "));
+	end = end ?: strstr(text, " fail:");
+	start = start ? strchr(start + strlen("virtual node"), ' ') : NULL;
+	if (!start || !end || end <= start)
+		return bytes_str("");
+	return bytes_of(start + 1, (size_t)(end - start - 1));
+}
+
+/* What follows the subject of the text, from its first colon on. */
+static struct bytes shown_reason(const struct finding *f)
+{
+	const uint8_t *colon = memchr(f->shown.data, ':', f->shown.len);
+
+	return colon ? bytes_of(colon, f->shown.len - (size_t)(colon - f->shown.data)) : f->shown;
 }
 
 static bool same_machine(const struct diagnosis *d, const struct finding *cause,
@@ -208,7 +232,8 @@ static bool is_linked(const struct diagnosis *d, enum link link, const struct fi
 		return same_machine(d, cause, f) &&
 		       text_mentions(cause->problem.text, f->problem.agent);
 	case LINK_VNODE:
-		return !f->named.len && bytes_eq(named_vnode(f), text_until(cause, ": "));
+		return !f->named.len &&
+		       bytes_eq(named_vnodes(f->problem.text), text_until(cause, ": "));
 	}
 	return false;
 }
@@ -234,15 +259,46 @@ static bool repeats(const struct finding *a, const struct finding *b)
 	    !bytes_eq(a->problem.name, b->problem.name) ||
 	    !bytes_eq(a->problem.agent, b->problem.agent))
 		return false;
+	/* Each machine names only the virtual nodes of which it has a replica. */
+	if (is_one_of(a, SERVICES) && named_vnodes(a->shown).len && named_vnodes(b->shown).len)
+		return bytes_eq(shown_reason(a), shown_reason(b));
 	/* Each machine describes a disagreement from its own side. */
 	return bytes_eq(a->shown, b->shown) || (is_one_of(a, "setting_differs") &&
 						bytes_eq(text_until(a, ":"), text_until(b, ":")));
 }
 
+/* Add the virtual nodes of @f to the text of its original. Return: false if they do not fit. */
+static bool merge_vnodes(struct finding *original, const struct finding *f)
+{
+	struct bytes have = named_vnodes(original->shown), more = named_vnodes(f->shown);
+	struct bytes reason = shown_reason(original);
+	char names[HEALTH_TEXT_MAX], list[HEALTH_TEXT_MAX], *rest = list, *text;
+	bool failing = is_one_of(f, "vnode_failing");
+
+	if (bytes_eq(have, more))
+		return true;
+	if (have.len + strlen(", ") + more.len >= sizeof(names))
+		return false;
+	snprintf(names, sizeof(names), "%.*s", (int)have.len, have.data);
+	snprintf(list, sizeof(list), "%.*s", (int)more.len, more.data);
+	for (char *name; (name = strsep(&rest, ","));)
+		health_list_add(names, sizeof(names), name + strspn(name, " "));
+	if (strlen(names) == have.len)
+		return true;
+	if (asprintf(&text, "%svirtual nodes %s %s%.*s", failing ? "calls of " : "", names,
+		     failing ? "fail" : "lack a replica", (int)reason.len, reason.data) < 0)
+		return false;
+	free(original->merged);
+	original->merged = text;
+	original->shown = bytes_str(text);
+	return true;
+}
+
 static void find_original(const struct diagnosis *d, struct finding *f)
 {
 	for (struct finding *other = d->first; other != f && !f->original; other = other->next) {
-		if (repeats(other, f))
+		if (!other->original && repeats(other, f) &&
+		    (!is_one_of(f, SERVICES) || merge_vnodes(other, f)))
 			f->original = other;
 	}
 }
@@ -286,6 +342,7 @@ static void free_list(struct finding *f)
 {
 	for (struct finding *next; f; f = next) {
 		next = f->next;
+		free(f->merged);
 		free(f);
 	}
 }

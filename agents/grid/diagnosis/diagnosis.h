@@ -24,8 +24,9 @@
  * @cause: the root cause, or NULL
  * @original: an earlier report of the same problem, or NULL
  * @shown: the text, without advice that the advice for @cause replaces
- * @failure: it or one of its consequences is a failure
+ * @failure: it or one of its consequences is an outage
  * @named: the machine that the text names, or empty
+ * @merged: private; @shown, if it includes the virtual nodes of other reports
  * @strings: private
  */
 struct finding {
@@ -38,6 +39,7 @@ struct finding {
 	struct bytes shown;
 	bool failure;
 	struct bytes named;
+	char *merged;
 	char strings[];
 };
 
@@ -86,6 +88,12 @@ static inline const struct finding *diagnosis_next(const struct finding *f,
 
 /* Return: @out, with a text such as "vnoded on m0, m1". */
 const char *finding_reporters(const struct finding *f, char out[DIAGNOSIS_WHO_SIZE]);
+
+/* Is a service out? The agent that reports it may still do its own job, and pass /healthz. */
+bool problem_is_outage(const struct problem *p);
+
+/* The label for an administrator: every outage is critical. */
+const char *problem_severity(const struct problem *p);
 
 /* The text of a problem without its advice. */
 struct bytes problem_facts(const struct problem *p);

@@ -62,7 +62,7 @@ static enum verdict verdict_of(const struct finding *f)
 
 	if (!p->agent.len)
 		return f->tag;
-	return problem_is_failure(p) || bytes_eq(p->name, bytes_str("cannot_join")) ? FAIL : WARN;
+	return problem_is_outage(p) ? FAIL : WARN;
 }
 
 static void print_finding(const struct finding *f)

@@ -22,6 +22,12 @@ struct problems {
 	void *ctx;
 };
 
+static void print_severity(const struct problem *p)
+{
+	print_color_string(PRINT_TEXT, problem_is_outage(p) ? COLOR_BAD : COLOR_WARN, NULL, "%s",
+			   problem_severity(p));
+}
+
 void problem_print(struct problem_list *list, const struct problem *p)
 {
 	char text[CLIENT_TEXT_MAX + 1];
@@ -31,8 +37,7 @@ void problem_print(struct problem_list *list, const struct problem *p)
 		print_break();
 	if (!list->count++)
 		print_open_array("problems");
-	print_color_string(PRINT_TEXT, p->critical ? COLOR_BAD : COLOR_WARN, NULL, "%s",
-			   problem_label(p));
+	print_severity(p);
 	print_string(PRINT_TEXT, NULL, " %s", text_of(p->agent, text, sizeof(text)));
 	print_string(PRINT_TEXT, NULL, ": %s", text_of(p->text, text, sizeof(text)));
 	print_open_object(NULL);
@@ -161,8 +166,7 @@ static void print_finding(const struct finding *f, struct bytes self)
 {
 	char text[CLIENT_TEXT_MAX + 1], who[DIAGNOSIS_WHO_SIZE];
 
-	print_color_string(PRINT_TEXT, f->problem.critical ? COLOR_BAD : COLOR_WARN, NULL, "%s",
-			   problem_label(&f->problem));
+	print_severity(&f->problem);
 	print_string(PRINT_TEXT, NULL, " %s",
 		     text_of(bytes_eq(f->machine, self) ? f->problem.agent :
 							  bytes_str(finding_reporters(f, who)),

@@ -66,7 +66,7 @@ static void put_finding(FILE *f, const char *tag, const struct finding *x)
 	fprintf(f, "<%s>", tag);
 	if (!x->cause || x->failure)
 		html_element(f, "span", x->failure ? "state bad" : "state warn", "%s",
-			     problem_label(&x->problem));
+			     problem_severity(&x->problem));
 	fputc(' ', f);
 	html_element(f, "span", "dim", "%s:", finding_reporters(x, who));
 	fputc(' ', f);

@@ -68,6 +68,33 @@ static void test_dead_machine(void **state)
 	assert_true(bytes_eq(d.last->shown, bytes_str("2 of 3")));
 }
 
+#define AT_M1 " a replica: not the one at machine m1 (::1)"
+
+static void test_lists_of_virtual_nodes_are_merged(void **state)
+{
+	grid("1");
+	add("m0", "vnoded", "vnode_degraded", "virtual node db lacks" AT_M1 "; repair it");
+	add("m3", "vnoded", "vnode_degraded", "virtual nodes mq, web lack" AT_M1 "; repair it");
+	/* The text of release 0.3.0. */
+	add("m2", "vnoded", "vnode_degraded", "virtual node db, web lacks" AT_M1 "; repair it");
+	add("m4", "vnoded", "vnode_degraded", "virtual node db2 lacks" AT_M1 " or at m5");
+	add("m4", "vnoded", "vnode_failing", "calls of virtual node a fail: no leader; check");
+	add("m5", "vnoded", "vnode_failing", "calls of virtual node b fail: no leader; check");
+	expect("node_down[ vnode_degraded vnode_degraded]vnode_failing![]");
+	assert_true(
+		bytes_eq(d.first->next->shown, bytes_str("virtual nodes db, mq, web lack" AT_M1)));
+	assert_true(bytes_eq(d.last->original->shown,
+			     bytes_str("calls of virtual nodes a, b fail: no leader; check")));
+}
+
+static void test_outages_are_failures(void **state)
+{
+	grid("");
+	add("m0", "xosd", "vip_down", "no machine serves vip ::1");
+	add("m0", "xosd", "cannot_join", "no seed responds");
+	expect("vip_down![]cannot_join![]");
+}
+
 static void test_unrelated_problems_stay_causes(void **state)
 {
 	grid("25");
@@ -147,6 +174,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_teardown(test_dead_machine, reset),
+		cmocka_unit_test_teardown(test_lists_of_virtual_nodes_are_merged, reset),
+		cmocka_unit_test_teardown(test_outages_are_failures, reset),
 		cmocka_unit_test_teardown(test_unrelated_problems_stay_causes, reset),
 		cmocka_unit_test_teardown(test_lost_majority, reset),
 		cmocka_unit_test_teardown(test_dead_agent_explains_only_its_services, reset),

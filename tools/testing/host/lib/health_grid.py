@@ -125,7 +125,8 @@ def named(problem, text, at, seen_from, since):
     print(f"# after {time.monotonic() - since:.0f} s", flush=True)
     check("an alert fires for it",
           until(lambda: fires(HTTP + at, f'problem="{problem}"'), end - time.monotonic()))
-    shows(f"status on m{seen_from} names it", lambda: ctl(seen_from, "status").stdout, text, end)
+    shows(f"status on m{seen_from} names it", lambda: ctl(seen_from, "status").stdout,
+          f"CRITICAL .*{text}", end)
     shows("doctor fails with it", lambda: ctl(seen_from, "doctor").stdout, f"failed .*{text}", end)
     shows("the console shows it", lambda: html.unescape(get(HTTP + seen_from, "/")), text, end)
 
