@@ -12,6 +12,8 @@
 /* A leader's report outlasts a change of leader. */
 #define REPORT_ROUNDS	2
 #define NAMES_SIZE	140
+/* Leaves space for the rest of a reason. */
+#define PLACES_SIZE	(VNODE_REASON_SIZE - 64)
 
 /* The virtual nodes that one problem names, and the reason of the first. */
 struct finding {
@@ -65,17 +67,19 @@ static void notify_followers(struct replica *r, const struct order_info *info, c
 	}
 }
 
-/* @absent: a voter that does not respond, or NULL. */
+/* @absent: the places of the voters that do not respond. */
 struct census {
 	uint32_t voters;
 	uint32_t responding;
 	bool self_votes;
 	bool leader_responds;
-	const struct order_member *absent;
+	char absent[PLACES_SIZE];
 };
 
 static struct census count_voters(struct replica *r, const struct order_info *info)
 {
+	const struct desired_state *state = desired_current(r->d->agent.desired);
+	char place[PLACE_TEXT_MAX];
 	struct census c = { 0 };
 
 	for (uint32_t i = 0; i < info->members.n; i++) {
@@ -89,14 +93,15 @@ static struct census count_voters(struct replica *r, const struct order_info *in
 		c.voters++;
 		c.responding += responds;
 		if (!responds)
-			c.absent = m;
+			health_list_add(c.absent, sizeof(c.absent),
+					desired_place(state, &m->addr, place));
 	}
 	return c;
 }
 
-static const char *absent_place(const struct replica *r, const struct census *c, char *out)
+static const char *absent_pronoun(const struct census *c)
 {
-	return desired_place(desired_current(r->d->agent.desired), &c->absent->addr, out);
+	return c->voters - c->responding > 1 ? "those" : "the one";
 }
 
 /* Return: true if a call through this replica would fail now; the reason is then set. */
@@ -104,12 +109,11 @@ static bool calls_fail(struct replica *r, const struct census *c, bool log_serve
 {
 	bool follows = r->role != ORDER_LEADER && c->leader_responds && log_serves;
 	struct replica_health *h = &r->health;
-	char place[PLACE_TEXT_MAX];
 
-	if (c->absent && c->responding <= c->voters / 2 && !follows)
+	if (*c->absent && c->responding <= c->voters / 2 && !follows)
 		snprintf(h->reason, sizeof(h->reason),
-			 "only %u of %u replicas respond, and not the one at %s", c->responding,
-			 c->voters, absent_place(r, c, place));
+			 "only %u of %u replicas respond, and not %s at %s", c->responding,
+			 c->voters, absent_pronoun(c), c->absent);
 	else if (h->leader_rounds)
 		memcpy(h->reason, h->leader_reason, sizeof(h->reason));
 	else if (!c->leader_responds)
@@ -142,7 +146,7 @@ static void finding_add(struct finding *f, const struct replica *r, const char *
 
 static void probe_replica(struct replica *r, struct round *round)
 {
-	char why[VNODE_REASON_SIZE], place[PLACE_TEXT_MAX];
+	char why[VNODE_REASON_SIZE];
 	struct replica_health *h = &r->health;
 	struct order_info info;
 	bool fault, serves;
@@ -163,14 +167,19 @@ static void probe_replica(struct replica *r, struct round *round)
 	serves = probe_log(r, &info) || fault;
 	h->failed_rounds = calls_fail(r, &c, serves) ? h->failed_rounds + 1 : 0;
 	h->leader_rounds -= h->leader_rounds != 0;
-	h->degraded_rounds = fault || c.absent ? h->degraded_rounds + 1 : 0;
-	if (c.absent)
-		snprintf(why, sizeof(why), "%u of %u replicas respond, but not the one at %s",
-			 c.responding, c.voters, absent_place(r, &c, place));
+	h->degraded_rounds = fault || *c.absent ? h->degraded_rounds + 1 : 0;
+	if (*c.absent)
+		snprintf(why, sizeof(why), "%u of %u replicas respond, but not %s at %s",
+			 c.responding, c.voters, absent_pronoun(&c), c.absent);
 	if (replica_outage(r))
 		finding_add(&round->failing, r, h->reason);
 	else if (h->degraded_rounds >= PATIENCE_ROUNDS)
 		finding_add(&round->degraded, r, why);
+}
+
+static bool is_plural(const struct finding *f)
+{
+	return strchr(f->names, ',');
 }
 
 static void probe_all(void *ctx)
@@ -185,15 +194,17 @@ static void probe_all(void *ctx)
 	peers_probe(d);
 	if (*round.failing.names)
 		health_report(HEALTH_vnode_failing, HEALTH_CRITICAL,
-			      "calls of virtual node %s fail: %s; check its machines, their "
+			      "calls of virtual node%s %s fail: %s; check the machines, their "
 			      "network and \"xosctl vnode show all\"",
-			      round.failing.names, round.failing.reason);
+			      is_plural(&round.failing) ? "s" : "", round.failing.names,
+			      round.failing.reason);
 	else
 		health_clear(HEALTH_vnode_failing, "calls of all virtual nodes succeed again");
 	if (*round.degraded.names)
 		health_report(HEALTH_vnode_degraded, HEALTH_WARNING,
-			      "virtual node %s lacks a replica: %s; repair or replace that replica",
-			      round.degraded.names, round.degraded.reason);
+			      "virtual node%s %s %s a replica: %s; repair or replace that replica",
+			      is_plural(&round.degraded) ? "s" : "", round.degraded.names,
+			      is_plural(&round.degraded) ? "lack" : "lacks", round.degraded.reason);
 	else
 		health_clear(HEALTH_vnode_degraded, "no running virtual node lacks a replica");
 }

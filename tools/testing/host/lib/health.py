@@ -168,6 +168,9 @@ def vnoded_killed():
         os.kill(pid(node, "vnoded"), signal.SIGKILL)
     named("agent_failing", "vnoded has died", 2, 0, since)
     vnode_is_down("only 1 of 3 replicas respond", since)
+    status = ctl(0, "status").stdout
+    check("status names both replicas",
+          re.search("those at machine m[12] .*, machine m[12] ", status), status)
     restart(1, 2)
 
 
@@ -205,9 +208,12 @@ def all_replicas_gone():
     file = GRID / "services/vn-counter.so"
     shows("a single replica is deployed",
           lambda: str(ctl(0, f"vnode deploy solo {file} replicas 1 where rack==r2")), "code=0")
+    shows("and a second group", lambda: str(ctl(0, f"vnode deploy trio {file}")), "code=0")
     since = now()
     grid("kill", 2)
     named("deployment_failing", "a replica of virtual node solo", 0, 1, since)
+    shows("one line names the degraded ones", lambda: ctl(0, "status").stdout,
+          "virtual nodes orders, trio lack a replica")
     grid("start", 2)
 
 
