@@ -136,7 +136,7 @@ static struct dir_request *dir_request(struct requests *all, struct control_clie
 static void changed(struct directory_op *op)
 {
 	struct dir_request *r = op->ctx;
-	bool no_owned = op->status == -ESRCH && op->owner.len;
+	const char *text = request_dir_text(op->status);
 
 	if (op->status == -EROFS) {
 		request_end(
@@ -147,8 +147,11 @@ static void changed(struct directory_op *op)
 	if (!op->status)
 		REQUEST_SAY(&r->req, dctl_provided, .holders = op->holders, .version = op->version,
 			    .has_version = op->kind == DIRECTORY_PROVIDE);
-	request_end(&r->req, op->status,
-		    no_owned ? "this owner has no such record" : request_dir_text(op->status));
+	if (op->status == -ESRCH && op->owner.len)
+		text = "this owner has no such record";
+	if (op->status == -EEXIST && !op->if_version)
+		text = "the record exists already";
+	request_end(&r->req, op->status, text);
 }
 
 /* Attributes as configuration writes them. Return: NULL, or what is wrong with them. */

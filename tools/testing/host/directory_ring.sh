@@ -29,7 +29,7 @@ is "$(ctl 1 -j dir namespace | jq -r '[.[].name] | join(" ")')" "jobs soft small
 put 0 jobs j state=new owner sched permanent
 v=$(field 1 j version)
 is "$(field 2 j owner) $(field 2 j permanent)" "sched true" "a record belongs to a user, for good"
-run_fail_with 'expected version' "if-absent refuses it" ctl 1 dir provide jobs j state=x owner sched if-absent
+run_fail_with 'record exists' "if-absent refuses it" ctl 1 dir provide jobs j state=x owner sched if-absent
 wait_until 60 ctl 1 dir provide jobs j state=taken owner sched permanent if-version "$v" >/dev/null
 is "$(field 2 j attributes.state)" taken "another node updates it"
 run_fail_with 'expected version' "but not with the old version" ctl 2 dir provide jobs j state=x owner sched if-version "$v"
