@@ -629,7 +629,8 @@ static const struct command commands[] = {
 	  "           [ readers USER,.. ] [ writers USER,.. ] [ index ATTRIBUTE,.. ]\n"
 	  "           [ backend ring | backend kad [ replicas N | availability P ] [ parts N ]\n"
 	  "           [ read one | quorum ] [ signed yes ] ] ]",
-	  "list, add, change or remove namespaces", namespace },
+	  "list, add, change or remove namespaces; the default backend, kad, refuses permanent, owned, owner, if-version and if-absent",
+	  namespace },
 	{ "provide",
 	  "NAMESPACE KEY [ ATTRIBUTE=VALUE ].. [ ttl TIME | permanent ]\n"
 	  "           [ owned | owner USER ] [ if-version N | if-absent ]",
