@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 68
+plan 67
 
 grid_built
 d=$XOS_TMP
@@ -211,16 +211,15 @@ ctl 0 dir namespace add rg backend ring
 ctl 0 dir provide rg k role=x permanent >"$d/out"
 ctl 0 backup "$d/rg" >"$d/out" 2>&1
 run_fail_with 'such as the records of namespace rg' "records that are in the way are named" ctl 0 restore "$d/rg"
-ctl 0 dir provide rg later role=x permanent >"$d/out"
-ctl 0 dir namespace delete rg
 # A flush record that nothing removes.
 ctl 0 key put '\xffo' x
 run_fail_with 'FLUSHDB is still deleting' "so is a running flush" ctl 0 restore "$d/rg"
 ctl 0 key del '\xffo'
-run_ok "the remains of a deleted namespace are not in the way" ctl 0 restore "$d/rg"
-is "$(ctl 0 dir query rg true count)" "complete, 1 found" "and do not come back"
 ctl 0 dir withdraw rg k >"$d/out"
-run_ok "nor is a namespace without records" ctl 0 restore "$d/rg"
+run_ok "a namespace without records is not in the way" ctl 0 restore "$d/rg"
+ctl 0 dir namespace delete rg
+run_fail_with 'still removing .* namespace rg' "the remains of a deleted one are, until they are collected" \
+	ctl 0 restore "$d/rg"
 ctl 0 key put "$gap\\x01" mine
 ctl 0 restore "$d/rest" replace keys-only >"$d/out" 2>&1
 is "$? $(ctl 0 key get "$gap\\x01")" "0 mine" "replace removes nothing where salvage had no data"

@@ -406,11 +406,17 @@ static int refuse_key(struct restore *r, struct bytes key, struct bytes value)
 		    what);
 }
 
-/*
- * The remains of a deleted namespace are no obstacle: xosd purges them before it adds the name again,
- * and the collector's deletions fail once the list of namespaces has changed. Nor are the head and
- * the log of a namespace without records, because a restore starts a new log and counts again.
- */
+static int refuse_remains(struct bytes key)
+{
+	char text[KEY_TEXT_MAX];
+
+	return fail(
+		EXIT_REFUSED,
+		"the grid is still removing what was deleted from namespace %s; nothing was restored. Repeat the restore in a few minutes",
+		key_text(dir_index_name(key), text));
+}
+
+/* The head and the log of a namespace without records are no obstacle: a restore renews both. */
 void restore_keys_check(struct restore *r)
 {
 	const struct dir_spaces *namespaces = NULL;
@@ -421,10 +427,11 @@ void restore_keys_check(struct restore *r)
 	while (!r->replace && grid_scan_next(&scan)) {
 		if (dir_owns_key(scan.key) && !namespaces)
 			namespaces = current_namespaces(r);
-		if (collection_part(scan.key, scan.value, &id) == PART_NONE &&
-		    !restore_dir_is_garbage(namespaces, scan.key, scan.value) &&
-		    !restore_dir_is_log(scan.key, scan.value) &&
-		    !restore_dir_is_head(scan.key, scan.value))
+		if (restore_dir_is_garbage(namespaces, scan.key, scan.value))
+			r->status = refuse_remains(scan.key);
+		else if (collection_part(scan.key, scan.value, &id) == PART_NONE &&
+			 !restore_dir_is_log(scan.key, scan.value) &&
+			 !restore_dir_is_head(scan.key, scan.value))
 			r->status = refuse_key(r, scan.key, scan.value);
 	}
 	grid_scan_end(&scan);
