@@ -26,7 +26,7 @@ void restore_change(struct restore *r, const char *action, const char *kind, str
 {
 	char text[KEY_TEXT_MAX];
 
-	if (r->status || r->naming == NAMING_OFF)
+	if ((r->status && !r->grid.changed) || r->naming == NAMING_OFF)
 		return;
 	name.len = name.len < WIRE_CTL_KEY_MAX ? name.len : WIRE_CTL_KEY_MAX;
 	restore_change_text(r, action, kind, key_text(name, text));
