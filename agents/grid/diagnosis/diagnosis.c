@@ -277,7 +277,8 @@ static bool merge_vnodes(struct finding *original, const struct finding *f)
 
 	if (bytes_eq(have, more))
 		return true;
-	if (have.len + strlen(", ") + more.len >= sizeof(names))
+	/* The whole text must fit, or its reason would be cut off. */
+	if (original->shown.len + strlen("s, ") + more.len >= sizeof(names))
 		return false;
 	snprintf(names, sizeof(names), "%.*s", (int)have.len, have.data);
 	snprintf(list, sizeof(list), "%.*s", (int)more.len, more.data);

@@ -114,7 +114,7 @@ static void observe_problem(struct events *e, const char *machine, const struct 
 	snprintf(text, sizeof(text), "%.*s on %s: %.*s", BYTES_ARG(p->agent), machine,
 		 BYTES_ARG(problem_facts(p)));
 	fact->problem = strdup(text);
-	record(e, problem_is_failure(p) ? "bad" : "warn", "", text);
+	record(e, problem_is_outage(p) ? "bad" : "warn", "", text);
 }
 
 static void observe_member(struct events *e, const struct roster_member *m)

@@ -18,7 +18,7 @@ static void add_others(const struct status_view *v, struct diagnosis *d, bool fa
 		if (xos_id_eq(&m->ring.id, &v->node.id) || !roster_detail_of(m, &detail))
 			continue;
 		for (size_t pos = 0; detail_problem_next(&detail, &pos, &p);) {
-			if (problem_is_failure(&p) != failures)
+			if (problem_is_outage(&p) != failures)
 				continue;
 			if (d->n < CONSOLE_FINDINGS_MAX)
 				diagnosis_add(d, m->ring.machine, &p, 0);
