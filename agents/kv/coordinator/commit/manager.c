@@ -708,6 +708,13 @@ static void manager_late(struct txn *txn)
 		txn_put(txn);
 }
 
+/* A busy owner refuses votes until it has space. Each key is granted once, so such progress ends. */
+static bool voted_on_retry(const struct txn *txn, const struct txn_leg *leg)
+{
+	return txn->phase == TXN_PREPARE && leg->rpc.state == RPC_DONE && !leg->locked &&
+	       !txn->part[leg->part].epochs_differ;
+}
+
 /*
  * Requests that a slow link is still delivering have not failed. A batch waits for them as long as the
  * link makes progress, and any other commit while an abort would still be definite.
@@ -721,6 +728,8 @@ static void patience_extend(struct txn *txn)
 
 		if (leg && leg->rpc.tries == 1)
 			end_ns = max_u64(end_ns, dht_rpc_expected_ns(&leg->rpc));
+		else if (leg && txn->vote.batching && voted_on_retry(txn, leg))
+			end_ns = max_u64(end_ns, leg->rpc.sent_ns + txn->txns->cfg.txn_ns);
 	}
 	if (txn->vote.batching)
 		txn->deadline_ns = max_u64(txn->deadline_ns, end_ns);
