@@ -28,7 +28,8 @@ static inline void read_check_task(const struct dht_task *task)
 	xassert((task->op ? task->op->state : task->lookup->state) == task);
 	xassert(!task->range == !(task->op && task->op->kind == DHT_RANGE));
 	xassert(!task->large || task->gather);
-	xassert(task->phase != PHASE_WRITE || (task->best.counter && !task->bare && !task->op->at));
+	xassert(task->phase != PHASE_WRITE ||
+		(task->best.counter && !task->bare && task->op && !task->op->at));
 	for (const struct dht_leg *leg = task->leg; leg < task->leg + task->replicas; leg++) {
 		xassert(!task->gather || leg->rpc.state == RPC_IDLE);
 		if (task->phase == PHASE_READ && leg->rpc.state == RPC_DONE)
