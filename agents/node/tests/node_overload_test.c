@@ -9,7 +9,7 @@
 #define ADMITTED_MAX 17
 
 static struct asked writes[WRITES];
-static char keys[WRITES][8], value[VALUE_LEN + 1];
+static char keys[WRITES][16], value[VALUE_LEN + 1];
 
 static const struct txn_counters *counters_of(uint32_t i)
 {
