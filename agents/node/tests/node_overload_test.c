@@ -230,7 +230,7 @@ static void test_wait_for_a_lock_ends_without_congestion(void **state)
 }
 
 static uint64_t busy_since_ns;
-static uint32_t votes_granted_max;
+static uint32_t votes_refused, votes_granted_max;
 
 /* The owners have space for one more key of a batch each second. */
 static void refuse_votes(const struct letter *l)
@@ -239,18 +239,19 @@ static void refuse_votes(const struct letter *l)
 	struct wire_txn_answer a;
 
 	if (wire_txn_answer_decode(letter_bytes(l), &a) || a.what != WIRE_TXN_WHAT_PREPARE ||
-	    !a.part || a.part > 8 || a.part <= granted)
+	    !a.part || a.part > votes_refused || a.part <= granted)
 		return;
 	a.status = WIRE_DHT_STATUS_BUSY;
 	letter_rewrite(l, &wire_txn_answer_msg, &a);
 }
 
-static int write_to_busy_owners(uint32_t granted_max)
+static int write_to_busy_owners(uint32_t refused, uint32_t granted_max)
 {
 	static struct bulk b;
 
 	grid_start();
 	busy_since_ns = script.g->now_ns;
+	votes_refused = refused;
 	votes_granted_max = granted_max;
 	script.tap = refuse_votes;
 	bulk_make(&b, TXN_WRITE, 40, "new");
@@ -259,14 +260,20 @@ static int write_to_busy_owners(uint32_t granted_max)
 
 static void test_batch_waits_while_busy_owners_vote(void **state)
 {
-	assert_int_equal(write_to_busy_owners(8), 0);
+	assert_int_equal(write_to_busy_owners(8, 8), 0);
 	assert_true(script.g->now_ns - busy_since_ns > 8 * ENV_SEC);
 }
 
 static void test_batch_fails_when_the_votes_stop(void **state)
 {
-	assert_int_not_equal(write_to_busy_owners(2), 0);
+	assert_int_not_equal(write_to_busy_owners(8, 2), 0);
 	assert_true(script.g->now_ns - busy_since_ns < 9 * ENV_SEC);
+}
+
+static void test_batch_does_not_wait_for_ever(void **state)
+{
+	assert_int_not_equal(write_to_busy_owners(35, 35), 0);
+	assert_in_range(script.g->now_ns - busy_since_ns, 20 * ENV_SEC, 27 * ENV_SEC);
 }
 
 static struct txn *open_txn[256];
@@ -417,6 +424,7 @@ int main(void)
 		SCENARIO(test_wait_for_a_lock_ends_without_congestion),
 		SCENARIO(test_batch_waits_while_busy_owners_vote),
 		SCENARIO(test_batch_fails_when_the_votes_stop),
+		SCENARIO(test_batch_does_not_wait_for_ever),
 		SCENARIO(test_free_slot_goes_to_the_first_waiter),
 		SCENARIO(test_waiting_for_a_slot_is_no_timeout),
 		SCENARIO(test_wait_for_a_slot_ends_without_progress),

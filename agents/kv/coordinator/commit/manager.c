@@ -31,6 +31,8 @@
 #define SPLIT_ROUND_TRIPS 2
 /* The longest wait for the votes of a small transaction. */
 #define PATIENCE_MAX_NS	  (TXN_CLAIM_NS - ENV_SEC)
+/* Votes that are granted later than this no longer extend the wait for a batch, which holds locks. */
+#define LATE_VOTE_MAX_NS  (20 * ENV_SEC)
 
 uint64_t txn_slack_ns(const struct txn *txn)
 {
@@ -708,11 +710,12 @@ static void manager_late(struct txn *txn)
 		txn_put(txn);
 }
 
-/* A busy owner refuses votes until it has space. Each key is granted once, so such progress ends. */
+/* A busy owner refuses votes until it has space. */
 static bool voted_on_retry(const struct txn *txn, const struct txn_leg *leg)
 {
 	return txn->phase == TXN_PREPARE && leg->rpc.state == RPC_DONE && !leg->locked &&
-	       !txn->part[leg->part].epochs_differ;
+	       !txn->part[leg->part].epochs_differ &&
+	       leg->rpc.sent_ns < txn->vote.phase_ns + LATE_VOTE_MAX_NS;
 }
 
 /*
