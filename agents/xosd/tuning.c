@@ -147,37 +147,10 @@ static void tune(struct tuning *t)
 	node_tune(own->node, &c, !t->informed || !desired_fresh(t->agent->desired));
 }
 
-/* A machine that hangs keeps its old report. Only one from after this machine's change counts. */
-static bool is_confirmed(const struct tuning *t, struct machine_report *m)
-{
-	uint64_t now = env_now(env_uv_env(t->agent->env)),
-		 since_ns = t->reports.changed_ns + POLL_NS;
-
-	if (m->answered_ns >= since_ns)
-		return true;
-	/* The next poll requests its report. */
-	if (now >= since_ns + DIFFER_NS && now >= m->asked_ns + DIFFER_NS)
-		m->asked_ns = 0;
-	return false;
-}
-
-static const struct machine_report *find_difference(const struct tuning *t, struct report_line *own,
-						    struct report_line *theirs)
-{
-	struct machine_report *m;
-
-	cds_list_for_each_entry(m, &t->reports.machines, node) {
-		if (m->differs && !m->down && is_confirmed(t, m) &&
-		    report_differs(t->reports.own.text, m->text, own, theirs))
-			return m;
-	}
-	return NULL;
-}
-
 static void report_difference(struct tuning *t, uint64_t now)
 {
 	struct report_line own, theirs;
-	const struct machine_report *m = find_difference(t, &own, &theirs);
+	const struct machine_report *m = reports_difference(&t->reports, &own, &theirs);
 
 	if (!m) {
 		t->differ_ns = 0;

@@ -4,14 +4,22 @@
 #include <stdlib.h>
 
 #include <common/base/crc32c.h>
+#include <common/base/minmax.h>
 #include <common/wire/generated/settings.h>
 
 #include "roster_priv.h"
 
 /* Requests in one call of reports_poll(). */
-#define REQUESTS_EACH 64
+#define REQUESTS_EACH  64
 /* An exchange is repeated after this time, plus a second for each machine. */
-#define PERIOD_NS     (30 * ENV_SEC)
+#define PERIOD_NS      (30 * ENV_SEC)
+/* For how long a large grid leaves the first report of a member to the member table. */
+#define TABLE_WAIT_NS  (30 * ENV_SEC)
+/* The time in which a change reaches all tables, for each machine, and at least. */
+#define SPREAD_EACH_NS (60 * ENV_MS)
+#define SPREAD_MIN_NS  (5 * ENV_SEC)
+/* The pause between two requests that confirm a difference. */
+#define CONFIRM_NS     ENV_SEC
 
 _Static_assert((ROSTER_AGENTS + 1) * REPORT_MAX <= WIRE_SETTINGS_REPORT_LEN,
 	       "all reports must fit");
@@ -30,7 +38,9 @@ static void evaluate(const struct settings_reports *r, struct machine_report *m)
 	m->differs = report_differs(r->own.text, m->text, &line, &other);
 	m->overrides_shared = false;
 	while (report_next(&rest, REPORT_OVERRIDE, &line))
-		m->overrides_shared |= report_find(m->text, REPORT_SHARED, line.name, &other);
+		m->overrides_shared |=
+			report_find(m->text, REPORT_SHARED, line.name, &other) &&
+			!report_find(r->own.text, REPORT_OVERRIDE, line.name, &other);
 }
 
 /* Return: whether the text has changed. */
@@ -99,6 +109,7 @@ static struct machine_report *find_or_add(struct settings_reports *r, const stru
 			r->roster->count.full++;
 			return NULL;
 		}
+		found->listed_ns = now_of(r);
 		cds_list_add_tail(&found->node, &r->machines);
 		index_add(&r->by_id, &found->by_id, roster_hash(&peer->id));
 	}
@@ -121,6 +132,19 @@ static bool is_silent(const struct settings_reports *r, const struct machine_rep
 	return m->silent_ns && now_of(r) - m->silent_ns >= REPORTS_WAIT_NS;
 }
 
+static bool uses_table(const struct settings_reports *r, const struct machine_report *m)
+{
+	return m->published && r->own.published;
+}
+
+/* Its file may have changed. If all nodes requested the report, it would get a connection from each. */
+static void member_returned(const struct settings_reports *r, struct machine_report *m)
+{
+	m->version = m->checksum = 0;
+	if (!uses_table(r, m))
+		m->asked_ns = m->silent_ns = 0;
+}
+
 static void follow_roster(struct settings_reports *r)
 {
 	struct machine_report *m, *next;
@@ -141,7 +165,7 @@ static void follow_roster(struct settings_reports *r)
 		bool down = member && member->state == ROSTER_DOWN;
 
 		if (m->down && !down)
-			m->asked_ns = m->silent_ns = 0;
+			member_returned(r, m);
 		m->down = down;
 		if (m != &r->own && (member ? member->state == ROSTER_RETIRED : is_silent(r, m)))
 			drop(r, m);
@@ -188,20 +212,38 @@ static void send_own(struct settings_reports *r, const struct env_peer *to, uint
 	ring_link_send(node_link(r->roster->config.node), &wire_settings_report_msg, &m, to, true);
 }
 
+static void request(struct settings_reports *r, struct machine_report *m)
+{
+	m->asked_ns = now_of(r);
+	if (!m->silent_ns)
+		m->silent_ns = m->asked_ns;
+	send_own(r, &m->peer, m->asked_ns, false);
+}
+
+/* The roster lists a new member before gossip has brought its entry. */
+static bool awaits_table(const struct settings_reports *r, const struct machine_report *m)
+{
+	bool starting = r->stale_ns == r->started_ns;
+
+	if (r->by_id.n <= RING_SAMPLE_MAX)
+		return false;
+	if (starting && !members_ready(node_ring(r->roster->config.node)))
+		return true;
+	return r->own.published && !m->asked_ns && (starting || m->listed_ns > r->stale_ns) &&
+	       now_of(r) - m->listed_ns < TABLE_WAIT_NS;
+}
+
 static bool is_due(const struct settings_reports *r, const struct machine_report *m)
 {
 	bool retry = m->silent_ns && !is_silent(r, m);
 	uint64_t age_ns = now_of(r) - m->asked_ns;
 
-	if (m == &r->own || m->down)
-		return false;
-	if (r->stale_ns == r->started_ns && r->by_id.n > RING_SAMPLE_MAX &&
-	    !members_ready(node_ring(r->roster->config.node)))
+	if (m == &r->own || m->down || awaits_table(r, m))
 		return false;
 	/* The poll timer is aligned, so its period can be up to a tick short. */
 	if (m->asked_ns < r->stale_ns || (retry && age_ns >= ENV_SEC - ENV_TICK_NS))
 		return true;
-	return !(m->published && r->own.published) &&
+	return !uses_table(r, m) &&
 	       (m->asked_ns < r->changed_ns || age_ns >= PERIOD_NS + r->by_id.n * ENV_SEC);
 }
 
@@ -221,10 +263,7 @@ void reports_poll(struct settings_reports *r)
 			follow_table(r, m);
 		if (!is_due(r, m))
 			continue;
-		m->asked_ns = now_of(r);
-		if (!m->silent_ns)
-			m->silent_ns = m->asked_ns;
-		send_own(r, &m->peer, m->asked_ns, false);
+		request(r, m);
 		if (++sent == REQUESTS_EACH)
 			break;
 	}
@@ -252,6 +291,39 @@ bool reports_complete(const struct settings_reports *r, uint64_t since_ns)
 			return false;
 	}
 	return true;
+}
+
+/* After a change of the grid's settings all reports differ for a while, so only one is requested. */
+static void confirm(struct settings_reports *r, struct machine_report *m)
+{
+	uint64_t now = now_of(r), spread_ns = max_u64(r->by_id.n * SPREAD_EACH_NS, SPREAD_MIN_NS);
+
+	if (!m || !r->unconfirmed_ns)
+		r->unconfirmed_ns = m ? now : 0;
+	if (!m || now < max_u64(r->unconfirmed_ns, r->changed_ns + ENV_SEC) + spread_ns ||
+	    now < max_u64(r->confirm_ns, m->asked_ns + REPORTS_WAIT_NS))
+		return;
+	r->confirm_ns = now + CONFIRM_NS;
+	request(r, m);
+}
+
+const struct machine_report *reports_difference(struct settings_reports *r, struct report_line *own,
+						struct report_line *theirs)
+{
+	struct machine_report *m, *oldest = NULL;
+
+	cds_list_for_each_entry(m, &r->machines, node) {
+		if (!m->differs || m->down)
+			continue;
+		/* A machine that hangs keeps its old report. Only one from after this machine's change counts. */
+		if (m->answered_ns >= r->changed_ns + ENV_SEC &&
+		    report_differs(r->own.text, m->text, own, theirs))
+			return m;
+		if (!oldest || m->asked_ns < oldest->asked_ns)
+			oldest = m;
+	}
+	confirm(r, oldest);
+	return NULL;
 }
 
 bool reports_recv(struct settings_reports *r, const struct env_peer *from,

@@ -22,11 +22,12 @@
  * @machine: its machine
  * @text: the report, on the heap; empty if it has sent none
  * @differs: a shared setting in @text has another value than on this node
- * @overrides_shared: its file sets a shared setting
+ * @overrides_shared: its file sets a shared setting that the file of this node does not
  * @down: the roster has it as down
  * @published: its report is in the member table
  * @version: of the entry that it was last taken from
  * @checksum: of the report in that entry
+ * @listed_ns: when it was added to the list
  * @asked_ns: when the last request was sent
  * @answered_ns: when the last request that it has answered was sent
  * @silent_ns: when the first request after that was sent; 0 if there is none
@@ -43,6 +44,7 @@ struct machine_report {
 	bool published;
 	uint64_t version;
 	uint32_t checksum;
+	uint64_t listed_ns;
 	uint64_t asked_ns;
 	uint64_t answered_ns;
 	uint64_t silent_ns;
@@ -59,6 +61,9 @@ struct settings_reports {
 	uint64_t changed_ns;
 	/* The member table answers the request of the start, which has this time. */
 	uint64_t started_ns;
+	/* Since when a report has differed without confirmation, and when one may be requested next. */
+	uint64_t unconfirmed_ns;
+	uint64_t confirm_ns;
 	/* Sum of the roster's walks and members when @machines was last compared with it. */
 	uint64_t followed;
 };
@@ -75,6 +80,13 @@ uint64_t reports_refresh(struct settings_reports *r);
 
 /* Has every running node answered a request from @since_ns or later, or had the time for it? */
 bool reports_complete(const struct settings_reports *r, uint64_t since_ns);
+
+/*
+ * Find a running machine on which a shared setting has another value; call it after each poll.
+ * Return: the machine, with the setting in @own and @theirs; or NULL.
+ */
+const struct machine_report *reports_difference(struct settings_reports *r, struct report_line *own,
+						struct report_line *theirs);
 
 /* Return: whether the message was a report. */
 bool reports_recv(struct settings_reports *r, const struct env_peer *from,

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The desired state and the roster on whole nodes, in virtual time. */
+#define NODES_MAX 16
 #include <common/tests/node_rig.h>
 
+#include <common/wire/generated/settings.h>
 #include <common/wire/generated/syskeys.h>
 #include <grid/hub/hub.h>
 #include <grid/roster/roster_priv.h>
+#include <grid/roster/settings_reports.h>
 
 static struct machine {
 	struct grid_host host;
@@ -12,6 +15,9 @@ static struct machine {
 	struct node_config config;
 	struct desired_hub hub;
 	struct roster *roster;
+	struct settings_reports reports;
+	const struct machine_report *different;
+	struct env_timer poll;
 	struct buf file;
 	void *memory;
 	struct xos_id id;
@@ -19,6 +25,8 @@ static struct machine {
 
 static struct grid *g;
 static struct bytes keys[SYSKEYS];
+/* What each machine reports of its settings. */
+static const char *settings[NODES_MAX];
 
 static int no_agent(struct grid_host *h, struct ask *ask, struct bytes request)
 {
@@ -46,14 +54,33 @@ static struct host_status status(struct grid_host *h)
 	return (struct host_status){ 0 };
 }
 
+static void report(struct grid_host *h, struct buf *out)
+{
+	const char *text = settings[(struct machine *)h - machines] ?: "shared lease 1\n";
+
+	buf_append(out, text, strlen(text));
+}
+
+static void poll_reports(void *ctx)
+{
+	struct report_line own, theirs;
+	struct machine *m = ctx;
+
+	reports_poll(&m->reports);
+	m->different = reports_difference(&m->reports, &own, &theirs);
+	env_timer_set(m->host.env, &m->poll, 100 * ENV_MS);
+}
+
 static bool no_peer(void *ctx, struct env_peer *out)
 {
 	return false;
 }
 
-static bool recv_copies(void *ctx, const struct env_peer *from, const struct wire_header *h)
+static bool recv_grid(void *ctx, const struct env_peer *from, const struct wire_header *h)
 {
-	return syskeys_recv(ctx, from, h);
+	struct machine *m = ctx;
+
+	return syskeys_recv(m->hub.syskeys, from, h) || reports_recv(&m->reports, from, h);
 }
 
 static void keep_config(struct node_config *cfg, uint32_t i)
@@ -63,7 +90,7 @@ static void keep_config(struct node_config *cfg, uint32_t i)
 
 static void start(uint32_t i)
 {
-	static const struct grid_host_ops ops = { no_agent, no_request, save, status, NULL };
+	static const struct grid_host_ops ops = { no_agent, no_request, save, status, report };
 	const struct select_config select = { .bootstrap = no_peer };
 	struct machine *m = &machines[i];
 	struct arena arena;
@@ -82,11 +109,14 @@ static void start(uint32_t i)
 	m->hub.syskeys = syskeys_create(&(struct syskeys_config){ node, keys, SYSKEYS_POLLED_MAX,
 								  ignore, NULL },
 					bytes_of(NULL, 0));
-	node_frontend_set(node, recv_copies, m->hub.syskeys);
+	node_frontend_set(node, recv_grid, m);
 	assert_int_equal(desired_create(&m->host, buf_bytes(&m->file), &m->hub.desired), 0);
 	assert_int_equal(hub_open(&m->hub, node, m->config.machine), 0);
 	m->roster = roster_create(&(struct roster_config){
 		.host = &m->host, .node = node, .node_config = &m->config, .hub = &m->hub });
+	reports_init(&m->reports, m->roster);
+	m->poll = (struct env_timer){ .fire = poll_reports, .ctx = m };
+	poll_reports(m);
 	roster_start(m->roster);
 	desired_sync_start(m->hub.sync);
 	syskeys_start(m->hub.syskeys);
@@ -96,6 +126,7 @@ static void stop(uint32_t i)
 {
 	struct machine *m = &machines[i];
 
+	reports_exit(&m->reports);
 	roster_stop(m->roster);
 	hub_close(&m->hub);
 	syskeys_destroy(m->hub.syskeys);
@@ -133,6 +164,7 @@ static int teardown(void **state)
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		free(machines[i].file.data);
 	memset(machines, 0, sizeof(machines));
+	memset(settings, 0, sizeof(settings));
 	grid_free(g);
 	return 0;
 }
@@ -288,6 +320,129 @@ static void test_no_member_is_evicted(void **state)
 	assert_int_equal(roster_count(machines[0].roster, ROSTER_RETIRED), MEMBERS_RETIRED_MAX);
 }
 
+static uint32_t reports_sent;
+static bool gossip_lost;
+
+static bool count_reports(const struct letter *l)
+{
+	uint16_t type = be16_load(l->data + WIRE_OFF_TYPE);
+
+	reports_sent += type == WIRE_SETTINGS_REPORT;
+	return gossip_lost && type == WIRE_MEMBERS_ENTRIES && l->from == NODES_MAX - 1;
+}
+
+/* All machines but the last, which is more than a survey samples. */
+static void grow(void)
+{
+	for (uint32_t i = 3; i < NODES_MAX - 1; i++)
+		start(i);
+	settle(g, NODES_MAX - 1);
+	run(g, 15 * ENV_SEC);
+	reports_sent = 0;
+	gossip_lost = false;
+	g->lost = count_reports;
+}
+
+static const struct machine_report *report_of(uint32_t at, uint32_t who)
+{
+	struct machine_report *m;
+
+	cds_list_for_each_entry(m, &machines[at].reports.machines, node) {
+		if (xos_id_eq(&m->peer.id, &machines[who].id))
+			return m;
+	}
+	return NULL;
+}
+
+static void assert_all_have_report(uint32_t who)
+{
+	for (uint32_t i = 0; i < NODES_MAX && g->peer[i].node; i++) {
+		const struct machine_report *m = report_of(i, who);
+
+		assert_true(m && bytes_eq(m->text, bytes_str(settings[who])));
+		assert_true(reports_complete(&machines[i].reports, machines[i].reports.started_ns));
+	}
+}
+
+static void test_returning_member_gets_no_requests(void **state)
+{
+	grow();
+	stop(4);
+	run(g, 20 * ENV_SEC);
+	assert_true(report_of(0, 4)->down);
+	settings[4] = "shared lease 1\nlocal port 2\n";
+	start(4);
+	run(g, 20 * ENV_SEC);
+	assert_all_have_report(4);
+	assert_int_equal(reports_sent, 0);
+}
+
+static void join_without_gossip(void)
+{
+	grow();
+	gossip_lost = true;
+	settings[NODES_MAX - 1] = "shared lease 1\nlocal port 2\n";
+	start(NODES_MAX - 1);
+	run(g, 15 * ENV_SEC);
+}
+
+static void test_late_entry_causes_no_requests(void **state)
+{
+	join_without_gossip();
+	gossip_lost = false;
+	run(g, 40 * ENV_SEC);
+	assert_all_have_report(NODES_MAX - 1);
+	assert_int_equal(reports_sent, 0);
+}
+
+static void test_report_is_requested_if_no_entry_comes(void **state)
+{
+	join_without_gossip();
+	run(g, 60 * ENV_SEC);
+	assert_all_have_report(NODES_MAX - 1);
+}
+
+static void test_difference_is_confirmed_by_one_machine(void **state)
+{
+	grow();
+	settings[0] = "shared lease 2\n";
+	run(g, 12 * ENV_SEC);
+	assert_non_null(machines[0].different);
+	for (uint32_t i = 1; i < NODES_MAX - 1; i++)
+		assert_ptr_equal(machines[i].different, report_of(i, 0));
+	/* A request and a response for each machine. */
+	assert_in_range(reports_sent, 2, 2 * (NODES_MAX - 1));
+}
+
+static bool lose_reports(const struct letter *l)
+{
+	uint16_t type = be16_load(l->data + WIRE_OFF_TYPE);
+
+	return count_reports(l) || type == WIRE_MEMBERS_ENTRIES ||
+	       (type == WIRE_SETTINGS_REPORT && l->from != 0 && l->from != 9);
+}
+
+static void test_silent_machines_hide_no_difference(void **state)
+{
+	grow();
+	g->lost = lose_reports;
+	settings[0] = "shared lease 2\n";
+	run(g, 25 * ENV_SEC);
+	assert_ptr_equal(machines[0].different, report_of(0, 9));
+}
+
+/* The longest retention is looked up at every poll, but only in the reports that are marked. */
+static void test_common_override_is_not_marked(void **state)
+{
+	settings[0] = settings[1] = "shared lease 1\noverride lease 1\n";
+	run(g, 5 * ENV_SEC);
+	assert_false(report_of(0, 1)->overrides_shared);
+	assert_true(report_of(2, 1)->overrides_shared);
+	settings[0] = NULL;
+	run(g, ENV_SEC);
+	assert_true(report_of(0, 1)->overrides_shared);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -300,6 +455,18 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_new_member_learns_of_dead_one, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_no_member_is_evicted, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_returning_member_gets_no_requests, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_late_entry_causes_no_requests, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_report_is_requested_if_no_entry_comes, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_difference_is_confirmed_by_one_machine, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_silent_machines_hide_no_difference, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_common_override_is_not_marked, setup,
+						teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
