@@ -135,6 +135,30 @@ static void test_survey_queries_only_its_sample(void **state)
 	assert_int_equal(w.members, 2);
 }
 
+static void on_sampled(struct ring_walk *survey, const struct ring_member *m)
+{
+	struct walked *w = survey->ctx;
+
+	for (uint32_t i = 0; i < NODES; i++)
+		w->members |= (uint32_t)(!m->cached && xos_id_eq(&m->id, &ids[i])) << i;
+}
+
+static void test_surveys_query_the_same_members(void **state)
+{
+	struct walked w = { 0 };
+
+	for (int i = 0; i < 10; i++) {
+		w.done = false;
+		w.walk = (struct ring_walk){
+			.member = on_sampled, .done = on_walked, .ctx = &w, .sample = 3
+		};
+		assert_int_equal(node_walk(g->peer[1].node, &w.walk), 0);
+		while (!w.done)
+			step(g);
+	}
+	assert_int_equal(__builtin_popcount(w.members), 3);
+}
+
 static void test_walk_queries_in_parallel(void **state)
 {
 	uint32_t first = 0;
@@ -160,6 +184,8 @@ int main(void)
 						setup, teardown),
 		cmocka_unit_test_setup_teardown(test_whole_grid_restarts, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_node_without_lease_declares_none_down, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_surveys_query_the_same_members, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_survey_queries_only_its_sample, setup,
 						teardown),

@@ -117,11 +117,22 @@ void survey_responded(struct walk *w, int i, const struct wire_ring_describe_ans
 	survey_step(w);
 }
 
+static void sample_add(struct walk *w, const struct member *m)
+{
+	if (!sample_full(w) && is_listed(w, m))
+		walk_query_member(w, m);
+}
+
+/*
+ * The sample is the gossip peers, and the members that follow in rank. Long responses need a stream,
+ * so a sample that changed each time would keep opening connections.
+ */
 void survey_start(struct walk *w)
 {
 	struct ring *ring = w->ring;
 	const struct member_table *t = &ring->members->table;
-	uint32_t first = t->n ? (uint32_t)env_random_below(ring->env, t->n) : 0;
+	uint32_t first = member_table_seek(t, member_rank(&ring->hard.id));
+	struct env_peer peers[MEMBERS_PEERS_MAX];
 
 	w->timer = (struct env_timer){ .fire = survey_step, .ctx = w };
 	if (ring->state == RING_OWNER) {
@@ -129,12 +140,10 @@ void survey_start(struct walk *w)
 
 		walk_query(w, &self);
 	}
-	for (uint32_t i = 0; i < t->n && !sample_full(w); i++) {
-		const struct member *m = t->by_rank[(first + i) % t->n];
-
-		if (is_listed(w, m))
-			walk_query_member(w, m);
-	}
+	for (uint32_t n = members_peers(ring, peers); n--;)
+		sample_add(w, members_by_id(ring, &peers[n].id));
+	for (uint32_t i = 0; i < t->n && !sample_full(w); i++)
+		sample_add(w, t->by_rank[(first + i) % t->n]);
 	if (!w->used)
 		walk_route(w);
 }
