@@ -29,6 +29,7 @@ struct probe_read {
  * @silent: ticks since a request last succeeded
  * @successes: consecutive probes that succeeded while @failing
  * @next: reads of other ranges so far
+ * @distance: where the search for the next of their members starts
  * @padded_ns: when padding was last sent
  * @completed: requests of clients that had succeeded at the last tick
  * @received: bytes that had arrived from peers at the last tick
@@ -41,6 +42,7 @@ struct quorum_probe {
 	uint32_t silent;
 	uint32_t successes;
 	uint32_t next;
+	uint64_t distance;
 	uint64_t padded_ns;
 	uint64_t completed;
 	uint64_t received;

@@ -13,6 +13,8 @@
 #define PERIOD_TICKS	PROBE_TICKS(ENV_SEC)
 #define OTHER_RANGES	8
 #define PATIENCE_MIN_NS (4 * ENV_SEC)
+/* The other ranges are read in the last part of that time. */
+#define OTHER_RANGES_NS (3 * ENV_SEC)
 /* The first read on a new connection can succeed without padding. */
 #define RECOVERY_READS	3
 /* With this much input in a tick, a probe is queued behind data rather than lost. */
@@ -94,23 +96,41 @@ static void read_done(struct dht_op *op)
 	health_clear(HEALTH_requests_failing, "requests through this node succeed again");
 }
 
+/* The member that is up and is the nearest in the order of hashes, at @distance from this node or more. */
+static const struct roster_member *member_from(const struct quorum_probe *q, uint64_t *distance)
+{
+	const struct roster *roster = q->all->roster;
+	uint64_t self = roster_hash(node_id(q->all->node)), least = *distance;
+	const struct roster_member *found = NULL;
+
+	for (uint32_t i = 0; i < roster->n; i++) {
+		const struct roster_member *m = roster->members[i];
+		uint64_t d = roster_hash(&m->ring.id) - self;
+
+		/* The arcs of absent members are out of date, or unknown. */
+		if (m->state == ROSTER_UP && d >= least && (!found || d < *distance)) {
+			found = m;
+			*distance = d;
+		}
+	}
+	return found;
+}
+
 /*
- * Each node cycles through its own few ranges, spread over the keys. An overloaded grid thus gets
- * neither ever more connections nor all probes at one member.
+ * Each node cycles through the ranges of its own few members, which stay the same when others come
+ * and go. An overloaded grid thus gets neither ever more connections nor all probes at one member.
  */
 static const struct ring_arc *other_range(struct quorum_probe *q)
 {
-	const struct roster *roster = q->all->roster;
-	uint32_t up = roster_count(roster, ROSTER_UP);
-	uint64_t step = up / max_u64(ring_replicas(node_ring(q->all->node)), 1) / OTHER_RANGES + 1;
-	uint64_t at = roster_hash(node_id(q->all->node)) + q->next++ % OTHER_RANGES * step;
+	const struct roster_member *m = q->next++ % OTHER_RANGES ? member_from(q, &q->distance) :
+								   NULL;
 
-	/* The arcs of absent members are out of date, or unknown. */
-	for (uint32_t i = 0, seen = 0; up && i < roster->n; i++) {
-		if (roster->members[i]->state == ROSTER_UP && seen++ == at % up)
-			return &roster->members[i]->ring.arc;
+	if (!m) {
+		q->distance = 1;
+		m = member_from(q, &q->distance);
 	}
-	return NULL;
+	q->distance++;
+	return m ? &m->ring.arc : NULL;
 }
 
 static void read_next(struct quorum_probe *q)
@@ -122,7 +142,7 @@ static void read_next(struct quorum_probe *q)
 		r++;
 	if (r == q->reads + QUORUM_READS)
 		return;
-	if (!arc || q->silent > PERIOD_TICKS)
+	if (!arc || q->silent > PROBE_TICKS(patience_ns(q) - OTHER_RANGES_NS))
 		arc = other_range(q) ?: arc;
 	read_start(q, &r->op, probe_key(r, arc), r == q->reads);
 }
