@@ -44,7 +44,8 @@ int secure_session_new(struct env_guard *guard, bool client, const struct env_pe
 		       const struct xos_addr *addr, const struct env_session_owner *owner,
 		       struct env_session **out)
 {
-	unsigned int flags = client ? GNUTLS_CLIENT : GNUTLS_SERVER;
+	/* All agents prefer the same group, so a second key share would never be used. */
+	unsigned int flags = client ? GNUTLS_CLIENT | GNUTLS_KEY_SHARE_TOP : GNUTLS_SERVER;
 	struct secure *sec = secure_of(guard);
 	struct env_session *s = calloc(1, sizeof(*s));
 	int err;
