@@ -549,7 +549,7 @@ int main(int argc, char **argv)
 	status = 1;
 	h->monitor = (struct monitor){ .agent = a, .hctl = &h->hctl };
 	if (!agent_begin(a, &h->config.agent, PROGRAM) && !setup_identity(h) &&
-	    !agent_network(a, 0) && !setup_kernel(h) && !agent_store(a) && !setup_sockets(h) &&
+	    !agent_network(a, 0, 0) && !setup_kernel(h) && !agent_store(a) && !setup_sockets(h) &&
 	    !setup_echo(h) && !setup_core(h) && !setup_events(h) && !setup_mip(h) &&
 	    !setup_health(h) && !setup_settings(h) && !agent_signals(a, agent_reload, a) &&
 	    !agent_sandbox()) {

@@ -161,7 +161,7 @@ static int run(struct vnoded *d)
 	if (agent_begin(&d->agent, &d->config.agent, VNODED_PROGRAM) ||
 	    releases_check(&d->agent, NULL, 0) || files_make_directory(d) || setup_keeper(d) ||
 	    setup_identity(d) || recovery_check(&d->agent, d->config.recover) ||
-	    agent_network(&d->agent, 0) || setup_keeper_watch(d) || storage_begin(d))
+	    agent_network(&d->agent, 0, 0) || setup_keeper_watch(d) || storage_begin(d))
 		return 1;
 	if (d->config.recover)
 		return recover_groups(d);

@@ -221,7 +221,7 @@ static int setup_network(struct xosd *x)
 	if (find_address(x))
 		return -1;
 	tls_names_add_machine(&x->config, &a->credentials);
-	if (agent_network(a, (uint32_t)x->config.conns_max))
+	if (agent_network(a, (uint32_t)x->config.conns_max, (uint32_t)x->config.lease_ms))
 		return -1;
 	if (x->config.kernel_lookup) {
 		err = kernel_lookup_attach(&x->kernel, env_uv_env(a->env), &a->id,

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/base/minmax.h>
 #include <common/daemon/conf/legacy.h>
 #include <common/daemon/datadir.h>
 #include <common/daemon/health.h>
@@ -125,10 +126,12 @@ static void before_wait(void *ctx)
 		store_disk_flush(a->disk);
 }
 
-int agent_network(struct agent *a, uint32_t conns_max)
+int agent_network(struct agent *a, uint32_t conns_max, uint32_t lease_ms)
 {
 	const struct agent_config *c = a->config;
 	struct env_uv_config env_config = { .conns_max = conns_max,
+					    .connect_timeout_ms =
+						    max_u64(lease_ms, ENV_UV_CONNECT_MS),
 					    .log = log_write,
 					    .before_wait = before_wait,
 					    .before_ctx = a };

@@ -213,10 +213,11 @@ int agent_identify(struct agent *a, const struct agent_service *service);
  * agent_network() - make the event loop, and listen; with as many descriptors as the system allows
  * @a: agent; @a->key is wiped
  * @conns_max: connections of peers at once; 0: the default of struct env_uv_config
+ * @lease_ms: or 0. Long leases mean slow machines or links, so a handshake may take as long
  *
  * Return: 0 or -1.
  */
-int agent_network(struct agent *a, uint32_t conns_max);
+int agent_network(struct agent *a, uint32_t conns_max, uint32_t lease_ms);
 
 /**
  * agent_store() - open the store in the data folder, as one that writes little needs it

@@ -16,22 +16,21 @@
 #include <common/env/io/threads.h>
 #include <common/env/socket.h>
 
-#define TIMERS_MAX	   65536
-#define CONNS_MAX	   1024
-#define HANDSHAKES_MAX	   64
-#define PEERS_MAX	   4096
-#define SEND_QUEUE_MAX	   (4 * 1024 * 1024)
-#define CONNECT_TIMEOUT_MS 5000
-#define IDLE_TIMEOUT_MS	   60000
+#define TIMERS_MAX	65536
+#define CONNS_MAX	1024
+#define HANDSHAKES_MAX	64
+#define PEERS_MAX	4096
+#define SEND_QUEUE_MAX	(4 * 1024 * 1024)
+#define IDLE_TIMEOUT_MS 60000
 /* A free port must be free for datagrams and streams: so often it is tried. */
-#define ANY_PORT_TRIES	   16
-#define LISTEN_BACKLOG	   128
+#define ANY_PORT_TRIES	16
+#define LISTEN_BACKLOG	128
 /* Timers that are set to fire at once follow each other so often before the loop looks at sockets. */
-#define TIMER_ROUNDS	   8
+#define TIMER_ROUNDS	8
 /* After a round of this length the sockets come first: the pause of a sliced job is over by then. */
-#define ROUND_LONG_NS	   ENV_MS
+#define ROUND_LONG_NS	ENV_MS
 /* Under load each response cancels a timeout. One needless wake-up then costs less than the system calls. */
-#define POSTPONED_MAX	   2
+#define POSTPONED_MAX	2
 
 struct env_uv_poll {
 	uv_poll_t uv;
@@ -266,7 +265,7 @@ static void config_defaults(struct env_uv_config *c)
 				     &c->peers_max,	 &c->send_queue_max, &c->connect_timeout_ms,
 				     &c->idle_timeout_ms };
 	static const uint32_t defaults[] = { TIMERS_MAX,     CONNS_MAX,	     HANDSHAKES_MAX,
-					     PEERS_MAX,	     SEND_QUEUE_MAX, CONNECT_TIMEOUT_MS,
+					     PEERS_MAX,	     SEND_QUEUE_MAX, ENV_UV_CONNECT_MS,
 					     IDLE_TIMEOUT_MS };
 
 	for (size_t i = 0; i < sizeof(defaults) / sizeof(defaults[0]); i++) {

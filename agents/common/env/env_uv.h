@@ -24,6 +24,8 @@
  * nodes and the disk then work for the first clients while the loop reads from the rest.
  */
 #define ENV_UV_FLUSH_EVENTS 32
+/* The default of #define ENV_UV_FLUSH_EVENTS 32env_uv_config.connect_timeout_ms. */
+#define ENV_UV_CONNECT_MS   5000
 
 struct env_uv;
 struct env_uv_poll;
@@ -39,7 +41,7 @@ struct env_uv_signal;
  * @handshakes_max: incoming connections that are not authenticated yet (64)
  * @peers_max: addresses that streams are sent to, remembered (4096)
  * @send_queue_max: bytes queued to one peer (4 MiB)
- * @connect_timeout_ms: from opening a connection to its authentication (5000)
+ * @connect_timeout_ms: from opening a connection to its authentication
  * @idle_timeout_ms: a connection without traffic that the guard does not need is closed (60000)
  * @log: writes a line; NULL: to stderr
  * @log_ctx: argument of @log
