@@ -13,15 +13,19 @@ static bool table_has_all(const struct roster *r)
 		    !members_by_id(node_ring(r->config.node), &m->ring.id))
 			return false;
 	}
-	/* A new node learns of absent members from its first walk. */
-	return r->ranges != NULL;
+	return true;
 }
 
-void roster_level_update(const struct roster *r)
+void roster_level_update(struct roster *r)
 {
-	const struct level_input input = { .agents = roster_agents_level(r),
-					   .all_listed = table_has_all(r) };
+	uint64_t changes = r->changes + members_counters(roster_ring(r))->updates;
+	struct level_input input = { .agents = roster_agents_level(r) };
 
+	if (r->compared != changes)
+		r->in_table = table_has_all(r);
+	r->compared = changes;
+	/* A new node learns of absent members from its first walk. */
+	input.all_listed = r->in_table && r->ranges;
 	level_input_set(node_ring(r->config.node), input);
 }
 

@@ -110,6 +110,7 @@ struct roster_member *roster_add(struct roster *r, const struct wire_roster_entr
 	m->state = retired ? ROSTER_RETIRED : state;
 	m->missing_s = e->missing;
 	r->members[r->n++] = m;
+	r->changes++;
 	index_add(&r->by_id, &m->by_id, roster_hash(&e->id));
 	return m;
 }
@@ -148,6 +149,7 @@ void roster_set_state(struct roster *r, struct roster_member *m, enum roster_sta
 	if (state == ROSTER_RETIRED)
 		members_retire(node_ring(r->config.node), &m->ring.id);
 	m->state = state;
+	r->changes++;
 	if (state != ROSTER_UP) {
 		m->ring.reachable = false;
 		drop_detail(m);
@@ -236,6 +238,7 @@ void roster_import(struct roster *r)
 		index_del(&r->by_id, &r->members[i]->by_id);
 		free(r->members[i]);
 		r->members[i] = r->members[--r->n];
+		r->changes++;
 	}
 	for (uint32_t i = 0; (from = members_record_at(roster_ring(r), i)); i++)
 		import(r, from);

@@ -145,6 +145,9 @@ struct roster_walk {
  * @unplaced_ns: since when a vip has had no members; 0 if all have some
  * @missing_ns: since when all walks have missed a deployed virtual node; 0 if the last did not
  * @events: sum of the node's event counters at the last periodic walk
+ * @changes: members that were added, removed or changed their state
+ * @compared: sum of @changes and the member table's updates when @in_table was computed
+ * @in_table: the member table has every member that is not retired
  * @urgent: the next periodic walk should start as soon as it may
  * @farewell: other nodes have been informed that this one has left
  * @retired: the member that was removed last
@@ -173,6 +176,9 @@ struct roster {
 	uint64_t unplaced_ns;
 	uint64_t missing_ns;
 	uint64_t events;
+	uint64_t changes;
+	uint64_t compared;
+	bool in_table;
 	bool urgent;
 	bool farewell;
 	struct xos_id retired;

@@ -80,7 +80,7 @@ uint64_t roster_vnoded_requested_ns(const struct roster *r);
 uint8_t roster_agents_level(const struct roster *r);
 
 /* level.c */
-void roster_level_update(const struct roster *r);
+void roster_level_update(struct roster *r);
 
 /* failures.c */
 void roster_failures_add(struct roster *r, struct roster_failures *f, const struct ring_member *m);
