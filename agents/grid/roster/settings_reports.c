@@ -137,12 +137,16 @@ static bool uses_table(const struct settings_reports *r, const struct machine_re
 	return m->published && r->own.published;
 }
 
-/* Its file may have changed. If all nodes requested the report, it would get a connection from each. */
-static void member_returned(const struct settings_reports *r, struct machine_report *m)
+/*
+ * The file of a member that returns may have changed. If all nodes requested its report, it would get
+ * a connection from each. But only an owner publishes, and nothing new if it has undone a change.
+ */
+static bool table_will_update(const struct settings_reports *r, const struct machine_report *m)
 {
-	m->version = m->checksum = 0;
-	if (!uses_table(r, m))
-		m->asked_ns = m->silent_ns = 0;
+	const struct member *entry = members_by_id(roster_ring(r->roster), &m->peer.id);
+
+	return uses_table(r, m) && entry && entry->state == MEMBER_OWNER &&
+	       m->checksum == crc32c(0, m->text.data, m->text.len);
 }
 
 static void follow_roster(struct settings_reports *r)
@@ -164,8 +168,8 @@ static void follow_roster(struct settings_reports *r)
 		const struct roster_member *member = roster_find(r->roster, &m->peer.id);
 		bool down = member && member->state == ROSTER_DOWN;
 
-		if (m->down && !down)
-			member_returned(r, m);
+		if (m->down && !down && !table_will_update(r, m))
+			m->asked_ns = m->silent_ns = m->listed_ns = 0;
 		m->down = down;
 		if (m != &r->own && (member ? member->state == ROSTER_RETIRED : is_silent(r, m)))
 			drop(r, m);
@@ -229,8 +233,9 @@ static bool awaits_table(const struct settings_reports *r, const struct machine_
 		return false;
 	if (starting && !members_ready(node_ring(r->roster->config.node)))
 		return true;
-	return r->own.published && !m->asked_ns && (starting || m->listed_ns > r->stale_ns) &&
-	       now_of(r) - m->listed_ns < TABLE_WAIT_NS;
+	if (!r->own.published || (m->version && !m->published) || m->asked_ns || !m->listed_ns)
+		return false;
+	return (starting || m->listed_ns > r->stale_ns) && now_of(r) - m->listed_ns < TABLE_WAIT_NS;
 }
 
 static bool is_due(const struct settings_reports *r, const struct machine_report *m)

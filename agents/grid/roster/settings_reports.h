@@ -27,7 +27,7 @@
  * @published: its report is in the member table
  * @version: of the entry that it was last taken from
  * @checksum: of the report in that entry
- * @listed_ns: when it was added to the list
+ * @listed_ns: when it was added to the list; 0 if its report must be requested
  * @asked_ns: when the last request was sent
  * @answered_ns: when the last request that it has answered was sent
  * @silent_ns: when the first request after that was sent; 0 if there is none

@@ -8,6 +8,7 @@
 #include <grid/hub/hub.h>
 #include <grid/roster/roster_priv.h>
 #include <grid/roster/settings_reports.h>
+#include <overlay/ring/placement/placement.h>
 
 static struct machine {
 	struct grid_host host;
@@ -364,7 +365,7 @@ static void assert_all_have_report(uint32_t who)
 	}
 }
 
-static void test_returning_member_gets_no_requests(void **state)
+static void test_returning_member_gets_few_requests(void **state)
 {
 	grow();
 	stop(4);
@@ -374,7 +375,30 @@ static void test_returning_member_gets_no_requests(void **state)
 	start(4);
 	run(g, 20 * ENV_SEC);
 	assert_all_have_report(4);
-	assert_int_equal(reports_sent, 0);
+	/* A node may see it before its entry arrives. */
+	assert_in_range(reports_sent, 0, NODES_MAX / 2);
+}
+
+static bool lose_joins(const struct letter *l)
+{
+	return be16_load(l->data + WIRE_OFF_TYPE) == WIRE_RING_JOIN;
+}
+
+static void test_member_that_returns_without_arc_is_asked(void **state)
+{
+	grow();
+	stop(4);
+	for (uint32_t i = 0; i < NODES_MAX - 1; i++) {
+		if (i != 4)
+			placement_configure(node_ring(g->peer[i].node), ENV_SEC, false);
+	}
+	run(g, 60 * ENV_SEC);
+	g->lost = lose_joins;
+	settings[4] = "shared lease 1\noverride lease 1\n";
+	start(4);
+	run(g, 20 * ENV_SEC);
+	assert_lists(0, 4, ROSTER_JOINING);
+	assert_all_have_report(4);
 }
 
 static void join_without_gossip(void)
@@ -455,8 +479,10 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_new_member_learns_of_dead_one, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_no_member_is_evicted, setup, teardown),
-		cmocka_unit_test_setup_teardown(test_returning_member_gets_no_requests, setup,
+		cmocka_unit_test_setup_teardown(test_returning_member_gets_few_requests, setup,
 						teardown),
+		cmocka_unit_test_setup_teardown(test_member_that_returns_without_arc_is_asked,
+						setup, teardown),
 		cmocka_unit_test_setup_teardown(test_late_entry_causes_no_requests, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_report_is_requested_if_no_entry_comes, setup,
