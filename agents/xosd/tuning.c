@@ -215,7 +215,7 @@ void tuning_apply(struct tuning *t)
 {
 	secure_lifetimes_set(t->agent->secure, (uint32_t)t->config->certificate_days,
 			     (uint32_t)t->config->renew_expired_days);
-	tune(t);
+	/* The retention depends on this node's own report, which does not have the change yet. */
 	env_timer_set(env_uv_env(t->agent->env), &t->timer, 0);
 }
 
