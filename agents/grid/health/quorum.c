@@ -13,7 +13,7 @@
 #define PERIOD_TICKS	PROBE_TICKS(ENV_SEC)
 #define OTHER_RANGES	8
 #define PATIENCE_MIN_NS (4 * ENV_SEC)
-/* The other ranges are read in the last part of that time. */
+/* The other ranges are read in the second half of that time, and at least for this long. */
 #define OTHER_RANGES_NS (3 * ENV_SEC)
 /* The first read on a new connection can succeed without padding. */
 #define RECOVERY_READS	3
@@ -135,6 +135,7 @@ static const struct ring_arc *other_range(struct quorum_probe *q)
 
 static void read_next(struct quorum_probe *q)
 {
+	uint64_t own_ns = min_u64(patience_ns(q) / 2, patience_ns(q) - OTHER_RANGES_NS);
 	const struct ring_arc *arc = dht_arc(node_dht(q->all->node));
 	struct probe_read *r = q->reads;
 
@@ -142,7 +143,7 @@ static void read_next(struct quorum_probe *q)
 		r++;
 	if (r == q->reads + QUORUM_READS)
 		return;
-	if (!arc || q->silent > PROBE_TICKS(patience_ns(q) - OTHER_RANGES_NS))
+	if (!arc || q->silent > PROBE_TICKS(own_ns))
 		arc = other_range(q) ?: arc;
 	read_start(q, &r->op, probe_key(r, arc), r == q->reads);
 }
