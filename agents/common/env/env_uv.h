@@ -24,7 +24,7 @@
  * nodes and the disk then work for the first clients while the loop reads from the rest.
  */
 #define ENV_UV_FLUSH_EVENTS 32
-/* The default of #define ENV_UV_FLUSH_EVENTS 32env_uv_config.connect_timeout_ms. */
+/* The default of env_uv_config.connect_timeout_ms. */
 #define ENV_UV_CONNECT_MS   5000
 
 struct env_uv;
