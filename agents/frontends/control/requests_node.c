@@ -26,7 +26,7 @@ static void walk_then(struct roster_request *r, void (*done)(struct roster_walk 
 	r->walk.ctx = r;
 	err = roster_walk_start(r->req.all->roster, &r->walk);
 	if (err)
-		request_end(&r->req, err, NULL);
+		request_end(&r->req, err, request_walk_text(err));
 }
 
 static void status_walked(struct roster_walk *walk)

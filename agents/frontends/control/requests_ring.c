@@ -46,7 +46,7 @@ static void walk_start(struct requests *all, struct control_client *client, uint
 	w->walk = (struct ring_walk){ .member = member, .done = done, .ctx = w };
 	err = node_walk(all->node, &w->walk);
 	if (err)
-		request_end(&w->req, err, NULL);
+		request_end(&w->req, err, request_walk_text(err));
 }
 
 /* A walk tells who is up; a node that has not joined yet has nobody to walk to. */
@@ -142,6 +142,8 @@ static void member_shown(struct ring_walk *walk, const struct ring_member *m)
 
 const char *request_walk_text(int status)
 {
+	if (status == -ENOBUFS)
+		return "too many commands are listing the nodes at once; try again";
 	return status == -EHOSTUNREACH ?
 		       "this node cannot reach all other nodes of its grid; see \"xosctl status\"" :
 		       NULL;

@@ -88,6 +88,8 @@ struct member {
 	X(full, "members_full", "Entries that the member table had no space for.");                \
 	X(walks, "members_walks", "Walks that queried every node of the ring.");                   \
 	X(surveys, "members_surveys", "Surveys, which query a bounded sample of the nodes.");      \
+	X(walks_refused, "members_walks_refused",                                                  \
+	  "Walks and surveys refused because too many were waiting.");                             \
 	X(level_refused, "members_level_refused",                                                  \
 	  "Join and lease requests refused because the sender's release is below the grid's "      \
 	  "feature level.")
