@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 67
+plan 68
 
 grid_built
 d=$XOS_TMP
@@ -220,6 +220,7 @@ run_ok "a namespace without records is not in the way" ctl 0 restore "$d/rg"
 ctl 0 dir namespace delete rg
 run_fail_with 'still removing .* namespace rg' "the remains of a deleted one are, until they are collected" \
 	ctl 0 restore "$d/rg"
+matches "$(ctl 0 restore "$d/rg" replace dry-run 2>&1)" 'add record k of namespace rg' "a preview does not mistake them for records"
 ctl 0 key put "$gap\\x01" mine
 ctl 0 restore "$d/rest" replace keys-only >"$d/out" 2>&1
 is "$? $(ctl 0 key get "$gap\\x01")" "0 mine" "replace removes nothing where salvage had no data"

@@ -46,6 +46,7 @@ enum restore_naming { NAMING_OFF, NAMING_NOTICES, NAMING_RESULT };
  * @system: restore permissions, namespaces and topics too
  * @new_grid: for "init from": remove nothing, and leave the desired state to restore_entries()
  * @refill: the store is new, and gets back what the grid had; that is no change for the history
+ * @namespaces: those of the grid before the restore, or NULL if they are not known
  * @naming: where changes are named
  * @changes: what changes
  * @index: the backup
@@ -63,6 +64,7 @@ struct restore {
 	bool system;
 	bool new_grid;
 	bool refill;
+	const struct dir_spaces *namespaces;
 	enum restore_naming naming;
 	struct restore_changes changes;
 	struct backup_index index;

@@ -183,6 +183,7 @@ static void put_item(struct merge *m, const struct backup_item *item,
 	struct restore *r = m->r;
 	struct redis_value v, old;
 	bool had = current && collection_decode(key, current->value, &old);
+	bool visible = current && !restore_dir_is_garbage(r->namespaces, key, current->value);
 
 	restore_dir_advance(&r->grid, &m->space, key);
 	if (restore_dir_put_head(&r->grid, key, item->value)) {
@@ -190,7 +191,7 @@ static void put_item(struct merge *m, const struct backup_item *item,
 		return;
 	}
 	restore_change_key(r,
-			   current ? restore_compare(r, key, item->value, current->value) : KEY_ADD,
+			   visible ? restore_compare(r, key, item->value, current->value) : KEY_ADD,
 			   key, item->value);
 	put_name(r, key);
 	if (collection_decode(key, item->value, &v)) {
@@ -260,7 +261,7 @@ static void remove_item(struct merge *m, struct bytes key, struct bytes value)
 		grid_delete(&r->grid, key);
 		return;
 	}
-	if (part == PART_NONE)
+	if (part == PART_NONE && !restore_dir_is_garbage(r->namespaces, key, value))
 		restore_change_key(r, KEY_REMOVE, key, value);
 	if (collection_decode(key, value, &old)) {
 		grid_reserve(&r->grid, SWITCH_STEPS, SWITCH_KEY_BYTES, SWITCH_BYTES);
@@ -419,15 +420,16 @@ static int refuse_remains(struct bytes key)
 /* The head and the log of a namespace without records are no obstacle: a restore renews both. */
 void restore_keys_check(struct restore *r)
 {
-	const struct dir_spaces *namespaces = NULL;
 	struct grid_scan scan;
 	struct redis_id id;
 
+	if (r->system)
+		r->namespaces = current_namespaces(r);
 	grid_scan_begin(&scan, &r->grid, &r->want, false);
 	while (!r->replace && grid_scan_next(&scan)) {
-		if (dir_owns_key(scan.key) && !namespaces)
-			namespaces = current_namespaces(r);
-		if (restore_dir_is_garbage(namespaces, scan.key, scan.value))
+		if (dir_owns_key(scan.key) && !r->namespaces)
+			r->namespaces = current_namespaces(r);
+		if (restore_dir_is_garbage(r->namespaces, scan.key, scan.value))
 			r->status = refuse_remains(scan.key);
 		else if (collection_part(scan.key, scan.value, &id) == PART_NONE &&
 			 !restore_dir_is_log(scan.key, scan.value) &&
