@@ -91,7 +91,7 @@ wait_until 60 vnode backup slow0 slow0.backup
 wait_until 60 vnode call slow0 add 1
 mkdir slow0.tmp
 restore_slow0() { TMPDIR=$PWD/slow0.tmp vnode restore slow0 "$1" replace; }
-TMPDIR=$PWD/slow0.tmp spawn strace -o trace -P "$PWD/late" -e inject=write:signal=STOP:when=1 \
+ASAN_OPTIONS=detect_leaks=0 TMPDIR=$PWD/slow0.tmp spawn strace -o trace -P "$PWD/late" -e inject=write:signal=STOP:when=1 \
 	sh -c 'echo $$ >late.pid && exec "$@" 2>late' - "${command[@]}" restore slow0 slow0.backup replace
 late=$!
 wait_until 60 grep 'stopped by SIGSTOP' trace || bail "the restore does not stop"
