@@ -72,7 +72,8 @@ CFLAGS_TEST    := -O0 -g1 -U_FORTIFY_SOURCE
 # For link-time optimisation, given flags also go to the linker.
 LDFLAGS_release := $(if $(filter file,$(origin CFLAGS)),,$(CFLAGS))
 LDFLAGS_asan := -fsanitize=address,undefined
-CFLAGS_tsan  := -O1 -g1 -fsanitize=thread -fno-omit-frame-pointer -DXOS_DEBUG=1
+# ThreadSanitizer ignores fences. Those in the agents order memory that only the kernel reads.
+CFLAGS_tsan  := -O1 -g1 -fsanitize=thread -Wno-tsan -fno-omit-frame-pointer -DXOS_DEBUG=1
 LDFLAGS_tsan := -fsanitize=thread
 LDFLAGS_ALL = $(LDFLAGS) $(LDFLAGS_$(VARIANT)) -pthread
 
