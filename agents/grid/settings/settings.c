@@ -199,6 +199,8 @@ bool settings_reload(struct settings *s)
 		reconcile(s);
 	else if (good)
 		update(s, CONFIG_LIVE);
+	snprintf(s->reload_error, sizeof(s->reload_error), "%s", good ? "" : reason);
+	settings_report_problems(s);
 	return good;
 }
 

@@ -22,6 +22,7 @@ struct listener_state {
  * @wanted: one with the grid's settings too
  * @in_grid: for each option, whether @wanted has the grid's value
  * @invalid: a grid setting that this agent cannot use, and why; the name is empty if there is none
+ * @reload_error: why the last reload of the file failed; empty if it did not
  * @watch: follows the desired state
  * @apply: see settings_start(); NULL before
  * @ctx: its argument
@@ -38,6 +39,7 @@ struct settings {
 	char *wanted;
 	bool in_grid[CONFIG_OPTIONS_MAX];
 	struct report_line invalid;
+	char reload_error[CONFIG_REASON_MAX];
 	struct desired_watch watch;
 	void (*apply)(void *ctx);
 	void *ctx;
@@ -63,5 +65,7 @@ void settings_listeners_report(const struct settings *s, struct buf *report, boo
 
 /* status.c: update the report and the agent's problems. */
 void settings_publish(struct settings *s, bool stopped);
+/* Update only the problems. */
+void settings_report_problems(const struct settings *s);
 
 #endif

@@ -56,12 +56,17 @@ static void add_options(const struct settings *s, struct buf *report)
 	}
 }
 
-static void report_problems(const struct settings *s)
+void settings_report_problems(const struct settings *s)
 {
 	struct bytes failed = settings_report(s), restart = failed;
 	struct report_line line;
 
-	if (report_next(&failed, REPORT_FAILED, &line))
+	if (*s->reload_error)
+		health_report(HEALTH_setting_failed, HEALTH_WARNING,
+			      "%s cannot reload its configuration: %s; correct the file and reload "
+			      "it, or the next start will fail",
+			      s->origin->agent, s->reload_error);
+	else if (report_next(&failed, REPORT_FAILED, &line))
 		health_report(HEALTH_setting_failed, HEALTH_WARNING,
 			      "the setting %s has no effect on this machine: %s; remove the cause, "
 			      "or change it with \"xosctl config set\"",
@@ -92,7 +97,7 @@ void settings_publish(struct settings *s, bool stopped)
 	memcpy(s->report, text, report.len);
 	s->report_len = report.len;
 	if (!stopped)
-		report_problems(s);
+		settings_report_problems(s);
 	if (!strcmp(s->origin->agent, "xosd"))
 		return;
 	snprintf(path, sizeof(path), REPORT_FILE, s->agent->config->run_dir, s->origin->agent);

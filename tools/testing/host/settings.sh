@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/machines.sh"
 
-plan 48
+plan 50
 
 config() { on "$1" config "${@:2}" 2>&1; }
 refused() { run_fail_with "$2" "refused: $1" on 2 config set "${@:3}"; }
@@ -93,8 +93,11 @@ fill jobs 12000
 on 2 topic publish jobs more >/dev/null
 run_ok "a default does not delete what another machine's file retains" oldest_is jobs 1
 matches "$(config 2 set topics.messages 60000)" 'on m1, topics.messages is overridden' "set names the override"
+override 1 '[topics]' 'messages = banana'
+run_ok "a reload that fails is a problem" wait_until 30 problem 1 setting_failed
 override 1 '[redis]' 'listen = 127.0.0.1' 'port = 6390'
-run_ok "without it the machines agree" wait_until 60 solved 2 setting_differs
+run_ok "until the file is correct" wait_until 30 solved 1 setting_failed
+run_ok "without the override the machines agree" wait_until 60 solved 2 setting_differs
 
 machine_join 4
 run_ok "a new machine publishes" wait_until 120 on 4 topic publish jobs more
