@@ -208,6 +208,46 @@ static void test_damage_voids_the_seal(void **state)
 	WAIT_UNTIL(node_serving(node_at(FENCED)));
 }
 
+static int owned;
+
+static void owned_tap(const struct letter *l)
+{
+	struct wire_ring_renew_answer a;
+
+	if (!wire_ring_renew_answer_decode(letter_bytes(l), &a) &&
+	    a.status == WIRE_RING_STATUS_PASSED)
+		owned = a.owned;
+}
+
+/*
+ * A node has merged two arcs and was fenced in the first, and another one now owns the second. Unless
+ * it learns that, it can neither resume nor take its arc back.
+ */
+static void test_merged_owner_learns_of_successor(void **state)
+{
+	struct wire_ring_renew q = {
+		.query_id = 1, .has_was = true, .level = FEATURE_LEVEL_MAX, .has_level = true
+	};
+	struct ring_leases *given;
+	struct ring_arc arc;
+
+	start_grid(3);
+	given = &ring_at(SURVIVOR)->grantor.given;
+	for (struct ring_lease *l = given->v; l < given->v + given->n; l++)
+		ring_key_set(&l->arc.start, bytes_str("m"));
+	arc = view_of(FENCED).arc;
+	q.arc = q.was = ring_arc_wire(&arc);
+	q.arc.epoch -= 1;
+	q.was.epoch -= 2;
+	q.was.end = bytes_str("m");
+	q.was.has_end = true;
+	owned = -1;
+	script.tap = owned_tap;
+	inject(OTHER, SURVIVOR, &wire_ring_renew_msg, &q);
+	WAIT_UNTIL(owned >= 0);
+	assert_true(owned);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -221,6 +261,7 @@ int main(void)
 		SCENARIO(test_seal_waits_for_votes),
 		SCENARIO(test_seal_covers_missed_aborts),
 		SCENARIO(test_damage_voids_the_seal),
+		SCENARIO(test_merged_owner_learns_of_successor),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -237,9 +237,9 @@ static void renew_say(struct ring *ring, const struct ring_note *q, uint8_t stat
 		a.has_left = true;
 	}
 	if (status == WIRE_RING_STATUS_PASSED)
-		a.owned = ring_was_passed(ring, q, both) ?
-				  given_above(ring, &q->from.id, &q->was, q->was.epoch) :
-				  given_above(ring, &q->from.id, both, q->arc.epoch);
+		a.owned = given_above(ring, &q->from.id, both, q->arc.epoch) ||
+			  (ring_was_passed(ring, q, both) &&
+			   given_above(ring, &q->from.id, &q->was, q->was.epoch));
 	a.has_granted = status == WIRE_RING_STATUS_PASSED && !a.owned && grant_part(ring, q, &part);
 	a.granted = ring_arc_wire(&part);
 	if (status != WIRE_RING_STATUS_NOT_JOINED && status != WIRE_RING_STATUS_NO_CLASS)
