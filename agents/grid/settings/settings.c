@@ -183,12 +183,14 @@ bool settings_reload(struct settings *s)
 	struct config_source sources[CONFIG_OPTIONS_MAX] = { 0 };
 	char reason[CONFIG_REASON_MAX] = "out of memory";
 	char *fresh = calloc(1, s->origin->size);
-	bool good = fresh;
+	int err = -ENOMEM;
+	bool good;
 
-	if (good) {
+	if (fresh) {
 		config_defaults(s->origin->options, fresh);
-		good = !config_load(s->origin->options, s->origin->path, fresh, sources, reason);
+		err = config_load(s->origin->options, s->origin->path, fresh, sources, reason);
 	}
+	good = !err;
 	if (good)
 		take_file(s, fresh, sources);
 	else
@@ -199,7 +201,9 @@ bool settings_reload(struct settings *s)
 		reconcile(s);
 	else if (good)
 		update(s, CONFIG_LIVE);
-	snprintf(s->reload_error, sizeof(s->reload_error), "%s", good ? "" : reason);
+	/* An agent can start without a file. */
+	snprintf(s->reload_error, sizeof(s->reload_error), "%s",
+		 good || err == -ENOENT ? "" : reason);
 	settings_report_problems(s);
 	return good;
 }
