@@ -10,23 +10,36 @@
 struct roster_request {
 	struct request req;
 	struct roster_walk walk;
+	struct env_timer retry;
 	char name[WIRE_CTL_NAME_MAX + 1];
 };
 
 static void cancel(struct request *req)
 {
-	roster_walk_cancel(&((struct roster_request *)req)->walk);
+	struct roster_request *r = (struct roster_request *)req;
+
+	env_timer_cancel(env_uv_env(req->all->env), &r->retry);
+	roster_walk_cancel(&r->walk);
+}
+
+static void walk_try(void *ctx)
+{
+	struct roster_request *r = ctx;
+	/* A removal is completed without its client. */
+	int err = *r->name || control_client_open(r->req.client) ? 0 : -ECONNRESET;
+
+	if (!err && !request_walk_waits(&r->req, &r->retry))
+		err = roster_walk_start(r->req.all->roster, &r->walk);
+	if (err)
+		request_end(&r->req, err, NULL);
 }
 
 static void walk_then(struct roster_request *r, void (*done)(struct roster_walk *walk))
 {
-	int err;
-
 	r->walk.done = done;
 	r->walk.ctx = r;
-	err = roster_walk_start(r->req.all->roster, &r->walk);
-	if (err)
-		request_end(&r->req, err, request_walk_text(err));
+	r->retry = (struct env_timer){ .fire = walk_try, .ctx = r };
+	walk_try(r);
 }
 
 static void status_walked(struct roster_walk *walk)

@@ -6,9 +6,14 @@
 #include <stdio.h>
 
 #include <grid/roster/tolerance.h>
+#include <overlay/ring/members/members.h>
 #include <overlay/ring/placement/placement.h>
 #include <overlay/ring/space/classes.h>
 #include <grid/machines/departure.h>
+
+/* Walks that commands leave to the node's own tasks, and how often a waiting command tries. */
+#define WALKS_RESERVED 3
+#define WALK_RETRY_NS  (20 * ENV_MS)
 
 static const char *const state_names[] = {
 	[RING_IDLE] = "starting",   [RING_SEEKING] = "seeking", [RING_COPYING] = "joining",
@@ -20,18 +25,40 @@ static const char *const state_names[] = {
  * struct walk_request - a request that walks the ring
  * @req: request
  * @walk: the walk
+ * @retry: starts it
  */
 struct walk_request {
 	struct request req;
 	struct ring_walk walk;
+	struct env_timer retry;
 };
+
+bool request_walk_waits(const struct request *req, struct env_timer *retry)
+{
+	if (members_walks_free(node_ring(req->all->node)) > WALKS_RESERVED)
+		return false;
+	env_timer_set(env_uv_env(req->all->env), retry, WALK_RETRY_NS);
+	return true;
+}
 
 static void cancel_walk(struct request *req)
 {
 	struct walk_request *w = (struct walk_request *)req;
 
+	env_timer_cancel(env_uv_env(req->all->env), &w->retry);
 	if (w->walk.state)
 		node_walk_cancel(req->all->node, &w->walk);
+}
+
+static void walk_try(void *ctx)
+{
+	struct walk_request *w = ctx;
+	int err = control_client_open(w->req.client) ? 0 : -ECONNRESET;
+
+	if (!err && !request_walk_waits(&w->req, &w->retry))
+		err = node_walk(w->req.all->node, &w->walk);
+	if (err)
+		request_end(&w->req, err, NULL);
 }
 
 static void walk_start(struct requests *all, struct control_client *client, uint32_t seq,
@@ -39,14 +66,12 @@ static void walk_start(struct requests *all, struct control_client *client, uint
 		       void (*done)(struct ring_walk *walk))
 {
 	struct walk_request *w = request_start(all, client, seq, sizeof(*w), cancel_walk);
-	int err;
 
 	if (!w)
 		return;
 	w->walk = (struct ring_walk){ .member = member, .done = done, .ctx = w };
-	err = node_walk(all->node, &w->walk);
-	if (err)
-		request_end(&w->req, err, request_walk_text(err));
+	w->retry = (struct env_timer){ .fire = walk_try, .ctx = w };
+	walk_try(w);
 }
 
 /* A walk tells who is up; a node that has not joined yet has nobody to walk to. */
@@ -142,8 +167,6 @@ static void member_shown(struct ring_walk *walk, const struct ring_member *m)
 
 const char *request_walk_text(int status)
 {
-	if (status == -ENOBUFS)
-		return "too many commands are listing the nodes at once; try again";
 	return status == -EHOSTUNREACH ?
 		       "this node cannot reach all other nodes of its grid; see \"xosctl status\"" :
 		       NULL;

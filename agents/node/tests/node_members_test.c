@@ -159,28 +159,6 @@ static void test_surveys_query_the_same_members(void **state)
 	assert_int_equal(__builtin_popcount(w.members), 3);
 }
 
-static void test_many_walks_wait_for_each_other(void **state)
-{
-	static struct walked w[300];
-	uint32_t n = 0;
-
-	for (; n < 300; n++) {
-		w[n].walk =
-			(struct ring_walk){ .member = on_member, .done = on_walked, .ctx = &w[n] };
-		if (node_walk(g->peer[1].node, &w[n].walk))
-			break;
-	}
-	assert_in_range(n, 256, 299);
-	assert_int_equal(members_counters(ring_of(1))->walks_refused, 1);
-	node_walk_cancel(g->peer[1].node, &w[0].walk);
-	node_walk_cancel(g->peer[1].node, &w[100].walk);
-	run(g, ENV_SEC);
-	for (uint32_t i = 0; i < n; i++) {
-		assert_int_equal(w[i].done, i != 0 && i != 100);
-		assert_int_equal(w[i].members, w[i].done ? NODES : 0);
-	}
-}
-
 static void test_walk_queries_in_parallel(void **state)
 {
 	uint32_t first = 0;
@@ -208,8 +186,6 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_node_without_lease_declares_none_down, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_surveys_query_the_same_members, setup,
-						teardown),
-		cmocka_unit_test_setup_teardown(test_many_walks_wait_for_each_other, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_survey_queries_only_its_sample, setup,
 						teardown),

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 14
+plan 15
 
 grid_built
 
@@ -25,6 +25,14 @@ written=0
 for i in $(seq 0 4); do wait_until 60 part "$i" && written=$((written + 1)); done
 is "$written" 5 "keys are written"
 run_ok "three nodes have each of them" wait_until 60 held 300
+# While a node hangs, each walk lasts long enough to overlap with the others.
+kill -STOP "$(<"$g/4/pid")"
+printf '%s show\n' node ring node ring node ring node ring node ring node ring |
+	xargs -P 12 -L 1 "$XOS_BIN/xosctl" -w 60000 -r "$g/0/run" >"$XOS_TMP/lists" 2>&1
+kill -CONT "$(<"$g/4/pid")"
+is "$(grep -c ':7400 ' "$XOS_TMP/lists")" 12 "more commands than a node has walks wait for each other"
+wait_until 60 complete 0 5
+wait_until 60 held 300
 who=$(pair)
 who=$((${who##*:} - 7400))
 run_ok "a node leaves the ring" ctl "$who" ring leave

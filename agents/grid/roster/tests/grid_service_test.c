@@ -376,7 +376,7 @@ static void test_returning_member_gets_few_requests(void **state)
 	run(g, 20 * ENV_SEC);
 	assert_all_have_report(4);
 	/* A node may see it before its entry arrives. */
-	assert_in_range(reports_sent, 0, NODES_MAX / 2);
+	assert_in_range(reports_sent, 0, 4);
 }
 
 static bool lose_joins(const struct letter *l)

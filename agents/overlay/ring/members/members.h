@@ -88,8 +88,6 @@ struct member {
 	X(full, "members_full", "Entries that the member table had no space for.");                \
 	X(walks, "members_walks", "Walks that queried every node of the ring.");                   \
 	X(surveys, "members_surveys", "Surveys, which query a bounded sample of the nodes.");      \
-	X(walks_refused, "members_walks_refused",                                                  \
-	  "Walks and surveys refused because too many were waiting.");                             \
 	X(level_refused, "members_level_refused",                                                  \
 	  "Join and lease requests refused because the sender's release is below the grid's "      \
 	  "feature level.")
@@ -141,6 +139,9 @@ void members_retire(struct ring *ring, const struct xos_id *id);
 
 /* Publish a few bytes with this node's entry. A survey passes them as the detail of a cached member. */
 void members_summary_set(struct ring *ring, struct bytes summary);
+
+/* How many more walks and surveys can start now. */
+uint32_t members_walks_free(const struct ring *ring);
 
 /* The counters; @updates changes whenever the table does. */
 const struct members_counters *members_counters(const struct ring *ring);

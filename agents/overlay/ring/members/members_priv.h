@@ -20,8 +20,6 @@
 #define MEMBERS_RECENT_ROUNDS 16
 /* Queries in flight of one walk, and all the queries of one survey. */
 #define WALK_QUERIES	      16
-/* Walks that wait until fewer than RING_WALKS_MAX are in flight. */
-#define WALKS_WAITING_MAX     256
 
 /**
  * struct member_table - the entries (table.c)
@@ -140,8 +138,6 @@ struct member_level {
  * @summary_len: bytes of @summary
  * @summary: see members_summary_set()
  * @walks: struct walk
- * @waiting_n: walks in @waiting
- * @waiting: those that have no struct walk yet, the oldest first; their state is this array
  * @level: the feature level
  * @count: counters
  */
@@ -162,8 +158,6 @@ struct ring_members {
 	size_t summary_len;
 	uint8_t summary[WIRE_MEMBERS_SUMMARY_LEN];
 	struct pool walks;
-	uint32_t waiting_n;
-	struct ring_walk *waiting[WALKS_WAITING_MAX];
 	struct member_level level;
 	struct members_counters count;
 };

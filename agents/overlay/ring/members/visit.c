@@ -176,13 +176,27 @@ void walk_end(struct walk *w, int status)
 	pub->done(pub);
 }
 
-static void walk_begin(struct ring *ring, struct ring_walk *walk, struct walk *w)
+uint32_t members_walks_free(const struct ring *ring)
 {
+	return RING_WALKS_MAX - ring->members->walks.used;
+}
+
+int ring_walk_start(struct ring *ring, struct ring_walk *walk)
+{
+	struct walk *w = pool_get(&ring->members->walks);
+
+	xassert(walk->member && walk->done && walk->sample <= RING_SAMPLE_MAX);
+	if (!w)
+		return -ENOBUFS;
 	w->pub = walk;
 	w->ring = ring;
 	w->tiled = true;
 	w->started_ns = env_now(ring->env);
 	walk->state = w;
+	walk->status = 0;
+	walk->count = 0;
+	walk->complete = false;
+	walk->replicas = 0;
 	if (walk->sample) {
 		ring->members->count.surveys++;
 		survey_start(w);
@@ -190,64 +204,19 @@ static void walk_begin(struct ring *ring, struct ring_walk *walk, struct walk *w
 		ring->members->count.walks++;
 		walk_route(w);
 	}
-}
-
-int ring_walk_start(struct ring *ring, struct ring_walk *walk)
-{
-	struct ring_members *s = ring->members;
-	struct walk *w = pool_get(&s->walks);
-
-	xassert(walk->member && walk->done && walk->sample <= RING_SAMPLE_MAX);
-	if (!w && s->waiting_n == WALKS_WAITING_MAX) {
-		s->count.walks_refused++;
-		return -ENOBUFS;
-	}
-	walk->status = 0;
-	walk->count = 0;
-	walk->complete = false;
-	walk->replicas = 0;
-	if (w) {
-		xassert(!s->waiting_n);
-		walk_begin(ring, walk, w);
-	} else {
-		walk->state = s->waiting;
-		s->waiting[s->waiting_n++] = walk;
-	}
 	return 0;
-}
-
-static void waiting_remove(struct ring_members *s, const struct ring_walk *walk)
-{
-	uint32_t i = 0;
-
-	while (i < s->waiting_n && s->waiting[i] != walk)
-		i++;
-	xassert(i < s->waiting_n);
-	s->waiting_n--;
-	memmove(s->waiting + i, s->waiting + i + 1,
-		(s->waiting_n - i) * sizeof(struct ring_walk *));
 }
 
 void ring_walk_stop(struct ring *ring, struct ring_walk *walk)
 {
-	struct ring_members *s = ring->members;
 	struct walk *w = walk->state;
 
 	if (!w)
 		return;
-	walk->state = NULL;
-	if ((void *)w == s->waiting) {
-		waiting_remove(s, walk);
-		return;
-	}
 	ring_route_stop(&w->route);
 	env_timer_cancel(ring->env, &w->timer);
 	for (int i = 0; i < WALK_QUERIES; i++)
 		walk_query_drop(w, i);
-	pool_put(&s->walks, w);
-	if (s->waiting_n) {
-		walk = s->waiting[0];
-		waiting_remove(s, walk);
-		walk_begin(ring, walk, pool_get(&s->walks));
-	}
+	walk->state = NULL;
+	pool_put(&ring->members->walks, w);
 }
