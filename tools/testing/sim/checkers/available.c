@@ -67,11 +67,35 @@ static const struct ring *owner_of(const struct machine *m, struct bytes key)
 	return ring && ring_arc(ring) && ring_arc_has(ring_arc(ring), key) ? ring : NULL;
 }
 
-static bool is_intact(const struct ring *ring, struct bytes key)
+static bool has_sealed_source(const struct sim *s, const struct ring *fenced, struct bytes key)
+{
+	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+		const struct ring *ring = owner_of(m, key);
+
+		if (ring && ring != fenced &&
+		    ring_map_get(&ring->history.sealed, ring_arc(fenced)->class, key) >
+			    fenced->repair.status.lost_epoch)
+			return true;
+	}
+	return false;
+}
+
+/*
+ * A lost range also blocks the writes of all later keys. A fenced node repairs it from one sealed
+ * source, if one runs ("Limitations" in Documentation/design/gc.rst).
+ */
+static bool is_intact(const struct sim *s, const struct ring *ring, struct bytes key)
 {
 	const struct ring_repair_status *r = &ring->repair.status;
 
-	return r->lost_epoch || !ring_locks_lost(ring, key);
+	for (uint32_t i = 0; i < r->lost.n; i++) {
+		struct bytes start = ring_key_bytes(&r->lost.v[i].start);
+
+		if (bytes_cmp(start, key) <= 0 &&
+		    !(r->lost_epoch && has_sealed_source(s, ring, start)))
+			return false;
+	}
+	return true;
 }
 
 /* Is a successor of @owner confirmed, for any of its keys, by a replica that runs? */
@@ -90,7 +114,7 @@ static bool has_confirmed_successor(const struct sim *s, const struct ring *owne
 /* The exceptions are those under "Limitations" in Documentation/design/takeover.rst. */
 static bool owner_counts(const struct sim *s, const struct ring *ring, struct bytes key)
 {
-	return ring && is_intact(ring, key) &&
+	return ring && is_intact(s, ring, key) &&
 	       !(s->unwithdrawn && has_confirmed_successor(s, ring));
 }
 
