@@ -52,21 +52,21 @@ void env_net_log(struct env_uv *e, enum env_level level, const struct xos_addr *
 	env_net_log_by(&e->limit, e, level, addr, what, err);
 }
 
-void env_net_log_by(struct ratelimit *limit, struct env_uv *e, enum env_level level,
+bool env_net_log_by(struct ratelimit *limit, struct env_uv *e, enum env_level level,
 		    const struct xos_addr *addr, const char *what, int err)
 {
 	char text[XOS_ADDR_STR_MAX];
 	uint32_t suppressed;
 
-	if (level > e->env.log_level[ENV_SUB_NET])
-		return;
-	if (!ratelimit_ok(limit, env_now(&e->env), &suppressed))
-		return;
+	if (level > e->env.log_level[ENV_SUB_NET] ||
+	    !ratelimit_ok(limit, env_now(&e->env), &suppressed))
+		return false;
 	if (suppressed)
 		env_log(&e->env, level, ENV_SUB_NET, "%u messages about peers were suppressed",
 			suppressed);
 	env_log(&e->env, level, ENV_SUB_NET, "%s: %s%s%s", xos_addr_format(addr, text), what,
 		err ? ": " : "", err ? socket_strerror(addr, err) : "");
+	return true;
 }
 
 static void dgram_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *buf)

@@ -54,6 +54,7 @@ struct waiting {
  * @outgoing: opened by this agent
  * @flushing: @out has to be written before the loop waits
  * @writing: @write is under way
+ * @mismatch_logged: the log says that messages were for another node than @peer
  * @session: the guard's end
  * @link: an I/O thread has the socket and encrypts @out; or NULL
  * @slot: peer whose messages go here; NULL: only receives
@@ -79,6 +80,7 @@ struct net_conn {
 	bool outgoing;
 	bool flushing;
 	bool writing;
+	bool mismatch_logged;
 	struct env_session *session;
 	struct io_link *link;
 	struct net_peer *slot;
@@ -239,11 +241,16 @@ static bool is_meant(const struct net_conn *c, const struct xos_id *meant)
 	return xos_id_is_zero(meant) || xos_id_eq(meant, &c->peer.id);
 }
 
+/* After a machine is reinstalled, retries for its previous identity continue for many minutes. */
 static void not_meant(struct net_conn *c)
 {
+	static const char text[] = "a message is not sent: it is for another node. "
+				   "This is normal if that machine was reinstalled";
+
 	c->e->counters.wrong_peer++;
-	env_net_log_by(&c->e->limit_meant, c->e, ENV_WARN, &c->addr,
-		       "a message is not sent: it is for another node", 0);
+	if (!c->mismatch_logged)
+		c->mismatch_logged =
+			env_net_log_by(&c->e->limit_meant, c->e, ENV_WARN, &c->addr, text, 0);
 }
 
 /* Messages that waited for the connection go first. */

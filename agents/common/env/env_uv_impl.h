@@ -269,7 +269,8 @@ void env_stream_flush(struct env_uv *e);
  */
 void env_net_log(struct env_uv *e, enum env_level level, const struct xos_addr *addr,
 		 const char *what, int err);
-void env_net_log_by(struct ratelimit *limit, struct env_uv *e, enum env_level level,
+/* The same with another limit. Return: true if the line was written. */
+bool env_net_log_by(struct ratelimit *limit, struct env_uv *e, enum env_level level,
 		    const struct xos_addr *addr, const char *what, int err);
 
 #endif

@@ -201,9 +201,12 @@ static void on_recv(void *ctx, const struct env_peer *from, enum env_channel cha
 		env_send(s->env, &from->addr, channel, msg);
 }
 
-static void log_nothing(void *ctx, enum env_level level, enum env_subsys subsys, const char *fmt,
-			va_list args)
+static int warnings;
+
+static void log_count(void *ctx, enum env_level level, enum env_subsys subsys, const char *fmt,
+		      va_list args)
 {
+	warnings += level == ENV_WARN;
 }
 
 static void side_open(int i, struct env_uv_config config)
@@ -212,7 +215,7 @@ static void side_open(int i, struct env_uv_config config)
 
 	*s = (struct side){ .plain = { .guard = { &plain_ops } } };
 	s->plain.id.b[0] = (uint8_t)(i + 1);
-	config.log = log_nothing;
+	config.log = log_count;
 	if (!config.listen.ip[15])
 		assert_int_equal(xos_addr_parse("[::1]", config.listen.port, &config.listen), 0);
 	assert_int_equal(env_uv_create(&config, &s->e), 0);
@@ -451,11 +454,13 @@ static void test_wrong_peer(void **state)
 	side_open(0, (struct env_uv_config){ 0 });
 	side_open(1, (struct env_uv_config){ 0 });
 	c = env_uv_counters(sides[0].e);
+	warnings = 0;
 	/* Nobody knows yet who is there. */
 	assert_int_equal(send_to(addr_of(1), 9, 0), 0);
 	serve_until(c->wrong_peer == 1);
 	assert_int_equal(send_to(addr_of(1), 9, 0), -EHOSTUNREACH);
 	assert_int_equal(c->wrong_peer, 2);
+	assert_int_equal(warnings, 1);
 	assert_int_equal(send_to(addr_of(1), 2, 0), 0);
 	assert_int_equal(send_to(addr_of(1), 0, 1), 0);
 	serve_until(sides[1].msgs == 2);
