@@ -177,6 +177,7 @@ x dir namespace set drafts readers @7
 x user del audit >out
 wait_until 30 x dir provide jobs j1 n=1 >out
 x topic fetch t4 g2
+x dir namespace set jobs quota 5
 closed='readers @0 writers auditor,@7'
 matches "$(x dir namespace)" "$closed" "a deleted user leaves the namespaces, which stay restricted"
 x user add late call db >out
@@ -195,6 +196,8 @@ matches "$(<out)" 'user audit stays deleted' "a restore says that it brings no d
 run_fail "nor its revoked password" grep 'add credential' out
 matches "$(<out)" 'remove record j1 of namespace jobs.*remove group g2 of topic t4' "it names records and consumer groups"
 run_fail "and not their keys" grep -F '\x' out
+is "$(grep -oE '(add|change|remove) namespace (jobs|notes) ' out | xargs)" "remove namespace notes change namespace jobs" \
+	"it tells a redefined namespace from a removed one"
 is "$(x acl show | grep -cE '^audit +read')" 0 "nor its permissions"
 matches "$(x dir namespace)" "$closed" "also in namespaces"
 matches "$(x dir namespace | grep drafts)" 'readers @7' "even if the deletion was interrupted"

@@ -105,8 +105,9 @@ void restore_changes_end(struct restore *r);
 /* Compare the values of @key in the backup and in the grid. Only a dry run reads elements. */
 enum key_change restore_compare(struct restore *r, struct bytes key, struct bytes saved,
 				struct bytes current);
-/* Name the lines in which two texts differ. */
-void restore_change_lines(struct restore *r, const char *kind, struct bytes old, struct bytes new);
+/* Name the lines in which two texts differ. With @named, the first word identifies a line. */
+void restore_change_lines(struct restore *r, const char *kind, bool named, struct bytes old,
+			  struct bytes new);
 
 /**
  * enum restore_phase - when "init from" restores an entry of the desired state

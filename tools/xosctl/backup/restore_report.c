@@ -162,32 +162,53 @@ static bool is_rule_none(const char *line)
 	       bytes_eq(bytes_of(memory, b.len - 1), bytes_str(line));
 }
 
-static void name_missing(struct restore *r, const char *action, const char *kind,
+static struct bytes first_word(struct bytes line)
+{
+	const uint8_t *end = memchr(line.data, ' ', line.len);
+
+	return end ? bytes_of(line.data, (size_t)(end - line.data)) : line;
+}
+
+static bool has_name(const struct line_set *set, struct bytes line)
+{
+	for (size_t i = 0; i < set->n; i++) {
+		if (bytes_eq(first_word(set->v[i]), first_word(line)))
+			return true;
+	}
+	return false;
+}
+
+static void name_missing(struct restore *r, const char *action, const char *kind, bool named,
 			 const struct line_set *all, const struct line_set *other)
 {
+	bool removal = !strcmp(action, "remove");
 	char line[KEY_TEXT_MAX];
 
 	for (size_t i = 0; i < all->n; i++) {
-		if (bsearch(&all->v[i], other->v, other->n, sizeof(*other->v), by_text))
+		bool changed = named && has_name(other, all->v[i]);
+
+		if (bsearch(&all->v[i], other->v, other->n, sizeof(*other->v), by_text) ||
+		    (changed && removal))
 			continue;
 		snprintf(line, sizeof(line), "%.*s", (int)all->v[i].len, all->v[i].data);
 		if (is_rule_none(line)) {
 			/* xosd keeps it unless the user gains another rule, which is named. */
-			if (!strcmp(action, "remove"))
+			if (removal)
 				continue;
 			memcpy(strchrnul(line, ' '), " none", sizeof(" none"));
 		}
-		restore_change_text(r, action, kind, line);
+		restore_change_text(r, changed ? "change" : action, kind, line);
 	}
 }
 
-void restore_change_lines(struct restore *r, const char *kind, struct bytes old, struct bytes new)
+void restore_change_lines(struct restore *r, const char *kind, bool named, struct bytes old,
+			  struct bytes new)
 {
 	struct line_set before = lines_of(old), after = lines_of(new);
 
 	if (before.v && after.v) {
-		name_missing(r, "remove", kind, &before, &after);
-		name_missing(r, "add", kind, &after, &before);
+		name_missing(r, "remove", kind, named, &before, &after);
+		name_missing(r, "add", kind, named, &after, &before);
 	} else {
 		r->status = fail(EXIT_REFUSED, "out of memory");
 	}

@@ -193,7 +193,7 @@ static void restore_rules(struct restore *r)
 		return;
 	}
 	keep_restricted(&s);
-	restore_change_lines(r, "permission", s.current.value, s.saved.value);
+	restore_change_lines(r, "permission", false, s.current.value, s.saved.value);
 	if (r->status || r->grid.dry_run)
 		return;
 	if (s.differs) {
@@ -265,7 +265,7 @@ static void restore_namespaces(struct restore *r)
 	if (r->status || !s.differs ||
 	    (!s.saved.value.len && (!r->replace || !restore_covers(r, &range))))
 		return;
-	restore_change_lines(r, "namespace", s.current.value, s.saved.value);
+	restore_change_lines(r, "namespace", true, s.current.value, s.saved.value);
 	kept = without_unsuited(r, &s);
 	if (r->status || r->grid.dry_run)
 		return;
