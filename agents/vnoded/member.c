@@ -189,7 +189,7 @@ static void note_failure(struct change *c, const char *why)
 }
 
 /* A learner becomes a voter only if it can run the service, provided that the leader can. */
-static bool learner_fit(struct change *c)
+static bool learner_fit(struct change *c, const struct order_info *info, bool replacement)
 {
 	const struct survey_peer *p = c->survey.peers;
 	bool silent = survey_silent(&c->survey, p);
@@ -198,6 +198,8 @@ static bool learner_fit(struct change *c)
 
 	if (!p->heard_ns)
 		return silent;
+	if (c->unasked && !plan_may_promote(info, replacement, p->status.drained))
+		note_failure(c, "it is drained");
 	if (!c->fit_ns || (!silent && !*p->failure))
 		c->fit_ns = now;
 	if (now - c->fit_ns > UNFIT_NS)
@@ -307,7 +309,8 @@ static void step(void *ctx)
 		move(c, &info.members, remove);
 	} else if (c->has_add && add < 0) {
 		ask_new(c);
-	} else if ((c->has_add && !info.members.v[add].roles && !learner_fit(c)) ||
+	} else if ((c->has_add && !info.members.v[add].roles &&
+		    !learner_fit(c, &info, remove >= 0)) ||
 		   program_leaves(c, info.tag)) {
 		env_timer_set(env_of(c), &c->timer, STEP_NS);
 	} else {

@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 35
+plan 36
 grid_built
 t=$XOS_TMP
 grid up 4 --vnodes >"$t/grid.json" || bail "no grid"
@@ -78,6 +78,18 @@ holds "and another one leads" shows 3 sum ".[\"leader-addr\"] != \"$(address "$f
 majority_at_risk() { ctl 3 node drain "m$second" wait 3 2>&1 | grep -q 'sum would lose its majority'; }
 holds "a second one is not safe to stop" wait_until 60 majority_at_risk
 for i in "$first" $second; do ctl 3 node undrain "m$i" >/dev/null; done
+
+# The leader chooses m3, whose vnoded is stopped until that machine is drained.
+vnode 0 deploy solo "$t/sum.so" replicas 1 where 'machine == "m0"' >/dev/null
+kill -STOP "$(cat "$g/3/vnoded.pid")"
+vnode 0 place solo where 'machine == "m2" or machine == "m3" order by machine desc' nowait
+wait_until 60 grep -q 'solo: changing the replicas' "$g/0/vnoded.log"
+drain_begun() { ! ctl 3 node drain m3 wait 0 2>&1 | grep -q 'xosd: has not begun'; }
+wait_until 60 drain_begun
+kill -CONT "$(cat "$g/3/vnoded.pid")"
+holds "a replica does not move to a machine that is drained meanwhile" wait_until 60 held_by solo 2
+ctl 3 node undrain m3 >/dev/null
+vnode 0 delete solo
 
 vnode 3 create other service vn-counter.so members "$(address 0)" "$(address 1)" "$(address 2)"
 vnode 3 place sum where ''

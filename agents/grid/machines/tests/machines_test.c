@@ -251,6 +251,28 @@ static void test_group_does_not_shrink_onto_drained_machine(void **state)
 	WITHIN(30, db->voters == 0x3);
 }
 
+/* The new machine is still fetching the service's file, so the drain finds no replica there. */
+static void test_replica_does_not_move_to_drained_machine(void **state)
+{
+	uint32_t target;
+
+	begin(3);
+	deploy(db, 0x1, false);
+	must(place(0, db, 1, "1"));
+	WITHIN(30, db->change_ns);
+	target = db->adding;
+	db->adding = db->learners = 0;
+	db->stored = db->voters;
+	db->change_ns = UINT64_MAX;
+	must(drain(0, 1, 30));
+	db->adding = target;
+	db->change_ns = net->now_ns;
+	pass_time(10);
+	assert_int_equal(db->voters, 0x1);
+	must(unmark(0, DESIRED_DRAIN, 1));
+	WITHIN(30, db->voters == 0x2);
+}
+
 static void test_leader_without_xosd_removes_no_replica(void **state)
 {
 	struct rig_agent *leader;
@@ -767,6 +789,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_only_unconfirmed_drain_is_withdrawn, teardown),
 		cmocka_unit_test_teardown(test_group_does_not_shrink_onto_drained_machine,
 					  teardown),
+		cmocka_unit_test_teardown(test_replica_does_not_move_to_drained_machine, teardown),
 		cmocka_unit_test_teardown(test_leader_without_xosd_removes_no_replica, teardown),
 		cmocka_unit_test_teardown(test_shortage_is_reported_until_it_ends, teardown),
 		cmocka_unit_test_teardown(test_place_by_previous_release_is_adopted, teardown),

@@ -171,6 +171,7 @@ static inline void raft_elect(struct raft_model *g)
 static inline void raft_advance(struct raft_model *g)
 {
 	uint32_t next = (g->voters | g->adding) & ~g->removing;
+	struct order_info info;
 
 	for_each_machine(m) {
 		if (has(g->adding & ~g->learners, m->index) && reaches(g->leader, m->index) &&
@@ -185,6 +186,11 @@ static inline void raft_advance(struct raft_model *g)
 	if (g->adding & ~(g->learners & replicas_near(g, g->leader)) ||
 	    !is_majority(replicas_near(g, g->leader), next))
 		return;
+	raft_describe(g, g->leader, &info);
+	if (!plan_may_promote(&info, g->removing, g->adding & ~undrained_vnodeds())) {
+		g->learners &= ~g->adding;
+		return;
+	}
 	g->voters = next;
 	g->learners &= ~(g->adding | g->removing);
 }

@@ -45,6 +45,13 @@ bool plan_may_remove(const struct order_info *info, uint32_t member)
 	return majority_without(info, NULL, member);
 }
 
+/* One more voter beside an even number does not raise the majority. */
+bool plan_may_promote(const struct order_info *info, bool replacement, bool drained)
+{
+	return !drained || (!replacement && plan_voters(&info->members) % 2 == 0) ||
+	       MUTANT(place_promotes_drained);
+}
+
 /* The group must not come to depend on a machine that was reported as safe to stop. */
 static bool may_shrink(const struct order_info *info, const struct plan_member *facts, uint32_t i)
 {

@@ -42,6 +42,12 @@ struct plan plan_next(const struct order_info *info, const struct plan_member *f
 /* At the leader: would a majority of the remaining voters respond? */
 bool plan_may_remove(const struct order_info *info, uint32_t member);
 
+/*
+ * At the leader: may a learner become a voter, in addition or as the @replacement of one? Its machine
+ * may have been @drained since it was chosen, and reported as safe to stop before the learner was there.
+ */
+bool plan_may_promote(const struct order_info *info, bool replacement, bool drained);
+
 /* Can the replica with @info be sure that the sender of @m has been removed from the group? */
 bool plan_may_retire(const struct order_info *info, const struct wire_deploy_orphan *m);
 
