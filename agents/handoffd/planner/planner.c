@@ -262,12 +262,17 @@ static uint64_t generation_after(const struct planner *p, uint64_t generation)
 static void replan(struct planner *p, const struct planner_view *v, uint64_t now)
 {
 	const struct desired_state *state = desired_current(p->desired);
+	struct wire_vip_member candidates[VIP_MEMBERS_MAX];
 	struct vip_plan plan = { .placement = *v->placement,
 				 .wanted = v->spec->members,
-				 .candidates = p->candidates,
-				 .candidates_n = p->candidates_n,
+				 .candidates = candidates,
 				 .generation = generation_after(p, v->placement->generation) };
 
+	/* A search lists drained members too, and is some seconds old. */
+	for (uint32_t i = 0; i < p->candidates_n; i++) {
+		if (!machine_drained(state, p->names[i]))
+			candidates[plan.candidates_n++] = p->candidates[i];
+	}
 	for (uint32_t i = 0; i < v->placement->n; i++) {
 		const struct wire_vip_member *m = &v->placement->members[i];
 		char name[WIRE_VIP_NAME_MAX + 1] = "";

@@ -387,6 +387,30 @@ static void test_all_machines_are_replaced_at_once(void **state)
 	check_all(net, 3, KEYS);
 }
 
+static bool vip_lists(uint32_t machine)
+{
+	const struct xos_addr addr = agent_addr(machine, HANDOFFD);
+	struct vip_placement p;
+
+	vip_placement_of(latest(), &p);
+	return vip_placement_find(&p, &addr);
+}
+
+/* The last search has found it, because it was a member then. */
+static void test_retiring_member_does_not_return_to_vip(void **state)
+{
+	uint32_t member;
+
+	begin(4);
+	must(vip_set(0, 0));
+	WITHIN(30, vip_settled(0xf));
+	member = (vip_contact + 1) % 4;
+	retire(vip_contact, member, 200);
+	WITHIN(30, !vip_lists(member));
+	for (int i = 0; i < 40; i++, tick())
+		assert_false(vip_lists(member));
+}
+
 static void test_retirement_needs_enough_machines(void **state)
 {
 	struct admin *a, *b;
@@ -794,6 +818,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_shortage_is_reported_until_it_ends, teardown),
 		cmocka_unit_test_teardown(test_place_by_previous_release_is_adopted, teardown),
 		cmocka_unit_test_teardown(test_all_machines_are_replaced_at_once, teardown),
+		cmocka_unit_test_teardown(test_retiring_member_does_not_return_to_vip, teardown),
 		cmocka_unit_test_teardown(test_retirement_needs_enough_machines, teardown),
 		cmocka_unit_test_teardown(test_keys_move_last_and_name_is_reused, teardown),
 		cmocka_unit_test_teardown(test_cancel_keeps_the_keys, teardown),
