@@ -46,6 +46,9 @@ static const char *obstacle(const struct selection *s, const struct survey_peer 
 {
 	if (survey_silent(&s->survey, p))
 		return "its vnoded does not respond";
+	/* A drain that came after the search has found no replica to wait for. */
+	if (p->status.drained && !p->status.group)
+		return "it is drained";
 	if (p->status.full && !p->status.group)
 		return "it has reached its groups-max";
 	if (p->status.file_error != EINPROGRESS)

@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 36
+plan 37
 grid_built
 t=$XOS_TMP
 grid up 4 --vnodes >"$t/grid.json" || bail "no grid"
@@ -79,17 +79,34 @@ majority_at_risk() { ctl 3 node drain "m$second" wait 3 2>&1 | grep -q 'sum woul
 holds "a second one is not safe to stop" wait_until 60 majority_at_risk
 for i in "$first" $second; do ctl 3 node undrain "m$i" >/dev/null; done
 
-# The leader chooses m3, whose vnoded is stopped until that machine is drained.
+# m3 is chosen while its vnoded is stopped, and then drained. On a slow host a timeout rejects it first.
+m3_first='machine == "m2" or machine == "m3" order by machine desc'
+drain_begun() { ctl 3 node drain m3 wait 0 2>"$t/why" || grep -v 'xosd: has not begun' "$t/why" | grep -q 'stays drained'; }
+drain_stopped() {
+	wait_until 60 drain_begun
+	kill -CONT "$(cat "$g/3/vnoded.pid")"
+}
 vnode 0 deploy solo "$t/sum.so" replicas 1 where 'machine == "m0"' >/dev/null
 kill -STOP "$(cat "$g/3/vnoded.pid")"
-vnode 0 place solo where 'machine == "m2" or machine == "m3" order by machine desc' nowait
+vnode 0 place solo where "$m3_first" nowait
 wait_until 60 grep -q 'solo: changing the replicas' "$g/0/vnoded.log"
-drain_begun() { ! ctl 3 node drain m3 wait 0 2>&1 | grep -q 'xosd: has not begun'; }
-wait_until 60 drain_begun
-kill -CONT "$(cat "$g/3/vnoded.pid")"
+drain_stopped
 holds "a replica does not move to a machine that is drained meanwhile" wait_until 60 held_by solo 2
 ctl 3 node undrain m3 >/dev/null
+wait_until 60 ctl 0 vnode place solo where 'machine == "m3"' nowait
+wait_until 60 held_by solo 3
 vnode 0 delete solo
+# m3 has to fetch this file, which gives it time to learn of the drain.
+{ cat "$t/sum.so" && head -c 3000000 /dev/zero; } >"$t/late.so"
+kill -STOP "$(cat "$g/3/vnoded.pid")"
+vnode 0 deploy late "$t/late.so" replicas 1 where "$m3_first" >/dev/null &
+deploying=$!
+wait_until 60 grep -q 'deploy virtual node late' "$g/0/vnoded.log"
+drain_stopped
+wait $deploying
+is "$(holders late)" 2 "nor is one deployed there"
+ctl 3 node undrain m3 >/dev/null
+vnode 0 delete late
 
 vnode 3 create other service vn-counter.so members "$(address 0)" "$(address 1)" "$(address 2)"
 vnode 3 place sum where ''
