@@ -121,6 +121,7 @@ struct config_option {
  * struct config_origin - where an agent's configuration comes from
  * @agent: name of the program
  * @path: its file
+ * @given: the command line names @path, so the agent does not start without it
  * @options: its table
  * @size: of the struct that the table describes
  * @in_file: for each option, whether the file sets it
@@ -128,6 +129,7 @@ struct config_option {
 struct config_origin {
 	const char *agent;
 	const char *path;
+	bool given;
 	const struct config_option *options;
 	size_t size;
 	bool in_file[CONFIG_OPTIONS_MAX];

@@ -15,6 +15,7 @@ void settings_origin(struct agent_config *c, const struct args *a, size_t size)
 	xassert(a->config == c);
 	c->origin = (struct config_origin){ .agent = a->program->name,
 					    .path = a->path,
+					    .given = a->given,
 					    .options = a->program->options,
 					    .size = size };
 	for (int i = 0; i < CONFIG_OPTIONS_MAX; i++)
@@ -201,9 +202,9 @@ bool settings_reload(struct settings *s)
 		reconcile(s);
 	else if (good)
 		update(s, CONFIG_LIVE);
-	/* An agent can start without a file. */
+	/* An agent can start without its default file. */
 	snprintf(s->reload_error, sizeof(s->reload_error), "%s",
-		 good || err == -ENOENT ? "" : reason);
+		 good || (err == -ENOENT && !s->origin->given) ? "" : reason);
 	settings_report_problems(s);
 	return good;
 }

@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/machines.sh"
 
-plan 50
+plan 51
 
 config() { on "$1" config "${@:2}" 2>&1; }
 refused() { run_fail_with "$2" "refused: $1" on 2 config set "${@:3}"; }
@@ -93,6 +93,12 @@ fill jobs 12000
 on 2 topic publish jobs more >/dev/null
 run_ok "a default does not delete what another machine's file retains" oldest_is jobs 1
 matches "$(config 2 set topics.messages 60000)" 'on m1, topics.messages is overridden' "set names the override"
+mv "$g/1/xosd.conf" "$g/1/away"
+kill -HUP "${pid[1.xosd]}"
+run_ok "a missing file that the command line names is a problem" wait_until 30 problem 1 setting_failed
+mv "$g/1/away" "$g/1/xosd.conf"
+override 1 ''
+wait_until 30 solved 1 setting_failed
 override 1 '[topics]' 'messages = banana'
 run_ok "a reload that fails is a problem" wait_until 30 problem 1 setting_failed
 override 1 '[redis]' 'listen = 127.0.0.1' 'port = 6390'
