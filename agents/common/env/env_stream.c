@@ -54,7 +54,7 @@ struct waiting {
  * @outgoing: opened by this agent
  * @flushing: @out has to be written before the loop waits
  * @writing: @write is under way
- * @mismatch_logged: the log says that messages were for another node than @peer
+ * @mismatch_logged: a message for another node than @peer has been logged
  * @session: the guard's end
  * @link: an I/O thread has the socket and encrypts @out; or NULL
  * @slot: peer whose messages go here; NULL: only receives

@@ -197,7 +197,7 @@ run_fail "nor its revoked password" grep 'add credential' out
 matches "$(<out)" 'remove record j1 of namespace jobs.*remove group g2 of topic t4' "it names records and consumer groups"
 run_fail "and not their keys" grep -F '\x' out
 is "$(grep -oE '(add|change|remove) namespace (jobs|notes) ' out | xargs)" "remove namespace notes change namespace jobs" \
-	"it tells a redefined namespace from a removed one"
+	"it distinguishes a redefined namespace from a removed one"
 is "$(x acl show | grep -cE '^audit +read')" 0 "nor its permissions"
 matches "$(x dir namespace)" "$closed" "also in namespaces"
 matches "$(x dir namespace | grep drafts)" 'readers @7' "even if the deletion was interrupted"

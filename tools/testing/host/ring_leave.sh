@@ -30,7 +30,8 @@ kill -STOP "$(<"$g/4/pid")"
 printf '%s show\n' node ring node ring node ring node ring node ring node ring |
 	xargs -P 12 -L 1 "$XOS_BIN/xosctl" -w 60000 -r "$g/0/run" >"$XOS_TMP/lists" 2>&1
 kill -CONT "$(<"$g/4/pid")"
-is "$(grep -c ':7400 ' "$XOS_TMP/lists")" 12 "more commands than a node has walks wait for each other"
+is "$(grep -c '^m0 ' "$XOS_TMP/lists") $(grep -c 'No buffer space' "$XOS_TMP/lists")" "6 0" \
+	"more commands than a node has walks wait for each other"
 wait_until 60 complete 0 5
 wait_until 60 held 300
 who=$(pair)
