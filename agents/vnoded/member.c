@@ -198,7 +198,7 @@ static bool learner_fit(struct change *c, const struct order_info *info, bool re
 
 	if (!p->heard_ns)
 		return silent;
-	if (!plan_may_promote(info, replacement, p->status.drained))
+	if (c->unasked && !plan_may_promote(info, replacement, p->status.drained))
 		note_failure(c, "it is drained");
 	if (!c->fit_ns || (!silent && !*p->failure))
 		c->fit_ns = now;
