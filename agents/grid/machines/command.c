@@ -13,9 +13,8 @@
 #include <common/env/level.h>
 #include <overlay/ring/quorum.h>
 
-#define GUARD_NAME "guard"
 /* The value of a drain until a command reports that the machine can stop; then it is empty. */
-#define PENDING	   "pending"
+#define PENDING "pending"
 
 #define OBJECT(why, ...) reason_add(why, MACHINE_REASONS_MAX, __VA_ARGS__)
 
@@ -34,11 +33,9 @@ static struct desired_change *change(struct machine_command *c, const struct mac
 static enum machine_verdict write_then(struct machine_command *c, const struct machine_view *v,
 				       enum machine_verdict then)
 {
-	struct desired_change *guard = change(c, v, DESIRED_MAINTENANCE, GUARD_NAME);
-
-	be64_store(c->guard, v->state->version);
-	guard->value = bytes_of(c->guard, sizeof(c->guard));
-	guard->conditional = !MUTANT(drain_unguarded);
+	xassert(c->n < sizeof(c->changes) / sizeof(*c->changes));
+	c->changes[c->n] = maintenance_guard(v->state, c->guard);
+	c->changes[c->n++].conditional = !MUTANT(drain_unguarded);
 	c->then = then;
 	return MACHINE_WRITE;
 }

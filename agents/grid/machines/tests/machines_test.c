@@ -251,6 +251,29 @@ static void test_group_does_not_shrink_onto_drained_machine(void **state)
 	WITHIN(30, db->voters == 0x3);
 }
 
+static void test_shrink_and_drain_exclude_each_other(void **state)
+{
+	struct rig_agent *leader;
+	uint32_t other;
+	char where[3];
+
+	begin(3);
+	deploy(db, 0x7, false);
+	leader = &machines[db->leader].agent[VNODED];
+	other = (db->leader + 1) % 3;
+	snprintf(where, sizeof(where), "%c%c", '0' + db->leader, '0' + other);
+	db->change_ns = UINT64_MAX;
+	must(place(0, db, 2, where));
+	pass_time(3);
+	desired_unfollow(leader->follower);
+	leader->follower = NULL;
+	must(drain(other, other, 30));
+	assert_true(desired_fresh(leader->desired));
+	db->change_ns = 0;
+	pass_time(10);
+	assert_int_equal(db->voters, 0x7);
+}
+
 /* The new machine is still fetching the service's file, so the drain finds no replica there. */
 static void test_replica_does_not_move_to_drained_machine(void **state)
 {
@@ -813,6 +836,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_only_unconfirmed_drain_is_withdrawn, teardown),
 		cmocka_unit_test_teardown(test_group_does_not_shrink_onto_drained_machine,
 					  teardown),
+		cmocka_unit_test_teardown(test_shrink_and_drain_exclude_each_other, teardown),
 		cmocka_unit_test_teardown(test_replica_does_not_move_to_drained_machine, teardown),
 		cmocka_unit_test_teardown(test_leader_without_xosd_removes_no_replica, teardown),
 		cmocka_unit_test_teardown(test_shortage_is_reported_until_it_ends, teardown),

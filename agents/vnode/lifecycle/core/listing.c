@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include <common/base/minmax.h>
+#include <grid/desired/maintenance.h>
 
 #define TOMBSTONE_KIND "vnode-ended"
 
@@ -180,19 +181,25 @@ int listing_update(struct desired *d, struct desired_update *u, const struct lis
 	return desired_update(d, u, changes, n);
 }
 
-int listing_observe(struct desired *d, struct desired_update *u, const struct listing *l)
+int listing_observe(struct desired *d, struct desired_update *u, const struct listing *l,
+		    bool guarded)
 {
 	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX], spec_memory[VNODE_SPEC_SIZE_MAX];
 	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
-	struct desired_change changes[2] = {
+	struct desired_change changes[3] = {
 		{ .kind = VNODE_KIND, .name = l->name, .conditional = true, .expected = l->version }
 	};
+	uint8_t guard_memory[sizeof(uint64_t)];
+	uint32_t n = 1;
 
 	if (encode(d, l, &entry))
 		return -EINVAL;
 	changes[0].value = buf_bytes(&entry);
-	return desired_update(d, u, changes,
-			      1 + migration(desired_current(d), l->name, &changes[1], spec_memory));
+	if (migration(desired_current(d), l->name, &changes[n], spec_memory))
+		n++;
+	if (guarded)
+		changes[n++] = maintenance_guard(desired_current(d), guard_memory);
+	return desired_update(d, u, changes, n);
 }
 
 struct listing_member *listing_member(struct listing *l, const struct xos_addr *addr)

@@ -61,8 +61,12 @@ enum registry_fate listing_fate(const struct desired *d, uint64_t group);
 int listing_update(struct desired *d, struct desired_update *u, const struct listing *l,
 		   uint64_t ended);
 
-/* The leader reports its members. This never changes what is wanted. */
-int listing_observe(struct desired *d, struct desired_update *u, const struct listing *l);
+/*
+ * The leader reports its members. This never changes what is wanted. With @guarded it fails if a
+ * drain has been admitted that this agent does not know of.
+ */
+int listing_observe(struct desired *d, struct desired_update *u, const struct listing *l,
+		    bool guarded);
 
 /* Copy @from into a string of @size bytes, truncating it. */
 void string_set(char *to, size_t size, struct bytes from);

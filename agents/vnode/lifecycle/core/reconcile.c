@@ -6,7 +6,7 @@
  *
  * 1. Register the name, or store the voters if they have changed.
  * 2. Query xosd for the members' machines, for the roster and for eligible machines.
- * 3. Start the change that plan.c proposes.
+ * 3. Start the change that plan.c proposes. If the group shrinks, store the remaining voters first.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -57,16 +57,14 @@ static void turn_end(struct reconciler *c, uint64_t pause_ns)
 	if (turn_group(c, &r))
 		r.grid->turn_ns = env_now(c->host->env) + pause_ns;
 	c->busy = false;
-}
-
-static void stored(void *ctx, int err, struct bytes why)
-{
-	turn_end(ctx, err && err != -EEXIST ? AGAIN_NS : NEXT_NS);
+	c->leaving = PLAN_NONE;
 }
 
 static void store(struct reconciler *c)
 {
-	if (c->group ? listing_observe(c->config.desired, &c->update, &c->listing) :
+	bool guarded = c->leaving != PLAN_NONE && !MUTANT(place_shrinks_unguarded);
+
+	if (c->group ? listing_observe(c->config.desired, &c->update, &c->listing, guarded) :
 		       listing_update(c->config.desired, &c->update, &c->listing, 0))
 		turn_end(c, AGAIN_NS);
 }
@@ -195,17 +193,48 @@ static bool carry_out(struct reconciler *c, const struct reconcile_group *r, str
 	return true;
 }
 
+static bool same_members(const struct reconciler *c, const struct order_info *info)
+{
+	for (uint32_t i = 0; i < info->members.n; i++) {
+		if (info->members.v[i].tag != c->members.v[i].tag ||
+		    info->members.v[i].roles != c->members.v[i].roles)
+			return false;
+	}
+	return info->members.n == c->members.n;
+}
+
+static void stored(void *ctx, int err, struct bytes why)
+{
+	struct reconciler *c = ctx;
+	struct reconcile_group r;
+
+	if (!err && c->leaving != PLAN_NONE && turn_group(c, &r) && may_change(&r) &&
+	    same_members(c, &r.info))
+		carry_out(c, &r, (struct plan){ PLAN_NONE, c->leaving }, false);
+	turn_end(c, err && err != -EEXIST ? AGAIN_NS : NEXT_NS);
+}
+
+/*
+ * A drain is checked against the stored voters. Either it sees the smaller group, or this update
+ * fails and the next turn sees the drain. If the change fails, that turn stores the voters again.
+ */
+static void shrink(struct reconciler *c, int leaving)
+{
+	struct order_members rest = c->members;
+
+	rest.v[leaving].roles = 0;
+	listing_set_members(&c->listing, &rest);
+	c->leaving = leaving;
+	store(c);
+}
+
 /* Have the members and the entry stayed the same during the queries? */
 static bool turn_valid(const struct reconciler *c, const struct order_info *info)
 {
 	struct listing now;
 
 	listing_find(c->config.desired, bytes_str(c->listing.name), &now);
-	for (uint32_t i = 0; i < info->members.n; i++) {
-		if (info->members.v[i].tag != c->members.v[i].tag)
-			return false;
-	}
-	return info->members.n == c->members.n && now.version == c->listing.version &&
+	return same_members(c, info) && now.version == c->listing.version &&
 	       now.replicas == c->listing.replicas && !strcmp(now.where, c->listing.where);
 }
 
@@ -228,7 +257,7 @@ static void decide(void *ctx, int err, struct bytes why)
 	struct reconciler *c = ctx;
 	const struct desired_state *state = desired_current(c->config.desired);
 	struct plan_member facts[ORDER_MEMBERS_MAX] = { 0 };
-	bool misplaced = false, begun = false;
+	bool misplaced = false, begun = false, lost;
 	struct reconcile_group group, *r = &group;
 	struct plan plan;
 
@@ -250,10 +279,16 @@ static void decide(void *ctx, int err, struct bytes why)
 		facts[i].rack = c->racks[i];
 	}
 	plan = plan_next(&r->info, facts, c->listing.replicas ?: c->listing.n);
-	if (step_allowed(c, plan, facts))
-		begun = carry_out(c, r, plan, plan.remove >= 0 && facts[plan.remove].lost);
-	else
+	lost = plan.remove >= 0 && facts[plan.remove].lost;
+	if (!step_allowed(c, plan, facts)) {
 		r->grid->problem[0] = '\0';
+	} else if (plan.add == PLAN_NONE && !lost &&
+		   c->members.v[plan.remove].roles & ORDER_VOTER) {
+		shrink(c, plan.remove);
+		return;
+	} else {
+		begun = carry_out(c, r, plan, lost);
+	}
 	if (c->listing.moving && !err && !misplaced) {
 		c->listing.moving = false;
 		c->dirty = true;
@@ -476,6 +511,7 @@ struct reconciler *reconciler_create(const struct reconcile_config *config)
 	if (!c)
 		return NULL;
 	c->config = *config;
+	c->leaving = PLAN_NONE;
 	c->host = desired_host(config->desired);
 	c->placement.agent = "vnoded";
 	c->placement.used = c->addrs;

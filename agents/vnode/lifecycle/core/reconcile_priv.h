@@ -14,6 +14,7 @@
  * @group: whose
  * @listing: its entry
  * @dirty: @listing has to be stored
+ * @leaving: the voter that is removed once @listing is stored without it, or PLAN_NONE
  * @members: its members when the turn began
  * @addrs: their addresses
  * @machines: their machines; empty if unknown
@@ -33,6 +34,7 @@ struct reconciler {
 	uint64_t group;
 	struct listing listing;
 	bool dirty;
+	int leaving;
 	struct order_members members;
 	struct xos_addr addrs[ORDER_MEMBERS_MAX];
 	char machines[ORDER_MEMBERS_MAX][PLACEMENT_NAME_MAX];
