@@ -68,6 +68,7 @@ static bool next_replica(void *ctx, struct reconcile_group *g)
 	g->grid = &r->grid;
 	g->name = replica_name(r);
 	g->leads = r->role == ORDER_LEADER;
+	g->program = r->program;
 	g->occupied = r->change || r->removal || r->upgrade;
 	order_group_info(r->group, &g->info);
 	return true;

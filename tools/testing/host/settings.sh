@@ -98,7 +98,7 @@ kill -HUP "${pid[1.xosd]}"
 run_ok "a missing file that the command line names is a problem" wait_until 30 problem 1 setting_failed
 mv "$g/1/away" "$g/1/xosd.conf"
 override 1 ''
-wait_until 30 solved 1 setting_failed
+wait_until 30 solved 1 setting_failed || bail "the problem stays"
 override 1 '[topics]' 'messages = banana'
 run_ok "a reload that fails is a problem" wait_until 30 problem 1 setting_failed
 override 1 '[redis]' 'listen = 127.0.0.1' 'port = 6390'

@@ -251,6 +251,20 @@ static void test_group_does_not_shrink_onto_drained_machine(void **state)
 	WITHIN(30, db->voters == 0x3);
 }
 
+static void test_drain_sees_a_shrink_in_progress(void **state)
+{
+	begin(3);
+	deploy(db, 0x7, false);
+	db->stalled = true;
+	must(place(0, db, 2, ""));
+	WITHIN(30, db->change_ns);
+	assert_int_equal(result(drain(0, db->leader, 5)), MACHINE_REFUSED);
+	/* The change fails, and the next attempt completes it. */
+	db->change_ns = 0;
+	db->stalled = false;
+	WITHIN(30, size_of(db->voters) == 2 && groups_settled());
+}
+
 static void test_shrink_and_drain_exclude_each_other(void **state)
 {
 	struct rig_agent *leader;
@@ -277,19 +291,13 @@ static void test_shrink_and_drain_exclude_each_other(void **state)
 /* The new machine is still fetching the service's file, so the drain finds no replica there. */
 static void test_replica_does_not_move_to_drained_machine(void **state)
 {
-	uint32_t target;
-
 	begin(3);
 	deploy(db, 0x1, false);
+	db->stalled = true;
 	must(place(0, db, 1, "1"));
 	WITHIN(30, db->change_ns);
-	target = db->adding;
-	db->adding = db->learners = 0;
-	db->stored = db->voters;
-	db->change_ns = UINT64_MAX;
 	must(drain(0, 1, 30));
-	db->adding = target;
-	db->change_ns = net->now_ns;
+	db->stalled = false;
 	pass_time(10);
 	assert_int_equal(db->voters, 0x1);
 	must(unmark(0, DESIRED_DRAIN, 1));
@@ -836,6 +844,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_only_unconfirmed_drain_is_withdrawn, teardown),
 		cmocka_unit_test_teardown(test_group_does_not_shrink_onto_drained_machine,
 					  teardown),
+		cmocka_unit_test_teardown(test_drain_sees_a_shrink_in_progress, teardown),
 		cmocka_unit_test_teardown(test_shrink_and_drain_exclude_each_other, teardown),
 		cmocka_unit_test_teardown(test_replica_does_not_move_to_drained_machine, teardown),
 		cmocka_unit_test_teardown(test_leader_without_xosd_removes_no_replica, teardown),

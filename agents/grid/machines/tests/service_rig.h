@@ -29,6 +29,8 @@ struct raft_model {
 	uint32_t adding;
 	uint32_t removing;
 	uint64_t change_ns;
+	/* A change that has begun makes no progress. */
+	bool stalled;
 	uint64_t heard_ns[NODES_MAX];
 	/* When the spec last asked for each number of replicas. */
 	uint64_t wanted_ns[WIRE_VN_MEMBERS_MAX + 1];
@@ -204,7 +206,7 @@ static inline void raft_tick(struct raft_model *g)
 	raft_elect(g);
 	if (g->leader == NO_ONE)
 		return;
-	if (g->change_ns)
+	if (g->change_ns && !g->stalled)
 		raft_advance(g);
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		if (has(replicas_near(g, g->leader), i))

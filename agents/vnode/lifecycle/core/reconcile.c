@@ -16,11 +16,11 @@
 #include <common/base/crc32c.h>
 #include <common/base/mutant.h>
 #include <common/daemon/health_summary.h>
+#include <common/daemon/place.h>
 #include <common/wire/generated/control.h>
 #include <grid/desired/claims.h>
 #include <grid/desired/maintenance.h>
 #include <grid/host/host.h>
-#include <grid/desired/machines.h>
 
 #include "reconcile_priv.h"
 
@@ -159,7 +159,7 @@ static bool carry_out(struct reconciler *c, const struct reconcile_group *r, str
 		m.remove = c->addrs[plan.remove];
 	if (plan.add >= 0)
 		m.add = c->addrs[plan.add];
-	desired_place(desired_current(c->config.desired), &m.remove, old);
+	place_text(m.has_remove ? c->machines[plan.remove] : "", &m.remove, old);
 	if (lost && placed_by_hand(c)) {
 		SET_PROBLEM(r,
 			    "the replica at %.100s is down; to have it replaced, run 'xosctl vnode"
@@ -212,6 +212,17 @@ static void stored(void *ctx, int err, struct bytes why)
 	    same_members(c, &r.info))
 		carry_out(c, &r, (struct plan){ PLAN_NONE, c->leaving }, false);
 	turn_end(c, err && err != -EEXIST ? AGAIN_NS : NEXT_NS);
+}
+
+/* Clients find a program's primary among the stored voters, so it stays there while it serves. */
+static bool shrinks(const struct reconcile_group *r, struct plan plan)
+{
+	const struct order_member *m;
+
+	if (plan.add != PLAN_NONE || plan.remove == PLAN_NONE)
+		return false;
+	m = &r->info.members.v[plan.remove];
+	return m->roles & ORDER_VOTER && !(r->program && m->tag == r->info.tag);
 }
 
 /*
@@ -282,8 +293,7 @@ static void decide(void *ctx, int err, struct bytes why)
 	lost = plan.remove >= 0 && facts[plan.remove].lost;
 	if (!step_allowed(c, plan, facts)) {
 		r->grid->problem[0] = '\0';
-	} else if (plan.add == PLAN_NONE && !lost &&
-		   c->members.v[plan.remove].roles & ORDER_VOTER) {
+	} else if (!lost && shrinks(r, plan)) {
 		shrink(c, plan.remove);
 		return;
 	} else {

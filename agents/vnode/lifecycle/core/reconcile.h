@@ -39,6 +39,7 @@ struct replica_grid {
  * @grid: its state
  * @name: its name; empty while that is unknown
  * @leads: it is the leader
+ * @program: its leader does not remove itself, but leaves that to a successor
  * @occupied: a change of members, an upgrade or its deletion is in progress
  * @info: its log
  */
@@ -46,6 +47,7 @@ struct reconcile_group {
 	struct replica_grid *grid;
 	const char *name;
 	bool leads;
+	bool program;
 	bool occupied;
 	struct order_info info;
 };
