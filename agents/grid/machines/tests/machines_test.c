@@ -276,8 +276,12 @@ static void test_shrink_and_drain_exclude_each_other(void **state)
 	leader = &machines[db->leader].agent[VNODED];
 	other = (db->leader + 1) % 3;
 	snprintf(where, sizeof(where), "%c%c", '0' + db->leader, '0' + other);
-	db->change_ns = UINT64_MAX;
+	must(drain(other, other, 30));
 	must(place(0, db, 2, where));
+	pass_time(3);
+	/* The leader learns that the first drain has ended, but not of the second. */
+	db->change_ns = UINT64_MAX;
+	must(unmark(0, DESIRED_DRAIN, other));
 	pass_time(3);
 	desired_unfollow(leader->follower);
 	leader->follower = NULL;
