@@ -155,6 +155,9 @@ void requests_counters(const struct requests *r, const struct counter_sink *to);
 void requests_status(const struct requests *r, const struct ring_walk *walk,
 		     struct wire_ctl_status_item *out);
 
+/* Return: true if too many walks are in flight for another request. @retry has then been set. */
+bool requests_walk_waits(const struct requests *all, struct env_timer *retry);
+
 #define WHERE_TEXT_MAX (2 * QUERY_TEXT_MAX + 8)
 struct wire_dctl_select;
 

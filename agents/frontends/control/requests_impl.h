@@ -168,9 +168,6 @@ void request_dir_send(struct request *req, struct wire_dctl_item *m);
 /* Why a walk of the ring failed; NULL for what the errno says. */
 const char *request_walk_text(int status);
 
-/* Return: true if too many walks are in flight for another command. @retry has then been set. */
-bool request_walk_waits(const struct request *req, struct env_timer *retry);
-
 /* Send a ctl-ring-node; @listed is the node's entry in the roster, or NULL. */
 void request_say_node(struct request *req, const struct ring_member *m,
 		      const struct roster_member *listed);

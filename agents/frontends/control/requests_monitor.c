@@ -144,6 +144,8 @@ static void walk_again(void *ctx)
 {
 	struct monitor *m = ctx;
 
+	if (requests_walk_waits(m->req.all, &m->timer))
+		return;
 	m->walk = (struct ring_walk){ .member = member_seen, .done = walked, .ctx = m };
 	if (node_walk(m->req.all->node, &m->walk))
 		env_timer_set(monitor_env(m), &m->timer, PERIOD_NS);

@@ -28,7 +28,7 @@ static void walk_try(void *ctx)
 	/* A removal is completed without its client. */
 	int err = *r->name || control_client_open(r->req.client) ? 0 : -ECONNRESET;
 
-	if (!err && !request_walk_waits(&r->req, &r->retry))
+	if (!err && !requests_walk_waits(r->req.all, &r->retry))
 		err = roster_walk_start(r->req.all->roster, &r->walk);
 	if (err)
 		request_end(&r->req, err, NULL);

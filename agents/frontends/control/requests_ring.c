@@ -11,7 +11,7 @@
 #include <overlay/ring/space/classes.h>
 #include <grid/machines/departure.h>
 
-/* Walks that commands leave to the node's own tasks, and how often a waiting command tries. */
+/* Walks that requests leave to the node's own tasks, and how often a waiting request tries. */
 #define WALKS_RESERVED 3
 #define WALK_RETRY_NS  (20 * ENV_MS)
 
@@ -33,11 +33,11 @@ struct walk_request {
 	struct env_timer retry;
 };
 
-bool request_walk_waits(const struct request *req, struct env_timer *retry)
+bool requests_walk_waits(const struct requests *all, struct env_timer *retry)
 {
-	if (members_walks_free(node_ring(req->all->node)) > WALKS_RESERVED)
+	if (members_walks_free(node_ring(all->node)) > WALKS_RESERVED)
 		return false;
-	env_timer_set(env_uv_env(req->all->env), retry, WALK_RETRY_NS);
+	env_timer_set(env_uv_env(all->env), retry, WALK_RETRY_NS);
 	return true;
 }
 
@@ -55,7 +55,7 @@ static void walk_try(void *ctx)
 	struct walk_request *w = ctx;
 	int err = control_client_open(w->req.client) ? 0 : -ECONNRESET;
 
-	if (!err && !request_walk_waits(&w->req, &w->retry))
+	if (!err && !requests_walk_waits(w->req.all, &w->retry))
 		err = node_walk(w->req.all->node, &w->walk);
 	if (err)
 		request_end(&w->req, err, NULL);

@@ -25,6 +25,7 @@
  * @route: the page of the console; NULL for status.json
  * @name: the object that it is about
  * @walk: the walk
+ * @retry: starts it if it had to wait
  * @inspection: precedes the walk; present only if @route needs it
  */
 struct status_page {
@@ -33,6 +34,7 @@ struct status_page {
 	const struct console_route *route;
 	char name[STATUS_NAME_SIZE];
 	struct roster_walk walk;
+	struct env_timer retry;
 	struct inspection inspection[];
 };
 
@@ -49,6 +51,7 @@ static void cancelled(void *ctx)
 
 	if (s->route && s->route->inspect)
 		inspection_cancel(s->inspection);
+	env_timer_cancel(env_uv_env(s->site->requests->env), &s->retry);
 	roster_walk_cancel(&s->walk);
 	free(s);
 }
@@ -89,11 +92,13 @@ static void walk_ring(void *ctx)
 {
 	struct status_page *s = ctx;
 
+	if (requests_walk_waits(s->site->requests, &s->retry))
+		return;
 	s->walk = (struct roster_walk){
 		.done = walked, .ctx = s, .services = s->route != NULL, .steady = true
 	};
 	if (roster_walk_start(s->site->requests->roster, &s->walk)) {
-		page_refuse(s->page, 503, "too many status requests are in flight; try again");
+		page_refuse(s->page, 507, "out of memory");
 		free(s);
 	}
 }
@@ -109,6 +114,7 @@ static void show_ring(const struct status_site *site, struct page *page,
 		return;
 	}
 	*s = (struct status_page){ .page = page, .site = site, .route = route };
+	s->retry = (struct env_timer){ .fire = walk_ring, .ctx = s };
 	snprintf(s->name, sizeof(s->name), "%s", name);
 	page_later(page, cancelled, s);
 	if (!inspect) {

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 53
+plan 54
 
 grid_built
 web() { # node, path, curl's arguments...
@@ -135,6 +135,10 @@ is "$(counter 1 pages_late)" 80 "which is counted"
 for fd in "${idle[@]}"; do exec {fd}>&-; done
 
 # --- trouble ---------------------------------------------------------------------------------------
+# While a node hangs, each walk of the ring lasts long enough to overlap with the others.
+kill -STOP "$(<"$g/3/pid")"
+is "$(seq 12 | xargs -P 12 -I{} curl -s -m 100 -o /dev/null -w '%{http_code}\n' "http://$host:9400/status.json" | uniq -c | xargs)" \
+	"12 200" "more status pages than a node has walks wait for each other"
 grid kill 3
 gone() { web 0 /status.json | jq_true '."nodes-up" == 3' >/dev/null; }
 run_ok "a node that is gone is seen" wait_until 30 gone
