@@ -28,9 +28,9 @@ run_ok "three nodes have each of them" wait_until 60 held 300
 # While a node hangs, each walk lasts long enough to overlap with the others.
 kill -STOP "$(<"$g/4/pid")"
 printf '%s show\n' node ring node ring node ring node ring node ring node ring |
-	xargs -P 12 -L 1 "$XOS_BIN/xosctl" -w 60000 -r "$g/0/run" >"$XOS_TMP/lists" 2>&1
+	xargs -P 12 -L 1 "$XOS_BIN/xosctl" -w 60000 -r "$g/0/run" >"$XOS_TMP/lists" 2>"$XOS_TMP/errors"
 kill -CONT "$(<"$g/4/pid")"
-is "$(grep -c '^m0 ' "$XOS_TMP/lists") $(grep -c 'No buffer space' "$XOS_TMP/lists")" "6 0" \
+is "$(grep -cE '^(m0|ring:) ' "$XOS_TMP/lists")$(<"$XOS_TMP/errors")" 12 \
 	"more commands than a node has walks wait for each other"
 wait_until 60 complete 0 5
 wait_until 60 held 300
