@@ -185,10 +185,12 @@ static void name_missing(struct restore *r, const char *action, const char *kind
 	char line[KEY_TEXT_MAX];
 
 	for (size_t i = 0; i < all->n; i++) {
-		bool changed = named && has_name(other, all->v[i]);
+		bool changed;
 
-		if (bsearch(&all->v[i], other->v, other->n, sizeof(*other->v), by_text) ||
-		    (changed && removal))
+		if (bsearch(&all->v[i], other->v, other->n, sizeof(*other->v), by_text))
+			continue;
+		changed = named && has_name(other, all->v[i]);
+		if (changed && removal)
 			continue;
 		snprintf(line, sizeof(line), "%.*s", (int)all->v[i].len, all->v[i].data);
 		if (is_rule_none(line)) {
