@@ -68,7 +68,6 @@ static bool next_replica(void *ctx, struct reconcile_group *g)
 	g->grid = &r->grid;
 	g->name = replica_name(r);
 	g->leads = r->role == ORDER_LEADER;
-	g->program = r->program;
 	g->occupied = r->change || r->removal || r->upgrade;
 	order_group_info(r->group, &g->info);
 	return true;
@@ -86,6 +85,11 @@ static void change_members(void *ctx, struct replica_grid *grid, const struct wi
 
 	d->replaced += repair;
 	change_begin(cds_list_entry(grid, struct replica, grid), 0, m);
+}
+
+static void hand_over(void *ctx, struct replica_grid *grid)
+{
+	replica_transfer(cds_list_entry(grid, struct replica, grid), 0);
 }
 
 static void contest_done(void *ctx, int err, const char *why)
@@ -112,6 +116,7 @@ static const struct reconcile_ops reconcile_ops = {
 	.next = next_replica,
 	.suspected = is_suspected,
 	.change = change_members,
+	.hand_over = hand_over,
 	.claim = contest_name,
 };
 

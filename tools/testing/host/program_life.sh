@@ -57,6 +57,14 @@ ctl 0 secret set key <<<2 >/dev/null 2>&1
 holds "a repeated 'secret set' reports a failing program" wait_until 60 eval '[[ $(ctl 0 secret set key <<<2 2>&1) == *"does not start"* ]]'
 for name in idle a b; do ctl 0 vnode delete $name; done
 
+ctl 0 vnode run c -- sleep 9999 >/dev/null
+primary=$(program_field 0 c node)
+other=$(grid status | jq --arg at "$primary" '[.nodes[].vnode != $at] | index(true)')
+ctl 0 vnode place c replicas 1 where "machine == \"m$other\"" nowait
+holds "a group shrinks although its primary has to go" wait_until 120 program_is 0 c \
+	".state == \"running\" and .node != \"$primary\" and (.current | length) == 1"
+ctl 0 vnode delete c
+
 for i in 0 1 2; do
 	spawn ctl $i vnode run "racer$i" stopped port 3000 -- true >"racer$i.out" 2>&1
 	racers[i]=$!

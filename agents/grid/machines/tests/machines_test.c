@@ -98,6 +98,29 @@ static void test_drain_sees_a_shrink_in_progress(void **state)
 	WITHIN(30, size_of(db->voters) == 2 && groups_settled());
 }
 
+static void test_leader_stays_registered_until_it_hands_over(void **state)
+{
+	struct xos_addr addr;
+	struct listing l;
+	uint32_t leader;
+	char where[3];
+
+	begin(3);
+	deploy(db, 0x7, false);
+	leader = db->leader;
+	addr = agent_addr(leader, VNODED);
+	snprintf(where, sizeof(where), "%c%c", '0' + (leader + 1) % 3, '0' + (leader + 2) % 3);
+	db->stalled = true;
+	must(place(0, db, 2, where));
+	for (int i = 0; i < 100; i++, tick()) {
+		assert_true(
+			listing_find(machines[0].agent[VNODED].desired, bytes_str(db->name), &l));
+		assert_non_null(listing_member(&l, &addr));
+	}
+	db->stalled = false;
+	WITHIN(30, db->voters == (0x7 & ~(1U << leader)) && groups_settled());
+}
+
 static void test_shrink_and_drain_exclude_each_other(void **state)
 {
 	struct rig_agent *leader;
@@ -682,6 +705,8 @@ int main(void)
 		cmocka_unit_test_teardown(test_group_does_not_shrink_onto_drained_machine,
 					  teardown),
 		cmocka_unit_test_teardown(test_drain_sees_a_shrink_in_progress, teardown),
+		cmocka_unit_test_teardown(test_leader_stays_registered_until_it_hands_over,
+					  teardown),
 		cmocka_unit_test_teardown(test_shrink_and_drain_exclude_each_other, teardown),
 		cmocka_unit_test_teardown(test_replica_does_not_move_to_drained_machine, teardown),
 		cmocka_unit_test_teardown(test_leader_without_xosd_removes_no_replica, teardown),

@@ -29,7 +29,7 @@ struct raft_model {
 	uint32_t adding;
 	uint32_t removing;
 	uint64_t change_ns;
-	/* A change that has begun makes no progress. */
+	/* A change that has begun, or a transfer of the leadership, makes no progress. */
 	bool stalled;
 	uint64_t heard_ns[NODES_MAX];
 	/* When the spec last asked for each number of replicas. */
@@ -127,15 +127,22 @@ static inline bool raft_suspected(void *ctx, const struct xos_id *node)
 	return false;
 }
 
+static inline struct raft_model *group_of(const struct replica_grid *grid, uint32_t at)
+{
+	struct raft_model *g = groups;
+
+	while (&g->grid[at] != grid)
+		g++;
+	return g;
+}
+
 static inline void raft_change(void *ctx, struct replica_grid *grid, const struct wire_vn_change *m,
 			       bool repair)
 {
 	uint32_t at = ((struct machine *)ctx)->index;
-	struct raft_model *g = groups;
+	struct raft_model *g = group_of(grid, at);
 	bool asked = false;
 
-	while (&g->grid[at] != grid)
-		g++;
 	assert_true(g->leader == at && !g->change_ns);
 	g->adding = m->has_add ? 1U << index_at(&m->add) : 0;
 	g->removing = m->has_remove ? 1U << index_at(&m->remove) : 0;
@@ -146,6 +153,20 @@ static inline void raft_change(void *ctx, struct replica_grid *grid, const struc
 	if (!m->has_add && g->removing & g->voters && !repair && !asked &&
 	    g->removing & replicas_near(g, at))
 		fail_msg("%s loses a replica that is wanted", g->name);
+}
+
+static inline void raft_hand_over(void *ctx, struct replica_grid *grid)
+{
+	uint32_t at = ((struct machine *)ctx)->index, next = draw(NODES_MAX);
+	struct raft_model *g = group_of(grid, at);
+	uint32_t others = g->voters & replicas_near(g, at) & ~(1U << at);
+
+	assert_int_equal(g->leader, at);
+	if (!others || g->stalled)
+		return;
+	while (!has(others, next))
+		next = (next + 1) % NODES_MAX;
+	g->leader = next;
 }
 
 static inline void raft_claim(void *ctx, const struct listing *l)
@@ -320,7 +341,7 @@ static inline bool handoffd_busy(void *ctx, char why[DESIRED_BUSY_MAX])
 static inline void services_start(struct machine *m)
 {
 	static const struct reconcile_ops ops = { raft_next, raft_suspected, raft_change,
-						  raft_claim };
+						  raft_hand_over, raft_claim };
 	struct planners *p = &planners[m->index];
 	struct xos_addr vip;
 

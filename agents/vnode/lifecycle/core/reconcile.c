@@ -214,25 +214,26 @@ static void stored(void *ctx, int err, struct bytes why)
 	turn_end(c, err && err != -EEXIST ? AGAIN_NS : NEXT_NS);
 }
 
-/* Clients find a program's primary among the stored voters, so it stays there while it serves. */
 static bool shrinks(const struct reconcile_group *r, struct plan plan)
 {
-	const struct order_member *m;
-
-	if (plan.add != PLAN_NONE || plan.remove == PLAN_NONE)
-		return false;
-	m = &r->info.members.v[plan.remove];
-	return m->roles & ORDER_VOTER && !(r->program && m->tag == r->info.tag);
+	return plan.add == PLAN_NONE && plan.remove != PLAN_NONE &&
+	       r->info.members.v[plan.remove].roles & ORDER_VOTER;
 }
 
 /*
  * A drain is checked against the stored voters. Either it sees the smaller group, or this update
  * fails and the next turn sees the drain. If the change fails, that turn stores the voters again.
  */
-static void shrink(struct reconciler *c, int leaving)
+static void shrink(struct reconciler *c, const struct reconcile_group *r, int leaving)
 {
 	struct order_members rest = c->members;
 
+	/* Clients look for the leader among the stored voters, so its successor removes it. */
+	if (rest.v[leaving].tag == r->info.tag && !MUTANT(place_unlists_leader)) {
+		c->config.ops->hand_over(c->config.ctx, r->grid);
+		turn_end(c, AGAIN_NS);
+		return;
+	}
 	rest.v[leaving].roles = 0;
 	listing_set_members(&c->listing, &rest);
 	c->leaving = leaving;
@@ -294,7 +295,7 @@ static void decide(void *ctx, int err, struct bytes why)
 	if (!step_allowed(c, plan, facts)) {
 		r->grid->problem[0] = '\0';
 	} else if (!lost && shrinks(r, plan)) {
-		shrink(c, plan.remove);
+		shrink(c, r, plan.remove);
 		return;
 	} else {
 		begun = carry_out(c, r, plan, lost);

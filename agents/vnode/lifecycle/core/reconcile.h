@@ -39,7 +39,6 @@ struct replica_grid {
  * @grid: its state
  * @name: its name; empty while that is unknown
  * @leads: it is the leader
- * @program: its leader does not remove itself, but leaves that to a successor
  * @occupied: a change of members, an upgrade or its deletion is in progress
  * @info: its log
  */
@@ -47,7 +46,6 @@ struct reconcile_group {
 	struct replica_grid *grid;
 	const char *name;
 	bool leads;
-	bool program;
 	bool occupied;
 	struct order_info info;
 };
@@ -57,6 +55,7 @@ struct reconcile_group {
  * @next: describe the replica after @g->grid, or the first for NULL. Returns false after the last
  * @suspected: the failure detector has not decided about this node yet
  * @change: begin a change of members; with @repair it replaces a lost replica
+ * @hand_over: try to make another voter the leader
  * @claim: take the name from the entry of another group, then call reconciler_claimed()
  */
 struct reconcile_ops {
@@ -64,6 +63,7 @@ struct reconcile_ops {
 	bool (*suspected)(void *ctx, const struct xos_id *node);
 	void (*change)(void *ctx, struct replica_grid *grid, const struct wire_vn_change *m,
 		       bool repair);
+	void (*hand_over)(void *ctx, struct replica_grid *grid);
 	void (*claim)(void *ctx, const struct listing *l);
 };
 
