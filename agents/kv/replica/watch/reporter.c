@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* An owner's side of change streams. Reports are numbered and never repeated. */
-#include <kv/base/changes.h>
+#include <kv/replica/watch/watch_priv.h>
 
 #include <kv/api/receipt.h>
 #include <kv/api/subkey.h>
@@ -9,27 +9,6 @@
 #define LISTENER_NS (2 * DHT_CHANGES_MISSES * DHT_CHANGES_TICK_NS)
 /* Reports with keys are at least this far apart, unless they are full. */
 #define REPORT_NS   ENV_MS
-
-struct listener {
-	struct cds_list_head node;
-	struct env_peer peer;
-	uint64_t stream;
-	uint64_t sequence;
-	uint64_t until_ns;
-	struct bytes from;
-	struct bytes to;
-	struct buf keys;
-	uint8_t bounds[2][WIRE_CHANGES_BOUND_LEN];
-	uint8_t mem[WIRE_CHANGES_KEYS_LEN];
-};
-
-struct reporter {
-	struct dht *dht;
-	struct cds_list_head listeners;
-	struct pool pool;
-	struct env_timer timer;
-	uint64_t sent_ns;
-};
 
 static void report(struct reporter *r, struct listener *l, bool response)
 {

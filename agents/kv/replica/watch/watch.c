@@ -1,39 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <kv/api/watch.h>
 
-#include <common/base/index.h>
-#include <common/base/list.h>
 #include <common/base/siphash.h>
 #include <kv/replica/items.h>
 #include <kv/api/guard.h>
-#include <kv/base/changes.h>
-
-#define HINT_BUCKETS 1024
-
-/**
- * struct hint - a watch
- * @by_key: has the hash of the key; a collision causes a needless notification
- * @node: in the list of all, which is in the order of expiry
- * @from: the node that sent it
- * @version: that the sender knows
- * @until_ns: when it expires
- */
-struct hint {
-	struct index_node by_key;
-	struct cds_list_head node;
-	struct env_peer from;
-	struct dht_version version;
-	uint64_t until_ns;
-};
-
-struct dht_hints {
-	dht_changed_fn changed;
-	void *ctx;
-	struct pool pool;
-	struct cds_list_head watches;
-	struct index by_key;
-	struct index_node *bucket[HINT_BUCKETS];
-};
+#include <kv/replica/watch/watch_priv.h>
 
 static uint64_t hint_hash(const struct dht *dht, struct bytes key)
 {

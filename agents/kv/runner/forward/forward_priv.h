@@ -53,6 +53,38 @@ struct forward_route {
 	struct forward_offer offer[RING_CLASSES_MAX];
 };
 
+/**
+ * struct forward_call - a job at its origin
+ * @job: as the delegate has it; in &forwarder.calls
+ * @f: where it belongs
+ * @retry: deadline of the job, and the context of @done
+ * @done: gets the outcome
+ * @delegate: where the request went
+ * @sent_ns: when the request was sent
+ * @revoke_ns: when the revocation starts at the latest
+ * @expired_ns: from then on, this node's transactions have higher versions than the job can get
+ * @timer: ends the wait for the response, or for @expired_ns
+ * @receipt_id: names the receipt
+ * @refused: the delegate has responded without results
+ * @revoke: overwrites the receipt unless the job has done so
+ * @step: of @revoke
+ */
+struct forward_call {
+	struct forward_job job;
+	struct forwarder *f;
+	struct txn_retry *retry;
+	forward_result_fn done;
+	struct xos_id delegate;
+	uint64_t sent_ns;
+	uint64_t revoke_ns;
+	uint64_t expired_ns;
+	struct env_timer timer;
+	uint64_t receipt_id;
+	bool refused;
+	struct txn_run revoke;
+	struct txn_step step[3];
+};
+
 struct forwarder {
 	struct txn_home home;
 	struct txns *txns;
