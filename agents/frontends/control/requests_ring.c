@@ -35,7 +35,7 @@ struct walk_request {
 
 bool requests_walk_waits(const struct requests *all, struct env_timer *retry)
 {
-	if (members_walks_free(node_ring(all->node)) > WALKS_RESERVED)
+	if (members_walks_free(node_ring(all->node)) > WALKS_RESERVED + all->roster->pausing)
 		return false;
 	env_timer_set(env_uv_env(all->env), retry, WALK_RETRY_NS);
 	return true;

@@ -18,6 +18,9 @@
 #include "console/console.h"
 #include "console/inspect.h"
 
+/* A page waits this long for its turn, so that it can be refused before the connection times out. */
+#define TURN_NS (PAGES_TIME_NS / 2)
+
 /**
  * struct status_page - a page that waits for a walk of the ring
  * @page: page
@@ -26,6 +29,7 @@
  * @name: the object that it is about
  * @walk: the walk
  * @retry: starts it if it had to wait
+ * @until_ns: end of that wait
  * @inspection: precedes the walk; present only if @route needs it
  */
 struct status_page {
@@ -35,6 +39,7 @@ struct status_page {
 	char name[STATUS_NAME_SIZE];
 	struct roster_walk walk;
 	struct env_timer retry;
+	uint64_t until_ns;
 	struct inspection inspection[];
 };
 
@@ -92,6 +97,11 @@ static void walk_ring(void *ctx)
 {
 	struct status_page *s = ctx;
 
+	if (env_now(env_uv_env(s->site->requests->env)) > s->until_ns) {
+		page_refuse(s->page, 503, "too many status requests are in flight; try again");
+		free(s);
+		return;
+	}
 	if (requests_walk_waits(s->site->requests, &s->retry))
 		return;
 	s->walk = (struct roster_walk){
@@ -101,6 +111,15 @@ static void walk_ring(void *ctx)
 		page_refuse(s->page, 507, "out of memory");
 		free(s);
 	}
+}
+
+static void await_turn(void *ctx)
+{
+	struct status_page *s = ctx;
+
+	s->retry = (struct env_timer){ .fire = walk_ring, .ctx = s };
+	s->until_ns = env_now(env_uv_env(s->site->requests->env)) + TURN_NS;
+	walk_ring(s);
 }
 
 static void show_ring(const struct status_site *site, struct page *page,
@@ -114,17 +133,16 @@ static void show_ring(const struct status_site *site, struct page *page,
 		return;
 	}
 	*s = (struct status_page){ .page = page, .site = site, .route = route };
-	s->retry = (struct env_timer){ .fire = walk_ring, .ctx = s };
 	snprintf(s->name, sizeof(s->name), "%s", name);
 	page_later(page, cancelled, s);
 	if (!inspect) {
-		walk_ring(s);
+		await_turn(s);
 		return;
 	}
 	s->inspection->run_dir = site->run_dir;
 	s->inspection->name = bytes_str(s->name);
 	s->inspection->logs = route->inspect == INSPECT_LOGS;
-	s->inspection->done = walk_ring;
+	s->inspection->done = await_turn;
 	s->inspection->ctx = s;
 	inspection_start(s->inspection, site->requests->env);
 }

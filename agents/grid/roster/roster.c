@@ -111,10 +111,17 @@ static void walk_repeat(void *ctx)
 	struct roster_walk *walk = ctx;
 	const struct ring_walk last = walk->ring;
 
+	walk->roster->pausing--;
 	if (!roster_walk_start(walk->roster, walk))
 		return;
 	walk->ring = last;
 	walk->done(walk);
+}
+
+static void walk_pause(struct roster_walk *walk)
+{
+	walk->roster->pausing++;
+	env_timer_set(roster_env(walk->roster), &walk->repeat, REPEAT_NS);
 }
 
 static void ranges_free(struct roster_walk *walk)
@@ -151,7 +158,7 @@ static void walked(struct ring_walk *ring)
 	if (walk->steady && !ring->count && node_leased(r->config.node) && !walk->survey) {
 		walk->survey = true;
 		ranges_free(walk);
-		env_timer_set(roster_env(r), &walk->repeat, REPEAT_NS);
+		walk_pause(walk);
 		return;
 	}
 	r->walked_ns = env_now(roster_env(r));
@@ -168,7 +175,7 @@ static void walked(struct ring_walk *ring)
 	roster_report_grid(r, ring);
 	roster_failures_report(r, &walk->failures);
 	if (r->walked_ns < walk->repeat_until_ns && met_transfer(r))
-		env_timer_set(roster_env(r), &walk->repeat, REPEAT_NS);
+		walk_pause(walk);
 	else if (walk->done)
 		walk->done(walk);
 }
@@ -200,8 +207,10 @@ int roster_walk_start(struct roster *r, struct roster_walk *walk)
 
 void roster_walk_cancel(struct roster_walk *walk)
 {
-	if (walk->repeat_until_ns)
+	if (env_timer_armed(&walk->repeat)) {
 		env_timer_cancel(roster_env(walk->roster), &walk->repeat);
+		walk->roster->pausing--;
+	}
 	if (walk->ring.state) {
 		node_walk_cancel(walk->roster->config.node, &walk->ring);
 		walk->roster->walking -= !walk->survey;

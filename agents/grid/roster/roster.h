@@ -137,6 +137,7 @@ struct roster_walk {
  * @timer: polls the node
  * @walk: the periodic survey
  * @walking: full walks in flight
+ * @pausing: steady walks that will start again soon
  * @settings: this machine's report of its settings; borrowed
  * @walked_ns: end of the last walk
  * @started_ns: creation of the roster
@@ -168,6 +169,7 @@ struct roster {
 	struct env_timer timer;
 	struct roster_walk walk;
 	uint32_t walking;
+	uint32_t pausing;
 	struct bytes settings;
 	uint64_t walked_ns;
 	uint64_t started_ns;
