@@ -87,9 +87,9 @@ static void change_members(void *ctx, struct replica_grid *grid, const struct wi
 	change_begin(cds_list_entry(grid, struct replica, grid), 0, m);
 }
 
-static void hand_over(void *ctx, struct replica_grid *grid)
+static void hand_over(void *ctx, struct replica_grid *grid, uint64_t tag)
 {
-	replica_transfer(cds_list_entry(grid, struct replica, grid), 0);
+	replica_transfer(cds_list_entry(grid, struct replica, grid), tag);
 }
 
 static void contest_done(void *ctx, int err, const char *why)

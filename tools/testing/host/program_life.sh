@@ -61,7 +61,7 @@ ctl 0 vnode run c -- sleep 9999 >/dev/null
 primary=$(program_field 0 c node)
 other=$(grid status | jq --arg at "$primary" '[.nodes[].vnode != $at] | index(true)')
 ctl 0 vnode place c replicas 1 where "machine == \"m$other\"" nowait
-holds "a group shrinks although its primary has to go" wait_until 120 program_is 0 c \
+holds "a group shrinks although its primary must be removed" wait_until 120 program_is 0 c \
 	".state == \"running\" and .node != \"$primary\" and (.current | length) == 1"
 ctl 0 vnode delete c
 

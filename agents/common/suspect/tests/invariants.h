@@ -6,7 +6,7 @@
 #include <common/base/assert.h>
 #include <common/suspect/suspect.h>
 
-/* A watched node has one slot, and a round is due that will judge it. */
+/* A watched node has one slot, and the ping timer is armed. */
 static inline void suspect_check(const struct suspect *s)
 {
 	xassert(s->watch_n <= s->watch_max);

@@ -117,6 +117,7 @@ static void test_leader_stays_registered_until_it_hands_over(void **state)
 			listing_find(machines[0].agent[VNODED].desired, bytes_str(db->name), &l));
 		assert_non_null(listing_member(&l, &addr));
 	}
+	WITHIN(90, strstr(db->grid[leader].problem, "no other has taken over"));
 	db->stalled = false;
 	WITHIN(30, db->voters == (0x7 & ~(1U << leader)) && groups_settled());
 }

@@ -155,18 +155,17 @@ static inline void raft_change(void *ctx, struct replica_grid *grid, const struc
 		fail_msg("%s loses a replica that is wanted", g->name);
 }
 
-static inline void raft_hand_over(void *ctx, struct replica_grid *grid)
+static inline void raft_hand_over(void *ctx, struct replica_grid *grid, uint64_t tag)
 {
-	uint32_t at = ((struct machine *)ctx)->index, next = draw(NODES_MAX);
+	uint32_t at = ((struct machine *)ctx)->index, next = (uint32_t)tag - 1;
 	struct raft_model *g = group_of(grid, at);
-	uint32_t others = g->voters & replicas_near(g, at) & ~(1U << at);
 
-	assert_int_equal(g->leader, at);
-	if (!others || g->stalled)
+	assert_true(g->leader == at && next != at && has(g->voters, next));
+	if (g->stalled || !has(replicas_near(g, at), next))
 		return;
-	while (!has(others, next))
-		next = (next + 1) % NODES_MAX;
 	g->leader = next;
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		g->heard_ns[i] = net->now_ns;
 }
 
 static inline void raft_claim(void *ctx, const struct listing *l)

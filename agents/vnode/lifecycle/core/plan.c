@@ -126,6 +126,24 @@ struct plan plan_next(const struct order_info *info, const struct plan_member *f
 	return plan;
 }
 
+int plan_successor(const struct order_info *info, const struct plan_member *facts, uint32_t attempt)
+{
+	uint32_t best[ORDER_MEMBERS_MAX], best_score = 0, n = 0;
+
+	for (uint32_t i = 0; i < info->members.n; i++) {
+		uint32_t score = !facts[i].drained << 2 | !facts[i].misplaced << 1 | facts[i].found;
+
+		if (info->members.v[i].tag == info->tag || !votes(info, i) || !responds(info, i) ||
+		    score < best_score)
+			continue;
+		if (score > best_score)
+			n = 0;
+		best_score = score;
+		best[n++] = i;
+	}
+	return n ? (int)best[attempt % n] : PLAN_NONE;
+}
+
 enum plan_claim plan_claim(uint32_t voters, uint32_t silent, bool recovery)
 {
 	xassert(silent <= voters);

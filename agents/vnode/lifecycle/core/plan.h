@@ -18,6 +18,7 @@
  * @rack: name of its rack
  * @site: name of its site
  * @drained: its machine may stop at any time
+ * @found: the last search has found its machine, so xosd runs there
  */
 struct plan_member {
 	bool lost;
@@ -25,6 +26,7 @@ struct plan_member {
 	const char *rack;
 	const char *site;
 	bool drained;
+	bool found;
 };
 
 /* Indexes of members, or PLAN_NONE. @add is a learner, or PLAN_NEW for a further machine. */
@@ -38,6 +40,10 @@ uint32_t plan_voters(const struct order_members *members);
 /* The leader's next step towards @wanted voters. @facts has an entry for each member. */
 struct plan plan_next(const struct order_info *info, const struct plan_member *facts,
 		      uint32_t wanted);
+
+/* The voter that should take over from a leader that leaves, or PLAN_NONE. Attempts rotate among equals. */
+int plan_successor(const struct order_info *info, const struct plan_member *facts,
+		   uint32_t attempt);
 
 /* At the leader: would a majority of the remaining voters respond? */
 bool plan_may_remove(const struct order_info *info, uint32_t member);

@@ -7,6 +7,7 @@
  * 1. Register the name, or store the voters if they have changed.
  * 2. Query xosd for the members' machines, for the roster and for eligible machines.
  * 3. Start the change that plan.c proposes. If the group shrinks, store the remaining voters first.
+ *    A leader that the shrink would remove transfers the leadership instead.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -31,6 +32,9 @@
 #define REPORT_NS	 (20 * ENV_SEC)
 /* A member without xosd or without keys is never found, so these lookups back off. */
 #define LOOKUP_DOUBLINGS 8
+
+/* A leader that cannot leave is reported after this many transfers. */
+#define HAND_OVERS_REPORTED 20
 
 #define SET_PROBLEM(r, ...) snprintf((r)->grid->problem, sizeof((r)->grid->problem), __VA_ARGS__)
 
@@ -220,20 +224,32 @@ static bool shrinks(const struct reconcile_group *r, struct plan plan)
 	       r->info.members.v[plan.remove].roles & ORDER_VOTER;
 }
 
+/* Clients locate the leader through the stored voters, so only its successor may remove it. */
+static void hand_over(struct reconciler *c, const struct reconcile_group *r,
+		      const struct plan_member *facts)
+{
+	int next = plan_successor(&r->info, facts, r->grid->attempts);
+
+	if (!r->grid->attempts++)
+		env_log(c->host->env, ENV_INFO, ENV_SUB_MAIN,
+			"%s: transferring the leadership, so that this replica can be removed",
+			c->listing.name);
+	if (r->grid->attempts > HAND_OVERS_REPORTED)
+		SET_PROBLEM(r, "the leader's replica must be removed, but no other has taken over;"
+			       " see 'xosctl vnode show all'");
+	if (next != PLAN_NONE)
+		c->config.ops->hand_over(c->config.ctx, r->grid, r->info.members.v[next].tag);
+	turn_end(c, AGAIN_NS);
+}
+
 /*
  * A drain is checked against the stored voters. Either it sees the smaller group, or this update
  * fails and the next turn sees the drain. If the change fails, that turn stores the voters again.
  */
-static void shrink(struct reconciler *c, const struct reconcile_group *r, int leaving)
+static void shrink(struct reconciler *c, int leaving)
 {
 	struct order_members rest = c->members;
 
-	/* Clients look for the leader among the stored voters, so its successor removes it. */
-	if (rest.v[leaving].tag == r->info.tag && !MUTANT(place_unlists_leader)) {
-		c->config.ops->hand_over(c->config.ctx, r->grid);
-		turn_end(c, AGAIN_NS);
-		return;
-	}
 	rest.v[leaving].roles = 0;
 	listing_set_members(&c->listing, &rest);
 	c->leaving = leaving;
@@ -282,8 +298,8 @@ static void decide(void *ctx, int err, struct bytes why)
 		bool retiring = is_retiring(c, c->machines[i]);
 
 		facts[i].lost = is_lost(c, &r->info, i);
-		facts[i].misplaced = c->listing.moving && !err &&
-				     !machine_at(&c->placement, &c->addrs[i]);
+		facts[i].found = machine_at(&c->placement, &c->addrs[i]);
+		facts[i].misplaced = c->listing.moving && !err && !facts[i].found;
 		misplaced |= facts[i].misplaced;
 		facts[i].misplaced |= retiring;
 		facts[i].drained = desired_find(state, DESIRED_DRAIN, c->machines[i]);
@@ -295,7 +311,10 @@ static void decide(void *ctx, int err, struct bytes why)
 	if (!step_allowed(c, plan, facts)) {
 		r->grid->problem[0] = '\0';
 	} else if (!lost && shrinks(r, plan)) {
-		shrink(c, r, plan.remove);
+		if (c->members.v[plan.remove].tag == r->info.tag && !MUTANT(place_unlists_leader))
+			hand_over(c, r, facts);
+		else
+			shrink(c, plan.remove);
 		return;
 	} else {
 		begun = carry_out(c, r, plan, lost);

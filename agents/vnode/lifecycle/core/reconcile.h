@@ -15,7 +15,7 @@ struct reconciler;
 /**
  * struct replica_grid - the state that lifecycle/ keeps for a replica
  * @turn_ns: earliest time of its next turn in the reconciler
- * @attempts: machines that were tried since the voters last changed
+ * @attempts: machines or successors that were tried since the voters last changed
  * @lookup_ns: earliest time to look up the machines of its members again
  * @lookups: how often that was done
  * @orphan_ns: when it next asks whether it is still a member
@@ -55,7 +55,7 @@ struct reconcile_group {
  * @next: describe the replica after @g->grid, or the first for NULL. Returns false after the last
  * @suspected: the failure detector has not decided about this node yet
  * @change: begin a change of members; with @repair it replaces a lost replica
- * @hand_over: try to make another voter the leader
+ * @hand_over: try to make the voter with @tag the leader
  * @claim: take the name from the entry of another group, then call reconciler_claimed()
  */
 struct reconcile_ops {
@@ -63,7 +63,7 @@ struct reconcile_ops {
 	bool (*suspected)(void *ctx, const struct xos_id *node);
 	void (*change)(void *ctx, struct replica_grid *grid, const struct wire_vn_change *m,
 		       bool repair);
-	void (*hand_over)(void *ctx, struct replica_grid *grid);
+	void (*hand_over)(void *ctx, struct replica_grid *grid, uint64_t tag);
 	void (*claim)(void *ctx, const struct listing *l);
 };
 

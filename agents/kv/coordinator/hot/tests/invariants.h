@@ -30,17 +30,17 @@ static inline void hot_table_check(const struct hot *hot)
 	xassert(valid == table->count);
 }
 
-/* No node holds more than two sessions. Slots are taken in order. */
+/* No node holds more than two sessions. The slots after the first unused one were never taken. */
 static inline void hot_grants_check(const struct hot *hot)
 {
 	uint64_t now = env_now(hot->dht->env);
 
 	for (uint32_t i = 0; i < XOS_LOOKUP_SESSIONS_MAX && hot->grant[i].end_ns; i++) {
-		uint32_t held = 0;
+		uint32_t sessions = 0;
 
 		for (const struct hot_grant *g = hot->grant; g <= hot->grant + i; g++)
-			held += g->end_ns > now && xos_id_eq(&g->holder, &hot->grant[i].holder);
-		xassert(held <= 2);
+			sessions += g->end_ns > now && xos_id_eq(&g->holder, &hot->grant[i].holder);
+		xassert(sessions <= 2);
 	}
 }
 

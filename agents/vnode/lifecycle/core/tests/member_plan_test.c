@@ -12,7 +12,10 @@
 static struct order_info info;
 static struct plan_member facts[ORDER_MEMBERS_MAX];
 
-/* A letter for each member: Up, Silent, Lost, Drained or Misplaced; in lower case a learner. The first leads. */
+/*
+ * A letter for each member: Up, Silent, Lost, Drained, Misplaced or without Xosd; in lower case a learner.
+ * The first leads.
+ */
 static void group(const char *members)
 {
 	static const char *const racks[] = { "a", "b", "c", "a", "d" };
@@ -26,8 +29,9 @@ static void group(const char *members)
 					    .roles = isupper(members[i]) ? ORDER_VOTER : 0 };
 		memset(&m->id, (int)m->tag, sizeof(m->id));
 		info.heard_ns[i] = state == 'S' || state == 'L' ? PLAN_SILENCE_NS : 0;
-		facts[i] = (struct plan_member){ state == 'L', state == 'M', racks[i], "",
-						 state == 'D' };
+		facts[i] = (struct plan_member){ state == 'L', state == 'M',
+						 racks[i],     "",
+						 state == 'D', state != 'M' && state != 'X' };
 	}
 }
 
@@ -65,6 +69,28 @@ static void test_shrinking_keeps_every_site(void **state)
 	assert_int_equal(plan_next(&info, facts, 3).remove, 1);
 }
 
+static void test_successor(void **state)
+{
+	static const struct {
+		const char *members;
+		int first, second;
+	} rows[] = {
+		{ "MUU", 1, 2 },
+		{ "MXU", 2, 2 },
+		{ "MDUU", 2, 3 },
+		{ "MMX", 2, 2 },
+		{ "MDM", 2, 2 },
+		{ "MSuD", 3, 3 },
+		{ "MSu", PLAN_NONE, PLAN_NONE },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
+		group(rows[i].members);
+		assert_int_equal(plan_successor(&info, facts, 0), rows[i].first);
+		assert_int_equal(plan_successor(&info, facts, 1), rows[i].second);
+	}
+}
+
 static void test_retire(void **state)
 {
 	struct wire_deploy_orphan m = { .replica = { .tag = 9 }, .term = 5 };
@@ -98,6 +124,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_next_step),
 		cmocka_unit_test(test_shrinking_keeps_every_site),
+		cmocka_unit_test(test_successor),
 		cmocka_unit_test(test_retire),
 		cmocka_unit_test(test_deposed_leader_retires_no_newer_member),
 	};
