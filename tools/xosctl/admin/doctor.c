@@ -13,6 +13,7 @@
 #include <common/env/socket.h>
 #include <grid/certificates/expiry.h>
 #include <grid/desired/claims.h>
+#include <grid/desired/machines.h>
 #include <grid/roster/tolerance.h>
 
 #include "agent.h"
@@ -39,6 +40,8 @@ struct doctor {
 	unsigned int findings;
 	/* The check "certificates" has the details of the problem site_certificate. */
 	bool sites_listed;
+	/* Of the keys; zero if it is unknown. */
+	struct wire_ctl_tolerance survives;
 	bool failed;
 };
 
@@ -288,6 +291,64 @@ static void check_labels(struct doctor *d, bool site, bool enough)
 		       kind, kind);
 }
 
+/* Return: empty if the machine is unknown or has no such label. */
+static struct bytes label_of(const struct doctor *d, struct bytes machine, bool site)
+{
+	for (const struct grid_member *m = d->members.v; m < d->members.v + d->members.n; m++) {
+		if (machine.len && bytes_eq(bytes_str(m->machine), machine))
+			return site ? m->node.site : m->node.rack;
+	}
+	return bytes_of(NULL, 0);
+}
+
+/* Return: whether one site, or one rack, has so many of the replicas that its loss stops the rest. */
+static bool check_spread(struct doctor *d, const char *name, const struct bytes *machines,
+			 uint32_t n, bool site)
+{
+	for (uint32_t i = 0; i < n; i++) {
+		struct bytes label = label_of(d, machines[i], site);
+		uint32_t same = 0;
+
+		for (uint32_t j = 0; j < n && label.len; j++)
+			same += bytes_eq(label_of(d, machines[j], site), label) &&
+				bytes_eq(label_of(d, machines[j], true),
+					 label_of(d, machines[i], true));
+		if (2 * same < n)
+			continue;
+		report(d, NOTE, "placement",
+		       "virtual node %s stops if %s %s fails, which has %u of its %u replicas; to move one, run 'xosctl vnode replica replace %s %s MACHINE'",
+		       name, site ? "site" : "rack", scratch_text(label), same, n, name,
+		       scratch_text(machines[i]));
+		return true;
+	}
+	return false;
+}
+
+/* Name the virtual nodes that survive less than the keys do. */
+static void check_vnodes(struct doctor *d)
+{
+	const struct wire_ctl_tolerance *keys = &d->survives;
+	const struct desired_state *s = keys->machines ? desired_peek(false) : NULL;
+
+	if (!s)
+		return;
+	desired_for_each(e, s, VNODE_KIND) {
+		struct bytes machines[WIRE_VN_MEMBERS_MAX];
+		struct wire_deploy_member m;
+		uint32_t n = 0;
+
+		for (size_t pos = 0; n < WIRE_VN_MEMBERS_MAX && desired_replica_next(e, &pos, &m);)
+			machines[n++] = m.machine;
+		if (n && n < 3)
+			report(d, NOTE, "placement",
+			       "virtual node %s has %u replica%s, so the loss of one machine can stop it; to add more, run 'xosctl vnode place %s replicas 3'",
+			       e->name, n, n > 1 ? "s" : "", e->name);
+		else if (!(keys->racks && check_spread(d, e->name, machines, n, false)) &&
+			 keys->sites)
+			check_spread(d, e->name, machines, n, true);
+	}
+}
+
 static int check_placement(void *ctx, uint16_t type, struct bytes msg)
 {
 	char now[TOLERANCE_TEXT_MAX], planned[TOLERANCE_TEXT_MAX];
@@ -313,6 +374,7 @@ static int check_placement(void *ctx, uint16_t type, struct bytes msg)
 		       "the loss of one machine makes keys unavailable; run \"xosctl config set replicas 3\"");
 	check_labels(d, true, s.planned.sites);
 	check_labels(d, false, s.planned.racks);
+	d->survives = s.survives;
 	return 0;
 }
 
@@ -401,6 +463,7 @@ static int doctor(struct args *args)
 	check_members(&d, "ports", "all members respond", check_port);
 	if (d.members.n)
 		d.failed |= AGENT_REQUEST(AGENT_XOSD, ctl_status, check_placement, &d) != EXIT_OK;
+	check_vnodes(&d);
 	check_programs(&d);
 	check_clock(&d);
 	check_certificates(&d);
