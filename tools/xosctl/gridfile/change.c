@@ -112,18 +112,29 @@ const char *change_text(const char *kind, const char *name, const struct bytes *
 	return name;
 }
 
+/* The key prefixes of permissions are escaped already, as in a grid file. */
+static void print_value(const char *kind, const char *key, const char *value)
+{
+	if (!strcmp(kind, RULES_KIND) || !strcmp(kind, DESIRED_USER))
+		print_string(PRINT_ANY, key, "%s", value);
+	else
+		print_bytes(PRINT_ANY, key, "%s", bytes_str(value));
+}
+
 static void print_option(void *ctx, const char *words, const char *before, const char *after,
 			 bool both)
 {
+	const char *const *kind = ctx;
+
 	print_break();
 	print_open_object(NULL);
 	print_bytes(PRINT_ANY, "option", "%s: ", bytes_str(words));
 	if (before)
-		print_bytes(PRINT_ANY, "before", "%s", bytes_str(before));
+		print_value(*kind, "before", before);
 	if (both)
 		print_text("%s -> %s", before ? "" : "(not set)", after ? "" : "(not set)");
 	if (after)
-		print_bytes(PRINT_ANY, "after", "%s", bytes_str(after));
+		print_value(*kind, "after", after);
 	print_close_object();
 }
 
@@ -146,7 +157,7 @@ void change_print_effect(const char *kind, const char *name, const struct bytes 
 	if (effect)
 		print_color_string(PRINT_ANY, COLOR_WARN, "effect", " (%s)", effect);
 	print_open_array("options");
-	visit_changed(&was, &is, before && after, print_option, NULL);
+	visit_changed(&was, &is, before && after, print_option, &kind);
 	print_close_array();
 	print_close_object();
 	print_nl();
