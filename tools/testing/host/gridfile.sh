@@ -46,6 +46,7 @@ EOF
 x export >empty.yaml
 before=$(latest .version)
 matches "$(differs site/grid.yaml)" '\+ setting grid.rebuild-seconds.*\+ vip 192.0.2.80.*status 5$' "diff lists the changes"
+matches "$(differs site/grid.yaml)" ' a\\x20b .*star\\x2a' "with prefixes as they are typed"
 
 good='settings: {grid.rebuild-seconds: 5}\nusers:\n  good: {all: yes}\n'
 refused "yaml:4: .*'wirte'.*'write'" "$good  b: {wirte: x}"
@@ -116,6 +117,9 @@ is "$({
 	x secret set db third-value
 	x secret list && x history && x export && cat "$g/1/xosd.log"
 } 2>&1 | grep -cE '(first|second|third)-value|PRIVATE KEY')" 0 "no secret or key is printed"
+x backup secrets.backup >/dev/null
+x secret set db <<<fourth-value >/dev/null
+matches "$(x restore secrets.backup replace dry-run 2>&1)" 'use the secret db restart' "a restore announces restarts"
 is "$(x secret delete db)$(x secret list)" "secret db removed" "a secret is deleted"
 
 spawn python3 -m http.server -b 127.0.0.1 7399 >/dev/null 2>&1

@@ -209,6 +209,10 @@ static int merge(struct restore *r, const struct desired_state *saved,
 			restore_change_text(r, now ? "change" : "add", e->kind,
 					    change_text(e->kind, e->name, now ? &now->value : NULL,
 							e->value));
+			if (now && is_kind(e, DESIRED_SECRET_VALUE))
+				backup_notice(
+					"programs that use the secret %s restart when it changes",
+					e->name);
 			changes[n++] = change_of(e, now);
 		}
 	}
