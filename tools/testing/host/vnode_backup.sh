@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 24
+plan 25
 
 NODES=4 NET=34
 adds=60
@@ -54,6 +54,9 @@ is "$(comm -13 "$d/there" "$d/told" | wc -l)" 0 "all that was acknowledged befor
 mkdir -p "$d/tmp/xosctl.left" && cp "$d/file" "$d/tmp/xosctl.left/previous"
 matches "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1)" 'saved virtual node counter in .*/previous' \
 	"the file of an interrupted restore is named with its virtual node"
+mv "$d/tmp/xosctl.left/previous"{,.part}
+matches "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1)" 'previous.part is incomplete' \
+	"and so is one that was not written to its end"
 run_ok "it can go again" ctl 4 vnode delete counter
 
 # Two of three are lost, for good: the leader and another one.

@@ -116,12 +116,17 @@ static void name_leftovers(void)
 {
 	glob_t found;
 
-	if (glob(scratch_printf("%s/xosctl.*/previous", stream_temp_dir()), 0, NULL, &found))
+	if (glob(scratch_printf("%s/xosctl.*/previous{,.part}", stream_temp_dir()), GLOB_BRACE,
+		 NULL, &found))
 		return;
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		const char *path = found.gl_pathv[i], *name = name_in(path);
 
-		if (name)
+		if (strcmp(strrchr(path, '/'), "/previous") != 0)
+			backup_notice(
+				"%s is incomplete; if no restore is running, delete its directory",
+				path);
+		else if (name)
 			backup_notice(
 				"a running or interrupted restore has saved virtual node %s in %s; once %s is restored, you can delete that directory",
 				name, path, name);
