@@ -116,6 +116,10 @@ const char *program_problem(const struct program *p)
 			(unsigned long long)p->instance.available >> 10,
 			p->instance.available ? "" : ", or no inodes, which come with each 128 MiB",
 			replica_name(p->replica));
+	else if (s->failures && p->replica->role != ORDER_LEADER)
+		snprintf(text, sizeof(text),
+			 "%s (when this machine was its primary; see 'xosctl vnode status %s')",
+			 s->failure, replica_name(p->replica));
 	else if (s->failures > 1)
 		snprintf(text, sizeof(text),
 			 "%s (%u failures in a row; see 'xosctl vnode logs %s')", s->failure,
