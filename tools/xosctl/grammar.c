@@ -51,7 +51,8 @@ bool args_match(struct args *args, const char *keyword)
 	return true;
 }
 
-int args_uint(struct args *args, const char *what, unsigned long max, unsigned long *out)
+static int take_number(struct args *args, const char *what, unsigned long min, unsigned long max,
+		       unsigned long *out)
 {
 	char *word = args_next(args), *end;
 	unsigned long v;
@@ -61,9 +62,22 @@ int args_uint(struct args *args, const char *what, unsigned long max, unsigned l
 	errno = 0;
 	v = strtoul(word, &end, 10);
 	if (*word < '0' || *word > '9' || *end || errno || v > max)
-		return fail(EXIT_SYNTAX, "%s: '%s' is not a number from 0 to %lu", what, word, max);
+		return fail(EXIT_SYNTAX, "%s: '%s' is not a number from %lu to %lu", what, word,
+			    min, max);
+	if (v < min)
+		return fail(EXIT_SYNTAX, "%s: at least %lu is expected", what, min);
 	*out = v;
 	return 0;
+}
+
+int args_uint(struct args *args, const char *what, unsigned long max, unsigned long *out)
+{
+	return take_number(args, what, 0, max, out);
+}
+
+int args_positive(struct args *args, const char *what, unsigned long max, unsigned long *out)
+{
+	return take_number(args, what, 1, max, out);
 }
 
 int args_address(struct args *args, const char *what, uint16_t port, bool v6, struct xos_addr *out)

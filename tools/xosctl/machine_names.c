@@ -10,6 +10,7 @@
 
 #include "agent.h"
 #include "cmd/text.h"
+#include "scratch.h"
 
 /* Names in the output are optional, so an xosd that hangs delays it only this long. */
 #define OUTPUT_WAIT_MS 1000
@@ -101,12 +102,19 @@ static int take(struct args *args, const struct xos_addr *found, struct xos_addr
 	return EXIT_OK;
 }
 
+static int take_host(struct args *args, const char *what, uint16_t port, struct xos_addr *out)
+{
+	if (next_is_name(args))
+		what = scratch_printf("%s: not a running machine of the grid", what);
+	return args_address(args, what, port, false, out);
+}
+
 int args_xosd(struct args *args, const char *what, struct xos_addr *out)
 {
 	struct agents found = find_running(args);
 
 	return found.xosd.port ? take(args, &found.xosd, out) :
-				 args_address(args, what, XOSD_PORT, false, out);
+				 take_host(args, what, XOSD_PORT, out);
 }
 
 int args_vnoded(struct args *args, const char *what, struct xos_addr *out)
@@ -114,7 +122,7 @@ int args_vnoded(struct args *args, const char *what, struct xos_addr *out)
 	struct agents found = find_running(args);
 
 	return found.vnoded.port ? take(args, &found.vnoded, out) :
-				   args_address(args, what, VNODED_PORT, false, out);
+				   take_host(args, what, VNODED_PORT, out);
 }
 
 int args_replica(struct args *args, struct bytes vnode, struct xos_addr *out)

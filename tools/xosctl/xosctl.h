@@ -124,6 +124,8 @@ bool args_match(struct args *args, const char *keyword);
  * Return: 0, or EXIT_SYNTAX after a complaint.
  */
 int args_uint(struct args *args, const char *what, unsigned long max, unsigned long *out);
+/* The same, but 0 is refused. */
+int args_positive(struct args *args, const char *what, unsigned long max, unsigned long *out);
 
 /**
  * args_address() - take the next word as a numeric address or a host name

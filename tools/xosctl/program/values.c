@@ -39,10 +39,8 @@ static int take_ports(struct args *args, const struct word *w, void *member)
 				EXIT_SYNTAX,
 				"%s: a number is expected; 'port' is the program's, and 'listen' the machines'",
 				w->name);
-		if (args_uint(&one, w->name, UINT16_MAX, &port))
+		if (args_positive(&one, w->name, UINT16_MAX, &port))
 			return EXIT_SYNTAX;
-		if (!port)
-			return fail(EXIT_SYNTAX, "%s: at least 1 is expected", w->name);
 		list->v[list->n] = (uint16_t)port;
 	}
 	return EXIT_OK;

@@ -84,9 +84,7 @@ bool vnode_take_placement(struct args *args, struct wire_deploy_place *out, int 
 	unsigned long replicas = 0;
 
 	if (args_match(args, "replicas")) {
-		*status = args_uint(args, "replicas", WIRE_VN_MEMBERS_MAX, &replicas);
-		if (*status == EXIT_OK && !replicas)
-			*status = fail(EXIT_SYNTAX, "replicas: at least 1 is expected");
+		*status = args_positive(args, "replicas", WIRE_VN_MEMBERS_MAX, &replicas);
 		out->replicas = (uint32_t)replicas;
 		return true;
 	}
