@@ -117,9 +117,9 @@ static void test_leader_stays_registered_until_it_hands_over(void **state)
 			listing_find(machines[0].agent[VNODED].desired, bytes_str(db->name), &l));
 		assert_non_null(listing_member(&l, &addr));
 	}
-	WITHIN(90, strstr(db->grid[leader].problem, "no other has taken over"));
+	WITHIN(90, strstr(db->grid[leader].problem, "no other has become the leader"));
 	db->stalled = false;
-	WITHIN(30, db->voters == (0x7 & ~(1U << leader)) && groups_settled());
+	WITHIN(90, db->voters == (0x7 & ~(1U << leader)) && groups_settled());
 }
 
 static void test_shrink_and_drain_exclude_each_other(void **state)

@@ -8,6 +8,8 @@
 
 /* A member that has not responded to its leader for this long is not counted on. */
 #define PLAN_SILENCE_NS (2 * ENV_SEC)
+/* Transfers of the leadership after which the leader reports a problem and tries any voter. */
+#define PLAN_HAND_OVERS 20
 #define PLAN_NONE	(-1)
 #define PLAN_NEW	(-2)
 
@@ -18,7 +20,7 @@
  * @rack: name of its rack
  * @site: name of its site
  * @drained: its machine may stop at any time
- * @found: the last search has found its machine, so xosd runs there
+ * @found: the selection service has found its machine, so it could continue the change
  */
 struct plan_member {
 	bool lost;

@@ -33,8 +33,8 @@
 /* A member without xosd or without keys is never found, so these lookups back off. */
 #define LOOKUP_DOUBLINGS 8
 
-/* A leader that cannot leave is reported after this many transfers. */
-#define HAND_OVERS_REPORTED 20
+/* Pause after a transfer of the leadership once many have failed; each stops a program. */
+#define HAND_OVER_BACKOFF_NS (30 * ENV_SEC)
 
 #define SET_PROBLEM(r, ...) snprintf((r)->grid->problem, sizeof((r)->grid->problem), __VA_ARGS__)
 
@@ -229,17 +229,20 @@ static void hand_over(struct reconciler *c, const struct reconcile_group *r,
 		      const struct plan_member *facts)
 {
 	int next = plan_successor(&r->info, facts, r->grid->attempts);
+	bool stuck = r->grid->attempts >= PLAN_HAND_OVERS;
 
 	if (!r->grid->attempts++)
 		env_log(c->host->env, ENV_INFO, ENV_SUB_MAIN,
 			"%s: transferring the leadership, so that this replica can be removed",
 			c->listing.name);
-	if (r->grid->attempts > HAND_OVERS_REPORTED)
-		SET_PROBLEM(r, "the leader's replica must be removed, but no other has taken over;"
-			       " see 'xosctl vnode show all'");
+	if (stuck)
+		SET_PROBLEM(
+			r,
+			"the leader's replica must be removed, but no other has become the leader;"
+			" see 'xosctl vnode show all'");
 	if (next != PLAN_NONE)
 		c->config.ops->hand_over(c->config.ctx, r->grid, r->info.members.v[next].tag);
-	turn_end(c, AGAIN_NS);
+	turn_end(c, stuck ? HAND_OVER_BACKOFF_NS : AGAIN_NS);
 }
 
 /*
@@ -298,8 +301,9 @@ static void decide(void *ctx, int err, struct bytes why)
 		bool retiring = is_retiring(c, c->machines[i]);
 
 		facts[i].lost = is_lost(c, &r->info, i);
-		facts[i].found = machine_at(&c->placement, &c->addrs[i]);
-		facts[i].misplaced = c->listing.moving && !err && !facts[i].found;
+		facts[i].found = c->found[i];
+		facts[i].misplaced = c->listing.moving && !err &&
+				     !machine_at(&c->placement, &c->addrs[i]);
 		misplaced |= facts[i].misplaced;
 		facts[i].misplaced |= retiring;
 		facts[i].drained = desired_find(state, DESIRED_DRAIN, c->machines[i]);
@@ -378,6 +382,7 @@ static void members_found(void *ctx, int err, struct bytes why)
 		const struct placement_machine *found = machine_at(&c->placement, &c->addrs[i]);
 		struct listing_member *m = listing_member(&c->listing, &c->addrs[i]);
 
+		c->found[i] = found;
 		string_set(c->machines[i], sizeof(c->machines[i]),
 			   bytes_str(found ? found->name :
 				     m	   ? m->machine :
@@ -507,7 +512,7 @@ static void report_problems(struct reconciler *c)
 		health_set(c->host->health, HEALTH_vnode_placement, HEALTH_WARNING, "%s", s.text);
 	else
 		health_unset(c->host->health, HEALTH_vnode_placement,
-			     "no virtual node that is led here waits for a machine");
+			     "no virtual node that is led here has a placement problem");
 }
 
 /* The group that has waited longest. */

@@ -20,6 +20,7 @@
  * @machines: their machines; empty if unknown
  * @sites: their sites
  * @racks: their racks
+ * @found: the selection service has found their machines
  * @in_roster: for each member of @listing
  * @roster_known: @in_roster is valid
  * @swept: version of the desired state that has no obsolete entries
@@ -40,6 +41,7 @@ struct reconciler {
 	char machines[ORDER_MEMBERS_MAX][PLACEMENT_NAME_MAX];
 	char sites[ORDER_MEMBERS_MAX][PLACEMENT_NAME_MAX];
 	char racks[ORDER_MEMBERS_MAX][PLACEMENT_NAME_MAX];
+	bool found[ORDER_MEMBERS_MAX];
 	bool in_roster[WIRE_VN_MEMBERS_MAX];
 	bool roster_known;
 	uint64_t swept;

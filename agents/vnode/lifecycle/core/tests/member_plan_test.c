@@ -29,9 +29,8 @@ static void group(const char *members)
 					    .roles = isupper(members[i]) ? ORDER_VOTER : 0 };
 		memset(&m->id, (int)m->tag, sizeof(m->id));
 		info.heard_ns[i] = state == 'S' || state == 'L' ? PLAN_SILENCE_NS : 0;
-		facts[i] = (struct plan_member){ state == 'L', state == 'M',
-						 racks[i],     "",
-						 state == 'D', state != 'M' && state != 'X' };
+		facts[i] = (struct plan_member){ state == 'L', state == 'M', racks[i],
+						 "",	       state == 'D', state != 'X' };
 	}
 }
 
@@ -78,7 +77,7 @@ static void test_successor(void **state)
 		{ "MUU", 1, 2 },
 		{ "MXU", 2, 2 },
 		{ "MDUU", 2, 3 },
-		{ "MMX", 2, 2 },
+		{ "MMX", 1, 1 },
 		{ "MDM", 2, 2 },
 		{ "MSuD", 3, 3 },
 		{ "MSu", PLAN_NONE, PLAN_NONE },
@@ -89,6 +88,10 @@ static void test_successor(void **state)
 		assert_int_equal(plan_successor(&info, facts, 0), rows[i].first);
 		assert_int_equal(plan_successor(&info, facts, 1), rows[i].second);
 	}
+	group("MXUD");
+	assert_int_equal(plan_successor(&info, facts, PLAN_HAND_OVERS) +
+				 plan_successor(&info, facts, PLAN_HAND_OVERS + 1),
+			 1 + 2);
 }
 
 static void test_retire(void **state)
