@@ -17,6 +17,7 @@
 #include <grid/roster/tolerance.h>
 
 #include "agent.h"
+#include "backup/keys.h"
 #include "cmd/cmd.h"
 #include "cmd/problems.h"
 #include "cmd/text.h"
@@ -301,10 +302,13 @@ static struct bytes label_of(const struct doctor *d, struct bytes machine, bool 
 	return bytes_of(NULL, 0);
 }
 
-/* Return: whether one site, or one rack, has so many of the replicas that its loss stops the rest. */
+/* Return: whether one site, or one rack, has at least half of the replicas. */
 static bool check_spread(struct doctor *d, const char *name, const struct bytes *machines,
 			 uint32_t n, bool site)
 {
+	const char *kind = site ? "site" : "rack";
+	char text[KEY_TEXT_MAX];
+
 	for (uint32_t i = 0; i < n; i++) {
 		struct bytes label = label_of(d, machines[i], site);
 		uint32_t same = 0;
@@ -316,15 +320,14 @@ static bool check_spread(struct doctor *d, const char *name, const struct bytes 
 		if (2 * same < n)
 			continue;
 		report(d, NOTE, "placement",
-		       "virtual node %s stops if %s %s fails, which has %u of its %u replicas; to move one, run 'xosctl vnode replica replace %s %s MACHINE'",
-		       name, site ? "site" : "rack", scratch_text(label), same, n, name,
-		       scratch_text(machines[i]));
+		       "virtual node %s stops if %s %s fails, which has %u of its %u replicas; spread an odd number over three or more %ss with 'xosctl vnode place' or 'xosctl vnode replica replace'",
+		       name, kind, key_text(label, text), same, n, kind);
 		return true;
 	}
 	return false;
 }
 
-/* Name the virtual nodes that survive less than the keys do. */
+/* Name the virtual nodes that a single loss can stop although the keys survive it. */
 static void check_vnodes(struct doctor *d)
 {
 	const struct wire_ctl_tolerance *keys = &d->survives;
