@@ -6,6 +6,7 @@
 #include <glob.h>
 #include <limits.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -120,8 +121,13 @@ static void name_leftovers(void)
 		 NULL, &found))
 		return;
 	for (size_t i = 0; i < found.gl_pathc; i++) {
-		const char *path = found.gl_pathv[i], *name = name_in(path);
+		const char *path = found.gl_pathv[i], *name;
+		struct stat st;
 
+		/* Other users choose the names of their directories. */
+		if (lstat(path, &st) || st.st_uid != geteuid())
+			continue;
+		name = name_in(path);
 		if (strcmp(strrchr(path, '/'), "/previous") != 0)
 			backup_notice(
 				"%s is incomplete; if no restore is running, delete its directory",
