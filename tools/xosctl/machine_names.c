@@ -105,7 +105,8 @@ static int take(struct args *args, const struct xos_addr *found, struct xos_addr
 static int take_host(struct args *args, const char *what, uint16_t port, struct xos_addr *out)
 {
 	if (next_is_name(args))
-		what = scratch_printf("%s: not a running machine of the grid", what);
+		what = scratch_printf("%s: no machine of that name was found running this agent",
+				      what);
 	return args_address(args, what, port, false, out);
 }
 

@@ -38,11 +38,11 @@ wait_until 60 held_by sum ''
 run_ok "a service is deployed under that name" vnode 0 deploy sum "$t/sum.so"
 matches "$(holders sum)" '^(012|123)$' "with a replica in each rack"
 run_fail_with 'from 1 to 7' "too many replicas are refused" vnode 0 place sum replicas 9
-run_fail_with 'not a running machine' "and so is an unknown machine" vnode 0 move sum to m..9
-noted() { ctl 0 doctor 2>&1 | grep -E "^note +placement +virtual node $1"; }
+run_fail_with 'no machine of that name' "and so is an unknown machine" vnode 0 move sum to m..9
+noted() { ctl 0 doctor 2>&1 | tee "$t/notes" | grep -E "^note +placement +virtual node $1"; }
 vnode 0 deploy crowded "$t/sum.so" where 'machine != "m1"' >/dev/null
 holds "doctor names a virtual node that a rack can stop" wait_until 60 noted 'crowded stops if rack r0 .* 2 of its 3'
-run_fail "but not one that is spread" noted sum
+run_fail "but not one that is spread" grep 'virtual node sum' "$t/notes"
 vnode 0 delete crowded
 run_ok "its query is changed" vnode 0 place sum where 'machine != "m0"'
 run_ok "and changed again" vnode 0 place sum where 'machine != "m3"'
