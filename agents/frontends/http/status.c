@@ -18,8 +18,8 @@
 #include "console/console.h"
 #include "console/inspect.h"
 
-/* A page waits this long for its turn, so that it can be refused before the connection times out. */
-#define TURN_NS (PAGES_TIME_NS / 2)
+/* A page waits at most this long for a walk, so that it can be refused before the connection times out. */
+#define QUEUE_NS (PAGES_TIME_NS / 2)
 
 /**
  * struct status_page - a page that waits for a walk of the ring
@@ -113,12 +113,12 @@ static void walk_ring(void *ctx)
 	}
 }
 
-static void await_turn(void *ctx)
+static void walk_queue(void *ctx)
 {
 	struct status_page *s = ctx;
 
 	s->retry = (struct env_timer){ .fire = walk_ring, .ctx = s };
-	s->until_ns = env_now(env_uv_env(s->site->requests->env)) + TURN_NS;
+	s->until_ns = env_now(env_uv_env(s->site->requests->env)) + QUEUE_NS;
 	walk_ring(s);
 }
 
@@ -136,13 +136,13 @@ static void show_ring(const struct status_site *site, struct page *page,
 	snprintf(s->name, sizeof(s->name), "%s", name);
 	page_later(page, cancelled, s);
 	if (!inspect) {
-		await_turn(s);
+		walk_queue(s);
 		return;
 	}
 	s->inspection->run_dir = site->run_dir;
 	s->inspection->name = bytes_str(s->name);
 	s->inspection->logs = route->inspect == INSPECT_LOGS;
-	s->inspection->done = await_turn;
+	s->inspection->done = walk_queue;
 	s->inspection->ctx = s;
 	inspection_start(s->inspection, site->requests->env);
 }

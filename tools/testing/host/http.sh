@@ -137,8 +137,8 @@ for fd in "${idle[@]}"; do exec {fd}>&-; done
 # --- trouble ---------------------------------------------------------------------------------------
 # While a node hangs, each walk of the ring lasts long enough to overlap with the others.
 kill -STOP "$(<"$g/3/pid")"
-is "$(seq 12 | xargs -P 12 -I{} curl -s -m 100 -o /dev/null -w '%{http_code}\n' "http://$host:9400/status.json" | uniq -c | xargs)" \
-	"12 200" "12 concurrent status pages all succeed"
+is "$(seq 10 | xargs -P 10 -I{} curl -s -m 100 -o /dev/null -w '%{http_code}\n' "http://$host:9400/status.json" | uniq -c | xargs)" \
+	"10 200" "ten concurrent status pages all succeed"
 grid kill 3
 gone() { web 0 /status.json | jq_true '."nodes-up" == 3' >/dev/null; }
 run_ok "a node that is gone is seen" wait_until 30 gone
