@@ -96,10 +96,12 @@ ctl n member set "$at" vip $vip weight 1
 
 # The client loses its memory: it sends to the vip, and so is it answered until it has a binding again.
 before=$(binding "$to" plain)
+sent=$(binding "$to" sent)
 kill -USR1 $peer
 holds "a client forgets everything" wait_until 60 grep -q "^forgot" "$XOS_TMP/peer"
 # Its segments tell the kernel, or its errors the agent, which removes the binding.
-lost() { more "$to" plain "$before" || test "$(binding "$to" sent)" -eq 0; }
+# A slow guest may see only the next binding, which counts from 0.
+lost() { more "$to" plain "$before" || test "$(binding "$to" sent)" -lt $((sent > 0 ? sent : 1)); }
 holds "and is sent to from the vip" wait_until 30 lost
 kill -USR1 $bound
 wait $bound
