@@ -3,25 +3,39 @@
 
 #include <stdlib.h>
 
-static void index_grow(struct index *x)
+static uint32_t bucket_count(const struct index *x)
 {
-	uint32_t buckets = x->bucket ? x->mask + 1 : INDEX_SMALL;
-	struct index grown = { .mask = buckets * 4 - 1 };
-	struct index_node *node;
+	return x->bucket ? x->mask + 1 : INDEX_SMALL;
+}
 
-	grown.bucket = calloc((size_t)grown.mask + 1, sizeof(struct index_node *));
-	if (!grown.bucket)
-		return;
-	for (uint32_t i = 0; i < buckets; i++) {
+void index_rehash(struct index *x, struct index_node **bucket, uint32_t buckets)
+{
+	struct index_node *node;
+	struct index to;
+
+	index_init(&to, bucket, buckets);
+	for (uint32_t i = 0; i < bucket_count(x); i++) {
 		struct index_node **head = index_bucket(x, i);
 
 		while ((node = *head)) {
 			*head = node->next;
-			index_link(&grown, node, node->hash);
+			index_link(&to, node, node->hash);
 		}
 	}
-	free(x->bucket);
-	*x = grown;
+	xassert(to.n == x->n);
+	*x = to;
+}
+
+static void index_grow(struct index *x)
+{
+	uint32_t buckets = 4 * bucket_count(x);
+	struct index_node **old = x->bucket,
+			  **bucket = calloc(buckets, sizeof(struct index_node *));
+
+	if (!bucket)
+		return;
+	index_rehash(x, bucket, buckets);
+	free(old);
 }
 
 void index_add(struct index *x, struct index_node *node, uint64_t hash)

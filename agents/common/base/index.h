@@ -4,6 +4,7 @@
  *
  * A zeroed table is empty, and index_add() grows it on the heap. Pure cores give it a fixed number of
  * buckets with index_init() and add with index_link(); entries with one hash are then found newest first.
+ * A table in an arena grows with index_rehash().
  */
 #ifndef _XOS_BASE_INDEX_H
 #define _XOS_BASE_INDEX_H
@@ -30,6 +31,8 @@ struct index {
 
 /* Cannot fail: without memory to grow, the chains become longer. */
 void index_add(struct index *x, struct index_node *node, uint64_t hash);
+/* Move all entries to other buckets, as for index_init(). The caller owns the old and the new ones. */
+void index_rehash(struct index *x, struct index_node **bucket, uint32_t buckets);
 /* Drop all entries, without touching them. Not for a table with fixed buckets. */
 void index_clear(struct index *x);
 
@@ -54,8 +57,8 @@ static inline void index_link(struct index *x, struct index_node *node, uint64_t
 	x->n++;
 }
 
-/* It walks the chain, so few entries should have the same hash. */
-static inline void index_del(struct index *x, struct index_node *node)
+/* The pointer to @node. It walks the chain, so few entries should have the same hash. */
+static inline struct index_node **index_link_to(struct index *x, const struct index_node *node)
 {
 	struct index_node **at = index_bucket(x, node->hash);
 
@@ -63,8 +66,20 @@ static inline void index_del(struct index *x, struct index_node *node)
 		xassert(*at);
 		at = &(*at)->next;
 	}
-	*at = node->next;
+	return at;
+}
+
+static inline void index_del(struct index *x, struct index_node *node)
+{
+	*index_link_to(x, node) = node->next;
 	x->n--;
+}
+
+/* For an entry that moves in memory: @to takes the place of @from in its chain. */
+static inline void index_move(struct index *x, const struct index_node *from, struct index_node *to)
+{
+	*to = *from;
+	*index_link_to(x, from) = to;
 }
 
 /* The next node with this hash; @after is NULL for the first one. */
