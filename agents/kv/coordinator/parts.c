@@ -122,37 +122,37 @@ int txn_charge(struct txn *txn, size_t *total, size_t len)
 	return 0;
 }
 
-static uint32_t *bucket_of(const struct txn *txn, struct bytes key)
+static uint64_t key_hash(const struct txn *txn, struct bytes key)
 {
-	return &txn->table.bucket[siphash13(txn->txns->hash_key, key.data, key.len) &
-				  (txn->table.bucket_n - 1)];
-}
-
-static void index_add(struct txn *txn, uint32_t i)
-{
-	struct txn_part *p = txn_part_at(txn, i);
-	uint32_t *bucket = bucket_of(txn, p->key);
-
-	p->chain = *bucket;
-	*bucket = i + 1;
+	return siphash13(txn->txns->hash_key, key.data, key.len);
 }
 
 /* Make the index large enough for one more key. Return: false without memory. */
-static bool index_grow(struct txn *txn)
+static bool index_reserve(struct txn *txn)
 {
-	uint32_t n = txn->table.bucket_n ? 4 * txn->table.bucket_n : 16 * UNINDEXED_MAX;
-	uint32_t *bucket;
+	struct index *x = txn->table.index;
+	uint32_t n = x ? 4 * (x->mask + 1) : 16 * UNINDEXED_MAX;
+	struct index_node **bucket;
 
-	if (txn->table.key_n < UNINDEXED_MAX || txn->table.key_n < txn->table.bucket_n)
+	if (txn->table.key_n < (x ? x->mask + 1 : UNINDEXED_MAX))
 		return true;
-	bucket = txn_mem(txn, n * sizeof(*bucket));
+	bucket = txn_mem(txn, n * sizeof(struct index_node *));
 	if (!bucket)
 		return false;
-	memset(bucket, 0, n * sizeof(*bucket));
-	txn->table.bucket = bucket;
-	txn->table.bucket_n = n;
-	for (uint32_t i = 0; i < txn->table.key_n; i++)
-		index_add(txn, i);
+	memset(bucket, 0, n * sizeof(struct index_node *));
+	if (x) {
+		index_rehash(x, bucket, n);
+		return true;
+	}
+	x = txn->table.index = txn_mem(txn, sizeof(*x));
+	if (!x)
+		return false;
+	index_init(x, bucket, n);
+	for (uint32_t i = 0; i < txn->table.key_n; i++) {
+		struct txn_part *p = txn_part_at(txn, i);
+
+		index_link(x, &p->by_key, key_hash(txn, p->key));
+	}
 	return true;
 }
 
@@ -181,7 +181,7 @@ struct txn_part *txn_part_add(struct txn *txn, struct bytes key)
 	uint32_t i = txn->table.key_n, page = i / TXN_SMALL_KEYS;
 	struct txn_part *p;
 
-	if (!index_grow(txn))
+	if (!index_reserve(txn))
 		return NULL;
 	if (page && i % TXN_SMALL_KEYS == 0) {
 		p = pages_grow(txn, page) ? txn_mem(txn, PAGE_LEN) : NULL;
@@ -194,8 +194,8 @@ struct txn_part *txn_part_add(struct txn *txn, struct bytes key)
 		txn->part_n = txn->table.key_n;
 	p = txn_part_at(txn, i);
 	*p = (struct txn_part){ .key = key };
-	if (txn->table.bucket_n)
-		index_add(txn, i);
+	if (txn->table.index)
+		index_link(txn->table.index, &p->by_key, key_hash(txn, key));
 	return p;
 }
 
@@ -207,6 +207,8 @@ int txn_parts_detach(struct txn *txn)
 	if (!first)
 		return -E2BIG;
 	memcpy(first, txn->part, txn->part_n * sizeof(*first));
+	for (uint32_t i = 0; txn->table.index && i < txn->part_n; i++)
+		index_move(txn->table.index, &txn->part[i].by_key, &first[i].by_key);
 	txn->table.pages[0] = first;
 	txn->part_n = 0;
 	return 0;
@@ -216,7 +218,7 @@ struct txn_part *txn_part_find(struct txn *txn, struct bytes key)
 {
 	struct txn_part *p;
 
-	if (!txn->table.bucket_n) {
+	if (!txn->table.index) {
 		for (uint32_t i = 0; i < txn->table.key_n; i++) {
 			p = txn_part_at(txn, i);
 			if (bytes_eq(p->key, key))
@@ -224,8 +226,7 @@ struct txn_part *txn_part_find(struct txn *txn, struct bytes key)
 		}
 		return NULL;
 	}
-	for (uint32_t i = *bucket_of(txn, key); i; i = p->chain) {
-		p = txn_part_at(txn, i - 1);
+	index_for_each_hash(p, txn->table.index, key_hash(txn, key), by_key) {
 		if (bytes_eq(p->key, key))
 			return p;
 	}

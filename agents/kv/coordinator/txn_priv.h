@@ -6,6 +6,7 @@
 #include <errno.h>
 
 #include <common/base/assert.h>
+#include <common/base/index.h>
 #include <common/base/list.h>
 #include <common/base/mutant.h>
 #include <kv/api/chunk.h>
@@ -168,7 +169,6 @@ struct txn_delta {
  * @old_chunks: chunks of the value that it replaces, as far as that is known
  * @chunk_of: it is a chunk of a value of this length, and @value lacks the header
  * @deleted: length of the old item, if deleted or read briefly; an owner writes that again with its vote
- * @chain: next part in its bucket of the index, plus 1
  * @delta: of @value; zero if the whole value is sent
  * @want: version read
  * @old: value read; data NULL: there was none. Without @seen: what the caller knows of it
@@ -178,6 +178,7 @@ struct txn_delta {
  * @digest: range: of its items
  * @of: range: as it was read
  * @leg: one a class, while there are questions
+ * @by_key: in &txn_table.index; meaningless in the copy that a batch holds
  */
 struct txn_part {
 	struct bytes key;
@@ -195,7 +196,6 @@ struct txn_part {
 	uint16_t old_chunks;
 	uint32_t chunk_of;
 	uint32_t deleted;
-	uint32_t chain;
 	struct txn_delta delta;
 	struct dht_version want;
 	struct bytes old;
@@ -205,6 +205,7 @@ struct txn_part {
 	uint64_t digest;
 	struct txn_range *of;
 	struct txn_leg *leg[RING_CLASSES_MAX];
+	struct index_node by_key;
 };
 
 /**
@@ -303,8 +304,7 @@ struct txn_exec {
  * @piece_n: ranges among them
  * @pages: the table, in pages of TXN_SMALL_KEYS parts; NULL: &txn.part is all of it
  * @page_n: capacity of @pages
- * @bucket_n: buckets, a power of two; 0: there is no index
- * @bucket: hash index of the table: first part of each bucket, plus 1
+ * @index: the parts by key; NULL while there are few
  * @ranges: ranges read, newest first
  */
 struct txn_table {
@@ -323,8 +323,7 @@ struct txn_table {
 	uint32_t piece_n;
 	struct txn_part **pages;
 	uint32_t page_n;
-	uint32_t bucket_n;
-	uint32_t *bucket;
+	struct index *index;
 	struct txn_range *ranges;
 };
 

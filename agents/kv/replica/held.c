@@ -36,24 +36,19 @@ static uint32_t mark_of(struct bytes key)
 	return crc32c(0, key.data, key.len);
 }
 
-static bool held_at(const struct replica *rp, uint32_t i, uint32_t mark, struct bytes key)
+static bool held_at(const struct txn_held *h, struct bytes key)
 {
-	return rp->held_mark[i] == mark && bytes_eq(ring_key_bytes(&rp->held[i].key), key);
+	return bytes_eq(ring_key_bytes(&h->key), key);
 }
 
-/* Votes whose keys share a bucket are chained. A link is the position of a vote plus 1, or 0. */
-static uint32_t *held_bucket(const struct replica *rp, uint32_t mark)
+/* The next vote with this mark; @after is NULL for the first one. */
+static struct txn_held *held_next(const struct replica *rp, uint32_t mark,
+				  const struct txn_held *after)
 {
-	return &rp->held_bucket[mark % TXN_HELD_BUCKETS];
-}
+	const struct index_node *node =
+		index_find(&rp->held_index, mark, after ? &rp->held_node[after - rp->held] : NULL);
 
-static uint32_t *held_link(const struct replica *rp, uint32_t i)
-{
-	uint32_t *link = held_bucket(rp, rp->held_mark[i]);
-
-	while (*link != i + 1)
-		link = &rp->held_next[*link - 1];
-	return link;
+	return node ? &rp->held[node - rp->held_node] : NULL;
 }
 
 static void held_fill(struct replica *rp, struct txn_held *h, const struct wire_dht_vote *v)
@@ -82,9 +77,7 @@ static void held_add(struct replica *rp, struct bytes key, uint32_t mark,
 		rp->held_full = true;
 		return;
 	}
-	rp->held_mark[rp->held_n] = mark;
-	rp->held_next[rp->held_n] = *held_bucket(rp, mark);
-	*held_bucket(rp, mark) = rp->held_n + 1;
+	index_link(&rp->held_index, &rp->held_node[rp->held_n], mark);
 	h = &rp->held[rp->held_n++];
 	h->id = (struct dht_version){ v->counter, v->writer };
 	h->due_ns = 0;
@@ -102,13 +95,11 @@ static void held_remove(struct replica *rp, uint32_t i)
 
 	xassert(i < rp->held_n);
 	rp->held_ranges -= h->range;
-	*held_link(rp, i) = rp->held_next[i];
+	index_del(&rp->held_index, &rp->held_node[i]);
 	rp->held_n--;
 	if (h == last)
 		return;
-	*held_link(rp, rp->held_n) = i + 1;
-	rp->held_next[i] = rp->held_next[rp->held_n];
-	rp->held_mark[i] = rp->held_mark[rp->held_n];
+	index_move(&rp->held_index, &rp->held_node[rp->held_n], &rp->held_node[i]);
 	/* Of the keys only what is in use. */
 	memcpy(h, last, offsetof(struct txn_held, key));
 	ring_key_set(&h->key, ring_key_bytes(&last->key));
@@ -129,22 +120,23 @@ void txn_held_follow(struct replica *rp, struct bytes key, const struct wire_dht
 	uint32_t had = rp->held_n, known = 0, mark = mark_of(key);
 
 	_Static_assert(WIRE_DHT_VOTES <= 32, "a bit for each vote");
-	for (uint32_t at = *held_bucket(rp, mark); at;) {
-		uint32_t i = at - 1, v = 0;
+	for (struct txn_held *h = held_next(rp, mark, NULL), *next; h; h = next) {
+		uint32_t v = 0;
 
-		at = rp->held_next[i];
-		if (!held_at(rp, i, mark, key))
+		next = held_next(rp, mark, h);
+		if (!held_at(h, key))
 			continue;
-		while (v < n && (votes[v].counter != rp->held[i].id.counter ||
-				 votes[v].writer != rp->held[i].id.writer))
+		while (v < n &&
+		       (votes[v].counter != h->id.counter || votes[v].writer != h->id.writer))
 			v++;
 		if (v < n) {
-			held_fill(rp, &rp->held[i], &votes[v]);
+			held_fill(rp, h, &votes[v]);
 			known |= 1u << v;
 		} else {
 			/* The last vote moves to this position. */
-			at = at == rp->held_n ? i + 1 : at;
-			held_remove(rp, i);
+			if (next == &rp->held[rp->held_n - 1])
+				next = h;
+			held_remove(rp, (uint32_t)(h - rp->held));
 		}
 	}
 	/* There is room for some that were left out. */
@@ -167,7 +159,7 @@ const struct txn_held *txn_held_youngest(const struct replica *rp, const struct 
 	for (uint32_t i = 0; i < rp->held_n; i++) {
 		const struct txn_held *h = &rp->held[i];
 
-		if (key && !held_at(rp, i, mark, *key))
+		if (key && (rp->held_node[i].hash != mark || !held_at(h, *key)))
 			continue;
 		if (!best || h->age > best->age ||
 		    (h->age == best->age && h->id.writer > best->id.writer))
@@ -179,9 +171,9 @@ const struct txn_held *txn_held_youngest(const struct replica *rp, const struct 
 static struct txn_held *held_find(const struct replica *rp, struct bytes key, uint32_t mark,
 				  const struct dht_version *id)
 {
-	for (uint32_t at = *held_bucket(rp, mark); at; at = rp->held_next[at - 1]) {
-		if (held_at(rp, at - 1, mark, key) && txn_id_eq(&rp->held[at - 1].id, id))
-			return &rp->held[at - 1];
+	for (struct txn_held *h = NULL; (h = held_next(rp, mark, h));) {
+		if (held_at(h, key) && txn_id_eq(&h->id, id))
+			return h;
 	}
 	return NULL;
 }
@@ -310,10 +302,8 @@ void txn_held_doubt(struct replica *rp, struct bytes key)
 	uint32_t mark = mark_of(key);
 
 	xassert(rp->held_n <= rp->cfg.votes_max);
-	for (uint32_t at = *held_bucket(rp, mark); at; at = rp->held_next[at - 1]) {
-		struct txn_held *h = &rp->held[at - 1];
-
-		if (!held_at(rp, at - 1, mark, key) || h->state == WIRE_DHT_VOTE_STATE_COMMITTED ||
+	for (struct txn_held *h = NULL; (h = held_next(rp, mark, h));) {
+		if (!held_at(h, key) || h->state == WIRE_DHT_VOTE_STATE_COMMITTED ||
 		    h->state == WIRE_DHT_VOTE_STATE_ABORTED)
 			continue;
 		h->awaited = true;

@@ -3,6 +3,7 @@
 #ifndef _XOS_KV_REPLICA_OWNER_H
 #define _XOS_KV_REPLICA_OWNER_H
 
+#include <common/base/index.h>
 #include <kv/replica/items.h>
 #include <overlay/ring/repair/repair.h>
 #include <overlay/ring/transfer/page.h>
@@ -178,9 +179,9 @@ struct replica {
 
 	/* held.c */
 	struct txn_held *held;
-	uint32_t *held_mark;
-	uint32_t *held_next;
-	uint32_t *held_bucket;
+	/* Parallel to @held, so that a lookup touches few cache lines. */
+	struct index_node *held_node;
+	struct index held_index;
 	uint32_t held_n;
 	uint32_t held_ranges;
 	uint32_t held_reading;

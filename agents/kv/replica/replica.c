@@ -34,8 +34,8 @@ size_t replica_votes_size(const struct txn_config *cfg)
 {
 	return sizeof(struct replica) + TXN_GROUPS_MAX * sizeof(struct txn_group) +
 	       TXN_WRITERS_MAX * sizeof(struct txn_writer) + DHT_INLINE_MAX + PAGE_RECORD_MAX +
-	       cfg->votes_max * (sizeof(struct txn_held) + 2 * sizeof(uint32_t)) +
-	       TXN_HELD_BUCKETS * sizeof(uint32_t) + txn_round_size(cfg) + 256;
+	       cfg->votes_max * (sizeof(struct txn_held) + sizeof(struct index_node)) +
+	       TXN_HELD_BUCKETS * sizeof(struct index_node *) + txn_round_size(cfg) + 256;
 }
 
 void replica_votes_init(struct dht *dht, struct arena *arena, const struct txn_config *cfg,
@@ -56,9 +56,10 @@ void replica_votes_init(struct dht *dht, struct arena *arena, const struct txn_c
 	rp->patched = arena_alloc(arena, DHT_INLINE_MAX);
 	rp->in = arena_alloc(arena, PAGE_RECORD_MAX);
 	rp->held = arena_alloc(arena, cfg->votes_max * sizeof(*rp->held));
-	rp->held_mark = arena_alloc(arena, cfg->votes_max * sizeof(*rp->held_mark));
-	rp->held_next = arena_alloc(arena, cfg->votes_max * sizeof(*rp->held_next));
-	rp->held_bucket = arena_alloc(arena, TXN_HELD_BUCKETS * sizeof(*rp->held_bucket));
+	rp->held_node = arena_alloc(arena, cfg->votes_max * sizeof(*rp->held_node));
+	index_init(&rp->held_index,
+		   arena_alloc(arena, TXN_HELD_BUCKETS * sizeof(struct index_node *)),
+		   TXN_HELD_BUCKETS);
 	txn_round_init(rp, arena);
 	txn_held_init(rp);
 }

@@ -13,7 +13,7 @@ static inline void replica_check_lock(const struct replica *rp, uint32_t i)
 	for (uint32_t k = 0; k < i; k++) {
 		const struct txn_held *other = &rp->held[k];
 
-		if (rp->held_mark[k] != rp->held_mark[i] ||
+		if (rp->held_node[k].hash != rp->held_node[i].hash ||
 		    !bytes_eq(ring_key_bytes(&h->key), ring_key_bytes(&other->key)))
 			continue;
 		xassert(!txn_id_eq(&h->id, &other->id));
@@ -29,6 +29,7 @@ static inline void replica_check(const struct replica *rp)
 	uint32_t ranges = 0;
 
 	xassert(!rp->staged && (!current || rp->held_class == arc->class));
+	xassert(rp->held_index.n == rp->held_n);
 	xassert(!(rp->held_n + rp->group_n) || env_timer_armed(&rp->sweep));
 	for (uint32_t i = 0; i < rp->held_n; i++) {
 		const struct txn_held *h = &rp->held[i];
