@@ -95,8 +95,8 @@ static void cmd_declare(struct cmd *cmd, struct key_visit *visit)
 		combine_declare(visit, kind, KEY_WRITE);
 	cds_list_for_each_entry(sub, &cmd->queue, node)
 		cmd_declare(sub, visit);
-	for (uint32_t i = 0; i < cmd->watches_n; i++)
-		combine_declare(visit, cmd->watch[i].hash, KEY_WATCH);
+	for (const struct watch *watch = cmd->watch; watch; watch = watch->next)
+		combine_declare(visit, watch->index.hash, KEY_WATCH);
 	for (bool more = use == KEY_WRITE || visit->wants_reads; more && cmd_key(cmd, keys, &key);
 	     keys++)
 		more = combine_declare(visit, key_hash(cmd, keys, key), use);
@@ -193,7 +193,7 @@ static bool keys_add(struct key_range *keys, const struct cmd *cmd)
 	const struct cmd *sub;
 	struct bytes key;
 
-	if (cmd->def->exec == cmd_exec && !cmd->watches_n) {
+	if (cmd->def->exec == cmd_exec && !cmd->watch) {
 		cds_list_for_each_entry(sub, &cmd->queue, node) {
 			if (!keys_add(keys, sub))
 				return false;

@@ -574,7 +574,7 @@ void redis_client_abandon(struct redis_client *c)
 
 bool redis_client_at_rest(const struct redis_client *c)
 {
-	return c->blocked_cmd || (!c->cmds_n && !c->in_multi && !c->watches_n);
+	return c->blocked_cmd || (!c->cmds_n && !c->in_multi && !c->watch);
 }
 
 bool redis_client_discovers(const struct redis_client *c)

@@ -119,11 +119,12 @@ bool cmd_args_own(struct cmd *cmd)
 	return true;
 }
 
-void watches_free(struct watch *watch, uint32_t n)
+void watches_free(struct watch *watch)
 {
-	for (uint32_t i = 0; i < n; i++)
-		free((void *)(uintptr_t)watch[i].key.data);
-	free(watch);
+	for (struct watch *next; watch; watch = next) {
+		next = watch->next;
+		free(watch);
+	}
 }
 
 void cmd_free(struct cmd *cmd)
@@ -139,7 +140,7 @@ void cmd_free(struct cmd *cmd)
 		cmd->reads = (struct resp_reply){ 0 };
 	}
 	if (cmd->watch)
-		watches_free(cmd->watch, cmd->watches_n);
+		watches_free(cmd->watch);
 	if (r->spare_n == SPARE_MAX || cmd->mem_cap > KEEP_MAX || cmd->reply.cap > KEEP_MAX) {
 		free(cmd->mem);
 		free(cmd->reply.data);
@@ -148,7 +149,6 @@ void cmd_free(struct cmd *cmd)
 	}
 	CDS_INIT_LIST_HEAD(&cmd->queue);
 	cmd->watch = NULL;
-	cmd->watches_n = 0;
 	cmd->client = NULL;
 	cmd->gone_user[0] = 0;
 	cmd->share = 0;

@@ -64,9 +64,9 @@ void multi_queue(struct redis_client *c, struct cmd *cmd)
 
 void client_unwatch(struct redis_client *c)
 {
-	watches_free(c->watch, c->watches_n);
+	watches_free(c->watch);
 	c->watch = NULL;
-	c->watches_n = 0;
+	index_clear(&c->watched);
 	c->watch_bytes = 0;
 	c->watch_refused = false;
 }
@@ -137,10 +137,9 @@ bool exec_prepare(struct redis_client *c, struct cmd *cmd)
 	CDS_INIT_LIST_HEAD(&c->multi);
 	client_multi_drop(c);
 	cmd->watch = c->watch;
-	cmd->watches_n = c->watches_n;
 	c->watch = NULL;
 	c->watch_bytes = 0;
-	c->watches_n = 0;
+	index_clear(&c->watched);
 	return true;
 }
 
@@ -190,63 +189,27 @@ static bool is_over(struct work *w, const struct item *item)
 	return work_expired(w, &v);
 }
 
-/* The array of watches is also a chained hash table. Its capacity is a power of two. */
-static uint32_t *watch_bucket(struct redis_client *c, uint64_t hash)
-{
-	return &c->watch[hash & (c->watches_cap - 1)].bucket;
-}
-
-static void watch_link(struct redis_client *c, uint32_t i)
-{
-	uint32_t *bucket = watch_bucket(c, c->watch[i].hash);
-
-	c->watch[i].next = *bucket;
-	*bucket = i + 1;
-}
-
-static bool watches_grow(struct redis_client *c)
-{
-	uint32_t cap = c->watches_n ? 2 * c->watches_n : 4;
-	struct watch *grown = realloc(c->watch, cap * sizeof(*grown));
-
-	if (!grown)
-		return false;
-	c->watch = grown;
-	c->watches_cap = cap;
-	for (uint32_t i = 0; i < cap; i++)
-		grown[i].bucket = 0;
-	for (uint32_t i = 0; i < c->watches_n; i++)
-		watch_link(c, i);
-	return true;
-}
-
 /* Remember the version of a key; of a key that is watched already that of the first time. */
 static bool watch_add(struct redis_client *client, struct bytes key, const struct item *item,
 		      bool over, uint64_t hash)
 {
 	struct watch *watch;
-	uint8_t *copy;
 
-	if ((!client->watch || client->watches_n == client->watches_cap) && !watches_grow(client))
-		return false;
-	for (uint32_t i = *watch_bucket(client, hash); i; i = client->watch[i - 1].next) {
-		if (bytes_eq(client->watch[i - 1].key, key))
+	index_for_each_hash(watch, &client->watched, hash, index) {
+		if (bytes_eq(watch->key, key))
 			return true;
 	}
-	if (client->watches_n == WATCH_MAX)
+	watch = client->watched.n < WATCH_MAX ? malloc(sizeof(*watch) + key.len) : NULL;
+	if (!watch)
 		return false;
-	copy = malloc(key.len ? key.len : 1);
-	if (!copy)
-		return false;
-	memcpy(copy, key.data, key.len);
-	watch = &client->watch[client->watches_n];
-	*watch = (struct watch){ .key = bytes_of(copy, key.len),
+	*watch = (struct watch){ .next = client->watch,
+				 .key = bytes_of(watch->mem, key.len),
 				 .over = over,
-				 .hash = hash,
 				 .absent = !item->found,
-				 .version = item->version,
-				 .bucket = watch->bucket };
-	watch_link(client, client->watches_n++);
+				 .version = item->version };
+	memcpy(watch->mem, key.data, key.len);
+	client->watch = watch;
+	index_add(&client->watched, &watch->index, hash);
 	client->watch_bytes += sizeof(*watch) + key.len;
 	return true;
 }
@@ -295,11 +258,10 @@ static bool watch_changed(struct work *w, const struct watch *watch, const struc
 /* Has a watched key changed? */
 static enum call_result watches_check(struct call *c, bool *changed)
 {
-	enum call_result res = c->cmd->watches_n ? flush_refresh(c) : CALL_DONE;
+	enum call_result res = c->cmd->watch ? flush_refresh(c) : CALL_DONE;
 
 	*changed = false;
-	for (uint32_t i = 0; i < c->cmd->watches_n; i++) {
-		const struct watch *watch = &c->cmd->watch[i];
+	for (const struct watch *watch = c->cmd->watch; watch; watch = watch->next) {
 		struct item *item;
 
 		if (work_get_brief(c->work, watch->key, &item)) {

@@ -199,7 +199,6 @@ enum cmd_state { CMD_NEW, CMD_RUNNING, CMD_READY };
  * @blocks: the last pass called call_block(); in the memory of that pass
  * @queue: EXEC: the commands
  * @watch: EXEC: what was watched
- * @watches_n: how many
  * @resume: of a command that reads in pieces: where to go on
  * @resume_room: DHT_KEY_MAX bytes for @resume, lent by its transaction
  * @sum: of a command that reads in pieces: what came together so far
@@ -242,7 +241,6 @@ struct cmd {
 	struct block_request *blocks;
 	struct cds_list_head queue;
 	struct watch *watch;
-	uint32_t watches_n;
 	struct bytes resume;
 	uint8_t *resume_room;
 	uint64_t sum;
@@ -484,8 +482,7 @@ enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
  * @multi_bytes: bytes of them
  * @multi: they
  * @watch: keys watched, on the heap
- * @watches_n: how many
- * @watches_cap: capacity of @watch
+ * @watched: the same, by key
  * @watch_bytes: their memory
  * @watch_refused: a WATCH failed, so the next EXEC must not run
  * @subs: channels and patterns
@@ -556,8 +553,7 @@ struct redis_client {
 	size_t multi_bytes;
 	struct cds_list_head multi;
 	struct watch *watch;
-	uint32_t watches_n;
-	uint32_t watches_cap;
+	struct index watched;
 	size_t watch_bytes;
 	bool watch_refused;
 	struct cds_list_head subs;
@@ -599,7 +595,7 @@ struct call cmd_call(struct cmd *cmd, struct work *w);
 bool cmd_arity_ok(const struct cmd *cmd);
 /* The i-th key of a command; false behind the last one. */
 bool cmd_key(const struct cmd *cmd, uint32_t i, struct bytes *key);
-void watches_free(struct watch *watch, uint32_t n);
+void watches_free(struct watch *watch);
 
 void reply_grow(struct resp_reply *reply, size_t need);
 /* Append raw bytes to a buffer that the caller frees. Return: false, and sets @to->full, if not. */

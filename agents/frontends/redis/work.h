@@ -195,22 +195,22 @@ struct span {
 
 /**
  * struct watch - a key that a client watches
- * @key: in memory of its own
- * @hash: by which the key is reserved, see batch.c
+ * @next: the one that the client watched before
+ * @index: in &redis_client.watched until EXEC; its hash reserves the key, see batch.c
+ * @key: in @mem
  * @version: seen by WATCH
  * @absent: the key did not exist
  * @over: its time was over by then
- * @bucket: first entry, counted from 1, of the hash chain with the index of this one
- * @next: the next entry in its own chain
+ * @mem: bytes of @key
  */
 struct watch {
+	struct watch *next;
+	struct index_node index;
 	struct bytes key;
 	bool over;
 	bool absent;
-	uint64_t hash;
-	uint32_t bucket;
-	uint32_t next;
 	struct dht_version version;
+	uint8_t mem[];
 };
 
 /**

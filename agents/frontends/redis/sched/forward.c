@@ -197,7 +197,7 @@ static bool cmd_forwards(const struct cmd *cmd)
 		if (!cmd_forwards(sub))
 			return false;
 	}
-	return cmd->client && !is_tracked(cmd) && !cmd->watches_n && !cmd->at_maxmemory &&
+	return cmd->client && !is_tracked(cmd) && !cmd->watch && !cmd->at_maxmemory &&
 	       cmd->argc <= ARGS_MAX && is_portable(cmd->def) && !blocks_here(cmd) &&
 	       !has_quota(cmd);
 }
