@@ -78,32 +78,25 @@ void *scratch_grow(void *v, uint32_t n, size_t size)
 	return n & (n - 1) ? v : memcpy(scratch_alloc(2 * size * n), v, size * n);
 }
 
-static const char **slot_of(const struct name_set *set, const char *name)
-{
-	uint32_t at = crc32c(0, name, strlen(name)) % set->size;
-
-	while (set->slots[at] && strcmp(set->slots[at], name) != 0)
-		at = (at + 1) % set->size;
-	return &set->slots[at];
-}
+struct name_entry {
+	struct index_node node;
+	const char *name;
+};
 
 bool name_set_add(struct name_set *set, const char *name)
 {
-	const struct name_set old = *set;
-	const char **slot;
+	uint32_t hash = crc32c(0, name, strlen(name)), n = set->index.n;
+	struct name_entry *e;
 
-	if (set->n >= set->size / 2) {
-		set->size = 2 * old.size + 15;
-		set->slots = scratch_alloc(set->size * sizeof(*set->slots));
-		for (uint32_t i = 0; i < old.size; i++) {
-			if (old.slots[i])
-				*slot_of(set, old.slots[i]) = old.slots[i];
-		}
+	index_for_each_hash(e, &set->index, hash, node) {
+		if (strcmp(e->name, name) == 0)
+			return false;
 	}
-	slot = slot_of(set, name);
-	if (*slot)
-		return false;
-	*slot = name;
-	set->n++;
+	if (n >= INDEX_SMALL && !(n & (n - 1)))
+		index_rehash(&set->index, scratch_alloc(sizeof(struct index_node *) * 2 * n),
+			     2 * n);
+	e = scratch_alloc(sizeof(*e));
+	e->name = name;
+	index_link(&set->index, &e->node, hash);
 	return true;
 }

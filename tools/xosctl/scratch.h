@@ -6,6 +6,7 @@
 #include <stdbool.h>
 
 #include <common/base/buf.h>
+#include <common/base/index.h>
 
 void *scratch_alloc(size_t size);
 /* Take over @memory from malloc(), and return it. */
@@ -27,9 +28,7 @@ void *scratch_grow(void *v, uint32_t n, size_t size);
 
 /* A set of strings; zeroed at first. It borrows them. */
 struct name_set {
-	const char **slots;
-	uint32_t size;
-	uint32_t n;
+	struct index index;
 };
 
 /* Return: false if it has @name already. */

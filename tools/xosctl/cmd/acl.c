@@ -170,7 +170,7 @@ static bool same_rule(const struct acl_rule *a, const struct acl_rule *b)
 void acl_note_changes(struct bytes before, struct bytes after)
 {
 	struct acl_rules *a = LARGE_STATIC(sizeof(*a)), *b = LARGE_STATIC(sizeof(*b));
-	struct name_set noted = { .n = 0 };
+	struct name_set noted = { 0 };
 	uint32_t line, i = 0, j = 0;
 
 	if (acl_parse(a, before, &line) || acl_parse(b, after, &line))

@@ -73,7 +73,7 @@ typedef void option_fn(void *ctx, const char *words, const char *before, const c
 static void visit_changed(const struct fields *was, const struct fields *is, bool both,
 			  option_fn *visit, void *ctx)
 {
-	struct name_set shown = { .n = 0 };
+	struct name_set shown = { 0 };
 
 	for (uint32_t i = 0; i < is->n + was->n; i++) {
 		const char *key = i < is->n ? is->v[i].key : was->v[i - is->n].key, *before, *after;

@@ -93,7 +93,7 @@ static int read_value(struct reader *r, int depth, struct doc *out);
 static int read_map(struct reader *r, int depth, struct doc *out)
 {
 	struct doc key, value, merged = { .type = DOC_LIST };
-	struct name_set keys = { .n = 0 };
+	struct name_set keys = { 0 };
 	int status;
 
 	out->type = DOC_MAP;
