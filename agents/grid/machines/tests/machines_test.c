@@ -98,7 +98,8 @@ static void test_drain_sees_a_shrink_in_progress(void **state)
 	WITHIN(30, size_of(db->voters) == 2 && groups_settled());
 }
 
-static void test_leader_stays_registered_until_it_hands_over(void **state)
+/* Ask for a smaller group without the leader, which cannot hand over. Return: the leader. */
+static uint32_t stall_hand_over(void)
 {
 	struct xos_addr addr;
 	struct listing l;
@@ -118,8 +119,28 @@ static void test_leader_stays_registered_until_it_hands_over(void **state)
 		assert_non_null(listing_member(&l, &addr));
 	}
 	WITHIN(90, strstr(db->grid[leader].problem, "no other has become the leader"));
+	return leader;
+}
+
+static void test_leader_stays_registered_until_it_hands_over(void **state)
+{
+	uint32_t leader = stall_hand_over();
+
 	db->stalled = false;
 	WITHIN(90, db->voters == (0x7 & ~(1U << leader)) && groups_settled());
+}
+
+static void test_hand_over_backoff_delays_no_other_change(void **state)
+{
+	struct replica_grid *grid = &db->grid[stall_hand_over()];
+	uint32_t attempts = grid->attempts;
+
+	WITHIN(40, grid->attempts > attempts);
+	for (int i = 0; i < 50; i++)
+		tick();
+	assert_int_equal(grid->attempts, attempts + 1);
+	must(place(0, db, 3, ""));
+	WITHIN(10, !*grid->problem);
 }
 
 static void test_shrink_and_drain_exclude_each_other(void **state)
@@ -708,6 +729,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_drain_sees_a_shrink_in_progress, teardown),
 		cmocka_unit_test_teardown(test_leader_stays_registered_until_it_hands_over,
 					  teardown),
+		cmocka_unit_test_teardown(test_hand_over_backoff_delays_no_other_change, teardown),
 		cmocka_unit_test_teardown(test_shrink_and_drain_exclude_each_other, teardown),
 		cmocka_unit_test_teardown(test_replica_does_not_move_to_drained_machine, teardown),
 		cmocka_unit_test_teardown(test_leader_without_xosd_removes_no_replica, teardown),

@@ -131,10 +131,9 @@ int plan_successor(const struct order_info *info, const struct plan_member *fact
 	uint32_t best[ORDER_MEMBERS_MAX], best_score = 0, n = 0;
 
 	for (uint32_t i = 0; i < info->members.n; i++) {
-		uint32_t score = !facts[i].drained << 2;
+		uint32_t score = !facts[i].drained << 2 | facts[i].found << 1 |
+				 (attempt < PLAN_HAND_OVERS && !facts[i].misplaced);
 
-		if (attempt < PLAN_HAND_OVERS)
-			score |= facts[i].found << 1 | !facts[i].misplaced;
 		if (info->members.v[i].tag == info->tag || !votes(info, i) || !responds(info, i) ||
 		    score < best_score)
 			continue;

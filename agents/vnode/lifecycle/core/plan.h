@@ -8,7 +8,7 @@
 
 /* A member that has not responded to its leader for this long is not counted on. */
 #define PLAN_SILENCE_NS (2 * ENV_SEC)
-/* Transfers of the leadership after which the leader reports a problem and tries any voter. */
+/* Transfers of the leadership after which the leader reports a problem, and also tries misplaced voters. */
 #define PLAN_HAND_OVERS 20
 #define PLAN_NONE	(-1)
 #define PLAN_NEW	(-2)

@@ -33,7 +33,7 @@
 /* A member without xosd or without keys is never found, so these lookups back off. */
 #define LOOKUP_DOUBLINGS 8
 
-/* Pause after a transfer of the leadership once many have failed; each stops a program. */
+/* Time between transfers of the leadership after PLAN_HAND_OVERS. A transfer stops a program's primary. */
 #define HAND_OVER_BACKOFF_NS (30 * ENV_SEC)
 
 #define SET_PROBLEM(r, ...) snprintf((r)->grid->problem, sizeof((r)->grid->problem), __VA_ARGS__)
@@ -230,19 +230,22 @@ static void hand_over(struct reconciler *c, const struct reconcile_group *r,
 {
 	int next = plan_successor(&r->info, facts, r->grid->attempts);
 	bool stuck = r->grid->attempts >= PLAN_HAND_OVERS;
+	uint64_t now = env_now(c->host->env);
 
-	if (!r->grid->attempts++)
-		env_log(c->host->env, ENV_INFO, ENV_SUB_MAIN,
-			"%s: transferring the leadership, so that this replica can be removed",
-			c->listing.name);
 	if (stuck)
 		SET_PROBLEM(
 			r,
 			"the leader's replica must be removed, but no other has become the leader;"
 			" see 'xosctl vnode show all'");
+	if (stuck && now - r->grid->hand_over_ns < HAND_OVER_BACKOFF_NS)
+		return;
+	r->grid->hand_over_ns = now;
+	if (!r->grid->attempts++)
+		env_log(c->host->env, ENV_INFO, ENV_SUB_MAIN,
+			"%s: transferring the leadership, so that this replica can be removed",
+			c->listing.name);
 	if (next != PLAN_NONE)
 		c->config.ops->hand_over(c->config.ctx, r->grid, r->info.members.v[next].tag);
-	turn_end(c, stuck ? HAND_OVER_BACKOFF_NS : AGAIN_NS);
 }
 
 /*
@@ -315,10 +318,12 @@ static void decide(void *ctx, int err, struct bytes why)
 	if (!step_allowed(c, plan, facts)) {
 		r->grid->problem[0] = '\0';
 	} else if (!lost && shrinks(r, plan)) {
-		if (c->members.v[plan.remove].tag == r->info.tag && !MUTANT(place_unlists_leader))
+		if (c->members.v[plan.remove].tag == r->info.tag && !MUTANT(place_unlists_leader)) {
 			hand_over(c, r, facts);
-		else
+			turn_end(c, AGAIN_NS);
+		} else {
 			shrink(c, plan.remove);
+		}
 		return;
 	} else {
 		begun = carry_out(c, r, plan, lost);

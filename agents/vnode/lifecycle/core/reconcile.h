@@ -16,6 +16,7 @@ struct reconciler;
  * struct replica_grid - the state that lifecycle/ keeps for a replica
  * @turn_ns: earliest time of its next turn in the reconciler
  * @attempts: machines or successors that were tried since the voters last changed
+ * @hand_over_ns: when it last tried to transfer the leadership
  * @lookup_ns: earliest time to look up the machines of its members again
  * @lookups: how often that was done
  * @orphan_ns: when it next asks whether it is still a member
@@ -26,6 +27,7 @@ struct reconciler;
 struct replica_grid {
 	uint64_t turn_ns;
 	uint32_t attempts;
+	uint64_t hand_over_ns;
 	uint64_t lookup_ns;
 	uint32_t lookups;
 	uint64_t orphan_ns;

@@ -88,10 +88,15 @@ static void test_successor(void **state)
 		assert_int_equal(plan_successor(&info, facts, 0), rows[i].first);
 		assert_int_equal(plan_successor(&info, facts, 1), rows[i].second);
 	}
-	group("MXUD");
+	group("MMUXD");
+	assert_int_equal(plan_successor(&info, facts, PLAN_HAND_OVERS - 2), 2);
 	assert_int_equal(plan_successor(&info, facts, PLAN_HAND_OVERS) +
 				 plan_successor(&info, facts, PLAN_HAND_OVERS + 1),
 			 1 + 2);
+	/* A leader without xosd could neither continue the change nor report that. */
+	group("MXU");
+	assert_int_equal(plan_successor(&info, facts, PLAN_HAND_OVERS), 2);
+	assert_int_equal(plan_successor(&info, facts, PLAN_HAND_OVERS + 1), 2);
 }
 
 static void test_retire(void **state)
