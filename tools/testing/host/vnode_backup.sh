@@ -57,6 +57,9 @@ matches "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1)" 'sav
 mv "$d/tmp/xosctl.left/previous"{,.part}
 matches "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1)" 'previous.part is incomplete' \
 	"and so is one that was not written to its end"
+ln -s xosctl.left "$d/tmp/xosctl.link"
+is "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1 | grep -o 'xosctl\.l[a-z]*')" xosctl.left \
+	"a symbolic link to its directory is not named"
 run_ok "it can go again" ctl 4 vnode delete counter
 
 # Two of three are lost, for good: the leader and another one.

@@ -4,6 +4,7 @@
 
 #include <fcntl.h>
 #include <glob.h>
+#include <libgen.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -125,7 +126,8 @@ static void name_leftovers(void)
 		struct stat st;
 
 		/* Other users choose the names of their directories. */
-		if (lstat(path, &st) || st.st_uid != geteuid())
+		if (lstat(dirname(scratch_printf("%s", path)), &st) || !S_ISDIR(st.st_mode) ||
+		    st.st_uid != geteuid())
 			continue;
 		name = name_in(path);
 		if (strcmp(strrchr(path, '/'), "/previous") != 0)
