@@ -102,11 +102,12 @@ static int take(struct args *args, const struct xos_addr *found, struct xos_addr
 	return EXIT_OK;
 }
 
-static int take_host(struct args *args, const char *what, uint16_t port, struct xos_addr *out)
+static int take_host(struct args *args, const char *what, const char *agent, uint16_t port,
+		     struct xos_addr *out)
 {
 	if (next_is_name(args))
-		what = scratch_printf("%s: no machine of that name was found running this agent",
-				      what);
+		what = scratch_printf("%s: no machine of that name was found running %s", what,
+				      agent);
 	return args_address(args, what, port, false, out);
 }
 
@@ -115,7 +116,7 @@ int args_xosd(struct args *args, const char *what, struct xos_addr *out)
 	struct agents found = find_running(args);
 
 	return found.xosd.port ? take(args, &found.xosd, out) :
-				 take_host(args, what, XOSD_PORT, out);
+				 take_host(args, what, "xosd", XOSD_PORT, out);
 }
 
 int args_vnoded(struct args *args, const char *what, struct xos_addr *out)
@@ -123,7 +124,7 @@ int args_vnoded(struct args *args, const char *what, struct xos_addr *out)
 	struct agents found = find_running(args);
 
 	return found.vnoded.port ? take(args, &found.vnoded, out) :
-				   take_host(args, what, VNODED_PORT, out);
+				   take_host(args, what, "vnoded", VNODED_PORT, out);
 }
 
 int args_replica(struct args *args, struct bytes vnode, struct xos_addr *out)
