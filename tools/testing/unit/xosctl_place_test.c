@@ -18,7 +18,7 @@ struct xosctl xosctl;
 #pragma weak args_end
 #pragma weak args_match
 #pragma weak args_next
-#pragma weak args_uint
+#pragma weak args_positive
 
 /* One letter per second: 'e' is an error, 'p' a problem, '.' neither. Then the placement is done. */
 static const char *script;
