@@ -2,9 +2,10 @@
 /*
  * A chained hash table. Entries embed their node, and the caller compares keys.
  *
- * A zeroed table is empty, and index_add() grows it on the heap. Pure cores give it a fixed number of
- * buckets with index_init() and add with index_link(); entries with one hash are then found newest first.
- * A table in an arena grows with index_rehash().
+ * A zeroed table is empty, and index_add() grows it on the heap. Pure cores supply the buckets with
+ * index_init() or index_rehash(), and add with index_link(). Entries with one hash are found newest
+ * first until the table grows. index_add() and index_clear() free buckets, so they must not be used
+ * on a table whose buckets the caller supplied.
  */
 #ifndef _XOS_BASE_INDEX_H
 #define _XOS_BASE_INDEX_H
@@ -33,7 +34,7 @@ struct index {
 void index_add(struct index *x, struct index_node *node, uint64_t hash);
 /* Move all entries to other buckets, as for index_init(). The caller owns the old and the new ones. */
 void index_rehash(struct index *x, struct index_node **bucket, uint32_t buckets);
-/* Drop all entries, without touching them. Not for a table with fixed buckets. */
+/* Drop all entries, without touching them. */
 void index_clear(struct index *x);
 
 /* @bucket is zeroed, and @buckets is a power of two. */
