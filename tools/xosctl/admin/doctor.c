@@ -320,7 +320,7 @@ static bool check_spread(struct doctor *d, const char *name, const struct bytes 
 		if (2 * same < n)
 			continue;
 		report(d, NOTE, "placement",
-		       "virtual node %s stops if %s %s fails, which has %u of its %u replicas; each %s must have fewer than half, so move one with 'xosctl vnode replica replace' or change the count with 'xosctl vnode place'",
+		       "virtual node %s stops if %s %s fails, which has %u of its %u replicas; each %s must have fewer than half, so move replicas with 'xosctl vnode replica replace' or change the count with 'xosctl vnode place'",
 		       name, kind, key_text(label, text), same, n, kind);
 		return true;
 	}
