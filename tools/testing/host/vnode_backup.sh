@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 25
+plan 27
 
 NODES=4 NET=34
 adds=60
@@ -60,6 +60,12 @@ matches "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1)" 'pre
 ln -s xosctl.left "$d/tmp/xosctl.link"
 is "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1 | grep -o 'xosctl\.l[a-z]*')" xosctl.left \
 	"a symbolic link to its directory is not named"
+if chown 65534 "$d/tmp/xosctl.left" 2>/dev/null; then
+	is "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1 | grep -c 'xosctl\.left')" 0 \
+		"another user's directory is not named"
+else
+	skip "another user's directory is not named" "no other user is available"
+fi
 run_ok "it can go again" ctl 4 vnode delete counter
 
 # Two of three are lost, for good: the leader and another one.

@@ -133,12 +133,12 @@ static void test_leader_stays_registered_until_it_hands_over(void **state)
 static void test_hand_over_backoff_delays_no_other_change(void **state)
 {
 	struct replica_grid *grid = &db->grid[stall_hand_over()];
-	uint32_t attempts = grid->attempts;
+	uint32_t hand_overs = db->hand_overs;
 
-	WITHIN(40, grid->attempts > attempts);
+	WITHIN(40, db->hand_overs > hand_overs);
 	for (int i = 0; i < 50; i++)
 		tick();
-	assert_int_equal(grid->attempts, attempts + 1);
+	assert_int_equal(db->hand_overs, hand_overs + 1);
 	must(place(0, db, 3, ""));
 	WITHIN(10, !*grid->problem);
 }

@@ -31,6 +31,7 @@ struct raft_model {
 	uint64_t change_ns;
 	/* A change that has begun, or a transfer of the leadership, makes no progress. */
 	bool stalled;
+	uint32_t hand_overs;
 	uint64_t heard_ns[NODES_MAX];
 	/* When the spec last asked for each number of replicas. */
 	uint64_t wanted_ns[WIRE_VN_MEMBERS_MAX + 1];
@@ -161,6 +162,7 @@ static inline void raft_hand_over(void *ctx, struct replica_grid *grid, uint64_t
 	struct raft_model *g = group_of(grid, at);
 
 	assert_true(g->leader == at && next != at && has(g->voters, next));
+	g->hand_overs++;
 	if (g->stalled || !has(replicas_near(g, at), next))
 		return;
 	g->leader = next;
