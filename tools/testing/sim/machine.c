@@ -389,6 +389,7 @@ void machine_lose(struct machine *m, bool gone)
 	storage_exit(&m->disk);
 	storage_init(m);
 	m->view = (struct ring_view){ 0 };
+	available_disk_lost(m);
 	operator_machine_wiped(m);
 }
 

@@ -60,6 +60,18 @@ void available_crash(const struct machine *m)
 			       (ring->count.claims_done && m->seen.changes != ring->changes);
 }
 
+void available_disk_lost(const struct machine *m)
+{
+	struct sim *s = m->sim;
+
+	for (uint32_t key = 0; key < s->history.key_count; key++) {
+		for (uint32_t c = 0; c < RING_CLASSES_MAX; c++) {
+			if (s->replica[key][c] == m)
+				s->replica[key][c] = NULL;
+		}
+	}
+}
+
 static const struct ring *owner_of(const struct machine *m, struct bytes key)
 {
 	const struct ring *ring = m && m->node ? node_ring(m->node) : NULL;

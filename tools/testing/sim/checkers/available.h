@@ -13,6 +13,9 @@ void available_observe(struct machine *m);
 /* Before a node stops. */
 void available_crash(const struct machine *m);
 
+/* The machine's replicas are lost with its disk, even if it later owns the same keys again. */
+void available_disk_lost(const struct machine *m);
+
 /*
  * At the end of the faults: stop a minority of the machines, whatever the grid is doing, and start
  * them again only after the check.
