@@ -13,8 +13,6 @@
 #define PUBWORK_READERS	   2
 #define PUBWORK_CLIENTS	   (PUBWORK_PUBLISHERS + PUBWORK_LISTENERS + PUBWORK_READERS)
 #define PUBWORK_MSGS_MAX   4096
-/* More than the hybrid times of two nodes differ by. */
-#define PUBWORK_SKEW_NS	   (5 * ENV_SEC)
 
 /**
  * struct pubwork_msg - a message
@@ -22,6 +20,7 @@
  * @outcome: how publishing it ended
  * @number: what it was told, when that is HISTORY_OK
  * @time_us: its time, if any client has received it
+ * @earliest_us: the lowest hybrid time of any running node when it began or ended
  * @invoked_ns: when it began
  * @returned_ns: when it ended
  */
@@ -30,6 +29,7 @@ struct pubwork_msg {
 	enum history_outcome outcome;
 	uint64_t number;
 	uint64_t time_us;
+	uint64_t earliest_us;
 	uint64_t invoked_ns;
 	uint64_t returned_ns;
 };
@@ -128,9 +128,8 @@ struct pubwork {
 static inline bool pubwork_is_due(const struct pubwork_session *session,
 				  const struct pubwork_msg *m)
 {
-	if (session->begun_us && !m->time_us)
-		return m->invoked_ns > session->begun_ns + PUBWORK_SKEW_NS;
-	return m->invoked_ns > session->begun_ns && m->time_us >= session->begun_us;
+	return m->invoked_ns > session->begun_ns &&
+	       (m->time_us ?: m->earliest_us) >= session->begun_us;
 }
 
 #endif

@@ -83,6 +83,18 @@ static void publisher_think(struct pubwork_client *c)
 	sim_after(c->sim, chance_exp(&c->rng, c->think_ns) + 1, publisher_work, c, c->calls);
 }
 
+/* A publication may be forwarded, so any node may set its time. */
+static uint64_t earliest_time(const struct sim *s)
+{
+	uint64_t us = UINT64_MAX;
+
+	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+		if (m->node)
+			us = min_u64(us, txn_now(node_txns(m->node)));
+	}
+	return us;
+}
+
 static void publisher_end(struct pubwork_client *c, int status)
 {
 	struct pubwork_msg *m = &c->sim->pubwork->msg[c->msg];
@@ -103,7 +115,11 @@ static void publisher_end(struct pubwork_client *c, int status)
 
 static void published(struct pubsub_post *post)
 {
-	publisher_end(post->ctx, post->status);
+	struct pubwork_client *c = post->ctx;
+	struct pubwork_msg *m = &c->sim->pubwork->msg[c->msg];
+
+	m->earliest_us = min_u64(m->earliest_us, earliest_time(c->sim));
+	publisher_end(c, post->status);
 }
 
 static void publisher_work(void *ctx, uint64_t calls)
@@ -124,6 +140,7 @@ static void publisher_work(void *ctx, uint64_t calls)
 	m = &w->msg[c->msg];
 	*m = (struct pubwork_msg){ .topic = (uint32_t)rng_below(&c->rng, PUBWORK_TOPICS),
 				   .outcome = HISTORY_PENDING,
+				   .earliest_us = earliest_time(c->sim),
 				   .invoked_ns = c->sim->now_ns };
 	be64_store(c->data, c->msg);
 	c->post = (struct pubsub_post){ .done = published,

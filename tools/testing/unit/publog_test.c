@@ -11,10 +11,10 @@
 static void test_unreceived_message_is_due_to_a_pattern(void **state)
 {
 	const struct pubwork_session pattern = { .begun_ns = ENV_SEC, .begun_us = 1000 };
-	struct pubwork_msg m = { .invoked_ns = 2 * ENV_SEC };
+	struct pubwork_msg m = { .invoked_ns = 60 * ENV_SEC, .earliest_us = 999 };
 
 	assert_false(pubwork_is_due(&pattern, &m));
-	m.invoked_ns += PUBWORK_SKEW_NS;
+	m.earliest_us = 1000;
 	assert_true(pubwork_is_due(&pattern, &m));
 	m.time_us = 999;
 	assert_false(pubwork_is_due(&pattern, &m));
