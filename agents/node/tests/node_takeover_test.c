@@ -191,6 +191,40 @@ static void test_owner_resumes_with_one_survivor(void **state)
 	assert_int_equal(ring_at(OWNER)->count.claim_items, 0);
 }
 
+static bool resumption_probed;
+
+/*
+ * The probe for resuming succeeds only while the owner probes to take its arc back. That one succeeds
+ * next, and the requests to record the epoch for resuming are lost.
+ */
+static bool resumption_lost(const struct letter *l)
+{
+	struct wire_ring_renew q;
+
+	if (l->from != OWNER || wire_ring_renew_decode(letter_bytes(l), &q))
+		return takeover_lost(l);
+	if (q.step != WIRE_RING_STEP_RESUME)
+		return q.step == WIRE_RING_STEP_RECORD && !resumption_probed;
+	resumption_probed |= !q.probe;
+	return !q.probe || !(resumption_probed || ring_at(OWNER)->claim.phase == CLAIM_PROBE);
+}
+
+static void test_resumption_ends_taking_back(void **state)
+{
+	start_grid();
+	supersede(OWNER);
+	stop(NEIGHBOUR);
+	resumption_probed = false;
+	script.g->lost = resumption_lost;
+	boot(script.g, OWNER);
+	WAIT_UNTIL(resumption_probed);
+	pass(20 * ENV_SEC);
+	stop(SOURCE);
+	script.g->lost = takeover_lost;
+	wait_serves(OWNER);
+	assert_available("new");
+}
+
 static void test_owner_ends_running_takeover(void **state)
 {
 	start_grid();
@@ -425,6 +459,25 @@ static void test_disk_hangs_during_a_transfer(void **state)
 	WAIT_UNTIL(serves(OWNER, class, ""));
 }
 
+/* Two grantors have confirmed a successor, so the owner could resume only with the hung one. */
+static void test_hung_grantor_does_not_delay_taking_back(void **state)
+{
+	const uint32_t owner = NEIGHBOUR + 5;
+
+	start_classes(5);
+	add(owner);
+	unconfirming = NODE(3) | NODE(4);
+	stop(owner);
+	wait_phase(NEIGHBOUR, CLAIM_CONFIRM);
+	pass(200 * ENV_MS);
+	stop(NEIGHBOUR);
+	unconfirming = 0;
+	hang(4);
+	boot(script.g, owner);
+	wait_serves(owner);
+	assert_int_equal(ring_at(owner)->count.resumed, 0);
+}
+
 static void test_needed_hung_node_keeps_its_lease(void **state)
 {
 	start_grid();
@@ -513,6 +566,7 @@ int main(void)
 		SCENARIO(test_unlisted_node_is_awaited),
 		SCENARIO(test_owner_returns_during_basis),
 		SCENARIO(test_owner_resumes_with_one_survivor),
+		SCENARIO(test_resumption_ends_taking_back),
 		SCENARIO(test_owner_ends_running_takeover),
 		SCENARIO(test_owner_resumes_with_three_of_five),
 		SCENARIO(test_partial_confirmation_is_withdrawn),
@@ -528,6 +582,7 @@ int main(void)
 		SCENARIO(test_hung_first_node_is_replaced),
 		SCENARIO(test_hung_node_with_one_lease_is_replaced),
 		SCENARIO(test_disk_hangs_during_a_transfer),
+		SCENARIO(test_hung_grantor_does_not_delay_taking_back),
 		SCENARIO(test_needed_hung_node_keeps_its_lease),
 		SCENARIO(test_gap_is_taken_from_both_ends),
 		SCENARIO(test_last_slice_adjoins_the_arc),

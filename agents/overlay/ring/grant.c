@@ -103,6 +103,9 @@ static uint8_t resume_judge(const struct ring *ring, const struct ring_note *q,
 	      ring_map_range(confirmed, both->class, &raised, NULL) > q->was.epoch)) &&
 	    !MUTANT(takeover_resumes_confirmed))
 		return WIRE_RING_STATUS_PASSED;
+	/* The epoch could not become durable, and a successful probe keeps the owner from copying. */
+	if (ring->disk.stalled)
+		return WIRE_RING_STATUS_NO_LEASE;
 	return given_binds(ring, q, both) ? WIRE_RING_STATUS_LEASED : WIRE_RING_STATUS_OK;
 }
 

@@ -167,6 +167,21 @@ static void round_start(struct ring *ring, enum ring_cover_what what, uint64_t e
 	ring_cover_start(&r->cover, what, &arc, ring_classes_beside(ring, &arc));
 }
 
+/*
+ * The new epoch supersedes this node in its whole arc until it is saved, and taking keys back rules
+ * out that save. End such an attempt, and start none until resuming has failed FAILURES_MAX times.
+ */
+static void record_start(struct ring *ring)
+{
+	struct ring_resume *r = &ring->resume;
+
+	if (!MUTANT(takeover_races_resumption)) {
+		ring_claim_stop(ring);
+		r->failures = 0;
+	}
+	round_start(ring, COVER_CLAIM, claim_epoch_above(ring, r->highest));
+}
+
 static void round_done(struct ring *ring)
 {
 	struct ring_resume *r = &ring->resume;
@@ -176,7 +191,7 @@ static void round_done(struct ring *ring)
 	if (!all_granted(ring))
 		r->failures++;
 	else if (r->cover.what == COVER_PROBE)
-		round_start(ring, COVER_CLAIM, claim_epoch_above(ring, r->highest));
+		record_start(ring);
 	else
 		resume_save(ring);
 }

@@ -120,7 +120,7 @@ struct ring_claim {
  * @changes: ring_changes() at the start
  * @highest: epoch of this class that any of them knows
  * @refused_ns: when a grantor last refused a lease for an epoch that no running owner has
- * @failures: attempts in a row that have failed
+ * @failures: attempts that have failed since the last successful probe
  */
 struct ring_resume {
 	struct ring_cover cover;
