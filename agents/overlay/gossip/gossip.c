@@ -214,20 +214,6 @@ static void swap_begin(struct gossip *g, struct gossip_msg *m)
 	send(g, &partner.peer, m);
 }
 
-/* Oldest contact of a part of the table; what is silent already comes first. */
-static const struct contact *oldest(const struct gossip *g, uint32_t first, uint32_t end)
-{
-	const struct trie_mark *mark = g->trie.mark;
-	uint32_t best = first;
-
-	for (uint32_t i = first + 1; i < end; i++) {
-		if (mark[i].silent > mark[best].silent ||
-		    (mark[i].silent == mark[best].silent && mark[i].age > mark[best].age))
-			best = i;
-	}
-	return &g->trie.v[best];
-}
-
 /* Tells one node of the table what is useful to it. Returns whom, nobody in an empty one. */
 static struct xos_id tell_begin(struct gossip *g, struct gossip_msg *m)
 {
@@ -238,9 +224,9 @@ static struct xos_id tell_begin(struct gossip *g, struct gossip_msg *m)
 		return (struct xos_id){ 0 };
 	/* Two cycles in three for the neighbourhood: queries rest on its being complete. */
 	if (near == g->trie.n || (near && !env_random_below(g->env, 3)))
-		to = *oldest(g, 0, near);
+		to = g->trie.v[trie_worst(&g->trie, 0, near)];
 	else
-		to = *oldest(g, near, g->trie.n);
+		to = g->trie.v[trie_worst(&g->trie, near, g->trie.n)];
 	msg_begin(m, g, GOSSIP_TELL);
 	choose_for(g, &to.key, m, g->cfg->tell_max);
 	gossip_silent(g, &to.peer.id);

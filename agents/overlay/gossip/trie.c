@@ -84,7 +84,7 @@ static void take_out(struct trie *t, uint32_t at)
 	move(t, at, at + 1, t->n - at);
 }
 
-static uint32_t worst_of(const struct trie *t, uint32_t first, uint32_t end)
+uint32_t trie_worst(const struct trie *t, uint32_t first, uint32_t end)
 {
 	uint32_t worst = first;
 
@@ -101,7 +101,7 @@ static void deeper(struct trie *t)
 	uint32_t first = trie_slot(t, t->depth), end = end_of(t, first, t->depth);
 
 	for (; end - first > t->cfg->candidates; end--)
-		take_out(t, worst_of(t, first, end));
+		take_out(t, trie_worst(t, first, end));
 	t->depth++;
 	t->thin = 0;
 }
@@ -183,7 +183,7 @@ static enum trie_news insert(struct trie *t, const struct contact *c, const stru
 	uint32_t first = trie_slot(t, mark->slot), end = end_of(t, first, mark->slot), at = end;
 
 	if (is_full(t, mark->slot, end - first)) {
-		uint32_t worst = worst_of(t, first, end);
+		uint32_t worst = trie_worst(t, first, end);
 
 		if (first == end || !trie_worse(&t->mark[worst], mark)) {
 			t->refused += t->n == t->cfg->entries_max;

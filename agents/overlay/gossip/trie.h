@@ -217,6 +217,9 @@ static inline bool trie_worse(const struct trie_mark *a, const struct trie_mark 
 	return a->silent != b->silent ? a->silent > b->silent : a->age > b->age;
 }
 
+/* Index of the worst node by trie_worse() in the non-empty range [@first, @end). */
+uint32_t trie_worst(const struct trie *t, uint32_t first, uint32_t end);
+
 /**
  * trie_get() - a node of the table, as others are told of it
  * @t: table
