@@ -543,6 +543,14 @@ static void doubt_answered(struct gossip *g, const struct gossip_msg *a)
 		trie_sure(&g->trie, g->doubt_slot);
 }
 
+/* The slot of the region that this node left as its only member, or TRIE_BITS. */
+static uint32_t vacated_slot(const struct gossip *g)
+{
+	uint32_t slot = trie_key_slot(&g->self.key, &g->left);
+
+	return g->left_bits == slot + 1 ? slot : TRIE_BITS;
+}
+
 static void find_answered(struct gossip *g, const struct env_peer *from, const struct gossip_msg *a)
 {
 	uint32_t slot;
@@ -562,8 +570,10 @@ static void find_answered(struct gossip *g, const struct env_peer *from, const s
 	if (a->last && !g->joined && !MUTANT(select_settles_flat))
 		trie_settle(&g->trie, a->depth);
 	learn_found(g, a);
-	if (a->last && !g->joined)
+	if (a->last && !g->joined) {
 		trie_doubt(&g->trie, &a->unsure);
+		trie_doubt_named(&g->trie, a->v, a->n, vacated_slot(g));
+	}
 	if (a->last)
 		find_done(g, a);
 	else if (find_next(g, slot + 1) || find_around(g, &from->id))

@@ -241,6 +241,16 @@ void trie_doubt(struct trie *t, const struct trie_key *slots)
 	}
 }
 
+void trie_doubt_named(struct trie *t, const struct contact *v, uint32_t n, uint32_t empty)
+{
+	for (uint32_t i = 0; i < n && !MUTANT(select_trusts_stale); i++) {
+		uint32_t slot = trie_key_slot(&t->key, &v[i].key);
+
+		if (slot != empty)
+			left(t, slot, NULL);
+	}
+}
+
 bool trie_rekey(struct trie *t, const struct trie_key *key)
 {
 	bool near = trie_key_slot(&t->key, key) >= t->depth;

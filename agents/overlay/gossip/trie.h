@@ -180,6 +180,18 @@ enum trie_news trie_learn(struct trie *t, const struct contact *c);
 void trie_doubt(struct trie *t, const struct trie_key *slots);
 
 /**
+ * trie_doubt_named() - mark slots as lost that the contacts of a lookup did not fill
+ * @t: table, which has been offered @v
+ * @v: contacts
+ * @n: how many
+ * @empty: a slot that is known to be empty, or TRIE_BITS
+ *
+ * A lookup returns one contact per slot. If the table rejects it as outdated, other nodes may
+ * still be in that region.
+ */
+void trie_doubt_named(struct trie *t, const struct contact *v, uint32_t n, uint32_t empty);
+
+/**
  * trie_sure() - nobody is there in a slot of which none is known
  * @t: table
  * @slot: which

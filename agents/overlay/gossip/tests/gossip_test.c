@@ -196,6 +196,45 @@ static void test_knows_what_it_left(void **state)
 	assert_false(w.answer.last);
 }
 
+/* The only node named for slot 0 is known to have moved: other nodes may remain there. */
+static void test_doubts_stale_slot(void **state)
+{
+	struct contact first[] = { node(1, 4), node(2, 2) };
+	const struct contact last[] = { node(2, 2), node(1, FAR_KEY) };
+
+	begin();
+	first[0].version++;
+	answer(first, 2, false);
+	answer(last, 2, true);
+	assert_true(w.g.joined);
+	assert_true(trie_lost(&w.g.trie, 0));
+}
+
+/* The same applies if that node is the joining node itself, at its position before a restart. */
+static void test_doubts_own_old_slot(void **state)
+{
+	const struct contact last[] = { node(1, 2), node(7, FAR_KEY) };
+
+	begin();
+	answer(last, 2, true);
+	assert_true(trie_lost(&w.g.trie, 0));
+}
+
+/* A node that was alone in the region that it left knows that the region is empty. */
+static void test_trusts_vacated_slot(void **state)
+{
+	const struct contact before[] = { node(1, FAR_KEY) };
+	const struct contact after[] = { node(1, FAR_KEY), node(7, 0) };
+	const struct trie_key far = node(0, FAR_KEY + 2).key;
+
+	begin();
+	answer(before, 1, true);
+	gossip_rekey(&w.g, &far);
+	answer(after, 2, true);
+	assert_true(w.g.joined);
+	assert_false(trie_lost(&w.g.trie, 0));
+}
+
 /* A node that turned out to lie elsewhere is asked for its position. */
 static void test_asks_misplaced(void **state)
 {
@@ -230,6 +269,9 @@ int main(void)
 		cmocka_unit_test(test_goes_around),
 		cmocka_unit_test(test_asks_who_moved),
 		cmocka_unit_test(test_knows_what_it_left),
+		cmocka_unit_test(test_doubts_stale_slot),
+		cmocka_unit_test(test_doubts_own_old_slot),
+		cmocka_unit_test(test_trusts_vacated_slot),
 		cmocka_unit_test(test_asks_misplaced),
 		cmocka_unit_test(test_follows_narrower_neighbour),
 	};
