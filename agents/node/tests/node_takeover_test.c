@@ -459,8 +459,8 @@ static void test_disk_hangs_during_a_transfer(void **state)
 	WAIT_UNTIL(serves(OWNER, class, ""));
 }
 
-/* Two grantors have confirmed a successor, so the owner could resume only with the hung one. */
-static void test_hung_grantor_does_not_delay_taking_back(void **state)
+/* Two grantors have confirmed a successor, so the owner could resume only with the faulty one. */
+static void take_back_without(void (*fault)(uint32_t node))
 {
 	const uint32_t owner = NEIGHBOUR + 5;
 
@@ -472,10 +472,36 @@ static void test_hung_grantor_does_not_delay_taking_back(void **state)
 	pass(200 * ENV_MS);
 	stop(NEIGHBOUR);
 	unconfirming = 0;
-	hang(4);
+	fault(4);
 	boot(script.g, owner);
 	wait_serves(owner);
 	assert_int_equal(ring_at(owner)->count.resumed, 0);
+}
+
+static void test_hung_grantor_does_not_delay_taking_back(void **state)
+{
+	take_back_without(hang);
+}
+
+static int full_submit(struct store *store, const struct store_op *ops, uint32_t n,
+		       struct store_ticket *ticket)
+{
+	return -ENOSPC;
+}
+
+static void reject_writes(uint32_t i)
+{
+	static struct store_ops full;
+	struct store *store = store_mem_store(script.g->peer[i].disk);
+
+	full = *store->ops;
+	full.submit = full_submit;
+	store->ops = &full;
+}
+
+static void test_full_grantor_does_not_delay_taking_back(void **state)
+{
+	take_back_without(reject_writes);
 }
 
 static void test_needed_hung_node_keeps_its_lease(void **state)
@@ -583,6 +609,7 @@ int main(void)
 		SCENARIO(test_hung_node_with_one_lease_is_replaced),
 		SCENARIO(test_disk_hangs_during_a_transfer),
 		SCENARIO(test_hung_grantor_does_not_delay_taking_back),
+		SCENARIO(test_full_grantor_does_not_delay_taking_back),
 		SCENARIO(test_needed_hung_node_keeps_its_lease),
 		SCENARIO(test_gap_is_taken_from_both_ends),
 		SCENARIO(test_last_slice_adjoins_the_arc),

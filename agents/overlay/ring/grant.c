@@ -104,7 +104,7 @@ static uint8_t resume_judge(const struct ring *ring, const struct ring_note *q,
 	    !MUTANT(takeover_resumes_confirmed))
 		return WIRE_RING_STATUS_PASSED;
 	/* The epoch could not become durable, and a successful probe keeps the owner from copying. */
-	if (ring->disk.stalled)
+	if (ring->disk.stalled || (ring->misc_dirty && ring->misc_refused))
 		return WIRE_RING_STATUS_NO_LEASE;
 	return given_binds(ring, q, both) ? WIRE_RING_STATUS_LEASED : WIRE_RING_STATUS_OK;
 }

@@ -230,8 +230,8 @@ void ring_save_misc(struct ring *ring)
 	if (!ring->misc_dirty || ring->misc.busy)
 		return;
 	xassert(ring->state != RING_IDLE);
-	if (!ring_save_start(ring, &ring->misc, NULL))
-		ring->misc_dirty = false;
+	ring->misc_refused = ring_save_start(ring, &ring->misc, NULL);
+	ring->misc_dirty = ring->misc_refused;
 }
 
 static bool gap_found(void *found, struct bytes key, struct bytes value)

@@ -388,6 +388,8 @@ struct ring {
 	struct ring_calls calls;
 	struct ring_save misc;
 	bool misc_dirty;
+	/* The store refused the last attempt to save those changes. */
+	bool misc_refused;
 	struct ring_give give;
 	struct ring_remind remind;
 	struct ring_join join;
