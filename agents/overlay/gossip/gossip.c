@@ -543,14 +543,6 @@ static void doubt_answered(struct gossip *g, const struct gossip_msg *a)
 		trie_sure(&g->trie, g->doubt_slot);
 }
 
-/* The slot of the region that this node left as its only member, or TRIE_BITS. */
-static uint32_t vacated_slot(const struct gossip *g)
-{
-	uint32_t slot = trie_key_slot(&g->self.key, &g->left);
-
-	return g->left_bits == slot + 1 ? slot : TRIE_BITS;
-}
-
 static void find_answered(struct gossip *g, const struct env_peer *from, const struct gossip_msg *a)
 {
 	uint32_t slot;
@@ -572,7 +564,7 @@ static void find_answered(struct gossip *g, const struct env_peer *from, const s
 	learn_found(g, a);
 	if (a->last && !g->joined) {
 		trie_doubt(&g->trie, &a->unsure);
-		trie_doubt_named(&g->trie, a->v, a->n, vacated_slot(g));
+		trie_doubt_named(&g->trie, a->v, a->n, &g->self.peer.id);
 	}
 	if (a->last)
 		find_done(g, a);
@@ -583,7 +575,8 @@ static void find_answered(struct gossip *g, const struct env_peer *from, const s
 }
 
 /* The best contact of each slot that the one who asks has, too; he is to know where there may be one. */
-static void add_shared(struct gossip *g, uint32_t end, struct gossip_msg *m)
+static void add_shared(struct gossip *g, uint32_t end, const struct xos_id *asker,
+		       struct gossip_msg *m)
 {
 	const struct trie_mark *mark = g->trie.mark;
 	uint32_t i = 0;
@@ -592,7 +585,11 @@ static void add_shared(struct gossip *g, uint32_t end, struct gossip_msg *m)
 		uint32_t first = i, best = i;
 
 		for (; i < g->trie.n && mark[i].slot == slot; i++) {
-			if (trie_worse(&mark[best], &mark[i]))
+			/* The asker's old entry is named only if the slot has no other. */
+			if (xos_id_eq(&g->trie.v[i].peer.id, asker))
+				continue;
+			if (xos_id_eq(&g->trie.v[best].peer.id, asker) ||
+			    trie_worse(&mark[best], &mark[i]))
 				best = i;
 		}
 		if (i > first && !mark[best].silent && mark[best].age + 1 < GOSSIP_AGE_MAX &&
@@ -627,13 +624,14 @@ static bool has_others(const struct gossip *g, uint32_t first, uint32_t end,
 }
 
 /* All that are there; and the few of the slot before them, who may have a larger neighbourhood. */
-static void add_near(struct gossip *g, uint32_t at, struct gossip_msg *m)
+static void add_near(struct gossip *g, uint32_t at, const struct xos_id *asker,
+		     struct gossip_msg *m)
 {
 	uint32_t from = at < g->trie.depth ? at : near_from(g, g->trie.depth);
 
 	for (uint32_t i = trie_slot(&g->trie, from); i < g->trie.n && m->n < GOSSIP_MSG_MAX; i++)
 		m->v[m->n++] = trie_get(&g->trie, i);
-	add_shared(g, from, m);
+	add_shared(g, from, asker, m);
 }
 
 /* Does somebody ask for the region that this node has left, and where nobody else was? */
@@ -662,7 +660,7 @@ static void find_recv(struct gossip *g, const struct env_peer *from, const struc
 		m.last = (g->joined || MUTANT(select_answers_early)) &&
 			 (near || !trie_lost(&g->trie, at));
 		m.depth = (uint8_t)(near ? g->trie.depth : at + 1);
-		add_near(g, at, &m);
+		add_near(g, at, &from->id, &m);
 	} else {
 		for (uint32_t i = first; i < end && m.n <= NEARER_MAX; i++)
 			m.v[m.n++] = trie_get(&g->trie, i);

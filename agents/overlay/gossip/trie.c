@@ -241,13 +241,12 @@ void trie_doubt(struct trie *t, const struct trie_key *slots)
 	}
 }
 
-void trie_doubt_named(struct trie *t, const struct contact *v, uint32_t n, uint32_t empty)
+void trie_doubt_named(struct trie *t, const struct contact *v, uint32_t n,
+		      const struct xos_id *self)
 {
 	for (uint32_t i = 0; i < n && !MUTANT(select_trusts_stale); i++) {
-		uint32_t slot = trie_key_slot(&t->key, &v[i].key);
-
-		if (slot != empty)
-			left(t, slot, NULL);
+		if (!xos_id_eq(&v[i].peer.id, self))
+			left(t, trie_key_slot(&t->key, &v[i].key), NULL);
 	}
 }
 

@@ -184,12 +184,13 @@ void trie_doubt(struct trie *t, const struct trie_key *slots);
  * @t: table, which has been offered @v
  * @v: contacts
  * @n: how many
- * @empty: a slot that is known to be empty, or TRIE_BITS
+ * @self: this node. A lookup names its old entry only for a region with no other known node
  *
  * A lookup returns one contact per slot. If the table rejects it as outdated, other nodes may
  * still be in that region.
  */
-void trie_doubt_named(struct trie *t, const struct contact *v, uint32_t n, uint32_t empty);
+void trie_doubt_named(struct trie *t, const struct contact *v, uint32_t n,
+		      const struct xos_id *self);
 
 /**
  * trie_sure() - nobody is there in a slot of which none is known

@@ -210,14 +210,37 @@ static void test_doubts_stale_slot(void **state)
 	assert_true(trie_lost(&w.g.trie, 0));
 }
 
-/* The same applies if that node is the joining node itself, at its position before a restart. */
-static void test_doubts_own_old_slot(void **state)
+/* A node that restarts elsewhere must be able to tell the others that its old region is empty. */
+static void test_trusts_own_old_slot(void **state)
 {
 	const struct contact last[] = { node(1, 2), node(7, FAR_KEY) };
 
 	begin();
 	answer(last, 2, true);
-	assert_true(trie_lost(&w.g.trie, 0));
+	assert_false(trie_lost(&w.g.trie, 0));
+}
+
+/* Nodes 5 and 6 were in slot 0. Whichever looks for a new position is told of the other one. */
+static void test_names_other_than_asker(void **state)
+{
+	const struct contact last[] = { node(1, 2), node(2, 4), node(5, FAR_KEY),
+					node(6, FAR_KEY + 1) };
+
+	for (uint8_t asker = 5; asker <= 6; asker++) {
+		struct gossip_msg m = {
+			.kind = GOSSIP_FIND_ANSWER, .last = true, .depth = 2, .n = 4
+		};
+		const struct contact *named;
+
+		begin();
+		m.id = w.asked.id;
+		memcpy(m.v, last, sizeof(last));
+		gossip_recv(&w.g, &last[0].peer, &m);
+		ask(asker, 1);
+		named = &w.answer.v[w.answer.n - 1];
+		assert_true(w.answer.last);
+		assert_int_equal(named->peer.id.b[0], asker == 5 ? 6 : 5);
+	}
 }
 
 /* A node that was alone in the region that it left knows that the region is empty. */
@@ -270,7 +293,8 @@ int main(void)
 		cmocka_unit_test(test_asks_who_moved),
 		cmocka_unit_test(test_knows_what_it_left),
 		cmocka_unit_test(test_doubts_stale_slot),
-		cmocka_unit_test(test_doubts_own_old_slot),
+		cmocka_unit_test(test_trusts_own_old_slot),
+		cmocka_unit_test(test_names_other_than_asker),
 		cmocka_unit_test(test_trusts_vacated_slot),
 		cmocka_unit_test(test_asks_misplaced),
 		cmocka_unit_test(test_follows_narrower_neighbour),
