@@ -319,4 +319,11 @@ static inline void assert_reads(uint32_t via, const char *key, const char *value
 	assert_string_equal(a.value, value);
 }
 
+/* Replaces &store_ops.submit to simulate a full disk. */
+static inline int full_submit(struct store *store, const struct store_op *ops, uint32_t n,
+			      struct store_ticket *ticket)
+{
+	return -ENOSPC;
+}
+
 #endif

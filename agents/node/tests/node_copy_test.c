@@ -147,12 +147,6 @@ static void test_store_stalls(void **state)
 	assert_in_range(far.bytes, 8000000, 8400000);
 }
 
-static int full_submit(struct store *store, const struct store_op *ops, uint32_t n,
-		       struct store_ticket *ticket)
-{
-	return -ENOSPC;
-}
-
 static void target_set_full(bool full)
 {
 	struct store *store = store_mem_store(script.g->peer[TARGET].disk);

@@ -309,12 +309,6 @@ static void test_takeover_waits_for_unreadable_page(void **state)
 	WAIT_UNTIL(taken_over());
 }
 
-static int full_submit(struct store *store, const struct store_op *ops, uint32_t n,
-		       struct store_ticket *ticket)
-{
-	return -ENOSPC;
-}
-
 static void no_first_page(const struct letter *l)
 {
 	struct wire_ring_fetch q;

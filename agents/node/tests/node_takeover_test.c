@@ -483,12 +483,6 @@ static void test_hung_grantor_does_not_delay_taking_back(void **state)
 	take_back_without(hang);
 }
 
-static int full_submit(struct store *store, const struct store_op *ops, uint32_t n,
-		       struct store_ticket *ticket)
-{
-	return -ENOSPC;
-}
-
 static void reject_writes(uint32_t i)
 {
 	static struct store_ops full;
