@@ -131,6 +131,20 @@ static void watch(int fd)
 	flush_all(false);
 }
 
+/* Leave further messages unread while the requests have a backlog. False: vnoded is gone. */
+static bool await_room(void)
+{
+	struct pollfd hangup = { .fd = link_fd };
+
+	while (flow_congested()) {
+		flush_all(true);
+		runtime_batch_end();
+		if (poll(&hangup, 1, REPLIES_MS) > 0)
+			return false;
+	}
+	return true;
+}
+
 __attribute__((noreturn, format(printf, 1, 2))) static void fail(const char *fmt, ...)
 {
 	char text[256];
@@ -428,8 +442,10 @@ static void wake(const struct wire_vh_wake *m)
 static void noop(uint32_t count)
 {
 	runtime_lock();
-	while (count--)
-		vsched_noop(runtime.sched);
+	while (count--) {
+		if (vsched_noop(runtime.sched))
+			runtime_die("too many empty requests wait");
+	}
 	runtime_unlock();
 }
 
@@ -562,7 +578,7 @@ int link_run(int fd)
 
 	link_fd = fd;
 	runtime_batch();
-	while (receive(&msg)) {
+	while (await_room() && receive(&msg)) {
 		if (msg.len > MSG_MAX || handle(msg))
 			fail("xos-vnhost cannot decode a message of vnoded; are both of the same release?");
 	}

@@ -25,8 +25,6 @@ struct observed {
 
 static struct observed *first, **end = &first;
 static bool observing, leading;
-/* Counts what a waiting thread may wait for. */
-static _Atomic uint32_t news;
 
 static void remove_at(struct observed **at)
 {
@@ -60,19 +58,15 @@ static bool await_decision(const struct vn_thread *self, enum observe_source sou
 			   uint64_t *value)
 {
 	struct observed **at;
-	uint32_t seen;
 
 	while (!*(at = find(self, source))) {
 		if (*find(self, OBSERVE_END))
 			return false;
-		if (leading) {
+		if (leading && runtime_may_decide()) {
 			runtime_decide(0, name_of(self, source), self->t.request, value);
 			return true;
 		}
-		seen = atomic_load(&news);
-		runtime_unlock();
-		runtime_wait_change(&news, seen);
-		runtime_lock();
+		flow_wait();
 	}
 	*value = (*at)->value;
 	remove_at(at);
@@ -104,12 +98,6 @@ void observe_end(struct vn_thread *self)
 		observe(self, OBSERVE_END, &unused);
 }
 
-static void tell(void)
-{
-	atomic_fetch_add(&news, 1);
-	runtime_wake_all(&news);
-}
-
 void observe_value(uint64_t thread, uint64_t request, uint64_t value)
 {
 	struct observed *o;
@@ -122,7 +110,7 @@ void observe_value(uint64_t thread, uint64_t request, uint64_t value)
 	*o = (struct observed){ .thread = thread, .request = request, .value = value };
 	*end = o;
 	end = &o->next;
-	tell();
+	flow_wake();
 }
 
 void observe_over(uint64_t request)
@@ -143,5 +131,5 @@ void observe_mode(bool on)
 void observe_lead(bool leader)
 {
 	leading = leader;
-	tell();
+	flow_wake();
 }

@@ -154,6 +154,7 @@ void runtime_stable(uint64_t count)
 	runtime_lock();
 	decisions_stable = count;
 	calls_stable(count);
+	flow_wake();
 	for (at = &held; *at;) {
 		rq = *at;
 		if (rq->needs > count) {
@@ -414,6 +415,14 @@ static void op_ended(void *ctx, struct vthread *t)
 {
 }
 
+bool runtime_may_decide(void)
+{
+	if (decisions_made < decisions_stable + RUNTIME_UNSTABLE_MAX)
+		return true;
+	link_flush();
+	return false;
+}
+
 void runtime_decide(uint64_t mutex, uint64_t thread, uint64_t request, const uint64_t *value)
 {
 	struct wire_vh_decisions m = { .mutexes = { .v = &mutex, .n = 1 },
@@ -450,13 +459,15 @@ static const struct vsched_ops sched_ops = {
 
 void runtime_init(enum vsched_kind kind, bool leader)
 {
-	struct vsched_config c = { .kind = kind, .ops = &sched_ops, .leader = leader };
+	struct vsched_config c = { .kind = kind,
+				   .ops = &sched_ops,
+				   .leader = leader,
+				   .tickets_max = RUNTIME_BACKLOG_MAX };
 	static struct arena arena;
-	size_t size = (vsched_arena_size(&c) + 63) & ~(size_t)63;
-	void *mem = aligned_alloc(64, size);
+	size_t size = vsched_arena_size(&c);
+	void *mem = calloc(1, size);
 
 	xassert(mem && !pthread_key_create(&retirement, worker_exits));
-	memset(mem, 0, size);
 	arena_init(&arena, mem, size);
 	c.arena = &arena;
 	runtime.sched = vsched_create(&c);
@@ -496,6 +507,8 @@ static int do_op(struct vn_thread *self, enum vop op, struct vmutex *m, struct v
 	note(self, false);
 	vn_inside++;
 	runtime_lock();
+	while (!runtime_may_decide())
+		flow_wait();
 	self->t.op = op;
 	self->t.mutex = m;
 	self->t.cond = c;

@@ -33,7 +33,12 @@
 #define ABI_HTTP    4
 
 /* Idle threads that are kept. */
-#define RUNTIME_WORKERS_MAX 64
+#define RUNTIME_WORKERS_MAX  64
+/* Events that wait in the scheduler: when reading pauses, and at most. */
+#define RUNTIME_BACKLOG	     4096
+#define RUNTIME_BACKLOG_MAX  65536
+/* Decisions that are not in the log before requests pause; half of what vnoded can queue. */
+#define RUNTIME_UNSTABLE_MAX 2048
 
 struct vn_call;
 struct vn_http;
@@ -295,8 +300,18 @@ enum vn_phase { VN_START, VN_RESTORE, VN_SNAPSHOT, VN_STOP, VN_CHANGES, VN_APPLY
 /* So many decisions are in the log: replies that rest on no others may leave. */
 void runtime_stable(uint64_t count);
 
+/* False: the log must catch up first; call flow_wait(). The lock is held. */
+bool runtime_may_decide(void);
+
 /* A decision of this host is to be ordered; @value without a mutex. The lock is held. */
 void runtime_decide(uint64_t mutex, uint64_t thread, uint64_t request, const uint64_t *value);
+
+/* A running thread waits for a message that calls flow_wake(). Both need the lock. */
+void flow_wait(void);
+void flow_wake(void);
+
+/* Should the requests work off their backlog before another message is handled? */
+bool flow_congested(void);
 
 /* Run @fn on a thread of its own, with the C library's synchronisation, to its end. */
 int runtime_solo(enum vn_phase phase, int (*fn)(void *arg), void *arg);

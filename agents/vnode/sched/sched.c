@@ -551,6 +551,16 @@ uint32_t vsched_threads(const struct vsched *s)
 	return s->live;
 }
 
+uint32_t vsched_running(const struct vsched *s)
+{
+	return s->running;
+}
+
+uint32_t vsched_backlog(const struct vsched *s)
+{
+	return s->tickets.used;
+}
+
 uint64_t vsched_grant_hash(const struct vsched *s)
 {
 	uint64_t sum = s->gone;

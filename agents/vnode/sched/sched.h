@@ -419,6 +419,22 @@ void vsched_op(struct vsched *s, struct vthread *t);
 uint32_t vsched_threads(const struct vsched *s);
 
 /**
+ * vsched_running() - threads that do not wait for the scheduler
+ * @s: scheduler
+ *
+ * Return: how many.
+ */
+uint32_t vsched_running(const struct vsched *s);
+
+/**
+ * vsched_backlog() - requests, wake-ups, decisions and declarations that wait for their turn
+ * @s: scheduler
+ *
+ * Return: how many; at most &vsched_config.tickets_max.
+ */
+uint32_t vsched_backlog(const struct vsched *s);
+
+/**
  * vsched_grant_hash() - one hash over all mutexes and whom they were granted to
  * @s: scheduler
  *

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Flow control between the log and the requests. The thread that reads messages pauses while the
+ * scheduler has a backlog, but only as long as some request can proceed without a further message.
+ * A request pauses while too many of its host's decisions are not in the log yet.
+ */
+#include "runtime.h"
+
+/* Changes with each message that a paused request may wait for. */
+static _Atomic uint32_t news;
+/* Threads that the scheduler counts as running, and that wait for such a message. */
+static uint32_t paused;
+
+void flow_wait(void)
+{
+	uint32_t seen = atomic_load(&news);
+
+	paused++;
+	runtime_unlock();
+	while (atomic_load(&news) == seen)
+		runtime_wait_change(&news, seen);
+	runtime_lock();
+}
+
+void flow_wake(void)
+{
+	if (!paused)
+		return;
+	paused = 0;
+	atomic_fetch_add(&news, 1);
+	runtime_wake_all(&news);
+}
+
+bool flow_congested(void)
+{
+	bool congested;
+
+	runtime_lock();
+	congested = runtime.sched && vsched_backlog(runtime.sched) >= RUNTIME_BACKLOG &&
+		    vsched_running(runtime.sched) > paused;
+	runtime_unlock();
+	return congested;
+}
