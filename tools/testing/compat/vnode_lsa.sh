@@ -53,5 +53,5 @@ done
 crash_nodes 1 2 3
 boot new 1 2 3
 is "$(rows)" 1,2,3,4,5,6 "the log replays across the change"
-lacks "no replica diverged" 'service (does not run|died)|differs (between|from the log)' "$d"/?/log
+lacks "no replica diverged" 'service(: | does not run| died)|differs (between|from the log)' "$d"/?/log
 done_testing
