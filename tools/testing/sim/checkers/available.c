@@ -217,6 +217,43 @@ static bool awaits_lost_key(struct sim *s, uint32_t key)
 	return unlocked <= s->plan.replicas / 2;
 }
 
+static bool is_superseded(const struct sim *s, const struct ring *owner, struct bytes key)
+{
+	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
+		const struct ring *ring = owner_of(m, key);
+
+		if (ring &&
+		    ring_map_get(&ring->map, ring_arc(owner)->class, key) > ring_arc(owner)->epoch)
+			return true;
+	}
+	return false;
+}
+
+static bool owns_lost_key(struct sim *s, const struct ring *owner)
+{
+	for (uint32_t key = 0; key < s->history.key_count; key++) {
+		if (ring_arc_has(ring_arc(owner), history_key(&s->history, key)) &&
+		    !is_promised(s, key))
+			return true;
+	}
+	return false;
+}
+
+/* Does every majority of @key have an owner that must resume, and has another key without a majority? */
+static bool awaits_whole_arc(struct sim *s, uint32_t key)
+{
+	struct bytes name = history_key(&s->history, key);
+	uint32_t able = 0;
+
+	for (uint32_t c = 0; c < s->plan.replicas; c++) {
+		const struct ring *ring = owner_of(s->replica[key][c], name);
+
+		able += replica_counts(s, key, c) &&
+			!(is_superseded(s, ring, name) && owns_lost_key(s, ring));
+	}
+	return able <= s->plan.replicas / 2;
+}
+
 static bool succeeds(struct sim *s, enum history_kind kind, uint32_t key)
 {
 	struct history_op what = { .kind = kind, .key = key, .key_end = s->history.key_count };
@@ -281,7 +318,7 @@ static void check_key(struct sim *s, uint32_t key, uint64_t until_ns)
 			return;
 		}
 		if (s->now_ns >= until_ns && tries >= 20) {
-			if (awaits_lost_key(s, key))
+			if (awaits_lost_key(s, key) || awaits_whole_arc(s, key))
 				return;
 			describe_owners(s, key);
 			sim_fail(
