@@ -249,7 +249,8 @@ static bool awaits_whole_arc(struct sim *s, uint32_t key)
 		const struct ring *ring = owner_of(s->replica[key][c], name);
 
 		able += replica_counts(s, key, c) &&
-			!(is_superseded(s, ring, name) && owns_lost_key(s, ring));
+			(ring_leased_key(ring, name) || !is_superseded(s, ring, name) ||
+			 !owns_lost_key(s, ring));
 	}
 	return able <= s->plan.replicas / 2;
 }
