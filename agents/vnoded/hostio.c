@@ -145,6 +145,12 @@ static bool queue(struct hostio *h, struct bytes msg)
 
 	if (!h->poll)
 		return false;
+	/* A host that keeps lagging never empties the queue. */
+	if (h->out_len + msg.len > h->out_cap && h->out_sent > h->out_len / 4) {
+		h->out_len -= h->out_sent;
+		memmove(h->out, h->out + h->out_sent, h->out_len);
+		h->out_sent = 0;
+	}
 	if (h->out_len + msg.len > HOSTIO_QUEUE_MAX) {
 		log_say(ENV_ERR, "%s: xos-vnhost does not read its requests; restarting it",
 			h->name(h->ctx));
