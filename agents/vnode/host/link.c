@@ -132,7 +132,7 @@ static void watch(int fd)
 }
 
 /* Leave further messages unread while the requests have a backlog. False: vnoded is gone. */
-static bool await_room(void)
+static bool await_capacity(void)
 {
 	struct pollfd hangup = { .fd = link_fd };
 
@@ -444,7 +444,7 @@ static void noop(uint32_t count)
 	runtime_lock();
 	while (count--) {
 		if (vsched_noop(runtime.sched))
-			runtime_die("too many empty requests wait");
+			runtime_die("the scheduler pds has too many queued requests; try sat");
 	}
 	runtime_unlock();
 }
@@ -578,7 +578,7 @@ int link_run(int fd)
 
 	link_fd = fd;
 	runtime_batch();
-	while (await_room() && receive(&msg)) {
+	while (await_capacity() && receive(&msg)) {
 		if (msg.len > MSG_MAX || handle(msg))
 			fail("xos-vnhost cannot decode a message of vnoded; are both of the same release?");
 	}

@@ -54,8 +54,7 @@ static struct observed **find(const struct vn_thread *self, enum observe_source 
 }
 
 /* The lock is held. Return: false if the leader's thread has ended without such a decision. */
-static bool await_decision(const struct vn_thread *self, enum observe_source source,
-			   uint64_t *value)
+static bool await_decision(struct vn_thread *self, enum observe_source source, uint64_t *value)
 {
 	struct observed **at;
 
@@ -66,7 +65,9 @@ static bool await_decision(const struct vn_thread *self, enum observe_source sou
 			runtime_decide(0, name_of(self, source), self->t.request, value);
 			return true;
 		}
+		runtime_note(self, false);
 		flow_wait();
+		runtime_note(self, true);
 	}
 	*value = (*at)->value;
 	remove_at(at);

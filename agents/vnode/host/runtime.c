@@ -417,7 +417,9 @@ static void op_ended(void *ctx, struct vthread *t)
 
 bool runtime_may_decide(void)
 {
-	if (decisions_made < decisions_stable + RUNTIME_UNSTABLE_MAX)
+	/* Without a log, as in "xosctl vnode check", the stable count is UINT64_MAX. */
+	if (decisions_made < RUNTIME_UNSTABLE_MAX ||
+	    decisions_made - RUNTIME_UNSTABLE_MAX < decisions_stable)
 		return true;
 	link_flush();
 	return false;
@@ -489,8 +491,7 @@ void runtime_cut_point(struct vn_thread *self)
 	publish_cut(self, 0, self->t.ops);
 }
 
-/* Say how far the request is, for the case that it does not come back. */
-static void note(struct vn_thread *self, bool computing)
+void runtime_note(struct vn_thread *self, bool computing)
 {
 	struct progress_slot *slot = self->request->slot;
 
@@ -504,7 +505,7 @@ static int do_op(struct vn_thread *self, enum vop op, struct vmutex *m, struct v
 {
 	struct vn_request *rq = self->request;
 
-	note(self, false);
+	runtime_note(self, false);
 	vn_inside++;
 	runtime_lock();
 	while (!runtime_may_decide())
@@ -525,7 +526,7 @@ static int do_op(struct vn_thread *self, enum vop op, struct vmutex *m, struct v
 	runtime_park(&self->go);
 	profile_go_on(self);
 	vn_inside--;
-	note(self, true);
+	runtime_note(self, true);
 	if (self->t.result == VSCHED_VIOLATION)
 		runtime_die(
 			"request %llu (%s): the scheduler %s does not support what it does; try sat",

@@ -300,6 +300,9 @@ enum vn_phase { VN_START, VN_RESTORE, VN_SNAPSHOT, VN_STOP, VN_CHANGES, VN_APPLY
 /* So many decisions are in the log: replies that rest on no others may leave. */
 void runtime_stable(uint64_t count);
 
+/* Publish the progress of a request, for its time limit and its cut. */
+void runtime_note(struct vn_thread *self, bool computing);
+
 /* False: the log must catch up first; call flow_wait(). The lock is held. */
 bool runtime_may_decide(void);
 

@@ -57,8 +57,7 @@ size_t vsched_arena_size(const struct vsched_config *c)
 	return sizeof(struct vsched) + 64 +
 	       pool_bytes(sizeof(struct vmutex), or_default(c->mutexes_max, VSCHED_MUTEXES_MAX)) +
 	       pool_bytes(sizeof(struct vcond), or_default(c->conds_max, VSCHED_CONDS_MAX)) +
-	       pool_bytes(sizeof(struct vticket),
-			  or_default(c->tickets_max, 4 * VSCHED_THREADS_MAX)) +
+	       pool_bytes(sizeof(struct vticket), or_default(c->tickets_max, VSCHED_TICKETS_MAX)) +
 	       pool_bytes(sizeof(struct vthread *), or_default(c->workers, VSCHED_WORKERS_DEFAULT));
 }
 
@@ -79,7 +78,7 @@ struct vsched *vsched_create(const struct vsched_config *c)
 	pool_init(&s->conds, c->arena, sizeof(struct vcond),
 		  or_default(c->conds_max, VSCHED_CONDS_MAX));
 	pool_init(&s->tickets, c->arena, sizeof(struct vticket),
-		  or_default(c->tickets_max, 4 * VSCHED_THREADS_MAX));
+		  or_default(c->tickets_max, VSCHED_TICKETS_MAX));
 	CDS_INIT_LIST_HEAD(&s->all);
 	CDS_INIT_LIST_HEAD(&s->threads);
 	CDS_INIT_LIST_HEAD(&s->internal);

@@ -21,8 +21,8 @@
 #include <common/base/arena.h>
 #include <common/base/list.h>
 
-/* Threads, mutexes and condition variables at once, unless configured. */
-#define VSCHED_THREADS_MAX     1024
+/* Queued events, mutexes and condition variables at once, unless configured. */
+#define VSCHED_TICKETS_MAX     4096
 #define VSCHED_MUTEXES_MAX     16384
 #define VSCHED_CONDS_MAX       16384
 /* Threads in a round of PDS, unless configured. */
@@ -422,15 +422,15 @@ uint32_t vsched_threads(const struct vsched *s);
  * vsched_running() - threads that do not wait for the scheduler
  * @s: scheduler
  *
- * Return: how many.
+ * Return: the number of these threads.
  */
 uint32_t vsched_running(const struct vsched *s);
 
 /**
- * vsched_backlog() - requests, wake-ups, decisions and declarations that wait for their turn
+ * vsched_backlog() - requests, wake-ups, decisions and declarations that are queued
  * @s: scheduler
  *
- * Return: how many; at most &vsched_config.tickets_max.
+ * Return: the number of these events, at most &vsched_config.tickets_max.
  */
 uint32_t vsched_backlog(const struct vsched *s);
 

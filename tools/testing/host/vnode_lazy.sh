@@ -22,6 +22,8 @@ matches "$(check vn-python 'run import os, time, random, logging; r = time.time(
 	"$good" "so are Python's imports"
 matches "$(check vn-python 'real import os, time, random; r = time.time(), os.urandom(16)' 'real import bisect')" \
 	"$good" "also where the leader decides the time"
+matches "$(check vn-python 'real import time; r = [time.time() for _ in range(3000)]')" \
+	"$good" "and decides it 3,000 times in one request"
 for op in cpus file; do
 	matches "$(check vn-lazy $op)" '^not deterministic.*between two hosts' "check finds a result that depends on: $op"
 done

@@ -130,6 +130,8 @@ static bool await_ready(struct local_host *h)
 
 	if (wire_vh_ready_decode(receive(h, &header), &m))
 		return false;
+	/* There is no log for which decisions would have to wait. */
+	TELL(h, vh_stable, .count = UINT64_MAX);
 	h->start_draws = m.start_draws;
 	for (h->operation_count = 0; wire_vh_operation_list_next(&m.operations, &pos, &o);) {
 		h->read_only[h->operation_count] = o.read_only;
@@ -180,7 +182,6 @@ static void assist(struct local_host *h, struct bytes msg, struct buf *decisions
 		TELL(h, vh_return, .index = call.index, .thread = call.thread, .wait = call.wait,
 		     .result = WIRE_VN_RESULT_NO_GROUP);
 	} else if (!wire_vh_decisions_decode(msg, &made)) {
-		TELL(h, vh_stable, .count = UINT64_MAX);
 		buf_append(decisions, msg.data, msg.len);
 	}
 }
