@@ -217,7 +217,12 @@ void fault_withheld(struct vnode *v, const struct kept *k)
 
 void request_failed(struct vnode *v, struct kept *k, enum fault fault)
 {
-	const char *why = fault == FAULT_TIME ? "takes too long" : "crashed";
+	static const char *const reasons[] = {
+		[FAULT_CRASH] = "crashed",
+		[FAULT_TIME] = "takes too long",
+		[FAULT_LOG] = "fills the log with its locks, waits or calls (see log-scale)",
+	};
+	const char *why = reasons[fault];
 	bool repeated;
 
 	if (leads_current(v) && skippable(k)) {
@@ -228,7 +233,7 @@ void request_failed(struct vnode *v, struct kept *k, enum fault fault)
 	v->fault.failed_at = UINT64_MAX;
 	v->fault.timeouts += fault == FAULT_TIME;
 	/* A crash may be an accident; a timeout has been given extra time already. */
-	repeated = ++v->fault.failures >= CRASHES_MAX || fault == FAULT_TIME;
+	repeated = ++v->fault.failures >= CRASHES_MAX || fault != FAULT_CRASH;
 	if (repeated && irrevocable(k)) {
 		cannot_replay(v, k, why);
 	} else if (repeated && leads_current(v)) {

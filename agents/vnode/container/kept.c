@@ -23,7 +23,36 @@ struct kept *kept_add(struct vnode *v, const struct vnode_entry *e, uint16_t typ
 	};
 	memcpy(v->kept.bytes + v->kept.bytes_n, e->data.data, e->data.len);
 	v->kept.bytes_n += k->len;
+	if (type == WIRE_VN_DECISIONS || type == WIRE_VN_WAKE || type == WIRE_VN_RETURN) {
+		v->kept.events++;
+		v->kept.event_bytes += k->len;
+	}
 	return k;
+}
+
+/* Like the names of threads, it is unique enough to stand for the wait. */
+static uint64_t wait_hash(uint16_t type, uint64_t request, uint64_t thread, uint32_t wait)
+{
+	return vsched_mix(vsched_mix(thread, request), (uint64_t)type << 32 | wait);
+}
+
+void kept_add_wait_end(struct vnode *v, const struct vnode_entry *e, uint16_t type,
+		       uint64_t request, uint64_t thread, uint32_t wait)
+{
+	struct kept *k = kept_add(v, e, type);
+
+	if (!v->kept.wait_ends.n) {
+		memset(v->kept.buckets, 0, sizeof(v->kept.buckets));
+		index_init(&v->kept.wait_ends, v->kept.buckets, WAIT_END_BUCKETS);
+	}
+	k->about = request;
+	index_link(&v->kept.wait_ends, &k->by_wait, wait_hash(type, request, thread, wait));
+}
+
+bool kept_has_wait_end(const struct vnode *v, uint16_t type, uint64_t request, uint64_t thread,
+		       uint32_t wait)
+{
+	return index_find(&v->kept.wait_ends, wait_hash(type, request, thread, wait), NULL);
 }
 
 uint32_t kept_from(const struct vnode *v, uint64_t index)
@@ -54,6 +83,8 @@ struct bytes kept_message(const struct vnode *v, const struct kept *k)
 
 static void follow(struct vnode *v, uint64_t index)
 {
+	v->kept.events = v->kept.event_bytes = 0;
+	v->kept.wait_ends = (struct index){ .n = 0 };
 	v->host.fed = 0;
 	v->base.index = index;
 	v->base.scheduler = v->about.scheduler;

@@ -10,6 +10,8 @@
 #define DRAIN_AGAIN_NS ENV_SEC
 /* Where no replica can do requests the leadership goes round no faster than this. */
 #define UNFIT_NS       (5 * ENV_SEC)
+/* Events that a request may still cause when events fill the log. */
+#define EXCESS_MAX     1024
 
 static void check_drain(struct vnode *v)
 {
@@ -59,6 +61,24 @@ static void check_feed(struct vnode *v)
 	v->tick.host_ended_seen = v->host.ended;
 }
 
+static bool events_fill_log(const struct vnode *v)
+{
+	return v->kept.events >= v->kept.scale * VNODE_EVENTS_MAX ||
+	       v->kept.event_bytes >= v->kept.scale * VNODE_EVENT_BYTES_MAX;
+}
+
+/* No snapshot is taken while a request runs, and a full log would not take its skip either. */
+bool limit_events(struct vnode *v, uint64_t request)
+{
+	struct kept *k = events_fill_log(v) && leads_current(v) ? kept_find(v, request) : NULL;
+
+	if (!k || k->type != WIRE_VN_REQUEST || k->skipped || ++k->excess < EXCESS_MAX)
+		return true;
+	k->excess = 0;
+	request_failed(v, k, FAULT_LOG);
+	return false;
+}
+
 static void tick(void *ctx)
 {
 	struct vnode *v = ctx;
@@ -67,6 +87,9 @@ static void tick(void *ctx)
 	env_timer_set(v->env, &v->tick.timer, TICK_NS);
 	v->tick.last_ns += passed_ns;
 	v->tick.last_index = v->applied;
+	v->tick.decisions_stalled = (v->decisions.out || v->decisions.n) &&
+				    v->decisions.stable == v->tick.stable_seen;
+	v->tick.stable_seen = v->decisions.stable;
 	/* A tick that is much too late means that the whole machine stood still. */
 	overdue_check(v, passed_ns < 2 * TICK_NS ? passed_ns : 2 * TICK_NS);
 	if (v->host.state == VNODE_HOST_READY && !v->host.running && fed_all(v, v->applied))

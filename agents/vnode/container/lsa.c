@@ -58,6 +58,8 @@ void decisions_take(struct vnode *v, const struct wire_vh_decisions *m)
 			host_restart(v);
 			return;
 		}
+		if (!limit_events(v, request))
+			return;
 		v->decisions.v[0][v->decisions.n] = mutex;
 		v->decisions.v[1][v->decisions.n] = thread;
 		v->decisions.v[2][v->decisions.n] = request;

@@ -81,16 +81,7 @@ bool calling(const struct vnode *v, uint64_t index)
 /* Has the log what the call came to? */
 static bool returned(struct vnode *v, uint64_t index, uint64_t thread, uint32_t wait)
 {
-	struct wire_vn_return m;
-
-	for (uint32_t i = kept_from(v, index); i < v->kept.n; i++) {
-		if (v->kept.v[i].type != WIRE_VN_RETURN || v->kept.v[i].about != index)
-			continue;
-		xassert(!wire_vn_return_decode(kept_message(v, &v->kept.v[i]), &m));
-		if (m.thread == thread && m.wait == wait)
-			return true;
-	}
-	return false;
+	return kept_has_wait_end(v, WIRE_VN_RETURN, index, thread, wait);
 }
 
 /* --- the call goes out -------------------------------------------------------------------- */
@@ -127,7 +118,7 @@ void call_take(struct vnode *v, const struct wire_vh_call *m)
 	size_t pos = 0;
 
 	if (!v->leader || !k || k->type != WIRE_VN_REQUEST || call_of(v, m->thread, m->wait) ||
-	    returned(v, m->index, m->thread, m->wait))
+	    returned(v, m->index, m->thread, m->wait) || !limit_events(v, m->index))
 		return;
 	xassert(!wire_vn_request_decode(kept_message(v, k), &request));
 	while (wire_vh_caller_list_next(&request.callers, &pos, &out.callers[out.callers_n]))
@@ -169,7 +160,7 @@ void apply_return(struct vnode *v, const struct vnode_entry *e, const struct wir
 	/* the calls of two leaders may both come back: the first one counts */
 	if (!kept_find(v, m->index) || returned(v, m->index, m->thread, m->wait))
 		return;
-	kept_add(v, e, WIRE_VN_RETURN)->about = m->index;
+	kept_add_wait_end(v, e, WIRE_VN_RETURN, m->index, m->thread, m->wait);
 }
 
 void send_return(struct vnode *v, struct kept *k)

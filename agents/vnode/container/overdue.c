@@ -59,7 +59,7 @@ static uint32_t follow_slots(struct vnode *v, const struct progress *p, bool *wa
 /* The host waits without limit at an audit that is the last entry, which holds nothing back. */
 static bool log_held(const struct vnode *v)
 {
-	return v->snapshot.drain_until_ns || v->blocked ||
+	return v->snapshot.drain_until_ns || v->blocked || v->tick.decisions_stalled ||
 	       (audit_holds(v) && v->kept.n && !fed_all(v, v->kept.v[v->kept.n - 1].index - 1));
 }
 

@@ -5,6 +5,8 @@
 
 #include "vnode.h"
 
+#include <common/base/index.h>
+
 #include "audit.h"
 #include "piece.h"
 #include "rules.h"
@@ -12,6 +14,7 @@
 
 #define VNODE_TEXT_MAX	    256
 #define VNODE_DECISIONS_MAX 4096
+#define WAIT_END_BUCKETS    4096
 
 /**
  * struct kept - an entry since the last snapshot
@@ -24,9 +27,11 @@
  *	call-back; vn-switch before decisions
  * @link: of a request: index of its first vn-piece; of a piece: index of its request; or 0
  * @hash: of the reply, when @answered
+ * @by_wait: of a wake-up or a return: in &vkept.wait_ends
  * @at: where its message begins in the memory
  * @len: bytes of the message
  * @type: of the message
+ * @excess: of a request: events that it has caused while events fill the log
  * @cut: of a skipped request: operations that it still does
  * @sent: the host has it
  * @ended: of a request: this host answered it
@@ -51,9 +56,11 @@ struct kept {
 	uint64_t about;
 	uint64_t link;
 	uint64_t hash;
+	struct index_node by_wait;
 	uint32_t at;
 	uint32_t len;
 	uint16_t type;
+	uint16_t excess;
 	uint32_t cut;
 	bool sent;
 	bool ended;
@@ -143,6 +150,10 @@ struct vwait {
  * @bytes: their messages
  * @bytes_n: bytes used
  * @unanswered: requests of @v that were not answered
+ * @events: entries of @v that running requests have caused: decisions, wake-ups and returns
+ * @event_bytes: their bytes
+ * @wait_ends: the wake-ups and returns, by the wait that they end
+ * @buckets: of @wait_ends
  */
 struct vkept {
 	uint32_t scale;
@@ -151,6 +162,10 @@ struct vkept {
 	uint8_t *bytes;
 	uint32_t bytes_n;
 	uint32_t unanswered;
+	uint32_t events;
+	uint32_t event_bytes;
+	struct index wait_ends;
+	struct index_node *buckets[WAIT_END_BUCKETS];
 };
 
 /**
@@ -270,6 +285,8 @@ struct vfault {
  * @last_index: &vnode.applied then
  * @unfit_ns: @unfit is not said again before this time
  * @host_ended_seen: &vfeed.ended at the last tick
+ * @stable_seen: &vdecisions.stable at the last tick
+ * @decisions_stalled: decisions wait for the log, which took none during the last tick
  */
 struct vtick {
 	struct env_timer timer;
@@ -277,6 +294,8 @@ struct vtick {
 	uint64_t last_index;
 	uint64_t unfit_ns;
 	uint64_t host_ended_seen;
+	uint64_t stable_seen;
+	bool decisions_stalled;
 };
 
 /**

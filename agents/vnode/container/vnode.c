@@ -261,7 +261,7 @@ static void apply(struct vnode *v, const struct vnode_entry *e, const struct wir
 	if (h->type == WIRE_VN_REQUEST && !wire_vn_request_body_decode(h, &m.request))
 		apply_request(v, e, &m.request);
 	else if (h->type == WIRE_VN_WAKE && !wire_vn_wake_body_decode(h, &m.wake))
-		kept_add(v, e, h->type)->about = m.wake.index;
+		kept_add_wait_end(v, e, h->type, m.wake.index, m.wake.thread, m.wake.wait);
 	else if (h->type == WIRE_VN_RETURN && !wire_vn_return_body_decode(h, &m.back))
 		apply_return(v, e, &m.back);
 	else if (h->type == WIRE_VN_DECISIONS && !wire_vn_decisions_body_decode(h, &m.decisions))

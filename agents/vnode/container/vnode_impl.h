@@ -30,6 +30,12 @@ bool kept_room(const struct vnode *v, size_t len);
 /* Keep an entry. */
 struct kept *kept_add(struct vnode *v, const struct vnode_entry *e, uint16_t type);
 
+/* Keep a wake-up or a return; is there one for this wait? */
+void kept_add_wait_end(struct vnode *v, const struct vnode_entry *e, uint16_t type,
+		       uint64_t request, uint64_t thread, uint32_t wait);
+bool kept_has_wait_end(const struct vnode *v, uint16_t type, uint64_t request, uint64_t thread,
+		       uint32_t wait);
+
 /* The entry at a place of the log, or NULL. */
 struct kept *kept_find(struct vnode *v, uint64_t index);
 
@@ -271,7 +277,7 @@ void final_host_ends(struct vnode *v);
 
 /* --- fault.c: requests that crash or hang --------------------------------------------- */
 
-enum fault { FAULT_CRASH, FAULT_TIME };
+enum fault { FAULT_CRASH, FAULT_TIME, FAULT_LOG };
 
 /* End the host and start it again shortly. */
 void host_retry(struct vnode *v);
@@ -341,5 +347,8 @@ void compare_restored(struct vnode *v, uint64_t index);
 /* --- limit.c: the tick -------------------------------------------------------------- */
 
 void limits_start(struct vnode *v);
+
+/* A request causes a decision, wait or call. Return: false if it has failed, which ends the host. */
+bool limit_events(struct vnode *v, uint64_t request);
 
 #endif

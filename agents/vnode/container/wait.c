@@ -44,20 +44,9 @@ bool wait_known(const struct vnode *v, uint64_t thread, uint32_t wait)
 /* Is its end in the log already, behind what this host was given? */
 static bool ended(struct vnode *v, const struct wire_vh_wait *m)
 {
-	struct wire_vn_wake wake;
-	struct kept *k = kept_find(v, m->index);
+	const struct kept *k = kept_find(v, m->index);
 
-	if (k && k->hot)
-		return false;
-	for (uint32_t i = kept_from(v, m->index); i < v->kept.n; i++) {
-		k = &v->kept.v[i];
-		if (k->type != WIRE_VN_WAKE || k->about != m->index)
-			continue;
-		xassert(!wire_vn_wake_decode(kept_message(v, k), &wake));
-		if (wake.thread == m->thread && wake.wait == m->wait)
-			return true;
-	}
-	return false;
+	return !(k && k->hot) && kept_has_wait_end(v, WIRE_VN_WAKE, m->index, m->thread, m->wait);
 }
 
 void wait_begin(struct vnode *v, const struct wire_vh_wait *m)
@@ -65,7 +54,7 @@ void wait_begin(struct vnode *v, const struct wire_vh_wait *m)
 	struct vwait *w;
 
 	wait_end(v, m->thread, m->wait - 1);
-	if (ended(v, m))
+	if (ended(v, m) || !limit_events(v, m->index))
 		return;
 	w = pool_get(&v->wait_pool);
 	if (!w) {

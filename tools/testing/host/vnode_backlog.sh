@@ -30,6 +30,11 @@ create_ready locks vn-busy.so scheduler lsa time-max 60000
 is "$(once 1 locks lock 50000)" 50000 "locks: one request takes 50,000"
 replay_gives locks 50000
 
+create_ready endless vn-busy.so scheduler lsa time-max 600000
+run_fail_with 'was skipped' "endless: a request that keeps locking is skipped before the log is full" \
+	once 1 endless lock 2000000000
+replay_gives endless "$(once 1 endless get)"
+
 create_ready clocks vn-busy.so policy semi-active scheduler lsa time-max 60000
 is "$(once 1 clocks clock 20000)" 20000 "clocks: one request reads the clock 20,000 times"
 replay_gives clocks 20000

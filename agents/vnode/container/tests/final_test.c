@@ -325,6 +325,60 @@ static void test_idle_audit_keeps_time_limit(void **state)
 	}
 }
 
+static void test_stalled_decisions_stop_the_clock(void **state)
+{
+	uint64_t index, name = 1;
+	struct wire_u64_list names = { .v = &name, .n = 1 }, requests = { .v = &index, .n = 1 };
+
+	begin_as(true);
+	index = own_request();
+	w.progress.slot[0] = (struct progress_slot){ .index = index };
+	w.idle = true;
+	HOST_SAYS(vh_decisions, .mutexes = names, .threads = names, .requests = requests);
+	pass(20 * LIMIT_MS * ENV_MS);
+	assert_int_equal(w.skip, 0);
+	w.mine = true;
+	assert_true(APPLY(vn_decisions, .mutexes = names, .threads = names, .requests = requests));
+	pass(2 * LIMIT_MS * ENV_MS);
+	assert_int_equal(w.skip, index);
+	end();
+}
+
+static void test_endless_waits_skipped(void **state)
+{
+	uint32_t waits = 0;
+	uint64_t index;
+
+	begin_as(true);
+	index = own_request();
+	while (!w.skip) {
+		HOST_SAYS(vh_wait, .index = index, .thread = 1, .wait = ++waits);
+		assert_true(APPLY(vn_wake, .index = index, .thread = 1, .wait = waits));
+	}
+	assert_int_equal(w.skip, index);
+	assert_true(waits > VNODE_EVENTS_MAX);
+	assert_non_null(strstr(vnode_failure(w.v), "fills the log"));
+	end();
+}
+
+/* A replayed wait has its wake-up in the log, so it needs no timer and is no new event. */
+static void test_replayed_waits_not_counted(void **state)
+{
+	const uint32_t waits = VNODE_EVENTS_MAX + VNODE_EVENTS_MAX / 8;
+	uint64_t index;
+
+	begin_as(true);
+	index = own_request();
+	for (uint32_t i = 1; i <= waits; i++)
+		assert_true(APPLY(vn_wake, .index = index, .thread = 1, .wait = i));
+	for (uint32_t i = 1; i <= waits; i++) {
+		HOST_SAYS(vh_wait, .index = index, .thread = 1, .wait = i);
+		assert_true(cds_list_empty(&w.v->waits));
+	}
+	assert_int_equal(w.skip, 0);
+	end();
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -342,6 +396,9 @@ int main(void)
 		cmocka_unit_test(test_reply_behind_held),
 		cmocka_unit_test(test_read_behind_held),
 		cmocka_unit_test(test_starved_not_skipped),
+		cmocka_unit_test(test_stalled_decisions_stop_the_clock),
+		cmocka_unit_test(test_endless_waits_skipped),
+		cmocka_unit_test(test_replayed_waits_not_counted),
 		cmocka_unit_test(test_snapshot_peeks),
 		cmocka_unit_test(test_skip_inside_snapshot),
 		cmocka_unit_test(test_held_full),
