@@ -95,8 +95,19 @@ static void send_noop(struct vnode *v, struct kept *k)
 	struct wire_vn_noop m;
 
 	xassert(!wire_vn_noop_decode(kept_message(v, k), &m));
-	if (!k->hot || v->hot.stage == HOT_RUNS)
+	if (v->host.policy != WIRE_VN_POLICY_HOT || v->hot.stage == HOT_RUNS)
 		HOST_SEND(v, vh_noop, .count = m.count);
+}
+
+/*
+ * Requests before a switch may need these empty requests. A host that has switched already gets
+ * them among the later requests, so this one must get them there too.
+ */
+static void noop_pass(struct vnode *v, struct kept *k, const struct kept *barrier)
+{
+	if (k->link != barrier->index)
+		send_noop(v, k);
+	k->link = barrier->index;
 }
 
 static void send_entry(struct vnode *v, struct kept *k)
@@ -187,6 +198,8 @@ static void feed_entry(struct vnode *v, struct kept *k, struct feeding *f)
 		f->all = f->all && k->type != WIRE_VN_DECISIONS;
 	} else if (reads_hold(v, k)) {
 		f->all = false;
+	} else if (f->barrier && k->repeats) {
+		noop_pass(v, k, f->barrier);
 	} else if (k->type == WIRE_VN_AUDIT) {
 		f->stop = !audit_feed(v, k, f->all && !f->barrier && !f->waits);
 	} else if (hot_pending(k)) {
@@ -357,6 +370,8 @@ void host_stop(struct vnode *v)
 			continue;
 		v->kept.v[i].sent = false;
 		v->kept.v[i].ended = false;
+		if (v->kept.v[i].type == WIRE_VN_NOOP)
+			v->kept.v[i].link = 0;
 	}
 }
 

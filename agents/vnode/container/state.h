@@ -25,7 +25,8 @@
  * @ticket: of a request; of a vn-piece: its upload
  * @about: index of the request that a wake-up or a return is for, or that waits for this
  *	call-back; vn-switch before decisions
- * @link: of a request: index of its first vn-piece; of a piece: index of its request; or 0
+ * @link: of a request: index of its first vn-piece; of a piece: index of its request; of a
+ *	vn-noop: the last switch that it has passed on its way to the host; or 0
  * @hash: of the reply, when @answered
  * @by_wait: of a wake-up or a return: in &vkept.wait_ends
  * @at: where its message begins in the memory
@@ -37,7 +38,7 @@
  * @ended: of a request: this host answered it
  * @answered: of a request: the client was answered, by whatever host
  * @skipped: of a request: it crashed or hung
- * @hot: of a request or vn-noop: ordered under the policy hot
+ * @hot: of a request: ordered under the policy hot
  * @counts: of a vn-update: it does
  * @owned: of a request: this process ordered it, so that it may reply early
  * @withheld: of a request: no reply to it is sent before it is final
@@ -46,6 +47,7 @@
  * @final: of a request: the log says that it is never skipped
  * @http: of a request: it came over HTTP
  * @printed: of a request: a host has been allowed to log its output
+ * @repeats: of a vn-noop: a host that gets it ahead of a switch gets it again in its place
  */
 struct kept {
 	uint64_t index;
@@ -75,6 +77,7 @@ struct kept {
 	bool final;
 	bool http;
 	bool printed;
+	bool repeats;
 };
 
 /* CPU time at the previous sample, if there was one. */

@@ -236,7 +236,7 @@ static void apply_noop(struct vnode *v, const struct vnode_entry *e, const struc
 	struct kept *k = kept_add(v, e, WIRE_VN_NOOP);
 
 	k->about = m->since;
-	k->hot = v->about.policy == WIRE_VN_POLICY_HOT;
+	k->repeats = vnode_revision(v) >= REVISION_SQLITE;
 }
 
 static void apply(struct vnode *v, const struct vnode_entry *e, const struct wire_header *h)

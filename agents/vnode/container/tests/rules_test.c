@@ -11,6 +11,8 @@ static struct sent {
 	struct wire_vh_revise revise;
 	struct wire_vh_begin begin;
 	struct wire_vh_request request;
+	/* One letter for each request, empty request and switch. */
+	char order[16];
 	uint8_t spec[1024];
 	size_t spec_len;
 } sent;
@@ -20,6 +22,11 @@ static void record_send(void *ctx, struct bytes msg)
 	struct wire_header h;
 
 	assert_int_equal(wire_header_decode(msg, &h), 0);
+	if (h.type == WIRE_VH_REQUEST || h.type == WIRE_VH_NOOP || h.type == WIRE_VH_SCHEDULE)
+		sent.order[strlen(sent.order) % (sizeof(sent.order) - 1)] =
+			h.type == WIRE_VH_REQUEST ? 'r' :
+			h.type == WIRE_VH_NOOP	  ? 'e' :
+						    's';
 	if (h.type == WIRE_VH_REVISE)
 		assert_int_equal(wire_vh_revise_body_decode(&h, &sent.revise), 0);
 	if (h.type == WIRE_VH_BEGIN)
@@ -156,11 +163,68 @@ static void test_deciding_host_gets_group_time(void **state)
 	end();
 }
 
+static void test_noop_passes_switch_to_hot(void **state)
+{
+	for (uint32_t revision = REVISION_STREAMS; revision <= REVISION_SQLITE; revision++) {
+		begin_revised(WIRE_VN_POLICY_ACTIVE);
+		assert_true(APPLY(vn_revise, .revision = revision));
+		request();
+		assert_true(
+			APPLY(vn_switch, .scheduler = VSCHED_PDS, .policy = WIRE_VN_POLICY_HOT));
+		assert_true(APPLY(vn_noop, .since = 0, .count = 3));
+		assert_string_equal(sent.order, "re");
+		end();
+	}
+}
+
+/* The rounds after a switch must not depend on when the host finishes the requests before it. */
+static void test_late_noop_keeps_its_place(void **state)
+{
+	for (int slow = 0; slow < 2; slow++) {
+		uint64_t before;
+
+		begin_revised(WIRE_VN_POLICY_ACTIVE);
+		assert_true(APPLY(vn_revise, .revision = REVISION_SQLITE));
+		before = request();
+		if (!slow)
+			host_did(before, "done", 1);
+		assert_true(
+			APPLY(vn_switch, .scheduler = VSCHED_PDS, .policy = WIRE_VN_POLICY_ACTIVE));
+		request();
+		assert_true(APPLY(vn_noop, .since = 0, .count = 3));
+		request();
+		if (slow)
+			host_did(before, "done", 1);
+		assert_string_equal(sent.order, slow ? "resrer" : "rsrer");
+		end();
+	}
+}
+
+static void test_noop_passes_each_switch(void **state)
+{
+	uint64_t first, second;
+
+	begin_revised(WIRE_VN_POLICY_ACTIVE);
+	assert_true(APPLY(vn_revise, .revision = REVISION_SQLITE));
+	first = request();
+	assert_true(APPLY(vn_switch, .scheduler = VSCHED_PDS, .policy = WIRE_VN_POLICY_ACTIVE));
+	second = request();
+	assert_true(APPLY(vn_switch, .scheduler = VSCHED_SAT, .policy = WIRE_VN_POLICY_ACTIVE));
+	assert_true(APPLY(vn_noop, .since = 0, .count = 3));
+	host_did(first, "done", 1);
+	host_did(second, "done", 1);
+	assert_string_equal(sent.order, "resrese");
+	end();
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_revision_survives_snapshot),
 		cmocka_unit_test(test_each_revision_keeps_its_index),
+		cmocka_unit_test(test_noop_passes_switch_to_hot),
+		cmocka_unit_test(test_late_noop_keeps_its_place),
+		cmocka_unit_test(test_noop_passes_each_switch),
 		cmocka_unit_test(test_fresh_entropy_needs_hot),
 		cmocka_unit_test(test_replay_keeps_fixed_entropy),
 		cmocka_unit_test(test_deciding_host_gets_group_time),
