@@ -29,6 +29,7 @@ static bool read_stat(const char *path, struct vnode_usage *out)
 	if (!at || !at[1] || !at[2])
 		return false;
 	out->wants_cpu = strchr("RDTt", at[2]) != NULL;
+	out->stopped = strchr("Tt", at[2]) != NULL;
 	for (int field = FIELD_STATE; at && field <= FIELD_UTIME; field++)
 		at = strchr(at + 1, ' ');
 	if (!at)

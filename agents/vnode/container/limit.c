@@ -51,6 +51,29 @@ static void check_fit(struct vnode *v)
 	v->ops->unfit(v->ctx);
 }
 
+/* A stopped host is no request's fault, so time-max does not cover it. */
+static void check_stopped(struct vnode *v, uint64_t passed_ns)
+{
+	bool has_work = v->host.running || v->reads.out || v->snapshot.imaging ||
+			v->hot.stage == HOT_COLLECTS || v->host.state == VNODE_HOST_STARTING ||
+			v->host.state == VNODE_HOST_CHANGING || audit_holds(v);
+	struct vnode_usage u;
+
+	if (!has_work || v->host.ended != v->tick.host_ended_seen || !v->about.time_max_ms ||
+	    !v->ops->usage || !v->ops->usage(v->ctx, 0, &u) || !u.stopped) {
+		v->tick.stopped_ns = 0;
+		return;
+	}
+	v->tick.stopped_ns = u.cpu_ns == v->tick.host_cpu_ns ? v->tick.stopped_ns + passed_ns : 0;
+	v->tick.host_cpu_ns = u.cpu_ns;
+	if (v->tick.stopped_ns < VNODE_STOPPED_MS * ENV_MS)
+		return;
+	v->tick.stopped_ns = 0;
+	v->stats.stopped++;
+	service_broken(
+		v, bytes_str("xos-vnhost was stopped by a signal or a debugger; restarting it"));
+}
+
 /* Requests that the host has may all wait for what is behind those that are held back. */
 static void check_feed(struct vnode *v)
 {
@@ -91,7 +114,9 @@ static void tick(void *ctx)
 				    v->decisions.stable == v->tick.stable_seen;
 	v->tick.stable_seen = v->decisions.stable;
 	/* A tick that is much too late means that the whole machine stood still. */
-	overdue_check(v, passed_ns < 2 * TICK_NS ? passed_ns : 2 * TICK_NS);
+	passed_ns = passed_ns < 2 * TICK_NS ? passed_ns : 2 * TICK_NS;
+	overdue_check(v, passed_ns);
+	check_stopped(v, passed_ns);
 	if (v->host.state == VNODE_HOST_READY && !v->host.running && fed_all(v, v->applied))
 		fault_clear(v);
 	check_drain(v);

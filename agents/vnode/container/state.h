@@ -288,6 +288,8 @@ struct vfault {
  * @last_index: &vnode.applied then
  * @unfit_ns: @unfit is not said again before this time
  * @host_ended_seen: &vfeed.ended at the last tick
+ * @host_cpu_ns: CPU time of the host when it was last read
+ * @stopped_ns: for how long the host has been stopped without using any
  * @stable_seen: &vdecisions.stable at the last tick
  * @decisions_stalled: decisions wait for the log, which took none during the last tick
  */
@@ -297,6 +299,8 @@ struct vtick {
 	uint64_t last_index;
 	uint64_t unfit_ns;
 	uint64_t host_ended_seen;
+	uint64_t host_cpu_ns;
+	uint64_t stopped_ns;
 	uint64_t stable_seen;
 	bool decisions_stalled;
 };

@@ -36,6 +36,8 @@
 #define VNODE_RESTORE_MAX     (1024 * 1024)
 /* Requests that a host has at once, unless none of them ends. */
 #define VNODE_HOST_MAX	      2048
+/* A host that has work and is stopped for this long is restarted. */
+#define VNODE_STOPPED_MS      5000
 /* Bytes of replies in one update (hot); further requests are done for the next one. */
 #define VNODE_REPLIES_MAX     (8 * 1024 * 1024)
 /* Bytes of replies that wait until their requests are final; with more the host is restarted. */
@@ -134,10 +136,12 @@ struct vnode_answer {
  * struct vnode_usage - how a thread, or the whole host, uses the CPU
  * @cpu_ns: CPU time so far
  * @wants_cpu: it, or one of its threads, is runnable, stopped or paging instead of sleeping
+ * @stopped: it is stopped by a signal or a debugger
  */
 struct vnode_usage {
 	uint64_t cpu_ns;
 	bool wants_cpu;
+	bool stopped;
 };
 
 /**
@@ -285,6 +289,7 @@ enum vnode_host {
 	  "Stops because acknowledged requests could not be replayed.");                           \
 	X(undecided, "requests_undecided",                                                         \
 	  "Stops at a failing request that an earlier leader may have acknowledged.");             \
+	X(stopped, "hosts_stopped", "Service restarts because its process was stopped.");          \
 	X(held, "replies_held", "Replies held back until their request was final.");               \
 	X(held_full, "replies_held_full",                                                          \
 	  "Service restarts because too many replies were held back.");                            \

@@ -68,6 +68,11 @@ kill -CONT "$stopped"
 wait $worker
 is "$(cat "$d/work")" 1 "a request that gets no CPU is not skipped"
 
+renew frozen
+kill -STOP "$(host_pid "$leader")"
+is "$(once "$leader" frozen inc)" 4 "a leader's host that stays stopped does not stop the service"
+is "$(read_all frozen get) $(sum_of frozen skipped)" "4 0" "it is restarted, and nothing is skipped"
+
 # Only the leader gets a bad request into its log, and dies. When it is back it has the longest log, so
 # the request is committed in a later term, and the log does not say whether it was answered.
 follows() { [ "$(field "$1" "$name" leader)" = false ]; }

@@ -257,6 +257,21 @@ static void test_starved_not_skipped(void **state)
 	end();
 }
 
+static void test_stopped_host_loses_leadership(void **state)
+{
+	begin_as(true);
+	w.starved = w.stopped = true;
+	pass(2 * VNODE_STOPPED_MS * ENV_MS);
+	computes(own_request());
+	pass((VNODE_STOPPED_MS - 500) * ENV_MS);
+	assert_int_equal(w.unfit, 0);
+	pass(ENV_SEC);
+	assert_int_equal(w.unfit, 1);
+	assert_int_equal(w.skip, 0);
+	assert_non_null(strstr(vnode_failure(w.v), "was stopped"));
+	end();
+}
+
 /* The vn-done that a follower's snapshot needs is behind the request at which it drains. */
 static void test_snapshot_peeks(void **state)
 {
@@ -396,6 +411,7 @@ int main(void)
 		cmocka_unit_test(test_reply_behind_held),
 		cmocka_unit_test(test_read_behind_held),
 		cmocka_unit_test(test_starved_not_skipped),
+		cmocka_unit_test(test_stopped_host_loses_leadership),
 		cmocka_unit_test(test_stalled_decisions_stop_the_clock),
 		cmocka_unit_test(test_endless_waits_skipped),
 		cmocka_unit_test(test_replayed_waits_not_counted),

@@ -47,6 +47,7 @@ static struct world {
 	bool mine;
 	bool behind;
 	bool starved;
+	bool stopped;
 	bool idle;
 	/* The entry after the next one, if it is committed. */
 	struct bytes ahead;
@@ -121,7 +122,9 @@ static bool op_peek(void *ctx, uint64_t index, struct bytes *data)
 
 static bool op_usage(void *ctx, uint32_t tid, struct vnode_usage *out)
 {
-	*out = (struct vnode_usage){ .cpu_ns = w.starved ? 0 : w.time.now, .wants_cpu = !w.idle };
+	*out = (struct vnode_usage){ .cpu_ns = w.starved ? 0 : w.time.now,
+				     .wants_cpu = !w.idle,
+				     .stopped = w.stopped };
 	return true;
 }
 
