@@ -295,7 +295,8 @@ static enum order_status plan_change(struct order_group *g, const struct order_m
 		out->v[out->n] = *old;
 		out->v[out->n++].roles = ORDER_OUTGOING | ORDER_LEAVING;
 	}
-	return ORDER_OK;
+	/* A leaving voter may be on the same node as a new replica. */
+	return members_valid(out) ? ORDER_OK : ORDER_BAD;
 }
 
 /* The voters stay as they are: then one entry does it. */

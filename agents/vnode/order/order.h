@@ -747,7 +747,8 @@ enum order_status order_transfer(struct order_group *g, uint64_t tag);
  * New replicas are made learners first (no change of the voters), then voters
  * when they have caught up. A change of the voters goes through a joint
  * configuration, with majorities of both sides. A leader that is no voter any
- * more steps down in the end.
+ * more steps down in the end. A node has one replica, also in the joint configuration, so a
+ * voter must be removed or demoted before its node gets a new replica (ORDER_BAD).
  *
  * Return: ORDER_OK: @op->done follows; ORDER_NOT_LEADER; ORDER_CHANGING;
  * ORDER_BEHIND; ORDER_BAD; ORDER_BUSY.

@@ -158,6 +158,23 @@ static void test_leaving_voter_still_campaigns(void **state)
 	assert_true(rig.pre_votes_requested);
 }
 
+/* The joint membership would list the node twice, and no replica could decode that entry. */
+static void test_voter_is_not_replaced_on_its_node(void **state)
+{
+	struct order_members want = voters(SELF, 3);
+	uint64_t last;
+	struct call c;
+
+	start_leading(3);
+	last = info().last;
+	want.v[2].tag = 4;
+	want.v[2].roles = 0;
+	assert_int_equal(order_change(rig.g, &want, op_of(&c)), ORDER_BAD);
+	pass(SOON_MS);
+	restart();
+	assert_int_equal(info().last, last);
+}
+
 static void test_no_snapshot_before_members_are_known(void **state)
 {
 	assert_int_equal(order_group_join(rig.order, GROUP, SELF, &service, NULL, &rig.g),
@@ -448,6 +465,7 @@ int main(void)
 		SCENARIO(test_append_after_mismatch_is_refused),
 		SCENARIO(test_change_needs_old_majority),
 		SCENARIO(test_leaving_voter_still_campaigns),
+		SCENARIO(test_voter_is_not_replaced_on_its_node),
 		SCENARIO(test_no_snapshot_before_members_are_known),
 		SCENARIO(test_read_confirms_leadership),
 		SCENARIO(test_read_waits_for_first_commit_of_term),
