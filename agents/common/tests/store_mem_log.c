@@ -125,6 +125,8 @@ static int log_replay(struct store_log *log, store_log_visit_fn visit, void *ctx
 	m->len = scan.end;
 	m->next_seq = scan.next;
 	m->durable_seq = scan.next - 1;
+	/* Like the file log: the caller now relies on every record that it has seen. */
+	m->mark = m->durable_seq;
 	return 0;
 }
 

@@ -327,6 +327,23 @@ static void test_log_flip(void **state)
 	}
 }
 
+/* A record that a replay has returned is durable, even if its sync was never reported. */
+static void test_log_flip_after_replay(void **state)
+{
+	struct store_mem_log *m = store_mem_log_create(&config);
+	struct store_log *l = store_mem_log(m);
+	struct probe p;
+
+	probe_init(&p, 0);
+	append(l, "12345678", &p);
+	store_mem_log_crash(m, 1, 0);
+	assert_log(m, "12345678");
+	store_mem_log_crash(m, 0, 0);
+	assert_int_equal(store_mem_log_flip(m, 8 * STORE_RECORD_HDR), 0);
+	assert_int_equal(store_log_replay(l, visit, NULL), -EBADMSG);
+	store_mem_log_destroy(m);
+}
+
 static void test_log_fail_and_trim(void **state)
 {
 	struct store_mem_log *m = store_mem_log_create(&config);
@@ -388,6 +405,7 @@ int main(void)
 		cmocka_unit_test_setup(test_limits, setup),
 		cmocka_unit_test_setup(test_log_torn_tail, setup),
 		cmocka_unit_test_setup(test_log_flip, setup),
+		cmocka_unit_test_setup(test_log_flip_after_replay, setup),
 		cmocka_unit_test_setup(test_log_fail_and_trim, setup),
 		cmocka_unit_test_setup(test_record_scan_gap, setup),
 	};
