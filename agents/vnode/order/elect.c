@@ -144,6 +144,7 @@ static void lead_begin(struct order_group *g)
 	g->uncommitted = 0;
 	g->beat.round_done = g->beat.round;
 	g->elect.force = false;
+	g->elect.blocking = false;
 	g->get.active = false;
 	memset(g->beat.remote, 0, sizeof(g->beat.remote));
 	replicate_reset(g);
@@ -189,7 +190,7 @@ static void own_vote(struct order_group *g)
 /*
  * A voter that leaves has to stand as well until its removal is committed: it
  * may be the only one with the entry, and then nobody else can win (Ongaro,
- * 2014, section 4.2.2).
+ * 2014, section 4.2.2). So does a learner in the case of blocks_candidate().
  */
 static bool may_stand(struct order_group *g)
 {
@@ -199,7 +200,7 @@ static bool may_stand(struct order_group *g)
 	if (g->o->read_only || !rollback_cleared(g) ||
 	    !rollback_electable(g, olog_last_term(&g->log), g->log.last))
 		return false;
-	if (member_votes(g))
+	if (member_votes(g) || (g->elect.blocking && member_self(g)))
 		return true;
 	if (g->members_index <= g->commit || MUTANT(order_leaver_never_stands))
 		return false;
@@ -279,12 +280,28 @@ static void answer(struct order_group *g, const struct env_peer *from,
 	order_send(g->o, from, ENV_DGRAM, &wire_order_vote_answer_msg, &m);
 }
 
+/*
+ * Does this log have uncommitted entries of a later term in place of the candidate's last ones?
+ * Those may include the promotion of this learner. The candidate then needs a vote that it never
+ * gets, and its own log can be too new for it to vote for any other voter.
+ */
+static bool blocks_candidate(const struct order_group *g, const struct wire_order_vote *m)
+{
+	uint64_t term;
+
+	if (m->last_index <= g->commit || m->last_term >= olog_last_term(&g->log))
+		return false;
+	return !olog_term(&g->log, m->last_index, &term) || term != m->last_term;
+}
+
 static void recv_pre_vote(struct order_group *g, const struct env_peer *from,
 			  const struct wire_order_vote *m)
 {
 	bool granted = m->head.term > g->term && up_to_date(g, m) && !elect_leader_lives(g);
 
 	g->outage.pre_vote_ns = env_now(g->o->env);
+	if (!elect_leader_lives(g) && blocks_candidate(g, m))
+		g->elect.blocking = true;
 	answer(g, from, m, granted, granted ? m->head.term : g->term);
 }
 
@@ -356,6 +373,7 @@ bool elect_hear_leader(struct order_group *g, const struct env_peer *from,
 	if (h->term > g->term || g->role != ORDER_FOLLOWER || g->leader != h->from)
 		elect_follow(g, h->term, h->from);
 	g->elect.suspected = false;
+	g->elect.blocking = false;
 	g->elect.contact_ns = env_now(g->o->env);
 	elect_deadline(g);
 	return true;

@@ -92,10 +92,11 @@ void order_touch(struct order_group *g)
 		env_timer_set(o->env, &o->flush, 0);
 }
 
-/* A leader that the committed membership does not count any more has done its work. */
+/* A leader that is no voter in the committed membership leaves once it has committed an entry. */
 static void leave(struct order_group *g)
 {
-	if (g->role != ORDER_LEADER || member_votes(g) || g->members_index > g->applied.index)
+	if (g->role != ORDER_LEADER || member_votes(g) || g->members_index > g->applied.index ||
+	    g->commit < g->lead.term_index)
 		return;
 	if (!g->lead.transfer)
 		order_transfer(g, 0);

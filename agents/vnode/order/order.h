@@ -77,7 +77,7 @@ enum order_status {
 
 /** enum order_role - what a member does in its group at the moment */
 enum order_role {
-	/** @ORDER_FOLLOWER: follows a leader, or waits for one; learners stay so */
+	/** @ORDER_FOLLOWER: follows a leader, or waits for one; learners rarely campaign */
 	ORDER_FOLLOWER,
 	/** @ORDER_ASKING: asks whether it could win an election (pre-vote) */
 	ORDER_ASKING,
@@ -97,7 +97,7 @@ enum order_fence {
 	ORDER_CONFLICT,
 };
 
-/* What a member may be, bits of order_member.roles; 0: a learner, which only follows. */
+/* What a member may be, bits of order_member.roles; 0: a learner, whose vote is not counted. */
 #define ORDER_VOTER    0x01 /* counts in the majorities of the group */
 #define ORDER_OUTGOING 0x02 /* counts in those of before the change that is under way */
 #define ORDER_LEAVING  0x04 /* is no member any more when the change is through */

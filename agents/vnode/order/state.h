@@ -280,6 +280,7 @@ struct odisk {
  * @deadline_ns: when to ask for votes
  * @force: the election was wanted by the leader
  * @asked: as a candidate it has asked for votes
+ * @blocking: since the last leader, it has refused a candidate whose log conflicts with its own
  * @vote_to: where a granted vote goes once it is durable; tag 0: nowhere
  * @vote_peer: the same, and where it listens
  */
@@ -291,6 +292,7 @@ struct oelect {
 	uint64_t deadline_ns;
 	bool force;
 	bool asked;
+	bool blocking;
 	uint64_t vote_to;
 	struct env_peer vote_peer;
 };

@@ -175,6 +175,69 @@ static void test_voter_is_not_replaced_on_its_node(void **state)
 	assert_int_equal(info().last, last);
 }
 
+/* A learner whose log has entry 1 of term 1, which is committed, and entries 2 and 3 of term 2. */
+static void start_learner(void)
+{
+	rig.members = voters(SELF, 4);
+	rig.members.v[0].roles = 0;
+	assert_int_equal(order_group_create(rig.order, GROUP, SELF, &rig.members, &service, NULL,
+					    &rig.g),
+			 ORDER_OK);
+	append(1, 0, 0, "a");
+	append(2, 1, 1, "b");
+	append(2, 2, 2, "c");
+	heartbeat(2, 1);
+	pass(LONG_MS);
+}
+
+/* Return: true if the member campaigns after this pre-vote request from member 2. */
+static bool campaigns_after_pre_vote(uint64_t last_index, uint64_t last_term)
+{
+	struct wire_order_vote m = { head(2, 3), last_index, last_term, .pre = true };
+
+	rig.pre_votes_requested = 0;
+	receive(2, &wire_order_vote_msg, &m);
+	pass(LONG_MS);
+	return rig.pre_votes_requested;
+}
+
+/*
+ * Member 2 led term 1 and alone has the entry that promotes the learner. Member 3 led term 2 and is
+ * lost. Member 2 needs the learner's vote and refuses its own to member 4, which lags.
+ */
+static void test_learner_that_blocks_election_campaigns(void **state)
+{
+	start_learner();
+	assert_true(campaigns_after_pre_vote(2, 1));
+	assert_int_equal(rig.votes_granted, 0);
+	win_election();
+	acknowledge(2, info().last);
+	assert_int_equal(info().role, ORDER_LEADER);
+	acknowledge(4, info().last);
+	assert_string_equal(rig.applied, "abc");
+	assert_int_equal(rig.transfers, 1);
+	rig.pre_votes_requested = 0;
+	pass(LONG_MS);
+	assert_int_equal(info().role, ORDER_FOLLOWER);
+	assert_int_equal(rig.pre_votes_requested, 0);
+}
+
+static void test_learner_campaigns_only_when_needed(void **state)
+{
+	start_learner();
+	assert_int_equal(rig.pre_votes_requested, 0);
+	/* These candidates only lag, or get the vote. */
+	assert_false(campaigns_after_pre_vote(0, 0));
+	assert_false(campaigns_after_pre_vote(1, 1));
+	assert_false(campaigns_after_pre_vote(2, 2));
+	assert_false(campaigns_after_pre_vote(4, 2));
+	assert_true(campaigns_after_pre_vote(4, 1));
+	heartbeat(2, 1);
+	rig.pre_votes_requested = 0;
+	pass(LONG_MS);
+	assert_int_equal(rig.pre_votes_requested, 0);
+}
+
 static void test_no_snapshot_before_members_are_known(void **state)
 {
 	assert_int_equal(order_group_join(rig.order, GROUP, SELF, &service, NULL, &rig.g),
@@ -466,6 +529,8 @@ int main(void)
 		SCENARIO(test_change_needs_old_majority),
 		SCENARIO(test_leaving_voter_still_campaigns),
 		SCENARIO(test_voter_is_not_replaced_on_its_node),
+		SCENARIO(test_learner_that_blocks_election_campaigns),
+		SCENARIO(test_learner_campaigns_only_when_needed),
 		SCENARIO(test_no_snapshot_before_members_are_known),
 		SCENARIO(test_read_confirms_leadership),
 		SCENARIO(test_read_waits_for_first_commit_of_term),
