@@ -31,12 +31,21 @@ void flow_wake(void)
 	runtime_wake_all(&news);
 }
 
+/*
+ * Under LSA every request gets a thread at once. In a replay thousands of them would run up to the
+ * busiest mutex and wait there with one decision each, which makes every futex wake-up slow.
+ */
+static bool has_backlog(const struct vsched *s)
+{
+	return vsched_backlog(s) >= RUNTIME_BACKLOG || vsched_decided(s) >= RUNTIME_DECIDED;
+}
+
 bool flow_congested(void)
 {
 	bool congested;
 
 	runtime_lock();
-	congested = runtime.sched && vsched_backlog(runtime.sched) >= RUNTIME_BACKLOG &&
+	congested = runtime.sched && has_backlog(runtime.sched) &&
 		    vsched_running(runtime.sched) > paused;
 	runtime_unlock();
 	return congested;

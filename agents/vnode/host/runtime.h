@@ -37,6 +37,8 @@
 /* Events that wait in the scheduler: when reading pauses, and at most. */
 #define RUNTIME_BACKLOG	     4096
 #define RUNTIME_BACKLOG_MAX  65536
+/* LSA: threads with decisions to replay when reading pauses. */
+#define RUNTIME_DECIDED	     128
 /* Decisions that are not in the log before requests pause; half of what vnoded can queue. */
 #define RUNTIME_UNSTABLE_MAX 2048
 

@@ -83,7 +83,11 @@ struct vsched *vsched_create(const struct vsched_config *c)
 	CDS_INIT_LIST_HEAD(&s->threads);
 	CDS_INIT_LIST_HEAD(&s->internal);
 	CDS_INIT_LIST_HEAD(&s->external);
-	CDS_INIT_LIST_HEAD(&s->orphans);
+	for (int i = 0; i < VSCHED_BUCKETS; i++)
+		CDS_INIT_LIST_HEAD(&s->orphans[i]);
+	index_init(&s->mutex_names, s->buckets[0], VSCHED_BUCKETS);
+	index_init(&s->thread_names, s->buckets[1], VSCHED_BUCKETS);
+	index_init(&s->requests, s->buckets[2], VSCHED_BUCKETS);
 	return s;
 }
 
@@ -103,7 +107,6 @@ int vsched_switch(struct vsched *s, enum vsched_kind kind)
 	/* without threads what is left is of no use: empty requests, wake-ups that came too late */
 	drop_tickets(s, &s->external);
 	drop_tickets(s, &s->internal);
-	drop_tickets(s, &s->orphans);
 	cds_list_for_each_entry(m, &s->all, all)
 		drop_tickets(s, &m->order);
 	if (s->primary)
@@ -128,9 +131,11 @@ struct vmutex *vsched_mutex(struct vsched *s, uint64_t name, enum vmutex_kind ki
 	m->kind = kind;
 	m->hash = name;
 	cds_list_add_tail(&m->all, &s->all);
-	cds_list_for_each_entry_safe(k, next, &s->orphans, node) {
+	index_link(&s->mutex_names, &m->by_name, name);
+	cds_list_for_each_entry_safe(k, next, vs_orphans(s, name), node) {
 		if (k->mutex_name != name)
 			continue;
+		k->mutex = m;
 		cds_list_del(&k->node);
 		cds_list_add_tail(&k->node, &m->order);
 	}
@@ -144,6 +149,7 @@ int vsched_mutex_free(struct vsched *s, struct vmutex *m)
 	drop_tickets(s, &m->order);
 	s->gone += m->grants ? vsched_mix(m->name, m->hash) : 0;
 	cds_list_del(&m->all);
+	index_del(&s->mutex_names, &m->by_name);
 	pool_put(&s->mutexes, m);
 	return 0;
 }
@@ -175,6 +181,21 @@ void vsched_thread_init(struct vthread *t, uint64_t name, uint64_t request)
 	CDS_INIT_LIST_HEAD(&t->cond_node);
 	CDS_INIT_LIST_HEAD(&t->early);
 	CDS_INIT_LIST_HEAD(&t->declared);
+	CDS_INIT_LIST_HEAD(&t->decisions);
+}
+
+static void thread_add(struct vsched *s, struct vthread *t)
+{
+	cds_list_add_tail(&t->all, &s->threads);
+	index_link(&s->thread_names, &t->by_name, t->name);
+	index_link(&s->requests, &t->by_request, t->request);
+}
+
+static void thread_remove(struct vsched *s, struct vthread *t)
+{
+	cds_list_del(&t->all);
+	index_del(&s->thread_names, &t->by_name);
+	index_del(&s->requests, &t->by_request);
 }
 
 /* --- turns -------------------------------------------------------------------- */
@@ -196,6 +217,8 @@ struct vticket *vs_ticket(struct vsched *s, struct cds_list_head *queue, enum vt
 void vs_ticket_put(struct vsched *s, struct vticket *k)
 {
 	s->unclaimed -= k->kind == VTK_WAKE && k->thread_name;
+	/* The only entry of a list has the head on both sides. */
+	s->decided -= k->kind == VTK_DECISION && k->mine.next == k->mine.prev;
 	cds_list_del(&k->node);
 	cds_list_del(&k->mine);
 	pool_put(&s->tickets, k);
@@ -435,13 +458,7 @@ void vsched_op(struct vsched *s, struct vthread *t)
 
 bool vsched_knows(struct vsched *s, uint64_t request)
 {
-	struct vthread *t;
-
-	cds_list_for_each_entry(t, &s->threads, all) {
-		if (t->request == request)
-			return true;
-	}
-	return false;
+	return vs_thread_of(s, request);
 }
 
 /* Forget wake-ups for threads that a request never began. */
@@ -462,9 +479,9 @@ void vs_child(struct vsched *s, struct vthread *t)
 	struct vthread *c = t->child;
 	struct vticket *k;
 
-	cds_list_add_tail(&c->all, &s->threads);
-	c->born = true;
-	s->born++;
+	thread_add(s, c);
+	if (!s->unclaimed)
+		return;
 	cds_list_for_each_entry(k, &s->external, node) {
 		if (k->kind != VTK_WAKE || k->thread_name != c->name)
 			continue;
@@ -486,9 +503,8 @@ bool vs_relax(struct vsched *s, struct vthread *t)
 
 void vs_end(struct vsched *s, struct vthread *t)
 {
-	/* Most requests have one thread: nobody has to look through those that wait. */
-	bool alone = !s->born;
 	struct vticket *k, *next;
+	struct vthread *sibling;
 
 	cds_list_for_each_entry_safe(k, next, &t->early, mine) {
 		cds_list_del_init(&k->mine);
@@ -498,12 +514,16 @@ void vs_end(struct vsched *s, struct vthread *t)
 	t->state = VT_END;
 	s->live--;
 	s->relaxed -= t->relaxed;
-	s->born -= t->born;
-	cds_list_del(&t->all);
-	if (alone || !vsched_knows(s, t->request)) {
+	thread_remove(s, t);
+	sibling = vs_thread_of(s, t->request);
+	if (sibling) {
+		s->decided -= !cds_list_empty(&t->decisions) &&
+			      !cds_list_empty(&sibling->decisions);
+		cds_list_splice(&t->decisions, &sibling->decisions);
+	} else {
 		drop_unclaimed(s, t->request);
 		if (s->cls->over)
-			s->cls->over(s, t->request);
+			s->cls->over(s, t);
 	}
 	s->ops->ended(s->ctx, t);
 }
@@ -514,21 +534,19 @@ int vsched_request(struct vsched *s, struct vthread *t)
 {
 	int err;
 
-	cds_list_add_tail(&t->all, &s->threads);
+	thread_add(s, t);
 	err = s->cls->request(s, t);
 	if (err)
-		cds_list_del(&t->all);
+		thread_remove(s, t);
 	return err;
 }
 
 int vsched_wake(struct vsched *s, uint64_t request, uint64_t name, uint32_t wait)
 {
-	struct vthread *t;
+	struct vthread *t = vs_thread_named(s, name);
 	struct vticket *k;
 
-	cds_list_for_each_entry(t, &s->threads, all) {
-		if (t->name != name)
-			continue;
+	if (t) {
 		if (wait <= t->waits && !vs_waits(t, wait))
 			return 0;
 		return s->cls->wake(s, t, wait);
@@ -558,6 +576,11 @@ uint32_t vsched_running(const struct vsched *s)
 uint32_t vsched_backlog(const struct vsched *s)
 {
 	return s->tickets.used;
+}
+
+uint32_t vsched_decided(const struct vsched *s)
+{
+	return s->decided;
 }
 
 uint64_t vsched_grant_hash(const struct vsched *s)

@@ -19,6 +19,7 @@
 #include <stdint.h>
 
 #include <common/base/arena.h>
+#include <common/base/index.h>
 #include <common/base/list.h>
 
 /* Queued events, mutexes and condition variables at once, unless configured. */
@@ -97,6 +98,8 @@ struct vsched;
  * @node: in the one queue where it waits for a mutex or its turn
  * @cond_node: in the waiters of @cond
  * @all: in the list of all threads
+ * @by_name: in the index of threads by @name
+ * @by_request: in the index of threads by @request
  * @name: the same on all replicas: of the request, or of parent and n-th child
  * @request: index of its request in the log
  * @trace: hash over its grants; the same on all replicas that began at the same place
@@ -110,7 +113,6 @@ struct vsched;
  * @relaxed: it did VOP_RELAX
  * @back: a call-back: a request before it waits outside until this one has ended
  * @exclusive: under ORD, it declared nothing and runs alone
- * @born: another thread began it
  * @result: of the last operation: 0, a negative errno, VSCHED_VIOLATION
  * @waits: number of its last wait that can be woken
  * @ops: operations done
@@ -120,6 +122,7 @@ struct vsched;
  * @ticket: its segment's turn (MAT)
  * @early: wake-ups that came before it waited
  * @declared: its declarations (ORD)
+ * @decisions: unused decisions about any thread of its request (LSA)
  * @worker: its place in the rounds (PDS)
  * @runtime: of the runtime
  */
@@ -127,6 +130,8 @@ struct vthread {
 	struct cds_list_head node;
 	struct cds_list_head cond_node;
 	struct cds_list_head all;
+	struct index_node by_name;
+	struct index_node by_request;
 	uint64_t name;
 	uint64_t request;
 	uint64_t trace;
@@ -140,7 +145,6 @@ struct vthread {
 	bool relaxed;
 	bool back;
 	bool exclusive;
-	bool born;
 	int result;
 	uint32_t waits;
 	uint32_t ops;
@@ -150,6 +154,7 @@ struct vthread {
 	struct vticket *ticket;
 	struct cds_list_head early;
 	struct cds_list_head declared;
+	struct cds_list_head decisions;
 	uint32_t worker;
 	void *runtime;
 };
@@ -159,6 +164,7 @@ struct vthread {
  * @waiters: threads that wait for it, in their order
  * @order: who gets it next (LSA: decisions, ORD: declarations)
  * @all: in the list of all mutexes
+ * @by_name: in the index of mutexes
  * @name: the same on all replicas, never an address
  * @owner: thread, or NULL
  * @count: how often the owner locked it
@@ -174,6 +180,7 @@ struct vmutex {
 	struct cds_list_head waiters;
 	struct cds_list_head order;
 	struct cds_list_head all;
+	struct index_node by_name;
 	uint64_t name;
 	struct vthread *owner;
 	uint32_t count;
@@ -433,6 +440,16 @@ uint32_t vsched_running(const struct vsched *s);
  * Return: the number of these events, at most &vsched_config.tickets_max.
  */
 uint32_t vsched_backlog(const struct vsched *s);
+
+/**
+ * vsched_decided() - LSA: threads that have decisions to replay
+ * @s: scheduler
+ *
+ * The threads of one request may count as one.
+ *
+ * Return: the number of these threads.
+ */
+uint32_t vsched_decided(const struct vsched *s);
 
 /**
  * vsched_grant_hash() - one hash over all mutexes and whom they were granted to

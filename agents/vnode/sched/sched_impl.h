@@ -10,18 +10,21 @@
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
 
+/* Buckets of each index, and lists of orphans. A replay queues thousands of requests. */
+#define VSCHED_BUCKETS 1024
+
 /** enum vticket_kind - what a turn is for */
 enum vticket_kind { VTK_REQUEST, VTK_WAKE, VTK_INTERNAL, VTK_DECISION, VTK_DECLARED };
 
 /**
  * struct vticket - a turn, or a place in the order of one mutex
  * @node: in the queue of turns, or in the order of @mutex
- * @mine: in the list of its thread (early or declared)
+ * @mine: in the list of its thread (early, declared or decisions)
  * @thread: whose; NULL when it is of no use any more
- * @mutex: of VTK_DECLARED
+ * @mutex: of VTK_DECLARED; of VTK_DECISION unless it is an orphan
  * @mutex_name: of VTK_DECISION
  * @thread_name: of VTK_DECISION; of VTK_WAKE while there is no such thread, else 0
- * @request: of the thread of VTK_WAKE and VTK_DECISION
+ * @request: of the thread of VTK_WAKE
  * @kind: what it is for
  * @wait: of VTK_WAKE: which wait it ends
  * @ended: the segment that it was for ended (MAT)
@@ -63,7 +66,7 @@ struct vsched_class {
 	void (*granted)(struct vsched *s, struct vthread *t);
 	void (*released)(struct vsched *s, struct vmutex *m, struct vthread *t);
 	bool (*notified)(struct vsched *s, struct vthread *t);
-	void (*over)(struct vsched *s, uint64_t request);
+	void (*over)(struct vsched *s, struct vthread *last);
 };
 
 /**
@@ -79,19 +82,23 @@ struct vsched_class {
  * @threads: threads that the log or a parent began, started or not
  * @internal: turns that threads gave each other
  * @external: turns of the log, in its order
- * @orphans: decisions about mutexes that do not exist yet (LSA)
  * @active: the thread that runs (SEQ, SAT)
  * @primary: the turn whose thread may synchronise (MAT)
  * @live: threads that started and did not end
  * @running: of these, those that compute
  * @relaxed: of these, those that will not synchronise any more
- * @born: threads that others began, started or not
  * @unclaimed: turns for threads that are not known yet
+ * @decided: threads whose list of decisions is not empty (LSA)
  * @alone: a request that declared nothing is running (ORD)
  * @leader: this replica decides (LSA)
  * @gone: hash over the mutexes that were forgotten
  * @workers: threads in a round (PDS)
  * @seats: their threads, NULL for none (PDS)
+ * @mutex_names: index of @all
+ * @thread_names: index of @threads
+ * @requests: index of @threads by request
+ * @buckets: of these three
+ * @orphans: decisions about mutexes that do not exist yet, by name of the mutex (LSA)
  */
 struct vsched {
 	const struct vsched_class *cls;
@@ -105,23 +112,44 @@ struct vsched {
 	struct cds_list_head threads;
 	struct cds_list_head internal;
 	struct cds_list_head external;
-	struct cds_list_head orphans;
 	struct vthread *active;
 	struct vticket *primary;
 	uint32_t live;
 	uint32_t running;
 	uint32_t relaxed;
-	uint32_t born;
 	uint32_t unclaimed;
+	uint32_t decided;
 	bool alone;
 	bool leader;
 	uint64_t gone;
 	uint32_t workers;
 	struct vthread **seats;
+	struct index mutex_names;
+	struct index thread_names;
+	struct index requests;
+	struct index_node *buckets[3][VSCHED_BUCKETS];
+	struct cds_list_head orphans[VSCHED_BUCKETS];
 };
 
 extern const struct vsched_class vsched_seq, vsched_sat, vsched_mat, vsched_lsa, vsched_ord,
 	vsched_pds;
+
+/* The thread with this name, or NULL. */
+static inline struct vthread *vs_thread_named(const struct vsched *s, uint64_t name)
+{
+	return index_entry(index_find(&s->thread_names, name, NULL), struct vthread, by_name);
+}
+
+/* Any thread of the request, or NULL. */
+static inline struct vthread *vs_thread_of(const struct vsched *s, uint64_t request)
+{
+	return index_entry(index_find(&s->requests, request, NULL), struct vthread, by_request);
+}
+
+static inline struct cds_list_head *vs_orphans(struct vsched *s, uint64_t mutex_name)
+{
+	return &s->orphans[mutex_name % VSCHED_BUCKETS];
+}
 
 /* Let a thread compute, with the result that stands in it. */
 void vs_resume(struct vsched *s, struct vthread *t);

@@ -72,15 +72,12 @@ static void op(struct vsched *s, struct vthread *t)
 		time_up(s, t);
 }
 
-static struct vthread *waiter_named(struct vmutex *m, uint64_t name)
+/* Under LSA the only queue that a thread joins is that of its mutex. */
+static struct vthread *waiter_named(struct vsched *s, struct vmutex *m, uint64_t name)
 {
-	struct vthread *w;
+	struct vthread *w = vs_thread_named(s, name);
 
-	cds_list_for_each_entry(w, &m->waiters, node) {
-		if (w->name == name)
-			return w;
-	}
-	return NULL;
+	return w && !cds_list_empty(&w->node) && w->mutex == m ? w : NULL;
 }
 
 static struct vthread *next(struct vsched *s, struct vmutex *m)
@@ -90,7 +87,7 @@ static struct vthread *next(struct vsched *s, struct vmutex *m)
 
 	if (!cds_list_empty(&m->order) && !MUTANT(vnode_lsa_follower_free)) {
 		k = cds_list_first_entry(&m->order, struct vticket, node);
-		w = waiter_named(m, k->thread_name);
+		w = waiter_named(s, m, k->thread_name);
 		if (w)
 			vs_ticket_put(s, k);
 		return w;
@@ -103,54 +100,47 @@ static struct vthread *next(struct vsched *s, struct vmutex *m)
 	return w;
 }
 
+/* If several mutexes have the name, decisions apply to the oldest. */
 static struct vmutex *mutex_named(struct vsched *s, uint64_t name)
 {
-	struct vmutex *m;
+	struct vmutex *m, *oldest = NULL;
 
-	cds_list_for_each_entry(m, &s->all, all) {
-		if (m->name == name)
-			return m;
-	}
-	return NULL;
+	index_for_each_hash(m, &s->mutex_names, name, by_name)
+		oldest = m;
+	return oldest;
 }
 
 int vsched_decision(struct vsched *s, uint64_t mutex, uint64_t thread, uint64_t request)
 {
+	struct vthread *t = vs_thread_of(s, request);
 	struct vmutex *m = mutex_named(s, mutex);
 	struct vticket *k;
 
-	if (!vsched_knows(s, request))
+	if (!t)
 		return 0;
-	k = vs_ticket(s, m ? &m->order : &s->orphans, VTK_DECISION, NULL);
+	k = vs_ticket(s, m ? &m->order : vs_orphans(s, mutex), VTK_DECISION, NULL);
 	if (!k)
 		return -ENOSPC;
+	k->mutex = m;
 	k->mutex_name = mutex;
 	k->thread_name = thread;
-	k->request = request;
+	s->decided += cds_list_empty(&t->decisions);
+	cds_list_add_tail(&k->mine, &t->decisions);
 	if (m)
 		vs_pump(s, m, NULL);
 	return 0;
 }
 
-static void drop_decisions(struct vsched *s, struct cds_list_head *order, uint64_t request)
+/* A request that was cut off leaves unused decisions, which must not block other threads. */
+static void over(struct vsched *s, struct vthread *last)
 {
-	struct vticket *k, *next_one;
+	while (!cds_list_empty(&last->decisions)) {
+		struct vticket *k = cds_list_first_entry(&last->decisions, struct vticket, mine);
+		struct vmutex *m = k->mutex;
 
-	cds_list_for_each_entry_safe(k, next_one, order, node) {
-		if (k->request == request)
-			vs_ticket_put(s, k);
-	}
-}
-
-/* What a request that was cut off did not do any more nobody waits for. */
-static void over(struct vsched *s, uint64_t request)
-{
-	struct vmutex *m;
-
-	drop_decisions(s, &s->orphans, request);
-	cds_list_for_each_entry(m, &s->all, all) {
-		drop_decisions(s, &m->order, request);
-		vs_pump(s, m, NULL);
+		vs_ticket_put(s, k);
+		if (m)
+			vs_pump(s, m, NULL);
 	}
 }
 

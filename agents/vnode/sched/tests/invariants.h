@@ -17,11 +17,13 @@ static inline uint32_t vsched_list_len(const struct cds_list_head *list)
 
 static inline void vsched_check_threads(const struct vsched *s)
 {
-	uint32_t live = 0, running = 0, relaxed = 0, born = 0, exclusive = 0;
+	uint32_t live = 0, running = 0, relaxed = 0, threads = 0, decided = 0, exclusive = 0;
 	const struct vthread *t;
 
 	cds_list_for_each_entry(t, &s->threads, all) {
-		born += t->born;
+		threads++;
+		decided += t->decisions.next != &t->decisions;
+		xassert(vs_thread_of(s, t->request) && vs_thread_named(s, t->name));
 		if (t->state == VT_NEW)
 			continue;
 		live++;
@@ -34,17 +36,20 @@ static inline void vsched_check_threads(const struct vsched *s)
 		xassert(s->kind != VSCHED_PDS || s->seats[t->worker] == t);
 	}
 	xassert(live == s->live && running == s->running && relaxed == s->relaxed);
-	xassert(born == s->born && exclusive == s->alone);
+	xassert(decided == s->decided && exclusive == s->alone);
+	xassert(threads == s->thread_names.n && threads == s->requests.n);
 }
 
 /* No ticket leaks, and only a prescribed order keeps a thread from a free mutex. */
 static inline void vsched_check(struct vsched *s)
 {
-	uint32_t tickets = vsched_list_len(&s->orphans) + !!s->primary, unclaimed = 0;
+	uint32_t tickets = !!s->primary, unclaimed = 0;
 	const struct vticket *k;
 	struct vmutex *m;
 
 	vsched_check_threads(s);
+	for (int i = 0; i < VSCHED_BUCKETS; i++)
+		tickets += vsched_list_len(&s->orphans[i]);
 	cds_list_for_each_entry(m, &s->all, all) {
 		tickets += vsched_list_len(&m->order);
 		xassert(!m->owner == !m->count);

@@ -242,6 +242,37 @@ static void test_lsa_decisions_of_the_gone(void **state)
 	world_free(w);
 }
 
+/* Unused decisions last until the last thread of their request ends, whichever that is. */
+static void test_lsa_decisions_outlive_a_thread(void **state)
+{
+	for (int first = 0; first < 2; first++) {
+		struct world *w = world_new(VSCHED_LSA, VMUTEX_NORMAL);
+
+		vsched_lead(w->s, false);
+		vsched_thread_init(&w->t[1], 2, 0);
+		assert_int_equal(vsched_request(w->s, &w->t[0]), 0);
+		assert_int_equal(vsched_request(w->s, &w->t[2]), 0);
+		/* One decision before the child exists, and one about a mutex that never will. */
+		assert_int_equal(vsched_decision(w->s, 1, 2, 0), 0);
+		w->t[0].child = &w->t[1];
+		assert_int_equal(ask(w, 0, VOP_SPAWN), 0);
+		assert_int_equal(vsched_decision(w->s, 99, 1, 0), 0);
+		assert_int_equal(vsched_decision(w->s, 1, 3, 2), 0);
+		assert_int_equal(ask(w, 2, VOP_LOCK), 1);
+
+		ask(w, first, VOP_END);
+		assert_null(w->m->owner);
+		assert_int_equal(vsched_backlog(w->s), 3);
+		assert_int_equal(vsched_decided(w->s), 2);
+
+		ask(w, !first, VOP_END);
+		assert_ptr_equal(w->m->owner, &w->t[2]);
+		assert_int_equal(vsched_backlog(w->s), 0);
+		assert_int_equal(vsched_decided(w->s), 0);
+		world_free(w);
+	}
+}
+
 /* Each scheduler goes on where another one, which left something over, stopped. */
 static void test_switch(void **state)
 {
@@ -301,6 +332,7 @@ int main(void)
 		cmocka_unit_test(test_relaxed_in_nobodys_way),
 		cmocka_unit_test(test_ord_undeclared),
 		cmocka_unit_test(test_lsa_decisions_of_the_gone),
+		cmocka_unit_test(test_lsa_decisions_outlive_a_thread),
 		cmocka_unit_test(test_switch),
 		cmocka_unit_test(test_limits),
 		cmocka_unit_test(test_names),
