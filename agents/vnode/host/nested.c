@@ -12,6 +12,8 @@
 #include <common/base/assert.h>
 #include <common/wire/generated/vnode.h>
 
+#define ARRIVED_BUCKETS 1024
+
 /**
  * struct vn_call - a thread that waits for a call; on its stack
  * @self: thread
@@ -32,18 +34,19 @@ struct vn_call {
 
 /* What a call came to, until its thread takes it. */
 struct returned {
-	uint64_t request;
+	struct index_node by_request;
 	uint64_t thread;
 	uint32_t wait;
 	uint32_t result;
 	uint32_t error;
-	struct returned *next;
 	size_t len;
 	uint8_t data[];
 };
 
 static struct vn_call *waiting;
-static struct returned *arrived;
+/* Its buckets are fixed, so the newest result for a wait is found first. */
+static struct index_node *buckets[ARRIVED_BUCKETS];
+static struct index arrived = { .bucket = buckets, .mask = ARRIVED_BUCKETS - 1 };
 static uint64_t stable;
 
 /* --- the call goes out ------------------------------------------------------------------ */
@@ -98,30 +101,23 @@ void calls_return(const struct wire_vh_return *m)
 		return;
 	r = malloc(sizeof(*r) + m->data.len);
 	xassert(r);
-	*r = (struct returned){ .request = m->index,
-				.thread = m->thread,
+	*r = (struct returned){ .thread = m->thread,
 				.wait = m->wait,
 				.result = m->result,
 				.error = m->error,
-				.next = arrived,
 				.len = m->data.len };
 	if (r->len)
 		memcpy(r->data, m->data.data, r->len);
-	arrived = r;
+	index_link(&arrived, &r->by_request, m->index);
 }
 
 void calls_over(uint64_t request)
 {
-	struct returned *r;
+	struct index_node *node;
 
-	for (struct returned **at = &arrived; *at;) {
-		r = *at;
-		if (r->request != request) {
-			at = &r->next;
-			continue;
-		}
-		*at = r->next;
-		free(r);
+	while ((node = index_find(&arrived, request, NULL))) {
+		index_del(&arrived, node);
+		free(index_entry(node, struct returned, by_request));
 	}
 }
 
@@ -149,11 +145,10 @@ static struct returned *take(const struct vn_call *c)
 	struct returned *r;
 
 	waits_no_more(c);
-	for (struct returned **at = &arrived; *at; at = &(*at)->next) {
-		r = *at;
+	index_for_each_hash(r, &arrived, c->m.index, by_request) {
 		if (r->thread != c->m.thread || r->wait != c->wait)
 			continue;
-		*at = r->next;
+		index_del(&arrived, &r->by_request);
 		return r;
 	}
 	return NULL;

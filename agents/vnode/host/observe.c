@@ -17,23 +17,23 @@
 
 /* A value that the log has and its thread did not ask for yet. */
 struct observed {
+	struct cds_list_head node;
 	uint64_t thread;
-	uint64_t request;
 	uint64_t value;
-	struct observed *next;
 };
 
-static struct observed *first, **end = &first;
+/* The values of one request, oldest first. */
+struct observations {
+	struct index_node by_request;
+	struct cds_list_head values;
+};
+
+static struct index requests;
 static bool observing, leading;
 
-static void remove_at(struct observed **at)
+static struct observations *observations_of(uint64_t request)
 {
-	struct observed *o = *at;
-
-	*at = o->next;
-	if (!o->next)
-		end = at;
-	free(o);
+	return index_entry(index_find(&requests, request, NULL), struct observations, by_request);
 }
 
 /* The name under which the thread's decisions about @source are in the log. */
@@ -42,24 +42,29 @@ static uint64_t name_of(const struct vn_thread *self, enum observe_source source
 	return revised() ? vsched_mix(~self->t.name, source) : self->t.name;
 }
 
-/* Return: the link to the oldest such decision, which is NULL if there is none. */
-static struct observed **find(const struct vn_thread *self, enum observe_source source)
+/* Return: the oldest such decision, or NULL. */
+static struct observed *find(const struct vn_thread *self, enum observe_source source)
 {
+	struct observations *all = observations_of(self->t.request);
 	uint64_t name = name_of(self, source);
-	struct observed **at = &first;
+	struct observed *o;
 
-	while (*at && ((*at)->thread != name || (*at)->request != self->t.request))
-		at = &(*at)->next;
-	return at;
+	if (!all)
+		return NULL;
+	cds_list_for_each_entry(o, &all->values, node) {
+		if (o->thread == name)
+			return o;
+	}
+	return NULL;
 }
 
 /* The lock is held. Return: false if the leader's thread has ended without such a decision. */
 static bool await_decision(struct vn_thread *self, enum observe_source source, uint64_t *value)
 {
-	struct observed **at;
+	struct observed *o;
 
-	while (!*(at = find(self, source))) {
-		if (*find(self, OBSERVE_END))
+	while (!(o = find(self, source))) {
+		if (find(self, OBSERVE_END))
 			return false;
 		if (leading && runtime_may_decide()) {
 			runtime_decide(0, name_of(self, source), self->t.request, value);
@@ -69,8 +74,9 @@ static bool await_decision(struct vn_thread *self, enum observe_source source, u
 		flow_wait();
 		runtime_note(self, true);
 	}
-	*value = (*at)->value;
-	remove_at(at);
+	*value = o->value;
+	cds_list_del(&o->node);
+	free(o);
 	return true;
 }
 
@@ -101,27 +107,36 @@ void observe_end(struct vn_thread *self)
 
 void observe_value(uint64_t thread, uint64_t request, uint64_t value)
 {
+	struct observations *all = observations_of(request);
 	struct observed *o;
 
 	/* a request that ended, or that is skipped, asks for nothing any more */
 	if (!vsched_knows(runtime.sched, request))
 		return;
+	if (!all) {
+		all = malloc(sizeof(*all));
+		xassert(all);
+		CDS_INIT_LIST_HEAD(&all->values);
+		index_add(&requests, &all->by_request, request);
+	}
 	o = malloc(sizeof(*o));
 	xassert(o);
-	*o = (struct observed){ .thread = thread, .request = request, .value = value };
-	*end = o;
-	end = &o->next;
+	*o = (struct observed){ .thread = thread, .value = value };
+	cds_list_add_tail(&o->node, &all->values);
 	flow_wake();
 }
 
 void observe_over(uint64_t request)
 {
-	for (struct observed **at = &first; *at;) {
-		if ((*at)->request == request)
-			remove_at(at);
-		else
-			at = &(*at)->next;
-	}
+	struct observations *all = observations_of(request);
+	struct observed *o, *next;
+
+	if (!all)
+		return;
+	cds_list_for_each_entry_safe(o, next, &all->values, node)
+		free(o);
+	index_del(&requests, &all->by_request);
+	free(all);
 }
 
 void observe_mode(bool on)
