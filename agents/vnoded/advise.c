@@ -3,6 +3,7 @@
 #include "vnoded.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -42,6 +43,18 @@ static void copy(struct profile *to, const struct profile *from)
 	}
 }
 
+static void refuse(const struct progress *from, struct control_client *client, uint32_t seq)
+{
+	char why[160] = "the service has executed no requests at this replica";
+
+	if (from && from->profile.too_long)
+		snprintf(
+			why, sizeof(why),
+			"cannot profile requests with more than %d lock, unlock and wait operations; measure the schedulers under load instead",
+			PROFILE_STEPS - 1);
+	control_done(client, seq, -ENODATA, why);
+}
+
 void advise_client(struct replica *r, struct control_client *client, uint32_t seq)
 {
 	const struct progress *from = r->host.process.progress;
@@ -59,8 +72,7 @@ void advise_client(struct replica *r, struct control_client *client, uint32_t se
 	free(p);
 	free(mem);
 	if (!requests) {
-		control_done(client, seq, -ENODATA,
-			     "the service has executed no requests at this replica");
+		refuse(from, client, seq);
 		return;
 	}
 	best = advise_best(a, about->scheduler);

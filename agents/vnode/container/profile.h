@@ -57,11 +57,13 @@ struct profile_thread {
  * @written: threads that were recorded; the next one goes to @written % PROFILE_THREADS
  * @declares: the service says which mutexes a request locks
  * @thread: them
+ * @too_long: threads that were left out for their number of operations; older hosts leave it 0
  */
 struct profile {
 	_Atomic uint32_t written;
 	_Atomic uint32_t declares;
 	struct profile_thread thread[PROFILE_THREADS];
+	_Atomic uint64_t too_long;
 };
 
 #endif

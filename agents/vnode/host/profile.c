@@ -32,7 +32,7 @@ static bool is_due(const struct profile *p, uint64_t time_ns)
 {
 	static uint64_t next_ns;
 
-	if (p->written >= PROFILE_THREADS && time_ns < next_ns)
+	if (p->written + p->too_long >= PROFILE_THREADS && time_ns < next_ns)
 		return false;
 	next_ns = time_ns + PROFILE_GAP_NS;
 	return true;
@@ -70,6 +70,7 @@ void profile_ask(struct vn_thread *self, enum vop op)
 		return;
 	/* The last one is for the end. */
 	if (p->steps == PROFILE_STEPS - 1 && op != VOP_END) {
+		runtime.progress->profile.too_long++;
 		give_up(self);
 		return;
 	}

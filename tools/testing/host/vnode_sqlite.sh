@@ -52,6 +52,8 @@ done <<-'SQL'
 	temporary|CREATE VIRTUAL TABLE temp.x USING fts5(v)
 SQL
 is "$(rows)" 1,2,3 "none of them left or removed a row"
+run_fail_with 'more than 63 lock' "advise reports that the requests lock too often for a profile" \
+	ctl 1 vnode advise db
 
 follower=$(($(await_leader db) % 3 + 1))
 for statement in BEGIN 'SAVEPOINT s' ROLLBACK 'PRAGMA foreign_keys=OFF' 'PRAGMA user_version=9' \
