@@ -6,6 +6,9 @@
  */
 #include "vnode_impl.h"
 
+/* Interval at which a new leader checks whether it has applied all earlier terms. */
+#define LEAD_POLL_NS (2 * ENV_MS)
+
 #define TO(state) (1u << VNODE_HOST_##state)
 /* A host can end or fail in any state. It runs the service's code, so vh-ready can come in any too. */
 #define TO_ALWAYS (TO(NONE) | TO(BROKEN) | TO(READY))
@@ -218,11 +221,30 @@ static void feed_entry(struct vnode *v, struct kept *k, struct feeding *f)
 	}
 }
 
+static void lead_again(void *ctx)
+{
+	feed(ctx);
+}
+
+/*
+ * Decisions of an earlier leader would force a host that already decides to restart and replay.
+ * The last entry of an earlier term may be one that the container never sees, hence the timer.
+ */
+static bool awaits_earlier_terms(struct vnode *v)
+{
+	if (!host_is_free(v) || leads_current(v))
+		return false;
+	v->host.lead_timer.fire = lead_again;
+	v->host.lead_timer.ctx = v;
+	env_timer_set(v->env, &v->host.lead_timer, LEAD_POLL_NS);
+	return true;
+}
+
 /* Also when a switch waits: what is before it ends only when somebody decides. */
 static bool host_leads(struct vnode *v, const struct feeding *f)
 {
 	if (!v->leader || v->host.decides || !f->all || v->decisions.lost ||
-	    v->host.state != VNODE_HOST_READY)
+	    v->host.state != VNODE_HOST_READY || awaits_earlier_terms(v))
 		return false;
 	v->host.decides = true;
 	HOST_SEND(v, vh_lead, .leader = true, .now_ns = rules_time(v), .has_now_ns = true);

@@ -191,6 +191,7 @@ struct vbase {
  * @fed: all before this one were sent
  * @running: requests that the host has and did not answer
  * @decides: the host was told to decide (LSA)
+ * @lead_timer: checks again whether a new leader's host may decide
  * @scheduler: scheduler that the host has
  * @policy: policy that it goes by
  * @switch_index: index of the vn-switch that it has them from, or a later one before its requests
@@ -206,6 +207,7 @@ struct vfeed {
 	uint32_t fed;
 	uint32_t running;
 	bool decides;
+	struct env_timer lead_timer;
 	enum vsched_kind scheduler;
 	uint32_t policy;
 	uint64_t switch_index;

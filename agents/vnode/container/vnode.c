@@ -55,6 +55,7 @@ void vnode_stop(struct vnode *v)
 {
 	host_stop(v);
 	env_timer_cancel(v->env, &v->tick.timer);
+	env_timer_cancel(v->env, &v->host.lead_timer);
 	env_timer_cancel(v->env, &v->fault.again);
 	env_timer_cancel(v->env, &v->snapshot.timer);
 	env_timer_cancel(v->env, &v->final.tell_timer);

@@ -139,6 +139,27 @@ static void test_far_behind(void **state)
 	end();
 }
 
+/* A new leader's host replays the decisions of earlier terms before it makes its own. */
+static void test_inherited_decisions(void **state)
+{
+	uint64_t name = 1, index;
+
+	begin_with((struct wire_vn_about){ .scheduler = VSCHED_LSA });
+	HOST_SAYS(vh_ready, .name = bytes_str("test"));
+	index = request();
+	w.behind = true;
+	vnode_role(w.v, true);
+	pass(10 * ENV_MS);
+	assert_true(APPLY(vn_decisions, .mutexes = { .v = &name, .n = 1 },
+			  .threads = { .v = &name, .n = 1 }, .requests = { .v = &index, .n = 1 }));
+	assert_false(w.v->host.decides);
+	w.behind = false;
+	pass(10 * ENV_MS);
+	assert_true(w.v->host.decides);
+	assert_int_equal(vnode_stats(w.v)->restarts, 1);
+	end();
+}
+
 static void begin_ready(void)
 {
 	begin(WIRE_VN_POLICY_ACTIVE);
@@ -244,7 +265,7 @@ int main(void)
 		cmocka_unit_test(test_said_once),      cmocka_unit_test(test_large_state),
 		cmocka_unit_test(test_far_behind),     cmocka_unit_test(test_compared),
 		cmocka_unit_test(test_rebuilt),	       cmocka_unit_test(test_all_told),
-		cmocka_unit_test(test_leader_differs),
+		cmocka_unit_test(test_leader_differs), cmocka_unit_test(test_inherited_decisions),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
