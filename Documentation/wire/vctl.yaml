@@ -144,6 +144,7 @@ messages:
       - { name: chunk, type: binary, max-len: vctl-chunk-max, required: true, doc: The chunk; empty when there is none of that number. }
       - { name: making, type: flag, doc: A newer snapshot is being made. }
       - { name: stopped, type: flag, doc: "The service does not run here, so it cannot take a snapshot." }
+      - { name: replaying, type: flag, doc: "The service here lags behind the log. Only in response to fresh." }
 
   - name: vctl-restore
     doc: Make a virtual node of one replica from a backup. Answered by vctl-restored.

@@ -62,6 +62,7 @@ void backup_from_client(struct replica *r, struct control_client *client,
 	out.applied = info.applied;
 	out.alone = !known;
 	out.making = info.making;
+	out.replaying = m->fresh && vnode_host_lags(r->core);
 	if (wire_vctl_chunk_encode(&out, &b))
 		control_done(client, m->seq, -EMSGSIZE, "a chunk of the snapshot is too long");
 	else if (!control_send(client, buf_bytes(&b)))

@@ -178,17 +178,20 @@ bool vnode_diverged(const struct vnode *v)
 	return v->diverged;
 }
 
-bool vnode_replaying(const struct vnode *v)
+bool vnode_host_lags(const struct vnode *v)
 {
-	if (v->host.state == VNODE_HOST_BROKEN)
-		return false;
 	for (uint32_t i = 0; i < v->kept.n; i++) {
 		const struct kept *k = &v->kept.v[i];
 
 		if (k->type == WIRE_VN_REQUEST && k->final && !k->ended)
 			return true;
 	}
-	return v->host.state != VNODE_HOST_READY || !leads_current(v) || verify_pending(v);
+	return v->host.state != VNODE_HOST_READY || verify_pending(v);
+}
+
+bool vnode_replaying(const struct vnode *v)
+{
+	return v->host.state != VNODE_HOST_BROKEN && (vnode_host_lags(v) || !leads_current(v));
 }
 
 uint64_t vnode_last_request(const struct vnode *v)

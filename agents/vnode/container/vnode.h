@@ -583,6 +583,9 @@ bool vnode_suspect(const struct vnode *v);
 /* Has the service stopped because its results differ from those in the log? */
 bool vnode_diverged(const struct vnode *v);
 
+/* Has the host yet to start, or to reproduce results that are in the applied log? */
+bool vnode_host_lags(const struct vnode *v);
+
 /* At the leader: are there results in the log that the host has yet to reproduce? */
 bool vnode_replaying(const struct vnode *v);
 

@@ -110,6 +110,10 @@ static int wait_fresh(const struct vnode_source *from, bool here, struct wire_vc
 			return EXIT_OK;
 		pause_ms(AGAIN_MS);
 	}
+	if (m->replaying)
+		return fail(
+			EXIT_TIMEOUT,
+			"cannot take a snapshot, because the replica is still replaying its log; try again later");
 	return fail(EXIT_TIMEOUT, "cannot take a snapshot, because running requests do not finish");
 }
 

@@ -166,6 +166,23 @@ static void begin_ready(void)
 	HOST_SAYS(vh_ready, .name = bytes_str("test"));
 }
 
+/* A request that the leader is still running is no reason to call a host lagging. */
+static void test_host_lags(void **state)
+{
+	uint64_t index;
+
+	begin_ready();
+	index = request();
+	assert_false(vnode_host_lags(w.v));
+	leader_did(index, "a", 1);
+	assert_true(vnode_host_lags(w.v));
+	host_did(index, "a", 1);
+	assert_false(vnode_host_lags(w.v));
+	vnode_host_gone(w.v);
+	assert_true(vnode_host_lags(w.v));
+	end();
+}
+
 static void snapshot(void)
 {
 	vnode_finalize(w.v);
@@ -266,6 +283,7 @@ int main(void)
 		cmocka_unit_test(test_far_behind),     cmocka_unit_test(test_compared),
 		cmocka_unit_test(test_rebuilt),	       cmocka_unit_test(test_all_told),
 		cmocka_unit_test(test_leader_differs), cmocka_unit_test(test_inherited_decisions),
+		cmocka_unit_test(test_host_lags),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
