@@ -21,12 +21,13 @@ static uint64_t ticket_hash(uint64_t ticket)
 	return ticket >> 1;
 }
 
-/* Last entry applied here, 0 without a replica. */
+/* Last entry applied here or, without a replica, that a member has reported; else 0. */
 static uint64_t applied(const struct call *c)
 {
 	struct replica *r = replica_by_id(c->d, c->q.group);
+	const struct place *p = r ? NULL : place_by_group(c->d, c->q.group);
 
-	return r ? replica_applied(r) : 0;
+	return r ? replica_applied(r) : p ? p->applied : 0;
 }
 
 static uint8_t *keep(uint8_t *at, struct bytes *text, size_t missing)

@@ -40,11 +40,24 @@ static bool search(struct call *c, struct place *p)
 	return place_ask(c->d, c->q.name, 0) != 0;
 }
 
+/* Have other members responded to queries that member @i has missed? */
+static bool overtaken(const struct place *p, uint32_t i)
+{
+	for (uint32_t j = 0; j < p->n; j++) {
+		if (p->heard_ns[j] > p->heard_ns[i] + 2 * ASK_NS)
+			return true;
+	}
+	return false;
+}
+
+/* A short call with a key or session moves on early, because a busy log soon forgets the key. */
 static bool relay_alive(const struct call *c, const struct place *p)
 {
+	bool hurries = c->q.session && !c->large.bytes && !c->large.reply;
+
 	for (uint32_t i = 0; p && i < p->n; i++) {
 		if (xos_addr_eq(&p->member[i], &c->sent_to))
-			return heard(c, p, i, SILENCE_NS);
+			return heard(c, p, i, SILENCE_NS) && !(hurries && overtaken(p, i));
 	}
 	return false;
 }

@@ -30,6 +30,8 @@ static struct world {
 	struct vnoded d;
 	struct replica r;
 	uint64_t applied;
+	/* With members, there is no replica here. */
+	struct place place;
 	struct order_member leader;
 	bool leads;
 	bool led;
@@ -158,7 +160,7 @@ void hostio_hurry(struct hostio *h)
 
 struct replica *replica_by_id(struct vnoded *d, uint64_t id)
 {
-	return &w.r;
+	return w.place.n ? NULL : &w.r;
 }
 
 bool leader_refuses(struct replica *r, const struct call_request *q, struct wire_vn_answer *a)
@@ -183,12 +185,12 @@ uint64_t replica_applied(const struct replica *r)
 
 struct place *place_by_group(struct vnoded *d, uint64_t group)
 {
-	return NULL;
+	return w.place.n ? &w.place : NULL;
 }
 
 struct place *place_by_name(struct vnoded *d, struct bytes name)
 {
-	return NULL;
+	return place_by_group(d, GROUP);
 }
 
 bool place_registered(struct vnoded *d, struct bytes name)
@@ -203,7 +205,8 @@ uint32_t place_ask(struct vnoded *d, struct bytes name, uint64_t ticket)
 
 bool place_choose(struct place *p, uint64_t since_ns)
 {
-	return false;
+	p->at = p->heard_ns[0] < since_ns;
+	return p->heard_ns[p->at] >= since_ns;
 }
 
 void change_begin(struct replica *r, uint64_t ticket, const struct wire_vn_change *m)
@@ -396,6 +399,44 @@ static void test_key_forgotten(void **state)
 	assert_int_equal(w.result, WIRE_VN_RESULT_UNKNOWN);
 }
 
+/* Call through the first of two members. Only the second one responds afterwards. */
+static void relay_and_lose_member(uint64_t key)
+{
+	struct call_request q = { .kind = CALL_REQUEST,
+				  .name = bytes_str("test"),
+				  .session = key ? ORDER_KEY | key : 0,
+				  .number = key,
+				  .operation = bytes_str("add") };
+
+	w.place = (struct place){ .group = GROUP, .n = 2, .heard_ns = { w.now_ns, w.now_ns } };
+	assert_int_equal(xos_addr_parse("127.0.0.1", 1, &w.place.member[0]), 0);
+	assert_int_equal(xos_addr_parse("127.0.0.2", 1, &w.place.member[1]), 0);
+	call_begin(&w.d, &q, done, NULL);
+	assert_int_equal(w.calls, 1);
+	for (int i = 0; i < 6; i++) {
+		pass(200 * ENV_MS);
+		w.place.heard_ns[1] = w.now_ns;
+	}
+}
+
+static void test_relay_without_key_waits(void **state)
+{
+	relay_and_lose_member(0);
+	assert_int_equal(w.calls, 1);
+	assert_int_equal(w.done, 0);
+}
+
+static void test_relay_with_key_moves_on(void **state)
+{
+	relay_and_lose_member(3);
+	assert_int_equal(w.calls, 2);
+	/* Once the log may have forgotten the key, no member will take the call. */
+	w.place.applied = KEYS_MAX / 2;
+	answered(WIRE_VN_RESULT_UNKNOWN);
+	assert_int_equal(w.done, 1);
+	assert_int_equal(w.result, WIRE_VN_RESULT_UNKNOWN);
+}
+
 /* A replica that had the request says nothing any more: a key finds out elsewhere. */
 static void test_lost(void **state)
 {
@@ -500,6 +541,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_maybe_closed, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_not_done, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_key_forgotten, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_relay_without_key_waits, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_relay_with_key_moves_on, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_change, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_change_of_leader, setup, teardown),
