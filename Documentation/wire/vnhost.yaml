@@ -198,7 +198,7 @@ messages:
       - { name: values, type: u64, multi-attr: true, max-count: vh-decisions-max, doc: "The values, one for each mutex that is 0." }
 
   - name: vh-stable
-    doc: To the host that decides - so many of its decisions are in the log; replies wait for them, and requests if many are missing.
+    doc: To the host that decides - the number of its decisions that are in the log. Replies wait for them; requests wait if too many are missing.
     attributes:
       - { name: count, type: u64, required: true, doc: How many since it began to decide. }
 

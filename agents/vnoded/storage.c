@@ -30,6 +30,9 @@
 #define LOG_BYTES	 (2 * (WIRE_VH_UPDATE_MAX + VNODE_REPLIES_MAX) + 2 * 1024 * 1024)
 /* Clients go on while a large state is written and sent: that takes its time. */
 #define LOG_ENTRIES	 65536
+_Static_assert(VNODE_FULL_BYTES + 2 * 1024 * 1024 <= LOG_BYTES &&
+		       VNODE_FULL_ENTRIES + 4096 <= LOG_ENTRIES,
+	       "a nearly full log takes the decisions of skipped requests");
 /* Of all groups, on the disk. These three are multiplied by log-scale. */
 #define LOG_FILES_BYTES	 (1024ULL * 1024 * 1024)
 /* A host that begins anew does these again; more when the state is large. */

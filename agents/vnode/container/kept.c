@@ -23,10 +23,6 @@ struct kept *kept_add(struct vnode *v, const struct vnode_entry *e, uint16_t typ
 	};
 	memcpy(v->kept.bytes + v->kept.bytes_n, e->data.data, e->data.len);
 	v->kept.bytes_n += k->len;
-	if (type == WIRE_VN_DECISIONS || type == WIRE_VN_WAKE || type == WIRE_VN_RETURN) {
-		v->kept.events++;
-		v->kept.event_bytes += k->len;
-	}
 	return k;
 }
 
@@ -83,7 +79,6 @@ struct bytes kept_message(const struct vnode *v, const struct kept *k)
 
 static void follow(struct vnode *v, uint64_t index)
 {
-	v->kept.events = v->kept.event_bytes = 0;
 	v->kept.wait_ends = (struct index){ .n = 0 };
 	v->host.fed = 0;
 	v->base.index = index;

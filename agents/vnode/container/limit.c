@@ -10,8 +10,6 @@
 #define DRAIN_AGAIN_NS ENV_SEC
 /* Where no replica can do requests the leadership goes round no faster than this. */
 #define UNFIT_NS       (5 * ENV_SEC)
-/* Events that a request may still cause when events fill the log. */
-#define EXCESS_MAX     1024
 
 static void check_drain(struct vnode *v)
 {
@@ -70,8 +68,10 @@ static void check_stopped(struct vnode *v, uint64_t passed_ns)
 		return;
 	v->tick.stopped_ns = 0;
 	v->stats.stopped++;
-	service_broken(
-		v, bytes_str("xos-vnhost was stopped by a signal or a debugger; restarting it"));
+	complain(v, "%s: xos-vnhost was stopped by a signal or a debugger; restarting it",
+		 v->about.name);
+	host_retry(v);
+	v->ops->unfit(v->ctx);
 }
 
 /* Requests that the host has may all wait for what is behind those that are held back. */
@@ -84,24 +84,6 @@ static void check_feed(struct vnode *v)
 	v->tick.host_ended_seen = v->host.ended;
 }
 
-static bool events_fill_log(const struct vnode *v)
-{
-	return v->kept.events >= v->kept.scale * VNODE_EVENTS_MAX ||
-	       v->kept.event_bytes >= v->kept.scale * VNODE_EVENT_BYTES_MAX;
-}
-
-/* No snapshot is taken while a request runs, and a full log would not take its skip either. */
-bool limit_events(struct vnode *v, uint64_t request)
-{
-	struct kept *k = events_fill_log(v) && leads_current(v) ? kept_find(v, request) : NULL;
-
-	if (!k || k->type != WIRE_VN_REQUEST || k->skipped || ++k->excess < EXCESS_MAX)
-		return true;
-	k->excess = 0;
-	request_failed(v, k, FAULT_LOG);
-	return false;
-}
-
 static void tick(void *ctx)
 {
 	struct vnode *v = ctx;
@@ -110,8 +92,8 @@ static void tick(void *ctx)
 	env_timer_set(v->env, &v->tick.timer, TICK_NS);
 	v->tick.last_ns += passed_ns;
 	v->tick.last_index = v->applied;
-	v->tick.decisions_stalled = (v->decisions.out || v->decisions.n) &&
-				    v->decisions.stable == v->tick.stable_seen;
+	/* A full log takes no proposal. That time counts, because only a skip may free space. */
+	v->tick.decisions_stalled = v->decisions.out && v->decisions.stable == v->tick.stable_seen;
 	v->tick.stable_seen = v->decisions.stable;
 	/* A tick that is much too late means that the whole machine stood still. */
 	passed_ns = passed_ns < 2 * TICK_NS ? passed_ns : 2 * TICK_NS;

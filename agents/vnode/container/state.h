@@ -32,7 +32,7 @@
  * @at: where its message begins in the memory
  * @len: bytes of the message
  * @type: of the message
- * @excess: of a request: events that it has caused while events fill the log
+ * @decisions: of a request: decisions about it that this replica has made, up to a limit
  * @cut: of a skipped request: operations that it still does
  * @sent: the host has it
  * @ended: of a request: this host answered it
@@ -62,7 +62,7 @@ struct kept {
 	uint32_t at;
 	uint32_t len;
 	uint16_t type;
-	uint16_t excess;
+	uint16_t decisions;
 	uint32_t cut;
 	bool sent;
 	bool ended;
@@ -153,8 +153,6 @@ struct vwait {
  * @bytes: their messages
  * @bytes_n: bytes used
  * @unanswered: requests of @v that were not answered
- * @events: entries of @v that running requests have caused: decisions, wake-ups and returns
- * @event_bytes: their bytes
  * @wait_ends: the wake-ups and returns, by the wait that they end
  * @buckets: of @wait_ends
  */
@@ -165,8 +163,6 @@ struct vkept {
 	uint8_t *bytes;
 	uint32_t bytes_n;
 	uint32_t unanswered;
-	uint32_t events;
-	uint32_t event_bytes;
 	struct index wait_ends;
 	struct index_node *buckets[WAIT_END_BUCKETS];
 };
@@ -293,7 +289,7 @@ struct vfault {
  * @host_cpu_ns: CPU time of the host when it was last read
  * @stopped_ns: for how long the host has been stopped without using any
  * @stable_seen: &vdecisions.stable at the last tick
- * @decisions_stalled: decisions wait for the log, which took none during the last tick
+ * @decisions_stalled: decisions have been proposed, but none was committed during the last tick
  */
 struct vtick {
 	struct env_timer timer;

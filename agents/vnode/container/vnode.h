@@ -23,40 +23,40 @@
 #include <vnode/sched/sched.h>
 
 /* Entries, and bytes of them, that are kept since the last snapshot. */
-#define VNODE_ENTRIES_MAX     98304
-#define VNODE_BYTES_MAX	      (60 * 1024 * 1024)
-/* Of these, the decisions, wake-ups and returns, before a request that adds many more fails. */
-#define VNODE_EVENTS_MAX      40000
-#define VNODE_EVENT_BYTES_MAX (18 * 1024 * 1024)
+#define VNODE_ENTRIES_MAX   98304
+#define VNODE_BYTES_MAX	    (60 * 1024 * 1024)
+/* With this many of them the log is nearly full. */
+#define VNODE_FULL_ENTRIES  60000
+#define VNODE_FULL_BYTES    (24 * 1024 * 1024)
 /* ... or up to so many times that. */
-#define VNODE_SCALE_MAX	      64
+#define VNODE_SCALE_MAX	    64
 /* Places of the log for which hashes wait to be compared. */
-#define VNODE_PRINTS_MAX      65536
+#define VNODE_PRINTS_MAX    65536
 /* Bytes of its state that a host is sent before it has taken what it was sent before. */
-#define VNODE_RESTORE_MAX     (1024 * 1024)
+#define VNODE_RESTORE_MAX   (1024 * 1024)
 /* Requests that a host has at once, unless none of them ends. */
-#define VNODE_HOST_MAX	      2048
+#define VNODE_HOST_MAX	    2048
 /* A host that has work and is stopped for this long is restarted. */
-#define VNODE_STOPPED_MS      5000
+#define VNODE_STOPPED_MS    5000
 /* Bytes of replies in one update (hot); further requests are done for the next one. */
-#define VNODE_REPLIES_MAX     (8 * 1024 * 1024)
+#define VNODE_REPLIES_MAX   (8 * 1024 * 1024)
 /* Bytes of replies that wait until their requests are final; with more the host is restarted. */
-#define VNODE_HELD_MAX	      (64 * 1024 * 1024)
+#define VNODE_HELD_MAX	    (64 * 1024 * 1024)
 /* Bytes of requests without an outcome (hot); further ones are refused. */
-#define VNODE_PENDING_MAX     (10 * 1024 * 1024)
+#define VNODE_PENDING_MAX   (10 * 1024 * 1024)
 /* Requests that were ordered here and not answered yet; more are refused. */
-#define VNODE_RUNNING_MAX     1024
+#define VNODE_RUNNING_MAX   1024
 /* Threads that wait for a time. */
-#define VNODE_WAITS_MAX	      1024
+#define VNODE_WAITS_MAX	    1024
 /* Reads outside of the log that wait or are done; more go through the log. */
-#define VNODE_READS_MAX	      1024
+#define VNODE_READS_MAX	    1024
 /* Of these, reads that a host does at once. */
-#define VNODE_READS_OUT_MAX   64
+#define VNODE_READS_OUT_MAX 64
 /* Calls of other virtual nodes under way; a thread that makes one more gets EAGAIN. */
-#define VNODE_CALLS_MAX	      1024
+#define VNODE_CALLS_MAX	    1024
 /* Nested calls of others that are remembered, of so many groups; more wait. */
-#define VNODE_CALLED_MAX      1024
-#define VNODE_CALLERS_MAX     64
+#define VNODE_CALLED_MAX    1024
+#define VNODE_CALLERS_MAX   64
 
 /* Stands for the service file under the policy program. */
 #define VNODE_PROGRAM_FILE "(program)"

@@ -348,7 +348,4 @@ void compare_restored(struct vnode *v, uint64_t index);
 
 void limits_start(struct vnode *v);
 
-/* A request causes a decision, wait or call. Return: false if it has failed, which ends the host. */
-bool limit_events(struct vnode *v, uint64_t request);
-
 #endif

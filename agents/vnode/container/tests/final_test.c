@@ -268,7 +268,9 @@ static void test_stopped_host_loses_leadership(void **state)
 	pass(ENV_SEC);
 	assert_int_equal(w.unfit, 1);
 	assert_int_equal(w.skip, 0);
-	assert_non_null(strstr(vnode_failure(w.v), "was stopped"));
+	/* A broken host would cancel an upgrade. */
+	assert_int_not_equal(vnode_host_state(w.v), VNODE_HOST_BROKEN);
+	assert_int_equal(vnode_stats(w.v)->stopped, 1);
 	end();
 }
 
@@ -359,27 +361,10 @@ static void test_stalled_decisions_stop_the_clock(void **state)
 	end();
 }
 
-static void test_endless_waits_skipped(void **state)
+/* A replayed wait has its wake-up in the log, so it needs no timer. */
+static void test_replayed_waits_need_no_timer(void **state)
 {
-	uint32_t waits = 0;
-	uint64_t index;
-
-	begin_as(true);
-	index = own_request();
-	while (!w.skip) {
-		HOST_SAYS(vh_wait, .index = index, .thread = 1, .wait = ++waits);
-		assert_true(APPLY(vn_wake, .index = index, .thread = 1, .wait = waits));
-	}
-	assert_int_equal(w.skip, index);
-	assert_true(waits > VNODE_EVENTS_MAX);
-	assert_non_null(strstr(vnode_failure(w.v), "fills the log"));
-	end();
-}
-
-/* A replayed wait has its wake-up in the log, so it needs no timer and is no new event. */
-static void test_replayed_waits_not_counted(void **state)
-{
-	const uint32_t waits = VNODE_EVENTS_MAX + VNODE_EVENTS_MAX / 8;
+	const uint32_t waits = VNODE_ENTRIES_MAX / 2;
 	uint64_t index;
 
 	begin_as(true);
@@ -390,7 +375,8 @@ static void test_replayed_waits_not_counted(void **state)
 		HOST_SAYS(vh_wait, .index = index, .thread = 1, .wait = i);
 		assert_true(cds_list_empty(&w.v->waits));
 	}
-	assert_int_equal(w.skip, 0);
+	HOST_SAYS(vh_wait, .index = index, .thread = 1, .wait = waits + 1);
+	assert_false(cds_list_empty(&w.v->waits));
 	end();
 }
 
@@ -413,8 +399,7 @@ int main(void)
 		cmocka_unit_test(test_starved_not_skipped),
 		cmocka_unit_test(test_stopped_host_loses_leadership),
 		cmocka_unit_test(test_stalled_decisions_stop_the_clock),
-		cmocka_unit_test(test_endless_waits_skipped),
-		cmocka_unit_test(test_replayed_waits_not_counted),
+		cmocka_unit_test(test_replayed_waits_need_no_timer),
 		cmocka_unit_test(test_snapshot_peeks),
 		cmocka_unit_test(test_skip_inside_snapshot),
 		cmocka_unit_test(test_held_full),
