@@ -116,7 +116,8 @@ int vsched_decision(struct vsched *s, uint64_t mutex, uint64_t thread, uint64_t 
 	struct vmutex *m = mutex_named(s, mutex);
 	struct vticket *k;
 
-	if (!t)
+	/* Only LSA drops the unused decisions of a request that ends. */
+	if (!t || s->cls != &vsched_lsa)
 		return 0;
 	k = vs_ticket(s, m ? &m->order : vs_orphans(s, mutex), VTK_DECISION, NULL);
 	if (!k)

@@ -322,6 +322,17 @@ static void test_names(void **state)
 	assert_string_equal(vsched_name(VSCHED_ORD), "ord");
 }
 
+/* Nothing would drop it when its request ends. */
+static void test_decision_needs_lsa(void **state)
+{
+	struct world *w = world_new(VSCHED_SAT, VMUTEX_NORMAL);
+
+	assert_int_equal(vsched_request(w->s, &w->t[1]), 0);
+	assert_int_equal(vsched_decision(w->s, 1, 2, 1), 0);
+	assert_int_equal(vsched_decided(w->s), 0);
+	world_free(w);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -333,6 +344,7 @@ int main(void)
 		cmocka_unit_test(test_ord_undeclared),
 		cmocka_unit_test(test_lsa_decisions_of_the_gone),
 		cmocka_unit_test(test_lsa_decisions_outlive_a_thread),
+		cmocka_unit_test(test_decision_needs_lsa),
 		cmocka_unit_test(test_switch),
 		cmocka_unit_test(test_limits),
 		cmocka_unit_test(test_names),
