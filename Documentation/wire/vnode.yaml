@@ -226,6 +226,7 @@ messages:
       - { name: length, type: u32, doc: Length of the arguments if args is only their start. The receiver gets the rest with vn-fetch. }
       - { name: relay, type: u64, doc: "The sender has no replica, so the receiver forwards the call to the leader. The value is a log index from before the first attempt." }
       - { name: repeated, type: flag, doc: An earlier attempt to relay the call may have been executed. }
+      - { name: first, type: u64, doc: "From a relay to the leader: the value of relay. The leader refuses the call if its key may have been evicted since." }
 
   - name: vn-answer
     doc: What became of a vn-call.

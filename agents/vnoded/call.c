@@ -21,7 +21,7 @@ static uint64_t ticket_hash(uint64_t ticket)
 	return ticket >> 1;
 }
 
-/* Last entry applied here or, without a replica, that a member has reported; else 0. */
+/* Applied index of the local replica, or the highest that a member has reported; else 0. */
 static uint64_t applied(const struct call *c)
 {
 	struct replica *r = replica_by_id(c->d, c->q.group);
@@ -447,6 +447,8 @@ void call_send(struct call *c, const struct xos_addr *to)
 		.relay = c->first,
 		.has_relay = c->q.name.len != 0,
 		.repeated = c->q.name.len && c->maybe,
+		.first = c->first,
+		.has_first = c->expires,
 		.callers = { .v = c->q.chain.v, .n = c->q.chain.n },
 		.has_ended_before = c->q.chain.n,
 		.ended_before = c->q.chain.ended_before,
@@ -540,6 +542,20 @@ static bool call_too_new(struct call *c, struct replica *r)
 	return true;
 }
 
+/*
+ * This copy may have waited in a hung machine while another one was executed. The index lets a
+ * sender that has sent no other copy try again. Return: true if the call has ended.
+ */
+static bool call_expired(struct call *c)
+{
+	if (!c->expires || safe(c))
+		return false;
+	call_end(c, &(struct wire_vn_answer){ .result = c->maybe ? WIRE_VN_RESULT_UNKNOWN :
+								   WIRE_VN_RESULT_NOT_LEADER,
+					      .index = applied(c) });
+	return true;
+}
+
 static void call_try(void *ctx)
 {
 	struct wire_vn_answer a = { .result = WIRE_VN_RESULT_NOT_LEADER };
@@ -564,7 +580,7 @@ static void call_try(void *ctx)
 	if (nested_waits(c, r))
 		return;
 	known = order_leader(r->group, &leader);
-	if (call_waits(c, &leader, known) || call_read(c, r))
+	if (call_waits(c, &leader, known) || call_expired(c) || call_read(c, r))
 		return;
 	if (r->role != ORDER_LEADER && (c->done || c->relayed) && known) {
 		call_send(c, &leader.addr);
@@ -688,7 +704,10 @@ void call_from_peer(struct vnoded *d, const struct env_peer *from, const struct 
 	index_add(&d->by_peer_ticket, &c->by_peer_ticket, ticket_hash(m->ticket));
 	c->relayed = m->has_relay;
 	c->maybe = m->repeated;
-	c->first = m->repeated ? m->relay : c->first;
+	/* A long call takes many entries, and a hung machine cannot fetch the rest of it later. */
+	c->expires = (m->has_relay || m->has_first) && m->session & ORDER_KEY && !c->large.bytes;
+	if (m->repeated || c->expires)
+		c->first = m->has_relay ? m->relay : m->first;
 	if (c->maybe && !safe(c))
 		call_result(c, WIRE_VN_RESULT_UNKNOWN);
 	else

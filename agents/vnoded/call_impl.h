@@ -65,6 +65,7 @@ struct call_large {
  * @since_ns: when it began
  * @timer: tries again
  * @relayed: the peer has no replica, so this vnoded forwards the call as for a client
+ * @expires: @first is from a machine without a replica, which may have sent a copy elsewhere
  * @search_ns: when the present search for a replica began, 0 if there is none
  * @large: state of long arguments or a long reply
  * @memory: texts of @q
@@ -98,6 +99,7 @@ struct call {
 	uint64_t started_ns;
 	struct env_timer timer;
 	bool relayed;
+	bool expires;
 	uint64_t search_ns;
 	struct call_large large;
 	uint8_t memory[];

@@ -50,7 +50,7 @@ static bool overtaken(const struct place *p, uint32_t i)
 	return false;
 }
 
-/* A short call with a key or session moves on early, because a busy log soon forgets the key. */
+/* A short call with a key or session moves on early, because a busy log soon evicts the key. */
 static bool relay_alive(const struct call *c, const struct place *p)
 {
 	bool hurries = c->q.session && !c->large.bytes && !c->large.reply;
@@ -107,6 +107,8 @@ void call_remote_answered(struct call *c, struct wire_vn_answer *a)
 {
 	struct place *p = c->q.name.len ? place_by_name(c->d, c->q.name) : NULL;
 
+	if (p && c->q.session & ORDER_KEY && a->index > p->applied)
+		p->applied = a->index;
 	if (!p || (a->result != WIRE_VN_RESULT_NO_GROUP && a->result != WIRE_VN_RESULT_NOT_LEADER))
 		return;
 	/* That member has lost its replica or its leader, or is too old to relay. */

@@ -430,11 +430,39 @@ static void test_relay_with_key_moves_on(void **state)
 {
 	relay_and_lose_member(3);
 	assert_int_equal(w.calls, 2);
-	/* Once the log may have forgotten the key, no member will take the call. */
+	/* Once the log may have evicted the key, no member will take the call. */
 	w.place.applied = KEYS_MAX / 2;
 	answered(WIRE_VN_RESULT_UNKNOWN);
 	assert_int_equal(w.done, 1);
 	assert_int_equal(w.result, WIRE_VN_RESULT_UNKNOWN);
+}
+
+/* The sender may have had the call executed elsewhere while this copy waited in a hung relay. */
+static void test_late_copy_refused(void **state)
+{
+	struct env_peer peer = { .id.b = { 1 } };
+	struct wire_vn_call m = { .ticket = 5,
+				  .group = GROUP,
+				  .session = ORDER_KEY | 3,
+				  .number = 1,
+				  .operation = bytes_str("add"),
+				  .first = 10,
+				  .relay = 10 };
+
+	role(true, 1);
+	w.applied = 10 + KEYS_MAX / 2;
+	for (uint32_t forwarded = 0; forwarded < 2; forwarded++) {
+		m.has_first = forwarded;
+		m.has_relay = !forwarded;
+		call_from_peer(&w.d, &peer, &m);
+		assert_int_equal(w.proposals, 0);
+		assert_int_equal(w.answers, forwarded + 1);
+		assert_int_equal(w.answer.result, WIRE_VN_RESULT_NOT_LEADER);
+		assert_int_equal(w.answer.index, w.applied);
+	}
+	m.first = w.answer.index;
+	call_from_peer(&w.d, &peer, &m);
+	assert_int_equal(w.proposals, 1);
 }
 
 /* A replica that had the request says nothing any more: a key finds out elsewhere. */
@@ -543,6 +571,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_key_forgotten, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_relay_without_key_waits, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_relay_with_key_moves_on, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_late_copy_refused, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_change, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_change_of_leader, setup, teardown),
