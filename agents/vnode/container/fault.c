@@ -220,7 +220,8 @@ void request_failed(struct vnode *v, struct kept *k, enum fault fault)
 	static const char *const reasons[] = {
 		[FAULT_CRASH] = "crashed",
 		[FAULT_TIME] = "takes too long",
-		[FAULT_LOG] = "fills the log with its decisions; split it, or raise log-scale",
+		[FAULT_LOG] =
+			"fills the log with its locks, waits or calls; split it, or raise log-scale",
 	};
 	const char *why = reasons[fault];
 	bool repeated;

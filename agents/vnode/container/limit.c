@@ -84,6 +84,26 @@ static void check_feed(struct vnode *v)
 	v->tick.host_ended_seen = v->host.ended;
 }
 
+/*
+ * No snapshot is taken while a request runs, so one with many events must be skipped before the log
+ * is full. Its cut may need further decisions, and time-max does not count during its calls.
+ */
+bool limit_events(struct vnode *v, uint64_t request, uint32_t many)
+{
+	struct kept *k = kept_find(v, request);
+
+	if (!k || k->type != WIRE_VN_REQUEST || k->skipped)
+		return true;
+	if (k->events < VNODE_EVENTS_MAX)
+		k->events += VNODE_EVENTS_MAX / many;
+	if (k->events < VNODE_EVENTS_MAX || !leads_current(v) ||
+	    (v->kept.n < v->kept.scale * VNODE_FULL_ENTRIES &&
+	     v->kept.bytes_n < v->kept.scale * VNODE_FULL_BYTES))
+		return true;
+	request_failed(v, k, FAULT_LOG);
+	return false;
+}
+
 static void tick(void *ctx)
 {
 	struct vnode *v = ctx;

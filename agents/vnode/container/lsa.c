@@ -42,25 +42,6 @@ void decisions_flush(struct vnode *v)
 	}
 }
 
-/*
- * No snapshot is taken while a request runs. One with many decisions must be skipped while the log
- * still has space for those up to its cut. Return: false if it has failed, which ends the host.
- */
-static bool count_decision(struct vnode *v, uint64_t request)
-{
-	struct kept *k = kept_find(v, request);
-
-	if (!k || k->type != WIRE_VN_REQUEST || k->skipped)
-		return true;
-	k->decisions += k->decisions < VNODE_DECISIONS_MAX;
-	if (k->decisions < VNODE_DECISIONS_MAX || !leads_current(v) ||
-	    (v->kept.n < v->kept.scale * VNODE_FULL_ENTRIES &&
-	     v->kept.bytes_n < v->kept.scale * VNODE_FULL_BYTES))
-		return true;
-	request_failed(v, k, FAULT_LOG);
-	return false;
-}
-
 void decisions_take(struct vnode *v, const struct wire_vh_decisions *m)
 {
 	size_t a = 0, b = 0, c = 0, d = 0;
@@ -77,7 +58,7 @@ void decisions_take(struct vnode *v, const struct wire_vh_decisions *m)
 			host_restart(v);
 			return;
 		}
-		if (!count_decision(v, request))
+		if (!limit_events(v, request, VNODE_EVENTS_MAX))
 			return;
 		v->decisions.v[0][v->decisions.n] = mutex;
 		v->decisions.v[1][v->decisions.n] = thread;

@@ -32,7 +32,7 @@
  * @at: where its message begins in the memory
  * @len: bytes of the message
  * @type: of the message
- * @decisions: of a request: decisions about it that this replica has made, up to a limit
+ * @events: of a request: its weighted decisions, waits and calls; see limit_events()
  * @cut: of a skipped request: operations that it still does
  * @sent: the host has it
  * @ended: of a request: this host answered it
@@ -62,7 +62,7 @@ struct kept {
 	uint32_t at;
 	uint32_t len;
 	uint16_t type;
-	uint16_t decisions;
+	uint16_t events;
 	uint32_t cut;
 	bool sent;
 	bool ended;

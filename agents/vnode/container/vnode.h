@@ -25,11 +25,15 @@
 /* Entries, and bytes of them, that are kept since the last snapshot. */
 #define VNODE_ENTRIES_MAX   98304
 #define VNODE_BYTES_MAX	    (60 * 1024 * 1024)
-/* With this many of them the log is nearly full. */
+/* Entries, and bytes of them, at which the log is nearly full. */
 #define VNODE_FULL_ENTRIES  60000
 #define VNODE_FULL_BYTES    (24 * 1024 * 1024)
-/* ... or up to so many times that. */
+/* The highest log-scale, which multiplies those four. */
 #define VNODE_SCALE_MAX	    64
+/* Decisions, timed waits or calls for which a request is skipped when the log is nearly full. */
+#define VNODE_EVENTS_MAX    4096
+#define VNODE_MANY_WAITS    1024
+#define VNODE_MANY_CALLS    16
 /* Places of the log for which hashes wait to be compared. */
 #define VNODE_PRINTS_MAX    65536
 /* Bytes of its state that a host is sent before it has taken what it was sent before. */

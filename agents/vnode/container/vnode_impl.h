@@ -348,4 +348,10 @@ void compare_restored(struct vnode *v, uint64_t index);
 
 void limits_start(struct vnode *v);
 
+/*
+ * A request causes a decision, wait or call, of which @many count as VNODE_EVENTS_MAX.
+ * Return: false if it has failed, which ends the host.
+ */
+bool limit_events(struct vnode *v, uint64_t request, uint32_t many);
+
 #endif

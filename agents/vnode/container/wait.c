@@ -54,7 +54,7 @@ void wait_begin(struct vnode *v, const struct wire_vh_wait *m)
 	struct vwait *w;
 
 	wait_end(v, m->thread, m->wait - 1);
-	if (ended(v, m))
+	if (ended(v, m) || !limit_events(v, m->index, VNODE_MANY_WAITS))
 		return;
 	w = pool_get(&v->wait_pool);
 	if (!w) {

@@ -361,6 +361,33 @@ static void test_stalled_decisions_stop_the_clock(void **state)
 	end();
 }
 
+static void op_call(void *ctx, const struct vnode_call *call)
+{
+}
+
+/* Each return restarts the time limit, so only the size of the log can end such a request. */
+static void test_endless_calls_skipped(void **state)
+{
+	static struct vnode_ops calling;
+	static uint8_t reply[4000];
+	uint64_t index;
+
+	begin_as(true);
+	calling = ops;
+	calling.call = op_call;
+	w.v->ops = &calling;
+	index = own_request();
+	for (uint32_t n = 1; !w.skip; n++) {
+		HOST_SAYS(vh_call, .index = index, .thread = 1, .wait = n, .node = bytes_str("b"),
+			  .operation = bytes_str("get"));
+		assert_true(APPLY(vn_return, .index = index, .thread = 1, .wait = n,
+				  .data = bytes_of(reply, 3900)));
+	}
+	assert_int_equal(w.skip, index);
+	assert_in_range(w.v->kept.bytes_n, VNODE_FULL_BYTES, VNODE_FULL_BYTES + 3 * sizeof(reply));
+	end();
+}
+
 /* A replayed wait has its wake-up in the log, so it needs no timer. */
 static void test_replayed_waits_need_no_timer(void **state)
 {
@@ -399,6 +426,7 @@ int main(void)
 		cmocka_unit_test(test_starved_not_skipped),
 		cmocka_unit_test(test_stopped_host_loses_leadership),
 		cmocka_unit_test(test_stalled_decisions_stop_the_clock),
+		cmocka_unit_test(test_endless_calls_skipped),
 		cmocka_unit_test(test_replayed_waits_need_no_timer),
 		cmocka_unit_test(test_snapshot_peeks),
 		cmocka_unit_test(test_skip_inside_snapshot),
