@@ -147,10 +147,11 @@ static void say_copied(struct copy *c, int err)
 	OPS(c->d, copied, &c->conn, c->number, err, &kept);
 }
 
-/* The program is to make a new copy. */
+/* The program is to make a new copy. In any other step than copying, the timer drives that step. */
 void copy_again(struct copy *c)
 {
-	env_timer_cancel(c->d->c.env, &c->timer);
+	if (c->step == OWN_COPYING)
+		env_timer_cancel(c->d->c.env, &c->timer);
 	c->waits = false;
 	say_copied(c, -EAGAIN);
 }

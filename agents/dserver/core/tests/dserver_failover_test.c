@@ -121,6 +121,31 @@ static void test_suspected_owner_asks_to_retain(void **state)
 	assert_non_null(latest(WIRE_DS_COPY, NULL));
 }
 
+static void test_retaining_survives_a_group_change(void **state)
+{
+	be_suspected();
+	say_group(12, 1, SELF, 0);
+	say_group(13, 1, 3, SELF + 1);
+	rig.sent_n = 0;
+	pass(ENV_SEC);
+	assert_non_null(latest(WIRE_DS_CLAIM, NULL));
+}
+
+static void test_move_survives_a_group_change(void **state)
+{
+	struct wire_ds_uncopy request;
+	struct xos_id tx;
+
+	own_connection();
+	tx = prepare_move();
+	pass(ENV_MS);
+	LATEST(uncopy, WIRE_DS_UNCOPY, &request);
+	SAY(PEER, copied, CONN(conn(0)), .number = request.number, .voided = true);
+	say_group(11, 1, 3, PEER + 1);
+	pass(ENV_MS);
+	assert_true(xos_id_eq(&rig.released, &tx));
+}
+
 /* The acceptor was told a term that the retained connection has reached since. */
 static void test_retaining_cancels_a_prepared_move(void **state)
 {
@@ -553,6 +578,8 @@ int main(void)
 		TEST(test_drain_does_not_count_a_busy_program),
 		TEST(test_backup_confirms_only_in_the_owners_epoch),
 		TEST(test_suspected_owner_asks_to_retain),
+		TEST(test_retaining_survives_a_group_change),
+		TEST(test_move_survives_a_group_change),
 		TEST(test_retaining_cancels_a_prepared_move),
 		TEST(test_backups_that_refused_are_tried_again),
 		TEST(test_connection_does_not_return_before_the_fence),
