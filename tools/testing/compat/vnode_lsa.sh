@@ -7,20 +7,9 @@
 
 . "$(dirname "$0")/lib/release.sh"
 
-declare -A version=([old]=${build[old]} [new]=${build[new]})
-NODES=3 NET=171 adds=0 XOS_VNODE_BUILD=${build[new]}
-unset build
-. "$compat/../host/lib/vnode.sh"
+NET=171
+. "$compat/lib/vnode.sh"
 
-boot() { # version, nodes...
-	local i from=${version[$1]}
-
-	for i in "${@:2}"; do
-		sed -i "s,^host = .*,host = $from/bin/xos-vnhost,; s,^services = .*,services = $from/lib," \
-			"$d/$i/conf"
-		bin=$from/bin start "$i"
-	done
-}
 add_table() { once 1 db sql "CREATE TABLE t$1(v)"; }
 # Revision 4 refuses this statement.
 add_row() { once 1 db sql "INSERT INTO t1 SELECT $1 + 0 * count(*) FROM sqlite_stmt"; }

@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash
+#
+# Three vnoded, each of the release or of this tree. Sourced after release.sh, with NET set.
+
+declare -A version=([old]=${build[old]} [new]=${build[new]})
+NODES=3 adds=0 XOS_VNODE_BUILD=${build[new]}
+unset build
+. "$compat/../host/lib/vnode.sh"
+
+boot() { # version, nodes...
+	local i from=${version[$1]}
+
+	for i in "${@:2}"; do
+		sed -i "s,^host = .*,host = $from/bin/xos-vnhost,; s,^services = .*,services = $from/lib," \
+			"$d/$i/conf"
+		bin=$from/bin start "$i"
+	done
+}
