@@ -205,16 +205,16 @@ static bool has_undecidable_vote(const struct machine *m, struct bytes name)
 	return false;
 }
 
-/* Does every majority of @key have a vote of a transaction with another key that has no majority? */
-static bool awaits_lost_key(struct sim *s, uint32_t key)
+/* Does every majority of the replicas of @key include one that @waits? */
+static bool majorities_wait(struct sim *s, uint32_t key,
+			    bool (*waits)(const struct machine *m, struct bytes name))
 {
 	struct bytes name = history_key(&s->history, key);
-	uint32_t unlocked = 0;
+	uint32_t able = 0;
 
 	for (uint32_t c = 0; c < s->plan.replicas; c++)
-		unlocked += replica_counts(s, key, c) &&
-			    !has_undecidable_vote(s->replica[key][c], name);
-	return unlocked <= s->plan.replicas / 2;
+		able += replica_counts(s, key, c) && !waits(s->replica[key][c], name);
+	return able <= s->plan.replicas / 2;
 }
 
 static bool is_superseded(const struct sim *s, const struct ring *owner, struct bytes key)
@@ -239,20 +239,13 @@ static bool owns_lost_key(struct sim *s, const struct ring *owner)
 	return false;
 }
 
-/* Does every majority of @key have an owner that must resume, and has another key without a majority? */
-static bool awaits_whole_arc(struct sim *s, uint32_t key)
+/* Must this owner resume, while its arc has another key without a majority? */
+static bool awaits_whole_arc(const struct machine *m, struct bytes name)
 {
-	struct bytes name = history_key(&s->history, key);
-	uint32_t able = 0;
+	const struct ring *ring = owner_of(m, name);
 
-	for (uint32_t c = 0; c < s->plan.replicas; c++) {
-		const struct ring *ring = owner_of(s->replica[key][c], name);
-
-		able += replica_counts(s, key, c) &&
-			(ring_leased_key(ring, name) || !is_superseded(s, ring, name) ||
-			 !owns_lost_key(s, ring));
-	}
-	return able <= s->plan.replicas / 2;
+	return !ring_leased_key(ring, name) && is_superseded(m->sim, ring, name) &&
+	       owns_lost_key(m->sim, ring);
 }
 
 static bool succeeds(struct sim *s, enum history_kind kind, uint32_t key)
@@ -319,7 +312,8 @@ static void check_key(struct sim *s, uint32_t key, uint64_t until_ns)
 			return;
 		}
 		if (s->now_ns >= until_ns && tries >= 20) {
-			if (awaits_lost_key(s, key) || awaits_whole_arc(s, key))
+			if (majorities_wait(s, key, has_undecidable_vote) ||
+			    majorities_wait(s, key, awaits_whole_arc))
 				return;
 			describe_owners(s, key);
 			sim_fail(
