@@ -5,6 +5,8 @@
  */
 #include "vnode_impl.h"
 
+#include <common/base/minmax.h>
+
 #define TICK_NS	       (100 * ENV_MS)
 /* After a drain that came to nothing the log flows for this long. */
 #define DRAIN_AGAIN_NS ENV_SEC
@@ -88,10 +90,8 @@ static void check_feed(struct vnode *v)
  * No snapshot is taken while a request runs, so one with many events must be skipped before the log
  * is full. Its cut may need further decisions, and time-max does not count during its calls.
  */
-bool limit_events(struct vnode *v, uint64_t request, uint32_t many)
+bool limit_events(struct vnode *v, struct kept *k, uint32_t many)
 {
-	struct kept *k = kept_find(v, request);
-
 	if (!k || k->type != WIRE_VN_REQUEST || k->skipped)
 		return true;
 	if (k->events < VNODE_EVENTS_MAX)
@@ -100,6 +100,7 @@ bool limit_events(struct vnode *v, uint64_t request, uint32_t many)
 	    (v->kept.n < v->kept.scale * VNODE_FULL_ENTRIES &&
 	     v->kept.bytes_n < v->kept.scale * VNODE_FULL_BYTES))
 		return true;
+	v->stats.overflowing++;
 	request_failed(v, k, FAULT_LOG);
 	return false;
 }
@@ -116,7 +117,7 @@ static void tick(void *ctx)
 	v->tick.decisions_stalled = v->decisions.out && v->decisions.stable == v->tick.stable_seen;
 	v->tick.stable_seen = v->decisions.stable;
 	/* A tick that is much too late means that the whole machine stood still. */
-	passed_ns = passed_ns < 2 * TICK_NS ? passed_ns : 2 * TICK_NS;
+	passed_ns = min_u64(passed_ns, 2 * TICK_NS);
 	overdue_check(v, passed_ns);
 	check_stopped(v, passed_ns);
 	if (v->host.state == VNODE_HOST_READY && !v->host.running && fed_all(v, v->applied))

@@ -58,7 +58,7 @@ void decisions_take(struct vnode *v, const struct wire_vh_decisions *m)
 			host_restart(v);
 			return;
 		}
-		if (!limit_events(v, request, VNODE_EVENTS_MAX))
+		if (!limit_events(v, kept_find(v, request), VNODE_EVENTS_MAX))
 			return;
 		v->decisions.v[0][v->decisions.n] = mutex;
 		v->decisions.v[1][v->decisions.n] = thread;

@@ -119,7 +119,7 @@ void call_take(struct vnode *v, const struct wire_vh_call *m)
 
 	if (!v->leader || !k || k->type != WIRE_VN_REQUEST || call_of(v, m->thread, m->wait) ||
 	    returned(v, m->index, m->thread, m->wait) ||
-	    !limit_events(v, m->index, VNODE_MANY_CALLS))
+	    !limit_events(v, k, VNODE_MANY_CALLS))
 		return;
 	xassert(!wire_vn_request_decode(kept_message(v, k), &request));
 	while (wire_vh_caller_list_next(&request.callers, &pos, &out.callers[out.callers_n]))

@@ -293,6 +293,8 @@ enum vnode_host {
 	  "Stops because acknowledged requests could not be replayed.");                           \
 	X(undecided, "requests_undecided",                                                         \
 	  "Stops at a failing request that an earlier leader may have acknowledged.");             \
+	X(overflowing, "requests_overflowing",                                                     \
+	  "Requests ended because their locks, waits or calls filled the log.");                   \
 	X(stopped, "hosts_stopped", "Service restarts because its process was stopped.");          \
 	X(held, "replies_held", "Replies held back until their request was final.");               \
 	X(held_full, "replies_held_full",                                                          \

@@ -42,19 +42,18 @@ bool wait_known(const struct vnode *v, uint64_t thread, uint32_t wait)
 }
 
 /* Is its end in the log already, behind what this host was given? */
-static bool ended(struct vnode *v, const struct wire_vh_wait *m)
+static bool ended(struct vnode *v, const struct kept *k, const struct wire_vh_wait *m)
 {
-	const struct kept *k = kept_find(v, m->index);
-
 	return !(k && k->hot) && kept_has_wait_end(v, WIRE_VN_WAKE, m->index, m->thread, m->wait);
 }
 
 void wait_begin(struct vnode *v, const struct wire_vh_wait *m)
 {
+	struct kept *k = kept_find(v, m->index);
 	struct vwait *w;
 
 	wait_end(v, m->thread, m->wait - 1);
-	if (ended(v, m) || !limit_events(v, m->index, VNODE_MANY_WAITS))
+	if (ended(v, k, m) || !limit_events(v, k, VNODE_MANY_WAITS))
 		return;
 	w = pool_get(&v->wait_pool);
 	if (!w) {

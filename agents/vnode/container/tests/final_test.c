@@ -384,6 +384,7 @@ static void test_endless_calls_skipped(void **state)
 				  .data = bytes_of(reply, 3900)));
 	}
 	assert_int_equal(w.skip, index);
+	assert_int_equal(vnode_stats(w.v)->overflowing, 1);
 	assert_in_range(w.v->kept.bytes_n, VNODE_FULL_BYTES, VNODE_FULL_BYTES + 3 * sizeof(reply));
 	end();
 }
