@@ -539,6 +539,7 @@ static void recv_copied(struct dserver *d, const struct env_peer *from,
 		c->refused++;
 		c->member = 0;
 	}
+	c->waits = later;
 	if (later)
 		copy_timer(c, DSERVER_RETRY_NS / 10);
 	else
@@ -775,8 +776,11 @@ void copies_vip_gone(struct vip *v)
 	struct copy *c, *next;
 
 	cds_list_for_each_entry_safe(c, next, &v->d->copies, all) {
-		if (xos_addr_eq(&c->conn.vip, &v->group.vip) &&
-		    (c->state == COPY_OWN || c->state == COPY_KEPT))
-			copy_free(c);
+		if (!xos_addr_eq(&c->conn.vip, &v->group.vip) ||
+		    (c->state != COPY_OWN && c->state != COPY_KEPT))
+			continue;
+		if (c->waits)
+			copy_again(c);
+		copy_free(c);
 	}
 }

@@ -146,6 +146,32 @@ static void test_move_survives_a_group_change(void **state)
 	assert_true(xos_id_eq(&rig.released, &tx));
 }
 
+static void test_move_ends_a_postponed_copy(void **state)
+{
+	struct wire_ds_uncopy request;
+
+	own_connection();
+	assert_int_equal(copy(2), 0);
+	SAY(PEER, copied, CONN(conn(0)), .number = 2, .error = EAGAIN, .has_error = true);
+	prepare_move();
+	pass(ENV_MS);
+	LATEST(uncopy, WIRE_DS_UNCOPY, &request);
+	SAY(PEER, copied, CONN(conn(0)), .number = request.number, .voided = true);
+	pass(ENV_MS);
+	assert_int_equal(rig.copied, -EAGAIN);
+}
+
+static void test_leaving_ends_a_pending_copy(void **state)
+{
+	struct xos_addr v = vip(0);
+
+	own_connection();
+	assert_int_equal(copy(2), 0);
+	assert_int_equal(dserver_vip_del(rig.d, &v), 0);
+	assert_int_equal(rig.copied, -EAGAIN);
+	assert_int_equal(copy(3), -ENOENT);
+}
+
 /* The acceptor was told a term that the retained connection has reached since. */
 static void test_retaining_cancels_a_prepared_move(void **state)
 {
@@ -580,6 +606,8 @@ int main(void)
 		TEST(test_suspected_owner_asks_to_retain),
 		TEST(test_retaining_survives_a_group_change),
 		TEST(test_move_survives_a_group_change),
+		TEST(test_move_ends_a_postponed_copy),
+		TEST(test_leaving_ends_a_pending_copy),
 		TEST(test_retaining_cancels_a_prepared_move),
 		TEST(test_backups_that_refused_are_tried_again),
 		TEST(test_connection_does_not_return_before_the_fence),
