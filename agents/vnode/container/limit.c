@@ -88,11 +88,12 @@ static void check_feed(struct vnode *v)
 
 /*
  * No snapshot is taken while a request runs, so one with many events must be skipped before the log
- * is full. Its cut may need further decisions, and time-max does not count during its calls.
+ * is full: time-max does not count during its calls. A replayed request is exempt, because it cannot
+ * be skipped, and so is a skipped one, whose cut may need further decisions.
  */
 bool limit_events(struct vnode *v, struct kept *k, uint32_t many)
 {
-	if (!k || k->type != WIRE_VN_REQUEST || k->skipped)
+	if (!k || k->type != WIRE_VN_REQUEST || irrevocable(k))
 		return true;
 	if (k->events < VNODE_EVENTS_MAX)
 		k->events += VNODE_EVENTS_MAX / many;

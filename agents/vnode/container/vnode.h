@@ -30,7 +30,7 @@
 #define VNODE_FULL_BYTES    (24 * 1024 * 1024)
 /* The highest log-scale, which multiplies those four. */
 #define VNODE_SCALE_MAX	    64
-/* Decisions, timed waits or calls for which a request is skipped when the log is nearly full. */
+/* Decisions, timeouts or calls for which a request is skipped when the log is nearly full. */
 #define VNODE_EVENTS_MAX    4096
 #define VNODE_MANY_WAITS    1024
 #define VNODE_MANY_CALLS    16

@@ -349,7 +349,7 @@ void compare_restored(struct vnode *v, uint64_t index);
 void limits_start(struct vnode *v);
 
 /*
- * Request @k, or NULL, causes a decision, wait or call, of which @many count as VNODE_EVENTS_MAX.
+ * Request @k, or NULL, logs a decision, timeout or call, of which @many count as VNODE_EVENTS_MAX.
  * Return: false if it has failed, which ends the host.
  */
 bool limit_events(struct vnode *v, struct kept *k, uint32_t many);

@@ -19,7 +19,9 @@ static void time_up(void *ctx)
 	}
 	if (!v->leader)
 		return;
-	if (!PROPOSE(v, vn_wake, .index = w->index, .thread = w->thread, .wait = w->wait))
+	if (PROPOSE(v, vn_wake, .index = w->index, .thread = w->thread, .wait = w->wait))
+		limit_events(v, kept_find(v, w->index), VNODE_MANY_WAITS);
+	else
 		env_timer_set(v->env, &w->timer, RETRY_NS);
 }
 
@@ -42,18 +44,19 @@ bool wait_known(const struct vnode *v, uint64_t thread, uint32_t wait)
 }
 
 /* Is its end in the log already, behind what this host was given? */
-static bool ended(struct vnode *v, const struct kept *k, const struct wire_vh_wait *m)
+static bool ended(struct vnode *v, const struct wire_vh_wait *m)
 {
+	const struct kept *k = kept_find(v, m->index);
+
 	return !(k && k->hot) && kept_has_wait_end(v, WIRE_VN_WAKE, m->index, m->thread, m->wait);
 }
 
 void wait_begin(struct vnode *v, const struct wire_vh_wait *m)
 {
-	struct kept *k = kept_find(v, m->index);
 	struct vwait *w;
 
 	wait_end(v, m->thread, m->wait - 1);
-	if (ended(v, k, m) || !limit_events(v, k, VNODE_MANY_WAITS))
+	if (ended(v, m))
 		return;
 	w = pool_get(&v->wait_pool);
 	if (!w) {

@@ -366,17 +366,15 @@ static void op_call(void *ctx, const struct vnode_call *call)
 }
 
 /* Each return restarts the time limit, so only the size of the log can end such a request. */
-static void test_endless_calls_skipped(void **state)
+static void call_until_skipped(void)
 {
 	static struct vnode_ops calling;
 	static uint8_t reply[4000];
-	uint64_t index;
+	uint64_t index = own_request();
 
-	begin_as(true);
 	calling = ops;
 	calling.call = op_call;
 	w.v->ops = &calling;
-	index = own_request();
 	for (uint32_t n = 1; !w.skip; n++) {
 		HOST_SAYS(vh_call, .index = index, .thread = 1, .wait = n, .node = bytes_str("b"),
 			  .operation = bytes_str("get"));
@@ -386,6 +384,45 @@ static void test_endless_calls_skipped(void **state)
 	assert_int_equal(w.skip, index);
 	assert_int_equal(vnode_stats(w.v)->overflowing, 1);
 	assert_in_range(w.v->kept.bytes_n, VNODE_FULL_BYTES, VNODE_FULL_BYTES + 3 * sizeof(reply));
+	assert_true(APPLY(vn_skip, .index = index, .checked = true));
+	HOST_SAYS(vh_ready, .name = bytes_str("test"));
+	w.skip = 0;
+}
+
+static void wait_often(uint64_t index, uint64_t each_ns)
+{
+	for (uint32_t n = 1; n <= VNODE_MANY_WAITS; n++) {
+		HOST_SAYS(vh_wait, .index = index, .thread = 7, .wait = n, .delay_ns = ENV_MS);
+		pass(each_ns);
+	}
+}
+
+/* A wait that is signalled in time logs nothing. */
+static void test_endless_calls_and_timeouts_skipped(void **state)
+{
+	uint64_t index;
+
+	begin_as(true);
+	call_until_skipped();
+	index = own_request();
+	wait_often(index, 0);
+	assert_int_equal(w.skip, 0);
+	wait_often(index, ENV_MS);
+	assert_int_equal(w.skip, index);
+	end();
+}
+
+static void test_replay_in_a_full_log(void **state)
+{
+	uint64_t index;
+
+	begin_as(true);
+	index = own_request();
+	host_did(index, "a", 1);
+	assert_int_equal(w.answered, index);
+	call_until_skipped();
+	wait_often(index, ENV_MS);
+	assert_int_equal(vnode_host_state(w.v), VNODE_HOST_READY);
 	end();
 }
 
@@ -427,7 +464,8 @@ int main(void)
 		cmocka_unit_test(test_starved_not_skipped),
 		cmocka_unit_test(test_stopped_host_loses_leadership),
 		cmocka_unit_test(test_stalled_decisions_stop_the_clock),
-		cmocka_unit_test(test_endless_calls_skipped),
+		cmocka_unit_test(test_endless_calls_and_timeouts_skipped),
+		cmocka_unit_test(test_replay_in_a_full_log),
 		cmocka_unit_test(test_replayed_waits_need_no_timer),
 		cmocka_unit_test(test_snapshot_peeks),
 		cmocka_unit_test(test_skip_inside_snapshot),
