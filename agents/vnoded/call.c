@@ -181,7 +181,7 @@ static enum wire_vn_result result_of(enum order_status s)
 /* Each key that is forgotten took an entry; half of them are for what was not heard of here. */
 bool call_key_kept(const struct vnoded *d, uint64_t before, uint64_t now)
 {
-	return now < before + d->config.keys_max / 2;
+	return now < before + (d->config.keys_max + 1) / 2;
 }
 
 /* May it be asked again when it may have been ordered? */

@@ -107,7 +107,7 @@ void call_remote_answered(struct call *c, struct wire_vn_answer *a)
 {
 	struct place *p = c->q.name.len ? place_by_name(c->d, c->q.name) : NULL;
 
-	if (p && c->q.session & ORDER_KEY && a->index > p->applied)
+	if (p && p->group == c->q.group && c->q.session & ORDER_KEY && a->index > p->applied)
 		p->applied = a->index;
 	if (!p || (a->result != WIRE_VN_RESULT_NO_GROUP && a->result != WIRE_VN_RESULT_NOT_LEADER))
 		return;

@@ -437,6 +437,25 @@ static void test_relay_with_key_moves_on(void **state)
 	assert_int_equal(w.result, WIRE_VN_RESULT_UNKNOWN);
 }
 
+static void test_index_of_a_deleted_group_ignored(void **state)
+{
+	struct wire_vn_answer a = { .result = WIRE_VN_RESULT_OK, .index = 100 };
+
+	relay_and_lose_member(3);
+	w.place.group++;
+	a.ticket = w.ticket;
+	call_answered(&w.d, &a);
+	assert_int_equal(w.done, 1);
+	assert_int_equal(w.place.applied, 0);
+}
+
+static void test_one_key_admits_a_current_copy(void **state)
+{
+	w.d.config.keys_max = 1;
+	assert_true(call_key_kept(&w.d, 10, 10));
+	assert_false(call_key_kept(&w.d, 10, 11));
+}
+
 /* The sender may have had the call executed elsewhere while this copy waited in a hung relay. */
 static void test_late_copy_refused(void **state)
 {
@@ -571,6 +590,10 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_key_forgotten, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_relay_without_key_waits, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_relay_with_key_moves_on, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_index_of_a_deleted_group_ignored, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_one_key_admits_a_current_copy, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_late_copy_refused, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_change, setup, teardown),
