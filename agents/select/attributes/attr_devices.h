@@ -24,7 +24,7 @@ void attr_devices_read(struct attr_set *set, const char *root);
  * @folder: folder; one that does not exist has no files
  *
  * Lines are "NAME = VALUE", or empty, or begin with "#". Hidden files are left out; of a file the
- * first 4096 bytes are read, of a folder 64 files.
+ * first 4096 bytes are read, of a folder ATTR_SET_MAX files.
  *
  * Return: lines that were refused, for a bad name or value, or because the set is full; and files
  * that were cut.

@@ -25,6 +25,7 @@ is "$(ls -A "$r")" good "a file that is no program is not run"
 program fails 'echo "half = done"; exit 1'
 program hangs 'echo "never = done"; exec sleep 1000'
 program chatty 'exec yes "a = b"'
+program long 'printf "%04096d\n" 0'
 run_fail "others fail, hang or do not stop talking" "$probe" "$p" "$r" 10
 is "$(ls -A "$r")" good "and leave nothing"
 program good 'exit 1'
