@@ -11,6 +11,7 @@ D            := $(DESTDIR)
 INSTALL_DATA := install -D -m 0644
 INSTALL_BIN  := install -D -m 0755
 INSTALLED_KO := $(strip $(foreach m,handoff lookup,$(wildcard kernel/$(m)/xos_$(m).ko)))
+DEPMOD       := $(if $(D),,$(if $(INSTALLED_KO),depmod $(KREL) || echo "Run depmod before you load a module."))
 INSTALLED_MAN := $(addprefix $(D)$(mandir)/,man3/libxos.3 $(PROGRAMS:%=man5/%.conf.5) \
 		   $(addprefix man8/,xosctl.8 $(notdir $(MAN8))))
 
@@ -66,9 +67,10 @@ install-agents: agents
 	$(INSTALL_DATA) agents/xosd/xos-probe.timer $(D)$(unitdir)/xos-probe.timer
 	sed 's,/usr/sbin,$(sbindir),' agents/xosd/xos-probe.service >$(D)$(unitdir)/xos-probe.service
 
-# Modules that were built (make modules) go where depmod finds them.
+# Install the modules that were built (make modules). A package runs depmod itself.
 install-modules:
 	$(if $(INSTALLED_KO),install -d $(D)$(moddir) && install -m 0644 $(INSTALLED_KO) $(D)$(moddir)/)
+	$(DEPMOD)
 
 uninstall:
 	rm -f $(D)$(sbindir)/xosd $(D)$(sbindir)/handoffd $(D)$(sbindir)/xosctl
@@ -87,3 +89,4 @@ uninstall:
 	rm -f $(D)$(sbindir)/frontd $(D)$(unitdir)/frontd.service $(D)$(unitdir)/frontd-sites.service
 	rm -f $(D)$(datadir)/xos/alerts.yml
 	rm -f $(D)$(moddir)/xos_handoff.ko $(D)$(moddir)/xos_lookup.ko
+	$(DEPMOD)

@@ -5,7 +5,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 28
+plan 30
 
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 root=$XOS_TMP/root
@@ -14,6 +14,9 @@ flags=$(compile CC=clang-14 CPPFLAGS=-D_FORTIFY_SOURCE=3 CFLAGS=-O3)
 matches "$flags" 'clang-14 .* -D_FORTIFY_SOURCE=3 -O3' "make honours a distribution's compiler and flags"
 is "$(grep -c -e -Werror -e _FORTIFY_SOURCE=2 <<<"$flags")" 0 "without -Werror or a second _FORTIFY_SOURCE"
 matches "$(compile CFLAGS=-O3 WERROR=1)" ' -Werror ' "WERROR=1 makes warnings errors"
+modules() { make -n -C "$top" install-modules INSTALLED_KO=xos.ko KREL=6.1.0 "$@"; }
+matches "$(modules)" 'depmod 6.1.0' "installed modules are made known to modprobe"
+is "$(modules DESTDIR="$root" | grep -c depmod)" 0 "but not those of a package"
 run_ok "make install honours DESTDIR and prefix" \
 	make -s -C "$top" install DESTDIR="$root" prefix=/opt/xos libdir=/opt/xos/lib
 version=$(cat "$top/VERSION") commit=$("$top/scripts/source-commit")
