@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 68
+plan 69
 
 grid_built
 d=$XOS_TMP
@@ -101,6 +101,16 @@ matches "$(ctl 0 restore "$d/names" replace 2>&1 | grep -v 'add key' | tr '\n' '
 redis 0 set n:zzz precious >"$d/out"
 matches "$(ctl 0 -d restore "$d/names" replace 2>&1 | tr '\n' ' ')" '^xosctl: remove key n:zzz xosctl: overwrite key n:h1 ' \
 	"-d names overwritten keys last"
+# Fail one request after the other, until the first one that writes.
+restore_failing() {
+	local n
+	for n in $(seq 4 40); do
+		traced -e trace=sendto -e "inject=sendto:error=EPERM:when=$n" -- \
+			restore "$d/names" replace 2>&1 | tr '\n' ' ' | grep 'is incomplete' && return
+	done
+}
+seq -f 'set n:a%g v' 30 | redis 0 >"$d/out"
+matches "$(restore_failing)" 'remove 10 more keys' "a restore that fails counts the changes that it did not name"
 redis 0 keys 'n:*' | xargs echo del | redis 0 >"$d/out"
 
 # --- a damaged collection ---------------------------------------------------------------------

@@ -227,7 +227,7 @@ static void name_gap(const struct backup_range *gap)
 		backup_notice("that range contains any topics and subscriptions");
 	range_of_prefix(&inner, bytes_of(elements, sizeof(elements)));
 	if (range_intersect(&inner, gap))
-		backup_notice("that range contains any elements of hashes, lists and sets");
+		backup_notice("that range contains any elements of collections");
 }
 
 void backup_check(struct backup_index *ix, const struct backup_range *range, bool system,

@@ -26,7 +26,7 @@ void restore_change(struct restore *r, const char *action, const char *kind, str
 {
 	char text[KEY_TEXT_MAX];
 
-	if ((r->status && !r->grid.changed) || r->naming == NAMING_OFF)
+	if (r->status || r->naming == NAMING_OFF)
 		return;
 	name.len = name.len < WIRE_CTL_KEY_MAX ? name.len : WIRE_CTL_KEY_MAX;
 	restore_change_text(r, action, kind, key_text(name, text));
@@ -117,7 +117,7 @@ void restore_changes_end(struct restore *r)
 		restore_change_text(r, actions[KEY_OVERWRITE], "key", c->last_keys.v[i]);
 	for (uint32_t i = 0; i < c->last_topics.n; i++)
 		restore_change_text(r, actions[KEY_OVERWRITE], "topic", c->last_topics.v[i]);
-	if (r->status || r->naming == NAMING_OFF || names_all(r))
+	if ((r->status && !r->grid.changed) || r->naming == NAMING_OFF || names_all(r))
 		return;
 	for (int i = 0; i < KEY_OVERWRITE; i++) {
 		if (c->keys[i] > RESTORE_KEYS_NAMED_MAX)
