@@ -31,7 +31,8 @@ static void usage(const struct args_program *p, FILE *to)
 		"      --print-config   print all options with their defaults, and exit\n"
 		"  -V, --version        print the version, and exit\n"
 		"  -h, --help           print this help, and exit\n"
-		"Exit status: 0 stopped by a signal, 1 failed, 2 invalid configuration\n",
+		"Exit status: 0 stopped by a signal, 1 failed, 2 invalid configuration,\n"
+		"             3 a peer is too old for this upgrade\n",
 		p->name, p->path, p->more_usage);
 }
 
