@@ -762,7 +762,8 @@ void copies_group_changed(struct vip *v)
 			continue;
 		owner = group_find_number(&v->group, c->member);
 		/* The contact node would refuse a copy from before this node could keep one. */
-		if (!owner || (owner->epoch > c->epoch && self && self->since > c->version))
+		if (!owner || (owner->epoch > c->epoch && self && self->since > c->version &&
+			       !MUTANT(dserver_claim_stale)))
 			copy_free(c);
 		else if (owner->epoch > c->epoch)
 			rescue_orphan(c, owner->life != WIRE_DS_MEMBER_LIFE_FAILED);
