@@ -5,7 +5,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 8
+plan 9
 
 probe=$XOS_TOP/agents/xosd/xos-probe
 p=$XOS_TMP/programs r=$XOS_TMP/results
@@ -22,10 +22,14 @@ is "$(cat "$r/good")" "licences = 4
 site = north" "and what it says is kept"
 is "$(ls -A "$r")" good "a file that is no program is not run"
 
+program long 'printf "%05000d\n" 0 >"$0.out"; exec cat "$0.out"'
+"$probe" "$p" "$r" 60
+is "$(wc -c <"$r/long")" 4096 "long output is cut"
+rm "$p/long"
+
 program fails 'echo "half = done"; exit 1'
 program hangs 'echo "never = done"; exec sleep 1000'
 program chatty 'exec yes "a = b"'
-program long 'printf "%04096d\n" 0'
 run_fail "others fail, hang or do not stop talking" "$probe" "$p" "$r" 10
 is "$(ls -A "$r")" good "and leave nothing"
 program good 'exit 1'
