@@ -17,11 +17,10 @@ static void time_up(void *ctx)
 		HOST_SEND(v, vh_wake, .index = w->index, .thread = w->thread, .wait = w->wait);
 		return;
 	}
-	if (!v->leader)
+	/* Retries count too: only a skip can free space in a log that refuses the entry. */
+	if (!v->leader || !limit_events(v, kept_find(v, w->index), VNODE_MANY_WAITS))
 		return;
-	if (PROPOSE(v, vn_wake, .index = w->index, .thread = w->thread, .wait = w->wait))
-		limit_events(v, kept_find(v, w->index), VNODE_MANY_WAITS);
-	else
+	if (!PROPOSE(v, vn_wake, .index = w->index, .thread = w->thread, .wait = w->wait))
 		env_timer_set(v->env, &w->timer, RETRY_NS);
 }
 

@@ -412,6 +412,31 @@ static void test_endless_calls_and_timeouts_skipped(void **state)
 	end();
 }
 
+static bool refuse_wakes(void *ctx, struct bytes entry)
+{
+	struct wire_vn_wake m;
+
+	return wire_vn_wake_decode(entry, &m) && op_propose(ctx, entry);
+}
+
+static void test_sleeper_in_a_full_log_skipped(void **state)
+{
+	static struct vnode_ops full;
+	uint64_t index;
+
+	begin_as(true);
+	call_until_skipped();
+	full = ops;
+	full.propose = refuse_wakes;
+	w.v->ops = &full;
+	index = own_request();
+	HOST_SAYS(vh_wait, .index = index, .thread = 7, .wait = 1, .delay_ns = ENV_MS);
+	for (int i = 0; i < 60 && !w.skip; i++)
+		pass(ENV_SEC);
+	assert_int_equal(w.skip, index);
+	end();
+}
+
 static void test_replay_in_a_full_log(void **state)
 {
 	uint64_t index;
@@ -465,6 +490,7 @@ int main(void)
 		cmocka_unit_test(test_stopped_host_loses_leadership),
 		cmocka_unit_test(test_stalled_decisions_stop_the_clock),
 		cmocka_unit_test(test_endless_calls_and_timeouts_skipped),
+		cmocka_unit_test(test_sleeper_in_a_full_log_skipped),
 		cmocka_unit_test(test_replay_in_a_full_log),
 		cmocka_unit_test(test_replayed_waits_need_no_timer),
 		cmocka_unit_test(test_snapshot_peeks),
