@@ -118,8 +118,7 @@ void call_take(struct vnode *v, const struct wire_vh_call *m)
 	size_t pos = 0;
 
 	if (!v->leader || !k || k->type != WIRE_VN_REQUEST || call_of(v, m->thread, m->wait) ||
-	    returned(v, m->index, m->thread, m->wait) ||
-	    !limit_events(v, k, VNODE_MANY_CALLS))
+	    returned(v, m->index, m->thread, m->wait) || !limit_events(v, k, VNODE_MANY_CALLS))
 		return;
 	xassert(!wire_vn_request_decode(kept_message(v, k), &request));
 	while (wire_vh_caller_list_next(&request.callers, &pos, &out.callers[out.callers_n]))

@@ -22,7 +22,8 @@ is "$(cat "$r/good")" "licences = 4
 site = north" "and what it says is kept"
 is "$(ls -A "$r")" good "a file that is no program is not run"
 
-program long 'printf "%05000d\n" 0 >"$0.out"; exec cat "$0.out"'
+printf '%05000d\n' 0 >"$XOS_TMP/long"
+program long "exec cat '$XOS_TMP/long'"
 "$probe" "$p" "$r" 60
 is "$(wc -c <"$r/long")" 4096 "long output is cut"
 rm "$p/long"

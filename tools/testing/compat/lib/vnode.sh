@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 #
 # Three vnoded, each of the release or of this tree. Sourced after release.sh, with NET set.
 
 declare -A version=([old]=${build[old]} [new]=${build[new]})
 NODES=3 adds=0 XOS_VNODE_BUILD=${build[new]}
 unset build
+# shellcheck source=tools/testing/host/lib/vnode.sh
 . "$compat/../host/lib/vnode.sh"
 
 boot() { # version, nodes...
