@@ -7,17 +7,11 @@
 
 . "$(dirname "$0")/lib/release.sh"
 
-declare -A programs=([old]=${build[old]}/bin [new]=${build[new]}/bin)
-NODES=3 NET=143 adds=0 XOS_VNODE_BUILD=${build[new]} XOS_VNODE_SERVICES=$XOS_TMP/services
-unset build
-. "$compat/../host/lib/vnode.sh"
+NET=143 XOS_VNODE_SERVICES=$XOS_TMP/services
+. "$compat/lib/vnode.sh"
 build_lazy_service
 build_service vn-dice
 
-boot() { # version, node
-	sed -i "s,^host = .*,host = ${programs[$1]}/xos-vnhost," "$d/$2/conf"
-	bin=${programs[$1]} start "$2"
-}
 work() {
 	for op in jansson library once generator; do
 		once 1 active $op && once 1 semi-active $op || return 1

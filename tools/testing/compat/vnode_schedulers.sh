@@ -17,11 +17,11 @@ added=0
 
 # The counter's reply is "SUM PLACE". Each client records "NUMBER SUM PLACE".
 add_burst() { # first number
-	local session n
+	local n
 
-	until session=$(ctl 1 vnode session counter); do sleep 0.1; done
+	wait_until 60 open_session counter || return
 	for n in $(seq $BURST); do
-		echo "$(($1 + n)) $(retry "$session" "$n" add $(($1 + n)))"
+		echo "$(($1 + n)) $(retry "${sessions[counter]}" "$n" add $(($1 + n)))"
 	done >"$d/history.$1"
 }
 add_concurrently() {

@@ -11,9 +11,10 @@ unset build
 
 boot() { # version, nodes...
 	local i from=${version[$1]}
+	local services=${XOS_VNODE_SERVICES:-$from/lib}
 
 	for i in "${@:2}"; do
-		sed -i "s,^host = .*,host = $from/bin/xos-vnhost,; s,^services = .*,services = $from/lib," \
+		sed -i "s,^host = .*,host = $from/bin/xos-vnhost,; s,^services = .*,services = $services," \
 			"$d/$i/conf"
 		bin=$from/bin start "$i"
 	done
