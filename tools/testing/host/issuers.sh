@@ -93,7 +93,11 @@ for i in 3 5; do
 done
 run_ok "by the new issuer" signed_by 5 second
 PATH=$XOS_BIN:$PATH
-run_fail_with 'm2 does not report' "a machine that is down keeps the old authority trusted" on 3 vo retire dir authority
-run_ok "unless the retirement is forced" on 3 vo retire force dir authority
+matches "$(on 3 vo retire dir authority 2>&1; echo "status $?")" 'Warning: .*m2 does not report.*status 0$' \
+	"a script retires the authority while a machine is down, with a warning"
+on 3 vo rotate dir authority
+on 3 vo issue node m3 out "$(file 3 '')" dir authority
+wait_until 60 must_follow 5
+run_ok "'force' does not wait for the running machines" on 3 vo retire force dir authority
 
 done_testing

@@ -18,6 +18,7 @@
 
 #include "admin/members.h"
 #include "backup/authority.h"
+#include "confirm.h"
 #include "identity/revoke.h"
 #include "stream.h"
 #include "vo.h"
@@ -299,7 +300,8 @@ static bool reports_certificate(const struct grid_member *m)
 
 static int check_members_followed(void)
 {
-	char list[MACHINE_REASONS_MAX] = "", addr[XOS_ADDR_STR_MAX];
+	char behind[MACHINE_REASONS_MAX] = "", unknown[MACHINE_REASONS_MAX] = "";
+	char addr[XOS_ADDR_STR_MAX];
 	struct grid_members members;
 	int status;
 
@@ -312,17 +314,23 @@ static int check_members_followed(void)
 		if (m->node.self)
 			continue;
 		if (m->node.level || !m->has_detail)
-			reason_add(list, sizeof(list), "%s does not report its state", name);
+			reason_add(unknown, sizeof(unknown), "%s does not report its state", name);
 		else if (reports_certificate(m))
-			reason_add(list, sizeof(list), "%s needs a new certificate", name);
+			reason_add(behind, sizeof(behind), "%s needs a new certificate", name);
 	}
 	members_free(&members);
-	if (status != EXIT_OK || !*list)
+	if (status != EXIT_OK)
 		return status;
-	return fail(EXIT_REFUSED,
-		    "machines that still depend on an old authority would be cut off: %s. Correct "
-		    "what 'xosctl doctor' reports first, or add 'force'",
-		    list);
+	if (*behind)
+		return fail(EXIT_REFUSED,
+			    "machines that still depend on an old authority would be cut off: %s. "
+			    "Correct what 'xosctl doctor' reports first, or add 'force'",
+			    behind);
+	if (!*unknown)
+		return EXIT_OK;
+	return confirm_or_warn(
+		"%s. A machine that still depends on an old authority will need new credentials.",
+		unknown);
 }
 
 static bool has_predecessor(const struct authority *a)
