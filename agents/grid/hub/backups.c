@@ -77,13 +77,20 @@ bool backups_restore_superseded(const struct desired_state *s, const struct desi
 	return e && restore && e->version > restore->version;
 }
 
-void backups_report(struct health_table *health, const struct desired_state *s, uint64_t now_s)
+const struct desired_entry *backups_pending_restore(const struct desired_state *s)
 {
 	const struct desired_entry *restore = desired_next(s, BACKUP_RESTORE_KIND, NULL);
+
+	return backups_restore_superseded(s, restore) ? NULL : restore;
+}
+
+void backups_report(struct health_table *health, const struct desired_state *s, uint64_t now_s)
+{
+	const struct desired_entry *restore = backups_pending_restore(s);
 	struct backups_summary sum;
 	bool scheduled = backups_summarize(s, now_s, &sum);
 
-	if (restore && !backups_restore_superseded(s, restore)) {
+	if (restore) {
 		health_set(
 			health, HEALTH_backup, HEALTH_WARNING,
 			"%s has not finished restoring the backup (\"xosctl init resume\"): %.*s",

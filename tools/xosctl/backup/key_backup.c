@@ -27,6 +27,8 @@
 #include "backup/grid.h"
 #include "backup/scheduled.h"
 #include "config/replicas.h"
+#include "confirm.h"
+#include "desired.h"
 #include "identity/revoke.h"
 #include "vnode/vnode_backup.h"
 #include "progress.h"
@@ -519,6 +521,21 @@ static int write_file(struct job *job, struct client *agent)
 	return status;
 }
 
+/* The target may be the file that "init from" has read. */
+static int confirm_if_restoring(void)
+{
+	struct desired_state *state = NULL;
+	int status = desired_read(&state);
+	const struct desired_entry *restore = state ? backups_pending_restore(state) : NULL;
+
+	if (restore)
+		status = confirm_or_warn(
+			"%s has not finished restoring the grid, so this backup may be incomplete.",
+			restore->name);
+	free(state);
+	return status;
+}
+
 static int run_job(struct job *job)
 {
 	struct client *agent;
@@ -527,7 +544,7 @@ static int run_job(struct job *job)
 	if (status == EXIT_OK)
 		status = choose_scope(job, agent);
 	if (status == EXIT_OK && job->header.system && local_reachable())
-		status = revoke_await_stored();
+		status = confirm_if_restoring() ?: revoke_await_stored();
 	/* Before the snapshot, so that the trust records enrol no user that it lacks. */
 	if (status == EXIT_OK && job->header.system && *job->recipients)
 		status = authority_archive(&job->archive);

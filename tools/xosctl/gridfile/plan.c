@@ -127,9 +127,9 @@ static int check_section(const struct doc *t)
 
 int plan_check_restore(const struct desired_state *s)
 {
-	const struct desired_entry *e = desired_next(s, BACKUP_RESTORE_KIND, NULL);
+	const struct desired_entry *e = backups_pending_restore(s);
 
-	if (!e || backups_restore_superseded(s, e))
+	if (!e)
 		return EXIT_OK;
 	return fail(
 		EXIT_REFUSED,

@@ -120,7 +120,10 @@ static int commit(struct job *j, uint64_t *version)
 	return status ?: store_entry(j, version);
 }
 
-/* Make concurrent commands for this name fail. It gets no credentials or permissions by that. */
+/*
+ * Change the version of the name's entry, so that a command which has read it earlier cannot store
+ * credentials. A name without an entry is stored as deleted, which grants nothing.
+ */
 static int claim_name(struct job *j)
 {
 	const struct wire_identity_user unused = { .deleted = true };
@@ -183,9 +186,7 @@ bool user_half_deleted(struct user_view view, const char *name)
 
 static int check_exists(const struct job *j)
 {
-	const struct desired_entry *restore =
-		desired_next(j->view.state, BACKUP_RESTORE_KIND, NULL);
-	bool pending = restore && !backups_restore_superseded(j->view.state, restore);
+	bool pending = backups_pending_restore(j->view.state);
 
 	if (exists(j))
 		return EXIT_OK;
@@ -265,13 +266,17 @@ static int renew_user(struct job *j)
 	return j->args.keep ? desired_await(version) : revoke_credentials(j, false);
 }
 
+static void warn_not_deleted(const struct job *j, const char *what)
+{
+	fprintf(stderr, "Warning: user %s may still have %s; repeat 'xosctl user del %s'.\n",
+		j->args.name, what, j->args.name);
+}
+
 /* A failed step of a deletion does not stop the others. Return: the first failure. */
 static int deletion_step(const struct job *j, int before, int status, const char *what)
 {
 	if (status != EXIT_OK)
-		fprintf(stderr,
-			"Warning: user %s may still have %s; repeat 'xosctl user del %s'.\n",
-			j->args.name, what, j->args.name);
+		warn_not_deleted(j, what);
 	return before ?: status;
 }
 
@@ -286,7 +291,7 @@ static int delete_user(struct job *j)
 		return status;
 	status = deletion_step(j, status, revoke_credentials(j, true), "valid credentials");
 	if (status == EXIT_OK && *j->node.dir && !j->node.status.has_stored) {
-		deletion_step(j, status, EXIT_TIMEOUT, "permission rules");
+		warn_not_deleted(j, "permission rules");
 		return EXIT_OK;
 	}
 	/* Nodes of earlier releases do not know the revocation, but they enforce the rules. */
