@@ -15,16 +15,7 @@ struct grid_members {
 /* Ask xosd; returns an enum xosctl_exit. @out is to be given to members_free() in any case. */
 int members_get(struct grid_members *out);
 void members_free(struct grid_members *members);
-
-static inline const struct grid_member *members_find(const struct grid_members *members,
-						     const struct xos_id *id)
-{
-	for (uint32_t i = 0; i < members->n; i++) {
-		if (xos_id_eq(&members->v[i].node.id, id))
-			return &members->v[i];
-	}
-	return NULL;
-}
+const struct grid_member *member_by_id(const struct grid_members *members, const struct xos_id *id);
 
 /* "up", "suspect" or "failed", and the colour for it. */
 const char *member_level(const struct grid_member *m);

@@ -58,6 +58,15 @@ void members_free(struct grid_members *members)
 	*members = (struct grid_members){ .n = 0 };
 }
 
+const struct grid_member *member_by_id(const struct grid_members *members, const struct xos_id *id)
+{
+	for (uint32_t i = 0; i < members->n; i++) {
+		if (xos_id_eq(&members->v[i].node.id, id))
+			return &members->v[i];
+	}
+	return NULL;
+}
+
 const char *member_level(const struct grid_member *m)
 {
 	return m->node.level == 0 ? "up" : m->node.level == 1 ? "suspect" : "failed";

@@ -182,7 +182,7 @@ static bool revokes_member(const struct grid_members *members, const struct desi
 	if ((!is_kind(e, DESIRED_REVOKED) && !is_kind(e, DESIRED_ISSUER)) ||
 	    authority_parse_id(e->name, &id))
 		return false;
-	m = members_find(members, &id);
+	m = member_by_id(members, &id);
 	if (m && is_kind(e, DESIRED_REVOKED))
 		backup_notice(
 			"the backup revokes %s, which is a member of this grid and stays one; \"xosctl vo revoke %s\" revokes it",

@@ -330,7 +330,10 @@ int acl_lines_take(struct bytes *text, struct bytes from, const char *const *nam
 	return EXIT_OK;
 }
 
-/* With @others, store nothing but set it if other rules restrict the name of the only change. */
+/*
+ * @others is NULL to replace the rules of the names in @changes. Otherwise @n is 1, and if that name
+ * has different rules already, they stay and *@others is set.
+ */
 static int store_lines(struct desired_change *changes, uint32_t n, bool *others)
 {
 	int status = EXIT_OK;

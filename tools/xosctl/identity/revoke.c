@@ -229,10 +229,10 @@ static bool is_node(const struct local_node *l, const struct xos_id *id)
 	bool found = l->status.has_node || records_has(&l->records, RECORD_HOLDER, id);
 	struct grid_members members = { .n = 0 };
 
-	if (!found)
+	if (!found) {
 		members_get(&members);
-	for (uint32_t i = 0; i < members.n; i++)
-		found |= xos_id_eq(&members.v[i].node.id, id);
+		found = member_by_id(&members, id);
+	}
 	members_free(&members);
 	return found;
 }

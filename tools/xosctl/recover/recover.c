@@ -242,7 +242,7 @@ static int store_revocations(const struct recovery *r)
 	records_for_each(i, &records, RECORD_REVOKED) {
 		hex_format(records.v[i].id.b, XOS_ID_LEN, name);
 		if (status == EXIT_OK && !desired_find(state, c.kind, name) &&
-		    !members_find(&members, &records.v[i].id))
+		    !member_by_id(&members, &records.v[i].id))
 			status = desired_write(&c, 1, NULL);
 	}
 	records_exit(&records);
