@@ -12,7 +12,6 @@
 #include <common/daemon/log_ctl.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/hctl.h>
-#include <vnode/lifecycle/core/plan.h>
 #include <vnode/lifecycle/registry.h>
 #include <vnoded/service/service.h>
 
@@ -55,7 +54,7 @@ void vctl_show_replica(struct control_client *client, uint32_t seq, const struct
 		.scheduler = bytes_str(vsched_name(a->scheduler)),
 		.leader = r->role == ORDER_LEADER, .leader_addr = leader.addr,
 		.has_leader_addr = known, .term = info.term, .replicas = info.members.n,
-		.voters = plan_voters(&info.members), .responding = r->health.responding,
+		.voters = order_voters(&info.members), .responding = r->health.responding,
 		.has_responding = r->health.responding != 0, .outage = bytes_str(r->health.reason),
 		.has_outage = replica_outage(r) != NULL, .host = bytes_str(host_state(r)),
 		.running = vnode_running(r->core), .committed = info.commit,

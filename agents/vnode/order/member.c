@@ -50,6 +50,11 @@ bool members_joint(const struct order_members *m)
 	return count(m, ORDER_OUTGOING) != 0;
 }
 
+uint32_t order_voters(const struct order_members *m)
+{
+	return count(m, members_joint(m) ? ORDER_OUTGOING : ORDER_VOTER);
+}
+
 static bool side_quorum(const struct order_members *m, uint32_t bits, uint8_t role)
 {
 	uint32_t all = 0, set = 0;

@@ -77,7 +77,7 @@ struct census {
 	char absent[PLACES_SIZE];
 };
 
-static struct census count_voters(struct replica *r, const struct order_info *info)
+static struct census count_voters(struct replica *r, const struct order_info *info, uint8_t role)
 {
 	const struct desired_state *state = desired_current(r->d->agent.desired);
 	char place[PLACE_TEXT_MAX];
@@ -88,9 +88,9 @@ static struct census count_voters(struct replica *r, const struct order_info *in
 		bool responds = m->tag == info->tag || peer_responds(r->d, m);
 
 		c.leader_responds |= responds && m->tag == info->leader;
-		if (!(m->roles & ORDER_VOTER))
+		c.self_votes |= m->tag == info->tag && m->roles & ORDER_VOTER;
+		if (!(m->roles & role))
 			continue;
-		c.self_votes |= m->tag == info->tag;
 		c.voters++;
 		c.responding += responds;
 		if (!responds)
@@ -98,6 +98,19 @@ static struct census count_voters(struct replica *r, const struct order_info *in
 					desired_place(state, &m->addr, place));
 	}
 	return c;
+}
+
+static bool lacks_majority(const struct census *c)
+{
+	return *c->absent && c->responding <= c->voters / 2;
+}
+
+/* Until a change is complete, the old voters must have a majority too. */
+static struct census take_census(struct replica *r, const struct order_info *info)
+{
+	struct census old = count_voters(r, info, ORDER_OUTGOING);
+
+	return lacks_majority(&old) ? old : count_voters(r, info, ORDER_VOTER);
 }
 
 static const char *absent_pronoun(const struct census *c)
@@ -111,7 +124,7 @@ static bool calls_fail(struct replica *r, const struct census *c, bool log_serve
 	bool follows = r->role != ORDER_LEADER && c->leader_responds && log_serves;
 	struct replica_health *h = &r->health;
 
-	if (*c->absent && c->responding <= c->voters / 2 && !follows)
+	if (lacks_majority(c) && !follows)
 		snprintf(h->reason, sizeof(h->reason),
 			 "only %u of %u replicas respond, and not %s at %s", c->responding,
 			 c->voters, absent_pronoun(c), c->absent);
@@ -155,7 +168,7 @@ static void probe_replica(struct replica *r, struct round *round)
 	struct census c;
 
 	order_group_info(r->group, &info);
-	c = count_voters(r, &info);
+	c = take_census(r, &info);
 	h->responding = c.responding;
 	/* A learner serves no calls yet, and vnode_replica reports one that is excluded. */
 	if (!c.self_votes || repair_reason(&info)) {

@@ -37,8 +37,6 @@ struct plan {
 	int remove;
 };
 
-uint32_t plan_voters(const struct order_members *members);
-
 /* The leader's next step towards @wanted voters. @facts has an entry for each member. */
 struct plan plan_next(const struct order_info *info, const struct plan_member *facts,
 		      uint32_t wanted);

@@ -141,6 +141,30 @@ static void test_change_needs_old_majority(void **state)
 	assert_int_equal(info().commit, before + 1);
 }
 
+/* Until then, the group cannot do without either of the first two. */
+static void test_new_voter_counts_when_change_ends(void **state)
+{
+	struct order_members want = voters(SELF, 3);
+	struct order_info now;
+	struct call c;
+
+	start_leading(2);
+	want.v[2].roles = 0;
+	assert_int_equal(order_change(rig.g, &want, op_of(&c)), ORDER_OK);
+	pass(SOON_MS);
+	acknowledge(2, info().last);
+	acknowledge(3, info().last);
+	want.v[2].roles = ORDER_VOTER;
+	assert_int_equal(order_change(rig.g, &want, op_of(&c)), ORDER_OK);
+	pass(SOON_MS);
+	acknowledge(3, info().last);
+	now = info();
+	assert_int_equal(order_voters(&now.members), 2);
+	acknowledge(2, now.last);
+	now = info();
+	assert_int_equal(order_voters(&now.members), 3);
+}
+
 /* It alone has the entry that removes it, so it would refuse its vote to the only other member. */
 static void test_leaving_voter_still_campaigns(void **state)
 {
@@ -527,6 +551,7 @@ int main(void)
 		SCENARIO(test_conflicting_entry_is_replaced),
 		SCENARIO(test_append_after_mismatch_is_refused),
 		SCENARIO(test_change_needs_old_majority),
+		SCENARIO(test_new_voter_counts_when_change_ends),
 		SCENARIO(test_leaving_voter_still_campaigns),
 		SCENARIO(test_voter_is_not_replaced_on_its_node),
 		SCENARIO(test_learner_that_blocks_election_campaigns),
