@@ -28,11 +28,12 @@ put() { # machine, value
 has() { [ "$(on "$1" key get k) $(on "$1" vnode call db query 'SELECT v FROM t') $(cache "$1" get k)" = "$2 $2 $2" ]; }
 advises() { [[ $(on "$1" status 2>&1) == *"xosctl $2"* ]]; }
 voters() { on "$1" -j vnode show | jq_true "map(select(.voters == $2)) | length == 2"; }
+# A new replica shows the voters of the past while it replays the log, so query the old one first.
 grow() { # a member, two new machines
 	join_line=$(on "$1" -j invite config "$g/$1/xosd.conf" | jq -r .join)
 	for m in "$2" "$3"; do machine_join "$m" && vnoded_start "$m"; done
 	wait_until 180 machines_serve "$1" 3 && wait_until 120 on "$1" config set replicas 3 >/dev/null &&
-		wait_until 180 voters "$3" 3 >/dev/null && wait_until 120 program_whole "$1" cache
+		wait_until 180 voters "$1" 3 && wait_until 60 voters "$3" 3 && wait_until 120 program_whole "$1" cache
 }
 # Kills the command when it runs a program whose arguments match.
 interrupt() { # program, pattern
