@@ -435,6 +435,9 @@ static int sql(const struct xos_vnode_request *r, char *text, bool query)
 		sqlite3_exec(db, RELOAD_SCHEMA, NULL, NULL, NULL);
 	if (err)
 		xos_vnode_reply(current.error, strlen(current.error));
+	/* The default for this error is 500, which makes clients and proxies retry. */
+	if (err == EROFS)
+		xos_vnode_set_status(400);
 	current = (struct request){ .query = false };
 	sqlite3_set_last_insert_rowid(db, rowid);
 	locks_skip(false);

@@ -96,6 +96,7 @@ for operation in query request; do
 	is "$(web $operation -d $'\xef\xbb\xbf["SELECT 7"]\r\n' | jq -c '.results[0].values')" '[[7]]' \
 		"$operation: JSON may begin with a byte order mark"
 done
+is "$(web query -w '%{http_code} ' -d 'SELECT 1; SELECT 2' | cut -d' ' -f1)" 400 "a query of two statements is the client's error"
 web 'request?transaction' -d '["DELETE FROM j", "SELEC 1"]' >"$d/out"
 is "$(web query -d '["DELETE FROM j", "SELECT count(*) FROM j"]' | jq -c '[.results[] | .values // (.error | type)]')" \
 	'["string",[[3]]]' "a transaction that fails, and a query, change nothing"
