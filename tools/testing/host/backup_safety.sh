@@ -209,6 +209,9 @@ run_fail_with 'authority needs another key' "so does the verification" x backup 
 run_ok "which passes with both keys" x backup verify "$latest" identity <(cat key other)
 
 # --- init from; backup_rebuild.sh has several machines, clients and programs ------------------
+machine_files 5
+matches "$(on 5 init from "$latest" identity key partial machine 'm 5' config "$g/5/xosd.conf" 2>&1 | sed '/^Error/q')" \
+	'authority; continuing without it.*Error: .*not a valid machine name' "with 'partial', a missing key is no error"
 mv "$g/1/.xos/vo/passphrase" .
 matches "$(x backup schedule authority 2>&1)" 'not contain the passphrase' "a passphrase that is not stored gets a warning"
 x backup locked encrypt "$public" >out 2>&1

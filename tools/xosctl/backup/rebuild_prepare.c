@@ -13,6 +13,7 @@
 #include "authority.h"
 #include "check.h"
 #include "confirm.h"
+#include "failure.h"
 #include "restore.h"
 #include "scheduled.h"
 #include "stream.h"
@@ -173,21 +174,33 @@ static int drop_sealed(struct rebuild *b)
 	return EXIT_OK;
 }
 
-static int restore_authority(struct rebuild *b, const char *dir)
+static int unseal_authority(struct rebuild *b)
 {
 	const struct desired_entry *sealed = desired_find(b->saved, SEALED_KIND, SEALED_NAME);
-	char path[SECURE_PATH_MAX];
+	int status;
 
-	if (sealed && !archive_has_authority(&b->archive) &&
-	    authority_unseal(sealed->value, b->identity, &b->archive)) {
-		if (!b->setup->partial)
-			return fail(
-				EXIT_REFUSED,
-				"the authority may need an earlier key of the schedule; "
-				"add that to the identity file, or add 'partial' to continue without it");
-		if (drop_sealed(b))
-			return EXIT_REFUSED;
-	}
+	if (!sealed || archive_has_authority(&b->archive))
+		return EXIT_OK;
+	failure_options.quiet = b->setup->partial;
+	status = authority_unseal(sealed->value, b->identity, &b->archive);
+	failure_options.quiet = false;
+	if (status == EXIT_OK)
+		return EXIT_OK;
+	if (!b->setup->partial)
+		return fail(EXIT_REFUSED,
+			    "the authority may need an earlier key of the schedule; add that to "
+			    "the identity file, or add 'partial' to continue without it");
+	backup_notice("cannot decrypt the certificate authority; continuing without it");
+	return drop_sealed(b);
+}
+
+static int restore_authority(struct rebuild *b, const char *dir)
+{
+	char path[SECURE_PATH_MAX];
+	int status = unseal_authority(b);
+
+	if (status != EXIT_OK)
+		return status;
 	if (archive_has_authority(&b->archive))
 		return authority_install(&b->archive, dir);
 	if (access(secure_path(path, dir, "authority.pem"), F_OK))
