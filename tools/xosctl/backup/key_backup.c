@@ -522,13 +522,16 @@ static int write_file(struct job *job, struct client *agent)
 }
 
 /* The target may be the file that "init from" has read. */
-static int confirm_if_restoring(void)
+static int check_restoring(const struct job *job)
 {
 	struct desired_state *state = NULL;
 	int status = desired_read(&state);
 	const struct desired_entry *restore = state ? backups_pending_restore(state) : NULL;
 
-	if (restore)
+	if (restore && job->strict)
+		status =
+			fail(EXIT_REFUSED, "%s has not finished restoring the grid", restore->name);
+	else if (restore)
 		status = confirm_or_warn(
 			"%s has not finished restoring the grid, so this backup may be incomplete.",
 			restore->name);
@@ -544,7 +547,7 @@ static int run_job(struct job *job)
 	if (status == EXIT_OK)
 		status = choose_scope(job, agent);
 	if (status == EXIT_OK && job->header.system && local_reachable())
-		status = confirm_if_restoring() ?: revoke_await_stored();
+		status = check_restoring(job) ?: revoke_await_stored();
 	/* Before the snapshot, so that the trust records enrol no user that it lacks. */
 	if (status == EXIT_OK && job->header.system && *job->recipients)
 		status = authority_archive(&job->archive);
