@@ -155,7 +155,8 @@ static void check_node(const struct secure *s, int64_t now_s, struct secure_noti
 			out->text, sizeof(out->text),
 			"this node's certificate depends on %s, which has a successor; run 'xosctl "
 			"vo renew' for %s before 'xosctl vo retire'",
-			r->anchor.name, r->signer.role ? "the issuer's machine" : "this machine");
+			r->anchor.name,
+			r->signer.role ? "the issuer's machine and wait a minute" : "this machine");
 	else if (*r->unsaved && secure_up_s(s) >= r->unsaved_since + UNSAVED_GRACE_S)
 		snprintf(
 			out->text, sizeof(out->text),

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Time between requests: normally, when the expiry is near, and after it. */
+/* Time between requests: normally, near the expiry or during a rotation, and after the expiry. */
 #define ASK_AGAIN_S  300
 #define ASK_URGENT_S 30
 #define ASK_LAPSED_S 2
@@ -229,9 +229,8 @@ void renew_tick(struct secure *s)
 	const struct credentials *c = &s->member->credentials;
 	struct renewal *r = &s->member->renewal;
 	int64_t left_s = c->who.not_after - secure_wall_s(s);
-	int64_t pause_s = left_s <= 0				       ? ASK_LAPSED_S :
-			  left_s < LIFETIME_WARN_DAYS * LIFETIME_DAY_S ? ASK_URGENT_S :
-									 ASK_AGAIN_S;
+	bool urgent = left_s < LIFETIME_WARN_DAYS * LIFETIME_DAY_S || r->anchor.seq < r->newest;
+	int64_t pause_s = left_s <= 0 ? ASK_LAPSED_S : urgent ? ASK_URGENT_S : ASK_AGAIN_S;
 	uint8_t public[SIGN_PUBLIC_LEN];
 
 	if (*r->unsaved && secure_up_s(s) >= r->save_at)
