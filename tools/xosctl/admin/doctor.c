@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include <common/env/socket.h>
+#include <common/secure/pki/join.h>
 #include <grid/certificates/expiry.h>
 #include <grid/desired/claims.h>
 #include <grid/desired/machines.h>
@@ -21,6 +22,8 @@
 #include "cmd/cmd.h"
 #include "cmd/problems.h"
 #include "cmd/text.h"
+#include "failure.h"
+#include "identity/local.h"
 #include "machine.h"
 #include "machine_names.h"
 #include "program/program.h"
@@ -157,11 +160,37 @@ int tcp_error(const struct xos_addr *addr)
 	return err;
 }
 
+bool member_runs(const struct grid_member *m, char why[MACHINE_REASONS_MAX])
+{
+	struct local_node l = { .running = false };
+	char reason[SECURE_REASON_MAX];
+	bool trust_known;
+	int err;
+
+	failure_options.quiet = true;
+	trust_known = local_open(&l) == EXIT_OK;
+	failure_options.quiet = false;
+	err = join_probe(&l.trust, &m->node.addr, time(NULL), reason);
+	local_close(&l);
+	if (err == -EKEYREJECTED && trust_known)
+		snprintf(
+			why, MACHINE_REASONS_MAX,
+			"this machine refuses its certificate (%.80s); a machine that has missed a "
+			"rotation of the authority needs \"xosctl vo issue node NAME id ID\"",
+			reason);
+	else
+		snprintf(
+			why, MACHINE_REASONS_MAX, "%s",
+			"open that port for UDP in both directions, and see whether the log of xosd "
+			"there refuses this machine");
+	return !err || err == -EKEYREJECTED;
+}
+
 static void check_port(struct doctor *d, const struct grid_member *m)
 {
 	bool silent = m->node.level && !m->node.joining;
 	int err = m->node.self ? 0 : tcp_error(&m->node.addr);
-	char addr[XOS_ADDR_STR_MAX];
+	char addr[XOS_ADDR_STR_MAX], why[MACHINE_REASONS_MAX];
 
 	xos_addr_format(&m->node.addr, addr);
 	if (err == ECONNREFUSED && silent)
@@ -171,6 +200,9 @@ static void check_port(struct doctor *d, const struct grid_member *m)
 		report(d, FAIL, "ports", "%s is not reachable by TCP at %s (%s); check %s",
 		       m->machine, addr, strerror(err),
 		       silent ? "the machine, the route and the firewall" : "the firewall");
+	else if (silent && member_runs(m, why))
+		report(d, FAIL, "ports", "xosd runs on %s at %s but is not in contact: %s",
+		       m->machine, addr, why);
 	else if (silent)
 		report(d, FAIL, "ports",
 		       "%s accepts TCP at %s but does not respond; open that port for UDP in both "

@@ -126,6 +126,27 @@ static int check_alone(struct recovery *r, struct grid_members *members)
 		    "some machines are neither up nor down; see \"xosctl node show\"");
 }
 
+/* A machine that has missed a rotation, or gets no UDP, sees a serving grid as down. */
+static int check_none_runs(const struct grid_members *all)
+{
+	const struct grid_member *end = all->v + all->n, *self = all->v;
+	char why[MACHINE_REASONS_MAX], addr[XOS_ADDR_STR_MAX];
+
+	while (self < end && !self->node.self)
+		self++;
+	for (const struct grid_member *m = all->v; m < end; m++) {
+		/* The survivor may have taken over the address of a lost machine. */
+		if (self < end && xos_addr_eq(&m->node.addr, &self->node.addr))
+			continue;
+		if (member_runs(m, why))
+			return fail(EXIT_REFUSED,
+				    "xosd runs on %s at %s, so the grid may be serving there, and "
+				    "nothing was changed. To restore the contact: %s",
+				    m->machine, xos_addr_format(&m->node.addr, addr), why);
+	}
+	return EXIT_OK;
+}
+
 /* A member without a machine name may be this one. */
 static bool has_replica(const struct recovery *r, const struct desired_entry *e)
 {
@@ -178,7 +199,7 @@ int recover_survey(struct recovery *r)
 
 	if (!agents_running(AGENT_XOSD))
 		status = setup_has_units(&r->setup) ? agents_start_units() : agents_spawn(r, NULL);
-	status = status ?: check_alone(r, &members);
+	status = status ?: check_alone(r, &members) ?: check_none_runs(&members);
 	if (status == EXIT_OK) {
 		show_losses(r, &members);
 		status =

@@ -17,9 +17,8 @@
 #include <common/wire/wire.h>
 #include <common/env/socket.h>
 
-#define ALPN_JOIN    "xos-join/1"
-#define TIMEOUT_S    10
-#define HANDSHAKE_MS 10000
+#define TIMEOUT_S	10
+#define PROBE_TIMEOUT_S 2
 
 static const char priority_text[] =
 	"NONE:+VERS-TLS1.3:+AES-128-GCM:+AES-256-GCM:+CHACHA20-POLY1305:+AEAD:+ECDHE-ECDSA"
@@ -35,6 +34,7 @@ static const char priority_text[] =
  * @dir: folder of the credentials
  * @now_s: seconds since 1970
  * @reason: what is wrong
+ * @probe: only check the certificate of the other end
  */
 struct join {
 	struct token token;
@@ -45,7 +45,13 @@ struct join {
 	const char *dir;
 	int64_t now_s;
 	char *reason;
+	bool probe;
 };
+
+static unsigned int timeout_s(const struct join *j)
+{
+	return j->probe ? PROBE_TIMEOUT_S : TIMEOUT_S;
+}
 
 static int complain(struct join *j, int err, const char *what)
 {
@@ -55,7 +61,7 @@ static int complain(struct join *j, int err, const char *what)
 
 static int open_socket(struct join *j, const struct xos_addr *addr)
 {
-	struct timeval tv = { .tv_sec = TIMEOUT_S };
+	struct timeval tv = { .tv_sec = timeout_s(j) };
 	int fd = socket_dual_stack(SOCK_STREAM), err;
 
 	if (fd >= 0 && !setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &tv, sizeof(tv)) &&
@@ -74,6 +80,8 @@ static int check_server(struct join *j, gnutls_session_t tls)
 	unsigned int n = 0, got = 0;
 	const gnutls_datum_t *raw = gnutls_certificate_get_peers(tls, &n);
 	enum trust_verdict v = TRUST_MALFORMED;
+	/* A probe must tell this from the -EACCES of a local firewall. */
+	int refused = j->probe ? -EKEYREJECTED : -EACCES;
 	struct cert_who who;
 	bool good = raw && n && n <= CERT_CHAIN_MAX, there;
 
@@ -92,8 +100,8 @@ static int check_server(struct join *j, gnutls_session_t tls)
 	while (got)
 		gnutls_x509_crt_deinit(chain[--got]);
 	if (!there)
-		return complain(j, -EACCES, "the node's certificate is for another address");
-	return v == TRUST_GOOD ? 0 : complain(j, -EACCES, trust_verdict_text(v));
+		return complain(j, refused, "the node's certificate is for another address");
+	return v == TRUST_GOOD ? 0 : complain(j, refused, trust_verdict_text(v));
 }
 
 static int send_request(struct join *j, gnutls_session_t tls)
@@ -227,7 +235,8 @@ static int talk(struct join *j, gnutls_session_t tls)
 static int with_session(struct join *j, int fd, gnutls_session_t tls,
 			gnutls_certificate_credentials_t none)
 {
-	static const gnutls_datum_t alpn = { (unsigned char *)ALPN_JOIN, sizeof(ALPN_JOIN) - 1 };
+	const char *protocol = j->probe ? ALPN_PEER : ALPN_JOIN;
+	const gnutls_datum_t alpn = { (unsigned char *)protocol, (unsigned int)strlen(protocol) };
 	int err;
 
 	if (gnutls_priority_set_direct(tls, priority_text, NULL) ||
@@ -235,15 +244,16 @@ static int with_session(struct join *j, int fd, gnutls_session_t tls,
 	    gnutls_alpn_set_protocols(tls, &alpn, 1, GNUTLS_ALPN_MANDATORY))
 		return complain(j, -EIO, "TLS cannot be set up");
 	gnutls_transport_set_int(tls, fd);
-	gnutls_handshake_set_timeout(tls, HANDSHAKE_MS);
+	gnutls_handshake_set_timeout(tls, timeout_s(j) * 1000);
 	do {
 		err = gnutls_handshake(tls);
 	} while (err < 0 && !gnutls_error_is_fatal(err) && err != GNUTLS_E_AGAIN);
-	if (err == GNUTLS_E_NO_APPLICATION_PROTOCOL || err == GNUTLS_E_FATAL_ALERT_RECEIVED)
+	if (!j->probe &&
+	    (err == GNUTLS_E_NO_APPLICATION_PROTOCOL || err == GNUTLS_E_FATAL_ALERT_RECEIVED))
 		return complain(j, -EACCES, "the node is not an issuer; use the address of one");
 	if (err < 0)
 		return complain(j, -ECONNRESET, gnutls_strerror(err));
-	return talk(j, tls);
+	return j->probe ? check_server(j, tls) : talk(j, tls);
 }
 
 static int ask(struct join *j, const struct xos_addr *addr)
@@ -291,4 +301,11 @@ int join_grid(const struct secure_blob *token_text, const struct xos_addr *addrs
 	trust_exit(&j.trust);
 	explicit_bzero(&j.token, sizeof(j.token));
 	return err;
+}
+
+int join_probe(const struct trust *trust, const struct xos_addr *addr, int64_t now_s, char *reason)
+{
+	struct join j = { .trust = *trust, .now_s = now_s, .reason = reason, .probe = true };
+
+	return ask(&j, addr);
 }

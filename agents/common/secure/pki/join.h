@@ -5,6 +5,9 @@
 
 #include <common/secure/pki/token.h>
 
+#define ALPN_PEER "xos/1"
+#define ALPN_JOIN "xos-join/1"
+
 /**
  * join_grid() - get credentials; blocks for some seconds an address at most
  * @token_text: contents of the token file
@@ -19,5 +22,11 @@
  */
 int join_grid(const struct secure_blob *token_text, const struct xos_addr *addrs, uint32_t n,
 	      const char *name, const char *dir, int64_t now_s, char *reason);
+
+/*
+ * Does an agent complete a TLS handshake at @addr? A hung one does not. Blocks for a few seconds.
+ * Return: 0; -EKEYREJECTED if it does, but @trust refuses its certificate; or another negative errno.
+ */
+int join_probe(const struct trust *trust, const struct xos_addr *addr, int64_t now_s, char *reason);
 
 #endif
