@@ -13,11 +13,9 @@
 #include <common/base/be.h>
 #include <common/base/mutant.h>
 #include <common/base/siphash.h>
+#include <common/secure/pki/join.h>
 #include <common/secure/pki/lifetime.h>
 #include <common/secure/server/client_trust.h>
-
-#define ALPN_PEER "xos/1"
-#define ALPN_JOIN "xos-join/1"
 
 /*
  * TLS 1.3 only; Ed25519 only; resumption with a new ephemeral key. Of the ciphers the one that is
@@ -564,6 +562,8 @@ enum trust_verdict member_still_good(const struct secure *s, const struct cert_w
 {
 	enum trust_verdict v = one_good(s, who);
 
+	if (trust_revoked(&s->member->credentials.trust, &who->anchor, CERT_SEQ_ALL))
+		return TRUST_AUTHORITY;
 	if (issuer && trust_unenrolled(&s->member->credentials.trust, who))
 		return TRUST_REVOKED;
 	return v == TRUST_GOOD && issuer ? one_good(s, issuer) : v;

@@ -302,7 +302,7 @@ void member_alert(gnutls_session_t tls, enum trust_verdict v);
 /* Count and log a certificate that is bound to other addresses. */
 void member_refuse_address(struct secure *s);
 
-/* Is a certificate that was good still good, and its issuer's, if there is one? */
+/* Is a certificate that was good still good, and those that signed it? */
 enum trust_verdict member_still_good(const struct secure *s, const struct cert_who *who,
 				     const struct cert_who *issuer);
 

@@ -575,6 +575,7 @@ enum trust_verdict trust_check(const struct trust *t, const gnutls_x509_crt_t *c
 		return TRUST_AUTHORITY;
 	if (!trust_anchor(t, chain, n, &anchor))
 		return TRUST_AUTHORITY;
+	who->anchor = anchor.id;
 	if (n == 2)
 		who->fingerprint = cert_fingerprint(chain[0]);
 	v = n == 2 && trust_unenrolled(t, who) ? TRUST_REVOKED : check_one(t, who, now_s);

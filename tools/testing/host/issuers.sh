@@ -73,9 +73,6 @@ agent_stop 1
 run_ok "the authority is rotated" on 2 vo rotate dir authority
 run_fail_with 'still depends' "but not retired too early" on 2 vo retire dir authority
 on 2 vo issue node m2 out "$(file 2 '')" dir authority
-# shellcheck disable=SC2317 # called through wait_until
-must_follow() { on "$1" -j status | jq_true 'any(.problems[]; .name == "certificate")'; }
-wait_until 60 must_follow 5
 run_fail_with 'm5 needs a new certificate' "nor before the other machines have followed" on 2 vo retire dir authority
 on 2 vo issue issuer second out "$(file 2 '')" dir authority
 for i in 3 4; do run_ok "a new issuer on one holder reaches m$i" wait_until 90 holds_key $i; done
@@ -93,11 +90,7 @@ for i in 3 5; do
 done
 run_ok "by the new issuer" signed_by 5 second
 PATH=$XOS_BIN:$PATH
-matches "$(on 3 vo retire dir authority 2>&1; echo "status $?")" 'Warning: .*m2 does not report.*status 0$' \
+matches "$(on 3 vo retire dir authority 2>&1; echo "status $?")" 'Warning: .*m2 does not respond.*status 0$' \
 	"a script retires the authority while a machine is down, with a warning"
-on 3 vo rotate dir authority
-on 3 vo issue node m3 out "$(file 3 '')" dir authority
-wait_until 60 must_follow 5
-run_ok "'force' does not wait for the running machines" on 3 vo retire force dir authority
 
 done_testing

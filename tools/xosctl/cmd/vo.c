@@ -13,8 +13,8 @@
 #include <unistd.h>
 
 #include <common/secure/pki/bundle.h>
+#include <common/secure/pki/join.h>
 #include <common/secure/pki/token.h>
-#include <grid/roster/detail.h>
 
 #include "admin/members.h"
 #include "backup/authority.h"
@@ -28,8 +28,6 @@
 /* A token is for a machine that is being set up. */
 #define TOKEN_MINUTES	  60
 #define TOKEN_MINUTES_MAX (7 * 24 * 60)
-/* Time for the members to receive a new authority and report that they depend on the old one. */
-#define REPORT_DELAY_S	  3
 
 /* What the words after a command may say. */
 struct vo_args {
@@ -285,46 +283,36 @@ static int revoke_member(struct args *args)
 	return status;
 }
 
-/* An agent reports only the most urgent fault of a chain, so any can hide an old authority. */
-static bool reports_certificate(const struct grid_member *m)
-{
-	struct problem p;
-
-	for (size_t pos = 0; detail_problem_next(&m->detail, &pos, &p);) {
-		if (bytes_eq(p.name, bytes_str("certificate")) ||
-		    bytes_eq(p.name, bytes_str("issuer_certificate")))
-			return true;
-	}
-	return false;
-}
-
-static int check_members_followed(void)
+/* Will each member still be accepted when only @a is trusted? */
+static int check_members_followed(const struct authority *a)
 {
 	char behind[MACHINE_REASONS_MAX] = "", unknown[MACHINE_REASONS_MAX] = "";
-	char addr[XOS_ADDR_STR_MAX];
+	char addr[XOS_ADDR_STR_MAX], reason[SECURE_REASON_MAX];
 	struct grid_members members;
-	int status;
+	int status = members_get(&members);
+	struct trust newest;
 
-	sleep(REPORT_DELAY_S);
-	status = members_get(&members);
-	for (uint32_t i = 0; i < members.n; i++) {
+	trust_init(&newest, a->self.vo);
+	if (status == EXIT_OK && trust_add_crt(&newest, a->crt, true, time(NULL)) < 0)
+		status = fail(EXIT_REFUSED, "cannot load the certificate of the authority");
+	for (uint32_t i = 0; status == EXIT_OK && i < members.n; i++) {
 		const struct grid_member *m = &members.v[i];
 		const char *name = *m->machine ? m->machine : xos_addr_format(&m->node.addr, addr);
+		int err = m->node.self ? 0 : join_probe(&newest, &m->node.addr, time(NULL), reason);
 
-		if (m->node.self)
-			continue;
-		if (m->node.level || !m->has_detail)
-			reason_add(unknown, sizeof(unknown), "%s does not report its state", name);
-		else if (reports_certificate(m))
+		if (err == -EKEYREJECTED)
 			reason_add(behind, sizeof(behind), "%s needs a new certificate", name);
+		else if (err)
+			reason_add(unknown, sizeof(unknown), "%s does not respond", name);
 	}
+	trust_exit(&newest);
 	members_free(&members);
 	if (status != EXIT_OK)
 		return status;
 	if (*behind)
 		return fail(EXIT_REFUSED,
 			    "machines that still depend on an old authority would be cut off: %s. "
-			    "Correct what 'xosctl doctor' reports first, or add 'force'",
+			    "Wait, correct what 'xosctl doctor' reports, or add 'force'",
 			    behind);
 	if (!*unknown)
 		return EXIT_OK;
@@ -357,7 +345,7 @@ static int check_retire(const struct local_node *l, const struct authority *a, b
 			EXIT_REFUSED,
 			"this node still depends on %s; renew what 'xosctl doctor' reports first",
 			anchor.name);
-	return force || !has_predecessor(a) ? EXIT_OK : check_members_followed();
+	return force || !has_predecessor(a) ? EXIT_OK : check_members_followed(a);
 }
 
 static int change_opened(struct local_node *l, struct authority *a, const char *passphrase,

@@ -73,6 +73,7 @@ enum secure_role {
  * @not_after: seconds since 1970
  * @bound: it may be used at the addresses that it names only (cert_at())
  * @fingerprint: set by trust_check() if an issuer signed it
+ * @anchor: set by trust_check(): the authority at the top of its chain
  */
 struct cert_who {
 	char vo[CERT_NAME_MAX];
@@ -84,6 +85,7 @@ struct cert_who {
 	int64_t not_after;
 	bool bound;
 	struct xos_id fingerprint;
+	struct xos_id anchor;
 };
 
 /**

@@ -525,6 +525,20 @@ static void test_rotated(void **state)
 	destroy(c);
 }
 
+static void test_retired_authority_closes_streams(void **state)
+{
+	open_between(a, b);
+	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	issue(&vo, SECURE_ROLE_NODE, "b", 10, NULL);
+	tick(b);
+	assert_int_equal(server.ended, 0);
+	assert_int_equal(authority_retire(&vo, NOW, reason), 0);
+	copy_list("b");
+	tick(b);
+	assert_int_equal(server.ended, 1);
+	close_both();
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -548,6 +562,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_renewed, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_renewed_other, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_rotated, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_retired_authority_closes_streams, setup,
+						teardown),
 	};
 
 	return cmocka_run_group_tests(tests, group_setup, group_teardown);

@@ -1,0 +1,47 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 900
+# runs-in: soak
+#
+# A machine misses a rotation of the authority, once while it runs and once while it is down.
+
+. "$(dirname "$0")/lib/machines.sh"
+
+credentials() { echo "$g/$1/data/credentials"; }
+anchor_known() { [ "$(grep -c BEGIN "$(credentials "$1")/authorities.pem")" = "$2" ]; }
+rotate() { # the number of authorities afterwards
+	on 1 vo rotate && on 1 vo issue issuer "issuer$1" out "$(credentials 1)" &&
+		on 1 vo issue node m1 out "$(credentials 1)" && wait_until 60 anchor_known 2 "$1" &&
+		wait_until 90 signed_by 2 "issuer$1"
+}
+signed_by() { openssl x509 -noout -issuer -in "$(credentials "$1")/certificate.pem" | grep -q "$2"; }
+doctor_says() { [[ $(on "$1" doctor config "$g/$1/xosd.conf") == *$2* ]]; }
+recover_says() { [[ $(on 3 recover config "$g/3/xosd.conf" 2>&1 </dev/null) == *"$1"* ]]; }
+reissue() { on 1 vo issue node m3 id "$id" out "$(credentials 3)" && wait_until 120 on 3 key put k "$1"; }
+
+machines_up 3
+id=$(on 3 -j status | jq -r .id)
+# No issuer renews a certificate that the authority has signed.
+reissue first >/dev/null
+run_ok "two machines follow a rotation" rotate 2
+run_ok "the third still serves" on 3 key put k second
+run_fail_with 'cut off: m3 needs a new certificate\.' "and keeps the old authority trusted" on 1 vo retire
+run_ok "unless the retirement is forced" on 1 vo retire force
+run_ok "which closes the third machine's connections" wait_until 60 doctor_says 1 'runs on m3*refuses its certificate'
+run_fail "so that it cannot write" on 3 -w 3000 key put k stolen
+run_ok "while the others can" wait_until 60 on 2 key put k third
+run_ok "it refuses to recover the grid" wait_until 60 recover_says 'the grid may be serving there'
+run_ok "new credentials bring it back" reissue fourth
+
+agent_stop 3 xosd KILL
+wait_until 60 on 1 key put k fifth
+run_ok "the authority is replaced while it is down" rotate 3
+on 1 vo retire force
+agent_start 3
+run_ok "doctor there names the rotation" wait_until 60 doctor_says 3 'runs on m1*missed a rotation'
+run_ok "and so does recover" wait_until 60 recover_says 'missed a rotation'
+kill -STOP "${pid[1.xosd]}" "${pid[2.xosd]}"
+run_ok "hung machines do not prevent a recovery" wait_until 60 recover_says 'To confirm, add --yes'
+kill -CONT "${pid[1.xosd]}" "${pid[2.xosd]}"
+run_ok "new credentials bring it back again" reissue sixth
+done_testing
