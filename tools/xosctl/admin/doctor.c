@@ -27,6 +27,7 @@
 #include "machine.h"
 #include "machine_names.h"
 #include "program/program.h"
+#include "scratch.h"
 
 #define CONNECT_S 2
 /* The one result of the check "placement" that a problem can explain. */
@@ -160,37 +161,36 @@ int tcp_error(const struct xos_addr *addr)
 	return err;
 }
 
-bool member_runs(const struct grid_member *m, char why[MACHINE_REASONS_MAX])
+const char *member_runs(const struct grid_member *m)
 {
 	struct local_node l = { .running = false };
-	char reason[SECURE_REASON_MAX];
-	bool trust_known;
-	int err;
+	enum trust_verdict verdict;
+	bool trust_known, runs;
 
 	failure_options.quiet = true;
 	trust_known = local_open(&l) == EXIT_OK;
 	failure_options.quiet = false;
-	err = join_probe(&l.trust, &m->node.addr, time(NULL), reason);
+	runs = join_probe(&l.trust, &m->node.id, &m->node.addr, time(NULL), &verdict);
 	local_close(&l);
-	if (err == -EKEYREJECTED && trust_known)
-		snprintf(
-			why, MACHINE_REASONS_MAX,
-			"this machine refuses its certificate (%.80s); a machine that has missed a "
-			"rotation of the authority needs \"xosctl vo issue node NAME id ID\"",
-			reason);
-	else
-		snprintf(
-			why, MACHINE_REASONS_MAX, "%s",
-			"open that port for UDP in both directions, and see whether the log of xosd "
-			"there refuses this machine");
-	return !err || err == -EKEYREJECTED;
+	if (!runs)
+		return NULL;
+	if (!trust_known || verdict == TRUST_GOOD)
+		return "open that port for UDP in both directions, and look for refused certificates "
+		       "in the logs of xosd on both machines";
+	return scratch_printf("this machine refuses its certificate (%s)%s",
+			      trust_verdict_text(verdict),
+			      verdict == TRUST_AUTHORITY ?
+				      "; the one that has missed a rotation of the authority needs "
+				      "\"xosctl vo issue node NAME id ID\"" :
+				      "");
 }
 
 static void check_port(struct doctor *d, const struct grid_member *m)
 {
 	bool silent = m->node.level && !m->node.joining;
 	int err = m->node.self ? 0 : tcp_error(&m->node.addr);
-	char addr[XOS_ADDR_STR_MAX], why[MACHINE_REASONS_MAX];
+	char addr[XOS_ADDR_STR_MAX];
+	const char *why = silent && !err ? member_runs(m) : NULL;
 
 	xos_addr_format(&m->node.addr, addr);
 	if (err == ECONNREFUSED && silent)
@@ -200,7 +200,7 @@ static void check_port(struct doctor *d, const struct grid_member *m)
 		report(d, FAIL, "ports", "%s is not reachable by TCP at %s (%s); check %s",
 		       m->machine, addr, strerror(err),
 		       silent ? "the machine, the route and the firewall" : "the firewall");
-	else if (silent && member_runs(m, why))
+	else if (why)
 		report(d, FAIL, "ports", "xosd runs on %s at %s but is not in contact: %s",
 		       m->machine, addr, why);
 	else if (silent)

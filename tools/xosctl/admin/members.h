@@ -24,11 +24,8 @@ enum print_color member_color(const struct grid_member *m);
 /* doctor.c. Return: 0 if @addr accepts a connection, or an errno. */
 int tcp_error(const struct xos_addr *addr);
 
-/*
- * doctor.c. Does xosd run at a member that is reported as down? If so, @why says what may keep the
- * two machines apart.
- */
-bool member_runs(const struct grid_member *m, char why[MACHINE_REASONS_MAX]);
+/* doctor.c. If xosd runs at a member that is reported as down: what may keep it away. Else NULL. */
+const char *member_runs(const struct grid_member *m);
 
 /* matches.c */
 machine_select_fn machines_select;

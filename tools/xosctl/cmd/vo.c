@@ -286,8 +286,8 @@ static int revoke_member(struct args *args)
 /* Will each member still be accepted when only @a is trusted? */
 static int check_members_followed(const struct authority *a)
 {
-	char behind[MACHINE_REASONS_MAX] = "", unknown[MACHINE_REASONS_MAX] = "";
-	char addr[XOS_ADDR_STR_MAX], reason[SECURE_REASON_MAX];
+	char lagging[MACHINE_REASONS_MAX] = "", unknown[MACHINE_REASONS_MAX] = "";
+	char addr[XOS_ADDR_STR_MAX];
 	struct grid_members members;
 	int status = members_get(&members);
 	struct trust newest;
@@ -298,22 +298,24 @@ static int check_members_followed(const struct authority *a)
 	for (uint32_t i = 0; status == EXIT_OK && i < members.n; i++) {
 		const struct grid_member *m = &members.v[i];
 		const char *name = *m->machine ? m->machine : xos_addr_format(&m->node.addr, addr);
-		int err = m->node.self ? 0 : join_probe(&newest, &m->node.addr, time(NULL), reason);
+		enum trust_verdict verdict;
 
-		if (err == -EKEYREJECTED)
-			reason_add(behind, sizeof(behind), "%s needs a new certificate", name);
-		else if (err)
+		if (m->node.self)
+			continue;
+		if (!join_probe(&newest, &m->node.id, &m->node.addr, time(NULL), &verdict))
 			reason_add(unknown, sizeof(unknown), "%s does not respond", name);
+		else if (verdict == TRUST_AUTHORITY)
+			reason_add(lagging, sizeof(lagging), "%s needs a new certificate", name);
 	}
 	trust_exit(&newest);
 	members_free(&members);
 	if (status != EXIT_OK)
 		return status;
-	if (*behind)
+	if (*lagging)
 		return fail(EXIT_REFUSED,
 			    "machines that still depend on an old authority would be cut off: %s. "
 			    "Wait, correct what 'xosctl doctor' reports, or add 'force'",
-			    behind);
+			    lagging);
 	if (!*unknown)
 		return EXIT_OK;
 	return confirm_or_warn(

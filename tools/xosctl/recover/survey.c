@@ -96,6 +96,24 @@ static int check_groups(void)
 		    name);
 }
 
+/* A machine that has missed a rotation, or gets no UDP, sees a serving grid as down. */
+static int check_none_runs(const struct grid_members *all)
+{
+	char addr[XOS_ADDR_STR_MAX];
+
+	for (const struct grid_member *m = all->v; m < all->v + all->n; m++) {
+		const char *why = m->node.self ? NULL : member_runs(m);
+
+		if (why)
+			return fail(
+				EXIT_REFUSED,
+				"nothing was changed, because the grid may be serving on %s. Its "
+				"xosd runs at %s but is not in contact: %s",
+				m->machine, xos_addr_format(&m->node.addr, addr), why);
+	}
+	return EXIT_OK;
+}
+
 /* Such a node sees no other member, although the grid may be serving. */
 static void check_certificate(void *ctx, const struct problem *p)
 {
@@ -119,32 +137,11 @@ static int check_alone(struct recovery *r, struct grid_members *members)
 		status = status ?: members_get(members);
 		status = status ?: check_members(members, self.replicas, &decided);
 		if (status != EXIT_OK || (decided && self.uptime_ms >= UPTIME_MIN_MS))
-			return status ?: check_groups();
+			return status ?: check_none_runs(members) ?: check_groups();
 		sleep(1);
 	}
 	return fail(EXIT_TIMEOUT,
 		    "some machines are neither up nor down; see \"xosctl node show\"");
-}
-
-/* A machine that has missed a rotation, or gets no UDP, sees a serving grid as down. */
-static int check_none_runs(const struct grid_members *all)
-{
-	const struct grid_member *end = all->v + all->n, *self = all->v;
-	char why[MACHINE_REASONS_MAX], addr[XOS_ADDR_STR_MAX];
-
-	while (self < end && !self->node.self)
-		self++;
-	for (const struct grid_member *m = all->v; m < end; m++) {
-		/* The survivor may have taken over the address of a lost machine. */
-		if (self < end && xos_addr_eq(&m->node.addr, &self->node.addr))
-			continue;
-		if (member_runs(m, why))
-			return fail(EXIT_REFUSED,
-				    "xosd runs on %s at %s, so the grid may be serving there, and "
-				    "nothing was changed. To restore the contact: %s",
-				    m->machine, xos_addr_format(&m->node.addr, addr), why);
-	}
-	return EXIT_OK;
 }
 
 /* A member without a machine name may be this one. */
@@ -199,7 +196,7 @@ int recover_survey(struct recovery *r)
 
 	if (!agents_running(AGENT_XOSD))
 		status = setup_has_units(&r->setup) ? agents_start_units() : agents_spawn(r, NULL);
-	status = status ?: check_alone(r, &members) ?: check_none_runs(&members);
+	status = status ?: check_alone(r, &members);
 	if (status == EXIT_OK) {
 		show_losses(r, &members);
 		status =

@@ -34,7 +34,8 @@ static const char priority_text[] =
  * @dir: folder of the credentials
  * @now_s: seconds since 1970
  * @reason: what is wrong
- * @probe: only check the certificate of the other end
+ * @probe: if set, only check that this node is the other end
+ * @verdict: on its certificate
  */
 struct join {
 	struct token token;
@@ -45,7 +46,8 @@ struct join {
 	const char *dir;
 	int64_t now_s;
 	char *reason;
-	bool probe;
+	const struct xos_id *probe;
+	enum trust_verdict verdict;
 };
 
 static unsigned int timeout_s(const struct join *j)
@@ -80,9 +82,7 @@ static int check_server(struct join *j, gnutls_session_t tls)
 	unsigned int n = 0, got = 0;
 	const gnutls_datum_t *raw = gnutls_certificate_get_peers(tls, &n);
 	enum trust_verdict v = TRUST_MALFORMED;
-	/* A probe must tell this from the -EACCES of a local firewall. */
-	int refused = j->probe ? -EKEYREJECTED : -EACCES;
-	struct cert_who who;
+	struct cert_who who = { .role = SECURE_ROLE_NONE };
 	bool good = raw && n && n <= CERT_CHAIN_MAX, there;
 
 	while (good && got < n) {
@@ -99,9 +99,12 @@ static int check_server(struct join *j, gnutls_session_t tls)
 	there = v != TRUST_GOOD || cert_at(chain[0], j->addr);
 	while (got)
 		gnutls_x509_crt_deinit(chain[--got]);
+	j->verdict = v;
+	if (j->probe)
+		return xos_id_eq(&who.id, j->probe) ? 0 : -ENXIO;
 	if (!there)
-		return complain(j, refused, "the node's certificate is for another address");
-	return v == TRUST_GOOD ? 0 : complain(j, refused, trust_verdict_text(v));
+		return complain(j, -EACCES, "the node's certificate is for another address");
+	return v == TRUST_GOOD ? 0 : complain(j, -EACCES, trust_verdict_text(v));
 }
 
 static int send_request(struct join *j, gnutls_session_t tls)
@@ -248,8 +251,7 @@ static int with_session(struct join *j, int fd, gnutls_session_t tls,
 	do {
 		err = gnutls_handshake(tls);
 	} while (err < 0 && !gnutls_error_is_fatal(err) && err != GNUTLS_E_AGAIN);
-	if (!j->probe &&
-	    (err == GNUTLS_E_NO_APPLICATION_PROTOCOL || err == GNUTLS_E_FATAL_ALERT_RECEIVED))
+	if (err == GNUTLS_E_NO_APPLICATION_PROTOCOL || err == GNUTLS_E_FATAL_ALERT_RECEIVED)
 		return complain(j, -EACCES, "the node is not an issuer; use the address of one");
 	if (err < 0)
 		return complain(j, -ECONNRESET, gnutls_strerror(err));
@@ -303,9 +305,13 @@ int join_grid(const struct secure_blob *token_text, const struct xos_addr *addrs
 	return err;
 }
 
-int join_probe(const struct trust *trust, const struct xos_addr *addr, int64_t now_s, char *reason)
+bool join_probe(const struct trust *trust, const struct xos_id *id, const struct xos_addr *addr,
+		int64_t now_s, enum trust_verdict *verdict)
 {
-	struct join j = { .trust = *trust, .now_s = now_s, .reason = reason, .probe = true };
+	char reason[SECURE_REASON_MAX];
+	struct join j = { .trust = *trust, .now_s = now_s, .reason = reason, .probe = id };
+	int err = ask(&j, addr);
 
-	return ask(&j, addr);
+	*verdict = j.verdict;
+	return !err;
 }

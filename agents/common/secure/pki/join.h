@@ -24,9 +24,10 @@ int join_grid(const struct secure_blob *token_text, const struct xos_addr *addrs
 	      const char *name, const char *dir, int64_t now_s, char *reason);
 
 /*
- * Does an agent complete a TLS handshake at @addr? A hung one does not. Blocks for a few seconds.
- * Return: 0; -EKEYREJECTED if it does, but @trust refuses its certificate; or another negative errno.
+ * Does the node @id complete a TLS handshake at @addr? A hung one does not. Blocks for a few seconds
+ * at most. If it does, @verdict is that of @trust on its certificate.
  */
-int join_probe(const struct trust *trust, const struct xos_addr *addr, int64_t now_s, char *reason);
+bool join_probe(const struct trust *trust, const struct xos_id *id, const struct xos_addr *addr,
+		int64_t now_s, enum trust_verdict *verdict);
 
 #endif
