@@ -582,6 +582,9 @@ void member_recheck(struct secure *s)
 				      session->has_issuer ? &session->issuer : NULL);
 		if (v == TRUST_GOOD)
 			continue;
+		/* Otherwise such peers would go on trusting the retired authority, and each other. */
+		if (v == TRUST_AUTHORITY && session->step == STEP_OPEN)
+			trust_send(session);
 		trust_refuse(s, v, &session->who);
 		s->counters.stream_closed++;
 		session->ended = true;

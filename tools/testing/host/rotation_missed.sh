@@ -16,7 +16,7 @@ rotate() { # the number of authorities afterwards
 }
 signed_by() { openssl x509 -noout -issuer -in "$(credentials "$1")/certificate.pem" | grep -q "$2"; }
 doctor_says() { [[ $(on "$1" doctor config "$g/$1/xosd.conf") == *$2* ]]; }
-recover_says() { [[ $(on 3 recover config "$g/3/xosd.conf" 2>&1 </dev/null) == *"$1"* ]]; }
+recover_says() { [[ $(on 3 recover config "$g/3/xosd.conf" 2>&1 </dev/null) == *$1* ]]; }
 reissue() { on 1 vo issue node m3 id "$id" out "$(credentials 3)" && wait_until 120 on 3 key put k "$1"; }
 
 machines_up 3
@@ -30,7 +30,7 @@ run_ok "unless the retirement is forced" on 1 vo retire force
 run_ok "which closes the third machine's connections" wait_until 60 doctor_says 1 'runs on m3*refuses its certificate'
 run_fail "so that it cannot write" on 3 -w 3000 key put k stolen
 run_ok "while the others can" wait_until 60 on 2 key put k third
-run_ok "it refuses to recover the grid" wait_until 60 recover_says 'the grid may be serving there'
+run_ok "it has learnt of the retirement" wait_until 60 recover_says 'signer of this node'
 run_ok "new credentials bring it back" reissue fourth
 
 agent_stop 3 xosd KILL
@@ -39,9 +39,15 @@ run_ok "the authority is replaced while it is down" rotate 3
 on 1 vo retire force
 agent_start 3
 run_ok "doctor there names the rotation" wait_until 60 doctor_says 3 'runs on m1*missed a rotation'
-run_ok "and so does recover" wait_until 60 recover_says 'missed a rotation'
+run_ok "and so does recover" wait_until 60 recover_says 'may be serving on m*missed a rotation'
 kill -STOP "${pid[1.xosd]}" "${pid[2.xosd]}"
 run_ok "hung machines do not prevent a recovery" wait_until 60 recover_says 'To confirm, add --yes'
 kill -CONT "${pid[1.xosd]}" "${pid[2.xosd]}"
 run_ok "new credentials bring it back again" reissue sixth
+
+for m in 1 2; do agent_stop $m xosd KILL; done
+rm -rf "${g:?}/2"
+machine_init 2
+wait_until 60 on 2 node show
+run_ok "another grid at a lost address does not prevent a recovery" wait_until 60 recover_says 'To confirm, add --yes'
 done_testing

@@ -254,6 +254,22 @@ static void test_revoked(void **state)
 	refused("mallory", SECURE_ROLE_CLIENT, &secure_counters(a)->stream_revoked);
 }
 
+static void test_authority_retired(void **state)
+{
+	issue(&vo, SECURE_ROLE_CLIENT, "early", 10, NULL);
+	begin(a, "early", SECURE_ROLE_CLIENT, TLS13);
+	carry(1000);
+	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	issue(&vo, SECURE_ROLE_NODE, "a", 10, NULL);
+	tick(a);
+	talk();
+	assert_int_equal(authority_retire(&vo, NOW, reason), 0);
+	assert_int_equal(credentials_write_trust(&vo.trust, dir("a"), reason), 0);
+	tick(a);
+	assert_int_equal(host.ended, 1);
+	end();
+}
+
 static void test_old_version(void **state)
 {
 	begin(a, NULL, SECURE_ROLE_NONE, "NORMAL:-VERS-ALL:+VERS-TLS1.2");
@@ -340,6 +356,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_changed_record, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_proper_end, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_insecure, setup, teardown),
+		/* Last, because the tests share the authority. */
+		cmocka_unit_test_setup_teardown(test_authority_retired, setup, teardown),
 	};
 
 	return cmocka_run_group_tests(tests, group_setup, group_teardown);

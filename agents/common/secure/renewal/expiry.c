@@ -153,10 +153,11 @@ static void check_node(const struct secure *s, int64_t now_s, struct secure_noti
 	else if (r->anchor.seq < r->newest)
 		snprintf(
 			out->text, sizeof(out->text),
-			"this node's certificate depends on %s, which has a successor; run 'xosctl "
-			"vo renew' for %s before 'xosctl vo retire'",
+			"this node's certificate depends on %s, which has a successor; %s",
 			r->anchor.name,
-			r->signer.role ? "the issuer's machine and wait a minute" : "this machine");
+			r->signer.role ?
+				"it follows within a minute of 'xosctl vo renew' for the issuer's machine" :
+				RENEW_HERE " before 'xosctl vo retire'");
 	else if (*r->unsaved && secure_up_s(s) >= r->unsaved_since + UNSAVED_GRACE_S)
 		snprintf(
 			out->text, sizeof(out->text),

@@ -527,6 +527,8 @@ static void test_rotated(void **state)
 
 static void test_retired_authority_closes_streams(void **state)
 {
+	const struct xos_id old = vo.self.id;
+
 	open_between(a, b);
 	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
 	issue(&vo, SECURE_ROLE_NODE, "b", 10, NULL);
@@ -536,6 +538,8 @@ static void test_retired_authority_closes_streams(void **state)
 	copy_list("b");
 	tick(b);
 	assert_int_equal(server.ended, 1);
+	pump(1000);
+	assert_true(trust_revoked(&a->member->credentials.trust, &old, CERT_SEQ_ALL));
 	close_both();
 }
 
