@@ -89,10 +89,29 @@ static int certify(struct secrets *s, uint16_t days)
 	return status;
 }
 
+/* During a rotation, an issuer of the old authority may still sign. */
+static void warn_old_authority(const struct secrets *s, const struct trust *trust)
+{
+	struct cert_who anchor, other;
+
+	if (!trust_anchor(trust, s->chain, s->chain_n, &anchor))
+		return;
+	for (uint32_t i = 0; i < trust->n; i++) {
+		if (cert_read(trust->authorities[i], &other) || other.seq <= anchor.seq)
+			continue;
+		fprintf(stderr,
+			"Warning: the certificate depends on %s, and ends with 'xosctl vo retire'; "
+			"renew it when the nodes have the new issuer.\n",
+			anchor.name);
+		break;
+	}
+}
+
 int secrets_make(struct secrets *s, const struct local_node *l, const char *user, const char *dir,
 		 uint16_t days)
 {
 	uint8_t random[PASSWORD_BYTES];
+	int status;
 
 	if (gnutls_rnd(GNUTLS_RND_KEY, random, sizeof(random)))
 		return fail(EXIT_REFUSED, "cannot get random bytes");
@@ -103,7 +122,10 @@ int secrets_make(struct secrets *s, const struct local_node *l, const char *user
 	s->value.user = bytes_str(user);
 	s->value.password = bytes_of(s->hash, sizeof(s->hash));
 	s->value.has_password = true;
-	return prepare_dir(s, dir) ?: *l->dir ? certify(s, days) : EXIT_OK;
+	status = prepare_dir(s, dir) ?: *l->dir ? certify(s, days) : EXIT_OK;
+	if (status == EXIT_OK && s->chain_n)
+		warn_old_authority(s, &l->trust);
+	return status;
 }
 
 /* The element at @index is the user's own. Frees @bag. */
