@@ -284,7 +284,7 @@ static int revoke_member(struct args *args)
 }
 
 /* Will each member still be accepted when only @a is trusted? */
-static int check_members_followed(const struct authority *a)
+static int check_members_followed(const struct authority *a, bool force)
 {
 	char lagging[MACHINE_REASONS_MAX] = "", unknown[MACHINE_REASONS_MAX] = "";
 	char addr[XOS_ADDR_STR_MAX];
@@ -311,13 +311,15 @@ static int check_members_followed(const struct authority *a)
 	members_free(&members);
 	if (status != EXIT_OK)
 		return status;
-	if (*lagging)
+	if (*lagging && !force)
 		return fail(EXIT_REFUSED,
 			    "machines that still depend on an old authority would be cut off: %s. "
 			    "Wait, correct what 'xosctl doctor' reports, or add 'force'",
 			    lagging);
-	if (!*unknown)
-		return EXIT_OK;
+	if (*lagging)
+		status = confirm_or_warn("Running machines will be cut off: %s.", lagging);
+	if (status != EXIT_OK || !*unknown)
+		return status;
 	return confirm_or_warn(
 		"%s. A machine that still depends on an old authority will need new credentials.",
 		unknown);
@@ -347,7 +349,7 @@ static int check_retire(const struct local_node *l, const struct authority *a, b
 			EXIT_REFUSED,
 			"this node still depends on %s; renew what 'xosctl doctor' reports first",
 			anchor.name);
-	return force || !has_predecessor(a) ? EXIT_OK : check_members_followed(a);
+	return has_predecessor(a) ? check_members_followed(a, force) : EXIT_OK;
 }
 
 static int change_opened(struct local_node *l, struct authority *a, const char *passphrase,
