@@ -115,7 +115,7 @@ run_ok "which does not reach the survivor" wait_until 60 has 2 three
 run_ok "nor join it" machines_serve 2 1
 run_fail "nor raise an alarm there" grep 'second grid' "$g/2/xosd.log"
 power_off 3
-revoked() { on 1 -j status | jq_true 'any(.problems[]; .critical and (.text | test("revoked.*continues on m2")))'; }
+revoked() { on 1 -j status | jq_true 'any(.problems[]; .critical and (.text | test("revoked, as m2 reports")))'; }
 run_ok "an old machine reports that it is revoked" wait_until 60 revoked
 run_fail_with 'is revoked' "it makes no scheduled backup" on 1 backup run now
 cut_off() { on 1 status | grep 'requests for keys'; }

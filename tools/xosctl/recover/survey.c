@@ -175,6 +175,12 @@ static void show_losses(const struct recovery *r, const struct grid_members *all
 	      "  keys, topics, users, settings: acknowledged changes that had not reached this machine;"
 	      " transactions may be partial\n",
 	      stderr);
+	for (const struct grid_member *m = all->v; m < all->v + all->n; m++) {
+		if (m->node.self && (m->node.has_start || m->node.has_end))
+			fputs("  keys outside this machine's range: EVERYTHING that no \"from\" directory "
+			      "has; the command accepts such a loss only with \"partial\"\n",
+			      stderr);
+	}
 	if (desired_load(r->setup.config.agent.data_dir, &state))
 		return;
 	desired_for_each(e, state, VNODE_KIND)

@@ -118,9 +118,9 @@ static bool check_revoked(const struct secure *s, struct secure_notice *out)
 	else if (r->revoker.role && !trust_revoked(&c->trust, &r->revoker.id, r->revoker.seq))
 		snprintf(
 			out->text, sizeof(out->text),
-			"node %s is revoked, and the grid continues on %s without it; stop the agents "
+			"node %s is revoked, as %s reports; stop the agents "
 			"here and join this machine as a new node. If that was a mistaken recovery, "
-			"keep the data here and revoke that node",
+			"keep the data here and revoke the recovered machine",
 			c->who.name, r->revoker.name);
 	out->critical = *out->text;
 	return out->critical;
