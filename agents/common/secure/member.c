@@ -500,6 +500,9 @@ int member_session_check(struct env_session *session)
 		session->step = STEP_LAPSED;
 	else if (v == TRUST_EXPIRED && grant_lapsed(session, chain, n))
 		session->step = STEP_GRANTED;
+	else if (v == TRUST_AUTHORITY &&
+		 cert_signer_seq(chain[n - 1]) > session->secure->member->renewal.newest)
+		session->step = STEP_OUTDATED;
 	/* The certificate is needed again for the greeting. */
 	while (n > 1)
 		gnutls_x509_crt_deinit(chain[--n]);
@@ -508,6 +511,8 @@ int member_session_check(struct env_session *session)
 	/* The ticket may be what shows an outdated certificate. */
 	if (v != TRUST_GOOD && session->client)
 		ticket_forget(ticket_of(session->secure, &session->addr));
+	if (session->step == STEP_OUTDATED)
+		trust_refuse(session->secure, v, &session->who);
 	if (session->step != STEP_HANDSHAKE)
 		return 0;
 	/* Where the connection leads, whatever the greeting will say. */

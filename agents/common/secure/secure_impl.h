@@ -186,8 +186,19 @@ static inline struct secure *secure_of(struct env_guard *guard)
  */
 void secure_refuse(struct secure *s, uint64_t *counter, const char *what, const char *why);
 
-/* STEP_LAPSED: this end's certificate has expired; STEP_GRANTED: the other end's (renewal.h). */
-enum session_step { STEP_HANDSHAKE, STEP_JOIN, STEP_LAPSED, STEP_GRANTED, STEP_HELLO, STEP_OPEN };
+/*
+ * STEP_LAPSED: this end's certificate has expired; STEP_GRANTED: the other end's (renewal.h).
+ * STEP_OUTDATED: the other end is refused, but may send the newer authority that signed for it.
+ */
+enum session_step {
+	STEP_HANDSHAKE,
+	STEP_JOIN,
+	STEP_LAPSED,
+	STEP_GRANTED,
+	STEP_OUTDATED,
+	STEP_HELLO,
+	STEP_OPEN
+};
 
 /**
  * struct env_session - one end of a stream
@@ -338,6 +349,12 @@ void trust_changed(struct secure *s, const struct env_session *from);
 
 /* Send all authorities and lists on a session. */
 int trust_send(struct env_session *session);
+
+/* After the greeting: send the authorities to a peer that may have missed a rotation. */
+int trust_introduce(struct env_session *session);
+
+/* A message arrived in STEP_OUTDATED: 0, or a negative errno to end the session. */
+int trust_catch_up(struct env_session *session, uint16_t type, struct bytes msg);
 
 /* A message about trust arrived: 0, or -EBADMSG to end the session. */
 int trust_recv(struct env_session *session, uint16_t type, struct bytes msg);

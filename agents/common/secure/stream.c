@@ -195,7 +195,7 @@ static int handshake(struct env_session *s)
 	if (err || s->step != STEP_HANDSHAKE)
 		return err;
 	s->step = STEP_HELLO;
-	return hello_send(s);
+	return hello_send(s) ?: sec->member ? trust_introduce(s) : 0;
 }
 
 int secure_session_start(struct env_session *s)
@@ -258,6 +258,8 @@ static int early_recv(struct env_session *s, struct bytes msg)
 		return -ECONNRESET;
 	if (s->step == STEP_JOIN)
 		return join_recv(s, msg);
+	if (s->step == STEP_OUTDATED)
+		return trust_catch_up(s, type, msg);
 	/* The other end closes when it has read its certificate; the handshake timeout applies. */
 	if (s->step == STEP_GRANTED)
 		return 0;

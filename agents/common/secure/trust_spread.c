@@ -31,7 +31,7 @@ static int send_authority(struct env_session *session, gnutls_x509_crt_t crt, st
 	return err ? err : session_send(session, buf_bytes(out));
 }
 
-int trust_send(struct env_session *session)
+static int send_trust(struct env_session *session, bool lists)
 {
 	const struct trust *t = &session->secure->member->credentials.trust;
 	uint8_t *mem = malloc(TRUST_MSG_MAX);
@@ -43,7 +43,7 @@ int trust_send(struct env_session *session)
 		struct buf out = buf_of(mem, TRUST_MSG_MAX);
 
 		err = send_authority(session, t->authorities[i], &out);
-		if (err || !t->lists[i].der.data)
+		if (err || !lists || !t->lists[i].der.data)
 			continue;
 		out.len = 0;
 		/* A list that has grown too long for a message does not spread this way. */
@@ -52,6 +52,19 @@ int trust_send(struct env_session *session)
 	}
 	free(mem);
 	return err;
+}
+
+int trust_send(struct env_session *session)
+{
+	return send_trust(session, true);
+}
+
+/* A peer that refuses this end sends no greeting, and so no digest of its trust. */
+int trust_introduce(struct env_session *session)
+{
+	const struct cert_who *own = &session->secure->member->renewal.anchor;
+
+	return xos_id_eq(&session->who.anchor, &own->id) ? 0 : send_trust(session, false);
 }
 
 static void tell_all(struct secure *s, const struct env_session *but)
@@ -136,6 +149,19 @@ int trust_recv(struct env_session *session, uint16_t type, struct bytes msg)
 		trust_changed(s, session);
 	}
 	return 0;
+}
+
+/* An authority counts only if a trusted one has signed it. The next connection is checked anew. */
+int trust_catch_up(struct env_session *session, uint16_t type, struct bytes msg)
+{
+	const struct trust *t = &session->secure->member->credentials.trust;
+	uint32_t known = t->n;
+
+	if (type == WIRE_PEER_HELLO)
+		return 0;
+	if (type != WIRE_PEER_AUTHORITY || trust_recv(session, type, msg))
+		return -EACCES;
+	return t->n == known ? 0 : -ECONNRESET;
 }
 
 void secure_reload(struct secure *s)

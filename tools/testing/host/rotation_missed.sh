@@ -3,7 +3,7 @@
 # time-limit: 900
 # runs-in: soak
 #
-# A machine misses a rotation of the authority, once while it runs and once while it is down.
+# A machine misses a rotation of the authority, while it runs and while it is down.
 
 . "$(dirname "$0")/lib/machines.sh"
 
@@ -26,7 +26,7 @@ reissue first >/dev/null
 run_ok "two machines follow a rotation" rotate 2
 run_ok "the third still serves" on 3 key put k second
 run_fail_with 'cut off: m3 needs a new certificate\.' "and keeps the old authority trusted" on 1 vo retire
-run_ok "unless the retirement is forced" on 1 vo retire force
+matches "$(on 1 vo retire force 2>&1 && echo retired)" 'will be cut off: m3.*retired' "unless the retirement is forced"
 run_ok "which closes the third machine's connections" wait_until 60 doctor_says 1 'runs on m3*refuses its certificate'
 run_fail "so that it cannot write" on 3 -w 3000 key put k stolen
 run_ok "while the others can" wait_until 60 on 2 key put k third
@@ -35,8 +35,18 @@ run_ok "new credentials bring it back" reissue fourth
 
 agent_stop 3 xosd KILL
 wait_until 60 on 1 key put k fifth
-run_ok "the authority is replaced while it is down" rotate 3
-on 1 vo retire force
+run_ok "the authority is rotated while it is down" rotate 3
+on 1 vo rotate
+matches "$(on 1 user add app all out "$XOS_TMP/app" 2>&1)" 'Warning: the certificate depends on authority-3' \
+	"a user certificate of the old issuer gets a warning"
+run_ok "and two more times" rotate 5
+agent_start 3
+run_ok "it learns the new authorities and serves" wait_until 120 on 3 key put k fifth
+
+agent_stop 3 xosd KILL
+wait_until 60 on 1 key put k fifth
+run_ok "the old ones are retired while it is down" rotate 6
+on 1 vo retire 2>/dev/null
 agent_start 3
 run_ok "doctor there names the rotation" wait_until 60 doctor_says 3 'runs on m1*missed a rotation'
 run_ok "and so does recover" wait_until 60 recover_says 'may be serving on m*missed a rotation'

@@ -67,7 +67,7 @@ static int make_self(const char *vo, uint32_t generation, int64_t now_s, gnutls_
 	int err;
 
 	snprintf(request.who.vo, CERT_NAME_MAX, "%s", vo);
-	snprintf(request.who.name, CERT_NAME_MAX, "authority-%u", generation);
+	snprintf(request.who.name, CERT_NAME_MAX, CERT_AUTHORITY_PREFIX "%u", generation);
 	err = sign_key_new(key);
 	if (err)
 		return authority_complain(reason, "cannot generate a key", err);

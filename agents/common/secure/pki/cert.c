@@ -2,6 +2,7 @@
 #include <common/secure/pki/cert.h>
 
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <common/base/be.h>
@@ -62,6 +63,18 @@ static bool subject_part(gnutls_x509_crt_t crt, const char *oid, char out[CERT_N
 	len = sizeof(second);
 	return gnutls_x509_crt_get_dn_by_oid(crt, oid, 1, 0, second, &len) ==
 	       GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE;
+}
+
+uint32_t cert_signer_seq(gnutls_x509_crt_t crt)
+{
+	char name[CERT_NAME_MAX];
+	size_t len = sizeof(name), prefix = strlen(CERT_AUTHORITY_PREFIX);
+
+	if (gnutls_x509_crt_get_issuer_dn_by_oid(crt, GNUTLS_OID_X520_COMMON_NAME, 0, 0, name,
+						 &len) ||
+	    strncmp(name, CERT_AUTHORITY_PREFIX, prefix) != 0)
+		return 0;
+	return (uint32_t)strtoul(name + prefix, NULL, 10);
 }
 
 static int next_address(gnutls_x509_crt_t crt, unsigned int at, uint8_t ip[16])

@@ -170,6 +170,12 @@ const char *trust_verdict_text(enum trust_verdict verdict);
  */
 int cert_read(gnutls_x509_crt_t crt, struct cert_who *out);
 
+/* An authority is named after its sequence number. */
+#define CERT_AUTHORITY_PREFIX "authority-"
+
+/* The sequence number of the authority that @crt names as its signer, or 0. Nothing is verified. */
+uint32_t cert_signer_seq(gnutls_x509_crt_t crt);
+
 /**
  * cert_at() - may the holder be at an address?
  * @crt: certificate

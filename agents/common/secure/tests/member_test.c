@@ -525,6 +525,28 @@ static void test_rotated(void **state)
 	destroy(c);
 }
 
+static void test_missed_rotation(void **state)
+{
+	struct secure *c;
+
+	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	issue(&vo, SECURE_ROLE_NODE, "h", 10, NULL);
+	c = make("h");
+	open_between(a, c);
+	assert_int_equal(client.opened, 0);
+	close_both();
+	open_between(c, b);
+	assert_int_equal(server.opened, 0);
+	close_both();
+	open_between(a, c);
+	assert_true(opened());
+	close_both();
+	open_between(c, b);
+	assert_true(opened());
+	close_both();
+	destroy(c);
+}
+
 static void test_retired_authority_closes_streams(void **state)
 {
 	const struct xos_id old = vo.self.id;
@@ -566,6 +588,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_renewed, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_renewed_other, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_rotated, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_missed_rotation, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_retired_authority_closes_streams, setup,
 						teardown),
 	};
