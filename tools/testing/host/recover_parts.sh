@@ -52,6 +52,7 @@ is "$(grep -c "vo revoke $revoked" "$XOS_TMP/salvaged")" 1 "the part without the
 mkdir "$XOS_TMP/spare"
 is "$(recover -j from "$g/1/data" dir "$XOS_TMP/spare" 2>"$XOS_TMP/plan" | jq -r .originals)" "$XOS_TMP/spare/xos.before-recovery.1" \
 	"another machine's directory supplies them"
+matches "$(<"$XOS_TMP/plan")" "keys outside this machine's range" "and the plan says that they depend on it"
 prints_nothing "all files have one owner" find "$g/2/data" ! -uid "$(stat -c %u "$g/2/data")"
 agent_start 2
 run_ok "the survivor has all $before keys" wait_until 90 has_all
