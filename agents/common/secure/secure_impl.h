@@ -226,6 +226,7 @@ enum session_step {
  * @granted_by: not_before of the issuer that signed it
  * @grid: exchange of trust records and issuer keys
  * @early: bytes received before the greeting
+ * @offered: messages received in STEP_OUTDATED
  * @step: how far it is
  * @plain: received text up to the end of a message
  */
@@ -254,6 +255,7 @@ struct env_session {
 	int64_t granted_by;
 	struct grid_peer grid;
 	size_t early;
+	uint32_t offered;
 	enum session_step step;
 	struct queue plain;
 };

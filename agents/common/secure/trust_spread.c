@@ -151,17 +151,47 @@ int trust_recv(struct env_session *session, uint16_t type, struct bytes msg)
 	return 0;
 }
 
-/* An authority counts only if a trusted one has signed it. The next connection is checked anew. */
+/* Has the newest known authority signed @der as its successor, and is it still valid itself? */
+static bool is_successor(const struct secure *s, const gnutls_datum_t *der)
+{
+	const struct trust *t = &s->member->credentials.trust;
+	int64_t now_s = secure_wall_s(s);
+	struct cert_who who;
+	struct trust newest;
+	bool good;
+
+	trust_init(&newest, t->vo);
+	for (uint32_t i = 0; i < t->n; i++) {
+		if (!cert_read(t->authorities[i], &who) && who.seq == s->member->renewal.newest &&
+		    now_s < who.not_after)
+			trust_add_crt(&newest, t->authorities[i], true, now_s);
+	}
+	good = newest.n == 1 && trust_add(&newest, der, false, now_s) > 0 && newest.n == 2;
+	trust_exit(&newest);
+	return good;
+}
+
+/* The peer is not authenticated. After one successor, the next connection is checked again. */
 int trust_catch_up(struct env_session *session, uint16_t type, struct bytes msg)
 {
-	const struct trust *t = &session->secure->member->credentials.trust;
-	uint32_t known = t->n;
+	struct secure *s = session->secure;
+	struct wire_peer_authority m;
+	gnutls_datum_t der;
 
+	if (session->offered++ > TRUST_AUTHORITIES_MAX)
+		return -EACCES;
 	if (type == WIRE_PEER_HELLO)
 		return 0;
-	if (type != WIRE_PEER_AUTHORITY || trust_recv(session, type, msg))
+	if (type != WIRE_PEER_AUTHORITY || wire_peer_authority_decode(msg, &m))
 		return -EACCES;
-	return t->n == known ? 0 : -ECONNRESET;
+	der = cert_datum(m.certificate);
+	if (!is_successor(s, &der) ||
+	    trust_add(&s->member->credentials.trust, &der, false, secure_wall_s(s)) <= 0)
+		return 0;
+	s->counters.trust_taken++;
+	env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: the successor of the authority was learnt");
+	trust_changed(s, session);
+	return -ECONNRESET;
 }
 
 void secure_reload(struct secure *s)

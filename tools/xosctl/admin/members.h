@@ -24,7 +24,7 @@ enum print_color member_color(const struct grid_member *m);
 /* doctor.c. Return: 0 if @addr accepts a connection, or an errno. */
 int tcp_error(const struct xos_addr *addr);
 
-/* doctor.c. If xosd runs at a member that is reported as down: what may keep it away. Else NULL. */
+/* doctor.c. If xosd runs at a member that is reported as down: the likely cause. Else NULL. */
 const char *member_runs(const struct grid_member *m);
 
 /* matches.c */

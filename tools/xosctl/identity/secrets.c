@@ -100,7 +100,7 @@ static void warn_old_authority(const struct secrets *s, const struct trust *trus
 		if (cert_read(trust->authorities[i], &other) || other.seq <= anchor.seq)
 			continue;
 		fprintf(stderr,
-			"Warning: the certificate depends on %s, and ends with 'xosctl vo retire'; "
+			"Warning: the certificate depends on %s, and stops working after 'xosctl vo retire'; "
 			"renew it when the nodes have the new issuer.\n",
 			anchor.name);
 		break;

@@ -131,8 +131,10 @@ static int check(struct credentials *c, enum secure_role role, int64_t now_s, ch
 		v = TRUST_ROLE;
 	if (v == TRUST_GOOD)
 		return 0;
-	snprintf(reason, SECURE_REASON_MAX, "%.120s/" CREDENTIALS_CERTIFICATE ": %s", c->dir,
-		 trust_verdict_text(v));
+	snprintf(reason, SECURE_REASON_MAX, "%.120s/" CREDENTIALS_CERTIFICATE ": %s%s", c->dir,
+		 trust_verdict_text(v),
+		 v == TRUST_AUTHORITY ? "; if its authority is retired, run 'xosctl vo issue'" :
+					"");
 	return -EACCES;
 }
 

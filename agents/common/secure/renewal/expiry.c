@@ -113,7 +113,7 @@ static bool check_revoked(const struct secure *s, struct secure_notice *out)
 		 (r->signer.role && trust_revoked(&c->trust, &r->signer.id, r->signer.seq)))
 		snprintf(out->text, sizeof(out->text),
 			 "the signer of this node's certificate is revoked; run 'xosctl vo issue "
-			 "node %s id ID' with the ID that 'xosctl -j status' shows",
+			 "node %s id ID' with the ID in the file 'identity' of its data directory",
 			 c->who.name);
 	else if (r->revoker.role && !trust_revoked(&c->trust, &r->revoker.id, r->revoker.seq))
 		snprintf(

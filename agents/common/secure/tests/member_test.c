@@ -547,6 +547,41 @@ static void test_missed_rotation(void **state)
 	destroy(c);
 }
 
+/* Twice, because a successor that @s accepts would count from the second connection. */
+static void refuses_successor_of(struct secure *s, struct authority *by)
+{
+	const uint64_t before = secure_counters(s)->trust_taken;
+	struct secure *stranger;
+
+	for (int i = 0; i < 2; i++)
+		assert_int_equal(authority_rotate(by, PASSWORD, fake.now_s, reason), 0);
+	issue(by, SECURE_ROLE_NODE, "stranger", 10, NULL);
+	stranger = make("stranger");
+	trusts_all(stranger);
+	for (int i = 0; i < 2; i++) {
+		open_between(stranger, s);
+		assert_int_equal(server.opened, 0);
+		close_both();
+	}
+	assert_int_equal(secure_counters(s)->trust_taken, before);
+	destroy(stranger);
+}
+
+static void test_only_newest_authority_names_successor(void **state)
+{
+	char command[3 * SECURE_PATH_MAX];
+	struct authority old;
+
+	snprintf(command, sizeof(command), "cp -a '%s' '%s'", dir("vo"), dir("old"));
+	assert_int_equal(system(command), 0);
+	assert_int_equal(authority_open(dir("old"), PASSWORD, NOW, &old, reason), 0);
+	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	issue(&vo, SECURE_ROLE_NODE, "a", 10, NULL);
+	tick(a);
+	refuses_successor_of(a, &old);
+	authority_close(&old);
+}
+
 static void test_retired_authority_closes_streams(void **state)
 {
 	const struct xos_id old = vo.self.id;
@@ -589,6 +624,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_renewed_other, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_rotated, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_missed_rotation, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_only_newest_authority_names_successor, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_retired_authority_closes_streams, setup,
 						teardown),
 	};
