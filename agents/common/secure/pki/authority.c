@@ -287,7 +287,8 @@ static int install_successor(struct authority *a, gnutls_x509_privkey_t key, gnu
 	/* What the old one vouched for is what members are given, so that they can check it. */
 	err = trust_add_crt(&a->trust, cross, true, now_s);
 	if (err < 0)
-		return authority_complain(reason, "too many authorities; retire the old ones", err);
+		return authority_complain(reason, "too many authorities, retired ones included",
+					  err);
 	if (gnutls_privkey_init(&signer))
 		return -ENOMEM;
 	if (gnutls_privkey_import_x509(signer, key, GNUTLS_PRIVKEY_IMPORT_COPY)) {

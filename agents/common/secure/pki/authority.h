@@ -159,7 +159,7 @@ int authority_revoke(struct authority *a, const char *name, int64_t now_s, char 
  * @now_s: seconds since 1970
  * @reason: SECURE_REASON_MAX bytes for what is wrong
  *
- * Return: 0, -ENOSPC for too many authorities at once, or a negative errno.
+ * Return: 0, -ENOSPC for too many authorities, or a negative errno.
  */
 int authority_rotate(struct authority *a, const char *passphrase, int64_t now_s, char *reason);
 
