@@ -133,8 +133,9 @@ static int check(struct credentials *c, enum secure_role role, int64_t now_s, ch
 		return 0;
 	snprintf(reason, SECURE_REASON_MAX, "%.120s/" CREDENTIALS_CERTIFICATE ": %s%s", c->dir,
 		 trust_verdict_text(v),
-		 v == TRUST_AUTHORITY ? "; if its authority is retired, run 'xosctl vo issue'" :
-					"");
+		 v == TRUST_AUTHORITY && role == SECURE_ROLE_NODE ?
+			 "; after a rotation, run 'xosctl vo issue node NAME id ID'" :
+			 "");
 	return -EACCES;
 }
 
