@@ -209,6 +209,46 @@ static int rebuild(struct trust *t)
 
 /* --- authorities ------------------------------------------------------------------- */
 
+gnutls_x509_crt_t trust_newest(const struct trust *t, struct cert_who *who)
+{
+	gnutls_x509_crt_t newest = NULL;
+	struct cert_who other;
+
+	*who = (struct cert_who){ .role = SECURE_ROLE_NONE };
+	for (uint32_t i = 0; i < t->n; i++) {
+		if (!cert_read(t->authorities[i], &other) && other.seq > who->seq) {
+			newest = t->authorities[i];
+			*who = other;
+		}
+	}
+	return newest;
+}
+
+/* The index of the oldest authority that is retired, or that is not; -1 if there is none. */
+static int find_oldest(const struct trust *t, bool retired, uint32_t *seq)
+{
+	struct cert_who who;
+	int at = -1;
+
+	*seq = 0;
+	for (uint32_t i = 0; i < t->n; i++) {
+		if (!cert_read(t->authorities[i], &who) && (at < 0 || who.seq < *seq) &&
+		    trust_revoked(t, &who.id, who.seq) == retired) {
+			at = (int)i;
+			*seq = who.seq;
+		}
+	}
+	return at;
+}
+
+uint32_t trust_oldest_seq(const struct trust *t)
+{
+	uint32_t seq;
+
+	find_oldest(t, false, &seq);
+	return seq;
+}
+
 /* Which of the trusted authorities signed it; -1: none. */
 static int signer_of(const struct trust *t, gnutls_x509_crt_t crt)
 {

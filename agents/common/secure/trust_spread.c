@@ -157,15 +157,14 @@ static bool is_successor(const struct secure *s, const gnutls_datum_t *der)
 	const struct trust *t = &s->member->credentials.trust;
 	int64_t now_s = secure_wall_s(s);
 	struct cert_who who;
+	gnutls_x509_crt_t crt = trust_newest(t, &who);
 	struct trust newest;
 	bool good;
 
+	if (!crt || now_s >= who.not_after)
+		return false;
 	trust_init(&newest, t->vo);
-	for (uint32_t i = 0; i < t->n; i++) {
-		if (!cert_read(t->authorities[i], &who) && who.seq == s->member->renewal.newest &&
-		    now_s < who.not_after)
-			trust_add_crt(&newest, t->authorities[i], true, now_s);
-	}
+	trust_add_crt(&newest, crt, true, now_s);
 	good = newest.n == 1 && trust_add(&newest, der, false, now_s) > 0 && newest.n == 2;
 	trust_exit(&newest);
 	return good;

@@ -129,9 +129,8 @@ static bool is_current(const char *dir, const struct trust *grid)
 
 	if (authority_open(dir, NULL, time(NULL), &a, reason))
 		return false;
-	current = trust_related(grid, &a.trust);
-	for (uint32_t i = 0; i < grid->n; i++)
-		current &= cert_read(grid->authorities[i], &who) || who.seq <= a.self.seq;
+	trust_newest(grid, &who);
+	current = trust_related(grid, &a.trust) && who.seq <= a.self.seq;
 	authority_close(&a);
 	return current;
 }

@@ -325,18 +325,6 @@ static int check_members_followed(const struct authority *a, bool force)
 		unknown);
 }
 
-static bool has_predecessor(const struct authority *a)
-{
-	struct cert_who who;
-
-	for (uint32_t i = 0; i < a->trust.n; i++) {
-		if (!cert_read(a->trust.authorities[i], &who) && !xos_id_eq(&who.id, &a->self.id) &&
-		    !trust_revoked(&a->trust, &who.id, who.seq))
-			return true;
-	}
-	return false;
-}
-
 static int check_retire(const struct local_node *l, const struct authority *a, bool force)
 {
 	struct cert_who anchor;
@@ -349,7 +337,8 @@ static int check_retire(const struct local_node *l, const struct authority *a, b
 			EXIT_REFUSED,
 			"this node still depends on %s; renew what 'xosctl doctor' reports first",
 			anchor.name);
-	return has_predecessor(a) ? check_members_followed(a, force) : EXIT_OK;
+	return trust_oldest_seq(&a->trust) < a->self.seq ? check_members_followed(a, force) :
+							   EXIT_OK;
 }
 
 static int change_opened(struct local_node *l, struct authority *a, const char *passphrase,

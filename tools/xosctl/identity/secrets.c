@@ -92,19 +92,14 @@ static int certify(struct secrets *s, uint16_t days)
 /* During a rotation, an issuer of the old authority may still sign. */
 static void warn_old_authority(const struct secrets *s, const struct trust *trust)
 {
-	struct cert_who anchor, other;
+	struct cert_who anchor, newest;
 
-	if (!trust_anchor(trust, s->chain, s->chain_n, &anchor))
-		return;
-	for (uint32_t i = 0; i < trust->n; i++) {
-		if (cert_read(trust->authorities[i], &other) || other.seq <= anchor.seq)
-			continue;
+	trust_newest(trust, &newest);
+	if (trust_anchor(trust, s->chain, s->chain_n, &anchor) && anchor.seq < newest.seq)
 		fprintf(stderr,
 			"Warning: the certificate depends on %s, and stops working after 'xosctl vo retire'; "
 			"renew it when the nodes have the new issuer.\n",
 			anchor.name);
-		break;
-	}
 }
 
 int secrets_make(struct secrets *s, const struct local_node *l, const char *user, const char *dir,

@@ -33,11 +33,8 @@ void renewal_survey(struct secure *s)
 	if (c->issuer && !cert_read(c->issuer, &r->held) &&
 	    !trust_revoked(&c->trust, &r->held.id, r->held.seq))
 		read_anchor(&c->trust, &c->issuer, 1, &r->held_anchor);
-	r->newest = 0;
-	for (uint32_t i = 0; i < c->trust.n; i++) {
-		if (!cert_read(c->trust.authorities[i], &who) && who.seq > r->newest)
-			r->newest = who.seq;
-	}
+	trust_newest(&c->trust, &who);
+	r->newest = who.seq;
 }
 
 static const struct cert_who *earlier(const struct cert_who *a, const struct cert_who *b)
