@@ -318,6 +318,25 @@ static int authority_extend(struct trust *t, uint32_t at, gnutls_x509_crt_t crt,
 	return ret;
 }
 
+/* Its list counts for nothing, and its identity stays on the lists of its successors. */
+static int drop_retired(struct trust *t)
+{
+	uint32_t seq;
+	int at = find_oldest(t, true, &seq);
+
+	if (at < 0)
+		return -ENOSPC;
+	gnutls_x509_crt_deinit(t->authorities[at]);
+	gnutls_free(t->lists[at].der.data);
+	/* The order stays, because a peer accepts an authority only after its predecessor. */
+	t->n--;
+	for (uint32_t i = (uint32_t)at; i < t->n; i++) {
+		t->authorities[i] = t->authorities[i + 1];
+		t->lists[i] = t->lists[i + 1];
+	}
+	return 0;
+}
+
 int trust_add_crt(struct trust *t, gnutls_x509_crt_t crt, bool on_its_own, int64_t now_s)
 {
 	gnutls_datum_t der;
@@ -347,7 +366,7 @@ int trust_add(struct trust *t, const gnutls_datum_t *der, bool on_its_own, int64
 	if (!err)
 		err = authority_check(t, crt, on_its_own, now_s);
 	if (!err && t->n == TRUST_AUTHORITIES_MAX)
-		err = -ENOSPC;
+		err = drop_retired(t);
 	if (err) {
 		gnutls_x509_crt_deinit(crt);
 		return err;
@@ -404,6 +423,17 @@ static uint32_t retired_before(const struct trust *t, int at)
 	return bits;
 }
 
+/* Files are replaced one by one, so the list of a dropped authority can outlast its certificate. */
+static bool list_outdated(const struct trust *t, gnutls_x509_crl_t crl)
+{
+	uint32_t seq = cert_list_signer_seq(crl);
+	struct cert_who newest;
+
+	trust_newest(t, &newest);
+	return seq && newest.seq >= TRUST_AUTHORITIES_MAX &&
+	       seq <= newest.seq - TRUST_AUTHORITIES_MAX;
+}
+
 static int list_take(struct trust *t, gnutls_x509_crl_t crl, const gnutls_datum_t *der)
 {
 	struct trust_list list = { .number = 0 }, old;
@@ -411,7 +441,7 @@ static int list_take(struct trust *t, gnutls_x509_crl_t crl, const gnutls_datum_
 	uint32_t retired;
 
 	if (at < 0)
-		return -EACCES;
+		return list_outdated(t, crl) ? 0 : -EACCES;
 	if (list_number(crl, &list.number))
 		return -EBADMSG;
 	if (t->lists[at].der.data && list.number <= t->lists[at].number)
@@ -505,7 +535,9 @@ int trust_load(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s)
 
 void trust_merge(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s)
 {
-	load_all(t, pem, len, false, now_s);
+	/* A full table takes a new authority only after the list that retires an old one. */
+	for (int pass = 0; pass < 2; pass++)
+		load_all(t, pem, len, false, now_s);
 }
 
 static int append_pem(gnutls_datum_t *out, const char *what, const gnutls_datum_t *der)

@@ -136,10 +136,10 @@ static int store_root(const struct authority *a)
 int local_publish(struct local_node *l, const struct authority *a)
 {
 	char reason[SECURE_REASON_MAX];
-	uint32_t known = l->trust.n;
-	struct cert_who anchor;
+	struct cert_who anchor, known;
 	int status;
 
+	trust_newest(&l->trust, &known);
 	trust_adopt(&l->trust, &a->trust);
 	if (!trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor))
 		return fail(EXIT_REFUSED,
@@ -150,5 +150,5 @@ int local_publish(struct local_node *l, const struct authority *a)
 	if (!l->running)
 		return EXIT_OK;
 	status = local_update(l, (struct wire_identity_update){ .reload = true });
-	return status == EXIT_OK && l->trust.n > known ? store_root(a) : status;
+	return status == EXIT_OK && a->self.seq > known.seq ? store_root(a) : status;
 }

@@ -287,8 +287,9 @@ static int install_successor(struct authority *a, gnutls_x509_privkey_t key, gnu
 	/* What the old one vouched for is what members are given, so that they can check it. */
 	err = trust_add_crt(&a->trust, cross, true, now_s);
 	if (err < 0)
-		return authority_complain(reason, "too many authorities, retired ones included",
-					  err);
+		return authority_complain(
+			reason, "too many authorities are trusted; run 'xosctl vo retire' first",
+			err);
 	if (gnutls_privkey_init(&signer))
 		return -ENOMEM;
 	if (gnutls_privkey_import_x509(signer, key, GNUTLS_PRIVKEY_IMPORT_COPY)) {
@@ -314,6 +315,11 @@ int authority_rotate(struct authority *a, const char *passphrase, int64_t now_s,
 	gnutls_x509_privkey_t key;
 	int err;
 
+	if (a->self.seq >= AUTHORITY_SEQ_MAX)
+		return authority_complain(
+			reason,
+			"this is the last possible authority; create a new virtual organisation",
+			-ENOSPC);
 	err = check_passphrase(passphrase, a->token, reason);
 	if (!err)
 		err = make_self(a->self.vo, a->self.seq + 1, now_s, &key, &crt, reason);

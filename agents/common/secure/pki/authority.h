@@ -22,6 +22,8 @@
 #include <common/secure/pki/sign.h>
 
 #define AUTHORITY_ISSUED_MAX	 8192
+/* The rank of an issuer (grid/holder.c) has 8 bits for its authority. */
+#define AUTHORITY_SEQ_MAX	 255
 #define AUTHORITY_PASSPHRASE_MIN 8
 #define AUTHORITY_PASSPHRASE_MAX 256
 /* Longest URI of a token, terminator included. */

@@ -65,16 +65,35 @@ static bool subject_part(gnutls_x509_crt_t crt, const char *oid, char out[CERT_N
 	       GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE;
 }
 
+static uint32_t authority_seq(const char *name)
+{
+	size_t prefix = strlen(CERT_AUTHORITY_PREFIX);
+
+	if (strncmp(name, CERT_AUTHORITY_PREFIX, prefix) != 0)
+		return 0;
+	return (uint32_t)strtoul(name + prefix, NULL, 10);
+}
+
 uint32_t cert_signer_seq(gnutls_x509_crt_t crt)
 {
 	char name[CERT_NAME_MAX];
-	size_t len = sizeof(name), prefix = strlen(CERT_AUTHORITY_PREFIX);
+	size_t len = sizeof(name);
 
 	if (gnutls_x509_crt_get_issuer_dn_by_oid(crt, GNUTLS_OID_X520_COMMON_NAME, 0, 0, name,
-						 &len) ||
-	    strncmp(name, CERT_AUTHORITY_PREFIX, prefix) != 0)
+						 &len))
 		return 0;
-	return (uint32_t)strtoul(name + prefix, NULL, 10);
+	return authority_seq(name);
+}
+
+uint32_t cert_list_signer_seq(gnutls_x509_crl_t crl)
+{
+	char name[CERT_NAME_MAX];
+	size_t len = sizeof(name);
+
+	if (gnutls_x509_crl_get_issuer_dn_by_oid(crl, GNUTLS_OID_X520_COMMON_NAME, 0, 0, name,
+						 &len))
+		return 0;
+	return authority_seq(name);
 }
 
 static int next_address(gnutls_x509_crt_t crt, unsigned int at, uint8_t ip[16])

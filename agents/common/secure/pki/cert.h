@@ -37,6 +37,7 @@
 #define CERT_SKEW_S	      300
 /* All of an identity's certificates. */
 #define CERT_SEQ_ALL	      UINT32_MAX
+/* When the table is full, a new authority replaces the oldest retired one. */
 #define TRUST_AUTHORITIES_MAX 8
 /* Entries of all revocation lists together. */
 #define TRUST_REVOKED_MAX     8192
@@ -175,6 +176,7 @@ int cert_read(gnutls_x509_crt_t crt, struct cert_who *out);
 
 /* The sequence number of the authority that @crt names as its signer, or 0. Nothing is verified. */
 uint32_t cert_signer_seq(gnutls_x509_crt_t crt);
+uint32_t cert_list_signer_seq(gnutls_x509_crl_t crl);
 
 /**
  * cert_at() - may the holder be at an address?
@@ -222,7 +224,7 @@ void trust_exit(struct trust *t);
  * A known authority is replaced by a certificate that it signed for itself with a later expiry.
  *
  * Return: 1 when it is new, 0 when it is known; -EBADMSG, -EACCES when it may not be
- * trusted, -ENOSPC.
+ * trusted, -ENOSPC when the table is full and no authority is retired.
  */
 int trust_add(struct trust *t, const gnutls_datum_t *der, bool on_its_own, int64_t now_s);
 

@@ -399,6 +399,58 @@ static void test_damaged(void **state)
 	authority_close(&a);
 }
 
+static void test_many_rotations(void **state)
+{
+	struct credentials first, lagging, c;
+	gnutls_datum_t old_lists, text;
+	struct authority a;
+
+	found("many", "grid");
+	open_vo("many", &a);
+	issue(&a, SECURE_ROLE_NODE, "first", 10, "first");
+	assert_int_equal(load("first", NOW, &first), 0);
+	while (a.self.seq < TRUST_AUTHORITIES_MAX)
+		assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), -ENOSPC);
+	assert_non_null(strstr(reason, "vo retire"));
+	assert_int_equal(verdict(&a, first.chain[0], NULL), TRUST_GOOD);
+	issue(&a, SECURE_ROLE_NODE, "lagging", 10, "lagging");
+	assert_int_equal(load("lagging", NOW, &lagging), 0);
+
+	assert_int_equal(authority_retire(&a, NOW, reason), 0);
+	assert_int_equal(trust_print(&a.trust, true, &old_lists), 0);
+	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
+	assert_int_equal(a.trust.n, TRUST_AUTHORITIES_MAX);
+	assert_int_equal(trust_oldest_seq(&a.trust), TRUST_AUTHORITIES_MAX);
+	assert_int_equal(verdict(&a, lagging.chain[0], NULL), TRUST_GOOD);
+	/* A peer cannot bring the dropped authority back. */
+	assert_int_equal(trust_add_crt(&a.trust, first.trust.authorities[0], false, NOW), -EACCES);
+	assert_int_equal(verdict(&a, first.chain[0], NULL), TRUST_AUTHORITY);
+
+	/* After a crash between the two files, the lists include that of the dropped authority. */
+	issue(&a, SECURE_ROLE_NODE, "last", 10, "last");
+	assert_int_equal(secure_file_write(dir("last/" CREDENTIALS_REVOKED), 0644, old_lists.data,
+					   old_lists.size, reason),
+			 0);
+	assert_int_equal(load("last", NOW, &c), 0);
+
+	/* A reply to a renewal has the authorities before the lists. */
+	assert_int_equal(trust_print(&a.trust, false, &text), 0);
+	text.data = gnutls_realloc(text.data, text.size + old_lists.size);
+	memcpy(text.data + text.size, old_lists.data, old_lists.size);
+	trust_merge(&lagging.trust, text.data, text.size + old_lists.size, NOW);
+	assert_int_equal(trust_check(&lagging.trust, c.chain, 1, NOW, &c.who), TRUST_GOOD);
+
+	a.self.seq = AUTHORITY_SEQ_MAX;
+	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), -ENOSPC);
+	gnutls_free(text.data);
+	gnutls_free(old_lists.data);
+	credentials_exit(&first);
+	credentials_exit(&lagging);
+	credentials_exit(&c);
+	authority_close(&a);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -406,7 +458,7 @@ int main(void)
 		cmocka_unit_test(test_other_authority), cmocka_unit_test(test_issuer),
 		cmocka_unit_test(test_revoke),		cmocka_unit_test(test_lists),
 		cmocka_unit_test(test_rotate),		cmocka_unit_test(test_addresses),
-		cmocka_unit_test(test_damaged),
+		cmocka_unit_test(test_damaged),		cmocka_unit_test(test_many_rotations),
 	};
 
 	return cmocka_run_group_tests(tests, group_setup, group_teardown);
