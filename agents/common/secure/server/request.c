@@ -112,6 +112,15 @@ static bool append(char *text, size_t *len, const char *what, const gnutls_datum
 	return true;
 }
 
+/* Does this machine show that an issuer of a newer authority exists? */
+static bool is_outdated(const struct secure *s)
+{
+	const struct renewal *r = &s->member->renewal;
+	uint32_t seq = s->member->server.anchor.seq;
+
+	return seq < r->anchor.seq || seq < r->held_anchor.seq;
+}
+
 /* As with a node certificate, a disk that cannot be written is no reason not to use it. */
 static void take(struct secure *s, const gnutls_datum_t *chain, uint32_t n)
 {
@@ -133,7 +142,8 @@ static void take(struct secure *s, const gnutls_datum_t *chain, uint32_t n)
 			reason);
 	} else {
 		/* The names may have changed since the request. */
-		if (sign_server_covers(server->issued.leaf, server->config.names))
+		if (sign_server_covers(server->issued.leaf, server->config.names) &&
+		    !is_outdated(s))
 			server->ask_at = secure_up_s(s) + RENEWAL_AGAIN_S;
 		gnutls_x509_privkey_deinit(server->key);
 		server->key = NULL;
@@ -217,8 +227,8 @@ void server_request(struct secure *s)
 	struct env_session *issuer;
 	gnutls_datum_t spki;
 
-	/* A certificate that has become invalid ends the pause that followed its arrival. */
-	if (server->ask_at > up_s + ASK_AGAIN_S && !server_issued_valid(s))
+	/* A certificate that has become invalid or outdated ends the pause that followed its arrival. */
+	if (server->ask_at > up_s + ASK_AGAIN_S && (!server_issued_valid(s) || is_outdated(s)))
 		server->ask_at = up_s;
 	if (!*server->config.names || up_s < server->ask_at || !is_due(s))
 		return;
