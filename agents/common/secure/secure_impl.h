@@ -223,7 +223,7 @@ enum session_step {
  * @ended: the owner was told to close the stream
  * @claim: of the token that the other end joins with, while it is being used up
  * @granted_at: when the other end was last given a certificate on this stream, or 0
- * @granted_by: not_before of the issuer that signed it
+ * @granted_by: rank of the issuer that signed it
  * @grid: exchange of trust records and issuer keys
  * @early: bytes received before the greeting
  * @offered: messages received in STEP_OUTDATED
@@ -252,7 +252,7 @@ struct env_session {
 	bool ended;
 	struct secure_claim *claim;
 	int64_t granted_at;
-	int64_t granted_by;
+	uint64_t granted_by;
 	struct grid_peer grid;
 	size_t early;
 	uint32_t offered;

@@ -485,8 +485,9 @@ static int show(struct args *args)
 		if (!cert_read(a.trust.authorities[i], &who))
 			print_who(&who, state_of(&a, &who));
 	}
-	for (uint32_t i = 0; i < a.issued_n; i++)
-		print_who(&a.issued[i].who, state_of(&a, &a.issued[i].who));
+	for (const struct authority_record *r = a.issued; r < a.issued + a.issued_n; r++)
+		print_who(&r->who,
+			  authority_record_revoked(&a, r) ? "revoked" : state_of(&a, &r->who));
 	print_close_array();
 	print_close_object();
 	if (print_options.json)
@@ -542,6 +543,11 @@ static int renew_with(struct authority *a, const struct vo_args *v, const struct
 		status = fail(EXIT_REFUSED, "%s", reason);
 	else if (v->request_file)
 		status = vo_bundle_write(&reply, v->out);
+	if (status == EXIT_OK && request->issuer && !reply.issuer)
+		fprintf(stderr,
+			"Warning: %s. The machine gets that key from a running holder; if none has it, "
+			"run 'xosctl vo issue issuer'.\n",
+			reason);
 	/* Standard output may carry the reply; the key's holder must still see what was signed. */
 	if (status == EXIT_OK && v->request_file && stream_is_stdout(v->out ?: "-"))
 		vo_bundle_describe(&reply, stderr);

@@ -10,12 +10,8 @@
 #include <common/secure/grid/records.h>
 #include <common/secure/secure.h>
 
-/* An issuer whose name ends with this comes from "xosctl init", and is shared by default. */
-#define ISSUER_SHARED_SUFFIX "-issuer"
-/* In the credentials directory: "yes" or "no" overrides that default. */
-#define ISSUER_SHARED_FILE   "issuer-shared"
 /* Certificates of users that have been signed for this node and wait to be fetched. */
-#define SECURE_SIGNED_MAX    16
+#define SECURE_SIGNED_MAX 16
 
 /* NULL in insecure mode. secure_records_commit() must follow any addition. */
 struct records *secure_records(struct secure *s);

@@ -25,12 +25,11 @@ struct records_state {
 	struct env_timer *revoked;
 };
 
-/* Owned by holder.c. @decided: ISSUER_SHARED_FILE exists, and says @shared. */
+/* Owned by holder.c. */
 struct holder_state {
 	bool enabled;
 	struct secure_holding config;
-	bool decided;
-	bool shared;
+	enum issuer_sharing sharing;
 };
 
 /* Owned by user.c. @key is a digest; @chain is on the heap, or NULL until the response. */

@@ -24,10 +24,7 @@ bool secure_is_issuer(const struct secure *s)
 
 static bool may_share(const struct secure *s)
 {
-	const char *suffix = strrchr(s->member->renewal.held.name, '-');
-	const struct holder_state *h = &s->member->holder;
-
-	return h->decided ? h->shared : suffix && !strcmp(suffix, ISSUER_SHARED_SUFFIX);
+	return issuer_is_shared(s->member->holder.sharing, s->member->renewal.held.name);
 }
 
 bool secure_shares_issuer(const struct secure *s)
@@ -44,7 +41,8 @@ static uint64_t rank_of(const struct cert_who *issuer, const struct cert_who *an
 struct wire_peer_issuer holder_announcement(const struct secure *s)
 {
 	const struct member *m = s->member;
-	bool free_to_take = may_share(s) || (!m->holder.decided && !m->credentials.issuer);
+	bool free_to_take = may_share(s) ||
+			    (m->holder.sharing == ISSUER_BY_NAME && !m->credentials.issuer);
 
 	return (struct wire_peer_issuer){
 		.issuer = m->credentials.issuer,
@@ -64,27 +62,18 @@ int secure_share_issuer(struct secure *s, bool share, char *reason)
 
 	if (err)
 		return err;
-	m->holder.decided = true;
-	m->holder.shared = share;
+	m->holder.sharing = share ? ISSUER_SHARED : ISSUER_KEPT;
 	m->credentials.trust.invitations = secure_shares_issuer(s);
 	return 0;
 }
 
 void secure_hold_issuer(struct secure *s, const struct secure_holding *config)
 {
-	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
-	struct secure_blob text = { NULL, 0 };
-	int err =
-		secure_file_read(secure_path(path, s->member->credentials.dir, ISSUER_SHARED_FILE),
-				 false, &text, reason);
-
 	s->member->holder = (struct holder_state){
 		.enabled = true,
 		.config = *config,
-		.decided = err != -ENOENT,
-		.shared = !err && !strncmp((const char *)text.data, "yes", 3),
+		.sharing = credentials_sharing(s->member->credentials.dir),
 	};
-	secure_blob_wipe(&text);
 	secure_records_commit(s);
 }
 
@@ -157,7 +146,9 @@ static int key_send(struct env_session *session)
 
 	session->grid.offer_at = secure_up_s(s) + OFFER_AGAIN_S;
 	/* A successor of this issuer is shared too, whatever its name. */
-	unread = s->member->holder.decided ? 0 : secure_share_issuer(s, true, reason);
+	unread = s->member->holder.sharing == ISSUER_BY_NAME ?
+			 secure_share_issuer(s, true, reason) :
+			 0;
 	for (int i = 0; i < FILES && !unread; i++) {
 		unread = secure_file_read(secure_path(path, s->member->credentials.dir, files[i]),
 					  false, &text[i], reason);

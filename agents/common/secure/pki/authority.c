@@ -320,7 +320,8 @@ int authority_rotate(struct authority *a, const char *passphrase, int64_t now_s,
 			reason,
 			"this is the last possible authority; create a new virtual organisation",
 			-ENOSPC);
-	err = check_passphrase(passphrase, a->token, reason);
+	/* A line of an old release names no signer, and would be taken for the successor's. */
+	err = check_passphrase(passphrase, a->token, reason) ?: authority_write_issued(a, reason);
 	if (!err)
 		err = make_self(a->self.vo, a->self.seq + 1, now_s, &key, &crt, reason);
 	if (err)

@@ -10,7 +10,8 @@
  *	successor.pem	 after a rotation: the authority, signed by the one before
  *	revoked.pem	 revocation lists
  *	seed.key	 the seed in the credentials of nodes (credentials.h)
- *	issued		 whom certificates were made for, a line each
+ *	issued		 whom certificates were made for, a line each: identity, sequence number,
+ *			 role, expiry, name, and since 0.4.0 the signer and key_s of the record
  *
  * Credentials of a member are a folder, too (credentials.h).
  */
@@ -35,10 +36,14 @@
 /**
  * struct authority_record - somebody who got a certificate
  * @who: what the newest one says
+ * @signer: sequence number of the authority that signed it; at most that, if an old release did
+ * @key_s: of an issuer: when its key was generated; 0 if an old release did that
  * @revoked: all of them are revoked
  */
 struct authority_record {
 	struct cert_who who;
+	uint32_t signer;
+	int64_t key_s;
 	bool revoked;
 };
 
@@ -139,6 +144,9 @@ int authority_issue(struct authority *a, struct sign_request *request, uint32_t 
  * Return: 0 or a negative errno.
  */
 int authority_renew_self(struct authority *a, int64_t now_s, char *reason);
+
+/* Is the holder revoked, or the authority that signed its newest certificate retired? */
+bool authority_record_revoked(const struct authority *a, const struct authority_record *r);
 
 /* Parse an identity of 32 hexadecimal digits in either case: 0 or -EINVAL. */
 int authority_parse_id(const char *hex, struct xos_id *id);

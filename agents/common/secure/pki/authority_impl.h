@@ -33,6 +33,8 @@ int authority_key_open(struct authority *a, const char *passphrase, char *reason
 /* Read whom certificates were made for. */
 int authority_read_issued(struct authority *a, char *reason);
 
+int authority_write_issued(const struct authority *a, char *reason);
+
 /* Lifetime of a role's certificates when none is specified. */
 uint32_t authority_default_days(enum secure_role role);
 
@@ -40,6 +42,7 @@ uint32_t authority_default_days(enum secure_role role);
  * authority_record() - fill in and durably record the next certificate of a holder
  * @a: directory
  * @who: role, name, identity (zero: by name, or a new one), highest sequence number known
+ * @new_key: the certificate is for a key that was just generated
  * @days: lifetime; 0: the default of the role, staggered
  * @now_s: seconds since 1970
  * @reason: SECURE_REASON_MAX bytes for what is wrong
@@ -47,8 +50,8 @@ uint32_t authority_default_days(enum secure_role role);
  * Return: 0, -EACCES for a revoked identity, -ESTALE if the authority has expired, or another
  * negative errno.
  */
-int authority_record(struct authority *a, struct cert_who *who, uint32_t days, int64_t now_s,
-		     char *reason);
+int authority_record(struct authority *a, struct cert_who *who, bool new_key, uint32_t days,
+		     int64_t now_s, char *reason);
 
 /* Sign and write a new revocation list: all that is revoked, and @more. */
 int authority_write_list(struct authority *a, const struct trust_entry *more, uint32_t n,

@@ -32,9 +32,9 @@ static int parse_line(const struct authority *a, const char *line, struct author
 {
 	char hex[33], role[CERT_NAME_MAX];
 
-	memset(r, 0, sizeof(*r));
-	if (sscanf(line, "%32s %" SCNu32 " %63s %" SCNd64 " %63s", hex, &r->who.seq, role,
-		   &r->who.not_after, r->who.name) != 5 ||
+	*r = (struct authority_record){ .signer = a->self.seq };
+	if (sscanf(line, "%32s %" SCNu32 " %63s %" SCNd64 " %63s %" SCNu32 " %" SCNd64, hex,
+		   &r->who.seq, role, &r->who.not_after, r->who.name, &r->signer, &r->key_s) < 5 ||
 	    authority_parse_id(hex, &r->who.id))
 		return -EBADMSG;
 	r->who.role = secure_role_parse(role);
@@ -70,7 +70,7 @@ int authority_read_issued(struct authority *a, char *reason)
 	return err;
 }
 
-static int write_issued(const struct authority *a, char *reason)
+int authority_write_issued(const struct authority *a, char *reason)
 {
 	size_t cap = (size_t)a->issued_n * LINE_LEN + 1, len = 0;
 	char path[SECURE_PATH_MAX], *text = malloc(cap);
@@ -83,13 +83,24 @@ static int write_issued(const struct authority *a, char *reason)
 
 		for (int k = 0; k < XOS_ID_LEN; k++)
 			len += (size_t)snprintf(text + len, cap - len, "%02x", who->id.b[k]);
-		len += (size_t)snprintf(text + len, cap - len, " %" PRIu32 " %s %" PRId64 " %s\n",
+		len += (size_t)snprintf(text + len, cap - len,
+					" %" PRIu32 " %s %" PRId64 " %s %" PRIu32 " %" PRId64 "\n",
 					who->seq, secure_role_name(who->role), who->not_after,
-					who->name);
+					who->name, a->issued[i].signer, a->issued[i].key_s);
 	}
-	err = secure_file_write(secure_path(path, a->dir, "issued"), 0600, text, len, reason);
+	if (len > SECURE_FILE_MAX)
+		err = authority_complain(reason, "too many certificates", -ENOSPC);
+	else
+		err = secure_file_write(secure_path(path, a->dir, "issued"), 0600, text, len,
+					reason);
 	free(text);
 	return err;
+}
+
+bool authority_record_revoked(const struct authority *a, const struct authority_record *r)
+{
+	return trust_revoked(&a->trust, &r->who.id, r->who.seq) ||
+	       r->signer < trust_oldest_seq(&a->trust);
 }
 
 /* By identity, or without one the latest record of that name and role. */
@@ -131,8 +142,8 @@ static int set_lifetime(const struct authority *a, struct cert_who *who, uint32_
 	return -ESTALE;
 }
 
-int authority_record(struct authority *a, struct cert_who *who, uint32_t days, int64_t now_s,
-		     char *reason)
+int authority_record(struct authority *a, struct cert_who *who, bool new_key, uint32_t days,
+		     int64_t now_s, char *reason)
 {
 	struct authority_record *r = find_record(a, who);
 	int err;
@@ -160,9 +171,12 @@ int authority_record(struct authority *a, struct cert_who *who, uint32_t days, i
 		return err;
 	if (!r)
 		r = &a->issued[a->issued_n++];
-	*r = (struct authority_record){ .who = *who };
+	r->who = *who;
+	r->signer = a->self.seq;
+	if (new_key && who->role == SECURE_ROLE_ISSUER)
+		r->key_s = now_s;
 	/* Noted before it exists: what was made is never forgotten. */
-	return write_issued(a, reason);
+	return authority_write_issued(a, reason);
 }
 
 /* The authority has no record of a node that joined with a token, but its credentials do. */
@@ -252,7 +266,7 @@ int authority_issue(struct authority *a, struct sign_request *request, uint32_t 
 	xassert(a->key);
 	if (xos_id_is_zero(&request->who.id))
 		keep_identity(a, out, &request->who);
-	err = authority_record(a, &request->who, days, now_s, reason);
+	err = authority_record(a, &request->who, true, days, now_s, reason);
 	if (err)
 		return err;
 	if (mkdir(out, 0700) && errno != EEXIST) {

@@ -67,16 +67,55 @@ static int check_request(const struct authority *a, const gnutls_x509_crt_t *cha
 	return -EACCES;
 }
 
+/* The valid issuer with the newest key, if that was generated after @who was signed. */
+static const struct authority_record *newer_issuer(const struct authority *a,
+						   const struct cert_who *who, int64_t now_s)
+{
+	const struct authority_record *newer = NULL;
+
+	for (uint32_t i = 0; who->role == SECURE_ROLE_ISSUER && i < a->issued_n; i++) {
+		const struct authority_record *r = &a->issued[i];
+
+		if (r->key_s > (newer ? newer->key_s : who->not_before) && r->key_s <= now_s &&
+		    !authority_record_revoked(a, r))
+			newer = r;
+	}
+	return newer;
+}
+
+/* A grid has one shared issuer, so a newer key replaces it. Return: true, and an explanation. */
+static bool issuer_ends(const struct authority *a, const struct bundle *request, int64_t now_s,
+			char *reason)
+{
+	const struct authority_record *newer;
+	struct cert_who who;
+
+	if (cert_read(request->issuer, &who) || !issuer_is_shared(request->sharing, who.name) ||
+	    cert_signer_seq(request->issuer) >= a->self.seq)
+		return false;
+	newer = newer_issuer(a, &who, now_s);
+	if (newer)
+		snprintf(reason, SECURE_REASON_MAX,
+			 "issuer %s was not renewed, because issuer %s has a newer key", who.name,
+			 newer->who.name);
+	return newer;
+}
+
 static int renew_one(struct authority *a, gnutls_x509_crt_t old, uint32_t days, int64_t now_s,
 		     gnutls_x509_crt_t *out, char *reason)
 {
 	struct sign_request request = { .addrs_n = 0 };
+	struct cert_who was;
 	int err;
 
 	if (cert_read(old, &request.who) || sign_crt_spki(old, &request.spki))
 		return authority_complain(reason, "the certificate is malformed", -EBADMSG);
 	request.addrs_n = cert_addrs(old, request.addrs, SIGN_ADDRS_MAX);
-	err = authority_record(a, &request.who, days, now_s, reason);
+	was = request.who;
+	err = authority_record(a, &request.who, false, days, now_s, reason);
+	/* Holders prefer the issuer with the latest start, which must remain the newest key. */
+	if (newer_issuer(a, &was, now_s))
+		request.who.not_before = was.not_before;
 	if (!err && sign_certificate(&request, NULL, a->crt, a->key, out))
 		err = authority_complain(reason, "cannot sign the certificate", -EIO);
 	gnutls_free(request.spki.data);
@@ -123,7 +162,7 @@ int bundle_renew(struct authority *a, const struct bundle *request, uint32_t day
 	if (err)
 		return err;
 	reply->chain_n = 1;
-	if (request->issuer)
+	if (request->issuer && !issuer_ends(a, request, now_s, reason))
 		err = renew_one(a, request->issuer, days, now_s, &reply->issuer, reason);
 	if (!err && print_trust(&a->trust, &reply->trust))
 		err = authority_complain(reason, "out of memory", -ENOMEM);

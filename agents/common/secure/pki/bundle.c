@@ -14,6 +14,13 @@
 #define MARK_TRUST  "XOS authorities\n"
 #define MARK_END    "XOS end\n"
 
+/* Before all of those, where earlier releases skip it. */
+static const char *const sharing_marks[] = {
+	[ISSUER_BY_NAME] = "",
+	[ISSUER_KEPT] = "XOS issuer is kept\n",
+	[ISSUER_SHARED] = "XOS issuer is shared\n",
+};
+
 void bundle_exit(struct bundle *b)
 {
 	while (b->chain_n)
@@ -65,6 +72,7 @@ int bundle_request(const char *dir, struct bundle *out, char *reason)
 			  reason);
 	if (err)
 		return err;
+	out->sharing = credentials_sharing(dir);
 	err = import_file(dir, CREDENTIALS_ISSUER, &out->issuer, 1, &n, reason);
 	return err == -ENOENT ? 0 : err;
 }
@@ -101,7 +109,8 @@ static bool append_part(gnutls_datum_t *out, const char *mark, const gnutls_x509
 int bundle_print(const struct bundle *b, gnutls_datum_t *out, char *reason)
 {
 	*out = (gnutls_datum_t){ NULL, 0 };
-	if (append_part(out, MARK_CHAIN, b->chain, b->chain_n) &&
+	if (append_part(out, sharing_marks[b->sharing], NULL, 0) &&
+	    append_part(out, MARK_CHAIN, b->chain, b->chain_n) &&
 	    append_part(out, MARK_ISSUER, &b->issuer, b->issuer ? 1 : 0) &&
 	    append_part(out, MARK_TRUST, NULL, 0) && append(out, b->trust.data, b->trust.size) &&
 	    append_part(out, MARK_END, NULL, 0))
@@ -122,6 +131,10 @@ static int parse_parts(const char *text, struct bundle *out)
 	if (!end ||
 	    !import(chain, (size_t)(issuer - chain), out->chain, CERT_CHAIN_MAX, &out->chain_n))
 		return -EBADMSG;
+	for (enum issuer_sharing i = ISSUER_KEPT; i <= ISSUER_SHARED; i++) {
+		if (strstr(text, sharing_marks[i]))
+			out->sharing = i;
+	}
 	issuer += strlen(MARK_ISSUER);
 	if (issuer != trust && !import(issuer, (size_t)(trust - issuer), &out->issuer, 1, &n))
 		return -EBADMSG;

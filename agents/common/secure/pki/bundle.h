@@ -16,12 +16,14 @@
  * @chain: certificate.pem
  * @chain_n: certificates in it
  * @issuer: issuer.pem, or NULL
+ * @sharing: of that issuer; a request of a release before 0.4.0 does not state it
  * @trust: authorities.pem and revoked.pem; empty in a request
  */
 struct bundle {
 	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];
 	uint32_t chain_n;
 	gnutls_x509_crt_t issuer;
+	enum issuer_sharing sharing;
 	gnutls_datum_t trust;
 };
 
@@ -49,6 +51,9 @@ int bundle_print(const struct bundle *b, gnutls_datum_t *out, char *reason);
  * @now_s: seconds since 1970
  * @reply: the same identities, names, keys and addresses, signed by the authority itself
  * @reason: for what is wrong
+ *
+ * A shared issuer of an old authority is left out of @reply if a newer issuer key exists, because
+ * its key must end with that authority. @reason then explains this, although the result is 0.
  *
  * Return: 0, -EACCES when it is refused, or another negative errno.
  */

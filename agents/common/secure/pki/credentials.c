@@ -122,6 +122,29 @@ static int load_issuer(struct credentials *c, char *reason)
 	return err;
 }
 
+enum issuer_sharing credentials_sharing(const char *dir)
+{
+	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
+	struct secure_blob text = { NULL, 0 };
+	int err =
+		secure_file_read(secure_path(path, dir, ISSUER_SHARED_FILE), false, &text, reason);
+	bool yes = !err && !strncmp((const char *)text.data, "yes", 3);
+
+	secure_blob_wipe(&text);
+	if (err == -ENOENT)
+		return ISSUER_BY_NAME;
+	return yes ? ISSUER_SHARED : ISSUER_KEPT;
+}
+
+bool issuer_is_shared(enum issuer_sharing sharing, const char *name)
+{
+	const char *suffix = strrchr(name, '-');
+
+	if (sharing != ISSUER_BY_NAME)
+		return sharing == ISSUER_SHARED;
+	return suffix && !strcmp(suffix, ISSUER_SHARED_SUFFIX);
+}
+
 static int check(struct credentials *c, enum secure_role role, int64_t now_s, char *reason)
 {
 	struct cert_who who;

@@ -122,4 +122,16 @@ int credentials_read_trust(const char *dir, const char *vo, int64_t now_s, struc
  */
 int credentials_write_trust(const struct trust *t, const char *dir, char *reason);
 
+/* An issuer whose name ends with this comes from "xosctl init", and is shared by default. */
+#define ISSUER_SHARED_SUFFIX "-issuer"
+/* In the credentials directory: "yes" or "no" overrides that default. */
+#define ISSUER_SHARED_FILE   "issuer-shared"
+
+enum issuer_sharing { ISSUER_BY_NAME, ISSUER_KEPT, ISSUER_SHARED };
+
+/* Read ISSUER_SHARED_FILE. One that cannot be read forbids copies. */
+enum issuer_sharing credentials_sharing(const char *dir);
+
+bool issuer_is_shared(enum issuer_sharing sharing, const char *name);
+
 #endif

@@ -153,7 +153,7 @@ static void check_node(const struct secure *s, int64_t now_s, struct secure_noti
 			"this node's certificate depends on %s, which has a successor; %s",
 			r->anchor.name,
 			r->signer.role ?
-				"it follows within a minute of 'xosctl vo renew' for the issuer's machine" :
+				"it follows within a minute of 'xosctl vo issue issuer' for a holder of the issuer key" :
 				RENEW_HERE " before 'xosctl vo retire'");
 	else if (*r->unsaved && secure_up_s(s) >= r->unsaved_since + UNSAVED_GRACE_S)
 		snprintf(
@@ -175,10 +175,11 @@ static void check_issuer(const struct renewal *r, int64_t now_s, struct secure_n
 		report(out, &r->held, now_s, "the nodes that it signed depend on it; " RENEW_HERE,
 		       "");
 	else if (r->held_anchor.seq < r->newest)
-		snprintf(out->text, sizeof(out->text),
-			 "issuer %s depends on %s, which has a successor; " RENEW_HERE
-			 " before 'xosctl vo retire'",
-			 r->held.name, r->held_anchor.name);
+		snprintf(
+			out->text, sizeof(out->text),
+			"issuer %s depends on %s, which has a successor; before 'xosctl vo retire', "
+			"replace it with 'xosctl vo issue issuer', or keep its key with 'xosctl vo renew'",
+			r->held.name, r->held_anchor.name);
 }
 
 void secure_expiry(const struct secure *s, struct secure_expiry *out)

@@ -48,7 +48,6 @@ static int refuse(struct env_session *session, int err, const char *why)
 static int grant(struct env_session *session, const uint8_t *public, const char *how)
 {
 	struct secure *s = session->secure;
-	const struct renewal *r = &s->member->renewal;
 	gnutls_x509_crt_t crt;
 	int err;
 
@@ -61,7 +60,7 @@ static int grant(struct env_session *session, const uint8_t *public, const char 
 				      "only the authority can renew this certificate");
 	s->counters.renewals++;
 	session->granted_at = secure_wall_s(s);
-	session->granted_by = r->held.not_before;
+	session->granted_by = holder_announcement(s).rank;
 	env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: %s has a new certificate%s",
 		session->who.name, how);
 	err = issued_send(session, crt, ISSUED_RENEWAL);
@@ -77,7 +76,7 @@ static bool gains_nothing(const struct env_session *session)
 	const struct cert_who *who = &session->who;
 	int64_t now_s = secure_wall_s(s);
 
-	if (session->granted_at && session->granted_by == r->held.not_before &&
+	if (session->granted_at && session->granted_by == holder_announcement(s).rank &&
 	    now_s >= session->granted_at && now_s < session->granted_at + RENEWAL_AGAIN_S)
 		return true;
 	return xos_id_eq(&session->issuer.id, &r->held.id) && session->issuer.seq == r->held.seq &&

@@ -16,6 +16,7 @@ static char names[3][32];
 
 static struct secure *issuer, *node;
 static struct secure_renewal_config policy;
+static gnutls_privkey_t shared_key;
 
 static int fake_send(struct env *env, const struct xos_addr *to, enum env_channel channel,
 		     struct bytes msg)
@@ -96,6 +97,11 @@ static int grid_teardown(void **state)
 {
 	destroy(issuer);
 	destroy(node);
+	if (shared_key) {
+		gnutls_privkey_deinit(vo.key);
+		vo.key = shared_key;
+		shared_key = NULL;
+	}
 	return 0;
 }
 
@@ -473,21 +479,25 @@ static void test_remaining_days_are_limited(void **state)
 	assert_int_equal(grant_days(issuer, &who), LIFETIME_CLIENT_DAYS);
 }
 
-/* Rotate the authority, and let the node get a certificate from a new issuer on @holder. */
-static void assert_rotation_keeps_lifetime(const char *holder)
+/* The new key would otherwise replace the one that all tests share. */
+static void rotate(void)
 {
-	int64_t end = secure_who(node)->not_after;
-	gnutls_privkey_t shared = vo.key;
-
-	restart_without_setting();
+	shared_key = vo.key;
 	vo.key = NULL;
 	authority_close(&vo);
 	assert_int_equal(authority_open(dir(HOME), PASSWORD, NOW, &vo, reason), 0);
 	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+}
+
+/* Rotate the authority, and let the node get a certificate from a new issuer on @holder. */
+static void assert_rotation_keeps_lifetime(const char *holder)
+{
+	int64_t end = secure_who(node)->not_after;
+
+	restart_without_setting();
+	rotate();
 	fake.now_s += DAY;
 	issue_to(&vo, SECURE_ROLE_ISSUER, "second", 0, holder);
-	gnutls_privkey_deinit(vo.key);
-	vo.key = shared;
 	restart(&issuer, ISSUER);
 	restart(&node, NODE);
 	assert_true(meet(node, issuer));
@@ -505,10 +515,9 @@ static void test_rotation_keeps_own_lifetime(void **state)
 	assert_rotation_keeps_lifetime(NODE);
 }
 
-/* Last: it replaces the key that all tests share. */
 static void test_rotation_reaches_nodes(void **state)
 {
-	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	rotate();
 	copy_list(ISSUER);
 	tick(issuer);
 	assert_true(meet(node, issuer));
@@ -522,6 +531,110 @@ static void test_rotation_reaches_nodes(void **state)
 	copy_list(ISSUER);
 	tick(issuer);
 	assert_true(meet(node, issuer));
+}
+
+/* Renew ISSUER through the text of a request. Return: is its issuer in the reply? */
+static bool issuer_is_renewed(void)
+{
+	struct bundle request, parsed, reply;
+	gnutls_datum_t text;
+	bool renewed;
+
+	assert_int_equal(bundle_request(dir(ISSUER), &request, reason), 0);
+	assert_int_equal(bundle_print(&request, &text, reason), 0);
+	assert_int_equal(
+		bundle_parse(&(struct secure_blob){ text.data, text.size }, &parsed, reason), 0);
+	assert_int_equal(bundle_renew(&vo, &parsed, 0, fake.now_s, &reply, reason), 0);
+	assert_int_equal(bundle_install(&reply, dir(ISSUER), fake.now_s, reason), 0);
+	renewed = reply.issuer;
+	gnutls_free(text.data);
+	bundle_exit(&request);
+	bundle_exit(&parsed);
+	bundle_exit(&reply);
+	tick(issuer);
+	return renewed;
+}
+
+static void issue_newer_issuer(const char *name)
+{
+	fake.now_s += DAY;
+	issue_to(&vo, SECURE_ROLE_ISSUER, name, 0, NODE);
+	tick(node);
+	fake.now_s += DAY;
+}
+
+static void test_replaced_issuer_ends_with_its_authority(void **state)
+{
+	assert_int_equal(secure_share_issuer(issuer, true, reason), 0);
+	rotate();
+	issue_newer_issuer("second");
+	assert_false(issuer_is_renewed());
+	assert_int_equal(issuer->member->renewal.anchor.seq, 2);
+	assert_int_equal(issuer->member->renewal.held_anchor.seq, 1);
+
+	/* An issuer that stays on its machine exists beside the others. */
+	assert_int_equal(secure_share_issuer(issuer, false, reason), 0);
+	assert_true(issuer_is_renewed());
+	assert_int_equal(issuer->member->renewal.held_anchor.seq, 2);
+}
+
+/* The new key has the same name and identity, and is older than the rotation. */
+static void test_replaced_key_ends_with_its_authority(void **state)
+{
+	assert_int_equal(secure_share_issuer(issuer, true, reason), 0);
+	issue_newer_issuer("signer");
+	assert_true(issuer_is_renewed());
+	assert_true(holder_announcement(issuer).rank < holder_announcement(node).rank);
+	rotate();
+	assert_false(issuer_is_renewed());
+}
+
+static void test_revoked_issuer_replaces_none(void **state)
+{
+	assert_int_equal(secure_share_issuer(issuer, true, reason), 0);
+	rotate();
+	issue_newer_issuer("mistake");
+	assert_int_equal(authority_revoke(&vo, "mistake", fake.now_s, reason), 0);
+	assert_true(issuer_is_renewed());
+}
+
+/* Releases up to 0.3.0 wrote five fields. */
+static void test_records_of_retired_authority(void **state)
+{
+	static const char line[] = "40000000000000000000000000000001 1 client 1900000000 old\n";
+	char path[SECURE_PATH_MAX];
+
+	assert_int_equal(secure_file_write(secure_path(path, dir(HOME), "issued"), 0600, line,
+					   strlen(line), reason),
+			 0);
+	rotate();
+	authority_close(&vo);
+	assert_int_equal(authority_open(dir(HOME), PASSWORD, NOW, &vo, reason), 0);
+	issue_to(&vo, SECURE_ROLE_CLIENT, "new", 0, "new");
+	assert_string_equal(vo.issued[0].who.name, "old");
+	assert_false(authority_record_revoked(&vo, &vo.issued[0]));
+	assert_int_equal(authority_retire(&vo, NOW, reason), 0);
+	assert_true(authority_record_revoked(&vo, &vo.issued[0]));
+	assert_false(authority_record_revoked(&vo, &vo.issued[1]));
+}
+
+static void test_server_certificate_follows_rotation(void **state)
+{
+	static const struct secure_server_config config = { .names = "db.example.org" };
+
+	assert_int_equal(secure_serve(issuer, &config, reason), 0);
+	assert_int_equal(secure_serve(node, &config, reason), 0);
+	assert_true(meet(node, issuer));
+	assert_int_equal(node->member->server.anchor.seq, 1);
+	rotate();
+	issue_to(&vo, SECURE_ROLE_ISSUER, "second", 0, ISSUER);
+	for (int i = 0; i < 2; i++) {
+		fake.now_s += 30;
+		tick(issuer);
+		assert_true(meet(node, issuer));
+	}
+	assert_int_equal(issuer->member->server.anchor.seq, 2);
+	assert_int_equal(node->member->server.anchor.seq, 2);
 }
 
 static __attribute__((noinline)) void fill_stack(void)
@@ -584,6 +697,11 @@ int main(void)
 		TEST(test_rotation_keeps_lifetime),
 		TEST(test_rotation_keeps_own_lifetime),
 		TEST(test_rotation_reaches_nodes),
+		TEST(test_replaced_issuer_ends_with_its_authority),
+		TEST(test_replaced_key_ends_with_its_authority),
+		TEST(test_revoked_issuer_replaces_none),
+		TEST(test_records_of_retired_authority),
+		TEST(test_server_certificate_follows_rotation),
 	};
 
 	return cmocka_run_group_tests(tests, group_setup, group_teardown);
