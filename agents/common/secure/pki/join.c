@@ -2,27 +2,20 @@
 #include <common/secure/pki/join.h>
 
 #include <errno.h>
-#include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
 #include <time.h>
-#include <unistd.h>
 
 #include <gnutls/crypto.h>
 
+#include <common/secure/pki/dial.h>
 #include <common/wire/generated/peer.h>
 #include <common/wire/wire.h>
-#include <common/env/socket.h>
 
 #define TIMEOUT_S	10
 #define PROBE_TIMEOUT_S 2
-
-static const char priority_text[] =
-	"NONE:+VERS-TLS1.3:+AES-128-GCM:+AES-256-GCM:+CHACHA20-POLY1305:+AEAD:+ECDHE-ECDSA"
-	":+GROUP-X25519:+GROUP-SECP256R1:+SIGN-EDDSA-ED25519:+CTYPE-X509";
 
 /**
  * struct join - a join under way
@@ -30,81 +23,24 @@ static const char priority_text[] =
  * @trust: authorities of the token file
  * @key: new key of this node
  * @name: wanted name
- * @addr: who is being asked
  * @dir: folder of the credentials
  * @now_s: seconds since 1970
  * @reason: what is wrong
- * @probe: if set, only check that this node is the other end
- * @verdict: on its certificate
  */
 struct join {
 	struct token token;
 	struct trust trust;
 	gnutls_x509_privkey_t key;
 	const char *name;
-	const struct xos_addr *addr;
 	const char *dir;
 	int64_t now_s;
 	char *reason;
-	const struct xos_id *probe;
-	enum trust_verdict verdict;
 };
-
-static unsigned int timeout_s(const struct join *j)
-{
-	return j->probe ? PROBE_TIMEOUT_S : TIMEOUT_S;
-}
 
 static int complain(struct join *j, int err, const char *what)
 {
 	snprintf(j->reason, SECURE_REASON_MAX, "%s", what);
 	return err;
-}
-
-static int open_socket(struct join *j, const struct xos_addr *addr)
-{
-	struct timeval tv = { .tv_sec = timeout_s(j) };
-	int fd = socket_dual_stack(SOCK_STREAM), err;
-
-	if (fd >= 0 && !setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &tv, sizeof(tv)) &&
-	    !setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &tv, sizeof(tv)) && !socket_connect(fd, addr))
-		return fd;
-	err = -errno;
-	if (fd >= 0)
-		close(fd);
-	return complain(j, err, socket_strerror(addr, err));
-}
-
-/* Is the other end a node of the token's virtual organisation? */
-static int check_server(struct join *j, gnutls_session_t tls)
-{
-	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];
-	unsigned int n = 0, got = 0;
-	const gnutls_datum_t *raw = gnutls_certificate_get_peers(tls, &n);
-	enum trust_verdict v = TRUST_MALFORMED;
-	struct cert_who who = { .role = SECURE_ROLE_NONE };
-	bool good = raw && n && n <= CERT_CHAIN_MAX, there;
-
-	while (good && got < n) {
-		good = !gnutls_x509_crt_init(&chain[got]);
-		if (!good)
-			break;
-		good = !gnutls_x509_crt_import(chain[got], &raw[got], GNUTLS_X509_FMT_DER);
-		got++;
-	}
-	if (good)
-		v = trust_check(&j->trust, chain, n, j->now_s, &who);
-	if (v == TRUST_GOOD && who.role != SECURE_ROLE_NODE)
-		v = TRUST_ROLE;
-	there = v != TRUST_GOOD || cert_at(chain[0], j->addr);
-	while (got)
-		gnutls_x509_crt_deinit(chain[--got]);
-	j->verdict = v;
-	if (j->probe)
-		return xos_id_eq(&who.id, j->probe) ? 0 : -ENXIO;
-	if (!there)
-		return complain(j, -EACCES, "the node's certificate is for another address");
-	return v == TRUST_GOOD ? 0 : complain(j, -EACCES, trust_verdict_text(v));
 }
 
 static int send_request(struct join *j, gnutls_session_t tls)
@@ -215,8 +151,6 @@ static int talk(struct join *j, gnutls_session_t tls)
 	int err = mem ? 0 : complain(j, -ENOMEM, "no memory");
 
 	if (!err)
-		err = check_server(j, tls);
-	if (!err)
 		err = send_request(j, tls);
 	if (!err)
 		err = read_answer(j, tls, mem, WIRE_PEER_ISSUED_SIZE_MAX, &len);
@@ -235,52 +169,26 @@ static int talk(struct join *j, gnutls_session_t tls)
 	return err;
 }
 
-static int with_session(struct join *j, int fd, gnutls_session_t tls,
-			gnutls_certificate_credentials_t none)
-{
-	const char *protocol = j->probe ? ALPN_PEER : ALPN_JOIN;
-	const gnutls_datum_t alpn = { (unsigned char *)protocol, (unsigned int)strlen(protocol) };
-	int err;
-
-	if (gnutls_priority_set_direct(tls, priority_text, NULL) ||
-	    gnutls_credentials_set(tls, GNUTLS_CRD_CERTIFICATE, none) ||
-	    gnutls_alpn_set_protocols(tls, &alpn, 1, GNUTLS_ALPN_MANDATORY))
-		return complain(j, -EIO, "TLS cannot be set up");
-	gnutls_transport_set_int(tls, fd);
-	gnutls_handshake_set_timeout(tls, timeout_s(j) * 1000);
-	do {
-		err = gnutls_handshake(tls);
-	} while (err < 0 && !gnutls_error_is_fatal(err) && err != GNUTLS_E_AGAIN);
-	if (err == GNUTLS_E_NO_APPLICATION_PROTOCOL || err == GNUTLS_E_FATAL_ALERT_RECEIVED)
-		return complain(j, -EACCES, "the node is not an issuer; use the address of one");
-	if (err < 0)
-		return complain(j, -ECONNRESET, gnutls_strerror(err));
-	return j->probe ? check_server(j, tls) : talk(j, tls);
-}
-
+/* The token goes only to a node of its virtual organisation. */
 static int ask(struct join *j, const struct xos_addr *addr)
 {
-	gnutls_certificate_credentials_t none;
-	gnutls_session_t tls;
-	int fd = open_socket(j, addr), err;
+	enum trust_verdict v;
+	struct cert_who who;
+	struct dial d;
+	int err = dial_open(&d, addr, ALPN_JOIN, TIMEOUT_S, j->reason);
 
-	j->addr = addr;
-	if (fd < 0)
-		return fd;
-	if (gnutls_certificate_allocate_credentials(&none)) {
-		close(fd);
-		return complain(j, -ENOMEM, "no memory");
+	if (err == -EACCES)
+		complain(j, err, "the node is not an issuer; use the address of one");
+	if (!err) {
+		v = dial_check(&d, &j->trust, j->now_s, &who);
+		if (v != TRUST_GOOD)
+			err = complain(j, -EACCES, trust_verdict_text(v));
+		else if (!cert_at(d.chain[0], addr))
+			err = complain(j, -EACCES, "the node's certificate is for another address");
+		else
+			err = talk(j, d.tls);
 	}
-	if (gnutls_init(&tls, GNUTLS_CLIENT | GNUTLS_NO_SIGNAL)) {
-		err = complain(j, -ENOMEM, "no memory");
-	} else {
-		err = with_session(j, fd, tls, none);
-		if (!err)
-			gnutls_bye(tls, GNUTLS_SHUT_WR);
-		gnutls_deinit(tls);
-	}
-	gnutls_certificate_free_credentials(none);
-	close(fd);
+	dial_close(&d, !err);
 	return err;
 }
 
@@ -309,9 +217,11 @@ bool join_probe(const struct trust *trust, const struct xos_id *id, const struct
 		int64_t now_s, enum trust_verdict *verdict)
 {
 	char reason[SECURE_REASON_MAX];
-	struct join j = { .trust = *trust, .now_s = now_s, .reason = reason, .probe = id };
-	int err = ask(&j, addr);
+	struct cert_who who = { .role = SECURE_ROLE_NONE };
+	struct dial d;
+	int err = dial_open(&d, addr, ALPN_PEER, PROBE_TIMEOUT_S, reason);
 
-	*verdict = j.verdict;
-	return !err;
+	*verdict = err ? TRUST_MALFORMED : dial_check(&d, trust, now_s, &who);
+	dial_close(&d, !err);
+	return !err && xos_id_eq(&who.id, id);
 }
