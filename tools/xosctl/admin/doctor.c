@@ -22,7 +22,6 @@
 #include "cmd/cmd.h"
 #include "cmd/problems.h"
 #include "cmd/text.h"
-#include "failure.h"
 #include "identity/local.h"
 #include "machine.h"
 #include "machine_names.h"
@@ -37,6 +36,8 @@ enum verdict { GOOD, NOTE, WARN, FAIL };
 
 struct doctor {
 	struct grid_members members;
+	/* Read when a member is to be probed. */
+	struct local_node local;
 	/* The results of checks have no agent, and their verdict as the tag. */
 	struct diagnosis diagnosis;
 	/* The machine that the current check is about, or NULL. */
@@ -161,20 +162,13 @@ int tcp_error(const struct xos_addr *addr)
 	return err;
 }
 
-const char *member_runs(const struct grid_member *m)
+const char *member_runs(const struct grid_member *m, const struct trust *trust)
 {
-	struct local_node l = { .running = false };
 	enum trust_verdict verdict;
-	bool trust_known, runs;
 
-	failure_options.quiet = true;
-	trust_known = local_open(&l) == EXIT_OK;
-	failure_options.quiet = false;
-	runs = join_probe(&l.trust, &m->node.id, &m->node.addr, time(NULL), &verdict);
-	local_close(&l);
-	if (!runs)
+	if (!join_probe(trust, &m->node.id, &m->node.addr, time(NULL), &verdict))
 		return NULL;
-	if (!trust_known || verdict == TRUST_GOOD)
+	if (!trust->n || verdict == TRUST_GOOD)
 		return "open that port for UDP in both directions, and look for refused certificates "
 		       "in the logs of xosd on both machines";
 	return scratch_printf("this machine refuses its certificate (%s)%s",
@@ -190,8 +184,11 @@ static void check_port(struct doctor *d, const struct grid_member *m)
 	bool silent = m->node.level && !m->node.joining;
 	int err = m->node.self ? 0 : tcp_error(&m->node.addr);
 	char addr[XOS_ADDR_STR_MAX];
-	const char *why = silent && !err ? member_runs(m) : NULL;
+	const char *why;
 
+	if (silent && !err && !d->local.running)
+		local_peek(&d->local);
+	why = silent && !err ? member_runs(m, &d->local.trust) : NULL;
 	xos_addr_format(&m->node.addr, addr);
 	if (err == ECONNREFUSED && silent)
 		report(d, FAIL, "ports", "%s refuses connections at %s; start xosd there",
@@ -520,6 +517,7 @@ static int doctor(struct args *args)
 	print_diagnosis(&d);
 	diagnosis_free(&d.diagnosis);
 	members_free(&d.members);
+	local_close(&d.local);
 	return d.failed ? EXIT_REFUSED : EXIT_OK;
 }
 

@@ -10,6 +10,7 @@
 #include "agent.h"
 #include "cmd/text.h"
 #include "desired.h"
+#include "failure.h"
 
 static int status_item(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -81,6 +82,16 @@ int local_open(struct local_node *l)
 	int status = local_update(l, (struct wire_identity_update){ 0 });
 
 	return status == EXIT_OK && *l->dir ? read_files(l) : status;
+}
+
+void local_peek(struct local_node *l)
+{
+	bool quiet = failure_options.quiet;
+
+	failure_options.quiet = true;
+	if (local_open(l) != EXIT_OK)
+		local_close(l);
+	failure_options.quiet = quiet;
 }
 
 void local_close(struct local_node *l)

@@ -36,6 +36,8 @@ bool local_reachable(void);
 
 /* Query xosd, and read its credentials directory. */
 int local_open(struct local_node *l);
+/* The same without a report. @l stays zeroed if that fails. */
+void local_peek(struct local_node *l);
 /* Read a credentials directory without xosd. */
 int local_load(struct local_node *l, const char *dir);
 void local_close(struct local_node *l);

@@ -16,6 +16,7 @@
 #include "cmd/problems.h"
 #include "cmd/text.h"
 #include "confirm.h"
+#include "identity/local.h"
 
 /* An xosd that has just started has not met the other members yet. */
 #define UPTIME_MIN_MS 5000
@@ -99,19 +100,23 @@ static int check_groups(void)
 /* A machine that has missed a rotation, or gets no UDP, sees a serving grid as down. */
 static int check_none_runs(const struct grid_members *all)
 {
+	struct local_node l = { .running = false };
 	char addr[XOS_ADDR_STR_MAX];
+	int status = EXIT_OK;
 
-	for (const struct grid_member *m = all->v; m < all->v + all->n; m++) {
-		const char *why = m->node.self ? NULL : member_runs(m);
+	local_peek(&l);
+	for (const struct grid_member *m = all->v; m < all->v + all->n && !status; m++) {
+		const char *why = m->node.self ? NULL : member_runs(m, &l.trust);
 
 		if (why)
-			return fail(
+			status = fail(
 				EXIT_REFUSED,
 				"nothing was changed, because the grid may be serving on %s. Its "
 				"xosd runs at %s but is not in contact: %s",
 				m->machine, xos_addr_format(&m->node.addr, addr), why);
 	}
-	return EXIT_OK;
+	local_close(&l);
+	return status;
 }
 
 /* Such a node sees no other member, although the grid may be serving. */
