@@ -18,7 +18,7 @@ struct order_member *member_find(struct order_members *m, uint64_t tag)
 	return NULL;
 }
 
-static uint32_t count(const struct order_members *m, uint8_t role)
+uint32_t order_count(const struct order_members *m, uint8_t role)
 {
 	uint32_t n = 0;
 
@@ -41,18 +41,18 @@ bool members_valid(const struct order_members *m)
 				return false;
 		}
 	}
-	voters = count(m, ORDER_VOTER);
+	voters = order_count(m, ORDER_VOTER);
 	return voters && voters <= ORDER_VOTERS_MAX;
 }
 
 bool members_joint(const struct order_members *m)
 {
-	return count(m, ORDER_OUTGOING) != 0;
+	return order_count(m, ORDER_OUTGOING) != 0;
 }
 
 uint32_t order_voters(const struct order_members *m)
 {
-	return count(m, members_joint(m) ? ORDER_OUTGOING : ORDER_VOTER);
+	return order_count(m, members_joint(m) ? ORDER_OUTGOING : ORDER_VOTER);
 }
 
 static bool side_quorum(const struct order_members *m, uint32_t bits, uint8_t role)

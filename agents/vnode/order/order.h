@@ -724,6 +724,9 @@ void order_snapshot_cancel(struct order_group *g);
 
 /* --- members --------------------------------------------------------------------- */
 
+/* The number of members that have @role. */
+uint32_t order_count(const struct order_members *m, uint8_t role);
+
 /* The number of voters; the old number for as long as a change needs their majority. */
 uint32_t order_voters(const struct order_members *m);
 

@@ -108,9 +108,11 @@ static bool lacks_majority(const struct census *c)
 /* Until a change is complete, the old voters must have a majority too. */
 static struct census take_census(struct replica *r, const struct order_info *info)
 {
-	struct census old = count_voters(r, info, ORDER_OUTGOING);
+	struct census c = { 0 };
 
-	return lacks_majority(&old) ? old : count_voters(r, info, ORDER_VOTER);
+	if (order_count(&info->members, ORDER_OUTGOING))
+		c = count_voters(r, info, ORDER_OUTGOING);
+	return lacks_majority(&c) ? c : count_voters(r, info, ORDER_VOTER);
 }
 
 static const char *absent_pronoun(const struct census *c)

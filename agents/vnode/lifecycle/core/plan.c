@@ -16,16 +16,6 @@ static bool responds(const struct order_info *info, uint32_t i)
 	return info->members.v[i].tag == info->tag || info->heard_ns[i] < PLAN_SILENCE_NS;
 }
 
-/* During a change, the new ones. */
-static uint32_t count_voters(const struct order_info *info)
-{
-	uint32_t n = 0;
-
-	for (uint32_t i = 0; i < info->members.n; i++)
-		n += votes(info, i);
-	return n;
-}
-
 /* With @facts, drained members do not count. */
 static bool majority_without(const struct order_info *info, const struct plan_member *facts,
 			     uint32_t member)
@@ -49,7 +39,7 @@ bool plan_may_remove(const struct order_info *info, uint32_t member)
 /* One more voter beside an even number does not raise the majority. */
 bool plan_may_promote(const struct order_info *info, bool replacement, bool drained)
 {
-	return !drained || (!replacement && count_voters(info) % 2 == 0) ||
+	return !drained || (!replacement && order_count(&info->members, ORDER_VOTER) % 2 == 0) ||
 	       MUTANT(place_promotes_drained);
 }
 
@@ -87,7 +77,8 @@ static uint32_t least_useful(const struct order_info *info, const struct plan_me
 static struct plan next_step(const struct order_info *info, const struct plan_member *facts,
 			     uint32_t wanted)
 {
-	uint32_t voters = count_voters(info), worst = least_useful(info, facts);
+	uint32_t voters = order_count(&info->members, ORDER_VOTER),
+		 worst = least_useful(info, facts);
 	const struct plan nothing = { PLAN_NONE, PLAN_NONE };
 	int add = PLAN_NEW;
 
@@ -115,7 +106,7 @@ struct plan plan_next(const struct order_info *info, const struct plan_member *f
 		      uint32_t wanted)
 {
 	struct plan plan = next_step(info, facts, wanted);
-	uint32_t before = count_voters(info);
+	uint32_t before = order_count(&info->members, ORDER_VOTER);
 	uint32_t after = before + (plan.add != PLAN_NONE) -
 			 (plan.remove >= 0 && votes(info, (uint32_t)plan.remove));
 
@@ -156,7 +147,7 @@ enum plan_claim plan_claim(uint32_t voters, uint32_t silent, bool recovery)
 
 const char *plan_drain_obstacle(const struct order_info *info, uint32_t successors)
 {
-	uint32_t voters = count_voters(info);
+	uint32_t voters = order_count(&info->members, ORDER_VOTER);
 
 	xassert(successors <= voters);
 	if (!voters)
