@@ -27,6 +27,12 @@ attribute-sets:
       - { name: fingerprint, type: id, doc: Of the certificate with this identity. }
       - { name: expires, type: u64, doc: "When that certificate expires, in seconds since 1970." }
       - { name: uid, type: u32, doc: A Unix account on every machine. }
+      - { name: authority, type: id, doc: The authority on which that certificate depends. }
+  - name: identity-client-node
+    doc: Value of the kind "client-node", whose name is the identity of a node that stores no keys.
+    attributes:
+      - { name: machine, type: string, max-len: 63, required: true, doc: Its machine. }
+      - { name: address, type: addr, required: true, doc: Where its xosd listens. }
 
 messages:
   - name: identity-update

@@ -668,16 +668,6 @@ static void teardown(struct xosd *x)
 		munmap(x->memory, x->memory_size);
 }
 
-/* Removed members too: one that is started again would otherwise be accepted. */
-static int revoke_members(struct xosd *x)
-{
-	for (uint32_t i = 0; i < x->roster->n; i++) {
-		if (recovery_revoke(&x->agent, &x->roster->members[i]->ring.id))
-			return 1;
-	}
-	return 0;
-}
-
 /* Return: the exit status. */
 static int run(struct xosd *x)
 {
@@ -697,7 +687,7 @@ static int run(struct xosd *x)
 	    claim_file_open(&x->claim_file, x->agent.env, x->config.agent.data_dir, x->select))
 		return 1;
 	if (x->config.recover_revoke)
-		return revoke_members(x);
+		return identity_revoke_others(&x->agent, x->roster) ? 1 : 0;
 	tuning_init(&x->tuning, &x->agent, &x->config, x->roster);
 	x->socket_group = privs_socket_group(x->config.agent.group);
 	if (agent_signals(&x->agent, agent_reload, &x->agent) || agent_sandbox())

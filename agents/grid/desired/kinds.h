@@ -13,14 +13,17 @@
 #define DESIRED_MAINTENANCE "maintenance"
 /* Why the grid has undone the latest change of a program. The history records each new value. */
 #define DESIRED_UNDO	    "program-undo"
+/* By identity: the nodes with "client = yes", which no member list has. Each writes its own entry. */
+#define DESIRED_CLIENT_NODE "client-node"
 
 /* No administrator sets these kinds. An old value of one would be a false report. */
 static inline bool desired_kind_observed(const char *kind)
 {
 	static const char *const kinds[] = {
-		"backup-restore", "backup-result",  "lock",	   DESIRED_MAINTENANCE,
-		"secret-history", "vip-placement",  "vnode",	   "vnode-ended",
-		"program-claim",  "acme-challenge", "site-health", DESIRED_UNDO,
+		"backup-restore",    "backup-result",  "lock",	      DESIRED_MAINTENANCE,
+		"secret-history",    "vip-placement",  "vnode",	      "vnode-ended",
+		"program-claim",     "acme-challenge", "site-health", DESIRED_UNDO,
+		DESIRED_CLIENT_NODE,
 	};
 
 	for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++) {

@@ -7,6 +7,7 @@
 #include <common/base/hex.h>
 #include <common/net/resp/resp.h>
 #include <common/secure/pki/authority.h>
+#include <grid/desired/kinds.h>
 
 bool user_view_revoked(struct user_view v, const struct xos_id *id)
 {
@@ -40,6 +41,16 @@ bool credential_next(struct user_view v, struct credential *c)
 {
 	while (value_next(v, c)) {
 		if (complete(v, c))
+			return true;
+	}
+	return false;
+}
+
+bool client_node_next(struct user_view v, struct client_node *c)
+{
+	while ((c->entry = desired_next(v.state, DESIRED_CLIENT_NODE, c->entry))) {
+		if (!authority_parse_id(c->entry->name, &c->id) && !user_view_revoked(v, &c->id) &&
+		    !wire_set_decode(&wire_identity_client_node_set, c->entry->value, &c->value))
 			return true;
 	}
 	return false;

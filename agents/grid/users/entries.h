@@ -55,6 +55,18 @@ bool credential_by_password(struct user_view v, const struct bytes *user, struct
 /* Find the mapping of a Unix account: a valid one, or else a revoked one. */
 bool credential_by_uid(struct user_view v, uint32_t uid, struct credential *out);
 
+/* An entry of kind DESIRED_CLIENT_NODE. @value borrows from the state. */
+struct client_node {
+	const struct desired_entry *entry;
+	struct xos_id id;
+	struct wire_identity_client_node value;
+};
+
+/* Advance @c, which is zeroed at first, to the next one that is not revoked. Return: false after the last. */
+bool client_node_next(struct user_view v, struct client_node *c);
+
+#define client_node_for_each(c, v) for (struct client_node c = { 0 }; client_node_next(v, &(c));)
+
 void password_hash(struct bytes password, uint8_t out[PASSWORD_HASH_LEN]);
 
 /* Has "xosctl user del" completed for this entry of kind DESIRED_USER? @e may be NULL. */

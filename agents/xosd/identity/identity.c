@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include <common/base/hex.h>
+#include <common/daemon/recovery.h>
 #include <grid/settings/settings.h>
 #include <common/secure/grid/grid.h>
 
@@ -73,6 +74,15 @@ static void find_node(const struct identity *x, struct bytes machine,
 			best = roster->members[i]->state;
 			s->node = m->id;
 		}
+	}
+	client_node_for_each(c, users_view(x->agent->users)) {
+		if (!machine.len || !bytes_eq(machine, c.value.machine) ||
+		    roster_find(roster, &c.id))
+			continue;
+		s->several = s->has_node;
+		s->has_node = true;
+		if (best >= ROSTER_DOWN)
+			s->node = c.id;
 	}
 }
 
@@ -152,9 +162,28 @@ int identity_start(struct identity *x, struct agent *agent, const struct xosd_co
 	dispatcher_init(&x->dispatcher, &table, agent->env, NULL, x);
 	if (!config->agent.insecure) {
 		issuers_start(&x->issuers, agent, requests->roster, !config->client);
-		mirror_start(&x->mirror, agent);
+		mirror_start(&x->mirror, agent, config->client);
 	}
 	return access_init(&x->access, requests, agent->users);
+}
+
+int identity_revoke_others(struct agent *a, const struct roster *roster)
+{
+	const struct user_view view = { desired_current(a->desired), secure_records(a->secure) };
+	int err = 0;
+
+	/* Removed members too: one that is started again would otherwise be accepted. */
+	for (uint32_t i = 0; i < roster->n; i++)
+		err = err ?: recovery_revoke(a, &roster->members[i]->ring.id);
+	client_node_for_each(c, view)
+		err = err ?: recovery_revoke(a, &c.id);
+	/* A machine gets the issuer key before it is a member. Added records only move these back. */
+	records_for_each(i, view.records, RECORD_HOLDER) {
+		const struct xos_id id = view.records->v[i].id;
+
+		err = err ?: recovery_revoke(a, &id);
+	}
+	return err;
 }
 
 void identity_stop(struct identity *x)

@@ -29,4 +29,7 @@ void identity_stop(struct identity *x);
 void identity_request(void *ctx, struct control_client *client, uint16_t type, struct bytes msg,
 		      int fd);
 
+/* For "xosctl recover": durably revoke every other machine that is known. Logs its error. */
+int identity_revoke_others(struct agent *a, const struct roster *roster);
+
 #endif

@@ -2,10 +2,12 @@
 #include "mirror.h"
 
 #include <common/base/hex.h>
+#include <grid/desired/kinds.h>
 
 /* Every node polls, at a random time in this range, so that one writes and the others follow. */
-#define POLL_MIN_NS    (2 * ENV_SEC)
-#define POLL_SPREAD_NS (4 * ENV_SEC)
+#define POLL_MIN_NS	 (2 * ENV_SEC)
+#define POLL_SPREAD_NS	 (4 * ENV_SEC)
+#define CLIENT_NODE_SIZE 128
 
 struct missing {
 	uint32_t n;
@@ -64,19 +66,46 @@ void mirror_flush(struct mirror *m)
 			!desired_update(m->agent->desired, &m->update, missing.changes, missing.n);
 }
 
+static void update_client_entry(struct mirror *m)
+{
+	struct agent *a = m->agent;
+	const struct wire_identity_client_node self = {
+		.machine = bytes_str(desired_machine(a->desired)),
+		.address = env_uv_self(a->env)->addr,
+	};
+	uint8_t mem[CLIENT_NODE_SIZE];
+	struct buf value = buf_of(mem, sizeof(mem));
+	char name[ID_TEXT_MAX];
+	struct desired_change change = { .kind = DESIRED_CLIENT_NODE,
+					 .name = hex_format(a->id.b, XOS_ID_LEN, name),
+					 .remove = !m->client };
+	const struct desired_entry *e =
+		desired_find(desired_current(a->desired), change.kind, name);
+
+	if (m->client && wire_set_encode(&wire_identity_client_node_set, &self, &value))
+		return;
+	change.value = buf_bytes(&value);
+	if (e ? !bytes_eq(e->value, change.value) : m->client)
+		m->busy = !desired_update(a->desired, &m->update, &change, 1);
+}
+
 static void poll_missing(void *ctx)
 {
 	struct mirror *m = ctx;
 	struct env *env = env_uv_env(m->agent->env);
 
-	if (desired_fresh(m->agent->desired))
+	if (desired_fresh(m->agent->desired)) {
 		mirror_flush(m);
+		if (!m->busy)
+			update_client_entry(m);
+	}
 	env_timer_set(env, &m->timer, POLL_MIN_NS + env_random_below(env, POLL_SPREAD_NS));
 }
 
-void mirror_start(struct mirror *m, struct agent *agent)
+void mirror_start(struct mirror *m, struct agent *agent, bool client)
 {
 	m->agent = agent;
+	m->client = client;
 	m->timer = (struct env_timer){ .fire = poll_missing, .ctx = m };
 	m->update.done = written;
 	m->update.ctx = m;

@@ -1,21 +1,25 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Copies revocations and issuers from the trust records into the desired state, and so into backups. */
+/*
+ * Copies revocations and issuers from the trust records into the desired state, and so into backups.
+ * A node with "client = yes" also enters itself there, so that it can be found and revoked.
+ */
 #ifndef _XOS_XOSD_MIRROR_H
 #define _XOS_XOSD_MIRROR_H
 
 #include <grid/users/users.h>
 #include <common/daemon/agent.h>
 
-/* @busy: @update is in flight. */
+/* @client: this node stores no keys. @busy: @update is in flight. */
 struct mirror {
 	struct agent *agent;
 	struct env_timer timer;
+	bool client;
 	bool busy;
 	struct desired_update update;
 };
 
 /* For an agent with certificates. */
-void mirror_start(struct mirror *m, struct agent *agent);
+void mirror_start(struct mirror *m, struct agent *agent, bool client);
 /* Harmless for a zeroed @m. */
 void mirror_stop(struct mirror *m);
 

@@ -173,8 +173,9 @@ static uint32_t remove_calls(struct restore *r, const struct desired_state *save
 	return n;
 }
 
-/* After "recover" on one machine, its backups revoke all members of the original grid. */
-static bool revokes_member(const struct grid_members *members, const struct desired_entry *e)
+/* After "recover" on one machine, its backups revoke all machines of the original grid. */
+static bool revokes_member(const struct grid_members *members, const struct desired_state *current,
+			   const struct desired_entry *e)
 {
 	const struct grid_member *m;
 	struct xos_id id;
@@ -183,11 +184,13 @@ static bool revokes_member(const struct grid_members *members, const struct desi
 	    authority_parse_id(e->name, &id))
 		return false;
 	m = member_by_id(members, &id);
-	if (m && is_kind(e, DESIRED_REVOKED))
+	if (!m && !desired_find(current, DESIRED_CLIENT_NODE, e->name))
+		return false;
+	if (is_kind(e, DESIRED_REVOKED))
 		backup_notice(
 			"the backup revokes %s, which is a member of this grid and stays one; \"xosctl vo revoke %s\" revokes it",
-			*m->machine ? m->machine : e->name, e->name);
-	return m;
+			m && *m->machine ? m->machine : e->name, e->name);
+	return true;
 }
 
 static int merge(struct restore *r, const struct desired_state *saved,
@@ -215,7 +218,7 @@ static int merge(struct restore *r, const struct desired_state *saved,
 			if (is_kind(e, DESIRED_REVOKED) != revocations ||
 			    !is_restorable(saved, e) || is_spent_credential(current, e) ||
 			    !(acme_restores(saved, current, e) || should_merge(r, e, now)) ||
-			    revokes_member(members, e))
+			    revokes_member(members, current, e))
 				continue;
 			if (stays_deleted(saved, current, now)) {
 				backup_notice(

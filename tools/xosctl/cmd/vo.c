@@ -13,12 +13,10 @@
 #include <unistd.h>
 
 #include <common/secure/pki/bundle.h>
-#include <common/secure/pki/join.h>
 #include <common/secure/pki/token.h>
 
-#include "admin/members.h"
 #include "backup/authority.h"
-#include "confirm.h"
+#include "identity/retire.h"
 #include "identity/revoke.h"
 #include "stream.h"
 #include "vo.h"
@@ -283,64 +281,6 @@ static int revoke_member(struct args *args)
 	return status;
 }
 
-/* Will each member still be accepted when only @a is trusted? */
-static int check_members_followed(const struct authority *a, bool force)
-{
-	char lagging[MACHINE_REASONS_MAX] = "", unknown[MACHINE_REASONS_MAX] = "";
-	char addr[XOS_ADDR_STR_MAX];
-	struct grid_members members;
-	int status = members_get(&members);
-	struct trust newest;
-
-	trust_init(&newest, a->self.vo);
-	if (status == EXIT_OK && trust_add_crt(&newest, a->crt, true, time(NULL)) < 0)
-		status = fail(EXIT_REFUSED, "cannot load the certificate of the authority");
-	for (uint32_t i = 0; status == EXIT_OK && i < members.n; i++) {
-		const struct grid_member *m = &members.v[i];
-		const char *name = *m->machine ? m->machine : xos_addr_format(&m->node.addr, addr);
-		enum trust_verdict verdict;
-
-		if (m->node.self)
-			continue;
-		if (!join_probe(&newest, &m->node.id, &m->node.addr, time(NULL), &verdict))
-			reason_add(unknown, sizeof(unknown), "%s does not respond", name);
-		else if (verdict == TRUST_AUTHORITY)
-			reason_add(lagging, sizeof(lagging), "%s needs a new certificate", name);
-	}
-	trust_exit(&newest);
-	members_free(&members);
-	if (status != EXIT_OK)
-		return status;
-	if (*lagging && !force)
-		return fail(EXIT_REFUSED,
-			    "machines that still depend on an old authority would be cut off: %s. "
-			    "Wait, correct what 'xosctl doctor' reports, or add 'force'",
-			    lagging);
-	if (*lagging)
-		status = confirm_or_warn("Running machines will be cut off: %s.", lagging);
-	if (status != EXIT_OK || !*unknown)
-		return status;
-	return confirm_or_warn(
-		"%s. A machine that still depends on an old authority will need new credentials.",
-		unknown);
-}
-
-static int check_retire(const struct local_node *l, const struct authority *a, bool force)
-{
-	struct cert_who anchor;
-
-	if (!l->running)
-		return EXIT_OK;
-	if (trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor) &&
-	    anchor.seq < a->self.seq)
-		return fail(
-			EXIT_REFUSED,
-			"this node still depends on %s; renew what 'xosctl doctor' reports first",
-			anchor.name);
-	return trust_oldest_seq(&a->trust) < a->self.seq ? check_members_followed(a, force) :
-							   EXIT_OK;
-}
-
 static int change_opened(struct local_node *l, struct authority *a, const char *passphrase,
 			 bool retire)
 {
@@ -375,7 +315,7 @@ static int change_authority(struct args *args, bool retire)
 	if (status == EXIT_OK) {
 		status = open_grid(&l, &a);
 		if (status == EXIT_OK && retire)
-			status = check_retire(&l, &a, v.force);
+			status = retire_check(&l, &a, v.force);
 		status = status ?: change_opened(&l, &a, passphrase, retire);
 		local_close(&l);
 		authority_close(&a);

@@ -8,10 +8,12 @@
 
 #include <common/base/hex.h>
 #include <common/secure/pki/token.h>
+#include <grid/desired/kinds.h>
 
 #include "admin/members.h"
 #include "agent.h"
 #include "desired.h"
+#include "machine_names.h"
 #include "scratch.h"
 
 #define STORE_POLLS 80
@@ -226,7 +228,11 @@ static int check_id(const struct local_node *l, const struct xos_id *id)
 
 static bool is_node(const struct local_node *l, const struct xos_id *id)
 {
-	bool found = l->status.has_node || records_has(&l->records, RECORD_HOLDER, id);
+	const struct desired_state *state = desired_peek(true);
+	char name[ID_TEXT_MAX];
+	bool found = l->status.has_node || records_has(&l->records, RECORD_HOLDER, id) ||
+		     (state && desired_find(state, DESIRED_CLIENT_NODE,
+					    hex_format(id->b, XOS_ID_LEN, name)));
 	struct grid_members members = { .n = 0 };
 
 	if (!found) {

@@ -90,12 +90,16 @@ static int certify(struct secrets *s, uint16_t days)
 }
 
 /* During a rotation, an issuer of the old authority may still sign. */
-static void warn_old_authority(const struct secrets *s, const struct trust *trust)
+static void record_authority(struct secrets *s, const struct trust *trust)
 {
 	struct cert_who anchor, newest;
 
+	s->value.has_authority = trust_anchor(trust, s->chain, s->chain_n, &anchor);
+	if (!s->value.has_authority)
+		return;
+	s->value.authority = anchor.id;
 	trust_newest(trust, &newest);
-	if (trust_anchor(trust, s->chain, s->chain_n, &anchor) && anchor.seq < newest.seq)
+	if (anchor.seq < newest.seq)
 		fprintf(stderr,
 			"Warning: the certificate depends on %s, and stops working after 'xosctl vo retire'; "
 			"renew it when the nodes have the new issuer.\n",
@@ -119,7 +123,7 @@ int secrets_make(struct secrets *s, const struct local_node *l, const char *user
 	s->value.has_password = true;
 	status = prepare_dir(s, dir) ?: *l->dir ? certify(s, days) : EXIT_OK;
 	if (status == EXIT_OK && s->chain_n)
-		warn_old_authority(s, &l->trust);
+		record_authority(s, &l->trust);
 	return status;
 }
 

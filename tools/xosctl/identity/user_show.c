@@ -38,7 +38,7 @@ static void print_permissions(const struct desired_entry *e, const struct acl_ru
 	print_close_array();
 }
 
-static void print_credential(const struct credential *c)
+static void print_credential(struct user_view view, const struct credential *c)
 {
 	const struct passwd *account = c->value.has_uid ? getpwuid(c->value.uid) : NULL;
 	char date[LIFETIME_DATE_MAX];
@@ -54,10 +54,14 @@ static void print_credential(const struct credential *c)
 		print_uint(PRINT_ANY, "uid", " %s", c->value.uid);
 	if (account)
 		print_string(PRINT_ANY, "account", " (%s)", account->pw_name);
-	if (c->value.has_expires) {
+	if (c->value.has_expires)
+		print_uint(PRINT_JSON, "expires", NULL, c->value.expires);
+	if (c->value.has_authority && user_view_revoked(view, &c->value.authority)) {
+		print_text(", certificate revoked with its authority");
+		print_bool(PRINT_JSON, "certificate-revoked", NULL, true);
+	} else if (c->value.has_expires) {
 		print_text(", certificate until %s",
 			   lifetime_date((int64_t)c->value.expires, date));
-		print_uint(PRINT_JSON, "expires", NULL, c->value.expires);
 	}
 	print_close_object();
 }
@@ -83,7 +87,7 @@ static const struct credential *print_user(const struct desired_state *state,
 	print_permissions(e, rules);
 	print_open_array("credentials");
 	for (; c < end && !strcmp(c->user, e->name); c++)
-		print_credential(c);
+		print_credential((struct user_view){ state, NULL }, c);
 	print_close_array();
 	print_close_object();
 	print_nl();

@@ -166,16 +166,31 @@ static bool has_replica(const struct recovery *r, const struct desired_entry *e)
 	return false;
 }
 
+static void show_clients(const struct desired_state *state, const struct grid_members *all)
+{
+	const struct user_view view = { state, NULL };
+	char name[CLIENT_TEXT_MAX];
+
+	client_node_for_each(c, view) {
+		if (!member_by_id(all, &c.id))
+			fprintf(stderr, " %s", text_of(c.value.machine, name, sizeof(name)));
+	}
+}
+
 static void show_losses(const struct recovery *r, const struct grid_members *all)
 {
 	struct desired_state *state;
 
+	if (desired_load(r->setup.config.agent.data_dir, &state))
+		state = NULL;
 	fprintf(stderr, "The grid will continue on %s alone. All other machines will be revoked:",
 		r->setup.config.machine);
 	for (uint32_t i = 0; i < all->n; i++) {
 		if (!all->v[i].node.self)
 			fprintf(stderr, " %s", all->v[i].machine);
 	}
+	if (state)
+		show_clients(state, all);
 	fputs("\nWhat may be lost:\n"
 	      "  keys, topics, users, settings: acknowledged changes that had not reached this machine;"
 	      " transactions may be partial\n",
@@ -186,7 +201,7 @@ static void show_losses(const struct recovery *r, const struct grid_members *all
 			      "has; the command accepts such a loss only with \"partial\"\n",
 			      stderr);
 	}
-	if (desired_load(r->setup.config.agent.data_dir, &state))
+	if (!state)
 		return;
 	desired_for_each(e, state, VNODE_KIND)
 		fprintf(stderr, "  virtual node %s: %s\n", e->name,

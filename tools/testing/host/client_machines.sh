@@ -1,0 +1,61 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 600
+#
+# Machines with "client = yes" are no members, but vo revoke, vo retire and recover find them.
+
+. "$(dirname "$0")/lib/machines.sh"
+
+credentials() { echo "$g/$1/data/credentials"; }
+client_join() { # machine
+	machine_files "$1"
+	printf '%s\n' '[grid]' 'client = yes' >>"$g/$1/xosd.conf"
+	join_line=$(on 1 -j invite config "$g/1/xosd.conf" | jq -r .join)
+	HOME=$g/$1 XOS_RUN_DIR=$g/$1/run wait_until 90 bash -c \
+		"$join_line machine m$1 listen $(address "$1") config $g/$1/xosd.conf" >/dev/null
+	agent_start "$1"
+}
+entered() { grep -qa "$(identity "$1")" "$g/1/data/desired-state"; }
+identity() { openssl x509 -noout -serial -in "$(credentials "$1")/certificate.pem" | cut -c8-39 | tr A-F a-f; }
+recorded() { od -An -v -tx1 "$(credentials 1)/trust-records" | tr -d ' \n' | grep -c "01$(identity "$1")" >/dev/null; }
+retire() { on 1 vo retire 2>"$XOS_TMP/retired"; }
+user_follows() { on 1 user renew renewed keep out "$XOS_TMP/renewed" 2>&1 | grep -c Warning | grep -qx 0; }
+revoked_users() {
+	on 1 -j user show | jq_true "map(select(any(.credentials[]; .[\"certificate-revoked\"])).user) | join(\",\") == \"$1\""
+}
+
+grid_built
+machine_init 1 replicas 1
+wait_until 90 on 1 key put k v
+for m in 2 3; do client_join $m; done
+for m in 2 3; do run_ok "m$m enters itself in the desired state" wait_until 60 entered $m; done
+
+agent_stop 3 xosd KILL
+matches "$(on 1 vo revoke m3 2>&1 && echo finished)" 'join lines.*finished' "one that is down is revoked by name"
+run_ok "which the grid records" recorded 3
+
+# No issuer renews a certificate that the authority has signed.
+on 1 vo renew credentials "$(credentials 2)" >/dev/null
+on 1 user add early all out "$XOS_TMP/early" >/dev/null
+on 1 user add renewed all out "$XOS_TMP/renewed" >/dev/null
+on 1 vo issue admin boss out "$XOS_TMP/boss"
+on 1 vo rotate
+on 1 vo renew credentials "$(credentials 1)" >/dev/null
+run_fail_with 'cut off: m2 needs a new certificate\.' "one that lags prevents a retirement" on 1 vo retire
+on 1 vo renew credentials "$(credentials 2)" >/dev/null
+wait_until 30 user_follows
+run_ok "until it has followed" wait_until 30 retire
+matches "$(<"$XOS_TMP/retired")" 'stop working: user early; admin boss\.$' "the command names the certificates that end"
+run_ok "user show reports them as revoked" wait_until 30 revoked_users early,renewed
+matches "$(on 1 vo show | grep boss)" 'revoked$' "and so does vo show"
+run_ok "the machine still serves" wait_until 60 on 2 key put k w
+
+join_line=$(on 1 -j invite config "$g/1/xosd.conf" | jq -r .join)
+machine_join 4
+wait_until 120 machines_serve 4 2 || bail "the grid does not serve"
+for m in 2 4 1; do agent_stop $m; done
+matches "$(on 1 -y -w 60000 recover from "$g/4/data" config "$g/1/xosd.conf" 2>&1)" \
+	'will be revoked:( m4)? m2.What.*is recovered' "recover lists it"
+run_ok "and revokes it" recorded 2
+run_ok "like a holder of the issuer key that had only just joined" recorded 4
+done_testing

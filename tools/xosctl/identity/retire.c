@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "retire.h"
+
+#include <stdlib.h>
+#include <time.h>
+
+#include <common/secure/pki/join.h>
+#include <grid/machines/command.h>
+
+#include "admin/members.h"
+#include "agent.h"
+#include "cmd/text.h"
+#include "confirm.h"
+#include "desired.h"
+
+/**
+ * struct dependants - lists for messages
+ * @newest: trusts the newest authority only
+ * @lagging: machines that it refuses
+ * @unknown: machines that could not be checked
+ * @holders: users, clients and admins without a certificate that it accepts
+ */
+struct dependants {
+	struct trust newest;
+	char lagging[MACHINE_REASONS_MAX];
+	char unknown[MACHINE_REASONS_MAX];
+	char holders[MACHINE_REASONS_MAX];
+};
+
+#define ADD(list, ...) reason_add(list, sizeof(list), __VA_ARGS__)
+
+static void probe(struct dependants *d, const char *machine, const struct xos_id *id,
+		  const struct xos_addr *addr)
+{
+	char text[XOS_ADDR_STR_MAX];
+	const char *name = *machine ? machine : xos_addr_format(addr, text);
+	enum trust_verdict verdict;
+
+	if (!join_probe(&d->newest, id, addr, time(NULL), &verdict))
+		ADD(d->unknown, "%s does not respond", name);
+	else if (verdict == TRUST_AUTHORITY)
+		ADD(d->lagging, "%s needs a new certificate", name);
+}
+
+static int find_machines(struct dependants *d, struct user_view view)
+{
+	struct grid_members members;
+	char name[CLIENT_TEXT_MAX];
+	int status = members_get(&members);
+
+	for (uint32_t i = 0; status == EXIT_OK && i < members.n; i++) {
+		const struct grid_member *m = &members.v[i];
+
+		if (!m->node.self)
+			probe(d, m->machine, &m->node.id, &m->node.addr);
+	}
+	client_node_for_each(c, view) {
+		text_of(c.value.machine, name, sizeof(name));
+		if (status == EXIT_OK && !member_by_id(&members, &c.id) &&
+		    !retirement_names(desired_find(view.state, DESIRED_RETIRE, name), &c.id))
+			probe(d, name, &c.id, &c.value.address);
+	}
+	members_free(&members);
+	return status;
+}
+
+static bool is_valid(const struct credential *c)
+{
+	return !c->revoked && c->value.has_authority && c->value.expires > (uint64_t)time(NULL);
+}
+
+/* The user's certificate that depends on @newest, or else its first one. */
+static const struct desired_entry *best_of(struct user_view view, const char *user,
+					   const struct xos_id *newest)
+{
+	const struct desired_entry *first = NULL;
+
+	credential_for_each(c, view) {
+		if (strcmp(c.user, user) != 0 || !is_valid(&c))
+			continue;
+		if (xos_id_eq(&c.value.authority, newest))
+			return c.entry;
+		first = first ?: c.entry;
+	}
+	return first;
+}
+
+static void find_users(struct dependants *d, struct user_view view, const struct authority *a)
+{
+	credential_for_each(c, view) {
+		if (is_valid(&c) && !xos_id_eq(&c.value.authority, &a->self.id) &&
+		    !user_view_revoked(view, &c.value.authority) &&
+		    best_of(view, c.user, &a->self.id) == c.entry)
+			ADD(d->holders, "user %s", c.user);
+	}
+}
+
+static void find_issued(struct dependants *d, const struct authority *a)
+{
+	for (const struct authority_record *r = a->issued; r < a->issued + a->issued_n; r++) {
+		bool person = r->who.role == SECURE_ROLE_CLIENT || r->who.role == SECURE_ROLE_ADMIN;
+
+		if (person && r->signer < a->self.seq && r->who.not_after > time(NULL) &&
+		    !authority_record_revoked(a, r))
+			ADD(d->holders, "%s %s", secure_role_name(r->who.role), r->who.name);
+	}
+}
+
+static int find_in_grid(struct dependants *d, const struct local_node *l, const struct authority *a)
+{
+	struct desired_state *state = NULL;
+	int status = desired_read(&state);
+	const struct user_view view = { state, &l->records };
+
+	trust_init(&d->newest, a->self.vo);
+	if (status == EXIT_OK && trust_add_crt(&d->newest, a->crt, true, time(NULL)) < 0)
+		status = fail(EXIT_REFUSED, "cannot load the certificate of the authority");
+	status = status ?: find_machines(d, view);
+	if (status == EXIT_OK)
+		find_users(d, view, a);
+	trust_exit(&d->newest);
+	free(state);
+	return status;
+}
+
+static int confirm_losses(const struct dependants *d, bool force)
+{
+	int status = EXIT_OK;
+
+	if (*d->lagging && !force)
+		return fail(EXIT_REFUSED,
+			    "machines that still depend on an old authority would be cut off: %s. "
+			    "Wait, correct what 'xosctl doctor' reports there, or add 'force'",
+			    d->lagging);
+	if (*d->lagging)
+		status = confirm_or_warn("Running machines will be cut off: %s.", d->lagging);
+	if (status == EXIT_OK && *d->unknown)
+		status = confirm_or_warn(
+			"%s. A machine that still depends on an old authority will need new credentials.",
+			d->unknown);
+	if (status == EXIT_OK && *d->holders)
+		status = confirm_or_warn("The certificates of these will stop working: %s.",
+					 d->holders);
+	return status;
+}
+
+int retire_check(const struct local_node *l, const struct authority *a, bool force)
+{
+	struct dependants d = { .lagging = "" };
+	struct cert_who anchor;
+	int status;
+
+	if (l->running && trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor) &&
+	    anchor.seq < a->self.seq)
+		return fail(
+			EXIT_REFUSED,
+			"this node still depends on %s; renew what 'xosctl doctor' reports first",
+			anchor.name);
+	if (trust_oldest_seq(&a->trust) == a->self.seq)
+		return EXIT_OK;
+	status = l->running ? find_in_grid(&d, l, a) : EXIT_OK;
+	find_issued(&d, a);
+	return status ?: confirm_losses(&d, force);
+}
