@@ -285,16 +285,6 @@ static int authority_check(const struct trust *t, gnutls_x509_crt_t crt, bool on
 	return 0;
 }
 
-/* Checks the signature even though both have the same key, which GnuTLS would take for proof. */
-static bool signed_by_itself(gnutls_x509_crt_t crt, gnutls_x509_crt_t known)
-{
-	unsigned int verdict = 1;
-
-	return !gnutls_x509_crt_verify(crt, &known, 1,
-				       VERIFY_FLAGS | GNUTLS_VERIFY_DO_NOT_ALLOW_SAME, &verdict) &&
-	       !verdict;
-}
-
 /* Another certificate for the key of authority @at replaces it if it only extends its lifetime. */
 static int authority_extend(struct trust *t, uint32_t at, gnutls_x509_crt_t crt, bool on_its_own)
 {
@@ -308,7 +298,7 @@ static int authority_extend(struct trust *t, uint32_t at, gnutls_x509_crt_t crt,
 			    !authority_check(t, crt, true, 0);
 
 		ret = same && (on_its_own || MUTANT(secure_extension_unsigned) ||
-			       signed_by_itself(crt, known)) ?
+			       cert_signed_by_itself(crt, known)) ?
 			      1 :
 			      -EACCES;
 	}
@@ -427,11 +417,12 @@ static uint32_t retired_before(const struct trust *t, int at)
 static bool list_outdated(const struct trust *t, gnutls_x509_crl_t crl)
 {
 	uint32_t seq = cert_list_signer_seq(crl);
-	struct cert_who newest;
+	bool older = seq && t->n;
+	struct cert_who who;
 
-	trust_newest(t, &newest);
-	return seq && newest.seq >= TRUST_AUTHORITIES_MAX &&
-	       seq <= newest.seq - TRUST_AUTHORITIES_MAX;
+	for (uint32_t i = 0; i < t->n; i++)
+		older &= !cert_read(t->authorities[i], &who) && seq < who.seq;
+	return older;
 }
 
 static int list_take(struct trust *t, gnutls_x509_crl_t crl, const gnutls_datum_t *der)

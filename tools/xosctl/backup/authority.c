@@ -9,6 +9,7 @@
 
 #include <common/base/be.h>
 #include <common/secure/server/server.h>
+#include <common/secure/pki/roots.h>
 
 #include "age.h"
 #include "cmd/text.h"
@@ -27,17 +28,9 @@
 
 /* The certificate marks a directory as complete, so it is written last. */
 static const char *const authority_files[] = {
-	"authority.key",
-	"authority.token",
-	VO_PASSPHRASE_FILE,
-	CREDENTIALS_AUTHORITIES,
-	"successor.pem",
-	CREDENTIALS_REVOKED,
-	CREDENTIALS_SEED,
-	ISSUED,
-	APPROVED,
-	CERTIFICATE,
-	NULL,
+	"authority.key", "authority.token", VO_PASSPHRASE_FILE,	 CREDENTIALS_AUTHORITIES,
+	ROOTS_FILE,	 "successor.pem",   CREDENTIALS_REVOKED, CREDENTIALS_SEED,
+	ISSUED,		 APPROVED,	    CERTIFICATE,	 NULL,
 };
 
 /* Digests that precede the encrypted archive in the sealed copy. */

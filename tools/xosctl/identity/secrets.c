@@ -178,7 +178,7 @@ static void root_print(FILE *f, gnutls_x509_crt_t crt, const struct cert_who *wh
 			crt = stored;
 		else
 			fputs("Warning: the authority was rotated off the grid; give clients the "
-			      "file authority.pem of its directory instead of authorities.pem.\n",
+			      "file clients.pem of its directory instead of authorities.pem.\n",
 			      stderr);
 	}
 	if (!gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_PEM, &pem)) {

@@ -14,6 +14,7 @@
 
 #include <common/secure/pki/authority_impl.h>
 #include <common/secure/pki/credentials.h>
+#include <common/secure/pki/roots.h>
 
 #define DAY_S 86400
 
@@ -50,7 +51,7 @@ int authority_write_crt(const char *path, gnutls_x509_crt_t crt, char *reason)
 
 int authority_write_trust(const struct authority *a, char *reason)
 {
-	return credentials_write_trust(&a->trust, a->dir, reason);
+	return credentials_write_trust(&a->trust, a->dir, reason) ?: roots_write(a, reason);
 }
 
 /* A new key and its certificate, signed by itself; written by the caller. */
@@ -320,8 +321,10 @@ int authority_rotate(struct authority *a, const char *passphrase, int64_t now_s,
 			reason,
 			"this is the last possible authority; create a new virtual organisation",
 			-ENOSPC);
-	/* A line of an old release names no signer, and would be taken for the successor's. */
-	err = check_passphrase(passphrase, a->token, reason) ?: authority_write_issued(a, reason);
+	err = check_passphrase(passphrase, a->token, reason);
+	/* Releases before 0.4.0 recorded neither the signers nor the self-signed certificate. */
+	if (!err)
+		err = authority_write_issued(a, reason) ?: roots_write(a, reason);
 	if (!err)
 		err = make_self(a->self.vo, a->self.seq + 1, now_s, &key, &crt, reason);
 	if (err)

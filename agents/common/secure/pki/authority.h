@@ -7,6 +7,7 @@
  *	authority.key	 its private key, encrypted with a passphrase (PKCS#8)
  *	authority.token	 instead: PKCS#11 URI (RFC 7512) of the token that has the key
  *	authorities.pem	 all authorities that are trusted, for the credentials of members
+ *	clients.pem	 those that are not retired, for TLS clients (roots.h)
  *	successor.pem	 after a rotation: the authority, signed by the one before
  *	revoked.pem	 revocation lists
  *	seed.key	 the seed in the credentials of nodes (credentials.h)

@@ -10,7 +10,7 @@ int authority_complain(char *reason, const char *what, int err);
 
 int authority_write_crt(const char *path, gnutls_x509_crt_t crt, char *reason);
 
-/* Write authorities.pem and revoked.pem. */
+/* Write authorities.pem, revoked.pem and clients.pem. */
 int authority_write_trust(const struct authority *a, char *reason);
 
 /**

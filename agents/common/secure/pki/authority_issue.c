@@ -12,6 +12,7 @@
 #include <common/base/assert.h>
 #include <common/secure/pki/authority_impl.h>
 #include <common/secure/pki/bundle.h>
+#include <common/secure/pki/roots.h>
 
 /* Longest line of the file "issued". */
 #define LINE_LEN 192
@@ -209,21 +210,17 @@ static int copy_seed(const char *from, const char *to, char *reason)
 	return err;
 }
 
-/*
- * After a rotation the list has the authority as its predecessor signed it. Ordinary TLS clients
- * would follow that signature and find the chain too long, so they get the self-signed form.
- */
 static int write_trust(const struct authority *a, enum secure_role role, const char *out,
 		       char *reason)
 {
-	bool user = role == SECURE_ROLE_CLIENT || role == SECURE_ROLE_ADMIN;
-	struct trust t = a->trust;
+	struct trust roots;
+	int err;
 
-	for (uint32_t i = 0; user && i < t.n; i++) {
-		if (cert_same_key(t.authorities[i], a->crt))
-			t.authorities[i] = a->crt;
-	}
-	return credentials_write_trust(&t, out, reason);
+	if (!roots_are_for(role))
+		return credentials_write_trust(&a->trust, out, reason);
+	err = roots_of(a, &roots, reason) ?: credentials_write_trust(&roots, out, reason);
+	trust_exit(&roots);
+	return err;
 }
 
 static int write_member(struct authority *a, enum secure_role role, gnutls_x509_privkey_t key,

@@ -8,6 +8,7 @@
 
 #include <common/base/assert.h>
 #include <common/secure/pki/authority_impl.h>
+#include <common/secure/pki/roots.h>
 
 /* The trust file first: after a crash in between, renewing again repairs the directory. */
 static int install_self(struct authority *a, gnutls_x509_crt_t crt, int64_t now_s, char *reason)
@@ -122,22 +123,34 @@ static int renew_one(struct authority *a, gnutls_x509_crt_t old, uint32_t days, 
 	return err;
 }
 
-/* The newest list repeats all others, but a machine takes each from its own authority only. */
-static int print_trust(const struct trust *t, gnutls_datum_t *out)
+static int append_trust(const struct trust *t, bool lists, gnutls_datum_t *out)
 {
-	gnutls_datum_t lists = { NULL, 0 };
+	gnutls_datum_t more;
 	unsigned char *mem = NULL;
 
-	if (!trust_print(t, false, out) && !trust_print(t, true, &lists))
-		mem = gnutls_realloc(out->data, out->size + lists.size);
+	if (!trust_print(t, lists, &more))
+		mem = gnutls_realloc(out->data, out->size + more.size + 1);
 	if (mem) {
-		if (lists.size)
-			memcpy(mem + out->size, lists.data, lists.size);
+		if (more.size)
+			memcpy(mem + out->size, more.data, more.size);
 		out->data = mem;
-		out->size += lists.size;
+		out->size += more.size;
 	}
-	gnutls_free(lists.data);
+	gnutls_free(more.data);
 	return mem ? 0 : -ENOMEM;
+}
+
+/* The newest list repeats all others, but a machine takes each from its own authority only. */
+static int print_trust(const struct authority *a, gnutls_datum_t *out, char *reason)
+{
+	struct trust roots;
+	int err = roots_of(a, &roots, reason);
+
+	if (!err && (append_trust(&a->trust, false, out) || append_trust(&a->trust, true, out) ||
+		     append_trust(&roots, false, out)))
+		err = authority_complain(reason, "out of memory", -ENOMEM);
+	trust_exit(&roots);
+	return err;
 }
 
 int bundle_renew(struct authority *a, const struct bundle *request, uint32_t days, int64_t now_s,
@@ -158,13 +171,13 @@ int bundle_renew(struct authority *a, const struct bundle *request, uint32_t day
 	if (now_s + life_s + LIFETIME_WARN_DAYS * LIFETIME_DAY_S > a->self.not_after)
 		err = authority_renew_self(a, now_s, reason);
 	if (!err)
+		err = print_trust(a, &reply->trust, reason);
+	if (!err)
 		err = renew_one(a, request->chain[0], days, now_s, &reply->chain[0], reason);
 	if (err)
 		return err;
 	reply->chain_n = 1;
 	if (request->issuer && !issuer_ends(a, request, now_s, reason))
 		err = renew_one(a, request->issuer, days, now_s, &reply->issuer, reason);
-	if (!err && print_trust(&a->trust, &reply->trust))
-		err = authority_complain(reason, "out of memory", -ENOMEM);
 	return err;
 }

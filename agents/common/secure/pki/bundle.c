@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include <common/secure/pki/authority_impl.h>
+#include <common/secure/pki/roots.h>
 
 /* Lines between the PEM blocks; PEM parsers skip them. */
 #define MARK_CHAIN  "XOS certificate\n"
@@ -202,7 +203,7 @@ static int write_reply(const struct bundle *reply, const struct trust *t, const 
 
 int bundle_install(const struct bundle *reply, const char *dir, int64_t now_s, char *reason)
 {
-	struct trust t = { .n = 0 };
+	struct trust t = { .n = 0 }, roots = { .n = 0 };
 	struct cert_who who;
 	struct bundle old;
 	int err;
@@ -224,8 +225,11 @@ int bundle_install(const struct bundle *reply, const char *dir, int64_t now_s, c
 	}
 	if (!err && reply->issuer)
 		err = check_successor(&t, reply->issuer, old.issuer, now_s, reason);
+	if (!err && roots_are_for(who.role))
+		err = roots_select(&t, &reply->trust, &roots, reason);
 	if (!err)
-		err = write_reply(reply, &t, dir, reason);
+		err = write_reply(reply, roots.n ? &roots : &t, dir, reason);
+	trust_exit(&roots);
 	trust_exit(&t);
 	bundle_exit(&old);
 	return err;

@@ -17,7 +17,7 @@
  * @chain_n: certificates in it
  * @issuer: issuer.pem, or NULL
  * @sharing: of that issuer; a request of a release before 0.4.0 does not state it
- * @trust: authorities.pem and revoked.pem; empty in a request
+ * @trust: authorities.pem, revoked.pem and clients.pem; empty in a request
  */
 struct bundle {
 	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];

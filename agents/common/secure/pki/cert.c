@@ -65,6 +65,18 @@ static bool subject_part(gnutls_x509_crt_t crt, const char *oid, char out[CERT_N
 	       GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE;
 }
 
+/* GnuTLS would take the same key for proof, and not check the signature. */
+bool cert_signed_by_itself(gnutls_x509_crt_t crt, gnutls_x509_crt_t known)
+{
+	unsigned int verdict = 1;
+
+	return !gnutls_x509_crt_verify(crt, &known, 1,
+				       GNUTLS_VERIFY_DISABLE_TIME_CHECKS |
+					       GNUTLS_VERIFY_DO_NOT_ALLOW_SAME,
+				       &verdict) &&
+	       !verdict;
+}
+
 static uint32_t authority_seq(const char *name)
 {
 	size_t prefix = strlen(CERT_AUTHORITY_PREFIX);

@@ -201,6 +201,9 @@ static inline gnutls_datum_t cert_datum(struct bytes b)
 /* Do two certificates have the same public key? */
 bool cert_same_key(gnutls_x509_crt_t a, gnutls_x509_crt_t b);
 
+/* Is @crt signed with the key of @known, which it has too? */
+bool cert_signed_by_itself(gnutls_x509_crt_t crt, gnutls_x509_crt_t known);
+
 /* Serial number of an identity and a sequence number, and back (false: none of ours). */
 void cert_serial_put(uint8_t serial[CERT_SERIAL_LEN], const struct xos_id *id, uint32_t seq);
 bool cert_serial_get(const uint8_t *serial, size_t len, struct xos_id *id, uint32_t *seq);

@@ -6,6 +6,7 @@
 
 #include <common/secure/pki/bundle.h>
 #include <common/secure/pki/issuer.h>
+#include <common/secure/pki/roots.h>
 
 #define YEAR (365 * DAY)
 
@@ -618,6 +619,54 @@ static void test_records_of_retired_authority(void **state)
 	assert_false(authority_record_revoked(&vo, &vo.issued[1]));
 }
 
+/* Does the CA file have exactly the self-signed authorities from @first to @last? */
+static void assert_roots(const char *at, const char *file, uint32_t first, uint32_t last)
+{
+	char path[SECURE_PATH_MAX];
+	struct secure_blob text;
+	struct trust t;
+
+	assert_int_equal(secure_file_read(secure_path(path, dir(at), file), false, &text, reason),
+			 0);
+	trust_init(&t, "grid");
+	assert_int_equal(trust_load(&t, text.data, text.len, NOW), 1);
+	assert_int_equal(t.n, last - first + 1);
+	for (uint32_t i = 0; i < t.n; i++) {
+		assert_int_equal(cert_signer_seq(t.authorities[i]), first + i);
+		assert_true(cert_signed_by_itself(t.authorities[i], t.authorities[i]));
+	}
+	trust_exit(&t);
+	secure_blob_wipe(&text);
+}
+
+static void test_clients_get_roots(void **state)
+{
+	char path[SECURE_PATH_MAX];
+	struct credentials c;
+
+	issue(&vo, SECURE_ROLE_CLIENT, "early", 0, NULL);
+	/* As in a directory of an earlier release. */
+	assert_int_equal(remove(secure_path(path, dir(HOME), ROOTS_FILE)), 0);
+	rotate();
+	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	assert_roots(HOME, ROOTS_FILE, 1, 3);
+	issue(&vo, SECURE_ROLE_ADMIN, "late", 0, NULL);
+	assert_roots("late", CREDENTIALS_AUTHORITIES, 1, 3);
+	assert_int_equal(renew_by_authority("early", 0), 0);
+	assert_roots("early", CREDENTIALS_AUTHORITIES, 1, 3);
+
+	assert_int_equal(authority_retire(&vo, NOW, reason), 0);
+	assert_roots(HOME, ROOTS_FILE, 3, 3);
+	issue(&vo, SECURE_ROLE_ADMIN, "late", 0, NULL);
+	assert_roots("late", CREDENTIALS_AUTHORITIES, 3, 3);
+	for (int i = 0; i < 2; i++) {
+		assert_int_equal(renew_by_authority("early", 0), 0);
+		assert_roots("early", CREDENTIALS_AUTHORITIES, 3, 3);
+	}
+	assert_int_equal(credentials_load(dir("early"), SECURE_ROLE_CLIENT, NOW, &c, reason), 0);
+	credentials_exit(&c);
+}
+
 static void test_server_certificate_follows_rotation(void **state)
 {
 	static const struct secure_server_config config = { .names = "db.example.org" };
@@ -701,6 +750,7 @@ int main(void)
 		TEST(test_replaced_key_ends_with_its_authority),
 		TEST(test_revoked_issuer_replaces_none),
 		TEST(test_records_of_retired_authority),
+		TEST(test_clients_get_roots),
 		TEST(test_server_certificate_follows_rotation),
 	};
 
