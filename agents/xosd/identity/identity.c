@@ -75,15 +75,6 @@ static void find_node(const struct identity *x, struct bytes machine,
 			s->node = m->id;
 		}
 	}
-	client_node_for_each(c, users_view(x->agent->users)) {
-		if (!machine.len || !bytes_eq(machine, c.value.machine) ||
-		    roster_find(roster, &c.id))
-			continue;
-		s->several = s->has_node;
-		s->has_node = true;
-		if (best >= ROSTER_DOWN)
-			s->node = c.id;
-	}
 }
 
 static void update(struct identity *x, struct control_client *client,
@@ -177,7 +168,7 @@ int identity_revoke_others(struct agent *a, const struct roster *roster)
 		err = err ?: recovery_revoke(a, &roster->members[i]->ring.id);
 	client_node_for_each(c, view)
 		err = err ?: recovery_revoke(a, &c.id);
-	/* A machine gets the issuer key before it is a member. Added records only move these back. */
+	/* A machine gets the issuer key before it is a member. An insertion makes the loop skip none. */
 	records_for_each(i, view.records, RECORD_HOLDER) {
 		const struct xos_id id = view.records->v[i].id;
 

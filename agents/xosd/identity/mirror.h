@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Copies revocations and issuers from the trust records into the desired state, and so into backups.
- * A node with "client = yes" also enters itself there, so that it can be found and revoked.
+ * A node with "client = yes" also registers there, so that it can be found and revoked.
  */
 #ifndef _XOS_XOSD_MIRROR_H
 #define _XOS_XOSD_MIRROR_H

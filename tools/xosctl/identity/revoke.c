@@ -179,6 +179,32 @@ static int find_machine(struct local_node *l, const char *name, struct id_list *
 	return ids->n ? EXIT_OK : id_list_add(ids, &l->status.node);
 }
 
+/* After find_machine(). A machine that was installed again has an entry for each identity. */
+static int find_client_machine(const struct local_node *l, const char *name, struct id_list *ids)
+{
+	char found[MACHINE_REASONS_MAX] = "", addr[XOS_ADDR_STR_MAX];
+	const struct user_view view = { desired_peek(true), &l->records };
+	int status = EXIT_OK;
+
+	if (!view.state)
+		return EXIT_OK;
+	client_node_for_each(c, view) {
+		if (!bytes_eq(c.value.machine, bytes_str(name)))
+			continue;
+		reason_add(found, sizeof(found), "%s at %s", c.entry->name,
+			   xos_addr_format(&c.value.address, addr));
+		if (!ids->n || !xos_id_eq(ids->v, &c.id))
+			status = status ?: id_list_add(ids, &c.id);
+	}
+	if (status != EXIT_OK || !*found || ids->n == 1)
+		return status;
+	return fail(
+		EXIT_REFUSED,
+		"'%s' names several nodes or users, among them these client machines: %s. Give an "
+		"identity; a machine has its own in the file 'identity' of its data directory",
+		name, found);
+}
+
 static int find_ids(struct local_node *l, const struct authority *a, const char *name,
 		    struct id_list *ids)
 {
@@ -192,7 +218,9 @@ static int find_ids(struct local_node *l, const struct authority *a, const char 
 			status = status ?: id_list_add(ids, &a->issued[i].who.id);
 	}
 	if (status == EXIT_OK && l->running && cert_name_good(name))
-		status = find_user(l, name, ids) ?: find_machine(l, name, ids);
+		status = find_user(l, name, ids)	    ?:
+				 find_machine(l, name, ids) ?:
+							      find_client_machine(l, name, ids);
 	if (status != EXIT_OK || ids->n)
 		return status;
 	return fail(
