@@ -308,7 +308,7 @@ static int authority_extend(struct trust *t, uint32_t at, gnutls_x509_crt_t crt,
 	return ret;
 }
 
-/* Its list counts for nothing, and its identity stays on the lists of its successors. */
+/* Its revocation list is ignored already, and its identity stays on the lists of its successors. */
 static int drop_retired(struct trust *t)
 {
 	uint32_t seq;

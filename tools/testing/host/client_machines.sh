@@ -15,11 +15,11 @@ client_join() { # machine
 		"$join_line machine m$1 listen $(address "$1") config $g/$1/xosd.conf" >/dev/null
 	agent_start "$1"
 }
-entered() { grep -qa "$(identity "$1")" "$g/1/data/desired-state"; }
-identity() { openssl x509 -noout -serial -in "$(credentials "$1")/certificate.pem" | cut -c8-39 | tr A-F a-f; }
+identity() { grep -oE '[0-9a-f]{32}' "$g/$1/data/identity" || echo none; }
+registered() { grep -qa "$(identity "$1")" "$g/1/data/desired-state"; }
 recorded() { od -An -v -tx1 "$(credentials 1)/trust-records" | tr -d ' \n' | grep -c "01$(identity "$1")" >/dev/null; }
 retire() { on 1 vo retire 2>"$XOS_TMP/retired"; }
-user_follows() { on 1 user renew renewed keep out "$XOS_TMP/renewed" 2>&1 | grep -c Warning | grep -qx 0; }
+user_follows() { on 1 user renew renewed keep out "$XOS_TMP/renewed" &>"$XOS_TMP/out" && ! grep -q Warning "$XOS_TMP/out"; }
 revoked_users() {
 	on 1 -j user show | jq_true "map(select(any(.credentials[]; .[\"certificate-revoked\"])).user) | join(\",\") == \"$1\""
 }
@@ -28,8 +28,15 @@ grid_built
 machine_init 1 replicas 1
 wait_until 90 on 1 key put k v
 for m in 2 3; do client_join $m; done
-for m in 2 3; do run_ok "m$m enters itself in the desired state" wait_until 60 entered $m; done
+for m in 2 3; do run_ok "m$m registers in the desired state" wait_until 60 registered $m; done
 
+agent_stop 3 xosd KILL
+old=$(identity 3)
+rm -rf "${g:?}/3"
+client_join 3
+wait_until 60 registered 3
+run_fail_with "several.*$old at $(address 3)" "a name that was used twice is refused" on 1 vo revoke m3
+on 1 vo revoke "$old" 2>/dev/null
 agent_stop 3 xosd KILL
 matches "$(on 1 vo revoke m3 2>&1 && echo finished)" 'join lines.*finished' "one that is down is revoked by name"
 run_ok "which the grid records" recorded 3
@@ -40,12 +47,14 @@ on 1 user add early all out "$XOS_TMP/early" >/dev/null
 on 1 user add renewed all out "$XOS_TMP/renewed" >/dev/null
 on 1 vo issue admin boss out "$XOS_TMP/boss"
 on 1 vo rotate
-on 1 vo renew credentials "$(credentials 1)" >/dev/null
-run_fail_with 'cut off: m2 needs a new certificate\.' "one that lags prevents a retirement" on 1 vo retire
+matches "$(on 1 vo renew credentials "$(credentials 1)" 2>&1)" 'keeps its key' "an issuer that follows gets a warning"
+on 1 vo issue issuer spare out "$XOS_TMP/spare"
+run_fail_with "cut off: m2 .client machine $(identity 2). needs" "one that lags prevents a retirement" on 1 vo retire
 on 1 vo renew credentials "$(credentials 2)" >/dev/null
-wait_until 30 user_follows
+run_ok "a user follows" wait_until 30 user_follows
 run_ok "until it has followed" wait_until 30 retire
-matches "$(<"$XOS_TMP/retired")" 'stop working: user early; admin boss\.$' "the command names the certificates that end"
+matches "$(<"$XOS_TMP/retired")" 'stop working: user early; admin boss\..*stays valid: m1-issuer\.' \
+	"the command names the certificates that end, and the old key that does not"
 run_ok "user show reports them as revoked" wait_until 30 revoked_users early,renewed
 matches "$(on 1 vo show | grep boss)" 'revoked$' "and so does vo show"
 run_ok "the machine still serves" wait_until 60 on 2 key put k w
@@ -57,5 +66,5 @@ for m in 2 4 1; do agent_stop $m; done
 matches "$(on 1 -y -w 60000 recover from "$g/4/data" config "$g/1/xosd.conf" 2>&1)" \
 	'will be revoked:( m4)? m2.What.*is recovered' "recover lists it"
 run_ok "and revokes it" recorded 2
-run_ok "like a holder of the issuer key that had only just joined" recorded 4
+run_ok "like a machine that had only just joined" recorded 4
 done_testing

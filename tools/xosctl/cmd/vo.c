@@ -467,6 +467,25 @@ static void print_renewed(const struct authority *a, const struct bundle *reply)
 		print_nl();
 }
 
+/* @reason: why the reply has no issuer. */
+static void warn_issuer(const struct bundle *request, const struct bundle *reply,
+			const char *reason)
+{
+	struct cert_who who;
+
+	if (!reply->issuer)
+		fprintf(stderr,
+			"Warning: %s. If that issuer is shared, this machine gets it from a running "
+			"holder; otherwise run 'xosctl vo issue issuer'.\n",
+			reason);
+	else if (cert_signer_seq(request->issuer) < cert_signer_seq(reply->issuer) &&
+		 !cert_read(reply->issuer, &who))
+		fprintf(stderr,
+			"Warning: issuer %s keeps its key, which now stays valid after 'xosctl vo retire'. "
+			"If it may be stolen, rotate the authority again and run 'xosctl vo issue issuer'.\n",
+			who.name);
+}
+
 static int renew_with(struct authority *a, const struct vo_args *v, const struct bundle *request)
 {
 	struct bundle reply = { .chain_n = 0 };
@@ -483,11 +502,8 @@ static int renew_with(struct authority *a, const struct vo_args *v, const struct
 		status = fail(EXIT_REFUSED, "%s", reason);
 	else if (v->request_file)
 		status = vo_bundle_write(&reply, v->out);
-	if (status == EXIT_OK && request->issuer && !reply.issuer)
-		fprintf(stderr,
-			"Warning: %s. The machine gets that key from a running holder; if none has it, "
-			"run 'xosctl vo issue issuer'.\n",
-			reason);
+	if (status == EXIT_OK && request->issuer)
+		warn_issuer(request, &reply, reason);
 	/* Standard output may carry the reply; the key's holder must still see what was signed. */
 	if (status == EXIT_OK && v->request_file && stream_is_stdout(v->out ?: "-"))
 		vo_bundle_describe(&reply, stderr);

@@ -12,19 +12,22 @@
 #include "cmd/text.h"
 #include "confirm.h"
 #include "desired.h"
+#include "scratch.h"
 
 /**
  * struct dependants - lists for messages
  * @newest: trusts the newest authority only
  * @lagging: machines that it refuses
  * @unknown: machines that could not be checked
- * @holders: users, clients and admins without a certificate that it accepts
+ * @users: users, clients and admins without a certificate that it accepts
+ * @issuers: those that it accepts although their keys are older than it and than another issuer's
  */
 struct dependants {
 	struct trust newest;
 	char lagging[MACHINE_REASONS_MAX];
 	char unknown[MACHINE_REASONS_MAX];
-	char holders[MACHINE_REASONS_MAX];
+	char users[MACHINE_REASONS_MAX];
+	char issuers[MACHINE_REASONS_MAX];
 };
 
 #define ADD(list, ...) reason_add(list, sizeof(list), __VA_ARGS__)
@@ -58,7 +61,8 @@ static int find_machines(struct dependants *d, struct user_view view)
 		text_of(c.value.machine, name, sizeof(name));
 		if (status == EXIT_OK && !member_by_id(&members, &c.id) &&
 		    !retirement_names(desired_find(view.state, DESIRED_RETIRE, name), &c.id))
-			probe(d, name, &c.id, &c.value.address);
+			probe(d, scratch_printf("%s (client machine %s)", name, c.entry->name),
+			      &c.id, &c.value.address);
 	}
 	members_free(&members);
 	return status;
@@ -91,7 +95,7 @@ static void find_users(struct dependants *d, struct user_view view, const struct
 		if (is_valid(&c) && !xos_id_eq(&c.value.authority, &a->self.id) &&
 		    !user_view_revoked(view, &c.value.authority) &&
 		    best_of(view, c.user, &a->self.id) == c.entry)
-			ADD(d->holders, "user %s", c.user);
+			ADD(d->users, "user %s", c.user);
 	}
 }
 
@@ -102,7 +106,17 @@ static void find_issued(struct dependants *d, const struct authority *a)
 
 		if (person && r->signer < a->self.seq && r->who.not_after > time(NULL) &&
 		    !authority_record_revoked(a, r))
-			ADD(d->holders, "%s %s", secure_role_name(r->who.role), r->who.name);
+			ADD(d->users, "%s %s", secure_role_name(r->who.role), r->who.name);
+	}
+}
+
+static void find_issuers(struct dependants *d, const struct authority *a)
+{
+	for (const struct authority_record *r = a->issued; r < a->issued + a->issued_n; r++) {
+		if (r->who.role == SECURE_ROLE_ISSUER && r->signer == a->self.seq &&
+		    r->key_s < a->self.not_before && !authority_record_revoked(a, r) &&
+		    authority_newer_issuer(a, &r->who.id, r->key_s, time(NULL)))
+			ADD(d->issuers, "%s", r->who.name);
 	}
 }
 
@@ -138,9 +152,13 @@ static int confirm_losses(const struct dependants *d, bool force)
 		status = confirm_or_warn(
 			"%s. A machine that still depends on an old authority will need new credentials.",
 			d->unknown);
-	if (status == EXIT_OK && *d->holders)
-		status = confirm_or_warn("The certificates of these will stop working: %s.",
-					 d->holders);
+	if (status == EXIT_OK && *d->users)
+		status = confirm_or_warn("These certificates will stop working: %s.", d->users);
+	if (status == EXIT_OK && *d->issuers)
+		fprintf(stderr,
+			"Warning: these issuers keep an old key that stays valid: %s. "
+			"Run 'xosctl vo revoke NAME' for one that has been replaced.\n",
+			d->issuers);
 	return status;
 }
 
@@ -160,5 +178,6 @@ int retire_check(const struct local_node *l, const struct authority *a, bool for
 		return EXIT_OK;
 	status = l->running ? find_in_grid(&d, l, a) : EXIT_OK;
 	find_issued(&d, a);
+	find_issuers(&d, a);
 	return status ?: confirm_losses(&d, force);
 }

@@ -149,6 +149,11 @@ int authority_renew_self(struct authority *a, int64_t now_s, char *reason);
 /* Is the holder revoked, or the authority that signed its newest certificate retired? */
 bool authority_record_revoked(const struct authority *a, const struct authority_record *r);
 
+/* The valid issuer with the newest key, if that is younger than the key that @id had at @since_s. */
+const struct authority_record *authority_newer_issuer(const struct authority *a,
+						      const struct xos_id *id, int64_t since_s,
+						      int64_t now_s);
+
 /* Parse an identity of 32 hexadecimal digits in either case: 0 or -EINVAL. */
 int authority_parse_id(const char *hex, struct xos_id *id);
 

@@ -68,25 +68,28 @@ static int check_request(const struct authority *a, const gnutls_x509_crt_t *cha
 	return -EACCES;
 }
 
-/* The valid issuer with the newest key, if that was generated after @who was signed. */
-static const struct authority_record *newer_issuer(const struct authority *a,
-						   const struct cert_who *who, int64_t now_s)
+const struct authority_record *authority_newer_issuer(const struct authority *a,
+						      const struct xos_id *id, int64_t since_s,
+						      int64_t now_s)
 {
 	const struct authority_record *newer = NULL;
+	bool later_line = false;
 
-	for (uint32_t i = 0; who->role == SECURE_ROLE_ISSUER && i < a->issued_n; i++) {
-		const struct authority_record *r = &a->issued[i];
+	for (const struct authority_record *r = a->issued; r < a->issued + a->issued_n; r++) {
+		/* Without a time, the order of the lines is all that is known. */
+		bool later = r->key_s ? r->key_s > since_s && r->key_s <= now_s : later_line;
 
-		if (r->key_s > (newer ? newer->key_s : who->not_before) && r->key_s <= now_s &&
-		    !authority_record_revoked(a, r))
+		if (later && r->who.role == SECURE_ROLE_ISSUER && now_s < r->who.not_after &&
+		    !authority_record_revoked(a, r) && (!newer || r->key_s >= newer->key_s))
 			newer = r;
+		later_line |= !r->key_s && xos_id_eq(&r->who.id, id);
 	}
 	return newer;
 }
 
 /* A grid has one shared issuer, so a newer key replaces it. Return: true, and an explanation. */
-static bool issuer_ends(const struct authority *a, const struct bundle *request, int64_t now_s,
-			char *reason)
+static bool issuer_is_replaced(const struct authority *a, const struct bundle *request,
+			       int64_t now_s, char *reason)
 {
 	const struct authority_record *newer;
 	struct cert_who who;
@@ -94,7 +97,7 @@ static bool issuer_ends(const struct authority *a, const struct bundle *request,
 	if (cert_read(request->issuer, &who) || !issuer_is_shared(request->sharing, who.name) ||
 	    cert_signer_seq(request->issuer) >= a->self.seq)
 		return false;
-	newer = newer_issuer(a, &who, now_s);
+	newer = authority_newer_issuer(a, &who.id, who.not_before, now_s);
 	if (newer)
 		snprintf(reason, SECURE_REASON_MAX,
 			 "issuer %s was not renewed, because issuer %s has a newer key", who.name,
@@ -115,7 +118,8 @@ static int renew_one(struct authority *a, gnutls_x509_crt_t old, uint32_t days, 
 	was = request.who;
 	err = authority_record(a, &request.who, false, days, now_s, reason);
 	/* Holders prefer the issuer with the latest start, which must remain the newest key. */
-	if (newer_issuer(a, &was, now_s))
+	if (was.role == SECURE_ROLE_ISSUER &&
+	    authority_newer_issuer(a, &was.id, was.not_before, now_s))
 		request.who.not_before = was.not_before;
 	if (!err && sign_certificate(&request, NULL, a->crt, a->key, out))
 		err = authority_complain(reason, "cannot sign the certificate", -EIO);
@@ -177,7 +181,7 @@ int bundle_renew(struct authority *a, const struct bundle *request, uint32_t day
 	if (err)
 		return err;
 	reply->chain_n = 1;
-	if (request->issuer && !issuer_ends(a, request, now_s, reason))
+	if (request->issuer && !issuer_is_replaced(a, request, now_s, reason))
 		err = renew_one(a, request->issuer, days, now_s, &reply->issuer, reason);
 	return err;
 }

@@ -123,6 +123,16 @@ static bool check_revoked(const struct secure *s, struct secure_notice *out)
 	return out->critical;
 }
 
+/* "vo renew" on a holder of the old issuer would keep that key valid. */
+static const char *rotation_advice(const struct renewal *r)
+{
+	if (r->signer.role)
+		return "it follows within a minute of 'xosctl vo issue issuer' for a holder of the issuer key";
+	if (r->held_anchor.role && r->held_anchor.seq < r->newest)
+		return "first replace the issuer with 'xosctl vo issue issuer', then " RENEW_HERE;
+	return RENEW_HERE " before 'xosctl vo retire'";
+}
+
 static void check_node(const struct secure *s, int64_t now_s, struct secure_notice *out)
 {
 	const struct cert_who *who = &s->member->credentials.who;
@@ -148,13 +158,9 @@ static void check_node(const struct secure *s, int64_t now_s, struct secure_noti
 	else if (r->anchor.not_after - now_s < WARN_S)
 		report(out, &r->anchor, now_s, RENEW_HERE, "");
 	else if (r->anchor.seq < r->newest)
-		snprintf(
-			out->text, sizeof(out->text),
-			"this node's certificate depends on %s, which has a successor; %s",
-			r->anchor.name,
-			r->signer.role ?
-				"it follows within a minute of 'xosctl vo issue issuer' for a holder of the issuer key" :
-				RENEW_HERE " before 'xosctl vo retire'");
+		snprintf(out->text, sizeof(out->text),
+			 "this node's certificate depends on %s, which has a successor; %s",
+			 r->anchor.name, rotation_advice(r));
 	else if (*r->unsaved && secure_up_s(s) >= r->unsaved_since + UNSAVED_GRACE_S)
 		snprintf(
 			out->text, sizeof(out->text),
@@ -178,7 +184,7 @@ static void check_issuer(const struct renewal *r, int64_t now_s, struct secure_n
 		snprintf(
 			out->text, sizeof(out->text),
 			"issuer %s depends on %s, which has a successor; before 'xosctl vo retire', "
-			"replace it with 'xosctl vo issue issuer', or keep its key with 'xosctl vo renew'",
+			"replace it with 'xosctl vo issue issuer', or, unless its key may be stolen, run 'xosctl vo renew'",
 			r->held.name, r->held_anchor.name);
 }
 

@@ -112,7 +112,7 @@ static bool append(char *text, size_t *len, const char *what, const gnutls_datum
 	return true;
 }
 
-/* Does this machine show that an issuer of a newer authority exists? */
+/* Is this node's certificate or issuer from a newer authority than its server certificate? */
 static bool is_outdated(const struct secure *s)
 {
 	const struct renewal *r = &s->member->renewal;

@@ -590,6 +590,16 @@ static void test_replaced_key_ends_with_its_authority(void **state)
 	assert_false(issuer_is_renewed());
 }
 
+static void test_replacement_by_earlier_release(void **state)
+{
+	assert_int_equal(secure_share_issuer(issuer, true, reason), 0);
+	rotate();
+	issue_newer_issuer("second");
+	for (uint32_t i = 0; i < vo.issued_n; i++)
+		vo.issued[i].key_s = 0;
+	assert_false(issuer_is_renewed());
+}
+
 static void test_revoked_issuer_replaces_none(void **state)
 {
 	assert_int_equal(secure_share_issuer(issuer, true, reason), 0);
@@ -748,6 +758,7 @@ int main(void)
 		TEST(test_rotation_reaches_nodes),
 		TEST(test_replaced_issuer_ends_with_its_authority),
 		TEST(test_replaced_key_ends_with_its_authority),
+		TEST(test_replacement_by_earlier_release),
 		TEST(test_revoked_issuer_replaces_none),
 		TEST(test_records_of_retired_authority),
 		TEST(test_clients_get_roots),
