@@ -149,11 +149,11 @@ static int key_send(struct env_session *session)
 	unread = s->member->holder.sharing == ISSUER_BY_NAME ?
 			 secure_share_issuer(s, true, reason) :
 			 0;
-	for (int i = 0; i < FILES && !unread; i++) {
+	/* Otherwise each holder would create a root of its own. */
+	unread = unread ?: browser_root_ensure(s, reason);
+	for (int i = 0; i < FILES && !unread; i++)
 		unread = secure_file_read(secure_path(path, s->member->credentials.dir, files[i]),
 					  false, &text[i], reason);
-		unread = !i && unread == -ENOENT ? 0 : unread;
-	}
 	if (unread) {
 		env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot copy the issuer key: %s", reason);
 	} else {

@@ -51,6 +51,15 @@ static int root_create(const struct secure *s, const char *path, char *reason)
 	return err;
 }
 
+int browser_root_ensure(const struct secure *s, char *reason)
+{
+	char path[SECURE_PATH_MAX];
+
+	secure_path(path, s->member->credentials.dir, SERVER_ROOT_FILE);
+	snprintf(reason, SECURE_REASON_MAX, "cannot create " SERVER_ROOT_FILE);
+	return secure_file_stamp(path) ? 0 : root_create(s, path, reason);
+}
+
 /* Return: -ESTALE if the root expires before the certificate would. */
 static int root_sign(const char *path, const struct server_order *order, gnutls_datum_t der[2],
 		     char *reason)

@@ -89,6 +89,9 @@ struct server_order {
 /* On an issuer: sign for browsers. The caller frees certificate and root in @der in any case. */
 bool browser_sign(struct secure *s, const struct server_order *order, gnutls_datum_t der[2]);
 
+/* On an issuer: create the root unless it exists. Return: 0, or a negative errno and @reason. */
+int browser_root_ensure(const struct secure *s, char *reason);
+
 /* Is this ClientHello from a client that cannot verify Ed25519 signatures? */
 bool browser_hello(const gnutls_datum_t *hello);
 

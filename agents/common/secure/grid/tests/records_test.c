@@ -106,6 +106,7 @@ static void test_key_needs_record(void **state)
 	record(from, RECORD_HOLDER, to->id);
 	assert_true(meet(from, to));
 	assert_true(secure_shares_issuer(to));
+	assert_true(secure_file_stamp(dir("to/" SERVER_ROOT_FILE)));
 	destroy(from);
 	destroy(to);
 }
