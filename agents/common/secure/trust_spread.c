@@ -198,7 +198,7 @@ void secure_reload(struct secure *s)
 	struct credentials fresh;
 	struct member *m = s->member;
 	char reason[SECURE_REASON_MAX];
-	uint64_t digest, stamp;
+	uint64_t digest, on_disk = 0, stamp;
 	int err;
 
 	if (!m)
@@ -207,6 +207,7 @@ void secure_reload(struct secure *s)
 	stamp = files_stamp(&m->credentials);
 	err = credentials_load_node(m->credentials.dir, secure_wall_s(s), &fresh, reason);
 	if (!err) {
+		on_disk = trust_digest(&fresh.trust);
 		/* Loading leaves a reason for files that need not be there, too. */
 		err = member_replace(s, &fresh);
 		snprintf(reason, sizeof(reason), "%s",
@@ -226,6 +227,9 @@ void secure_reload(struct secure *s)
 		m->credentials.who.seq);
 	if (trust_digest(&m->credentials.trust) != digest)
 		trust_changed(s, NULL);
+	/* New credentials can lack what peers have sent. Agents that cannot write rely on xosd. */
+	else if (on_disk != digest)
+		credentials_write_trust(&m->credentials.trust, m->credentials.dir, reason);
 }
 
 static void check_lists(struct secure *s)
