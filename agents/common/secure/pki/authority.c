@@ -228,6 +228,33 @@ static int open_trust(struct authority *a, int64_t now_s, char *reason)
 	return 0;
 }
 
+/* A rotation replaces the key before the certificate, and may have been interrupted in between. */
+static int finish_rotation(struct authority *a, char *reason)
+{
+	gnutls_x509_crt_t found = NULL;
+	char path[SECURE_PATH_MAX];
+	struct trust roots;
+	int err = roots_of(a, &roots, reason);
+
+	for (uint32_t i = 0; i < roots.n; i++) {
+		if (cert_signer_seq(roots.authorities[i]) > a->self.seq &&
+		    authority_key_fits(a, roots.authorities[i]))
+			found = roots.authorities[i];
+	}
+	if (!err && (!found || !cert_signed_by_itself(found, found)))
+		err = authority_complain(reason, "the key does not match the certificate",
+					 -EBADMSG);
+	if (!err)
+		err = authority_write_crt(secure_path(path, a->dir, "authority.pem"), found,
+					  reason);
+	trust_exit(&roots);
+	if (err)
+		return err;
+	gnutls_x509_crt_deinit(a->crt);
+	a->crt = NULL;
+	return open_crt(a, reason);
+}
+
 int authority_open(const char *dir, const char *passphrase, int64_t now_s, struct authority *a,
 		   char *reason)
 {
@@ -245,6 +272,8 @@ int authority_open(const char *dir, const char *passphrase, int64_t now_s, struc
 		err = authority_read_issued(a, reason);
 	if (!err && passphrase)
 		err = authority_key_open(a, passphrase, reason);
+	if (!err && passphrase && !authority_key_fits(a, a->crt))
+		err = finish_rotation(a, reason);
 	if (err)
 		authority_close(a);
 	return err;
@@ -258,6 +287,8 @@ void authority_close(struct authority *a)
 		gnutls_privkey_deinit(a->key);
 	trust_exit(&a->trust);
 	free(a->issued);
+	if (a->locked)
+		close(a->lock);
 	explicit_bzero(a, sizeof(*a));
 }
 
@@ -314,9 +345,16 @@ int authority_rotate(struct authority *a, const char *passphrase, int64_t now_s,
 {
 	gnutls_x509_crt_t crt, cross;
 	gnutls_x509_privkey_t key;
+	struct cert_who newest;
 	int err;
 
-	if (a->self.seq >= AUTHORITY_SEQ_MAX)
+	/* An interrupted rotation leaves a successor without a key. */
+	trust_newest(&a->trust, &newest);
+	if (a->seq_seen > newest.seq && a->seq_seen < AUTHORITY_SEQ_MAX)
+		newest.seq = a->seq_seen;
+	if (a->self.seq > newest.seq)
+		newest.seq = a->self.seq;
+	if (newest.seq >= AUTHORITY_SEQ_MAX)
 		return authority_complain(
 			reason,
 			"this is the last possible authority; create a new virtual organisation",
@@ -326,7 +364,7 @@ int authority_rotate(struct authority *a, const char *passphrase, int64_t now_s,
 	if (!err)
 		err = authority_write_issued(a, reason) ?: roots_write(a, reason);
 	if (!err)
-		err = make_self(a->self.vo, a->self.seq + 1, now_s, &key, &crt, reason);
+		err = make_self(a->self.vo, newest.seq + 1, now_s, &key, &crt, reason);
 	if (err)
 		return err;
 	err = sign_successor(a, key, crt, &cross, reason);

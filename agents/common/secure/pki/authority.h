@@ -59,6 +59,9 @@ struct authority_record {
  * @trust: authorities and lists
  * @issued: who got certificates
  * @issued_n: how many
+ * @seq_seen: the caller may set it to the highest sequence number of an authority in the grid
+ * @locked: the caller may set it, so that authority_close() closes the descriptor @lock
+ * @lock: see @locked
  */
 struct authority {
 	char dir[SECURE_PATH_MAX];
@@ -70,6 +73,9 @@ struct authority {
 	struct trust trust;
 	struct authority_record *issued;
 	uint32_t issued_n;
+	uint32_t seq_seen;
+	bool locked;
+	int lock;
 };
 
 /**

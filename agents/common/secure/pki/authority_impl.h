@@ -30,6 +30,8 @@ int authority_key_write(const char *dir, gnutls_x509_privkey_t key, const struct
 /* Open the key of @a->crt, wherever it is: 0, -EACCES, -EBADMSG, or a negative errno. */
 int authority_key_open(struct authority *a, const char *passphrase, char *reason);
 
+bool authority_key_fits(const struct authority *a, gnutls_x509_crt_t crt);
+
 /* Read whom certificates were made for. */
 int authority_read_issued(struct authority *a, char *reason);
 

@@ -135,8 +135,8 @@ static int open_in_file(struct authority *a, const char *passphrase, char *reaso
 	return err;
 }
 
-/* The key must be that of the certificate. A token may be unable to show the public one. */
-static int check_pair(const struct authority *a, char *reason)
+/* A token may be unable to show the public key. */
+bool authority_key_fits(const struct authority *a, gnutls_x509_crt_t crt)
 {
 	static const gnutls_datum_t text = { (unsigned char *)"xos", 3 };
 	gnutls_datum_t sig = { NULL, 0 };
@@ -144,15 +144,13 @@ static int check_pair(const struct authority *a, char *reason)
 	bool same;
 
 	if (gnutls_pubkey_init(&pubkey))
-		return -ENOMEM;
-	same = !gnutls_pubkey_import_x509(pubkey, a->crt, 0) &&
+		return false;
+	same = !gnutls_pubkey_import_x509(pubkey, crt, 0) &&
 	       !gnutls_privkey_sign_data2(a->key, GNUTLS_SIGN_EDDSA_ED25519, 0, &text, &sig) &&
 	       gnutls_pubkey_verify_data2(pubkey, GNUTLS_SIGN_EDDSA_ED25519, 0, &text, &sig) >= 0;
 	gnutls_free(sig.data);
 	gnutls_pubkey_deinit(pubkey);
-	return same ? 0 :
-		      authority_complain(reason, "the key does not match the certificate",
-					 -EBADMSG);
+	return same;
 }
 
 int authority_key_open(struct authority *a, const char *passphrase, char *reason)
@@ -171,5 +169,5 @@ int authority_key_open(struct authority *a, const char *passphrase, char *reason
 	} else if (!err) {
 		err = open_in_file(a, passphrase, reason);
 	}
-	return err ? err : check_pair(a, reason);
+	return err;
 }

@@ -268,7 +268,7 @@ void trust_merge(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s)
  */
 int trust_print(const struct trust *t, bool lists, gnutls_datum_t *out);
 
-/* The authority with the highest sequence number; NULL, and @who zeroed, if there is none. */
+/* Of those not retired, the one with the highest sequence number; NULL, and @who zeroed, if there is none. */
 gnutls_x509_crt_t trust_newest(const struct trust *t, struct cert_who *who);
 
 /* The lowest sequence number of an authority that is not retired; 0 if there is none. */

@@ -451,14 +451,39 @@ static void test_many_rotations(void **state)
 	authority_close(&a);
 }
 
+static void test_interrupted_rotation(void **state)
+{
+	struct authority a;
+
+	found("cut", "grid");
+	open_vo("cut", &a);
+	assert_int_equal(link(dir("cut/authority.pem"), dir("cut/before")), 0);
+	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
+	authority_close(&a);
+	assert_int_equal(rename(dir("cut/before"), dir("cut/authority.pem")), 0);
+	open_vo("cut", &a);
+	assert_int_equal(a.self.seq, 2);
+	authority_close(&a);
+
+	found("alien", "grid");
+	assert_int_equal(rename(dir("alien/authority.key"), dir("cut/authority.key")), 0);
+	assert_int_equal(authority_open(dir("cut"), PASSWORD, NOW, &a, reason), -EBADMSG);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_create),		cmocka_unit_test(test_issue),
-		cmocka_unit_test(test_other_authority), cmocka_unit_test(test_issuer),
-		cmocka_unit_test(test_revoke),		cmocka_unit_test(test_lists),
-		cmocka_unit_test(test_rotate),		cmocka_unit_test(test_addresses),
-		cmocka_unit_test(test_damaged),		cmocka_unit_test(test_many_rotations),
+		cmocka_unit_test(test_create),
+		cmocka_unit_test(test_issue),
+		cmocka_unit_test(test_other_authority),
+		cmocka_unit_test(test_issuer),
+		cmocka_unit_test(test_revoke),
+		cmocka_unit_test(test_lists),
+		cmocka_unit_test(test_rotate),
+		cmocka_unit_test(test_addresses),
+		cmocka_unit_test(test_damaged),
+		cmocka_unit_test(test_many_rotations),
+		cmocka_unit_test(test_interrupted_rotation),
 	};
 
 	return cmocka_run_group_tests(tests, group_setup, group_teardown);
