@@ -21,7 +21,7 @@ recorded() { od -An -v -tx1 "$(credentials 1)/trust-records" | tr -d ' \n' | gre
 retire() { on 1 vo retire 2>"$XOS_TMP/retired"; }
 user_follows() { on 1 user renew renewed keep out "$XOS_TMP/renewed" &>"$XOS_TMP/out" && ! grep -q Warning "$XOS_TMP/out"; }
 revoked_users() {
-	on 1 -j user show | jq_true "map(select(any(.credentials[]; .[\"certificate-revoked\"])).user) | join(\",\") == \"$1\""
+	on 1 -j user show | jq_true "map(select(any(.credentials[]; .[\"authority-retired\"])).user) | join(\",\") == \"$1\""
 }
 
 grid_built
@@ -55,7 +55,7 @@ run_ok "a user follows" wait_until 30 user_follows
 run_ok "until it has followed" wait_until 30 retire
 matches "$(<"$XOS_TMP/retired")" 'stop working: user early; admin boss\..*stays valid: m1-issuer\.' \
 	"the command names the certificates that end, and the old key that does not"
-run_ok "user show reports them as revoked" wait_until 30 revoked_users early,renewed
+run_ok "user show reports them" wait_until 30 revoked_users early,renewed
 matches "$(on 1 vo show | grep boss)" 'revoked$' "and so does vo show"
 run_ok "the machine still serves" wait_until 60 on 2 key put k w
 

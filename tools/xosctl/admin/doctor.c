@@ -162,13 +162,22 @@ int tcp_error(const struct xos_addr *addr)
 	return err;
 }
 
-const char *member_runs(const struct grid_member *m, const struct trust *trust)
+const char *member_runs(const struct grid_member *m, const struct local_node *l)
 {
 	enum trust_verdict verdict;
+	struct cert_who anchor, newest;
 
-	if (!join_probe(trust, &m->node.id, &m->node.addr, time(NULL), &verdict))
+	if (!join_probe(&l->trust, &m->node.id, &m->node.addr, time(NULL), &verdict))
 		return NULL;
-	if (!trust->n || verdict == TRUST_GOOD)
+	trust_newest(&l->trust, &newest);
+	if (verdict == TRUST_GOOD &&
+	    trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor) &&
+	    anchor.seq < newest.seq)
+		return scratch_printf(
+			"this machine has missed a rotation of the authority; if %s has been "
+			"retired, it needs \"xosctl vo issue node NAME id ID\"",
+			anchor.name);
+	if (!l->trust.n || verdict == TRUST_GOOD)
 		return "open that port for UDP in both directions, and look for refused certificates "
 		       "in the logs of xosd on both machines";
 	return scratch_printf("this machine refuses its certificate (%s)%s",
@@ -188,7 +197,7 @@ static void check_port(struct doctor *d, const struct grid_member *m)
 
 	if (silent && !err && !d->local.running)
 		local_peek(&d->local);
-	why = silent && !err ? member_runs(m, &d->local.trust) : NULL;
+	why = silent && !err ? member_runs(m, &d->local) : NULL;
 	xos_addr_format(&m->node.addr, addr);
 	if (err == ECONNREFUSED && silent)
 		report(d, FAIL, "ports", "%s refuses connections at %s; start xosd there",

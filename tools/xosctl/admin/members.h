@@ -25,8 +25,8 @@ enum print_color member_color(const struct grid_member *m);
 int tcp_error(const struct xos_addr *addr);
 
 /* doctor.c. If xosd runs at a member that is reported as down: the likely cause. Else NULL. */
-struct trust;
-const char *member_runs(const struct grid_member *m, const struct trust *trust);
+struct local_node;
+const char *member_runs(const struct grid_member *m, const struct local_node *l);
 
 /* matches.c */
 machine_select_fn machines_select;

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -121,13 +122,38 @@ static int get_passphrase(const struct vo_args *v, char *out)
 	return status;
 }
 
+/* Commands that sign rewrite files that they have read. Return: a descriptor, or -1 without a lock. */
+static int lock_dir(const char *dir)
+{
+	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
+		fprintf(stderr, "Waiting for another command that uses %s.\n", dir);
+		flock(fd, LOCK_EX);
+	}
+	return fd;
+}
+
+static int check_dir(const char *dir)
+{
+	char path[SECURE_PATH_MAX];
+
+	if (!access(secure_path(path, dir, "authority.pem"), F_OK) || errno != ENOENT)
+		return EXIT_OK;
+	return fail(
+		EXIT_REFUSED,
+		"%s: %s; run this on the machine that has the authority, or add 'dir DIRECTORY'",
+		path, strerror(ENOENT));
+}
+
 /* Open the folder; with its key unless it is only to be looked at. */
 static int open_folder(const struct vo_args *v, bool with_key, struct authority *a,
 		       char *passphrase)
 {
 	char reason[SECURE_REASON_MAX];
 	char raw[AUTHORITY_PASSPHRASE_MAX] = "";
-	int err, status = with_key ? get_passphrase(v, raw) : EXIT_OK;
+	int err, status = check_dir(v->dir) ?: with_key ? get_passphrase(v, raw) : EXIT_OK;
+	int lock = status == EXIT_OK && with_key ? lock_dir(v->dir) : -1;
 	bool cleaned = false;
 
 	if (status == EXIT_OK && with_key) {
@@ -142,6 +168,12 @@ static int open_folder(const struct vo_args *v, bool with_key, struct authority 
 			err = authority_open(v->dir, passphrase, time(NULL), a, reason);
 		}
 		status = err ? fail(EXIT_REFUSED, "%s", reason) : EXIT_OK;
+	}
+	if (lock >= 0 && status == EXIT_OK) {
+		a->locked = true;
+		a->lock = lock;
+	} else if (lock >= 0) {
+		close(lock);
 	}
 	explicit_bzero(raw, sizeof(raw));
 	return status;
@@ -168,6 +200,15 @@ static int open_grid(struct local_node *l, struct authority *a)
 		return local_inform(l, a);
 	local_close(l);
 	return status;
+}
+
+/* Let @a see the revocations of the members, if this machine is one. It borrows them from @l. */
+static void peek_grid(struct local_node *l, struct authority *a)
+{
+	if (local_reachable())
+		local_peek(l);
+	if (trust_related(&l->trust, &a->trust))
+		a->trust.records = &l->records;
 }
 
 /* Scheduled backups have a copy of the directory. The command has succeeded even if that fails. */
@@ -285,9 +326,17 @@ static int change_opened(struct local_node *l, struct authority *a, const char *
 			 bool retire)
 {
 	char reason[SECURE_REASON_MAX];
+	struct cert_who newest;
+	uint32_t foreign;
+	int err, status = retire_foreign(l, a, retire, &foreign);
 
-	if (retire ? authority_retire(a, time(NULL), reason) :
-		     authority_rotate(a, passphrase, time(NULL), reason))
+	if (status != EXIT_OK)
+		return status;
+	trust_newest(&l->trust, &newest);
+	a->seq_seen = newest.seq;
+	err = retire ? authority_retire(a, time(NULL), reason) :
+		       authority_rotate(a, passphrase, time(NULL), reason);
+	if (err && !(retire && err == -ENOENT && foreign))
 		return fail(EXIT_REFUSED, "%s", reason);
 	return l->running ? local_publish(l, a) : EXIT_OK;
 }
@@ -313,7 +362,10 @@ static int change_authority(struct args *args, bool retire)
 	if (status == EXIT_OK)
 		status = open_folder(&v, true, &a, passphrase);
 	if (status == EXIT_OK) {
-		status = open_grid(&l, &a);
+		/* xosd completes the files if 'vo issue' has just replaced them. */
+		if (local_reachable())
+			status = local_update(&l, (struct wire_identity_update){ .reload = true });
+		status = status ?: open_grid(&l, &a);
 		if (status == EXIT_OK && retire)
 			status = retire_check(&l, &a, v.force);
 		status = status ?: change_opened(&l, &a, passphrase, retire);
@@ -406,6 +458,7 @@ static const char *state_of(const struct authority *a, const struct cert_who *wh
 
 static int show(struct args *args)
 {
+	struct local_node l = { .running = false };
 	struct vo_args v = { .passphrase_fd = -1 };
 	struct cert_who who;
 	struct authority a;
@@ -416,6 +469,7 @@ static int show(struct args *args)
 		status = open_folder(&v, false, &a, NULL);
 	if (status != EXIT_OK)
 		return status;
+	peek_grid(&l, &a);
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "vo", "virtual organisation %s", a.self.vo);
 	print_uint(PRINT_ANY, "revoked", "  revoked %s", a.trust.revoked_n);
@@ -433,6 +487,7 @@ static int show(struct args *args)
 	if (print_options.json)
 		print_nl();
 	authority_close(&a);
+	local_close(&l);
 	return EXIT_OK;
 }
 
@@ -517,6 +572,7 @@ static int renew(struct args *args)
 {
 	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "", reason[SECURE_REASON_MAX];
 	struct vo_args v = { .passphrase_fd = -1, .more = renew_word };
+	struct local_node l = { .running = false };
 	struct bundle request = { .chain_n = 0 };
 	struct authority a;
 	int status = parse_words(args, &v);
@@ -535,8 +591,10 @@ static int renew(struct args *args)
 		status = open_folder(&v, true, &a, passphrase);
 	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status == EXIT_OK) {
+		peek_grid(&l, &a);
 		status = renew_with(&a, &v, &request);
 		authority_close(&a);
+		local_close(&l);
 	}
 	bundle_exit(&request);
 	return reseal(&v, status);

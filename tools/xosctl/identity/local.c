@@ -147,10 +147,11 @@ static int store_root(const struct authority *a)
 int local_publish(struct local_node *l, const struct authority *a)
 {
 	char reason[SECURE_REASON_MAX];
-	struct cert_who anchor, known;
+	const struct trust own = { .authorities = { a->crt }, .n = 1 };
+	bool known = trust_related(&l->trust, &own);
+	struct cert_who anchor;
 	int status;
 
-	trust_newest(&l->trust, &known);
 	trust_adopt(&l->trust, &a->trust);
 	if (!trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor))
 		return fail(EXIT_REFUSED,
@@ -161,5 +162,6 @@ int local_publish(struct local_node *l, const struct authority *a)
 	if (!l->running)
 		return EXIT_OK;
 	status = local_update(l, (struct wire_identity_update){ .reload = true });
-	return status == EXIT_OK && a->self.seq > known.seq ? store_root(a) : status;
+	return status == EXIT_OK && !known && trust_related(&l->trust, &own) ? store_root(a) :
+									       status;
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include <common/base/hex.h>
 #include <common/secure/pki/join.h>
 #include <grid/machines/command.h>
 
@@ -162,6 +163,49 @@ static int confirm_losses(const struct dependants *d, bool force)
 	return status;
 }
 
+static bool is_foreign(const struct local_node *l, uint32_t at, const struct authority *a,
+		       struct cert_who *who)
+{
+	for (uint32_t i = 0; i < a->trust.n; i++) {
+		if (cert_same_key(a->trust.authorities[i], l->trust.authorities[at]))
+			return false;
+	}
+	return !cert_read(l->trust.authorities[at], who) &&
+	       !trust_revoked(&l->trust, &who->id, who->seq);
+}
+
+int retire_foreign(const struct local_node *l, struct authority *a, bool revoke, uint32_t *n)
+{
+	char id[ID_TEXT_MAX], reason[SECURE_REASON_MAX];
+	struct cert_who who;
+
+	*n = 0;
+	for (uint32_t i = 0; i < l->trust.n; i++) {
+		if (!is_foreign(l, i, a, &who))
+			continue;
+		++*n;
+		hex_format(who.id.b, XOS_ID_LEN, id);
+		fprintf(stderr,
+			"Warning: the grid also trusts %s (%s), which was made with another copy of %s; %s.\n",
+			who.name, id, a->dir,
+			revoke ? "it is retired too" : "'xosctl vo retire' ends it");
+		if (revoke && authority_revoke(a, id, time(NULL), reason))
+			return fail(EXIT_REFUSED, "%s", reason);
+	}
+	return EXIT_OK;
+}
+
+static bool has_others(const struct local_node *l, const struct authority *a)
+{
+	struct cert_who who;
+
+	for (uint32_t i = 0; i < l->trust.n; i++) {
+		if (is_foreign(l, i, a, &who))
+			return true;
+	}
+	return trust_oldest_seq(&a->trust) < a->self.seq;
+}
+
 int retire_check(const struct local_node *l, const struct authority *a, bool force)
 {
 	struct dependants d = { .lagging = "" };
@@ -169,12 +213,12 @@ int retire_check(const struct local_node *l, const struct authority *a, bool for
 	int status;
 
 	if (l->running && trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor) &&
-	    anchor.seq < a->self.seq)
+	    !xos_id_eq(&anchor.id, &a->self.id))
 		return fail(
 			EXIT_REFUSED,
 			"this node still depends on %s; renew what 'xosctl doctor' reports first",
 			anchor.name);
-	if (trust_oldest_seq(&a->trust) == a->self.seq)
+	if (!has_others(l, a))
 		return EXIT_OK;
 	status = l->running ? find_in_grid(&d, l, a) : EXIT_OK;
 	find_issued(&d, a);

@@ -8,4 +8,10 @@
 /* Reports or asks, and returns an exit status. With @force, lagging machines are no refusal. */
 int retire_check(const struct local_node *l, const struct authority *a, bool force);
 
+/*
+ * Report, and with @revoke retire, the @n authorities that the grid trusts but @a does not know.
+ * They were made with another copy of its directory. Returns an exit status.
+ */
+int retire_foreign(const struct local_node *l, struct authority *a, bool revoke, uint32_t *n);
+
 #endif

@@ -57,8 +57,8 @@ static void print_credential(struct user_view view, const struct credential *c)
 	if (c->value.has_expires)
 		print_uint(PRINT_JSON, "expires", NULL, c->value.expires);
 	if (c->value.has_authority && user_view_revoked(view, &c->value.authority)) {
-		print_text(", certificate revoked with its authority");
-		print_bool(PRINT_JSON, "certificate-revoked", NULL, true);
+		print_text(", certificate of a retired authority");
+		print_bool(PRINT_JSON, "authority-retired", NULL, true);
 	} else if (c->value.has_expires) {
 		print_text(", certificate until %s",
 			   lifetime_date((int64_t)c->value.expires, date));

@@ -106,7 +106,7 @@ static int check_none_runs(const struct grid_members *all)
 
 	local_peek(&l);
 	for (const struct grid_member *m = all->v; m < all->v + all->n && !status; m++) {
-		const char *why = m->node.self ? NULL : member_runs(m, &l.trust);
+		const char *why = m->node.self ? NULL : member_runs(m, &l);
 
 		if (why)
 			status = fail(

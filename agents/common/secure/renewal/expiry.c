@@ -127,7 +127,8 @@ static bool check_revoked(const struct secure *s, struct secure_notice *out)
 static const char *rotation_advice(const struct renewal *r)
 {
 	if (r->signer.role)
-		return "it follows within a minute of 'xosctl vo issue issuer' for a holder of the issuer key";
+		return "it follows within a minute of 'xosctl vo issue issuer' for a holder of the issuer key, "
+		       "unless 'xosctl vo retire' has run; see 'xosctl doctor'";
 	if (r->held_anchor.role && r->held_anchor.seq < r->newest)
 		return "first replace the issuer with 'xosctl vo issue issuer', then " RENEW_HERE;
 	return RENEW_HERE " before 'xosctl vo retire'";

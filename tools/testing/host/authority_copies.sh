@@ -1,0 +1,52 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 600
+#
+# The authority's directory is used by two commands at once, and a copy of it on another machine.
+
+. "$(dirname "$0")/lib/machines.sh"
+
+credentials() { echo "$g/$1/data/credentials"; }
+knows() { [ "$(grep -c BEGIN "$(credentials "$1")/authorities.pem")" = "$2" ]; }
+admitted() { # machine, credentials
+	[ "$(redis-cli -h "$(address "$1")" -p 6380 --tls --insecure --cert "$XOS_TMP/$2/certificate.pem" \
+		--key "$XOS_TMP/$2/key.pem" ping 2>&1)" = PONG ]
+}
+refused() { admitted "$1" own && ! admitted "$@"; }
+retire() { on 1 vo retire 2>"$XOS_TMP/retired"; }
+no_problem() { ! on "$1" status | grep -q successor; }
+
+grid_built
+machine_init 1 replicas 1
+machine_join 2
+wait_until 120 machines_serve 2 2 || bail "the grid does not serve"
+wait_until 60 on 1 config set redis.tls-listen self redis.tls-port 6380 >/dev/null
+
+for name in a b c; do
+	on 1 vo issue client $name out "$XOS_TMP/$name" 2>/dev/null &
+	pid[$name]=$!
+done
+for name in a b c; do wait "${pid[$name]}"; done
+is "$(on 1 vo show | grep -c '^client')" 3 "concurrent commands lose no record"
+on 2 vo revoke "$(on 1 -j vo show | jq -r '.members[] | select(.name == "a").id')" >/dev/null
+matches "$(on 1 vo show | grep '^client *a ')" 'revoked$' "vo show knows a revocation by another member"
+run_fail_with revoked "and vo renew obeys it" on 1 vo renew credentials "$XOS_TMP/a"
+
+cp -a "$g/1/.xos/vo" "$XOS_TMP/copy"
+on 2 vo rotate dir "$XOS_TMP/copy"
+on 2 vo issue admin other out "$XOS_TMP/other" dir "$XOS_TMP/copy"
+wait_until 60 knows 1 2
+run_ok "an authority from a copy is trusted" wait_until 60 admitted 1 other
+matches "$(on 1 vo rotate 2>&1)" 'also trusts authority-2' "a rotation reports it"
+on 2 vo rotate dir "$XOS_TMP/copy" 2>/dev/null
+wait_until 60 knows 1 4
+on 1 vo issue issuer second-issuer out "$(credentials 1)"
+on 1 vo renew credentials "$(credentials 1)" >/dev/null
+on 1 vo issue admin own out "$XOS_TMP/own"
+run_ok "the authority is retired" wait_until 120 retire
+is "$(grep -c 'it is retired too' "$XOS_TMP/retired")" 2 "with both of the copy"
+for m in 1 2; do
+	run_ok "m$m refuses their certificates" wait_until 60 refused $m other
+	run_ok "and waits for no successor" wait_until 60 no_problem $m
+done
+done_testing
