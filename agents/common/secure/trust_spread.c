@@ -31,7 +31,8 @@ static int send_authority(struct env_session *session, gnutls_x509_crt_t crt, st
 	return err ? err : session_send(session, buf_bytes(out));
 }
 
-static int send_trust(struct env_session *session, bool lists)
+/* @which: a bit for each authority in the table. */
+static int send_trust(struct env_session *session, uint32_t which, bool lists)
 {
 	const struct trust *t = &session->secure->member->credentials.trust;
 	uint8_t *mem = malloc(TRUST_MSG_MAX);
@@ -42,6 +43,8 @@ static int send_trust(struct env_session *session, bool lists)
 								t->lists[i].der.size) };
 		struct buf out = buf_of(mem, TRUST_MSG_MAX);
 
+		if (!(which >> i & 1))
+			continue;
 		err = send_authority(session, t->authorities[i], &out);
 		if (err || !lists || !t->lists[i].der.data)
 			continue;
@@ -56,15 +59,35 @@ static int send_trust(struct env_session *session, bool lists)
 
 int trust_send(struct env_session *session)
 {
-	return send_trust(session, true);
+	return send_trust(session, UINT32_MAX, true);
+}
+
+/* The authority @id and its predecessors, as bits. The table has each before its successors. */
+static uint32_t lineage(const struct trust *t, const struct xos_id *id)
+{
+	gnutls_x509_crt_t last = NULL;
+	struct cert_who who;
+	uint32_t bits = 0;
+
+	for (uint32_t i = t->n; i--;) {
+		if (last ? gnutls_x509_crt_check_issuer(last, t->authorities[i]) :
+			   !cert_read(t->authorities[i], &who) && xos_id_eq(&who.id, id)) {
+			last = t->authorities[i];
+			bits |= 1U << i;
+		}
+	}
+	return bits;
 }
 
 /* A peer that refuses this end sends no greeting, and so no digest of its trust. */
 int trust_introduce(struct env_session *session)
 {
-	const struct cert_who *own = &session->secure->member->renewal.anchor;
+	const struct member *m = session->secure->member;
 
-	return xos_id_eq(&session->who.anchor, &own->id) ? 0 : send_trust(session, false);
+	if (xos_id_eq(&session->who.anchor, &m->renewal.anchor.id))
+		return 0;
+	/* It follows one line of successors only, and an interrupted rotation leaves a second. */
+	return send_trust(session, lineage(&m->credentials.trust, &m->renewal.anchor.id), false);
 }
 
 static void tell_all(struct secure *s, const struct env_session *but)
@@ -96,18 +119,23 @@ static uint64_t files_stamp(const struct credentials *c)
 	return stamp;
 }
 
-/* Something new is known: it must not be forgotten, and open streams must obey it. */
-void trust_changed(struct secure *s, const struct env_session *from)
+static void store(struct secure *s)
 {
 	struct member *m = s->member;
 	char reason[SECURE_REASON_MAX];
 
-	renewal_survey(s);
 	if (*m->credentials.dir &&
 	    credentials_write_trust(&m->credentials.trust, m->credentials.dir, reason))
 		env_log(s->env, ENV_WARN, ENV_SUB_NET,
 			"cannot store the authorities and revocation lists received from peers: %s",
 			reason);
+}
+
+/* Something new is known: it must not be forgotten, and open streams must obey it. */
+void trust_changed(struct secure *s, const struct env_session *from)
+{
+	renewal_survey(s);
+	store(s);
 	/* The stamp stays old: another file may have changed meanwhile, and a reload finds it. */
 	member_forget_tickets(s);
 	member_recheck(s);
@@ -193,7 +221,8 @@ int trust_catch_up(struct env_session *session, uint16_t type, struct bytes msg)
 	return -ECONNRESET;
 }
 
-void secure_reload(struct secure *s)
+/* Return: true if the files lack authorities or lists that this agent knows. */
+static bool reload(struct secure *s)
 {
 	struct credentials fresh;
 	struct member *m = s->member;
@@ -201,8 +230,6 @@ void secure_reload(struct secure *s)
 	uint64_t digest, on_disk = 0, stamp;
 	int err;
 
-	if (!m)
-		return;
 	digest = trust_digest(&m->credentials.trust);
 	stamp = files_stamp(&m->credentials);
 	err = credentials_load_node(m->credentials.dir, secure_wall_s(s), &fresh, reason);
@@ -220,16 +247,22 @@ void secure_reload(struct secure *s)
 		s->counters.reload_failed++;
 		env_log(s->env, ENV_ERR, ENV_SUB_NET, "the credentials were not reloaded: %s",
 			reason);
-		return;
+		return false;
 	}
 	s->counters.reloads++;
 	env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: credentials read again, certificate %u",
 		m->credentials.who.seq);
-	if (trust_digest(&m->credentials.trust) != digest)
-		trust_changed(s, NULL);
-	/* New credentials can lack what peers have sent. Agents that cannot write rely on xosd. */
-	else if (on_disk != digest)
-		credentials_write_trust(&m->credentials.trust, m->credentials.dir, reason);
+	if (trust_digest(&m->credentials.trust) == digest)
+		return on_disk != digest;
+	trust_changed(s, NULL);
+	return false;
+}
+
+/* New credentials can lack what peers have sent. The tick leaves that, as a copy may be in progress. */
+void secure_reload(struct secure *s)
+{
+	if (s->member && reload(s) && files_stamp(&s->member->credentials) == s->member->stamp)
+		store(s);
 }
 
 static void check_lists(struct secure *s)
@@ -256,7 +289,7 @@ static void tick(void *ctx)
 
 	env_timer_set(s->env, &s->member->timer, TICK_NS);
 	if (*s->member->credentials.dir && files_stamp(&s->member->credentials) != s->member->stamp)
-		secure_reload(s);
+		reload(s);
 	secure_records_commit(s);
 	member_recheck(s);
 	keys_tick(s);
