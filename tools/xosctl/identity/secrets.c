@@ -12,9 +12,11 @@
 
 #include <common/base/hex.h>
 #include <common/env/socket.h>
+#include <common/secure/pki/roots.h>
 #include <common/secure/server/server.h>
 
 #include "agent.h"
+#include "scratch.h"
 
 #define PASSWORD_FILE "password"
 #define BROWSER_FILE  "browser.p12"
@@ -161,52 +163,44 @@ static bool pkcs12_fill(gnutls_pkcs12_t p12, const struct secrets *s)
 	return bag_add(p12, bag, index, s) && !gnutls_pkcs12_generate_mac(p12, s->password);
 }
 
-/* An agent has a rotated authority as its predecessor signed it, which TLS clients refuse. */
-static void root_print(FILE *f, gnutls_x509_crt_t crt, const struct cert_who *who,
-		       const struct desired_state *state)
+/* An agent has a rotated authority as its predecessor signed it; the desired state has the other form. */
+static int print_roots(const struct local_node *l, const struct desired_state *state,
+		       gnutls_datum_t *out, char *reason)
 {
-	char name[ID_TEXT_MAX];
-	const struct desired_entry *e =
-		desired_find(state, DESIRED_AUTHORITY, hex_format(who->id.b, XOS_ID_LEN, name));
-	gnutls_datum_t pem = cert_datum(e ? e->value : bytes_str(""));
-	gnutls_x509_crt_t stored = NULL;
+	const char *stored = "";
+	bool unusable = false;
+	struct trust roots;
+	gnutls_datum_t pem;
+	int err;
 
-	if (!gnutls_x509_crt_check_issuer(crt, crt)) {
-		if (e && !gnutls_x509_crt_init(&stored) &&
-		    !gnutls_x509_crt_import(stored, &pem, GNUTLS_X509_FMT_PEM) &&
-		    cert_same_key(stored, crt))
-			crt = stored;
-		else
-			fputs("Warning: the authority was rotated off the grid; give clients the "
-			      "file clients.pem of its directory instead of authorities.pem.\n",
-			      stderr);
-	}
-	if (!gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_PEM, &pem)) {
-		fwrite(pem.data, 1, pem.size, f);
-		gnutls_free(pem.data);
-	}
-	gnutls_x509_crt_deinit(stored);
+	desired_for_each(e, state, DESIRED_AUTHORITY)
+		stored = scratch_printf("%s%.*s", stored, (int)e->value.len,
+					(const char *)e->value.data);
+	pem = cert_datum(bytes_str(stored));
+	err = roots_select(&l->trust, &pem, &roots, reason) ?: trust_print(&roots, false, out);
+	for (uint32_t i = 0; i < roots.n; i++)
+		unusable |=
+			!gnutls_x509_crt_check_issuer(roots.authorities[i], roots.authorities[i]);
+	if (unusable)
+		fputs("Warning: the authority was rotated off the grid; give clients the "
+		      "file clients.pem of its directory instead of authorities.pem.\n",
+		      stderr);
+	trust_exit(&roots);
+	return err;
 }
 
 static int write_roots(const struct secrets *s, const struct local_node *l,
 		       const struct desired_state *state, char *reason)
 {
-	char path[SECURE_PATH_MAX], *text = NULL;
+	gnutls_datum_t text = { NULL, 0 };
+	char path[SECURE_PATH_MAX];
 	struct secure_blob browser;
-	struct cert_who who;
-	size_t len = 0;
-	FILE *f = open_memstream(&text, &len);
-	int err = -ENOMEM;
+	int err = print_roots(l, state, &text, reason);
 
-	for (uint32_t i = 0; f && i < l->trust.n; i++) {
-		if (!cert_read(l->trust.authorities[i], &who) &&
-		    !trust_revoked(&l->trust, &who.id, who.seq))
-			root_print(f, l->trust.authorities[i], &who, state);
-	}
-	if (f && !fclose(f))
+	if (!err)
 		err = secure_file_write(secure_path(path, s->dir, CREDENTIALS_AUTHORITIES), 0644,
-					text, len, reason);
-	free(text);
+					text.data, text.size, reason);
+	gnutls_free(text.data);
 	if (err || secure_file_read(secure_path(path, l->dir, SERVER_BROWSER_FILE), false, &browser,
 				    reason))
 		return err;
