@@ -216,8 +216,7 @@ gnutls_x509_crt_t trust_newest(const struct trust *t, struct cert_who *who)
 
 	*who = (struct cert_who){ .role = SECURE_ROLE_NONE };
 	for (uint32_t i = 0; i < t->n; i++) {
-		if (!cert_read(t->authorities[i], &other) && other.seq > who->seq &&
-		    !trust_revoked(t, &other.id, other.seq)) {
+		if (!cert_read(t->authorities[i], &other) && other.seq > who->seq) {
 			newest = t->authorities[i];
 			*who = other;
 		}

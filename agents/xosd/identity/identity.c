@@ -168,7 +168,7 @@ int identity_revoke_others(struct agent *a, const struct roster *roster)
 		err = err ?: recovery_revoke(a, &roster->members[i]->ring.id);
 	client_node_for_each(c, view)
 		err = err ?: recovery_revoke(a, &c.id);
-	/* A machine gets the issuer key before it is a member. An insertion makes the loop skip none. */
+	/* A machine gets the issuer key before it is a member. An insertion cannot make the loop skip one. */
 	records_for_each(i, view.records, RECORD_HOLDER) {
 		const struct xos_id id = view.records->v[i].id;
 

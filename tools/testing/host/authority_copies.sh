@@ -14,7 +14,7 @@ admitted() { # machine, credentials
 }
 refused() { admitted "$1" own && ! admitted "$@"; }
 retire() { on 1 vo retire 2>"$XOS_TMP/retired"; }
-no_problem() { ! on "$1" status | grep -q successor; }
+no_problem() { on "$1" status >"$XOS_TMP/status" && ! grep -q successor "$XOS_TMP/status"; }
 
 grid_built
 machine_init 1 replicas 1
@@ -33,18 +33,29 @@ matches "$(on 1 vo show | grep '^client *a ')" 'revoked$' "vo show knows a revoc
 run_fail_with revoked "and vo renew obeys it" on 1 vo renew credentials "$XOS_TMP/a"
 
 cp -a "$g/1/.xos/vo" "$XOS_TMP/copy"
+mkdir "$XOS_TMP/first"
+cp "$g/1/.xos/vo/"{authorities,revoked}.pem "$XOS_TMP/first"
 on 2 vo rotate dir "$XOS_TMP/copy"
 on 2 vo issue admin other out "$XOS_TMP/other" dir "$XOS_TMP/copy"
 wait_until 60 knows 1 2
 run_ok "an authority from a copy is trusted" wait_until 60 admitted 1 other
 matches "$(on 1 vo rotate 2>&1)" 'also trusts authority-2' "a rotation reports it"
+wait_until 60 knows 2 3
 on 2 vo rotate dir "$XOS_TMP/copy" 2>/dev/null
 wait_until 60 knows 1 4
+run_fail_with 'trusts authority-4.*start again' "a newer one prevents a retirement" on 1 vo retire
+agent_stop 2
+on 1 vo rotate 2>/dev/null
 on 1 vo issue issuer second-issuer out "$(credentials 1)"
+run_ok "new credentials keep the grid's authorities" knows 1 5
 on 1 vo renew credentials "$(credentials 1)" >/dev/null
 on 1 vo issue admin own out "$XOS_TMP/own"
+# Two of the authorities have the same predecessor.
+cp "$XOS_TMP/first/"*.pem "$(credentials 2)"
+agent_start 2
+run_ok "a machine that has missed them all catches up" wait_until 60 knows 2 5
 run_ok "the authority is retired" wait_until 120 retire
-is "$(grep -c 'it is retired too' "$XOS_TMP/retired")" 2 "with both of the copy"
+matches "$(<"$XOS_TMP/retired")" 'retired too: authority-2.*authority-4' "with both of the copy"
 for m in 1 2; do
 	run_ok "m$m refuses their certificates" wait_until 60 refused $m other
 	run_ok "and waits for no successor" wait_until 60 no_problem $m

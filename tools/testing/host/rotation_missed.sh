@@ -10,7 +10,10 @@
 credentials() { echo "$g/$1/data/credentials"; }
 anchor_known() { [ "$(grep -c BEGIN "$(credentials "$1")/authorities.pem")" = "$2" ]; }
 rotate() { # the number of authorities afterwards
-	on 1 vo rotate && on 1 vo issue issuer "issuer$1" out "$(credentials 1)" &&
+	on 1 vo rotate && follow "$1"
+}
+follow() {
+	on 1 vo issue issuer "issuer$1" out "$(credentials 1)" &&
 		on 1 vo issue node m1 out "$(credentials 1)" && wait_until 60 anchor_known 2 "$1" &&
 		wait_until 90 signed_by 2 "issuer$1"
 }
@@ -54,6 +57,16 @@ kill -STOP "${pid[1.xosd]}" "${pid[2.xosd]}"
 run_ok "hung machines do not prevent a recovery" wait_until 60 recover_says 'To confirm, add --yes'
 kill -CONT "${pid[1.xosd]}" "${pid[2.xosd]}"
 run_ok "new credentials bring it back again" reissue sixth
+
+on 1 vo rotate
+wait_until 60 anchor_known 3 7
+agent_stop 3 xosd KILL
+wait_until 60 on 1 key put k seventh
+follow 7
+on 1 vo retire 2>/dev/null
+agent_start 3
+run_ok "doctor names a rotation whose end it has missed" wait_until 60 doctor_says 3 'runs on m1*missed a rotation'
+reissue seventh >/dev/null
 
 for m in 1 2; do agent_stop $m xosd KILL; done
 rm -rf "${g:?}/2"

@@ -166,20 +166,22 @@ const char *member_runs(const struct grid_member *m, const struct local_node *l)
 {
 	enum trust_verdict verdict;
 	struct cert_who anchor, newest;
+	const char *retired = "";
 
 	if (!join_probe(&l->trust, &m->node.id, &m->node.addr, time(NULL), &verdict))
 		return NULL;
 	trust_newest(&l->trust, &newest);
-	if (verdict == TRUST_GOOD &&
-	    trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor) &&
+	if (trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor) &&
 	    anchor.seq < newest.seq)
-		return scratch_printf(
-			"this machine has missed a rotation of the authority; if %s has been "
-			"retired, it needs \"xosctl vo issue node NAME id ID\"",
+		retired = scratch_printf(
+			"if %s has been retired, this machine has missed a rotation of the "
+			"authority and needs \"xosctl vo issue node NAME id ID\"; otherwise ",
 			anchor.name);
 	if (!l->trust.n || verdict == TRUST_GOOD)
-		return "open that port for UDP in both directions, and look for refused certificates "
-		       "in the logs of xosd on both machines";
+		return scratch_printf(
+			"%sopen that port for UDP in both directions, and look for refused "
+			"certificates in the logs of xosd on both machines",
+			retired);
 	return scratch_printf("this machine refuses its certificate (%s)%s",
 			      trust_verdict_text(verdict),
 			      verdict == TRUST_AUTHORITY ?

@@ -17,8 +17,8 @@
 #include <common/secure/pki/token.h>
 
 #include "backup/authority.h"
-#include "identity/retire.h"
 #include "identity/revoke.h"
+#include "identity/rotation.h"
 #include "stream.h"
 #include "vo.h"
 #include "vo_bundle.h"
@@ -128,7 +128,9 @@ static int lock_dir(const char *dir)
 	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
 	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
-		fprintf(stderr, "Waiting for another command that uses %s.\n", dir);
+		fprintf(stderr,
+			"Waiting for another command that uses %s; it may be asking a question.\n",
+			dir);
 		flock(fd, LOCK_EX);
 	}
 	return fd;
@@ -261,6 +263,13 @@ static bool issue_word(struct args *args, struct vo_args *v, int *status)
 	return true;
 }
 
+static bool same_dir(const char *one, const char *other)
+{
+	struct stat a, b;
+
+	return !stat(one, &a) && !stat(other, &b) && a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+}
+
 static int issue(struct args *args)
 {
 	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "", reason[SECURE_REASON_MAX];
@@ -286,10 +295,13 @@ static int issue(struct args *args)
 	if (status != EXIT_OK)
 		return status;
 	status = open_grid(&l, &a);
-	local_close(&l);
 	if (status == EXIT_OK && authority_issue(&a, &v.request, (uint32_t)v.days,
 						 v.out ? v.out : name, time(NULL), reason))
 		status = fail(EXIT_REFUSED, "%s", reason);
+	/* xosd adds the authorities and lists that only the grid knows to its new files. */
+	if (status == EXIT_OK && l.running && v.out && same_dir(v.out, l.dir))
+		status = local_update(&l, (struct wire_identity_update){ .reload = true });
+	local_close(&l);
 	authority_close(&a);
 	return reseal(&v, status);
 }
@@ -322,25 +334,6 @@ static int revoke_member(struct args *args)
 	return status;
 }
 
-static int change_opened(struct local_node *l, struct authority *a, const char *passphrase,
-			 bool retire)
-{
-	char reason[SECURE_REASON_MAX];
-	struct cert_who newest;
-	uint32_t foreign;
-	int err, status = retire_foreign(l, a, retire, &foreign);
-
-	if (status != EXIT_OK)
-		return status;
-	trust_newest(&l->trust, &newest);
-	a->seq_seen = newest.seq;
-	err = retire ? authority_retire(a, time(NULL), reason) :
-		       authority_rotate(a, passphrase, time(NULL), reason);
-	if (err && !(retire && err == -ENOENT && foreign))
-		return fail(EXIT_REFUSED, "%s", reason);
-	return l->running ? local_publish(l, a) : EXIT_OK;
-}
-
 static bool retire_word(struct args *args, struct vo_args *v, int *status)
 {
 	bool matched = args_match(args, "force");
@@ -362,13 +355,15 @@ static int change_authority(struct args *args, bool retire)
 	if (status == EXIT_OK)
 		status = open_folder(&v, true, &a, passphrase);
 	if (status == EXIT_OK) {
-		/* xosd completes the files if 'vo issue' has just replaced them. */
+		/* xosd completes the files if new credentials have replaced them. */
 		if (local_reachable())
 			status = local_update(&l, (struct wire_identity_update){ .reload = true });
 		status = status ?: open_grid(&l, &a);
-		if (status == EXIT_OK && retire)
-			status = retire_check(&l, &a, v.force);
-		status = status ?: change_opened(&l, &a, passphrase, retire);
+		if (status == EXIT_OK)
+			status = retire ? rotation_end(&l, &a, v.force) :
+					  rotation_begin(&l, &a, passphrase);
+		if (status == EXIT_OK && l.running)
+			status = local_publish(&l, &a);
 		local_close(&l);
 		authority_close(&a);
 	}

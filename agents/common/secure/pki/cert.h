@@ -201,7 +201,7 @@ static inline gnutls_datum_t cert_datum(struct bytes b)
 /* Do two certificates have the same public key? */
 bool cert_same_key(gnutls_x509_crt_t a, gnutls_x509_crt_t b);
 
-/* Is @crt signed with the key of @known, which it has too? */
+/* @crt and @known have the same key. Has that key signed @crt? */
 bool cert_signed_by_itself(gnutls_x509_crt_t crt, gnutls_x509_crt_t known);
 
 /* Serial number of an identity and a sequence number, and back (false: none of ours). */
@@ -268,7 +268,7 @@ void trust_merge(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s)
  */
 int trust_print(const struct trust *t, bool lists, gnutls_datum_t *out);
 
-/* Of those not retired, the one with the highest sequence number; NULL, and @who zeroed, if there is none. */
+/* The authority with the highest sequence number; NULL, and @who zeroed, if there is none. */
 gnutls_x509_crt_t trust_newest(const struct trust *t, struct cert_who *who);
 
 /* The lowest sequence number of an authority that is not retired; 0 if there is none. */

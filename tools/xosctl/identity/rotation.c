@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "retire.h"
+#include "rotation.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -22,6 +23,7 @@
  * @unknown: machines that could not be checked
  * @users: users, clients and admins without a certificate that it accepts
  * @issuers: those that it accepts although their keys are older than it and than another issuer's
+ * @foreign: authorities of the grid that its directory lacks
  */
 struct dependants {
 	struct trust newest;
@@ -29,6 +31,7 @@ struct dependants {
 	char unknown[MACHINE_REASONS_MAX];
 	char users[MACHINE_REASONS_MAX];
 	char issuers[MACHINE_REASONS_MAX];
+	char foreign[MACHINE_REASONS_MAX];
 };
 
 #define ADD(list, ...) reason_add(list, sizeof(list), __VA_ARGS__)
@@ -121,6 +124,38 @@ static void find_issuers(struct dependants *d, const struct authority *a)
 	}
 }
 
+static bool is_foreign(const struct local_node *l, uint32_t at, const struct authority *a,
+		       struct cert_who *who)
+{
+	for (uint32_t i = 0; i < a->trust.n; i++) {
+		if (cert_same_key(a->trust.authorities[i], l->trust.authorities[at]))
+			return false;
+	}
+	return !cert_read(l->trust.authorities[at], who) &&
+	       !trust_revoked(&l->trust, &who->id, who->seq);
+}
+
+/* The revocation list of the highest sequence number prevails, so @a cannot silence such a rival. */
+static int find_foreign(struct dependants *d, const struct local_node *l, const struct authority *a,
+			bool force)
+{
+	char id[ID_TEXT_MAX];
+	struct cert_who who;
+
+	for (uint32_t i = 0; i < l->trust.n; i++) {
+		if (!is_foreign(l, i, a, &who))
+			continue;
+		if (who.seq >= a->self.seq && !force)
+			return fail(
+				EXIT_REFUSED,
+				"the grid trusts %s, which was made with another copy of %s and is not older. "
+				"Use that copy; if it is lost or stolen, start again with 'xosctl vo rotate'",
+				who.name, a->dir);
+		ADD(d->foreign, "%s (%s)", who.name, hex_format(who.id.b, XOS_ID_LEN, id));
+	}
+	return EXIT_OK;
+}
+
 static int find_in_grid(struct dependants *d, const struct local_node *l, const struct authority *a)
 {
 	struct desired_state *state = NULL;
@@ -155,73 +190,73 @@ static int confirm_losses(const struct dependants *d, bool force)
 			d->unknown);
 	if (status == EXIT_OK && *d->users)
 		status = confirm_or_warn("These certificates will stop working: %s.", d->users);
+	if (status == EXIT_OK && *d->foreign)
+		status = confirm_or_warn(
+			"These authorities were made with another copy of the directory, and "
+			"will be retired too: %s.",
+			d->foreign);
 	if (status == EXIT_OK && *d->issuers)
 		fprintf(stderr,
-			"Warning: these issuers keep an old key that stays valid: %s. "
+			"Warning: these issuers have a key from before the rotation, which stays valid: %s. "
 			"Run 'xosctl vo revoke NAME' for one that has been replaced.\n",
 			d->issuers);
 	return status;
 }
 
-static bool is_foreign(const struct local_node *l, uint32_t at, const struct authority *a,
-		       struct cert_who *who)
-{
-	for (uint32_t i = 0; i < a->trust.n; i++) {
-		if (cert_same_key(a->trust.authorities[i], l->trust.authorities[at]))
-			return false;
-	}
-	return !cert_read(l->trust.authorities[at], who) &&
-	       !trust_revoked(&l->trust, &who->id, who->seq);
-}
-
-int retire_foreign(const struct local_node *l, struct authority *a, bool revoke, uint32_t *n)
-{
-	char id[ID_TEXT_MAX], reason[SECURE_REASON_MAX];
-	struct cert_who who;
-
-	*n = 0;
-	for (uint32_t i = 0; i < l->trust.n; i++) {
-		if (!is_foreign(l, i, a, &who))
-			continue;
-		++*n;
-		hex_format(who.id.b, XOS_ID_LEN, id);
-		fprintf(stderr,
-			"Warning: the grid also trusts %s (%s), which was made with another copy of %s; %s.\n",
-			who.name, id, a->dir,
-			revoke ? "it is retired too" : "'xosctl vo retire' ends it");
-		if (revoke && authority_revoke(a, id, time(NULL), reason))
-			return fail(EXIT_REFUSED, "%s", reason);
-	}
-	return EXIT_OK;
-}
-
-static bool has_others(const struct local_node *l, const struct authority *a)
-{
-	struct cert_who who;
-
-	for (uint32_t i = 0; i < l->trust.n; i++) {
-		if (is_foreign(l, i, a, &who))
-			return true;
-	}
-	return trust_oldest_seq(&a->trust) < a->self.seq;
-}
-
-int retire_check(const struct local_node *l, const struct authority *a, bool force)
+static int check(const struct local_node *l, const struct authority *a, bool force)
 {
 	struct dependants d = { .lagging = "" };
 	struct cert_who anchor;
-	int status;
+	int status = find_foreign(&d, l, a, force);
 
+	if (status != EXIT_OK)
+		return status;
 	if (l->running && trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor) &&
 	    !xos_id_eq(&anchor.id, &a->self.id))
 		return fail(
 			EXIT_REFUSED,
 			"this node still depends on %s; renew what 'xosctl doctor' reports first",
 			anchor.name);
-	if (!has_others(l, a))
+	if (!*d.foreign && trust_oldest_seq(&a->trust) == a->self.seq)
 		return EXIT_OK;
 	status = l->running ? find_in_grid(&d, l, a) : EXIT_OK;
 	find_issued(&d, a);
 	find_issuers(&d, a);
 	return status ?: confirm_losses(&d, force);
+}
+
+int rotation_end(const struct local_node *l, struct authority *a, bool force)
+{
+	char id[ID_TEXT_MAX], reason[SECURE_REASON_MAX];
+	int err, status = check(l, a, force);
+	struct cert_who who;
+
+	if (status != EXIT_OK)
+		return status;
+	err = authority_retire(a, time(NULL), reason);
+	for (uint32_t i = 0; i < l->trust.n && (!err || err == -ENOENT); i++) {
+		if (is_foreign(l, i, a, &who))
+			err = authority_revoke(a, hex_format(who.id.b, XOS_ID_LEN, id), time(NULL),
+					       reason);
+	}
+	return err ? fail(EXIT_REFUSED, "%s", reason) : EXIT_OK;
+}
+
+int rotation_begin(const struct local_node *l, struct authority *a, const char *passphrase)
+{
+	char reason[SECURE_REASON_MAX];
+	struct cert_who who;
+
+	for (uint32_t i = 0; i < l->trust.n; i++) {
+		if (is_foreign(l, i, a, &who))
+			fprintf(stderr,
+				"Warning: the grid also trusts %s, which was made with another copy of %s; "
+				"'xosctl vo retire' will revoke it.\n",
+				who.name, a->dir);
+	}
+	trust_newest(&l->trust, &who);
+	a->seq_seen = who.seq;
+	return authority_rotate(a, passphrase, time(NULL), reason) ?
+		       fail(EXIT_REFUSED, "%s", reason) :
+		       EXIT_OK;
 }

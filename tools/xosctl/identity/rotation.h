@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The two steps of a rotation, checked against the grid of @l, which may be zeroed. They change only
+ * the directory of @a, report or ask, and return an exit status.
+ */
+#ifndef _XOS_XOSCTL_ROTATION_H
+#define _XOS_XOSCTL_ROTATION_H
+
+#include "local.h"
+
+/* Make a successor with a higher sequence number than any authority that the grid knows. */
+int rotation_begin(const struct local_node *l, struct authority *a, const char *passphrase);
+
+/* Retire all other authorities. Without @force, refuse if that would cut off a running machine. */
+int rotation_end(const struct local_node *l, struct authority *a, bool force);
+
+#endif
