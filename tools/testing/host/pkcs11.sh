@@ -24,6 +24,7 @@ run_ok "an authority is made with its key on a token" vo init grid pkcs11 pkcs11
 is "$(ls "$d/vo")" "authorities.pem
 authority.pem
 authority.token
+clients.pem
 revoked.pem
 seed.key" "there is no key in its folder"
 run_fail_with 'already' "a second one in the folder is refused" vo init grid pkcs11 pkcs11:token=xos-test
