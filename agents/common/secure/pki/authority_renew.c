@@ -64,7 +64,9 @@ static int check_request(const struct authority *a, const gnutls_x509_crt_t *cha
 		return 0;
 	snprintf(reason, SECURE_REASON_MAX, "cannot renew %s %s: %s%s", secure_role_name(who.role),
 		 who.name, trust_verdict_text(v),
-		 issuer ? "; remove issuer.pem and issuer.key from the credentials" : "");
+		 issuer		      ? "; remove issuer.pem and issuer.key from the credentials" :
+		 v == TRUST_AUTHORITY ? ", or by a retired one; use 'xosctl vo issue'" :
+					"");
 	return -EACCES;
 }
 
