@@ -160,23 +160,6 @@ void member_destroy(struct secure *s)
 	s->member = NULL;
 }
 
-/* What was known of the VO before is not forgotten: files may be older than what peers told. */
-static int keep_trust(struct trust *fresh, const struct trust *old, int64_t now_s)
-{
-	for (uint32_t i = 0; i < old->n; i++) {
-		gnutls_datum_t der;
-		int err;
-
-		if (gnutls_x509_crt_export2(old->authorities[i], GNUTLS_X509_FMT_DER, &der))
-			return -ENOMEM;
-		err = trust_add(fresh, &der, false, now_s);
-		gnutls_free(der.data);
-		if (err >= 0 && old->lists[i].der.data)
-			trust_add_list(fresh, &old->lists[i].der);
-	}
-	return 0;
-}
-
 /* A resumed session would show the old certificate, whichever end holds the ticket. */
 static void use_keys(struct secure *s, struct member_keys *keys)
 {
@@ -227,9 +210,9 @@ int member_replace(struct secure *s, struct credentials *fresh)
 		return -EPERM;
 	if (!ahead && now_s >= fresh->who.not_after && now_s < renewal_first_expiry(s)->not_after)
 		return -ESTALE;
-	err = keep_trust(&fresh->trust, &m->credentials.trust, now_s);
-	if (!err)
-		err = keys_make(ahead ? &m->credentials : fresh, &keys);
+	/* The files may be older than what peers have sent. */
+	trust_adopt(&fresh->trust, &m->credentials.trust, false, now_s);
+	err = keys_make(ahead ? &m->credentials : fresh, &keys);
 	if (err)
 		return err;
 	if (ahead)

@@ -531,6 +531,15 @@ void trust_merge(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s)
 		load_all(t, pem, len, false, now_s);
 }
 
+void trust_adopt(struct trust *t, const struct trust *from, bool on_its_own, int64_t now_s)
+{
+	for (uint32_t i = 0; i < from->n; i++) {
+		if (trust_add_crt(t, from->authorities[i], on_its_own, now_s) >= 0 &&
+		    from->lists[i].der.data)
+			trust_add_list(t, &from->lists[i].der);
+	}
+}
+
 static int append_pem(gnutls_datum_t *out, const char *what, const gnutls_datum_t *der)
 {
 	gnutls_datum_t pem;

@@ -119,23 +119,18 @@ static uint64_t files_stamp(const struct credentials *c)
 	return stamp;
 }
 
-static void store(struct secure *s)
+/* Something new is known: it must not be forgotten, and open streams must obey it. */
+void trust_changed(struct secure *s, const struct env_session *from)
 {
 	struct member *m = s->member;
 	char reason[SECURE_REASON_MAX];
 
+	renewal_survey(s);
 	if (*m->credentials.dir &&
 	    credentials_write_trust(&m->credentials.trust, m->credentials.dir, reason))
 		env_log(s->env, ENV_WARN, ENV_SUB_NET,
 			"cannot store the authorities and revocation lists received from peers: %s",
 			reason);
-}
-
-/* Something new is known: it must not be forgotten, and open streams must obey it. */
-void trust_changed(struct secure *s, const struct env_session *from)
-{
-	renewal_survey(s);
-	store(s);
 	/* The stamp stays old: another file may have changed meanwhile, and a reload finds it. */
 	member_forget_tickets(s);
 	member_recheck(s);
@@ -221,20 +216,20 @@ int trust_catch_up(struct env_session *session, uint16_t type, struct bytes msg)
 	return -ECONNRESET;
 }
 
-/* Return: true if the files lack authorities or lists that this agent knows. */
-static bool reload(struct secure *s)
+void secure_reload(struct secure *s)
 {
 	struct credentials fresh;
 	struct member *m = s->member;
 	char reason[SECURE_REASON_MAX];
-	uint64_t digest, on_disk = 0, stamp;
+	uint64_t digest, stamp;
 	int err;
 
+	if (!m)
+		return;
 	digest = trust_digest(&m->credentials.trust);
 	stamp = files_stamp(&m->credentials);
 	err = credentials_load_node(m->credentials.dir, secure_wall_s(s), &fresh, reason);
 	if (!err) {
-		on_disk = trust_digest(&fresh.trust);
 		/* Loading leaves a reason for files that need not be there, too. */
 		err = member_replace(s, &fresh);
 		snprintf(reason, sizeof(reason), "%s",
@@ -247,22 +242,13 @@ static bool reload(struct secure *s)
 		s->counters.reload_failed++;
 		env_log(s->env, ENV_ERR, ENV_SUB_NET, "the credentials were not reloaded: %s",
 			reason);
-		return false;
+		return;
 	}
 	s->counters.reloads++;
 	env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: credentials read again, certificate %u",
 		m->credentials.who.seq);
-	if (trust_digest(&m->credentials.trust) == digest)
-		return on_disk != digest;
-	trust_changed(s, NULL);
-	return false;
-}
-
-/* New credentials can lack what peers have sent. The tick leaves that, as a copy may be in progress. */
-void secure_reload(struct secure *s)
-{
-	if (s->member && reload(s) && files_stamp(&s->member->credentials) == s->member->stamp)
-		store(s);
+	if (trust_digest(&m->credentials.trust) != digest)
+		trust_changed(s, NULL);
 }
 
 static void check_lists(struct secure *s)
@@ -289,7 +275,7 @@ static void tick(void *ctx)
 
 	env_timer_set(s->env, &s->member->timer, TICK_NS);
 	if (*s->member->credentials.dir && files_stamp(&s->member->credentials) != s->member->stamp)
-		reload(s);
+		secure_reload(s);
 	secure_records_commit(s);
 	member_recheck(s);
 	keys_tick(s);

@@ -204,6 +204,14 @@ static int open_grid(struct local_node *l, struct authority *a)
 	return status;
 }
 
+static int check_current(const struct local_node *l, const struct authority *a)
+{
+	char reason[SECURE_REASON_MAX];
+
+	return authority_outdated(a, &l->trust, reason) ? fail(EXIT_REFUSED, "%s", reason) :
+							  EXIT_OK;
+}
+
 /* Let @a see the revocations of the members, if this machine is one. It borrows them from @l. */
 static void peek_grid(struct local_node *l, struct authority *a)
 {
@@ -263,13 +271,6 @@ static bool issue_word(struct args *args, struct vo_args *v, int *status)
 	return true;
 }
 
-static bool same_dir(const char *one, const char *other)
-{
-	struct stat a, b;
-
-	return !stat(one, &a) && !stat(other, &b) && a.st_dev == b.st_dev && a.st_ino == b.st_ino;
-}
-
 static int issue(struct args *args)
 {
 	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "", reason[SECURE_REASON_MAX];
@@ -294,13 +295,10 @@ static int issue(struct args *args)
 	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status != EXIT_OK)
 		return status;
-	status = open_grid(&l, &a);
+	status = open_grid(&l, &a) ?: check_current(&l, &a);
 	if (status == EXIT_OK && authority_issue(&a, &v.request, (uint32_t)v.days,
 						 v.out ? v.out : name, time(NULL), reason))
 		status = fail(EXIT_REFUSED, "%s", reason);
-	/* xosd adds the authorities and lists that only the grid knows to its new files. */
-	if (status == EXIT_OK && l.running && v.out && same_dir(v.out, l.dir))
-		status = local_update(&l, (struct wire_identity_update){ .reload = true });
 	local_close(&l);
 	authority_close(&a);
 	return reseal(&v, status);
@@ -355,10 +353,7 @@ static int change_authority(struct args *args, bool retire)
 	if (status == EXIT_OK)
 		status = open_folder(&v, true, &a, passphrase);
 	if (status == EXIT_OK) {
-		/* xosd completes the files if new credentials have replaced them. */
-		if (local_reachable())
-			status = local_update(&l, (struct wire_identity_update){ .reload = true });
-		status = status ?: open_grid(&l, &a);
+		status = open_grid(&l, &a) ?: check_current(&l, &a);
 		if (status == EXIT_OK)
 			status = retire ? rotation_end(&l, &a, v.force) :
 					  rotation_begin(&l, &a, passphrase);
@@ -455,6 +450,7 @@ static int show(struct args *args)
 {
 	struct local_node l = { .running = false };
 	struct vo_args v = { .passphrase_fd = -1 };
+	char reason[SECURE_REASON_MAX];
 	struct cert_who who;
 	struct authority a;
 	int status;
@@ -465,6 +461,8 @@ static int show(struct args *args)
 	if (status != EXIT_OK)
 		return status;
 	peek_grid(&l, &a);
+	if (authority_outdated(&a, &l.trust, reason))
+		fprintf(stderr, "Warning: %s.\n", reason);
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "vo", "virtual organisation %s", a.self.vo);
 	print_uint(PRINT_ANY, "revoked", "  revoked %s", a.trust.revoked_n);
@@ -587,7 +585,7 @@ static int renew(struct args *args)
 	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status == EXIT_OK) {
 		peek_grid(&l, &a);
-		status = renew_with(&a, &v, &request);
+		status = check_current(&l, &a) ?: renew_with(&a, &v, &request);
 		authority_close(&a);
 		local_close(&l);
 	}

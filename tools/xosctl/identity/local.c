@@ -102,15 +102,6 @@ void local_close(struct local_node *l)
 	*l = (struct local_node){ .running = false };
 }
 
-static void trust_adopt(struct trust *t, const struct trust *from)
-{
-	for (uint32_t i = 0; i < from->n; i++) {
-		trust_add_crt(t, from->authorities[i], false, time(NULL));
-		if (from->lists[i].der.data)
-			trust_add_list(t, &from->lists[i].der);
-	}
-}
-
 int local_inform(const struct local_node *l, struct authority *a)
 {
 	char id[ID_TEXT_MAX], reason[SECURE_REASON_MAX];
@@ -152,7 +143,7 @@ int local_publish(struct local_node *l, const struct authority *a)
 	struct cert_who anchor;
 	int status;
 
-	trust_adopt(&l->trust, &a->trust);
+	trust_adopt(&l->trust, &a->trust, false, time(NULL));
 	if (!trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor))
 		return fail(EXIT_REFUSED,
 			    "the grid was not changed, because this node depends on a retired "

@@ -380,6 +380,30 @@ int authority_rotate(struct authority *a, const char *passphrase, int64_t now_s,
 	return err;
 }
 
+bool authority_outdated(const struct authority *a, const struct trust *grid, char *reason)
+{
+	struct cert_who who;
+
+	/* The newest authority that both know decides. */
+	for (uint32_t i = a->trust.n; i--;) {
+		const struct trust one = { .authorities = { a->trust.authorities[i] }, .n = 1 };
+
+		if (cert_read(one.authorities[0], &who) ||
+		    trust_revoked(&a->trust, &who.id, who.seq))
+			continue;
+		if (trust_revoked(grid, &who.id, who.seq)) {
+			snprintf(
+				reason, SECURE_REASON_MAX,
+				"%.100s is an old copy: the grid has retired its %s; use the current directory",
+				a->dir, who.name);
+			return true;
+		}
+		if (trust_related(&one, grid))
+			break;
+	}
+	return false;
+}
+
 int authority_retire(struct authority *a, int64_t now_s, char *reason)
 {
 	struct trust_entry old[TRUST_AUTHORITIES_MAX];

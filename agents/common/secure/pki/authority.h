@@ -133,6 +133,7 @@ void authority_close(struct authority *a);
  * @now_s: seconds since 1970
  * @reason: SECURE_REASON_MAX bytes for what is wrong
  *
+ * A node keeps the authorities and revocation lists that @out has already.
  * Credentials of an issuer are added to those of its node: @out is the node's folder.
  *
  * Return: 0 or a negative errno.
@@ -151,6 +152,9 @@ int authority_issue(struct authority *a, struct sign_request *request, uint32_t 
  * Return: 0 or a negative errno.
  */
 int authority_renew_self(struct authority *a, int64_t now_s, char *reason);
+
+/* Has @grid retired the authority, so that this is an old copy of the directory? Sets @reason if so. */
+bool authority_outdated(const struct authority *a, const struct trust *grid, char *reason);
 
 /* Is the holder revoked, or the authority that signed its newest certificate retired? */
 bool authority_record_revoked(const struct authority *a, const struct authority_record *r);

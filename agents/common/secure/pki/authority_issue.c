@@ -210,17 +210,23 @@ static int copy_seed(const char *from, const char *to, char *reason)
 	return err;
 }
 
-static int write_trust(const struct authority *a, enum secure_role role, const char *out,
-		       char *reason)
+/* The trust for the credentials in @out. @t is for trust_exit() in any case. */
+static int select_trust(const struct authority *a, enum secure_role role, const char *out,
+			int64_t now_s, struct trust *t, char *reason)
 {
-	struct trust roots;
-	int err;
+	struct trust old;
+	bool outdated;
 
-	if (!roots_are_for(role))
-		return credentials_write_trust(&a->trust, out, reason);
-	err = roots_of(a, &roots, reason) ?: credentials_write_trust(&roots, out, reason);
-	trust_exit(&roots);
-	return err;
+	if (roots_are_for(role))
+		return roots_of(a, t, reason);
+	/* The files may be missing or damaged. */
+	credentials_read_trust(out, a->self.vo, now_s, &old, reason);
+	trust_init(t, a->self.vo);
+	trust_adopt(t, &a->trust, true, now_s);
+	trust_adopt(t, &old, false, now_s);
+	outdated = authority_outdated(a, &old, reason);
+	trust_exit(&old);
+	return outdated ? -ESTALE : 0;
 }
 
 static int write_member(struct authority *a, enum secure_role role, gnutls_x509_privkey_t key,
@@ -248,13 +254,11 @@ static int write_member(struct authority *a, enum secure_role role, gnutls_x509_
 					  crt, reason);
 	if (!err && role == SECURE_ROLE_NODE)
 		err = copy_seed(a->dir, out, reason);
-	if (!err)
-		err = write_trust(a, role, out, reason);
 	return err;
 }
 
-int authority_issue(struct authority *a, struct sign_request *request, uint32_t days,
-		    const char *out, int64_t now_s, char *reason)
+static int issue(struct authority *a, struct sign_request *request, uint32_t days, const char *out,
+		 int64_t now_s, char *reason)
 {
 	gnutls_x509_privkey_t key;
 	gnutls_x509_crt_t crt;
@@ -286,6 +290,20 @@ int authority_issue(struct authority *a, struct sign_request *request, uint32_t 
 		authority_complain(reason, "the certificate cannot be signed", err);
 	}
 	gnutls_x509_privkey_deinit(key);
+	return err;
+}
+
+int authority_issue(struct authority *a, struct sign_request *request, uint32_t days,
+		    const char *out, int64_t now_s, char *reason)
+{
+	struct trust t;
+	int err = select_trust(a, request->who.role, out, now_s, &t, reason);
+
+	if (!err)
+		err = issue(a, request, days, out, now_s, reason);
+	if (!err)
+		err = credentials_write_trust(&t, out, reason);
+	trust_exit(&t);
 	return err;
 }
 

@@ -258,6 +258,9 @@ int trust_load(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s);
 /* As trust_load() for untrusted text: skips what does not follow from the known authorities. */
 void trust_merge(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s);
 
+/* trust_add() each authority of @from, with its list. What is refused is skipped. */
+void trust_adopt(struct trust *t, const struct trust *from, bool on_its_own, int64_t now_s);
+
 /**
  * trust_print() - as PEM text that trust_load() takes
  * @t: trust
