@@ -33,8 +33,7 @@ matches "$(on 1 vo show | grep '^client *a ')" 'revoked$' "vo show knows a revoc
 run_fail_with revoked "and vo renew obeys it" on 1 vo renew credentials "$XOS_TMP/a"
 
 cp -a "$g/1/.xos/vo" "$XOS_TMP/copy"
-mkdir "$XOS_TMP/first"
-cp "$g/1/.xos/vo/"{authorities,revoked}.pem "$XOS_TMP/first"
+cp -a "$g/1/.xos/vo" "$XOS_TMP/first"
 on 2 vo rotate dir "$XOS_TMP/copy"
 on 2 vo issue admin other out "$XOS_TMP/other" dir "$XOS_TMP/copy"
 wait_until 60 knows 1 2
@@ -51,7 +50,7 @@ run_ok "new credentials keep the grid's authorities" knows 1 5
 on 1 vo renew credentials "$(credentials 1)" >/dev/null
 on 1 vo issue admin own out "$XOS_TMP/own"
 # Two of the authorities have the same predecessor.
-cp "$XOS_TMP/first/"*.pem "$(credentials 2)"
+cp "$XOS_TMP/first/"{authorities,revoked}.pem "$(credentials 2)"
 agent_start 2
 run_ok "a machine that has missed them all catches up" wait_until 60 knows 2 5
 run_ok "the authority is retired" wait_until 120 retire
@@ -60,4 +59,17 @@ for m in 1 2; do
 	run_ok "m$m refuses their certificates" wait_until 60 refused $m other
 	run_ok "and waits for no successor" wait_until 60 no_problem $m
 done
+
+for command in rotate "issue client d out $XOS_TMP/d" "renew credentials $XOS_TMP/b"; do
+	# shellcheck disable=SC2086
+	run_fail_with 'old copy' "vo ${command%% *} refuses a retired copy" on 1 vo $command dir "$XOS_TMP/first"
+done
+run_fail_with 'old copy' "and so does a machine without xosd, for a node's credentials" \
+	on 9 vo issue issuer third-issuer out "$(credentials 2)" dir "$XOS_TMP/first"
+
+wait_until 60 on 1 vo revoke b 2>/dev/null
+wait_until 60 on 1 backup "$XOS_TMP/backup" &>/dev/null
+machine_files 3
+run_fail_with 'had retired the authority' "no grid is founded on it" \
+	on 3 init from "$XOS_TMP/backup" dir "$XOS_TMP/first" listen "$(address 3)" config "$g/3/xosd.conf"
 done_testing

@@ -123,7 +123,8 @@ static bool is_current(const char *dir, const struct trust *grid)
 	if (authority_open(dir, NULL, time(NULL), &a, reason))
 		return false;
 	trust_newest(grid, &who);
-	current = trust_related(grid, &a.trust) && who.seq <= a.self.seq;
+	current = trust_related(grid, &a.trust) && who.seq <= a.self.seq &&
+		  !authority_outdated(&a, grid, reason);
 	authority_close(&a);
 	return current;
 }
@@ -365,6 +366,31 @@ static int check_related(const struct secure_blob *archive, const char *dir)
 	return fail(EXIT_REFUSED,
 		    "%s has the authority of another grid; move it away, or give another \"dir\"",
 		    dir);
+}
+
+bool authority_is_retired(const struct secure_blob *archive, const char *dir,
+			  const struct desired_state *saved)
+{
+	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
+	struct secure_blob file = { NULL, 0 };
+	gnutls_x509_crt_t crt = NULL;
+	struct bytes text;
+	gnutls_datum_t pem;
+	struct cert_who who;
+	bool retired;
+
+	if (!secure_file_read(secure_path(path, dir, CERTIFICATE), false, &file, reason))
+		text = bytes_of(file.data, file.len);
+	else if (!archive_find(archive, CERTIFICATE, &text))
+		return false;
+	pem = cert_datum(text);
+	retired = !gnutls_x509_crt_init(&crt) &&
+		  !gnutls_x509_crt_import(crt, &pem, GNUTLS_X509_FMT_PEM) &&
+		  !cert_read(crt, &who) &&
+		  user_view_revoked((struct user_view){ saved, NULL }, &who.id);
+	gnutls_x509_crt_deinit(crt);
+	secure_blob_wipe(&file);
+	return retired;
 }
 
 int authority_install(const struct secure_blob *archive, const char *dir)

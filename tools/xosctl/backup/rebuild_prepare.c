@@ -194,16 +194,39 @@ static int unseal_authority(struct rebuild *b)
 	return drop_sealed(b);
 }
 
+/* A grid on a retired authority would accept everything that it has signed. */
+static int skip_retired(struct rebuild *b, const char *dir, bool present)
+{
+	if (present)
+		return fail(
+			EXIT_REFUSED,
+			"the grid had retired the authority in %s; put the current copy there, or "
+			"move this one away",
+			dir);
+	if (!b->setup->partial)
+		return fail(
+			EXIT_REFUSED,
+			"the grid had retired the authority that the backup contains; copy the current "
+			"one to %s, or add 'partial' to continue with a new one",
+			dir);
+	backup_notice("the backup's certificate authority is retired; continuing without it");
+	return drop_sealed(b);
+}
+
 static int restore_authority(struct rebuild *b, const char *dir)
 {
 	char path[SECURE_PATH_MAX];
 	int status = unseal_authority(b);
+	bool present;
 
 	if (status != EXIT_OK)
 		return status;
+	present = !access(secure_path(path, dir, "authority.pem"), F_OK);
+	if (authority_is_retired(&b->archive, dir, b->saved))
+		return skip_retired(b, dir, present);
 	if (archive_has_authority(&b->archive))
 		return authority_install(&b->archive, dir);
-	if (access(secure_path(path, dir, "authority.pem"), F_OK))
+	if (!present)
 		return confirm_or_warn(
 			"Neither the backup nor %s has the certificate authority. The grid "
 			"gets a new one, and TLS clients need new files from \"xosctl user renew\".",

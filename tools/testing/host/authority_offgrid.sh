@@ -1,0 +1,39 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 600
+# runs-in: soak
+#
+# The authority leaves the grid and is rotated there, so scheduled backups keep a retired copy.
+
+. "$(dirname "$0")/lib/machines.sh"
+
+credentials=$g/1/data/credentials
+vo() { on 9 vo "$@" dir "$XOS_TMP/vo"; }
+retirement_stored() { on 1 user show old | grep -c 'retired authority' >/dev/null; }
+found() { # machine, options of init
+	machine_files "$1"
+	on "$1" init from "$XOS_TMP/backup" identity "$XOS_TMP/key" machine "m$1" listen "$(address "$1")" \
+		config "$g/$1/xosd.conf" "${@:2}"
+}
+accepts() { openssl verify -CAfile "$g/$1/data/credentials/authorities.pem" \
+	-untrusted "$XOS_TMP/old/certificate.pem" "$XOS_TMP/old/certificate.pem"; }
+
+age-keygen -o "$XOS_TMP/key" 2>/dev/null || bail "age is not installed"
+grid_built
+machine_init 1 replicas 1
+wait_until 90 on 1 user add old all out "$XOS_TMP/old" >/dev/null
+on 1 backup schedule dir "$XOS_TMP/sets" encrypt "$(age-keygen -y "$XOS_TMP/key")" >/dev/null
+mv "$g/1/.xos/vo" "$XOS_TMP/vo"
+vo rotate
+vo issue issuer second-issuer out "$credentials"
+vo renew credentials "$credentials" >/dev/null
+vo retire
+cp "$XOS_TMP/vo/"{authorities,revoked}.pem "$credentials"
+run_ok "the grid learns of the retirement" wait_until 60 retirement_stored
+on 1 backup "$XOS_TMP/backup" encrypt "$(age-keygen -y "$XOS_TMP/key")" >/dev/null
+
+run_fail_with 'retired the authority that the backup contains' "no grid is founded on the backup's copy" found 2
+run_ok "'partial' makes a new authority" found 2 partial
+run_fail "which refuses the old certificates" accepts 2
+run_ok "the current directory is accepted" found 3 dir "$XOS_TMP/vo"
+done_testing
