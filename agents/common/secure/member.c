@@ -211,8 +211,9 @@ int member_replace(struct secure *s, struct credentials *fresh)
 	if (!ahead && now_s >= fresh->who.not_after && now_s < renewal_first_expiry(s)->not_after)
 		return -ESTALE;
 	/* The files may be older than what peers have sent. */
-	trust_adopt(&fresh->trust, &m->credentials.trust, false, now_s);
-	err = keys_make(ahead ? &m->credentials : fresh, &keys);
+	err = trust_adopt(&fresh->trust, &m->credentials.trust, false, now_s);
+	if (!err)
+		err = keys_make(ahead ? &m->credentials : fresh, &keys);
 	if (err)
 		return err;
 	if (ahead)

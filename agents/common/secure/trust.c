@@ -429,13 +429,16 @@ static int list_take(struct trust *t, gnutls_x509_crl_t crl, const gnutls_datum_
 {
 	struct trust_list list = { .number = 0 }, old;
 	int at = list_signer(t, crl), err;
-	uint32_t retired;
+	uint32_t before, after;
+	bool earlier;
 
 	if (at < 0)
 		return list_outdated(t, crl) ? 0 : -EACCES;
 	if (list_number(crl, &list.number))
 		return -EBADMSG;
-	if (t->lists[at].der.data && list.number <= t->lists[at].number)
+	earlier = t->lists[at].der.data && list.number <= t->lists[at].number;
+	if (earlier && (list.number == t->lists[at].number ||
+			trust_oldest_seq(t) >= cert_list_signer_seq(crl)))
 		return 0;
 	list.next_update = gnutls_x509_crl_get_next_update(crl);
 	list.der.data = gnutls_malloc(der->size);
@@ -443,22 +446,19 @@ static int list_take(struct trust *t, gnutls_x509_crl_t crl, const gnutls_datum_
 		return -ENOMEM;
 	memcpy(list.der.data, der->data, der->size);
 	list.der.size = der->size;
-	retired = retired_before(t, at);
+	before = retired_before(t, at);
 	old = t->lists[at];
 	t->lists[at] = list;
 	err = rebuild(t);
-	/* The list comes from a backup of the authority that was made before "vo retire". */
-	if (!err && retired & ~retired_before(t, at)) {
-		t->lists[at] = old;
-		err = rebuild(t) ?: -EACCES;
+	after = retired_before(t, at);
+	/* A backup of the authority from before "vo retire" can make a later list. That one loses. */
+	if (!err && !(before & ~after) && (!earlier || after != before)) {
+		gnutls_free(old.der.data);
+		return 1;
 	}
-	if (err) {
-		t->lists[at] = old;
-		gnutls_free(list.der.data);
-		return err;
-	}
-	gnutls_free(old.der.data);
-	return 1;
+	t->lists[at] = old;
+	gnutls_free(list.der.data);
+	return err ?: rebuild(t) ?: earlier ? 0 : -EACCES;
 }
 
 int trust_add_list(struct trust *t, const gnutls_datum_t *der)
@@ -531,13 +531,16 @@ void trust_merge(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s)
 		load_all(t, pem, len, false, now_s);
 }
 
-void trust_adopt(struct trust *t, const struct trust *from, bool on_its_own, int64_t now_s)
+int trust_adopt(struct trust *t, const struct trust *from, bool on_its_own, int64_t now_s)
 {
-	for (uint32_t i = 0; i < from->n; i++) {
-		if (trust_add_crt(t, from->authorities[i], on_its_own, now_s) >= 0 &&
-		    from->lists[i].der.data)
-			trust_add_list(t, &from->lists[i].der);
+	int ret = 0;
+
+	for (uint32_t i = 0; i < from->n && ret != -ENOMEM; i++) {
+		ret = trust_add_crt(t, from->authorities[i], on_its_own, now_s);
+		if (ret >= 0 && from->lists[i].der.data)
+			ret = trust_add_list(t, &from->lists[i].der);
 	}
+	return ret == -ENOMEM ? ret : 0;
 }
 
 static int append_pem(gnutls_datum_t *out, const char *what, const gnutls_datum_t *der)

@@ -215,18 +215,19 @@ static int select_trust(const struct authority *a, enum secure_role role, const 
 			int64_t now_s, struct trust *t, char *reason)
 {
 	struct trust old;
-	bool outdated;
+	int err;
 
 	if (roots_are_for(role))
 		return roots_of(a, t, reason);
 	/* The files may be missing or damaged. */
 	credentials_read_trust(out, a->self.vo, now_s, &old, reason);
 	trust_init(t, a->self.vo);
-	trust_adopt(t, &a->trust, true, now_s);
-	trust_adopt(t, &old, false, now_s);
-	outdated = authority_outdated(a, &old, reason);
+	if (trust_adopt(t, &a->trust, true, now_s) || trust_adopt(t, &old, false, now_s))
+		err = authority_complain(reason, "out of memory", -ENOMEM);
+	else
+		err = authority_outdated(a, &old, reason) ? -ESTALE : 0;
 	trust_exit(&old);
-	return outdated ? -ESTALE : 0;
+	return err;
 }
 
 static int write_member(struct authority *a, enum secure_role role, gnutls_x509_privkey_t key,

@@ -239,7 +239,7 @@ int trust_add_crt(struct trust *t, gnutls_x509_crt_t crt, bool on_its_own, int64
  * @t: trust
  * @der: CRL
  *
- * Return: 1 when it is newer than the one that is known, 0 when it is not; -EBADMSG, -EACCES
+ * Return: 1 when it is newer than the known one or retires more, else 0; -EBADMSG, -EACCES
  * when no authority signed it, -ENOSPC for too many entries, -ENOMEM.
  */
 int trust_add_list(struct trust *t, const gnutls_datum_t *der);
@@ -258,8 +258,8 @@ int trust_load(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s);
 /* As trust_load() for untrusted text: skips what does not follow from the known authorities. */
 void trust_merge(struct trust *t, const uint8_t *pem, size_t len, int64_t now_s);
 
-/* trust_add() each authority of @from, with its list. What is refused is skipped. */
-void trust_adopt(struct trust *t, const struct trust *from, bool on_its_own, int64_t now_s);
+/* trust_add() each authority of @from, with its list. Skips what is refused. Return: 0 or -ENOMEM. */
+int trust_adopt(struct trust *t, const struct trust *from, bool on_its_own, int64_t now_s);
 
 /**
  * trust_print() - as PEM text that trust_load() takes

@@ -451,6 +451,29 @@ static void test_many_rotations(void **state)
 	authority_close(&a);
 }
 
+/* A copy from between rotation and retirement signs a later list than the retirement's. */
+static void test_issue_keeps_retirement(void **state)
+{
+	struct authority a, copy;
+	struct credentials c;
+
+	found("kept", "grid");
+	open_vo("kept", &a);
+	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
+	open_vo("kept", &copy);
+	assert_int_equal(authority_retire(&a, NOW, reason), 0);
+	issue(&a, SECURE_ROLE_NODE, "keeper", 10, "keeper");
+	assert_int_equal(
+		authority_revoke(&copy, "40000000000000000000000000000001", NOW + DAY, reason), 0);
+	issue(&copy, SECURE_ROLE_NODE, "keeper", 10, "keeper");
+	assert_int_equal(load("keeper", NOW, &c), 0);
+	assert_int_equal(trust_oldest_seq(&c.trust), 2);
+	assert_int_equal(trust_add_list(&c.trust, &copy.trust.lists[1].der), -EACCES);
+	credentials_exit(&c);
+	authority_close(&copy);
+	authority_close(&a);
+}
+
 static void test_interrupted_rotation(void **state)
 {
 	struct authority a;
@@ -484,6 +507,7 @@ int main(void)
 		cmocka_unit_test(test_damaged),
 		cmocka_unit_test(test_many_rotations),
 		cmocka_unit_test(test_interrupted_rotation),
+		cmocka_unit_test(test_issue_keeps_retirement),
 	};
 
 	return cmocka_run_group_tests(tests, group_setup, group_teardown);
