@@ -27,6 +27,7 @@ mv "$g/1/.xos/vo" "$XOS_TMP/vo"
 vo rotate
 vo issue issuer second-issuer out "$credentials"
 vo renew credentials "$credentials" >/dev/null
+cp -a "$XOS_TMP/vo" "$XOS_TMP/between"
 vo retire
 cp "$XOS_TMP/vo/"{authorities,revoked}.pem "$credentials"
 run_ok "the grid learns of the retirement" wait_until 60 retirement_stored
@@ -36,4 +37,6 @@ run_fail_with 'retired the authority that the backup contains' "no grid is found
 run_ok "'partial' makes a new authority" found 2 partial
 run_fail "which refuses the old certificates" accepts 2
 run_ok "the current directory is accepted" found 3 dir "$XOS_TMP/vo"
+run_ok "and so is a copy from before the retirement" found 4 dir "$XOS_TMP/between"
+matches "$(on 4 vo show dir "$XOS_TMP/between" | grep authority-1)" 'revoked$' "which learns of it"
 done_testing

@@ -9,6 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <common/base/hex.h>
 #include <common/secure/grid/grid.h>
 #include <common/secure/pki/token.h>
 
@@ -204,11 +205,32 @@ static void print_growth(unsigned int replicas)
 			replicas);
 }
 
+/* The copy of the authority may be from before a retirement that the backup records. */
+static int keep_retirements(const struct setup *s, struct authority *a)
+{
+	char id[ID_TEXT_MAX], reason[SECURE_REASON_MAX];
+	struct records records = { .n = 0 };
+	bool failed = records_load(&records, s->config.agent.credentials, reason) < 0;
+	struct cert_who who;
+
+	for (uint32_t i = 0; i < a->trust.n && !failed; i++) {
+		if (!cert_read(a->trust.authorities[i], &who) && who.seq < a->self.seq &&
+		    records_has(&records, RECORD_REVOKED, &who.id) &&
+		    !trust_revoked(&a->trust, &who.id, who.seq))
+			failed = authority_revoke(a, hex_format(who.id.b, XOS_ID_LEN, id),
+						  time(NULL), reason);
+	}
+	records_exit(&records);
+	return failed ? fail(EXIT_REFUSED, "%s", reason) : EXIT_OK;
+}
+
 static int found_grid(struct setup *s, const struct signing *g, struct authority *a)
 {
-	int status = issue(s, a, SECURE_ROLE_NODE, "");
+	int status = s->from ? keep_retirements(s, a) : EXIT_OK;
 	struct local_node l = { .running = false };
 
+	if (status == EXIT_OK)
+		status = issue(s, a, SECURE_ROLE_NODE, "");
 	if (status == EXIT_OK)
 		status = issue(s, a, SECURE_ROLE_ISSUER, ISSUER_SHARED_SUFFIX);
 	if (status == EXIT_OK)

@@ -216,14 +216,20 @@ static int skip_retired(struct rebuild *b, const char *dir, bool present)
 static int restore_authority(struct rebuild *b, const char *dir)
 {
 	char path[SECURE_PATH_MAX];
+	size_t own = b->archive.len;
 	int status = unseal_authority(b);
 	bool present;
 
 	if (status != EXIT_OK)
 		return status;
 	present = !access(secure_path(path, dir, "authority.pem"), F_OK);
-	if (authority_is_retired(&b->archive, dir, b->saved))
+	if (authority_is_retired(&b->archive, dir, b->saved)) {
+		/* The sealed root for browsers is as old, and may be stolen too. */
+		if (own < b->archive.len)
+			explicit_bzero(b->archive.data + own, b->archive.len - own);
+		b->archive.len = own;
 		return skip_retired(b, dir, present);
+	}
 	if (archive_has_authority(&b->archive))
 		return authority_install(&b->archive, dir);
 	if (!present)
