@@ -42,7 +42,7 @@ matches "$(on 1 vo rotate 2>&1)" 'also trusts authority-2' "a rotation reports i
 wait_until 60 knows 2 3
 on 2 vo rotate dir "$XOS_TMP/copy" 2>/dev/null
 wait_until 60 knows 1 4
-run_fail_with 'trusts authority-4.*start again' "a newer one prevents a retirement" on 1 vo retire
+run_fail_with 'knows authority-4.*start again' "a newer one prevents even a forced retirement" on 1 vo retire force
 agent_stop 2
 on 1 vo rotate 2>/dev/null
 on 1 vo issue issuer second-issuer out "$(credentials 1)"
@@ -60,7 +60,7 @@ for m in 1 2; do
 	run_ok "and waits for no successor" wait_until 60 no_problem $m
 done
 
-for command in rotate "issue client d out $XOS_TMP/d" "renew credentials $XOS_TMP/b"; do
+for command in rotate "token node" "issue client d out $XOS_TMP/d" "renew credentials $XOS_TMP/b"; do
 	# shellcheck disable=SC2086
 	run_fail_with 'old copy' "vo ${command%% *} refuses a retired copy" on 1 vo $command dir "$XOS_TMP/first"
 done

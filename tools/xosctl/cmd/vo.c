@@ -394,6 +394,7 @@ static int token(struct args *args)
 	char passphrase[AUTHORITY_PASSPHRASE_MAX] = "";
 	struct vo_args v = { .passphrase_fd = -1, .minutes = TOKEN_MINUTES };
 	const char *role = args_next(args), *name = "";
+	struct local_node l = { .running = false };
 	struct authority a;
 	int status;
 
@@ -410,8 +411,10 @@ static int token(struct args *args)
 	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status != EXIT_OK)
 		return status;
-	status = write_token(&a, &v, name);
+	peek_grid(&l, &a);
+	status = check_current(&l, &a) ?: write_token(&a, &v, name);
 	authority_close(&a);
+	local_close(&l);
 	return status;
 }
 

@@ -227,10 +227,9 @@ static int find_ids(struct local_node *l, const struct authority *a, const char 
 		EXIT_REFUSED,
 		"no certificate with this name is known here, or it is revoked already; %sgive "
 		"its identity (xosctl -j node show, or the first 32 digits of its serial number)",
-		l->running ?
-			"" :
-			"no xosd of this grid was reached, and only that knows joined machines "
-			"and users, so run the command on a running member, or ");
+		l->running ? "" :
+			     "no xosd of this grid is reachable, "
+			     "so run the command on a running member, or ");
 }
 
 static bool is_identity_of(gnutls_x509_crt_t crt, const struct xos_id *id)

@@ -124,34 +124,37 @@ static void find_issuers(struct dependants *d, const struct authority *a)
 	}
 }
 
-static bool is_foreign(const struct local_node *l, uint32_t at, const struct authority *a,
+static bool is_unknown(const struct local_node *l, uint32_t at, const struct authority *a,
 		       struct cert_who *who)
 {
 	for (uint32_t i = 0; i < a->trust.n; i++) {
 		if (cert_same_key(a->trust.authorities[i], l->trust.authorities[at]))
 			return false;
 	}
-	return !cert_read(l->trust.authorities[at], who) &&
-	       !trust_revoked(&l->trust, &who->id, who->seq);
+	return !cert_read(l->trust.authorities[at], who);
+}
+
+static bool is_foreign(const struct local_node *l, uint32_t at, const struct authority *a,
+		       struct cert_who *who)
+{
+	return is_unknown(l, at, a, who) && !trust_revoked(&l->trust, &who->id, who->seq);
 }
 
 /* The revocation list of the highest sequence number prevails, so @a cannot silence such a rival. */
-static int find_foreign(struct dependants *d, const struct local_node *l, const struct authority *a,
-			bool force)
+static int find_foreign(struct dependants *d, const struct local_node *l, const struct authority *a)
 {
 	char id[ID_TEXT_MAX];
 	struct cert_who who;
 
 	for (uint32_t i = 0; i < l->trust.n; i++) {
-		if (!is_foreign(l, i, a, &who))
-			continue;
-		if (who.seq >= a->self.seq && !force)
+		if (is_unknown(l, i, a, &who) && who.seq >= a->self.seq)
 			return fail(
 				EXIT_REFUSED,
-				"the grid trusts %s, which was made with another copy of %s and is not older. "
+				"the grid knows %s, which was made with another copy of %s and has the same or a higher number. "
 				"Use that copy; if it is lost or stolen, start again with 'xosctl vo rotate'",
 				who.name, a->dir);
-		ADD(d->foreign, "%s (%s)", who.name, hex_format(who.id.b, XOS_ID_LEN, id));
+		if (is_foreign(l, i, a, &who))
+			ADD(d->foreign, "%s (%s)", who.name, hex_format(who.id.b, XOS_ID_LEN, id));
 	}
 	return EXIT_OK;
 }
@@ -207,7 +210,7 @@ static int check(const struct local_node *l, const struct authority *a, bool for
 {
 	struct dependants d = { .lagging = "" };
 	struct cert_who anchor;
-	int status = find_foreign(&d, l, a, force);
+	int status = find_foreign(&d, l, a);
 
 	if (status != EXIT_OK)
 		return status;
