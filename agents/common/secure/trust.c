@@ -111,13 +111,20 @@ bool trust_unenrolled(const struct trust *t, const struct cert_who *who)
 	return t->records->enrolled_only || (user && !records_full(t->records, RECORD_ENROLLED));
 }
 
+bool trust_has(const struct trust *t, gnutls_x509_crt_t crt)
+{
+	for (uint32_t i = 0; i < t->n; i++) {
+		if (cert_same_key(t->authorities[i], crt))
+			return true;
+	}
+	return false;
+}
+
 bool trust_related(const struct trust *a, const struct trust *b)
 {
 	for (uint32_t i = 0; i < a->n; i++) {
-		for (uint32_t j = 0; j < b->n; j++) {
-			if (cert_same_key(a->authorities[i], b->authorities[j]))
-				return true;
-		}
+		if (trust_has(b, a->authorities[i]))
+			return true;
 	}
 	return false;
 }

@@ -119,7 +119,7 @@ int local_inform(const struct local_node *l, struct authority *a)
 	return EXIT_OK;
 }
 
-static int store_root(const struct authority *a)
+int local_store_root(const struct authority *a)
 {
 	char name[ID_TEXT_MAX];
 	struct desired_change change = { .kind = DESIRED_AUTHORITY,
@@ -138,8 +138,7 @@ static int store_root(const struct authority *a)
 int local_publish(struct local_node *l, const struct authority *a)
 {
 	char reason[SECURE_REASON_MAX];
-	const struct trust own = { .authorities = { a->crt }, .n = 1 };
-	bool known = trust_related(&l->trust, &own);
+	bool known = trust_has(&l->trust, a->crt);
 	struct cert_who anchor;
 	int status;
 
@@ -153,6 +152,6 @@ int local_publish(struct local_node *l, const struct authority *a)
 	if (!l->running)
 		return EXIT_OK;
 	status = local_update(l, (struct wire_identity_update){ .reload = true });
-	return status == EXIT_OK && !known && trust_related(&l->trust, &own) ? store_root(a) :
-									       status;
+	return status == EXIT_OK && !known && trust_has(&l->trust, a->crt) ? local_store_root(a) :
+									     status;
 }

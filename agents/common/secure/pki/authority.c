@@ -12,11 +12,14 @@
 
 #include <gnutls/crypto.h>
 
+#include <common/base/minmax.h>
 #include <common/secure/pki/authority_impl.h>
 #include <common/secure/pki/credentials.h>
 #include <common/secure/pki/roots.h>
 
-#define DAY_S 86400
+#define DAY_S	       86400
+#define SUCCESSOR_FILE "successor.pem"
+#define NEXT_FILE      "authority.next"
 
 struct xos_id authority_new_id(void)
 {
@@ -51,7 +54,8 @@ int authority_write_crt(const char *path, gnutls_x509_crt_t crt, char *reason)
 
 int authority_write_trust(const struct authority *a, char *reason)
 {
-	return credentials_write_trust(&a->trust, a->dir, reason) ?: roots_write(a, reason);
+	/* The other two files tell a repeated command that its work is done. */
+	return roots_write(a, reason) ?: credentials_write_trust(&a->trust, a->dir, reason);
 }
 
 /* A new key and its certificate, signed by itself; written by the caller. */
@@ -184,22 +188,27 @@ int authority_create_on(const char *dir, const char *vo, const char *passphrase,
 
 /* --- opening ----------------------------------------------------------------------- */
 
-static int open_crt(struct authority *a, char *reason)
+/* *@crt is for gnutls_x509_crt_deinit() in any case. */
+static int read_crt(const char *dir, const char *name, gnutls_x509_crt_t *crt, struct cert_who *who,
+		    char *reason)
 {
 	char path[SECURE_PATH_MAX];
 	struct secure_blob pem;
 	gnutls_datum_t in;
 	int err;
 
-	err = secure_file_read(secure_path(path, a->dir, "authority.pem"), false, &pem, reason);
+	*crt = NULL;
+	err = secure_file_read(secure_path(path, dir, name), false, &pem, reason);
 	if (err)
 		return err;
 	in = (gnutls_datum_t){ pem.data, (unsigned int)pem.len };
-	err = gnutls_x509_crt_init(&a->crt) ? -ENOMEM : 0;
-	if (!err && (gnutls_x509_crt_import(a->crt, &in, GNUTLS_X509_FMT_PEM) ||
-		     cert_read(a->crt, &a->self) || a->self.role != SECURE_ROLE_AUTHORITY))
-		err = authority_complain(
-			reason, "authority.pem is not the certificate of an authority", -EBADMSG);
+	err = gnutls_x509_crt_init(crt) ? -ENOMEM : 0;
+	if (!err && (gnutls_x509_crt_import(*crt, &in, GNUTLS_X509_FMT_PEM) ||
+		     cert_read(*crt, who) || who->role != SECURE_ROLE_AUTHORITY)) {
+		snprintf(reason, SECURE_REASON_MAX, "%s is not the certificate of an authority",
+			 name);
+		err = -EBADMSG;
+	}
 	secure_blob_wipe(&pem);
 	return err;
 }
@@ -228,31 +237,40 @@ static int open_trust(struct authority *a, int64_t now_s, char *reason)
 	return 0;
 }
 
-/* A rotation replaces the key before the certificate, and may have been interrupted in between. */
-static int finish_rotation(struct authority *a, char *reason)
+/* The key is that of @a->crt now. Return: 0 or a negative errno. */
+static int commit_successor(const struct authority *a, char *reason)
 {
-	gnutls_x509_crt_t found = NULL;
 	char path[SECURE_PATH_MAX];
-	struct trust roots;
-	int err = roots_of(a, &roots, reason);
+	int err = authority_write_crt(secure_path(path, a->dir, "authority.pem"), a->crt, reason);
 
-	for (uint32_t i = 0; i < roots.n; i++) {
-		if (cert_signer_seq(roots.authorities[i]) > a->self.seq &&
-		    authority_key_fits(a, roots.authorities[i]))
-			found = roots.authorities[i];
-	}
-	if (!err && (!found || !cert_signed_by_itself(found, found)))
-		err = authority_complain(reason, "the key does not match the certificate",
-					 -EBADMSG);
 	if (!err)
-		err = authority_write_crt(secure_path(path, a->dir, "authority.pem"), found,
-					  reason);
-	trust_exit(&roots);
-	if (err)
-		return err;
+		unlink(secure_path(path, a->dir, NEXT_FILE));
+	return err;
+}
+
+/* The rotation was interrupted after it had replaced the key. */
+static int resume_after_key(struct authority *a, char *reason)
+{
 	gnutls_x509_crt_deinit(a->crt);
-	a->crt = NULL;
-	return open_crt(a, reason);
+	if (read_crt(a->dir, NEXT_FILE, &a->crt, &a->self, reason) ||
+	    !authority_key_fits(a, a->crt))
+		return authority_complain(reason, "the key does not match the certificate",
+					  -EBADMSG);
+	return commit_successor(a, reason);
+}
+
+/* The rotation was interrupted after it had replaced the certificate, unless that is trusted. */
+static int resume_after_certificate(struct authority *a, int64_t now_s, char *reason)
+{
+	gnutls_x509_crt_t cross = NULL;
+	struct cert_who who;
+	bool added = !trust_has(&a->trust, a->crt) &&
+		     !read_crt(a->dir, SUCCESSOR_FILE, &cross, &who, reason) &&
+		     cert_same_key(cross, a->crt) &&
+		     trust_add_crt(&a->trust, cross, true, now_s) > 0;
+
+	gnutls_x509_crt_deinit(cross);
+	return added ? authority_write_list(a, NULL, 0, now_s, reason) : 0;
 }
 
 int authority_open(const char *dir, const char *passphrase, int64_t now_s, struct authority *a,
@@ -265,7 +283,7 @@ int authority_open(const char *dir, const char *passphrase, int64_t now_s, struc
 		return authority_complain(reason, "the directory's path is too long",
 					  -ENAMETOOLONG);
 	strcpy(a->dir, dir);
-	err = open_crt(a, reason);
+	err = read_crt(dir, "authority.pem", &a->crt, &a->self, reason);
 	if (!err)
 		err = open_trust(a, now_s, reason);
 	if (!err)
@@ -273,7 +291,9 @@ int authority_open(const char *dir, const char *passphrase, int64_t now_s, struc
 	if (!err && passphrase)
 		err = authority_key_open(a, passphrase, reason);
 	if (!err && passphrase && !authority_key_fits(a, a->crt))
-		err = finish_rotation(a, reason);
+		err = resume_after_key(a, reason);
+	if (!err && passphrase)
+		err = resume_after_certificate(a, now_s, reason);
 	if (err)
 		authority_close(a);
 	return err;
@@ -333,28 +353,40 @@ static int install_successor(struct authority *a, gnutls_x509_privkey_t key, gnu
 	gnutls_x509_crt_deinit(a->crt);
 	a->crt = crt;
 	cert_read(crt, &a->self);
-	err = authority_write_crt(secure_path(path, a->dir, "successor.pem"), cross, reason);
+	/* Until the key is written, nothing has changed. From then on, authority_open() can finish. */
+	err = authority_write_crt(secure_path(path, a->dir, SUCCESSOR_FILE), cross, reason);
 	if (!err)
-		err = authority_write_trust(a, reason);
+		err = authority_write_crt(secure_path(path, a->dir, NEXT_FILE), crt, reason);
 	if (!err)
-		err = write_self(a->dir, key, crt, passphrase, a->token, reason);
+		err = authority_key_write(a->dir, key, &a->self, passphrase, a->token, reason);
+	if (!err)
+		err = commit_successor(a, reason);
 	return err ? err : authority_write_list(a, NULL, 0, now_s, reason);
+}
+
+/* A PKCS#11 token finds a key by the authority's name, and keeps that of an interrupted rotation. */
+static uint32_t highest_seq(const struct authority *a)
+{
+	char reason[SECURE_REASON_MAX];
+	uint32_t seq = a->seq_seen < AUTHORITY_SEQ_MAX ? a->seq_seen : 0;
+	gnutls_x509_crt_t crt;
+	struct cert_who who;
+
+	if (!read_crt(a->dir, NEXT_FILE, &crt, &who, reason) && *a->token && who.seq > seq)
+		seq = who.seq;
+	gnutls_x509_crt_deinit(crt);
+	trust_newest(&a->trust, &who);
+	return (uint32_t)max_u64(seq, max_u64(who.seq, a->self.seq));
 }
 
 int authority_rotate(struct authority *a, const char *passphrase, int64_t now_s, char *reason)
 {
 	gnutls_x509_crt_t crt, cross;
 	gnutls_x509_privkey_t key;
-	struct cert_who newest;
+	uint32_t seq = highest_seq(a);
 	int err;
 
-	/* An interrupted rotation leaves a successor without a key. */
-	trust_newest(&a->trust, &newest);
-	if (a->seq_seen > newest.seq && a->seq_seen < AUTHORITY_SEQ_MAX)
-		newest.seq = a->seq_seen;
-	if (a->self.seq > newest.seq)
-		newest.seq = a->self.seq;
-	if (newest.seq >= AUTHORITY_SEQ_MAX)
+	if (seq >= AUTHORITY_SEQ_MAX)
 		return authority_complain(
 			reason,
 			"this is the last possible authority; create a new virtual organisation",
@@ -364,7 +396,7 @@ int authority_rotate(struct authority *a, const char *passphrase, int64_t now_s,
 	if (!err)
 		err = authority_write_issued(a, reason) ?: roots_write(a, reason);
 	if (!err)
-		err = make_self(a->self.vo, newest.seq + 1, now_s, &key, &crt, reason);
+		err = make_self(a->self.vo, seq + 1, now_s, &key, &crt, reason);
 	if (err)
 		return err;
 	err = sign_successor(a, key, crt, &cross, reason);
@@ -386,9 +418,7 @@ bool authority_outdated(const struct authority *a, const struct trust *grid, cha
 
 	/* The newest authority that both know decides. */
 	for (uint32_t i = a->trust.n; i--;) {
-		const struct trust one = { .authorities = { a->trust.authorities[i] }, .n = 1 };
-
-		if (cert_read(one.authorities[0], &who) ||
+		if (cert_read(a->trust.authorities[i], &who) ||
 		    trust_revoked(&a->trust, &who.id, who.seq))
 			continue;
 		if (trust_revoked(grid, &who.id, who.seq)) {
@@ -398,7 +428,7 @@ bool authority_outdated(const struct authority *a, const struct trust *grid, cha
 				a->dir, who.name);
 			return true;
 		}
-		if (trust_related(&one, grid))
+		if (trust_has(grid, a->trust.authorities[i]))
 			break;
 	}
 	return false;
@@ -415,6 +445,11 @@ int authority_retire(struct authority *a, int64_t now_s, char *reason)
 			continue;
 		if (!trust_revoked(&a->trust, &who.id, who.seq))
 			old[n++] = (struct trust_entry){ who.id, CERT_SEQ_ALL };
+		/* Releases before 0.4.0 listed a successor before they had stored its key. */
+		if (who.seq > a->self.seq && !trust_revoked(&a->trust, &who.id, who.seq))
+			return authority_complain(
+				reason, "a rotation was interrupted; run 'xosctl vo rotate' again",
+				-EINVAL);
 	}
 	if (!n)
 		return authority_complain(reason, "there is no other authority", -ENOENT);

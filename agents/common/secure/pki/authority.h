@@ -9,6 +9,7 @@
  *	authorities.pem	 all authorities that are trusted, for the credentials of members
  *	clients.pem	 those that are not retired, for TLS clients (roots.h)
  *	successor.pem	 after a rotation: the authority, signed by the one before
+ *	authority.next	 during a rotation: the new authority.pem
  *	revoked.pem	 revocation lists
  *	seed.key	 the seed in the credentials of nodes (credentials.h)
  *	issued		 whom certificates were made for, a line each: identity, sequence number,

@@ -291,6 +291,9 @@ bool trust_revoked(const struct trust *t, const struct xos_id *id, uint32_t seq)
  */
 bool trust_unenrolled(const struct trust *t, const struct cert_who *who);
 
+/* Has an authority in @t the key of @crt? */
+bool trust_has(const struct trust *t, gnutls_x509_crt_t crt);
+
 /* Do they have an authority in common? */
 bool trust_related(const struct trust *a, const struct trust *b);
 

@@ -474,19 +474,36 @@ static void test_issue_keeps_retirement(void **state)
 	authority_close(&a);
 }
 
+/* A directory in the place of a file makes the rotation stop at that step. */
+static void rotate_until(const char *file, uint32_t expected)
+{
+	struct authority a;
+	struct cert_who newest;
+
+	open_vo("cut", &a);
+	rename(dir(file), dir("cut/saved"));
+	assert_int_equal(mkdir(dir(file), 0700), 0);
+	assert_int_not_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
+	authority_close(&a);
+	assert_int_equal(rmdir(dir(file)), 0);
+	rename(dir("cut/saved"), dir(file));
+	open_vo("cut", &a);
+	authority_close(&a);
+	assert_int_equal(authority_open(dir("cut"), NULL, NOW, &a, reason), 0);
+	assert_int_equal(a.self.seq, expected);
+	assert_int_equal(a.trust.n, expected);
+	assert_true(cert_same_key(trust_newest(&a.trust, &newest), a.crt));
+	authority_close(&a);
+}
+
 static void test_interrupted_rotation(void **state)
 {
 	struct authority a;
 
 	found("cut", "grid");
-	open_vo("cut", &a);
-	assert_int_equal(link(dir("cut/authority.pem"), dir("cut/before")), 0);
-	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
-	authority_close(&a);
-	assert_int_equal(rename(dir("cut/before"), dir("cut/authority.pem")), 0);
-	open_vo("cut", &a);
-	assert_int_equal(a.self.seq, 2);
-	authority_close(&a);
+	rotate_until("cut/authority.key", 1);
+	rotate_until("cut/authority.pem", 2);
+	rotate_until("cut/authorities.pem", 3);
 
 	found("alien", "grid");
 	assert_int_equal(rename(dir("alien/authority.key"), dir("cut/authority.key")), 0);
