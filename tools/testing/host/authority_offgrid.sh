@@ -33,6 +33,7 @@ cp "$XOS_TMP/vo/"{authorities,revoked}.pem "$credentials"
 run_ok "the grid learns of the retirement" wait_until 60 retirement_stored
 on 1 backup "$XOS_TMP/backup" encrypt "$(age-keygen -y "$XOS_TMP/key")" >/dev/null
 
+matches "$(on 1 backup verify "$XOS_TMP/backup" identity "$XOS_TMP/key" 2>&1)" 'has a retired' "a check of the backup warns"
 run_fail_with 'retired the authority that the backup contains' "no grid is founded on the backup's copy" found 2
 run_ok "'partial' makes a new authority" found 2 partial
 run_fail "which refuses the old certificates" accepts 2

@@ -12,6 +12,7 @@
 /* Only the rest of check.c uses these. */
 #pragma weak archive_append
 #pragma weak archive_has_authority
+#pragma weak authority_is_retired
 #pragma weak authority_unseal
 #pragma weak collection_decode
 #pragma weak fail

@@ -379,7 +379,7 @@ bool authority_is_retired(const struct secure_blob *archive, const char *dir,
 	struct cert_who who;
 	bool retired;
 
-	if (!secure_file_read(secure_path(path, dir, CERTIFICATE), false, &file, reason))
+	if (dir && !secure_file_read(secure_path(path, dir, CERTIFICATE), false, &file, reason))
 		text = bytes_of(file.data, file.len);
 	else if (!archive_find(archive, CERTIFICATE, &text))
 		return false;

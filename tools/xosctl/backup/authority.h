@@ -42,7 +42,7 @@ int authority_unseal(struct bytes sealed, FILE *identity, struct secure_blob *ar
 int archive_append(struct secure_blob *archive, struct bytes data);
 bool archive_has_authority(const struct secure_blob *archive);
 
-/* Does @saved revoke the authority in @dir, or without one that of @archive? */
+/* Does @saved revoke the authority in @dir, which may be NULL, or without one that of @archive? */
 bool authority_is_retired(const struct secure_blob *archive, const char *dir,
 			  const struct desired_state *saved);
 

@@ -302,6 +302,11 @@ static int check_authority(struct backup_index *ix, FILE *identity)
 			EXIT_REFUSED,
 			"%s: the authority needs another key that the schedule has had; add that to the identity file. For later backups, run \"xosctl backup schedule authority\"",
 			ix->name);
+	if (!status && state && authority_is_retired(&archive, NULL, state))
+		fprintf(stderr,
+			"Warning: %s has a retired certificate authority, so \"xosctl init from\" also needs "
+			"the current one.\n",
+			ix->name);
 	secure_blob_wipe(&archive);
 	free(state);
 	return status;
