@@ -53,7 +53,8 @@ on 1 vo issue admin own out "$XOS_TMP/own"
 cp "$XOS_TMP/first/"{authorities,revoked}.pem "$(credentials 2)"
 agent_start 2
 run_ok "a machine that has missed them all catches up" wait_until 60 knows 2 5
-run_ok "the authority is retired" wait_until 120 retire
+matches "$(on 9 vo retire dir "$g/1/.xos/vo" 2>&1)" 'does not know yet' "a retirement without xosd warns"
+run_ok "and is completed by a repetition" wait_until 120 retire
 matches "$(<"$XOS_TMP/retired")" 'retired too: authority-2.*authority-4' "with both of the copy"
 for m in 1 2; do
 	run_ok "m$m refuses their certificates" wait_until 60 refused $m other

@@ -19,7 +19,7 @@ static const char *advice(int err)
 	if (err == -EBADMSG)
 		return "paste the whole line again";
 	if (err == -EACCES)
-		return "check the clock, and get a new line with \"xosctl invite\" on any member";
+		return "get a new line with \"xosctl invite\" on any member; if that fails too, check the clock";
 	return "check that xosd runs there and that its port is open for TCP and UDP";
 }
 

@@ -357,8 +357,7 @@ static int change_authority(struct args *args, bool retire)
 		if (status == EXIT_OK)
 			status = retire ? rotation_end(&l, &a, v.force) :
 					  rotation_begin(&l, &a, passphrase);
-		if (status == EXIT_OK && l.running)
-			status = local_publish(&l, &a);
+		status = status ?: rotation_publish(&l, &a);
 		local_close(&l);
 		authority_close(&a);
 	}

@@ -14,6 +14,7 @@
 #include "cmd/text.h"
 #include "confirm.h"
 #include "desired.h"
+#include "machine_names.h"
 #include "scratch.h"
 
 /**
@@ -127,11 +128,8 @@ static void find_issuers(struct dependants *d, const struct authority *a)
 static bool is_unknown(const struct local_node *l, uint32_t at, const struct authority *a,
 		       struct cert_who *who)
 {
-	for (uint32_t i = 0; i < a->trust.n; i++) {
-		if (cert_same_key(a->trust.authorities[i], l->trust.authorities[at]))
-			return false;
-	}
-	return !cert_read(l->trust.authorities[at], who);
+	return !trust_has(&a->trust, l->trust.authorities[at]) &&
+	       !cert_read(l->trust.authorities[at], who);
 }
 
 static bool is_foreign(const struct local_node *l, uint32_t at, const struct authority *a,
@@ -206,6 +204,12 @@ static int confirm_losses(const struct dependants *d, bool force)
 	return status;
 }
 
+/* Does the grid trust an older authority? The directory may have retired it without the grid. */
+static bool grid_trusts_older(const struct local_node *l, const struct authority *a)
+{
+	return l->trust.n && trust_oldest_seq(&l->trust) < a->self.seq;
+}
+
 static int check(const struct local_node *l, const struct authority *a, bool force)
 {
 	struct dependants d = { .lagging = "" };
@@ -220,7 +224,7 @@ static int check(const struct local_node *l, const struct authority *a, bool for
 			EXIT_REFUSED,
 			"this node still depends on %s; renew what 'xosctl doctor' reports first",
 			anchor.name);
-	if (!*d.foreign && trust_oldest_seq(&a->trust) == a->self.seq)
+	if (!grid_trusts_older(l, a) && trust_oldest_seq(&a->trust) == a->self.seq)
 		return EXIT_OK;
 	status = l->running ? find_in_grid(&d, l, a) : EXIT_OK;
 	find_issued(&d, a);
@@ -237,7 +241,9 @@ int rotation_end(const struct local_node *l, struct authority *a, bool force)
 	if (status != EXIT_OK)
 		return status;
 	err = authority_retire(a, time(NULL), reason);
-	for (uint32_t i = 0; i < l->trust.n && (!err || err == -ENOENT); i++) {
+	if (err == -ENOENT && grid_trusts_older(l, a))
+		err = 0;
+	for (uint32_t i = 0; i < l->trust.n && !err; i++) {
 		if (is_foreign(l, i, a, &who))
 			err = authority_revoke(a, hex_format(who.id.b, XOS_ID_LEN, id), time(NULL),
 					       reason);
@@ -262,4 +268,26 @@ int rotation_begin(const struct local_node *l, struct authority *a, const char *
 	return authority_rotate(a, passphrase, time(NULL), reason) ?
 		       fail(EXIT_REFUSED, "%s", reason) :
 		       EXIT_OK;
+}
+
+int rotation_publish(struct local_node *l, const struct authority *a)
+{
+	const struct desired_state *state;
+	char id[ID_TEXT_MAX];
+	int status;
+
+	if (!l->running) {
+		fprintf(stderr,
+			"Warning: no xosd of this grid and release is reachable here, so the grid does not "
+			"know yet. Copy authorities.pem and revoked.pem from %s into a member's credentials.\n",
+			a->dir);
+		return EXIT_OK;
+	}
+	status = local_publish(l, a);
+	/* After an interrupted rotation, the node has learnt the authority from new credentials. */
+	state = status == EXIT_OK ? desired_peek(true) : NULL;
+	if (state &&
+	    !desired_find(state, DESIRED_AUTHORITY, hex_format(a->self.id.b, XOS_ID_LEN, id)))
+		status = local_store_root(a);
+	return status;
 }

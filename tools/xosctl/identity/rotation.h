@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The two steps of a rotation, checked against the grid of @l, which may be zeroed. They change only
- * the directory of @a, report or ask, and return an exit status.
+ * The two steps of a rotation, checked against the grid of @l, which may be zeroed. The functions
+ * report or ask, and return an exit status.
  */
 #ifndef _XOS_XOSCTL_ROTATION_H
 #define _XOS_XOSCTL_ROTATION_H
@@ -13,5 +13,8 @@ int rotation_begin(const struct local_node *l, struct authority *a, const char *
 
 /* Retire all other authorities. Without @force, refuse if that would cut off a running machine. */
 int rotation_end(const struct local_node *l, struct authority *a, bool force);
+
+/* After either step: give the result to the grid, or say how to. */
+int rotation_publish(struct local_node *l, const struct authority *a);
 
 #endif
