@@ -23,7 +23,17 @@ grid_built
 machine_init 1 replicas 1
 wait_until 90 on 1 user add old all out "$XOS_TMP/old" >/dev/null
 on 1 backup schedule dir "$XOS_TMP/sets" encrypt "$(age-keygen -y "$XOS_TMP/key")" >/dev/null
-mv "$g/1/.xos/vo" "$XOS_TMP/vo"
+
+# The state of a rotation that was killed after it had replaced the key.
+cp -a "$g/1/.xos/vo" "$XOS_TMP/vo"
+cp -a "$g/1/.xos/vo" "$XOS_TMP/cut"
+on 9 vo rotate dir "$XOS_TMP/cut" 2>/dev/null
+cp "$XOS_TMP/cut/"{authority.key,successor.pem} "$g/1/.xos/vo"
+cp "$XOS_TMP/cut/authority.pem" "$g/1/.xos/vo/authority.next"
+on 1 backup "$XOS_TMP/backup" encrypt "$(age-keygen -y "$XOS_TMP/key")" >/dev/null
+run_ok "a backup after an interrupted rotation founds a grid" found 5
+rm -r "$g/1/.xos/vo" "$XOS_TMP/backup"
+
 vo rotate
 vo issue issuer second-issuer out "$credentials"
 vo renew credentials "$credentials" >/dev/null

@@ -28,9 +28,19 @@
 
 /* The certificate marks a directory as complete, so it is written last. */
 static const char *const authority_files[] = {
-	"authority.key", "authority.token", VO_PASSPHRASE_FILE,	 CREDENTIALS_AUTHORITIES,
-	ROOTS_FILE,	 "successor.pem",   CREDENTIALS_REVOKED, CREDENTIALS_SEED,
-	ISSUED,		 APPROVED,	    CERTIFICATE,	 NULL,
+	"authority.key",
+	"authority.token",
+	VO_PASSPHRASE_FILE,
+	CREDENTIALS_AUTHORITIES,
+	ROOTS_FILE,
+	AUTHORITY_NEXT_FILE,
+	"successor.pem",
+	CREDENTIALS_REVOKED,
+	CREDENTIALS_SEED,
+	ISSUED,
+	APPROVED,
+	CERTIFICATE,
+	NULL,
 };
 
 /* Digests that precede the encrypted archive in the sealed copy. */

@@ -19,7 +19,6 @@
 
 #define DAY_S	       86400
 #define SUCCESSOR_FILE "successor.pem"
-#define NEXT_FILE      "authority.next"
 
 struct xos_id authority_new_id(void)
 {
@@ -54,7 +53,7 @@ int authority_write_crt(const char *path, gnutls_x509_crt_t crt, char *reason)
 
 int authority_write_trust(const struct authority *a, char *reason)
 {
-	/* The other two files tell a repeated command that its work is done. */
+	/* First, because a repeated command judges by the other two files what is done. */
 	return roots_write(a, reason) ?: credentials_write_trust(&a->trust, a->dir, reason);
 }
 
@@ -244,7 +243,7 @@ static int commit_successor(const struct authority *a, char *reason)
 	int err = authority_write_crt(secure_path(path, a->dir, "authority.pem"), a->crt, reason);
 
 	if (!err)
-		unlink(secure_path(path, a->dir, NEXT_FILE));
+		unlink(secure_path(path, a->dir, AUTHORITY_NEXT_FILE));
 	return err;
 }
 
@@ -252,7 +251,7 @@ static int commit_successor(const struct authority *a, char *reason)
 static int resume_after_key(struct authority *a, char *reason)
 {
 	gnutls_x509_crt_deinit(a->crt);
-	if (read_crt(a->dir, NEXT_FILE, &a->crt, &a->self, reason) ||
+	if (read_crt(a->dir, AUTHORITY_NEXT_FILE, &a->crt, &a->self, reason) ||
 	    !authority_key_fits(a, a->crt))
 		return authority_complain(reason, "the key does not match the certificate",
 					  -EBADMSG);
@@ -356,7 +355,8 @@ static int install_successor(struct authority *a, gnutls_x509_privkey_t key, gnu
 	/* Until the key is written, nothing has changed. From then on, authority_open() can finish. */
 	err = authority_write_crt(secure_path(path, a->dir, SUCCESSOR_FILE), cross, reason);
 	if (!err)
-		err = authority_write_crt(secure_path(path, a->dir, NEXT_FILE), crt, reason);
+		err = authority_write_crt(secure_path(path, a->dir, AUTHORITY_NEXT_FILE), crt,
+					  reason);
 	if (!err)
 		err = authority_key_write(a->dir, key, &a->self, passphrase, a->token, reason);
 	if (!err)
@@ -372,7 +372,8 @@ static uint32_t highest_seq(const struct authority *a)
 	gnutls_x509_crt_t crt;
 	struct cert_who who;
 
-	if (!read_crt(a->dir, NEXT_FILE, &crt, &who, reason) && *a->token && who.seq > seq)
+	if (!read_crt(a->dir, AUTHORITY_NEXT_FILE, &crt, &who, reason) && *a->token &&
+	    who.seq > seq)
 		seq = who.seq;
 	gnutls_x509_crt_deinit(crt);
 	trust_newest(&a->trust, &who);

@@ -24,6 +24,7 @@
 #include <common/secure/pki/lifetime.h>
 #include <common/secure/pki/sign.h>
 
+#define AUTHORITY_NEXT_FILE	 "authority.next"
 #define AUTHORITY_ISSUED_MAX	 8192
 /* The rank of an issuer (grid/holder.c) has 8 bits for its authority. */
 #define AUTHORITY_SEQ_MAX	 255
