@@ -432,6 +432,11 @@ static bool list_outdated(const struct trust *t, gnutls_x509_crl_t crl)
 	return older;
 }
 
+static bool same_der(const gnutls_datum_t *a, const gnutls_datum_t *b)
+{
+	return a->size == b->size && !memcmp(a->data, b->data, a->size);
+}
+
 static int list_take(struct trust *t, gnutls_x509_crl_t crl, const gnutls_datum_t *der)
 {
 	struct trust_list list = { .number = 0 }, old;
@@ -444,8 +449,8 @@ static int list_take(struct trust *t, gnutls_x509_crl_t crl, const gnutls_datum_
 	if (list_number(crl, &list.number))
 		return -EBADMSG;
 	earlier = t->lists[at].der.data && list.number <= t->lists[at].number;
-	if (earlier && (list.number == t->lists[at].number ||
-			trust_oldest_seq(t) >= cert_list_signer_seq(crl)))
+	if (earlier &&
+	    (same_der(der, &t->lists[at].der) || trust_oldest_seq(t) >= cert_list_signer_seq(crl)))
 		return 0;
 	list.next_update = gnutls_x509_crl_get_next_update(crl);
 	list.der.data = gnutls_malloc(der->size);

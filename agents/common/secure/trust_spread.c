@@ -234,6 +234,7 @@ void secure_reload(struct secure *s)
 		err = member_replace(s, &fresh);
 		snprintf(reason, sizeof(reason), "%s",
 			 err == -ESTALE ? "the certificate has expired" :
+			 err == -ENOMEM ? "out of memory" :
 					  "they belong to another node");
 		credentials_exit(&fresh);
 	}

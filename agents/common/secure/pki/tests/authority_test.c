@@ -452,26 +452,33 @@ static void test_many_rotations(void **state)
 }
 
 /* A copy from between rotation and retirement signs a later list than the retirement's. */
-static void test_issue_keeps_retirement(void **state)
+static void assert_retirement_stays(const char *vo, int64_t later_s)
 {
 	struct authority a, copy;
 	struct credentials c;
 
-	found("kept", "grid");
-	open_vo("kept", &a);
+	found(vo, "grid");
+	open_vo(vo, &a);
 	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
-	open_vo("kept", &copy);
+	open_vo(vo, &copy);
 	assert_int_equal(authority_retire(&a, NOW, reason), 0);
 	issue(&a, SECURE_ROLE_NODE, "keeper", 10, "keeper");
-	assert_int_equal(
-		authority_revoke(&copy, "40000000000000000000000000000001", NOW + DAY, reason), 0);
+	assert_int_equal(authority_revoke(&copy, "40000000000000000000000000000001", NOW + later_s,
+					  reason),
+			 0);
 	issue(&copy, SECURE_ROLE_NODE, "keeper", 10, "keeper");
 	assert_int_equal(load("keeper", NOW, &c), 0);
 	assert_int_equal(trust_oldest_seq(&c.trust), 2);
-	assert_int_equal(trust_add_list(&c.trust, &copy.trust.lists[1].der), -EACCES);
+	assert_int_equal(trust_add_list(&c.trust, &copy.trust.lists[1].der), later_s ? -EACCES : 0);
 	credentials_exit(&c);
 	authority_close(&copy);
 	authority_close(&a);
+}
+
+static void test_issue_keeps_retirement(void **state)
+{
+	assert_retirement_stays("later", DAY);
+	assert_retirement_stays("same", 0);
 }
 
 /* A directory in the place of a file makes the rotation stop at that step. */
