@@ -5,12 +5,14 @@
 #include <time.h>
 
 #include <common/base/hex.h>
+#include <common/secure/pki/roots.h>
 
 #include "admin/members.h"
 #include "agent.h"
 #include "cmd/text.h"
 #include "desired.h"
 #include "failure.h"
+#include "machine_names.h"
 
 static int status_item(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -119,19 +121,37 @@ int local_inform(const struct local_node *l, struct authority *a)
 	return EXIT_OK;
 }
 
-int local_store_root(const struct authority *a)
+static int store_root(gnutls_x509_crt_t crt, const struct desired_state *state)
 {
+	struct desired_change change = { .kind = DESIRED_AUTHORITY };
 	char name[ID_TEXT_MAX];
-	struct desired_change change = { .kind = DESIRED_AUTHORITY,
-					 .name = hex_format(a->self.id.b, XOS_ID_LEN, name) };
+	struct cert_who who;
 	gnutls_datum_t pem;
 	int status;
 
-	if (gnutls_x509_crt_export2(a->crt, GNUTLS_X509_FMT_PEM, &pem))
+	/* Agents have the first authority in that form. */
+	if (cert_read(crt, &who) || who.seq == 1 || cert_signer_seq(crt) != who.seq)
+		return EXIT_OK;
+	change.name = hex_format(who.id.b, XOS_ID_LEN, name);
+	if (state && desired_find(state, change.kind, name))
+		return EXIT_OK;
+	if (gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_PEM, &pem))
 		return fail(EXIT_REFUSED, "out of memory");
 	change.value = bytes_of(pem.data, pem.size);
 	status = desired_write(&change, 1, NULL);
 	gnutls_free(pem.data);
+	return status;
+}
+
+int local_store_roots(const struct authority *a)
+{
+	char reason[SECURE_REASON_MAX];
+	struct trust roots;
+	int status = roots_of(a, &roots, reason) ? fail(EXIT_REFUSED, "%s", reason) : EXIT_OK;
+
+	for (uint32_t i = 0; i < roots.n && status == EXIT_OK; i++)
+		status = store_root(roots.authorities[i], desired_peek(true));
+	trust_exit(&roots);
 	return status;
 }
 
@@ -152,6 +172,6 @@ int local_publish(struct local_node *l, const struct authority *a)
 	if (!l->running)
 		return EXIT_OK;
 	status = local_update(l, (struct wire_identity_update){ .reload = true });
-	return status == EXIT_OK && !known && trust_has(&l->trust, a->crt) ? local_store_root(a) :
+	return status == EXIT_OK && !known && trust_has(&l->trust, a->crt) ? local_store_roots(a) :
 									     status;
 }

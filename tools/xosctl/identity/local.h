@@ -54,7 +54,7 @@ int local_inform(const struct local_node *l, struct authority *a);
 /* Give the node, and through it the grid, the certificates and revocation lists of the authority. */
 int local_publish(struct local_node *l, const struct authority *a);
 
-/* Write its entry of kind DESIRED_AUTHORITY. local_publish() does that for a new authority. */
-int local_store_root(const struct authority *a);
+/* Write the missing entries of kind DESIRED_AUTHORITY. local_publish() does that for a new authority. */
+int local_store_roots(const struct authority *a);
 
 #endif

@@ -14,7 +14,6 @@
 #include "cmd/text.h"
 #include "confirm.h"
 #include "desired.h"
-#include "machine_names.h"
 #include "scratch.h"
 
 /**
@@ -272,22 +271,13 @@ int rotation_begin(const struct local_node *l, struct authority *a, const char *
 
 int rotation_publish(struct local_node *l, const struct authority *a)
 {
-	const struct desired_state *state;
-	char id[ID_TEXT_MAX];
-	int status;
-
-	if (!l->running) {
-		fprintf(stderr,
-			"Warning: no xosd of this grid and release is reachable here, so the grid does not "
-			"know yet. Copy authorities.pem and revoked.pem from %s into a member's credentials.\n",
-			a->dir);
-		return EXIT_OK;
-	}
-	status = local_publish(l, a);
-	/* After an interrupted rotation, the node has learnt the authority from new credentials. */
-	state = status == EXIT_OK ? desired_peek(true) : NULL;
-	if (state &&
-	    !desired_find(state, DESIRED_AUTHORITY, hex_format(a->self.id.b, XOS_ID_LEN, id)))
-		status = local_store_root(a);
-	return status;
+	/* After an interrupted rotation, the node may have learnt an authority from new credentials. */
+	if (l->running)
+		return local_publish(l, a) ?: local_store_roots(a);
+	fprintf(stderr,
+		"Warning: no xosd of this grid is reachable here, so the grid does not know yet. If the "
+		"authority is off the grid, copy authorities.pem and revoked.pem from %s into a member's "
+		"credentials. Otherwise start xosd and repeat the command.\n",
+		a->dir);
+	return EXIT_OK;
 }
