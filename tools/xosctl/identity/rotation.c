@@ -277,7 +277,7 @@ int rotation_publish(struct local_node *l, const struct authority *a)
 	fprintf(stderr,
 		"Warning: no xosd of this grid is reachable here, so the grid does not know yet. If the "
 		"authority is off the grid, copy authorities.pem and revoked.pem from %s into a member's "
-		"credentials. Otherwise start xosd and repeat the command.\n",
+		"credentials. Otherwise start or upgrade xosd and repeat the command.\n",
 		a->dir);
 	return EXIT_OK;
 }
