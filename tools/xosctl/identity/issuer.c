@@ -51,7 +51,7 @@ static int show(struct args *args)
 		records_for_each(i, &l.records, RECORD_HOLDER)
 			print_holder(&l, &members, &l.records.v[i].id);
 		print_close_array();
-		print_uint(PRINT_ANY, "count", "A shared key is to be kept on %s running machines.",
+		print_uint(PRINT_ANY, "count", "A shared key is kept on %s running machines.",
 			   issuers_wanted(state));
 		print_bool(PRINT_JSON, "shares", NULL, l.status.shares);
 		if (l.own.issuer && !l.status.shares)
