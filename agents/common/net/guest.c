@@ -248,7 +248,7 @@ static int check_who(struct guest *g, const gnutls_datum_t *raw, unsigned int sh
 
 	if (!g->secure || !raw || !shown)
 		return 0;
-	n = member_chain_import(raw, shown, chain);
+	n = cert_chain_import(raw, shown, chain);
 	t = g->link ? client_trust_lock(g->secure) : client_trust_current(g->secure);
 	n = chain_complete(&t, chain, n);
 	v = trust_check(t.trust, chain, n, g->link ? g->linked_s : secure_wall_s(g->secure),

@@ -340,50 +340,6 @@ void member_alert(gnutls_session_t tls, enum trust_verdict v)
 	gnutls_alert_send(tls, GNUTLS_AL_FATAL, alert);
 }
 
-static bool is_authority(gnutls_x509_crt_t crt)
-{
-	struct cert_who who;
-
-	return !cert_read(crt, &who) && who.role == SECURE_ROLE_AUTHORITY;
-}
-
-uint32_t member_peer_chain(gnutls_session_t tls, gnutls_x509_crt_t chain[CERT_CHAIN_MAX])
-{
-	unsigned int n = 0;
-	const gnutls_datum_t *raw = gnutls_certificate_get_peers(tls, &n);
-
-	return member_chain_import(raw, n, chain);
-}
-
-uint32_t member_chain_import(const gnutls_datum_t *raw, unsigned int n,
-			     gnutls_x509_crt_t chain[CERT_CHAIN_MAX])
-{
-	gnutls_x509_crt_t all[CERT_CHAIN_MAX + 1];
-	uint32_t got = 0;
-	bool good;
-
-	if (!raw || !n || n > CERT_CHAIN_MAX + 1)
-		return 0;
-	while (got < n && raw[got].size <= CERT_DER_MAX && !gnutls_x509_crt_init(&all[got])) {
-		if (gnutls_x509_crt_import(all[got], &raw[got], GNUTLS_X509_FMT_DER)) {
-			gnutls_x509_crt_deinit(all[got]);
-			break;
-		}
-		got++;
-	}
-	good = got == n;
-	/* Some send the authority, too (RFC 8446 section 4.4.2); ours are the ones that count. */
-	if (good && got > 1 && is_authority(all[got - 1]))
-		gnutls_x509_crt_deinit(all[--got]);
-	if (good && got <= CERT_CHAIN_MAX) {
-		memcpy(chain, all, got * sizeof(*chain));
-		return got;
-	}
-	while (got)
-		gnutls_x509_crt_deinit(all[--got]);
-	return 0;
-}
-
 static enum trust_verdict check_chain(struct env_session *session, gnutls_x509_crt_t *chain,
 				      uint32_t n)
 {
@@ -478,7 +434,7 @@ int member_session_check(struct env_session *session)
 		session->step = STEP_JOIN;
 		return 0;
 	}
-	n = member_peer_chain(session->io.tls, chain);
+	n = cert_peer_chain(session->io.tls, chain);
 	v = check_chain(session, chain, n);
 	if (awaits_grant(session, v))
 		session->step = STEP_LAPSED;

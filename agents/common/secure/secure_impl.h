@@ -300,13 +300,6 @@ int member_keys_new(gnutls_x509_crt_t *chain, uint32_t n, gnutls_x509_privkey_t 
 struct member_keys *member_keys_get(struct member *m);
 void member_keys_put(struct member_keys *k);
 
-/* The other end's certificates; the caller frees as many as are returned. */
-uint32_t member_peer_chain(gnutls_session_t tls, gnutls_x509_crt_t chain[CERT_CHAIN_MAX]);
-
-/* The same for @n certificates in DER. */
-uint32_t member_chain_import(const gnutls_datum_t *raw, unsigned int n,
-			     gnutls_x509_crt_t chain[CERT_CHAIN_MAX]);
-
 /* Tell the other end why it is refused. */
 void member_alert(gnutls_session_t tls, enum trust_verdict v);
 /* Nodes also send certificate_revoked for a certificate that they have not enrolled yet. */

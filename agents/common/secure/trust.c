@@ -558,26 +558,25 @@ int trust_adopt(struct trust *t, const struct trust *from, bool on_its_own, int6
 static int append_pem(gnutls_datum_t *out, const char *what, const gnutls_datum_t *der)
 {
 	gnutls_datum_t pem;
-	unsigned char *mem;
+	bool good;
 
 	if (gnutls_pem_base64_encode2(what, der, &pem))
 		return -ENOMEM;
-	mem = gnutls_realloc(out->data, out->size + pem.size + 1);
-	if (mem) {
-		memcpy(mem + out->size, pem.data, pem.size);
-		out->data = mem;
-		out->size += pem.size;
-		mem[out->size] = 0;
-	}
+	good = cert_text_append(out, pem.data, pem.size);
 	gnutls_free(pem.data);
-	return mem ? 0 : -ENOMEM;
+	return good ? 0 : -ENOMEM;
 }
 
 int trust_print(const struct trust *t, bool lists, gnutls_datum_t *out)
 {
+	*out = (gnutls_datum_t){ NULL, 0 };
+	return trust_append(t, lists, out);
+}
+
+int trust_append(const struct trust *t, bool lists, gnutls_datum_t *out)
+{
 	int err = 0;
 
-	*out = (gnutls_datum_t){ NULL, 0 };
 	for (uint32_t i = 0; i < t->n && !err; i++) {
 		gnutls_datum_t der;
 

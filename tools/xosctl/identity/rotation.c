@@ -263,8 +263,7 @@ int rotation_begin(const struct local_node *l, struct authority *a, const char *
 				who.name, a->dir);
 	}
 	trust_newest(&l->trust, &who);
-	a->seq_seen = who.seq;
-	return authority_rotate(a, passphrase, time(NULL), reason) ?
+	return authority_rotate(a, passphrase, who.seq, time(NULL), reason) ?
 		       fail(EXIT_REFUSED, "%s", reason) :
 		       EXIT_OK;
 }

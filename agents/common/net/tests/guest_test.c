@@ -259,7 +259,7 @@ static void test_authority_retired(void **state)
 	issue(&vo, SECURE_ROLE_CLIENT, "early", 10, NULL);
 	begin(a, "early", SECURE_ROLE_CLIENT, TLS13);
 	carry(1000);
-	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&vo, PASSWORD, 0, NOW, reason), 0);
 	issue(&vo, SECURE_ROLE_NODE, "a", 10, NULL);
 	tick(a);
 	talk();

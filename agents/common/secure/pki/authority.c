@@ -365,10 +365,10 @@ static int install_successor(struct authority *a, gnutls_x509_privkey_t key, gnu
 }
 
 /* A PKCS#11 token finds a key by the authority's name, and keeps that of an interrupted rotation. */
-static uint32_t highest_seq(const struct authority *a)
+static uint32_t highest_seq(const struct authority *a, uint32_t seq_seen)
 {
 	char reason[SECURE_REASON_MAX];
-	uint32_t seq = a->seq_seen < AUTHORITY_SEQ_MAX ? a->seq_seen : 0;
+	uint32_t seq = seq_seen < AUTHORITY_SEQ_MAX ? seq_seen : 0;
 	gnutls_x509_crt_t crt;
 	struct cert_who who;
 
@@ -380,11 +380,12 @@ static uint32_t highest_seq(const struct authority *a)
 	return (uint32_t)max_u64(seq, max_u64(who.seq, a->self.seq));
 }
 
-int authority_rotate(struct authority *a, const char *passphrase, int64_t now_s, char *reason)
+int authority_rotate(struct authority *a, const char *passphrase, uint32_t seq_seen, int64_t now_s,
+		     char *reason)
 {
 	gnutls_x509_crt_t crt, cross;
 	gnutls_x509_privkey_t key;
-	uint32_t seq = highest_seq(a);
+	uint32_t seq = highest_seq(a, seq_seen);
 	int err;
 
 	if (seq >= AUTHORITY_SEQ_MAX)

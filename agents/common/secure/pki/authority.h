@@ -61,7 +61,6 @@ struct authority_record {
  * @trust: authorities and lists
  * @issued: who got certificates
  * @issued_n: how many
- * @seq_seen: the caller may set it to the highest sequence number of an authority in the grid
  * @locked: the caller may set it, so that authority_close() closes the descriptor @lock
  * @lock: see @locked
  */
@@ -75,7 +74,6 @@ struct authority {
 	struct trust trust;
 	struct authority_record *issued;
 	uint32_t issued_n;
-	uint32_t seq_seen;
 	bool locked;
 	int lock;
 };
@@ -184,12 +182,14 @@ int authority_revoke(struct authority *a, const char *name, int64_t now_s, char 
  * authority_rotate() - make a successor that signs from now on; both are trusted
  * @a: folder, opened with the passphrase
  * @passphrase: of the new key
+ * @seq_seen: the highest sequence number of an authority in the grid, or 0
  * @now_s: seconds since 1970
  * @reason: SECURE_REASON_MAX bytes for what is wrong
  *
  * Return: 0, -ENOSPC for too many authorities, or a negative errno.
  */
-int authority_rotate(struct authority *a, const char *passphrase, int64_t now_s, char *reason);
+int authority_rotate(struct authority *a, const char *passphrase, uint32_t seq_seen, int64_t now_s,
+		     char *reason);
 
 /**
  * authority_retire() - end a rotation: revoke all authorities but the one that signs

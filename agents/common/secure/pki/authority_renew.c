@@ -129,31 +129,14 @@ static int renew_one(struct authority *a, gnutls_x509_crt_t old, uint32_t days, 
 	return err;
 }
 
-static int append_trust(const struct trust *t, bool lists, gnutls_datum_t *out)
-{
-	gnutls_datum_t more;
-	unsigned char *mem = NULL;
-
-	if (!trust_print(t, lists, &more))
-		mem = gnutls_realloc(out->data, out->size + more.size + 1);
-	if (mem) {
-		if (more.size)
-			memcpy(mem + out->size, more.data, more.size);
-		out->data = mem;
-		out->size += more.size;
-	}
-	gnutls_free(more.data);
-	return mem ? 0 : -ENOMEM;
-}
-
 /* The newest list repeats all others, but a machine takes each from its own authority only. */
 static int print_trust(const struct authority *a, gnutls_datum_t *out, char *reason)
 {
 	struct trust roots;
 	int err = roots_of(a, &roots, reason);
 
-	if (!err && (append_trust(&a->trust, false, out) || append_trust(&a->trust, true, out) ||
-		     append_trust(&roots, false, out)))
+	if (!err && (trust_append(&a->trust, false, out) || trust_append(&a->trust, true, out) ||
+		     trust_append(&roots, false, out)))
 		err = authority_complain(reason, "out of memory", -ENOMEM);
 	trust_exit(&roots);
 	return err;

@@ -78,30 +78,17 @@ int bundle_request(const char *dir, struct bundle *out, char *reason)
 	return err == -ENOENT ? 0 : err;
 }
 
-static bool append(gnutls_datum_t *out, const void *data, size_t len)
-{
-	unsigned char *mem = gnutls_realloc(out->data, out->size + len + 1);
-
-	if (!mem)
-		return false;
-	if (len)
-		memcpy(mem + out->size, data, len);
-	out->data = mem;
-	out->size += (unsigned int)len;
-	return true;
-}
-
 static bool append_part(gnutls_datum_t *out, const char *mark, const gnutls_x509_crt_t *crts,
 			uint32_t n)
 {
-	bool good = append(out, mark, strlen(mark));
+	bool good = cert_text_append(out, mark, strlen(mark));
 
 	for (uint32_t i = 0; i < n && good; i++) {
 		gnutls_datum_t pem;
 
 		if (gnutls_x509_crt_export2(crts[i], GNUTLS_X509_FMT_PEM, &pem))
 			return false;
-		good = append(out, pem.data, pem.size);
+		good = cert_text_append(out, pem.data, pem.size);
 		gnutls_free(pem.data);
 	}
 	return good;
@@ -113,7 +100,8 @@ int bundle_print(const struct bundle *b, gnutls_datum_t *out, char *reason)
 	if (append_part(out, sharing_marks[b->sharing], NULL, 0) &&
 	    append_part(out, MARK_CHAIN, b->chain, b->chain_n) &&
 	    append_part(out, MARK_ISSUER, &b->issuer, b->issuer ? 1 : 0) &&
-	    append_part(out, MARK_TRUST, NULL, 0) && append(out, b->trust.data, b->trust.size) &&
+	    append_part(out, MARK_TRUST, NULL, 0) &&
+	    cert_text_append(out, b->trust.data, b->trust.size) &&
 	    append_part(out, MARK_END, NULL, 0))
 		return 0;
 	gnutls_free(out->data);
@@ -140,7 +128,7 @@ static int parse_parts(const char *text, struct bundle *out)
 	if (issuer != trust && !import(issuer, (size_t)(trust - issuer), &out->issuer, 1, &n))
 		return -EBADMSG;
 	trust += strlen(MARK_TRUST);
-	return append(&out->trust, trust, (size_t)(end - trust)) ? 0 : -ENOMEM;
+	return cert_text_append(&out->trust, trust, (size_t)(end - trust)) ? 0 : -ENOMEM;
 }
 
 int bundle_parse(const struct secure_blob *text, struct bundle *out, char *reason)

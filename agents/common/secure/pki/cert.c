@@ -223,3 +223,61 @@ int cert_read(gnutls_x509_crt_t crt, struct cert_who *out)
 		return -EBADMSG;
 	return 0;
 }
+
+static bool is_authority(gnutls_x509_crt_t crt)
+{
+	struct cert_who who;
+
+	return !cert_read(crt, &who) && who.role == SECURE_ROLE_AUTHORITY;
+}
+
+uint32_t cert_peer_chain(gnutls_session_t tls, gnutls_x509_crt_t chain[CERT_CHAIN_MAX])
+{
+	unsigned int n = 0;
+	const gnutls_datum_t *raw = gnutls_certificate_get_peers(tls, &n);
+
+	return cert_chain_import(raw, n, chain);
+}
+
+uint32_t cert_chain_import(const gnutls_datum_t *raw, unsigned int n,
+			   gnutls_x509_crt_t chain[CERT_CHAIN_MAX])
+{
+	gnutls_x509_crt_t all[CERT_CHAIN_MAX + 1];
+	uint32_t got = 0;
+	bool good;
+
+	if (!raw || !n || n > CERT_CHAIN_MAX + 1)
+		return 0;
+	while (got < n && raw[got].size <= CERT_DER_MAX && !gnutls_x509_crt_init(&all[got])) {
+		if (gnutls_x509_crt_import(all[got], &raw[got], GNUTLS_X509_FMT_DER)) {
+			gnutls_x509_crt_deinit(all[got]);
+			break;
+		}
+		got++;
+	}
+	good = got == n;
+	/* Some send the authority, too (RFC 8446 section 4.4.2); ours are the ones that count. */
+	if (good && got > 1 && is_authority(all[got - 1]))
+		gnutls_x509_crt_deinit(all[--got]);
+	if (good && got <= CERT_CHAIN_MAX) {
+		memcpy(chain, all, got * sizeof(*chain));
+		return got;
+	}
+	while (got)
+		gnutls_x509_crt_deinit(all[--got]);
+	return 0;
+}
+
+bool cert_text_append(gnutls_datum_t *text, const void *data, size_t len)
+{
+	unsigned char *mem = gnutls_realloc(text->data, text->size + len + 1);
+
+	if (!mem)
+		return false;
+	if (len)
+		memcpy(mem + text->size, data, len);
+	text->data = mem;
+	text->size += (unsigned int)len;
+	mem[text->size] = 0;
+	return true;
+}

@@ -193,6 +193,16 @@ uint32_t cert_addrs(gnutls_x509_crt_t crt, struct xos_addr *out, uint32_t max);
 /* Digest of identity, role, name and public key, all of which a renewal keeps; zero on failure. */
 struct xos_id cert_fingerprint(gnutls_x509_crt_t crt);
 
+/* The other end's certificates; the caller frees as many as are returned. */
+uint32_t cert_peer_chain(gnutls_session_t tls, gnutls_x509_crt_t chain[CERT_CHAIN_MAX]);
+
+/* The same for @n certificates in DER. */
+uint32_t cert_chain_import(const gnutls_datum_t *raw, unsigned int n,
+			   gnutls_x509_crt_t chain[CERT_CHAIN_MAX]);
+
+/* Append to @text, which is for gnutls_free() and gets a terminator. Return: false without memory. */
+bool cert_text_append(gnutls_datum_t *text, const void *data, size_t len);
+
 static inline gnutls_datum_t cert_datum(struct bytes b)
 {
 	return (gnutls_datum_t){ (unsigned char *)b.data, (unsigned int)b.len };
@@ -270,6 +280,9 @@ int trust_adopt(struct trust *t, const struct trust *from, bool on_its_own, int6
  * Return: 0 or -ENOMEM.
  */
 int trust_print(const struct trust *t, bool lists, gnutls_datum_t *out);
+
+/* As trust_print(), after the text that @out has. */
+int trust_append(const struct trust *t, bool lists, gnutls_datum_t *out);
 
 /* The authority with the highest sequence number; NULL, and @who zeroed, if there is none. */
 gnutls_x509_crt_t trust_newest(const struct trust *t, struct cert_who *who);

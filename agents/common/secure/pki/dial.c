@@ -30,18 +30,6 @@ static int open_socket(struct dial *d, const struct xos_addr *addr, unsigned int
 				  err == -EACCES ? -EPERM : err);
 }
 
-static void import_chain(struct dial *d)
-{
-	unsigned int n = 0;
-	const gnutls_datum_t *raw = gnutls_certificate_get_peers(d->tls, &n);
-	bool good = raw && n <= CERT_CHAIN_MAX;
-
-	for (unsigned int i = 0; good && i < n; i++)
-		good = !gnutls_x509_crt_init(&d->chain[i]) &&
-		       !gnutls_x509_crt_import(d->chain[i], &raw[i], GNUTLS_X509_FMT_DER);
-	d->chain_n = good ? n : 0;
-}
-
 int dial_open(struct dial *d, const struct xos_addr *addr, const char *protocol,
 	      unsigned int timeout_s, char *reason)
 {
@@ -67,7 +55,7 @@ int dial_open(struct dial *d, const struct xos_addr *addr, const char *protocol,
 		return authority_complain(reason, gnutls_strerror(err), -EACCES);
 	if (err < 0)
 		return authority_complain(reason, gnutls_strerror(err), -ECONNRESET);
-	import_chain(d);
+	d->chain_n = cert_peer_chain(d->tls, d->chain);
 	return 0;
 }
 

@@ -494,7 +494,7 @@ static void test_rotated(void **state)
 {
 	struct secure *c;
 
-	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&vo, PASSWORD, 0, NOW, reason), 0);
 	issue(&vo, SECURE_ROLE_NODE, "g", 10, NULL);
 	c = make("g");
 	open_between(a, c);
@@ -529,7 +529,7 @@ static void test_missed_rotation(void **state)
 {
 	struct secure *c;
 
-	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&vo, PASSWORD, 0, NOW, reason), 0);
 	issue(&vo, SECURE_ROLE_NODE, "h", 10, NULL);
 	c = make("h");
 	open_between(a, c);
@@ -554,7 +554,7 @@ static void refuses_successor_of(struct secure *s, struct authority *by)
 	struct secure *stranger;
 
 	for (int i = 0; i < 2; i++)
-		assert_int_equal(authority_rotate(by, PASSWORD, fake.now_s, reason), 0);
+		assert_int_equal(authority_rotate(by, PASSWORD, 0, fake.now_s, reason), 0);
 	issue(by, SECURE_ROLE_NODE, "stranger", 10, NULL);
 	stranger = make("stranger");
 	trusts_all(stranger);
@@ -575,7 +575,7 @@ static void test_only_newest_authority_names_successor(void **state)
 	snprintf(command, sizeof(command), "cp -a '%s' '%s'", dir("vo"), dir("old"));
 	assert_int_equal(system(command), 0);
 	assert_int_equal(authority_open(dir("old"), PASSWORD, NOW, &old, reason), 0);
-	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&vo, PASSWORD, 0, NOW, reason), 0);
 	issue(&vo, SECURE_ROLE_NODE, "a", 10, NULL);
 	tick(a);
 	refuses_successor_of(a, &old);
@@ -587,7 +587,7 @@ static void test_retired_authority_closes_streams(void **state)
 	const struct xos_id old = vo.self.id;
 
 	open_between(a, b);
-	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&vo, PASSWORD, 0, NOW, reason), 0);
 	issue(&vo, SECURE_ROLE_NODE, "b", 10, NULL);
 	tick(b);
 	assert_int_equal(server.ended, 0);

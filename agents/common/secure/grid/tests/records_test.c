@@ -176,7 +176,7 @@ static void test_retirement_stays(void **state)
 	const struct cert_who old = other.self;
 	struct authority backup;
 
-	assert_int_equal(authority_rotate(&other, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&other, PASSWORD, 0, NOW, reason), 0);
 	issue(&other, SECURE_ROLE_CLIENT, "any", 1, NULL);
 	assert_int_equal(authority_open(dir("other"), PASSWORD, NOW, &backup, reason), 0);
 	assert_int_equal(authority_retire(&other, NOW, reason), 0);

@@ -298,7 +298,7 @@ static void test_rotate(void **state)
 	open_vo("vo", &old);
 	issue(&a, SECURE_ROLE_NODE, "n3", 10, "n3");
 	assert_int_equal(load("n3", NOW, &before), 0);
-	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&a, PASSWORD, 0, NOW, reason), 0);
 	assert_int_equal(a.self.seq, 2);
 	issue(&a, SECURE_ROLE_NODE, "n4", 10, "n4");
 	assert_int_equal(load("n4", NOW, &after), 0);
@@ -410,8 +410,8 @@ static void test_many_rotations(void **state)
 	issue(&a, SECURE_ROLE_NODE, "first", 10, "first");
 	assert_int_equal(load("first", NOW, &first), 0);
 	while (a.self.seq < TRUST_AUTHORITIES_MAX)
-		assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
-	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), -ENOSPC);
+		assert_int_equal(authority_rotate(&a, PASSWORD, 0, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&a, PASSWORD, 0, NOW, reason), -ENOSPC);
 	assert_non_null(strstr(reason, "vo retire"));
 	assert_int_equal(verdict(&a, first.chain[0], NULL), TRUST_GOOD);
 	issue(&a, SECURE_ROLE_NODE, "lagging", 10, "lagging");
@@ -419,7 +419,7 @@ static void test_many_rotations(void **state)
 
 	assert_int_equal(authority_retire(&a, NOW, reason), 0);
 	assert_int_equal(trust_print(&a.trust, true, &old_lists), 0);
-	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&a, PASSWORD, 0, NOW, reason), 0);
 	assert_int_equal(a.trust.n, TRUST_AUTHORITIES_MAX);
 	assert_int_equal(trust_oldest_seq(&a.trust), TRUST_AUTHORITIES_MAX);
 	assert_int_equal(verdict(&a, lagging.chain[0], NULL), TRUST_GOOD);
@@ -442,7 +442,7 @@ static void test_many_rotations(void **state)
 	assert_int_equal(trust_check(&lagging.trust, c.chain, 1, NOW, &c.who), TRUST_GOOD);
 
 	a.self.seq = AUTHORITY_SEQ_MAX;
-	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), -ENOSPC);
+	assert_int_equal(authority_rotate(&a, PASSWORD, 0, NOW, reason), -ENOSPC);
 	gnutls_free(text.data);
 	gnutls_free(old_lists.data);
 	credentials_exit(&first);
@@ -459,7 +459,7 @@ static void assert_retirement_stays(const char *vo, int64_t later_s)
 
 	found(vo, "grid");
 	open_vo(vo, &a);
-	assert_int_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&a, PASSWORD, 0, NOW, reason), 0);
 	open_vo(vo, &copy);
 	assert_int_equal(authority_retire(&a, NOW, reason), 0);
 	issue(&a, SECURE_ROLE_NODE, "keeper", 10, "keeper");
@@ -490,7 +490,7 @@ static void rotate_until(const char *file, uint32_t expected)
 	open_vo("cut", &a);
 	rename(dir(file), dir("cut/saved"));
 	assert_int_equal(mkdir(dir(file), 0700), 0);
-	assert_int_not_equal(authority_rotate(&a, PASSWORD, NOW, reason), 0);
+	assert_int_not_equal(authority_rotate(&a, PASSWORD, 0, NOW, reason), 0);
 	authority_close(&a);
 	assert_int_equal(rmdir(dir(file)), 0);
 	rename(dir("cut/saved"), dir(file));

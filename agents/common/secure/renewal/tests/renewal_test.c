@@ -487,7 +487,7 @@ static void rotate(void)
 	vo.key = NULL;
 	authority_close(&vo);
 	assert_int_equal(authority_open(dir(HOME), PASSWORD, NOW, &vo, reason), 0);
-	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&vo, PASSWORD, 0, NOW, reason), 0);
 }
 
 /* Rotate the authority, and let the node get a certificate from a new issuer on @holder. */
@@ -658,7 +658,7 @@ static void test_clients_get_roots(void **state)
 	/* As in a directory of an earlier release. */
 	assert_int_equal(remove(secure_path(path, dir(HOME), ROOTS_FILE)), 0);
 	rotate();
-	assert_int_equal(authority_rotate(&vo, PASSWORD, NOW, reason), 0);
+	assert_int_equal(authority_rotate(&vo, PASSWORD, 0, NOW, reason), 0);
 	assert_roots(HOME, ROOTS_FILE, 1, 3);
 	issue(&vo, SECURE_ROLE_ADMIN, "late", 0, NULL);
 	assert_roots("late", CREDENTIALS_AUTHORITIES, 1, 3);
