@@ -600,6 +600,7 @@ uint64_t trust_digest(const struct trust *t)
 	/* A sum does not depend on the order in which they came. */
 	for (uint32_t i = 0; i < t->n; i++) {
 		uint8_t text[48], hash[32];
+		struct cert_who who;
 		size_t len = 32;
 
 		memset(text, 0, sizeof(text));
@@ -609,6 +610,8 @@ uint64_t trust_digest(const struct trust *t)
 			   (uint64_t)gnutls_x509_crt_get_expiration_time(t->authorities[i]));
 		gnutls_hash_fast(GNUTLS_DIG_SHA256, text, sizeof(text), hash);
 		sum += be64_load(hash);
+		/* A retirement can replace a list that has the same number. */
+		sum += !cert_read(t->authorities[i], &who) && trust_revoked(t, &who.id, who.seq);
 	}
 	return sum;
 }

@@ -222,13 +222,11 @@ void secure_reload(struct secure *s)
 	struct member *m = s->member;
 	char reason[SECURE_REASON_MAX];
 	uint64_t digest, stamp;
-	uint32_t oldest;
 	int err;
 
 	if (!m)
 		return;
 	digest = trust_digest(&m->credentials.trust);
-	oldest = trust_oldest_seq(&m->credentials.trust);
 	stamp = files_stamp(&m->credentials);
 	err = credentials_load_node(m->credentials.dir, secure_wall_s(s), &fresh, reason);
 	if (!err) {
@@ -250,9 +248,7 @@ void secure_reload(struct secure *s)
 	s->counters.reloads++;
 	env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: credentials read again, certificate %u",
 		m->credentials.who.seq);
-	/* A retirement can replace a list with the same number, which is all that the digest has. */
-	if (trust_digest(&m->credentials.trust) != digest ||
-	    trust_oldest_seq(&m->credentials.trust) != oldest)
+	if (trust_digest(&m->credentials.trust) != digest)
 		trust_changed(s, NULL);
 }
 

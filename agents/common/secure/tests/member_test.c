@@ -600,10 +600,37 @@ static void test_retired_authority_closes_streams(void **state)
 	close_both();
 }
 
+/* Two copies of the directory sign lists with the same number, and one of them retires. */
+static void test_retirement_reaches_disconnected_peer(void **state)
+{
+	const struct xos_id old = vo.self.id;
+	struct authority copy;
+
+	assert_int_equal(authority_rotate(&vo, PASSWORD, 0, NOW, reason), 0);
+	assert_int_equal(authority_open(dir("vo"), PASSWORD, NOW, &copy, reason), 0);
+	assert_int_equal(authority_revoke(&copy, "40000000000000000000000000000001", NOW, reason),
+			 0);
+	issue(&copy, SECURE_ROLE_NODE, "a", 10, NULL);
+	issue(&copy, SECURE_ROLE_NODE, "b", 10, NULL);
+	tick(a);
+	tick(b);
+	assert_int_equal(authority_retire(&vo, NOW, reason), 0);
+	assert_int_equal(vo.trust.lists[1].number, copy.trust.lists[1].number);
+	copy_list("b");
+	tick(b);
+	assert_true(trust_revoked(&b->member->credentials.trust, &old, CERT_SEQ_ALL));
+	open_between(a, b);
+	assert_true(trust_revoked(&a->member->credentials.trust, &old, CERT_SEQ_ALL));
+	close_both();
+	authority_close(&copy);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_good, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_retirement_reaches_disconnected_peer, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_resumed, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_wrong_authority, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_wrong_role, setup, teardown),
