@@ -143,22 +143,24 @@ static int store_root(gnutls_x509_crt_t crt, const struct desired_state *state)
 	return status;
 }
 
-int local_store_roots(const struct authority *a)
+static int store_roots(const struct authority *a)
 {
+	const struct desired_state *state = desired_peek(true);
 	char reason[SECURE_REASON_MAX];
 	struct trust roots;
 	int status = roots_of(a, &roots, reason) ? fail(EXIT_REFUSED, "%s", reason) : EXIT_OK;
 
 	for (uint32_t i = 0; i < roots.n && status == EXIT_OK; i++)
-		status = store_root(roots.authorities[i], desired_peek(true));
+		status = store_root(roots.authorities[i], state);
 	trust_exit(&roots);
 	return status;
 }
 
-int local_publish(struct local_node *l, const struct authority *a)
+int local_publish(struct local_node *l, const struct authority *a, bool rotating)
 {
 	char reason[SECURE_REASON_MAX];
-	bool known = trust_has(&l->trust, a->crt);
+	/* After an interrupted rotation, the node may know the authority from new credentials. */
+	bool store = rotating || !trust_has(&l->trust, a->crt);
 	struct cert_who anchor;
 	int status;
 
@@ -172,6 +174,5 @@ int local_publish(struct local_node *l, const struct authority *a)
 	if (!l->running)
 		return EXIT_OK;
 	status = local_update(l, (struct wire_identity_update){ .reload = true });
-	return status == EXIT_OK && !known && trust_has(&l->trust, a->crt) ? local_store_roots(a) :
-									     status;
+	return status == EXIT_OK && store && trust_has(&l->trust, a->crt) ? store_roots(a) : status;
 }

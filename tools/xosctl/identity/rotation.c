@@ -77,28 +77,17 @@ static bool is_valid(const struct credential *c)
 	return !c->revoked && c->value.has_authority && c->value.expires > (uint64_t)time(NULL);
 }
 
-/* The user's certificate that depends on @newest, or else its first one. */
-static const struct desired_entry *best_of(struct user_view view, const char *user,
-					   const struct xos_id *newest)
-{
-	const struct desired_entry *first = NULL;
-
-	credential_for_each(c, view) {
-		if (strcmp(c.user, user) != 0 || !is_valid(&c))
-			continue;
-		if (xos_id_eq(&c.value.authority, newest))
-			return c.entry;
-		first = first ?: c.entry;
-	}
-	return first;
-}
-
 static void find_users(struct dependants *d, struct user_view view, const struct authority *a)
 {
+	struct name_set seen = { 0 };
+
 	credential_for_each(c, view) {
-		if (is_valid(&c) && !xos_id_eq(&c.value.authority, &a->self.id) &&
-		    !user_view_revoked(view, &c.value.authority) &&
-		    best_of(view, c.user, &a->self.id) == c.entry)
+		if (is_valid(&c) && xos_id_eq(&c.value.authority, &a->self.id))
+			name_set_add(&seen, scratch_printf("%s", c.user));
+	}
+	credential_for_each(c, view) {
+		if (is_valid(&c) && !user_view_revoked(view, &c.value.authority) &&
+		    name_set_add(&seen, scratch_printf("%s", c.user)))
 			ADD(d->users, "user %s", c.user);
 	}
 }
@@ -270,9 +259,8 @@ int rotation_begin(const struct local_node *l, struct authority *a, const char *
 
 int rotation_publish(struct local_node *l, const struct authority *a)
 {
-	/* After an interrupted rotation, the node may have learnt an authority from new credentials. */
 	if (l->running)
-		return local_publish(l, a) ?: local_store_roots(a);
+		return local_publish(l, a, true);
 	fprintf(stderr,
 		"Warning: no xosd of this grid is reachable here, so the grid does not know yet. If the "
 		"authority is off the grid, copy authorities.pem and revoked.pem from %s into a member's "
