@@ -13,7 +13,7 @@
  *	revoked.pem	 revocation lists
  *	seed.key	 the seed in the credentials of nodes (credentials.h)
  *	issued		 whom certificates were made for, a line each: identity, sequence number,
- *			 role, expiry, name, and since 0.4.0 the signer and key_s of the record
+ *			 role, expiry, name; in version 2 also "v2", the signer and key_s
  *
  * Credentials of a member are a folder, too (credentials.h).
  */

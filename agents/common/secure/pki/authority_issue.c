@@ -15,7 +15,9 @@
 #include <common/secure/pki/roots.h>
 
 /* Longest line of the file "issued". */
-#define LINE_LEN 192
+#define LINE_LEN     192
+/* A line names its format after the five fields of version 1, where earlier releases stop reading. */
+#define LINE_VERSION 2
 
 /* --- the file "issued" ------------------------------------------------------------- */
 
@@ -32,11 +34,16 @@ int authority_parse_id(const char *hex, struct xos_id *id)
 static int parse_line(const struct authority *a, const char *line, struct authority_record *r)
 {
 	char hex[33], role[CERT_NAME_MAX];
+	unsigned int version = 1;
+	int fields;
 
 	*r = (struct authority_record){ .signer = a->self.seq };
-	if (sscanf(line, "%32s %" SCNu32 " %63s %" SCNd64 " %63s %" SCNu32 " %" SCNd64, hex,
-		   &r->who.seq, role, &r->who.not_after, r->who.name, &r->signer, &r->key_s) < 5 ||
-	    authority_parse_id(hex, &r->who.id))
+	fields = sscanf(line, "%32s %" SCNu32 " %63s %" SCNd64 " %63s v%u %" SCNu32 " %" SCNd64,
+			hex, &r->who.seq, role, &r->who.not_after, r->who.name, &version,
+			&r->signer, &r->key_s);
+	if (version > LINE_VERSION)
+		return -EPROTONOSUPPORT;
+	if (fields != (version == 1 ? 5 : 8) || authority_parse_id(hex, &r->who.id))
 		return -EBADMSG;
 	r->who.role = secure_role_parse(role);
 	strcpy(r->who.vo, a->self.vo);
@@ -67,7 +74,10 @@ int authority_read_issued(struct authority *a, char *reason)
 	}
 	secure_blob_wipe(&text);
 	if (err)
-		snprintf(reason, SECURE_REASON_MAX, "%.180s: is damaged or too long", path);
+		snprintf(reason, SECURE_REASON_MAX, "%.180s: %s", path,
+			 err == -EPROTONOSUPPORT ?
+				 "was written by a later release; upgrade xosctl" :
+				 "is damaged or too long");
 	return err;
 }
 
@@ -85,9 +95,11 @@ int authority_write_issued(const struct authority *a, char *reason)
 		for (int k = 0; k < XOS_ID_LEN; k++)
 			len += (size_t)snprintf(text + len, cap - len, "%02x", who->id.b[k]);
 		len += (size_t)snprintf(text + len, cap - len,
-					" %" PRIu32 " %s %" PRId64 " %s %" PRIu32 " %" PRId64 "\n",
+					" %" PRIu32 " %s %" PRId64 " %s v%d %" PRIu32 " %" PRId64
+					"\n",
 					who->seq, secure_role_name(who->role), who->not_after,
-					who->name, a->issued[i].signer, a->issued[i].key_s);
+					who->name, LINE_VERSION, a->issued[i].signer,
+					a->issued[i].key_s);
 	}
 	if (len > SECURE_FILE_MAX)
 		err = authority_complain(reason, "too many certificates", -ENOSPC);

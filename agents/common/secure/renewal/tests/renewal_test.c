@@ -629,6 +629,29 @@ static void test_records_of_retired_authority(void **state)
 	assert_false(authority_record_revoked(&vo, &vo.issued[1]));
 }
 
+static int open_with_record(const char *rest)
+{
+	char path[SECURE_PATH_MAX], line[128];
+	int len = snprintf(line, sizeof(line),
+			   "40000000000000000000000000000001 1 client 1900000000 x %s\n", rest);
+
+	assert_int_equal(secure_file_write(secure_path(path, dir(HOME), "issued"), 0600, line,
+					   (size_t)len, reason),
+			 0);
+	authority_close(&vo);
+	return authority_open(dir(HOME), PASSWORD, NOW, &vo, reason);
+}
+
+static void test_record_versions(void **state)
+{
+	assert_int_equal(open_with_record("v3 1 0"), -EPROTONOSUPPORT);
+	assert_non_null(strstr(reason, "later release"));
+	assert_int_equal(open_with_record("v2 1"), -EBADMSG);
+	assert_int_equal(open_with_record("v2 7 9"), 0);
+	assert_int_equal(vo.issued[0].signer, 7);
+	assert_int_equal(vo.issued[0].key_s, 9);
+}
+
 /* Does the CA file have exactly the self-signed authorities from @first to @last? */
 static void assert_roots(const char *at, const char *file, uint32_t first, uint32_t last)
 {
@@ -761,6 +784,7 @@ int main(void)
 		TEST(test_replacement_by_earlier_release),
 		TEST(test_revoked_issuer_replaces_none),
 		TEST(test_records_of_retired_authority),
+		TEST(test_record_versions),
 		TEST(test_clients_get_roots),
 		TEST(test_server_certificate_follows_rotation),
 	};
