@@ -39,6 +39,7 @@ on 2 vo issue admin other out "$XOS_TMP/other" dir "$XOS_TMP/copy"
 wait_until 60 knows 1 2
 run_ok "an authority from a copy is trusted" wait_until 60 admitted 1 other
 matches "$(on 1 vo rotate 2>&1)" 'also trusts authority-2' "a rotation reports it"
+matches "$(on 1 doctor)" 'note.*older than authority-3' "doctor notes the unfinished rotation"
 wait_until 60 knows 2 3
 on 2 vo rotate dir "$XOS_TMP/copy" 2>/dev/null
 wait_until 60 knows 1 4
@@ -54,7 +55,9 @@ cp "$XOS_TMP/first/"{authorities,revoked}.pem "$(credentials 2)"
 agent_start 2
 run_ok "a machine that has missed them all catches up" wait_until 60 knows 2 5
 matches "$(on 9 vo retire dir "$g/1/.xos/vo" 2>&1)" 'does not know yet' "a retirement without xosd warns"
+matches "$(on 1 doctor)" 'warning.*still trusts an authority.*repeat' "as does doctor"
 run_ok "and is completed by a repetition" wait_until 120 retire
+is "$(on 1 doctor | grep -c authorit)" 0 "after which doctor has no finding"
 matches "$(<"$XOS_TMP/retired")" 'retired too: authority-2.*authority-4' "with both of the copy"
 for m in 1 2; do
 	run_ok "m$m refuses their certificates" wait_until 60 refused $m other

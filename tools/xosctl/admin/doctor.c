@@ -18,11 +18,12 @@
 #include <grid/roster/tolerance.h>
 
 #include "agent.h"
+#include "backup/authority.h"
 #include "backup/keys.h"
 #include "cmd/cmd.h"
 #include "cmd/problems.h"
 #include "cmd/text.h"
-#include "identity/local.h"
+#include "identity/rotation.h"
 #include "machine.h"
 #include "machine_names.h"
 #include "program/program.h"
@@ -36,7 +37,6 @@ enum verdict { GOOD, NOTE, WARN, FAIL };
 
 struct doctor {
 	struct grid_members members;
-	/* Read when a member is to be probed. */
 	struct local_node local;
 	/* The results of checks have no agent, and their verdict as the tag. */
 	struct diagnosis diagnosis;
@@ -197,8 +197,6 @@ static void check_port(struct doctor *d, const struct grid_member *m)
 	char addr[XOS_ADDR_STR_MAX];
 	const char *why;
 
-	if (silent && !err && !d->local.running)
-		local_peek(&d->local);
 	why = silent && !err ? member_runs(m, &d->local) : NULL;
 	xos_addr_format(&m->node.addr, addr);
 	if (err == ECONNREFUSED && silent)
@@ -241,6 +239,32 @@ static void check_certificate(struct doctor *d, const struct grid_member *m)
 		       "the grid runs with insecure = yes; use \"xosctl init\" for real data");
 }
 
+/* Has a rotation reached the grid and its backups, and has it been finished? */
+static void check_authority(struct doctor *d, const struct desired_state *s)
+{
+	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
+	const char *mismatch = NULL;
+	struct cert_who newest;
+	struct authority a;
+
+	if (!authority_open(authority_dir(NULL, path), NULL, time(NULL), &a, reason)) {
+		mismatch = rotation_mismatch(&d->local, &a);
+		authority_close(&a);
+	}
+	trust_newest(&d->local.trust, &newest);
+	if (mismatch)
+		report(d, WARN, "certificates", "%s", mismatch);
+	else if (trust_oldest_seq(&d->local.trust) < newest.seq)
+		report(d, NOTE, "certificates",
+		       "authorities older than %s are still trusted; when all machines and users have "
+		       "followed the rotation, run 'xosctl vo retire'",
+		       newest.name);
+	if (s && authority_sealed_is_old(s))
+		report(d, WARN, "certificates",
+		       SEALED_IS_OLD
+		       "; run 'xosctl backup schedule authority' where the authority is");
+}
+
 static void check_certificates(struct doctor *d)
 {
 	const struct desired_state *s = d->members.n ? desired_peek(true) : NULL;
@@ -259,6 +283,7 @@ static void check_certificates(struct doctor *d)
 	free(all);
 	if (!d->findings && d->members.n)
 		report(d, GOOD, "certificates", "no node's certificates expire soon");
+	check_authority(d, s);
 }
 
 static void check_disk(struct doctor *d, const struct grid_member *m)
@@ -511,6 +536,8 @@ static int doctor(struct args *args)
 	if (status != EXIT_OK)
 		return status;
 	check_agent(&d, config);
+	if (d.members.n)
+		local_peek(&d.local);
 	check_problems(&d);
 	check_members(&d, "ports", "all members respond", check_port);
 	each_member(&d, check_name);

@@ -139,7 +139,7 @@ static bool is_current(const char *dir, const struct trust *grid)
 	return current;
 }
 
-static const char *dir_or_default(const char *dir, char path[SECURE_PATH_MAX])
+const char *authority_dir(const char *dir, char path[SECURE_PATH_MAX])
 {
 	return dir ?: secure_path(path, getenv("HOME") ?: "", ".xos/vo");
 }
@@ -151,7 +151,7 @@ static int collect(const char *dir, bool to_seal, struct secure_blob *out)
 	int status = local_reachable() ? local_open(&l) : EXIT_OK;
 	char path[SECURE_PATH_MAX];
 
-	dir = dir_or_default(dir, path);
+	dir = authority_dir(dir, path);
 	if (status == EXIT_OK && *l.dir && is_current(dir, &l.trust)) {
 		for (const char *const *name = authority_files; *name && !status; name++)
 			status = archive_add(out, dir, *name,
@@ -227,6 +227,20 @@ static bool sealed_begins_with(const struct desired_state *state, const void *st
 	return e && bytes_has_prefix(e->value, bytes_of(start, len));
 }
 
+bool authority_sealed_is_old(const struct desired_state *state)
+{
+	const struct desired_entry *sealed = desired_find(state, SEALED_KIND, SEALED_NAME);
+	struct wire_backup_schedule s;
+
+	if (!sealed || !backups_schedule(state, &s) || !s.recipients.len)
+		return false;
+	desired_for_each(e, state, DESIRED_AUTHORITY) {
+		if (e->version > sealed->version)
+			return true;
+	}
+	return false;
+}
+
 static int store_sealed(const struct desired_state *state, struct bytes keys, struct bytes archive)
 {
 	const struct sealed_header h = { records_digest_of(keys), records_digest_of(archive) };
@@ -235,7 +249,7 @@ static int store_sealed(const struct desired_state *state, struct bytes keys, st
 	char recipients[AGE_RECIPIENTS_SIZE];
 	int status;
 
-	if (sealed_begins_with(state, &h, sizeof(h)))
+	if (sealed_begins_with(state, &h, sizeof(h)) && !authority_sealed_is_old(state))
 		return EXIT_OK;
 	text_of(keys, recipients, sizeof(recipients));
 	status = archive_append(&sealed, bytes_of(&h, sizeof(h)));
@@ -279,7 +293,7 @@ int authority_seal(const char *dir)
 	struct wire_backup_schedule s;
 	int status;
 
-	dir = dir_or_default(dir, home);
+	dir = authority_dir(dir, home);
 	/* Without encrypted backups, the "vo" commands do not depend on the store. */
 	if (!*approved && access(secure_path(path, dir, APPROVED), F_OK))
 		return EXIT_OK;
@@ -319,21 +333,24 @@ void authority_check_sealed(void)
 	struct local_node l = { .running = false };
 	struct desired_state *state = NULL;
 	struct wire_backup_schedule s;
-	bool sealed = true;
+	const char *fault = NULL;
 
 	if (local_reachable() && !local_update(&l, (struct wire_identity_update){ 0 }) && *l.dir &&
 	    !desired_read(&state) && backups_schedule(state, &s) && s.recipients.len) {
 		const struct xos_id keys = records_digest_of(s.recipients);
 
-		sealed = sealed_begins_with(state, &keys, sizeof(keys));
+		if (!desired_find(state, SEALED_KIND, SEALED_NAME))
+			fault = "the backups lack the certificate authority";
+		else if (!sealed_begins_with(state, &keys, sizeof(keys)))
+			fault = "the certificate authority in the backups still needs the previous key";
+		else if (authority_sealed_is_old(state))
+			fault = SEALED_IS_OLD;
 	}
-	if (!sealed)
+	if (fault)
 		fprintf(stderr,
 			"Warning: %s. Run \"xosctl backup schedule authority\" as root on the "
 			"machine that has the authority.\n",
-			desired_find(state, SEALED_KIND, SEALED_NAME) ?
-				"the certificate authority in the backups still needs the previous key" :
-				"the backups lack the certificate authority");
+			fault);
 	free(state);
 }
 

@@ -17,11 +17,16 @@
 
 #define SEALED_KIND DESIRED_SECRET "authority"
 #define SEALED_NAME "sealed"
+#define SEALED_IS_OLD \
+	"the certificate authority in scheduled backups is from before the last rotation"
 
 /*
  * An archive is a sequence of files: name, NUL, length (4 bytes, big-endian), contents. It has
  * files of the authority's directory and of a node's credentials. Free it with secure_blob_wipe().
  */
+
+/* Return: @dir, or for NULL the default directory in @path. */
+const char *authority_dir(const char *dir, char path[SECURE_PATH_MAX]);
 
 /* Archive what this user can read here, and warn if the backup will lack the authority. */
 int authority_archive(struct secure_blob *out);
@@ -33,7 +38,9 @@ int authority_seal(const char *dir);
 /* Fail if it is not. */
 int authority_check_directory(const char *dir);
 
-/* Warn if the schedule's keys do not open a sealed copy in a secure grid. */
+/* Do scheduled backups get a sealed copy that is older than one of the grid's authorities? */
+bool authority_sealed_is_old(const struct desired_state *state);
+/* Warn of that, or if the schedule's keys do not open a sealed copy in a secure grid. */
 void authority_check_sealed(void);
 
 /* Append the files of the sealed copy to @archive. */

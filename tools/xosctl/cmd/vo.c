@@ -360,9 +360,11 @@ static int change_authority(struct args *args, bool retire)
 		status = status ?: rotation_publish(&l, &a);
 		local_close(&l);
 		authority_close(&a);
+		/* Also after a refusal: this may repeat a command that was interrupted before it. */
+		reseal(&v, EXIT_OK);
 	}
 	explicit_bzero(passphrase, sizeof(passphrase));
-	return reseal(&v, status);
+	return status;
 }
 
 static int rotate(struct args *args)
@@ -452,7 +454,7 @@ static int show(struct args *args)
 {
 	struct local_node l = { .running = false };
 	struct vo_args v = { .passphrase_fd = -1 };
-	char reason[SECURE_REASON_MAX];
+	const char *mismatch;
 	struct cert_who who;
 	struct authority a;
 	int status;
@@ -463,8 +465,9 @@ static int show(struct args *args)
 	if (status != EXIT_OK)
 		return status;
 	peek_grid(&l, &a);
-	if (authority_outdated(&a, &l.trust, reason))
-		fprintf(stderr, "Warning: %s.\n", reason);
+	mismatch = rotation_mismatch(&l, &a);
+	if (mismatch)
+		fprintf(stderr, "Warning: %s.\n", mismatch);
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "vo", "virtual organisation %s", a.self.vo);
 	print_uint(PRINT_ANY, "revoked", "  revoked %s", a.trust.revoked_n);

@@ -268,3 +268,21 @@ int rotation_publish(struct local_node *l, const struct authority *a)
 		a->dir);
 	return EXIT_OK;
 }
+
+const char *rotation_mismatch(const struct local_node *l, const struct authority *a)
+{
+	char reason[SECURE_REASON_MAX];
+
+	if (!trust_related(&l->trust, &a->trust))
+		return NULL;
+	if (authority_outdated(a, &l->trust, reason))
+		return scratch_printf("%s", reason);
+	if (!trust_has(&l->trust, a->crt))
+		return scratch_printf("the grid does not know %s of %s; repeat 'xosctl vo rotate'",
+				      a->self.name, a->dir);
+	if (trust_oldest_seq(&l->trust) < trust_oldest_seq(&a->trust))
+		return scratch_printf(
+			"the grid still trusts an authority that %s has retired; repeat 'xosctl vo retire'",
+			a->dir);
+	return NULL;
+}

@@ -17,4 +17,7 @@ int rotation_end(const struct local_node *l, struct authority *a, bool force);
 /* After either step: give the result to the grid, or say how to. */
 int rotation_publish(struct local_node *l, const struct authority *a);
 
+/* Return: how the directory and the grid disagree about the authorities, and what to do; or NULL. */
+const char *rotation_mismatch(const struct local_node *l, const struct authority *a);
+
 #endif
