@@ -3,6 +3,7 @@
 
 #include <pwd.h>
 #include <stdlib.h>
+#include <time.h>
 
 #include "desired.h"
 
@@ -60,8 +61,9 @@ static void print_credential(struct user_view view, const struct credential *c)
 		print_text(", certificate of a retired authority");
 		print_bool(PRINT_JSON, "authority-retired", NULL, true);
 	} else if (c->value.has_expires) {
-		print_text(", certificate until %s",
-			   lifetime_date((int64_t)c->value.expires, date));
+		print_text(", certificate until %s%s",
+			   lifetime_date((int64_t)c->value.expires, date),
+			   c->value.expires > (uint64_t)time(NULL) ? "" : " (expired)");
 	}
 	print_close_object();
 }
