@@ -8,12 +8,8 @@
 
 credentials() { echo "$g/$1/data/credentials"; }
 client_join() { # machine
-	machine_files "$1"
-	printf '%s\n' '[grid]' 'client = yes' >>"$g/$1/xosd.conf"
 	join_line=$(on 1 -j invite config "$g/1/xosd.conf" | jq -r .join)
-	HOME=$g/$1 XOS_RUN_DIR=$g/$1/run wait_until 90 bash -c \
-		"$join_line machine m$1 listen $(address "$1") config $g/$1/xosd.conf" >/dev/null
-	agent_start "$1"
+	machine_config=$'[grid]\nclient = yes\n' machine_join "$1"
 }
 identity() { grep -oE '[0-9a-f]{32}' "$g/$1/data/identity" || echo none; }
 registered() { grep -qa "$(identity "$1")" "$g/1/data/desired-state"; }
@@ -45,6 +41,9 @@ run_ok "which the grid records" recorded 3
 on 1 vo renew credentials "$(credentials 2)" >/dev/null
 on 1 user add early all out "$XOS_TMP/early" >/dev/null
 on 1 user add renewed all out "$XOS_TMP/renewed" >/dev/null
+matches "$(LD_PRELOAD=$(echo /usr/lib/*/faketime/libfaketimeMT.so.1) FAKETIME=+4000d FAKETIME_DONT_FAKE_MONOTONIC=1 \
+	"$top/build/release/bin/xosctl" -r "$g/1/run" user show early)" 'UTC .expired.$' \
+	"user show marks a certificate that has expired"
 on 1 vo issue admin boss out "$XOS_TMP/boss"
 on 1 vo rotate
 matches "$(on 1 vo renew credentials "$(credentials 1)" 2>&1)" 'keeps its key' "an issuer that follows gets a warning"
@@ -63,8 +62,20 @@ join_line=$(on 1 -j invite config "$g/1/xosd.conf" | jq -r .join)
 machine_join 4
 wait_until 120 machines_serve 4 2 || bail "the grid does not serve"
 for m in 2 4 1; do agent_stop $m; done
+cp -a "$g/1/data" "$XOS_TMP/original"
 matches "$(on 1 -y -w 60000 recover from "$g/4/data" config "$g/1/xosd.conf" 2>&1)" \
 	'will be revoked:( m4)? m2.What.*is recovered' "recover lists it"
 run_ok "and revokes it" recorded 2
-run_ok "like a machine that had only just joined" recorded 4
+run_ok "like the member" recorded 4
+
+agent_start 1
+wait_until 60 on 1 backup "$XOS_TMP/backup" &>/dev/null
+agent_stop 1
+rm -r "$g/1/data"
+mv "$XOS_TMP/original" "$g/1/data"
+for m in 1 4; do agent_start $m; done
+wait_until 120 machines_serve 1 2 || bail "the original grid does not serve"
+matches "$(on 1 -y -w 60000 restore "$XOS_TMP/backup" replace 2>&1)" "revokes $(identity 2), which .* stays one" \
+	"a backup of the recovered grid is restored into the original one"
+run_fail "and does not revoke it there" recorded 2
 done_testing

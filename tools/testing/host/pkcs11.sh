@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 16
+plan 18
 
 [ -x "$XOS_BIN/xosctl" ] || bail "$XOS_BIN/xosctl is not built (make agents)"
 d=$XOS_TMP
@@ -40,6 +40,15 @@ run_ok "its successor is made on the token, too" vo rotate
 is "$(softhsm2-util --show-slots | grep -c 'Initialized:.*yes'); $(find "$d/vo" -name '*.key')" "1; $d/vo/seed.key" \
 	"again without a key in the folder"
 run_ok "and issues" vo issue client alice out "$d/alice"
+
+# The state of a rotation that was killed after it had stored its key on the token.
+cp -a "$d/vo" "$d/before"
+vo rotate 2>/dev/null
+mv "$d/vo/authority.pem" "$d/vo/authority.next"
+cp "$d/before/"{authority,authorities,clients,revoked}.pem "$d/vo"
+run_ok "an interrupted rotation is repeated" vo rotate
+vo issue client carol out "$d/carol"
+run_ok "and its result signs" openssl verify -CAfile "$d/vo/clients.pem" "$d/carol/certificate.pem"
 run_fail_with 'pkcs11:token=xos-test' "a wrong PIN is refused" wrong issue client bob out "$d/bob"
 rm -r "$d/tokens"/*
 run_fail_with 'pkcs11:token=xos-test' "and so is a token that is gone" vo issue client bob out "$d/bob"

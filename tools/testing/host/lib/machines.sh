@@ -37,8 +37,10 @@ machine_init() { # machine, options of init
 	agent_start "$1"
 }
 
+# $machine_config has more lines for its xosd.conf.
 machine_join() { # machine, options of join
 	machine_files "$1"
+	printf %s "${machine_config:-}" >>"$g/$1/xosd.conf"
 	HOME=$g/$1 XOS_RUN_DIR=$g/$1/run wait_until 90 bash -c \
 		"$join_line machine m$1 listen $(address "$1") config $g/$1/xosd.conf ${*:2}" >/dev/null ||
 		bail "xosctl join failed"
