@@ -122,10 +122,14 @@ static int get_passphrase(const struct vo_args *v, char *out)
 	return status;
 }
 
-/* Commands that sign rewrite files that they have read. Return: a descriptor, or -1 without a lock. */
+/*
+ * Commands that sign rewrite files that they have read. They lock a file that is never replaced,
+ * because each write locks the directory itself. Return: a descriptor, or -1 without a lock.
+ */
 static int lock_dir(const char *dir)
 {
-	int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	char path[SECURE_PATH_MAX];
+	int fd = open(secure_path(path, dir, CREDENTIALS_SEED), O_RDONLY | O_CLOEXEC);
 
 	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
 		fprintf(stderr,
