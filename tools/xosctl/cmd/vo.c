@@ -17,6 +17,7 @@
 #include <common/secure/pki/token.h>
 
 #include "backup/authority.h"
+#include "failure.h"
 #include "identity/revoke.h"
 #include "identity/rotation.h"
 #include "stream.h"
@@ -228,7 +229,12 @@ static void peek_grid(struct local_node *l, struct authority *a)
 /* Scheduled backups have a copy of the directory. The command has succeeded even if that fails. */
 static int reseal(const struct vo_args *v, int status)
 {
-	if (status == EXIT_OK && authority_seal(v->dir))
+	bool quiet = failure_options.quiet, failed;
+
+	failure_options.quiet = true;
+	failed = status == EXIT_OK && authority_seal(v->dir);
+	failure_options.quiet = quiet;
+	if (failed)
 		fputs("Warning: scheduled backups still have the previous state of the authority; "
 		      "run \"xosctl backup schedule authority\".\n",
 		      stderr);
