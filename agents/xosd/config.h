@@ -8,6 +8,8 @@
 #define XOSD_CONFIG_PATH  "/etc/xos/xosd.conf"
 #define XOSD_PORT	  7400
 #define XOSD_CONSOLE_PORT 9443
+/* In the run directory, which survives the loss of the data directory until the next boot. */
+#define XOSD_MEMBER_FILE  "member"
 
 /**
  * struct xosd_config - what the file says

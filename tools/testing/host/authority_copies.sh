@@ -54,8 +54,15 @@ on 1 vo issue admin own out "$XOS_TMP/own"
 cp "$XOS_TMP/first/"{authorities,revoked}.pem "$(credentials 2)"
 agent_start 2
 run_ok "a machine that has missed them all catches up" wait_until 60 knows 2 5
+kill -STOP "${pid[1.xosd]}"
+run_fail_with 'stopped or hung' "a member with a hung xosd does not retire" on 1 -w 500 vo retire
+agent_stop 1 xosd KILL
+run_fail_with 'stopped or hung' "nor one without xosd" on 1 vo retire
+agent_start 1
+wait_until 120 machines_serve 1 2 || bail "the grid does not serve again"
 matches "$(on 9 vo retire dir "$g/1/.xos/vo" 2>&1)" 'does not know yet' "a retirement without xosd warns"
 matches "$(on 1 doctor)" 'warning.*still trusts an authority.*repeat' "as does doctor"
+matches "$(on 1 vo issue client e out "$XOS_TMP/e" 2>&1)" 'would be cut off' "and a command that can pass it on"
 run_ok "and is completed by a repetition" wait_until 120 retire
 is "$(on 1 doctor | grep -c authorit)" 0 "after which doctor has no finding"
 matches "$(<"$XOS_TMP/retired")" 'retired too: authority-2.*authority-4' "with both of the copy"

@@ -17,6 +17,7 @@
 #include "cmd/cmd.h"
 #include "cmd/vo.h"
 #include "identity/revoke.h"
+#include "identity/rotation.h"
 #include "invitation.h"
 
 #define MINUTES		 60
@@ -351,7 +352,8 @@ static int invite_with(const struct setup *s, const struct signing *g, struct lo
 		status = vo_open(g->dir, g->fd, &a);
 		if (status == EXIT_OK && !trust_related(&l->trust, &a.trust))
 			status = fail(EXIT_REFUSED, "%s has the authority of another grid", g->dir);
-		status = status ?: local_inform(l, &a) ?: local_publish(l, &a, false);
+		status = status ?: local_inform(l, &a) ?: rotation_confirm_pending(l, &a);
+		status = status ?: local_publish(l, &a, false);
 	}
 	if (status == EXIT_OK) {
 		print_open_object(NULL);

@@ -217,6 +217,11 @@ static int check_current(const struct local_node *l, const struct authority *a)
 							  EXIT_OK;
 }
 
+static int check_signing(const struct local_node *l, const struct authority *a)
+{
+	return check_current(l, a) ?: rotation_confirm_pending(l, a);
+}
+
 /* Let @a see the revocations of the members, if this machine is one. It borrows them from @l. */
 static void peek_grid(struct local_node *l, struct authority *a)
 {
@@ -305,7 +310,7 @@ static int issue(struct args *args)
 	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status != EXIT_OK)
 		return status;
-	status = open_grid(&l, &a) ?: check_current(&l, &a);
+	status = open_grid(&l, &a) ?: check_signing(&l, &a);
 	if (status == EXIT_OK && authority_issue(&a, &v.request, (uint32_t)v.days,
 						 v.out ? v.out : name, time(NULL), reason))
 		status = fail(EXIT_REFUSED, "%s", reason);
@@ -335,7 +340,8 @@ static int revoke_member(struct args *args)
 		status = vo_open(v.dir, v.passphrase_fd, &a);
 		if (status != EXIT_OK)
 			return status;
-		status = open_grid(&l, &a) ?: revoke_name(&l, &a, name);
+		status = open_grid(&l, &a) ?: rotation_confirm_pending(&l, &a);
+		status = status ?: revoke_name(&l, &a, name);
 		authority_close(&a);
 	}
 	local_close(&l);
@@ -363,15 +369,18 @@ static int change_authority(struct args *args, bool retire)
 	if (status == EXIT_OK)
 		status = open_folder(&v, true, &a, passphrase);
 	if (status == EXIT_OK) {
-		status = open_grid(&l, &a) ?: check_current(&l, &a);
+		status = open_grid(&l, &a) ?:
+				 retire	   ? check_current(&l, &a) :
+					     check_signing(&l, &a);
 		if (status == EXIT_OK)
 			status = retire ? rotation_end(&l, &a, v.force) :
 					  rotation_begin(&l, &a, passphrase);
 		status = status ?: rotation_publish(&l, &a);
-		local_close(&l);
 		authority_close(&a);
 		/* Also after a refusal: this may repeat a command that was interrupted before it. */
-		reseal(&v, EXIT_OK);
+		if (l.running)
+			reseal(&v, EXIT_OK);
+		local_close(&l);
 	}
 	explicit_bzero(passphrase, sizeof(passphrase));
 	return status;
@@ -423,7 +432,7 @@ static int token(struct args *args)
 	if (status != EXIT_OK)
 		return status;
 	peek_grid(&l, &a);
-	status = check_current(&l, &a) ?: write_token(&a, &v, name);
+	status = check_signing(&l, &a) ?: write_token(&a, &v, name);
 	authority_close(&a);
 	local_close(&l);
 	return status;
@@ -600,7 +609,7 @@ static int renew(struct args *args)
 	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status == EXIT_OK) {
 		peek_grid(&l, &a);
-		status = check_current(&l, &a) ?: renew_with(&a, &v, &request);
+		status = check_signing(&l, &a) ?: renew_with(&a, &v, &request);
 		authority_close(&a);
 		local_close(&l);
 	}

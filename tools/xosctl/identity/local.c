@@ -3,9 +3,11 @@
 
 #include <errno.h>
 #include <time.h>
+#include <unistd.h>
 
 #include <common/base/hex.h>
 #include <common/secure/pki/roots.h>
+#include <xosd/config.h>
 
 #include "admin/members.h"
 #include "agent.h"
@@ -33,16 +35,33 @@ static int call(struct client *c, struct local_node *l, struct wire_identity_upd
 	return wire_identity_update_encode(&m, &b) ?: client_call(c, buf_bytes(&b), status_item, l);
 }
 
+static int ping(struct local_node *l)
+{
+	struct client c;
+	int err = agent_connect(AGENT_XOSD, xosctl.timeout_ms, &c);
+
+	if (err)
+		return err;
+	err = call(&c, l, (struct wire_identity_update){ 0 });
+	client_close(&c);
+	return err;
+}
+
 bool local_reachable(void)
 {
 	struct local_node l = { .running = false };
-	struct client c;
 
-	if (agent_connect(AGENT_XOSD, xosctl.timeout_ms, &c))
-		return false;
-	call(&c, &l, (struct wire_identity_update){ 0 });
-	client_close(&c);
+	ping(&l);
 	return l.running;
+}
+
+bool local_is_down(void)
+{
+	struct local_node l = { .running = false };
+	char path[SECURE_PATH_MAX];
+	int err = access(secure_path(path, xosctl.run_dir, XOSD_MEMBER_FILE), F_OK) ? 0 : ping(&l);
+
+	return err == -ENOENT || err == -ECONNREFUSED || err == -ETIMEDOUT;
 }
 
 int local_update(struct local_node *l, struct wire_identity_update m)

@@ -33,6 +33,8 @@ struct local_node {
 
 /* Does an xosd of this release run, and accept this user as an administrator? Reports nothing. */
 bool local_reachable(void);
+/* Has this machine been in a grid since it booted, and is its xosd stopped or hung now? */
+bool local_is_down(void);
 
 /* Query xosd, and read its credentials directory. */
 int local_open(struct local_node *l);

@@ -214,6 +214,11 @@ static int check(const struct local_node *l, const struct authority *a, bool for
 			anchor.name);
 	if (!grid_trusts_older(l, a) && trust_oldest_seq(&a->trust) == a->self.seq)
 		return EXIT_OK;
+	if (!l->running && !force && local_is_down())
+		return fail(
+			EXIT_REFUSED,
+			"xosd is stopped or hung here, so the machines cannot be checked. Start "
+			"it, or add 'force' to cut off those that depend on an old authority");
 	status = l->running ? find_in_grid(&d, l, a) : EXIT_OK;
 	find_issued(&d, a);
 	find_issuers(&d, a);
@@ -269,6 +274,22 @@ int rotation_publish(struct local_node *l, const struct authority *a)
 	return EXIT_OK;
 }
 
+static bool retirement_is_pending(const struct local_node *l, const struct authority *a)
+{
+	return trust_related(&l->trust, &a->trust) &&
+	       trust_oldest_seq(&l->trust) < trust_oldest_seq(&a->trust);
+}
+
+int rotation_confirm_pending(const struct local_node *l, const struct authority *a)
+{
+	if (!retirement_is_pending(l, a))
+		return EXIT_OK;
+	return confirm_or_warn(
+		"%s has retired an authority that the grid still trusts, and this command can pass that "
+		"on. Machines that depend on it would be cut off; 'xosctl vo retire' names them.",
+		a->dir);
+}
+
 const char *rotation_mismatch(const struct local_node *l, const struct authority *a)
 {
 	char reason[SECURE_REASON_MAX];
@@ -280,7 +301,7 @@ const char *rotation_mismatch(const struct local_node *l, const struct authority
 	if (!trust_has(&l->trust, a->crt))
 		return scratch_printf("the grid does not know %s of %s; repeat 'xosctl vo rotate'",
 				      a->self.name, a->dir);
-	if (trust_oldest_seq(&l->trust) < trust_oldest_seq(&a->trust))
+	if (retirement_is_pending(l, a))
 		return scratch_printf(
 			"the grid still trusts an authority that %s has retired; repeat 'xosctl vo retire'",
 			a->dir);

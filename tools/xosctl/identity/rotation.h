@@ -17,6 +17,9 @@ int rotation_end(const struct local_node *l, struct authority *a, bool force);
 /* After either step: give the result to the grid, or say how to. */
 int rotation_publish(struct local_node *l, const struct authority *a);
 
+/* Before any other command that signs: ask if it would bring an unchecked retirement to the grid. */
+int rotation_confirm_pending(const struct local_node *l, const struct authority *a);
+
 /* Return: how the directory and the grid disagree about the authorities, and what to do; or NULL. */
 const char *rotation_mismatch(const struct local_node *l, const struct authority *a);
 
