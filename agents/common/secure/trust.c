@@ -83,7 +83,7 @@ static uint32_t revoked_upto(const struct trust_entry *v, uint32_t n, const stru
 	return upto;
 }
 
-static bool is_authority(const struct trust *t, const struct xos_id *id)
+bool trust_has_id(const struct trust *t, const struct xos_id *id)
 {
 	struct cert_who who;
 
@@ -98,7 +98,7 @@ static bool is_authority(const struct trust *t, const struct xos_id *id)
 bool trust_revoked(const struct trust *t, const struct xos_id *id, uint32_t seq)
 {
 	return seq <= revoked_upto(t->revoked, t->revoked_n, id) ||
-	       (records_has(t->records, RECORD_REVOKED, id) && !is_authority(t, id));
+	       (records_has(t->records, RECORD_REVOKED, id) && !trust_has_id(t, id));
 }
 
 bool trust_unenrolled(const struct trust *t, const struct cert_who *who)

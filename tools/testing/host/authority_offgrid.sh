@@ -9,7 +9,7 @@
 
 credentials=$g/1/data/credentials
 vo() { on 9 vo "$@" dir "$XOS_TMP/vo"; }
-retirement_stored() { on 1 user show old | grep -c 'retired authority' >/dev/null; }
+shows() { on "$1" user show "$2" | grep -c "$3" >/dev/null; } # machine, user, pattern
 found() { # machine, options of init
 	machine_files "$1"
 	on "$1" init from "$XOS_TMP/backup" identity "$XOS_TMP/key" machine "m$1" listen "$(address "$1")" \
@@ -40,13 +40,16 @@ vo renew credentials "$credentials" >/dev/null
 cp -a "$XOS_TMP/vo" "$XOS_TMP/between"
 vo retire
 cp "$XOS_TMP/vo/"{authorities,revoked}.pem "$credentials"
-run_ok "the grid learns of the retirement" wait_until 60 retirement_stored
+run_ok "the grid learns of the retirement" wait_until 60 shows 1 old 'retired authority'
+wait_until 60 on 1 user add recent all out "$XOS_TMP/recent" &>/dev/null
 on 1 backup "$XOS_TMP/backup" encrypt "$(age-keygen -y "$XOS_TMP/key")" >/dev/null
 
 matches "$(on 1 backup verify "$XOS_TMP/backup" identity "$XOS_TMP/key" 2>&1)" 'has a retired' "a check of the backup warns"
 run_fail_with 'retired the authority that the backup contains' "no grid is founded on the backup's copy" found 2
 run_ok "'partial' makes a new authority" found 2 partial
 run_fail "which refuses the old certificates" accepts 2
+agent_start 2
+run_ok "as user show says" wait_until 120 shows 2 recent 'this grid does not have'
 run_ok "the current directory is accepted" found 3 dir "$XOS_TMP/vo"
 run_ok "and so is a copy from before the retirement" found 4 dir "$XOS_TMP/between"
 matches "$(on 4 vo show dir "$XOS_TMP/between" | grep authority-1)" 'revoked$' "which learns of it"

@@ -209,7 +209,8 @@ static int skip_retired(struct rebuild *b, const char *dir, bool present)
 			"the grid had retired the authority that the backup contains; copy the current "
 			"one to %s, or add 'partial' to continue with a new one",
 			dir);
-	backup_notice("the backup's certificate authority is retired; continuing without it");
+	backup_notice(
+		"the backup's certificate authority is retired; the grid gets a new one, and TLS clients need new files from \"xosctl user renew\"");
 	return drop_sealed(b);
 }
 

@@ -77,7 +77,8 @@ static bool is_valid(const struct credential *c)
 	return !c->revoked && c->value.has_authority && c->value.expires > (uint64_t)time(NULL);
 }
 
-static void find_users(struct dependants *d, struct user_view view, const struct authority *a)
+static void find_users(struct dependants *d, struct user_view view, const struct trust *grid,
+		       const struct authority *a)
 {
 	struct name_set seen = { 0 };
 
@@ -86,7 +87,8 @@ static void find_users(struct dependants *d, struct user_view view, const struct
 			name_set_add(&seen, scratch_printf("%s", c.user));
 	}
 	credential_for_each(c, view) {
-		if (is_valid(&c) && !user_view_revoked(view, &c.value.authority) &&
+		if (is_valid(&c) && trust_has_id(grid, &c.value.authority) &&
+		    !user_view_revoked(view, &c.value.authority) &&
 		    name_set_add(&seen, scratch_printf("%s", c.user)))
 			ADD(d->users, "user %s", c.user);
 	}
@@ -156,7 +158,7 @@ static int find_in_grid(struct dependants *d, const struct local_node *l, const 
 		status = fail(EXIT_REFUSED, "cannot load the certificate of the authority");
 	status = status ?: find_machines(d, view);
 	if (status == EXIT_OK)
-		find_users(d, view, a);
+		find_users(d, view, &l->trust, a);
 	trust_exit(&d->newest);
 	free(state);
 	return status;

@@ -39,7 +39,8 @@ static void print_permissions(const struct desired_entry *e, const struct acl_ru
 	print_close_array();
 }
 
-static void print_credential(struct user_view view, const struct credential *c)
+static void print_credential(struct user_view view, const struct trust *trust,
+			     const struct credential *c)
 {
 	const struct passwd *account = c->value.has_uid ? getpwuid(c->value.uid) : NULL;
 	char date[LIFETIME_DATE_MAX];
@@ -60,6 +61,10 @@ static void print_credential(struct user_view view, const struct credential *c)
 	if (c->value.has_authority && user_view_revoked(view, &c->value.authority)) {
 		print_text(", certificate of a retired authority");
 		print_bool(PRINT_JSON, "authority-retired", NULL, true);
+	} else if (c->value.has_authority && trust->n &&
+		   !trust_has_id(trust, &c->value.authority)) {
+		print_text(", certificate of an authority that this grid does not have");
+		print_bool(PRINT_JSON, "authority-unknown", NULL, true);
 	} else if (c->value.has_expires) {
 		print_text(", certificate until %s%s",
 			   lifetime_date((int64_t)c->value.expires, date),
@@ -77,7 +82,7 @@ static int credential_order(const void *left, const void *right)
 
 /* Print the user of the first of these sorted credentials. Return: the next user's first one. */
 static const struct credential *print_user(const struct desired_state *state,
-					   const struct acl_rules *rules,
+					   const struct acl_rules *rules, const struct trust *trust,
 					   const struct credential *c, const struct credential *end)
 {
 	const struct desired_entry *e = desired_find(state, DESIRED_USER, c->user);
@@ -89,7 +94,7 @@ static const struct credential *print_user(const struct desired_state *state,
 	print_permissions(e, rules);
 	print_open_array("credentials");
 	for (; c < end && !strcmp(c->user, e->name); c++)
-		print_credential((struct user_view){ state, NULL }, c);
+		print_credential((struct user_view){ state, NULL }, trust, c);
 	print_close_array();
 	print_close_object();
 	print_nl();
@@ -103,6 +108,7 @@ int user_show(struct args *args)
 	const struct acl_rules *rules = NULL;
 	int status = args_end(args) ?: acl_rules_get(&rules) ?: desired_read(&state);
 	const struct user_view view = { state, NULL };
+	struct local_node l = { .running = false };
 	struct credential *valid;
 	size_t found = 0;
 
@@ -116,10 +122,12 @@ int user_show(struct args *args)
 			valid[found++] = c;
 	}
 	qsort(valid, found, sizeof(*valid), credential_order);
+	local_peek(&l);
 	print_open_array(NULL);
 	for (const struct credential *c = valid; c < valid + found;)
-		c = print_user(state, rules, c, valid + found);
+		c = print_user(state, rules, &l.trust, c, valid + found);
 	print_close_array();
+	local_close(&l);
 	free(valid);
 	free(state);
 	return name && !found ? fail(EXIT_REFUSED, "there is no user '%s'", name) : EXIT_OK;

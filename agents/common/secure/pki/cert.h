@@ -307,6 +307,9 @@ bool trust_unenrolled(const struct trust *t, const struct cert_who *who);
 /* Has an authority in @t the key of @crt? */
 bool trust_has(const struct trust *t, gnutls_x509_crt_t crt);
 
+/* Has an authority in @t, retired or not, this identity? */
+bool trust_has_id(const struct trust *t, const struct xos_id *id);
+
 /* Do they have an authority in common? */
 bool trust_related(const struct trust *a, const struct trust *b);
 
