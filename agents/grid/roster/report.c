@@ -60,6 +60,9 @@ static void advise(const struct roster *r, const char *text, uint32_t n,
 		snprintf(
 			advice, sizeof(advice),
 			" and here. If the majority is lost for good, see \"xosctl recover help\"");
+	} else if (!roster_count(r, ROSTER_UP)) {
+		/* A client that reaches no member is more likely to be cut off itself. */
+		snprintf(advice, sizeof(advice), " and here");
 	} else if (down) {
 		const char *name = *down->ring.machine ? down->ring.machine :
 							 xos_addr_format(&down->ring.addr, addr);

@@ -14,6 +14,7 @@ client_join() { # machine
 identity() { grep -oE '[0-9a-f]{32}' "$g/$1/data/identity" || echo none; }
 registered() { grep -qa "$(identity "$1")" "$g/1/data/desired-state"; }
 recorded() { od -An -v -tx1 "$(credentials 1)/trust-records" | tr -d ' \n' | grep -c "01$(identity "$1")" >/dev/null; }
+doubts_itself() { on 2 status 2>&1 | grep -c 'm. .*is down.*network there and here$' >/dev/null; }
 retire() { on 1 vo retire 2>"$XOS_TMP/retired"; }
 user_follows() { on 1 user renew renewed keep out "$XOS_TMP/renewed" &>"$XOS_TMP/out" && ! grep -q Warning "$XOS_TMP/out"; }
 revoked_users() {
@@ -61,7 +62,9 @@ run_ok "the machine still serves" wait_until 60 on 2 key put k w
 join_line=$(on 1 -j invite config "$g/1/xosd.conf" | jq -r .join)
 machine_join 4
 wait_until 120 machines_serve 4 2 || bail "the grid does not serve"
-for m in 2 4 1; do agent_stop $m; done
+for m in 4 1; do agent_stop $m xosd KILL; done
+run_ok "without any member, it does not advise to remove one" wait_until 120 doubts_itself
+agent_stop 2
 cp -a "$g/1/data" "$XOS_TMP/original"
 matches "$(on 1 -y -w 60000 recover from "$g/4/data" config "$g/1/xosd.conf" 2>&1)" \
 	'will be revoked:( m4)? m2.What.*is recovered' "recover lists it"
