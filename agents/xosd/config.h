@@ -5,11 +5,12 @@
 
 #include <common/daemon/agent.h>
 
-#define XOSD_CONFIG_PATH  "/etc/xos/xosd.conf"
-#define XOSD_PORT	  7400
-#define XOSD_CONSOLE_PORT 9443
-/* In the run directory, which survives the loss of the data directory until the next boot. */
-#define XOSD_MEMBER_FILE  "member"
+#define XOSD_CONFIG_PATH      "/etc/xos/xosd.conf"
+#define XOSD_PORT	      7400
+#define XOSD_CONSOLE_PORT     9443
+#define XOSD_CREDENTIALS_PATH "/var/lib/xos/credentials"
+/* A file in the run directory with the path in use, so that xosctl finds it while xosd is down. */
+#define XOSD_CREDENTIALS_HINT "credentials-path"
 
 /**
  * struct xosd_config - what the file says

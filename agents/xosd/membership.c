@@ -20,12 +20,14 @@
 #define LISTEN_NS     (2500 * ENV_MS)
 /* Another grid is reported for this long after it last responded. */
 #define FOREIGN_NS    (60 * ENV_SEC)
+/* In the run directory, which survives the loss of the data directory until the next boot. */
+#define MEMBER	      "member"
 /* Result of the event loop that is no exit status. */
 #define GO_ON	      (-1)
 
 static const char *member_path(const struct membership *m, char *out)
 {
-	snprintf(out, AGENT_PATH_MAX, "%s/" XOSD_MEMBER_FILE, m->config->agent.run_dir);
+	snprintf(out, AGENT_PATH_MAX, "%s/" MEMBER, m->config->agent.run_dir);
 	return out;
 }
 
@@ -50,7 +52,7 @@ static void member_remember(struct membership *m, const struct ring_view *ring)
 		return;
 	m->remembered = true;
 	snprintf(text, sizeof(text), "%s\n", m->config->agent.grid);
-	if (datadir_write(m->config->agent.run_dir, XOSD_MEMBER_FILE, text, reason))
+	if (datadir_write(m->config->agent.run_dir, MEMBER, text, reason))
 		log_say(ENV_WARN, "%s", reason);
 }
 

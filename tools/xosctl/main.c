@@ -12,7 +12,7 @@
 #include "vip/certificates.h"
 #include "xosctl.h"
 
-struct xosctl xosctl = { .run_dir = "/run/xos", .timeout_ms = XOSCTL_TIMEOUT_MS };
+struct xosctl xosctl = { .run_dir = XOSCTL_RUN_DIR, .timeout_ms = XOSCTL_TIMEOUT_MS };
 
 static int run_batch(const char *path)
 {

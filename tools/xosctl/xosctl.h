@@ -72,6 +72,7 @@ struct object {
 extern const struct object *const objects[];
 
 #define XOSCTL_TIMEOUT_MS 10000
+#define XOSCTL_RUN_DIR	  "/run/xos"
 
 /**
  * struct xosctl - what the options said

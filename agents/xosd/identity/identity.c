@@ -5,6 +5,8 @@
 #include <stdio.h>
 
 #include <common/base/hex.h>
+#include <common/daemon/datadir.h>
+#include <common/daemon/log.h>
 #include <common/daemon/recovery.h>
 #include <grid/settings/settings.h>
 #include <common/secure/grid/grid.h>
@@ -147,6 +149,8 @@ void identity_request(void *ctx, struct control_client *client, uint16_t type, s
 int identity_start(struct identity *x, struct agent *agent, const struct xosd_config *config,
 		   struct requests *requests)
 {
+	char reason[DATADIR_REASON_MAX];
+
 	x->agent = agent;
 	x->config = config;
 	x->others = &requests->dispatcher;
@@ -154,6 +158,9 @@ int identity_start(struct identity *x, struct agent *agent, const struct xosd_co
 	if (!config->agent.insecure) {
 		issuers_start(&x->issuers, agent, requests->roster, !config->client);
 		mirror_start(&x->mirror, agent, config->client);
+		if (datadir_write(config->agent.run_dir, XOSD_CREDENTIALS_HINT,
+				  config->agent.credentials, reason))
+			log_say(ENV_WARN, "%s", reason);
 	}
 	return access_init(&x->access, requests, agent->users);
 }

@@ -58,12 +58,15 @@ kill -STOP "${pid[1.xosd]}"
 run_fail_with 'stopped or hung' "a member with a hung xosd does not retire" on 1 -w 500 vo retire
 agent_stop 1 xosd KILL
 run_fail_with 'stopped or hung' "nor one without xosd" on 1 vo retire
+other() { on 1 vo "$@" dir "$XOS_TMP/unrelated" passphrase-fd 3 3<<<'long passphrase'; }
+other init unrelated && other rotate 2>/dev/null
+run_ok "the authority of another grid does" other retire
+matches "$(on 1 vo retire force 2>&1)" 'No machine was checked.*does not know yet' "a forced retirement warns"
+matches "$(on 1 vo token node out "$XOS_TMP/token" 2>&1)" 'is then cut off' "as does a command that can pass it on"
 agent_start 1
 wait_until 120 machines_serve 1 2 || bail "the grid does not serve again"
-matches "$(on 9 vo retire dir "$g/1/.xos/vo" 2>&1)" 'does not know yet' "a retirement without xosd warns"
-matches "$(on 1 doctor)" 'warning.*still trusts an authority.*repeat' "as does doctor"
-matches "$(on 1 vo issue client e out "$XOS_TMP/e" 2>&1)" 'would be cut off' "and a command that can pass it on"
-run_ok "and is completed by a repetition" wait_until 120 retire
+matches "$(on 1 doctor)" 'warning.*still trusts an authority.*repeat' "and doctor"
+run_ok "it is completed by a repetition" wait_until 120 retire
 is "$(on 1 doctor | grep -c authorit)" 0 "after which doctor has no finding"
 matches "$(<"$XOS_TMP/retired")" 'retired too: authority-2.*authority-4' "with both of the copy"
 for m in 1 2; do

@@ -198,11 +198,15 @@ int vo_open(const char *dir, int passphrase_fd, struct authority *a)
 	return status;
 }
 
-/* Leaves @l zeroed unless this machine runs a node of the authority's grid. */
+/* Leaves @l zeroed unless this machine has a node of the authority's grid, which may be stopped. */
 static int open_grid(struct local_node *l, struct authority *a)
 {
-	int status = local_reachable() ? local_open(l) : EXIT_OK;
+	int status = EXIT_OK;
 
+	if (local_reachable())
+		status = local_open(l);
+	else
+		local_peek_stopped(l);
 	if (status == EXIT_OK && trust_related(&l->trust, &a->trust))
 		return local_inform(l, a);
 	local_close(l);
@@ -227,6 +231,8 @@ static void peek_grid(struct local_node *l, struct authority *a)
 {
 	if (local_reachable())
 		local_peek(l);
+	else
+		local_peek_stopped(l);
 	if (trust_related(&l->trust, &a->trust))
 		a->trust.records = &l->records;
 }

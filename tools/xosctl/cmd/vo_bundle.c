@@ -6,12 +6,13 @@
 #include <string.h>
 #include <time.h>
 
+#include <xosd/config.h>
+
 #include "cmd.h"
 #include "stream.h"
 
-#define CREDENTIALS_DEFAULT "/var/lib/xos/credentials"
 /* A reply may carry the revocation list of every authority. */
-#define BUNDLE_TEXT_MAX	    ((size_t)2 * SECURE_FILE_MAX)
+#define BUNDLE_TEXT_MAX ((size_t)2 * SECURE_FILE_MAX)
 
 static int read_text(FILE *f, const char *name, struct bundle *out)
 {
@@ -115,7 +116,7 @@ static int parse_words(struct args *args, const char **dir, const char **reply)
 
 int vo_request(struct args *args)
 {
-	const char *dir = CREDENTIALS_DEFAULT;
+	const char *dir = XOSD_CREDENTIALS_PATH;
 	char reason[SECURE_REASON_MAX];
 	struct bundle request;
 	int status = parse_words(args, &dir, NULL);
@@ -132,7 +133,7 @@ int vo_request(struct args *args)
 
 int vo_install(struct args *args)
 {
-	const char *dir = CREDENTIALS_DEFAULT, *path = "-";
+	const char *dir = XOSD_CREDENTIALS_PATH, *path = "-";
 	struct bundle reply = { .chain_n = 0 };
 	char reason[SECURE_REASON_MAX];
 	int status = parse_words(args, &dir, &path);

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <time.h>
-#include <unistd.h>
 
 #include <common/base/hex.h>
 #include <common/secure/pki/roots.h>
@@ -35,33 +34,16 @@ static int call(struct client *c, struct local_node *l, struct wire_identity_upd
 	return wire_identity_update_encode(&m, &b) ?: client_call(c, buf_bytes(&b), status_item, l);
 }
 
-static int ping(struct local_node *l)
-{
-	struct client c;
-	int err = agent_connect(AGENT_XOSD, xosctl.timeout_ms, &c);
-
-	if (err)
-		return err;
-	err = call(&c, l, (struct wire_identity_update){ 0 });
-	client_close(&c);
-	return err;
-}
-
 bool local_reachable(void)
 {
 	struct local_node l = { .running = false };
+	struct client c;
 
-	ping(&l);
+	if (agent_connect(AGENT_XOSD, xosctl.timeout_ms, &c))
+		return false;
+	call(&c, &l, (struct wire_identity_update){ 0 });
+	client_close(&c);
 	return l.running;
-}
-
-bool local_is_down(void)
-{
-	struct local_node l = { .running = false };
-	char path[SECURE_PATH_MAX];
-	int err = access(secure_path(path, xosctl.run_dir, XOSD_MEMBER_FILE), F_OK) ? 0 : ping(&l);
-
-	return err == -ENOENT || err == -ECONNREFUSED || err == -ETIMEDOUT;
 }
 
 int local_update(struct local_node *l, struct wire_identity_update m)
@@ -113,6 +95,26 @@ void local_peek(struct local_node *l)
 	if (local_open(l) != EXIT_OK)
 		local_close(l);
 	failure_options.quiet = quiet;
+}
+
+void local_peek_stopped(struct local_node *l)
+{
+	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
+	struct secure_blob hint = { NULL, 0 };
+	bool quiet = failure_options.quiet;
+	const char *dir = NULL;
+
+	if (!secure_file_read(secure_path(path, xosctl.run_dir, XOSD_CREDENTIALS_HINT), false,
+			      &hint, reason))
+		dir = text_of(bytes_of(hint.data, hint.len), path, sizeof(path));
+	else if (!strcmp(xosctl.run_dir, XOSCTL_RUN_DIR))
+		dir = XOSD_CREDENTIALS_PATH;
+	failure_options.quiet = true;
+	if (dir && local_load(l, dir) != EXIT_OK)
+		local_close(l);
+	failure_options.quiet = quiet;
+	*l->dir = '\0';
+	secure_blob_wipe(&hint);
 }
 
 void local_close(struct local_node *l)

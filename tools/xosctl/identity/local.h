@@ -33,8 +33,6 @@ struct local_node {
 
 /* Does an xosd of this release run, and accept this user as an administrator? Reports nothing. */
 bool local_reachable(void);
-/* Has this machine been in a grid since it booted, and is its xosd stopped or hung now? */
-bool local_is_down(void);
 
 /* Query xosd, and read its credentials directory. */
 int local_open(struct local_node *l);
@@ -42,6 +40,11 @@ int local_open(struct local_node *l);
 void local_peek(struct local_node *l);
 /* Read a credentials directory without xosd. */
 int local_load(struct local_node *l, const char *dir);
+/*
+ * Read this machine's credentials, if it has any, although xosd is stopped or hung. Reports nothing,
+ * and leaves @l->dir empty so that nothing is written there.
+ */
+void local_peek_stopped(struct local_node *l);
 void local_close(struct local_node *l);
 
 /* Send @m, and update @l->status. */

@@ -216,11 +216,13 @@ static int check(const struct local_node *l, const struct authority *a, bool for
 			anchor.name);
 	if (!grid_trusts_older(l, a) && trust_oldest_seq(&a->trust) == a->self.seq)
 		return EXIT_OK;
-	if (!l->running && !force && local_is_down())
+	if (l->trust.n && !l->running && !force)
 		return fail(
 			EXIT_REFUSED,
 			"xosd is stopped or hung here, so the machines cannot be checked. Start "
 			"it, or add 'force' to cut off those that depend on an old authority");
+	if (l->trust.n && !l->running)
+		ADD(d.unknown, "No machine was checked");
 	status = l->running ? find_in_grid(&d, l, a) : EXIT_OK;
 	find_issued(&d, a);
 	find_issuers(&d, a);
@@ -288,7 +290,7 @@ int rotation_confirm_pending(const struct local_node *l, const struct authority 
 		return EXIT_OK;
 	return confirm_or_warn(
 		"%s has retired an authority that the grid still trusts, and this command can pass that "
-		"on. Machines that depend on it would be cut off; 'xosctl vo retire' names them.",
+		"on. Each machine that depends on it is then cut off until it gets new credentials.",
 		a->dir);
 }
 
