@@ -606,12 +606,14 @@ uint64_t trust_digest(const struct trust *t)
 		memset(text, 0, sizeof(text));
 		gnutls_x509_crt_get_key_id(t->authorities[i], GNUTLS_KEYID_USE_SHA256, text, &len);
 		be64_store(text + 32, t->lists[i].number);
+		/* A retirement can replace a list that has the same number. */
+		if (t->n > 1 && !cert_read(t->authorities[i], &who) &&
+		    trust_revoked(t, &who.id, who.seq))
+			text[32] ^= 0x80;
 		be64_store(text + 40,
 			   (uint64_t)gnutls_x509_crt_get_expiration_time(t->authorities[i]));
 		gnutls_hash_fast(GNUTLS_DIG_SHA256, text, sizeof(text), hash);
 		sum += be64_load(hash);
-		/* A retirement can replace a list that has the same number. */
-		sum += !cert_read(t->authorities[i], &who) && trust_revoked(t, &who.id, who.seq);
 	}
 	return sum;
 }
