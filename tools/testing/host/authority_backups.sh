@@ -10,6 +10,8 @@
 vo=$g/1/.xos/vo
 reports() { on "$1" doctor | grep -c 'from before the last rotation' >/dev/null; }
 silent() { on "$1" doctor >"$XOS_TMP/doctor" && ! grep -q 'scheduled backups' "$XOS_TMP/doctor"; }
+state() { cksum <"$g/1/data/desired-state"; }
+state_changed() { [ "$(state)" != "$before" ]; }
 # Without this file the command skips its last step, as one that is killed there does.
 unsealed() {
 	local status=0
@@ -33,10 +35,17 @@ run_ok "one that misses the backups is, on any member" wait_until 30 reports 2
 on 1 backup schedule authority >/dev/null
 run_ok "until the authority is stored again" wait_until 30 silent 2
 
-unsealed rotate
-for m in 1 2; do unsealed renew credentials "$g/$m/data/credentials" &>/dev/null; done
+for m in 1 2; do on 1 vo renew credentials "$g/$m/data/credentials" &>/dev/null; done
 wait_until 120 unsealed retire 2>/dev/null
 run_ok "a retirement misses them too" wait_until 30 reports 1
 run_fail_with 'no other authority' "its repetition has nothing to retire" on 1 vo retire
 run_ok "but stores the authority" wait_until 30 silent 1
+
+cp -a "$vo" "$XOS_TMP/stale"
+before=$(state)
+on 1 vo issue client late out "$XOS_TMP/late"
+wait_until 30 state_changed
+before=$(state)
+run_fail "a command is refused for an older copy" on 1 vo retire dir "$XOS_TMP/stale"
+is "$(state)" "$before" "which does not replace the stored one"
 done_testing

@@ -34,6 +34,10 @@ wait_until 60 retire
 is "$(named)" "${users[*]:2}" "the second names all that still had a valid certificate"
 
 # Each write locks the directory, so the command must hold another lock.
-matches "$(HOME=$g/1 flock "$g/1/.xos/vo/seed.key" timeout 10 xosctl vo rotate 2>&1)" 'Waiting for another' \
-	"a signing command locks a file"
+exec {lock}<"$g/1/.xos/vo/seed.key"
+flock "$lock"
+on 1 vo rotate 2>"$XOS_TMP/waits" {lock}<&- &
+run_ok "a signing command locks a file" wait_until 30 grep -q 'Waiting for another' "$XOS_TMP/waits"
+flock -u "$lock"
+wait $!
 done_testing

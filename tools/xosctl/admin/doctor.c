@@ -246,10 +246,14 @@ static void check_authority(struct doctor *d, const struct desired_state *s)
 	const char *mismatch = NULL;
 	struct cert_who newest;
 	struct authority a;
+	int err = authority_open(authority_dir(NULL, path), NULL, time(NULL), &a, reason);
 
-	if (!authority_open(authority_dir(NULL, path), NULL, time(NULL), &a, reason)) {
+	if (!err) {
 		mismatch = rotation_mismatch(&d->local, &a);
 		authority_close(&a);
+	} else if (err == -EBADMSG || err == -EPROTONOSUPPORT) {
+		report(d, WARN, "certificates", "cannot read the authority in %s: %s", path,
+		       reason);
 	}
 	trust_newest(&d->local.trust, &newest);
 	if (mismatch)
@@ -259,7 +263,7 @@ static void check_authority(struct doctor *d, const struct desired_state *s)
 		       "authorities older than %s are still trusted; when all machines and users have "
 		       "followed the rotation, run 'xosctl vo retire'",
 		       newest.name);
-	if (s && authority_sealed_is_old(s))
+	if (s && authority_sealed_is_old(s, &d->local.trust))
 		report(d, WARN, "certificates",
 		       SEALED_IS_OLD
 		       "; run 'xosctl backup schedule authority' where the authority is");

@@ -19,12 +19,13 @@
 #include "scheduled.h"
 #include "stream.h"
 
-#define CERTIFICATE "authority.pem"
-#define ISSUED	    "issued"
+#define CERTIFICATE  "authority.pem"
+#define ISSUED	     "issued"
 /* The keys to which the owner of the directory has agreed to encrypt it. */
-#define APPROVED    "backup-keys"
+#define APPROVED     "backup-keys"
+#define SEALED_RANGE "trusted"
 /* A longer list of issued certificates would not fit into the sealed copy, and is left out. */
-#define ISSUED_MAX  (DESIRED_VALUE_MAX / 2)
+#define ISSUED_MAX   (DESIRED_VALUE_MAX / 2)
 
 /* The certificate marks a directory as complete, so it is written last. */
 static const char *const authority_files[] = {
@@ -47,6 +48,12 @@ static const char *const authority_files[] = {
 struct sealed_header {
 	struct xos_id recipients;
 	struct xos_id archive;
+};
+
+/* The entry SEALED_RANGE: the sequence numbers of the authorities that the sealed copy trusts. */
+struct sealed_range {
+	uint8_t oldest;
+	uint8_t newest;
 };
 
 static char approved[AGE_RECIPIENTS_SIZE];
@@ -227,35 +234,60 @@ static bool sealed_begins_with(const struct desired_state *state, const void *st
 	return e && bytes_has_prefix(e->value, bytes_of(start, len));
 }
 
-bool authority_sealed_is_old(const struct desired_state *state)
+static struct sealed_range range_of(const struct trust *t)
 {
-	const struct desired_entry *sealed = desired_find(state, SEALED_KIND, SEALED_NAME);
-	struct wire_backup_schedule s;
+	struct cert_who newest;
 
-	if (!sealed || !backups_schedule(state, &s) || !s.recipients.len)
-		return false;
-	desired_for_each(e, state, DESIRED_AUTHORITY) {
-		if (e->version > sealed->version)
-			return true;
-	}
-	return false;
+	trust_newest(t, &newest);
+	return (struct sealed_range){ (uint8_t)trust_oldest_seq(t), (uint8_t)newest.seq };
 }
 
-static int store_sealed(const struct desired_state *state, struct bytes keys, struct bytes archive)
+bool authority_sealed_is_old(const struct desired_state *state, const struct trust *grid)
+{
+	const struct desired_entry *e = desired_find(state, SEALED_KIND, SEALED_RANGE);
+	struct sealed_range sealed, now = range_of(grid);
+	struct wire_backup_schedule s;
+
+	if (!e || e->value.len != sizeof(sealed) || !backups_schedule(state, &s) ||
+	    !s.recipients.len)
+		return false;
+	memcpy(&sealed, e->value.data, sizeof(sealed));
+	return sealed.oldest < now.oldest || sealed.newest < now.newest;
+}
+
+static int read_range(const char *dir, struct sealed_range *out)
+{
+	char reason[SECURE_REASON_MAX];
+	struct authority a;
+
+	if (authority_open(dir, NULL, time(NULL), &a, reason))
+		return fail(EXIT_REFUSED, "%s", reason);
+	*out = range_of(&a.trust);
+	authority_close(&a);
+	return EXIT_OK;
+}
+
+static int store_sealed(const struct desired_state *state, struct bytes keys, struct bytes archive,
+			const struct sealed_range *range)
 {
 	const struct sealed_header h = { records_digest_of(keys), records_digest_of(archive) };
-	struct desired_change c = { .kind = SEALED_KIND, .name = SEALED_NAME };
+	struct desired_change c[] = {
+		{ .kind = SEALED_KIND, .name = SEALED_NAME },
+		{ .kind = SEALED_KIND,
+		  .name = SEALED_RANGE,
+		  .value = bytes_of(range, sizeof(*range)) },
+	};
 	struct secure_blob sealed = { NULL, 0 };
 	char recipients[AGE_RECIPIENTS_SIZE];
 	int status;
 
-	if (sealed_begins_with(state, &h, sizeof(h)) && !authority_sealed_is_old(state))
+	if (sealed_begins_with(state, &h, sizeof(h)))
 		return EXIT_OK;
 	text_of(keys, recipients, sizeof(recipients));
 	status = archive_append(&sealed, bytes_of(&h, sizeof(h)));
 	status = status ?: transform(archive, recipients, NULL, &sealed);
-	c.value = bytes_of(sealed.data, sealed.len);
-	status = status ?: desired_write(&c, 1, NULL);
+	c[0].value = bytes_of(sealed.data, sealed.len);
+	status = status ?: desired_write(c, 2, NULL);
 	secure_blob_wipe(&sealed);
 	return status;
 }
@@ -291,6 +323,7 @@ int authority_seal(const char *dir)
 	struct secure_blob archive = { NULL, 0 };
 	struct desired_state *state = NULL;
 	struct wire_backup_schedule s;
+	struct sealed_range range;
 	int status;
 
 	dir = authority_dir(dir, home);
@@ -299,14 +332,14 @@ int authority_seal(const char *dir)
 		return EXIT_OK;
 	status = collect(dir, true, &archive);
 	if (status == EXIT_OK && archive_has_authority(&archive))
-		status = desired_read(&state);
+		status = read_range(dir, &range) ?: desired_read(&state);
 	if (state && backups_schedule(state, &s) && s.recipients.len) {
 		status = check_approved(dir, s.recipients, &archive);
 		if (*approved)
 			warn_of_passphrase(&archive);
 		if (status == EXIT_OK && archive_has_authority(&archive))
 			status = store_sealed(state, s.recipients,
-					      bytes_of(archive.data, archive.len));
+					      bytes_of(archive.data, archive.len), &range);
 	}
 	secure_blob_wipe(&archive);
 	free(state);
@@ -335,15 +368,16 @@ void authority_check_sealed(void)
 	struct wire_backup_schedule s;
 	const char *fault = NULL;
 
-	if (local_reachable() && !local_update(&l, (struct wire_identity_update){ 0 }) && *l.dir &&
-	    !desired_read(&state) && backups_schedule(state, &s) && s.recipients.len) {
+	if (local_reachable())
+		local_peek(&l);
+	if (*l.dir && !desired_read(&state) && backups_schedule(state, &s) && s.recipients.len) {
 		const struct xos_id keys = records_digest_of(s.recipients);
 
 		if (!desired_find(state, SEALED_KIND, SEALED_NAME))
 			fault = "the backups lack the certificate authority";
 		else if (!sealed_begins_with(state, &keys, sizeof(keys)))
 			fault = "the certificate authority in the backups still needs the previous key";
-		else if (authority_sealed_is_old(state))
+		else if (authority_sealed_is_old(state, &l.trust))
 			fault = SEALED_IS_OLD;
 	}
 	if (fault)
@@ -351,6 +385,7 @@ void authority_check_sealed(void)
 			"Warning: %s. Run \"xosctl backup schedule authority\" as root on the "
 			"machine that has the authority.\n",
 			fault);
+	local_close(&l);
 	free(state);
 }
 

@@ -13,12 +13,13 @@
 #include <stdio.h>
 
 #include <common/secure/file.h>
+#include <common/secure/pki/cert.h>
 #include <grid/desired/state.h>
 
 #define SEALED_KIND DESIRED_SECRET "authority"
 #define SEALED_NAME "sealed"
 #define SEALED_IS_OLD \
-	"the certificate authority in scheduled backups is from before the last rotation"
+	"the certificate authority in scheduled backups is from before the last rotation or retirement"
 
 /*
  * An archive is a sequence of files: name, NUL, length (4 bytes, big-endian), contents. It has
@@ -38,8 +39,8 @@ int authority_seal(const char *dir);
 /* Fail if it is not. */
 int authority_check_directory(const char *dir);
 
-/* Do scheduled backups get a sealed copy that is older than one of the grid's authorities? */
-bool authority_sealed_is_old(const struct desired_state *state);
+/* Do scheduled backups get a sealed copy from before a rotation or a retirement in @grid? */
+bool authority_sealed_is_old(const struct desired_state *state, const struct trust *grid);
 /* Warn of that, or if the schedule's keys do not open a sealed copy in a secure grid. */
 void authority_check_sealed(void);
 

@@ -20,6 +20,7 @@
 #include "failure.h"
 #include "identity/revoke.h"
 #include "identity/rotation.h"
+#include "machine_names.h"
 #include "stream.h"
 #include "vo.h"
 #include "vo_bundle.h"
@@ -362,6 +363,13 @@ static bool retire_word(struct args *args, struct vo_args *v, int *status)
 	return matched;
 }
 
+static bool backups_lag(const struct local_node *l)
+{
+	const struct desired_state *state = desired_peek(true);
+
+	return state && authority_sealed_is_old(state, &l->trust);
+}
+
 /* rotate, and retire when @retire. */
 static int change_authority(struct args *args, bool retire)
 {
@@ -383,8 +391,8 @@ static int change_authority(struct args *args, bool retire)
 					  rotation_begin(&l, &a, passphrase);
 		status = status ?: rotation_publish(&l, &a);
 		authority_close(&a);
-		/* Also after a refusal: this may repeat a command that was interrupted before it. */
-		if (l.running)
+		/* A refused command may repeat one that was interrupted before this step. */
+		if (l.running && (status == EXIT_OK || backups_lag(&l)))
 			reseal(&v, EXIT_OK);
 		local_close(&l);
 	}

@@ -196,7 +196,7 @@ struct xos_id cert_fingerprint(gnutls_x509_crt_t crt);
 /* The other end's certificates; the caller frees as many as are returned. */
 uint32_t cert_peer_chain(gnutls_session_t tls, gnutls_x509_crt_t chain[CERT_CHAIN_MAX]);
 
-/* The same for @n certificates in DER. */
+/* Import @n certificates in DER, without a trailing authority. Return: how many, or 0 if malformed. */
 uint32_t cert_chain_import(const gnutls_datum_t *raw, unsigned int n,
 			   gnutls_x509_crt_t chain[CERT_CHAIN_MAX]);
 
