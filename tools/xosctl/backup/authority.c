@@ -368,11 +368,12 @@ void authority_check_sealed(void)
 	struct wire_backup_schedule s;
 	const char *fault = NULL;
 
-	if (local_reachable())
-		local_peek(&l);
-	if (*l.dir && !desired_read(&state) && backups_schedule(state, &s) && s.recipients.len) {
+	if (local_reachable() && !local_update(&l, (struct wire_identity_update){ 0 }) && *l.dir &&
+	    !desired_read(&state) && backups_schedule(state, &s) && s.recipients.len) {
 		const struct xos_id keys = records_digest_of(s.recipients);
 
+		/* This fails for an administrator who cannot read the credentials. */
+		local_peek(&l);
 		if (!desired_find(state, SEALED_KIND, SEALED_NAME))
 			fault = "the backups lack the certificate authority";
 		else if (!sealed_begins_with(state, &keys, sizeof(keys)))
