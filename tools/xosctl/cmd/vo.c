@@ -238,19 +238,23 @@ static void peek_grid(struct local_node *l, struct authority *a)
 		a->trust.records = &l->records;
 }
 
-/* Scheduled backups have a copy of the directory. The command has succeeded even if that fails. */
-static int reseal(const struct vo_args *v, int status)
+/* Update what the store has of the directory. The command has succeeded even if that fails. */
+static void store_copies(const struct local_node *l, const struct authority *a)
 {
-	bool quiet = failure_options.quiet, failed;
+	bool quiet = failure_options.quiet;
 
+	if (!l->running)
+		return;
 	failure_options.quiet = true;
-	failed = status == EXIT_OK && authority_seal(v->dir);
-	failure_options.quiet = quiet;
-	if (failed)
+	if (local_store_roots(a))
+		fputs("Warning: the store is unavailable, so 'xosctl user' cannot give the new authority "
+		      "to clients. The next 'xosctl vo issue' or 'vo renew' here corrects that.\n",
+		      stderr);
+	if (authority_seal(a->dir))
 		fputs("Warning: scheduled backups still have the previous state of the authority; "
 		      "run \"xosctl backup schedule authority\".\n",
 		      stderr);
-	return status;
+	failure_options.quiet = quiet;
 }
 
 static int init(struct args *args)
@@ -321,9 +325,11 @@ static int issue(struct args *args)
 	if (status == EXIT_OK && authority_issue(&a, &v.request, (uint32_t)v.days,
 						 v.out ? v.out : name, time(NULL), reason))
 		status = fail(EXIT_REFUSED, "%s", reason);
+	if (status == EXIT_OK)
+		store_copies(&l, &a);
 	local_close(&l);
 	authority_close(&a);
-	return reseal(&v, status);
+	return status;
 }
 
 static int revoke_member(struct args *args)
@@ -390,10 +396,10 @@ static int change_authority(struct args *args, bool retire)
 			status = retire ? rotation_end(&l, &a, v.force) :
 					  rotation_begin(&l, &a, passphrase);
 		status = status ?: rotation_publish(&l, &a);
-		authority_close(&a);
 		/* A refused command may repeat one that was interrupted before this step. */
-		if (l.running && (status == EXIT_OK || backups_lag(&l)))
-			reseal(&v, EXIT_OK);
+		if (status == EXIT_OK || (l.running && backups_lag(&l)))
+			store_copies(&l, &a);
+		authority_close(&a);
 		local_close(&l);
 	}
 	explicit_bzero(passphrase, sizeof(passphrase));
@@ -624,11 +630,13 @@ static int renew(struct args *args)
 	if (status == EXIT_OK) {
 		peek_grid(&l, &a);
 		status = check_signing(&l, &a) ?: renew_with(&a, &v, &request);
+		if (status == EXIT_OK)
+			store_copies(&l, &a);
 		authority_close(&a);
 		local_close(&l);
 	}
 	bundle_exit(&request);
-	return reseal(&v, status);
+	return status;
 }
 
 #define WHERE "[ dir DIRECTORY ] [ passphrase-fd N ]"

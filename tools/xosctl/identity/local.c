@@ -164,7 +164,7 @@ static int store_root(gnutls_x509_crt_t crt, const struct desired_state *state)
 	return status;
 }
 
-static int store_roots(const struct authority *a)
+int local_store_roots(const struct authority *a)
 {
 	const struct desired_state *state = desired_peek(true);
 	char reason[SECURE_REASON_MAX];
@@ -177,13 +177,10 @@ static int store_roots(const struct authority *a)
 	return status;
 }
 
-int local_publish(struct local_node *l, const struct authority *a, bool rotating)
+int local_publish(struct local_node *l, const struct authority *a)
 {
 	char reason[SECURE_REASON_MAX];
-	/* After an interrupted rotation, the node may know the authority from new credentials. */
-	bool store = rotating || !trust_has(&l->trust, a->crt);
 	struct cert_who anchor;
-	int status;
 
 	trust_adopt(&l->trust, &a->trust, false, time(NULL));
 	if (!trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor))
@@ -192,8 +189,6 @@ int local_publish(struct local_node *l, const struct authority *a, bool rotating
 			    "authority; issue new credentials for it first");
 	if (credentials_write_trust(&l->trust, l->dir, reason))
 		return fail(EXIT_REFUSED, "%s", reason);
-	if (!l->running)
-		return EXIT_OK;
-	status = local_update(l, (struct wire_identity_update){ .reload = true });
-	return status == EXIT_OK && store && trust_has(&l->trust, a->crt) ? store_roots(a) : status;
+	return l->running ? local_update(l, (struct wire_identity_update){ .reload = true }) :
+			    EXIT_OK;
 }

@@ -56,10 +56,10 @@ int local_update_members(struct local_node *l, struct wire_identity_update m);
 /* Give an authority, which may come from an old backup, the revocations that the node knows. */
 int local_inform(const struct local_node *l, struct authority *a);
 
-/*
- * Give the node, and through it the grid, the certificates and revocation lists of the authority.
- * If it is new or @rotating, also write the missing DESIRED_AUTHORITY entries, which needs a quorum.
- */
-int local_publish(struct local_node *l, const struct authority *a, bool rotating);
+/* Give the node, and through it the grid, the certificates and revocation lists of the authority. */
+int local_publish(struct local_node *l, const struct authority *a);
+
+/* Write the missing entries of kind DESIRED_AUTHORITY. */
+int local_store_roots(const struct authority *a);
 
 #endif

@@ -127,7 +127,7 @@ static int revoke_at_authority(struct local_node *l, struct authority *a, const 
 				"copy %s/revoked.pem into its credentials.\n",
 				id, a->dir);
 	}
-	return *l->dir ? local_publish(l, a, false) : EXIT_OK;
+	return *l->dir ? local_publish(l, a) : EXIT_OK;
 }
 
 int revoke_ids(struct local_node *l, struct authority *a, const struct id_list *ids)

@@ -21,6 +21,7 @@
  * @newest: trusts the newest authority only
  * @lagging: machines that it refuses
  * @unknown: machines that could not be checked
+ * @most_unknown: they are most of the members
  * @users: users, clients and admins without a certificate that it accepts
  * @issuers: those that it accepts although their keys are older than it and than another issuer's
  * @foreign: authorities of the grid that its directory lacks
@@ -29,6 +30,7 @@ struct dependants {
 	struct trust newest;
 	char lagging[MACHINE_REASONS_MAX];
 	char unknown[MACHINE_REASONS_MAX];
+	bool most_unknown;
 	char users[MACHINE_REASONS_MAX];
 	char issuers[MACHINE_REASONS_MAX];
 	char foreign[MACHINE_REASONS_MAX];
@@ -36,17 +38,21 @@ struct dependants {
 
 #define ADD(list, ...) reason_add(list, sizeof(list), __VA_ARGS__)
 
-static void probe(struct dependants *d, const char *machine, const struct xos_id *id,
+/* Return: false if the machine does not respond. */
+static bool probe(struct dependants *d, const char *machine, const struct xos_id *id,
 		  const struct xos_addr *addr)
 {
 	char text[XOS_ADDR_STR_MAX];
 	const char *name = *machine ? machine : xos_addr_format(addr, text);
 	enum trust_verdict verdict;
 
-	if (!join_probe(&d->newest, id, addr, time(NULL), &verdict))
+	if (!join_probe(&d->newest, id, addr, time(NULL), &verdict)) {
 		ADD(d->unknown, "%s does not respond", name);
-	else if (verdict == TRUST_AUTHORITY)
+		return false;
+	}
+	if (verdict == TRUST_AUTHORITY)
 		ADD(d->lagging, "%s needs a new certificate", name);
+	return true;
 }
 
 static int find_machines(struct dependants *d, struct user_view view)
@@ -54,13 +60,15 @@ static int find_machines(struct dependants *d, struct user_view view)
 	struct grid_members members;
 	char name[CLIENT_TEXT_MAX];
 	int status = members_get(&members);
+	uint32_t silent = 0;
 
 	for (uint32_t i = 0; status == EXIT_OK && i < members.n; i++) {
 		const struct grid_member *m = &members.v[i];
 
 		if (!m->node.self)
-			probe(d, m->machine, &m->node.id, &m->node.addr);
+			silent += !probe(d, m->machine, &m->node.id, &m->node.addr);
 	}
+	d->most_unknown = status == EXIT_OK && 2 * silent > members.n;
 	client_node_for_each(c, view) {
 		text_of(c.value.machine, name, sizeof(name));
 		if (status == EXIT_OK && !member_by_id(&members, &c.id) &&
@@ -173,6 +181,12 @@ static int confirm_losses(const struct dependants *d, bool force)
 			    "machines that still depend on an old authority would be cut off: %s. "
 			    "Wait, correct what 'xosctl doctor' reports there, or add 'force'",
 			    d->lagging);
+	if (d->most_unknown && !force)
+		return fail(
+			EXIT_REFUSED,
+			"most members cannot be checked, and the grid stops if they depend on an old "
+			"authority: %s. Start them, or add 'force'",
+			d->unknown);
 	if (*d->lagging)
 		status = confirm_or_warn("Running machines will be cut off: %s.", d->lagging);
 	if (status == EXIT_OK && *d->unknown)
@@ -269,12 +283,17 @@ int rotation_begin(const struct local_node *l, struct authority *a, const char *
 int rotation_publish(struct local_node *l, const struct authority *a)
 {
 	if (l->running)
-		return local_publish(l, a, true);
-	fprintf(stderr,
-		"Warning: no xosd of this grid is reachable here, so the grid does not know yet. If the "
-		"authority is off the grid, copy authorities.pem and revoked.pem from %s into a member's "
-		"credentials. Otherwise start or upgrade xosd and repeat the command.\n",
-		a->dir);
+		return local_publish(l, a);
+	if (l->trust.n)
+		fputs("Warning: xosd is stopped or hung here, so the grid does not know yet. Start it "
+		      "and repeat the command.\n",
+		      stderr);
+	else
+		fprintf(stderr,
+			"Warning: no xosd of this grid is reachable here, so the grid does not know yet. If the "
+			"authority is off the grid, copy authorities.pem and revoked.pem from %s into a member's "
+			"credentials. Otherwise start or upgrade xosd and repeat the command.\n",
+			a->dir);
 	return EXIT_OK;
 }
 

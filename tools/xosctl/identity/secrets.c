@@ -182,7 +182,7 @@ static int print_roots(const struct local_node *l, const struct desired_state *s
 		unusable |=
 			!gnutls_x509_crt_check_issuer(roots.authorities[i], roots.authorities[i]);
 	if (unusable)
-		fputs("Warning: the authority was rotated off the grid; give clients the "
+		fputs("Warning: the authority was rotated off the grid or without a quorum; give clients the "
 		      "file clients.pem of its directory instead of authorities.pem.\n",
 		      stderr);
 	trust_exit(&roots);
