@@ -214,8 +214,13 @@ static int find_ids(struct local_node *l, const struct authority *a, const char 
 	if (!authority_parse_id(name, &id))
 		return id_list_add(ids, &id);
 	for (uint32_t i = 0; a && i < a->issued_n; i++) {
-		if (!a->issued[i].revoked && !strcmp(a->issued[i].who.name, name))
-			status = status ?: id_list_add(ids, &a->issued[i].who.id);
+		const struct authority_record *r = &a->issued[i];
+
+		/* The grid lacks a revocation that was made while xosd was down. */
+		if ((!r->revoked ||
+		     (l->running && !trust_revoked(&l->trust, &r->who.id, CERT_SEQ_ALL))) &&
+		    !strcmp(r->who.name, name))
+			status = status ?: id_list_add(ids, &r->who.id);
 	}
 	if (status == EXIT_OK && l->running && cert_name_good(name))
 		status = find_user(l, name, ids)	    ?:

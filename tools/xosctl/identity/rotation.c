@@ -313,6 +313,32 @@ int rotation_confirm_pending(const struct local_node *l, const struct authority 
 		a->dir);
 }
 
+static const char *name_of(const struct authority *a, const struct xos_id *id, const char *unknown)
+{
+	for (const struct authority_record *r = a->issued; r < a->issued + a->issued_n; r++) {
+		if (xos_id_eq(&r->who.id, id))
+			return r->who.name;
+	}
+	return unknown;
+}
+
+static const char *missed_revocation(const struct local_node *l, const struct authority *a)
+{
+	char id[ID_TEXT_MAX];
+
+	for (uint32_t i = 0; i < a->trust.revoked_n; i++) {
+		const struct trust_entry *e = &a->trust.revoked[i];
+
+		if (trust_revoked(&l->trust, &e->id, e->seq))
+			continue;
+		hex_format(e->id.b, XOS_ID_LEN, id);
+		return scratch_printf(
+			"%s has revoked %s, which the grid still accepts; run 'xosctl vo revoke %s'",
+			a->dir, name_of(a, &e->id, id), id);
+	}
+	return NULL;
+}
+
 const char *rotation_mismatch(const struct local_node *l, const struct authority *a)
 {
 	char reason[SECURE_REASON_MAX];
@@ -328,5 +354,5 @@ const char *rotation_mismatch(const struct local_node *l, const struct authority
 		return scratch_printf(
 			"the grid still trusts an authority that %s has retired; repeat 'xosctl vo retire'",
 			a->dir);
-	return NULL;
+	return missed_revocation(l, a);
 }

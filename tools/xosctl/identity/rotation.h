@@ -20,7 +20,7 @@ int rotation_publish(struct local_node *l, const struct authority *a);
 /* Before any other command that signs: ask if it would bring an unchecked retirement to the grid. */
 int rotation_confirm_pending(const struct local_node *l, const struct authority *a);
 
-/* Return: how the directory and the grid disagree about the authorities, and what to do; or NULL. */
+/* Return: how the directory and the grid disagree about what is trusted, and what to do; or NULL. */
 const char *rotation_mismatch(const struct local_node *l, const struct authority *a);
 
 #endif
