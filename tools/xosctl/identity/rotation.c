@@ -82,7 +82,7 @@ static int find_machines(struct dependants *d, struct user_view view)
 
 static bool is_valid(const struct credential *c)
 {
-	return !c->revoked && c->value.has_authority && c->value.expires > (uint64_t)time(NULL);
+	return !c->revoked && c->value.has_expires && c->value.expires > (uint64_t)time(NULL);
 }
 
 static void find_users(struct dependants *d, struct user_view view, const struct trust *grid,
@@ -95,9 +95,12 @@ static void find_users(struct dependants *d, struct user_view view, const struct
 			name_set_add(&seen, scratch_printf("%s", c.user));
 	}
 	credential_for_each(c, view) {
-		if (is_valid(&c) && trust_has_id(grid, &c.value.authority) &&
-		    !user_view_revoked(view, &c.value.authority) &&
-		    name_set_add(&seen, scratch_printf("%s", c.user)))
+		/* Release 0.3.0 did not record the authority. */
+		bool trusted = !c.value.has_authority ||
+			       (trust_has_id(grid, &c.value.authority) &&
+				!user_view_revoked(view, &c.value.authority));
+
+		if (is_valid(&c) && trusted && name_set_add(&seen, scratch_printf("%s", c.user)))
 			ADD(d->users, "user %s", c.user);
 	}
 }

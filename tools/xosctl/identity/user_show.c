@@ -39,6 +39,16 @@ static void print_permissions(const struct desired_entry *e, const struct acl_ru
 	print_close_array();
 }
 
+static const char *remark_on(const struct wire_identity_credential *c, const struct trust *trust)
+{
+	if (c->expires <= (uint64_t)time(NULL))
+		return " (expired)";
+	/* Release 0.3.0 did not record the authority. */
+	return !c->has_authority && trust_oldest_seq(trust) > 1 ?
+		       " (unless its authority is retired)" :
+		       "";
+}
+
 static void print_credential(struct user_view view, const struct trust *trust,
 			     const struct credential *c)
 {
@@ -68,7 +78,7 @@ static void print_credential(struct user_view view, const struct trust *trust,
 	} else if (c->value.has_expires) {
 		print_text(", certificate until %s%s",
 			   lifetime_date((int64_t)c->value.expires, date),
-			   c->value.expires > (uint64_t)time(NULL) ? "" : " (expired)");
+			   remark_on(&c->value, trust));
 	}
 	print_close_object();
 }
