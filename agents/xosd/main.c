@@ -26,6 +26,7 @@
 #include <common/env/socket.h>
 #include <common/secure/pki/join.h>
 #include <common/secure/proof.h>
+#include <grid/hub/backups.h>
 #include <grid/desired/claims.h>
 #include <grid/agent/service.h>
 #include <grid/users/users.h>
@@ -438,6 +439,14 @@ static void services_run(void *ctx)
 	trim_start(&x->trim, env_uv_env(x->agent.env));
 }
 
+static bool backup_is_unrestored(void *ctx)
+{
+	const struct xosd *x = ctx;
+	char path[SECURE_PATH_MAX];
+
+	return !access(secure_path(path, x->config.agent.data_dir, REBUILD_DIR "/" SET_KEYS), F_OK);
+}
+
 static int setup_hub(struct xosd *x)
 {
 	int err;
@@ -445,6 +454,7 @@ static int setup_hub(struct xosd *x)
 	x->hub = (struct desired_hub){ .desired = x->agent.desired,
 				       .select = x->select,
 				       .attributes_changed = attributes_changed,
+				       .unrestored = backup_is_unrestored,
 				       .ctx = x };
 	x->requests.hub = &x->hub;
 	err = syskeys_file_open(&x->syskeys, &x->agent, &x->requests, x->node);

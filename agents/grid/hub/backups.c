@@ -84,7 +84,8 @@ const struct desired_entry *backups_pending_restore(const struct desired_state *
 	return backups_restore_superseded(s, restore) ? NULL : restore;
 }
 
-void backups_report(struct health_table *health, const struct desired_state *s, uint64_t now_s)
+void backups_report(struct health_table *health, const struct desired_state *s, bool unrestored,
+		    uint64_t now_s)
 {
 	const struct desired_entry *restore = backups_pending_restore(s);
 	struct backups_summary sum;
@@ -95,6 +96,10 @@ void backups_report(struct health_table *health, const struct desired_state *s, 
 			health, HEALTH_backup, HEALTH_WARNING,
 			"%s has not finished restoring the backup (\"xosctl init resume\"): %.*s",
 			restore->name, (int)restore->value.len, restore->value.data);
+	} else if (unrestored) {
+		health_set(
+			health, HEALTH_backup, HEALTH_WARNING,
+			"the restore of the backup from \"xosctl init from\" has not begun; run \"xosctl init resume\" on this machine");
 	} else if (!scheduled) {
 		health_unset(health, HEALTH_backup, "no backups are scheduled");
 	} else if (sum.failed) {

@@ -12,6 +12,9 @@
 #define BACKUP_RESULT_KIND   "backup-result"
 /* While "xosctl init from" restores a backup: its progress as text, by machine. */
 #define BACKUP_RESTORE_KIND  "backup-restore"
+/* In the data directory of that machine, and the file in it that is restored first. */
+#define REBUILD_DIR	     "pending-restore"
+#define SET_KEYS	     "keys"
 /* A failed backup is repeated after this time, or after the interval if that is shorter. */
 #define BACKUP_RETRY_S	     600
 /* Begins the error of a run in which only the upload has failed. */
@@ -46,8 +49,9 @@ bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct bac
 
 struct health_table;
 
-/* Report or clear the problem "backup". */
-void backups_report(struct health_table *health, const struct desired_state *s, uint64_t now_s);
+/* Report or clear the problem "backup". @unrestored: this machine has REBUILD_DIR/SET_KEYS. */
+void backups_report(struct health_table *health, const struct desired_state *s, bool unrestored,
+		    uint64_t now_s);
 
 /* A later schedule ends the report of a machine that is lost. A running restore reports again. */
 bool backups_restore_superseded(const struct desired_state *s, const struct desired_entry *restore);

@@ -31,7 +31,7 @@ static void check_backups(void *ctx)
 	struct desired_hub *h = ctx;
 
 	backups_report(desired_host(h->desired)->health, desired_current(h->desired),
-		       env_wall(env_of(h)) / ENV_SEC);
+		       h->unrestored && h->unrestored(h->ctx), env_wall(env_of(h)) / ENV_SEC);
 	env_timer_set_aligned(env_of(h), &h->timer, BACKUPS_NS);
 }
 

@@ -27,7 +27,8 @@ struct hub_follower {
  * @syskeys: its copies of the system keys
  * @select: takes no new claims while the machine is drained
  * @attributes_changed: hub_attributes() has a new result
- * @ctx: its argument
+ * @unrestored: does a backup wait in the data directory? May be NULL
+ * @ctx: their argument
  * @sync: connects the copy to the store
  * @watch: follows drains
  * @timer: checks the age of the scheduled backups
@@ -43,6 +44,7 @@ struct desired_hub {
 	struct syskeys *syskeys;
 	struct select *select;
 	void (*attributes_changed)(void *ctx);
+	bool (*unrestored)(void *ctx);
 	void *ctx;
 	struct desired_sync *sync;
 	struct desired_watch watch;

@@ -273,10 +273,14 @@ static int init_grid(struct args *args)
 	if (s.name && !cert_name_good(s.name))
 		return fail(EXIT_SYNTAX, "name: letters, digits, '.', '-' and '_' are expected");
 	if (setup_has_data(&s))
-		return fail(EXIT_REFUSED,
-			    "this machine already belongs to a grid, whose data is in %s; \"xosctl "
-			    "invite\" prints a line that adds machines to it",
-			    s.config.agent.data_dir);
+		return fail(
+			EXIT_REFUSED,
+			"this machine already belongs to a grid, whose data is in %s; \"xosctl "
+			"invite\" prints a line that adds machines to it%s",
+			s.config.agent.data_dir,
+			rebuild_is_pending(&s) ?
+				". Its backup is not restored yet: start xosd and run \"xosctl init resume\"" :
+				"");
 	if (s.config.join.n)
 		return fail(EXIT_REFUSED,
 			    "%s is set up to join a grid; to found a new one, remove its \"join\"",

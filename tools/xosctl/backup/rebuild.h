@@ -9,17 +9,21 @@
 #ifndef _XOS_XOSCTL_BACKUP_REBUILD_H
 #define _XOS_XOSCTL_BACKUP_REBUILD_H
 
+#include <grid/hub/backups.h>
+
 #include "admin/setup.h"
 
 #define REBUILD_USAGE	     "[ from BACKUP [ identity FILE ] [ partial ] ]"
 #define REBUILD_RESUME_USAGE "resume [ config FILE ]"
 
-/* In the data directory. It has the files of a backup set, decrypted, and the backup's desired state. */
-#define REBUILD_DIR   "pending-restore"
+/* REBUILD_DIR has the files of a backup set, decrypted, and this one with its desired state. */
 #define REBUILD_STATE "state"
 
 /* Before the grid is founded, also without "from". Sets @s->replicas unless it was given. */
 int rebuild_prepare(struct setup *s, const char *authority_dir);
+
+/* Has "init from" left a backup here that is not restored yet? */
+bool rebuild_is_pending(const struct setup *s);
 
 /* Delete the copy of an attempt that founded no grid. It would overwrite the keys of another. */
 int rebuild_discard(const struct setup *s);

@@ -273,6 +273,14 @@ static bool is_within(const char *path, const char *dir)
 	       strchr("/", inner[strlen(outer)]);
 }
 
+bool rebuild_is_pending(const struct setup *s)
+{
+	char path[SECURE_PATH_MAX];
+
+	return !access(secure_path(path, s->config.agent.data_dir, REBUILD_DIR "/" REBUILD_STATE),
+		       F_OK);
+}
+
 int rebuild_discard(const struct setup *s)
 {
 	char dir[SECURE_PATH_MAX], path[SECURE_PATH_MAX];

@@ -1,0 +1,32 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 300
+# runs-in: soak
+#
+# "init from" has founded the grid, but nothing restores the backup, as after an interruption.
+
+. "$(dirname "$0")/lib/machines.sh"
+
+found() { on 2 init from "$XOS_TMP/backup" machine m2 listen "$(address 2)" config "$g/2/xosd.conf"; }
+problem() { on 2 -j status | jq -r '.problems[]? | select(.name == "backup") | .text'; }
+reported() { problem | grep -c 'has not begun.*init resume' >/dev/null; }
+quiet() { [ -z "$(problem)" ]; }
+restorer() { pgrep -o -f "^xosctl init resume config $g/2/xosd.conf"; }
+
+grid_built
+machine_init 1 replicas 1
+wait_until 90 on 1 key put k saved
+on 1 backup "$XOS_TMP/backup" >/dev/null
+agent_stop 1
+
+machine_files 2
+found &>/dev/null
+wait_until 30 restorer >/dev/null || bail "no restore was started"
+kill -KILL "$(restorer)"
+run_fail_with 'not restored yet.*init resume' "a repeated init names the missing step" found
+agent_start 2
+run_ok "and so does status" wait_until 60 reported
+run_ok "it restores the backup" on 2 init resume config "$g/2/xosd.conf"
+is "$(on 2 key get k)" saved "with its keys"
+run_ok "and ends the report" wait_until 60 quiet
+done_testing
