@@ -26,7 +26,9 @@ grid_built
 machine_init 1 replicas 1
 machine_join 2
 wait_until 120 machines_serve 2 2 || bail "the grid does not serve"
-wait_until 60 on 1 backup schedule dir "$XOS_TMP/sets" encrypt "$(age-keygen -y "$XOS_TMP/key")" >/dev/null
+wait_until 60 on 2 backup schedule dir "$XOS_TMP/sets" encrypt "$(age-keygen -y "$XOS_TMP/key")" &>/dev/null
+matches "$(on 1 doctor)" 'backups lack the certificate authority' "a schedule from another machine is reported"
+on 1 backup schedule authority >/dev/null
 
 on 1 vo rotate
 run_ok "a complete rotation is not reported" wait_until 30 silent 1

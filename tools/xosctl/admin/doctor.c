@@ -243,13 +243,15 @@ static void check_certificate(struct doctor *d, const struct grid_member *m)
 static void check_authority(struct doctor *d, const struct desired_state *s)
 {
 	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
-	const char *mismatch = NULL;
+	const char *mismatch = NULL, *fault = NULL;
+	bool here = false;
 	struct cert_who newest;
 	struct authority a;
 	int err = authority_open(authority_dir(NULL, path), NULL, time(NULL), &a, reason);
 
 	if (!err) {
 		mismatch = rotation_mismatch(&d->local, &a);
+		here = trust_related(&d->local.trust, &a.trust);
 		authority_close(&a);
 	} else if (err == -EBADMSG || err == -EPROTONOSUPPORT) {
 		report(d, WARN, "certificates", "cannot read the authority in %s: %s", path,
@@ -263,10 +265,12 @@ static void check_authority(struct doctor *d, const struct desired_state *s)
 		       "authorities older than %s are still trusted; when all machines and users have "
 		       "followed the rotation, run 'xosctl vo retire'",
 		       newest.name);
-	if (s && authority_sealed_is_old(s, &d->local.trust))
+	/* An authority that is kept off the grid need not be in the backups. */
+	if (s && (here || authority_sealed_is_old(s, &d->local.trust)))
+		fault = authority_sealed_fault(s, &d->local.trust);
+	if (fault)
 		report(d, WARN, "certificates",
-		       SEALED_IS_OLD
-		       "; run 'xosctl backup schedule authority' where the authority is");
+		       "%s; run 'xosctl backup schedule authority' where the authority is", fault);
 }
 
 static void check_certificates(struct doctor *d)

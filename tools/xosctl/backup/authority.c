@@ -361,25 +361,34 @@ int authority_check_directory(const char *dir)
 	return status;
 }
 
+const char *authority_sealed_fault(const struct desired_state *state, const struct trust *grid)
+{
+	struct wire_backup_schedule s;
+	struct xos_id keys;
+
+	if (!backups_schedule(state, &s) || !s.recipients.len)
+		return NULL;
+	keys = records_digest_of(s.recipients);
+	if (!desired_find(state, SEALED_KIND, SEALED_NAME))
+		return "the backups lack the certificate authority";
+	if (!sealed_begins_with(state, &keys, sizeof(keys)))
+		return "the certificate authority in the backups still needs the previous key";
+	if (authority_sealed_is_old(state, grid))
+		return "the certificate authority in scheduled backups is from before the last rotation or retirement";
+	return NULL;
+}
+
 void authority_check_sealed(void)
 {
 	struct local_node l = { .running = false };
 	struct desired_state *state = NULL;
-	struct wire_backup_schedule s;
 	const char *fault = NULL;
 
 	if (local_reachable() && !local_update(&l, (struct wire_identity_update){ 0 }) && *l.dir &&
-	    !desired_read(&state) && backups_schedule(state, &s) && s.recipients.len) {
-		const struct xos_id keys = records_digest_of(s.recipients);
-
+	    !desired_read(&state)) {
 		/* This fails for an administrator who cannot read the credentials. */
 		local_peek(&l);
-		if (!desired_find(state, SEALED_KIND, SEALED_NAME))
-			fault = "the backups lack the certificate authority";
-		else if (!sealed_begins_with(state, &keys, sizeof(keys)))
-			fault = "the certificate authority in the backups still needs the previous key";
-		else if (authority_sealed_is_old(state, &l.trust))
-			fault = SEALED_IS_OLD;
+		fault = authority_sealed_fault(state, &l.trust);
 	}
 	if (fault)
 		fprintf(stderr,

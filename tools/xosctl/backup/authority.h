@@ -18,8 +18,6 @@
 
 #define SEALED_KIND DESIRED_SECRET "authority"
 #define SEALED_NAME "sealed"
-#define SEALED_IS_OLD \
-	"the certificate authority in scheduled backups is from before the last rotation or retirement"
 
 /*
  * An archive is a sequence of files: name, NUL, length (4 bytes, big-endian), contents. It has
@@ -41,7 +39,9 @@ int authority_check_directory(const char *dir);
 
 /* Do scheduled backups get a sealed copy from before a rotation or a retirement in @grid? */
 bool authority_sealed_is_old(const struct desired_state *state, const struct trust *grid);
-/* Warn of that, or if the schedule's keys do not open a sealed copy in a secure grid. */
+/* Return: why the schedule's keys do not open a current sealed copy, or NULL. */
+const char *authority_sealed_fault(const struct desired_state *state, const struct trust *grid);
+/* Warn of that in a secure grid. */
 void authority_check_sealed(void);
 
 /* Append the files of the sealed copy to @archive. */
