@@ -36,7 +36,7 @@ matches "$(vo rotate 2>&1; echo "status $?")" '^Warning: the store is unavailabl
 	"a rotation without a quorum succeeds with a warning"
 vo issue issuer second-issuer out "$credentials" 2>/dev/null
 vo renew credentials "$credentials" &>/dev/null
-run_fail_with 'most members cannot be checked' "a retirement is refused" vo retire
+run_fail_with 'most members cannot be checked' "a retirement is refused" on 1 vo retire
 for m in 2 3; do agent_start $m; done
 run_ok "the others return" wait_until 120 machines_serve 1 3
 wait_until 60 on 1 key put k v
