@@ -5,10 +5,12 @@
  */
 #include <cap-ng.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <linux/capability.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/mman.h>
 #include <time.h>
 #include <unistd.h>
@@ -439,12 +441,19 @@ static void services_run(void *ctx)
 	trim_start(&x->trim, env_uv_env(x->agent.env));
 }
 
+/* "xosctl init resume" locks the directory while it runs. */
 static bool backup_is_unrestored(void *ctx)
 {
 	const struct xosd *x = ctx;
 	char path[SECURE_PATH_MAX];
+	int dir = open(secure_path(path, x->config.agent.data_dir, REBUILD_DIR),
+		       O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	bool unrestored = dir >= 0 && !faccessat(dir, SET_KEYS, F_OK, 0) &&
+			  !flock(dir, LOCK_SH | LOCK_NB);
 
-	return !access(secure_path(path, x->config.agent.data_dir, REBUILD_DIR "/" SET_KEYS), F_OK);
+	if (dir >= 0)
+		close(dir);
+	return unrestored;
 }
 
 static int setup_hub(struct xosd *x)

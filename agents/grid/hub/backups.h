@@ -49,7 +49,7 @@ bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct bac
 
 struct health_table;
 
-/* Report or clear the problem "backup". @unrestored: this machine has REBUILD_DIR/SET_KEYS. */
+/* Report or clear the problem "backup". @unrestored: no process restores this machine's REBUILD_DIR. */
 void backups_report(struct health_table *health, const struct desired_state *s, bool unrestored,
 		    uint64_t now_s);
 

@@ -27,7 +27,7 @@ struct hub_follower {
  * @syskeys: its copies of the system keys
  * @select: takes no new claims while the machine is drained
  * @attributes_changed: hub_attributes() has a new result
- * @unrestored: does a backup wait in the data directory? May be NULL
+ * @unrestored: does the data directory have a backup that no process restores? May be NULL
  * @ctx: their argument
  * @sync: connects the copy to the store
  * @watch: follows drains

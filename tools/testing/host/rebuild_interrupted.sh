@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/machines.sh"
 
-found() { on 2 init from "$XOS_TMP/backup" machine m2 listen "$(address 2)" config "$g/2/xosd.conf"; }
+found() { on 2 init from "$XOS_TMP/backup" machine m2 listen "$(address 2)" config "$g/2/xosd.conf" "$@"; }
 problem() { on 2 -j status | jq -r '.problems[]? | select(.name == "backup") | .text'; }
 reported() { problem | grep -c 'has not begun.*init resume' >/dev/null; }
 quiet() { [ -z "$(problem)" ]; }
@@ -20,12 +20,18 @@ on 1 backup "$XOS_TMP/backup" >/dev/null
 agent_stop 1
 
 machine_files 2
-found &>/dev/null
+found replicas 3 &>/dev/null
 wait_until 30 restorer >/dev/null || bail "no restore was started"
+agent_start 2
+wait_until 60 on 2 status >/dev/null
+# Longer than the interval of the check.
+sleep 12
+run_ok "a restore that waits for more machines is not reported as missing" quiet
 kill -KILL "$(restorer)"
 run_fail_with 'not restored yet.*init resume' "a repeated init names the missing step" found
-agent_start 2
 run_ok "and so does status" wait_until 60 reported
+join_line=$(on 2 -j invite config "$g/2/xosd.conf" | jq -r .join)
+for m in 3 4; do machine_join $m; done
 run_ok "it restores the backup" on 2 init resume config "$g/2/xosd.conf"
 is "$(on 2 key get k)" saved "with its keys"
 run_ok "and ends the report" wait_until 60 quiet

@@ -275,12 +275,11 @@ static int init_grid(struct args *args)
 	if (setup_has_data(&s))
 		return fail(
 			EXIT_REFUSED,
-			"this machine already belongs to a grid, whose data is in %s; \"xosctl "
-			"invite\" prints a line that adds machines to it%s",
+			"this machine already belongs to a grid, whose data is in %s; %s",
 			s.config.agent.data_dir,
 			rebuild_is_pending(&s) ?
-				". Its backup is not restored yet: start xosd and run \"xosctl init resume\"" :
-				"");
+				"its backup is not restored yet, so start xosd and run \"xosctl init resume\"" :
+				"\"xosctl invite\" prints a line that adds machines to it");
 	if (s.config.join.n)
 		return fail(EXIT_REFUSED,
 			    "%s is set up to join a grid; to found a new one, remove its \"join\"",
