@@ -86,7 +86,7 @@ int trust_introduce(struct env_session *session)
 
 	if (xos_id_eq(&session->who.anchor, &m->renewal.anchor.id))
 		return 0;
-	/* It follows one line of successors only, and a copy of the directory can begin a second. */
+	/* The peer follows one line of successors only, and a copy of the directory can begin a second. */
 	return send_trust(session, lineage(&m->credentials.trust, &m->renewal.anchor.id), false);
 }
 

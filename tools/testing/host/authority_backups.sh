@@ -9,7 +9,7 @@
 
 vo=$g/1/.xos/vo
 reports() { on "$1" doctor | grep -c 'from before the last rotation' >/dev/null; }
-silent() { on "$1" doctor >"$XOS_TMP/doctor" && ! grep -q 'scheduled backups' "$XOS_TMP/doctor"; }
+silent() { doctor_omits "$1" 'scheduled backups'; }
 state() { cksum <"$g/1/data/desired-state"; }
 state_changed() { [ "$(state)" != "$before" ]; }
 # Without this file the command skips its last step, as one that is killed there does.

@@ -67,7 +67,7 @@ agent_start 1
 wait_until 120 machines_serve 1 2 || bail "the grid does not serve again"
 matches "$(on 1 doctor)" 'warning.*still trusts an authority.*repeat' "and doctor"
 run_ok "it is completed by a repetition" wait_until 120 retire
-is "$(on 1 doctor | grep -c 'still trust')" 0 "after which doctor does not report it"
+run_ok "after which doctor does not report it" doctor_omits 1 'still trust'
 matches "$(<"$XOS_TMP/retired")" 'retired too: authority-2.*authority-4' "with both of the copy"
 for m in 1 2; do
 	run_ok "m$m refuses their certificates" wait_until 60 refused $m other

@@ -29,10 +29,10 @@ run_ok "a revocation without xosd has not reached the grid" wait_until 60 admitt
 matches "$(on 1 doctor)" 'warning.*has revoked boss, which the grid still accepts' "doctor reports that"
 run_ok "the command is repeated" on 1 vo revoke boss
 run_ok "and delivers it" wait_until 60 refused boss
-is "$(on 1 doctor | grep -c boss)" 0 "which ends the report"
+run_ok "which ends the report" doctor_omits 1 boss
 
 for m in 2 3; do agent_stop $m xosd KILL; done
-matches "$(vo rotate 2>&1; echo "status $?")" '^Warning: the store is unavailable[^:]*status 0$' \
+matches "$(vo rotate 2>&1; echo "status $?")" '^Warning: cannot store the new authority[^:]*status 0$' \
 	"a rotation without a quorum succeeds with a warning"
 vo issue issuer second-issuer out "$credentials" 2>/dev/null
 vo renew credentials "$credentials" &>/dev/null
@@ -42,4 +42,13 @@ run_ok "the others return" wait_until 120 machines_serve 1 3
 wait_until 60 on 1 key put k v
 on 1 vo renew credentials "$credentials" >/dev/null
 run_ok "and after the next command, users get the new authority" wait_until 60 user_follows
+
+agent_stop 1
+vo rotate 2>/dev/null
+agent_start 1
+wait_until 120 machines_serve 1 3 || bail "the grid does not serve again"
+wait_until 60 on 1 vo revoke other 2>/dev/null
+on 1 user add late all out "$XOS_TMP/late" &>"$XOS_TMP/out"
+is "$(grep -c 'off the grid' "$XOS_TMP/out") $(grep -c BEGIN "$XOS_TMP/late/authorities.pem")" "0 3" \
+	"a revocation that delivers a rotation stores it for users"
 done_testing

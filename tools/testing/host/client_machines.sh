@@ -42,8 +42,7 @@ run_ok "which the grid records" recorded 3
 on 1 vo renew credentials "$(credentials 2)" >/dev/null
 on 1 user add early all out "$XOS_TMP/early" >/dev/null
 on 1 user add renewed all out "$XOS_TMP/renewed" >/dev/null
-matches "$(LD_PRELOAD=$(echo /usr/lib/*/faketime/libfaketimeMT.so.1) FAKETIME=+4000d FAKETIME_DONT_FAKE_MONOTONIC=1 \
-	"$top/build/release/bin/xosctl" -r "$g/1/run" user show early)" 'UTC .expired.$' \
+matches "$(time_shifted +4000d xosctl -r "$g/1/run" user show early)" 'UTC .expired.$' \
 	"user show marks a certificate that has expired"
 on 1 vo issue admin boss out "$XOS_TMP/boss"
 on 1 vo rotate

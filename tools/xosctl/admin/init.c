@@ -357,6 +357,8 @@ static int invite_with(const struct setup *s, const struct signing *g, struct lo
 			status = fail(EXIT_REFUSED, "%s has the authority of another grid", g->dir);
 		status = status ?: local_inform(l, &a) ?: rotation_confirm_pending(l, &a);
 		status = status ?: local_publish(l, &a);
+		if (status == EXIT_OK)
+			vo_store_copies(l, &a);
 	}
 	if (status == EXIT_OK) {
 		print_open_object(NULL);

@@ -327,7 +327,7 @@ int authority_seal(const char *dir)
 	int status;
 
 	dir = authority_dir(dir, home);
-	/* Without encrypted backups, the "vo" commands do not depend on the store. */
+	/* Without encrypted backups, there is no reason to read the store. */
 	if (!*approved && access(secure_path(path, dir, APPROVED), F_OK))
 		return EXIT_OK;
 	status = collect(dir, true, &archive);

@@ -238,17 +238,16 @@ static void peek_grid(struct local_node *l, struct authority *a)
 		a->trust.records = &l->records;
 }
 
-/* Update what the store has of the directory. The command has succeeded even if that fails. */
-static void store_copies(const struct local_node *l, const struct authority *a)
+void vo_store_copies(const struct local_node *l, const struct authority *a)
 {
 	bool quiet = failure_options.quiet;
 
-	if (!l->running)
+	if (!l->running || !trust_related(&l->trust, &a->trust))
 		return;
 	failure_options.quiet = true;
 	if (local_store_roots(a))
-		fputs("Warning: the store is unavailable, so 'xosctl user' cannot give the new authority "
-		      "to clients. The next 'xosctl vo issue' or 'vo renew' here corrects that.\n",
+		fputs("Warning: cannot store the new authority for the clients of 'xosctl user'. When "
+		      "the grid has a quorum, the next 'xosctl vo issue' or 'vo renew' here does that.\n",
 		      stderr);
 	if (authority_seal(a->dir))
 		fputs("Warning: scheduled backups still have the previous state of the authority; "
@@ -326,7 +325,7 @@ static int issue(struct args *args)
 						 v.out ? v.out : name, time(NULL), reason))
 		status = fail(EXIT_REFUSED, "%s", reason);
 	if (status == EXIT_OK)
-		store_copies(&l, &a);
+		vo_store_copies(&l, &a);
 	local_close(&l);
 	authority_close(&a);
 	return status;
@@ -355,6 +354,8 @@ static int revoke_member(struct args *args)
 			return status;
 		status = open_grid(&l, &a) ?: rotation_confirm_pending(&l, &a);
 		status = status ?: revoke_name(&l, &a, name);
+		if (status == EXIT_OK)
+			vo_store_copies(&l, &a);
 		authority_close(&a);
 	}
 	local_close(&l);
@@ -398,7 +399,7 @@ static int change_authority(struct args *args, bool retire)
 		status = status ?: rotation_publish(&l, &a);
 		/* A refused command may repeat one that was interrupted before this step. */
 		if (status == EXIT_OK || (l.running && backups_lag(&l)))
-			store_copies(&l, &a);
+			vo_store_copies(&l, &a);
 		authority_close(&a);
 		local_close(&l);
 	}
@@ -631,7 +632,7 @@ static int renew(struct args *args)
 		peek_grid(&l, &a);
 		status = check_signing(&l, &a) ?: renew_with(&a, &v, &request);
 		if (status == EXIT_OK)
-			store_copies(&l, &a);
+			vo_store_copies(&l, &a);
 		authority_close(&a);
 		local_close(&l);
 	}

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Access to the authority's directory for other commands. Both return an enum xosctl_exit. */
+/* Access to the authority's directory for other commands. An int is an enum xosctl_exit. */
 #ifndef _XOS_XOSCTL_VO_H
 #define _XOS_XOSCTL_VO_H
 
+#include "identity/local.h"
 #include "passphrase.h"
 
 /* If the authority's directory has this file, it is read instead of asking for the passphrase. */
@@ -13,5 +14,8 @@ int vo_default_dir(char *dir);
 
 /* Open a directory with its key; @passphrase_fd is -1 if none was given. */
 int vo_open(const char *dir, int passphrase_fd, struct authority *a);
+
+/* After a command that has signed: update what the store has of @a. A failure is only a warning. */
+void vo_store_copies(const struct local_node *l, const struct authority *a);
 
 #endif

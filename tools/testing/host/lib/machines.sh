@@ -51,6 +51,11 @@ machines_serve() { # machine, how many
 	on "$1" -j ring show | jq_true ".complete and (.nodes | length == $2 and all(.leased))" >/dev/null
 }
 
+doctor_omits() { # machine, pattern
+	on "$1" doctor >"$XOS_TMP/doctor"
+	grep -q certificates "$XOS_TMP/doctor" && ! grep "$2" "$XOS_TMP/doctor"
+}
+
 machines_up() { # how many
 	local i
 	grid_built
