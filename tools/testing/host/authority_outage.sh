@@ -36,7 +36,7 @@ matches "$(vo rotate 2>&1; echo "status $?")" '^Warning: cannot store the new au
 	"a rotation without a quorum succeeds with a warning"
 vo issue issuer second-issuer out "$credentials" 2>/dev/null
 vo renew credentials "$credentials" &>/dev/null
-run_fail_with 'most members cannot be checked' "a retirement is refused" on 1 vo retire
+run_fail_with 'members cannot be checked' "a retirement is refused" on 1 vo retire
 for m in 2 3; do agent_start $m; done
 run_ok "the others return" wait_until 120 machines_serve 1 3
 wait_until 60 on 1 key put k v
@@ -45,6 +45,7 @@ run_ok "and after the next command, users get the new authority" wait_until 60 u
 
 agent_stop 1
 vo rotate 2>/dev/null
+run_fail_with 'this node still depends' "force does not cut off a stopped local node" vo retire force
 agent_start 1
 wait_until 120 machines_serve 1 3 || bail "the grid does not serve again"
 wait_until 60 on 1 vo revoke other 2>/dev/null

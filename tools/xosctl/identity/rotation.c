@@ -21,7 +21,7 @@
  * @newest: trusts the newest authority only
  * @lagging: machines that it refuses
  * @unknown: machines that could not be checked
- * @most_unknown: they are most of the members
+ * @most_unknown: they are several members, and the rest is no majority
  * @users: users, clients and admins without a certificate that it accepts
  * @issuers: those that it accepts although their keys are older than it and than another issuer's
  * @foreign: authorities of the grid that its directory lacks
@@ -68,7 +68,7 @@ static int find_machines(struct dependants *d, struct user_view view)
 		if (!m->node.self)
 			silent += !probe(d, m->machine, &m->node.id, &m->node.addr);
 	}
-	d->most_unknown = status == EXIT_OK && 2 * silent > members.n;
+	d->most_unknown = status == EXIT_OK && silent > 1 && 2 * silent >= members.n;
 	client_node_for_each(c, view) {
 		text_of(c.value.machine, name, sizeof(name));
 		if (status == EXIT_OK && !member_by_id(&members, &c.id) &&
@@ -187,7 +187,7 @@ static int confirm_losses(const struct dependants *d, bool force)
 	if (d->most_unknown && !force)
 		return fail(
 			EXIT_REFUSED,
-			"most members cannot be checked, and the grid stops if they depend on an old "
+			"too many members cannot be checked, and the grid stops if they depend on an old "
 			"authority: %s. Start them, or add 'force'",
 			d->unknown);
 	if (*d->lagging)
@@ -225,12 +225,13 @@ static int check(const struct local_node *l, const struct authority *a, bool for
 
 	if (status != EXIT_OK)
 		return status;
-	if (l->running && trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor) &&
+	if (l->trust.n && trust_anchor(&l->trust, l->own.chain, l->own.chain_n, &anchor) &&
 	    !xos_id_eq(&anchor.id, &a->self.id))
 		return fail(
 			EXIT_REFUSED,
-			"this node still depends on %s; renew what 'xosctl doctor' reports first",
-			anchor.name);
+			"this node still depends on %s; renew what 'xosctl doctor' reports first%s",
+			anchor.name,
+			l->running ? "" : ", or delete its credentials if it has left the grid");
 	if (!grid_trusts_older(l, a) && trust_oldest_seq(&a->trust) == a->self.seq)
 		return EXIT_OK;
 	if (l->trust.n && !l->running && !force)
