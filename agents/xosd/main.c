@@ -448,7 +448,7 @@ static bool backup_is_unrestored(void *ctx)
 	char path[SECURE_PATH_MAX];
 	int dir = open(secure_path(path, x->config.agent.data_dir, REBUILD_DIR),
 		       O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	bool unrestored = dir >= 0 && !faccessat(dir, SET_KEYS, F_OK, 0) &&
+	bool unrestored = dir >= 0 && !faccessat(dir, REBUILD_STATE, F_OK, 0) &&
 			  !flock(dir, LOCK_SH | LOCK_NB);
 
 	if (dir >= 0)

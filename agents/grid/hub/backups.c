@@ -91,15 +91,15 @@ void backups_report(struct health_table *health, const struct desired_state *s, 
 	struct backups_summary sum;
 	bool scheduled = backups_summarize(s, now_s, &sum);
 
-	if (restore) {
+	if (unrestored) {
+		health_set(
+			health, HEALTH_backup, HEALTH_WARNING,
+			"no process is restoring the backup of \"xosctl init from\"; run \"xosctl init resume\" on this machine");
+	} else if (restore) {
 		health_set(
 			health, HEALTH_backup, HEALTH_WARNING,
 			"%s has not finished restoring the backup (\"xosctl init resume\"): %.*s",
 			restore->name, (int)restore->value.len, restore->value.data);
-	} else if (unrestored) {
-		health_set(
-			health, HEALTH_backup, HEALTH_WARNING,
-			"the restore of the backup from \"xosctl init from\" has not begun; run \"xosctl init resume\" on this machine");
 	} else if (!scheduled) {
 		health_unset(health, HEALTH_backup, "no backups are scheduled");
 	} else if (sum.failed) {

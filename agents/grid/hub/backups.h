@@ -12,9 +12,9 @@
 #define BACKUP_RESULT_KIND   "backup-result"
 /* While "xosctl init from" restores a backup: its progress as text, by machine. */
 #define BACKUP_RESTORE_KIND  "backup-restore"
-/* In the data directory of that machine, and the file in it that is restored first. */
+/* In the data directory of that machine, and its file with the backup's desired state. */
 #define REBUILD_DIR	     "pending-restore"
-#define SET_KEYS	     "keys"
+#define REBUILD_STATE	     "state"
 /* A failed backup is repeated after this time, or after the interval if that is shorter. */
 #define BACKUP_RETRY_S	     600
 /* Begins the error of a run in which only the upload has failed. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * "init from BACKUP". A new grid stores nothing until enough machines have joined, so init only
- * restores the authority, and copies the verified backup into the data directory. "init resume",
+ * restores the authority, and copies the verified, decrypted backup into REBUILD_DIR. "init resume",
  * started in the background, restores each file when it can, and then deletes it.
  *
  * Functions that return int print their error and return an exit status.
@@ -15,9 +15,6 @@
 
 #define REBUILD_USAGE	     "[ from BACKUP [ identity FILE ] [ partial ] ]"
 #define REBUILD_RESUME_USAGE "resume [ config FILE ]"
-
-/* REBUILD_DIR has the files of a backup set, decrypted, and this one with its desired state. */
-#define REBUILD_STATE "state"
 
 /* Before the grid is founded, also without "from". Sets @s->replicas unless it was given. */
 int rebuild_prepare(struct setup *s, const char *authority_dir);
