@@ -120,13 +120,23 @@ bool trust_has(const struct trust *t, gnutls_x509_crt_t crt)
 	return false;
 }
 
-bool trust_related(const struct trust *a, const struct trust *b)
+static bool knows_any(const struct trust *t, const struct trust *of)
 {
-	for (uint32_t i = 0; i < a->n; i++) {
-		if (trust_has(b, a->authorities[i]))
+	struct cert_who who;
+
+	for (uint32_t i = 0; i < of->n; i++) {
+		/* Of a retired authority that was dropped, only the identity on the lists remains. */
+		if (trust_has(t, of->authorities[i]) ||
+		    (!cert_read(of->authorities[i], &who) &&
+		     revoked_upto(t->revoked, t->revoked_n, &who.id)))
 			return true;
 	}
 	return false;
+}
+
+bool trust_related(const struct trust *a, const struct trust *b)
+{
+	return knows_any(a, b) || knows_any(b, a);
 }
 
 static int list_entries(const struct trust_list *list, struct trust_entry *v, uint32_t *n)

@@ -310,7 +310,7 @@ bool trust_has(const struct trust *t, gnutls_x509_crt_t crt);
 /* Has an authority in @t, retired or not, this identity? */
 bool trust_has_id(const struct trust *t, const struct xos_id *id);
 
-/* Do they have an authority in common? */
+/* Do they have an authority in common, or has one retired an authority of the other? */
 bool trust_related(const struct trust *a, const struct trust *b);
 
 /* A number that changes when authorities or lists change, equal on nodes that have the same. */

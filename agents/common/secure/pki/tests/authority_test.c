@@ -423,6 +423,8 @@ static void test_many_rotations(void **state)
 	assert_int_equal(a.trust.n, TRUST_AUTHORITIES_MAX);
 	assert_int_equal(trust_oldest_seq(&a.trust), TRUST_AUTHORITIES_MAX);
 	assert_int_equal(verdict(&a, lagging.chain[0], NULL), TRUST_GOOD);
+	assert_false(trust_has(&a.trust, first.trust.authorities[0]));
+	assert_true(trust_related(&a.trust, &first.trust) && trust_related(&first.trust, &a.trust));
 	/* A peer cannot bring the dropped authority back. */
 	assert_int_equal(trust_add_crt(&a.trust, first.trust.authorities[0], false, NOW), -EACCES);
 	assert_int_equal(verdict(&a, first.chain[0], NULL), TRUST_AUTHORITY);
