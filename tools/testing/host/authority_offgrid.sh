@@ -53,4 +53,11 @@ run_ok "as user show says" wait_until 120 shows 2 recent 'this grid does not hav
 run_ok "the current directory is accepted" found 3 dir "$XOS_TMP/vo"
 run_ok "and so is a copy from before the retirement" found 4 dir "$XOS_TMP/between"
 matches "$(on 4 vo show dir "$XOS_TMP/between" | grep authority-1)" 'revoked$' "which learns of it"
+
+# The directory no longer has any authority that the backup knows.
+for _ in {1..9}; do vo rotate && vo retire; done &>/dev/null
+run_ok "the current directory is accepted after many rotations" found 6 dir "$XOS_TMP/vo"
+run_fail "and refuses the old certificates" accepts 6
+agent_start 6
+run_ok "the grid restores the backup" wait_until 120 shows 6 old 'retired authority'
 done_testing
