@@ -78,7 +78,8 @@ for command in rotate "token node" "issue client d out $XOS_TMP/d" "renew creden
 	# shellcheck disable=SC2086
 	run_fail_with 'old copy' "vo ${command%% *} refuses a retired copy" on 1 vo $command dir "$XOS_TMP/first"
 done
-run_fail_with 'old copy' "and so does a machine without xosd, for a node's credentials" \
+run_fail_with 'old copy' "and so does invite" on 1 invite dir "$XOS_TMP/first" config "$g/1/xosd.conf"
+run_fail_with 'old copy' "as does a machine without xosd, for a node's credentials" \
 	on 9 vo issue issuer third-issuer out "$(credentials 2)" dir "$XOS_TMP/first"
 
 wait_until 60 on 1 vo revoke b 2>/dev/null

@@ -355,10 +355,9 @@ static int invite_with(const struct setup *s, const struct signing *g, struct lo
 		status = vo_open(g->dir, g->fd, &a);
 		if (status == EXIT_OK && !trust_related(&l->trust, &a.trust))
 			status = fail(EXIT_REFUSED, "%s has the authority of another grid", g->dir);
-		status = status ?: local_inform(l, &a) ?: rotation_confirm_pending(l, &a);
-		status = status ?: local_publish(l, &a);
 		if (status == EXIT_OK)
-			vo_store_copies(l, &a);
+			status = revoke ? rotation_confirm_pending(l, &a) : vo_check_signing(l, &a);
+		status = status ?: local_inform(l, &a) ?: local_publish(l, &a);
 	}
 	if (status == EXIT_OK) {
 		print_open_object(NULL);
@@ -367,6 +366,8 @@ static int invite_with(const struct setup *s, const struct signing *g, struct lo
 		print_close_object();
 		print_nl();
 	}
+	if (status == EXIT_OK && a.key)
+		vo_store_copies(l, &a);
 	authority_close(&a);
 	return status;
 }

@@ -222,7 +222,7 @@ static int check_current(const struct local_node *l, const struct authority *a)
 							  EXIT_OK;
 }
 
-static int check_signing(const struct local_node *l, const struct authority *a)
+int vo_check_signing(const struct local_node *l, const struct authority *a)
 {
 	return check_current(l, a) ?: rotation_confirm_pending(l, a);
 }
@@ -320,7 +320,7 @@ static int issue(struct args *args)
 	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status != EXIT_OK)
 		return status;
-	status = open_grid(&l, &a) ?: check_signing(&l, &a);
+	status = open_grid(&l, &a) ?: vo_check_signing(&l, &a);
 	if (status == EXIT_OK && authority_issue(&a, &v.request, (uint32_t)v.days,
 						 v.out ? v.out : name, time(NULL), reason))
 		status = fail(EXIT_REFUSED, "%s", reason);
@@ -392,7 +392,7 @@ static int change_authority(struct args *args, bool retire)
 	if (status == EXIT_OK) {
 		status = open_grid(&l, &a) ?:
 				 retire	   ? check_current(&l, &a) :
-					     check_signing(&l, &a);
+					     vo_check_signing(&l, &a);
 		if (status == EXIT_OK)
 			status = retire ? rotation_end(&l, &a, v.force) :
 					  rotation_begin(&l, &a, passphrase);
@@ -453,7 +453,7 @@ static int token(struct args *args)
 	if (status != EXIT_OK)
 		return status;
 	peek_grid(&l, &a);
-	status = check_signing(&l, &a) ?: write_token(&a, &v, name);
+	status = vo_check_signing(&l, &a) ?: write_token(&a, &v, name);
 	authority_close(&a);
 	local_close(&l);
 	return status;
@@ -630,7 +630,7 @@ static int renew(struct args *args)
 	explicit_bzero(passphrase, sizeof(passphrase));
 	if (status == EXIT_OK) {
 		peek_grid(&l, &a);
-		status = check_signing(&l, &a) ?: renew_with(&a, &v, &request);
+		status = vo_check_signing(&l, &a) ?: renew_with(&a, &v, &request);
 		if (status == EXIT_OK)
 			vo_store_copies(&l, &a);
 		authority_close(&a);

@@ -15,6 +15,9 @@ int vo_default_dir(char *dir);
 /* Open a directory with its key; @passphrase_fd is -1 if none was given. */
 int vo_open(const char *dir, int passphrase_fd, struct authority *a);
 
+/* Before a command signs: refuse a retired copy, and ask before a retirement is passed on. */
+int vo_check_signing(const struct local_node *l, const struct authority *a);
+
 /* After a command that has signed: update what the store has of @a. A failure is only a warning. */
 void vo_store_copies(const struct local_node *l, const struct authority *a);
 
