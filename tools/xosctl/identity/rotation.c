@@ -229,9 +229,8 @@ static int check(const struct local_node *l, const struct authority *a, bool for
 	    !xos_id_eq(&anchor.id, &a->self.id))
 		return fail(
 			EXIT_REFUSED,
-			"this node still depends on %s; renew what 'xosctl doctor' reports first%s",
-			anchor.name,
-			l->running ? "" : ", or delete its credentials if it has left the grid");
+			"this node still depends on %s; %srenew what 'xosctl doctor' reports first",
+			anchor.name, l->running ? "" : "start xosd, and ");
 	if (!grid_trusts_older(l, a) && trust_oldest_seq(&a->trust) == a->self.seq)
 		return EXIT_OK;
 	if (l->trust.n && !l->running && !force)
