@@ -14,7 +14,6 @@ admitted() {
 		--key "$XOS_TMP/$1/key.pem" ping 2>&1)" = PONG ]
 }
 refused() { admitted other && ! admitted "$1"; }
-user_follows() { on 1 user renew app keep out "$XOS_TMP/app" &>"$XOS_TMP/out" && ! grep -q Warning "$XOS_TMP/out"; }
 
 machines_up 3
 wait_until 60 on 1 config set redis.tls-listen self redis.tls-port 6380 >/dev/null
@@ -41,7 +40,7 @@ for m in 2 3; do agent_start $m; done
 run_ok "the others return" wait_until 120 machines_serve 1 3
 wait_until 60 on 1 key put k v
 on 1 vo renew credentials "$credentials" >/dev/null
-run_ok "and after the next command, users get the new authority" wait_until 60 user_follows
+run_ok "and after the next command, users get the new authority" wait_until 60 user_follows app
 
 agent_stop 1
 vo rotate 2>/dev/null

@@ -13,8 +13,6 @@ rotate() {
 	on 1 vo issue issuer "$1-issuer" out "$g/1/data/credentials"
 	on 1 vo renew credentials "$g/1/data/credentials" >/dev/null
 }
-# It warns until xosd has read the new issuer.
-follows() { on 1 user renew "$1" keep out "$XOS_TMP/$1" &>"$XOS_TMP/out" && ! grep -q Warning "$XOS_TMP/out"; }
 retire() { on 1 vo retire 2>"$XOS_TMP/retired"; }
 named() { grep -o 'user u[0-9]' "$XOS_TMP/retired" | cut -c6- | sort | xargs; }
 
@@ -24,12 +22,12 @@ wait_until 90 on 1 key put k v
 for user in "${users[@]}"; do on 1 user add "$user" all out "$XOS_TMP/$user" >/dev/null; done
 
 rotate second
-for user in "${users[@]:1}"; do wait_until 30 follows "$user"; done
+for user in "${users[@]:1}"; do wait_until 30 user_follows "$user"; done
 wait_until 60 retire
 is "$(named)" u1 "the first retirement names the user that was not renewed"
 
 rotate third
-wait_until 30 follows u2
+wait_until 30 user_follows u2
 wait_until 60 retire
 is "$(named)" "${users[*]:2}" "the second names all that still had a valid certificate"
 

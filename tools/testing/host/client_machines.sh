@@ -16,7 +16,6 @@ registered() { grep -qa "$(identity "$1")" "$g/1/data/desired-state"; }
 recorded() { od -An -v -tx1 "$(credentials 1)/trust-records" | tr -d ' \n' | grep -c "01$(identity "$1")" >/dev/null; }
 doubts_itself() { on 2 status 2>&1 | grep -c 'm. .*is down.*network there and here$' >/dev/null; }
 retire() { on 1 vo retire 2>"$XOS_TMP/retired"; }
-user_follows() { on 1 user renew renewed keep out "$XOS_TMP/renewed" &>"$XOS_TMP/out" && ! grep -q Warning "$XOS_TMP/out"; }
 revoked_users() {
 	on 1 -j user show | jq_true "map(select(any(.credentials[]; .[\"authority-retired\"])).user) | join(\",\") == \"$1\""
 }
@@ -50,7 +49,7 @@ matches "$(on 1 vo renew credentials "$(credentials 1)" 2>&1)" 'keeps its key' "
 on 1 vo issue issuer spare out "$XOS_TMP/spare"
 run_fail_with "cut off: m2 .client machine $(identity 2). needs" "one that lags prevents a retirement" on 1 vo retire
 on 1 vo renew credentials "$(credentials 2)" >/dev/null
-run_ok "a user follows" wait_until 30 user_follows
+run_ok "a user follows" wait_until 30 user_follows renewed
 run_ok "until it has followed" wait_until 30 retire
 matches "$(<"$XOS_TMP/retired")" 'stop working: user early; admin boss\..*stays valid: m1-issuer\.' \
 	"the command names the certificates that end, and the old key that does not"

@@ -10,7 +10,7 @@
 found() { on 2 init from "$XOS_TMP/backup" machine m2 listen "$(address 2)" config "$g/2/xosd.conf" "$@"; }
 problem() { on 2 -j status | jq -r '.problems[]? | select(.name == "backup") | .text'; }
 reported() { problem | grep -c 'no process is restoring.*init resume' >/dev/null; }
-quiet() { [ -z "$(problem)" ]; }
+quiet() { on 2 -j status | jq_true 'all(.problems[]?; .name != "backup")' >/dev/null; }
 restorer() { pgrep -o -f "^xosctl init resume config $g/2/xosd.conf"; }
 
 grid_built

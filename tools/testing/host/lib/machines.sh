@@ -51,6 +51,11 @@ machines_serve() { # machine, how many
 	on "$1" -j ring show | jq_true ".complete and (.nodes | length == $2 and all(.leased))" >/dev/null
 }
 
+# Renew a user on machine 1. That warns until xosd has read the new issuer.
+user_follows() { # user
+	on 1 user renew "$1" keep out "$XOS_TMP/$1" &>"$XOS_TMP/out" && ! grep -q Warning "$XOS_TMP/out"
+}
+
 doctor_omits() { # machine, pattern
 	on "$1" doctor >"$XOS_TMP/doctor"
 	grep -q certificates "$XOS_TMP/doctor" && ! grep "$2" "$XOS_TMP/doctor"
