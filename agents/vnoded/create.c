@@ -39,6 +39,7 @@
  * @start_draws: one of them drew fixed random bytes meanwhile
  * @report: the client expects a vctl-created
  * @wait_until_ns: the client waits for the service until then; 0: it does not
+ * @placement: NULL if the user named the members
  * @claim: of the name
  * @retry: repeats the requests of the current step
  */
@@ -57,6 +58,7 @@ struct create {
 	bool start_draws;
 	bool report;
 	uint64_t wait_until_ns;
+	const struct create_placement *placement;
 	struct name_claim claim;
 	struct retry retry;
 };
@@ -91,6 +93,8 @@ static void create_free(struct create *c)
 	control_client_put(c->client);
 	cds_list_del(&c->node);
 	c->d->create_count--;
+	if (c->placement)
+		c->placement->end(c->placement->ctx, c->claim.drained);
 	free(c);
 }
 
@@ -407,7 +411,8 @@ static void claimed(void *ctx, int err, const char *why)
 	struct create *c = ctx;
 
 	if (err) {
-		control_done(c->client, c->seq, err, "%s", why);
+		if (!c->claim.drained)
+			control_done(c->client, c->seq, err, "%s", why);
 		name_claim_end(&c->claim, true);
 		create_free(c);
 		return;
@@ -415,12 +420,13 @@ static void claimed(void *ctx, int err, const char *why)
 	retry_start(&c->retry, c->d, RESEND_NS, resend, c);
 }
 
-static void claim_name(struct create *c, const struct listing *placement)
+static void claim_name(struct create *c, const struct create_placement *placement)
 {
 	struct listing *l = &c->claim.listing;
 
+	c->placement = placement;
 	if (placement)
-		*l = *placement;
+		*l = *placement->listing;
 	memcpy(l->name, c->about.name, sizeof(l->name));
 	l->group = c->group;
 	listing_set_members(l, &c->members);
@@ -459,7 +465,7 @@ static bool is_member(struct vnoded *d, const struct wire_addr_list *members)
 }
 
 void create_from_client(struct vnoded *d, struct control_client *client,
-			const struct wire_vctl_create *m, const struct listing *placement)
+			const struct wire_vctl_create *m, const struct create_placement *placement)
 {
 	int err = files_prepare(d, m->about.path, NULL);
 	const char *obstacle = vnode_fresh_obstacle(m->about.policy, WIRE_VN_REVISION_MAX);
@@ -482,7 +488,10 @@ void create_from_client(struct vnoded *d, struct control_client *client,
 			     "%d virtual nodes are being created; try again", VNODED_CREATES_MAX);
 	} else {
 		claim_name(create_new(d, client, m), placement);
+		return;
 	}
+	if (placement)
+		placement->end(placement->ctx, false);
 }
 
 void creates_end(struct vnoded *d)

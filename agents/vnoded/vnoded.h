@@ -555,9 +555,22 @@ void places_end(struct vnoded *d);
 
 /* --- create.c -------------------------------------------------------------------------- */
 
-/* @placement: how the members were selected; NULL if the user named them. */
+/**
+ * struct create_placement - how the members of a new group were selected
+ * @listing: the result
+ * @end: called once, possibly at once. With @drained, nothing was created because a machine has
+ *	been drained since, and the client has had no reply
+ * @ctx: its argument
+ */
+struct create_placement {
+	const struct listing *listing;
+	void (*end)(void *ctx, bool drained);
+	void *ctx;
+};
+
+/* @placement is borrowed until its end, and NULL if the user named the members. */
 void create_from_client(struct vnoded *d, struct control_client *client,
-			const struct wire_vctl_create *m, const struct listing *placement);
+			const struct wire_vctl_create *m, const struct create_placement *placement);
 
 /* A message of another vnoded about a creation. Return: false when it is none. */
 bool create_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);

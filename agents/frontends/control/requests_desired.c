@@ -155,6 +155,9 @@ static void add_change(struct job_request *r, const struct wire_desired_change *
 	/* A lock is renewed every few seconds. */
 	if (c->has_value && c->expected && !strcmp(to->kind, "lock"))
 		return;
+	/* This only checks that the entry is absent. */
+	if (!c->has_value && c->has_expected && !c->expected)
+		return;
 	snprintf(what, sizeof(what), "%s %s", c->has_value ? "set" : "remove", to->kind);
 	control_audit(env_uv_env(r->req.all->env), r->req.client, what, c->name, true);
 }

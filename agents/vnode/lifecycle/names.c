@@ -117,7 +117,9 @@ static void store(struct name_claim *c, uint64_t superseded)
 	survey_stop(&c->survey);
 	c->exclusive = true;
 	c->basis = desired_current(c->d->agent.desired)->version;
-	if (!may_register_later(c) || desired_fresh(c->d->agent.desired))
+	if (!may_register_later(c))
+		err = listing_deploy(c->d->agent.desired, &c->update, &c->listing);
+	else if (desired_fresh(c->d->agent.desired))
 		err = listing_update(c->d->agent.desired, &c->update, &c->listing, superseded);
 	c->written = !err;
 	if (err)
@@ -137,6 +139,9 @@ static void claim_poll(void *ctx)
 	c->outdated &= desired_current(c->d->agent.desired)->version == c->basis;
 	if (holder.group == c->listing.group) {
 		claim_done(c, 0, "");
+	} else if (!may_register_later(c) && listing_drained(c->d->agent.desired, &c->listing)) {
+		c->drained = true;
+		claim_done(c, -EAGAIN, "a selected machine has been drained");
 	} else if (desired_retiring(c->d->agent.desired) &&
 		   listing_member(&c->listing, vnoded_addr(c->d))) {
 		claim_done(

@@ -13,6 +13,7 @@
  *	unavailable, and from a group whose reachable replicas have been deleted
  * @done: called once, later, with 0 or a negative errno and a message for the user
  * @ctx: its argument
+ * @drained: the claim has failed because a selected machine has been drained since
  * @d: private; NULL unless the claim is active
  * @node: private
  * @survey: private
@@ -28,6 +29,7 @@ struct name_claim {
 	bool recovery;
 	void (*done)(void *ctx, int err, const char *why);
 	void *ctx;
+	bool drained;
 	struct vnoded *d;
 	struct cds_list_head node;
 	struct survey survey;

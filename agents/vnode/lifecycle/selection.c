@@ -7,6 +7,7 @@
 #include <common/base/crc32c.h>
 #include <common/base/minmax.h>
 #include <grid/desired/claims.h>
+#include <grid/desired/maintenance.h>
 
 /* A vnoded that has just started takes a few seconds to appear in selections. */
 #define APPEAR_NS (5 * ENV_SEC)
@@ -42,12 +43,13 @@ static void ask_best(struct selection *s)
 	survey_start(s->d, &s->survey, best, n);
 }
 
-static const char *obstacle(const struct selection *s, const struct survey_peer *p)
+static const char *obstacle(const struct selection *s, const struct survey_peer *p,
+			    const char *machine)
 {
 	if (survey_silent(&s->survey, p))
 		return "its vnoded does not respond";
-	/* A drain that came after the search has found no replica to wait for. */
-	if (p->status.drained && !p->status.group)
+	if (p->heard_ns && !p->status.group &&
+	    machine_drained(desired_current(s->d->agent.desired), machine))
 		return "it is drained";
 	if (p->status.full && !p->status.group)
 		return "it has reached its groups-max";
@@ -65,7 +67,7 @@ static void poll_machines(void *ctx)
 
 	for (uint32_t i = 0; i < s->survey.n; i++) {
 		const struct survey_peer *p = &s->survey.peers[i];
-		const char *why = obstacle(s, p);
+		const char *why = obstacle(s, p, v[i].name);
 
 		ready &= p->heard_ns && !p->status.file_error;
 		if (!why)
@@ -156,6 +158,12 @@ void selection_start(struct vnoded *d, struct selection *s)
 	s->retry = (struct env_timer){ .fire = search, .ctx = s };
 	cds_list_add(&s->node, &d->lifecycle->selections);
 	search(s);
+}
+
+void selection_resume(struct selection *s)
+{
+	cds_list_add(&s->node, &s->d->lifecycle->selections);
+	ask_best(s);
 }
 
 void selections_end(struct vnoded *d)

@@ -45,6 +45,8 @@ struct selection {
 };
 
 void selection_start(struct vnoded *d, struct selection *s);
+/* After a success: check the machines again, replace those that are unfit, and call @done again. */
+void selection_resume(struct selection *s);
 /* Selections in progress end with -ESHUTDOWN. */
 void selections_end(struct vnoded *d);
 

@@ -16,6 +16,7 @@ struct deployment {
 	struct vnode_about about;
 	uint8_t claim[WIRE_DEPLOY_CREATE_CLAIM_LEN_MAX];
 	struct selection selection;
+	struct create_placement placement;
 };
 
 static void file_done(struct vnoded *d, struct control_client *client, uint32_t seq,
@@ -27,25 +28,42 @@ static void file_done(struct vnoded *d, struct control_client *client, uint32_t 
 		control_done(client, seq, 0, NULL);
 }
 
+static void deployment_end(void *ctx, bool drained)
+{
+	struct deployment *x = ctx;
+
+	if (drained) {
+		env_log(vnoded_env(x->d), ENV_INFO, ENV_SUB_MAIN,
+			"%s: a selected machine has been drained; selecting again",
+			x->selection.listing.name);
+		selection_resume(&x->selection);
+		return;
+	}
+	control_client_put(x->client);
+	free(x);
+}
+
 static void selected(void *ctx, int err, const char *why)
 {
 	struct deployment *x = ctx;
 	const struct listing *l = &x->selection.listing;
 	struct xos_addr members[WIRE_VN_MEMBERS_MAX];
 
-	for (uint32_t i = 0; i < l->n; i++)
-		members[i] = l->members[i].addr;
-	x->request.members = (struct wire_addr_list){ .v = members, .n = l->n };
+	if (!err && control_client_open(x->client)) {
+		for (uint32_t i = 0; i < l->n; i++)
+			members[i] = l->members[i].addr;
+		x->request.members = (struct wire_addr_list){ .v = members, .n = l->n };
+		x->placement = (struct create_placement){ l, deployment_end, x };
+		create_from_client(x->d, x->client, &x->request, &x->placement);
+		return;
+	}
 	/* The machines may lack only the ports and the memory that the existing one has. */
 	if (err == -ENOSPC && place_registered(x->d, bytes_str(l->name)))
 		control_done(x->client, x->request.seq, -EEXIST,
 			     "a virtual node of that name exists already; also, %s", why);
 	else if (err)
 		control_done(x->client, x->request.seq, err, "%s", why);
-	else if (control_client_open(x->client))
-		create_from_client(x->d, x->client, &x->request, l);
-	control_client_put(x->client);
-	free(x);
+	deployment_end(x, false);
 }
 
 void service_deploy(struct vnoded *d, struct control_client *client,

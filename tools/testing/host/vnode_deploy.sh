@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 41
+plan 42
 grid_built
 t=$XOS_TMP
 grid up 4 --vnodes >"$t/grid.json" || bail "no grid"
@@ -86,32 +86,40 @@ majority_at_risk() { ctl 3 node drain "m$second" wait 3 2>&1 | grep -q 'sum woul
 holds "a second one is not safe to stop" wait_until 60 majority_at_risk
 for i in "$first" $second; do ctl 3 node undrain "m$i" >/dev/null; done
 
-# m3 is chosen while its vnoded is stopped, and then drained. On a slow host a timeout rejects it first.
+# m3 is chosen while its vnoded is stopped, and reported as safe to stop while the vnoded that chose it is.
+# On a slow host a timeout rejects it first.
 m3_first='machine == "m2" or machine == "m3" order by machine desc'
-drain_begun() { ctl 3 node drain m3 wait 0 2>"$t/why" || grep -v 'xosd: has not begun' "$t/why" | grep -q 'stays drained'; }
-drain_stopped() {
-	wait_until 60 drain_begun
+replace_after_is() { ctl 3 config get vnode.replace-after | grep -qw "$1"; }
+drain_chosen() { # line in the log of m0
+	local seconds=$((3601 + SECONDS)) setting
+
+	wait_until 60 grep -q "$1" "$g/0/vnoded.log"
+	kill -STOP "$(cat "$g/0/vnoded.pid")"
+	# m0 will receive this version of the desired state first, and the drain only later.
+	ctl 3 -w 60000 config set vnode.replace-after $seconds >/dev/null 2>&1 &
+	setting=$!
+	wait_until 60 replace_after_is $seconds || bail "replace-after cannot be changed"
 	kill -CONT "$(cat "$g/3/vnoded.pid")"
+	ctl 3 node drain m3 >/dev/null || bail "m3 cannot be drained"
+	kill -CONT "$(cat "$g/0/vnoded.pid")"
+	wait $setting
 }
 vnode 0 deploy solo "$t/sum.so" replicas 1 where 'machine == "m0"' >/dev/null
 kill -STOP "$(cat "$g/3/vnoded.pid")"
 vnode 0 place solo where "$m3_first" nowait
-wait_until 60 grep -q 'solo: changing the replicas' "$g/0/vnoded.log"
-drain_stopped
+drain_chosen 'solo: changing the replicas'
 holds "a replica does not move to a machine that is drained meanwhile" wait_until 60 held_by solo 2
 ctl 3 node undrain m3 >/dev/null
 wait_until 60 ctl 0 vnode place solo where 'machine == "m3"' nowait
 wait_until 60 held_by solo 3
 vnode 0 delete solo
-# m3 has to fetch this file, which gives it time to learn of the drain.
-{ cat "$t/sum.so" && head -c 3000000 /dev/zero; } >"$t/late.so"
 kill -STOP "$(cat "$g/3/vnoded.pid")"
-vnode 0 deploy late "$t/late.so" replicas 1 where "$m3_first" >/dev/null &
+vnode 0 deploy late "$t/sum.so" replicas 1 where "$m3_first" >/dev/null &
 deploying=$!
-wait_until 60 grep -q 'deploy virtual node late' "$g/0/vnoded.log"
-drain_stopped
+drain_chosen 'deploy virtual node late'
 wait $deploying
 is "$(holders late)" 2 "nor is one deployed there"
+run_fail "the check for a drain is not audited as its removal" grep 'remove drain' "$g/0/log"
 ctl 3 node undrain m3 >/dev/null
 vnode 0 delete late
 

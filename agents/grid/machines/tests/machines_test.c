@@ -286,6 +286,39 @@ static void test_old_listing_does_not_overwrite_spec(void **state)
 	assert_int_equal(err, -EEXIST);
 }
 
+/* Register a group with one replica on each of @first and @second. Return: the store's reply. */
+static int deploy_from(struct rig_agent *creator, uint32_t first, uint32_t second)
+{
+	struct listing l = { .group = 1, .replicas = 2, .n = 2 };
+	int err = 1;
+	struct desired_update u = { .done = record_error, .ctx = &err };
+
+	strcpy(l.name, db->name);
+	for (uint32_t i = 0; i < l.n; i++) {
+		l.members[i].addr = agent_addr(i ? second : first, VNODED);
+		strcpy(l.members[i].machine, machines[i ? second : first].name);
+	}
+	assert_int_equal(listing_deploy(creator->desired, &u, &l), 0);
+	WITHIN(30, err != 1);
+	return err;
+}
+
+static void test_deployment_and_drain_exclude_each_other(void **state)
+{
+	struct rig_agent *creator = &machines[0].agent[VNODED];
+
+	begin(4);
+	desired_unfollow(creator->follower);
+	creator->follower = NULL;
+	must(drain(1, 3, 30));
+	assert_false(machine_drained(desired_current(creator->desired), "m3"));
+	assert_int_equal(deploy_from(creator, 2, 3), -EEXIST);
+	assert_null(desired_find(latest(), VNODE_KIND, db->name));
+	/* The drain of another machine is no obstacle, nor are two members with one name. */
+	assert_int_equal(deploy_from(creator, 2, 2), 0);
+	assert_true(machine_drained(latest(), "m3"));
+}
+
 /* --- retirement -------------------------------------------------------------------------- */
 
 static void test_all_machines_are_replaced_at_once(void **state)
@@ -745,6 +778,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_hand_over_backoff_delays_no_other_change, teardown),
 		cmocka_unit_test_teardown(test_shrink_and_drain_exclude_each_other, teardown),
 		cmocka_unit_test_teardown(test_replica_does_not_move_to_drained_machine, teardown),
+		cmocka_unit_test_teardown(test_deployment_and_drain_exclude_each_other, teardown),
 		cmocka_unit_test_teardown(test_leader_without_xosd_removes_no_replica, teardown),
 		cmocka_unit_test_teardown(test_shortage_is_reported_until_it_ends, teardown),
 		cmocka_unit_test_teardown(test_place_by_previous_release_is_adopted, teardown),

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include <common/base/minmax.h>
+#include <common/base/mutant.h>
 #include <grid/desired/maintenance.h>
 
 #define TOMBSTONE_KIND "vnode-ended"
@@ -140,8 +141,28 @@ static const struct desired_entry *surplus_tombstone(const struct desired *d)
 	return n >= REGISTRY_TOMBSTONES_MAX ? oldest : NULL;
 }
 
-int listing_update(struct desired *d, struct desired_update *u, const struct listing *l,
-		   uint64_t ended)
+/* Changes that have no effect, but fail an update if the machine of a member is drained. */
+static uint32_t expect_undrained(const struct listing *l, struct desired_change *out)
+{
+	uint32_t n = 0;
+
+	for (const struct listing_member *m = l->members; m < l->members + l->n; m++) {
+		const struct listing_member *first = l->members;
+
+		/* Machines can share a name, and an update names an entry only once. */
+		while (strcmp(first->machine, m->machine))
+			first++;
+		if (first == m && *m->machine)
+			out[n++] = (struct desired_change){ .kind = DESIRED_DRAIN,
+							    .name = m->machine,
+							    .remove = true,
+							    .conditional = true };
+	}
+	return n;
+}
+
+static int update(struct desired *d, struct desired_update *u, const struct listing *l,
+		  uint64_t ended, bool undrained)
 {
 	const struct wire_deploy_tombstone m = { .origin = desired_current(d)->origin,
 						 .superseded = l && l->group };
@@ -149,10 +170,10 @@ int listing_update(struct desired *d, struct desired_update *u, const struct lis
 	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX], tombstone_memory[64];
 	struct buf tombstone = buf_of(tombstone_memory, sizeof(tombstone_memory));
 	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
-	struct desired_change changes[4];
+	struct desired_change changes[4 + WIRE_VN_MEMBERS_MAX];
 	uint8_t spec_memory[VNODE_SPEC_SIZE_MAX];
+	uint32_t n = undrained ? expect_undrained(l, changes) : 0;
 	char group[GROUP_DIGITS + 1];
-	uint32_t n = 0;
 
 	if ((l && l->group && encode(d, l, &entry)) ||
 	    wire_set_encode(&wire_deploy_tombstone_set, &m, &tombstone))
@@ -179,6 +200,26 @@ int listing_update(struct desired *d, struct desired_update *u, const struct lis
 							.name = surplus->name,
 							.remove = true };
 	return desired_update(d, u, changes, n);
+}
+
+int listing_update(struct desired *d, struct desired_update *u, const struct listing *l,
+		   uint64_t ended)
+{
+	return update(d, u, l, ended, false);
+}
+
+int listing_deploy(struct desired *d, struct desired_update *u, const struct listing *l)
+{
+	return update(d, u, l, 0, !MUTANT(deploy_ignores_drain));
+}
+
+bool listing_drained(const struct desired *d, const struct listing *l)
+{
+	for (uint32_t i = 0; i < l->n; i++) {
+		if (machine_drained(desired_current(d), l->members[i].machine))
+			return true;
+	}
+	return false;
 }
 
 int listing_observe(struct desired *d, struct desired_update *u, const struct listing *l,

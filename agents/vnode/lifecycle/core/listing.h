@@ -62,6 +62,15 @@ int listing_update(struct desired *d, struct desired_update *u, const struct lis
 		   uint64_t ended);
 
 /*
+ * As listing_update(), for a new group whose machines were selected. It fails if one of them is
+ * drained, so either a drain sees the group, or the group is not created there.
+ */
+int listing_deploy(struct desired *d, struct desired_update *u, const struct listing *l);
+
+/* Does this agent know that the machine of a member is drained? */
+bool listing_drained(const struct desired *d, const struct listing *l);
+
+/*
  * The leader reports its members. This never changes what is wanted. With @guarded it fails if a
  * drain has been admitted that this agent does not know of.
  */
