@@ -77,6 +77,19 @@ bool backups_restore_superseded(const struct desired_state *s, const struct desi
 	return e && restore && e->version > restore->version;
 }
 
+bool backups_restore_stopped(const struct desired_state *s, const char *machine,
+			     struct desired_change *out)
+{
+	const struct desired_entry *e = desired_find(s, BACKUP_RESTORE_KIND, machine);
+
+	*out = (struct desired_change){ .kind = BACKUP_RESTORE_KIND,
+					.name = machine,
+					.value = bytes_str("no process is restoring it"),
+					.conditional = true,
+					.expected = e ? e->version : 0 };
+	return desired_change_alters(out, e) && !backups_restore_superseded(s, e);
+}
+
 const struct desired_entry *backups_pending_restore(const struct desired_state *s)
 {
 	const struct desired_entry *restore = desired_next(s, BACKUP_RESTORE_KIND, NULL);

@@ -53,6 +53,10 @@ struct health_table;
 void backups_report(struct health_table *health, const struct desired_state *s, bool unrestored,
 		    uint64_t now_s);
 
+/* Return: whether the state needs @out, which reports that no process on @machine restores its backup. */
+bool backups_restore_stopped(const struct desired_state *s, const char *machine,
+			     struct desired_change *out);
+
 /* A later schedule ends the report of a machine that is lost. A running restore reports again. */
 bool backups_restore_superseded(const struct desired_state *s, const struct desired_entry *restore);
 

@@ -26,12 +26,26 @@ static bool runs(const struct desired_hub *h, const struct hub_follower *f)
 	return *f->name && now_ns(h) - f->seen_ns < SILENT_NS;
 }
 
-static void check_backups(void *ctx)
+static void reported(void *ctx, int err, struct bytes why)
 {
 	struct desired_hub *h = ctx;
 
-	backups_report(desired_host(h->desired)->health, desired_current(h->desired),
-		       h->unrestored && h->unrestored(h->ctx), env_wall(env_of(h)) / ENV_SEC);
+	h->reporting = false;
+}
+
+static void check_backups(void *ctx)
+{
+	struct desired_hub *h = ctx;
+	const struct desired_state *s = desired_current(h->desired);
+	bool unrestored = h->unrestored && h->unrestored(h->ctx);
+	struct desired_change change;
+
+	backups_report(desired_host(h->desired)->health, s, unrestored,
+		       env_wall(env_of(h)) / ENV_SEC);
+	/* Otherwise the other machines would take an empty grid for a restored one. */
+	if (unrestored && !h->reporting && desired_fresh(h->desired) &&
+	    backups_restore_stopped(s, desired_machine(h->desired), &change))
+		h->reporting = !desired_update(h->desired, &h->report, &change, 1);
 	env_timer_set_aligned(env_of(h), &h->timer, BACKUPS_NS);
 }
 
@@ -67,6 +81,7 @@ int hub_open(struct desired_hub *h, struct node *node, const char *machine)
 	h->watch = (struct desired_watch){ .changed = state_changed, .busy = has_claims, .ctx = h };
 	desired_watch(h->desired, &h->watch);
 	h->timer = (struct env_timer){ .fire = check_backups, .ctx = h };
+	h->report = (struct desired_update){ .done = reported, .ctx = h };
 	env_timer_set(env_of(h), &h->timer, BACKUPS_NS);
 	h->sync = desired_sync_create(h->desired, node, h->syskeys);
 	return h->sync ? 0 : -ENOMEM;
@@ -76,6 +91,7 @@ void hub_close(struct desired_hub *h)
 {
 	if (env_timer_armed(&h->timer))
 		env_timer_cancel(env_of(h), &h->timer);
+	desired_update_cancel(&h->report);
 	desired_unwatch(&h->watch);
 	desired_sync_destroy(h->sync);
 	h->sync = NULL;

@@ -32,6 +32,8 @@ struct hub_follower {
  * @sync: connects the copy to the store
  * @watch: follows drains
  * @timer: checks the age of the scheduled backups
+ * @report: stores that no process restores the backup
+ * @reporting: it is in flight
  * @drained: as @select was last told
  * @leaving: the node is leaving the ring, so the machine must get no new replica
  * @retired: its retirement is complete
@@ -49,6 +51,8 @@ struct desired_hub {
 	struct desired_sync *sync;
 	struct desired_watch watch;
 	struct env_timer timer;
+	struct desired_update report;
+	bool reporting;
 	bool drained;
 	bool leaving;
 	bool retired;

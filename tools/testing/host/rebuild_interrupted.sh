@@ -32,6 +32,12 @@ run_fail_with 'not restored yet.*init resume' "a repeated init names the missing
 run_ok "and so does status" wait_until 60 reported
 join_line=$(on 2 -j invite config "$g/2/xosd.conf" | jq -r .join)
 for m in 3 4; do machine_join $m; done
+reported_elsewhere() { on 3 -j status | grep -c 'm2 has not finished.*no process is restoring it' >/dev/null; }
+run_ok "the other machines report it too" wait_until 90 reported_elsewhere
+cp "$XOS_TMP/backup" "$XOS_TMP/original"
+run_fail_with 'm2 has not finished restoring' "a strict backup of the empty grid is refused" \
+	on 3 backup "$XOS_TMP/backup" strict
+run_ok "and leaves the file" cmp "$XOS_TMP/backup" "$XOS_TMP/original"
 run_ok "it restores the backup" on 2 init resume config "$g/2/xosd.conf"
 is "$(on 2 key get k)" saved "with its keys"
 run_ok "and ends the report" wait_until 60 quiet
