@@ -129,8 +129,16 @@ bool archive_has_authority(const struct secure_blob *archive)
 	return archive_find(archive, CERTIFICATE, &file);
 }
 
+static struct sealed_range range_of(const struct trust *t)
+{
+	struct cert_who newest;
+
+	trust_newest(t, &newest);
+	return (struct sealed_range){ (uint8_t)trust_oldest_seq(t), (uint8_t)newest.seq };
+}
+
 /* Is it the grid's newest authority? An old copy of the directory must not replace a newer one. */
-static bool is_current(const char *dir, const struct trust *grid)
+static bool is_current(const char *dir, const struct trust *grid, struct sealed_range *range)
 {
 	char reason[SECURE_REASON_MAX];
 	struct cert_who who;
@@ -142,6 +150,8 @@ static bool is_current(const char *dir, const struct trust *grid)
 	trust_newest(grid, &who);
 	current = trust_related(grid, &a.trust) && who.seq <= a.self.seq &&
 		  !authority_outdated(&a, grid, reason);
+	if (range)
+		*range = range_of(&a.trust);
 	authority_close(&a);
 	return current;
 }
@@ -151,15 +161,18 @@ const char *authority_dir(const char *dir, char path[SECURE_PATH_MAX])
 	return dir ?: secure_path(path, getenv("HOME") ?: "", ".xos/vo");
 }
 
-/* The result is empty in an insecure grid, and for a user who is no administrator. */
-static int collect(const char *dir, bool to_seal, struct secure_blob *out)
+/*
+ * The result is empty in an insecure grid, and for a user who is no administrator. With @to_seal it
+ * is for the sealed copy, whose range is stored there.
+ */
+static int collect(const char *dir, struct sealed_range *to_seal, struct secure_blob *out)
 {
 	struct local_node l = { .running = false };
 	int status = local_reachable() ? local_open(&l) : EXIT_OK;
 	char path[SECURE_PATH_MAX];
 
 	dir = authority_dir(dir, path);
-	if (status == EXIT_OK && *l.dir && is_current(dir, &l.trust)) {
+	if (status == EXIT_OK && *l.dir && is_current(dir, &l.trust, to_seal)) {
 		for (const char *const *name = authority_files; *name && !status; name++)
 			status = archive_add(out, dir, *name,
 					     to_seal && !strcmp(*name, ISSUED) ? ISSUED_MAX :
@@ -186,7 +199,7 @@ static void warn_of_passphrase(const struct secure_blob *archive)
 int authority_archive(struct secure_blob *out)
 {
 	struct desired_state *state = NULL;
-	int status = collect(NULL, false, out);
+	int status = collect(NULL, NULL, out);
 
 	warn_of_passphrase(out);
 	if (status == EXIT_OK && out->len && !archive_has_authority(out))
@@ -234,14 +247,6 @@ static bool sealed_begins_with(const struct desired_state *state, const void *st
 	return e && bytes_has_prefix(e->value, bytes_of(start, len));
 }
 
-static struct sealed_range range_of(const struct trust *t)
-{
-	struct cert_who newest;
-
-	trust_newest(t, &newest);
-	return (struct sealed_range){ (uint8_t)trust_oldest_seq(t), (uint8_t)newest.seq };
-}
-
 bool authority_sealed_is_old(const struct desired_state *state, const struct trust *grid)
 {
 	const struct desired_entry *e = desired_find(state, SEALED_KIND, SEALED_RANGE);
@@ -253,18 +258,6 @@ bool authority_sealed_is_old(const struct desired_state *state, const struct tru
 		return false;
 	memcpy(&sealed, e->value.data, sizeof(sealed));
 	return sealed.oldest < now.oldest || sealed.newest < now.newest;
-}
-
-static int read_range(const char *dir, struct sealed_range *out)
-{
-	char reason[SECURE_REASON_MAX];
-	struct authority a;
-
-	if (authority_open(dir, NULL, time(NULL), &a, reason))
-		return fail(EXIT_REFUSED, "%s", reason);
-	*out = range_of(&a.trust);
-	authority_close(&a);
-	return EXIT_OK;
 }
 
 static int store_sealed(const struct desired_state *state, struct bytes keys, struct bytes archive,
@@ -298,7 +291,8 @@ void authority_approve(struct bytes keys)
 }
 
 /* Any member can write the schedule, and must not obtain the authority by naming its own key. */
-static int check_approved(const char *dir, struct bytes keys, struct secure_blob *archive)
+static int check_approved(const char *dir, struct bytes keys, struct sealed_range *range,
+			  struct secure_blob *archive)
 {
 	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
 	struct bytes known;
@@ -314,7 +308,7 @@ static int check_approved(const char *dir, struct bytes keys, struct secure_blob
 	}
 	if (secure_file_write(secure_path(path, dir, APPROVED), 0600, keys.data, keys.len, reason))
 		return fail(EXIT_REFUSED, "%s", reason);
-	return collect(dir, true, archive);
+	return collect(dir, range, archive);
 }
 
 int authority_seal(const char *dir)
@@ -330,11 +324,11 @@ int authority_seal(const char *dir)
 	/* Without encrypted backups, there is no reason to read the store. */
 	if (!*approved && access(secure_path(path, dir, APPROVED), F_OK))
 		return EXIT_OK;
-	status = collect(dir, true, &archive);
+	status = collect(dir, &range, &archive);
 	if (status == EXIT_OK && archive_has_authority(&archive))
-		status = read_range(dir, &range) ?: desired_read(&state);
+		status = desired_read(&state);
 	if (state && backups_schedule(state, &s) && s.recipients.len) {
-		status = check_approved(dir, s.recipients, &archive);
+		status = check_approved(dir, s.recipients, &range, &archive);
 		if (*approved)
 			warn_of_passphrase(&archive);
 		if (status == EXIT_OK && archive_has_authority(&archive))
@@ -349,7 +343,8 @@ int authority_seal(const char *dir)
 int authority_check_directory(const char *dir)
 {
 	struct secure_blob archive = { NULL, 0 };
-	int status = collect(dir, true, &archive);
+	struct sealed_range range;
+	int status = collect(dir, &range, &archive);
 
 	if (status == EXIT_OK && !archive_has_authority(&archive))
 		status = fail(
