@@ -42,6 +42,10 @@ wait_until 60 eval 'ctl 0 node drain m2 force wait 0; ctl 2 attr show | grep ^dr
 run_fail_with 'too few machines.*2 of 3' "a drained machine takes no new replica" \
 	vnode restore app app.backup replace replicas 3 where 'has machine' dry-run
 wait_until 60 ctl 0 node undrain m2
+wait_until 60 eval 'ctl 0 node drain m1 force wait 0; ctl 1 attr show | grep ^drained'
+run_fail_with 'too few machines.*1 of 2; nothing was changed' "nor a program's replica that it has now" \
+	vnode restore app app.backup replace
+wait_until 60 ctl 0 node undrain m1
 vnode restart app stopped listen 2100 size 64M >/dev/null
 matches "$(vnode restore app app.backup replace dry-run 2>&1)" "listen' from 2100 to 2000.*size' from 64M to 32M" \
 	"a restore warns of another port and size"

@@ -351,7 +351,7 @@ int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step s
 	if (status == EXIT_OK && step != RESTORE_CREATE)
 		status = check_replacement(r.name, d) ?: oci_prepare(d);
 	if (status == EXIT_OK && step == RESTORE_CHECK)
-		status = vnode_restore_check_machines(from, bytes_str(d->where ?: ""),
+		status = vnode_restore_check_machines(NULL, bytes_str(d->where ?: ""),
 						      (uint32_t)d->replicas ?: 1);
 	if (status == EXIT_OK && step == RESTORE_CHECK && from->hosts_n)
 		warn_of_changes(r.name, d);

@@ -146,8 +146,8 @@ static void name_leftovers(void)
 	globfree(&found);
 }
 
-static uint32_t count_machines(const struct vnode_restore *r, const struct desired_state *state,
-			       struct bytes where)
+static uint32_t count_machines(const struct vnode_restore *service,
+			       const struct desired_state *state, struct bytes where)
 {
 	const struct machine_match *found;
 	uint32_t n = 0;
@@ -155,14 +155,15 @@ static uint32_t count_machines(const struct vnode_restore *r, const struct desir
 	for (uint32_t i = machines_select("vnoded", where, &found); i--;) {
 		bool takes = found[i].agent.port && !machine_drained(state, found[i].machine);
 
-		for (uint32_t j = 0; j < r->hosts_n; j++)
-			takes |= xos_addr_eq(&r->hosts[j], &found[i].agent);
+		for (uint32_t j = 0; service && j < service->hosts_n; j++)
+			takes |= xos_addr_eq(&service->hosts[j], &found[i].agent);
 		n += takes;
 	}
 	return n;
 }
 
-int vnode_restore_check_machines(const struct vnode_restore *r, struct bytes where, uint32_t needed)
+int vnode_restore_check_machines(const struct vnode_restore *service, struct bytes where,
+				 uint32_t needed)
 {
 	const struct desired_state *state = desired_peek(true);
 	time_t until = time(NULL) + APPEAR_S;
@@ -171,7 +172,7 @@ int vnode_restore_check_machines(const struct vnode_restore *r, struct bytes whe
 
 	if (status != EXIT_OK || !state)
 		return status;
-	while ((n = count_machines(r, state, where)) < needed && time(NULL) < until)
+	while ((n = count_machines(service, state, where)) < needed && time(NULL) < until)
 		pause_ms(POLL_MS);
 	if (n >= needed)
 		return EXIT_OK;
