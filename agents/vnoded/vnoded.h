@@ -558,8 +558,8 @@ void places_end(struct vnoded *d);
 /**
  * struct create_placement - how the members of a new group were selected
  * @listing: the result
- * @end: called once, possibly at once. With @drained, nothing was created because a machine has
- *	been drained since, and the client has had no reply
+ * @end: called once, possibly at once. With @drained, nothing was created because a machine was
+ *	drained after the selection, and the client has had no reply
  * @ctx: its argument
  */
 struct create_placement {

@@ -13,7 +13,7 @@
  *	unavailable, and from a group whose reachable replicas have been deleted
  * @done: called once, later, with 0 or a negative errno and a message for the user
  * @ctx: its argument
- * @drained: the claim has failed because a selected machine has been drained since
+ * @drained: the claim has failed because a machine was drained after the selection
  * @d: private; NULL unless the claim is active
  * @node: private
  * @survey: private

@@ -118,8 +118,12 @@ vnode 0 deploy late "$t/sum.so" replicas 1 where "$m3_first" >/dev/null &
 deploying=$!
 drain_chosen 'deploy virtual node late'
 wait $deploying
-is "$(holders late)" 2 "nor is one deployed there"
-run_fail "the check for a drain is not audited as its removal" grep 'remove drain' "$g/0/log"
+is "$? $(holders late)" '0 2' "nor is one deployed there"
+if grep -q 'late: .* selecting again' "$g/0/vnoded.log"; then
+	run_fail "the check for a drain is not audited as its removal" grep 'remove drain' "$g/0/log"
+else
+	skip "the store refuses the registration" "m3 was rejected earlier"
+fi
 ctl 3 node undrain m3 >/dev/null
 vnode 0 delete late
 

@@ -307,12 +307,15 @@ static void test_deployment_and_drain_exclude_each_other(void **state)
 {
 	struct rig_agent *creator = &machines[0].agent[VNODED];
 
-	begin(4);
+	begin(5);
 	desired_unfollow(creator->follower);
 	creator->follower = NULL;
 	must(drain(1, 3, 30));
 	assert_false(machine_drained(desired_current(creator->desired), "m3"));
 	assert_int_equal(deploy_from(creator, 2, 3), -EEXIST);
+	retire(1, 4, 200);
+	WITHIN(30, machine_retiring(latest(), "m4"));
+	assert_int_equal(deploy_from(creator, 4, 2), -EEXIST);
 	assert_null(desired_find(latest(), VNODE_KIND, db->name));
 	/* The drain of another machine is no obstacle, nor are two members with one name. */
 	assert_int_equal(deploy_from(creator, 2, 2), 0);

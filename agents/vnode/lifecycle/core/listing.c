@@ -141,7 +141,14 @@ static const struct desired_entry *surplus_tombstone(const struct desired *d)
 	return n >= REGISTRY_TOMBSTONES_MAX ? oldest : NULL;
 }
 
-/* Changes that have no effect, but fail an update if the machine of a member is drained. */
+/* It has no effect, but fails the update if the entry exists. */
+static struct desired_change expect_absent(const char *kind, const char *name)
+{
+	return (struct desired_change){
+		.kind = kind, .name = name, .remove = true, .conditional = true
+	};
+}
+
 static uint32_t expect_undrained(const struct listing *l, struct desired_change *out)
 {
 	uint32_t n = 0;
@@ -152,11 +159,10 @@ static uint32_t expect_undrained(const struct listing *l, struct desired_change 
 		/* Machines can share a name, and an update names an entry only once. */
 		while (strcmp(first->machine, m->machine))
 			first++;
-		if (first == m && *m->machine)
-			out[n++] = (struct desired_change){ .kind = DESIRED_DRAIN,
-							    .name = m->machine,
-							    .remove = true,
-							    .conditional = true };
+		if (first != m || !*m->machine)
+			continue;
+		out[n++] = expect_absent(DESIRED_DRAIN, m->machine);
+		out[n++] = expect_absent(DESIRED_RETIRE, m->machine);
 	}
 	return n;
 }
@@ -170,7 +176,7 @@ static int update(struct desired *d, struct desired_update *u, const struct list
 	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX], tombstone_memory[64];
 	struct buf tombstone = buf_of(tombstone_memory, sizeof(tombstone_memory));
 	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
-	struct desired_change changes[4 + WIRE_VN_MEMBERS_MAX];
+	struct desired_change changes[4 + 2 * WIRE_VN_MEMBERS_MAX];
 	uint8_t spec_memory[VNODE_SPEC_SIZE_MAX];
 	uint32_t n = undrained ? expect_undrained(l, changes) : 0;
 	char group[GROUP_DIGITS + 1];
