@@ -85,7 +85,7 @@ sed -i 's/^join = .*/join = m1.invalid/' "$g"/[45]/xosd.conf
 . "$top/tools/testing/host/lib/clock.sh"
 day 370
 for i in 3 4 5; do PATH=$XOS_BIN:$PATH agent_start $i; done
-for i in 3 5; do
+for i in 3 4 5; do
 	run_ok "a year later, the expired certificate of m$i is renewed" wait_until 120 valid_for $i 600
 done
 run_ok "by the new issuer" signed_by 5 second

@@ -25,15 +25,6 @@ written=0
 for i in $(seq 0 4); do wait_until 60 part "$i" && written=$((written + 1)); done
 is "$written" 5 "keys are written"
 run_ok "three nodes have each of them" wait_until 60 held 300
-# While a node hangs, each walk lasts long enough to overlap with the others.
-kill -STOP "$(<"$g/4/pid")"
-printf '%s show\n' node ring node ring node ring node ring node ring node ring |
-	xargs -P 12 -L 1 "$XOS_BIN/xosctl" -w 60000 -r "$g/0/run" >"$XOS_TMP/lists" 2>"$XOS_TMP/errors"
-kill -CONT "$(<"$g/4/pid")"
-is "$(grep -cE '^(m0|ring:) ' "$XOS_TMP/lists")$(<"$XOS_TMP/errors")" 12 \
-	"more commands than a node has walks wait for each other"
-wait_until 60 complete 0 5
-wait_until 60 held 300
 who=$(pair)
 who=$((${who##*:} - 7400))
 run_ok "a node leaves the ring" ctl "$who" ring leave
@@ -47,4 +38,12 @@ is "$(ctl 0 key range prefix left/ | wc -l)" 100 "no key is missing"
 run_ok "a new node comes up in its place" grid start "$who"
 run_ok "and gets a part of the ring" wait_until 60 complete "$who" 5
 is "$(ctl "$who" key range prefix left/ | wc -l)" 100 "no key is missing after that"
+wait_until 60 complete 0 5
+# While a node hangs, each walk lasts long enough to overlap with the others.
+kill -STOP "$(<"$g/4/pid")"
+printf '%s show\n' node ring node ring node ring node ring node ring node ring |
+	xargs -P 12 -L 1 "$XOS_BIN/xosctl" -w 60000 -r "$g/0/run" >"$XOS_TMP/lists" 2>"$XOS_TMP/errors"
+kill -CONT "$(<"$g/4/pid")"
+is "$(grep -cE '^(m0|ring:) ' "$XOS_TMP/lists")$(<"$XOS_TMP/errors")" 12 \
+	"more commands than a node has walks wait for each other"
 run_ok "all go down" grid down
