@@ -40,6 +40,8 @@
  * @report: the client expects a vctl-created
  * @wait_until_ns: the client waits for the service until then; 0: it does not
  * @placement: NULL if the user named the members
+ * @again: they have to be selected again
+ * @heard_ns: when each last replied to a probe
  * @claim: of the name
  * @retry: repeats the requests of the current step
  */
@@ -59,6 +61,8 @@ struct create {
 	bool report;
 	uint64_t wait_until_ns;
 	const struct create_placement *placement;
+	bool again;
+	uint64_t heard_ns[ORDER_VOTERS_MAX];
 	struct name_claim claim;
 	struct retry retry;
 };
@@ -94,7 +98,7 @@ static void create_free(struct create *c)
 	cds_list_del(&c->node);
 	c->d->create_count--;
 	if (c->placement)
-		c->placement->end(c->placement->ctx, c->claim.drained);
+		c->placement->end(c->placement->ctx, c->again);
 	free(c);
 }
 
@@ -107,8 +111,9 @@ static void create_fail(struct create *c, int err, const struct xos_addr *who, c
 {
 	char addr[PLACE_TEXT_MAX];
 
-	control_done(c->client, c->seq, err, "%s %s",
-		     desired_place(desired_current(c->d->agent.desired), who, addr), text);
+	if (!c->again)
+		control_done(c->client, c->seq, err, "%s %s",
+			     desired_place(desired_current(c->d->agent.desired), who, addr), text);
 	/* some may have founded their replica: the name shall be free again */
 	for (uint32_t i = 0; c->offered == all_of(c) && i < c->members.n; i++)
 		SAY(c->d, &c->members.v[i].addr, vn_leave, .group = c->group,
@@ -243,8 +248,26 @@ void create_probed(struct vnoded *d, const struct env_peer *from, const struct w
 
 	if (i < 0)
 		return;
+	c->heard_ns[i] = vnoded_now(d);
 	c->start_draws |= m->start_draws;
 	member_started(c, (uint32_t)i, m->started, m->failure);
+}
+
+/* Return: a member that has stopped responding, if a majority has started and no other is starting. */
+static const struct xos_addr *only_silent_left(const struct create *c, int self)
+{
+	const struct xos_addr *silent = NULL;
+
+	if ((uint32_t)__builtin_popcount(c->started) <= c->members.n / 2)
+		return NULL;
+	for (uint32_t i = 0; i < c->members.n; i++) {
+		if (c->started & 1U << i)
+			continue;
+		silent = &c->members.v[i].addr;
+		if ((int)i == self || !retry_expired(&c->retry, silent, c->heard_ns[i], CREATE_NS))
+			return NULL;
+	}
+	return silent;
 }
 
 static void await_service(void *ctx)
@@ -254,6 +277,8 @@ static void await_service(void *ctx)
 	int self = member_at(c, &env_uv_self(c->d->agent.env)->addr);
 	const char *failure = "";
 	bool started = r && replica_started(r, &failure);
+	char text[CONTROL_TEXT_MAX], addr[PLACE_TEXT_MAX];
+	const struct xos_addr *silent;
 
 	/* A deleted replica never reports a start, and the claim would block the name. */
 	if ((self >= 0 && !r) || registry_fate(c->d, c->group) != REGISTRY_LIVE) {
@@ -266,8 +291,15 @@ static void await_service(void *ctx)
 	c->start_draws |= r && vnode_start_draws(r->core);
 	if (self >= 0 && !member_started(c, (uint32_t)self, started, bytes_str(failure)))
 		return;
+	silent = only_silent_left(c, self);
+	if (silent) {
+		snprintf(text, sizeof(text), "%s has stopped responding",
+			 desired_place(desired_current(c->d->agent.desired), silent, addr));
+		create_done(c, -EINPROGRESS, text);
+		return;
+	}
 	if (vnoded_now(c->d) >= c->wait_until_ns) {
-		create_done(c, -EINPROGRESS, "the service is still starting");
+		create_done(c, -EINPROGRESS, "its service is still starting");
 		return;
 	}
 	for (uint32_t i = 0; i < c->members.n; i++) {
@@ -371,6 +403,7 @@ static void resend(void *ctx)
 	uint32_t first = (uint32_t)__builtin_ctz(~(founding ? c->founded : c->offered));
 
 	if (retry_expired(&c->retry, NULL, 0, CREATE_NS)) {
+		c->again = c->placement && !c->placement->last;
 		create_fail(c, -ETIMEDOUT, &c->members.v[first].addr,
 			    "does not respond; check that its vnoded is running and reachable");
 		return;
@@ -411,7 +444,8 @@ static void claimed(void *ctx, int err, const char *why)
 	struct create *c = ctx;
 
 	if (err) {
-		if (!c->claim.drained)
+		c->again = c->claim.drained;
+		if (!c->again)
 			control_done(c->client, c->seq, err, "%s", why);
 		name_claim_end(&c->claim, true);
 		create_free(c);

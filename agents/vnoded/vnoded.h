@@ -558,13 +558,15 @@ void places_end(struct vnoded *d);
 /**
  * struct create_placement - how the members of a new group were selected
  * @listing: the result
- * @end: called once, possibly at once. With @drained, nothing was created because a machine was
- *	drained after the selection, and the client has had no reply
+ * @last: a member that does not respond fails the creation
+ * @end: called once, possibly at once. With @again, nothing was created and the client has had no
+ *	reply, because a machine was drained or has stopped responding after the selection
  * @ctx: its argument
  */
 struct create_placement {
 	const struct listing *listing;
-	void (*end)(void *ctx, bool drained);
+	bool last;
+	void (*end)(void *ctx, bool again);
 	void *ctx;
 };
 

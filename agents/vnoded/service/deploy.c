@@ -9,6 +9,9 @@
 #include "files.h"
 #include "service.h"
 
+/* Selections after which a member that does not respond fails the deployment. */
+#define ATTEMPTS_MAX 3
+
 struct deployment {
 	struct vnoded *d;
 	struct control_client *client;
@@ -17,6 +20,7 @@ struct deployment {
 	uint8_t claim[WIRE_DEPLOY_CREATE_CLAIM_LEN_MAX];
 	struct selection selection;
 	struct create_placement placement;
+	uint32_t attempts;
 };
 
 static void file_done(struct vnoded *d, struct control_client *client, uint32_t seq,
@@ -28,13 +32,13 @@ static void file_done(struct vnoded *d, struct control_client *client, uint32_t 
 		control_done(client, seq, 0, NULL);
 }
 
-static void deployment_end(void *ctx, bool drained)
+static void deployment_end(void *ctx, bool again)
 {
 	struct deployment *x = ctx;
 
-	if (drained) {
+	if (again) {
 		env_log(vnoded_env(x->d), ENV_INFO, ENV_SUB_MAIN,
-			"%s: a selected machine has been drained; selecting again",
+			"%s: a selected machine was drained or does not respond; selecting again",
 			x->selection.listing.name);
 		selection_resume(&x->selection);
 		return;
@@ -53,7 +57,10 @@ static void selected(void *ctx, int err, const char *why)
 		for (uint32_t i = 0; i < l->n; i++)
 			members[i] = l->members[i].addr;
 		x->request.members = (struct wire_addr_list){ .v = members, .n = l->n };
-		x->placement = (struct create_placement){ l, deployment_end, x };
+		x->placement = (struct create_placement){ .listing = l,
+							  .last = ++x->attempts >= ATTEMPTS_MAX,
+							  .end = deployment_end,
+							  .ctx = x };
 		create_from_client(x->d, x->client, &x->request, &x->placement);
 		return;
 	}

@@ -155,8 +155,8 @@ static int created_verdict(struct client *c, int err)
 {
 	if (err != -EINPROGRESS)
 		return agent_verdict(c, err);
-	fputs("xosctl: the virtual node exists, but its service is still starting; see 'xosctl vnode show all'\n",
-	      stderr);
+	fprintf(stderr, "xosctl: the virtual node exists, but %s; see 'xosctl vnode show all'\n",
+		c->text);
 	return EXIT_OK;
 }
 

@@ -1,0 +1,60 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# time-limit: 300
+# runs-in: soak
+#
+# A machine hangs after a deployment has selected it.
+
+# shellcheck source-path=SCRIPTDIR
+. "$(dirname "$0")/lib/grid.sh"
+
+grid_built
+cd "$XOS_TMP" || exit
+grid up 4 --vnodes >grid.json || bail "no grid"
+published() { ctl 0 -j select 'has agent.vnoded' | jq_true '.found == 4' >/dev/null; }
+wait_until 60 published || bail "xosd does not publish vnoded"
+ctl 0 -w 60000 config set vnode.replace-after 3600 >/dev/null || bail "replace-after cannot be set"
+
+signal() { kill "-$1" "$(cat "$g/$2/vnoded.pid")"; } # signal, machine
+deploy() { ctl 0 vnode deploy "$@" where 'machine != "m0" order by machine desc' &>"$1.out"; }
+has_replica() { ctl "$1" -j vnode show | jq_true "any(.name == \"$2\")" >/dev/null; } # machine, name
+
+# m3 has the file from now on, so its first reply completes a selection.
+deploy first vn-counter.so replicas 1 || bail "no deployment: $(<first.out)"
+
+# The claim of the name cannot be stored while m0's xosd is stopped.
+signal STOP 3
+deploy second vn-counter.so replicas 1 &
+deploying=$!
+wait_until 60 grep -q 'deploy virtual node second' "$g/0/vnoded.log"
+sleep 0.3
+kill -STOP "$(<"$g/0/pid")"
+signal CONT 3
+sleep 0.5
+signal STOP 3
+kill -CONT "$(<"$g/0/pid")"
+wait $deploying
+is $? 0 "a deployment succeeds although its machine hangs before it has a replica"
+run_ok "on another machine" has_replica 2 second
+if grep -q 'second: .* selecting again' "$g/0/vnoded.log"; then
+	run_ok "which serves" ctl 0 -w 60000 vnode call second add 1
+else
+	skip "the selection is repeated" "a slow host has rejected m3 earlier"
+fi
+signal CONT 3
+wait_until 60 published
+
+# This service takes a while to start.
+"${CC:-gcc}" -shared -fPIC -o slow.so -I "$top/agents/libxos" -include unistd.h \
+	"$top/tools/samples/vnode/vn-counter.c" -xc - \
+	<<<'__attribute__((constructor)) static void pause_start(void) { sleep(10); }' || bail "no service"
+deploy third ./slow.so replicas 3 time-max 60000 &
+deploying=$!
+wait_until 60 has_replica 3 third
+signal STOP 3
+holds "a deployment does not wait for a hung minority" wait_until 60 grep 'exists, but .*m3.* has stopped responding' third.out
+signal CONT 3
+wait $deploying
+is $? 0 "and succeeds"
+
+done_testing
