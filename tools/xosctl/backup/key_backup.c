@@ -14,6 +14,7 @@
 #include <search.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 
 #include <common/base/be.h>
@@ -30,6 +31,7 @@
 #include "confirm.h"
 #include "desired.h"
 #include "identity/revoke.h"
+#include "machine_names.h"
 #include "vnode/vnode_backup.h"
 #include "progress.h"
 #include "stream.h"
@@ -524,19 +526,27 @@ static int write_file(struct job *job, struct client *agent)
 /* The target may be the file that "init from" has read. */
 static int check_restoring(const struct job *job)
 {
-	struct desired_state *state = NULL;
-	int status = desired_read(&state);
+	const struct desired_state *state = desired_peek(true);
 	const struct desired_entry *restore = state ? backups_pending_restore(state) : NULL;
+	struct stat st;
 
-	if (restore && job->strict)
-		status =
-			fail(EXIT_REFUSED, "%s has not finished restoring the grid", restore->name);
-	else if (restore)
-		status = confirm_or_warn(
-			"%s has not finished restoring the grid, so this backup may be incomplete.",
-			restore->name);
-	free(state);
-	return status;
+	/* An xosd that has no system keys has no desired state either, but can back up a prefix. */
+	if (!state && job->header.system)
+		return fail(EXIT_UNREACHABLE,
+			    "cannot read the desired state from xosd; see \"xosctl status\"");
+	if (!restore)
+		return EXIT_OK;
+	if (job->strict)
+		return fail(EXIT_REFUSED, "%s has not finished restoring the grid", restore->name);
+	if (strcmp(job->path, "-") != 0 && !stat(job->path, &st) && S_ISREG(st.st_mode) &&
+	    st.st_size)
+		return fail(
+			EXIT_REFUSED,
+			"%s has not finished restoring the grid, so %s is not replaced; wait, or name a new file",
+			restore->name, job->path);
+	return confirm_or_warn(
+		"%s has not finished restoring the grid, so this backup may be incomplete.",
+		restore->name);
 }
 
 static int run_job(struct job *job)
@@ -546,8 +556,10 @@ static int run_job(struct job *job)
 
 	if (status == EXIT_OK)
 		status = choose_scope(job, agent);
-	if (status == EXIT_OK && job->header.system && local_reachable())
-		status = check_restoring(job) ?: revoke_await_stored();
+	if (status == EXIT_OK && local_reachable())
+		status = check_restoring(job)	    ?:
+				 job->header.system ? revoke_await_stored() :
+						      EXIT_OK;
 	/* Before the snapshot, so that the trust records enrol no user that it lacks. */
 	if (status == EXIT_OK && job->header.system && *job->recipients)
 		status = authority_archive(&job->archive);
