@@ -5,8 +5,6 @@
 
 #include <common/env/level.h>
 
-#include "backups.h"
-
 /* A follower reports every second. After this time it counts as stopped. */
 #define SILENT_NS  (8 * ENV_SEC)
 #define BACKUPS_NS (10 * ENV_SEC)
@@ -37,14 +35,14 @@ static void check_backups(void *ctx)
 {
 	struct desired_hub *h = ctx;
 	const struct desired_state *s = desired_current(h->desired);
-	bool unrestored = h->unrestored && h->unrestored(h->ctx);
+	enum local_restore local = h->restore ? h->restore(h->ctx) : LOCAL_RESTORE_NONE;
 	struct desired_change change;
 
-	backups_report(desired_host(h->desired)->health, s, unrestored,
+	backups_report(desired_host(h->desired)->health, s, local == LOCAL_RESTORE_STOPPED,
 		       env_wall(env_of(h)) / ENV_SEC);
 	/* Otherwise the other machines would take an empty grid for a restored one. */
-	if (unrestored && !h->reporting && desired_fresh(h->desired) &&
-	    backups_restore_stopped(s, desired_machine(h->desired), &change))
+	if (!h->reporting && desired_fresh(h->desired) &&
+	    backups_restore_change(s, desired_machine(h->desired), local, &change))
 		h->reporting = !desired_update(h->desired, &h->report, &change, 1);
 	env_timer_set_aligned(env_of(h), &h->timer, BACKUPS_NS);
 }

@@ -37,7 +37,19 @@ run_ok "the other machines report it too" wait_until 90 reported_elsewhere
 cp "$XOS_TMP/backup" "$XOS_TMP/original"
 run_fail_with 'm2 has not finished restoring' "a strict backup of the empty grid is refused" \
 	on 3 backup "$XOS_TMP/backup" strict
-run_ok "and leaves the file" cmp "$XOS_TMP/backup" "$XOS_TMP/original"
+run_fail_with 'is not replaced' "so is one that would replace a file" on 3 backup "$XOS_TMP/backup"
+run_fail_with 'is not replaced' "also for a prefix" on 3 backup "$XOS_TMP/backup" prefix k
+matches "$(on 3 backup schedule keep 1 dir "$XOS_TMP/sets" 2>&1)" 'Scheduled backups fail until' \
+	"a new schedule does not end the report of a machine that runs"
+run_fail_with 'not finished restoring' "so no empty backup displaces another" on 3 backup run now
+run_ok "the file is unchanged" cmp "$XOS_TMP/backup" "$XOS_TMP/original"
+agent_stop 2
+wait_until 90 on 3 key put probe 1
+matches "$(on 3 -w 60000 backup schedule keep 2 2>&1)" 'taken as lost' "a new schedule ends the report of a lost machine"
+run_ok "and backups work" wait_until 90 on 3 backup "$XOS_TMP/partial" strict
+agent_start 2
+run_ok "until that machine returns" wait_until 90 reported_elsewhere
+on 3 backup schedule off >/dev/null
 run_ok "it restores the backup" on 2 init resume config "$g/2/xosd.conf"
 is "$(on 2 key get k)" saved "with its keys"
 run_ok "and ends the report" wait_until 60 quiet

@@ -52,15 +52,14 @@ static int committed(const struct resume *r, int failed)
 /* Store the progress for "xosctl status"; NULL ends the report. */
 static int report(const void *text)
 {
-	struct desired_change c = { .kind = BACKUP_RESTORE_KIND,
-				    .name = desired_local_machine(),
-				    .value = bytes_str(text ?: ""),
-				    .remove = !text };
+	const struct desired_change c = { .kind = BACKUP_RESTORE_KIND,
+					  .name = desired_local_machine(),
+					  .value = bytes_str(text ?: ""),
+					  .remove = !text };
 	struct desired_state *state = NULL;
+	/* This sets the name. */
 	int status = desired_read(&state);
 
-	c.touch = text && state &&
-		  backups_restore_superseded(state, desired_find(state, c.kind, c.name));
 	free(state);
 	return status ?: desired_write(&c, 1, NULL);
 }
