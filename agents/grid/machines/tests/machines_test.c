@@ -3,7 +3,7 @@
  * The life cycle of whole machines: directed scenarios, then random commands and faults.
  * XOS_SEED is the first seed, XOS_SEEDS the number of random runs; XOS_VERBOSE prints the events.
  */
-#include "scenario_rig.h"
+#include "random_rig.h"
 
 #define ACTIONS 40
 /* Enough runs for every command to succeed, and for refusals. */
@@ -621,125 +621,6 @@ static void test_leave_waits_for_hung_vnoded(void **state)
 }
 
 /* --- random commands and faults ---------------------------------------------------------- */
-
-/* The administrator scraps a machine as soon as a command allows it. */
-static void scrap_released(void)
-{
-	for_each_machine(m) {
-		if (has(retired, m->index) ||
-		    (m->up && m->departure.cause == DEPARTURE_COMMAND &&
-		     departure_complete(&m->departure) && !departure_leave(&m->departure))) {
-			check_empty(m);
-			scrap(m);
-		}
-	}
-}
-
-static void random_command(uint32_t at, uint32_t target)
-{
-	static const char *const queries[] = { "", "", "0123", "2345", "024" };
-
-	switch (draw(12)) {
-	case 0 ... 2:
-		drain(at, target, draw(20));
-		break;
-	case 3 ... 4:
-		unmark(at, DESIRED_DRAIN, one_of(marked(DESIRED_DRAIN) ?: 1));
-		break;
-	case 5 ... 6:
-		retire(at, target, draw(60));
-		break;
-	case 7:
-		unmark(at, DESIRED_RETIRE, target);
-		break;
-	case 8 ... 9:
-		place(at, &groups[draw(GROUPS)], 1 + draw(5), queries[draw(5)]);
-		break;
-	case 10:
-		vip_set(at, draw(4));
-		break;
-	default:
-		trace("m%u: ring leave, or cancel", at);
-		if (machines[at].departure.cause)
-			departure_cancel(&machines[at].departure);
-		else
-			departure_leave(&machines[at].departure);
-	}
-}
-
-static void random_action(void)
-{
-	uint32_t target = one_of(running()), kind = draw(12);
-	uint32_t off = ((1U << NODES_MAX) - 1) & ~running();
-
-	if (cut_off && kind < 4)
-		partition(0);
-	else if (kind == 0)
-		partition(1U << target | 1U << draw(NODES_MAX));
-	else if (kind == 4 && size_of(running()) > 3)
-		power_off(&machines[target]);
-	else if (kind > 8 && off)
-		power_on(&machines[one_of(off)]);
-	else if (kind == 5 && off)
-		command(target, remove_step, one_of(off), 0);
-	else
-		random_command(one_of(running()), target);
-	for (uint32_t ticks = draw(2) * draw(40); ticks; ticks--) {
-		tick();
-		scrap_released();
-	}
-}
-
-/* With all faults and commands over, every machine returns to service. */
-static void converge(void)
-{
-	partition(0);
-	for (int i = 0; i < ADMINS; i++)
-		admin_end(&admins[i]);
-	for_each_machine(m) {
-		if (!m->up)
-			power_on(m);
-	}
-	pass_time(20);
-	for_each_machine(m) {
-		WITHIN(120,
-		       result(unmark(one_of(running()), DESIRED_RETIRE, m->index)) == MACHINE_DONE);
-		WITHIN(120,
-		       result(unmark(one_of(running()), DESIRED_DRAIN, m->index)) == MACHINE_DONE);
-	}
-	pass_time(3);
-	for_each_machine(m) {
-		if (departure_cancel(&m->departure)) {
-			power_off(m);
-			power_on(m);
-		}
-	}
-	WITHIN(300, ring_whole());
-	WITHIN(300, groups_settled());
-	WITHIN(300, vip_settled(running()));
-}
-
-/* A dead machine is reported everywhere until it is removed, and then everything is replaced. */
-static void lose_machine(void)
-{
-	struct machine *m = &machines[draw(NODES_MAX)];
-
-	for_each_group(g)
-		must(place(0, g, 3, ""));
-	WITHIN(120, groups_settled());
-	replace_after_s = 3600;
-	scrap(m);
-	WITHIN(60, reporting(XOSD, HEALTH_node_down) == running());
-	WITHIN(10, result(command(one_of(running()), remove_step, m->index, 0)) == MACHINE_DONE);
-	WITHIN(200, ring_whole() && groups_settled());
-}
-
-static bool all_outcomes_seen(void)
-{
-	return verdicts[DRAIN][MACHINE_DONE] && verdicts[DRAIN][MACHINE_REFUSED] &&
-	       verdicts[RETIRE][MACHINE_DONE] && verdicts[RETIRE][MACHINE_REFUSED] &&
-	       verdicts[REMOVE][MACHINE_DONE];
-}
 
 static void test_random_commands_and_faults(void **state)
 {

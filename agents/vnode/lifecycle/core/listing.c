@@ -178,7 +178,7 @@ static int update(struct desired *d, struct desired_update *u, const struct list
 	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
 	struct desired_change changes[4 + 2 * WIRE_VN_MEMBERS_MAX];
 	uint8_t spec_memory[VNODE_SPEC_SIZE_MAX];
-	uint32_t n = undrained ? expect_undrained(l, changes) : 0;
+	uint32_t n = l && undrained ? expect_undrained(l, changes) : 0;
 	char group[GROUP_DIGITS + 1];
 
 	if ((l && l->group && encode(d, l, &entry)) ||
