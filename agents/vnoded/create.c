@@ -403,7 +403,9 @@ static void resend(void *ctx)
 	uint32_t first = (uint32_t)__builtin_ctz(~(founding ? c->founded : c->offered));
 
 	if (retry_expired(&c->retry, NULL, 0, CREATE_NS)) {
-		c->again = c->placement && !c->placement->last;
+		/* Replicas that exist may have served, and a name that was deleted must stay so. */
+		c->again = c->placement && !c->placement->last && !founding &&
+			   registry_fate(c->d, c->group) == REGISTRY_LIVE;
 		create_fail(c, -ETIMEDOUT, &c->members.v[first].addr,
 			    "does not respond; check that its vnoded is running and reachable");
 		return;

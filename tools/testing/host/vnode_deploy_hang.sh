@@ -52,9 +52,9 @@ deploy third ./slow.so replicas 3 time-max 60000 &
 deploying=$!
 wait_until 60 has_replica 3 third
 signal STOP 3
-holds "a deployment does not wait for a hung minority" wait_until 60 grep 'exists, but .*m3.* has stopped responding' third.out
-signal CONT 3
 wait $deploying
-is $? 0 "and succeeds"
+is $? 0 "a deployment succeeds with a hung minority"
+run_ok "and names it instead of waiting" grep 'exists, but .*m3.* has stopped responding' third.out
+signal CONT 3
 
 done_testing

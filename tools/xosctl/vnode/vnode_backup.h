@@ -82,7 +82,7 @@ enum vnode_restore_step { RESTORE_CHECK, RESTORE_DELETE, RESTORE_CREATE };
 /*
  * Do @needed machines match the query and take replicas? A drained one counts only if it has a
  * replica of @service now, a retiring one never. @service is NULL for a program, which is deployed
- * anew. Without xosd, nothing is checked. Return: an enum xosctl_exit.
+ * again. Without xosd, nothing is checked. Return: an enum xosctl_exit.
  */
 int vnode_restore_check_machines(const struct vnode_restore *service, struct bytes where,
 				 uint32_t needed);
