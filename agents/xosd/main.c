@@ -442,20 +442,18 @@ static void services_run(void *ctx)
 }
 
 /* "xosctl init resume" locks the directory while it runs. */
-static enum local_restore restore_state(void *ctx)
+static bool backup_is_unrestored(void *ctx)
 {
 	const struct xosd *x = ctx;
 	char path[SECURE_PATH_MAX];
 	int dir = open(secure_path(path, x->config.agent.data_dir, REBUILD_DIR),
 		       O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	enum local_restore state = LOCAL_RESTORE_NONE;
+	bool unrestored = dir >= 0 && !faccessat(dir, REBUILD_STATE, F_OK, 0) &&
+			  !flock(dir, LOCK_SH | LOCK_NB);
 
-	if (dir >= 0 && !faccessat(dir, REBUILD_STATE, F_OK, 0))
-		state = flock(dir, LOCK_SH | LOCK_NB) ? LOCAL_RESTORE_RUNNING :
-							LOCAL_RESTORE_STOPPED;
 	if (dir >= 0)
 		close(dir);
-	return state;
+	return unrestored;
 }
 
 static int setup_hub(struct xosd *x)
@@ -465,7 +463,7 @@ static int setup_hub(struct xosd *x)
 	x->hub = (struct desired_hub){ .desired = x->agent.desired,
 				       .select = x->select,
 				       .attributes_changed = attributes_changed,
-				       .restore = restore_state,
+				       .unrestored = backup_is_unrestored,
 				       .ctx = x };
 	x->requests.hub = &x->hub;
 	err = syskeys_file_open(&x->syskeys, &x->agent, &x->requests, x->node);

@@ -25,12 +25,24 @@ const char *desired_local_machine(void)
 	return local_machine;
 }
 
-static int read_state(bool need_fresh, struct desired_state **out)
+/* With @optional, a refusal because of the agent's release or the user's role leaves *@out alone. */
+static int read_state(bool need_fresh, bool optional, struct desired_state **out)
 {
 	struct desired_response r = { .len = 0 };
-	int status = AGENT_REQUEST(AGENT_XOSD, desired_read, desired_response_add, &r);
-	int err = status == EXIT_OK ? desired_state_decode(bytes_of(r.data, r.len), out) : 0;
+	struct buf b = agent_buffer();
+	struct client *c;
+	int status = agent_open(AGENT_XOSD, &c), err;
 
+	if (status != EXIT_OK)
+		return status;
+	err = wire_desired_read_encode(&(struct wire_desired_read){ .seq = client_next_seq(c) }, &b) ?:
+		      client_call(c, buf_bytes(&b), desired_response_add, &r);
+	if (optional && (err == -EOPNOTSUPP || err == -EPERM || err == -EACCES)) {
+		free(r.data);
+		return EXIT_OK;
+	}
+	status = agent_verdict(c, err);
+	err = status == EXIT_OK ? desired_state_decode(bytes_of(r.data, r.len), out) : 0;
 	memcpy(local_machine, r.machine, sizeof(local_machine));
 	free(r.data);
 	if (err)
@@ -47,18 +59,23 @@ static int read_state(bool need_fresh, struct desired_state **out)
 
 int desired_read(struct desired_state **out)
 {
-	return read_state(false, out);
+	return read_state(false, false, out);
+}
+
+int desired_read_if_allowed(struct desired_state **out)
+{
+	return read_state(false, true, out);
 }
 
 int desired_read_fresh(struct desired_state **out)
 {
-	return agent_need_admin() ?: read_state(true, out);
+	return agent_need_admin() ?: read_state(true, false, out);
 }
 
 int desired_check_store(void)
 {
 	struct desired_state *s = NULL;
-	int status = read_state(true, &s);
+	int status = read_state(true, false, &s);
 
 	free(s);
 	return status;

@@ -7,7 +7,9 @@
 
 /* The latest version, for free(). If the store is unavailable, xosd's copy and a warning. */
 int desired_read(struct desired_state **out);
-/* The same for administrators only, and an error if the store is unavailable. */
+/* As desired_read(), but *@out is unchanged if xosd is too old for that, or the user is no operator. */
+int desired_read_if_allowed(struct desired_state **out);
+/* As desired_read(), for administrators only, and an error if the store is unavailable. */
 int desired_read_fresh(struct desired_state **out);
 /* As desired_read_fresh(), in scratch memory. */
 int desired_read_latest(const struct desired_state **out);

@@ -70,37 +70,31 @@ bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct bac
 	return true;
 }
 
-static bool is_superseded(const struct desired_state *s, const struct desired_entry *restore)
+bool backups_restore_superseded(const struct desired_state *s, const struct desired_entry *restore)
 {
 	const struct desired_entry *e = desired_find(s, BACKUP_SCHEDULE_KIND, BACKUP_SCHEDULE_NAME);
 
 	return e && restore && e->version > restore->version;
 }
 
-bool backups_restore_change(const struct desired_state *s, const char *machine,
-			    enum local_restore local, struct desired_change *out)
+bool backups_restore_stopped(const struct desired_state *s, const char *machine,
+			     struct desired_change *out)
 {
 	const struct desired_entry *e = desired_find(s, BACKUP_RESTORE_KIND, machine);
-	bool stopped = local == LOCAL_RESTORE_STOPPED;
 
-	/* A running restore stores its own entry, and removes it just before the directory. */
-	if (!stopped && !(local == LOCAL_RESTORE_RUNNING && e))
-		return false;
 	*out = (struct desired_change){ .kind = BACKUP_RESTORE_KIND,
 					.name = machine,
-					.value = stopped ? bytes_str("no process is restoring it") :
-							   e->value,
-					.touch = is_superseded(s, e),
+					.value = bytes_str("no process is restoring it"),
 					.conditional = true,
 					.expected = e ? e->version : 0 };
-	return out->touch || desired_change_alters(out, e);
+	return desired_change_alters(out, e) && !backups_restore_superseded(s, e);
 }
 
 const struct desired_entry *backups_pending_restore(const struct desired_state *s)
 {
 	const struct desired_entry *restore = desired_next(s, BACKUP_RESTORE_KIND, NULL);
 
-	return is_superseded(s, restore) ? NULL : restore;
+	return backups_restore_superseded(s, restore) ? NULL : restore;
 }
 
 void backups_report(struct health_table *health, const struct desired_state *s, bool unrestored,

@@ -47,21 +47,18 @@ struct backups_summary {
 /* Return: false if backups are not scheduled. */
 bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct backups_summary *out);
 
-/* What happens to this machine's REBUILD_DIR. */
-enum local_restore { LOCAL_RESTORE_NONE, LOCAL_RESTORE_RUNNING, LOCAL_RESTORE_STOPPED };
-
 struct health_table;
 
 /* Report or clear the problem "backup". @unrestored: no process restores this machine's REBUILD_DIR. */
 void backups_report(struct health_table *health, const struct desired_state *s, bool unrestored,
 		    uint64_t now_s);
 
-/*
- * A later schedule ends the report of a restore, which is meant for a machine that is lost. One that
- * runs reports again, and also reports a restore that has stopped. Return: whether @out is needed.
- */
-bool backups_restore_change(const struct desired_state *s, const char *machine,
-			    enum local_restore local, struct desired_change *out);
+/* Return: whether the state needs @out, which reports that no process on @machine restores its backup. */
+bool backups_restore_stopped(const struct desired_state *s, const char *machine,
+			     struct desired_change *out);
+
+/* A later schedule ends the report of a machine that is lost. A running restore reports again. */
+bool backups_restore_superseded(const struct desired_state *s, const struct desired_entry *restore);
 
 /* The report of a machine that has not finished "init from", or NULL. */
 const struct desired_entry *backups_pending_restore(const struct desired_state *s);

@@ -5,6 +5,8 @@
 
 #include <common/env/level.h>
 
+#include "backups.h"
+
 /* A follower reports every second. After this time it counts as stopped. */
 #define SILENT_NS  (8 * ENV_SEC)
 #define BACKUPS_NS (10 * ENV_SEC)
@@ -35,14 +37,14 @@ static void check_backups(void *ctx)
 {
 	struct desired_hub *h = ctx;
 	const struct desired_state *s = desired_current(h->desired);
-	enum local_restore local = h->restore ? h->restore(h->ctx) : LOCAL_RESTORE_NONE;
+	bool unrestored = h->unrestored && h->unrestored(h->ctx);
 	struct desired_change change;
 
-	backups_report(desired_host(h->desired)->health, s, local == LOCAL_RESTORE_STOPPED,
+	backups_report(desired_host(h->desired)->health, s, unrestored,
 		       env_wall(env_of(h)) / ENV_SEC);
 	/* Otherwise the other machines would take an empty grid for a restored one. */
-	if (!h->reporting && desired_fresh(h->desired) &&
-	    backups_restore_change(s, desired_machine(h->desired), local, &change))
+	if (unrestored && !h->reporting && desired_fresh(h->desired) &&
+	    backups_restore_stopped(s, desired_machine(h->desired), &change))
 		h->reporting = !desired_update(h->desired, &h->report, &change, 1);
 	env_timer_set_aligned(env_of(h), &h->timer, BACKUPS_NS);
 }

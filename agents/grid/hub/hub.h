@@ -7,7 +7,6 @@
 #include <common/wire/generated/overlay.h>
 #include <select/routing/select.h>
 
-#include "backups.h"
 #include "sync.h"
 
 #define HUB_FOLLOWERS_MAX (WIRE_ROSTER_DETAIL_AGENTS_COUNT_MAX - 1)
@@ -28,12 +27,12 @@ struct hub_follower {
  * @syskeys: its copies of the system keys
  * @select: takes no new claims while the machine is drained
  * @attributes_changed: hub_attributes() has a new result
- * @restore: the state of a backup in the data directory; may be NULL
+ * @unrestored: does the data directory have a backup that no process restores? May be NULL
  * @ctx: their argument
  * @sync: connects the copy to the store
  * @watch: follows drains
  * @timer: checks the age of the scheduled backups
- * @report: stores that state
+ * @report: stores that no process restores the backup
  * @reporting: it is in flight
  * @drained: as @select was last told
  * @leaving: the node is leaving the ring, so the machine must get no new replica
@@ -47,7 +46,7 @@ struct desired_hub {
 	struct syskeys *syskeys;
 	struct select *select;
 	void (*attributes_changed)(void *ctx);
-	enum local_restore (*restore)(void *ctx);
+	bool (*unrestored)(void *ctx);
 	void *ctx;
 	struct desired_sync *sync;
 	struct desired_watch watch;

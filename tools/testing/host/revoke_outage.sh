@@ -77,7 +77,6 @@ wait_until 90 restore_waits
 run_fail_with 'not finished restoring' "a user that is not restored yet cannot be deleted" on 4 user del kept
 matches "$(on 4 backup early.backup 2>&1)" 'Warning: m4 has not finished restoring' "a backup says that it is incomplete"
 run_fail_with 'not finished restoring' "and a strict one fails" on 4 backup early.backup strict
-matches "$(on 4 backup schedule dir "$PWD/sets" 2>&1)" 'Scheduled backups fail until' "a new schedule does not change that"
 mv -T pending "$pending"
 run_ok "the backup is restored" wait_until 120 reads 4 kept
 is "$(users_of 4)" "kept second third" "it has the first revocation"

@@ -31,7 +31,6 @@
 #include "confirm.h"
 #include "desired.h"
 #include "identity/revoke.h"
-#include "machine_names.h"
 #include "vnode/vnode_backup.h"
 #include "progress.h"
 #include "stream.h"
@@ -523,30 +522,35 @@ static int write_file(struct job *job, struct client *agent)
 	return status;
 }
 
-/* The target may be the file that "init from" has read. */
-static int check_restoring(const struct job *job)
+static int check_target(const struct job *job, const char *machine)
 {
-	const struct desired_state *state = desired_peek(true);
-	const struct desired_entry *restore = state ? backups_pending_restore(state) : NULL;
 	struct stat st;
 
-	/* An xosd that has no system keys has no desired state either, but can back up a prefix. */
-	if (!state && job->header.system)
-		return fail(EXIT_UNREACHABLE,
-			    "cannot read the desired state from xosd; see \"xosctl status\"");
-	if (!restore)
-		return EXIT_OK;
 	if (job->strict)
-		return fail(EXIT_REFUSED, "%s has not finished restoring the grid", restore->name);
+		return fail(EXIT_REFUSED, "%s has not finished restoring the grid", machine);
+	/* It may be the file that "init from" has read. */
 	if (strcmp(job->path, "-") != 0 && !stat(job->path, &st) && S_ISREG(st.st_mode) &&
 	    st.st_size)
 		return fail(
 			EXIT_REFUSED,
-			"%s has not finished restoring the grid, so %s is not replaced; wait, or name a new file",
-			restore->name, job->path);
+			"%s has not finished restoring the grid, so %s is not replaced; wait, "
+			"name a new file, or run \"xosctl init abandon\" if that machine is lost",
+			machine, job->path);
 	return confirm_or_warn(
 		"%s has not finished restoring the grid, so this backup may be incomplete.",
-		restore->name);
+		machine);
+}
+
+static int check_restoring(const struct job *job)
+{
+	struct desired_state *state = NULL;
+	int status = desired_read_if_allowed(&state);
+	const struct desired_entry *restore = state ? backups_pending_restore(state) : NULL;
+
+	if (restore)
+		status = check_target(job, restore->name);
+	free(state);
+	return status;
 }
 
 static int run_job(struct job *job)
@@ -556,10 +560,9 @@ static int run_job(struct job *job)
 
 	if (status == EXIT_OK)
 		status = choose_scope(job, agent);
-	if (status == EXIT_OK && local_reachable())
-		status = check_restoring(job)	    ?:
-				 job->header.system ? revoke_await_stored() :
-						      EXIT_OK;
+	status = status ?: check_restoring(job);
+	if (status == EXIT_OK && job->header.system && local_reachable())
+		status = revoke_await_stored();
 	/* Before the snapshot, so that the trust records enrol no user that it lacks. */
 	if (status == EXIT_OK && job->header.system && *job->recipients)
 		status = authority_archive(&job->archive);

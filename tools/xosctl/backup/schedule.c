@@ -15,13 +15,9 @@
 #include "cmd/text.h"
 #include "confirm.h"
 #include "desired.h"
-#include "machine_names.h"
 
 #define KEEP_MAX  10000
 #define WHERE_MAX WIRE_BACKUP_SCHEDULE_WHERE_LEN_MAX
-
-#define REPORT_POLLS   50
-#define REPORT_POLL_US 100000
 
 static int machine_item(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -336,42 +332,18 @@ int backup_schedule_encode(struct args *words, const struct desired_state *state
 						  EXIT_OK;
 }
 
-/* A new schedule ends the report of @machine, unless that runs. No backup may start in between. */
-static void await_restore_report(const char *machine)
-{
-	for (int i = 0; i < REPORT_POLLS; i++) {
-		const struct desired_state *state = desired_peek(true);
-
-		if (state && backups_pending_restore(state)) {
-			fprintf(stderr,
-				"Warning: %s has not finished restoring the grid. Scheduled backups fail until "
-				"it has; see \"xosctl init resume\" there.\n",
-				machine);
-			return;
-		}
-		usleep(REPORT_POLL_US);
-	}
-	fprintf(stderr,
-		"Warning: %s has not finished restoring the grid, and is taken as lost. New backups may "
-		"be incomplete, and displace older ones in their directory.\n",
-		machine);
-}
-
 /* Options that are not given keep their value. */
 static int set(struct args *args, const struct desired_state *state, struct desired_change c)
 {
 	uint8_t mem[BACKUP_SCHEDULE_MAX];
 	struct buf b = buf_of(mem, sizeof(mem));
 	int status = backup_schedule_encode(args, state, false, &b);
-	const struct desired_entry *restore = backups_pending_restore(state);
 	struct wire_backup_schedule s;
 
 	c.value = buf_bytes(&b);
 	status = status ?: desired_write(&c, 1, NULL);
 	if (status != EXIT_OK)
 		return status;
-	if (restore)
-		await_restore_report(restore->name);
 	if (access("/run/systemd/system", F_OK))
 		fputs("Warning: without systemd, run \"xosctl backup run due\" every minute on each "
 		      "machine, for example from cron.\n",
