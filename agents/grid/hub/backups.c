@@ -70,13 +70,6 @@ bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct bac
 	return true;
 }
 
-bool backups_restore_superseded(const struct desired_state *s, const struct desired_entry *restore)
-{
-	const struct desired_entry *e = desired_find(s, BACKUP_SCHEDULE_KIND, BACKUP_SCHEDULE_NAME);
-
-	return e && restore && e->version > restore->version;
-}
-
 bool backups_restore_stopped(const struct desired_state *s, const char *machine,
 			     struct desired_change *out)
 {
@@ -87,14 +80,12 @@ bool backups_restore_stopped(const struct desired_state *s, const char *machine,
 					.value = bytes_str("no process is restoring it"),
 					.conditional = true,
 					.expected = e ? e->version : 0 };
-	return desired_change_alters(out, e) && !backups_restore_superseded(s, e);
+	return desired_change_alters(out, e);
 }
 
 const struct desired_entry *backups_pending_restore(const struct desired_state *s)
 {
-	const struct desired_entry *restore = desired_next(s, BACKUP_RESTORE_KIND, NULL);
-
-	return backups_restore_superseded(s, restore) ? NULL : restore;
+	return desired_next(s, BACKUP_RESTORE_KIND, NULL);
 }
 
 void backups_report(struct health_table *health, const struct desired_state *s, bool unrestored,

@@ -57,9 +57,6 @@ void backups_report(struct health_table *health, const struct desired_state *s, 
 bool backups_restore_stopped(const struct desired_state *s, const char *machine,
 			     struct desired_change *out);
 
-/* A later schedule ends the report of a machine that is lost. A running restore reports again. */
-bool backups_restore_superseded(const struct desired_state *s, const struct desired_entry *restore);
-
 /* The report of a machine that has not finished "init from", or NULL. */
 const struct desired_entry *backups_pending_restore(const struct desired_state *s);
 

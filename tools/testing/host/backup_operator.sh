@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 
 [ "$(id -u)" = 0 ] || skip_all "switching users needs root"
-plan 18
+plan 20
 
 grid_built
 d=$XOS_TMP
@@ -75,3 +75,13 @@ operator backup "$d/files/hash" >"$d/out"
 redis mset k changed prices gone >"$d/out"
 run_ok "but can restore it" operator restore "$d/files/hash" replace keys-only
 is "$(redis hget prices pear)" 100 "with its elements"
+
+# As "init from" leaves it. xosd notices it with the next change of the desired state.
+mkdir "$d/data/pending-restore" && touch "$d/data/pending-restore/state"
+ctl 0 config set vnode.replace-after 61 >"$d/out"
+restore_pending() { ! ctl 0 backup "$d/probe" strict &>"$d/out" && grep -q 'not finished restoring' "$d/out"; }
+wait_until 60 restore_pending
+run_fail_with 'is not replaced' "its backup replaces no file while a restore is pending" operator backup "$d/files/all"
+rm -r "$d/data/pending-restore"
+ctl 0 -y init abandon 2>"$d/out"
+run_ok "but does when that has been abandoned" operator backup "$d/files/all"

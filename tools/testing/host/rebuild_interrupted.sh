@@ -39,13 +39,14 @@ run_fail_with 'm2 has not finished restoring' "a strict backup of the empty grid
 	on 3 backup "$XOS_TMP/backup" strict
 run_fail_with 'is not replaced' "so is one that would replace a file" on 3 backup "$XOS_TMP/backup"
 run_fail_with 'is not replaced' "also for a prefix" on 3 backup "$XOS_TMP/backup" prefix k
-matches "$(on 3 backup schedule keep 1 dir "$XOS_TMP/sets" 2>&1)" 'Scheduled backups fail until' \
-	"a new schedule does not end the report of a machine that runs"
-run_fail_with 'not finished restoring' "so no empty backup displaces another" on 3 backup run now
+on 3 backup schedule keep 1 dir "$XOS_TMP/sets" &>/dev/null
+run_fail_with 'not finished restoring' "a new schedule does not let an empty backup displace another" on 3 backup run now
 run_ok "the file is unchanged" cmp "$XOS_TMP/backup" "$XOS_TMP/original"
 agent_stop 2
 wait_until 90 on 3 key put probe 1
-matches "$(on 3 -w 60000 backup schedule keep 2 2>&1)" 'taken as lost' "a new schedule ends the report of a lost machine"
+run_fail_with 'can replace good ones' "abandoning the restore of a lost machine needs a confirmation" \
+	on 3 init abandon </dev/null
+for time in once twice; do run_ok "it is abandoned $time" wait_until 90 on 3 -y init abandon; done
 run_ok "and backups work" wait_until 90 on 3 backup "$XOS_TMP/partial" strict
 agent_start 2
 run_ok "until that machine returns" wait_until 90 reported_elsewhere

@@ -304,6 +304,8 @@ static int init_grid(struct args *args)
 
 static int init(struct args *args)
 {
+	if (args_match(args, "abandon"))
+		return rebuild_abandon(args);
 	return args_match(args, "resume") ? rebuild_resume(args) : init_grid(args);
 }
 
@@ -400,6 +402,7 @@ static const struct command init_commands[] = {
 	{ "run", INIT_USAGE, "found a grid, start xosd, and print the line that joins it", init },
 	{ "run", REBUILD_RESUME_USAGE,
 	  "continue the restore of 'init from', and wait until it is complete", init },
+	{ "run", "abandon", "stop waiting for that restore, if its machine is lost", init },
 	{ 0 },
 };
 

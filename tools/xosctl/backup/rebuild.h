@@ -29,5 +29,6 @@ int rebuild_discard(const struct setup *s);
 int rebuild_start(const struct setup *s);
 
 int rebuild_resume(struct args *args);
+int rebuild_abandon(struct args *args);
 
 #endif

@@ -16,6 +16,7 @@
 
 #include "agent.h"
 #include "child.h"
+#include "confirm.h"
 #include "desired.h"
 #include "restore.h"
 #include "scheduled.h"
@@ -214,6 +215,32 @@ int rebuild_resume(struct args *args)
 	if (xosctl.batch)
 		return fail(EXIT_SYNTAX, "'init resume' cannot be part of a batch");
 	return setup_begin(&s, args, "[ config FILE ]") ?: resume(&s);
+}
+
+int rebuild_abandon(struct args *args)
+{
+	const struct desired_state *state = NULL;
+	int status = args_end(args) ?: desired_read_latest(&state);
+	const struct desired_entry *e = status ? NULL : backups_pending_restore(state);
+
+	if (!e) {
+		if (status == EXIT_OK)
+			backup_notice("no restore is pending in the grid");
+		return status;
+	}
+	status = confirm_required("%s has not finished restoring the grid. New backups will lack "
+				  "its data, and can replace good ones.",
+				  e->name);
+	if (status == EXIT_OK)
+		status = desired_write(&(struct desired_change){ .kind = e->kind,
+								 .name = e->name,
+								 .remove = true },
+				       1, NULL);
+	if (status == EXIT_OK)
+		backup_notice(
+			"the restore is abandoned; %s reports it again if it still has the directory " REBUILD_DIR,
+			e->name);
+	return status;
 }
 
 /* The process must not keep the pipes of the caller's script open. */

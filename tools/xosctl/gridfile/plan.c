@@ -133,7 +133,7 @@ int plan_check_restore(const struct desired_state *s)
 		return EXIT_OK;
 	return fail(
 		EXIT_REFUSED,
-		"%s has not finished restoring the backup; wait with \"xosctl init resume\" there, or set a new backup schedule if that machine is lost",
+		"%s has not finished restoring the backup; wait with \"xosctl init resume\" there, or run \"xosctl init abandon\" if that machine is lost",
 		e->name);
 }
 
