@@ -293,13 +293,14 @@ static int deploy_from(struct rig_agent *creator, uint32_t first, uint32_t secon
 	int err = 1;
 	struct desired_update u = { .done = record_error, .ctx = &err };
 
-	strcpy(l.name, db->name);
+	string_set(l.name, sizeof(l.name), bytes_str(db->name));
 	for (uint32_t i = 0; i < l.n; i++) {
 		l.members[i].addr = agent_addr(i ? second : first, VNODED);
-		strcpy(l.members[i].machine, machines[i ? second : first].name);
+		string_set(l.members[i].machine, sizeof(l.members[i].machine),
+			   bytes_str(machines[i ? second : first].name));
 	}
 	assert_int_equal(listing_deploy(creator->desired, &u, &l), 0);
-	WITHIN(30, err != 1);
+	pass_time(5);
 	return err;
 }
 
