@@ -442,18 +442,23 @@ static void services_run(void *ctx)
 }
 
 /* "xosctl init resume" locks the directory while it runs. */
-static bool backup_is_unrestored(void *ctx)
+static enum local_restore restore_state(void *ctx)
 {
 	const struct xosd *x = ctx;
 	char path[SECURE_PATH_MAX];
 	int dir = open(secure_path(path, x->config.agent.data_dir, REBUILD_DIR),
 		       O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	bool unrestored = dir >= 0 && !faccessat(dir, REBUILD_STATE, F_OK, 0) &&
-			  !flock(dir, LOCK_SH | LOCK_NB);
+	enum local_restore state = LOCAL_RESTORE_NONE;
 
+	if (dir >= 0 && !faccessat(dir, REBUILD_STATE, F_OK, 0)) {
+		if (!flock(dir, LOCK_SH | LOCK_NB))
+			state = LOCAL_RESTORE_STOPPED;
+		else if (!faccessat(dir, REBUILD_KEYS, F_OK, 0))
+			state = LOCAL_RESTORE_WAITING;
+	}
 	if (dir >= 0)
 		close(dir);
-	return unrestored;
+	return state;
 }
 
 static int setup_hub(struct xosd *x)
@@ -463,7 +468,7 @@ static int setup_hub(struct xosd *x)
 	x->hub = (struct desired_hub){ .desired = x->agent.desired,
 				       .select = x->select,
 				       .attributes_changed = attributes_changed,
-				       .unrestored = backup_is_unrestored,
+				       .restore = restore_state,
 				       .ctx = x };
 	x->requests.hub = &x->hub;
 	err = syskeys_file_open(&x->syskeys, &x->agent, &x->requests, x->node);

@@ -70,17 +70,20 @@ bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct bac
 	return true;
 }
 
-bool backups_restore_stopped(const struct desired_state *s, const char *machine,
-			     struct desired_change *out)
+bool backups_restore_change(const struct desired_state *s, const char *machine,
+			    enum local_restore local, struct desired_change *out)
 {
 	const struct desired_entry *e = desired_find(s, BACKUP_RESTORE_KIND, machine);
+	bool stopped = local == LOCAL_RESTORE_STOPPED;
 
 	*out = (struct desired_change){ .kind = BACKUP_RESTORE_KIND,
 					.name = machine,
-					.value = bytes_str("no process is restoring it"),
+					.value = bytes_str(stopped ? "no process is restoring it" :
+								     "the restore has not begun"),
 					.conditional = true,
 					.expected = e ? e->version : 0 };
-	return desired_change_alters(out, e);
+	/* The process stores its progress itself, and removes the entry at the end. */
+	return stopped ? desired_change_alters(out, e) : local == LOCAL_RESTORE_WAITING && !e;
 }
 
 const struct desired_entry *backups_pending_restore(const struct desired_state *s)

@@ -5,11 +5,10 @@
 
 #include <common/env/level.h>
 
-#include "backups.h"
-
 /* A follower reports every second. After this time it counts as stopped. */
 #define SILENT_NS  (8 * ENV_SEC)
 #define BACKUPS_NS (10 * ENV_SEC)
+#define REPORT_NS  (100 * ENV_MS)
 
 static struct env *env_of(const struct desired_hub *h)
 {
@@ -26,26 +25,32 @@ static bool runs(const struct desired_hub *h, const struct hub_follower *f)
 	return *f->name && now_ns(h) - f->seen_ns < SILENT_NS;
 }
 
-static void reported(void *ctx, int err, struct bytes why)
+static void reported(void *ctx, int err)
 {
 	struct desired_hub *h = ctx;
 
 	h->reporting = false;
+	if (err)
+		env_timer_set(env_of(h), &h->timer, REPORT_NS);
 }
 
 static void check_backups(void *ctx)
 {
 	struct desired_hub *h = ctx;
 	const struct desired_state *s = desired_current(h->desired);
-	bool unrestored = h->unrestored && h->unrestored(h->ctx);
-	struct desired_change change;
+	enum local_restore local = h->restore ? h->restore(h->ctx) : LOCAL_RESTORE_NONE;
 
-	backups_report(desired_host(h->desired)->health, s, unrestored,
+	backups_report(desired_host(h->desired)->health, s, local == LOCAL_RESTORE_STOPPED,
 		       env_wall(env_of(h)) / ENV_SEC);
-	/* Otherwise the other machines would take an empty grid for a restored one. */
-	if (unrestored && !h->reporting && desired_fresh(h->desired) &&
-	    backups_restore_stopped(s, desired_machine(h->desired), &change))
-		h->reporting = !desired_update(h->desired, &h->report, &change, 1);
+	/* As soon as the store serves, or the other machines take an empty grid for a restored one. */
+	if (!h->reporting &&
+	    backups_restore_change(s, desired_machine(h->desired), local, &h->change)) {
+		h->reporting = true;
+		h->report = (struct desired_job){
+			.changes = &h->change, .n = 1, .done = reported, .ctx = h
+		};
+		desired_sync_submit(h->sync, &h->report);
+	}
 	env_timer_set_aligned(env_of(h), &h->timer, BACKUPS_NS);
 }
 
@@ -81,8 +86,7 @@ int hub_open(struct desired_hub *h, struct node *node, const char *machine)
 	h->watch = (struct desired_watch){ .changed = state_changed, .busy = has_claims, .ctx = h };
 	desired_watch(h->desired, &h->watch);
 	h->timer = (struct env_timer){ .fire = check_backups, .ctx = h };
-	h->report = (struct desired_update){ .done = reported, .ctx = h };
-	env_timer_set(env_of(h), &h->timer, BACKUPS_NS);
+	env_timer_set(env_of(h), &h->timer, h->restore ? 0 : BACKUPS_NS);
 	h->sync = desired_sync_create(h->desired, node, h->syskeys);
 	return h->sync ? 0 : -ENOMEM;
 }
@@ -91,7 +95,9 @@ void hub_close(struct desired_hub *h)
 {
 	if (env_timer_armed(&h->timer))
 		env_timer_cancel(env_of(h), &h->timer);
-	desired_update_cancel(&h->report);
+	if (h->reporting)
+		desired_sync_cancel(h->sync, &h->report);
+	h->reporting = false;
 	desired_unwatch(&h->watch);
 	desired_sync_destroy(h->sync);
 	h->sync = NULL;

@@ -7,6 +7,7 @@
 #include <common/wire/generated/overlay.h>
 #include <select/routing/select.h>
 
+#include "backups.h"
 #include "sync.h"
 
 #define HUB_FOLLOWERS_MAX (WIRE_ROSTER_DETAIL_AGENTS_COUNT_MAX - 1)
@@ -27,12 +28,13 @@ struct hub_follower {
  * @syskeys: its copies of the system keys
  * @select: takes no new claims while the machine is drained
  * @attributes_changed: hub_attributes() has a new result
- * @unrestored: does the data directory have a backup that no process restores? May be NULL
+ * @restore: the state of a restore from the data directory; may be NULL
  * @ctx: their argument
  * @sync: connects the copy to the store
  * @watch: follows drains
  * @timer: checks the age of the scheduled backups
- * @report: stores that no process restores the backup
+ * @report: stores the state of the local restore
+ * @change: its change
  * @reporting: it is in flight
  * @drained: as @select was last told
  * @leaving: the node is leaving the ring, so the machine must get no new replica
@@ -46,12 +48,13 @@ struct desired_hub {
 	struct syskeys *syskeys;
 	struct select *select;
 	void (*attributes_changed)(void *ctx);
-	bool (*unrestored)(void *ctx);
+	enum local_restore (*restore)(void *ctx);
 	void *ctx;
 	struct desired_sync *sync;
 	struct desired_watch watch;
 	struct env_timer timer;
-	struct desired_update report;
+	struct desired_job report;
+	struct desired_change change;
 	bool reporting;
 	bool drained;
 	bool leaving;

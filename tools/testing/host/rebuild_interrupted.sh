@@ -11,7 +11,7 @@ found() { on 2 init from "$XOS_TMP/backup" machine m2 listen "$(address 2)" conf
 problem() { on 2 -j status | jq -r '.problems[]? | select(.name == "backup") | .text'; }
 reported() { problem | grep -c 'no process is restoring.*init resume' >/dev/null; }
 quiet() { on 2 -j status | jq_true 'all(.problems[]?; .name != "backup")' >/dev/null; }
-restorer() { pgrep -o -f "^xosctl init resume config $g/2/xosd.conf"; }
+restorer() { pgrep -o -f "^xosctl init resume config $g/$1/xosd.conf"; } # machine
 
 grid_built
 machine_init 1 replicas 1
@@ -21,13 +21,13 @@ agent_stop 1
 
 machine_files 2
 found replicas 3 &>/dev/null
-wait_until 30 restorer >/dev/null || bail "no restore was started"
+wait_until 30 restorer 2 >/dev/null || bail "no restore was started"
 agent_start 2
 wait_until 60 on 2 status >/dev/null
 # Longer than the interval of the check.
 sleep 12
 run_ok "a restore that waits for more machines is not reported as missing" quiet
-kill -KILL "$(restorer)"
+kill -KILL "$(restorer 2)"
 run_fail_with 'not restored yet.*init resume' "a repeated init names the missing step" found
 run_ok "and so does status" wait_until 60 reported
 join_line=$(on 2 -j invite config "$g/2/xosd.conf" | jq -r .join)
@@ -54,4 +54,16 @@ on 3 backup schedule off >/dev/null
 run_ok "it restores the backup" on 2 init resume config "$g/2/xosd.conf"
 is "$(on 2 key get k)" saved "with its keys"
 run_ok "and ends the report" wait_until 60 quiet
+for m in 2 3 4; do agent_stop $m; done
+
+machine_files 5
+on 5 init from "$XOS_TMP/backup" machine m5 listen "$(address 5)" config "$g/5/xosd.conf" replicas 1 &>/dev/null
+wait_until 30 eval "! flock -n $g/5/data/pending-restore true" || bail "no restore was started"
+hung=$(restorer 5)
+kill -STOP "$hung"
+agent_start 5
+not_begun() { on 5 status | grep -c 'm5 has not finished.*has not begun' >/dev/null; }
+run_ok "a restore that hangs before it begins is reported" wait_until 60 not_begun
+kill -CONT "$hung"
+run_ok "and continues" on 5 init resume config "$g/5/xosd.conf"
 done_testing

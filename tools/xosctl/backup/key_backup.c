@@ -415,6 +415,7 @@ struct job {
 	struct backup_header header;
 	struct secure_blob archive;
 	bool strict;
+	bool restoring;
 	int snapshots;
 	uint64_t changed;
 	struct backup_report report;
@@ -509,19 +510,6 @@ static int choose_scope(struct job *job, struct client *agent)
 	return EXIT_OK;
 }
 
-static int write_file(struct job *job, struct client *agent)
-{
-	struct backup_file f;
-	int status;
-
-	do {
-		status = backup_create_for(&f, job->path, job->recipients);
-		if (status == EXIT_OK)
-			status = backup_close(&f, job->path, backup_to(&f, agent, job));
-	} while (status == SNAPSHOT_LOST);
-	return status;
-}
-
 static int check_target(const struct job *job, const char *machine)
 {
 	struct stat st;
@@ -541,15 +529,33 @@ static int check_target(const struct job *job, const char *machine)
 		machine);
 }
 
-static int check_restoring(const struct job *job)
+static int check_restoring(struct job *job)
 {
 	struct desired_state *state = NULL;
-	int status = desired_read_if_allowed(&state);
+	int status = job->restoring ? EXIT_OK : desired_read_if_allowed(&state);
 	const struct desired_entry *restore = state ? backups_pending_restore(state) : NULL;
 
-	if (restore)
+	if (restore) {
+		job->restoring = true;
 		status = check_target(job, restore->name);
+	}
 	free(state);
+	return status;
+}
+
+static int write_file(struct job *job, struct client *agent)
+{
+	struct backup_file f;
+	int status;
+
+	do {
+		status = backup_create_for(&f, job->path, job->recipients);
+		if (status != EXIT_OK)
+			break;
+		/* Again, because a new grid may have begun to serve only since the first check. */
+		status = backup_to(&f, agent, job) ?: check_restoring(job);
+		status = backup_close(&f, job->path, status);
+	} while (status == SNAPSHOT_LOST);
 	return status;
 }
 

@@ -18,7 +18,7 @@
 
 #define SET_NAME_FORMAT "%Y%m%dT%H%M%SZ"
 #define SET_NAME_LEN	16
-#define SET_KEYS	"keys"
+#define SET_KEYS	REBUILD_KEYS
 #define SET_FILE_SIZE	(sizeof("vnode-") + 3UL * DESIRED_NAME_MAX)
 
 /* The machines that make backups now. */
