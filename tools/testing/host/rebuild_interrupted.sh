@@ -41,6 +41,7 @@ run_fail_with 'is not replaced' "so is one that would replace a file" on 3 backu
 run_fail_with 'is not replaced' "also for a prefix" on 3 backup "$XOS_TMP/backup" prefix k
 on 3 backup schedule keep 1 dir "$XOS_TMP/sets" &>/dev/null
 run_fail_with 'not finished restoring' "a new schedule does not let an empty backup displace another" on 3 backup run now
+is "$(on 3 backup run due; on 3 -j backup schedule show | jq '.results | length')" 0 "which counts as no failed attempt"
 run_ok "the file is unchanged" cmp "$XOS_TMP/backup" "$XOS_TMP/original"
 agent_stop 2
 wait_until 90 on 3 key put probe 1
