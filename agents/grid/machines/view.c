@@ -9,6 +9,7 @@
 #include <dserver/grid/entry.h>
 #include <grid/desired/machines.h>
 #include <grid/desired/vnode_spec.h>
+#include <grid/hub/backups.h>
 #include <grid/roster/ranges.h>
 #include <overlay/ring/quorum.h>
 
@@ -326,6 +327,8 @@ void view_check_retire(const struct machine_view *v, const char *machine, char *
 		       v->replicas, v->replicas == 1 ? "" : "s", staying);
 	else if (!serving)
 		OBJECT(why, "no machine would serve clients (undrain one first)");
+	if (desired_find(v->state, BACKUP_RESTORE_KIND, machine))
+		OBJECT(why, "it has not finished restoring the backup (see \"xosctl status\")");
 	while (view_replica_next(v, machine, &r)) {
 		if (!view_replica_movable(v, machine, &r))
 			OBJECT(why,

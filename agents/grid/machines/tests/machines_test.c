@@ -525,6 +525,13 @@ static void retirement_refused(const char *why)
 	assert_non_null(strstr(a->command.why, why));
 }
 
+static void test_retirement_waits_for_a_restore(void **state)
+{
+	begin(4);
+	must(edit(0, (struct desired_change){ .kind = BACKUP_RESTORE_KIND, .name = "m2" }));
+	retirement_refused("not finished restoring");
+}
+
 static void test_retirement_needs_a_matching_machine(void **state)
 {
 	begin(4);
@@ -684,6 +691,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_retired_node_does_not_join_again, teardown),
 		cmocka_unit_test_teardown(test_stopped_vnoded_is_not_forgotten, teardown),
 		cmocka_unit_test_teardown(test_retirement_needs_a_matching_machine, teardown),
+		cmocka_unit_test_teardown(test_retirement_waits_for_a_restore, teardown),
 		cmocka_unit_test_teardown(test_client_takes_a_replica_and_is_retired, teardown),
 		cmocka_unit_test_teardown(test_random_commands_and_faults, teardown),
 	};
