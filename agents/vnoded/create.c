@@ -22,6 +22,8 @@
 #define RESEND_NS (200 * ENV_MS)
 /* Interval at which members are asked whether the service has started. */
 #define PROBE_NS  (20 * ENV_MS)
+/* Silence after which a member without which the service cannot start fails the command. */
+#define LOST_NS	  (15 * ENV_SEC)
 
 /**
  * struct create - a creation under way
@@ -253,21 +255,32 @@ void create_probed(struct vnoded *d, const struct env_peer *from, const struct w
 	member_started(c, (uint32_t)i, m->started, m->failure);
 }
 
-/* Return: a member that has stopped responding, if a majority has started and no other is starting. */
-static const struct xos_addr *only_silent_left(const struct create *c, int self)
+/* End the wait if only members that have stopped responding are left. Return: whether it has ended. */
+static bool end_if_silent(struct create *c, int self)
 {
+	bool majority = (uint32_t)__builtin_popcount(c->started) > c->members.n / 2;
+	char text[CONTROL_TEXT_MAX], addr[PLACE_TEXT_MAX];
 	const struct xos_addr *silent = NULL;
 
-	if ((uint32_t)__builtin_popcount(c->started) <= c->members.n / 2)
-		return NULL;
 	for (uint32_t i = 0; i < c->members.n; i++) {
 		if (c->started & 1U << i)
 			continue;
 		silent = &c->members.v[i].addr;
-		if ((int)i == self || !retry_expired(&c->retry, silent, c->heard_ns[i], CREATE_NS))
-			return NULL;
+		if ((int)i == self || !retry_expired(&c->retry, silent, c->heard_ns[i],
+						     majority ? CREATE_NS : LOST_NS))
+			return false;
 	}
-	return silent;
+	desired_place(desired_current(c->d->agent.desired), silent, addr);
+	if (majority)
+		snprintf(text, sizeof(text), "%s has stopped responding", addr);
+	else
+		snprintf(
+			text, sizeof(text),
+			"the virtual node exists, but has no majority, because %s has stopped responding;"
+			" start its vnoded, or run 'xosctl vnode delete %s' and repeat the command",
+			addr, c->about.name);
+	create_done(c, majority ? -EINPROGRESS : -ETIMEDOUT, text);
+	return true;
 }
 
 static void await_service(void *ctx)
@@ -277,8 +290,6 @@ static void await_service(void *ctx)
 	int self = member_at(c, &env_uv_self(c->d->agent.env)->addr);
 	const char *failure = "";
 	bool started = r && replica_started(r, &failure);
-	char text[CONTROL_TEXT_MAX], addr[PLACE_TEXT_MAX];
-	const struct xos_addr *silent;
 
 	/* A deleted replica never reports a start, and the claim would block the name. */
 	if ((self >= 0 && !r) || registry_fate(c->d, c->group) != REGISTRY_LIVE) {
@@ -291,13 +302,8 @@ static void await_service(void *ctx)
 	c->start_draws |= r && vnode_start_draws(r->core);
 	if (self >= 0 && !member_started(c, (uint32_t)self, started, bytes_str(failure)))
 		return;
-	silent = only_silent_left(c, self);
-	if (silent) {
-		snprintf(text, sizeof(text), "%s has stopped responding",
-			 desired_place(desired_current(c->d->agent.desired), silent, addr));
-		create_done(c, -EINPROGRESS, text);
+	if (end_if_silent(c, self))
 		return;
-	}
 	if (vnoded_now(c->d) >= c->wait_until_ns) {
 		create_done(c, -EINPROGRESS, "its service is still starting");
 		return;

@@ -56,5 +56,14 @@ wait $deploying
 is $? 0 "a deployment succeeds with a hung minority"
 run_ok "and names it instead of waiting" grep 'exists, but .*m3.* has stopped responding' third.out
 signal CONT 3
+wait_until 60 published
+
+deploy fourth ./slow.so replicas 1 time-max 60000 &
+deploying=$!
+wait_until 60 has_replica 3 fourth
+signal STOP 3
+wait $deploying
+matches "$? $(<fourth.out)" '^4 .*has no majority, because .*m3.* has stopped responding' "a hung majority is an error"
+signal CONT 3
 
 done_testing
