@@ -71,7 +71,7 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: about, type: nest, nested-attributes: vn-about, required: true, doc: What it is. }
       - { name: members, type: addr, multi-attr: true, max-count: vn-members-max, doc: Where the vnoded of its replicas listen. }
-      - { name: wait-ms, type: u32, doc: "Wait this long for the service to start, and delete the virtual node if it fails to. Answered with EINPROGRESS if it is still starting then, or if a majority has started and the others do not respond." }
+      - { name: wait-ms, type: u32, doc: "Wait this long for the service to start, and delete the virtual node if it fails to. Answered with EINPROGRESS if it is still starting then, or if a majority has started and the others do not respond. With ETIMEDOUT, the virtual node may exist but no majority responds." }
       - { name: report, type: flag, doc: Send a vctl-created if the virtual node was created. }
 
   - name: vctl-delete

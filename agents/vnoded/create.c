@@ -22,7 +22,7 @@
 #define RESEND_NS (200 * ENV_MS)
 /* Interval at which members are asked whether the service has started. */
 #define PROBE_NS  (20 * ENV_MS)
-/* Silence after which a member without which the service cannot start fails the command. */
+/* The command fails if no majority has responded for this long. */
 #define LOST_NS	  (15 * ENV_SEC)
 
 /**
@@ -255,23 +255,37 @@ void create_probed(struct vnoded *d, const struct env_peer *from, const struct w
 	member_started(c, (uint32_t)i, m->started, m->failure);
 }
 
-/* End the wait if only members that have stopped responding are left. Return: whether it has ended. */
-static bool end_if_silent(struct create *c, int self)
+/* The members that have not started, and have not replied to a probe for @silence_ns. */
+static uint32_t silent_members(const struct create *c, int self, uint64_t silence_ns)
 {
-	bool majority = (uint32_t)__builtin_popcount(c->started) > c->members.n / 2;
-	char text[CONTROL_TEXT_MAX], addr[PLACE_TEXT_MAX];
-	const struct xos_addr *silent = NULL;
+	uint32_t silent = 0;
 
 	for (uint32_t i = 0; i < c->members.n; i++) {
-		if (c->started & 1U << i)
-			continue;
-		silent = &c->members.v[i].addr;
-		if ((int)i == self || !retry_expired(&c->retry, silent, c->heard_ns[i],
-						     majority ? CREATE_NS : LOST_NS))
-			return false;
+		if ((int)i != self &&
+		    retry_expired(&c->retry, &c->members.v[i].addr, c->heard_ns[i], silence_ns))
+			silent |= 1U << i;
 	}
-	desired_place(desired_current(c->d->agent.desired), silent, addr);
-	if (majority)
+	return silent & ~c->started;
+}
+
+static bool is_majority(const struct create *c, uint32_t members)
+{
+	return (uint32_t)__builtin_popcount(members) > c->members.n / 2;
+}
+
+/* Do not wait for members that have stopped responding. Return: whether the creation has ended. */
+static bool end_if_silent(struct create *c, int self)
+{
+	uint32_t silent = silent_members(c, self, CREATE_NS),
+		 lost = silent_members(c, self, LOST_NS);
+	bool serves = is_majority(c, c->started) && (c->started | silent) == all_of(c);
+	char text[CONTROL_TEXT_MAX], addr[PLACE_TEXT_MAX];
+
+	if (!silent || (!serves && is_majority(c, all_of(c) & ~lost)))
+		return false;
+	desired_place(desired_current(c->d->agent.desired),
+		      &c->members.v[__builtin_ctz(silent)].addr, addr);
+	if (serves)
 		snprintf(text, sizeof(text), "%s has stopped responding", addr);
 	else
 		snprintf(
@@ -279,7 +293,7 @@ static bool end_if_silent(struct create *c, int self)
 			"the virtual node exists, but has no majority, because %s has stopped responding;"
 			" start its vnoded, or run 'xosctl vnode delete %s' and repeat the command",
 			addr, c->about.name);
-	create_done(c, majority ? -EINPROGRESS : -ETIMEDOUT, text);
+	create_done(c, serves ? -EINPROGRESS : -ETIMEDOUT, text);
 	return true;
 }
 

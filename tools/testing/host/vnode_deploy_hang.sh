@@ -58,12 +58,15 @@ run_ok "and names it instead of waiting" grep 'exists, but .*m3.* has stopped re
 signal CONT 3
 wait_until 60 published
 
-deploy fourth ./slow.so replicas 1 time-max 60000 &
+# m1 responds all the time, and does not start within the test.
+"${CC:-gcc}" -shared -fPIC -o never.so -include unistd.h -xc - \
+	<<<'__attribute__((constructor)) static void hang(void) { for (;;) sleep(999); }'
+deploy fourth ./never.so replicas 3 time-max 600000 &
 deploying=$!
-wait_until 60 has_replica 3 fourth
-signal STOP 3
+for m in 2 3; do wait_until 60 has_replica $m fourth; done
+for m in 2 3; do signal STOP $m; done
 wait $deploying
-matches "$? $(<fourth.out)" '^4 .*has no majority, because .*m3.* has stopped responding' "a hung majority is an error"
-signal CONT 3
+matches "$? $(<fourth.out)" '^4 .*has no majority, because .*m[23].* has stopped responding' "a hung majority is an error"
+for m in 2 3; do signal CONT $m; done
 
 done_testing
