@@ -405,6 +405,7 @@ static void say_done(uint64_t items, uint64_t changed)
  * @header: what it is of
  * @archive: the authority and the trust records, if it is encrypted
  * @strict: it has to be of one moment, and complete
+ * @restoring: a pending restore was found, and the user has been warned
  * @snapshots: that may still be tried
  * @changed: parts that changed in the last pass
  * @report: what the file contains
@@ -477,6 +478,39 @@ static int write_grid_items(struct backup_file *f, const struct secure_blob *arc
 	return backup_write_status(f, err);
 }
 
+static int check_target(const struct job *job, const struct desired_state *state)
+{
+	const char *machine = backups_pending_restore(state)->name;
+	struct stat st;
+
+	if (job->strict)
+		return backup_check_restored(state);
+	/* It may be the file that "init from" has read. */
+	if (strcmp(job->path, "-") != 0 && !stat(job->path, &st) && S_ISREG(st.st_mode) &&
+	    st.st_size)
+		return fail(
+			EXIT_REFUSED,
+			"%s has not finished restoring the grid, so %s is not replaced; wait, "
+			"name a new file, or run \"xosctl init abandon\" if that machine is lost",
+			machine, job->path);
+	return confirm_or_warn(
+		"%s has not finished restoring the grid, so this backup may be incomplete.",
+		machine);
+}
+
+static int check_restoring(struct job *job)
+{
+	struct desired_state *state = NULL;
+	int status = job->restoring ? EXIT_OK : desired_read_if_allowed(&state);
+
+	if (state && backups_pending_restore(state)) {
+		job->restoring = true;
+		status = check_target(job, state);
+	}
+	free(state);
+	return status;
+}
+
 static int backup_to(struct backup_file *f, struct client *agent, struct job *job)
 {
 	struct reading r = { .agent = agent, .file = f, .parts_end = &r.parts };
@@ -484,8 +518,8 @@ static int backup_to(struct backup_file *f, struct client *agent, struct job *jo
 
 	if (status == EXIT_OK && job->snapshots-- > 0 && !pin(&r))
 		status = SNAPSHOT_LOST;
-	if (status == EXIT_OK)
-		status = read_all(&r, job);
+	/* Again, because a new grid may have begun to serve only since the first check. */
+	status = status ?: check_restoring(job) ?: read_all(&r, job);
 	reading_free(&r);
 	if (status == EXIT_OK && job->header.system)
 		status = write_grid_items(f, &job->archive);
@@ -510,39 +544,6 @@ static int choose_scope(struct job *job, struct client *agent)
 	return EXIT_OK;
 }
 
-static int check_target(const struct job *job, const char *machine)
-{
-	struct stat st;
-
-	if (job->strict)
-		return fail(EXIT_REFUSED, "%s has not finished restoring the grid", machine);
-	/* It may be the file that "init from" has read. */
-	if (strcmp(job->path, "-") != 0 && !stat(job->path, &st) && S_ISREG(st.st_mode) &&
-	    st.st_size)
-		return fail(
-			EXIT_REFUSED,
-			"%s has not finished restoring the grid, so %s is not replaced; wait, "
-			"name a new file, or run \"xosctl init abandon\" if that machine is lost",
-			machine, job->path);
-	return confirm_or_warn(
-		"%s has not finished restoring the grid, so this backup may be incomplete.",
-		machine);
-}
-
-static int check_restoring(struct job *job)
-{
-	struct desired_state *state = NULL;
-	int status = job->restoring ? EXIT_OK : desired_read_if_allowed(&state);
-	const struct desired_entry *restore = state ? backups_pending_restore(state) : NULL;
-
-	if (restore) {
-		job->restoring = true;
-		status = check_target(job, restore->name);
-	}
-	free(state);
-	return status;
-}
-
 static int write_file(struct job *job, struct client *agent)
 {
 	struct backup_file f;
@@ -550,11 +551,8 @@ static int write_file(struct job *job, struct client *agent)
 
 	do {
 		status = backup_create_for(&f, job->path, job->recipients);
-		if (status != EXIT_OK)
-			break;
-		/* Again, because a new grid may have begun to serve only since the first check. */
-		status = backup_to(&f, agent, job) ?: check_restoring(job);
-		status = backup_close(&f, job->path, status);
+		if (status == EXIT_OK)
+			status = backup_close(&f, job->path, backup_to(&f, agent, job));
 	} while (status == SNAPSHOT_LOST);
 	return status;
 }

@@ -169,10 +169,22 @@ static int make_if_due(const struct desired_state *state, const struct wire_back
 	return status;
 }
 
+int backup_check_restored(const struct desired_state *s)
+{
+	const struct desired_entry *e = backups_pending_restore(s);
+
+	if (!e)
+		return EXIT_OK;
+	return fail(
+		EXIT_REFUSED,
+		"%s has not finished restoring the backup; wait with \"xosctl init resume\" there, "
+		"or run \"xosctl init abandon\" if that machine is lost",
+		e->name);
+}
+
 int backup_run(struct args *args)
 {
 	bool now = args_match(args, "now");
-	const struct desired_entry *restore;
 	struct desired_state *state = NULL;
 	struct wire_backup_schedule s;
 	int status;
@@ -187,12 +199,9 @@ int backup_run(struct args *args)
 	if (status == EXIT_OK && now)
 		authority_seal(NULL);
 	status = status ?: become_agent_user() ?: desired_read(&state);
-	restore = state ? backups_pending_restore(state) : NULL;
 	/* This is no failed attempt, which would delay the first backup after the restore. */
-	if (restore)
-		status = now ? fail(EXIT_REFUSED, "%s has not finished restoring the grid",
-				    restore->name) :
-			       EXIT_OK;
+	if (state && backups_pending_restore(state))
+		status = now ? backup_check_restored(state) : EXIT_OK;
 	else if (status == EXIT_OK && backups_schedule(state, &s))
 		status = now ? make_backup(state, &s, desired_local_machine(), false) :
 			       make_if_due(state, &s, desired_local_machine());

@@ -18,7 +18,7 @@
 
 #define SET_NAME_FORMAT "%Y%m%dT%H%M%SZ"
 #define SET_NAME_LEN	16
-#define SET_KEYS	REBUILD_KEYS
+#define SET_KEYS	"keys"
 #define SET_FILE_SIZE	(sizeof("vnode-") + 3UL * DESIRED_NAME_MAX)
 
 /* The machines that make backups now. */
@@ -92,5 +92,8 @@ void backup_sets_visit(const char *parent,
 void retention_record(struct backup_set *set);
 /* Delete the sets that the complete @set makes obsolete. */
 void retention_apply(struct backup_set *set, uint64_t now_s);
+
+/* Fail while a machine has not finished "init from". Return: an enum xosctl_exit. */
+int backup_check_restored(const struct desired_state *s);
 
 #endif

@@ -16,6 +16,7 @@
 #include <uv.h>
 
 #include "agent.h"
+#include "backup/scheduled.h"
 #include "desired.h"
 #include "failure.h"
 #include "plan.h"
@@ -179,7 +180,7 @@ int lock_take(struct apply_lock *l, uint64_t *version)
 int lock_check(const struct apply_lock *l)
 {
 	struct desired_state *s = NULL;
-	int status = desired_read_fresh(&s) ?: plan_check_restore(s);
+	int status = desired_read_fresh(&s) ?: backup_check_restored(s);
 	const struct desired_entry *e = status ? NULL : desired_find(s, KIND, NAME);
 	bool own = e && bytes_eq(e->value, l->holder);
 

@@ -4,8 +4,8 @@
 #include <stdarg.h>
 
 #include <common/base/suggest.h>
-#include <grid/hub/backups.h>
 
+#include "backup/scheduled.h"
 #include "desired.h"
 #include "failure.h"
 #include "identity/revoke.h"
@@ -125,18 +125,6 @@ static int check_section(const struct doc *t)
 	return strncmp(t->key, "x-", 2) ? doc_unknown(t, nearest.best) : EXIT_OK;
 }
 
-int plan_check_restore(const struct desired_state *s)
-{
-	const struct desired_entry *e = backups_pending_restore(s);
-
-	if (!e)
-		return EXIT_OK;
-	return fail(
-		EXIT_REFUSED,
-		"%s has not finished restoring the backup; wait with \"xosctl init resume\" there, or run \"xosctl init abandon\" if that machine is lost",
-		e->name);
-}
-
 int plan_make(const struct doc *file, bool prune, struct plan *out)
 {
 	const struct doc absent = { .file = file->file, .line = file->line };
@@ -148,7 +136,8 @@ int plan_make(const struct doc *file, bool prune, struct plan *out)
 	doc_for_each(t, file)
 		status = status ?: check_section(t);
 	failure_options.context = NULL;
-	status = status ?: revoke_read_latest(&out->state) ?: plan_check_restore(out->state);
+	/* A restore skips the entries that exist already. */
+	status = status ?: revoke_read_latest(&out->state) ?: backup_check_restored(out->state);
 	for (const struct section *const *s = sections; *s && status == EXIT_OK; s++) {
 		const struct doc *t = doc_find(file, (*s)->name) ?: &absent;
 

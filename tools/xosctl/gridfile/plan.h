@@ -90,8 +90,6 @@ extern const struct section section_settings, section_users, section_acl, sectio
 	section_sites, section_services, section_programs, section_backup;
 
 int plan_make(const struct doc *file, bool prune, struct plan *out);
-/* Fails while "init from" restores the grid, which skips entries that exist already. */
-int plan_check_restore(const struct desired_state *s);
 /* The file names this entry. Fails if it has done so before, perhaps in another spelling. */
 int plan_name(struct plan *p, const char *kind, const char *name);
 /* Once for each entry, after its section was read: is it to be removed? */
