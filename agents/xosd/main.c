@@ -448,13 +448,15 @@ static enum local_restore restore_state(void *ctx)
 	char path[SECURE_PATH_MAX];
 	int dir = open(secure_path(path, x->config.agent.data_dir, REBUILD_DIR),
 		       O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	/* In this order, because the end of a restore removes the state before the marker. */
+	bool done = dir < 0 || !faccessat(dir, REBUILD_DONE, F_OK, 0);
 	enum local_restore state = LOCAL_RESTORE_NONE;
 
 	if (dir >= 0 && !faccessat(dir, REBUILD_STATE, F_OK, 0)) {
 		if (!flock(dir, LOCK_SH | LOCK_NB))
 			state = LOCAL_RESTORE_STOPPED;
-		else if (!faccessat(dir, REBUILD_KEYS, F_OK, 0))
-			state = LOCAL_RESTORE_WAITING;
+		else if (!done)
+			state = LOCAL_RESTORE_RUNNING;
 	}
 	if (dir >= 0)
 		close(dir);

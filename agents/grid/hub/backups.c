@@ -79,11 +79,11 @@ bool backups_restore_change(const struct desired_state *s, const char *machine,
 	*out = (struct desired_change){ .kind = BACKUP_RESTORE_KIND,
 					.name = machine,
 					.value = bytes_str(stopped ? "no process is restoring it" :
-								     "the restore has not begun"),
+								     "it has reported no progress"),
 					.conditional = true,
 					.expected = e ? e->version : 0 };
 	/* The process stores its progress itself, and removes the entry at the end. */
-	return stopped ? desired_change_alters(out, e) : local == LOCAL_RESTORE_WAITING && !e;
+	return stopped ? desired_change_alters(out, e) : local == LOCAL_RESTORE_RUNNING && !e;
 }
 
 const struct desired_entry *backups_pending_restore(const struct desired_state *s)
@@ -105,7 +105,8 @@ void backups_report(struct health_table *health, const struct desired_state *s, 
 	} else if (restore) {
 		health_set(
 			health, HEALTH_backup, HEALTH_WARNING,
-			"%s has not finished restoring the backup (\"xosctl init resume\"): %.*s",
+			"%s has not finished restoring the backup (\"xosctl init resume\"): %.*s; backups wait "
+			"for that, or for \"xosctl init abandon\" if the machine is lost",
 			restore->name, (int)restore->value.len, restore->value.data);
 	} else if (!scheduled) {
 		health_unset(health, HEALTH_backup, "no backups are scheduled");

@@ -12,10 +12,11 @@
 #define BACKUP_RESULT_KIND   "backup-result"
 /* While "xosctl init from" restores a backup: its progress as text, by machine. */
 #define BACKUP_RESTORE_KIND  "backup-restore"
-/* In the data directory of that machine, and its files with the backup's desired state and keys. */
+/* In the data directory of that machine, and its file with the backup's desired state. */
 #define REBUILD_DIR	     "pending-restore"
 #define REBUILD_STATE	     "state"
-#define REBUILD_KEYS	     "keys"
+/* Created there when all is restored, before the entry is removed. */
+#define REBUILD_DONE	     "done"
 /* A failed backup is repeated after this time, or after the interval if that is shorter. */
 #define BACKUP_RETRY_S	     600
 /* Begins the error of a run in which only the upload has failed. */
@@ -54,8 +55,8 @@ struct health_table;
 void backups_report(struct health_table *health, const struct desired_state *s, bool unrestored,
 		    uint64_t now_s);
 
-/* A restore on this machine. WAITING: its process has not restored the keys yet. STOPPED: it has none. */
-enum local_restore { LOCAL_RESTORE_NONE, LOCAL_RESTORE_WAITING, LOCAL_RESTORE_STOPPED };
+/* An unfinished restore on this machine, with or without a process. */
+enum local_restore { LOCAL_RESTORE_NONE, LOCAL_RESTORE_RUNNING, LOCAL_RESTORE_STOPPED };
 
 /* Return: whether the state needs @out, which reports the restore on @machine. */
 bool backups_restore_change(const struct desired_state *s, const char *machine,

@@ -30,7 +30,7 @@ static void reported(void *ctx, int err)
 	struct desired_hub *h = ctx;
 
 	h->reporting = false;
-	if (err)
+	if (err && err != -E2BIG && err != -EBADMSG && err != -EPROTO)
 		env_timer_set(env_of(h), &h->timer, REPORT_NS);
 }
 
@@ -40,9 +40,12 @@ static void check_backups(void *ctx)
 	const struct desired_state *s = desired_current(h->desired);
 	enum local_restore local = h->restore ? h->restore(h->ctx) : LOCAL_RESTORE_NONE;
 
+	/* systemd starts the restore after xosd. */
+	if (local == LOCAL_RESTORE_STOPPED && now_ns(h) - h->opened_ns < BACKUPS_NS)
+		local = LOCAL_RESTORE_RUNNING;
 	backups_report(desired_host(h->desired)->health, s, local == LOCAL_RESTORE_STOPPED,
 		       env_wall(env_of(h)) / ENV_SEC);
-	/* As soon as the store serves, or the other machines take an empty grid for a restored one. */
+	/* Report as soon as the store serves, so that no machine backs up the empty grid. */
 	if (!h->reporting &&
 	    backups_restore_change(s, desired_machine(h->desired), local, &h->change)) {
 		h->reporting = true;
@@ -86,6 +89,7 @@ int hub_open(struct desired_hub *h, struct node *node, const char *machine)
 	h->watch = (struct desired_watch){ .changed = state_changed, .busy = has_claims, .ctx = h };
 	desired_watch(h->desired, &h->watch);
 	h->timer = (struct env_timer){ .fire = check_backups, .ctx = h };
+	h->opened_ns = now_ns(h);
 	env_timer_set(env_of(h), &h->timer, h->restore ? 0 : BACKUPS_NS);
 	h->sync = desired_sync_create(h->desired, node, h->syskeys);
 	return h->sync ? 0 : -ENOMEM;

@@ -35,6 +35,7 @@ struct hub_follower {
  * @timer: checks the age of the scheduled backups
  * @report: stores the state of the local restore
  * @change: its change
+ * @opened_ns: time of hub_open()
  * @reporting: it is in flight
  * @drained: as @select was last told
  * @leaving: the node is leaving the ring, so the machine must get no new replica
@@ -55,6 +56,7 @@ struct desired_hub {
 	struct env_timer timer;
 	struct desired_job report;
 	struct desired_change change;
+	uint64_t opened_ns;
 	bool reporting;
 	bool drained;
 	bool leaving;

@@ -39,9 +39,10 @@ run_fail_with 'm2 has not finished restoring' "a strict backup of the empty grid
 	on 3 backup "$XOS_TMP/backup" strict
 run_fail_with 'is not replaced' "so is one that would replace a file" on 3 backup "$XOS_TMP/backup"
 run_fail_with 'is not replaced' "also for a prefix" on 3 backup "$XOS_TMP/backup" prefix k
-on 3 backup schedule keep 1 dir "$XOS_TMP/sets" &>/dev/null
+on 3 backup schedule keep 1 copies 3 dir "$XOS_TMP/sets" &>/dev/null || bail "no schedule"
 run_fail_with 'not finished restoring' "a new schedule does not let an empty backup displace another" on 3 backup run now
-is "$(on 3 backup run due; on 3 -j backup schedule show | jq '.results | length')" 0 "which counts as no failed attempt"
+run_ok "a backup that is due waits" on 3 backup run due
+is "$(on 3 -j backup schedule show | jq -c '[.keep, (.results | length)]')" '[1,0]' "and is no failed attempt"
 run_ok "the file is unchanged" cmp "$XOS_TMP/backup" "$XOS_TMP/original"
 agent_stop 2
 wait_until 90 on 3 key put probe 1
@@ -63,8 +64,12 @@ wait_until 30 eval "! flock -n $g/5/data/pending-restore true" || bail "no resto
 hung=$(restorer 5)
 kill -STOP "$hung"
 agent_start 5
-not_begun() { on 5 status | grep -c 'm5 has not finished.*has not begun' >/dev/null; }
+not_begun() { on 5 status | grep -c 'm5 has not finished.*reported no progress' >/dev/null; }
 run_ok "a restore that hangs before it begins is reported" wait_until 60 not_begun
+mv "$g/5/data/pending-restore/keys" "$XOS_TMP/keys"
+on 5 -y init abandon &>/dev/null
+run_ok "it cannot be abandoned at any stage while it has a process" wait_until 60 not_begun
+mv "$XOS_TMP/keys" "$g/5/data/pending-restore/keys"
 kill -CONT "$hung"
 run_ok "and continues" on 5 init resume config "$g/5/xosd.conf"
 done_testing

@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -96,8 +97,12 @@ static int step_vnode(const void *arg)
 static int step_finish(const void *arg)
 {
 	const struct resume *r = arg;
-	int status = restore_entries(r->saved, RESTORE_AFTER_ALL) ?: report(NULL);
+	int status = restore_entries(r->saved, RESTORE_AFTER_ALL);
 
+	/* Until this marker exists, xosd stores the entry again. */
+	if (status == EXIT_OK && !is_pending(r, REBUILD_DONE))
+		status = committed(r, mkdirat(r->dir, REBUILD_DONE, 0700));
+	status = status ?: report(NULL) ?: committed(r, unlinkat(r->dir, REBUILD_STATE, 0));
 	return status ?: committed(r, stream_remove_tree(r->path));
 }
 
