@@ -18,21 +18,26 @@ ctl 0 -w 60000 config set vnode.replace-after 3600 >/dev/null || bail "replace-a
 signal() { kill "-$1" "$(cat "$g/$2/vnoded.pid")"; } # signal, machine
 deploy() { ctl 0 vnode deploy "$@" where 'machine != "m0" order by machine desc' &>"$1.out"; }
 has_replica() { ctl "$1" -j vnode show | jq_true "any(.name == \"$2\")" >/dev/null; } # machine, name
+lacks_replica() { ctl "$1" -j vnode show | jq_true "all(.name != \"$2\")" >/dev/null; }
 
 # m3 has the file from now on, so its first reply completes a selection.
 deploy first vn-counter.so replicas 1 || bail "no deployment: $(<first.out)"
 
 # The claim of the name cannot be stored while m0's xosd is stopped.
-signal STOP 3
-deploy second vn-counter.so replicas 1 &
-deploying=$!
-wait_until 60 grep -q 'deploy virtual node second' "$g/0/vnoded.log"
-sleep 0.3
-kill -STOP "$(<"$g/0/pid")"
-signal CONT 3
-sleep 0.5
-signal STOP 3
-kill -CONT "$(<"$g/0/pid")"
+deploy_on_hung() { # name
+	signal STOP 3
+	deploy "$1" vn-counter.so replicas 1 &
+	deploying=$!
+	wait_until 60 grep -q "deploy virtual node $1" "$g/0/vnoded.log"
+	sleep 0.3
+	kill -STOP "$(<"$g/0/pid")"
+	signal CONT 3
+	sleep 0.5
+	signal STOP 3
+	kill -CONT "$(<"$g/0/pid")"
+}
+
+deploy_on_hung second
 wait $deploying
 is $? 0 "a deployment succeeds although its machine hangs before it has a replica"
 run_ok "on another machine" has_replica 2 second
@@ -41,6 +46,13 @@ if grep -q 'second: .* selecting again' "$g/0/vnoded.log"; then
 else
 	skip "the selection is repeated" "a slow host has rejected m3 earlier"
 fi
+signal CONT 3
+wait_until 60 published
+
+deploy_on_hung deleted
+wait_until 60 ctl 0 -y vnode delete deleted || bail "nothing was deleted"
+wait $deploying
+run_ok "a name that is deleted meanwhile is not deployed again" wait_until 20 lacks_replica 2 deleted
 signal CONT 3
 wait_until 60 published
 
