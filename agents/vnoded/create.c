@@ -251,11 +251,14 @@ void create_probed(struct vnoded *d, const struct env_peer *from, const struct w
 	if (i < 0)
 		return;
 	c->heard_ns[i] = vnoded_now(d);
+	/* A later failure must not delete a virtual node that may have served. */
+	if (c->started & 1U << i)
+		return;
 	c->start_draws |= m->start_draws;
 	member_started(c, (uint32_t)i, m->started, m->failure);
 }
 
-/* The members that have not started, and have not replied to a probe for @silence_ns. */
+/* The members that have not replied to a probe for @silence_ns. */
 static uint32_t silent_members(const struct create *c, int self, uint64_t silence_ns)
 {
 	uint32_t silent = 0;
@@ -265,7 +268,7 @@ static uint32_t silent_members(const struct create *c, int self, uint64_t silenc
 		    retry_expired(&c->retry, &c->members.v[i].addr, c->heard_ns[i], silence_ns))
 			silent |= 1U << i;
 	}
-	return silent & ~c->started;
+	return silent;
 }
 
 static bool is_majority(const struct create *c, uint32_t members)
@@ -278,13 +281,13 @@ static bool end_if_silent(struct create *c, int self)
 {
 	uint32_t silent = silent_members(c, self, CREATE_NS),
 		 lost = silent_members(c, self, LOST_NS);
-	bool serves = is_majority(c, c->started) && (c->started | silent) == all_of(c);
+	bool serves = is_majority(c, c->started & ~silent) && (c->started | silent) == all_of(c);
 	char text[CONTROL_TEXT_MAX], addr[PLACE_TEXT_MAX];
 
-	if (!silent || (!serves && is_majority(c, all_of(c) & ~lost)))
+	if (!serves && is_majority(c, all_of(c) & ~lost))
 		return false;
 	desired_place(desired_current(c->d->agent.desired),
-		      &c->members.v[__builtin_ctz(silent)].addr, addr);
+		      &c->members.v[__builtin_ctz(serves ? silent : lost)].addr, addr);
 	if (serves)
 		snprintf(text, sizeof(text), "%s has stopped responding", addr);
 	else
@@ -323,7 +326,7 @@ static void await_service(void *ctx)
 		return;
 	}
 	for (uint32_t i = 0; i < c->members.n; i++) {
-		if ((int)i != self && !(c->started & 1U << i))
+		if ((int)i != self)
 			SAY(c->d, &c->members.v[i].addr, vn_probe, .group = c->group);
 	}
 }

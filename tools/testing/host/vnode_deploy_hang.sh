@@ -70,15 +70,27 @@ run_ok "and names it instead of waiting" grep 'exists, but .*m3.* has stopped re
 signal CONT 3
 wait_until 60 published
 
-# m1 responds all the time, and does not start within the test.
-"${CC:-gcc}" -shared -fPIC -o never.so -include unistd.h -xc - \
-	<<<'__attribute__((constructor)) static void hang(void) { for (;;) sleep(999); }'
-deploy fourth ./never.so replicas 3 time-max 600000 &
+# This service starts only on m2. m1 responds all the time.
+"${CC:-gcc}" -shared -fPIC -o only-m2.so -I "$top/agents/libxos" -D_GNU_SOURCE "-DM2=\"$g/2/\"" \
+	"$top/tools/samples/vnode/vn-counter.c" -xc - <<'EOF' || bail "no service"
+#include <dlfcn.h>
+#include <string.h>
+#include <unistd.h>
+__attribute__((constructor)) static void hang(void)
+{
+	Dl_info file;
+
+	while (!dladdr(hang, &file) || !strstr(file.dli_fname, M2))
+		sleep(999);
+}
+EOF
+deploy fourth ./only-m2.so replicas 3 time-max 600000 &
 deploying=$!
 for m in 2 3; do wait_until 60 has_replica $m fourth; done
+sleep 3
 for m in 2 3; do signal STOP $m; done
 wait $deploying
-matches "$? $(<fourth.out)" '^4 .*has no majority, because .*m[23].* has stopped responding' "a hung majority is an error"
+matches "$? $(<fourth.out)" '^4 .*has no majority, because .*m[23].* has stopped responding' "a hung majority is an error, even if part of it has started"
 for m in 2 3; do signal CONT $m; done
 
 done_testing
