@@ -518,8 +518,8 @@ static int backup_to(struct backup_file *f, struct client *agent, struct job *jo
 
 	if (status == EXIT_OK && job->snapshots-- > 0 && !pin(&r))
 		status = SNAPSHOT_LOST;
-	/* Again, because a new grid may have begun to serve only since the first check. */
-	status = status ?: check_restoring(job) ?: read_all(&r, job);
+	/* During the read, a restore may end, or a new grid may begin to serve. */
+	status = status ?: check_restoring(job) ?: read_all(&r, job) ?: check_restoring(job);
 	reading_free(&r);
 	if (status == EXIT_OK && job->header.system)
 		status = write_grid_items(f, &job->archive);
