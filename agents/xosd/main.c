@@ -448,19 +448,18 @@ static enum local_restore restore_state(void *ctx)
 	char path[SECURE_PATH_MAX];
 	int dir = open(secure_path(path, x->config.agent.data_dir, REBUILD_DIR),
 		       O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	/* In this order, because the end of a restore removes the state before the marker. */
-	bool done = dir < 0 || !faccessat(dir, REBUILD_DONE, F_OK, 0);
-	enum local_restore state = LOCAL_RESTORE_NONE;
+	bool stopped, pending;
 
-	if (dir >= 0 && !faccessat(dir, REBUILD_STATE, F_OK, 0)) {
-		if (!flock(dir, LOCK_SH | LOCK_NB))
-			state = LOCAL_RESTORE_STOPPED;
-		else if (!done)
-			state = LOCAL_RESTORE_RUNNING;
-	}
-	if (dir >= 0)
-		close(dir);
-	return state;
+	if (dir < 0)
+		return LOCAL_RESTORE_NONE;
+	/* The state comes last, because a restore removes it before the marker and the lock. */
+	stopped = !flock(dir, LOCK_SH | LOCK_NB);
+	pending = (stopped || faccessat(dir, REBUILD_DONE, F_OK, 0)) &&
+		  !faccessat(dir, REBUILD_STATE, F_OK, 0);
+	close(dir);
+	if (!pending)
+		return LOCAL_RESTORE_NONE;
+	return stopped ? LOCAL_RESTORE_STOPPED : LOCAL_RESTORE_RUNNING;
 }
 
 static int setup_hub(struct xosd *x)

@@ -67,9 +67,24 @@ agent_start 5
 not_begun() { on 5 status | grep -c 'm5 has not finished.*reported no progress' >/dev/null; }
 run_ok "a restore that hangs before it begins is reported" wait_until 60 not_begun
 mv "$g/5/data/pending-restore/keys" "$XOS_TMP/keys"
-on 5 -y init abandon &>/dev/null
+on 5 -y init abandon &>/dev/null || bail "init abandon has failed"
 run_ok "it cannot be abandoned at any stage while it has a process" wait_until 60 not_begun
 mv "$XOS_TMP/keys" "$g/5/data/pending-restore/keys"
 kill -CONT "$hung"
 run_ok "and continues" on 5 init resume config "$g/5/xosd.conf"
+mkdir -p "$g/5/data/pending-restore/done"
+on 5 init resume config "$g/5/xosd.conf" &>/dev/null
+run_ok "a restore that was killed at its very end is cleaned up" test ! -e "$g/5/data/pending-restore"
+agent_stop 5
+
+machine_files 6
+on 6 init from "$XOS_TMP/backup" machine m6 listen "$(address 6)" config "$g/6/xosd.conf" &>/dev/null
+wait_until 30 restorer 6 >/dev/null || bail "no restore was started"
+kill -KILL "$(restorer 6)"
+on 6 init resume config "$g/6/xosd.conf" &>"$XOS_TMP/resumed" &
+resuming=$!
+wait_until 60 grep -q 'waiting until the grid serves' "$XOS_TMP/resumed"
+rm -r "$g/6/data/pending-restore"
+wait $resuming
+matches "$? $(tail -1 "$XOS_TMP/resumed")" '^2 .*incomplete.*init abandon' "a restore whose files are deleted fails"
 done_testing

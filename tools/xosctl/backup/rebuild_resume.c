@@ -102,8 +102,7 @@ static int step_finish(const void *arg)
 	/* Until this marker exists, xosd stores the entry again. */
 	if (status == EXIT_OK && !is_pending(r, REBUILD_DONE))
 		status = committed(r, mkdirat(r->dir, REBUILD_DONE, 0700));
-	status = status ?: report(NULL) ?: committed(r, unlinkat(r->dir, REBUILD_STATE, 0));
-	return status ?: committed(r, stream_remove_tree(r->path));
+	return status ?: report(NULL) ?: committed(r, unlinkat(r->dir, REBUILD_STATE, 0));
 }
 
 /* Run @step unless its @file is gone. */
@@ -162,7 +161,12 @@ static int restore_all(struct resume *r)
 			backup_notice("%s", r->problem);
 		memcpy(shown, r->problem, sizeof(shown));
 	}
-	return EXIT_OK;
+	if (is_pending(r, REBUILD_DONE))
+		return EXIT_OK;
+	return fail(EXIT_REFUSED,
+		    "%s was deleted, so the restore is incomplete; to use the grid as it is, run "
+		    "\"xosctl init abandon\"",
+		    r->path);
 }
 
 static int load_state(struct resume *r)
@@ -207,6 +211,8 @@ static int resume(const struct setup *s)
 	print_options.json = false;
 	if (status == EXIT_OK && is_pending(&r, REBUILD_STATE))
 		status = load_state(&r) ?: restore_all(&r);
+	if (status == EXIT_OK && is_pending(&r, REBUILD_DONE))
+		status = committed(&r, stream_remove_tree(r.path));
 	xosctl = options;
 	free(r.saved);
 	close(r.dir);
