@@ -70,6 +70,11 @@ bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct bac
 	return true;
 }
 
+bool backups_restore_abandoned(const struct desired_entry *e)
+{
+	return e && bytes_eq(e->value, bytes_str(BACKUP_RESTORE_ABANDONED));
+}
+
 bool backups_restore_change(const struct desired_state *s, const char *machine,
 			    enum local_restore local, struct desired_change *out)
 {
@@ -82,23 +87,35 @@ bool backups_restore_change(const struct desired_state *s, const char *machine,
 								     "it has reported no progress"),
 					.conditional = true,
 					.expected = e ? e->version : 0 };
+	if (backups_restore_abandoned(e))
+		return false;
 	/* The process stores its progress itself, and removes the entry at the end. */
 	return stopped ? desired_change_alters(out, e) : local == LOCAL_RESTORE_RUNNING && !e;
 }
 
 const struct desired_entry *backups_pending_restore(const struct desired_state *s)
 {
-	return desired_next(s, BACKUP_RESTORE_KIND, NULL);
+	desired_for_each(e, s, BACKUP_RESTORE_KIND) {
+		if (!backups_restore_abandoned(e))
+			return e;
+	}
+	return NULL;
 }
 
-void backups_report(struct health_table *health, const struct desired_state *s, bool unrestored,
-		    uint64_t now_s)
+void backups_report(struct health_table *health, const struct desired_state *s,
+		    const char *unrestored, uint64_t now_s)
 {
 	const struct desired_entry *restore = backups_pending_restore(s);
 	struct backups_summary sum;
 	bool scheduled = backups_summarize(s, now_s, &sum);
 
-	if (unrestored) {
+	if (unrestored &&
+	    backups_restore_abandoned(desired_find(s, BACKUP_RESTORE_KIND, unrestored))) {
+		health_set(
+			health, HEALTH_backup, HEALTH_WARNING,
+			"the restore on this machine was abandoned; delete its decrypted copy, " REBUILD_DIR
+			" in the data directory");
+	} else if (unrestored) {
 		health_set(
 			health, HEALTH_backup, HEALTH_WARNING,
 			"no process is restoring the backup of \"xosctl init from\"; run \"xosctl init resume\" on this machine");

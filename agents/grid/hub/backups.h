@@ -6,21 +6,23 @@
 #include <grid/desired/state.h>
 #include <common/wire/generated/desired.h>
 
-#define BACKUP_SCHEDULE_KIND "backup"
-#define BACKUP_SCHEDULE_NAME "schedule"
+#define BACKUP_SCHEDULE_KIND	 "backup"
+#define BACKUP_SCHEDULE_NAME	 "schedule"
 /* One entry for each machine that has tried a backup. */
-#define BACKUP_RESULT_KIND   "backup-result"
+#define BACKUP_RESULT_KIND	 "backup-result"
 /* While "xosctl init from" restores a backup: its progress as text, by machine. */
-#define BACKUP_RESTORE_KIND  "backup-restore"
+#define BACKUP_RESTORE_KIND	 "backup-restore"
+/* Its final value after "xosctl init abandon". The restore then writes nothing more. */
+#define BACKUP_RESTORE_ABANDONED "abandoned"
 /* In the data directory of that machine, and its file with the backup's desired state. */
-#define REBUILD_DIR	     "pending-restore"
-#define REBUILD_STATE	     "state"
+#define REBUILD_DIR		 "pending-restore"
+#define REBUILD_STATE		 "state"
 /* Created there when all is restored, before the entry is removed. */
-#define REBUILD_DONE	     "done"
+#define REBUILD_DONE		 "done"
 /* A failed backup is repeated after this time, or after the interval if that is shorter. */
-#define BACKUP_RETRY_S	     600
+#define BACKUP_RETRY_S		 600
 /* Begins the error of a run in which only the upload has failed. */
-#define SET_UPLOAD_FAILED    "the upload command"
+#define SET_UPLOAD_FAILED	 "the upload command"
 
 /* Return: false if backups are not scheduled. */
 bool backups_schedule(const struct desired_state *s, struct wire_backup_schedule *out);
@@ -51,9 +53,9 @@ bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct bac
 
 struct health_table;
 
-/* Report or clear the problem "backup". @unrestored: no process restores this machine's REBUILD_DIR. */
-void backups_report(struct health_table *health, const struct desired_state *s, bool unrestored,
-		    uint64_t now_s);
+/* Report or clear the problem "backup". @unrestored: this machine, if no process restores its REBUILD_DIR. */
+void backups_report(struct health_table *health, const struct desired_state *s,
+		    const char *unrestored, uint64_t now_s);
 
 /* An unfinished restore on this machine, with or without a process. */
 enum local_restore { LOCAL_RESTORE_NONE, LOCAL_RESTORE_RUNNING, LOCAL_RESTORE_STOPPED };
@@ -64,5 +66,7 @@ bool backups_restore_change(const struct desired_state *s, const char *machine,
 
 /* The report of a machine that has not finished "init from", or NULL. */
 const struct desired_entry *backups_pending_restore(const struct desired_state *s);
+/* @e is of BACKUP_RESTORE_KIND, or NULL. */
+bool backups_restore_abandoned(const struct desired_entry *e);
 
 #endif

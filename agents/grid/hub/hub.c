@@ -38,16 +38,17 @@ static void check_backups(void *ctx)
 {
 	struct desired_hub *h = ctx;
 	const struct desired_state *s = desired_current(h->desired);
+	const char *machine = desired_machine(h->desired);
 	enum local_restore local = h->restore ? h->restore(h->ctx) : LOCAL_RESTORE_NONE;
 
 	/* systemd starts the restore after xosd. */
 	if (local == LOCAL_RESTORE_STOPPED && now_ns(h) - h->opened_ns < BACKUPS_NS)
 		local = LOCAL_RESTORE_RUNNING;
-	backups_report(desired_host(h->desired)->health, s, local == LOCAL_RESTORE_STOPPED,
+	backups_report(desired_host(h->desired)->health, s,
+		       local == LOCAL_RESTORE_STOPPED ? machine : NULL,
 		       env_wall(env_of(h)) / ENV_SEC);
 	/* Report as soon as the store serves, so that no machine backs up the empty grid. */
-	if (!h->reporting &&
-	    backups_restore_change(s, desired_machine(h->desired), local, &h->change)) {
+	if (!h->reporting && backups_restore_change(s, machine, local, &h->change)) {
 		h->reporting = true;
 		h->report = (struct desired_job){
 			.changes = &h->change, .n = 1, .done = reported, .ctx = h

@@ -311,6 +311,7 @@ void view_check_stop(const struct machine_view *v, const char *machine, char *wh
 
 void view_check_retire(const struct machine_view *v, const char *machine, char *why)
 {
+	const struct desired_entry *restore = desired_find(v->state, BACKUP_RESTORE_KIND, machine);
 	struct machine_replica r = { .entry = NULL };
 	uint32_t staying = 0, serving = 0;
 
@@ -327,7 +328,7 @@ void view_check_retire(const struct machine_view *v, const char *machine, char *
 		       v->replicas, v->replicas == 1 ? "" : "s", staying);
 	else if (!serving)
 		OBJECT(why, "no machine would serve clients (undrain one first)");
-	if (desired_find(v->state, BACKUP_RESTORE_KIND, machine))
+	if (restore && !backups_restore_abandoned(restore))
 		OBJECT(why, "it has not finished restoring the backup (see \"xosctl status\")");
 	while (view_replica_next(v, machine, &r)) {
 		if (!view_replica_movable(v, machine, &r))

@@ -44,18 +44,24 @@ run_fail_with 'not finished restoring' "a new schedule does not let an empty bac
 run_ok "a backup that is due waits" on 3 backup run due
 is "$(on 3 -j backup schedule show | jq -c '[.keep, (.results | length)]')" '[1,0]' "and is no failed attempt"
 run_ok "the file is unchanged" cmp "$XOS_TMP/backup" "$XOS_TMP/original"
+matches "$(on 3 init resume config "$g/3/xosd.conf" 2>&1)" 'm2 has not finished' "init resume elsewhere names the machine"
 agent_stop 2
 wait_until 90 on 3 key put probe 1
 run_fail_with 'can replace good ones' "abandoning the restore of a lost machine needs a confirmation" \
 	on 3 init abandon </dev/null
 for time in once twice; do run_ok "it is abandoned $time" wait_until 90 on 3 -y init abandon; done
 run_ok "and backups work" wait_until 90 on 3 backup "$XOS_TMP/partial" strict
-agent_start 2
-run_ok "until that machine returns" wait_until 90 reported_elsewhere
 on 3 backup schedule off >/dev/null
-run_ok "it restores the backup" on 2 init resume config "$g/2/xosd.conf"
-is "$(on 2 key get k)" saved "with its keys"
-run_ok "and ends the report" wait_until 60 quiet
+wait_until 90 on 3 key put k newer
+agent_start 2
+run_fail_with 'has ended this restore' "when the machine returns, it does not continue" \
+	on 2 init resume config "$g/2/xosd.conf"
+is "$(on 3 key get k)" newer "and overwrites nothing"
+abandoned() { problem | grep -c 'was abandoned; delete' >/dev/null; }
+run_ok "its decrypted copy is reported" wait_until 60 abandoned
+run_ok "but blocks no backup" on 3 backup "$XOS_TMP/partial" strict
+rm -r "$g/2/data/pending-restore"
+run_ok "its deletion ends the report" wait_until 60 quiet
 for m in 2 3 4; do agent_stop $m; done
 
 machine_files 5
@@ -66,12 +72,12 @@ kill -STOP "$hung"
 agent_start 5
 not_begun() { on 5 status | grep -c 'm5 has not finished.*reported no progress' >/dev/null; }
 run_ok "a restore that hangs before it begins is reported" wait_until 60 not_begun
-mv "$g/5/data/pending-restore/keys" "$XOS_TMP/keys"
-on 5 -y init abandon &>/dev/null || bail "init abandon has failed"
-run_ok "it cannot be abandoned at any stage while it has a process" wait_until 60 not_begun
-mv "$XOS_TMP/keys" "$g/5/data/pending-restore/keys"
-kill -CONT "$hung"
-run_ok "and continues" on 5 init resume config "$g/5/xosd.conf"
+kill -KILL "$hung"
+run_ok "init resume restores the backup" on 5 init resume config "$g/5/xosd.conf"
+is "$(on 5 key get k)" saved "with its keys"
+run_ok "and ends the report" on 5 backup "$XOS_TMP/partial" strict
+seq -f 'key put z%05g saved' 3000 >"$XOS_TMP/batch"
+on 5 -b "$XOS_TMP/batch" >/dev/null && on 5 backup "$XOS_TMP/large" &>/dev/null || bail "no large backup"
 mkdir -p "$g/5/data/pending-restore/done"
 on 5 init resume config "$g/5/xosd.conf" &>/dev/null
 run_ok "a restore that was killed at its very end is cleaned up" test ! -e "$g/5/data/pending-restore"
@@ -87,4 +93,22 @@ wait_until 60 grep -q 'waiting until the grid serves' "$XOS_TMP/resumed"
 rm -r "$g/6/data/pending-restore"
 wait $resuming
 matches "$? $(tail -1 "$XOS_TMP/resumed")" '^2 .*incomplete.*init abandon' "a restore whose files are deleted fails"
+
+# The restore stops at a request in the middle of the keys, and continues after it was abandoned.
+machine_files 7
+on 7 init from "$XOS_TMP/large" machine m7 listen "$(address 7)" config "$g/7/xosd.conf" replicas 1 &>/dev/null
+wait_until 30 restorer 7 >/dev/null || bail "no restore was started"
+kill -KILL "$(restorer 7)"
+agent_start 7
+wait_until 90 on 7 key put probe 1
+ASAN_OPTIONS=detect_leaks=0 spawn strace -f -o "$XOS_TMP/trace" -e trace=sendto -e inject=sendto:signal=STOP:when=30 \
+	"$XOS_BIN/xosctl" init resume config "$g/7/xosd.conf" &>"$XOS_TMP/resumed"
+resuming=$!
+wait_until 60 grep -q 'stopped by SIGSTOP' "$XOS_TMP/trace" || bail "the restore does not stop"
+is "$(on 7 key get z00001; on 7 key get z03000 2>/dev/null)" saved "a restore hangs between two batches"
+on 7 -y init abandon &>/dev/null || bail "init abandon has failed"
+on 7 key put z03000 newer >/dev/null
+kill -CONT "$(awk '/stopped by SIGSTOP/ { print $1 }' "$XOS_TMP/trace")"
+wait $resuming
+is "$? $(on 7 key get z03000)" '2 newer' "it writes no more after it was abandoned"
 done_testing

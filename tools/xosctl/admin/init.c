@@ -402,7 +402,7 @@ static const struct command init_commands[] = {
 	{ "run", INIT_USAGE, "found a grid, start xosd, and print the line that joins it", init },
 	{ "run", REBUILD_RESUME_USAGE,
 	  "continue the restore of 'init from', and wait until it is complete", init },
-	{ "run", "abandon", "stop waiting for that restore, if its machine is lost", init },
+	{ "run", "abandon", "end that restore for good, if its machine is lost", init },
 	{ 0 },
 };
 

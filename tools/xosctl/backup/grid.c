@@ -46,6 +46,13 @@ static struct client *agent(struct grid *g)
 	return c;
 }
 
+bool grid_may_write(struct grid *g)
+{
+	if (!*g->status && g->guard)
+		*g->status = g->guard();
+	return !*g->status;
+}
+
 static int ignore_result(void *ctx, uint16_t type, struct bytes msg)
 {
 	return 0;
@@ -81,16 +88,17 @@ int grid_probe_system(struct client *c, bool write)
 /* The steps only write and delete, so it is safe to repeat them after an unknown outcome. */
 void grid_flush(struct grid *g)
 {
-	struct client *c = g->n && !g->dry_run ? agent(g) : NULL;
 	time_t began = now_s();
-	int err;
+	struct client *c;
 
-	if (c) {
+	while (g->n && !g->dry_run && grid_may_write(g) && (c = agent(g))) {
+		int err = transact(c, g->steps, g->n, g->system);
+
 		g->changed = true;
-		do
-			err = transact(c, g->steps, g->n, g->system);
-		while (retry(g, err, began));
-		*g->status = agent_verdict(c, err);
+		if (!retry(g, err, began)) {
+			*g->status = agent_verdict(c, err);
+			break;
+		}
 	}
 	g->n = 0;
 	g->used = 0;
@@ -106,7 +114,7 @@ bool grid_test_set(struct grid *g, struct bytes key, struct bytes old, struct by
 						.has_value = true,
 						.expect = old,
 						.has_expect = true };
-	struct client *c = agent(g);
+	struct client *c = grid_may_write(g) ? agent(g) : NULL;
 
 	return c && !transact(c, &step, 1, false);
 }

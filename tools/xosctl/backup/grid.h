@@ -14,6 +14,7 @@
  * struct grid - a connection and its pending writes
  * @status: exit status shared with the caller. After the first error nothing is read or written
  * @dry_run: writes are discarded
+ * @guard: if set, must return EXIT_OK before each batch of writes
  * @changed: a write has been sent
  * @steps: pending writes
  * @n: how many
@@ -25,6 +26,7 @@
 struct grid {
 	int *status;
 	bool dry_run;
+	int (*guard)(void);
 	bool changed;
 	struct wire_ctl_txn_step steps[BATCH_STEPS_MAX];
 	uint32_t n;
@@ -34,6 +36,8 @@ struct grid {
 	uint8_t data[BATCH_BYTES_MAX];
 };
 
+/* Call the guard. Return: false after any error. */
+bool grid_may_write(struct grid *g);
 /* Make sure that the next writes share a transaction. Return: false if they are too large. */
 bool grid_reserve(struct grid *g, uint64_t steps, size_t key_bytes, size_t bytes);
 void grid_put(struct grid *g, struct bytes key, struct bytes value);

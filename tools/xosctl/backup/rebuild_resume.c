@@ -19,6 +19,7 @@
 #include "child.h"
 #include "confirm.h"
 #include "desired.h"
+#include "machine_names.h"
 #include "restore.h"
 #include "scheduled.h"
 #include "stream.h"
@@ -30,6 +31,8 @@
 /* Without a grid for this long, the command has to be started again. */
 #define WAIT_MAX_S    (7 * 86400)
 #define TIMEOUT_MS    60000
+/* The exit status of a child process that finds the restore abandoned. */
+#define ABANDONED     100
 
 /* @dir is the locked directory at @path. @vnode is the one being restored. */
 struct resume {
@@ -37,6 +40,7 @@ struct resume {
 	int dir;
 	struct desired_state *saved;
 	const struct desired_entry *vnode;
+	int (*step)(const void *resume);
 	char problem[DESIRED_NAME_MAX + CHILD_ERROR_MAX + 64];
 };
 
@@ -51,19 +55,44 @@ static int committed(const struct resume *r, int failed)
 					 EXIT_OK;
 }
 
+/* Return: an enum xosctl_exit, or ABANDONED. *@version is that of this machine's entry, or 0. */
+static int read_entry(uint64_t *version)
+{
+	struct desired_state *state = NULL;
+	int status = desired_read_fresh(&state);
+	const struct desired_entry *e =
+		status ? NULL : desired_find(state, BACKUP_RESTORE_KIND, desired_local_machine());
+
+	*version = e ? e->version : 0;
+	if (backups_restore_abandoned(e))
+		status = ABANDONED;
+	free(state);
+	return status;
+}
+
+/* After "init abandon", the grid may have newer data. A result is valid for at most one second. */
+static int check_wanted(void)
+{
+	static time_t checked_s;
+	time_t now = time(NULL);
+	uint64_t version;
+	int status = now == checked_s ? EXIT_OK : read_entry(&version);
+
+	checked_s = status ? 0 : now;
+	return status;
+}
+
 /* Store the progress for "xosctl status"; NULL ends the report. */
 static int report(const void *text)
 {
-	const struct desired_change c = { .kind = BACKUP_RESTORE_KIND,
-					  .name = desired_local_machine(),
-					  .value = bytes_str(text ?: ""),
-					  .remove = !text };
-	struct desired_state *state = NULL;
-	/* This sets the name. */
-	int status = desired_read(&state);
+	struct desired_change c = { .kind = BACKUP_RESTORE_KIND,
+				    .name = desired_local_machine(),
+				    .value = bytes_str(text ?: ""),
+				    .remove = !text,
+				    .conditional = true };
 
-	free(state);
-	return status ?: desired_write(&c, 1, NULL);
+	/* The read also sets the name. */
+	return read_entry(&c.expected) ?: desired_write(&c, 1, NULL);
 }
 
 static int step_keys(const void *arg)
@@ -72,7 +101,8 @@ static int step_keys(const void *arg)
 	char path[SECURE_PATH_MAX];
 	int status = restore_entries(r->saved, RESTORE_BEFORE_DATA);
 
-	status = status ?: restore_into_new_grid(secure_path(path, r->path, SET_KEYS));
+	status = status ?:
+			  restore_into_new_grid(secure_path(path, r->path, SET_KEYS), check_wanted);
 	return status ?: committed(r, renameat(r->dir, SET_KEYS, r->dir, KEYS_RESTORED));
 }
 
@@ -105,19 +135,29 @@ static int step_finish(const void *arg)
 	return status ?: report(NULL) ?: committed(r, unlinkat(r->dir, REBUILD_STATE, 0));
 }
 
+static int step_if_wanted(const void *arg)
+{
+	const struct resume *r = arg;
+
+	return check_wanted() ?: r->step(r);
+}
+
 /* Run @step unless its @file is gone. */
 static void run_step(struct resume *r, int (*step)(const void *), const char *file,
 		     const char *what)
 {
 	struct child c = { .in = NULL };
+	int status;
 
 	if (!is_pending(r, file))
 		return;
-	if (!child_call(&c, step, r))
+	r->step = step;
+	status = child_call(&c, step_if_wanted, r);
+	if (status == EXIT_OK)
 		backup_notice("restored %s", what);
 	else if (!*r->problem)
 		snprintf(r->problem, sizeof(r->problem), "cannot restore %.255s yet: %.239s", what,
-			 c.error);
+			 status == ABANDONED ? "the restore was abandoned" : c.error);
 }
 
 static void run_steps(struct resume *r)
@@ -146,7 +186,16 @@ static int restore_all(struct resume *r)
 	char shown[sizeof(r->problem)] = "";
 
 	while (is_pending(r, REBUILD_STATE)) {
-		if (child_call(&c, report, *r->problem ? r->problem : "the restore is running")) {
+		int status =
+			child_call(&c, report, *r->problem ? r->problem : "the restore is running");
+
+		if (status == ABANDONED)
+			return fail(
+				EXIT_REFUSED,
+				"\"xosctl init abandon\" has ended this restore; delete %s, and use "
+				"\"xosctl restore\" and \"xosctl vnode restore\" for what is missing",
+				r->path);
+		if (status != EXIT_OK) {
 			if (!waited_s++)
 				backup_notice("waiting until the grid serves: %s", c.error);
 			if (waited_s > WAIT_MAX_S)
@@ -163,6 +212,7 @@ static int restore_all(struct resume *r)
 	}
 	if (is_pending(r, REBUILD_DONE))
 		return EXIT_OK;
+	child_call(&c, report, "its directory " REBUILD_DIR " was deleted");
 	return fail(EXIT_REFUSED,
 		    "%s was deleted, so the restore is incomplete; to use the grid as it is, run "
 		    "\"xosctl init abandon\"",
@@ -182,6 +232,19 @@ static int load_state(struct resume *r)
 		     EXIT_OK;
 }
 
+/* This is no error: systemd runs the command on every machine. */
+static void report_nothing_pending(void)
+{
+	const struct desired_state *state = desired_peek(false);
+	const struct desired_entry *e = state ? backups_pending_restore(state) : NULL;
+
+	backup_notice("no restore is pending on this machine");
+	if (e)
+		backup_notice(
+			"%s has not finished restoring the backup; if it cannot, run \"xosctl init abandon\"",
+			e->name);
+}
+
 static int resume(const struct setup *s)
 {
 	const struct xosctl options = xosctl;
@@ -198,7 +261,9 @@ static int resume(const struct setup *s)
 	if (r.dir < 0 && errno != ENOENT)
 		return fail(EXIT_REFUSED, "%s: %s", r.path, strerror(errno));
 	if (r.dir < 0) {
-		backup_notice("no restore is pending on this machine");
+		xosctl.run_dir = s->config.agent.run_dir;
+		report_nothing_pending();
+		xosctl = options;
 		return EXIT_OK;
 	}
 	if (flock(r.dir, LOCK_EX | LOCK_NB)) {
@@ -239,19 +304,23 @@ int rebuild_abandon(struct args *args)
 			backup_notice("no restore is pending in the grid");
 		return status;
 	}
-	status = confirm_required("%s has not finished restoring the grid. New backups will lack "
-				  "its data, and can replace good ones.",
-				  e->name);
+	status = confirm_required(
+		"%s has not finished restoring the grid, and never will. New backups "
+		"will lack its data, and can replace good ones.",
+		e->name);
 	if (status == EXIT_OK)
-		status = desired_write(&(struct desired_change){ .kind = e->kind,
-								 .name = e->name,
-								 .remove = true },
-				       1, NULL);
-	if (status == EXIT_OK)
-		backup_notice(
-			"the restore is abandoned; %s reports it again if it still has the directory " REBUILD_DIR,
-			e->name);
-	return status;
+		status = desired_write(
+			&(struct desired_change){ .kind = e->kind,
+						  .name = e->name,
+						  .value = bytes_str(BACKUP_RESTORE_ABANDONED) },
+			1, NULL);
+	if (status != EXIT_OK)
+		return status;
+	/* Until the last result of check_wanted() has expired. */
+	sleep(1);
+	backup_notice(
+		"the restore is abandoned; \"xosctl restore\" and \"xosctl vnode restore\" restore what is missing");
+	return EXIT_OK;
 }
 
 /* The process must not keep the pipes of the caller's script open. */

@@ -38,7 +38,7 @@ static void check(struct restore *r)
 /* Permissions come first, so that no client can read restored data that they protect. */
 static void apply(struct restore *r)
 {
-	if (r->system)
+	if (r->system && grid_may_write(&r->grid))
 		restore_settings(r);
 	restore_keys(r);
 	if (r->system)
@@ -136,12 +136,12 @@ static void restore_file(struct restore *r, FILE *identity, bool keys_only)
 	fclose(f);
 }
 
-static int refill(const char *path, bool new_grid)
+static int refill(const char *path, bool new_grid, int (*guard)(void))
 {
 	static struct restore r;
 
 	r = (struct restore){ .index = { .name = path, .status = &r.status },
-			      .grid.status = &r.status,
+			      .grid = { .status = &r.status, .guard = guard },
 			      .replace = true,
 			      .partial = true,
 			      .refill = true,
@@ -150,14 +150,14 @@ static int refill(const char *path, bool new_grid)
 	return r.status;
 }
 
-int restore_into_new_grid(const char *path)
+int restore_into_new_grid(const char *path, int (*guard)(void))
 {
-	return refill(path, true);
+	return refill(path, true, guard);
 }
 
 int restore_into_new_store(const char *path)
 {
-	return refill(path, false);
+	return refill(path, false, NULL);
 }
 
 static int restore(struct args *args)

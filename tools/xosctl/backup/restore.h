@@ -119,7 +119,8 @@ enum restore_phase { RESTORE_BEFORE_DATA, RESTORE_AFTER_KEYS, RESTORE_AFTER_ALL 
 
 /* For "init from"; both can be repeated, and return an exit status. Existing entries stay. */
 int restore_entries(const struct desired_state *saved, enum restore_phase phase);
-int restore_into_new_grid(const char *path);
+/* @guard: see struct grid. */
+int restore_into_new_grid(const char *path, int (*guard)(void));
 /* For "recover": the same, but with the desired state. */
 int restore_into_new_store(const char *path);
 
