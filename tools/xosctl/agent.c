@@ -99,8 +99,10 @@ int agent_verdict(struct client *c, int err)
 	if (c->text[0])
 		return fail(err == -ETIMEDOUT ? EXIT_TIMEOUT : EXIT_REFUSED, "%s", c->text);
 	if (err == -ETIMEDOUT) {
+		uint32_t waited_ms = c->timeout_ms;
+
 		agent_forget(c);
-		return fail(EXIT_TIMEOUT, "no response in %u ms", xosctl.timeout_ms);
+		return fail(EXIT_TIMEOUT, "no response in %u ms", waited_ms);
 	}
 	if (err == -ECONNRESET || err == -EPIPE || err == -EPROTO) {
 		agent_forget(c);

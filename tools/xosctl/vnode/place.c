@@ -57,7 +57,12 @@ int vnode_open_patient(struct client **out)
 {
 	int status = agent_open(AGENT_VNODED, out);
 
-	if (status == EXIT_OK && xosctl.timeout_ms == XOSCTL_TIMEOUT_MS)
+	if (status != EXIT_OK || xosctl.timeout_ms != XOSCTL_TIMEOUT_MS ||
+	    (*out)->timeout_ms == PATIENT_MS)
+		return status;
+	/* An agent that hangs must not get the long timeout. */
+	status = AGENT_REQUEST(AGENT_VNODED, vctl_show, NULL, NULL);
+	if (status == EXIT_OK)
 		(*out)->timeout_ms = PATIENT_MS;
 	return status;
 }
