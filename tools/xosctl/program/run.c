@@ -270,10 +270,21 @@ static int create_sharing(struct remote *r, const struct definition *d)
 	return status == EXIT_OK ? status : create_group(r, d, &portless);
 }
 
+/* Only after the upload can the program have its definition, and so have run. */
+static void undo_creation(struct remote *r, bool uploaded)
+{
+	if (((!uploaded && r->group) || program_is_unfinished(r)) && program_discard(r) == EXIT_OK)
+		return;
+	fprintf(stderr,
+		"xosctl: %.*s may exist without data; see 'xosctl vnode status', and repeat the command or delete it\n",
+		TEXT(r->name));
+}
+
 int program_create(struct remote *r, struct definition *d, contents_fn contents, FILE *from)
 {
 	struct wire_vol_config config = { .version = 1 };
 	int status = definition_encode(d, &config) ?: program_check(r, d) ?: oci_prepare(d);
+	bool uploaded;
 
 	if (status == EXIT_OK)
 		status = d->shares_ports ? create_sharing(r, d) : create_group(r, d, &d->spec);
@@ -282,11 +293,12 @@ int program_create(struct remote *r, struct definition *d, contents_fn contents,
 	status = transfer_upload(r, contents, from) ?: oci_store(r, d, &config);
 	if (d->fallback.len && r->status.upgraded)
 		add_fallback(d->spec, d->fallback, &config.meta);
+	uploaded = status == EXIT_OK;
 	status = status ?: remote_call(r, &wire_vol_config_msg, &config);
 	if (status == EXIT_OK)
 		warn_of_source(r, d);
-	else if (program_is_unfinished(r))
-		program_discard(r);
+	else
+		undo_creation(r, uploaded);
 	return status;
 }
 

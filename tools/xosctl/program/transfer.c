@@ -214,7 +214,10 @@ int transfer_download(struct remote *r, change_fn take, void *ctx, struct damage
 	if (status != EXIT_OK)
 		return status;
 	if (!r->status.version)
-		return fail(EXIT_REFUSED, "%.*s has no data yet", TEXT(r->name));
+		return fail(
+			EXIT_REFUSED,
+			"%.*s has no data yet; if its creation has failed, repeat that or delete it",
+			TEXT(r->name));
 	if (r->here)
 		fputs("xosctl: no replica leads: the most recently acknowledged writes may be missing\n",
 		      stderr);
