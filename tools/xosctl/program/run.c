@@ -270,26 +270,31 @@ static int create_sharing(struct remote *r, const struct definition *d)
 	return status == EXIT_OK ? status : create_group(r, d, &portless);
 }
 
-/* Only after the upload can the program have its definition, and so have run. */
-static void undo_creation(struct remote *r, bool uploaded)
+/* With @empty, it is known to have no definition. The caller has reported the error. */
+static void undo_creation(struct remote *r, bool empty)
 {
-	if (((!uploaded && r->group) || program_is_unfinished(r)) && program_discard(r) == EXIT_OK)
+	bool quiet = failure_options.quiet;
+
+	if (!empty && !program_is_unfinished(r))
 		return;
-	fprintf(stderr,
-		"xosctl: %.*s may exist without data; see 'xosctl vnode status', and repeat the command or delete it\n",
-		TEXT(r->name));
+	failure_options.quiet = true;
+	program_discard(r);
+	failure_options.quiet = quiet;
 }
 
 int program_create(struct remote *r, struct definition *d, contents_fn contents, FILE *from)
 {
 	struct wire_vol_config config = { .version = 1 };
 	int status = definition_encode(d, &config) ?: program_check(r, d) ?: oci_prepare(d);
-	bool uploaded;
+	bool own, uploaded;
 
+	r->group = 0;
 	if (status == EXIT_OK)
 		status = d->shares_ports ? create_sharing(r, d) : create_group(r, d, &d->spec);
 	if (status != EXIT_OK)
 		return status;
+	/* Release 0.3.0 reports no group and deletes by name, perhaps another command's program. */
+	own = r->group;
 	status = transfer_upload(r, contents, from) ?: oci_store(r, d, &config);
 	if (d->fallback.len && r->status.upgraded)
 		add_fallback(d->spec, d->fallback, &config.meta);
@@ -298,7 +303,7 @@ int program_create(struct remote *r, struct definition *d, contents_fn contents,
 	if (status == EXIT_OK)
 		warn_of_source(r, d);
 	else
-		undo_creation(r, uploaded);
+		undo_creation(r, own && !uploaded);
 	return status;
 }
 
