@@ -290,6 +290,11 @@ static bool end_if_silent(struct create *c, int self)
 		      &c->members.v[__builtin_ctz(serves ? silent : lost)].addr, addr);
 	if (serves)
 		snprintf(text, sizeof(text), "%s has stopped responding", addr);
+	else if (is_majority(c, c->started))
+		snprintf(
+			text, sizeof(text),
+			"the service has started, but no majority responds now, because %s has stopped responding; see 'xosctl vnode show %s'",
+			addr, c->about.name);
 	else
 		snprintf(
 			text, sizeof(text),

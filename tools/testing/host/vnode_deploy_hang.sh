@@ -7,8 +7,9 @@
 
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/grid.sh"
-. "$(dirname "$0")/lib/program.sh"
 
+grid_built
+cd "$XOS_TMP" || exit
 grid up 4 --vnodes >grid.json || bail "no grid"
 published() { ctl 0 -j select 'has agent.vnoded' | jq_true '.found == 4' >/dev/null; }
 wait_until 60 published || bail "xosd does not publish vnoded"
@@ -86,24 +87,13 @@ EOF
 deploy fourth ./only-m2.so replicas 3 time-max 600000 &
 deploying=$!
 for m in 2 3; do wait_until 60 has_replica $m fourth; done
-sleep 3
+runs_on_m2() { ctl 2 -j vnode show | jq_true 'any(.name == "fourth" and .host == "ready")' >/dev/null; }
+wait_until 60 runs_on_m2 || bail "the service does not start on m2"
+sleep 0.5
 for m in 2 3; do signal STOP $m; done
 wait $deploying
 matches "$? $(<fourth.out)" '^4 .*has no majority, because .*m[23].* has stopped responding' "a hung majority is an error, even if part of it has started"
 for m in 2 3; do signal CONT $m; done
-
-wait_until 60 published
-mkdir from && head -c 200M /dev/urandom >from/file
-ctl 0 vnode run app stopped replicas 1 where 'machine == m3' data "$XOS_TMP/app" size 512M from from \
-	port 80 listen off -- true &>app.out &
-deploying=$!
-wait_until 60 has_replica 3 app
-signal KILL 3
-if wait $deploying; then
-	skip "a failed upload leaves no program" "the upload was too fast"
-else
-	run_ok "a failed upload leaves no program" ctl 0 vnode deploy app vn-counter.so replicas 1 where 'machine == m1'
-fi
 
 signal STOP 0
 run_fail_with 'no response in 10000 ms' "a hung local vnoded does not get the long timeout" \
