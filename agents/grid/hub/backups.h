@@ -12,7 +12,7 @@
 #define BACKUP_RESULT_KIND	 "backup-result"
 /* While "xosctl init from" restores a backup: its progress as text, by machine. */
 #define BACKUP_RESTORE_KIND	 "backup-restore"
-/* Its final value after "xosctl init abandon". The restore then writes nothing more. */
+/* Its final value after "xosctl init abandon". The restore then begins no further write. */
 #define BACKUP_RESTORE_ABANDONED "abandoned"
 /* In the data directory of that machine, and its file with the backup's desired state. */
 #define REBUILD_DIR		 "pending-restore"

@@ -111,4 +111,15 @@ on 7 key put z03000 newer >/dev/null
 kill -CONT "$(awk '/stopped by SIGSTOP/ { print $1 }' "$XOS_TMP/trace")"
 wait $resuming
 is "$? $(on 7 key get z03000)" '2 newer' "it writes no more after it was abandoned"
+
+copy=$g/7/data/pending-restore
+exec {lock}<"$copy"
+flock "$lock"
+on 7 init resume config "$g/7/xosd.conf" &>"$XOS_TMP/waited" {lock}<&- &
+resuming=$!
+wait_until 60 grep -q 'waiting for the running restore' "$XOS_TMP/waited"
+rm -r "$copy"
+exec {lock}<&-
+wait $resuming
+is $? 2 "a command that waits for a restore does not take its deletion for success"
 done_testing

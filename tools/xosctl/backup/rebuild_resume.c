@@ -30,6 +30,7 @@
 #define PAUSE_MAX_S   30
 /* Without a grid for this long, the command has to be started again. */
 #define WAIT_MAX_S    (7 * 86400)
+#define FAILOVER_S    30
 #define TIMEOUT_MS    60000
 /* The exit status of a child process that finds the restore abandoned. */
 #define ABANDONED     100
@@ -74,10 +75,17 @@ static int read_entry(uint64_t *version)
 static int check_wanted(void)
 {
 	static time_t checked_s;
-	time_t now = time(NULL);
+	time_t began = time(NULL), now = began;
+	int status = EXIT_OK;
 	uint64_t version;
-	int status = now == checked_s ? EXIT_OK : read_entry(&version);
 
+	/* A failover must not make the keys start over. */
+	for (; now != checked_s; now = time(NULL)) {
+		status = read_entry(&version);
+		if (status == EXIT_OK || status == ABANDONED || now - began >= FAILOVER_S)
+			break;
+		sleep(1);
+	}
 	checked_s = status ? 0 : now;
 	return status;
 }
@@ -179,6 +187,23 @@ static void run_steps(struct resume *r)
 		run_step(r, step_finish, REBUILD_STATE, "everything");
 }
 
+static int fail_deleted(const struct resume *r)
+{
+	return fail(EXIT_REFUSED,
+		    "%s was deleted, so the restore is incomplete; to use the grid as it is, run "
+		    "\"xosctl init abandon\"",
+		    r->path);
+}
+
+/* Another process has released the directory. Has it finished, or has the directory been deleted? */
+static int check_finished(const struct resume *r)
+{
+	uint64_t version;
+	int status = read_entry(&version);
+
+	return version ? fail_deleted(r) : status;
+}
+
 static int restore_all(struct resume *r)
 {
 	struct child c = { .in = NULL };
@@ -213,10 +238,7 @@ static int restore_all(struct resume *r)
 	if (is_pending(r, REBUILD_DONE))
 		return EXIT_OK;
 	child_call(&c, report, "its directory " REBUILD_DIR " was deleted");
-	return fail(EXIT_REFUSED,
-		    "%s was deleted, so the restore is incomplete; to use the grid as it is, run "
-		    "\"xosctl init abandon\"",
-		    r->path);
+	return fail_deleted(r);
 }
 
 static int load_state(struct resume *r)
@@ -276,6 +298,8 @@ static int resume(const struct setup *s)
 	print_options.json = false;
 	if (status == EXIT_OK && is_pending(&r, REBUILD_STATE))
 		status = load_state(&r) ?: restore_all(&r);
+	else if (status == EXIT_OK && !is_pending(&r, REBUILD_DONE))
+		status = check_finished(&r);
 	if (status == EXIT_OK && is_pending(&r, REBUILD_DONE))
 		status = committed(&r, stream_remove_tree(r.path));
 	xosctl = options;
@@ -293,27 +317,38 @@ int rebuild_resume(struct args *args)
 	return setup_begin(&s, args, "[ config FILE ]") ?: resume(&s);
 }
 
-int rebuild_abandon(struct args *args)
+/* *@out is NULL after an error, or after a notice that there is none. */
+static int find_pending(const struct desired_entry **out)
 {
 	const struct desired_state *state = NULL;
-	int status = args_end(args) ?: desired_read_latest(&state);
-	const struct desired_entry *e = status ? NULL : backups_pending_restore(state);
+	int status = desired_read_latest(&state);
 
-	if (!e) {
-		if (status == EXIT_OK)
-			backup_notice("no restore is pending in the grid");
+	*out = status ? NULL : backups_pending_restore(state);
+	if (status == EXIT_OK && !*out)
+		backup_notice("no restore is pending in the grid");
+	return status;
+}
+
+int rebuild_abandon(struct args *args)
+{
+	const struct desired_entry *e = NULL;
+	int status = args_end(args) ?: find_pending(&e);
+
+	if (!e)
 		return status;
-	}
 	status = confirm_required(
 		"%s has not finished restoring the grid, and never will. New backups "
 		"will lack its data, and can replace good ones.",
 		e->name);
-	if (status == EXIT_OK)
-		status = desired_write(
-			&(struct desired_change){ .kind = e->kind,
-						  .name = e->name,
-						  .value = bytes_str(BACKUP_RESTORE_ABANDONED) },
-			1, NULL);
+	/* It may have finished during the question. */
+	status = status ?: find_pending(&e);
+	if (status != EXIT_OK || !e)
+		return status;
+	status = desired_write(
+		&(struct desired_change){ .kind = e->kind,
+					  .name = e->name,
+					  .value = bytes_str(BACKUP_RESTORE_ABANDONED) },
+		1, NULL);
 	if (status != EXIT_OK)
 		return status;
 	/* Until the last result of check_wanted() has expired. */

@@ -38,7 +38,7 @@ static void check(struct restore *r)
 /* Permissions come first, so that no client can read restored data that they protect. */
 static void apply(struct restore *r)
 {
-	if (r->system && grid_may_write(&r->grid))
+	if (r->system)
 		restore_settings(r);
 	restore_keys(r);
 	if (r->system)

@@ -194,7 +194,7 @@ static void restore_rules(struct restore *r)
 	}
 	keep_restricted(&s);
 	restore_change_lines(r, "permission", false, s.current.value, s.saved.value);
-	if (r->status || r->grid.dry_run)
+	if (!grid_may_write(&r->grid) || r->grid.dry_run)
 		return;
 	if (s.differs) {
 		r->grid.changed = true;
@@ -267,7 +267,7 @@ static void restore_namespaces(struct restore *r)
 		return;
 	restore_change_lines(r, "namespace", true, s.current.value, s.saved.value);
 	kept = without_unsuited(r, &s);
-	if (r->status || r->grid.dry_run)
+	if (!grid_may_write(&r->grid) || r->grid.dry_run)
 		return;
 	r->grid.changed = true;
 	if (kept.len != s.current.value.len)
