@@ -215,11 +215,9 @@ static int restore_all(struct resume *r)
 			child_call(&c, report, *r->problem ? r->problem : "the restore is running");
 
 		if (status == ABANDONED)
-			return fail(
-				EXIT_REFUSED,
-				"\"xosctl init abandon\" has ended this restore; delete %s, and use "
-				"\"xosctl restore\" and \"xosctl vnode restore\" for what is missing",
-				r->path);
+			return fail(EXIT_REFUSED,
+				    "\"xosctl init abandon\" has ended this restore; delete %s",
+				    r->path);
 		if (status != EXIT_OK) {
 			if (!waited_s++)
 				backup_notice("waiting until the grid serves: %s", c.error);
@@ -354,7 +352,7 @@ int rebuild_abandon(struct args *args)
 	/* Until the last result of check_wanted() has expired. */
 	sleep(1);
 	backup_notice(
-		"the restore is abandoned; \"xosctl restore\" and \"xosctl vnode restore\" restore what is missing");
+		"the restore is abandoned, and the backup schedule is not restored. Before clients write, \"xosctl restore BACKUP replace\" and \"xosctl vnode restore\" restore the rest");
 	return EXIT_OK;
 }
 
