@@ -21,6 +21,8 @@
 #define LARGE_BYTES_PER_MS 128
 /* Times within the timeout that the deadlines of queued requests are renewed. */
 #define RENEWALS	   64
+/* Silence after which client.alive is called. */
+#define ALIVE_MS	   5000
 
 struct packet {
 	struct cds_list_head node;
@@ -206,6 +208,14 @@ static void renew_later(struct client *c, uint32_t seq)
 	}
 }
 
+/* As poll(2), but it may return early. Return: false if the agent is found to hang. */
+static bool await_agent(struct client *c, struct pollfd *p, nfds_t n, int timeout_ms)
+{
+	bool check = c->alive && timeout_ms > ALIVE_MS;
+
+	return poll(p, n, check ? ALIVE_MS : timeout_ms) || !check || c->alive(c);
+}
+
 /*
  * @wait_ms: how long the agent may be silent; 0 returns -EAGAIN instead of waiting. The agent stops
  * reading while many replies wait for the client, so these are received meanwhile.
@@ -224,9 +234,10 @@ static int send_packet(struct client *c, struct bytes packet, uint64_t wait_ms)
 			return -errno;
 		now = now_ms();
 		until_ms = until_ms ?: now + wait_ms;
-		if (now >= until_ms)
+		if (now >= until_ms ||
+		    !await_agent(c, p, 2,
+				 until_ms - now < INT_MAX ? (int)(until_ms - now) : INT_MAX))
 			return -ETIMEDOUT;
-		poll(p, 2, until_ms - now < INT_MAX ? (int)(until_ms - now) : INT_MAX);
 		if (p->revents & POLLIN) {
 			err = packet_keep(c);
 			until_ms = 0;
@@ -404,8 +415,10 @@ bool client_take(struct client *c, bool wait)
 
 	if (c->error || c->inside)
 		return false;
-	if (wait)
-		poll(&p, 1, client_left_ms(c));
+	if (wait && !await_agent(c, &p, 1, client_left_ms(c))) {
+		client_fail(c, -ETIMEDOUT);
+		return false;
+	}
 	n = packet_take(c);
 	if (n > 0)
 		hand_all_on(c, c->partial + (size_t)n);

@@ -26,6 +26,7 @@
  * @reply_fd: where replies arrive: @fd, or a pipe after client_reply_pipe()
  * @pipe: the pipe for short requests
  * @timeout_ms: longest silence of the agent within one answer
+ * @alive: if set, called after every few seconds of silence; false ends the wait with -ETIMEDOUT
  * @seq: number of the last request
  * @under_way: requests in @calls
  * @before: @seq when xos_dispatch() was called
@@ -45,6 +46,7 @@ struct client {
 	int reply_fd;
 	struct client_pipe pipe;
 	unsigned int timeout_ms;
+	bool (*alive)(struct client *c);
 	uint32_t seq;
 	uint32_t under_way;
 	uint32_t before;

@@ -30,13 +30,25 @@ int agent_connect(const char *name, uint32_t timeout_ms, struct client *client)
 	return client_open(client, path, timeout_ms);
 }
 
-int agent_open(const char *name, struct client **out)
+static struct agent *agent_named(const char *name)
 {
 	struct agent *a = agents;
-	int err;
 
 	while (strcmp(a->name, name))
 		a++;
+	return a;
+}
+
+bool agent_is_open(const char *name)
+{
+	return agent_named(name)->open;
+}
+
+int agent_open(const char *name, struct client **out)
+{
+	struct agent *a = agent_named(name);
+	int err;
+
 	if (!a->open) {
 		err = agent_connect(name, xosctl.timeout_ms, &a->client);
 		if (err)

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# time-limit: 300
+# time-limit: 600
 # runs-in: soak
 #
 # A machine hangs after a deployment has selected it.
@@ -95,9 +95,16 @@ wait $deploying
 matches "$? $(<fourth.out)" '^4 .*has no majority, because .*m[23].* has stopped responding' "a hung majority is an error, even if part of it has started"
 for m in 2 3; do signal CONT $m; done
 
+timeout 150 "$XOS_BIN/xosctl" -r "$g/0/run" vnode deploy fifth ./only-m2.so replicas 1 \
+	where 'machine == m1' time-max 600000 &>fifth.out &
+deploying=$!
+wait_until 60 has_replica 1 fifth
+sleep 12
+holds "a command waits while the local vnoded responds" kill -0 $deploying
 signal STOP 0
-run_fail_with 'no response in 10000 ms' "a hung local vnoded does not get the long timeout" \
-	timeout 120 "$XOS_BIN/xosctl" -r "$g/0/run" vnode deploy fifth vn-counter.so
+wait $deploying
+matches "$? $(tr '\n' ' ' <fifth.out)" '^4 .*no response in 30000 ms.*fifth may have been created' \
+	"but not when it hangs"
 signal CONT 0
 
 done_testing

@@ -361,7 +361,10 @@ int program_run(struct remote *r, struct definition *d)
 		default_hostname(r, d);
 	if (d->spec.data.len)
 		status = image_create(image, d->size, d->from, &d->spec);
-	status = status ?: program_create(r, d, image_contents, image);
+	if (status == EXIT_OK) {
+		status = program_create(r, d, image_contents, image);
+		vnode_report_unknown(r->name, status);
+	}
 	fclose(image);
 	return status ?: program_await_new(r, false);
 }

@@ -40,6 +40,8 @@ int vnode_describe(struct bytes name, struct vnode_info *out);
 
 /* Connect for a command that copies files or state, with a longer default timeout. */
 int vnode_open_patient(struct client **out);
+/* After a creation has ended with @status: warn if the connection was lost. */
+void vnode_report_unknown(struct bytes name, int status);
 /* Fails only if the service is known not to start. */
 int vnode_await_start(struct bytes name);
 

@@ -211,6 +211,7 @@ int service_deploy(const struct service_options *o, const char *path, bool wait)
 	if (wire_deploy_create_encode(&m, &b))
 		return fail(EXIT_SYNTAX, "an argument is too long");
 	status = created_verdict(c, client_call(c, buf_bytes(&b), created_item, &reported));
+	vnode_report_unknown(m.about.name, status);
 	return status == EXIT_OK && wait ? vnode_show_one(m.about.name) : status;
 }
 
