@@ -77,7 +77,8 @@ run_ok "init resume restores the backup" on 5 init resume config "$g/5/xosd.conf
 is "$(on 5 key get k)" saved "with its keys"
 run_ok "and ends the report" on 5 backup "$XOS_TMP/partial" strict
 seq -f 'key put z%05g saved' 3000 >"$XOS_TMP/batch"
-on 5 -b "$XOS_TMP/batch" >/dev/null && on 5 backup "$XOS_TMP/large" &>/dev/null || bail "no large backup"
+on 5 -b "$XOS_TMP/batch" >/dev/null || bail "no keys"
+on 5 backup "$XOS_TMP/large" &>/dev/null || bail "no large backup"
 mkdir -p "$g/5/data/pending-restore/done"
 on 5 init resume config "$g/5/xosd.conf" &>/dev/null
 run_ok "a restore that was killed at its very end is cleaned up" test ! -e "$g/5/data/pending-restore"
@@ -121,5 +122,5 @@ wait_until 60 grep -q 'waiting for the running restore' "$XOS_TMP/waited"
 rm -r "$copy"
 exec {lock}<&-
 wait $resuming
-is $? 2 "a command that waits for a restore does not take its deletion for success"
+matches "$? $(tail -1 "$XOS_TMP/waited")" '^2 .*has ended this restore' "a command that waits for a restore does not take its deletion for success"
 done_testing

@@ -201,6 +201,8 @@ static int check_finished(const struct resume *r)
 	uint64_t version;
 	int status = read_entry(&version);
 
+	if (status == ABANDONED)
+		return fail(EXIT_REFUSED, "\"xosctl init abandon\" has ended this restore");
 	return version ? fail_deleted(r) : status;
 }
 
@@ -345,7 +347,9 @@ int rebuild_abandon(struct args *args)
 	status = desired_write(
 		&(struct desired_change){ .kind = e->kind,
 					  .name = e->name,
-					  .value = bytes_str(BACKUP_RESTORE_ABANDONED) },
+					  .value = bytes_str(BACKUP_RESTORE_ABANDONED),
+					  .conditional = true,
+					  .expected = e->version },
 		1, NULL);
 	if (status != EXIT_OK)
 		return status;
