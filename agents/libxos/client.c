@@ -208,12 +208,15 @@ static void renew_later(struct client *c, uint32_t seq)
 	}
 }
 
-/* As poll(2), but it may return early. Return: false if the agent is found to hang. */
+/* As poll(2), but it may return early. Return: false if the agent hangs, which fails @c. */
 static bool await_agent(struct client *c, struct pollfd *p, nfds_t n, int timeout_ms)
 {
 	bool check = c->alive && timeout_ms > ALIVE_MS;
 
-	return poll(p, n, check ? ALIVE_MS : timeout_ms) || !check || c->alive(c);
+	if (poll(p, n, check ? ALIVE_MS : timeout_ms) || !check || c->alive(c))
+		return true;
+	client_fail(c, -ETIMEDOUT);
+	return false;
 }
 
 /*
@@ -415,10 +418,8 @@ bool client_take(struct client *c, bool wait)
 
 	if (c->error || c->inside)
 		return false;
-	if (wait && !await_agent(c, &p, 1, client_left_ms(c))) {
-		client_fail(c, -ETIMEDOUT);
+	if (wait && !await_agent(c, &p, 1, client_left_ms(c)))
 		return false;
-	}
 	n = packet_take(c);
 	if (n > 0)
 		hand_all_on(c, c->partial + (size_t)n);

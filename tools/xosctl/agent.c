@@ -81,8 +81,10 @@ void agent_disconnect_all(void)
 void agent_set_timeout(unsigned int timeout_ms)
 {
 	xosctl.timeout_ms = timeout_ms;
-	for (size_t i = 0; i < sizeof(agents) / sizeof(*agents); i++)
+	for (size_t i = 0; i < sizeof(agents) / sizeof(*agents); i++) {
 		agents[i].client.timeout_ms = timeout_ms;
+		agents[i].client.alive = NULL;
+	}
 }
 
 int agent_need_admin(void)

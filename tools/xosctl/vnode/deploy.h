@@ -9,6 +9,9 @@
 
 #include "agent.h"
 
+/* The timeout of vnode_open_patient(). */
+#define PATIENT_MS 600000
+
 /* @m points into @message, whose @len is 0 if vnoded is too old to send one. */
 struct vnode_info {
 	struct wire_deploy_info m;

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* "vnode place", and waiting for a virtual node. */
 #include <errno.h>
-#include <stdio.h>
 #include <time.h>
 
 #include "deploy.h"
 
-#define PATIENT_MS  600000
-#define HUNG_MS	    30000
 #define POLL_MS	    100
 /* The leader tries other machines after a failure, so a problem may pass. */
 #define PROBLEM_MS  20000
@@ -53,44 +50,6 @@ int vnode_describe(struct bytes name, struct vnode_info *out)
 		return status;
 	err = vnode_describe_call(c, name, vnode_info_item, out);
 	return err == -EOPNOTSUPP ? EXIT_OK : agent_verdict(c, err);
-}
-
-/* A request may take long, but vnoded must respond to another one meanwhile. */
-static bool vnoded_responds(struct client *waiting)
-{
-	uint8_t memory[WIRE_VCTL_SHOW_SIZE_MAX];
-	struct buf b = buf_of(memory, sizeof(memory));
-	struct client c;
-	int err = agent_connect(AGENT_VNODED, HUNG_MS, &c);
-
-	if (!err) {
-		err = wire_vctl_show_encode(&(struct wire_vctl_show){ .seq = client_next_seq(&c) }, &b) ?:
-			      client_call(&c, buf_bytes(&b), NULL, NULL);
-		client_close(&c);
-	}
-	if (err != -ETIMEDOUT && err != -EAGAIN)
-		return true;
-	/* For the error message, and for any further request on that connection. */
-	waiting->timeout_ms = HUNG_MS;
-	return false;
-}
-
-int vnode_open_patient(struct client **out)
-{
-	int status = agent_open(AGENT_VNODED, out);
-
-	if (status == EXIT_OK && xosctl.timeout_ms == XOSCTL_TIMEOUT_MS && !(*out)->alive) {
-		(*out)->timeout_ms = PATIENT_MS;
-		(*out)->alive = vnoded_responds;
-	}
-	return status;
-}
-
-void vnode_report_unknown(struct bytes name, int status)
-{
-	if ((status == EXIT_UNREACHABLE || status == EXIT_TIMEOUT) && !agent_is_open(AGENT_VNODED))
-		fprintf(stderr, "xosctl: %.*s may have been created; see 'xosctl vnode show all'\n",
-			(int)name.len, name.data);
 }
 
 int vnode_await_start(struct bytes name)
