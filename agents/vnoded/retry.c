@@ -7,8 +7,12 @@ static void fire(void *ctx)
 {
 	struct retry *r = ctx;
 	uint64_t rtt_ns = min_u64(detector_rtt_ns(r->d, NULL), RETRY_STRETCH_MAX * r->interval_ns);
+	uint64_t now = vnoded_now(r->d), delay_ns = max_u64(r->interval_ns, rtt_ns);
 
-	env_timer_set(vnoded_env(r->d), &r->timer, max_u64(r->interval_ns, rtt_ns));
+	if (now >= r->due_ns + RETRY_PAUSE_NS)
+		r->resumed_ns = now;
+	r->due_ns = now + delay_ns;
+	env_timer_set(vnoded_env(r->d), &r->timer, delay_ns);
 	r->attempt(r->ctx);
 }
 
@@ -21,6 +25,7 @@ void retry_start(struct retry *r, struct vnoded *d, uint64_t interval_ns,
 			     .ctx = ctx,
 			     .interval_ns = interval_ns,
 			     .since_ns = vnoded_now(d),
+			     .due_ns = vnoded_now(d),
 			     .timer = { .fire = fire, .ctx = r } };
 	env_timer_set(vnoded_env(d), &r->timer, 0);
 }
@@ -34,6 +39,10 @@ void retry_stop(struct retry *r)
 bool retry_expired(const struct retry *r, const struct xos_addr *peer, uint64_t heard_ns,
 		   uint64_t timeout_ns)
 {
-	return vnoded_now(r->d) - (heard_ns ?: r->since_ns) >=
-	       timeout_ns + RTT_FIRST_CONTACT * detector_rtt_ns(r->d, peer);
+	uint64_t now = vnoded_now(r->d),
+		 contact_ns = RTT_FIRST_CONTACT * detector_rtt_ns(r->d, peer);
+
+	if (r->resumed_ns && now - r->resumed_ns < RETRY_PAUSE_NS + contact_ns)
+		return false;
+	return now - (heard_ns ?: r->since_ns) >= timeout_ns + contact_ns;
 }

@@ -12,6 +12,9 @@
 /* Limits the interval, so that one distant machine cannot make near ones appear silent. */
 #define RETRY_STRETCH_MAX 4
 
+/* A timer that is this late shows that the process was paused. */
+#define RETRY_PAUSE_NS (2 * ENV_SEC)
+
 struct vnoded;
 
 /* Zeroed before the first use. Only @since_ns, the time of retry_start(), is public. */
@@ -21,6 +24,8 @@ struct retry {
 	void *ctx;
 	uint64_t interval_ns;
 	uint64_t since_ns;
+	uint64_t due_ns;
+	uint64_t resumed_ns;
 	struct env_timer timer;
 };
 
@@ -40,7 +45,8 @@ static inline bool retry_active(const struct retry *r)
 
 /*
  * Have @timeout_ns and the round trips of a new connection to @peer (NULL: the farthest) passed
- * since its response at @heard_ns (0: since the start)?
+ * since its response at @heard_ns (0: since the start)? After a pause of this process, the peer
+ * first gets RETRY_PAUSE_NS to respond.
  */
 bool retry_expired(const struct retry *r, const struct xos_addr *peer, uint64_t heard_ns,
 		   uint64_t timeout_ns);

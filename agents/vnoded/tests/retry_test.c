@@ -85,6 +85,15 @@ static void test_deadline(void **state)
 	expires_in(1004, &near, w.t.now);
 }
 
+static void test_own_pause_is_no_silence(void **state)
+{
+	start(0, count);
+	attempts_in(500);
+	w.t.now += 15 * ENV_SEC;
+	assert_int_equal(attempts_in(0), 1);
+	expires_in(RETRY_PAUSE_NS / ENV_MS, NULL, 0);
+}
+
 static void stop_and_overwrite(void *ctx)
 {
 	count(ctx);
@@ -111,6 +120,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_interval),
 		cmocka_unit_test(test_deadline),
+		cmocka_unit_test(test_own_pause_is_no_silence),
 		cmocka_unit_test(test_attempt_stops_or_restarts),
 	};
 
