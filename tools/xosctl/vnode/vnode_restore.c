@@ -205,6 +205,7 @@ static int check_connected(const struct vnode_restore *r)
 static bool exchange(struct vnode_restore *r, const char *saved, int *status)
 {
 	const char *name = scratch_text(r->name);
+	struct vnode_info info;
 
 	*status = run(r, RESTORE_DELETE);
 	if (*status != EXIT_OK) {
@@ -216,6 +217,12 @@ static bool exchange(struct vnode_restore *r, const char *saved, int *status)
 		if (*status == EXIT_OK ||
 		    (*status == EXIT_REFUSED && roll_back(r, saved) == EXIT_OK))
 			return false;
+		if (responds(r->name, &info)) {
+			backup_notice(
+				"%s exists again, and may have newer data from another command; check it before you repeat this one. Its previous state is in %s",
+				name, saved);
+			return true;
+		}
 		backup_notice("%s was deleted, and its replacement is not known to run", name);
 	}
 	backup_notice(
@@ -241,6 +248,10 @@ static int replace(struct vnode_restore *r)
 	status = vnode_backup(r->name, path, &(struct args){ 0 }) ?: saved_placement_write(r, dir);
 	if (status != EXIT_OK) {
 		stream_remove_tree(dir);
+		if (status != EXIT_REFUSED)
+			return fail(
+				status,
+				"cannot save the present state, so nothing was changed; repeat the command, if necessary on another machine");
 		return fail(status,
 			    "cannot save the present state, so nothing was changed; to "
 			    "discard it, run \"xosctl vnode delete %.*s\" first",
