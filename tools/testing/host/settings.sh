@@ -59,8 +59,11 @@ matches "$(on 3 log show)" 'net +warn' "log levels are settings"
 spawn python3 -m http.server --bind "$(address 3)" --directory "$g/3/run" 6381 >/dev/null 2>&1
 squatter=$!
 wait_until 60 is_open 3 6381
-matches "$(config 1 set redis.tls-port 6381)" 'on m3, redis.tls-port has no effect: .*in use' "the command names a machine that cannot bind"
-matches "$(config 1 set limits.members 300)" 'on m3, limits.members needs a restart' "and those that need a restart"
+# The command omits a machine that does not report within 3 s.
+set_warns() { [[ $(config 1 set "$1" "$2") =~ $3 ]]; }
+run_ok "the command names a machine that cannot bind" \
+	wait_until 60 set_warns redis.tls-port 6381 'on m3, redis.tls-port has no effect: .*in use'
+run_ok "and those that need a restart" wait_until 60 set_warns limits.members 300 'on m3, limits.members needs a restart'
 run_ok "which is a problem" problem 3 setting_restart
 agent_stop 3
 agent_start 3
