@@ -65,7 +65,9 @@ CFLAGS_release := $(CPPFLAGS) $(CFLAGS) $(FORTIFY) -fstack-protector-strong
 # Line tables are enough for the sanitizers' reports, and much quicker to build.
 CFLAGS_asan    := -O1 -g1 -fsanitize=address,undefined -fno-sanitize-recover=undefined \
 		  -fno-omit-frame-pointer -DXOS_DEBUG=1
-CFLAGS_ALL = -std=gnu11 -fPIC -fno-semantic-interposition -pthread $(WARN) $(CFLAGS_$(VARIANT)) -D_GNU_SOURCE \
+# C23, under the name that the compilers of Debian 12 accept too.
+STD := -std=gnu2x
+CFLAGS_ALL = $(STD) -fPIC -fno-semantic-interposition -pthread $(WARN) $(CFLAGS_$(VARIANT)) -D_GNU_SOURCE \
 	     -DXOS_VERSION=\"$(VERSION)\" -Iagents -Iinclude/uapi -I$(BUILD)/gen $(PKG_CFLAGS)
 # Optimising a test takes longer than running it.
 CFLAGS_TEST    := -O0 -g1 -U_FORTIFY_SOURCE
@@ -320,7 +322,7 @@ $(foreach t,$(TEST_SRC),$(eval $(call test_rule,$(t))))
 
 # Fuzz targets are built whole by clang, sanitizers on.
 FUZZ_LIB_SRC := $(foreach l,$(filter-out node pubsub frontends/% grid/hub grid/roster grid/syskeys grid/health vnode/% dserver/core,$(LAYERS)),$(call lib_src,$(l)))
-FUZZ_CFLAGS  := -std=gnu11 -g1 -O1 -fsanitize=fuzzer-no-link,address,undefined -D_GNU_SOURCE \
+FUZZ_CFLAGS  := $(STD) -g1 -O1 -fsanitize=fuzzer-no-link,address,undefined -D_GNU_SOURCE \
 		-Iagents -Iinclude/uapi -I$(BUILD)/gen -Itools/testing/unit/shim -I. $(PKG_CFLAGS) -pthread \
 		-DXOS_DEBUG=1 -DXOS_VERSION=\"$(VERSION)\"
 $(BUILD)/fuzz/obj/%.o: %.c

@@ -320,7 +320,7 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	node->suspect.quiet_ns = node->suspect.ping_ns * 5 / 2;
 	ring_link_init(&node->link, arena, env, &self);
 	node->link.deliver = loop_recv;
-	node->link.unreachable = peer_unreachable;
+	node->link.on_unreachable = peer_unreachable;
 	if (cfg->unbatched)
 		node->link.flags &= ~WIRE_FLAG_BATCHES;
 	node->link.ctx = node;

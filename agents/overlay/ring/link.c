@@ -175,8 +175,8 @@ static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
 	l->batches += !err && o->n > 1;
 	o->n = 0;
 	o->messages.len = 0;
-	if (err == -EHOSTUNREACH && l->unreachable)
-		l->unreachable(l->ctx, &o->to);
+	if (err == -EHOSTUNREACH && l->on_unreachable)
+		l->on_unreachable(l->ctx, &o->to);
 	return 0;
 }
 

@@ -73,7 +73,7 @@ struct ring_outbox {
  * @env: environment
  * @self: this node
  * @deliver: takes the messages to the node itself; see ring_batch_next()
- * @unreachable: queued messages to a node were lost for lack of a connection; must not send; may be NULL
+ * @on_unreachable: queued messages to a node were lost for lack of a connection; must not send; may be NULL
  * @ctx: argument of both
  * @out: room for one message
  * @loop: messages to the node itself: one half fills while the other is delivered
@@ -92,7 +92,7 @@ struct ring_link {
 	struct env *env;
 	struct env_peer self;
 	void (*deliver)(void *ctx, const struct env_peer *from, struct bytes messages);
-	void (*unreachable)(void *ctx, const struct env_peer *to);
+	void (*on_unreachable)(void *ctx, const struct env_peer *to);
 	void *ctx;
 	uint8_t *out;
 	struct buf loop[2];

@@ -426,7 +426,7 @@ GOLDEN(syntax_object, "nonsense")
 GOLDEN(syntax_command, "key nonsense")
 GOLDEN(syntax_number, "key range limit many")
 GOLDEN(syntax_extra, "status show more")
-GOLDEN(unreachable, "-r /nonexistent status")
+GOLDEN(no_agent, "-r /nonexistent status")
 
 static void batch(void **state)
 {
@@ -517,7 +517,7 @@ int main(void)
 		cmocka_unit_test(syntax_command),
 		cmocka_unit_test(syntax_number),
 		cmocka_unit_test(syntax_extra),
-		cmocka_unit_test(unreachable),
+		cmocka_unit_test(no_agent),
 		cmocka_unit_test(batch),
 		cmocka_unit_test(batch_long),
 	};

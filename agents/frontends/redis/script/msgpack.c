@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The library "cmsgpack": Lua values as MessagePack, with libmpack's tokens. */
 #include <mpack.h>
+/* mpack.h defines it as unsigned int, which would hide the keyword of C23. */
+#undef bool
 #include <string.h>
 
 #include <frontends/redis/script/script.h>
