@@ -152,7 +152,7 @@ static void claim_poll(void *ctx)
 			 "a virtual node of that name exists already, with a replica at %s",
 			 desired_place(desired_current(c->d->agent.desired), rival, addr));
 		claim_done(c, -EEXIST, text);
-	} else if (vnoded_now(c->d) - c->since_ns > CLAIM_NS) {
+	} else if (retry_expired(&c->survey.retry, NULL, c->since_ns, CLAIM_NS)) {
 		claim_done(c, -EAGAIN, "another command is changing that name; try again");
 	} else if (holder.version != c->listing.version) {
 		ask_peers(c);

@@ -90,8 +90,20 @@ static void test_own_pause_is_no_silence(void **state)
 	start(0, count);
 	attempts_in(500);
 	w.t.now += 15 * ENV_SEC;
+	assert_false(retry_expired(&w.retry, NULL, 0, ENV_SEC));
 	assert_int_equal(attempts_in(0), 1);
 	expires_in(RETRY_PAUSE_NS / ENV_MS, NULL, 0);
+}
+
+static void test_repeated_pauses_expire(void **state)
+{
+	start(0, count);
+	for (int i = 0; i < 2; i++) {
+		attempts_in(500);
+		w.t.now += 15 * ENV_SEC;
+		attempts_in(0);
+	}
+	assert_true(retry_expired(&w.retry, NULL, 0, ENV_SEC));
 }
 
 static void stop_and_overwrite(void *ctx)
@@ -121,6 +133,7 @@ int main(void)
 		cmocka_unit_test(test_interval),
 		cmocka_unit_test(test_deadline),
 		cmocka_unit_test(test_own_pause_is_no_silence),
+		cmocka_unit_test(test_repeated_pauses_expire),
 		cmocka_unit_test(test_attempt_stops_or_restarts),
 	};
 
