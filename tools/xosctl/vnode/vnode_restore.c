@@ -217,13 +217,13 @@ static bool exchange(struct vnode_restore *r, const char *saved, int *status)
 		if (*status == EXIT_OK ||
 		    (*status == EXIT_REFUSED && roll_back(r, saved) == EXIT_OK))
 			return false;
-		if (responds(r->name, &info)) {
+		if (responds(r->name, &info))
 			backup_notice(
-				"%s exists again, and may have newer data from another command; check it before you repeat this one. Its previous state is in %s",
-				name, saved);
-			return true;
-		}
-		backup_notice("%s was deleted, and its replacement is not known to run", name);
+				"%s exists again. If another command has created it, it may have newer data, and you should leave it as it is",
+				name);
+		else
+			backup_notice("%s was deleted, and its replacement is not known to run",
+				      name);
 	}
 	backup_notice(
 		"when \"xosctl status\" shows that the grid serves, repeat the command to finish the restore, or return to the previous state with \"xosctl vnode restore %s %s replace\"",
