@@ -70,8 +70,8 @@ struct call {
 	struct env_timer timer;
 	struct roster_walk walk;
 	struct desired_job job;
-	struct desired_change changes[4];
-	char names[4][2][DESIRED_NAME_MAX + 1];
+	struct desired_change changes[DESIRED_CHANGES_MAX];
+	char names[DESIRED_CHANGES_MAX][2][DESIRED_NAME_MAX + 1];
 	uint8_t memory[];
 };
 
