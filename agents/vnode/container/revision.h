@@ -9,7 +9,8 @@
  * @REVISION_SECRET: release 0.2.0; each thread has one stream, keyed by the secret of the group
  * @REVISION_STREAMS: each source has its own stream, and reading a clock does not advance it
  * @REVISION_SQLITE: the SQLite service reloads a changed schema, stores no connection state and
- *	takes one lock; empty requests that pass a switch also keep their place after it
+ *	takes one lock; empty requests that pass a switch also keep their place after it;
+ *	nanosleep() leaves its second argument alone
  */
 enum vnode_revision {
 	REVISION_FIRST = 1,

@@ -136,7 +136,8 @@ int nanosleep(const struct timespec *t, struct timespec *left)
 {
 	if (!vn_self)
 		return REAL(nanosleep, NULL)(t, left);
-	if (left)
+	/* libstdc++ passes one variable as both, so clearing @left cancels the sleep. */
+	if (left && !rules_apply(vn_self->request, REVISION_SQLITE))
 		*left = (struct timespec){ 0 };
 	return sleep_ns(timespec_ns(t));
 }

@@ -52,6 +52,8 @@ is "$(last)" 1 "an initialiser that sleeps runs once"
 holds "a follower restarts from its snapshot" restart_follower
 for op in machine openssl local static futex; do once 1 n $op >"$d/out"; done
 is "$(last)" 7 "a futex times out, and is woken"
+once 1 n nap >"$d/out"
+is "$(last)" 1 "nanosleep() sleeps if one variable is both its arguments"
 holds "all replicas have the same state" equal
 run_ok "which they compare" wait_until 120 after_requests machine states_compared
 is "$(total states_differed) $(sum_of n diverged)" "0 0" "and find equal"

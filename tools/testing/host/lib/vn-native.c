@@ -7,6 +7,7 @@
  *   openssl    RAND_bytes() and a random BIGNUM
  *   local      a thread-local generator that is seeded once, like the hash keys of Rust
  *   static     passes a guarded initialiser that sleeps
+ *   nap        sleeps as libstdc++ does, and stores whether the time has passed
  *   futex      waits on a futex for a child thread, then until a timeout
  *   hidden     a counter that the snapshot omits
  *   pid        the real process ID
@@ -100,6 +101,16 @@ static uint64_t guarded(void)
 	return value;
 }
 
+static uint64_t nap(void)
+{
+	struct timespec t = { .tv_nsec = 100000000 }, from, to;
+
+	clock_gettime(CLOCK_MONOTONIC, &from);
+	nanosleep(&t, &t);
+	clock_gettime(CLOCK_MONOTONIC, &to);
+	return (to.tv_sec - from.tv_sec) * 1000000000 + to.tv_nsec - from.tv_nsec >= 100000000;
+}
+
 static void *wake(void *word)
 {
 	__atomic_store_n((uint32_t *)word, 7, __ATOMIC_RELEASE);
@@ -169,10 +180,10 @@ static int invoke(void *state, const struct xos_vnode_request *r)
 	static const struct {
 		const char *name;
 		uint64_t (*number)(void);
-	} table[] = { { "machine", machine },	{ "openssl", openssl }, { "local", local },
-		      { "static", guarded },	{ "futex", futex },	{ "hidden", hidden },
-		      { "pid", real_pid },	{ "churn", churn },	{ "poll", blocks },
-		      { "crash", native_crash } };
+	} table[] = { { "machine", machine },	 { "openssl", openssl }, { "local", local },
+		      { "static", guarded },	 { "futex", futex },	 { "hidden", hidden },
+		      { "pid", real_pid },	 { "churn", churn },	 { "poll", blocks },
+		      { "crash", native_crash }, { "nap", nap } };
 	char text[64];
 
 	for (size_t i = 0; i < sizeof(table) / sizeof(*table); i++) {
