@@ -375,6 +375,7 @@ static int detach(const void *config)
 
 int rebuild_start(const struct setup *s)
 {
+	bool usual = !strcmp(s->path, XOSD_CONFIG_PATH);
 	struct child c = { .in = NULL };
 
 	if (!s->from)
@@ -385,7 +386,8 @@ int rebuild_start(const struct setup *s)
 			    "cannot start the restore: %s; run \"xosctl init resume\"", c.error);
 	print_string(PRINT_ANY, "from", "The backup %s is verified. ", s->from);
 	print_text(
-		"It is restored as soon as the grid serves; \"xosctl init resume\" waits for that. "
-		"Keep the machines of the old grid off.\n");
+		"It is restored as soon as the grid serves; \"xosctl init resume%s%s\" waits for that. "
+		"Keep the machines of the old grid off.\n",
+		usual ? "" : " config ", usual ? "" : s->path);
 	return EXIT_OK;
 }
