@@ -99,10 +99,14 @@ wait_until 60 vnode backup slow0 slow0.backup
 wait_until 60 vnode call slow0 add 1
 mkdir slow0.tmp
 restore_slow0() { TMPDIR=$PWD/slow0.tmp vnode restore slow0 "$1" replace; }
-ASAN_OPTIONS=detect_leaks=0 TMPDIR=$PWD/slow0.tmp spawn strace -o trace -P "$PWD/late" -e inject=write:signal=STOP:when=1 \
-	sh -c 'echo $$ >late.pid && exec "$@" 2>late' - "${command[@]}" restore slow0 slow0.backup replace
-late=$!
-wait_until 60 grep 'stopped by SIGSTOP' trace || bail "the restore does not stop"
+restore_and_stop() {
+	rm -rf trace slow0.tmp/*
+	ASAN_OPTIONS=detect_leaks=0 TMPDIR=$PWD/slow0.tmp spawn strace -o trace -P "$PWD/late" -e inject=write:signal=STOP:when=1 \
+		sh -c 'echo $$ >late.pid && exec "$@" 2>late' - "${command[@]}" restore slow0 slow0.backup replace
+	late=$!
+	wait_until 60 grep 'stopped by SIGSTOP' trace || bail "the restore does not stop"
+}
+restore_and_stop
 signal_majority STOP
 TMPDIR=$PWD run_fail_with 'Error: the store is unavailable' "it is refused on a machine that is cut off" \
 	vnode restore slow1 slow1.backup replace
@@ -118,6 +122,14 @@ wait_until 60 restore_slow0 slow0.backup
 matches "$(vnode call slow0 get)" '^5 ' "the restore can then be finished"
 wait_until 60 restore_slow0 "$(grep -om1 '/[^ ]*/previous' late)"
 matches "$(vnode call slow0 get)" '^6 ' "or undone"
+
+restore_and_stop
+wait_until 60 restore_slow0 slow0.backup
+wait_until 60 vnode call slow0 add 4
+kill -CONT "$(<late.pid)"
+wait $late
+matches "$? $(<late) $(vnode call slow0 get)" '^2 .*another command has replaced slow0.* 9 ' \
+	"a restore deletes no virtual node that it has not saved"
 
 # These replicas never receive the request.
 wait_until 60 vnode call slow1 add 7

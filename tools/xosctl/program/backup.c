@@ -229,7 +229,6 @@ int program_vip_release(const struct desired_entry *vip)
 /* vnoded removes the vip of a deleted program, and with it options such as "via". */
 static int delete_keeping_vip(const struct vnode_restore *from, const struct wire_prog_spec *spec)
 {
-	const struct remote failed = { .name = from->name, .group = from->created };
 	struct desired_state *state = NULL;
 	int status = spec->has_vip && !spec->https.len ? desired_read(&state) : EXIT_OK;
 	char text[XOS_ADDR_STR_MAX];
@@ -237,8 +236,7 @@ static int delete_keeping_vip(const struct vnode_restore *from, const struct wir
 		state ? desired_find(state, VIP_KIND, vip_entry_name(&spec->vip, text)) : NULL;
 
 	if (status == EXIT_OK)
-		status = from->purpose == RESTORE_ROLLBACK ? program_discard(&failed) :
-							     vnode_delete(from->name);
+		status = vnode_restore_delete(from);
 	if (status == EXIT_OK && e)
 		status = program_vip_release(e);
 	free(state);
@@ -364,7 +362,7 @@ int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step s
 	if (fallback.len && !d->new_image)
 		keep_fallback(from, fallback, d);
 	status = program_create(&r, d, backup_contents, from->file);
-	from->created = r.group;
+	from->group = r.group;
 	/* In the restore of a grid, a program may only be waiting for a later one. */
 	return status ?: program_await_new(&r, from->purpose != RESTORE_COPY);
 }

@@ -356,10 +356,12 @@ int vnode_resume(struct bytes name, bool restored)
 	return EXIT_OK;
 }
 
-int vnode_delete(struct bytes name)
+/* A concurrent restore may have taken the name meanwhile. */
+int vnode_restore_delete(const struct vnode_restore *r)
 {
-	return AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name,
-			     .everywhere = true);
+	return AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = r->name,
+			     .everywhere = true, .group = r->group,
+			     .has_group = r->group || r->purpose == RESTORE_ROLLBACK);
 }
 
 static int take_placement(const struct vnode_restore *r, struct wire_deploy_place *out)
@@ -373,12 +375,6 @@ static int take_placement(const struct vnode_restore *r, struct wire_deploy_plac
 	while (status == EXIT_OK && vnode_take_placement(&options, out, &status))
 		;
 	return status ?: args_end(&options);
-}
-
-/* A concurrent restore may have taken the name meanwhile. */
-static int delete_created(const struct vnode_restore *r)
-{
-	return program_discard(&(struct remote){ .name = r->name, .group = r->created });
 }
 
 /*
@@ -407,7 +403,7 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	if (status != EXIT_OK)
 		return status;
 	if (step == RESTORE_DELETE)
-		return r->purpose == RESTORE_ROLLBACK ? delete_created(r) : vnode_delete(name);
+		return vnode_restore_delete(r);
 	if (!whole(f, &m, its_name))
 		return not_whole(&m, r->path);
 	if (!bytes_eq(name, m.name))
@@ -430,10 +426,10 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 				       .has_where = true);
 	if (status != EXIT_OK)
 		return status;
-	r->created = made.group;
+	r->group = made.group;
 	status = send_chunks(f, &m, made.group) ?: vnode_await_start(name);
 	if (status != EXIT_OK)
-		delete_created(r);
+		vnode_restore_delete(r);
 	else if (m.backed.entries)
 		status = vnode_resume(name, true);
 	if (status == EXIT_OK && r->purpose != RESTORE_GRID)

@@ -55,7 +55,7 @@ enum vnode_restore_purpose { RESTORE_COPY, RESTORE_REPLACE, RESTORE_ROLLBACK, RE
  * @exists: a virtual node of this name responds
  * @origin: of the grid's desired state, or 0 if that was not read
  * @purpose: why it is restored
- * @created: the group that it has created, or 0; a rollback deletes no other
+ * @group: the group that it has saved or, later, created; it deletes no other. 0 if unknown
  */
 struct vnode_restore {
 	struct bytes name;
@@ -68,7 +68,7 @@ struct vnode_restore {
 	bool exists;
 	uint64_t origin;
 	enum vnode_restore_purpose purpose;
-	uint64_t created;
+	uint64_t group;
 };
 
 /**
@@ -90,7 +90,8 @@ void vnode_restore_warn_of_machines(const struct vnode_restore *r, struct bytes 
 				    uint32_t replicas);
 
 /* Delete all replicas. */
-int vnode_delete(struct bytes name);
+/* Delete @r->group. If that is unknown, delete by name, except in a rollback. */
+int vnode_restore_delete(const struct vnode_restore *r);
 int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step);
 
 /* Does the file begin as the backup of a virtual node? */

@@ -68,6 +68,31 @@ static bool responds(struct bytes name, struct vnode_info *info)
 	       !vnode_describe_call(c, name, vnode_info_item, info);
 }
 
+struct description {
+	struct vnode_info info;
+	uint64_t group;
+};
+
+static int take_group(void *info, uint16_t type, struct bytes msg)
+{
+	struct wire_vctl_item m;
+
+	if (type == WIRE_VCTL_ITEM && !wire_vctl_item_decode(msg, &m))
+		((struct description *)info)->group = m.group;
+	return 0;
+}
+
+/* Return: 0 if the virtual node does not respond, or its vnoded is too old. */
+static uint64_t group_of(struct bytes name)
+{
+	struct description d = { .group = 0 };
+	struct client *c;
+
+	if (!agent_open(AGENT_VNODED, &c))
+		vnode_describe_call(c, name, take_group, &d.info);
+	return d.group;
+}
+
 static int delete_and_restore(struct vnode_restore *r)
 {
 	return run(r, RESTORE_DELETE) ?: run(r, RESTORE_CREATE);
@@ -209,6 +234,14 @@ static bool exchange(struct vnode_restore *r, const char *saved, int *status)
 
 	*status = run(r, RESTORE_DELETE);
 	if (*status != EXIT_OK) {
+		uint64_t group = *status == EXIT_REFUSED && r->group ? group_of(r->name) : 0;
+
+		if (group && group != r->group) {
+			backup_notice(
+				"another command has replaced %s meanwhile; nothing was changed",
+				name);
+			return false;
+		}
 		backup_notice(
 			"the backup was not loaded, because the deletion of %s is not confirmed; replicas that did not respond may still serve, or delete it later",
 			name);
@@ -245,6 +278,7 @@ static int replace(struct vnode_restore *r)
 	if (!mkdtemp(dir))
 		return stream_temp_failed(errno);
 	snprintf(path, sizeof(path), "%s/previous", dir);
+	r->group = group_of(r->name);
 	status = vnode_backup(r->name, path, &(struct args){ 0 }) ?: saved_placement_write(r, dir);
 	if (status != EXIT_OK) {
 		stream_remove_tree(dir);
