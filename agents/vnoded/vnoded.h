@@ -45,7 +45,7 @@
 #define VNODED_MONITORS_MAX   16
 #define VNODED_NOT_FOUND \
 	"no replica of that virtual node is here or at a vnoded that this one can reach"
-#define VNODED_REPLACED "another command has created the program again meanwhile"
+#define VNODED_REPLACED "another command has created the virtual node again meanwhile"
 #define VNODED_PROGRAM	"vnoded " XOS_VERSION
 
 struct vnoded;

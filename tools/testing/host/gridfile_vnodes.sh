@@ -58,7 +58,7 @@ holds "an abandoned one is replaced" wait_until 120 ctl 0 apply site/grid.yaml
 run_ok "the history has the interrupted addition once" recorded '^(\+-)+\+$'
 kill -CONT $stalled
 wait $stalled
-matches "$(cat stalled.out)" 'created the program again' "the stalled command fails"
+matches "$(cat stalled.out)" 'created the virtual node again' "the stalled command fails"
 is "$(ctl 0 apply site/grid.yaml)" "No changes." "and does not delete the program"
 prints_nothing "without 'listen', no port is open" ss -Hltn 'sport < 1024'
 matches "$(edited apply '$a\    listen: 900')" 'app \(restarts\).*listen: off -> 900' "a change names its restart"

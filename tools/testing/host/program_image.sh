@@ -69,7 +69,7 @@ create_again
 touch go
 kill -CONT "${stalled[0]}"
 wait "${stalled[@]}"
-is "$(cat stalled.* | grep -c 'created the program again')" 4 "stalled uploads and updates fail, with and without a local replica"
+is "$(cat stalled.* | grep -c 'created the virtual node again')" 4 "stalled uploads and updates fail, with and without a local replica"
 run_ok "and leave the new program alone" program_is 0 other '.state == "stopped" and .image == null'
 ctl 0 vnode delete other
 

@@ -74,7 +74,7 @@ struct vnode_restore {
 /**
  * enum vnode_restore_step - what to do after the file and the options have been checked
  * @RESTORE_CHECK: nothing
- * @RESTORE_DELETE: delete the virtual node that has the name
+ * @RESTORE_DELETE: vnode_restore_delete()
  * @RESTORE_CREATE: create the virtual node
  */
 enum vnode_restore_step { RESTORE_CHECK, RESTORE_DELETE, RESTORE_CREATE };
@@ -89,8 +89,7 @@ int vnode_restore_check_machines(const struct vnode_restore *service, struct byt
 void vnode_restore_warn_of_machines(const struct vnode_restore *r, struct bytes where,
 				    uint32_t replicas);
 
-/* Delete all replicas. */
-/* Delete @r->group. If that is unknown, delete by name, except in a rollback. */
+/* Delete @r->group; by name if that is unknown outside a rollback, or if vnoded is of release 0.3.0. */
 int vnode_restore_delete(const struct vnode_restore *r);
 int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step);
 

@@ -238,9 +238,9 @@ static bool exchange(struct vnode_restore *r, const char *saved, int *status)
 
 		if (group && group != r->group) {
 			backup_notice(
-				"another command has replaced %s meanwhile; nothing was changed",
-				name);
-			return false;
+				"another command has replaced %s meanwhile, so the backup was not loaded; the state before that is in %s",
+				name, saved);
+			return true;
 		}
 		backup_notice(
 			"the backup was not loaded, because the deletion of %s is not confirmed; replicas that did not respond may still serve, or delete it later",
@@ -293,6 +293,7 @@ static int replace(struct vnode_restore *r)
 	}
 	/* Again, because the confirmation and the backup take time. */
 	status = check_connected(r);
+	r->group = r->group ?: group_of(r->name);
 	if (status != EXIT_OK) {
 		stream_remove_tree(dir);
 		return status;
