@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <vnode/lifecycle/lifecycle.h>
 
 static void call_try(void *ctx);
 
@@ -392,7 +393,7 @@ static bool call_read(struct call *c, struct replica *r)
 	if (!call_is_request(c) || c->q.session)
 		return false;
 	c->read_only = vnode_read_only(r->core, c->q.operation, is_get(c, r));
-	if (c->by_log || c->sent || c->q.extended ||
+	if (c->by_log || c->sent || c->q.extended || absence_holds(r) ||
 	    !vnode_reads(r->core, c->q.operation, is_get(c, r)))
 		return false;
 	memset(&c->op, 0, sizeof(c->op));

@@ -5,6 +5,7 @@
 #include <errno.h>
 
 #include <common/base/assert.h>
+#include <vnode/lifecycle/lifecycle.h>
 #include <vnode/order/replay.h>
 
 void resume_from_client(struct replica *r, struct control_client *client, uint32_t seq)
@@ -46,5 +47,5 @@ bool leader_refuses(struct replica *r, const struct call_request *q, struct wire
 		a->data = bytes_str(vnode_failure(r->core));
 	}
 	/* A running request may be waiting for a nested call. */
-	return diverged || (r->d->stopping && !q->chain.n);
+	return diverged || (r->d->stopping && !q->chain.n) || absence_holds(r);
 }

@@ -173,6 +173,8 @@ struct monitor {
 	X(calls_full, "calls_full", "Calls refused because too many were in flight.");             \
 	X(commands_full, "commands_full",                                                          \
 	  "Commands for virtual nodes that were refused because too many were in progress.");      \
+	X(absences_unchecked, "absences_unchecked",                                                \
+	  "Starts and pauses after which replicas served without a check for their deletion.");    \
 	X(transfers_full, "transfers_full",                                                        \
 	  "Transfers of service files that were put off because too many were in progress.");      \
 	X(monitors_full, "monitors_full", "Monitor requests refused because too many were open."); \

@@ -43,6 +43,7 @@ static void poll_replicas(void *ctx)
 	struct replica *r, *next;
 
 	env_timer_set(vnoded_env(d), &d->lifecycle->timer, POLL_NS);
+	absence_poll(d);
 	if (d->stopping)
 		return;
 	order_avoid_leadership(d->order, desired_drained(d->agent.desired));
@@ -159,6 +160,7 @@ void lifecycle_end(struct vnoded *d)
 		return;
 	env_timer_cancel(vnoded_env(d), &l->timer);
 	desired_unwatch(&l->watch);
+	desired_update_cancel(&l->absence.update);
 	desired_update_cancel(&d->programs.vip_update);
 	desired_update_cancel(&d->programs.claim_update);
 	selections_end(d);

@@ -13,6 +13,20 @@
 #define LIFECYCLE_COMMANDS_MAX 64
 
 /**
+ * struct absence - the check for deletions after a start or a pause; private to absence.c
+ * @present_ns: when vnoded was last seen running; 0 at its start
+ * @until_ns: the check ends then; 0 without a check
+ * @read: progress of @update
+ * @update: reads the version of the store's desired state
+ */
+struct absence {
+	uint64_t present_ns;
+	uint64_t until_ns;
+	enum { ABSENCE_UNREAD, ABSENCE_READING, ABSENCE_READ } read;
+	struct desired_update update;
+};
+
+/**
  * struct lifecycle - the operations in progress
  * @surveys: see survey.h
  * @claims: see names.h
@@ -23,6 +37,7 @@
  * @accepted: commands of other vnodeds
  * @reconciler: see core/reconcile.h
  * @contest: its claim
+ * @absence: see absence.c
  * @watch: reports whether a drained machine can stop
  * @timer: polls the replicas
  */
@@ -36,6 +51,7 @@ struct lifecycle {
 	struct cds_list_head accepted;
 	struct reconciler *reconciler;
 	struct name_claim *contest;
+	struct absence absence;
 	struct desired_watch watch;
 	struct env_timer timer;
 };
@@ -75,6 +91,12 @@ bool lifecycle_full(struct vnoded *d, const struct cds_list_head *list);
 /* May close the replica. */
 void retire_poll(struct replica *r);
 bool retire_recv(struct vnoded *d, const struct wire_header *h);
+
+/* --- absence.c -------------------------------------------------------------------------- */
+
+void absence_poll(struct vnoded *d);
+/* Must @r delay its responses, because its virtual node may have been deleted? */
+bool absence_holds(struct replica *r);
 
 /* --- drain.c ---------------------------------------------------------------------------- */
 

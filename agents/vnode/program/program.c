@@ -6,6 +6,7 @@
 #include <sys/prctl.h>
 
 #include <common/daemon/health.h>
+#include <vnode/lifecycle/lifecycle.h>
 
 #include "device.h"
 #include "disk.h"
@@ -132,6 +133,13 @@ bool program_recognize(struct bytes data)
 	       spec.about.policy == WIRE_VN_POLICY_PROGRAM;
 }
 
+static bool output_held(void *ctx)
+{
+	struct program *p = ctx;
+
+	return absence_holds(p->replica);
+}
+
 bool program_open(struct replica *r, struct bytes data)
 {
 	struct program *p = calloc(1, sizeof(*p) + volume_memory_size());
@@ -167,6 +175,7 @@ bool program_open(struct replica *r, struct bytes data)
 				       .group = r->group,
 				       .volume = p->volume,
 				       .syncfs = instance_syncfs,
+				       .held = output_held,
 				       .ctx = p };
 	barrier_init(&p->barrier);
 	p->gateway = gateway_create(p);

@@ -79,6 +79,11 @@ void barrier_synced(struct barrier *b)
 	end_round(b);
 }
 
+static bool is_held(const struct barrier *b)
+{
+	return b->held && b->held(b->ctx);
+}
+
 static void begin_round(void *ctx)
 {
 	struct barrier *b = ctx;
@@ -94,7 +99,7 @@ static void begin_round(void *ctx)
 	}
 	b->round_ns = env_now(b->env);
 	leased = volume_leased(b->volume, b->term);
-	if (b->round_ns < b->not_before_ns ||
+	if (b->round_ns < b->not_before_ns || is_held(b) ||
 	    (!leased && order_read(b->group, &b->read) != ORDER_OK)) {
 		env_timer_set(b->env, &b->timer, RETRY_NS);
 		return;
@@ -118,6 +123,8 @@ bool barrier_leased(struct barrier *b)
 {
 	uint64_t now = env_now(b->env);
 
+	if (is_held(b))
+		return false;
 	if (now >= b->not_before_ns && volume_leased(b->volume, b->term))
 		return true;
 	if (now + LEASE_NS * 2 / 3 >= b->lease_until_ns)

@@ -24,12 +24,13 @@ struct barrier_wait {
 };
 
 /**
- * struct barrier - the owner sets the first five members and calls barrier_init()
+ * struct barrier - the owner sets the first six members and calls barrier_init()
  * @env: environment
  * @group: log
  * @volume: has the lease
  * @syncfs: sync the program's file system, then call barrier_synced() or barrier_reset()
- * @ctx: its argument
+ * @held: while it returns true, no output leaves; may be NULL
+ * @ctx: argument of both
  * @term: in which the program was started, or 0
  * @next: waiters of the next round
  * @next_syncs: one of them needs @syncfs
@@ -47,6 +48,7 @@ struct barrier {
 	struct order_group *group;
 	struct volume *volume;
 	void (*syncfs)(void *ctx);
+	bool (*held)(void *ctx);
 	void *ctx;
 	uint64_t term;
 	struct cds_list_head next;

@@ -12,7 +12,7 @@
 
 #include <common/base/assert.h>
 #include <common/tests/test_env.h>
-#include <vnoded/vnoded.h>
+#include <vnode/lifecycle/lifecycle.h>
 
 #define GROUP	   9
 #define TIMERS_MAX 64
@@ -164,6 +164,11 @@ struct replica *replica_by_id(struct vnoded *d, uint64_t id)
 }
 
 bool leader_refuses(struct replica *r, const struct call_request *q, struct wire_vn_answer *a)
+{
+	return false;
+}
+
+bool absence_holds(struct replica *r)
 {
 	return false;
 }
