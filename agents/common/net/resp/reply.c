@@ -120,6 +120,14 @@ void resp_null(struct resp_reply *r)
 		put(r, "$-1\r\n", 5);
 }
 
+void resp_bool(struct resp_reply *r, bool value)
+{
+	if (r->proto == 3)
+		put(r, value ? "#t\r\n" : "#f\r\n", 4);
+	else
+		resp_int(r, value);
+}
+
 void resp_null_array(struct resp_reply *r)
 {
 	if (r->proto == 3)

@@ -185,6 +185,9 @@ void resp_double(struct resp_reply *r, const char *text);
  */
 void resp_null(struct resp_reply *r);
 
+/* A boolean; 1 or 0 in RESP2. */
+void resp_bool(struct resp_reply *r, bool value);
+
 /**
  * resp_null_array() - nothing, in the place of an array
  * @r: reply

@@ -175,6 +175,8 @@ void convert_value(lua_State *lua, struct resp_reply *reply, int depth)
 	} else if (type == LUA_TNUMBER) {
 		n = lua_tonumber(lua, -1);
 		resp_int(reply, n >= -0x1p63 && n < 0x1p63 ? (int64_t)n : INT64_MIN);
+	} else if (type == LUA_TBOOLEAN && vm_of(lua)->run.proto == 3) {
+		resp_bool(reply, lua_toboolean(lua, -1));
 	} else if (type == LUA_TBOOLEAN && lua_toboolean(lua, -1)) {
 		resp_int(reply, 1);
 	} else if (type == LUA_TTABLE) {

@@ -38,6 +38,8 @@ SAME = [
     "local k = redis.call('keys', '*') table.sort(k) return k",
     "redis.call('hset', 'h', 'f', 'v') redis.setresp(3) return redis.call('hgetall', 'h').map.f",
     "redis.call('zadd', 'z', 1.5, 'm') redis.setresp(3) return redis.call('zscore', 'z', 'm')",
+    "redis.setresp(3) return {true, false}",
+    "return {true, false}",
     "return {map={a=1}}",
     "for i = 1, 50 do redis.call('set', 'n' .. i, i + 1) end",
     "local i = 1 while i and i < 50 do i = tonumber(redis.call('get', 'n' .. i)) end return i",
