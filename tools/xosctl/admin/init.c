@@ -19,6 +19,7 @@
 #include "identity/revoke.h"
 #include "identity/rotation.h"
 #include "invitation.h"
+#include "scratch.h"
 
 #define MINUTES		 60
 #define MINUTES_MAX	 (7UL * 24 * 60)
@@ -278,7 +279,9 @@ static int init_grid(struct args *args)
 			"this machine already belongs to a grid, whose data is in %s; %s",
 			s.config.agent.data_dir,
 			rebuild_is_pending(&s) ?
-				"its backup is not restored yet, so start xosd and run \"xosctl init resume\"" :
+				scratch_printf(
+					"its backup is not restored yet, so start xosd and run \"%s\"",
+					rebuild_resume_command(&s)) :
 				"\"xosctl invite\" prints a line that adds machines to it");
 	if (s.config.join.n)
 		return fail(EXIT_REFUSED,

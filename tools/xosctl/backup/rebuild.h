@@ -25,6 +25,9 @@ bool rebuild_is_pending(const struct setup *s);
 /* Delete the copy of an attempt that founded no grid. It would overwrite the keys of another. */
 int rebuild_discard(const struct setup *s);
 
+/* The command that resumes the restore on this machine, for messages. */
+const char *rebuild_resume_command(const struct setup *s);
+
 /* After xosd was started: start "init resume", unless systemd has done so. */
 int rebuild_start(const struct setup *s);
 

@@ -22,6 +22,7 @@
 #include "machine_names.h"
 #include "restore.h"
 #include "scheduled.h"
+#include "scratch.h"
 #include "stream.h"
 #include "vnode/vnode_backup.h"
 
@@ -373,21 +374,26 @@ static int detach(const void *config)
 	return pid > 0 ? EXIT_OK : fail(EXIT_REFUSED, "%s", strerror(errno));
 }
 
+const char *rebuild_resume_command(const struct setup *s)
+{
+	if (!strcmp(s->path, XOSD_CONFIG_PATH))
+		return "xosctl init resume";
+	return scratch_printf("xosctl init resume config %s", s->path);
+}
+
 int rebuild_start(const struct setup *s)
 {
-	bool usual = !strcmp(s->path, XOSD_CONFIG_PATH);
 	struct child c = { .in = NULL };
 
 	if (!s->from)
 		return EXIT_OK;
 	/* xosd.service starts xos-restore.service. */
 	if (!setup_has_units(s) && child_call(&c, detach, s->path))
-		return fail(EXIT_REFUSED,
-			    "cannot start the restore: %s; run \"xosctl init resume\"", c.error);
+		return fail(EXIT_REFUSED, "cannot start the restore: %s; run \"%s\"", c.error,
+			    rebuild_resume_command(s));
 	print_string(PRINT_ANY, "from", "The backup %s is verified. ", s->from);
-	print_text(
-		"It is restored as soon as the grid serves; \"xosctl init resume%s%s\" waits for that. "
-		"Keep the machines of the old grid off.\n",
-		usual ? "" : " config ", usual ? "" : s->path);
+	print_text("It is restored as soon as the grid serves; \"%s\" waits for that. "
+		   "Keep the machines of the old grid off.\n",
+		   rebuild_resume_command(s));
 	return EXIT_OK;
 }
