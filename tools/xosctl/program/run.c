@@ -135,8 +135,7 @@ int program_await(struct remote *r, uint64_t version)
 
 int program_discard(const struct remote *r)
 {
-	return AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = r->name,
-			     .everywhere = true, .group = r->group, .has_group = true);
+	return vnode_discard(r->name, true, r->group);
 }
 
 bool program_is_unfinished(struct remote *r)

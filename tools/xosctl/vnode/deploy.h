@@ -45,6 +45,8 @@ int vnode_describe(struct bytes name, struct vnode_info *out);
 int vnode_open_patient(struct client **out);
 /* After a creation has ended with @status: warn if the connection was lost. */
 void vnode_report_unknown(struct bytes name, int status);
+/* Delete the virtual node everywhere. With @only_group, refuse one whose group is not @group. */
+int vnode_discard(struct bytes name, bool only_group, uint64_t group);
 /* Fails only if the service is known not to start. */
 int vnode_await_start(struct bytes name);
 

@@ -235,6 +235,12 @@ static int place_cmd(struct args *args)
 	return take_name(args, &name) ?: vnode_place(name, args);
 }
 
+int vnode_discard(struct bytes name, bool only_group, uint64_t group)
+{
+	return AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name,
+			     .everywhere = true, .group = group, .has_group = only_group);
+}
+
 static int delete_cmd(struct args *args)
 {
 	bool everywhere = true;

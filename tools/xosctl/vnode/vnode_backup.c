@@ -359,9 +359,7 @@ int vnode_resume(struct bytes name, bool restored)
 /* A concurrent restore may have taken the name meanwhile. */
 int vnode_restore_delete(const struct vnode_restore *r)
 {
-	return AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = r->name,
-			     .everywhere = true, .group = r->group,
-			     .has_group = r->group || r->purpose == RESTORE_ROLLBACK);
+	return vnode_discard(r->name, r->group || r->purpose == RESTORE_ROLLBACK, r->group);
 }
 
 static int take_placement(const struct vnode_restore *r, struct wire_deploy_place *out)
