@@ -3,6 +3,7 @@
 #ifndef _XOS_REDIS_TESTS_INVARIANTS_H
 #define _XOS_REDIS_TESTS_INVARIANTS_H
 
+#include <frontends/redis/cache/tests/invariants.h>
 #include <frontends/redis/redis_priv.h>
 
 static inline uint32_t redis_list_length(const struct cds_list_head *list)
@@ -100,6 +101,7 @@ static inline void redis_check(struct redis *r)
 	xassert(redis_list_length(&r->blocks.all) == r->blocks.by_key.n);
 	xassert(!r->blocks.by_key.n || env_timer_armed(&r->blocks.renew));
 	xassert(cds_list_empty(&r->blocks.touched) || env_timer_armed(&r->blocks.serve));
+	cache_check(r);
 }
 
 #endif

@@ -6,7 +6,7 @@
 #include <common/base/be.h>
 #include <frontends/redis/keyspace/system.h>
 #include <grid/syskeys/rules.h>
-#include <grid/syskeys/syskeys_priv.h>
+#include <grid/syskeys/tests/invariants.h>
 #include <kv/api/fallback.h>
 #include <overlay/ring/members/level.h>
 #include <overlay/ring/placement/placement.h>
@@ -54,6 +54,11 @@ static void copies_up(uint32_t i)
 	syskeys_start(copies[i]);
 }
 
+static void check_copies(uint32_t i)
+{
+	syskeys_check(copies[i]);
+}
+
 static void stop(uint32_t i)
 {
 	syskeys_destroy(copies[i]);
@@ -88,6 +93,7 @@ static void start(uint32_t polled)
 		(arc->open ? high : low)[arc->class] = i;
 		copies_up(i);
 	}
+	net.check = check_copies;
 	net_run(6 * ENV_SEC);
 }
 

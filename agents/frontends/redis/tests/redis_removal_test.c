@@ -134,7 +134,7 @@ static void test_set(void **state)
 	check(c, "SINTERCARD 1 s", "101");
 }
 
-static void entries_add(struct conn *c, uint32_t first, uint32_t n)
+static void stream_fill(struct conn *c, uint32_t first, uint32_t n)
 {
 	for (uint32_t i = first; i < first + n; i++)
 		say(c, "XADD x %u-0 f %0900u", i, i);
@@ -149,9 +149,9 @@ static void test_stream(void **state)
 
 	removals_defer();
 	sweeps_pause(true);
-	entries_add(c, 1, 500);
+	stream_fill(c, 1, 500);
 	check(c, "XTRIM x MAXLEN 0", "500");
-	entries_add(c, 1000, 10);
+	stream_fill(c, 1000, 10);
 	assert_true(stored() > 250);
 	sweeps_pause(false);
 	stored_becomes(8);

@@ -8,6 +8,7 @@
 
 #include <common/tests/node_rig.h>
 
+#include <frontends/redis/cache/tests/invariants.h>
 #include <frontends/redis/redis_priv.h>
 
 #ifndef NODES
@@ -33,6 +34,8 @@ static struct {
 	void *acl_memory[NODES];
 	struct conn conn[CONNS_MAX];
 	uint32_t conns;
+	/* Asserts further invariants of a running node after each step; may be NULL. */
+	void (*check)(uint32_t node);
 } net;
 
 static inline void append(struct resp_reply *b, const void *data, size_t len)
@@ -104,6 +107,13 @@ static inline void net_step(void)
 	for (uint32_t i = 0; i < net.conns; i++)
 		conn_feed(&net.conn[i]);
 	step(&net.g);
+	for (uint32_t i = 0; i < NODES; i++) {
+		if (!net.redis[i])
+			continue;
+		cache_check(net.redis[i]);
+		if (net.check)
+			net.check(i);
+	}
 }
 
 static inline void net_run(uint64_t ns)

@@ -17,6 +17,7 @@
 #include <grid/machines/command.h>
 #include <grid/machines/departure.h>
 #include <grid/roster/roster.h>
+#include <grid/syskeys/tests/invariants.h>
 #include <overlay/ring/placement/placement.h>
 #include <overlay/ring/ring_priv.h>
 

@@ -389,6 +389,7 @@ static inline void services_tick(void)
 	for_each_machine(m) {
 		if (!m->up)
 			continue;
+		syskeys_check(m->hub.syskeys);
 		reconciler_poll(planners[m->index].reconciler);
 		reconciler_check(planners[m->index].reconciler, ask_in_flight, m);
 		vip_plan(m);
