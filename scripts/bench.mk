@@ -5,7 +5,7 @@
 #: make bench              measure, print a table, write build/bench.json (BENCH='keys' for some)
 
 BENCH ?= keys scaleout saturation resp io_threads redis growth moves scalaris failover sites security scale \
-	sharing idle
+	sharing idle syscalls
 
 #: make bench-vnode        the replicated log and virtual nodes, into build/bench-vnode.json
 

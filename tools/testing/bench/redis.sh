@@ -60,6 +60,7 @@ measure command_row zadd zadd zset __rand_int__ member:__rand_int__
 measure command_row zadd_spread zadd zset:__rand_int__ 1 member:__rand_int__
 measure queue_row lpush_brpop
 measure command_row xadd xadd stream '*' field "$value"
+measure command_row xadd_spread xadd stream:__rand_int__ '*' field "$value"
 measure command_row script evalsha "$sha" 1 counter
 measure command_row script_spread evalsha "$sha" 1 counter:__rand_int__
 
