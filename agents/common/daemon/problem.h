@@ -40,6 +40,14 @@ static inline bool problem_is_failure(const struct problem *p)
 		bytes_eq(bytes_of(p->name.data + p->name.len - suffix.len, suffix.len), suffix));
 }
 
+/* The text without its advice. A quoted key may contain a semicolon, but no space. */
+static inline struct bytes problem_facts(const struct problem *p)
+{
+	const uint8_t *advice = p->text.len ? memmem(p->text.data, p->text.len, "; ", 2) : NULL;
+
+	return advice ? bytes_of(p->text.data, (size_t)(advice - p->text.data)) : p->text;
+}
+
 /* Return the JSON key of field @i, and its value in @value. */
 static inline const char *problem_field(const struct problem *p, int i, struct bytes *value)
 {

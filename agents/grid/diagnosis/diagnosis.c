@@ -89,13 +89,6 @@ const char *problem_severity(const struct problem *p)
 	return problem_label(&(struct problem){ .critical = problem_is_outage(p) });
 }
 
-struct bytes problem_facts(const struct problem *p)
-{
-	const uint8_t *advice = p->text.len ? memchr(p->text.data, ';', p->text.len) : NULL;
-
-	return advice ? bytes_of(p->text.data, (size_t)(advice - p->text.data)) : p->text;
-}
-
 /* The NAME of the first "machine NAME (ADDRESS)". */
 static struct bytes named_machine(const char *text)
 {

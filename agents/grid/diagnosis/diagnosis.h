@@ -4,7 +4,7 @@
  * "xosctl status" and "xosctl doctor". A problem that no rule explains is a cause itself.
  *
  * The texts of problems follow two conventions: they name another machine as place_text() does,
- * and their advice follows the first semicolon.
+ * and their advice follows the first semicolon that precedes a space.
  */
 #ifndef _XOS_DIAGNOSIS_H
 #define _XOS_DIAGNOSIS_H
@@ -94,9 +94,6 @@ bool problem_is_outage(const struct problem *p);
 
 /* The label for an administrator: every outage is critical. */
 const char *problem_severity(const struct problem *p);
-
-/* The text of a problem without its advice. */
-struct bytes problem_facts(const struct problem *p);
 
 /* Does @name occur in @text as a whole word? */
 bool text_mentions(struct bytes text, struct bytes name);

@@ -13,7 +13,7 @@
 
 static void add_failure(struct roster_failures *f, const char *machine, const struct problem *p)
 {
-	const uint8_t *advice = p->text.len ? memchr(p->text.data, ';', p->text.len) : NULL;
+	struct bytes facts = problem_facts(p);
 	uint32_t kind = crc32c(0, p->name.data, p->name.len);
 	size_t len = strlen(f->text);
 
@@ -27,8 +27,7 @@ static void add_failure(struct roster_failures *f, const char *machine, const st
 	f->kinds[f->named++] = kind;
 	snprintf(f->text + len, sizeof(f->text) - len, "%s%.*s on %s reports \"%.*s\"",
 		 len ? "; " : "", (int)p->agent.len, (const char *)p->agent.data, machine,
-		 (int)(advice ? (size_t)(advice - p->text.data) : p->text.len),
-		 (const char *)p->text.data);
+		 (int)facts.len, (const char *)facts.data);
 }
 
 void roster_failures_add(struct roster *r, struct roster_failures *f, const struct ring_member *m)

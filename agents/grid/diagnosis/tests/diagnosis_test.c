@@ -60,12 +60,12 @@ static void test_dead_machine(void **state)
 	for (char name[] = "m0"; name[1] < '5'; name[1]++)
 		add(name, "vnoded", "vnode_degraded", LACKS("m5"));
 	add("m0", "xosd", "peer_failure", "a summary");
-	add("m0", "xosd", "under_replicated", "2 of 3; add machines");
+	add("m0", "xosd", "under_replicated", "keys from 'a;b': 2 of 3; add machines");
 	expect("node_down[ vnode_degraded under_replicated]");
 	assert_string_equal(finding_reporters(d.first->next, who),
 			    "vnoded on m0, m1, m2 and 2 more");
 	assert_true(bytes_eq(d.first->shown, bytes_str("down; start it")));
-	assert_true(bytes_eq(d.last->shown, bytes_str("2 of 3")));
+	assert_true(bytes_eq(d.last->shown, bytes_str("keys from 'a;b': 2 of 3")));
 }
 
 #define AT_M1 " a replica: not the one at machine m1 (::1)"
