@@ -148,6 +148,9 @@ static void write_table(lua_State *lua, struct resp_reply *reply, int depth)
 		resp_double(reply, number);
 	} else if (field_is(lua, "big_number", LUA_TSTRING)) {
 		resp_text(reply, lua_tostring(lua, -1));
+	} else if (field_is(lua, "verbatim_string", LUA_TTABLE)) {
+		convert_field(lua, -1, "string");
+		convert_value(lua, reply, depth + 1);
 	} else if (field_is(lua, "map", LUA_TTABLE)) {
 		write_pairs(lua, reply, true, depth);
 	} else if (field_is(lua, "set", LUA_TTABLE)) {

@@ -40,6 +40,7 @@ SAME = [
     "redis.call('zadd', 'z', 1.5, 'm') redis.setresp(3) return redis.call('zscore', 'z', 'm')",
     "redis.setresp(3) return {true, false}",
     "return {true, false}",
+    "return {verbatim_string={format='txt', string='hi'}}",
     "return {map={a=1}}",
     "for i = 1, 50 do redis.call('set', 'n' .. i, i + 1) end",
     "local i = 1 while i and i < 50 do i = tonumber(redis.call('get', 'n' .. i)) end return i",
