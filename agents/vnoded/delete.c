@@ -65,12 +65,15 @@ static void removal_end(struct removal *x)
 	char addr[PLACE_TEXT_MAX];
 	struct replica *r = x->r;
 	size_t len = strlen(text);
+	struct order_info info;
 
 	for (uint32_t i = 0; i < x->others.n; i++)
 		len += (size_t)snprintf(text + len, sizeof(text) - len, " %s",
 					desired_place(desired_current(r->d->agent.desired),
 						      &x->others.v[i].addr, addr));
-	name_release(r->d, r->id, x->client, x->seq, x->others.n ? text : NULL);
+	order_group_info(r->group, &info);
+	name_release(r->d, r->id, x->client, x->seq, x->others.n ? text : NULL,
+		     2 * x->others.n > info.members.n);
 	removal_free(x);
 	replica_close(r, true);
 }

@@ -232,7 +232,8 @@ static void no_replica(struct command *c, const struct listing *l)
 	else if (c->row->msg->type == WIRE_VCTL_DELETE)
 		name_release(
 			c->d, l->group, c->client, c->seq,
-			"no replica responds, and the grid's store is unavailable; see 'xosctl status'");
+			"no replica responds, and the grid's store is unavailable; see 'xosctl status'",
+			2 * name_silent_voters(&c->survey, l) > l->n);
 	else
 		control_done(
 			c->client, c->seq, -EHOSTUNREACH,

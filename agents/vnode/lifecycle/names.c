@@ -28,6 +28,7 @@ struct release {
 	struct control_client *client;
 	uint32_t seq;
 	char otherwise[CONTROL_TEXT_MAX];
+	bool may_serve;
 };
 
 static void claim_done(struct name_claim *c, int err, const char *why)
@@ -71,13 +72,13 @@ static const struct xos_addr *find_rival(const struct name_claim *c)
 	return NULL;
 }
 
-static uint32_t silent_members(const struct name_claim *c, const struct listing *holder)
+uint32_t name_silent_voters(const struct survey *s, const struct listing *holder)
 {
 	uint32_t n = 0;
 
-	for (uint32_t i = 0; i < holder->n && !listing_foreign(c->d->agent.desired, holder->origin);
+	for (uint32_t i = 0; i < holder->n && !listing_foreign(s->d->agent.desired, holder->origin);
 	     i++) {
-		const struct survey_peer *p = survey_find(&c->survey, &holder->members[i].addr);
+		const struct survey_peer *p = survey_find(s, &holder->members[i].addr);
 
 		n += !p || !p->heard_ns;
 	}
@@ -135,7 +136,7 @@ static void claim_poll(void *ctx)
 	enum plan_claim plan;
 
 	registry_find(c->d, bytes_str(c->listing.name), &holder);
-	plan = plan_claim(holder.n, silent_members(c, &holder), c->recovery);
+	plan = plan_claim(holder.n, name_silent_voters(&c->survey, &holder), c->recovery);
 	c->outdated &= desired_current(c->d->agent.desired)->version == c->basis;
 	if (holder.group == c->listing.group) {
 		claim_done(c, 0, "");
@@ -194,7 +195,7 @@ void name_claim_end(struct name_claim *c, bool abandon)
 	desired_update_cancel(&c->update);
 	cds_list_del(&c->node);
 	if (abandon && c->written)
-		name_release(c->d, c->listing.group, NULL, 0, NULL);
+		name_release(c->d, c->listing.group, NULL, 0, NULL, false);
 	c->d = NULL;
 }
 
@@ -290,6 +291,10 @@ static void released(void *ctx, int err, struct bytes why)
 	if (x->client) {
 		if (failed)
 			control_done(x->client, x->seq, -ETIMEDOUT, "%s", x->otherwise);
+		else if (x->may_serve)
+			control_done(
+				x->client, x->seq, 0,
+				"a majority of the replicas does not respond; they are deleted when they reach the grid, and may serve their own clients until then");
 		else
 			control_done(x->client, x->seq, 0, NULL);
 		control_client_put(x->client);
@@ -317,7 +322,7 @@ static void release_store(void *ctx)
 }
 
 void name_release(struct vnoded *d, uint64_t group, struct control_client *client, uint32_t seq,
-		  const char *otherwise)
+		  const char *otherwise, bool may_serve)
 {
 	struct release *x = calloc(1, sizeof(*x));
 
@@ -326,6 +331,7 @@ void name_release(struct vnoded *d, uint64_t group, struct control_client *clien
 	x->group = group;
 	x->client = client ? control_client_get(client) : NULL;
 	x->seq = seq;
+	x->may_serve = may_serve;
 	string_set(x->otherwise, sizeof(x->otherwise), bytes_str(otherwise ?: ""));
 	x->update.done = released;
 	x->update.ctx = x;

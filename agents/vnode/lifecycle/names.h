@@ -56,9 +56,13 @@ uint64_t name_claimed_for(struct vnoded *d, struct bytes name);
  * @client: gets the ctl-done; may be NULL
  * @seq: number of its request
  * @otherwise: the error if the deletion cannot be stored; NULL if no replica remains
+ * @may_serve: a majority of the voters has not responded, so @client gets a warning
  */
 void name_release(struct vnoded *d, uint64_t group, struct control_client *client, uint32_t seq,
-		  const char *otherwise);
+		  const char *otherwise, bool may_serve);
+
+/* Return: how many voters of @holder have not responded to @s; 0 for an entry of another grid. */
+uint32_t name_silent_voters(const struct survey *s, const struct listing *holder);
 
 /* Active claims end with -ESHUTDOWN. */
 void names_end(struct vnoded *d);

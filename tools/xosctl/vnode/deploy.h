@@ -4,6 +4,7 @@
 #define _XOS_XOSCTL_VNODE_DEPLOY_H
 
 #include <common/wire/generated/deploy.h>
+#include <grid/desired/state.h>
 #include <common/wire/generated/vctl.h>
 #include <vnoded/service/file_name.h>
 
@@ -45,10 +46,15 @@ int vnode_describe(struct bytes name, struct vnode_info *out);
 int vnode_open_patient(struct client **out);
 /* After a creation has ended with @status: warn if the connection was lost. */
 void vnode_report_unknown(struct bytes name, int status);
-/* Delete the virtual node everywhere. With @only_group, refuse one whose group is not @group. */
-int vnode_discard(struct bytes name, bool only_group, uint64_t group);
 /* Fails only if the service is known not to start. */
 int vnode_await_start(struct bytes name);
+
+/* Return: the group that has @name in @s, which may be NULL; 0 if there is none. */
+uint64_t vnode_registered_group(const struct desired_state *s, const char *name);
+/* Delete all replicas of the virtual node that had @name when the command began. */
+int vnode_delete(struct bytes name);
+/* Delete all its replicas. With @only_group, refuse if its group is not @group. */
+int vnode_discard(struct bytes name, bool only_group, uint64_t group);
 
 /* Return: false if the next word is neither "replicas" nor "where". */
 bool vnode_take_placement(struct args *args, struct wire_deploy_place *out, int *status);

@@ -235,12 +235,6 @@ static int place_cmd(struct args *args)
 	return take_name(args, &name) ?: vnode_place(name, args);
 }
 
-int vnode_discard(struct bytes name, bool only_group, uint64_t group)
-{
-	return AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name,
-			     .everywhere = true, .group = group, .has_group = only_group);
-}
-
 static int delete_cmd(struct args *args)
 {
 	bool everywhere = true;
@@ -253,8 +247,8 @@ static int delete_cmd(struct args *args)
 	}
 	if (status != EXIT_OK)
 		return status;
-	return AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name,
-			     .everywhere = everywhere);
+	return everywhere ? vnode_delete(name) :
+			    AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name);
 }
 
 /* What the service said goes out as it is; how it went is the exit status. */
