@@ -97,6 +97,8 @@ static void restore_claimed(void *ctx, int err, const char *why)
 	} else {
 		struct replica *r = replica_by_id(x->d, l->group);
 
+		r->grid.unregistered.replicas = l->replicas;
+		memcpy(r->grid.unregistered.where, l->where, sizeof(l->where));
 		r->backup_client = x->client;
 		r->backup_chunks = x->from.chunks + x->from.entries;
 		CONTROL_SAY(x->client, x->seq, vctl_restored, .group = l->group);
@@ -161,19 +163,33 @@ static void restore_done(struct control_client *client, uint32_t seq, enum order
 			     "the data does not match the backup's checksum");
 }
 
+/* Return: NULL after refusing the request. */
+static struct replica *restored_replica(struct vnoded *d, struct control_client *client,
+					uint32_t seq, uint64_t group)
+{
+	struct replica *r = replica_by_id(d, group);
+
+	if (!r)
+		control_done(client, seq, -EIDRM,
+			     "the virtual node was deleted while it was being restored");
+	return r;
+}
+
 /* The permission "place" was checked when this client started the restore. */
 void restore_chunk_from_client(struct vnoded *d, struct control_client *client,
 			       const struct wire_vctl_restore_chunk *m)
 {
-	struct replica *r = replica_by_id(d, m->group);
+	struct replica *r = restored_replica(d, client, m->seq, m->group);
 	enum order_status status;
 
-	if (r && r->backup_client != client) {
+	if (!r)
+		return;
+	if (r->backup_client != client) {
 		control_done(client, m->seq, -EPERM,
 			     "this client has no restore of that virtual node in progress");
 		return;
 	}
-	status = r ? order_restore_chunk(r->group, m->number, m->chunk) : ORDER_BAD;
+	status = order_restore_chunk(r->group, m->number, m->chunk);
 	if (status == ORDER_OK && m->number + 1 == r->backup_chunks)
 		r->backup_client = NULL;
 	restore_done(client, m->seq, status);
@@ -196,9 +212,12 @@ void restores_of_client_end(struct vnoded *d, const struct control_client *clien
 void restore_end_from_client(struct vnoded *d, struct control_client *client,
 			     const struct wire_vctl_restore_end *m)
 {
-	struct replica *r = replica_by_id(d, m->group);
-	enum order_status status = r ? order_restored(r->group) : ORDER_BAD;
+	struct replica *r = restored_replica(d, client, m->seq, m->group);
+	enum order_status status;
 
+	if (!r)
+		return;
+	status = order_restored(r->group);
 	if (status == ORDER_OK && r->role != ORDER_LEADER)
 		status = ORDER_BUSY;
 	if (status == ORDER_OK)

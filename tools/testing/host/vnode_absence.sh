@@ -3,8 +3,7 @@
 # time-limit: 600
 # runs-in: ci
 #
-# A virtual node is deleted while its only machine hangs or is off. It must acknowledge nothing
-# when the machine returns.
+# Virtual nodes are deleted and restored while a machine, an agent or the command itself is absent.
 
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/lib/grid.sh"
@@ -18,7 +17,8 @@ wait_until 60 vnodeds_found 0 4
 on_m3=(replicas 1 where 'machine == m3')
 signal() { kill "-$1" "$(<"$g/3/$2")"; } # signal, pid file
 add() { ctl 3 -w 60000 vnode call "$1" add 1; }
-delete() { wait_until 60 ctl 0 vnode delete "$1" || bail "$1 cannot be deleted"; }
+delete() { wait_until 60 try_delete "$1" || bail "$1 cannot be deleted"; }
+try_delete() { ctl 0 vnode delete "$1" &>deleted.out; }
 refused() { # exit status of the client, description
 	if [ "$1" = 0 ] && [ "$(vnode_counter 3 absences_unchecked)" != 0 ]; then
 		skip "$2" "a slow host has delayed the store"
@@ -45,6 +45,8 @@ holds "the program responds" echoes
 signal STOP pid
 signal STOP vnoded.pid
 delete paused
+matches "$(<deleted.out)" 'Warning: a majority of the replicas does not respond' \
+	"a deletion warns of replicas that can still serve"
 delete echo
 add paused &>paused.out &
 paused=$!
@@ -85,5 +87,45 @@ signal CONT vnoded.pid
 run_ok "without xosd, a virtual node serves after the time limit" add kept
 run_ok "which is counted" test "$(vnode_counter 3 absences_unchecked)" -gt "$before"
 signal CONT pid
+wait_until 120 ctl 3 key put probe 2
+wait_until 60 vnodeds_found 0 4
+
+ctl 0 -w 120000 vnode deploy sum vn-counter.so replicas 2 where 'machine != m3' >/dev/null || bail "no service"
+wait_until 60 ctl 0 vnode backup sum sum.backup
+
+# This command has read the registry when it connects to vnoded, unless that read has timed out.
+connecting() { ss -Hxl src "$g/3/run/vnoded.sock" | grep -E 'LISTEN +[1-9]'; }
+signal STOP vnoded.pid
+began=$SECONDS
+spawn xosctl -r "$g/3/run" -w 600000 vnode delete sum &>late.out
+late=$!
+wait_until 60 connecting || bail "the command does not connect"
+kill -STOP $late
+elapsed=$((SECONDS - began))
+signal CONT vnoded.pid
+TMPDIR=$PWD wait_until 120 ctl 0 vnode restore sum sum.backup replace || bail "no restore"
+wait_until 60 add sum
+kill -CONT $late
+if wait $late && [ $elapsed -ge 2 ]; then
+	skip "a suspended deletion spares a later virtual node" "a slow host has delayed the store"
+	wait_until 120 ctl 0 vnode restore sum sum.backup replace
+else
+	matches "$(<late.out) $(add sum)" 'another command has created.* 2 ' \
+		"a suspended deletion spares a later virtual node"
+fi
+
+kill "$(<"$g/3/pid")"
+wait_until 60 eval "! ctl 3 ring show"
+TMPDIR=$PWD run_fail_with 'xosd does not run here' "without xosd, a restore deletes no deployed service" \
+	ctl 3 -w 60000 vnode restore sum sum.backup replace
+grid start 3
+delete sum
+wait_until 60 eval "ctl 3 vnode show all >shown && ! grep -w sum shown"
+kill "$(<"$g/3/pid")"
+wait_until 60 eval "! ctl 3 ring show"
+run_ok "it can take a free name" ctl 3 -w 60000 vnode restore sum sum.backup
+grid start 3
+placed() { ctl 0 vnode show sum | grep 'desired replicas 2  where machine != m3'; }
+holds "and gets the placement of the backup when xosd returns" wait_until 120 placed
 wait_until 60 volumes_released
 done_testing

@@ -124,7 +124,7 @@ int backup_set_select(const char *given, const char *vnode, char path[PATH_MAX])
 		return fail(EXIT_REFUSED, "%s: %s", given, strerror(errno));
 	return fail(EXIT_REFUSED,
 		    "%s has no file \"%s\"; give the directory of one complete backup, which is "
-		    "named after its time",
+		    "named after its time, or a file in it",
 		    given, name);
 }
 

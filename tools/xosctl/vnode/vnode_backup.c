@@ -110,6 +110,10 @@ static int wait_fresh(const struct vnode_source *from, bool here, struct wire_vc
 			return EXIT_OK;
 		pause_ms(AGAIN_MS);
 	}
+	if (m->applied < target && !m->replaying)
+		return fail(
+			EXIT_TIMEOUT,
+			"cannot take a snapshot, because the replica was replaced by an older state meanwhile; try again");
 	if (m->replaying)
 		return fail(
 			EXIT_TIMEOUT,

@@ -286,10 +286,11 @@ static int replace(struct vnode_restore *r)
 			return fail(
 				status,
 				"cannot save the present state, so nothing was changed; repeat the command, if necessary on another machine");
-		return fail(status,
-			    "cannot save the present state, so nothing was changed; to "
-			    "discard it, run \"xosctl vnode delete %.*s\" first",
-			    (int)r->name.len, r->name.data);
+		return fail(
+			status,
+			"cannot save the present state, so nothing was changed. If another command "
+			"is restoring it, wait for that; otherwise, to discard it, run \"xosctl vnode delete %.*s\" first",
+			(int)r->name.len, r->name.data);
 	}
 	/* Again, because the confirmation and the backup take time. */
 	status = check_connected(r);
@@ -409,12 +410,17 @@ static int find_existing(struct vnode_restore *r, const char *name)
 	    machine_retiring(state, desired_local_machine()) && !program_backup_is(r->file))
 		status = fail(EXIT_REFUSED,
 			      "this machine is being retired; restore the service on another");
+	if (status == EXIT_OK && r->exists && !state && info.m.replicas)
+		status = fail(
+			EXIT_REFUSED,
+			"the grid places the replicas of %s, but xosd does not run here; start it, or use another machine",
+			name);
 	r->origin = state ? state->origin : 0;
 	if (state && r->exists)
 		find_hosts(r, state, name);
 	if (state)
 		find_placement(state, name, &r->placement);
-	else if (r->exists)
+	else if (status == EXIT_OK && r->exists)
 		backup_notice(
 			"without xosd it gets one replica; add the others with \"xosctl vnode replica add\"");
 	free(state);

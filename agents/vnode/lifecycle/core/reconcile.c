@@ -67,8 +67,9 @@ static void turn_end(struct reconciler *c, uint64_t pause_ns)
 static void store(struct reconciler *c)
 {
 	bool guarded = c->leaving != PLAN_NONE && !MUTANT(place_shrinks_unguarded);
+	bool observes = c->group && !c->new_spec;
 
-	if (c->group ? listing_observe(c->config.desired, &c->update, &c->listing, guarded) :
+	if (observes ? listing_observe(c->config.desired, &c->update, &c->listing, guarded) :
 		       listing_update(c->config.desired, &c->update, &c->listing, 0))
 		turn_end(c, AGAIN_NS);
 }
@@ -466,8 +467,15 @@ static void turn_begin(struct reconciler *c, const struct reconcile_group *r)
 	c->group = l->group = info->id;
 	c->dirty = listing_set_members(l, &info->members) || l->outdated ||
 		   l->origin != desired_current(desired)->origin;
-	if (!listed)
+	c->new_spec = !listed && r->grid->unregistered.replicas;
+	if (!listed) {
 		l->creator = c->config.self;
+		l->replicas = r->grid->unregistered.replicas;
+		memcpy(l->where, r->grid->unregistered.where, sizeof(l->where));
+		l->moving = *l->where;
+	} else if (!contested) {
+		r->grid->unregistered = (struct vnode_spec){ .replicas = 0 };
+	}
 	if (contested) {
 		c->config.ops->claim(c->config.ctx, l);
 	} else if (c->dirty && desired_fresh(desired)) {

@@ -4,6 +4,7 @@
 #define _XOS_LIFECYCLE_RECONCILE_H
 
 #include <common/wire/generated/vnode.h>
+#include <grid/desired/vnode_spec.h>
 #include <vnode/order/order.h>
 
 #define GROUP_DIGITS 16
@@ -21,6 +22,7 @@ struct reconciler;
  * @lookups: how often that was done
  * @orphan_ns: when it next asks whether it is still a member
  * @drain: NULL unless the machine is drained
+ * @unregistered: the placement of a restored group, until its name is registered
  * @alias: replaces its name after a restore has superseded the group; otherwise empty
  * @problem: why it is not placed as desired, or empty
  */
@@ -32,6 +34,7 @@ struct replica_grid {
 	uint32_t lookups;
 	uint64_t orphan_ns;
 	struct drain *drain;
+	struct vnode_spec unregistered;
 	char alias[GROUP_DIGITS + 1];
 	char problem[256];
 };

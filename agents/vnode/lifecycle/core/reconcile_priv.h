@@ -14,6 +14,7 @@
  * @group: whose
  * @listing: its entry
  * @dirty: @listing has to be stored
+ * @new_spec: its placement has to be stored too
  * @leaving: the voter that is removed once @listing is stored without it, or PLAN_NONE
  * @members: its members when the turn began
  * @addrs: their addresses
@@ -35,6 +36,7 @@ struct reconciler {
 	uint64_t group;
 	struct listing listing;
 	bool dirty;
+	bool new_spec;
 	int leaving;
 	struct order_members members;
 	struct xos_addr addrs[ORDER_MEMBERS_MAX];
