@@ -12,7 +12,6 @@
 #include "desired.h"
 #include "failure.h"
 #include "usage.h"
-#include "vnode/deploy.h"
 #include "vnodes.h"
 
 /* A command that repairs a virtual node must not wait long for its definition. */
@@ -22,7 +21,6 @@
 	"create delete deploy entropy grow place policy pull restart restore run scheduler start stop upgrade"
 
 static char running[WIRE_HISTORY_RECORD_COMMAND_LEN_MAX + 1];
-static uint64_t group_before;
 static struct {
 	struct wire_history_change *v;
 	uint32_t n;
@@ -90,13 +88,8 @@ void record_flush(void)
 	record_clear();
 }
 
-uint64_t record_group(void)
-{
-	return group_before;
-}
-
-/* Read a definition without a message. Return: the desired state; NULL if no history can be written. */
-static const struct desired_state *observe(const char *name, struct deployed *out)
+/* Read a definition without a message. Return: false if the history cannot be written. */
+static bool observe(const char *name, struct deployed *out)
 {
 	unsigned int timeout_ms = xosctl.timeout_ms;
 	const struct desired_state *state;
@@ -109,7 +102,7 @@ static const struct desired_state *observe(const char *name, struct deployed *ou
 		deployed_read(state, name, out);
 	agent_set_timeout(timeout_ms);
 	failure_options.quiet = false;
-	return writable ? state : NULL;
+	return writable;
 }
 
 /* The definition of a virtual node is in its own log, so it is read before and after the command. */
@@ -118,14 +111,10 @@ static int run_observed(const struct command *command, struct args *args)
 	struct deployed before = { .kind = NULL }, after = { .kind = NULL };
 	bool deletes = !strcmp(command->name, "delete");
 	const char *name = *args->argv;
-	const struct desired_state *state = deletes && args->argc > 1 ? NULL :
-									observe(name, &before);
-	int status;
+	bool recorded = !(deletes && args->argc > 1) && observe(name, &before);
+	int status = command->run(args);
 
-	group_before = vnode_registered_group(state, name);
-	status = command->run(args);
-	group_before = 0;
-	if (!state || status == EXIT_SYNTAX || (deletes ? status : !observe(name, &after)))
+	if (!recorded || status == EXIT_SYNTAX || (deletes ? status : !observe(name, &after)))
 		return status;
 	/* A command that fails may have changed something, too. */
 	if (status == EXIT_OK || (after.value.len && (!before.kind || before.value.len)))

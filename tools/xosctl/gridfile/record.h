@@ -12,9 +12,6 @@ int record_command(const struct object *object, const struct command *command, s
 void history_note(const char *kind, const char *name, const struct bytes *before,
 		  const struct bytes *after);
 
-/* The group of the command's virtual node when the command began, or 0 if that is unknown. */
-uint64_t record_group(void);
-
 /* The account that runs the command; behind sudo and su, the one that logged in. */
 const char *record_person(void);
 /* The attribute "author" of the next update. */
