@@ -335,6 +335,8 @@ static int run_command(const struct object *object, const struct command *comman
 	if (object->verbatim && xosctl.inner_quotes)
 		return fail(EXIT_SYNTAX, "%s", LINES_INNER_QUOTES);
 	running_usage = command->usage;
+	if (object->prepare)
+		object->prepare(command, args);
 	return confirm_command(object, command, typed, args) ?:
 							       record_command(object, command, args);
 }

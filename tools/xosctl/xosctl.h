@@ -59,6 +59,7 @@ struct command {
  * @direct: the words after the object are arguments of the only command
  * @exact: the name cannot be abbreviated, because released abbreviations mean other objects
  * @verbatim: its arguments are user data, so a batch must not drop quotes inside them
+ * @prepare: called before a command is confirmed; may be NULL
  */
 struct object {
 	const char *name;
@@ -67,6 +68,7 @@ struct object {
 	bool direct;
 	bool exact;
 	bool verbatim;
+	void (*prepare)(const struct command *command, const struct args *args);
 };
 
 extern const struct object *const objects[];

@@ -4,7 +4,6 @@
 #define _XOS_XOSCTL_VNODE_DEPLOY_H
 
 #include <common/wire/generated/deploy.h>
-#include <grid/desired/state.h>
 #include <common/wire/generated/vctl.h>
 #include <vnoded/service/file_name.h>
 
@@ -49,9 +48,9 @@ void vnode_report_unknown(struct bytes name, int status);
 /* Fails only if the service is known not to start. */
 int vnode_await_start(struct bytes name);
 
-/* Return: the group that has @name in @s, which may be NULL; 0 if there is none. */
-uint64_t vnode_registered_group(const struct desired_state *s, const char *name);
-/* Delete all replicas of the virtual node that had @name when the command began. */
+/* Record which group has @name now. Prints nothing. */
+void vnode_identify(const char *name);
+/* Delete all its replicas. After vnode_identify(), refuse if the name has passed to another group. */
 int vnode_delete(struct bytes name);
 /* Delete all its replicas. With @only_group, refuse if its group is not @group. */
 int vnode_discard(struct bytes name, bool only_group, uint64_t group);

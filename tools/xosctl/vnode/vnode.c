@@ -668,8 +668,16 @@ static const struct command vnode_commands[] = {
 	{ 0 },
 };
 
+/* The question can stay unanswered while another command restores the virtual node. */
+static void prepare(const struct command *command, const struct args *args)
+{
+	if (command->run == delete_cmd && args->argc == 1)
+		vnode_identify(*args->argv);
+}
+
 const struct object object_vnode = {
 	.name = "vnode",
 	.help = "services that run on several machines as if on one",
 	.commands = vnode_commands,
+	.prepare = prepare,
 };
