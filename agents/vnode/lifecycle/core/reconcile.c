@@ -467,14 +467,15 @@ static void turn_begin(struct reconciler *c, const struct reconcile_group *r)
 	c->group = l->group = info->id;
 	c->dirty = listing_set_members(l, &info->members) || l->outdated ||
 		   l->origin != desired_current(desired)->origin;
-	c->new_spec = !listed && r->grid->unregistered.replicas;
-	if (!listed) {
+	if (!listed)
 		l->creator = c->config.self;
+	else if (!contested)
+		r->grid->unregistered.replicas = 0;
+	c->new_spec = r->grid->unregistered.replicas;
+	if (c->new_spec) {
 		l->replicas = r->grid->unregistered.replicas;
 		memcpy(l->where, r->grid->unregistered.where, sizeof(l->where));
 		l->moving = *l->where;
-	} else if (!contested) {
-		r->grid->unregistered = (struct vnode_spec){ .replicas = 0 };
 	}
 	if (contested) {
 		c->config.ops->claim(c->config.ctx, l);
