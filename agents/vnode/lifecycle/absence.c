@@ -9,7 +9,7 @@
 #include "survey.h"
 
 /* A deletion passes over a replica only after a longer silence. */
-#define PAUSE_NS (SURVEY_SILENCE_NS / 2)
+#define PAUSE_NS (3 * SURVEY_SILENCE_NS / 4)
 #define HOLD_NS	 (5 * ENV_SEC)
 
 static void read_done(void *ctx, int err, struct bytes why)
@@ -28,24 +28,29 @@ static void read_version(struct vnoded *d, struct absence *a)
 		a->read = ABSENCE_READING;
 }
 
-static void notice_absence(struct vnoded *d, struct absence *a, uint64_t now)
-{
-	bool absent = !a->present_ns || now - a->present_ns >= PAUSE_NS;
-
-	a->present_ns = now;
-	if (!absent || !registry_in_use(d) || cds_list_empty(&d->replicas))
-		return;
-	/* The response to an earlier read may have waited in the socket. */
-	desired_update_cancel(&a->update);
-	a->read = ABSENCE_UNREAD;
-	a->until_ns = now + HOLD_NS;
-	read_version(d, a);
-}
-
 static bool caught_up(const struct vnoded *d, const struct absence *a)
 {
 	return a->read == ABSENCE_READ &&
 	       desired_current(d->agent.desired)->version >= a->update.version;
+}
+
+static void notice_absence(struct vnoded *d, struct absence *a, uint64_t now)
+{
+	uint64_t absent_ns = a->present_ns ? now - a->present_ns : UINT64_MAX;
+
+	a->present_ns = now;
+	if (caught_up(d, a) || (!a->until_ns && desired_fresh(d->agent.desired)))
+		a->behind = false;
+	if (absent_ns < PAUSE_NS || !registry_in_use(d) || cds_list_empty(&d->replicas))
+		return;
+	/* Without the store, a series of short pauses must not stop the replicas for good. */
+	if (!a->behind || absent_ns >= HOLD_NS)
+		a->until_ns = now + HOLD_NS;
+	a->behind = true;
+	/* The response to an earlier read may have waited in the socket. */
+	desired_update_cancel(&a->update);
+	a->read = ABSENCE_UNREAD;
+	read_version(d, a);
 }
 
 void absence_poll(struct vnoded *d)
@@ -58,8 +63,7 @@ void absence_poll(struct vnoded *d)
 		return;
 	if (now >= a->until_ns) {
 		a->until_ns = 0;
-		d->absences_unchecked += !caught_up(d, a);
-		desired_update_cancel(&a->update);
+		d->absences_unchecked += a->behind;
 	} else if (a->read == ABSENCE_UNREAD) {
 		read_version(d, a);
 	}
@@ -72,5 +76,5 @@ bool absence_holds(struct replica *r)
 	struct absence *a = &d->lifecycle->absence;
 
 	notice_absence(d, a, vnoded_now(d));
-	return a->until_ns && (!caught_up(d, a) || registry_fate(d, r->id) == REGISTRY_DELETED);
+	return a->until_ns && (a->behind || registry_fate(d, r->id) == REGISTRY_DELETED);
 }

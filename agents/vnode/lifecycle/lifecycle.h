@@ -16,12 +16,14 @@
  * struct absence - the check for deletions after a start or a pause; private to absence.c
  * @present_ns: when vnoded was last seen running; 0 at its start
  * @until_ns: the check ends then; 0 without a check
+ * @behind: the copy of the desired state has not been confirmed since the last absence
  * @read: progress of @update
  * @update: reads the version of the store's desired state
  */
 struct absence {
 	uint64_t present_ns;
 	uint64_t until_ns;
+	bool behind;
 	enum { ABSENCE_UNREAD, ABSENCE_READING, ABSENCE_READ } read;
 	struct desired_update update;
 };

@@ -79,13 +79,23 @@ grid start 3
 wait $rebooted
 refused $? "nor does a service that was deleted during a reboot"
 
-before=$(vnode_counter 3 absences_unchecked)
+pause_vnoded() {
+	signal STOP vnoded.pid
+	sleep 2
+	signal CONT vnoded.pid
+}
+ends_early() {
+	before=$(vnode_counter 3 absences_unchecked)
+	pause_vnoded
+	add kept && [ "$(vnode_counter 3 absences_unchecked)" = "$before" ]
+}
+holds "with xosd, a virtual node serves before the time limit" wait_until 120 ends_early
+
 signal STOP pid
-signal STOP vnoded.pid
-sleep 2
-signal CONT vnoded.pid
+pause_vnoded
 run_ok "without xosd, a virtual node serves after the time limit" add kept
 run_ok "which is counted" test "$(vnode_counter 3 absences_unchecked)" -gt "$before"
+holds "further short pauses start no new wait" wait_until 60 ends_early
 signal CONT pid
 wait_until 120 ctl 3 key put probe 2
 wait_until 60 vnodeds_found 0 4
@@ -94,18 +104,19 @@ ctl 0 -w 120000 vnode deploy sum vn-counter.so replicas 2 where 'machine != m3' 
 wait_until 60 ctl 0 vnode backup sum sum.backup
 
 # This command has read the registry when it connects to vnoded, unless that read has timed out.
-connecting() { ss -Hxl src "$g/3/run/vnoded.sock" | grep -E 'LISTEN +[1-9]'; }
 signal STOP vnoded.pid
 began=$SECONDS
-spawn xosctl -r "$g/3/run" -w 600000 vnode delete sum &>late.out
+# shellcheck disable=SC2016 # expanded by the inner shell
+ASAN_OPTIONS=detect_leaks=0 spawn strace -o trace -e trace=connect sh -c 'echo $$ >late.pid && exec "$@"' - \
+	xosctl -r "$g/3/run" -w 600000 vnode delete sum &>late.out
 late=$!
-wait_until 60 connecting || bail "the command does not connect"
-kill -STOP $late
+wait_until 60 grep -s vnoded.sock trace || bail "the command does not connect"
+kill -STOP "$(<late.pid)"
 elapsed=$((SECONDS - began))
 signal CONT vnoded.pid
 TMPDIR=$PWD wait_until 120 ctl 0 vnode restore sum sum.backup replace || bail "no restore"
 wait_until 60 add sum
-kill -CONT $late
+kill -CONT "$(<late.pid)"
 if wait $late && [ $elapsed -ge 2 ]; then
 	skip "a suspended deletion spares a later virtual node" "a slow host has delayed the store"
 	wait_until 120 ctl 0 vnode restore sum sum.backup replace
