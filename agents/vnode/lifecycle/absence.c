@@ -43,9 +43,14 @@ static void notice_absence(struct vnoded *d, struct absence *a, uint64_t now)
 		a->behind = false;
 	if (absent_ns < PAUSE_NS || !registry_in_use(d) || cds_list_empty(&d->replicas))
 		return;
-	/* Without the store, a series of short pauses must not stop the replicas for good. */
+	/*
+	 * Without the store, a series of short pauses must not stop the replicas for good. Each
+	 * therefore uses up a part of the wait.
+	 */
 	if (!a->behind || absent_ns >= HOLD_NS)
 		a->until_ns = now + HOLD_NS;
+	else if (a->until_ns)
+		a->until_ns += absent_ns - PAUSE_NS;
 	a->behind = true;
 	/* The response to an earlier read may have waited in the socket. */
 	desired_update_cancel(&a->update);
