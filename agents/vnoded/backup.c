@@ -97,8 +97,9 @@ static void restore_claimed(void *ctx, int err, const char *why)
 	} else {
 		struct replica *r = replica_by_id(x->d, l->group);
 
-		r->grid.unregistered.replicas = l->replicas;
-		memcpy(r->grid.unregistered.where, l->where, sizeof(l->where));
+		r->grid.unregistered = true;
+		r->grid.restored.replicas = l->replicas;
+		memcpy(r->grid.restored.where, l->where, sizeof(l->where));
 		r->backup_client = x->client;
 		r->backup_chunks = x->from.chunks + x->from.entries;
 		CONTROL_SAY(x->client, x->seq, vctl_restored, .group = l->group);

@@ -470,11 +470,11 @@ static void turn_begin(struct reconciler *c, const struct reconcile_group *r)
 	if (!listed)
 		l->creator = c->config.self;
 	else if (!contested)
-		r->grid->unregistered.replicas = 0;
-	c->new_spec = r->grid->unregistered.replicas;
+		r->grid->unregistered = false;
+	c->new_spec = r->grid->unregistered;
 	if (c->new_spec) {
-		l->replicas = r->grid->unregistered.replicas;
-		memcpy(l->where, r->grid->unregistered.where, sizeof(l->where));
+		l->replicas = r->grid->restored.replicas;
+		memcpy(l->where, r->grid->restored.where, sizeof(l->where));
 		l->moving = *l->where;
 	}
 	if (contested) {

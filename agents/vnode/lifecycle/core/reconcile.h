@@ -22,7 +22,8 @@ struct reconciler;
  * @lookups: how often that was done
  * @orphan_ns: when it next asks whether it is still a member
  * @drain: NULL unless the machine is drained
- * @unregistered: the placement of a restored group, until its name is registered
+ * @restored: the placement that a restore has asked for
+ * @unregistered: the registry may lack @restored
  * @alias: replaces its name after a restore has superseded the group; otherwise empty
  * @problem: why it is not placed as desired, or empty
  */
@@ -34,7 +35,8 @@ struct replica_grid {
 	uint32_t lookups;
 	uint64_t orphan_ns;
 	struct drain *drain;
-	struct vnode_spec unregistered;
+	struct vnode_spec restored;
+	bool unregistered;
 	char alias[GROUP_DIGITS + 1];
 	char problem[256];
 };
