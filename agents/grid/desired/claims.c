@@ -13,21 +13,13 @@
 /* In the load of a machine, one CPU weighs about as much as 4 GiB. */
 #define BYTES_PER_MILLICPU (4ULL << 20)
 
-static bool find_entry(const struct desired_state *s, const char *name,
-		       struct wire_deploy_entry *out)
-{
-	const struct desired_entry *e = desired_find(s, VNODE_KIND, name);
-
-	return e && !wire_set_decode(&wire_deploy_entry_set, e->value, out);
-}
-
 bool claim_find(const struct desired_state *s, const char *name, struct wire_prog_claim *out)
 {
 	const struct desired_entry *e = desired_find(s, CLAIM_KIND, name);
 	struct wire_deploy_entry vnode;
 
 	return e && !wire_set_decode(&wire_prog_claim_set, e->value, out) &&
-	       find_entry(s, name, &vnode) && vnode.group == out->group;
+	       vnode_entry_find(s, name, &vnode) && vnode.group == out->group;
 }
 
 bool claim_reserves(const struct wire_prog_claim *c, uint16_t port)
@@ -100,10 +92,10 @@ static bool placed_apart(const struct desired_state *s, const char *name, const 
 	struct wire_deploy_entry ours, theirs;
 	struct wire_deploy_member m;
 
-	if (!find_entry(s, other, &theirs) ||
+	if (!vnode_entry_find(s, other, &theirs) ||
 	    (where && (!*where || !theirs.where.len || bytes_eq(theirs.where, bytes_str(where)))))
 		return false;
-	if (!find_entry(s, name, &ours))
+	if (!vnode_entry_find(s, name, &ours))
 		return true;
 	for (size_t pos = 0; wire_deploy_member_list_next(&ours.members, &pos, &m);) {
 		if (has_member(&theirs, &m.addr))
@@ -164,7 +156,7 @@ void claims_usage(const struct desired_state *s, const char *machine, bool placi
 	struct wire_prog_claim c;
 
 	desired_for_each(e, s, CLAIM_KIND) {
-		if (!find_entry(s, e->name, &vnode) || !is_on(&vnode, machine) ||
+		if (!vnode_entry_find(s, e->name, &vnode) || !is_on(&vnode, machine) ||
 		    !claim_find(s, e->name, &c) || c.stopped ||
 		    (placing && is_moving(s, e->name, &vnode)))
 			continue;
@@ -189,7 +181,7 @@ void claims_rank(const struct desired_state *s, const struct wire_prog_claim *c,
 	for (uint32_t i = 0; i < n; i++)
 		v[i].rank = 0;
 	desired_for_each(e, s, CLAIM_KIND) {
-		if (!claim_find(s, e->name, &other) || !find_entry(s, e->name, &vnode))
+		if (!claim_find(s, e->name, &other) || !vnode_entry_find(s, e->name, &vnode))
 			continue;
 		for (uint32_t i = 0; i < n; i++)
 			v[i].rank +=

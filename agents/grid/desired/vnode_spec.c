@@ -3,6 +3,14 @@
 
 #include <common/base/assert.h>
 
+bool vnode_entry_find(const struct desired_state *s, const char *name,
+		      struct wire_deploy_entry *out)
+{
+	const struct desired_entry *e = desired_find(s, VNODE_KIND, name);
+
+	return e && !wire_set_decode(&wire_deploy_entry_set, e->value, out);
+}
+
 bool vnode_spec_find(const struct desired_state *s, const char *name, struct vnode_spec *out)
 {
 	const struct desired_entry *wanted = desired_find(s, VNODE_SPEC_KIND, name);

@@ -17,6 +17,10 @@ struct vnode_spec {
 	char where[WIRE_DEPLOY_WHERE_MAX + 1];
 };
 
+/* The observed entry. Return: false if there is none, or it cannot be decoded. */
+bool vnode_entry_find(const struct desired_state *s, const char *name,
+		      struct wire_deploy_entry *out);
+
 /* Also reads what release 0.3.0 wrote. Return: whether the grid places the replicas. */
 bool vnode_spec_find(const struct desired_state *s, const char *name, struct vnode_spec *out);
 

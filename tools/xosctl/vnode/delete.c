@@ -2,6 +2,7 @@
 /* Delete a virtual node, but no later one that another command has created under its name. */
 #include "deploy.h"
 
+#include <errno.h>
 #include <stdio.h>
 
 #include <common/base/minmax.h>
@@ -22,10 +23,9 @@ static struct {
 static uint64_t registered_group(const char *name)
 {
 	const struct desired_state *s = desired_peek(true);
-	const struct desired_entry *e = s ? desired_find(s, VNODE_KIND, name) : NULL;
 	struct wire_deploy_entry m;
 
-	return e && !wire_set_decode(&wire_deploy_entry_set, e->value, &m) ? m.group : 0;
+	return s && vnode_entry_find(s, name, &m) ? m.group : 0;
 }
 
 /* If two groups have the name, the command concerns the one that has a replica here. */
@@ -53,23 +53,44 @@ void vnode_identify(const char *name)
 	failure_options.quiet = quiet;
 }
 
+static int request_deletion(struct client *c, struct bytes name, bool only_group, uint64_t group)
+{
+	const struct wire_vctl_delete m = { .seq = client_next_seq(c),
+					    .name = name,
+					    .everywhere = true,
+					    .group = group,
+					    .has_group = only_group };
+	struct buf b = agent_buffer();
+	int err = wire_vctl_delete_encode(&m, &b) ?: client_call(c, buf_bytes(&b), NULL, NULL);
+
+	if (!err && c->text[0])
+		fprintf(stderr, "Warning: %s.\n", c->text);
+	return err;
+}
+
 int vnode_discard(struct bytes name, bool only_group, uint64_t group)
 {
 	struct client *c;
-	int status = agent_open(AGENT_VNODED, &c) ?:
-			     AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name,
-					   .everywhere = true, .group = group,
-					   .has_group = only_group);
+	int status = agent_open(AGENT_VNODED, &c);
 
-	if (status == EXIT_OK && c->text[0])
-		fprintf(stderr, "Warning: %s.\n", c->text);
-	return status;
+	return status ?: agent_verdict(c, request_deletion(c, name, only_group, group));
 }
 
 int vnode_delete(struct bytes name)
 {
 	uint64_t group = target.group;
+	struct client *c;
+	int err, status = agent_open(AGENT_VNODED, &c);
 
 	target.group = 0;
-	return vnode_discard(name, group, group);
+	if (status != EXIT_OK)
+		return status;
+	err = request_deletion(c, name, group, group);
+	/* A group that was created without xosd may not be registered yet. */
+	if (err == -EIDRM)
+		return fail(
+			EXIT_REFUSED,
+			"%s, so nothing was deleted; to delete the new one, repeat the command on a machine that has a replica of it",
+			c->text);
+	return agent_verdict(c, err);
 }
