@@ -125,15 +125,18 @@ else
 		"a suspended deletion spares a later virtual node"
 fi
 
-kill "$(<"$g/3/pid")"
-wait_until 60 eval "! ctl 3 ring show"
+xosd_ended() { grid status | jq_true '.nodes[3].pid == null'; }
+stop_xosd() {
+	signal TERM pid
+	wait_until 60 xosd_ended || bail "xosd does not stop"
+}
+stop_xosd
 TMPDIR=$PWD run_fail_with 'xosd does not run here' "without xosd, a restore deletes no deployed service" \
 	ctl 3 -w 60000 vnode restore sum sum.backup replace
 grid start 3
 delete sum
 wait_until 60 eval "ctl 3 vnode show all >shown && ! grep -w sum shown"
-kill "$(<"$g/3/pid")"
-wait_until 60 eval "! ctl 3 ring show"
+stop_xosd
 run_ok "it can take a free name" ctl 3 -w 60000 vnode restore sum sum.backup
 grid start 3
 placed() { ctl 0 vnode show sum | grep 'desired replicas 2  where machine != m3'; }
