@@ -78,11 +78,12 @@ static void report_missing(struct roster *r, const struct roster_failures *f)
 		health_unset(roster_health(r), HEALTH_deployment_failing,
 			     "all deployed virtual nodes have replicas");
 	if (persists(r, &r->missing_ns, *names))
-		health_set(roster_health(r), HEALTH_deployment_failing, HEALTH_WARNING,
-			   "no machine that responds has a replica of virtual node %s; start its "
-			   "machines and their vnoded, or restore it from a backup; if it is no "
-			   "longer needed, delete it",
-			   names);
+		health_set(
+			roster_health(r), HEALTH_deployment_failing, HEALTH_WARNING,
+			"no machine that responds has a replica of virtual node %s; check xosd and "
+			"vnoded on its machines, and restore it from a backup only if they are "
+			"lost; if it is no longer needed, delete it",
+			names);
 }
 
 /* handoffd reports the faults of vips, but a grid may have no handoffd at all. */
