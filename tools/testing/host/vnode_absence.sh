@@ -137,9 +137,34 @@ grid start 3
 delete sum
 wait_until 60 eval "ctl 3 vnode show all >shown && ! grep -w sum shown"
 stop_xosd
-run_ok "it can take a free name" ctl 3 -w 60000 vnode restore sum sum.backup
+matches "$(ctl 3 -w 60000 vnode restore sum sum.backup 2>&1 && echo restored)" 'has one replica for now.*restored' \
+	"it can take a free name, with a warning"
 grid start 3
 placed() { ctl 0 vnode show sum | grep 'desired replicas 2  where machine != m3'; }
 holds "and gets the placement of the backup when xosd returns" wait_until 120 placed
+
+# Questions on a terminal stay open while other commands run.
+mkfifo answer
+exec 4<>answer
+ask() { # machine, words of "vnode"
+	rm -f asked.out
+	XOS_NO_QUESTIONS='' TMPDIR=$PWD script -qec "xosctl -r $g/$1/run -w 120000 vnode ${*:2}" /dev/null <&4 &>asked.out &
+	asking=$!
+	wait_until 120 grep -sF '[y/N]' asked.out || bail "no question: $(<asked.out)"
+}
+agree() { echo y >&4 && wait $asking; }
+wait_until 60 ctl 3 vnode backup kept kept.backup
+ask 3 restore kept kept.backup replace
+wait_until 60 ctl 0 vnode place kept where 'machine == m3 and true'
+agree
+matches "$? $(ctl 3 vnode show kept)" '^0 .*m3 and true' "a restore keeps a placement that changes during its question"
+ask 3 delete kept here
+TMPDIR=$PWD wait_until 120 ctl 3 vnode restore kept kept.backup replace
+agree
+matches "$? $(<asked.out)" '^2 .*nothing was deleted' "a deletion of the local replica spares a later one"
+ask 0 delete fresh
+wait_until 120 ctl 1 vnode deploy fresh vn-counter.so replicas 1
+agree
+matches "$? $(<asked.out)" '^2 .*nothing was deleted' "so does one that began while the name was free"
 wait_until 60 volumes_released
 done_testing

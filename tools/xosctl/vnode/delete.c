@@ -8,16 +8,18 @@
 #include <common/base/minmax.h>
 #include <grid/desired/vnode_spec.h>
 
+#include "confirm.h"
 #include "failure.h"
 #include "machine_names.h"
 
 /* A deletion must also work while the store is unavailable. */
 #define IDENTIFY_MS 2000
 
-/* The virtual node that the running command is about. @group is 0 if it is unknown. */
+/* The virtual node that the running command is about. @group is 0 if it is unknown or @absent. */
 static struct {
 	struct bytes name;
 	uint64_t group;
+	bool absent;
 } target;
 
 static uint64_t registered_group(const char *name)
@@ -50,19 +52,19 @@ void vnode_identify(const char *name)
 	target.group = registered_group(name);
 	AGENT_REQUEST(AGENT_VNODED, vctl_show, take_local_group, NULL);
 	agent_set_timeout(timeout_ms);
+	/* This search takes seconds, which only the time that a question stays open justifies. */
+	target.absent = !target.group && confirm_asks() &&
+			vnode_query_group(target.name, &target.group) == -ENOENT;
 	failure_options.quiet = quiet;
 }
 
-static int request_deletion(struct client *c, struct bytes name, bool only_group, uint64_t group)
+static int request_deletion(struct client *c, struct wire_vctl_delete m)
 {
-	const struct wire_vctl_delete m = { .seq = client_next_seq(c),
-					    .name = name,
-					    .everywhere = true,
-					    .group = group,
-					    .has_group = only_group };
 	struct buf b = agent_buffer();
-	int err = wire_vctl_delete_encode(&m, &b) ?: client_call(c, buf_bytes(&b), NULL, NULL);
+	int err;
 
+	m.seq = client_next_seq(c);
+	err = wire_vctl_delete_encode(&m, &b) ?: client_call(c, buf_bytes(&b), NULL, NULL);
 	if (!err && c->text[0])
 		fprintf(stderr, "Warning: %s.\n", c->text);
 	return err;
@@ -70,22 +72,28 @@ static int request_deletion(struct client *c, struct bytes name, bool only_group
 
 int vnode_discard(struct bytes name, bool only_group, uint64_t group)
 {
+	const struct wire_vctl_delete m = {
+		.name = name, .everywhere = true, .group = group, .has_group = only_group
+	};
 	struct client *c;
 	int status = agent_open(AGENT_VNODED, &c);
 
-	return status ?: agent_verdict(c, request_deletion(c, name, only_group, group));
+	return status ?: agent_verdict(c, request_deletion(c, m));
 }
 
-int vnode_delete(struct bytes name)
+int vnode_delete(struct bytes name, bool everywhere)
 {
-	uint64_t group = target.group;
+	const struct wire_vctl_delete m = { .name = name,
+					    .everywhere = everywhere,
+					    .group = target.group,
+					    .has_group = target.group || target.absent };
 	struct client *c;
 	int err, status = agent_open(AGENT_VNODED, &c);
 
-	target.group = 0;
+	memset(&target, 0, sizeof(target));
 	if (status != EXIT_OK)
 		return status;
-	err = request_deletion(c, name, group, group);
+	err = request_deletion(c, m);
 	/* A group that was created without xosd may not be registered yet. */
 	if (err == -EIDRM)
 		return fail(

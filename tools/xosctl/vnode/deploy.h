@@ -40,6 +40,8 @@ int vnode_info_item(void *ctx, uint16_t type, struct bytes msg);
 int vnode_describe_call(struct client *c, struct bytes name, client_item_fn item,
 			struct vnode_info *out);
 int vnode_describe(struct bytes name, struct vnode_info *out);
+/* Set *@group if the virtual node responds and its vnoded reports it. Return: a negative errno. */
+int vnode_query_group(struct bytes name, uint64_t *group);
 
 /* Connect for a command that copies files or state, with a longer default timeout. */
 int vnode_open_patient(struct client **out);
@@ -50,8 +52,8 @@ int vnode_await_start(struct bytes name);
 
 /* Record which group has @name now. Prints nothing. */
 void vnode_identify(const char *name);
-/* Delete all its replicas. After vnode_identify(), refuse if the name has passed to another group. */
-int vnode_delete(struct bytes name);
+/* Delete the local replica or all. After vnode_identify(), refuse if another group has taken the name. */
+int vnode_delete(struct bytes name, bool everywhere);
 /* Delete all its replicas. With @only_group, refuse if its group is not @group. */
 int vnode_discard(struct bytes name, bool only_group, uint64_t group);
 

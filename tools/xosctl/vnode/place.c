@@ -41,6 +41,29 @@ int vnode_describe_call(struct client *c, struct bytes name, client_item_fn item
 	return wire_deploy_describe_encode(&m, &b) ?: client_call(c, buf_bytes(&b), item, out);
 }
 
+struct description {
+	struct vnode_info info;
+	uint64_t *group;
+};
+
+static int take_group(void *info, uint16_t type, struct bytes msg)
+{
+	struct wire_vctl_item m;
+
+	if (type == WIRE_VCTL_ITEM && !wire_vctl_item_decode(msg, &m))
+		*((struct description *)info)->group = m.group;
+	return 0;
+}
+
+int vnode_query_group(struct bytes name, uint64_t *group)
+{
+	struct description d = { .group = group };
+	struct client *c;
+
+	return agent_open(AGENT_VNODED, &c) ? -ECONNREFUSED :
+					      vnode_describe_call(c, name, take_group, &d.info);
+}
+
 int vnode_describe(struct bytes name, struct vnode_info *out)
 {
 	struct client *c;

@@ -245,10 +245,7 @@ static int delete_cmd(struct args *args)
 		everywhere = !args_match(args, "here");
 		status = args_end(args);
 	}
-	if (status != EXIT_OK)
-		return status;
-	return everywhere ? vnode_delete(name) :
-			    AGENT_REQUEST(AGENT_VNODED, vctl_delete, NULL, NULL, .name = name);
+	return status ?: vnode_delete(name, everywhere);
 }
 
 /* What the service said goes out as it is; how it went is the exit status. */
@@ -671,7 +668,7 @@ static const struct command vnode_commands[] = {
 /* The question can stay unanswered while another command restores the virtual node. */
 static void prepare(const struct command *command, const struct args *args)
 {
-	if (command->run == delete_cmd && args->argc == 1)
+	if (command->run == delete_cmd && args->argc)
 		vnode_identify(*args->argv);
 }
 

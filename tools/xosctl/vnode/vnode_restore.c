@@ -68,29 +68,13 @@ static bool responds(struct bytes name, struct vnode_info *info)
 	       !vnode_describe_call(c, name, vnode_info_item, info);
 }
 
-struct description {
-	struct vnode_info info;
-	uint64_t group;
-};
-
-static int take_group(void *info, uint16_t type, struct bytes msg)
-{
-	struct wire_vctl_item m;
-
-	if (type == WIRE_VCTL_ITEM && !wire_vctl_item_decode(msg, &m))
-		((struct description *)info)->group = m.group;
-	return 0;
-}
-
 /* Return: 0 if the virtual node does not respond, or its vnoded is too old. */
 static uint64_t group_of(struct bytes name)
 {
-	struct description d = { .group = 0 };
-	struct client *c;
+	uint64_t group = 0;
 
-	if (!agent_open(AGENT_VNODED, &c))
-		vnode_describe_call(c, name, take_group, &d.info);
-	return d.group;
+	vnode_query_group(name, &group);
+	return group;
 }
 
 static int delete_and_restore(struct vnode_restore *r)
@@ -208,12 +192,30 @@ int vnode_restore_check_machines(const struct vnode_restore *service, struct byt
 		n, needed, where.len ? scratch_text(where) : "true");
 }
 
+static bool store_responds(void)
+{
+	bool quiet = failure_options.quiet, available;
+
+	failure_options.quiet = true;
+	available = desired_check_store() == EXIT_OK;
+	failure_options.quiet = quiet;
+	return available;
+}
+
 void vnode_restore_warn_of_machines(const struct vnode_restore *r, struct bytes where,
 				    uint32_t replicas)
 {
-	const struct desired_state *state = where.len ? desired_peek(false) : NULL;
-	uint32_t n = state ? count_machines(r, state, where) : replicas;
+	const struct desired_state *state;
+	uint32_t n;
 
+	if (replicas && !store_responds()) {
+		backup_notice(
+			"warning: the store is unavailable here, so the service has one replica for now; when it is back, check the placement with \"xosctl vnode show %s\"",
+			scratch_text(r->name));
+		return;
+	}
+	state = where.len ? desired_peek(false) : NULL;
+	n = state ? count_machines(r, state, where) : replicas;
 	if (n < replicas)
 		backup_notice(
 			"warning: the query '%s' finds machines for only %u of %u replicas; add machines, or change it with \"xosctl vnode place\"",
@@ -310,6 +312,7 @@ static void find_hosts(struct vnode_restore *r, const struct desired_state *stat
 	char machine[PLACE_TEXT_MAX];
 	struct wire_deploy_member m;
 
+	r->hosts_n = 0;
 	for (size_t pos = 0;
 	     desired_replica_next(desired_find(state, VNODE_KIND, name), &pos, &m);) {
 		if (!machine_retiring(state, text_of(m.machine, machine, sizeof(machine))))
@@ -466,10 +469,13 @@ static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 	if (r->exists && !in_place)
 		return fail(EXIT_REFUSED, "%s exists already; add 'replace' to restore it in place",
 			    name);
-	if (!dry_run && r->exists)
-		status = confirm("%s loses all changes since the backup.", name) ?: replace(r);
-	else if (!dry_run)
-		status = run(r, RESTORE_CREATE);
+	/* Its placement can change while the question is open. */
+	if (!dry_run && r->exists && confirm_asks())
+		status = confirm("%s loses all changes since the backup.", name) ?:
+				 find_existing(r, name)				 ?:
+				 run(r, RESTORE_CHECK);
+	if (status == EXIT_OK && !dry_run)
+		status = r->exists ? replace(r) : run(r, RESTORE_CREATE);
 	if (status == EXIT_OK && !dry_run)
 		saved_placement_remove(r);
 	if (status == EXIT_OK && (r->exists || r->placement.replicas) && !dry_run)
