@@ -7,6 +7,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "failure.h"
+
 struct buf agent_buffer(void)
 {
 	return buf_of(LARGE_STATIC(WIRE_CTL_MESSAGE_MAX), WIRE_CTL_MESSAGE_MAX);
@@ -85,6 +87,21 @@ void agent_set_timeout(unsigned int timeout_ms)
 		agents[i].client.timeout_ms = timeout_ms;
 		agents[i].client.alive = NULL;
 	}
+}
+
+struct agent_probe agent_probe_begin(unsigned int max_ms)
+{
+	const struct agent_probe before = { xosctl.timeout_ms, failure_options.quiet };
+
+	failure_options.quiet = true;
+	agent_set_timeout(before.timeout_ms < max_ms ? before.timeout_ms : max_ms);
+	return before;
+}
+
+void agent_probe_end(struct agent_probe before)
+{
+	agent_set_timeout(before.timeout_ms);
+	failure_options.quiet = before.quiet;
 }
 
 int agent_need_admin(void)

@@ -58,6 +58,17 @@ bool agent_is_open(const char *name);
 void agent_disconnect_all(void);
 /* Change the option -w, also for the open connections. */
 void agent_set_timeout(unsigned int timeout_ms);
+
+/* What agent_probe_end() restores. */
+struct agent_probe {
+	unsigned int timeout_ms;
+	bool quiet;
+};
+
+/* Until agent_probe_end(), requests wait at most @max_ms and their failures are not printed. */
+struct agent_probe agent_probe_begin(unsigned int max_ms);
+void agent_probe_end(struct agent_probe before);
+
 /* Fail unless xosd takes this process for an administrator. Return: an enum xosctl_exit. */
 int agent_need_admin(void);
 

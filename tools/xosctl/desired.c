@@ -15,6 +15,8 @@
 
 #define AWAIT_NS     (5 * 1000000000ULL)
 #define POLL_US	     100000
+/* xosd gives up a read of the store sooner. */
+#define PROBE_MS     4000
 /* A new grid reaches its feature level a few seconds after it begins to serve. */
 #define LEVEL_WAIT_S 30
 
@@ -79,6 +81,17 @@ int desired_check_store(void)
 
 	free(s);
 	return status;
+}
+
+bool desired_store_is_down(void)
+{
+	const struct agent_probe before = agent_probe_begin(PROBE_MS);
+	struct desired_state *s = NULL;
+	int status = read_state(true, true, &s);
+
+	agent_probe_end(before);
+	free(s);
+	return status != EXIT_OK;
 }
 
 int desired_read_latest(const struct desired_state **out)

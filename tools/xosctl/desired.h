@@ -11,6 +11,8 @@ int desired_read(struct desired_state **out);
 int desired_read_if_allowed(struct desired_state **out);
 /* As desired_read(), for administrators only, and an error if the store is unavailable. */
 int desired_read_fresh(struct desired_state **out);
+/* Prints nothing. Return: false also if this user may not find out. */
+bool desired_store_is_down(void);
 /* As desired_read_fresh(), in scratch memory. */
 int desired_read_latest(const struct desired_state **out);
 /* Wait briefly for the feature level of this release, which @options need. */

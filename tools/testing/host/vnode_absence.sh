@@ -153,6 +153,7 @@ ask() { # machine, words of "vnode"
 	wait_until 120 grep -sF '[y/N]' asked.out || bail "no question: $(<asked.out)"
 }
 agree() { echo y >&4 && wait $asking; }
+wait_until 60 vnodeds_found 3 4
 wait_until 60 ctl 3 vnode backup kept kept.backup
 ask 3 restore kept kept.backup replace
 wait_until 60 ctl 0 vnode place kept where 'machine == m3 and true'

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include <common/base/minmax.h>
 #include <grid/desired/history.h>
 
+#include "agent.h"
 #include "cmd/cmd.h"
 #include "desired.h"
 #include "failure.h"
@@ -91,17 +91,13 @@ void record_flush(void)
 /* Read a definition without a message. Return: false if the history cannot be written. */
 static bool observe(const char *name, struct deployed *out)
 {
-	unsigned int timeout_ms = xosctl.timeout_ms;
+	const struct agent_probe before = agent_probe_begin(OBSERVE_MS);
 	const struct desired_state *state;
-	bool writable;
+	bool writable = !desired_read_latest(&state);
 
-	failure_options.quiet = true;
-	agent_set_timeout((unsigned int)min_u64(timeout_ms, OBSERVE_MS));
-	writable = !desired_read_latest(&state);
 	if (writable)
 		deployed_read(state, name, out);
-	agent_set_timeout(timeout_ms);
-	failure_options.quiet = false;
+	agent_probe_end(before);
 	return writable;
 }
 

@@ -5,11 +5,9 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include <common/base/minmax.h>
 #include <grid/desired/vnode_spec.h>
 
 #include "confirm.h"
-#include "failure.h"
 #include "machine_names.h"
 
 /* A deletion must also work while the store is unavailable. */
@@ -43,19 +41,16 @@ static int take_local_group(void *ctx, uint16_t type, struct bytes msg)
 
 void vnode_identify(const char *name)
 {
-	unsigned int timeout_ms = xosctl.timeout_ms;
-	bool quiet = failure_options.quiet;
+	const struct agent_probe before = agent_probe_begin(IDENTIFY_MS);
 
-	failure_options.quiet = true;
-	agent_set_timeout((unsigned int)min_u64(timeout_ms, IDENTIFY_MS));
 	target.name = bytes_str(name);
 	target.group = registered_group(name);
 	AGENT_REQUEST(AGENT_VNODED, vctl_show, take_local_group, NULL);
-	agent_set_timeout(timeout_ms);
+	agent_set_timeout(before.timeout_ms);
 	/* This search takes seconds, which only the time that a question stays open justifies. */
 	target.absent = !target.group && confirm_asks() &&
 			vnode_query_group(target.name, &target.group) == -ENOENT;
-	failure_options.quiet = quiet;
+	agent_probe_end(before);
 }
 
 static int request_deletion(struct client *c, struct wire_vctl_delete m)

@@ -192,23 +192,13 @@ int vnode_restore_check_machines(const struct vnode_restore *service, struct byt
 		n, needed, where.len ? scratch_text(where) : "true");
 }
 
-static bool store_responds(void)
-{
-	bool quiet = failure_options.quiet, available;
-
-	failure_options.quiet = true;
-	available = desired_check_store() == EXIT_OK;
-	failure_options.quiet = quiet;
-	return available;
-}
-
 void vnode_restore_warn_of_machines(const struct vnode_restore *r, struct bytes where,
 				    uint32_t replicas)
 {
 	const struct desired_state *state;
 	uint32_t n;
 
-	if (replicas && !store_responds()) {
+	if (replicas && desired_store_is_down()) {
 		backup_notice(
 			"warning: the store is unavailable here, so the service has one replica for now; when it is back, check the placement with \"xosctl vnode show %s\"",
 			scratch_text(r->name));
