@@ -54,11 +54,14 @@ while read -r name before after; do
 		run_ok "$name: so does '$command'" wait_until 60 refuses "$name" $command
 	done
 	run_ok "$name: a backup succeeds" wait_until 60 back_up "$name"
+	# A cold replica that is elected meanwhile would replay in the old environment, and serve.
+	crash_nodes 1 2 3
 	echo b >"$version"
 	is "$(restore "$name")$(ctl 4 vnode call "$name" get)" "$before" \
 		"$name: in the old environment it restores the old value"
 	ctl 4 vnode delete "$name"
 	echo c >"$version"
+	for i in 1 2 3; do start $i </dev/null; done
 	matches "$(restore "$name")" 'replays with other results' "$name: in the new one the restore warns"
 	is "$(ctl 4 vnode call "$name" get)" "$after" "$name: and serves"
 	ctl 4 vnode delete "$name"
