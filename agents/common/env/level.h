@@ -9,13 +9,14 @@
 enum feature_level {
 	FEATURE_LEVEL_0_3 = 2,
 	FEATURE_LEVEL_0_4 = 3,
+	FEATURE_LEVEL_0_5 = 4,
 };
 
 /* The oldest release that this one accepts as a peer, and its level. */
-#define FEATURE_RELEASE_MIN "0.3.0"
-#define FEATURE_LEVEL_MIN   FEATURE_LEVEL_0_3
+#define FEATURE_RELEASE_MIN "0.4.0"
+#define FEATURE_LEVEL_MIN   FEATURE_LEVEL_0_4
 /* The level of this release. */
-#define FEATURE_LEVEL_MAX   FEATURE_LEVEL_0_4
+#define FEATURE_LEVEL_MAX   FEATURE_LEVEL_0_5
 
 /* The level that an attribute stands for. Release 0.3.0 omits most of them. */
 static inline uint8_t feature_level_of(uint8_t attribute)
