@@ -25,6 +25,10 @@ grid() { # version, arguments
 ctl() { # version, node, arguments
 	"${build[$1]}/bin/xosctl" -w 30000 -r "$g/$2/run" "${@:3}"
 }
+# xosctl belongs to the release of its agent.
+version_of() { # node
+	if runs new "$(cat "$g/$1/pid")"; then echo new; else echo old; fi
+}
 grid_address() {
 	sed -n 's/^listen = //p;T;q' "$g/0/xosd.conf"
 }
@@ -56,7 +60,7 @@ grid_serves() {
 
 	nodes=$(cat "$g/nodes") || return 1
 	for ((i = 0; i < nodes; i++)); do
-		ctl old "$i" -w 3000 -j ring show |
+		ctl "$(version_of "$i")" "$i" -w 3000 -j ring show |
 			jq -en "input | .complete and .count == $nodes and all(.nodes[]; .leased)" || return 1
 	done
 }
@@ -88,11 +92,21 @@ grid_upgrade() { # [signal]
 	grid_stop "${1:-TERM}" 0 1 2 && grid_start new 0 1 2
 }
 
-# The options of "grid up" for a kind of grid: "secure" or "group-key".
+# Every node has the highest feature level that it supports. Releases before 0.4.0 report neither.
+grid_level_reached() {
+	local i
+
+	for ((i = 0; i < $(cat "$g/nodes"); i++)); do
+		ctl "$(version_of "$i")" "$i" -j status |
+			jq -en 'input | ."feature-level" == ."feature-level-supported"' || return 1
+	done
+}
+
+# Start a grid of three. Its kind is "secure" or "group-key".
 grid_up() { # version, kind
 	if [ "$2" = secure ]; then
 		grid "$1" up 3 --secure
 	else
 		grid "$1" up 3
-	fi && eventually grid_serves
+	fi && eventually grid_serves && eventually grid_level_reached
 }

@@ -111,10 +111,12 @@ same_file() {
 	fi
 }
 
-# none_missing EXPECTED ACTUAL DESCRIPTION: each line of the first file is in the second.
+# none_missing EXPECTED ACTUAL DESCRIPTION: each line of the first file is in the second,
+# unless ../removed lists it.
 none_missing() {
 	grep -q . "$1" || { not_ok "$3" "the release gave nothing to compare with" && return; }
-	prints_nothing "$3" comm -23 <(sort -u "$1") <(sort -u "$2")
+	prints_nothing "$3" comm -23 \
+		<(grep -vEf <(grep '^[^#]' "$compat/removed") "$1" | sort -u) <(sort -u "$2")
 }
 
 # must DESCRIPTION COMMAND...: one result; the test cannot go on when it fails.
