@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: acme
 protocol: xos-wire
+stored: [acme-record, acme-job]
 type-base: 0x3900
 doc: Orders of certificates by ACME. They are stored, not sent. Times are seconds since 1970.
 

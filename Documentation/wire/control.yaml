@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: control
 protocol: xos-wire
+stored: [ctl-key-range, ctl-key-item, ctl-done, ctl-acl]
 doc: >-
   What xosctl and libxos say to an agent over its control socket. A request
   carries a number; the answer is any count of item messages with that number,

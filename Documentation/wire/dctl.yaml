@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: dctl
 protocol: xos-wire
+stored: [dctl-spaces]
 imports: [control]
 doc: >-
   What xosctl and libxos say to xosd about the directory. A request carries a

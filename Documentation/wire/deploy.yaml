@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: deploy
 protocol: xos-wire
+stored: [deploy-entry, deploy-spec, deploy-tombstone, deploy-data, deploy-info]
 type-base: 0x2300
 doc: >-
   The life cycle of virtual nodes. Messages with a seq travel on the control socket of vnoded, the

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: desired
 protocol: xos-wire
+stored: [history-record, backup-schedule, backup-result]
 type-base: 0x2000
 doc: >-
   Requests to xosd about the grid's desired state. A request carries a number; the

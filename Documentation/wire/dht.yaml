@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: dht
 protocol: xos-wire
+stored: [dht-record, dht-stored]
 type-base: 0x0400
 unrolled: [dht-record, dht-vote, dht-stored, dht-entry, dht-read, dht-read-answer, dht-versions-answer]
 imports: [overlay]

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: directory
 protocol: xos-wire
+stored: [dir-record, dir-head, dir-change]
 doc: >-
   Records of the directory, and the Kademlia overlay that keeps those of the
   namespaces with backend kad. Each node has a place, the hash of its identity;

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: dserver
 protocol: xos-wire
+stored: [ds-group, ds-commit, ds-donated]
 type-base: 0x0a00
 doc: >-
   What the agents of a distributed server say to each other - who is in the

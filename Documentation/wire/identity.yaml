@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: identity
 protocol: xos-wire
+stored: [identity-user, identity-credential, identity-client-node]
 type-base: 0x2200
 imports: [peer]
 doc: >-

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: order
 protocol: xos-wire
+stored: [order-members, order-record, order-chunk, order-snapshot, order-session]
 type-base: 0x0f00
 doc: >-
   Between the members of a group that keeps one replicated log, and what such

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: overlay
 protocol: xos-wire
+stored: [ring-record, ring-progress-record, ring-known, ring-witness-record, roster-record]
 type-base: 0x0300
 doc: >-
   The ordered ring: finding the owner of a position, keeping neighbours,

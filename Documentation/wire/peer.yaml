@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: peer
 protocol: xos-wire
+stored: [peer-token, peer-records]
 type-base: 0x0100
 doc: >-
   What agents say to each other about themselves and their virtual

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: program
 protocol: xos-wire
+stored: [prog-spec, prog-claim, prog-file]
 type-base: 0x2700
 doc: >-
   Virtual nodes that run an unmodified program. Requests of xosctl (prog), messages between vnoded and

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: pubsub
 protocol: xos-wire
+stored: [pubsub-topic, pubsub-members, pubsub-batch, pubsub-cursor, pubsub-overdrawn]
 type-base: 0x1400
 doc: >-
   Topics: what of them lies on the grid, and how nodes with subscribers hear of

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: reconfigure
 protocol: xos-wire
+stored: [reconfigure-stored]
 type-base: 0x3200
 imports: [overlay]
 doc: Changing the replica count of a running grid.

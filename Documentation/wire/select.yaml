@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: select
 protocol: xos-wire
+stored: [select-reservations, select-releases, select-claim-file]
 doc: >-
   How machines find each other by their attributes: gossip that keeps the tables
   of the overlay, and queries that are handed on from machine to machine, each

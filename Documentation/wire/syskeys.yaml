@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: syskeys
 protocol: xos-wire
+stored: [syskeys-part]
 type-base: 0x3400
 doc: Gossip about the system keys, of which every node has a copy. All messages use streams.
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: txn
 protocol: xos-wire
+stored: [txn-scope]
 type-base: 0x0d00
 imports: [overlay, dht]
 unrolled: [txn-part, txn-scope, txn-ask, txn-answer, txn-bulk, txn-bulk-answer]

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: vctl
 protocol: xos-wire
+stored: [vctl-file, vctl-chunk]
 type-base: 0x1200
 doc: >-
   What xosctl and libxos say to vnoded over its control socket, besides ctl-log-set and

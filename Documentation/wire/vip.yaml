@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: vip
 protocol: xos-wire
+stored: [vip-spec, vip-placement, vip-site]
 type-base: 0x2500
 doc: >-
   The values of a distributed server in the grid's desired state. They are stored, not sent between machines.

@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: vnode
 protocol: xos-wire
+stored: [vn-spec, vn-request, vn-wake, vn-decisions, vn-noop, vn-skip, vn-switch, vn-done,
+         vn-update, vn-pending, vn-reply, vn-return, vn-caller, vn-called, vn-http, vn-secret,
+         vn-piece, vn-audit, vn-state, vn-resume, vn-revise]
 type-base: 0x1000
 doc: >-
   Virtual nodes. Entries of their logs (vn-spec to vn-done), which are also what

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: volume
 protocol: xos-wire
+stored: [vol-change, vol-config, vol-lease, vol-packed]
 type-base: 0x2600
 doc: Replicated block volumes of programs. Log entries, and the messages with which a replica copies an image.
 

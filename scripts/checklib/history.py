@@ -26,6 +26,12 @@ def releases() -> list[str]:
     return output([str(TOP / "tools/testing/compat/build-release"), "--list"]).decode().split()
 
 
+def versions() -> list[str]:
+    """Version numbers of the releases, oldest first."""
+    lines = (TOP / "tools/testing/compat/releases").read_text(encoding="utf-8").splitlines()
+    return [line.split()[1] for line in lines if line and not line.startswith("#")]
+
+
 def git_fields(root: Path, *args: str) -> list[str]:
     """The NUL-separated fields that a git command prints."""
     return [field for field in output(["git", *args], root).decode().split("\0") if field]

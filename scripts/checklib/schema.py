@@ -3,6 +3,7 @@
 
 A description maps the name of each item (message, attribute, enum value, ...) to its
 properties. A property must stay the same unless RULES allows a direction of change.
+A deleted item has the property "unused-since", and keeps only its number.
 """
 import importlib
 import importlib.util
@@ -51,6 +52,23 @@ def definitions(where: str, consts: dict[str, int], enums: dict[str, Any]) -> De
     return items
 
 
+def stored_items(wire: Any) -> Iterator[str]:
+    """The items that make up the stored records."""
+    messages = {msg.name: msg.set for msg in wire.messages()}
+    # Releases up to 0.4.0 do not list their stored records; the list of the tree includes them.
+    names = getattr(wire, "stored", [])
+    yield from (f"wire message {name}" for name in names if name in messages)
+    sets = [messages.get(name, name) for name in names]
+    while sets:
+        name = sets.pop()
+        yield f"wire set {name}"
+        for a in wire.sets[name].attrs:
+            if a.nested:
+                sets.append(a.nested)
+            if a.enum:
+                yield f"wire enum {a.enum}"
+
+
 def describe_wire(root: Path) -> Description:
     """The messages of the wire and the records that are stored in the same encoding."""
     spec = generator(root, "wire_spec")
@@ -68,6 +86,13 @@ def describe_wire(root: Path) -> Description:
                 "number": a.number, "type": a.type, "required": a.required, "multi-attr": a.multi,
                 "nested-attributes": a.nested, "enum": a.enum, "minimum": a.min, "maximum": a.max,
                 "max-count": a.count_max}
+    for name in stored_items(wire):
+        items[f"stored {name}"] = {}
+    for (kind, name), (number, since) in getattr(wire, "deleted", {}).items():
+        if f"wire {kind} {name}" in items:
+            raise CheckError(f"wire {kind} {name}: both defined and marked as unused")
+        items[f"wire {kind} {name}"] = {"value" if kind == "enum" else "number": number,
+                                        "unused-since": since}
     return items
 
 
@@ -118,12 +143,48 @@ def describe(root: Path) -> Description:
     return items
 
 
+def owner_of(name: str) -> str:
+    """The set of an attribute or the enum of a value; any other item owns itself."""
+    return name.replace(" attribute ", " set ").partition(".")[0]
+
+
+def deleted_with_owner(name: str, new: Description) -> bool:
+    """Is an item part of a set, a message or a definition that is marked as unused?"""
+    family, kind, owner = (owner_of(name) + " ").split(" ", 2)
+    markers = {"set": ("set", "message"), "enum": ("definition",), "constant": ("definition",)}
+    return any("unused-since" in new.get(f"{family} {marker} {owner.strip()}", {})
+               for marker in markers.get(kind, ()))
+
+
+def bad_deletions(new: Description, versions: list[str]) -> Iterator[str]:
+    """Deletions that name no release, and numbers of deleted items that are in use again."""
+    def slot(name: str) -> tuple[str, Any]:
+        scope = "wire message" if name.startswith("wire message ") else owner_of(name)
+        return scope, new[name].get("number", new[name].get("value"))
+
+    used = {slot(name): name for name, now in new.items() if "unused-since" not in now}
+    for name, now in new.items():
+        if "unused-since" not in now:
+            continue
+        if now["unused-since"] not in versions:
+            yield f"{name}: unused-since {now['unused-since']} is not a release"
+        if slot(name) in used:
+            yield f"{name}: its number is reused by {used[slot(name)]}"
+
+
 def breaks(old: Description, new: Description) -> Iterator[str]:
     """Each difference that breaks a peer, a program or stored data of the old tree."""
     for name, was in old.items():
         if name not in new:
-            yield f"{name}: removed or renamed"
+            if not deleted_with_owner(name, new):
+                yield f"{name}: removed or renamed"
             continue
+        if "unused-since" in new[name] and "unused-since" not in was:
+            if any(f"stored {owner_of(name)}" in tree for tree in (old, new)):
+                yield f"{name}: deleted, but it is stored"
+            elif was.get("required"):
+                yield f"{name}: deleted, but it is required"
+            was = {key: was[key] for key in ("number", "value") if key in was}
         for key, before in was.items():
             if key == "value" and "limit" in was:
                 continue
@@ -131,6 +192,5 @@ def breaks(old: Description, new: Description) -> Iterator[str]:
             if before != after and not (key in RULES and RULES[key](before, after)):
                 yield f"{name}: {key} changed from {before} to {after}"
     for name, now in new.items():
-        owner = name.replace(" attribute ", " set ").rpartition(".")[0]
-        if name not in old and now.get("required") and owner in old:
+        if name not in old and now.get("required") and owner_of(name) in old:
             yield f"{name}: new attribute of a released set is required"

@@ -88,6 +88,10 @@ class Wire:
         self.sets = {}
         self.consts = {}
         self.enums = {}
+        # Names of the sets and messages that are written to disk.
+        self.stored = []
+        # What is left of deleted entries: (kind, name) -> (number or None, release).
+        self.deleted = {}
 
     def messages(self):
         """All messages in the order of their numbers."""
@@ -108,10 +112,31 @@ def number(wire, where, value):
     return value
 
 
+def deleted(wire, where, data, kind, prefix="", num=None):
+    """If an entry only marks a deletion, record it and return true."""
+    if not isinstance(data, dict) or "unused-since" not in data:
+        return False
+    check_keys(where, data, ("name", "unused-since"), () if num is None else ("value",))
+    key = kind, prefix + check_name(where, data["name"])
+    if key in wire.deleted:
+        raise SpecError(f"{where}: '{key[1]}' is deleted twice")
+    wire.deleted[key] = num, str(data["unused-since"])
+    return True
+
+
+def next_number(wire, where, data, previous):
+    """The number of a message or an attribute."""
+    if not isinstance(data, dict):
+        raise SpecError(f"{where}: must be a mapping")
+    return number(wire, where, data.get("value", previous + 1))
+
+
 def load_defs(wire, where, data):
     """The 'definitions' of a family: const, enum and flags."""
     defs = []
     for d in data:
+        if deleted(wire, where, d, "definition"):
+            continue
         check_keys(where, d, ("name", "type", "doc"), ("value", "entries"))
         at = f"{where}: definition '{check_name(where, d['name'])}'"
         d = {**d, "doc": doc_of(at, d)}
@@ -122,7 +147,7 @@ def load_defs(wire, where, data):
             wire.consts[d["name"]] = number(wire, at, d["value"])
         elif d["type"] in ("enum", "flags"):
             check_keys(at, d, ("name", "type", "doc", "entries"))
-            d["entries"] = load_entries(at, d)
+            d["entries"] = load_entries(wire, at, d)
             wire.enums[d["name"]] = d
         else:
             raise SpecError(f"{at}: type must be const, enum or flags")
@@ -130,16 +155,17 @@ def load_defs(wire, where, data):
     return defs
 
 
-def load_entries(where, enum):
+def load_entries(wire, where, enum):
     """Entries of an enum: name, value and doc."""
     out = []
-    value = 0
+    num = -1
     for e in enum["entries"]:
-        check_keys(where, e, ("name", "doc"), ("value",))
-        value = e.get("value", value)
-        out.append({"name": check_name(where, e["name"]), "doc": doc_of(where, e),
-                    "value": 1 << value if enum["type"] == "flags" else value})
-        value += 1
+        num = next_number(wire, where, e, num)
+        value = 1 << num if enum["type"] == "flags" else num
+        if not deleted(wire, where, e, "enum", f"{enum['name']}.", value):
+            check_keys(where, e, ("name", "doc"), ("value",))
+            out.append({"name": check_name(where, e["name"]), "doc": doc_of(where, e),
+                        "value": value})
     unique(where, [e["name"] for e in out])
     return out
 
@@ -208,8 +234,9 @@ def load_set(wire, fam, where, name, doc, attributes):
         raise SpecError(f"{where}: the name '{name}' is taken")
     attrs, num = [], 0
     for data in attributes or []:
-        num = number(wire, where, data.get("value", num + 1)) if isinstance(data, dict) else 0
-        attrs.append(load_attr(wire, where, data, num))
+        num = next_number(wire, where, data, num)
+        if not deleted(wire, where, data, "attribute", f"{name}.", num):
+            attrs.append(load_attr(wire, where, data, num))
     unique(where, [a.name for a in attrs])
     unique(f"{where}: number", [a.number for a in attrs])
     if sum(a.multi for a in attrs) > LIST_MAX:
@@ -223,9 +250,11 @@ def load_messages(wire, fam, where, data):
     """The messages of a family; numbers count from type-base + 1."""
     num = 0
     for m in data:
+        num = next_number(wire, where, m, num)
+        if deleted(wire, where, m, "message", num=fam.type_base + num):
+            continue
         check_keys(where, m, ("name", "doc"), ("value", "attributes", "set"))
         at = f"{where}: message '{check_name(where, m['name'])}'"
-        num = number(wire, at, m.get("value", num + 1))
         if not 1 <= num <= 255:
             raise SpecError(f"{at}: number {num} is not in 1..255")
         if ("set" in m) == ("attributes" in m):
@@ -245,7 +274,7 @@ def load_family(wire, path, root):
     data = read(os.path.join(root, path))
     check_keys(path, data, ("name", "protocol", "doc"),
                ("type-base", "kernel", "imports", "definitions", "attribute-sets", "messages",
-                "unrolled"))
+                "unrolled", "stored"))
     if data["protocol"] != "xos-wire":
         raise SpecError(f"{path}: protocol must be xos-wire")
     name = check_name(path, data["name"])
@@ -257,6 +286,8 @@ def load_family(wire, path, root):
     fam = Family(name, path, doc_of(path, data), base, data.get("kernel", False),
                  data.get("imports", []), load_defs(wire, path, data.get("definitions", [])))
     for s in data.get("attribute-sets", []):
+        if deleted(wire, path, s, "set"):
+            continue
         check_keys(path, s, ("name", "doc", "attributes"))
         at = f"{path}: set '{check_name(path, s['name'])}'"
         load_set(wire, fam, at, s["name"], doc_of(at, s), s["attributes"])
@@ -265,6 +296,10 @@ def load_family(wire, path, root):
         if not any(s.name == set_name and s.attrs for s in fam.sets):
             raise SpecError(f"{path}: 'unrolled' names '{set_name}', which is no set of this family")
         wire.sets[set_name].unrolled = True
+    for stored in data.get("stored", []):
+        if not any(entry.name == stored for entry in fam.sets + fam.msgs):
+            raise SpecError(f"{path}: 'stored' names '{stored}', which this family lacks")
+        wire.stored.append(stored)
     wire.families.append(fam)
 
 

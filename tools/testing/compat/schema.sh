@@ -84,4 +84,37 @@ reports "a byte order" 'arc.port: big-endian changed'
 reports "a netlink command number" 'operation attach: number changed'
 reports "a netlink permission" 'operation detach: flags changed'
 reports "an attribute that a request no longer takes" 'key-set do remove: removed'
+
+check_edited <<'EOF'
+suspect replace messages/suspect-ping {name: suspect-ping, unused-since: 0.4.0}
+dht replace messages/dht-watch/attributes/absent {name: absent, unused-since: 0.4.0}
+dht replace definitions/dht-status/entries/recovering {name: recovering, unused-since: 0.4.0}
+dht replace definitions/dht-votes {name: dht-votes, unused-since: 0.4.0}
+dht update attribute-sets/dht-stored/attributes/votes {max-count: 32}
+forward replace attribute-sets/forward-staged {name: forward-staged, unused-since: 0.4.0}
+EOF
+is "$? $(cat "$XOS_TMP/report")" "0 " "entries that are only sent can be marked as unused"
+
+check_edited <<'EOF'
+suspect replace messages/suspect-ping {name: suspect-ping, unused-since: 0.4.0}
+suspect append messages {name: suspect-extra, value: 1, doc: x, attributes: []}
+suspect replace messages/suspect-pong/attributes/seq {name: seq, unused-since: 0.4.0}
+dht replace messages/dht-watch/attributes/absent {name: absent, value: 60, unused-since: 9.0.0}
+dht append messages/dht-watch/attributes {name: extra, value: 60, type: u8, doc: x}
+dht replace attribute-sets/dht-vote/attributes/unsure {name: unsure, unused-since: 0.4.0}
+dht replace definitions/dht-vote-state/entries/prepared {name: prepared, unused-since: 0.4.0}
+EOF
+is $? 1 "other deletions fail the check"
+reports "a reused message number" 'suspect-ping: its number is reused by .* suspect-extra'
+reports "a reused attribute number" 'dht-watch.absent: its number is reused by .*extra'
+reports "a marker with another number" 'dht-watch.absent: number changed'
+reports "an entry that the last release still uses" 'absent: unused-since 9.0.0 is not a release'
+reports "a required attribute" 'suspect-pong.seq: deleted, but it is required'
+reports "an attribute nested in a stored record" 'dht-vote.unsure: deleted, but it is stored'
+reports "a stored enum value" 'dht-vote-state.prepared: deleted, but it is stored'
+
+check_edited <<'EOF'
+select replace messages/select-claim-file {name: select-claim-file, unused-since: 0.4.0}
+EOF
+reports "a stored message" "'stored' names 'select-claim-file'"
 done_testing
