@@ -5,18 +5,19 @@
 
 #include <errno.h>
 
+#include <common/base/bounds.h>
 #include <common/base/bytes.h>
 
 /**
  * struct buf - bytes being appended
- * @data: memory of the caller
  * @len: bytes used
  * @cap: bytes there are
+ * @data: memory of the caller
  */
 struct buf {
-	uint8_t *data;
 	size_t len;
 	size_t cap;
+	uint8_t *data counted_by(cap);
 };
 
 static inline struct buf buf_of(void *data, size_t cap)
