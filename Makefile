@@ -40,9 +40,12 @@ moddir     ?= /lib/modules/$(KREL)/updates
 WERROR  ?= $(if $(and $(wildcard .git),$(filter default,$(origin CC)),$(filter undefined,$(origin CFLAGS))),1,0)
 WERROR_FLAG := $(if $(filter 1,$(WERROR)),-Werror)
 ifeq ($(origin CC),default)
-CC      := gcc
+CC      := $(shell scripts/compiler)
 endif
-CLANG   ?= clang
+# Its family, version and target; or, if it is too old, what to do about that.
+COMPILER := $(shell scripts/compiler $(CC))
+COMPILER_TOO_OLD := $(filter-out 0,$(.SHELLSTATUS))
+CLANG   ?= clang-22
 # Used if it is installed and its cache is writable. CCACHE= builds without it.
 ifeq ($(origin CCACHE),undefined)
 CCACHE  := $(shell d=$$(ccache -k cache_dir 2>/dev/null) && mkdir -p "$$d" 2>/dev/null && test -w "$$d" && echo ccache)
@@ -60,15 +63,20 @@ include scripts/libraries.mk
 WARN    := -Wall -Wextra $(WERROR_FLAG) -Wshadow -Wstrict-prototypes -Wmissing-prototypes \
 	   -Wformat-security -Wpointer-arith -Wvla -Wimplicit-fallthrough -Wno-unused-parameter
 CFLAGS  ?= -O2 -g
-FORTIFY := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),,-D_FORTIFY_SOURCE=2)
-CFLAGS_release := $(CPPFLAGS) $(CFLAGS) $(FORTIFY) -fstack-protector-strong
+# The protections of -fhardened. That option itself is GCC's alone, and conflicts with -fPIC.
+FORTIFY := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS))$(filter -O0,$(CFLAGS)),,-D_FORTIFY_SOURCE=3)
+HARDEN  := $(FORTIFY) -fstack-protector-strong -fstack-clash-protection \
+	   $(if $(filter x86_64-%,$(COMPILER)),-fcf-protection=full) \
+	   $(if $(filter aarch64-%,$(COMPILER)),-mbranch-protection=standard)
+CFLAGS_release := $(HARDEN) $(CPPFLAGS) $(CFLAGS)
 # Line tables are enough for the sanitizers' reports, and much quicker to build.
 CFLAGS_asan    := -O1 -g1 -fsanitize=address,undefined -fno-sanitize-recover=undefined \
 		  -fno-omit-frame-pointer -DXOS_DEBUG=1
-# C23, under the name that the compilers of Debian 12 accept too.
-STD := -std=gnu2x
-CFLAGS_ALL = $(STD) -fPIC -fno-semantic-interposition -pthread $(WARN) $(CFLAGS_$(VARIANT)) -D_GNU_SOURCE \
-	     -DXOS_VERSION=\"$(VERSION)\" -Iagents -Iinclude/uapi -I$(BUILD)/gen $(PKG_CFLAGS)
+STD := -std=gnu23
+# An initialiser clears a whole union and all padding, as it always does with Clang.
+ZERO_INIT := $(if $(filter gcc,$(COMPILER)),-fzero-init-padding-bits=all)
+CFLAGS_ALL = $(STD) $(ZERO_INIT) -fPIC -fno-semantic-interposition -pthread $(WARN) $(CFLAGS_$(VARIANT)) \
+	     -D_GNU_SOURCE -DXOS_VERSION=\"$(VERSION)\" -Iagents -Iinclude/uapi $(PKG_CFLAGS)
 # Optimising a test takes longer than running it.
 CFLAGS_TEST    := -O0 -g1 -U_FORTIFY_SOURCE
 # For link-time optimisation, given flags also go to the linker.
@@ -77,11 +85,12 @@ LDFLAGS_asan := -fsanitize=address,undefined
 # ThreadSanitizer ignores fences. Those in the agents order memory that only the kernel reads.
 CFLAGS_tsan  := -O1 -g1 -fsanitize=thread -Wno-tsan -fno-omit-frame-pointer -DXOS_DEBUG=1
 LDFLAGS_tsan := -fsanitize=thread
-LDFLAGS_ALL = $(LDFLAGS) $(LDFLAGS_$(VARIANT)) -pthread
+# A program is linked with all libraries, and keeps those that it uses.
+LDFLAGS_ALL = -Wl,--as-needed,-z,relro,-z,now $(LDFLAGS) $(LDFLAGS_$(VARIANT)) -pthread
 
 # scripts/check-layers holds the rule for what may include what.
 PROGRAMS   := xosd handoffd vnoded frontd
-AGENT_DIRS := $(sort $(patsubst agents/%/,%,$(dir $(wildcard agents/*/*.c agents/*/*/*.c agents/*/*/*/*.c))))
+AGENT_DIRS := $(sort $(patsubst agents/%/,%,$(dir $(wildcard agents/*/*.c agents/*/*/*.c agents/*/*/*/*.c agents/*/*/*/*/*.c))))
 LIB_DIRS   := $(filter-out %/tests %/generated vnode/host vnode/runner/uplink,$(AGENT_DIRS))
 LAYERS     := $(filter-out libxos vnode/runner vnode/lifecycle% vnode/program% $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
 
@@ -94,7 +103,7 @@ LIBXOS_SRC := $(call lib_src,libxos)
 PRODUCT_LIBS := $(LIB_DIRS:%=$(O)/agents/%.a) $(LLHTTP_LIB)
 ALL_LIBS   := $(PRODUCT_LIBS) $(O)/agents/common/tests.a
 
-XOSCTL_SRC := $(wildcard tools/xosctl/*.c tools/xosctl/*/*.c)
+XOSCTL_SRC := $(wildcard tools/xosctl/*.c tools/xosctl/*/*.c tools/xosctl/*/*/*.c)
 SAMPLE_SRC := $(wildcard tools/samples/*.c)
 SAMPLES    := $(patsubst tools/samples/%.c,$(O)/bin/%,$(SAMPLE_SRC))
 # Services of virtual nodes; vn-NAME.c may say "Links: -lLIBRARY" in a comment.
@@ -141,24 +150,24 @@ define compile
 	$(Q)$(CCACHE) $(CC) $(CFLAGS_ALL) $(CFLAGS_$(subst /,_,$(patsubst %/,%,$(dir $<)))) \
 		$(if $(filter %_test.c,$<),$(CFLAGS_TEST)) -fdebug-prefix-map="$$PWD"=. -MMD -MP -c -o $@ $<
 endef
-$(O)/%.o: %.c VERSION
+$(O)/%.o: %.c $(O)/flags
 	$(compile)
 
-# $(O)/commit is rewritten only when the commit has changed.
-ifneq ($(COMMIT),$(file <$(O)/commit))
-.PHONY: $(O)/commit
+# stamp FILE,VARIABLE: a file that is rewritten only when the variable's value has changed.
+define stamp
+ifneq ($$(strip $$($(2))),$$(file <$(1)))
+.PHONY: $(1)
 endif
-$(O)/commit:
-	@mkdir -p $(@D) && echo $(COMMIT) >$@
+$(1):
+	@mkdir -p $$(@D) && printf '%s\n' '$$(subst ','\'',$$(strip $$($(2))))' >$$@
+endef
+
+$(eval $(call stamp,$(O)/commit,COMMIT))
 $(O)/agents/common/daemon/version.o: $(O)/commit
 $(O)/agents/common/daemon/version.o: CFLAGS_ALL += -DXOS_COMMIT=\"$(COMMIT)\"
 
-# The web console's files, as initialisers of byte arrays.
-CONSOLE_INC := $(BUILD)/gen/console.js.inc $(BUILD)/gen/console.css.inc
-$(CONSOLE_INC): $(BUILD)/gen/%.inc: agents/frontends/http/console/%
-	@mkdir -p $(@D)
-	$(Q)od -An -v -tu1 $< | sed 's/[0-9]\+/&,/g' >$@.$$$$ && mv $@.$$$$ $@
-$(O)/agents/frontends/http/console/assets.o: $(CONSOLE_INC)
+# Before 4.11, ccache misses a change to a file that #embed reads.
+%/console/assets.o: override CCACHE :=
 
 # Kernel sources compiled in userspace see the shim headers first.
 CFLAGS_tools_testing_unit := -Itools/testing/unit/shim -I. -iquote tools/xosctl
@@ -323,9 +332,11 @@ $(foreach t,$(TEST_SRC),$(eval $(call test_rule,$(t))))
 # Fuzz targets are built whole by clang, sanitizers on.
 FUZZ_LIB_SRC := $(foreach l,$(filter-out node pubsub frontends/% grid/hub grid/roster grid/syskeys grid/health vnode/% dserver/core,$(LAYERS)),$(call lib_src,$(l)))
 FUZZ_CFLAGS  := $(STD) -g1 -O1 -fsanitize=fuzzer-no-link,address,undefined -D_GNU_SOURCE \
-		-Iagents -Iinclude/uapi -I$(BUILD)/gen -Itools/testing/unit/shim -I. $(PKG_CFLAGS) -pthread \
+		-Iagents -Iinclude/uapi -Itools/testing/unit/shim -I. $(PKG_CFLAGS) -pthread \
 		-DXOS_DEBUG=1 -DXOS_VERSION=\"$(VERSION)\"
-$(BUILD)/fuzz/obj/%.o: %.c
+FUZZ_BUILT_WITH = $(if $(filter fuzz% $(BUILD)/fuzz/%,$(MAKECMDGOALS)),$(shell scripts/compiler $(CLANG))) $(FUZZ_CFLAGS)
+$(eval $(call stamp,$(BUILD)/fuzz/flags,FUZZ_BUILT_WITH))
+$(BUILD)/fuzz/obj/%.o: %.c $(BUILD)/fuzz/flags
 	@mkdir -p $(@D)
 	$(call say,CLANG,$<)
 	$(Q)$(CCACHE) $(CLANG) $(FUZZ_CFLAGS) -fdebug-prefix-map="$$PWD"=. -MMD -MP -c -o $@ $<
@@ -337,6 +348,8 @@ $(FUZZERS): $(BUILD)/fuzz/%: $(BUILD)/fuzz/obj/tools/testing/fuzz/%.o $(BUILD)/f
 	$(Q)$(CLANG) -fsanitize=fuzzer,address,undefined -pthread -o $@ $^ $(PKG_LIBS) -lm
 
 # --- kernel ------------------------------------------------------------------
+# The modules need the compiler of their kernel, so CC is not passed on.
+modules modules-clean: MAKEOVERRIDES := $(filter-out CC=%,$(MAKEOVERRIDES))
 modules:
 	@test -d "$(KDIR)" || { echo "no kernel headers found: install them, set KDIR, or run 'make agents'" >&2; exit 1; }
 	$(MAKE) -C $(KDIR) M=$(CURDIR) W=1 KCFLAGS=$(WERROR_FLAG) modules
@@ -347,6 +360,15 @@ clean: modules-clean
 	rm -rf $(BUILD) $(if $(NEEDS_SOURCES),,$(GENERATED_DIRS) $(GENERATED_PAGES))
 
 include $(filter-out scripts/libraries.mk,$(wildcard scripts/*.mk))
+
+# Objects are rebuilt when any of this changes. Whether warnings are errors does not change an object.
+BUILT_WITH := $(COMPILER) $(filter-out -Werror,$(CFLAGS_ALL)) $(CFLAGS_TEST) $(LDFLAGS_ALL) $(PKG_LIBS) \
+	      $(foreach v,$(sort $(filter CFLAGS_agents_% CFLAGS_tools_%,$(.VARIABLES))),$(v)=$($(v)))
+$(foreach d,$(O) $(OTHER_OBJECTS),$(eval $(call stamp,$(d)/flags,BUILT_WITH)))
+ifneq ($(and $(COMPILER_TOO_OLD),$(NEEDS_SOURCES)),)
+$(error $(COMPILER))
+endif
+
 -include $(shell find $(O) $(BUILD)/fuzz $(OTHER_OBJECTS) -name '*.d' 2>/dev/null)
 
 .SECONDARY:

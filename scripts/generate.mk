@@ -32,7 +32,8 @@ $(GENERATED_LIST): $(if $(MAKE_RESTARTS),,$(GENERATOR_INPUT) $(GENERATED_STALE))
 		{ echo GENERATED := $$files; echo GENERATED_FROM := $(GENERATOR_INPUT); } >$@.$$$$ && mv $@.$$$$ $@
 
 # Everything that a compiler or a linter may include.
-generated: $(CONSOLE_INC)
+generated:
+	@:
 
 # Also the files that are in git; scripts/check-generated fails when they are out of date.
 generate:

@@ -35,9 +35,8 @@ $(call obj,$(filter-out $(MUTATED),$(MUTANT_SRC))): $(O)/%.o: $(BUILD)/release/%
 	@mkdir -p $(@D)
 	@cp $< $@
 
-$(BUILD)/release/%.o: %.c VERSION
+$(BUILD)/release/%.o: %.c $(BUILD)/release/flags
 	$(compile)
-$(BUILD)/release/agents/frontends/http/console/assets.o: $(CONSOLE_INC)
 
 $(UNIT_TESTS): $(CHOOSE)
 $(UNIT_TESTS): private LDFLAGS_mutants := $(CHOOSE)

@@ -147,7 +147,7 @@ bad "netlink: a set that holds itself" 's/{name: raw, type: binary, checks: {exa
 bad "netlink: a type that 6.1 lacks" 's/type: u32, enum: mood/type: uint, enum: mood/' $s "type 'uint'"
 
 # The later version: built against the same runtime, it and ours take each other's messages.
-cflags="-std=gnu2x -Wall -Wextra -Werror -Wno-unused-parameter -fsanitize=address,undefined"
+cflags="-std=gnu23 -Wall -Wextra -Werror -Wno-unused-parameter -fsanitize=address,undefined"
 base=("$top"/agents/common/base/crc32c.c "$top"/agents/common/base/assert.c)
 "$gen" --variant v2 --out "$tmp/v2" >/dev/null
 result $? "a later version is generated"

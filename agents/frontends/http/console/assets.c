@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The console's script and style sheet; the Makefile turns each file into a list of bytes. */
+/* The console's script and style sheet. */
 #include "console.h"
 
 static const uint8_t script[] = {
-#include "console.js.inc"
+#embed "console.js"
 };
 
 static const uint8_t style[] = {
-#include "console.css.inc"
+#embed "console.css"
 };
 
 const char *console_asset(struct bytes path, struct bytes *data)
