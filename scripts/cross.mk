@@ -1,10 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #: make check-arm64        cross-compile the agents for arm64, and run the unit tests under qemu-user
 
-# The cross compiler's own libc headers come before the sysroot's, and may be of an older update.
-CFLAGS_arm64  = $(CFLAGS) --sysroot=$(ARM64_ROOT) -isystem $(ARM64_ROOT)/usr/include/aarch64-linux-gnu \
-		-isystem $(ARM64_ROOT)/usr/include
-LDFLAGS_arm64 = --sysroot=$(ARM64_ROOT) -L$(ARM64_ROOT)/usr/lib/aarch64-linux-gnu \
+CFLAGS_arm64  = $(CFLAGS_release) --sysroot=$(ARM64_ROOT)
+LDFLAGS_arm64 = --sysroot=$(ARM64_ROOT) --gcc-toolchain=/usr -L$(ARM64_ROOT)/usr/lib/aarch64-linux-gnu \
 		-Wl,-rpath-link=$(ARM64_ROOT)/usr/lib/aarch64-linux-gnu:$(ARM64_ROOT)/lib/aarch64-linux-gnu
 
 .PHONY: check-arm64

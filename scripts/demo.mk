@@ -12,7 +12,7 @@ DEMO_ENV  = XOS_BIN="$(abspath $(O))/bin" DEMO_SECURE=$(filter-out 0 no,$(SECURE
 
 # A user who cannot install the tour's packages still gets the steps that do without them.
 demo:
-	$(Q)scripts/setup demo || scripts/setup build
+	$(Q)scripts/setup demo || { [ $$? -ne 3 ] && scripts/setup build; }
 	$(Q)if [ -x $(O)/bin/xosd ] && [ ! -w $(O)/bin/xosd ]; then \
 		echo "demo: $(O) belongs to another user, so its programs are not rebuilt"; \
 	else \

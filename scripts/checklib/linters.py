@@ -17,6 +17,8 @@ from pathlib import Path
 
 from .history import TOP, CheckError, output
 
+CLANG = "clang-22"
+CLANG_TIDY = "clang-tidy-22"
 CHECKPATCH_FILES = ("checkpatch.pl", "spelling.txt", "const_structs.checkpatch")
 # Program states that the analyzer explores per function. Its default takes several times as long.
 QUICK_ANALYSIS = ["-Xclang", "-analyzer-config", "-Xclang", "max-nodes=15000"]
@@ -80,7 +82,7 @@ def is_python_not_test(root: Path, path: str) -> bool:
 def c_flags(directory: str) -> list[str]:
     """The flags with which the Makefile compiles the files of a directory."""
     command = ["make", "-s", "--no-print-directory", "lint-flags", "VARIANT=asan",
-               f"LINT_DIR={directory}"]
+               f"CC={CLANG}", f"LINT_DIR={directory}"]
     return [flag for flag in shlex.split(output(command).decode()) if "sanitize" not in flag]
 
 
@@ -101,14 +103,14 @@ def tidy_one(root: Path, setup: bytes, path: str) -> str:
         flags += QUICK_ANALYSIS
     if path.endswith(".h"):
         flags += ["-Wno-unused-function", "-Wno-unused-const-variable"]
-    expanded = subprocess.run(["clang", "-E", "-P", "-C", *flags, path], cwd=root,
+    expanded = subprocess.run([CLANG, "-E", "-P", "-C", *flags, path], cwd=root,
                               capture_output=True, check=False)
     parts = [setup, repr(flags).replace(str(TOP), "").encode(), (root / path).read_bytes(),
              expanded.stdout]
     passed = cache_dir("clang-tidy") / hashlib.sha256(b"\0".join(parts)).hexdigest()
     if expanded.returncode == 0 and passed.exists():
         return ""
-    found = findings(["clang-tidy", "--quiet", f"--config-file={TOP}/.clang-tidy", path, "--",
+    found = findings([CLANG_TIDY, "--quiet", f"--config-file={TOP}/.clang-tidy", path, "--",
                       *flags], root)
     found = own_findings(root, path, found)
     if not found:
@@ -118,7 +120,7 @@ def tidy_one(root: Path, setup: bytes, path: str) -> str:
 
 def clang_tidy(root: Path, paths: list[str]) -> str:
     """Static analysis of userspace C."""
-    version = output(["clang", "--version"])
+    version = output([CLANG, "--version"])
     setup = version + (TOP / ".clang-tidy").read_bytes()
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         return "".join(pool.map(functools.partial(tidy_one, root, setup), paths))

@@ -3,6 +3,7 @@
 import ast
 import functools
 import operator
+import os
 import re
 import subprocess
 from collections.abc import Callable, Iterator
@@ -49,8 +50,14 @@ def files(pattern: str, containing: str = "") -> list[str]:
 @functools.cache
 def preprocess(path: str) -> str:
     """Return a file with its macros expanded."""
-    return run("gcc", "-E", "-P", "-D_GNU_SOURCE", '-DXOS_VERSION=""', "-Iagents",
+    return run(*compiler(), "-E", "-P", "-D_GNU_SOURCE", '-DXOS_VERSION=""', "-Iagents",
                "-Iinclude/uapi", "-Itools/xosctl", *library_flags(), path)
+
+
+@functools.cache
+def compiler() -> list[str]:
+    """Return the command of the compiler that make uses."""
+    return (os.environ.get("CC") or run("scripts/compiler")).split()
 
 
 @functools.cache

@@ -51,7 +51,7 @@ done
 is "$(names modules ^perl)" "linux-headers-amd64 perl" "the modules need headers and perl"
 is "$(names check 'ccache|clang|shellcheck|sparse|flake8|mypy')" "ccache linux-headers-amd64 linux-image-amd64" \
 	"check needs one kernel and no linter"
-matches "$(names ci clang)" 'clang-tidy .*linux-image-6.12-amd64' "ci adds linters and the second kernel"
+matches "$(names ci clang)" 'clang-tidy-22 .*linux-image-6.12-amd64' "ci adds linters and the second kernel"
 system amd64 13.1 ID=debian VERSION_CODENAME=trixie
 is "$(names ci llhttp)" "libllhttp-dev linux-headers-amd64 linux-image-amd64 linux-source" "Debian 13"
 system arm64 12.5 ID=debian VERSION_CODENAME=bookworm

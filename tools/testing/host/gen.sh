@@ -184,7 +184,7 @@ build() { # OUTPUT INCLUDE-DIRECTORY...
 
 	shift
 	# shellcheck disable=SC2086 # a list
-	gcc $cflags "${@/#/-I}" -o "$out" "$tmp/say.c" "$top/agents/common/wire/wire.c" \
+	${CC:-$("$top/scripts/compiler")} $cflags "${@/#/-I}" -o "$out" "$tmp/say.c" "$top/agents/common/wire/wire.c" \
 		"$first"/common/wire/generated/*.c "${base[@]}" 2>&1
 }
 out=$(build "$tmp/say1" "$top/agents")

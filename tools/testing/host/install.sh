@@ -10,9 +10,9 @@ plan 30
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 root=$XOS_TMP/root
 compile() { env -u WERROR -u MAKEFLAGS "$@" make -n -B -C "$top" build/release/agents/common/base/addr.o; }
-flags=$(compile CC=clang-14 CPPFLAGS=-D_FORTIFY_SOURCE=3 CFLAGS=-O3)
-matches "$flags" 'clang-14 .* -D_FORTIFY_SOURCE=3 -O3' "make honours a distribution's compiler and flags"
-is "$(grep -c -e -Werror -e _FORTIFY_SOURCE=2 <<<"$flags")" 0 "without -Werror or a second _FORTIFY_SOURCE"
+flags=$(compile CC="$("$top/scripts/compiler") -pipe" CPPFLAGS=-D_FORTIFY_SOURCE=2 CFLAGS=-O3)
+matches "$flags" ' -pipe .* -D_FORTIFY_SOURCE=2 -O3' "make honours a distribution's compiler and flags"
+is "$(grep -c -e -Werror -e _FORTIFY_SOURCE=3 <<<"$flags")" 0 "without -Werror or a second _FORTIFY_SOURCE"
 matches "$(compile CFLAGS=-O3 WERROR=1)" ' -Werror ' "WERROR=1 makes warnings errors"
 modules() { make -n -C "$top" install-modules INSTALLED_KO=xos.ko KREL=6.1.0 "$@"; }
 matches "$(modules)" 'depmod 6.1.0' "installed modules are made known to modprobe"

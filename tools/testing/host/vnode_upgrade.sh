@@ -20,7 +20,7 @@ allow_service_crashes
 version() { # file, expression
 	sed "$2" "$top/tools/samples/vnode/vn-counter.c" >"$d/version.c"
 	! cmp -s "$d/version.c" "$top/tools/samples/vnode/vn-counter.c" || [ -z "$2" ] || return 1
-	cc -std=gnu23 -D_GNU_SOURCE -shared -fPIC -pthread -I"$top/agents" -I"$top/agents/libxos" \
+	"${CC:-$("$top/scripts/compiler")}" -std=gnu23 -D_GNU_SOURCE -shared -fPIC -pthread -I"$top/agents" -I"$top/agents/libxos" \
 		-o "$XOS_VNODE_SERVICES/$1" "$d/version.c"
 }
 version one.so '' || bail "the sample does not compile"

@@ -30,7 +30,7 @@ grid_down() {
 # Compile lib/NAME.c into $XOS_TMP/NAME, with the libxos of the build under test.
 build_client() { # name, options of the compiler
 	[[ $XOS_BIN != */asan/bin ]] || set -- "$@" -fsanitize=address,undefined
-	"${CC:-gcc}" "${@:2}" -I"$top/agents" -I"$top/agents/libxos" -o "$XOS_TMP/$1" \
+	"${CC:-$("$top/scripts/compiler")}" "${@:2}" -I"$top/agents" -I"$top/agents/libxos" -o "$XOS_TMP/$1" \
 		"$top/tools/testing/host/lib/$1.c" "$XOS_BIN"/../agents/{libxos,common/wire,common/base}.a ||
 		bail "$1.c does not compile"
 }
