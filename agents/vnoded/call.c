@@ -528,18 +528,12 @@ static bool call_changes(struct call *c, struct replica *r)
 	return true;
 }
 
-/* Return: true if the group cannot take the HTTP head, or its leader does not know that yet. */
+/* Revision 1 knows no HTTP heads or long bodies. Return: true while the leader moves the group on. */
 static bool call_too_new(struct call *c, struct replica *r)
 {
-	struct wire_vn_answer a = { .result = WIRE_VN_RESULT_BAD, .error = EPROTO };
-	bool known;
-
 	if ((!c->q.http.len && !c->q.extended) || vnode_keyed(r->core))
 		return false;
-	known = vnode_about(r->core) && replica_current(r);
-	if (known && !c->q.extended)
-		return false;
-	call_settle(c, known ? &a : &(struct wire_vn_answer){ .result = WIRE_VN_RESULT_BUSY });
+	call_settle(c, &(struct wire_vn_answer){ .result = WIRE_VN_RESULT_BUSY });
 	return true;
 }
 

@@ -111,7 +111,7 @@ void call_remote_answered(struct call *c, struct wire_vn_answer *a)
 		p->applied = a->index;
 	if (!p || (a->result != WIRE_VN_RESULT_NO_GROUP && a->result != WIRE_VN_RESULT_NOT_LEADER))
 		return;
-	/* That member has lost its replica or its leader, or is too old to relay. */
+	/* That member has lost its replica or its leader. */
 	if (a->result == WIRE_VN_RESULT_NO_GROUP)
 		p->heard_ns[p->at] = 0;
 	p->at = (p->at + 1) % p->n;

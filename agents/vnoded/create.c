@@ -36,7 +36,6 @@
  * @members: who takes part
  * @offered: bit of each that made an offer
  * @founded: bit of each that has its replica
- * @revision: lowest one among those that made an offer
  * @started: bit of each whose service has started
  * @start_draws: one of them drew fixed random bytes meanwhile
  * @report: the client expects a vctl-created
@@ -57,7 +56,6 @@ struct create {
 	struct order_members members;
 	uint32_t offered;
 	uint32_t founded;
-	uint32_t revision;
 	uint32_t started;
 	bool start_draws;
 	bool report;
@@ -173,7 +171,6 @@ static void found_all(struct create *c)
 	struct wire_vn_about about;
 	struct vnoded *d = c->d;
 	uint64_t group = c->group;
-	uint32_t revision = c->revision;
 
 	vnode_about_write(&copy, &about);
 	for (uint32_t i = 0; i < all; i++)
@@ -183,7 +180,8 @@ static void found_all(struct create *c)
 	n = self_last(c, c->founded, to);
 	for (uint32_t i = 0; i < n; i++)
 		SAY(d, &to[i].addr, vn_found, .group = group, .about = about,
-		    .members = { .v = v, .n = all }, .has_revision = true, .revision = revision);
+		    .members = { .v = v, .n = all }, .has_revision = true,
+		    .revision = WIRE_VN_REVISION_MAX);
 }
 
 static void take_offer(struct vnoded *d, const struct env_peer *from, const struct wire_vn_offer *m)
@@ -200,8 +198,6 @@ static void take_offer(struct vnoded *d, const struct env_peer *from, const stru
 	c->members.v[i].id = from->id;
 	c->members.v[i].tag = m->tag;
 	c->offered |= 1U << i;
-	if (m->revision < c->revision)
-		c->revision = m->revision;
 	if (c->offered == all_of(c))
 		found_all(c);
 }
@@ -243,7 +239,19 @@ static bool member_started(struct create *c, uint32_t i, bool started, struct by
 	return false;
 }
 
-void create_probed(struct vnoded *d, const struct env_peer *from, const struct wire_vn_probed *m)
+static void take_probe(struct vnoded *d, const struct env_peer *from, const struct wire_vn_probe *m)
+{
+	const struct replica *r = replica_by_id(d, m->group);
+	const char *failure = "";
+	bool started = r && replica_started(r, &failure);
+
+	VNODED_SEND(d, &from->addr, vn_probed, .group = m->group, .revision = WIRE_VN_REVISION_MAX,
+		    .started = started, .start_draws = r && vnode_start_draws(r->core),
+		    .failure = bytes_str(failure), .has_failure = *failure);
+}
+
+static void take_probed(struct vnoded *d, const struct env_peer *from,
+			const struct wire_vn_probed *m)
 {
 	struct create *c = create_find(d, m->group);
 	int i = c && c->founded == all_of(c) ? member_at(c, &from->addr) : -1;
@@ -387,7 +395,7 @@ static void take_found(struct vnoded *d, const struct env_peer *from, const stru
 			tag = v.tag;
 	}
 	if (tag)
-		err = replica_found(d, m->group, tag, &members, &m->about, m->revision);
+		err = replica_found(d, m->group, tag, &members, &m->about);
 	SAY(d, &from->addr, vn_founded, .group = m->group, .error = (uint32_t)-err);
 }
 
@@ -398,6 +406,8 @@ bool create_recv(struct vnoded *d, const struct env_peer *from, const struct wir
 		struct wire_vn_offer offer;
 		struct wire_vn_found found;
 		struct wire_vn_founded founded;
+		struct wire_vn_probe probe;
+		struct wire_vn_probed probed;
 	} m;
 
 	if (h->type == WIRE_VN_ASK && !wire_vn_ask_body_decode(h, &m.ask))
@@ -408,6 +418,10 @@ bool create_recv(struct vnoded *d, const struct env_peer *from, const struct wir
 		take_found(d, from, &m.found);
 	else if (h->type == WIRE_VN_FOUNDED && !wire_vn_founded_body_decode(h, &m.founded))
 		take_founded(d, from, &m.founded);
+	else if (h->type == WIRE_VN_PROBE && !wire_vn_probe_body_decode(h, &m.probe))
+		take_probe(d, from, &m.probe);
+	else if (h->type == WIRE_VN_PROBED && !wire_vn_probed_body_decode(h, &m.probed))
+		take_probed(d, from, &m.probed);
 	else
 		return false;
 	return true;
@@ -456,7 +470,6 @@ static struct create *create_new(struct vnoded *d, struct control_client *client
 	c->client = control_client_get(client);
 	c->seq = m->seq;
 	c->report = m->report;
-	c->revision = revision_allowed(d);
 	if (m->wait_ms)
 		c->wait_until_ns = env_now(env_uv_env(d->agent.env)) + m->wait_ms * ENV_MS;
 	c->group = env_random(env_uv_env(d->agent.env)) | 1;

@@ -64,8 +64,8 @@ static void recv_message(void *ctx, const struct env_peer *from, enum env_channe
 	if (!d->detector || wire_header_decode(msg, &h) || detector_recv(d, from, &h) ||
 	    order_recv(d->order, from, &h) || channel != ENV_STREAM || create_recv(d, from, &h) ||
 	    member_recv(d, from, &h) || place_recv(d, from, &h) || delete_recv(d, from, &h) ||
-	    revision_recv(d, from, &h) || call_part_recv(d, from, &h) ||
-	    repairs_recv(d, from, &h) || programs_recv(d, from, &h) || lifecycle_recv(d, from, &h))
+	    call_part_recv(d, from, &h) || repairs_recv(d, from, &h) ||
+	    programs_recv(d, from, &h) || lifecycle_recv(d, from, &h))
 		return;
 	if (h.type == WIRE_VN_CALL && !wire_vn_call_body_decode(&h, &m.call))
 		call_from_peer(d, from, &m.call);

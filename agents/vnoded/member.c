@@ -435,16 +435,6 @@ static void take_joined(struct vnoded *d, const struct env_peer *from,
 	order_group_info(r->group, &info);
 	if (info.changing || member_at(&info.members, &c->add) >= 0)
 		return;
-	if (!m->error && !revision_admits(r, m->revision)) {
-		/* A new leader does not know the group's revision yet. The request is repeated. */
-		if (!replica_current(r))
-			return;
-		leave_send(d, m->group, m->tag, &from->addr);
-		change_end(
-			c, WIRE_VN_RESULT_OK, EPROTO,
-			"the new node runs an older vnoded than the other replicas: upgrade it first");
-		return;
-	}
 	if (known_node(c, &info.members, from, m))
 		return;
 	if (m->error || info.members.n == ORDER_MEMBERS_MAX) {

@@ -466,7 +466,10 @@ static void on_restore_end(void *ctx)
 static void say_about(void *ctx)
 {
 	uint8_t secret[WIRE_VH_SECRET_LEN];
-	struct wire_vn_spec m = { .secret = bytes_of(secret, sizeof(secret)) };
+	struct wire_vn_spec m = { .secret = bytes_of(secret, sizeof(secret)),
+				  .has_secret = true,
+				  .has_revision3_since = true,
+				  .has_revision4_since = true };
 	static uint8_t room[ENTRY_MAX];
 	struct buf b = buf_of(room, sizeof(room));
 	struct replica *r = ctx;
@@ -477,10 +480,6 @@ static void say_about(void *ctx)
 		return;
 	vnode_about_write(&r->about, &m.about);
 	vnode_secret_draw(env_of(r), secret);
-	m.has_secret = r->revisions.founded >= REVISION_SECRET;
-	m.has_revision3_since = r->revisions.founded >= REVISION_STREAMS;
-	m.has_revision4_since = r->revisions.founded >= REVISION_SQLITE;
-	r->revisions.proposed = r->revisions.founded;
 	xassert(!wire_vn_spec_encode(&m, &b));
 	op_propose(r, buf_bytes(&b));
 	env_timer_set(env_of(r), &r->spec, SPEC_RETRY_NS);
@@ -494,6 +493,22 @@ static bool works(const struct replica *r)
 	return a && a->policy != WIRE_VN_POLICY_WARM && a->policy != WIRE_VN_POLICY_COLD;
 }
 
+/*
+ * Every release that may be a peer implements the latest revision. A further revision has to wait
+ * for its feature level, because a vnoded ignores the entries that start one that it does not know.
+ */
+static void propose_revision(void *ctx)
+{
+	struct replica *r = ctx;
+
+	/* A program executes no requests, and ignores the entry that starts a revision. */
+	if (r->role != ORDER_LEADER || r->program ||
+	    vnode_revision(r->core) == WIRE_VN_REVISION_MAX)
+		retry_stop(&r->revise);
+	else if (vnode_about(r->core))
+		vnode_revision_propose(r->core, WIRE_VN_REVISION_MAX);
+}
+
 static void leadership_begins(struct replica *r, uint64_t term)
 {
 	struct order_info info;
@@ -505,7 +520,7 @@ static void leadership_begins(struct replica *r, uint64_t term)
 		r->inherited = info.last;
 	}
 	replied_leads(&r->replied, term);
-	revision_lead(r);
+	retry_start(&r->revise, r->d, SPEC_RETRY_NS, propose_revision, r);
 }
 
 static void on_role(void *ctx, enum order_role role, uint64_t term, uint64_t leader)
@@ -643,7 +658,7 @@ static void replica_free(struct replica *r)
 	vnode_stop(r->core);
 	env_timer_cancel(env_of(r), &r->resume);
 	env_timer_cancel(env_of(r), &r->spec);
-	retry_stop(&r->revisions.probe);
+	retry_stop(&r->revise);
 	replied_close(&r->replied);
 	hostio_end(&r->host);
 	image_exit(&r->image);
@@ -672,7 +687,7 @@ int replica_open(struct vnoded *d, uint64_t id)
 }
 
 int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct order_members *members,
-		  const struct wire_vn_about *about, uint32_t revision)
+		  const struct wire_vn_about *about)
 {
 	struct replica *r = replica_by_id(d, id);
 	enum order_status s;
@@ -686,7 +701,6 @@ int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct orde
 		return -ENOMEM;
 	vnode_about_read(about, &r->about);
 	r->founding = true;
-	r->revisions.founded = revision;
 	s = order_group_create(d->order, id, tag, members, &service, r, &r->group);
 	if (s == ORDER_OK)
 		return 0;

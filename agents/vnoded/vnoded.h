@@ -62,24 +62,6 @@ struct detector;
 struct http_server;
 
 /**
- * struct revisions - how a replica agrees on the execution rules with the others; see revision.c
- * @founded: lowest revision among the founding members
- * @proposed: highest one that this process has proposed, which may be in the log
- * @probe: queries the members until the group has the latest revision
- * @member: members that replied to the latest probe
- * @revision: their revisions
- * @n: how many
- */
-struct revisions {
-	uint32_t founded;
-	uint32_t proposed;
-	struct retry probe;
-	struct xos_id member[ORDER_MEMBERS_MAX];
-	uint32_t revision[ORDER_MEMBERS_MAX];
-	uint32_t n;
-};
-
-/**
  * struct replica - the replica of a virtual node here
  * @node: in the list of all
  * @d: daemon
@@ -92,7 +74,7 @@ struct revisions {
  * @image: newest snapshot
  * @about: what it was founded as, until the log says it
  * @founding: @about is to be ordered
- * @revisions: of the members
+ * @revise: moves a group of an earlier release to the latest revision of the execution rules
  * @inherited: last entry of the log when this replica became the leader
  * @health: whether calls succeed
  * @replied: which requests it may have replied to early
@@ -131,7 +113,7 @@ struct replica {
 	struct image image;
 	struct vnode_about about;
 	bool founding;
-	struct revisions revisions;
+	struct retry revise;
 	uint64_t inherited;
 	struct replica_health health;
 	struct replied replied;
@@ -289,12 +271,11 @@ int replica_open(struct vnoded *d, uint64_t id);
  * @tag: of the replica
  * @members: all of them
  * @about: what it will be
- * @revision: lowest one among the members
  *
  * Return: 0 or a negative errno.
  */
 int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct order_members *members,
-		  const struct wire_vn_about *about, uint32_t revision);
+		  const struct wire_vn_about *about);
 
 /**
  * replica_join() - make an empty replica that the leader of a group may fill
@@ -579,9 +560,6 @@ void create_from_client(struct vnoded *d, struct control_client *client,
 /* A message of another vnoded about a creation. Return: false when it is none. */
 bool create_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
 
-/* A member reports whether its service has started. */
-void create_probed(struct vnoded *d, const struct env_peer *from, const struct wire_vn_probed *m);
-
 void creates_end(struct vnoded *d);
 
 /* --- member.c -------------------------------------------------------------------------- */
@@ -599,20 +577,6 @@ void change_abandon(struct replica *r);
 
 /* A message of another vnoded about members. Return: false when it is none. */
 bool member_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
-
-/* --- revision.c ------------------------------------------------------------------------ */
-
-/* The replica becomes the leader: give the group a secret as soon as all members can use one. */
-void revision_lead(struct replica *r);
-
-/* The highest revision that a group may begin with or move to. */
-uint32_t revision_allowed(const struct vnoded *d);
-
-/* At the leader: can a vnoded of this revision become a member without diverging? */
-bool revision_admits(const struct replica *r, uint32_t revision);
-
-/* A message of another vnoded about revisions. Return: false when it is none. */
-bool revision_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h);
 
 /* --- delete.c -------------------------------------------------------------------------- */
 

@@ -57,7 +57,7 @@ struct profile_thread {
  * @written: threads that were recorded; the next one goes to @written % PROFILE_THREADS
  * @declares: the service says which mutexes a request locks
  * @thread: them
- * @too_long: threads that were left out for their number of operations; older hosts leave it 0
+ * @too_long: threads that were left out for their number of operations
  */
 struct profile {
 	_Atomic uint32_t written;

@@ -74,7 +74,7 @@ const char *vnode_fresh_obstacle(uint32_t policy, uint32_t revision)
 		return "entropy fresh needs the policy hot: the other policies execute requests"
 		       " again, which needs entropy fixed";
 	if (revision < REVISION_STREAMS)
-		return "entropy fresh needs release 0.3.0 at every replica; upgrade them first";
+		return "entropy fresh needs revision 3, to which the leader is moving; try again";
 	return NULL;
 }
 

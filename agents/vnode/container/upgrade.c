@@ -110,7 +110,7 @@ void upgrade_recover(struct vnode *v)
 
 	if (!v->known || v->diverged || v->fault.rebuilding || v->ops->trial)
 		return;
-	if (change && leads_current(v) && vnode_revision(v) >= REVISION_STREAMS)
+	if (change && leads_current(v))
 		propose_cancel(v, change);
 	/* The group has left that file behind, so the leader's snapshot does not need it. */
 	else if (!v->leader && !bytes_eq(file, bytes_str(v->about.path)))

@@ -98,12 +98,11 @@ static int write_out(void *ctx, const void *data, size_t len)
 	return heap_add(&out, data, len);
 }
 
-/* Older services end before these functions. */
 bool changes_by_service(void)
 {
 	const struct xos_vnode_service *s = runtime.service;
 
-	return s->abi >= ABI_CHANGES && s->changes && s->apply;
+	return s->changes && s->apply;
 }
 
 static int write_nothing(void *ctx, const void *data, size_t len)

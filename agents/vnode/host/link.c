@@ -19,7 +19,7 @@
 #define REPLIES_MAX (16 * 1024)
 #define REPLIES_MS  1
 /* Oldest version of the service interface that is supported. */
-#define ABI_OLDEST  2
+#define ABI_OLDEST  3
 
 static int link_fd = -1;
 /* The file of the service. */

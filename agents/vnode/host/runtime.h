@@ -28,9 +28,8 @@
 
 #include "stream.h"
 
-/* First versions of the service interface with changes and apply, and with HTTP. */
-#define ABI_CHANGES 3
-#define ABI_HTTP    4
+/* First version of the service interface with HTTP. */
+#define ABI_HTTP 4
 
 /* Idle threads that are kept. */
 #define RUNTIME_WORKERS_MAX  64

@@ -5,7 +5,7 @@
 
 #include "lifecycle.h"
 
-/* A peer that has not replied for this long is down, cut off, or older than 0.3.0. */
+/* A peer that has not replied for this long is down or cut off. */
 #define SURVEY_SILENCE_NS (2 * ENV_SEC)
 
 /* @heard_ns is 0 and @status is zeroed until the first reply. */

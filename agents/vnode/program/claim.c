@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include <common/env/level.h>
 #include <grid/desired/claims.h>
 #include <grid/desired/kinds.h>
 #include <vnode/lifecycle/registry.h>
@@ -136,8 +135,6 @@ int claim_acquire(struct program *p, const struct wire_prog_spec *next, const ch
 				 next->cpu > p->spec.cpu ? next->cpu : 0);
 	if (*why)
 		return -ENOSPC;
-	if (!feature_level_reached(p->env, FEATURE_LEVEL_0_4))
-		return 0;
 	p->requested_until_ns = env_now(p->env) + REQUEST_NS;
 	if (is_reserved(p, next))
 		return 0;
@@ -191,8 +188,7 @@ void programs_poll_claims(struct vnoded *d)
 {
 	const struct replica *r;
 
-	if (!desired_fresh(d->agent.desired) ||
-	    !feature_level_reached(vnoded_env(d), FEATURE_LEVEL_0_4))
+	if (!desired_fresh(d->agent.desired))
 		return;
 	cds_list_for_each_entry(r, &d->replicas, node) {
 		const struct program *p = r->program;

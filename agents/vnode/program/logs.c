@@ -8,7 +8,6 @@
 #include <stdio.h>
 
 #include <common/base/minmax.h>
-#include <common/env/level.h>
 #include <vnode/lifecycle/lifecycle.h>
 
 #define REQUEST_PAUSE_NS ENV_SEC
@@ -83,8 +82,6 @@ void logs_tick(struct program *p)
 	struct program_log *log = &p->log;
 	struct order_member leader;
 
-	if (!feature_level_reached(p->env, FEATURE_LEVEL_0_4))
-		return;
 	if (p->replica->role == ORDER_LEADER) {
 		log->leader = 0;
 		if (log->sent != log->end)

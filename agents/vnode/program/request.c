@@ -4,7 +4,6 @@
 
 #include <common/base/assert.h>
 #include <common/base/crc32c.h>
-#include <common/env/level.h>
 
 #include "gateway/gateway.h"
 
@@ -45,7 +44,7 @@ static struct wire_vn_answer status(struct program *p)
 		.failures = p->supervisor.failures,
 		.problem = bytes_str(program_problem(p)),
 		.port_taken = !gateway_listening(p->gateway) && !p->readiness.link.poll,
-		.upgraded = feature_level_reached(p->env, FEATURE_LEVEL_0_4),
+		.upgraded = true,
 		.syncs = p->syncs,
 		.current.v = current,
 		.lagging.v = lagging,

@@ -7,8 +7,6 @@
  */
 #include "volume_impl.h"
 
-#include <common/env/level.h>
-
 /* Lengths are rounded up to this, so that a varying round-trip time causes few records. */
 #define STEP_MS	      50
 #define LENGTH_MIN_MS 600
@@ -34,16 +32,9 @@ static bool record(struct volume *v, uint32_t ms)
 	return index != 0;
 }
 
-/* A successor of release 0.3.0 would ignore the record. */
-static bool may_record(const struct volume *v)
-{
-	return feature_level_reached(v->io.env, FEATURE_LEVEL_0_4) ||
-	       MUTANT(volume_lease_ignores_level);
-}
-
 static void lengthen(struct volume *v)
 {
-	if (!may_record(v) || v->lease.proposal || v->lease.ms >= wanted_ms(v))
+	if (v->lease.proposal || v->lease.ms >= wanted_ms(v))
 		return;
 	record(v, wanted_ms(v));
 	if (MUTANT(volume_lease_uncommitted))
@@ -98,12 +89,12 @@ bool volume_lease_acquire(struct volume *v)
 		return false;
 	v->lease.acquired = true;
 	lengthen(v);
-	return (v->lease.ms || !may_record(v)) && now < volume_lease_end(v);
+	return v->lease.ms && now < volume_lease_end(v);
 }
 
 void volume_lease_release(struct volume *v)
 {
-	if (!v->state.term || !v->lease.acquired || !may_record(v) || !record(v, 0))
+	if (!v->state.term || !v->lease.acquired || !record(v, 0))
 		return;
 	v->lease.acquired = MUTANT(volume_lease_kept);
 	if (!MUTANT(volume_lease_kept))

@@ -6,8 +6,6 @@
  */
 #include "volume_impl.h"
 
-#include <common/env/level.h>
-
 /* A read fails after this time and a few round trips. Requests then continue at the same interval. */
 #define PATIENCE_NS (5 * ENV_SEC)
 
@@ -54,8 +52,6 @@ static void request(struct volume *v, struct bad_block *b)
 
 	b->resend_ns =
 		env_now(v->io.env) + (b->lost ? PATIENCE_NS : order_resend_ns(v->io.group, 0));
-	if (!feature_level_reached(v->io.env, FEATURE_LEVEL_0_4))
-		return;
 	order_group_info(v->io.group, &info);
 	m.group = info.id;
 	for (const struct order_member *to = info.members.v; to < info.members.v + info.members.n;
@@ -115,9 +111,6 @@ void repair_tick(struct volume *v)
 			b->lost = true;
 			v->state.lost_blocks++;
 			volume_notify(v);
-			/* Replicas of release 0.3.0 can only rebuild this one as a whole. */
-			if (!feature_level_reached(v->io.env, FEATURE_LEVEL_0_4))
-				volume_damaged(v, "a block of its volume fails its checksum");
 		}
 		request(v, b);
 	}

@@ -102,9 +102,6 @@ static bool key_kept(const struct http_call *c, const struct replica *r, uint64_
 
 static void answered(void *ctx, const struct wire_vn_answer *a)
 {
-	static const struct web_fault too_old = {
-		501, "this method, or a body over 64 KiB, needs all replicas to be upgraded", "no"
-	};
 	struct http_call *c = ctx;
 	struct web_fault f;
 
@@ -114,8 +111,7 @@ static void answered(void *ctx, const struct wire_vn_answer *a)
 		return;
 	}
 	c->s->counters.failed++;
-	f = a->result == WIRE_VN_RESULT_BAD && a->error == EPROTO ? too_old :
-								    fault_of(c, a->result);
+	f = fault_of(c, a->result);
 	if (f.status == 503 && a->error == ENOTRECOVERABLE)
 		f = (struct web_fault){ 503, "the service has stopped; see 'xosctl vnode show all'",
 					"no" };

@@ -203,15 +203,13 @@ static void confirm(void *ctx)
 static const char *objection(const struct upgrade *u, const struct survey_peer *p)
 {
 	const struct survey_peer *self = survey_find(&u->survey, vnoded_addr(u->r->d));
-	bool current = vnode_revision(u->r->core) >= REVISION_STREAMS;
 	uint64_t digest = self ? self->status.file_digest : 0;
 
-	/* Releases before 0.3.0 do not reply. A later one fetches a distributed file on its return. */
-	if (survey_silent(&u->survey, p)) {
-		if (file_is_hashed(bytes_str(u->file)))
-			return current ? NULL : "its vnoded is down, or too old to receive files";
-		return current ? "it does not respond, so it may lack the file" : NULL;
-	}
+	/* It fetches a distributed file on its return. */
+	if (survey_silent(&u->survey, p))
+		return file_is_hashed(bytes_str(u->file)) ?
+			       NULL :
+			       "it does not respond, so it may lack the file";
 	if (p->status.file_error)
 		return p->status.file_error == EINPROGRESS ? NULL : p->failure;
 	if (digest && p->status.file_digest && digest != p->status.file_digest)
@@ -242,7 +240,7 @@ static void check_voters(void *ctx)
 		ready &= !p->status.file_error || survey_silent(&u->survey, p);
 		passed += p->status.group && !p->status.file_error;
 	}
-	if (ready && passed <= u->survey.n / 2 && vnode_revision(u->r->core) >= REVISION_STREAMS)
+	if (ready && passed <= u->survey.n / 2)
 		fail(u, -EHOSTUNREACH, "only %u of %u replicas respond", passed, u->survey.n);
 	else if (ready)
 		order_switch(u, u->file);

@@ -9,7 +9,6 @@
 #include <sys/eventfd.h>
 
 #include <common/env/descriptors.h>
-#include <common/env/level.h>
 #include <common/tests/test_env.h>
 #include <vnode/program/gateway/relay.h>
 #include <vnode/program/gateway/trunk.h>
@@ -27,7 +26,6 @@ static int deliver(struct env *e, const struct xos_addr *to, enum env_channel c,
 	struct wire_gw_segment m;
 
 	assert_false(wire_gw_segment_decode(msg, &m));
-	assert_true(e->feature_level == FEATURE_LEVEL_0_4 || !(m.has_sequence || m.probe));
 	segments++;
 	if (network == UP)
 		gateway_recv(g[m.stream & 1], &peer, &m);
@@ -61,9 +59,6 @@ static int setup(void **state)
 		s->group = s->gateway->primary.group = RELAY_GROUP;
 		trunk_join(s);
 	}
-	env.env.feature_level = FEATURE_LEVEL_0_3;
-	assert_true(run(9, 0) >= 4 * n);
-	env.env.feature_level = FEATURE_LEVEL_0_4;
 	run(12, 0);
 	return 0;
 }

@@ -12,7 +12,7 @@
 /* The timeout of vnode_open_patient(). */
 #define PATIENT_MS 600000
 
-/* @m points into @message, whose @len is 0 if vnoded is too old to send one. */
+/* @m points into @message, which has @len bytes. */
 struct vnode_info {
 	struct wire_deploy_info m;
 	size_t len;
@@ -40,7 +40,7 @@ int vnode_info_item(void *ctx, uint16_t type, struct bytes msg);
 int vnode_describe_call(struct client *c, struct bytes name, client_item_fn item,
 			struct vnode_info *out);
 int vnode_describe(struct bytes name, struct vnode_info *out);
-/* Set *@group if the virtual node responds and its vnoded reports it. Return: a negative errno. */
+/* Set *@group if the virtual node responds. Return: a negative errno. */
 int vnode_query_group(struct bytes name, uint64_t *group);
 
 /* Connect for a command that copies files or state, with a longer default timeout. */

@@ -134,8 +134,6 @@ int vnode_prologue_read(struct vnode_source *from, bool with_log)
 	const struct wire_deploy_info *m = &from->info.m;
 	int status;
 
-	if (!from->info.len)
-		return EXIT_OK;
 	if (record_add(from, bytes_of(from->info.message, from->info.len)))
 		return fail(EXIT_REFUSED, "out of memory");
 	status = download(from, m->file);

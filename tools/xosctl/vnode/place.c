@@ -67,12 +67,9 @@ int vnode_query_group(struct bytes name, uint64_t *group)
 int vnode_describe(struct bytes name, struct vnode_info *out)
 {
 	struct client *c;
-	int err, status = agent_open(AGENT_VNODED, &c);
+	int status = agent_open(AGENT_VNODED, &c);
 
-	if (status != EXIT_OK)
-		return status;
-	err = vnode_describe_call(c, name, vnode_info_item, out);
-	return err == -EOPNOTSUPP ? EXIT_OK : agent_verdict(c, err);
+	return status ?: agent_verdict(c, vnode_describe_call(c, name, vnode_info_item, out));
 }
 
 int vnode_await_start(struct bytes name)

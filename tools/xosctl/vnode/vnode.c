@@ -139,13 +139,12 @@ static int take_options(struct args *args, struct service_options *o, struct mem
 	return status;
 }
 
-static int created_item(void *reported, uint16_t type, struct bytes msg)
+static int created_item(void *ctx, uint16_t type, struct bytes msg)
 {
 	struct wire_vctl_created m;
 
 	if (wire_vctl_created_decode(msg, &m))
 		return -EPROTO;
-	*(bool *)reported = true;
 	if (m.start_draws)
 		fprintf(stderr, "xosctl: warning: %s\n", start_draws_warning);
 	return 0;
@@ -165,9 +164,8 @@ static int vnode_create_cmd(struct args *args)
 	struct wire_vctl_create m = { .has_wait_ms = true, .report = true };
 	struct buf b = agent_buffer();
 	struct members members = { .n = 0 };
-	int status = take_name(args, &m.about.name), err;
+	int status = take_name(args, &m.about.name);
 	struct service_options o = service_defaults(m.about.name);
-	bool reported = false;
 	struct client *c;
 
 	if (status == EXIT_OK)
@@ -183,12 +181,7 @@ static int vnode_create_cmd(struct args *args)
 	m.wait_ms = xosctl.timeout_ms / 3 * 2;
 	if (wire_vctl_create_encode(&m, &b))
 		return fail(EXIT_SYNTAX, "an argument is too long");
-	err = client_call(c, buf_bytes(&b), created_item, &reported);
-	if ((!err || err == -EINPROGRESS) && m.about.fresh_entropy && !reported)
-		return fail(EXIT_REFUSED,
-			    "this vnoded is too old for entropy fresh and created the virtual node"
-			    " without it; upgrade, then run 'xosctl vnode entropy NAME fresh'");
-	return created_verdict(c, err);
+	return created_verdict(c, client_call(c, buf_bytes(&b), created_item, NULL));
 }
 
 int service_deploy(const struct service_options *o, const char *path, bool wait)
@@ -197,7 +190,6 @@ int service_deploy(const struct service_options *o, const char *path, bool wait)
 					.replicas = o->replicas,
 					.where = o->where };
 	char file[FILE_NAME_SIZE];
-	bool reported = false;
 	struct client *c;
 	struct buf b;
 	int status = vnode_open_patient(&c) ?: vnode_stage(m.about.name, path, file);
@@ -210,7 +202,7 @@ int service_deploy(const struct service_options *o, const char *path, bool wait)
 	b = agent_buffer();
 	if (wire_deploy_create_encode(&m, &b))
 		return fail(EXIT_SYNTAX, "an argument is too long");
-	status = created_verdict(c, client_call(c, buf_bytes(&b), created_item, &reported));
+	status = created_verdict(c, client_call(c, buf_bytes(&b), created_item, NULL));
 	vnode_report_unknown(m.about.name, status);
 	return status == EXIT_OK && wait ? vnode_show_one(m.about.name) : status;
 }

@@ -20,18 +20,17 @@
 #include "vnode/deploy.h"
 
 /*
- * Older readers would ignore the group's secret (version 2), its revision, entropy, log and files (3),
- * or the start of revision 4 (4).
+ * Each version has only added optional parts, so an earlier file needs no conversion: the group's
+ * secret (version 2), its revision, entropy, log and files (3), and the start of revision 4 (4).
  */
-#define VERSION	    4
-#define VERSION_0_3 3
-#define HEADER	    16
-#define SUM_LEN	    4
+#define VERSION	  4
+#define HEADER	  16
+#define SUM_LEN	  4
 /* How often is asked again for what is not there yet, and how often at most. */
-#define AGAIN_MS    50
-#define TRIES_MAX   600
+#define AGAIN_MS  50
+#define TRIES_MAX 600
 /* Snapshots that may replace each other while one is read. */
-#define NEWER_MAX   20
+#define NEWER_MAX 20
 
 /* --- backup ----------------------------------------------------------------------------- */
 
@@ -46,26 +45,10 @@ static int chunk_item(void *ctx, uint16_t type, struct bytes msg)
 	AGENT_REQUEST(AGENT_VNODED, vctl_backup, chunk_item, out, .name = (from)->name, \
 		      .at = (from)->info.m.at, .has_at = (from)->info.m.has_at, __VA_ARGS__)
 
-static int revision_item(void *ctx, uint16_t type, struct bytes msg)
-{
-	return type == WIRE_VCTL_ITEM && wire_vctl_item_decode(msg, ctx) ? -EPROTO : 0;
-}
-
-/* During an upgrade, release 0.3.0 must be able to read it. Log entries may start a new revision. */
-static uint32_t version_for(const struct vnode_source *from, const struct wire_vctl_backed *backed)
-{
-	struct wire_vctl_item m = { .revision = REVISION_SQLITE };
-
-	if (from->info.len && !backed->entries)
-		AGENT_REQUEST(AGENT_VNODED, deploy_describe, revision_item, &m, .name = from->name,
-			      .item = true);
-	return m.revision < REVISION_SQLITE ? VERSION_0_3 : VERSION;
-}
-
 static int put_header(struct backup_file *o, const struct vnode_source *from,
 		      const struct wire_vctl_backed *backed)
 {
-	struct wire_vctl_file m = { .version = version_for(from, backed),
+	struct wire_vctl_file m = { .version = VERSION,
 				    .name = from->name,
 				    .backed = *backed,
 				    .prologue = from->records,

@@ -89,7 +89,7 @@ int vnode_restore_check_machines(const struct vnode_restore *service, struct byt
 void vnode_restore_warn_of_machines(const struct vnode_restore *r, struct bytes where,
 				    uint32_t replicas);
 
-/* Delete @r->group; by name if that is unknown outside a rollback, or if vnoded is of release 0.3.0. */
+/* Delete @r->group; by name if that is unknown outside a rollback. */
 int vnode_restore_delete(const struct vnode_restore *r);
 int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step);
 

@@ -68,7 +68,7 @@ static bool responds(struct bytes name, struct vnode_info *info)
 	       !vnode_describe_call(c, name, vnode_info_item, info);
 }
 
-/* Return: 0 if the virtual node does not respond, or its vnoded is too old. */
+/* Return: 0 if the virtual node does not respond. */
 static uint64_t group_of(struct bytes name)
 {
 	uint64_t group = 0;

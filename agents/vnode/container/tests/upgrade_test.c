@@ -9,14 +9,13 @@ static uint64_t switch_to(const char *file)
 }
 
 /* Return: the index of a switch whose file is being loaded. */
-static uint64_t begin_upgrade(bool leader, bool revised)
+static uint64_t begin_upgrade(bool leader)
 {
 	static const uint8_t secret[WIRE_VH_SECRET_LEN];
 
 	begin(WIRE_VN_POLICY_ACTIVE);
 	assert_true(APPLY(vn_secret, .secret = bytes_of(secret, sizeof(secret))));
-	if (revised)
-		assert_true(APPLY(vn_revise, .revision = REVISION_STREAMS));
+	assert_true(APPLY(vn_revise, .revision = REVISION_STREAMS));
 	vnode_role(w.v, leader);
 	HOST_SAYS(vh_ready, .name = bytes_str("test"));
 	switch_to("bad.so");
@@ -33,7 +32,7 @@ static void load_fails(void)
 
 static void test_rolled_back(void **state)
 {
-	uint64_t change = begin_upgrade(true, true), waiting = own_request();
+	uint64_t change = begin_upgrade(true), waiting = own_request();
 
 	load_fails();
 	assert_int_equal(w.skip, change);
@@ -49,17 +48,8 @@ static void test_rolled_back(void **state)
 /* An earlier leader ordered the request, and may have replied with the new file. */
 static void test_acknowledged_not_cancelled(void **state)
 {
-	begin_upgrade(true, true);
+	begin_upgrade(true);
 	request();
-	load_fails();
-	assert_int_equal(w.skip, 0);
-	end();
-}
-
-/* Members of earlier releases would ignore the cancellation. */
-static void test_old_group_not_cancelled(void **state)
-{
-	begin_upgrade(true, false);
 	load_fails();
 	assert_int_equal(w.skip, 0);
 	end();
@@ -67,7 +57,7 @@ static void test_old_group_not_cancelled(void **state)
 
 static void test_follower_skips_superseded_file(void **state)
 {
-	begin_upgrade(false, true);
+	begin_upgrade(false);
 	load_fails();
 	assert_int_equal(w.rebuilds, 0);
 	switch_to("test.so");
@@ -81,7 +71,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_rolled_back),
 		cmocka_unit_test(test_acknowledged_not_cancelled),
-		cmocka_unit_test(test_old_group_not_cancelled),
 		cmocka_unit_test(test_follower_skips_superseded_file),
 	};
 

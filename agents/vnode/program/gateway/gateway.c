@@ -8,7 +8,6 @@
 
 #include <common/base/assert.h>
 #include <common/base/minmax.h>
-#include <common/env/level.h>
 #include <common/env/socket.h>
 #include <vnode/order/timing.h>
 
@@ -46,9 +45,8 @@ bool gateway_send(struct gateway *g, const struct env_peer *to, struct wire_gw_s
 
 	if (t) {
 		t->sent_ns = env_now(p->env);
-		t->sent++;
-		m->has_sequence = feature_level_reached(p->env, FEATURE_LEVEL_0_4);
-		m->sequence = m->has_sequence ? t->sent : 0;
+		m->sequence = ++t->sent;
+		m->has_sequence = true;
 	}
 	m->origin = gateway_group(g);
 	m->has_origin = m->origin != m->group;
@@ -244,8 +242,7 @@ void gateway_accept(struct gateway *g, int fd, const struct xos_addr *from,
 /* Does its trunk detect every loss, so that it needs neither ticks nor keepalives of its own? */
 static bool covered(const struct stream *s)
 {
-	return s->trunk && s->trunk->received && !s->unconfirmed && !s->blocked &&
-	       feature_level_reached(s->gateway->program->env, FEATURE_LEVEL_0_4);
+	return s->trunk && s->trunk->received && !s->unconfirmed && !s->blocked;
 }
 
 static void tick_stream(struct gateway *g, struct stream *s, uint64_t now)

@@ -10,7 +10,6 @@
 
 #include <common/base/assert.h>
 #include <common/base/minmax.h>
-#include <common/env/level.h>
 
 #include "relay.h"
 #include "trunk.h"
@@ -110,8 +109,7 @@ static void send_segment(struct stream *s, bool always)
 
 	m.request = s->request;
 	/* The first segment is usually answered by data. */
-	m.probe = always && s->unconfirmed && s->sent_ns &&
-		  feature_level_reached(s->gateway->program->env, FEATURE_LEVEL_0_4);
+	m.probe = always && s->unconfirmed && s->sent_ns;
 	m.consumed = s->in.received - min_u64(s->in.queue.len, s->in.received);
 	if (!barrier_waiting(&s->out.barrier)) {
 		m.data = buf_bytes(&s->out.queue);

@@ -13,7 +13,6 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
-#include <common/env/level.h>
 #include <common/tests/store_mem.h>
 #include <common/tests/test_env.h>
 #include <common/tests/test_msg.h>
@@ -350,7 +349,6 @@ static inline void world_create(uint64_t seed)
 
 		test_env_init(&n->test, &world.now_ns, &n->timers, &world.rng);
 		n->test.ops.send = sim_send;
-		n->env.feature_level = FEATURE_LEVEL_0_4;
 		n->self = (struct env_peer){ .id.b = { tag }, .addr.port = tag };
 		n->log = store_mem_log_create(NULL);
 		n->store = store_mem_create(NULL);

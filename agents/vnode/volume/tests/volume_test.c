@@ -280,17 +280,6 @@ static void test_zeroed_record_admits_no_older_block(void **state)
 	assert_int_equal(value_at(p, 0), 1);
 }
 
-static void test_bad_block_beside_old_release(void **state)
-{
-	struct node *p = filled_primary();
-
-	p->env.feature_level = FEATURE_LEVEL_0_3;
-	rot(p, 5);
-	assert_read_fails(p, 5);
-	assert_int_equal(value_at(primary(), 5), 1);
-	assert_true(info_of(p).damaged);
-}
-
 static void test_scrub_repairs_every_replica(void **state)
 {
 	filled_primary();
@@ -506,17 +495,6 @@ static void test_lease_needs_commit(void **state)
 	p->cut_off = world.programs = true;
 	pass(100);
 	assert_false(runs(p));
-}
-
-static void test_lease_waits_for_level(void **state)
-{
-	struct node *p = primary();
-
-	p->env.feature_level = FEATURE_LEVEL_0_3;
-	running_primary();
-	assert_false(volume_leased(p->volume, term_of(p)));
-	p->env.feature_level = FEATURE_LEVEL_0_4;
-	AWAIT(volume_leased(p->volume, term_of(p)));
 }
 
 static void test_output_leaves_at_once(void **state)
@@ -749,7 +727,6 @@ int main(void)
 		SCENARIO(test_zeroed_record_hides_no_data),
 		SCENARIO(test_deleted_files_are_repaired),
 		SCENARIO(test_zeroed_record_admits_no_older_block),
-		SCENARIO(test_bad_block_beside_old_release),
 		SCENARIO(test_scrub_repairs_every_replica),
 		SCENARIO(test_repair_refuses_older_block),
 		SCENARIO(test_repair_refuses_newer_block),
@@ -763,7 +740,6 @@ int main(void)
 		SCENARIO(test_old_program_freezes_first),
 		SCENARIO(test_lease_survives_snapshot),
 		SCENARIO(test_lease_needs_commit),
-		SCENARIO(test_lease_waits_for_level),
 		SCENARIO(test_output_leaves_at_once),
 		SCENARIO(test_slow_round_renews_nothing),
 		SCENARIO(test_planned_move_does_not_wait),
