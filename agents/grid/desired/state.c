@@ -14,6 +14,8 @@
 #include <common/base/buf.h>
 #include <common/base/crc32c.h>
 
+#include "migrate/vnode_spec.h"
+
 #define MAGIC	   "XOSGRID\n"
 #define FORMAT	   1
 #define AT_FORMAT  8
@@ -84,26 +86,53 @@ static int validate(struct bytes in)
 	return be32_load(in.data + AT_FORMAT) == FORMAT ? parse_entries(in, NULL) : -EPROTO;
 }
 
-int desired_state_decode(struct bytes encoded, struct desired_state **out)
+/* The @extra bytes follow the encoding. */
+static int load(struct bytes encoded, struct migration_size extra, struct desired_state **out)
 {
 	int n = encoded.len ? validate(encoded) : 0;
 	struct desired_state *s;
+	size_t capacity;
 
 	if (n < 0)
 		return n;
-	s = calloc(1, sizeof(*s) + n * sizeof(*s->entries) + encoded.len);
+	capacity = (size_t)n + extra.entries;
+	s = calloc(1, sizeof(*s) + capacity * sizeof(*s->entries) + encoded.len + extra.bytes);
 	if (!s)
 		return -ENOMEM;
 	s->n = (uint32_t)n;
-	s->encoded = bytes_of(s->entries + n, encoded.len);
+	s->encoded = bytes_of(s->entries + capacity, encoded.len);
 	if (encoded.len) {
-		memcpy(s->entries + n, encoded.data, encoded.len);
+		memcpy(s->entries + capacity, encoded.data, encoded.len);
 		s->origin = be64_load(encoded.data + AT_ORIGIN);
 		s->version = be64_load(encoded.data + AT_VERSION);
 		parse_entries(s->encoded, s->entries);
 	}
 	*out = s;
 	return 0;
+}
+
+int desired_state_decode(struct bytes encoded, struct desired_state **out)
+{
+	struct desired_state *stored, *s;
+	struct migration_size extra;
+	int err = load(encoded, (struct migration_size){ 0 }, &stored);
+
+	if (err)
+		return err;
+	extra = vnode_specs_migration_size(stored);
+	if (!extra.entries) {
+		*out = stored;
+		return 0;
+	}
+	err = load(encoded, extra, &s);
+	if (!err) {
+		vnode_specs_migrate(stored, s,
+				    buf_of((uint8_t *)s->encoded.data + encoded.len, extra.bytes));
+		qsort(s->entries, s->n, sizeof(*s->entries), entry_cmp);
+		*out = s;
+	}
+	free(stored);
+	return err;
 }
 
 /* Make a state from the entries of @draft, which may point anywhere, and free @draft. */

@@ -43,7 +43,7 @@ struct desired_entry {
  * struct desired_state - one allocation, released with free()
  * @origin: random number drawn at the first update, which tells grids apart
  * @version: number of updates; 0 if no state is known
- * @encoded: the encoding, into which the entries point
+ * @encoded: the encoding as it is stored; the entries point into it, unless they were migrated
  * @n: number of entries
  * @entries: sorted by kind, then by name
  */

@@ -14,18 +14,10 @@ bool vnode_entry_find(const struct desired_state *s, const char *name,
 bool vnode_spec_find(const struct desired_state *s, const char *name, struct vnode_spec *out)
 {
 	const struct desired_entry *wanted = desired_find(s, VNODE_SPEC_KIND, name);
-	const struct desired_entry *observed = desired_find(s, VNODE_KIND, name);
-	struct wire_deploy_entry entry;
 	struct wire_deploy_spec m;
 
-	if (!wanted || wire_set_decode(&wire_deploy_spec_set, wanted->value, &m)) {
+	if (!wanted || wire_set_decode(&wire_deploy_spec_set, wanted->value, &m))
 		m = (struct wire_deploy_spec){ .replicas = 0 };
-		wanted = NULL;
-	}
-	/* Release 0.3.0 has only the observed entry, and drops the flag when it writes that. */
-	if (observed && !wire_set_decode(&wire_deploy_entry_set, observed->value, &entry) &&
-	    !entry.follows_spec && (!wanted || observed->version > wanted->version))
-		m = (struct wire_deploy_spec){ .replicas = entry.replicas, .where = entry.where };
 	*out = (struct vnode_spec){ .replicas = m.replicas };
 	if (m.where.len)
 		memcpy(out->where, m.where.data, m.where.len);

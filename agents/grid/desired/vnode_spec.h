@@ -21,7 +21,7 @@ struct vnode_spec {
 bool vnode_entry_find(const struct desired_state *s, const char *name,
 		      struct wire_deploy_entry *out);
 
-/* Also reads what release 0.3.0 wrote. Return: whether the grid places the replicas. */
+/* Return: whether the grid places the replicas. */
 bool vnode_spec_find(const struct desired_state *s, const char *name, struct vnode_spec *out);
 
 /* A change that is conditional on the entry in @s. It borrows @name and @memory. */

@@ -10,6 +10,7 @@
 #include <common/base/crc32c.h>
 #include <grid/desired/history.h>
 #include <grid/desired/placement.h>
+#include <grid/desired/vnode_spec.h>
 #include <grid/hub/backups.h>
 
 #define ORIGIN 7
@@ -243,6 +244,64 @@ static void test_age_of_backups(void **state)
 	assert_null(sum.failed);
 }
 
+/* Store an entry as release 0.3.0 writes it, with one member. */
+static void put_old_vnode(const char *name, uint32_t replicas, const char *where)
+{
+	const struct wire_deploy_member member = { .machine = bytes_str("m1") };
+	const struct wire_deploy_entry m = { .group = 9,
+					     .members = { .v = &member, .n = 1 },
+					     .replicas = replicas,
+					     .where = bytes_str(where) };
+	uint8_t memory[512];
+	struct buf b = buf_of(memory, sizeof(memory));
+
+	assert_int_equal(wire_set_encode(&wire_deploy_entry_set, &m, &b), 0);
+	assert_int_equal(put(VNODE_KIND, name, buf_bytes(&b)), 0);
+}
+
+static bool is_stored(const char *text)
+{
+	return memmem(s->encoded.data, s->encoded.len, text, strlen(text));
+}
+
+static void test_old_placement_is_migrated(void **state)
+{
+	struct wire_deploy_entry entry;
+	struct vnode_spec spec;
+
+	put_old_vnode("db", 3, "ssd");
+	assert_true(vnode_spec_find(s, "db", &spec));
+	assert_int_equal(spec.replicas, 3);
+	assert_string_equal(spec.where, "ssd");
+	assert_true(vnode_entry_find(s, "db", &entry));
+	assert_true(entry.follows_spec && entry.group == 9 && entry.members.n == 1);
+	assert_int_equal(desired_find(s, VNODE_SPEC_KIND, "db")->version, s->version);
+	/* Agents compare the encoding with the store's, so only an update may change it. */
+	assert_false(is_stored(VNODE_SPEC_KIND));
+	put_old_vnode("by-hand", 0, "");
+	assert_true(is_stored(VNODE_SPEC_KIND));
+	assert_null(desired_find(s, VNODE_SPEC_KIND, "by-hand"));
+
+	/* During its upgrade, release 0.3.0 could write the entry after 0.4.0 had stored a spec. */
+	put_old_vnode("db", 5, "");
+	assert_true(vnode_spec_find(s, "db", &spec) && spec.replicas == 5 && !*spec.where);
+	put_old_vnode("db", 0, "");
+	assert_false(vnode_spec_find(s, "db", &spec));
+	assert_non_null(desired_find(s, "user", "b"));
+}
+
+static void test_migrated_spec_can_be_changed(void **state)
+{
+	uint8_t memory[VNODE_SPEC_SIZE_MAX];
+	struct desired_change change;
+	struct vnode_spec spec;
+
+	put_old_vnode("db", 3, "");
+	change = vnode_spec_change(s, "db", &(struct vnode_spec){ .replicas = 0 }, memory);
+	assert_int_equal(apply(&change, 1), 0);
+	assert_false(vnode_spec_find(s, "db", &spec));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
 int main(void)
@@ -258,6 +317,8 @@ int main(void)
 		TEST(test_placement_spreads_over_racks),
 		TEST(test_placement_spreads_over_sites),
 		TEST(test_age_of_backups),
+		TEST(test_old_placement_is_migrated),
+		TEST(test_migrated_spec_can_be_changed),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

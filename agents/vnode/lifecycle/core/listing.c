@@ -43,18 +43,6 @@ enum registry_fate listing_fate(const struct desired *d, uint64_t group)
 	return m.superseded ? REGISTRY_SUPERSEDED : REGISTRY_DELETED;
 }
 
-/* Return: whether the spec is only in the entry that release 0.3.0 wrote, and @out moves it. */
-static bool migration(const struct desired_state *s, const char *name, struct desired_change *out,
-		      uint8_t memory[VNODE_SPEC_SIZE_MAX])
-{
-	const struct desired_entry *e = desired_find(s, VNODE_SPEC_KIND, name);
-	struct vnode_spec spec;
-
-	vnode_spec_find(s, name, &spec);
-	*out = vnode_spec_change(s, name, &spec, memory);
-	return e ? !bytes_eq(e->value, out->value) : !out->remove;
-}
-
 bool listing_find(const struct desired *d, struct bytes name, struct listing *out)
 {
 	struct wire_deploy_member member;
@@ -79,7 +67,7 @@ bool listing_find(const struct desired *d, struct bytes name, struct listing *ou
 	vnode_spec_find(desired_current(d), out->name, &spec);
 	out->replicas = spec.replicas;
 	out->moving = !bytes_eq(m.where, bytes_str(spec.where));
-	out->outdated = out->moving || m.replicas != spec.replicas || !m.follows_spec;
+	out->outdated = out->moving || m.replicas != spec.replicas;
 	out->moving |= m.moving;
 	out->creator = m.creator;
 	memcpy(out->where, spec.where, sizeof(out->where));
@@ -231,9 +219,9 @@ bool listing_drained(const struct desired *d, const struct listing *l)
 int listing_observe(struct desired *d, struct desired_update *u, const struct listing *l,
 		    bool guarded)
 {
-	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX], spec_memory[VNODE_SPEC_SIZE_MAX];
+	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX];
 	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
-	struct desired_change changes[3] = {
+	struct desired_change changes[2] = {
 		{ .kind = VNODE_KIND, .name = l->name, .conditional = true, .expected = l->version }
 	};
 	uint8_t guard_memory[sizeof(uint64_t)];
@@ -242,8 +230,6 @@ int listing_observe(struct desired *d, struct desired_update *u, const struct li
 	if (encode(d, l, &entry))
 		return -EINVAL;
 	changes[0].value = buf_bytes(&entry);
-	if (migration(desired_current(d), l->name, &changes[n], spec_memory))
-		n++;
 	if (guarded)
 		changes[n++] = maintenance_guard(desired_current(d), guard_memory);
 	return desired_update(d, u, changes, n);
