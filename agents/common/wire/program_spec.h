@@ -4,11 +4,22 @@
 #define _XOS_WIRE_PROGRAM_SPEC_H
 
 #include <common/wire/generated/program.h>
+#include <common/wire/migrate/program_spec.h>
 
 #define SPEC_STOP_TIMEOUT_S  10
 #define SPEC_START_TIMEOUT_S 60
 /* A changed program gets this many start timeouts at most, even if it is busy. */
 #define SPEC_TRIAL_TIMEOUTS  10
+
+/* Decode a stored definition, which any release may have written. Return: 0 or a negative errno. */
+[[nodiscard]] static inline int spec_load(struct bytes stored, struct wire_prog_spec *out)
+{
+	int err = wire_prog_spec_decode(stored, out);
+
+	if (!err)
+		spec_migrate(out);
+	return err;
+}
 
 static inline uint32_t spec_stop_timeout(const struct wire_prog_spec *s)
 {

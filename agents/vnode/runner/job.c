@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include <common/env/socket.h>
+#include <common/wire/program_spec.h>
 #include <common/wire/send_fd.h>
 
 #include "oci.h"
@@ -178,7 +179,7 @@ void job_serve(struct job *j)
 	struct wire_run_start m;
 
 	if (len <= 0 || wire_run_start_decode(bytes_of(request, (size_t)len), &m) ||
-	    wire_prog_spec_decode(m.spec, &j->spec) || !terminated(j->spec.command) ||
+	    spec_load(m.spec, &j->spec) || !terminated(j->spec.command) ||
 	    !terminated(j->spec.env) || !terminated(m.files) ||
 	    (j->spec.data.len && j->spec.data.data[0] != '/'))
 		job_die(j, "xos-runner cannot decode the request; check that the versions match");

@@ -25,7 +25,7 @@
 #define UPDATE_PAUSE_US	   50000
 
 /*
- * As in release 0.3.0, a program may get the machine's directories above its volume. @top is the
+ * With shared-parents, a program gets the machine's directories above its volume. @top is the
  * highest that it can write to, or "". The path is private again from @anchor, below the lowest.
  */
 static struct {
@@ -203,7 +203,7 @@ static void find_shared_parents(const struct job *j)
 {
 	char data[PATH_MAX], dir[PATH_MAX];
 
-	if ((j->spec.hostname.len && !j->spec.shared_parents) || j->image || !*j->data ||
+	if (!j->spec.shared_parents || j->image || !*j->data ||
 	    bytes_has_prefix(j->spec.data, bytes_str("/dev/shm")) ||
 	    !make_path(j->data, S_IFDIR, 0) || !realpath(j->data, data))
 		return;

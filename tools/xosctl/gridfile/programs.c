@@ -82,7 +82,7 @@ static int await_program(const struct step *s)
 	return status;
 }
 
-/* A default must not change what clients reach, nor the host name, the replicas or the volume. */
+/* A default must not change what clients reach, nor the host name, files, replicas or volume. */
 static int take_definition(struct program_step *x, const struct doc *t)
 {
 	const struct definition *old = x->old.program;
@@ -97,6 +97,7 @@ static int take_definition(struct program_step *x, const struct doc *t)
 		d->spec.port = old->spec.port;
 		d->spec.more_ports = old->spec.more_ports;
 		d->spec.listen = old->spec.listen;
+		d->spec.shared_parents = old->spec.shared_parents && !doc_find(t, "shared-parents");
 		d->replicas = old->replicas;
 		d->size = old->size;
 	}
@@ -224,7 +225,8 @@ static void preview_claim(const struct plan *p, const char *name, const struct d
 
 	if (!e || wire_set_decode(&wire_deploy_entry_set, e->value, &entry) ||
 	    !bytes_eq(entry.where, bytes_str(d->where)))
-		entry = (struct wire_deploy_entry){ .where = bytes_str(d->where) };
+		entry = (struct wire_deploy_entry){ .where = bytes_str(d->where),
+						    .follows_spec = true };
 	if (wire_set_encode(&wire_deploy_entry_set, &entry, &b))
 		return;
 	*SCRATCH_PUSH(out) = (struct desired_change){ VNODE_KIND, name, .value = buf_bytes(&b) };

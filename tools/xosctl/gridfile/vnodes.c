@@ -50,7 +50,7 @@ static int read_program(const char *name, struct deployed *out)
 		*out = (struct deployed){ .unfinished = true };
 		return EXIT_OK;
 	}
-	if (wire_prog_spec_decode(scratch_copy(r.status.spec), &d->spec))
+	if (spec_load(scratch_copy(r.status.spec), &d->spec))
 		return fail(EXIT_REFUSED,
 			    "cannot decode the definition of %s; check that the versions match",
 			    name);
@@ -97,10 +97,9 @@ int deployed_read(const struct desired_state *state, const char *name, struct de
 	if (vnode_file_is_program(info->m.file))
 		return read_program(name, out);
 	if (!info->m.has_about)
-		return fail(
-			EXIT_REFUSED,
-			"%s does not report its definition: it has no leader, or one of an earlier release; see 'xosctl vnode show %s'",
-			name, name);
+		return fail(EXIT_REFUSED,
+			    "%s has no leader to report its definition; see 'xosctl vnode show %s'",
+			    name, name);
 	out->service =
 		(struct service_options){ .about = info->m.about,
 					  .memory_mib = info->m.about.memory_max >> 20,

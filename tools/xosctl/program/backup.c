@@ -14,6 +14,7 @@
 #include "desired.h"
 #include "failure.h"
 #include "gridfile/plan.h"
+#include "migrate/program_backup.h"
 #include "oci/oci.h"
 
 #define VERSION		  2
@@ -79,25 +80,38 @@ static int put_volume(struct backup_file *f, struct remote *r)
 	return status;
 }
 
-/* Pass the changes to @take, if given. @next is the message after them, or empty if one is invalid. */
-static int read_changes(struct backup_file *f, change_fn take, void *ctx, struct bytes *next)
+/* Return: 0 and the changes in @msg; -ENOMSG if it is another message; or -EBADMSG. */
+static int unpack(uint16_t type, struct bytes msg, struct bytes *changes)
 {
 	uint8_t *memory = LARGE_STATIC(WIRE_VOL_BATCH_MAX);
 	struct wire_vol_packed packed;
+
+	if (type != WIRE_VOL_PACKED)
+		return -ENOMSG;
+	if (wire_vol_packed_decode(msg, &packed))
+		return -EBADMSG;
+	*changes = bytes_of(memory, ZSTD_decompress(memory, WIRE_VOL_BATCH_MAX, packed.frame.data,
+						    packed.frame.len));
+	return ZSTD_isError(changes->len) ? -EBADMSG : 0;
+}
+
+/* Pass the changes to @take, if given. @next is the message after them, or empty if one is invalid. */
+static int read_changes(struct backup_file *f, uint32_t version, change_fn take, void *ctx,
+			struct bytes *next)
+{
 	struct wire_vol_change change;
 	struct bytes rest = { 0 };
-	int status = EXIT_OK;
+	int status = EXIT_OK, err;
 	uint16_t type;
 
 	while (status == EXIT_OK && !rest.len) {
-		rest = *next = backup_next(f, &type);
-		if (!rest.len || (type != WIRE_VOL_PACKED && type != WIRE_VOL_CHANGE))
+		*next = backup_next(f, &type);
+		if (!next->len)
+			break;
+		err = (version == VERSION ? unpack : program_backup_unpack_1)(type, *next, &rest);
+		if (err == -ENOMSG)
 			return EXIT_OK;
-		if (type == WIRE_VOL_PACKED && !wire_vol_packed_decode(rest, &packed))
-			rest = bytes_of(memory,
-					ZSTD_decompress(memory, WIRE_VOL_BATCH_MAX,
-							packed.frame.data, packed.frame.len));
-		if (ZSTD_isError(rest.len))
+		if (err)
 			break;
 		for (struct bytes first = rest;
 		     status == EXIT_OK && volume_change_next(&rest, &change); first = rest)
@@ -155,11 +169,10 @@ static int read_whole(FILE *file, const char *path, struct summary *s)
 	/* The default lets it start on fewer machines. */
 	d->replicas = head.replicas == REPLICAS_DEFAULT ? 0 : head.replicas;
 	s->version = head.version;
-	read_changes(&f, NULL, NULL, &msg);
+	read_changes(&f, head.version, NULL, NULL, &msg);
 	if (wire_vol_config_decode(msg, &config) || !backup_sum_ok(&f) ||
-	    wire_prog_spec_decode(bytes_of(memcpy(s->spec, config.meta.data, config.meta.len),
-					   config.meta.len),
-				  &d->spec))
+	    spec_load(bytes_of(memcpy(s->spec, config.meta.data, config.meta.len), config.meta.len),
+		      &d->spec))
 		return fail(EXIT_REFUSED, "%s: not a whole backup", path);
 	d->size = config.size;
 	return EXIT_OK;
@@ -191,13 +204,14 @@ int program_backup_verify(FILE *f, const char *path)
 static int backup_contents(FILE *file, change_fn take, void *ctx)
 {
 	struct backup_file f = { .f = file };
-	struct bytes next;
+	struct wire_prog_file head;
+	struct bytes next = { 0 };
+	int status = EXIT_OK;
 	uint16_t type;
-	int status;
 
 	rewind(file);
-	backup_next(&f, &type);
-	status = read_changes(&f, take, ctx, &next);
+	if (!wire_prog_file_decode(backup_next(&f, &type), &head))
+		status = read_changes(&f, head.version, take, ctx, &next);
 	if (status == EXIT_OK && (!next.len || !backup_sum_ok(&f)))
 		return fail(EXIT_REFUSED, "the backup has changed or cannot be read");
 	return status;
@@ -277,7 +291,6 @@ static int take_options(struct args options, struct definition *d, struct wire_v
 
 	if (status == EXIT_OK && (d->from || d->size < size))
 		return fail(EXIT_SYNTAX, "a restore takes neither from nor a smaller size");
-	definition_keep_view(d, &saved);
 	return status ?: definition_check_change(d, &saved) ?: definition_encode(d, out);
 }
 
@@ -289,7 +302,7 @@ static void keep_fallback(const struct vnode_restore *from, struct bytes saved,
 	struct wire_vol_config config = { .version = 0 };
 
 	failure_options.quiet = true;
-	if (!wire_prog_spec_decode(saved, &old.spec) &&
+	if (!spec_load(saved, &old.spec) &&
 	    !take_options(from->options, &old, &config) && !old.new_image &&
 	    (d->shares_ports || !port_is_reserved(from->name, d->where, &old.spec)))
 		d->fallback = scratch_copy(config.meta);

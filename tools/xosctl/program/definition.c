@@ -250,27 +250,6 @@ struct bytes definition_hostname(struct bytes name)
 	return bytes_of(text, strnlen(text, HOST_NAME_MAX - 1));
 }
 
-const char *definition_needs_level(const struct definition *d)
-{
-	const struct wire_prog_spec *s = &d->spec;
-
-	if (s->https.len)
-		return "sites";
-	if (s->image.len)
-		return "images";
-	if (!s->data.len || !s->port || s->more_ports.n)
-		return "programs without a volume, without a port or with several ports";
-	if (s->secrets.len || s->secret_files.len || !s->listen)
-		return "secrets and programs without 'listen'";
-	if (s->source == WIRE_PROG_SOURCE_CLIENT || s->hostname.len)
-		return "'source client' and host names";
-	if (s->memory || s->cpu || s->nosync)
-		return "'memory', 'cpu' and 'nosync'";
-	if (s->stopped || s->stop_signal || s->stop_timeout || s->start_timeout)
-		return "stopped programs, stop signals and timeouts";
-	return NULL;
-}
-
 int definition_check_change(const struct definition *d, const struct wire_prog_spec *old)
 {
 	if (old->data.len && !d->spec.data.len)
@@ -280,12 +259,6 @@ int definition_check_change(const struct definition *d, const struct wire_prog_s
 			EXIT_REFUSED,
 			"the program was created without a volume; to add one, delete it and create it again");
 	return EXIT_OK;
-}
-
-void definition_keep_view(struct definition *d, const struct wire_prog_spec *old)
-{
-	d->spec.shared_parents = d->spec.hostname.len &&
-				 (old->shared_parents || !old->hostname.len);
 }
 
 static int take_option(struct args *args, struct definition *d)
@@ -324,6 +297,8 @@ static int check_options(const struct definition *d)
 		return fail(EXIT_SYNTAX, "'http', 'proxy' and 'vip' need a 'port'");
 	if (s->https.len && !s->has_vip)
 		return fail(EXIT_SYNTAX, "'https' needs a 'vip'");
+	if (!s->hostname.len && !s->shared_parents)
+		return fail(EXIT_SYNTAX, "'shared-parents off' needs a 'hostname'");
 	if (!s->image.len && bytes_eq(s->user, bytes_str("root")))
 		return fail(EXIT_REFUSED, "a program cannot run as root; choose another user");
 	return EXIT_OK;

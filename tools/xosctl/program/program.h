@@ -35,6 +35,8 @@
 	  "variables that get the value of a secret")                                          \
 	X(PAIRS, "secret-file", "PATH=SECRET", files_type, spec.secret_files,                  \
 	  "files that get the value of a secret")                                              \
+	X(FLAG, "shared-parents", "", word_flag, spec.shared_parents,                          \
+	  "it gets the machine's directories above its volume, not private copies")            \
 	X(ONE, "memory", "SIZE", memory_type, spec.memory, "memory limit")                     \
 	X(ONE, "cpu", "N", cpu_type, spec.cpu, "CPU limit, such as 0.5 or 2")                  \
 	X(ONE, "start-timeout", "TIME", seconds_type, spec.start_timeout,                      \

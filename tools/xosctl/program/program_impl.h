@@ -109,12 +109,8 @@ int ports_merge(struct definition *d);
 extern const struct word program_words[];
 /* The host name of a new program. */
 struct bytes definition_hostname(struct bytes name);
-/* Return: what release 0.3.0 cannot run, as a plural noun, or NULL. */
-const char *definition_needs_level(const struct definition *d);
 /* Can a program with the specification @old become @d? */
 int definition_check_change(const struct definition *d, const struct wire_prog_spec *old);
-/* A program of release 0.3.0 keeps the machine's directories when it gets a host name. */
-void definition_keep_view(struct definition *d, const struct wire_prog_spec *old);
 int definition_size(struct args *args, uint64_t *size);
 int definition_parse(struct args *args, struct definition *d);
 /* Check @d, give it its defaults, and set the size and meta of @out. */
@@ -132,7 +128,7 @@ bool program_is_unfinished(struct remote *r);
 int program_discard_unfinished(struct remote *r);
 /* Restart with another definition, after remote_status(). */
 int program_change(struct remote *r, struct definition *d);
-/* Check @d against the grid: its secrets, its ports, its vip and the feature level. */
+/* Check @d against the grid: its secrets, its ports and its vip. */
 int program_check(const struct remote *r, const struct definition *d);
 int program_check_in(const struct desired_state *s, struct bytes name, const struct definition *d);
 int program_check_secrets(const struct desired_state *s, const struct definition *d);

@@ -258,7 +258,7 @@ int program_status_cmd(struct args *args)
 	print_addr(PRINT_ANY, "node", " at %s", &s->node);
 	print_uint(PRINT_ANY, "seconds", " for %s s", s->state_ms / 1000);
 	print_uint(PRINT_JSON, "failures", NULL, s->failures);
-	if (!wire_prog_spec_decode(s->spec, &spec))
+	if (!spec_load(s->spec, &spec))
 		print_spec(&spec);
 	if (!s->version || spec.data.len) {
 		print_break();

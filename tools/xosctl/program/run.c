@@ -26,8 +26,6 @@
 #define STABLE_MS      500
 #define OUTPUT_LINES   10
 #define RELEASE_WAIT_S 2
-/* A new grid reaches its feature level within this time. */
-#define NEW_GRID_S     10
 /* An unfinished volume that gets no data for this long is abandoned. */
 #define ABANDONED_MS   10000
 #define RETURNING      "xosctl: returning to the previous command and options\n"
@@ -179,12 +177,11 @@ static bool port_conflicts(const struct desired_state *s, struct bytes name,
 int program_check_in(const struct desired_state *s, struct bytes name, const struct definition *d)
 {
 	int status = program_check_secrets(s, d) ?: program_vip_check(s, name, d);
-	const char *feature = definition_needs_level(d);
 	char why[CLAIM_WHY_SIZE];
 
 	if (status == EXIT_OK && port_conflicts(s, name, d, why))
 		return fail(EXIT_REFUSED, "%s", why);
-	return status || !feature ? status : desired_await_level(feature);
+	return status;
 }
 
 int program_check(const struct remote *r, const struct definition *d)
@@ -200,25 +197,9 @@ int program_check(const struct remote *r, const struct definition *d)
 		if (i == RELEASE_WAIT_S)
 			return desired_read(&s) ?: program_check_in(scratch_adopt(s), r->name, d);
 	}
-	if (!spec->has_vip && !spec->secrets.len && !spec->secret_files.len &&
-	    (r->status.upgraded || !definition_needs_level(d)))
+	if (!spec->has_vip && !spec->secrets.len && !spec->secret_files.len)
 		return EXIT_OK;
 	return desired_read(&s) ?: program_check_in(scratch_adopt(s), r->name, d);
-}
-
-/* The commands of release 0.3.0 must also work during the upgrade from it. */
-static void default_hostname(const struct remote *r, struct definition *d)
-{
-	bool released = !definition_needs_level(d);
-
-	failure_options.quiet = true;
-	if (!released || desired_await_level_for("", NEW_GRID_S) != EXIT_REFUSED)
-		d->spec.hostname = definition_hostname(r->name);
-	else
-		fputs("xosctl: warning: not all machines run release 0.4.0, so the program gets no host name of its own\n",
-		      stderr);
-	d->spec.shared_parents = released && d->spec.hostname.len;
-	failure_options.quiet = false;
 }
 
 static void warn_of_source(const struct remote *r, const struct definition *d)
@@ -285,24 +266,22 @@ int program_create(struct remote *r, struct definition *d, contents_fn contents,
 {
 	struct wire_vol_config config = { .version = 1 };
 	int status = definition_encode(d, &config) ?: program_check(r, d) ?: oci_prepare(d);
-	bool own, uploaded;
+	bool uploaded;
 
 	r->group = 0;
 	if (status == EXIT_OK)
 		status = d->shares_ports ? create_sharing(r, d) : create_group(r, d, &d->spec);
 	if (status != EXIT_OK)
 		return status;
-	/* Release 0.3.0 reports no group and deletes by name, perhaps another command's program. */
-	own = r->group;
 	status = transfer_upload(r, contents, from) ?: oci_store(r, d, &config);
-	if (d->fallback.len && r->status.upgraded)
+	if (d->fallback.len)
 		add_fallback(d->spec, d->fallback, &config.meta);
 	uploaded = status == EXIT_OK;
 	status = status ?: remote_call(r, &wire_vol_config_msg, &config);
 	if (status == EXIT_OK)
 		warn_of_source(r, d);
 	else
-		undo_creation(r, own && !uploaded);
+		undo_creation(r, !uploaded);
 	return status;
 }
 
@@ -351,13 +330,14 @@ int program_run(struct remote *r, struct definition *d)
 	struct wire_vol_config checked;
 	struct client *agent;
 	FILE *image;
-	int status = definition_encode(d, &checked);
+	int status;
 
+	if (!d->spec.hostname.len)
+		d->spec.hostname = definition_hostname(r->name);
+	status = definition_encode(d, &checked);
 	status = status ?: vnode_open_patient(&agent) ?: stream_temp_file(&image);
 	if (status != EXIT_OK)
 		return status;
-	if (!d->spec.hostname.len)
-		default_hostname(r, d);
 	if (d->spec.data.len)
 		status = image_create(image, d->size, d->from, &d->spec);
 	if (status == EXIT_OK) {
@@ -400,7 +380,7 @@ static int current_definition(struct remote *r, struct definition *d)
 	int status = remote_status(r);
 
 	d->size = r->status.size;
-	if (status == EXIT_OK && wire_prog_spec_decode(scratch_copy(r->status.spec), &d->spec))
+	if (status == EXIT_OK && spec_load(scratch_copy(r->status.spec), &d->spec))
 		return fail(EXIT_REFUSED,
 			    "%.*s has no program yet; if its creation was interrupted, delete it",
 			    TEXT(r->name));
@@ -444,17 +424,16 @@ int program_change(struct remote *r, struct definition *d)
 	if (d->size < s->size)
 		return fail(EXIT_REFUSED, "the volume has %llu MiB and cannot shrink",
 			    (unsigned long long)s->size >> 20);
-	if (wire_prog_spec_decode(scratch_copy(s->spec), &old))
+	if (spec_load(scratch_copy(s->spec), &old))
 		return fail(EXIT_REFUSED, "another command has replaced the program; try again");
 	before = working_spec(s, old);
-	definition_keep_view(d, &old);
 	status = definition_check_change(d, &old);
 	status = status ?: definition_encode(d, &config) ?: program_check(r, d);
 	status = status ?: oci_store(r, d, &config);
 	if (status != EXIT_OK)
 		return status;
 	undoable = before.len && !runs_the_same(d->spec, before);
-	trial = undoable && s->upgraded && add_fallback(d->spec, before, &config.meta);
+	trial = undoable && add_fallback(d->spec, before, &config.meta);
 	status = remote_call(r, &wire_vol_config_msg, &config);
 	if (status != EXIT_OK)
 		return status;
