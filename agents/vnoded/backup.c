@@ -221,7 +221,5 @@ void restore_end_from_client(struct vnoded *d, struct control_client *client,
 	status = order_restored(r->group);
 	if (status == ORDER_OK && r->role != ORDER_LEADER)
 		status = ORDER_BUSY;
-	if (status == ORDER_OK)
-		place_announce(r);
 	restore_done(client, m->seq, status);
 }

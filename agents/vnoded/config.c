@@ -14,7 +14,6 @@
 #include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
 #include <grid/settings/settings.h>
-#include <select/lang/query.h>
 #include <vnode/container/vnode.h>
 
 #define CONFIG_STRUCT struct vnoded_config
@@ -57,12 +56,11 @@ const struct config_option vnoded_options[] = {
 	      "maximum sessions per virtual node; a further one evicts the least recently used"),
 	FIXED("vnode", "keys-max", CONFIG_UINT, keys_max, "4096", 1, 65536, NULL,
 	      "idempotency keys that a virtual node retains; must be the same on all its replicas"),
-	O("vnode", "neighbour", CONFIG_LIST, neighbour, NULL, 1, 0, config_check_address,
-	  "address of a vnoded to query for the location of a virtual node that a service calls,"
-	  " in addition to the agents that share a virtual node with this one; may be repeated"),
-	LIVE("vnode", "spares", CONFIG_STRING, spares, NULL, 0, 0, NULL,
-	     "select expression for the machines that may replace lost replicas of virtual nodes that"
-	     " were placed by hand; if empty, only deployed ones are repaired"),
+	REMOVED("vnode", "neighbour",
+		"run xosd on each machine, so that services find each other in the grid"),
+	REMOVED("vnode", "spares",
+		"lost replicas of a service from 'vnode create' are replaced only after"
+		" \"xosctl vnode place NAME replicas N\""),
 	LIVE("vnode", "replace-after", CONFIG_SECONDS, replace_after_s, "60", 5, 86400, NULL,
 	     "seconds of silence after which a machine's replicas are replaced"),
 	LIVE("vnode", "replace-drained-after", CONFIG_SECONDS, replace_drained_after_s, "600", 5,
@@ -105,7 +103,6 @@ static void resolve_names(struct args *a, struct vnoded_config *c)
 {
 	conf_resolve_listen(a, c->agent.listen, false);
 	conf_resolve_listen(a, c->program_listen, false);
-	conf_resolve_peers(a, &c->neighbour, c->agent.listen, c->agent.data_dir);
 	conf_http_resolve(a, &c->agent);
 	c->agent.tls.in_use |= c->http_vip_tls;
 	conf_resolve_address(a, c->http_vip, c->http_vip, NULL);
@@ -116,15 +113,8 @@ static void resolve_names(struct args *a, struct vnoded_config *c)
 
 static void preflight(struct args *a, const struct vnoded_config *c)
 {
-	static struct query query;
 	struct preflight p = { .args = a, .config = &c->agent };
-	char text[QUERY_ERROR_MAX + 24];
-	struct query_error err;
 
-	if (*c->spares && query_parse(bytes_str(c->spares), &query, &err)) {
-		query_error_format(&err, text, sizeof(text));
-		args_refuse_option(a, c->spares, "%s", text);
-	}
 	preflight_agent(&p);
 	if (access(c->host, X_OK))
 		args_refuse_option(a, c->host, "cannot execute %s: %s", c->host, strerror(errno));

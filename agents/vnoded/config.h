@@ -20,8 +20,6 @@
  * @log_scale: a log may be so many times as long as by default
  * @sessions_max: sessions of a virtual node
  * @keys_max: keys of requests that a virtual node remembers
- * @neighbour: vnodeds that are asked where a virtual node is
- * @spares: which machines take replicas of those that are gone; empty for none
  * @replace_after_s: seconds of silence after which a machine is gone
  * @replace_drained_after_s: the same for a drained machine
  * @programs: this machine hosts unmodified programs
@@ -48,8 +46,6 @@ struct vnoded_config {
 	uint64_t log_scale;
 	uint64_t sessions_max;
 	uint64_t keys_max;
-	struct config_list neighbour;
-	char spares[CONFIG_TEXT_MAX];
 	uint64_t replace_after_s;
 	uint64_t replace_drained_after_s;
 	bool programs;

@@ -204,11 +204,7 @@ static void take_offer(struct vnoded *d, const struct env_peer *from, const stru
 
 static void create_done(struct create *c, int err, const char *text)
 {
-	const struct replica *r = replica_by_id(c->d, c->group);
-
-	if (r)
-		place_announce(r);
-	else
+	if (!replica_by_id(c->d, c->group))
 		place_note(c->d, bytes_str(c->about.name), c->group, &c->members);
 	if (c->report)
 		CONTROL_SAY(c->client, c->seq, vctl_created, .start_draws = c->start_draws,

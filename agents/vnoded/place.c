@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Where virtual nodes are that have no replica here. When a service or a client calls one, this
- * vnoded asks the members in the grid's registry, the vnodeds that share a virtual node with it, and
- * its configured neighbours. Any of them that has a replica reports where all replicas are.
+ * vnoded asks the members in the grid's registry, and the vnodeds that share a virtual node with it.
+ * Any of them that has a replica reports where all replicas are.
  */
 #include "vnoded.h"
 
@@ -90,16 +90,6 @@ static void add_cached(struct vnoded *d, struct peer_set *set, const struct plac
 		add_other(d, set, &p->member[i]);
 }
 
-static void add_neighbours(struct vnoded *d, struct peer_set *set)
-{
-	struct xos_addr addr;
-
-	for (uint32_t i = 0; i < d->config.neighbour.n; i++) {
-		if (!xos_addr_parse(d->config.neighbour.v[i], VNODED_PORT, &addr))
-			add_other(d, set, &addr);
-	}
-}
-
 void place_peers(struct vnoded *d, struct bytes name, struct peer_set *out)
 {
 	struct order_info info;
@@ -111,7 +101,6 @@ void place_peers(struct vnoded *d, struct bytes name, struct peer_set *out)
 	for (uint32_t i = 0; i < l.n; i++)
 		add_other(d, out, &l.members[i].addr);
 	add_cached(d, out, place_by_name(d, name));
-	add_neighbours(d, out);
 	cds_list_for_each_entry(r, &d->replicas, node) {
 		order_group_info(r->group, &info);
 		for (uint32_t i = 0; i < info.members.n; i++)
@@ -175,15 +164,6 @@ void place_tell(const struct replica *r, const struct xos_addr *to)
 		VNODED_SEND(r->d, to, vn_place, .name = bytes_str(replica_name(r)), .group = r->id,
 			    .members = { .v = v, .n = n }, .applied = info.applied,
 			    .has_applied = true);
-}
-
-void place_announce(const struct replica *r)
-{
-	struct peer_set peers = { .n = 0 };
-
-	add_neighbours(r->d, &peers);
-	for (uint32_t i = 0; i < peers.n; i++)
-		place_tell(r, &peers.v[i]);
 }
 
 static void take_find(struct vnoded *d, const struct env_peer *from, const struct wire_vn_find *m)

@@ -506,9 +506,8 @@ bool place_registered(struct vnoded *d, struct bytes name);
 /* May a replica here that does not know its name yet have this one? */
 bool place_uncertain(struct vnoded *d, struct bytes name);
 
-/* Send the location of @r to one vnoded, or to the configured neighbours. */
+/* Send the location of @r to a vnoded. */
 void place_tell(const struct replica *r, const struct xos_addr *to);
-void place_announce(const struct replica *r);
 
 /* Can a virtual node have this name? */
 bool place_name_valid(struct bytes name);

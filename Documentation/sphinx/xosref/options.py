@@ -20,6 +20,8 @@ def agent_options(agent: str) -> str:
         if len(row) != 10:
             raise csource.SourceError(f"struct config_option has changed: {row}")
         section, name, kind, _, default, least, most, _, doc, scope = row
+        if scope == "CONFIG_REMOVED":
+            continue
         values = KINDS.get(kind) or f"{csource.integer(least):,} to {csource.integer(most):,}"
         sections.setdefault(csource.string(section), []).append([
             rst.literal(csource.string(name) or "NAME"), rst.literal(csource.string(default)),

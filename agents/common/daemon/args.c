@@ -84,6 +84,19 @@ static int parse(int argc, char **argv, const struct args_program *p, struct arg
 	return ARGS_EXIT_CONFIG;
 }
 
+static void warn_of_removed(const struct args *a)
+{
+	const struct config_option *table = a->program->options;
+
+	for (const struct config_option *o = table; o->section; o++) {
+		if (o->scope & CONFIG_REMOVED && a->sources[o - table].line)
+			fprintf(stderr,
+				"%s: %s:%u: warning: [%s] %s was removed and has no effect: %s\n",
+				a->program->name, a->path, a->sources[o - table].line, o->section,
+				o->name, o->doc);
+	}
+}
+
 int args_load(int argc, char **argv, const struct args_program *p, void *config, struct args *a)
 {
 	char reason[CONFIG_REASON_MAX];
@@ -95,6 +108,7 @@ int args_load(int argc, char **argv, const struct args_program *p, void *config,
 	if (status >= 0)
 		return status;
 	err = config_load(p->options, a->path, config, a->sources, reason);
+	warn_of_removed(a);
 	/* Without a file at the usual place the defaults hold. */
 	if (!err || (err == -ENOENT && !a->given))
 		return -1;
@@ -106,7 +120,7 @@ struct config_source *args_source(struct args *a, const void *field)
 {
 	const struct config_option *o = a->program->options;
 
-	while (o->section && (const char *)a->config + o->offset != field)
+	while (o->section && o->offset != (size_t)((const char *)field - (const char *)a->config))
 		o++;
 	xassert(o->section);
 	return &a->sources[o - a->program->options];

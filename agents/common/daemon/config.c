@@ -161,6 +161,8 @@ static int refuse_unknown(struct load *l, const char *name)
 	char hint[96] = "";
 
 	for (const struct config_option *o = l->table; o->section; o++) {
+		if (o->scope & CONFIG_REMOVED)
+			continue;
 		if (!home && o->name && conf_name_eq(o->name, name))
 			home = o->section;
 		if (l->section && !has_section)
@@ -223,6 +225,8 @@ static int load_option(struct load *l, const struct config_option *o, struct con
 		memcpy(source->legacy, line->legacy, sizeof(source->legacy));
 	}
 	l->list = o->type == CONFIG_LIST ? o : NULL;
+	if (o->scope & CONFIG_REMOVED)
+		return 0;
 	if (!l->list || o->check != config_check_address)
 		return config_set(o, name, line->value, l->out, l->reason);
 	for (char *word = strtok_r(line->value, SEPARATORS, &rest); word;
@@ -334,6 +338,8 @@ void config_print(const struct config_option *table, FILE *to)
 	const char *section = "";
 
 	for (const struct config_option *o = table; o->section; o++) {
+		if (o->scope & CONFIG_REMOVED)
+			continue;
 		if (strcmp(section, o->section))
 			fprintf(to, "%s[%s]\n", *section ? "\n" : "", o->section);
 		section = o->section;

@@ -81,6 +81,8 @@ enum config_type {
  * @CONFIG_GRID: either of these two
  * @CONFIG_FIXED: nowhere, because a running grid cannot change it safely
  * @CONFIG_SHARED: it is a problem if machines have different values
+ * @CONFIG_REMOVED: the last release had it. It has no field and no effect, and its use is reported
+ *	with the row's doc, which names the replacement
  */
 enum config_scope {
 	CONFIG_MACHINE = 0,
@@ -88,7 +90,8 @@ enum config_scope {
 	CONFIG_RESTART = 2,
 	CONFIG_GRID = CONFIG_LIVE | CONFIG_RESTART,
 	CONFIG_FIXED = 4,
-	CONFIG_SHARED = 8
+	CONFIG_SHARED = 8,
+	CONFIG_REMOVED = 16
 };
 
 /**

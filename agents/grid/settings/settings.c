@@ -171,6 +171,8 @@ static void take_file(struct settings *s, const char *fresh, const struct config
 	for (int i = 0; s->origin->options[i].section; i++) {
 		const struct config_option *o = &s->origin->options[i];
 
+		if (o->scope & CONFIG_REMOVED)
+			s->origin->in_file[i] = sources[i].line != 0;
 		if (!(o->scope & CONFIG_GRID) || (!sources[i].line && !s->origin->in_file[i]) ||
 		    (o->type == CONFIG_STRING && setting_needs_lookup(o, fresh + o->offset)))
 			continue;

@@ -56,6 +56,31 @@ static void add_options(const struct settings *s, struct buf *report)
 	}
 }
 
+/* Return: whether the file or the grid sets an option that was removed. */
+static bool report_removed(const struct settings *s)
+{
+	const struct config_option *table = s->origin->options;
+	char name[SETTING_NAME_MAX];
+
+	for (const struct config_option *o = table; o->section; o++) {
+		if (!(o->scope & CONFIG_REMOVED))
+			continue;
+		setting_name(s->origin->agent, o, o->name, name);
+		if (s->origin->in_file[o - table])
+			health_report(HEALTH_setting_failed, HEALTH_WARNING,
+				      "%s was removed: %s; then delete it from %s.conf and reload",
+				      name, o->doc, s->origin->agent);
+		else if (desired_find(desired_current(s->agent->desired), SETTING_KIND, name))
+			health_report(HEALTH_setting_failed, HEALTH_WARNING,
+				      "%s was removed: %s; then run \"xosctl config unset %s\"",
+				      name, o->doc, name);
+		else
+			continue;
+		return true;
+	}
+	return false;
+}
+
 void settings_report_problems(const struct settings *s)
 {
 	struct bytes failed = settings_report(s), restart = failed;
@@ -71,7 +96,7 @@ void settings_report_problems(const struct settings *s)
 			      "the setting %s has no effect on this machine: %s; remove the cause, "
 			      "or change it with \"xosctl config set\"",
 			      line.name, line.value);
-	else
+	else if (!report_removed(s))
 		health_clear(HEALTH_setting_failed, "all settings are in effect");
 	if (report_next(&restart, REPORT_RESTART, &line))
 		health_report(HEALTH_setting_restart, HEALTH_WARNING,
@@ -88,17 +113,17 @@ void settings_publish(struct settings *s, bool stopped)
 	char path[AGENT_PATH_MAX], reason[SECURE_REASON_MAX];
 	uint8_t text[REPORT_MAX];
 	struct buf report = buf_of(text, sizeof(text));
+	bool unchanged;
 
 	settings_listeners_report(s, &report, stopped);
 	if (!stopped)
 		add_options(s, &report);
-	if (report.len && bytes_eq(buf_bytes(&report), settings_report(s)))
-		return;
+	unchanged = report.len && bytes_eq(buf_bytes(&report), settings_report(s));
 	memcpy(s->report, text, report.len);
 	s->report_len = report.len;
 	if (!stopped)
 		settings_report_problems(s);
-	if (!strcmp(s->origin->agent, "xosd"))
+	if (unchanged || !strcmp(s->origin->agent, "xosd"))
 		return;
 	snprintf(path, sizeof(path), REPORT_FILE, s->agent->config->run_dir, s->origin->agent);
 	if (!report.len)

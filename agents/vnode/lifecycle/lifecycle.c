@@ -127,7 +127,6 @@ int lifecycle_begin(struct vnoded *d)
 						 .ctx = d,
 						 .desired = d->agent.desired,
 						 .self = *vnoded_addr(d),
-						 .spares = d->config.spares,
 						 .replace_after_s = &d->config.replace_after_s,
 						 .replace_drained_after_s =
 							 &d->config.replace_drained_after_s };

@@ -51,14 +51,11 @@ static void ask_peers(struct name_claim *c)
 	c->listing.version = holder.version;
 	c->survey.query = (struct wire_deploy_query){ .group = holder.group, .name = name };
 	survey_start(c->d, &c->survey, peers.v, peers.n);
-	/* A neighbour may reply from another address than the configured one, which the survey ignores. */
-	place_ask(c->d, name, 0);
 }
 
 /* Return: a vnoded that uses the name for another group, or NULL. */
 static const struct xos_addr *find_rival(const struct name_claim *c)
 {
-	struct place *place = place_by_name(c->d, bytes_str(c->listing.name));
 	uint64_t own = c->listing.group;
 
 	for (uint32_t i = 0; i < c->survey.n; i++) {
@@ -67,8 +64,6 @@ static const struct xos_addr *find_rival(const struct name_claim *c)
 		if ((s->group && s->group != own) || (s->claiming && s->claiming != own))
 			return &c->survey.peers[i].addr;
 	}
-	if (place && place->group != own && place_choose(place, c->survey.retry.since_ns))
-		return &place->member[place->at];
 	return NULL;
 }
 

@@ -140,7 +140,7 @@ const struct survey_peer *survey_find(const struct survey *s, const struct xos_a
 	return peer_at(s, addr);
 }
 
-/* Two machines may know of each other only through a common neighbour. */
+/* Without a grid, only a third machine that has called the virtual node may know its members. */
 static void follow_hints(struct survey *s, const struct wire_addr_list *hints)
 {
 	struct xos_addr addr;

@@ -68,7 +68,9 @@ user=nobody refused "a password that the user cannot read" 'chown' "${redis[@]}"
 printf '[node]\nuser =\ndata-dir = %s\nrun-dir = %s\n' "$d/c" "$d/c-run" >"$d/c.conf"
 run_fail_with 'credentials: .*No such file' "missing credentials" check c
 agent=vnoded refused "vnoded: a missing host program" 'host: cannot execute' '[vnode]' "host = $d/none"
-agent=vnoded refused "vnoded: a malformed query" 'spares: column' '[vnode]' 'spares = cores >'
+conf c '[vnode]' "host = $bin/xos-vnhost" 'neighbour = one' '    two' 'spares = cores > 1'
+matches "$(agent=vnoded check c 2>&1)" 'neighbour was removed.*spares was removed.*vnode place.*: good$' \
+	"vnoded: removed options are warnings"
 conf c 'listen = six' 'vip = 192.0.2.7 contact six'
 agent=handoffd run_ok "handoffd: an IPv4 vip on an IPv6 grid" check c
 conf c 'listen = two' 'vip = service contact one'

@@ -42,7 +42,7 @@ refused "public HTTP without TLS" 'loopback' http.listen ::
 refused "an unknown subsystem" "no subsystem 'nets'" log.nets debug
 refused "a line break" 'control character' redis.sentinel-name $'a\nb'
 refused "a limit that could prevent a start" 'would not start' vnode.groups-max 2
-refused "a malformed query" 'spares: column' vnode.spares 'cores >'
+refused "a removed setting" 'was removed: .*vnode place' vnode.spares 'cores > 1'
 
 is "$(config 2 set redis.tls-port 6380 http.tls-port=9443)" $'redis.tls-port = 6380\nhttp.tls-port = 9443' "two settings in one command"
 is "$(open_on 6380) $(open_on 9443)" "123 123" "each machine listens on its own address when it returns"

@@ -25,8 +25,9 @@ buy_during_outage() { # node, amount
 }
 moved() { [ -z "$(field 2 counter name)" ] && ready_at 3 counter; }
 
-printf 'neighbour = %s\n' "$(address 2)" "$(address 3)" >>"$d/1/conf"
 for i in $(seq $NODES); do start "$i"; done
+# Without xosd, a vnoded queries only the machines with which it shares a virtual node.
+create_ready link vn-counter.so
 members=$(address 1) create_ready shop vn-shop.so time-max 100000
 members=$(address 1) create_ready hasty vn-shop.so time-max 4000
 ctl 2 -w 60000 vnode create counter service vn-counter.so members "$(address 2)" >"$d/out" ||

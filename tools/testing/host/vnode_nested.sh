@@ -44,10 +44,8 @@ buyer() { # number
 		echo "$1$(printf %04d "$n") $out"
 	done >"$d/history.$1"
 }
-# With these, a restarted node finds the till while the shared machine is down.
-for i in 3 4 5; do
-	printf 'neighbour = %s\n' "$(address 1)" "$(address 2)" >>"$d/$i/conf"
-done
+# Through this one, a restarted node finds the till while the shared machine is down.
+members="$members $(address 4) $(address 5)" create_ready link vn-counter.so policy cold
 working=()
 : >"$d/killing"
 for c in $(seq $clients); do

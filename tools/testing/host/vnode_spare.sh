@@ -1,19 +1,19 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# A machine that is gone for good: its replica is replaced by one on a machine that matches an
-# expression, by itself, while clients add numbers. One that has no vnoded is passed over.
+# A virtual node that was placed by hand is handed over to the grid. Its replica on a machine that is
+# gone for good is then replaced while clients add numbers. A machine without vnoded is passed over.
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 16
+plan 19
 
 NODES=6 NET=34
 clients=2
 adds=9999
 . "$(dirname "$0")/lib/vnode.sh"
 
-# Machines 3 to 7 say that they are spare ones; 7 has an xosd only, and a rack for itself.
+# Machine 7 has an xosd only, and a rack for itself.
 # 4 shares one with the replica that will die, 5 and 6 with those that stay.
 racks=(- a b c c a b d)
 xosds=()
@@ -33,28 +33,30 @@ start_xosd() { # node
 		run-dir = $d/$1/run
 		user =
 		group =
-		[attributes]
-		spare = $([ "$1" -ge 3 ] && echo yes || echo no)
 	CONF
 	spawn "$bin/xosd" --config "$d/$1/xosd.conf" 2>>"$d/$1/xosd.log"
 	xosds[$1]=$!
 }
 mkdir -p "$d/7" && vo issue node n7 out "$d/7/credentials" >"$d/out"
 for i in $(seq 7); do start_xosd "$i"; done
-found() { ctl 1 -j select 'spare == "yes"' limit 10 | jq_true ".found == $1"; }
-run_ok "a grid of seven comes up" wait_until 60 found 5
+found() { ctl 1 -j select 'has machine' limit 10 | jq_true ".found == $1"; }
+run_ok "a grid of seven comes up" wait_until 60 found 7
 
+echo 'spares = cores > 0' >>"$d/1/conf"
 for i in $(seq $NODES); do
-	cat >>"$d/$i/conf" <<-CONF
-		spares = spare == "yes"
-		replace-after = 5
-	CONF
+	echo 'replace-after = 5' >>"$d/$i/conf"
 	start "$i"
 done
 published() { ctl 1 -j select 'has agent.vnoded' | jq_true ".found == $NODES"; }
 wait_until 60 published >"$d/out" || bail "xosd does not publish vnoded"
 run_ok "a virtual node is made" create counter vn-counter.so
 run_ok "it gets a leader" wait_until 30 ready counter
+advised() { ctl 1 status | grep 'vnode.spares was removed.*vnode place NAME replicas N.*vnoded.conf'; }
+run_ok "status names the replacement of the option spares" wait_until 60 advised
+run_ok "which hands the virtual node over" ctl 1 -w 60000 vnode place counter replicas 3
+sed -i '/^spares/d' "$d/1/conf"
+kill -HUP "${pids[1]}"
+run_ok "the warning ends with the option" wait_until 60 eval '! advised'
 working=()
 for c in $(seq $clients); do
 	client "$c" &
@@ -75,7 +77,7 @@ members_are() { # how many, seen at each
 	local i
 	for i in 1 2 4; do [ "$(field $i counter replicas)" = "$1" ] || return 1; done
 }
-run_ok "a machine that is gone is replaced by one that matches and can" wait_until 90 moved
+run_ok "a machine that is gone is replaced by one that can" wait_until 90 moved
 run_ok "there are three replicas, as before" wait_until 30 members_are 3
 run_fail "the machine without a vnoded was not tried" grep -h "replica with one at .*127.53.$NET.7" "$d"/?/log
 run_ok "it was said, and counted" test "$(all_replaced)" -ge 1

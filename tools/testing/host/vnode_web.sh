@@ -13,13 +13,14 @@ build_service vn-web -DFLAGS=0 && mv "$d/services/vn-web.so" "$d/services/plain.
 build_service vn-web -DABI=3 && mv "$d/services/vn-web.so" "$d/services/old.so"
 build_service vn-web
 for i in 1 2 3 4; do
-	printf '%s\n' "heartbeat-ms = 500" "neighbour = $(address 1)" '[http]' "listen = $(address $i)" \
-		'port = 7480' >>"$d/$i/conf"
+	printf '%s\n' "heartbeat-ms = 500" '[http]' "listen = $(address $i)" 'port = 7480' >>"$d/$i/conf"
 	start $i
 done
 create_ready web vn-web.so time-max 60000
 create_ready plain plain.so
 create_ready old old.so
+# Without xosd, node 4 queries only the machines with which it shares a virtual node.
+members="$(address 1) $(address 4)" create_ready link plain.so
 
 # All requests here may be repeated. Prints the status; the response is in $d/head and $d/body.
 try() {

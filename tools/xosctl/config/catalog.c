@@ -12,7 +12,6 @@
 #include <xosd/config.h>
 #include <xosd/tls_names.h>
 
-#include "cmd/select_where.h"
 #include "replicas.h"
 #include "xosctl.h"
 
@@ -40,7 +39,7 @@ const char *catalog_agent(const struct catalog_entry *e)
 	return agents[e->agent].name;
 }
 
-bool catalog_next(struct catalog_entry *e)
+static bool next_row(struct catalog_entry *e)
 {
 	e->option = e->option ? e->option + 1 : agents[0].options;
 	if (!e->option->section) {
@@ -51,6 +50,15 @@ bool catalog_next(struct catalog_entry *e)
 	setting_name(catalog_agent(e), e->option, e->option->name ? e->option->name : "NAME",
 		     e->name);
 	return true;
+}
+
+bool catalog_next(struct catalog_entry *e)
+{
+	while (next_row(e)) {
+		if (!(e->option->scope & CONFIG_REMOVED))
+			return true;
+	}
+	return false;
 }
 
 bool catalog_lookup(const char *name, struct catalog_entry *out)
@@ -83,6 +91,8 @@ static int check_scope(const struct catalog_entry *e)
 
 	if (o->scope & CONFIG_GRID || !strcmp(e->name, REPLICAS_SETTING))
 		return EXIT_OK;
+	if (o->scope & CONFIG_REMOVED)
+		return fail(EXIT_REFUSED, "%s was removed: %s", e->name, o->doc);
 	if (o->scope & CONFIG_FIXED)
 		return fail(
 			EXIT_REFUSED,
@@ -94,27 +104,46 @@ static int check_scope(const struct catalog_entry *e)
 		    e->name, o->doc, o->section, catalog_agent(e));
 }
 
-int catalog_find(const char *typed, struct catalog_entry *out)
+/* Return: whether there is such a row; otherwise @similar may have a suggestion. */
+static bool find_row(const char *typed, char name[SETTING_NAME_MAX], struct suggestion *similar,
+		     struct catalog_entry *out)
 {
-	char name[SETTING_NAME_MAX];
-	struct suggestion similar = { .typed = name };
-
-	snprintf(name, sizeof(name), "%s", typed + (strncmp(typed, "xosd.", 5) ? 0 : 5));
+	snprintf(name, SETTING_NAME_MAX, "%s", typed + (strncmp(typed, "xosd.", 5) ? 0 : 5));
 	for (char *c = name; *c; c++)
 		*c = *c == '_' ? '-' : (char)tolower((unsigned char)*c);
 	if (!strcmp(name, "replicas"))
-		snprintf(name, sizeof(name), REPLICAS_SETTING);
-	for (*out = (struct catalog_entry){ 0 }; catalog_next(out);) {
+		snprintf(name, SETTING_NAME_MAX, REPLICAS_SETTING);
+	*similar = (struct suggestion){ .typed = name };
+	for (*out = (struct catalog_entry){ 0 }; next_row(out);) {
 		const char *key = setting_key(catalog_agent(out), out->option, name);
 
 		if (!key)
 			key = setting_key("xosd", out->option, name);
 		if (key) {
 			setting_name(catalog_agent(out), out->option, key, out->name);
-			return check_scope(out);
+			return true;
 		}
-		suggest_offer(&similar, out->name);
+		if (!(out->option->scope & CONFIG_REMOVED))
+			suggest_offer(similar, out->name);
 	}
+	return false;
+}
+
+bool catalog_removed(const char *typed, struct catalog_entry *out)
+{
+	char name[SETTING_NAME_MAX];
+	struct suggestion similar;
+
+	return find_row(typed, name, &similar, out) && out->option->scope & CONFIG_REMOVED;
+}
+
+int catalog_find(const char *typed, struct catalog_entry *out)
+{
+	char name[SETTING_NAME_MAX];
+	struct suggestion similar;
+
+	if (find_row(typed, name, &similar, out))
+		return check_scope(out);
 	if (*similar.best)
 		return fail(EXIT_SYNTAX, "there is no setting '%s'; did you mean '%s'?", typed,
 			    similar.best);
@@ -213,7 +242,7 @@ static int check_services(void)
 			    selections_bad(&model.xosd.selections));
 	if (model.vnoded.http_vip_certificates && !model.vnoded.http_vip_tls)
 		return fail(EXIT_SYNTAX, "vnoded.http.vip-certificates needs vnoded.http.vip-tls");
-	return select_check_syntax("vnoded.vnode.spares", bytes_str(model.vnoded.spares));
+	return EXIT_OK;
 }
 
 #define GROUPS_MIN 16

@@ -20,6 +20,8 @@ const char *catalog_agent(const struct catalog_entry *e);
 
 /* Return: false if this release has no setting with the full @name. */
 bool catalog_lookup(const char *name, struct catalog_entry *out);
+/* Does @typed name an option that was removed? catalog_next() skips those. */
+bool catalog_removed(const char *typed, struct catalog_entry *out);
 /* Is this setting the address or the port of a listener for clients? */
 bool catalog_is_listener(const char *name);
 

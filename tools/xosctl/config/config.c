@@ -190,7 +190,7 @@ static int read_change(struct args *args, struct update *u, bool remove)
 		args_match(args, "=");
 		value = args_next(args);
 	}
-	status = catalog_find(name, setting);
+	status = remove && catalog_removed(name, setting) ? EXIT_OK : catalog_find(name, setting);
 	if (status != EXIT_OK)
 		return status;
 	if (!remove && !value)

@@ -53,6 +53,11 @@ static int plan_setting(struct plan *p, const struct doc *t, const char *name)
 						       scratch_printf("%s.%s", name, child->key));
 		return status;
 	}
+	if (catalog_removed(name, &setting)) {
+		fprintf(stderr, "Warning: %s was removed and is ignored: %s.\n", setting.name,
+			setting.option->doc);
+		return EXIT_OK;
+	}
 	status = doc_joined(t, &text) ?: catalog_find(name, &setting);
 	status = status ?: plan_name(p, SETTING_KIND, setting.name);
 	if (status != EXIT_OK)

@@ -16,8 +16,12 @@
 #define SHARED(...)  ROW(CONFIG_LIVE | CONFIG_SHARED, __VA_ARGS__)
 #define FIXED(...)   ROW(CONFIG_FIXED | CONFIG_SHARED, __VA_ARGS__)
 
-/* Rows that are the same in every agent. */
 /* clang-format off */
+/* Only causes a warning, because a package restarts the agent before anyone has checked its file. */
+#define REMOVED(section, name, advice) \
+	{ section, name, CONFIG_LIST, SIZE_MAX, NULL, 0, 0, NULL, advice, CONFIG_REMOVED }
+
+/* Rows that are the same in every agent. */
 #define CONF_INSECURE_OPTIONS \
 	O("grid", "insecure", CONFIG_BOOL, agent.insecure, "no", 0, 0, NULL, \
 	  "for tests only: use no certificates; anyone with the group key is a member"), \

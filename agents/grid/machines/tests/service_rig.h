@@ -353,7 +353,6 @@ static inline void services_start(struct machine *m)
 					    .ctx = m,
 					    .desired = m->agent[VNODED].desired,
 					    .self = agent_addr(m->index, VNODED),
-					    .spares = "",
 					    .replace_after_s = &replace_after_s,
 					    .replace_drained_after_s = &replace_drained_after_s });
 	p->watch[VNODED] = (struct desired_watch){ .busy = vnoded_busy, .ctx = m };

@@ -94,7 +94,7 @@ static bool is_silent(const struct order_info *info, uint32_t i)
 
 static bool placed_by_hand(const struct reconciler *c)
 {
-	return !c->listing.replicas && !*c->config.spares;
+	return !c->listing.replicas;
 }
 
 static bool is_lost(struct reconciler *c, const struct order_info *info, uint32_t i, bool returns)
@@ -380,7 +380,7 @@ static void roster_done(void *ctx, int err, struct bytes why)
 		m->in_roster = c->in_roster[i] || !machine_at(&c->placement, &m->addr);
 		m->checked = c->dirty = true;
 	}
-	find_machines(c, c->listing.replicas ? c->listing.where : c->config.spares, decide);
+	find_machines(c, c->listing.where, decide);
 }
 
 static void members_found(void *ctx, int err, struct bytes why)

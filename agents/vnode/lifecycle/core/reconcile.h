@@ -74,13 +74,12 @@ struct reconcile_ops {
 	void (*claim)(void *ctx, const struct listing *l);
 };
 
-/* @self is the address of vnoded. The options, from @spares on, may change. */
+/* @self is the address of vnoded. The options may change. */
 struct reconcile_config {
 	const struct reconcile_ops *ops;
 	void *ctx;
 	struct desired *desired;
 	struct xos_addr self;
-	const char *spares;
 	const uint64_t *replace_after_s;
 	const uint64_t *replace_drained_after_s;
 };
