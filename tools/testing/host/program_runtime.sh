@@ -85,8 +85,8 @@ inside 'rm /dev/shm/ready'
 holds "a failed check is in its log" wait_until 60 eval '[[ $(ctl 0 vnode logs app) = *"check has failed"* ]]'
 
 install -d -o nobody home
-holds "a command line of 0.3.0 runs" ctl 0 vnode run old data "$XOS_TMP/home/lib/data" size 32M replicas 1 port 8000 \
-	-- /usr/bin/python3 -ISm http.server -b 127.0.0.1
+holds "a program runs with shared-parents" ctl 0 vnode run old data "$XOS_TMP/home/lib/data" size 32M replicas 1 port 8000 \
+	shared-parents -- /usr/bin/python3 -ISm http.server -b 127.0.0.1
 run_ok "and creates its mount point" rmdir home/lib/data
 echo 1 >home/lib/new
 run_ok "whose removal changes nothing" inside 'cp ../new ~/kept && cp kept ../../a && mv ../../a ../../b' old
@@ -96,6 +96,17 @@ run_fail_with 'shares with the machine' "which gets no secret file" ctl 0 vnode 
 ctl 0 vnode restart old source client secret-file "$XOS_TMP/home/lib/data/key=key" >/dev/null
 inside 'cat kept key >../beside' old
 is "$(xargs <home/lib/beside)" "1 second" "new options keep that view"
+ctl 0 export >grid.yaml
+run_ok "export shows the option" grep 'shared-parents: .yes' grid.yaml
+run_ok "a grid file without it changes nothing" eval 'grep -v shared-parents grid.yaml | ctl 0 diff -'
+holds "a grid file can remove it" eval 'sed "s/shared-parents: .*/shared-parents: no/" grid.yaml | ctl 0 apply -'
+inside 'touch ../private' old
+is "$(inside 'ls ../private' old) $(ls home/lib/private 2>/dev/null)" "../private " "the directories are then private"
+ctl 0 vnode delete old >/dev/null
+holds "a program with only a volume and a port runs" ctl 0 vnode run plain data "$XOS_TMP/home/lib/data" size 32M replicas 1 \
+	port 8001 -- /usr/bin/python3 -ISm http.server -b 127.0.0.1 8001
+inside 'touch ../plain' plain
+is "$(inside 'ls ../plain' plain) $(ls home/lib/plain 2>/dev/null)" "../plain " "and gets private directories too"
 
 holds "a program needs no volume" ctl 0 vnode run worker replicas 1 memory 64M cpu 0.5 -- sleep infinity
 run_ok "and has a home" inside 'touch file && test -e ~/file' worker
