@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/lib/release.sh"
 
-XOS_VNODE_BUILD=${build[old]} XOS_VNODE_SERVICES=$XOS_TMP/services
+XOS_VNODE_SERVICES=$XOS_TMP/services
 NET=77
 . "$compat/lib/vnode.sh"
 top=$release build_service vn-web

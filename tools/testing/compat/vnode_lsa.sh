@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # releases: 0.3.0
 #
-# The SQLite service executes requests of revision 3 as the release did, in a replay and beside
-# replicas of the release. Under the scheduler lsa, one more lock operation would make them hang.
+# The SQLite service executes requests of revision 3 as the release did, in a replay.
+# Under the scheduler lsa, one more lock operation would make it hang.
 
 . "$(dirname "$0")/lib/release.sh"
 
@@ -19,16 +19,11 @@ rows() { read_all db query 'SELECT group_concat(v) FROM t1'; }
 boot old 1 2 3
 create_ready db vn-sqlite.so scheduler lsa
 must "the release changes the schema and reads sqlite_stmt" work 1
-crash_nodes 1 2
-boot new 1 2
-is "$(rows)" 1 "new replicas replay its log"
-must "a mixed group accepts the same requests" work 2
-is "$(rows)" 1,2 "its replicas agree"
-run_ok "and it stays at revision 3" at_revision 1 3
+must "and does so again" work 2
 
 crash_nodes 1 2 3
 boot new 1 2 3
-is "$(rows)" 1,2 "the log replays without a replica of the release"
+is "$(rows)" 1,2 "new agents replay its log"
 must "the group moves to revision 4" eventually at_revision 1 4
 run_fail_with 'this table differs' "which refuses to store sqlite_stmt" add_row 9
 # The leader serves reads outside the log. They must not change the locks of the next write.

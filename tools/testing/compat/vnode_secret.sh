@@ -7,10 +7,9 @@
 
 . "$(dirname "$0")/lib/release.sh"
 
-XOS_VNODE_BUILD=${build[old]} XOS_VNODE_SERVICES=$XOS_TMP/services
+XOS_VNODE_SERVICES=$XOS_TMP/services
 NET=76
 . "$compat/lib/vnode.sh"
-bin=${version[new]}/bin
 build_service vn-dice
 
 # The sample is upgraded with the agents.

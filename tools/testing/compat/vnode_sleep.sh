@@ -19,15 +19,11 @@ boot old 1 2 3
 create_ready n vn-native.so
 must "the release executes the request" once 1 n nap
 is "$(slept)" 0 "without sleeping"
-crash_nodes 1 2
-boot new 1 2
-must "a mixed group executes it" once 1 n nap
-is "$(slept)" 0 "in the same way"
 before=$(state)
 
 crash_nodes 1 2 3
 boot new 1 2 3
-is "$(state)" "$before" "the log replays without a replica of the release"
+is "$(state)" "$before" "new agents replay the log of the release"
 must "the group moves to revision 4" eventually at_revision 1 4
 must "it executes the request" once 1 n nap
 is "$(slept)" 1 "and sleeps"

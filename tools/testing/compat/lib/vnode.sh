@@ -2,13 +2,16 @@
 # shellcheck shell=bash disable=SC2154
 #
 # Three vnoded, each of the release or of this tree. Sourced after release.sh, with NET set.
-# XOS_VNODE_BUILD names the build whose xosctl is used; the default is this tree.
+# Each node is driven by the xosctl of its agent. The release makes the credentials.
 
 declare -A version=([old]=${build[old]} [new]=${build[new]})
-NODES=3 adds=0 XOS_VNODE_BUILD=${XOS_VNODE_BUILD:-${build[new]}}
+NODES=3 adds=0 XOS_VNODE_BUILD=${build[old]}
 unset build
 # shellcheck source=tools/testing/host/lib/vnode.sh
 . "$compat/../host/lib/vnode.sh"
+
+node_bin=()
+ctl() { "${node_bin[$1]}/xosctl" -w 5000 -r "$d/$1/run" "${@:2}" 2>&1; } # node, words...
 
 boot() { # version, nodes...
 	local i from=${version[$1]}
@@ -17,6 +20,7 @@ boot() { # version, nodes...
 	for i in "${@:2}"; do
 		sed -i "s,^host = .*,host = $from/bin/xos-vnhost,; s,^services = .*,services = $services," \
 			"$d/$i/conf"
+		node_bin[i]=$from/bin
 		bin=$from/bin start "$i"
 	done
 }
