@@ -9,8 +9,6 @@
 #include <string.h>
 #include <uv.h>
 
-#include <common/secure/file.h>
-
 #define ARGS_MAX     (1024 * 1024)
 #define PIPELINE_MAX 1024
 #define WORKS_MAX    256
@@ -33,36 +31,6 @@ static void accepted(void *ctx, int fd, const struct xos_addr *from, bool tls)
 static int complain(char *reason, int err, const char *what)
 {
 	snprintf(reason, REDIS_REASON_MAX, "%s: %s", what, strerror(-err));
-	return err;
-}
-
-int redis_password_read(const char *path, char password[REDIS_PASSWORD_MAX], char *reason)
-{
-	struct secure_blob text;
-	size_t len;
-	int err = secure_text_read(path, true, &text, reason);
-
-	if (err)
-		return err;
-	for (len = 0; len < text.len && text.data[len] != '\r' && text.data[len] != '\n';)
-		len++;
-	if (!len || len >= REDIS_PASSWORD_MAX || memchr(text.data, 0, len)) {
-		snprintf(reason, REDIS_REASON_MAX,
-			 "%.160s:1: a password of 1 to %d characters is expected", path,
-			 REDIS_PASSWORD_MAX - 1);
-		err = -EINVAL;
-	} else if (text.data[0] == '#' &&
-		   strspn((char *)text.data + len, " \t\n") < text.len - len) {
-		snprintf(
-			reason, REDIS_REASON_MAX,
-			"%.160s:1: this looks like a comment; the file must hold only the password",
-			path);
-		err = -EINVAL;
-	} else {
-		memcpy(password, text.data, len);
-		password[len] = 0;
-	}
-	secure_blob_wipe(&text);
 	return err;
 }
 
