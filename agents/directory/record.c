@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <directory/record.h>
 
-#include <nettle/sha1.h>
-
 #include <common/base/assert.h>
 #include <common/base/be.h>
+#include <common/base/digest.h>
 #include <common/base/siphash.h>
 
 /* What a hash is of; so that no two kinds of things share one by intent. */
@@ -34,7 +33,7 @@ static void hash_add(struct hash *h, struct bytes part)
 
 static void hash_end(struct hash *h)
 {
-	sha1_digest(&h->sha, sizeof(h->digest), h->digest);
+	sha1_finish(&h->sha, h->digest, sizeof(h->digest));
 }
 
 static void hash_place(struct hash *h, struct trie_key *out)

@@ -2,8 +2,8 @@
 #include <grid/users/entries.h>
 
 #include <nettle/memops.h>
-#include <nettle/sha2.h>
 
+#include <common/base/digest.h>
 #include <common/base/hex.h>
 #include <common/net/resp/resp.h>
 #include <common/secure/pki/authority.h>
@@ -59,11 +59,7 @@ bool client_node_next(struct user_view v, struct client_node *c)
 /* Passwords are random and too long to guess, so the hash needs neither salt nor stretching. */
 void password_hash(struct bytes password, uint8_t out[PASSWORD_HASH_LEN])
 {
-	struct sha256_ctx ctx;
-
-	sha256_init(&ctx);
-	sha256_update(&ctx, password.len, password.data);
-	sha256_digest(&ctx, PASSWORD_HASH_LEN, out);
+	sha256_of(password, out, PASSWORD_HASH_LEN);
 }
 
 bool credential_by_password(struct user_view v, const struct bytes *user, struct bytes password,

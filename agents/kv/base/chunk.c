@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <kv/api/chunk.h>
 
-#include <nettle/sha2.h>
-
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/base/digest.h>
 
 #define SUM_AT	       11
 #define FORMAT_AT      15
@@ -53,12 +52,9 @@ struct bytes dht_chunk_key(struct bytes key, uint16_t index, uint8_t *mem)
 {
 	static const uint8_t prefix[] = DHT_INTERNAL "v";
 	const size_t at = sizeof(prefix) - 1;
-	struct sha256_ctx hash;
 
 	memcpy(mem, prefix, at);
-	sha256_init(&hash);
-	sha256_update(&hash, key.len, key.data);
-	sha256_digest(&hash, DHT_CHUNK_KEY_LEN - at - 2, mem + at);
+	sha256_of(key, mem + at, DHT_CHUNK_KEY_LEN - at - 2);
 	be16_store(mem + DHT_CHUNK_KEY_LEN - 2, index);
 	return bytes_of(mem, DHT_CHUNK_KEY_LEN);
 }

@@ -15,7 +15,6 @@
 
 #include <dlfcn.h>
 #include <link.h>
-#include <nettle/hmac.h>
 #include <search.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,6 +22,7 @@
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/base/digest.h>
 
 /* Requests of this length and more share a stream, which bounds the number of streams. */
 #define SOURCE_LEN_MAX 4096
@@ -115,7 +115,7 @@ static void derive_key(const struct vn_thread *self, uint8_t *key)
 	be64_store(input + 16, self->request->time_ns);
 	be64_store(input + 24, stream_leader_seed(&seed) ? seed : 0);
 	hmac_sha256_update(&mac, sizeof(input), input);
-	hmac_sha256_digest(&mac, CHACHA_KEY_SIZE, key);
+	hmac_sha256_finish(&mac, key, CHACHA_KEY_SIZE);
 }
 
 static const uint8_t *thread_key(struct vn_thread *self)

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <vnode/order/key.h>
 
-#include <nettle/sha2.h>
-
 #include <common/base/be.h>
+#include <common/base/digest.h>
 
 static void hash_text(struct sha256_ctx *h, struct bytes text)
 {
@@ -23,7 +22,7 @@ static uint64_t hash_two(struct bytes a, struct bytes b)
 	sha256_init(&h);
 	hash_text(&h, a);
 	hash_text(&h, b);
-	sha256_digest(&h, sizeof(digest), digest);
+	sha256_finish(&h, digest, sizeof(digest));
 	return be64_load(digest);
 }
 

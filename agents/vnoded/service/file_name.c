@@ -10,6 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <common/base/digest.h>
+
 static bool label_char(uint8_t c)
 {
 	return (c < 0x80 && isalnum(c)) || c == '.' || c == '-' || c == '_' || c == '+';
@@ -34,7 +36,7 @@ static void hash_finish(struct sha256_ctx *hash, char *digits)
 {
 	uint8_t digest[SHA256_DIGEST_SIZE];
 
-	sha256_digest(hash, sizeof(digest), digest);
+	sha256_finish(hash, digest, sizeof(digest));
 	base16_encode_update(digits, sizeof(digest), digest);
 	digits[FILE_HASH_DIGITS] = '\0';
 }

@@ -5,12 +5,12 @@
 #include <fcntl.h>
 #include <ftw.h>
 #include <nettle/base16.h>
-#include <nettle/sha2.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <common/base/digest.h>
 #include <vnode/runner/oci.h>
 
 #include "backup/child.h"
@@ -208,7 +208,7 @@ static const char *digest_of(FILE *f)
 	sha256_init(&ctx);
 	while (!feof(f) && !ferror(f))
 		sha256_update(&ctx, fread(data, 1, sizeof(data), f), data);
-	sha256_digest(&ctx, SHA256_DIGEST_SIZE, data);
+	sha256_finish(&ctx, data, SHA256_DIGEST_SIZE);
 	base16_encode_update(hex, SHA256_DIGEST_SIZE, data);
 	return scratch_printf("sha256:%s", hex);
 }

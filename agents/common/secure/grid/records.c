@@ -2,10 +2,10 @@
 #include <common/secure/grid/records.h>
 
 #include <errno.h>
-#include <nettle/sha2.h>
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/digest.h>
 #include <common/base/siphash.h>
 #include <common/secure/file.h>
 #include <common/wire/generated/peer.h>
@@ -159,11 +159,8 @@ int records_save(struct records *r, const char *dir, char *reason)
 
 struct xos_id records_digest_of(struct bytes data)
 {
-	struct sha256_ctx ctx;
 	struct xos_id id;
 
-	sha256_init(&ctx);
-	sha256_update(&ctx, data.len, data.data);
-	sha256_digest(&ctx, sizeof(id.b), id.b);
+	sha256_of(data, id.b, sizeof(id.b));
 	return id;
 }

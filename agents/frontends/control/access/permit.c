@@ -2,10 +2,10 @@
 #include "permit.h"
 
 #include <errno.h>
-#include <nettle/sha2.h>
 #include <stdarg.h>
 #include <stdio.h>
 
+#include <common/base/digest.h>
 #include <common/wire/generated/dctl.h>
 #include <frontends/control/requests.h>
 #include <frontends/redis/keyspace/keyspace.h>
@@ -101,7 +101,7 @@ static int own_id(struct permit *r, struct bytes *id)
 	sha256_init(&ctx);
 	sha256_update(&ctx, strlen(r->user) + 1, (const uint8_t *)r->user);
 	sha256_update(&ctx, id->len, id->data);
-	sha256_digest(&ctx, sizeof(r->id), r->id);
+	sha256_finish(&ctx, r->id, sizeof(r->id));
 	*id = bytes_of(r->id, sizeof(r->id));
 	return 0;
 }

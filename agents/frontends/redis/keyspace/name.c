@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <frontends/redis/keyspace/name.h>
 
-#include <nettle/sha2.h>
-
 #include <common/base/assert.h>
+#include <common/base/digest.h>
 #include <common/base/minmax.h>
 
 #define DIGEST_AT (NAME_SHORT_LEN - SHA256_DIGEST_SIZE)
@@ -32,15 +31,11 @@ bool name_is_abbreviated(struct bytes stored)
 
 struct bytes name_stored(struct bytes name, size_t max, uint8_t buf[static NAME_SHORT_LEN])
 {
-	struct sha256_ctx hash;
-
 	if (name.len <= max && !name_is_abbreviated(name))
 		return name;
 	memcpy(buf, name.data, NAME_HEAD_LEN);
 	memcpy(buf + NAME_HEAD_LEN, marker, sizeof(marker));
-	sha256_init(&hash);
-	sha256_update(&hash, name.len, name.data);
-	sha256_digest(&hash, SHA256_DIGEST_SIZE, buf + DIGEST_AT);
+	sha256_of(name, buf + DIGEST_AT, SHA256_DIGEST_SIZE);
 	return bytes_of(buf, NAME_SHORT_LEN);
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The sources of the scripts that this node has used last. */
-#include <nettle/sha1.h>
 #include <string.h>
 
+#include <common/base/digest.h>
 #include <frontends/redis/script/script.h>
 
 void script_sha(struct bytes source, char sha[SCRIPT_SHA_LEN + 1])
@@ -12,7 +12,7 @@ void script_sha(struct bytes source, char sha[SCRIPT_SHA_LEN + 1])
 
 	sha1_init(&ctx);
 	sha1_update(&ctx, source.len, source.data);
-	sha1_digest(&ctx, sizeof(digest), digest);
+	sha1_finish(&ctx, digest, sizeof(digest));
 	for (size_t i = 0; i < SCRIPT_SHA_LEN; i++)
 		sha[i] = "0123456789abcdef"[i % 2 ? digest[i / 2] & 0xf : digest[i / 2] >> 4];
 	sha[SCRIPT_SHA_LEN] = 0;

@@ -2,8 +2,7 @@
 /* How a sorted set is stored. */
 #include <frontends/redis/types/zset.h>
 
-#include <nettle/sha2.h>
-
+#include <common/base/digest.h>
 #include <frontends/redis/removal/removal.h>
 
 #define SCORE_LEN     8
@@ -46,17 +45,13 @@ static struct tree order_of(struct coll *k)
 
 static struct bytes name_field(uint8_t field[static NAME_FIELD], struct bytes name)
 {
-	struct sha256_ctx hash;
-
 	field[0] = ZSET_MEMBER;
 	field[1] = name.len > NAME_INLINE ? KIND_HASHED : KIND_INLINE;
 	if (field[1] == KIND_INLINE) {
 		bytes_put(field + 2, name);
 		return bytes_of(field, 2 + name.len);
 	}
-	sha256_init(&hash);
-	sha256_update(&hash, name.len, name.data);
-	sha256_digest(&hash, SHA256_DIGEST_SIZE, field + 2);
+	sha256_of(name, field + 2, SHA256_DIGEST_SIZE);
 	return bytes_of(field, 2 + SHA256_DIGEST_SIZE);
 }
 

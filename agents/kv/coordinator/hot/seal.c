@@ -2,11 +2,11 @@
 #include <kv/coordinator/hot/seal.h>
 
 #include <endian.h>
-#include <nettle/chacha-poly1305.h>
 #include <nettle/memops.h>
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
+#include <common/base/digest.h>
 #include <common/base/mutant.h>
 
 void hot_keys_set(struct hot_keys *keys, uint16_t number, const uint8_t *secret)
@@ -44,7 +44,7 @@ struct bytes hot_request_seal(const struct hot_keys *keys, const struct hot_requ
 	be32_store(out + XOS_READ_OFF_COUNTER, q->counter);
 	aead_init(&ctx, keys, out);
 	chacha_poly1305_encrypt(&ctx, q->body.len, out + XOS_READ_OFF_BODY, q->body.data);
-	chacha_poly1305_digest(&ctx, XOS_READ_TAG_LEN, out + tag_at);
+	chacha_poly1305_finish(&ctx, out + tag_at, XOS_READ_TAG_LEN);
 	memset(out + tag_at + XOS_READ_TAG_LEN, 0, pad);
 	return bytes_of(out, tag_at + XOS_READ_TAG_LEN + pad);
 }
@@ -64,7 +64,7 @@ bool hot_reply_open(const struct hot_keys *keys, struct bytes dgram, struct hot_
 
 	aead_init(&ctx, keys, dgram.data);
 	chacha_poly1305_decrypt(&ctx, len, out->body, body);
-	chacha_poly1305_digest(&ctx, sizeof(tag), tag);
+	chacha_poly1305_finish(&ctx, tag, sizeof(tag));
 	if (!memeql_sec(tag, body + len, sizeof(tag)) && !MUTANT(hot_tag_unchecked))
 		return false;
 	out->result = bytes_of(out->body + 1, out->body[0] ? len - 1 : 0);

@@ -2,8 +2,7 @@
 /* A correspondent node (RFC 6275, section 9), written from the RFC and not from the core. */
 #include "mip.h"
 
-#include <nettle/hmac.h>
-
+#include <common/base/digest.h>
 #include <common/base/siphash.h>
 
 #define NONCE_NS    (30 * ENV_SEC)
@@ -74,7 +73,7 @@ static void acknowledge(struct mip_client *c, const uint8_t *care_of, const uint
 		hmac_sha1_update(&ctx, MH_IP_LEN, care_of);
 		hmac_sha1_update(&ctx, MH_IP_LEN, c->ip);
 		hmac_sha1_update(&ctx, 20, out);
-		hmac_sha1_digest(&ctx, MH_AUTH_LEN, out + 20);
+		hmac_sha1_finish(&ctx, out + 20, MH_AUTH_LEN);
 	}
 	/* Without an authenticator the padding ends the message. */
 	if (!kbm) {

@@ -5,8 +5,9 @@
 
 #include <endian.h>
 #include <linux/types.h>
-#include <nettle/chacha-poly1305.h>
 #include <string.h>
+
+#include <common/base/digest.h>
 
 #define CHACHA20POLY1305_KEY_SIZE     CHACHA_POLY1305_KEY_SIZE
 #define CHACHA20POLY1305_AUTHTAG_SIZE CHACHA_POLY1305_DIGEST_SIZE
@@ -28,7 +29,7 @@ static inline void chacha20poly1305_encrypt(u8 *dst, const u8 *src, size_t len, 
 
 	shim_aead_init(&ctx, ad, ad_len, nonce, key);
 	chacha_poly1305_encrypt(&ctx, len, dst, src);
-	chacha_poly1305_digest(&ctx, CHACHA20POLY1305_AUTHTAG_SIZE, dst + len);
+	chacha_poly1305_finish(&ctx, dst + len, CHACHA20POLY1305_AUTHTAG_SIZE);
 }
 
 /* @len includes the tag. */
@@ -43,7 +44,7 @@ static inline bool chacha20poly1305_decrypt(u8 *dst, const u8 *src, size_t len, 
 	len -= sizeof(tag);
 	shim_aead_init(&ctx, ad, ad_len, nonce, key);
 	chacha_poly1305_decrypt(&ctx, len, dst, src);
-	chacha_poly1305_digest(&ctx, sizeof(tag), tag);
+	chacha_poly1305_finish(&ctx, tag, sizeof(tag));
 	return !memcmp(tag, src + len, sizeof(tag));
 }
 
