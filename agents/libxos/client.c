@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include <common/base/be.h>
+#include <common/base/bounds.h>
 #include <common/wire/fragment.h>
 #include <common/wire/generated/control.h>
 
@@ -27,7 +28,7 @@
 struct packet {
 	struct cds_list_head node;
 	size_t len;
-	uint8_t data[];
+	uint8_t data[] counted_by(len);
 };
 
 static uint64_t now_ms(void)

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include <common/base/bounds.h>
 #include <common/base/crc32c.h>
 #include <common/base/index.h>
 
@@ -12,7 +13,7 @@ struct slot_owner {
 	uint32_t count;
 	uint32_t rank;
 	size_t len;
-	uint8_t name[];
+	uint8_t name[] counted_by(len);
 };
 
 /* The owners by name, and by descending count. */

@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <common/base/size.h>
 #include <common/base/textfile.h>
 
 #define LOCK_TRIES    50
@@ -49,7 +50,7 @@ static int read_all(int fd, size_t size, struct secure_blob *out)
 
 	if (size > SECURE_FILE_MAX)
 		return -EFBIG;
-	out->data = malloc(size + 1);
+	out->data = malloc(size_add(size, 1));
 	if (!out->data)
 		return -ENOMEM;
 	while (n && out->len < size) {

@@ -3,6 +3,7 @@
 #ifndef _XOS_STORE_LOG_JOB_H
 #define _XOS_STORE_LOG_JOB_H
 
+#include <common/base/bounds.h>
 #include <common/store/writer.h>
 
 #define LOG_JOBS_SPARE 64
@@ -13,7 +14,7 @@ struct log_job {
 	uint64_t seq;
 	size_t len;
 	size_t cap;
-	uint8_t data[];
+	uint8_t data[] counted_by(cap);
 };
 
 /* Jobs that are kept for reuse; all zero at first. */

@@ -8,6 +8,8 @@
 
 #include <errno.h>
 
+#include <common/base/bounds.h>
+
 /* The read of a large value waits for memory at most this long, and checks at this interval. */
 #define MEMORY_WAIT_NS	  (30 * ENV_SEC)
 #define MEMORY_RETRY_NS	  (50 * ENV_MS)
@@ -21,7 +23,7 @@ struct queued_request {
 	struct request req;
 	const struct dispatch_row *row;
 	size_t len;
-	uint8_t msg[];
+	uint8_t msg[] counted_by(len);
 };
 
 void admission_init(struct requests *all)

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <common/base/bounds.h>
 #include <common/base/siphash.h>
 
 #define TICK_NS	      ENV_SEC
@@ -27,7 +28,7 @@ struct seen {
 	uint64_t digest;
 	uint64_t round;
 	size_t key_len;
-	uint8_t key[];
+	uint8_t key[] counted_by(key_len);
 };
 
 /**

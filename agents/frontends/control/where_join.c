@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/size.h>
 #include <select/lang/eval.h>
 #include <select/routing/rank.h>
 
@@ -350,7 +351,7 @@ static void collect_names(struct join *j)
 
 void where_join_start(struct where_join *w)
 {
-	struct join *j = calloc(1, sizeof(*j) + w->n * sizeof(*j->m));
+	struct join *j = calloc(1, struct_size(j, m, w->n));
 	struct query_error why;
 
 	if (!j) {

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <common/base/bounds.h>
 #include <frontends/redis/value.h>
 #include <kv/runner/runner.h>
 
@@ -23,7 +24,7 @@ struct queued_write {
 	struct kv_write write;
 	const struct dispatch_row *row;
 	size_t len;
-	uint8_t msg[];
+	uint8_t msg[] counted_by(len);
 };
 
 static struct write_order *order_of(struct kv_session *s)

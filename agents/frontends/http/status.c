@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <common/base/size.h>
 #include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
 #include <grid/certificates/expiry.h>
@@ -126,7 +127,7 @@ static void show_ring(const struct status_site *site, struct page *page,
 		      const struct console_route *route, const char *name)
 {
 	bool inspect = route && route->inspect;
-	struct status_page *s = calloc(1, sizeof(*s) + inspect * sizeof(*s->inspection));
+	struct status_page *s = calloc(1, struct_size(s, inspection, inspect));
 
 	if (!s) {
 		page_refuse(page, 507, "out of memory");

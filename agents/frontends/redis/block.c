@@ -9,7 +9,9 @@
  */
 #include <frontends/redis/call.h>
 
+#include <common/base/bounds.h>
 #include <common/base/mutant.h>
+#include <common/base/size.h>
 #include <frontends/redis/sched/forward.h>
 #include <kv/api/watch.h>
 
@@ -63,7 +65,7 @@ struct wait_queue {
 	bool watched;
 	uint32_t renewals;
 	size_t len;
-	uint8_t key[];
+	uint8_t key[] counted_by(len);
 };
 
 /**
@@ -451,7 +453,7 @@ void block_forwarded(struct cmd *cmd, bool found_nothing)
 
 static bool block_new(struct cmd *cmd, const struct block_request *req)
 {
-	struct block *b = calloc(1, sizeof(*b) + req->n * sizeof(*b->waiter));
+	struct block *b = calloc(1, struct_size(b, waiter, req->n));
 	uint8_t room[DHT_KEY_MAX];
 	struct redis *r = cmd->r;
 

@@ -3,6 +3,7 @@
 #ifndef _XOS_REDIS_WORK_H
 #define _XOS_REDIS_WORK_H
 
+#include <common/base/bounds.h>
 #include <common/base/index.h>
 #include <common/base/list.h>
 #include <common/net/resp/resp.h>
@@ -33,7 +34,7 @@ struct chunk {
 	struct chunk *next;
 	size_t used;
 	size_t size;
-	uint8_t data[];
+	uint8_t data[] counted_by(size);
 };
 
 /* Free chunks of 1 KiB to 256 KiB, and their bytes. */

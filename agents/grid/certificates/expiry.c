@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include <common/base/minmax.h>
+#include <common/base/size.h>
 #include <common/daemon/conf/names.h>
 #include <common/secure/pki/lifetime.h>
 #include <dserver/grid/entry.h>
@@ -134,7 +135,7 @@ struct certificates *certificates_read(const struct desired_state *s,
 
 	desired_for_each(e, s, VIP_SECRET_KIND)
 		ports++;
-	all = sites ? calloc(1, sizeof(*all) + (ports + sites->n) * sizeof(*all->v)) : NULL;
+	all = sites ? calloc(1, struct_size(all, v, ports + sites->n)) : NULL;
 	if (all) {
 		all->version = s->version;
 		desired_for_each(e, s, VIP_SECRET_KIND) {

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/size.h>
+
 int desired_response_add(void *ctx, uint16_t type, struct bytes msg)
 {
 	struct desired_response *r = ctx;
@@ -23,7 +25,7 @@ int desired_response_add(void *ctx, uint16_t type, struct bytes msg)
 	if (wire_desired_part_decode(msg, &part) || !part.data.len ||
 	    r->len + part.data.len > DESIRED_STATE_MAX)
 		return -EPROTO;
-	data = realloc(r->data, r->len + part.data.len);
+	data = realloc(r->data, size_add(r->len, part.data.len));
 	if (!data)
 		return -ENOMEM;
 	memcpy(data + r->len, part.data.data, part.data.len);

@@ -18,6 +18,8 @@
  */
 #include "vnode_impl.h"
 
+#include <common/base/bounds.h>
+
 /* A leader does not wait for its tick when this many bytes of replies are not final. */
 #define UNTOLD_BYTES (1024 * 1024)
 #define PEEK_NS	     (5 * ENV_MS)
@@ -27,7 +29,7 @@ struct held {
 	uint64_t index;
 	uint32_t error;
 	uint32_t len;
-	uint8_t data[];
+	uint8_t data[] counted_by(len);
 };
 
 static uint32_t held_size(size_t len)

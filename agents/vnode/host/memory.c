@@ -10,6 +10,8 @@
 #include <malloc.h>
 #include <stdlib.h>
 
+#include <common/base/size.h>
+
 #if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
 
 /* The C library's own allocator under its other names (stable since GLIBC_2.2.5). */
@@ -33,11 +35,11 @@ static struct vn_request *limited(void)
 static void count(size_t n, size_t size)
 {
 	struct vn_request *rq = limited();
-	size_t bytes;
+	size_t bytes = size_mul(n, size);
 
 	if (!rq)
 		return;
-	if (!__builtin_mul_overflow(n, size, &bytes) && bytes <= runtime.memory_max &&
+	if (bytes <= runtime.memory_max &&
 	    atomic_fetch_add(&rq->allocated, (int64_t)bytes) + (int64_t)bytes <=
 		    (int64_t)runtime.memory_max)
 		return;

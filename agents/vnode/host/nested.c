@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <common/base/bounds.h>
 #include <common/wire/generated/vnode.h>
 
 #define ARRIVED_BUCKETS 1024
@@ -40,7 +41,7 @@ struct returned {
 	uint32_t result;
 	uint32_t error;
 	size_t len;
-	uint8_t data[];
+	uint8_t data[] counted_by(len);
 };
 
 static struct vn_call *waiting;

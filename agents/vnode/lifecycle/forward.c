@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <common/base/bounds.h>
 #include <common/daemon/log.h>
 #include <common/wire/generated/control.h>
 #include <grid/desired/machines.h>
@@ -58,7 +59,7 @@ struct command {
 	uint32_t seq;
 	struct dispatch_target target;
 	size_t len;
-	uint8_t request[];
+	uint8_t request[] counted_by(len);
 };
 
 static struct command *command_find(struct cds_list_head *list, const struct env_peer *from,

@@ -43,9 +43,29 @@ is "$(compiled CFLAGS_agents_common_base=-DX)$(compiled)" 11 "for the flags of i
 compiler gcc-16 17
 is "$(compiled)$(compiled)" 10 "and for a new version of the compiler"
 
+# --- a write beyond a buffer -----------------------------------------------------------------
+cat >"$XOS_TMP/overrun.c" <<'END'
+#include <stdlib.h>
+#include <common/base/buf.h>
+
+[[gnu::noipa]] static void fill(struct buf *b, size_t len)
+{
+	memset(b->data, 1, len);
+}
+
+int main(int argc, char **argv)
+{
+	fill(&(struct buf){ .cap = 8, .data = malloc(64) }, (size_t)atoi(argv[1]));
+}
+END
+eval "$real $(mk lint-flags) -o $XOS_TMP/overrun $XOS_TMP/overrun.c"
+run_ok "a buffer can be filled" "$XOS_TMP/overrun" 8
+matches "$("$XOS_TMP/overrun" 9 2>&1)" "buffer overflow detected" "a write beyond its capacity stops the program"
+
 # --- the programs ----------------------------------------------------------------------------
 needs() { readelf -d "$XOS_BIN/$1" | sed -n 's/.*NEEDED.*\[\([^.]*\).*/\1/p' | grep -v ^ld- | sort | xargs; }
 is "$(needs ../libxos.so.0)" "libc libnettle" "libxos loads only what it uses"
+is "$(needs xosctl | grep -c lua)" 0 "xosctl does not load the interpreter of Redis scripts"
 is "$(needs xos-runner)" libc "xos-runner loads only libc"
 for program in xosd vnoded handoffd frontd xosctl xos-runner xos-uplink xos-vnhost; do
 	is "$(readelf -dlW "$XOS_BIN/$program" | grep -owE 'GNU_RELRO|BIND_NOW|PIE|RPATH|RUNPATH' | sort -u | xargs)" \

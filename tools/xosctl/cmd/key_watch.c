@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <common/base/bounds.h>
 #include <common/wire/generated/control.h>
 
 #include "agent.h"
@@ -23,7 +24,7 @@
 struct seen {
 	uint64_t version;
 	size_t len;
-	uint8_t key[];
+	uint8_t key[] counted_by(len);
 };
 
 /* Keys in their order. */

@@ -10,8 +10,10 @@
 #include <common/base/be.h>
 #include <common/base/buf.h>
 #include <common/base/crc32c.h>
+#include <common/base/digest.h>
 #include <common/base/rng.h>
 #include <common/base/siphash.h>
+#include <common/base/size.h>
 
 static void test_bytes_order(void **state)
 {
@@ -150,6 +152,28 @@ static void test_addr(void **state)
 		assert_int_equal(xos_addr_parse(bad[i], 1, &a), -EINVAL);
 }
 
+static void test_digest_prefix(void **state)
+{
+	uint8_t out[5] = {};
+
+	sha256_of(bytes_str("abc"), out, 4);
+	assert_memory_equal(out, "\xba\x78\x16\xbf\0", sizeof(out));
+	sha256_of(bytes_of(NULL, 0), out, 2);
+	assert_memory_equal(out, "\xe3\xb0\x16\xbf\0", sizeof(out));
+}
+
+static void test_size_saturates(void **state)
+{
+	struct {
+		uint64_t n;
+		uint32_t v[];
+	} *p = NULL;
+
+	assert_int_equal(struct_size(p, v, 3), 20);
+	assert_int_equal(struct_size(p, v, SIZE_MAX / 4 + 2), SIZE_MAX);
+	assert_int_equal(struct_size(p, v, SIZE_MAX / 4), SIZE_MAX);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -162,6 +186,8 @@ int main(void)
 		cmocka_unit_test(test_rng_repeats),
 		cmocka_unit_test(test_pool_limits),
 		cmocka_unit_test(test_addr),
+		cmocka_unit_test(test_digest_prefix),
+		cmocka_unit_test(test_size_saturates),
 	};
 
 	return cmocka_run_group_tests_name("base", tests, NULL, NULL);

@@ -5,6 +5,7 @@
 
 #include <pthread.h>
 
+#include <common/base/bounds.h>
 #include <common/base/list.h>
 #include <common/env/io/link.h>
 #include <common/env/io/mailbox.h>
@@ -62,7 +63,7 @@ struct io_data {
 	uint32_t len;
 	uint32_t wire;
 	bool filled;
-	uint8_t data[];
+	uint8_t data[] counted_by(len);
 };
 
 /**

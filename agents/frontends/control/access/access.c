@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <common/base/bounds.h>
+
 #include "permit.h"
 
 /* What permit_check() may add to a message, and to each step of a transaction. */
@@ -17,7 +19,7 @@ struct waiting {
 	struct control_wait hold;
 	uint16_t type;
 	size_t len;
-	uint8_t msg[];
+	uint8_t msg[] counted_by(len);
 };
 
 /* Return: the steps as an array for free(), which @m then uses; NULL without memory. */

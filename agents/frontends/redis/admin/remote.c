@@ -2,6 +2,7 @@
 /* Requests of CLIENT to the other nodes. All are sent at once; a long list comes in pages. */
 #include <frontends/redis/admin/remote.h>
 
+#include <common/base/size.h>
 #include <frontends/redis/push/push.h>
 
 /* The command replies without the nodes that have not responded for this time. */
@@ -63,7 +64,7 @@ bool remote_start(struct cmd *cmd, const struct wire_redis_clients *request,
 	struct remote *m = NULL;
 
 	if (n)
-		m = malloc(sizeof(*m) + n * sizeof(*m->pending) + request->ids.len);
+		m = malloc(size_add(struct_size(m, pending, n), request->ids.len));
 	if (!m) {
 		r->counters.nodes_silent += n;
 		return false;

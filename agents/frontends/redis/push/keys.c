@@ -8,6 +8,7 @@
  */
 #include <frontends/redis/push/tracking.h>
 
+#include <common/base/bounds.h>
 #include <common/base/mutant.h>
 #include <frontends/redis/sched/forward.h>
 
@@ -29,7 +30,7 @@ struct tracked_key {
 	struct tracker *tracker;
 	struct dht_version version;
 	size_t len;
-	uint8_t name[];
+	uint8_t name[] counted_by(len);
 };
 
 /**

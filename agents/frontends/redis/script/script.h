@@ -16,6 +16,7 @@
 #include <setjmp.h>
 #include <signal.h>
 
+#include <common/base/bounds.h>
 #include <frontends/redis/call.h>
 
 #define SCRIPT_SHA_LEN	  40
@@ -57,7 +58,7 @@ struct script {
 	uint64_t cost_ns;
 	uint64_t sent_epoch; /* forward_epoch() when the source was last forwarded */
 	size_t len;
-	char source[];
+	char source[] counted_by(len);
 };
 
 /**

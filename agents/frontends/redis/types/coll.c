@@ -2,13 +2,15 @@
 /* Collections: a header under the client's key, and elements under the header's id. */
 #include <frontends/redis/types/types.h>
 
+#include <common/base/size.h>
+
 #define ARRAY_FIRST 8
 
 void *call_alloc(struct call *c, size_t n, size_t size)
 {
-	size_t bytes;
+	size_t bytes = size_mul(n, size);
 
-	if (__builtin_mul_overflow(n, size, &bytes) || bytes > WORK_MEM_MAX) {
+	if (bytes > WORK_MEM_MAX) {
 		c->work->status = -E2BIG;
 		return NULL;
 	}
