@@ -57,7 +57,7 @@ static uint32_t checksum(const struct dir_task *t, const uint8_t *pos, size_t le
 
 	/* A ranked result without an order is sorted by key, but with a limit at random. */
 	sum ^= pos[0] && q->limit && !q->orders_n && !q->prefers_n;
-	/* Release 0.2.0 orders equal values differently, so it must refuse such a cursor. */
+	/* A keyed result orders equal values differently. */
 	sum ^= pos[0] & KEYED;
 	if (q->clauses && q->clauses <= expression.len)
 		expression.len = q->clauses - 1u;

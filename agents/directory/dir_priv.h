@@ -173,8 +173,9 @@ struct dir_change {
  * @WRITE_RECORD: what the client's operation requests
  * @WRITE_EXPIRE: remove a record if it has expired
  * @WRITE_WATCH: register this node for notifications
+ * @WRITE_MIGRATE: convert a record of format 1 (migrate/record1.h)
  */
-enum write_kind { WRITE_RECORD, WRITE_EXPIRE, WRITE_WATCH };
+enum write_kind { WRITE_RECORD, WRITE_EXPIRE, WRITE_WATCH, WRITE_MIGRATE };
 
 /**
  * struct dir_write - a change
@@ -303,6 +304,8 @@ void writer_respond(struct dir_writer *w, struct dir_write *m, int status);
 
 /* Start the writes of change @i, whose reads have ended. Return: its status. */
 int apply_change(struct dir_writer *w, uint32_t i);
+/* Write and count a record with its keys in the indexes, without logging it. Return: 0 or -EMSGSIZE. */
+int apply_store(struct dir_writer *w, const struct dir_write *c, const struct wire_dir_record *m);
 
 /* --- ring.c: reads of the key store --------------------------------------------------------- */
 

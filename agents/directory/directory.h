@@ -245,6 +245,7 @@ struct directory_config {
 	X(unplaced, "directory_unplaced",                                                       \
 	  "Publications of this node's own records that no node accepted.");                    \
 	X(cleaned, "directory_cleaned", "Expired records removed from the key store.");         \
+	X(migrated, "directory_migrated", "Records of release 0.1.0 that were converted.");     \
 	X(crowded, "directory_crowded",                                                         \
 	  "Records dropped from directory responses for lack of capacity.");                    \
 	X(range_reads, "directory_range_reads",                                                 \

@@ -133,22 +133,6 @@ static bool take_availability(struct bytes value, uint32_t *loss_ppb)
 	return ppb && ppb < BILLION;
 }
 
-/* An option that the first release does not know. */
-static bool take_extended(struct bytes name, struct bytes value, struct dir_space *s)
-{
-	if (bytes_eq(name, bytes_str("availability")))
-		return take_availability(value, &s->loss_ppb);
-	if (bytes_eq(name, bytes_str("signed"))) {
-		s->is_signed = bytes_eq(value, bytes_str("yes"));
-		return s->is_signed || bytes_eq(value, bytes_str("no"));
-	}
-	if (bytes_eq(name, bytes_str("quota")))
-		return take_quota(value, &s->quota);
-	if (bytes_eq(name, bytes_str("readers")))
-		return take_users(value, s->readers);
-	return bytes_eq(name, bytes_str("writers")) && take_users(value, s->writers);
-}
-
 /* One word NAME=VALUE. An option that needs backend kad sets @of_kad. */
 static bool take_word(struct bytes word, struct dir_space *s, bool *of_kad)
 {
@@ -162,9 +146,17 @@ static bool take_word(struct bytes word, struct dir_space *s, bool *of_kad)
 		return take_ttl(word, &s->ttl_ms);
 	if (bytes_eq(name, bytes_str("index")))
 		return take_index(word, s);
-	if (take_extended(name, word, s)) {
-		s->extended = true;
-		return true;
+	if (bytes_eq(name, bytes_str("quota")))
+		return take_quota(word, &s->quota);
+	if (bytes_eq(name, bytes_str("readers")))
+		return take_users(word, s->readers);
+	if (bytes_eq(name, bytes_str("writers")))
+		return take_users(word, s->writers);
+	if (bytes_eq(name, bytes_str("availability")))
+		return take_availability(word, &s->loss_ppb);
+	if (bytes_eq(name, bytes_str("signed"))) {
+		s->is_signed = bytes_eq(word, bytes_str("yes"));
+		return s->is_signed || bytes_eq(word, bytes_str("no"));
 	}
 	*of_kad = true;
 	if (bytes_eq(name, bytes_str("replicas")))
@@ -196,7 +188,6 @@ static bool take_line(struct bytes line, struct dir_space *s)
 		if (!take_word(cut(&line, ' '), s, &of_kad))
 			return false;
 	}
-	s->extended |= s->backend == DIR_KAD && s->index_n;
 	return s->backend == DIR_KAD || !(of_kad || s->loss_ppb || s->is_signed);
 }
 
@@ -236,29 +227,6 @@ int dir_spaces_without(struct bytes text, struct bytes name, struct buf *out)
 			return -EMSGSIZE;
 	}
 	return found;
-}
-
-static int put_lines(struct bytes text, bool extended, struct buf *out)
-{
-	struct dir_space s;
-
-	while (text.len) {
-		struct bytes line = cut(&text, '\n');
-
-		if ((!take_line(line, &s) || s.extended) != extended)
-			continue;
-		if (buf_append(out, line.data, line.len) || buf_append(out, "\n", 1))
-			return -EMSGSIZE;
-	}
-	return 0;
-}
-
-int dir_spaces_with(struct bytes text, struct bytes line, struct buf *out)
-{
-	if (put_lines(text, false, out) || put_lines(line, false, out) ||
-	    put_lines(text, true, out) || put_lines(line, true, out))
-		return -EMSGSIZE;
-	return 0;
 }
 
 struct bytes dir_spaces_line(struct bytes text, struct bytes name)

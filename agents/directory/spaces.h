@@ -6,9 +6,6 @@
  *	NAME [backend=ring|kad] [ttl=TIME] [replicas=N] [parts=N] [read=one|quorum] [index=A,B]
  *	     [quota=N] [readers=USER,..] [writers=USER,..] [availability=P] [signed=yes|no]
  *
- * The first release stops reading at a line with an option that it does not know. Such lines
- * come last, so that its nodes serve all other namespaces and cannot bypass these options.
- *
  * The namespace "nodes" is always there: what the nodes say of their machines.
  */
 #ifndef _XOS_DIRECTORY_SPACES_H
@@ -58,7 +55,6 @@ enum dir_backend { DIR_KAD, DIR_RING };
  * @replicas: of DIR_KAD: nodes that hold a record
  * @parts: of DIR_KAD: places that its records are spread over
  * @ttl_ms: how long a record counts, when its provider does not say
- * @extended: it has an option that the first release does not know
  * @is_signed: of DIR_KAD: records must carry the signature of their provider
  * @loss_ppb: of DIR_KAD: 1 - availability, in billionths; 0: @replicas is fixed
  * @quota: records at most, with DIR_KAD at each node; 0: no limit
@@ -74,7 +70,6 @@ struct dir_space {
 	uint8_t replicas;
 	uint8_t parts;
 	uint32_t ttl_ms;
-	bool extended;
 	bool is_signed;
 	uint32_t loss_ppb;
 	uint32_t quota;
@@ -113,16 +108,6 @@ int dir_spaces_parse(struct bytes text, struct dir_spaces *out, uint32_t *line);
  * Return: 1 when the line was there, 0 when not, -EMSGSIZE.
  */
 int dir_spaces_without(struct bytes text, struct bytes name, struct buf *out);
-
-/**
- * dir_spaces_with() - the text with one more line, placed where the first release needs it
- * @text: valid text without that namespace
- * @line: valid line, without a newline
- * @out: where it goes
- *
- * Return: 0, -EMSGSIZE.
- */
-int dir_spaces_with(struct bytes text, struct bytes line, struct buf *out);
 
 /* The text without @user among readers and writers; "@0" replaces the last. Return: 0, -EMSGSIZE. */
 int dir_spaces_without_user(struct bytes text, struct bytes user, struct buf *out);

@@ -7,6 +7,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
+#include <directory/migrate/record1.h>
 
 /* A record and its bytes, which are empty if there is no record. */
 struct stored {
@@ -74,7 +75,7 @@ static void unlink_record(struct dir_writer *w, const struct dir_write *c, const
 	dir_record_attrs(&r->m, &w->d->set);
 	for (uint32_t i = 0; i <= DIR_INDEX_KEY && !MUTANT(dir_index_kept); i++)
 		delete_key(w, key, dir_index_place(&w->space, i, &r->m, &w->d->set, key));
-	if (!r->m.counted)
+	if (record1_is(&r->m))
 		return;
 	delete_key(w, key, expiry_key(w, c, r, key));
 	w->head.records -= w->head.records != 0;
@@ -90,6 +91,16 @@ static void link_record(struct dir_writer *w, const struct dir_write *c, const s
 	put_key(w, key, expiry_key(w, c, r, key), nothing.bytes);
 	put_key(w, c->key, c->key_len, r->bytes);
 	w->head.records++;
+}
+
+int apply_store(struct dir_writer *w, const struct dir_write *c, const struct wire_dir_record *m)
+{
+	struct buf b = unused(w);
+
+	if (wire_dir_record_encode(m, &b) || b.len > DIR_RECORD_MAX)
+		return -EMSGSIZE;
+	link_record(w, c, &(struct stored){ .bytes = used(w, &b), .m = *m });
+	return 0;
 }
 
 static void remove_record(struct dir_writer *w, const struct dir_write *c, const struct stored *r)
@@ -165,11 +176,11 @@ static int change(struct dir_writer *w, struct dir_write *c, const struct stored
 	return 0;
 }
 
-/* A node of the first release changes a record without its key in the expiry index. */
+/* A restore can leave a key in the expiry index whose record is gone or has another time. */
 static int expire(struct dir_writer *w, uint32_t i, const struct stored *old, bool live)
 {
 	const struct dir_write *c = w->member[i];
-	bool current = old->m.counted && dir_record_end_ms(&old->m) == c->due_ms;
+	bool current = !record1_is(&old->m) && dir_record_end_ms(&old->m) == c->due_ms;
 	bool orphan = w->due[i] && !w->due[i]->status && !current;
 
 	if (orphan) {
@@ -205,6 +216,8 @@ int apply_change(struct dir_writer *w, uint32_t i)
 
 	if (c->kind == WRITE_WATCH)
 		return watch(w);
+	if (c->kind == WRITE_MIGRATE)
+		return record1_convert(w, i);
 	old.bytes = w->record[i]->value;
 	if (!old.bytes.len || wire_dir_record_decode(old.bytes, &old.m))
 		old = nothing;

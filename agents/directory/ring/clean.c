@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Garbage collection in the key store. A sweep removes the expired records of one namespace, found
- * in its expiry index. The walk passes slowly over all keys of the directory, for the records of
- * the first release, which are not in that index, and for the remains of deleted namespaces.
+ * in its expiry index. The walk passes slowly over all keys of the directory, for the remains of
+ * deleted namespaces, for expired records that are not in that index, and for records to migrate.
  */
 #include <directory/dir_priv.h>
 
 #include <common/base/assert.h>
+#include <directory/migrate/record1.h>
 
 /* Batches that a sweep for a client removes; the periodic one removes all. */
 #define SWEEP_PAGES 16
@@ -21,13 +22,16 @@ static void set_from(struct dir_range *range, struct bytes key)
 	range->from_len = (uint16_t)key.len;
 }
 
-/* Count the records that were removed. A failure ends the task: then false. */
+/* Count the records that were removed or converted. A failure ends the task: then false. */
 static bool all_written(struct dir_task *t, uint32_t n)
 {
 	for (uint32_t i = 0; i < n; i++) {
 		int status = t->ring.write[i].status;
 
-		t->d->count.cleaned += !status;
+		if (t->ring.write[i].kind == WRITE_MIGRATE)
+			t->d->count.migrated += !status;
+		else
+			t->d->count.cleaned += !status;
 		if (status && status != -ESRCH) {
 			task_end(t, status);
 			return false;
@@ -170,12 +174,19 @@ static bool is_garbage(struct directory *d, const struct dht_item *item, const s
 	if (wire_dir_record_decode(item->value, &m))
 		return !s && deletions_are_final(d) && dir_index_internal(item->key);
 	if (s)
-		return !m.counted && !ring_dir_left(d, &m);
-	/* A record of the first release stays until it expires, as that release promised. */
-	return m.counted ? deletions_are_final(d) : !ring_dir_left(d, &m);
+		return !ring_dir_left(d, &m);
+	return record1_awaits_namespace(&m) ? !ring_dir_left(d, &m) : deletions_are_final(d);
 }
 
-/* Collect a batch of garbage of one namespace. Return: whether the whole page was examined. */
+static bool needs_migration(const struct dht_item *item)
+{
+	struct wire_dir_record m;
+
+	return item->key.len <= RING_DIR_KEY_MAX && !wire_dir_record_decode(item->value, &m) &&
+	       record1_is(&m);
+}
+
+/* Collect a batch of changes in one namespace. Return: whether the whole page was examined. */
 static bool collect(struct dir_task *t, const struct dht_op *op, const struct dir_space **batch_of)
 {
 	struct dir_ring *r = &t->ring;
@@ -186,6 +197,7 @@ static bool collect(struct dir_task *t, const struct dht_op *op, const struct di
 		const struct dir_space *s = NULL;
 		uint16_t len = dir_index_used(&t->d->names.all, item.key, &s);
 		struct dir_write *w;
+		bool garbage;
 
 		/* Skip an index or a log that is in use. */
 		if (len && !s && item.key.data[len - 1] != 0xff) {
@@ -193,14 +205,15 @@ static bool collect(struct dir_task *t, const struct dht_op *op, const struct di
 			r->range.from[len - 1]++;
 			return false;
 		}
-		if (!is_garbage(t->d, &item, s))
+		garbage = is_garbage(t->d, &item, s);
+		if (!garbage && !(s && needs_migration(&item)))
 			continue;
 		if (r->writes_n == WRITE_BATCH || (r->writes_n && s != *batch_of)) {
 			set_from(&r->range, item.key);
 			return false;
 		}
 		*batch_of = s;
-		w = write_add(t, WRITE_EXPIRE);
+		w = write_add(t, garbage ? WRITE_EXPIRE : WRITE_MIGRATE);
 		w->version = item.version;
 		w->key_len = (uint16_t)item.key.len;
 		memcpy(w->key, item.key.data, item.key.len);

@@ -65,7 +65,7 @@ bool writer_forward(struct dir_writer *w, struct bytes head)
 		m.key = bytes_of(c->key, c->key_len);
 		m.due_ms = c->due_ms;
 		m.has_due_ms = c->kind == WRITE_EXPIRE;
-		if (c->remote || c->kind == WRITE_WATCH ||
+		if (c->remote || c->kind == WRITE_WATCH || c->kind == WRITE_MIGRATE ||
 		    !forward_list_encode(&list, &wire_forward_change_set, &m))
 			return false;
 		end_ns = min_u64(end_ns, c->task->progress_ns + DIRECTORY_OP_NS);

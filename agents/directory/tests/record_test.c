@@ -116,8 +116,7 @@ static void test_spaces(void **state)
 	assert_int_equal(parse("a availability=1\n", &all, &line), -EINVAL);
 	assert_int_equal(parse("a index=x availability=99.9%\nb availability=0.999", &all, &line),
 			 0);
-	assert_true(all.v[0].extended && all.v[0].loss_ppb == 1000000 &&
-		    all.v[1].loss_ppb == 1000000);
+	assert_true(all.v[0].loss_ppb == 1000000 && all.v[1].loss_ppb == 1000000);
 	assert_int_equal(parse("a readers=r writers=w,@7", &all, &line), 0);
 	assert_true(dir_space_allows(all.v, bytes_str("r"), false) &&
 		    dir_space_allows(all.v, bytes_str("@7"), true) &&

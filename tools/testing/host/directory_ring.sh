@@ -22,8 +22,8 @@ run_ok "a grid comes up" grid up 3
 wait_until 60 ctl 0 dir namespace add small backend ring quota 2 writers alice,@7
 wait_until 60 ctl 0 dir namespace add jobs backend ring index state,n ttl 1h
 wait_until 60 ctl 0 dir namespace add soft
-is "$(ctl 1 -j dir namespace | jq -r '[.[].name] | join(" ")')" "jobs soft small nodes" \
-	"namespaces with new options come last"
+is "$(ctl 1 -j dir namespace | jq -r '[.[].name] | join(" ")')" "small jobs soft nodes" \
+	"namespaces are listed in the order of their addition"
 
 # Owners and conditions.
 put 0 jobs j state=new owner sched permanent

@@ -8,7 +8,7 @@
 
 #include <time.h>
 
-#include <directory/record.h>
+#include <directory/migrate/record1.h>
 
 #include "check.h"
 
@@ -24,7 +24,9 @@ bool restore_dir_is_garbage(const struct dir_spaces *all, struct bytes key, stru
 	if (!all || !dir_owns_key(key) || key.len > RING_DIR_KEY_MAX ||
 	    dir_index_used(all, key, &s))
 		return false;
-	return wire_dir_record_decode(value, &m) ? dir_index_internal(key) : m.counted;
+	if (wire_dir_record_decode(value, &m))
+		return dir_index_internal(key);
+	return !record1_awaits_namespace(&m);
 }
 
 bool restore_dir_is_log(struct bytes key, struct bytes value)

@@ -199,8 +199,8 @@ static int edit_space(struct bytes *text, const void *ctx)
 	const struct edit *e = ctx;
 	const enum action action = e->action;
 	const char *name = e->name;
-	static uint8_t others[DIR_SPACES_TEXT], result[DIR_SPACES_TEXT];
-	struct buf rest = buf_of(others, sizeof(others)), out = buf_of(result, sizeof(result));
+	static uint8_t result[DIR_SPACES_TEXT];
+	struct buf out = buf_of(result, sizeof(result));
 	struct bytes old = dir_spaces_line(*text, bytes_str(name));
 	char line[SPACE_LINE_MAX] = "";
 
@@ -218,8 +218,8 @@ static int edit_space(struct bytes *text, const void *ctx)
 		old = bytes_str(name);
 	if (action != SPACE_DELETE && make_line(name, old, e->options, line) != EXIT_OK)
 		return EXIT_SYNTAX;
-	if (dir_spaces_without(*text, bytes_str(name), &rest) < 0 ||
-	    dir_spaces_with(buf_bytes(&rest), bytes_str(line), &out))
+	if (dir_spaces_without(*text, bytes_str(name), &out) < 0 ||
+	    (*line && (buf_append(&out, line, strlen(line)) || buf_append(&out, "\n", 1))))
 		return fail(EXIT_REFUSED, "there are too many namespaces");
 	*text = buf_bytes(&out);
 	return EXIT_OK;
