@@ -88,7 +88,7 @@ attribute-sets:
         type: u64
         required: true
         doc: No message that is kept is older than this hybrid time, in microseconds. An empty topic is kept until then.
-      - { name: previous, type: u64, doc: "Time of the message before the newest batch, or 0. Release 0.3.0 drops this attribute and the following." }
+      - { name: previous, type: u64, doc: "Time of the message before the newest batch, or 0. Releases before 0.4.0 stored neither this attribute nor the following." }
       - { name: dropped, type: u64, doc: Time of the newest message that was removed. }
       - { name: user, type: u32, doc: Hash of the name of the user to whom the topic is charged. }
       - name: hold
@@ -161,14 +161,14 @@ attribute-sets:
           Of a consumer group with more than 1024 unacknowledged messages - three LEB128 numbers for
           each, newest first. They are the distance from the previous message, the zigzag-encoded change
           of the redelivery time in milliseconds, and the deliveries. The attribute pending then has
-          one entry with back 0, so that release 0.2.0 refuses the group instead of dropping them.
+          one entry with back 0.
       - name: packed-count
         type: u32
         doc: The number of messages in packed.
       - name: new-first
         type: flag
         doc: Of a consumer group - the next fetch prefers new messages to overdue ones.
-      - { name: blocks, type: flag, doc: "Of a consumer group - its backlog may make the topic refuse messages. Release 0.3.0 drops it." }
+      - { name: blocks, type: flag, doc: "Of a consumer group - its backlog may make the topic refuse messages." }
   - name: pubsub-overdrawn
     doc: Stored - the users who may not publish, because their backlogs are far above a limit.
     attributes:
@@ -201,8 +201,8 @@ messages:
         max-count: pubsub-nodes
         nested-attributes: node
         doc: Nodes that the receiver is to tell.
-      - { name: stamp, type: u64, doc: "Commit time. Releases before 0.3.0 omit it." }
-      - { name: previous, type: u64, doc: "Time of the preceding message, or 0. Releases before 0.4.0 omit it." }
+      - { name: stamp, type: u64, doc: Commit time. }
+      - { name: previous, type: u64, doc: "Time of the preceding message, or 0." }
       - { name: relayed, type: flag, doc: It comes from a parent and is not relayed to further children. }
   - name: pubsub-count
     doc: To a node whose listed pattern stands for others. Requests the number of those subscriptions that match.

@@ -144,7 +144,7 @@ struct bytes group_serialize(const struct group *g, struct buf *mem)
 		cursor.packed = pack(g, buf_of(b.data + b.cap, GROUP_PACKED_MAX));
 		cursor.packed_count = g->n;
 		cursor.has_packed = cursor.has_packed_count = true;
-		/* Release 0.2.0 rejects this entry. Without it, it would drop the packed ones. */
+		/* The packed form has this one entry (Documentation/wire/pubsub.yaml). */
 		pending[0] = (struct wire_pubsub_pending){ .back = 0 };
 		cursor.pending.n = 1;
 	}

@@ -18,7 +18,7 @@
 #define GROUP_NAME_MAX	  (PUBSUB_NAME_MAX - GROUP_MARK_LEN)
 /* Unacknowledged messages of a group; at this limit only they are delivered. */
 #define GROUP_PENDING_MAX 16384
-/* The same limit in release 0.2.0. A group with more is stored in a packed form. */
+/* A group with more than these is stored in a packed form. */
 #define GROUP_LISTED_MAX  1024
 /* Bytes of that form at worst. A message usually takes 3 or 4. */
 #define GROUP_PACKED_MAX  (25 * GROUP_PENDING_MAX)

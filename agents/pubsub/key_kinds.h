@@ -7,7 +7,6 @@
 
 /* Letters after PUBSUB_PREFIX. */
 #define TOPIC_HEAD   't'
-#define TOPIC_BATCH  'b'
 #define TOPIC_CURSOR 'c'
 
 #endif

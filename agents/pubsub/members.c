@@ -102,10 +102,9 @@ static bool member_is_live(struct pubsub *p, const struct wire_pubsub_member *m,
 		return false;
 	if (!m->has_session || m->until - now > (LONG_LEASE_NS - LEASE_NS) / 1000)
 		return true;
-	/* An older release that rewrites the list drops the number of the session. */
 	while (wire_pubsub_member_list_next(&patterns->members, &pos, &s)) {
 		if (!s.has_pattern && xos_id_eq(&s.id, &m->id))
-			return s.until > now && (!s.has_session || s.session == m->session);
+			return s.until > now && s.session == m->session;
 	}
 	return false;
 }
@@ -128,9 +127,6 @@ static uint32_t member_count(struct pubsub *p, const struct wire_pubsub_member *
 	if (m->has_covers)
 		return patterns_count(p, name);
 	f = feed_find(p, m->has_pattern ? m->pattern : name, m->has_pattern);
-	/* It may be a cover whose mark an older release has dropped. */
-	if (!f && m->has_pattern)
-		return listing_covers(p) ? patterns_count(p, name) : 0;
 	return f ? f->subs_n : 0;
 }
 

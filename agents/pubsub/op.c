@@ -9,7 +9,7 @@ static void op_done(struct dht_op *op)
 	struct queued_op *q = cds_list_entry(op, struct queued_op, op);
 	struct dht_op next;
 
-	if (q->search.topic.len && batch_search_next(&q->search, op, &next)) {
+	if (layout1_search_next(&q->search, op, &next)) {
 		q->op = next;
 		op_try(q);
 		return;
@@ -30,7 +30,7 @@ static void op_try(void *ctx)
 }
 
 static void op_queue(struct pubsub *p, struct queued_op *q, const struct dht_op *op,
-		     const struct batch_search *search)
+		     const struct layout1_search *search)
 {
 	xassert(!queued_op_active(q));
 	*q = (struct queued_op){
@@ -48,19 +48,15 @@ static void op_queue(struct pubsub *p, struct queued_op *q, const struct dht_op 
 
 void queued_op_start(struct pubsub *p, struct queued_op *q, const struct dht_op *op)
 {
-	op_queue(p, q, op, &(struct batch_search){ 0 });
+	op_queue(p, q, op, &(struct layout1_search){ 0 });
 }
 
 void queued_search_start(struct pubsub *p, struct queued_op *q, struct dht_op op,
 			 struct bytes topic, uint64_t number, uint8_t *keys)
 {
-	struct batch_search search = { .topic = topic,
-				       .number = number,
-				       .layout = batch_layout(p->home.env) };
-
-	search.keys = keys;
-	batch_search_first(&search, &op);
-	op_queue(p, q, &op, &search);
+	batches_range(&op, topic, number, keys);
+	op_queue(p, q, &op,
+		 &(struct layout1_search){ .topic = topic, .number = number, .keys = keys });
 }
 
 void queued_op_stop(struct queued_op *q)

@@ -6,8 +6,6 @@
  */
 #include <pubsub/pubsub_priv.h>
 
-#include <common/env/level.h>
-
 /* The copy is read this often while it is in use or lists a user. */
 #define REFRESH_NS ENV_SEC
 
@@ -120,9 +118,6 @@ void overdrawn_store(struct pubsub *p, const struct user_list *users)
 {
 	struct overdrawn *o = p->overdrawn;
 
-	/* A node of release 0.3.0 that takes over the sweep would never clear the list. */
-	if (!feature_level_reached(p->home.env, FEATURE_LEVEL_0_4))
-		return;
 	/* Another node may have made the previous sweep. */
 	copy_refresh(p);
 	if (o->change.active || (users->n == o->copy.n && users->barred == o->copy.barred &&

@@ -184,8 +184,7 @@ static void batches_write(struct change *c)
 			continue;
 		o->step[n++] = change_step(t->head_key,
 					   pubsub_encode(&wire_pubsub_topic_set, &t->head, &mem));
-		o->step[n++] = change_step(batch_key(t->key_mem, batch_layout(c->p->home.env),
-						     part_topic(t), t->head.next - 1),
+		o->step[n++] = change_step(batch_key(t->key_mem, part_topic(t), t->head.next - 1),
 					   t->batch);
 	}
 	change_commit_steps(c, o->step, n);

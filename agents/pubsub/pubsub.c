@@ -25,7 +25,7 @@ size_t pubsub_arena_size(const struct pubsub_config *cfg)
 	       feeds_arena_size(cfg) + registrar_arena_size() + patterns_arena_size(cfg) +
 	       listing_arena_size() + inbox_arena_size() + poller_arena_size() +
 	       discovery_arena_size() + accounts_arena_size() + overdrawn_arena_size() +
-	       cfg->cursors_max * (sizeof(struct change) + 16) + 256;
+	       layout1_arena_size() + cfg->cursors_max * (sizeof(struct change) + 16) + 256;
 }
 
 struct pubsub *pubsub_init(struct arena *arena, const struct pubsub_home *home,
@@ -47,6 +47,7 @@ struct pubsub *pubsub_init(struct arena *arena, const struct pubsub_home *home,
 	listing_init(p, arena);
 	inbox_init(p, arena);
 	poller_init(p, arena);
+	layout1_init(p, arena);
 	p->discovery = arena_alloc(arena, discovery_arena_size());
 	p->accounts = arena_alloc(arena, accounts_arena_size());
 	p->overdrawn = arena_alloc(arena, overdrawn_arena_size());

@@ -45,7 +45,7 @@ struct wire_header;
 /*
  * Keys of the grid's own, each with one of these letters and the topic:
  *	t  the topic, a pubsub-topic; its subkeys have messages, a pubsub-batch each (batches.h)
- *	b  the same messages in the other layout
+ *	b  messages in the previous layout (migrate/layout1.h)
  *	m  nodes that have subscribers, a pubsub-members
  *	c  a subscriber with a name, a pubsub-cursor; also the name
  * The list of all patterns, a pubsub-members, is under the letter p, and a pubsub-overdrawn under o.
@@ -253,6 +253,7 @@ struct pubsub_config {
 	X(queued, "pubsub_queued", "Times that an operation on a topic waited for its turn.");    \
 	X(unlisted, "pubsub_unlisted", "Times that a topic's list of nodes to notify was full."); \
 	X(trimmed, "pubsub_trimmed", "Messages removed by a topic's retention limits.");          \
+	X(migrated, "pubsub_migrated", "Batches of messages moved from layout 1 to layout 2.");   \
 	X(removed, "pubsub_removed", "Topics removed because they had become empty.");            \
 	X(full, "pubsub_full",                                                                    \
 	  "Attempts to publish that were refused because of the backlog of a consumer group.");   \

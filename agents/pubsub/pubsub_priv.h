@@ -11,6 +11,7 @@
 #include <common/base/slab.h>
 #include <kv/api/guard.h>
 #include <pubsub/batches.h>
+#include <pubsub/migrate/layout1.h>
 #include <pubsub/pubsub.h>
 #include <pubsub/retain.h>
 #include <common/wire/generated/pubsub.h>
@@ -148,7 +149,7 @@ struct change {
 struct queued_op {
 	struct pubsub *p;
 	struct dht_op op;
-	struct batch_search search;
+	struct layout1_search search;
 	void (*done)(struct dht_op *op);
 	struct budget_claim turn;
 	bool immediate;
@@ -243,7 +244,7 @@ struct trim_pause {
  * @change: removes
  * @old: oldest batches of the topic
  * @old_n: how many
- * @layout: of those
+ * @unmoved: see struct layout1_search
  * @gone: ... of them that this attempt removes
  * @messages: messages in them
  * @evicted: those of them that go because of accounts.c
@@ -266,7 +267,7 @@ struct trimmer {
 	struct change change;
 	struct old old[CHANGE_KEYS - 2];
 	uint32_t old_n;
-	enum batch_layout layout;
+	bool unmoved;
 	uint32_t gone;
 	uint64_t messages;
 	uint64_t evicted;
@@ -373,6 +374,7 @@ struct item_turns {
  * @children: the same
  * @accounts: see accounts.c
  * @overdrawn: see overdrawn.c
+ * @mover: see migrate/layout1.c
  * @alert: see struct alert
  * @refusing: the item of the topic of PUBSUB_ALERT_FULL
  * @paused: see struct trim_pause
@@ -412,6 +414,7 @@ struct pubsub {
 	struct cds_list_head children;
 	struct accounts *accounts;
 	struct overdrawn *overdrawn;
+	struct layout1_mover *mover;
 	struct alert alert[PUBSUB_ALERTS];
 	struct wire_pubsub_topic refusing;
 	struct trim_pause paused[BUCKETS];
@@ -461,7 +464,7 @@ void change_steps(struct change *c, struct txn_step *step, uint32_t n, change_ea
 /* As change_write() and change_commit(), with the caller's steps. */
 struct txn_step change_step(struct bytes key, struct bytes value);
 void change_commit_steps(struct change *c, struct txn_step *step, uint32_t n);
-/* Do two keys of each of these topics fit in a transaction that every release accepts? */
+/* Do two keys of each of these topics fit in a small transaction (TXN_SMALL_KEY_BYTES)? */
 bool change_fits(uint32_t topics, size_t names_len);
 /* The attempt has had no effect: repeat it. */
 void change_lost(struct change *c);
@@ -470,7 +473,7 @@ void change_give_up(struct change *c, int status);
 
 /* --- op.c --------------------------------------------------------------------------- */
 void queued_op_start(struct pubsub *p, struct queued_op *q, const struct dht_op *op);
-/* Read the batches of @topic from message @number on. See struct batch_search for @keys. */
+/* Read the batches of @topic from message @number on. See batches_range() for @keys. */
 void queued_search_start(struct pubsub *p, struct queued_op *q, struct dht_op op,
 			 struct bytes topic, uint64_t number, uint8_t *keys);
 void queued_op_stop(struct queued_op *q);

@@ -7,7 +7,8 @@
  */
 #include <pubsub/pubsub_priv.h>
 
-#include <common/env/level.h>
+#include <stdcountof.h>
+
 #include <pubsub/group.h>
 
 /* See struct trim_pause. */
@@ -155,10 +156,13 @@ static void take_old(struct trimmer *t)
 		head->since = old->time;
 		head->dropped = min_u64(old->time, head->time);
 		head->has_dropped = true;
-		change_write(&t->change,
-			     batch_key(change_key(&t->change), t->layout, name_bytes(&t->topic),
-				       old->last),
-			     bytes_of(NULL, 0));
+		if (t->unmoved)
+			layout1_delete(&t->change, name_bytes(&t->topic), old->last);
+		if (!t->unmoved || !MUTANT(pubsub_trim_misses_move))
+			change_write(&t->change,
+				     batch_key(change_key(&t->change), name_bytes(&t->topic),
+					       old->last),
+				     bytes_of(NULL, 0));
 	}
 	if (t->gone < t->old_n)
 		head->since = t->old[t->gone].time;
@@ -219,11 +223,10 @@ static void remove_topic(struct trimmer *t, struct bytes members)
 	change_commit(&t->change);
 }
 
-/* Has a restore replaced the topic since the deletion began? Release 0.3.0 drops the record too. */
+/* Has a restore replaced the topic since the deletion began? */
 static bool deletion_withdrawn(const struct trimmer *t)
 {
-	return !t->removal && t->head.first < t->before && !t->head.has_deleted &&
-	       feature_level_reached(t->p->home.env, FEATURE_LEVEL_0_4);
+	return !t->removal && t->head.first < t->before && !t->head.has_deleted;
 }
 
 /* The item records a deletion until its last message is gone, so that any trimmer continues it. */
@@ -380,8 +383,9 @@ static void old_read(struct dht_op *op)
 		trim_over(t, op->status);
 		return;
 	}
-	t->layout = t->get.search.layout;
-	while (t->old_n < sizeof(t->old) / sizeof(*t->old) && dht_op_item(op, &pos, &item)) {
+	t->unmoved = t->get.search.unmoved;
+	/* An unmoved batch takes two keys of the change. */
+	while (t->old_n < countof(t->old) / (1 + t->unmoved) && dht_op_item(op, &pos, &item)) {
 		struct old *old = &t->old[t->old_n];
 
 		if (item.len > DHT_INLINE_MAX) {

@@ -36,8 +36,7 @@ int pubsub_stage(struct pubsub *p, struct pubsub_staged *s, struct buf *mem)
 	batch.first = head.next;
 	batch.time = head.time;
 	topic_append(&head, s->user, 1, s->data.len);
-	s->batch_key = batch_key(buf_reserve(mem, PUBSUB_KEY_MAX), batch_layout(p->home.env),
-				 s->topic, batch.first);
+	s->batch_key = batch_key(buf_reserve(mem, PUBSUB_KEY_MAX), s->topic, batch.first);
 	s->batch = pubsub_encode(&wire_pubsub_batch_set, &batch, mem);
 	s->head = pubsub_encode(&wire_pubsub_topic_set, &head, mem);
 	s->receivers = audience_of(p, s).subscribers;

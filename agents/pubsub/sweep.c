@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Finds the topics to trim that nobody publishes to. Each owner of the first live class sweeps its own.
- * The first of them sweeps all, and applies the limits of accounts.c.
+ * The first of them sweeps all, and applies the limits of accounts.c. It also runs the migration.
  */
 #include <pubsub/pubsub_priv.h>
 
@@ -25,6 +25,8 @@ static void pass_end(struct pubsub *p)
 	uint64_t rest_ns = REST_TIMES * (env_now(env) - p->sweep.began_ns);
 	bool urgent = accounts_plan(p, p->sweep.whole);
 
+	if (p->sweep.whole)
+		layout1_migrate(p);
 	rest_ns = rest_ns < REST_MAX_NS ? rest_ns : REST_MAX_NS;
 	p->sweep.from_len = 0;
 	rest_ns += accounts_watched(p) ? URGENT_NS : PASS_NS + env_random_below(env, PASS_NS);

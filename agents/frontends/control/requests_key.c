@@ -7,7 +7,6 @@
 #include <kv/api/dht.h>
 #include <kv/api/snapshot.h>
 
-#include "backup_view.h"
 #include "system_keys.h"
 #include "write_order.h"
 
@@ -274,8 +273,11 @@ void handle_key_range(struct requests *all, struct control_client *client, struc
 		control_undecoded(client, msg);
 		return;
 	}
-	if (backup_view_needed(&m)) {
-		backup_view_start(all, client, &m);
+	/* Such a client would leave the messages of topics out of its backup. */
+	if (m.system && !m.subkeys) {
+		control_done(
+			client, m.seq, -EPROTONOSUPPORT,
+			"this xosctl is too old to back up or restore the grid; use the xosctl of the agent's release");
 		return;
 	}
 	k = key_start(all, client, m.seq, m.from, bytes_of(NULL, 0), true);

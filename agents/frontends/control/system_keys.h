@@ -11,7 +11,7 @@
 #include <grid/hub/sync.h>
 #include <kv/acl/acl.h>
 #include <kv/api/receipt.h>
-#include <pubsub/key_kinds.h>
+#include <pubsub/migrate/layout1.h>
 
 /* Does the key store a topic, its messages, or the position of a named subscriber? */
 static inline bool system_key_of_topic(struct bytes key)
@@ -20,7 +20,7 @@ static inline bool system_key_of_topic(struct bytes key)
 	    !bytes_has_prefix(key, bytes_of(PUBSUB_PREFIX, PUBSUB_PREFIX_LEN)))
 		return false;
 	return key.data[PUBSUB_PREFIX_LEN] == TOPIC_HEAD ||
-	       key.data[PUBSUB_PREFIX_LEN] == TOPIC_BATCH ||
+	       key.data[PUBSUB_PREFIX_LEN] == LAYOUT1_LETTER ||
 	       key.data[PUBSUB_PREFIX_LEN] == TOPIC_CURSOR;
 }
 

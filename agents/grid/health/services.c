@@ -38,7 +38,6 @@ struct service_probes {
 	struct progress progress[SERVICES];
 	struct probe_read range;
 	struct probe_read topic;
-	uint32_t topic_round;
 	struct txn_run write;
 	struct txn_step step;
 	uint64_t committed;
@@ -95,15 +94,11 @@ static int keys_start(struct service_probes *s)
 	return read_start(s, &s->range.op, key, range_read);
 }
 
-/* The heads of topics and their messages may be in different ranges. */
 static int topics_start(struct service_probes *s)
 {
 	const struct bytes none = bytes_of(NULL, 0);
 
-	s->topic_round += !s->progress[TOPICS].failed;
-	return read_start(s, &s->topic.op,
-			  pubsub_key(s->topic.key, s->topic_round % 2 ? TOPIC_HEAD : TOPIC_BATCH,
-				     none, none),
+	return read_start(s, &s->topic.op, pubsub_key(s->topic.key, TOPIC_HEAD, none, none),
 			  topic_read);
 }
 

@@ -285,8 +285,6 @@ static int process_as(uint32_t user, struct bytes topic, size_t len)
 static void begin_with_quota(void)
 {
 	begin_limited(0, (struct pubsub_limits){ .user_bytes = 20 * UNIT });
-	for (uint32_t i = 0; i < 3; i++)
-		script.g->peer[i].env.feature_level = FEATURE_LEVEL_0_4;
 	pass(30 * ENV_SEC);
 }
 

@@ -2,7 +2,6 @@
 /* Publishers and subscribers of many busy topics (Documentation/design/pubsub.rst). */
 #include <common/tests/script_rig.h>
 
-#include <common/env/level.h>
 #include <pubsub/forward/forward.h>
 
 #define TOPICS 32
@@ -28,8 +27,6 @@ static void begin(uint32_t ops_max)
 	pending = 0;
 	script.g->ops_max = ops_max;
 	start(3);
-	for (uint32_t i = 0; i < 3; i++)
-		script.g->peer[i].env.feature_level = FEATURE_LEVEL_0_4;
 	pass(15 * ENV_SEC);
 }
 

@@ -4,7 +4,6 @@
 
 /* The rig has a constant of that name too. */
 #undef DELAY_NS
-#include <common/env/level.h>
 #include <pubsub/feed/feed.h>
 
 /* --- subscribers ----------------------------------------------------------------- */
@@ -257,7 +256,7 @@ static void test_delete_outlives_its_node(void **state)
 
 static uint64_t restored;
 
-/* As a restore leaves it, or a publisher of release 0.3.0. */
+/* As a restore leaves it. */
 static void head_without_deletion(struct change *c, int status, struct bytes value)
 {
 	static uint8_t mem[TOPIC_ITEM_MAX];
@@ -284,15 +283,12 @@ static void head_written(struct change *c, int status)
 	ended++;
 }
 
-/* Return: the messages that remain if the topic's item is replaced during a deletion. */
-static uint64_t replace_during_delete(uint32_t level)
+static void test_restore_ends_a_deletion(void **state)
 {
 	struct pubsub_removal r = { .done = on_removed, .topic = name(0) };
 	static struct change c;
 
 	begin();
-	for (uint32_t i = 0; i < 3; i++)
-		script.g->peer[i].env.feature_level = level;
 	publish(0, 100);
 	assert_int_equal(pubsub_delete(topics(1), &r), 0);
 	await_ended(1);
@@ -304,19 +300,7 @@ static uint64_t replace_during_delete(uint32_t level)
 	deliver_delayed();
 	pass(10 * ENV_SEC);
 	assert_true(restored > 0);
-	return 100 - pubsub_counters(topics(1))->trimmed;
-}
-
-static void test_restore_ends_a_deletion(void **state)
-{
-	uint64_t remaining = replace_during_delete(FEATURE_LEVEL_0_4);
-
-	assert_int_equal(remaining, restored);
-}
-
-static void test_previous_release_ends_no_deletion(void **state)
-{
-	assert_int_equal(replace_during_delete(FEATURE_LEVEL_0_4 - 1), 0);
+	assert_int_equal(100 - pubsub_counters(topics(1))->trimmed, restored);
 }
 
 static void test_unknown_retention_keeps_messages(void **state)
@@ -584,7 +568,6 @@ int main(void)
 		SCENARIO(test_delete_keeps_later_messages),
 		SCENARIO(test_delete_outlives_its_node),
 		SCENARIO(test_restore_ends_a_deletion),
-		SCENARIO(test_previous_release_ends_no_deletion),
 		SCENARIO(test_delete_of_long_messages_replies_early),
 		SCENARIO(test_nodes_share_the_messages),
 		SCENARIO(test_one_acknowledgement_succeeds),

@@ -2,7 +2,6 @@
 /* Directed scenarios for the delivery guarantees of topics (Documentation/design/pubsub.rst). */
 #include <common/tests/script_rig.h>
 
-#include <common/env/level.h>
 #include <common/wire/generated/changes.h>
 #include <kv/api/receipt.h>
 #include <pubsub/atomic.h>
@@ -258,46 +257,6 @@ static void test_eviction_past_a_message_is_reported(void **state)
 	assert_received("bc!");
 }
 
-static void head_downgrade(struct change *c, int status, struct bytes value)
-{
-	static uint8_t mem[TOPIC_ITEM_MAX];
-	struct buf text = buf_of(mem, sizeof(mem));
-	struct wire_pubsub_topic head;
-
-	assert_int_equal(wire_set_decode(&wire_pubsub_topic_set, value, &head), 0);
-	assert_true(head.has_dropped);
-	head.has_dropped = false;
-	change_write(c, c->read.key, pubsub_encode(&wire_pubsub_topic_set, &head, &text));
-	change_commit(c);
-}
-
-static void head_read(struct change *c)
-{
-	c->got = head_downgrade;
-	change_read(c, 't', bytes_str("topic"), bytes_of(NULL, 0));
-}
-
-static void head_written(struct change *c, int status)
-{
-	assert_int_equal(status, 0);
-}
-
-static void test_loss_by_previous_release_is_reported(void **state)
-{
-	static struct change c;
-
-	start_pattern(0);
-	publish(0, "a");
-	drop(ALL, ALL, WIRE_PUBSUB_NEWS);
-	node_pubsub(node_at(0))->cfg.keep = 1;
-	publish(0, "b");
-	publish(0, "c");
-	change_init(&c, node_pubsub(node_at(0)), head_read, head_written, NULL);
-	change_start(&c);
-	assert_received("a!c");
-	assert_false(feature_level_reached(&script.g->peer[SUBSCRIBER].env, FEATURE_LEVEL_0_4));
-}
-
 static void on_other_message(struct pubsub_sub *sub, const struct pubsub_message *m)
 {
 }
@@ -308,8 +267,6 @@ static struct pubsub *parent, *child;
 static void start_second_subscriber(uint32_t listed_max)
 {
 	start(3);
-	for (uint32_t i = 0; i < 3; i++)
-		script.g->peer[i].env.feature_level = FEATURE_LEVEL_0_4;
 	parent = node_pubsub(node_at(1));
 	child = node_pubsub(node_at(SUBSCRIBER));
 	child->listed_max = listed_max;
@@ -463,73 +420,6 @@ static void test_marked_names_are_refused(void **state)
 	assert_refused(bytes_of("a" SUBKEY_MARK "b", SUBKEY_MARK_LEN + 2));
 }
 
-static void on_range(struct dht_op *op)
-{
-	assert_int_equal(op->status, 0);
-	assert_false(op->more);
-	op->ctx = op;
-}
-
-static uint32_t stored_items(char letter, bool shallow)
-{
-	struct dht_op op = { .done = on_range, .kind = DHT_RANGE, .own = true, .shallow = shallow };
-	uint8_t from[] = PUBSUB_PREFIX, to[sizeof(from)];
-
-	from[PUBSUB_PREFIX_LEN] = (uint8_t)letter;
-	op.key = bytes_of(from, sizeof(from));
-	op.to = key_after(to, op.key);
-	assert_int_equal(dht_op_start(node_dht(node_at(0)), &op), 0);
-	WAIT_UNTIL(op.ctx);
-	return op.count;
-}
-
-/* Upper-case messages become subkeys. */
-static void publish_in_both_layouts(const char *messages)
-{
-	for (; *messages; messages++) {
-		script.g->peer[0].env.feature_level = *messages < 'a' ? FEATURE_LEVEL_0_4 :
-									FEATURE_LEVEL_0_3;
-		publish(0, (char[]){ *messages, 0 });
-	}
-}
-
-static void test_both_layouts_are_read_in_order(void **state)
-{
-	const char *const pages[] = { "ab", "C", "d", "EF", "" };
-	uint64_t next = 0;
-
-	start_subscribed();
-	drop(ALL, ALL, WIRE_PUBSUB_NEWS);
-	publish_in_both_layouts("abCdEF");
-	assert_received("abCdEF");
-	pubsub_leave(node_pubsub(node_at(SUBSCRIBER)), &inbox.sub);
-	for (size_t i = 0; i < sizeof(pages) / sizeof(*pages); i++)
-		next = read_by_name(0, next, pages[i]);
-}
-
-static void test_both_layouts_are_trimmed(void **state)
-{
-	start(3);
-	publish_in_both_layouts("aBcDe");
-	assert_int_equal(stored_items(TOPIC_BATCH, false), 3);
-	node_pubsub(node_at(0))->cfg.keep = 1;
-	publish_in_both_layouts("F");
-	pass(5 * ENV_SEC);
-	assert_int_equal(stored_items(TOPIC_BATCH, false), 0);
-	assert_int_equal(stored_items(TOPIC_HEAD, false), 2);
-	read_by_name(1, 0, "F");
-}
-
-static void test_shallow_range_has_only_topics(void **state)
-{
-	start(3);
-	publish_in_both_layouts("ABC");
-	publish(0, "Dtopi");
-	publish(0, "Etopic2");
-	assert_int_equal(stored_items(TOPIC_HEAD, false), 8);
-	assert_int_equal(stored_items(TOPIC_HEAD, true), 3);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -544,16 +434,12 @@ int main(void)
 		SCENARIO(test_loss_is_reported),
 		SCENARIO(test_loss_is_reported_to_pattern),
 		SCENARIO(test_eviction_past_a_message_is_reported),
-		SCENARIO(test_loss_by_previous_release_is_reported),
 		SCENARIO(test_child_enters_a_short_list),
 		SCENARIO(test_bad_input_of_peers),
 		SCENARIO(test_unlisted_node_is_notified),
 		SCENARIO(test_unconfirmed_messages_come_again),
 		SCENARIO(test_subscriber_has_owner),
 		SCENARIO(test_marked_names_are_refused),
-		SCENARIO(test_both_layouts_are_read_in_order),
-		SCENARIO(test_both_layouts_are_trimmed),
-		SCENARIO(test_shallow_range_has_only_topics),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -9,7 +9,6 @@
 #include <pubsub/feed/feed.h>
 
 #include <common/base/minmax.h>
-#include <common/env/level.h>
 #include <kv/api/changes.h>
 
 /* Batches in one read. */
@@ -144,12 +143,8 @@ static void read_end(struct feed_read *r, uint64_t end)
 /* The topic no longer has the next message of the feed. */
 static void feed_skip(struct pubsub *p, struct pubsub_feed *f, const struct wire_pubsub_topic *head)
 {
-	/*
-	 * Patterns do not keep an empty topic from being removed, and a new one skips numbers.
-	 * Release 0.3.0 removes messages without setting @head->dropped.
-	 */
-	bool recreated = head->has_previous && !head->dropped &&
-			 feature_level_reached(p->home.env, FEATURE_LEVEL_0_4);
+	/* Patterns do not keep an empty topic from being removed, and a new one skips numbers. */
+	bool recreated = head->has_previous && !head->dropped;
 
 	if (head->first > f->from)
 		subs_lost(f);

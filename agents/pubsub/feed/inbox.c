@@ -17,7 +17,6 @@
  * @end: it is complete when the messages before this one have been delivered
  * @stamp: commit time
  * @previous: time of the message before @batch; UINT64_MAX if it is from a poll
- * @legacy: it is from a release that does not send that
  * @since_ns: when it arrived
  * @size: its memory
  * @fetched: the missing messages have been requested from the store
@@ -30,7 +29,6 @@ struct notice {
 	uint64_t end;
 	uint64_t stamp;
 	uint64_t previous;
-	bool legacy;
 	uint64_t since_ns;
 	size_t size;
 	bool fetched;
@@ -99,8 +97,8 @@ static void deliver_untracked(struct pubsub *p, const struct notice *n)
 /* Did the feed start after these messages although they are due? */
 static bool was_overtaken(struct pubsub *p, const struct notice *n)
 {
-	return n->legacy || (n->batch.time <= discovery_watermark(p) &&
-			     n->batch.time > patterns_since(p, n->topic));
+	return n->batch.time <= discovery_watermark(p) &&
+	       n->batch.time > patterns_since(p, n->topic);
 }
 
 /* Return: NULL if it is complete, else the feed that lacks messages. */
@@ -238,9 +236,8 @@ void inbox_recv(struct pubsub *p, const struct wire_pubsub_news *news)
 	inbox_add(p, &(struct notice){ .topic = news->topic,
 				       .batch = news->batch,
 				       .previous = news->previous,
-				       .legacy = !news->has_previous,
 				       .end = news->batch.first + (news->batch.messages.n ?: 1),
-				       .stamp = news->has_stamp ? news->stamp : news->batch.time });
+				       .stamp = news->stamp });
 }
 
 void inbox_expect(struct pubsub *p, struct bytes topic, uint64_t end, uint64_t stamp)

@@ -11,7 +11,6 @@
  */
 #include <pubsub/feed/feed.h>
 
-#include <common/env/level.h>
 #include <kv/api/attempt.h>
 #include <overlay/ring/members/members.h>
 
@@ -104,10 +103,7 @@ static bool parent_choose(struct registration *r, struct entry *e, uint32_t list
 	/* When hundreds of nodes subscribe at once, their conflicts keep the list from filling. */
 	bool crowded = e->feed->attempts > 2;
 
-	if (listed < (reluctant ? WIRE_PUBSUB_NODES :
-		      crowded	? 1 :
-				  p->listed_max) ||
-	    !feature_level_reached(p->home.env, FEATURE_LEVEL_0_4))
+	if (listed < (reluctant ? WIRE_PUBSUB_NODES : crowded ? 1 : p->listed_max))
 		return false;
 	m = &p->member[env_random_below(p->home.env, listed)];
 	e->parent = (struct env_peer){ m->id, m->addr };
@@ -225,8 +221,7 @@ static bool probe_next(struct registration *r)
 	const struct pubsub *p = r->change.p;
 	bool probe = true;
 
-	if (members_count(p->home.ring) <= p->listed_max || r->long_lease ||
-	    !feature_level_reached(p->home.env, FEATURE_LEVEL_0_4))
+	if (members_count(p->home.ring) <= p->listed_max || r->long_lease)
 		return false;
 	for (struct entry *e = r->entry; e < r->entry + r->n; e++)
 		probe &= (!e->feed->listed || e->feed->parent || e->feed->parents_lost) &&

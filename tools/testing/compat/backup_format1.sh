@@ -2,12 +2,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # releases: 0.1.0
 #
-# Key backups of format 1, which lack permissions and, for a prefix, the elements of collections;
-# and this tree's xosctl with an agent of that release.
+# Key backups of format 1, which lack permissions and, for a prefix, the elements of collections.
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 12
+plan 10
 
 d=$XOS_TMP
 
@@ -15,8 +14,6 @@ run_ok "a grid of the release comes up" grid old up 1 --replicas 1
 printf '%s\n' 'set u:k v' 'hset u:h a 1' 'rpush l a b' | redis 0 >"$d/out"
 ctl old 0 backup "$d/full" >"$d/out"
 ctl old 0 backup "$d/prefix" prefix u: >"$d/out"
-matches "$(ctl new 0 backup "$d/new" 2>&1)" 'no permissions.*6 items' "xosctl says what an old agent hides"
-run_fail_with "not a whole backup" "the release refuses format 2" ctl old 0 restore "$d/new" replace
 grid old down
 
 run_ok "a grid of this tree comes up" grid new up 1 --replicas 1

@@ -1,10 +1,10 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# releases: 0.2.0 0.3.0
-# quick: last
+# quick: 0.3.0 last
 #
-# Topics with messages from before and after an upgrade are read, saved, restored and deleted whole,
-# also by the xosctl of the release. A deletion survives a node of the release that rewrites the topic.
+# The messages that a release stored in layout 1 move to layout 2, in the grid and when a backup of the
+# release is restored. No message and no position of a reader is lost. Beside nodes of the last release
+# nothing moves. An xosctl that does not know layout 2 gets no backup.
 
 . "$(dirname "$0")/lib/grid.sh"
 
@@ -18,49 +18,69 @@ fill() { # first, last, last of the long topic
 		seq -f "PUBLISH $topic $topic%g" "$1" "$([ "$topic" = long ] && echo "$3" || echo "$2")"
 	done | redis 0 | { ! grep -v '^0$'; }
 }
-contents() {
+subscribe() { bounded "${build[$(version_of "$1")]}/bin/xosctl" -r "$g/$1/run" topic subscribe "${@:2}"; } # node, arguments
+contents() { # node
 	local topic count
 
-	ctl new 1 -j topic list | jq -r '.[] | "\(.topic) \(.messages)"' | while read -r topic count; do
-		[ "$count" = 0 ] || bounded "${build[new]}/bin/xosctl" -r "$g/1/run" topic subscribe "$topic" oldest count "$count"
+	reply ctl "$(version_of "$1")" "$1" -j topic list | jq -r '.[] | "\(.topic) \(.messages)"' | while read -r topic count; do
+		[ "$count" = 0 ] || subscribe "$1" "$topic" oldest count "$count"
 	done
 }
-is_whole() { contents >actual && same_file expected actual "$1"; }
-retained() { ctl old 1 -j topic list | jq ".[] | select(.topic == \"$1\") | .messages"; }
-retains() { [ "$(retained "$1")" = "$2" ]; } # topic, messages
-upgraded() { ctl new 0 -j status | jq -en 'input | ."feature-level" >= 3'; }
-# A backup has every stored batch, also one that its topic no longer counts.
+is_whole() { contents "$1" >actual && same_file expected actual "$2"; } # node, description
+# A backup has every stored batch under its stored key, also one that its topic no longer counts.
+stores() { ctl new 0 backup all && grep -aq "$1" all; }
 stores_none() { ctl new 0 backup all && ! grep -aq "$1" all; }
+layout1=topic/b
 
-for topic in "${topics[@]}"; do seq -f "$topic%g" "$([ "$topic" = long ] && echo 300 || echo 4)"; done >expected
 must "a grid of the release starts" grid_up old group-key
-must "it stores messages" fill 1 2 2
-if release_is_last; then
-	must "and a topic that takes many transactions to delete" redis_all 0 < <(seq -f 'PUBLISH gone %g' 400)
-	must "node 0 stops" grid_stop TERM 0
-	must "and is upgraded" grid_start new 0
-	must "it begins to delete the topic" ctl new 0 topic delete gone
-	must "an old node publishes meanwhile, which drops the mark of the deletion" ctl old 1 topic publish gone later
-	diag "messages at that time: $(retained gone)"
-	must "the deletion ends" eventually retains gone 1
-	is "$(bounded "${build[old]}/bin/xosctl" -r "$g/1/run" topic subscribe gone oldest count 1)" later "and spares that message"
-	must "the old node deletes the rest" ctl old 1 topic delete gone
+must "it stores messages" fill 1 2 200
+# A message in chunks.
+! release_since 0.3.0 || must "and a large one" redis 0 -x publish large < <(seq -s , 50000 | tr -d '\n')
+must "a named subscriber reads some" subscribe 0 long as reader oldest count 40
+if release_since 0.2.0; then
+	must "the release writes a backup" eventually ctl old 0 backup old.backup
+	must "which has layout 1 unless the release knows layout 2" eval "release_since 0.4.0 || grep -aq $layout1 old.backup"
 fi
-must "it stops" grid_stop TERM 0 1 2
-must "and is upgraded" grid_start new 0 1 2
-must "the feature level rises" eventually upgraded
-must "it stores more" fill 3 4 300
-is_whole "subscribers get all of them in order"
+if release_since 0.4.0; then
+	must "its restore writes layout 1" ctl old 0 restore old.backup replace
+	must "and so does its next backup" eval "ctl old 0 backup old.backup && grep -aq $layout1 old.backup"
+fi
+contents 1 >saved
+is "$(grep -c . saved)" "$(release_since 0.3.0 && echo 209 || echo 208)" "the release reads its messages"
+cp saved expected
 
-for tool in old new; do must "the $tool xosctl writes a backup" eventually ctl $tool 0 backup $tool.backup; done
-run_fail_with 'format version 4' "the release refuses the new one" ctl old 0 backup verify new.backup
-for tool in new old; do
-	for topic in b extra; do must "$topic gets a later message" ctl new 0 topic publish $topic unsaved; done
-	must "the $tool xosctl restores its backup" ctl $tool 0 restore $tool.backup replace
-	is_whole "with all messages"
-	run_ok "the later ones are removed" stores_none unsaved
-done
-must "a topic gets messages of both layouts again" ctl new 0 topic publish long long301
-must "and is deleted" ctl new 0 topic delete long
-run_ok "none of them remains" eventually stores_none 'long[0-9]'
+if release_is_last; then
+	must "two nodes stop and are upgraded" eval 'grid_stop TERM 0 && grid_start new 0 && grid_stop TERM 1 && grid_start new 1'
+	is_whole 1 "an upgraded node reads layout 1"
+	is_whole 2 "and so does the other"
+	run_ok "which is still in use" stores "$layout1"
+	must "the last node stops" grid_stop TERM 2
+	must "and is upgraded" grid_start new 2
+else
+	must "the grid stops and is upgraded" grid_upgrade
+fi
+must "it stores more messages" fill 3 4 0
+for topic in "${topics[@]:0:4}"; do seq -f "$topic%g" 4; done >expected
+tail -n +9 saved >>expected
+is_whole 1 "subscribers get all of them in order"
+must "the feature level rises" eventually grid_level_reached
+must "no batch stays in layout 1" eventually stores_none "$layout1"
+is_whole 1 "subscribers still get all messages"
+is "$(subscribe 2 long as reader count 1)" long41 "the named subscriber continues at its position"
+
+if release_since 0.2.0; then
+	if ! release_since 0.4.0; then
+		run_fail_with 'too old' "the xosctl of the release gets no backup" ctl old 0 backup refused
+		run_fail "not even a part" test -e refused
+	fi
+	must "a topic is added" ctl new 0 topic publish extra unsaved
+	must "the backup of the release is restored" ctl new 0 restore old.backup replace
+	run_ok "in layout 2" stores_none "$layout1"
+	cp saved expected
+	is_whole 1 "with all messages"
+	is "$(subscribe 2 long as reader count 1)" long41 "and the position"
+	run_ok "the later messages are removed" stores_none 'unsaved\|aaa4'
+fi
+must "a topic is deleted" ctl new 0 topic delete long
+run_ok "none of its messages remains" eventually stores_none 'long[0-9]'
 done_testing

@@ -41,7 +41,7 @@
 /* The backup has the messages 1 to 3, of one byte and in one batch each. */
 static uint64_t number;
 
-void range_of_topic(struct backup_range *r, char letter, struct bytes topic)
+void range_of_batches(struct backup_range *r, struct bytes topic)
 {
 }
 

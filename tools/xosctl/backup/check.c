@@ -97,7 +97,7 @@ int check_topic(struct backup_index *ix, const struct backup_item *item,
 	head->first = topic_oldest(head);
 	head->has_deleted = false;
 	head->bytes = 0;
-	range_of_topic(&batches, TOPIC_BATCH, topic);
+	range_of_batches(&batches, topic);
 	index_for_each(ix, &batches, batch) {
 		if (wire_set_decode(&wire_pubsub_batch_set, batch.value, &b) ||
 		    b.first < head->first || b.first >= head->next)
@@ -196,8 +196,11 @@ static void check_system(struct backup_index *ix, struct backup_report *report)
 	report->namespaces = count_lines(ix, bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN));
 	range_of_topics(&range, TOPIC_HEAD);
 	index_for_each(ix, &range, item) {
-		int err = check_topic(ix, &item, &head);
+		int err;
 
+		if (dht_key_subkey(backup_key_of(&item.key)))
+			continue;
+		err = check_topic(ix, &item, &head);
 		report->topics++;
 		report->messages += err == -EBADMSG ? 0 : head.next - head.first;
 		if (err && incomplete(report))

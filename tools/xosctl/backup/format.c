@@ -8,6 +8,7 @@
 #include <common/base/crc32c.h>
 
 #include "agent.h"
+#include "migrate/format1.h"
 
 #define MAGIC	     "XOSKEYS\n"
 #define AT_VERSION   8
@@ -71,43 +72,38 @@ bool format_decode_range(struct bytes msg, struct backup_range *r)
 	return true;
 }
 
-static int read_fixed(struct backup_file *f, struct backup_header *h)
+static int decode_fixed(struct bytes data, struct backup_header *h)
 {
-	uint8_t fixed[FIXED_LEN];
-	size_t len = fread(fixed, 1, sizeof(fixed), f->f);
+	const uint8_t *fixed = data.data;
 	uint32_t flags;
 
-	if (len < AT_FLAGS || memcmp(fixed, MAGIC, AT_VERSION) != 0) {
-		h->version = 1;
-		return fseek(f->f, 0, SEEK_SET) ? -errno : 0;
-	}
 	h->version = be32_load(fixed + AT_VERSION);
 	if (h->version > BACKUP_VERSION)
 		return -EPROTONOSUPPORT;
-	if (h->version < 2 || len < sizeof(fixed))
+	if (h->version < 2 || data.len < FIXED_LEN)
 		return -EBADMSG;
 	flags = be32_load(fixed + AT_FLAGS);
 	h->system = flags & FLAG_SYSTEM;
 	h->partial = flags & FLAG_PARTIAL;
 	h->gaps_n = be32_load(fixed + AT_GAPS);
-	f->sum = crc32c(0, fixed, sizeof(fixed));
 	return flags & ~(FLAG_SYSTEM | FLAG_PARTIAL) || h->gaps_n > BACKUP_GAPS_MAX ? -EBADMSG : 0;
 }
 
 int format_read_header(struct backup_file *f, struct backup_header *h)
 {
-	int err = read_fixed(f, h);
-	struct bytes msg;
+	uint8_t fixed[FIXED_LEN];
+	size_t len = fread(fixed, 1, sizeof(fixed), f->f);
 	uint16_t type;
+	int err;
 
+	if (len < AT_FLAGS || memcmp(fixed, MAGIC, AT_VERSION) != 0)
+		return format1_read_header(f, h);
+	err = decode_fixed(bytes_of(fixed, len), h);
 	if (err)
 		return err;
-	msg = backup_next(f, &type);
-	if (!format_decode_range(msg, &h->range))
+	f->sum = crc32c(0, fixed, sizeof(fixed));
+	if (!format_decode_range(backup_next(f, &type), &h->range))
 		return -EBADMSG;
-	/* The only version number in a file of format 1 is that of its messages. */
-	if (h->version == 1 && msg.data[WIRE_OFF_VERSION] != 1)
-		return -EPROTONOSUPPORT;
 	h->gaps = calloc(h->gaps_n + 1, sizeof(*h->gaps));
 	if (!h->gaps)
 		return -ENOMEM;

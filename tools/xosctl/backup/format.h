@@ -9,9 +9,7 @@
  *	ctl-done			error 0 if all items are from one moment
  *	CRC-32C of the above (4)
  *
- * Version 1 lacks the first line. It has no gaps and no system keys, and a backup of a prefix
- * lacks the elements of its collections. Version 2 lacks the desired state. Version 3 has no
- * batches that are subkeys of their topics (pubsub/batches.h).
+ * The readers of earlier versions are in migrate/.
  */
 #ifndef _XOS_XOSCTL_BACKUP_FORMAT_H
 #define _XOS_XOSCTL_BACKUP_FORMAT_H
@@ -36,6 +34,7 @@
  * @version: of the format; set by format_read_header()
  * @system: the file contains permissions, namespaces and topics (system_keys.h)
  * @partial: the administrator accepted that it lacks data
+ * @omits: why objects in a file of an earlier format are incomplete, or NULL
  * @range: the keys that it is of
  * @gaps_n: number of @gaps
  * @gaps: in key order, on the heap
@@ -44,6 +43,7 @@ struct backup_header {
 	uint32_t version;
 	bool system;
 	bool partial;
+	const char *omits;
 	struct backup_range range;
 	uint32_t gaps_n;
 	struct backup_range *gaps;

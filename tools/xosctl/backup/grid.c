@@ -73,16 +73,15 @@ static int transact(struct client *c, const struct wire_ctl_txn_step *steps, uin
 	return client_call(c, buf_bytes(&out), ignore_result, NULL);
 }
 
-/* No topic has the empty name. An older agent ignores the flag and rejects the reserved key. */
-int grid_probe_system(struct client *c, bool write)
+/* No topic has the empty name. */
+int grid_probe_system(struct client *c)
 {
-	struct wire_ctl_txn_step step = {
-		.kind = write ? WIRE_CTL_TXN_KIND_DELETE : WIRE_CTL_TXN_KIND_READ,
+	const struct wire_ctl_txn_step step = {
+		.kind = WIRE_CTL_TXN_KIND_DELETE,
 		.key = bytes_of(PUBSUB_PREFIX "t", PUBSUB_PREFIX_LEN + 1),
 	};
-	int err = transact(c, &step, 1, true);
 
-	return err == -EINVAL ? -EOPNOTSUPP : err;
+	return transact(c, &step, 1, true);
 }
 
 /* The steps only write and delete, so it is safe to repeat them after an unknown outcome. */

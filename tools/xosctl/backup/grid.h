@@ -85,11 +85,8 @@ void grid_scan_end(struct grid_scan *s);
 /* Copy one item. @version may be NULL. */
 bool grid_get(struct grid *g, struct bytes key, struct backup_item *item, uint64_t *version);
 
-/*
- * Can xosd read, or for this user write, system keys? Return: 0; -EOPNOTSUPP for an agent that
- * is too old; otherwise as client_call().
- */
+/* May this user write system keys? Return: 0; -EPERM; otherwise as client_call(). */
 struct client;
-int grid_probe_system(struct client *c, bool write);
+int grid_probe_system(struct client *c);
 
 #endif

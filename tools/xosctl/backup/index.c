@@ -9,7 +9,8 @@
 #include <unistd.h>
 
 #include <common/base/crc32c.h>
-#include <pubsub/batches.h>
+
+#include "migrate/format3.h"
 
 static const char schema[] =
 	"PRAGMA journal_mode = OFF; PRAGMA cache_size = -32768; BEGIN;"
@@ -20,7 +21,6 @@ static const char *const queries[QUERIES] = {
 	[QUERY_PUT] = "INSERT OR REPLACE INTO item VALUES (?, ?, ?, ?)",
 	[QUERY_CLEAR] = "DELETE FROM item WHERE key >= ? AND key < ?",
 	[QUERY_SEEK] = "SELECT key, at, len, crc FROM item WHERE key >= ? ORDER BY key LIMIT 1",
-	[QUERY_REKEY] = "UPDATE OR REPLACE item SET key = rekey(key) WHERE key >= ? AND key < ?",
 	[QUERY_ADD_ID] = "INSERT OR IGNORE INTO id VALUES (?, ?)",
 	[QUERY_HAS_ID] = "SELECT 1 FROM id WHERE id = ? AND kind = ?",
 };
@@ -87,30 +87,6 @@ static bool load_item(struct backup_index *ix, struct bytes msg, off_t at)
 	return true;
 }
 
-static void rekey(sqlite3_context *ctx, int argc, sqlite3_value **argv)
-{
-	struct bytes topic, key = { .data = sqlite3_value_blob(*argv) };
-	uint8_t mem[PUBSUB_KEY_MAX];
-
-	key.len = (size_t)sqlite3_value_bytes(*argv);
-	topic = subkey_topic(key);
-	if (topic.len)
-		key = batch_key(mem, BATCH_SEPARATE, topic, batch_key_last(key));
-	sqlite3_result_blob(ctx, key.data, (int)key.len, SQLITE_TRANSIENT);
-}
-
-/* After the last part, because a part replaces items by their stored keys. */
-static void batches_rekey(struct backup_index *ix)
-{
-	struct backup_range heads;
-	sqlite3_stmt *q;
-
-	range_of_topics(&heads, TOPIC_HEAD);
-	q = query(ix, QUERY_REKEY, backup_key_of(&heads.from));
-	bind_bytes(q, 2, backup_key_of(&heads.to));
-	run(ix, q);
-}
-
 static int load(struct backup_index *ix)
 {
 	int err = format_read_header(&ix->file, &ix->header);
@@ -125,7 +101,9 @@ static int load(struct backup_index *ix)
 			if (wire_ctl_done_decode(msg, &done) || !backup_sum_ok(&ix->file))
 				return -EBADMSG;
 			ix->moment = !done.error;
-			batches_rekey(ix);
+			/* Not earlier, because a part replaces items by their stored keys. */
+			if (format3_convert(ix->db) != SQLITE_OK)
+				db_failed(ix);
 			return 0;
 		}
 		if (!(type == WIRE_CTL_KEY_ITEM ? load_item(ix, msg, at) : load_part(ix, msg)))
@@ -168,9 +146,6 @@ void index_open(struct backup_index *ix, FILE *f)
 	res = sqlite3_open("", &ix->db);
 	if (res == SQLITE_OK)
 		res = sqlite3_exec(ix->db, schema, NULL, NULL, NULL);
-	if (res == SQLITE_OK)
-		res = sqlite3_create_function(ix->db, "rekey", 1, SQLITE_UTF8, NULL, rekey, NULL,
-					      NULL);
 	for (int i = 0; i < QUERIES && res == SQLITE_OK; i++)
 		res = sqlite3_prepare_v2(ix->db, queries[i], -1, &ix->query[i], NULL);
 	if (res != SQLITE_OK) {

@@ -2,7 +2,7 @@
 /*
  * Ordered access to the items of a backup file. Opening it checks every checksum and builds an
  * index of the keys in a temporary SQLite database; the values stay in the file. The index has
- * every batch of a topic under its BATCH_SEPARATE key, which a grid of any feature level accepts.
+ * the items as the current format stores them, whatever the version of the file.
  */
 #ifndef _XOS_XOSCTL_BACKUP_INDEX_H
 #define _XOS_XOSCTL_BACKUP_INDEX_H
@@ -10,15 +10,7 @@
 #include "format.h"
 #include "keys.h"
 
-enum index_query {
-	QUERY_PUT,
-	QUERY_CLEAR,
-	QUERY_SEEK,
-	QUERY_REKEY,
-	QUERY_ADD_ID,
-	QUERY_HAS_ID,
-	QUERIES
-};
+enum index_query { QUERY_PUT, QUERY_CLEAR, QUERY_SEEK, QUERY_ADD_ID, QUERY_HAS_ID, QUERIES };
 
 /**
  * struct backup_index - an open backup

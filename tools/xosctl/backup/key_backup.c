@@ -26,6 +26,7 @@
 #include "backup/authority.h"
 #include "backup/check.h"
 #include "backup/grid.h"
+#include "backup/migrate/format3.h"
 #include "backup/scheduled.h"
 #include "config/replicas.h"
 #include "confirm.h"
@@ -356,19 +357,19 @@ static int reread_collection(struct reading *r, struct bytes key)
 /* The keys never held still together: get at least each object from one moment. */
 static int reread_objects(struct reading *r, bool system)
 {
-	/* Topics before their messages, so that no message that a topic counts is missed. */
-	static const char topic_order[] = { TOPIC_HEAD, TOPIC_BATCH };
 	struct backup_range range;
 	int status = EXIT_OK;
 
 	r->collect = false;
 	for (struct collection *c = r->found; c && status == EXIT_OK; c = c->next)
 		status = reread_collection(r, bytes_of(c->key, c->len));
-	for (size_t i = 0; system && i < sizeof(topic_order) && status == EXIT_OK; i++) {
-		range_of_topics(&range, topic_order[i]);
-		status = read_range(r, &range, true);
-	}
-	return status;
+	if (status != EXIT_OK || !system)
+		return status;
+	/* A batch that the grid moves meanwhile is in one of the ranges. A topic precedes its batches. */
+	format3_batches(&range, bytes_of(NULL, 0));
+	status = read_range(r, &range, true);
+	range_of_topics(&range, TOPIC_HEAD);
+	return status != EXIT_OK ? status : read_range(r, &range, true);
 }
 
 static void reading_free(struct reading *r)
@@ -528,22 +529,6 @@ static int backup_to(struct backup_file *f, struct client *agent, struct job *jo
 	return status == EXIT_OK ? check_file(job, f->f) : status;
 }
 
-/* A full backup includes the system keys, unless the agent is too old to show them. */
-static int choose_scope(struct job *job, struct client *agent)
-{
-	int err;
-
-	if (!range_is_all(&job->header.range))
-		return EXIT_OK;
-	err = grid_probe_system(agent, false);
-	job->header.system = !err;
-	if (err != -EOPNOTSUPP)
-		return agent_verdict(agent, err);
-	backup_notice("xosd is older than xosctl, so this backup contains no permissions, "
-		      "namespaces or topics; restart xosd to include them");
-	return EXIT_OK;
-}
-
 static int write_file(struct job *job, struct client *agent)
 {
 	struct backup_file f;
@@ -562,8 +547,7 @@ static int run_job(struct job *job)
 	struct client *agent;
 	int status = agent_open(AGENT_XOSD, &agent);
 
-	if (status == EXIT_OK)
-		status = choose_scope(job, agent);
+	job->header.system = range_is_all(&job->header.range);
 	status = status ?: check_restoring(job);
 	if (status == EXIT_OK && job->header.system && local_reachable())
 		status = revoke_await_stored();

@@ -146,3 +146,11 @@ void range_of_topic(struct backup_range *r, char letter, struct bytes topic)
 
 	range_of_prefix(r, pubsub_key(prefix, letter, topic, bytes_of(NULL, 0)));
 }
+
+void range_of_batches(struct backup_range *r, struct bytes topic)
+{
+	uint8_t prefix[PUBSUB_KEY_MAX];
+
+	range_of_prefix(r, pubsub_key(prefix, TOPIC_HEAD, topic,
+				      bytes_of(SUBKEY_MARK, SUBKEY_MARK_LEN)));
+}

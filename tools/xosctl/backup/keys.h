@@ -41,8 +41,9 @@ enum collection_part { PART_NONE, PART_ELEMENT, PART_GARBAGE, PART_UNFINISHED };
 
 enum collection_part collection_part(struct bytes key, struct bytes value, struct redis_id *id);
 
-/* The items with this TOPIC_ letter: of all topics, or the batches or cursors of one. */
+/* The items with this TOPIC_ letter: of all topics, or the cursors of one. TOPIC_HEAD includes batches. */
 void range_of_topics(struct backup_range *r, char letter);
 void range_of_topic(struct backup_range *r, char letter, struct bytes topic);
+void range_of_batches(struct backup_range *r, struct bytes topic);
 
 #endif

@@ -8,6 +8,7 @@
 #include "backup/restore.h"
 #include "backup/scheduled.h"
 #include "confirm.h"
+#include "scratch.h"
 #include "stream.h"
 #include "vnode/vnode_backup.h"
 
@@ -24,9 +25,7 @@ static void check(struct restore *r)
 			     "%s: the backup has %" PRIu64 " incomplete objects%s; nothing was "
 			     "restored. Add 'partial' to restore everything that it does contain",
 			     r->index.name, r->report.incomplete,
-			     h->version == 1 && !range_is_all(&h->range) ?
-				     " (a prefix backup of format 1 has no elements)" :
-				     "");
+			     h->omits ? scratch_printf(" (%s)", h->omits) : "");
 		return;
 	}
 	if (!r->index.moment)

@@ -218,7 +218,7 @@ static bool is_off_limits(struct merge *m, struct bytes key)
 	if (!dir_owns_key(key))
 		return false;
 	if (!m->probed && !m->r->system && !agent_open(AGENT_XOSD, &c)) {
-		m->is_operator = grid_probe_system(c, true) == -EPERM;
+		m->is_operator = grid_probe_system(c) == -EPERM;
 		if (m->is_operator)
 			backup_notice(
 				"the records of the directory are not restored; that needs root");

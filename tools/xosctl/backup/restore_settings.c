@@ -130,21 +130,17 @@ void restore_settings_check(struct restore *r)
 	}
 	if (empty && !has->desired && !r->replace)
 		return;
-	err = grid_probe_system(c, true);
-	if (empty && (err == -EOPNOTSUPP || err == -EPERM))
+	err = grid_probe_system(c);
+	if (empty && err == -EPERM)
 		r->system = false;
-	else if (err == -EOPNOTSUPP || err == -EPERM)
+	else if (err == -EPERM)
 		r->status = fail(EXIT_REFUSED,
-				 "cannot restore permissions, namespaces and topics: %s, or add "
-				 "'keys-only'",
-				 err == -EPERM ? "run the restore as root" :
-						 "xosd is older than xosctl; restart it");
+				 "cannot restore permissions, namespaces and topics: run the "
+				 "restore as root, or add 'keys-only'");
 	else
 		r->status = agent_verdict(c, err);
 	if (!r->system && has->desired)
-		backup_notice(
-			"settings, users and services are not restored; that needs root and a "
-			"current xosd");
+		backup_notice("settings, users and services are not restored; that needs root");
 	if (r->replace)
 		return;
 	refuse_conflict(r, RULES, "permission rules");

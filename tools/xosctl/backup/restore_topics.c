@@ -14,6 +14,7 @@
 #include <pubsub/group.h>
 
 #include "large.h"
+#include "migrate/format3.h"
 
 static void put_set(struct restore *r, struct bytes key, const struct wire_set *set,
 		    const void *value)
@@ -62,10 +63,11 @@ static bool has_topic(struct restore *r, struct bytes key)
 static bool is_kept(struct restore *r, struct bytes key)
 {
 	struct backup_item item;
+	char letter = (char)key.data[PUBSUB_PREFIX_LEN];
 
-	if (dht_key_subkey(key) || key.data[PUBSUB_PREFIX_LEN] == TOPIC_BATCH)
-		return has_topic(r, key);
-	return index_get(&r->index, key, &item);
+	if (letter == TOPIC_CURSOR || (letter == TOPIC_HEAD && !dht_key_subkey(key)))
+		return index_get(&r->index, key, &item);
+	return has_topic(r, key);
 }
 
 /* Delete the items of a range: all, or only those that the backup does not have. */
@@ -92,17 +94,17 @@ static void put_batches(struct restore *r, struct bytes topic, const struct wire
 	struct backup_range range;
 	struct backup_item item;
 
-	range_of_prefix(&range,
-			pubsub_key(key, TOPIC_HEAD, topic, bytes_of(SUBKEY_MARK, SUBKEY_MARK_LEN)));
+	/* The old keys first, because the grid may be moving these batches. */
+	format3_batches(&range, topic);
 	delete_range(r, &range, true);
-	range_of_topic(&range, TOPIC_BATCH, topic);
+	range_of_batches(&range, topic);
 	delete_range(r, &range, true);
 	index_for_each(&r->index, &range, item) {
 		if (wire_set_decode(&wire_pubsub_batch_set, item.value, &b) ||
 		    b.first < head->first || b.first >= head->next)
 			continue;
 		b.first += shift;
-		put_set(r, batch_key(key, BATCH_SEPARATE, topic, b.first + b.messages.n - 1),
+		put_set(r, batch_key(key, topic, b.first + b.messages.n - 1),
 			&wire_pubsub_batch_set, &b);
 	}
 }
@@ -177,11 +179,12 @@ static void remove_others(struct restore *r)
 	range_of_prefix(&range, bytes_of(PUBSUB_PREFIX, PUBSUB_PREFIX_LEN));
 	if (!restore_covers(r, &range))
 		return;
+	/* In the order of put_batches(). */
+	format3_batches(&range, bytes_of(NULL, 0));
+	delete_range(r, &range, false);
 	range_of_topics(&range, TOPIC_HEAD);
 	delete_range(r, &range, false);
 	range_of_topics(&range, TOPIC_CURSOR);
-	delete_range(r, &range, false);
-	range_of_topics(&range, TOPIC_BATCH);
 	delete_range(r, &range, false);
 }
 
@@ -193,8 +196,10 @@ void restore_topics(struct restore *r)
 	if (r->replace)
 		remove_others(r);
 	range_of_topics(&range, TOPIC_HEAD);
-	index_for_each(&r->index, &range, item)
-		r->topics_skipped += !put_topic(r, &item);
+	index_for_each(&r->index, &range, item) {
+		if (!dht_key_subkey(backup_key_of(&item.key)))
+			r->topics_skipped += !put_topic(r, &item);
+	}
 	/* A named subscriber outlives a topic that retention has removed. */
 	range_of_topics(&range, TOPIC_CURSOR);
 	index_for_each(&r->index, &range, item) {

@@ -327,9 +327,7 @@ int backup_schedule_encode(struct args *words, const struct desired_state *state
 	if (wire_set_encode(&wire_backup_schedule_set, &s, out))
 		return fail(EXIT_SYNTAX,
 			    "the directory's name or the command is too long, or is not UTF-8");
-	/* A machine of release 0.3.0 would ignore these options, and write backups in clear text. */
-	return s.has_recipients || s.has_upload ? desired_await_level("'encrypt' and 'upload'") :
-						  EXIT_OK;
+	return EXIT_OK;
 }
 
 /* Options that are not given keep their value. */
