@@ -240,9 +240,7 @@ messages:
       - name: notes
         type: binary
         max-len: 64
-        doc: >-
-          Flags for warnings, 16 bits for each test of the query. Absent: the sender is of an older
-          version, which misreads some queries.
+        doc: Flags for warnings, 16 bits for each test of the query.
   - name: select-claim
     doc: Reserve this machine for a job, or end that. Answered by select-claim-answer, unless it is the end.
     attributes:
@@ -250,7 +248,7 @@ messages:
       - { name: text, type: string, max-len: select-text-max, required: true, doc: "The query, with its claim." }
       - { name: release, type: flag, doc: "The job does not want the machine any more, which it got by the question of this number." }
       - { name: attempt, type: u64, doc: The same in all rounds of one client query. }
-      - { name: owner, type: string, max-len: 63, doc: "The user of the job. Releases before 0.3.0 send neither this nor the following." }
+      - { name: owner, type: string, max-len: 63, doc: The user of the job. }
       - { name: admin, type: flag, doc: "An administrator's renewal, which leaves a claim without an owner as it is." }
       - { name: token, type: u64, doc: From the machine's last response. }
       - { name: confirm, type: flag, doc: "The query has succeeded: the provisional grant of this number replaces what the job held." }

@@ -5,8 +5,7 @@
  * hold for what both steps leave.
  *
  * A machine is the source of its own records in the namespace "nodes", so there both steps are
- * one query that each machine evaluates over its static and dynamic attributes. Nodes of version
- * 0.1 cannot parse such a query; while the first step finds any, the directory is used.
+ * one query that each machine evaluates over its static and dynamic attributes.
  */
 #include "requests_impl.h"
 
@@ -175,17 +174,13 @@ static void run_joined(struct where_request *w)
 	request_select(w->req.all, w->req.client, w->req.seq,
 		       &(struct select_args){ .text = w->joined, .where_at = w->where_at });
 	budget_return(&w->req.all->admitted);
-	free(w->v);
 	request_free(&w->req);
 }
 
 /* Does the first step choose among its matches? Then the second step sees only those. */
-static bool chooses(struct bytes text, struct query *q)
+static bool chooses(const struct query *q)
 {
-	struct query_error why;
-
-	return !query_parse(text, q, &why) && !q->claim &&
-	       (q->limit || q->min || q->orders_n || q->prefers_n || q->spread.len || q->same.len);
+	return q->limit || q->min || q->orders_n || q->prefers_n || q->spread.len || q->same.len;
 }
 
 struct bytes request_where_text(const struct wire_dctl_select *m, uint8_t out[WHERE_TEXT_MAX])
@@ -198,23 +193,23 @@ struct bytes request_where_text(const struct wire_dctl_select *m, uint8_t out[WH
 	return buf_bytes(&b);
 }
 
-/* Set @w->joined if the steps can be one query. Return: true if they cannot be two. */
+/* Set @w->joined. Return: true if the steps can be one query. */
 static bool join(struct where_request *w, const struct wire_dctl_select *m)
 {
 	struct bytes text = request_where_text(m, w->joined_text);
 	struct query_error why;
 	struct query q;
-	bool only;
 
 	if (!bytes_eq(m->space, bytes_str(DIR_NODES)))
 		return false;
 	for (size_t i = 0; i < text.len - m->where.len; i++)
 		w->where_at += (text.data[i] & 0xc0) != 0x80;
-	only = !query_parse(text, &q, &why) && (q.claim || q.mode == QUERY_EXPLAIN);
-	only = only || (!query_parse(m->query, &q, &why) && q.mode != QUERY_FIND);
-	if (only || !chooses(m->query, &q))
-		w->joined = text;
-	return only;
+	w->joined = text;
+	if (!query_parse(text, &q, &why) && (q.claim || q.mode == QUERY_EXPLAIN))
+		return true;
+	/* An invalid first step is started alone, which reports its error. */
+	return !query_parse(m->query, &q, &why) &&
+	       (q.mode != QUERY_FIND || (!q.claim && !chooses(&q)));
 }
 
 static void query_records(struct directory_op *op)
@@ -242,10 +237,6 @@ static void machines_done(struct select_op *op)
 
 	if (op->status) {
 		where_end(w, op->status, "fewer machines match, or are free, than are needed");
-		return;
-	}
-	if (w->joined.len && !notes_legacy(&op->notes)) {
-		run_joined(w);
 		return;
 	}
 	if (w->n)

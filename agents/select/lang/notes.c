@@ -102,8 +102,6 @@ struct bytes notes_encode(const struct query_notes *notes, uint8_t out[NOTES_WIR
 
 void notes_decode(struct query_notes *notes, struct bytes in)
 {
-	if (!in.len)
-		notes->v[0] |= NOTE_LEGACY;
 	for (size_t i = 0; i < in.len / 2 && i < NOTES_MAX; i++)
 		notes->v[i] |= be16_load(in.data + 2 * i);
 }
@@ -259,7 +257,7 @@ void notes_format(const struct query_notes *notes, const struct query *q,
 
 		if (doubt)
 			warn(out, c, s, doubt, s->name);
-		else if (s->name.len && c->exhaustive && !notes_legacy(notes) &&
+		else if (s->name.len && c->exhaustive &&
 			 (notes->v[i] & (NOTE_CHECKED | NOTE_PRESENT)) == NOTE_CHECKED)
 			warn_missing(out, q, c, s);
 	}

@@ -18,7 +18,6 @@
 /**
  * enum note - what was observed on at least one machine or record; part of the wire format
  * @NOTE_CHECKED: the query was evaluated
- * @NOTE_LEGACY: a node responded that reports no flags; set in the first entry only
  * @NOTE_PRESENT: the attribute exists
  * @NOTE_HIT: the value or pattern matched
  * @NOTE_TYPED: the types of attribute and value agree
@@ -34,7 +33,6 @@
  */
 enum note {
 	NOTE_CHECKED = 1 << 0,
-	NOTE_LEGACY = 1 << 1,
 	NOTE_PRESENT = 1 << 2,
 	NOTE_HIT = 1 << 3,
 	NOTE_TYPED = 1 << 4,
@@ -81,13 +79,8 @@ void notes_join(struct query_notes *notes, const struct query_notes *more);
 /* Encode the flags into @out. The result is never empty. */
 struct bytes notes_encode(const struct query_notes *notes, uint8_t out[NOTES_WIRE_MAX]);
 
-/* Add encoded flags. An empty @in means that the sender reports none: NOTE_LEGACY. */
+/* Add encoded flags. */
 void notes_decode(struct query_notes *notes, struct bytes in);
-
-static inline bool notes_legacy(const struct query_notes *notes)
-{
-	return notes->v[0] & NOTE_LEGACY;
-}
 
 /**
  * notes_format() - write the warnings

@@ -82,13 +82,11 @@ static bool same_but_case(struct bytes a, struct bytes b)
 	return a.len == b.len;
 }
 
-static const struct number_unit *number_unit_find(struct bytes name, bool *variant)
+static const struct number_unit *number_unit_find(struct bytes name)
 {
-	*variant = false;
 	for (size_t i = 0; i < UNITS; i++)
 		if (bytes_eq(name, bytes_str(number_units[i].name)))
 			return &number_units[i];
-	*variant = true;
 	for (size_t i = 0; i < VARIANTS; i++)
 		if (bytes_eq(name, bytes_str(number_variants[i].name)))
 			return &number_variants[i];
@@ -108,7 +106,7 @@ static bool number_digit(struct bytes s, size_t i)
 
 int number_parse(struct bytes s, struct number *out)
 {
-	bool negative = s.len && s.data[0] == '-', overflow = false, variant;
+	bool negative = s.len && s.data[0] == '-', overflow = false;
 	int64_t whole = 0, part = 0, scale = 1;
 	const struct number_unit *unit;
 	size_t i = negative;
@@ -128,7 +126,7 @@ int number_parse(struct bytes s, struct number *out)
 			scale *= 10;
 		}
 	}
-	unit = number_unit_find(bytes_of(s.data + i, s.len - i), &variant);
+	unit = number_unit_find(bytes_of(s.data + i, s.len - i));
 	if (!unit)
 		return -EINVAL;
 	part *= unit->factor;
@@ -141,7 +139,6 @@ int number_parse(struct bytes s, struct number *out)
 		out->milli = (uint16_t)(1000 - out->milli);
 	out->value = negative ? -whole - out->fraction : whole;
 	out->unit = unit->unit;
-	out->variant = variant;
 	return 0;
 }
 

@@ -28,14 +28,12 @@ enum attr_unit { ATTR_COUNT, ATTR_BYTES, ATTR_MS, ATTR_HZ, ATTR_BPS, ATTR_MILLI,
  * @fraction: the number is larger than @value, by less than 1
  * @milli: of a number without unit: by so many thousandths
  * @unit: ATTR_COUNT when the text names none
- * @variant: the unit is not in its standard spelling, as in 4gb or 25Gbps
  */
 struct number {
 	int64_t value;
 	bool fraction;
 	uint16_t milli;
 	enum attr_unit unit;
-	bool variant;
 };
 
 /**

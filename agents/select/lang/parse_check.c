@@ -17,10 +17,8 @@ struct bytes query_alias(const struct query_node *value)
 static void find_alias(struct query *q, struct query_node *v)
 {
 	for (size_t i = 0; i < sizeof(arch_aliases) / sizeof(*arch_aliases); i++) {
-		if (attr_word_eq(query_text(q, v), arch_aliases[i][0])) {
+		if (attr_word_eq(query_text(q, v), arch_aliases[i][0]))
 			v->alias = (uint8_t)(i + 1);
-			q->needs |= QUERY_NEEDS_SYNTAX;
-		}
 	}
 }
 
@@ -61,9 +59,6 @@ static int check_bound(struct parser *p, const struct query_node *v)
 			p, v->pos + (uint32_t)(text.len - unit),
 			"use a unit such as GiB, GHz, Gbit/s or min, or quote the value; unknown unit",
 			bytes_of(text.data + text.len - unit, unit));
-	if (compare_point(text) < text.len && !compare_is_plain(text) &&
-	    (!v->numeric || v->num.unit == ATTR_COUNT))
-		p->q->needs |= v->numeric ? QUERY_NEEDS_DECIMALS : QUERY_NEEDS_SYNTAX;
 	return 0;
 }
 
@@ -91,12 +86,10 @@ static bool is_number_range(struct bytes t)
 }
 
 /* Check the class at *@at, and move to its ']' if it is valid. */
-static const char *class_fault(struct query *q, struct bytes t, size_t *at)
+static const char *class_fault(struct bytes t, size_t *at)
 {
 	size_t start = *at + 1, end;
 
-	if (start < t.len && t.data[start] == '!')
-		q->needs |= QUERY_NEEDS_SYNTAX;
 	start += start < t.len && (t.data[start] == '!' || t.data[start] == '^');
 	for (end = start + 1; end < t.len && t.data[end] != ']'; end++) {
 		if (t.data[end - 1] == '[' && t.data[end] == ':')
@@ -110,11 +103,11 @@ static const char *class_fault(struct query *q, struct bytes t, size_t *at)
 	return NULL;
 }
 
-static const char *glob_fault(struct query *q, struct bytes t, size_t *at)
+static const char *glob_fault(struct bytes t, size_t *at)
 {
 	for (*at = 0; *at < t.len; ++*at) {
 		uint8_t c = t.data[*at];
-		const char *fault = c == '[' ? class_fault(q, t, at) : NULL;
+		const char *fault = c == '[' ? class_fault(t, at) : NULL;
 
 		if (fault)
 			return fault;
@@ -130,7 +123,7 @@ static const char *glob_fault(struct query *q, struct bytes t, size_t *at)
 static int check_glob(struct parser *p, const struct query_node *v)
 {
 	size_t at;
-	const char *fault = glob_fault(p->q, query_text(p->q, v), &at);
+	const char *fault = glob_fault(query_text(p->q, v), &at);
 
 	return fault ? parse_fail_at(p, v->pos + v->quoted + (uint32_t)at, fault, bytes_of("", 0)) :
 		       0;
@@ -145,8 +138,6 @@ static int check_value(struct parser *p, const struct query_node *test, struct q
 		return check_glob(p, v);
 	if (test->kind > QUERY_LIST || tests_version(p->q, test))
 		return 0;
-	if (v->numeric && v->quoted)
-		p->q->needs |= QUERY_NEEDS_SYNTAX;
 	if (!equality)
 		return check_bound(p, v);
 	if (attr_word_eq(query_text(p->q, test), "arch"))

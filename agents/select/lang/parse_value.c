@@ -74,8 +74,6 @@ int parse_value(struct parser *p, const char *what, uint16_t *out)
 					     "this number is too large:", p->tok.text);
 		n->numeric = !ret;
 	}
-	if (n->num.variant)
-		p->q->needs |= QUERY_NEEDS_SYNTAX;
 	if (n->text_len > QUERY_VALUE_MAX)
 		return parse_fail_at(p, p->tok.pos, "this value is too long:", p->tok.text);
 	parse_step(p);

@@ -201,13 +201,6 @@ struct query_word {
  */
 enum query_mode { QUERY_FIND, QUERY_COUNT, QUERY_EXPLAIN };
 
-/**
- * enum query_needs - what a query uses that nodes which report no notes (notes.h) misread
- * @QUERY_NEEDS_SYNTAX: a unit variant, a quoted number, an alias, "[!", or a bound such as 3.9.1
- * @QUERY_NEEDS_DECIMALS: a bound such as 11.0, which they compare with a machine's 9.2 as text
- */
-enum query_needs { QUERY_NEEDS_SYNTAX = 1, QUERY_NEEDS_DECIMALS = 2 };
-
 /* What a query does with the claims on the machines that it finds. */
 enum query_claim {
 	QUERY_CLAIM_NONE,
@@ -230,7 +223,6 @@ struct query_take {
  * @nodes: nodes in use, node 0 included
  * @words_len: bytes of @words in use
  * @clauses: where the first clause begins, from 1; 0 when there is none
- * @needs: enum query_needs
  * @mode: what is wanted
  * @limit: machines wanted at most, 0 when not given
  * @min: machines needed at least, 0 when not given
@@ -265,7 +257,6 @@ struct query {
 	uint16_t nodes;
 	uint16_t words_len;
 	uint16_t clauses;
-	uint8_t needs;
 	enum query_mode mode;
 	uint32_t limit;
 	uint32_t min;

@@ -33,8 +33,7 @@ int version_cmp(struct bytes a, struct bytes b);
  * @out: @v.len + VERSION_PAD_MAX bytes
  *
  * Zeros are added to or removed from its first dotted numbers until there are three, or the last
- * is not zero: 12-5 and 12.0.0.0-5 both become 12.0.0-5. With three, most versions keep the sort
- * key that older nodes compute.
+ * is not zero: 12-5 and 12.0.0.0-5 both become 12.0.0-5. All nodes must compute the same sort key.
  *
  * Return: @v, or text in @out.
  */

@@ -15,7 +15,7 @@
  * struct text_plan - a plan with the text that it comes from
  * @plan: the plan
  * @rank: what is kept of what is found
- * @owner: the user whose claims it changes; empty if a node of an older release forwarded it
+ * @owner: the user whose claims it changes
  * @len: bytes of @text
  * @text: query
  */
@@ -168,7 +168,6 @@ int select_plan_new(struct select *s, const struct map *m, struct bytes text, st
  * @claiming: of a query that claims, else NULL
  * @limit: machines wanted at most, 0 for all
  * @min: machines needed
- * @needs: enum query_needs
  * @claim: enum query_claim
  * @ranks: it orders or spreads; a claim alone sets @rank.on too
  * @ordered: by "order by", so that a cursor can be given
@@ -184,7 +183,6 @@ struct client_query {
 	struct claiming *claiming;
 	uint32_t limit;
 	uint32_t min;
-	uint8_t needs;
 	uint8_t claim;
 	bool ranks;
 	bool ordered;

@@ -146,16 +146,6 @@ void select_query_end(struct client_query *c)
 	op->done(op);
 }
 
-/* May a node of an older version have missed machines, or sorted decimals as text? */
-static bool misread(const struct client_query *c, const struct query_notes *notes)
-{
-	bool decimals = false;
-
-	for (uint32_t i = 0; i < NOTES_MAX; i++)
-		decimals |= (notes->v[i] & (NOTE_SHORT | NOTE_LONG)) != 0;
-	return notes_legacy(notes) && (c->needs || decimals);
-}
-
 static void query_done(void *ctx, struct forward_answer *a)
 {
 	struct client_query *c = ctx;
@@ -164,7 +154,7 @@ static void query_done(void *ctx, struct forward_answer *a)
 
 	c->visit = NULL;
 	op->notes = a->found.notes;
-	op->missing = a->missing + misread(c, &op->notes);
+	op->missing = a->missing;
 	op->visited = a->visited;
 	op->depth = a->depth;
 	if (op->mode != QUERY_FIND) {
@@ -202,7 +192,6 @@ static void remember(struct client_query *c, const struct query *q, struct selec
 	c->ranks = q->orders_n || q->prefers_n || q->spread.len || q->same.len;
 	c->ordered = q->orders_n;
 	c->min = q->min;
-	c->needs = q->needs;
 	c->order_hash = q->order_hash;
 	rank_of_query(q, &c->rank);
 	op->mode = q->mode;

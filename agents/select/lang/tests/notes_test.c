@@ -134,33 +134,12 @@ static void test_one_text_among_numbers(void **state)
 	assert_non_null(strstr(out, "different types"));
 }
 
-/* A query knows whether nodes that report no notes would misread it. */
-static void test_older_nodes(void **state)
-{
-	static const char *const newer[] = { "memory > 1gb", "cores == \"4\"", "arch == amd64",
-					     "os ~ \"[!a]*\"", "cuda >= 11.0" };
-	struct query_notes notes = { .v = { 0 } };
-	uint8_t wire[NOTES_WIRE_MAX];
-
-	for (size_t i = 0; i < sizeof(newer) / sizeof(*newer); i++) {
-		complaint(newer[i]);
-		assert_int_not_equal(query.needs, 0);
-	}
-	complaint("memory >= 1.5GiB and kernel >= 6.1 and arch == x86_64 and cores in 4..16");
-	assert_int_equal(query.needs, 0);
-	notes_decode(&notes, notes_encode(&notes, wire));
-	assert_false(notes_legacy(&notes));
-	notes_decode(&notes, bytes_of(NULL, 0));
-	assert_true(notes_legacy(&notes));
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_understood),
 		cmocka_unit_test(test_complaints),
 		cmocka_unit_test(test_one_text_among_numbers),
-		cmocka_unit_test(test_older_nodes),
 	};
 
 	return cmocka_run_group_tests_name("query warnings", tests, machine, NULL);
