@@ -3,7 +3,7 @@ name: dht
 protocol: xos-wire
 stored: [dht-record, dht-stored]
 type-base: 0x0400
-unrolled: [dht-record, dht-vote, dht-stored, dht-entry, dht-read, dht-read-answer, dht-versions-answer]
+unrolled: [dht-record, dht-vote, dht-stored, dht-entry, dht-read, dht-read-answer]
 imports: [overlay]
 doc: >-
   Between the coordinator of an operation and the owners of a key, one in each
@@ -22,10 +22,7 @@ definitions:
     type: const
     value: 65536
     doc: Greatest length of a value, in bytes.
-  - name: group-values-len
-    type: const
-    value: 65792
-    doc: Bytes of the values in one dht-versions-answer. Any one value fits, with the lengths of 64.
+  - { name: group-values-len, unused-since: 0.4.0 }
   - name: dht-scope-len
     type: const
     value: 24576
@@ -254,7 +251,7 @@ attribute-sets:
 
 messages:
   - name: dht-read
-    doc: Read one replica of a key.
+    doc: Read one replica of a key. Sent only as an entry of kv-requests.
     attributes:
       - name: grid
         type: u64
@@ -288,7 +285,7 @@ messages:
       - { name: value-max, type: u32, doc: "Leave the value out if it is longer; another replica is asked for it." }
       - { name: turn-us, type: u32, doc: "With age: the sender is distant, so keep the key for its write this many microseconds longer." }
   - name: dht-read-answer
-    doc: Answer to dht-read.
+    doc: Answer to dht-read. Sent only as an entry of kv-results.
     attributes:
       - name: op
         type: u64
@@ -614,24 +611,8 @@ messages:
       - { name: from, type: binary, max-len: key-len, doc: First key of a further range. }
       - { name: to, type: binary, max-len: key-len, doc: "End of that range, exclusive; empty for none." }
       - { name: all, type: flag, doc: "With keys: delay older writers too. The transaction only reads." }
-  - name: dht-versions
-    doc: Request the versions of several keys. It is sent only to a node that accepts a ring-batch.
-    attributes:
-      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
-      - { name: op, type: u64, required: true, doc: "Chosen by the sender, returned in the response." }
-      - { name: class, type: u8, checks: {max: 6}, required: true, doc: Replica class that is asked. }
-      - { name: epoch, type: u64, required: true, doc: Epoch of the arc as the sender knows it. }
-      - { name: keys, type: binary, multi-attr: true, max-count: 64, min-len: 1, max-len: key-len, required: true, doc: Keys. }
-      - { name: with-values, type: flag, doc: "The sender is not a replica, and needs the values too." }
-  - name: dht-versions-answer
-    doc: Response to dht-versions.
-    attributes:
-      - { name: op, type: u64, required: true, doc: From the request. }
-      - { name: class, type: u8, checks: {max: 6}, required: true, doc: Replica class of the sender. }
-      - { name: settled, type: u64, required: true, doc: "Bit N is set if the sender serves key N with these epochs, and its version is durable and not in doubt." }
-      - { name: epochs, type: binary, max-len: 56, required: true, doc: "As in dht-read-answer." }
-      - { name: versions, type: binary, max-len: 1024, required: true, doc: "Counter and writer of each key, 8 bytes each; zeros if it has no item." }
-      - { name: values, type: binary, max-len: group-values-len, doc: "If requested: for each key a length (4 bytes) and the value, or only 2^32 - 1 if it has none or is not settled. A key whose value does not fit is not settled." }
+  - { name: dht-versions, unused-since: 0.4.0 }
+  - { name: dht-versions-answer, unused-since: 0.4.0 }
   - name: dht-pin-prefix
     doc: As dht-pin, for the keys with a prefix. It does not restrict votes or load balancing.
     attributes:

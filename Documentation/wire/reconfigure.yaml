@@ -79,26 +79,9 @@ messages:
       - { name: copied, type: u64, required: true, doc: Items that it has received. }
       - { name: moved, type: u64, doc: "Items that it has sent, compared or purged since its start." }
 
-  - name: reconfigure-pull
-    doc: Reserved; replaced by reconfigure-fetch at feature level 3.
-    attributes:
-      - { name: change, type: u64, required: true, doc: From the plan. }
-      - { name: query-id, type: u64, required: true, doc: Returned in the response. }
-      - { name: range, type: nest, nested-attributes: ring-arc, required: true, doc: A part of the receiver's arc. }
-      - { name: cursor, type: binary, max-len: key-len, doc: First key that is not copied yet; absent if all are. }
-      - { name: position, type: u64, doc: In the receiver's log of changes; absent at first. }
-      - { name: page, type: flag, doc: Send the page at the cursor. }
+  - { name: reconfigure-pull, unused-since: 0.4.0 }
 
-  - name: reconfigure-items
-    doc: Reserved; replaced by reconfigure-page at feature level 3.
-    attributes:
-      - { name: query-id, type: u64, required: true, doc: From the request. }
-      - { name: items, type: nest, nested-attributes: ring-item, multi-attr: true, max-count: 1024, doc: Current records. }
-      - { name: cursor, type: binary, max-len: key-len, doc: For the next request. }
-      - { name: position, type: u64, required: true, doc: For the next request. }
-      - { name: horizon, type: binary, max-len: 256, required: true, doc: The sender's collection horizon. }
-      - { name: pending, type: flag, doc: The log continues after that position. }
-      - { name: sealed, type: flag, doc: The log gets no further entries. }
+  - { name: reconfigure-items, unused-since: 0.4.0 }
 
   - name: reconfigure-ballot
     doc: Paxos for the outcome of a change; only a sealed node sends it.

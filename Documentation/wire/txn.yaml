@@ -4,7 +4,7 @@ protocol: xos-wire
 stored: [txn-scope]
 type-base: 0x0d00
 imports: [overlay, dht]
-unrolled: [txn-part, txn-scope, txn-ask, txn-answer, txn-bulk, txn-bulk-answer]
+unrolled: [txn-part, txn-scope, txn-ask, txn-answer]
 doc: >-
   Between who decides a transaction (its manager, or an owner that takes over)
   and the owners of its keys.
@@ -14,20 +14,8 @@ definitions:
     type: const
     value: 128
     doc: Greatest number of keys in the scope of a vote.
-  - name: txn-bulk-len
-    type: const
-    value: 196608
-    doc: Greatest length of the entries of a txn-bulk.
-  - name: txn-bulk-what
-    type: enum
-    doc: What an owner is asked for in bulk.
-    entries:
-      - { name: prepare, doc: "Vote in the first round, and hold the key." }
-      - { name: final, doc: "Commit a transaction of one key; no answer." }
-      - { name: release, doc: Commit a key of an anchored transaction. }
-      - { name: commit, doc: "Commit a key of a small transaction for its manager, and keep the vote." }
-      - { name: forget, doc: "Delete such a vote; no answer." }
-      - { name: install, doc: "Store the result of a thrifty transaction; each refused key gets a txn-answer." }
+  - { name: txn-bulk-len, unused-since: 0.4.0 }
+  - { name: txn-bulk-what, unused-since: 0.4.0 }
   - name: txn-what
     type: enum
     doc: What an owner is asked for.
@@ -92,7 +80,7 @@ attribute-sets:
 
 messages:
   - name: txn-ask
-    doc: Ask an owner for its share in the decision of a transaction.
+    doc: Ask an owner for its share in the decision of a transaction. Sent only as an entry of kv-requests.
     attributes:
       - name: grid
         type: u64
@@ -197,10 +185,10 @@ messages:
       - { name: takes-more, type: flag, doc: "The manager understands an answer with more-parts." }
       - { name: spared, type: binary, max-len: 8, doc: "Prepare - the key was not read, and the owner does not vote if its value starts with this. The request also has read and version 0, which only an older owner heeds." }
       - { name: except, type: binary, max-len: 8, doc: "With spared - a value that starts with this may be replaced all the same." }
-      - { name: install, type: flag, doc: "Decide, for an owner that was no voter of a thrifty transaction - store the value. Only a refusal is answered." }
+      - { name: install, unused-since: 0.4.0 }
       - { name: nonce, type: u64, doc: "Promise, with the value of a thrifty transaction - vote late if this is still the nonce of the answers. Accept - likewise disregard the floor." }
   - name: txn-answer
-    doc: Answer to txn-ask; what it says is durable.
+    doc: Answer to txn-ask; what it says is durable. Sent only as an entry of kv-results.
     attributes:
       - name: op
         type: u64
@@ -295,32 +283,5 @@ messages:
       - { name: counter, type: u64, required: true, doc: "First part of the transaction's identity." }
       - { name: writer, type: u64, required: true, doc: Second part. }
       - { name: active, type: flag, doc: The manager is still working on it. }
-  - name: txn-bulk
-    doc: >-
-      The same request for many keys, of one or several transactions. The owner serves a key only if
-      the step succeeds as it usually does. Only for nodes that accept batches.
-    attributes:
-      - { name: grid, type: u64, required: true, doc: Identity of the grid. }
-      - { name: op, type: u64, required: true, doc: "Chosen by the sender, returned in the answer." }
-      - { name: class, type: u8, checks: {max: 6}, required: true, doc: Replica class that is asked. }
-      - { name: epoch, type: u64, required: true, doc: Epoch of the arc as the sender knows it. }
-      - { name: what, type: u8, enum: txn-bulk-what, required: true, doc: What is asked for. }
-      - { name: lazy, type: flag, doc: "No client waits for the response, so the owner may defer its sync." }
-      - name: entries
-        type: binary
-        max-len: txn-bulk-len
-        required: true
-        doc: >-
-          Up to 256 entries, with big-endian numbers. Each is a byte string that has a key and flags (u8: 1 first,
-          2 read, 4 write, 8 tombstone, 16 delta, 32 spared). With first, which begins a transaction, counter
-          and writer (u64) follow. A prepare continues, in this order and with the meanings of txn-ask:
-          with first, age (u64) and scope; with read, the wanted counter and writer (u64); with spared,
-          spared and except; with delta, its head, tail and sum (u32); with write and without tombstone,
-          the value or the delta. An install continues with the value, unless it has tombstone. Each byte string follows its length (u16).
-  - name: txn-bulk-answer
-    doc: Answer to txn-bulk, except to final, forget and install; what it says is durable.
-    attributes:
-      - { name: op, type: u64, required: true, doc: Chosen by the asker. }
-      - { name: class, type: u8, checks: {max: 6}, required: true, doc: Replica class of the sender. }
-      - { name: epochs, type: binary, max-len: 56, required: true, doc: "As in txn-answer, for all entries that are done. Empty if the sender serves none of the keys." }
-      - { name: done, type: binary, max-len: 32, required: true, doc: "A bit for each entry, the lowest of each byte first - prepared, committed or released. Nothing was stored for the others." }
+  - { name: txn-bulk, unused-since: 0.4.0 }
+  - { name: txn-bulk-answer, unused-since: 0.4.0 }

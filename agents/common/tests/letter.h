@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Messages in the network of node_rig.h. The filters of a test see each entry of a batch as a letter of its
- * own, as a txn-ask, a dht-read or their response, so that one scenario works in every encoding.
+ * own, as a txn-ask, a dht-read or their response.
  */
 #ifndef _XOS_NODE_LETTER_H
 #define _XOS_NODE_LETTER_H
@@ -10,7 +10,7 @@
 
 #include <common/wire/generated/overlay.h>
 #include <kv/rpc/rpc_priv.h>
-#include <kv/rpc/tests/legacy_sender.h>
+#include <kv/rpc/tests/entry_fields.h>
 
 struct letter {
 	struct letter *next;
@@ -77,10 +77,10 @@ static inline void letter_entry_complete(const struct letter *l, union letter_en
 
 	if (l->kind == ENTRY_ASK) {
 		e->ask.grid = l->requests.grid;
-		legacy_ask_complete(&e->ask);
+		entry_ask_complete(&e->ask);
 	} else if (l->kind == ENTRY_READ) {
 		e->read.grid = l->requests.grid;
-		legacy_read_complete(&e->read);
+		entry_read_complete(&e->read);
 	} else if (l->kind == ENTRY_ANSWER) {
 		a->has_epochs = a->epochs.len;
 		a->has_holder_age = a->has_holder_writer = a->holder_age;

@@ -32,17 +32,6 @@
 
 struct grid;
 
-/* Requests reach the replicas as txn-ask and dht-read, as release 0.3.0 sends them to a silent node. */
-static bool rig_legacy;
-
-/* Run cmocka tests in the current encoding, and again in that one. */
-#define run_in_both_encodings(tests)                                                              \
-	({                                                                                        \
-		int failed_ = cmocka_run_group_tests_name("current encoding", tests, NULL, NULL); \
-		rig_legacy = true;                                                                \
-		failed_ + cmocka_run_group_tests_name("legacy encoding", tests, NULL, NULL);      \
-	})
-
 struct peer {
 	union {
 		struct env env;
@@ -184,7 +173,6 @@ static inline void boot(struct grid *g, uint32_t i)
 	cfg.balance_min = g->balance_min;
 	cfg.balance_load = g->balance_load;
 	cfg.ops_max = g->ops_max ? g->ops_max : 8;
-	cfg.unbatched = rig_legacy;
 	cfg.seeds_n = 1;
 	cfg.seeds[0] = addr_of(0);
 	if (g->configure)
@@ -230,14 +218,8 @@ static inline bool trapped(struct grid *g, const struct letter *l)
 static inline void receive(struct grid *g, struct letter *l)
 {
 	struct env_peer from = { .addr = addr_of(l->from), .id = *node_id(g->peer[l->from].node) };
-	uint16_t type = be16_load(l->data + WIRE_OFF_TYPE);
-	struct letter *packed;
+	struct letter *packed = l->kind ? letter_pack(l) : NULL;
 
-	if (type == WIRE_TXN_ANSWER || type == WIRE_DHT_READ_ANSWER)
-		l->kind = type == WIRE_TXN_ANSWER ? ENTRY_ANSWER : ENTRY_READ_ANSWER;
-	else if (rig_legacy)
-		l->kind = 0;
-	packed = l->kind ? letter_pack(l) : NULL;
 	node_recv(g->peer[l->to].node, &from, l->channel, letter_bytes(packed ?: l));
 	free(packed);
 }
@@ -245,7 +227,7 @@ static inline void receive(struct grid *g, struct letter *l)
 /* A batch arrives as it was sent, unless the filter drops or changes one of its @parts. */
 static inline void receive_filtered(struct grid *g, struct letter *l, struct letter *parts)
 {
-	bool whole = parts ? !rig_legacy : !g->lost || !g->lost(l);
+	bool whole = parts || !g->lost || !g->lost(l);
 
 	for (struct letter *p = parts; p && g->lost; p = p->next) {
 		uint8_t header[WIRE_HEADER_LEN];
@@ -265,7 +247,7 @@ static inline void receive_filtered(struct grid *g, struct letter *l, struct let
 
 static inline void deliver(struct grid *g, struct letter *l)
 {
-	struct letter *parts = g->lost || g->trap.type || rig_legacy ? letter_split(l) : NULL;
+	struct letter *parts = g->lost || g->trap.type ? letter_split(l) : NULL;
 	bool trap = trapped(g, l);
 
 	for (struct letter *p = parts; p; p = p->next)

@@ -239,7 +239,7 @@ static inline void restart(uint32_t i)
 		script.invariant();
 }
 
-/* Send a message in the name of node @from. A txn-ask goes in the encoding that is being tested. */
+/* Send a message in the name of node @from. A txn-ask goes as an entry of a batch. */
 static inline void inject(uint32_t from, uint32_t to, const struct wire_msg *type, const void *m)
 {
 	struct letter like = {
@@ -248,7 +248,7 @@ static inline void inject(uint32_t from, uint32_t to, const struct wire_msg *typ
 	struct letter *l = letter_encode(&like, type, 0, m);
 	struct wire_txn_ask ask;
 
-	if (!wire_txn_ask_decode(letter_bytes(l), &ask) && !ask.install) {
+	if (!wire_txn_ask_decode(letter_bytes(l), &ask)) {
 		l->kind = ENTRY_ASK;
 		l->requests.grid = ask.grid;
 	}

@@ -130,8 +130,7 @@ struct wire_msg {
 #define WIRE_FLAG_BATCHES 1
 /* Header flag: the last attribute is a stamp (overlay/ring/witness/progress.h). */
 #define WIRE_FLAG_STAMP	  2
-/* Header flag: the sender accepts kv-requests. */
-#define WIRE_FLAG_ENTRIES 4
+/* Flag 4 is reserved: release 0.4.0 sets it. */
 /* Header flag: the last attribute before any stamp is the grid record (overlay/ring/reconfigure/record.h). */
 #define WIRE_FLAG_RECORD  8
 
@@ -139,7 +138,7 @@ struct wire_msg {
  * struct wire_header - a message whose header was found good
  * @type: enum wire_type, or a number that this version does not know
  * @version: of the sender, at least 1
- * @flags: WIRE_FLAG_BATCHES, WIRE_FLAG_STAMP, WIRE_FLAG_ENTRIES, WIRE_FLAG_RECORD
+ * @flags: WIRE_FLAG_BATCHES, WIRE_FLAG_STAMP, WIRE_FLAG_RECORD
  * @body: the attributes
  */
 struct wire_header {

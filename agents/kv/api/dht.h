@@ -312,8 +312,6 @@ struct dht_config {
 	X(batch_entries, "dht_batch_entries", "requests in those messages");                       \
 	X(batches_full, "dht_batches_full",                                                        \
 	  "batches that were sent early because too many nodes had one");                          \
-	X(legacy_requests, "dht_legacy_requests",                                                  \
-	  "requests that a node of release 0.3.0 sent in the encoding of single entries");         \
 	X(searches_deferred, "dht_searches_deferred",                                              \
 	  "times that a request waited because many searches for its owner had not succeeded");    \
 	X(line_full, "dht_line_full",                                                              \

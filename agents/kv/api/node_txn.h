@@ -37,7 +37,6 @@
 	  "Steps and commits refused because they exceeded a limit of one transaction.");          \
 	X(memory_refused, "txn_memory_refused",                                                    \
 	  "Steps and commits deferred because the memory of large-mib was used up.");              \
-	X(level_refused, "txn_level_refused", "Always 0; kept for dashboards of release 0.3.0.");  \
 	X(deltas, "txn_deltas",                                                                    \
 	  "Requests for votes that were sent with a delta instead of the value.");                 \
 	X(deltas_refused, "txn_deltas_refused",                                                    \
@@ -55,13 +54,6 @@
 	  "waiting writers that got no reservation because the table was full");                   \
 	X(bulk_keys, "txn_bulk_keys",                                                              \
 	  "Requests of transactions that this replica served from batches.");                      \
-	X(bulk_retries, "txn_bulk_retries", "Always 0; kept for dashboards of release 0.2.0.");    \
-	X(bulks_full, "txn_bulks_full", "Always 0; kept for dashboards of release 0.3.0.");        \
-	X(thrifty, "txn_thrifty", "Always 0; kept for dashboards of release 0.2.0.");              \
-	X(thrifty_aborts, "txn_thrifty_aborts",                                                    \
-	  "Always 0; kept for dashboards of release 0.2.0.");                                      \
-	X(installs_refused, "txn_installs_refused",                                                \
-	  "Always 0; kept for dashboards of release 0.2.0.");                                      \
 	X(late_votes, "txn_late_votes", "Votes cast in the recovery of a thrifty write.");         \
 	X(disagreed, "txn_disagreed",                                                              \
 	  "Transaction requests repeated because the replicas' epochs did not agree.")

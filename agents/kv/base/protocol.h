@@ -38,7 +38,7 @@ static inline uint32_t thrifty_voters(struct bytes scope)
 /* Does the request get no result if it succeeds? */
 static inline bool txn_ask_silent(const struct wire_txn_ask *q)
 {
-	return q->what == WIRE_TXN_WHAT_FORGET || q->final || q->install;
+	return q->what == WIRE_TXN_WHAT_FORGET || q->final;
 }
 
 static inline bool txn_id_eq(const struct dht_version *a, const struct dht_version *b)

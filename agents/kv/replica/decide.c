@@ -58,23 +58,6 @@ static uint8_t owner_final(struct replica *rp, const struct wire_txn_ask *q,
 	return txn_answer_stored(rp, a, WIRE_TXN_STATE_DONE);
 }
 
-/* Store the result of a thrifty transaction in which this node was no voter. */
-static uint8_t owner_install(struct replica *rp, const struct wire_txn_ask *q,
-			     struct wire_txn_answer *a)
-{
-	struct wire_dht_vote *v =
-		txn_record_vote(&rp->record, &(struct dht_version){ q->counter, q->writer });
-
-	if (!value_apply(rp, q, v))
-		return WIRE_TXN_STATE_BEHIND;
-	/* A voter has counted the request with its vote. */
-	if (!v)
-		ring_requested(rp->ring, q->key);
-	else if (dht_vote_holds(v->state))
-		txn_record_drop(&rp->record, v);
-	return txn_answer_stored(rp, a, WIRE_TXN_STATE_DONE);
-}
-
 static uint8_t owner_commit(struct replica *rp, const struct wire_txn_ask *q,
 			    struct wire_txn_answer *a)
 {
@@ -190,8 +173,6 @@ static uint8_t owner_abort(struct replica *rp, const struct wire_txn_ask *q,
 uint8_t txn_owner_decide(struct replica *rp, const struct wire_txn_ask *q,
 			 struct wire_txn_answer *a)
 {
-	if (q->install)
-		return owner_install(rp, q, a);
 	if (q->final)
 		return owner_final(rp, q, a);
 	if (q->release)

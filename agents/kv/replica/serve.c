@@ -90,11 +90,10 @@ bool replica_ask_valid(const struct wire_txn_ask *q)
 	if (q->what == WIRE_TXN_WHAT_PREPARE && q->write &&
 	    q->has_value + q->has_delta + q->tombstone != 1)
 		return false;
-	if ((q->install || (q->nonce && q->what != WIRE_TXN_WHAT_ACCEPT)) &&
+	if (q->nonce && q->what != WIRE_TXN_WHAT_ACCEPT &&
 	    (!q->write || q->abort || q->range || q->has_delta || q->has_value == q->tombstone))
 		return false;
-	if ((ballot && !q->round) ||
-	    ((q->final || q->install) && (q->what != WIRE_TXN_WHAT_DECIDE || q->abort)))
+	if ((ballot && !q->round) || (q->final && (q->what != WIRE_TXN_WHAT_DECIDE || q->abort)))
 		return false;
 	return q->has_scope || (q->what != WIRE_TXN_WHAT_PREPARE && !ballot);
 }
@@ -204,7 +203,7 @@ static void answer_address(struct wire_txn_answer *a, const struct wire_txn_ask 
 static void answer_now(struct txn_round *round, const struct change *c,
 		       const struct wire_txn_answer *a)
 {
-	if (!txn_ask_silent(c->q) || (c->q->install && a->status != WIRE_DHT_STATUS_OK))
+	if (!txn_ask_silent(c->q))
 		round->from->sink->txn(round->from, a, REPLICA_AT_ONCE);
 	pool_put(&round->results, c->result);
 }

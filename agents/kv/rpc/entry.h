@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The entries of kv-requests and kv-results. In memory an entry is the structure of the message that older
- * releases send for it, without the grid and without the has_ members of attributes whose absence means 0.
+ * The entries of kv-requests and kv-results. In memory an entry is the structure of a wire message,
+ * without the grid and without the has_ members of attributes whose absence means 0.
  */
 #ifndef _XOS_KV_RPC_ENTRY_H
 #define _XOS_KV_RPC_ENTRY_H

@@ -110,7 +110,7 @@ bool rpc_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_he
 	else if (h->type == WIRE_KV_RESULTS)
 		valid = results_recv(rpc, from, h);
 	else
-		return legacy_recv(rpc, from, h);
+		return false;
 	rpc->client.count->strange += !valid;
 	return true;
 }

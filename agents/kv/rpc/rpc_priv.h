@@ -148,7 +148,4 @@ uint64_t rpc_wave_hold_ns(const struct rpc_wave *w);
 /* Another coordinator has sent requests to this node. */
 void rpc_wave_shared(struct rpc *rpc);
 
-/* legacy.c */
-bool legacy_recv(struct rpc *rpc, const struct env_peer *from, const struct wire_header *h);
-
 #endif

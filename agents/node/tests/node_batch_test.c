@@ -37,10 +37,8 @@ static void write_without_1(const char *key, const char *value)
 static void test_batched_and_single_requests(void **state)
 {
 	struct asked write[MANY];
-	uint64_t before;
 
 	start_mixed();
-	before = counters_of(2)->legacy_requests;
 	for (uint32_t i = 0; i < MANY; i++)
 		op_start(&write[i], 1, DHT_PUT, keys[i], keys[i]);
 	pass(50 * ENV_MS);
@@ -48,7 +46,6 @@ static void test_batched_and_single_requests(void **state)
 		assert_true(write[i].done && !write[i].op.status);
 		assert_true(stores(0, keys[i], keys[i]) && stores(2, keys[i], keys[i]));
 	}
-	assert_int_equal(counters_of(2)->legacy_requests - before, rig_legacy ? 2 * MANY : 0);
 }
 
 static void test_malformed_batch_is_dropped(void **state)
@@ -279,5 +276,5 @@ int main(void)
 		SCENARIO(test_many_reads_of_long_values),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -427,5 +427,5 @@ int main(void)
 		SCENARIO(test_writes_find_the_new_owner),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -163,5 +163,5 @@ int main(void)
 		SCENARIO(test_lagging_replica_gets_the_whole_value),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

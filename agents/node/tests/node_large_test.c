@@ -492,5 +492,5 @@ int main(void)
 		SCENARIO(test_value_moves_with_its_arc),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

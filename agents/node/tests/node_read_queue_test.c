@@ -235,5 +235,5 @@ int main(void)
 		SCENARIO(test_validation_with_one_replica_ends_after_its_start),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -233,5 +233,5 @@ int main(void)
 		SCENARIO(test_unsent_requests_are_repeated_soon),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

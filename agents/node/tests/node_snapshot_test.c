@@ -153,5 +153,5 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_ends, setup, teardown),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

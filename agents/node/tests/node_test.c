@@ -339,9 +339,12 @@ static struct grid *grid_overheard(uint64_t seed)
 /* Ask node 2 for its part in a transaction, as any node may. Return: enum wire_txn_state. */
 static uint8_t say_barren(struct grid *g, uint8_t what, uint64_t round, bool abort, bool barren)
 {
-	static uint8_t mem[WIRE_TXN_ASK_SIZE_MAX];
-	struct buf b = buf_of(mem, sizeof(mem));
-	const struct xos_addr to = addr_of(2);
+	const struct letter like = { .due_ns = g->now_ns + DELAY_NS,
+				     .from = 1,
+				     .to = 2,
+				     .channel = ENV_STREAM,
+				     .kind = ENTRY_ASK,
+				     .requests.grid = overheard.grid };
 	struct ring_view view;
 	struct wire_txn_ask m = { .grid = overheard.grid,
 				  .op = 1,
@@ -363,8 +366,7 @@ static uint8_t say_barren(struct grid *g, uint8_t what, uint64_t round, bool abo
 	node_view(g->peer[2].node, &view);
 	m.class = view.arc.class;
 	overheard.state = UINT8_MAX;
-	assert_int_equal(wire_txn_ask_encode(&m, &b), 0);
-	assert_int_equal(test_send(&g->peer[1].env, &to, ENV_STREAM, buf_bytes(&b)), 0);
+	letter_queue(g, letter_encode(&like, &wire_txn_ask_msg, 0, &m));
 	run(g, 20 * ENV_MS);
 	return overheard.state;
 }

@@ -102,7 +102,7 @@ static void vote(uint32_t at, const struct write *w)
 
 static void install(uint32_t at, const struct write *w)
 {
-	REQUEST(at, w, DECIDE, .write = true, .install = true);
+	REQUEST(at, w, DECIDE, .write = true);
 	assert_true(stores(at, "a", w->value));
 }
 
@@ -382,17 +382,6 @@ static void test_power_loss_and_one_node_stays_down(void **state)
 	WAIT_UNTIL(stores(third, "a", "new") && stores(MANAGER, "a", "new"));
 }
 
-static void test_refused_result_is_reported(void **state)
-{
-	struct write w;
-
-	start_thrifty(3);
-	w = write_by(MANAGER, partner, "new");
-	REQUEST(third, &w, DECIDE, .write = true, .install = true, .epoch = UINT64_MAX);
-	assert_int_equal(reply.status, WIRE_DHT_STATUS_STALE);
-	assert_int_equal(REQUEST(third, &w, DECIDE, .write = true, .install = true), NO_REPLY);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -411,7 +400,6 @@ int main(void)
 		SCENARIO(test_snapshot_does_not_block_a_late_vote),
 		SCENARIO(test_acknowledged_write_survives_its_manager),
 		SCENARIO(test_power_loss_and_one_node_stays_down),
-		SCENARIO(test_refused_result_is_reported),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

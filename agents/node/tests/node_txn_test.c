@@ -574,5 +574,5 @@ int main(void)
 		cmocka_unit_test(test_turn_unused),
 	};
 
-	return run_in_both_encodings(tests);
+	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -239,9 +239,7 @@ static void link_arm(struct ring_link *l)
 void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
 		    const struct env_peer *self)
 {
-	*l = (struct ring_link){ .env = env,
-				 .self = *self,
-				 .flags = WIRE_FLAG_BATCHES | WIRE_FLAG_ENTRIES };
+	*l = (struct ring_link){ .env = env, .self = *self, .flags = WIRE_FLAG_BATCHES };
 	xassert(!xos_id_is_zero(&self->id));
 	l->out = arena_alloc(arena, RING_LINK_MSG_MAX);
 	for (int i = 0; i < 2; i++)

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include <kv/rpc/rpc_priv.h>
-#include <kv/rpc/tests/legacy_sender.h>
+#include <kv/rpc/tests/entry_fields.h>
 
 #define TEXT(s)                                                    \
 	{                                                          \
@@ -70,7 +70,7 @@ static const void *const samples[] = { NULL, &ask, &get, &answer, &item };
 
 static struct bytes as_message(struct wire_txn_ask q, struct buf out)
 {
-	legacy_ask_complete(&q);
+	entry_ask_complete(&q);
 	assert_int_equal(wire_txn_ask_encode(&q, &out), 0);
 	return buf_bytes(&out);
 }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What release 0.3.0 adds to an entry when it sends it as a txn-ask or a dht-read. */
-#ifndef _XOS_KV_RPC_LEGACY_SENDER_H
-#define _XOS_KV_RPC_LEGACY_SENDER_H
+/* Set the has_ members of an entry, so that a test can encode it as a txn-ask or a dht-read. */
+#ifndef _XOS_KV_RPC_ENTRY_FIELDS_H
+#define _XOS_KV_RPC_ENTRY_FIELDS_H
 
 #include <kv/rpc/entry.h>
 
-static inline void legacy_ask_complete(struct wire_txn_ask *m)
+static inline void entry_ask_complete(struct wire_txn_ask *m)
 {
 	m->has_age = m->what < WIRE_TXN_WHAT_DECIDE;
 	m->has_want_counter = m->has_want_writer = m->read;
@@ -18,7 +18,7 @@ static inline void legacy_ask_complete(struct wire_txn_ask *m)
 	m->read |= m->has_spared;
 }
 
-static inline void legacy_read_complete(struct wire_dht_read *m)
+static inline void entry_read_complete(struct wire_dht_read *m)
 {
 	m->has_at = m->at;
 	m->has_age = m->age;
