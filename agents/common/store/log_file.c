@@ -15,6 +15,7 @@
 #include <common/base/assert.h>
 #include <common/store/durable.h>
 #include <common/store/log_job.h>
+#include <common/store/migrate/migrate.h>
 #include <common/store/record.h>
 #include <common/store/segment.h>
 #include <common/store/writer.h>
@@ -571,10 +572,12 @@ static int check_segments(struct store_log_file *l, const char *path, char *reas
 		struct segment s;
 		int err = segment_open(l->dir, l->firsts[i], &s);
 
-		if (!err) {
+		if (!err)
 			segment_close(&s);
+		else if (err == -EPROTO)
+			err = migrate_segment1(l->dir, l->firsts[i]);
+		if (!err)
 			continue;
-		}
 		if (err == -EBADMSG && segment_is_obsolete(l, i))
 			continue;
 		segment_name(l->firsts[i], name);

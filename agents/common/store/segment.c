@@ -17,7 +17,6 @@
 
 #define MAGIC	     0x584f534c /* "XOSL" */
 #define FORMAT	     2
-#define FORMAT_PLAIN 1
 #define CRC_OFF	     16
 #define SALT_OFF     20
 #define SALT_CRC_OFF 28
@@ -160,19 +159,17 @@ void segment_spare_drop(struct segment_spare *s, int dir)
 	unlinkat(dir, SPARE_TMP, 0);
 }
 
-static int header_write(int fd, uint64_t first, uint64_t *salt)
+int segment_header_write(int fd, uint64_t first, uint64_t salt)
 {
 	uint8_t hdr[HDR_USED];
 
-	if (getrandom(salt, sizeof(*salt), 0) != sizeof(*salt))
-		return -EIO;
 	be32_store(hdr, MAGIC);
 	be32_store(hdr + 4, FORMAT);
 	be64_store(hdr + 8, first);
 	be32_store(hdr + CRC_OFF, crc32c(0, hdr, CRC_OFF));
-	be64_store(hdr + SALT_OFF, *salt);
+	be64_store(hdr + SALT_OFF, salt);
 	be32_store(hdr + SALT_CRC_OFF, crc32c(0, hdr, SALT_CRC_OFF));
-	return write_all(fd, hdr, sizeof(hdr), 0);
+	return write_all(fd, hdr, sizeof(hdr), 0) ?: fdatasync(fd) ? -errno : 0;
 }
 
 static int header_check(int fd, uint64_t first, uint64_t *salt)
@@ -185,9 +182,6 @@ static int header_check(int fd, uint64_t first, uint64_t *salt)
 	if (be32_load(hdr) != MAGIC || be32_load(hdr + CRC_OFF) != crc32c(0, hdr, CRC_OFF) ||
 	    be64_load(hdr + 8) != first)
 		return -EBADMSG;
-	*salt = 0;
-	if (be32_load(hdr + 4) == FORMAT_PLAIN)
-		return 0;
 	if (be32_load(hdr + 4) != FORMAT)
 		return -EPROTO;
 	*salt = be64_load(hdr + SALT_OFF);
@@ -201,6 +195,8 @@ int segment_begin(int dir, uint64_t size, uint64_t first, struct segment *s)
 	uint64_t salt;
 	int fd, err;
 
+	if (getrandom(&salt, sizeof(salt), 0) != sizeof(salt))
+		return -EIO;
 	segment_name(first, name);
 	/* An attempt that found the disk full may have got as far as the rename. */
 	if (!faccessat(dir, name, F_OK, 0))
@@ -208,9 +204,7 @@ int segment_begin(int dir, uint64_t size, uint64_t first, struct segment *s)
 	fd = openat(dir, from, O_RDWR | O_CLOEXEC);
 	if (fd < 0)
 		return -errno;
-	err = header_write(fd, first, &salt);
-	if (!err && fdatasync(fd))
-		err = -errno;
+	err = segment_header_write(fd, first, salt);
 	if (!err && renameat(dir, from, dir, name))
 		err = -errno;
 	if (!err)

@@ -11,8 +11,7 @@
  *	SEGMENT_HDR: records (record.h)
  *
  * All numbers are big-endian. The salt is that of the records, a new one each time that the file
- * is used, as behind them lies what was written before. A segment of format 1 has none: salt 0;
- * it is read and written on, and no new one is made.
+ * is used, as behind them lies what was written before.
  *
  * A segment gets its name only after all records before @first are synced.
  */
@@ -92,6 +91,9 @@ int segment_spare_make(struct segment_spare *s, int dir, uint64_t size, uint64_t
  * @dir: descriptor of the folder
  */
 void segment_spare_drop(struct segment_spare *s, int dir);
+
+/* Write and sync the header of the file @fd. Return: 0 or a negative errno. */
+int segment_header_write(int fd, uint64_t first, uint64_t salt);
 
 /**
  * segment_begin() - turn the spare, which there is, into a segment, synced

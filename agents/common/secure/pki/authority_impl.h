@@ -5,6 +5,9 @@
 
 #include <common/secure/pki/authority.h>
 
+/* Longest line of the file "issued". */
+#define AUTHORITY_LINE_LEN 192
+
 /* Set @reason and return @err. */
 int authority_complain(char *reason, const char *what, int err);
 

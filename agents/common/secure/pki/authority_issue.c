@@ -10,13 +10,12 @@
 #include <sys/stat.h>
 
 #include <common/base/assert.h>
+#include <common/secure/migrate/issued1.h>
 #include <common/secure/pki/authority_impl.h>
 #include <common/secure/pki/bundle.h>
 #include <common/secure/pki/roots.h>
 
-/* Longest line of the file "issued". */
-#define LINE_LEN     192
-/* A line names its format after the five fields of version 1, where earlier releases stop reading. */
+/* A line of the file "issued" names its format after five fields. */
 #define LINE_VERSION 2
 
 /* --- the file "issued" ------------------------------------------------------------- */
@@ -33,17 +32,18 @@ int authority_parse_id(const char *hex, struct xos_id *id)
 
 static int parse_line(const struct authority *a, const char *line, struct authority_record *r)
 {
-	char hex[33], role[CERT_NAME_MAX];
-	unsigned int version = 1;
+	char hex[33], role[CERT_NAME_MAX], converted[AUTHORITY_LINE_LEN];
+	unsigned int version = 0;
 	int fields;
 
-	*r = (struct authority_record){ .signer = a->self.seq };
+	*r = (struct authority_record){ 0 };
+	line = migrate_issued1(line, a->self.seq, converted);
 	fields = sscanf(line, "%32s %" SCNu32 " %63s %" SCNd64 " %63s v%u %" SCNu32 " %" SCNd64,
 			hex, &r->who.seq, role, &r->who.not_after, r->who.name, &version,
 			&r->signer, &r->key_s);
 	if (version > LINE_VERSION)
 		return -EPROTONOSUPPORT;
-	if (fields != (version == 1 ? 5 : 8) || authority_parse_id(hex, &r->who.id))
+	if (version != LINE_VERSION || fields != 8 || authority_parse_id(hex, &r->who.id))
 		return -EBADMSG;
 	r->who.role = secure_role_parse(role);
 	strcpy(r->who.vo, a->self.vo);
@@ -83,7 +83,7 @@ int authority_read_issued(struct authority *a, char *reason)
 
 int authority_write_issued(const struct authority *a, char *reason)
 {
-	size_t cap = (size_t)a->issued_n * LINE_LEN + 1, len = 0;
+	size_t cap = (size_t)a->issued_n * AUTHORITY_LINE_LEN + 1, len = 0;
 	char path[SECURE_PATH_MAX], *text = malloc(cap);
 	int err;
 

@@ -34,7 +34,7 @@ struct compaction {
 
 void compact_clean(const char *path)
 {
-	static const char *const ends[] = { "-journal", "-wal", "" };
+	static const char *const ends[] = { "-journal", "-wal", STORE_SQLITE_DURABLE, "" };
 	char name[PATH_MAX];
 
 	for (size_t i = 0; i < sizeof(ends) / sizeof(*ends); i++) {

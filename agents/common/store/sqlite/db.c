@@ -7,16 +7,13 @@
 
 #include <common/base/assert.h>
 #include <common/base/crc32c.h>
+#include <common/store/migrate/migrate.h>
 #include <common/store/page_sum.h>
 #include <common/store/writer.h>
 
-#define APPLICATION_ID	 0x584f5353 /* "XOSS" */
 #define FORMAT_PLAIN	 1
-#define FORMAT_JOURNAL	 2
-/* As FORMAT_JOURNAL, with checksums of pages, which an older version would not keep up. */
+/* It has a journal, and page checksums. */
 #define FORMAT_SUMMED	 3
-/* As LONG_VALUES_FORMAT, without patches in the journal. */
-#define FORMAT_UNPATCHED 4
 /* A batch with this many bytes of long values converts FORMAT_SUMMED, which older releases can read. */
 #define CONVERT_BYTES	 (32 * 1024ULL)
 /* So does this number of changed rows, because patches are worth it for a busy node. */
@@ -193,8 +190,12 @@ static int db_reserve(struct kv_db *db, int wanted)
 	return wanted;
 }
 
-/* Without page checksums, a damaged key or page pointer would make a row read as absent. */
-static int rows_verify(struct kv_db *db, const char *path, char *reason)
+bool kv_db_summed(struct kv_db *db)
+{
+	return db_reserve(db, -1) == PAGE_SUM_LEN;
+}
+
+int kv_db_verify(struct kv_db *db, const char *path, char *reason)
 {
 	struct kv_row row = { 0 };
 	int64_t sound = 0;
@@ -223,30 +224,30 @@ static int db_format(struct kv_db *db, const struct store_sqlite_config *config,
 		"CREATE TABLE kv(k BLOB PRIMARY KEY NOT NULL, v BLOB NOT NULL, c INTEGER NOT NULL)"
 		" WITHOUT ROWID;"
 		"COMMIT;";
-	int64_t wanted = config->journal ? FORMAT_JOURNAL : FORMAT_PLAIN;
-	int64_t app = 0, version = 0, pages = 0;
+	int64_t app = 0, version = 0, pages = 0, wanted = FORMAT_PLAIN, current;
 	char sql[32];
-	bool empty, older;
+	bool empty;
 	int err;
 
 	if (pragma_int(db, "PRAGMA application_id", &app) ||
 	    pragma_int(db, "PRAGMA user_version", &version) ||
 	    pragma_int(db, "PRAGMA schema_version", &pages))
 		return kv_db_fail(db, config->path, reason);
-	if (config->journal && db_reserve(db, -1) == PAGE_SUM_LEN)
-		wanted = version < FORMAT_UNPATCHED ? FORMAT_SUMMED : LONG_VALUES_FORMAT;
-	if (config->journal && version == EXPORTED_FORMAT)
+	current = migrate_sqlite4(version);
+	if (config->journal && current == EXPORTED_FORMAT)
 		wanted = EXPORTED_FORMAT;
+	else if (config->journal)
+		wanted = current < LONG_VALUES_FORMAT ? FORMAT_SUMMED : LONG_VALUES_FORMAT;
 	db->format = wanted;
 	db->had_journal = version > FORMAT_PLAIN;
 	empty = !app && !version && !pages;
 	if (empty) {
-		app = APPLICATION_ID;
-		version = FORMAT_PLAIN;
+		app = KV_DB_APPLICATION_ID;
+		version = current = FORMAT_PLAIN;
 	}
-	older = version == FORMAT_PLAIN ||
-		(version == FORMAT_UNPATCHED && wanted == LONG_VALUES_FORMAT);
-	if (app != APPLICATION_ID || (version != wanted && !older)) {
+	/* A plain database gets a journal by the change of its number. */
+	if (app != KV_DB_APPLICATION_ID || (current != wanted && current != FORMAT_PLAIN) ||
+	    (config->journal && !kv_db_summed(db))) {
 		snprintf(reason, STORE_REASON_MAX,
 			 "%s: not a store of this program, or of format %lld instead of %lld",
 			 config->path, (long long)version, (long long)wanted);
@@ -330,8 +331,8 @@ static int db_setup(struct kv_db *db, const struct store_sqlite_config *config,
 	sqlite3_busy_timeout(db->sql, reader ? READER_BUSY_MS : WRITER_BUSY_MS);
 	if (db_prepare(db, role))
 		return kv_db_fail(db, config->path, reason);
-	if (!reader && db_reserve(db, -1) != PAGE_SUM_LEN)
-		return rows_verify(db, config->path, reason);
+	if (!reader && !kv_db_summed(db))
+		return kv_db_verify(db, config->path, reason);
 	return 0;
 }
 

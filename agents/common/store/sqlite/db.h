@@ -8,6 +8,9 @@
 #include <common/store/sqlite/long_values.h>
 #include <common/store/database.h>
 
+/* "XOSS" */
+#define KV_DB_APPLICATION_ID 0x584f5353
+
 /* The file has no rows: another engine has them (convert.h). Its journal may have patches. */
 #define EXPORTED_FORMAT 6
 
@@ -61,6 +64,11 @@ int kv_db_exec(struct kv_db *db, const char *sql);
 int kv_db_run(struct kv_db *db, sqlite3_stmt *stmt);
 /* Return: the result of a pragma, or 0 after an error. */
 uint64_t kv_db_number(struct kv_db *db, const char *pragma);
+
+/* Do the pages have checksums? */
+bool kv_db_summed(struct kv_db *db);
+/* Check the whole file. Without page checksums, damage could make a row read as absent. */
+int kv_db_verify(struct kv_db *db, const char *path, char *reason);
 
 /* Convert to LONG_VALUES_FORMAT if that is worth it, for the rows so far or for @long_bytes more. */
 int kv_db_convert(struct kv_db *db, uint64_t long_bytes);

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include <common/store/migrate/migrate.h>
 #include <common/store/space.h>
 
 #define SHRINK_STEP_NS (200 * 1000000ULL)
@@ -274,6 +275,10 @@ int sqlite_engine_open(struct sqlite_engine *s, const struct store_sqlite_config
 	s->shrink = (struct shrink){ .config = &s->config, .step_ns = SHRINK_STEP_NS };
 	s->read_timer = (struct env_timer){ .fire = read_end, .ctx = s };
 	err = kv_db_open(config, KV_DB_WRITER, &s->db, reason);
+	if (err == -EPROTO) {
+		err = migrate_sqlite2(config, reason);
+		err = err ?: kv_db_open(config, KV_DB_WRITER, &s->db, reason);
+	}
 	if (err)
 		return err;
 	/* A compaction must replace the file itself, not a symbolic link to it. */

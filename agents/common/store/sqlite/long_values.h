@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Long values of an SQLite store. SQLite reads a whole row of the table "kv" to compare its key, so a
- * search among values of 60 KiB would read a megabyte. From format 4 on, a long value may be in the
+ * search among values of 60 KiB would read a megabyte. From format 5 on, a long value may be in the
  * table "long_values" instead, and its row in "kv" has the integer id in place of the blob.
  *
  * The functions return SQLite's result codes.

@@ -419,7 +419,7 @@ static void test_records_as_data(void **state)
 	assert_int_equal(store_log_last(l), 45);
 }
 
-/* A log of the version before salts is read, and goes on. */
+/* A segment without a salt is converted, and the log continues in it. */
 static void test_format_1(void **state)
 {
 	static uint8_t mem[STORE_LOG_SEGMENT_MIN], big[200000];

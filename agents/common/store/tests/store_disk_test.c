@@ -497,6 +497,74 @@ static void test_many_rows_convert(void **state)
 	assert_int_equal(query("PRAGMA user_version"), 5);
 }
 
+/* Replace the database by one of @format, with the same rows and without page checksums. */
+static void checksums_remove(int format)
+{
+	char old[256], sql[1024];
+	sqlite3 *db;
+
+	store_disk_close(disk);
+	disk = NULL;
+	snprintf(old, sizeof(old), "%s.old", path);
+	assert_int_equal(rename(path, old), 0);
+	snprintf(sql, sizeof(sql),
+		 "PRAGMA journal_mode = WAL; PRAGMA application_id = 0x584f5353;"
+		 "PRAGMA user_version = %d; ATTACH '%s' AS old;"
+		 "CREATE TABLE kv(k BLOB PRIMARY KEY NOT NULL, v BLOB NOT NULL, c INTEGER NOT NULL)"
+		 " WITHOUT ROWID; INSERT INTO kv SELECT * FROM old.kv;",
+		 format, old);
+	assert_int_equal(sqlite3_open(path, &db), 0);
+	assert_int_equal(sqlite3_exec(db, sql, NULL, NULL, NULL), 0);
+	sqlite3_close(db);
+	assert_int_equal(unlink(old), 0);
+}
+
+static void plain_make(void)
+{
+	const struct store_sqlite_config config = { .path = path, .wakeup = on_wakeup };
+	struct store_op op = { .key = bytes_of(&(int){ 5 }, sizeof(int)),
+			       .value = bytes_str("in the database") };
+	char reason[STORE_REASON_MAX];
+	struct store_sqlite *db;
+	struct probe p;
+
+	assert_int_equal(store_sqlite_open(&config, &db, reason), 0);
+	probe_init(&p);
+	assert_int_equal(store_submit(store_sqlite_store(db), &op, 1, &p.ticket), 0);
+	store_sqlite_close(db);
+}
+
+static void test_format_1_without_checksums(void **state)
+{
+	plain_make();
+	checksums_remove(1);
+	reopen();
+	assert_value(5, "in the database");
+	assert_int_equal(query("PRAGMA user_version"), 3);
+}
+
+static void test_format_2(void **state)
+{
+	char copy[256], reason[STORE_REASON_MAX];
+
+	plain_make();
+	reopen();
+	set(6, "in the log");
+	checksums_remove(2);
+	/* A copy that cannot be made leaves the old file in use. */
+	snprintf(copy, sizeof(copy), "%s.compact", path);
+	assert_int_equal(mkdir(copy, 0700), 0);
+	assert_int_not_equal(try_open(reason), 0);
+	assert_non_null(strstr(reason, "cannot convert"));
+	assert_int_equal(rmdir(copy), 0);
+	/* The copy of an interrupted conversion is discarded. */
+	assert_int_equal(mknod(copy, S_IFREG | 0600, 0), 0);
+	reopen();
+	assert_int_equal(query("PRAGMA user_version"), 3);
+	assert_value(5, "in the database");
+	assert_value(6, "in the log");
+}
+
 static void test_format_4(void **state)
 {
 	reopen();
@@ -601,6 +669,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_log_grows_with_database, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_long_values, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_many_rows_convert, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_format_1_without_checksums, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_format_2, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_format_4, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_lost_long_value, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_short_rows_leave_sqlite, setup, teardown),
