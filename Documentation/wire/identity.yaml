@@ -58,6 +58,7 @@ messages:
       - { name: https, type: addr, doc: Its HTTP listener with TLS. }
       - { name: node, type: id, doc: "A node of the requested machine that is not revoked, even if it was removed." }
       - { name: several, type: flag, doc: There is more than one such node. }
+      - { name: save-error, type: u32, checks: {max: 4095}, doc: "Why its trust records are in memory only, as a positive errno." }
   - name: identity-sign
     doc: >-
       Request a client certificate. The response is an identity-signed, or empty while

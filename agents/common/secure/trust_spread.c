@@ -277,7 +277,7 @@ static void tick(void *ctx)
 	env_timer_set(s->env, &s->member->timer, TICK_NS);
 	if (*s->member->credentials.dir && files_stamp(&s->member->credentials) != s->member->stamp)
 		secure_reload(s);
-	secure_records_commit(s);
+	secure_records_changed(s);
 	member_recheck(s);
 	keys_tick(s);
 	grant_tick(s);

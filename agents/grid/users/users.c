@@ -62,7 +62,7 @@ static void desired_changed(void *ctx)
 			if (c.value.has_fingerprint && !c.revoked)
 				records_add(records, RECORD_ENROLLED, &c.value.fingerprint);
 		}
-		secure_records_commit(u->agent->secure);
+		secure_records_changed(u->agent->secure);
 	}
 	notify(u);
 }

@@ -18,7 +18,8 @@ static void audit(struct identity *x, struct control_client *client, const char 
 }
 
 static int add_records(struct identity *x, struct control_client *client,
-		       const struct wire_identity_update *m, char *reason)
+		       const struct wire_identity_update *m, struct wire_identity_status *status,
+		       char *reason)
 {
 	struct records *records = secure_records(x->agent->secure);
 	uint64_t refused = records->refused;
@@ -34,14 +35,16 @@ static int add_records(struct identity *x, struct control_client *client,
 		audit(x, client, "make a join line", "");
 		records_add(records, RECORD_INVITED, &m->invite);
 	}
-	/* A full disk must not prevent a revocation: the peers and the store keep it. */
-	secure_records_commit(x->agent->secure);
+	/* A full disk must not prevent a revocation. The client then waits for the store. */
+	status->save_error = (uint32_t)-secure_records_commit(x->agent->secure);
+	status->has_save_error = status->save_error;
 	snprintf(reason, SECURE_REASON_MAX, "the grid's table of trust records is full");
 	return records->refused == refused ? 0 : -ENOSPC;
 }
 
 static int apply(struct identity *x, struct control_client *client,
-		 const struct wire_identity_update *m, char *reason)
+		 const struct wire_identity_update *m, struct wire_identity_status *status,
+		 char *reason)
 {
 	int err = 0;
 
@@ -51,7 +54,7 @@ static int apply(struct identity *x, struct control_client *client,
 		audit(x, client, m->share ? "share the issuer key" : "keep the issuer key", "");
 		err = secure_share_issuer(x->agent->secure, m->share, reason);
 	}
-	err = err ?: add_records(x, client, m, reason);
+	err = err ?: add_records(x, client, m, status, reason);
 	if (m->reload || m->revoke.n || desired_fresh(x->agent->desired))
 		mirror_flush(&x->mirror);
 	return err;
@@ -86,7 +89,7 @@ static void update(struct identity *x, struct control_client *client,
 					  .address = env_uv_self(x->agent->env)->addr };
 	const struct xosd_config *c = x->config;
 	char reason[SECURE_REASON_MAX];
-	int err = c->agent.insecure ? 0 : apply(x, client, m, reason);
+	int err = c->agent.insecure ? 0 : apply(x, client, m, &s, reason);
 	struct buf b = control_room();
 
 	if (err) {

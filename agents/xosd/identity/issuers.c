@@ -160,7 +160,7 @@ static void appoint(struct survey *v, uint32_t wanted, uint64_t now)
 	if (!v->score || now - i->able_ns < v->before * STAGGER_NS)
 		return;
 	records_add(v->records, RECORD_HOLDER, &v->best);
-	secure_records_commit(secure);
+	secure_records_changed(secure);
 	i->able_ns = 0;
 	i->short_ns = 0;
 }

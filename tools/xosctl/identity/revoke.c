@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -90,6 +91,13 @@ static int await_grid(struct local_node *l)
 
 	if (status != EXIT_OK)
 		return status;
+	if (!l->status.has_stored && l->status.has_save_error)
+		return fail(
+			EXIT_REFUSED,
+			"the revocation is in force but may not survive a restart: the store is "
+			"unavailable, and xosd cannot write to %s: %s. Correct that, and repeat "
+			"the command",
+			l->dir, strerror((int)l->status.save_error));
 	if (!l->status.has_stored)
 		fputs("Warning: the store is unavailable. The revocation is in force on this machine "
 		      "and was sent to the reachable ones, which cannot confirm it.\n",

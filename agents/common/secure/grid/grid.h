@@ -13,11 +13,14 @@
 /* Certificates of users that have been signed for this node and wait to be fetched. */
 #define SECURE_SIGNED_MAX 16
 
-/* NULL in insecure mode. secure_records_commit() must follow any addition. */
+/* NULL in insecure mode. One of the next two functions must follow any addition. */
 struct records *secure_records(struct secure *s);
 
 /* Enforce, save and send the added records. Return: 0, or a negative errno if they are not saved. */
-int secure_records_commit(struct secure *s);
+[[nodiscard]] int secure_records_commit(struct secure *s);
+
+/* The same for a caller that reports success to no one. A failed save is logged and repeated. */
+void secure_records_changed(struct secure *s);
 
 /* Set @timer to fire at once after each new revocation. Does nothing in insecure mode. */
 void secure_on_revocation(struct secure *s, struct env_timer *timer);

@@ -74,7 +74,7 @@ void secure_hold_issuer(struct secure *s, const struct secure_holding *config)
 		.config = *config,
 		.sharing = credentials_sharing(s->member->credentials.dir),
 	};
-	secure_records_commit(s);
+	secure_records_changed(s);
 }
 
 int secure_drop_issuer(struct secure *s)
@@ -90,7 +90,7 @@ int secure_drop_issuer(struct secure *s)
 			err = -errno;
 	}
 	secure_reload(s);
-	secure_records_commit(s);
+	secure_records_changed(s);
 	return err;
 }
 
@@ -258,6 +258,6 @@ int holder_key_recv(struct env_session *session, struct bytes msg)
 	env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: received the issuer key from node %s",
 		session->who.name);
 	secure_reload(s);
-	secure_records_commit(s);
+	secure_records_changed(s);
 	return 0;
 }

@@ -124,6 +124,12 @@ int secure_records_commit(struct secure *s)
 	return err;
 }
 
+void secure_records_changed(struct secure *s)
+{
+	/* The records are in force in memory, and each tick tries to save them again. */
+	(void)secure_records_commit(s);
+}
+
 static void add_listed(struct member *m)
 {
 	const struct trust *t = &m->credentials.trust;
@@ -137,7 +143,7 @@ static void add_listed(struct member *m)
 void grid_keep_revocations(struct secure *s)
 {
 	add_listed(s->member);
-	secure_records_commit(s);
+	secure_records_changed(s);
 }
 
 void grid_enrol(struct secure *s, gnutls_x509_crt_t crt)
@@ -145,7 +151,7 @@ void grid_enrol(struct secure *s, gnutls_x509_crt_t crt)
 	const struct xos_id fingerprint = cert_fingerprint(crt);
 
 	if (records_add(&s->member->records.set, RECORD_ENROLLED, &fingerprint))
-		secure_records_commit(s);
+		secure_records_changed(s);
 }
 
 void grid_start(struct secure *s)
@@ -202,7 +208,7 @@ static int records_recv(struct secure *s, struct bytes msg)
 	if (records_merge(set, msg) < 0)
 		return -EBADMSG;
 	if (set->n != before)
-		secure_records_commit(s);
+		secure_records_changed(s);
 	return 0;
 }
 
