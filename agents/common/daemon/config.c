@@ -141,9 +141,8 @@ int config_set(const struct config_option *o, const char *name, const char *valu
 	}
 }
 
-/* With @name NULL, the first option of the section. */
-static const struct config_option *find_option(const struct config_option *table,
-					       const char *section, const char *name)
+const struct config_option *config_find(const struct config_option *table, const char *section,
+					const char *name)
 {
 	for (const struct config_option *o = table; section && o->section; o++) {
 		if (conf_name_eq(o->section, section) &&
@@ -155,7 +154,7 @@ static const struct config_option *find_option(const struct config_option *table
 
 static int refuse_unknown(struct load *l, const char *name)
 {
-	bool has_section = find_option(l->table, l->section, NULL);
+	bool has_section = config_find(l->table, l->section, NULL);
 	struct suggestion s = { .typed = has_section || !l->section ? name : l->section };
 	const char *home = NULL;
 	char hint[96] = "";
@@ -202,12 +201,6 @@ void config_defaults(const struct config_option *table, void *out)
 	}
 }
 
-static bool legacy_was_valid(const struct config_option *o, const char *value)
-{
-	return (o->type == CONFIG_STRING || o->type == CONFIG_LIST || o->type == CONFIG_PAIRS) &&
-	       (!o->check || !o->check(value));
-}
-
 static int load_option(struct load *l, const struct config_option *o, struct conf_line *line)
 {
 	struct config_source *source = &l->sources[o - l->table];
@@ -220,10 +213,6 @@ static int load_option(struct load *l, const struct config_option *o, struct con
 		return -EINVAL;
 	}
 	source->line = l->line;
-	if (line->legacy_differs && !source->legacy_line && legacy_was_valid(o, line->legacy)) {
-		source->legacy_line = l->line;
-		memcpy(source->legacy, line->legacy, sizeof(source->legacy));
-	}
 	l->list = o->type == CONFIG_LIST ? o : NULL;
 	if (o->scope & CONFIG_REMOVED)
 		return 0;
@@ -252,7 +241,7 @@ static bool continues_list(const struct load *l, const char *text)
 		return true;
 	if (line.section)
 		return strchr(line.section, ':') || strchr(line.section, '.');
-	return line.name && !find_option(l->table, l->section, line.name);
+	return line.name && !config_find(l->table, l->section, line.name);
 }
 
 static int load_line(struct load *l, char *text)
@@ -271,7 +260,7 @@ static int load_line(struct load *l, char *text)
 		l->list = NULL;
 	}
 	if (line.name) {
-		o = find_option(l->table, l->section, line.name);
+		o = config_find(l->table, l->section, line.name);
 		if (!o)
 			return refuse_unknown(l, line.name);
 	}

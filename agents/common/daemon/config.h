@@ -142,16 +142,16 @@ struct config_origin {
 int config_set(const struct config_option *o, const char *name, const char *value, void *out,
 	       char *reason);
 
+/* Return: the option, or NULL. With @name NULL, the first option of the section. */
+const struct config_option *config_find(const struct config_option *table, const char *section,
+					const char *name);
+
 /**
  * struct config_source - where a file sets an option
  * @line: the last line that sets it; 0 if none does
- * @legacy_line: the first line from which syntax version 1 read another valid value; 0 if none
- * @legacy: that value
  */
 struct config_source {
 	unsigned int line;
-	unsigned int legacy_line;
-	char legacy[CONFIG_TEXT_MAX];
 };
 
 /**

@@ -69,23 +69,6 @@ static char *unquoted_end(char *value)
 	return p;
 }
 
-static bool legacy_read(const char *text, char *out)
-{
-	size_t len = 0;
-
-	while (text[len] && !(isspace((unsigned char)text[len]) && text[len + 1] == ';'))
-		len++;
-	while (len && isspace((unsigned char)text[len - 1]))
-		len--;
-	for (; len && isspace((unsigned char)*text); len--)
-		text++;
-	if (len >= CONFIG_TEXT_MAX)
-		return false;
-	memcpy(out, text, len);
-	out[len] = 0;
-	return true;
-}
-
 const char *conf_value_check(const char *value)
 {
 	uint32_t code;
@@ -106,7 +89,6 @@ const char *conf_value_check(const char *value)
 const char *conf_value_parse(char *text, struct conf_line *out)
 {
 	char *value = skip_blanks(text), *end;
-	bool legacy = legacy_read(text, out->legacy);
 
 	if (is_quote(*value)) {
 		end = strchr(value + 1, *value);
@@ -116,8 +98,6 @@ const char *conf_value_parse(char *text, struct conf_line *out)
 			return "unexpected text after the closing quote; quote the whole value";
 		*end = 0;
 		value++;
-		/* Quotes that this syntax requires were written for this syntax. */
-		legacy = legacy && !is_quote(*value) && !*unquoted_end(value);
 	} else if ((*value == ';' && value > text) ||
 		   (*value == '#' && (!value[1] || blank_len(value + 1)))) {
 		/* "colour = #ff0000" has a value; "rack = # none" does not. */
@@ -126,7 +106,6 @@ const char *conf_value_parse(char *text, struct conf_line *out)
 		value = trim(value, unquoted_end(value));
 	}
 	out->value = value;
-	out->legacy_differs = legacy && strcmp(value, out->legacy) != 0;
 	return conf_value_check(value);
 }
 

@@ -10,16 +10,11 @@
  * @section: name in a section header
  * @name: name of an option
  * @value: its value, without quotes and comment
- * @legacy_differs: syntax version 1, which had no quotes and no '#' comments after a value,
- *	reads another value, and the line may have been written for that version
- * @legacy: that value
  */
 struct conf_line {
 	char *section;
 	char *name;
 	char *value;
-	bool legacy_differs;
-	char legacy[CONFIG_TEXT_MAX];
 };
 
 /**

@@ -70,23 +70,23 @@ static void refused(const char *text, const char *why)
 
 static void test_values(void **state)
 {
-	/* The text after '=', its value, and what syntax version 1 read if that matters. */
-	static const char *const rows[][3] = {
-		{ "/x", "/x", NULL },
-		{ " /x # on the SSD", "/x", "/x # on the SSD" },
-		{ " /x\t#it's 'fast'", "/x", "/x\t#it's 'fast'" },
-		{ " /x ; on the SSD", "/x", NULL },
-		{ " /x#1;2", "/x#1;2", NULL },
-		{ " #ff0000", "#ff0000", NULL },
-		{ " # none", "", "# none" },
-		{ " ; none", "", NULL },
-		{ " \"/x y\" ; quoted", "/x y", "\"/x y\"" },
-		{ " '/x'", "/x", "'/x'" },
-		{ " \"/x # y\" # z", "/x # y", NULL },
-		{ " '\"/x\"'", "\"/x\"", NULL },
-		{ " user == \"a #b\"", "user == \"a #b\"", NULL },
-		{ " 5\" disk", "5\" disk", NULL },
-		{ "\u00a0Z\u00fcrich\u00a0", "Z\u00fcrich", "\u00a0Z\u00fcrich\u00a0" },
+	/* The text after '=' and its value. */
+	static const char *const rows[][2] = {
+		{ "/x", "/x" },
+		{ " /x # on the SSD", "/x" },
+		{ " /x\t#it's 'fast'", "/x" },
+		{ " /x ; on the SSD", "/x" },
+		{ " /x#1;2", "/x#1;2" },
+		{ " #ff0000", "#ff0000" },
+		{ " # none", "" },
+		{ " ; none", "" },
+		{ " \"/x y\" ; quoted", "/x y" },
+		{ " '/x'", "/x" },
+		{ " \"/x # y\" # z", "/x # y" },
+		{ " '\"/x\"'", "\"/x\"" },
+		{ " user == \"a #b\"", "user == \"a #b\"" },
+		{ " 5\" disk", "5\" disk" },
+		{ "\u00a0Z\u00fcrich\u00a0", "Z\u00fcrich" },
 	};
 	char text[128];
 
@@ -94,8 +94,6 @@ static void test_values(void **state)
 		snprintf(text, sizeof(text), "[node]\ndata-dir =%s\n", rows[i][0]);
 		load(text);
 		assert_string_equal(got.dir, rows[i][1]);
-		assert_int_equal(sources[0].legacy_line, rows[i][2] ? 2 : 0);
-		assert_string_equal(sources[0].legacy, rows[i][2] ? rows[i][2] : "");
 	}
 }
 
