@@ -127,7 +127,8 @@ static void look(void *ctx)
 	acceptance_check(d);
 	fence_report(d, &view);
 	if (d->repairing && (node_serving(d->node) || node_has_left(d->node))) {
-		recover_mark(d->agent, RECOVER_REPAIRED);
+		/* Without the mark, the next recovery only keeps the damaged files. */
+		(void)recover_mark(d->agent, RECOVER_REPAIRED);
 		d->repairing = false;
 	}
 	if (store_disk_damaged(d->agent->disk))

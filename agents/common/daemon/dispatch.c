@@ -44,9 +44,10 @@ bool dispatch_target(const struct dispatch_row *row, struct bytes msg, struct di
 
 void dispatch_unsupported(struct dispatcher *d, struct control_client *client, struct bytes msg)
 {
-	struct wire_header h = { 0 };
+	struct wire_header h;
 
-	wire_header_decode(msg, &h);
+	if (wire_header_decode(msg, &h))
+		h.type = 0;
 	control_done(
 		client, control_number(msg), -EOPNOTSUPP,
 		d->table->ebadmsg ?

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <common/base/assert.h>
 #include <common/wire/generated/control.h>
 
 /* Longest encoded fragment. */
@@ -32,7 +33,7 @@ static inline struct bytes fragment_encode(struct bytes msg, size_t *offset, uin
 	};
 
 	*offset += m.data.len;
-	wire_ctl_fragment_encode(&m, &b);
+	xassert(!wire_ctl_fragment_encode(&m, &b));
 	return buf_bytes(&b);
 }
 

@@ -267,7 +267,7 @@ static void attempt_commit(struct run_job *j)
 		member_advance(j);
 	if (!a->member) {
 		attempt_enter(a, RUN_COMMITTING);
-		txn_commit(a->txn, &a->commit);
+		xassert(!txn_commit(a->txn, &a->commit));
 		return;
 	}
 	s = run_remote_receipt(a->member, a->stored);

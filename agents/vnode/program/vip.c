@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include <common/base/assert.h>
 #include <common/base/crc32c.h>
 #include <dserver/grid/leaderless.h>
 #include <grid/desired/sites.h>
@@ -118,7 +119,7 @@ static void release(struct vnoded *d, const struct desired_state *state,
 	if (shared && !vip_spec_decode(e->value, &spec)) {
 		spec.owner = spec.machines = bytes_str("");
 		spec.ports_n = 0;
-		vip_spec_encode(&spec, &value);
+		xassert(!vip_spec_encode(&spec, &value));
 	}
 	update(d, e->name, e, buf_bytes(&value));
 }

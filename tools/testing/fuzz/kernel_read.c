@@ -53,7 +53,8 @@ static void answer(struct bytes request, bool authentic)
 		bool opened = hot_reply_plausible(reply) && hot_reply_open(&keys, reply, &plain);
 
 		xassert(opened);
-		hot_copy_decode(plain.result, true, &copy);
+		/* Any result is valid for arbitrary input. */
+		(void)hot_copy_decode(plain.result, true, &copy);
 	}
 	free(dgram);
 }

@@ -109,7 +109,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	uint8_t *copy;
 	size_t len;
 
-	wire_header_decode(bytes_of(data, size), &h);
+	/* Any result is valid for arbitrary input. */
+	(void)wire_header_decode(bytes_of(data, size), &h);
 	wire_frame_len(bytes_of(data, size), &len);
 	if (size <= WIRE_MSG_LEN_MAX)
 		compare_codecs(&wire_dht_stored_set, bytes_of(data, size));

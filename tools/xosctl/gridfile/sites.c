@@ -2,6 +2,8 @@
 /* The section "sites". Those of a program's option "https" are not listed here. */
 #include "plan.h"
 
+#include <stdio.h>
+
 #include <grid/desired/vnode_spec.h>
 
 #include "desired.h"
@@ -11,7 +13,9 @@ void describe_site(struct bytes value, struct fields *out)
 {
 	struct site_edit e = { .force = false };
 
-	site_decode("", value, &e.site);
+	if (site_decode("", value, &e.site))
+		fputs("Warning: the stored entry of a site is malformed; its options are not shown.\n",
+		      stderr);
 	words_show(site_words, &e, out);
 	if (e.site.certificates)
 		fields_add(out, "certificate", CERTIFICATE_STORED);

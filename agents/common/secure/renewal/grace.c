@@ -53,7 +53,8 @@ void grace_record(struct grace *g, const char *dir, int64_t now_s)
 					g->days[i]);
 	/* Only xosd may be able to write here. A failed write is repeated the next day. */
 	if (*dir)
-		secure_file_write(secure_path(path, dir, GRACE_FILE), 0644, text, len, reason);
+		(void)secure_file_write(secure_path(path, dir, GRACE_FILE), 0644, text, len,
+					reason);
 }
 
 uint32_t grace_used(const struct grace *g, int64_t expired_s, int64_t now_s)

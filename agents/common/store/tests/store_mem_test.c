@@ -41,7 +41,7 @@ static void done(void *ctx, int status)
 	seen.order[seen.n] = p->id;
 	seen.status[seen.n++] = status;
 	if (p->again)
-		store_submit(p->again, &op, 1, p->more);
+		assert_int_equal(store_submit(p->again, &op, 1, p->more), 0);
 }
 
 static void probe_init(struct probe *p, int id)

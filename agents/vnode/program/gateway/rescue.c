@@ -7,6 +7,7 @@
 
 #include <unistd.h>
 
+#include <common/base/assert.h>
 #include <dserver/grid/entry.h>
 #include <libxos/service_attach.h>
 #include <vnoded/http/http.h>
@@ -71,7 +72,7 @@ static void make_copy(struct web_client *c)
 		http_copy_answered(b->copy);
 		input.len = 0;
 	}
-	wire_gw_http_encode(&m, &state);
+	xassert(!wire_gw_http_encode(&m, &state));
 	proxy_client_pause(&c->http);
 	http_copy_send(b->copy, buf_bytes(&state), input, conn_output(&c->http.conn), resume);
 }
