@@ -404,7 +404,7 @@ struct dir_cursor {
 /* Remove a final clause "after CURSOR" from @text. Return: the cursor, empty if there is none. */
 struct bytes cursor_split(struct bytes *text);
 /* Decode into @t->after; false if this query did not produce the text. */
-bool cursor_decode(struct dir_task *t, struct bytes text);
+[[nodiscard]] bool cursor_decode(struct dir_task *t, struct bytes text);
 /* Encode @t->last as the cursor of the operation. */
 void cursor_encode(struct dir_task *t);
 

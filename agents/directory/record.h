@@ -49,7 +49,8 @@ struct xos_id dir_owner_id(struct bytes user);
  *
  * Return: 0, or -EMSGSIZE when it is longer than DIR_RECORD_MAX or the buffer.
  */
-int dir_record_encode(struct wire_dir_record *m, const struct attr_set *set, struct buf *out);
+[[nodiscard]] int dir_record_encode(struct wire_dir_record *m, const struct attr_set *set,
+				    struct buf *out);
 
 /**
  * dir_record_attrs() - the attributes of a record

@@ -61,7 +61,7 @@ struct bytes group_key(uint8_t *mem, struct bytes topic, struct bytes name);
 void group_init(struct group *g, struct bytes owner);
 
 /* Return: 0 or -EBADMSG. */
-int group_decode(struct group *g, struct bytes value);
+[[nodiscard]] int group_decode(struct group *g, struct bytes value);
 
 /* Return: the oldest message that a stored group or named subscriber awaits; UINT64_MAX if damaged. */
 uint64_t group_oldest(struct bytes value);

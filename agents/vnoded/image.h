@@ -42,7 +42,7 @@ void image_exit(struct image *i);
 int image_begin(struct image *i);
 
 /* Append to the new one. Return: 0 or a negative errno. */
-int image_write(struct image *i, struct bytes data);
+[[nodiscard]] int image_write(struct image *i, struct bytes data);
 
 /* The new one takes the place of the old one, or is given up. */
 void image_end(struct image *i, bool good);

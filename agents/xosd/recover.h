@@ -21,7 +21,7 @@
 const char *recover_path(const struct agent *a, const char *name, char *out);
 bool recover_marked(const struct agent *a, const char *name);
 /* Create the directory @name. Return: true if it exists. */
-bool recover_mark(const struct agent *a, const char *name);
+[[nodiscard]] bool recover_mark(const struct agent *a, const char *name);
 
 /* As agent_disk(). Return: 0, or -1 after a line in the log. */
 int recover_open(struct agent *a, uint64_t table_max, uint64_t sqlite_max);

@@ -142,7 +142,7 @@ def gen_event(out, fam, op):
     out.kdoc(f"{name}_parse() - {sentence(op.doc)}",
              [("ev", f"event of the group {op.mcgrp}"), ("out", "its attributes, borrowed")],
              ret="as xnl_event_parse(): -ENOMSG when it is another event.")
-    out.add(*call_lines(f"static inline int {name}_parse(",
+    out.add(*call_lines(f"[[nodiscard]] static inline int {name}_parse(",
                         ["const struct xnl_event *ev", f"struct {struct} *out"]), "{",
             f"\treturn xnl_event_parse(ev, {op_ref(fam, op)}, out);", "}", "")
 

@@ -114,19 +114,19 @@ def gen_message(out, wire, m):
     out.kdoc(f"wire_{name}_encode() - append a whole message: {sentence(m.doc)}",
              [("m", "its contents"), ("out", "where to; unchanged on failure")],
              ret="as wire_encode().")
-    out.add(*call_lines(f"static inline int wire_{name}_encode(",
+    out.add(*call_lines(f"[[nodiscard]] static inline int wire_{name}_encode(",
                         [f"const struct wire_{s} *m", "struct buf *out"]), "{",
             f"\treturn wire_encode(&wire_{name}_msg, m, out);", "}", "")
     out.kdoc(f"wire_{name}_decode() - decode a whole message",
              [("in", "exactly one message; @m borrows it"), ("m", "result; undefined on failure")],
              ret="as wire_decode().")
-    out.add(*call_lines(f"static inline int wire_{name}_decode(",
+    out.add(*call_lines(f"[[nodiscard]] static inline int wire_{name}_decode(",
                         ["struct bytes in", f"struct wire_{s} *m"]), "{",
             f"\treturn wire_decode(&wire_{name}_msg, in, m);", "}", "")
     out.kdoc(f"wire_{name}_body_decode() - decode a message whose header is decoded",
              [("h", "from wire_header_decode(); @m borrows its body"),
               ("m", "result; undefined on failure")], ret="as wire_decode().")
-    out.add(*call_lines(f"static inline int wire_{name}_body_decode(",
+    out.add(*call_lines(f"[[nodiscard]] static inline int wire_{name}_body_decode(",
                         ["const struct wire_header *h", f"struct wire_{s} *m"]), "{",
             f"\treturn wire_body_decode(&wire_{name}_msg, h, m);", "}", "")
 

@@ -26,13 +26,14 @@ int desired_check_store(void);
 const char *desired_local_machine(void);
 
 /* Apply all @changes or none; for administrators. @version may be NULL. */
-int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *version);
+[[nodiscard]] int desired_write(const struct desired_change *changes, uint32_t n,
+				uint64_t *version);
 /*
  * The same, but losing against another update sets @conflict, and an unknown outcome sets
  * @timed_out. Each is an error only if its pointer is NULL.
  */
-int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t *version,
-		      bool *conflict, bool *timed_out);
+[[nodiscard]] int desired_try_write(const struct desired_change *changes, uint32_t n,
+				    uint64_t *version, bool *conflict, bool *timed_out);
 
 /*
  * Wait a few seconds until every reachable agent has applied @version. A warning on standard error

@@ -14,6 +14,6 @@
 int recovery_check(const struct agent *a, bool recover);
 
 /* Durably revoke another node. */
-int recovery_revoke(struct agent *a, const struct xos_id *id);
+[[nodiscard]] int recovery_revoke(struct agent *a, const struct xos_id *id);
 
 #endif

@@ -61,8 +61,8 @@ int secure_text_read(const char *path, bool secret, struct secure_blob *out, cha
  *
  * Return: 0 or a negative errno; the old file is still there then.
  */
-int secure_file_write(const char *path, unsigned int mode, const void *data, size_t len,
-		      char *reason);
+[[nodiscard]] int secure_file_write(const char *path, unsigned int mode, const void *data,
+				    size_t len, char *reason);
 
 /* Changes when the file is replaced, rewritten or given other permissions; 0 if it is missing. */
 uint64_t secure_file_stamp(const char *path);

@@ -37,7 +37,7 @@ int secure_key_load(const char *path, struct secure_key *key, char *reason);
  *
  * Return: 0 or a negative errno.
  */
-int secure_key_store(const char *path, const struct secure_key *key, char *reason);
+[[nodiscard]] int secure_key_store(const char *path, const struct secure_key *key, char *reason);
 
 /**
  * secure_key_derive() - HKDF-SHA256 (RFC 5869) without salt

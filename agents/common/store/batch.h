@@ -34,8 +34,8 @@ int store_batch_check(const struct store_op *ops, uint32_t n, uint64_t *bytes);
  *
  * Return: 0 or -EMSGSIZE.
  */
-int store_batch_encode(const struct store_op *ops, uint32_t n, const struct bytes *old,
-		       struct buf *out);
+[[nodiscard]] int store_batch_encode(const struct store_op *ops, uint32_t n,
+				     const struct bytes *old, struct buf *out);
 
 /**
  * store_batch_next() - read the next operation
@@ -45,6 +45,6 @@ int store_batch_encode(const struct store_op *ops, uint32_t n, const struct byte
  *
  * Return: 0, -ENODATA at the end, -EBADMSG when it is no batch.
  */
-int store_batch_next(struct bytes *in, struct store_op *op, bool *patch);
+[[nodiscard]] int store_batch_next(struct bytes *in, struct store_op *op, bool *patch);
 
 #endif

@@ -51,8 +51,8 @@ struct store_log {
 	const struct store_log_ops *ops;
 };
 
-static inline int store_log_append(struct store_log *log, struct bytes record,
-				   struct store_ticket *ticket)
+[[nodiscard]] static inline int store_log_append(struct store_log *log, struct bytes record,
+						 struct store_ticket *ticket)
 {
 	return log->ops->append(log, record, ticket);
 }

@@ -24,8 +24,8 @@ struct log_jobs {
 };
 
 /* Give a copy of record number @seq to the writer. Return: 0, or -ENOSPC without memory. */
-int log_job_submit(struct log_jobs *jobs, struct store_writer *w, uint64_t seq, struct bytes record,
-		   struct store_ticket *ticket);
+[[nodiscard]] int log_job_submit(struct log_jobs *jobs, struct store_writer *w, uint64_t seq,
+				 struct bytes record, struct store_ticket *ticket);
 
 /* Read the next record; *@pos is 0 at first. Return: false after the last one. */
 bool log_job_next(const struct log_job *j, size_t *pos, struct bytes *record);

@@ -25,6 +25,6 @@ size_t store_patch_encode(struct bytes old, struct bytes value, const struct sto
 			  uint8_t *out);
 
 /* Append the value that @patch makes of @old to @out. Return: 0 or -EBADMSG. */
-int store_patch_apply(struct bytes old, struct bytes patch, struct buf *out);
+[[nodiscard]] int store_patch_apply(struct bytes old, struct bytes patch, struct buf *out);
 
 #endif

@@ -62,7 +62,7 @@ static inline size_t store_record_size(size_t len)
  *
  * Return: 0 or -EMSGSIZE.
  */
-int store_record_encode(const struct store_record *r, uint64_t salt, struct buf *out);
+[[nodiscard]] int store_record_encode(const struct store_record *r, uint64_t salt, struct buf *out);
 
 /**
  * store_record_decode() - read the record that starts at a place
@@ -73,7 +73,7 @@ int store_record_encode(const struct store_record *r, uint64_t salt, struct buf 
  * Return: 0; -ENODATA when the place was never written (zeros, or the end);
  * -EBADMSG when what is there is no whole record.
  */
-int store_record_decode(struct bytes in, uint64_t salt, struct store_record *out);
+[[nodiscard]] int store_record_decode(struct bytes in, uint64_t salt, struct store_record *out);
 
 /**
  * struct store_record_scan - where an unbroken run of records ended

@@ -93,7 +93,7 @@ int segment_spare_make(struct segment_spare *s, int dir, uint64_t size, uint64_t
 void segment_spare_drop(struct segment_spare *s, int dir);
 
 /* Write and sync the header of the file @fd. Return: 0 or a negative errno. */
-int segment_header_write(int fd, uint64_t first, uint64_t salt);
+[[nodiscard]] int segment_header_write(int fd, uint64_t first, uint64_t salt);
 
 /**
  * segment_begin() - turn the spare, which there is, into a segment, synced
@@ -104,7 +104,7 @@ int segment_header_write(int fd, uint64_t first, uint64_t salt);
  *
  * Return: 0 or a negative errno.
  */
-int segment_begin(int dir, uint64_t size, uint64_t first, struct segment *s);
+[[nodiscard]] int segment_begin(int dir, uint64_t size, uint64_t first, struct segment *s);
 
 /**
  * segment_open() - open a segment
@@ -140,7 +140,7 @@ void segment_direct(struct segment *s);
  *
  * Return: 0 or a negative errno of write(2).
  */
-int segment_write(struct segment *s, struct buf *out);
+[[nodiscard]] int segment_write(struct segment *s, struct buf *out);
 
 /**
  * segment_resume() - write again what the segment has, and zeros behind it; not synced
@@ -149,7 +149,7 @@ int segment_write(struct segment *s, struct buf *out);
  *
  * Return: 0 or a negative errno of write(2).
  */
-int segment_resume(struct segment *s, struct bytes records);
+[[nodiscard]] int segment_resume(struct segment *s, struct bytes records);
 
 /**
  * segment_erase() - write zeros up to the end of the segment; not synced
@@ -158,7 +158,7 @@ int segment_resume(struct segment *s, struct bytes records);
  *
  * Return: 0 or a negative errno of write(2).
  */
-int segment_erase(const struct segment *s, uint64_t from);
+[[nodiscard]] int segment_erase(const struct segment *s, uint64_t from);
 
 /**
  * segment_on_disk() - check that the disk itself, not only the page cache, has the records
@@ -177,7 +177,7 @@ bool segment_on_disk(const struct segment *s, struct bytes records);
  *
  * Return: 0 or a negative errno.
  */
-int segment_retire(int dir, uint64_t first, bool keep);
+[[nodiscard]] int segment_retire(int dir, uint64_t first, bool keep);
 
 /**
  * segment_close() - close the file

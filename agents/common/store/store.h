@@ -166,8 +166,8 @@ static inline uint32_t store_weight(size_t len)
 	return 1 + (uint32_t)(len / 1024);
 }
 
-static inline int store_submit(struct store *store, const struct store_op *ops, uint32_t n,
-			       struct store_ticket *ticket)
+[[nodiscard]] static inline int store_submit(struct store *store, const struct store_op *ops,
+					     uint32_t n, struct store_ticket *ticket)
 {
 	return store->ops->submit(store, ops, n, ticket);
 }

@@ -16,11 +16,12 @@
 #define WIRE_INLINE static inline __attribute__((always_inline))
 
 bool wire_string_ok(struct bytes s);
-int wire_nested_decode(const struct wire_set *set, struct bytes in, void *out, unsigned int depth);
-int wire_nested_encode(const struct wire_set *set, const void *in, struct buf *out,
-		       unsigned int depth);
-int wire_list_encode(const struct wire_field *f, uint16_t attr, const void *in, struct buf *out,
-		     unsigned int depth);
+[[nodiscard]] int wire_nested_decode(const struct wire_set *set, struct bytes in, void *out,
+				     unsigned int depth);
+[[nodiscard]] int wire_nested_encode(const struct wire_set *set, const void *in, struct buf *out,
+				     unsigned int depth);
+[[nodiscard]] int wire_list_encode(const struct wire_field *f, uint16_t attr, const void *in,
+				   struct buf *out, unsigned int depth);
 
 /** struct tlv - one attribute found in the input */
 struct tlv {
@@ -81,7 +82,8 @@ WIRE_INLINE void int_store(uint8_t *p, size_t len, uint64_t v)
 	}
 }
 
-WIRE_INLINE int int_decode(const struct wire_field *f, struct bytes in, void *out, size_t len)
+[[nodiscard]] WIRE_INLINE int int_decode(const struct wire_field *f, struct bytes in, void *out,
+					 size_t len)
 {
 	uint64_t v;
 
@@ -97,7 +99,7 @@ WIRE_INLINE int int_decode(const struct wire_field *f, struct bytes in, void *ou
 	return 0;
 }
 
-WIRE_INLINE int addr_decode(struct bytes in, struct xos_addr *out)
+[[nodiscard]] WIRE_INLINE int addr_decode(struct bytes in, struct xos_addr *out)
 {
 	if (in.len != WIRE_ADDR_LEN)
 		return -EBADMSG;
@@ -108,8 +110,8 @@ WIRE_INLINE int addr_decode(struct bytes in, struct xos_addr *out)
 	return 0;
 }
 
-WIRE_INLINE int value_decode(const struct wire_field *f, struct bytes in, void *out,
-			     unsigned int depth)
+[[nodiscard]] WIRE_INLINE int value_decode(const struct wire_field *f, struct bytes in, void *out,
+					   unsigned int depth)
 {
 	switch (f->kind) {
 	case WIRE_K_U8:
@@ -166,8 +168,8 @@ WIRE_INLINE void list_grow(void *out, const uint8_t *start, const struct tlv *t)
 	memcpy(out, &l, sizeof(l));
 }
 
-WIRE_INLINE int list_decode(const struct wire_field *f, const uint8_t *start, const struct tlv *t,
-			    void *out, unsigned int depth)
+[[nodiscard]] WIRE_INLINE int list_decode(const struct wire_field *f, const uint8_t *start,
+					  const struct tlv *t, void *out, unsigned int depth)
 {
 	/* Each element is checked here so that wire_list_next() cannot meet a bad one. */
 	int err = value_decode(f, t->value, NULL, depth);
@@ -191,8 +193,8 @@ WIRE_INLINE uint8_t *tlv_begin(struct buf *out, uint16_t attr, size_t len)
 	return p + WIRE_TLV_LEN;
 }
 
-WIRE_INLINE int int_encode(const struct wire_field *f, uint16_t attr, const void *in,
-			   struct buf *out, size_t len)
+[[nodiscard]] WIRE_INLINE int int_encode(const struct wire_field *f, uint16_t attr, const void *in,
+					 struct buf *out, size_t len)
 {
 	uint64_t v = 0;
 	uint8_t *p;
@@ -207,8 +209,8 @@ WIRE_INLINE int int_encode(const struct wire_field *f, uint16_t attr, const void
 	return 0;
 }
 
-WIRE_INLINE int bytes_encode(const struct wire_field *f, uint16_t attr, struct bytes in,
-			     struct buf *out)
+[[nodiscard]] WIRE_INLINE int bytes_encode(const struct wire_field *f, uint16_t attr,
+					   struct bytes in, struct buf *out)
 {
 	uint8_t *p;
 
@@ -224,8 +226,8 @@ WIRE_INLINE int bytes_encode(const struct wire_field *f, uint16_t attr, struct b
 	return 0;
 }
 
-WIRE_INLINE int nest_encode(const struct wire_field *f, uint16_t attr, const void *in,
-			    struct buf *out, unsigned int depth)
+[[nodiscard]] WIRE_INLINE int nest_encode(const struct wire_field *f, uint16_t attr, const void *in,
+					  struct buf *out, unsigned int depth)
 {
 	uint8_t *p = tlv_begin(out, attr, 0);
 	/* A copy, so that @out can stay in registers. */
@@ -241,8 +243,8 @@ WIRE_INLINE int nest_encode(const struct wire_field *f, uint16_t attr, const voi
 	return err;
 }
 
-WIRE_INLINE int value_encode(const struct wire_field *f, uint16_t attr, const void *in,
-			     struct buf *out, unsigned int depth)
+[[nodiscard]] WIRE_INLINE int value_encode(const struct wire_field *f, uint16_t attr,
+					   const void *in, struct buf *out, unsigned int depth)
 {
 	const struct xos_addr *addr = in;
 	uint8_t *p;
@@ -287,8 +289,8 @@ WIRE_INLINE int value_encode(const struct wire_field *f, uint16_t attr, const vo
 }
 
 /* Encode attribute @attr of the struct at @in, if it is present. */
-WIRE_INLINE int field_encode(const struct wire_field *f, uint16_t attr, const uint8_t *in,
-			     struct buf *out, unsigned int depth)
+[[nodiscard]] WIRE_INLINE int field_encode(const struct wire_field *f, uint16_t attr,
+					   const uint8_t *in, struct buf *out, unsigned int depth)
 {
 	struct buf inner = *out;
 	uint32_t n;
@@ -316,8 +318,9 @@ WIRE_INLINE uint16_t attr_at(struct bytes in, size_t pos)
  * Decode attribute @attr if it is the next one. *@next is the number of the one at *@pos.
  * Return: false if it is malformed, or required and not the next one.
  */
-WIRE_INLINE bool field_decode(const struct wire_field *f, uint16_t attr, struct bytes in,
-			      size_t *pos, uint16_t *next, uint8_t *out, unsigned int depth)
+[[nodiscard]] WIRE_INLINE bool field_decode(const struct wire_field *f, uint16_t attr,
+					    struct bytes in, size_t *pos, uint16_t *next,
+					    uint8_t *out, unsigned int depth)
 {
 	uint32_t n = 0;
 	struct tlv t;

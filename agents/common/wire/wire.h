@@ -155,7 +155,7 @@ struct wire_header {
  *
  * Return: 0 or -EBADMSG.
  */
-int wire_header_decode(struct bytes in, struct wire_header *h);
+[[nodiscard]] int wire_header_decode(struct bytes in, struct wire_header *h);
 
 /**
  * wire_header_encode() - write the header of a message whose attributes are in place
@@ -197,7 +197,7 @@ int wire_local_frame_len(struct bytes in, size_t *len);
  * longer than its limit, -EINVAL when a value is out of range, a string is not
  * UTF-8 or a list that must not be empty is.
  */
-int wire_encode(const struct wire_msg *msg, const void *in, struct buf *out);
+[[nodiscard]] int wire_encode(const struct wire_msg *msg, const void *in, struct buf *out);
 
 /**
  * wire_decode() - decode a whole message
@@ -208,7 +208,7 @@ int wire_encode(const struct wire_msg *msg, const void *in, struct buf *out);
  * Return: 0; -EBADMSG when it is malformed, of another type, over a limit or
  * has a single attribute twice; -EPROTO when a required attribute is missing.
  */
-int wire_decode(const struct wire_msg *msg, struct bytes in, void *out);
+[[nodiscard]] int wire_decode(const struct wire_msg *msg, struct bytes in, void *out);
 
 /**
  * wire_body_decode() - decode the attributes of a message whose header is decoded
@@ -218,7 +218,8 @@ int wire_decode(const struct wire_msg *msg, struct bytes in, void *out);
  *
  * Return: as wire_decode().
  */
-int wire_body_decode(const struct wire_msg *msg, const struct wire_header *h, void *out);
+[[nodiscard]] int wire_body_decode(const struct wire_msg *msg, const struct wire_header *h,
+				   void *out);
 
 /**
  * wire_seq() - number of a request, or of a part of its answer
@@ -241,7 +242,7 @@ uint32_t wire_seq(struct bytes body);
  *
  * Return: as wire_encode().
  */
-int wire_set_encode(const struct wire_set *set, const void *in, struct buf *out);
+[[nodiscard]] int wire_set_encode(const struct wire_set *set, const void *in, struct buf *out);
 
 /**
  * wire_set_decode() - decode attributes without a header
@@ -251,7 +252,7 @@ int wire_set_encode(const struct wire_set *set, const void *in, struct buf *out)
  *
  * Return: as wire_decode().
  */
-int wire_set_decode(const struct wire_set *set, struct bytes in, void *out);
+[[nodiscard]] int wire_set_decode(const struct wire_set *set, struct bytes in, void *out);
 
 /**
  * wire_msg_find() - table of a message type

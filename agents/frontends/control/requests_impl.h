@@ -81,7 +81,7 @@ bool request_may_write(struct requests *all, struct control_client *client, uint
 /* How the value of @key is decoded for this client; NULL if it gets the stored bytes. */
 txn_decode_fn request_decoder(const struct request *req, struct bytes key);
 /* Apply that. Return: as txn_decode(). */
-int request_decode(const struct request *req, struct bytes key, struct bytes *value);
+[[nodiscard]] int request_decode(const struct request *req, struct bytes key, struct bytes *value);
 
 /**
  * request_start() - make a request

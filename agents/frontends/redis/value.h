@@ -213,7 +213,7 @@ static inline bool redis_is_key(struct bytes key)
 }
 
 /* A txn_decode_fn for clients that know only strings. Any other type gives -ENOSTR. */
-int redis_string_decode(struct bytes *value, uint64_t *expires_us);
+[[nodiscard]] int redis_string_decode(struct bytes *value, uint64_t *expires_us);
 
 /* All values that are not strings, and a few plain strings. */
 extern const struct txn_spared redis_not_strings;

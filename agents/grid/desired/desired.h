@@ -87,8 +87,8 @@ struct desired_update {
 };
 
 /* @changes are copied. Return: 0; -ENOENT or -ECONNREFUSED if xosd does not run; -EMSGSIZE. */
-int desired_update(struct desired *d, struct desired_update *u,
-		   const struct desired_change *changes, uint32_t n);
+[[nodiscard]] int desired_update(struct desired *d, struct desired_update *u,
+				 const struct desired_change *changes, uint32_t n);
 /* Harmless for an update that is zeroed or has ended. */
 void desired_update_cancel(struct desired_update *u);
 

@@ -37,7 +37,7 @@ struct wire_history_change history_latest(const struct desired_state *s, const c
 					  const char *name);
 
 /* Return: false if @e is malformed, or was copied from another version by a restore. */
-bool history_decode(const struct desired_entry *e, struct wire_history_record *out);
+[[nodiscard]] bool history_decode(const struct desired_entry *e, struct wire_history_record *out);
 
 /* The word for a kind of entry in messages. */
 const char *history_label(const char *kind);

@@ -46,8 +46,8 @@ struct sites {
 	for (const struct site *(s) = (all)->v; (s) < (all)->v + (all)->n; (s)++)
 
 /* Both return 0 or a negative errno. */
-int site_encode(const struct site *s, struct buf *out);
-int site_decode(const char *name, struct bytes value, struct site *out);
+[[nodiscard]] int site_encode(const struct site *s, struct buf *out);
+[[nodiscard]] int site_decode(const char *name, struct bytes value, struct site *out);
 
 /* The site of the first of a program's @names, which is removed. Return: false if there is none. */
 bool site_of_program(struct bytes program, const struct xos_addr *vip, struct bytes *names,

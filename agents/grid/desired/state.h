@@ -76,7 +76,7 @@ struct desired_change {
 };
 
 /* No bytes are the empty state. Return: 0, -EBADMSG, -EPROTO for a later format, or -ENOMEM. */
-int desired_state_decode(struct bytes encoded, struct desired_state **out);
+[[nodiscard]] int desired_state_decode(struct bytes encoded, struct desired_state **out);
 
 /**
  * desired_state_apply() - make the next version

@@ -289,8 +289,8 @@ uint64_t txn_now(const struct txns *txns);
 int txn_time_status(const struct txns *txns);
 
 /* Apply @decode at the present time. Return: 0, -ENOENT if expired, its error, or txn_time_status(). */
-int txn_decode(const struct txns *txns, txn_decode_fn decode, struct bytes *value,
-	       uint64_t *expires_us);
+[[nodiscard]] int txn_decode(const struct txns *txns, txn_decode_fn decode, struct bytes *value,
+			     uint64_t *expires_us);
 
 /**
  * txn_age() - the age of a transaction that begins now
@@ -355,7 +355,7 @@ int txn_do(struct txn *txn, struct txn_step *step);
  *
  * Return: 0 (then @commit->done follows, later); -EBUSY a step is under way.
  */
-int txn_commit(struct txn *txn, struct txn_commit *commit);
+[[nodiscard]] int txn_commit(struct txn *txn, struct txn_commit *commit);
 
 /**
  * txn_abort() - forget a transaction; no callback follows, of its steps neither

@@ -260,7 +260,7 @@ void txn_record_end(struct txn_record *r, const struct dht_version *id);
 void txn_record_unend(struct txn_record *r, const struct dht_version *id);
 uint8_t txn_record_outcome(const struct txn_record *r, const struct wire_dht_vote *v,
 			   const struct dht_version *id);
-int txn_record_encode(struct txn_record *r, struct buf *out);
+[[nodiscard]] int txn_record_encode(struct txn_record *r, struct buf *out);
 
 /* merge.c */
 bool txn_vote_counts(uint32_t majority, const struct wire_dht_vote *v);

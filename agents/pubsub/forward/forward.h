@@ -33,7 +33,7 @@ void outbox_remotes_end(struct outbox *o, int status);
 /* Return: true if the calls of the round were sent to the delegate of @key. */
 bool group_forward(struct group_round *r, struct bytes key, forward_result_fn done);
 /* Return: 0, or -ETIMEDOUT if they are malformed. */
-int group_results_decode(struct group_round *r, struct bytes results);
+[[nodiscard]] int group_results_decode(struct group_round *r, struct bytes results);
 bool group_serve(void *ctx, struct forward_job *job, struct bytes key, struct bytes operations);
 /* Select the jobs of other nodes for a round. Return: false if its leader gets no memory. */
 bool group_remotes_begin(struct group_round *r);

@@ -41,6 +41,7 @@ uint32_t attr_files_read(struct attr_set *set, const char *folder);
  * Return: 0; -EINVAL for a bad name or value, -ENOENT when there is nothing to remove, -ENOSPC
  * when the folder has as many files as are read, or a negative errno of the file system.
  */
-int attr_files_keep(const char *folder, struct bytes name, const struct bytes *value, char *reason);
+[[nodiscard]] int attr_files_keep(const char *folder, struct bytes name, const struct bytes *value,
+				  char *reason);
 
 #endif

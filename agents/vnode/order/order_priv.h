@@ -198,7 +198,7 @@ void members_set(struct order_group *g, const struct order_members *m, uint64_t 
 uint64_t members_before(const struct order_group *g, uint64_t index, struct order_members *out);
 /* Entries from @index on are gone: which membership is the newest now? */
 void members_revert(struct order_group *g, uint64_t index);
-int members_decode(struct bytes data, struct order_members *out);
+[[nodiscard]] int members_decode(struct bytes data, struct order_members *out);
 void members_append(struct order_group *g, const struct order_members *m);
 /* A change of the voters has its first half committed: order the second. */
 void members_finish(struct order_group *g);
@@ -316,8 +316,8 @@ int snap_scan(struct order_group *g, uint32_t number, store_visit_fn visit, void
 
 int snap_read_chunk(struct order_group *g, uint64_t id, uint32_t number, struct bytes *stored,
 		    struct wire_order_chunk *c);
-int snap_submit(struct order_group *g, enum owrite_kind kind, uint64_t id, uint32_t number,
-		struct bytes value);
+[[nodiscard]] int snap_submit(struct order_group *g, enum owrite_kind kind, uint64_t id,
+			      uint32_t number, struct bytes value);
 void snap_written(struct order_group *g, const struct owrite *w);
 /* Go on with one that is being made, when the disk takes something again. */
 void snap_make_run(struct order_group *g);

@@ -46,7 +46,8 @@ struct annex {
 };
 
 /* Sets the offset in @m. Return: as volume_write(), -EFBIG, or -EBUSY: a later upload has begun. */
-int annex_store(struct annex *a, struct volume *v, struct wire_prog_store *m, uint64_t now);
+[[nodiscard]] int annex_store(struct annex *a, struct volume *v, struct wire_prog_store *m,
+			      uint64_t now);
 /* Call before proposing @spec. Return: whether its images are stored; they are then kept. */
 bool annex_admit(struct annex *a, struct volume *v, const struct wire_prog_spec *spec);
 /* The program starts with the prog-spec @spec; without one, it has ended. */

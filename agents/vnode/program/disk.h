@@ -28,8 +28,8 @@ uint64_t volume_disk_newest(const char *data_dir, uint64_t group);
 /* As in struct volume_ops. */
 int volume_disk_read(struct volume_disk *f, enum volume_file file, uint64_t offset, void *out,
 		     size_t len);
-int volume_disk_write(struct volume_disk *f, enum volume_file file, uint64_t offset,
-		      struct bytes data);
+[[nodiscard]] int volume_disk_write(struct volume_disk *f, enum volume_file file, uint64_t offset,
+				    struct bytes data);
 int volume_disk_discard(struct volume_disk *f, uint64_t offset, uint64_t len);
 uint64_t volume_disk_hole(struct volume_disk *f, uint64_t offset);
 void volume_disk_sync(struct volume_disk *f, uint64_t base);

@@ -151,8 +151,9 @@ bool volume_leased(const struct volume *v, uint64_t term);
  * volume_flush() succeeds when all accepted writes are committed.
  */
 int volume_read(struct volume *v, uint64_t term, uint64_t offset, void *out, size_t len);
-int volume_write(struct volume *v, uint64_t term, const struct wire_vol_change *change);
-int volume_flush(struct volume *v, uint64_t term);
+[[nodiscard]] int volume_write(struct volume *v, uint64_t term,
+			       const struct wire_vol_change *change);
+[[nodiscard]] int volume_flush(struct volume *v, uint64_t term);
 
 /* Read committed blocks of the annex, in any role. */
 int volume_annex_read(struct volume *v, uint64_t offset, void *out, size_t len);

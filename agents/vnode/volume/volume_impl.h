@@ -150,7 +150,7 @@ int volume_damaged(struct volume *v, const char *why);
 /* extents.c; errors are -ENOSPC or -EIO */
 bool extents_valid(const struct wire_vol_change *c);
 int extents_apply(struct volume *v, const struct wire_vol_change *c, uint64_t index);
-int extents_install(struct volume *v, const struct wire_vol_change *c);
+[[nodiscard]] int extents_install(struct volume *v, const struct wire_vol_change *c);
 /* Also -EAGAIN, while a block is being repaired. */
 int extents_read(struct volume *v, uint64_t offset, uint8_t *out, size_t len);
 bool extents_matches(const struct volume *v, struct extent_record *r, uint64_t offset,

@@ -34,7 +34,7 @@ int files_prepare(struct vnoded *d, struct bytes file, const struct xos_addr *so
 void files_request(struct replica *r, const char *file);
 
 /* Store the next part of a file. Return: as files_prepare(). */
-int files_write(struct vnoded *d, const struct wire_deploy_part *part);
+[[nodiscard]] int files_write(struct vnoded *d, const struct wire_deploy_part *part);
 /* Fill in the size and the data of @part, which is valid until the next call. */
 int files_read(struct vnoded *d, struct wire_deploy_part *part);
 

@@ -55,10 +55,11 @@ bool authority_is_retired(const struct secure_blob *archive, const char *dir,
 			  const struct desired_state *saved);
 
 /* Write the authority to @dir. One that is there already stays, and must be of the same grid. */
-int authority_install(const struct secure_blob *archive, const char *dir);
+[[nodiscard]] int authority_install(const struct secure_blob *archive, const char *dir);
 
 /* Give a new node the browsers' root, and the revocations of @archive and of @saved. */
-int authority_install_trust(const struct secure_blob *archive, const struct desired_state *saved,
-			    const char *credentials);
+[[nodiscard]] int authority_install_trust(const struct secure_blob *archive,
+					  const struct desired_state *saved,
+					  const char *credentials);
 
 #endif

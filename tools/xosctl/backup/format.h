@@ -50,13 +50,13 @@ struct backup_header {
 };
 
 /* These return 0 or a negative errno. format_write_end() also syncs the file. */
-int format_write_header(struct backup_file *f, const struct backup_header *h);
-int format_write_range(struct backup_file *f, const struct backup_range *r);
-int format_write_item(struct backup_file *f, struct bytes key, struct bytes value);
-int format_write_end(struct backup_file *f, bool moment);
+[[nodiscard]] int format_write_header(struct backup_file *f, const struct backup_header *h);
+[[nodiscard]] int format_write_range(struct backup_file *f, const struct backup_range *r);
+[[nodiscard]] int format_write_item(struct backup_file *f, struct bytes key, struct bytes value);
+[[nodiscard]] int format_write_end(struct backup_file *f, bool moment);
 
 /* Return: 0; -EPROTONOSUPPORT for a later @h->version; -EBADMSG; -ENOMEM. */
 int format_read_header(struct backup_file *f, struct backup_header *h);
-bool format_decode_range(struct bytes msg, struct backup_range *r);
+[[nodiscard]] bool format_decode_range(struct bytes msg, struct backup_range *r);
 
 #endif

@@ -29,7 +29,7 @@ bool range_intersect(struct backup_range *r, const struct backup_range *other);
 const char *range_text(const struct backup_range *r, char text[static RANGE_TEXT_MAX]);
 
 /* Is this the header of a Redis collection? If so, it is decoded into @v. */
-bool collection_decode(struct bytes key, struct bytes value, struct redis_value *v);
+[[nodiscard]] bool collection_decode(struct bytes key, struct bytes value, struct redis_value *v);
 /* The key 0xff @letter @id @field; see frontends/redis/value.h. */
 struct bytes collection_key(struct backup_key *k, uint8_t letter, const struct redis_id *id,
 			    struct bytes field);

@@ -37,8 +37,8 @@ void backup_warn_unencrypted(void);
  * Check the options in @words, and encode the schedule. Omitted options keep their value in @state,
  * or with @defaults get their default. An unchanged schedule has the same encoding.
  */
-int backup_schedule_encode(struct args *words, const struct desired_state *state, bool defaults,
-			   struct buf *out);
+[[nodiscard]] int backup_schedule_encode(struct args *words, const struct desired_state *state,
+					 bool defaults, struct buf *out);
 /* Pass each option of an encoded schedule to @put, in the syntax of the command. */
 void backup_schedule_options(struct bytes value,
 			     void (*put)(void *ctx, const char *option, const char *text),

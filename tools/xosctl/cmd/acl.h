@@ -10,7 +10,7 @@
 int acl_rules_get(const struct acl_rules **out);
 
 /* Atomically replace all rules of @who. Without a permission among them, it gets "none". */
-int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n);
+[[nodiscard]] int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n);
 
 /* The same, but if other rules already restrict @who, leave them and set @others. */
 int acl_rules_create(const char *who, const struct acl_rule *rules, uint32_t n, bool *others);
@@ -26,7 +26,7 @@ int acl_lines_make(const char *who, const struct acl_rule *rules, uint32_t n, bo
 /* In the rules *@text, replace the lines of @names with those in @from. Uses scratch memory. */
 int acl_lines_take(struct bytes *text, struct bytes from, const char *const *names, uint32_t n);
 /* Atomically give each name of @changes the lines in its value. Sorts @changes. */
-int acl_lines_store(struct desired_change *changes, uint32_t n);
+[[nodiscard]] int acl_lines_store(struct desired_change *changes, uint32_t n);
 /* Note for the history how two texts of all rules differ. */
 void acl_note_changes(struct bytes before, struct bytes after);
 

@@ -13,7 +13,7 @@ struct args;
 int vo_bundle_read(const char *path, struct bundle *out);
 
 /* Write to a file, or to standard output for NULL. Returns an exit status. */
-int vo_bundle_write(const struct bundle *b, const char *path);
+[[nodiscard]] int vo_bundle_write(const struct bundle *b, const char *path);
 
 /* Print one line for each certificate of a reply. */
 void vo_bundle_describe(const struct bundle *b, FILE *to);
@@ -23,6 +23,6 @@ int vo_request(struct args *args);
 int vo_install(struct args *args);
 
 /* Write @text to a file or a stream; to standard output if @path is NULL. */
-int vo_write(const char *path, unsigned int mode, const gnutls_datum_t *text);
+[[nodiscard]] int vo_write(const char *path, unsigned int mode, const gnutls_datum_t *text);
 
 #endif

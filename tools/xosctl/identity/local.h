@@ -60,6 +60,6 @@ int local_inform(const struct local_node *l, struct authority *a);
 int local_publish(struct local_node *l, const struct authority *a);
 
 /* Write the missing entries of kind DESIRED_AUTHORITY. */
-int local_store_roots(const struct authority *a);
+[[nodiscard]] int local_store_roots(const struct authority *a);
 
 #endif

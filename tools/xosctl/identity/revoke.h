@@ -16,7 +16,7 @@ int id_list_add(struct id_list *list, const struct xos_id *id);
  * Revoke at the node, unless @l is zeroed, and at the authority, unless @a is NULL. Warnings name
  * the machines that do not enforce it yet.
  */
-int revoke_ids(struct local_node *l, struct authority *a, const struct id_list *ids);
+[[nodiscard]] int revoke_ids(struct local_node *l, struct authority *a, const struct id_list *ids);
 
 /* The same for a user, a machine or an identity. */
 int revoke_name(struct local_node *l, struct authority *a, const char *name);

@@ -35,8 +35,8 @@ struct secrets {
 int secrets_make(struct secrets *s, const struct local_node *l, const char *user, const char *dir,
 		 uint16_t days);
 
-int secrets_write(const struct secrets *s, const struct local_node *l,
-		  const struct desired_state *state);
+[[nodiscard]] int secrets_write(const struct secrets *s, const struct local_node *l,
+				const struct desired_state *state);
 
 /* Print what an application needs to connect. */
 void secrets_print(const struct secrets *s, const struct local_node *l);

@@ -91,7 +91,7 @@ typedef int (*contents_fn)(FILE *from, change_fn take, void *ctx);
 /* remote.c */
 int remote_name(struct args *args, struct remote *r);
 int remote_call(struct remote *r, const struct wire_msg *type, const void *m);
-int remote_decode(const struct remote *r, const struct wire_msg *type, void *out);
+[[nodiscard]] int remote_decode(const struct remote *r, const struct wire_msg *type, void *out);
 int remote_status(struct remote *r);
 /* The same, but from the local replica if its group has no leader. */
 int remote_status_anyway(struct remote *r);
@@ -114,7 +114,7 @@ int definition_check_change(const struct definition *d, const struct wire_prog_s
 int definition_size(struct args *args, uint64_t *size);
 int definition_parse(struct args *args, struct definition *d);
 /* Check @d, give it its defaults, and set the size and meta of @out. */
-int definition_encode(struct definition *d, struct wire_vol_config *out);
+[[nodiscard]] int definition_encode(struct definition *d, struct wire_vol_config *out);
 
 /* run.c: create the virtual node, fill its volume, and start the program. */
 int program_create(struct remote *r, struct definition *d, contents_fn contents, FILE *from);

@@ -69,8 +69,8 @@ int recover_survey(struct recovery *r);
 /* Set @r->kept if an earlier run has committed a recovery. */
 int originals_find(struct recovery *r);
 /* Copy the data directories, salvage the keys and commit. A failure changes nothing. */
-int originals_keep(struct recovery *r);
+[[nodiscard]] int originals_keep(struct recovery *r);
 bool marker_exists(const char *dir, const char *name);
-int marker_write(const char *dir, const char *name, const char *text);
+[[nodiscard]] int marker_write(const char *dir, const char *name, const char *text);
 
 #endif

@@ -9,7 +9,7 @@
 #include "vnode_backup.h"
 
 /* Replace any earlier file with one in @dir. Return: an exit status. */
-int saved_placement_write(const struct vnode_restore *r, const char *dir);
+[[nodiscard]] int saved_placement_write(const struct vnode_restore *r, const char *dir);
 /* Set the placement and the hosts of @r. Return: false if there is no file for its grid and name. */
 bool saved_placement_read(struct vnode_restore *r);
 void saved_placement_remove(const struct vnode_restore *r);

@@ -43,10 +43,10 @@ bool secure_is_issuer(const struct secure *s);
 bool secure_shares_issuer(const struct secure *s);
 
 /* Durably allow or forbid copies. Return: 0, or a negative errno and @reason. */
-int secure_share_issuer(struct secure *s, bool share, char *reason);
+[[nodiscard]] int secure_share_issuer(struct secure *s, bool share, char *reason);
 
 /* Delete the key, and accept none until the next start. Return: 0 or a negative errno. */
-int secure_drop_issuer(struct secure *s);
+[[nodiscard]] int secure_drop_issuer(struct secure *s);
 
 /* A peer with an open stream. @issuer: it has an issuer key. @accepts: it would take one. */
 struct secure_peer {

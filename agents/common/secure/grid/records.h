@@ -80,7 +80,7 @@ int records_merge(struct records *r, struct bytes msg);
 int records_load(struct records *r, const char *dir, char *reason);
 
 /* Return: 0, or a negative errno and @reason. */
-int records_save(struct records *r, const char *dir, char *reason);
+[[nodiscard]] int records_save(struct records *r, const char *dir, char *reason);
 
 /* The first half of the SHA-256 of @data. */
 struct xos_id records_digest_of(struct bytes data);

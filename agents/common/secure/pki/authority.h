@@ -176,7 +176,8 @@ int authority_parse_id(const char *hex, struct xos_id *id);
  *
  * Return: 0, -ENOENT for nobody of this name, or a negative errno.
  */
-int authority_revoke(struct authority *a, const char *name, int64_t now_s, char *reason);
+[[nodiscard]] int authority_revoke(struct authority *a, const char *name, int64_t now_s,
+				   char *reason);
 
 /**
  * authority_rotate() - make a successor that signs from now on; both are trusted

@@ -11,10 +11,10 @@
 /* Set @reason and return @err. */
 int authority_complain(char *reason, const char *what, int err);
 
-int authority_write_crt(const char *path, gnutls_x509_crt_t crt, char *reason);
+[[nodiscard]] int authority_write_crt(const char *path, gnutls_x509_crt_t crt, char *reason);
 
 /* Write authorities.pem, revoked.pem and clients.pem. */
-int authority_write_trust(const struct authority *a, char *reason);
+[[nodiscard]] int authority_write_trust(const struct authority *a, char *reason);
 
 /**
  * authority_key_write() - keep a private key
@@ -27,8 +27,9 @@ int authority_write_trust(const struct authority *a, char *reason);
  *
  * Return: 0 or a negative errno.
  */
-int authority_key_write(const char *dir, gnutls_x509_privkey_t key, const struct cert_who *who,
-			const char *passphrase, const char *token, char *reason);
+[[nodiscard]] int authority_key_write(const char *dir, gnutls_x509_privkey_t key,
+				      const struct cert_who *who, const char *passphrase,
+				      const char *token, char *reason);
 
 /* Open the key of @a->crt, wherever it is: 0, -EACCES, -EBADMSG, or a negative errno. */
 int authority_key_open(struct authority *a, const char *passphrase, char *reason);
@@ -38,7 +39,7 @@ bool authority_key_fits(const struct authority *a, gnutls_x509_crt_t crt);
 /* Read whom certificates were made for. */
 int authority_read_issued(struct authority *a, char *reason);
 
-int authority_write_issued(const struct authority *a, char *reason);
+[[nodiscard]] int authority_write_issued(const struct authority *a, char *reason);
 
 /* Lifetime of a role's certificates when none is specified. */
 uint32_t authority_default_days(enum secure_role role);
@@ -59,7 +60,7 @@ int authority_record(struct authority *a, struct cert_who *who, bool new_key, ui
 		     int64_t now_s, char *reason);
 
 /* Sign and write a new revocation list: all that is revoked, and @more. */
-int authority_write_list(struct authority *a, const struct trust_entry *more, uint32_t n,
-			 int64_t now_s, char *reason);
+[[nodiscard]] int authority_write_list(struct authority *a, const struct trust_entry *more,
+				       uint32_t n, int64_t now_s, char *reason);
 
 #endif

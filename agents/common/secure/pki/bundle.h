@@ -71,6 +71,7 @@ int bundle_renew(struct authority *a, const struct bundle *request, uint32_t day
  *
  * Return: 0, -EACCES when the reply is not for @dir or not valid, or another negative errno.
  */
-int bundle_install(const struct bundle *reply, const char *dir, int64_t now_s, char *reason);
+[[nodiscard]] int bundle_install(const struct bundle *reply, const char *dir, int64_t now_s,
+				 char *reason);
 
 #endif

@@ -105,8 +105,8 @@ int credentials_accept(const struct trust *trust, gnutls_x509_privkey_t key,
 bool credentials_key_fits(gnutls_x509_privkey_t key, gnutls_x509_crt_t crt);
 
 /* Write certificate.pem: 0 or a negative errno. */
-int credentials_write_chain(const char *dir, const gnutls_x509_crt_t *chain, uint32_t n,
-			    char *reason);
+[[nodiscard]] int credentials_write_chain(const char *dir, const gnutls_x509_crt_t *chain,
+					  uint32_t n, char *reason);
 
 /* Read authorities.pem and revoked.pem into @t, which is to be given to trust_exit() either way. */
 int credentials_read_trust(const char *dir, const char *vo, int64_t now_s, struct trust *t,
@@ -120,7 +120,7 @@ int credentials_read_trust(const char *dir, const char *vo, int64_t now_s, struc
  *
  * Return: 0 or a negative errno.
  */
-int credentials_write_trust(const struct trust *t, const char *dir, char *reason);
+[[nodiscard]] int credentials_write_trust(const struct trust *t, const char *dir, char *reason);
 
 /* An issuer whose name ends with this comes from "xosctl init", and is shared by default. */
 #define ISSUER_SHARED_SUFFIX "-issuer"

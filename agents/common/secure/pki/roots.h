@@ -24,7 +24,7 @@ int roots_select(const struct trust *t, const gnutls_datum_t *pem, struct trust 
 int roots_of(const struct authority *a, struct trust *out, char *reason);
 
 /* Write ROOTS_FILE. It is the only copy of those forms after a rotation. */
-int roots_write(const struct authority *a, char *reason);
+[[nodiscard]] int roots_write(const struct authority *a, char *reason);
 
 static inline bool roots_are_for(enum secure_role role)
 {

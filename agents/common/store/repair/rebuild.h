@@ -28,6 +28,6 @@ struct store_rebuild {
  * Return: 0; -EBADMSG if too much is lost; or another negative errno. An error leaves no target, and
  * a message in @reason (STORE_REASON_MAX bytes).
  */
-int store_rebuild(struct store_rebuild *r, char *reason);
+[[nodiscard]] int store_rebuild(struct store_rebuild *r, char *reason);
 
 #endif

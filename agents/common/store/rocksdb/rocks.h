@@ -40,7 +40,7 @@ int rocks_scan(struct rocks *r, struct bytes from, struct bytes to, store_visit_
 void rocks_put(struct rocks *r, struct bytes key, struct bytes value);
 /* Set or delete the key of @item. */
 void rocks_write(struct rocks *r, const struct store_item *item);
-int rocks_commit(struct rocks *r);
+[[nodiscard]] int rocks_commit(struct rocks *r);
 
 /*
  * Start the background work that returns the space of deleted rows. The writing thread calls this about

@@ -38,9 +38,9 @@ int commits_open(struct commits *c, const struct store_sqlite_config *config, ch
 /* Call before the first write. Return: as kv_db_open(). */
 int commits_check(struct kv_db *db, const struct store_sqlite_config *config, char *reason);
 /* Commit the open transaction under the next number. Return: as kv_db_error(). */
-int commits_add(struct kv_db *db);
+[[nodiscard]] int commits_add(struct kv_db *db);
 /* The same for a transaction without other changes. */
-int commits_add_empty(struct kv_db *db);
+[[nodiscard]] int commits_add_empty(struct kv_db *db);
 void commits_close(struct commits *c);
 
 #endif

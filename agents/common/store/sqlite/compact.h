@@ -68,11 +68,11 @@ uint64_t compact_bytes(struct compaction *c);
  * directory before it writes to the database. Connections to the old file can still read it, and must be
  * closed with compact_close_old().
  */
-int compact_install(struct compaction *c, struct kv_db *from);
+[[nodiscard]] int compact_install(struct compaction *c, struct kv_db *from);
 void compact_close_old(struct kv_db *db);
 
 /* Sync the directory that has the file @path. Return: 0 or a negative errno. */
-int compact_sync_directory(const char *path);
+[[nodiscard]] int compact_sync_directory(const char *path);
 
 /*
  * Cut a piece off the old file of @db, its last connection. Freeing gigabytes at once would delay all

@@ -71,10 +71,10 @@ bool kv_db_summed(struct kv_db *db);
 int kv_db_verify(struct kv_db *db, const char *path, char *reason);
 
 /* Convert to LONG_VALUES_FORMAT if that is worth it, for the rows so far or for @long_bytes more. */
-int kv_db_convert(struct kv_db *db, uint64_t long_bytes);
-int kv_db_put(struct kv_db *db, const struct kv_row *row);
+[[nodiscard]] int kv_db_convert(struct kv_db *db, uint64_t long_bytes);
+[[nodiscard]] int kv_db_put(struct kv_db *db, const struct kv_row *row);
 /* Set or delete the key of @item. */
-int kv_db_write(struct kv_db *db, const struct store_item *item);
+[[nodiscard]] int kv_db_write(struct kv_db *db, const struct store_item *item);
 
 /* Start @stmt, which is @db->get or @db->scan. @key must last until kv_db_reset(). */
 void kv_db_seek(sqlite3_stmt *stmt, struct bytes key);

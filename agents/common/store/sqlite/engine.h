@@ -60,6 +60,6 @@ void sqlite_engine_uncache(struct sqlite_engine *s);
  * On the writer's thread, before a step of reclaiming: continue a replacement of the file.
  * Return: 0 if none is left, 1 if this call takes the place of that step, or an error as of a commit.
  */
-int sqlite_engine_replace(struct sqlite_engine *s);
+[[nodiscard]] int sqlite_engine_replace(struct sqlite_engine *s);
 
 #endif

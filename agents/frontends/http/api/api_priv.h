@@ -130,7 +130,7 @@ int api_body_render(struct api_request *r, const struct api_route *route, struct
 /* --- values.c --------------------------------------------------------------------------- */
 
 /* Convert the values that @r->m writes to their stored form. Return: as api_from_json(). */
-int api_values_encode(struct api_request *r);
+[[nodiscard]] int api_values_encode(struct api_request *r);
 
 /* --- openapi.c --------------------------------------------------------------------------- */
 

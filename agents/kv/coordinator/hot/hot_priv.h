@@ -167,7 +167,7 @@ struct hot {
 /* item.c */
 bool hot_copy_own(struct dht *dht, struct bytes key, struct hot_copy *out);
 uint32_t hot_copy_encode(const struct hot_copy *c, uint8_t *out, uint32_t *head_len);
-bool hot_copy_decode(struct bytes in, bool whole, struct hot_copy *out);
+[[nodiscard]] bool hot_copy_decode(struct bytes in, bool whole, struct hot_copy *out);
 
 /* table.c */
 void hot_table_init(struct hot *hot);
