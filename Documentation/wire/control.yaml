@@ -138,7 +138,7 @@ messages:
       - { name: credentials-until, type: u64, doc: "When its certificate expires, seconds since 1970." }
       - { name: survives, type: nest, nested-attributes: ctl-tolerance, doc: With the arcs that are served now. }
       - { name: planned, type: nest, nested-attributes: ctl-tolerance, doc: With all members up and in their planned classes. }
-      - { name: feature-level, type: u8, doc: Feature level of the grid. }
+      - { name: feature-level, type: u8, doc: "Feature level of the grid; absent: a new node does not know it yet." }
       - { name: feature-level-supported, type: u8, doc: "Feature level of the agent's release." }
       - { name: level-holders, type: u32, doc: Members that have not reported that level. }
       - { name: level-holder, type: nest, nested-attributes: ctl-level-holder, multi-attr: true, max-count: 8, doc: The first of them. }
@@ -597,3 +597,15 @@ messages:
       socket. All further ones go through the pipe, as a byte stream.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
+
+  - name: ctl-release
+    doc: Request the release of any agent. The response is a ctl-release-item. Agents before 0.5.0 refuse it.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+
+  - name: ctl-release-item
+    doc: The release of an agent.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: version, type: string, max-len: ctl-name-max, required: true, doc: Its version. }
+      - { name: level, type: u8, required: true, doc: Its feature level. }

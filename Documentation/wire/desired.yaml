@@ -68,7 +68,7 @@ messages:
       - { name: version, type: u64, required: true, doc: Version of its copy. }
       - { name: saved, type: u64, required: true, doc: Version in its data directory. }
       - { name: busy, type: string, max-len: 199, required: true, doc: "On a drained machine, why it cannot stop yet." }
-      - { name: level, type: u8, doc: "Feature level of its release; absent: 2." }
+      - { name: level, type: u8, doc: "Feature level of its release." }
 
   - name: desired-head
     doc: Describes xosd's copy.
@@ -78,7 +78,7 @@ messages:
       - { name: version, type: u64, required: true, doc: Its version. }
       - { name: machine, type: string, max-len: 63, required: true, doc: Name of this machine. }
       - { name: fresh, type: flag, doc: It has just been compared with the store. }
-      - { name: level, type: u8, doc: "Feature level of the grid; absent: 2." }
+      - { name: level, type: u8, doc: "Feature level of the grid; absent: xosd does not know it yet." }
 
   - name: desired-part
     doc: The next bytes of the encoded state.

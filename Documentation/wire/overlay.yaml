@@ -658,7 +658,7 @@ messages:
         doc: With report - the sender's grid has had a member at the requester's address.
       - { name: detail, type: binary, max-len: 16384, doc: "A roster-detail." }
       - { name: members, type: u64, doc: "Digest of the sender's member table, if the request had one." }
-      - { name: level, type: u8, doc: "Feature level of the grid, as the sender has stored it; absent: 2." }
+      - { name: level, type: u8, doc: "Feature level of the grid, as some member has stored it; absent: the sender does not know it yet." }
   - name: ring-join
     doc: Ask the owner of an arc for a part of it.
     attributes:
@@ -677,7 +677,7 @@ messages:
         required: true
         doc: Replica class that the joiner wants to join.
       - { name: basis, type: nest, nested-attributes: ring-arc, doc: "The sender has outdated items of this range, and would like to get it." }
-      - { name: level, type: u8, doc: "Feature level of the sender's release; absent: 2." }
+      - { name: level, type: u8, doc: "Feature level of the sender's release." }
       - { name: capacity, type: u64, doc: "Bytes that its store may use; absent: unknown." }
   - name: ring-join-answer
     doc: Answer to ring-join.
@@ -862,7 +862,7 @@ messages:
         doc: >-
           A part of the arc that had this lower epoch until its owner got the rest from a neighbour; where
           another one is known, somebody has taken that part over.
-      - { name: level, type: u8, doc: "Feature level of the sender's release; absent: 2." }
+      - { name: level, type: u8, doc: "Feature level of the sender's release." }
       - { name: step, type: u8, enum: ring-step, doc: "With claim - the step of the takeover; absent: final." }
       - { name: base, type: u64, doc: "With resume, the present epoch of the sender; with withdraw, the epoch that stays confirmed." }
       - { name: stalled, type: flag, doc: "The disk of the sender hangs, so its lease yields to a prepared successor." }

@@ -79,7 +79,7 @@ messages:
       - name: program
         type: string
         max-len: 64
-        doc: Program and version of the sender. Releases 0.1.0 and 0.2.0 both send "0.1.0", and are refused.
+        doc: Program and version of the sender. Releases 0.1.0 and 0.2.0 both send "0.1.0".
       - name: trust
         type: u64
         doc: >-
@@ -106,6 +106,8 @@ messages:
         type: u64
         doc: As the rank in peer-issuer.
       - { name: checking, type: flag, doc: "The sender has not started yet, and only checks the releases of its peers." }
+      - { name: level, type: u8, doc: "Feature level of the sender's release. Without it, only a program of version 0.4.0 is accepted." }
+      - { name: grid-level, type: u8, doc: "Feature level of the grid; absent: the sender does not know it." }
 
   - name: peer-authority
     doc: >-

@@ -7,7 +7,14 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <common/base/minmax.h>
+#include <common/env/level.h>
+#include <common/wire/generated/hctl.h>
+
 #include "failure.h"
+
+/* An agent that does not report its release in this time is left to the command's own request. */
+#define RELEASE_MS 2000
 
 struct buf agent_buffer(void)
 {
@@ -18,6 +25,7 @@ static struct agent {
 	const char *name;
 	struct client client;
 	bool open;
+	bool warned;
 } agents[] = {
 	{ .name = AGENT_XOSD },
 	{ .name = AGENT_HANDOFFD },
@@ -46,18 +54,102 @@ bool agent_is_open(const char *name)
 	return agent_named(name)->open;
 }
 
+/* @version is empty if the agent does not report it. */
+struct release {
+	char version[CLIENT_TEXT_MAX];
+	uint8_t level;
+};
+
+static int release_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_hctl_status_item handoffd;
+	struct wire_ctl_status_item xosd;
+	struct wire_ctl_release_item m;
+	struct release *r = ctx;
+
+	if (!wire_ctl_status_item_decode(msg, &xosd))
+		m = (struct wire_ctl_release_item){ .version = xosd.version };
+	else if (!wire_hctl_status_item_decode(msg, &handoffd))
+		m = (struct wire_ctl_release_item){ .version = handoffd.version };
+	else if (wire_ctl_release_item_decode(msg, &m))
+		return -EPROTO;
+	snprintf(r->version, sizeof(r->version), "%.*s", (int)m.version.len, m.version.data);
+	r->level = m.level ?: feature_level_by_version(m.version);
+	return 0;
+}
+
+#define RELEASE_REQUEST(c, msg, r)                                                             \
+	({                                                                                     \
+		uint8_t _mem[64];                                                              \
+		struct buf _b = buf_of(_mem, sizeof(_mem));                                    \
+                                                                                               \
+		wire_##msg##_encode(&(struct wire_##msg){ .seq = client_next_seq(c) }, &_b) ?: \
+			client_call(c, buf_bytes(&_b), release_item, r);                       \
+	})
+
+/* Agents before 0.5.0 have their version only in their status, and vnoded has none. */
+static int release_read(struct agent *a, struct release *r)
+{
+	int err = RELEASE_REQUEST(&a->client, ctl_release, r);
+
+	if (err != -EOPNOTSUPP)
+		return err;
+	*r = (struct release){ .level = FEATURE_LEVEL_MIN };
+	if (!strcmp(a->name, AGENT_XOSD))
+		return RELEASE_REQUEST(&a->client, ctl_status, r);
+	return strcmp(a->name, AGENT_HANDOFFD) ? 0 : RELEASE_REQUEST(&a->client, hctl_status, r);
+}
+
+/* A package replaces xosctl before it restarts the agents, so the previous release only gets a warning. */
+static int release_judge(struct agent *a, const struct release *r)
+{
+	const char *release = *r->version ? "release " : "an earlier release";
+
+	if (r->level < FEATURE_LEVEL_MIN || r->level > FEATURE_LEVEL_MAX)
+		return fail(EXIT_UNREACHABLE,
+			    "%s runs release %s, and this xosctl belongs to " XOS_VERSION
+			    "; use the xosctl of the agent's release",
+			    a->name, r->version);
+	if (!strcmp(r->version, XOS_VERSION) || a->warned || failure_options.quiet)
+		return EXIT_OK;
+	a->warned = true;
+	fprintf(stderr,
+		"Warning: %s runs %s%s, and this xosctl belongs to " XOS_VERSION
+		"; restart %s to complete the upgrade.\n",
+		a->name, release, r->version, a->name);
+	return EXIT_OK;
+}
+
+static int agent_meet(struct agent *a)
+{
+	int err = agent_connect(a->name, xosctl.timeout_ms, &a->client);
+	struct release r = { .version = XOS_VERSION, .level = FEATURE_LEVEL_MAX };
+	int status;
+
+	a->client.timeout_ms = (uint32_t)min_u64(xosctl.timeout_ms, RELEASE_MS);
+	/* The command's request meets the same failure on a new connection, and reports it. */
+	if (!err && release_read(a, &r)) {
+		client_close(&a->client);
+		err = agent_connect(a->name, xosctl.timeout_ms, &a->client);
+	}
+	if (err)
+		return fail(EXIT_UNREACHABLE, "%s is not reachable at %s/%s.sock: %s", a->name,
+			    xosctl.run_dir, a->name, strerror(-err));
+	a->client.timeout_ms = xosctl.timeout_ms;
+	status = release_judge(a, &r);
+	if (status != EXIT_OK)
+		client_close(&a->client);
+	return status;
+}
+
 int agent_open(const char *name, struct client **out)
 {
 	struct agent *a = agent_named(name);
-	int err;
+	int status = a->open ? EXIT_OK : agent_meet(a);
 
-	if (!a->open) {
-		err = agent_connect(name, xosctl.timeout_ms, &a->client);
-		if (err)
-			return fail(EXIT_UNREACHABLE, "%s is not reachable at %s/%s.sock: %s", name,
-				    xosctl.run_dir, name, strerror(-err));
-		a->open = true;
-	}
+	if (status != EXIT_OK)
+		return status;
+	a->open = true;
 	*out = &a->client;
 	return EXIT_OK;
 }

@@ -100,7 +100,7 @@ int agent_identify(struct agent *a, const struct agent_service *service)
 	if (datadir_open(c->data_dir, c->grid, &a->id, &a->lock_fd, reason))
 		return agent_fail("data-dir", reason);
 	conf_legacy_end(c->data_dir);
-	releases_checked(c->data_dir);
+	releases_checked(a);
 	a->service = service;
 	return service->open(a) ?: place_open(a);
 }

@@ -12,6 +12,7 @@
 #include <common/base/assert.h>
 #include <common/base/list.h>
 #include <common/daemon/health.h>
+#include <common/env/level.h>
 #include <common/wire/fragment.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/send_fd.h>
@@ -471,6 +472,15 @@ static void send_problems(struct control_client *c, struct bytes msg)
 	control_done(c, seq, 0, NULL);
 }
 
+static void send_release(struct control_client *c, struct bytes msg)
+{
+	uint32_t seq = control_number(msg);
+
+	CONTROL_SAY(c, seq, ctl_release_item, .version = bytes_str(XOS_VERSION),
+		    .level = FEATURE_LEVEL_MAX);
+	control_done(c, seq, 0, NULL);
+}
+
 /* Return: 1 if @c->arriving is now a whole request, 0 if not, or -EBADMSG. */
 static int fragment_take(struct control_client *c, struct bytes msg)
 {
@@ -583,6 +593,8 @@ static void packet_handle(struct control_client *c, ssize_t n, int fd)
 	c->unanswered++;
 	if (h.type == WIRE_CTL_PROBLEMS && fd < 0)
 		send_problems(c, msg);
+	else if (h.type == WIRE_CTL_RELEASE && fd < 0)
+		send_release(c, msg);
 	else if (h.type == WIRE_CTL_REQUEST_PIPE)
 		request_pipe_take(c, msg, fd);
 	else if (h.type == WIRE_CTL_REPLY_PIPE)

@@ -13,6 +13,8 @@
 
 #define DATADIR_REASON_MAX 256
 #define DATADIR_FORMAT	   1
+/* The copy of the desired state. Only an agent that has had an xosd has this file. */
+#define DATADIR_DESIRED	   "desired-state"
 
 /**
  * datadir_make() - make a folder, owned by the user that the daemon becomes

@@ -18,16 +18,27 @@ enum feature_level {
 /* The level of this release. */
 #define FEATURE_LEVEL_MAX   FEATURE_LEVEL_0_5
 
-/* The level that an attribute stands for. Release 0.3.0 omits most of them. */
-static inline uint8_t feature_level_of(uint8_t attribute)
-{
-	return attribute ?: FEATURE_LEVEL_MIN;
-}
-
-/* The level of the grid, as far as this agent knows. */
+/*
+ * The level of the grid, as far as this agent knows. &env.feature_level is 0 until a new agent has
+ * learnt it.
+ */
 static inline uint8_t feature_level(const struct env *env)
 {
-	return feature_level_of(env->feature_level);
+	return env->feature_level > FEATURE_LEVEL_MIN ? env->feature_level : FEATURE_LEVEL_MIN;
+}
+
+/*
+ * The level of a release that reports only its version: FEATURE_LEVEL_MIN, or 0 for an older one.
+ * @text ends with the version.
+ */
+static inline uint8_t feature_level_by_version(struct bytes text)
+{
+	struct bytes version = bytes_str(FEATURE_RELEASE_MIN);
+
+	if (text.len < version.len)
+		return 0;
+	text = bytes_of(text.data + text.len - version.len, version.len);
+	return bytes_eq(text, version) ? FEATURE_LEVEL_MIN : 0;
 }
 
 /*

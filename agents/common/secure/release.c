@@ -2,25 +2,36 @@
 #include <common/secure/secure_impl.h>
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
+#include <common/base/minmax.h>
 #include <common/base/mutant.h>
+#include <common/env/level.h>
 
-/* Release 0.2.0 reports this version too. */
-#define OLD_VERSION " 0.1.0"
-
-static bool is_too_old(struct bytes program)
+static struct release_peer peer_of(const struct wire_peer_hello *hello)
 {
-	size_t len = strlen(OLD_VERSION);
+	struct release_peer p = { .peer = { hello->id, hello->addr } };
+	size_t start = hello->program.len, n = 0;
 
-	return program.len >= len && !memcmp(program.data + program.len - len, OLD_VERSION, len);
+	if (hello->machine.len)
+		memcpy(p.machine, hello->machine.data, hello->machine.len);
+	while (start && hello->program.data[start - 1] > ' ' &&
+	       hello->program.data[start - 1] <= '~')
+		start--;
+	while (start < hello->program.len && n < sizeof(p.version) - 1)
+		p.version[n++] = (char)hello->program.data[start++];
+	/* Both report the same version. */
+	if (!strcmp(p.version, "0.1.0"))
+		strcpy(p.version, "0.1.0 or 0.2.0");
+	return p;
 }
 
 static uint32_t refused_index(const struct peer_releases *r, const struct xos_id *id)
 {
 	uint32_t i = 0;
 
-	while (i < r->refused_n && !xos_id_eq(&r->refused[i].id, id))
+	while (i < r->refused_n && !xos_id_eq(&r->refused[i].peer.id, id))
 		i++;
 	return i;
 }
@@ -35,21 +46,29 @@ static void refused_remove(struct peer_releases *r, uint32_t i)
 
 int release_greeted(struct secure *s, const struct wire_peer_hello *hello)
 {
+	uint8_t level = hello->has_level ? hello->level : feature_level_by_version(hello->program);
+	const struct release_peer peer = peer_of(hello);
 	struct peer_releases *r = &s->releases;
+	char why[64];
 
 	refused_remove(r, refused_index(r, &hello->id));
-	if (!is_too_old(hello->program) || MUTANT(secure_old_release_accepted)) {
-		r->supported |= !hello->checking;
-		return r->checking ? -ECONNRESET : 0;
+	if (level >= feature_level(s->env) || MUTANT(secure_old_release_accepted)) {
+		if (hello->checking)
+			return r->checking ? -ECONNRESET : 0;
+		r->supported = true;
+		r->grid_level = (uint8_t)max_u64(r->grid_level, hello->grid_level);
+		if (!hello->has_level)
+			r->previous = peer;
+		return r->checking && hello->has_level ? -ECONNRESET : 0;
 	}
 	if (r->refused_n == RELEASE_REFUSED_MAX) {
 		s->counters.release_evicted++;
 		refused_remove(r, 0);
 	}
-	r->refused[r->refused_n++] = (struct env_peer){ hello->id, hello->addr };
+	r->refused[r->refused_n++] = peer;
 	r->refused_ns = env_now(s->env);
-	secure_refuse(s, &s->counters.release_refused, "stream",
-		      "the peer runs release 0.1.0 or 0.2.0");
+	snprintf(why, sizeof(why), "the peer runs release %s", peer.version);
+	secure_refuse(s, &s->counters.release_refused, "stream", why);
 	return -EPROTONOSUPPORT;
 }
 

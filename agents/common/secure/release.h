@@ -9,10 +9,19 @@
 /* Refused peers that are retained. An evicted one is found again by its next stream. */
 #define RELEASE_REFUSED_MAX 32
 
+/* A peer, as its greeting names it. @machine and @version may be empty. */
+struct release_peer {
+	struct env_peer peer;
+	char machine[WIRE_PEER_HELLO_MACHINE_LEN_MAX + 1];
+	char version[16];
+};
+
 /**
  * struct peer_releases - what the greetings have shown
  * @checking: see secure_check_only()
  * @supported: an agent of a supported release runs
+ * @grid_level: the highest feature level of the grid that a greeting has reported
+ * @previous: the last peer of FEATURE_RELEASE_MIN, which reports none; its port is 0 without one
  * @refused_ns: when a peer was last refused
  * @refused_n: entries of @refused
  * @refused: the peers that are too old, the latest last
@@ -20,14 +29,16 @@
 struct peer_releases {
 	bool checking;
 	bool supported;
+	uint8_t grid_level;
+	struct release_peer previous;
 	uint64_t refused_ns;
 	uint32_t refused_n;
-	struct env_peer refused[RELEASE_REFUSED_MAX];
+	struct release_peer refused[RELEASE_REFUSED_MAX];
 };
 
 const struct peer_releases *secure_releases(const struct secure *s);
 
-/* From now on, end every stream at its greeting and write no file. */
+/* From now on, write no file, and end every stream at its greeting unless that lacks a level. */
 void secure_check_only(struct secure *s);
 
 /* For the guard. Return: 0, or the error that ends the stream. */

@@ -13,6 +13,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/env/io/link.h>
+#include <common/env/level.h>
 #include <common/wire/generated/peer.h>
 #include <common/wire/wire.h>
 
@@ -97,6 +98,10 @@ static int hello_send(struct env_session *s)
 		.has_keys = s->secure->member,
 		.issuer = s->secure->member && s->secure->member->credentials.issuer,
 		.checking = s->secure->releases.checking,
+		.level = FEATURE_LEVEL_MAX,
+		.has_level = true,
+		.grid_level = s->secure->env->feature_level,
+		.has_grid_level = s->secure->env->feature_level,
 	};
 	uint8_t mem[WIRE_PEER_HELLO_SIZE_MAX];
 	struct buf out = buf_of(mem, sizeof(mem));
@@ -159,6 +164,8 @@ static int hello_recv(struct env_session *s, struct bytes msg)
 	if (sec->member && gnutls_session_is_resumed(s->io.tls))
 		sec->counters.stream_resumed++;
 	err = s->owner.opened(s->owner.ctx, &peer);
+	if (sec->releases.checking)
+		return err;
 	if (!err && sec->member && hello.has_trust &&
 	    hello.trust != trust_digest(&sec->member->credentials.trust))
 		err = trust_send(s);
@@ -214,7 +221,10 @@ static int guard_recv(struct env_session *s, uint16_t type, struct bytes msg)
 {
 	int err;
 
-	if (type == WIRE_PEER_AUTHORITY || type == WIRE_PEER_REVOKED)
+	/* A check of the releases needs the datagram keys, which alone are never written to a file. */
+	if (s->secure->releases.checking && type != WIRE_PEER_KEYS)
+		err = 0;
+	else if (type == WIRE_PEER_AUTHORITY || type == WIRE_PEER_REVOKED)
 		err = trust_recv(s, type, msg);
 	else if (type == WIRE_PEER_KEYS)
 		err = keys_recv(s, msg);

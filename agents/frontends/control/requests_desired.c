@@ -44,10 +44,11 @@ static void send_parts(struct request *req, struct bytes rest)
 static void send_head(struct request *req, uint64_t version, bool fresh)
 {
 	const struct desired *d = req->all->hub->desired;
+	uint8_t level = env_uv_env(req->all->env)->feature_level;
 
 	REQUEST_SAY(req, desired_head, .origin = desired_current(d)->origin, .version = version,
-		    .machine = bytes_str(desired_machine(d)), .fresh = fresh,
-		    .level = feature_level(env_uv_env(req->all->env)), .has_level = true);
+		    .machine = bytes_str(desired_machine(d)), .fresh = fresh, .level = level,
+		    .has_level = level);
 }
 
 static void respond(struct request *req, bool fresh, bool with_state)

@@ -3,26 +3,35 @@
 #include "service.h"
 
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <common/base/minmax.h>
+#include <common/daemon/datadir.h>
+#include <common/daemon/log.h>
+#include <common/env/level.h>
 #include <grid/desired/source.h>
 #include <grid/settings/settings.h>
 #include <grid/users/users.h>
 
 #include "copy_file.h"
 
-#define FILE_NAME      "desired-state"
+#define FILE_NAME      DATADIR_DESIRED
+/* The level in decimal and a checksum line. xosd has the level in its store instead. */
+#define LEVEL_FILE     "feature-level"
+#define LEVEL_TEXT_MAX 32
 #define RETRY_NS       (5 * ENV_SEC)
 #define DISK_PERIOD_NS (5 * ENV_SEC)
 
-/* @disk_ns: when the disk in @status was measured. */
+/* @level: what @level_file had at the start. @disk_ns: when the disk in @status was measured. */
 struct daemon_host {
 	struct grid_host host;
 	struct agent *agent;
 	struct copy_file file;
+	struct copy_file level_file;
+	uint8_t level;
 	struct desired_follower *follower;
 	struct host_status status;
 	uint64_t disk_ns;
@@ -47,6 +56,11 @@ static void request_end(struct grid_host *h, struct ask *ask)
 static void save(struct grid_host *h)
 {
 	copy_file_changed(&daemon_of(h)->file);
+}
+
+static void save_level(struct grid_host *h)
+{
+	copy_file_changed(&daemon_of(h)->level_file);
 }
 
 static const char *refusal_of(const struct secure_counters *s)
@@ -106,8 +120,8 @@ static void read_reports(struct grid_host *h, struct buf *out)
 	read_report(a, "handoffd", out);
 }
 
-static const struct grid_host_ops host_ops = { request_begin, request_end, save, measure,
-					       read_reports };
+static const struct grid_host_ops host_ops = { request_begin, request_end, save,
+					       save_level,    measure,	   read_reports };
 
 static struct buf encode(void *desired)
 {
@@ -175,6 +189,62 @@ static int service_open(struct agent *a)
 	return settings_open(a);
 }
 
+static struct buf level_encode(void *host)
+{
+	struct buf out = buf_of(malloc(LEVEL_TEXT_MAX), LEVEL_TEXT_MAX);
+	char *text = (char *)out.data;
+
+	if (!text)
+		return out;
+	snprintf(text, out.cap, "%u\n", ((struct grid_host *)host)->env->feature_level);
+	datadir_checksum_add(text, out.cap);
+	out.len = strlen(text);
+	return out;
+}
+
+/* A failed write is retried. Until then a start assumes a lower level, which is safe. */
+static void level_saved(void *host, const char *failure)
+{
+	if (!failure)
+		log_say(ENV_INFO, "the grid has feature level %u",
+			feature_level(((struct grid_host *)host)->env));
+}
+
+static int level_open(struct daemon_host *d)
+{
+	char text[LEVEL_TEXT_MAX] = "";
+	unsigned long level;
+	struct buf image;
+	int err;
+
+	d->level_file = (struct copy_file){
+		.image = level_encode, .saved = level_saved, .ctx = &d->host, .retry_ns = RETRY_NS
+	};
+	err = copy_file_read(&d->level_file, d->agent->config->data_dir, LEVEL_FILE, &image);
+	if (image.len)
+		memcpy(text, image.data, min_u64(image.len, sizeof(text) - 1));
+	free(image.data);
+	if (err || (image.len && datadir_checksum_remove(text))) {
+		log_say(ENV_WARN, "%s is damaged or unreadable; xosd will report the level again",
+			d->level_file.writer.path);
+		return 0;
+	}
+	level = strtoul(text, NULL, 10);
+	if (level > FEATURE_LEVEL_MAX) {
+		log_say(ENV_ERR,
+			"the grid has feature level %lu, and this release supports only %u; install a later release",
+			level, FEATURE_LEVEL_MAX);
+		return -1;
+	}
+	d->level = (uint8_t)level;
+	return 0;
+}
+
+static int follower_open(struct agent *a)
+{
+	return service_open(a) ?: level_open(daemon_of(a->host));
+}
+
 static int service_attach(struct agent *a)
 {
 	int err = copy_file_open(&daemon_of(a->host)->file, a->env);
@@ -184,6 +254,15 @@ static int service_attach(struct agent *a)
 	a->host->env = env_uv_env(a->env);
 	a->users = users_create(a);
 	return a->users ? 0 : agent_fail_errno("users", -ENOMEM);
+}
+
+static int follower_attach(struct agent *a)
+{
+	struct daemon_host *d = daemon_of(a->host);
+	int err = copy_file_open(&d->level_file, a->env);
+
+	env_uv_env(a->env)->feature_level = d->level;
+	return err ? agent_fail_errno("event loop", err) : service_attach(a);
 }
 
 static int service_follow(struct agent *a)
@@ -204,6 +283,7 @@ static void service_detach(struct agent *a)
 	settings_close(a->settings);
 	desired_unfollow(daemon_of(a->host)->follower);
 	copy_file_close(&daemon_of(a->host)->file);
+	copy_file_close(&daemon_of(a->host)->level_file);
 	users_destroy(a->users);
 }
 
@@ -215,5 +295,5 @@ static void service_close(struct agent *a)
 
 const struct agent_service grid_source = { service_open,   service_attach, NULL,
 					   service_reload, service_detach, service_close };
-const struct agent_service grid_follower = { service_open,   service_attach, service_follow,
-					     service_reload, service_detach, service_close };
+const struct agent_service grid_follower = { follower_open,  follower_attach, service_follow,
+					     service_reload, service_detach,  service_close };

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include <common/base/minmax.h>
 #include <common/daemon/control.h>
 #include <common/env/level.h>
 
@@ -54,6 +55,17 @@ static void response_item(void *ctx, uint16_t type, struct bytes msg)
 	f->err = f->err ?: desired_response_add(&f->response, type, msg);
 }
 
+/* An xosd that has lost its data reports no level until it has joined again. */
+static void level_follow(struct grid_host *host, uint8_t reported)
+{
+	uint8_t level = (uint8_t)min_u64(reported, FEATURE_LEVEL_MAX);
+
+	if (!level || level == host->env->feature_level)
+		return;
+	host->env->feature_level = level;
+	host->ops->save_level(host);
+}
+
 static int apply(struct desired *d, const struct desired_response *r)
 {
 	const struct desired_state *current = desired_current(d);
@@ -61,7 +73,7 @@ static int apply(struct desired *d, const struct desired_response *r)
 	int err;
 
 	desired_set_machine(d, r->machine);
-	desired_host(d)->env->feature_level = r->head.level;
+	level_follow(desired_host(d), r->head.level);
 	if (!r->len) {
 		if (r->head.fresh && r->head.origin == current->origin &&
 		    r->head.version == current->version)

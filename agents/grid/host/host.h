@@ -31,6 +31,7 @@ struct host_status {
  * @ask_begin: as ask_begin(): send a request to an agent of this machine
  * @ask_end: as ask_end()
  * @save: the agent's copy of the desired state has changed; see desired_image()
+ * @save_level: &env.feature_level has changed; only for the agents that follow xosd
  * @status: measure the machine
  * @settings: append the reports of the machine's agents (grid/settings/report.h)
  */
@@ -38,6 +39,7 @@ struct grid_host_ops {
 	int (*ask_begin)(struct grid_host *h, struct ask *ask, struct bytes request);
 	void (*ask_end)(struct grid_host *h, struct ask *ask);
 	void (*save)(struct grid_host *h);
+	void (*save_level)(struct grid_host *h);
 	struct host_status (*status)(struct grid_host *h);
 	void (*settings)(struct grid_host *h, struct buf *out);
 };

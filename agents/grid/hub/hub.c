@@ -119,7 +119,7 @@ bool hub_follower_seen(struct desired_hub *h, const struct wire_desired_follow *
 	snprintf(f->name, sizeof(f->name), "%.*s", (int)m->agent.len, m->agent.data);
 	snprintf(f->busy, sizeof(f->busy), "%.*s", (int)m->busy.len, m->busy.data);
 	f->addr = m->addr;
-	f->level = feature_level_of(m->level);
+	f->level = m->level;
 	f->saved = m->origin == desired_current(h->desired)->origin ? m->saved : 0;
 	f->seen_ns = now_ns(h);
 	if (appeared)

@@ -42,12 +42,13 @@ void roster_level_status(const struct roster *r,
 			 struct wire_ctl_level_holder holders[LEVEL_HOLDERS_MAX],
 			 struct wire_ctl_status_item *out)
 {
-	out->has_feature_level = out->has_feature_level_supported = out->has_level_holders = true;
-	out->feature_level = feature_level(roster_env(r));
+	out->has_feature_level_supported = out->has_level_holders = true;
+	out->feature_level = roster_env(r)->feature_level;
+	out->has_feature_level = out->feature_level;
 	out->feature_level_supported = FEATURE_LEVEL_MAX;
 	out->level_holders = 0;
 	out->level_holder = (struct wire_ctl_level_holder_list){ .v = holders };
-	for (uint32_t i = 0; i < r->n; i++) {
+	for (uint32_t i = 0; out->feature_level && i < r->n; i++) {
 		const struct roster_member *m = r->members[i];
 
 		if (!holds_back(r, m) || out->level_holders++ >= LEVEL_HOLDERS_MAX)

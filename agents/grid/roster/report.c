@@ -258,6 +258,9 @@ static void explain(const struct roster *r, enum ring_obstacle obstacle, char *t
 			"copied or the data directory was lost, join with a new token",
 		[RING_OBSTACLE_INCOMPLETE] = "the grid has fewer machines than replicas; join more "
 					     "machines that store keys",
+		[RING_OBSTACLE_LEVEL] =
+			"the grid has not completed its upgrade to release " FEATURE_RELEASE_MIN
+			"; upgrade or remove the machines that \"xosctl status\" names on a member",
 		[RING_OBSTACLE_BUSY] = "no member has been able to transfer keys for a minute; "
 				       "check \"xosctl status\" on the other nodes",
 	};

@@ -81,9 +81,7 @@ struct wire_ring_member ring_describe_self(const struct ring *ring)
 		.behind = ring->behind,
 	};
 
-	/* Release 0.3.0 would pass the entry on without these, and the tables would never agree. */
-	if (level_of_grid(ring) >= FEATURE_LEVEL_0_4)
-		ring_disk_wire(&ring->disk, &self);
+	ring_disk_wire(&ring->disk, &self);
 	return self;
 }
 
@@ -99,8 +97,8 @@ static void describe_answer(struct ring *ring, const struct env_peer *from,
 		.succ = { .v = succ },
 		.members = ring_members_digest(ring),
 		.has_members = q->has_members,
-		.level = feature_level(ring->env),
-		.has_level = true,
+		.level = level_of_grid(ring),
+		.has_level = level_of_grid(ring),
 	};
 
 	xassert(from);

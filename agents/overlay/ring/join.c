@@ -176,12 +176,22 @@ static bool join_claim(struct ring *ring, uint8_t class, uint8_t replicas)
 	return true;
 }
 
+/* Return: true if the walk has found a grid that this release must not join, and will be repeated. */
+static bool grid_too_old(struct ring *ring, const struct ring_walk *walk)
+{
+	if (!walk->count || level_of_grid(ring) >= FEATURE_LEVEL_MIN)
+		return false;
+	ring->join.obstacle = RING_OBSTACLE_LEVEL;
+	ring_join_again(ring, AGAIN_NS);
+	return true;
+}
+
 /* A client only has to know which grid it is, and that it serves: that it hears in a later walk. */
 static void client_walked(struct ring_walk *walk)
 {
 	struct ring *ring = walk->ctx;
 
-	if (ring->state != RING_SEEKING)
+	if (ring->state != RING_SEEKING || grid_too_old(ring, walk))
 		return;
 	if (walk->count && !ring->hard.grid) {
 		ring->hard.grid = walk->grid;
@@ -200,7 +210,7 @@ static void join_walked(struct ring_walk *walk)
 	struct ring_join *j = &ring->join;
 	int class;
 
-	if (ring->state != RING_SEEKING)
+	if (ring->state != RING_SEEKING || grid_too_old(ring, walk))
 		return;
 	xassert(!j->call.active);
 	j->attempts++;

@@ -152,7 +152,10 @@ static int ring_found(struct ring *ring)
 	h->has_arc = true;
 	h->arc = (struct ring_arc){ .open = true, .epoch = RING_EPOCH_FIRST };
 	ring_map_restart(ring, RING_EPOCH_FIRST);
-	return ring_save_start(ring, &ring->misc, ring_own) ? -EIO : 0;
+	if (ring_save_start(ring, &ring->misc, ring_own))
+		return -EIO;
+	level_found(ring);
+	return 0;
 }
 
 int ring_start(struct ring *ring)

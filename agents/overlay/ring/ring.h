@@ -64,6 +64,7 @@ enum ring_state {
  * @RING_OBSTACLE_GRID_NAME: the grid has another name
  * @RING_OBSTACLE_IDENTITY: the grid has a member with this identity
  * @RING_OBSTACLE_INCOMPLETE: this node is a client, and the grid does not serve yet
+ * @RING_OBSTACLE_LEVEL: the grid's feature level is below FEATURE_LEVEL_MIN
  * @RING_OBSTACLE_BUSY: no member could transfer keys
  */
 enum ring_obstacle {
@@ -74,6 +75,7 @@ enum ring_obstacle {
 	RING_OBSTACLE_GRID_NAME,
 	RING_OBSTACLE_IDENTITY,
 	RING_OBSTACLE_INCOMPLETE,
+	RING_OBSTACLE_LEVEL,
 	RING_OBSTACLE_BUSY,
 };
 
@@ -146,7 +148,7 @@ struct ring_view {
  * @leased: it holds a lease for all of its arc
  * @claiming: it is taking over keys whose owner has failed
  * @behind: it may lack newer versions of its keys, and compares them with the other classes
- * @disk: its disk; zero before feature level 3
+ * @disk: its disk
  * @level: lowest feature level of the agents on its machine
  * @reachable: false when it did not answer: only @id, @addr, @arc.class and @arc.start hold
  * @cached: a survey took it from the member table: @items is @size, and @detail is its summary

@@ -323,19 +323,19 @@ void machine_boot(struct machine *m)
 	}
 	identity_take(m);
 	topology_configure(m);
-	/* In one run of six, a machine is upgraded by its first restart. */
+	/*
+	 * The first restart upgrades a machine, and the level rises with the last one. In one run of six
+	 * all machines begin with the previous release, and in one of four only the founder does.
+	 */
+	const bool previous = m->boots < 2 && (p->seed % 6 == 1 || (p->seed % 4 == 0 && !m->index));
 	level_input_set(node_ring(m->node),
-			(struct level_input){ .agents = p->seed % 6 == 1 && m->boots < 2 ?
-								FEATURE_LEVEL_MIN :
-								FEATURE_LEVEL_MAX,
+			(struct level_input){ .agents = previous ? FEATURE_LEVEL_MIN :
+								   FEATURE_LEVEL_MAX,
 					      .all_listed = true });
 	machine_enter(m);
 	if (p->net.hostile_every_ms)
 		ward_up(m);
 	err = node_start(m->node);
-	/* One grid in eight stays at the level of the previous release. */
-	if (p->seed % 8 || p->forwarding)
-		m->env.feature_level = FEATURE_LEVEL_MAX;
 	if (err)
 		sim_fail(m->sim, "boot", "n%02u does not start again: error %d", m->index, err);
 	machine_leave(m);

@@ -23,6 +23,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <common/env/level.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dctl.h>
 #include <common/wire/generated/hctl.h>
@@ -236,7 +237,11 @@ static void serve(int fd, struct bytes msg)
 	if (wire_header_decode(msg, &h))
 		_exit(1);
 	seq = wire_seq(h.body);
-	if (h.type == WIRE_CTL_STATUS) {
+	if (h.type == WIRE_CTL_RELEASE) {
+		SAY(fd, ctl_release_item, .version = bytes_str(XOS_VERSION),
+		    .level = FEATURE_LEVEL_MAX);
+		say_done(fd, seq, 0, "");
+	} else if (h.type == WIRE_CTL_STATUS) {
 		say_status(fd, seq);
 	} else if (h.type == WIRE_CTL_COUNTERS) {
 		say_counters(fd, seq);

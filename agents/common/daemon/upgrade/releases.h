@@ -11,15 +11,15 @@
  * @seeds: peers to contact; the others are expected to contact this agent
  * @n: their number
  *
- * Only the first start on the data of an earlier release is checked, which takes up to 5 seconds.
- * If a peer is too old, the process exits.
+ * Only the first start on the data of an earlier release is checked, which normally takes up to 5
+ * seconds. If a peer is too old, or the grid's feature level too low, the process exits.
  *
  * Return: 0, or -1 after logging the reason.
  */
 int releases_check(struct agent *a, const struct xos_addr *seeds, uint32_t n);
 
 /* Record that this release has used the data directory. */
-void releases_checked(const char *data_dir);
+void releases_checked(const struct agent *a);
 
 /* Update the problem old_release. */
 void releases_report(const struct agent *a);

@@ -14,6 +14,7 @@
 #include <common/base/be.h>
 #include <common/base/rng.h>
 #include <common/secure/file.h>
+#include <common/env/level.h>
 #include <common/secure/release.h>
 #include <common/secure/replay.h>
 #include <common/secure/secure.h>
@@ -433,42 +434,56 @@ static void test_stream_other_grid(void **state)
 	secure_destroy(other);
 }
 
-/* Return: an agent that has opened a stream to @b. */
-static struct secure *greet(uint8_t id, const char *program, bool checking, int expected)
+/* @level: 0 for a release that sends none. */
+static int greet(uint8_t id, const char *program, uint8_t level)
 {
-	const struct secure_config config = {
-		.key = &key_a, .id = { { id } }, .grid = "grid", .program = program
-	};
-	struct secure *s = NULL;
-
-	assert_int_equal(secure_create(&fake.env, &config, &s), 0);
-	if (checking)
-		secure_check_only(s);
-	end_init(&client, s, true, id);
-	end_init(&server, b, false, 2);
-	pump(1000);
-	assert_int_equal(server.err, expected);
-	assert_int_equal(server.opened, !expected);
-	assert_int_equal(client.opened, !checking);
-	close_both();
-	return s;
+	return release_greeted(b, &(struct wire_peer_hello){ .id = { { id } },
+							     .addr.port = id,
+							     .program = bytes_str(program),
+							     .machine = bytes_str("m1"),
+							     .level = level,
+							     .has_level = level });
 }
 
 static void test_old_release_is_refused(void **state)
 {
-	struct secure *old = greet(3, "xosd 0.1.0", false, -EPROTONOSUPPORT);
+	const struct peer_releases *r = secure_releases(b);
 
-	assert_int_equal(open_by(b, sealed(old, "hello")), -ENOKEY);
+	assert_int_equal(greet(1, "xosd 0.3.0", 0), -EPROTONOSUPPORT);
+	assert_string_equal(r->refused[0].machine, "m1");
+	assert_string_equal(r->refused[0].version, "0.3.0");
+	assert_false(r->supported);
+	assert_int_equal(open_by(b, sealed(a, "hello")), -ENOKEY);
+	assert_int_equal(greet(1, "xosd 0.4.0", 0), 0);
+	assert_true(r->supported);
+	assert_int_equal(r->previous.peer.addr.port, 1);
 	assert_int_equal(open_by(b, sealed(a, "hello")), 0);
-	secure_destroy(greet(4, "xosd 0.4.0", true, 0));
-	assert_false(secure_releases(b)->supported);
-	secure_destroy(greet(3, "xosd 0.3.0", false, 0));
-	assert_true(secure_releases(b)->supported);
-	assert_int_equal(open_by(b, sealed(old, "hello")), 0);
-	secure_destroy(old);
-	for (uint8_t i = 0; i <= RELEASE_REFUSED_MAX; i++)
-		secure_destroy(greet(10 + i, "vnoded 0.1.0", false, -EPROTONOSUPPORT));
+	assert_int_equal(greet(1, "xosd 1.0.0", FEATURE_LEVEL_MAX + 1), 0);
+	assert_int_equal(greet(1, "", 0), -EPROTONOSUPPORT);
+	for (uint8_t i = 0; i < RELEASE_REFUSED_MAX; i++)
+		assert_int_equal(greet(10 + i, "vnoded 0.1.0", 0), -EPROTONOSUPPORT);
+	assert_string_equal(r->refused[0].version, "0.1.0 or 0.2.0");
 	assert_int_equal(secure_counters(b)->release_evicted, 1);
+	fake.env.feature_level = FEATURE_LEVEL_MAX;
+	assert_int_equal(greet(1, "xosd 0.4.0", 0), -EPROTONOSUPPORT);
+	assert_int_equal(greet(1, "xosd 0.5.0", FEATURE_LEVEL_MAX), 0);
+	fake.env.feature_level = 0;
+}
+
+static void test_check_learns_the_level_from_the_greeting(void **state)
+{
+	fake.env.feature_level = FEATURE_LEVEL_MAX;
+	secure_check_only(a);
+	end_init(&client, a, true, 1);
+	end_init(&server, b, false, 2);
+	pump(1000);
+	fake.env.feature_level = 0;
+	assert_int_equal(client.opened, 0);
+	assert_int_equal(secure_releases(a)->grid_level, FEATURE_LEVEL_MAX);
+	/* An agent that only checks is no evidence of a running grid. */
+	assert_int_equal(server.opened, 1);
+	assert_false(secure_releases(b)->supported);
+	close_both();
 }
 
 /* What a node sends comes back to it: the handshake holds, the greeting does not. */
@@ -600,6 +615,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_stream_wrong_key, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stream_other_grid, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_old_release_is_refused, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_check_learns_the_level_from_the_greeting,
+						setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stream_reflected, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stream_garbage, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stream_tampered, setup, teardown),

@@ -371,6 +371,7 @@ static inline void agent_boot(struct machine *m, int which)
 	static const struct grid_host_ops ops = { .ask_begin = rig_ask_begin,
 						  .ask_end = rig_ask_end,
 						  .save = rig_save,
+						  .save_level = rig_save,
 						  .status = rig_status,
 						  .settings = rig_settings };
 	const struct xos_addr addr = agent_addr(m->index, which);

@@ -91,7 +91,11 @@ static void keep_config(struct node_config *cfg, uint32_t i)
 
 static void start(uint32_t i)
 {
-	static const struct grid_host_ops ops = { no_agent, no_request, save, status, report };
+	static const struct grid_host_ops ops = { .ask_begin = no_agent,
+						  .ask_end = no_request,
+						  .save = save,
+						  .status = status,
+						  .settings = report };
 	const struct select_config select = { .bootstrap = no_peer };
 	struct machine *m = &machines[i];
 	struct arena arena;

@@ -26,7 +26,9 @@ int level_load(struct ring *ring)
 			level, FEATURE_LEVEL_MAX);
 		return -EPROTO;
 	}
-	ring->env->feature_level = level;
+	ring->members->level.stored = level;
+	/* A member with a lower level has missed the rise, or its grid was stopped for the upgrade. */
+	ring->env->feature_level = ring->hard.grid ? (uint8_t)max_u64(level, FEATURE_LEVEL_MIN) : 0;
 	return 0;
 }
 
@@ -34,15 +36,18 @@ static void level_stored(void *ctx, int status)
 {
 	struct ring *ring = ctx;
 	struct member_level *l = &ring->members->level;
+	uint8_t level = l->storing;
 
-	xassert(l->storing >= feature_level(ring->env) && l->storing <= FEATURE_LEVEL_MAX);
+	xassert(level >= FEATURE_LEVEL_MIN && level <= FEATURE_LEVEL_MAX);
 	if (status) {
 		ring_fail(ring, "the feature level could not be stored");
 		return;
 	}
-	ring->env->feature_level = l->storing;
-	env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY, "the grid has feature level %u", l->storing);
 	l->storing = 0;
+	if (l->storing_grid != ring->hard.grid)
+		return;
+	ring->env->feature_level = l->stored = level;
+	env_log(ring->env, ENV_INFO, ENV_SUB_OVERLAY, "the grid has feature level %u", level);
 }
 
 /* If the store is full, the next round tries again. */
@@ -52,10 +57,38 @@ static void level_store(struct ring *ring, uint8_t level)
 	struct member_level *l = &ring->members->level;
 
 	l->ticket = (struct store_ticket){ .done = level_stored, .ctx = ring };
+	l->storing_grid = ring->hard.grid;
 	if (!store_submit(ring->store, &op, 1, &l->ticket))
 		l->storing = level;
 	if (MUTANT(level_used_before_durable))
 		ring->env->feature_level = level;
+}
+
+void level_found(struct ring *ring)
+{
+	level_store(ring, ring->members->level.input.agents ?: FEATURE_LEVEL_MAX);
+}
+
+static void level_removed(void *ctx, int status)
+{
+	struct ring *ring = ctx;
+
+	ring->members->level.removing = false;
+	if (status)
+		ring_fail(ring, "the feature level could not be removed");
+}
+
+/* The removal precedes the record of the other grid, so no crash leaves the old level with that. */
+void level_leave(struct ring *ring)
+{
+	const struct store_op op = { .key = bytes_str(LEVEL_KEY), .del = true };
+	struct member_level *l = &ring->members->level;
+
+	ring->env->feature_level = l->stored = 0;
+	if (l->removing)
+		return;
+	l->removal = (struct store_ticket){ .done = level_removed, .ctx = ring };
+	l->removing = !store_submit(ring->store, &op, 1, &l->removal);
 }
 
 /* A node without a lease may be cut off from members that it has never heard of. */
@@ -90,13 +123,13 @@ static uint8_t lowest_reported(const struct ring *ring)
 void level_tick(struct ring *ring)
 {
 	const struct member_level *l = &ring->members->level;
-	uint8_t level = l->heard;
+	uint8_t level = level_of_grid(ring);
 
-	if (l->storing || feature_level_reached(ring->env, FEATURE_LEVEL_MAX))
+	if (l->storing || l->stored == FEATURE_LEVEL_MAX || !ring->hard.grid)
 		return;
 	if (knows_all_members(ring))
 		level = (uint8_t)max_u64(level, lowest_reported(ring));
-	if (level > feature_level(ring->env))
+	if (level > l->stored && level >= FEATURE_LEVEL_MIN)
 		level_store(ring, level);
 }
 
@@ -113,20 +146,27 @@ bool members_all_listed(const struct ring *ring)
 
 uint8_t level_reported(const struct ring *ring)
 {
-	return ring->members->level.input.agents ?: feature_level(ring->env);
+	return ring->members->level.input.agents ?:
+		       (uint8_t)max_u64(level_of_grid(ring), FEATURE_LEVEL_MIN);
 }
 
 void level_heard(struct ring *ring, uint64_t grid, uint8_t level)
 {
 	struct member_level *l = &ring->members->level;
 
-	if (grid && grid == ring->hard.grid && level > l->heard)
+	if (!grid || (ring->hard.grid && grid != ring->hard.grid))
+		return;
+	if (grid != l->heard_grid || level > l->heard)
 		l->heard = (uint8_t)min_u64(level, FEATURE_LEVEL_MAX);
+	l->heard_grid = grid;
 }
 
 uint8_t level_of_grid(const struct ring *ring)
 {
-	return (uint8_t)max_u64(feature_level(ring->env), ring->members->level.heard);
+	const struct member_level *l = &ring->members->level;
+	bool foreign = ring->hard.grid && ring->hard.grid != l->heard_grid;
+
+	return (uint8_t)max_u64(ring->env->feature_level, foreign ? 0 : l->heard);
 }
 
 bool level_admits(struct ring *ring, const struct env_peer *from, uint8_t attribute)
@@ -134,7 +174,7 @@ bool level_admits(struct ring *ring, const struct env_peer *from, uint8_t attrib
 	struct member_level *l = &ring->members->level;
 	char addr[XOS_ADDR_STR_MAX];
 
-	if (feature_level_of(attribute) >= feature_level(ring->env) || MUTANT(level_admits_older))
+	if (attribute >= feature_level(ring->env) || MUTANT(level_admits_older))
 		return true;
 	ring->members->count.level_refused++;
 	if (env_now(ring->env) < l->quiet_until_ns)
@@ -142,7 +182,6 @@ bool level_admits(struct ring *ring, const struct env_peer *from, uint8_t attrib
 	l->quiet_until_ns = env_now(ring->env) + WARN_QUIET_NS;
 	env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
 		"the node at %s gets no keys and no lease: its release has feature level %u, and the grid has %u; upgrade it",
-		xos_addr_format(&from->addr, addr), feature_level_of(attribute),
-		feature_level(ring->env));
+		xos_addr_format(&from->addr, addr), attribute, feature_level(ring->env));
 	return false;
 }

@@ -25,6 +25,12 @@ bool members_all_listed(const struct ring *ring);
 /* Return: 0, -EPROTO if the stored level needs a later release, or an error of the store. */
 int level_load(struct ring *ring);
 
+/* This node has founded a grid, which starts at the newest level that its machine supports. */
+void level_found(struct ring *ring);
+
+/* This node gives up the grid that it has founded or joined for another, which may have a lower level. */
+void level_leave(struct ring *ring);
+
 /* Raise the level if all members have reported a higher one, or another node has stored one. */
 void level_tick(struct ring *ring);
 
@@ -37,7 +43,10 @@ void level_heard(struct ring *ring, uint64_t grid, uint8_t level);
 /* May a node whose request has this level attribute get an arc or a lease? */
 bool level_admits(struct ring *ring, const struct env_peer *from, uint8_t attribute);
 
-/* The level that some member has stored. A full or hung disk keeps this node's own level below it. */
+/*
+ * The level that some member has stored, or 0 if a new node has heard of none. A full or hung disk
+ * keeps this node's own level below it.
+ */
 uint8_t level_of_grid(const struct ring *ring);
 
 #endif

@@ -107,16 +107,26 @@ struct member_query {
 /**
  * struct member_level - state for raising the feature level (level.c)
  * @input: see level_input_set()
+ * @heard_grid: the grid that @heard belongs to
  * @heard: the highest level that another node has stored
+ * @stored: the level in the store, which may be missing or below FEATURE_LEVEL_MIN
  * @storing: the level that @ticket writes, or 0
+ * @storing_grid: the grid that @storing belongs to
  * @ticket: the write in flight
+ * @removing: @removal is in flight
+ * @removal: see level_leave()
  * @quiet_until_ns: no refusal is logged before then
  */
 struct member_level {
 	struct level_input input;
+	uint64_t heard_grid;
 	uint8_t heard;
+	uint8_t stored;
 	uint8_t storing;
+	uint64_t storing_grid;
 	struct store_ticket ticket;
+	bool removing;
+	struct store_ticket removal;
 	uint64_t quiet_until_ns;
 };
 

@@ -64,6 +64,7 @@ static void grid_adopt(struct witness *w, const struct env_peer *from,
 		ring->cfg.create ?
 			"founding a second grid; remove \"create = yes\" from xosd.conf" :
 			"a second grid that never served");
+	level_leave(ring);
 	ring->hard.grid = a->grid;
 	ring->hard.custody = 0;
 	ring_map_anew(ring, a->replicas);
@@ -82,7 +83,7 @@ void witness_inquiry_answered(struct witness *w, const struct env_peer *from,
 	struct wire_ring_place place = { .addr = from->addr };
 	uint64_t grid = w->ring->hard.grid;
 
-	if (!a->grid || a->grid == grid || !a->has_report || a->report.has_superseded)
+	if (!a->grid || a->grid == grid || a->report.has_superseded)
 		return;
 	w->count.foreign++;
 	if (w->phase == WITNESS_CHECKING && witness_would_found(w) && a->complete) {
