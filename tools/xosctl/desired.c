@@ -27,7 +27,7 @@ const char *desired_local_machine(void)
 	return local_machine;
 }
 
-/* With @optional, a refusal because of the agent's release or the user's role leaves *@out alone. */
+/* With @optional, a refusal because of the user's role leaves *@out alone. */
 static int read_state(bool need_fresh, bool optional, struct desired_state **out)
 {
 	struct desired_response r = { .len = 0 };
@@ -39,7 +39,7 @@ static int read_state(bool need_fresh, bool optional, struct desired_state **out
 		return status;
 	err = wire_desired_read_encode(&(struct wire_desired_read){ .seq = client_next_seq(c) }, &b) ?:
 		      client_call(c, buf_bytes(&b), desired_response_add, &r);
-	if (optional && (err == -EOPNOTSUPP || err == -EPERM || err == -EACCES)) {
+	if (optional && (err == -EPERM || err == -EACCES)) {
 		free(r.data);
 		return EXIT_OK;
 	}
@@ -168,7 +168,7 @@ static bool member_lags(const struct grid_member *m, uint64_t version, bool warn
 			fprintf(stderr, "Warning: %s %s.\n", m->machine,
 				m->node.level ?
 					"is unreachable; it applies the change when it reconnects" :
-					"runs an earlier release; it applies the change after its upgrade");
+					"has not confirmed the change; check \"xosctl status\" there");
 		/* Just after a failure, a walk of the ring can miss members that are running. */
 		return m->node.level == 1;
 	}

@@ -358,10 +358,6 @@ int run_line(int argc, char **argv)
 	object = find_object(word);
 	if (!object)
 		return refuse_unknown(NULL, word, &args);
-	/* In release 0.1.0, "top" was short for "topic". */
-	if (object == &object_top && args.argc && **args.argv &&
-	    find_command(&object_topic, *args.argv))
-		object = &object_topic;
 	if (object->direct)
 		return run_command(object, object->commands, NULL, &args);
 	status = options_leading(&args);

@@ -44,8 +44,6 @@ static void result_text(const struct reconfigure_status *s, const char *node, ch
 			"has too little disk space for the copy that this change needs; free space there, or join a machine with a larger disk",
 		[RECONFIGURE_NODE_STUCK] =
 			"cannot hand over its keys; see its log, and the free space in its replica class",
-		[RECONFIGURE_NODE_OLD] =
-			"holds back the feature level; finish the upgrade of all machines first (see \"xosctl status\")",
 	};
 
 	if (s->obstacle == RECONFIGURE_FEW_MACHINES)

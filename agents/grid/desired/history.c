@@ -155,7 +155,7 @@ int history_apply(const struct desired_state *s, const struct desired_change *ch
 	*out = NULL;
 	if (!all)
 		return -ENOMEM;
-	/* A restore of release 0.3.0 copies every kind. */
+	/* No client may write the history. */
 	for (uint32_t i = 0; i < n; i++) {
 		if (strcmp(changes[i].kind, HISTORY_KIND))
 			all[accepted++] = changes[i];

@@ -76,7 +76,7 @@ static bool check_drain(struct machine_command *c, const struct machine_view *v)
 	}
 	if (silent || !m->has_detail || !m->detail.agents.n) {
 		OBJECT(c->why, "it %s, so its services cannot be checked",
-		       silent ? "does not respond" : "runs an earlier release");
+		       silent ? "does not respond" : "has not reported its agents");
 		return !m || m->node.level != 1;
 	}
 	view_for_each(other, v) {
@@ -183,8 +183,6 @@ static enum machine_verdict admit_retirement(struct machine_command *c,
 	if (!responds)
 		OBJECT(c->why, "it does not respond (start it, or run \"xosctl node remove %s\")",
 		       c->machine);
-	else if (v->level < FEATURE_LEVEL_0_4)
-		OBJECT(c->why, "not all machines are upgraded (see \"xosctl status\")");
 	else
 		view_check_retire(v, c->machine, c->why);
 	if (*c->why)

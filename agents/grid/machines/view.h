@@ -14,7 +14,7 @@
  * @node: as the agent sent it
  * @machine: its machine as text; empty if unknown
  * @detail: its own report, if @has_detail
- * @has_detail: false if it is down or runs an earlier release
+ * @has_detail: false if it has not responded
  * @message: memory that @node and @detail point into
  */
 struct grid_member {
@@ -43,7 +43,6 @@ typedef uint32_t machine_select_fn(const char *agent, struct bytes query,
  * @members: in the order of the ring
  * @n: their number
  * @replicas: copies of each key
- * @level: feature level of the grid
  * @select: queries the selection service
  */
 struct machine_view {
@@ -51,7 +50,6 @@ struct machine_view {
 	const struct grid_member *members;
 	uint32_t n;
 	uint8_t replicas;
-	uint8_t level;
 	machine_select_fn *select;
 };
 

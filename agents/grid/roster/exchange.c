@@ -2,7 +2,7 @@
 /*
  * What nodes exchange during a walk. The query introduces its sender and lists members that it
  * misses. The response has the node's own health, the members that it misses, and those of the
- * query that it knows to be retired. Earlier releases ignore the query.
+ * query that it knows to be retired.
  */
 #include "roster_priv.h"
 

@@ -221,7 +221,7 @@ uint32_t roster_count(const struct roster *r, enum roster_state state);
 /* "up", "joining", "suspect", "down" or "retired". */
 const char *roster_state_name(enum roster_state state);
 
-/* Decode what a member said about its health. False if it is down or runs an earlier release. */
+/* Decode what a member said about its health. False if it has not responded. */
 bool roster_detail_of(const struct roster_member *m, struct wire_roster_detail *out);
 
 /* Iterate over the problems of this machine's agents; *@pos starts at 0. The texts end with NUL. */

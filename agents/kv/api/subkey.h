@@ -2,7 +2,7 @@
 /*
  * A subkey is a reserved key, its parent, followed by a mark and a big-endian number. It sorts next to
  * its parent, and so usually has the same owners. Shallow ranges and change streams omit subkeys.
- * A parent must not contain the mark. Subkeys may be written from feature level 3 on.
+ * A parent must not contain the mark.
  */
 #ifndef _XOS_KV_API_SUBKEY_H
 #define _XOS_KV_API_SUBKEY_H

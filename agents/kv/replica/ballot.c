@@ -141,8 +141,7 @@ static uint64_t aborts_lost(const struct replica *rp)
  */
 static bool floor_nonce(struct replica *rp, const struct wire_txn_ask *q, uint64_t *nonce)
 {
-	if (q->counter <= aborts_lost(rp) || !feature_level_reached(rp->env, FEATURE_LEVEL_0_4) ||
-	    MUTANT(txn_floor_blocks_recovery))
+	if (q->counter <= aborts_lost(rp) || MUTANT(txn_floor_blocks_recovery))
 		return false;
 	*nonce = txn_held_nonce(rp, q->key, &(struct dht_version){ q->counter, q->writer });
 	return true;

@@ -12,8 +12,6 @@
 static void start_upgraded(uint32_t nodes)
 {
 	start(nodes);
-	for (uint32_t i = 0; i < nodes; i++)
-		script.g->peer[i].env.feature_level = FEATURE_LEVEL_0_4;
 }
 
 /* Afterwards each node has measured its round trips. */

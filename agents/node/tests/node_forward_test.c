@@ -31,8 +31,6 @@ static void begin(void)
 {
 	memset(client, 0, sizeof(client));
 	start(3);
-	for (uint32_t i = 0; i < 3; i++)
-		script.g->peer[i].env.feature_level = FEATURE_LEVEL_0_4;
 	pass(15 * ENV_SEC);
 }
 

@@ -191,17 +191,6 @@ static void test_refused_handover_ends_the_change(void **state)
 	assert_int_equal(change_end(), RECONFIGURE_NODE_STUCK);
 }
 
-static void test_change_needs_the_upgrade(void **state)
-{
-	coordinator = 0;
-	start(3);
-	for (uint32_t i = 0; i < 2; i++)
-		level_input_set(ring_at(i), (struct level_input){ FEATURE_LEVEL_MAX, true });
-	assert_refused(1, RECONFIGURE_NODE_OLD, "m2");
-	level_input_set(ring_at(2), (struct level_input){ FEATURE_LEVEL_MAX, true });
-	change(1);
-}
-
 static void test_any_node_shows_and_cancels(void **state)
 {
 	grid_start(3, 3);
@@ -221,23 +210,6 @@ static void test_any_node_shows_and_cancels(void **state)
 	assert_int_equal(reconfigure_progress(ring_at(CLIENT))->obstacle, RECONFIGURE_CANCELLED);
 	assert_int_equal(change_end(), RECONFIGURE_CANCELLED);
 	assert_int_equal(ring_replicas(ring_at(1)), 3);
-}
-
-/* Release 0.3.0 copies with other messages. */
-static void test_older_coordinator_is_refused(void **state)
-{
-	struct wire_reconfigure_request q = { .plan = { .change = 1, .replicas = 1 },
-					      .step = STEP(PREPARE) };
-
-	grid_start(3, 3);
-	q.grid = ring_grid(ring_at(1));
-	q.ticket = ring_at(1)->reconfigure->ticket;
-	for (int streamed = 0; streamed < 2; streamed++) {
-		q.streamed = streamed;
-		inject(0, 1, &wire_reconfigure_request_msg, &q);
-		pass(100 * ENV_MS);
-		assert_int_equal(reconfigure_reached(ring_at(1), STEP(PREPARE)), streamed);
-	}
 }
 
 /* Write keys of @len bytes for a reader that acknowledges none. Return: how many fit. */
@@ -359,9 +331,7 @@ int main(void)
 		SCENARIO(test_cancelled_substitute_deletes_its_copy),
 		SCENARIO(test_disks_refuse_a_change),
 		SCENARIO(test_refused_handover_ends_the_change),
-		SCENARIO(test_change_needs_the_upgrade),
 		SCENARIO(test_any_node_shows_and_cancels),
-		SCENARIO(test_older_coordinator_is_refused),
 		SCENARIO(test_change_log_wraps_and_overflows),
 		SCENARIO(test_collection_round_without_classes_ends),
 		SCENARIO(test_founder_serves_alone),

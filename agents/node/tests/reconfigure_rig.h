@@ -56,8 +56,6 @@ static inline void grid_start(uint32_t nodes, uint8_t replicas)
 		level_input_set(ring_at(i), (struct level_input){ FEATURE_LEVEL_MAX, true });
 	boot(script.g, CLIENT);
 	pass(3 * ENV_SEC);
-	for (uint32_t i = 0; i < nodes; i++)
-		WAIT_UNTIL(feature_level_reached(ring_at(i)->env, FEATURE_LEVEL_MAX));
 	fill(script.g, KEYS);
 	put_settled(CLIENT, "k", "old");
 }

@@ -360,7 +360,7 @@ static bool evicts(const struct ring *ring, const struct ring_note *q, const str
 	       !given_binds(ring, &lenient, both);
 }
 
-/* Before feature level 3 the first probe is the only one. */
+/* Without the history, the first probe is the only one. */
 static bool precedes_record(const struct ring *ring, const struct ring_note *q)
 {
 	return q->step != WIRE_RING_STEP_RESUME &&

@@ -34,7 +34,7 @@ struct ring_notice {
 };
 
 /**
- * ring_notice_give() - notify all owners, which must have level 2
+ * ring_notice_give() - notify all owners
  * @ring: the ring
  *
  * Return: 0 if a notice stays in force on all of them for half of RING_NOTICE_NS; -EINPROGRESS to be

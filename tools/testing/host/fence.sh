@@ -16,7 +16,6 @@ collected() { [ "$(counter "$1" gc_removed_fenced)" -ge $keys ]; }
 reports() { [[ $(ctl "$1" status) =~ $2 ]]; }
 unfenced() { ! reports 0 fenced && ! reports 1 fenced; }
 whole() { ctl 1 -j ring show | jq_true '.complete and .count == 3 and all(.nodes[]; .leased)'; }
-upgraded() { ctl "$1" -j status | jq_true '."feature-level" >= 3'; }
 ended() { [ "$(grid status | jq ".nodes[$1].pid")" = null ]; }
 stop() { grid kill "$1" && wait_until 30 ended "$1"; }
 fill() { keys_set 0 kept 10 && keys_set 0 gone $keys; }
@@ -29,7 +28,6 @@ salvage_warns() {
 run_ok "a grid comes up" grid up 3
 run_ok "and is filled" wait_until 60 fill
 run_ok "the time is a grid setting" ctl 0 config set grid.fence-seconds 2
-for i in 1 2; do wait_until 60 upgraded $i || bail "the feature level does not rise"; done
 stop 0
 run_ok "keys are deleted while a node is dead" wait_until 60 delete
 run_ok "one survivor removes the tombstones" wait_until 120 collected 1

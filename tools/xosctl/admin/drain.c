@@ -58,7 +58,6 @@ int grid_view_get(struct grid_view *g)
 	status = status ?: members_get(&g->members);
 	g->view.select = machines_select;
 	g->view.state = g->state;
-	g->view.level = r.head.level;
 	g->view.members = g->members.v;
 	g->view.n = g->members.n;
 	return status;

@@ -247,7 +247,7 @@ static int change(const struct acl_rule *rule, bool add)
 		err = add ? acl_add(have_text(), rule, &out) : acl_del(have_text(), rule, &out);
 		if (err == -EINVAL)
 			return invalid_rule();
-		/* The agent does this too, unless it is of release 0.2.0 or older. */
+		/* The agent does this too; here it decides whether to warn. */
 		locked = err < 0 || widen ? 0 :
 					    acl_keep_restricted(have_text(), &out, rules, &line);
 		if (err < 0 || locked == -E2BIG)

@@ -45,7 +45,7 @@ static int show_machine(void *ctx, uint16_t type, struct bytes msg)
 	print_string(PRINT_JSON, "machine", NULL, text_of(m.machine, machine, sizeof(machine)));
 	print_bool(PRINT_JSON, "responds", NULL, !m.silent);
 	if (m.silent)
-		print_text("%s: is unreachable or runs an earlier release%s\n", machine,
+		print_text("%s: is unreachable%s\n", machine,
 			   m.text.len ? "; this is its last report" : "");
 	for (const struct kind *k = kinds; k->keyword; k++) {
 		print_open_object(k->key);

@@ -35,7 +35,7 @@ int replicas_read(struct replicas_state *out)
 	return AGENT_REQUEST(AGENT_XOSD, reconfigure_command, state_item, out);
 }
 
-/* An agent of an earlier release refuses the query, which is no error. */
+/* A refusal is no error. */
 static struct replicas_state query(void)
 {
 	struct replicas_state state = { 0 };

@@ -108,9 +108,6 @@ struct exchange *proxy_client_continue(struct proxy_client *c, struct head *requ
 		return NULL;
 	r->x.request = *request;
 	*request = (struct head){ .n = 0 };
-	/* 0.3.0 accepted HTTP/1.1 without Host. Such a download continues as HTTP/1.0. */
-	if (!head_find(&r->x.request, "host", NULL))
-		r->x.request.version = 10;
 	r->x.continued = r->x.out.done = true;
 	exchange_open(&r->x);
 	if (proxy_request_head(&r->x)) {

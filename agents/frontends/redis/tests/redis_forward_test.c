@@ -50,7 +50,6 @@ static struct conn *contend_in(int db, uint64_t distance_ns)
 	net.g.lost = withhold;
 	for (uint32_t i = 0; i < NODES; i++) {
 		net.g.peer[i].distance_ns = distance_ns;
-		net.g.peer[i].env.feature_level = FEATURE_LEVEL_0_4;
 		conn_to(i);
 		assert_string_equal(call(&net.conn[i], "SELECT %d", db), "OK");
 	}

@@ -215,18 +215,11 @@ static void disk_hang(uint32_t i, bool hangs)
 	ring_disk_set(copies[i]->ring, &(struct ring_disk){ .stalled = hangs });
 }
 
-static void level_raise(void)
-{
-	for (uint32_t i = 0; i < NODES; i++)
-		net.g.peer[i].env.feature_level = FEATURE_LEVEL_MAX;
-}
-
 /* One owner has a disk that hangs and has missed writes, and then another dies. */
 static void hang_and_lose(const uint32_t *bad, uint32_t via, const char *live, const char *lost)
 {
 	struct conn *c = client_of(bad[1]);
 
-	level_raise();
 	takeovers_off();
 	check(c, "CONFIG SET notify-keyspace-events KEA", "OK");
 	assert_string_equal(call(c, "SET %sold v", lost), "OK");
@@ -255,17 +248,6 @@ static void test_last_range_hangs(void **state)
 {
 	start(SYSKEYS_POLLED_MAX);
 	hang_and_lose(high, low[0], LOW, HIGH);
-}
-
-static void test_disk_hangs_before_level_rises(void **state)
-{
-	start(SYSKEYS_POLLED_MAX);
-	disk_hang(0, true);
-	level_raise();
-	net.g.peer[0].env.feature_level = FEATURE_LEVEL_0_4 - 1;
-	net_run(5 * ENV_SEC);
-	assert_false(feature_level_reached(&net.g.peer[0].env, FEATURE_LEVEL_0_4));
-	assert_true(members_by_id(copies[1]->ring, node_id(net.g.peer[0].node))->disk.stalled);
 }
 
 static bool is_renewal(const struct letter *l)
@@ -335,7 +317,6 @@ static void test_middle_range_is_damaged(void **state)
 static void test_full_range_is_not_lost(void **state)
 {
 	start(SYSKEYS_POLLED_MAX);
-	level_raise();
 	check(client_of(low[0]), "SET " HIGH " v", "OK");
 	for (int i = 0; i < 3; i++)
 		ring_disk_set(copies[high[i]]->ring, &(struct ring_disk){ .full = true });
@@ -669,7 +650,6 @@ int main(void)
 		cmocka_unit_test_teardown(test_last_range_has_no_lease, finish),
 		cmocka_unit_test_teardown(test_last_range_only_sends, finish),
 		cmocka_unit_test_teardown(test_middle_range_is_damaged, finish),
-		cmocka_unit_test_teardown(test_disk_hangs_before_level_rises, finish),
 		cmocka_unit_test_teardown(test_full_range_is_not_lost, finish),
 		cmocka_unit_test_teardown(test_flush_record_is_unreachable, finish),
 		cmocka_unit_test_teardown(test_returning_node_gets_revocation, finish),

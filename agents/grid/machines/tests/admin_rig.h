@@ -226,9 +226,7 @@ static inline uint32_t admin_select(const char *agent, struct bytes query,
 static inline void admin_decide(void *ctx, int err, struct bytes why)
 {
 	struct admin *a = ctx;
-	struct machine_view v = {
-		.members = a->members, .n = a->n, .replicas = 3, .level = a->response.head.level
-	};
+	struct machine_view v = { .members = a->members, .n = a->n, .replicas = 3 };
 	enum machine_verdict verdict;
 	struct desired_state *state;
 

@@ -66,7 +66,7 @@ static inline bool ring_whole(void)
 	for_each_machine(m) {
 		if (m->up && (!node_leased(m->node) || !desired_fresh(m->hub.desired) ||
 			      placement_target(node_ring(m->node)) != PLAN_NO_CLASS ||
-			      !feature_level_reached(m->env, FEATURE_LEVEL_0_4) ||
+			      !feature_level_reached(m->env, FEATURE_LEVEL_MAX) ||
 			      roster_count(m->roster, ROSTER_UP) != size_of(running())))
 			return false;
 	}

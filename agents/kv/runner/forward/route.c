@@ -166,8 +166,7 @@ void forward_probe_recv(struct forwarder *f, const struct env_peer *from,
 	struct wire_forward_offer offer = { .kind = m->kind, .key = m->key };
 
 	if (m->grid != ring_grid(f->home.ring) || !arc || !f->serve[m->kind] ||
-	    txn_time_status(f->txns) || ns == UNREACHABLE ||
-	    !feature_level_reached(f->home.env, FEATURE_LEVEL_0_4))
+	    txn_time_status(f->txns) || ns == UNREACHABLE)
 		return;
 	offer.class = arc->class;
 	offer.distance_us = (uint32_t)(ns / 1000);
@@ -206,11 +205,8 @@ const struct forward_offer *forward_delegate(struct forwarder *f, uint64_t hash)
 void forward_contended(struct forwarder *f, enum forward_kind kind, struct bytes key)
 {
 	uint64_t hash = forward_hash(kind, key);
-	struct forward_route *r;
+	struct forward_route *r = route_claim(f, hash);
 
-	if (!feature_level_reached(f->home.env, FEATURE_LEVEL_0_4))
-		return;
-	r = route_claim(f, hash);
 	if (!r)
 		return;
 	/* Between near nodes, an occasional conflict costs less than forwarding, unless it repeats a group's round. */

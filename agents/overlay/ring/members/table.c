@@ -203,7 +203,6 @@ static uint64_t entry_hash(const struct member *m)
 	be16_store(head + 32, m->peer.addr.port);
 	memcpy(head + 34, m->peer.addr.ip, sizeof(m->peer.addr.ip));
 	key[0] = siphash(key, head, sizeof(head));
-	/* Release 0.3.0 must get the same hash for the entries that it exchanges. */
 	key[1] ^= m->disk.capacity + 3 * m->disk.used + 2ULL * m->disk.full + m->disk.stalled;
 	return siphash(key, m->text, m->offset[MEMBER_FIELDS]);
 }

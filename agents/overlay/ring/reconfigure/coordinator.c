@@ -382,7 +382,7 @@ static struct grid_record refound_record(const struct ring *ring)
 				     .change = c->status.command,
 				     .generation = c->generation + 1,
 				     .replicas = c->status.replicas,
-				     .level = FEATURE_LEVEL_0_3 };
+				     .level = FEATURE_LEVEL_MIN };
 }
 
 static void refound_saved(struct ring *ring)

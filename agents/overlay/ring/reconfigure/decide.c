@@ -128,7 +128,7 @@ static void outcome_apply(struct ring *ring, bool commit)
 					    .recovered = plan.recovered,
 					    .generation = ring->link->record.generation + 1,
 					    .replicas = plan.replicas,
-					    .level = FEATURE_LEVEL_0_3 };
+					    .level = FEATURE_LEVEL_MIN };
 
 	if (commit)
 		change_adopt(ring, &record);

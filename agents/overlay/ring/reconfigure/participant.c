@@ -276,11 +276,6 @@ static uint8_t request_apply(struct ring *ring, const struct env_peer *from,
 
 	if (q->step == STEP(RESUME))
 		return ring->state != RING_OWNER || ring_leased(ring) ? STEP(RESUME) : STEP(SEAL);
-	if (!q->streamed) {
-		env_log(ring->env, ENV_WARN, ENV_SUB_OVERLAY,
-			"refusing a change of the replica count from an earlier release; finish the upgrade first");
-		return STEP(NONE);
-	}
 	if (!available && p->plan.change != q->plan.change)
 		return STEP(NONE);
 	if (q->step == STEP(CHECK))

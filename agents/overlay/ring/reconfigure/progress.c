@@ -45,8 +45,7 @@ static void progress_send(struct ring *ring, const struct reconfigure_status *s,
 		.copied = s->copied,
 	};
 
-	if (feature_level_reached(ring->env, FEATURE_LEVEL_0_4))
-		ring_link_send(ring->link, &wire_reconfigure_progress_msg, &m, to, true);
+	ring_link_send(ring->link, &wire_reconfigure_progress_msg, &m, to, true);
 }
 
 /* The coordinator is one of the receivers, so it informs client agents like any other member. */

@@ -37,7 +37,7 @@ int change_coverage_vacant(const struct change_coverage *c, const struct ring *r
 /* Is it usual for a few seconds after a node has joined? */
 bool change_obstacle_passes(enum reconfigure_obstacle obstacle)
 {
-	return obstacle == RECONFIGURE_NODE_MOVING || obstacle == RECONFIGURE_NODE_OLD;
+	return obstacle == RECONFIGURE_NODE_MOVING;
 }
 
 /* Record an obstacle. One that ends by itself hides no other. */
@@ -79,8 +79,6 @@ void change_roster_add(struct change_roster *r, const struct ring *ring,
 	if (!ring_disk_writable(&m->disk))
 		change_blame(s, m->disk.stalled ? RECONFIGURE_NODE_STALLED : RECONFIGURE_NODE_FULL,
 			     &m->addr, m->machine);
-	if (!feature_level_reached(ring->env, FEATURE_LEVEL_0_4) && m->level < FEATURE_LEVEL_0_4)
-		change_blame(s, RECONFIGURE_NODE_OLD, &m->addr, m->machine);
 	change_coverage_add(&r->coverage, &m->arc);
 	r->n++;
 	*n = (struct change_node){ .peer = { m->id, m->addr },
@@ -106,8 +104,6 @@ static void classes_check(const struct change_roster *r, const struct ring *ring
 	else if (vacant < 0 || (vacant && (present < s->replicas || !members_ready(ring) ||
 					   !members_all_listed(ring))))
 		s->obstacle = RECONFIGURE_NODE_MOVING;
-	else if (!feature_level_reached(ring->env, FEATURE_LEVEL_0_4))
-		s->obstacle = RECONFIGURE_NODE_OLD;
 }
 
 /* Look for members and keys that the walk has not found. */

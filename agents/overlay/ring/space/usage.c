@@ -18,8 +18,6 @@ struct ring_disk usage_disk(const struct ring *ring)
 	uint64_t size = ring_arc_size(ring);
 	struct ring_disk disk = ring->disk;
 
-	if (!feature_level_reached(ring->env, FEATURE_LEVEL_0_4))
-		disk.capacity = disk.used = 0;
 	disk.used = min_u64(disk.used, size * UNIT_BYTES_MAX);
 	if (env_now(ring->env) < before->until_ns && size < before->size)
 		disk.used = min_u64(disk.used, space_scale(size, before->bytes, before->size));

@@ -15,7 +15,7 @@ struct ring_usage {
 	uint64_t until_ns;
 };
 
-/* This node's disk without the items that it has handed over; no numbers before feature level 3. */
+/* This node's disk without the items that it has handed over. */
 struct ring_disk usage_disk(const struct ring *ring);
 
 /* The same for a neighbour, which gets no flags: a disk that cannot write has no free space. */

@@ -49,8 +49,7 @@ void ring_history_assume(struct ring *ring, const struct ring_arc *a)
 
 void ring_history_tick(struct ring *ring)
 {
-	if (ring->history.kept || ring->hard.replicas < 3 ||
-	    !feature_level_reached(ring->env, FEATURE_LEVEL_0_4))
+	if (ring->history.kept || ring->hard.replicas < 3)
 		return;
 	history_begin(ring);
 	/* In its own class, the map has the epoch of any unfinished attempt to take its arc back. */

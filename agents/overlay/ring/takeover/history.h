@@ -12,7 +12,7 @@
 
 /**
  * struct ring_history - confirmations and seals
- * @kept: the maps are in use. Otherwise every known epoch counts as confirmed, as in release 0.3.0
+ * @kept: the maps are in use. Otherwise every known epoch counts as confirmed
  * @ver: counts their changes
  * @synced: the @ver that is durable
  * @confirmed: no takeover with a higher epoch has this replica's confirmation
@@ -34,7 +34,7 @@ struct history_wire {
 
 void ring_history_init(struct ring *ring, struct arena *arena);
 
-/* Begin to keep the history when the feature level allows it. */
+/* Begin to keep the history if the grid has three or more replicas. */
 void ring_history_tick(struct ring *ring);
 
 const struct ring_map *ring_history_confirmed(const struct ring *ring);

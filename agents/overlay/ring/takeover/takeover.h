@@ -61,7 +61,7 @@ struct claim_withdrawal {
  * @phase: how far it is
  * @arc: the keys, and their new epoch
  * @own: it is the node's own arc, which somebody else had begun to take over
- * @stepwise: the grid has the feature level for a basis and a confirmation
+ * @stepwise: a replica keeps the history, so there is a basis and a confirmation
  * @confirming: it has requested confirmations for @arc
  * @earlier: the highest epoch that the grantors had confirmed before
  * @cover: the question of the phase

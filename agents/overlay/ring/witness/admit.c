@@ -46,7 +46,7 @@ static struct witness_record *record_get(struct witness *w, const struct env_pee
 	} else {
 		w->records_n++;
 	}
-	/* The original may run an earlier release, or report to other witnesses. */
+	/* The original may report to other witnesses. */
 	members_address(w->ring, &before);
 	w->record[at] = (struct witness_record){ .id = from->id,
 						 .last.place.addr = before.addr,
@@ -88,13 +88,11 @@ void witness_original_answered(struct witness *w, const struct env_peer *from, u
 	struct witness_record *rec = &w->record[at];
 
 	if (at == w->records_n || !rec->starting || sent_ns < rec->starting_ns ||
-	    (a->has_report && a->report.self.nonce == rec->starting))
+	    a->report.self.nonce == rec->starting)
 		return;
 	rec->alive = true;
-	if (a->has_report || a->has_member) {
-		place.machine = a->has_report ? a->report.self.place.machine : a->member.machine;
-		witness_place_get(&rec->last.place, &place);
-	}
+	place.machine = a->report.self.place.machine;
+	witness_place_get(&rec->last.place, &place);
 }
 
 static uint8_t verdict_on(struct witness *w, struct witness_record *rec,
@@ -193,7 +191,7 @@ bool witness_admitted(const struct witness *w)
 	}
 	if (all)
 		return true;
-	/* An earlier release did not store the address, and only some witnesses can judge a copy. */
+	/* The data of releases before 0.3.0 lacks the address, and only some witnesses can judge a copy. */
 	if (!w->was.port && h->has_arc)
 		return waited_ns >= ALL_NS;
 	/* An ordinary restart does not wait for nodes that are down. */

@@ -139,11 +139,12 @@ static void sample_take(struct witness *w, struct witness_peer *p, uint64_t sent
 bool witness_peer_answered(struct witness *w, struct witness_peer *p, const struct env_peer *from,
 			   uint64_t sent_ns, const struct wire_ring_describe_answer *a)
 {
-	struct wire_ring_place place = { .addr = from->addr };
+	const struct wire_ring_place place = { .addr = from->addr,
+					       .machine = a->report.self.place.machine };
 
 	if (!p->place.addr.port || sent_ns < p->since_ns)
 		return false;
-	if (a->has_report && a->report.client) {
+	if (a->report.client) {
 		*p = (struct witness_peer){ 0 };
 		return false;
 	}
@@ -158,10 +159,7 @@ bool witness_peer_answered(struct witness *w, struct witness_peer *p, const stru
 	p->misses = 0;
 	p->answered = true;
 	p->verdict = a->has_verdict ? a->verdict : WIRE_RING_VERDICT_UNKNOWN;
-	if (a->has_report) {
-		place.machine = a->report.self.place.machine;
-		sample_take(w, p, sent_ns, a->report.wall, a->report.time, a->report.rank);
-	}
+	sample_take(w, p, sent_ns, a->report.wall, a->report.time, a->report.rank);
 	witness_place_get(&p->place, &place);
 	return true;
 }

@@ -68,8 +68,6 @@ void witness_request(struct witness *w, const struct xos_addr *to, uint32_t tag,
 	struct wire_ring_describe m = {
 		.grid = tag == WITNESS_TAG_FOREIGN ? 0 : w->ring->hard.grid,
 		.query_id = w->salt + (env_now(w->env) << TAG_BITS | tag),
-		/* An earlier release must not take the sender's address for that of a member. */
-		.client = true,
 		.report = report_make(w),
 		.has_report = true,
 		.has_copy = copy,

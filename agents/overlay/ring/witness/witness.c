@@ -214,27 +214,7 @@ static void verdict_recv(struct witness *w, const struct wire_ring_describe_answ
 		else if (w->rollback == ROLLBACK_NONE)
 			witness_rolled_back(w);
 	}
-	if (a->has_report)
-		superseded_heard(w, &a->report);
-}
-
-/*
- * An earlier release stored its list of members late and stored no witnesses, so the nodes that can
- * recognise a copy may be known only from the responses.
- */
-static void successors_offer(struct witness *w, const struct wire_ring_describe_answer *a)
-{
-	struct wire_ring_peer wire;
-	struct ring_peer peer;
-	size_t pos = 0;
-
-	if (w->phase != WITNESS_CHECKING || w->was.port || !w->ring->hard.has_arc)
-		return;
-	while (wire_ring_peer_list_next(&a->succ, &pos, &wire)) {
-		ring_peer_get(&peer, &wire);
-		if (!xos_id_eq(&peer.id, &w->ring->hard.id))
-			witness_peer_offer(w, &peer.addr);
-	}
+	superseded_heard(w, &a->report);
 }
 
 static void response_recv(struct witness *w, const struct env_peer *from, uint32_t tag,
@@ -248,7 +228,6 @@ static void response_recv(struct witness *w, const struct env_peer *from, uint32
 	} else if (!is_foreign(w, a->grid) &&
 		   witness_peer_answered(w, &w->peer[tag], from, sent_ns, a)) {
 		verdict_recv(w, a);
-		successors_offer(w, a);
 		if ((w->round_open || w->stepped_ns) && witness_peers_answered(w))
 			round_close(w);
 		start_if_admitted(w);
@@ -276,8 +255,7 @@ static bool report_recv(struct witness *w, const struct env_peer *from, enum env
 	if (h->type != WIRE_RING_DESCRIBE_ANSWER || wire_ring_describe_answer_body_decode(h, &a) ||
 	    !witness_query_get(w, a.query_id, &tag, &sent_ns))
 		return false;
-	/* Earlier releases respond by datagram, and without any of these. */
-	if (channel != ENV_STREAM && (a.has_report || a.has_verdict))
+	if (channel != ENV_STREAM || !a.has_report)
 		w->count.malformed++;
 	else if (env_now(w->env) - sent_ns <= WITNESS_LATE_NS)
 		response_recv(w, from, tag, sent_ns, &a);

@@ -5,7 +5,7 @@
  *
  * Each node reports its clock and its incarnation to a few other members, its witnesses, at start
  * and then periodically. It starts the ring only when no witness has objected. Reports travel in
- * ring-describe messages, which earlier releases answer with their clock and their grid.
+ * ring-describe messages.
  */
 #ifndef _XOS_OVERLAY_WITNESS_H
 #define _XOS_OVERLAY_WITNESS_H

@@ -102,7 +102,6 @@ void fanout_run(struct large *g)
 		level_input_set(node_ring(m->node),
 				(struct level_input){ .agents = FEATURE_LEVEL_MAX,
 						      .all_listed = true });
-		m->env.feature_level = FEATURE_LEVEL_MAX;
 		machine_leave(m);
 	}
 	large_wait(g, check_ring);

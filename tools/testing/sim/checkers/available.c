@@ -34,7 +34,7 @@ void available_observe(struct machine *m)
 	const struct ring_arc *arc = ring_arc(ring);
 	struct sim *s = m->sim;
 
-	/* Before feature level 3, an epoch counts as confirmed when it is recorded. */
+	/* Without the history, an epoch counts as confirmed when it is recorded. */
 	s->unwithdrawn |= !ring->history.kept && ring->map_ver != m->seen.map_ver && arc &&
 			  knows_later_epoch(ring);
 	s->unwithdrawn |= ring->claim.phase >= CLAIM_NOTE && !ring->claim.stepwise;
@@ -325,15 +325,14 @@ static void check_key(struct sim *s, uint32_t key, uint64_t until_ns)
 	}
 }
 
-/* A change of the replica count needs all members, and so does the first rise of the feature level. */
+/* A change of the replica count needs all members. */
 static bool applies(const struct sim *s)
 {
 	for (const struct machine *m = s->machines; m < s->machines + s->plan.nodes; m++) {
 		const struct ring *ring = m->node ? node_ring(m->node) : NULL;
 
 		if (ring && ring->hard.has_arc &&
-		    (!feature_level_reached(ring->env, FEATURE_LEVEL_0_4) ||
-		     reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE)))
+		    reconfigure_reached(ring, WIRE_RECONFIGURE_STEP_FREEZE))
 			return false;
 	}
 	return s->plan.replicas >= 3 && !s->plan.steady && !s->operator.refounding && !s->failed;

@@ -14,12 +14,6 @@ void operator_recount(struct sim *s)
 
 	if (!m->node || m->paused_until_ns > s->now_ns)
 		return;
-	/* A change needs the upgrade to be complete. */
-	for (struct machine *o = s->machines; o < s->machines + s->plan.nodes; o++) {
-		if (o->node)
-			level_input_set(node_ring(o->node),
-					(struct level_input){ FEATURE_LEVEL_MAX, true });
-	}
 	/* Most requests wait for the running change, which they might cancel. */
 	for (const struct machine *o = s->machines; o < s->machines + s->plan.nodes; o++) {
 		if (o->node && reconfigure_status(node_ring(o->node))->running &&
