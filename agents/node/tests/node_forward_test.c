@@ -262,7 +262,7 @@ static void test_fetch_of_invalid_user_is_refused(void **state)
 	begin();
 	forward_list_add(&list, bytes_str("t"));
 	forward_list_add(&list, bytes_str("g"));
-	forward_list_encode(&list, &wire_forward_consume_set, &fetch);
+	assert_true(forward_list_encode(&list, &wire_forward_consume_set, &fetch));
 	m.operations = buf_bytes(&list);
 	m.grid = ring_grid(node_ring(node_at(0)));
 	m.until = txn_now(node_txns(node_at(1))) + ENV_SEC / 1000;

@@ -64,7 +64,8 @@ void change_ballot_recv(struct ring *ring, const struct env_peer *from,
 						  .promised = p->promised,
 						  .accepted = p->accepted,
 						  .commit = p->commit };
-	ring_save_start(ring, &d->save, vote_send);
+	/* If the disk is full, no vote is sent, and the proposer repeats its ballot. */
+	(void)ring_save_start(ring, &d->save, vote_send);
 }
 
 static void request_send(struct ring *ring)
