@@ -37,13 +37,13 @@ must "it stores messages" fill 1 2 200
 # A message in chunks.
 ! release_since 0.3.0 || must "and a large one" redis 0 -x publish large < <(seq -s , 50000 | tr -d '\n')
 must "a named subscriber reads some" subscribe 0 long as reader oldest count 40
-if release_since 0.2.0; then
-	must "the release writes a backup" eventually ctl old 0 backup old.backup
-	must "which has layout 1 unless the release knows layout 2" eval "release_since 0.4.0 || grep -aq $layout1 old.backup"
-fi
 if release_since 0.4.0; then
-	must "its restore writes layout 1" ctl old 0 restore old.backup replace
-	must "and so does its next backup" eval "ctl old 0 backup old.backup && grep -aq $layout1 old.backup"
+	must "the release writes a backup" eventually ctl old 0 backup old.backup
+	must "and restores it, which writes layout 1" ctl old 0 restore old.backup replace
+fi
+if release_since 0.2.0; then
+	must "the release saves its topics" eventually ctl old 0 backup old.backup
+	must "in layout 1" grep -aq "$layout1" old.backup
 fi
 contents 1 >saved
 is "$(grep -c . saved)" "$(release_since 0.3.0 && echo 209 || echo 208)" "the release reads its messages"
