@@ -5,7 +5,7 @@ stored: [deploy-entry, deploy-spec, deploy-tombstone, deploy-data, deploy-info]
 type-base: 0x2300
 doc: >-
   The life cycle of virtual nodes. Messages with a seq travel on the control socket of vnoded, the
-  others between agents. Releases before 0.3.0 ignore them.
+  others between agents.
 imports: [vnhost, vnode]
 
 definitions:
@@ -40,7 +40,7 @@ attribute-sets:
       - { name: where, type: string, max-len: deploy-where-max, required: true, doc: Query that selects their machines. }
       - { name: moving, type: flag, doc: "The query has changed, and replicas may still be on machines that do not match." }
       - { name: creator, type: addr, required: true, doc: The vnoded that claimed the name. }
-      - { name: follows-spec, type: flag, doc: "The replicas and the query are a copy of the deploy-spec, which takes precedence." }
+      - { name: follows-spec, type: flag, doc: "The replicas and the query are a copy of the deploy-spec, which takes precedence. Absent only in stored entries of release 0.3.0." }
 
   - name: deploy-spec
     doc: The value of an entry of kind vnode-spec. A virtual node that is placed by hand has none.

@@ -111,8 +111,8 @@ attribute-sets:
 messages:
   - name: prog-spec
     doc: >-
-      How a program is run. The attributes from secrets on need feature level 3, and so does an empty
-      command, data, user, port or listen.
+      How a program is run. It is stored with the volume,
+      and in backups.
     attributes:
       - { name: command, type: binary, max-len: prog-words-max, required: true, doc: "Arguments, each ended by NUL; empty for those of the image." }
       - { name: env, type: binary, max-len: prog-words-max, required: true, doc: "NAME=VALUE pairs, each ended by NUL." }
@@ -145,7 +145,7 @@ messages:
       - { name: image-config, type: nest, nested-attributes: prog-image, doc: The defaults of its image. }
       - { name: image-place, type: nest, nested-attributes: prog-place, doc: Where that is stored. }
       - { name: entrypoint, type: string, max-len: prog-text-max, doc: Replaces the entrypoint and the command of the image; may be empty. }
-      - { name: shared-parents, type: flag, doc: "It was created with only the options of release 0.3.0, and keeps the view of files of that release." }
+      - { name: shared-parents, type: flag, doc: "It gets the machine's directories above its volume. Implied if there is no hostname." }
       - { name: shares-ports, type: flag, doc: "In version 1 - it had these ports before its restore, so it gets them even if they are reserved." }
       - { name: https, type: string, max-len: prog-text-max, doc: "Host names, separated by commas. Each is a site at the vip, which the program then shares." }
 
@@ -182,7 +182,7 @@ messages:
       - { name: leaderless, type: flag, doc: It knows no leader. }
       - { name: syncs, type: u64, required: true, doc: Syncs that it has begun for a prog-sync. }
       - { name: port-taken, type: flag, doc: Its gateway cannot listen. }
-      - { name: upgraded, type: flag, doc: The grid has feature level 3. }
+      - { name: upgraded, type: flag, doc: "Always set, because xosctl of release 0.4.0 reads it." }
 
   - name: prog-load
     doc: First contents of a volume. Without changes, succeeds when the earlier ones are committed.
@@ -268,10 +268,10 @@ messages:
       - { name: client, type: addr, doc: Requests a connection for this client. }
       - { name: server, type: addr, doc: Address to which it has connected. }
       - { name: request, type: flag, doc: The connection carries one HTTP request and has not been upgraded. }
-      - { name: port, type: u16, doc: "With client - the program's port; by default its first. Needs feature level 3." }
-      - { name: origin, type: u64, doc: "Group of the sending end, if that is another one. Needs feature level 3." }
-      - { name: sequence, type: u64, doc: Counts the segments of all connections between these two ends. Needs feature level 3. }
-      - { name: probe, type: flag, doc: Requests a segment in response. Needs feature level 3. }
+      - { name: port, type: u16, doc: "With client - the program's port; by default its first." }
+      - { name: origin, type: u64, doc: "Group of the sending end, if that is another one." }
+      - { name: sequence, type: u64, doc: Counts the segments of all connections between these two ends. }
+      - { name: probe, type: flag, doc: Requests a segment in response. }
 
   - name: gw-http
     doc: State of an HTTP connection at a vip, for a copy or a move.
@@ -287,7 +287,7 @@ messages:
   - name: prog-exec
     doc: >-
       One step of a command that runs beside the program, and the reply. The primary repeats its reply to
-      a repeated step. A primary of release 0.3.0 refuses it.
+      a repeated step.
     attributes:
       - { name: session, type: u64, required: true, doc: "From the reply to a request with 0, which runs nothing yet." }
       - { name: step, type: u64, required: true, doc: Counts from 1. }
@@ -321,7 +321,7 @@ messages:
       - { name: cpu-ms, type: u64, required: true, doc: CPU time of its processes. }
 
   - name: prog-output
-    doc: The program's output, from the leader to another replica. Needs feature level 3.
+    doc: The program's output, from the leader to another replica.
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: source, type: u64, required: true, doc: As in prog-logs. }
@@ -337,7 +337,7 @@ messages:
       - { name: data, type: binary, max-len: prog-piece-max, required: true, doc: Whole blocks; empty after the last. }
 
   - name: gw-locate
-    doc: A gateway queries the replicas of a program that its own program calls. Only the leader responds. Needs feature level 3.
+    doc: A gateway queries the replicas of a program that its own program calls. Only the leader responds.
     attributes:
       - { name: group, type: u64, required: true, doc: Receiving group. }
       - { name: origin, type: u64, required: true, doc: Sending group. }

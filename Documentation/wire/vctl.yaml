@@ -238,7 +238,7 @@ messages:
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Name of the virtual node. }
 
   - name: vctl-created
-    doc: The virtual node exists. Release 0.2.0, which ignores fresh-entropy, does not send this.
+    doc: The virtual node exists.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: start-draws, type: flag, doc: As in vh-ready. }

@@ -205,7 +205,7 @@ messages:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: about, type: nest, nested-attributes: vn-about, required: true, doc: What it is. }
       - { name: members, type: nest, nested-attributes: vn-member, multi-attr: true, max-count: vn-members-max, doc: Its replicas. }
-      - { name: revision, type: u32, doc: The lowest vn-revision-max among the members. }
+      - { name: revision, type: u32, doc: The revision that the group begins with. Only release 0.4.0 reads it. }
 
   - name: vn-founded
     doc: The replica is there.
@@ -298,7 +298,7 @@ messages:
     doc: Who has a replica of this virtual node? Answered by vn-place by those that have one.
     attributes:
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Its name. }
-      - { name: ticket, type: u64, doc: "If not 0, a receiver that is sure to have no replica sends a vn-answer with this ticket and the result no-group. Revision 1 stays silent." }
+      - { name: ticket, type: u64, doc: "If not 0, a receiver that is sure to have no replica sends a vn-answer with this ticket and the result no-group." }
 
   - name: vn-place
     doc: Where a virtual node is.
@@ -342,12 +342,12 @@ messages:
       - { name: secret, type: binary, min-len: vh-secret-len, max-len: vh-secret-len, required: true, doc: Key of the random number generator of the group. }
 
   - name: vn-probe
-    doc: Asks a member for its revision and whether its service has started. Answered by vn-probed; revision 1 does not answer.
+    doc: Asks a member whether its service has started. Answered by vn-probed.
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
 
   - name: vn-probed
-    doc: The revision of a member.
+    doc: The state of the service at a member.
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: revision, type: u32, required: true, doc: The vn-revision-max of the sender. }

@@ -56,12 +56,12 @@ messages:
       - { name: committed, type: flag, doc: As in the request. }
 
   - name: vol-lease
-    doc: Log entry. The primary's program may run this long after a round of heartbeats. Needs feature level 3.
+    doc: Log entry. The primary's program may run this long after a round of heartbeats.
     attributes:
       - { name: ms, type: u32, required: true, doc: "Length of the lease, or 0 if the program has ended." }
 
   - name: vol-block
-    doc: Requests a block to replace a bad one, and is the reply. Needs feature level 3.
+    doc: Requests a block to replace a bad one, and is the reply.
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: offset, type: u64, required: true, doc: First byte. }

@@ -302,8 +302,8 @@ static void keep_fallback(const struct vnode_restore *from, struct bytes saved,
 	struct wire_vol_config config = { .version = 0 };
 
 	failure_options.quiet = true;
-	if (!spec_load(saved, &old.spec) &&
-	    !take_options(from->options, &old, &config) && !old.new_image &&
+	if (!spec_load(saved, &old.spec) && !take_options(from->options, &old, &config) &&
+	    !old.new_image &&
 	    (d->shares_ports || !port_is_reserved(from->name, d->where, &old.spec)))
 		d->fallback = scratch_copy(config.meta);
 	failure_options.quiet = false;
