@@ -68,8 +68,8 @@ static bool report_removed(const struct settings *s)
 		setting_name(s->origin->agent, o, o->name, name);
 		if (s->origin->in_file[o - table])
 			health_report(HEALTH_setting_failed, HEALTH_WARNING,
-				      "%s was removed: %s; then delete it from %s.conf and reload",
-				      name, o->doc, s->origin->agent);
+				      "%s was removed: %s; then delete it from %s and reload", name,
+				      o->doc, s->origin->path);
 		else if (desired_find(desired_current(s->agent->desired), SETTING_KIND, name))
 			health_report(HEALTH_setting_failed, HEALTH_WARNING,
 				      "%s was removed: %s; then run \"xosctl config unset %s\"",

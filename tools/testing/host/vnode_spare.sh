@@ -51,7 +51,7 @@ published() { ctl 1 -j select 'has agent.vnoded' | jq_true ".found == $NODES"; }
 wait_until 60 published >"$d/out" || bail "xosd does not publish vnoded"
 run_ok "a virtual node is made" create counter vn-counter.so
 run_ok "it gets a leader" wait_until 30 ready counter
-advised() { ctl 1 status | grep 'vnode.spares was removed.*vnode place NAME replicas N.*vnoded.conf'; }
+advised() { ctl 1 status | grep 'vnode.spares was removed.*vnode place NAME replicas N.*/1/conf'; }
 run_ok "status names the replacement of the option spares" wait_until 60 advised
 run_ok "which hands the virtual node over" ctl 1 -w 60000 vnode place counter replicas 3
 sed -i '/^spares/d' "$d/1/conf"
