@@ -285,12 +285,6 @@ int xosl_nl_session_set_doit(struct sk_buff *skb, struct genl_info *info)
 	struct xosl_responder *r;
 	struct xosl_share *share;
 
-	/* An agent of release 0.2.0 then grants no session, and answers all reads itself. */
-	if (attrs[XOS_LOOKUP_A_SESSION_SECRET]) {
-		NL_SET_ERR_MSG_ATTR(info->extack, attrs[XOS_LOOKUP_A_SESSION_SECRET],
-				    "secret is no longer supported, use aead-key");
-		return -EOPNOTSUPP;
-	}
 	if (GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_NUMBER) ||
 	    GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_AEAD_KEY) ||
 	    GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_LIFETIME_MS)) {

@@ -58,7 +58,6 @@ static const struct nla_policy xosl_nl_items_set_policy[XOS_LOOKUP_A_SHARE_CAPAC
 
 static const struct nla_policy xosl_nl_session_set_policy[XOS_LOOKUP_A_SESSION_AEAD_KEY + 1] = {
 	[XOS_LOOKUP_A_SESSION_NUMBER] = NLA_POLICY_MAX(NLA_U32, 1023),
-	[XOS_LOOKUP_A_SESSION_SECRET] = NLA_POLICY_EXACT_LEN(48),
 	[XOS_LOOKUP_A_SESSION_LIFETIME_MS] =
 		NLA_POLICY_FULL_RANGE(NLA_U32, &xosl_session_lifetime_ms_range),
 	[XOS_LOOKUP_A_SESSION_AEAD_KEY] = NLA_POLICY_EXACT_LEN(32),

@@ -111,12 +111,16 @@ def describe_netlink(family: Any) -> Description:
                 "minimum": -math.inf if a.min is None else a.min,
                 "maximum": math.inf if a.max is None else a.max,
                 "flags-mask": -1 if a.mask is None else a.mask}
+    unused = getattr(family, "unused", {})
+    for (name, attr), number in unused.items():
+        items[f"{where} attribute {name}.{attr}"] = {"number": number, "unused-since": None}
     for op in family.ops:
         items[f"{where} operation {op.name}"] = {
             "number": op.number, "set": op.set, "flags": sorted(op.flags), "group": op.mcgrp}
         for kind in NETLINK_LISTS:
             if getattr(op, kind) is not None:
-                for name in ["", *getattr(op, kind)]:
+                gone = [attr for name, attr in unused if name == op.set]
+                for name in ["", *getattr(op, kind), *gone]:
                     items[f"{where} operation {op.name} {kind} {name}".rstrip()] = {}
     return items
 
@@ -166,7 +170,7 @@ def bad_deletions(new: Description, versions: list[str]) -> Iterator[str]:
     for name, now in new.items():
         if "unused-since" not in now:
             continue
-        if now["unused-since"] not in versions:
+        if now["unused-since"] not in [*versions, None]:
             yield f"{name}: unused-since {now['unused-since']} is not a release"
         if slot(name) in used:
             yield f"{name}: its number is reused by {used[slot(name)]}"

@@ -89,6 +89,8 @@ class Family:
     consts: dict = field(default_factory=dict)
     enums: dict = field(default_factory=dict)
     sets: dict = field(default_factory=dict)
+    # The numbers that deleted attributes reserve, by set and name.
+    unused: dict = field(default_factory=dict)
     ops: list = field(default_factory=list)
     groups: list = field(default_factory=list)
 
@@ -239,7 +241,10 @@ def load_sets(fam, data):
         attrs, num = [], 0
         for a in s["attributes"]:
             num = a.get("value", num + 1)
-            attrs.append(load_attr(fam, where, a, num))
+            if a.get("type") == "unused":
+                fam.unused[s["name"], a["name"]] = num
+            else:
+                attrs.append(load_attr(fam, where, a, num))
         unique(where, [a.name for a in attrs])
         unique(f"{where}: number", [a.number for a in attrs])
         if s["name"] in fam.sets or not attrs:

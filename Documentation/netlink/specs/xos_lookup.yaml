@@ -72,7 +72,7 @@ definitions:
     name: secret-len
     type: const
     value: 48
-    doc: Bytes of the obsolete session attribute secret.
+    doc: Unused.
   -
     name: aead-key-len
     type: const
@@ -329,10 +329,7 @@ attribute-sets:
         doc: Number of the session, as requests carry it.
       -
         name: secret
-        type: binary
-        checks:
-          exact-len: secret-len
-        doc: Obsolete keys of release 0.2.0. The request fails with EOPNOTSUPP.
+        type: unused
       -
         name: lifetime-ms
         type: u32
@@ -416,4 +413,4 @@ operations:
       attribute-set: session
       do:
         request:
-          attributes: [number, secret, lifetime-ms, aead-key]
+          attributes: [number, lifetime-ms, aead-key]

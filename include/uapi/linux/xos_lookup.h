@@ -50,7 +50,7 @@
 /* Sessions of a responder. */
 #define XOS_LOOKUP_SESSIONS_MAX 1024
 
-/* Bytes of the obsolete session attribute secret. */
+/* Unused. */
 #define XOS_LOOKUP_SECRET_LEN 48
 
 /* Bytes of a session's key. */
@@ -240,8 +240,6 @@ enum xos_lookup_share_attr {
 /**
  * enum xos_lookup_session_attr - session attributes
  * @XOS_LOOKUP_A_SESSION_NUMBER: (u32) Number of the session, as requests carry it.
- * @XOS_LOOKUP_A_SESSION_SECRET: (binary) Obsolete keys of release 0.2.0. The request
- *   fails with EOPNOTSUPP.
  * @XOS_LOOKUP_A_SESSION_LIFETIME_MS: (u32) Milliseconds until the session expires.
  * @XOS_LOOKUP_A_SESSION_AEAD_KEY: (binary) ChaCha20-Poly1305 key. Must not have been used
  *   before.
@@ -250,7 +248,6 @@ enum xos_lookup_share_attr {
  */
 enum xos_lookup_session_attr {
 	XOS_LOOKUP_A_SESSION_NUMBER = 1,
-	XOS_LOOKUP_A_SESSION_SECRET = 2,
 	XOS_LOOKUP_A_SESSION_LIFETIME_MS = 3,
 	XOS_LOOKUP_A_SESSION_AEAD_KEY = 4,
 	__XOS_LOOKUP_A_SESSION_MAX,

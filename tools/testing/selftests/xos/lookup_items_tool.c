@@ -143,18 +143,6 @@ static void test_memlock(void)
 	rig_exit(&second);
 }
 
-static void test_old_session(struct rig *r)
-{
-	static const uint8_t secret[XOS_LOOKUP_SECRET_LEN];
-	struct xos_lookup_session m = { .number = 0 };
-
-	xos_lookup_session_put_number(&m, r->keys.number);
-	xos_lookup_session_put_secret(&m, secret);
-	xos_lookup_session_put_lifetime_ms(&m, 1000);
-	check(xos_lookup_session_set(r->nl, &m) == -EOPNOTSUPP && ask(r, XOS_READ_VALUE) == HIT,
-	      "a session of release 0.2.0 is refused and replaces none");
-}
-
 static void test_items(struct rig *r)
 {
 	struct xos_lookup_item *item = rig_item(r), valid = *item;
@@ -187,7 +175,6 @@ static void test_reads(const char *address)
 	rig_init(&r, address, VALUE_LEN);
 	xassert(!rig_start(&r));
 	test_items(&r);
-	test_old_session(&r);
 	request = rig_request(&r, XOS_READ_VALUE, first);
 	transmit(&r, request);
 	check(receive(&r) == HIT && is_dropped(&r, request), "a replay is dropped");

@@ -13,6 +13,12 @@ old=$XOS_TOP/build/last-release
 [ -x "$old/xosd" ] || skip_all "the last release is not built (make last-release)"
 . "$(dirname "$0")/lookup_grid_lib.sh"
 
+# Each agent is asked by the xosctl of its release.
+ctl() { # node, arguments
+	local exe
+	exe=$(readlink "/proc/$(pid_of "$1")/exe")
+	ns g "${exe%/*}/xosctl" -r "$g/$1/run" "${@:2}"
+}
 # Each node reads often enough to request sessions.
 all_read() { # value
 	local i
