@@ -98,7 +98,7 @@ attribute-sets:
       - { name: self-drained, type: flag, doc: "It drains at its own request, and only while that lasts." }
       - { name: deadline-s, type: u32, doc: Time after which its drain closes the connections that cannot move. }
       - { name: closed, type: binary, max-len: ds-served-max, doc: "With unhealthy: only these ports are affected, two bytes each." }
-      - { name: old-module, type: flag, doc: As it last reported in ds-join. }
+      - { name: old-module, type: flag, doc: Ignored. Release 0.4.0 stored it. }
 
   - name: ds-client
     doc: An entry of the contact node's client table.
@@ -133,7 +133,7 @@ messages:
       - { name: fitness, type: u32, enum: ds-fitness, doc: Whether it should be the contact node. }
       - { name: down, type: binary, max-len: ds-served-max, doc: "Ports whose server fails its check, two bytes each." }
       - { name: leaderless, type: flag, doc: "The vip belongs to a program, and the member cannot reach its leader." }
-      - { name: old-module, type: flag, doc: Its xos_handoff does not support ingress-label. }
+      - { name: old-module, unused-since: 0.4.0 }
 
   - name: ds-group
     doc: >-
@@ -352,7 +352,7 @@ messages:
       - { name: number, type: u64, required: true, doc: Of the copy. }
       - { name: error, type: u32, doc: "Positive errno; ESTALE when the connection is not the owner's any more." }
       - { name: term, type: u32, doc: "As in ds-copy, when it is more than that said: the owner's agent was restarted." }
-      - { name: confirms, type: flag, doc: The keeper answers a ds-uncopy that has a number. }
+      - { name: confirms, unused-since: 0.4.0 }
       - { name: voided, type: flag, doc: This is such an answer. }
 
   - name: ds-uncopy
@@ -378,7 +378,7 @@ messages:
       - { name: owner, type: u32, required: true, doc: Number of the member that was given up. }
       - { name: epoch, type: u32, required: true, doc: Epoch of the owner when the copy was made. }
       - { name: version, type: u64, required: true, doc: As in ds-copy. }
-      - { name: retain, type: flag, doc: "The sender is the owner and wants to keep the connection. The version is 0, which earlier releases refuse." }
+      - { name: retain, type: flag, doc: "The sender is the owner and wants to keep the connection. The version is 0." }
       - { name: authority, type: u64, doc: "As in ds-copy. Any other contact node refuses the claim." }
 
   - name: ds-claimed

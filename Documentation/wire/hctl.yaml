@@ -86,23 +86,8 @@ messages:
       - { name: moved, type: u64, doc: Connections that it has moved away since it drains. }
       - { name: rate, type: u32, doc: "Of these in a second, until the last one." }
 
-  - name: hctl-member-set
-    doc: Add or change a member; at the contact node.
-    attributes:
-      - { name: seq, type: u32, required: true, doc: Number of the request. }
-      - { name: vip, type: addr, required: true, doc: Address. }
-      - { name: name, type: string, min-len: 1, max-len: ds-name-max, required: true, doc: Name of the member. }
-      - { name: addr, type: addr, doc: Where its agent listens; needed for a new one. }
-      - { name: weight, type: u32, checks: {max: 1000}, doc: Share of new clients. }
-      - { name: state, type: u32, enum: ds-member-state, doc: What it is given. }
-      - { name: deadline-s, type: u32, doc: "With state: as in ds-member." }
-
-  - name: hctl-member-del
-    doc: Remove a member; at the contact node.
-    attributes:
-      - { name: seq, type: u32, required: true, doc: Number of the request. }
-      - { name: vip, type: addr, required: true, doc: Address. }
-      - { name: name, type: string, min-len: 1, max-len: ds-name-max, required: true, doc: Name of the member. }
+  - { name: hctl-member-set, unused-since: 0.4.0 }
+  - { name: hctl-member-del, unused-since: 0.4.0 }
 
   - name: hctl-move
     doc: Move a connection that is served here to another member. Answered when it ended.

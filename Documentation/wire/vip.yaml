@@ -45,7 +45,7 @@ attribute-sets:
       - { name: server, type: addr, doc: The HTTP server to which frontd forwards the port's requests. }
       - { name: tls, type: flag, doc: "frontd accepts HTTPS, with the certificates in the entry secret-vip ADDRESS:PORT." }
       - { name: options, type: binary, max-len: 1024, doc: "Further lines for the section [front] of frontd.conf." }
-      - { name: sites, type: flag, doc: "frontd serves sites here. Usually derived from them; to store it needs feature level 3." }
+      - { name: sites, type: flag, doc: "frontd serves sites here. Usually derived from them." }
 
   - name: vip-override
     doc: What an administrator has set for one member.
@@ -99,7 +99,7 @@ messages:
       - { name: members, type: nest, nested-attributes: vip-member, multi-attr: true, max-count: vip-members-max, doc: The members. }
 
   - name: vip-site
-    doc: The entry "site HOSTNAME". Needs feature level 3.
+    doc: The entry "site HOSTNAME".
     attributes:
       - { name: vips, type: addr, multi-attr: true, max-count: 2, doc: "Its addresses. Port 0 stands for 443 with acme or certificates, and for 80 otherwise." }
       - { name: server, type: addr, doc: The server on each member. }

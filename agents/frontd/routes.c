@@ -112,8 +112,7 @@ bool routes_load(struct routes **current, const char *dir)
 
 	if (!all) {
 		site_file_unmap(file);
-		/* handoffd 0.3.0 writes no routes. */
-		return access(path, F_OK) && errno == ENOENT;
+		return false;
 	}
 	for (all->file = file; all->n < n; all->n++) {
 		struct route *r = &all->v[all->n], *old;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "config.h"
 
-#include <errno.h>
-#include <net/if.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -13,59 +11,11 @@
 #include <common/daemon/conf/preflight.h>
 #include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
-#include <common/net/resolve.h>
 #include <handoffd/check.h>
-#include <handoffd/front.h>
+#include <handoffd/migrate/file_vips.h>
 #include <handoffd/ways.h>
 #include <common/wire/generated/dserver.h>
 #include <grid/settings/settings.h>
-
-int handoffd_config_vip(const char *text, struct xos_addr *vip, struct xos_addr *contact,
-			struct xos_addr *standby)
-{
-	char a[XOS_ADDR_STR_MAX], b[XOS_ADDR_STR_MAX], c[XOS_ADDR_STR_MAX], rest;
-	int n = sscanf(text, "%63s contact %63s standby %63s %c", a, b, c, &rest);
-
-	/* "standby" without an address, or something else, is still there after two. */
-	if (n != 3 && sscanf(text, "%63s contact %63s %c", a, b, &rest) != 2)
-		return -EINVAL;
-	*standby = (struct xos_addr){ .port = 0 };
-	if (n == 3 && (xos_addr_parse(c, HANDOFFD_PORT, standby) || !strcmp(b, c)))
-		return -EINVAL;
-	return xos_addr_parse(a, 0, vip) || xos_addr_parse(b, HANDOFFD_PORT, contact) ? -EINVAL : 0;
-}
-
-/* Return: how many addresses or host names a vip line has, 2 or 3; 0 if it is malformed. */
-static int vip_split(const char *text, char host[3][CONFIG_TEXT_MAX])
-{
-	char contact[16], standby[16], rest;
-	int n = sscanf(text, "%255s %15s %255s %15s %255s %c", host[0], contact, host[1], standby,
-		       host[2], &rest);
-
-	if ((n != 3 && n != 5) || strcasecmp(contact, "contact") ||
-	    (n == 5 && (strcasecmp(standby, "standby") || !strcmp(host[1], host[2]))))
-		return 0;
-	n = n == 5 ? 3 : 2;
-	for (int i = 0; i < n; i++) {
-		if (!resolve_syntax_ok(host[i]))
-			return 0;
-	}
-	return n;
-}
-
-static const char *check_vip(const char *value)
-{
-	char host[3][CONFIG_TEXT_MAX];
-
-	return vip_split(value, host) ? NULL : "not 'ADDRESS contact ADDRESS [ standby ADDRESS ]'";
-}
-
-static const char *check_front(const char *value)
-{
-	struct front_address a;
-
-	return *value && front_parse(value, &a) ? "not 'ADDRESS/LENGTH dev NAME'" : NULL;
-}
 
 static const char *check_replies(const char *value)
 {
@@ -105,12 +55,11 @@ const struct config_option handoffd_options[] = {
 	CONF_USER_OPTION,
 	O("node", "group", CONFIG_STRING, agent.group, "xos", 0, 0, NULL,
 	  "group that may use the sockets, if the group exists"),
-	O("node", "vip", CONFIG_LIST, vip, NULL, 1, 0, check_vip,
-	  "ADDRESS contact ADDRESS [ standby ADDRESS ]: the address of a distributed server"
-	  " ([ADDRESS]:PORT for a single port), its contact node and the standby; may be repeated"),
-	O("node", "contact-address", CONFIG_STRING, contact_address, NULL, 0, 0, check_front,
-	  "ADDRESS/LENGTH dev NAME: the router's next hop for the vips; held by the active one"
-	  " of contact node and standby"),
+	O("node", "vip", CONFIG_LIST, vip, NULL, 1, 0, file_vip_check,
+	  "obsolete: a vip of release 0.4.0 or earlier, which the grid imports once; use xosctl vip add"),
+	O("node", "contact-address", CONFIG_STRING, contact_address, NULL, 0, 0,
+	  file_vip_check_contact_address,
+	  "obsolete: imported with the option vip, as the vip's settings via and dev"),
 	RESTART("node", "route-optimisation", CONFIG_BOOL, optimise, "yes", 0, 0, NULL,
 		"exchange packets directly with clients that support Mobile IPv6 (RFC 6275); takes"
 		" effect where both the member and the contact node have it"),
@@ -146,36 +95,16 @@ const struct config_option handoffd_options[] = {
 
 static void resolve_names(struct args *a, struct handoffd_config *c)
 {
-	struct xos_addr vip[CONFIG_LIST_MAX], contact, standby;
-	const char *self = *c->agent.advertise ? c->agent.advertise : c->agent.listen;
-	char host[3][CONFIG_TEXT_MAX];
-
 	conf_resolve_listen(a, c->agent.listen, true);
 	conf_http_resolve(a, &c->agent);
 	preflight_advertised(a, &c->agent, true);
-	for (uint32_t i = 0; i < c->vip.n && !a->refused; i++) {
-		int n = vip_split(c->vip.v[i], host);
-
-		for (int j = 0; j < n; j++)
-			conf_resolve_address(a, &c->vip, host[j], j ? self : NULL);
-		snprintf(c->vip.v[i], CONFIG_TEXT_MAX, "%.63s contact %.63s%s%.63s", host[0],
-			 host[1], n == 3 ? " standby " : "", n == 3 ? host[2] : "");
-		if (handoffd_config_vip(c->vip.v[i], &vip[i], &contact, &standby))
-			args_refuse_option(a, &c->vip, "contact and standby are the same node");
-		for (uint32_t j = 0; j < i && !a->refused; j++) {
-			if (xos_addr_eq(&vip[i], &vip[j]))
-				args_refuse_option(a, &c->vip, "%s is given twice", host[0]);
-		}
-	}
+	file_vips_resolve(a, c);
 }
 
 static void preflight(struct args *a, const struct handoffd_config *c)
 {
 	struct preflight p = { .args = a, .config = &c->agent, .low_ports = true };
-	struct front_address front;
 
-	if (!front_parse(c->contact_address, &front) && !if_nametoindex(front.dev))
-		args_refuse_option(a, c->contact_address, "there is no interface '%s'", front.dev);
 	preflight_agent(&p);
 	conf_http_preflight(&p);
 }

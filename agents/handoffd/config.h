@@ -13,13 +13,13 @@
  * struct handoffd_config - what the file says
  * @agent: what every agent has
  * @name: name of this node in groups; the host's name by default
- * @contact_address: address, prefix length and interface that the contact node has; may be empty
+ * @contact_address: only for migrate/file_vips.c
  * @optimise: packets go directly to and from clients that know Mobile IPv6
  * @replies: how answers leave, see ways_rule_parse()
  * @udp_tunnel: use the UDP tunnel between IPv6 members too
  * @client_affinity: balance client addresses instead of connections
  * @probe_ms: interval of the fast failure detector; 0: off
- * @vip: addresses that this node takes part in
+ * @vip: only for migrate/file_vips.c
  */
 struct handoffd_config {
 	struct agent_config agent;
@@ -39,18 +39,6 @@ struct handoffd_config {
 };
 
 extern const struct config_option handoffd_options[];
-
-/**
- * handoffd_config_vip() - read "ADDRESS contact ADDRESS [ standby ADDRESS ]"
- * @text: one value of the option vip
- * @vip: result: address and port, 0 for all ports
- * @contact: result: where the contact node's agent listens
- * @standby: result: where that of its standby listens; port 0 without one
- *
- * Return: 0 or -EINVAL.
- */
-int handoffd_config_vip(const char *text, struct xos_addr *vip, struct xos_addr *contact,
-			struct xos_addr *standby);
 
 /**
  * handoffd_config_args() - read command line and file

@@ -3,11 +3,11 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <net/if.h>
 #include <netinet/icmp6.h>
 #include <netinet/if_ether.h>
 #include <netinet/in.h>
 #include <netpacket/packet.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
@@ -18,21 +18,6 @@
 #define MAC_LEN	     6
 /* A neighbour that misses one advertisement hears another. */
 #define ADVERTISED_N 3
-
-int front_parse(const char *text, struct front_address *out)
-{
-	char ip[64], rest;
-	unsigned int length;
-	struct xos_addr addr;
-
-	memset(out, 0, sizeof(*out));
-	if (sscanf(text, "%63[^/]/%u dev %15s %c", ip, &length, out->dev, &rest) != 3 ||
-	    xos_addr_parse(ip, 0, &addr) || addr.port || length > (resolve_is_v4(&addr) ? 32 : 128))
-		return -EINVAL;
-	memcpy(out->ip, addr.ip, sizeof(addr.ip));
-	out->length = (uint8_t)length;
-	return 0;
-}
 
 static int send_repeated(int fd, const void *msg, size_t len, const void *to, socklen_t to_len)
 {

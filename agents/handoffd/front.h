@@ -3,32 +3,7 @@
 #ifndef _XOS_HANDOFFD_FRONT_H
 #define _XOS_HANDOFFD_FRONT_H
 
-#include <net/if.h>
-#include <stdbool.h>
-#include <stdint.h>
-
 #include <common/base/addr.h>
-
-/**
- * struct front_address - an address and where it belongs
- * @ip: IPv6 or IPv4-mapped address, in network order
- * @length: of its prefix
- * @dev: name of the interface
- */
-struct front_address {
-	uint8_t ip[16];
-	uint8_t length;
-	char dev[IF_NAMESIZE];
-};
-
-/**
- * front_parse() - read "ADDRESS/LENGTH dev NAME"
- * @text: text
- * @out: result
- *
- * Return: 0 or -EINVAL.
- */
-int front_parse(const char *text, struct front_address *out);
 
 /**
  * front_announce() - tell the neighbours that this machine has an address

@@ -210,75 +210,12 @@ static void member_show(struct hctl *h, struct control_client *client,
 	control_done(client, q->seq, 0, NULL);
 }
 
-static const char *member_text(int err)
-{
-	switch (err) {
-	case -ENOENT:
-		return "there is no such address or member here; a new member needs its address";
-	case -EPERM:
-		return "this is not the contact node of the address";
-	case -EEXIST:
-		return "another member has that address";
-	case -EROFS:
-		return "the grid picks the members of this vip; changes need xosd, see \"xosctl vip help\"";
-	case -ENOSPC:
-		return "the group has too many members";
-	case -EBUSY:
-		return "the contact node cannot be removed from its group";
-	default:
-		return NULL;
-	}
-}
-
 static void done_text(struct control_client *client, uint32_t seq, int err, const char *text)
 {
 	if (text)
 		control_done(client, seq, err, "%s", text);
 	else
 		control_done(client, seq, err, NULL);
-}
-
-static void member_set(struct hctl *h, struct control_client *client,
-		       const struct wire_hctl_member_set *m)
-{
-	struct group_member member = {
-		.name_len = (uint8_t)m->name.len,
-		.addr = m->addr,
-		.weight = m->has_weight ? m->weight : 1,
-		.state = m->has_state ? m->state : WIRE_DS_MEMBER_STATE_ACTIVE,
-		.deadline_s = m->deadline_s,
-	};
-	int err;
-
-	if (m->has_addr && resolve_is_v4(&m->addr) != resolve_is_v4(&env_uv_self(h->env)->addr)) {
-		done_text(client, m->seq, -EAFNOSUPPORT,
-			  resolve_is_v4(&m->addr) ?
-				  "a member needs an IPv6 address, like the contact node" :
-				  "a member needs an IPv4 address, like the contact node");
-		return;
-	}
-	if (vips_managed(h->vips, &m->vip)) {
-		done_text(client, m->seq, -EROFS, member_text(-EROFS));
-		return;
-	}
-	memcpy(member.name, m->name.data, m->name.len);
-	control_audit(env_uv_env(h->env), client, "set member", m->name, true);
-	err = dserver_member_set(h->core, &m->vip, &member,
-				 (m->has_addr ? GROUP_SET_ADDR : 0) |
-					 (m->has_weight ? GROUP_SET_WEIGHT : 0) |
-					 (m->has_state ? GROUP_SET_STATE | GROUP_SET_DEADLINE : 0));
-	done_text(client, m->seq, err, member_text(err));
-}
-
-static void member_del(struct hctl *h, struct control_client *client,
-		       const struct wire_hctl_member_del *m)
-{
-	int err;
-
-	control_audit(env_uv_env(h->env), client, "delete member", m->name, true);
-	err = vips_managed(h->vips, &m->vip) ? -EROFS :
-					       dserver_member_del(h->core, &m->vip, m->name);
-	done_text(client, m->seq, err, member_text(err));
 }
 
 static const char *move_text(int err)
@@ -396,8 +333,6 @@ static struct bytes vip_text(const struct xos_addr *vip)
 	ROW(hctl_vip_show, ALLOW_OPERATORS, 0, vip_show)                                           \
 	ROW(hctl_member_show, ALLOW_OPERATORS, 0, member_show)                                     \
 	ROW(ctl_log_show, ALLOW_OPERATORS, 0, levels_show)                                         \
-	ROW(hctl_member_set, ALLOW_BY_RULE, 0, member_set, .name = vip_text(&m->vip))              \
-	ROW(hctl_member_del, ALLOW_BY_RULE, 0, member_del, .name = vip_text(&m->vip))              \
 	ROW(hctl_move, ALLOW_BY_RULE, 0, move, .name = vip_text(&m->server))                       \
 	ROW(hctl_address_probe, ALLOW_BY_RULE, 0, probe, .name = vip_text(&m->addr))               \
 	ROW(ctl_log_set, ALLOW_ADMINS_AUDITED, 0, level_set, .audit = "set a log level")           \

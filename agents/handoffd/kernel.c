@@ -22,16 +22,16 @@ static int said(struct kernel *k, int err, const char *what)
 	return err;
 }
 
-/* After a package upgrade, the previous module stays loaded until it is removed. */
-static void check_version(struct kernel *k)
+/* Modules before 0.4.0 reject this attribute. Later ones report that there is no such vip. */
+static bool module_too_old(struct kernel *k)
 {
-	struct xos_handoff_sock req = { .generation = 0 }, rep;
+	static const uint8_t none[16];
+	struct xos_handoff_vip m = { .generation = 0 };
 
-	k->outdated = xos_handoff_sock_get(k->sock, &req, &rep) == -EOPNOTSUPP;
-	if (k->outdated)
-		env_log(k->env, ENV_WARN, ENV_SUB_KERNEL,
-			"the loaded xos_handoff module is older than handoffd and lacks IPv4 and the"
-			" UDP tunnel; drain this machine, then reload the module or reboot");
+	xos_handoff_vip_put_generation(&m, k->generation);
+	xos_handoff_vip_put_addr(&m, none);
+	xos_handoff_vip_put_ingress_label(&m, 1);
+	return xos_handoff_vip_set(k->sock, &m) == -EINVAL;
 }
 
 int kernel_open(struct kernel *k)
@@ -48,8 +48,10 @@ int kernel_open(struct kernel *k)
 		return err;
 	}
 	k->generation = rep.generation;
-	check_version(k);
-	return 0;
+	if (!module_too_old(k))
+		return 0;
+	kernel_close(k);
+	return -EPROTONOSUPPORT;
 }
 
 void kernel_close(struct kernel *k)
@@ -220,7 +222,6 @@ void kernel_events(struct kernel *k, dserver_client_fn fn, void *arg)
 	said(k, xnl_events(k->events, take_event, &s), "events");
 }
 
-/* Add the attributes that modules before 0.3.0 reject. */
 static void put_options(struct kernel *k, const struct group *g, struct xos_handoff_vip *m)
 {
 	struct xos_addr source;
@@ -243,8 +244,7 @@ static int set_vip(struct kernel *k, const struct group *g, uint32_t flags)
 	xos_handoff_vip_put_port(&m, g->vip.port);
 	xos_handoff_vip_put_flags(&m, flags);
 	xos_handoff_vip_put_seed(&m, k->seed);
-	if (!k->outdated)
-		put_options(k, g, &m);
+	put_options(k, g, &m);
 	for (uint32_t i = 0; i < g->n; i++) {
 		if (g->member[i].contact)
 			xos_handoff_vip_put_contact_id(&m, g->member[i].number);
@@ -264,23 +264,13 @@ static void put_member(struct kernel *k, struct xos_handoff_member *m, const str
 	xos_handoff_member_put_id(m, number);
 }
 
-/* The module of release 0.3.0 rejects the list; then the member drains if another is healthy. */
-static int change_member(struct kernel *k, const struct group *g, const uint16_t *closed,
-			 struct xos_handoff_member m)
+static int change_member(struct kernel *k, const uint16_t *closed, struct xos_handoff_member m)
 {
-	struct xos_handoff_member per_port = m;
 	uint8_t mem[WIRE_DS_SERVED_MAX];
 
-	if (!closed[0] || m.state != XOS_HANDOFF_MEMBER_STATE_ACTIVE)
-		return xos_handoff_member_set(k->sock, &m);
-	xos_handoff_member_put_closed_ports(&per_port,
-					    group_ports_encode(closed, GROUP_SERVED_MAX, mem));
-	if (!xos_handoff_member_set(k->sock, &per_port))
-		return 0;
-	for (uint32_t i = 0; i < g->n; i++) {
-		if (group_can_keep(&g->member[i]))
-			m.state = XOS_HANDOFF_MEMBER_STATE_DRAINING;
-	}
+	if (closed[0] && m.state == XOS_HANDOFF_MEMBER_STATE_ACTIVE)
+		xos_handoff_member_put_closed_ports(&m, group_ports_encode(closed, GROUP_SERVED_MAX,
+									   mem));
 	return xos_handoff_member_set(k->sock, &m);
 }
 
@@ -297,7 +287,7 @@ static void set_member(struct kernel *k, const struct group *g, const struct gro
 	put_member(k, &m, g, from->number);
 	xos_handoff_member_put_weight(&m, from->weight);
 	xos_handoff_member_put_state(&m, states[group_given(g, from)]);
-	err = change_member(k, g, from->closed, m);
+	err = change_member(k, from->closed, m);
 	if (err == -ENOENT) {
 		const struct xos_handoff_member change = m;
 
@@ -306,7 +296,7 @@ static void set_member(struct kernel *k, const struct group *g, const struct gro
 			xos_handoff_member_put_flags(&m, XOS_HANDOFF_MEMBER_FLAGS_LOCAL);
 		err = xos_handoff_member_new(k->sock, &m);
 		if (!err && from->closed[0])
-			err = change_member(k, g, from->closed, change);
+			err = change_member(k, from->closed, change);
 	}
 	said(k, err, "member");
 }
@@ -485,7 +475,7 @@ bool kernel_source(struct kernel *k, const struct xos_addr *vip, struct xos_addr
 	return !xos_addr_is_zero(out);
 }
 
-bool kernel_uplink(struct kernel *k, const struct xos_addr *vip, uint32_t ifindex,
+void kernel_uplink(struct kernel *k, const struct xos_addr *vip, uint32_t ifindex,
 		   const struct xos_addr *source, bool ingress_label)
 {
 	struct xos_handoff_vip req = { .generation = 0 }, rep;
@@ -493,20 +483,17 @@ bool kernel_uplink(struct kernel *k, const struct xos_addr *vip, uint32_t ifinde
 	xos_handoff_vip_put_addr(&req, vip->ip);
 	xos_handoff_vip_put_port(&req, vip->port);
 	if (xos_handoff_vip_get(k->sock, &req, &rep))
-		return true;
-	if (!rep.has_ifindex)
-		return false;
+		return;
 	/* Members expect every source but a care-of address on their uplink. */
 	if (resolve_is_v4(vip) != resolve_is_v4(&k->self) && !xos_addr_is_zero(source) &&
 	    memcmp(rep.source, source->ip, sizeof(source->ip)))
 		xos_handoff_vip_put_source(&req, source->ip);
 	else if (rep.ifindex == ifindex && rep.ingress_label == ingress_label)
-		return true;
+		return;
 	xos_handoff_vip_put_generation(&req, k->generation);
 	xos_handoff_vip_put_ifindex(&req, ifindex);
 	xos_handoff_vip_put_ingress_label(&req, ingress_label);
 	said(k, xos_handoff_vip_set(k->sock, &req), "uplink");
-	return true;
 }
 
 /* Vips and some of the gates that the module has, and for which @core has no group. */

@@ -21,7 +21,6 @@
  * @events: socket for events, NULL without
  * @udp: use the UDP tunnel between IPv6 members too
  * @per_client: choose a member for each client address instead of each connection
- * @outdated: the loaded module is older than 0.3.0
  * @refused: requests that the module refused
  */
 struct kernel {
@@ -33,7 +32,6 @@ struct kernel {
 	struct xos_addr self;
 	bool udp;
 	bool per_client;
-	bool outdated;
 	uint64_t refused;
 };
 
@@ -42,7 +40,7 @@ struct kernel {
  * @k: @env, @seed and @self are set
  *
  * Return: 0; -ENOENT without the module; -EBUSY when another agent is the writer;
- * another negative errno.
+ * -EPROTONOSUPPORT if the module is older than 0.4.0; another negative errno.
  */
 int kernel_open(struct kernel *k);
 
@@ -182,11 +180,8 @@ void kernel_bindings_forget(struct kernel *k);
 /* The address from which this machine's own connections to @vip are steered; false if none. */
 bool kernel_source(struct kernel *k, const struct xos_addr *vip, struct xos_addr *out);
 
-/*
- * Set the uplink of @vip, or 0. @source is this machine's address there, or all zero.
- * Return: false if the module is of 0.3.0 or earlier, and has neither uplinks nor ingress labels.
- */
-bool kernel_uplink(struct kernel *k, const struct xos_addr *vip, uint32_t ifindex,
+/* Set the uplink of @vip, or 0. @source is this machine's address there, or all zero. */
+void kernel_uplink(struct kernel *k, const struct xos_addr *vip, uint32_t ifindex,
 		   const struct xos_addr *source, bool ingress_label);
 
 /**

@@ -168,6 +168,11 @@ void link_source(const struct xos_addr *self, const struct xos_addr *vip, struct
 	nl_cache_free(all);
 }
 
+unsigned int link_default(bool v4)
+{
+	return (unsigned int)default_route(v4, 0).index;
+}
+
 bool link_gateway(unsigned int index, struct xos_addr *out)
 {
 	*out = default_route(true, index).gateway;

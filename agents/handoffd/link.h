@@ -22,6 +22,9 @@ bool link_is_local(const struct xos_addr *addr);
  */
 void link_source(const struct xos_addr *self, const struct xos_addr *vip, struct xos_addr *out);
 
+/* Return: the interface of the default route, or 0. */
+unsigned int link_default(bool v4);
+
 /* Find the IPv4 default gateway of an interface. Return: whether it has one. */
 bool link_gateway(unsigned int index, struct xos_addr *out);
 

@@ -288,11 +288,14 @@ static const struct dserver_ops core_ops = {
 
 static int check_releases(struct handoffd *h)
 {
-	struct xos_addr contacts[CONFIG_LIST_MAX], vip, standby;
+	struct xos_addr contacts[CONFIG_LIST_MAX];
+	struct file_vip f;
 	uint32_t n = 0;
 
-	for (uint32_t i = 0; i < h->config.vip.n; i++)
-		n += !handoffd_config_vip(h->config.vip.v[i], &vip, &contacts[n], &standby);
+	for (uint32_t i = 0; i < h->config.vip.n; i++) {
+		if (!file_vip_parse(h->config.vip.v[i], &f))
+			contacts[n++] = f.contact;
+	}
 	return releases_check(&h->agent, contacts, n);
 }
 
@@ -342,7 +345,7 @@ static int setup_echo(struct handoffd *h)
 	return err ? agent_fail_errno("echo requests", err) : 0;
 }
 
-static int setup_vips(struct handoffd *h)
+static void setup_vips(struct handoffd *h)
 {
 	h->vips.agent = &h->agent;
 	h->vips.config = &h->config;
@@ -351,7 +354,7 @@ static int setup_vips(struct handoffd *h)
 	h->vips.apps = &h->apps;
 	h->vips.ways = &h->ways;
 	h->vips.checks = &h->checks;
-	return vips_open(&h->vips);
+	vips_open(&h->vips);
 }
 
 static int setup_core(struct handoffd *h)
@@ -374,8 +377,7 @@ static int setup_core(struct handoffd *h)
 	h->core = dserver_init(&c);
 	env_uv_recv(h->agent.env, recv_message, h);
 	h->apps.core = h->core;
-	if (setup_vips(h))
-		return -1;
+	setup_vips(h);
 	h->ways.groups = h->core;
 	h->ways.mip = &h->mip;
 	ways_open(&h->ways);
@@ -392,13 +394,16 @@ static int setup_kernel(struct handoffd *h)
 	h->kernel.udp = h->config.udp_tunnel;
 	h->kernel.per_client = h->config.client_affinity;
 	err = kernel_open(&h->kernel);
-	if (err)
+	if (err == -ENOENT)
 		return agent_fail(
 			"xos_handoff",
-			err == -ENOENT ?
-				"the module is not loaded; install xos-dkms and the kernel headers" :
-				strerror(-err));
-	return 0;
+			"the module is not loaded; install xos-dkms and the kernel headers");
+	if (err == -EPROTONOSUPPORT)
+		return agent_fail(
+			"xos_handoff",
+			"the loaded module is older than release 0.4.0; upgrade xos-dkms, "
+			"then reboot, or run \"rmmod xos_handoff\" and start handoffd again");
+	return err ? agent_fail_errno("xos_handoff", err) : 0;
 }
 
 static int setup_sockets(struct handoffd *h)

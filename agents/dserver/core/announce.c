@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Whether the contact node of a vip of the grid announces the address. A partition of the grid's
+ * Whether the contact node of a vip announces the address. A partition of the grid's
  * network can leave two contact nodes on the clients' network. They compare their beacons there,
  * and the lesser one withdraws. A minority that cannot serve a program withdraws without a beacon.
  */
-#include <common/env/level.h>
-
 #include "internal.h"
 
 /* Three beacons in a row may be lost. */
@@ -14,11 +12,6 @@
 #define INSIST_NS	(3 * DSERVER_TAKEOVER_NS)
 /* A member's connections follow its first heartbeat within this time. */
 #define LISTS_NS	(DSERVER_BEAT_NS / 2)
-
-static bool enabled(const struct vip *v)
-{
-	return v->front.generation && feature_level_reached(v->d->c.env, FEATURE_LEVEL_0_4);
-}
 
 static bool is_self(const struct vip *v, const struct group_member *m)
 {
@@ -98,8 +91,7 @@ static enum dserver_withdrawal decide(const struct vip *v)
 		return DSERVER_YIELDED;
 	}
 	/* A majority keeps the address through an election, for the requests that wait. */
-	if (v->front.generation && v->health.program && !own.serves &&
-	    2 * own.reached <= v->group.n)
+	if (v->health.program && !own.serves && 2 * own.reached <= v->group.n)
 		return DSERVER_MINORITY;
 	return DSERVER_NOT_WITHDRAWN;
 }
@@ -110,7 +102,7 @@ static void send_beacon(struct vip *v)
 	uint8_t mem[WIRE_DS_BEACON_SIZE_MAX];
 	struct buf out = buf_of(mem, sizeof(mem));
 
-	if (enabled(v) && !wire_ds_beacon_encode(&b, &out))
+	if (!wire_ds_beacon_encode(&b, &out))
 		OPS(v->d, beacon, &v->group.vip, buf_bytes(&out));
 }
 
@@ -162,8 +154,6 @@ void announce_review(struct vip *v)
 	bool recent = env_now(v->d->c.env) - v->front.contact_ns < INSIST_NS;
 
 	xassert(v->group.self_contact && !(v->announce.holds && v->announce.withdrawn));
-	if (!v->front.generation)
-		return;
 	if (env_timer_armed(&v->front.report))
 		shorten_wait(v);
 	else if (decide(v) != v->announce.withdrawn || has_rival(v) || (recent && misses_member(v)))
@@ -206,7 +196,7 @@ void dserver_beacon_recv(struct dserver *d, struct bytes msg)
 	struct wire_ds_beacon b, *rival;
 	struct vip *v = wire_ds_beacon_decode(msg, &b) ? NULL : vip_find(d, &b.vip);
 
-	if (!v || !v->front.generation || xos_addr_eq(&b.sender, &d->c.self))
+	if (!v || xos_addr_eq(&b.sender, &d->c.self))
 		return;
 	d->heard_ns = env_now(d->c.env);
 	rival = &v->announce.rival;

@@ -637,8 +637,6 @@ static void recv_copy(struct dserver *d, const struct env_peer *from, const stru
 
 	answer.error = keep(d, from, m, &answer.term);
 	answer.has_error = answer.error != 0;
-	/* Without this, release 0.3.0 does not wait for the confirmation of ds-uncopy. */
-	answer.confirms = true;
 	answer.has_term = answer.term > m->term;
 	if (!wire_ds_copied_encode(&answer, &out))
 		env_send(d->c.env, &from->addr, ENV_STREAM, buf_bytes(&out));

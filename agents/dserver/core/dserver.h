@@ -397,23 +397,8 @@ struct dserver *dserver_init(const struct dserver_config *c);
 int dserver_recover(struct dserver *d);
 
 /**
- * dserver_vip_add() - take part in the group of a vip
- * @d: core
- * @vip: address and port
- * @contact: where the contact node's agent listens; own address: this is it
- * @standby: where the agent of its standby listens, or NULL without one
- *
- * With a standby either of the two is the contact node: whom the group names. One
- * that starts listens for DSERVER_TAKEOVER_NS whether the other one is.
- * Starts with the group that its store holds; a contact node else with itself alone.
- * Return: 0, -EEXIST, -ENOSPC.
- */
-int dserver_vip_add(struct dserver *d, const struct xos_addr *vip, const struct xos_addr *contact,
-		    const struct xos_addr *standby);
-
-/**
  * struct dserver_roles - the contact node and its standby
- * @generation: rises when the grid picks another pair; 0 if files name the pair
+ * @generation: rises when the grid picks another pair; never 0
  * @contact: the agent that takes the role if neither has it
  * @standby: the other one; zero if there is none
  */
@@ -424,14 +409,20 @@ struct dserver_roles {
 };
 
 /**
- * dserver_roles_set() - take part in a vip of the grid, or change its pair
+ * dserver_roles_set() - take part in a vip, or change its pair
  * @d: core
  * @vip: address and port
  * @r: ignored unless its generation is the highest so far
  *
- * Return: 0; -ENOSPC; -EEXIST if the vip came from dserver_vip_add().
+ * It starts with the group in the store. Either of the pair can be the contact node: one that starts
+ * listens for DSERVER_TAKEOVER_NS whether the other one is.
+ *
+ * Return: 0 or -ENOSPC.
  */
 int dserver_roles_set(struct dserver *d, const struct xos_addr *vip, const struct dserver_roles *r);
+
+/* Does the store have a group of this vip, from an earlier run? */
+bool dserver_group_stored(struct dserver *d, const struct xos_addr *vip);
 
 /* Why a contact node does not announce: a better one does, or its minority cannot serve a program. */
 enum dserver_withdrawal { DSERVER_NOT_WITHDRAWN, DSERVER_YIELDED, DSERVER_MINORITY };
@@ -529,30 +520,6 @@ void dserver_beacon_recv(struct dserver *d, struct bytes msg);
  */
 void dserver_health_set(struct dserver *d, const struct xos_addr *vip,
 			const struct group_health *health);
-
-/**
- * dserver_member_set() - (contact node) add or change a member
- * @d: core
- * @vip: address and port of the vip
- * @m: the member; its name says which, its number is ignored
- * @fields: GROUP_SET_ bits: what to change of a member that is there
- *
- * Return: 0; -ENOENT when there is no such vip, or no such member and
- * GROUP_SET_ADDR is missing; -EPERM when this is not its contact node; -ENOSPC;
- * -EEXIST when another member has that address; -EIO.
- */
-int dserver_member_set(struct dserver *d, const struct xos_addr *vip, const struct group_member *m,
-		       unsigned int fields);
-
-/**
- * dserver_member_del() - (contact node) remove a member
- * @d: core
- * @vip: address and port of the vip
- * @name: its name
- *
- * Return: 0, -ENOENT, -EPERM, -EBUSY for the contact node itself, -EIO.
- */
-int dserver_member_del(struct dserver *d, const struct xos_addr *vip, struct bytes name);
 
 /**
  * dserver_move() - move a connection away from here

@@ -55,15 +55,6 @@ const struct group_member *group_find_number(const struct group *g, uint32_t num
 	return NULL;
 }
 
-bool group_supports_labels(const struct group *g)
-{
-	for (uint32_t i = 0; i < g->n; i++) {
-		if (g->member[i].old_module && g->member[i].life != WIRE_DS_MEMBER_LIFE_FAILED)
-			return false;
-	}
-	return true;
-}
-
 static bool serves_no_port(const struct group_member *m)
 {
 	return m->unhealthy && !m->closed[0];
@@ -210,7 +201,6 @@ int group_encode(const struct group *g, struct buf *out)
 			.closed = group_ports_encode(gm->closed, GROUP_SERVED_MAX, closed[i]),
 			.has_closed = gm->closed[0] != 0,
 			.self_drained = gm->self_drained,
-			.old_module = gm->old_module,
 			.deadline_s = gm->deadline_s,
 			.has_deadline_s = gm->deadline_s != 0,
 		};
@@ -248,7 +238,6 @@ static bool members_decode(struct group *g, const struct wire_ds_group *m)
 			.boot = wm.boot,
 			.unhealthy = wm.unhealthy,
 			.self_drained = wm.self_drained,
-			.old_module = wm.old_module,
 			.deadline_s = wm.deadline_s,
 		};
 		memcpy(gm->name, wm.name.data, wm.name.len);

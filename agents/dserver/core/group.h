@@ -30,7 +30,6 @@
  * @program: the vip serves only programs; not reported
  * @leaderless: the member cannot reach their leaders
  * @no_quorum: it cannot reach the grid's store; not reported
- * @old_module: its xos_handoff does not support ingress labels
  * @fitness: enum wire_ds_fitness
  * @listening: ports of the vip that have a listener
  * @served: ports of the vip on which it has accepted connections
@@ -43,7 +42,6 @@ struct group_health {
 	bool program;
 	bool leaderless;
 	bool no_quorum;
-	bool old_module;
 	uint32_t fitness;
 	uint16_t listening[GROUP_LISTENING_MAX];
 	uint16_t served[GROUP_SERVED_MAX];
@@ -99,7 +97,6 @@ struct group_probes {
  * @unhealthy: its server is down, as the contact node judges
  * @closed: if not empty, it is @unhealthy only for these ports
  * @self_drained: @state is "draining" at its own request
- * @old_module: from its last report
  * @deadline_s: time after which its drain closes the connections that cannot move; 0: never
  * @unreachable: (contact node) connections through the tunnel fail; not part of the group
  * @blocked: (contact node) as @unreachable, for single ports
@@ -130,7 +127,6 @@ struct group_member {
 	bool unhealthy;
 	uint16_t closed[GROUP_SERVED_MAX];
 	bool self_drained;
-	bool old_module;
 	uint32_t deadline_s;
 	bool unreachable;
 	uint16_t blocked[GROUP_SERVED_MAX];
@@ -145,7 +141,7 @@ struct group_member {
  * @contact: where the contact node's agent listens
  * @self_contact: this node is the contact node
  * @version: 0 until a group is known
- * @generation: of the pair that issued this version; 0 if files name the pair
+ * @generation: of the pair that issued this version; 0 if release 0.4.0 did, for a vip of its file
  * @next_number: number of the next new member
  * @n: members
  * @member: ordered by number
@@ -186,9 +182,6 @@ uint32_t group_given(const struct group *g, const struct group_member *m);
  * Return: the member or NULL.
  */
 const struct group_member *group_find_number(const struct group *g, uint32_t number);
-
-/* Can all members that have not failed read and write the tunnel's ingress label? */
-bool group_supports_labels(const struct group *g);
 
 /* Is it to get new clients while it is alive? So has whoever looks after the group decided. */
 static inline bool group_gets_clients(const struct group_member *m)

@@ -5,21 +5,12 @@
  * clients use it and another member has it open.
  * Each port is judged separately, so one that is down everywhere does not affect the others.
  */
-#include <common/env/level.h>
-
 #include "internal.h"
-
-/* Release 0.3.0 knows only the health of a whole member. */
-static bool per_port(const struct vip *v)
-{
-	return feature_level_reached(v->d->c.env, FEATURE_LEVEL_0_4);
-}
 
 void health_write(const struct vip *v, struct wire_ds_join *j, struct health_buffers *b)
 {
-	j->failing = v->health.failing || (v->health.down[0] && !per_port(v));
-	j->leaderless = v->health.leaderless && per_port(v);
-	j->old_module = v->health.old_module;
+	j->failing = v->health.failing;
+	j->leaderless = v->health.leaderless;
 	j->drain = v->health.drain;
 	j->fitness = v->health.fitness;
 	j->has_fitness = j->fitness;
@@ -28,7 +19,7 @@ void health_write(const struct vip *v, struct wire_ds_join *j, struct health_buf
 	j->listening = group_ports_encode(v->health.listening, GROUP_LISTENING_MAX, b->listening);
 	j->served = group_ports_encode(v->health.served, GROUP_SERVED_MAX, b->served);
 	j->down = group_ports_encode(v->health.down, GROUP_SERVED_MAX, b->down);
-	j->has_down = j->down.len && per_port(v);
+	j->has_down = j->down.len;
 }
 
 bool group_health_listens(const struct group_health *h, uint16_t port)
@@ -44,24 +35,6 @@ static bool is_candidate(const struct group_member *m)
 {
 	return group_gets_clients(m) && m->life == WIRE_DS_MEMBER_LIFE_ALIVE && m->reported &&
 	       !m->health.failing && !m->unreachable;
-}
-
-/* Has @m none of the ports that another member serves? A vip of the file does not list its ports. */
-static bool lacks_all_ports(const struct group *g, const struct group_member *m)
-{
-	for (const struct group_member *o = g->member; o < g->member + g->n; o++) {
-		uint32_t wanted = 0, open = 0;
-
-		for (uint32_t i = 0; i < GROUP_SERVED_MAX && is_candidate(o); i++) {
-			if (group_health_listens(&o->health, o->health.served[i])) {
-				wanted++;
-				open += group_health_listens(&m->health, o->health.served[i]);
-			}
-		}
-		if (wanted && !open)
-			return m->health.known;
-	}
-	return false;
 }
 
 /* A port that is redirected to a container works without a listener. */
@@ -107,8 +80,7 @@ static bool is_unhealthy(const struct vip *v, const struct group_member *m, uint
 	const uint16_t *served = m->health.served;
 	uint32_t n = 0, open = 0;
 
-	if (m->health.failing || m->unreachable ||
-	    (!v->front.generation && lacks_all_ports(&v->group, m)))
+	if (m->health.failing || m->unreachable)
 		return true;
 	for (uint32_t i = 0; i < GROUP_SERVED_MAX && served[i]; i++) {
 		if (others_serve_better(&v->group, m, served[i]))
@@ -116,7 +88,7 @@ static bool is_unhealthy(const struct vip *v, const struct group_member *m, uint
 		else
 			open += port_state(m, served[i]) != PORT_DOWN;
 	}
-	if (!open || !per_port(v))
+	if (!open)
 		memset(closed, 0, n * sizeof(*closed));
 	return n || (served[0] && !open);
 }
@@ -146,11 +118,6 @@ bool health_judge(struct vip *v)
 		if (self)
 			m->health = v->health;
 		m->reported |= self;
-		if (m->reported && m->old_module != m->health.old_module) {
-			m->old_module = m->health.old_module;
-			v->group.version++;
-			changed = true;
-		}
 	}
 	for (uint32_t i = 0; i < v->group.n; i++) {
 		struct group_member *m = &v->group.member[i];
@@ -197,7 +164,7 @@ static bool health_eq(const struct group_health *a, const struct group_health *b
 	return a->known == b->known && a->failing == b->failing && a->drain == b->drain &&
 	       a->program == b->program && a->leaderless == b->leaderless &&
 	       a->no_quorum == b->no_quorum && a->fitness == b->fitness &&
-	       a->old_module == b->old_module && !memcmp(a->down, b->down, sizeof(a->down)) &&
+	       !memcmp(a->down, b->down, sizeof(a->down)) &&
 	       !memcmp(a->listening, b->listening, sizeof(a->listening)) &&
 	       !memcmp(a->served, b->served, sizeof(a->served));
 }
@@ -209,7 +176,6 @@ bool health_read(struct vip *v, struct group_member *m, const struct wire_ds_joi
 				  .failing = j->failing,
 				  .drain = j->drain,
 				  .leaderless = j->leaderless,
-				  .old_module = j->old_module,
 				  .fitness = j->fitness };
 
 	group_ports_decode(j->listening, h.listening);

@@ -303,3 +303,11 @@ void record_group_get(struct vip *v)
 	if (!wire_ds_group_decode(buf_bytes(&in), &g) && xos_addr_eq(&g.vip, &v->group.vip))
 		group_apply(&v->group, &g);
 }
+
+bool dserver_group_stored(struct dserver *d, const struct xos_addr *vip)
+{
+	struct buf in = buf_of(d->msg, MSG_BUF_LEN);
+	uint8_t mem[KEY_MAX];
+
+	return !store_get(d->c.store, group_key(mem, vip), &in);
+}

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Vips whose members, contact node and standby the grid picks. Each pair has a generation. Agents
+ * The grid picks the members, the contact node and the standby. Each pair has a generation. Agents
  * also pass the latest pair on to each other, so that a node with an outdated copy of the desired
  * state neither takes over nor ignores the contact node.
  */
 #include "internal.h"
-
-#include <errno.h>
 
 void roles_send(struct vip *v, const struct xos_addr *to)
 {
@@ -18,14 +16,13 @@ void roles_send(struct vip *v, const struct xos_addr *to)
 					 .standby = v->front.peer[1],
 					 .has_standby = v->front.pair };
 
-	if (m.generation && !wire_ds_roles_encode(&m, &out))
+	if (!wire_ds_roles_encode(&m, &out))
 		env_send(v->d->c.env, to, ENV_STREAM, buf_bytes(&out));
 }
 
 static void roles_adopt(struct vip *v, const struct dserver_roles *r)
 {
-	if (v->front.generation &&
-	    (r->generation > v->front.generation || MUTANT(dserver_old_roles_accepted)))
+	if (r->generation > v->front.generation || MUTANT(dserver_old_roles_accepted))
 		front_replace(v, r);
 }
 
@@ -46,10 +43,11 @@ int dserver_roles_set(struct dserver *d, const struct xos_addr *vip, const struc
 {
 	struct vip *v = vip_find(d, vip);
 
+	xassert(r->generation);
 	if (!v)
 		return vip_create(d, vip, r);
 	roles_adopt(v, r);
-	return v->front.generation ? 0 : -EEXIST;
+	return 0;
 }
 
 struct dserver_view dserver_view(struct dserver *d, const struct xos_addr *vip)
@@ -64,7 +62,7 @@ struct dserver_view dserver_view(struct dserver *d, const struct xos_addr *vip)
 				     .withdrawn = v->group.self_contact ? v->announce.withdrawn : 0,
 				     .silent_ns = env_now(d->c.env) - f->heard_ns };
 
-	view.pair_lost = f->generation && v->announce.lost_generation == f->generation;
+	view.pair_lost = v->announce.lost_generation == f->generation;
 	if (f->pair)
 		view.roles.standby = f->peer[1];
 	return view;

@@ -62,34 +62,15 @@ static const struct xos_addr *due(const struct vip *v)
  */
 void front_above(struct vip *v, uint64_t version)
 {
-	if (v->front.pair || v->front.generation)
-		v->group.version = ((version >> TERM_SHIFT) + 1) << TERM_SHIFT |
-				   (env_random_below(v->d->c.env, UINT16_MAX) + 1);
-	else
-		v->group.version = version + 1;
+	v->group.version = ((version >> TERM_SHIFT) + 1) << TERM_SHIFT |
+			   (env_random_below(v->d->c.env, UINT16_MAX) + 1);
 }
 
-/* In files, vips with the same two contact nodes share the address that routers send to. */
-static bool same_pair(const struct vip *a, const struct vip *b)
-{
-	const struct xos_addr *p = a->front.peer, *q = b->front.peer;
-	bool swapped = xos_addr_eq(&p[0], &q[1]);
-
-	return a == b || (b->used && a->front.pair && b->front.pair && !a->front.generation &&
-			  !b->front.generation && xos_addr_eq(&p[0], &q[swapped]) &&
-			  xos_addr_eq(&p[1], &q[!swapped]));
-}
-
-/* This node steers @v: it gets the address, unless another vip that shares it is not ready. */
+/* This node steers @v: it gets the address, unless it still waits for the members' connections. */
 static void front_on(struct vip *v)
 {
-	for (uint32_t i = 0; i < DSERVER_VIP_MAX; i++) {
-		const struct vip *u = &v->d->vip[i];
-
-		if (same_pair(v, u) && u->group.self_contact && env_timer_armed(&u->front.report))
-			return;
-	}
-	announce_now(v);
+	if (!env_timer_armed(&v->front.report))
+		announce_now(v);
 }
 
 /* (contact node) The versions of another pair are those of another authority (exclusive.c). */
@@ -173,7 +154,7 @@ static void report_fire(void *ctx)
  */
 void front_again(struct vip *v)
 {
-	if ((v->front.pair || v->front.generation) && !v->isolated_ns)
+	if (!v->isolated_ns)
 		front_on(v);
 }
 
@@ -247,15 +228,10 @@ static bool may_take_over(const struct vip *v)
 	return v->group.version || (f->waiting && xos_addr_eq(&f->peer[0], &v->d->c.self));
 }
 
-/* All vips of the pair: the address that they share comes here with the first of them. */
 static void take_over(struct vip *v)
 {
-	for (uint32_t i = 0; i < DSERVER_VIP_MAX; i++) {
-		struct vip *u = &v->d->vip[i];
-
-		if (same_pair(v, u) && may_take_over(u))
-			become_contact(u);
-	}
+	if (may_take_over(v))
+		become_contact(v);
 	front_on(v);
 }
 
@@ -399,7 +375,7 @@ void front_group(struct vip *v)
 		OPS(v->d, front, &v->group.vip, false);
 		v->front.synced = v->front.synced && !was;
 	}
-	if (other_one && v->front.generation)
+	if (other_one)
 		vip_report_soon(v);
 	/* What its predecessor knew last may not have reached the new one. */
 	if (other_one && !v->group.self_contact &&

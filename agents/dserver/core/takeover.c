@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The standby's fast failure detector, for vips of the grid. It runs only while the reply to a
+ * The standby's fast failure detector. It runs only while the reply to a
  * heartbeat is overdue, so an idle pair has no further wake-ups. It probes the contact node's
  * kernel, which answers however busy its agent is: by an echo request, and for the address on the
  * clients' network. Rounds are counted, not timed, and only those in which a witness has answered.
@@ -100,7 +100,7 @@ void takeover_expect(struct vip *v, const struct xos_addr *contact)
 {
 	struct takeover *t = &v->takeover;
 
-	if (!v->front.generation || !v->d->c.probe_ns || v->front.waiting || !v->front.synced ||
+	if (!v->d->c.probe_ns || v->front.waiting || !v->front.synced ||
 	    v->health.fitness == WIRE_DS_FITNESS_NO_UPLINK || env_timer_armed(&t->timer))
 		return;
 	if (!xos_addr_eq(&t->contact, contact))

@@ -152,23 +152,11 @@ int vip_changed(struct vip *v)
 	return record_group_put(v);
 }
 
-int dserver_vip_add(struct dserver *d, const struct xos_addr *vip, const struct xos_addr *contact,
-		    const struct xos_addr *standby)
-{
-	struct dserver_roles r = { .contact = *contact };
-
-	if (standby)
-		r.standby = *standby;
-	return vip_create(d, vip, &r);
-}
-
 int vip_create(struct dserver *d, const struct xos_addr *vip, const struct dserver_roles *r)
 {
 	struct dserver_conn *list;
 	struct vip *v = NULL;
 
-	if (vip_find(d, vip))
-		return -EEXIST;
 	for (uint32_t i = 0; i < DSERVER_VIP_MAX && !v; i++) {
 		if (!d->vip[i].used && !d->vip[i].syncing)
 			v = &d->vip[i];
@@ -218,33 +206,6 @@ int dserver_vip_del(struct dserver *d, const struct xos_addr *vip)
 	v->used = false;
 	record_group_del(v);
 	return 0;
-}
-
-int dserver_member_set(struct dserver *d, const struct xos_addr *vip, const struct group_member *m,
-		       unsigned int fields)
-{
-	struct vip *v = vip_find(d, vip);
-	int ret;
-
-	if (!v)
-		return -ENOENT;
-	if (!v->group.self_contact)
-		return -EPERM;
-	ret = group_member_set(&v->group, m, fields);
-	return ret > 0 ? vip_changed(v) : ret;
-}
-
-int dserver_member_del(struct dserver *d, const struct xos_addr *vip, struct bytes name)
-{
-	struct vip *v = vip_find(d, vip);
-	int err;
-
-	if (!v)
-		return -ENOENT;
-	if (!v->group.self_contact)
-		return -EPERM;
-	err = group_member_del(&v->group, name);
-	return err ? err : vip_changed(v);
 }
 
 static void recv_group(struct dserver *d, const struct env_peer *from,

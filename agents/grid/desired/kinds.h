@@ -15,6 +15,8 @@
 #define DESIRED_UNDO	    "program-undo"
 /* By identity: the nodes with "client = yes", which no member list has. Each writes its own entry. */
 #define DESIRED_CLIENT_NODE "client-node"
+/* By address: the vips that have been imported from handoffd.conf, where they no longer count. */
+#define DESIRED_FILE_VIP    "vip-imported"
 
 /* No administrator sets these kinds. An old value of one would be a false report. */
 static inline bool desired_kind_observed(const char *kind)
@@ -33,11 +35,11 @@ static inline bool desired_kind_observed(const char *kind)
 	return false;
 }
 
-/* The grid renews these by itself. They have no history, and a restore only adds missing ones. */
+/* The grid maintains these by itself. They have no history, and a restore only adds missing ones. */
 static inline bool desired_kind_renewed(const char *kind)
 {
 	return !strcmp(kind, "acme") || !strcmp(kind, "secret-acme") ||
-	       !strcmp(kind, "secret-acme-account");
+	       !strcmp(kind, "secret-acme-account") || !strcmp(kind, DESIRED_FILE_VIP);
 }
 
 /* May the kind be exported and restored? The maintenance of a machine is not configuration. */

@@ -32,18 +32,8 @@ static void needs(struct buf *b, const char *object)
 static void test_changes(void **state)
 {
 	struct buf b = buf_of(room, sizeof(room));
-	struct wire_hctl_member_set set = { .seq = 1, .name = bytes_str("s1") };
-	struct wire_hctl_member_del del = { .seq = 2, .name = bytes_str("s1") };
 	struct wire_hctl_move move = { .seq = 3, .member = bytes_str("s1") };
 
-	assert_int_equal(xos_addr_parse("2001:db8::1", 0, &set.vip), 0);
-	assert_int_equal(wire_hctl_member_set_encode(&set, &b), 0);
-	needs(&b, "2001:db8::1");
-	b.len = 0;
-	assert_int_equal(xos_addr_parse("2001:db8::2", 0, &del.vip), 0);
-	assert_int_equal(wire_hctl_member_del_encode(&del, &b), 0);
-	needs(&b, "2001:db8::2");
-	b.len = 0;
 	assert_int_equal(xos_addr_parse("[2001:db8::3]:80", 0, &move.server), 0);
 	assert_int_equal(wire_hctl_move_encode(&move, &b), 0);
 	needs(&b, "2001:db8::3");

@@ -6,10 +6,10 @@
  */
 #include "local.h"
 
+#include <net/if.h>
 #include <stdio.h>
 
 #include <common/daemon/log.h>
-#include <common/env/level.h>
 #include <common/net/resolve.h>
 #include <handoffd/front.h>
 
@@ -48,26 +48,17 @@ static void uplink_locate(struct local_vip *v)
 {
 	struct host *host = &v->all->host;
 	struct uplink *u = &v->uplink;
-	struct front_address file;
 	char dev[IF_NAMESIZE] = "";
 
 	u->address = single(xos_addr_is_zero(&v->spec.via) ? &v->addr : &v->spec.via, 0);
 	if (v->spec.dev.len)
 		memcpy(dev, v->spec.dev.data, v->spec.dev.len);
-	if (!v->managed && !front_parse(v->all->config->contact_address, &file)) {
-		memcpy(u->address.addr.ip, file.ip, sizeof(file.ip));
-		u->address.length = file.length;
-		memcpy(dev, file.dev, sizeof(dev));
-	}
 	u->address.index = *dev ? (int)if_nametoindex(dev) : host_subnet_of(host, &u->address.addr);
 	if (!u->address.index && *dev)
 		FAULT(u, "there is no interface %s", dev);
-	else if (!u->address.index && v->managed)
+	else if (!u->address.index)
 		FAULT(u, "no interface is in the address's subnet; set \"via\" or \"dev\" with "
 			 "\"xosctl vip change\"");
-	/* Earlier releases did not mark the contact address. */
-	if (!v->managed && *dev && host_find(host, &u->address))
-		host_find(host, &u->address)->ours = true;
 }
 
 /* Name the uplink to the module. The source address that it has is kept if it is on the uplink. */
@@ -76,9 +67,7 @@ static void uplink_publish(struct local_vip *v)
 	struct host *host = &v->all->host;
 	struct uplink *u = &v->uplink;
 	int index = host_link_is_lan(host, u->address.index) ? u->address.index : 0;
-	bool labels = v->managed && feature_level_reached(v->all->env, FEATURE_LEVEL_0_4);
 	struct xos_addr current;
-	bool supported;
 
 	kernel_source(v->all->kernel, &v->addr, &current);
 	u->source = (struct xos_addr){ .port = 0 };
@@ -91,9 +80,8 @@ static void uplink_publish(struct local_vip *v)
 		if (xos_addr_eq(&a->addr, &current) || (a->stable && xos_addr_is_zero(&u->source)))
 			u->source = a->addr;
 	}
-	supported = kernel_uplink(v->all->kernel, &v->addr, (uint32_t)index, &u->source,
-				  labels && group_supports_labels(v->group));
-	u->old_module = labels && !supported;
+	/* All members must agree, and release 0.4.0 uses no labels for a vip of the file. */
+	kernel_uplink(v->all->kernel, &v->addr, (uint32_t)index, &u->source, !v->from_file);
 }
 
 static void arp_restore(struct vips *all)
@@ -117,8 +105,7 @@ static void router_answers(void *ctx, const uint8_t *ip)
 	struct uplink *u = &v->uplink;
 
 	/* The grid's own network may have no router. */
-	if (v->managed)
-		dserver_host_answers(v->all->core, NULL);
+	dserver_host_answers(v->all->core, NULL);
 	u->router_known = true;
 	u->unanswered = 0;
 }
@@ -196,7 +183,7 @@ static void uplink_listen(struct local_vip *v)
 static uint32_t lease_s(const struct local_vip *v, const struct dserver_view *view)
 {
 	if (!view->roles.standby.port)
-		return v->managed ? LONE_LEASE_S : HOST_FOREVER;
+		return LONE_LEASE_S;
 	return view->silent_ns < DSERVER_TAKEOVER_NS || view->isolated ? LEASE_S : LONE_LEASE_S;
 }
 
@@ -247,10 +234,8 @@ void addresses_sync(struct vips *all)
 			continue;
 		}
 		uplink_hold(v);
-		if (v->managed)
-			uplink_listen(v);
-		if (v->managed || dserver_view(all->core, &v->addr).ours)
-			uplink_check(v);
+		uplink_listen(v);
+		uplink_check(v);
 	}
 	why = host_sweep(&all->host);
 	if (why)

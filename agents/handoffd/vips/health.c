@@ -14,7 +14,7 @@
 /* A contact node that cannot follow the desired state for this long yields to one that can. */
 #define STALE_NS (15 * ENV_SEC)
 
-/* The checks of a vip of the grid: its own, and one for each server behind frontd. */
+/* The checks of a vip: its own, and one for each server behind frontd. */
 struct backends {
 	char urls[CONFIG_LIST_MAX][CONFIG_TEXT_MAX];
 	struct checks checks;
@@ -155,17 +155,14 @@ void local_health_update(struct local_vip *v)
 	const struct group_member *self = group_find_addr(v->group, &all->kernel->self);
 	struct group_health health = {
 		.failing = checks_failing(all->checks) || v->address_error ||
-			   (v->managed && v->uplink.address.index && *v->uplink.fault),
+			   (v->uplink.address.index && *v->uplink.fault),
 		.drain = desired_drained(all->agent->desired) || apps_draining(all->apps, &v->addr),
 		.fitness = fitness(v),
-		.old_module = v->uplink.old_module,
-		.served = { v->addr.port },
 	};
 
 	backends_report(v, &health);
 	site_health_report(v, &health);
-	if (v->managed)
-		programs_report(v, &health);
+	programs_report(v, &health);
 	if (!self || self->weight) {
 		conns_listening(&v->addr, &health);
 		for (uint32_t i = 0; i < v->spec.ports_n; i++)

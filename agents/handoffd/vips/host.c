@@ -139,7 +139,8 @@ const char *host_ensure(struct host *h, const struct host_address *a, uint32_t l
 		old->wanted = true;
 	if (old && (!old->ours || a->index == HOST_LOOPBACK))
 		return NULL;
-	addr = describe(a);
+	/* With another prefix length, the kernel would add a second address. */
+	addr = describe(old ?: a);
 	if (!addr)
 		return reason(-NLE_NOMEM);
 	rtnl_addr_set_valid_lifetime(addr, lifetime_s);

@@ -24,13 +24,12 @@ enum uplink_hold { UPLINK_KEEP, UPLINK_HOLD, UPLINK_RELEASE };
  * @source: this machine's own address there, in the vip's family; all zero if it has none
  * @hold: what the core has decided
  * @held: this machine has the address
- * @old_module: the feature level allows ingress labels, but the loaded module lacks them
  * @announce: announcements that are still to be sent
  * @routers: probes the routers of the interface
  * @router_known: one has answered
  * @unanswered: probes since then
  * @probe_ns: time of the next probe
- * @lan: open at each member of a vip of the grid
+ * @lan: open at each member
  * @lan_error: result of the last attempt to open it
  * @conflict_ns: time of the next probe for a conflict
  * @fault: why no packets can arrive; empty if they can
@@ -40,7 +39,6 @@ struct uplink {
 	struct xos_addr source;
 	enum uplink_hold hold;
 	bool held;
-	bool old_module;
 	uint32_t announce;
 	struct echo routers;
 	bool router_known;
@@ -75,12 +73,12 @@ struct site_status {
 };
 
 /**
- * struct local_vip - a vip of the file, or any vip of the grid
+ * struct local_vip - any vip of the grid
  * @node: in &vips.list
  * @all: all vips
- * @addr: its address; a vip of the grid covers all ports
+ * @addr: its address; it has a port only with @from_file
  * @name: the same as text
- * @managed: it comes from the desired state
+ * @from_file: the grid has not imported it yet; see migrate/file_vips.h
  * @wanted: this machine should take part
  * @group: NULL unless it does
  * @join_error: why it does not, as a negative errno
@@ -107,7 +105,7 @@ struct local_vip {
 	struct vips *all;
 	struct xos_addr addr;
 	char name[XOS_ADDR_STR_MAX];
-	bool managed;
+	bool from_file;
 	bool wanted;
 	const struct group *group;
 	int join_error;

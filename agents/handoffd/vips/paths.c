@@ -46,12 +46,8 @@ struct path {
 	struct env_uv_poll *poll;
 };
 
-/*
- * @proven: a probe has passed the tunnel, so the firewalls admit this machine as a client.
- * @v: for each member an array of VIP_PORTS_MAX, or NULL.
- */
+/* @v: for each member an array of VIP_PORTS_MAX, or NULL. */
 struct paths {
-	bool proven;
 	struct path *v[GROUP_MEMBER_MAX];
 };
 
@@ -85,7 +81,7 @@ enum path_state paths_state(const struct local_vip *v, uint32_t member)
 	return worst;
 }
 
-/* A vip of the file may name no port; then one that clients use is taken. Return: 0 if none. */
+/* A vip may list no port; then one that clients use is taken. Return: 0 if none. */
 static uint16_t port_at(const struct local_vip *v, uint32_t index)
 {
 	if (v->spec.ports_n || index)
@@ -132,12 +128,9 @@ static void round_end(struct path *p, enum path_state result)
 
 	if (result != PATH_SILENT)
 		p->filtered = p->fallback;
-	/* Firewalls that were written for 0.3.0 may admit the clients, but not this address. */
+	/* A firewall may admit the clients, but not this address. */
 	p->fallback = result == PATH_SILENT && !p->fallback &&
 		      !paths_port_answers(v, p->port, false);
-	/* The core compares the listeners of a vip of the file, whose firewall rules may be older. */
-	if (!v->managed && (result == PATH_REFUSED || (result == PATH_SILENT && !v->paths->proven)))
-		result = PATH_UNKNOWN;
 	p->silent = result == PATH_SILENT ? p->silent + 1 : 0;
 	if (!p->silent || p->silent >= SILENT_ROUNDS)
 		p->state = result;
@@ -147,13 +140,11 @@ static void round_end(struct path *p, enum path_state result)
 static void probe_ready(void *ctx, int events)
 {
 	struct path *p = ctx;
-	const struct group_member *m = group_find_number(p->vip->group, p->member);
 	socklen_t len = sizeof(int);
 	int err = 0;
 
 	getsockopt(p->fd, SOL_SOCKET, SO_ERROR, &err, &len);
 	probe_close(p);
-	p->vip->paths->proven |= !err && m && !m->contact;
 	if (err)
 		round_end(p, err == ECONNREFUSED ? PATH_REFUSED : PATH_SILENT);
 	else
@@ -232,7 +223,7 @@ static void member_advance(struct local_vip *v, uint32_t member)
 	for (uint32_t i = 0; i < ports_count(v); i++) {
 		struct path *p = *slot + i;
 
-		if (!p->member || (v->managed && p->conn.server.port != port_at(v, i))) {
+		if (!p->member || p->conn.server.port != port_at(v, i)) {
 			probe_close(p);
 			*p = (struct path){
 				.vip = v, .member = member, .state = PATH_PENDING, .port = i

@@ -8,7 +8,6 @@
 #include <stdlib.h>
 
 #include <common/daemon/control.h>
-#include <common/env/level.h>
 
 /* As many as in RFC 5227, but faster: the link has long been up, and an administrator waits. */
 #define ROUNDS	   3
@@ -140,9 +139,7 @@ void vips_probe(struct vips *all, struct control_client *client,
 	p->client = control_client_get(client);
 	p->seq = request->seq;
 	env_timer_set(all->env, &p->timer, RELAY_NS);
-	/* Before that level, this machine's own link is the only one within reach. */
-	if (xos_addr_eq(&p->peer, &all->kernel->self) ||
-	    !feature_level_reached(all->env, FEATURE_LEVEL_0_4))
+	if (xos_addr_eq(&p->peer, &all->kernel->self))
 		start(p, &m.addr, m.dev);
 	else if (!wire_ds_address_probe_encode(&m, &out))
 		env_send(all->env, &p->peer, ENV_STREAM, buf_bytes(&out));

@@ -2,7 +2,6 @@
 /* The problems vip_down and vip_degraded, and the reasons why a drained machine is still needed. */
 #include "local.h"
 
-#include <errno.h>
 #include <stdio.h>
 
 #include <common/daemon/health.h>
@@ -43,7 +42,7 @@ static enum health_level judge_members(const struct local_vip *v, char *text)
 			     "%u of %u members serve: %s %s", serving, weighted,
 			     place_text(name, &bad->addr, place), local_member_fault(v, bad));
 	}
-	if (!serving && (weighted || v->managed))
+	if (!serving)
 		return FOUND(
 			HEALTH_CRITICAL,
 			"all members are drained or have weight 0; see \"xosctl member show\"");
@@ -53,7 +52,7 @@ static enum health_level judge_members(const struct local_vip *v, char *text)
 	if (v->group->n < v->spec.members)
 		return FOUND(HEALTH_WARNING, "only %u of %u members; add eligible machines",
 			     v->group->n, v->spec.members);
-	for (uint32_t i = 0; v->managed && i < v->spec.ports_n; i++) {
+	for (uint32_t i = 0; i < v->spec.ports_n; i++) {
 		if (paths_port_answers(v, i, true))
 			return FOUND(HEALTH_WARNING,
 				     "port %u: the firewalls drop test connections on the uplink, "
@@ -80,10 +79,6 @@ static enum health_level judge_self(const struct local_vip *v, bool in_pair, cha
 				     "listens there, and see \"journalctl -u frontd-sites\"",
 				     at.port);
 	}
-	if (v->uplink.old_module)
-		return FOUND(HEALTH_WARNING,
-			     "this machine still runs the xos_handoff module of an earlier "
-			     "release; drain the machine and reboot it");
 	return HEALTH_OK;
 }
 
@@ -93,11 +88,7 @@ static enum health_level judge(const struct local_vip *v, char *text)
 	struct dserver_view view;
 
 	if (v->join_error)
-		return FOUND(
-			HEALTH_WARNING, "%s",
-			v->join_error == -EEXIST ?
-				"it is also in handoffd.conf; remove it there and restart handoffd" :
-				"this machine has too many vips to serve it");
+		return FOUND(HEALTH_WARNING, "this machine has too many vips to serve it");
 	if (!local_serves(v) && v->spec_version && planner_abandoned(v->planner, &v->placement))
 		return FOUND(HEALTH_CRITICAL,
 			     "no eligible machine runs handoffd; see \"xosctl vip show\"");
@@ -124,7 +115,7 @@ static enum health_level judge(const struct local_vip *v, char *text)
 			mac);
 	if (v->group->self_contact)
 		return judge_members(v, text) ?: judge_self(v, true, text);
-	if ((v->managed || v->group->version) && view.silent_ns > VIP_ORPHANED_NS)
+	if (view.silent_ns > VIP_ORPHANED_NS)
 		return FOUND(HEALTH_CRITICAL,
 			     "its contact node does not respond; see \"xosctl vip show\"");
 	return judge_self(v, view.ours, text);
@@ -162,11 +153,22 @@ static enum health_level judge_sites(const struct local_vip *v, char *text)
 	return HEALTH_OK;
 }
 
+static enum health_level judge_import(const struct local_vip *v, char *text)
+{
+	if (v->from_file && !desired_fresh(v->all->agent->desired))
+		return FOUND(
+			HEALTH_WARNING,
+			"it cannot be imported from handoffd.conf, and its members cannot change, "
+			"until xosd runs on this machine and reaches the grid");
+	return HEALTH_OK;
+}
+
 /* A member that is down must not hide a failing site. */
 static enum health_level judge_all(const struct local_vip *v, char *text)
 {
 	char more[TEXT_MAX];
-	enum health_level level = judge(v, text), sites = judge_sites(v, level ? more : text);
+	enum health_level level = judge(v, text) ?: judge_import(v, text);
+	enum health_level sites = judge_sites(v, level ? more : text);
 
 	if (level && sites)
 		stpcpy(stpcpy(text + strlen(text), "; "), more);

@@ -98,7 +98,7 @@ static bool fails_here(struct vips *all, const struct site *s)
 	const struct local_vip *v;
 
 	cds_list_for_each_entry(v, &all->list, node) {
-		uint16_t port = v->managed && local_serves(v) ? site_port(s, &v->addr) : 0;
+		uint16_t port = local_serves(v) ? site_port(s, &v->addr) : 0;
 
 		if (port && (site_failing(all, s) || group_ports_have(v->taken, port)))
 			return true;

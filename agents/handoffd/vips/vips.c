@@ -11,34 +11,27 @@
 #define SITES_NS    (10 * ENV_SEC)
 #define HANDOVER_NS (2 * ENV_SEC)
 
-static struct local_vip *find(struct vips *all, const struct xos_addr *addr, bool managed)
+static struct local_vip *find(struct vips *all, const struct xos_addr *addr)
 {
 	struct local_vip *v;
 
 	cds_list_for_each_entry(v, &all->list, node) {
-		if (v->managed == managed && xos_addr_eq(&v->addr, addr))
+		if (xos_addr_eq(&v->addr, addr))
 			return v;
 	}
 	return NULL;
 }
 
-static struct local_vip *find_any(struct vips *all, const struct xos_addr *addr)
+static void ensure(struct vips *all, const struct xos_addr *addr)
 {
-	return find(all, addr, false) ?: find(all, addr, true);
-}
-
-static struct local_vip *create(struct vips *all, const struct xos_addr *addr, bool managed)
-{
-	struct local_vip *v = calloc(1, sizeof(*v));
+	struct local_vip *v = find(all, addr) ? NULL : calloc(1, sizeof(*v));
 
 	if (!v)
-		return NULL;
+		return;
 	v->all = all;
 	v->addr = *addr;
-	v->managed = managed;
 	xos_addr_format(addr, v->name);
 	cds_list_add_tail(&v->node, &all->list);
-	return v;
 }
 
 static void stop_checks(struct local_vip *v)
@@ -100,16 +93,18 @@ static void follow_desired(struct vips *all)
 	free(all->sites);
 	all->sites = sites_read(s);
 	desired_for_each(e, s, VIP_KIND) {
-		if (!xos_addr_parse(e->name, 0, &addr) && !addr.port && vip_address_usable(&addr) &&
-		    !find(all, &addr, true))
-			create(all, &addr, true);
+		if (!xos_addr_parse(e->name, 0, &addr) && !addr.port && vip_address_usable(&addr))
+			ensure(all, &addr);
+	}
+	for (const struct file_vip *f = all->file.v; f < all->file.v + all->file.n; f++) {
+		if (file_vip_pending(f, s))
+			ensure(all, &f->addr);
 	}
 	cds_list_for_each_entry_safe(v, next, &all->list, node) {
-		if (!v->managed)
-			continue;
 		read_entries(v, s);
+		file_vip_follow(v, s);
 		join_or_leave(v);
-		if (!v->spec_version && !v->group)
+		if (!v->spec_version && !v->group && !v->from_file)
 			destroy(v);
 	}
 }
@@ -190,7 +185,7 @@ static bool awaits_standby(struct vips *all)
 	cds_list_for_each_entry(v, &all->list, node) {
 		struct dserver_view view;
 
-		if (!v->managed || !local_serves(v) || !(v->group->self_contact || v->uplink.held))
+		if (v->from_file || !local_serves(v) || !(v->group->self_contact || v->uplink.held))
 			continue;
 		view = dserver_view(all->core, &v->addr);
 		if (view.roles.standby.port && view.silent_ns < DSERVER_TAKEOVER_NS)
@@ -241,63 +236,38 @@ static void desired_changed(void *ctx)
 void vips_front(struct vips *all, const struct xos_addr *vip, bool on)
 {
 	enum uplink_hold hold = on ? UPLINK_HOLD : UPLINK_RELEASE;
-	struct local_vip *named = find_any(all, vip), *v;
-	/* The vips of the file share its contact address. */
-	bool shared = named && !named->managed && *all->config->contact_address;
+	struct local_vip *v = find(all, vip);
 
-	cds_list_for_each_entry(v, &all->list, node) {
-		if (v != named && (!shared || v->managed))
-			continue;
-		if (v->uplink.hold != hold)
-			pass_soon(all);
-		if (v == named && on)
-			v->uplink.announce = v->uplink.hold == hold ? 1 : 3;
-		v->uplink.hold = hold;
-	}
+	if (!v)
+		return;
+	if (v->uplink.hold != hold)
+		pass_soon(all);
+	if (on)
+		v->uplink.announce = v->uplink.hold == hold ? 1 : 3;
+	v->uplink.hold = hold;
 }
 
 void vips_beacon(struct vips *all, const struct xos_addr *vip, struct bytes msg)
 {
-	lan_send(&find(all, vip, true)->uplink.lan, msg);
+	lan_send(&find(all, vip)->uplink.lan, msg);
 }
 
 void vips_locate(struct vips *all, const struct xos_addr *vip)
 {
-	struct uplink *u = &find(all, vip, true)->uplink;
+	struct uplink *u = &find(all, vip)->uplink;
 
 	lan_probe(&u->lan);
 	echo_ask(&u->routers, NULL);
 }
 
-bool vips_managed(struct vips *all, const struct xos_addr *vip)
-{
-	const struct local_vip *v = find_any(all, vip);
-
-	return v && v->managed;
-}
-
 bool vips_broken(struct vips *all, const struct xos_addr *vip)
 {
-	const struct local_vip *v = find_any(all, vip);
+	const struct local_vip *v = find(all, vip);
 
 	return v && v->broken;
 }
 
-static int add_configured(struct vips *all, const char *line)
-{
-	struct xos_addr addr, contact, standby;
-	int err = handoffd_config_vip(line, &addr, &contact, &standby);
-	struct local_vip *v = err ? NULL : create(all, &addr, false);
-
-	if (!v)
-		return err ? err : -ENOMEM;
-	v->wanted = true;
-	err = dserver_vip_add(all->core, &addr, &contact, standby.port ? &standby : NULL);
-	v->group = dserver_group(all->core, &addr);
-	return err;
-}
-
-int vips_open(struct vips *all)
+void vips_open(struct vips *all)
 {
 	all->env = env_uv_env(all->agent->env);
 	all->fresh_ns = env_now(all->env);
@@ -313,16 +283,10 @@ int vips_open(struct vips *all)
 	desired_watch(all->agent->desired, &all->watch);
 	/* The first pass precedes the first heartbeats, which carry its results. */
 	pass_soon(all);
-	for (uint32_t i = 0; i < all->config->vip.n; i++) {
-		int err = add_configured(all, all->config->vip.v[i]);
-
-		if (err)
-			return agent_fail_errno(all->config->vip.v[i], err);
-	}
+	file_vips_open(all);
 	follow_desired(all);
 	/* Servers that start after this agent can bind to the vips. */
 	addresses_sync(all);
-	return 0;
 }
 
 void vips_hand_over(struct vips *all)
@@ -347,6 +311,7 @@ void vips_close(struct vips *all)
 	probes_close(all);
 	desired_unwatch(&all->watch);
 	desired_update_cancel(&all->cleanup);
+	desired_update_cancel(&all->file.update);
 	host_close(&all->host);
 	free(all->sites);
 }

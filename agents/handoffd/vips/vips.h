@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Makes this machine match the vips of handoffd.conf and of the grid's desired state: the core's
- * groups, the addresses, the module's tables and the configuration of frontd. It also reports
- * their health.
+ * Makes this machine match the vips of the grid's desired state: the core's groups, the addresses,
+ * the module's tables and the configuration of frontd. It also reports their health.
  */
 #ifndef _XOS_HANDOFFD_VIPS_VIPS_H
 #define _XOS_HANDOFFD_VIPS_VIPS_H
@@ -14,6 +13,7 @@
 #include <handoffd/check.h>
 #include <handoffd/config.h>
 #include <handoffd/kernel.h>
+#include <handoffd/migrate/file_vips.h>
 #include <handoffd/vips/host.h>
 #include <handoffd/ways.h>
 
@@ -29,6 +29,7 @@
  * @checks: the health checks of the configuration file
  * @env: that of @agent
  * @list: of struct local_vip
+ * @file: the vips of handoffd.conf, which the grid imports
  * @sites: of the grid; borrows the desired state, so it is valid only during a pass
  * @site_checks: owned by site_health.c
  * @probes: of new addresses; owned by probe.c
@@ -56,6 +57,7 @@ struct vips {
 	const struct checks *checks;
 	struct env *env;
 	struct cds_list_head list;
+	struct file_vips file;
 	struct sites *sites;
 	struct cds_list_head site_checks;
 	struct cds_list_head probes;
@@ -73,8 +75,8 @@ struct vips {
 	uint64_t stop_ns;
 };
 
-/* Add the vips to the core, before dserver_recover(). Return: 0, or -1 after logging why not. */
-int vips_open(struct vips *all);
+/* Add the vips to the core, before dserver_recover(). */
+void vips_open(struct vips *all);
 
 /* Before the agent exits: run the event loop until the standbys have taken over, for at most 2 s. */
 void vips_hand_over(struct vips *all);
@@ -91,9 +93,6 @@ void vips_probe(struct vips *all, struct control_client *client,
 		const struct wire_hctl_address_probe *request);
 /* Return: whether @msg belongs to such a probe. */
 bool vips_probe_recv(struct vips *all, const struct env_peer *from, struct bytes msg);
-
-/* Is this vip in the desired state rather than in the file? */
-bool vips_managed(struct vips *all, const struct xos_addr *vip);
 
 /* Does this agent report a problem of the vip? */
 bool vips_broken(struct vips *all, const struct xos_addr *vip);

@@ -13,14 +13,13 @@
 [ "$(id -u)" = 0 ] || skip_all "needs root"
 unshare -n nft add table ip6 probe 2>/dev/null || skip_all "no nf_tables, or no network namespaces"
 [ -x "$nginx" ] || skip_all "no nginx"
-plan 33
+plan 32
 
 handoffd=$XOS_HELPERS/handoffd_nft
 grid_make s1 s2
 ns n ip -6 route del local $vip dev lo
 ns n sysctl -qw net.ipv6.conf.all.forwarding=1
 holds "the agents form a group" grid_start
-run_fail_with IPv6 "an IPv4 member is refused" ctl n member add s3 vip $vip addr 192.0.2.3
 holds "with frontd and nginx on each member" front_start 3000000
 
 url=https://[$vip]
@@ -85,7 +84,7 @@ wait_until 60 downloading changed
 from=$(holders)
 # Now only the response that is already open has the old version.
 cp "$www/file" "$www/new" && touch -d yesterday "$www/new" && mv "$www/new" "$www/file"
-ctl n member drain "$from" vip $vip
+member_set "$from" state draining
 holds "a member with another ETag refuses a download" wait_until 60 grep -q 'ETag for it differs' "$XOS_TMP/$(other "$from").service.log"
 matches "$(session_end changed)" "^$from whole s. 1" "which ends on its old member"
 undrain "$from"

@@ -145,7 +145,7 @@ const struct word acl_words[] = {
 	WORD_ROW(MANY, "place", "PREFIX", right_type, rules,
 		 "virtual nodes that an operator may manage")
 	WORD_ROW(MANY, "handoff", "PREFIX", right_type, rules,
-		 "vips that an operator may manage")
+		 "vips whose connections an operator may move")
 	{ 0 },
 };
 /* clang-format on */

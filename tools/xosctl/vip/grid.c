@@ -190,7 +190,7 @@ static int not_applied(const struct grid_vip *v)
 		    v->name);
 }
 
-static const struct wire_vip_member *member_named(const struct grid_vip *v, struct bytes name)
+const struct wire_vip_member *grid_vip_member(const struct grid_vip *v, struct bytes name)
 {
 	for (uint32_t i = 0; i < v->placement.n; i++) {
 		if (bytes_eq(v->placement.members[i].name, name))
@@ -199,14 +199,14 @@ static const struct wire_vip_member *member_named(const struct grid_vip *v, stru
 	return NULL;
 }
 
-static int await_member(struct grid_vip *v, struct bytes name, uint64_t version, bool drained)
+int grid_vip_await_member(struct grid_vip *v, struct bytes name, uint64_t version, bool drained)
 {
 	uint64_t deadline = uv_hrtime() + AWAIT_NS;
 	struct desired_state *s = NULL;
 	int status = EXIT_OK;
 
 	while (status == EXIT_OK && (status = poll_vip(&s, v)) == EXIT_OK) {
-		const struct wire_vip_member *m = member_named(v, name);
+		const struct wire_vip_member *m = grid_vip_member(v, name);
 
 		if (v->placement.applied < version)
 			status = uv_hrtime() < deadline ? EXIT_OK : not_applied(v);
@@ -221,31 +221,6 @@ static int await_member(struct grid_vip *v, struct bytes name, uint64_t version,
 	progress_clear();
 	free(s);
 	return status;
-}
-
-int grid_vip_override(struct grid_vip *v, const struct wire_vip_override *o, bool drained)
-{
-	uint8_t mem[WIRE_VIP_SPEC_SIZE_MAX];
-	struct vip_spec *s = &v->spec;
-	struct desired_change change;
-	uint64_t version = 0;
-	uint32_t n = 0;
-	int status;
-
-	for (uint32_t i = 0; i < s->overrides_n; i++) {
-		if (!bytes_eq(s->overrides[i].name, o->name))
-			s->overrides[n++] = s->overrides[i];
-	}
-	if (n == s->overrides_n && !member_named(v, o->name))
-		return fail(EXIT_REFUSED, "vip %s has no member %.*s; see \"xosctl vip show\"",
-			    v->name, (int)o->name.len, o->name.data);
-	if (n == VIP_MEMBERS_MAX)
-		return fail(EXIT_REFUSED, "%d machines already have a weight or are drained", n);
-	if (o->drain || o->weight != 1)
-		s->overrides[n++] = *o;
-	s->overrides_n = n;
-	status = grid_vip_change(v, mem, &change) ?: desired_write(&change, 1, &version);
-	return status ?: await_member(v, o->name, version, drained);
 }
 
 static uint32_t count_failing(const struct vip_placement *p)

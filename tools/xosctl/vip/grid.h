@@ -62,8 +62,11 @@ void grid_vip_show(const struct grid_vip *v);
 /* Make the change that stores @v->spec. @mem has WIRE_VIP_SPEC_SIZE_MAX bytes. */
 int grid_vip_change(const struct grid_vip *v, uint8_t *mem, struct desired_change *out);
 
-/* Store the settings of a member and wait until they apply; with @drained, until it has drained. */
-int grid_vip_override(struct grid_vip *v, const struct wire_vip_override *o, bool drained);
+/* Return: the member of the placement, or NULL. */
+const struct wire_vip_member *grid_vip_member(const struct grid_vip *v, struct bytes name);
+
+/* Wait until the contact node has applied @version; with @drained, until the member has drained. */
+int grid_vip_await_member(struct grid_vip *v, struct bytes name, uint64_t version, bool drained);
 
 /* Wait until the vip serves as @version of the desired state says, and show it. */
 int grid_vip_await(const struct xos_addr *addr, uint64_t version);
@@ -72,6 +75,13 @@ int grid_vip_await(const struct xos_addr *addr, uint64_t version);
 int vip_add(struct args *args);
 int vip_change(struct args *args);
 int vip_del(struct args *args);
+
+/* member.c */
+int member_add(struct args *args);
+int member_set(struct args *args);
+int member_drain(struct args *args);
+int member_undrain(struct args *args);
+int member_del(struct args *args);
 
 /* validate.c */
 

@@ -233,8 +233,7 @@ static int edit(struct args *args, bool add)
 			s->name);
 	changes[1].value = e.chains;
 	changes[1].remove = !s->certificates;
-	status = desired_await_level("sites") ?:
-			 site_check(state, scratch_adopt(sites_read(state)), s, e.force);
+	status = site_check(state, scratch_adopt(sites_read(state)), s, e.force);
 	status = status ?:
 			  desired_write(changes, s->certificates && !e.chains.len ? 1 : 2, &version);
 	if (status != EXIT_OK || nowait)

@@ -90,7 +90,7 @@ static int validate_port(const struct grid_vip *v, const struct wire_vip_port *p
 			    "as 127.0.0.1:8080");
 	if (why)
 		return fail(EXIT_SYNTAX, "option: %s", why);
-	return p->sites ? desired_await_level("sites") : EXIT_OK;
+	return EXIT_OK;
 }
 
 /* The agents cannot wait for DNS. */
@@ -119,8 +119,6 @@ int vip_validate(const struct grid_vip *v, const struct desired_state *s)
 
 	for (uint32_t i = 0; i < v->spec.ports_n && status == EXIT_OK; i++)
 		status = validate_port(v, &v->spec.ports[i]);
-	if (status == EXIT_OK && !v->spec.ports_n)
-		status = desired_await_level("vips without a port");
 	if (status != EXIT_OK)
 		return status;
 	if (!vip_address_usable(&v->addr))

@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include <common/nl/nl_sock.h>
 #include <common/nl/generated/xos_handoff_user.h>
@@ -12,7 +11,6 @@
 #include <dserver/core/dserver.h>
 
 #include "agent.h"
-#include "progress.h"
 #include "cmd/text.h"
 #include "vip/grid.h"
 #include "vip_kernel.h"
@@ -20,11 +18,6 @@
 static const char *const state_names[] = { "active", "draining", "down" };
 static const enum print_color state_colors[] = { COLOR_GOOD, COLOR_WARN, COLOR_BAD };
 static const char *const life_names[] = { "alive", "suspected", "failed" };
-
-static int take_addr(struct args *args, const char *what, uint16_t port, struct xos_addr *out)
-{
-	return args_address(args, what, port, true, out);
-}
 
 /* The desired state, if xosd runs, and the @n vips that handoffd has listed. */
 struct listing {
@@ -177,7 +170,7 @@ static int vip_agent(struct args *args)
 }
 
 static const struct command vip_commands[] = {
-	{ "show", "", "list the vips of the grid and of this machine", vip_show },
+	{ "show", "", "list the vips of the grid", vip_show },
 	{ "add", "ADDRESS port N" VIP_PORT_USAGE,
 	  "create a distributed server, or add a port to one", vip_add },
 	{ "change", "ADDRESS [ port N ]" VIP_PORT_USAGE,
@@ -242,166 +235,17 @@ static int member_show(struct args *args)
 	return status;
 }
 
-/* NAME vip ADDRESS, which each change of a member begins with. */
-static int take_member(struct args *args, const char **name, struct xos_addr *vip)
-{
-	*name = args_next(args);
-	if (!*name || !args_match(args, "vip"))
-		return fail(EXIT_SYNTAX, "NAME vip ADDRESS is expected");
-	return take_addr(args, "vip", 0, vip);
-}
-
-static int take_settings(struct args *args, struct wire_hctl_member_set *m, bool *wait)
-{
-	bool drain = m->state == WIRE_DS_MEMBER_STATE_DRAINING;
-	int status = EXIT_OK;
-	unsigned long n = 0;
-
-	while (status == EXIT_OK && args->argc) {
-		if (!m->has_state && args_match(args, "addr")) {
-			status = take_addr(args, "addr", 7410, &m->addr);
-			m->has_addr = true;
-		} else if (!m->has_state && args_match(args, "weight")) {
-			status = args_uint(args, "weight", 1000, &n);
-			m->weight = (uint32_t)n;
-			m->has_weight = true;
-		} else if (drain && args_match(args, "deadline")) {
-			status = args_uint(args, "deadline", VIP_DEADLINE_MAX_S, &n);
-			m->deadline_s = (uint32_t)n;
-			m->has_deadline_s = true;
-		} else if (drain && args_match(args, "wait")) {
-			*wait = true;
-		} else {
-			status = args_end(args);
-		}
-	}
-	return status;
-}
-
-/* @latest is what the contact node knows of the member that @request names. */
-struct drain_watch {
-	const struct wire_hctl_member_set *request;
-	struct wire_hctl_member latest;
-};
-
-static int drain_item(void *ctx, uint16_t type, struct bytes msg)
-{
-	struct drain_watch *w = ctx;
-	struct wire_hctl_member m;
-
-	if (type != WIRE_HCTL_MEMBER || wire_hctl_member_decode(msg, &m))
-		return -EPROTO;
-	if (xos_addr_eq(&m.vip, &w->request->vip) && bytes_eq(m.member.name, w->request->name))
-		w->latest = m;
-	return 0;
-}
-
-static int await_drained(const struct wire_hctl_member_set *m)
-{
-	for (;;) {
-		struct drain_watch w = { .request = m };
-		int status = AGENT_REQUEST(AGENT_HANDOFFD, hctl_member_show, drain_item, &w);
-
-		if (status != EXIT_OK || (w.latest.has_left && !w.latest.left)) {
-			progress_clear();
-			return status;
-		}
-		if (w.latest.member.state != m->state ||
-		    w.latest.member.life == WIRE_DS_MEMBER_LIFE_FAILED)
-			return fail(EXIT_REFUSED, "%s is down or has been undrained", m->name.data);
-		progress_show("%u connections left", w.latest.left);
-		usleep(VIP_POLL_US);
-	}
-}
-
-static int change_at_contact(const struct wire_hctl_member_set *m, bool wait)
-{
-	int status = AGENT_REQUEST(AGENT_HANDOFFD, hctl_member_set, NULL, NULL, .vip = m->vip,
-				   .name = m->name, .addr = m->addr, .has_addr = m->has_addr,
-				   .weight = m->weight, .has_weight = m->has_weight,
-				   .state = m->state, .has_state = m->has_state,
-				   .deadline_s = m->deadline_s,
-				   .has_deadline_s = m->has_deadline_s);
-
-	return status == EXIT_OK && wait ? await_drained(m) : status;
-}
-
-static int change_in_grid(struct grid_vip *v, const struct wire_hctl_member_set *m, bool wait)
-{
-	struct wire_vip_override o = vip_spec_override(&v->spec, m->name);
-
-	if (m->has_addr)
-		return fail(EXIT_REFUSED,
-			    "the grid picks the members of %s; use \"xosctl vip change\"", v->name);
-	o.name = m->name;
-	if (m->has_weight)
-		o.weight = m->weight;
-	if (m->has_state) {
-		o.drain = m->state == WIRE_DS_MEMBER_STATE_DRAINING;
-		o.deadline_s = m->deadline_s;
-		o.has_deadline_s = m->has_deadline_s;
-	}
-	return grid_vip_override(v, &o, wait);
-}
-
-static int member_change(struct args *args, bool has_state, uint32_t state)
-{
-	struct wire_hctl_member_set m = { .state = state, .has_state = has_state };
-	struct desired_state *s;
-	struct grid_vip grid;
-	bool wait = false;
-	const char *name;
-	int status = take_member(args, &name, &m.vip) ?: take_settings(args, &m, &wait);
-
-	if (status != EXIT_OK)
-		return status;
-	m.name = bytes_str(name);
-	s = grid_vip_state();
-	status = grid_vip_find(s, &m.vip, &grid) ? change_in_grid(&grid, &m, wait) :
-						   change_at_contact(&m, wait);
-	free(s);
-	return status;
-}
-
-static int member_set(struct args *args)
-{
-	return member_change(args, false, 0);
-}
-
-static int member_drain(struct args *args)
-{
-	return member_change(args, true, WIRE_DS_MEMBER_STATE_DRAINING);
-}
-
-static int member_undrain(struct args *args)
-{
-	return member_change(args, true, WIRE_DS_MEMBER_STATE_ACTIVE);
-}
-
-static int member_del(struct args *args)
-{
-	struct xos_addr vip;
-	const char *name;
-	int status;
-
-	status = take_member(args, &name, &vip);
-	if (status == EXIT_OK)
-		status = args_end(args);
-	if (status != EXIT_OK)
-		return status;
-	return AGENT_REQUEST(AGENT_HANDOFFD, hctl_member_del, NULL, NULL, .vip = vip,
-			     .name = bytes_str(name));
-}
-
 static const struct command member_commands[] = {
 	{ "show", "", "members of all addresses, as this node knows them", member_show },
-	{ "add", "NAME vip ADDRESS addr ADDRESS [ weight N ]",
-	  "add a member to a vip of handoffd.conf", member_set },
-	{ "set", "NAME vip ADDRESS [ addr ADDRESS ] [ weight N ]", "change a member", member_set },
+	{ "add", "NAME vip ADDRESS [ addr ADDRESS ] [ weight N ]",
+	  "add a machine to the machines of a vip", member_add },
+	{ "set", "NAME vip ADDRESS [ weight N ]", "set a member's share of new connections",
+	  member_set },
 	{ "drain", "NAME vip ADDRESS [ wait ] [ deadline SECONDS ]",
 	  "send a member no new connections, and move its existing ones away", member_drain },
 	{ "undrain", "NAME vip ADDRESS", "send a member new connections again", member_undrain },
-	{ "del", "NAME vip ADDRESS", "remove a member from a vip of handoffd.conf", member_del },
+	{ "del", "NAME vip ADDRESS", "drain a member and remove it from the machines of a vip",
+	  member_del },
 	{ 0 },
 };
 

@@ -2,8 +2,6 @@
 /* Who announces the address during a partition, and the standby's fast failure detector. */
 #include "dserver_rig.h"
 
-#include <common/env/level.h>
-
 #define STEP_NS (25 * ENV_MS)
 
 /* What this node, the standby 1 of the contact node 0, receives. */
@@ -65,7 +63,6 @@ static void boot(uint32_t members, unsigned int heard)
 					 .reached = 2,
 					 .generation = 5,
 					 .sender = agent(0) };
-	rig.time.env.feature_level = FEATURE_LEVEL_0_4;
 	rig.probe_ns = DSERVER_PROBE_NS;
 	rig.contact_serves = true;
 	start(1, 0, NULL);
@@ -213,14 +210,6 @@ static void test_isolation_leaves_no_member_reached(void **state)
 	assert_int_equal(rig.beacon.reached, 1);
 }
 
-static void test_beacons_wait_for_the_level(void **state)
-{
-	boot(2, CONTACT_HOST);
-	rig.time.env.feature_level = FEATURE_LEVEL_0_3;
-	run(10000, ROUTER);
-	assert_true(rig.front && !rig.beacons);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -233,7 +222,6 @@ int main(void)
 		TEST(test_minority_withdraws_the_vip_of_a_program),
 		TEST(test_restarted_node_releases_the_address),
 		TEST(test_isolation_leaves_no_member_reached),
-		TEST(test_beacons_wait_for_the_level),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

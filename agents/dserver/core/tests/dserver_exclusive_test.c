@@ -52,7 +52,7 @@ static void boot(uint64_t version)
 static void copy_to_peer(void)
 {
 	assert_int_equal(copy(RECORD), -EINPROGRESS);
-	SAY(PEER, copied, CONN(conn(0)), .number = number, .confirms = true);
+	SAY(PEER, copied, CONN(conn(0)), .number = number);
 	assert_int_equal(rig.copied, 0);
 	rig.sent_n = 0;
 }
@@ -127,8 +127,7 @@ static void test_backup_without_group_proves_nothing(void **state)
 	boot(10);
 	copy_to_peer();
 	assert_int_equal(copy(RECORD), -EINPROGRESS);
-	SAY(PEER, copied, CONN(conn(0)), .number = number, .confirms = true, .error = ENOENT,
-	    .has_error = true);
+	SAY(PEER, copied, CONN(conn(0)), .number = number, .error = ENOENT, .has_error = true);
 	assert_waits_for_peer();
 }
 

@@ -24,7 +24,7 @@ static void own_connection(void)
 	start(SELF, 1, NULL);
 	say_group(10, 1, 3, 0);
 	assert_int_equal(copy(1), 0);
-	SAY(PEER, copied, CONN(conn(0)), .number = 1, .confirms = true);
+	SAY(PEER, copied, CONN(conn(0)), .number = 1);
 	assert_int_equal(rig.copied, 0);
 	rig.sent_n = 0;
 }
@@ -293,7 +293,7 @@ static void test_donor_sends_the_term_learned_during_the_move(void **state)
 	own_connection();
 	assert_int_equal(dserver_move(rig.d, &c, bytes_str("n2"), &tx), 0);
 	assert_int_equal(copy(2), 0);
-	SAY(PEER, copied, CONN(c), .number = 2, .confirms = true, .term = 7, .has_term = true);
+	SAY(PEER, copied, CONN(c), .number = 2, .term = 7, .has_term = true);
 	SAY(PEER, ready, .tx = tx);
 	pass(ENV_MS);
 	LATEST(uncopy, WIRE_DS_UNCOPY, &request);

@@ -152,13 +152,11 @@ static bool gets_clients(uint32_t i)
 
 static void test_member_without_listener_gets_no_clients(void **state)
 {
-	const struct bytes none = { 0 };
-
 	start_contact();
 	report(1, PORTS(SSH, HTTP), PORTS(HTTP), false);
-	report(2, PORTS(SSH), none, false);
+	report(2, PORTS(SSH), PORTS(HTTP), false);
 	assert_true(gets_clients(1) && !gets_clients(2));
-	report(2, PORTS(SSH, HTTP), none, false);
+	report(2, PORTS(SSH, HTTP), PORTS(HTTP), false);
 	assert_true(gets_clients(1) && gets_clients(2));
 	report(1, PORTS(SSH), PORTS(HTTP), false);
 	assert_true(!gets_clients(1) && gets_clients(2));

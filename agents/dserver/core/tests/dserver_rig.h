@@ -15,6 +15,7 @@
 
 #include <common/tests/timers_env.h>
 #include <dserver/core/dserver.h>
+#include <dserver/core/tests/members.h>
 #include <common/tests/store_mem.h>
 
 #define SENT_MAX   512
@@ -370,7 +371,8 @@ static inline void oversleep(uint64_t ns)
 /* The agent of node @self starts; it may have had a life before. */
 static inline void start(uint32_t self, uint32_t vips, const struct xos_addr *standby)
 {
-	struct xos_addr contact = agent(0), v;
+	const struct dserver_roles roles = { 1, agent(0),
+					     standby ? *standby : (struct xos_addr){} };
 	struct dserver_config c = { .env = &rig.time.env,
 				    .store = store_mem_store(rig.disk),
 				    .ops = &ops,
@@ -378,6 +380,7 @@ static inline void start(uint32_t self, uint32_t vips, const struct xos_addr *st
 				    .self = agent(self),
 				    .probe_ns = rig.probe_ns };
 	struct arena arena;
+	struct xos_addr v;
 
 	store_mem_crash(rig.disk, STORE_MEM_ALL);
 	free(rig.memory);
@@ -390,7 +393,7 @@ static inline void start(uint32_t self, uint32_t vips, const struct xos_addr *st
 	rig.d = dserver_init(&c);
 	for (uint32_t i = 0; i < vips; i++) {
 		v = vip(i);
-		assert_int_equal(dserver_vip_add(rig.d, &v, &contact, standby), 0);
+		assert_int_equal(dserver_roles_set(rig.d, &v, &roles), 0);
 	}
 	assert_int_equal(dserver_recover(rig.d), 0);
 	pass(2 * ENV_MS);

@@ -2,8 +2,6 @@
 /* Pairs that the grid replaces, handovers between contact node and standby, and drains. */
 #include "dserver_rig.h"
 
-#include <common/env/level.h>
-
 static struct xos_addr address;
 
 static const struct group *group(void)
@@ -205,32 +203,13 @@ static void test_ports_are_judged_separately(void **state)
 	report_down(1, PORTS(99));
 	report_down(2, PORTS(99));
 	assert_true(group_can_keep(&group()->member[1]) && group_can_keep(&group()->member[2]));
-	/* An agent of the previous release could not follow a list of ports. */
 	report_down(2, PORTS(80, 99));
-	assert_true(gets_port(1, 80) && !gets_clients(2));
-	rig.time.env.feature_level = FEATURE_LEVEL_0_4;
 	dserver_path_set(rig.d, &address, 2, true, PORTS(25));
 	assert_true(gets_port(1, 80) && !gets_port(2, 80));
 	assert_true(!gets_port(1, 25) && gets_port(2, 25));
 	assert_false(gets_clients(0));
 	report_down(2, PORTS(25, 80, 99));
 	assert_true(gets_port(1, 25) && !gets_clients(2));
-}
-
-static void test_old_module_turns_labels_off(void **state)
-{
-	uint64_t version;
-
-	boot_contact();
-	report(2, false);
-	version = group()->version;
-	SAY(2, join, .vip = address, .name = bytes_str("n"), .old_module = true);
-	assert_true(group()->version > version && gets_clients(2));
-	assert_false(group_supports_labels(group()));
-	report(2, false);
-	assert_true(group_supports_labels(group()));
-	dserver_health_set(rig.d, &address, &(struct group_health){ .old_module = true });
-	assert_false(group_supports_labels(group()));
 }
 
 static void test_requested_drain_keeps_the_vip_served(void **state)
@@ -328,7 +307,6 @@ int main(void)
 		TEST(test_drained_standby_relieves_only_a_broken_contact_node),
 		TEST(test_member_needs_a_report_and_a_path),
 		TEST(test_ports_are_judged_separately),
-		TEST(test_old_module_turns_labels_off),
 		TEST(test_requested_drain_keeps_the_vip_served),
 		TEST(test_request_does_not_undo_an_administrators_drain),
 		TEST(test_deadline_closes_what_cannot_move),

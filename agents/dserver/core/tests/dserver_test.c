@@ -243,24 +243,6 @@ static void a_drain_goes_on_without_a_dead_acceptor(void **state)
 
 /* --- contact nodes ----------------------------------------------------------------------- */
 
-static void vips_of_a_pair_are_taken_over_together(void **state)
-{
-	struct xos_addr standby = agent(1), v = vip(1);
-
-	start(1, 2, &standby);
-	say_group(10, 2, 3, 0);
-	/* It has the whole tables, so that nothing is waited for. */
-	SAY(0, clients, .vip = vip(0), .first = true);
-	SAY(0, clients, .vip = v, .first = true);
-	pass(DSERVER_TAKEOVER_NS / 2);
-	assert_false(rig.front);
-	/* Of the second one was heard last. */
-	SAY(0, here, .vip = v, .version = 10);
-	while (!rig.front && rig.time.now < START_NS + 60 * ENV_SEC)
-		pass(ENV_MS);
-	assert_int_equal(rig.steers_at_front, 2);
-}
-
 static void who_oversleeps_blames_nobody(void **state)
 {
 	struct xos_addr standby = agent(1);
@@ -308,7 +290,6 @@ int main(void)
 		TEST(a_forgotten_rescue_leaves_no_queue),
 		TEST(moves_that_end_early_need_no_room),
 		TEST(a_drain_goes_on_without_a_dead_acceptor),
-		TEST(vips_of_a_pair_are_taken_over_together),
 		TEST(who_oversleeps_blames_nobody),
 		TEST(who_takes_over_lives),
 	};

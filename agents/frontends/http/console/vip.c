@@ -117,7 +117,7 @@ void console_vip(FILE *f, const struct status_view *v)
 	const struct desired_entry *e = desired_find(v->desired, VIP_KIND, v->name);
 	struct vip_spec spec;
 
-	/* A vip of handoffd.conf has no entry. */
+	/* A vip has no entry until it has been imported from handoffd.conf. */
 	if (e && !vip_spec_decode(e->value, &spec)) {
 		struct sites *sites = sites_read(v->desired);
 		struct xos_addr addr;

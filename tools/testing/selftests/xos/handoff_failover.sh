@@ -12,7 +12,7 @@
 . "$(dirname "$0")/handoff_lib.sh"
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 28
+plan 27
 
 conns=$(scaled 20)
 front=$(lan_addr "$vip_family" 99)
@@ -50,9 +50,7 @@ holds "some of them move" drain s1
 undrain s1
 run_ok "the standby has the client table: $(entries n | wc -l) entries" wait_until 60 same_tables
 # What the weights would say is not what the table says.
-ctl n member set s2 vip $vip weight 90 >/dev/null
-run_ok "the log says who changed that" \
-	grep -qE 'audit: user 0, process [0-9]+: set member s2$' "$XOS_TMP/n.log"
+member_set s2 weight 90
 rsts=$(resets)
 
 agent_counts() { ctl "$1" -j vip agent | jq_true "$2"; }

@@ -25,7 +25,7 @@ holds "with frontd and nginx on each member" front_start 1000000
 
 all_downloading() { for n in "${sessions[@]}"; do downloading "$n" || return; done; }
 ns cl sysctl -qw net.ipv4.tcp_ecn=1
-ctl n member drain s2 vip $vip
+member_set s2 state draining
 for n in "${sessions[@]}"; do session_begin "${n%?}" "$(client_addr "${n: -1}")" "$n"; done
 holds "downloads from s1 have begun" wait_until 120 all_downloading
 undrain s2

@@ -85,7 +85,7 @@ for name in outside contact member container; do whole $name "no data is lost ($
 # The last change of weights has given s2 connections that would have gone to s1.
 holds "clients connect to a redirected port" load redirected cl $client 80 12
 before=$(moves)
-ctl n member drain s2 vip $vip
+member_set s2 state draining
 refused() { ctl s2 -j vip agent | jq_true '.aborted > 0' || [ "$(served s2)" -eq 0 ]; }
 wait_until 30 refused
 is "$(moves)" "$before" "a drain leaves their connections in place"

@@ -6,7 +6,8 @@
 #	cl ---- rt ==== n (contact node)
 #	          \==== s1, s2, ... (members)
 #
-# each a namespace, each member with an agent and a service of its own.
+# each a namespace, each member with an agent and a service of its own. There is no xosd: the agents
+# read the vip, its roles and its members from one file (handoffd_fixed.c).
 # XOS_FAMILIES names the address families of the vip and of the grid: 66 (default), 44, 46 or 64.
 #
 # In the VM, a machine has the clients' network on eth0, the grid's on eth1, strict reverse path
@@ -27,7 +28,8 @@ client=${client_net}2
 port=8000
 members=()
 contact=n
-handoffd=$XOS_BIN/handoffd
+handoffd=$XOS_HELPERS/handoffd_fixed
+fixed_vip=$XOS_TMP/fixed-vip
 standby=
 front=
 grid_dev=eth0
@@ -200,16 +202,12 @@ grid_agent() { # namespace
 		run-dir = $XOS_TMP/run/$1
 		user =
 		probe-ms = $(slowed 75)
-		vip = $vip contact $(grid_addr n)${standby:+ standby $(grid_addr "$standby")}
 	CONF
-	case $1 in
-	n | n2) [ -z "$front" ] || echo "contact-address = $front$subnet dev eth0" >>"$XOS_TMP/$1.conf" ;;
-	esac
 	echo "${more_conf:-}" >>"$XOS_TMP/$1.conf"
 	# A test that counts sockets or table entries sets path_ms=0, so that no probe is among them.
-	[ "$handoffd" != "$XOS_BIN/handoffd" ] ||
+	[ "$handoffd" = "$XOS_HELPERS/handoffd_nft" ] ||
 		printf '[check]\npath-ms = %s\n' "$(slowed "${path_ms:-2000}")" >>"$XOS_TMP/$1.conf"
-	spawn ip netns exec "$(ns_name "$1")" "$handoffd" --config "$XOS_TMP/$1.conf" </dev/null 2>>"$XOS_TMP/$1.log"
+	XOS_FIXED_VIP=$fixed_vip spawn ip netns exec "$(ns_name "$1")" "$handoffd" --config "$XOS_TMP/$1.conf" </dev/null 2>>"$XOS_TMP/$1.log"
 	eval "agent_$1=$!"
 }
 
@@ -223,9 +221,33 @@ ctl() { # namespace, arguments of xosctl
 	esac
 }
 
+fixed_vip_edit() { # program of awk
+	awk "$1" "$fixed_vip" >"$fixed_vip.new" && mv "$fixed_vip.new" "$fixed_vip"
+}
+
+member_add() { # namespace, weight
+	fixed_vip_edit "1; END { print \"$1 $(grid_addr "$1") $2 active\" }"
+}
+
+member_is() { # namespace, "weight" or "state", value
+	ctl "$contact" -j member show | jq_true "any(.name == \"$1\" and (.$2 | tostring) == \"$3\")"
+}
+
+# Change a member, and wait until the contact node has applied that.
+member_set() { # namespace, "weight" or "state", value
+	local column=4
+	[ "$2" = state ] || column=3
+	fixed_vip_edit "\$1 == \"$1\" { \$$column = \"$3\" } 1" && wait_until 60 member_is "$@" >/dev/null
+}
+
 # The agents, and the group at the contact node.
 grid_start() {
-	local s
+	local s pair=-
+	[ -z "$standby" ] || pair=$(grid_addr "$standby")
+	echo "$vip ${front:-$(lan_addr "$vip_family" 10)} $(grid_addr n) $pair" >"$fixed_vip"
+	for s in n $standby; do
+		member_add "$s" 0
+	done
 	for s in n $standby "${members[@]}"; do
 		grid_agent "$s"
 	done
@@ -235,8 +257,9 @@ grid_start() {
 			return 1
 		}
 	done
-	for s in $standby "${members[@]}"; do
-		wait_until 60 ctl n member add "$s" vip $vip addr "$(grid_addr "$s")" weight "$([ "$s" = "$standby" ] && echo 0 || echo 1)" || return
+	wait_until 60 member_is n weight 0 || return
+	for s in "${members[@]}"; do
+		member_add "$s" 1
 	done
 	for s in $standby "${members[@]}"; do
 		wait_until 60 grid_knows "$s" || return
@@ -281,7 +304,7 @@ grid_stop() {
 
 # All connections of a member go to the others.
 drain() { # namespace
-	ctl "$contact" member drain "$1" vip $vip || return
+	member_set "$1" state draining || return
 	wait_until 60 drained "$1"
 }
 
@@ -291,7 +314,7 @@ drained() { # namespace
 }
 
 undrain() { # namespace
-	ctl "$contact" member undrain "$1" vip $vip
+	member_set "$1" state active
 }
 
 # Connections that members have given away so far.

@@ -122,7 +122,7 @@ alone() {
 	drain s2 && drain s3 && load "$many" 10 && connected "$many" && wait_until 120 accepted
 }
 all_moved() {
-	undrain s2 && undrain s3 && ctl n member drain s1 vip $vip && wait_until $((120 + many / 10)) drained s1
+	undrain s2 && undrain s3 && member_set s1 state draining && wait_until $((120 + many / 10)) drained s1
 }
 holds "s1 alone has $many connections" alone
 before=$(moves)

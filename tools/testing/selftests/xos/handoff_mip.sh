@@ -87,12 +87,12 @@ is "$(resets)" 0 "no member sent a reset"
 
 # The hash would choose the other member for these, so they depend on the contact node's entries.
 undrain "$at"
-ctl n member set "$at" vip $vip weight 1000
+member_set "$at" weight 1000
 spawn ip netns exec "$(ns_name cl)" "$XOS_HELPERS/handoff_load" client $vip $port 2 5000 1000 $client >"$XOS_TMP/bound" 2>&1
 bound=$!
 wait_until 60 grep -q connected "$XOS_TMP/bound"
 is "$(where)" "$to" "new connections stay with the member that has the binding"
-ctl n member set "$at" vip $vip weight 1
+member_set "$at" weight 1
 
 # The client loses its memory: it sends to the vip, and so is it answered until it has a binding again.
 before=$(binding "$to" plain)

@@ -25,9 +25,9 @@ load() { # namespace, address
 	for _ in 1 2 3; do
 		wait_until 60 all_alive
 		before=$(suspicions)
-		ctl n member set s2 vip "$vip" weight 0 >/dev/null
+		member_set s2 weight 0
 		load_begin "$1" "$2" || return
-		ctl n member set s2 vip "$vip" weight 1 >/dev/null
+		member_set s2 weight 1
 		[ "$(where | wc -l)" -ne 1 ] || return 0
 		[ "$(suspicions)" -gt "$before" ] || return
 		diag "a member was suspected: connections are at both" >&2

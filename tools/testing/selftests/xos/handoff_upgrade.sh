@@ -3,21 +3,61 @@
 # runs-in: ci
 # time-limit: 900
 #
-# A group whose handoffd is of the last release is upgraded one machine at a time, in the documented
-# order. Connections move between the two versions in both directions, and none breaks.
+# A vip of the last release's handoffd.conf is upgraded one machine at a time, in the documented order,
+# and then imported into a grid. Connections move between the two versions in both directions, and
+# none breaks.
 
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/handoff_lib.sh"
 path_ms=0
+handoffd=$XOS_BIN/handoffd
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
 old=$XOS_TOP/build/last-release/handoffd
 [ -x "$old" ] || skip_all "the last release is not built (make last-release)"
 
+old_ctl() { "${old%/*}/xosctl" -r "$XOS_TMP/run/n" "$@"; }
+# Until the import, the old contact node owns the group.
+member_set() { # namespace, "state", value
+	local verb=drain
+	[ "$3" = draining ] || verb=undrain
+	${changes:-old_ctl} member $verb "$1" vip $vip
+}
+file_agent() { # namespace
+	local more_conf
+	more_conf="vip = $vip contact $(grid_addr n) standby $(grid_addr n2)"
+	[[ $1 = s* ]] || more_conf+=$'\n'"contact-address = $front$subnet dev eth0"
+	grid_agent "$1"
+}
+file_group() {
+	local s
+	for s in n n2 s1 s2; do handoffd=$old file_agent $s; done
+	wait_until 60 old_ctl member add n2 vip $vip addr "$(grid_addr n2)" weight 0 || return
+	for s in s1 s2; do
+		old_ctl member add $s vip $vip addr "$(grid_addr $s)" && wait_until 60 old_runs $s || return
+	done
+}
+old_runs() { [ -S "$XOS_TMP/run/$1/handoff-app.sock" ]; }
+# Each agent is asked by the xosctl of its release.
+ctl() { # namespace, arguments of xosctl
+	local v=agent_$1 exe
+	exe=$(readlink "/proc/${!v}/exe")
+	ns "$1" "${exe%/*}/xosctl" -r "$XOS_TMP/run/$1" "${@:2}"
+}
+# One xosd stands in for those of all machines.
+xosd_start() {
+	local s
+	printf '%s\n' '[grid]' 'name = test' 'insecure = yes' "group-key = $XOS_TMP/group.key" 'replicas = 1' 'create = yes' \
+		'[node]' "data-dir = $XOS_DATA/handoff-$$/xosd" "run-dir = $XOS_TMP/run/n" 'user =' >"$XOS_TMP/xosd.conf"
+	spawn ip netns exec "$(ns_name n)" "$XOS_BIN/xosd" --config "$XOS_TMP/xosd.conf" </dev/null 2>>"$XOS_TMP/xosd.log"
+	xosd=$!
+	for s in n2 s1 s2; do ln -s ../n/xosd.sock "$XOS_TMP/run/$s/"; done
+}
+imported() { ctl n -j vip show | jq_true ".[0] | .via == \"$front\" and .announced and (.placement | length) == 4"; }
 all_alive() { ctl n -j member show | jq_true 'all(.life == "alive" and .healthy)'; }
 upgrade() { # namespace
 	agent_stop "$1" TERM
-	grid_agent "$1"
+	file_agent "$1"
 	wait_until 60 grid_knows "$1" && wait_until 60 grid_serving s1 s2 && wait_until 60 all_alive
 }
 upgraded() {
@@ -38,7 +78,7 @@ grid_make s1 s2
 grid_standby n2 2001:db8:5::99
 grid_client_addresses 4
 run_ok "xos_handoff loads" mod_load xos_handoff
-handoffd=$old holds "agents of the release form a group" grid_start
+holds "agents of the release form a group" file_group
 for s in s1 s2; do grid_serve $s "$XOS_HELPERS/handoff_load" server $vip $port; done
 wait_until 60 grid_serving s1 s2
 wait_until 60 all_alive
@@ -59,11 +99,17 @@ holds "the other member drains" move_all s2 s1
 holds "and is upgraded" upgrade s2
 holds "so is the contact node" upgrade n
 is "$(upgraded)" "n n2 s1 s2" "the group has one version"
+run_ok "the agents report that the import needs xosd" wait_until 60 grep -q 'until xosd runs' "$XOS_TMP/n.log"
+xosd_start
+holds "with xosd the grid imports the vip" wait_until 120 imported
+changes="ctl n"
+holds "and its member commands move the connections" move_all s1 s2
 kill -USR1 $load
 wait $load
 is $? 0 "all connections are whole: $(tail -n 1 "$XOS_TMP/load")"
 is "$(resets)" 0 "no member sent a reset"
 [ "$_failed" -eq 0 ] || tail -n 15 "$XOS_TMP"/*.log | diag
+stop "$xosd"
 grid_stop
 run_unload "the module can be removed" xos_handoff
 done_testing

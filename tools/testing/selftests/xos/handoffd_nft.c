@@ -9,7 +9,7 @@
 
 #include <common/daemon/sandbox.h>
 
-#include "../../../../agents/handoffd/main.c"
+#include "handoffd_fixed.c"
 
 #define VIP "2001:db8:5:1::100/128"
 
@@ -110,7 +110,7 @@ int kernel_client_set(struct kernel *k, const struct dserver_conn *conn, uint32_
 
 	if (conn && getenv("XOS_NFT_PORT"))
 		return steer_moved(conn->client.port, member);
-	/* A vip of the grid is not steered. */
+	/* Only the vip of handoffd_fixed.c is steered. */
 	if (!m)
 		return members.n ? -ENOENT : 0;
 	steered_to = member;
@@ -122,8 +122,8 @@ void kernel_group(struct kernel *k, const struct group *group, bool tunnel)
 {
 	const struct group_member *m = group_find_number(group, steered_to);
 
-	/* A vip of the grid is not steered: its contact node serves it. */
-	if (group->generation)
+	/* Any other vip is served by its contact node. */
+	if (!getenv("XOS_FIXED_VIP"))
 		return;
 	/* handoffd has put the vip on lo, but this contact node has to forward its packets. */
 	if (group->self_contact && group->n > 1 && members.n <= 1)
@@ -196,10 +196,9 @@ bool kernel_source(struct kernel *k, const struct xos_addr *vip, struct xos_addr
 	return false;
 }
 
-bool kernel_uplink(struct kernel *k, const struct xos_addr *vip, uint32_t ifindex,
+void kernel_uplink(struct kernel *k, const struct xos_addr *vip, uint32_t ifindex,
 		   const struct xos_addr *source, bool ingress_label)
 {
-	return true;
 }
 
 int kernel_prune(struct kernel *k, const struct dserver *core)

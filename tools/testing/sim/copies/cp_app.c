@@ -353,6 +353,15 @@ static void op_front(void *ctx, const struct xos_addr *vip, bool on)
 {
 }
 
+/* This world has no clients' network. */
+static void op_beacon(void *ctx, const struct xos_addr *vip, struct bytes msg)
+{
+}
+
+static void op_locate(void *ctx, const struct xos_addr *vip)
+{
+}
+
 static int op_conns(void *ctx, const struct xos_addr *vip, dserver_conn_fn fn, void *arg)
 {
 	return 0;
@@ -395,6 +404,8 @@ const struct dserver_ops cp_ops = {
 	.clients = op_clients,
 	.front = op_front,
 	.probe = op_probe,
+	.beacon = op_beacon,
+	.locate = op_locate,
 	.conns = op_conns,
 	.thaw = op_thaw,
 	.go = op_go,

@@ -6,6 +6,7 @@
 #include <common/base/assert.h>
 #include <common/wire/wire.h>
 #include <dserver/core/tests/invariants.h>
+#include <dserver/core/tests/members.h>
 
 #include "chance.h"
 #include "cp.h"
@@ -192,7 +193,9 @@ static void disk_wakeup(void *ctx)
 
 static void boot(struct cp_node *n)
 {
-	struct xos_addr vip = vip_addr(), contact = cp_addr(0), standby = cp_addr(1);
+	const struct dserver_roles roles = { 1, cp_addr(0),
+					     n->w->standby ? cp_addr(1) : (struct xos_addr){} };
+	struct xos_addr vip = vip_addr();
 	struct dserver_config c = { .env = &n->env,
 				    .store = store_mem_store(n->disk),
 				    .ops = &cp_ops,
@@ -212,7 +215,7 @@ static void boot(struct cp_node *n)
 	n->wake_ns = UINT64_MAX;
 	n->dead = false;
 	n->core = dserver_init(&c);
-	xassert(!dserver_vip_add(n->core, &vip, &contact, n->w->standby ? &standby : NULL));
+	xassert(!dserver_roles_set(n->core, &vip, &roles));
 	xassert(!dserver_recover(n->core));
 	cp_leave(n);
 }

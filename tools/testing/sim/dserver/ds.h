@@ -198,7 +198,7 @@ struct ds_client {
  * @link: by sender and receiver
  * @client: of each connection
  * @front: node that the clients' packets come to
- * @roles: the stored pair of a vip of the grid; zero for a vip of the file
+ * @roles: the stored pair; zero in a world whose pair never changes
  * @delay_max_ns: longest time that a packet or message is under way
  * @failed: something is wrong
  * @checker: who found it
@@ -289,7 +289,7 @@ void ds_probe(void *ctx, const struct xos_addr *member);
 void ds_check_life(struct ds_world *w);
 void ds_last_act(struct ds_world *w);
 
-/* ds_partition.c: a vip of the grid, in a world of its own */
+/* ds_partition.c: a pair that changes, in a world of its own */
 void ds_beacon(void *ctx, const struct xos_addr *vip, struct bytes msg);
 void ds_locate(void *ctx, const struct xos_addr *vip);
 void ds_partitions(struct ds_world *w);

@@ -10,12 +10,18 @@
 #define SETTLE_NS (5 * ENV_SEC)
 #define REJOIN_NS (15 * ENV_SEC)
 
+/* A machine that is dead or cut off from all others does not reach the clients' network either. */
+static bool on_lan(const struct ds_node *a, const struct ds_node *b)
+{
+	return a != b && !a->dead && !b->dead;
+}
+
 void ds_beacon(void *ctx, const struct xos_addr *vip, struct bytes msg)
 {
-	struct ds_world *w = ((struct ds_node *)ctx)->w;
+	struct ds_node *self = ctx;
 
-	for (struct ds_node *n = w->node; n < w->node + DS_NODES; n++) {
-		if (n->core)
+	for (struct ds_node *n = self->w->node; n < self->w->node + DS_NODES; n++) {
+		if (n->core && on_lan(n, self))
 			dserver_beacon_recv(n->core, msg);
 	}
 }
@@ -25,7 +31,7 @@ void ds_locate(void *ctx, const struct xos_addr *vip)
 	struct ds_node *self = ctx;
 
 	for (struct ds_node *n = self->w->node; n < self->w->node + DS_NODES; n++) {
-		if (n != self && n->holds)
+		if (on_lan(n, self) && n->holds)
 			dserver_address_answers(self->core, vip);
 	}
 }

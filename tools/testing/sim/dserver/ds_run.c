@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <dserver/core/tests/members.h>
 
 #include "chance.h"
 #include "ds.h"
@@ -66,7 +67,7 @@ void ds_move_some(struct ds_world *w)
 	move_to(w, c, 1 + (uint32_t)rng_below(&w->rng, DS_SERVERS));
 }
 
-/* At a vip of the grid, the contact node and its standby serve too. */
+/* In a world with partitions, the contact node and its standby serve too. */
 static void move_anywhere(struct ds_world *w)
 {
 	uint32_t c = (uint32_t)rng_below(&w->rng, DS_CONNS);

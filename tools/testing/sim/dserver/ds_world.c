@@ -184,7 +184,8 @@ static void disk_wakeup(void *ctx)
 
 void ds_boot(struct ds_node *n)
 {
-	struct xos_addr vip = ds_vip(), contact = ds_addr(0), standby = ds_addr(DS_STANDBY);
+	const struct dserver_roles fixed = { 1, ds_addr(0), ds_addr(DS_STANDBY) };
+	struct xos_addr vip = ds_vip();
 	struct dserver_config c = {
 		.env = &n->env,
 		.store = store_mem_store(n->disk),
@@ -208,10 +209,7 @@ void ds_boot(struct ds_node *n)
 	n->wake_ns = UINT64_MAX;
 	ds_say(n->w, "n%u agent starts", n->index);
 	n->core = dserver_init(&c);
-	if (n->w->roles.generation)
-		xassert(!dserver_roles_set(n->core, &vip, &n->w->roles));
-	else
-		xassert(!dserver_vip_add(n->core, &vip, &contact, &standby));
+	xassert(!dserver_roles_set(n->core, &vip, n->w->roles.generation ? &n->w->roles : &fixed));
 	xassert(!dserver_recover(n->core));
 	ds_leave(n);
 	ds_after(n->w, chance_between(&n->w->rng, 1, DS_CONNECT_MAX_NS), ds_app_connect, n,
