@@ -65,7 +65,7 @@ int datadir_open(const char *path, const char *grid, struct xos_id *id, int *loc
  *
  * Return: 0 or a negative errno.
  */
-int datadir_write(const char *path, const char *name, const char *text, char *reason);
+[[nodiscard]] int datadir_write(const char *path, const char *name, const char *text, char *reason);
 
 bool datadir_has(const char *path, const char *name);
 /* Create an empty file. It is not synced and errors are ignored, so it may only save work. */

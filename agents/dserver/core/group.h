@@ -252,7 +252,7 @@ bool group_booted(struct group *g, uint32_t number, uint64_t boot);
  *
  * Return: 0 or -EMSGSIZE.
  */
-int group_encode(const struct group *g, struct buf *out);
+[[nodiscard]] int group_encode(const struct group *g, struct buf *out);
 
 /**
  * group_apply() - take over a newer group

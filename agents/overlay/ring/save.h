@@ -23,7 +23,8 @@ struct ring_save {
 	void (*done)(struct ring *ring);
 };
 
-int ring_save_start(struct ring *ring, struct ring_save *save, void (*done)(struct ring *ring));
+[[nodiscard]] int ring_save_start(struct ring *ring, struct ring_save *save,
+				  void (*done)(struct ring *ring));
 void ring_save_misc(struct ring *ring);
 
 #endif

@@ -134,8 +134,10 @@ static inline struct bytes forward_receipt(const struct forward_job *job)
 
 /* Append an element to a list, which txn_list_next() reads. Return: false if it does not fit. */
 bool forward_list_add(struct buf *list, struct bytes element);
-bool forward_list_encode(struct buf *list, const struct wire_set *set, const void *element);
+[[nodiscard]] bool forward_list_encode(struct buf *list, const struct wire_set *set,
+				       const void *element);
 /* Decode the element at *@at, and advance. Return: false at the end, or if it is malformed. */
-bool forward_list_decode(struct bytes list, size_t *at, const struct wire_set *set, void *element);
+[[nodiscard]] bool forward_list_decode(struct bytes list, size_t *at, const struct wire_set *set,
+				       void *element);
 
 #endif
