@@ -54,10 +54,10 @@ const char *vip_entry_name(const struct xos_addr *vip, char out[XOS_ADDR_STR_MAX
 bool vip_address_usable(const struct xos_addr *vip);
 
 /* These four return 0 or a negative errno. */
-int vip_spec_encode(const struct vip_spec *s, struct buf *out);
-int vip_spec_decode(struct bytes value, struct vip_spec *out);
-int vip_placement_encode(const struct vip_placement *p, struct buf *out);
-int vip_placement_decode(struct bytes value, struct vip_placement *out);
+[[nodiscard]] int vip_spec_encode(const struct vip_spec *s, struct buf *out);
+[[nodiscard]] int vip_spec_decode(struct bytes value, struct vip_spec *out);
+[[nodiscard]] int vip_placement_encode(const struct vip_placement *p, struct buf *out);
+[[nodiscard]] int vip_placement_decode(struct bytes value, struct vip_placement *out);
 
 /* The settings of a member, or the defaults. */
 struct wire_vip_override vip_spec_override(const struct vip_spec *s, struct bytes name);

@@ -39,6 +39,13 @@ struct desired_state *grid_vip_state(void)
 	return s;
 }
 
+/* The vip still exists, so that it can be changed or deleted. */
+static void warn_malformed(const char *what, const char *vip)
+{
+	fprintf(stderr, "Warning: the stored %s of vip %s are malformed, and are read as empty.\n",
+		what, vip);
+}
+
 bool grid_vip_find(const struct desired_state *s, const struct xos_addr *addr, struct grid_vip *out)
 {
 	const struct desired_entry *e;
@@ -50,10 +57,11 @@ bool grid_vip_find(const struct desired_state *s, const struct xos_addr *addr, s
 	if (!e)
 		return false;
 	out->version = e->version;
-	vip_spec_decode(e->value, &out->spec);
+	if (vip_spec_decode(e->value, &out->spec))
+		warn_malformed("options", out->name);
 	e = desired_find(s, VIP_PLACEMENT_KIND, out->name);
-	if (e)
-		vip_placement_decode(e->value, &out->placement);
+	if (e && vip_placement_decode(e->value, &out->placement))
+		warn_malformed("members", out->name);
 	return true;
 }
 
