@@ -9,10 +9,10 @@
 #include <common/daemon/args.h>
 #include <common/daemon/conf/addresses.h>
 #include <common/daemon/conf/http.h>
-#include <common/daemon/conf/legacy.h>
 #include <common/daemon/conf/preflight.h>
 #include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
+#include <common/daemon/migrate/syntax1.h>
 #include <grid/settings/settings.h>
 #include <vnode/container/vnode.h>
 
@@ -155,7 +155,7 @@ int vnoded_config_args(int argc, char **argv, struct vnoded_config *c)
 	bad = log_pairs_bad(&c->agent.log);
 	if (bad)
 		args_refuse_option(&a, &c->agent.log, "unknown subsystem '%s'", bad);
-	conf_legacy_check(&a, c->agent.data_dir);
+	migrate_syntax1_check(&a, c->agent.data_dir);
 	resolve_names(&a, c);
 	if (a.check && !a.refused)
 		preflight(&a, c);

@@ -9,9 +9,9 @@
 #include <common/daemon/args.h>
 #include <common/daemon/conf/addresses.h>
 #include <common/daemon/conf/http.h>
-#include <common/daemon/conf/legacy.h>
 #include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
+#include <common/daemon/migrate/syntax1.h>
 #include <common/daemon/recovery.h>
 #include <common/env/io/threads.h>
 #include <grid/settings/settings.h>
@@ -439,7 +439,7 @@ int xosd_config_args(int argc, char **argv, struct xosd_config *c)
 		memcpy(c->dc, c->site, sizeof(c->dc));
 	if (asked.recover)
 		setup_recovery(&a, c, asked.recover);
-	conf_legacy_check(&a, c->agent.data_dir);
+	migrate_syntax1_check(&a, c->agent.data_dir);
 	check_whole(&a, c);
 	setup_tls(&a, c);
 	resolve_names(&a, c);

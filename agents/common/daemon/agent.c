@@ -11,10 +11,10 @@
 
 #include <common/base/assert.h>
 #include <common/base/minmax.h>
-#include <common/daemon/conf/legacy.h>
 #include <common/daemon/datadir.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
+#include <common/daemon/migrate/syntax1.h>
 #include <common/daemon/notify.h>
 #include <common/daemon/sandbox.h>
 #include <common/daemon/upgrade/releases.h>
@@ -99,7 +99,7 @@ int agent_identify(struct agent *a, const struct agent_service *service)
 		return -1;
 	if (datadir_open(c->data_dir, c->grid, &a->id, &a->lock_fd, reason))
 		return agent_fail("data-dir", reason);
-	conf_legacy_end(c->data_dir);
+	migrate_syntax1_end(c->data_dir);
 	releases_checked(a);
 	a->service = service;
 	return service->open(a) ?: place_open(a);

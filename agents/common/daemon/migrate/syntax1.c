@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <common/daemon/conf/legacy.h>
+#include <common/daemon/migrate/syntax1.h>
 
 #include <ctype.h>
 #include <string.h>
@@ -77,7 +77,7 @@ static int refuse(struct args *a, unsigned int line, const char *old)
 		quote, old, quote);
 }
 
-int conf_legacy_check(struct args *a, const char *data_dir)
+int migrate_syntax1_check(struct args *a, const char *data_dir)
 {
 	bool unmigrated = datadir_has(data_dir, "identity") && !datadir_has(data_dir, MARKER);
 	char section[CONFIG_TEXT_MAX] = "", old[CONFIG_TEXT_MAX], *rest = file_read(a->path);
@@ -109,7 +109,7 @@ int conf_legacy_check(struct args *a, const char *data_dir)
 	return 0;
 }
 
-void conf_legacy_end(const char *data_dir)
+void migrate_syntax1_end(const char *data_dir)
 {
 	/* Without the file, the next start is only stricter than it needs to be. */
 	datadir_mark(data_dir, MARKER);

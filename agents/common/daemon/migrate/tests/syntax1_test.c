@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include <common/daemon/datadir.h>
-#include <common/daemon/conf/legacy.h>
+#include <common/daemon/migrate/syntax1.h>
 
 static struct settings {
 	char dir[CONFIG_TEXT_MAX];
@@ -45,7 +45,7 @@ static bool refused(const char *lines)
 	fclose(f);
 	got = (struct settings){ 0 };
 	assert_int_equal(config_load(table, a.path, &got, a.sources, reason), 0);
-	return conf_legacy_check(&a, got.dir);
+	return migrate_syntax1_check(&a, got.dir);
 }
 
 static void test_changed_values_are_refused_until_the_first_start(void **state)
@@ -80,7 +80,7 @@ static void test_changed_values_are_refused_until_the_first_start(void **state)
 		if (refused(same[i]))
 			fail_msg("refused: %s", same[i]);
 	}
-	conf_legacy_end(".");
+	migrate_syntax1_end(".");
 	for (size_t i = 0; i < countof(changed); i++)
 		assert_false(refused(changed[i]));
 }
