@@ -3,7 +3,7 @@
 # releases: 0.3.0+
 #
 # A program with its volume and a deployed service, both made by the release: they survive an upgrade
-# after SIGKILL of all agents, and a rolling one of xosd, vnoded and xos-runner. Their backups restore.
+# after SIGKILL of all agents, and their backups restore. rolling.sh upgrades one machine at a time.
 
 . "$(dirname "$0")/lib/grid.sh"
 
@@ -16,18 +16,22 @@ chmod 755 "$XOS_TMP"
 install -m 644 "$XOS_TOP/tools/testing/host/lib/program_shell.py" shell.py
 
 declare -A pid
+declare -A format=([app]='format 1, program app' [sum]='format 3, virtual node sum')
+! release_since 0.4.0 || format=([app]='format 2, program app' [sum]='format 4, virtual node sum')
+
 vnode() { ctl "$1" "$2" -w 120000 vnode "${@:3}"; } # version, node, words
 whole() {
-	ctl old 0 -j vnode status app |
+	ctl new 0 -j vnode status app |
 		jq -en 'input | .state == "running" and (.current | length) == 3 and .lagging == []'
 }
 committed() { ctl new 0 -j vnode show app | jq -e '.. | .committed? | numbers'; }
+has_revision_4() { ctl "$1" 0 -j vnode show sum | jq -en 'input | any(.. | .revision?; . == 4)'; } # version
 at_rest() {
 	local before
-	ctl new 0 -j vnode show sum | jq -e 'any(.. | .revision?; . == 4)' &&
-		before=$(committed) && sleep 2 && [ "$(committed)" = "$before" ]
+	has_revision_4 new && before=$(committed) && sleep 2 && [ "$(committed)" = "$before" ]
 }
-vnodeds_found() { ctl old 0 -j select 'has agent.vnoded' | jq -en 'input.found == 3'; }
+vnodeds_found() { ctl "$1" 0 -j select 'has agent.vnoded' | jq -en 'input.found == 3'; }
+has_volume_format_1() { printf '\0\0\0\1' | cmp -n 4 "$g"/0/vnode/volumes/*.table -; }
 released() { ! grep -qsF "$XOS_TMP/" /proc/[0-9]*/mountinfo /sys/block/loop*/loop/backing_file; }
 
 # Unlike scripts/grid, give each machine its own runner, which is upgraded with it.
@@ -49,7 +53,7 @@ machine_start() { # version, node
 }
 machines_start() { # version
 	for i in 0 1 2; do machine_start "$1" $i || return 1; done
-	eventually vnodeds_found
+	eventually vnodeds_found "$1"
 }
 machine_stop() { # signal, node
 	stop "${pid[$2.vnoded]}" "$1"
@@ -72,7 +76,7 @@ files='stat -c "%n %h %U %a %s" big greeting link sparse && readlink symlink && 
 
 # Each entry is a file on the volume and a request to the service. Both steps may be repeated.
 entries=0
-add_entry() { # node
+add_entry() { # node of the release
 	entries=$((entries + 1))
 	eventually inside $((900 + $1)) "echo $entries >entry.$entries && sync entry.$entries ." &&
 		eventually vnode old "$1" call sum session "$session" $entries add $entries
@@ -83,31 +87,21 @@ check_state() { # node, description
 	same_file expected actual "$2: the program has its files"
 	is "$(reply vnode new "$1" call sum log | xargs)" "$(seq $entries | xargs)" "$2: the service has its state"
 }
-runs_on() { # node
-	local address
 
-	address=$(grid_address):$((10400 + $1))
-	vnode old "$1" move app to "$address"
-	ctl old "$1" -j vnode status app | jq -en "input | .state == \"running\" and .node == \"$address\""
-}
+suggested() { ctl new 0 doctor 2>&1 | grep "restart $1 hostname"; }
+rolled_back() { [[ $(vnode new 0 status copy) == *running*'listen 950'* ]]; }
 
-rolling_upgrade() {
-	local node
-
-	must "the release starts on its data again" grid_start old 0 1 2
-	must "with the program" machines_start old
-	for node in 0 1 2; do
-		must "all replicas are current" eventually whole
-		must "the program moves to old node $node" eventually runs_on $node
-		must "which stops" machine_stop TERM $node
-		must "the others serve" add_entry $(((node + 1) % 3))
-		must "its xosd is upgraded" grid_start new $node
-		must "and its vnoded and runner" machine_start new $node
-		must "its replica catches up" eventually whole
-		must "and runs the program" eventually runs_on $node
-		must "which another node's gateway reaches" add_entry $(((node + 2) % 3))
-		check_state $node "$((node + 1)) of 3 upgraded"
-	done
+# Release 0.3.0 gave a program no host name, and let two programs have one port.
+check_programs_of_0_3() {
+	must "doctor suggests a host name" eventually suggested app
+	# The suggestion comes from the program's claim, which also reserves its port.
+	for name in copy twin; do must "also for $name" eventually suggested $name; done
+	is "$(reply inside 901 'uname -n')" "$(uname -n)" "because the program still has its machine's"
+	must "a program shares its port with another" eventually vnode new 0 backup copy copy.backup
+	run_fail_with 'in use by the program twin' "which a restore in place would lose" vnode new 0 restore copy copy.backup replace
+	TMPDIR=$PWD run_fail_with 'returning to the previous' "one with another port fails" vnode new 0 restore copy copy.backup replace listen 960 user absent
+	run_ok "and is rolled back" eventually rolled_back
+	for name in copy twin; do must "$name is deleted" vnode new 0 delete $name; done
 }
 
 mkdir initial
@@ -126,30 +120,26 @@ must "the program writes files" eventually inside 900 \
 	'seq 200000 >big && chmod 640 big && truncate -s 5M sparse && ln -sf big symlink && sync -f .'
 reply inside 901 "$files" >files.expected
 matches "$(<files.expected)" "link 2 nobody.*$(seq 200000 | cksum) big.*b c\$" "and reads them"
+run_ok "its volume has format 1" eventually has_volume_format_1
 must "both store an entry" add_entry 1
-for name in app sum; do must "the release backs up $name" eventually vnode old 0 backup $name $name.backup; done
+! release_since 0.4.0 || must "the service has revision 4" eventually has_revision_4 old
+for name in app sum; do
+	must "the release backs up $name" eventually vnode old 0 backup $name $name.backup
+	matches "$(ctl old 0 backup verify $name.backup)" "^${format[$name]}" "in the release's format"
+done
 must "both store another entry" add_entry 2
-must "the release restores a copy" vnode old 0 restore copy app.backup listen 950
-vnode old 0 restore twin app.backup listen 950 >/dev/null 2>&1
+if ! release_since 0.4.0; then
+	must "the release restores a copy" vnode old 0 restore copy app.backup listen 950
+	vnode old 0 restore twin app.backup listen 950 >/dev/null 2>&1
+fi
 must "all agents die" machines_stop KILL
-cp -a "$g" released
 
 must "new agents start on the data" grid_start new 0 1 2
 must "with vnoded and runners" machines_start new
 check_state 1 "after a full stop"
 must "all replicas of the volume are current" eventually whole
 must "the service gets revision 4, and the log of the program comes to rest" eventually at_rest
-suggested() { ctl new 0 doctor 2>&1 | grep "restart $1 hostname"; }
-must "doctor suggests a host name" eventually suggested app
-# The suggestion comes from the program's claim, which also reserves its port.
-for name in copy twin; do must "also for $name" eventually suggested $name; done
-is "$(reply inside 901 'uname -n')" "$(uname -n)" "because the program still has its machine's"
-must "a program shares its port with another" eventually vnode new 0 backup copy copy.backup
-run_fail_with 'in use by the program twin' "which a restore in place would lose" vnode new 0 restore copy copy.backup replace
-TMPDIR=$PWD run_fail_with 'returning to the previous' "one with another port fails" vnode new 0 restore copy copy.backup replace listen 960 user absent
-rolled_back() { [[ $(vnode new 0 status copy) == *running*'listen 950'* ]]; }
-run_ok "and is rolled back" eventually rolled_back
-for name in copy twin; do must "$name is deleted" vnode new 0 delete $name; done
+release_since 0.4.0 || check_programs_of_0_3
 must "the first program gets a host name" eventually vnode new 0 restart app hostname app
 must "and writes beside its directory" eventually inside 901 'echo 1 >../new && mv ../new ../log'
 is "$(cat srv/log)" 1 "to the machine's disk"
@@ -159,15 +149,9 @@ check_state 1 "after that"
 must "an export passes the file system check" vnode new 0 export app exported
 is "$(cksum <exported/big)" "$(seq 200000 | cksum)" "and has the data"
 
-if release_is_last; then
-	must "the new agents stop" machines_stop TERM
-	scan_logs "$g"
-	rm -r "$g" && mv released "$g"
-	rolling_upgrade
-fi
-
-matches "$(ctl new 0 backup verify app.backup)" '^format 1, program app' "the backup of the volume verifies"
-matches "$(ctl new 0 backup verify sum.backup)" '^format 3, virtual node sum' "so does that of the service"
+for name in app sum; do
+	matches "$(ctl new 0 backup verify $name.backup)" "^${format[$name]}" "the backup of $name verifies"
+done
 for name in app sum; do
 	must "$name is deleted" vnode new 0 delete $name
 	must "and restored" eventually vnode new 0 restore $name $name.backup
