@@ -6,6 +6,8 @@
 
 . "$(dirname "$0")/lib/dataset.sh"
 
+declare -A backup_format=([0.1.0]=1 [0.2.0]=2 [0.3.0]=3 [0.4.0]=4)
+
 in_database() { # name
 	grep -raq "marker-of-$1" "$g"/0/data/store.db*
 }
@@ -38,6 +40,17 @@ has_value_formats() {
 	done
 }
 
+# The database, the log and the identity of a new node. The database's header may still be in its WAL.
+has_first_formats() {
+	local log=("$g"/0/data/store.log/*.log)
+
+	cp "$g"/0/data/store.db{,-wal} . && sqlite3 store.db 'pragma user_version' | grep -x 3 &&
+		cmp -n 8 "${log[0]}" <(printf 'XOSL\0\0\0\2') && grep -x 'format 1' "$g/0/data/identity"
+}
+
+# In layout 2 the key of a batch of messages is that of its topic, followed by the mark of a subkey.
+has_topic_layout_2() { LC_ALL=C grep -raqP '\x00xos\x00topic/tearly\x00xos\x00#\x9c\xf8' "$g/0/data"; }
+
 short_keys() { seq -f 'short:%0100g' 12000; }
 convert_to_rocksdb() {
 	grid_stop TERM 0 1 2 || return 1
@@ -59,8 +72,10 @@ upgrade_stopped_grid() { # kind, signal, format of the database in the end
 	local kind=$1 format=$3
 
 	must "$kind: a grid of the release starts" grid_up old "$kind"
+	run_ok "$kind: with database format 3, log format 2 and identity format 1" eventually has_first_formats
 	must "$kind: it stores a data set" write_set old 0 early
 	! release_since 0.2.0 || run_ok "$kind: with every value format" eventually has_value_formats
+	! release_since 0.4.0 || run_ok "$kind: and topic layout 2" eventually has_topic_layout_2
 	must "$kind: which reaches the database" apply_log
 	! release_since 0.2.0 || must "$kind: of format 5" eventually all_have_format 5
 	[ "$format" != 6 ] || must "$kind: and then RocksDB" convert_to_rocksdb
@@ -69,8 +84,7 @@ upgrade_stopped_grid() { # kind, signal, format of the database in the end
 	must "$kind: and the second" record_set old 2 late
 	node_ids old >ids.expected || bail "the release shows no identities"
 	must "$kind: it writes a backup" eventually ctl old 0 backup "$kind.backup"
-	! release_since 0.3.0 ||
-		matches "$(ctl new 0 backup verify "$kind.backup")" '^format 3' "$kind: of format 3"
+	matches "$(ctl new 0 backup verify "$kind.backup")" "^format ${backup_format[$XOS_RELEASE]}," "$kind: of its format"
 	must "$kind: and a last key" eventually ctl old 0 key put last value
 	must "$kind: all agents stop on SIG$2" grid_stop "$2" 0 1 2
 	if [ "$2" = KILL ]; then

@@ -1,9 +1,11 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # releases: 0.3.0+
+# quick: last
 #
 # The desired state, the trust records and a changed replica count of a release stay in force: from
-# a node's own files, from the store, and from a scheduled backup. vip.sh has the vips.
+# a node's own files, from the store, and from a scheduled backup. So does the list of overdrawn users.
+# vip.sh has the vips.
 
 . "$(dirname "$0")/lib/machines.sh"
 
@@ -36,10 +38,24 @@ report_portable() { # version, machine
 report() { # version, machine
 	report_portable "$@"
 	reply on "$@" config get replicas
-	reply on old "$2" -j user show
-	reply on old "$2" -j backup schedule show | jq -c .results
-	reply on old "$2" -j issuer show | jq -c '.holders |= (map(.state |= . == "revoked") | sort)'
+	reply on "$@" -j user show | jq -c '.[] | [.user, .permissions, (.credentials[] | [.id, .type, .uid, .expires])]'
+	reply on "$@" -j backup schedule show | jq -c '.results[] | [.machine, .time, .path]'
+	reply on "$@" -j issuer show | jq -c '{holders: .holders | map([.machine, .id, .state == "revoked"]) | sort, count}'
 }
+
+# A user is overdrawn if its backlogs besides the largest exceed twice topics.user-mib.
+backlogs=(jobs/{1..3})
+overdraw() {
+	local topic
+
+	on old 2 user add producer publish jobs/ && eventually answers '^PONG$' 2 producer ping || return 1
+	for topic in "${backlogs[@]}"; do
+		eventually on old 2 topic fetch "$topic" workers &&
+			seq -f "PUBLISH $topic %060000g" 20 | as_user 2 producer | uniq -c | grep -x ' *20 0' || return 1
+	done
+	eventually on old 2 config set topics.user-mib 1
+}
+has_overdrawn_list() { LC_ALL=C grep -raqP '\x00xos\x00topic/o' 3/data; }
 
 check_trust() { # machine, description, HTTP status for a valid user
 	run_ok "$2: a user's password is accepted" eventually answers '^PONG$' "$1" app ping
@@ -67,6 +83,7 @@ must "the release stores settings" eventually on old 2 config set redis.tls-port
 	topics.messages 4321 redis.sentinel-name kept-name
 must "a user" on old 2 user add app write app/ subscribe news/ call mine account 40001 out replaced
 must "with renewed credentials" on old 2 user renew app out app
+! release_since 0.4.0 || must "a user with too large backlogs" overdraw
 must "another user" on old 2 user add deleted all
 must "who has access" eventually https_status 200 2 deleted
 must "until it is deleted" on old 2 user del deleted
@@ -85,6 +102,11 @@ drain() { on old 2 node drain m3 wait 0; drained old; }
 must "and a drain" eventually drain
 must "which reaches the disk" eventually env LC_ALL=C grep -qaP 'drain\x00m3\x00' 3/data/desired-state
 must "each machine has a copy" eventually same_copies
+run_ok "of format 1" cmp -i 64:0 -n 12 3/data/desired-state <(printf 'XOSGRID\n\0\0\0\1')
+if release_since 0.4.0; then
+	must "the release stores the list of overdrawn users" eventually has_overdrawn_list
+	must "and refuses that user's messages" eventually answers '^OOM' 2 producer publish jobs/new m
+fi
 report_portable old 2 >portable.expected
 report old 2 >expected
 matches "$(<expected)" '^4321.kept-name.*"keep":9.*"news/".*40001.*"m1".*"holders"' "the release reports all of it"
@@ -105,6 +127,14 @@ same_file expected actual "settings, users, the schedule, issuers and keys are w
 check_trust 2 "in the grid" 200
 run_ok "the user has its permissions" eventually answers '^value$' 2 app get app/100
 matches "$(as_user 2 app get other)" NOPERM "and no others"
+if release_since 0.4.0; then
+	run_ok "a user stays overdrawn" eventually answers '^OOM' 2 producer publish jobs/new m
+	for topic in "${backlogs[@]}"; do
+		matches "$(reply on new 2 topic groups "$topic")" '^workers waiting 20 ' "$topic keeps its backlog"
+	done
+	must "the limit is raised" eventually on new 2 config unset topics.user-mib
+	run_ok "which clears the list" eventually answers '^0$' 2 producer publish jobs/new m
+fi
 run_fail_with 'token is revoked' "the join line stays revoked" join new 5 "$line"
 may_exit start new 4
 run_ok "so does machine 4" eventually grep 'is revoked (node m4)' {1,2,3}/log
