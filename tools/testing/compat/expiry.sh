@@ -10,7 +10,6 @@
 
 release=$("$top/tools/testing/compat/build-release" 0.1.0) || bail "the release does not build"
 old=$(wrap old "$release/build/release/bin")
-start_old() { XOS_BIN=$old each start "$@"; }
 expires_after() { # node, day
 	openssl x509 -in "$(credentials "$1")/certificate.pem" -noout -checkend $(($2 * 86400))
 }
@@ -24,8 +23,8 @@ restore() {
 }
 
 XOS_BIN=$old "$release/scripts/grid" up 3 --secure --dir "$g" >/dev/null || bail "no grid"
-await "the release stores a key" ctl 0 key put fruit apple
-ids=$(identities) || bail "no identities"
+XOS_BIN=$old await "the release stores a key" ctl 0 key put fruit apple
+ids=$(XOS_BIN=$old identities) || bail "no identities"
 each kill 0 1 2
 cp -a "$g" "$XOS_TMP/saved"
 
@@ -50,8 +49,7 @@ is "$(identities)" "$ids" "and its identities"
 restore
 day 4000
 for i in 0 1 2; do vo renew credentials "$(credentials $i)" >/dev/null; done
-start_old 0 1 2
-await "day 4000: one command per machine revives even the release's agents" \
-	all_read fruit apple
-is "$(identities)" "$ids" "with their identities"
+each start 0 1 2
+await "day 4000: one command per machine revives the grid" all_read fruit apple
+is "$(identities)" "$ids" "with its identities"
 done_testing

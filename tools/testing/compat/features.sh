@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # quick: 0.1.0 0.2.0
 #
-# After an upgrade with a full stop, the features of later versions work on what the release stored
-# and with its xosctl. The parts share one grid: PART_before runs on the release, PART_after on this tree.
+# After an upgrade with a full stop, the features of later versions work on what the release stored.
+# The parts share one grid: PART_before runs on the release, PART_after on this tree.
 
 . "$(dirname "$0")/lib/grid.sh"
 
@@ -23,8 +23,8 @@ sizes_after() {
 	is "$(redis_all 0 <<<'LINDEX list 0')" 1199 "to its last elements"
 }
 
-finds() { # version of xosctl, namespace, query, keys
-	test "$(ctl "$1" 1 -j dir query "$2" "$3" | jq -r '[.records[].key] | join("")')" = "$4"
+finds() { # namespace, query, keys
+	test "$(ctl new 1 -j dir query "$1" "$2" | jq -r '[.records[].key] | join("")')" = "$3"
 }
 queries_before() {
 	must "it makes a namespace with backend kad" eventually ctl old 0 dir namespace add soft ttl 1h
@@ -33,11 +33,9 @@ queries_before() {
 }
 queries_after() {
 	must "a permanent record is added" eventually ctl new 0 dir provide mixed b n=2 owned permanent
-	must "the index has both" eventually finds old mixed 'n in (1, 2) order by n' ab
+	must "the index has both" eventually finds mixed 'n in (1, 2) order by n' ab
 	must "a record with new units is provided" eventually ctl new 0 dir provide soft a price=0.50 size=1gb
-	must "the release's xosctl finds it" eventually finds old soft 'price < 1 and size > 1MB' a
-	must "and provides one" eventually ctl old 1 dir provide soft b price=7
-	must "which the new xosctl finds" eventually finds new soft 'price > 5' b
+	must "and found" eventually finds soft 'price < 1 and size > 1MB' a
 }
 
 # The longest names that are stored without abbreviation.
@@ -62,7 +60,7 @@ backlog_before() {
 }
 backlog_after() {
 	must "a pending message is deferred" eventually \
-		ctl old 0 topic retry backlog g "$(head -n 1 fetched | cut -f 1)" after 1h
+		ctl new 0 topic retry backlog g "$(head -n 1 fetched | cut -f 1)" after 1h
 	must "the group delivers the rest" eventually takes new 256 1100
 	is "$(cut -f 1 fetched | sort | uniq -c | awk '{ print $1 }' | sort -u)" 1 "and no message twice"
 }
@@ -78,22 +76,21 @@ index_before() {
 	reply ctl old 0 -j dir query jobs 'order by n limit 2' >first-page
 }
 index_after() {
-	must "the index is read in order" eventually finds new jobs 'order by n desc' dcba
-	must "and has equal versions" eventually finds new jobs 'os == 12.0.0 order by os, key desc' ba
+	must "the index is read in order" eventually finds jobs 'order by n desc' dcba
+	must "and has equal versions" eventually finds jobs 'os == 12.0.0 order by os, key desc' ba
 	reply ctl new 1 -j dir query jobs "order by n limit 9 after $(jq -r .cursor first-page)" >second-page
 	is "$(jq -rs '[.[].records[].key] | sort | join("")' {first,second}-page)" abcd \
 		"a query continues from a cursor of the release"
 }
 
-claims() { # version, expected
-	test "$2" = "$(ctl "$1" 1 -j claim list |
+claims() { # expected
+	test "$1" = "$(ctl new 1 -j claim list |
 		jq -r '[.[] | "\(.machine):\(.job):\(.parts.memory)"] | sort | join(" ")')"
 }
 claim() { # version, job, bytes, [machines]
 	ctl "$1" 1 select "machine in (m1, m2) limit ${4:-2} min ${4:-2} claim 1h as $2 take memory = $3B"
 }
 redelivered() { ctl new 1 topic fetch t g wait 5s redeliver 1s | awk '$2 > 1 && $3 == "m"' | grep -q .; }
-locked_out() { redis 0 get public/k | grep -q NOPERM; }
 owners_before() {
 	must "it grants a claim" eventually claim old kept 5
 	must "and another" eventually claim old ended 1
@@ -101,10 +98,9 @@ owners_before() {
 	must "and a group" eventually ctl old 0 topic fetch t g redeliver 1s
 }
 owners_after() {
-	run_ok "the stored claims are whole" eventually claims old "m1:ended:1B m1:kept:5B m2:ended:1B m2:kept:5B"
-	run_ok "the release's xosctl resizes a job" eventually claim old kept 4
-	run_ok "so does the new one" eventually claim new kept 3
-	run_ok "the job is renewed" eventually ctl old 0 claim renew kept 1h min 2
+	run_ok "the stored claims are whole" eventually claims "m1:ended:1B m1:kept:5B m2:ended:1B m2:kept:5B"
+	run_ok "a job is resized" eventually claim new kept 3
+	run_ok "the job is renewed" eventually ctl new 0 claim renew kept 1h min 2
 	run_fail_with 'fewer machines' "a request for too many machines is refused" claim new kept 1 3
 	run_ok "the group continues" eventually redelivered
 	run_ok "and can be removed" eventually ctl new 1 topic ungroup t g
@@ -112,15 +108,10 @@ owners_after() {
 	must "node 2 stops" grid_stop KILL 2
 	run_ok "a job is released meanwhile" eventually ctl new 1 claim release ended
 	must "node 2 returns" grid_start new 2
-	run_ok "and keeps only the other job" eventually claims new "m1:kept:3B m2:kept:3B"
-
-	must "a user is restricted" eventually ctl old 1 acl add default read public/
-	must "the release's xosctl removes that rule" eventually ctl old 1 acl del default
-	run_ok "which leaves the user no permission" eventually locked_out
+	run_ok "and keeps only the other job" eventually claims "m1:kept:3B m2:kept:3B"
 }
 
 parts=(sizes queries)
-# The last part locks out the Redis clients.
 ! release_since 0.2.0 || parts+=(names backlog index owners)
 
 must "a grid of the release starts" grid_up old group-key

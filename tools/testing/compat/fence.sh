@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # releases: 0.3.0+
+# quick: last
 #
 # Two nodes fence a dead third one and collect the tombstone of a key that it still has on disk.
 # The key stays deleted when the node returns, whichever version stored the fence.
@@ -18,16 +19,16 @@ start_grid() {
 }
 
 # The time is short only meanwhile, so that a slow restart fences no other node.
-fence_node_2() {
+fence_node_2() { # version of the other nodes
 	must "node 2 dies" grid_stop KILL 2
-	must "fences are hastened" eventually ctl old 0 config set grid.fence-seconds 2
+	must "fences are hastened" eventually ctl "$1" 0 config set grid.fence-seconds 2
 	must "a key is deleted" redis_all 0 <<<'DEL gone'
-	for i in 0 1; do must "node $i removes the tombstone" eventually counted old $i gc_removed_fenced; done
-	must "the default time applies again" eventually ctl old 0 config unset grid.fence-seconds
+	for i in 0 1; do must "node $i removes the tombstone" eventually counted "$1" $i gc_removed_fenced; done
+	must "the default time applies again" eventually ctl "$1" 0 config unset grid.fence-seconds
 }
 
 start_grid
-fence_node_2
+fence_node_2 old
 must "the other nodes die" grid_stop KILL 0 1
 for i in 0 2; do must "node $i starts as the new version" grid new start $i; done
 must "the fence of the release keeps node 2 waiting" eventually reports 2 'this node was fenced'
@@ -43,7 +44,7 @@ if full && release_is_last; then
 		must "node $node stops" grid_stop TERM $node
 		must "it starts as the new version" grid_start new $node
 	done
-	fence_node_2
+	fence_node_2 new
 	must "the old node returns" grid_start old 2
 	must "another node stops" grid_stop TERM 1
 	is "$(keys_at 2)" kept "only the remaining key is left"

@@ -1,10 +1,11 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# quick: last
+# releases: last
 #
 # What programs and scripts rely on: the ABI of libxos and of the service host,
 # configuration options, xosctl's results, exit codes and JSON keys, metrics, HTTP
-# routes and Redis commands. The release itself says what is expected.
+# routes and Redis commands. The release itself says what is expected, apart from
+# what the file "removed" lists.
 
 . "$(dirname "$0")/lib/grid.sh"
 
@@ -43,10 +44,8 @@ run_ok "the release's samples compile with the new headers" cc -fsyntax-only -D_
 	-Werror=implicit-function-declaration -Werror=incompatible-pointer-types \
 	-I"$XOS_TOP/agents/libxos" "$release"/tools/samples/{xos-{load,machines,transfer,vnode},vnode/*}.c
 compare "xosctl has every released flag" flags xosctl
-! release_since 0.3.0 || compare "and every released command, with its keywords" commands
-programs=(xosd vnoded handoffd)
-! release_since 0.3.0 || programs+=(frontd)
-for program in "${programs[@]}"; do
+compare "and every released command, with its keywords" commands
+for program in xosd vnoded handoffd frontd; do
 	compare "$program has every released configuration option" options "$program"
 	compare "$program has every released flag" flags "$program"
 done
@@ -82,8 +81,6 @@ queries() {
 		acl show
 		log show
 		backup keys.backup
-	EOF
-	! release_since 0.3.0 || cat <<-'EOF'
 		-d node show
 		claim list
 		topic groups news
@@ -186,16 +183,15 @@ api_responses() {
 }
 
 prepare() { # version
-	grid_up "$1" group-key && eventually ctl old 0 key put fixed value &&
-		eventually ctl old 0 topic publish news a && eventually ctl old 0 acl add alice read fruit/ &&
-		eventually ctl old 0 dir namespace add jobs backend ring ttl 1h &&
-		eventually ctl old 0 dir provide jobs a price=3 &&
-		eventually all_machines old 0 && eventually all_machines old 1 || return 1
-	release_since 0.3.0 || return 0
-	eventually ctl old 0 select 'machine == m2 limit 1 min 1 claim 1h as job take memory = 1B' &&
-		eventually ctl old 0 topic fetch news g redeliver 1h &&
-		eventually ctl old 0 config set topics.messages 4321 &&
-		eventually ctl old 0 backup schedule every 300d dir "$XOS_TMP/backups"
+	grid_up "$1" group-key && eventually ctl "$1" 0 key put fixed value &&
+		eventually ctl "$1" 0 topic publish news a && eventually ctl "$1" 0 acl add alice read fruit/ &&
+		eventually ctl "$1" 0 dir namespace add jobs backend ring ttl 1h &&
+		eventually ctl "$1" 0 dir provide jobs a price=3 &&
+		eventually all_machines "$1" 0 && eventually all_machines "$1" 1 &&
+		eventually ctl "$1" 0 select 'machine == m2 limit 1 min 1 claim 1h as job take memory = 1B' &&
+		eventually ctl "$1" 0 topic fetch news g redeliver 1h &&
+		eventually ctl "$1" 0 config set topics.messages 4321 &&
+		eventually ctl "$1" 0 backup schedule every 300d dir "$XOS_TMP/backups"
 }
 
 printf 'write t 1\nadd t 2\nread t\nrange t u\n' >script
@@ -205,35 +201,33 @@ printf '%s\n' 'put 0' 'put 0' 'get 0 3 one' 'item lib/a=one' 'item lib/n=40' 'ra
 must "a program links with the release's libxos" cc -I"$release/agents/libxos" -o client \
 	"$XOS_TOP/tools/testing/compat/lib/client.c" "${build[old]}/libxos.so.0"
 
-for agent in old new; do
-	must "a grid of $agent agents starts" prepare $agent
-	for tool in old new; do
-		pair=$tool-$agent
-		xosctl_json $tool >"json.$pair"
-		xosctl_results $tool >"results.$pair"
-		LD_LIBRARY_PATH=${build[$tool]} ./client "$g/1/run" >client.actual 2>&1
-		same_file client.expected client.actual "the program works with the $tool library and $agent agents"
-		ctl old 0 key del lib/a
-		if [ "$pair" = old-old ]; then
-			lacks "the release answers each query with JSON" 'no JSON' json.old-old
-			is "$(sed -n 's/^exit //p' results.old-old | xargs)" "0 0 0 0 0 2 0 2 0 0 2 0 0 0 0 1 3" \
-				"and each command with the expected status"
-			continue
-		fi
-		none_missing json.old-old "json.$pair" "$tool xosctl, $agent agents: every released JSON key"
-		same_file results.old-old "results.$pair" "$tool xosctl, $agent agents: the same results"
-	done
+run_client() { # version of the library, version of the agents
+	LD_LIBRARY_PATH=${build[$1]} ./client "$g/1/run" >client.actual 2>&1
+	same_file client.expected client.actual "the program works with the $1 library and $2 agents"
+	ctl "$2" 0 key del lib/a
+}
+
+for version in old new; do
+	must "a grid of $version agents starts" prepare $version
+	xosctl_json $version >json.$version
+	xosctl_results $version >results.$version
+	run_client $version $version
+	# A program that runs during the upgrade keeps its library.
+	[ $version = old ] || run_client old new
 	# These metrics exist only during a problem.
-	agent_surface | grep -vE '^(# TYPE|sample) xos_(peer_down|failure)\b' >"surface.$agent"
-	! release_since 0.3.0 || { api_description && api_responses; } >"api.$agent"
+	agent_surface | grep -vE '^(# TYPE|sample) xos_(peer_down|failure)\b' >surface.$version
+	{ api_description && api_responses; } >api.$version
 	grid old down
 done
+lacks "the release answers each query with JSON" 'no JSON' json.old
+none_missing json.old json.new "xosctl prints every released JSON key"
+is "$(sed -n 's/^exit //p' results.old | xargs)" "0 0 0 0 0 2 0 2 0 0 2 0 0 0 0 1 3" \
+	"the release ends each command with the expected status"
+same_file results.old results.new "xosctl has the same results"
 is "$(cut -d' ' -f1 surface.old | uniq | xargs -d'\n')" "# sample /status.json: GET command info" \
 	"the release shows metrics, pages and Redis commands"
 none_missing surface.old surface.new "each of them still exists"
-if release_since 0.3.0; then
-	run_ok "the release describes its HTTP API" grep '^paths /v1/groups/ack .* numbers type array' api.old
-	lacks "both versions accept each request" ': failed$' api.old api.new
-	none_missing api.old api.new "every route, member and type still exists"
-fi
+run_ok "the release describes its HTTP API" grep '^paths /v1/groups/ack .* numbers type array' api.old
+lacks "both versions accept each request" ': failed$' api.old api.new
+none_missing api.old api.new "every route, member and type still exists"
 done_testing

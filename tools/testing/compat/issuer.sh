@@ -47,6 +47,6 @@ start new 4
 must "which adds a user" eventually on new 4 user add app all
 stop "${pid[3]}"
 start $third 3
-must "the third machine is still accepted" eventually on old 3 key get greeting
+must "the third machine is still accepted" eventually on $third 3 key get greeting
 
 done_testing

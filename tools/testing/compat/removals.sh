@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # releases: 0.3.0+
+# quick: last
 #
 # An agent of the release dies right after large removals, which leave stale elements behind headers
 # of Redis value format 4. A new agent hides those elements and finishes deleting them.

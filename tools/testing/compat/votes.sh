@@ -1,5 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
+# quick: 0.1.0 0.2.0 last
 #
 # All agents of a release die in the middle of commits. New agents decide the stored votes: each
 # transaction is applied whole or not at all, none that was acknowledged is lost, no key stays locked.
