@@ -117,13 +117,12 @@ static void more_files(void)
 		log_say(ENV_WARN, "cannot raise the limit of open files: %s", strerror(errno));
 }
 
-/* All that the loop has done since it waited shares a sync. */
 static void before_wait(void *ctx)
 {
 	struct agent *a = ctx;
 
-	if (a->disk)
-		store_disk_flush(a->disk);
+	if (a->store_ops)
+		a->store_ops->flush(a);
 }
 
 int agent_network(struct agent *a, uint32_t conns_max, uint32_t lease_ms)
@@ -177,81 +176,6 @@ int agent_network(struct agent *a, uint32_t conns_max, uint32_t lease_ms)
 	if (place_check(a))
 		return -1;
 	return secure_serve(a->secure, &c->tls, reason) ? agent_fail("[tls]", reason) : 0;
-}
-
-static void store_wakeup(void *ctx)
-{
-	struct agent *a = ctx;
-
-	env_uv_async_send(a->store_wake);
-}
-
-static void store_synced(void *ctx)
-{
-	struct agent *a = ctx;
-	bool failed;
-
-	if (a->disk) {
-		failed = store_disk_failed(a->disk);
-		store_disk_poll(a->disk);
-	} else {
-		failed = store_sqlite_failed(a->store);
-		store_sqlite_poll(a->store);
-	}
-	if (failed) {
-		disk_watch_log_error(&a->watch);
-		log_say(ENV_ERR, "the store failed; stopping");
-		env_uv_stop(a->env, 1);
-	}
-}
-
-static int store_waker(struct agent *a)
-{
-	int err = env_uv_async_add(a->env, store_synced, a, &a->store_wake);
-
-	return err ? agent_fail_errno("event loop", err) : 0;
-}
-
-int agent_store(struct agent *a)
-{
-	struct store_sqlite_config c = { .env = env_uv_env(a->env),
-					 .wakeup = store_wakeup,
-					 .wakeup_ctx = a };
-	char path[AGENT_PATH_MAX], reason[STORE_REASON_MAX];
-
-	snprintf(path, sizeof(path), "%s/store.db", a->config->data_dir);
-	c.path = path;
-	if (store_waker(a))
-		return -1;
-	if (store_sqlite_open(&c, &a->store, reason))
-		return agent_fail("store", reason);
-	a->watch.sqlite = a->store;
-	disk_watch_start(&a->watch, c.env, a->config->data_dir);
-	return 0;
-}
-
-int agent_disk(struct agent *a, uint64_t table_max, uint64_t sqlite_max)
-{
-	struct store_disk_config c = { .folder = a->config->data_dir,
-				       .table_max = table_max,
-				       .sqlite_max = sqlite_max,
-				       .env = env_uv_env(a->env),
-				       .flushed = true,
-				       .wakeup = store_wakeup,
-				       .wakeup_ctx = a };
-	char reason[STORE_REASON_MAX];
-	int err;
-
-	if (store_waker(a))
-		return -1;
-	err = store_disk_open(&c, &a->disk, reason);
-	if (err) {
-		agent_fail("store", reason);
-		return err;
-	}
-	a->watch.disk = a->disk;
-	disk_watch_start(&a->watch, c.env, a->config->data_dir);
-	return 0;
 }
 
 static void caught_signal(void *ctx, int signo)
@@ -367,11 +291,8 @@ int agent_run(struct agent *a)
 
 void agent_end(struct agent *a)
 {
-	disk_watch_stop(&a->watch);
-	store_sqlite_close(a->store);
-	store_disk_close(a->disk);
-	/* The loop turns once more when it is taken down. */
-	a->disk = NULL;
+	if (a->store_ops)
+		a->store_ops->close(a);
 	if (a->env) {
 		for (int i = 0; i < AGENT_SIGNALS; i++)
 			env_uv_signal_del(a->signals[i]);

@@ -92,6 +92,14 @@ struct agent_service {
 
 #define AGENT_SIGNALS 3
 
+struct agent;
+
+/* @flush runs before the event loop waits, and @close in agent_end(). */
+struct agent_store_ops {
+	void (*flush)(struct agent *a);
+	void (*close)(struct agent *a);
+};
+
 /**
  * struct agent - what every agent has, in the order in which it is made
  * @config: its configuration; the caller's
@@ -108,6 +116,7 @@ struct agent_service {
  * @users: users and revocations, from agent_network() on
  * @store: from agent_store() on, or NULL
  * @disk: from agent_disk() on, or NULL
+ * @store_ops: set when either store is opened
  * @store_wake: wakes the loop when the store has synced
  * @watch: reports a full or stalled disk
  * @signals: that are caught
@@ -137,6 +146,7 @@ struct agent {
 	struct users *users;
 	struct store_sqlite *store;
 	struct store_disk *disk;
+	const struct agent_store_ops *store_ops;
 	struct env_uv_async *store_wake;
 	struct disk_watch watch;
 	struct env_uv_signal *signals[AGENT_SIGNALS];

@@ -66,6 +66,7 @@ matches "$("$XOS_TMP/overrun" 9 2>&1)" "buffer overflow detected" "a write beyon
 needs() { readelf -d "$XOS_BIN/$1" | sed -n 's/.*NEEDED.*\[\([^.]*\).*/\1/p' | grep -v ^ld- | sort | xargs; }
 is "$(needs ../libxos.so.0)" "libc libnettle" "libxos loads only what it uses"
 is "$(needs xosctl | grep -c lua)" 0 "xosctl does not load the interpreter of Redis scripts"
+is "$(needs frontd | grep -c sqlite)" 0 "nor frontd a storage engine"
 is "$(needs xos-runner)" libc "xos-runner loads only libc"
 for program in xosd vnoded handoffd frontd xosctl xos-runner xos-uplink xos-vnhost; do
 	is "$(readelf -dlW "$XOS_BIN/$program" | grep -owE 'GNU_RELRO|BIND_NOW|PIE|RPATH|RUNPATH' | sort -u | xargs)" \
