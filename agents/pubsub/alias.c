@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <pubsub/alias.h>
 
-#include <nettle/sha2.h>
-
 #include <common/base/be.h>
+#include <common/base/digest.h>
 #include <kv/api/receipt.h>
 #include <pubsub/pubsub_priv.h>
 
@@ -18,7 +17,6 @@ bool name_is_marked(struct bytes name)
 struct bytes pubsub_topic_for(struct bytes name, bool exact, uint8_t mem[static PUBSUB_TOPIC_MAX])
 {
 	struct buf topic = { .data = mem, .len = PUBSUB_EXACT_LEN, .cap = PUBSUB_TOPIC_MAX };
-	struct sha256_ctx hash;
 
 	memcpy(mem, PUBSUB_EXACT, topic.len);
 	if (name.len && !pubsub_is_exact(name) && !name_is_marked(name)) {
@@ -29,10 +27,7 @@ struct bytes pubsub_topic_for(struct bytes name, bool exact, uint8_t mem[static 
 	}
 	buf_append(&topic, PUBSUB_EXACT, PUBSUB_EXACT_LEN);
 	buf_append(&topic, &(uint8_t){ !exact }, 1);
-	sha256_init(&hash);
-	if (name.len)
-		sha256_update(&hash, name.len, name.data);
-	sha256_digest(&hash, SHA256_DIGEST_SIZE, buf_reserve(&topic, SHA256_DIGEST_SIZE));
+	sha256_of(name, buf_reserve(&topic, SHA256_DIGEST_SIZE), SHA256_DIGEST_SIZE);
 	return buf_bytes(&topic);
 }
 

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/base/bounds.h>
 #include <common/base/list.h>
 #include <common/daemon/health.h>
 #include <common/env/level.h>
@@ -27,7 +28,7 @@ struct queued {
 	struct cds_list_head node;
 	size_t len;
 	size_t sent;
-	uint8_t data[];
+	uint8_t data[] counted_by(len);
 };
 
 struct control_client *control_client_get(struct control_client *c)

@@ -2,8 +2,8 @@
 #include "mh.h"
 
 #include <errno.h>
-#include <nettle/hmac.h>
-#include <nettle/sha1.h>
+
+#include <common/base/digest.h>
 
 #define IP6_LEN	      40
 #define NEXT_NONE     59
@@ -64,7 +64,7 @@ void mh_kbm(const uint8_t *home, const uint8_t *care, uint8_t *kbm)
 	sha1_update(&ctx, MH_TOKEN_LEN, home);
 	if (care)
 		sha1_update(&ctx, MH_TOKEN_LEN, care);
-	sha1_digest(&ctx, MH_KBM_LEN, kbm);
+	sha1_finish(&ctx, kbm, MH_KBM_LEN);
 }
 
 /*
@@ -86,7 +86,7 @@ static void authenticator(struct bytes msg, uint32_t auth, const uint8_t *kbm,
 	hmac_sha1_update(&ctx, sizeof(no_checksum), no_checksum);
 	hmac_sha1_update(&ctx, auth - 6, msg.data + 6);
 	hmac_sha1_update(&ctx, msg.len - behind, msg.data + behind);
-	hmac_sha1_digest(&ctx, MH_AUTH_LEN, out);
+	hmac_sha1_finish(&ctx, out, MH_AUTH_LEN);
 }
 
 bool mh_auth_ok(struct bytes msg, uint32_t auth, const uint8_t *kbm, const uint8_t *care_of,

@@ -13,6 +13,7 @@
 #include <common/base/be.h>
 #include <common/base/buf.h>
 #include <common/base/crc32c.h>
+#include <common/base/size.h>
 
 #include "migrate/vnode_spec.h"
 
@@ -175,7 +176,7 @@ static int finish(struct desired_state *draft, struct desired_state **out)
 
 static struct desired_state *draft_new(uint64_t origin, uint64_t version, uint32_t capacity)
 {
-	struct desired_state *s = malloc(sizeof(*s) + capacity * sizeof(*s->entries));
+	struct desired_state *s = malloc(struct_size(s, entries, capacity));
 
 	if (s)
 		*s = (struct desired_state){ .origin = origin, .version = version };

@@ -5,6 +5,7 @@
 
 #include <urcu/hlist.h>
 
+#include <common/base/bounds.h>
 #include <common/base/index.h>
 #include <pubsub/alias.h>
 #include <pubsub/pubsub_priv.h>
@@ -122,7 +123,7 @@ struct pubsub_feed {
 	bool removal;
 	bool registering;
 	bool suspect;
-	uint8_t name[];
+	uint8_t name[] counted_by(len);
 };
 
 static inline struct bytes feed_name(const struct pubsub_feed *f)

@@ -18,6 +18,7 @@
 #include <time.h>
 
 #include <common/base/be.h>
+#include <common/base/bounds.h>
 #include <common/base/siphash.h>
 #include <common/wire/generated/control.h>
 
@@ -80,7 +81,7 @@ struct collection {
 	struct collection *next;
 	struct redis_id id;
 	uint16_t len;
-	uint8_t key[];
+	uint8_t key[] counted_by(len);
 };
 
 /**

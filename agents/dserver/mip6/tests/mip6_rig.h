@@ -12,9 +12,9 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <nettle/hmac.h>
 #include <stdlib.h>
 
+#include <common/base/digest.h>
 #include <common/tests/timers_env.h>
 #include <dserver/mip6/mip6.h>
 #include <common/wire/generated/mip6.h>
@@ -220,7 +220,7 @@ static inline void sign(uint8_t *mh, const uint8_t *kbm, const uint8_t *care_of)
 	hmac_sha1_update(&ctx, MH_IP_LEN, care_of);
 	hmac_sha1_update(&ctx, MH_IP_LEN, client);
 	hmac_sha1_update(&ctx, 20, mh);
-	hmac_sha1_digest(&ctx, MH_AUTH_LEN, mh + 20);
+	hmac_sha1_finish(&ctx, mh + 20, MH_AUTH_LEN);
 }
 
 static inline void ack_head(uint8_t *out, uint8_t status, uint16_t seq, uint16_t units)
