@@ -67,14 +67,19 @@ static bool is_first(struct select *s, const struct reservation *r)
 	return is_live(s, r) && (!r->follows || next_of(s, holder_of(r), NULL) == r);
 }
 
-static struct job job_of(const struct query *q, struct bytes owner)
+/* A query without an owner, such as the listing of a job's claims, means the first job of that name. */
+static struct job job_of(struct select *s, const struct query *q, struct bytes owner)
 {
+	for (const struct reservation *r = s->reserved.v; r < table_end(s) && !owner.len; r++) {
+		if (bytes_eq(holder_of(r).name, query_job(q)) && is_live(s, r))
+			return holder_of(r);
+	}
 	return (struct job){ query_job(q), owner };
 }
 
 bool reserve_holds(struct select *s, const struct query *q, struct bytes owner)
 {
-	return next_of(s, job_of(q, owner), NULL);
+	return next_of(s, job_of(s, q, owner), NULL);
 }
 
 static uint64_t amount_of(const struct reservation *r, struct bytes name)
@@ -150,7 +155,7 @@ static bool fits(struct select *s, const struct query *q, struct job job)
 bool reserve_possible(struct select *s, const struct query *q, struct bytes owner)
 {
 	if (q->claim == QUERY_CLAIM_TAKE)
-		return fits(s, q, job_of(q, owner));
+		return fits(s, q, job_of(s, q, owner));
 	if (q->job)
 		return reserve_holds(s, q, owner);
 	return select_claims_job(s, &(uint32_t){ 0 }).len;
@@ -159,7 +164,7 @@ bool reserve_possible(struct select *s, const struct query *q, struct bytes owne
 void reserve_usage(struct select *s, const struct query *except, struct bytes owner,
 		   struct usage *out)
 {
-	const struct job job = except ? job_of(except, owner) : (struct job){ 0 };
+	const struct job job = except ? job_of(s, except, owner) : (struct job){ 0 };
 
 	for (const struct reservation *r = s->reserved.v; r < table_end(s); r++) {
 		uint64_t cores;
@@ -267,7 +272,7 @@ bool reserve_apply(struct select *s, const struct query *q, const struct wire_se
 	struct job job;
 
 	compact(s);
-	job = job_of(q, m->owner);
+	job = job_of(s, q, m->owner);
 	s->count.claimed += q->claim != QUERY_CLAIM_RELEASE;
 	if (q->claim == QUERY_CLAIM_TAKE) {
 		r = take(s, q, job, m->attempt);
