@@ -182,12 +182,15 @@ api_responses() {
 	EOF
 }
 
+# The status has the usable space only after every node has reported its disk.
+space_known() { ctl "$1" 0 -j status | jq -en 'input."space-usable"'; } # version
+
 prepare() { # version
 	grid_up "$1" group-key && eventually ctl "$1" 0 key put fixed value &&
 		eventually ctl "$1" 0 topic publish news a && eventually ctl "$1" 0 acl add alice read fruit/ &&
 		eventually ctl "$1" 0 dir namespace add jobs backend ring ttl 1h &&
 		eventually ctl "$1" 0 dir provide jobs a price=3 &&
-		eventually all_machines "$1" 0 && eventually all_machines "$1" 1 &&
+		eventually all_machines "$1" 0 && eventually all_machines "$1" 1 && eventually space_known "$1" &&
 		eventually ctl "$1" 0 select 'machine == m2 limit 1 min 1 claim 1h as job take memory = 1B' &&
 		eventually ctl "$1" 0 topic fetch news g redeliver 1h &&
 		eventually ctl "$1" 0 config set topics.messages 4321 &&

@@ -12,6 +12,10 @@ fill() {
 	seq -f "k%g $(printf %0100d 0)" $keys | xargs -n 200 echo MSET | redis_all 0
 }
 push() { python3 -B "$XOS_TOP/tools/testing/host/lib/redis_push.py" "$(grid_address)" "$@"; }
+understood() { # node
+	ctl new "$1" -j -s status | jq -en 'input.counters |
+		[.node_unknown, .ring_strange, .dht_strange, .txn_strange, .pubsub_strange] | debug | all(. == 0)'
+}
 upgrade() { grid_stop TERM "$1" && grid_start new "$1"; } # node
 
 rebuild() { # version, node
@@ -35,10 +39,12 @@ mixed_grid() { # kind
 	must "$kind: and to many patterns" push many psubscribe 200 1 0
 	must "$kind: the new node publishes to an old one" push many subscribe 3 2 1
 	must "$kind: old nodes leave no client's cache stale" push cache 1 1 1
+	run_ok "$kind: the new node has understood every message" understood 1
 	# Node 1 alone stores the attribute of the data set, so another node is rebuilt.
 	rebuild old 2
 	rebuild new 2
 	check_set new 2 mixed "$kind: the rebuilt node reads the same as the old one"
+	run_ok "$kind: it has understood every message" understood 2
 	# In a secure grid node 0, still old, issues its certificate.
 	must "$kind: a new node joins through an old one" grid new add
 	must "$kind: and takes its share" eventually grid_serves

@@ -138,6 +138,9 @@ upgrade() { # machine, another one
 	replicas_current
 	eventually "xosctl vnode move web to $1"
 	clients_advance "$1 is upgraded and runs the program"
+	# These count the messages of the release that the tree does not understand.
+	page_step "xosctl -j -s status | jq -c '.counters | [.node_unknown, .ring_strange, .dht_strange,
+		.txn_strange, .pubsub_strange, .suspect_strange]'" '[0,0,0,0,0,0]'
 }
 
 level_is() { retry=. page_step "xosctl -j status | jq '.\"feature-level\"'" "$1"; }
