@@ -102,7 +102,7 @@ if release_since 0.3.0; then
 		must "node $i stops" grid_stop TERM $i
 		must "and is upgraded to 0.4.0" grid_start last $i
 	done
-	held_by_m2() { ctl last 0 status | grep -x 'feature level 2 of 3, held back by m2.*'; }
+	held_by_m2() { ctl last 0 -j status | jq_true '[."feature-level-held-by"[].machine] == ["m2"]'; }
 	must "node 2 holds the level back" eventually held_by_m2
 	must "a vnoded of 0.4.0 starts" vnoded_start 1 last
 	must "and stops" vnoded_stop 1
