@@ -6,7 +6,6 @@
 #include <unistd.h>
 #include <uv.h>
 
-#include <common/env/level.h>
 #include <grid/desired/messages.h>
 
 #include "admin/members.h"
@@ -17,8 +16,6 @@
 #define POLL_US	     100000
 /* xosd gives up a read of the store sooner. */
 #define PROBE_MS     4000
-/* A new grid reaches its feature level a few seconds after it begins to serve. */
-#define LEVEL_WAIT_S 30
 
 static char local_machine[WIRE_DESIRED_HEAD_MACHINE_LEN_MAX + 1];
 
@@ -101,25 +98,6 @@ int desired_read_latest(const struct desired_state **out)
 
 	*out = s ? scratch_adopt(s) : NULL;
 	return status;
-}
-
-int desired_await_level(const char *options)
-{
-	return desired_await_level_for(options, LEVEL_WAIT_S);
-}
-
-int desired_await_level_for(const char *options, int seconds)
-{
-	for (int i = 0; i < seconds; i++, sleep(1)) {
-		struct desired_response r = { .len = 0 };
-		int status = AGENT_REQUEST(AGENT_XOSD, desired_read, desired_response_add, &r);
-
-		free(r.data);
-		if (status != EXIT_OK || r.head.level >= FEATURE_LEVEL_0_4)
-			return status;
-	}
-	return fail(EXIT_REFUSED, "%s need release 0.4.0 on all machines; see \"xosctl node show\"",
-		    options);
 }
 
 int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *version)

@@ -7,7 +7,7 @@
 
 /* The latest version, for free(). If the store is unavailable, xosd's copy and a warning. */
 int desired_read(struct desired_state **out);
-/* As desired_read(), but *@out is unchanged if xosd is too old for that, or the user is no operator. */
+/* As desired_read(), but *@out is unchanged if the user is no operator. */
 int desired_read_if_allowed(struct desired_state **out);
 /* As desired_read(), for administrators only, and an error if the store is unavailable. */
 int desired_read_fresh(struct desired_state **out);
@@ -15,9 +15,6 @@ int desired_read_fresh(struct desired_state **out);
 bool desired_store_is_down(void);
 /* As desired_read_fresh(), in scratch memory. */
 int desired_read_latest(const struct desired_state **out);
-/* Wait briefly for the feature level of this release, which @options need. */
-int desired_await_level(const char *options);
-int desired_await_level_for(const char *options, int seconds);
 
 /* Fail unless this machine can read the desired state from the store now. */
 int desired_check_store(void);

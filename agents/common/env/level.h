@@ -5,9 +5,8 @@
 
 #include <common/env/env.h>
 
-/* Releases 0.1.0 and 0.2.0 had the levels 0 and 1. */
+/* Releases 0.1.0 to 0.3.0 had the levels 0 to 2. */
 enum feature_level {
-	FEATURE_LEVEL_0_3 = 2,
 	FEATURE_LEVEL_0_4 = 3,
 	FEATURE_LEVEL_0_5 = 4,
 };

@@ -121,7 +121,7 @@ static int check_vips(struct plan *p, const struct desired_state *planned, const
 static int plan_sites(struct plan *p, const struct doc *t)
 {
 	struct site_edit *edits = scratch_alloc(t->n * sizeof(*edits));
-	bool *changed = scratch_alloc(t->n), any = false;
+	bool *changed = scratch_alloc(t->n);
 	const struct desired_state *planned = NULL;
 	const struct sites *all;
 	int status = EXIT_OK;
@@ -144,11 +144,10 @@ static int plan_sites(struct plan *p, const struct doc *t)
 	status = status ?: changes_preview(p->state, plan_changes(p, VIP_KIND), &planned);
 	for (uint32_t i = 0; i < t->n && status == EXIT_OK; i++) {
 		doc_blame(&t->v[i]);
-		any |= changed[i];
 		if (changed[i])
 			status = site_check(planned, all, &edits[i].site, edits[i].force);
 	}
-	return status || !any ? status : desired_await_level("sites");
+	return status;
 }
 
 static void export_sites(const struct desired_state *s, struct doc *out)

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The grid's network splits while the clients' network, which carries the beacons, stays whole. */
-#include <common/env/level.h>
 
 #include "chance.h"
 #include "ds.h"
@@ -107,7 +106,6 @@ void ds_partitions(struct ds_world *w)
 	w->delay_max_ns = chance_between(&w->rng, ENV_MS, DSERVER_PROBE_NS);
 	w->roles = (struct dserver_roles){ .generation = 1, .contact = ds_addr(0) };
 	for (struct ds_node *n = w->node; n < w->node + DS_NODES; n++) {
-		n->env.feature_level = FEATURE_LEVEL_0_4;
 		/* Each side may declare the other failed. */
 		n->died = true;
 		ds_boot(n);
