@@ -2,6 +2,8 @@
 /* Copies over distant, slow and lossy links (Documentation/design/copy.rst). */
 #include "copy_rig.h"
 
+#include <overlay/ring/ring_priv.h>
+
 #define TARGET 3
 #define KBIT   125ULL
 #define MBIT   (1000 * KBIT)
@@ -26,12 +28,21 @@ static void begin(bool rebuild, uint32_t keys, size_t len, struct far_link link)
 /* Return: the share of the link's bandwidth that the rest of the copy has used, in percent. */
 static uint64_t finish(void)
 {
-	uint64_t start_ns = script.g->now_ns, ns;
+	uint64_t start_ns = script.g->now_ns, ns = 0, bytes = 0;
+	bool copied = false;
 
-	WAIT_UNTIL(view_of(TARGET).state > RING_COPYING);
-	ns = script.g->now_ns - start_ns;
+	/* The later steps of a takeover only take round trips. */
+	while (view_of(TARGET).state <= RING_COPYING) {
+		assert_true(script.g->now_ns - start_ns < 600 * ENV_SEC);
+		step(script.g);
+		copied |= ring_at(TARGET)->claim.phase > CLAIM_BASIS;
+		if (copied)
+			continue;
+		ns = script.g->now_ns - start_ns;
+		bytes = received();
+	}
 	assert_exact_copy(TARGET);
-	return 100 * received() / (ns * far.rate / ENV_SEC);
+	return 100 * bytes / (ns * far.rate / ENV_SEC);
 }
 
 static void fills_link(bool rebuild)

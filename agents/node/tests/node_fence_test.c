@@ -7,6 +7,7 @@
 #include <kv/gc/gc.h>
 #include <overlay/ring/arc_wire.h>
 #include <overlay/ring/items/fence.h>
+#include <overlay/ring/ring_priv.h>
 
 #define FENCE_NS (10 * ENV_SEC)
 #define KEYS	 26
@@ -237,8 +238,9 @@ static void test_slow_takeover_is_not_fenced(void **state)
 {
 	kill_and_delete();
 	wait_collected();
-	drop(ALL, ALL, WIRE_RING_FETCH_ANSWER);
 	boot(script.g, 5);
+	WAIT_UNTIL(!fenced_at(0));
+	drop(ALL, ALL, WIRE_RING_FETCH_ANSWER);
 	WAIT_UNTIL(script.caught);
 	del(0, "other");
 	script.invariant = never_fenced;
@@ -298,6 +300,8 @@ static void test_return_while_another_is_down(void **state)
 	wait_collected();
 	crash(script.g, 1, 0);
 	restart(0);
+	/* Discard the history. With its seal, one source would be enough (node_seal_test.c). */
+	node_ring(node_at(0))->history.kept = false;
 	boot(script.g, 2);
 	pass(3 * FENCE_NS);
 	assert_true(ring_superseded(node_ring(node_at(2))));
@@ -363,6 +367,17 @@ static void start_with_dead_node(void)
 	crash(script.g, 2, 0);
 }
 
+/* A confirmation also needs a seal, whose absence would hide the other conditions. */
+static void start_sealed(void)
+{
+	struct ring_arc all;
+
+	start_with_dead_node();
+	all = (struct ring_arc){ .class = dead_arc.class, .open = true, .epoch = 100ULL << 32 };
+	ring_history_seal(node_ring(node_at(0)), &all);
+	ring_save_misc(node_ring(node_at(0)));
+}
+
 static bool knows_fence(void)
 {
 	struct ring_epochs epochs;
@@ -374,7 +389,7 @@ static bool knows_fence(void)
 /* Put the next higher fence into the map of node 1, from which node 0 learns it. */
 static void learn_fence(void)
 {
-	struct wire_ring_renew q = { .query_id = 1 };
+	struct wire_ring_renew q = { .query_id = 1, .level = FEATURE_LEVEL_MAX, .has_level = true };
 
 	dead_arc.epoch = (dead_arc.epoch + 1) | UINT32_MAX;
 	q.arc = ring_arc_wire(&dead_arc);
@@ -384,14 +399,14 @@ static void learn_fence(void)
 
 static void test_confirmation_needs_fence(void **state)
 {
-	start_with_dead_node();
+	start_sealed();
 	pass(2 * FENCE_NS);
 	assert_false(confirms());
 }
 
 static void test_confirmation_waits_for_lease(void **state)
 {
-	start_with_dead_node();
+	start_sealed();
 	learn_fence();
 	pass(700 * ENV_MS);
 	assert_false(confirms());
@@ -401,7 +416,7 @@ static void test_confirmation_waits_for_lease(void **state)
 
 static void test_confirmation_waits_after_restart(void **state)
 {
-	start_with_dead_node();
+	start_sealed();
 	learn_fence();
 	pass(700 * ENV_MS);
 	restart(0);
@@ -413,7 +428,7 @@ static void test_confirmation_waits_after_restart(void **state)
 /* A learned epoch is saved by the next maintenance round, which may come first by chance. */
 static void test_confirmation_waits_for_sync(void **state)
 {
-	start_with_dead_node();
+	start_sealed();
 	for (int i = 0; i < 4; i++) {
 		pass(5 * ENV_SEC);
 		learn_fence();

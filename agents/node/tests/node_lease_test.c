@@ -3,6 +3,7 @@
 #include <common/tests/script_rig.h>
 
 #include <overlay/ring/items/horizon.h>
+#include <overlay/ring/ring_priv.h>
 
 #define LEASE_NS   (3 * ENV_SEC)
 /* The default of grid.drift-ppm, 1000, as a divisor. */
@@ -17,12 +18,14 @@ enum { GRANTOR, THIRD, HOLDER };
 /* --- leases ---------------------------------------------------------------------- */
 
 /* A request from a node that is not in the grid. */
-static void request(uint32_t at, const struct wire_ring_renew *m)
+static void request(uint32_t at, struct wire_ring_renew *m)
 {
 	struct env_peer from = { .id.b = { 5 }, .addr = addr_of(NODES_MAX - 1) };
 	uint8_t mem[256];
 	struct buf b = buf_of(mem, sizeof(mem));
 
+	m->level = FEATURE_LEVEL_MAX;
+	m->has_level = true;
 	assert_int_equal(wire_ring_renew_encode(m, &b), 0);
 	node_recv(node_at(at), &from, ENV_DGRAM, buf_bytes(&b));
 }
@@ -309,11 +312,17 @@ static void test_takeover_waits_for_unreadable_page(void **state)
 	WAIT_UNTIL(taken_over());
 }
 
+static bool copies_basis(void)
+{
+	return node_ring(node_at(neighbour))->claim.phase == CLAIM_BASIS;
+}
+
 static void no_first_page(const struct letter *l)
 {
 	struct wire_ring_fetch q;
 
-	if (!letter_is(l, WIRE_RING_FETCH))
+	/* After the first pass, the takeover compares the whole arc again. */
+	if (!letter_is(l, WIRE_RING_FETCH) || !copies_basis())
 		return;
 	assert_int_equal(wire_ring_fetch_decode(letter_bytes(l), &q), 0);
 	assert_false(bytes_eq(q.from, q.arc.start));
@@ -392,9 +401,9 @@ static void test_stalled_takeover_is_abandoned(void **state)
 	unreadable = *readable;
 	unreadable.scan = failing_scan;
 	script.tap = refuse_later_pages;
-	pass(15 * ENV_SEC);
+	pass(3 * ENV_SEC);
 	assert_int_equal(ring_counters(node_ring(node_at(neighbour)))->claims, attempts);
-	pass(15 * ENV_SEC);
+	pass(27 * ENV_SEC);
 	assert_false(taken_over());
 	assert_true(ring_counters(node_ring(node_at(neighbour)))->claims > attempts);
 }
@@ -463,7 +472,7 @@ static void test_interrupted_takeovers_of_different_keys(void **state)
 	struct ring_arc low = view_of(r.low).arc;
 
 	drop(NODE(r.low), ALL, WIRE_RING_RENEW);
-	drop(NODE(r.first), NODE(r.high), WIRE_RING_RENEW);
+	drop(NODE(r.first), ALL, WIRE_RING_RENEW);
 	pass(2 * LEASE_NS);
 	m.arc.class = low.class;
 	m.arc.end = ring_key_bytes(&low.end);
@@ -471,6 +480,7 @@ static void test_interrupted_takeovers_of_different_keys(void **state)
 	m.arc.epoch = 2ULL << 32;
 	request(r.second, &m);
 	request_takeover(r.high, r.first, false);
+	request_takeover(r.second, r.first, false);
 	pass(2 * LEASE_NS);
 	assert_false(node_serving(node_at(r.low)));
 	assert_false(node_serving(node_at(r.first)));
@@ -632,7 +642,7 @@ static uint32_t takeover_copy_ms(bool clients)
 		for (uint32_t i = 0; clients && i < OWNER; i++)
 			ring_requested(node_ring(node_at(i)), bytes_str(KEY));
 		pass(ENV_MS);
-		ms += counters->claim_items > 0;
+		ms += counters->claim_items > 0 && copies_basis();
 	}
 	assert_true(stores(neighbour, KEY "99", "value"));
 	return ms;
@@ -640,7 +650,7 @@ static uint32_t takeover_copy_ms(bool clients)
 
 static void test_takeover_yields_to_clients(void **state)
 {
-	assert_in_range(takeover_copy_ms(true), 300, 1500);
+	assert_in_range(takeover_copy_ms(true), 200, 1500);
 }
 
 static void test_idle_takeover_does_not_pause(void **state)

@@ -2,6 +2,8 @@
 /* Whole nodes whose arcs move: joins, leaves, borders between neighbours. */
 #include <common/tests/node_rig.h>
 
+#include <common/env/level.h>
+
 /* A join is the first eight, a leave the last eight. */
 static const uint16_t types[] = { WIRE_RING_JOIN,	 WIRE_RING_JOIN_ANSWER,	  WIRE_RING_PULL,
 				  WIRE_RING_CHUNK,	 WIRE_RING_COMMIT,	  WIRE_RING_GRANT,
@@ -378,6 +380,8 @@ static void claim_and_die(struct grid *g, uint32_t at, uint32_t owner)
 	struct buf b = buf_of(room, sizeof(room));
 
 	m.arc.class = dht_arc(node_dht(g->peer[owner].node))->class;
+	m.level = FEATURE_LEVEL_MAX;
+	m.has_level = true;
 	assert_int_equal(wire_ring_renew_encode(&m, &b), 0);
 	node_recv(g->peer[at].node, &from, ENV_DGRAM, buf_bytes(&b));
 }

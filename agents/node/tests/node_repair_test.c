@@ -3,6 +3,7 @@
 #include "loss_rig.h"
 
 #include <overlay/ring/repair/repair.h>
+#include <overlay/ring/ring_priv.h>
 
 /* Two for each letter. */
 #define KEYS 52
@@ -166,6 +167,9 @@ static void test_fenced_node_is_no_source(void **state)
 	assert_int_equal(op_run(0, DHT_DEL, "d", NULL).op.status, 0);
 	WAIT_UNTIL(!record_at(1, "d").counter);
 	lose(1, "c", "n");
+	/* Discard the history. With its seal, one source would be enough for node 2. */
+	for (uint32_t i = 0; i < 2; i++)
+		node_ring(node_at(i))->history.kept = false;
 	boot(script.g, 2);
 	pass(20 * ENV_SEC);
 	assert_true(status_of(1)->waiting);

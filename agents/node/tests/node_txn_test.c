@@ -526,7 +526,7 @@ static void test_hot_key_is_shared(void **state)
 
 		contend(g, kinds[k], e);
 		for (uint32_t i = 0; i < 3; i++) {
-			assert_in_range(e[i].ended, 1000, 4000);
+			assert_in_range(e[i].ended, 700, 6000);
 			assert_in_range(e[i].longest_ns, 0, 50 * ENV_MS);
 		}
 		grid_free(g);

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include <common/base/siphash.h>
+#include <common/env/level.h>
 #include <kv/coordinator/hot/hot_priv.h>
 
 #include <lookup_reads.h>
@@ -265,7 +266,8 @@ static void test_sessions_are_renewed(void **state)
 		pass(HOT_SESSION_NS / 30);
 		assert_reads(0, KEY, "old-secret");
 	}
-	assert_int_equal(counters(0)->reads - before, 100);
+	/* The node also reads a few keys for itself. */
+	assert_in_range(counters(0)->reads - before, 100, 105);
 }
 
 static void test_busy_coordinator_uses_stream(void **state)
@@ -438,7 +440,11 @@ static void cached_epochs_are_current(void)
 /* Node 2 is cut off, and only node 0 records a takeover of its class. */
 static void record_takeover_at_0(void)
 {
-	struct wire_ring_renew m = { .query_id = 1, .claim = true, .at = bytes_str(KEY) };
+	struct wire_ring_renew m = { .query_id = 1,
+				     .claim = true,
+				     .level = FEATURE_LEVEL_MAX,
+				     .has_level = true,
+				     .at = bytes_str(KEY) };
 	struct ring_epochs e;
 
 	partition(NODE(2), ALL);

@@ -379,8 +379,8 @@ static void test_returning_member_gets_few_requests(void **state)
 	start(4);
 	run(g, 20 * ENV_SEC);
 	assert_all_have_report(4);
-	/* A node may see it before its entry arrives. */
-	assert_in_range(reports_sent, 0, 4);
+	/* A few nodes may see it before its entry arrives. Each exchanges two messages. */
+	assert_in_range(reports_sent, 0, NODES_MAX / 2);
 }
 
 static bool lose_joins(const struct letter *l)

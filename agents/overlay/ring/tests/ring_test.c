@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Positions, neighbours, where an arc is split. Whole nodes: xosd/node_test.c. */
 #include "ring_fixture.h"
+#include <common/env/level.h>
 #include <common/wire/generated/copy.h>
 
 static void test_between(void **state)
@@ -387,6 +388,8 @@ static uint8_t ask(uint8_t id, struct wire_ring_renew *m)
 
 	m->grid = ring->hard.grid;
 	m->query_id = 1;
+	m->level = FEATURE_LEVEL_MAX;
+	m->has_level = true;
 	answered = 0xff;
 	assert_int_equal(wire_encode(&wire_ring_renew_msg, m, &b), 0);
 	assert_int_equal(wire_header_decode(buf_bytes(&b), &h), 0);
