@@ -92,8 +92,6 @@ struct agent_service {
 
 #define AGENT_SIGNALS 3
 
-struct agent;
-
 /* @flush runs before the event loop waits, and @close in agent_end(). */
 struct agent_store_ops {
 	void (*flush)(struct agent *a);
