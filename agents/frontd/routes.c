@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include <common/base/be.h>
+#include <common/base/size.h>
 #include <common/daemon/log.h>
 #include <common/secure/file.h>
 #include <grid/desired/site_files.h>
@@ -108,7 +109,7 @@ bool routes_load(struct routes **current, const char *dir)
 	struct bytes file = site_file_map(secure_path(path, dir, SITE_ROUTES_FILE)), rest = file;
 	uint32_t n = 0, len;
 	struct routes *all =
-		take_number(&rest, &n) ? calloc(1, sizeof(*all) + n * sizeof(*all->v)) : NULL;
+		take_number(&rest, &n) ? calloc(1, struct_size(all, v, n)) : NULL;
 
 	if (!all) {
 		site_file_unmap(file);

@@ -141,7 +141,7 @@ struct bytes group_serialize(const struct group *g, struct buf *mem)
 
 	xassert(mem->cap - mem->len >= GROUP_ENCODE_MEM);
 	if (g->n > GROUP_LISTED_MAX) {
-		cursor.packed = pack(g, buf_of(b.data + b.cap, GROUP_PACKED_MAX));
+		cursor.packed = pack(g, buf_of(mem->data + mem->len + b.cap, GROUP_PACKED_MAX));
 		cursor.packed_count = g->n;
 		cursor.has_packed = cursor.has_packed_count = true;
 		/* The packed form has this one entry (Documentation/wire/pubsub.yaml). */

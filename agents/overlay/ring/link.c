@@ -148,7 +148,7 @@ static int transmit(struct ring_link *l, const struct env_peer *to, enum env_cha
 /* Return: 0, or -ENOBUFS if the messages are still in the outbox. */
 static int outbox_flush(struct ring_link *l, struct ring_outbox *o)
 {
-	uint8_t *front = o->messages.data - OUTBOX_FRONT;
+	uint8_t *front = o->front;
 	size_t len = OUTBOX_FRONT + o->messages.len;
 	uint16_t type = be16_load(o->messages.data);
 	uint8_t first[WIRE_TLV_LEN];
@@ -249,6 +249,7 @@ void ring_link_init(struct ring_link *l, struct arena *arena, struct env *env,
 	for (int i = 0; i < RING_LINK_PEERS; i++) {
 		uint8_t *mem = arena_alloc(arena, RING_LINK_BATCH_MAX);
 
+		l->outbox[i].front = mem;
 		l->outbox[i].messages = buf_of(mem + OUTBOX_FRONT,
 					       RING_LINK_BATCH_MAX - OUTBOX_FRONT - TRAILER_LEN);
 		cds_list_add_tail(&l->outbox[i].node, &l->spare);

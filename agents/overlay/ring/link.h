@@ -48,6 +48,7 @@ struct ring_link_peer {
  * @to: their destination
  * @until_ns: until when they are kept if the send queue is full
  * @n: their number
+ * @front: its memory, which begins with space for the headers
  * @messages: the messages
  */
 struct ring_outbox {
@@ -56,6 +57,7 @@ struct ring_outbox {
 	struct env_peer to;
 	uint64_t until_ns;
 	uint32_t n;
+	uint8_t *front;
 	struct buf messages;
 };
 
