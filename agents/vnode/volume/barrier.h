@@ -3,8 +3,8 @@
  * The output barrier. A program's output may leave when a majority has confirmed the primary after
  * that output was produced. Concurrent waiters share one confirmation and one file system sync.
  *
- * Under the volume's lease no confirmation is needed. Below feature level 3 a confirmation is itself
- * a short lease, and a new primary holds its output back until that of its predecessor has ended.
+ * Under the volume's lease no confirmation is needed. Without that lease a confirmation is itself
+ * a short one, and a new primary holds its output back until that of its predecessor has ended.
  */
 #ifndef _XOS_VOLUME_BARRIER_H
 #define _XOS_VOLUME_BARRIER_H

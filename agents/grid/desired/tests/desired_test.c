@@ -297,6 +297,7 @@ static void test_migrated_spec_can_be_changed(void **state)
 	struct vnode_spec spec;
 
 	put_old_vnode("db", 3, "");
+	assert_true(vnode_spec_find(s, "db", &spec));
 	change = vnode_spec_change(s, "db", &(struct vnode_spec){ .replicas = 0 }, memory);
 	assert_int_equal(apply(&change, 1), 0);
 	assert_false(vnode_spec_find(s, "db", &spec));
