@@ -40,8 +40,8 @@ attribute-sets:
       - { name: directory, type: string, max-len: 512, required: true, doc: Has a subdirectory for each machine. }
       - { name: where, type: string, max-len: 2048, required: true, doc: Query for the machines. }
       - { name: since, type: u64, required: true, doc: "Last change of the directory, the recipients or the command, in seconds since 1970." }
-      - { name: recipients, type: string, max-len: 4096, doc: "Public keys for age, separated by commas. Needs feature level 3." }
-      - { name: upload, type: string, max-len: 2048, doc: Shell command that copies a backup off the grid. Needs feature level 3. }
+      - { name: recipients, type: string, max-len: 4096, doc: "Public keys for age, separated by commas." }
+      - { name: upload, type: string, max-len: 2048, doc: Shell command that copies a backup off the grid. }
   - name: backup-result
     doc: The value of a machine's entry of the kind "backup-result". Times are seconds since 1970.
     attributes:

@@ -431,7 +431,7 @@ messages:
       - { name: chunks, type: flag, doc: "The sender can read values that are stored in chunks." }
       - { name: listing, type: flag, doc: "The first 48 bytes of each value suffice. Release 0.1.0 sends all." }
       - { name: repair-from, type: u8, checks: {max: 6}, doc: "Fetch the start of the range from this class first. Releases before 0.3.0 do not." }
-      - { name: shallow, type: flag, doc: "Omit subkeys, which exist from feature level 3 on." }
+      - { name: shallow, type: flag, doc: "Omit subkeys." }
   - name: dht-scan-answer
     doc: Answer to dht-scan.
     attributes:

@@ -216,7 +216,7 @@ messages:
       - { name: op, type: u64, required: true, doc: From the request. }
       - { name: count, type: u32, required: true, doc: Subscriptions. }
   - name: pubsub-attach
-    doc: From a node that is not in the list of a topic to one that is, every 2 seconds. Needs feature level 3.
+    doc: From a node that is not in the list of a topic to one that is, every 2 seconds.
     attributes:
       - { name: grid, type: u64, required: true, doc: Identity of the grid. }
       - { name: topic, type: binary, min-len: 1, max-len: pubsub-topic-len, required: true, doc: Topic. }

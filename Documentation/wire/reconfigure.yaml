@@ -66,7 +66,7 @@ messages:
       - { name: ticket, type: u64, required: true, doc: From the receiver's first report. }
       - { name: role, type: u8, enum: reconfigure-role, required: true, doc: The receiver's role. }
       - { name: class, type: u8, checks: {max: 6}, required: true, doc: The class of a learner. }
-      - { name: streamed, type: flag, doc: "The copy uses reconfigure-fetch. Without this flag, a node takes no part." }
+      - { name: streamed, type: flag, doc: "Always set, because a node of release 0.4.0 takes no part without it." }
 
   - name: reconfigure-report
     doc: The response to reconfigure-request; also sent when a step is complete.

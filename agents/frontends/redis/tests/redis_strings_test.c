@@ -201,7 +201,9 @@ static void test_parts_beside_writers(void **state)
 
 		assert_int_equal(first, strtol(second, NULL, 10));
 	}
-	assert_true(commits_of(1)->committed > 20);
+	/* The writes of a contended key are forwarded to any one node. */
+	assert_true(commits_of(0)->committed + commits_of(1)->committed + commits_of(2)->committed >
+		    20);
 }
 
 /* The string changes after its chunk was read, and before the script's reads are validated. */
