@@ -15,7 +15,7 @@ static const struct agent_service *fixed_service(void);
 #include "../../../../agents/handoffd/main.c"
 #undef grid_follower
 
-constexpr uint64_t FIXED_POLL_NS = 50 * ENV_MS;
+constexpr uint64_t FIXED_POLL_NS = 100 * ENV_MS;
 
 static struct env_timer fixed_timer;
 
@@ -27,7 +27,7 @@ static struct xos_addr fixed_addr(const char *text, uint16_t port)
 	return addr;
 }
 
-static void fixed_poll(void *ctx)
+static void fixed_load(struct agent *a, FILE *f)
 {
 	static uint8_t spec_mem[WIRE_VIP_SPEC_SIZE_MAX], placement_mem[WIRE_VIP_PLACEMENT_SIZE_MAX];
 	struct buf spec_buf = buf_of(spec_mem, sizeof(spec_mem));
@@ -37,13 +37,11 @@ static void fixed_poll(void *ctx)
 	struct desired_change changes[] = { { .kind = VIP_KIND, .name = vip },
 					    { .kind = VIP_PLACEMENT_KIND, .name = vip } };
 	struct vip_placement p = { .generation = 2 };
-	FILE *f = fopen(getenv("XOS_FIXED_VIP"), "re");
 	struct vip_spec spec = {};
 	struct desired_state *next;
-	struct agent *a = ctx;
 	uint32_t weight;
 
-	xassert(f && fscanf(f, "%63s %63s %63s %63s", vip, via, contact, standby) == 4);
+	xassert(fscanf(f, "%63s %63s %63s %63s", vip, via, contact, standby) == 4);
 	spec.via = fixed_addr(via, 0);
 	p.contact = fixed_addr(contact, HANDOFFD_PORT);
 	p.standby = fixed_addr(standby, HANDOFFD_PORT);
@@ -58,17 +56,28 @@ static void fixed_poll(void *ctx)
 						    .weight = weight,
 						    .drain = !strcmp(state, "draining") };
 	}
-	fclose(f);
 	xassert(!vip_spec_encode(&spec, &spec_buf) && !vip_placement_encode(&p, &placement_buf));
 	changes[0].value = buf_bytes(&spec_buf);
 	changes[1].value = buf_bytes(&placement_buf);
 	xassert(!desired_state_apply(desired_current(a->desired), changes, 2, 1, &next));
-	if (next->version != desired_current(a->desired)->version) {
-		desired_adopt(a->desired, next, true);
-	} else {
-		free(next);
-		desired_confirm(a->desired);
+	desired_adopt(a->desired, next, true);
+}
+
+static void fixed_poll(void *ctx)
+{
+	static char loaded[4096];
+	char text[sizeof(loaded)] = "";
+	FILE *f = fopen(getenv("XOS_FIXED_VIP"), "re");
+	struct agent *a = ctx;
+
+	xassert(f && fread(text, 1, sizeof(text) - 1, f));
+	if (strcmp(text, loaded)) {
+		strcpy(loaded, text);
+		rewind(f);
+		fixed_load(a, f);
 	}
+	fclose(f);
+	desired_confirm(a->desired);
 	env_timer_set(env_uv_env(a->env), &fixed_timer, FIXED_POLL_NS);
 }
 
