@@ -63,7 +63,7 @@ is "$(members m1)" "$expected" "with these weights and states"
 if release_is_last; then
 	load >load.out 2>load.err &
 	load=$!
-	for m in m2 m3 m1; do
+	for m in m3 m2 m1; do
 		run_fail "the grid has not imported the vip before $m is upgraded" imported
 		machine_stop $m
 		must "$m is upgraded" machine_start new $m

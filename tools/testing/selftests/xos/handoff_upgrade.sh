@@ -88,16 +88,16 @@ spawn ip netns exec "$(ns_name cl)" "$XOS_HELPERS/handoff_load" client $vip $por
 load=$!
 run_ok "clients connect" wait_until 60 grep -q connected "$XOS_TMP/load"
 
-holds "the standby is upgraded" upgrade n2
 holds "a member drains" move_all s1 s2
 holds "and is upgraded" upgrade s1
-is "$(upgraded)" "n2 s1" "the group has both versions"
+is "$(upgraded)" s1 "the group has both versions"
 holds "connections move from old to new" move_all s2 s1
 holds "and from new to old" move_all s1 s2
-run_ok "the new standby has the table of the old contact node" wait_until 60 same_clients
 holds "the other member drains" move_all s2 s1
 holds "and is upgraded" upgrade s2
-holds "so is the contact node" upgrade n
+holds "so is the standby" upgrade n2
+run_ok "it has the table of the old contact node" wait_until 60 same_clients
+holds "the contact node is upgraded" upgrade n
 is "$(upgraded)" "n n2 s1 s2" "the group has one version"
 run_ok "the agents report that the import needs xosd" wait_until 60 grep -q 'until xosd runs' "$XOS_TMP/n.log"
 xosd_start
