@@ -44,7 +44,7 @@ run_fail_with 'not a service' "commands for services are refused" ctl 0 vnode po
 is "$(inside 'cat greeting' 0) $(inside 'stat -c %h.%U link' 1) $(inside 'echo $A $PWD' 2)" \
 	"hello 2.nobody b c $data" "each gateway reaches the program, which has its files and environment"
 matches "$(ctl 3 vnode logs app)" 'shell is listening' "its output is shown"
-prints_nothing "the machine sees neither its files nor its port" eval "ls -A $data && ss -Hltn sport 80"
+prints_nothing "the machine sees neither its files nor its port" eval "test ! -e $data && ss -Hltn sport 80"
 is "$(inside "cat $g/group.key /dev/loop0 /proc/1/environ 2>&1 | grep -c denied; pgrep vnoded")" 3 \
 	"it sees no credentials, devices or agents"
 spawn /usr/bin/python3 -IS shell.py serve 9999 >outside.log
