@@ -192,18 +192,19 @@ static void test_parts_beside_writers(void **state)
 	static const char write[] = "BITFIELD s INCRBY u8 #0 1 INCRBY u8 #70000 1";
 	static const char read[] = "BITFIELD_RO s GET u8 #0 GET u8 #70000";
 	struct conn *c = conn_to(0), *writers[] = { conn_to(1), conn_to(2) };
+	long last = 0, changes = 0;
 
 	say(writers[0], "PING");
 	say(writers[1], "PING");
-	for (int i = 0; i < 20; i++) {
+	for (int i = 0; i < 1000 && changes < 20; i++) {
 		char *second;
 		long first = strtol(beside(c, read, writers, write) + 1, &second, 10);
 
 		assert_int_equal(first, strtol(second, NULL, 10));
+		changes += first != last;
+		last = first;
 	}
-	/* The writes of a contended key are forwarded to any one node. */
-	assert_true(commits_of(0)->committed + commits_of(1)->committed + commits_of(2)->committed >
-		    20);
+	assert_int_equal(changes, 20);
 }
 
 /* The string changes after its chunk was read, and before the script's reads are validated. */
