@@ -9,7 +9,6 @@
 . "$(dirname "$0")/lib/grid.sh"
 
 export XOS_GRID_CONF='collect-seconds = 1'
-reports() { [[ $(ctl new "$1" status) =~ $2 ]]; }
 keys_at() { redis_all "$1" <<<'KEYS *'; }
 
 start_grid() {
@@ -31,10 +30,16 @@ start_grid
 fence_node_2 old
 must "the other nodes die" grid_stop KILL 0 1
 for i in 0 2; do must "node $i starts as the new version" grid new start $i; done
-must "the fence of the release keeps node 2 waiting" eventually reports 2 'this node was fenced'
-run_fail_with 'no response|unavailable|try again' "it does not serve the deleted key" ctl new 2 -w 1000 key get gone
-must "with both other nodes it returns" grid_start new 1
-must "one of them stops" grid_stop TERM 1
+must "node 2 learns of the release's fence" eventually grep 'this node was fenced' "$g/2/log"
+if release_since 0.4.0; then
+	is "$(keys_at 2)" kept "it serves with one other node, without the deleted key"
+else
+	# A fence of 0.3.0 ends only with a majority of the other replicas.
+	run_fail_with 'no response|unavailable|try again' "it does not serve the deleted key" \
+		ctl new 2 -w 1000 key get gone
+fi
+must "node 1 returns" grid_start new 1
+must "and stops again" grid_stop TERM 1
 is "$(keys_at 2)" kept "only the remaining key is left"
 
 if full && release_is_last; then
