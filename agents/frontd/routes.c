@@ -108,8 +108,7 @@ bool routes_load(struct routes **current, const char *dir)
 	char path[SECURE_PATH_MAX];
 	struct bytes file = site_file_map(secure_path(path, dir, SITE_ROUTES_FILE)), rest = file;
 	uint32_t n = 0, len;
-	struct routes *all =
-		take_number(&rest, &n) ? calloc(1, struct_size(all, v, n)) : NULL;
+	struct routes *all = take_number(&rest, &n) ? calloc(1, struct_size(all, v, n)) : NULL;
 
 	if (!all) {
 		site_file_unmap(file);
