@@ -67,14 +67,11 @@ static bool is_earliest(struct layout1_search *s, uint64_t first)
 {
 	uint64_t previous = s->next_unmoved;
 
-	if (!s->unmoved) {
-		s->any_moved = first != NO_BATCH;
+	if (!s->unmoved)
 		return s->reads > 1 && first <= previous;
-	}
 	s->next_unmoved = first;
-	/* An empty result skips no message: its reader checks the topic's item and tries again. */
 	if (s->reads == 2)
-		return (first == NO_BATCH && !s->any_moved) || MUTANT(pubsub_search_misses_move);
+		return MUTANT(pubsub_search_misses_move);
 	return first == previous;
 }
 

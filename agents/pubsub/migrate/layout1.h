@@ -27,7 +27,6 @@ struct bytes layout1_convert_key(uint8_t mem[static PUBSUB_KEY_MAX], struct byte
  * @unmoved: the current read, or the result, is a page of layout 1
  * @reads: private
  * @next_unmoved: private
- * @any_moved: private
  *
  * The result starts with the batch of @number, or else with the next later one. It is a page of
  * one layout, so the caller must read again where its numbers have a gap.
@@ -39,7 +38,6 @@ struct layout1_search {
 	bool unmoved;
 	uint32_t reads;
 	uint64_t next_unmoved;
-	bool any_moved;
 };
 
 /* A read has ended. Return: false if @ended is the result; otherwise the caller starts @next. */
