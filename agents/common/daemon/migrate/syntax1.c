@@ -99,7 +99,7 @@ int migrate_syntax1_check(struct args *a, const char *data_dir)
 			o = named;
 			text = strpbrk(text, "=:") + 1;
 		}
-		if (!o || !value_differs(o, text, old))
+		if (!o || o->scope & CONFIG_REMOVED || !value_differs(o, text, old))
 			continue;
 		/* Another reading of data-dir matters only if there is data under that name. */
 		if ((const char *)a->config + o->offset == data_dir ? datadir_has(old, "identity") :
