@@ -59,6 +59,9 @@ static void uplink_locate(struct local_vip *v)
 	else if (!u->address.index)
 		FAULT(u, "no interface is in the address's subnet; set \"via\" or \"dev\" with "
 			 "\"xosctl vip change\"");
+	/* Releases before 0.3.0 left the contact address on the interface, without a mark. */
+	if (v->from_file && !xos_addr_is_zero(&v->spec.via) && host_find(host, &u->address))
+		host_find(host, &u->address)->ours = true;
 }
 
 /* Name the uplink to the module. The source address that it has is kept if it is on the uplink. */
