@@ -51,7 +51,7 @@
 #define FILTER_LOOK	4096
 /* RocksDB rewrites a row about ten times, which for longer rows costs more than a page of SQLite. */
 #define CONVERT_ROW	1024
-/* A node that writes fewer keys gains nothing, and keeps a format that an older release can read. */
+/* A node that writes fewer keys gains nothing. */
 #define CONVERT_MOVED	8192
 /* Looks between two attempts. */
 #define CONVERT_LOOKS	60

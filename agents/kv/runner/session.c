@@ -15,7 +15,7 @@
 #define BATCH_WAIT_NS  (250 * ENV_MS)
 
 _Static_assert(WRITE_BATCH_MAX <= TXN_SMALL_KEYS && WRITE_BATCH_BYTES <= TXN_SMALL_BYTES,
-	       "nodes of older releases must accept a batch");
+	       "a batch must be a small transaction");
 
 /**
  * struct write_batch - puts and deletes that commit together

@@ -14,7 +14,7 @@
 #define FORMAT_PLAIN	 1
 /* It has a journal, and page checksums. */
 #define FORMAT_SUMMED	 3
-/* A batch with this many bytes of long values converts FORMAT_SUMMED, which older releases can read. */
+/* A batch with this many bytes of long values converts FORMAT_SUMMED; a small store gains nothing. */
 #define CONVERT_BYTES	 (32 * 1024ULL)
 /* So does this number of changed rows, because patches are worth it for a busy node. */
 #define CONVERT_ROWS	 8192
