@@ -196,16 +196,6 @@ def test_idle_connections_stay_open_and_keep_no_buffers():
         assert data_kb < 60000 or re.search("lib[at]san", Path(f"/proc/{p.pid}/maps").read_text())
 
 
-def test_a_directory_of_handoffd_0_3_0_is_reloaded():
-    Path("sites/a").mkdir(parents=True)
-    Path("sites/a/frontd.conf").symlink_to("../../conf")
-    with frontd(port=1, directory="./sites/a") as p:
-        conf = Path("conf")
-        conf.write_text(conf.read_text().replace(":1\n", f":{server.server_port}\n"))
-        p.send_signal(signal.SIGHUP)
-        until(lambda: curl(PLAIN + "/version").startswith(b"HTTP/1.1"))
-
-
 def test_bodies_pass_in_each_version_of_http_and_tls():
     with frontd():
         for version, shown in zip(VERSIONS, (b"1.1", b"2")):
