@@ -3,6 +3,7 @@
  * A vip in the grid's desired state (Documentation/wire/vip.yaml has the meaning of the fields).
  * To create, change or delete a vip, write or remove the entry (VIP_KIND, vip_entry_name()).
  * handoffd does the rest, and reports in the entry of VIP_PLACEMENT_KIND with the same name.
+ * A vip of one port, which only the import from handoffd.conf creates, is named ADDRESS:PORT.
  * Decoded strings borrow the entry's value.
  */
 #ifndef _XOS_DSERVER_GRID_ENTRY_H

@@ -147,6 +147,15 @@ static bool shares_via(const struct file_vips *file, const struct file_vip *f)
 	return false;
 }
 
+static bool shares_address(const struct file_vips *file, const struct file_vip *f)
+{
+	for (const struct file_vip *o = file->v; o < file->v + file->n; o++) {
+		if (o != f && !memcmp(o->addr.ip, f->addr.ip, sizeof(f->addr.ip)))
+			return true;
+	}
+	return false;
+}
+
 static void import_done(void *ctx, int err, struct bytes why)
 {
 	struct vips *all = ctx;
@@ -167,6 +176,11 @@ static void import_done(void *ctx, int err, struct bytes why)
 		log_say(ENV_WARN,
 			"vip %s shares its next hop with another vip, but they no longer fail over "
 			"together; give it its own with \"xosctl vip change ADDRESS via ADDRESS\"",
+			name);
+	if (!err && shares_address(&all->file, f))
+		log_say(ENV_WARN,
+			"vip %s shares its address with another vip, but each chooses its own "
+			"contact node; give both the same two machines, or different addresses",
 			name);
 }
 
@@ -293,8 +307,6 @@ static int add_machines(struct vip_spec *spec, const struct group *g, struct buf
 {
 	char ip[XOS_ADDR_STR_MAX];
 
-	if (spec->machines.len)
-		buf_append(&list, spec->machines.data, spec->machines.len);
 	for (const struct group_member *m = g->member; m < g->member + g->n; m++) {
 		if (list.len && vip_spec_allows(spec, group_member_name(m), &m->addr))
 			continue;
@@ -322,14 +334,12 @@ static void add_overrides(struct vip_spec *spec, const struct group *g)
 	}
 }
 
-static void add_change(struct file_vip_import *out, const char *kind, const char *name,
-		       struct bytes value, const struct desired_entry *old)
+/* The update fails if the entry exists. */
+static void add_change(struct file_vip_import *out, const char *kind, struct bytes value)
 {
-	out->changes[out->n++] = (struct desired_change){ .kind = kind,
-							  .name = name,
-							  .value = value,
-							  .conditional = true,
-							  .expected = old ? old->version : 0 };
+	out->changes[out->n++] = (struct desired_change){
+		.kind = kind, .name = out->name, .value = value, .conditional = true
+	};
 }
 
 static int add_placement(const struct file_vip *f, const struct group *g, uint64_t generation,
@@ -347,7 +357,7 @@ static int add_placement(const struct file_vip *f, const struct group *g, uint64
 		p.members[p.n++] =
 			(struct wire_vip_member){ .name = group_member_name(m), .addr = m->addr };
 	err = vip_placement_encode(&p, &b);
-	add_change(out, VIP_PLACEMENT_KIND, out->name, buf_bytes(&b), NULL);
+	add_change(out, VIP_PLACEMENT_KIND, buf_bytes(&b));
 	return err;
 }
 
@@ -364,34 +374,27 @@ int file_vip_import_make(const struct file_vip *f, const struct group *g,
 			 const struct desired_state *s, uint64_t generation,
 			 struct file_vip_import *out)
 {
-	const struct desired_entry *old =
-		desired_find(s, VIP_KIND, vip_entry_name(&f->addr, out->name));
+	bool listed = desired_find(s, VIP_KIND, xos_addr_format(&f->addr, out->name));
 	bool placed = desired_find(s, VIP_PLACEMENT_KIND, out->name);
 	struct buf b = buf_of(out->spec, sizeof(out->spec));
 	struct vip_spec spec = spec_of(f);
-	int err = old ? vip_spec_decode(old->value, &spec) : 0;
-	bool listed = old && (!f->addr.port || has_port(&spec, f->addr.port));
+	int err = 0;
 
 	out->n = 0;
-	add_change(out, DESIRED_FILE_VIP, xos_addr_format(&f->addr, out->marker),
-		   bytes_str("imported"), NULL);
-	if (err || (listed && placed))
-		return err;
+	add_change(out, DESIRED_FILE_VIP, bytes_str("imported"));
+	if (listed && placed)
+		return 0;
 	if (!all_reported(g))
 		return -EAGAIN;
 	if (!placed)
 		err = add_placement(f, g, generation, out);
 	if (err || listed)
 		return err;
-	if (f->addr.port)
-		add_port(&spec, f->addr.port);
-	else
+	if (!f->addr.port)
 		add_served_ports(&spec, g);
-	if (!old)
-		add_overrides(&spec, g);
-	if (!old || spec.machines.len)
-		err = add_machines(&spec, g, buf_of(out->machines, sizeof(out->machines)));
+	add_overrides(&spec, g);
+	err = add_machines(&spec, g, buf_of(out->machines, sizeof(out->machines)));
 	err = err ?: vip_spec_encode(&spec, &b);
-	add_change(out, VIP_KIND, out->name, buf_bytes(&b), old);
+	add_change(out, VIP_KIND, buf_bytes(&b));
 	return err;
 }

@@ -51,7 +51,6 @@ struct file_vip_import {
 	uint32_t n;
 	struct desired_change changes[3];
 	char name[XOS_ADDR_STR_MAX];
-	char marker[XOS_ADDR_STR_MAX];
 	char machines[WIRE_VIP_SPEC_MACHINES_LEN_MAX + 1];
 	uint8_t spec[WIRE_VIP_SPEC_SIZE_MAX];
 	uint8_t placement[WIRE_VIP_PLACEMENT_SIZE_MAX];
@@ -84,7 +83,8 @@ void file_vip_follow(struct local_vip *v, const struct desired_state *s);
  * @generation: for a new placement
  * @out: result
  *
- * If the grid has the address already, its settings stay, and only a missing port is added.
+ * A vip of one port keeps the port in its name. It thus stays the same group, and the address leads
+ * to no other port of the members. If the grid has the vip already, its settings stay.
  *
  * Return: 0; -EAGAIN if it needs the contact node, or the members' reports; another negative errno.
  */

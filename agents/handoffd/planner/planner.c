@@ -313,7 +313,7 @@ struct planner *planner_create(struct desired *desired, const struct xos_addr *v
 		return NULL;
 	p->desired = desired;
 	p->env = desired_host(desired)->env;
-	vip_entry_name(vip, p->name);
+	xos_addr_format(vip, p->name);
 	p->search.agent = "handoffd";
 	p->search.used = p->used;
 	p->search.seed = crc32c(0, vip->ip, sizeof(vip->ip));

@@ -76,7 +76,7 @@ struct site_status {
  * struct local_vip - any vip of the grid
  * @node: in &vips.list
  * @all: all vips
- * @addr: its address; it has a port only with @from_file
+ * @addr: its address; with a port, the vip has only that one
  * @name: the same as text
  * @from_file: the grid has not imported it yet; see migrate/file_vips.h
  * @wanted: this machine should take part

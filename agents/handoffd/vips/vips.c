@@ -57,7 +57,8 @@ static void read_entries(struct local_vip *v, const struct desired_state *s)
 	const struct desired_entry *e = desired_find(s, VIP_KIND, v->name);
 
 	v->spec_version = e && !vip_spec_decode(e->value, &v->spec) ? e->version : 0;
-	sites_add_ports(v->all->sites, &v->addr, &v->spec);
+	if (!v->addr.port)
+		sites_add_ports(v->all->sites, &v->addr, &v->spec);
 	e = desired_find(s, VIP_PLACEMENT_KIND, v->name);
 	v->placement_version = e ? e->version : 0;
 	if (!e || vip_placement_decode(e->value, &v->placement))
@@ -93,7 +94,7 @@ static void follow_desired(struct vips *all)
 	free(all->sites);
 	all->sites = sites_read(s);
 	desired_for_each(e, s, VIP_KIND) {
-		if (!xos_addr_parse(e->name, 0, &addr) && !addr.port && vip_address_usable(&addr))
+		if (!xos_addr_parse(e->name, 0, &addr) && vip_address_usable(&addr))
 			ensure(all, &addr);
 	}
 	for (const struct file_vip *f = all->file.v; f < all->file.v + all->file.n; f++) {

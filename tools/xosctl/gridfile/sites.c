@@ -106,7 +106,8 @@ static int check_vips(struct plan *p, const struct desired_state *planned, const
 
 	bare = site_bare_vip();
 	for (struct step *s = p->v; s < p->v + p->n && status == EXIT_OK; s++) {
-		if (!s->changes || strcmp(s->kind, VIP_KIND) || xos_addr_parse(s->name, 0, &addr))
+		if (!s->changes || strcmp(s->kind, VIP_KIND) || xos_addr_parse(s->name, 0, &addr) ||
+		    addr.port)
 			continue;
 		if (grid_vip_find(planned, &addr, &v)) {
 			status = sites_check_vip(all, &v);

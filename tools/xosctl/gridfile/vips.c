@@ -170,7 +170,7 @@ int vip_await_serving(const struct step *s)
 	status = grid_vip_await(s->vip, UINT64_MAX) ?: desired_read_latest(&state);
 	if (status != EXIT_OK)
 		return status;
-	grid_vip_find(state, s->vip, &v);
+	grid_vip_select(state, s->vip, &v);
 	for (uint32_t i = 0; i < v.placement.n; i++) {
 		if (v.placement.members[i].state == WIRE_VIP_STATE_SERVING)
 			return EXIT_OK;
@@ -218,8 +218,8 @@ static struct edit *edit_new(const struct plan *p, const struct xos_addr *addr, 
 	struct edit *e = scratch_alloc(sizeof(*e));
 
 	e->kind = kind;
-	grid_vip_find(p->state, addr, &e->old);
-	grid_vip_find(NULL, addr, &e->vip);
+	grid_vip_select(p->state, addr, &e->old);
+	grid_vip_find_exact(NULL, &e->old.addr, &e->vip);
 	return e;
 }
 
@@ -235,7 +235,7 @@ static int plan_vip(struct plan *p, const struct doc *t)
 		return status;
 	e = edit_new(p, &addr, EDIT_ADD);
 	status = plan_name(p, VIP_KIND, e->vip.name);
-	if (status == EXIT_OK && addr.port)
+	if (status == EXIT_OK && addr.port && !(e->vip.addr.port && doc_find(t, "port")))
 		status = take_port(p, e, scratch_printf("%u", addr.port));
 	return status ?: take_spec(p, e, t) ?: check_vip(p, e) ?: add_steps(p, e);
 }

@@ -279,7 +279,7 @@ static int edit_parse(struct edit *e, char *address, struct args args,
 
 	if (status != EXIT_OK)
 		return status;
-	if (!grid_vip_find(s, &addr, &e->old) && e->kind != EDIT_ADD)
+	if (!grid_vip_select(s, &addr, &e->old) && e->kind != EDIT_ADD)
 		return fail(EXIT_REFUSED, "the grid has no vip %s; see \"xosctl vip show\"",
 			    e->old.name);
 	e->vip = e->old;
@@ -293,7 +293,7 @@ static int edit_parse(struct edit *e, char *address, struct args args,
 			EXIT_REFUSED,
 			"vip %s belongs to the virtual node %.*s; change that, or add \"force\"",
 			e->old.name, (int)was->owner.len, was->owner.data);
-	if (e->kind == EDIT_DEL && sites_at(sites, &addr)) {
+	if (e->kind == EDIT_DEL && !e->vip.addr.port && sites_at(sites, &addr)) {
 		e->has_sites = true;
 		return e->port ?
 			       EXIT_OK :

@@ -46,13 +46,13 @@ static void warn_malformed(const char *what, const char *vip)
 		what, vip);
 }
 
-bool grid_vip_find(const struct desired_state *s, const struct xos_addr *addr, struct grid_vip *out)
+bool grid_vip_find_exact(const struct desired_state *s, const struct xos_addr *addr,
+			 struct grid_vip *out)
 {
 	const struct desired_entry *e;
 
 	*out = (struct grid_vip){ .state = s, .addr = *addr };
-	out->addr.port = 0;
-	vip_entry_name(addr, out->name);
+	xos_addr_format(addr, out->name);
 	e = s ? desired_find(s, VIP_KIND, out->name) : NULL;
 	if (!e)
 		return false;
@@ -63,6 +63,20 @@ bool grid_vip_find(const struct desired_state *s, const struct xos_addr *addr, s
 	if (e && vip_placement_decode(e->value, &out->placement))
 		warn_malformed("members", out->name);
 	return true;
+}
+
+bool grid_vip_find(const struct desired_state *s, const struct xos_addr *addr, struct grid_vip *out)
+{
+	struct xos_addr ip = *addr;
+
+	ip.port = 0;
+	return grid_vip_find_exact(s, &ip, out);
+}
+
+bool grid_vip_select(const struct desired_state *s, const struct xos_addr *addr,
+		     struct grid_vip *out)
+{
+	return (addr->port && grid_vip_find_exact(s, addr, out)) || grid_vip_find(s, addr, out);
 }
 
 static void print_setting(const char *key, struct bytes value)
@@ -183,7 +197,7 @@ static int poll_vip(struct desired_state **s, struct grid_vip *v)
 	usleep(VIP_POLL_US);
 	free(*s);
 	*s = grid_vip_state();
-	if (grid_vip_find(*s, &addr, v))
+	if (grid_vip_select(*s, &addr, v))
 		return EXIT_OK;
 	if (*s)
 		return fail(EXIT_REFUSED, "another command has deleted vip %s", v->name);

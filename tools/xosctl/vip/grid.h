@@ -53,6 +53,14 @@ struct desired_state *grid_vip_state(void);
 bool grid_vip_find(const struct desired_state *s, const struct xos_addr *addr,
 		   struct grid_vip *out);
 
+/* The same, but with a port it finds only the vip of that one port. */
+bool grid_vip_find_exact(const struct desired_state *s, const struct xos_addr *addr,
+			 struct grid_vip *out);
+
+/* The vip that a user means by @addr: that of the one port, otherwise that of the address. */
+bool grid_vip_select(const struct desired_state *s, const struct xos_addr *addr,
+		     struct grid_vip *out);
+
 /* Print the settings and the members, as part of an open object. */
 void grid_vip_print(const struct grid_vip *v);
 

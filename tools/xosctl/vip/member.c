@@ -222,7 +222,7 @@ static int member_write(const struct member_request *r, struct grid_vip *v, uint
 
 	if (status != EXIT_OK)
 		return status;
-	if (!grid_vip_find(s, &r->vip, v))
+	if (!grid_vip_select(s, &r->vip, v))
 		return fail(EXIT_REFUSED,
 			    "the grid has no vip %s; see \"xosctl vip show\". One of handoffd.conf "
 			    "is imported when all machines are upgraded; until then use "

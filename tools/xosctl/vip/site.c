@@ -55,7 +55,7 @@ void sites_print(const struct grid_vip *v)
 
 	print_open_array("sites");
 	sites_for_each(s, all) {
-		if (!site_port(s, &v->addr))
+		if (v->addr.port || !site_port(s, &v->addr))
 			continue;
 		print_break();
 		site_print(v, s);

@@ -111,6 +111,19 @@ static const struct xos_addr *announced(const struct grid_vip *v)
 	return xos_addr_is_zero(&v->spec.via) ? &v->addr : &v->spec.via;
 }
 
+static bool same_ip(const struct xos_addr *a, const struct xos_addr *b)
+{
+	return !memcmp(a->ip, b->ip, sizeof(a->ip));
+}
+
+/* Imported vips of one port may share their address, but no new vip joins them. */
+static bool collide(const struct grid_vip *v, const struct grid_vip *other)
+{
+	if (same_ip(&v->addr, &other->addr))
+		return !desired_find(other->state, VIP_KIND, v->name);
+	return same_ip(announced(v), announced(other));
+}
+
 int vip_validate(const struct grid_vip *v, const struct desired_state *s)
 {
 	int status = v->spec.check.len ? validate_check(v->spec.check) : EXIT_OK;
@@ -121,10 +134,16 @@ int vip_validate(const struct grid_vip *v, const struct desired_state *s)
 		status = validate_port(v, &v->spec.ports[i]);
 	if (status != EXIT_OK)
 		return status;
+	if (v->addr.port && (v->spec.ports_n != 1 || v->spec.ports->port != v->addr.port ||
+			     v->spec.ports->has_server || v->spec.ports->sites))
+		return fail(EXIT_REFUSED,
+			    "vip %s has only port %u, without \"server\"; for more, delete it and "
+			    "add a new vip",
+			    v->name, v->addr.port);
 	if (!vip_address_usable(&v->addr))
 		return fail(EXIT_SYNTAX,
 			    "%s cannot be a vip; give a unicast address of your network", v->name);
-	if (!vip_address_usable(announced(v)) || announced(v)->port ||
+	if (!vip_address_usable(announced(v)) || v->spec.via.port ||
 	    resolve_is_v4(announced(v)) != resolve_is_v4(&v->addr))
 		return fail(EXIT_SYNTAX, "via: give a unicast address of the same family as %s",
 			    v->name);
@@ -132,7 +151,7 @@ int vip_validate(const struct grid_vip *v, const struct desired_state *s)
 		return fail(EXIT_SYNTAX, "dev: give the name of a network interface");
 	desired_for_each(e, s, VIP_KIND) {
 		if (strcmp(e->name, v->name) && !xos_addr_parse(e->name, 0, &addr) &&
-		    grid_vip_find(s, &addr, &other) && xos_addr_eq(announced(&other), announced(v)))
+		    grid_vip_find_exact(s, &addr, &other) && collide(v, &other))
 			return fail(EXIT_REFUSED,
 				    "vip %s uses that address already; each vip needs its own",
 				    e->name);

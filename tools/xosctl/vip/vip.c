@@ -51,7 +51,7 @@ static int vip_item(void *ctx, uint16_t type, struct bytes msg)
 			   m.closed);
 	print_bool(PRINT_JSON, "tunnel", NULL, m.tunnel);
 	print_text("%s", m.tunnel ? "  answers by the contact node" : "");
-	if (!m.vip.port && l->n < DSERVER_VIP_MAX && grid_vip_find(l->state, &m.vip, &grid)) {
+	if (l->n < DSERVER_VIP_MAX && grid_vip_find_exact(l->state, &m.vip, &grid)) {
 		grid_vip_print(&grid);
 		l->local[l->n++] = m.vip;
 	}
@@ -70,7 +70,7 @@ static void show_remote(const struct listing *l)
 
 		for (uint32_t i = 0; i < l->n && !skip; i++)
 			skip = xos_addr_eq(&l->local[i], &addr);
-		if (!skip && grid_vip_find(l->state, &addr, &grid))
+		if (!skip && grid_vip_find_exact(l->state, &addr, &grid))
 			grid_vip_show(&grid);
 	}
 }

@@ -122,7 +122,7 @@ void console_vip(FILE *f, const struct status_view *v)
 		struct sites *sites = sites_read(v->desired);
 		struct xos_addr addr;
 
-		if (!xos_addr_parse(v->name, 0, &addr))
+		if (!xos_addr_parse(v->name, 0, &addr) && !addr.port)
 			sites_add_ports(sites, &addr, &spec);
 		free(sites);
 		put_spec(f, v, &spec);

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
+#include <grid/desired/kinds.h>
 #include <handoffd/migrate/file_vips.h>
 
 static struct desired_state *grid;
@@ -67,18 +68,17 @@ static int apply(const struct desired_change *changes, uint32_t n)
 	return err;
 }
 
-static void imported(void)
+static void imported(const char *name)
 {
 	assert_true(file_vip_pending(&file, grid));
 	assert_int_equal(file_vip_import_make(&file, &group, grid, 7, &import), 0);
 	assert_int_equal(apply(import.changes, import.n), 0);
 	assert_false(file_vip_pending(&file, grid));
-	assert_int_equal(vip_spec_decode(desired_find(grid, VIP_KIND, "203.0.113.1")->value, &spec),
+	assert_non_null(desired_find(grid, VIP_KIND, name));
+	assert_int_equal(vip_spec_decode(desired_find(grid, VIP_KIND, name)->value, &spec), 0);
+	assert_int_equal(vip_placement_decode(desired_find(grid, VIP_PLACEMENT_KIND, name)->value,
+					      &placement),
 			 0);
-	assert_int_equal(
-		vip_placement_decode(desired_find(grid, VIP_PLACEMENT_KIND, "203.0.113.1")->value,
-				     &placement),
-		0);
 }
 
 static void test_members_and_roles_stay(void **state)
@@ -89,7 +89,7 @@ static void test_members_and_roles_stay(void **state)
 	c->state = d->state = WIRE_DS_MEMBER_STATE_DRAINING;
 	c->health.listening[1] = c->health.served[1] = 8080;
 	d->self_drained = true;
-	imported();
+	imported("203.0.113.1");
 	assert_true(bytes_eq(spec.machines, bytes_str("192.0.2.1,192.0.2.2,192.0.2.3,192.0.2.4")));
 	assert_int_equal(spec.ports_n, 1);
 	assert_int_equal(spec.ports[0].port, 80);
@@ -119,36 +119,40 @@ static void test_deleted_vip_stays_deleted(void **state)
 		{ .kind = VIP_PLACEMENT_KIND, .name = "203.0.113.1", .remove = true },
 	};
 
-	imported();
+	imported("203.0.113.1");
 	assert_int_equal(apply(del, countof(del)), 0);
 	assert_false(file_vip_pending(&file, grid));
 	/* The same update from an agent with an old copy of the state. */
 	assert_int_equal(apply(import.changes, import.n), -EEXIST);
 }
 
-static void test_ports_of_one_address_merge(void **state)
+/* An entry without a port would lead to all ports of the members. */
+static void test_vip_of_one_port_opens_no_other(void **state)
 {
-	file.addr.port = 80;
-	imported();
 	file.addr.port = 443;
+	imported("203.0.113.1:443");
+	assert_int_equal(spec.ports_n, 1);
+	assert_int_equal(spec.ports[0].port, 443);
+	file.addr.port = 25;
 	member("c", "192.0.2.3", 1);
-	imported();
-	assert_int_equal(spec.ports_n, 2);
-	assert_int_equal(spec.ports[1].port, 443);
-	assert_true(bytes_eq(spec.machines, bytes_str("192.0.2.1,192.0.2.2,192.0.2.3")));
+	imported("203.0.113.1:25");
+	assert_int_equal(placement.n, 3);
+	assert_null(desired_find(grid, VIP_KIND, "203.0.113.1"));
 }
 
 static void test_vip_of_the_grid_is_unchanged(void **state)
 {
-	uint64_t version;
+	const struct desired_change unmark = { .kind = DESIRED_FILE_VIP,
+					       .name = "203.0.113.1",
+					       .remove = true };
 
-	file.addr.port = 80;
-	imported();
-	version = grid->version;
-	file.addr.port = 0;
+	imported("203.0.113.1");
+	assert_int_equal(apply(&unmark, 1), 0);
+	member("c", "192.0.2.3", 1);
 	group.self_contact = false;
-	imported();
-	assert_int_equal(desired_find(grid, VIP_KIND, "203.0.113.1")->version, version);
+	imported("203.0.113.1");
+	assert_true(bytes_eq(spec.machines, bytes_str("192.0.2.1,192.0.2.2")));
+	assert_int_equal(placement.n, 2);
 }
 
 static void test_options(void **state)
@@ -191,7 +195,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(test_members_and_roles_stay),	 TEST(test_needs_contact_node_and_reports),
-		TEST(test_deleted_vip_stays_deleted),	 TEST(test_ports_of_one_address_merge),
+		TEST(test_deleted_vip_stays_deleted),	 TEST(test_vip_of_one_port_opens_no_other),
 		TEST(test_vip_of_the_grid_is_unchanged), TEST(test_options),
 	};
 

@@ -11,6 +11,8 @@
 . "$(dirname "$0")/handoff_lib.sh"
 path_ms=0
 handoffd=$XOS_BIN/handoffd
+file_vip=$vip
+[ -z "${XOS_ONE_PORT:-}" ] || file_vip=$vip_host:$port
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
 old=$XOS_TOP/build/last-release/handoffd
@@ -21,20 +23,20 @@ old_ctl() { "${old%/*}/xosctl" -r "$XOS_TMP/run/n" "$@"; }
 member_set() { # namespace, "state", value
 	local verb=drain
 	[ "$3" = draining ] || verb=undrain
-	${changes:-old_ctl} member $verb "$1" vip $vip
+	${changes:-old_ctl} member $verb "$1" vip "$file_vip"
 }
 file_agent() { # namespace
 	local more_conf
-	more_conf="vip = $vip contact $(grid_addr n) standby $(grid_addr n2)"
+	more_conf="vip = $file_vip contact $(grid_addr n) standby $(grid_addr n2)"
 	[[ $1 = s* ]] || more_conf+=$'\n'"contact-address = $front$subnet dev eth0"
 	grid_agent "$1"
 }
 file_group() {
 	local s
 	for s in n n2 s1 s2; do handoffd=$old file_agent $s; done
-	wait_until 60 old_ctl member add n2 vip $vip addr "$(grid_addr n2)" weight 0 || return
+	wait_until 60 old_ctl member add n2 vip "$file_vip" addr "$(grid_addr n2)" weight 0 || return
 	for s in s1 s2; do
-		old_ctl member add $s vip $vip addr "$(grid_addr $s)" && wait_until 60 old_runs $s || return
+		old_ctl member add $s vip "$file_vip" addr "$(grid_addr $s)" && wait_until 60 old_runs $s || return
 	done
 }
 old_runs() { [ -S "$XOS_TMP/run/$1/handoff-app.sock" ]; }
@@ -73,6 +75,7 @@ move_all() { # from, to
 }
 clients() { ctl "$1" -j conn show | jq -c '.clients[] | [.client, .member]' | sort; }
 same_clients() { [ "$(clients n | grep . || echo none)" = "$(clients n2)" ]; }
+reaches() { ns "$1" timeout "$(slowed 5)" bash -c ": </dev/tcp/$vip/$2"; } # namespace, port
 
 grid_make s1 s2
 grid_standby n2 2001:db8:5::99
@@ -108,6 +111,18 @@ kill -USR1 $load
 wait $load
 is $? 0 "all connections are whole: $(tail -n 1 "$XOS_TMP/load")"
 is "$(resets)" 0 "no member sent a reset"
+for s in s1 s2; do
+	may_exit spawn ip netns exec "$(ns_name $s)" python3 -Sc 'import socket, time
+s = socket.create_server(("::", 22), family=socket.AF_INET6, dualstack_ipv6=True)
+time.sleep(600)'
+	holds "$s listens on another port" wait_until 60 eval "ns $s ss -Hltn 'sport = :22' | grep -q ."
+done
+if [ -n "${XOS_ONE_PORT:-}" ]; then
+	run_ok "clients reach the vip's port" reaches cl $port
+	run_fail_with refused "but not the other one" reaches cl 22
+else
+	run_ok "a vip without a port leads there too" reaches cl 22
+fi
 [ "$_failed" -eq 0 ] || tail -n 15 "$XOS_TMP"/*.log | diag
 stop "$xosd"
 grid_stop
