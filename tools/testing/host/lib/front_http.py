@@ -139,10 +139,10 @@ def connect(port=PORT):
 
 
 @contextlib.contextmanager
-def frontd(*options, port=None, directory="more"):
+def frontd(*options, port=None):
     Path("conf").write_text("\n".join([
         "[node]", "run-dir = .", "user =", "[tls]", "certificate = site.pem", "key = site.key",
-        f"certificate-dir = {directory}", "[front]", f"port = {PORT}", f"tls-port = {TLS_PORT}",
+        "certificate-dir = more", "[front]", f"port = {PORT}", f"tls-port = {TLS_PORT}",
         f"server = 127.0.0.1:{port or server.server_port}", *options, ""]))
     with open("log", "w") as log:
         p = subprocess.Popen([FRONTD, "--config", "conf"], stderr=log)
