@@ -28,6 +28,7 @@
 #include <common/env/socket.h>
 #include <common/secure/pki/join.h>
 #include <common/secure/proof.h>
+#include <common/secure/release.h>
 #include <grid/hub/backups.h>
 #include <grid/desired/claims.h>
 #include <grid/agent/service.h>
@@ -226,6 +227,8 @@ static int setup_network(struct xosd *x)
 	tls_names_add_machine(&x->config, &a->credentials);
 	if (agent_network(a, (uint32_t)x->config.conns_max, (uint32_t)x->config.lease_ms))
 		return -1;
+	if (x->config.create)
+		secure_hear_older(a->secure);
 	if (x->config.kernel_lookup) {
 		err = kernel_lookup_attach(&x->kernel, env_uv_env(a->env), &a->id,
 					   env_uv_dgram_fd(a->env));

@@ -47,7 +47,7 @@ static void refused_remove(struct peer_releases *r, uint32_t i)
 int release_greeted(struct secure *s, const struct wire_peer_hello *hello)
 {
 	uint8_t level = hello->has_level ? hello->level : feature_level_by_version(hello->program);
-	const struct release_peer peer = peer_of(hello);
+	struct release_peer peer = peer_of(hello);
 	struct peer_releases *r = &s->releases;
 	char why[64];
 
@@ -65,8 +65,11 @@ int release_greeted(struct secure *s, const struct wire_peer_hello *hello)
 		s->counters.release_evicted++;
 		refused_remove(r, 0);
 	}
+	peer.heard = r->hears_older && level >= FEATURE_LEVEL_MIN;
 	r->refused[r->refused_n++] = peer;
 	r->refused_ns = env_now(s->env);
+	if (peer.heard)
+		return 0;
 	snprintf(why, sizeof(why), "the peer runs release %s", peer.version);
 	secure_refuse(s, &s->counters.release_refused, "stream", why);
 	return -EPROTONOSUPPORT;
@@ -74,12 +77,19 @@ int release_greeted(struct secure *s, const struct wire_peer_hello *hello)
 
 bool release_is_refused(const struct secure *s, const struct xos_id *id)
 {
-	return refused_index(&s->releases, id) < s->releases.refused_n;
+	uint32_t i = refused_index(&s->releases, id);
+
+	return i < s->releases.refused_n && !s->releases.refused[i].heard;
 }
 
 const struct peer_releases *secure_releases(const struct secure *s)
 {
 	return &s->releases;
+}
+
+void secure_hear_older(struct secure *s)
+{
+	s->releases.hears_older = true;
 }
 
 void secure_check_only(struct secure *s)

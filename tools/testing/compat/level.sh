@@ -101,6 +101,17 @@ is "$(reply ctl new 2 key get k)" v "and the key"
 grid old down
 rm -rf "$g"
 
+must "a third grid of the release starts" grid_up old group-key
+must "with a key" eventually ctl old 1 key put k v
+must "its founder crashes" grid_stop KILL 0
+rm -rf "$g"/0/{data,run}/*
+must "and is installed again with this release" grid new start 0
+must "it joins the grid instead of founding another" eventually grep "already exists.*this node joins it" "$g/0/log"
+must "at the level of that grid" eventually shows 0 "3 m1 m2"
+is "$(reply ctl new 0 key get k)" v "and reads the key"
+grid old down
+rm -rf "$g"
+
 must "a grid of this release starts" grid_up new group-key
 for i in 0 1 2; do must "node $i has level 4" eventually shows $i 4; done
 is "$(cat "$g"/?/log | grep -o 'the grid has feature level.*' | sort -u)" "the grid has feature level 4" \
