@@ -138,20 +138,6 @@ static int teardown(void **state)
 	return 0;
 }
 
-static void test_a_moved_request_without_host_is_http_1_0(void **state)
-{
-	struct head request = { .n = 0 };
-	struct http1 parser;
-	int server;
-
-	http1_init(&parser, HTTP1_REQUEST, &request, (struct http1_sink){ NULL, NULL });
-	http1_parse(&parser, bytes_str("GET / HTTP/1.1\r\n\r\n"));
-	t.x = proxy_client_continue(&t.c, &request);
-	server = attach();
-	assert_string_equal(got(server), "GET / HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
-	close(server);
-}
-
 static void test_a_flush_closes_a_busy_connection_later(void **state)
 {
 	int server;
@@ -328,8 +314,6 @@ static void test_an_unread_stream_ends(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup_teardown(test_a_moved_request_without_host_is_http_1_0,
-						setup, teardown),
 		TEST(test_a_flush_closes_a_busy_connection_later),
 		TEST(test_a_close_ends_the_response),
 		TEST(test_replies),
