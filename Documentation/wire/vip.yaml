@@ -54,6 +54,7 @@ attribute-sets:
       - { name: weight, type: u32, required: true, checks: {max: 1000}, doc: Its share of new clients. }
       - { name: drain, type: flag, doc: It is drained. }
       - { name: deadline-s, type: u32, doc: Replaces the vip's drain deadline. }
+      - { name: addr, type: addr, doc: "Of a member whose name may not be its machine's. It returns under that name after an outage." }
 
   - name: vip-member
     doc: A machine that the grid has picked.
@@ -62,6 +63,7 @@ attribute-sets:
       - { name: addr, type: addr, required: true, doc: Where its handoffd listens. }
       - { name: state, type: u32, enum: vip-state, required: true, doc: Its last known state. }
       - { name: leaving, type: flag, doc: It is removed when it has drained. }
+      - { name: machine, type: string, max-len: vip-name-max, doc: "Name of its machine, if an administrator gave the member another." }
 
   - name: vip-route
     doc: A site at one port of one member.

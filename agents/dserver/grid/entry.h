@@ -73,4 +73,9 @@ bool vip_spec_available(const struct vip_spec *s, struct bytes owner, uint16_t p
 const struct wire_vip_member *vip_placement_find(const struct vip_placement *p,
 						 const struct xos_addr *addr);
 
+static inline struct bytes vip_member_machine(const struct wire_vip_member *m)
+{
+	return m->has_machine ? m->machine : m->name;
+}
+
 #endif

@@ -76,10 +76,10 @@ uint64_t acme_due_on(const struct desired_state *s, const struct wire_acme_recor
 	if (!e || vip_placement_decode(e->value, &p) || !p.announced)
 		return ACME_NEVER;
 	for (uint32_t i = 0; i < p.n; i++) {
-		if (bytes_eq(p.members[i].name, bytes_str(machine)))
+		if (bytes_eq(vip_member_machine(&p.members[i]), bytes_str(machine)))
 			self = i;
 		/* The cause of a failure may be local, so the next member tries next. */
-		if (bytes_eq(p.members[i].name, r->machine))
+		if (bytes_eq(vip_member_machine(&p.members[i]), r->machine))
 			first = i + (r->attempts > 0);
 	}
 	if (self >= p.n || p.members[self].state == WIRE_VIP_STATE_STARTING ||

@@ -267,7 +267,7 @@ static bool vip_needs(const struct machine_view *v, const struct desired_entry *
 	    vip_spec_decode(vip->value, &spec) || spec.owner.len)
 		return false;
 	for (uint32_t i = 0; i < placement.n; i++)
-		member |= bytes_eq(placement.members[i].name, bytes_str(machine));
+		member |= bytes_eq(vip_member_machine(&placement.members[i]), bytes_str(machine));
 	if (!member)
 		return false;
 	for (uint32_t i = v->select("handoffd", spec.query, &found); i--;) {

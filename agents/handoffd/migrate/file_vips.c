@@ -330,6 +330,8 @@ static void add_overrides(struct vip_spec *spec, const struct group *g)
 				.drain = drain,
 				.deadline_s = m->deadline_s,
 				.has_deadline_s = drain && m->deadline_s,
+				.addr = m->addr,
+				.has_addr = true,
 			};
 	}
 }

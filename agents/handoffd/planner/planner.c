@@ -93,6 +93,26 @@ static bool can_tunnel(const struct planner_view *v, const struct xos_addr *addr
 	return !xos_addr_is_loopback(addr) && is_v4(addr) == is_v4(model);
 }
 
+static void set_machine(struct wire_vip_member *m, const char *machine)
+{
+	m->machine = bytes_str(machine);
+	m->has_machine = !bytes_eq(m->name, m->machine);
+}
+
+/* The weight and the drain of a member are stored under its name, so it returns under that. */
+static struct wire_vip_member candidate_of(const struct planner *p, const struct vip_spec *spec,
+					   uint32_t i)
+{
+	struct wire_vip_member m = p->candidates[i];
+
+	for (uint32_t j = 0; j < spec->overrides_n; j++) {
+		if (spec->overrides[j].has_addr && xos_addr_eq(&spec->overrides[j].addr, &m.addr))
+			m.name = spec->overrides[j].name;
+	}
+	set_machine(&m, p->names[i]);
+	return m;
+}
+
 static void take_matching(struct planner *p, const struct planner_view *v, uint64_t now)
 {
 	bool doubt = false;
@@ -271,18 +291,23 @@ static void replan(struct planner *p, const struct planner_view *v, uint64_t now
 	/* A search lists drained members too, and is some seconds old. */
 	for (uint32_t i = 0; i < p->candidates_n; i++) {
 		if (!machine_drained(state, p->names[i]))
-			candidates[plan.candidates_n++] = p->candidates[i];
+			candidates[plan.candidates_n++] = candidate_of(p, v->spec, i);
 	}
 	for (uint32_t i = 0; i < v->placement->n; i++) {
-		const struct wire_vip_member *m = &v->placement->members[i];
+		struct wire_vip_member *m = &plan.placement.members[i];
 		char name[WIRE_VIP_NAME_MAX + 1] = "";
 
-		memcpy(name, m->name.data, m->name.len);
+		for (uint32_t j = 0; j < p->candidates_n; j++) {
+			if (xos_addr_eq(&p->candidates[j].addr, &m->addr))
+				set_machine(m, p->names[j]);
+		}
+		memcpy(name, vip_member_machine(m).data, vip_member_machine(m).len);
 		plan.facts[i].drained = machine_drained(state, name);
 		plan.facts[i].rejected =
 			(machine_retiring(state, name) && !MUTANT(retire_keeps_vip)) ||
 			p->tracked[i].rejections == REJECTIONS ||
-			!vip_spec_allows(v->spec, m->name, &m->addr);
+			(!vip_spec_allows(v->spec, m->name, &m->addr) &&
+			 !vip_spec_allows(v->spec, bytes_str(name), &m->addr));
 	}
 	if (v->contact)
 		observe_group(p, v, &plan, now);

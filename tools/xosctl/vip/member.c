@@ -162,6 +162,10 @@ static int set_override(struct grid_vip *v, const struct member_request *r)
 	/* A deleted member keeps its settings, so that it gets no clients before it leaves. */
 	if (r->verb == MEMBER_ADD && (!m || m->leaving))
 		o = (struct wire_vip_override){ .name = o.name, .weight = 1 };
+	if (r->addr.port || (m && m->has_machine)) {
+		o.addr = m ? m->addr : r->addr;
+		o.has_addr = true;
+	}
 	if (r->has_weight)
 		o.weight = (uint32_t)r->weight;
 	if (r->verb == MEMBER_DRAIN || r->verb == MEMBER_UNDRAIN) {

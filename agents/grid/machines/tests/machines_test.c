@@ -373,6 +373,29 @@ static void test_retiring_member_does_not_return_to_vip(void **state)
 		assert_false(vip_lists(member));
 }
 
+static void test_member_keeps_its_own_name(void **state)
+{
+	static uint8_t mem[WIRE_VIP_SPEC_SIZE_MAX];
+	const struct xos_addr addr = agent_addr(3, HANDOFFD);
+	const struct vip_spec spec = {
+		.overrides_n = 1,
+		.overrides = { { .name = bytes_str("web"), .addr = addr, .has_addr = true } },
+	};
+	struct buf b = buf_of(mem, sizeof(mem));
+	struct vip_placement p;
+
+	begin(4);
+	assert_int_equal(vip_spec_encode(&spec, &b), 0);
+	must(edit(0, (struct desired_change){
+			     .kind = VIP_KIND, .name = VIP_NAME, .value = buf_bytes(&b) }));
+	WITHIN(30, vip_settled(0xf));
+	vip_placement_of(latest(), &p);
+	assert_true(bytes_eq(vip_placement_find(&p, &addr)->name, bytes_str("web")));
+	/* Commands for the machine still apply to it. */
+	retire(0, 3, 200);
+	WITHIN(30, !vip_lists(3));
+}
+
 static void test_retirement_needs_enough_machines(void **state)
 {
 	struct admin *a, *b;
@@ -676,6 +699,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_place_by_previous_release_is_adopted, teardown),
 		cmocka_unit_test_teardown(test_all_machines_are_replaced_at_once, teardown),
 		cmocka_unit_test_teardown(test_retiring_member_does_not_return_to_vip, teardown),
+		cmocka_unit_test_teardown(test_member_keeps_its_own_name, teardown),
 		cmocka_unit_test_teardown(test_retirement_needs_enough_machines, teardown),
 		cmocka_unit_test_teardown(test_keys_move_last_and_name_is_reused, teardown),
 		cmocka_unit_test_teardown(test_cancel_keeps_the_keys, teardown),
