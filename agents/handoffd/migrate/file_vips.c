@@ -205,6 +205,19 @@ bool file_vip_pending(const struct file_vip *f, const struct desired_state *s)
 	return !desired_find(s, DESIRED_FILE_VIP, xos_addr_format(&f->addr, name));
 }
 
+const char *file_vip_obstacle(const struct xos_addr *vip, const struct group *g)
+{
+	if (!vip_address_usable(vip))
+		return "the grid does not accept its address";
+	if (g->n > VIP_MEMBERS_MAX)
+		return "it has too many members";
+	for (const struct group_member *m = g->member; m < g->member + g->n; m++) {
+		if (m->name_len > WIRE_VIP_NAME_MAX)
+			return "the name of a member is too long";
+	}
+	return NULL;
+}
+
 static struct vip_spec spec_of(const struct file_vip *f)
 {
 	return (struct vip_spec){ .ports_n = f->addr.port != 0,
@@ -256,7 +269,8 @@ void file_vip_follow(struct local_vip *v, const struct desired_state *s)
 	/* A machine with an empty data directory cannot know yet whether the vip has been deleted. */
 	v->wanted = v->group || fresh || dserver_group_stored(all->core, &v->addr);
 	if (v->group && fresh && feature_level_reached(all->env, FEATURE_LEVEL_0_5) &&
-	    !file->importing && env_now(all->env) >= file->retry_ns)
+	    !file_vip_obstacle(&v->addr, v->group) && !file->importing &&
+	    env_now(all->env) >= file->retry_ns)
 		import_start(v, f, s);
 }
 
@@ -386,6 +400,8 @@ int file_vip_import_make(const struct file_vip *f, const struct group *g,
 	add_change(out, DESIRED_FILE_VIP, bytes_str("imported"));
 	if (listed && placed)
 		return 0;
+	if (file_vip_obstacle(&f->addr, g))
+		return -EINVAL;
 	if (!all_reported(g))
 		return -EAGAIN;
 	if (!placed)

@@ -72,6 +72,9 @@ void file_vips_open(struct vips *all);
 /* Has the grid not imported it yet? */
 bool file_vip_pending(const struct file_vip *f, const struct desired_state *s);
 
+/* Return: why the grid's entries cannot describe this group, or NULL. The file's vip then stays. */
+const char *file_vip_obstacle(const struct xos_addr *vip, const struct group *g);
+
 /* Set @v->from_file and, if so, the vip's spec and pair. Start its import when that is possible. */
 void file_vip_follow(struct local_vip *v, const struct desired_state *s);
 

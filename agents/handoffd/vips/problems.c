@@ -155,6 +155,11 @@ static enum health_level judge_sites(const struct local_vip *v, char *text)
 
 static enum health_level judge_import(const struct local_vip *v, char *text)
 {
+	if (v->from_file && v->group && file_vip_obstacle(&v->addr, v->group))
+		return FOUND(HEALTH_WARNING,
+			     "it cannot be imported from handoffd.conf, because %s; replace it "
+			     "with \"xosctl vip add\"",
+			     file_vip_obstacle(&v->addr, v->group));
 	if (v->from_file && !desired_fresh(v->all->agent->desired))
 		return FOUND(
 			HEALTH_WARNING,

@@ -155,6 +155,23 @@ static void test_vip_of_the_grid_is_unchanged(void **state)
 	assert_int_equal(placement.n, 2);
 }
 
+static void test_group_that_does_not_fit_is_refused(void **state)
+{
+	const struct xos_addr usable = file.addr;
+
+	file.addr = agent("169.254.0.1");
+	assert_int_equal(file_vip_import_make(&file, &group, grid, 7, &import), -EINVAL);
+	file.addr = usable;
+	group.member[0].name_len = WIRE_VIP_NAME_MAX + 1;
+	assert_non_null(file_vip_obstacle(&file.addr, &group));
+	group.member[0].name_len = 1;
+	while (group.n < VIP_MEMBERS_MAX)
+		member("c", "192.0.2.3", 2);
+	assert_null(file_vip_obstacle(&file.addr, &group));
+	member("d", "192.0.2.4", 2);
+	assert_int_equal(file_vip_import_make(&file, &group, grid, 7, &import), -EINVAL);
+}
+
 static void test_options(void **state)
 {
 	static const char *const addresses[] = {
@@ -194,9 +211,13 @@ static void test_options(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(test_members_and_roles_stay),	 TEST(test_needs_contact_node_and_reports),
-		TEST(test_deleted_vip_stays_deleted),	 TEST(test_vip_of_one_port_opens_no_other),
-		TEST(test_vip_of_the_grid_is_unchanged), TEST(test_options),
+		TEST(test_members_and_roles_stay),
+		TEST(test_needs_contact_node_and_reports),
+		TEST(test_deleted_vip_stays_deleted),
+		TEST(test_vip_of_one_port_opens_no_other),
+		TEST(test_vip_of_the_grid_is_unchanged),
+		TEST(test_group_that_does_not_fit_is_refused),
+		TEST(test_options),
 	};
 
 	return cmocka_run_group_tests_name("file_vips", tests, NULL, NULL);
