@@ -90,7 +90,8 @@ def missing(root: Path) -> Iterator[str]:
     tree = Tree(root, files)
     for page in (path for path in files if path.endswith(PAGES + MANUAL_PAGES)):
         text = (root / page).read_text()
-        if "\n.. Do not edit directly" in text:
+        # The changelog names what has been removed.
+        if "\n.. Do not edit directly" in text or page == "CHANGELOG.md":
             continue
         for number, line in enumerate(text.splitlines(), 1):
             for name in candidates(page, line):
