@@ -27,7 +27,7 @@ refuses_to_start() { # agent, directory, message
 	files "$2" >after
 	same_file before after "and it has changed no file"
 }
-too_old="runs release [0-9. or]*${XOS_RELEASE}[0-9. or]*\. Upgrade all machines to release 0.4.0 first"
+too_old="runs release [0-9. or]*${XOS_RELEASE}[0-9. or]*\. Upgrade all machines, one release at a time, to 0.4.0 first"
 
 vnoded_start() { # node, version
 	mkdir -p "v$1"

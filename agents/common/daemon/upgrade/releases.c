@@ -292,7 +292,7 @@ static int check_verdict(const struct check *c)
 		return 0;
 	if (too_old) {
 		log_say(ENV_ERR,
-			"cannot start: %s. Upgrade all machines to release " FEATURE_RELEASE_MIN
+			"cannot start: %s. Upgrade all machines, one release at a time, to " FEATURE_RELEASE_MIN
 			" first, " ADVICE_STOPPED ". %s is unchanged",
 			peer, data_dir);
 		return EXIT_TOO_OLD;
