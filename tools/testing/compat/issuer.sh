@@ -26,8 +26,7 @@ done
 must "and stores a key" eventually on old 3 key put greeting hello
 third=old
 if release_is_last; then
-	has_level() { on old "$1" -j status | jq -en 'input | ."feature-level" == ."feature-level-supported"'; }
-	for i in 1 2 3; do must "machine $i has the release's level" eventually has_level $i; done
+	for i in 1 2 3; do must "machine $i has the release's level" eventually has_own_level on old $i; done
 	for i in 1 2; do
 		stop "${pid[$i]}"
 		start new $i

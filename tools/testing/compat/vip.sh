@@ -46,6 +46,7 @@ use old
 lan_make m1 m2 m3
 certificate_make site IP:$vip
 must "a grid of the release starts" lan_grid replicas 3
+for m in m1 m2 m3; do must "$m has the release's level" eventually has_own_level on $m; done
 must "it stores a vip" on m1 vip add $vip port 8080 where 'cores >= 1' drain-deadline 2 nowait
 must "with a port for HTTPS" on m1 vip add $vip port 443 server localhost:8080 \
 	certificate site.pem key site.key option timeout=80 nowait

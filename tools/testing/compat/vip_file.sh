@@ -52,6 +52,7 @@ for m in m1 m2 m3; do
 	[ $m = m3 ] || echo "contact-address = $via/24 dev eth0" >>$m/handoffd.conf
 done
 must "a grid of the release starts" lan_grid replicas 3
+for m in m1 m2 m3; do must "$m has the release's level" eventually has_own_level on $m; done
 must "the standby becomes a member" eventually on m1 member add web-m2 vip $vip addr 192.0.2.12 weight 3
 must "and so does a third machine" on m1 member add web-m3 vip $vip addr 192.0.2.13
 must "which is drained" on m1 member drain web-m3 vip $vip

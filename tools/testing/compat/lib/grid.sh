@@ -92,13 +92,12 @@ grid_upgrade() { # [signal]
 	grid_stop "${1:-TERM}" 0 1 2 && grid_start new 0 1 2
 }
 
-# Every node has the highest feature level that it supports. Releases before 0.4.0 report neither.
+# Every node has the highest feature level that it supports.
 grid_level_reached() {
 	local i
 
 	for ((i = 0; i < $(cat "$g/nodes"); i++)); do
-		ctl "$(version_of "$i")" "$i" -j status |
-			jq -en 'input | ."feature-level" == ."feature-level-supported"' || return 1
+		has_own_level ctl "$(version_of "$i")" "$i" || return 1
 	done
 }
 

@@ -74,6 +74,11 @@ eventually() {
 	_attempts "$_file" "$@" || { cat "$_file" >&2 && return 1; }
 }
 
+# Has the grid the highest level that a node supports? Releases before 0.4.0 report neither.
+has_own_level() { # xosctl for that node
+	"$@" -j status | jq -en 'input | ."feature-level" == ."feature-level-supported"'
+}
+
 # The bounds only end a broken test; they measure nothing.
 bounded() { timeout $((5 * ${XOS_COMPAT_WAIT:-120})) "$@"; }
 

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# runs-in: ci
+# runs-in: soak
 # time-limit: 900
 #
 # handoff_upgrade.sh with a vip of one port. The other ports of its members stay closed.

@@ -39,6 +39,8 @@ is "$(responders .capacity)" "[4096,4096,4096]" "they attach and share their ite
 holds "they read what was written" all_read first
 holds "and kernels answer them" wait_until 60 warm 2 k
 
+has_level() { ctl "$1" -j status | jq -e '."feature-level" == ."feature-level-supported"'; }
+holds "the grid has the release's level" wait_until 60 has_level 1
 holds "one is upgraded" upgrade 0
 is "$(responders .capacity)" "[4096,4096,4096]" "started by root, it needs no RLIMIT_MEMLOCK"
 holds "both versions read what was written" all_read second
