@@ -332,8 +332,10 @@ static struct pubsub_feed *queue_first(struct registrar *all, const struct regis
 		       ((r - all->txn) % 2 && !cds_list_empty(&all->removals));
 	struct cds_list_head *queue = removes ? &all->removals : &all->queue;
 
-	return cds_list_empty(queue) ? NULL :
-				       cds_list_first_entry(queue, struct pubsub_feed, queued);
+	if (cds_list_empty(queue))
+		return NULL;
+	/* NOLINTNEXTLINE(clang-analyzer-core.NullPointerArithm): a list has no null link */
+	return cds_list_first_entry(queue, struct pubsub_feed, queued);
 }
 
 static void registration_end(struct change *c, int status)

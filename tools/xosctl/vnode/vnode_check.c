@@ -219,8 +219,10 @@ static void default_requests(struct check *c)
 	fputs("xosctl: no requests were given; trying the declared operations without arguments\n",
 	      stderr);
 	for (uint32_t i = 0; i <= h->operation_count; i++) {
-		c->lines[c->count] = strdup(i ? h->operations[i - 1] : "check");
-		c->count += c->lines[c->count] != NULL;
+		char *line = strdup(i ? h->operations[i - 1] : "check");
+
+		if (line)
+			c->lines[c->count++] = line;
 	}
 }
 

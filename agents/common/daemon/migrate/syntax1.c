@@ -2,6 +2,7 @@
 #include <common/daemon/migrate/syntax1.h>
 
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -14,6 +15,13 @@
 /* Too large for the stack. Pages beyond the length of the file are never touched. */
 static uint8_t raw[CONFIG_FILE_MAX];
 static char decoded[TEXTFILE_SIZE(CONFIG_FILE_MAX)], copy[sizeof(decoded)];
+
+/* The parser changes its input. */
+static char *copy_of(const char *text)
+{
+	snprintf(copy, sizeof(copy), "%s", text);
+	return copy;
+}
 
 /* Return: the text of the file, or NULL. A pipe cannot be read a second time. */
 static char *file_read(const char *path)
@@ -56,7 +64,7 @@ static bool value_differs(const struct config_option *o, const char *text, char 
 
 	if ((o->type != CONFIG_STRING && o->type != CONFIG_LIST && o->type != CONFIG_PAIRS) ||
 	    !value_read(text, old) || (o->check && o->check(old)) ||
-	    conf_value_parse(strcpy(copy, text), &now) || !strcmp(now.value, old))
+	    conf_value_parse(copy_of(text), &now) || !strcmp(now.value, old))
 		return false;
 	if (*old != '"' && *old != '\'')
 		return true;
@@ -87,7 +95,7 @@ int migrate_syntax1_check(struct args *a, const char *data_dir)
 	for (unsigned int number = 1; rest; number++) {
 		const char *text = strsep(&rest, "\n");
 		struct conf_line line;
-		bool parsed = !conf_line_parse(strcpy(copy, text), &line);
+		bool parsed = !conf_line_parse(copy_of(text), &line);
 
 		if (parsed && line.section && !strpbrk(line.section, ":."))
 			snprintf(section, sizeof(section), "%s", line.section);

@@ -52,6 +52,7 @@ static long read_file(FILE *f, unsigned char *out, size_t len)
 static long draw(const char *source, unsigned char *out, size_t len)
 {
 	if (!strcmp(source, "srand")) {
+		/* NOLINTNEXTLINE(bugprone-random-generator-seed): the test needs a fixed seed */
 		srand(1);
 		return getrandom(out, len, 0);
 	}

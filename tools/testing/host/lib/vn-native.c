@@ -166,6 +166,7 @@ static uint64_t blocks(void)
 uint64_t native_crash(void);
 uint64_t native_crash(void)
 {
+	/* NOLINTNEXTLINE(clang-analyzer-core.FixedAddressDereference): it is to crash */
 	return *(volatile uint64_t *)8;
 }
 

@@ -12,6 +12,7 @@
 static const struct agent_service *fixed_service(void);
 
 #define grid_follower (*fixed_service())
+/* NOLINTNEXTLINE(bugprone-suspicious-include): the agent, with one definition replaced */
 #include "../../../../agents/handoffd/main.c"
 #undef grid_follower
 
@@ -39,21 +40,21 @@ static void fixed_load(struct agent *a, FILE *f)
 	struct vip_placement p = { .generation = 2 };
 	struct vip_spec spec = {};
 	struct desired_state *next;
-	uint32_t weight;
+	char weight[16];
 
 	xassert(fscanf(f, "%63s %63s %63s %63s", vip, via, contact, standby) == 4);
 	spec.via = fixed_addr(via, 0);
 	p.contact = fixed_addr(contact, HANDOFFD_PORT);
 	p.standby = fixed_addr(standby, HANDOFFD_PORT);
 	for (; p.n < VIP_MEMBERS_MAX &&
-	       fscanf(f, "%63s %63s %u %15s", names[p.n], addr, &weight, state) == 4;
+	       fscanf(f, "%63s %63s %15s %15s", names[p.n], addr, weight, state) == 4;
 	     p.n++) {
 		p.members[p.n] =
 			(struct wire_vip_member){ .name = bytes_str(names[p.n]),
 						  .addr = fixed_addr(addr, HANDOFFD_PORT) };
 		spec.overrides[spec.overrides_n++] =
 			(struct wire_vip_override){ .name = bytes_str(names[p.n]),
-						    .weight = weight,
+						    .weight = (uint32_t)strtoul(weight, NULL, 10),
 						    .drain = !strcmp(state, "draining") };
 	}
 	xassert(!vip_spec_encode(&spec, &spec_buf) && !vip_placement_encode(&p, &placement_buf));
@@ -72,7 +73,7 @@ static void fixed_poll(void *ctx)
 
 	xassert(f && fread(text, 1, sizeof(text) - 1, f));
 	if (strcmp(text, loaded)) {
-		strcpy(loaded, text);
+		memcpy(loaded, text, sizeof(loaded));
 		rewind(f);
 		fixed_load(a, f);
 	}

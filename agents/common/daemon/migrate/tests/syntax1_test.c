@@ -41,6 +41,7 @@ static bool refused(const char *lines)
 	char reason[CONFIG_REASON_MAX];
 	FILE *f = fopen(a.path, "w");
 
+	assert_non_null(f);
 	fprintf(f, "[node]\ndata-dir = .\n%s\n", lines);
 	fclose(f);
 	got = (struct settings){ 0 };
