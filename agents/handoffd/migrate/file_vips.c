@@ -64,7 +64,8 @@ static bool contact_address_parse(const char *text, struct xos_addr *addr, char 
 	unsigned int length;
 	char ip[64], rest;
 
-	return sscanf(text, "%63[^/]/%u dev %15s %c", ip, &length, dev, &rest) == 3 &&
+	/* NOLINTNEXTLINE(cert-err34-c): three digits cannot overflow */
+	return sscanf(text, "%63[^/]/%3u dev %15s %c", ip, &length, dev, &rest) == 3 &&
 	       !xos_addr_parse(ip, 0, addr) && !addr->port &&
 	       length <= (resolve_is_v4(addr) ? 32 : 128);
 }

@@ -42,6 +42,7 @@ static uint64_t finish(void)
 		bytes = received();
 	}
 	assert_exact_copy(TARGET);
+	assert_true(ns > 0);
 	return 100 * bytes / (ns * far.rate / ENV_SEC);
 }
 

@@ -352,7 +352,7 @@ static bool confirms(void)
 
 	WAIT_UNTIL(node_serving(node_at(0)));
 	script.tap = status_tap;
-	for (q.phase = WIRE_GC_PHASE_FENCE; q.phase <= WIRE_GC_PHASE_CHECK; q.phase++) {
+	for (q.phase = WIRE_GC_PHASE_FENCE; q.phase <= (uint8_t)WIRE_GC_PHASE_CHECK; q.phase++) {
 		status = -1;
 		inject(1, 0, &wire_gc_collect_msg, &q);
 		WAIT_UNTIL(status >= 0);

@@ -75,13 +75,13 @@ static void serving_changed(void *ctx, bool revoked)
 {
 	struct hot *hot = ctx;
 	struct xos_lookup_items *table = hot->host.table;
-	bool same_arc = hot->arc_changes == ring_changes(hot->dht->ring);
 
 	if (!revoked) {
 		lease_publish(hot);
 		return;
 	}
-	if (MUTANT(hot_ring_change_ignored) || (MUTANT(hot_stale_epoch) && same_arc))
+	if (MUTANT(hot_ring_change_ignored) ||
+	    (MUTANT(hot_stale_epoch) && hot->arc_changes == ring_changes(hot->dht->ring)))
 		return;
 	hot->count.flushes += table->count != 0;
 	STORE(table->generation, table->generation + 1);

@@ -26,7 +26,6 @@ static void queue_append(struct buf *q, struct bytes data)
 	if (!data.len)
 		return;
 	q->cap = q->len + data.len;
-	/* NOLINTNEXTLINE(bugprone-suspicious-realloc-usage): a failure ends the process */
 	q->data = realloc(q->data, q->cap);
 	xassert(q->data);
 	buf_append(q, data.data, data.len);
