@@ -170,6 +170,28 @@ static void test_recorded_epoch_survives_restart(void **state)
 	assert_no_renewal();
 }
 
+/* Unlike a confirmation, this first step of a takeover changes nothing else that is stored. */
+static void test_unconfirmed_epoch_survives_restart(void **state)
+{
+	struct wire_ring_renew m = { .query_id = 1,
+				     .claim = true,
+				     .step = WIRE_RING_STEP_RECORD,
+				     .has_step = true,
+				     .arc.epoch = 2ULL << 32,
+				     .at = bytes_str(KEY) };
+
+	start(3);
+	m.arc.class = class_of(HOLDER);
+	partition(NODE(HOLDER), ALL);
+	pass(2 * LEASE_NS);
+	partition(NODE(THIRD), ALL);
+	request(GRANTOR, &m);
+	pass(100 * ENV_MS);
+	restart(GRANTOR);
+	assert_int_equal(ring_map_get(&node_ring(node_at(GRANTOR))->map, m.arc.class, m.at),
+			 m.arc.epoch);
+}
+
 /* --- quorums --------------------------------------------------------------------- */
 
 /*
@@ -711,6 +733,7 @@ int main(void)
 		SCENARIO(test_lease_outlives_transfer),
 		SCENARIO(test_superseded_epoch_gets_no_lease),
 		SCENARIO(test_recorded_epoch_survives_restart),
+		SCENARIO(test_unconfirmed_epoch_survives_restart),
 		SCENARIO(test_votes_must_agree_on_epochs),
 		SCENARIO(test_reads_must_agree_on_epochs),
 		SCENARIO(test_takeover_needs_both_classes),
