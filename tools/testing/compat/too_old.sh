@@ -96,6 +96,7 @@ for i in 0 1 2; do must "node $i reaches level 4" eventually has_level new $i 4;
 if release_since 0.3.0; then
 	grid old down
 	rm -rf "$g" v0 v1
+	# shellcheck disable=SC2154 # release.sh sets compat, and build is associative
 	build[last]=$("$compat/build-release" 0.4.0)/build/release
 	must "a second grid of the release starts" grid_up old secure
 	for i in 0 1; do

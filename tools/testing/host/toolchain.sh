@@ -29,6 +29,7 @@ run_fail_with "$advice" "so does scripts/setup" mocked "$XOS_TOP/scripts/setup" 
 is "$(mk demo 2>&1 | grep -c "$advice")" 1 "make demo gives the advice once"
 run_fail_with "'nothing' does not run" "a missing compiler is named" mk agents CC=nothing
 mkdir "$XOS_TMP/kernel"
+# shellcheck disable=SC2016 # text of a makefile
 printf 'CC = kernel-cc\nmodules:\n\t@echo $(CC)\n' >"$XOS_TMP/kernel/Makefile"
 is "$(mk -s modules KDIR="$XOS_TMP/kernel" CC=gcc)" kernel-cc "the modules keep the compiler of their kernel"
 compiler gcc-16 16

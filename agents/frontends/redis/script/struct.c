@@ -187,6 +187,7 @@ static void size_from_data(struct format *f, const char *data, size_t left)
 		end = memchr(data, 0, left);
 		if (!end)
 			luaL_error(lua, "unfinished string in data");
+		/* NOLINTNEXTLINE(clang-analyzer-core.NullPointerArithm): luaL_error() does not return */
 		f->size = (size_t)(end - data) + 1;
 	} else if (f->kind == FIELD_CHARS && !f->size) {
 		if (lua_gettop(lua) == 2 || !lua_isnumber(lua, -1))
