@@ -218,6 +218,7 @@ static void default_requests(struct check *c)
 
 	fputs("xosctl: no requests were given; trying the declared operations without arguments\n",
 	      stderr);
+	/* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): c->lines keeps each line */
 	for (uint32_t i = 0; i <= h->operation_count; i++) {
 		char *line = strdup(i ? h->operations[i - 1] : "check");
 
