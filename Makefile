@@ -63,7 +63,8 @@ include scripts/libraries.mk
 WARN    := -Wall -Wextra $(WERROR_FLAG) -Wshadow -Wstrict-prototypes -Wmissing-prototypes \
 	   -Wformat-security -Wpointer-arith -Wvla -Wimplicit-fallthrough -Wno-unused-parameter
 CFLAGS  ?= -O2 -g
-# The protections of -fhardened. That option itself is GCC's alone, and conflicts with -fPIC.
+# The protections of -fhardened, except the costly zeroing of the stack (Documentation/measurements.rst).
+# That option itself is GCC's alone, and conflicts with -fPIC.
 FORTIFY := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS))$(filter -O0,$(CFLAGS)),,-D_FORTIFY_SOURCE=3)
 HARDEN  := $(FORTIFY) -fstack-protector-strong -fstack-clash-protection \
 	   $(if $(filter x86_64-%,$(COMPILER)),-fcf-protection=full) \
