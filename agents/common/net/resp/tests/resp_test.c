@@ -18,7 +18,8 @@ static struct resp_arg args[ARGS_MAX];
 
 static struct resp_parser parser(void)
 {
-	return (struct resp_parser){ .limits = { ARGS_MAX, BYTES_MAX }, .args = args };
+	return (struct resp_parser){ .limits = { .args_max = ARGS_MAX, .bytes_max = BYTES_MAX },
+				     .args = args };
 }
 
 /* The arguments as text, each in brackets, or the error. */
