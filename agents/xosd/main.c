@@ -45,6 +45,7 @@
 #include "damage.h"
 #include "identity/identity.h"
 #include "membership.h"
+#include "migrate/open_access.h"
 #include <node/kernel_lookup.h>
 #include <node/kernel_reads.h>
 #include <node/node.h>
@@ -82,6 +83,7 @@ struct xosd {
 	struct node *node;
 	struct membership membership;
 	struct desired_hub hub;
+	struct open_access open_access;
 	struct syskeys_file syskeys;
 	struct roster *roster;
 	struct departure departure;
@@ -440,6 +442,8 @@ static void services_run(void *ctx)
 	kernel_lookup_start(&x->kernel, x->node);
 	roster_start(x->roster);
 	desired_sync_start(x->hub.sync);
+	if (!x->config.agent.insecure && !x->config.client)
+		open_access_start(&x->open_access, &x->hub, x->node);
 	syskeys_start(x->hub.syskeys);
 	trim_start(&x->trim, env_uv_env(x->agent.env));
 }
@@ -686,6 +690,7 @@ static void teardown(struct xosd *x)
 	claim_file_close(&x->claim_file);
 	departure_stop(&x->departure);
 	roster_stop(x->roster);
+	open_access_stop(&x->open_access);
 	hub_close(&x->hub);
 	syskeys_file_close(&x->syskeys);
 	agent_end(&x->agent);

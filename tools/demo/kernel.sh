@@ -91,6 +91,7 @@ start_vnodeds() {
 		install_agent "$s" vnoded "[vnode]" "services = $run/lib" "host = $run/lib/xos-vnhost" \
 			"heartbeat-ms = 200" "[programs]" "runner = $run/$s/runner.sock" "[http]" "port = 7480" || return
 	done
+	[ -z "${DEMO_SECURE:-}" ] || eventually ctl m0 acl add default call
 }
 
 need_handoffds() {

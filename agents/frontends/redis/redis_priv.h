@@ -469,6 +469,7 @@ enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
  * @admin: may do everything
  * @authenticated: may give commands
  * @must_log_in: see redis_client_new()
+ * @by_password: it stands in for a client of another node that has client_by_password()
  * @closing: QUIT
  * @hung_up: see redis_client_hangup()
  * @paused: does not read
@@ -540,6 +541,7 @@ struct redis_client {
 	bool admin;
 	bool authenticated;
 	bool must_log_in;
+	bool by_password;
 	bool closing;
 	bool hung_up;
 	bool paused;
@@ -633,6 +635,8 @@ enum call_result key_quotas_apply(struct call *c, struct bytes key, bool creates
 void work_check_quotas(struct work *w);
 /* Who a client is: its certificate's name, or "default". */
 const char *client_user(const struct redis_client *c);
+/* Does it have all keys and channels, because it knows the password-file and no rule applies? */
+bool client_by_password(const struct redis_client *c);
 /* It wanted what its user may not do: counted, and worth a line, but not one for each attempt. */
 void client_denied(struct redis_client *c, const char *what);
 

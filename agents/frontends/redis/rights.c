@@ -4,7 +4,13 @@
 
 const char *client_user(const struct redis_client *c)
 {
-	return c->known_as[0] ? c->known_as : "default";
+	return c->known_as[0] ? c->known_as : ACL_DEFAULT_USER;
+}
+
+bool client_by_password(const struct redis_client *c)
+{
+	return (c->by_password || (!c->known_as[0] && c->r->config.password[0])) &&
+	       acl_lacks_rules(c->r->config.acl, ACL_DEFAULT_USER);
 }
 
 /* Does the command touch keys or channels of clients? */
@@ -17,12 +23,14 @@ static bool needs_rights(const struct redis_client *c, const struct cmd *cmd)
 
 bool client_may(const struct redis_client *c, enum acl_right right, struct bytes key)
 {
-	return c->admin || acl_allows(c->r->config.acl, client_user(c), right, key);
+	return c->admin || acl_allows(c->r->config.acl, client_user(c), right, key) ||
+	       client_by_password(c);
 }
 
 bool client_may_range(const struct redis_client *c, struct bytes from, struct bytes to)
 {
-	return c->admin || acl_allows_range(c->r->config.acl, client_user(c), from, to);
+	return c->admin || acl_allows_range(c->r->config.acl, client_user(c), from, to) ||
+	       client_by_password(c);
 }
 
 /* What a user may not do is worth a line, but not one for each attempt. */
@@ -189,6 +197,9 @@ const char *cmd_denied(struct redis_client *c, const struct cmd *cmd)
 		if (client_may(c, writes_key(cmd, i) ? ACL_WRITE : ACL_READ, key))
 			continue;
 		client_denied(c, cmd->def->name);
+		if (acl_lacks_rules(c->r->config.acl, client_user(c)))
+			return NOPERM_KEYS "; grant some with 'xosctl acl add', or log in as a "
+					   "user of 'xosctl user add'";
 		return NOPERM_KEYS;
 	}
 	return items_denied(cmd, hold_of(c, cmd));

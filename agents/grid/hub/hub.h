@@ -40,6 +40,7 @@ struct hub_follower {
  * @drained: as @select was last told
  * @leaving: the node is leaving the ring, so the machine must get no new replica
  * @retired: its retirement is complete
+ * @migrating: stored data must be converted before the grid may leave feature level 3
  * @idle: if it is drained and outside the ring, the version at which it can stop; otherwise 0
  * @busy: why xosd cannot stop yet
  * @followers: the other agents
@@ -61,6 +62,7 @@ struct desired_hub {
 	bool drained;
 	bool leaving;
 	bool retired;
+	bool migrating;
 	uint64_t idle;
 	char busy[DESIRED_BUSY_MAX];
 	struct hub_follower followers[HUB_FOLLOWERS_MAX];

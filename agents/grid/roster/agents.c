@@ -282,8 +282,11 @@ uint64_t roster_vnoded_requested_ns(const struct roster *r)
 /* Return: 0 while an agent may be running and has not reported its level. */
 uint8_t roster_agents_level(const struct roster *r)
 {
+	const struct desired_hub *hub = r->config.hub;
 	uint8_t lowest = FEATURE_LEVEL_MAX;
 
+	if (hub->migrating && roster_env(r)->feature_level == FEATURE_LEVEL_0_4)
+		lowest = FEATURE_LEVEL_0_4;
 	for (int i = 0; i < ROSTER_AGENTS; i++) {
 		const struct roster_agent *a = r->agents[i];
 		uint8_t level = a ? hub_follower_level(r->config.hub, a->ask.agent) : 0;

@@ -8,6 +8,7 @@
 #include <common/net/resp/resp.h>
 #include <common/secure/pki/authority.h>
 #include <grid/desired/kinds.h>
+#include <kv/acl/acl.h>
 
 bool user_view_revoked(struct user_view v, const struct xos_id *id)
 {
@@ -96,15 +97,22 @@ bool user_deleted(const struct desired_entry *e)
 	return e && !wire_set_decode(&wire_identity_user_set, e->value, &value) && value.deleted;
 }
 
-bool user_may_call(const struct desired_state *s, const char *user, struct bytes vnode)
+const struct desired_entry *user_calls(const struct desired_state *s, const char *user)
 {
-	const struct desired_entry *e = desired_find(s, DESIRED_USER, user);
+	const struct desired_entry *own = desired_find(s, DESIRED_USER, user) ?:
+						  desired_find(s, DESIRED_CALL, user);
+
+	return own ?: desired_find(s, DESIRED_CALL, ACL_EVERYBODY);
+}
+
+bool calls_allow(const struct desired_entry *e, struct bytes vnode)
+{
 	struct wire_identity_user value;
 	struct bytes prefix;
 	size_t pos = 0;
 
-	if (!e || wire_set_decode(&wire_identity_user_set, e->value, &value))
-		return !e;
+	if (wire_set_decode(&wire_identity_user_set, e->value, &value))
+		return false;
 	while (wire_bytes_list_next(&value.call, &pos, &prefix)) {
 		if (bytes_has_prefix(vnode, prefix))
 			return true;

@@ -13,6 +13,8 @@
 
 /* By name: an identity-user. It outlives the user, who exists while it has a valid credential. */
 #define DESIRED_USER	   "user"
+/* By name, or for "@client": an identity-user with what a name that is no user may call. */
+#define DESIRED_CALL	   "call"
 /* By identity: an identity-credential. */
 #define DESIRED_CREDENTIAL "credential"
 /* By identity, without a value, like DESIRED_REVOKED: the nodes that were given an issuer key. */
@@ -72,8 +74,11 @@ void password_hash(struct bytes password, uint8_t out[PASSWORD_HASH_LEN]);
 /* Has "xosctl user del" completed for this entry of kind DESIRED_USER? @e may be NULL. */
 bool user_deleted(const struct desired_entry *e);
 
-/* Names that "xosctl user" has never created may call every virtual node. */
-bool user_may_call(const struct desired_state *s, const char *user, struct bytes vnode);
+/* The entry that says what this name may call: its own, or else that of "@client"; or NULL. */
+const struct desired_entry *user_calls(const struct desired_state *s, const char *user);
+
+/* Does such an entry cover this virtual node? */
+bool calls_allow(const struct desired_entry *e, struct bytes vnode);
 
 uint32_t issuers_wanted(const struct desired_state *s);
 

@@ -5,6 +5,7 @@
 
 #include <common/daemon/agent.h>
 #include <common/daemon/control_accounts.h>
+#include <common/env/level.h>
 #include <common/secure/grid/grid.h>
 #include <common/secure/pki/authority.h>
 
@@ -87,9 +88,21 @@ static bool account_any(void *u)
 	return false;
 }
 
-static bool account_may_call(void *u, const char *user, struct bytes vnode)
+bool users_insecure(const struct users *u)
 {
-	return user_may_call(users_view(u).state, user, vnode);
+	return u->agent->config->insecure;
+}
+
+bool users_may_call(void *users, const char *user, struct bytes vnode)
+{
+	const struct users *u = users;
+	const struct desired_entry *e = user_calls(desired_current(u->agent->desired), user);
+
+	if (e)
+		return calls_allow(e, vnode);
+	/* A grid of 0.4.0 gets an entry for @client before its level rises. */
+	return users_insecure(u) ||
+	       !feature_level_reached(env_uv_env(u->agent->env), FEATURE_LEVEL_0_5);
 }
 
 struct control_accounts *users_accounts(struct users *u)
@@ -104,7 +117,7 @@ struct users *users_create(struct agent *a)
 	if (!u)
 		return NULL;
 	*u = (struct users){ .agent = a,
-			     .accounts = { account_find, account_any, account_may_call, u, NULL },
+			     .accounts = { account_find, account_any, users_may_call, u, NULL },
 			     .desired = { .changed = desired_changed, .ctx = u },
 			     .revoked = { .fire = notify, .ctx = u } };
 	CDS_INIT_LIST_HEAD(&u->watches);

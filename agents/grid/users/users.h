@@ -26,6 +26,12 @@ void users_watch(struct users *u, struct desired_watch *w);
 /* Was a user of this name deleted? For acl_deleted_set(); @users is a struct users. */
 bool users_deleted(void *users, const char *name);
 
+/* For &acl_config.insecure. */
+bool users_insecure(const struct users *u);
+
+/* May @user, who is no administrator, call this virtual node? @users is a struct users. */
+bool users_may_call(void *users, const char *user, struct bytes vnode);
+
 /* For &control_config.accounts. */
 struct control_accounts *users_accounts(struct users *u);
 

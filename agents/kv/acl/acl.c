@@ -4,6 +4,7 @@
 
 #include <errno.h>
 
+#include <common/env/level.h>
 #include <kv/acl/expire.h>
 #include <kv/api/outage.h>
 
@@ -169,19 +170,34 @@ static bool locked_out(const struct acl *a, const char *who)
 	       a->deleted(a->deleted_ctx, who);
 }
 
+bool acl_lacks_rules(const struct acl *a, const char *who)
+{
+	return !acl_rules_restrict(a->now, bytes_str(who)) &&
+	       !acl_rules_restrict(a->now, bytes_str(ACL_EVERYBODY));
+}
+
+/* A grid of 0.4.0 keeps its level until migrate/open_default.h has turned this into rules. */
+static bool unrestricted(const struct acl *a, const char *who)
+{
+	return (a->config.insecure || a->config.env->feature_level == FEATURE_LEVEL_0_4) &&
+	       *who != '@' && acl_lacks_rules(a, who);
+}
+
 bool acl_allows(const struct acl *a, const char *who, enum acl_right right, struct bytes key)
 {
-	return acl_rules_allow(a->now, who, right, key) && !locked_out(a, who);
+	return (acl_rules_allow(a->now, who, right, key) || unrestricted(a, who)) &&
+	       !locked_out(a, who);
 }
 
 bool acl_read_only(const struct acl *a, const char *who)
 {
-	return acl_rules_read_only(a->now, who) || locked_out(a, who);
+	return (acl_rules_read_only(a->now, who) && !unrestricted(a, who)) || locked_out(a, who);
 }
 
 bool acl_allows_range(const struct acl *a, const char *who, struct bytes from, struct bytes to)
 {
-	return acl_rules_allow_range(a->now, who, from, to) && !locked_out(a, who);
+	return (acl_rules_allow_range(a->now, who, from, to) || unrestricted(a, who)) &&
+	       !locked_out(a, who);
 }
 
 const struct acl_rule *acl_quota(const struct acl *a, const char *who, struct bytes key,

@@ -9,12 +9,12 @@
  * keys; publish or subscribe for topics, neither of which includes the other. PREFIX is what the
  * keys or topics begin with, as base/escape.h writes it; without one it is all of them. Who is
  * named may do what the rules for the name say and nothing else; without a rule for the name or
- * for @client everything is allowed. Who looks after the grid (role admin) may always do everything.
+ * for @client nothing is allowed. Who looks after the grid (role admin) may always do everything.
  *
  * Operators are users of the machines, in the group of the agents. As WHO they are @NUMBER, the number
  * of the user, or @operator for all who are not named. Their rights are place, for virtual nodes
  * whose name begins with PREFIX, and handoff, for distributed servers whose address does. No others
- * are theirs, and nobody else has these.
+ * are theirs, and nobody else has these. Membership of the group grants both, unless a rule applies.
  *
  * RIGHT may also be items=N: no right, but a quota. WHO adds nothing below PREFIX while there
  * are N items or more, whoever made them.
@@ -40,6 +40,8 @@
 #define ACL_NAME_MAX  64
 #define ACL_EVERYBODY "@client"
 #define ACL_OPERATORS "@operator"
+/* The clients without a name. */
+#define ACL_DEFAULT_USER "default"
 /* Rules are read again when they are older than this and somebody asks. */
 #define ACL_FRESH_NS  (2 * ENV_SEC)
 /* Those that are older than this do not count before they have been. */
@@ -215,12 +217,14 @@ enum acl_state { ACL_READY, ACL_WAIT, ACL_FAILED };
  * @dht: reads
  * @ready: the state is not ACL_WAIT any more; never from inside acl_state()
  * @ctx: its argument
+ * @insecure: the grid has "insecure = yes", which grants everything to users without rules
  */
 struct acl_config {
 	struct env *env;
 	struct dht *dht;
 	void (*ready)(void *ctx);
 	void *ctx;
+	bool insecure;
 };
 
 #define ACL_COUNTERS(X)                                                                     \
@@ -275,6 +279,9 @@ uint64_t acl_version(const struct acl *a);
  * @key: with which key
  */
 bool acl_allows(const struct acl *a, const char *who, enum acl_right right, struct bytes key);
+
+/* Do neither @who nor @client have a rule other than a quota? */
+bool acl_lacks_rules(const struct acl *a, const char *who);
 
 /* Is there no key that this user may write? */
 bool acl_rules_read_only(const struct acl_rules *rules, const char *who);

@@ -312,7 +312,7 @@ static bool allow(const struct acl_rules *rules, const char *who, const struct q
 
 	if (res < 0)
 		res = ask(rules, *who == '@' ? ACL_OPERATORS : ACL_EVERYBODY, q);
-	return res != 0;
+	return res < 0 ? *who == '@' : res;
 }
 
 bool acl_rules_allow(const struct acl_rules *rules, const char *who, enum acl_right right,

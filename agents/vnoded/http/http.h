@@ -250,6 +250,7 @@ void http_peers_init(struct http_server *s);
  * @group: with a key: virtual node
  * @index: with a key: last entry that was applied here before
  * @copy: it comes again if this machine dies; NULL: it does not
+ * @admin: the client has a certificate with the role admin
  */
 struct http_call {
 	struct http_server *s;
@@ -259,6 +260,7 @@ struct http_call {
 	uint64_t group;
 	uint64_t index;
 	const struct http_copy *copy;
+	bool admin;
 };
 
 /* Send @c->reply, or the fault @f unless it is NULL (http_peer.c). */

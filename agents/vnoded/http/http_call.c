@@ -255,11 +255,21 @@ void http_call_lost(struct http_call *c)
 	http_call_reply(c, &f);
 }
 
+/* A vip that needs no certificates makes the services public. */
+static bool may_call(const struct http_call *c, const char *who, struct bytes vnode)
+{
+	return c->admin || !strcmp(who, HTTP_ANYBODY) ||
+	       users_may_call(c->s->d->agent.users, *who ? who : "default", vnode);
+}
+
 void http_call_begin(struct http_call *c, const struct web_request *q, const char *who)
 {
 	static const struct web_fault nobody = { 403, "a client certificate is needed", "no" };
 	static const struct web_fault denied = {
-		403, "the user lacks the permission 'call' for this virtual node", "no"
+		403,
+		"the user lacks the permission 'call' for this virtual node; "
+		"grant it with 'xosctl user set' or 'xosctl acl add'",
+		"no"
 	};
 	static struct web_call_room room;
 	struct web_fault f;
@@ -279,7 +289,7 @@ void http_call_begin(struct http_call *c, const struct web_request *q, const cha
 		refuse(c, &nobody);
 	} else if (!good) {
 		refuse(c, &f);
-	} else if (!user_may_call(desired_current(c->s->d->agent.desired), who, w.name)) {
+	} else if (!may_call(c, who, w.name)) {
 		refuse(c, &denied);
 	} else {
 		ask(c, q, &w, who);

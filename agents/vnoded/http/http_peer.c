@@ -156,7 +156,9 @@ static const char *peer_who(const struct http_peer *p)
 static void peer_ask(void *ctx)
 {
 	struct http_peer *p = ctx;
+	const struct cert_who *who = conn_who(&p->http.conn);
 
+	p->call.admin = who && who->role == SECURE_ROLE_ADMIN;
 	if (p->copy)
 		peer_let_go(p);
 	if (!p->http.conn.dead)

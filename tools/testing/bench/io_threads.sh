@@ -31,6 +31,7 @@ for threads in 0 1; do
 	XOS_IO_THREADS=$threads "$top/scripts/grid" up 3 --secure --dir "$dir" >&2
 	host=$(sed -n 's/^listen = //p' "$dir/0/xosd.conf" | head -n 1)
 	"$XOS_BIN/xosctl" vo issue client bench out "$user" dir "$dir/vo" passphrase-fd 3 3<"$dir/vo.passphrase" >&2
+	"$XOS_BIN/xosctl" -r "$dir/0/run" acl add bench write >&2
 	requests set "$ops"
 	rows=
 	for _ in 1 2 3; do

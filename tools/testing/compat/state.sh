@@ -32,7 +32,7 @@ report_portable() { # version, machine
 	reply on "$@" config get topics.messages
 	reply on "$@" config get redis.sentinel-name
 	reply on "$@" -j backup schedule show | jq -c 'del(.machines, .results)'
-	reply on "$@" -j acl show | jq -c '.[] | [.user, .right, .prefix]'
+	reply on "$@" -j acl show | jq -c '.[] | select(.user != "@client") | [.user, .right, .prefix]'
 	reply on "$@" key range prefix app/ | cksum
 }
 report() { # version, machine
@@ -127,6 +127,9 @@ same_file expected actual "settings, users, the schedule, issuers and keys are w
 check_trust 2 "in the grid" 200
 run_ok "the user has its permissions" eventually answers '^value$' 2 app get app/100
 matches "$(as_user 2 app get other)" NOPERM "and no others"
+must "the feature level rises" eventually has_own_level on new 2
+is "$(reply on new 2 acl show @client | xargs)" "@client write @client publish @client subscribe @client call" \
+	"what the release allowed without rules is written down"
 if release_since 0.4.0; then
 	run_ok "a user stays overdrawn" eventually answers '^OOM' 2 producer publish jobs/new m
 	for topic in "${backlogs[@]}"; do

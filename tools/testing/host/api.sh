@@ -21,7 +21,8 @@ for rule in "write a/" "read shared/" "write claim/a-" "publish a-" "subscribe a
 	read -ra words <<<"$rule"
 	wait_until 30 ctl 0 acl add alice "${words[@]}"
 done
-wait_until 30 ctl 0 dir namespace add open backend ring
+grant_all carol
+wait_until 30 ctl 0 dir namespace add open backend ring readers @client writers @readers
 wait_until 30 ctl 0 dir namespace add closed backend ring readers bob writers bob
 ready() { ctl 0 select count | grep -q '^complete, 1' && ctl 0 dir query closed count; }
 wait_until 60 ready

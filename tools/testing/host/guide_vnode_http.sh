@@ -14,6 +14,6 @@ grid_of m1
 		sed 's/\.\.\.$/return 0;/; s/\.\.\.,/.abi = XOS_VNODE_ABI, .name = "shop", .start = start, .invoke = invoke,/'
 } >shop.c
 given 'cc -Wall -Werror -shared -fPIC -o shop.so shop.c && xosctl vnode deploy shop shop.so'
-given 'xosctl config set vnoded.http.port 7480'
+given 'xosctl config set vnoded.http.port 7480 && xosctl acl add default call'
 shows 'HTTP/1.1 201...ETag: "1"' 'curl -sSi -X PUT -d apple http://localhost:7480/shop/item/7'
 done_testing

@@ -17,7 +17,7 @@ block_run 'scripts/grid up'
 shows '5 found' "xosctl select 'memory >= 8GiB and rack == r2'"
 block_run 'replicas 3'
 block_run 'vnode session'
-given 'xosctl config set vnoded.http.port 7480'
+given 'xosctl config set vnoded.http.port 7480 && xosctl acl add default call'
 block_run 'Idempotency-Key'
 
 {

@@ -35,7 +35,9 @@ for rule in {alice,bob}\ {write\ claim/,publish,subscribe} eve\ {read,subscribe}
 	read -ra words <<<"$rule"
 	wait_until 30 ctl 0 acl add "${words[@]}"
 done
-for backend in kad ring; do wait_until 30 ctl 0 dir namespace add $backend backend $backend ttl 1h; done
+for backend in kad ring; do
+	wait_until 30 ctl 0 dir namespace add $backend backend $backend ttl 1h readers @client writers @readers
+done
 wait_until 30 ctl 0 dir namespace add invited writers eve
 wait_until 60 machines 3
 
@@ -111,12 +113,13 @@ run_ok "the permissions of a user are removed" wait_until 30 ctl 0 acl del eve
 run_ok "twice" wait_until 30 ctl 0 acl del eve
 is "$(ctl 0 acl show eve)" "eve none" "which leaves a rule"
 gets "that allows nothing" 403 eve keys/get '{"key": "k"}'
+wait_until 30 ctl 0 acl add @client write
 wait_until 30 ctl 0 acl del eve none
 gets "until it is removed by name" 200 eve keys/put '{"key": "k", "value": ""}'
 wait_until 30 ctl 0 acl add newcomer read public/
 wait_until 60 ctl 0 restore "$XOS_TMP/backup" replace >/dev/null 2>&1
 is "$(ctl 0 acl show newcomer)" "newcomer none" "a restore does not open the grid to a newer user"
-wait_until 30 ctl 0 acl add @client items=5
-run_fail_with "name it" "a quota is lifted only by name" ctl 0 acl del @client
+wait_until 30 ctl 0 acl add guest items=5
+run_fail_with "name it" "a quota is lifted only by name" ctl 0 acl del guest
 wait_until 30 ctl 0 dir namespace set nodes writers alice
 run_fail_with "open to all" "deleting the namespace nodes does not open it" ctl 0 dir namespace delete nodes

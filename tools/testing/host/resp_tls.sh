@@ -17,6 +17,7 @@ run_ok "a secure grid of three comes up" grid up 3 --secure
 is "$(grid status | jq '.nodes[2].resp_tls_port')" 8502 "and says where TLS is spoken"
 host=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 for who in alice bob mallory; do vo issue client "$who" out "$XOS_TMP/$who"; done
+grant_all @client
 vo issue admin root out "$XOS_TMP/root"
 vo issue node n7 out "$XOS_TMP/n7"
 mkdir "$XOS_TMP/far"
@@ -67,11 +68,11 @@ timeout 10 redis-cli -h "$host" -p 8500 ping >"$XOS_TMP/out" 2>&1
 run_ok "a client that speaks no TLS there is refused" wait_until 60 more 0 secure_guest_refused "$before"
 
 # --- who may do what ------------------------------------------------------------------------
-prints_nothing "nobody has made a rule" ctl 0 acl show
+prints_nothing "alice has no rule of her own" ctl 0 acl show alice
 for k in fruit/apple fruit/pear other; do as root 0 set "$k" "of $k" >/dev/null; done
 run_ok "a rule is made" ctl 0 acl add alice read fruit/
 run_ok "a second one, at another node" ctl 1 acl add alice write fruit/pear
-is "$(ctl 2 acl show | tr '\n' ';')" "alice read fruit/;alice write fruit/pear;" "all nodes know them"
+is "$(ctl 2 acl show alice | tr '\n' ';')" "alice read fruit/;alice write fruit/pear;" "all nodes know them"
 is "$(ctl 2 -j acl show mallory)" "[]" "there is none for others"
 denied() { matches_quietly NOPERM "$@"; }
 matches_quietly() { local text=$1; shift; said "$@" | grep -q "$text"; }
@@ -88,15 +89,17 @@ is "$(as alice 1 scan 0 count 100 | tail -n +2 | tr '\n' ' ')" "fruit/apple frui
 is "$(as alice 1 range fruit/ fruit0 | tr '\n' ' ')" " fruit/apple of fruit/apple fruit/pear ripe " "a range within that works"
 is "$(printf '%s\n' multi 'get other' exec | as alice 1 2>&1 | grep -c 'NOPERM\|EXECABORT')" 2 \
 	"a transaction with what it may not do is not begun"
-is "$(as mallory 1 set other 2)" OK "who is in no rule may do everything"
-run_ok "but when there is a rule for everybody" ctl 2 acl add @client read
+is "$(as mallory 1 set other 2)" OK "a name without rules has those of @client"
+ctl 2 acl add @client read
+run_ok "when they allow only reading" ctl 2 acl del @client write
 run_ok "it may do that" wait_until 20 denied as mallory 1 set other 3
 is "$(as root 1 set other 4) $(as mallory 1 get other)" "OK 4" "an admin may do everything"
 run_fail_with 'no such rule' "a rule that there is not" ctl 0 acl del alice write other
 unrestrict() { for who; do ctl 0 acl del "$who" 2>/dev/null && ctl 0 acl del "$who" none; done; }
-unrestrict @client alice
+unrestrict alice
+grant_all @client
 allowed() { test OK = "$(said as alice 1 set other 5)"; }
-run_ok "without rules everything is as before" wait_until 20 allowed
+run_ok "without her own rules, alice has those of @client again" wait_until 20 allowed
 
 # --- topics -----------------------------------------------------------------------------------
 listen() { # file, who, node, arguments
@@ -130,7 +133,7 @@ unrestrict alice bob
 for k in 1 2; do as root 0 set "q/$k" x >/dev/null; done
 run_fail_with 'items=N' "a right that nothing enforces is refused" ctl 0 acl add alice own q/
 run_ok "a quota of items is made" ctl 0 acl add alice items=3 q/
-is "$(ctl 1 acl show)" "alice items=3 q/" "and shown"
+is "$(ctl 1 acl show alice)" "alice items=3 q/" "and shown"
 as root 0 sadd q/set a >/dev/null
 full() { test "QUOTA this user has reached the item quota" = "$(said as alice 1 sadd q/set a "b$RANDOM")"; }
 run_ok "who has as many items as it may have makes no more" wait_until 20 full

@@ -82,6 +82,7 @@ matches "$(printf '%s\n' 'auth ""' 'auth default x' 'hello 2 auth default ""' re
 password=$(on 2 -j user add app all out "$g/app" | jq -r .password)
 is "$(REDISCLI_AUTH=$password redis set k v)" OK "a user's password works there"
 config 1 unset redis.listen redis.port >/dev/null
+for right in write publish; do on 1 acl add default $right; done
 
 override 1 '[redis]' 'listen = 127.0.0.1' 'port = 6390' '[topics]' 'messages = 50000'
 run_ok "a reload applies the file" wait_until 30 redis ping

@@ -164,7 +164,8 @@ static struct redis *engine_get(struct machine *m)
 	e->acl_memory = calloc(1, acl_arena_size());
 	xassert(e->acl_memory);
 	arena_init(&arena, e->acl_memory, acl_arena_size());
-	e->acl = acl_init(&arena, &(struct acl_config){ config.env, config.dht, rights_ready, e });
+	e->acl = acl_init(&arena,
+			  &(struct acl_config){ config.env, config.dht, rights_ready, e, true });
 	config.acl = e->acl;
 	xassert(!redis_create(&config, &e->redis));
 	return e->redis;

@@ -11,6 +11,7 @@
 #include <common/wire/generated/control.h>
 
 #include "acl.h"
+#include "acl_call.h"
 #include "agent.h"
 #include "gridfile/record.h"
 #include "text.h"
@@ -105,16 +106,18 @@ static int show(struct args *args)
 		if (!who || bytes_eq(rules->v[i].who, bytes_str(who)))
 			print_rule(&rules->v[i]);
 	}
+	status = acl_calls_show(who);
 	print_close_array();
-	return EXIT_OK;
+	return status;
 }
 
-/* WHO [RIGHT [PREFIX]] */
-static int take_rule(struct args *args, bool whole, struct acl_rule *rule)
+/* WHO [RIGHT [PREFIX]]. If RIGHT is "call", @rule has none and *@call is set. */
+static int take_rule(struct args *args, bool whole, struct acl_rule *rule, bool *call)
 {
 	char *who = args_next(args), *right = args_next(args), *prefix = args_next(args);
 
 	*rule = (struct acl_rule){ .right = ACL_NONE };
+	*call = right && !strcmp(right, "call");
 	if (!who)
 		return fail(EXIT_SYNTAX, "a user's name, " ACL_EVERYBODY
 					 ", @NUMBER or " ACL_OPERATORS " is missing");
@@ -125,10 +128,10 @@ static int take_rule(struct args *args, bool whole, struct acl_rule *rule)
 	}
 	if (right)
 		acl_right_parse(bytes_str(right), rule);
-	if (!rule->right && (right || whole))
+	if (!rule->right && !*call && (right || whole))
 		return fail(
 			EXIT_SYNTAX,
-			"the permission must be none, read, write, publish, subscribe or items=N; for an "
+			"the permission must be none, read, write, publish, subscribe, call or items=N; for an "
 			"operator, place or handoff");
 	if (prefix && text_unescape(prefix, &rule->prefix))
 		return fail(EXIT_SYNTAX, "the prefix: a backslash starts \\\\ or \\xHH");
@@ -229,8 +232,8 @@ static int write_text(struct bytes text, bool widen, bool *again)
 	return *again ? EXIT_REFUSED : agent_verdict(c, err);
 }
 
-/* Only "del WHO none" gives a user the default permissions. */
-static int change(const struct acl_rule *rule, bool add)
+/* Only "del WHO none" gives a user the default permissions. With @optional, no rule need match. */
+static int change(const struct acl_rule *rule, bool add, bool optional)
 {
 	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
 	bool again = true, widen = !add && acl_is_none(rule);
@@ -252,15 +255,16 @@ static int change(const struct acl_rule *rule, bool add)
 					    acl_keep_restricted(have_text(), &out, rules, &line);
 		if (err < 0 || locked == -E2BIG)
 			return too_many();
+		if (!add && !err && optional)
+			return EXIT_OK;
 		if (!add && !err)
 			return fail(EXIT_REFUSED, "there is no such rule%s",
 				    rule->right ? "" : "; to lift a quota, name it");
 		status = write_text(buf_bytes(&out), widen, &again);
 	}
 	if (status == EXIT_OK && locked)
-		fprintf(stderr,
-			"%.*s now has no permissions; 'xosctl acl del %.*s none' grants the default ones\n",
-			len, rule->who.data, len, rule->who.data);
+		fprintf(stderr, "%.*s now has the rule none, which grants nothing\n", len,
+			rule->who.data);
 	return again ? fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again") :
 		       status;
 }
@@ -384,31 +388,39 @@ int acl_none_remove(const char *who)
 {
 	const struct acl_rule none = acl_none(bytes_str(who));
 
-	return change(&none, false);
+	return change(&none, false, false);
+}
+
+static int add_or_del(struct args *args, bool add)
+{
+	bool call, had_calls = false;
+	struct acl_rule rule;
+	int status = take_rule(args, add, &rule, &call) ?: agent_need_admin();
+
+	if (status != EXIT_OK)
+		return status;
+	if (call)
+		return acl_call_change(scratch_text(rule.who), rule.prefix, add);
+	if (add ? acl_is_none(&rule) : !rule.right)
+		status = acl_calls_clear(scratch_text(rule.who), &had_calls);
+	return status ?: change(&rule, add, had_calls);
 }
 
 static int add(struct args *args)
 {
-	struct acl_rule rule;
-	int status = take_rule(args, true, &rule);
-
-	return status == EXIT_OK ? change(&rule, true) : status;
+	return add_or_del(args, true);
 }
 
 static int del(struct args *args)
 {
-	struct acl_rule rule;
-	int status = take_rule(args, false, &rule);
-
-	return status == EXIT_OK ? change(&rule, false) : status;
+	return add_or_del(args, false);
 }
 
 #define WHO    "{ USER | " ACL_EVERYBODY " | @NUMBER | " ACL_OPERATORS " }"
-#define RIGHTS "{ read | write | publish | subscribe | items=N | place | handoff | none }"
+#define RIGHTS "{ read | write | publish | subscribe | call | items=N | place | handoff | none }"
 
 static const struct command commands[] = {
-	{ "show", "[ USER ]",
-	  "list the permissions of users on keys and topics, and of operators on services", show },
+	{ "show", "[ USER ]", "list the permissions of users, and of operators on services", show },
 	{ "add", WHO " " RIGHTS " [ PREFIX ]",
 	  "grant a permission or set a quota for the names that start with PREFIX; by "
 	  "default for all",

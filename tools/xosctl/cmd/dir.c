@@ -11,12 +11,17 @@
 
 #include "agent.h"
 #include "dir_watch.h"
+#include "identity/local.h"
 #include "scratch.h"
 #include "select_where.h"
 #include "text.h"
 
 /* How often a change of the namespaces is tried again when somebody else changes them. */
 #define TRIES 10
+
+/* A namespace that has no list of readers or writers admits these users. */
+#define ALL_USERS   "@client"
+#define ALL_READERS "@readers"
 
 /* --- namespaces ------------------------------------------------------------------------- */
 
@@ -92,10 +97,8 @@ static void print_space(const struct dir_space *s)
 		print_bool(PRINT_ANY, "signed", " signed %s", true);
 	if (s->quota)
 		print_uint(PRINT_ANY, "quota", " quota %s", s->quota);
-	if (s->readers[0])
-		print_string(PRINT_ANY, "readers", " readers %s", s->readers);
-	if (s->writers[0])
-		print_string(PRINT_ANY, "writers", " writers %s", s->writers);
+	print_string(PRINT_ANY, "readers", " readers %s", *s->readers ? s->readers : ALL_USERS);
+	print_string(PRINT_ANY, "writers", " writers %s", *s->writers ? s->writers : ALL_READERS);
 	print_close_object();
 	print_nl();
 }
@@ -157,7 +160,16 @@ static bool is_replaced(const char *word, const char *options)
 	return strstr(options, name);
 }
 
-/* The line of a namespace: the options of @old that stay, and the new ones that are not "none". */
+/* Does the word NAME=VALUE stand for the absence of its option? */
+static bool lifts(const char *word, bool exists)
+{
+	const char *value = strchr(word, '=');
+
+	return !strcmp(word, "readers=" ALL_USERS) || !strcmp(word, "writers=" ALL_READERS) ||
+	       (exists && value && !strcmp(value, "=none"));
+}
+
+/* The line of a namespace: the options of @old that stay, and the new ones. */
 static int make_line(const char *name, struct bytes old, const char *options,
 		     char line[SPACE_LINE_MAX])
 {
@@ -170,11 +182,9 @@ static int make_line(const char *name, struct bytes old, const char *options,
 		       old.len ? (const char *)old.data : "", options);
 	strsep(&rest, " ");
 	while ((word = strsep(&rest, " ")) && len < SPACE_LINE_MAX) {
-		const char *value = strchr(word, '=');
 		bool is_old = word < words + old.len;
 
-		if (is_old ? !is_replaced(word, options) :
-			     !old.len || !value || strcmp(value, "=none") != 0)
+		if (is_old ? !is_replaced(word, options) : !lifts(word, old.len))
 			len += (size_t)snprintf(line + len, SPACE_LINE_MAX - len, " %s", word);
 	}
 	if (len >= SPACE_LINE_MAX || strpbrk(name, " \n") ||
@@ -194,29 +204,52 @@ static bool restricts(struct bytes line)
 	       (*all.v->readers || *all.v->writers || all.v->quota);
 }
 
+/* A new namespace admits only the users that it names, unless the grid is insecure. */
+static int close_by_default(const char *name, const char **options)
+{
+	struct local_node l = { .running = false };
+	int status;
+
+	/* This one exists from the start, and "add" only changes its options. */
+	if (!strcmp(name, DIR_NODES))
+		return EXIT_OK;
+	status = agent_need_admin() ?: local_update(&l, (struct wire_identity_update){ 0 });
+	if (status != EXIT_OK || !*l.dir)
+		return status;
+	if (!is_replaced("readers", *options))
+		*options = scratch_printf("%s readers=" USER_ROOT, *options);
+	if (!is_replaced("writers", *options))
+		*options = scratch_printf("%s writers=" USER_ROOT, *options);
+	return EXIT_OK;
+}
+
 static int edit_space(struct bytes *text, const void *ctx)
 {
 	const struct edit *e = ctx;
 	const enum action action = e->action;
-	const char *name = e->name;
+	const char *name = e->name, *options = e->options;
 	static uint8_t result[DIR_SPACES_TEXT];
 	struct buf out = buf_of(result, sizeof(result));
 	struct bytes old = dir_spaces_line(*text, bytes_str(name));
 	char line[SPACE_LINE_MAX] = "";
+	int status;
 
 	if (action == SPACE_DELETE && !old.len)
 		return fail(EXIT_REFUSED, "there is no namespace '%s' that can be removed", name);
 	if (action == SPACE_DELETE && !strcmp(name, DIR_NODES) && restricts(old))
 		return fail(
 			EXIT_REFUSED,
-			"the default namespace 'nodes' would be open to all users; first remove its readers, writers and quota with 'namespace set'");
+			"the default namespace 'nodes' would be open to all users; first run 'xosctl dir namespace set nodes readers @client writers @readers quota none'");
 	if (action == SPACE_ADD && old.len)
 		return fail(EXIT_REFUSED, "there is a namespace '%s' already", name);
 	if (action == SPACE_SET && !old.len && strcmp(name, DIR_NODES) != 0)
 		return fail(EXIT_REFUSED, "there is no namespace '%s'", name);
 	if (action == SPACE_SET && !old.len)
 		old = bytes_str(name);
-	if (action != SPACE_DELETE && make_line(name, old, e->options, line) != EXIT_OK)
+	status = action == SPACE_ADD ? close_by_default(name, &options) : EXIT_OK;
+	if (status != EXIT_OK)
+		return status;
+	if (action != SPACE_DELETE && make_line(name, old, options, line) != EXIT_OK)
 		return EXIT_SYNTAX;
 	if (dir_spaces_without(*text, bytes_str(name), &out) < 0 ||
 	    (*line && (buf_append(&out, line, strlen(line)) || buf_append(&out, "\n", 1))))
@@ -288,11 +321,14 @@ static int space_options(struct args *args, enum action action)
 			return fail(EXIT_SYNTAX, "'%s' is not expected here", option);
 		if (!value || strpbrk(value, " \n"))
 			return fail(EXIT_SYNTAX, "%s: a value is missing", option);
-		if (action == SPACE_SET && strstr(" readers writers ", word) &&
-		    !strcmp(value, "none"))
-			fprintf(stderr,
-				"Warning: '%s none' lifts the restriction; '%s @0' admits only administrators\n",
-				option, option);
+		if ((strstr(value, ALL_USERS) || strstr(value, ALL_READERS)) &&
+		    !lifts(scratch_printf("%s=%s", option, value), false))
+			return fail(EXIT_SYNTAX,
+				    "%s: give names, or else 'readers " ALL_USERS
+				    "' for all users and 'writers " ALL_READERS "' for all readers",
+				    option);
+		if (strstr(" readers writers ", word) && !strcmp(value, "none"))
+			value = USER_ROOT;
 		len += (size_t)snprintf(options + len, sizeof(options) - len, " %s=%s", option,
 					value);
 		if (len >= sizeof(options))

@@ -326,6 +326,8 @@ static int issue(struct args *args)
 		status = fail(EXIT_REFUSED, "%s", reason);
 	if (status == EXIT_OK)
 		vo_store_copies(&l, &a);
+	if (status == EXIT_OK && v.request.who.role == SECURE_ROLE_CLIENT && isatty(STDERR_FILENO))
+		fprintf(stderr, "Grant its permissions with 'xosctl acl add %s ...'.\n", name);
 	local_close(&l);
 	authority_close(&a);
 	return status;

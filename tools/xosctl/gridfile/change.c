@@ -25,6 +25,7 @@ static const struct {
 	{ RULES_KIND, describe_rules },	    { VIP_KIND, describe_vip },
 	{ SITE_KIND, describe_site },	    { PROGRAM_KIND, fields_decode },
 	{ SERVICE_KIND, fields_decode },    { BACKUP_SCHEDULE_KIND, describe_schedule },
+	{ DESIRED_CALL, describe_user },
 };
 
 bool change_describe(const char *kind, struct bytes value, struct fields *out)
@@ -115,7 +116,7 @@ const char *change_text(const char *kind, const char *name, const struct bytes *
 /* The key prefixes of permissions are escaped already, as in a grid file. */
 static void print_value(const char *kind, const char *key, const char *value)
 {
-	if (!strcmp(kind, RULES_KIND) || !strcmp(kind, DESIRED_USER))
+	if (!strcmp(kind, RULES_KIND) || !strcmp(kind, DESIRED_USER) || !strcmp(kind, DESIRED_CALL))
 		print_string(PRINT_ANY, key, "%s", value);
 	else
 		print_bytes(PRINT_ANY, key, "%s", bytes_str(value));

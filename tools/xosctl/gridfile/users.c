@@ -12,11 +12,12 @@
 #include <common/base/hex.h>
 #include <common/secure/pki/authority.h>
 
+#include "cmd/acl_call.h"
 #include "cmd/cmd.h"
 #include "identity/user.h"
 #include "large.h"
 
-#define WIDENS "WIDENS its access to the default, which can be all keys"
+#define WIDENS "WIDENS its access to that of @client or @operator"
 
 struct valid_credentials {
 	struct credential *v;
@@ -308,6 +309,16 @@ static void export_users(const struct desired_state *s, struct doc *out)
 
 const struct section section_users = { "users", plan_users, export_users };
 
+static int plan_calls(struct plan *p, const struct user_args *u)
+{
+	const struct bytes value = acl_calls_encode(u->calls, u->calls_n);
+	bool keeps_entry = u->calls_n || !strcmp(u->name, ACL_EVERYBODY);
+
+	if (u->calls_n || desired_find(p->state, DESIRED_CALL, u->name))
+		plan_store(p, DESIRED_CALL, u->name, keeps_entry ? &value : NULL);
+	return u->calls_n ? acl_calls_check(p->state, u->name) : EXIT_OK;
+}
+
 /* These rules are never pruned, because a name without rules has the default permissions. */
 static int plan_acl(struct plan *p, const struct doc *t)
 {
@@ -318,8 +329,15 @@ static int plan_acl(struct plan *p, const struct doc *t)
 		struct user_args u = { .name = child->key };
 
 		status = status ?: doc_options(child, acl_words, &u) ?: plan_rules(p, &u, rules);
+		status = status ?: plan_calls(p, &u);
 	}
 	return status;
+}
+
+/* The entry has no effect once a user of that name was made. */
+static const struct desired_entry *own_calls(const struct desired_state *s, const char *name)
+{
+	return desired_find(s, DESIRED_USER, name) ? NULL : desired_find(s, DESIRED_CALL, name);
 }
 
 static void export_acl(const struct desired_state *s, struct doc *out)
@@ -327,11 +345,23 @@ static void export_acl(const struct desired_state *s, struct doc *out)
 	const struct valid_credentials valid = credentials_of(s);
 
 	desired_for_each(e, s, RULES_KIND) {
+		const struct desired_entry *calls = own_calls(s, e->name);
 		struct fields f = { .n = 0 };
 
 		if (user_exists(&valid, e->name))
 			continue;
 		describe_rules(e->value, &f);
+		if (calls)
+			describe_user(calls->value, &f);
+		doc_add_fields(doc_add(out, e->name), &f);
+	}
+	desired_for_each(e, s, DESIRED_CALL) {
+		struct fields f = { .n = 0 };
+
+		if (desired_find(s, RULES_KIND, e->name) || !own_calls(s, e->name) || !e->value.len)
+			continue;
+		describe_user(e->value, &f);
+		fields_add(&f, "inherit", "yes");
 		doc_add_fields(doc_add(out, e->name), &f);
 	}
 }

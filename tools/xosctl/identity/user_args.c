@@ -3,11 +3,10 @@
 
 #include <pwd.h>
 
+#include "cmd/acl_call.h"
 #include "cmd/text.h"
 #include "stream.h"
 #include "usage.h"
-
-#define CALL_PREFIX_MAX 128
 
 static bool is_keyword(const char *word)
 {
@@ -141,6 +140,7 @@ const struct word user_words[] = {
 
 const struct word acl_words[] = {
 	USER_RULE_WORDS(WORD_ROW)
+	USER_CALL_WORDS(WORD_ROW)
 	FILE_WORDS(WORD_ROW)
 	WORD_ROW(MANY, "place", "PREFIX", right_type, rules,
 		 "virtual nodes that an operator may manage")

@@ -158,7 +158,8 @@ int access_init(struct access *a, struct requests *requests, struct users *users
 	const struct acl_config config = { .env = env_uv_env(requests->env),
 					   .dht = node_dht(requests->node),
 					   .ready = rules_read,
-					   .ctx = a };
+					   .ctx = a,
+					   .insecure = users_insecure(users) };
 	struct arena arena;
 
 	*a = (struct access){ .requests = requests, .memory = calloc(1, acl_arena_size()) };

@@ -10,6 +10,7 @@
 
 #include <common/base/minmax.h>
 #include <common/base/mutant.h>
+#include <common/env/level.h>
 #include <frontends/redis/call.h>
 #include <kv/api/outage.h>
 
@@ -202,6 +203,16 @@ static bool cmd_forwards(const struct cmd *cmd)
 	       !has_quota(cmd);
 }
 
+/* The delegate may lack the password-file. No user can have this name. */
+static const char password_user[] = "(password)";
+
+static const char *forwarded_user(const struct redis_client *c)
+{
+	return feature_level_reached(c->r->config.env, FEATURE_LEVEL_0_5) && client_by_password(c) ?
+		       password_user :
+		       client_user(c);
+}
+
 static bool cmd_encode(struct buf *list, const struct cmd *cmd, const struct cmd *top,
 		       uint64_t epoch)
 {
@@ -209,7 +220,7 @@ static bool cmd_encode(struct buf *list, const struct cmd *cmd, const struct cmd
 					  .proto = top->reply.proto,
 					  .argc = cmd->argc,
 					  .queued = cmd != top,
-					  .user = bytes_str(client_user(top->client)),
+					  .user = bytes_str(forwarded_user(top->client)),
 					  .has_user = !top->client->admin,
 					  .share = top->share,
 					  .has_share = true };
@@ -343,8 +354,9 @@ static enum call_result call_as_user(struct call *c, struct cmd *sub)
 	enum call_result res;
 
 	xassert(!c->work->slices);
-	memcpy(caller.known_as, sub->gone_user, sizeof(caller.known_as));
-	memcpy(c->cmd->gone_user, sub->gone_user, sizeof(sub->gone_user));
+	caller.by_password = !strcmp(sub->gone_user, password_user);
+	strcpy(caller.known_as, caller.by_password ? ACL_DEFAULT_USER : sub->gone_user);
+	memcpy(c->cmd->gone_user, caller.known_as, sizeof(caller.known_as));
 	if (rights_pending(&caller, sub))
 		return CALL_WAIT;
 	c->db = sub->db;

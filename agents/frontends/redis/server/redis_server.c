@@ -93,7 +93,11 @@ static void users_changed(void *ctx)
 
 static int make_acl(struct redis_server *s, struct redis_config *c)
 {
-	struct acl_config config = { .env = c->env, .dht = c->dht, .ready = rights_ready, .ctx = s };
+	struct acl_config config = { .env = c->env,
+				     .dht = c->dht,
+				     .ready = rights_ready,
+				     .ctx = s,
+				     .insecure = users_insecure(s->users) };
 	struct arena arena;
 
 	s->memory = calloc(1, acl_arena_size());

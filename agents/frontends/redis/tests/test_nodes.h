@@ -240,7 +240,7 @@ static inline void redis_up(uint32_t i)
 				       .node_ctx = node,
 				       .peers_ctx = &net.g.peer[i],
 				       .version = "test" };
-	struct acl_config acl = { config.env, config.dht, rights_ready, &net.redis[i] };
+	struct acl_config acl = { config.env, config.dht, rights_ready, &net.redis[i], true };
 	struct arena arena;
 
 	net.acl_memory[i] = calloc(1, acl_arena_size());

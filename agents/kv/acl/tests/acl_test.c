@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
+#include <common/env/level.h>
+#include <kv/acl/migrate/open_default.h>
 #include <kv/acl/tests/invariants.h>
 #include <kv/api/outage.h>
 #include <common/base/rng.h>
@@ -124,7 +126,7 @@ static bool may(const char *who, enum acl_right right, const char *key)
 static void test_allow(void **state)
 {
 	assert_int_equal(parse(""), 0);
-	assert_true(may("alice", ACL_WRITE, "x"));
+	assert_false(may("alice", ACL_WRITE, "x"));
 	assert_int_equal(parse("bob write fruit/\nalice read fruit/\nalice write fruit/apple\n"
 			       "alice read \\x00\\xff\n"),
 			 0);
@@ -137,8 +139,8 @@ static void test_allow(void **state)
 	assert_true(acl_rules_allow(&rules, "alice", ACL_READ, B("\0\xff!")));
 	assert_false(acl_rules_allow(&rules, "alice", ACL_READ, B("\0\xfe")));
 	assert_true(may("bob", ACL_WRITE, "fruit/pear"));
-	/* Who is in no rule may do everything, until there is a rule for everybody. */
-	assert_true(may("carol", ACL_WRITE, "x"));
+	/* A user without rules has no permissions, until there is a rule for everybody. */
+	assert_false(may("carol", ACL_WRITE, "x"));
 	assert_int_equal(parse("@client read\nbob write\n"), 0);
 	assert_true(may("carol", ACL_READ, "x"));
 	assert_false(may("carol", ACL_WRITE, "x"));
@@ -163,7 +165,7 @@ static void test_topics(void **state)
 	assert_true(may("bob", ACL_SUBSCRIBE, "x"));
 	assert_false(may("bob", ACL_PUBLISH, "x"));
 	assert_false(may("bob", ACL_READ, "x"));
-	assert_true(may("carol", ACL_PUBLISH, "x"));
+	assert_false(may("carol", ACL_PUBLISH, "x"));
 	assert_string_equal(acl_right_text(&rules.v[0], text), "publish");
 	assert_string_equal(acl_right_text(&rules.v[2], text), "subscribe");
 }
@@ -184,8 +186,8 @@ static void test_quota(void **state)
 	assert_int_equal(parse("alice items=10 a/\nalice items=3 a/b\n@client items=7\n"
 			       "bob read\nbob items=0 x\n"),
 			 0);
-	assert_true(may("alice", ACL_WRITE, "x"));
-	assert_true(may("carol", ACL_WRITE, "x"));
+	assert_false(may("alice", ACL_WRITE, "x"));
+	assert_false(may("carol", ACL_WRITE, "x"));
 	assert_true(may("bob", ACL_READ, "x"));
 	assert_false(may("bob", ACL_WRITE, "x"));
 	assert_int_equal(quota("alice", "a/c"), 10);
@@ -211,7 +213,7 @@ static void test_operators(void **state)
 	assert_false(may("@100", ACL_PLACE, "web-1"));
 	assert_true(may("@100", ACL_HANDOFF, "2001:db8::1"));
 	assert_false(may("@100", ACL_HANDOFF, "2001:db8::2"));
-	assert_true(may("alice", ACL_WRITE, "x"));
+	assert_false(may("alice", ACL_WRITE, "x"));
 }
 
 /* What nothing enforces is no right, and a quota is a plain number. */
@@ -299,7 +301,7 @@ static void test_range(void **state)
 	assert_true(acl_rules_allow_range(&rules, "u", B("abx"), B("aby")));
 	assert_false(acl_rules_allow_range(&rules, "u", B("ab"), B("ac\0")));
 	assert_false(acl_rules_allow_range(&rules, "u", B("aa"), B("ac")));
-	assert_true(acl_rules_allow_range(&rules, "other", B("a"), B("z")));
+	assert_false(acl_rules_allow_range(&rules, "other", B("a"), B("z")));
 	assert_int_equal(parse("u read \\xff\\xff"), 0);
 	assert_true(acl_rules_allow_range(&rules, "u", B("\xff\xff"), B("\xff\xff\xff")));
 	assert_false(acl_rules_allow_range(&rules, "u", B("\xff"), B("\xff\xff\xff")));
@@ -415,7 +417,7 @@ static void test_read(void **state)
 	answer(-ENOENT, B(""));
 	assert_int_equal(fake.ready, 1);
 	assert_int_equal(acl_state(a), ACL_READY);
-	assert_true(acl_allows(a, "u", ACL_WRITE, B("x")));
+	assert_false(acl_allows(a, "u", ACL_READ, B("x")));
 	/* Fresh enough. */
 	later(ACL_FRESH_NS - 1);
 	assert_int_equal(acl_state(a), ACL_READY);
@@ -423,11 +425,56 @@ static void test_read(void **state)
 	/* The old ones count while they are read again. */
 	later(1);
 	assert_int_equal(acl_state(a), ACL_READY);
-	assert_true(acl_allows(a, "u", ACL_WRITE, B("x")));
+	assert_false(acl_allows(a, "u", ACL_READ, B("x")));
 	answer(0, B("u read\n"));
 	assert_false(acl_allows(a, "u", ACL_WRITE, B("x")));
 	assert_true(acl_allows(a, "u", ACL_READ, B("x")));
 	assert_int_equal(acl_counters(a)->reads, 2);
+}
+
+static void assert_has_all(const char *who, bool expected)
+{
+	for (int right = ACL_READ; right <= ACL_SUBSCRIBE; right++) {
+		if (right != ACL_ITEMS)
+			assert_int_equal(acl_allows(a, who, (enum acl_right)right, B("x")),
+					 expected);
+	}
+	assert_int_equal(acl_allows_range(a, who, B("x"), B("y")), expected);
+	assert_int_equal(acl_read_only(a, who), !expected);
+}
+
+static void test_no_rule_no_permission(void **state)
+{
+	acl_state(a);
+	answer(0, B("bob read b\ncarol items=1\n"));
+	for (uint8_t level = 0; level <= FEATURE_LEVEL_MAX; level++) {
+		fake.time.env.feature_level = level;
+		assert_has_all("carol", level == FEATURE_LEVEL_0_4);
+		assert_has_all("bob", false);
+	}
+	a->config.insecure = true;
+	assert_has_all("carol", true);
+	assert_has_all("bob", false);
+}
+
+static void test_migration_keeps_permissions(void **state)
+{
+	uint8_t mem[256];
+	struct buf text = buf_of(mem, sizeof(mem));
+
+	buf_append(&text, "@client items=1\nbob read b", 26);
+	assert_int_equal(acl_migrate_open_default(&text, &rules), 1);
+	assert_int_equal(acl_migrate_open_default(&text, &rules), 0);
+	fake.time.env.feature_level = FEATURE_LEVEL_0_5;
+	acl_state(a);
+	answer(0, buf_bytes(&text));
+	assert_has_all("carol", true);
+	assert_has_all("bob", false);
+
+	text.len = 0;
+	buf_append(&text, "@client read a\n", 15);
+	assert_int_equal(acl_migrate_open_default(&text, &rules), 0);
+	assert_int_equal(text.len, 15);
 }
 
 static void test_long_rules_are_read_once(void **state)
@@ -533,6 +580,8 @@ int main(void)
 		cmocka_unit_test(test_quota_outlives_permissions),
 		cmocka_unit_test(test_round_trip),
 		cmocka_unit_test_setup_teardown(test_read, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_no_rule_no_permission, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_migration_keeps_permissions, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_idle, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_long_rules_are_read_once, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_stale, setup, teardown),

@@ -199,7 +199,7 @@ def permissions():
 
 
 def internal_keys():
-    """No rule restricts carol, so only the prefixes keep her from these keys."""
+    """carol may write every key, so only the prefixes keep her from these keys."""
     c, root = Client("carol"), Client("root")
 
     def raw(key, name="key"):

@@ -39,6 +39,10 @@ ctl() { # node, arguments
 	shift
 	"$XOS_BIN/xosctl" -r "$g/$i/run" "$@"
 }
+grant_all() { # name
+	local right
+	for right in write publish subscribe call; do wait_until 60 ctl 0 acl add "$1" $right || return; done
+}
 counter() { # node, name
 	ctl "$1" -j -s status | jq ".counters.$2"
 }

@@ -1,0 +1,74 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# A client has only the permissions that were granted to it, on every port.
+
+. "$(dirname "$0")/lib/grid.sh"
+
+grid_built
+grid up 1 --replicas 1 --secure --vnodes >/dev/null || bail "no grid"
+grid vnode sum vn-counter.so >/dev/null || bail "no service"
+host=$(<"$g/address")
+cd "$XOS_TMP" || bail "no directory"
+vo() { "$XOS_BIN/xosctl" vo "$@" dir "$g/vo" passphrase-fd 3 3<"$g/vo.passphrase"; }
+vo issue client dashboard out dashboard
+vo issue admin root out root
+
+# The name "default" stands for the ports without TLS.
+redis() { # name, command
+	local port=(-p 8400)
+	[ "$1" = default ] ||
+		port=(-p 8500 --tls --cacert "$1/authorities.pem" --cert "$1/certificate.pem" --key "$1/key.pem")
+	timeout 60 redis-cli --no-auth-warning -h "$host" "${port[@]}" "${@:2}" 2>&1 | head -n 1 | cut -d' ' -f1
+}
+http() { # name, port without TLS, port with TLS, path, options of curl
+	local url=("http://$host:$2/$4")
+	[ "$1" = default ] ||
+		url=("https://$host:$3/$4" --cacert "$1/authorities.pem" --cert "$1/certificate.pem" --key "$1/key.pem")
+	curl -s -m 60 --noproxy '*' -o /dev/null -w '%{http_code}' "${url[@]}" "${@:5}"
+}
+api() { http "$1" 9400 9500 "v1/$2" --json "$3"; }
+# A key through Redis and HTTP, a channel, a service, and reading and writing a namespace.
+access() { # name
+	echo "$(redis "$1" get card) $(api "$1" keys/get '{"key": "card"}') $(redis "$1" publish news x)" \
+		"$(http "$1" 11400 12400 sum/get) $(api "$1" directory/query '{"space": "jobs"}')" \
+		"$(api "$1" directory/provide "{\"space\": \"jobs\", \"key\": \"$1\"}")"
+}
+has() { got=$(access "$1") && [ "$got" = "$2" ]; }
+gets() { wait_until 60 has "$1" "$2"; is "$got" "$2" "$3"; }
+nothing='NOPERM 403 NOPERM 403 403 403'
+
+wait_until 60 ctl 0 key put card 4111
+ctl 0 dir namespace add jobs
+gets root '4111 200 0 200 200 200' "an administrator needs no rule"
+gets dashboard "$nothing" "a certificate without rules has no permission"
+redis dashboard flushall >/dev/null
+is "$(ctl 0 key get card)" 4111 "and flushes nothing"
+gets default '4111 200 0 200 403 403' "scripts/grid grants the local ports keys, topics and services"
+ctl 0 acl del default 2>/dev/null && ctl 0 acl del default none
+gets default "$nothing" "without that they have no permission"
+
+ctl 0 acl add dashboard call other
+ctl 0 acl add @client call sum
+ctl 0 dir namespace set jobs readers dashboard
+gets dashboard 'NOPERM 403 NOPERM 403 200 403' "a name has exactly what is granted to it"
+gets default 'NOPERM 403 NOPERM 200 403 403' "a grant to @client makes a service public"
+is "$(ctl 0 acl show | xargs)" "@client call sum dashboard call other" "acl show lists both"
+ctl 0 export >grid.yaml
+ctl 0 acl add @client none
+gets default "$nothing" "the rule none withdraws it"
+ctl 0 -y apply grid.yaml >/dev/null
+is "$(ctl 0 acl show | xargs)" "@client call sum dashboard call other" "an exported file brings it back"
+ctl 0 dir namespace set jobs readers none
+gets dashboard "$nothing" "'readers none' admits no user"
+
+grid kill 0
+(umask 077 && echo secret >password)
+sed -i "/^\[redis\]/a password-file = $PWD/password" "$g/0/xosd.conf"
+grid start 0
+by_password() { [ "$(redis default -a secret get card) $(redis default -a secret publish news x)" = '4111 0' ]; }
+run_ok "password-file grants keys and channels" wait_until 60 by_password
+is "$(redis default get card) $(redis dashboard get card) $(api default keys/get '{"key": "card"}')" \
+	'NOAUTH NOPERM 403' "only to those who know it"
+
+done_testing

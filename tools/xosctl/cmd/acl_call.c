@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "acl_call.h"
+
+#include <stdlib.h>
+
+#include <common/base/assert.h>
+#include <common/secure/pki/cert.h>
+#include <grid/users/entries.h>
+#include <kv/acl/acl.h>
+
+#include "cmd.h"
+#include "desired.h"
+#include "scratch.h"
+
+constexpr int TRIES = 50;
+
+struct calls {
+	struct bytes v[WIRE_IDENTITY_CALLS_MAX];
+	uint32_t n;
+};
+
+static struct calls calls_of(const struct desired_entry *e)
+{
+	struct wire_identity_user value;
+	struct calls calls = {};
+	size_t pos = 0;
+
+	if (!e || wire_set_decode(&wire_identity_user_set, e->value, &value))
+		return calls;
+	while (calls.n < WIRE_IDENTITY_CALLS_MAX &&
+	       wire_bytes_list_next(&value.call, &pos, &calls.v[calls.n]))
+		calls.n++;
+	return calls;
+}
+
+struct bytes acl_calls_encode(const struct bytes *prefixes, uint32_t n)
+{
+	const struct wire_identity_user value = { .call = { .v = prefixes, .n = n } };
+	struct buf b = scratch_buf((n + 1) * 2 * CALL_PREFIX_MAX);
+	int err = wire_set_encode(&wire_identity_user_set, &value, &b);
+
+	xassert(!err);
+	return buf_bytes(&b);
+}
+
+static void print_calls(const struct desired_entry *e)
+{
+	const struct calls calls = calls_of(e);
+
+	for (uint32_t i = 0; i < calls.n; i++) {
+		print_open_object(NULL);
+		print_string(PRINT_ANY, "user", "%s", e->name);
+		print_string(PRINT_ANY, "right", " %s", "call");
+		if (calls.v[i].len)
+			print_bytes(PRINT_ANY, "prefix", " %s", calls.v[i]);
+		print_close_object();
+		print_nl();
+	}
+}
+
+int acl_calls_show(const char *who)
+{
+	struct desired_state *s = nullptr;
+	int status = desired_read_if_allowed(&s);
+
+	if (!s)
+		return status;
+	desired_for_each(e, s, DESIRED_CALL) {
+		if (!who || !strcmp(e->name, who))
+			print_calls(e);
+	}
+	free(s);
+	return status;
+}
+
+int acl_calls_check(const struct desired_state *s, const char *who)
+{
+	if (!cert_name_good(who) && strcmp(who, ACL_EVERYBODY) != 0)
+		return fail(EXIT_SYNTAX,
+			    "'call' is for the name in a certificate, " ACL_DEFAULT_USER
+			    " or " ACL_EVERYBODY "; operators can call every virtual node");
+	if (desired_find(s, DESIRED_USER, who))
+		return fail(
+			EXIT_REFUSED,
+			"'xosctl user' manages what %s may call; see 'xosctl user set' and 'add'",
+			who);
+	return EXIT_OK;
+}
+
+/* The entry of @client stays when it is empty, so that an upgrade in progress does not fill it. */
+static int store(const char *who, const struct desired_entry *e, const struct calls *calls,
+		 bool *conflict)
+{
+	const struct desired_change c = { .kind = DESIRED_CALL,
+					  .name = who,
+					  .value = acl_calls_encode(calls->v, calls->n),
+					  .remove = !calls->n && strcmp(who, ACL_EVERYBODY) != 0,
+					  .conditional = true,
+					  .expected = e ? e->version : 0 };
+	uint64_t version = 0;
+	int status;
+
+	*conflict = false;
+	if (!desired_change_alters(&c, e))
+		return EXIT_OK;
+	status = desired_try_write(&c, 1, &version, conflict, nullptr);
+	return status != EXIT_OK || *conflict ? status : desired_await(version);
+}
+
+static int edit(struct calls *calls, struct bytes prefix, bool add)
+{
+	uint32_t at = 0;
+
+	while (at < calls->n && !bytes_eq(calls->v[at], prefix))
+		at++;
+	if (!add && at == calls->n)
+		return fail(EXIT_REFUSED, "there is no such rule");
+	if (at == WIRE_IDENTITY_CALLS_MAX)
+		return fail(EXIT_REFUSED, "call: more than %u prefixes", at);
+	if (!add)
+		memmove(&calls->v[at], &calls->v[at + 1], (--calls->n - at) * sizeof(prefix));
+	else if (at == calls->n)
+		calls->v[calls->n++] = prefix;
+	return EXIT_OK;
+}
+
+/* Without a @prefix, all rules of @who go. */
+static int change(const char *who, const struct bytes *prefix, bool add, bool *had)
+{
+	bool conflict = true;
+
+	for (int i = 0; i < TRIES && conflict; i++) {
+		const struct desired_entry *e;
+		const struct desired_state *s;
+		int status = desired_read_latest(&s);
+		struct calls calls;
+
+		if (status != EXIT_OK)
+			return status;
+		e = desired_find(s, DESIRED_CALL, who);
+		calls = calls_of(e);
+		*had = calls.n;
+		if (!prefix)
+			calls.n = 0;
+		else
+			status = (add ? acl_calls_check(s, who) : 0) ?: edit(&calls, *prefix, add);
+		status = status ?: store(who, e, &calls, &conflict);
+		if (status != EXIT_OK)
+			return status;
+	}
+	return conflict ?
+		       fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again") :
+		       EXIT_OK;
+}
+
+int acl_call_change(const char *who, struct bytes prefix, bool add)
+{
+	bool had;
+
+	if (prefix.len > CALL_PREFIX_MAX)
+		return fail(EXIT_SYNTAX, "call: the prefix is longer than %zu bytes",
+			    CALL_PREFIX_MAX);
+	return change(who, &prefix, add, &had);
+}
+
+int acl_calls_clear(const char *who, bool *had)
+{
+	return change(who, nullptr, false, had);
+}
