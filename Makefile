@@ -232,7 +232,7 @@ $(O)/bin/xos-runner: $(O)/agents/vnode/runner/main.o $(RUNNER_LIBS) | $(O)/bin/x
 	$(call say,LD,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^
 
-$(O)/bin/xos-uplink: $(O)/agents/vnode/runner/uplink/main.o $(O)/agents/common/daemon.a
+$(O)/bin/xos-uplink: $(O)/agents/vnode/runner/uplink/main.o $(RUNNER_LIBS)
 	@mkdir -p $(@D)
 	$(call say,LD,$@)
 	$(Q)$(CC) $(LDFLAGS_ALL) -o $@ $^ -lslirp -lseccomp

@@ -19,7 +19,7 @@ definitions:
     type: enum
     doc: The address from which a program sees its clients connect.
     entries:
-      - { name: unset, doc: "As local, but the administrator has not chosen it." }
+      - { name: unset, doc: "Stored by a release before 0.5.0, and read as client." }
       - { name: local, doc: Loopback. }
       - { name: client, doc: Each client's own. }
   - name: prog-state
@@ -82,7 +82,7 @@ attribute-sets:
       - { name: memory, type: u64, required: true, doc: "As in prog-spec; 0 while it is stopped." }
       - { name: cpu, type: u32, required: true, doc: Likewise. }
       - { name: http, type: flag, doc: As in prog-spec. }
-      - { name: source-unset, type: flag, doc: "Its clients appear as local, and the administrator has not chosen that." }
+      - { name: source-unset, type: flag, doc: "Stored by release 0.4.0, and ignored." }
       - { name: hostname-unset, type: flag, doc: It sees the host name of its machine. }
       - { name: https, type: string, max-len: prog-text-max, doc: As in prog-spec. }
       - { name: vip, type: addr, doc: With https - as in prog-spec. }
@@ -137,7 +137,7 @@ messages:
       - { name: memory, type: u64, doc: Memory limit in bytes. }
       - { name: cpu, type: u32, doc: CPU limit in thousandths of a CPU. }
       - { name: stopped, type: flag, doc: It is not to run. }
-      - { name: nosync, type: flag, doc: HTTP responses do not wait for a sync of the volume. }
+      - { name: nosync, type: flag, doc: Its output does not wait for a sync of the volume. }
       - { name: fallback, type: binary, max-len: vol-meta-max, doc: The prog-spec to which the primary returns if this one does not start. }
       - { name: confirms, type: u64, doc: "This version only drops the fallback of that one, and restarts nothing." }
       - { name: undone, type: binary, max-len: prog-text-max, doc: Why the primary has returned to this prog-spec. }
@@ -148,6 +148,9 @@ messages:
       - { name: shared-parents, type: flag, doc: "It gets the machine's directories above its volume. Implied if there is no hostname." }
       - { name: shares-ports, type: flag, doc: "In version 1 - it had these ports before its restore, so it gets them even if they are reserved." }
       - { name: https, type: string, max-len: prog-text-max, doc: "Host names, separated by commas. Each is a site at the vip, which the program then shares." }
+      - { name: format, type: u32, doc: "2 since release 0.5.0. Without it, nosync, shared-tmp and local-ports follow from the other attributes." }
+      - { name: shared-tmp, type: flag, doc: It gets the machine's temporary directories. }
+      - { name: local-ports, type: string, max-len: prog-text-max, doc: "Ports that it reaches on the machine's loopback: numbers with commas, or all." }
 
   - name: prog-request
     doc: Control request, answered by vctl-reply. With an error, the reply's data is a text. With here, the body may be a prog-spec; the reply is the address at which this machine would listen for it.

@@ -42,10 +42,10 @@ static inline uint64_t spec_claimed_memory(const struct wire_prog_spec *s)
 	return s->stopped ? 0 : s->memory;
 }
 
-/* Does it take remote clients for local ones, without the administrator's consent? */
-static inline bool spec_source_unset(const struct wire_prog_spec *s)
+/* Does its output wait until its earlier file changes are on a majority? */
+static inline bool spec_syncs(const struct wire_prog_spec *s)
 {
-	return s->port && s->source == WIRE_PROG_SOURCE_UNSET;
+	return s->data.len && !s->nosync;
 }
 
 /* All ports, with the first one at index 0. Return: their number. */

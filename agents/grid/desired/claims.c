@@ -59,7 +59,6 @@ struct bytes claim_encode(uint64_t group, const struct wire_prog_spec *spec,
 				     .has_https = spec->has_https,
 				     .vip = spec->vip,
 				     .has_vip = spec->has_https,
-				     .source_unset = spec_source_unset(spec),
 				     .hostname_unset = !spec->hostname.len };
 	struct buf b = buf_of(memory, CLAIM_SIZE_MAX);
 	struct wire_prog_spec fallback;

@@ -116,14 +116,13 @@ void instance_start(struct program *p)
 	uint8_t memory[WIRE_VOL_META_MAX];
 	struct buf resolved = buf_of(memory, sizeof(memory));
 	const struct volume_state *volume = volume_state(p->volume);
-	struct wire_run_start m = { .spec = volume->config.meta, .lease = true };
+	struct wire_run_start m = { .lease = true };
 	const char *refusal = programs_refusal(p->d);
 	struct instance *i = &p->instance;
 
-	if (!refusal && p->spec.secrets.len) {
-		refusal = program_secrets_resolve(&p->spec, state, &resolved);
-		m.spec = buf_bytes(&resolved);
-	}
+	/* The runner gets the migrated definition, so that it agrees with the gateway. */
+	refusal = refusal ?: program_secrets_resolve(&p->spec, state, &resolved);
+	m.spec = buf_bytes(&resolved);
 	refusal = refusal ?: program_secret_files(&p->spec, state, &m);
 	i->secrets = program_secrets_version(&p->spec, state);
 	i->term = volume->term;

@@ -50,7 +50,7 @@ static void synced(void *ctx, int err)
 static void load_spec(struct program *p, const struct wire_vol_config *config)
 {
 	memcpy(p->encoded_spec, config->meta.data, config->meta.len);
-	if (wire_prog_spec_decode(bytes_of(p->encoded_spec, config->meta.len), &p->spec))
+	if (spec_load(bytes_of(p->encoded_spec, config->meta.len), &p->spec))
 		p->spec = (struct wire_prog_spec){ .port = 0 };
 	p->version = config->version;
 	p->requested_until_ns = 0;

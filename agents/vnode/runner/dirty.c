@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * With "http", each response waits until the volume's dirty pages are replicated. A limit on them
+ * Without "nosync", all output waits until the volume's dirty pages are replicated. A limit on them
  * slows down a large write instead of the other requests. Linux has such limits since 6.2;
  * on older kernels a helper process holds up the writers of growing files.
  */
@@ -16,6 +16,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include <common/wire/program_spec.h>
 #include <common/wire/send_fd.h>
 #include <vnode/volume/volume.h>
 
@@ -106,8 +107,7 @@ static _Noreturn void hold_writers(const struct job *j, const char *device, int 
 
 void dirty_prepare(const struct job *j)
 {
-	if (j->spec.http && !j->spec.nosync &&
-	    socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, channel))
+	if (spec_syncs(&j->spec) && socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, channel))
 		job_die(j, "cannot create a descriptor: %m");
 }
 

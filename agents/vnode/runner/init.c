@@ -5,7 +5,9 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdcountof.h>
 #include <sys/signalfd.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -105,6 +107,22 @@ static void take_signal(struct init *i, int fd)
 		finish(i);
 }
 
+static void sync_volume(const struct init *i)
+{
+	mount_sync(i->job);
+	require_volume(i);
+}
+
+static void sync_for_uplink(const struct init *i, int channel)
+{
+	char byte;
+
+	if (recv(channel, &byte, 1, MSG_DONTWAIT) != 1)
+		return;
+	sync_volume(i);
+	send(channel, &byte, 1, MSG_DONTWAIT);
+}
+
 static void take_request(struct init *i)
 {
 	uint8_t request[64];
@@ -121,8 +139,7 @@ static void take_request(struct init *i)
 	if (h.type == WIRE_RUN_STOP)
 		stop(i);
 	if (h.type == WIRE_RUN_SYNC) {
-		mount_sync(i->job);
-		require_volume(i);
+		sync_volume(i);
 		job_send(i->job, &wire_run_sync_msg, &(struct wire_run_sync){ 0 });
 	}
 }
@@ -185,14 +202,17 @@ void init_run(struct job *j)
 	for (;;) {
 		struct pollfd ready[] = { { j->agent, POLLIN, 0 },
 					  { signals, POLLIN, 0 },
-					  { channel[0], POLLOUT, 0 } };
+					  { channel[0], POLLOUT, 0 },
+					  { network_sync_channel(), POLLIN, 0 } };
 
-		poll(ready, 3, -1);
+		poll(ready, countof(ready), -1);
 		if (ready[0].revents)
 			take_request(&i);
 		if (ready[1].revents)
 			take_signal(&i, signals);
 		if (ready[2].revents)
 			supply_socket(j, channel[0]);
+		if (ready[3].revents)
+			sync_for_uplink(&i, ready[3].fd);
 	}
 }

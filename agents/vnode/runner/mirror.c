@@ -39,6 +39,7 @@
  * @seen: state of @source at the last update
  * @written: when @dir had last changed then
  * @covered: the machine's directory is mounted on it
+ * @empty: it gets none of the entries of @source
  * @warned: the program was told that its new files here are private
  * @name: in @parent
  */
@@ -47,7 +48,7 @@ struct node {
 	int dir, source, stage;
 	struct stat seen;
 	struct timespec written;
-	bool covered, warned;
+	bool covered, empty, warned;
 	char name[NAME_MAX + 1];
 };
 
@@ -121,6 +122,13 @@ static struct node *reserve(const struct job *j, const char *path, mode_t type, 
 void mirror_reserve(const struct job *j, const char *path, mode_t type)
 {
 	reserve(j, path, type, false);
+}
+
+void mirror_empty(const struct job *j, const char *path)
+{
+	struct node *n = reserve(j, path, S_IFDIR, true);
+
+	n->empty = true;
 }
 
 bool mirror_cover(const struct job *j, const char *path)
@@ -277,6 +285,8 @@ static void update_directory(const struct job *j, struct node *n, bool all)
 		n->seen.st_ctime = 0;
 	if (n->source >= 0)
 		copy_permissions(j, n);
+	if (n->empty)
+		return;
 	update_entries(j, n, n->dir);
 	update_entries(j, n, n->source);
 }

@@ -15,6 +15,7 @@
 
 #include <common/env/socket.h>
 #include <common/wire/program_net.h>
+#include <common/wire/program_spec.h>
 
 #include "loop.h"
 
@@ -28,6 +29,8 @@
 	"route add local " server " dev lo\nroute add local default dev lo table 9\n"
 
 static int heartbeats = -1;
+/* Both ends stay open, so the end of xos-uplink shows only in its heartbeats. */
+static int syncs[2] = { -1, -1 };
 
 static int open_tap(const struct job *j)
 {
@@ -132,17 +135,22 @@ static int bound_socket(const struct job *j, int type, uint16_t port)
 }
 
 /* xos-uplink is installed beside this program. The user of an image is no account of the machine. */
-static _Noreturn void exec_uplink(const struct job *j, int machine, int input, int tap)
+static _Noreturn void exec_uplink(const struct job *j, int machine, int input, int tap, int sync)
 {
-	char path[PATH_MAX + sizeof("xos-uplink")] = "/", uid[16], gid[16];
+	char path[PATH_MAX + sizeof("xos-uplink")] = "/", uid[16], gid[16], channel[16];
+	char ports[WIRE_PROG_TEXT_MAX + 1] = "";
 
 	snprintf(uid, sizeof(uid), "%u", j->image ? IMAGE_ID_BASE : j->uid);
 	snprintf(gid, sizeof(gid), "%u", j->image ? IMAGE_ID_BASE : j->gid);
+	snprintf(channel, sizeof(channel), "%d", sync);
+	if (j->spec.local_ports.len)
+		memcpy(ports, j->spec.local_ports.data, j->spec.local_ports.len);
 	if (readlink("/proc/self/exe", path, PATH_MAX) > 0 && !setns(machine, CLONE_NEWNET) &&
 	    dup2(input, STDIN_FILENO) >= 0 && dup2(tap, STDOUT_FILENO) >= 0 &&
-	    !close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC)) {
+	    !close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC) &&
+	    (sync < 0 || !fcntl(sync, F_SETFD, 0))) {
 		memcpy(strrchr(path, '/'), "/xos-uplink", sizeof("/xos-uplink"));
-		execl(path, "xos-uplink", uid, gid, j->image ? "image" : NULL, NULL);
+		execl(path, "xos-uplink", uid, gid, ports, channel, NULL);
 	}
 	job_die(j, "cannot execute %s: %m; reinstall XOS", path);
 }
@@ -151,13 +159,19 @@ static void start_uplink(const struct job *j, int machine, int tap)
 {
 	int ends[2];
 
-	if (pipe2(ends, O_CLOEXEC | O_NONBLOCK))
-		job_die(j, "cannot create a pipe: %m");
+	if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) ||
+	    (spec_syncs(&j->spec) && socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, syncs)))
+		job_die(j, "cannot create a descriptor: %m");
 	if (!job_fork(j))
-		exec_uplink(j, machine, ends[0], tap);
+		exec_uplink(j, machine, ends[0], tap, syncs[1]);
 	heartbeats = ends[1];
 	close(ends[0]);
 	close(tap);
+}
+
+int network_sync_channel(void)
+{
+	return syncs[0];
 }
 
 void network_start(const struct job *j)

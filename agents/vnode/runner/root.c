@@ -6,10 +6,12 @@
 #include <glob.h>
 #include <libgen.h>
 #include <signal.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/statvfs.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -19,6 +21,9 @@
 /* In the scratch directory. */
 #define ROOT_DIR  "root"
 #define IMAGE_DIR "image"
+
+/* From the kernel's ipc/mqueue.c; no header has it. */
+constexpr long MQUEUE_MAGIC = 0x19800202;
 
 /* A new mount changes no directory, so some updates compare every entry. */
 #define FULL_UPDATE_ROUNDS 10
@@ -124,6 +129,28 @@ static void image_devices(const struct job *j)
 		root_bind(j, *path, *path);
 }
 
+/* Every account can write to these, so programs would find each other's files there. */
+static void add_temporary_directories(const struct job *j)
+{
+	static const char *const paths[] = { "/tmp", "/var/tmp", "/run/lock", "/var/crash",
+					     "/var/lib/php/sessions" };
+	struct stat st;
+
+	for (size_t i = 0; i < countof(paths); i++) {
+		if (!stat(paths[i], &st) && S_ISDIR(st.st_mode))
+			mirror_empty(j, paths[i]);
+	}
+}
+
+/* The machine's mount shows the message queues of the machine's IPC namespace. */
+static void replace_message_queues(const struct job *j)
+{
+	struct statfs fs;
+
+	if (!statfs("/dev/mqueue", &fs) && fs.f_type == MQUEUE_MAGIC)
+		mount_new(j, "mqueue", "/dev/mqueue", NULL);
+}
+
 static void machine_tree(const struct job *j)
 {
 	/* These would resolve names without the program's resolv.conf and hosts. */
@@ -132,7 +159,8 @@ static void machine_tree(const struct job *j)
 	glob_t found = { 0 };
 	struct stat st;
 
-	if (mount("tmpfs", ROOT_DIR, "tmpfs", MS_NOSUID | MS_NODEV, "mode=755"))
+	/* As a part of the scratch directory, the root shares its limit. */
+	if (mount(ROOT_DIR, ROOT_DIR, NULL, MS_BIND, NULL))
 		job_die(j, "cannot create the program's root: %m");
 	isolate_root(j, ROOT_DIR);
 	mirror_begin(j);
@@ -141,6 +169,8 @@ static void machine_tree(const struct job *j)
 		if (!access(*path, F_OK))
 			mirror_reserve(j, *path, S_IFREG);
 	}
+	if (!j->spec.shared_tmp)
+		add_temporary_directories(j);
 	/* Sockets there would bypass the gateway, and lock files would collide with another instance's. */
 	glob("/run/*", 0, NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
@@ -277,6 +307,8 @@ void root_build(struct job *j)
 		mount_new(j, "tmpfs", "/dev/shm", "mode=1777");
 	else if (j->image)
 		job_die(j, "an image cannot have its volume in /dev; choose another 'data'");
+	if (!j->image && !j->spec.shared_tmp)
+		replace_message_queues(j);
 	mount_new(j, "proc", "/proc", NULL);
 }
 

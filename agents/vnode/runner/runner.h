@@ -129,6 +129,8 @@ pid_t isolate_fork(const struct job *j);
 void network_start(const struct job *j);
 /* Called once a second. Has xos-uplink ended, or does it hang? */
 bool network_failed(void);
+/* Return: the socket on which xos-uplink requests a sync with one byte, and awaits one; or -1. */
+int network_sync_channel(void);
 /* Return: a TCP socket with which the gateway connects to the program, or -1. */
 int network_socket(const struct job *j);
 void network_resolv_conf(const struct job *j, FILE *out);
@@ -150,6 +152,8 @@ int root_add_file(const struct job *j, const char *path, uid_t owner, mode_t mod
 void mirror_begin(const struct job *j);
 /* @path will be a mount point, or absent. Has no effect after the first update. */
 void mirror_reserve(const struct job *j, const char *path, mode_t type);
+/* The directory @path gets the permissions of the machine's, but none of its entries. */
+void mirror_empty(const struct job *j, const char *path);
 /* The machine's directory will be mounted at @path. Return: false if that is reserved. */
 bool mirror_cover(const struct job *j, const char *path);
 /* Make the directory @path a mount, which can be moved. Nothing below it may be reserved yet. */

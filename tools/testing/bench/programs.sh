@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # PostgreSQL under "xosctl vnode run" on three nodes of this host, beside its own synchronous
-# replication and beside HAProxy. Needs root. The sides take turns; each row is a median.
+# replication and beside HAProxy, and without "nosync" beside a copy with it.
+# Needs root. The sides take turns; each row is a median.
 set -eu -o pipefail
 top=$(cd "$(dirname "$0")/../../.." && pwd)
 pg=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
@@ -34,13 +35,17 @@ serve() { # directory, port, options
 	pids+=($!)
 	await "$pg/pg_isready" -p "$2"
 }
-whole() { ctl 0 -j vnode status db | jq -en 'input | .state == "running" and (.current | length) == 3'; }
-primary() { echo $(($(ctl 0 -j vnode status db | jq -r '.node | split(":")[1]') - 10400)); }
+whole() { ctl 0 -j vnode status "${1:-db}" | jq -en 'input | .state == "running" and (.current | length) == 3'; }
+primary() { echo $(($(ctl 0 -j vnode status "${1:-db}" | jq -r '.node | split(":")[1]') - 10400)); }
 tps() { "$pg/pgbench" -n -c 16 -j 2 -T "$seconds" -p "$@" | awk '/^tps/ { print int($3) }'; }
-compare() { # name, peer, its port, distance from the primary, options of pgbench
+declare -A listen=([db]=15432 [barrier]=15442)
+port_of() { # port, or program and distance from its primary as in db+1
+	if [[ $1 = *+* ]]; then echo $((listen[${1%+*}] + ($(primary "${1%+*}") + ${1#*+}) % 3)); else echo "$1"; fi
+}
+compare() { # name, its server, peer, its server, options of pgbench
 	for _ in $(seq "$turns"); do
-		echo "[$(tps $((15432 + ($(primary) + $4) % 3)) "${@:5}"), $(tps "$3" "${@:5}")]"
-	done | jq -cs --arg name "$1" --arg peer "$2" '
+		echo "[$(tps "$(port_of "$2")" "${@:5}"), $(tps "$(port_of "$4")" "${@:5}")]"
+	done | jq -cs --arg name "$1" --arg peer "$3" '
 		map(. + [(.[0] / .[1] * 1000 | round) / 1000]) | sort_by(.[2]) | .[length / 2 | floor] as $m
 		| {$name, value: $m[0], unit: "txn/s", $peer, peer_value: $m[1], low: .[0][2], high: .[-1][2]}'
 }
@@ -67,14 +72,18 @@ cd "$d"
 PGHOST=$(grid up 3 --vnodes | jq -r '.nodes[0].vnode | split(":")[0]')
 export PGHOST
 "${as_postgres[@]}" "$pg/initdb" -NA trust --no-locale main >/dev/null
-printf 'host %s all 127.0.0.0/8 trust\n' all replication >>main/pg_hba.conf
+printf 'host %s all %s trust\n' all 127.0.0.0/8 replication 127.0.0.0/8 all 198.19.255.2/32 >>main/pg_hba.conf
 serve main 6432
 "$pg/pgbench" -iq -s 16 -p 6432 2>/dev/null
 kill $!
 wait
 pids=()
-ctl 0 vnode run db data "$d/db" from main user postgres port 5432 listen 15432 replicas 3 -- \
-	"$pg/postgres" -D "$d/db" -c 'log_line_prefix=%n ' >/dev/null
+run() { # name, options
+	ctl 0 vnode run "$1" data "$d/$1" from main user postgres port 5432 listen "${listen[$1]}" replicas 3 "${@:2}" -- \
+		"$pg/postgres" -D "$d/$1" -c 'log_line_prefix=%n ' >/dev/null
+}
+run db nosync
+run barrier
 for i in 1 2; do
 	cp -a main standby$i
 	touch standby$i/standby.signal
@@ -87,13 +96,17 @@ haproxy -q -f haproxy.cfg &
 pids+=($!)
 await "$pg/pg_isready" -p 6440
 await whole
-for port in 6432 15432; do
+await whole barrier
+for port in 6432 "${listen[@]}"; do
 	"$pg/psql" -Xq -p $port -c 'CREATE EXTENSION pg_prewarm' -c "SELECT pg_prewarm(oid, 'read')
 		FROM pg_class WHERE relname LIKE 'pgbench%'" >/dev/null
 done
 
-compare pgbench_select_vs_proxy HAProxy 6440 0 -S
-compare pgbench_select_relayed HAProxy 6440 1 -S
-compare pgbench_vs_sync_replication "PostgreSQL with two standbys" 6432 0
+compare pgbench_select_vs_proxy db+0 HAProxy 6440 -S
+compare pgbench_select_relayed db+1 HAProxy 6440 -S
+compare pgbench_vs_sync_replication db+0 "PostgreSQL with two standbys" 6432
+compare pgbench_select_barrier barrier+0 "with nosync" db+0 -S
+compare pgbench_barrier barrier+0 "with nosync" db+0
+ctl 0 vnode stop barrier >/dev/null
 for _ in $(seq "$kills"); do failover; done |
 	jq -cs 'sort | {name: "failover_overhead_s", value: .[length / 2 | floor], unit: "s"}'

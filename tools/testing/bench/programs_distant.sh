@@ -24,7 +24,7 @@ backup_row() { # name, machine
 sites_up a b c c
 mkdir "$XOS_TMP/first"
 head -c $bytes /dev/urandom >"$XOS_TMP/first/random"
-app_start from "$XOS_TMP/first" size 128M port 7100 -- redis-server --port 7100 --protected-mode no
+app_start from "$XOS_TMP/first" size 128M port 7100 listen 7100 nosync -- redis-server --port 7100 --protected-mode no
 node_start 4
 node_start 4 vnoded
 wait_until 120 app_is 4 '.state == "running"' || bail "machine 4 does not reach the program"

@@ -88,6 +88,16 @@ check_state() { # node, description
 	is "$(reply vnode new "$1" call sum log | xargs)" "$(seq $entries | xargs)" "$2: the service has its state"
 }
 
+has_old_options() {
+	ctl new 0 -j vnode status "$1" |
+		jq -en 'input | .nosync and .["shared-tmp"] and .["local-ports"] == "all" and .source == "client"'
+}
+check_options() { # name, description
+	run_ok "$2 has the release's behaviour as options, but sees its clients" eventually has_old_options "$1"
+	is "$(reply inside 901 "ls $shared")" "$shared" "it sees the machine's temporary files"
+	is "$(reply inside 901 "python3 -IS $XOS_TMP/shell.py 198.19.255.2 9999 'echo local' </dev/null")" local "and its local ports"
+}
+
 suggested() { ctl new 0 doctor 2>&1 | grep "restart $1 hostname"; }
 rolled_back() { [[ $(vnode new 0 status copy) == *running*'listen 950'* ]]; }
 
@@ -104,6 +114,9 @@ check_programs_of_0_3() {
 	for name in copy twin; do must "$name is deleted" vnode new 0 delete $name; done
 }
 
+shared=$(mktemp /var/tmp/xos-test.XXXXXX)
+at_exit "rm -f $shared"
+spawn /usr/bin/python3 -IS shell.py serve 9999 >/dev/null
 mkdir initial
 install -d -o nobody srv
 echo hello >initial/greeting
@@ -140,6 +153,9 @@ check_state 1 "after a full stop"
 must "all replicas of the volume are current" eventually whole
 must "the service gets revision 4, and the log of the program comes to rest" eventually at_rest
 release_since 0.4.0 || check_programs_of_0_3
+check_options app "the stored program"
+ctl new 0 export | grep -Ev 'nosync|shared-|local-ports|source:' >old.yaml
+is "$(ctl new 0 apply old.yaml 2>&1)" "No changes." "a grid file from before these options keeps them"
 must "the first program gets a host name" eventually vnode new 0 restart app hostname app
 must "and writes beside its directory" eventually inside 901 'echo 1 >../new && mv ../new ../log'
 is "$(cat srv/log)" 1 "to the machine's disk"
@@ -159,6 +175,7 @@ done
 entries=1
 must "the restored replicas are current" eventually whole
 check_state 2 "from the backups"
+check_options app "the restored program"
 must "a copy gets a host name" eventually vnode new 0 restore named app.backup listen 970 hostname named
 must "and still writes to the machine's disk" eventually inside 970 'echo 2 >../named'
 is "$(cat srv/named)" 2 "beside its directory"

@@ -41,7 +41,7 @@ services_create() {
 			where 'cores >= 1' drain-deadline 2 nowait &&
 		admin m1 vnode deploy db "${build[old]}/lib/vn-sqlite.so" where "$first" &&
 		admin m1 vnode call db sql 'CREATE TABLE t(slot INTEGER PRIMARY KEY, value TEXT)' &&
-		admin m1 vnode run app data "$XOS_TMP/srv/app" size 32M port 7000 where "$first" -- \
+		admin m1 vnode run app data "$XOS_TMP/srv/app" size 32M port 7000 listen 7000 where "$first" -- \
 			/usr/bin/redis-server --port 7000 --requirepass "$(<password)" --save '' \
 			--appendonly yes --appendfsync always --auto-aof-rewrite-min-size 256kb &&
 		admin m1 vnode place db where 'cores >= 1' &&

@@ -41,7 +41,7 @@ fill() {
 }
 fill >out 2>&1 || bail "cannot fill the grid: $(tail -n 3 out)"
 # These two come to share a port without different queries, as programs of release 0.3.0 can.
-for m in m1 m2; do on 1 vnode run twin-$m stopped port 2950 replicas 1 where "machine == $m" -- true >out 2>&1; done
+for m in m1 m2; do on 1 vnode run twin-$m stopped port 2950 listen 2950 replicas 1 where "machine == $m" -- true >out 2>&1; done
 for m in m1 m2; do on 1 -w 120000 vnode place twin-$m where 'has machine' >out; done
 # After this, the grid accepts only those certificates of its issuer that it has recorded.
 wait_until 90 test -s "$g/3/data/credentials/issuer.key"

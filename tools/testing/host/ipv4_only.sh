@@ -92,7 +92,7 @@ soon "and responds over HTTP" '^0' get m1 http://127.0.0.1:7480/sum/get
 if [ -w /dev/fuse ] && [ -w /dev/loop-control ]; then
 	install -m 755 "$XOS_BIN/xos-file-server" "$www/server"
 	cd "$XOS_TMP" || exit
-	run_ok "a program starts" on m1 vnode run files data "$XOS_TMP/volume" size 32M replicas 1 port 8000 \
+	run_ok "a program starts" on m1 vnode run files data "$XOS_TMP/volume" size 32M replicas 1 port 8000 listen 8000 \
 		-- "$www/server" 127.0.0.1 8000 "$www" "$XOS_TMP/no-agent"
 	soon "and its gateway serves" hello get cl http://192.0.2.11:8000/greeting
 else

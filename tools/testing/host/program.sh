@@ -31,8 +31,13 @@ ln initial/greeting initial/link
 run_fail_with 'as root' "root is refused" run app user root -- true
 run_fail_with 'are required' "the command is required" run app
 run_fail_with 'absent: No such file' "a missing source is named" run app from absent -- true
+timeout 120 sh -c 'while :; do echo >>initial/journal; sleep 0.01; done' &
+writer=$!
+wait_until 60 test -s initial/journal
+run_fail_with 'changed during the copy' "so is one that a server writes to" run app from initial -- true
+stop $writer
 holds "a program starts from a machine without a replica" \
-	run app from initial replicas 3 env 'A=b c' -- "${server[@]}"
+	run app from initial replicas 3 env 'A=b c' local-ports 9999 -- "${server[@]}"
 wait_until 60 program_whole 0 app || bail "no program: $(tail "$g"/*/vnoded.log)"
 run_fail_with 'refuses programs' "a machine can refuse" run other listen 1900 replicas 4 -- true
 run_fail_with 'no-such-file: command not found' "a missing binary is named" run other listen 1900 -- no-such-file
@@ -49,8 +54,14 @@ is "$(inside "cat $g/group.key /dev/loop0 /proc/1/environ 2>&1 | grep -c denied;
 	"it sees no credentials, devices or agents"
 spawn /usr/bin/python3 -IS shell.py serve 9999 >outside.log
 wait_until 60 test -s outside.log
-is "$(inside "python3 -IS $XOS_TMP/shell.py 198.19.255.2 9999 'echo outside'")" outside "it can connect out"
-stop $!
+outside=$!
+call="python3 -IS $XOS_TMP/shell.py 198.19.255.2"
+is "$(inside "$call 9999 'echo outside'")" outside "it reaches the local port that its option names"
+is "$(inside "echo before-\$((6 * 7)) >called; $call 9999 'grep -rqs before-\$((6 * 7)) $g/?/vnode && echo stored'")" stored \
+	"what it wrote before an outgoing call is stored when that arrives"
+matches "$(inside "$call 9998 true 2>&1")" ConnectionRefusedError "another local port is refused"
+matches "$(ctl 3 vnode logs app)" "port 9998 .*'local-ports'" "and its output says why"
+stop $outside
 
 head -c 12M /dev/urandom >random
 sum=$(cksum <random)
@@ -82,11 +93,11 @@ is "$(primary)" $target "to the chosen node"
 # A request that reaches a paused primary after its successor began to serve.
 other=$(((target + 1) % 3))
 exec 5<>"/dev/tcp/$addr/$((900 + target))"
-echo 'echo ready; read x; echo stale' >&5
+echo 'echo new >acknowledged; echo ready; read x; echo stale' >&5
 read -rt 60 _ <&5
 paused=$(cat "$g/$target/vnoded.pid")
 kill -STOP "$paused"
-is "$(inside 'echo new' $other)" new "a new client waits for the successor"
+is "$(inside 'cat acknowledged' $other)" new "a new client waits for the successor, which has the unsynced file"
 echo >&5
 kill -CONT "$paused"
 is "$(timeout 60 cat <&5 2>/dev/null; echo $?)" 1 "the old primary resets its client instead of answering"

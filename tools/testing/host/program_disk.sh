@@ -23,8 +23,8 @@ for i in 0 1 2; do
 done
 seq 30000 >value
 wait_until 60 vnodeds_found 0 3
-holds "Redis starts" ctl 0 vnode run redis data "$XOS_TMP/redis" port 6379 size 32M replicas 3 \
-	check 'redis-cli ping | grep PONG' -- redis-server --appendonly yes --appendfsync always
+holds "Redis starts" ctl 0 vnode run redis data "$XOS_TMP/redis" port 6379 listen 6379 nosync size 32M replicas 3 \
+	check 'redis-cli ping | grep PONG' -- redis-server --protected-mode no --appendonly yes --appendfsync always
 wait_until 60 program_whole 0 redis
 holds "and stores a value" wait_until 60 store 0 a
 

@@ -46,7 +46,7 @@ run_fail_with 'check the name and the tag' "an unknown tag is refused" try $regi
 run_fail_with 'is for linux/mips64le' "so is another architecture" try ./images:foreign
 run_fail_with "instead of $zeros" "another digest" try "./images:1@$zeros"
 run_fail_with 'not a complete archive' "a file that is no image" try ./tree/start
-run_fail_with 'ports 80,81; choose' "publishing several ports by default" try ./images:wide
+run_fail_with 'ports 80,81; choose' "publishing one of several ports" try ./images:wide listen 80
 cp -r images damaged
 printf XXXX | dd of="$(find damaged -size +100k)" bs=1 seek=9999 conv=notrunc status=none
 run_fail_with 'cannot copy the image' "and a damaged layer" try oci:damaged:1

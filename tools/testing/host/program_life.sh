@@ -18,7 +18,7 @@ names() { ctl 0 -j vnode show all | jq -r '[.[].name] | unique | join(" ")'; }
 only() { [ "$(names)" = "$1" ]; }
 
 for bad in 'port 1,1' 'port 1,2 listen 3' 'port 80:80' 'cpu nan' 'memory 512' 'stop-signal X' 'hostname a/b' \
-	'source any' 'start-timeout 0' 'secret-file a=b' 'size 1G' http 'check http://a/b'; do
+	'source any' 'start-timeout 0' 'secret-file a=b' 'size 1G' http 'check http://a/b' 'local-ports 0' 'local-ports 25,all'; do
 	# shellcheck disable=SC2086
 	run_fail_with "${bad%% *}" "'$bad' is refused" ctl 0 vnode run bad $bad -- true
 done
@@ -39,7 +39,7 @@ holds "each replica is a job, unless it is stopped" wait_until 60 machines 3 "jo
 holds "half a CPU claims a core" wait_until 60 machines 1 'cores - cores-unclaimed == 1'
 run_fail_with 'lower .memory' "memory is counted on every replica" ctl 0 vnode run c memory "$most" -- sleep 9999
 run_fail_with 'lower .memory' "also in a change" ctl 0 vnode restart idle memory "$most"
-run_fail_with 'in use by the program idle' "a stopped program keeps its ports" ctl 0 vnode run c port 3000 -- true
+run_fail_with 'in use by the program idle' "a stopped program keeps its ports" ctl 0 vnode run c port 80 listen 3000 -- true
 run_fail_with 'without a volume' "a volume cannot be added" ctl 0 vnode restart a data /srv/a
 refusals() { for i in 0 1 2; do vnode_counter $i program_claims_refused; done | jq -s add; }
 run_ok "refusals are counted" test "$(refusals)" -gt 0
@@ -66,7 +66,7 @@ holds "a group shrinks although its primary must be removed" wait_until 120 prog
 ctl 0 vnode delete c
 
 for i in 0 1 2; do
-	spawn ctl $i vnode run "racer$i" stopped port 3000 -- true >"racer$i.out" 2>&1
+	spawn ctl $i vnode run "racer$i" stopped port 80 listen 3000 -- true >"racer$i.out" 2>&1
 	racers[i]=$!
 done
 wait "${racers[@]}"
@@ -75,9 +75,16 @@ matches "$winner" '^racer.$' "one of three concurrent commands gets a port"
 holds "and the others leave nothing" wait_until 60 only "$winner"
 ctl 0 vnode delete "$winner"
 
-matches "$(ctl 0 vnode run app data "$XOS_TMP/app" size 32M port 80 listen 2000 -- \
-	sh -c "[ -e cookie ] || echo \$(date +%N) | tee cookie; exec $server 80" 2>&1)" \
-	'warning: app sees all clients as 127.0.0.1' "a command without 'source' warns"
+matches "$(ctl 0 vnode run plain stopped port 80 -- true 2>&1)" 'only programs can connect' "a command publishes no port by default"
+ctl 0 apply - <<<'programs: {twin: {command: ["true"], stopped: yes, port: 80}}' >/dev/null
+options() { ctl 0 -j vnode status "$1" | jq -cS 'del(.name, .hostname, .node, .seconds, .current, .lagging, .machines)'; }
+is "$(options plain)" "$(options twin)" "and has the defaults of a grid file"
+run_ok "which are the safe ones" program_is 0 plain '.source == "client" and .listen == 0 and
+	([.nosync, .["shared-tmp"], .["local-ports"]] | all(. == null))'
+for name in plain twin; do ctl 0 vnode delete $name; done
+
+holds "a program with nosync starts" ctl 0 vnode run app data "$XOS_TMP/app" size 32M port 80 listen 2000 nosync -- \
+	sh -c "[ -e cookie ] || echo \$(date +%N) | tee cookie; exec $server 80"
 cookie=$(inside 'cat cookie')
 has_output() { ctl "$1" vnode logs app here | grep -x -A1 "$cookie" | grep 'shell is listening'; }
 for i in 0 1 2; do wait_until 60 has_output $i >/dev/null; done
@@ -92,9 +99,9 @@ holds "which a returning replica fetches" wait_until 120 has_output $old
 wait_until 120 program_whole 0 app
 wait_until 120 ctl 0 key put probe 1
 wait_until 60 vnodeds_found 1 3
-warned() { ctl 0 doctor 2>&1 | grep 'restart app source client'; }
-holds "doctor warns too" wait_until 60 warned
-matches "$(ctl 0 export | sed '/ hostname: app/a\    source: local' | ctl 0 diff -)" 'source.*local' "a file can choose 'source local'"
+matches "$(ctl 0 export | grep -v nosync | ctl 0 diff - 2>&1)" "app keeps 'nosync'" "a file that lacks nosync is told so"
+matches "$(ctl 0 export | sed 's/nosync: .*/nosync: no/' | ctl 0 diff -)" 'restarts.*nosync' "and can remove it"
+matches "$(ctl 0 export | sed 's/source: client/source: local/' | ctl 0 diff -)" 'source.*local' "a file can choose 'source local'"
 
 ctl 0 vnode backup app saved >/dev/null
 holds "a restore in place may keep the port" ctl 1 vnode restore app saved replace dry-run
@@ -114,7 +121,6 @@ undo_recorded() { ctl 0 history | grep -A1 'program-undo app' | grep 'did not li
 holds "the history has the undo" wait_until 60 undo_recorded
 holds "a recovery that writes may exceed the timeout" ctl 0 vnode restart app source local start-timeout 8 -- \
 	sh -c "[ -e redo ] || timeout 10 sh -c 'while dd if=/dev/zero of=redo bs=128k count=1 conv=fsync; do sleep 0.5; done'; exec $server 80"
-holds "'source local' ends the warning" wait_until 60 eval '! warned'
 
 is "$(ctl 1 vnode stop app), $(ctl 2 vnode stop app)" "app is stopped, app is stopped" "it stops"
 holds "and has no processes" wait_until 60 volumes_released

@@ -95,7 +95,7 @@ wait_until 60 prints '^called' inside ls called
 grid kill 0
 is "$(inside curl -s "http://$db")" "$app $app" "the address outlasts a failover"
 holds "which resets open connections" wait_until 60 prints Reset inside cat failover
-is "$(ctl 3 vnode exec db -- cat unsynced </dev/null)" kept "with http, what a program wrote before a call is durable"
+is "$(ctl 3 vnode exec db -- cat unsynced </dev/null)" kept "what a program wrote before a call is durable"
 grid start 0
 holds "so does a dead peer outside" wait_until 90 prints Reset inside cat dead
 holds "also with data in flight" wait_until 90 prints Reset inside cat sending

@@ -28,8 +28,9 @@ setpriv --reuid postgres --regid postgres --clear-groups "$pg/initdb" -NkA trust
 	bail "initdb failed"
 # /run/postgresql may be missing, or in use by the system's server.
 echo "unix_socket_directories = ''" >>initial/postgresql.conf
+echo 'host all all all trust' >>initial/pg_hba.conf
 holds "PostgreSQL starts" on 1 vnode run db data "$XOS_TMP/db" from ./initial user postgres \
-	port 5432 listen $PGPORT replicas 3 -- "$pg/postgres" -D "$XOS_TMP/db"
+	port 5432 listen $PGPORT nosync replicas 3 -- "$pg/postgres" -D "$XOS_TMP/db"
 wait_until 60 sql 1 -c "CREATE TABLE IF NOT EXISTS t (id uuid PRIMARY KEY, pad text DEFAULT repeat('x', 1000))" ||
 	bail "no database: $(tail "$g"/*/vnoded.log)"
 clients=()

@@ -110,6 +110,20 @@ is "$(inside 'ls ../plain' plain) $(ls home/lib/plain 2>/dev/null)" "../plain " 
 
 holds "a program needs no volume" ctl 0 vnode run worker replicas 1 memory 64M cpu 0.5 -- sleep infinity
 run_ok "and has a home" inside 'touch file && test -e ~/file' worker
+name=xos-test-$$
+temporary=$(printf "%s/$name " /tmp /var/tmp /dev/shm)
+[ ! -d /run/lock ] || temporary+=/run/lock/$name
+at_exit "rm -f /var/tmp/$name.machine"
+touch "/var/tmp/$name.machine"
+run_ok "a program writes temporary files" inside "touch $temporary" plain
+prints_nothing "which another one of its user finds nowhere" \
+	inside "ls $temporary /proc/[0-9]*/root/tmp/$name /proc/[0-9]*/cwd/$name 2>/dev/null; pgrep -f 'http[.]server'; true" worker
+prints_nothing "nor does the machine" eval "ls $temporary 2>/dev/null; true"
+prints_nothing "a program sees none of the machine's" inside 'find /tmp/ /var/tmp/ -mindepth 1' worker
+is "$(inside 'echo $(($(stat -fc %b*%S /var/tmp) >> 20))' worker)" 64 "its own are limited"
+run_fail_with 'has its own /tmp' "a script there is explained" ctl 0 vnode run script replicas 1 -- sh "$XOS_TMP/initial/server"
+ctl 0 vnode restart plain shared-tmp >/dev/null
+run_ok "with shared-tmp it has the machine's" inside "test -e /var/tmp/$name.machine" plain
 if limits=$(inside 'cd /sys/fs/cgroup$(sed -n s/^0:://p /proc/self/cgroup) && cat memory.max cpu.max' worker 2>&1); then
 	is "$limits" $'67108864\n50000 100000' "its limits are set"
 else

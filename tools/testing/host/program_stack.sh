@@ -54,6 +54,7 @@ programs:
     data: $XOS_TMP/db
     from: initial
     port: 5432
+    nosync: yes
     stop-signal: INT
   queue:
     command: [$rabbit]
@@ -70,6 +71,7 @@ programs:
     env: {PGPASSWORD: {secret: shop}}
   worker:
     command: [/usr/bin/python3, $XOS_TMP/worker.py]
+    shared-tmp: yes
     env: {PGPASSWORD: {secret: shop}}
 EOF
 

@@ -18,7 +18,7 @@ unit_stop m3 handoffd
 lan_vnodes || bail "vnoded does not start: $(tail m?/vnoded.log)"
 
 run() { # name, vip
-	on m1 vnode run "$1" data "$XOS_TMP/site" from "$www" size 32M port 8000 http vip "$2" \
+	on m1 vnode run "$1" data "$XOS_TMP/site" from "$www" size 32M port 8000 listen 8000 http vip "$2" \
 		replicas 1 where 'machine == m1' -- /usr/bin/python3 -ISm http.server -b 127.0.0.1
 }
 serves() { ns cl curl -sf --noproxy '*' -m 60 "http://$1/file" | cmp -s - "$www/file"; }
@@ -38,7 +38,7 @@ on m2 vnode backup site site.backup
 TMPDIR=$PWD run_ok "it is restored in place" on m2 vnode restore site site.backup replace
 holds "with its vip" wait_until 60 serves $vip:8000
 
-run_ok "its address and port change" on m2 vnode restart site vip 192.0.2.101:80 source client
+run_ok "its address and port change" on m2 vnode restart site vip 192.0.2.101:80
 holds "the new ones serve" wait_until 60 serves 192.0.2.101
 client=$(ns cl ip -j route get 192.0.2.101 | jq -r '.[0].prefsrc')
 logged() { on m2 vnode logs site | grep -F "$1"; }

@@ -58,7 +58,7 @@ wait_until 60 vnodeds_found 1 1
 run_ok "one machine runs a service" wait_until 60 on 1 vnode deploy db vn-sqlite.so
 image_tree tree "$(command -v redis-server)"
 image_make redis tree --config.workingdir /data
-run_ok "and a program from an image" on 1 -w 120000 vnode run cache image ./images:redis data /data size 32M port 6390 -- \
+run_ok "and a program from an image" on 1 -w 120000 vnode run cache image ./images:redis data /data size 32M port 6390 listen 6390 -- \
 	"$(command -v redis-server)" --port 6390 --protected-mode no --appendonly yes --appendfsync always
 run_ok "and stores data in all of them" wait_until 90 put 1 one
 first_table=$(echo "$g"/1/vnoded/volumes/*.table)

@@ -136,7 +136,7 @@ cat >programs.yaml <<YAML
 programs:
   web: {command: [/usr/bin/python3, -ISm, http.server, -d, /etc, -b, 127.0.0.1], port: 8000, replicas: 1,
         where: machine == m3, vip: $vip, https: [web.example.org, www.example.org]}
-  api: {command: [/usr/bin/python3, $XOS_TMP/front_grpc.py, serve, 8000], port: 8000, replicas: 1,
+  api: {command: [/usr/bin/python3, $XOS_TMP/front_grpc.py, serve, 8000], port: 8000, replicas: 1, shared-tmp: yes,
         where: machine == $here, vip: $vip, https: api.example.org}
 YAML
 run_ok "two programs share the address" on m1 apply programs.yaml

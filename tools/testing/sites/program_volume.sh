@@ -12,7 +12,7 @@ cd "$XOS_TMP" || exit
 install -d -m 777 shared first
 for name in a b; do yes "contents of $name" | head -c 4M >first/$name; done
 # Each instance keeps appending its own number to a file of the machine, and syncing its volume.
-app_start from first size 256M port 7000 http -- sh -c 'id=$(date +%s%N)
+app_start from first size 256M port 7000 listen 7000 http -- sh -c 'id=$(date +%s%N)
 	while sleep 0.1; do echo $id >>$0; done &
 	while sleep 0.2; do date >now; sync now; done &
 	exec /usr/bin/python3 -m http.server 7000' "$XOS_TMP/shared/beats"

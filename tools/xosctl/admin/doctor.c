@@ -26,7 +26,6 @@
 #include "identity/rotation.h"
 #include "machine.h"
 #include "machine_names.h"
-#include "program/program.h"
 #include "scratch.h"
 
 #define CONNECT_S 2
@@ -471,11 +470,7 @@ static void check_programs(struct doctor *d)
 	if (!s)
 		return;
 	desired_for_each(e, s, CLAIM_KIND) {
-		if (!claim_find(s, e->name, &c))
-			continue;
-		if (c.source_unset)
-			report(d, WARN, "programs", PROGRAM_SOURCE_WARNING, e->name, e->name);
-		if (c.hostname_unset)
+		if (claim_find(s, e->name, &c) && c.hostname_unset)
 			report(d, NOTE, "programs",
 			       "%s gets another host name when it moves; to keep the present one, run "
 			       "'xosctl vnode restart %s hostname NAME'",

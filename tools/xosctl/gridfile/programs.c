@@ -82,7 +82,33 @@ static int await_program(const struct step *s)
 	return status;
 }
 
-/* A default must not change what clients reach, nor the host name, files, replicas or volume. */
+/*
+ * A default must not change what clients reach, nor the host name, files, replicas or volume. Nor may
+ * a file that was written for an earlier release take away what the migration gave the program.
+ */
+static void keep_options(struct definition *d, const struct deployed *present, const struct doc *t)
+{
+	const struct definition *old = present->program;
+
+	d->spec.source = old->spec.source;
+	d->spec.hostname = old->spec.hostname;
+	d->spec.port = old->spec.port;
+	d->spec.more_ports = old->spec.more_ports;
+	d->spec.listen = old->spec.listen;
+	d->spec.shared_parents = old->spec.shared_parents && !doc_find(t, "shared-parents");
+	d->spec.shared_tmp = old->spec.shared_tmp && !doc_find(t, "shared-tmp");
+	if (bytes_eq(old->spec.local_ports, bytes_str(SPEC_ALL_LOCAL_PORTS)))
+		d->spec.local_ports = old->spec.local_ports;
+	d->spec.nosync = old->spec.nosync && !old->spec.http && !doc_find(t, "nosync") &&
+			 !doc_find(t, "http");
+	if (d->spec.nosync && !present->migrated)
+		fprintf(stderr,
+			"Warning: %s keeps 'nosync'; write 'nosync: yes' or 'nosync: no' in its entry.\n",
+			t->key);
+	d->replicas = old->replicas;
+	d->size = old->size;
+}
+
 static int take_definition(struct program_step *x, const struct doc *t)
 {
 	const struct definition *old = x->old.program;
@@ -90,17 +116,10 @@ static int take_definition(struct program_step *x, const struct doc *t)
 	struct wire_vol_config checked;
 	int status;
 
-	d->spec.source = old ? old->spec.source : WIRE_PROG_SOURCE_CLIENT;
-	d->spec.hostname = old ? old->spec.hostname : definition_hostname(bytes_str(t->key));
+	definition_init(d, bytes_str(t->key));
 	d->where = "";
-	if (old) {
-		d->spec.port = old->spec.port;
-		d->spec.more_ports = old->spec.more_ports;
-		d->spec.listen = old->spec.listen;
-		d->spec.shared_parents = old->spec.shared_parents && !doc_find(t, "shared-parents");
-		d->replicas = old->replicas;
-		d->size = old->size;
-	}
+	if (old)
+		keep_options(d, &x->old, t);
 	status = doc_options(t, program_words, d);
 	status = status ?: oci_pin(d, old ? &old->spec : NULL, doc_path(t, "."));
 	d->ports.given = true;

@@ -36,6 +36,7 @@ static int read_program(const char *name, struct deployed *out)
 	struct definition *d = scratch_alloc(sizeof(*d));
 	struct remote r = { .name = bytes_str(name) };
 	uint64_t deadline = deadline_ns();
+	struct wire_prog_spec stored;
 	int status;
 
 	out->kind = PROGRAM_KIND;
@@ -54,6 +55,7 @@ static int read_program(const char *name, struct deployed *out)
 		return fail(EXIT_REFUSED,
 			    "cannot decode the definition of %s; check that the versions match",
 			    name);
+	out->migrated = !wire_prog_spec_decode(r.status.spec, &stored) && !stored.has_format;
 	d->size = r.status.size;
 	d->replicas = out->placement.replicas;
 	d->where = scratch_text(bytes_str(out->placement.where));

@@ -14,6 +14,7 @@
  * @kind: SERVICE_KIND or PROGRAM_KIND; NULL if there is none
  * @value: its encoded fields; empty if they could not be read
  * @unfinished: the name belongs to a program whose volume was never completed
+ * @migrated: an earlier release stored the program's definition
  * @placement: as the desired state has it
  * @service: for a service
  * @program: for a program
@@ -22,6 +23,7 @@ struct deployed {
 	const char *kind;
 	struct bytes value;
 	bool unfinished;
+	bool migrated;
 	struct vnode_spec placement;
 	struct service_options service;
 	struct definition *program;

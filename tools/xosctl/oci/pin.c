@@ -91,7 +91,7 @@ static int default_ports(struct definition *d)
 {
 	const struct wire_prog_spec *s = &d->spec;
 	char *words[] = { "port", scratch_text(s->image_config.ports) };
-	bool published = d->listens.given ? d->listens.n : d->listen_on_port;
+	bool published = d->listens.n;
 
 	if (strchr(words[1], ',') && (published || s->http || s->has_vip))
 		return fail(EXIT_SYNTAX,

@@ -239,7 +239,7 @@ const struct word program_words[] = {
 };
 /* clang-format on */
 
-struct bytes definition_hostname(struct bytes name)
+static struct bytes default_hostname(struct bytes name)
 {
 	char *text = scratch_text(name);
 
@@ -248,6 +248,15 @@ struct bytes definition_hostname(struct bytes name)
 			*c = c == text || !c[1] ? 'x' : '-';
 	}
 	return bytes_of(text, strnlen(text, HOST_NAME_MAX - 1));
+}
+
+/* The user and the size depend on other options, so definition_encode() fills them in. */
+void definition_init(struct definition *d, struct bytes name)
+{
+	*d = (struct definition){ .spec = { .format = SPEC_FORMAT,
+					    .has_format = true,
+					    .source = WIRE_PROG_SOURCE_CLIENT,
+					    .hostname = default_hostname(name) } };
 }
 
 int definition_check_change(const struct definition *d, const struct wire_prog_spec *old)
@@ -318,6 +327,7 @@ static void mark_present(struct wire_prog_spec *s)
 	s->has_memory = s->memory;
 	s->has_cpu = s->cpu;
 	s->has_https = s->https.len;
+	s->has_local_ports = s->local_ports.len;
 	/* These describe one change, and do not carry over to the next or to a restored copy. */
 	s->has_fallback = s->has_confirms = s->has_undone = s->has_tried = false;
 	s->fallback.len = 0;
@@ -335,8 +345,6 @@ int definition_encode(struct definition *d, struct wire_vol_config *out)
 		d->size = s->data.len ? SIZE_DEFAULT : SIZE_MIN;
 	if (!s->user.len && !s->image.len)
 		s->user = bytes_str("nobody");
-	if (!s->source && (s->image.len || !s->port))
-		s->source = WIRE_PROG_SOURCE_CLIENT;
 	s->shares_ports = d->shares_ports;
 	mark_present(s);
 	if (wire_prog_spec_encode(s, &b))

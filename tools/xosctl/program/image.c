@@ -243,6 +243,40 @@ static bool runs_as_root(const struct wire_prog_spec *s)
 	return !*user || !strcmp(user, "root") || !strcmp(user, "0");
 }
 
+/* Return: a number that changes when a file below @dir is written, created or removed. */
+static uint64_t fingerprint(const char *dir)
+{
+	FTS *tree = fts_open((char *[]){ (char *)dir, NULL },
+			     FTS_PHYSICAL | FTS_COMFOLLOW | FTS_NOCHDIR, NULL);
+	uint64_t sum = 0;
+
+	if (!tree)
+		return 0;
+	for (const FTSENT *e; (e = fts_read(tree));) {
+		const struct stat *st = e->fts_statp;
+
+		if (e->fts_info == FTS_F)
+			sum += (uint64_t)st->st_ctim.tv_sec * 1000000000 +
+			       (uint64_t)st->st_ctim.tv_nsec + (uint64_t)st->st_size;
+	}
+	fts_close(tree);
+	return sum;
+}
+
+/* The files of a running database would come from different moments, which no recovery repairs. */
+static int copy_unchanged(FILE *image, const char *from, enum direction direction)
+{
+	uint64_t before = from ? fingerprint(from) : 0;
+	int status = copy(image, from, direction);
+
+	if (status != EXIT_OK || !from || fingerprint(from) == before)
+		return status;
+	return fail(
+		EXIT_REFUSED,
+		"from: files in %s changed during the copy; stop the server that writes them, and try again",
+		from);
+}
+
 int image_create(FILE *image, uint64_t size, const char *from, const struct wire_prog_spec *spec)
 {
 	if (image_check(from, spec->data))
@@ -253,8 +287,8 @@ int image_create(FILE *image, uint64_t size, const char *from, const struct wire
 		 (EXT4_FEATURES), "-Elazy_itable_init=1,lazy_journal_init=1", path_of(image)))
 		return fail(EXIT_REFUSED,
 			    "mke2fs cannot create the volume; it is in the package e2fsprogs");
-	return copy(image, from,
-		    spec->image.len && runs_as_root(spec) ? IMPORT_WITH_OWNERS : IMPORT);
+	return copy_unchanged(image, from,
+			      spec->image.len && runs_as_root(spec) ? IMPORT_WITH_OWNERS : IMPORT);
 }
 
 int image_contents(FILE *image, change_fn take, void *ctx)

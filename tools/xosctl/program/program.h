@@ -23,9 +23,9 @@
 	X(ONE, "user", "USER", word_text, spec.user,                                           \
 	  "the account that runs it; by default nobody, or that of the image")                 \
 	X(COMMAS, "listen", "PORTS", ports_type, listens,                                      \
-	  "for each port, where clients connect on the machines, or off")                      \
+	  "for each port, where clients connect on the machines; by default off")              \
 	X(ONE, "source", "client|local", client_type, spec.source,                             \
-	  "it sees each client's own address, or 127.0.0.1")                                   \
+	  "it sees each client's own address (the default), or 127.0.0.1")                     \
 	X(ONE, "hostname", "NAME", hostname_type, spec.hostname,                               \
 	  "its host name on every machine; by default its own name")                           \
 	X(ONE, "size", "SIZE", size_type, size, "size of the volume; 10G for a new one")       \
@@ -37,6 +37,10 @@
 	  "files that get the value of a secret")                                              \
 	X(FLAG, "shared-parents", "", word_flag, spec.shared_parents,                          \
 	  "it gets the machine's directories above its volume, not private copies")            \
+	X(FLAG, "shared-tmp", "", word_flag, spec.shared_tmp,                                  \
+	  "it gets the machine's temporary directories, not private ones")                     \
+	X(COMMAS, "local-ports", "PORTS", local_ports_type, spec.local_ports,                  \
+	  "ports that it reaches on the machine's loopback, or all; by default none")          \
 	X(ONE, "memory", "SIZE", memory_type, spec.memory, "memory limit")                     \
 	X(ONE, "cpu", "N", cpu_type, spec.cpu, "CPU limit, such as 0.5 or 2")                  \
 	X(ONE, "start-timeout", "TIME", seconds_type, spec.start_timeout,                      \
@@ -50,7 +54,7 @@
 	  "shell command or HTTP path that tests it")                                          \
 	X(FLAG, "http", "", word_flag, spec.http, "clients speak HTTP")                        \
 	X(FLAG, "nosync", "", word_flag, spec.nosync,                                          \
-	  "with http: it syncs its own files, so responses do not wait")                       \
+	  "it syncs its own files, so its output does not wait for that")                      \
 	X(FLAG, "proxy", "", word_flag, spec.proxy,                                            \
 	  "connections begin with a PROXY protocol header")                                    \
 	X(ONE, "vip", "ADDRESS", vip_type, spec, "an address at which clients connect")        \
@@ -62,11 +66,6 @@
 		PROGRAM_WORDS(WORD_USAGE) " [ -- COMMAND... ]"
 #define PROGRAM_RESTART_USAGE \
 	"NAME" PROGRAM_MAIN_WORDS(WORD_USAGE) PROGRAM_WORDS(WORD_USAGE) " [ -- COMMAND... ]"
-
-/* A format that takes the name twice. */
-#define PROGRAM_SOURCE_WARNING                                                                \
-	"%s sees all clients as 127.0.0.1, which many servers trust without a password; run " \
-	"'xosctl vnode restart %s source client', or 'source local' to keep that"
 
 int program_run_cmd(struct args *args);
 int program_restart_cmd(struct args *args);

@@ -47,10 +47,7 @@ struct port_list {
 	uint16_t v[WIRE_PROG_PORTS_MAX];
 };
 
-/*
- * The options of a program. With @listen_on_port, "listen" defaults to its port and not to off.
- * definition_encode() merges @ports and @listens into @spec.
- */
+/* The options of a program. definition_encode() merges @ports and @listens into @spec. */
 struct definition {
 	struct wire_prog_spec spec;
 	uint64_t size;
@@ -58,7 +55,6 @@ struct definition {
 	unsigned long replicas;
 	const char *where;
 	struct wire_addr_list prefer;
-	bool listen_on_port;
 	bool data_given;
 	/* For a restore; as in prog-spec. */
 	bool shares_ports;
@@ -100,15 +96,15 @@ bool remote_is_local(struct remote *r);
 int remote_print_logs(struct remote *r, struct wire_prog_logs *cursor, FILE *to);
 
 /* values.c */
-extern const struct word_type ports_type, client_type, hostname_type, memory_type, cpu_type,
-	seconds_type, signal_type;
+extern const struct word_type ports_type, local_ports_type, client_type, hostname_type, memory_type,
+	cpu_type, seconds_type, signal_type;
 void show_mebibytes(const void *member, const struct word *w, struct fields *out);
 int ports_merge(struct definition *d);
 
 /* definition.c */
 extern const struct word program_words[];
-/* The host name of a new program. */
-struct bytes definition_hostname(struct bytes name);
+/* A new program before its options are read. Commands and grid files have no other defaults. */
+void definition_init(struct definition *d, struct bytes name);
 /* Can a program with the specification @old become @d? */
 int definition_check_change(const struct definition *d, const struct wire_prog_spec *old);
 int definition_size(struct args *args, uint64_t *size);

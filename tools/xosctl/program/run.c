@@ -202,11 +202,35 @@ int program_check(const struct remote *r, const struct definition *d)
 	return desired_read(&s) ?: program_check_in(scratch_adopt(s), r->name, d);
 }
 
-static void warn_of_source(const struct remote *r, const struct definition *d)
+/* The program's own message would only say that a file does not exist. */
+static void explain_private_tmp(const struct definition *d)
 {
-	if (spec_source_unset(&d->spec))
-		fprintf(stderr, "xosctl: warning: " PROGRAM_SOURCE_WARNING "\n",
-			scratch_text(r->name), scratch_text(r->name));
+	const struct wire_prog_spec *s = &d->spec;
+	const char *words = scratch_text(s->command);
+	bool named = false;
+
+	for (const char *w = words; w < words + s->command.len; w += strlen(w) + 1)
+		named |= strstr(w, "/tmp/") != NULL;
+	if (named && !s->image.len && !s->shared_tmp)
+		fputs("xosctl: a program has its own /tmp and /var/tmp; keep the files that it needs elsewhere\n",
+		      stderr);
+}
+
+/* A primary of release 0.4.0 drops the attributes that it does not know when it ends a trial. */
+static int check_stored(const struct remote *r, const struct wire_prog_spec *sent)
+{
+	struct wire_prog_spec now;
+
+	if (wire_prog_spec_decode(r->status.spec, &now) || now.has_format)
+		return EXIT_OK;
+	spec_migrate(&now);
+	if (now.nosync == sent->nosync && now.shared_tmp == sent->shared_tmp &&
+	    bytes_eq(now.local_ports, sent->local_ports))
+		return EXIT_OK;
+	return fail(
+		EXIT_REFUSED,
+		"the primary of %.*s runs release 0.4.0, which has reset 'nosync', 'shared-tmp' and 'local-ports'; set them after its upgrade",
+		TEXT(r->name));
 }
 
 /* Return: false if the primary cannot undo this change, so that the command has to. */
@@ -278,9 +302,7 @@ int program_create(struct remote *r, struct definition *d, contents_fn contents,
 		add_fallback(d->spec, d->fallback, &config.meta);
 	uploaded = status == EXIT_OK;
 	status = status ?: remote_call(r, &wire_vol_config_msg, &config);
-	if (status == EXIT_OK)
-		warn_of_source(r, d);
-	else
+	if (status != EXIT_OK)
 		undo_creation(r, !uploaded);
 	return status;
 }
@@ -332,8 +354,6 @@ int program_run(struct remote *r, struct definition *d)
 	FILE *image;
 	int status;
 
-	if (!d->spec.hostname.len)
-		d->spec.hostname = definition_hostname(r->name);
 	status = definition_encode(d, &checked);
 	status = status ?: vnode_open_patient(&agent) ?: stream_temp_file(&image);
 	if (status != EXIT_OK)
@@ -345,7 +365,12 @@ int program_run(struct remote *r, struct definition *d)
 		vnode_report_unknown(r->name, status);
 	}
 	fclose(image);
-	return status ?: program_await_new(r, false);
+	if (status != EXIT_OK)
+		return status;
+	status = program_await_new(r, false);
+	if (status == EXIT_REFUSED)
+		explain_private_tmp(d);
+	return status;
 }
 
 /* No program has written to a volume without a definition, but a command may still be filling it. */
@@ -365,14 +390,24 @@ int program_discard_unfinished(struct remote *r)
 
 int program_run_cmd(struct args *args)
 {
-	struct definition d = { .listen_on_port = true };
 	struct remote r = { .here = false };
-	int status = remote_name(args, &r) ?: definition_parse(args, &d);
-	const struct desired_state *s = status == EXIT_OK ? desired_peek(false) : NULL;
+	int status = remote_name(args, &r);
+	const struct desired_state *s;
+	struct definition d;
 
+	if (status != EXIT_OK)
+		return status;
+	definition_init(&d, r.name);
+	status = definition_parse(args, &d);
+	s = status == EXIT_OK ? desired_peek(false) : NULL;
 	if (s && desired_find(s, VNODE_KIND, scratch_text(r.name)) && program_is_unfinished(&r))
 		status = program_discard_unfinished(&r);
-	return status ?: program_run(&r, &d);
+	status = status ?: program_run(&r, &d);
+	if (status == EXIT_OK && d.spec.port && !d.listens.given && !d.spec.has_vip)
+		fprintf(stderr,
+			"xosctl: only programs can connect; to admit other clients, run 'xosctl vnode restart %.*s listen %s'\n",
+			TEXT(r.name), d.spec.more_ports.n ? "PORTS" : "PORT");
+	return status;
 }
 
 static int current_definition(struct remote *r, struct definition *d)
@@ -437,8 +472,11 @@ int program_change(struct remote *r, struct definition *d)
 	status = remote_call(r, &wire_vol_config_msg, &config);
 	if (status != EXIT_OK)
 		return status;
-	warn_of_source(r, d);
 	status = await_version(r, config.version, trial, false);
+	if (status == EXIT_OK)
+		return check_stored(r, &d->spec);
+	if (status == EXIT_REFUSED)
+		explain_private_tmp(d);
 	if (status != EXIT_REFUSED || !undoable)
 		return status;
 	fputs(RETURNING, stderr);

@@ -86,8 +86,7 @@ int ports_merge(struct definition *d)
 		if (d->listens.given)
 			v[i].listen = d->listens.v[i];
 		else
-			v[i].listen = d->listen_on_port ? v[i].port :
-							  kept_listen(old, old_n, v[i].port, n);
+			v[i].listen = kept_listen(old, old_n, v[i].port, n);
 		for (uint32_t j = 0; j < i; j++) {
 			if (v[j].port == v[i].port)
 				return fail(EXIT_SYNTAX, "port: %u is given twice", v[i].port);
@@ -98,6 +97,31 @@ int ports_merge(struct definition *d)
 	d->spec.port = v->port;
 	d->spec.listen = v->listen;
 	d->spec.more_ports = (struct wire_prog_port_list){ .v = v + 1, .n = n ? n - 1 : 0 };
+	return EXIT_OK;
+}
+
+static int take_local_ports(struct args *args, const struct word *w, void *member)
+{
+	const char *text = args_next(args), *ports = "";
+	char *rest = scratch_text(bytes_str(text ?: ""));
+
+	if (text && (!*text || !strcmp(text, "off")))
+		rest = NULL;
+	if (text && !strcmp(text, SPEC_ALL_LOCAL_PORTS)) {
+		ports = SPEC_ALL_LOCAL_PORTS;
+		rest = NULL;
+	}
+	for (char *word; (word = strsep(&rest, ","));) {
+		unsigned long port;
+
+		if (args_positive(&(struct args){ 1, &word }, w->name, UINT16_MAX, &port))
+			return EXIT_SYNTAX;
+		ports = scratch_printf("%s%s%lu", ports, *ports ? "," : "", port);
+		if (strlen(ports) > WIRE_PROG_TEXT_MAX)
+			return fail(EXIT_SYNTAX, "%s: the list exceeds %d bytes; give 'all'",
+				    w->name, WIRE_PROG_TEXT_MAX);
+	}
+	*(struct bytes *)member = bytes_str(ports);
 	return EXIT_OK;
 }
 
@@ -113,10 +137,8 @@ static int take_client(struct args *args, const struct word *w, void *member)
 
 static void show_client(const void *member, const struct word *w, struct fields *out)
 {
-	if (*(const uint32_t *)member != WIRE_PROG_SOURCE_UNSET)
-		fields_add(out, w->name,
-			   *(const uint32_t *)member == WIRE_PROG_SOURCE_CLIENT ? "client" :
-										  "local");
+	fields_add(out, w->name,
+		   *(const uint32_t *)member == WIRE_PROG_SOURCE_LOCAL ? "local" : "client");
 }
 
 static int take_hostname(struct args *args, const struct word *w, void *member)
@@ -224,6 +246,7 @@ static void show_signal(const void *member, const struct word *w, struct fields 
 }
 
 const struct word_type ports_type = { .take = take_ports, .show = show_ports };
+const struct word_type local_ports_type = { .take = take_local_ports, .show = word_show_text };
 const struct word_type client_type = { .take = take_client, .show = show_client };
 const struct word_type hostname_type = { .take = take_hostname, .show = word_show_text };
 const struct word_type memory_type = { .take = take_memory, .show = show_mebibytes };

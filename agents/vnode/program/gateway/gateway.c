@@ -97,7 +97,8 @@ static void connect_program(struct gateway *g, const struct env_peer *from,
 	s->group = m->origin ?: m->group;
 	trunk_join(s);
 	s->request = m->request;
-	s->syncs = (m->request || (p->spec.http && port == g->ports)) && !p->spec.nosync;
+	/* A site of release 0.4.0 gave the barrier to a program without "http", which now has "nosync". */
+	s->syncs = spec_syncs(&p->spec) || (m->request && !p->spec.http && p->spec.data.len);
 	if (p->instance.proxy && port == g->ports)
 		announce_client(s, &client, &m->server);
 	stream_flush(s, true);
@@ -190,7 +191,7 @@ void gateway_connect(struct stream *s)
 	if (!s->id || superseded(s, primary))
 		stream_set_id(s, env_random(p->env) << 1);
 	/* A row in a database must not outlast the file of the caller to which it refers. */
-	s->syncs = s->to.target && p->spec.http && !p->spec.nosync && p->spec.data.len;
+	s->syncs = s->to.target && spec_syncs(&p->spec);
 	s->term = primary->term;
 	s->peer = primary->peer;
 	m.group = s->group = primary->group;

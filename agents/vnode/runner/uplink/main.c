@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * xos-uplink UID GID [image]: turns a program's packets into socket calls of that account, with libslirp.
- * Standard output is the tap device. Standard input has the heartbeats of xos-runner.
+ * xos-uplink UID GID LOCAL-PORTS CHANNEL: turns a program's packets into socket calls of that account,
+ * with libslirp. Standard output is the tap device. Standard input has the heartbeats of xos-runner.
+ * CHANNEL is the descriptor on which the runner syncs the volume, or -1 if output does not wait for that.
  */
 #include <err.h>
 #include <grp.h>
 #include <net/ethernet.h>
-#include <netinet/ip.h>
-#include <netinet/ip6.h>
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <signal.h>
@@ -18,9 +17,9 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <common/base/be.h>
 #include <common/daemon/sandbox.h>
 #include <common/wire/program_net.h>
+#include <vnode/runner/frame.h>
 
 /* libslirp 4.9 renames two calls for the sake of Windows; Debian 12 and 13 lack the new names. */
 #pragma GCC diagnostic ignored "-Wdeprecated-declarations"
@@ -36,6 +35,18 @@
 #define KEEPALIVE_PROBES     4
 #define SILENCE_MS	     ((KEEPALIVE_IDLE_S + KEEPALIVE_PROBES * KEEPALIVE_INTERVAL_S) * 1000)
 
+/* The first entries of the poll set. Those of libslirp follow. */
+enum { POLL_HEARTBEATS, POLL_TAP, POLL_SYNCED, POLL_SOCKETS };
+
+/* The output barrier: @n frames wait for the sync that was requested on @channel after they were read. */
+static struct {
+	int channel;
+	size_t n;
+	size_t len[BATCH];
+	uint8_t frame[BATCH][ETH_HLEN + NET_MTU];
+} held;
+
+static struct local_ports local_ports;
 static struct pollfd *polled;
 static size_t polled_n, polled_max;
 /* The first of these is a connected socket at the end of its input. */
@@ -141,18 +152,7 @@ static int get_events(int i, void *ctx)
 	       (got & POLLPRI ? SLIRP_POLL_PRI : 0) | (got & POLLERR ? SLIRP_POLL_ERR : 0);
 }
 
-/* libslirp would connect to 0/8, 127/8 and ::/64 in the machine's network. */
-static bool to_loopback(const uint8_t *frame)
-{
-	uint16_t type = be16_load(frame + offsetof(struct ether_header, ether_type));
-	uint8_t network = frame[ETH_HLEN + offsetof(struct ip, ip_dst)];
-
-	if (type == ETHERTYPE_IPV6)
-		return !be64_load(frame + ETH_HLEN + offsetof(struct ip6_hdr, ip6_dst));
-	return type == ETHERTYPE_IP && (!network || network == IN_LOOPBACKNET);
-}
-
-static Slirp *create_stack(bool image)
+static Slirp *create_stack(bool reaches_loopback)
 {
 	static const SlirpCb callbacks = { .send_packet = send_frame,
 					   .guest_error = bad_frame,
@@ -171,7 +171,7 @@ static Slirp *create_stack(bool image)
 			       .vprefix_len = 64,
 			       .if_mtu = NET_MTU,
 			       .if_mru = NET_MTU,
-			       .disable_host_loopback = image,
+			       .disable_host_loopback = !reaches_loopback,
 			       .disable_dns = true,
 			       .disable_dhcp = true };
 
@@ -192,13 +192,58 @@ static void confine(uid_t uid, gid_t gid)
 		errx(1, "%s", reason);
 }
 
+static void refuse(uint8_t *frame, size_t len)
+{
+	static bool reported[UINT16_MAX + 1];
+	uint16_t port = frame_refuse(frame, len);
+
+	send_frame(frame, len, NULL);
+	if (!reported[port])
+		warnx("refused a connection to port %u of the machine's loopback; allow it with the option 'local-ports'",
+		      port);
+	reported[port] = true;
+}
+
+static void read_frames(Slirp *stack)
+{
+	for (int i = 0; i < BATCH; i++) {
+		uint8_t *frame = held.frame[held.n];
+		ssize_t len = read(TAP, frame, sizeof(*held.frame));
+		enum frame_kind kind;
+
+		if (len <= 0)
+			break;
+		kind = frame_classify(frame, (size_t)len, &local_ports);
+		if (kind == FRAME_REFUSED)
+			refuse(frame, (size_t)len);
+		else if (kind == FRAME_DROPPED)
+			continue;
+		else if (held.n || (kind == FRAME_OUTPUT && held.channel >= 0))
+			held.len[held.n++] = (size_t)len;
+		else
+			slirp_input(stack, frame, (int)len);
+	}
+	if (held.n && write(held.channel, "", 1) != 1)
+		err(1, "cannot request a sync of the volume");
+}
+
+static void release_frames(Slirp *stack)
+{
+	if (read(held.channel, &(char){ 0 }, 1) != 1)
+		_exit(0);
+	for (size_t i = 0; i < held.n; i++)
+		slirp_input(stack, held.frame[i], (int)held.len[i]);
+	held.n = 0;
+}
+
 int main(int argc, char **argv)
 {
-	static uint8_t frame[2 * NET_MTU];
-	Slirp *stack = create_stack(argc > 3);
+	Slirp *stack = create_stack(argc > 3 && local_ports_parse(argv[3], &local_ports));
+	char heartbeats[64];
 
 	if (argc < 3)
 		errx(1, "only xos-runner starts this program");
+	held.channel = argc > 4 ? (int)strtol(argv[4], NULL, 10) : -1;
 	if (!stack || socketpair(AF_UNIX, SOCK_STREAM, 0, ended) || shutdown(ended[0], SHUT_RDWR))
 		err(1, "cannot set up libslirp");
 	signal(SIGPIPE, SIG_IGN);
@@ -208,25 +253,23 @@ int main(int argc, char **argv)
 
 		polled_n = 0;
 		add_poll(STDIN_FILENO, SLIRP_POLL_IN, NULL);
-		add_poll(TAP, SLIRP_POLL_IN, NULL);
+		add_poll(TAP, held.n ? 0 : SLIRP_POLL_IN, NULL);
+		add_poll(held.channel, SLIRP_POLL_IN, NULL);
 		slirp_pollfds_fill(stack, &timeout_ms, add_poll, NULL);
 		if (poll(polled, polled_n, (int)timeout_ms) < 0)
 			err(1, "poll");
 		/* Exit handlers, such as the leak check of a sanitizer, cannot run without files. */
-		if (polled[0].revents && read(STDIN_FILENO, frame, sizeof(frame)) <= 0)
+		if (polled[POLL_HEARTBEATS].revents &&
+		    read(STDIN_FILENO, heartbeats, sizeof(heartbeats)) <= 0)
 			_exit(0);
-		for (size_t i = 2; polled[0].revents && i < polled_n; i++)
+		for (size_t i = POLL_SOCKETS; polled[POLL_HEARTBEATS].revents && i < polled_n; i++)
 			reset_if_dead(polled[i].fd);
-		if (polled[1].revents & POLLERR)
+		if (polled[POLL_TAP].revents & POLLERR)
 			errx(1, "the program's network interface was removed");
 		slirp_pollfds_poll(stack, false, get_events, NULL);
-		for (int i = 0; polled[1].revents && i < BATCH; i++) {
-			ssize_t len = read(TAP, frame, sizeof(frame));
-
-			if (len <= 0)
-				break;
-			if (!to_loopback(frame))
-				slirp_input(stack, frame, (int)len);
-		}
+		if (polled[POLL_SYNCED].revents)
+			release_frames(stack);
+		if (polled[POLL_TAP].revents && !held.n)
+			read_frames(stack);
 	}
 }
