@@ -91,6 +91,12 @@ attribute-sets:
       - name: known
         type: u64
         doc: Highest mark that the sender has seen from the receiver. A receiver with a lower one has lost data.
+  - name: order-keep
+    doc: The rules for a new idempotency key.
+    attributes:
+      - { name: seconds, type: u32, required: true, doc: Its lifetime. }
+      - { name: limit, type: u32, required: true, doc: "Once the group has this many keys, a caller may have at most an equal share of them." }
+      - { name: caller, type: u16, required: true, doc: Hash of the user's name. }
   - name: order-entry
     doc: An entry of the log.
     attributes:
@@ -118,6 +124,10 @@ attribute-sets:
         max-len: order-data
         required: true
         doc: Contents.
+      - name: keep
+        type: nest
+        nested-attributes: order-keep
+        doc: For a key that a client chose, from revision 5 of the execution rules.
   - name: order-beat-item
     doc: A heartbeat for one group.
     attributes:
@@ -478,6 +488,13 @@ messages:
         type: binary
         max-len: order-data
         doc: Bytes of the service's state, in the order of the chunks.
+      - name: keys
+        type: binary
+        max-len: order-data
+        doc: >-
+          Keys with a lifetime, oldest first; in the last chunks, once the group has had such a key.
+          Each has, big-endian, the key (8 bytes), the fingerprint (8), the second at which it expires (4),
+          the caller (2) and the state as in order-session (1). In state 2 the length of the reply (4) and the reply follow.
   - name: order-snapshot
     doc: Stored - what a complete snapshot is.
     attributes:

@@ -51,16 +51,18 @@ static void tell(struct order_op *op, enum order_status status, struct bytes rep
 /* The end of a request that its session has seen, with what is remembered of it. */
 static void tell_reply(struct order_op *op)
 {
-	const struct osession *s = session_find(op->group, op->session);
+	struct orequest r;
 
-	if (!s)
-		tell(op, ORDER_NO_SESSION, bytes_of(NULL, 0));
-	else if (s->seq != op->seq)
+	/* A key that is gone was applied all the same. */
+	if (!session_request(op->group, op->session, op->group->applied.time, &r))
+		tell(op, op->session & ORDER_KEY ? ORDER_FORGOTTEN : ORDER_NO_SESSION,
+		     bytes_of(NULL, 0));
+	else if (r.seq != op->seq)
 		tell(op, ORDER_STALE, bytes_of(NULL, 0));
-	else if (s->state == OSESSION_FORGOTTEN)
+	else if (r.state != OSESSION_REPLIED)
 		tell(op, ORDER_FORGOTTEN, bytes_of(NULL, 0));
 	else
-		tell(op, ORDER_OK, bytes_of(s->reply, s->reply_len));
+		tell(op, ORDER_OK, r.reply);
 }
 
 void ops_tell(struct order *o)
@@ -182,14 +184,15 @@ static enum order_status may_propose(struct order_group *g, size_t bytes, enum o
 	return ORDER_OK;
 }
 
-void order_append_own(struct order_group *g, uint8_t kind, uint64_t session, uint64_t seq,
-		      struct bytes data)
+void order_append_own(struct order_group *g, uint8_t kind, const struct order_request *r)
 {
-	struct oentry e = { .term = g->term, .session = session, .seq = seq, .kind = kind };
+	struct oentry e = {
+		.term = g->term, .session = r->session, .seq = r->seq, .keep = r->keep, .kind = kind
+	};
 
 	e.time = oclock_stamp(g);
-	olog_push(&g->log, &e, data);
-	g->uncommitted += data.len;
+	olog_push(&g->log, &e, r->data);
+	g->uncommitted += r->data.len;
 	g->batch.urgent = true;
 	order_touch(g);
 }
@@ -204,7 +207,7 @@ static enum order_status propose(struct order_group *g, uint8_t kind, const stru
 		return status;
 	if (!op_begin(g, op, OOP_APPLY))
 		return ORDER_BUSY;
-	order_append_own(g, kind, r->session, r->seq, r->data);
+	order_append_own(g, kind, r);
 	g->batch.urgent = urgent;
 	g->o->stats.proposed++;
 	op->index = g->log.last;
@@ -219,7 +222,7 @@ uint64_t order_append(struct order_group *g, struct bytes data)
 
 	if (may_propose(g, data.len, ORDER_ROOM_NEW) != ORDER_OK)
 		return 0;
-	order_append_own(g, WIRE_ORDER_KIND_DATA, 0, 0, data);
+	order_append_own(g, WIRE_ORDER_KIND_DATA, &(struct order_request){ .data = data });
 	g->batch.urgent = urgent;
 	g->o->stats.proposed++;
 	return g->log.last;
@@ -233,19 +236,23 @@ enum order_status order_session_open(struct order_group *g, struct order_op *op)
 enum order_status order_propose(struct order_group *g, const struct order_request *r,
 				struct order_op *op)
 {
-	const struct osession *s = r->session ? session_find(g, r->session) : NULL;
+	struct orequest last;
 
 	if (!g->open)
 		return ORDER_CLOSED;
 	if (r->session && !r->seq)
 		return ORDER_BAD;
-	if (!s || g->snaps.restoring || s->state == OSESSION_NEW)
+	xassert(!r->keep.seconds || (r->session & ORDER_KEY && g->o->cfg.keytab.capacity));
+	if (!r->session || g->snaps.restoring ||
+	    !session_request(g, r->session, r->keep.seconds ? order_time(g) : g->applied.time,
+			     &last) ||
+	    last.state == OSESSION_NEW)
 		return propose(g, WIRE_ORDER_KIND_DATA, r, op);
-	if (r->session & ORDER_KEY && r->seq != s->seq)
+	if (r->session & ORDER_KEY && r->seq != last.seq)
 		return ORDER_STALE;
-	if (r->seq > s->seq)
+	if (r->seq > last.seq)
 		return propose(g, WIRE_ORDER_KIND_DATA, r, op);
-	if (r->seq < s->seq)
+	if (r->seq < last.seq)
 		return ORDER_STALE;
 	/* It was applied: there is, or will be, a reply. */
 	if (!op_begin(g, op, OOP_REPLY))
@@ -253,7 +260,7 @@ enum order_status order_propose(struct order_group *g, const struct order_reques
 	g->o->stats.duplicates++;
 	op->session = r->session;
 	op->seq = r->seq;
-	if (s->state != OSESSION_WORKING)
+	if (last.state != OSESSION_WORKING)
 		op_finish(op, ORDER_OK, 0);
 	return ORDER_OK;
 }
@@ -293,6 +300,8 @@ void order_reply(struct order_group *g, uint64_t session, uint64_t seq, struct b
 		return;
 	if (s && s->seq == seq && s->state == OSESSION_WORKING)
 		remember(g, s, reply);
+	if (session & ORDER_KEY)
+		keytab_reply(&g->keytab, session, seq, reply);
 	/*
 	 * Also when the log has forgotten the session meanwhile, or it went on. Whoever is told
 	 * may begin and cancel others.
@@ -329,6 +338,32 @@ static enum order_status apply_request(struct order_group *g, const struct order
 	return ORDER_BUSY;
 }
 
+static enum order_status apply_keyed(struct order_group *g, const struct order_entry *e,
+				     const struct order_keep *keep)
+{
+	struct keytab *t = &g->keytab;
+	struct orequest r;
+
+	if (keep->seconds && !t->started)
+		session_move_keys(g, keep, e->time_ns);
+	if (keytab_find(t, e->session, e->time_ns, &r) && !MUTANT(order_no_dedupe)) {
+		g->o->stats.duplicates += r.seq == e->seq;
+		return r.seq == e->seq ? ORDER_OK : ORDER_STALE;
+	}
+	if (!keep->seconds || session_find(g, e->session))
+		return apply_request(g, e);
+	if (!keytab_admits(t, keep, e->time_ns)) {
+		g->o->stats.keys_refused++;
+		return ORDER_KEYS_FULL;
+	}
+	r = (struct orequest){ .seq = e->seq, .state = OSESSION_WORKING };
+	keytab_add(t, e->session, &r, keep, e->time_ns);
+	if (g->service->apply(g->ctx, e))
+		return ORDER_OK;
+	keytab_undo(t, e->session);
+	return ORDER_BUSY;
+}
+
 static enum order_status apply_data(struct order_group *g, const struct oentry *e, uint64_t index)
 {
 	struct order_entry shown = {
@@ -340,6 +375,8 @@ static enum order_status apply_data(struct order_group *g, const struct oentry *
 		.data = olog_data(&g->log, e),
 	};
 
+	if (e->session & ORDER_KEY && e->seq && g->o->cfg.keytab.capacity)
+		return apply_keyed(g, &shown, &e->keep);
 	if (e->session)
 		return apply_request(g, &shown);
 	return g->service->apply(g->ctx, &shown) ? ORDER_OK : ORDER_BUSY;
@@ -363,12 +400,12 @@ static void applied_op(struct order_group *g, const struct oentry *e, uint64_t i
 		       enum order_status status)
 {
 	struct order_op *op = op_at(g, index);
-	const struct osession *s;
+	struct orequest r;
 
 	if (!op)
 		return;
-	s = e->kind == WIRE_ORDER_KIND_DATA && e->session ? session_find(g, e->session) : NULL;
-	if (status == ORDER_OK && s && s->state == OSESSION_WORKING)
+	if (status == ORDER_OK && e->session && session_request(g, e->session, e->time, &r) &&
+	    r.state == OSESSION_WORKING)
 		op->state = OOP_REPLY;
 	else
 		op_finish(op, status, index);
@@ -392,6 +429,7 @@ static bool apply_one(struct order_group *g)
 	g->applied.term = e->term;
 	g->applied.time = e->time;
 	g->o->stats.applied++;
+	keytab_reap(&g->keytab, e->time);
 	applied_op(g, e, index, status);
 	return true;
 }

@@ -185,7 +185,7 @@ static uint32_t take_entries(struct order_group *g, struct wire_order_record *r)
 	     i++, n++) {
 		const struct oentry *e = olog_at(&g->log, i);
 
-		bytes += e->len + 80;
+		bytes += e->len + (e->keep.seconds ? 112 : 80);
 		if (n && bytes > ORDER_RECORD_BYTES)
 			break;
 		v[n] = olog_to_wire(&g->log, e);
@@ -335,7 +335,7 @@ static int replay_entries(struct order_group *g, const struct wire_order_record 
 	if (g->disk.base_seq && index < l->first && index == g->snap.index + 1)
 		olog_reset(l, g->snap.index, g->snap.term);
 	for (; wire_order_entry_list_next(&r->entries, &pos, &in); index++) {
-		struct oentry e = { .term = in.term, .time = in.time, .kind = in.kind };
+		struct oentry e = olog_from_wire(&in);
 		uint64_t term;
 
 		if (index < l->first)
@@ -347,8 +347,6 @@ static int replay_entries(struct order_group *g, const struct wire_order_record 
 		olog_cut(l, index);
 		if (!olog_room(l, in.data.len, 0, 0))
 			return -ENOSPC;
-		e.session = in.has_session ? in.session : 0;
-		e.seq = in.has_seq ? in.seq : 0;
 		olog_push(l, &e, in.data);
 		olog_at(l, index)->wal = seq;
 	}

@@ -148,7 +148,7 @@ static void lead_begin(struct order_group *g)
 	g->get.active = false;
 	memset(g->beat.remote, 0, sizeof(g->beat.remote));
 	replicate_reset(g);
-	order_append_own(g, WIRE_ORDER_KIND_NOOP, 0, 0, bytes_of(NULL, 0));
+	order_append_own(g, WIRE_ORDER_KIND_NOOP, &(struct order_request){});
 	g->lead.term_index = g->log.last;
 	g->beat.now = true;
 	read_abort(g);

@@ -19,11 +19,13 @@ static void slot_clear(struct order_group *g)
 		.log = g->log,
 		.sessions.v = g->sessions.v,
 		.sessions.replies = g->sessions.replies,
+		.keytab = g->keytab,
 		.slot.life = g->slot.life + 1,
 		.make.buf = g->make.buf,
 		.batch.gather = { .fire = batch_fire, .ctx = g },
 	};
 
+	xassert(!g->keytab.started);
 	for (uint32_t i = 0; i < ORDER_MEMBERS_MAX; i++)
 		kept.progress[i].inflight = g->progress[i].inflight;
 	for (uint32_t i = 0; i < session_room(&g->o->cfg); i++)
@@ -173,6 +175,7 @@ void order_group_close(struct order_group *g)
 	g->follow.refuse_owed = false;
 	g->elect.vote_to = 0;
 	ops_tell(g->o);
+	keytab_clear(&g->keytab);
 }
 
 void order_group_forget(struct order_group *g)
@@ -248,6 +251,8 @@ void order_group_info(const struct order_group *g, struct order_info *out)
 		.damaged = g->slot.dead,
 		.fence = g->rollback.fence,
 		.making = g->make.active || g->snaps.told != g->snap.id,
+		.keys = keytab_count(&g->keytab),
+		.key_bytes = g->keytab.bytes,
 	};
 	for (uint32_t i = 0; i < g->members.n && g->role == ORDER_LEADER; i++) {
 		bool self = g->members.v[i].tag == g->tag;

@@ -35,3 +35,8 @@ uint64_t order_print(struct bytes operation, struct bytes args)
 {
 	return hash_two(operation, args) | 1;
 }
+
+uint16_t order_caller(struct bytes user)
+{
+	return (uint16_t)hash_two(user, bytes_of(NULL, 0));
+}

@@ -224,7 +224,8 @@ void members_append(struct order_group *g, const struct order_members *m)
 	members_to_wire(m, v, &w);
 	if (wire_set_encode(&wire_order_members_set, &w, &b))
 		xassert(!"a membership fits");
-	order_append_own(g, WIRE_ORDER_KIND_MEMBERS, 0, 0, buf_bytes(&b));
+	order_append_own(g, WIRE_ORDER_KIND_MEMBERS,
+			 &(struct order_request){ .data = buf_bytes(&b) });
 	members_set(g, m, g->log.last);
 }
 

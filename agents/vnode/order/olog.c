@@ -36,6 +36,20 @@ struct wire_order_entry olog_to_wire(const struct olog *l, const struct oentry *
 		.has_session = e->session != 0,
 		.has_seq = e->session != 0,
 		.data = olog_data(l, e),
+		.keep = { e->keep.seconds, e->keep.limit, e->keep.caller },
+		.has_keep = e->keep.seconds != 0,
+	};
+}
+
+struct oentry olog_from_wire(const struct wire_order_entry *in)
+{
+	return (struct oentry){
+		.kind = in->kind,
+		.term = in->term,
+		.time = in->time,
+		.session = in->session,
+		.seq = in->seq,
+		.keep = { in->keep.seconds, in->keep.limit, in->keep.caller },
 	};
 }
 

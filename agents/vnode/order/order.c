@@ -70,7 +70,7 @@ size_t order_arena_size(const struct order_config *cfg)
 	size_t group = sizeof(struct order_group) + c.log_entries * sizeof(struct oentry) +
 		       c.log_bytes + ORDER_MEMBERS_MAX * (c.inflight * sizeof(uint64_t) + 16) +
 		       session_room(&c) * (sizeof(struct osession) + c.reply_max + 16) +
-		       c.chunk_bytes + 128;
+		       keytab_arena_size(&c) + c.chunk_bytes + 128;
 
 	return sizeof(struct order) + c.groups_max * group +
 	       c.writes_max * (sizeof(struct owrite) + 16) + 2 * ORDER_SCRATCH +
@@ -216,6 +216,7 @@ static void group_memory(struct order *o, struct order_group *g, struct arena *a
 		g->progress[i].inflight = arena_alloc(arena, c->inflight * sizeof(uint64_t));
 	g->sessions.v = arena_alloc(arena, session_room(c) * sizeof(struct osession));
 	g->sessions.replies = arena_alloc(arena, (size_t)session_room(c) * c->reply_max);
+	keytab_init(&g->keytab, arena, c, &o->stats);
 	g->make.buf = buf_of(arena_alloc(arena, c->chunk_bytes), c->chunk_bytes);
 }
 
@@ -415,11 +416,12 @@ const char *order_status_name(enum order_status status)
 		[ORDER_STALE] =
 			"the session has a later request, or the key was used for another request",
 		[ORDER_GAP] = "a request of the session before this one is missing",
-		[ORDER_FORGOTTEN] = "executed, but the reply was too long to be cached",
+		[ORDER_FORGOTTEN] = "executed, but the reply is not stored",
 		[ORDER_CHANGING] = "the members or the leader are being changed",
 		[ORDER_BEHIND] = "a new voter has not caught up as a learner",
 		[ORDER_BAD] = "that cannot be",
 		[ORDER_CLOSED] = "the group is closed",
+		[ORDER_KEYS_FULL] = "the caller has too many idempotency keys",
 	};
 
 	return status < ORDER_STATUSES ? names[status] : "unknown";

@@ -51,11 +51,12 @@ struct order_group;
  *	of the same request ended with ORDER_UNKNOWN, nobody knows whether it took effect
  * @ORDER_STALE: the session has a later request, or the key another one; nothing was done
  * @ORDER_GAP: the session has not seen the request before this one; nothing was done
- * @ORDER_FORGOTTEN: it took effect, but its reply was too long to be remembered
+ * @ORDER_FORGOTTEN: it took effect, but its reply was too long to be stored, or has been dropped
  * @ORDER_CHANGING: a change of the members is under way; nothing was done
  * @ORDER_BEHIND: a new voter is no learner yet, or has not caught up; nothing was done
  * @ORDER_BAD: arguments that cannot be right; nothing was done
  * @ORDER_CLOSED: the group is closed or its disk has failed
+ * @ORDER_KEYS_FULL: the caller has used up its share of the keys; nothing was done
  * @ORDER_STATUSES: how many there are
  */
 enum order_status {
@@ -72,6 +73,7 @@ enum order_status {
 	ORDER_BEHIND,
 	ORDER_BAD,
 	ORDER_CLOSED,
+	ORDER_KEYS_FULL,
 	ORDER_STATUSES
 };
 
@@ -184,6 +186,23 @@ struct order_service {
 };
 
 /**
+ * struct order_keytab_config - memory for the keys that have a struct order_keep
+ * @capacity: keys of a group, whatever its entries allow; the same at all replicas. 0: no entry
+ *	has a lifetime
+ * @reply_bytes: replies that a group stores with them
+ * @page_bytes: unit of allocation, a multiple of 32
+ * @alloc: as calloc(); a failure is fatal
+ * @free: as free()
+ */
+struct order_keytab_config {
+	uint32_t capacity;
+	uint32_t reply_bytes;
+	uint32_t page_bytes;
+	void *(*alloc)(size_t n, size_t size);
+	void (*free)(void *page);
+};
+
+/**
  * struct order_config - times and limits; zero fields take the default
  * @tick_ns: time between two heartbeats of a leader to a node (50 ms)
  * @election_ticks: ticks without a leader before a member asks for votes, and
@@ -201,7 +220,8 @@ struct order_service {
  * @inflight: messages with entries on their way to one member (32)
  * @ops_max: proposals and reads that wait, of all groups (1024)
  * @sessions_max: sessions of a group; one more evicts the one used longest ago (128)
- * @keys_max: keys of a group; one more evicts the one used longest ago (128)
+ * @keys_max: keys without a lifetime; one more evicts the one used longest ago (128)
+ * @keytab: keys with a lifetime; no default
  * @reply_max: bytes of a reply that is remembered with its session or key (1024)
  * @promote_lag: entries that a learner may be behind to become a voter (64)
  * @chunk_bytes: bytes of a chunk of a snapshot (64 KiB)
@@ -226,6 +246,7 @@ struct order_config {
 	uint32_t ops_max;
 	uint32_t sessions_max;
 	uint32_t keys_max;
+	struct order_keytab_config keytab;
 	uint32_t reply_max;
 	uint32_t promote_lag;
 	uint32_t chunk_bytes;
@@ -239,6 +260,11 @@ struct order_config {
 	X(proposed, "order_proposed", "Log entries accepted from clients.");                       \
 	X(duplicates, "order_duplicates", "Requests that were already in the log.");               \
 	X(evicted, "order_evicted", "Sessions evicted.");                                          \
+	X(keys_expired, "order_keys_expired", "Idempotency keys removed after their lifetime.");   \
+	X(keys_refused, "order_keys_refused",                                                      \
+	  "Requests refused because their caller had used up its share of the idempotency keys."); \
+	X(replies_dropped, "order_replies_dropped",                                                \
+	  "Stored replies of idempotency keys that were dropped to make space for newer ones.");   \
 	X(reads, "order_reads", "Linearisable reads served.");                                     \
 	X(refused, "order_refused", "Proposals and reads refused because of a limit.");            \
 	X(log_full, "order_log_full", "Entries refused because the log in memory was full.");      \
@@ -332,23 +358,39 @@ struct order_op {
 enum order_room { ORDER_ROOM_NEW, ORDER_ROOM_INNER, ORDER_ROOM_LAST };
 
 /**
+ * struct order_keep - the rules for a new key; they are part of its log entry, so replicas with
+ * different settings decide alike
+ * @seconds: its lifetime, by the time of the group; 0 for none
+ * @limit: once the group has this many keys, a caller may have at most an equal share of them
+ * @caller: from order_caller()
+ */
+struct order_keep {
+	uint32_t seconds;
+	uint32_t limit;
+	uint16_t caller;
+};
+
+/**
  * struct order_request - what shall be ordered
  * @session: session of the client; 0: without one, then at most one entry
  *	comes of it, but a second proposal is a second entry
  * @seq: number of the request in its session: 1, 2, 3, ... one after the other
  * @data: contents, copied; at most ORDER_DATA_MAX
  * @room: how much room it may use
+ * @keep: for a key
  *
  * For a single request that shall take effect once there need be no session: @session is
  * then ORDER_KEY and 63 bits that the client keeps for this request alone, and @seq a print
- * (not 0) of what it asks for. The same key with another print is ORDER_STALE. A key is
- * remembered until keys_max others were used after it.
+ * (not 0) of what it asks for. The same key with another print is ORDER_STALE. A key
+ * stays for its lifetime or, without one, until keys_max others without one were used after it.
+ * Release 0.4.0 ignores lifetimes, so no replica may run it when the first one is proposed.
  */
 struct order_request {
 	uint64_t session;
 	uint64_t seq;
 	struct bytes data;
 	enum order_room room;
+	struct order_keep keep;
 };
 
 /**
@@ -365,6 +407,8 @@ struct order_request {
  * @applied: newest entry applied
  * @snapshot: index of the newest snapshot, 0 without
  * @making: a newer one is being made
+ * @keys: keys with a lifetime
+ * @key_bytes: their memory, with that of their replies
  * @members: newest membership, committed or not
  * @changing: it is not the final one yet, or not committed
  * @damaged: its snapshot cannot be read: it takes no part any more and is to be replaced
@@ -385,6 +429,8 @@ struct order_info {
 	uint64_t applied;
 	uint64_t snapshot;
 	bool making;
+	uint32_t keys;
+	uint64_t key_bytes;
 	struct order_members members;
 	bool changing;
 	bool damaged;

@@ -132,6 +132,7 @@ static inline struct oentry *olog_at(const struct olog *l, uint64_t index)
 }
 struct bytes olog_data(const struct olog *l, const struct oentry *e);
 struct wire_order_entry olog_to_wire(const struct olog *l, const struct oentry *e);
+struct oentry olog_from_wire(const struct wire_order_entry *in);
 /* Is there room for one more, with this much left over? */
 bool olog_room(const struct olog *l, uint64_t bytes, uint64_t spare_entries, uint64_t spare_bytes);
 /* @e's pos, len and wal are set here. The caller has asked for room. */
@@ -160,8 +161,7 @@ struct wire_order_head order_head(const struct order_group *g, uint64_t to);
 bool order_send(struct order *o, const struct env_peer *to, enum env_channel channel,
 		const struct wire_msg *msg, const void *m);
 /* The log of this replica changes: an entry of the leader's own. */
-void order_append_own(struct order_group *g, uint8_t kind, uint64_t session, uint64_t seq,
-		      struct bytes data);
+void order_append_own(struct order_group *g, uint8_t kind, const struct order_request *r);
 
 /* --- disk.c --------------------------------------------------------------------- */
 
@@ -286,7 +286,11 @@ void ops_tell(struct order *o);
 /* --- session.c ------------------------------------------------------------------ */
 
 struct osession *session_find(const struct order_group *g, uint64_t id);
+/* The last request of a session, or that of a key which has not expired at @time_ns. */
+bool session_request(struct order_group *g, uint64_t id, uint64_t time_ns, struct orequest *out);
 void session_open(struct order_group *g, uint64_t id);
+/* Start the key table at the first entry with a lifetime, and give that to the present keys. */
+void session_move_keys(struct order_group *g, const struct order_keep *keep, uint64_t time_ns);
 /* Remember a key that is not there, at the entry with index @used. */
 struct osession *session_open_key(struct order_group *g, uint64_t key, uint64_t used);
 /* Sessions and keys together. */

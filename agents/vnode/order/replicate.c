@@ -230,7 +230,7 @@ static bool replaceable(struct order_group *g, uint64_t index)
 
 static bool take_entry(struct order_group *g, uint64_t index, const struct wire_order_entry *in)
 {
-	struct oentry e = { .term = in->term, .time = in->time, .kind = in->kind };
+	struct oentry e = olog_from_wire(in);
 	struct order_members members;
 	uint64_t term;
 
@@ -255,8 +255,6 @@ static bool take_entry(struct order_group *g, uint64_t index, const struct wire_
 		snap_want(g);
 		return false;
 	}
-	e.session = in->has_session ? in->session : 0;
-	e.seq = in->has_seq ? in->seq : 0;
 	olog_push(&g->log, &e, in->data);
 	oclock_observe(g, e.time);
 	if (in->kind == WIRE_ORDER_KIND_MEMBERS)

@@ -97,9 +97,7 @@ static enum order_status import_entry(struct order_group *g, uint32_t number, st
 		return ORDER_BAD;
 	if (!olog_room(&g->log, in.data.len, 2, 2 * (uint64_t)WIRE_ORDER_SNAPSHOT_SIZE_MAX))
 		return ORDER_TOO_LARGE;
-	e = (struct oentry){
-		.term = in.term, .time = in.time, .session = in.session, .seq = in.seq
-	};
+	e = olog_from_wire(&in);
 	e.kind = in.kind == WIRE_ORDER_KIND_MEMBERS ? WIRE_ORDER_KIND_NOOP : in.kind;
 	olog_push(&g->log, &e, in.data);
 	elect_follow(g, in.term, 0);

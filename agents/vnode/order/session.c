@@ -2,7 +2,8 @@
 /*
  * Sessions of clients, part of the replicated state: everything here follows
  * from the applied entries alone, so all replicas decide alike. In the order
- * of their numbers: those that were opened, whose numbers rise, then the keys.
+ * of their numbers: those that were opened, whose numbers rise, then the keys
+ * without a lifetime. Those with one are in keytab.c.
  */
 #include <vnode/order/order_priv.h>
 
@@ -29,6 +30,23 @@ struct osession *session_find(const struct order_group *g, uint64_t id)
 	return at < g->sessions.n && g->sessions.v[at].id == id ? &g->sessions.v[at] : NULL;
 }
 
+static struct orequest request_of(const struct osession *s)
+{
+	return (struct orequest){ s->seq, s->state, bytes_of(s->reply, s->reply_len) };
+}
+
+bool session_request(struct order_group *g, uint64_t id, uint64_t time_ns, struct orequest *out)
+{
+	const struct osession *s;
+
+	if (id & ORDER_KEY && keytab_find(&g->keytab, id, time_ns, out))
+		return true;
+	s = session_find(g, id);
+	if (s)
+		*out = request_of(s);
+	return s != NULL;
+}
+
 /* How many have been opened; the others are keys. */
 static uint32_t opened(const struct order_group *g)
 {
@@ -41,6 +59,7 @@ static void evict(struct order_group *g, uint32_t from, uint32_t to)
 	uint32_t oldest = from;
 	struct osession gone;
 
+	xassert(from < to && to <= g->sessions.n);
 	for (uint32_t i = from + 1; i < to; i++) {
 		if (g->sessions.v[i].used < g->sessions.v[oldest].used)
 			oldest = i;
@@ -60,9 +79,12 @@ static void evict(struct order_group *g, uint32_t from, uint32_t to)
 static struct osession *insert(struct order_group *g, uint64_t id, uint64_t used)
 {
 	uint32_t at = lower(g, id);
-	uint8_t *reply = g->sessions.v[g->sessions.n].reply;
 	struct osession *s = &g->sessions.v[at];
+	uint8_t *reply;
 
+	xassert(g->sessions.n < session_room(&g->o->cfg));
+	xassert(at == g->sessions.n || s->id > id);
+	reply = g->sessions.v[g->sessions.n].reply;
 	memmove(s + 1, s, (g->sessions.n - at) * sizeof(*s));
 	g->sessions.n++;
 	*s = (struct osession){ .id = id, .used = used, .reply = reply };
@@ -73,6 +95,8 @@ void session_open(struct order_group *g, uint64_t id)
 {
 	uint32_t n = opened(g);
 
+	xassert(!(id & ORDER_KEY) && n <= g->o->cfg.sessions_max);
+	xassert(!n || g->sessions.v[n - 1].id < id);
 	if (n == g->o->cfg.sessions_max)
 		evict(g, 0, n);
 	insert(g, id, id);
@@ -82,14 +106,31 @@ struct osession *session_open_key(struct order_group *g, uint64_t key, uint64_t 
 {
 	uint32_t n = opened(g);
 
+	xassert(key & ORDER_KEY && g->sessions.n - n <= g->o->cfg.keys_max);
 	if (g->sessions.n - n == g->o->cfg.keys_max)
 		evict(g, n, g->sessions.n);
 	return insert(g, key, used);
 }
 
+void session_move_keys(struct order_group *g, const struct order_keep *keep, uint64_t time_ns)
+{
+	uint32_t n = opened(g);
+
+	keytab_start(&g->keytab, env_random(g->o->env));
+	for (uint32_t i = n; i < g->sessions.n; i++) {
+		const struct osession *s = &g->sessions.v[i];
+		struct orequest r = request_of(s);
+
+		if (s->state != OSESSION_NEW)
+			keytab_add(&g->keytab, s->id, &r, keep, time_ns);
+	}
+	g->sessions.n = n;
+}
+
 void session_clear(struct order_group *g)
 {
 	g->sessions.n = 0;
+	keytab_clear(&g->keytab);
 }
 
 uint32_t session_save(const struct order_group *g, uint32_t at, uint32_t bytes,

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Snapshots in the store: chunks with a checksum each, first those with the
- * sessions, then the bytes of the service; last a description. A record of the
- * append log puts one in force; only then entries and older snapshots go.
+ * sessions, then the bytes of the service, then the key table; last a description.
+ * A record of the append log puts one in force; only then entries and older snapshots go.
  */
 #include <errno.h>
 
@@ -185,14 +185,30 @@ static bool submit_sessions(struct order_group *g)
 
 static bool submit_buf(struct order_group *g)
 {
-	struct wire_order_chunk c = { .has_data = true, .data = buf_bytes(&g->make.buf) };
+	struct omake *k = &g->make;
+	struct wire_order_chunk c = { .has_data = !k->keys,
+				      .data = buf_bytes(&k->buf),
+				      .has_keys = k->keys,
+				      .keys = buf_bytes(&k->buf) };
 
-	if (!g->make.buf.len)
+	if (!k->buf.len && !k->keys)
 		return true;
-	if (g->make.pending >= 2 * g->o->cfg.chunks_inflight || !submit_chunk(g, &c))
+	if (k->pending >= 2 * g->o->cfg.chunks_inflight || !submit_chunk(g, &c))
 		return false;
-	g->make.buf.len = 0;
+	k->buf.len = 0;
+	k->keys = false;
 	return true;
+}
+
+/* The last bytes of the service and the key table, as fast as the disk takes them. */
+static bool submit_rest(struct order_group *g)
+{
+	while (submit_buf(g)) {
+		g->make.keys = keytab_save(&g->keytab, &g->make.buf);
+		if (!g->make.keys)
+			return true;
+	}
+	return false;
 }
 
 static void make_free(struct order_group *g)
@@ -200,6 +216,7 @@ static void make_free(struct order_group *g)
 	if (!g->make.active)
 		return;
 	g->make.active = false;
+	keytab_save_end(&g->keytab);
 	g->o->making--;
 	g->snaps.janitor = true;
 }
@@ -232,6 +249,7 @@ enum order_status order_snapshot_begin(struct order_group *g)
 	k->s.time = g->applied.time;
 	k->s.members = g->applied.members;
 	g->o->making++;
+	keytab_save_begin(&g->keytab);
 	if (submit_sessions(g))
 		return ORDER_OK;
 	make_free(g);
@@ -267,7 +285,7 @@ static void make_go_on(struct order_group *g)
 	struct omake *k = &g->make;
 	struct buf *b = &g->o->chunk;
 
-	if (!k->ended || !submit_buf(g) || k->pending || k->meta)
+	if (!k->ended || !submit_rest(g) || k->pending || k->meta)
 		return;
 	snap_to_wire(&k->s, v, &m.base);
 	m.chunks = k->s.chunks;
@@ -452,6 +470,17 @@ struct restoring {
 	bool good;
 };
 
+static int restore_keys(struct order_group *g, const struct wire_order_chunk *c)
+{
+	if (!c->has_keys || MUTANT(order_key_not_saved))
+		return 0;
+	if (c->has_data || !g->o->cfg.keytab.capacity)
+		return -EPROTO;
+	if (!g->keytab.started)
+		keytab_start(&g->keytab, env_random(g->o->env));
+	return keytab_load(&g->keytab, c->keys);
+}
+
 static bool restore_chunk(void *ctx, struct bytes key, struct bytes value)
 {
 	struct restoring *r = ctx;
@@ -459,7 +488,8 @@ static bool restore_chunk(void *ctx, struct bytes key, struct bytes value)
 	struct wire_order_chunk c;
 
 	r->good = !wire_order_chunk_decode(value, &c) && c.snapshot == g->snap.id &&
-		  c.number == g->snaps.restore_chunk && !session_load(g, &c.sessions);
+		  c.number == g->snaps.restore_chunk && !session_load(g, &c.sessions) &&
+		  !restore_keys(g, &c);
 	if (!r->good)
 		return false;
 	if (c.has_data && !g->service->restore_data(g->ctx, c.data)) {

@@ -4,6 +4,7 @@
 #define _XOS_ORDER_STATE_H
 
 #include <vnode/order/clock.h>
+#include <vnode/order/keytab.h>
 #include <vnode/order/order.h>
 #include <vnode/order/rollback.h>
 #include <vnode/order/outage.h>
@@ -17,6 +18,7 @@
  * @session: session, or 0
  * @seq: number in the session
  * @wal: record of the append log that it was written with last; 0 not yet
+ * @keep: rules for a new key
  * @len: bytes of contents
  * @kind: enum wire_order_kind
  */
@@ -27,6 +29,7 @@ struct oentry {
 	uint64_t session;
 	uint64_t seq;
 	uint64_t wal;
+	struct order_keep keep;
 	uint32_t len;
 	uint8_t kind;
 };
@@ -115,7 +118,7 @@ struct oprogress {
 };
 
 /**
- * struct osession - a client's session, or a key
+ * struct osession - a client's session, or a key without a lifetime
  * @id: index of the entry that opened it, or the key
  * @seq: its last request, or the print of the key's
  * @used: index of the entry that used it last
@@ -131,8 +134,6 @@ struct osession {
 	uint32_t reply_len;
 	uint8_t state;
 };
-
-enum osession_state { OSESSION_NEW, OSESSION_WORKING, OSESSION_REPLIED, OSESSION_FORGOTTEN };
 
 /**
  * struct osnap - a complete snapshot
@@ -162,6 +163,7 @@ struct osnap {
  * @pending: chunks submitted and not durable
  * @active: there is one
  * @ended: all bytes are there
+ * @keys: @buf has a part of the key table, which follows the bytes of the service
  * @meta: the description was submitted
  * @blocked: snapshot_room() is owed
  */
@@ -172,6 +174,7 @@ struct omake {
 	uint32_t pending;
 	bool active;
 	bool ended;
+	bool keys;
 	bool meta;
 	bool blocked;
 };
@@ -511,6 +514,7 @@ struct order_group {
 	struct obatch batch;
 	struct obeat beat;
 	struct osessions sessions;
+	struct keytab keytab;
 	struct osnaps snaps;
 	struct oinstall install;
 };

@@ -22,7 +22,7 @@ static uint64_t stamp(void)
 {
 	uint64_t before = last_stamp();
 
-	order_append_own(rig.g, WIRE_ORDER_KIND_NOOP, 0, 0, bytes_of(NULL, 0));
+	order_append_own(rig.g, WIRE_ORDER_KIND_NOOP, &(struct order_request){});
 	assert_true(last_stamp() > before);
 	return last_stamp();
 }

@@ -122,6 +122,8 @@ static inline void order_check(const struct order *o)
 		order_check_members(g);
 		if (g->open && !g->snaps.restoring)
 			order_check_sessions(g);
+		if (g->applied.index % ORDER_CHECKED_ENTRIES == 0)
+			keytab_check((struct keytab *)&g->keytab);
 		making += g->make.active;
 	}
 	xassert(making == o->making);

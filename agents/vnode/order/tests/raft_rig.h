@@ -39,6 +39,12 @@ static const struct order_config config = {
 	.log_entries = 256,
 	.log_bytes = 1024 * 1024,
 	.sessions_max = SESSIONS,
+	.chunk_bytes = 2048,
+	.keytab = { .capacity = 2000,
+		    .reply_bytes = 2048,
+		    .page_bytes = 256,
+		    .alloc = calloc,
+		    .free = free },
 };
 
 static struct rig {
@@ -75,6 +81,8 @@ static struct rig {
 	/* What its service has seen. */
 	char applied[512];
 	uint64_t evicted;
+	uint32_t requests;
+	bool service_busy;
 } rig;
 
 /* --- environment and service ----------------------------------------------------- */
@@ -136,6 +144,9 @@ static bool service_restore_data(void *ctx, struct bytes data)
 
 static bool service_apply(void *ctx, const struct order_entry *e)
 {
+	if (rig.service_busy)
+		return false;
+	rig.requests++;
 	service_restore_data(ctx, e->data);
 	order_reply(rig.g, e->session, e->seq, bytes_str("done"));
 	return true;
@@ -181,13 +192,20 @@ static inline struct order_members voters(uint8_t first, uint8_t last)
 	return m;
 }
 
+static inline void memory_free(void)
+{
+	if (rig.order)
+		keytab_clear(&rig.order->group[0].keytab);
+	free(rig.memory);
+}
+
 static inline int try_boot(void)
 {
 	size_t size = order_arena_size(&config);
 	struct xos_id id = member(SELF).id;
 	struct arena arena;
 
-	free(rig.memory);
+	memory_free();
 	rig.memory = calloc(1, size);
 	assert_non_null(rig.memory);
 	arena_init(&arena, rig.memory, size);
@@ -222,7 +240,7 @@ static inline int teardown(void **state)
 {
 	store_mem_log_destroy(rig.log);
 	store_mem_destroy(rig.store);
-	free(rig.memory);
+	memory_free();
 	return 0;
 }
 
@@ -393,6 +411,7 @@ static inline void start_leading(uint8_t n)
 struct call {
 	struct order_op op;
 	bool succeeded;
+	enum order_status status;
 	uint64_t index;
 };
 
@@ -402,6 +421,7 @@ static inline void on_done(struct order_op *op, enum order_status status, uint64
 	struct call *c = op->ctx;
 
 	c->succeeded = status == ORDER_OK;
+	c->status = status;
 	c->index = index;
 }
 

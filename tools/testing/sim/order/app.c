@@ -8,6 +8,7 @@
 #include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <vnode/order/state.h>
 
 #include "chance.h"
 #include "order/world.h"
@@ -211,6 +212,27 @@ static bool refuse(struct app *a)
 	return true;
 }
 
+/*
+ * A put may be shown again only after the lifetime of its key. A key from before the first lifetime
+ * gets one then. Return: false if the put was shown before.
+ */
+static bool first_time(struct app *a, const struct order_entry *e, uint64_t value)
+{
+	struct world *w = a->host->w;
+	bool expires = e->session & ORDER_KEY && (w->lasting[value] || !a->g->keytab.started);
+
+	if (!(a->state.done[value / 8] >> value % 8 & 1)) {
+		a->state.done[value / 8] |= (uint8_t)(1 << value % 8);
+		w->once_until_ns[value] = expires ? e->time_ns + w->keep.seconds * ENV_SEC :
+						    UINT64_MAX;
+		return true;
+	}
+	if (e->time_ns < w->once_until_ns[value])
+		sim_fail(&w->s, "once", "n%02u applies put %llu twice, group %u", a->host->index,
+			 (unsigned long long)value, a->group);
+	return false;
+}
+
 static bool app_apply(void *ctx, const struct order_entry *e)
 {
 	struct app *a = ctx;
@@ -232,10 +254,13 @@ static bool app_apply(void *ctx, const struct order_entry *e)
 		nap_end(a, value);
 		return true;
 	}
-	if (a->state.done[value / 8] >> value % 8 & 1)
-		sim_fail(sim_of(a), "once", "n%02u applies put %llu twice, group %u",
-			 a->host->index, (unsigned long long)value, a->group);
-	a->state.done[value / 8] |= (uint8_t)(1 << value % 8);
+	if (!first_time(a, e, value)) {
+		const uint64_t r[2] = { value };
+
+		compare(a, e);
+		order_reply(a->g, e->session, e->seq, bytes_of(r, sizeof(r)));
+		return true;
+	}
 	before = a->state.reg[key];
 	a->state.reg[key] = value;
 	compare(a, e);

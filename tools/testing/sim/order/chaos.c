@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What goes wrong, and how often: drawn from the seed, like everything. */
+#include <stdlib.h>
+
 #include <common/base/assert.h>
 
 #include "chance.h"
@@ -46,6 +48,24 @@ static void draw_config(struct world *w, struct rng *r)
 		.writes_max = 64,
 		.snapshots_max = 2,
 	};
+}
+
+/* Keys either outlast the run, or expire and are refused all the time. */
+static void draw_keys(struct world *w, struct rng *r)
+{
+	bool brief = chance_hit(r, 50 * PERCENT);
+	uint32_t capacity = brief ? (uint32_t)chance_between(r, 64, 300) : WORLD_IDS_MAX;
+
+	w->cfg.keytab = (struct order_keytab_config){
+		.capacity = capacity,
+		.reply_bytes = (uint32_t)chance_between(r, 24, 4000),
+		.page_bytes = 32 * (uint32_t)chance_between(r, brief ? 1 : 16, 64),
+		.alloc = calloc,
+		.free = free,
+	};
+	w->keep.seconds = brief ? (uint32_t)chance_between(r, 1, 5) : 24 * 3600;
+	w->keep.limit = brief ? (uint32_t)chance_between(r, 8, capacity) : capacity;
+	w->keep_from_ns = maybe(r, 50, 1, w->s.plan.active_ms / 2) * ENV_MS;
 }
 
 /* Short and frequent: leaders change before their entries are everywhere. */
@@ -102,6 +122,7 @@ void chaos_draw(struct world *w)
 	/* what ends them has to find room between two elections, too */
 	if (w->nap_ppm)
 		w->cfg.log_entries = 512;
+	draw_keys(w, &r);
 }
 
 /* --- strikes --------------------------------------------------------------------- */

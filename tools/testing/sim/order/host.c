@@ -221,18 +221,25 @@ void host_init(struct world *w, uint32_t index)
 		h->app[i] = (struct app){ .host = h, .group = i };
 }
 
+static void memory_free(struct host *h)
+{
+	for (uint32_t i = 0; h->order && i < h->order->group_n; i++)
+		keytab_clear(&h->order->group[i].keytab);
+	free(h->memory);
+}
+
 void host_exit(struct host *h)
 {
 	for (uint32_t i = 0; i < WORLD_GROUPS_MAX; i++)
 		app_exit(&h->app[i]);
-	free(h->memory);
+	memory_free(h);
 	free(h->timers.heap);
 	disks_free(h);
 }
 
 static void host_down(struct host *h)
 {
-	free(h->memory);
+	memory_free(h);
 	h->memory = NULL;
 	h->order = NULL;
 	for (uint32_t i = 0; i < WORLD_GROUPS_MAX; i++)

@@ -2,6 +2,7 @@
 /*
  * Clients: each has a session, or a key for each put, puts and reads registers
  * through whatever member it can find, and tries the same request again until it knows.
+ * A client with keys also repeats puts that were acknowledged long ago.
  */
 #include <common/base/assert.h>
 #include <common/base/be.h>
@@ -37,7 +38,7 @@ static struct app *pick(struct user *u, bool any)
 
 static void finish(struct user *u, enum history_outcome outcome, uint64_t value)
 {
-	if (u->active && u->kind != HISTORY_RANGE) {
+	if (u->active && u->kind != HISTORY_RANGE && !u->repeating) {
 		history_return(&u->w->s.history, u->history, outcome, 0, value);
 		u->w->s.stats.ops[outcome]++;
 	}
@@ -53,13 +54,24 @@ static void lose_session(struct user *u)
 	finish(u, HISTORY_UNKNOWN, 0);
 }
 
+static void put_succeeded(struct user *u)
+{
+	if (u->lasting && !u->repeating)
+		u->past[u->past_n++ % USER_PAST_MAX] = (struct user_put){ u->key, u->value };
+	finish(u, HISTORY_OK, 0);
+}
+
 static void put_done(struct user *u, enum order_status status, struct bytes reply)
 {
 	struct world *w = u->w;
 	uint64_t r[2];
 
-	if (status == ORDER_NO_SESSION || status == ORDER_FORGOTTEN || status == ORDER_GAP ||
-	    status == ORDER_STALE) {
+	if (status == ORDER_FORGOTTEN && u->keyed) {
+		put_succeeded(u);
+	} else if (status == ORDER_KEYS_FULL) {
+		step_after(u, 1 + rng_below(&w->s.rng, ENV_SEC));
+	} else if (status == ORDER_NO_SESSION || status == ORDER_FORGOTTEN || status == ORDER_GAP ||
+		   status == ORDER_STALE) {
 		if (status != ORDER_NO_SESSION)
 			sim_fail(&w->s, "session", "client %u: status %d for a request in order",
 				 u->index, (int)status);
@@ -74,7 +86,7 @@ static void put_done(struct user *u, enum order_status status, struct bytes repl
 		if (r[0] != u->value)
 			sim_fail(&w->s, "reply", "client %u gets the reply to another request",
 				 u->index);
-		finish(u, HISTORY_OK, 0);
+		put_succeeded(u);
 	}
 }
 
@@ -114,6 +126,10 @@ static void ask(struct user *u, struct app *a)
 	be64_store(data, u->key);
 	be64_store(data + 8, u->value);
 	r.data = bytes_of(data, sizeof(data));
+	if (u->lasting) {
+		r.keep = u->w->keep;
+		r.keep.caller = (uint16_t)u->index;
+	}
 	host_enter(a->host);
 	if (u->opening)
 		status = order_session_open(a->g, &u->op);
@@ -134,6 +150,32 @@ static void ask(struct user *u, struct app *a)
 	step_after(u, u->asked ? 2 * ENV_SEC : 1 + rng_below(&u->w->s.rng, 100 * ENV_MS));
 }
 
+static void key_put(struct user *u, bool lasting)
+{
+	u->session = ORDER_KEY | u->value * 0x9e3779b97f4a7c15ULL;
+	u->seq = u->value;
+	u->lasting = u->w->lasting[u->value] = lasting;
+	if (!lasting)
+		u->keys = ++u->w->keys[u->group];
+}
+
+static bool begin_repeat(struct user *u)
+{
+	struct rng *rng = &u->w->s.rng;
+	const struct user_put *put;
+
+	u->repeating = u->past_n && chance_hit(rng, CHANCE_CERTAIN / 4);
+	if (!u->repeating)
+		return false;
+	put = &u->past[rng_below(rng, u->past_n < USER_PAST_MAX ? u->past_n : USER_PAST_MAX)];
+	u->kind = HISTORY_PUT;
+	u->key = put->key;
+	u->value = put->value;
+	u->active = true;
+	key_put(u, true);
+	return true;
+}
+
 static bool begin(struct user *u)
 {
 	struct world *w = u->w;
@@ -144,6 +186,9 @@ static bool begin(struct user *u)
 		u->opening = true;
 		return true;
 	}
+	u->until_ns = w->s.now_ns + p->timeout_ms * ENV_MS;
+	if (begin_repeat(u))
+		return true;
 	u->kind = rng_below(&w->s.rng, p->put_weight + p->get_weight) < p->put_weight ?
 			  HISTORY_PUT :
 			  HISTORY_GET;
@@ -156,13 +201,10 @@ static bool begin(struct user *u)
 	u->history = history_invoke(&w->s.history, &op);
 	u->value = w->s.history.ops[u->history].value;
 	u->active = true;
-	u->until_ns = w->s.now_ns + p->timeout_ms * ENV_MS;
 	u->seq += u->kind == HISTORY_PUT;
-	if (u->keyed && u->kind == HISTORY_PUT) {
-		u->session = ORDER_KEY | u->value * 0x9e3779b97f4a7c15ULL;
-		u->seq = rng_next(&w->s.rng) | 1;
-		u->keys = ++w->keys[u->group];
-	}
+	if (u->keyed && u->kind == HISTORY_PUT)
+		key_put(u, w->s.now_ns >= w->keep_from_ns &&
+				   !chance_hit(&w->s.rng, CHANCE_CERTAIN / 4));
 	return true;
 }
 
@@ -173,7 +215,7 @@ static bool gives_up(const struct user *u)
 
 	if (!u->active)
 		return false;
-	if (u->keyed && u->kind == HISTORY_PUT &&
+	if (u->keyed && !u->lasting && u->kind == HISTORY_PUT &&
 	    w->keys[u->group] - u->keys > WORLD_KEYS_REMEMBERED / 2)
 		return true;
 	return w->s.now_ns > u->until_ns && w->s.faults;
@@ -229,7 +271,7 @@ void users_start(struct world *w)
 		struct user *u = &w->users[i];
 
 		*u = (struct user){ .w = w, .index = i, .group = i % w->group_n };
-		w->users[i].keyed = chance_hit(&w->s.rng, CHANCE_CERTAIN / 3);
+		w->users[i].keyed = chance_hit(&w->s.rng, CHANCE_CERTAIN / 2);
 		step_after(u, think(u));
 	}
 }

@@ -21,8 +21,10 @@
 #define WORLD_CLIENTS_MAX     8
 #define WORLD_KEYS_MAX	      6
 #define WORLD_TIMERS_MAX      16
-/* Keys that a group remembers at least; a client gives up when half as many were begun after its own. */
+/* Keys without a lifetime that a group has at least; a client gives up when half as many were begun after its own. */
 #define WORLD_KEYS_REMEMBERED 40
+/* Acknowledged puts that a client may repeat with their keys. */
+#define USER_PAST_MAX	      16
 /* Entries of a group whose contents are remembered; more end the run. */
 #define WORLD_INDEX_MAX	      65536
 /* Puts in a run; more are not begun. */
@@ -243,6 +245,10 @@ struct truth {
  * @opening: a session is being opened
  * @keyed: it has a key for each put, no session
  * @keys: keys begun when its own was
+ * @lasting: the key has a lifetime
+ * @repeating: the put has been acknowledged before, and is not in the history again
+ * @past: acknowledged puts with such keys, a ring
+ * @past_n: how many there were
  * @until_ns: when it gives up
  * @turn: counts steps; late events of earlier ones are void
  */
@@ -263,6 +269,13 @@ struct user {
 	bool opening;
 	bool keyed;
 	uint64_t keys;
+	bool lasting;
+	bool repeating;
+	struct user_put {
+		uint32_t key;
+		uint64_t value;
+	} past[USER_PAST_MAX];
+	uint32_t past_n;
 	uint64_t until_ns;
 	uint64_t turn;
 };
@@ -279,7 +292,11 @@ struct user {
  * @truth: groups
  * @users: clients
  * @user_n: how many
- * @keys: keys begun, by group
+ * @keys: keys without a lifetime that were begun, by group
+ * @keep: the rules for the others
+ * @keep_from_ns: no key has a lifetime before, as in a grid that is not upgraded
+ * @lasting: by value of a put: its key has a lifetime
+ * @once_until_ns: by value of a put: the time of the log before which it must not be shown again
  * @reply: by value of a put: what the service said, 0 for nothing yet
  * @admin_op: of the administrator, by group
  * @admin_asked: is it under way
@@ -308,6 +325,10 @@ struct world {
 	struct user users[WORLD_CLIENTS_MAX];
 	uint32_t user_n;
 	uint64_t keys[WORLD_GROUPS_MAX];
+	struct order_keep keep;
+	uint64_t keep_from_ns;
+	bool lasting[WORLD_IDS_MAX];
+	uint64_t once_until_ns[WORLD_IDS_MAX];
 	uint64_t reply[WORLD_IDS_MAX];
 	struct order_op admin_op[WORLD_GROUPS_MAX];
 	bool admin_asked[WORLD_GROUPS_MAX];
