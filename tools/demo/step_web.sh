@@ -75,7 +75,7 @@ step_web() {
 	cp "$here/site/httpd.conf" "$run/site"
 	echo "Hello from a replicated volume." >"$run/site/www/hello.txt"
 	show m1 vnode run files data "$run/files" from "$run/site" size 32M port 8000 listen "$web_port" \
-		source client http ${web_vip:+vip "$web_vip"} -- apache2 -DFOREGROUND -f "$run/files/httpd.conf"
+		http ${web_vip:+vip "$web_vip"} -- apache2 -DFOREGROUND -f "$run/files/httpd.conf"
 	held "it runs, and its directory has three replicas" eventually find_primary m1 3
 	victim=$primary url=$(web_url "$survivor")
 	[ -z "$web_vip" ] || connect_to_primary
