@@ -16,6 +16,7 @@ bench-vnode:
 	@$(MAKE) --no-print-directory -s agents helpers benches
 	@tools/testing/bench/run --out $(BUILD)/bench-vnode.json \
 		tools/testing/bench/log.sh tools/testing/bench/vnode.sh tools/testing/bench/vnode_mix.sh \
+		tools/testing/bench/vnode_keys.sh \
 		$(if $(filter 0,$(shell id -u)),tools/testing/bench/vip_pause.sh)
 
 bench:

@@ -62,9 +62,11 @@ messages:
       - { name: keyed, type: flag, doc: The group has a secret for its random numbers. }
       - { name: revision, type: u32, doc: The revision of the execution rules that applies to new requests. }
       - { name: fresh-entropy, type: flag, doc: As in vn-about. }
-      - { name: start-draws, type: flag, doc: As in vh-ready. }
+      - { name: start-draws, type: flag, doc: "As in vh-ready, and no entropy has been chosen." }
       - { name: responding, type: u32, doc: "Voters that respond to probes, this one included." }
       - { name: outage, type: string, max-len: 255, doc: "Why calls fail; absent while they succeed." }
+      - { name: keys, type: u32, doc: Idempotency keys of clients. }
+      - { name: key-bytes, type: u64, doc: "Their memory, with that of the stored replies." }
 
   - name: vctl-create
     doc: Make a virtual node. Answered when each replica is there.
@@ -107,6 +109,7 @@ messages:
       - { name: result, type: u32, enum: vn-result, required: true, doc: What became of it. }
       - { name: error, type: u32, required: true, doc: 0 or an errno of the service. }
       - { name: data, type: binary, max-len: vh-reply-max, required: true, doc: Reply. }
+      - { name: reply-dropped, type: flag, doc: As in vn-answer. }
 
   - name: vctl-switch
     doc: Change policy or scheduler, while it serves. Answered when it is ordered.
@@ -241,7 +244,7 @@ messages:
     doc: The virtual node exists.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
-      - { name: start-draws, type: flag, doc: As in vh-ready. }
+      - { name: start-draws, unused-since: 0.4.0 }
       - { name: group, type: u64, doc: Identity of its group. }
 
   - name: vctl-entropy

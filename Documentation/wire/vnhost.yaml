@@ -336,3 +336,4 @@ messages:
     attributes:
       - { name: since, type: u64, required: true, doc: As in vh-secret. }
       - { name: revision4-since, type: u64, doc: As in vn-spec. The message is sent again when the group moves to revision 4. }
+      - { name: revision5-since, type: u64, doc: The same for revision 5. }

@@ -32,7 +32,7 @@ definitions:
       Revision 2 applies to the requests of a group that are ordered after its secret.
   - name: vn-revision-max
     type: const
-    value: 4
+    value: 5
     doc: Latest revision that this version implements. Revisions from 3 on apply to the requests after a vn-revise.
   - name: vn-policy
     type: enum
@@ -63,7 +63,7 @@ definitions:
       - name: unknown
         doc: It may have been done, or may still be; ask again with the same session and number.
       - name: busy
-        doc: Nothing was done; over a limit.
+        doc: Nothing was done; over a limit. With the error EDQUOT, that is the caller's share of the idempotency keys.
       - name: no-session
         doc: There is no such session any more.
       - name: bad
@@ -92,6 +92,7 @@ attribute-sets:
       - { name: time-max-ms, type: u64, required: true, doc: "Milliseconds that a request may take, 0 for any number." }
       - { name: memory-max, type: u64, required: true, doc: "Bytes that a request may allocate, 0 for any number." }
       - { name: fresh-entropy, type: flag, doc: "Each start of the service draws new random bytes. Needs the policy hot and revision 3." }
+      - { name: entropy-undecided, type: flag, doc: "Neither fixed nor fresh entropy has been chosen, so a new file must draw no random bytes in start." }
 
 messages:
   - name: vn-spec
@@ -102,6 +103,7 @@ messages:
       - { name: secret-since, type: u64, doc: "Log index after which the secret applies; 0 or absent: from the start." }
       - { name: revision3-since, type: u64, doc: "Log index after which revision 3 applies; 0: from the start; absent: not yet." }
       - { name: revision4-since, type: u64, doc: The same for revision 4. }
+      - { name: revision5-since, type: u64, doc: The same for revision 5. }
 
   - name: vn-request
     doc: Entry - a request.
@@ -205,7 +207,7 @@ messages:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: about, type: nest, nested-attributes: vn-about, required: true, doc: What it is. }
       - { name: members, type: nest, nested-attributes: vn-member, multi-attr: true, max-count: vn-members-max, doc: Its replicas. }
-      - { name: revision, type: u32, doc: The revision that the group begins with. Only release 0.4.0 reads it. }
+      - { name: revision, type: u32, doc: The revision that the group begins with. }
 
   - name: vn-founded
     doc: The replica is there.
@@ -230,6 +232,8 @@ messages:
       - { name: relay, type: u64, doc: "The sender has no replica, so the receiver forwards the call to the leader. The value is a log index from before the first attempt." }
       - { name: repeated, type: flag, doc: An earlier attempt to relay the call may have been executed. }
       - { name: first, type: u64, doc: "From a relay to the leader: the value of relay. The leader refuses the call if its key may have been evicted since." }
+      - { name: caller, type: u16, doc: "With a client's key: as in order-keep." }
+      - { name: own-key, type: flag, doc: "The gateway made the key, so it needs no lifetime." }
 
   - name: vn-answer
     doc: What became of a vn-call.
@@ -240,6 +244,7 @@ messages:
       - { name: error, type: u32, required: true, doc: 0 or an errno of the service. }
       - { name: data, type: binary, max-len: vh-reply-max, required: true, doc: Reply. }
       - { name: length, type: u32, doc: Length of the reply if data is only its start. The receiver gets the rest with vn-fetch. }
+      - { name: reply-dropped, type: flag, doc: "The request was executed earlier, and its reply is no longer stored. The error is EMSGSIZE." }
 
   - name: vn-change
     doc: Content of a vn-call - change the replicas.
@@ -353,7 +358,7 @@ messages:
       - { name: revision, type: u32, required: true, doc: The vn-revision-max of the sender. }
       - { name: started, type: flag, doc: "The service has started here, or the policy runs none here." }
       - { name: failure, type: string, max-len: 256, doc: Why the service does not start. }
-      - { name: start-draws, type: flag, doc: As in vh-ready. }
+      - { name: start-draws, unused-since: 0.4.0 }
 
   - name: vn-piece
     doc: Entry - part of the arguments of a later vn-request. Offset 0 abandons any unfinished upload.

@@ -499,14 +499,14 @@ struct xos_reply {
  *
  * Without a key it is done at most once. With one the same call may be repeated, over any handle at
  * any machine, and by the next life of the program: it is done once, and gets the first one's reply. The
- * virtual node remembers its last 4096 keys (keys-max of vnoded), and replies up to 8 KiB.
+ * key lasts for 24 hours (idempotency-minutes of vnoded). Only recent replies of up to 8 KiB are stored.
  *
  * Return: 0; a positive errno that the service answered (EMSGSIZE also when it was done
- * before and the reply is not remembered); or a negative one.
+ * before and the reply is no longer stored); or a negative one.
  * It may be done or not, repeat it with the same key: -ETIMEDOUT; -ECONNRESET, -EPIPE vnoded went
  * away, open another handle.
  * Nothing was done, try again: -EHOSTUNREACH no replica leads; -EAGAIN, -ENOBUFS too much is under
- * way, or the replica here is just starting.
+ * way, or the replica here is just starting; -EDQUOT this user has used up its share of the keys.
  * For good: -ENOENT no replica of @name is here; -EIO the request crashed the service or hung,
  * and was skipped; -EEXIST @key was used for another request; -EINVAL @name, @operation or @key is
  * empty; -EMSGSIZE @name, @operation or @args is too long; -ENOMEM the reply did not fit into memory,

@@ -27,7 +27,7 @@ static int result_errno(const struct call_op *c, const struct wire_vctl_reply *m
 	case WIRE_VN_RESULT_NOT_LEADER:
 		return -EHOSTUNREACH;
 	case WIRE_VN_RESULT_BUSY:
-		return -EAGAIN;
+		return m->error == EDQUOT ? -EDQUOT : -EAGAIN;
 	case WIRE_VN_RESULT_BAD:
 		return c->keyed ? -EEXIST : -EINVAL;
 	case WIRE_VN_RESULT_NO_GROUP:

@@ -247,7 +247,7 @@ int xos_vnode_call(const char *node, const char *operation, const void *args, si
  * and to @start of such a virtual node. The result is the same on all replicas and on
  * every replay. Declare the function weak to load the service on those versions too.
  *
- * Return: 1 to 4; later releases may add higher ones.
+ * Return: 1 to 5; later releases may add higher ones.
  */
 unsigned int xos_vnode_revision(void);
 

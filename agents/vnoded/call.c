@@ -2,8 +2,8 @@
 /*
  * Calls of clients. The vnoded that a client speaks to brings the call to the
  * leader of the group and tries again as long as that is safe: while nothing was
- * done, or always with a session, whose requests take effect once. A key does the
- * same until the log may have forgotten it.
+ * done, or always with a session, whose requests take effect once. A client's key does
+ * the same for its lifetime, and a key without one until the log may have evicted it.
  */
 #include "call_impl.h"
 
@@ -104,7 +104,8 @@ static void answer_client(void *ctx, const struct wire_vn_answer *a)
 				     .index = a->index,
 				     .result = a->result,
 				     .error = a->error,
-				     .data = a->data };
+				     .data = a->data,
+				     .reply_dropped = a->reply_dropped };
 
 	if (a->result == WIRE_VN_RESULT_NO_GROUP && c->q.name.len) {
 		control_done(c->client, c->seq, -ENOENT, VNODED_NOT_FOUND);
@@ -166,6 +167,7 @@ static enum wire_vn_result result_of(enum order_status s)
 	case ORDER_NOT_LEADER:
 		return WIRE_VN_RESULT_NOT_LEADER;
 	case ORDER_BUSY:
+	case ORDER_KEYS_FULL:
 		return WIRE_VN_RESULT_BUSY;
 	case ORDER_NO_SESSION:
 		return WIRE_VN_RESULT_NO_SESSION;
@@ -185,10 +187,23 @@ bool call_key_kept(const struct vnoded *d, uint64_t before, uint64_t now)
 	return now < before + (d->config.keys_max + 1) / 2;
 }
 
+static bool has_client_key(const struct call *c)
+{
+	return c->q.session & ORDER_KEY && !c->q.own_key;
+}
+
+static bool key_lasts(const struct call *c)
+{
+	const struct replica *r = replica_by_id(c->d, c->q.group);
+
+	return has_client_key(c) && r && revision_keeps_keys(r, c->first);
+}
+
 /* May it be asked again when it may have been ordered? */
 static bool safe(const struct call *c)
 {
-	bool forgotten = c->q.session & ORDER_KEY && !call_key_kept(c->d, c->first, applied(c));
+	bool forgotten = c->q.session & ORDER_KEY && !key_lasts(c) &&
+			 !call_key_kept(c->d, c->first, applied(c));
 
 	return call_repeatable(c) && !forgotten;
 }
@@ -224,7 +239,7 @@ void call_settle(struct call *c, const struct wire_vn_answer *a)
 	c->sent = false;
 	c->large.term = 0;
 	c->maybe = c->maybe || a->result == WIRE_VN_RESULT_UNKNOWN;
-	if (a->error != ENOTRECOVERABLE && again(c, a->result)) {
+	if (a->error != ENOTRECOVERABLE && a->error != EDQUOT && again(c, a->result)) {
 		env_timer_set(env_of(c), &c->timer, RETRY_NS);
 		return;
 	}
@@ -271,8 +286,11 @@ static void ordered(struct order_op *op, enum order_status status, uint64_t inde
 		nested_ordered(c);
 		return;
 	}
-	if (status == ORDER_FORGOTTEN)
+	a.reply_dropped = status == ORDER_FORGOTTEN;
+	if (a.reply_dropped)
 		a.error = EMSGSIZE;
+	if (status == ORDER_KEYS_FULL)
+		a.error = EDQUOT;
 	if (status == ORDER_OK && call_is_request(c) && !wire_frame_len(reply, &len) &&
 	    len <= reply.len && !wire_vn_reply_decode(bytes_of(reply.data, len), &m)) {
 		a.result = m.result;
@@ -301,6 +319,17 @@ static struct bytes http_of(const struct call *c, const struct replica *r)
 static bool is_get(const struct call *c, const struct replica *r)
 {
 	return c->q.kind == CALL_READ && http_of(c, r).len;
+}
+
+static struct order_keep keep_of(const struct call *c, const struct replica *r)
+{
+	const struct vnoded_config *config = &c->d->config;
+
+	if (!has_client_key(c) || !revision_keeps_keys(r, replica_applied(r)))
+		return (struct order_keep){};
+	return (struct order_keep){ .seconds = (uint32_t)config->idempotency_minutes * 60,
+				    .limit = (uint32_t)config->idempotency_keys,
+				    .caller = c->q.caller };
 }
 
 static enum order_status call_order(struct call *c, struct replica *r)
@@ -338,6 +367,7 @@ static enum order_status call_order(struct call *c, struct replica *r)
 		if (wire_vn_request_encode(&m, &b))
 			return ORDER_TOO_LARGE;
 		q.data = buf_bytes(&b);
+		q.keep = keep_of(c, r);
 	}
 	return order_propose(r->group, &q, &c->op);
 }
@@ -450,6 +480,9 @@ void call_send(struct call *c, const struct xos_addr *to)
 		.repeated = c->q.name.len && c->maybe,
 		.first = c->first,
 		.has_first = c->expires,
+		.caller = c->q.caller,
+		.has_caller = has_client_key(c),
+		.own_key = c->q.own_key,
 		.callers = { .v = c->q.chain.v, .n = c->q.chain.n },
 		.has_ended_before = c->q.chain.n,
 		.ended_before = c->q.chain.ended_before,
@@ -528,10 +561,15 @@ static bool call_changes(struct call *c, struct replica *r)
 	return true;
 }
 
-/* Revision 1 knows no HTTP heads or long bodies. Return: true while the leader moves the group on. */
+/*
+ * Revision 1 knows no HTTP heads or long bodies, and keys have a lifetime only from revision 5.
+ * Return: true while the leader moves the group on.
+ */
 static bool call_too_new(struct call *c, struct replica *r)
 {
-	if ((!c->q.http.len && !c->q.extended) || vnode_keyed(r->core))
+	bool needs_secret = (c->q.http.len || c->q.extended) && !vnode_keyed(r->core);
+
+	if (!needs_secret && !(has_client_key(c) && revision_pending(r)))
 		return false;
 	call_settle(c, &(struct wire_vn_answer){ .result = WIRE_VN_RESULT_BUSY });
 	return true;
@@ -671,6 +709,8 @@ void call_from_peer(struct vnoded *d, const struct env_peer *from, const struct 
 				  .group = m->group,
 				  .session = m->session,
 				  .number = m->number,
+				  .caller = m->caller,
+				  .own_key = m->own_key,
 				  .operation = m->operation,
 				  .args = m->args };
 	struct wire_vn_answer busy = { .ticket = m->ticket, .result = WIRE_VN_RESULT_BUSY };

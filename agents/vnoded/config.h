@@ -8,6 +8,11 @@
 #define VNODED_CONFIG_PATH "/etc/xos/vnoded.conf"
 #define VNODED_PORT	   7430
 
+/* Idempotency keys of a virtual node, whatever the shares allow. Part of the execution rules. */
+#define VNODED_KEYS_MAX	       32000000
+/* Replies that it stores with them. */
+#define VNODED_KEY_REPLIES_MAX (32 * 1024 * 1024)
+
 /**
  * struct vnoded_config - what the file says
  * @agent: what every agent has
@@ -19,7 +24,9 @@
  * @heartbeat_ms: time between two heartbeats of a leader
  * @log_scale: a log may be so many times as long as by default
  * @sessions_max: sessions of a virtual node
- * @keys_max: keys of requests that a virtual node remembers
+ * @keys_max: keys without a lifetime that a virtual node has
+ * @idempotency_minutes: lifetime of a key that a client chose
+ * @idempotency_keys: number of such keys from which a user is limited to its share
  * @replace_after_s: seconds of silence after which a machine is gone
  * @replace_drained_after_s: the same for a drained machine
  * @programs: this machine hosts unmodified programs
@@ -46,6 +53,8 @@ struct vnoded_config {
 	uint64_t log_scale;
 	uint64_t sessions_max;
 	uint64_t keys_max;
+	uint64_t idempotency_minutes;
+	uint64_t idempotency_keys;
 	uint64_t replace_after_s;
 	uint64_t replace_drained_after_s;
 	bool programs;

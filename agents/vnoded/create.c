@@ -37,7 +37,7 @@
  * @offered: bit of each that made an offer
  * @founded: bit of each that has its replica
  * @started: bit of each whose service has started
- * @start_draws: one of them drew fixed random bytes meanwhile
+ * @outdated: one of them lacks the latest revision of the execution rules
  * @report: the client expects a vctl-created
  * @wait_until_ns: the client waits for the service until then; 0: it does not
  * @placement: NULL if the user named the members
@@ -57,7 +57,7 @@ struct create {
 	uint32_t offered;
 	uint32_t founded;
 	uint32_t started;
-	bool start_draws;
+	bool outdated;
 	bool report;
 	uint64_t wait_until_ns;
 	const struct create_placement *placement;
@@ -170,6 +170,7 @@ static void found_all(struct create *c)
 	struct vnode_about copy = c->about;
 	struct wire_vn_about about;
 	struct vnoded *d = c->d;
+	uint32_t revision = revision_allowed(d, !c->outdated);
 	uint64_t group = c->group;
 
 	vnode_about_write(&copy, &about);
@@ -180,8 +181,7 @@ static void found_all(struct create *c)
 	n = self_last(c, c->founded, to);
 	for (uint32_t i = 0; i < n; i++)
 		SAY(d, &to[i].addr, vn_found, .group = group, .about = about,
-		    .members = { .v = v, .n = all }, .has_revision = true,
-		    .revision = WIRE_VN_REVISION_MAX);
+		    .members = { .v = v, .n = all }, .has_revision = true, .revision = revision);
 }
 
 static void take_offer(struct vnoded *d, const struct env_peer *from, const struct wire_vn_offer *m)
@@ -198,6 +198,7 @@ static void take_offer(struct vnoded *d, const struct env_peer *from, const stru
 	c->members.v[i].id = from->id;
 	c->members.v[i].tag = m->tag;
 	c->offered |= 1U << i;
+	c->outdated |= m->revision < WIRE_VN_REVISION_MAX;
 	if (c->offered == all_of(c))
 		found_all(c);
 }
@@ -207,8 +208,7 @@ static void create_done(struct create *c, int err, const char *text)
 	if (!replica_by_id(c->d, c->group))
 		place_note(c->d, bytes_str(c->about.name), c->group, &c->members);
 	if (c->report)
-		CONTROL_SAY(c->client, c->seq, vctl_created, .start_draws = c->start_draws,
-			    .group = c->group, .has_group = true);
+		CONTROL_SAY(c->client, c->seq, vctl_created, .group = c->group, .has_group = true);
 	if (err)
 		control_done(c->client, c->seq, err, "%s", text);
 	else
@@ -242,8 +242,7 @@ static void take_probe(struct vnoded *d, const struct env_peer *from, const stru
 	bool started = r && replica_started(r, &failure);
 
 	VNODED_SEND(d, &from->addr, vn_probed, .group = m->group, .revision = WIRE_VN_REVISION_MAX,
-		    .started = started, .start_draws = r && vnode_start_draws(r->core),
-		    .failure = bytes_str(failure), .has_failure = *failure);
+		    .started = started, .failure = bytes_str(failure), .has_failure = *failure);
 }
 
 static void take_probed(struct vnoded *d, const struct env_peer *from,
@@ -252,13 +251,13 @@ static void take_probed(struct vnoded *d, const struct env_peer *from,
 	struct create *c = create_find(d, m->group);
 	int i = c && c->founded == all_of(c) ? member_at(c, &from->addr) : -1;
 
+	revision_probed(d, from, m);
 	if (i < 0)
 		return;
 	c->heard_ns[i] = vnoded_now(d);
 	/* A later failure must not delete a virtual node that may have served. */
 	if (c->started & 1U << i)
 		return;
-	c->start_draws |= m->start_draws;
 	member_started(c, (uint32_t)i, m->started, m->failure);
 }
 
@@ -325,7 +324,6 @@ static void await_service(void *ctx)
 		create_free(c);
 		return;
 	}
-	c->start_draws |= r && vnode_start_draws(r->core);
 	if (self >= 0 && !member_started(c, (uint32_t)self, started, bytes_str(failure)))
 		return;
 	if (end_if_silent(c, self))
@@ -391,7 +389,7 @@ static void take_found(struct vnoded *d, const struct env_peer *from, const stru
 			tag = v.tag;
 	}
 	if (tag)
-		err = replica_found(d, m->group, tag, &members, &m->about);
+		err = replica_found(d, m->group, tag, &members, &m->about, m->revision);
 	SAY(d, &from->addr, vn_founded, .group = m->group, .error = (uint32_t)-err);
 }
 

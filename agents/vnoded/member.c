@@ -435,6 +435,11 @@ static void take_joined(struct vnoded *d, const struct env_peer *from,
 	order_group_info(r->group, &info);
 	if (info.changing || member_at(&info.members, &c->add) >= 0)
 		return;
+	if (!revision_admits(r, m->revision)) {
+		change_end(c, WIRE_VN_RESULT_OK, EPROTO,
+			   "the new node runs an earlier release; upgrade it first");
+		return;
+	}
 	if (known_node(c, &info.members, from, m))
 		return;
 	if (m->error || info.members.n == ORDER_MEMBERS_MAX) {

@@ -8,8 +8,10 @@
 #include <sys/mman.h>
 
 #include <common/base/assert.h>
+#include <common/base/minmax.h>
 #include <common/daemon/log.h>
 #include <grid/desired/desired.h>
+#include <vnode/container/revision.h>
 #include <vnode/order/replay.h>
 #include <vnoded/service/files.h>
 #include <vnoded/service/service.h>
@@ -475,9 +477,10 @@ static void say_about(void *ctx)
 	struct replica *r = ctx;
 
 	if (vnode_about(r->core))
-		r->founding = false;
+		r->founding = 0;
 	if (!r->founding || r->role != ORDER_LEADER)
 		return;
+	m.has_revision5_since = r->founding >= REVISION_KEYS;
 	vnode_about_write(&r->about, &m.about);
 	vnode_secret_draw(env_of(r), secret);
 	xassert(!wire_vn_spec_encode(&m, &b));
@@ -493,22 +496,6 @@ static bool works(const struct replica *r)
 	return a && a->policy != WIRE_VN_POLICY_WARM && a->policy != WIRE_VN_POLICY_COLD;
 }
 
-/*
- * Every release that may be a peer implements the latest revision. A further revision has to wait
- * for its feature level, because a vnoded ignores the entries that start one that it does not know.
- */
-static void propose_revision(void *ctx)
-{
-	struct replica *r = ctx;
-
-	/* A program executes no requests, and ignores the entry that starts a revision. */
-	if (r->role != ORDER_LEADER || r->program ||
-	    vnode_revision(r->core) == WIRE_VN_REVISION_MAX)
-		retry_stop(&r->revise);
-	else if (vnode_about(r->core))
-		vnode_revision_propose(r->core, WIRE_VN_REVISION_MAX);
-}
-
 static void leadership_begins(struct replica *r, uint64_t term)
 {
 	struct order_info info;
@@ -520,7 +507,7 @@ static void leadership_begins(struct replica *r, uint64_t term)
 		r->inherited = info.last;
 	}
 	replied_leads(&r->replied, term);
-	retry_start(&r->revise, r->d, SPEC_RETRY_NS, propose_revision, r);
+	revision_lead(r);
 }
 
 static void on_role(void *ctx, enum order_role role, uint64_t term, uint64_t leader)
@@ -658,7 +645,7 @@ static void replica_free(struct replica *r)
 	vnode_stop(r->core);
 	env_timer_cancel(env_of(r), &r->resume);
 	env_timer_cancel(env_of(r), &r->spec);
-	retry_stop(&r->revise);
+	retry_stop(&r->revision.retry);
 	replied_close(&r->replied);
 	hostio_end(&r->host);
 	image_exit(&r->image);
@@ -687,7 +674,7 @@ int replica_open(struct vnoded *d, uint64_t id)
 }
 
 int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct order_members *members,
-		  const struct wire_vn_about *about)
+		  const struct wire_vn_about *about, uint32_t revision)
 {
 	struct replica *r = replica_by_id(d, id);
 	enum order_status s;
@@ -700,7 +687,7 @@ int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct orde
 	if (!r)
 		return -ENOMEM;
 	vnode_about_read(about, &r->about);
-	r->founding = true;
+	r->founding = (uint32_t)max_u64(revision, REVISION_SQLITE);
 	s = order_group_create(d->order, id, tag, members, &service, r, &r->group);
 	if (s == ORDER_OK)
 		return 0;

@@ -10,6 +10,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
@@ -26,6 +27,7 @@
 
 /* Of a reply that a session remembers; longer ones are given once and then forgotten. */
 #define REPLY_REMEMBERED 8192
+#define KEY_PAGE_BYTES	 (256 * 1024)
 /* Half of a log has to hold the longest update (hot): there is no snapshot before its end. */
 #define LOG_BYTES	 (2 * (WIRE_VH_UPDATE_MAX + VNODE_REPLIES_MAX) + 2 * 1024 * 1024)
 /* Clients go on while a large state is written and sent: that takes its time. */
@@ -110,6 +112,11 @@ static int create_order(struct vnoded *d)
 		.check_ns = CHECK_NS,
 		.sessions_max = (uint32_t)d->config.sessions_max,
 		.keys_max = (uint32_t)d->config.keys_max,
+		.keytab = { .capacity = VNODED_KEYS_MAX,
+			    .reply_bytes = VNODED_KEY_REPLIES_MAX,
+			    .page_bytes = KEY_PAGE_BYTES,
+			    .alloc = calloc,
+			    .free = free },
 		.reply_max = REPLY_REMEMBERED,
 		.log_bytes = vnoded_scale(&d->config) * LOG_BYTES,
 		.log_entries = vnoded_scale(&d->config) * LOG_ENTRIES,

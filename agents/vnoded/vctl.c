@@ -64,7 +64,9 @@ void vctl_show_replica(struct control_client *client, uint32_t seq, const struct
 		.diverged = s->diverged, .keyed = vnode_keyed(r->core),
 		.revision = vnode_revision(r->core), .has_revision = true,
 		.fresh_entropy = a->fresh_entropy, .start_draws = vnode_start_draws(r->core),
-		.failure = failure_of(r, &info), .members = { .v = members, .n = info.members.n });
+		.keys = info.keys, .has_keys = true, .key_bytes = info.key_bytes,
+		.has_key_bytes = true, .failure = failure_of(r, &info),
+		.members = { .v = members, .n = info.members.n });
 }
 
 static void show(struct vnoded *d, struct control_client *client, const struct wire_vctl_show *m)
@@ -131,6 +133,8 @@ static void call(struct vnoded *d, struct control_client *client, const struct w
 				  .operation = m->operation,
 				  .args = m->args };
 
+	if (q.session & ORDER_KEY)
+		q.caller = order_caller(bytes_str(control_client_user(client)->name));
 	vctl_call_named(d, client, m->seq, m->name, &q);
 }
 

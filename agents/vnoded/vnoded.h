@@ -27,6 +27,7 @@
 #include "image.h"
 #include "replied.h"
 #include "retry.h"
+#include "revision.h"
 #include "usage.h"
 
 /* Calls of clients at once; further ones are refused. */
@@ -73,8 +74,8 @@ struct http_server;
  * @host: process of the service
  * @image: newest snapshot
  * @about: what it was founded as, until the log says it
- * @founding: @about is to be ordered
- * @revise: moves a group of an earlier release to the latest revision of the execution rules
+ * @founding: the revision with which @about is to be ordered, or 0
+ * @revision: moves a group of an earlier release to the latest revision of the execution rules
  * @inherited: last entry of the log when this replica became the leader
  * @health: whether calls succeed
  * @replied: which requests it may have replied to early
@@ -112,8 +113,8 @@ struct replica {
 	struct hostio host;
 	struct image image;
 	struct vnode_about about;
-	bool founding;
-	struct retry revise;
+	uint32_t founding;
+	struct replica_revision revision;
 	uint64_t inherited;
 	struct replica_health health;
 	struct replied replied;
@@ -271,11 +272,12 @@ int replica_open(struct vnoded *d, uint64_t id);
  * @tag: of the replica
  * @members: all of them
  * @about: what it will be
+ * @revision: of the execution rules that it begins with
  *
  * Return: 0 or a negative errno.
  */
 int replica_found(struct vnoded *d, uint64_t id, uint64_t tag, const struct order_members *members,
-		  const struct wire_vn_about *about);
+		  const struct wire_vn_about *about, uint32_t revision);
 
 /**
  * replica_join() - make an empty replica that the leader of a group may fill
@@ -361,6 +363,8 @@ struct call_chain {
  * @group: group
  * @session: of the client, 0 without
  * @number: in the session
+ * @caller: with a key, from order_caller()
+ * @own_key: the gateway made the key, and needs it only until it has sent the reply
  * @operation: of CALL_REQUEST, CALL_READ
  * @args: of these, or the entry
  * @chain: of a nested call
@@ -374,6 +378,8 @@ struct call_request {
 	uint64_t group;
 	uint64_t session;
 	uint64_t number;
+	uint16_t caller;
+	bool own_key;
 	struct bytes operation;
 	struct bytes args;
 	struct call_chain chain;
@@ -393,7 +399,7 @@ struct call;
 typedef void (*call_done_fn)(void *ctx, const struct wire_vn_answer *a);
 
 /**
- * call_key_kept() - is a key still remembered, so that its request may be repeated?
+ * call_key_kept() - is a key without a lifetime still there, so that its request may be repeated?
  * @d: daemon
  * @before: last entry that was applied when the request was made
  * @now: last entry that is applied

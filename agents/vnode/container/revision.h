@@ -11,12 +11,16 @@
  * @REVISION_SQLITE: the SQLite service reloads a changed schema, stores no connection state and
  *	takes one lock; empty requests that pass a switch also keep their place after it;
  *	nanosleep() leaves its second argument alone
+ * @REVISION_KEYS: release 0.5.0; the idempotency keys of clients have a lifetime; the SQLite
+ *	service binds every string as text, escapes the values in its rows, and checks the pages of
+ *	a file that it loads
  */
 enum vnode_revision {
 	REVISION_FIRST = 1,
 	REVISION_SECRET,
 	REVISION_STREAMS,
 	REVISION_SQLITE,
+	REVISION_KEYS,
 };
 
 #endif

@@ -12,6 +12,12 @@ uint32_t vnode_revision(const struct vnode *v)
 	return v->rules.revision ? v->rules.revision : REVISION_SECRET;
 }
 
+uint64_t vnode_revision_since(const struct vnode *v, uint32_t revision)
+{
+	xassert(revision >= REVISION_STREAMS);
+	return vnode_revision(v) >= revision ? v->rules.since[revision] : UINT64_MAX;
+}
+
 void vnode_revision_propose(struct vnode *v, uint32_t revision)
 {
 	if (!vnode_keyed(v) && !vnode_secret_propose(v))
@@ -38,6 +44,8 @@ void rules_load(struct vnode *v, const struct wire_vn_spec *m)
 		rules_revise(v, REVISION_STREAMS, m->revision3_since);
 	if (m->has_revision4_since)
 		rules_revise(v, REVISION_SQLITE, m->revision4_since);
+	if (m->has_revision5_since)
+		rules_revise(v, REVISION_KEYS, m->revision5_since);
 	v->rules.base_fresh = m->about.fresh_entropy;
 }
 
@@ -48,6 +56,8 @@ void rules_save(const struct vnode *v, struct wire_vn_spec *m)
 	m->revision3_since = v->rules.since[REVISION_STREAMS];
 	m->has_revision4_since = v->rules.revision >= REVISION_SQLITE;
 	m->revision4_since = v->rules.since[REVISION_SQLITE];
+	m->has_revision5_since = v->rules.revision >= REVISION_KEYS;
+	m->revision5_since = v->rules.since[REVISION_KEYS];
 }
 
 void rules_send(struct vnode *v)
@@ -58,7 +68,9 @@ void rules_send(struct vnode *v)
 	v->rules.host_revised = true;
 	HOST_SEND(v, vh_revise, .since = v->rules.since[REVISION_STREAMS],
 		  .revision4_since = v->rules.since[REVISION_SQLITE],
-		  .has_revision4_since = v->rules.revision >= REVISION_SQLITE);
+		  .has_revision4_since = v->rules.revision >= REVISION_SQLITE,
+		  .revision5_since = v->rules.since[REVISION_KEYS],
+		  .has_revision5_since = v->rules.revision >= REVISION_KEYS);
 }
 
 uint64_t rules_time(struct vnode *v)
@@ -87,5 +99,14 @@ const char *vnode_switch_obstacle(const struct vnode *v, const struct wire_vn_sw
 
 bool vnode_start_draws(const struct vnode *v)
 {
-	return v->rules.start_draws;
+	return v->rules.start_draws && v->about.entropy_undecided;
+}
+
+/*
+ * The file that wrote the snapshot has served, and is not stopped. Its restore first runs when a
+ * replica restarts, and a new version of a library may begin to draw.
+ */
+bool rules_need_entropy(const struct vnode *v)
+{
+	return vnode_start_draws(v) && (!v->base.index || v->ops->trial || upgrade_in_host(v));
 }

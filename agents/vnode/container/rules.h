@@ -35,6 +35,9 @@ void rules_revise(struct vnode *v, uint32_t revision, uint64_t since);
 /* Send the host the secret and the revision, unless it has them. */
 void rules_send(struct vnode *v);
 
+/* Must the host that has just started be stopped, until an administrator chooses the entropy? */
+bool rules_need_entropy(const struct vnode *v);
+
 /* The current time of the group. */
 uint64_t rules_time(struct vnode *v);
 

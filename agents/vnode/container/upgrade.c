@@ -40,6 +40,11 @@ static struct bytes host_file(const struct vnode *v)
 	return file;
 }
 
+bool upgrade_in_host(const struct vnode *v)
+{
+	return !bytes_eq(host_file(v), bytes_str(v->base.path));
+}
+
 /* All of it is there; the old host is of no use any more. */
 static void upgrade_end(struct vnode *v)
 {

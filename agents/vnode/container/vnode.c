@@ -81,6 +81,7 @@ void vnode_about_read(const struct wire_vn_about *from, struct vnode_about *to)
 	to->time_max_ms = from->time_max_ms;
 	to->memory_max = from->memory_max;
 	to->fresh_entropy = from->fresh_entropy;
+	to->entropy_undecided = from->entropy_undecided;
 }
 
 void vnode_about_write(const struct vnode_about *from, struct wire_vn_about *to)
@@ -94,6 +95,7 @@ void vnode_about_write(const struct vnode_about *from, struct wire_vn_about *to)
 		.time_max_ms = from->time_max_ms,
 		.memory_max = from->memory_max,
 		.fresh_entropy = from->fresh_entropy,
+		.entropy_undecided = from->entropy_undecided,
 	};
 }
 
@@ -201,8 +203,10 @@ static void apply_switch(struct vnode *v, const struct vnode_entry *e,
 	kept_add(v, e, WIRE_VN_SWITCH);
 	v->about.scheduler = m->scheduler;
 	v->about.policy = m->policy;
-	if (m->has_fresh_entropy)
+	if (m->has_fresh_entropy) {
 		v->about.fresh_entropy = m->fresh_entropy;
+		v->about.entropy_undecided = false;
+	}
 	if (m->has_path)
 		text_copy(v->about.path, sizeof(v->about.path), m->path);
 	v->stats.switches++;
@@ -528,6 +532,25 @@ void service_rebuild(struct vnode *v, uint64_t wait_ns)
 	unblock(v);
 }
 
+static void take_ready(struct vnode *v, const struct wire_vh_ready *m)
+{
+	static const char choose_entropy[] =
+		"it draws random bytes in start or restore; choose 'policy hot entropy fresh' if"
+		" they seed a generator, or 'entropy fixed' if they may repeat";
+
+	v->rules.start_draws = m->start_draws;
+	if (rules_need_entropy(v)) {
+		service_broken(v, bytes_str(choose_entropy));
+		return;
+	}
+	host_set_state(v, VNODE_HOST_READY);
+	v->fault.broken = v->fault.died_loading = false;
+	reads_learn(v, m);
+	v->rules.replies_vary = m->replies_vary;
+	v->hot.applies = m->applies;
+	feed(v);
+}
+
 static void take_starved(struct vnode *v, const struct wire_vh_starved *m)
 {
 	v->starved = m->missing < VSCHED_WORKERS_DEFAULT ? m->missing : VSCHED_WORKERS_DEFAULT;
@@ -554,13 +577,7 @@ bool vnode_host_message(struct vnode *v, const struct wire_header *h)
 	} m;
 
 	if (h->type == WIRE_VH_READY && !wire_vh_ready_body_decode(h, &m.ready)) {
-		host_set_state(v, VNODE_HOST_READY);
-		v->fault.broken = v->fault.died_loading = false;
-		reads_learn(v, &m.ready);
-		v->rules.start_draws = m.ready.start_draws;
-		v->rules.replies_vary = m.ready.replies_vary;
-		v->hot.applies = m.ready.applies;
-		feed(v);
+		take_ready(v, &m.ready);
 	} else if (h->type == WIRE_VH_RESULT && !wire_vh_result_body_decode(h, &m.result)) {
 		m.result.data = pieces_reply(v, m.result.data);
 		reads_take_result(v, &m.result);

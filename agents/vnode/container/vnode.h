@@ -82,6 +82,7 @@ struct vnode;
  * @time_max_ms: milliseconds that a request may take, 0: any number
  * @memory_max: bytes that a request may allocate, 0: any number
  * @fresh_entropy: each start of the service draws new random bytes
+ * @entropy_undecided: neither fixed nor fresh entropy has been chosen
  */
 struct vnode_about {
 	char name[WIRE_VN_NAME_MAX + 1];
@@ -92,6 +93,7 @@ struct vnode_about {
 	uint64_t time_max_ms;
 	uint64_t memory_max;
 	bool fresh_entropy;
+	bool entropy_undecided;
 };
 
 /**
@@ -458,6 +460,9 @@ bool vnode_secret_propose(struct vnode *v);
 /* The revision of the execution rules for new requests. */
 uint32_t vnode_revision(const struct vnode *v);
 
+/* The log index after which @revision, at least 3, applies; UINT64_MAX if it does not yet. */
+uint64_t vnode_revision_since(const struct vnode *v, uint32_t revision);
+
 /* Propose a higher one, which every member must implement. The proposal may be lost. */
 void vnode_revision_propose(struct vnode *v, uint32_t revision);
 
@@ -467,7 +472,7 @@ const char *vnode_fresh_obstacle(uint32_t policy, uint32_t revision);
 /* Return: why the group would ignore this entry, or NULL. */
 const char *vnode_switch_obstacle(const struct vnode *v, const struct wire_vn_switch *m);
 
-/* Did the service draw random bytes that are the same each time it starts? */
+/* Did the service draw random bytes when it started, although no entropy has been chosen? */
 bool vnode_start_draws(const struct vnode *v);
 
 /* Hash of what a request came to: the same at all replicas. */

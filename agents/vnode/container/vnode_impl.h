@@ -110,6 +110,9 @@ void host_stop(struct vnode *v);
 /* The host comes to a vn-switch with a file: its state goes to one that runs that. */
 void upgrade_begin(struct vnode *v, uint64_t index);
 
+/* Does the host run another file than the one that wrote the last snapshot? */
+bool upgrade_in_host(const struct vnode *v);
+
 /* The service is broken: get past a file that does not run, if that is safe. */
 void upgrade_recover(struct vnode *v);
 

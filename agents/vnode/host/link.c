@@ -504,6 +504,8 @@ static void revise(const struct wire_vh_revise *m)
 	rules_set(REVISION_STREAMS, m->since);
 	if (m->has_revision4_since)
 		rules_set(REVISION_SQLITE, m->revision4_since);
+	if (m->has_revision5_since)
+		rules_set(REVISION_KEYS, m->revision5_since);
 }
 
 static int handle(struct bytes msg)

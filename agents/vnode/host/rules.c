@@ -10,6 +10,7 @@ static _Atomic uint64_t revision_since[WIRE_VN_REVISION_MAX + 1] = {
 	[REVISION_SECRET] = NEVER,
 	[REVISION_STREAMS] = NEVER,
 	[REVISION_SQLITE] = NEVER,
+	[REVISION_KEYS] = NEVER,
 };
 
 void rules_set(enum vnode_revision revision, uint64_t since)

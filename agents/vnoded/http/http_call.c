@@ -37,11 +37,19 @@ static void say_refusal(struct http_call *c, const struct wire_vh_response *head
 /* What the service said. An error without a word of it is told as a fault. */
 static void say_answer(struct http_call *c, const struct wire_vn_answer *a)
 {
+	static const struct web_fault reply_dropped = {
+		410, "the request was executed earlier, and its reply is no longer stored", "yes"
+	};
 	struct wire_vh_response head;
 	struct bytes body = a->data;
 	uint32_t error = a->error;
 	struct web_fault f;
 
+	if (a->reply_dropped) {
+		c->s->counters.answered++;
+		http_call_reply(c, &reply_dropped);
+		return;
+	}
 	call_response(&error, &body, &head);
 	if (head.refused) {
 		say_refusal(c, &head, body);
@@ -100,6 +108,13 @@ static bool key_kept(const struct http_call *c, const struct replica *r, uint64_
 	return r && call_key_kept(c->s->d, index, replica_applied(r));
 }
 
+static bool may_repeat(const struct http_call *c)
+{
+	const struct replica *r = replica_by_id(c->s->d, c->group);
+
+	return c->keyed && r && (revision_keeps_keys(r, c->index) || key_kept(c, r, c->index));
+}
+
 static void answered(void *ctx, const struct wire_vn_answer *a)
 {
 	struct http_call *c = ctx;
@@ -115,8 +130,11 @@ static void answered(void *ctx, const struct wire_vn_answer *a)
 	if (f.status == 503 && a->error == ENOTRECOVERABLE)
 		f = (struct web_fault){ 503, "the service has stopped; see 'xosctl vnode show all'",
 					"no" };
-	if (f.status == 503 || (f.status == 504 && c->keyed &&
-				key_kept(c, replica_by_id(c->s->d, c->group), c->index)))
+	if (f.status == 503 && a->error == EDQUOT)
+		f = (struct web_fault){
+			429, "this user has too many idempotency keys; wait until some expire", "no"
+		};
+	if (f.status == 503 || (f.status == 504 && may_repeat(c)))
 		c->reply.retry = RETRY_S;
 	http_call_reply(c, &f);
 }
@@ -217,6 +235,7 @@ static void ask(struct http_call *c, const struct web_request *request, const st
 		c->s->counters.keyed++;
 		c->index = r ? replica_applied(r) : 0;
 		q.session = order_key(bytes_str(who), w->key);
+		q.caller = order_caller(bytes_str(who));
 		q.number = print_of(request, w);
 	} else if (c->copy && !w->read_only) {
 		if (c->copy->index && !key_kept(c, r, c->copy->index)) {
@@ -224,6 +243,7 @@ static void ask(struct http_call *c, const struct web_request *request, const st
 			return;
 		}
 		q.session = copy_key(c->copy);
+		q.own_key = true;
 		q.number = print_of(request, w);
 	}
 	q.http = head_of(request, w, who);

@@ -30,6 +30,9 @@ static struct world {
 	struct vnoded d;
 	struct replica r;
 	uint64_t applied;
+	/* The index after which keys have a lifetime. */
+	uint64_t revised;
+	bool revising;
 	/* With members, there is no replica here. */
 	struct place place;
 	struct order_member leader;
@@ -37,6 +40,7 @@ static struct world {
 	bool led;
 	/* the last proposal */
 	struct order_op *op;
+	struct order_keep keep;
 	uint32_t proposals;
 	uint32_t changes;
 	/* the last call that was sent to another vnoded */
@@ -95,6 +99,7 @@ enum order_status order_propose(struct order_group *g, const struct order_reques
 		return ORDER_NOT_LEADER;
 	w.proposals++;
 	w.op = op;
+	w.keep = r->keep;
 	return ORDER_OK;
 }
 
@@ -178,6 +183,16 @@ bool replica_current(const struct replica *r)
 	return true;
 }
 
+bool revision_pending(const struct replica *r)
+{
+	return w.revising;
+}
+
+bool revision_keeps_keys(const struct replica *r, uint64_t index)
+{
+	return w.revised <= index;
+}
+
 bool replica_propose(struct replica *r, struct bytes entry, enum order_room room)
 {
 	return false;
@@ -258,6 +273,8 @@ static int setup(void **state)
 	timers_init(&w.timers, w.slots, TIMERS_MAX);
 	CDS_INIT_LIST_HEAD(&w.d.calls);
 	w.d.config.keys_max = KEYS_MAX;
+	w.d.config.idempotency_minutes = 2;
+	w.revised = UINT64_MAX;
 	w.r.id = GROUP;
 	return 0;
 }
@@ -402,6 +419,43 @@ static void test_key_forgotten(void **state)
 	assert_int_equal(w.calls, 2);
 	assert_int_equal(w.done, 1);
 	assert_int_equal(w.result, WIRE_VN_RESULT_UNKNOWN);
+}
+
+static void test_key_with_lifetime_is_sent_again(void **state)
+{
+	w.revised = 0;
+	role(false, 2);
+	ask(3);
+	w.applied = 100ULL * KEYS_MAX;
+	role(false, 3);
+	pass(600 * ENV_MS);
+	assert_int_equal(w.calls, 2);
+	assert_int_equal(w.done, 0);
+}
+
+static void test_only_client_keys_get_a_lifetime(void **state)
+{
+	struct call_request own = { .kind = CALL_REQUEST,
+				    .group = GROUP,
+				    .session = ORDER_KEY | 4,
+				    .number = 1,
+				    .own_key = true,
+				    .operation = bytes_str("add") };
+
+	role(true, 1);
+	w.revising = true;
+	ask(3);
+	assert_int_equal(w.proposals, 0);
+	w.revising = false;
+	w.revised = 0;
+	pass(100 * ENV_MS);
+	assert_int_equal(w.keep.seconds, 120);
+	log_says(ORDER_KEYS_FULL);
+	assert_int_equal(w.done, 1);
+	assert_int_equal(w.result, WIRE_VN_RESULT_BUSY);
+	call_begin(&w.d, &own, done, NULL);
+	assert_int_equal(w.proposals, 2);
+	assert_int_equal(w.keep.seconds, 0);
 }
 
 /* Call through the first of two members. Only the second one responds afterwards. */
@@ -593,6 +647,10 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_maybe_closed, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_not_done, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_key_forgotten, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_key_with_lifetime_is_sent_again, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_only_client_keys_get_a_lifetime, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_relay_without_key_waits, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_relay_with_key_moves_on, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_index_of_a_deleted_group_ignored, setup,

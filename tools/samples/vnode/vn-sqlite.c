@@ -3,7 +3,7 @@
  * Service of a virtual node: an SQL database. SQLite itself is the unchanged
  * library of the distribution, with its own mutexes, clock and random numbers.
  *
- *   sql STATEMENTS     answers rows, a line each, columns separated by tabs
+ *   sql STATEMENTS     answers rows, a line each, columns separated by tabs; values are escaped
  *   query STATEMENT    the same for one statement that changes nothing
  *   execute, query, request JSON
  *                      statements with parameters and JSON results (sqlite/json.c)
@@ -245,6 +245,43 @@ static int column(const char *value, bool last)
 	return xos_vnode_reply(value, strlen(value)) || xos_vnode_reply(last ? "\n" : "\t", 1);
 }
 
+static int reply_escape(unsigned char byte)
+{
+	static const char special[] = "\\\t\n\r", letters[] = "\\tnr";
+	const char *at = byte ? strchr(special, byte) : NULL;
+	char text[8];
+
+	if (at)
+		sqlite3_snprintf(sizeof(text), text, "\\%c", letters[at - special]);
+	else
+		sqlite3_snprintf(sizeof(text), text, "\\x%02x", byte);
+	return xos_vnode_reply(text, strlen(text));
+}
+
+/* No value can end its column or row, or be read as NULL. Bytes of a blob need not be UTF-8. */
+static int escaped_column(sqlite3_stmt *stmt, int i, bool last)
+{
+	int type = sqlite3_column_type(stmt, i);
+	const unsigned char *value = type == SQLITE_BLOB ? sqlite3_column_blob(stmt, i) :
+							   sqlite3_column_text(stmt, i);
+	size_t len = (size_t)sqlite3_column_bytes(stmt, i), sent = 0;
+	bool like_null = len == 4 && !memcmp(value, "NULL", 4);
+
+	if (!len)
+		return column(type == SQLITE_NULL ? NULL : "", last);
+	for (size_t at = 0; at < len; at++) {
+		unsigned char byte = value[at];
+
+		if (byte >= ' ' && byte != '\\' && byte != 0x7f &&
+		    (byte < 0x80 || type != SQLITE_BLOB) && (at || !like_null))
+			continue;
+		if (xos_vnode_reply(value + sent, at - sent) || reply_escape(byte))
+			return 1;
+		sent = at + 1;
+	}
+	return xos_vnode_reply(value + sent, len - sent) || column("", last);
+}
+
 int own(const char *text)
 {
 	bool checked = current.checked;
@@ -272,12 +309,15 @@ static int transaction(char verb)
 
 static int step_as_text(sqlite3_stmt *stmt, void *ctx)
 {
+	bool escapes = xos_vnode_revision() >= 5;
 	int code, n;
 
 	while ((code = sqlite3_step(stmt)) == SQLITE_ROW) {
 		n = sqlite3_column_count(stmt);
 		for (int i = 0; i < n; i++) {
-			if (column((const char *)sqlite3_column_text(stmt, i), i + 1 == n))
+			if (escapes ?
+				    escaped_column(stmt, i, i + 1 == n) :
+				    column((const char *)sqlite3_column_text(stmt, i), i + 1 == n))
 				return refuse(EINVAL, "the result is too long");
 		}
 	}

@@ -13,95 +13,15 @@
 set -eu
 
 . "$(dirname "$0")/lib/peers.sh"
-dir=$top/build/bench-vnode
-load=$top/build/release/bench/vnode_load
+. "$(dirname "$0")/lib/vnodeds.sh"
 kills=${XOS_BENCH_KILLS:-50}
 state=${XOS_BENCH_STATE:-$((ops < 10000 ? ops / 10 + 1 : 1024))}
-pids=()
 # a run of gap, in milliseconds, and when it is disturbed, in seconds
 gap_ms=3000 gap_at=0.3
 # of one with a kill; a request that is under way then is waited for
 kill_ms=700
-# for which xosctl waits, in milliseconds
-wait_ms=30000
 
-ours_stop() {
-	[ ${#pids[@]} -eq 0 ] || { kill "${pids[@]}" && wait "${pids[@]}"; } 2>/dev/null || true
-	rm -rf "$dir"
-}
-trap '[ $? = 0 ] || tail -qn 3 "$dir"/?/log >&2; peers_stop; ours_stop' EXIT
-
-node_addr() { echo "127.53.36.$1"; }
-
-node_prepare() { # number
-	mkdir -p "$dir/$1/run" "$dir/$1/data"
-	cat >"$dir/$1/conf" <<-CONF
-		[grid]
-		name = bench
-		insecure = yes
-		group-key = $dir/group.key
-		[node]
-		listen = $(node_addr "$1")
-		data-dir = $dir/$1/data
-		run-dir = $dir/$1/run
-		user =
-		group =
-		[vnode]
-		services = $top/build/release/lib
-		host = $XOS_BIN/xos-vnhost
-	CONF
-}
-
-ctl() { # number, words...
-	"$XOS_BIN/xosctl" -w $wait_ms -r "$dir/$1/run" "${@:2}"
-}
-
-until_done() { # seconds, command...
-	local end=$((SECONDS + $1))
-
-	until "${@:2}" >/dev/null 2>&1; do
-		[ $SECONDS -lt $end ] || { say "in vain: ${*:2}" && return 1; }
-		sleep 0.05
-	done
-}
-
-node_start() { # number
-	"$XOS_BIN/vnoded" --config "$dir/$1/conf" >>"$dir/$1/log" 2>&1 &
-	pids[$1]=$!
-	until_done 20 ctl "$1" vnode show || { tail -n 5 "$dir/$1/log" >&2; exit 1; }
-}
-
-leads() { # name
-	local i
-	for i in "${!pids[@]}"; do
-		ctl "$i" -j vnode show | jq -en "input | .[] | select(.name == \"$1\" and .leader and .host == \"ready\")" >/dev/null &&
-			echo "$i" && return
-	done
-	return 1
-}
-
-create() { # name, members...
-	create_of vn-counter.so "" "$@"
-}
-
-create_of() { # service, configuration, name, members...
-	local addrs=() i
-	for i in "${@:4}"; do addrs+=("$(node_addr "$i")"); done
-	ctl "$4" vnode create "$3" service "$1" config "$2" time-max 20000 members "${addrs[@]}" >&2
-	until_done 60 leads "$3"
-}
-
-caught_up() { # name, members...
-	local i
-	test "$(for i in "${@:2}"; do
-		ctl "$i" -j vnode show | jq ".[] | select(.name == \"$1\") | [.applied, .term]" -c
-	done | sort -u | wc -l)" = 1
-}
-
-mkdir -p "$dir"
-(umask 077 && od -An -tx1 -N32 /dev/urandom | tr -d ' \n' >"$dir/group.key")
-for i in 1 2 3 4; do node_prepare $i; node_start $i; done
-dirs=("$dir/1/run" "$dir/2/run" "$dir/3/run")
+nodes_start 1 2 3 4
 
 peer=
 if etcd_build; then

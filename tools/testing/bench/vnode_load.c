@@ -4,9 +4,10 @@
  * to one of the vnoded, ask one request after the other through libxos. Prints one JSON object a
  * line, for tools/testing/bench/run.
  *
- *	vnode_load ROW add|get|gap CLIENTS AMOUNT NAME RUN-DIR...
+ *	vnode_load ROW add|get|keyed|gap CLIENTS AMOUNT NAME RUN-DIR...
  *
- * add has ARGS_BYTES of arguments and goes through the log; get is read-only. AMOUNT is how
+ * add has ARGS_BYTES of arguments and goes through the log; get is read-only. keyed is get with
+ * those arguments and a new idempotency key, which takes it through the log. AMOUNT is how
  * many requests, of gap for how many milliseconds. A request that fails ends the run with
  * status 1. gap is add, with a little time between two requests of a client; what failed is
  * asked again, and the row is the longest time that one request took from the first try to
@@ -26,7 +27,7 @@
 #define AGAIN_US   5000
 #define PACE_US	   10000
 
-enum mode { ADD, GET, GAP };
+enum mode { ADD, GET, KEYED, GAP };
 
 /**
  * struct run - what all clients share
@@ -71,13 +72,20 @@ static void answered(void *ctx, int err);
 static void ask(struct caller *c)
 {
 	static const char number[ARGS_BYTES] = "1";
+	char key[48];
 	int err;
 
-	if (run.mode == GET)
+	if (run.mode == GET) {
 		err = xos_call_read_async(c->xos, run.name, "get", NULL, 0, NULL, answered, c);
-	else
+	} else if (run.mode == KEYED) {
+		snprintf(key, sizeof(key), "%llu-%llu", (unsigned long long)c->start_us,
+			 (unsigned long long)run.left);
+		err = xos_call_async(c->xos, run.name, "get", number, sizeof(number), NULL, key,
+				     answered, c);
+	} else {
 		err = xos_call_async(c->xos, run.name, "add", number, sizeof(number), NULL, NULL,
 				     answered, c);
+	}
 	if (err)
 		answered(c, err);
 }
@@ -155,13 +163,13 @@ static int callers_run(char **dirs, size_t dirs_n)
 
 static int usage(void)
 {
-	fprintf(stderr, "usage: vnode_load ROW add|get|gap CLIENTS AMOUNT NAME RUN-DIR...\n");
+	fprintf(stderr, "usage: vnode_load ROW add|get|keyed|gap CLIENTS AMOUNT NAME RUN-DIR...\n");
 	return 2;
 }
 
 int main(int argc, char **argv)
 {
-	static const char *const modes[] = { "add", "get", "gap" };
+	static const char *const modes[] = { "add", "get", "keyed", "gap" };
 	unsigned long amount;
 	uint64_t start;
 	int err;

@@ -25,10 +25,10 @@ whole() {
 		jq -en 'input | .state == "running" and (.current | length) == 3 and .lagging == []'
 }
 committed() { ctl new 0 -j vnode show app | jq -e '.. | .committed? | numbers'; }
-has_revision_4() { ctl "$1" 0 -j vnode show sum | jq -en 'input | any(.. | .revision?; . == 4)'; } # version
+has_revision() { ctl "$1" 0 -j vnode show sum | jq -en "input | any(.. | .revision?; . == $2)"; } # version, revision
 at_rest() {
 	local before
-	has_revision_4 new && before=$(committed) && sleep 2 && [ "$(committed)" = "$before" ]
+	has_revision new 5 && before=$(committed) && sleep 2 && [ "$(committed)" = "$before" ]
 }
 vnodeds_found() { ctl "$1" 0 -j select 'has agent.vnoded' | jq -en 'input.found == 3'; }
 has_volume_format_1() { printf '\0\0\0\1' | cmp -n 4 "$g"/0/vnode/volumes/*.table -; }
@@ -135,7 +135,7 @@ reply inside 901 "$files" >files.expected
 matches "$(<files.expected)" "link 2 nobody.*$(seq 200000 | cksum) big.*b c\$" "and reads them"
 run_ok "its volume has format 1" eventually has_volume_format_1
 must "both store an entry" add_entry 1
-! release_since 0.4.0 || must "the service has revision 4" eventually has_revision_4 old
+! release_since 0.4.0 || must "the service has revision 4" eventually has_revision old 4
 for name in app sum; do
 	must "the release backs up $name" eventually vnode old 0 backup $name $name.backup
 	matches "$(ctl old 0 backup verify $name.backup)" "^${format[$name]}" "in the release's format"
@@ -151,7 +151,7 @@ must "new agents start on the data" grid_start new 0 1 2
 must "with vnoded and runners" machines_start new
 check_state 1 "after a full stop"
 must "all replicas of the volume are current" eventually whole
-must "the service gets revision 4, and the log of the program comes to rest" eventually at_rest
+must "the service gets revision 5, and the log of the program comes to rest" eventually at_rest
 release_since 0.4.0 || check_programs_of_0_3
 check_options app "the stored program"
 ctl new 0 export | grep -Ev 'nosync|shared-|local-ports|source:' >old.yaml

@@ -129,7 +129,7 @@ restore_all() { # node
 	for name in active hot db; do ctl "$1" restore $name $name.backup || return 1; done
 }
 format_of() { "${build[new]}/bin/xosctl" -j backup verify "$1" | jq .format; } # file
-at_revision_4() { [ "$(xosctl "$1" -j vnode show | jq -c 'map(.revision) | unique')" = '[4]' ]; } # node
+at_revision_5() { [ "$(xosctl "$1" -j vnode show | jq -c 'map(.revision) | unique')" = '[5]' ]; } # node
 caught_up() {
 	for name in active hot db; do
 		for i in 1 2 3; do field $i $name applied; done | uniq -c | grep -E '^ *3 [0-9]+$' || return 1
@@ -169,9 +169,9 @@ must "a new agent starts with the new sample services" start new new 4
 must "it restores the backups" restore_all 4
 check_state 4 "their state is whole"
 check_session 4 "their sessions too: a repeated request is not executed again"
-run_ok "they move to the latest revision" eventually at_revision_4 4
+run_ok "they move to the latest revision" eventually at_revision_5 4
 must "the new agent makes a backup" eventually ctl 4 backup active new.backup
-is "$(format_of new.backup)" 4 "of the current format"
+is "$(format_of new.backup)" 5 "of the current format"
 halt TERM 4
 
 must "more entries are only in the logs" add_entries 2 3 1
@@ -195,7 +195,7 @@ else
 	must "all replicas catch up" eventually caught_up
 	check_state 1 "nothing is lost or repeated"
 fi
-run_ok "all groups have the latest revision" eventually at_revision_4 2
+run_ok "all groups have the latest revision" eventually at_revision_5 2
 json_keys >keys.new
 none_missing keys.released keys.new "xosctl shows every released JSON key and counter"
 is "$(reply curl -sf -m 60 "http://$net.1:7480/active/get")" \

@@ -24,7 +24,7 @@ must "and does so again" work 2
 crash_nodes 1 2 3
 boot new 1 2 3
 is "$(rows)" 1,2 "new agents replay its log"
-must "the group moves to revision 4" eventually at_revision 1 4
+must "the group moves to revision 5" eventually at_revision 1 5
 run_fail_with 'this table differs' "which refuses to store sqlite_stmt" add_row 9
 # The leader serves reads outside the log. They must not change the locks of the next write.
 for n in 3 4 5 6; do

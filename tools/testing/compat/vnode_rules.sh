@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # releases: 0.2.0
 #
-# A virtual node with the clock and random rules of revision 2 moves to revision 4 after an upgrade,
+# A virtual node with the clock and random rules of revision 2 moves to revision 5 after an upgrade,
 # and replays each request with the rules that it first had.
 
 . "$(dirname "$0")/lib/release.sh"
@@ -32,7 +32,7 @@ matches "$before" "$agreed" "and agree"
 crash_nodes 1 2 3
 for node in 1 2 3; do boot new $node; done
 is "$(state)" "$before" "new agents replay the log of the release"
-run_ok "all groups move to revision 4" eventually at_revision 2 4
+run_ok "all groups move to revision 5" eventually at_revision 2 5
 must "they execute more requests" work
 before=$(state)
 matches "$before" "$agreed" "and agree"

@@ -24,7 +24,7 @@ before=$(state)
 crash_nodes 1 2 3
 boot new 1 2 3
 is "$(state)" "$before" "new agents replay the log of the release"
-must "the group moves to revision 4" eventually at_revision 1 4
+must "the group moves to revision 5" eventually at_revision 1 5
 must "it executes the request" once 1 n nap
 is "$(slept)" 1 "and sleeps"
 before=$(state)

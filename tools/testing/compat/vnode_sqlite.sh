@@ -22,7 +22,7 @@ for s in "${schedulers[@]}"; do
 done
 crash_nodes 1 2 3
 boot new 1 2 3
-must "the groups move to revision 4" eventually at_revision 1 4
+must "the groups move to revision 5" eventually at_revision 1 5
 for s in "${schedulers[@]}"; do
 	must "$s: the old file adds a row" add_row "$s" 2
 	must "$s: and another" add_row "$s" 3

@@ -25,7 +25,7 @@ SLACK = {"memory KiB": 1024, "descriptors": 4, "disk KiB": 4096}
 
 
 def fill(machine: str) -> None:
-    """vnoded has 4,096 idempotency keys and ring buffers of up to 60 MiB for a service.
+    """vnoded has ring buffers of up to 60 MiB for a service.
 
     The clients would take hours to touch all their pages, which would look like a leak.
     """

@@ -32,7 +32,7 @@ keep_logs() {
 services_create() {
 	local first='machine in (m1, m2, m3)'
 	certificate_make site "IP:$vip"
-	admin m1 config set topics.messages 300 grid.idempotency-minutes 2 &&
+	admin m1 config set topics.messages 300 grid.idempotency-minutes 2 vnoded.vnode.idempotency-minutes 2 &&
 		admin m1 user add load all out load &&
 		admin m1 dir namespace add ring backend ring index n &&
 		admin m1 dir namespace add kad backend kad index n ttl 1h &&

@@ -16,6 +16,7 @@ block_run 'cc -shared'
 block_run 'scripts/grid up'
 shows '5 found' "xosctl select 'memory >= 8GiB and rack == r2'"
 block_run 'replicas 3'
+block_run 'idempotency-key'
 block_run 'vnode session'
 given 'xosctl config set vnoded.http.port 7480 && xosctl acl add default call'
 block_run 'Idempotency-Key'
@@ -24,7 +25,7 @@ block_run 'Idempotency-Key'
 	printf '#include <%s>\n' stdio.h xos.h
 	echo "int main(void) { $(block_text 'xos_vnode_open') }"
 } >client.c
-page_step 'cc -Wall -Werror -o client client.c -lxos && ./client' 3
+page_step 'cc -Wall -Werror -o client client.c -lxos && ./client' 4
 {
 	cat sum.c
 	block_text 'XOS_VNODE_PARALLEL'

@@ -14,7 +14,7 @@ for i in 1 2 3; do start $i; done
 
 sources='getrandom getentropy arc4random srand open openat fopen fdopen kept-fd kept-file'
 for policy in active semi-active hot; do
-	create_ready $policy vn-dice.so policy $policy
+	create_ready $policy vn-dice.so policy $policy entropy fixed
 	unequal=
 	for source in $sources $sources; do
 		drawn=$(once 1 $policy draw "$source")

@@ -88,8 +88,12 @@ is "$(web execute -d '["CREATE TABLE j(a TEXT UNIQUE, b)", ["INSERT INTO j VALUE
 is "$(web query -G --data-urlencode 'q=SELECT * FROM j WHERE 1 & 1')" \
 	'{"results":[{"columns":["a","b"],"types":["text",""],"values":[["é\"\n",null],["blob","AP8="],["real",0.1]]}]}' \
 	"rows come as JSON, with NULL and blobs"
-is "$(web 'query?associative&blob_array' -d "[[\"SELECT ? AS x\", \"x'CAFE'\"]]" | jq -c '.results[0].rows')" \
+is "$(web 'query?associative&blob_array' -d "[[\"SELECT ? AS x\", [202, 254]]]" | jq -c '.results[0].rows')" \
 	'[{"x":[202,254]}]' "or as objects"
+is "$(web query -d "[[\"SELECT typeof(?1), ?1\", \"x'41'\"]]" | jq -c '.results[0].values')" \
+	"[[\"text\",\"x'41'\"]]" "a string that resembles a blob literal is text"
+is "$(web query -d "SELECT 'a' || char(9, 10, 13, 92, 0, 27) || 'é', NULL, 'NULL', '', x'41ff', x'', 1.5")" \
+	"$(printf '%s\t' 'a\t\n\r\\\x00\x1bé' NULL '\x4eULL' '' 'A\xff' '')1.5" "no value poses as a column, a row or NULL"
 is "$(web request -H 'Content-Type: text/plain' -d 'SELECT 7' | jq -c '.results[0].values')" '[[7]]' \
 	"a plain text body is one statement"
 for operation in query request; do
@@ -116,6 +120,10 @@ sql VACUUM >"$d/out"
 web backup >"$d/file"
 sql 'DELETE FROM j' >"$d/out"
 is "$(web load --data-binary "@$d/file")$(web query -d 'SELECT count(*) FROM j')" 3 "a database file is saved and loaded"
+page=$(web query -d "SELECT rootpage - 1 FROM sqlite_schema WHERE name = 'j'")
+dd if=/dev/zero of="$d/file" bs=4096 seek="$page" count=1 conv=notrunc status=none
+matches "$(web load --data-binary "@$d/file") $(web query -d 'SELECT count(*) FROM j')" 'malformed 3$' \
+	"a file with a damaged page replaces nothing"
 holds "all replicas restart again" restart_from_snapshots
 is "$(read_all db query 'PRAGMA foreign_keys') $(read_all db query 'PRAGMA recursive_triggers')" "0 1" \
 	"settings that a request has changed survive"

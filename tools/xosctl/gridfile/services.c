@@ -112,15 +112,17 @@ static int run_service(const struct step *s)
 	const struct wire_vn_about *was = &x->old.service.about, *is = &x->wanted.about;
 	const char *policy = vnode_policy_name(is->policy), *scheduler = vsched_name(is->scheduler);
 	const char *where = scratch_text(x->wanted.where);
+	bool entropy_changes = was->fresh_entropy != is->fresh_entropy ||
+			       was->entropy_undecided != is->entropy_undecided;
 	int status;
 
 	if (!x->old.kind)
 		return service_deploy(&x->wanted, x->source, true);
-	status = run_if(was->fresh_entropy && !is->fresh_entropy, "entropy", s, "fixed");
+	status = run_if(entropy_changes && !is->fresh_entropy, "entropy", s, "fixed");
 	status = status ?: run_upgrade(s);
 	status = status ?: run_if(was->policy != is->policy, "policy", s, policy);
 	status = status ?: run_if(was->scheduler != is->scheduler, "scheduler", s, scheduler);
-	status = status ?: run_if(!was->fresh_entropy && is->fresh_entropy, "entropy", s, "fresh");
+	status = status ?: run_if(entropy_changes && is->fresh_entropy, "entropy", s, "fresh");
 	return status ?: deployed_place(s->name, &x->old, x->wanted.replicas, where);
 }
 
@@ -160,6 +162,11 @@ static int plan_service(struct plan *p, const struct doc *t)
 
 	x->wanted = service_defaults(bytes_str(t->key));
 	x->wanted.replicas = x->old.placement.replicas;
+	/* A choice of the entropy cannot be withdrawn. */
+	if (x->old.kind) {
+		x->wanted.about.fresh_entropy = x->old.service.about.fresh_entropy;
+		x->wanted.about.entropy_undecided = x->old.service.about.entropy_undecided;
+	}
 	status = status ?: doc_options(t, service_words, &x->wanted);
 	if (status == EXIT_OK && doc_find(t, "untried"))
 		status = doc_flag(doc_find(t, "untried"), &x->wanted.untried);

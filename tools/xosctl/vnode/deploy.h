@@ -27,8 +27,6 @@ struct vnode_source {
 	uint32_t records;
 };
 
-extern const char start_draws_warning[];
-
 void pause_ms(long ms);
 
 int vnode_show(struct args *args);

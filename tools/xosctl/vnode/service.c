@@ -64,13 +64,18 @@ static void show_scheduler(const void *member, const struct word *w, struct fiel
 
 static int take_entropy(struct args *args, const struct word *w, void *member)
 {
+	struct service_options *o = word_target(w, member);
+
+	o->about.entropy_undecided = false;
 	return service_take_entropy(args, member);
 }
 
 static void show_entropy(const void *member, const struct word *w, struct fields *out)
 {
-	if (*(const bool *)member)
-		fields_add(out, w->name, "fresh");
+	const struct service_options *o = word_target(w, (void *)member);
+
+	if (!o->about.entropy_undecided)
+		fields_add(out, w->name, o->about.fresh_entropy ? "fresh" : "fixed");
 }
 
 /* Released commands accept a final "config" without a text. */
@@ -107,7 +112,10 @@ const struct word service_words[] = {
 struct service_options service_defaults(struct bytes name)
 {
 	return (struct service_options){
-		.about = { .name = name, .scheduler = VSCHED_SAT, .time_max_ms = TIME_MAX_DEFAULT },
+		.about = { .name = name,
+			   .scheduler = VSCHED_SAT,
+			   .time_max_ms = TIME_MAX_DEFAULT,
+			   .entropy_undecided = true },
 		.memory_mib = MEMORY_MIB,
 	};
 }

@@ -18,7 +18,7 @@
 	X(ONE, "scheduler", "SCHEDULER", scheduler_type, about.scheduler,                        \
 	  "seq, sat (the default), mat, lsa, pds or ord")                                        \
 	X(ONE, "entropy", "fixed|fresh", entropy_type, about.fresh_entropy,                      \
-	  "whether each start gets new random bytes")                                            \
+	  "whether each start gets new random bytes; required if start draws any")               \
 	X(ONE, "time-max", "MS", time_type, about.time_max_ms, "time limit of a request; fixed") \
 	X(ONE, "memory-max", "MIB", memory_type, memory_mib, "memory limit of a request; fixed")
 

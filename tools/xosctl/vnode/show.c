@@ -9,9 +9,9 @@
 #include "deploy.h"
 #include "machine_names.h"
 
-const char start_draws_warning[] =
-	"the service draws random bytes in start, and gets the same ones after every restart and"
-	" failover; if they seed a generator of keys, use policy hot with entropy fresh";
+static const char start_draws_warning[] =
+	"the service draws random bytes in start or restore, the same ones each time; choose"
+	" with 'xosctl vnode entropy' whether they may repeat";
 
 struct names {
 	size_t n;
@@ -98,6 +98,9 @@ static int vnode_item(void *ctx, uint16_t type, struct bytes msg)
 	print_uint(PRINT_ANY, "skipped", "  skipped %s", m.skipped);
 	print_uint(PRINT_ANY, "restarts", "  restarts %s", m.restarts);
 	print_uint(PRINT_ANY, "diverged", "  diverged %s", m.diverged);
+	print_uint(m.keys ? PRINT_ANY : PRINT_JSON, "idempotency_keys", "  idempotency-keys %s",
+		   m.keys);
+	print_uint(PRINT_JSON, "idempotency_bytes", NULL, m.key_bytes);
 	print_bool(PRINT_JSON, "keyed", NULL, m.keyed);
 	if (!m.keyed && m.service.len)
 		print_text("%s", "  random-numbers predictable");

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include <vnode/container/vnode.h>
+#include <vnode/order/key.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/hctl.h>
 #include <common/wire/generated/vctl.h>
@@ -139,17 +140,6 @@ static int take_options(struct args *args, struct service_options *o, struct mem
 	return status;
 }
 
-static int created_item(void *ctx, uint16_t type, struct bytes msg)
-{
-	struct wire_vctl_created m;
-
-	if (wire_vctl_created_decode(msg, &m))
-		return -EPROTO;
-	if (m.start_draws)
-		fprintf(stderr, "xosctl: warning: %s\n", start_draws_warning);
-	return 0;
-}
-
 static int created_verdict(struct client *c, int err)
 {
 	if (err != -EINPROGRESS)
@@ -161,7 +151,7 @@ static int created_verdict(struct client *c, int err)
 
 static int vnode_create_cmd(struct args *args)
 {
-	struct wire_vctl_create m = { .has_wait_ms = true, .report = true };
+	struct wire_vctl_create m = { .has_wait_ms = true };
 	struct buf b = agent_buffer();
 	struct members members = { .n = 0 };
 	int status = take_name(args, &m.about.name);
@@ -181,7 +171,7 @@ static int vnode_create_cmd(struct args *args)
 	m.wait_ms = xosctl.timeout_ms / 3 * 2;
 	if (wire_vctl_create_encode(&m, &b))
 		return fail(EXIT_SYNTAX, "an argument is too long");
-	return created_verdict(c, client_call(c, buf_bytes(&b), created_item, NULL));
+	return created_verdict(c, client_call(c, buf_bytes(&b), NULL, NULL));
 }
 
 int service_deploy(const struct service_options *o, const char *path, bool wait)
@@ -202,7 +192,7 @@ int service_deploy(const struct service_options *o, const char *path, bool wait)
 	b = agent_buffer();
 	if (wire_deploy_create_encode(&m, &b))
 		return fail(EXIT_SYNTAX, "an argument is too long");
-	status = created_verdict(c, client_call(c, buf_bytes(&b), created_item, NULL));
+	status = created_verdict(c, client_call(c, buf_bytes(&b), NULL, NULL));
 	vnode_report_unknown(m.about.name, status);
 	return status == EXIT_OK && wait ? vnode_show_one(m.about.name) : status;
 }
@@ -266,6 +256,13 @@ static int judge(int status, const struct wire_vctl_reply *m)
 		return status;
 	if (m->result == WIRE_VN_RESULT_BUSY && m->error == ENOTRECOVERABLE)
 		return fail(EXIT_REFUSED, "the service has stopped; not executed");
+	if (m->result == WIRE_VN_RESULT_BUSY && m->error == EDQUOT)
+		return fail(
+			EXIT_REFUSED,
+			"this user has too many idempotency keys; not executed. Wait until some expire, or raise vnoded.vnode.idempotency-keys");
+	if (m->reply_dropped)
+		return fail(EXIT_REFUSED,
+			    "the request was executed earlier, and its reply is no longer stored");
 	if (m->result != WIRE_VN_RESULT_OK)
 		return fail(EXIT_REFUSED, "%s", m->result < n ? result_texts[m->result] : "failed");
 	if (m->error)
@@ -312,7 +309,7 @@ static int call_cmd(struct args *args)
 	static char text[ARGS_LEN];
 	unsigned long session = 0, number = 0;
 	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
-	const char *operation;
+	const char *operation, *key = NULL;
 	struct bytes name;
 	int status = take_name(args, &name);
 
@@ -322,6 +319,10 @@ static int call_cmd(struct args *args)
 			status = args_uint(args, "number", (unsigned long)-1, &number);
 		if (status == EXIT_OK && !session)
 			return fail(EXIT_SYNTAX, "session: there is no session 0");
+	} else if (status == EXIT_OK && args_match(args, "idempotency-key")) {
+		key = args_next(args);
+		if (!key || !*key)
+			return fail(EXIT_SYNTAX, "idempotency-key: a key is expected");
 	}
 	if (status != EXIT_OK)
 		return status;
@@ -331,10 +332,17 @@ static int call_cmd(struct args *args)
 	status = take_words(args, text, sizeof(text));
 	if (status != EXIT_OK)
 		return status;
+	if (key) {
+		session = order_key(bytes_str(""), bytes_str(key));
+		number = order_print(bytes_str(operation), bytes_str(text));
+	}
 	status = AGENT_REQUEST(AGENT_VNODED, vctl_call, reply_item, &m, .name = name,
 			       .operation = bytes_str(operation), .args = bytes_str(text),
 			       .session = session, .has_session = session != 0, .number = number,
 			       .has_number = session != 0);
+	if (status == EXIT_OK && key && m.result == WIRE_VN_RESULT_BAD)
+		return fail(EXIT_REFUSED,
+			    "the idempotency key was used for another request; not executed");
 	return judge(status, &m);
 }
 
@@ -621,8 +629,8 @@ static const struct command vnode_commands[] = {
 	  "create one with a replica at each address, and wait for its service", vnode_create_cmd },
 	{ "check", "FILE [ requests FILE ] [ config TEXT ] [ host PROGRAM ]",
 	  "run a service on local hosts and report whether it is deterministic", vnode_check_cmd },
-	{ "call", "NAME [ session N NUMBER ] OPERATION [ ARGUMENT... ]",
-	  "call an operation; with a session it is executed exactly once", call_cmd },
+	{ "call", "NAME [ idempotency-key KEY | session N NUMBER ] OPERATION [ ARGUMENT... ]",
+	  "call an operation; with a key or a session it is executed exactly once", call_cmd },
 	{ "session", "NAME", "open a session and print its number", session_cmd },
 	{ "policy", "NAME active|semi-active|hot|warm|cold", "change the replication policy",
 	  policy_cmd },

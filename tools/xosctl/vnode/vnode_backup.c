@@ -21,9 +21,10 @@
 
 /*
  * Each version has only added optional parts, so an earlier file needs no conversion: the group's
- * secret (version 2), its revision, entropy, log and files (3), and the start of revision 4 (4).
+ * secret (version 2), its revision, entropy, log and files (3), the start of revision 4 (4), and
+ * revision 5 with its idempotency keys (5).
  */
-#define VERSION	  4
+#define VERSION	  5
 #define HEADER	  16
 #define SUM_LEN	  4
 /* How often is asked again for what is not there yet, and how often at most. */

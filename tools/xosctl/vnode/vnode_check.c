@@ -65,8 +65,8 @@ static const char needs_fresh[] =
 	"start draws random bytes: create the virtual node with 'policy hot entropy fresh',"
 	" or a generator that they seed repeats its output after a failover";
 static const char may_need_fresh[] =
-	"start draws random bytes, the same each time; if they seed a generator that these requests"
-	" did not use, create the virtual node with 'policy hot entropy fresh'";
+	"start draws random bytes: create the virtual node with 'entropy fixed' if they may repeat,"
+	" or with 'policy hot entropy fresh' if they seed a generator that these requests did not use";
 
 static struct bytes operation_of(const char *line)
 {

@@ -115,7 +115,8 @@ static bool begin(struct local_host *h, const struct local_service *s, bool rest
 		return false;
 	}
 	return TELL(h, vh_secret, .secret = bytes_of(s->secret, sizeof(s->secret))) &&
-	       TELL(h, vh_revise, .since = 0, .has_revision4_since = true) &&
+	       TELL(h, vh_revise, .since = 0, .has_revision4_since = true,
+		    .has_revision5_since = true) &&
 	       TELL(h, vh_begin, .path = bytes_str(s->path), .config = bytes_str(s->config),
 		    .scheduler = VSCHED_SAT, .restore = restore, .leader = !h->follower,
 		    .other_machine = h->other_machine);

@@ -127,6 +127,8 @@ static void test_each_revision_keeps_its_index(void **state)
 	vnode_restored(w.v, w.index);
 	assert_int_equal(sent.revise.since, third);
 	assert_int_equal(sent.revise.revision4_since, fourth);
+	assert_true(sent.revise.revision5_since > fourth);
+	assert_int_equal(vnode_revision_since(w.v, REVISION_KEYS), sent.revise.revision5_since);
 	end();
 }
 

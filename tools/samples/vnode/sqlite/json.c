@@ -124,12 +124,13 @@ static int bind_bytes(sqlite3_stmt *stmt, int at, const json_t *array)
 	return sqlite3_bind_blob64(stmt, at, blob, len, free);
 }
 
-/* A string of the form x'CAFE' is a blob. */
+/* Before revision 5 a string of the form x'CAFE' was a blob, and such requests are replayed. */
 static int bind_string(sqlite3_stmt *stmt, int at, const char *text, size_t len)
 {
 	unsigned char *blob;
 
-	if (len < 3 || len % 2 == 0 || strncasecmp(text, "x'", 2) != 0 || text[len - 1] != '\'' ||
+	if (xos_vnode_revision() >= 5 || len < 3 || len % 2 == 0 ||
+	    strncasecmp(text, "x'", 2) != 0 || text[len - 1] != '\'' ||
 	    strspn(text + 2, "0123456789abcdefABCDEF") != len - 3)
 		return sqlite3_bind_text64(stmt, at, text, len, SQLITE_STATIC, SQLITE_UTF8);
 	blob = malloc(len / 2);

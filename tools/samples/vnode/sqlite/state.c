@@ -89,6 +89,20 @@ static void set_number(const char *pragma, int value)
 	sqlite3_exec(db, text, NULL, NULL, NULL);
 }
 
+static int is_not_ok(void *ctx, int n, char **values, char **columns)
+{
+	return !values[0] || strcmp(values[0], "ok") != 0;
+}
+
+/* Other errors are no damage: the file may need a collation or a module that is not here. */
+static bool is_damaged(sqlite3 *source)
+{
+	int code = sqlite3_exec(source, "PRAGMA ignore_check_constraints=ON; PRAGMA quick_check(1)",
+				is_not_ok, NULL, NULL);
+
+	return code == SQLITE_ABORT || code == SQLITE_CORRUPT;
+}
+
 /*
  * Copy a file into the connection. A deserialised one would grow by reallocation of the whole,
  * so that memory-max would hit requests after a restore that it does not hit before.
@@ -107,6 +121,8 @@ static int copy_in(unsigned char *file, size_t len, bool check)
 					   (sqlite3_int64)len, SQLITE_DESERIALIZE_READONLY);
 	if (!code && check)
 		code = sqlite3_exec(source, "SELECT count(*) FROM sqlite_schema", NULL, NULL, NULL);
+	if (!code && check && xos_vnode_revision() >= 5 && is_damaged(source))
+		code = SQLITE_CORRUPT;
 	if (!code) {
 		set_number("page_size", page_size_of(file));
 		backup = sqlite3_backup_init(db, "main", source, "main");
