@@ -13,6 +13,8 @@
 #include <vnode/lifecycle/names.h>
 #include <vnoded/service/files.h>
 
+#include "restored_placement.h"
+
 static struct wire_vctl_backed backed_of(const struct order_backup *b)
 {
 	return (struct wire_vctl_backed){ .snapshot = b->snapshot,
@@ -79,6 +81,20 @@ struct restore {
 	struct name_claim claim;
 };
 
+/* After a failure, the replica is deleted. */
+static int keep_placement(struct replica *r, const struct listing *l)
+{
+	int err;
+
+	r->grid.unregistered = true;
+	r->grid.restored.replicas = l->replicas;
+	memcpy(r->grid.restored.where, l->where, sizeof(l->where));
+	err = restored_placement_save(r);
+	if (err)
+		replica_close(r, true);
+	return err;
+}
+
 static void restore_claimed(void *ctx, int err, const char *why)
 {
 	struct restore *x = ctx;
@@ -92,14 +108,15 @@ static void restore_claimed(void *ctx, int err, const char *why)
 			      replica_restore(x->d, l->group, bytes_str(l->name), &x->from) :
 			      -EIO;
 	}
+	if (!err) {
+		why = "cannot write to the data directory of vnoded";
+		err = keep_placement(replica_by_id(x->d, l->group), l);
+	}
 	if (err) {
 		control_done(x->client, x->seq, err, "%s", why);
 	} else {
 		struct replica *r = replica_by_id(x->d, l->group);
 
-		r->grid.unregistered = true;
-		r->grid.restored.replicas = l->replicas;
-		memcpy(r->grid.restored.where, l->where, sizeof(l->where));
 		r->backup_client = x->client;
 		r->backup_chunks = x->from.chunks + x->from.entries;
 		CONTROL_SAY(x->client, x->seq, vctl_restored, .group = l->group);

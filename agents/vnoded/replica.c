@@ -16,6 +16,8 @@
 #include <vnoded/service/files.h>
 #include <vnoded/service/service.h>
 
+#include "restored_placement.h"
+
 #define SPEC_RETRY_NS (100 * ENV_MS)
 #define ENTRY_MAX     (WIRE_VH_ARGS_MAX + 4096)
 
@@ -662,6 +664,7 @@ int replica_open(struct vnoded *d, uint64_t id)
 
 	if (!r)
 		return -ENOMEM;
+	restored_placement_load(r);
 	s = order_group_open(d->order, id, &service, r, &r->group);
 	if (s == ORDER_OK)
 		return 0;
@@ -739,6 +742,8 @@ void replica_close(struct replica *r, bool forget)
 	vnode_stop(r->core);
 	calls_end(r->d, r->id);
 	program_close(r, forget);
+	if (forget || !r->grid.unregistered)
+		restored_placement_remove(r);
 	if (forget) {
 		monitor_deleted(r);
 		replied_delete(r->d->config.agent.run_dir, r->id);

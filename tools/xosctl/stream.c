@@ -12,6 +12,7 @@
 
 #include <common/base/suggest.h>
 
+#include "backup/spool.h"
 #include "confirm.h"
 
 #define COPY_BYTES (64 * 1024)
@@ -142,6 +143,13 @@ int stream_target(const char *path, char out[PATH_MAX])
 	return EXIT_OK;
 }
 
+bool stream_read_at(FILE *f, void *to, size_t len, off_t at)
+{
+	if (fileno(f) >= 0)
+		return pread(fileno(f), to, len, at) == (ssize_t)len;
+	return !fseeko(f, at, SEEK_SET) && fread(to, 1, len, f) == len;
+}
+
 void stream_close(FILE **f)
 {
 	if (*f)
@@ -241,7 +249,7 @@ static int spool(FILE *from, const char *name, FILE **out)
 
 	if (isatty(fileno(from)))
 		return fail(EXIT_SYNTAX, "%s is a terminal; redirect it, or name a file", name);
-	status = stream_temp_file(&temp);
+	status = spool_open(&temp);
 	if (!temp)
 		return status;
 	err = stream_copy(from, temp);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * File arguments that are streams: "-", pipes, devices and inherited descriptors. A stream cannot
- * be renamed into place or read twice, so its data passes through a temporary file.
+ * be renamed into place or read twice, so its data passes through a spool (backup/spool.h).
  *
  * Functions that return int print their error and return an enum xosctl_exit.
  */
@@ -11,6 +11,7 @@
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <sys/types.h>
 
 /* Occupy closed standard descriptors, so that no socket or file takes their place. */
 int stream_reserve_standard(void);
@@ -38,6 +39,9 @@ int stream_target(const char *path, char out[PATH_MAX]);
 
 /* Return: 0 or an errno. */
 int stream_copy(FILE *from, FILE *to);
+
+/* Read exactly @len bytes at @at. This may move the position of a stream without a descriptor. */
+[[nodiscard]] bool stream_read_at(FILE *f, void *to, size_t len, off_t at);
 
 /* Close *@f unless it is NULL, and set it to NULL. */
 void stream_close(FILE **f);

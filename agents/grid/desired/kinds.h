@@ -17,6 +17,8 @@
 #define DESIRED_CLIENT_NODE "client-node"
 /* By address: the vips that have been imported from handoffd.conf, where they no longer count. */
 #define DESIRED_FILE_VIP    "vip-imported"
+/* By public key: the keys that encrypt the secrets in backups. */
+#define DESIRED_BACKUP_KEY  DESIRED_SECRET "backup-key"
 
 /* No administrator sets these kinds. An old value of one would be a false report. */
 static inline bool desired_kind_observed(const char *kind)
@@ -39,7 +41,8 @@ static inline bool desired_kind_observed(const char *kind)
 static inline bool desired_kind_renewed(const char *kind)
 {
 	return !strcmp(kind, "acme") || !strcmp(kind, "secret-acme") ||
-	       !strcmp(kind, "secret-acme-account") || !strcmp(kind, DESIRED_FILE_VIP);
+	       !strcmp(kind, "secret-acme-account") || !strcmp(kind, DESIRED_FILE_VIP) ||
+	       !strcmp(kind, DESIRED_BACKUP_KEY);
 }
 
 /* May the kind be exported and restored? The maintenance of a machine is not configuration. */

@@ -131,8 +131,8 @@ traced -y -e trace=fsync,rename,renameat,renameat2 -- backup "$d/synced" prefix 
 matches "$(tr '\n' ' ' <"$d/trace")" "fsync.[0-9]+<$d/synced.part>.* rename.* fsync.[0-9]+<$d>" \
 	"the file is synced before the rename, its directory after"
 cp "$d/prefix" "$d/later"
-printf '\x05' | dd of="$d/later" bs=1 seek=11 conv=notrunc status=none
-run_fail_with "format version 5.*later release" "a later format is refused" ctl 0 restore "$d/later"
+printf '\x06' | dd of="$d/later" bs=1 seek=11 conv=notrunc status=none
+run_fail_with "format version 6.*later release" "a later format is refused" ctl 0 restore "$d/later"
 head -c -1 "$d/prefix" >"$d/short"
 run_fail_with "not a whole backup" "verify refuses a truncated file" ctl 0 backup verify "$d/short"
 run_fail_with 'has no file "keys"' "and a directory without a backup" ctl 0 backup verify "$d"
@@ -233,7 +233,7 @@ run_fail_with 'still removing .* namespace rg' "the remains of a deleted one are
 matches "$(ctl 0 restore "$d/rg" replace dry-run 2>&1)" 'add record k of namespace rg' "a preview does not mistake them for records"
 ctl 0 key put "$gap\\x01" mine
 ctl 0 restore "$d/rest" replace keys-only >"$d/out" 2>&1
-is "$? $(ctl 0 key get "$gap\\x01")" "0 mine" "replace removes nothing where salvage had no data"
+is "$? $(ctl 0 key get "$gap\\x01")" "2 mine" "replace removes nothing where salvage had no data, and is not whole"
 grid kill 0
 run_fail_with "another grid" "disks of two grids are refused" \
 	ctl 0 salvage "$d/mixed" "$d/disk0" "$g/0/data"

@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 
 [ "$(id -u)" = 0 ] || skip_all "switching users needs root"
-plan 20
+plan 22
 
 grid_built
 d=$XOS_TMP
@@ -84,4 +84,6 @@ wait_until 60 restore_pending
 run_fail_with 'is not replaced' "its backup replaces no file while a restore is pending" operator backup "$d/files/all"
 rm -r "$d/data/pending-restore"
 ctl 0 -y init abandon 2>"$d/out"
-run_ok "but does when that has been abandoned" operator backup "$d/files/all"
+run_fail_with 'only root can save the users, settings' "its backup lacks the settings, and says so" operator backup "$d/files/new"
+run_ok "but has the keys" operator backup verify "$d/files/new"
+run_ok "it replaces a file when the restore has been abandoned" operator backup "$d/files/all" partial

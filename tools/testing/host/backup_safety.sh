@@ -99,6 +99,7 @@ is "$(x -j restore old replace dry-run identity key | jq -c .changes)" '[]' "and
 matches "$(x -j history | jq -c '.[] | select(.command == "restore")')" contractor "the history has its permissions"
 x key put k changed
 answer y restore old replace identity key >out
+is "$(grep -c 'db exists and stays' out)" 1 "its notices are not repeated after the question"
 is "$(x key get k)" saved "it also makes them after 'y'"
 
 # --- retention and uploads --------------------------------------------------------------------

@@ -11,7 +11,9 @@ stand_in rsync 'echo "$@" >/var/lib/xos/uploaded'
 grid_of m1 m2 m3
 given 'xosctl key put fruit apple && xosctl vnode deploy db vn-sqlite.so'
 given "xosctl vnode call db sql 'CREATE TABLE t AS SELECT 4711'"
+given 'echo marmalade | xosctl secret set pass'
 
+block_run 'key export'
 block_run 'age-keygen'
 block_run 'every 6h' "age1...=${got##* }"
 block_run 'schedule authority'
@@ -22,6 +24,9 @@ shows "/m1/$stamp vault.example.org:xos/m1/" 'cat /var/lib/xos/uploaded'
 
 block_run 'backup verify'
 block_run 'gzip'
+given 'xosctl secret delete pass'
+block_run 'secrets-only'
+shows pass 'xosctl secret list'
 block_run 'vnode restore' "20260105T060004Z=$stamp"
 
 for name in m2 m3; do

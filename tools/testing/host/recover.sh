@@ -85,7 +85,7 @@ run_ok "status names the command" wait_until 90 advises 2 recover
 unconfirmed() { ! recover >"$XOS_TMP/plan" 2>&1 && grep 'must be off' "$XOS_TMP/plan"; }
 run_ok "it needs a confirmation" wait_until 60 unconfirmed
 matches "$(<"$XOS_TMP/plan")" 'db: acknowledged.*elsewhere: EVERYTHING' "and says what may be lost"
-run_ok "a survivor can save a service" on 2 vnode backup db "$XOS_TMP/db"
+run_ok "a survivor can save a service" on 2 vnode backup db "$XOS_TMP/db" partial
 run_ok "and a program" on 2 vnode backup cache "$XOS_TMP/cache.backup"
 
 run_ok "it is killed while it copies" interrupt cp '*vnoded'

@@ -75,7 +75,7 @@ mv "$pending" pending && ln -s "$PWD" "$pending"
 agent_start 4
 wait_until 90 restore_waits
 run_fail_with 'not finished restoring' "a user that is not restored yet cannot be deleted" on 4 user del kept
-matches "$(on 4 backup early.backup 2>&1)" 'Warning: m4 has not finished restoring' "a backup says that it is incomplete"
+run_fail_with 'incomplete: m4 has not finished restoring' "a backup says that it is incomplete" on 4 backup early.backup
 run_fail_with 'not finished restoring' "and a strict one fails" on 4 backup early.backup strict
 mv -T pending "$pending"
 run_ok "the backup is restored" wait_until 120 reads 4 kept

@@ -137,11 +137,14 @@ grid start 3
 delete sum
 wait_until 60 eval "ctl 3 vnode show all >shown && ! grep -w sum shown"
 stop_xosd
-matches "$(ctl 3 -w 60000 vnode restore sum sum.backup 2>&1 && echo restored)" 'has one replica for now.*restored' \
-	"it can take a free name, with a warning"
+matches "$(ctl 3 -w 60000 vnode restore sum sum.backup 2>&1; echo "status $?")" 'has one replica for now.*status 2' \
+	"it can take a free name, which is no whole restore"
+vnoded_ended() { grid status | jq_true '.nodes[3].vnode_pid == null'; }
+signal TERM vnoded.pid
+wait_until 60 vnoded_ended || bail "vnoded does not stop"
 grid start 3
 placed() { ctl 0 vnode show sum | grep 'desired replicas 2  where machine != m3'; }
-holds "and gets the placement of the backup when xosd returns" wait_until 120 placed
+holds "and gets the placement of the backup when both agents have restarted" wait_until 120 placed
 
 # Questions on a terminal stay open while other commands run.
 mkfifo answer

@@ -52,6 +52,7 @@ ctl 4 vnode call counter log | sort >"$d/there"
 { echo 7; cut -d' ' -f1 "$d/before"; } | sort >"$d/told"
 is "$(comm -13 "$d/there" "$d/told" | wc -l)" 0 "all that was acknowledged before the backup is there"
 mkdir -p "$d/tmp/xosctl.left" && cp "$d/file" "$d/tmp/xosctl.left/previous"
+(umask 077 && printf counter >"$d/tmp/xosctl.left/previous.name")
 matches "$(TMPDIR=$d/tmp ctl 4 vnode restore other "$d/file" dry-run 2>&1)" 'saved virtual node counter in .*/previous' \
 	"the file of an interrupted restore is named with its virtual node"
 mv "$d/tmp/xosctl.left/previous"{,.part}
@@ -96,7 +97,7 @@ for i in 1 2 3; do
 done
 lonely() { [ "$(field "$left" counter leader) $(field "$left" counter leader-addr)" = "false null" ]; }
 wait_until 30 lonely
-matches "$("$bin/xosctl" -r "$d/$left/run" vnode backup counter - 2>&1 >"$d/rest"; echo $?)" 'no replica leads.*0$' \
+matches "$("$bin/xosctl" -r "$d/$left/run" vnode backup counter - 2>&1 >"$d/rest"; echo $?)" 'no replica leads.*2$' \
 	"the one that is left gives a backup, and says what it is worth"
 run_ok "its replica goes" ctl "$left" vnode delete counter here
 run_ok "and comes back as the only one of a new group" ctl "$left" vnode restore counter - <"$d/rest"

@@ -129,5 +129,5 @@ run_fail "and not set aside" compgen -G "$data/damaged.*"
 # The only healthy replica has been restarted and has no leader.
 prepare older data
 start 3 && start 1
-run_ok "a replica without a majority gives a backup" wait_until 60 ctl 3 vnode backup counter "$d/backup"
+run_ok "a replica without a majority gives a backup" wait_until 60 ctl 3 vnode backup counter "$d/backup" partial
 done_testing

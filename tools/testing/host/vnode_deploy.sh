@@ -72,7 +72,7 @@ hash=$(sha256sum <"$t/sum-2.so" | cut -d' ' -f1)
 holds "which is named by its hash" shows 3 sum ".service == \"sum-2.so@$hash\""
 run_ok "a backup needs no local replica" wait_until 60 vnode 3 backup sum "$t/sum.backup"
 run_fail_with 'exists already' "it cannot be restored beside the original" vnode 3 restore sum "$t/sum.backup"
-ctl 3 -w 60000 backup "$t/keys.backup" >/dev/null
+ctl 3 -w 60000 backup "$t/keys.backup" no-vnodes >/dev/null
 
 find_leader() {
 	first=$(ctl 0 -j vnode show sum | jq -r '.[0]["leader-addr"][-1:]')
@@ -155,7 +155,7 @@ holds "it grows as far as there are machines" wait_until 120 grown
 
 kill -STOP "$(cat "$g/1/vnoded.pid")"
 vnode 0 delete sum here
-run_ok "after the loss of its majority it is restored again" vnode 0 restore sum "$t/sum.backup"
+run_ok "after the loss of its majority it is restored again" vnode 0 -w 30000 restore sum "$t/sum.backup" partial
 kill -CONT "$(cat "$g/1/vnoded.pid")"
 superseded() { ctl 1 status 2>&1 | grep -q 'a restore has replaced it'; }
 holds "the old replica keeps its data and is reported" wait_until 60 superseded

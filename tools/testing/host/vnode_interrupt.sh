@@ -68,8 +68,8 @@ for name in deaf app sum; do vnode delete $name; done
 run_fail_with 'where: .*expected' "a restore reports a malformed query" vnode restore sum sum.backup where 'machine =='
 run_fail_with 'too few machines' "a restore under a free name checks its query too" \
 	vnode restore sum sum.backup where 'machine == absent'
-matches "$(vnode restore sum sum.backup replicas 2 where 'machine == m0' 2>&1)" 'only 1 of 2 replicas' \
-	"and warns if the service cannot get all its replicas"
+run_fail_with 'only 1 of 2 replicas' "and fails if the service cannot get all its replicas" \
+	vnode restore sum sum.backup replicas 2 where 'machine == m0'
 vnode delete sum
 
 "${CC:-gcc}" -shared -fPIC -o slow.so -include unistd.h -xc - \

@@ -62,7 +62,7 @@ while read -r name before after; do
 	ctl 4 vnode delete "$name"
 	echo c >"$version"
 	for i in 1 2 3; do start $i </dev/null; done
-	matches "$(restore "$name")" 'replays with other results' "$name: in the new one the restore warns"
+	matches "$(restore "$name"; echo "status $?")" 'replays with other results.*status 2' "$name: in the new one the restore is not whole"
 	is "$(ctl 4 vnode call "$name" get)" "$after" "$name: and serves"
 	ctl 4 vnode delete "$name"
 	run_ok "$name: one command resumes the service" wait_until 60 ctl 2 -w 60000 vnode resume "$name"

@@ -10,26 +10,14 @@
 #include "tools/xosctl/backup/check.c" /* NOLINT(bugprone-suspicious-include) */
 
 /* Only the rest of check.c uses these. */
-#pragma weak archive_append
-#pragma weak archive_has_authority
-#pragma weak authority_is_retired
-#pragma weak authority_unseal
 #pragma weak collection_decode
 #pragma weak fail
 #pragma weak index_add_id
-#pragma weak index_close
+#pragma weak index_first_key
 #pragma weak index_get
-#pragma weak index_open
+#pragma weak index_next_key
 #pragma weak key_text
-#pragma weak print_bool
-#pragma weak print_break
-#pragma weak print_bytes
-#pragma weak print_close_object
-#pragma weak print_nl
-#pragma weak print_open_object
 #pragma weak print_options
-#pragma weak print_text
-#pragma weak print_uint
 #pragma weak progress_clear
 #pragma weak range_has
 #pragma weak range_intersect

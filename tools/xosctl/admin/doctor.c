@@ -19,6 +19,7 @@
 
 #include "agent.h"
 #include "backup/authority.h"
+#include "backup/grid_key.h"
 #include "backup/keys.h"
 #include "cmd/cmd.h"
 #include "cmd/problems.h"
@@ -478,6 +479,17 @@ static void check_programs(struct doctor *d)
 	}
 }
 
+static void check_backup_key(struct doctor *d)
+{
+	/* Only an administrator sees the keys. */
+	const struct desired_state *s = d->local.running ? desired_peek(true) : NULL;
+
+	if (s && grid_key_needs_export(s))
+		report(d, WARN, "backups", GRID_KEY_ADVICE);
+	else if (s && grid_key_current(s))
+		report(d, GOOD, "backups", "the backup key has been exported");
+}
+
 static void check_clock(struct doctor *d)
 {
 	struct timex state = { .modes = 0 };
@@ -550,6 +562,7 @@ static int doctor(struct args *args)
 	check_programs(&d);
 	check_clock(&d);
 	check_certificates(&d);
+	check_backup_key(&d);
 	check_members(&d, "disks", "all nodes have enough free space", check_disk);
 	if (d.members.n)
 		d.failed |= AGENT_REQUEST(AGENT_XOSD, ctl_status, check_versions, &d) != EXIT_OK;

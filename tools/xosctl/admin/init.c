@@ -13,6 +13,7 @@
 #include <common/secure/grid/grid.h>
 #include <common/secure/pki/token.h>
 
+#include "backup/lack.h"
 #include "backup/rebuild.h"
 #include "cmd/cmd.h"
 #include "cmd/vo.h"
@@ -248,6 +249,9 @@ static int found_grid(struct setup *s, const struct signing *g, struct authority
 	print_uint(PRINT_ANY, "replicas", " with replicas = %s.", s->config.replicas);
 	print_string(PRINT_ANY, "authority", " Its certificate authority is in %s; back it up.\n",
 		     g->dir);
+	if (!s->from)
+		print_text(
+			"Once it serves, save the key for the secrets in its backups: xosctl backup key export FILE\n");
 	status = setup_start(s) ?: rebuild_start(s);
 	if (status == EXIT_OK)
 		print_growth((unsigned int)s->config.replicas);
@@ -302,7 +306,7 @@ static int init_grid(struct args *args)
 	}
 	if (status != EXIT_OK)
 		rebuild_discard(&s);
-	return status;
+	return status ?: lack_report("the grid is founded", s.lacks, s.partial);
 }
 
 static int init(struct args *args)

@@ -34,6 +34,7 @@
  * @identity: "identity", its private key
  * @partial: "partial"
  * @no_start: "no-start"
+ * @lacks: what the grid does not get from that backup; see backup/lack.h
  * @config: what the file says, with the machine and the credentials filled in
  * @user: the user that xosd runs as
  */
@@ -53,6 +54,7 @@ struct setup {
 	const char *identity;
 	bool partial;
 	bool no_start;
+	const char *lacks;
 	struct xosd_config config;
 	struct privs user;
 };

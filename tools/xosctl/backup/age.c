@@ -2,10 +2,15 @@
 #include "age.h"
 
 #include <errno.h>
+#include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "child.h"
+#include "failure.h"
+#include "grid_key.h"
+#include "spool.h"
 #include "stream.h"
 
 #define RECIPIENTS_MAX 16
@@ -24,6 +29,57 @@ FILE *age_memory_file(struct bytes contents)
 	if (fd >= 0)
 		close(fd);
 	return NULL;
+}
+
+/* Close the file in memory @f, and unless @status is an error, return its contents. */
+static int take_contents(FILE *f, int status, struct secure_blob *out)
+{
+	struct stat st;
+
+	*out = (struct secure_blob){};
+	if (status == EXIT_OK && !fstat(fileno(f), &st))
+		out->data = calloc(1, (size_t)st.st_size + 1);
+	if (out->data && stream_read_at(f, out->data, (size_t)st.st_size, 0))
+		out->len = (size_t)st.st_size;
+	else if (status == EXIT_OK)
+		status = fail(EXIT_REFUSED, "out of memory");
+	stream_close(&f);
+	return status;
+}
+
+static int keygen(FILE *identity, struct secure_blob *out)
+{
+	const char *const argv[] = { "age-keygen", identity ? "-y" : NULL, NULL };
+	struct child c = { .in = identity, .out = age_memory_file(bytes_str("")) };
+	int status = c.out ? EXIT_OK : EXIT_REFUSED;
+
+	if (c.out && child_run(&c, argv))
+		status = fail(EXIT_REFUSED, "cannot get an encryption key: %s", c.error);
+	return take_contents(c.out, status, out);
+}
+
+int age_recipient(FILE *identity, char out[static AGE_RECIPIENT_SIZE])
+{
+	struct secure_blob lines;
+	int status = keygen(identity, &lines);
+
+	if (status == EXIT_OK)
+		snprintf(out, AGE_RECIPIENT_SIZE, "%.*s", (int)strcspn((char *)lines.data, "\n"),
+			 lines.data);
+	free(lines.data);
+	return status;
+}
+
+int age_generate(struct secure_blob *identity, char recipient[static AGE_RECIPIENT_SIZE])
+{
+	int status = keygen(NULL, identity);
+	FILE *f = status ? NULL : age_memory_file(bytes_of(identity->data, identity->len));
+
+	status = f ? age_recipient(f, recipient) : EXIT_REFUSED;
+	if (status != EXIT_OK)
+		secure_blob_wipe(identity);
+	stream_close(&f);
+	return status;
 }
 
 int age_encrypt(FILE *in, FILE *out, const char *recipients)
@@ -108,13 +164,51 @@ int age_decrypt(FILE *in, FILE *out, FILE *identity, const char *name)
 	return failed ? fail(EXIT_REFUSED, "cannot decrypt %s: %s", name, c.error) : EXIT_OK;
 }
 
+static int transform(struct bytes in, const char *recipients, FILE *identity, const char *name,
+		     struct secure_blob *out)
+{
+	FILE *from = age_memory_file(in), *to = age_memory_file(bytes_str(""));
+	int status = EXIT_REFUSED;
+
+	if (from && to)
+		status = recipients ? age_encrypt(from, to, recipients) :
+				      age_decrypt(from, to, identity, name);
+	stream_close(&from);
+	return take_contents(to, status, out);
+}
+
+int age_encrypt_bytes(struct bytes in, const char *recipients, struct secure_blob *out)
+{
+	return transform(in, recipients, NULL, NULL, out);
+}
+
+int age_decrypt_bytes(struct bytes in, FILE *identity, const char *name, struct secure_blob *out)
+{
+	return transform(in, NULL, identity, name, out);
+}
+
 bool age_detect(FILE *f)
 {
 	char start[32] = "";
+	bool is = stream_read_at(f, start, sizeof(start) - 1, 0) &&
+		  (bytes_has_prefix(bytes_str(start), bytes_str("age-encryption.org/")) ||
+		   bytes_has_prefix(bytes_str(start), bytes_str("-----BEGIN AGE ENCRYPTED")));
 
-	return pread(fileno(f), start, sizeof(start) - 1, 0) > 0 &&
-	       (bytes_has_prefix(bytes_str(start), bytes_str("age-encryption.org/")) ||
-		bytes_has_prefix(bytes_str(start), bytes_str("-----BEGIN AGE ENCRYPTED")));
+	rewind(f);
+	return is;
+}
+
+/* A wrong key fails before anything is written. */
+static bool decrypt_as_account(FILE *in, FILE *out)
+{
+	bool quiet = failure_options.quiet, done;
+	FILE *identity = account_key_identity();
+
+	failure_options.quiet = true;
+	done = !age_decrypt(in, out, identity, "");
+	failure_options.quiet = quiet;
+	stream_close(&identity);
+	return done;
 }
 
 int age_open_input(const char *path, FILE *identity, FILE **out)
@@ -125,7 +219,9 @@ int age_open_input(const char *path, FILE *identity, FILE **out)
 	if (status != EXIT_OK || !age_detect(encrypted))
 		return status;
 	*out = NULL;
-	status = stream_temp_file(out) ?: age_decrypt(encrypted, *out, identity, path);
+	status = spool_open(out);
+	if (status == EXIT_OK && (identity || !decrypt_as_account(encrypted, *out)))
+		status = age_decrypt(encrypted, *out, identity, path);
 	fclose(encrypted);
 	if (status != EXIT_OK)
 		stream_close(out);

@@ -216,27 +216,18 @@ int authority_archive(struct secure_blob *out)
 static int transform(struct bytes data, const char *recipients, FILE *identity,
 		     struct secure_blob *out)
 {
-	FILE *from = age_memory_file(data), *to = age_memory_file(bytes_str(""));
-	uint8_t buffer[DESIRED_VALUE_MAX];
-	int status = EXIT_REFUSED;
-	ssize_t len;
+	struct secure_blob result;
+	int status = recipients ? age_encrypt_bytes(data, recipients, &result) :
+				  age_decrypt_bytes(data, identity, "the certificate authority",
+						    &result);
 
-	if (from && to)
-		status = recipients ? age_encrypt(from, to, recipients) :
-				      age_decrypt(from, to, identity, "the certificate authority");
-	if (status == EXIT_OK) {
-		len = pread(fileno(to), buffer, sizeof(buffer), 0);
-		if (len < 0 || (size_t)len + sizeof(struct sealed_header) > sizeof(buffer))
-			status = fail(EXIT_REFUSED,
-				      "the certificate authority is larger than %d KiB; "
-				      "save it with \"xosctl backup FILE encrypt KEY\"",
-				      DESIRED_VALUE_MAX / 1024);
-		else
-			status = archive_append(out, bytes_of(buffer, (size_t)len));
-	}
-	explicit_bzero(buffer, sizeof(buffer));
-	stream_close(&from);
-	stream_close(&to);
+	if (status == EXIT_OK && result.len + sizeof(struct sealed_header) > DESIRED_VALUE_MAX)
+		status = fail(EXIT_REFUSED,
+			      "the certificate authority is larger than %d KiB; "
+			      "save it with \"xosctl backup FILE encrypt KEY\"",
+			      DESIRED_VALUE_MAX / 1024);
+	status = status ?: archive_append(out, bytes_of(result.data, result.len));
+	secure_blob_wipe(&result);
 	return status;
 }
 

@@ -10,6 +10,8 @@
 
 #include "xosctl.h"
 
+#define BACKUP_ASIDE ".incomplete"
+
 /* A key with its memory; as an end, the empty one stands for "there is none". */
 struct backup_key {
 	size_t len;
@@ -26,9 +28,10 @@ struct backup_range {
  * struct backup_file - a file that is written or read
  * @f: file
  * @sum: CRC-32C of what was put or got
- * @spooled: @f is a temporary file, which backup_close() copies to a stream or encrypts
+ * @spooled: @f is a spool, which backup_close() copies to a stream or encrypts
  * @recipients: the keys to encrypt it to, or NULL
  * @target: otherwise, the file that it replaces
+ * @aside: add BACKUP_ASIDE to that name, so that an incomplete backup replaces no earlier one
  */
 struct backup_file {
 	FILE *f;
@@ -36,6 +39,7 @@ struct backup_file {
 	bool spooled;
 	const char *recipients;
 	char target[PATH_MAX];
+	bool aside;
 };
 
 static inline struct bytes backup_key_of(const struct backup_key *k)
@@ -63,6 +67,10 @@ int backup_create(struct backup_file *f, const char *path);
 /* The same. Unless @recipients is empty, only encrypted data reaches the directory of @path. */
 int backup_create_for(struct backup_file *f, const char *path, const char *recipients);
 int backup_put(struct backup_file *f, struct bytes data);
+/* Discard what was put. Return: 0 or -errno. */
+int backup_restart(struct backup_file *f);
+/* Return: 0 or -errno. */
+int backup_sync(struct backup_file *f);
 
 /* The checksum, and everything onto the disk. Return: 0 or -errno. */
 int backup_finish(struct backup_file *f);
@@ -75,6 +83,13 @@ int backup_write_status(const struct backup_file *f, int err);
  * output, later results go to standard error. Return: @status, or that of a failure.
  */
 int backup_close(struct backup_file *f, const char *path, int status);
+
+/*
+ * backup_close() for a backup that may lack something (lack.h). Unless that is @accepted, it is put
+ * beside an existing file. *@path is then set to its name.
+ */
+int backup_close_lacking(struct backup_file *f, const char **path, int status, const char *lacks,
+			 bool accepted);
 
 /**
  * backup_next() - read the next message

@@ -16,6 +16,8 @@
 #include "agent.h"
 #include "backup/age.h"
 #include "backup/keys.h"
+#include "backup/spool.h"
+#include "scratch.h"
 #include "stream.h"
 #include "cmd/text.h"
 
@@ -82,7 +84,7 @@ int backup_create(struct backup_file *f, const char *path)
 
 	*f = (struct backup_file){ .spooled = stream_is_output(path) };
 	if (f->spooled)
-		return stream_check_binary(path) ?: stream_temp_file(&f->f);
+		return stream_check_binary(path) ?: spool_open(&f->f);
 	status = stream_target(path, f->target);
 	if (status != EXIT_OK)
 		return status;
@@ -103,7 +105,7 @@ int backup_create_for(struct backup_file *f, const char *path, const char *recip
 	if (!*recipients)
 		return backup_create(f, path);
 	*f = (struct backup_file){ .spooled = true, .recipients = recipients };
-	return stream_check_binary(path) ?: stream_temp_file(&f->f);
+	return stream_check_binary(path) ?: spool_open(&f->f);
 }
 
 int backup_write_status(const struct backup_file *f, int err)
@@ -119,14 +121,32 @@ int backup_put(struct backup_file *f, struct bytes data)
 	return !data.len || fwrite(data.data, 1, data.len, f->f) == data.len ? 0 : -errno;
 }
 
+int backup_restart(struct backup_file *f)
+{
+	FILE *empty;
+
+	f->sum = 0;
+	rewind(f->f);
+	if (!f->spooled)
+		return ftruncate(fileno(f->f), 0) ? -errno : 0;
+	if (spool_open(&empty))
+		return -EIO;
+	fclose(f->f);
+	f->f = empty;
+	return 0;
+}
+
+int backup_sync(struct backup_file *f)
+{
+	return fflush(f->f) || (!f->spooled && fsync(fileno(f->f))) ? -errno : 0;
+}
+
 int backup_finish(struct backup_file *f)
 {
 	uint8_t sum[SUM_LEN];
 
 	be32_store(sum, f->sum);
-	if (fwrite(sum, 1, sizeof(sum), f->f) != sizeof(sum) || fflush(f->f))
-		return -errno;
-	return !f->spooled && fsync(fileno(f->f)) ? -errno : 0;
+	return fwrite(sum, 1, sizeof(sum), f->f) == sizeof(sum) ? backup_sync(f) : -errno;
 }
 
 /* Make the rename of @f to @path durable. Return: 0 or an errno. */
@@ -148,7 +168,8 @@ static int sync_directory(const struct backup_file *f, const char *path)
 
 static int rename_into_place(struct backup_file *f, const char *path)
 {
-	int err = rename(backup_part_path(path), path) ? errno : 0;
+	const char *name = f->aside ? scratch_printf("%s" BACKUP_ASIDE, path) : path;
+	int err = rename(backup_part_path(path), name) ? errno : 0;
 
 	if (err)
 		unlink(backup_part_path(path));
@@ -184,12 +205,26 @@ int backup_close(struct backup_file *f, const char *path, int status)
 		return deliver(f, path, status);
 	status = backup_create(&out, path);
 	if (status == EXIT_OK) {
-		status = age_encrypt(f->f, out.f, f->recipients);
-		if (status == EXIT_OK && !out.spooled && fsync(fileno(out.f)))
-			status = backup_write_status(&out, -errno);
+		out.aside = f->aside;
+		status = age_encrypt(f->f, out.f, f->recipients) ?:
+				 backup_write_status(&out, backup_sync(&out));
 		status = deliver(&out, path, status);
 	}
 	fclose(f->f);
+	return status;
+}
+
+int backup_close_lacking(struct backup_file *f, const char **path, int status, const char *lacks,
+			 bool accepted)
+{
+	char target[PATH_MAX];
+	struct stat st;
+
+	f->aside = status == EXIT_OK && lacks && !accepted && !stream_is_output(*path) &&
+		   !stat(*path, &st) && S_ISREG(st.st_mode) && st.st_size;
+	status = backup_close(f, *path, status);
+	if (status == EXIT_OK && f->aside && !stream_target(*path, target))
+		*path = scratch_printf("%s" BACKUP_ASIDE, target);
 	return status;
 }
 

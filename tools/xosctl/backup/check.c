@@ -9,7 +9,6 @@
 #include <common/base/be.h>
 #include <pubsub/retain.h>
 
-#include "authority.h"
 #include "progress.h"
 
 /* Incomplete objects that are named; -d names all. */
@@ -41,7 +40,8 @@ struct elements_found check_collection(struct backup_index *ix, const struct red
 	struct backup_item item;
 
 	range_of_elements(&elements, &v->id);
-	index_for_each(ix, &elements, item) {
+	index_for_each_key(ix, &elements, item)
+	{
 		struct bytes field =
 			bytes_of(item.key.b + REDIS_ELEM_PREFIX, item.key.len - REDIS_ELEM_PREFIX);
 
@@ -175,7 +175,7 @@ struct desired_state *check_desired(struct backup_index *ix)
 	struct backup_item item;
 
 	if (index_get(ix, bytes_of(DESIRED_KEY, DESIRED_KEY_LEN), &item) &&
-	    desired_state_decode(item.value, &s))
+	    desired_state_decode(ix->desired.len ? ix->desired : item.value, &s))
 		*ix->status = fail(EXIT_REFUSED,
 				   "%s: the desired state is damaged, or is from a later release",
 				   ix->name);
@@ -252,88 +252,4 @@ void backup_check(struct backup_index *ix, const struct backup_range *range, boo
 	check_keys(ix, range, report);
 	if (system && ix->header.system)
 		check_system(ix, report);
-}
-
-static void print_report(const struct backup_index *ix, const struct backup_report *report)
-{
-	char text[RANGE_TEXT_MAX];
-
-	print_open_object(NULL);
-	print_uint(PRINT_ANY, "format", "format %s", ix->header.version);
-	print_text(", %s", range_text(&ix->header.range, text));
-	print_bytes(PRINT_JSON, "prefix", NULL, backup_key_of(&ix->header.range.from));
-	print_uint(PRINT_ANY, "items", ": %s items", report->items);
-	print_bool(PRINT_JSON, "moment", NULL, ix->moment);
-	print_text(ix->moment ? ", all from one moment" : ", not from one moment");
-	print_break();
-	print_bool(PRINT_JSON, "system", NULL, ix->header.system);
-	if (ix->header.system) {
-		print_uint(PRINT_ANY, "rules", "%s permission rules", report->rules);
-		print_uint(PRINT_ANY, "namespaces", ", %s namespaces", report->namespaces);
-		print_uint(PRINT_ANY, "topics", ", %s topics", report->topics);
-		print_uint(PRINT_ANY, "messages", " with %s messages", report->messages);
-		print_uint(PRINT_ANY, "subscriptions", ", %s subscriptions", report->subscriptions);
-		print_uint(PRINT_JSON, "desired", NULL, report->desired);
-		if (report->desired) {
-			print_break();
-			print_text("%" PRIu64 " entries of the desired state", report->desired);
-		}
-	} else {
-		print_text("does not restore permissions, namespaces, topics or subscriptions");
-	}
-	print_uint(PRINT_JSON, "incomplete", NULL, report->incomplete);
-	print_uint(PRINT_JSON, "gaps", NULL, report->gaps);
-	print_close_object();
-	print_nl();
-}
-
-/* "init from" needs the sealed copy unless the backup has the authority itself. */
-static int check_authority(struct backup_index *ix, FILE *identity)
-{
-	struct desired_state *state = check_desired(ix);
-	const struct desired_entry *sealed = state ? desired_find(state, SEALED_KIND, SEALED_NAME) :
-						     NULL;
-	struct secure_blob archive = { NULL, 0 };
-	struct backup_item item;
-	int status = index_get(ix, BACKUP_KEY_ARCHIVE, &item) ?
-			     archive_append(&archive, item.value) :
-			     *ix->status;
-
-	if (!status && sealed && !archive_has_authority(&archive) &&
-	    authority_unseal(sealed->value, identity, &archive))
-		status = fail(
-			EXIT_REFUSED,
-			"%s: the authority needs another key that the schedule has had; add that to the identity file. For later backups, run \"xosctl backup schedule authority\"",
-			ix->name);
-	if (!status && state && authority_is_retired(&archive, NULL, state))
-		fprintf(stderr,
-			"Warning: %s has a retired certificate authority, so \"xosctl init from\" also needs "
-			"the current one.\n",
-			ix->name);
-	secure_blob_wipe(&archive);
-	free(state);
-	return status;
-}
-
-int backup_verify(FILE *f, const char *path, FILE *identity, struct desired_state **saved)
-{
-	int status = EXIT_OK;
-	struct backup_index ix = { .name = path, .status = &status };
-	struct backup_report report;
-
-	index_open(&ix, f);
-	backup_check(&ix, &ix.header.range, true, &report);
-	if (!status)
-		print_report(&ix, &report);
-	if (!status && saved)
-		*saved = check_desired(&ix);
-	if (!status && (report.incomplete || report.gaps))
-		status = fail(EXIT_REFUSED,
-			      "%s: the backup lacks data (incomplete objects: %" PRIu64
-			      ", key ranges without data: %" PRIu64 ")",
-			      path, report.incomplete, report.gaps);
-	if (!status && identity)
-		status = check_authority(&ix, identity);
-	index_close(&ix);
-	return status;
 }

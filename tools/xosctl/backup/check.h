@@ -64,8 +64,8 @@ int check_topic(struct backup_index *ix, const struct backup_item *item,
 /* The desired state in the backup, for free(). NULL if there is none, or after an error. */
 struct desired_state *check_desired(struct backup_index *ix);
 
-/* "xosctl backup verify FILE". @saved, unless NULL, gets check_desired(). Return: an enum xosctl_exit. */
-int backup_verify(FILE *f, const char *path, FILE *identity, struct desired_state **saved);
+/* verify.c: the words after "xosctl backup verify". Return: an enum xosctl_exit. */
+int backup_verify(struct args *args);
 
 /* Print "xosctl: ..." to standard error. */
 __attribute__((format(printf, 1, 2))) void backup_notice(const char *fmt, ...);

@@ -11,7 +11,7 @@
 /**
  * struct child - one process
  * @in: its standard input, read from the start; NULL for none
- * @out: its standard output; NULL discards it
+ * @out: its standard output; NULL discards it. Neither stream needs a descriptor
  * @progress: if set, the process is killed when the result stays the same for @stall_ms
  * @stall_ms: see @progress
  * @error: after a failure, the last message on its standard error, as printable ASCII

@@ -89,6 +89,18 @@ static int decode_fixed(struct bytes data, struct backup_header *h)
 	return flags & ~(FLAG_SYSTEM | FLAG_PARTIAL) || h->gaps_n > BACKUP_GAPS_MAX ? -EBADMSG : 0;
 }
 
+bool format_detect(FILE *f)
+{
+	char start[AT_VERSION];
+	bool is;
+
+	rewind(f);
+	is = fread(start, 1, sizeof(start), f) == sizeof(start) &&
+	     !memcmp(start, MAGIC, sizeof(start));
+	rewind(f);
+	return is;
+}
+
 int format_read_header(struct backup_file *f, struct backup_header *h)
 {
 	uint8_t fixed[FIXED_LEN];

@@ -9,7 +9,8 @@
  *	ctl-done			error 0 if all items are from one moment
  *	CRC-32C of the above (4)
  *
- * The readers of earlier versions are in migrate/.
+ * Version 5 has added the items of secrets.h and vnodes.h, which an earlier release would skip without
+ * notice. A file of version 4 needs no conversion. The readers of earlier versions are in migrate/.
  */
 #ifndef _XOS_XOSCTL_BACKUP_FORMAT_H
 #define _XOS_XOSCTL_BACKUP_FORMAT_H
@@ -18,7 +19,7 @@
 
 #include "backup/backup.h"
 
-#define BACKUP_VERSION	4
+#define BACKUP_VERSION	5
 #define BACKUP_GAPS_MAX 65536
 
 /*
@@ -28,6 +29,9 @@
 #define BACKUP_KEY(name)    bytes_of(DHT_RESERVED name, DHT_RESERVED_LEN + sizeof(name) - 1)
 #define BACKUP_KEY_REPLICAS BACKUP_KEY("backup/replicas")
 #define BACKUP_KEY_ARCHIVE  BACKUP_KEY("backup/archive")
+/* See secrets.h. */
+#define BACKUP_KEY_SECRETS  BACKUP_KEY("backup/secrets")
+#define BACKUP_KEY_WITHHELD BACKUP_KEY("backup/withheld")
 
 /**
  * struct backup_header - the beginning of a file
@@ -54,6 +58,9 @@ struct backup_header {
 [[nodiscard]] int format_write_range(struct backup_file *f, const struct backup_range *r);
 [[nodiscard]] int format_write_item(struct backup_file *f, struct bytes key, struct bytes value);
 [[nodiscard]] int format_write_end(struct backup_file *f, bool moment);
+
+/* Does @f begin as a file of version 2 or later? It is rewound. */
+bool format_detect(FILE *f);
 
 /* Return: 0; -EPROTONOSUPPORT for a later @h->version; -EBADMSG; -ENOMEM. */
 int format_read_header(struct backup_file *f, struct backup_header *h);

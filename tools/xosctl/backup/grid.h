@@ -16,6 +16,7 @@
  * @dry_run: writes are discarded
  * @guard: if set, must return EXIT_OK before each batch of writes
  * @changed: a write has been sent
+ * @lacks: see lack.h
  * @steps: pending writes
  * @n: how many
  * @system: they write reserved keys
@@ -28,6 +29,7 @@ struct grid {
 	bool dry_run;
 	int (*guard)(void);
 	bool changed;
+	const char *lacks;
 	struct wire_ctl_txn_step steps[BATCH_STEPS_MAX];
 	uint32_t n;
 	bool system;

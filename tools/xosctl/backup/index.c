@@ -4,13 +4,19 @@
 #include <errno.h>
 #include <sqlite3.h>
 #include <stdlib.h>
-#include <sys/mman.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include <common/base/crc32c.h>
 
 #include "migrate/format3.h"
+#include "spool.h"
+#include "stream.h"
+
+/* Each struct backup_item has its own, because several can be in use at once. */
+struct large_value {
+	struct large_value *next;
+	const struct backup_item *owner;
+	uint8_t *data;
+};
 
 static const char schema[] =
 	"PRAGMA journal_mode = OFF; PRAGMA cache_size = -32768; BEGIN;"
@@ -143,7 +149,7 @@ void index_open(struct backup_index *ix, FILE *f)
 		return;
 	}
 	/* The empty name gives a private database that is in memory until it outgrows its cache. */
-	res = sqlite3_open("", &ix->db);
+	res = sqlite3_open_v2("", &ix->db, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, spool_vfs());
 	if (res == SQLITE_OK)
 		res = sqlite3_exec(ix->db, schema, NULL, NULL, NULL);
 	for (int i = 0; i < QUERIES && res == SQLITE_OK; i++)
@@ -162,34 +168,42 @@ void index_close(struct backup_index *ix)
 	for (int i = 0; i < QUERIES; i++)
 		sqlite3_finalize(ix->query[i]);
 	sqlite3_close(ix->db);
-	if (ix->map.data)
-		munmap((void *)ix->map.data, ix->map.len);
+	for (struct large_value *v = ix->large, *next; v; v = next) {
+		next = v->next;
+		free(v->data);
+		free(v);
+	}
 	free(ix->header.gaps);
+}
+
+static uint8_t *large_memory(struct backup_index *ix, const struct backup_item *item, size_t len)
+{
+	struct large_value *v = ix->large;
+
+	while (v && v->owner != item)
+		v = v->next;
+	if (!v) {
+		v = malloc(sizeof(*v));
+		if (!v)
+			return NULL;
+		*v = (struct large_value){ .next = ix->large, .owner = item };
+		ix->large = v;
+	}
+	free(v->data);
+	v->data = malloc(len);
+	return v->data;
 }
 
 static bool value_read(struct backup_index *ix, off_t at, size_t len, struct backup_item *item)
 {
-	int fd = fileno(ix->file.f);
-	struct stat st;
+	uint8_t *to = len <= sizeof(item->data) ? item->data : large_memory(ix, item, len);
 
-	item->value = bytes_of(item->data, len);
-	if (len <= sizeof(item->data))
-		return pread(fd, item->data, len, at) == (ssize_t)len;
-	if (fstat(fd, &st) || st.st_size < at + (off_t)len)
-		return false;
-	if (!ix->map.data) {
-		void *map = mmap(NULL, (size_t)st.st_size, PROT_READ, MAP_SHARED, fd, 0);
-
-		if (map == MAP_FAILED)
-			return false;
-		ix->map = bytes_of(map, (size_t)st.st_size);
-	}
-	item->value.data = ix->map.data + at;
-	return (size_t)at + len <= ix->map.len;
+	item->value = bytes_of(to, len);
+	return to && (!len || stream_read_at(ix->file.f, to, len, at));
 }
 
 static bool seek(struct backup_index *ix, struct bytes from, const struct backup_range *r,
-		 struct backup_item *item)
+		 struct backup_item *item, bool with_value)
 {
 	sqlite3_stmt *q = query(ix, QUERY_SEEK, from);
 	struct bytes key;
@@ -203,6 +217,9 @@ static bool seek(struct backup_index *ix, struct bytes from, const struct backup
 		return false;
 	backup_key_set(&item->key, key);
 	len = (size_t)sqlite3_column_int(q, 2);
+	item->value = (struct bytes){ .len = len };
+	if (!with_value)
+		return true;
 	if (value_read(ix, sqlite3_column_int64(q, 1), len, item) &&
 	    crc32c(0, item->value.data, len) == sqlite3_column_int64(q, 3))
 		return true;
@@ -212,12 +229,23 @@ static bool seek(struct backup_index *ix, struct bytes from, const struct backup
 
 bool index_first(struct backup_index *ix, const struct backup_range *r, struct backup_item *item)
 {
-	return !*ix->status && seek(ix, backup_key_of(&r->from), r, item);
+	return !*ix->status && seek(ix, backup_key_of(&r->from), r, item, true);
 }
 
 bool index_next(struct backup_index *ix, const struct backup_range *r, struct backup_item *item)
 {
-	return key_advance(&item->key) && seek(ix, backup_key_of(&item->key), r, item);
+	return key_advance(&item->key) && seek(ix, backup_key_of(&item->key), r, item, true);
+}
+
+bool index_first_key(struct backup_index *ix, const struct backup_range *r,
+		     struct backup_item *item)
+{
+	return !*ix->status && seek(ix, backup_key_of(&r->from), r, item, false);
+}
+
+bool index_next_key(struct backup_index *ix, const struct backup_range *r, struct backup_item *item)
+{
+	return key_advance(&item->key) && seek(ix, backup_key_of(&item->key), r, item, false);
 }
 
 bool index_get(struct backup_index *ix, struct bytes key, struct backup_item *item)

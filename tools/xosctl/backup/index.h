@@ -20,7 +20,8 @@ enum index_query { QUERY_PUT, QUERY_CLEAR, QUERY_SEEK, QUERY_ADD_ID, QUERY_HAS_I
  * @header: of the file
  * @moment: all items are from one moment
  * @file: the file
- * @map: the file, mapped once a value above WIRE_CTL_VALUE_MAX is read
+ * @desired: the desired state with its secrets, once secrets_open() has decrypted them
+ * @large: memory for the values above WIRE_CTL_VALUE_MAX
  * @db: the index
  * @query: its prepared statements
  */
@@ -30,12 +31,13 @@ struct backup_index {
 	struct backup_header header;
 	bool moment;
 	struct backup_file file;
-	struct bytes map;
+	struct bytes desired;
+	struct large_value *large;
 	struct sqlite3 *db;
 	struct sqlite3_stmt *query[QUERIES];
 };
 
-/* A copy of an item. @value points into @data, or into the mapped file if it is longer. */
+/* A copy of an item. @value points into @data, or into memory of the index if it is longer. */
 struct backup_item {
 	struct backup_key key;
 	struct bytes value;
@@ -52,6 +54,16 @@ void index_close(struct backup_index *ix);
 bool index_get(struct backup_index *ix, struct bytes key, struct backup_item *item);
 bool index_first(struct backup_index *ix, const struct backup_range *r, struct backup_item *item);
 bool index_next(struct backup_index *ix, const struct backup_range *r, struct backup_item *item);
+
+/* The same without reading the values: @item->value has only its length. */
+bool index_first_key(struct backup_index *ix, const struct backup_range *r,
+		     struct backup_item *item);
+bool index_next_key(struct backup_index *ix, const struct backup_range *r,
+		    struct backup_item *item);
+
+#define index_for_each_key(ix, range, item)                                         \
+	for (bool found_##item = index_first_key(ix, range, &(item)); found_##item; \
+	     found_##item = index_next_key(ix, range, &(item)))
 
 #define index_for_each(ix, range, item)                                         \
 	for (bool found_##item = index_first(ix, range, &(item)); found_##item; \

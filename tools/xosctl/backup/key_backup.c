@@ -27,18 +27,25 @@
 #include "backup/authority.h"
 #include "backup/check.h"
 #include "backup/grid.h"
+#include "backup/grid_key.h"
+#include "backup/lack.h"
 #include "backup/migrate/format3.h"
 #include "backup/scheduled.h"
+#include "backup/secrets.h"
+#include "backup/vnodes.h"
+#include "cmd/problems.h"
 #include "config/replicas.h"
 #include "confirm.h"
 #include "desired.h"
 #include "identity/revoke.h"
-#include "vnode/vnode_backup.h"
 #include "progress.h"
+#include "scratch.h"
 #include "stream.h"
 #include "usage.h"
+#include "vnode/deploy.h"
 
-#define FILE_USAGE "FILE [ prefix KEY ] [ strict ] [ encrypt RECIPIENT ]..."
+#define FILE_USAGE \
+	"FILE [ prefix KEY ] [ no-vnodes ] [ strict ] [ partial ] [ encrypt RECIPIENT ]..."
 
 #define PART_ITEMS    256
 /* How often all is read, at most; then the file tells of no single moment. */
@@ -51,6 +58,8 @@
 #define PIN_AGAIN_S   10
 /* In the place of an exit status: the snapshot is lost, and nothing was said of it. */
 #define SNAPSHOT_LOST (-1)
+/* Five times the interval at which xosd tries to report a pending restore. */
+#define RESTORE_REPORT_MS 500
 
 /**
  * struct part - keys that were read together
@@ -97,6 +106,8 @@ struct collection {
  * @sum: see struct part
  * @last: last key
  * @value: its value, in @data
+ * @desired: the desired state, which is in no part; in scratch memory
+ * @any_keys: there was an item that is no reserved key
  * @file: the backup
  * @parts: all parts so far
  * @parts_end: where the next one is linked
@@ -117,6 +128,8 @@ struct reading {
 	uint64_t sum;
 	struct backup_key last;
 	struct bytes value;
+	struct bytes desired;
+	bool any_keys;
 	struct backup_file *file;
 	struct part *parts;
 	struct part **parts_end;
@@ -186,7 +199,12 @@ static int item_read(void *ctx, uint16_t type, struct bytes msg)
 	memcpy(r->data + r->len, msg.data, msg.len);
 	r->value = bytes_of(r->data + r->len + (m.value.len ? m.value.data - msg.data : 0),
 			    m.value.len);
-	r->len += msg.len;
+	/* Its secrets must not reach the file as they are. */
+	if (bytes_eq(m.key, bytes_of(DESIRED_KEY, DESIRED_KEY_LEN)))
+		r->desired = scratch_copy(m.value);
+	else
+		r->len += msg.len;
+	r->any_keys |= !dht_key_reserved(m.key);
 	r->items++;
 	progress_show("backup: %" PRIu64 " items read", ++r->total);
 	be64_store(version, m.version);
@@ -385,31 +403,20 @@ static void reading_free(struct reading *r)
 	free(r->data);
 }
 
-static void say_done(uint64_t items, uint64_t changed)
-{
-	print_open_object(NULL);
-	print_uint(PRINT_ANY, "items", "%s items", items);
-	print_bool(PRINT_JSON, "moment", NULL, !changed);
-	if (!changed)
-		print_text(", all as they were at one moment");
-	else
-		print_text(", each as it was at some moment: %" PRIu64
-			   " parts still changed when they were read for the last time",
-			   changed);
-	print_close_object();
-	print_nl();
-}
-
 /**
  * struct job - a backup
  * @path: of its file
  * @recipients: the keys to encrypt it to; may be empty
  * @header: what it is of
  * @archive: the authority and the trust records, if it is encrypted
- * @strict: it has to be of one moment, and complete
- * @restoring: a pending restore was found, and the user has been warned
+ * @strict: an incomplete backup is discarded
+ * @partial: an incomplete backup is a success
+ * @no_vnodes: leave the virtual nodes out
+ * @restoring: a machine with a pending restore, of which the user has been warned; or NULL
  * @snapshots: that may still be tried
  * @changed: parts that changed in the last pass
+ * @vnodes: virtual nodes in the file
+ * @lacks: see lack.h
  * @report: what the file contains
  */
 struct job {
@@ -418,11 +425,30 @@ struct job {
 	struct backup_header header;
 	struct secure_blob archive;
 	bool strict;
-	bool restoring;
+	bool partial;
+	bool no_vnodes;
+	const char *restoring;
 	int snapshots;
 	uint64_t changed;
+	uint32_t vnodes;
+	const char *lacks;
 	struct backup_report report;
 };
+
+static void say_done(const struct job *job)
+{
+	print_open_object(NULL);
+	print_uint(PRINT_ANY, "items", "%s items", job->report.items);
+	print_bool(PRINT_JSON, "moment", NULL, !job->changed);
+	print_text(job->changed ? ", each as it was at some moment" :
+				  ", all as they were at one moment");
+	if (job->vnodes)
+		print_uint(PRINT_ANY, "vnodes",
+			   job->vnodes > 1 ? "; %s virtual nodes" : "; %s virtual node",
+			   job->vnodes);
+	print_close_object();
+	print_nl();
+}
 
 static int read_all(struct reading *r, struct job *job)
 {
@@ -460,9 +486,13 @@ static int check_file(struct job *job, FILE *f)
 	index_open(&ix, f);
 	backup_check(&ix, &job->header.range, true, &job->report);
 	index_close(&ix);
-	if (status == EXIT_OK && job->report.incomplete && job->strict)
-		return fail(EXIT_REFUSED, "%" PRIu64 " objects are incomplete; %s was not written",
-			    job->report.incomplete, job->path);
+	if (job->report.incomplete)
+		lack_add(&job->lacks, "%" PRIu64 " objects in it are incomplete: %s",
+			 job->report.incomplete,
+			 job->changed ? "they changed while they were read" :
+					"they are damaged in the grid; delete or restore them");
+	if (status == EXIT_OK && job->lacks && job->strict)
+		return fail(EXIT_REFUSED, "%s was not written: %s", job->path, job->lacks);
 	return status;
 }
 
@@ -480,35 +510,73 @@ static int write_grid_items(struct backup_file *f, const struct secure_blob *arc
 	return backup_write_status(f, err);
 }
 
-static int check_target(const struct job *job, const struct desired_state *state)
+static int check_target(const struct job *job)
 {
-	const char *machine = backups_pending_restore(state)->name;
 	struct stat st;
 
-	if (job->strict)
-		return backup_check_restored(state);
 	/* It may be the file that "init from" has read. */
-	if (strcmp(job->path, "-") != 0 && !stat(job->path, &st) && S_ISREG(st.st_mode) &&
-	    st.st_size)
-		return fail(
-			EXIT_REFUSED,
-			"%s has not finished restoring the grid, so %s is not replaced; wait, "
-			"name a new file, or run \"xosctl init abandon\" if that machine is lost",
-			machine, job->path);
-	return confirm_or_warn(
-		"%s has not finished restoring the grid, so this backup may be incomplete.",
-		machine);
+	if (job->strict || (strcmp(job->path, "-") != 0 && !stat(job->path, &st) &&
+			    S_ISREG(st.st_mode) && st.st_size))
+		return fail(EXIT_REFUSED,
+			    "%s has not finished restoring the grid, so %s is not %s; wait, or run "
+			    "\"xosctl init abandon\" if that machine is lost",
+			    job->restoring, job->path, job->strict ? "written" : "replaced");
+	return confirm("%s has not finished restoring the grid, so this backup is incomplete.",
+		       job->restoring);
+}
+
+static void find_restore(void *machine, const struct problem *p)
+{
+	const char *text = scratch_text(p->text), *end = strstr(text, BACKUP_RESTORE_PROBLEM);
+
+	if (end && bytes_eq(p->name, bytes_str("backup")))
+		*(const char **)machine = scratch_text(bytes_of(text, (size_t)(end - text)));
 }
 
 static int check_restoring(struct job *job)
 {
 	struct desired_state *state = NULL;
-	int status = job->restoring ? EXIT_OK : desired_read_if_allowed(&state);
+	int status;
 
-	if (state && backups_pending_restore(state)) {
-		job->restoring = true;
-		status = check_target(job, state);
-	}
+	if (job->restoring)
+		return EXIT_OK;
+	status = desired_read_if_allowed(&state);
+	if (state && backups_pending_restore(state))
+		job->restoring = scratch_printf("%s", backups_pending_restore(state)->name);
+	/* A user who is no operator sees only the agent's report. */
+	if (status == EXIT_OK && !state)
+		problems_visit(true, find_restore, &job->restoring);
+	free(state);
+	return job->restoring ? check_target(job) : status;
+}
+
+/* A rebuilt grid reports its restore just after it begins to serve, and is empty until then. */
+static int check_restoring_again(struct job *job, const struct reading *r)
+{
+	if (!r->any_keys && !job->restoring)
+		pause_ms(RESTORE_REPORT_MS);
+	return check_restoring(job);
+}
+
+/* The desired state and its virtual nodes. @encoded is empty if the user may not read the secrets. */
+static int write_desired(struct backup_file *f, struct job *job, struct bytes encoded)
+{
+	struct desired_state *state = NULL;
+	int status = encoded.len ? EXIT_OK : desired_read_if_allowed(&state);
+
+	if (encoded.len && desired_state_decode(encoded, &state))
+		return fail(EXIT_REFUSED, "cannot decode the grid's desired state");
+	if (!state)
+		return status;
+	if (!encoded.len && state->n && !local_reachable())
+		lack_add(&job->lacks, "only root can save the users, settings and secrets");
+	if (encoded.len && *job->recipients)
+		status = backup_write_status(
+			f, format_write_item(f, bytes_of(DESIRED_KEY, DESIRED_KEY_LEN), encoded));
+	else if (encoded.len)
+		status = secrets_seal(f, state);
+	if (status == EXIT_OK && !job->no_vnodes)
+		status = vnodes_write(f, state, &job->vnodes, &job->lacks);
 	free(state);
 	return status;
 }
@@ -521,13 +589,21 @@ static int backup_to(struct backup_file *f, struct client *agent, struct job *jo
 	if (status == EXIT_OK && job->snapshots-- > 0 && !pin(&r))
 		status = SNAPSHOT_LOST;
 	/* During the read, a restore may end, or a new grid may begin to serve. */
-	status = status ?: check_restoring(job) ?: read_all(&r, job) ?: check_restoring(job);
+	status = status ?: check_restoring(job) ?: read_all(&r, job);
+	status = status ?: check_restoring_again(job, &r);
 	reading_free(&r);
-	if (status == EXIT_OK && job->header.system)
-		status = write_grid_items(f, &job->archive);
-	if (status == EXIT_OK)
-		status = backup_write_status(f, format_write_end(f, !job->changed));
-	return status == EXIT_OK ? check_file(job, f->f) : status;
+	if (status != EXIT_OK)
+		return status;
+	if (job->restoring)
+		lack_add(&job->lacks, "%s has not finished restoring the grid", job->restoring);
+	if (job->changed)
+		lack_add(
+			&job->lacks,
+			"it is not consistent, because no snapshot was kept and the keys kept changing");
+	if (job->header.system)
+		status = write_grid_items(f, &job->archive) ?: write_desired(f, job, r.desired);
+	status = status ?: backup_write_status(f, format_write_end(f, !job->changed));
+	return status ?: check_file(job, f->f);
 }
 
 static int write_file(struct job *job, struct client *agent)
@@ -537,9 +613,25 @@ static int write_file(struct job *job, struct client *agent)
 
 	do {
 		status = backup_create_for(&f, job->path, job->recipients);
-		if (status == EXIT_OK)
-			status = backup_close(&f, job->path, backup_to(&f, agent, job));
+		if (status != EXIT_OK)
+			break;
+		status = backup_to(&f, agent, job);
+		status = backup_close_lacking(&f, &job->path, status, job->lacks, job->partial);
 	} while (status == SNAPSHOT_LOST);
+	return status;
+}
+
+/* Set *@unexported if the secrets get a key that only the grid has. */
+static int prepare_key(bool *unexported)
+{
+	struct desired_state *state = NULL;
+	int status = desired_read(&state);
+
+	if (status == EXIT_OK && secrets_exist(state)) {
+		*unexported = grid_key_needs_export(state) || !grid_key_current(state);
+		status = grid_key_ensure(state);
+	}
+	free(state);
 	return status;
 }
 
@@ -547,11 +639,14 @@ static int run_job(struct job *job)
 {
 	struct client *agent;
 	int status = agent_open(AGENT_XOSD, &agent);
+	bool unexported = false;
 
 	job->header.system = range_is_all(&job->header.range);
 	status = status ?: check_restoring(job);
 	if (status == EXIT_OK && job->header.system && local_reachable())
-		status = revoke_await_stored();
+		status = revoke_await_stored()	  ?:
+				 *job->recipients ? EXIT_OK :
+						    prepare_key(&unexported);
 	/* Before the snapshot, so that the trust records enrol no user that it lacks. */
 	if (status == EXIT_OK && job->header.system && *job->recipients)
 		status = authority_archive(&job->archive);
@@ -559,70 +654,15 @@ static int run_job(struct job *job)
 	secure_blob_wipe(&job->archive);
 	if (status != EXIT_OK)
 		return status;
-	say_done(job->report.items, job->changed);
+	say_done(job);
 	if (!job->report.items && job->report.topics && !print_options.json)
 		backup_notice("the backup also has %" PRIu64 " topics, which do not count as items",
 			      job->report.topics);
 	if (job->header.system && !*job->recipients)
 		backup_warn_unencrypted();
-	if (!job->report.incomplete)
-		return EXIT_OK;
-	return fail(EXIT_REFUSED,
-		    "%s was written, but %" PRIu64 " objects in it are incomplete: %s", job->path,
-		    job->report.incomplete,
-		    job->changed ? "they changed while they were read; repeat the backup" :
-				   "they are damaged in the grid; delete or restore them");
-}
-
-static int verify_file(const char *path, FILE *identity, struct desired_state **saved)
-{
-	FILE *f;
-	int status = age_open_input(path, identity, &f);
-
-	if (status == EXIT_OK)
-		status = vnode_backup_is(f) ? vnode_backup_verify(f, path) :
-					      backup_verify(f, path, identity, saved);
-	stream_close(&f);
-	return status;
-}
-
-/* The keys list the virtual nodes that the set must have. */
-static int verify_set(const char *dir, FILE *identity)
-{
-	struct desired_state *saved = NULL;
-	char path[PATH_MAX];
-	int status = backup_set_select(dir, NULL, path);
-
-	if (status != EXIT_OK)
-		return status;
-	print_open_array(NULL);
-	status = verify_file(path, identity, &saved);
-	for (const struct desired_entry *e = NULL;
-	     saved && (e = desired_next(saved, VNODE_KIND, e));) {
-		if (backup_set_select(dir, e->name, path) || verify_file(path, identity, NULL))
-			status = EXIT_REFUSED;
-	}
-	print_close_array();
-	free(saved);
-	return status;
-}
-
-static int verify(struct args *args)
-{
-	const char *path = args_next(args);
-	FILE *identity = NULL;
-	int status = EXIT_OK;
-
-	if (!path)
-		return fail(EXIT_SYNTAX, "a file is expected");
-	if (args_match(args, "identity"))
-		status = age_take_identity(args, &identity);
-	status = status ?: args_end(args);
-	if (status == EXIT_OK)
-		status = backup_is_set(path) ? verify_set(path, identity) :
-					       verify_file(path, identity, NULL);
-	stream_close(&identity);
-	return status;
+	if (unexported && !print_options.json)
+		fputs("Warning: " GRID_KEY_ADVICE ".\n", stderr);
+	return lack_report(scratch_printf("%s was written", job->path), job->lacks, job->partial);
 }
 
 /* Alone, or before an option of a backup, these words are no command. */
@@ -631,7 +671,8 @@ static bool match_command(struct args *args, const char *word)
 	struct args rest = *args;
 
 	if (!args_match(&rest, word) || !rest.argc || args_match(&rest, "strict") ||
-	    args_match(&rest, "prefix"))
+	    args_match(&rest, "prefix") || args_match(&rest, "no-vnodes") ||
+	    args_match(&rest, "partial"))
 		return false;
 	*args = rest;
 	return true;
@@ -643,7 +684,10 @@ static int backup(struct args *args)
 	int status = EXIT_OK;
 
 	if (args_match(args, "verify"))
-		return verify(args);
+		return backup_verify(args);
+	if (args->argc && (args->argc == 1 || !usage_has_keyword(FILE_USAGE, args->argv[1])) &&
+	    args_match(args, "key"))
+		return grid_key_command(args);
 	if (match_command(args, "schedule"))
 		return backup_schedule(args);
 	if (match_command(args, "run"))
@@ -659,21 +703,30 @@ static int backup(struct args *args)
 	while (args->argc && status == EXIT_OK) {
 		if (args_match(args, "strict"))
 			job.strict = true;
+		else if (args_match(args, "partial"))
+			job.partial = true;
+		else if (args_match(args, "no-vnodes"))
+			job.no_vnodes = true;
 		else if (args_match(args, "encrypt"))
 			status = age_take_recipients(args, job.recipients);
 		else if (!backup_take_prefix(args, &job.header.range, &status))
 			status = args_end(args);
 	}
+	if (status == EXIT_OK && job.strict && job.partial)
+		return fail(EXIT_SYNTAX, "'strict' and 'partial' exclude each other");
 	return status == EXIT_OK ? run_job(&job) : status;
 }
 
 static const struct command commands[] = {
 	{ "", FILE_USAGE,
-	  "write keys, permissions, namespaces and topics to a file ('-': standard output), as they "
-	  "were at one moment; 'strict' fails if that is not possible",
+	  "write keys, topics, users, settings, services and programs to a file ('-': standard output); "
+	  "'strict' discards an incomplete backup, 'partial' accepts it",
 	  backup },
 	{ "", "verify FILE [ identity FILE ]",
-	  "check that a backup is undamaged and complete; needs no grid", verify },
+	  "check that a backup is undamaged and complete; needs no grid", backup_verify },
+	{ "", GRID_KEY_USAGE,
+	  "save the key that decrypts the secrets in backups; 'renew' first makes a new one",
+	  backup },
 	{ "", "schedule " BACKUP_SCHEDULE_USAGE,
 	  "let the grid back up keys and virtual nodes regularly", backup_schedule },
 	{ "", "schedule { show | off }", "show the schedule and the newest backups, or end it",

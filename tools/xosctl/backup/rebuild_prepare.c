@@ -14,8 +14,11 @@
 #include "check.h"
 #include "confirm.h"
 #include "failure.h"
+#include "lack.h"
+#include "program/program.h"
 #include "restore.h"
 #include "scheduled.h"
+#include "secrets.h"
 #include "stream.h"
 #include "vnode/vnode_backup.h"
 
@@ -25,6 +28,7 @@
  * @identity: the private key, or NULL
  * @dir: the copy
  * @saved: the backup's desired state
+ * @withheld: its secrets could not be decrypted
  * @archive: the backup's authority
  */
 struct rebuild {
@@ -32,6 +36,7 @@ struct rebuild {
 	FILE *identity;
 	char dir[SECURE_PATH_MAX];
 	struct desired_state *saved;
+	bool withheld;
 	struct secure_blob archive;
 };
 
@@ -74,8 +79,10 @@ static int stage_items(const struct rebuild *b, struct backup_index *ix)
 		return status;
 	err = format_write_header(&to, &ix->header);
 	index_for_each(ix, &ix->header.range, item) {
-		if (!err && !bytes_eq(backup_key_of(&item.key), BACKUP_KEY_ARCHIVE))
-			err = format_write_item(&to, backup_key_of(&item.key), item.value);
+		const struct bytes key = backup_key_of(&item.key);
+
+		if (!err && !bytes_eq(key, BACKUP_KEY_ARCHIVE) && !vnodes_own_key(key))
+			err = format_write_item(&to, key, item.value);
 	}
 	status = *ix->status ?: finish(b, to.f, -(err ?: format_write_end(&to, ix->moment)));
 	fclose(to.f);
@@ -108,7 +115,69 @@ static int read_keys(struct rebuild *b, struct backup_index *ix, const struct ba
 							  EXIT_OK;
 }
 
-static int stage_keys(struct rebuild *b)
+static int stage_vnode(struct rebuild *b, const struct saved_vnodes *all, const char *vnode)
+{
+	const struct saved_vnode *v = vnodes_find(all, vnode);
+	char name[SET_FILE_SIZE], path[PATH_MAX];
+	const char *secret = NULL;
+	int status;
+	FILE *f;
+
+	if (v && v->state == SAVED_UNFINISHED)
+		return EXIT_OK;
+	backup_set_file(vnode, name);
+	if (!v || v->state == SAVED_MISSING) {
+		if (!b->setup->partial)
+			return fail(
+				EXIT_REFUSED,
+				"the backup lacks the virtual node %s; give a directory "
+				"that also has the file %s, or add 'partial' to continue without it",
+				vnode, name);
+		backup_notice("the backup lacks the virtual node %s", vnode);
+		return EXIT_OK;
+	}
+	status = vnodes_open(all, vnode, &f, path) ?: vnode_backup_check(f, path);
+	if (status == EXIT_OK && b->withheld)
+		secret = program_backup_missing_secret(f, b->saved);
+	if (secret)
+		lack_add(&b->setup->lacks,
+			 "program %s is restored stopped, because it needs the secret %s", vnode,
+			 secret);
+	status = status ?: stage(b, name, f);
+	stream_close(&f);
+	return status;
+}
+
+static int stage_vnodes(struct rebuild *b, struct backup_index *ix)
+{
+	const struct saved_vnodes all = vnodes_list(b->setup->from, ix, b->identity);
+	int status = *ix->status;
+
+	desired_for_each(e, b->saved, VNODE_KIND)
+		status = status ?: stage_vnode(b, &all, e->name);
+	return status;
+}
+
+static int open_secrets(struct rebuild *b, struct backup_index *ix)
+{
+	const char *withheld = secrets_open_any(ix, b->identity);
+
+	b->withheld = withheld;
+	if (!withheld)
+		return *ix->status;
+	if (b->identity && !b->setup->partial)
+		return fail(
+			EXIT_REFUSED,
+			"the identity does not decrypt the secrets; give the file of \"xosctl backup key export\", or add 'partial' to continue without them");
+	lack_add(
+		&b->setup->lacks,
+		"these need the backup key of the old grid: %s (to add them later, run \"xosctl restore %s secrets-only identity FILE\")",
+		withheld, b->setup->from);
+	return confirm("Without 'identity' and the exported backup key, the grid does not get: %s.",
+		       withheld);
+}
+
+static int stage_backup(struct rebuild *b)
 {
 	char path[PATH_MAX];
 	int status;
@@ -122,31 +191,10 @@ static int stage_keys(struct rebuild *b)
 		return status;
 	index_open(&ix, f);
 	backup_check(&ix, &ix.header.range, true, &report);
-	status = status ?: read_keys(b, &ix, &report) ?: stage_items(b, &ix);
+	status = status ?: open_secrets(b, &ix) ?: read_keys(b, &ix, &report);
+	status = status ?: stage_items(b, &ix) ?: stage_vnodes(b, &ix);
 	index_close(&ix);
 	fclose(f);
-	return status;
-}
-
-static int stage_vnode(const struct rebuild *b, const char *vnode)
-{
-	char name[SET_FILE_SIZE], path[PATH_MAX];
-	int status;
-	FILE *f;
-
-	if (!backup_set_find(b->setup->from, backup_set_file(vnode, name), path)) {
-		if (!b->setup->partial)
-			return fail(
-				EXIT_REFUSED,
-				"the backup lacks the virtual node %s; give a directory "
-				"that also has the file %s, or add 'partial' to continue without it",
-				vnode, name);
-		backup_notice("the backup lacks the virtual node %s", vnode);
-		return EXIT_OK;
-	}
-	status = age_open_input(path, b->identity, &f) ?: vnode_backup_check(f, path);
-	status = status ?: stage(b, name, f);
-	stream_close(&f);
 	return status;
 }
 
@@ -252,12 +300,7 @@ static int prepare(struct rebuild *b, const char *authority_dir)
 			age_take_identity(&(struct args){ 1, (char **)&s->identity }, &b->identity);
 	if (status == EXIT_OK && mkdir(b->dir, 0700))
 		status = fail(EXIT_REFUSED, "%s: %s", b->dir, strerror(errno));
-	status = status ?: stage_keys(b);
-	if (status != EXIT_OK)
-		return status;
-	desired_for_each(e, b->saved, VNODE_KIND)
-		status = status ?: stage_vnode(b, e->name);
-	status = status ?: restore_authority(b, authority_dir);
+	status = status ?: stage_backup(b) ?: restore_authority(b, authority_dir);
 	status =
 		status ?:
 			 authority_install_trust(&b->archive, b->saved, s->config.agent.credentials);

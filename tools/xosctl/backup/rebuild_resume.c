@@ -19,6 +19,7 @@
 #include "child.h"
 #include "confirm.h"
 #include "desired.h"
+#include "lack.h"
 #include "machine_names.h"
 #include "restore.h"
 #include "scheduled.h"
@@ -35,6 +36,8 @@
 #define TIMEOUT_MS    60000
 /* The exit status of a child process that finds the restore abandoned. */
 #define ABANDONED     100
+/* That of one whose step is done but lacks something, which is its last message. */
+#define LACKING	      101
 
 /* @dir is the locked directory at @path. @vnode is the one being restored. */
 struct resume {
@@ -43,6 +46,7 @@ struct resume {
 	struct desired_state *saved;
 	const struct desired_entry *vnode;
 	int (*step)(const void *resume);
+	const char *lacks;
 	char problem[DESIRED_NAME_MAX + CHILD_ERROR_MAX + 64];
 };
 
@@ -127,10 +131,16 @@ static int step_vnode(const void *arg)
 {
 	const struct resume *r = arg;
 	char name[SET_FILE_SIZE], path[PATH_MAX];
+	const char *lacks = NULL;
+	int status;
 
 	snprintf(path, sizeof(path), "%s/%s", r->path, backup_set_file(r->vnode->name, name));
-	return vnode_rebuild(r->saved, r->vnode->name, path) ?:
-		       committed(r, unlinkat(r->dir, name, 0));
+	status = vnode_rebuild(r->saved, r->vnode->name, path, &lacks) ?:
+			 committed(r, unlinkat(r->dir, name, 0));
+	if (status != EXIT_OK || !lacks)
+		return status;
+	fprintf(stderr, "%s\n", lacks);
+	return LACKING;
 }
 
 static int step_finish(const void *arg)
@@ -162,7 +172,9 @@ static void run_step(struct resume *r, int (*step)(const void *), const char *fi
 		return;
 	r->step = step;
 	status = child_call(&c, step_if_wanted, r);
-	if (status == EXIT_OK)
+	if (status == LACKING)
+		lack_add(&r->lacks, "%s", c.error);
+	if (status == EXIT_OK || status == LACKING)
 		backup_notice("restored %s", what);
 	else if (!*r->problem)
 		snprintf(r->problem, sizeof(r->problem), "cannot restore %.255s yet: %.239s", what,
@@ -306,6 +318,9 @@ static int resume(const struct setup *s)
 	xosctl = options;
 	free(r.saved);
 	close(r.dir);
+	if (status == EXIT_OK && r.lacks)
+		return fail(EXIT_REFUSED, "the restore has ended, but it is incomplete: %s",
+			    r.lacks);
 	return status;
 }
 

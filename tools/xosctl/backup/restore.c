@@ -3,10 +3,14 @@
 #include "cmd/cmd.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 #include "backup/age.h"
+#include "agent.h"
+#include "backup/lack.h"
 #include "backup/restore.h"
 #include "backup/scheduled.h"
+#include "backup/secrets.h"
 #include "confirm.h"
 #include "scratch.h"
 #include "stream.h"
@@ -28,20 +32,49 @@ static void check(struct restore *r)
 			     h->omits ? scratch_printf(" (%s)", h->omits) : "");
 		return;
 	}
+	if (r->report.incomplete || r->report.gaps)
+		lack_add(&r->lacks,
+			 "the backup has %" PRIu64 " incomplete objects and %" PRIu64
+			 " key ranges without data",
+			 r->report.incomplete, r->report.gaps);
 	if (!r->index.moment)
 		backup_notice("the keys of this backup are not all of one moment");
 	restore_keys_check(r);
 	restore_settings_check(r);
+	restore_vnodes_check(r);
+}
+
+static void open_secrets(struct restore *r, FILE *identity)
+{
+	const char *withheld = secrets_open_any(&r->index, identity);
+
+	if (!withheld)
+		return;
+	/* A wrong key is a mistake, which is best corrected before anything changes. */
+	if (r->secrets_only || (identity && !r->partial))
+		r->status = fail(
+			EXIT_REFUSED,
+			"%s: cannot decrypt the secrets; nothing was restored. Give the file of \"xosctl backup key export\" as 'identity'",
+			r->index.name);
+	lack_add(
+		&r->lacks,
+		"these need the backup key of the original grid: %s (to add them, run \"xosctl restore %s secrets-only identity FILE\")",
+		withheld, r->vnodes.given);
 }
 
 /* Permissions come first, so that no client can read restored data that they protect. */
 static void apply(struct restore *r)
 {
+	if (r->secrets_only) {
+		restore_desired(r);
+		return;
+	}
 	if (r->system)
 		restore_settings(r);
 	restore_keys(r);
 	if (r->system)
 		restore_topics(r);
+	restore_vnodes(r);
 	restore_changes_end(r);
 	if (r->status && r->grid.changed)
 		backup_notice("the restore is incomplete; run it again with 'replace'");
@@ -50,17 +83,24 @@ static void apply(struct restore *r)
 /* On a terminal, "replace" shows its changes and asks before it makes them. */
 static void preview(struct restore *r)
 {
+	const char *lacks = r->lacks;
+
 	if (r->status || !r->replace || r->grid.dry_run || !confirm_asks())
 		return;
 	r->grid.dry_run = true;
 	apply(r);
-	r->status = r->status ?:
-				confirm("The restore removes %" PRIu64 " keys, changes %" PRIu64
-					" and adds %" PRIu64 ".",
-					r->changes.keys[KEY_REMOVE], r->changes.keys[KEY_CHANGE],
-					r->changes.keys[KEY_ADD]);
+	if (r->status)
+		return;
+	if (r->lacks)
+		backup_notice("the restore will be incomplete: %s", r->lacks);
+	r->status = confirm(
+		"The restore removes %" PRIu64 " keys, changes %" PRIu64 " and adds %" PRIu64 ".%s",
+		r->changes.keys[KEY_REMOVE], r->changes.keys[KEY_CHANGE], r->changes.keys[KEY_ADD],
+		r->named.n ? " The named virtual nodes lose all changes since the backup." : "");
 	r->grid.dry_run = false;
 	r->naming = NAMING_OFF;
+	r->previewed = true;
+	r->lacks = lacks;
 	r->written = r->removed = 0;
 	r->changes = (struct restore_changes){ 0 };
 }
@@ -112,7 +152,18 @@ int backup_open_keys(const char *path, FILE *identity, FILE **out)
 		    path, path);
 }
 
-static void restore_file(struct restore *r, FILE *identity, bool keys_only)
+static void check_secrets_only(struct restore *r)
+{
+	struct desired_state *saved = check_desired(&r->index);
+
+	r->report.desired = saved ? saved->n : 0;
+	free(saved);
+	r->status = r->status ?: agent_need_admin();
+	if (!r->status && !r->report.desired)
+		r->status = fail(EXIT_REFUSED, "%s has no secrets", r->index.name);
+}
+
+static void restore_file(struct restore *r, const char *given, FILE *identity)
 {
 	const struct backup_header *h = &r->index.header;
 	char text[RANGE_TEXT_MAX];
@@ -122,9 +173,17 @@ static void restore_file(struct restore *r, FILE *identity, bool keys_only)
 	if (r->status)
 		return;
 	index_open(&r->index, f);
-	r->system = h->system && !keys_only && range_is_all(&r->want);
+	r->system = h->system && !r->keys_only && range_is_all(&r->want);
+	r->vnodes.given = given;
+	if (r->system && !r->no_vnodes && !r->secrets_only)
+		r->vnodes = vnodes_list(given, &r->index, identity);
+	if (r->system && !r->refill)
+		open_secrets(r, identity);
 	if (range_intersect(&r->want, &h->range)) {
-		check(r);
+		if (r->secrets_only)
+			check_secrets_only(r);
+		else
+			check(r);
 		preview(r);
 		run(r);
 	} else if (!r->status) {
@@ -143,9 +202,10 @@ static int refill(const char *path, bool new_grid, int (*guard)(void))
 			      .grid = { .status = &r.status, .guard = guard },
 			      .replace = true,
 			      .partial = true,
+			      .no_vnodes = true,
 			      .refill = true,
 			      .new_grid = new_grid };
-	restore_file(&r, NULL, false);
+	restore_file(&r, path, NULL);
 	return r.status;
 }
 
@@ -159,58 +219,91 @@ int restore_into_new_store(const char *path)
 	return refill(path, false, NULL);
 }
 
+static int take_options(struct args *args, struct restore *r, FILE **identity)
+{
+	int status = EXIT_OK, selections;
+
+	while (args->argc && status == EXIT_OK) {
+		if (args_match(args, "replace"))
+			r->replace = true;
+		else if (args_match(args, "partial"))
+			r->partial = true;
+		else if (args_match(args, "keys-only"))
+			r->keys_only = true;
+		else if (args_match(args, "no-vnodes"))
+			r->no_vnodes = true;
+		else if (args_match(args, "secrets-only"))
+			r->secrets_only = true;
+		else if (args_match(args, "dry-run"))
+			r->grid.dry_run = true;
+		else if (args_match(args, "vnode"))
+			*SCRATCH_PUSH(&r->named) = args_next(args);
+		else if (args_match(args, "identity"))
+			status = age_take_identity(args, identity);
+		else if (!backup_take_prefix(args, &r->want, &status))
+			status = args_end(args);
+	}
+	if (status != EXIT_OK)
+		return status;
+	selections = (r->keys_only || r->no_vnodes || !range_is_all(&r->want)) + r->secrets_only +
+		     (r->named.n > 0);
+	if (r->named.n && (!r->replace || !r->named.v[r->named.n - 1]))
+		return fail(EXIT_SYNTAX, "'vnode' needs a name, and the option 'replace'");
+	if (selections > 1)
+		return fail(
+			EXIT_SYNTAX,
+			"'vnode' and 'secrets-only' go neither together nor with 'prefix', 'keys-only' or 'no-vnodes'");
+	return EXIT_OK;
+}
+
+static int report_lacks(struct restore *r)
+{
+	const char *done = r->grid.dry_run ? "the restore would run" : "the restore has ended";
+
+	if (r->grid.lacks)
+		lack_add(&r->lacks, "%s", r->grid.lacks);
+	if (r->topics_skipped)
+		lack_add(
+			&r->lacks,
+			"%" PRIu64
+			" topics already have messages and were not restored ('replace' overwrites them)",
+			r->topics_skipped);
+	if (!r->failed)
+		return lack_report(done, r->lacks, r->partial);
+	lack_report(done, r->lacks, true);
+	return fail(
+		EXIT_REFUSED,
+		"these virtual nodes were not restored: %s. Correct the cause, and run \"xosctl vnode restore NAME %s\" for each",
+		r->failed, r->vnodes.given);
+}
+
 static int restore(struct args *args)
 {
 	static struct restore r;
 	static char path[PATH_MAX];
 	const char *given = args_next(args);
-	bool keys_only = false;
 	FILE *identity = NULL;
 
 	r = (struct restore){ .index = { .name = path, .status = &r.status },
 			      .grid.status = &r.status };
 	if (!given)
 		return fail(EXIT_SYNTAX, "a file is expected");
-	while (args->argc && r.status == EXIT_OK) {
-		if (args_match(args, "replace"))
-			r.replace = true;
-		else if (args_match(args, "partial"))
-			r.partial = true;
-		else if (args_match(args, "keys-only"))
-			keys_only = true;
-		else if (args_match(args, "dry-run"))
-			r.grid.dry_run = true;
-		else if (args_match(args, "identity"))
-			r.status = age_take_identity(args, &identity);
-		else if (!backup_take_prefix(args, &r.want, &r.status))
-			r.status = args_end(args);
-	}
-	if (r.grid.dry_run || r.replace)
+	r.status = take_options(args, &r, &identity) ?: backup_set_select(given, NULL, path);
+	if (r.grid.dry_run || r.replace || r.secrets_only)
 		r.naming = r.grid.dry_run ? NAMING_RESULT : NAMING_NOTICES;
-	r.status = r.status ?: backup_set_select(given, NULL, path);
 	if (r.status == EXIT_OK)
-		restore_file(&r, identity, keys_only);
+		restore_file(&r, given, identity);
 	stream_close(&identity);
-	if (r.status != EXIT_OK)
-		return r.status;
-	if (backup_is_set(given))
-		backup_notice(
-			"virtual nodes stay as they are; \"xosctl vnode restore NAME %s\" restores one",
-			given);
-	if (r.topics_skipped)
-		return fail(EXIT_REFUSED,
-			    "%" PRIu64 " topics already have messages and were not restored; "
-			    "'replace' overwrites them",
-			    r.topics_skipped);
-	return EXIT_OK;
+	return r.status ?: report_lacks(&r);
 }
 
 static const struct command commands[] = {
 	{ "",
-	  "FILE [ prefix KEY ] [ replace ] [ keys-only ] [ partial ] [ dry-run ] [ identity FILE ]",
-	  "restore keys, permissions, namespaces and topics; 'replace' overwrites existing data "
-	  "and removes what the backup lacks; 'partial' accepts incomplete objects; 'dry-run' only "
-	  "lists the changes",
+	  "FILE [ prefix KEY ] [ replace ] [ vnode NAME ]... [ no-vnodes ] [ keys-only ]"
+	  " [ secrets-only ] [ partial ] [ dry-run ] [ identity FILE ]",
+	  "restore keys, topics, users, settings and missing virtual nodes; 'replace' overwrites "
+	  "existing data and removes the keys that the backup lacks, but replaces only the named "
+	  "virtual nodes; 'partial' accepts an incomplete result; 'dry-run' only lists the changes",
 	  restore },
 	{ 0 },
 };

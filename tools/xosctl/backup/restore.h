@@ -5,6 +5,7 @@
 
 #include "check.h"
 #include "grid.h"
+#include "vnodes.h"
 
 /* Keys that are named on standard error without -d, for each kind of change. */
 #define RESTORE_KEYS_NAMED_MAX 20
@@ -43,6 +44,10 @@ enum restore_naming { NAMING_OFF, NAMING_NOTICES, NAMING_RESULT };
  * @want: the keys to restore
  * @replace: overwrite and remove what the grid has
  * @partial: restore what is left of incomplete objects
+ * @keys_only: the command leaves out all but the keys
+ * @no_vnodes: it leaves out the virtual nodes
+ * @secrets_only: it leaves out all but the entries of secret_is_withheld()
+ * @named: the virtual nodes to replace
  * @system: restore permissions, namespaces and topics too
  * @new_grid: for "init from": remove nothing, and leave the desired state to restore_entries()
  * @refill: the store is new, and gets back what the grid had; that is no change for the history
@@ -55,12 +60,20 @@ enum restore_naming { NAMING_OFF, NAMING_NOTICES, NAMING_RESULT };
  * @written: items written
  * @removed: items removed
  * @topics_skipped: topics that were not restored because they have messages
+ * @vnodes: those of the backup
+ * @previewed: a dry run has shown the changes and the notices
+ * @lacks: see lack.h
+ * @failed: in the same form, the virtual nodes whose restore has failed
  */
 struct restore {
 	int status;
 	struct backup_range want;
 	bool replace;
 	bool partial;
+	bool keys_only;
+	bool no_vnodes;
+	bool secrets_only;
+	struct name_list named;
 	bool system;
 	bool new_grid;
 	bool refill;
@@ -73,6 +86,10 @@ struct restore {
 	uint64_t written;
 	uint64_t removed;
 	uint64_t topics_skipped;
+	struct saved_vnodes vnodes;
+	bool previewed;
+	const char *lacks;
+	const char *failed;
 };
 
 /* As age_open_input(), but refuse the backup of a virtual node. */
@@ -84,6 +101,7 @@ bool restore_covers(const struct restore *r, const struct backup_range *range);
 /* The checks change nothing, and fail if the stage would need 'replace'. */
 void restore_settings_check(struct restore *r);
 void restore_keys_check(struct restore *r);
+void restore_vnodes_check(struct restore *r);
 
 /* Permissions and namespaces. Returns when every node enforces the permissions. */
 void restore_settings(struct restore *r);
@@ -93,6 +111,10 @@ void restore_desired(struct restore *r);
 void restore_deleted_users(struct restore *r, struct name_list *deleted, struct name_list *half);
 void restore_keys(struct restore *r);
 void restore_topics(struct restore *r);
+void restore_vnodes(struct restore *r);
+
+/* As backup_notice(), for what a dry run finds too: it is not repeated after the question. */
+#define restore_notice(r, ...) ((r)->previewed ? (void)0 : backup_notice(__VA_ARGS__))
 
 /* Name one change. @action is "add", "change" or "remove". */
 void restore_change(struct restore *r, const char *action, const char *kind, struct bytes name);

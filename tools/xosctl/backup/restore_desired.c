@@ -20,7 +20,9 @@
 #include "desired.h"
 #include "gridfile/change.h"
 #include "identity/user.h"
+#include "lack.h"
 #include "program/program.h"
+#include "secrets.h"
 
 static bool is_kind(const struct desired_entry *e, const char *kind)
 {
@@ -67,14 +69,20 @@ static bool should_merge(struct restore *r, const struct desired_entry *saved,
 {
 	char text[KEY_TEXT_MAX];
 
+	if (r->secrets_only && !secret_is_withheld(saved))
+		return false;
+	/* A grid that has run keeps its own keys, which may be newer or secret from the backup's grid. */
+	if (is_kind(saved, DESIRED_BACKUP_KEY))
+		return r->refill && !e;
 	if (is_kind(saved, SEALED_KIND) || is_program_vip(saved) || is_program_vip(e) ||
 	    (e && (bytes_eq(e->value, saved->value) || is_kind(e, DESIRED_REVOKED) ||
 		   desired_kind_renewed(e->kind))))
 		return false;
 	if (e && !r->replace)
-		backup_notice("the grid's %s '%s' differs from the backup and stays; 'replace' "
-			      "overwrites it",
-			      e->kind, key_text(bytes_str(e->name), text));
+		lack_add(&r->lacks,
+			 "the grid's %s '%s' differs from the backup and stays; 'replace' "
+			 "overwrites it",
+			 e->kind, key_text(bytes_str(e->name), text));
 	return !e || r->replace;
 }
 
@@ -160,7 +168,7 @@ static uint32_t remove_calls(struct restore *r, const struct desired_state *save
 	const struct bytes none = bytes_str("");
 	uint32_t n = 0;
 
-	if (!r->replace || r->refill || !r->report.rules)
+	if (!r->replace || r->refill || r->secrets_only || !r->report.rules)
 		return 0;
 	desired_for_each(e, current, DESIRED_USER) {
 		if (desired_find(saved, e->kind, e->name) || !has_calls(e))
@@ -174,8 +182,8 @@ static uint32_t remove_calls(struct restore *r, const struct desired_state *save
 }
 
 /* After "recover" on one machine, its backups revoke all machines of the original grid. */
-static bool revokes_member(const struct grid_members *members, const struct desired_state *current,
-			   const struct desired_entry *e)
+static bool revokes_member(const struct restore *r, const struct grid_members *members,
+			   const struct desired_state *current, const struct desired_entry *e)
 {
 	const struct grid_member *m;
 	struct xos_id id;
@@ -187,7 +195,8 @@ static bool revokes_member(const struct grid_members *members, const struct desi
 	if (!m && !desired_find(current, DESIRED_CLIENT_NODE, e->name))
 		return false;
 	if (is_kind(e, DESIRED_REVOKED))
-		backup_notice(
+		restore_notice(
+			r,
 			"the backup revokes %s, which is a member of this grid and stays one; \"xosctl vo revoke %s\" revokes it",
 			m && *m->machine ? m->machine : e->name, e->name);
 	return true;
@@ -205,7 +214,8 @@ static int merge(struct restore *r, const struct desired_state *saved,
 		return fail(EXIT_REFUSED, "out of memory");
 	desired_for_each(e, current, DESIRED_USER) {
 		if (stays_half_deleted(saved, current, e))
-			backup_notice(
+			restore_notice(
+				r,
 				"user %s has no valid credentials, and does not get back what a deletion has removed; \"xosctl user del %s\" removes its other permissions",
 				e->name, e->name);
 	}
@@ -218,10 +228,11 @@ static int merge(struct restore *r, const struct desired_state *saved,
 			if (is_kind(e, DESIRED_REVOKED) != revocations ||
 			    !is_restorable(saved, e) || is_spent_credential(current, e) ||
 			    !(acme_restores(saved, current, e) || should_merge(r, e, now)) ||
-			    revokes_member(members, current, e))
+			    revokes_member(r, members, current, e))
 				continue;
 			if (stays_deleted(saved, current, now)) {
-				backup_notice(
+				restore_notice(
+					r,
 					"user %s stays deleted, because a restore undoes no revocation; \"xosctl user add\" or the grid file creates it again",
 					e->name);
 				continue;
@@ -233,7 +244,8 @@ static int merge(struct restore *r, const struct desired_state *saved,
 					    change_text(e->kind, e->name, now ? &now->value : NULL,
 							e->value));
 			if (now && is_kind(e, DESIRED_SECRET_VALUE))
-				backup_notice(
+				restore_notice(
+					r,
 					"programs that use the secret %s restart when it changes",
 					e->name);
 			changes[n++] = change_of(e, now);

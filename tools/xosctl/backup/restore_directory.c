@@ -11,6 +11,7 @@
 #include <directory/migrate/record1.h>
 
 #include "check.h"
+#include "lack.h"
 
 /* Attempts to count the records of a namespace while clients change them. */
 #define COUNT_TRIES 3
@@ -106,7 +107,8 @@ static void recount(struct grid *g, const struct dir_space *s)
 		    (before == after && grid_test_set(g, key, old.value, buf_bytes(&b))))
 			return;
 	}
-	backup_notice(
+	lack_add(
+		&g->lacks,
 		"namespace %s keeps changing, so the count for its quota may be wrong; stop its writers and repeat the restore with 'replace'",
 		s->name);
 }

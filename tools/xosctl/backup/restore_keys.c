@@ -220,7 +220,8 @@ static bool is_off_limits(struct merge *m, struct bytes key)
 	if (!m->probed && !m->r->system && !agent_open(AGENT_XOSD, &c)) {
 		m->is_operator = grid_probe_system(c) == -EPERM;
 		if (m->is_operator)
-			backup_notice(
+			restore_notice(
+				m->r,
 				"the records of the directory are not restored; that needs root");
 	}
 	m->probed = true;

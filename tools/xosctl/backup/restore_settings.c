@@ -10,6 +10,7 @@
 #include "agent.h"
 #include "cmd/acl.h"
 #include "cmd/cmd.h"
+#include "lack.h"
 #include "scratch.h"
 
 #define RULES		bytes_of(ACL_KEY, ACL_KEY_LEN)
@@ -140,7 +141,8 @@ void restore_settings_check(struct restore *r)
 	else
 		r->status = agent_verdict(c, err);
 	if (!r->system && has->desired)
-		backup_notice("settings, users and services are not restored; that needs root");
+		lack_add(&r->lacks,
+			 "settings, users and services are not restored; that needs root");
 	if (r->replace)
 		return;
 	refuse_conflict(r, RULES, "permission rules");
@@ -185,7 +187,8 @@ static void restore_rules(struct restore *r)
 	/* No rules means no restrictions, so a restore never removes the last rule. */
 	if (!s.in_backup) {
 		if (s.differs)
-			backup_notice("the backup has no permission rules; those of the grid stay");
+			restore_notice(
+				r, "the backup has no permission rules; those of the grid stay");
 		return;
 	}
 	keep_restricted(&s);

@@ -67,7 +67,7 @@ void backup_warn_unencrypted(void)
 {
 	fflush(stdout);
 	if (!print_options.json)
-		fputs("Warning: without \"encrypt PUBLIC-KEY\", a backup has all data and secrets in clear "
+		fputs("Warning: without \"encrypt PUBLIC-KEY\", a backup has the data in clear "
 		      "text, and lacks the certificate authority.\n",
 		      stderr);
 }

@@ -19,6 +19,8 @@
 #define SET_NAME_FORMAT "%Y%m%dT%H%M%SZ"
 #define SET_NAME_LEN	16
 #define SET_KEYS	"keys"
+/* Added to the name of a virtual node's file: the program was still being created, and has no data. */
+#define SET_UNFINISHED	"+unfinished"
 #define SET_FILE_SIZE	(sizeof("vnode-") + 3UL * DESIRED_NAME_MAX)
 
 /* The machines that make backups now. */

@@ -18,7 +18,9 @@
 #include "age.h"
 #include "child.h"
 #include "cmd/text.h"
+#include "scratch.h"
 #include "stream.h"
+#include "vnode/vnode_backup.h"
 
 #define RUNNING		     "running"
 #define INCOMPLETE	     "incomplete"
@@ -133,8 +135,9 @@ void backup_set_add(struct backup_set *set, const char *vnode)
 {
 	char path[PATH_MAX], name[SET_FILE_SIZE] = SET_KEYS, keys[AGE_RECIPIENTS_SIZE], timeout[16];
 	const char *encrypt = set->schedule->recipients.len ? "encrypt" : NULL;
-	const char *const of_keys[] = { "xosctl", "-r",	    xosctl.run_dir, "-w", timeout, "backup",
-					path,	  "strict", encrypt,	    keys, NULL };
+	const char *const of_keys[] = { "xosctl",    "-r",     xosctl.run_dir, "-w",
+					timeout,     "backup", path,	       "strict",
+					"no-vnodes", encrypt,  keys,	       NULL };
 	const char *const of_vnode[] = { "xosctl", "-r", xosctl.run_dir, "-w", timeout, "vnode",
 					 "backup", "--", vnode,		 path, encrypt, keys,
 					 NULL };
@@ -148,7 +151,11 @@ void backup_set_add(struct backup_set *set, const char *vnode)
 		text_of(set->schedule->recipients, keys, sizeof(keys));
 	snprintf(timeout, sizeof(timeout), "%u", xosctl.timeout_ms);
 	snprintf(path, sizeof(path), "%s/%s%s", set->path, name, encrypt ? AGE_SUFFIX : "");
-	if (child_run(&c, vnode ? of_vnode : of_keys))
+	if (!child_run(&c, vnode ? of_vnode : of_keys))
+		return;
+	if (vnode && vnode_is_unfinished(vnode))
+		backup_set_write(set, scratch_printf("%s" SET_UNFINISHED, name), "");
+	else
 		failed(set, name, c.error);
 }
 

@@ -8,8 +8,10 @@
 #include <common/wire/generated/deploy.h>
 #include <dserver/grid/entry.h>
 #include <grid/desired/claims.h>
+#include <vnode/program/secrets.h>
 
 #include "backup/backup.h"
+#include "backup/lack.h"
 #include "cmd/text.h"
 #include "desired.h"
 #include "failure.h"
@@ -122,25 +124,19 @@ static int read_changes(struct backup_file *f, uint32_t version, change_fn take,
 	return status;
 }
 
-int program_backup(struct bytes name, const char *path, const char *recipients, uint32_t replicas,
-		   struct bytes where)
+int program_backup(struct bytes name, struct backup_file *to, uint32_t replicas, struct bytes where)
 {
 	struct wire_prog_file head = {
 		.version = VERSION, .name = name, .replicas = replicas, .where = where
 	};
 	struct remote r = { .name = name };
-	struct backup_file f;
-	int status = backup_create_for(&f, path, recipients);
+	int status = put_message(to, &wire_prog_file_msg, &head) ?: put_volume(to, &r);
 
-	if (status != EXIT_OK)
-		return status;
-	status = put_message(&f, &wire_prog_file_msg, &head) ?: put_volume(&f, &r);
 	if (status == EXIT_OK)
-		status = put_message(&f, &wire_vol_config_msg,
+		status = put_message(to, &wire_vol_config_msg,
 				     &(struct wire_vol_config){ .size = r.status.size,
 								.meta = r.status.spec });
-	status = status ?: backup_write_status(&f, backup_finish(&f));
-	return backup_close(&f, path, status ?: vnode_backup_check(f.f, path));
+	return status ?: backup_write_status(to, backup_finish(to));
 }
 
 bool program_backup_is(FILE *f)
@@ -321,16 +317,17 @@ static const char *option_text(const struct definition *d, const char *name)
 	return text;
 }
 
-/* The definition is that of the backup. Clients and the free space depend on these two options. */
+/* The definition is that of the backup. Clients, free space and safety depend on these options. */
 static void warn_of_changes(struct bytes name, const struct definition *d)
 {
-	static const char *const options[] = { "listen", "size", NULL };
+	static const char *const options[] = { "listen",     "size",	    "source", "nosync",
+					       "shared-tmp", "local-ports", NULL };
 	struct definition *present = scratch_alloc(sizeof(*present));
 	struct remote r = { .name = name };
 	bool known;
 
 	failure_options.quiet = true;
-	known = !remote_status(&r) && !wire_prog_spec_decode(r.status.spec, &present->spec);
+	known = !remote_status(&r) && !spec_load(r.status.spec, &present->spec);
 	failure_options.quiet = false;
 	present->size = r.status.size;
 	for (const char *const *o = options; known && *o; o++) {
@@ -342,6 +339,41 @@ static void warn_of_changes(struct bytes name, const struct definition *d)
 	}
 }
 
+static const char *missing_secret(const struct wire_prog_spec *spec, const struct desired_state *s)
+{
+	struct bytes variables = spec->secrets, files = spec->secret_files;
+	struct secret_use use;
+
+	while (!spec->stopped &&
+	       (secret_use_next(&variables, &use) || secret_use_next(&files, &use))) {
+		if (!desired_find(s, DESIRED_SECRET_VALUE, use.secret))
+			return scratch_printf("%s", use.secret);
+	}
+	return NULL;
+}
+
+const char *program_backup_missing_secret(FILE *f, const struct desired_state *s)
+{
+	struct summary summary = { .name = "" };
+
+	rewind(f);
+	if (!program_backup_is(f) || read_whole(f, "the backup", &summary))
+		return NULL;
+	return missing_secret(&summary.definition.spec, s);
+}
+
+/* Its data is still worth restoring. *@secret is the one that it lacks, or NULL. */
+static int stop_without_secret(struct definition *d, const char **secret)
+{
+	struct desired_state *s = NULL;
+	int status = d->spec.secrets.len || d->spec.secret_files.len ? desired_read(&s) : EXIT_OK;
+
+	*secret = s ? missing_secret(&d->spec, s) : NULL;
+	d->spec.stopped |= *secret != NULL;
+	free(s);
+	return status;
+}
+
 int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step step)
 {
 	struct summary s = { .name = "" };
@@ -350,6 +382,7 @@ int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step s
 	int status = read_whole(from->file, from->path, &s);
 	const struct bytes fallback = d->spec.fallback;
 	struct wire_vol_config checked;
+	const char *secret = NULL;
 
 	if (from->placement.replicas) {
 		d->replicas =
@@ -359,6 +392,9 @@ int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step s
 	d->prefer = (struct wire_addr_list){ .v = from->hosts, .n = from->hosts_n };
 	d->shares_ports = from->purpose == RESTORE_ROLLBACK || from->purpose == RESTORE_GRID;
 	status = status ?: take_options(from->options, d, &checked);
+	/* A running program is not replaced by one that cannot run. */
+	if (status == EXIT_OK && !from->exists)
+		status = stop_without_secret(d, &secret);
 	if (status == EXIT_OK && step != RESTORE_CREATE)
 		status = check_replacement(r.name, d) ?: oci_prepare(d);
 	if (status == EXIT_OK && step == RESTORE_CHECK)
@@ -372,10 +408,15 @@ int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step s
 		return delete_keeping_vip(from, &d->spec);
 	if (from->purpose == RESTORE_REPLACE)
 		d->shares_ports = port_is_reserved(r.name, d->where, &d->spec);
-	if (fallback.len && !d->new_image)
+	if (fallback.len && !d->new_image && !secret)
 		keep_fallback(from, fallback, d);
 	status = program_create(&r, d, backup_contents, from->file);
 	from->group = r.group;
+	if (secret)
+		lack_add(
+			&from->lacks,
+			"program %s is stopped, because the grid lacks the secret %s (set it, and run \"xosctl vnode start %s\")",
+			scratch_text(r.name), secret, scratch_text(r.name));
 	/* In the restore of a grid, a program may only be waiting for a later one. */
 	return status ?: program_await_new(&r, from->purpose != RESTORE_COPY);
 }

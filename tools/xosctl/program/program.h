@@ -80,12 +80,15 @@ int program_exec_cmd(struct args *args);
 int program_export_cmd(struct args *args);
 
 /* @replicas and @where are recorded for a restore. */
-int program_backup(struct bytes name, const char *path, const char *recipients, uint32_t replicas,
+struct backup_file;
+int program_backup(struct bytes name, struct backup_file *to, uint32_t replicas,
 		   struct bytes where);
 /* Does the file begin as the backup of a program? */
 bool program_backup_is(FILE *f);
 int program_backup_verify(FILE *f, const char *path);
 int program_backup_check(FILE *f, const char *path);
+/* Return: a secret that the program in a checked backup needs to run and @s lacks, or NULL. */
+const char *program_backup_missing_secret(FILE *f, const struct desired_state *s);
 int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step step);
 /* A program gets its definition when its volume is complete. */
 int program_is_defined(struct bytes name, bool *defined);

@@ -585,7 +585,7 @@ static int resume_cmd(struct args *args)
 	struct bytes name;
 	int status = take_name(args, &name) ?: args_end(args);
 
-	return status == EXIT_OK ? vnode_resume(name, false) : status;
+	return status == EXIT_OK ? vnode_resume(name) : status;
 }
 
 static int monitor_cmd(struct args *args)
@@ -648,11 +648,11 @@ static const struct command vnode_commands[] = {
 	  "continue after all replicas have diverged, with the results of the replay", resume_cmd },
 	{ "snapshot", "NAME", "take a snapshot of the local replica and truncate its log",
 	  snapshot_cmd },
-	{ "backup", "NAME FILE [ encrypt RECIPIENT ]...",
+	{ "backup", "NAME FILE [ partial ] [ encrypt RECIPIENT ]...",
 	  "write its state and sessions into a file, while it serves", backup_cmd },
 	{ "restore",
 	  "NAME FILE [ listen PORT ] [ replicas N ] [ where QUERY ] [ replace ] [ dry-run ]"
-	  " [ identity FILE ] [ -- COMMAND... ]",
+	  " [ partial ] [ identity FILE ] [ -- COMMAND... ]",
 	  "recreate it from such a file, with 'replace' in place; a program takes the options of run",
 	  restore_cmd },
 	{ "monitor", "", "the replicas here, then every change, until interrupted; -t for times",

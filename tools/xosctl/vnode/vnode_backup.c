@@ -15,6 +15,9 @@
 #include "agent.h"
 #include "backup/age.h"
 #include "backup/backup.h"
+#include "backup/check.h"
+#include "backup/lack.h"
+#include "failure.h"
 #include "program/program_impl.h"
 #include "stream.h"
 #include "vnode/deploy.h"
@@ -32,6 +35,9 @@
 #define TRIES_MAX 600
 /* Snapshots that may replace each other while one is read. */
 #define NEWER_MAX 20
+#define REPLAY_DIFFERS                                                                           \
+	"the log replays with other results than it records; the service continues with these, " \
+	"so values that clients have seen may have changed"
 
 /* --- backup ----------------------------------------------------------------------------- */
 
@@ -59,13 +65,9 @@ static int put_header(struct backup_file *o, const struct vnode_source *from,
 
 	if (wire_vctl_file_encode(&m, &b))
 		return -EMSGSIZE;
-	o->sum = 0;
-	rewind(o->f);
-	if (ftruncate(fileno(o->f), 0))
-		return -errno;
-	return backup_put(o, buf_bytes(&b)) ?:
-		       from->records	    ? backup_put(o, buf_bytes(&from->prologue)) :
-					      0;
+	return backup_restart(o)		    ?:
+		       backup_put(o, buf_bytes(&b)) ?:
+						      backup_put(o, buf_bytes(&from->prologue));
 }
 
 /*
@@ -158,41 +160,71 @@ int vnode_snapshot(struct bytes name)
 	return EXIT_OK;
 }
 
-static int back_up(struct vnode_source *from, const char *path, const char *recipients)
+static int back_up(struct vnode_source *from, struct backup_file *o, const char **lacks)
 {
 	struct wire_vctl_chunk m = { .seq = 0 };
 	int status = wait_fresh(from, false, &m) ?: vnode_prologue_read(from, m.stopped);
-	struct backup_file o;
 
 	if (status != EXIT_OK)
 		return status;
 	if (m.stopped)
-		fputs("xosctl: the service does not run; saving its last snapshot and the log after it\n",
-		      stderr);
+		backup_notice("%s does not run; saving its last snapshot and the log after it",
+			      scratch_text(from->name));
 	if (m.alone)
-		fprintf(stderr, "xosctl: no replica leads: "
-				"the most recently acknowledged requests may be missing\n");
-	status = backup_create_for(&o, path, recipients);
-	if (status != EXIT_OK)
-		return status;
-	return backup_close(&o, path, write_chunks(from, &o, &m) ?: vnode_backup_check(o.f, path));
+		lack_add(lacks,
+			 "no replica leads, so the latest acknowledged requests may be missing");
+	return write_chunks(from, o, &m);
+}
+
+int vnode_backup_write(struct bytes name, struct backup_file *to, const char *path,
+		       const char **lacks)
+{
+	struct vnode_source from = { .name = name };
+	const struct wire_deploy_info *m = &from.info.m;
+	int status = vnode_describe(name, &from.info);
+
+	if (status == EXIT_OK && vnode_file_is_program(m->file))
+		status = program_backup(name, to, m->replicas, m->where);
+	else if (status == EXIT_OK)
+		status = back_up(&from, to, lacks);
+	free(from.prologue.data);
+	return status ?: vnode_backup_check(to->f, path);
+}
+
+bool vnode_is_unfinished(const char *name)
+{
+	struct remote r = { .name = bytes_str(name) };
+	struct vnode_info info;
+	bool is_program;
+
+	failure_options.quiet = true;
+	is_program = !vnode_describe(r.name, &info) && vnode_file_is_program(info.m.file);
+	failure_options.quiet = false;
+	return is_program && program_is_unfinished(&r);
 }
 
 int vnode_backup(struct bytes name, const char *path, struct args *rest)
 {
-	struct vnode_source from = { .name = name };
 	char recipients[AGE_RECIPIENTS_SIZE] = "";
 	int status = bytes_eq(name, bytes_str(path)) ? EXIT_OK : stream_check_name(path);
+	const char *lacks = NULL;
+	bool partial = false;
+	struct backup_file f;
 
-	while (status == EXIT_OK && args_match(rest, "encrypt"))
-		status = age_take_recipients(rest, recipients);
-	status = status ?: args_end(rest) ?: vnode_describe(name, &from.info);
-	if (status == EXIT_OK && vnode_file_is_program(from.info.m.file))
-		return program_backup(name, path, recipients, from.info.m.replicas,
-				      from.info.m.where);
-	status = status ?: back_up(&from, path, recipients);
-	free(from.prologue.data);
-	return status;
+	while (status == EXIT_OK && rest->argc) {
+		if (args_match(rest, "partial"))
+			partial = true;
+		else if (args_match(rest, "encrypt"))
+			status = age_take_recipients(rest, recipients);
+		else
+			status = args_end(rest);
+	}
+	status = status ?: backup_create_for(&f, path, recipients);
+	if (status != EXIT_OK)
+		return status;
+	status = vnode_backup_write(name, &f, path, &lacks);
+	return backup_close_lacking(&f, &path, status, lacks, partial) ?:
+		       lack_report(scratch_printf("%s was written", path), lacks, partial);
 }
 
 /* --- restore ---------------------------------------------------------------------------- */
@@ -324,7 +356,7 @@ static int resume_item(void *ctx, uint16_t type, struct bytes msg)
 	return type != WIRE_VCTL_REPLY || wire_vctl_reply_decode(msg, ctx) ? -EPROTO : 0;
 }
 
-int vnode_resume(struct bytes name, bool restored)
+static int resume(struct bytes name, bool *differs)
 {
 	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
 	int status = AGENT_REQUEST(AGENT_VNODED, vctl_resume, resume_item, &m, .name = name);
@@ -333,15 +365,21 @@ int vnode_resume(struct bytes name, bool restored)
 		return fail(
 			status ?: EXIT_REFUSED,
 			"the virtual node has no leader or is still replaying its log; see 'xosctl vnode show all'");
-	if (m.error)
-		return restored ?
-			       EXIT_OK :
-			       fail(EXIT_REFUSED,
-				    "nothing to resume: the leader has not diverged from the log");
-	fputs("xosctl: the log replays with other results than it records; the service continues with"
-	      " these, so values that clients have seen may have changed\n",
-	      stderr);
+	*differs = !m.error;
 	return EXIT_OK;
+}
+
+int vnode_resume(struct bytes name)
+{
+	bool differs = false;
+	int status = resume(name, &differs);
+
+	if (status == EXIT_OK && !differs)
+		return fail(EXIT_REFUSED,
+			    "nothing to resume: the leader has not diverged from the log");
+	if (differs)
+		backup_notice(REPLAY_DIFFERS);
+	return status;
 }
 
 /* A concurrent restore may have taken the name meanwhile. */
@@ -384,6 +422,7 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	struct wire_deploy_place place;
 	int status = take_placement(r, &place);
 	struct bytes name = r->name;
+	bool differs = false;
 	FILE *f = r->file;
 
 	if (status != EXIT_OK)
@@ -417,8 +456,10 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	if (status != EXIT_OK)
 		vnode_restore_delete(r);
 	else if (m.backed.entries)
-		status = vnode_resume(name, true);
-	if (status == EXIT_OK && r->purpose != RESTORE_GRID)
-		vnode_restore_warn_of_machines(r, place.where, place.replicas);
+		status = resume(name, &differs);
+	if (differs)
+		lack_add(&r->lacks, "%s: " REPLAY_DIFFERS, its_name);
+	r->replicas = place.replicas;
+	r->where = scratch_text(place.where);
 	return status;
 }

@@ -10,6 +10,8 @@
 
 #include "xosctl.h"
 
+struct backup_file;
+
 /**
  * vnode_snapshot() - have the replica here make a snapshot, and print its place in the log
  * @name: of the virtual node
@@ -28,6 +30,13 @@ int vnode_snapshot(struct bytes name);
  */
 int vnode_backup(struct bytes name, const char *path, struct args *rest);
 
+/* Write and verify the contents of that file. @path is for messages; for @lacks, see backup/lack.h. */
+int vnode_backup_write(struct bytes name, struct backup_file *to, const char *path,
+		       const char **lacks);
+
+/* Is it a program whose creation is running or was interrupted? Prints nothing. */
+bool vnode_is_unfinished(const char *name);
+
 /**
  * vnode_restore() - make a virtual node of one replica from such a file
  * @name: its name, the one it had
@@ -39,9 +48,20 @@ int vnode_backup(struct bytes name, const char *path, struct args *rest);
 int vnode_restore(struct bytes name, const char *path, struct args *rest);
 
 /* For "init from": restore it with its placement in @saved, unless that has been done. */
-int vnode_rebuild(const struct desired_state *saved, const char *name, const char *path);
+int vnode_rebuild(const struct desired_state *saved, const char *name, const char *path,
+		  const char **lacks);
 
-enum vnode_restore_purpose { RESTORE_COPY, RESTORE_REPLACE, RESTORE_ROLLBACK, RESTORE_GRID };
+/* For "xosctl restore", which has asked the user. @saved may be NULL. */
+int vnode_restore_with_keys(const struct desired_state *saved, const char *name, FILE *file,
+			    const char *path, bool in_place, const char **lacks);
+
+enum vnode_restore_purpose {
+	RESTORE_COPY,
+	RESTORE_WITH_KEYS,
+	RESTORE_REPLACE,
+	RESTORE_ROLLBACK,
+	RESTORE_GRID
+};
 
 /**
  * struct vnode_restore - a restore of a service or a program
@@ -53,9 +73,13 @@ enum vnode_restore_purpose { RESTORE_COPY, RESTORE_REPLACE, RESTORE_ROLLBACK, RE
  * @hosts: the vnodeds of the virtual node that it replaces; a program stays on them
  * @hosts_n: their number
  * @exists: a virtual node of this name responds
+ * @replicated: it has more than one replica
  * @origin: of the grid's desired state, or 0 if that was not read
  * @purpose: why it is restored
  * @group: the group that it has saved or, later, created; it deletes no other. 0 if unknown
+ * @replicas: of a restored service, as the grid is to place them; 0 if it does not
+ * @where: their query
+ * @lacks: see backup/lack.h
  */
 struct vnode_restore {
 	struct bytes name;
@@ -66,9 +90,13 @@ struct vnode_restore {
 	struct xos_addr hosts[WIRE_VN_MEMBERS_MAX];
 	uint32_t hosts_n;
 	bool exists;
+	bool replicated;
 	uint64_t origin;
 	enum vnode_restore_purpose purpose;
 	uint64_t group;
+	uint32_t replicas;
+	const char *where;
+	const char *lacks;
 };
 
 /**
@@ -86,8 +114,6 @@ enum vnode_restore_step { RESTORE_CHECK, RESTORE_DELETE, RESTORE_CREATE };
  */
 int vnode_restore_check_machines(const struct vnode_restore *service, struct bytes where,
 				 uint32_t needed);
-void vnode_restore_warn_of_machines(const struct vnode_restore *r, struct bytes where,
-				    uint32_t replicas);
 
 /* Delete @r->group; by name if that is unknown outside a rollback. */
 int vnode_restore_delete(const struct vnode_restore *r);
@@ -101,7 +127,7 @@ int vnode_backup_verify(FILE *f, const char *path);
 /* The same from the start of @f, without a result line. */
 int vnode_backup_check(FILE *f, const char *path);
 
-/* Accept a replay that differs from the log. @restored: it is no error if it does not differ. */
-int vnode_resume(struct bytes name, bool restored);
+/* Accept a replay that differs from the log. */
+int vnode_resume(struct bytes name);
 
 #endif

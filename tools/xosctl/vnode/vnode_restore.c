@@ -20,7 +20,10 @@
 #include "admin/members.h"
 #include "backup/age.h"
 #include "backup/check.h"
+#include "backup/grid_key.h"
+#include "backup/lack.h"
 #include "backup/scheduled.h"
+#include "backup/vnodes.h"
 #include "cmd/select_where.h"
 #include "cmd/text.h"
 #include "confirm.h"
@@ -37,6 +40,8 @@
 #define APPEAR_S    5
 #define COPY_WAIT_S 30
 #define POLL_MS	    200
+/* Beside a saved state, which is encrypted: the name of its virtual node. */
+#define NAME_SUFFIX ".name"
 
 static int run(struct vnode_restore *r, enum vnode_restore_step step)
 {
@@ -85,41 +90,32 @@ static int delete_and_restore(struct vnode_restore *r)
 static int roll_back(const struct vnode_restore *failed, const char *path)
 {
 	struct vnode_restore r = *failed;
-	int status = stream_open_input(path, &r.file);
+	int status = age_open_input(path, NULL, &r.file);
 	struct vnode_info info;
 
 	r.path = path;
 	r.purpose = RESTORE_ROLLBACK;
 	r.options.argc = 0;
+	r.lacks = NULL;
 	backup_notice("returning to the previous state");
 	if (status == EXIT_OK)
 		status = responds(r.name, &info) ? delete_and_restore(&r) : run(&r, RESTORE_CREATE);
+	if (status == EXIT_OK)
+		lack_report("the previous state is back", r.lacks, true);
 	stream_close(&r.file);
 	return status;
 }
 
-/* Return: the name of the virtual node in a backup; NULL if that cannot be read. */
+/* Return: the name of the virtual node whose state is saved as @path; NULL if that cannot be read. */
 static const char *name_in(const char *path)
 {
-	/* Other users can write to the temporary directory, so this may be a FIFO. */
-	int fd = open(path, O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
-	struct backup_file file = { .f = fd < 0 ? NULL : fdopen(fd, "r") };
-	char *text = scratch_alloc(KEY_TEXT_MAX);
-	struct wire_prog_file program;
-	struct wire_vctl_file service;
-	struct bytes head;
-	uint16_t type;
+	char reason[SECURE_REASON_MAX], *text = scratch_alloc(KEY_TEXT_MAX);
+	struct secure_blob name;
 
-	if (!file.f) {
-		if (fd >= 0)
-			close(fd);
+	if (secure_file_read(scratch_printf("%s" NAME_SUFFIX, path), true, &name, reason) ||
+	    name.len > WIRE_VN_NAME_MAX)
 		return NULL;
-	}
-	head = backup_next(&file, &type);
-	fclose(file.f);
-	if (!wire_prog_file_decode(head, &program))
-		return key_text(program.name, text);
-	return wire_vctl_file_decode(head, &service) ? NULL : key_text(service.name, text);
+	return key_text(bytes_of(scratch_adopt(name.data), name.len), text);
 }
 
 /* They are not deleted, because one may be the only copy of a state. */
@@ -149,7 +145,7 @@ static void name_leftovers(void)
 				name, path, name);
 		else
 			backup_notice(
-				"a running or interrupted restore has saved %s, which cannot be read",
+				"a running or interrupted restore has saved a virtual node in %s",
 				path);
 	}
 	globfree(&found);
@@ -190,26 +186,6 @@ int vnode_restore_check_machines(const struct vnode_restore *service, struct byt
 		"too few machines can take a replica: %u of %u; nothing was changed. Check the query "
 		"'%s' with 'xosctl select', undrain machines, or give another 'where' or 'replicas'",
 		n, needed, where.len ? scratch_text(where) : "true");
-}
-
-void vnode_restore_warn_of_machines(const struct vnode_restore *r, struct bytes where,
-				    uint32_t replicas)
-{
-	const struct desired_state *state;
-	uint32_t n;
-
-	if (replicas && desired_store_is_down()) {
-		backup_notice(
-			"warning: the store is unavailable here, so the service has one replica for now; when it is back, check the placement with \"xosctl vnode show %s\"",
-			scratch_text(r->name));
-		return;
-	}
-	state = where.len ? desired_peek(false) : NULL;
-	n = state ? count_machines(r, state, where) : replicas;
-	if (n < replicas)
-		backup_notice(
-			"warning: the query '%s' finds machines for only %u of %u replicas; add machines, or change it with \"xosctl vnode place\"",
-			scratch_text(where), n, replicas);
 }
 
 /* A machine that is cut off could delete the virtual node, but not create it again. */
@@ -256,22 +232,38 @@ static bool exchange(struct vnode_restore *r, const char *saved, int *status)
 	return true;
 }
 
+/* The file outlasts an interruption, so it is encrypted to a key that does too. */
+static int save_present(const struct vnode_restore *r, const char *path, const char *recipient)
+{
+	char reason[SECURE_REASON_MAX];
+	const char *lacks = NULL;
+	struct backup_file f;
+
+	if (secure_file_write(scratch_printf("%s" NAME_SUFFIX, path), 0600, r->name.data,
+			      r->name.len, reason))
+		return fail(EXIT_REFUSED, "%s", reason);
+	return backup_create_for(&f, path, recipient) ?:
+		       backup_close(&f, path, vnode_backup_write(r->name, &f, path, &lacks));
+}
+
 /* The present state is saved first, because the backup may turn out not to start. */
 static int replace(struct vnode_restore *r)
 {
-	char dir[PATH_MAX / 2], path[PATH_MAX];
+	char dir[PATH_MAX / 2], path[PATH_MAX], recipient[AGE_RECIPIENT_SIZE];
 	struct remote present = { .name = r->name };
 	int status;
 
 	r->purpose = RESTORE_REPLACE;
 	if (program_is_unfinished(&present))
 		return program_discard_unfinished(&present) ?: run(r, RESTORE_CREATE);
+	if (account_key_recipient(recipient))
+		return EXIT_REFUSED;
 	snprintf(dir, sizeof(dir), "%s/xosctl.XXXXXX", stream_temp_dir());
 	if (!mkdtemp(dir))
 		return stream_temp_failed(errno);
 	snprintf(path, sizeof(path), "%s/previous", dir);
 	r->group = group_of(r->name);
-	status = vnode_backup(r->name, path, &(struct args){ 0 }) ?: saved_placement_write(r, dir);
+	status = save_present(r, path, recipient) ?: saved_placement_write(r, dir);
 	if (status != EXIT_OK) {
 		stream_remove_tree(dir);
 		if (status != EXIT_REFUSED)
@@ -341,24 +333,48 @@ static bool has_replicas(const struct vnode_restore *r, const char *name)
 	       (n >= r->hosts_n && n >= count_machines(r, state, bytes_str(spec.where)));
 }
 
-/* A service starts with one replica, so at first it does not survive the loss of this machine. */
-static void await_replicas(const struct vnode_restore *r, const char *name)
+/* Return: false if the grid has reported a problem for COPY_WAIT_S, or the time is up. */
+static bool await_copies(const struct vnode_restore *r, const char *name)
 {
-	time_t until = time(NULL) + COPY_WAIT_S;
+	uint32_t limit_ms = xosctl.timeout_ms == XOSCTL_TIMEOUT_MS ? PATIENT_MS : xosctl.timeout_ms;
+	time_t until = time(NULL) + limit_ms / 1000, untroubled = time(NULL);
+	struct vnode_info info;
 
-	rewind(r->file);
-	if (program_backup_is(r->file)) {
-		name_hosts(name);
-		return;
-	}
-	while (r->placement.replicas && !has_replicas(r, name)) {
-		if (time(NULL) >= until) {
-			backup_notice("%s still lacks replicas; see \"xosctl vnode show %s\"", name,
-				      name);
-			return;
-		}
+	while (!has_replicas(r, name)) {
+		if (responds(r->name, &info) && !info.m.problem.len)
+			untroubled = time(NULL);
+		if (time(NULL) >= until || time(NULL) >= untroubled + COPY_WAIT_S)
+			return false;
 		pause_ms(POLL_MS);
 	}
+	return true;
+}
+
+/* A service starts with one replica, so at first it does not survive the loss of this machine. */
+static void await_replicas(struct vnode_restore *r, const char *name)
+{
+	const struct desired_state *state;
+	uint32_t machines;
+
+	if (!r->replicas)
+		return;
+	if (desired_store_is_down()) {
+		lack_add(
+			&r->lacks,
+			"the store is unavailable here, so %s has one replica for now; the grid adds the others later",
+			name);
+		return;
+	}
+	if (!await_copies(r, name))
+		lack_add(&r->lacks, "%s still lacks replicas; see \"xosctl vnode show %s\"", name,
+			 name);
+	state = *r->where ? desired_peek(false) : NULL;
+	machines = state ? count_machines(r, state, bytes_str(r->where)) : r->replicas;
+	if (machines < r->replicas)
+		lack_add(
+			&r->lacks,
+			"the query '%s' finds machines for only %u of %u replicas of %s; add machines, or change it with \"xosctl vnode place\"",
+			r->where, machines, r->replicas, name);
 }
 
 /* Only under a free name may a program's backup become another virtual node. */
@@ -383,6 +399,27 @@ static int check_same(const struct vnode_restore *r, const char *name, struct by
 	return EXIT_OK;
 }
 
+struct description {
+	struct vnode_info info;
+	uint32_t replicas;
+};
+
+static int take_replicas(void *description, uint16_t type, struct bytes msg)
+{
+	struct wire_vctl_item m;
+
+	if (type == WIRE_VCTL_ITEM && !wire_vctl_item_decode(msg, &m))
+		((struct description *)description)->replicas = m.replicas;
+	return 0;
+}
+
+static bool is_replicated(struct client *vnoded, struct bytes name)
+{
+	struct description d = { .replicas = 0 };
+
+	return !vnode_describe_call(vnoded, name, take_replicas, &d.info) && d.replicas > 1;
+}
+
 /* A vnoded can run without xosd, and then has no placements. */
 static int find_existing(struct vnode_restore *r, const char *name)
 {
@@ -396,6 +433,7 @@ static int find_existing(struct vnode_restore *r, const char *name)
 		status = desired_read(&state);
 	}
 	r->exists = status == EXIT_OK && responds(r->name, &info);
+	r->replicated = r->exists && !state && is_replicated(vnoded, r->name);
 	if (r->exists)
 		status = check_same(r, name, info.m.file);
 	rewind(r->file);
@@ -413,9 +451,6 @@ static int find_existing(struct vnode_restore *r, const char *name)
 		find_hosts(r, state, name);
 	if (state)
 		find_placement(state, name, &r->placement);
-	else if (status == EXIT_OK && r->exists)
-		backup_notice(
-			"without xosd it gets one replica; add the others with \"xosctl vnode replica add\"");
 	free(state);
 	return status;
 }
@@ -436,13 +471,31 @@ static int create(struct vnode_restore *r)
 		r->origin = state->origin;
 		saved_placement_remove(r);
 	}
+	if (status == EXIT_OK)
+		await_replicas(r, scratch_text(r->name));
 	if (status == EXIT_REFUSED && existed && !print_options.json)
 		backup_notice("to restore an existing virtual node in place, add 'replace'");
 	return status;
 }
 
+static void finish(struct vnode_restore *r, const char *name)
+{
+	rewind(r->file);
+	if (program_backup_is(r->file)) {
+		name_hosts(name);
+		return;
+	}
+	if (r->replicated && !r->replicas)
+		lack_add(
+			&r->lacks,
+			"without xosd, %s has one replica; add the others with \"xosctl vnode replica add\"",
+			name);
+	await_replicas(r, name);
+}
+
 static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 {
+	bool confirmed = r->purpose == RESTORE_WITH_KEYS;
 	char name[WIRE_VN_NAME_MAX + 1];
 	int status;
 
@@ -460,7 +513,7 @@ static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 		return fail(EXIT_REFUSED, "%s exists already; add 'replace' to restore it in place",
 			    name);
 	/* Its placement can change while the question is open. */
-	if (!dry_run && r->exists && confirm_asks())
+	if (!dry_run && r->exists && !confirmed && confirm_asks())
 		status = confirm("%s loses all changes since the backup.", name) ?:
 				 find_existing(r, name)				 ?:
 				 run(r, RESTORE_CHECK);
@@ -468,8 +521,8 @@ static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 		status = r->exists ? replace(r) : run(r, RESTORE_CREATE);
 	if (status == EXIT_OK && !dry_run)
 		saved_placement_remove(r);
-	if (status == EXIT_OK && (r->exists || r->placement.replicas) && !dry_run)
-		await_replicas(r, name);
+	if (status == EXIT_OK && !dry_run)
+		finish(r, name);
 	/* A program has printed where it runs. */
 	if (status != EXIT_OK || (!dry_run && print_options.json))
 		return status;
@@ -498,7 +551,7 @@ int vnode_restore(struct bytes name, const char *path, struct args *rest)
 {
 	char file[PATH_MAX], text[WIRE_VN_NAME_MAX + 1];
 	struct vnode_restore r = { .name = name, .path = file, .options.argv = rest->argv };
-	bool in_place = false, dry_run = false;
+	bool in_place = false, dry_run = false, partial = false;
 	int status = EXIT_OK;
 	FILE *identity = NULL;
 
@@ -507,16 +560,35 @@ int vnode_restore(struct bytes name, const char *path, struct args *rest)
 			in_place = true;
 		else if (args_match(rest, "dry-run"))
 			dry_run = true;
+		else if (args_match(rest, "partial"))
+			partial = true;
 		else if (args_match(rest, "identity"))
 			status = age_take_identity(rest, &identity);
 		else
 			pass_on(rest, &r.options);
 	}
 	status = status ?: backup_set_select(path, text_of(name, text, sizeof(text)), file);
-	status = status ?: age_open_input(file, identity, &r.file);
+	status = status						 ?:
+			 age_open_input(file, identity, &r.file) ?:
+								   vnodes_select(&r.file, file, text);
 	status = status ?: restore(&r, in_place, dry_run);
 	stream_close(&identity);
 	stream_close(&r.file);
+	return status ?: lack_report("the restore has ended", r.lacks, partial);
+}
+
+int vnode_restore_with_keys(const struct desired_state *saved, const char *name, FILE *file,
+			    const char *path, bool in_place, const char **lacks)
+{
+	struct vnode_restore r = {
+		.name = bytes_str(name), .path = path, .file = file, .purpose = RESTORE_WITH_KEYS
+	};
+	int status;
+
+	if (saved)
+		find_placement(saved, name, &r.placement);
+	status = in_place ? restore(&r, true, false) : create(&r);
+	*lacks = r.lacks;
 	return status;
 }
 
@@ -536,7 +608,8 @@ static int create_marked(struct vnode_restore *r, const char *mark)
 	return status;
 }
 
-int vnode_rebuild(const struct desired_state *saved, const char *name, const char *path)
+int vnode_rebuild(const struct desired_state *saved, const char *name, const char *path,
+		  const char **lacks)
 {
 	struct vnode_restore r = { .name = bytes_str(name), .path = path, .purpose = RESTORE_GRID };
 	struct vnode_info info;
@@ -565,5 +638,6 @@ int vnode_rebuild(const struct desired_state *saved, const char *name, const cha
 	if (status == EXIT_OK && !complete)
 		status = delete_and_restore(&r);
 	fclose(r.file);
+	*lacks = r.lacks;
 	return status;
 }
