@@ -290,10 +290,11 @@ static int delete_user(struct job *j)
 	if (status != EXIT_OK)
 		return status;
 	status = deletion_step(j, status, revoke_credentials(j, true), "valid credentials");
-	if (status == EXIT_OK && *j->node.dir && !j->node.status.has_stored) {
-		warn_not_deleted(j, "permission rules");
-		return EXIT_OK;
-	}
+	if (status == EXIT_OK && *j->node.dir && !j->node.status.has_stored)
+		return fail(EXIT_TIMEOUT,
+			    "the credentials of %s are revoked, but its permissions remain because "
+			    "the store is unavailable; repeat 'xosctl user del %s' later",
+			    name, name);
 	/* Nodes of earlier releases do not know the revocation, but they enforce the rules. */
 	status = deletion_step(j, status, acl_rules_replace(name, NULL, 0), "permission rules");
 	status = deletion_step(j, status, dir_remove_user(name), "access to directory namespaces");

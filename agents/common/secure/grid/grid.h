@@ -16,7 +16,7 @@
 /* NULL in insecure mode. One of the next two functions must follow any addition. */
 struct records *secure_records(struct secure *s);
 
-/* Enforce, save and send the added records. Return: 0, or a negative errno if they are not saved. */
+/* Enforce, save and send the added records. Return: 0, or a negative errno if a revocation is not saved. */
 [[nodiscard]] int secure_records_commit(struct secure *s);
 
 /* The same for a caller that reports success to no one. A failed save is logged and repeated. */

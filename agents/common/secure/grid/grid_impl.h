@@ -10,6 +10,8 @@
  * @set: the records
  * @sent: their number when they were last sent
  * @saved: their number in the file
+ * @reserved: revocations that are in the file or in the reserved space
+ * @has_reserve: that space exists
  * @enforced: revocations when connections were last checked
  * @save_error: of the last attempt to save
  * @stamp: of the file when it was last read
@@ -19,6 +21,8 @@ struct records_state {
 	struct records set;
 	uint32_t sent;
 	uint32_t saved;
+	uint32_t reserved;
+	bool has_reserve;
 	uint32_t enforced;
 	int save_error;
 	uint64_t stamp;

@@ -8,6 +8,7 @@
 #include <common/base/digest.h>
 #include <common/base/siphash.h>
 #include <common/secure/file.h>
+#include <common/secure/grid/reserve.h>
 #include <common/wire/generated/peer.h>
 
 #define RECORD_LEN  (1 + XOS_ID_LEN)
@@ -128,7 +129,7 @@ int records_merge(struct records *r, struct bytes msg)
 	return (int)(m.records.len / RECORD_LEN);
 }
 
-int records_load(struct records *r, const char *dir, char *reason)
+static int file_load(struct records *r, const char *dir, char *reason)
 {
 	char path[SECURE_PATH_MAX];
 	struct secure_blob file;
@@ -141,6 +142,29 @@ int records_load(struct records *r, const char *dir, char *reason)
 		snprintf(reason, SECURE_REASON_MAX, "%.200s is damaged", path);
 	secure_blob_wipe(&file);
 	return ret;
+}
+
+int records_load(struct records *r, const char *dir, char *reason)
+{
+	int err = reserve_load(r, dir), n = file_load(r, dir, reason);
+
+	if (!err || n < 0)
+		return n;
+	snprintf(reason, SECURE_REASON_MAX, "%.160s/" RESERVE_FILE ": %s", dir, strerror(-err));
+	return err;
+}
+
+int records_save_revocations(const struct records *r, const char *dir)
+{
+	char reason[SECURE_REASON_MAX];
+	struct records saved = {};
+	int err;
+
+	/* What cannot be read counts as not saved. */
+	(void)file_load(&saved, dir, reason);
+	err = reserve_save(r, &saved, dir);
+	records_exit(&saved);
+	return err;
 }
 
 int records_save(struct records *r, const char *dir, char *reason)

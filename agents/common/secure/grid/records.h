@@ -76,11 +76,17 @@ struct bytes records_encode(struct records *r, bool unsent_only);
 /* Add the records of such a message. Return: how many it has, or -EBADMSG. */
 int records_merge(struct records *r, struct bytes msg);
 
-/* The same for the file in @dir, which may be missing. After an error @reason is set. */
+/*
+ * The same for the file in @dir, which may be missing. The revocations of reserve.h are added too, but
+ * not counted. After an error @reason is set.
+ */
 int records_load(struct records *r, const char *dir, char *reason);
 
 /* Return: 0, or a negative errno and @reason. */
 [[nodiscard]] int records_save(struct records *r, const char *dir, char *reason);
+
+/* After records_save() has failed: store just the revocations. Return: 0 or a negative errno. */
+[[nodiscard]] int records_save_revocations(const struct records *r, const char *dir);
 
 /* The first half of the SHA-256 of @data. */
 struct xos_id records_digest_of(struct bytes data);

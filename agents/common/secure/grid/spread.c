@@ -5,6 +5,8 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include <common/secure/grid/reserve.h>
+
 struct records *secure_records(struct secure *s)
 {
 	return s->member ? &s->member->records.set : NULL;
@@ -37,9 +39,13 @@ static void file_read(struct secure *s)
 	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
 	struct records_state *r = &s->member->records;
 	const char *dir = s->member->credentials.dir;
-	uint64_t stamp = *dir ? secure_file_stamp(secure_path(path, dir, RECORDS_FILE)) : 0;
+	uint64_t stamp;
 	int n;
 
+	if (!*dir)
+		return;
+	stamp = secure_file_stamp(secure_path(path, dir, RECORDS_FILE));
+	stamp += secure_file_stamp(secure_path(path, dir, RESERVE_FILE));
 	if (stamp == r->stamp)
 		return;
 	r->stamp = stamp;
@@ -59,12 +65,28 @@ static int file_write(struct secure *s)
 
 	/* Under systemd only xosd can write there. */
 	if (err && err != r->save_error && (err != -EROFS || s->member->holder.enabled))
-		env_log(s->env, ENV_WARN, ENV_SUB_NET, "the trust records are in memory only: %s",
+		env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot save the trust records: %s",
 			reason);
 	if (!err)
 		r->saved = r->set.n;
 	r->save_error = err;
 	return err;
+}
+
+/* Only xosd writes there. Return: @err of file_write(), or 0 if all revocations are durable. */
+static int reserve_write(struct secure *s, int err)
+{
+	struct records_state *r = &s->member->records;
+	uint32_t revoked = records_first(&r->set, RECORD_REVOKED + 1);
+	const char *dir = s->member->credentials.dir;
+
+	if (!*dir || !s->member->holder.enabled)
+		return err;
+	r->has_reserve = r->has_reserve || !reserve_create(dir);
+	if (err && r->reserved != revoked && records_save_revocations(&r->set, dir))
+		return err;
+	r->reserved = revoked;
+	return 0;
 }
 
 static uint32_t restrictions(const struct records *set)
@@ -118,7 +140,7 @@ int secure_records_commit(struct secure *s)
 		records_add(set, RECORD_HOLDER, &s->id);
 	s->counters.records_full = set->refused;
 	enforce(s);
-	err = file_write(s);
+	err = reserve_write(s, file_write(s));
 	send_new(s);
 	holder_sync(s);
 	return err;

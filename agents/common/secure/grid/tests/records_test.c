@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Trust records and copies of the issuer key, between guards with streams in memory. */
+#include <common/secure/grid/reserve.h>
 #include <common/secure/tests/test_members.h>
 
 #include <common/secure/pki/issuer.h>
@@ -171,6 +172,35 @@ static void test_records_full(void **state)
 	records_exit(&copy);
 }
 
+static void test_reserve(void **state)
+{
+	struct records set = {}, copy = {};
+	struct xos_id id = {};
+
+	unlink(dir(RECORDS_FILE));
+	assert_int_equal(reserve_create(top), 0);
+	for (uint32_t i = 1; i <= RESERVE_SLOTS + 1; i++) {
+		id = (struct xos_id){ { (uint8_t)(i >> 8), (uint8_t)i } };
+		records_add(&set, RECORD_REVOKED, &id);
+		if (i == 1 || i >= RESERVE_SLOTS)
+			assert_int_equal(records_save_revocations(&set, top),
+					 i <= RESERVE_SLOTS ? 0 : -ENOSPC);
+	}
+	assert_int_equal(records_load(&copy, top, reason), 0);
+	assert_int_equal(copy.n, RESERVE_SLOTS);
+
+	/* Slots are free again once the trust records have their revocations. */
+	assert_int_equal(records_save(&copy, top, reason), 0);
+	assert_int_equal(records_save_revocations(&set, top), 0);
+	records_exit(&copy);
+	assert_int_equal(records_load(&copy, top, reason), RESERVE_SLOTS);
+	assert_int_equal(copy.digest, set.digest);
+	unlink(dir(RESERVE_FILE));
+	unlink(dir(RECORDS_FILE));
+	records_exit(&set);
+	records_exit(&copy);
+}
+
 static void test_retirement_stays(void **state)
 {
 	const struct cert_who old = other.self;
@@ -223,6 +253,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_key_kept, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_revoked_holder, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_records_full, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_reserve, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_retirement_stays, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_node_learns_of_its_revocation, setup,
 						teardown),
