@@ -41,9 +41,9 @@ static void json_member(struct json_writer *w, const struct status_view *v,
 	jsonw_string(w, "site", m->site);
 	json_identity(w, &m->id, &m->addr);
 	jsonw_string(w, "level", "up");
-	if (m->arc.start.len)
+	if (v->admin && m->arc.start.len)
 		jsonw_string(w, "start", status_key_text(&m->arc.start, key));
-	if (!m->arc.open)
+	if (v->admin && !m->arc.open)
 		jsonw_string(w, "end", status_key_text(&m->arc.end, key));
 	jsonw_uint(w, "items", m->items);
 	jsonw_uint(w, "epoch", m->arc.epoch);

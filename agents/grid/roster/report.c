@@ -5,7 +5,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include <common/base/escape.h>
 #include <common/base/minmax.h>
 #include <common/daemon/health.h>
 #include <common/daemon/place.h>
@@ -20,8 +19,6 @@
 #define JOIN_NS	     (4 * ENV_SEC)
 #define JOIN_BUSY_NS (60 * ENV_SEC)
 /* Bytes of a key that a message quotes. */
-#define QUOTED_MAX   24
-#define QUOTED_SIZE  (4 * QUOTED_MAX + 8)
 
 /* Seconds until other machines replace one that is missing since @missing_s; 0 if that is not ahead. */
 static uint64_t rebuild_wait_s(const struct roster *r, uint64_t missing_s)
@@ -116,18 +113,6 @@ static void report_absent(const struct roster *r)
 	advise(r, text, n, down, rebuild_wait_s(r, missing_s));
 }
 
-static const char *quote(const struct ring_key *key, const char *none, char out[QUOTED_SIZE])
-{
-	struct buf b = buf_of(out + 1, QUOTED_SIZE - 6);
-
-	if (!key->len)
-		return none;
-	out[0] = '\'';
-	escape_put(bytes_of(key->b, key->len < QUOTED_MAX ? key->len : QUOTED_MAX), &b);
-	snprintf(out + 1 + b.len, 5, "%s'", key->len > QUOTED_MAX ? "..." : "");
-	return out;
-}
-
 static const char *consequence(const struct roster *r, uint8_t up, uint8_t replicas)
 {
 	const struct class_space space = class_space_get(node_ring(r->config.node));
@@ -175,9 +160,10 @@ static void report_impaired(const struct roster *r, const char *keys, uint8_t up
 
 static void report_ranges(const struct roster *r, uint8_t replicas)
 {
-	char from[QUOTED_SIZE], to[QUOTED_SIZE], more[64] = "";
-	char keys[2 * QUOTED_SIZE + 32] = "all keys";
 	const struct range *worst = ranges_worst(r->ranges);
+	/* Every user sees the problems, so they name no key. */
+	const char *keys = worst->keys.start.len || !worst->keys.open ? "some keys" : "all keys";
+	char more[64] = "";
 
 	if (!ring_complete(node_ring(r->config.node))) {
 		health_set(
@@ -190,10 +176,6 @@ static void report_ranges(const struct roster *r, uint8_t replicas)
 	if (r->ranges->n > 1)
 		snprintf(more, sizeof(more), " (the worst of %s%u ranges)",
 			 r->ranges->truncated ? "more than " : "", r->ranges->n);
-	if (worst->keys.start.len || !worst->keys.open)
-		snprintf(keys, sizeof(keys), "the keys from %s to %s",
-			 quote(&worst->keys.start, "the first", from),
-			 quote(&worst->keys.end, "the last", to));
 	if (r->impaired)
 		report_impaired(r, keys, worst->up, replicas);
 	else

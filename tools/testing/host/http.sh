@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 54
+plan 56
 
 grid_built
 web() { # node, path, curl's arguments...
@@ -117,6 +117,11 @@ vo issue node n7 out "$XOS_TMP/n7"
 as() { tls "$2" "$3" --cert "$XOS_TMP/$1/certificate.pem" --key "$XOS_TMP/$1/key.pem" "${@:4}"; }
 is "$(as alice 0 /status.json | jq .replicas)" 3 "with TLS, a client with a certificate reads"
 is "$(as alice 0 /metrics -H "$open" | "$top/tools/testing/openmetrics" xos_ring_complete)" 1 "metrics, too"
+vo issue admin root out "$XOS_TMP/root"
+boundary() { as root 0 /status.json | jq -er 'first(.. | .start? // empty)'; }
+run_ok "an administrator sees where a node's keys begin" wait_until 60 boundary
+is "$(as alice 0 /status.json | jq '[.. | objects | select(has("start") or has("end"))] | length') $(as alice 0 / | grep -c '(hidden)')" \
+	"0 1" "other users do not"
 is "$(tls 0 /metrics -o "$XOS_TMP/body" -w '%{http_code}')" 403 "without one it does not"
 matches "$(tls 0 / -H 'Accept: text/html' -w '%{http_code}')" 'xosctl user add.*403' "a browser is told how to get one"
 is "$(tls 0 /healthz)" serving "but for the health"

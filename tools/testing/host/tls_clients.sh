@@ -56,6 +56,21 @@ run_fail "a server certificate is no client certificate" \
 restart 1 '[tls]' 'name = db.example.org' 'name = 2001:db8::1'
 run_ok "a configured name is added" wait_until 60 get "$ca" db.example.org 9501 /healthz
 run_ok "and a configured address" get "$ca" '[2001:db8::1]' 9501 /healthz
+root=$g/0/data/credentials/browser-authority.pem
+browser() { # options
+	openssl s_client -connect "$addr:9501" -sigalgs ecdsa_secp256r1_sha256 -CAfile "$root" \
+		-verify_return_error "$@" </dev/null
+}
+run_ok "a browser verifies that node by address" browser -verify_ip "$addr"
+run_fail "but not by a name that its root does not permit" browser -verify_hostname db.example.org
+signs() { # host name
+	openssl req -new -newkey ed25519 -nodes -keyout /dev/null -subj /CN=test -addext "subjectAltName=DNS:$1" \
+		-x509 -CA "$g/0/data/credentials/browser-issuer.pem" -out "$d/leaf.pem" &&
+		openssl verify -CAfile "$root" "$d/leaf.pem"
+}
+run_ok "the root is valid for the first machine's name" signs m0
+run_fail_with 'permitted subtree violation' "and for no other host" signs www.example.com
+run_fail_with 'excluded subtree violation' "nor for a domain named like a machine" signs www.m0
 grid kill 0
 restart 1
 run_ok "the certificate survives a restart while the issuer is down" \

@@ -3,9 +3,11 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include <gnutls/crypto.h>
+#include <gnutls/x509-ext.h>
 
 #include <common/base/be.h>
 
@@ -292,21 +294,26 @@ static int set_names(gnutls_x509_crt_t crt, const char *names)
 	return err;
 }
 
+static int set_random_serial(gnutls_x509_crt_t crt)
+{
+	uint8_t serial[16];
+
+	if (gnutls_rnd(GNUTLS_RND_NONCE, serial, sizeof(serial)))
+		return -EIO;
+	serial[0] = (serial[0] & 0x3f) | 0x40;
+	return gnutls_x509_crt_set_serial(crt, serial, sizeof(serial)) ? -EIO : 0;
+}
+
 /* What the certificates without a role have in common. */
 static int fill_ecdsa(gnutls_x509_crt_t crt, const struct cert_who *who, const char *unit,
 		      const gnutls_datum_t *spki)
 {
 	unsigned int bits = 0;
-	uint8_t serial[16];
 
 	if (!spki->size || set_key(crt, NULL, spki) ||
 	    gnutls_x509_crt_get_pk_algorithm(crt, &bits) != GNUTLS_PK_ECDSA || bits != 256)
 		return -EINVAL;
-	if (gnutls_rnd(GNUTLS_RND_NONCE, serial, sizeof(serial)))
-		return -EIO;
-	serial[0] = (serial[0] & 0x3f) | 0x40;
-	if (gnutls_x509_crt_set_version(crt, 3) ||
-	    gnutls_x509_crt_set_serial(crt, serial, sizeof(serial)) ||
+	if (gnutls_x509_crt_set_version(crt, 3) || set_random_serial(crt) ||
 	    gnutls_x509_crt_set_activation_time(crt, who->not_before) ||
 	    gnutls_x509_crt_set_expiration_time(crt, who->not_after) ||
 	    set_subject(crt, who, unit) ||
@@ -339,7 +346,85 @@ int sign_server(const struct cert_who *who, const char *names, const gnutls_datu
 	return err;
 }
 
-int sign_browser_root(const struct cert_who *who, gnutls_x509_privkey_t key, gnutls_x509_crt_t *out)
+static gnutls_datum_t datum_of_name(const char *name)
+{
+	return (gnutls_datum_t){ (unsigned char *)name, (unsigned int)strlen(name) };
+}
+
+/* A constraint includes all subdomains, and a machine may be named like a top-level domain. */
+static int permit_host(gnutls_x509_name_constraints_t nc, const char *name)
+{
+	char below[HOST_MAX + 1];
+	gnutls_datum_t permitted = datum_of_name(name), excluded;
+
+	snprintf(below, sizeof(below), ".%s", name);
+	excluded = datum_of_name(below);
+	return gnutls_x509_name_constraints_add_permitted(nc, GNUTLS_SAN_DNSNAME, &permitted) ||
+	       (!strchr(name, '.') &&
+		gnutls_x509_name_constraints_add_excluded(nc, GNUTLS_SAN_DNSNAME, &excluded));
+}
+
+static int set_constraints(gnutls_x509_crt_t crt, const char *names)
+{
+	gnutls_x509_name_constraints_t nc;
+	char name[HOST_MAX];
+	uint8_t ip[16];
+	int err;
+
+	if (gnutls_x509_name_constraints_init(&nc))
+		return -ENOMEM;
+	err = permit_host(nc, SIGN_BROWSER_DOMAIN);
+	while (!err && next_name(&names, name)) {
+		if (sign_server_name_good(name) && !parse_ip(name, ip))
+			err = permit_host(nc, name);
+	}
+	err = err ?: gnutls_x509_crt_set_name_constraints(crt, nc, 1);
+	gnutls_x509_name_constraints_deinit(nc);
+	return err ? -EIO : 0;
+}
+
+bool sign_browser_constrained(gnutls_x509_crt_t root)
+{
+	size_t size = 0;
+
+	return gnutls_x509_crt_get_extension_by_oid(root, GNUTLS_X509EXT_OID_NAME_CONSTRAINTS, 0, NULL,
+						    &size, NULL) != GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE;
+}
+
+int sign_browser_constrain(gnutls_x509_crt_t root, gnutls_x509_privkey_t key)
+{
+	int err = set_random_serial(root) ?: set_constraints(root, "");
+
+	return err ?: gnutls_x509_crt_sign2(root, root, key, GNUTLS_DIG_SHA256, 0) ? -EIO : 0;
+}
+
+int sign_browser_names(gnutls_x509_crt_t root, const char *names, char *out, size_t size)
+{
+	/* Without any host name, some clients check the common name against the constraints. */
+	size_t len = (size_t)snprintf(out, size, SIGN_BROWSER_DOMAIN);
+	gnutls_x509_name_constraints_t nc;
+	char name[HOST_MAX];
+	uint8_t ip[16];
+	int err;
+
+	if (gnutls_x509_name_constraints_init(&nc))
+		return -ENOMEM;
+	err = gnutls_x509_crt_get_name_constraints(root, nc, 0, NULL);
+	if (err == GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE)
+		err = 0;
+	while (!err && len < size && next_name(&names, name)) {
+		const gnutls_datum_t host = datum_of_name(name);
+
+		if (parse_ip(name, ip) ||
+		    gnutls_x509_name_constraints_check(nc, GNUTLS_SAN_DNSNAME, &host))
+			len += (size_t)snprintf(out + len, size - len, " %s", name);
+	}
+	gnutls_x509_name_constraints_deinit(nc);
+	return err ? -EIO : len < size ? 0 : -EMSGSIZE;
+}
+
+int sign_browser_root(const struct cert_who *who, const char *names, gnutls_x509_privkey_t key,
+		      gnutls_x509_crt_t *out)
 {
 	gnutls_datum_t spki = { NULL, 0 };
 	gnutls_x509_crt_t crt;
@@ -349,7 +434,7 @@ int sign_browser_root(const struct cert_who *who, gnutls_x509_privkey_t key, gnu
 		return -ENOMEM;
 	err = sign_key_spki(key, &spki);
 	if (!err)
-		err = fill_ecdsa(crt, who, "browser root", &spki);
+		err = fill_ecdsa(crt, who, "browser root", &spki) ?: set_constraints(crt, names);
 	if (!err && (gnutls_x509_crt_set_basic_constraints(crt, 1, 0) ||
 		     gnutls_x509_crt_set_key_usage(crt, GNUTLS_KEY_KEY_CERT_SIGN) ||
 		     gnutls_x509_crt_sign2(crt, crt, key, GNUTLS_DIG_SHA256, 0)))

@@ -90,9 +90,24 @@ bool sign_server_covers(gnutls_x509_crt_t crt, const char *names);
 int sign_server(const struct cert_who *who, const char *names, const gnutls_datum_t *spki,
 		gnutls_x509_crt_t issuer, gnutls_privkey_t key, gnutls_x509_crt_t *out);
 
-/* Make a self-signed ECDSA root for sign_server(); cert_read() refuses it. 0 or a negative errno. */
-int sign_browser_root(const struct cert_who *who, gnutls_x509_privkey_t key,
+/* The default of dns.domain. It is no public name, so every root for browsers permits it. */
+#define SIGN_BROWSER_DOMAIN "xos.internal"
+
+/*
+ * Make a self-signed ECDSA root for sign_server(); cert_read() refuses it. It is valid for IP
+ * addresses, SIGN_BROWSER_DOMAIN and the host names among @names. Return: 0 or a negative errno.
+ */
+int sign_browser_root(const struct cert_who *who, const char *names, gnutls_x509_privkey_t key,
 		      gnutls_x509_crt_t *out);
+
+/* Has a root these name constraints? Those of release 0.4.0 have none. */
+bool sign_browser_constrained(gnutls_x509_crt_t root);
+
+/* Sign such a root again in place, as if it had been made without @names. 0 or a negative errno. */
+int sign_browser_constrain(gnutls_x509_crt_t root, gnutls_x509_privkey_t key);
+
+/* Write those of @names that @root is valid for. A browser refuses a certificate with any other. */
+int sign_browser_names(gnutls_x509_crt_t root, const char *names, char *out, size_t size);
 
 /**
  * sign_list() - make a revocation list

@@ -14,26 +14,20 @@
 #include <string.h>
 
 #include <common/base/be.h>
+#include <common/env/level.h>
 
 /* RFC 8446, sections 4.2 and 4.2.3. */
 #define EXT_SIGNATURE_ALGORITHMS 13
 #define SIGNATURE_ED25519	 0x0807
 
-static int root_create(const struct secure *s, const char *path, char *reason)
+static int root_write(const char *path, gnutls_x509_privkey_t key, gnutls_x509_crt_t crt,
+		      char *reason)
 {
-	struct cert_who who = s->member->renewal.held;
 	gnutls_datum_t key_pem = { NULL, 0 }, crt_pem = { NULL, 0 };
 	char text[4 * CERT_DER_MAX];
-	gnutls_x509_privkey_t key;
-	gnutls_x509_crt_t crt = NULL;
-	int err = sign_key_new_ecdsa(&key);
+	int err = 0;
 
-	if (err)
-		return err;
-	who.not_before = secure_wall_s(s) - CERT_SKEW_S;
-	who.not_after = secure_wall_s(s) + (int64_t)AUTHORITY_DAYS * LIFETIME_DAY_S;
-	if (sign_browser_root(&who, key, &crt) ||
-	    gnutls_x509_privkey_export2_pkcs8(key, GNUTLS_X509_FMT_PEM, NULL, GNUTLS_PKCS_PLAIN,
+	if (gnutls_x509_privkey_export2_pkcs8(key, GNUTLS_X509_FMT_PEM, NULL, GNUTLS_PKCS_PLAIN,
 					      &key_pem) ||
 	    gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_PEM, &crt_pem))
 		err = -EIO;
@@ -46,7 +40,44 @@ static int root_create(const struct secure *s, const char *path, char *reason)
 		explicit_bzero(key_pem.data, key_pem.size);
 	gnutls_free(key_pem.data);
 	gnutls_free(crt_pem.data);
+	return err;
+}
+
+static int root_create(const struct secure *s, const char *path, char *reason)
+{
+	struct cert_who who = s->member->renewal.held;
+	gnutls_x509_privkey_t key;
+	gnutls_x509_crt_t crt = NULL;
+	int err = sign_key_new_ecdsa(&key);
+
+	if (err)
+		return err;
+	who.not_before = secure_wall_s(s) - CERT_SKEW_S;
+	who.not_after = secure_wall_s(s) + (int64_t)AUTHORITY_DAYS * LIFETIME_DAY_S;
+	err = sign_browser_root(&who, s->member->server.config.names, key, &crt) ?:
+		      root_write(path, key, crt, reason);
 	gnutls_x509_crt_deinit(crt);
+	gnutls_x509_privkey_deinit(key);
+	return err;
+}
+
+/*
+ * A root of release 0.4.0 gets name constraints, the same ones on all holders. It keeps its key and
+ * subject, so browsers that have imported it still connect.
+ */
+static int root_migrate(const char *path, const gnutls_datum_t *pem, gnutls_x509_crt_t root,
+			char *reason)
+{
+	gnutls_x509_privkey_t key;
+	int err = -EBADMSG;
+
+	if (gnutls_x509_privkey_init(&key))
+		return -ENOMEM;
+	if (!gnutls_x509_privkey_import(key, pem, GNUTLS_X509_FMT_PEM))
+		err = sign_browser_constrain(root, key);
+	/* If this fails, the next request converts the root again. */
+	if (!err)
+		root_write(path, key, root, reason);
 	gnutls_x509_privkey_deinit(key);
 	return err;
 }
@@ -61,9 +92,10 @@ int browser_root_ensure(const struct secure *s, char *reason)
 }
 
 /* Return: -ESTALE if the root expires before the certificate would. */
-static int root_sign(const char *path, const struct server_order *order, gnutls_datum_t der[2],
+static int root_sign(const struct secure *s, const char *path, const struct server_order *order, gnutls_datum_t der[2],
 		     char *reason)
 {
+	char names[sizeof(SIGN_BROWSER_DOMAIN) + WIRE_PEER_NAMES_LEN + 1];
 	gnutls_x509_crt_t root = NULL, leaf = NULL;
 	gnutls_privkey_t key = NULL;
 	struct secure_blob text;
@@ -79,9 +111,12 @@ static int root_sign(const char *path, const struct server_order *order, gnutls_
 		err = -EBADMSG;
 	else if (gnutls_x509_crt_get_expiration_time(root) < order->who.not_after)
 		err = -ESTALE;
-	else if (sign_server(&order->who, order->names, order->spki, root, key, &leaf) ||
+	else if (feature_level_reached(s->env, FEATURE_LEVEL_0_5) && !sign_browser_constrained(root))
+		err = root_migrate(path, &pem, root, reason);
+	if (!err && (sign_browser_names(root, order->names, names, sizeof(names)) ||
+		 sign_server(&order->who, names, order->spki, root, key, &leaf) ||
 		 gnutls_x509_crt_export2(leaf, GNUTLS_X509_FMT_DER, &der[0]) ||
-		 gnutls_x509_crt_export2(root, GNUTLS_X509_FMT_DER, &der[1]))
+		 gnutls_x509_crt_export2(root, GNUTLS_X509_FMT_DER, &der[1])))
 		err = -EIO;
 	gnutls_x509_crt_deinit(leaf);
 	gnutls_x509_crt_deinit(root);
@@ -98,12 +133,12 @@ bool browser_sign(struct secure *s, const struct server_order *order, gnutls_dat
 	if (!*s->member->credentials.dir)
 		return false;
 	secure_path(path, s->member->credentials.dir, SERVER_ROOT_FILE);
-	err = root_sign(path, order, der, reason);
+	err = root_sign(s, path, order, der, reason);
 	if (err == -ENOENT || err == -ESTALE) {
 		*reason = 0;
 		err = root_create(s, path, reason);
 		if (!err)
-			err = root_sign(path, order, der, reason);
+			err = root_sign(s, path, order, der, reason);
 	}
 	if (err)
 		env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot sign a certificate for browsers: %s",

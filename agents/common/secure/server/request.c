@@ -8,6 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <common/env/level.h>
+
 /* Time between requests that brought no certificate. */
 #define ASK_AGAIN_S  30
 #define DIAL_AGAIN_S 600
@@ -112,13 +114,19 @@ static bool append(char *text, size_t *len, const char *what, const gnutls_datum
 	return true;
 }
 
+/* Issuers give an old root name constraints once all of them can keep within those. */
+static bool lacks_constraints(const struct secure *s)
+{
+	return s->member->server.unconstrained && feature_level_reached(s->env, FEATURE_LEVEL_0_5);
+}
+
 /* Is this node's certificate or issuer from a newer authority than its server certificate? */
 static bool is_outdated(const struct secure *s)
 {
 	const struct renewal *r = &s->member->renewal;
 	uint32_t seq = s->member->server.anchor.seq;
 
-	return seq < r->anchor.seq || seq < r->held_anchor.seq;
+	return seq < r->anchor.seq || seq < r->held_anchor.seq || lacks_constraints(s);
 }
 
 /* As with a node certificate, a disk that cannot be written is no reason not to use it. */
@@ -212,7 +220,7 @@ static bool is_due(const struct secure *s)
 	gnutls_x509_crt_t leaf = server->issued.leaf;
 	struct cert_who times;
 
-	if (!server_issued_valid(s) || server->anchor.seq < s->member->renewal.newest)
+	if (!server_issued_valid(s) || server->anchor.seq < s->member->renewal.newest || lacks_constraints(s))
 		return true;
 	times.not_before = gnutls_x509_crt_get_activation_time(leaf);
 	times.not_after = gnutls_x509_crt_get_expiration_time(leaf);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Loading and choosing the certificate of the client ports. */
 #include <common/secure/pki/lifetime.h>
+#include <common/secure/pki/sign.h>
 #include <common/secure/secure_impl.h>
 
 #include <errno.h>
@@ -164,6 +165,8 @@ int server_use_issued(struct secure *s, const gnutls_datum_t *pem, char *reason)
 	if (good &&
 	    (n < SERVER_CHAINS_MAX || cert_set(&server->browser, chain + CERT_CHAIN_MAX, 1, pem)))
 		cert_exit(&server->browser);
+	if (good)
+		server->unconstrained = n == SERVER_CHAINS_MAX && !sign_browser_constrained(chain[n - 1]);
 	chain_free(chain, n);
 	if (!good) {
 		snprintf(reason, SECURE_REASON_MAX,

@@ -47,6 +47,7 @@ struct server_cert {
  * @own_error: why its files could not be read again; empty if they could
  * @issued: the certificate from an issuer
  * @browser: the same key under that issuer's ECDSA root; may be absent
+ * @unconstrained: that root is valid for any host name
  * @signer: that issuer
  * @anchor: its authority
  * @key: key of the certificate that is being requested
@@ -61,6 +62,7 @@ struct server {
 	char own_error[SECURE_REASON_MAX];
 	struct server_cert issued;
 	struct server_cert browser;
+	bool unconstrained;
 	struct cert_who signer;
 	struct cert_who anchor;
 	gnutls_x509_privkey_t key;

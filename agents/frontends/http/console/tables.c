@@ -46,10 +46,15 @@ const char *console_member_state(const struct status_view *v, const struct roste
 	return m->ring.moving ? "moving keys" : "serving";
 }
 
-static void put_key(FILE *f, const struct ring_key *key, const char *none)
+/* A range boundary is the beginning of some user's key. */
+static void put_key(FILE *f, const struct status_view *v, const struct ring_key *key, const char *none)
 {
 	char text[STATUS_KEY_TEXT_MAX];
 
+	if (key->len && !v->admin) {
+		html_cell(f, "dim", "(hidden)");
+		return;
+	}
 	fputs("<td><code>", f);
 	console_text(f, bytes_str(key->len ? status_key_text(key, text) : none));
 	fputs("</code></td>", f);
@@ -69,8 +74,8 @@ void console_ranges(FILE *f, const struct status_view *v)
 			      ring_complete(node_ring(v->roster->config.node));
 
 		fputs("<tr>", f);
-		put_key(f, &range->keys.start, "(first)");
-		put_key(f, &range->keys.end, "(last)");
+		put_key(f, v, &range->keys.start, "(first)");
+		put_key(f, v, &range->keys.end, "(last)");
 		fprintf(f, "<td>%u of %u</td><td class=\"state %s\">%s</td></tr>\n", range->up,
 			v->walk->replicas, quorum ? "warn" : "bad",
 			quorum		    ? "available" :
@@ -146,7 +151,7 @@ static void put_node(FILE *f, const struct status_view *v, const struct roster_m
 		fputs("</td></tr>\n", f);
 		return;
 	}
-	put_key(f, &m->ring.arc.start, "(first)");
+	put_key(f, v, &m->ring.arc.start, "(first)");
 	fprintf(f, "<td>%" PRIu64 "</td>", m->ring.items);
 	if (roster_detail_of(m, &d))
 		put_detail(f, m, &d);
