@@ -306,3 +306,14 @@ bool machine_remove_check(const struct machine_view *v, const char *machine,
 		 names);
 	return false;
 }
+
+bool machine_may_be_needed(const struct machine_view *v, const char *machine)
+{
+	struct machine_replica r = { .entry = NULL };
+
+	while (view_replica_next(v, machine, &r)) {
+		if (r.up <= r.voters / 2)
+			return true;
+	}
+	return !v->replicas || view_keys_up(v) < quorum_majority(v->replicas);
+}

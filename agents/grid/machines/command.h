@@ -73,4 +73,7 @@ bool machine_remove_check(const struct machine_view *v, const char *machine,
 			  bool (*runs)(const struct xos_addr *vnoded),
 			  char why[MACHINE_REASONS_MAX]);
 
+/* Do some keys, or a virtual node with a replica on @machine, lack a majority? Then it must be able to return. */
+bool machine_may_be_needed(const struct machine_view *v, const char *machine);
+
 #endif

@@ -60,25 +60,36 @@ static int apply(struct identity *x, struct control_client *client,
 	return err;
 }
 
-/* Of several nodes with this name, report one that runs rather than one that is down or retired. */
+/*
+ * Of several nodes with this name, report one that runs rather than one that is down or retired, and
+ * a revoked one only if there is no other.
+ */
 static void find_node(const struct identity *x, struct bytes machine,
 		      struct wire_identity_status *s)
 {
 	const struct roster *roster = x->issuers.roster;
 	enum roster_state best = ROSTER_RETIRED;
+	const struct xos_id *revoked = NULL;
 
 	for (uint32_t i = 0; machine.len && i < roster->n; i++) {
 		const struct ring_member *m = &roster->members[i]->ring;
 
-		if (!bytes_eq(machine, bytes_str(m->machine)) ||
-		    user_view_revoked(users_view(x->agent->users), &m->id))
+		if (!bytes_eq(machine, bytes_str(m->machine)))
 			continue;
+		if (user_view_revoked(users_view(x->agent->users), &m->id)) {
+			revoked = &m->id;
+			continue;
+		}
 		s->several = s->has_node;
 		s->has_node = true;
 		if (roster->members[i]->state <= best) {
 			best = roster->members[i]->state;
 			s->node = m->id;
 		}
+	}
+	if (!s->has_node && revoked) {
+		s->has_node = true;
+		s->node = *revoked;
 	}
 }
 
@@ -160,7 +171,9 @@ int identity_start(struct identity *x, struct agent *agent, const struct xosd_co
 	dispatcher_init(&x->dispatcher, &table, agent->env, NULL, x);
 	if (!config->agent.insecure) {
 		issuers_start(&x->issuers, agent, requests->roster, !config->client);
-		mirror_start(&x->mirror, agent, config->client);
+		mirror_start(&x->mirror, agent, requests->hub, config->client);
+		if (!config->client)
+			retirements_start(&x->retirements, agent, requests->roster);
 		if (datadir_write(config->agent.run_dir, XOSD_CREDENTIALS_HINT,
 				  config->agent.credentials, reason))
 			log_say(ENV_WARN, "%s", reason);
@@ -189,6 +202,7 @@ int identity_revoke_others(struct agent *a, const struct roster *roster)
 
 void identity_stop(struct identity *x)
 {
+	retirements_stop(&x->retirements);
 	mirror_stop(&x->mirror);
 	issuers_stop(&x->issuers);
 	access_exit(&x->access);

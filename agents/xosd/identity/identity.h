@@ -8,6 +8,7 @@
 
 #include "issuers.h"
 #include "mirror.h"
+#include "retirements.h"
 
 struct identity {
 	struct agent *agent;
@@ -17,6 +18,7 @@ struct identity {
 	struct dispatcher *others;
 	struct issuers issuers;
 	struct mirror mirror;
+	struct retirements retirements;
 };
 
 /* Before the control socket opens. Return: 0 or -ENOMEM. */

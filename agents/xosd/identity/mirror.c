@@ -75,17 +75,18 @@ static void update_client_entry(struct mirror *m)
 	};
 	uint8_t mem[CLIENT_NODE_SIZE];
 	struct buf value = buf_of(mem, sizeof(mem));
+	bool listed = m->client && !m->hub->retired;
 	char name[ID_TEXT_MAX];
 	struct desired_change change = { .kind = DESIRED_CLIENT_NODE,
 					 .name = hex_format(a->id.b, XOS_ID_LEN, name),
-					 .remove = !m->client };
+					 .remove = !listed };
 	const struct desired_entry *e =
 		desired_find(desired_current(a->desired), change.kind, name);
 
-	if (m->client && wire_set_encode(&wire_identity_client_node_set, &self, &value))
+	if (listed && wire_set_encode(&wire_identity_client_node_set, &self, &value))
 		return;
 	change.value = buf_bytes(&value);
-	if (e ? !bytes_eq(e->value, change.value) : m->client)
+	if (e ? !bytes_eq(e->value, change.value) : listed)
 		m->busy = !desired_update(a->desired, &m->update, &change, 1);
 }
 
@@ -102,9 +103,10 @@ static void poll_missing(void *ctx)
 	env_timer_set(env, &m->timer, POLL_MIN_NS + env_random_below(env, POLL_SPREAD_NS));
 }
 
-void mirror_start(struct mirror *m, struct agent *agent, bool client)
+void mirror_start(struct mirror *m, struct agent *agent, const struct desired_hub *hub, bool client)
 {
 	m->agent = agent;
+	m->hub = hub;
 	m->client = client;
 	m->timer = (struct env_timer){ .fire = poll_missing, .ctx = m };
 	m->update.done = written;

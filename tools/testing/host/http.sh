@@ -81,8 +81,8 @@ is "$page" "$shown" "and says what xosctl status says"
 # Both at one moment, after the first comparison of replicas has ended.
 repaired() { ctl 0 -j ring show | jq_true 'all(.nodes[]; .repairing | not)' >/dev/null; }
 wait_until 60 repaired
-# Rates and disk space change from one request to the next.
-steady='.nodes[] |= ((.requests, ."space-used", ."space-usable") |= type)'
+# Rates and disk space change from one request to the next. Only administrators get key names.
+steady='.nodes[] |= (del(.start, .end) | (.requests, ."space-used", ."space-usable") |= type)'
 wait_until 30 agree ".ring | $steady" "$steady" ring show
 is "$page" "$shown" "and ring show"
 web 3 / -D "$XOS_TMP/head" >"$XOS_TMP/page"

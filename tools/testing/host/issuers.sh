@@ -57,9 +57,8 @@ agent_stop 5
 rm -rf "${g:?}/5"
 machine_join 5
 wait_until 180 machines_serve 5 4 || bail "the reinstalled machine does not serve"
-run_fail_with "several .* the node $(id_of 5)" "a reused name is refused with the present member's identity" on 4 vo revoke m5
-run_ok "an identity is revoked in upper case" on 4 vo revoke "${erased^^}"
-run_fail_with 'this machine' "which leaves one node with that name" on 5 vo revoke m5
+run_fail_with 'this machine' "the retirement has left one valid node with that name" on 5 vo revoke m5
+run_ok "an identity is accepted in upper case" on 4 vo revoke "${erased^^}"
 holds "and invites" invite 5
 run_ok "with a line that works" wait_until 30 try_join
 on 5 invite revoke >/dev/null

@@ -63,8 +63,8 @@ matches "$(<"$XOS_TMP/m2")" 'm2 is retired' "and one by itself at the same time"
 for i in 1 2; do holds "m$i deletes its issuer key" wait_until 60 test ! -e "$g/$i/data/credentials/issuer.key"; done
 agent_stop 1
 agent_start 1
-holds "a retired machine stays out after a restart" wait_until 90 hosts 'has retired' 'm1 m2'
-run_ok "and logs why" grep -q 'retired and does not join' "$g/1/xosd.log"
+holds "a retired machine is refused after a restart" wait_until 90 grep -q 'is revoked (node m1)' "$g"/[345]/xosd.log
+run_ok "and logs that it is retired" grep -q 'retired and does not join' "$g/1/xosd.log"
 run_ok "and gets no issuer key" test ! -e "$g/1/data/credentials/issuer.key"
 for i in 1 2; do for agent in xosd vnoded; do agent_stop $i $agent KILL; done; done
 holds "the command can be repeated, and names what stays" \
@@ -86,8 +86,7 @@ holds "its only replica prevents a drain" wait_until 60 says 'manual would lose'
 holds "a query without another match prevents a retirement" says 'cannot retire.*virtual node manual' 3 node retire m6 wait 0
 wait_until 60 on 3 vnode place manual replicas 1 where 'machine in (m3, m6)'
 run_ok "a machine without keys is retired" on 3 node retire m6 wait 300
-holds "a cancellation there needs no repetition" says 'keys, restart' 6 node retire m6 cancel
-run_ok "the machine can be drained" wait_until 120 on 3 node drain m6
+holds "a cancellation says how to join again" says 'revoked.*xosctl invite' 3 node retire m6 cancel
 for agent in xosd vnoded; do agent_stop 6 $agent KILL; done
 holds "and its replica has moved" wait_until 60 has_sum manual
 
@@ -96,7 +95,7 @@ agent_stop 5
 run_fail_with 'vnoded still runs' "a machine with a running replica is not removed" on 3 -w 60000 node remove m5
 agent_stop 5 vnoded
 agent_stop 4
-holds "removing one warns of a lost majority" says 'Warning: some keys have no majority.*no longer counts' \
+holds "removing one warns of a lost majority" says 'Warning: some keys have no majority.*is not revoked.*no longer counts' \
 	3 -w 60000 node rem m5
 
 done_testing

@@ -11,6 +11,7 @@
 #include <grid/desired/messages.h>
 #include <grid/hub/backups.h>
 #include <grid/machines/command.h>
+#include <grid/users/retired.h>
 
 #include "agent.h"
 #include "cmd/text.h"
@@ -28,6 +29,9 @@
 #define POLL_US	      500000
 /* Updates that may lose against other commands after the waiting time. */
 #define CONFLICTS_MAX 20
+
+#define JOIN_AGAIN \
+	"To use it again, stop its agents, move their data directories (/var/lib/xos*) away, run \"xosctl invite\" on a member, and paste that line on the machine"
 
 static int status_item(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -113,6 +117,32 @@ static void name_remaining_files(const struct grid_view *g, const char *machine)
 			machine, text_of(last.path, path, sizeof(path)));
 }
 
+static bool is_revoked(const struct grid_view *g, const char *machine)
+{
+	return retired_is_revoked(g->state, desired_find(g->state, DESIRED_RETIRE, machine));
+}
+
+/* Unless the retirement is still in force and the machine revoked, set @verdict to wait. */
+static int revoke_retired(const struct grid_view *g, const char *machine,
+			  enum machine_verdict *verdict)
+{
+	bool self = !strcmp(machine, g->self), conflict = false, timed_out = false;
+	struct retired_update u;
+	uint64_t version;
+	int status;
+
+	retired_update_make(g->state, desired_find(g->state, DESIRED_RETIRE, machine), &u);
+	if (g->insecure || !u.n)
+		return EXIT_OK;
+	status = desired_try_write(u.changes, u.n, &version, &conflict, &timed_out);
+	/* The update cuts this machine off. If it was lost instead, the members make it. */
+	if (conflict || (timed_out && !self))
+		*verdict = MACHINE_WAIT;
+	else if (status == EXIT_OK && !self)
+		status = desired_await(version);
+	return status;
+}
+
 static int run(struct machine_command *c, bool retire, unsigned long wait_s,
 	       enum machine_verdict *verdict)
 {
@@ -129,7 +159,13 @@ static int run(struct machine_command *c, bool retire, unsigned long wait_s,
 		bool expired = uv_hrtime() - start_ns >= limit_s * SECOND_NS;
 		bool conflict = false, timed_out = false, stored;
 
-		*verdict = step(c, &g.view, expired);
+		/* A revoked machine no longer sees the grid. */
+		if (retire && !strcmp(c->machine, g.self) && is_revoked(&g, c->machine))
+			*verdict = MACHINE_DONE;
+		else
+			*verdict = step(c, &g.view, expired);
+		if (retire && *verdict == MACHINE_DONE)
+			status = revoke_retired(&g, c->machine, verdict);
 		if (*verdict == MACHINE_WAIT) {
 			show_progress(c, retire && c->version);
 			usleep(POLL_US);
@@ -240,6 +276,13 @@ static int cancel_retirement(const char *machine)
 	const char *result;
 	bool member;
 
+	if (status == EXIT_OK && !view_find(&g.view, machine) && is_revoked(&g, machine))
+		status = fail(EXIT_REFUSED, "%s is retired and revoked. " JOIN_AGAIN, machine);
+	else if (status == EXIT_OK && !strcmp(machine, g.self) && !g.insecure &&
+		 machine_retiring(g.state, machine) && desired_store_is_down())
+		status = fail(EXIT_REFUSED,
+			      "%s cannot reach the grid, which revokes a machine when its "
+			      "retirement is complete. " JOIN_AGAIN, machine);
 	status = status ?: unmark(DESIRED_RETIRE, machine) ?: grid_view_get(&g);
 	member = status == EXIT_OK && view_find(&g.view, machine);
 	grid_view_free(&g);

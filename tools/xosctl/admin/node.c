@@ -15,6 +15,8 @@
 #include "cmd/problems.h"
 #include "cmd/text.h"
 #include "confirm.h"
+#include "desired.h"
+#include "identity/revoke.h"
 
 static int member_item(void *ctx, uint16_t type, struct bytes msg)
 {
@@ -197,20 +199,30 @@ static bool vnoded_runs(const struct xos_addr *addr)
 	return !tcp_error(addr);
 }
 
-/* xosd itself refuses a node that is unknown, ambiguous or running. */
-static int check_removal(const char *node, bool force, char warnings[MACHINE_REASONS_MAX])
-{
-	struct grid_view g = { .state = NULL };
-	int status = grid_view_get(&g);
+/* @member is NULL if no failed member matches. @needed: it may have the last copy of something. */
+struct removal {
+	struct grid_view g;
+	const struct grid_member *member;
+	bool needed;
+};
 
-	view_for_each(m, &g.view) {
+/* xosd itself refuses a node that is unknown, ambiguous or running. */
+static int check_removal(struct removal *r, const char *node, bool force,
+			 char warnings[MACHINE_REASONS_MAX])
+{
+	const struct machine_view *v = &r->g.view;
+	int status = grid_view_get(&r->g);
+
+	view_for_each(m, v) {
 		bool replaced;
 
 		if (status != EXIT_OK || !m->node.level || m->node.joining ||
 		    !member_has_name(m->machine, &m->node.id, &m->node.addr, node))
 			continue;
-		replaced = !view_find(&g.view, m->machine)->node.level;
-		if (!machine_remove_check(&g.view, replaced ? "" : m->machine,
+		replaced = !view_find(v, m->machine)->node.level;
+		r->member = m;
+		r->needed = machine_may_be_needed(v, replaced ? "" : m->machine);
+		if (!machine_remove_check(v, replaced ? "" : m->machine,
 					  force ? NULL : vnoded_runs, warnings))
 			status = fail(
 				EXIT_REFUSED,
@@ -218,7 +230,51 @@ static int check_removal(const char *node, bool force, char warnings[MACHINE_REA
 				"%s\", or stop its vnoded; if the machine hangs, add \"force\"",
 				m->machine, warnings, m->machine);
 	}
-	grid_view_free(&g);
+	return status;
+}
+
+static bool is_last_issuer(const struct removal *r, const struct records *records)
+{
+	view_for_each(m, &r->g.view) {
+		if (m != r->member && records_has(records, RECORD_HOLDER, &m->node.id) &&
+		    !records_has(records, RECORD_REVOKED, &m->node.id))
+			return false;
+	}
+	return records_has(records, RECORD_HOLDER, &r->member->node.id);
+}
+
+/* The members would take the removal for the end of its retirement, and revoke the machine. */
+static int end_retirement(const struct removal *r)
+{
+	const struct desired_change c = { .kind = DESIRED_RETIRE,
+					  .name = r->member->machine,
+					  .remove = true };
+
+	if (!retirement_names(desired_find(r->g.state, c.kind, c.name), &r->member->node.id))
+		return EXIT_OK;
+	return desired_write(&c, 1, NULL);
+}
+
+static int revoke_removed(const struct removal *r, const char *name)
+{
+	struct local_node l = { .running = false };
+	int status = local_open(&l);
+	struct id_list ids = { .n = 0 };
+	bool keep = r->needed || !r->member || is_last_issuer(r, &l.records);
+
+	if (status == EXIT_OK && !keep)
+		status = id_list_add(&ids, &r->member->node.id) ?: revoke_ids(&l, NULL, &ids);
+	if (status != EXIT_OK || keep)
+		fprintf(stderr,
+			"Warning: %s %s, so it can become a member again. Once it is no longer "
+			"needed, run \"xosctl vo revoke %s\".\n",
+			name,
+			keep ? "may have the last copy of data or of the issuer key and is not revoked" :
+			       "is removed but may not be revoked",
+			r->member ? r->member->machine : name);
+	if (status == EXIT_OK && keep && r->member)
+		status = end_retirement(r);
+	local_close(&l);
 	return status;
 }
 
@@ -227,6 +283,7 @@ static int remove_member(struct args *args)
 	const char *name = args_next(args), *node = name;
 	char address[XOS_ADDR_STR_MAX], warnings[MACHINE_REASONS_MAX] = "";
 	bool force = args_match(args, "force");
+	struct removal r = {};
 	int status;
 
 	if (!name)
@@ -234,12 +291,15 @@ static int remove_member(struct args *args)
 	status = args_end(args);
 	if (status == EXIT_OK && strchr(name, '.'))
 		status = translate_host(&node, address);
-	status = status ?: check_removal(node, force, warnings);
+	status = status ?: check_removal(&r, node, force, warnings);
 	if (status == EXIT_OK && *warnings)
 		status = confirm_or_warn("%s.", warnings);
 	if (status == EXIT_OK)
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_node_remove, NULL, NULL,
 				       .node = bytes_str(node));
+	if (status == EXIT_OK && !r.g.insecure)
+		status = revoke_removed(&r, name);
+	grid_view_free(&r.g);
 	if (status != EXIT_OK)
 		return status;
 	print_open_object(NULL);
@@ -252,14 +312,14 @@ static int remove_member(struct args *args)
 static const struct command commands[] = {
 	{ "show", "", "all members, including failed ones; -d adds version, disk and problems",
 	  show },
-	{ "remove", "NODE [ force ]", "remove a failed node, given by machine, address or identity",
+	{ "remove", "NODE [ force ]", "remove and revoke a failed node, given by machine, address or identity",
 	  remove_member },
 	{ "drain", "MACHINE [ wait SECONDS ] [ force ]",
 	  "move leaders and clients off a machine, and say whether it is safe to stop",
 	  node_drain },
 	{ "undrain", "MACHINE", "return a drained machine to service", node_undrain },
 	{ "retire", "MACHINE [ wait SECONDS ] [ cancel ]",
-	  "move keys, replicas, vips and the issuer key off a machine for good", node_retire },
+	  "move keys, replicas, vips and the issuer key off a machine, and revoke it", node_retire },
 	{ 0 },
 };
 

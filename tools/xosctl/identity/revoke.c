@@ -176,7 +176,8 @@ static int find_machine(struct local_node *l, const char *name, struct id_list *
 								       .has_machine = true });
 	char id[ID_TEXT_MAX];
 
-	if (status != EXIT_OK || !l->status.has_node)
+	if (status != EXIT_OK || !l->status.has_node ||
+	    records_has(&l->records, RECORD_REVOKED, &l->status.node))
 		return status;
 	if (l->status.several || ids->n > 1 || (ids->n && !xos_id_eq(ids->v, &l->status.node)))
 		return fail(
@@ -236,6 +237,9 @@ static int find_ids(struct local_node *l, const struct authority *a, const char 
 							      find_client_machine(l, name, ids);
 	if (status != EXIT_OK || ids->n)
 		return status;
+	/* "node remove" or "node retire" has revoked the machine, but not the join lines. */
+	if (l->status.has_node)
+		return id_list_add(ids, &l->status.node);
 	return fail(
 		EXIT_REFUSED,
 		"no certificate with this name is known here, or it is revoked already; %sgive "
