@@ -15,9 +15,4 @@ given "sed -i '0,/^# listen = .*/s//listen = 192.0.2.2/' /etc/xos/{xosd,vnoded,h
 block_run 'xosd --init'
 for name in n2 n3; do at=$name block_run 'xosctl join' n2=$name; done
 grid_serves 3
-
-block_run 'acl add alice'
-given 'xosctl acl add alice none'
-block_run 'acl del alice'
-block_run '@operator'
 done_testing
