@@ -128,8 +128,16 @@ check_trust 2 "in the grid" 200
 run_ok "the user has its permissions" eventually answers '^value$' 2 app get app/100
 matches "$(as_user 2 app get other)" NOPERM "and no others"
 must "the feature level rises" eventually has_own_level on new 2
-is "$(reply on new 2 acl show @client | xargs)" "@client write @client publish @client subscribe @client call" \
-	"what the release allowed without rules is written down"
+open='@client write @client publish @client subscribe @client call'
+is "$(reply on new 2 acl show @client | xargs)" "$open" "what the release allowed without rules is written down"
+constrained() { openssl x509 -in "$1/data/credentials/browser-authority.pem" -noout -text | grep 'Name Constraints'; }
+browser() { # root
+	openssl s_client -connect 127.0.81.3:9443 -sigalgs ecdsa_secp256r1_sha256 -CAfile "$1" \
+		-verify_ip 127.0.81.3 -verify_return_error </dev/null
+}
+for i in 2 3; do run_ok "the root for browsers gets name constraints on m$i" eventually constrained $i; done
+run_ok "it verifies another machine" eventually browser 2/data/credentials/browser-authority.pem
+run_ok "and so does the root that the release gave to a user" eventually browser app/browser-authority.pem
 if release_since 0.4.0; then
 	run_ok "a user stays overdrawn" eventually answers '^OOM' 2 producer publish jobs/new m
 	for topic in "${backlogs[@]}"; do
@@ -154,4 +162,5 @@ start new 6
 must "it restores the scheduled backup" eventually on new 6 restore "$backup/keys" replace
 report_portable new 6 >actual
 same_file portable.expected actual "with settings, the schedule, permissions and keys"
+is "$(reply on new 6 acl show @client | xargs)" "$open" "and with what the release allowed without rules"
 done_testing

@@ -8,6 +8,7 @@
 #include <common/wire/generated/dctl.h>
 
 #include "agent.h"
+#include "backup/migrate/open_access.h"
 #include "cmd/acl.h"
 #include "cmd/cmd.h"
 #include "lack.h"
@@ -77,6 +78,8 @@ static void setting_read(struct restore *r, struct bytes key, struct setting *s)
 	if (!index_get(&r->index, key, &s->saved))
 		s->saved.value = bytes_of(NULL, 0);
 	s->exists = grid_get(&r->grid, key, &s->current, &s->version);
+	if (bytes_eq(key, RULES))
+		open_access_rules(r, &s->saved.value, s->current.value);
 	s->in_backup = s->saved.value.len;
 	if (r->system && s->in_backup)
 		skip_deleted_users(r, key, s);
@@ -109,8 +112,7 @@ static void warn_without_system(struct restore *r)
 	}
 	setting_read(r, RULES, &s);
 	if (!r->status && s.saved.value.len && !s.current.value.len)
-		backup_notice("the backed-up grid had permission rules and this grid has none: "
-			      "every client can read and write the restored keys; "
+		backup_notice("the backed-up grid had permission rules and this grid has none; "
 			      "see 'xosctl acl add'");
 }
 
@@ -184,7 +186,7 @@ static void restore_rules(struct restore *r)
 	setting_read(r, RULES, &s);
 	if (r->status)
 		return;
-	/* No rules means no restrictions, so a restore never removes the last rule. */
+	/* An insecure grid without rules has no restrictions, so a restore never removes the last. */
 	if (!s.in_backup) {
 		if (s.differs)
 			restore_notice(
@@ -193,7 +195,8 @@ static void restore_rules(struct restore *r)
 	}
 	keep_restricted(&s);
 	restore_change_lines(r, "permission", false, s.current.value, s.saved.value);
-	if (!grid_may_write(&r->grid) || r->grid.dry_run)
+	open_access_calls(r);
+	if (r->status || !grid_may_write(&r->grid) || r->grid.dry_run)
 		return;
 	if (s.differs) {
 		r->grid.changed = true;
