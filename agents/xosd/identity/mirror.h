@@ -22,7 +22,8 @@ struct mirror {
 };
 
 /* For an agent with certificates. */
-void mirror_start(struct mirror *m, struct agent *agent, const struct desired_hub *hub, bool client);
+void mirror_start(struct mirror *m, struct agent *agent, const struct desired_hub *hub,
+		  bool client);
 /* Harmless for a zeroed @m. */
 void mirror_stop(struct mirror *m);
 

@@ -282,7 +282,8 @@ static int cancel_retirement(const char *machine)
 		 machine_retiring(g.state, machine) && desired_store_is_down())
 		status = fail(EXIT_REFUSED,
 			      "%s cannot reach the grid, which revokes a machine when its "
-			      "retirement is complete. " JOIN_AGAIN, machine);
+			      "retirement is complete. " JOIN_AGAIN,
+			      machine);
 	status = status ?: unmark(DESIRED_RETIRE, machine) ?: grid_view_get(&g);
 	member = status == EXIT_OK && view_find(&g.view, machine);
 	grid_view_free(&g);

@@ -222,8 +222,8 @@ static int check_removal(struct removal *r, const char *node, bool force,
 		replaced = !view_find(v, m->machine)->node.level;
 		r->member = m;
 		r->needed = machine_may_be_needed(v, replaced ? "" : m->machine);
-		if (!machine_remove_check(v, replaced ? "" : m->machine,
-					  force ? NULL : vnoded_runs, warnings))
+		if (!machine_remove_check(v, replaced ? "" : m->machine, force ? NULL : vnoded_runs,
+					  warnings))
 			status = fail(
 				EXIT_REFUSED,
 				"cannot remove %s: %s. Start its xosd and run \"xosctl node retire "
@@ -312,14 +312,15 @@ static int remove_member(struct args *args)
 static const struct command commands[] = {
 	{ "show", "", "all members, including failed ones; -d adds version, disk and problems",
 	  show },
-	{ "remove", "NODE [ force ]", "remove and revoke a failed node, given by machine, address or identity",
-	  remove_member },
+	{ "remove", "NODE [ force ]",
+	  "remove and revoke a failed node, given by machine, address or identity", remove_member },
 	{ "drain", "MACHINE [ wait SECONDS ] [ force ]",
 	  "move leaders and clients off a machine, and say whether it is safe to stop",
 	  node_drain },
 	{ "undrain", "MACHINE", "return a drained machine to service", node_undrain },
 	{ "retire", "MACHINE [ wait SECONDS ] [ cancel ]",
-	  "move keys, replicas, vips and the issuer key off a machine, and revoke it", node_retire },
+	  "move keys, replicas, vips and the issuer key off a machine, and revoke it",
+	  node_retire },
 	{ 0 },
 };
 

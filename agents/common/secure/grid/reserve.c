@@ -21,7 +21,8 @@ static_assert(sizeof(struct slot) == 32);
 
 static bool slot_used(const struct slot *s)
 {
-	return be32_load(s->crc) == crc32c(0, s->id.b, XOS_ID_LEN) && !xos_id_eq(&s->id, &(struct xos_id){});
+	return be32_load(s->crc) == crc32c(0, s->id.b, XOS_ID_LEN) &&
+	       !xos_id_eq(&s->id, &(struct xos_id){});
 }
 
 int reserve_create(const char *dir)

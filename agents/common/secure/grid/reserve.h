@@ -24,6 +24,7 @@ int reserve_create(const char *dir);
 int reserve_load(struct records *r, const char *dir);
 
 /* Durably store the revocations of @r that @saved lacks. -ENOSPC if there are too many. */
-[[nodiscard]] int reserve_save(const struct records *r, const struct records *saved, const char *dir);
+[[nodiscard]] int reserve_save(const struct records *r, const struct records *saved,
+			       const char *dir);
 
 #endif

@@ -65,8 +65,7 @@ static int file_write(struct secure *s)
 
 	/* Under systemd only xosd can write there. */
 	if (err && err != r->save_error && (err != -EROFS || s->member->holder.enabled))
-		env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot save the trust records: %s",
-			reason);
+		env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot save the trust records: %s", reason);
 	if (!err)
 		r->saved = r->set.n;
 	r->save_error = err;

@@ -387,8 +387,9 @@ bool sign_browser_constrained(gnutls_x509_crt_t root)
 {
 	size_t size = 0;
 
-	return gnutls_x509_crt_get_extension_by_oid(root, GNUTLS_X509EXT_OID_NAME_CONSTRAINTS, 0, NULL,
-						    &size, NULL) != GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE;
+	return gnutls_x509_crt_get_extension_by_oid(root, GNUTLS_X509EXT_OID_NAME_CONSTRAINTS, 0,
+						    NULL, &size,
+						    NULL) != GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE;
 }
 
 int sign_browser_constrain(gnutls_x509_crt_t root, gnutls_x509_privkey_t key)

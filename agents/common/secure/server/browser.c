@@ -92,8 +92,8 @@ int browser_root_ensure(const struct secure *s, char *reason)
 }
 
 /* Return: -ESTALE if the root expires before the certificate would. */
-static int root_sign(const struct secure *s, const char *path, const struct server_order *order, gnutls_datum_t der[2],
-		     char *reason)
+static int root_sign(const struct secure *s, const char *path, const struct server_order *order,
+		     gnutls_datum_t der[2], char *reason)
 {
 	char names[sizeof(SIGN_BROWSER_DOMAIN) + WIRE_PEER_NAMES_LEN + 1];
 	gnutls_x509_crt_t root = NULL, leaf = NULL;
@@ -111,12 +111,13 @@ static int root_sign(const struct secure *s, const char *path, const struct serv
 		err = -EBADMSG;
 	else if (gnutls_x509_crt_get_expiration_time(root) < order->who.not_after)
 		err = -ESTALE;
-	else if (feature_level_reached(s->env, FEATURE_LEVEL_0_5) && !sign_browser_constrained(root))
+	else if (feature_level_reached(s->env, FEATURE_LEVEL_0_5) &&
+		 !sign_browser_constrained(root))
 		err = root_migrate(path, &pem, root, reason);
 	if (!err && (sign_browser_names(root, order->names, names, sizeof(names)) ||
-		 sign_server(&order->who, names, order->spki, root, key, &leaf) ||
-		 gnutls_x509_crt_export2(leaf, GNUTLS_X509_FMT_DER, &der[0]) ||
-		 gnutls_x509_crt_export2(root, GNUTLS_X509_FMT_DER, &der[1])))
+		     sign_server(&order->who, names, order->spki, root, key, &leaf) ||
+		     gnutls_x509_crt_export2(leaf, GNUTLS_X509_FMT_DER, &der[0]) ||
+		     gnutls_x509_crt_export2(root, GNUTLS_X509_FMT_DER, &der[1])))
 		err = -EIO;
 	gnutls_x509_crt_deinit(leaf);
 	gnutls_x509_crt_deinit(root);

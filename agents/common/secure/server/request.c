@@ -220,7 +220,8 @@ static bool is_due(const struct secure *s)
 	gnutls_x509_crt_t leaf = server->issued.leaf;
 	struct cert_who times;
 
-	if (!server_issued_valid(s) || server->anchor.seq < s->member->renewal.newest || lacks_constraints(s))
+	if (!server_issued_valid(s) || server->anchor.seq < s->member->renewal.newest ||
+	    lacks_constraints(s))
 		return true;
 	times.not_before = gnutls_x509_crt_get_activation_time(leaf);
 	times.not_after = gnutls_x509_crt_get_expiration_time(leaf);

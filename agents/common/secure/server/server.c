@@ -166,7 +166,8 @@ int server_use_issued(struct secure *s, const gnutls_datum_t *pem, char *reason)
 	    (n < SERVER_CHAINS_MAX || cert_set(&server->browser, chain + CERT_CHAIN_MAX, 1, pem)))
 		cert_exit(&server->browser);
 	if (good)
-		server->unconstrained = n == SERVER_CHAINS_MAX && !sign_browser_constrained(chain[n - 1]);
+		server->unconstrained = n == SERVER_CHAINS_MAX &&
+					!sign_browser_constrained(chain[n - 1]);
 	chain_free(chain, n);
 	if (!good) {
 		snprintf(reason, SECURE_REASON_MAX,

@@ -47,7 +47,8 @@ const char *console_member_state(const struct status_view *v, const struct roste
 }
 
 /* A range boundary is the beginning of some user's key. */
-static void put_key(FILE *f, const struct status_view *v, const struct ring_key *key, const char *none)
+static void put_key(FILE *f, const struct status_view *v, const struct ring_key *key,
+		    const char *none)
 {
 	char text[STATUS_KEY_TEXT_MAX];
 
