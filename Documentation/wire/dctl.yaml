@@ -160,7 +160,7 @@ messages:
       - { name: withdraw, type: flag, doc: Delete the record. }
       - { name: owned, type: flag, doc: "The record belongs to the requesting user instead of this node." }
       - { name: owner, type: string, max-len: 63, doc: "It belongs to this user; only administrators may name another user." }
-      - { name: if-version, type: u64, doc: "Only if the record has this version; 0: only if it does not exist." }
+      - { name: if-version, type: u64, doc: "Only if the record has this version; 0: only if no provider has a record with this key." }
       - { name: user, type: string, max-len: 63, doc: "Check permissions for this user instead of the client; only administrators may set it." }
 
   - name: dctl-watch

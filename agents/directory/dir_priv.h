@@ -239,6 +239,8 @@ struct dir_remote {
  * @step: steps of this attempt
  * @record: for each change, the step that read its record
  * @due: and the one that read its key in the expiry index, or NULL
+ * @rivals: for a change with "if-absent", the one that read the key's records of all providers, or NULL.
+ *	Its number is 1 if one of them exists
  * @mem: allocates from @bytes
  * @bytes: keys and values of the steps
  */
@@ -264,6 +266,7 @@ struct dir_writer {
 	struct txn_step step[WRITE_BATCH * (WRITE_STEPS + 5) + 2];
 	struct txn_step *record[WRITE_BATCH];
 	struct txn_step *due[WRITE_BATCH];
+	struct txn_step *rivals[WRITE_BATCH];
 	struct buf mem;
 	uint8_t bytes[WRITE_BATCH * (6 * DIR_RECORD_MAX + (WRITE_STEPS + 3) * RING_DIR_KEY_MAX) +
 		      4096];

@@ -101,7 +101,7 @@ struct directory_item {
  * @permanent: provide: the record does not expire
  * @unattended: provide: nobody reads the status, so a refused record is offered again
  * @conditional: provide, withdraw: only if the record has @if_version
- * @if_version: 0: only if it does not exist
+ * @if_version: 0: only if no provider has a record with this key
  * @after: query: continue after this @cursor of an earlier result
  * @given: query: records of earlier pages, which count against "limit" and satisfy "min"
  * @resume: changes: report those after @position; otherwise only set @position

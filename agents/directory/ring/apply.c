@@ -222,5 +222,7 @@ int apply_change(struct dir_writer *w, uint32_t i)
 	if (!old.bytes.len || wire_dir_record_decode(old.bytes, &old.m))
 		old = nothing;
 	live = old.bytes.len && ring_dir_left(w->d, &old.m);
+	if (w->rivals[i] && w->rivals[i]->number)
+		return -EEXIST;
 	return c->kind == WRITE_RECORD ? change(w, c, &old, live) : expire(w, i, &old, live);
 }

@@ -167,6 +167,19 @@ static struct bytes keep(struct dir_writer *w, struct bytes data)
 	return bytes_of(at, data.len);
 }
 
+/* Beyond a full page there may be more, until the expired ones are removed. */
+static bool any_record_live(const struct directory *d, const struct txn_step *range)
+{
+	struct wire_dir_record m;
+	struct dht_item item;
+
+	for (size_t pos = 0; txn_step_item(range, &pos, &item);) {
+		if (!wire_dir_record_decode(item.value, &m) && ring_dir_left(d, &m))
+			return true;
+	}
+	return range->more && range->count;
+}
+
 static void step_done(struct txn_step *step)
 {
 	struct dir_writer *w = step->ctx;
@@ -174,6 +187,8 @@ static void step_done(struct txn_step *step)
 	/* A longer value is not a record, and is replaced like one that cannot be decoded. */
 	if (step->kind == TXN_READ && !step->status && step->result.len <= DIR_RECORD_MAX)
 		step->value = keep(w, step->result);
+	if (step->kind == TXN_RANGE && !step->status)
+		step->number = any_record_live(w->d, step);
 	part_done(w, step->status);
 }
 
@@ -223,6 +238,29 @@ static void head_read(struct dht_op *op)
 	part_done(w, op->status);
 }
 
+static bool if_absent(const struct dir_write *m)
+{
+	return m->kind == WRITE_RECORD && m->request.record.len && m->request.has_if_version &&
+	       !m->request.if_version;
+}
+
+/* The start that the records of all providers share. The provider's identity follows it. */
+static struct bytes shared_key(const struct dir_write *m)
+{
+	return bytes_of(m->key, m->key_len > XOS_ID_LEN ? m->key_len - XOS_ID_LEN : m->key_len);
+}
+
+static struct txn_step *read_rivals(struct dir_writer *w, const struct dir_write *m)
+{
+	struct txn_step range = { .kind = TXN_RANGE, .key = keep(w, shared_key(m)) };
+	uint8_t last[XOS_ID_LEN + 1];
+
+	memset(last, 0xff, sizeof(last));
+	range.to = keep(w, shared_key(m));
+	range.to.len += keep(w, bytes_of(last, sizeof(last))).len;
+	return writer_do(w, &range);
+}
+
 static void read_records(struct dir_writer *w)
 {
 	uint8_t key[RING_DIR_KEY_MAX];
@@ -235,6 +273,7 @@ static void read_records(struct dir_writer *w)
 
 		w->record[i] = m->key_len ? writer_step(w, TXN_READ, record_key, none) : NULL;
 		w->due[i] = len ? writer_step(w, TXN_READ, bytes_of(key, len), none) : NULL;
+		w->rivals[i] = if_absent(m) ? read_rivals(w, m) : NULL;
 	}
 }
 
@@ -293,6 +332,9 @@ static bool fits(const struct dir_writer *w, const struct dir_write *m)
 
 		if (o != m && m->key_len &&
 		    bytes_eq(bytes_of(o->key, o->key_len), bytes_of(m->key, m->key_len)))
+			return false;
+		if (o != m && (if_absent(o) || if_absent(m)) &&
+		    bytes_eq(shared_key(o), shared_key(m)))
 			return false;
 		bytes += (size_t)WRITE_STEPS * (o->key_len + 64u) +
 			 (size_t)2 * w->space.index_n * INDEX_EXTRA;

@@ -91,6 +91,23 @@ static int changes(struct dir_world *w, uint64_t after)
 	return dir_op_run(w, dir_alive(w));
 }
 
+/* The rivals are different providers: nodes, and then users. */
+static void one_creator(struct dir_world *w)
+{
+	static const char names[] = "abcdefghijklmnopqrstuvwxyz";
+	static struct directory_op ops[RIVALS];
+
+	set_state("new");
+	for (uint32_t owned = 0; owned < 2; owned++) {
+		for (uint32_t i = 0; i < RIVALS; i++) {
+			ops[i] = provide_op("jobs", owned ? "leader" : "leader2");
+			ops[i].owner = bytes_of(names + i, owned);
+			ops[i].conditional = true;
+		}
+		expect(w, "winners of if-absent", race(w, ops, -EEXIST), 1);
+	}
+}
+
 static void conditions_and_log(struct dir_world *w)
 {
 	static struct directory_op ops[RIVALS];
@@ -201,6 +218,7 @@ void dir_run_rules(uint64_t seed, const struct run_options *opt, struct run_resu
 	w->limits = (struct directory_config){ .held_max = HELD, .log_keep = LOG_KEEP };
 	dir_ring_start(w, NODES, spaces);
 	conditions_and_log(w);
+	one_creator(w);
 	quota_and_permissions(w);
 	full_holders(w);
 	signatures(w);
