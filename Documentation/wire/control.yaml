@@ -345,17 +345,18 @@ messages:
       ctl-txn-item messages behind that of a range, and a ctl-txn-end.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
-      - { name: id, type: binary, max-len: 64, doc: "Idempotency id: what was committed under it is not done again." }
+      - { name: id, type: binary, max-len: 64, doc: "Idempotency id: what was committed under it is not done again, and other steps get ENOTUNIQ." }
       - { name: timeout-ms, type: u32, doc: "Time allowed; the node's default when absent." }
       - { name: strict, type: flag, doc: A step that fails ends the whole; otherwise it is left out. }
       - { name: steps, type: nest, multi-attr: true, max-count: ctl-large-steps, nested-attributes: ctl-txn-step, required: true, doc: Steps. }
-      - { name: system, type: flag, doc: "All keys are reserved keys of topics. Only an administrator may write them." }
+      - { name: system, type: flag, doc: "All keys are reserved keys of topics or outcomes. Only an administrator may write them." }
       - { name: restore, type: flag, doc: "The values are from a backup, so an operator may write headers of Redis collections." }
 
   - name: ctl-txn-outcome
     doc: >-
       Ask what became of an idempotency id. ctl-done says 0 when it was
-      committed, and ENOENT when it was not and never will be.
+      committed. ENOENT says that it was not committed in the period that the
+      text names, and aborts the id.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: id, type: binary, min-len: 1, max-len: 64, required: true, doc: Idempotency id. }

@@ -200,7 +200,8 @@ struct xos_step {
 
 /**
  * struct xos_txn - a transaction besides its steps; zero is fine
- * @id: idempotency id: what was committed under it is not done again
+ * @id: idempotency id: what was committed under it is not done again for three days
+ *	(grid.idempotency-minutes)
  * @id_len: its bytes, 0 for none
  * @timeout_ms: time allowed, 0 for the agent's default (5 s)
  * @lenient: a step that fails is left out, unless it exceeds a size limit; otherwise nothing is done
@@ -235,7 +236,8 @@ struct xos_txn {
  * another version than expected, and nothing was done; -ETIMEDOUT it may or may
  * not be done (ask xos_txn_outcome(), or repeat it with the same id); the status
  * of a step when not @lenient;
- * -EPERM the outcome of the id was asked for before; -EHOSTUNREACH, -EAGAIN;
+ * -EPERM the outcome of the id was asked for before; -ENOTUNIQ the id was committed
+ * with other steps; -EUSERS the id is new, and the user has too many; -EHOSTUNREACH, -EAGAIN;
  * -E2BIG; -ENOMEM a result did not fit into memory, though it is committed.
  */
 int xos_txn_run(struct xos *x, struct xos_txn *txn, struct xos_step *steps, size_t n);
@@ -246,7 +248,9 @@ int xos_txn_run(struct xos *x, struct xos_txn *txn, struct xos_step *steps, size
  * @id: id
  * @id_len: its bytes, 1 to XOS_TXN_ID_MAX
  *
- * Return: 0 it was committed; -ENOENT it was not, and never will be; else not known.
+ * Return: 0 it was committed; -ENOENT it was not committed in the period for which the grid keeps
+ * outcomes, and the id is now aborted. xos_error() names the period; anything earlier is unknown.
+ * Else not known.
  */
 int xos_txn_outcome(struct xos *x, const void *id, size_t id_len);
 
@@ -322,7 +326,7 @@ struct xos_dir_attr {
 #define XOS_DIR_PERMANENT  1U
 /* The record belongs to the calling user instead of the node, so any node can change it. */
 #define XOS_DIR_OWNED	   2U
-/* Only if the record has the version in struct xos_dir_options; 0: only if it does not exist. */
+/* Only if the record has the version in struct xos_dir_options; 0: only if nobody provides the key. */
 #define XOS_DIR_IF_VERSION 4U
 
 /**

@@ -45,7 +45,8 @@
 #define REPAIR_RATE  (4 * 1024 * 1024)
 #define COLLECT_NS   (30 * ENV_SEC)
 #define FENCE_TIMES  10
-#define IDS_NS	     (600 * ENV_SEC)
+#define IDS_NS	     (3 * 86400 * ENV_SEC)
+#define IDS_SHARE    10000000
 /* Zones of the zone map: small configurations get few. */
 #define ZONES_SMALL  128
 #define ZONES_LARGE  4096
@@ -335,6 +336,7 @@ int node_init(struct arena *arena, struct env *env, struct store *store,
 	txn = txn_config_fill(cfg);
 	node->txns = txns_init(arena, &home, &txn);
 	runner_init(arena, &home, &txn, node->txns);
+	runner_ids_set(node->txns, cfg->ids_share ?: IDS_SHARE, cfg->ids_ns ?: IDS_NS);
 	gc_attach(node->gc, &home, node->txns);
 	topics = (struct pubsub_home){ env, node->ring, &node->link, node->dht, node->txns };
 	pubsub = pubsub_config_fill(cfg);
@@ -353,6 +355,7 @@ void node_tune(struct node *node, const struct node_config *cfg, bool keep_all)
 	ring_config_fill(&ring, cfg);
 	ring_balance_configure(node->ring, &ring);
 	repair_configure(node->dht, &dht);
+	runner_ids_set(node->txns, cfg->ids_share ?: IDS_SHARE, gc.ids_ns);
 	gc_retention_set(node->gc, &gc, keep_all && !MUTANT(gc_unknown_retention));
 	pubsub_retention_set(node->pubsub, &pubsub, keep_all && !MUTANT(pubsub_unknown_retention));
 }

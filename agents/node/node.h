@@ -63,7 +63,8 @@ struct node;
  * @collect_ns: how long a tombstone stays before it is collected, 0 for the default (30 s)
  * @fence_ns: how long a replica is down before collection leaves it out, 0 for ten times @collect_ns
  * @collect_off: collect no tombstones
- * @ids_ns: how long an idempotency record stays, 0 for the default (10 minutes)
+ * @ids_ns: how long an idempotency record stays, 0 for the default (3 days)
+ * @ids_share: how many of them a user may have, 0 for the default (10 million)
  * @unbatched: for tests: exchange single messages only
  * @listen_ns: how long to listen for an existing grid before founding one
  * @accept_copy: see struct witness_config
@@ -106,6 +107,7 @@ struct node_config {
 	uint64_t fence_ns;
 	bool collect_off;
 	uint64_t ids_ns;
+	uint64_t ids_share;
 	bool unbatched;
 	uint64_t listen_ns;
 	bool accept_copy;

@@ -102,10 +102,13 @@ const struct config_option xosd_options[] = {
 	SHARED("grid", "fence-seconds", CONFIG_SECONDS, fence_seconds, "0", 0, 315360000, NULL,
 	       "time for which a node must be down before tombstones are collected without it; 0 means"
 	       " ten times collect-seconds, and only if they take 5 % of the free disk space"),
-	SHARED("grid", "idempotency-minutes", CONFIG_MINUTES, idempotency_minutes, "10", 1, 5256000,
-	       NULL,
-	       "time for which the outcome of a transaction with an idempotency ID is kept; use the"
-	       " same value on all nodes"),
+	SHARED("grid", "idempotency-minutes", CONFIG_MINUTES, idempotency_minutes, "4320", 1,
+	       5256000, NULL,
+	       "time for which the outcome of a transaction with an idempotency ID is kept"),
+	LIVE("grid", "idempotency-ids", CONFIG_UINT, idempotency_ids, "10000000", 1, 1000000000000,
+	     NULL,
+	     "outcomes of transactions that are kept for each user, at about 150 bytes each; beyond"
+	     " that, the user's new idempotency IDs are refused"),
 	LIVE("grid", "repair-kib", CONFIG_KIB, repair_kib, "4096", 0, 16777216, NULL,
 	     "rate limit in KiB/s for repair traffic; 0 disables repair"),
 	O("grid", "credentials", CONFIG_STRING, agent.credentials, NULL, 0, 0, NULL,

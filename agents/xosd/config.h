@@ -81,6 +81,7 @@
  * @collect_seconds: time for which a tombstone stays
  * @fence_seconds: time after which collection leaves a dead replica out
  * @idempotency_minutes: time for which an idempotency record stays
+ * @idempotency_ids: how many of them a user may have
  * @repair_minutes: time between two comparisons with the other replicas
  * @repair_kib: KiB a second for them, 0: there are none
  * @ops_max: operations of clients at once
@@ -160,6 +161,7 @@ struct xosd_config {
 	uint64_t collect_seconds;
 	uint64_t fence_seconds;
 	uint64_t idempotency_minutes;
+	uint64_t idempotency_ids;
 	uint64_t repair_minutes;
 	uint64_t repair_kib;
 	uint64_t ops_max;

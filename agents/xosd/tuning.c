@@ -33,6 +33,7 @@ void tuning_fill(const struct xosd_config *config, struct node_config *c)
 	c->repair_off = !config->repair_kib;
 	c->collect_ns = config->collect_seconds * ENV_SEC;
 	c->fence_ns = config->fence_seconds * ENV_SEC;
+	c->ids_share = config->idempotency_ids;
 	c->collect_off = !config->collect_seconds;
 }
 

@@ -6,8 +6,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/be.h>
 #include <common/base/crc32c.h>
-#include <kv/api/txn.h>
+#include <common/base/digest.h>
+#include <common/secure/pki/lifetime.h>
+#include <kv/api/outcome.h>
 #include <pubsub/atomic.h>
 
 #include "system_keys.h"
@@ -57,6 +60,10 @@ const char *request_txn_text(int status)
 		return "timed out; the writes may or may not take effect";
 	case -EPERM:
 		return "this ID was aborted by an earlier query for its outcome; use a new ID";
+	case -ENOTUNIQ:
+		return "this ID was used for another transaction; nothing was done; use a new ID";
+	case -EUSERS:
+		return "this user has too many idempotency IDs, so a new one is refused; wait until older ones expire, or raise grid.idempotency-ids";
 	case -E2BIG:
 		return "the transaction is too large: the limits are 100000 keys, 32 MiB written, 32 MiB read, "
 		       "and 512 ranges if it writes; nothing was done";
@@ -345,7 +352,7 @@ static bool is_short(const struct txn_run *run)
 	return items <= SHORT_RANGE_ITEMS;
 }
 
-/* A restore may write the keys of topics. Return: false if the request was refused. */
+/* A restore may write the keys of topics, and outcomes. Return: false if the request was refused. */
 static bool system_allowed(struct requests *all, struct control_client *client,
 			   const struct wire_ctl_txn *m)
 {
@@ -354,9 +361,11 @@ static bool system_allowed(struct requests *all, struct control_client *client,
 	size_t pos = 0;
 
 	while (wire_ctl_txn_step_list_next(&m->steps, &pos, &step)) {
-		if (!system_key_of_topic(step.key) || step.kind > WIRE_CTL_TXN_KIND_DELETE) {
-			control_done(client, m->seq, -EACCES,
-				     "a system transaction may only read, write and delete topics");
+		if ((!system_key_of_topic(step.key) && !dht_key_outcome(step.key)) ||
+		    step.kind > WIRE_CTL_TXN_KIND_DELETE) {
+			control_done(
+				client, m->seq, -EACCES,
+				"a system transaction may only read, write and delete topics and outcomes");
 			return false;
 		}
 		writes = writes || step.kind != WIRE_CTL_TXN_KIND_READ;
@@ -413,6 +422,55 @@ static bool writes_allowed(struct requests *all, struct control_client *client,
 	return true;
 }
 
+static uint64_t id_user(struct control_client *client)
+{
+	uint8_t digest[sizeof(uint64_t)];
+
+	sha256_of(bytes_str(control_client_user(client)->name), digest, sizeof(digest));
+	return be64_load(digest) | 1;
+}
+
+static void digest_number(struct sha256_ctx *ctx, uint64_t number)
+{
+	uint8_t stored[sizeof(number)];
+
+	be64_store(stored, number);
+	sha256_update(ctx, sizeof(stored), stored);
+}
+
+static void digest_bytes(struct sha256_ctx *ctx, struct bytes b)
+{
+	digest_number(ctx, b.len);
+	if (b.len)
+		sha256_update(ctx, b.len, b.data);
+}
+
+/* It is stored, and must not depend on the interface, on the timeout, or on attributes with default values. */
+static uint64_t id_digest(const struct wire_ctl_txn *m)
+{
+	uint8_t digest[sizeof(uint64_t)];
+	struct wire_ctl_txn_step s;
+	struct sha256_ctx ctx;
+	size_t pos = 0;
+
+	sha256_init(&ctx);
+	digest_number(&ctx, m->strict);
+	while (wire_ctl_txn_step_list_next(&m->steps, &pos, &s)) {
+		digest_number(&ctx, s.kind);
+		digest_bytes(&ctx, s.key);
+		digest_bytes(&ctx, s.value);
+		digest_number(&ctx, s.has_expect);
+		digest_bytes(&ctx, s.expect);
+		digest_number(&ctx, s.number);
+		digest_bytes(&ctx, s.to);
+		digest_number(&ctx, s.limit);
+		digest_number(&ctx, s.counter);
+		digest_number(&ctx, s.writer);
+	}
+	sha256_finish(&ctx, digest, sizeof(digest));
+	return be64_load(digest);
+}
+
 void handle_txn(struct requests *all, struct control_client *client, struct bytes msg)
 {
 	struct wire_ctl_txn_step step;
@@ -439,7 +497,10 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 	}
 	t->run = (struct txn_run){ .done = run_done, .ctx = t, .steps = t->steps };
 	t->run.strict = m.strict;
-	t->run.options.id = m.id;
+	if (m.id.len)
+		t->run.options = (struct txn_options){ .id = m.id,
+						       .id_digest = id_digest(&m),
+						       .id_user = id_user(client) };
 	t->run.options.timeout_ns = (uint64_t)m.timeout_ms * ENV_MS;
 	for (err = 0; !err && wire_ctl_txn_step_list_next(&m.steps, &pos, &step);) {
 		err = add_step(t, &step);
@@ -469,11 +530,17 @@ static void cancel_outcome(struct request *req)
 static void outcome_done(struct txn_outcome *outcome)
 {
 	struct outcome_request *o = outcome->ctx;
-	const char *text = request_txn_text(outcome->status);
+	char text[CONTROL_TEXT_MAX], since[LIFETIME_DATE_MAX];
 
-	if (outcome->status == -ENOENT)
-		text = "it was not committed, and never will be";
-	request_end(&o->req, outcome->status, text);
+	if (outcome->status != -ENOENT) {
+		request_end(&o->req, outcome->status, request_txn_text(outcome->status));
+		return;
+	}
+	snprintf(
+		text, sizeof(text),
+		"it was not committed after %s, and this ID is now aborted; anything earlier is unknown",
+		lifetime_date((time_t)((outcome->since_us + 999999) / 1000000), since));
+	request_end(&o->req, -ENOENT, text);
 }
 
 void handle_txn_outcome(struct requests *all, struct control_client *client, struct bytes msg)
@@ -492,7 +559,8 @@ void handle_txn_outcome(struct requests *all, struct control_client *client, str
 	memcpy(o->id, m.id.data, m.id.len);
 	o->outcome = (struct txn_outcome){ .done = outcome_done,
 					   .ctx = o,
-					   .id = bytes_of(o->id, m.id.len) };
+					   .id = bytes_of(o->id, m.id.len),
+					   .user = id_user(client) };
 	err = txn_outcome_start(node_txns(all->node), &o->outcome);
 	if (err)
 		request_end(&o->req, err, request_txn_text(err));

@@ -5,12 +5,8 @@
 
 #include <kv/api/guard.h>
 #include <kv/api/node_txn.h>
+#include <kv/api/outcome.h>
 
-/* Keys of the transactions themselves, which clients neither see nor touch. */
-#define TXN_OWN_ID    DHT_RESERVED "txn/"
-/* Value of the key of an idempotency id: it was committed, or never will be. */
-#define TXN_ID_DONE   "done"
-#define TXN_ID_NEVER  "never"
 /* Reads of one transaction that are in flight at once. */
 #define TXN_READS_MAX 32
 
@@ -19,6 +15,7 @@
  * @seen: its version must be above this counter
  * @long_len: if set, a step fails with -EFBIG rather than read a large value, and stores its length here
  * @has_id: it has an idempotency id
+ * @repeat_only: it fails with -EUSERS if that id is new
  * @writes: it is going to write, so its reads enter the wait queues
  * @reads_first: to enter them, it also reads the keys that it only writes
  * @may_guess: it may read from this node's replica alone, because all of its steps write
@@ -30,6 +27,7 @@ struct txn_hints {
 	uint64_t seen;
 	uint32_t *long_len;
 	bool has_id;
+	bool repeat_only;
 	bool writes;
 	bool reads_first;
 	bool may_guess;

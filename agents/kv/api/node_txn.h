@@ -55,6 +55,10 @@
 	X(bulk_keys, "txn_bulk_keys",                                                              \
 	  "Requests of transactions that this replica served from batches.");                      \
 	X(late_votes, "txn_late_votes", "Votes cast in the recovery of a thrifty write.");         \
+	X(ids_refused, "txn_ids_refused",                                                          \
+	  "New idempotency IDs refused because their user's share was used up.");                  \
+	X(ids_uncounted, "txn_ids_uncounted",                                                      \
+	  "Idempotency IDs not counted toward a share because the table of users was full.");      \
 	X(disagreed, "txn_disagreed",                                                              \
 	  "Transaction requests repeated because the replicas' epochs did not agree.")
 

@@ -172,6 +172,8 @@ struct txn_step {
  * struct txn_options - what a transaction is told when it begins
  * @id: idempotency id, 1 to TXN_ID_MAX bytes, or empty. A transaction whose id
  *	was committed before does nothing and says so. Copied
+ * @id_digest: of the client's steps; a transaction with another digest cannot repeat the id
+ * @id_user: in a run, the user whose share the id counts toward; 0: none, as without an id
  * @timeout_ns: time allowed from begin to commit, 0 for the default (5 s). A transaction
  *	that is not small gets more, in proportion to its size, and commits for as long as it makes progress
  * @from: the counter of its version is at least this; at most txn_now() then
@@ -182,6 +184,8 @@ struct txn_step {
  */
 struct txn_options {
 	struct bytes id;
+	uint64_t id_digest;
+	uint64_t id_user;
 	uint64_t timeout_ns;
 	uint64_t from;
 	uint64_t until;
@@ -199,6 +203,9 @@ struct txn_options {
  *	-ETIME: the wall clock of this node is wrong. Nothing was done;
  *	-EHOSTUNREACH: a majority of the owners of a key did not answer. Nothing was done;
  *	-E2BIG, -ENOBUFS: as for a step. Nothing was done;
+ *	-EPERM: a query for its outcome has aborted the id. Nothing was done;
+ *	-ENOTUNIQ: another transaction was committed with the id. Nothing was done;
+ *	-EUSERS: the id is new, and its user's share is used up. Nothing was done;
  *	-ETIMEDOUT: the outcome is not known; it is decided by others, now or later.
  *	With an idempotency id it can be asked for, or the whole be repeated
  * @repeated: with status 0: the id was committed before, and nothing was done now
@@ -257,17 +264,23 @@ struct txn_run {
  * @done: called once, never from inside txn_outcome_start()
  * @ctx: of the caller
  * @id: the id; borrowed until @done
+ * @user: see struct txn_options.id_user
  * @timeout_ns: time allowed, 0 for the default
- * @status: 0: it was committed; -ENOENT: it was not, and from now on never will be;
- *	-EAGAIN, -EHOSTUNREACH, -ETIMEDOUT, -ECANCELED: not known, ask again
+ * @status: 0: it was committed; -ENOENT: it was not committed after @since_us, and is now aborted;
+ *	-EAGAIN, -EHOSTUNREACH, -ETIMEDOUT, -ECANCELED, -EUSERS: not known, ask again
+ * @since_us: result: nothing is known of commits up to this time
+ * @steps: private
  * @state: private
  */
 struct txn_outcome {
 	void (*done)(struct txn_outcome *outcome);
 	void *ctx;
 	struct bytes id;
+	uint64_t user;
 	uint64_t timeout_ns;
 	int status;
+	uint64_t since_us;
+	struct txn_step steps[2];
 	void *state;
 };
 

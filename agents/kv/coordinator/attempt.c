@@ -7,6 +7,7 @@ void txn_hint(struct txn *txn, const struct txn_hints *hints)
 	txn->table.keys_max = TXN_KEYS_MAX + hints->has_id;
 	txn->table.bytes_max = TXN_BYTES_MAX + TXN_BYTES_SLACK;
 	txn->seen = hints->seen;
+	txn->exec.repeat_only = hints->repeat_only;
 	txn->exec.long_len = hints->long_len;
 	txn->exec.takes_turns = hints->writes;
 	txn->exec.reads_only = !hints->writes;

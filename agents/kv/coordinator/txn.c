@@ -2,6 +2,7 @@
 /* Transactions of this node: their slots, their beginning and their end. */
 #include <kv/coordinator/txn_priv.h>
 
+#include <common/env/level.h>
 #include <kv/api/node_txn.h>
 #include <kv/coordinator/read/dht_priv.h>
 
@@ -286,7 +287,7 @@ static void id_done(struct txn_step *step)
 		txn_commit_on(txn);
 }
 
-static int begin_id(struct txn *txn, struct bytes id)
+static int begin_id(struct txn *txn, struct bytes id, uint64_t digest)
 {
 	struct txn_step *s = &txn->exec.id_step;
 	size_t len = sizeof(TXN_OWN_ID) - 1;
@@ -296,7 +297,12 @@ static int begin_id(struct txn *txn, struct bytes id)
 	memcpy(txn->exec.id_key + len, id.data, id.len);
 	*s = (struct txn_step){ .done = id_done, .ctx = txn, .kind = TXN_TEST_SET, .absent = true };
 	s->key = bytes_of(txn->exec.id_key, len + id.len);
-	s->value = bytes_str(TXN_ID_DONE);
+	memcpy(txn->exec.id_record, TXN_ID_DONE, TXN_ID_DONE_LEN);
+	be64_store(txn->exec.id_record + TXN_ID_DONE_LEN, digest);
+	s->value = bytes_of(txn->exec.id_record, TXN_ID_RECORD_MAX);
+	/* Release 0.4.0 would take a record with a digest for an abort. */
+	if (!feature_level_reached(txn->txns->env, FEATURE_LEVEL_0_5))
+		s->value.len = TXN_ID_DONE_LEN;
 	txn->exec.id_busy = true;
 	return txn_step_add(txn, s);
 }
@@ -332,7 +338,7 @@ int txn_begin(struct txns *txns, const struct txn_options *options, struct txn *
 	txn->until = options ? options->until : 0;
 	xassert(txn->age);
 	if (options && options->id.len)
-		err = begin_id(txn, options->id);
+		err = begin_id(txn, options->id, options->id_digest);
 	if (err) {
 		txn_put(txn);
 		return err;
@@ -374,10 +380,15 @@ void txn_commit_on(struct txn *txn)
 
 	xassert(txn->commit && !txn->exec.id_busy);
 	if (id_status == -EEXIST) {
-		txn->commit->repeated = bytes_eq(txn->exec.id_step.result, bytes_str(TXN_ID_DONE));
-		txn_end_soon(txn, txn->commit->repeated ? 0 : -EPERM);
+		id_status = txn_id_status(txn->exec.id_step.result,
+					  be64_load(txn->exec.id_record + TXN_ID_DONE_LEN));
+		txn->commit->repeated = !id_status;
+		txn_end_soon(txn, id_status);
 	} else if (id_status) {
 		txn_end_soon(txn, id_status == -EBUSY ? -ECANCELED : id_status);
+	} else if (txn->exec.repeat_only) {
+		t->count.ids_refused++;
+		txn_end_soon(txn, -EUSERS);
 	} else if (!ring_replicas(t->ring) || !ring_complete(t->ring)) {
 		txn_end_soon(txn, -EAGAIN);
 	} else if (txn_time_status(t)) {

@@ -253,6 +253,7 @@ enum txn_role { TXN_MANAGER, TXN_RECOVERS, TXN_CLEANS_UP, TXN_RECOVERS_ANCHORED 
  * @guessed: it has done so: what it has read holds only if it commits
  * @reads_only: it is an attempt of a run that writes nothing
  * @id_busy: @id_step is in flight
+ * @repeat_only: see struct txn_hints
  * @long_len: if set, a step fails with -EFBIG rather than read a large value, and stores its length here
  * @read_ns: when a read last succeeded, if it is @patient; 0 before
  * @ops: steps that are queued or reading, in their order
@@ -263,6 +264,7 @@ enum txn_role { TXN_MANAGER, TXN_RECOVERS, TXN_CLEANS_UP, TXN_RECOVERS_ANCHORED 
  * @ops_timer: tells callers of steps that are ready
  * @id_step: sees that the idempotency id is new
  * @id_key: key of the idempotency id
+ * @id_record: its value, with the digest of the steps
  */
 struct txn_exec {
 	bool own;
@@ -275,6 +277,7 @@ struct txn_exec {
 	bool guessed;
 	bool reads_only;
 	bool id_busy;
+	bool repeat_only;
 	uint32_t *long_len;
 	uint64_t read_ns;
 	struct cds_list_head ops;
@@ -285,6 +288,7 @@ struct txn_exec {
 	struct env_timer ops_timer;
 	struct txn_step id_step;
 	uint8_t id_key[sizeof(TXN_OWN_ID) + TXN_ID_MAX];
+	uint8_t id_record[TXN_ID_RECORD_MAX];
 };
 
 /**

@@ -52,6 +52,10 @@ static bool id_visit(void *ctx, struct bytes stored, struct bytes record)
 
 	if (!gc_owns(gc, stored) || key.len > DHT_KEY_MAX || !gc_record_parse(record, &r))
 		return true;
+	if (dht_key_outcome(key) && r.version.counter > ids->deletable) {
+		ids->deferred = true;
+		return true;
+	}
 	if (ids->n == GC_IDS)
 		return false;
 	memcpy(ids->key[ids->n], key.data, key.len);
@@ -76,7 +80,11 @@ static void ids_fire(void *ctx)
 	struct gc_ids *ids = &gc->ids;
 
 	ids->n = 0;
+	ids->deferred = false;
+	ids->deletable = txn_ids_deletable(gc->txns);
 	ids->pause_ns = gc_sweep(gc, &ids->sweep);
+	if (ids->deferred)
+		txn_ids_expire(gc->txns, ring_time_us(gc->home.ring) - gc->cfg.ids_ns / 1000);
 	ids->run = (struct txn_run){ .done = ids_done,
 				     .ctx = gc,
 				     .steps = ids->step,

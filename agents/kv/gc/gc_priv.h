@@ -7,6 +7,7 @@
 
 #include <common/base/mutant.h>
 #include <common/wire/generated/gc.h>
+#include <kv/api/outcome.h>
 #include <kv/gc/gc.h>
 #include <overlay/ring/items/fence.h>
 #include <overlay/ring/items/horizon.h>
@@ -19,7 +20,6 @@
 #define GC_REPLIES   8
 /* Idempotency records deleted in one transaction. */
 #define GC_IDS	     32
-#define GC_ID_PREFIX DHT_RESERVED "txn/"
 
 /* Pause between two passes of a sweep. */
 #define GC_PASS_NS (500 * ENV_MS)
@@ -125,11 +125,13 @@ struct gc_reply {
 	struct ring_key end;
 };
 
-/* The transaction that deletes idempotency records. */
+/* The transaction that deletes idempotency records. @deferred: one is above txn_ids_deletable(). */
 struct gc_ids {
 	struct env_timer timer;
 	struct zone_sweep sweep;
 	uint64_t pause_ns;
+	uint64_t deletable;
+	bool deferred;
 	struct txn_run run;
 	uint32_t n;
 	struct txn_step step[2 * GC_IDS];

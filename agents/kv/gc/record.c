@@ -8,12 +8,16 @@
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/base/minmax.h>
 #include <kv/api/chunk.h>
 #include <kv/base/votes.h>
 #include <kv/api/receipt.h>
 
 /* Delay between the replicas of a key in reporting that it has expired. */
 #define EXPIRY_STAGGER_US (5 * 1000000ULL)
+
+/* Only the node that has forwarded a job reads its receipt, so that need not last as long as an outcome. */
+constexpr uint64_t RECEIPT_KEPT_NS = 600 * ENV_SEC;
 
 /* Attribute numbers of dht-stored and dht-vote, which never change. */
 enum {
@@ -203,12 +207,18 @@ static void item_classify(struct bytes key, const struct gc_record *r, struct zo
 		out->data = dht_head_len(r->value) ? 1 + dht_head_len(r->value) : r->size;
 }
 
+static bool is_id_record(struct bytes key)
+{
+	return dht_key_outcome(key) ||
+	       bytes_has_prefix(key, bytes_of(TXN_ID_USAGE, sizeof(TXN_ID_USAGE) - 1));
+}
+
 /* The owner in class 0 acts first. The others find work only if it has missed a record. */
 void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_facts *out)
 {
-	static const char id_prefix[] = GC_ID_PREFIX;
 	const struct gc *gc = ctx;
 	bool receipt = dht_key_receipt(gc_item_key(key));
+	uint64_t kept_ns = receipt ? min_u64(gc->cfg.ids_ns, RECEIPT_KEPT_NS) : gc->cfg.ids_ns;
 	uint64_t class = key.data[1];
 	struct gc_record r;
 
@@ -227,11 +237,9 @@ void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_f
 	if (!r.live)
 		out->due_us[ZONE_COLLECT] =
 			later(r.latest, (class + 1) * (gc->cfg.grace_ns / 1000));
-	else if (receipt ||
-		 bytes_has_prefix(gc_item_key(key), bytes_of(id_prefix, sizeof(id_prefix) - 1)))
-		out->due_us[ZONE_FORGET] =
-			later(r.version.counter,
-			      gc->cfg.ids_ns / 1000 + class * (gc->cfg.grace_ns / 1000));
+	else if (receipt || is_id_record(gc_item_key(key)))
+		out->due_us[ZONE_FORGET] = later(
+			r.version.counter, kept_ns / 1000 + class * (gc->cfg.grace_ns / 1000));
 	else
 		expiry_classify(gc, key, &r, out);
 }

@@ -128,13 +128,15 @@ static void id_read(struct dht_op *op)
 {
 	struct run_job *j = op->ctx;
 	struct run_attempt *a = &j->attempt;
+	int status;
 
 	xassert(a->state == RUN_ASKING);
-	a->commit.repeated = !op->status && bytes_eq(op->value, bytes_str(TXN_ID_DONE));
-	if (!op->status)
-		attempt_fail(j, a->commit.repeated ? 0 : -EPERM);
+	if (op->status)
+		status = op->status == -ENOENT ? a->failed : -ETIMEDOUT;
 	else
-		attempt_fail(j, op->status == -ENOENT ? a->failed : -ETIMEDOUT);
+		status = txn_id_status(op->value, run_first(j)->run->options.id_digest);
+	a->commit.repeated = !status;
+	attempt_fail(j, status);
 }
 
 /*
@@ -342,6 +344,7 @@ static void attempt_hint(struct run_job *j, uint64_t now)
 	struct txn_run *run = first->run;
 	struct txn_hints hints = { .seen = j->attempt.seen,
 				   .has_id = run->options.id.len,
+				   .repeat_only = shares_used(j->runner, run->options.id_user, 1),
 				   .writes = run_writes(run),
 				   .reads_first = j->job.retry.lost &&
 						  run->steps_n <= TXN_READS_MAX,
@@ -366,6 +369,7 @@ void run_attempt_begin(void *ctx)
 	struct run_attempt *a = &j->attempt;
 	struct txn_retry *retry = &j->job.retry;
 	struct txn_options options = { .id = run_first(j)->run->options.id,
+				       .id_digest = run_first(j)->run->options.id_digest,
 				       .until = run_first(j)->run->options.until };
 	struct run_request *invalid = j->remotes ? run_remote_invalid(j, &options.until) : NULL;
 	uint64_t now = env_now(j->runner->env);

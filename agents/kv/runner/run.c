@@ -221,6 +221,8 @@ static void run_end(struct run_request *r, const struct txn_commit *commit, int 
 	/* Transactions have odd writers, so no key ever has this version. */
 	if (!status && r->superseded && !r->remote)
 		run->version.writer = 2ULL * r->superseded;
+	if (!commit->repeated && (!status || status == -ETIMEDOUT))
+		shares_charge(r->runner, run->options.id_user);
 	run_detach(r);
 	run->done(run);
 	pool_put(&r->runner->requests, r);
@@ -313,6 +315,9 @@ void run_submit(struct run_request *r, struct txn_run *run)
 
 void run_stop(struct run_request *r)
 {
+	/* Its commit continues. */
+	if (r->job && r->job->attempt.state == RUN_COMMITTING)
+		shares_charge(r->runner, r->run->options.id_user);
 	run_detach(r);
 	pool_put(&r->runner->requests, r);
 }
@@ -370,7 +375,8 @@ size_t runner_arena_size(const struct txn_config *cfg)
 	/* The arena and the pools round each piece up. */
 	const size_t padding = 32;
 
-	return sizeof(struct runner) + 4 * padding + forwarder_size(cfg) +
+	return sizeof(struct runner) + 5 * padding + forwarder_size(cfg) +
+	       sizeof(struct id_usage) * cfg->txns_max +
 	       (sizeof(struct run_request) + sizeof(struct run_job) + padding) * RUNS_PER_SLOT *
 		       cfg->txns_max;
 }
@@ -388,6 +394,7 @@ void runner_init(struct arena *arena, const struct txn_home *home, const struct 
 	pool_init(&runner->requests, arena, sizeof(struct run_request),
 		  RUNS_PER_SLOT * cfg->txns_max);
 	pool_init(&runner->jobs, arena, sizeof(struct run_job), RUNS_PER_SLOT * cfg->txns_max);
+	shares_init(runner, arena, cfg->txns_max);
 	combine_init(&runner->combiner, home->env, &run_ops, runner->bucket, RUN_BUCKETS);
 	runner->forwarder = forwarder_init(arena, home, cfg, txns);
 	forward_register(runner->forwarder, FORWARD_STEPS, run_remote_serve, runner);

@@ -10,6 +10,8 @@
 #include <kv/runner/combine.h>
 #include <kv/runner/contention.h>
 #include <kv/runner/forward/forward.h>
+#include <kv/runner/period.h>
+#include <kv/runner/shares.h>
 
 #define RUN_BUCKETS  512
 /* Runs that share a job. */
@@ -28,6 +30,8 @@ struct runner {
 	struct index_node *bucket[RUN_BUCKETS];
 	struct contention contention;
 	struct forwarder *forwarder;
+	struct id_period period;
+	struct id_shares shares;
 	txn_decode_fn decode;
 	uint8_t operations[WIRE_FORWARD_LIST_LEN];
 };

@@ -9,6 +9,9 @@ size_t runner_arena_size(const struct txn_config *cfg);
 void runner_init(struct arena *arena, const struct txn_home *home, const struct txn_config *cfg,
 		 struct txns *txns);
 
+/* A user may have the outcomes of @share idempotency IDs, each of which counts for @retention_ns. */
+void runner_ids_set(struct txns *txns, uint64_t share, uint64_t retention_ns);
+
 /* Steps with this decoder may be forwarded. It must be the same on all nodes. */
 void runner_decoder_set(struct txns *txns, txn_decode_fn decode);
 

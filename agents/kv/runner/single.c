@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Runs of one step that the node makes itself: single writes, deletions of anchors, queries for outcomes. */
+/* Runs that the node makes itself: single writes, deletions of anchors, queries for outcomes. */
 #include <kv/runner/run.h>
+
+/* A user at its share must still be able to abort the transactions whose outcome it does not know. */
+constexpr uint32_t QUERY_SHARES = 2;
 
 static void single_submit(struct run_request *r, void (*done)(struct txn_run *run), void *ctx,
 			  uint64_t timeout_ns)
@@ -78,16 +81,26 @@ void run_delete_hidden(struct runner *runner, struct bytes key, uint64_t above)
 	single_submit(r, hidden_deleted, NULL, 0);
 }
 
+static int outcome_of(const struct txn_step *id)
+{
+	if (id->status == -ENOENT)
+		return -EUSERS;
+	return txn_id_committed(id->result) ? 0 : -ENOENT;
+}
+
 static void outcome_done(struct txn_run *run)
 {
-	const struct txn_step *step = run->steps;
 	struct txn_outcome *o = run->ctx;
+	struct runner *runner = ((struct run_request *)o->state)->runner;
+	const struct txn_step *id = &o->steps[0];
 
 	o->state = NULL;
-	o->status = run->status;
-	if (!run->status &&
-	    !(step->status == -EEXIST && bytes_eq(step->result, bytes_str(TXN_ID_DONE))))
-		o->status = -ENOENT;
+	o->status = run->status ?: outcome_of(id);
+	if (!run->status && id->kind == TXN_TEST_SET && !id->status)
+		shares_charge(runner, o->user);
+	if (o->status == -ENOENT)
+		o->since_us = period_start(runner, o->steps[1].result);
+	runner->count->ids_refused += o->status == -EUSERS;
 	o->done(o);
 }
 
@@ -103,14 +116,24 @@ int txn_outcome_start(struct txns *txns, struct txn_outcome *outcome)
 	r = run_new(txns_runner(txns));
 	if (!r)
 		return -ENOBUFS;
-	/* When it is not there yet, it never will be: only then is the answer final. */
-	r->step = (struct txn_step){ .kind = TXN_TEST_SET,
-				     .absent = true,
-				     .key = run_id_key(r, outcome->id),
-				     .value = bytes_str(TXN_ID_NEVER) };
+	/* The transaction may still be in flight. Only the record of an abort makes the answer final. */
+	outcome->steps[0] = (struct txn_step){ .kind = TXN_TEST_SET,
+					       .absent = true,
+					       .key = run_id_key(r, outcome->id),
+					       .value = bytes_str(TXN_ID_NEVER) };
+	if (shares_used(r->runner, outcome->user, QUERY_SHARES))
+		outcome->steps[0].kind = TXN_READ;
+	outcome->steps[1] =
+		(struct txn_step){ .kind = TXN_READ,
+				   .key = bytes_of(TXN_ID_PERIOD, sizeof(TXN_ID_PERIOD) - 1) };
 	r->own = true;
+	r->mine = (struct txn_run){ .done = outcome_done,
+				    .ctx = outcome,
+				    .options.timeout_ns = outcome->timeout_ns,
+				    .steps = outcome->steps,
+				    .steps_n = 2 };
 	outcome->state = r;
-	single_submit(r, outcome_done, outcome, outcome->timeout_ns);
+	run_submit(r, &r->mine);
 	return 0;
 }
 

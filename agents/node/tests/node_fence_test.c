@@ -510,7 +510,10 @@ static void test_idempotency_record_goes(void **state)
 	assert_int_equal(txn_run_start(node_txns(node_at(1)), &run), 0);
 	WAIT_UNTIL(run.ctx);
 	assert_int_equal(items_of_grid(), 6);
-	WAIT_UNTIL(items_of_grid() == 2);
+	WAIT_UNTIL(gc_counters(node_gc(node_at(1)))->ids_forgotten ||
+		   gc_counters(node_gc(node_at(2)))->ids_forgotten);
+	/* Each also has the time up to which records were deleted. */
+	WAIT_UNTIL(items_of_grid() == 4);
 }
 
 static void on_posted(struct pubsub_post *post)

@@ -472,8 +472,10 @@ static void test_idempotency_record_goes(void **state)
 	pass(15 * ENV_SEC);
 	assert_true(run_repeated());
 	assert_int_equal(node_items(node_at(0)), 3);
+	WAIT_UNTIL(gc_counters(node_gc(node_at(0)))->ids_forgotten);
+	/* The time up to which records were deleted takes its place. */
 	for (uint32_t i = 0; i < 3; i++)
-		WAIT_UNTIL(node_items(node_at(i)) == 2);
+		WAIT_UNTIL(node_items(node_at(i)) == 3);
 	assert_reads(0, "n", "1");
 }
 
@@ -498,7 +500,7 @@ static void test_unknown_retention_keeps_records(void **state)
 	assert_false(collected("k"));
 	assert_true(run_repeated());
 	tune_all(GRACE_NS, false);
-	WAIT_UNTIL(node_items(node_at(0)) == 1);
+	WAIT_UNTIL(collected("k") && gc_counters(node_gc(node_at(0)))->ids_forgotten);
 }
 
 static void test_clocks_set_back(void **state)

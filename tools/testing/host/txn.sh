@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/lib/remote.sh"
 
-plan 32
+plan 37
 
 grid_built
 
@@ -47,6 +47,14 @@ matches "$(txn 3 'add carol 1\n' id pay-1 | tail -n 1)" '^committed before' "and
 is "$(ctl 1 key get carol) $(ctl 1 txn outcome pay-1)" "1 committed" "as its outcome says"
 is "$(status_of ctl 2 txn outcome pay-2) $(status_of txn 0 'add carol 1\n' id pay-2)" "2 2" \
 	"an id that was asked for never happens"
+run_fail_with 'another transaction' "other steps with a used id are refused" txn 2 'add carol 2\n' id pay-1
+run_fail_with 'not committed after 20.* UTC.*earlier is unknown' "an outcome names its period" ctl 1 txn outcome pay-2
+ctl 0 config set grid.idempotency-ids 1 >/dev/null
+refuses_new_ids() { [[ $(txn 0 'add dave 1\n' id "new-$SRANDOM" 2>&1) == *'too many idempotency IDs'* ]]; }
+run_ok "a user above its share gets no new id" wait_until 30 refuses_new_ids
+matches "$(txn 0 'add carol 1\n' id pay-1)" '^committed before' "but can repeat an old one"
+ctl 0 config set grid.idempotency-ids 1000000 >/dev/null
+run_ok "until the share is raised" wait_until 30 txn 0 'add dave 1\n' id raised
 # shellcheck disable=SC2016
 run_ok "clients meet at one key" bash -c '
 	for c in 0 1 2 3; do

@@ -7,6 +7,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/be.h>
+#include <common/env/level.h>
 
 #include "chance.h"
 #include "machine.h"
@@ -17,6 +18,9 @@
 /* Further keys that make a transaction large, and how many transactions get them. */
 #define FILLERS	  TXN_SMALL_KEYS
 #define LARGE_PPM (PERCENT / 2)
+
+/* Submissions of a transaction with an id. */
+constexpr uint32_t SENT_MAX = 3;
 
 /**
  * struct txnwork_client - a client, with one transaction at a time
@@ -38,6 +42,10 @@
  * @asking: the question is under way
  * @id: idempotency id, when it has one
  * @id_len: its length
+ * @digest: sent with the id. It differs from @at if the client sends the id as if for other steps
+ * @sent: how often the transaction was submitted
+ * @committed: one of these submissions has reported the commit
+ * @digest_stored: ... at a feature level that stores the digest
  * @step: steps
  * @list: lists of the steps
  * @step_n: how many
@@ -67,6 +75,10 @@ struct txnwork_client {
 	bool asking;
 	char id[24];
 	size_t id_len;
+	uint64_t digest;
+	uint32_t sent;
+	bool committed;
+	bool digest_stored;
 	struct txn_step step[TXNWORK_ACCOUNTS + FILLERS];
 	uint32_t filler_n;
 	uint8_t filler[FILLERS][TXNWORK_KEY_MAX];
@@ -79,6 +91,7 @@ struct txnwork_client {
 };
 
 static void client_think(struct txnwork_client *c);
+static void client_submit(struct txnwork_client *c);
 
 /* Keys of a group lie together, the groups far from each other. */
 struct bytes txnwork_key(uint8_t *mem, uint32_t group, char kind, uint32_t n)
@@ -231,6 +244,12 @@ static void client_finish(struct txnwork_client *c, enum history_outcome outcome
 	struct txnwork_txn *t = &c->sim->txnwork.txns[c->at];
 
 	xassert(c->busy && t->outcome == HISTORY_PENDING);
+	if (c->committed) {
+		outcome = HISTORY_OK;
+		status = 0;
+	}
+	c->committed = false;
+	c->sent = 0;
 	c->busy = false;
 	c->asking = false;
 	c->txn = NULL;
@@ -252,6 +271,8 @@ static void outcome_done(struct txn_outcome *o)
 {
 	struct txnwork_client *c = o->ctx;
 
+	if (o->status == -ENOENT && c->committed)
+		sim_fail(c->sim, "txns", "transaction %zu was committed, and is denied", c->at);
 	if (o->status == 0)
 		client_finish(c, HISTORY_OK, 0);
 	else if (o->status == -ENOENT)
@@ -285,12 +306,35 @@ static void client_ask(void *ctx, uint64_t calls)
 		client_finish(c, HISTORY_UNKNOWN, err);
 }
 
+/* Submit the transaction again, at any node. Otherwise ask for its outcome. */
+static void client_repeat(void *ctx, uint64_t calls)
+{
+	struct txnwork_client *c = ctx;
+	struct machine *m = &c->sim->machines[rng_below(&c->rng, c->sim->plan.nodes)];
+
+	if (!c->busy || c->asking || c->run.state || calls != c->calls)
+		return;
+	if (c->sent == SENT_MAX || chance_hit(&c->rng, 30 * PERCENT) || !m->node ||
+	    m->paused_until_ns > c->sim->now_ns || !machine_has_joined(m)) {
+		client_ask(c, calls);
+		return;
+	}
+	c->machine = m;
+	c->digest = c->at + (c->committed && chance_hit(&c->rng, 30 * PERCENT));
+	/* Sums have replaced the numbers to add. */
+	for (uint32_t i = 0; i < c->step_n; i++)
+		c->step[i].number = c->step[i].delta;
+	client_submit(c);
+}
+
 static void client_ended(struct txnwork_client *c, int status)
 {
 	enum history_outcome outcome = outcome_of(status);
+	/* The failure of a repetition says nothing about an earlier submission. */
+	bool open = outcome == HISTORY_UNKNOWN || (status && c->sent > 1 && !c->committed);
 
-	if (outcome == HISTORY_UNKNOWN && c->id_len)
-		sim_after(c->sim, 1, client_ask, c, c->calls);
+	if (c->id_len && (open || (!status && chance_hit(&c->rng, 30 * PERCENT))))
+		sim_after(c->sim, 1, client_repeat, c, c->calls);
 	else
 		client_finish(c, outcome, status);
 }
@@ -299,10 +343,19 @@ static void run_done(struct txn_run *run)
 {
 	struct txnwork_client *c = run->ctx;
 
-	if (!run->status && run->repeated)
+	if (!run->status && run->repeated && c->sent == 1)
 		sim_fail(c->sim, "txns", "the id of transaction %zu was there before", c->at);
-	if (!run->status)
+	if (!run->status && !run->repeated && c->committed)
+		sim_fail(c->sim, "txns", "transaction %zu took effect twice", c->at);
+	if (c->digest == c->at ? run->status == -ENOTUNIQ : !run->status && c->digest_stored)
+		sim_fail(c->sim, "txns",
+			 "the id of transaction %zu is matched with the wrong steps", c->at);
+	if (!run->status && !run->repeated && !c->committed)
 		results_take(c);
+	if (!run->status && !c->committed) {
+		c->committed = true;
+		c->digest_stored &= !run->repeated;
+	}
 	client_ended(c, run->status);
 }
 
@@ -373,9 +426,13 @@ static int begin_alone(struct txnwork_client *c, struct txn_options *o)
 
 static void client_submit(struct txnwork_client *c)
 {
-	struct txn_options o = { .id = bytes_of(c->id, c->id_len) };
+	struct txn_options o = { .id = bytes_of(c->id, c->id_len), .id_digest = c->digest };
 	int err;
 
+	c->sent++;
+	o.id_user = c->id_len ? 1 + c->index % 2 : 0;
+	if (!c->committed)
+		c->digest_stored = feature_level_reached(&c->machine->env, FEATURE_LEVEL_0_5);
 	o.timeout_ns = (uint64_t)c->sim->plan.work.timeout_ms * ENV_MS;
 	c->run = (struct txn_run){ .done = run_done,
 				   .ctx = c,
@@ -389,7 +446,7 @@ static void client_submit(struct txnwork_client *c)
 		c->txn = NULL;
 	machine_leave(c->machine);
 	if (err && c->busy)
-		client_finish(c, HISTORY_FAILED, err);
+		client_finish(c, c->sent > 1 ? HISTORY_UNKNOWN : HISTORY_FAILED, err);
 }
 
 static void client_patience(void *ctx, uint64_t calls)
@@ -581,7 +638,7 @@ static void client_work(void *ctx, uint64_t calls)
 	c->machine = m;
 	c->busy = true;
 	kind = pick_kind(c);
-	c->at = txn_invoke(s, kind, c);
+	c->digest = c->at = txn_invoke(s, kind, c);
 	txn_make(c, kind);
 	c->id_len = 0;
 	if (chance_hit(&c->rng, 25 * PERCENT))
@@ -619,7 +676,7 @@ size_t txnwork_call(struct sim *s, enum txnwork_kind kind, uint32_t group, uint3
 	c->busy = true;
 	c->alone = false;
 	c->id_len = 0;
-	c->at = txn_invoke(s, kind, c);
+	c->digest = c->at = txn_invoke(s, kind, c);
 	c->step_n = 0;
 	if (kind == TXNWORK_LIST) {
 		step = step_new(c, TXN_RANGE);
@@ -682,7 +739,7 @@ void txnwork_machine_died(struct sim *s, uint32_t machine)
 		c->run.state = NULL;
 		/* A question that died with its node is asked no more. */
 		if (c->id_len && !c->asking)
-			sim_after(s, 100 * ENV_MS, client_ask, c, c->calls);
+			sim_after(s, 100 * ENV_MS, client_repeat, c, c->calls);
 		else
 			client_finish(c, HISTORY_UNKNOWN, -ECONNRESET);
 	}

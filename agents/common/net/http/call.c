@@ -93,7 +93,7 @@ static bool is_wsdl(const struct web_call *c)
 	       !strncasecmp((const char *)c->query.data, "wsdl", 4);
 }
 
-static struct bytes unquoted(struct bytes text)
+struct bytes web_unquoted(struct bytes text)
 {
 	if (text.len >= 2 && text.data[0] == '"' && text.data[text.len - 1] == '"')
 		return bytes_of(text.data + 1, text.len - 2);
@@ -102,7 +102,7 @@ static struct bytes unquoted(struct bytes text)
 
 static struct bytes action(struct bytes field)
 {
-	struct bytes text = unquoted(field);
+	struct bytes text = web_unquoted(field);
 	size_t from = text.len;
 
 	while (from && !memchr("#/:", text.data[from - 1], 3))
@@ -165,7 +165,7 @@ bool web_call_of(const struct web_request *q, bool local, struct web_call_room *
 		return wrong(f, 400, "the query cannot be decoded");
 	if (!q->has[WEB_KEY])
 		return true;
-	c->key = unquoted(q->field[WEB_KEY]);
+	c->key = web_unquoted(q->field[WEB_KEY]);
 	if (!c->key.len)
 		return wrong(f, 400, "the Idempotency-Key is empty");
 	return true;

@@ -78,6 +78,9 @@ struct web_request {
 	bool expects;
 };
 
+/* The value of a header field without the double quotes around it, if it has them. */
+struct bytes web_unquoted(struct bytes text);
+
 /**
  * struct web_fault - why a request is not answered as it would like
  * @status: of HTTP

@@ -12,6 +12,7 @@
 #include <common/net/json_body.h>
 #include <frontends/control/access/access.h>
 #include <frontends/control/access/permit.h>
+#include <kv/api/txn.h>
 
 #include "worker.h"
 
@@ -45,6 +46,7 @@ struct api {
  * @input_len: its bytes
  * @request: the request, translated; freed when it is sent, unless it is repeated
  * @name: of the user
+ * @id: a copy of its Idempotency-Key
  * @user: whose quota it uses; NULL for an administrator
  * @client: stands for the HTTP client before the handlers
  * @timer: continues after a ctl-done, outside the handler that sent it
@@ -65,6 +67,7 @@ struct call {
 	size_t input_len;
 	struct api_request request;
 	char name[CERT_NAME_MAX];
+	uint8_t id[TXN_ID_MAX];
 	struct quota_user *user;
 	struct control_client *client;
 	struct env_timer timer;
@@ -101,6 +104,8 @@ static int http_status(int error)
 		return 413;
 	case EMEDIUMTYPE:
 		return 415;
+	case ENOTUNIQ:
+		return 422;
 	case EUSERS:
 		return 429;
 	case EAGAIN:
@@ -423,13 +428,33 @@ static int client_open(struct call *c)
 	return c->client ? 0 : -ENOMEM;
 }
 
+/* For a transaction, the header Idempotency-Key is another way to give its "id". */
+static int take_idempotency_key(struct call *c)
+{
+	const struct web_request *q = page_request(c->page);
+	struct wire_ctl_txn *m = c->request.m;
+	struct bytes key = q->field[WEB_KEY];
+
+	if (!q->has[WEB_KEY] || c->route->msg != &wire_ctl_txn_msg)
+		return 0;
+	key = web_unquoted(key);
+	if (!key.len || key.len > sizeof(c->id))
+		return api_fail(&c->request, -EINVAL,
+				"the Idempotency-Key must have 1 to %zu bytes", sizeof(c->id));
+	if (m->id.len && !bytes_eq(m->id, key))
+		return api_fail(&c->request, -EINVAL, "'id' differs from the Idempotency-Key");
+	m->id = bytes_of(memcpy(c->id, key.data, key.len), key.len);
+	m->has_id = true;
+	return 0;
+}
+
 static void parsed(void *ctx)
 {
 	struct call *c = ctx;
 	int err = c->status;
 
 	if (!err && c->page)
-		err = client_open(c);
+		err = take_idempotency_key(c) ?: client_open(c);
 	if (!c->page)
 		call_free(c);
 	else if (err)

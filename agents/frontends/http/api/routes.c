@@ -40,7 +40,7 @@
 	MAY("owned", "The record belongs to the user instead of the node. Needs backend ring.")
 #define IF_VERSION        \
 	MAY("if_version", \
-	    "Fail with EEXIST unless the record has this version; 0: unless it is new.")
+	    "Fail with EEXIST unless the record has this version; 0: unless nobody provides the key.")
 #define OWNER	 MAY("owner", "For administrators: the record belongs to this user.")
 #define MACHINES LIST(ctl_select_item, "machines"), MERGE(ctl_select_summary)
 
@@ -102,7 +102,8 @@ const struct api_route api_routes[] = {
 		    .doc = "The steps, in order.",
 		    .required = true,
 		    .members = step_fields },
-		  MAY("id", "Idempotency id: a repetition does nothing and returns 'repeated'."),
+		  MAY("id",
+		      "Idempotency id, or the header Idempotency-Key: a repetition does nothing and returns 'repeated'. Other steps fail with ENOTUNIQ."),
 		  MAY("timeout_ms", "Time limit."),
 		  MAY("strict",
 		      "A step that fails aborts the transaction. If false, it is skipped.")),
@@ -110,7 +111,7 @@ const struct api_route api_routes[] = {
 	  .items = { LIST(ctl_txn_result, "results"), LIST(ctl_txn_item, "items"),
 		     MERGE(ctl_txn_end) } },
 	{ .path = "txn/outcome",
-	  .doc = "Succeeds if the transaction was committed. ENOENT means that it was not and never will be.",
+	  .doc = "Succeeds if the transaction was committed. ENOENT aborts the id: it was not committed in the period that 'detail' names, and anything earlier is unknown.",
 	  .msg = &wire_ctl_txn_outcome_msg,
 	  .fields = FIELDS(MUST("id", "Its idempotency id.")) },
 	{ .path = "select",

@@ -92,6 +92,11 @@ def keys():
     assert done["results"][1]["number"] == -5 and done["items"][0]["step"] == 3
     assert c.ok("txn/run", id=k, steps=steps)["repeated"]
     c.ok("txn/outcome", id=k)
+    c.fails(422, "ENOTUNIQ", "txn/run", id=k, steps=steps[1:])
+    keyed = JSON | {"Idempotency-Key": f'"{k}"'}
+    assert c.raw("txn/run", json.dumps({"steps": steps}), keyed)[1]["repeated"]
+    assert c.raw("txn/run", json.dumps({"steps": steps[1:]}), keyed)[0] == 422
+    assert c.raw("txn/run", json.dumps({"steps": steps, "id": "other"}), keyed)[0] == 400
     read = done["results"][2]
     expect = [{"kind": "expect", "key": k + "text", "counter": read["counter"],
                "writer": read["writer"]}, {"kind": "write", "key": k + "text", "value": "new"}]
