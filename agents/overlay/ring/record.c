@@ -254,6 +254,7 @@ int ring_stored_read(struct store *store, struct ring_stored *out)
 	if (wire_set_decode(&wire_ring_record_set, buf_bytes(&b), &r))
 		return -EBADMSG;
 	out->grid = r.grid;
+	out->replicas = r.replicas;
 	out->arcs_n = 0;
 	err = store_scan(store, STORE_GAPS_FROM, STORE_GAPS_TO, gap_found, &gaps);
 	if (err)

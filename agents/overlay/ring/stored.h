@@ -12,6 +12,7 @@
 /**
  * struct ring_stored - the ranges that a store has items of
  * @grid: identity of the grid, 0 if the node never joined one
+ * @replicas: its replica count
  * @arcs_n: number of @arcs
  * @arcs: the node's arc, and the arc of a transfer that it had finished copying
  * @damaged: the node has lost ranges, so @arcs are incomplete
@@ -20,6 +21,7 @@
  */
 struct ring_stored {
 	uint64_t grid;
+	uint8_t replicas;
 	uint32_t arcs_n;
 	struct ring_arc arcs[2];
 	bool damaged;

@@ -181,6 +181,21 @@ int identity_start(struct identity *x, struct agent *agent, const struct xosd_co
 	return access_init(&x->access, requests, agent->users);
 }
 
+/* Each revocation is inserted before these records, and moves them. */
+static int revoke_recorded(struct agent *a, enum record_kind kind)
+{
+	const struct records *records = secure_records(a->secure);
+	uint32_t n = records_first(records, kind + 1) - records_first(records, kind);
+	int err = 0;
+
+	for (uint32_t i = 0; i < n && !err; i++) {
+		const struct xos_id id = records->v[records_first(records, kind) + i].id;
+
+		err = recovery_revoke(a, &id);
+	}
+	return err;
+}
+
 int identity_revoke_others(struct agent *a, const struct roster *roster)
 {
 	const struct user_view view = { desired_current(a->desired), secure_records(a->secure) };
@@ -191,13 +206,8 @@ int identity_revoke_others(struct agent *a, const struct roster *roster)
 		err = err ?: recovery_revoke(a, &roster->members[i]->ring.id);
 	client_node_for_each(c, view)
 		err = err ?: recovery_revoke(a, &c.id);
-	/* A machine gets the issuer key before it is a member. An insertion cannot make the loop skip one. */
-	records_for_each(i, view.records, RECORD_HOLDER) {
-		const struct xos_id id = view.records->v[i].id;
-
-		err = err ?: recovery_revoke(a, &id);
-	}
-	return err;
+	/* A machine gets its certificate and the issuer key before it is a member. */
+	return err ?: revoke_recorded(a, RECORD_JOINED) ?: revoke_recorded(a, RECORD_HOLDER);
 }
 
 void identity_stop(struct identity *x)

@@ -45,11 +45,23 @@ crash_with_votes() {
 
 must "a grid of the release starts" grid_up old group-key
 must "it dies with undecided votes on disk" crash_with_votes
+# Files that the migration creates must get the owner of the store.
+rm -rf copy.?
+for i in 0 1 2; do cp -a "$g/$i/data" copy.$i; done
+[ "$UID" != 0 ] || chown -R nobody copy.?
+must "the new xosctl salvages them" "${build[new]}/bin/xosctl" salvage salvaged copy.?
+prints_nothing "and leaves all files to their owner" find copy.? ! -uid "$(stat -c %u copy.0)"
 must "new agents start on the data" grid_start new 0 1 2
 for c in "${clients[@]}"; do
 	must "client $c: its keys can be written" eventually ctl new 0 txn run id "last-$c" "script.$c"
 	n=$(($(acknowledged "$c") + 1))
 	matches "$(reply ctl new 1 key get "$round/a$c") $(reply ctl new 2 key get "$round/z$c")" \
 		"^($n $n|$((n + 1)) $((n + 1)))\$" "they have every acknowledged increment, and are equal"
+done
+must "the salvage is restored" eventually ctl new 0 -y restore salvaged replace
+for c in "${clients[@]}"; do
+	n=$(acknowledged "$c")
+	matches "$(reply ctl new 1 key get "$round/a$c") $(reply ctl new 2 key get "$round/z$c")" \
+		"^($n $n|$((n + 1)) $((n + 1)))\$" "client $c: so has the salvage"
 done
 done_testing

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/remote.sh"
 
-plan 31
+plan 32
 
 grid_built
 d=$XOS_TMP
@@ -93,11 +93,13 @@ is "$(all 1 | cmp - "$d/before" && echo same)" same "as it was"
 
 # --- a majority is lost -------------------------------------------------------------------------
 # Each of three nodes has all keys; one of them is not the last to know.
-ctl 0 key put user/1/7 newer
 ctl 0 key del user/1/9
-# Salvage omits a transaction until its decision is stored, which a later durable write ensures.
-ctl 0 key put user/1/7 newer
 run_fail_with "an agent uses it" "what an agent uses is not touched" ctl 0 salvage "$d/rest" "$g/1/data"
+# The last write is likely to be only in votes.
+pids=$(cat "$g"/?/pid)
+echo 'write user/1/7 newer' >"$d/last"
+# shellcheck disable=SC2086
+ctl 0 txn run id last "$d/last" >/dev/null && kill -STOP $pids
 for i in 0 1 2; do grid kill $i; done
 cp -r "$g/1/data" "$d/left1"
 cp -r "$g/2/data" "$d/left2"
@@ -105,6 +107,7 @@ grid down
 matches "$(ctl 0 salvage "$d/rest" "$d/left1" "$d/left2")" '^402 items' "what is left goes into a backup"
 run_ok "a new grid comes up" grid up 3
 run_ok "and takes it" ctl 0 restore "$d/rest"
+is "$(ctl 1 txn run id last "$d/last")" "committed before" "with the outcomes of transactions"
 is "$(all 1 | diff "$d/before" - | grep '^[<>]')" "< user/1/7	value 7
 > user/1/7	newer
 < user/1/9	value 9" "with the last changes"

@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 . "$(dirname "$0")/lib/rocksdb.sh"
 
-plan 13
+plan 14
 
 grid_built
 export XOS_GRID_CONF='collect-seconds = 1'
@@ -36,6 +36,11 @@ run_ok "they report the fence" wait_until 30 reports 1 'in class 0 .* is fenced'
 
 stop 2
 run_ok "salvage warns of the fenced node's data" salvage_warns
+survivor=$(grid status | jq '.nodes[1].pid')
+kill -STOP "$survivor" && cp -a "$g/1/data" "$XOS_TMP/copy"
+kill -CONT "$survivor"
+is "$(ctl 1 salvage "$XOS_TMP/rest" "$g"/{0,2}/data "$XOS_TMP/copy" 2>&1)" "10 items" \
+	"with a current majority, it brings no deleted key back"
 grid start 0
 run_ok "with one survivor, the node serves the remaining keys and no others" wait_until 120 only_kept 0
 run_ok "and accepts writes" wait_until 60 keys_set 0 kept 10

@@ -38,6 +38,10 @@ for m in 1 2; do wait_until 60 grep -q secret/ "$g/$m/data/system-keys"; done
 
 run_fail_with 'majority responds' "a grid that works is not recovered" recover
 run_fail_with 'no data directory' "a wrong directory is refused" recover from "$XOS_TMP"
+kill -STOP "${pid[1.xosd]}"
+names_hung() { [[ $(on 2 -w 60000 recover config "$g/2/xosd.conf" 2>&1 </dev/null) == *'m1 is NOT off'* ]]; }
+run_ok "the question names a machine that hangs" wait_until 120 names_hung
+kill -CONT "${pid[1.xosd]}"
 agent_stop 1
 run_fail_with 'step of "xosctl recover"' "no step runs by itself" xosd --config "$g/1/xosd.conf" --recover=revoke
 run_fail_with 'no data for the keys.*partial.*no data was changed' "missing keys stop it" recover

@@ -72,8 +72,10 @@ static void apply(struct restore *r)
 	if (r->system)
 		restore_settings(r);
 	restore_keys(r);
-	if (r->system)
+	if (r->system) {
 		restore_topics(r);
+		restore_outcomes(r);
+	}
 	restore_vnodes(r);
 	restore_changes_end(r);
 	if (r->status && r->grid.changed)

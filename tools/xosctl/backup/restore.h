@@ -111,6 +111,7 @@ void restore_desired(struct restore *r);
 void restore_deleted_users(struct restore *r, struct name_list *deleted, struct name_list *half);
 void restore_keys(struct restore *r);
 void restore_topics(struct restore *r);
+void restore_outcomes(struct restore *r);
 void restore_vnodes(struct restore *r);
 
 /* As backup_notice(), for what a dry run finds too: it is not repeated after the question. */

@@ -2,12 +2,14 @@
 /*
  * Keys out of the data folders of agents that do not run, into a backup. For when too
  * many machines are lost for a majority of the copies of a key: no grid can tell then what was
- * acknowledged last, so of each key the newest of the copies that are left is taken.
+ * acknowledged last, so of each key the newest of the copies that are left is taken. The writes of
+ * undecided transactions are added by recover/votes.c.
  */
 #include "cmd.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <ftw.h>
 #include <inttypes.h>
 #include <semaphore.h>
 #include <stdlib.h>
@@ -20,6 +22,8 @@
 #include <common/base/crc32c.h>
 #include <common/base/hex.h>
 #include <kv/api/chunk.h>
+#include <kv/api/outcome.h>
+#include <overlay/ring/quorum.h>
 #include <overlay/ring/transfer/page.h>
 #include <common/store/store_disk.h>
 #include <common/store/database.h>
@@ -35,12 +39,17 @@
 #include "backup/check.h"
 #include "backup/coverage.h"
 #include "identity/revoke.h"
+#include "recover/votes.h"
 #include "salvage.h"
 #include "stream.h"
 
 #define PATH_LEN 4096
 /* A merged record: both parts of its version, whether it was deleted, and its value. */
 #define HEAD_LEN 17
+
+constexpr int OPEN_DIRECTORIES = 8;
+/* Writes of decided transactions that share a sync of the merged store. */
+constexpr uint32_t DECIDED_MAX = 64;
 
 /**
  * struct source - a data directory
@@ -49,6 +58,8 @@
  * @has_basis: items of its basis have been skipped
  * @filling: it is being read again, for those of them that no directory covers
  * @filled: their number
+ * @outdated: tombstones may have been collected without its node
+ * @doubtful: some of its items were used although they may have been deleted
  */
 struct source {
 	const char *dir;
@@ -56,6 +67,8 @@ struct source {
 	bool has_basis;
 	bool filling;
 	uint64_t filled;
+	bool outdated;
+	bool doubtful;
 };
 
 /* The newest intact copy of a system key in the files SYSKEYS_FILE. */
@@ -73,12 +86,18 @@ struct cached {
  * @status: how it went
  * @source: the directory that is being read
  * @page: items that are being read
- * @doubts: keys with a transaction whose end is not known here
+ * @votes: of the transactions that were in flight
+ * @aborted: those of them that are left out
+ * @writes_lost: writes of the others whose value no directory has
+ * @decided: their writes that are not in @merged yet
+ * @decided_n: how many
  * @large: key of a value in chunks at which the scan of @merged has stopped; empty: none
  * @large_head: its merged record
  * @large_lost: such values that could not be put together
  * @unreadable: the store of the current data directory could not be read to its end
  * @coverage: ranges that the data directories have a copy of
+ * @current: how many of them are from directories that are not outdated; these come first
+ * @minority: some keys are from less than a majority of their current replicas
  * @header: of the backup
  * @report: what the backup contains
  * @file: backup
@@ -95,12 +114,18 @@ struct salvage {
 	int status;
 	struct source *source;
 	struct page page;
-	uint64_t doubts;
+	struct votes votes;
+	uint64_t aborted;
+	uint64_t writes_lost;
+	struct store_op decided[DECIDED_MAX];
+	uint32_t decided_n;
 	struct backup_key large;
 	uint8_t large_head[HEAD_LEN + DHT_HEAD_LEN];
 	uint64_t large_lost;
 	bool unreadable;
 	struct coverage coverage;
+	size_t current;
+	bool minority;
 	struct backup_header header;
 	struct backup_report report;
 	struct backup_file file;
@@ -171,9 +196,22 @@ static bool item_select(struct salvage *s, uint8_t class, struct bytes key)
 	if (!coverage_in_basis(&src->stored, class, key))
 		return !src->filling;
 	src->has_basis = true;
-	if (!src->filling || coverage_has(&s->coverage, key))
+	if (!src->filling || coverage_classes(&s->coverage, key))
 		return false;
 	src->filled++;
+	return true;
+}
+
+/* Only an old item can have been deleted without a trace. If it was not, every current majority has it. */
+static bool item_counts(struct salvage *s, struct bytes key, uint64_t counter)
+{
+	const struct coverage current = { .ranges = s->coverage.ranges, .n = s->current };
+
+	if (!s->source->outdated || counter > s->coverage.removed)
+		return true;
+	if (ring_bits(coverage_classes(&current, key)) >= quorum_majority(s->coverage.replicas))
+		return false;
+	s->source->doubtful = true;
 	return true;
 }
 
@@ -187,16 +225,18 @@ static int take_page(struct salvage *s, uint8_t class)
 		const struct page_item *item = &s->page.item[i];
 		struct wire_dht_stored r = { 0 };
 
-		if (!key_in_backup(item->key, true) && !dht_key_internal(item->key))
-			continue;
 		if (!item_select(s, class, item->key))
 			continue;
 		if (wire_set_decode(&wire_dht_stored_set, item->record, &r)) {
 			err = -EBADMSG;
 			break;
 		}
-		s->doubts += r.votes.n != 0;
-		err = r.counter ? newest(s, item->key, &r, &ops[n]) : 0;
+		err = coverage_owns(&s->source->stored, class, item->key) ?
+			      votes_add(&s->votes, class, item->key, &r) :
+			      0;
+		/* Even an item that no backup has can prove a commit. */
+		if (!err && r.counter && item_counts(s, item->key, r.counter))
+			err = newest(s, item->key, &r, &ops[n]);
 		n += err > 0;
 	}
 	err = err < 0 ? err : store_page(s, ops, n);
@@ -224,7 +264,7 @@ static int take_store(struct salvage *s, struct store *store)
 }
 
 /* What can be read of a damaged store is used, but its ranges do not count as covered. */
-static int take_covered(struct salvage *s, const char *dir, struct store *store)
+static int take_covered(struct salvage *s, struct store *store)
 {
 	size_t covered = s->coverage.n;
 	int err = s->source->filling ? 0 : coverage_add(&s->coverage, store, &s->source->stored);
@@ -235,37 +275,159 @@ static int take_covered(struct salvage *s, const char *dir, struct store *store)
 	if (!s->unreadable)
 		return err;
 	if (!s->source->filling)
-		backup_notice("%s: only a part of the store is readable: %s", dir, strerror(-err));
+		backup_notice("%s: only a part of the store is readable: %s", s->source->dir,
+			      strerror(-err));
 	s->coverage.n = covered;
 	return 0;
 }
 
-/* An agent that runs holds the lock of its folder. */
-static int take_folder(struct salvage *s, const char *dir)
+/* Read only the horizon and the place in the ring. */
+static int take_horizon(struct salvage *s, struct store *store)
 {
+	int err = coverage_add(&s->coverage, store, &s->source->stored);
+
+	s->coverage.n = 0;
+	return err;
+}
+
+/* The owner of the database that is being read. nftw() passes no context. */
+static struct stat store_owner;
+
+static int entry_give_back(const char *path, const struct stat *file, int type, struct FTW *at)
+{
+	if (at->level == 1 && strncmp(path + at->base, "store.", strlen("store.")) != 0)
+		return FTW_SKIP_SUBTREE;
+	if (!at->level || type == FTW_NS || file->st_uid == store_owner.st_uid ||
+	    (!S_ISDIR(file->st_mode) && file->st_nlink > 1))
+		return FTW_CONTINUE;
+	return lchown(path, store_owner.st_uid, store_owner.st_gid) ? FTW_STOP : FTW_CONTINUE;
+}
+
+/* Opening a store creates and replaces files. If they belonged to root, its agent could not start. */
+static int give_back(const char *dir)
+{
+	char path[PATH_LEN];
+
+	snprintf(path, sizeof(path), "%s/.", dir);
+	if (geteuid() ||
+	    !nftw(path, entry_give_back, OPEN_DIRECTORIES, FTW_PHYS | FTW_ACTIONRETVAL))
+		return EXIT_OK;
+	return fail(EXIT_REFUSED, "%s: cannot restore the owner of the store: %s", dir,
+		    strerror(errno));
+}
+
+/* An agent that runs holds the lock of its folder. */
+static int take_folder(struct salvage *s, struct source *src,
+		       int (*take)(struct salvage *s, struct store *store))
+{
+	const char *dir = src->dir;
 	char path[PATH_LEN], lock[PATH_LEN], reason[STORE_REASON_MAX];
 	struct store_disk_config config = { .folder = dir, .wakeup = wakeup, .wakeup_ctx = s };
 	struct store_disk *disk;
-	int fd, err;
+	int fd, err, status;
 
 	snprintf(path, sizeof(path), "%s/store.db", dir);
 	snprintf(lock, sizeof(lock), "%s/lock", dir);
-	if (access(path, R_OK | W_OK))
+	if (access(path, R_OK | W_OK) || stat(path, &store_owner))
 		return fail(EXIT_REFUSED, "%s: %s", path, strerror(errno));
 	fd = open(lock, O_RDWR | O_CLOEXEC);
 	if (fd < 0 || flock(fd, LOCK_EX | LOCK_NB))
 		return fail(EXIT_REFUSED, "%s: an agent uses it; stop the agent first", dir);
 	if (store_disk_open(&config, &disk, reason)) {
+		give_back(dir);
 		close(fd);
 		return fail(EXIT_REFUSED, "%s", reason);
 	}
-	err = take_covered(s, dir, store_disk_store(disk));
+	s->source = src;
+	err = take(s, store_disk_store(disk));
 	store_disk_close(disk);
+	status = give_back(dir);
 	close(fd);
 	if (err == -EXDEV)
 		return fail(EXIT_REFUSED,
 			    "%s belongs to another grid than the directories before it", dir);
-	return err ? fail(EXIT_REFUSED, "%s: %s", dir, strerror(-err)) : EXIT_OK;
+	return err ? fail(EXIT_REFUSED, "%s: %s", dir, strerror(-err)) : status;
+}
+
+/* --- transactions in flight ----------------------------------------------------------------- */
+
+static uint32_t classes_of(void *ctx, struct bytes key, uint32_t *all)
+{
+	const struct salvage *s = ctx;
+
+	*all = (1U << s->coverage.replicas) - 1;
+	return coverage_classes(&s->coverage, key);
+}
+
+static int decided_store(struct salvage *s)
+{
+	int err = store_page(s, s->decided, s->decided_n);
+
+	while (s->decided_n)
+		free((void *)s->decided[--s->decided_n].value.data);
+	return err;
+}
+
+/* Make the merged store current for @key. */
+static int decided_sync(struct salvage *s, struct bytes key)
+{
+	for (uint32_t i = 0; i < s->decided_n; i++) {
+		if (bytes_eq(s->decided[i].key, key))
+			return decided_store(s);
+	}
+	return 0;
+}
+
+static int version_of(void *ctx, struct bytes key, struct dht_version *out)
+{
+	static uint8_t record[HEAD_LEN + DHT_INLINE_MAX];
+	struct buf b = buf_of(record, sizeof(record));
+	struct salvage *s = ctx;
+	int err = decided_sync(s, key) ?: store_get(s->store, key, &b);
+
+	*out = (struct dht_version){ 0 };
+	if (!err)
+		*out = (struct dht_version){ be64_load(record), be64_load(record + 8) };
+	return err == -ENOENT ? 0 : err;
+}
+
+static int decided_add(void *ctx, struct bytes key, const struct wire_dht_stored *item)
+{
+	struct salvage *s = ctx;
+	int err = s->decided_n == DECIDED_MAX ? decided_store(s) : decided_sync(s, key);
+
+	err = err ?: newest(s, key, item, &s->decided[s->decided_n]);
+	s->decided_n += err > 0;
+	return err < 0 ? err : 0;
+}
+
+static void write_lost(void *ctx, struct bytes key)
+{
+	struct salvage *s = ctx;
+	char text[KEY_TEXT_MAX];
+
+	if (!key_in_backup(key, true))
+		return;
+	backup_notice("%s: a committed transaction wrote this key, but no directory has the value",
+		      key_text(key, text));
+	s->writes_lost++;
+}
+
+static int take_votes(struct salvage *s)
+{
+	const struct votes_grid grid = { .majority = quorum_majority(s->coverage.replicas ?: 1),
+					 .classes = classes_of,
+					 .version = version_of,
+					 .apply = decided_add,
+					 .lost = write_lost,
+					 .ctx = s };
+	int err = votes_decide(&s->votes, &grid, &s->aborted);
+	int stored = decided_store(s);
+
+	if (err || stored)
+		return fail(EXIT_REFUSED, "cannot decide the transactions in flight: %s",
+			    strerror(-(err ?: stored)));
+	return EXIT_OK;
 }
 
 /* --- cached system keys ------------------------------------------------------------------- */
@@ -446,11 +608,12 @@ static bool put_item(void *ctx, struct bytes key, struct bytes record)
 	struct salvage *s = ctx;
 	const struct cached *c = cached_find(s, key);
 
-	if (c && !coverage_has(&s->coverage, key)) {
+	if (c && !coverage_classes(&s->coverage, key)) {
 		s->status = put_value(s, key, buf_bytes(&c->value), c->version.counter);
 		return !s->status;
 	}
-	if (record.data[16] || dht_key_internal(key))
+	/* A client that has lost its connection in the crash repeats its transaction with the same ID. */
+	if (record.data[16] || (!key_in_backup(key, true) && !dht_key_outcome(key)))
 		return true;
 	/* The store cannot be read from inside its scan. */
 	if (dht_head_len(value)) {
@@ -499,7 +662,7 @@ static int check_file(struct salvage *s, const char *path)
 	index_open(&ix, s->file.f);
 	backup_check(&ix, &s->header.range, true, &s->report);
 	index_close(&ix);
-	s->report.incomplete += s->large_lost;
+	s->report.incomplete += s->large_lost + s->writes_lost;
 	if (status != EXIT_OK || s->header.partial || (!s->report.gaps && !s->report.incomplete))
 		return status;
 	return fail(EXIT_REFUSED,
@@ -528,27 +691,28 @@ static void say_done(const struct salvage *s)
 {
 	print_open_object(NULL);
 	print_uint(PRINT_ANY, "items", "%s items", s->report.items);
-	print_uint(PRINT_JSON, "doubts", NULL, s->doubts);
-	if (s->doubts)
-		print_text(", without the transactions under way at %" PRIu64 " copies of keys",
-			   s->doubts);
+	print_uint(PRINT_JSON, "doubts", NULL, s->aborted);
+	print_bool(PRINT_JSON, "majority", NULL, !s->minority);
+	if (s->minority)
+		print_text(", from a minority of the replicas: writes that reached only the "
+			   "others are missing");
 	if (s->report.gaps || s->report.incomplete)
 		print_gaps(s);
 	print_close_object();
 	print_nl();
 }
 
-static void warn_outdated(const struct salvage *s, const struct source *src)
+static void warn_outdated(const struct source *src)
 {
 	if (src->filled)
 		backup_notice("%s: using %" PRIu64 " outdated items in ranges that no directory "
 			      "covers; they may bring back deleted keys",
 			      src->dir, src->filled);
-	if (coverage_outdated(&s->coverage, &src->stored))
+	if (src->doubtful)
 		backup_notice(
-			"%s: this replica is older than a fence or takeover in its class, so "
-			"it may lack keys or bring back deleted ones; leave it out if its "
-			"node was fenced or replaced and the other directories cover all keys",
+			"%s: this replica is older than a fence or takeover in its class, and "
+			"the other directories are no majority, so it may bring back deleted keys; "
+			"leave it out if its node was fenced or replaced and the others cover all keys",
 			src->dir);
 }
 
@@ -561,16 +725,26 @@ static int take_sources(struct salvage *s, struct args *args)
 	if (!all)
 		return fail(EXIT_REFUSED, "out of memory");
 	for (size_t i = 0; i < n && status == EXIT_OK; i++) {
-		s->source = &all[i];
 		all[i].dir = args_next(args);
-		status = take_folder(s, all[i].dir);
+		status = take_folder(s, &all[i], take_horizon);
 	}
 	for (size_t i = 0; i < n && status == EXIT_OK; i++) {
-		s->source = &all[i];
+		all[i].outdated = coverage_outdated(&s->coverage, &all[i].stored);
+		if (!all[i].outdated)
+			status = take_folder(s, &all[i], take_covered);
+	}
+	s->current = s->coverage.n;
+	for (size_t i = 0; i < n && status == EXIT_OK; i++) {
+		if (all[i].outdated)
+			status = take_folder(s, &all[i], take_covered);
+	}
+	s->minority = coverage_minority(&s->coverage);
+	for (size_t i = 0; i < n && status == EXIT_OK; i++) {
 		all[i].filling = all[i].has_basis && s->header.partial;
 		if (all[i].filling)
-			status = take_folder(s, all[i].dir);
-		warn_outdated(s, &all[i]);
+			status = take_folder(s, &all[i], take_covered);
+		s->minority |= all[i].doubtful;
+		warn_outdated(&all[i]);
 		cached_read(s, all[i].dir);
 		if (!s->recovery)
 			salvage_records(&s->records, all[i].dir);
@@ -582,7 +756,7 @@ static int take_sources(struct salvage *s, struct args *args)
 
 static int salvage_to(struct salvage *s, struct args *args, const char *path)
 {
-	int status = take_sources(s, args);
+	int status = take_sources(s, args) ?: take_votes(s);
 
 	if (status != EXIT_OK)
 		return status;
@@ -597,10 +771,6 @@ static int salvage_to(struct salvage *s, struct args *args, const char *path)
 		warn_unsaved_revocations(s);
 	if (status == EXIT_OK && !s->recovery)
 		say_done(s);
-	else if (status == EXIT_OK && s->doubts)
-		backup_notice("%" PRIu64
-			      " copies of keys had a transaction in flight, which is left out",
-			      s->doubts);
 	return status;
 }
 
@@ -639,6 +809,7 @@ static int salvage_with(struct args *args, const char *path, const char *scratch
 		store_sqlite_close(s.merged);
 	}
 	umask(mask);
+	votes_free(&s.votes);
 	free(s.coverage.ranges);
 	free(s.header.gaps);
 	records_exit(&s.records);

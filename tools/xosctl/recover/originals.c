@@ -62,7 +62,7 @@ static int copy(const char *from, const char *dir, const char *name)
 		    from);
 }
 
-/* Opening a store creates files, which in the agent's own directory would belong to root. */
+/* Opening a store changes its files, and a failure here must leave the agent's own directory as it was. */
 static int salvage_copy(struct recovery *r, const char *dir)
 {
 	char own[SECURE_PATH_MAX], keys[SECURE_PATH_MAX], partial[] = "partial";
@@ -76,8 +76,7 @@ static int salvage_copy(struct recovery *r, const char *dir)
 	words[1 + r->from_n] = partial;
 	version = desired_load(own, &state) ? 0 : state->version;
 	free(state);
-	return salvage_for_recovery(secure_path(keys, dir, "keys"), &args, version) ?:
-		       RUN("chown", "-hR", "--reference", own, "--", own);
+	return salvage_for_recovery(secure_path(keys, dir, "keys"), &args, version);
 }
 
 /* A revocation that was made without a quorum may be only in another machine's trust records. */

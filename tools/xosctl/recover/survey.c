@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include <common/base/hex.h>
 #include <common/wire/generated/deploy.h>
 #include <common/wire/generated/vctl.h>
 #include <grid/agent/service.h>
@@ -177,6 +178,42 @@ static void show_clients(const struct desired_state *state, const struct grid_me
 	}
 }
 
+/* The kernel accepts connections for an xosd that is stopped or blocked. */
+static void show_hung(const struct grid_members *all)
+{
+	char addr[XOS_ADDR_STR_MAX];
+
+	for (const struct grid_member *m = all->v; m < all->v + all->n; m++) {
+		if (!m->node.self && !tcp_error(&m->node.addr))
+			fprintf(stderr,
+				"%s is NOT off: it accepts connections at %s, and its xosd may hang. "
+				"If that resumes, it serves old data.\n",
+				m->machine, xos_addr_format(&m->node.addr, addr));
+	}
+}
+
+/* Machines that have got a certificate, but that the survivor has not seen as members. */
+static void show_joined(const struct recovery *r, const struct desired_state *state,
+			const struct grid_members *all)
+{
+	char id[ID_TEXT_MAX], reason[SECURE_REASON_MAX];
+	const struct user_view view = { state, NULL };
+	struct records records = { .n = 0 };
+
+	records_load(&records, r->setup.config.agent.credentials, reason);
+	records_for_each(i, &records, RECORD_JOINED) {
+		const struct xos_id *joined = &records.v[i].id;
+		bool shown = member_by_id(all, joined) ||
+			     records_has(&records, RECORD_REVOKED, joined);
+
+		client_node_for_each(c, view)
+			shown |= xos_id_eq(&c.id, joined);
+		if (!shown)
+			fprintf(stderr, " %s", hex_format(joined->b, XOS_ID_LEN, id));
+	}
+	records_exit(&records);
+}
+
 static void show_losses(const struct recovery *r, const struct grid_members *all)
 {
 	struct desired_state *state;
@@ -189,8 +226,10 @@ static void show_losses(const struct recovery *r, const struct grid_members *all
 		if (!all->v[i].node.self)
 			fprintf(stderr, " %s", all->v[i].machine);
 	}
-	if (state)
+	if (state) {
 		show_clients(state, all);
+		show_joined(r, state, all);
+	}
 	fputs("\nWhat may be lost:\n"
 	      "  keys, topics, users, settings: acknowledged changes that had not reached this machine;"
 	      " transactions may be partial\n",
@@ -225,6 +264,7 @@ int recover_survey(struct recovery *r)
 	status = status ?: check_alone(r, &members);
 	if (status == EXIT_OK) {
 		show_losses(r, &members);
+		show_hung(&members);
 		status =
 			confirm_required("All other machines must be off, and stay off until their "
 					 "data is erased.");

@@ -26,8 +26,15 @@
  * @RECORD_HOLDER: this node has, or may have had, an issuer key
  * @RECORD_ENROLLED: the certificate with this fingerprint is known to the grid
  * @RECORD_INVITED: a member has made the token with this digest
+ * @RECORD_JOINED: this node got its certificate with a token, and may not be in the member table yet
  */
-enum record_kind { RECORD_REVOKED = 1, RECORD_HOLDER, RECORD_ENROLLED, RECORD_INVITED };
+enum record_kind {
+	RECORD_REVOKED = 1,
+	RECORD_HOLDER,
+	RECORD_ENROLLED,
+	RECORD_INVITED,
+	RECORD_JOINED
+};
 
 /* @unsent: added since the last records_encode() of unsent records. */
 struct trust_record {

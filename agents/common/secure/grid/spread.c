@@ -170,7 +170,10 @@ void grid_keep_revocations(struct secure *s)
 void grid_enrol(struct secure *s, gnutls_x509_crt_t crt)
 {
 	const struct xos_id fingerprint = cert_fingerprint(crt);
+	struct cert_who who;
 
+	if (!cert_read(crt, &who) && who.role == SECURE_ROLE_NODE)
+		records_add(&s->member->records.set, RECORD_JOINED, &who.id);
 	if (records_add(&s->member->records.set, RECORD_ENROLLED, &fingerprint))
 		secure_records_changed(s);
 }
