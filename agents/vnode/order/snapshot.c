@@ -12,6 +12,8 @@
 
 /* Chunks shown to the service in one turn. */
 #define RESTORE_TURN 16
+/* A chunk of keys counts as this many, because each of its keys has to be indexed. */
+#define KEYS_WEIGHT  4
 /* Chunks of an old snapshot that are deleted in one batch. */
 #define DROP_KEYS    256
 
@@ -498,7 +500,8 @@ static bool restore_chunk(void *ctx, struct bytes key, struct bytes value)
 	}
 	g->snaps.restore_crc = crc32c(g->snaps.restore_crc, value.data, value.len);
 	g->snaps.restore_chunk++;
-	return ++r->n < RESTORE_TURN && g->snaps.restore_chunk < g->snap.chunks;
+	r->n += c.has_keys ? KEYS_WEIGHT : 1;
+	return r->n < RESTORE_TURN && g->snaps.restore_chunk < g->snap.chunks;
 }
 
 bool snap_restore_run(struct order_group *g)
@@ -517,7 +520,7 @@ bool snap_restore_run(struct order_group *g)
 		}
 		if (g->applied.paused)
 			return false;
-		if (r.n == RESTORE_TURN) {
+		if (r.n >= RESTORE_TURN) {
 			order_touch(g);
 			return false;
 		}
