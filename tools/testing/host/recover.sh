@@ -97,7 +97,7 @@ run_ok "and before its last step" interrupt sync '*vnoded'
 matches "$(recover -y 2>&1)" 'torn is not recovered.*The grid is recovered' \
 	"the same command completes it, without a half-copied volume"
 run_fail_with 'nothing to recover' "and then changes nothing" recover -y
-run_ok "the originals are kept" on 2 salvage "$XOS_TMP/keys" "$g/2/data.before-recovery.1/xosd"
+run_ok "the originals are kept" on 2 salvage "$XOS_TMP/keys" "$g/2/data.before-recovery.1/xosd" partial
 is "$(cd "$g/2" && echo data.*/vnoded/log)" data.before-recovery.1/vnoded/log "once"
 boot 2
 run_ok "the survivor has the keys, the service and the program" wait_until 120 has 2 two

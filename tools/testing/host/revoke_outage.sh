@@ -46,7 +46,7 @@ each agent_stop 1 3
 delete_alone second
 on 2 vo revoke m3 >out 2>&1
 agent_stop 2
-run_ok "the last machine is salvaged" on 2 salvage rest.backup "$g/2/data"
+run_ok "the last machine is salvaged" on 2 salvage rest.backup "$g/2/data" partial
 
 # The other two machines know neither of these revocations.
 each agent_start 1 3
@@ -88,6 +88,6 @@ wait_until 120 reads 5 kept
 is "$(users_of 5)" "kept later third" "the salvaged file has two revocations"
 
 echo damaged >"$g/2/data/credentials/trust-records"
-matches "$(on 2 salvage again.backup "$g/2/data" 2>&1)" 'trust-records is damaged; after the restore, repeat.*items' \
+matches "$(on 2 salvage again.backup "$g/2/data" partial 2>&1)" 'trust-records is damaged; after the restore, repeat.*items' \
 	"damaged trust records are reported, and the keys are saved"
 done_testing

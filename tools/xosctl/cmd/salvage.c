@@ -38,9 +38,12 @@
 #include "agent.h"
 #include "backup/check.h"
 #include "backup/coverage.h"
+#include "backup/lack.h"
+#include "backup/secrets.h"
 #include "identity/revoke.h"
 #include "recover/votes.h"
 #include "salvage.h"
+#include "scratch.h"
 #include "stream.h"
 
 #define PATH_LEN 4096
@@ -104,6 +107,7 @@ struct cached {
  * @cached: by enum syskey
  * @records: trust records of all directories
  * @revocations_saved: the backup has the revocations in @records
+ * @sealing: exit status of writing the desired state with encrypted secrets
  * @recovery: for "xosctl recover", the version of the desired state that it has; otherwise NULL
  */
 struct salvage {
@@ -132,6 +136,7 @@ struct salvage {
 	struct cached cached[SYSKEYS];
 	struct records records;
 	bool revocations_saved;
+	int sealing;
 	const uint64_t *recovery;
 };
 
@@ -532,7 +537,9 @@ static int put_desired(struct salvage *s, struct bytes key, struct bytes value, 
 			"open it; to keep it, leave the data directories in their places and "
 			"run 'xosctl recover' instead of 'init'");
 	s->revocations_saved = !revoke_in_state(state, &s->records, &revoked);
-	if (!s->recovery || state->version > *s->recovery)
+	if (!s->recovery)
+		s->sealing = secrets_seal_salvaged(&s->file, revoked ?: state);
+	else if (state->version > *s->recovery)
 		err = put_record(s, key, revoked ? revoked->encoded : value, version);
 	free(revoked);
 	free(state);
@@ -651,7 +658,7 @@ static int put_all(struct salvage *s)
 	err = err ? err : cached_mark(s);
 	err = err ? err : put_items(s);
 	err = err ? err : format_write_end(&s->file, false);
-	return backup_write_status(&s->file, err);
+	return s->sealing ?: backup_write_status(&s->file, err);
 }
 
 static int check_file(struct salvage *s, const char *path)
@@ -693,9 +700,6 @@ static void say_done(const struct salvage *s)
 	print_uint(PRINT_ANY, "items", "%s items", s->report.items);
 	print_uint(PRINT_JSON, "doubts", NULL, s->aborted);
 	print_bool(PRINT_JSON, "majority", NULL, !s->minority);
-	if (s->minority)
-		print_text(", from a minority of the replicas: writes that reached only the "
-			   "others are missing");
 	if (s->report.gaps || s->report.incomplete)
 		print_gaps(s);
 	print_close_object();
@@ -757,7 +761,12 @@ static int take_sources(struct salvage *s, struct args *args)
 static int salvage_to(struct salvage *s, struct args *args, const char *path)
 {
 	int status = take_sources(s, args) ?: take_votes(s);
+	const char *lacks = NULL;
 
+	/* The administrator has confirmed that loss for a recovery. */
+	if (s->minority && !s->recovery)
+		lacks = "the directories are no majority of the replicas of some keys, so acknowledged "
+			"writes may be missing; name more of them";
 	if (status != EXIT_OK)
 		return status;
 	status = backup_create(&s->file, path);
@@ -766,12 +775,12 @@ static int salvage_to(struct salvage *s, struct args *args, const char *path)
 	status = put_all(s);
 	if (status == EXIT_OK)
 		status = check_file(s, path);
-	status = backup_close(&s->file, path, status);
+	status = backup_close_lacking(&s->file, &path, status, lacks, s->header.partial);
 	if (status == EXIT_OK)
 		warn_unsaved_revocations(s);
 	if (status == EXIT_OK && !s->recovery)
 		say_done(s);
-	return status;
+	return status ?: lack_report(scratch_printf("%s is written", path), lacks, s->header.partial);
 }
 
 /* The merged store is kept in the file @scratch.merge. */
@@ -847,7 +856,7 @@ static int salvage(struct args *args)
 static const struct command commands[] = {
 	{ "", "FILE DATA-DIR... [ partial ]",
 	  "write the newest copy of each key that is left in these directories into a backup; their "
-	  "agents must not run; 'partial' accepts that key ranges are missing",
+	  "agents must not run; 'partial' accepts that keys or writes may be missing",
 	  salvage },
 	{ 0 },
 };
