@@ -98,7 +98,7 @@ await "$pg/pg_isready" -p 6440
 await whole
 await whole barrier
 for port in 6432 "${listen[@]}"; do
-	"$pg/psql" -Xq -p $port -c 'CREATE EXTENSION pg_prewarm' -c "SELECT pg_prewarm(oid, 'read')
+	"$pg/psql" -Xq -p "$port" -c 'CREATE EXTENSION pg_prewarm' -c "SELECT pg_prewarm(oid, 'read')
 		FROM pg_class WHERE relname LIKE 'pgbench%'" >/dev/null
 done
 

@@ -52,16 +52,19 @@ matches "$(ctl 3 vnode logs app)" 'shell is listening' "its output is shown"
 prints_nothing "the machine sees neither its files nor its port" eval "test ! -e $data && ss -Hltn sport 80"
 is "$(inside "cat $g/group.key /dev/loop0 /proc/1/environ 2>&1 | grep -c denied; pgrep vnoded")" 3 \
 	"it sees no credentials, devices or agents"
-spawn /usr/bin/python3 -IS shell.py serve 9999 >outside.log
-wait_until 60 test -s outside.log
-outside=$!
+outside=()
+for port in 9998 9999; do
+	spawn /usr/bin/python3 -IS shell.py serve $port >outside.$port
+	outside+=($!)
+	wait_until 60 test -s outside.$port
+done
 call="python3 -IS $XOS_TMP/shell.py 198.19.255.2"
 is "$(inside "$call 9999 'echo outside'")" outside "it reaches the local port that its option names"
 is "$(inside "echo before-\$((6 * 7)) >called; $call 9999 'grep -rqs before-\$((6 * 7)) $g/?/vnode && echo stored'")" stored \
 	"what it wrote before an outgoing call is stored when that arrives"
 matches "$(inside "$call 9998 true 2>&1")" ConnectionRefusedError "another local port is refused"
 matches "$(ctl 3 vnode logs app)" "port 9998 .*'local-ports'" "and its output says why"
-stop $outside
+for process in "${outside[@]}"; do stop "$process"; done
 
 head -c 12M /dev/urandom >random
 sum=$(cksum <random)

@@ -113,7 +113,7 @@ run_ok "and has a home" inside 'touch file && test -e ~/file' worker
 name=xos-test-$$
 temporary=$(printf "%s/$name " /tmp /var/tmp /dev/shm)
 [ ! -d /run/lock ] || temporary+=/run/lock/$name
-at_exit "rm -f /var/tmp/$name.machine"
+at_exit "rm -f $temporary /var/tmp/$name.machine"
 touch "/var/tmp/$name.machine"
 run_ok "a program writes temporary files" inside "touch $temporary" plain
 prints_nothing "which another one of its user finds nowhere" \
