@@ -131,4 +131,10 @@ XOS_NO_QUESTIONS='' SHELL=/bin/sh run_fail_with 'deletes copies.*cancelled' "a t
 	script -qec "$XOS_BIN/xosctl -r $g/0/run apply replicas.yaml" /dev/null <<<n
 holds "a file changes the replica count" ctl 0 apply replicas.yaml
 is "$(ctl 0 config get grid.replicas) $(ctl 0 apply replicas.yaml)" "1 No changes." "once"
+
+chosen() { ctl 0 apply - <<<"services: {dice: {service: $PWD/site/sum.so, replicas: 1$1}}"; }
+holds "a service needs no choice of its entropy" chosen ''
+holds "which can be made later" chosen ', entropy: fixed'
+matches "$(ctl 0 export)" 'entropy: fixed' "and is exported"
+is "$(chosen '')" "No changes." "a file without the choice keeps it"
 done_testing
