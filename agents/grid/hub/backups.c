@@ -120,11 +120,11 @@ void backups_report(struct health_table *health, const struct desired_state *s,
 			health, HEALTH_backup, HEALTH_WARNING,
 			"no process is restoring the backup of \"xosctl init from\"; run \"xosctl init resume\" on this machine");
 	} else if (restore) {
-		health_set(health, HEALTH_backup, HEALTH_WARNING,
-			   "%s" BACKUP_RESTORE_PROBLEM
-			   " the backup (\"xosctl init resume\"): %.*s; backups wait "
-			   "for that, or for \"xosctl init abandon\" if the machine is lost",
-			   restore->name, (int)restore->value.len, restore->value.data);
+		health_set(
+			health, HEALTH_backup, HEALTH_WARNING,
+			"%s has not finished restoring the backup (\"xosctl init resume\"): %.*s; backups wait "
+			"for that, or for \"xosctl init abandon\" if the machine is lost",
+			restore->name, (int)restore->value.len, restore->value.data);
 	} else if (!scheduled) {
 		health_unset(health, HEALTH_backup, "no backups are scheduled");
 	} else if (sum.failed) {

@@ -14,8 +14,6 @@
 #define BACKUP_RESTORE_KIND	 "backup-restore"
 /* Its final value after "xosctl init abandon". The restore then begins no further write. */
 #define BACKUP_RESTORE_ABANDONED "abandoned"
-/* Follows the name of that machine in the problem "backup". */
-#define BACKUP_RESTORE_PROBLEM	 " has not finished restoring"
 /* In the data directory of that machine, and its file with the backup's desired state. */
 #define REBUILD_DIR		 "pending-restore"
 #define REBUILD_STATE		 "state"

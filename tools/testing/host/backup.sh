@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/remote.sh"
 
-plan 33
+plan 34
 
 grid_built
 d=$XOS_TMP
@@ -105,6 +105,7 @@ cp -r "$g/1/data" "$d/left1"
 cp -r "$g/2/data" "$d/left2"
 grid down
 run_fail_with 'no majority' "one disk of three is not whole" ctl 0 salvage "$d/one" "$d/left1"
+run_fail_with 'not consistent' "nor is its file" ctl 0 backup verify "$d/one"
 matches "$(ctl 0 salvage "$d/rest" "$d/left1" "$d/left2")" '^402 items' "what is left goes into a backup"
 run_ok "a new grid comes up" grid up 3
 run_ok "and takes it" ctl 0 restore "$d/rest"

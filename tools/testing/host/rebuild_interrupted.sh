@@ -39,12 +39,6 @@ run_fail_with 'm2 has not finished restoring' "a strict backup of the empty grid
 	on 3 backup "$XOS_TMP/backup" strict
 run_fail_with 'is not replaced' "so is one that would replace a file" on 3 backup "$XOS_TMP/backup"
 run_fail_with 'is not replaced' "also for a prefix" on 3 backup "$XOS_TMP/backup" prefix k
-if [ "$(id -u)" = 0 ]; then
-	cp "$XOS_BIN/xosctl" "$XOS_TMP" && chmod 755 "$XOS_TMP" "$g" "$g/3" "$g/3/run"
-	on 3 user add app read k out "$XOS_TMP/app" >/dev/null && on 3 user map app 40001
-	run_fail_with 'm2 has not finished restoring' "and for a user who is no operator" setpriv --reuid 40001 --regid 40001 \
-		--clear-groups "$XOS_TMP/xosctl" -r "$g/3/run" backup /dev/null prefix k
-fi
 on 3 backup schedule keep 1 copies 3 dir "$XOS_TMP/sets" &>/dev/null || bail "no schedule"
 run_fail_with 'not finished restoring' "a new schedule does not let an empty backup displace another" on 3 backup run now
 run_ok "a backup that is due waits" on 3 backup run due

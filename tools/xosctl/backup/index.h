@@ -37,6 +37,12 @@ struct backup_index {
 	struct sqlite3_stmt *query[QUERIES];
 };
 
+/* Before format 5, every file of "salvage" lacked the mark of one moment. */
+static inline bool index_is_inconsistent(const struct backup_index *ix)
+{
+	return !ix->moment && ix->header.version >= 5;
+}
+
 /* A copy of an item. @value points into @data, or into memory of the index if it is longer. */
 struct backup_item {
 	struct backup_key key;

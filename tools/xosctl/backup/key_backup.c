@@ -33,7 +33,6 @@
 #include "backup/scheduled.h"
 #include "backup/secrets.h"
 #include "backup/vnodes.h"
-#include "cmd/problems.h"
 #include "config/replicas.h"
 #include "confirm.h"
 #include "desired.h"
@@ -525,14 +524,6 @@ static int check_target(const struct job *job)
 		       job->restoring);
 }
 
-static void find_restore(void *machine, const struct problem *p)
-{
-	const char *text = scratch_text(p->text), *end = strstr(text, BACKUP_RESTORE_PROBLEM);
-
-	if (end && bytes_eq(p->name, bytes_str("backup")))
-		*(const char **)machine = scratch_text(bytes_of(text, (size_t)(end - text)));
-}
-
 static int check_restoring(struct job *job)
 {
 	struct desired_state *state = NULL;
@@ -543,9 +534,6 @@ static int check_restoring(struct job *job)
 	status = desired_read_if_allowed(&state);
 	if (state && backups_pending_restore(state))
 		job->restoring = scratch_printf("%s", backups_pending_restore(state)->name);
-	/* A user who is no operator sees only the agent's report. */
-	if (status == EXIT_OK && !state)
-		problems_visit(true, find_restore, &job->restoring);
 	free(state);
 	return job->restoring ? check_target(job) : status;
 }

@@ -37,7 +37,9 @@ static void check(struct restore *r)
 			 "the backup has %" PRIu64 " incomplete objects and %" PRIu64
 			 " key ranges without data",
 			 r->report.incomplete, r->report.gaps);
-	if (!r->index.moment)
+	if (index_is_inconsistent(&r->index))
+		lack_add(&r->lacks, "the backup is not consistent");
+	else if (!r->index.moment)
 		backup_notice("the keys of this backup are not all of one moment");
 	restore_keys_check(r);
 	restore_settings_check(r);

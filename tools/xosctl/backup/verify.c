@@ -96,6 +96,9 @@ static int verify_keys(struct backup_index *ix, FILE *identity)
 			    "%s: the backup lacks data (incomplete objects: %" PRIu64
 			    ", key ranges without data: %" PRIu64 ")",
 			    ix->name, report.incomplete, report.gaps);
+	if (index_is_inconsistent(ix))
+		return fail(EXIT_REFUSED, "%s: the backup is not consistent, and may lack writes",
+			    ix->name);
 	if (!identity)
 		return EXIT_OK;
 	if (withheld && !secrets_open(ix, identity))

@@ -657,7 +657,7 @@ static int put_all(struct salvage *s)
 	err = err ? err : format_write_range(&s->file, &s->header.range);
 	err = err ? err : cached_mark(s);
 	err = err ? err : put_items(s);
-	err = err ? err : format_write_end(&s->file, false);
+	err = err ? err : format_write_end(&s->file, !s->minority);
 	return s->sealing ?: backup_write_status(&s->file, err);
 }
 
