@@ -190,11 +190,9 @@ static int open_archive(struct oci_source *s)
 	return EXIT_OK;
 }
 
-/* A tag may move between two requests. */
-static const char *address(const struct oci_source *s)
+static const char *address(const struct oci_source *s, bool pinned)
 {
-	bool pinned = s->digest && !s->local;
-
+	pinned &= s->digest && !s->local;
 	return scratch_printf("%s%s%s%s", s->transport, s->location, pinned ? "@" : s->tag,
 			      pinned ? s->digest : "");
 }
@@ -221,7 +219,8 @@ int oci_resolve(struct oci_source *s)
 
 	if (status != EXIT_OK || stream_temp_file(&manifest))
 		return EXIT_REFUSED;
-	status = run(s, "read", manifest, SKOPEO(TIMEOUT(s), "inspect", "--raw", address(s)));
+	status = run(s, "read", manifest, SKOPEO(TIMEOUT(s), "inspect", "--raw", address(s, true)));
+	s->by_tag = !wanted;
 	s->digest = digest_of(manifest);
 	fclose(manifest);
 	if (status == EXIT_OK && wanted && strcmp(wanted, s->digest) != 0)
@@ -230,16 +229,45 @@ int oci_resolve(struct oci_source *s)
 	return status;
 }
 
-int oci_inspect(const struct oci_source *s, struct wire_prog_image *out)
+/* The configuration has the digests of the unpacked layers, so it identifies the image in any format. */
+static int read_config(const struct oci_source *s, const char *image, const char **digest,
+		       struct wire_prog_image *out)
 {
 	FILE *config = NULL;
 	int status = stream_temp_file(&config);
 
-	status = status ?:
-			  run(s, "read", config,
-			      SKOPEO(TIMEOUT(s), "inspect", "--config", address(s)));
-	status = status ?: oci_config_read(s->name, config, out);
+	status = status ?: run(s, "read", config, SKOPEO(TIMEOUT(s), "inspect", "--config", image));
+	if (status == EXIT_OK) {
+		*digest = digest_of(config);
+		rewind(config);
+		status = out ? oci_config_read(s->name, config, out) : EXIT_OK;
+	}
 	stream_close(&config);
+	return status;
+}
+
+int oci_inspect(struct oci_source *s, struct wire_prog_image *out)
+{
+	return read_config(s, address(s, true), &s->config_digest, out);
+}
+
+/*
+ * A signature names a tag, and skopeo checks that only if it is given the tag. That may have moved since
+ * it was inspected, and an archive may have been replaced.
+ */
+static int copy(const struct oci_source *s, const char *layout)
+{
+	const char *to = scratch_printf("oci:%s:latest", layout), *digest;
+	/* umoci 0.4 cannot read zstd. */
+	int status = run(s, "copy", NULL,
+			 SKOPEO("copy", "--quiet", "--retry-times=2", "--remove-signatures",
+				"--dest-compress-format=gzip", "--dest-compress-level=1",
+				address(s, !s->by_tag), to));
+
+	status = status ?: read_config(s, to, &digest, NULL);
+	if (status == EXIT_OK && strcmp(digest, s->config_digest) != 0)
+		return fail(EXIT_REFUSED, "the image %s has changed meanwhile; repeat the command",
+			    s->name);
 	return status;
 }
 
@@ -255,15 +283,8 @@ int oci_fetch(struct oci_source *s, FILE **out)
 	/* Files with larger IDs than a program has then belong to nobody, instead of being an error. */
 	const char *ids = scratch_printf("0:%u:%u", IMAGE_ID_BASE, UINT32_MAX - IMAGE_ID_BASE);
 	mode_t mask = umask(022);
-	/* umoci 0.4 cannot read zstd. */
-	int status = run(s, "copy", NULL,
-			 SKOPEO("copy", "--quiet", "--retry-times=2", "--remove-signatures",
-				"--dest-compress-format=gzip", "--dest-compress-level=1",
-				address(s), scratch_printf("oci:%s:latest", layout)));
+	int status = copy(s, layout);
 
-	/* An archive may have been replaced since it was inspected. */
-	if (status == EXIT_OK && s->local)
-		status = oci_resolve(s);
 	status = status ?:
 			  run(s, "unpack", NULL,
 			      ARGV("umoci", "raw", "unpack", "--uid-map", ids, "--gid-map", ids,

@@ -75,7 +75,9 @@ static int choose_image(struct definition *d, const struct wire_prog_spec *old,
 		return EXIT_REFUSED;
 	s->image_digest = bytes_str(source->digest);
 	s->has_image_config = s->has_image_place = true;
-	if (!old || !bytes_eq(s->image_digest, old->image_digest)) {
+	/* The signature policy may refuse the same image under another tag. */
+	if (!old || !bytes_eq(s->image_digest, old->image_digest) ||
+	    (!source->local && source->by_tag && !bytes_eq(s->image, old->image))) {
 		d->new_image = source;
 		return oci_inspect(source, &s->image_config);
 	}

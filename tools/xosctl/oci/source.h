@@ -14,6 +14,8 @@
  * @location: repository or path
  * @tag: with its colon, or ""
  * @digest: of the manifest; NULL until it is known
+ * @config_digest: of the configuration that oci_inspect() has read
+ * @by_tag: @digest was not given, but looked up
  * @local: @location is a path
  */
 struct oci_source {
@@ -22,6 +24,8 @@ struct oci_source {
 	const char *location;
 	const char *tag;
 	const char *digest;
+	const char *config_digest;
+	bool by_tag;
 	bool local;
 };
 
@@ -30,8 +34,8 @@ int oci_parse(const char *text, const char *base, struct oci_source *out);
 
 /* fetch.c. Find the digest, or verify it if it is known. */
 int oci_resolve(struct oci_source *s);
-int oci_inspect(const struct oci_source *s, struct wire_prog_image *out);
-/* Download and unpack the image. @out is a SquashFS in a temporary file. */
+int oci_inspect(struct oci_source *s, struct wire_prog_image *out);
+/* Download and unpack the inspected image, if the signature policy admits it. @out is a SquashFS in a temporary file. */
 int oci_fetch(struct oci_source *s, FILE **out);
 
 /* config.c */

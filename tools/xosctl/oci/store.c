@@ -11,16 +11,21 @@
 
 #define STORE_TRIES 10
 
-/* The latest download, which the next program of a grid file often shares. */
-static char packed_digest[WIRE_PROG_SPEC_IMAGE_DIGEST_LEN_MAX + 1];
+/* The latest download, which the next program of a grid file often shares. The policy may refuse another name. */
+static char packed_reference[PATH_MAX + WIRE_PROG_SPEC_IMAGE_DIGEST_LEN_MAX + 2];
 static FILE *packed;
 
 int oci_prepare(const struct definition *d)
 {
-	if (!d->new_image || (packed && !strcmp(packed_digest, d->new_image->digest)))
+	const char *reference;
+
+	if (!d->new_image)
+		return EXIT_OK;
+	reference = scratch_printf("%s@%s", d->new_image->name, d->new_image->digest);
+	if (packed && !strcmp(packed_reference, reference))
 		return EXIT_OK;
 	stream_close(&packed);
-	snprintf(packed_digest, sizeof(packed_digest), "%s", d->new_image->digest);
+	snprintf(packed_reference, sizeof(packed_reference), "%s", reference);
 	return image_check(NULL, d->spec.data) ?: oci_fetch(d->new_image, &packed);
 }
 
