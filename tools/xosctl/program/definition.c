@@ -11,6 +11,7 @@
 #include <vnode/runner/loop.h>
 
 #include "oci/oci.h"
+#include "variables.h"
 #include "vip/site.h"
 
 /* ext4 would leave a smaller last block group unused. */
@@ -132,7 +133,9 @@ static int take_variable(struct args *args, const struct word *w, void *member)
 
 	if (!name || word[name] != '=')
 		return fail(EXIT_SYNTAX, "%s: %s is expected", w->name, w->operand);
-	status = replace_pair(&d->spec.env, buf_of(d->env, sizeof(d->env)), word, !secret);
+	status = secret ? EXIT_OK : variables_unescape(word, &word);
+	status = status ?:
+			  replace_pair(&d->spec.env, buf_of(d->env, sizeof(d->env)), word, !secret);
 	return status ?:
 			replace_pair(&d->spec.secrets, buf_of(d->secrets, sizeof(d->secrets)), word,
 				     secret);
@@ -161,11 +164,12 @@ static void show_variables(const void *member, const struct word *w, struct fiel
 
 	for (const char *pair = text; pair < text + pairs->len; pair += strlen(pair) + 1) {
 		int name = (int)strcspn(pair, "=");
+		const char *value = pair + name + !!pair[name];
 
 		fields_add(out,
 			   scratch_printf("%s" FIELD_NEST "%.*s%s", *suffix ? "env" : w->name, name,
 					  pair, suffix),
-			   pair + name + !!pair[name]);
+			   strcmp(w->name, "env") ? value : variables_escape(value));
 	}
 	fields_sort(out, first);
 }
