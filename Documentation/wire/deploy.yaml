@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: deploy
 protocol: xos-wire
-stored: [deploy-entry, deploy-spec, deploy-tombstone, deploy-data, deploy-info]
+stored: [deploy-entry, deploy-spec, deploy-tombstone, deploy-secret-trial, deploy-data, deploy-info]
 type-base: 0x2300
 doc: >-
   The life cycle of virtual nodes. Messages with a seq travel on the control socket of vnoded, the
@@ -21,6 +21,10 @@ definitions:
     type: const
     value: 400
     doc: Longest description of a failure, in bytes.
+  - name: deploy-kept-seconds
+    type: const
+    value: 259200
+    doc: How long the replicas of a deleted virtual node are kept.
 
 attribute-sets:
   - name: deploy-member
@@ -48,11 +52,27 @@ attribute-sets:
       - { name: replicas, type: u32, required: true, checks: {max: 7}, doc: Number of replicas to maintain. }
       - { name: where, type: string, max-len: deploy-where-max, required: true, doc: Query that selects their machines. }
 
+  - name: deploy-kept
+    doc: What brings a deleted virtual node back.
+    attributes:
+      - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Its name. }
+      - { name: time, type: u64, required: true, doc: "When it was deleted, in seconds since the epoch." }
+      - { name: entry, type: nest, nested-attributes: deploy-entry, required: true, doc: Its last entry. }
+
   - name: deploy-tombstone
     doc: The value of an entry of kind vnode-ended. The entry is named by the group, in 16 hexadecimal digits.
     attributes:
       - { name: origin, type: u64, required: true, doc: As in deploy-entry. }
       - { name: superseded, type: flag, doc: "A restore has taken its name. Its replicas keep their data; without this flag they are deleted." }
+      - { name: kept, type: nest, nested-attributes: deploy-kept, doc: The deleted replicas are closed and kept; without it they are erased. }
+
+  - name: deploy-secret-trial
+    doc: The value of an entry of kind secret-trial, which has the name of a secret whose new value may still be undone.
+    attributes:
+      - { name: previous, type: binary, min-len: 1, max-len: 8192, required: true, doc: The value to return to. }
+      - { name: tried, type: u32, required: true, doc: CRC-32C of the new value. The entry is void with another one. }
+      - { name: until, type: u64, required: true, doc: "It is also void from then on, in seconds since the epoch." }
+      - { name: programs, type: binary, max-len: 65536, required: true, doc: "Those that have not yet started with the new value, each followed by a NUL." }
 
   - name: deploy-part
     doc: Part of a service file.
@@ -91,6 +111,7 @@ messages:
       - { name: file-digest, type: u64, required: true, doc: "With load - the first 8 bytes of the SHA-256 of an installed file." }
       - { name: failure, type: binary, max-len: deploy-text-max, required: true, doc: The reason for file-error or broken. }
       - { name: hints, type: addr, multi-attr: true, max-count: vn-members-max, doc: Where a sender without a replica has last seen that name. }
+      - { name: kept, type: flag, doc: The sender keeps a closed replica of the deleted group. }
 
   - name: deploy-fetch
     doc: Requests a deploy-data. A receiver without the file does not reply.
@@ -199,3 +220,30 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Its name. }
+
+  - name: deploy-list-deleted
+    doc: Requests a deploy-deleted for each virtual node that can be brought back.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+
+  - name: deploy-deleted
+    doc: A deleted virtual node.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Its name. }
+      - { name: group, type: u64, required: true, doc: Identity of its group. }
+      - { name: time, type: u64, required: true, doc: As in deploy-kept. }
+
+  - name: deploy-undelete
+    doc: Bring a deleted virtual node back, or erase its data.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Its name. }
+      - { name: group, type: u64, doc: Which one of that name; by default the last that was deleted. }
+      - { name: purge, type: flag, doc: Erase it. }
+
+  - name: deploy-reopen
+    doc: The receiver opens its kept replica. It is repeated while the receiver's deploy-status reports one.
+    attributes:
+      - { name: group, type: u64, required: true, doc: Identity of the group. }
+      - { name: version, type: u64, required: true, doc: "A version of the desired state without the group's tombstone, or 0." }

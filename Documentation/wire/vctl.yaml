@@ -84,6 +84,8 @@ messages:
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: "Name of the virtual node, or the identity of its group in 16 digits." }
       - { name: everywhere, type: flag, doc: All its replicas. }
       - { name: group, type: u64, doc: Fail with EIDRM if another group has the name. }
+      - { name: force, type: flag, doc: Delete it although no majority of its voters responds. }
+      - { name: purge, type: flag, doc: Erase the replicas at once. }
 
   - name: vctl-session
     doc: Begin a session. Answered by vctl-reply, whose index is the session.

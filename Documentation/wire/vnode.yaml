@@ -333,10 +333,11 @@ messages:
     doc: A member has the virtual node deleted. Who gets this deletes its replica. Answered by vn-deleted.
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
-      - { name: tag, type: u64, required: true, doc: Identity of the replica of who asks. }
+      - { name: tag, type: u64, required: true, doc: "Identity of the replica of who asks. With 0, only a closed replica is deleted." }
+      - { name: keep, type: string, min-len: 1, max-len: vn-name-max, doc: "Close the replica and keep it under this name, instead of erasing it." }
 
   - name: vn-deleted
-    doc: There is no replica here any more.
+    doc: There is no open replica here any more.
     attributes:
       - { name: group, type: u64, required: true, doc: Identity of the group. }
       - { name: error, type: u32, required: true, doc: "0, or an errno: EPERM when who asks is no member any more." }

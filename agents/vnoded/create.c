@@ -302,7 +302,7 @@ static bool end_if_silent(struct create *c, int self)
 		snprintf(
 			text, sizeof(text),
 			"the virtual node exists, but has no majority, because %s has stopped responding;"
-			" run 'xosctl vnode delete %s' and repeat the command",
+			" run 'xosctl vnode delete %s force' and repeat the command",
 			addr, c->about.name);
 	create_done(c, serves ? -EINPROGRESS : -ETIMEDOUT, text);
 	return true;

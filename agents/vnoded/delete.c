@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * How a virtual node goes: the vnoded that is asked has the other members delete their replicas
- * (vn-delete, vn-deleted), then deletes its own. One that does not answer keeps its replica until
- * it sees the tombstone; without xosd the client is told.
+ * How a virtual node goes: the vnoded that is asked checks that a majority responds, has the other
+ * members delete their replicas (vn-delete, vn-deleted), and then deletes its own. One that does not
+ * answer keeps its replica open until it sees the tombstone; without xosd the client is told.
  * A replica that was removed from the group long ago, and does not know it,
  * is refused by the others: it has no say about them.
  */
@@ -15,6 +15,8 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
+#include <vnode/lifecycle/core/plan.h>
+#include <vnode/lifecycle/trash.h>
 #include <vnode/lifecycle/names.h>
 #include <grid/desired/machines.h>
 
@@ -28,6 +30,8 @@
  * @client: who asked
  * @seq: number of its request
  * @tag: identity of @r
+ * @gone: its entry, for the tombstone
+ * @survey: finds the majority
  * @others: members that have a replica still
  * @retry: repeats the delete request
  */
@@ -36,15 +40,17 @@ struct removal {
 	struct control_client *client;
 	uint32_t seq;
 	uint64_t tag;
+	struct listing gone;
+	struct survey survey;
 	struct order_members others;
 	struct retry retry;
 };
 
 static void removal_free(struct removal *x)
 {
+	survey_stop(&x->survey);
 	retry_stop(&x->retry);
 	control_client_put(x->client);
-	x->r->removal = NULL;
 	free(x);
 }
 
@@ -55,7 +61,29 @@ void removal_abandon(struct replica *r)
 	if (!x)
 		return;
 	control_done(x->client, x->seq, -ECANCELED, "the replica here was deleted meanwhile");
+	r->removal = NULL;
 	removal_free(x);
+}
+
+/* The name under which the replicas are kept, or none if they are erased. */
+static struct bytes kept_name(const struct removal *x)
+{
+	return bytes_str(x->gone.deleted_s ? x->gone.name : "");
+}
+
+bool delete_replica(struct vnoded *d, uint64_t group, struct bytes keep)
+{
+	struct replica *r = replica_by_id(d, group);
+
+	if (keep.len)
+		return trash_add(d, group, keep);
+	if (r) {
+		log_say(ENV_INFO, "%s: the virtual node was deleted", replica_name(r));
+		replica_close(r, true);
+	} else {
+		trash_erase(d, group);
+	}
+	return true;
 }
 
 static void removal_end(struct removal *x)
@@ -65,17 +93,20 @@ static void removal_end(struct removal *x)
 	char addr[PLACE_TEXT_MAX];
 	struct replica *r = x->r;
 	size_t len = strlen(text);
-	struct order_info info;
+	struct vnoded *d = r->d;
+	uint32_t silent = 0;
 
-	for (uint32_t i = 0; i < x->others.n; i++)
+	for (uint32_t i = 0; i < x->others.n; i++) {
 		len += (size_t)snprintf(text + len, sizeof(text) - len, " %s",
-					desired_place(desired_current(r->d->agent.desired),
+					desired_place(desired_current(d->agent.desired),
 						      &x->others.v[i].addr, addr));
-	order_group_info(r->group, &info);
-	name_release(r->d, r->id, x->client, x->seq, x->others.n ? text : NULL,
-		     2 * x->others.n > info.members.n);
+		silent += listing_member(&x->gone, &x->others.v[i].addr) != NULL;
+	}
+	r->removal = NULL;
+	delete_replica(d, r->id, kept_name(x));
+	name_release(d, &x->gone, x->client, x->seq, x->others.n ? text : NULL,
+		     2 * silent > x->gone.n);
 	removal_free(x);
-	replica_close(r, true);
 }
 
 static void ask(void *ctx)
@@ -88,16 +119,54 @@ static void ask(void *ctx)
 	}
 	for (uint32_t i = 0; i < x->others.n; i++)
 		VNODED_SEND(x->r->d, &x->others.v[i].addr, vn_delete, .group = x->r->id,
-			    .tag = x->tag);
+			    .tag = x->tag, .keep = kept_name(x), .has_keep = kept_name(x).len);
 }
 
-void delete_from_client(struct replica *r, struct control_client *client, uint32_t seq)
+/* The replica here or the entry may be outdated, so the voters of both count. */
+static void await_majority(void *ctx)
 {
+	struct removal *x = ctx;
+	struct listing l;
+
+	if (plan_may_delete(x->gone.n, name_silent_voters(&x->survey, &x->gone)) &&
+	    (!registry_of(x->r, &l) || plan_may_delete(l.n, name_silent_voters(&x->survey, &l)))) {
+		survey_stop(&x->survey);
+		retry_start(&x->retry, x->r->d, ASK_NS, ask, x);
+	} else if (survey_complete(&x->survey)) {
+		control_done(x->client, x->seq, -EHOSTUNREACH, NAME_NO_MAJORITY);
+		x->r->removal = NULL;
+		removal_free(x);
+	}
+}
+
+/* A superseded replica is kept under the name that it had. */
+static void describe(const struct replica *r, const struct order_members *members, bool purge,
+		     struct listing *out, struct peer_set *voters)
+{
+	const struct vnode_about *a = vnode_about(r->core);
+
+	if (!registry_of(r, out))
+		*out = (struct listing){ .group = r->id };
+	for (uint32_t i = 0; i < out->n; i++)
+		peer_set_add(voters, &out->members[i].addr);
+	if (members->n)
+		listing_set_members(out, members);
+	for (uint32_t i = 0; i < out->n; i++)
+		peer_set_add(voters, &out->members[i].addr);
+	string_set(out->name, sizeof(out->name), bytes_str(a ? a->name : replica_name(r)));
+	out->origin = 0;
+	out->deleted_s = purge || !*out->name ? 0 : env_wall(vnoded_env(r->d)) / ENV_SEC;
+}
+
+void delete_from_client(struct replica *r, struct control_client *client,
+			const struct wire_vctl_delete *m)
+{
+	struct peer_set voters = { .n = 0 };
 	struct order_info info;
 	struct removal *x;
 
 	if (r->removal) {
-		control_done(client, seq, -EBUSY, "it is being deleted");
+		control_done(client, m->seq, -EBUSY, "it is being deleted");
 		return;
 	}
 	order_group_info(r->group, &info);
@@ -105,45 +174,44 @@ void delete_from_client(struct replica *r, struct control_client *client, uint32
 	xassert(x);
 	x->r = r;
 	x->client = control_client_get(client);
-	x->seq = seq;
+	x->seq = m->seq;
 	x->tag = info.tag;
 	for (uint32_t i = 0; i < info.members.n; i++) {
 		if (info.members.v[i].tag != info.tag)
 			x->others.v[x->others.n++] = info.members.v[i];
 	}
 	r->removal = x;
-	retry_start(&x->retry, r->d, ASK_NS, ask, x);
+	describe(r, &info.members, m->purge, &x->gone, &voters);
+	x->survey = (struct survey){ .query.group = r->id, .poll = await_majority, .ctx = x };
+	if (m->force)
+		retry_start(&x->retry, r->d, ASK_NS, ask, x);
+	else
+		survey_start(r->d, &x->survey, voters.v, voters.n);
 }
 
 /* --- what others say --------------------------------------------------------------------- */
 
-static int delete_here(struct vnoded *d, const struct wire_vn_delete *m)
+static bool may_ask(const struct replica *r, uint64_t tag)
 {
-	struct replica *r = replica_by_id(d, m->group);
 	struct order_info info;
 	bool member;
 
-	if (!r) {
-		/* it may be damaged */
-		replica_drop(d, m->group);
-		return 0;
-	}
 	order_group_info(r->group, &info);
-	member = !info.members.n;
+	member = tag && !info.members.n;
 	for (uint32_t i = 0; i < info.members.n; i++)
-		member = member || info.members.v[i].tag == m->tag;
-	if (!member)
-		return -EPERM;
-	log_say(ENV_INFO, "%s: the virtual node was deleted", replica_name(r));
-	replica_close(r, true);
-	return 0;
+		member = member || info.members.v[i].tag == tag;
+	return member;
 }
 
 static void take_delete(struct vnoded *d, const struct env_peer *from,
 			const struct wire_vn_delete *m)
 {
-	VNODED_SEND(d, &from->addr, vn_deleted, .group = m->group,
-		    .error = (uint32_t)-delete_here(d, m));
+	const struct replica *r = replica_by_id(d, m->group);
+
+	if (r && !may_ask(r, m->tag))
+		VNODED_SEND(d, &from->addr, vn_deleted, .group = m->group, .error = EPERM);
+	else if (delete_replica(d, m->group, m->keep))
+		VNODED_SEND(d, &from->addr, vn_deleted, .group = m->group);
 }
 
 static void take_deleted(struct vnoded *d, const struct env_peer *from,
@@ -163,6 +231,7 @@ static void take_deleted(struct vnoded *d, const struct env_peer *from,
 			x->client, x->seq, -(int)m->error,
 			"%s reports that the local replica is no longer a member; add 'here' to delete only it",
 			desired_place(desired_current(x->r->d->agent.desired), &from->addr, addr));
+		r->removal = NULL;
 		removal_free(x);
 		return;
 	}

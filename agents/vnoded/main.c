@@ -15,6 +15,7 @@
 #include <grid/agent/service.h>
 #include <grid/users/users.h>
 
+#include <vnode/lifecycle/trash.h>
 #include <vnode/program/gateway/relay.h>
 #include <vnoded/http/http.h>
 #include <vnoded/recover.h>
@@ -82,8 +83,10 @@ static int setup_replicas(struct vnoded *d)
 	int err;
 
 	env_uv_recv(d->agent.env, recv_message, d);
-	while ((id = order_group_next(d->order, id)))
-		replica_open(d, id);
+	while ((id = order_group_next(d->order, id))) {
+		if (!trash_find(d, id))
+			replica_open(d, id);
+	}
 	repairs_begin(d);
 	err = detector_begin(d);
 	return err ? agent_fail_errno("failure detector", err) : 0;

@@ -17,7 +17,8 @@
 #include <common/daemon/datadir.h>
 #include <common/daemon/health_summary.h>
 #include <common/daemon/log.h>
-#include <vnode/lifecycle/lifecycle.h>
+#include <vnode/lifecycle/trash.h>
+#include <vnode/lifecycle/registry.h>
 #include <vnode/order/replay.h>
 #include <grid/desired/machines.h>
 
@@ -199,7 +200,7 @@ static uint64_t create_successor(struct vnoded *d, struct replica *r,
 	if (!storage_renew(d))
 		return 0;
 	if (order_group_next(d->order, m->group - 1) == m->group) {
-		replica_drop(d, m->group);
+		trash_erase(d, m->group);
 		return 0;
 	}
 	log_say(ENV_WARN, "%.*s: the replica here has lost data; copying it from the leader",
@@ -219,7 +220,7 @@ static void take_inspect(struct vnoded *d, const struct env_peer *from,
 		order_group_info(r->group, &info);
 		if ((info.tag == m->tag && !has_lost_data(&info)) || info.fence == ORDER_CONFLICT)
 			return;
-	} else if (replica_by_name(d, m->name) ||
+	} else if (replica_by_name(d, m->name) || registry_fate(d, m->group) == REGISTRY_DELETED ||
 		   !access(tombstone_path(d, m->group, path), F_OK)) {
 		return;
 	}

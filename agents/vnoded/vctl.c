@@ -350,7 +350,7 @@ static void forget(struct vnoded *d, struct control_client *client,
 	      m->everywhere ? "delete virtual node" : "delete the replica of virtual node",
 	      m->name);
 	if (r && (m->everywhere || is_last_replica(r))) {
-		delete_from_client(r, client, m->seq);
+		delete_from_client(r, client, m);
 		return;
 	}
 	if (!r || !registry_of(r, &l) || !l.replicas)
@@ -474,6 +474,7 @@ static void unsupported(struct vnoded *d, struct control_client *client, struct 
 	ROW(ctl_monitor, ALLOW_OPERATORS, VCTL_HERE, monitor)                                      \
 	ROW(ctl_log_show, ALLOW_OPERATORS, VCTL_HERE, levels_show)                                 \
 	ROW(deploy_list, ALLOW_OPERATORS, VCTL_HERE, lifecycle_list)                               \
+	ROW(deploy_list_deleted, ALLOW_OPERATORS, VCTL_HERE, lifecycle_list_deleted)               \
 	ROW(vctl_advise, ALLOW_OPERATORS, VCTL_REPLICA, advise_about, .name = m->name)             \
 	ROW(vctl_restore_chunk, ALLOW_BY_HANDLER, VCTL_HERE, restore_chunk_from_client)            \
 	ROW(vctl_restore_end, ALLOW_OPERATORS, VCTL_HERE, restore_end_from_client)                 \
@@ -481,6 +482,7 @@ static void unsupported(struct vnoded *d, struct control_client *client, struct 
 	ROW(vctl_create, ALLOW_BY_RULE, VCTL_HERE, create, .name = m->about.name)                  \
 	ROW(deploy_create, ALLOW_BY_RULE, VCTL_HERE, service_deploy, .name = m->about.name)        \
 	ROW(deploy_import, ALLOW_BY_RULE, VCTL_HERE, service_import, .name = m->name)              \
+	ROW(deploy_undelete, ALLOW_BY_RULE, VCTL_HERE, lifecycle_undelete, .name = m->name)        \
 	ROW(deploy_place, ALLOW_BY_RULE, VCTL_REPLICA, lifecycle_place, .name = m->name,           \
 	    .audit = "place virtual node")                                                         \
 	ROW(vctl_switch, ALLOW_BY_RULE, VCTL_CURRENT_LEADER, switch_policy, .name = m->name,       \

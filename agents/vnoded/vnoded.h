@@ -586,7 +586,11 @@ bool member_recv(struct vnoded *d, const struct env_peer *from, const struct wir
 /* --- delete.c -------------------------------------------------------------------------- */
 
 /* Delete all replicas of the virtual node. */
-void delete_from_client(struct replica *r, struct control_client *client, uint32_t seq);
+void delete_from_client(struct replica *r, struct control_client *client,
+			const struct wire_vctl_delete *m);
+
+/* Erase the local replica, or close it and keep it under the name @keep. Return: is that durable? */
+bool delete_replica(struct vnoded *d, uint64_t group, struct bytes keep);
 
 /* The replica here goes otherwise. */
 void removal_abandon(struct replica *r);

@@ -13,6 +13,8 @@
 #define DESIRED_MAINTENANCE "maintenance"
 /* Why the grid has undone the latest change of a program. The history records each new value. */
 #define DESIRED_UNDO	    "program-undo"
+/* By name: the previous value of a secret, until its programs have started with the new one. */
+#define DESIRED_SECRET_TRIAL DESIRED_SECRET "trial"
 /* By identity: the nodes with "client = yes", which no member list has. Each writes its own entry. */
 #define DESIRED_CLIENT_NODE "client-node"
 /* By address: the vips that have been imported from handoffd.conf, where they no longer count. */
@@ -24,10 +26,10 @@
 static inline bool desired_kind_observed(const char *kind)
 {
 	static const char *const kinds[] = {
-		"backup-restore",    "backup-result",  "lock",	      DESIRED_MAINTENANCE,
-		"secret-history",    "vip-placement",  "vnode",	      "vnode-ended",
-		"program-claim",     "acme-challenge", "site-health", DESIRED_UNDO,
-		DESIRED_CLIENT_NODE,
+		"backup-restore",    "backup-result",	     "lock",	    DESIRED_MAINTENANCE,
+		"secret-history",    "vip-placement",	     "vnode",	    "vnode-ended",
+		"program-claim",     "acme-challenge",	     "site-health", DESIRED_UNDO,
+		DESIRED_CLIENT_NODE, (DESIRED_SECRET_TRIAL),
 	};
 
 	for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++) {

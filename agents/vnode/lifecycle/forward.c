@@ -12,6 +12,7 @@
 #include <common/wire/generated/control.h>
 #include <grid/desired/machines.h>
 
+#include "core/plan.h"
 #include "names.h"
 
 #define KEEPALIVE_NS (500 * ENV_MS)
@@ -221,20 +222,30 @@ static void locate(struct command *c)
 	survey_start(c->d, &c->survey, peers.v, peers.n);
 }
 
-static void no_replica(struct command *c, const struct listing *l)
+static void delete_unreached(struct command *c, struct listing *l, const struct wire_vctl_delete *m)
+{
+	bool majority = plan_may_delete(l->n, name_silent_voters(&c->survey, l));
+
+	l->deleted_s = m->purge ? 0 : env_wall(vnoded_env(c->d)) / ENV_SEC;
+	if (m->has_group && m->group != l->group)
+		control_done(c->client, c->seq, -EIDRM, VNODED_REPLACED);
+	else if (!majority && !m->force)
+		control_done(c->client, c->seq, -EHOSTUNREACH, NAME_NO_MAJORITY);
+	else
+		name_release(
+			c->d, l, c->client, c->seq,
+			"no replica responds, and the grid's store is unavailable; see 'xosctl status'",
+			!majority);
+}
+
+static void no_replica(struct command *c, struct listing *l)
 {
 	struct wire_vctl_delete m;
 
 	if (!l->group)
 		control_done(c->client, c->seq, -ENOENT, VNODED_NOT_FOUND);
-	else if (!wire_vctl_delete_decode(bytes_of(c->request, c->len), &m) && m.has_group &&
-		 m.group != l->group)
-		control_done(c->client, c->seq, -EIDRM, VNODED_REPLACED);
-	else if (c->row->msg->type == WIRE_VCTL_DELETE)
-		name_release(
-			c->d, l->group, c->client, c->seq,
-			"no replica responds, and the grid's store is unavailable; see 'xosctl status'",
-			2 * name_silent_voters(&c->survey, l) > l->n);
+	else if (!wire_vctl_delete_decode(bytes_of(c->request, c->len), &m))
+		delete_unreached(c, l, &m);
 	else
 		control_done(
 			c->client, c->seq, -EHOSTUNREACH,

@@ -6,6 +6,7 @@
 
 #include <vnoded/service/files.h>
 
+#include "trash.h"
 #include "names.h"
 #include "selection.h"
 
@@ -34,7 +35,7 @@ bool lifecycle_full(struct vnoded *d, const struct cds_list_head *list)
 bool lifecycle_recv(struct vnoded *d, const struct env_peer *from, const struct wire_header *h)
 {
 	return survey_recv(d, from, h) || forward_recv(d, from, h) || retire_recv(d, h) ||
-	       files_recv(d, from, h);
+	       undelete_recv(d, h) || files_recv(d, from, h);
 }
 
 static void poll_replicas(void *ctx)
@@ -51,6 +52,7 @@ static void poll_replicas(void *ctx)
 		drain_poll(r);
 		retire_poll(r);
 	}
+	trash_poll(d);
 	reconciler_poll(d->lifecycle->reconciler);
 	files_poll(d);
 	programs_poll(d);
@@ -142,13 +144,16 @@ int lifecycle_begin(struct vnoded *d)
 	CDS_INIT_LIST_HEAD(&l->placings);
 	CDS_INIT_LIST_HEAD(&l->forwarded);
 	CDS_INIT_LIST_HEAD(&l->accepted);
+	CDS_INIT_LIST_HEAD(&l->trash);
+	CDS_INIT_LIST_HEAD(&l->undeletions);
 	l->watch = (struct desired_watch){ .busy = drain_busy, .ctx = d };
 	desired_watch(d->agent.desired, &l->watch);
 	l->timer = (struct env_timer){ .fire = poll_replicas, .ctx = d };
 	env_timer_set(vnoded_env(d), &l->timer, 0);
 	l->contest = calloc(1, sizeof(*l->contest));
 	l->reconciler = l->contest ? reconciler_create(&config) : NULL;
-	return l->reconciler && !files_begin(d) ? 0 : agent_fail_errno("memory", -ENOMEM);
+	return l->reconciler && !files_begin(d) ? trash_begin(d) :
+						  agent_fail_errno("memory", -ENOMEM);
 }
 
 void lifecycle_end(struct vnoded *d)
@@ -162,9 +167,12 @@ void lifecycle_end(struct vnoded *d)
 	desired_update_cancel(&l->absence.update);
 	desired_update_cancel(&d->programs.vip_update);
 	desired_update_cancel(&d->programs.claim_update);
+	desired_update_cancel(&d->programs.secret_update);
 	selections_end(d);
 	placings_end(d);
+	undeletions_end(d);
 	names_end(d);
+	trash_end(d);
 	reconciler_destroy(l->reconciler);
 	free(l->contest);
 	forwards_end(d);

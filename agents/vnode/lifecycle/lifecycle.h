@@ -37,6 +37,8 @@ struct absence {
  * @placings: "vnode place" commands
  * @forwarded: commands that another vnoded executes, or that wait for a replica here
  * @accepted: commands of other vnodeds
+ * @trash: see trash.h
+ * @undeletions: "vnode undelete" and "vnode purge" commands
  * @reconciler: see core/reconcile.h
  * @contest: its claim
  * @absence: see absence.c
@@ -51,6 +53,8 @@ struct lifecycle {
 	struct cds_list_head placings;
 	struct cds_list_head forwarded;
 	struct cds_list_head accepted;
+	struct cds_list_head trash;
+	struct cds_list_head undeletions;
 	struct reconciler *reconciler;
 	struct name_claim *contest;
 	struct absence absence;
@@ -93,6 +97,15 @@ bool lifecycle_full(struct vnoded *d, const struct cds_list_head *list);
 /* May close the replica. */
 void retire_poll(struct replica *r);
 bool retire_recv(struct vnoded *d, const struct wire_header *h);
+
+/* --- undelete.c ------------------------------------------------------------------------- */
+
+void lifecycle_list_deleted(struct vnoded *d, struct control_client *client,
+			    const struct wire_deploy_list_deleted *m);
+void lifecycle_undelete(struct vnoded *d, struct control_client *client,
+			const struct wire_deploy_undelete *m);
+bool undelete_recv(struct vnoded *d, const struct wire_header *h);
+void undeletions_end(struct vnoded *d);
 
 /* --- absence.c -------------------------------------------------------------------------- */
 

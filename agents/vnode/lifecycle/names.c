@@ -24,7 +24,7 @@ struct release {
 	struct desired_update update;
 	struct env_timer retry;
 	struct survey survey;
-	uint64_t group;
+	struct listing gone;
 	struct control_client *client;
 	uint32_t seq;
 	char otherwise[CONTROL_TEXT_MAX];
@@ -158,7 +158,7 @@ static void claim_poll(void *ctx)
 		snprintf(
 			text, sizeof(text),
 			"a virtual node of that name exists, but its replicas do not respond; if they"
-			" are lost for good, run 'xosctl vnode delete %s' first",
+			" are lost for good, run 'xosctl vnode delete %s force' first",
 			holder.name);
 		claim_done(c, -EEXIST, text);
 	} else {
@@ -190,7 +190,7 @@ void name_claim_end(struct name_claim *c, bool abandon)
 	desired_update_cancel(&c->update);
 	cds_list_del(&c->node);
 	if (abandon && c->written)
-		name_release(c->d, c->listing.group, NULL, 0, NULL, false);
+		name_release(c->d, &c->listing, NULL, 0, NULL, false);
 	c->d = NULL;
 }
 
@@ -216,7 +216,8 @@ static void release_free(struct release *x)
 
 static bool release_find(const struct release *x, struct listing *out)
 {
-	return registry_find(x->d, bytes_str(listing_name(x->d->agent.desired, x->group)), out);
+	return registry_find(x->d, bytes_str(listing_name(x->d->agent.desired, x->gone.group)),
+			     out);
 }
 
 static void recheck_later(void *ctx, int err, struct bytes why)
@@ -245,14 +246,13 @@ static void recheck_poll(void *ctx)
 	l.group = 0;
 	if (leads)
 		release_free(x);
-	else if (!gone || listing_update(x->d->agent.desired, &x->update, &l, 0))
+	else if (!gone || listing_delete(x->d->agent.desired, &x->update, &l, &x->gone))
 		recheck_later(x, 0, bytes_of(NULL, 0));
 }
 
 /*
  * The deletion has failed, but the silent replicas may still execute it. They may also be a majority
- * that continues to serve, so the tombstone is not retried: the entry is removed when all of them
- * are gone.
+ * that continues to serve, so the tombstone is retried only when all of them are gone.
  */
 static void recheck(void *ctx)
 {
@@ -271,7 +271,7 @@ static void recheck(void *ctx)
 	}
 	for (uint32_t i = 0; i < l.n; i++)
 		voters[i] = l.members[i].addr;
-	x->survey = (struct survey){ .query.group = x->group, .poll = recheck_poll, .ctx = x };
+	x->survey = (struct survey){ .query.group = x->gone.group, .poll = recheck_poll, .ctx = x };
 	survey_start(x->d, &x->survey, voters, l.n);
 }
 
@@ -281,7 +281,7 @@ static void released(void *ctx, int err, struct bytes why)
 	bool failed = err && *x->otherwise;
 
 	/* The tombstone is enough; reconcile.c removes an entry that it has made obsolete. */
-	if (err == -EEXIST && !listing_update(x->d->agent.desired, &x->update, NULL, x->group))
+	if (err == -EEXIST && !listing_delete(x->d->agent.desired, &x->update, NULL, &x->gone))
 		return;
 	if (x->client) {
 		if (failed)
@@ -312,18 +312,18 @@ static void release_store(void *ctx)
 
 	l.group = 0;
 	if (!desired_fresh(x->d->agent.desired) ||
-	    listing_update(x->d->agent.desired, &x->update, listed ? &l : NULL, x->group))
+	    listing_delete(x->d->agent.desired, &x->update, listed ? &l : NULL, &x->gone))
 		released(x, -EAGAIN, bytes_of(NULL, 0));
 }
 
-void name_release(struct vnoded *d, uint64_t group, struct control_client *client, uint32_t seq,
-		  const char *otherwise, bool may_serve)
+void name_release(struct vnoded *d, const struct listing *gone, struct control_client *client,
+		  uint32_t seq, const char *otherwise, bool may_serve)
 {
 	struct release *x = calloc(1, sizeof(*x));
 
 	xassert(x);
 	x->d = d;
-	x->group = group;
+	x->gone = *gone;
 	x->client = client ? control_client_get(client) : NULL;
 	x->seq = seq;
 	x->may_serve = may_serve;

@@ -52,14 +52,18 @@ uint64_t name_claimed_for(struct vnoded *d, struct bytes name);
 /**
  * name_release() - free the name of a deleted group, whose remaining replicas then delete themselves
  * @d: daemon
- * @group: the group
+ * @gone: the group; see listing_delete()
  * @client: gets the ctl-done; may be NULL
  * @seq: number of its request
  * @otherwise: the error if the deletion cannot be stored; NULL if no replica remains
  * @may_serve: a majority of the voters has not responded, so @client gets a warning
  */
-void name_release(struct vnoded *d, uint64_t group, struct control_client *client, uint32_t seq,
-		  const char *otherwise, bool may_serve);
+void name_release(struct vnoded *d, const struct listing *gone, struct control_client *client,
+		  uint32_t seq, const char *otherwise, bool may_serve);
+
+#define NAME_NO_MAJORITY                                                                          \
+	"no majority of its replicas responds, so nothing was deleted; start their machines, or " \
+	"add 'force' if they are lost for good"
 
 /* Return: how many voters of @holder have not responded to @s; 0 for an entry of another grid. */
 uint32_t name_silent_voters(const struct survey *s, const struct listing *holder);

@@ -6,8 +6,6 @@
  */
 #include <stdio.h>
 
-#include <common/daemon/log.h>
-
 #include "core/plan.h"
 #include "registry.h"
 
@@ -47,10 +45,13 @@ void retire_poll(struct replica *r)
 	enum registry_fate fate = registry_fate(r->d, r->id);
 	uint64_t now = vnoded_now(r->d);
 	struct order_info info;
+	struct listing l;
 
 	if (fate == REGISTRY_DELETED && !r->removal) {
-		log_say(ENV_INFO, "%s: the virtual node was deleted", replica_name(r));
-		replica_close(r, true);
+		delete_replica(r->d, r->id,
+			       bytes_str(listing_find_deleted(r->d->agent.desired, r->id, &l) ?
+						 l.name :
+						 ""));
 		return;
 	}
 	if (fate == REGISTRY_SUPERSEDED)

@@ -52,7 +52,7 @@ static const char *obstacle(const struct selection *s, const struct survey_peer 
 	    machine_drained(desired_current(s->d->agent.desired), machine))
 		return "it is drained";
 	if (p->status.full && !p->status.group)
-		return "it has reached its groups-max";
+		return "it has reached its groups-max, which includes those of 'xosctl vnode deleted'";
 	if (p->status.file_error != EINPROGRESS)
 		return p->status.file_error ? p->failure : NULL;
 	return vnoded_now(s->d) - s->survey.retry.since_ns > COPY_NS ? "the file does not arrive" :

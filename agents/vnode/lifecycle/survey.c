@@ -6,6 +6,7 @@
 #include <common/base/assert.h>
 #include <vnoded/service/service.h>
 
+#include "trash.h"
 #include "names.h"
 
 #define RESEND_NS (100 * ENV_MS)
@@ -33,7 +34,8 @@ static void describe(struct vnoded *d, const struct xos_addr *asker,
 	*s = (struct wire_deploy_status){ .ticket = q->ticket,
 					  .claiming = name_claimed_for(d, q->name),
 					  .drained = desired_drained(d->agent.desired),
-					  .full = groups_full(d) };
+					  .full = groups_full(d),
+					  .kept = trash_find(d, q->group) };
 	if (r) {
 		order_group_info(r->group, &info);
 		s->group = r->id;

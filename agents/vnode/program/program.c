@@ -114,6 +114,7 @@ void programs_poll(struct vnoded *d)
 {
 	programs_poll_vips(d);
 	programs_poll_claims(d);
+	programs_poll_secrets(d);
 	programs_report_health(d);
 }
 

@@ -89,6 +89,9 @@ struct programs {
 	/* The same for a claim. */
 	struct desired_update claim_update;
 	uint64_t claim_next_ns;
+	/* The same for the trial of a secret. */
+	struct desired_update secret_update;
+	uint64_t secret_next_ns;
 };
 
 /* After the keeper has forked, before the first thread starts and root is given up. */

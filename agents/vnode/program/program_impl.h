@@ -151,6 +151,8 @@ struct program {
 	struct instance instance;
 	struct supervisor supervisor;
 	struct startup startup;
+	/* &instance.secrets of the latest start that has failed during the trial of a secret. */
+	uint64_t failed_secrets;
 	/* Until then its claim may have the ports of a change that is not applied yet. */
 	uint64_t requested_until_ns;
 	struct readiness readiness;
@@ -191,6 +193,13 @@ void startup_begin(struct program *p);
 void startup_step(struct program *p);
 /* Has a change failed here, so that its fallback comes next? */
 bool startup_undoing(const struct program *p);
+/* Has the latest start served for as long as a trial lasts? */
+bool startup_proven(const struct program *p);
+
+/* secret_trial.c */
+/* Does the new value of a secret wait for this program to start? */
+bool secret_on_trial(const struct program *p);
+void programs_poll_secrets(struct vnoded *d);
 
 /* claim.c */
 /* May the primary propose @next? Return: 0, -EAGAIN, or another error with a reason in @why. */

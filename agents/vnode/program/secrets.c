@@ -3,6 +3,10 @@
 
 #include <stdio.h>
 
+#include <common/base/crc32c.h>
+#include <common/env/env.h>
+#include <grid/desired/kinds.h>
+
 bool secret_use_next(struct bytes *rest, struct secret_use *out)
 {
 	const char *pair = (const char *)rest->data;
@@ -14,6 +18,51 @@ bool secret_use_next(struct bytes *rest, struct secret_use *out)
 	*out = (struct secret_use){ bytes_of(pair, (size_t)(equals - pair)), equals + 1 };
 	*rest = bytes_of(pair + len + 1, rest->len - len - 1);
 	return true;
+}
+
+bool program_uses_secret(const struct wire_prog_spec *spec, const char *secret)
+{
+	struct bytes variables = spec->secrets, files = spec->secret_files;
+	struct secret_use use;
+
+	while (secret_use_next(&variables, &use) || secret_use_next(&files, &use)) {
+		if (!strcmp(use.secret, secret))
+			return true;
+	}
+	return false;
+}
+
+bool secret_trial_find(const struct desired_state *s, const char *secret, uint64_t wall_ns,
+		       struct wire_deploy_secret_trial *out)
+{
+	const struct desired_entry *trial = desired_find(s, DESIRED_SECRET_TRIAL, secret);
+	const struct desired_entry *e = desired_find(s, DESIRED_SECRET_VALUE, secret);
+
+	return trial && e && !wire_set_decode(&wire_deploy_secret_trial_set, trial->value, out) &&
+	       out->tried == crc32c(0, e->value.data, e->value.len) &&
+	       wall_ns / ENV_SEC < out->until;
+}
+
+const char *secret_trial_next(struct bytes *rest)
+{
+	const char *name = (const char *)rest->data;
+	size_t len = rest->len ? strnlen(name, rest->len) : 0;
+
+	if (len == rest->len)
+		return NULL;
+	*rest = bytes_of(name + len + 1, rest->len - len - 1);
+	return name;
+}
+
+bool secret_trial_awaits(const struct wire_deploy_secret_trial *t, const char *program)
+{
+	struct bytes rest = t->programs;
+
+	for (const char *name; (name = secret_trial_next(&rest));) {
+		if (!strcmp(name, program))
+			return true;
+	}
+	return false;
 }
 
 uint64_t program_secrets_version(const struct wire_prog_spec *spec, const struct desired_state *s)

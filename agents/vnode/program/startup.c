@@ -39,8 +39,8 @@ static void check_deadline(struct program *p, uint64_t now)
 		s->cpu_ms = p->instance.cpu_ms;
 		s->bytes = bytes;
 	}
-	if (now - s->progress_ns < timeout &&
-	    (!p->spec.has_fallback || elapsed < SPEC_TRIAL_TIMEOUTS * timeout))
+	if (now - s->progress_ns < timeout && (elapsed < SPEC_TRIAL_TIMEOUTS * timeout ||
+					       !(p->spec.has_fallback || secret_on_trial(p))))
 		return;
 	if (p->spec.port)
 		snprintf(goal, sizeof(goal), "listen on port %u", p->spec.port);
@@ -91,18 +91,25 @@ bool startup_undoing(const struct program *p)
 	       !instance_outdated(p);
 }
 
+bool startup_proven(const struct program *p)
+{
+	return program_serving(p) && !p->readiness.link.poll &&
+	       env_now(p->env) - p->supervisor.since_ns >= spec_trial_ms(&p->spec) * ENV_MS;
+}
+
 void startup_step(struct program *p)
 {
-	uint64_t trial_ns = spec_trial_ms(&p->spec) * ENV_MS;
 	const struct supervisor *s = &p->supervisor;
 	uint64_t now = env_now(p->env);
 
 	if (s->state == WIRE_PROG_STATE_STARTING && program_active(p))
 		check_deadline(p, now);
+	if (s->state == WIRE_PROG_STATE_FAILED && secret_on_trial(p))
+		p->failed_secrets = p->instance.secrets;
 	if (!p->spec.has_fallback || instance_outdated(p) || now < p->startup.propose_ns)
 		return;
 	if (startup_undoing(p))
 		end_trial(p, s->failure);
-	else if (program_serving(p) && now - s->since_ns >= trial_ns && !p->readiness.link.poll)
+	else if (startup_proven(p))
 		end_trial(p, gateway_listening(p->gateway) ? NULL : program_problem(p));
 }

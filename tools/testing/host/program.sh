@@ -141,7 +141,9 @@ wait_until 60 vnodeds_found 0 4
 holds "and is restored beside the original" ctl 0 vnode restore copy backup listen 2000
 is "$(at 2000 'cksum <big' </dev/null)" "$sum" "with its files"
 
-run_ok "programs are deleted" eval 'ctl 0 vnode delete app && ctl 0 vnode delete copy'
+holds "a deleted program comes back" eval 'ctl 0 vnode delete copy && wait_until 60 ctl 0 vnode undelete copy'
+is "$(at 2000 'cksum <big' </dev/null)" "$sum" "with its files and its port"
+run_ok "programs are deleted" eval 'ctl 0 vnode delete app purge && ctl 0 vnode delete copy purge'
 holds "with their mounts and loop devices" wait_until 60 volumes_released
 prints_nothing "and images" find "$g" -name '*.img'
 done_testing

@@ -53,8 +53,16 @@ run_fail_with 'uses this secret' "the secret of a file cannot be deleted" ctl 0 
 run_fail_with 'status 1' "a new program must run as long as a changed one" ctl 0 vnode run c -- sh -c 'sleep 1; false'
 holds "a stopped one needs no secrets" ctl 0 vnode restart a stopped secret A=absent
 ctl 0 vnode restart b secret A=key -- sh -c '[ $A = 1 ] && exec sleep 9999' >/dev/null
-ctl 0 secret set key <<<2 >/dev/null 2>&1
-holds "a repeated 'secret set' reports a failing program" wait_until 60 eval '[[ $(ctl 0 secret set key <<<2 2>&1) == *"does not start"* ]]'
+run_fail_with 'has its previous one again' "a secret that stops its program is undone" ctl 0 secret set key <<<2
+holds "and the program runs again" wait_until 60 program_is 0 b '.state == "running"'
+is "$(ctl 0 secret set key <<<1)" 'secret key unchanged' "with the previous value"
+starts=$(program_field 0 b starts)
+spawn xosctl -r "$g/0/run" secret set key <<<3 &>/dev/null
+setter=$!
+wait_until 60 eval "ctl 0 history last 1 | grep 'secret set'"
+kill -KILL $setter
+wait_until 60 program_is 0 b ".state == \"running\" and .starts > $starts + 1"
+is "$(ctl 0 secret set key <<<1)" 'secret key unchanged' "also if the command is killed"
 for name in idle a b; do ctl 0 vnode delete $name; done
 
 ctl 0 vnode run c -- sleep 9999 >/dev/null

@@ -104,8 +104,8 @@ run_ok "the survivor has the keys, the service and the program" wait_until 120 h
 is "$(on 2 history | grep -A2 ': recover$' | grep -c '3 -> 1')" 1 "the history has the lower replica count once"
 matches "$(on 2 acl show) $(on 2 config get grid.fence-seconds)" 'alice.*86400' "and the permissions and settings"
 matches "$(on 2 -w 2000 export version "$version")" 'grid.replicas: 3.*alice' "an earlier version is exported as it was"
-run_ok "the name of a lost virtual node can be freed" on 2 -w 60000 vnode delete elsewhere
-run_ok "and so can that of the volume" on 2 -w 20000 vnode delete torn
+run_ok "the name of a lost virtual node can be freed" on 2 -w 60000 vnode delete elsewhere force
+run_ok "and so can that of the volume" on 2 -w 20000 vnode delete torn force
 wait_until 60 put 2 three >/dev/null
 
 boot 1

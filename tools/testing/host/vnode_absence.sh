@@ -18,7 +18,7 @@ on_m3=(replicas 1 where 'machine == m3')
 signal() { kill "-$1" "$(<"$g/3/$2")"; } # signal, pid file
 add() { ctl 3 -w 60000 vnode call "$1" add 1; }
 delete() { wait_until 60 try_delete "$1" || bail "$1 cannot be deleted"; }
-try_delete() { ctl 0 vnode delete "$1" &>deleted.out; }
+try_delete() { ctl 0 vnode delete "$1" force &>deleted.out; }
 refused() { # exit status of the client, description
 	if [ "$1" = 0 ] && [ "$(vnode_counter 3 absences_unchecked)" != 0 ]; then
 		skip "$2" "a slow host has delayed the store"

@@ -134,7 +134,7 @@ matches "$? $(<late) $(vnode call slow0 get)" '^2 .*another command has replaced
 # These replicas never receive the request.
 wait_until 60 vnode call slow1 add 7
 signal_majority STOP
-run_fail_with 'deleted, except' "another one is lost in a crash" vnode delete slow1
+run_fail_with 'deleted, except' "another one is lost in a crash" vnode delete slow1 force
 for i in 1 2; do grid kill $i; done
 for i in 1 2; do grid start $i; done
 wait_until 120 ctl 0 key put probe 1

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* secret: values that programs get in their environment, and that no command prints. */
+#include <time.h>
 #include <unistd.h>
 
+#include <common/base/crc32c.h>
+#include <common/base/minmax.h>
 #include <common/base/textfile.h>
 #include <common/secure/pki/authority.h>
 #include <grid/desired/history.h>
+#include <grid/desired/kinds.h>
 #include <vnode/program/secrets.h>
 
 #include "cmd/cmd.h"
@@ -15,6 +19,11 @@
 
 /* Bytes of a value of "xosctl secret". */
 #define SECRET_VALUE_MAX 8192
+
+/* A trial allows this time for a failover, and for differences between the clocks. */
+static constexpr uint64_t TRIAL_MARGIN_S = 600;
+/* The programs have started or failed by then, so their verdict is due within a few seconds. */
+static constexpr int VERDICT_POLLS = 200;
 
 static int take_name(struct args *args, const char **out)
 {
@@ -58,21 +67,37 @@ static int read_value(struct bytes *out)
 			  fail(EXIT_SYNTAX, "standard input is empty; the secret is unchanged");
 }
 
-static bool uses(const struct wire_prog_spec *spec, const char *secret)
-{
-	struct bytes variables = spec->secrets, files = spec->secret_files;
-	struct secret_use use;
+/**
+ * struct users - the programs that a new value restarts
+ * @all: those that are not stopped
+ * @working: of these, the ones that run now, or are trying an earlier change; as in a trial
+ * @seconds: how long any of them may take to start
+ */
+struct users {
+	struct fields all;
+	struct buf working;
+	uint64_t seconds;
+};
 
-	while (secret_use_next(&variables, &use) || secret_use_next(&files, &use)) {
-		if (!strcmp(use.secret, secret))
-			return true;
-	}
-	return false;
+static void add_user(struct users *u, const char *name, const struct wire_prog_spec *spec,
+		     const struct wire_deploy_secret_trial *earlier)
+{
+	struct remote r = { .name = bytes_str(name) };
+
+	fields_add(&u->all, PROGRAM_KIND, name);
+	/* A program that fails already must not keep the secret from being replaced. */
+	if (!secret_trial_awaits(earlier, name) &&
+	    (remote_status(&r) != EXIT_OK ||
+	     (r.status.failures && r.status.state != WIRE_PROG_STATE_RUNNING)))
+		return;
+	buf_append(&u->working, name, strlen(name) + 1);
+	u->seconds = max_u64(u->seconds, spec_stop_timeout(spec) +
+						 SPEC_TRIAL_TIMEOUTS * spec_start_timeout(spec));
 }
 
 /* Find the programs that use the secret, and check that they can start in the state @s. */
 static int find_programs(const struct desired_state *s, const struct desired_change *c,
-			 struct fields *out)
+			 const struct wire_deploy_secret_trial *earlier, struct users *out)
 {
 	struct wire_prog_spec fallback;
 	struct deployed d;
@@ -88,9 +113,9 @@ static int find_programs(const struct desired_state *s, const struct desired_cha
 			return status;
 		if (!d.program)
 			continue;
-		if (!uses(&d.program->spec, c->name) &&
+		if (!program_uses_secret(&d.program->spec, c->name) &&
 		    (!c->remove || wire_prog_spec_decode(d.program->spec.fallback, &fallback) ||
-		     !uses(&fallback, c->name)))
+		     !program_uses_secret(&fallback, c->name)))
 			continue;
 		if (c->remove)
 			return fail(EXIT_REFUSED,
@@ -98,19 +123,50 @@ static int find_programs(const struct desired_state *s, const struct desired_cha
 		if (program_check_secrets(s, d.program))
 			return EXIT_REFUSED;
 		if (!d.program->spec.stopped)
-			fields_add(out, d.kind, e->name);
+			add_user(out, e->name, &d.program->spec, earlier);
 	}
 	failure_options.context = NULL;
 	return EXIT_OK;
+}
+
+/* An earlier trial ends, but its previous value is the last that is known to work. */
+static struct desired_change trial_change(const struct desired_change *c, struct bytes previous,
+					  const struct users *users)
+{
+	const struct wire_deploy_secret_trial t = {
+		.previous = previous,
+		.tried = crc32c(0, c->value.data, c->value.len),
+		.until = (uint64_t)time(NULL) + users->seconds + TRIAL_MARGIN_S,
+		.programs = buf_bytes(&users->working),
+	};
+	struct buf b = scratch_buf(DESIRED_VALUE_MAX);
+	bool tried = t.programs.len && !bytes_eq(previous, c->value) &&
+		     !wire_set_encode(&wire_deploy_secret_trial_set, &t, &b);
+
+	return (struct desired_change){ .kind = DESIRED_SECRET_TRIAL,
+					.name = c->name,
+					.value = tried ? buf_bytes(&b) : bytes_of(NULL, 0),
+					.remove = !tried };
+}
+
+/* Return: whether the secret still has the new value once its trial has ended, as far as is known. */
+static bool await_verdict(const struct desired_change *c)
+{
+	const struct desired_state *state;
+
+	for (int i = 0; i < VERDICT_POLLS && !desired_read_latest(&state); i++, usleep(POLL_US)) {
+		if (!desired_find(state, DESIRED_SECRET_TRIAL, c->name))
+			return !desired_change_alters(c, desired_find(state, c->kind, c->name));
+	}
+	return true;
 }
 
 static int await_programs(const struct fields *programs)
 {
 	int status = EXIT_OK;
 
-	failure_options.context = "the secret is stored";
 	print_mute(true);
-	for (uint32_t i = 0; i < programs->n; i++) {
+	for (uint32_t i = 0; i < programs->n && status != EXIT_REFUSED; i++) {
 		struct remote r = { .name = bytes_str(programs->v[i].value) };
 
 		status = program_await(&r, 1) ?: status;
@@ -119,11 +175,28 @@ static int await_programs(const struct fields *programs)
 	return status;
 }
 
+static int await_change(const struct desired_change *c, bool tried, const struct fields *programs)
+{
+	int status;
+
+	failure_options.context = tried ? "with the new value" : "the secret is stored";
+	status = await_programs(programs);
+	failure_options.context = NULL;
+	if (!tried || await_verdict(c))
+		return status;
+	return fail(
+		EXIT_REFUSED,
+		"a program does not start with the new value, so the secret has its previous one again; "
+		"to replace it anyway, stop that program first");
+}
+
 static int change(struct args *args, bool remove)
 {
-	struct desired_change c = { .kind = DESIRED_SECRET_VALUE, .remove = remove };
+	struct desired_change c = { .kind = DESIRED_SECRET_VALUE, .remove = remove }, all[2];
 	int status = take_name(args, &c.name) ?: (remove ? EXIT_OK : read_value(&c.value));
-	struct fields programs = { .n = 0 };
+	struct users users = { .working = scratch_buf(WIRE_DEPLOY_SECRET_TRIAL_PROGRAMS_LEN_MAX) };
+	const struct fields *programs = &users.all;
+	struct wire_deploy_secret_trial earlier;
 	const struct desired_state *state;
 	const struct desired_entry *e;
 	uint64_t version;
@@ -137,11 +210,15 @@ static int change(struct args *args, bool remove)
 		return fail(EXIT_REFUSED, "there is no secret '%s'; see \"xosctl secret list\"",
 			    c.name);
 	changes = desired_change_alters(&c, e);
+	if (!secret_trial_find(state, c.name, (uint64_t)time(NULL) * ENV_SEC, &earlier))
+		earlier = (struct wire_deploy_secret_trial){ .previous = e ? e->value : c.value };
 	if (e)
 		status = changes_preview(state, (struct changes){ &c, 1 }, &state) ?:
-				 find_programs(state, &c, &programs);
-	status = status ?: desired_write(&c, 1, &version);
-	status = status ?: desired_await(version) ?: await_programs(&programs);
+				 find_programs(state, &c, &earlier, &users);
+	all[0] = c;
+	all[1] = trial_change(&c, earlier.previous, &users);
+	status = status ?: desired_write(all, 2, &version);
+	status = status ?: desired_await(version) ?: await_change(&c, !all[1].remove, programs);
 	if (status != EXIT_OK)
 		return status;
 	print_open_object(NULL);
@@ -149,8 +226,8 @@ static int change(struct args *args, bool remove)
 	print_bool(PRINT_JSON, "changed", NULL, changes);
 	print_text(" %s\n", changes ? history_verb(e, !remove) : "unchanged");
 	print_open_array("restarted");
-	for (uint32_t i = 0; changes && i < programs.n; i++)
-		print_string(PRINT_ANY, NULL, "program %s restarted\n", programs.v[i].value);
+	for (uint32_t i = 0; changes && i < programs->n; i++)
+		print_string(PRINT_ANY, NULL, "program %s restarted\n", programs->v[i].value);
 	print_close_array();
 	print_close_object();
 	return EXIT_OK;

@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Delete a virtual node, but no later one that another command has created under its name. */
+/*
+ * Delete a virtual node, but no later one that another command has created under its name. Bring a
+ * deleted one back, or purge it.
+ */
 #include "deploy.h"
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
 
 #include <grid/desired/vnode_spec.h>
 
@@ -12,6 +17,8 @@
 
 /* A deletion must also work while the store is unavailable. */
 #define IDENTIFY_MS 2000
+/* More than the tombstones of the grid and the replicas of one machine. */
+#define DELETED_MAX 2048
 
 /* The virtual node that the running command is about. @group is 0 if it is unknown or @absent. */
 static struct {
@@ -68,7 +75,12 @@ static int request_deletion(struct client *c, struct wire_vctl_delete m)
 int vnode_discard(struct bytes name, bool only_group, uint64_t group)
 {
 	const struct wire_vctl_delete m = {
-		.name = name, .everywhere = true, .group = group, .has_group = only_group
+		.name = name,
+		.everywhere = true,
+		.group = group,
+		.has_group = only_group,
+		.force = true,
+		.purge = true,
 	};
 	struct client *c;
 	int status = agent_open(AGENT_VNODED, &c);
@@ -76,15 +88,24 @@ int vnode_discard(struct bytes name, bool only_group, uint64_t group)
 	return status ?: agent_verdict(c, request_deletion(c, m));
 }
 
-int vnode_delete(struct bytes name, bool everywhere)
+int vnode_delete(struct bytes name, struct args *args)
 {
-	const struct wire_vctl_delete m = { .name = name,
-					    .everywhere = everywhere,
-					    .group = target.group,
-					    .has_group = target.group || target.absent };
+	struct wire_vctl_delete m = { .name = name,
+				      .everywhere = !args_match(args, "here"),
+				      .group = target.group,
+				      .has_group = target.group || target.absent };
 	struct client *c;
-	int err, status = agent_open(AGENT_VNODED, &c);
+	int err, status;
 
+	for (;;) {
+		if (m.everywhere && args_match(args, "force"))
+			m.force = true;
+		else if (args_match(args, "purge"))
+			m.purge = true;
+		else
+			break;
+	}
+	status = args_end(args) ?: agent_open(AGENT_VNODED, &c);
 	memset(&target, 0, sizeof(target));
 	if (status != EXIT_OK)
 		return status;
@@ -96,4 +117,104 @@ int vnode_delete(struct bytes name, bool everywhere)
 			"%s, so nothing was deleted; to delete the new one, repeat the command on a machine that has a replica of it",
 			c->text);
 	return agent_verdict(c, err);
+}
+
+static int print_deleted(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_deploy_deleted m;
+	char text[32];
+	struct tm tm;
+	time_t until;
+
+	if (wire_deploy_deleted_decode(msg, &m))
+		return -EPROTO;
+	until = (time_t)(m.time + WIRE_DEPLOY_KEPT_SECONDS);
+	print_open_object(NULL);
+	print_bytes(PRINT_ANY, "name", "%s", m.name);
+	snprintf(text, sizeof(text), "%016llx", (unsigned long long)m.group);
+	print_string(PRINT_ANY, "group", "  group %s", text);
+	if (localtime_r(&until, &tm) && strftime(text, sizeof(text), "%F %T", &tm))
+		print_text("  kept until %s", text);
+	print_uint(PRINT_JSON, "deleted", NULL, m.time);
+	print_uint(PRINT_JSON, "kept-until", NULL, (uint64_t)until);
+	print_close_object();
+	print_nl();
+	return 0;
+}
+
+int vnode_deleted_cmd(struct args *args)
+{
+	int status = args_end(args);
+
+	if (status != EXIT_OK)
+		return status;
+	print_open_array(NULL);
+	status = AGENT_REQUEST(AGENT_VNODED, deploy_list_deleted, print_deleted, NULL);
+	print_close_array();
+	return status;
+}
+
+static int request_undeletion(struct bytes name, uint64_t group, bool purge)
+{
+	struct client *c;
+
+	return vnode_open_patient(&c) ?:
+		       AGENT_REQUEST(AGENT_VNODED, deploy_undelete, NULL, NULL, .name = name,
+				     .group = group, .has_group = group, .purge = purge);
+}
+
+/* *@out is 0 without the keyword. */
+static int take_group(struct args *args, uint64_t *out)
+{
+	const char *text;
+	char *end;
+
+	*out = 0;
+	if (!args_match(args, "group"))
+		return args_end(args);
+	text = args_next(args) ?: "";
+	*out = strtoull(text, &end, 16);
+	if (!*out || *end)
+		return fail(EXIT_SYNTAX, "group: a number of \"xosctl vnode deleted\" is expected");
+	return args_end(args);
+}
+
+int vnode_undelete(struct bytes name, struct args *args)
+{
+	uint64_t group;
+
+	return take_group(args, &group) ?: request_undeletion(name, group, false);
+}
+
+/* The deleted groups that had @name, as an array in @groups. */
+struct namesakes {
+	struct bytes name;
+	struct buf groups;
+};
+
+static int take_namesake(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_deploy_deleted m;
+	struct namesakes *all = ctx;
+
+	if (wire_deploy_deleted_decode(msg, &m))
+		return -EPROTO;
+	return bytes_eq(m.name, all->name) ? buf_append(&all->groups, &m.group, sizeof(m.group)) :
+					     0;
+}
+
+int vnode_purge(struct bytes name, struct args *args)
+{
+	static uint64_t groups[DELETED_MAX];
+	struct namesakes all = { name, buf_of(groups, sizeof(groups)) };
+	uint64_t group;
+	int status = take_group(args, &group);
+
+	if (status == EXIT_OK && !group)
+		status = AGENT_REQUEST(AGENT_VNODED, deploy_list_deleted, take_namesake, &all);
+	if (status == EXIT_OK && !all.groups.len)
+		return request_undeletion(name, group, true);
+	for (size_t i = 0; i < all.groups.len / sizeof(*groups) && status == EXIT_OK; i++)
+		status = request_undeletion(name, groups[i], true);
+	return status;
 }

@@ -51,8 +51,11 @@ int vnode_await_start(struct bytes name);
 /* Record which group has @name now. Prints nothing. */
 void vnode_identify(const char *name);
 /* Delete the local replica or all. After vnode_identify(), refuse if another group has taken the name. */
-int vnode_delete(struct bytes name, bool everywhere);
-/* Delete all its replicas. With @only_group, refuse if its group is not @group. */
+int vnode_delete(struct bytes name, struct args *args);
+int vnode_deleted_cmd(struct args *args);
+int vnode_undelete(struct bytes name, struct args *args);
+int vnode_purge(struct bytes name, struct args *args);
+/* Erase all its replicas, also without a majority. With @only_group, refuse if its group is not @group. */
 int vnode_discard(struct bytes name, bool only_group, uint64_t group);
 
 /* Return: false if the next word is neither "replicas" nor "where". */

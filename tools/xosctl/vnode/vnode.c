@@ -219,15 +219,23 @@ static int place_cmd(struct args *args)
 
 static int delete_cmd(struct args *args)
 {
-	bool everywhere = true;
 	struct bytes name;
-	int status = take_name(args, &name);
 
-	if (status == EXIT_OK) {
-		everywhere = !args_match(args, "here");
-		status = args_end(args);
-	}
-	return status ?: vnode_delete(name, everywhere);
+	return take_name(args, &name) ?: vnode_delete(name, args);
+}
+
+static int undelete_cmd(struct args *args)
+{
+	struct bytes name;
+
+	return take_name(args, &name) ?: vnode_undelete(name, args);
+}
+
+static int purge_cmd(struct args *args)
+{
+	struct bytes name;
+
+	return take_name(args, &name) ?: vnode_purge(name, args);
 }
 
 /* What the service said goes out as it is; how it went is the exit status. */
@@ -658,8 +666,11 @@ static const struct command vnode_commands[] = {
 	{ "monitor", "", "the replicas here, then every change, until interrupted; -t for times",
 	  monitor_cmd },
 	{ "counters", "", "counters of vnoded; -s -s for those that are 0, too", counters_cmd },
-	{ "delete", "NAME [ here ]", "permanently delete all its replicas, or only the local one",
-	  delete_cmd },
+	{ "delete", "NAME [ here | force ] [ purge ]",
+	  "stop it and keep its data for three days, or erase only the local replica", delete_cmd },
+	{ "deleted", "", "the virtual nodes that can be brought back", vnode_deleted_cmd },
+	{ "undelete", "NAME [ group NUMBER ]", "bring a deleted one back", undelete_cmd },
+	{ "purge", "NAME [ group NUMBER ]", "erase the data of a deleted one now", purge_cmd },
 	{ "entropy", "NAME fixed|fresh",
 	  "give start the same random bytes each time, or new ones (policy hot)", entropy_cmd },
 	{ 0 },

@@ -273,7 +273,7 @@ static int replace(struct vnode_restore *r)
 		return fail(
 			status,
 			"cannot save the present state, so nothing was changed. If another command "
-			"is restoring it, wait for that; otherwise, to discard it, run \"xosctl vnode delete %.*s\" first",
+			"is restoring it, wait for that; otherwise, to discard it, run \"xosctl vnode delete %.*s force\" first",
 			(int)r->name.len, r->name.data);
 	}
 	/* Again, because the confirmation and the backup take time. */

@@ -4,11 +4,12 @@
 #include <errno.h>
 #include <stdio.h>
 
+#include <common/base/assert.h>
 #include <common/base/minmax.h>
 #include <common/base/mutant.h>
 #include <grid/desired/maintenance.h>
 
-#define TOMBSTONE_KIND "vnode-ended"
+static constexpr size_t ENTRY_SIZE = 2 * WIRE_DEPLOY_WHERE_MAX;
 
 void string_set(char *to, size_t size, struct bytes from)
 {
@@ -30,17 +31,48 @@ bool listing_foreign(const struct desired *d, uint64_t origin)
 	return origin && origin != desired_current(d)->origin;
 }
 
-enum registry_fate listing_fate(const struct desired *d, uint64_t group)
+static const struct desired_entry *tombstone_find(const struct desired *d, uint64_t group,
+						  struct wire_deploy_tombstone *out)
 {
 	char name[GROUP_DIGITS + 1];
 	const struct desired_entry *e =
 		desired_find(desired_current(d), TOMBSTONE_KIND, tombstone_name(group, name));
+
+	if (!e || wire_set_decode(&wire_deploy_tombstone_set, e->value, out) ||
+	    listing_foreign(d, out->origin))
+		return NULL;
+	return e;
+}
+
+enum registry_fate listing_fate(const struct desired *d, uint64_t group)
+{
 	struct wire_deploy_tombstone m;
 
-	if (!e || wire_set_decode(&wire_deploy_tombstone_set, e->value, &m) ||
-	    listing_foreign(d, m.origin))
+	if (!tombstone_find(d, group, &m))
 		return REGISTRY_LIVE;
 	return m.superseded ? REGISTRY_SUPERSEDED : REGISTRY_DELETED;
+}
+
+/* The members get no machines, which the leader looks up again. */
+bool listing_find_deleted(const struct desired *d, uint64_t group, struct listing *out)
+{
+	struct wire_deploy_tombstone m;
+	const struct desired_entry *e = tombstone_find(d, group, &m);
+	struct wire_deploy_member member;
+	size_t pos = 0;
+
+	if (!e || !m.has_kept)
+		return false;
+	*out = (struct listing){ .version = e->version,
+				 .group = group,
+				 .deleted_s = m.kept.time,
+				 .replicas = m.kept.entry.replicas,
+				 .moving = m.kept.entry.moving };
+	string_set(out->name, sizeof(out->name), m.kept.name);
+	string_set(out->where, sizeof(out->where), m.kept.entry.where);
+	while (wire_deploy_member_list_next(&m.kept.entry.members, &pos, &member))
+		out->members[out->n++].addr = member.addr;
+	return true;
 }
 
 bool listing_find(const struct desired *d, struct bytes name, struct listing *out)
@@ -93,18 +125,9 @@ const char *listing_name(const struct desired *d, uint64_t group)
 	return "";
 }
 
-static int encode(const struct desired *d, const struct listing *l, struct buf *out)
+static struct wire_deploy_entry entry_of(const struct desired *d, const struct listing *l,
+					 struct wire_deploy_member members[WIRE_VN_MEMBERS_MAX])
 {
-	struct wire_deploy_member members[WIRE_VN_MEMBERS_MAX];
-	const struct wire_deploy_entry m = { .group = l->group,
-					     .origin = desired_current(d)->origin,
-					     .members = { .v = members, .n = l->n },
-					     .replicas = l->replicas,
-					     .where = bytes_str(l->where),
-					     .moving = l->moving,
-					     .creator = l->creator,
-					     .follows_spec = true };
-
 	for (uint32_t i = 0; i < l->n; i++) {
 		const struct listing_member *from = &l->members[i];
 
@@ -113,7 +136,43 @@ static int encode(const struct desired *d, const struct listing *l, struct buf *
 							  .in_roster = from->in_roster,
 							  .has_in_roster = from->checked };
 	}
+	return (struct wire_deploy_entry){ .group = l->group,
+					   .origin = desired_current(d)->origin,
+					   .members = { .v = members, .n = l->n },
+					   .replicas = l->replicas,
+					   .where = bytes_str(l->where),
+					   .moving = l->moving,
+					   .creator = l->creator,
+					   .follows_spec = true };
+}
+
+static int encode(const struct desired *d, const struct listing *l, struct buf *out)
+{
+	struct wire_deploy_member members[WIRE_VN_MEMBERS_MAX];
+	const struct wire_deploy_entry m = entry_of(d, l, members);
+
 	return wire_set_encode(&wire_deploy_entry_set, &m, out);
+}
+
+/* A tombstone to store. @kept may be NULL. */
+struct ending {
+	uint64_t group;
+	bool superseded;
+	const struct listing *kept;
+};
+
+static int encode_tombstone(const struct desired *d, struct ending end, struct buf *out)
+{
+	struct wire_deploy_tombstone m = { .origin = desired_current(d)->origin,
+					   .superseded = end.superseded,
+					   .has_kept = end.kept };
+	struct wire_deploy_member members[WIRE_VN_MEMBERS_MAX];
+
+	if (end.kept)
+		m.kept = (struct wire_deploy_kept){ .name = bytes_str(end.kept->name),
+						    .time = end.kept->deleted_s,
+						    .entry = entry_of(d, end.kept, members) };
+	return wire_set_encode(&wire_deploy_tombstone_set, &m, out);
 }
 
 static const struct desired_entry *surplus_tombstone(const struct desired *d)
@@ -156,12 +215,10 @@ static uint32_t expect_undrained(const struct listing *l, struct desired_change 
 }
 
 static int update(struct desired *d, struct desired_update *u, const struct listing *l,
-		  uint64_t ended, bool undrained)
+		  struct ending end, bool undrained)
 {
-	const struct wire_deploy_tombstone m = { .origin = desired_current(d)->origin,
-						 .superseded = l && l->group };
-	const struct desired_entry *surplus = ended ? surplus_tombstone(d) : NULL;
-	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX], tombstone_memory[64];
+	const struct desired_entry *surplus = end.group ? surplus_tombstone(d) : NULL;
+	uint8_t entry_memory[ENTRY_SIZE], tombstone_memory[ENTRY_SIZE + 256];
 	struct buf tombstone = buf_of(tombstone_memory, sizeof(tombstone_memory));
 	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
 	struct desired_change changes[4 + 2 * WIRE_VN_MEMBERS_MAX];
@@ -169,8 +226,7 @@ static int update(struct desired *d, struct desired_update *u, const struct list
 	uint32_t n = l && undrained ? expect_undrained(l, changes) : 0;
 	char group[GROUP_DIGITS + 1];
 
-	if ((l && l->group && encode(d, l, &entry)) ||
-	    wire_set_encode(&wire_deploy_tombstone_set, &m, &tombstone))
+	if ((l && l->group && encode(d, l, &entry)) || encode_tombstone(d, end, &tombstone))
 		return -EINVAL;
 	if (l)
 		changes[n++] = (struct desired_change){ .kind = VNODE_KIND,
@@ -185,10 +241,14 @@ static int update(struct desired *d, struct desired_update *u, const struct list
 		memcpy(spec.where, l->where, sizeof(spec.where));
 		changes[n++] = vnode_spec_change(desired_current(d), l->name, &spec, spec_memory);
 	}
-	if (ended)
+	if (end.group)
 		changes[n++] = (struct desired_change){ .kind = TOMBSTONE_KIND,
-							.name = tombstone_name(ended, group),
+							.name = tombstone_name(end.group, group),
 							.value = buf_bytes(&tombstone) };
+	else if (l && l->deleted_s)
+		changes[n++] = (struct desired_change){ .kind = TOMBSTONE_KIND,
+							.name = tombstone_name(l->group, group),
+							.remove = true };
 	if (surplus && strcmp(surplus->name, group))
 		changes[n++] = (struct desired_change){ .kind = TOMBSTONE_KIND,
 							.name = surplus->name,
@@ -197,14 +257,38 @@ static int update(struct desired *d, struct desired_update *u, const struct list
 }
 
 int listing_update(struct desired *d, struct desired_update *u, const struct listing *l,
-		   uint64_t ended)
+		   uint64_t superseded)
 {
-	return update(d, u, l, ended, false);
+	return update(d, u, l, (struct ending){ superseded, true, NULL }, false);
+}
+
+int listing_delete(struct desired *d, struct desired_update *u, const struct listing *l,
+		   const struct listing *gone)
+{
+	xassert(gone->group && (!l || !l->group));
+	return update(d, u, l, (struct ending){ gone->group, false, gone->deleted_s ? gone : NULL },
+		      false);
+}
+
+int listing_purge(struct desired *d, struct desired_update *u, const struct listing *gone)
+{
+	uint8_t memory[64];
+	struct buf tombstone = buf_of(memory, sizeof(memory));
+	char group[GROUP_DIGITS + 1];
+	struct desired_change change = { .kind = TOMBSTONE_KIND,
+					 .name = tombstone_name(gone->group, group),
+					 .conditional = true,
+					 .expected = gone->version };
+
+	if (encode_tombstone(d, (struct ending){ .group = gone->group }, &tombstone))
+		return -EINVAL;
+	change.value = buf_bytes(&tombstone);
+	return desired_update(d, u, &change, 1);
 }
 
 int listing_deploy(struct desired *d, struct desired_update *u, const struct listing *l)
 {
-	return update(d, u, l, 0, !MUTANT(deploy_ignores_drain));
+	return update(d, u, l, (struct ending){ .group = 0 }, !MUTANT(deploy_ignores_drain));
 }
 
 bool listing_drained(const struct desired *d, const struct listing *l)
@@ -219,7 +303,7 @@ bool listing_drained(const struct desired *d, const struct listing *l)
 int listing_observe(struct desired *d, struct desired_update *u, const struct listing *l,
 		    bool guarded)
 {
-	uint8_t entry_memory[2 * WIRE_DEPLOY_WHERE_MAX];
+	uint8_t entry_memory[ENTRY_SIZE];
 	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
 	struct desired_change changes[2] = {
 		{ .kind = VNODE_KIND, .name = l->name, .conditional = true, .expected = l->version }

@@ -8,6 +8,8 @@
 
 #include "reconcile.h"
 
+#define TOMBSTONE_KIND "vnode-ended"
+
 /* Beyond this the oldest tombstone is dropped, and a replica that returns has to be deleted by hand. */
 #define REGISTRY_TOMBSTONES_MAX 1024
 
@@ -21,7 +23,8 @@ struct listing_member {
 /*
  * A decoded deploy-entry. @version is that of the entry, or 0 if the name has none. @ended: the
  * entry names a group that has a tombstone. @replicas and @where are those of the vnode_spec;
- * @outdated: the two entries differ in them.
+ * @outdated: the two entries differ in them. @deleted_s is when a deleted virtual node was deleted;
+ * storing such a listing removes its tombstone.
  */
 struct listing {
 	char name[WIRE_VN_NAME_MAX + 1];
@@ -30,6 +33,7 @@ struct listing {
 	bool outdated;
 	uint64_t group;
 	uint64_t origin;
+	uint64_t deleted_s;
 	uint32_t replicas;
 	char where[WIRE_DEPLOY_WHERE_MAX + 1];
 	bool moving;
@@ -48,18 +52,29 @@ const char *listing_name(const struct desired *d, uint64_t group);
 /* Was an entry with this origin restored from the backup of another grid? */
 bool listing_foreign(const struct desired *d, uint64_t origin);
 enum registry_fate listing_fate(const struct desired *d, uint64_t group);
+/* Return: true if the tombstone of @group keeps its replicas. @out->version is the tombstone's. */
+bool listing_find_deleted(const struct desired *d, uint64_t group, struct listing *out);
 
 /**
- * listing_update() - change an entry and its vnode_spec, and end a group, atomically
+ * listing_update() - change an entry and its vnode_spec, and supersede a group, atomically
  * @d: the agent's copy of the desired state
  * @u: as for desired_update()
- * @l: replaces the entry of version @l->version, or removes it if @l->group is 0; may be NULL
- * @ended: gets a tombstone, unless it is 0. It is superseded if @l has a group, otherwise deleted
+ * @l: replaces the entry of version @l->version, or removes it if @l->group is 0
+ * @superseded: gets a tombstone, unless it is 0
  *
  * Return: as desired_update().
  */
 int listing_update(struct desired *d, struct desired_update *u, const struct listing *l,
-		   uint64_t ended);
+		   uint64_t superseded);
+
+/*
+ * Give the group of @gone a tombstone, which keeps its replicas if @gone->deleted_s is set. Also remove
+ * the entry @l, unless it is NULL.
+ */
+int listing_delete(struct desired *d, struct desired_update *u, const struct listing *l,
+		   const struct listing *gone);
+/* Have the replicas erased, unless the tombstone has changed since listing_find_deleted() gave @gone. */
+int listing_purge(struct desired *d, struct desired_update *u, const struct listing *gone);
 
 /*
  * As listing_update(), for a new group whose machines were selected. It fails if one of them is

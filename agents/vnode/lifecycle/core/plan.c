@@ -145,6 +145,12 @@ enum plan_claim plan_claim(uint32_t voters, uint32_t silent, bool recovery)
 	return recovery && silent < voters ? PLAN_SUPERSEDE : PLAN_REFUSE;
 }
 
+bool plan_may_delete(uint32_t voters, uint32_t silent)
+{
+	xassert(silent <= voters);
+	return !silent || 2 * silent < voters;
+}
+
 const char *plan_drain_obstacle(const struct order_info *info, uint32_t successors)
 {
 	uint32_t voters = order_count(&info->members, ORDER_VOTER);

@@ -63,6 +63,9 @@ enum plan_claim { PLAN_TAKE, PLAN_SUPERSEDE, PLAN_REFUSE };
 /* @silent of the registered @voters have not responded. @recovery: the new group has data. */
 enum plan_claim plan_claim(uint32_t voters, uint32_t silent, bool recovery);
 
+/* Can a deletion stop the group, if @silent of its @voters do not respond? No voters need no majority. */
+bool plan_may_delete(uint32_t voters, uint32_t silent);
+
 /*
  * What keeps the drained machine of a replica from stopping, as the end of a sentence; or NULL.
  * @successors: the other voters that have caught up, on machines that are not drained.
