@@ -9,16 +9,11 @@
 #define FAR    2
 #define RTT_NS (80 * ENV_MS)
 
-static void start_upgraded(uint32_t nodes)
-{
-	start(nodes);
-}
-
 /* Afterwards each node has measured its round trips. */
 static void start_distant(void)
 {
 	script.g->ops_max = 128;
-	start_upgraded(3);
+	start(3);
 	bulk_write(0, 200, "old");
 	script.g->peer[FAR].distance_ns = RTT_NS / 2;
 	pass(5 * ENV_SEC);
@@ -80,7 +75,7 @@ static void start_apart(uint64_t rtt_ns)
 {
 	script.g->ops_max = 128;
 	script.g->configure = short_retention;
-	start_upgraded(3);
+	start(3);
 	for (uint32_t i = 0; i < 3; i++) {
 		bulk_write(i, 200, "old");
 		script.g->peer[i].distance_ns = rtt_ns / 4;
@@ -400,7 +395,7 @@ static void test_forwarding_needs_no_other_range(void **state)
 	uint64_t served = 0;
 	const char *key;
 
-	start_upgraded(6);
+	start(6);
 	pass(15 * ENV_SEC);
 	for (uint32_t i = 0; i < 6; i++) {
 		if (!owns_ids(i))

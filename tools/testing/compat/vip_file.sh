@@ -103,6 +103,11 @@ run_fail_with 'web-m2 has that address' "so is a second name" on m2 member add o
 run_ok "it is added again" on m2 member add web-m3 vip $vip addr 192.0.2.13 weight 2
 must "and joins" eventually all_alive m3
 is "$(members m3)" "${expected/1 draining/2 active}" "with its new weight"
+must "it is deleted with that weight" on m2 member del web-m3 vip $vip
+must "and leaves" eventually unknown m3
+run_ok "its machine is added" on m2 member add m3 vip $vip weight 5
+must "and joins" eventually all_alive m3
+matches "$(members m3)" '(^|, )m3 5 active' "without the name and the weight of the deleted member"
 
 must "the vip is deleted" on m1 vip del $vip
 must "the next hop is given up" eventually unheld

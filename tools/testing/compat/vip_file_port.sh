@@ -22,7 +22,7 @@ use() { # version
 	PATH=${build[$1]}/bin:$PATH
 	handoffd=${build[$1]}/selftests/handoffd_nft
 }
-groups() { on "$1" -j member show | jq -r 'map(.vip) | unique | join(" ")'; } # machine
+groups() { on "$1" -j member show | jq -nr 'input | map(.vip) | unique | join(" ")' || echo unknown; } # machine
 has_groups() { [ "$(groups "$1")" = "$2" ]; } # machine, vips
 shown() { on m1 -j vip show | jq_true -r ".[] | select(.vip == \"$vip\") | $1"; } # filter
 all_imported() { on m1 -j vip show | jq_true 'length > 0 and all(.machines and .announced)'; }
@@ -67,5 +67,6 @@ run_ok "the exported grid file is changed and applied" on m1 apply grid.yaml
 is "$(shown '.["drain-deadline"]') $(groups m1)" "40 $vip" "which changes the vip and opens nothing"
 run_ok "it is deleted too" on m1 vip del $vip
 run_ok "and its group ends" eventually has_groups m1 ''
+run_fail_with 'only an import' "the grid file does not bring it back as a vip of all ports" on m1 apply grid.yaml
 [ "$_failed" -eq 0 ] || lan_logs
 done_testing

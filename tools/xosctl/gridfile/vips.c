@@ -223,6 +223,14 @@ static struct edit *edit_new(const struct plan *p, const struct xos_addr *addr, 
 	return e;
 }
 
+/* As an export names it: in the key of the vip, and again under "port". */
+static bool is_one_port(const struct doc *t, uint16_t port)
+{
+	const struct doc *ports = doc_find(t, "port");
+
+	return ports && ports->type == DOC_MAP && doc_find(ports, scratch_printf("%u", port));
+}
+
 static int plan_vip(struct plan *p, const struct doc *t)
 {
 	char *name = scratch_text(bytes_str(t->key));
@@ -235,6 +243,12 @@ static int plan_vip(struct plan *p, const struct doc *t)
 		return status;
 	e = edit_new(p, &addr, EDIT_ADD);
 	status = plan_name(p, VIP_KIND, e->vip.name);
+	if (status == EXIT_OK && !e->vip.addr.port && is_one_port(t, addr.port))
+		return fail(
+			EXIT_REFUSED,
+			"only an import from handoffd.conf creates a vip of one port; write %s for a vip of the "
+			"whole address, which also opens the members' other ports",
+			e->vip.name);
 	if (status == EXIT_OK && addr.port && !(e->vip.addr.port && doc_find(t, "port")))
 		status = take_port(p, e, scratch_printf("%u", addr.port));
 	return status ?: take_spec(p, e, t) ?: check_vip(p, e) ?: add_steps(p, e);

@@ -146,6 +146,13 @@ static int del_machine(struct grid_vip *v, const struct member_request *r)
 	return EXIT_OK;
 }
 
+/* The planner would give its name and its settings to a machine that is added at that address. */
+static bool has_left(const struct grid_vip *v, const struct wire_vip_override *o)
+{
+	return o->has_addr && !vip_spec_allows(&v->spec, o->name, &o->addr) &&
+	       !grid_vip_member(v, o->name);
+}
+
 static int set_override(struct grid_vip *v, const struct member_request *r)
 {
 	const struct wire_vip_member *m = grid_vip_member(v, bytes_str(r->name));
@@ -154,7 +161,8 @@ static int set_override(struct grid_vip *v, const struct member_request *r)
 	uint32_t n = 0;
 
 	for (uint32_t i = 0; i < s->overrides_n; i++) {
-		if (!bytes_eq(s->overrides[i].name, o.name))
+		if (!bytes_eq(s->overrides[i].name, o.name) &&
+		    (r->verb != MEMBER_ADD || !has_left(v, &s->overrides[i])))
 			s->overrides[n++] = s->overrides[i];
 	}
 	if (r->verb != MEMBER_ADD && n == s->overrides_n && !m)
