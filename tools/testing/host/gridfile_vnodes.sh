@@ -28,10 +28,13 @@ programs:
     from: initial
     size: 32M
     port: 80
-    env: {MODE: 022, TEXT: "a: \"b\"\n", PASSWORD: {secret: db}}
+    env: {MODE: 022, TEXT: "a: \"b\"\n", PLAIN: '\$\${A}:\$\$PATH:\$6\$s\$AB/c', PASSWORD: {secret: db}}
 EOF
 run_fail_with "yaml:4: there is no secret 'db'" "a missing secret is named" ctl 0 apply site/grid.yaml
 ctl 1 secret set db <<<first-value >/dev/null
+for value in '${DB}' 'x://u:${DB:-a}@h' '/bin:$PATH'; do
+	run_fail_with 'MODE refers to a variable.*secret.*\$\$' "the value $value is refused" edited apply "s|022|'$value'|"
+done
 run_fail_with 'absent: No such file' "so is a missing directory" edited apply s/initial/absent/
 run_fail_with "yaml:4: there is no user" "an unknown user" edited apply '$a\    user: absent'
 run_fail_with "yaml:4: .*is in use" "a taken port" edited apply "\$a\    listen: $(ctl 0 -j status | jq -r '.addr | split(":")[-1]')"
@@ -64,6 +67,7 @@ prints_nothing "without 'listen', no port is open" ss -Hltn 'sport < 1024'
 matches "$(edited apply '$a\    listen: 900')" 'app \(restarts\).*listen: off -> 900' "a change names its restart"
 is "$(inside 'echo $MODE $PASSWORD $(cat greeting); echo kept >note')" "022 first-value hello" \
 	"the program has its variables, its secret and its files"
+is "$(inside 'echo "$PLAIN"')" '${A}:$PATH:$6$s$AB/c' "an escaped reference and a password hash are text"
 first=$(ctl 2 -j history last 1 | jq '.[0].version')
 rm -r site/initial
 is "$(ctl 2 apply site/grid.yaml)" "No changes." "omitting 'listen' changes nothing, and 'from' is not needed again"

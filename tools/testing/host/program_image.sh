@@ -50,7 +50,20 @@ run_fail_with 'ports 80,81; choose' "publishing one of several ports" try ./imag
 cp -r images damaged
 printf XXXX | dd of="$(find damaged -size +100k)" bs=1 seek=9999 conv=notrunc status=none
 run_fail_with 'cannot copy the image' "and a damaged layer" try oci:damaged:1
+export GNUPGHOME=$PWD/gpg
+mkdir -pm 700 gpg "$skopeo_conf/registries.d"
+gpg -q --batch --passphrase '' --quick-gen-key signer ed25519 && gpg --export >signer.gpg
+echo "default-docker: {sigstore: 'file://$PWD/signatures'}" >"$skopeo_conf/registries.d/test.yaml"
+image_push 1 signed:test --sign-by signer
+image_push 1 signed:release
+gpgconf --kill all
+jq -n --arg keyPath "$PWD/signer.gpg" '{default: [{type: "signedBy", keyType: "GPGKeys", $keyPath}]}' >"$skopeo_conf/policy.json"
+run_fail_with 'not accepted' "nor does a signature for another tag count" try $registry/signed:release
 run_fail "they create nothing" ctl 0 vnode status other
+holds "the signed tag is admitted" try $registry/signed:test size 32M stopped
+run_fail_with 'not accepted' "but not the other one for the same image" ctl 0 vnode restart other image $registry/signed:release
+ctl 0 vnode delete other purge
+rm "$skopeo_conf/policy.json"
 
 printf '#!/bin/sh\n[ $3 != copy ] || { echo >>copying; until [ -e go ]; do sleep 0.2; done; }\nexec %s "$@"\n' "$(command -v skopeo)" >mock/skopeo
 PATH=$PWD/mock:$PATH run_fail_with 'no progress' "a stalled download ends" ctl 0 -w 2000 vnode run other image $registry/app
@@ -58,7 +71,7 @@ ASAN_OPTIONS=detect_leaks=0 spawn strace -D -o trace -e trace=pread64 -e inject=
 	"$XOS_BIN/xosctl" -r "$g/0/run" vnode run other image ./images:1 size 32M >stalled.out 2>&1
 stalled=($!)
 wait_until 120 grep -qs 'stopped by' trace
-create_again() { ctl 0 vnode delete other && ctl 0 vnode run other stopped replicas 2 -- true >/dev/null; }
+create_again() { ctl 0 vnode delete other purge && ctl 0 vnode run other stopped replicas 2 -- true >/dev/null; }
 create_again
 for i in 0 1 2; do
 	PATH=$PWD/mock:$PATH spawn ctl $i vnode restart other image ./images:1 data off >stalled.$i 2>&1
@@ -71,7 +84,7 @@ kill -CONT "${stalled[0]}"
 wait "${stalled[@]}"
 is "$(cat stalled.* | grep -c 'created the virtual node again')" 4 "stalled uploads and updates fail, with and without a local replica"
 run_ok "and leave the new program alone" program_is 0 other '.state == "stopped" and .image == null'
-ctl 0 vnode delete other
+ctl 0 vnode delete other purge
 
 echo "programs: {web: {image: '$registry/app', listen: 8000, size: 32M, replicas: 3, env: {COLOR: blue}}}" >site/grid.yaml
 holds "a grid file runs an image" ctl 0 apply site/grid.yaml
@@ -125,7 +138,7 @@ wait_until 60 eval 'ctl 0 vnode exec web -- touch /srv/fail; program_is 0 web .u
 wait $!
 holds "a backup from the trial of a bad image restores" ctl 0 vnode restore trial trial.backup listen 8300 replicas 4 env FAIL=1
 holds "with the previous image" serves 0 2 8300
-ctl 0 vnode delete trial
+ctl 0 vnode delete trial purge
 holds "unused images are discarded" wait_until 60 collected
 holds "a replica is added" ctl 0 vnode place web replicas 4
 wait_until 120 program_is 0 web '.current | length == 4'

@@ -23,7 +23,7 @@ value() { vnode call "$1" get | cut -d' ' -f1; }
 deleted() { ctl 3 -j vnode deleted | jq -r '[.[].name] | join(" ")'; }
 lists() { [ "$(deleted)" = "$1" ]; }
 marks() { [ "$(compgen -G "$g/?/vnode/*.out" | wc -l)" = "$1" ]; }
-whole() { ctl 0 -j vnode show "$1" | jq_true '.[0] | .voters == 3 and .responding == 3'; }
+repaired() { grep -qs 'till: the replica at .* is repaired' "$g"/?/vnoded.log && ctl 2 -j vnode show | jq_true '.[0].voters == 3'; }
 ended() { ! kill -0 "$1"; }
 stop_vnoded() {
 	local pid
@@ -66,7 +66,7 @@ holds "a majority brings the earlier one back" vnode undelete till
 is "$(value till)" 8 "with its data"
 matches "$(vnode show till)" 'desired replicas 3  where machine != m3' "and its placement"
 start_vnoded 2
-holds "a replica that was away is repaired" wait_until 120 whole till
+holds "a replica that was away is repaired" wait_until 120 repaired
 holds "and no longer counts as deleted" wait_until 60 marks 0
 
 for i in 1 2; do stop_vnoded $i; done

@@ -127,6 +127,12 @@ static void test_deposed_leader_retires_no_newer_member(void **state)
 	assert_false(plan_may_retire(&info, &m));
 }
 
+static void test_deletion_needs_a_majority(void **state)
+{
+	assert_true(plan_may_delete(3, 1) && plan_may_delete(1, 0) && plan_may_delete(0, 0));
+	assert_false(plan_may_delete(3, 2) || plan_may_delete(2, 1) || plan_may_delete(1, 1));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -134,6 +140,7 @@ int main(void)
 		cmocka_unit_test(test_shrinking_keeps_every_site),
 		cmocka_unit_test(test_successor),
 		cmocka_unit_test(test_retire),
+		cmocka_unit_test(test_deletion_needs_a_majority),
 		cmocka_unit_test(test_deposed_leader_retires_no_newer_member),
 	};
 
