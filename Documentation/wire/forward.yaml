@@ -68,6 +68,7 @@ attribute-sets:
       - { name: shares, type: flag, doc: The consumer may use the groups of other users. }
       - { name: retry, type: flag, doc: The messages stay pending. }
       - { name: latest, type: flag, doc: A new group starts with the next message. }
+      - { name: deliveries, type: u32, multi-attr: true, max-count: 256, doc: With retry - the delivery of each message. }
 
   - name: forward-consumed
     doc: A message that a forward-consume has fetched or, without data, its outcome.

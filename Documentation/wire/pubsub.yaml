@@ -94,11 +94,12 @@ attribute-sets:
       - name: hold
         type: u8
         doc: >-
-          What awaited the oldest message when the topic was last trimmed - 1, a named subscriber; 2, a
-          consumer group; 3, a group, and the topic refuses messages because of the limit of the grid or the user;
-          4, a group that loses the message at a limit.
+          What awaited the oldest message when the topic was last trimmed - 2, a holding reader; 3, the same,
+          and the topic refuses messages because of the limit of the grid or the user. Any other value means none.
       - { name: lead, type: u32, doc: Bytes that other users must publish before the topic is charged to one of them. }
       - { name: deleted, type: u64, doc: "While the topic is being deleted - the messages before this number are still to be removed." }
+      - { name: readers, type: u32, doc: Changes whenever a group or a named subscriber is created or configured. }
+      - { name: pinned, type: u64, doc: "Size of the batches before first that stay because a holding group has a pending message in them. From feature level 4 on." }
   - name: pubsub-members
     doc: Stored - the nodes with subscribers of a topic, or of patterns.
     attributes:
@@ -128,12 +129,15 @@ attribute-sets:
         max-count: pubsub-batch
         max-len: pubsub-message-len
         doc: The messages.
+      - { name: origin, type: u32, doc: "Identifies the node of all their publishers, if that is known." }
+      - { name: restored, type: flag, doc: "They come from a backup, so live subscribers do not get them." }
   - name: pubsub-pending
     doc: A message that a consumer group has been given and has not acknowledged.
     attributes:
       - { name: back, type: u64, required: true, doc: "The group's next number minus the number of the message." }
       - { name: until, type: u64, required: true, doc: "Hybrid time of its redelivery, in microseconds." }
       - { name: deliveries, type: u32, required: true, doc: How often it was delivered. }
+      - { name: failures, type: u8, doc: "Earlier deliveries that have failed, plus 128 if the last one has been postponed." }
   - name: pubsub-cursor
     doc: Stored - how far a subscriber with a name has come in a topic.
     attributes:
@@ -168,7 +172,12 @@ attribute-sets:
       - name: new-first
         type: flag
         doc: Of a consumer group - the next fetch prefers new messages to overdue ones.
-      - { name: blocks, type: flag, doc: "Of a consumer group - its backlog may make the topic refuse messages." }
+      - { name: blocks, type: flag, doc: Its owner has had the permission to hold messages. }
+      - { name: format, type: u8, doc: "2. Releases before 0.5.0 stored format 1, which has neither this attribute nor the following." }
+      - { name: lossy, type: flag, doc: It has chosen not to hold messages. }
+      - { name: attempts, type: u8, doc: "Of a consumer group - a message goes to the dead-letter topic after this many failed deliveries; 0 for never." }
+      - { name: dead-letters, type: flag, doc: Of a consumer group - it holds the messages of a dead-letter topic. }
+      - { name: packed-failures, type: binary, max-len: 16384, doc: "The attribute failures of each message in packed, newest first." }
   - name: pubsub-overdrawn
     doc: Stored - the users who may not publish, because their backlogs are far above a limit.
     attributes:
@@ -204,6 +213,8 @@ messages:
       - { name: stamp, type: u64, doc: Commit time. }
       - { name: previous, type: u64, doc: "Time of the preceding message, or 0." }
       - { name: relayed, type: flag, doc: It comes from a parent and is not relayed to further children. }
+      - { name: origin, type: u32, doc: Identifies the node of the publishers. }
+      - { name: serial, type: u64, doc: Rises with each notification of that node. }
   - name: pubsub-count
     doc: To a node whose listed pattern stands for others. Requests the number of those subscriptions that match.
     attributes:

@@ -99,6 +99,7 @@ messages:
       - { name: group, type: binary, min-len: 1, max-len: sctl-group-max, required: true, doc: Group. }
       - { name: numbers, type: u64, multi-attr: true, max-count: sctl-fetch-max, required: true, doc: Messages. }
       - { name: retry-ms, type: u32, doc: "Do not acknowledge: redeliver after this time." }
+      - { name: deliveries, type: u32, multi-attr: true, max-count: sctl-fetch-max, doc: "With retry-ms, the delivery of each message; default 1. It must be the latest." }
 
   - name: sctl-group-list
     doc: List the groups of a topic. The response is sctl-group items.
@@ -114,7 +115,9 @@ messages:
       - { name: waiting, type: u64, required: true, doc: Messages that were never delivered. }
       - { name: pending, type: u32, required: true, doc: Messages delivered and not acknowledged. }
       - { name: losses, type: u64, required: true, doc: How often retention removed unacknowledged messages. }
-      - { name: abandoned, type: flag, doc: The topic no longer retains messages for it. }
+      - { name: abandoned, type: flag, doc: It has left messages waiting for topics.abandon-seconds. }
+      - { name: lossy, type: flag, doc: It does not hold messages. }
+      - { name: attempts, type: u32, doc: "Failed deliveries after which a message goes to the dead-letter topic; 0 for never." }
 
   - name: sctl-group-delete
     doc: Remove a consumer group.
@@ -122,3 +125,44 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: topic, type: binary, min-len: 1, max-len: 512, required: true, doc: Topic. }
       - { name: group, type: binary, min-len: 1, max-len: sctl-group-max, required: true, doc: Group. }
+
+  - name: sctl-group-create
+    doc: Create a consumer group, or set the options of an existing one. The response is an sctl-group-fetched.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: topic, type: binary, min-len: 1, max-len: 512, required: true, doc: Topic. }
+      - { name: group, type: binary, min-len: 1, max-len: sctl-group-max, required: true, doc: Group. }
+      - { name: latest, type: flag, doc: "A new group starts with the next message, not the oldest." }
+      - { name: lossy, type: flag, doc: It does not hold messages. }
+      - { name: attempts, type: u32, doc: "Failed deliveries after which a message goes to the dead-letter topic; 0 for never, default 16." }
+
+  - name: sctl-subscriber-create
+    doc: Create a named subscriber, or set the options of an existing one.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: topic, type: binary, min-len: 1, max-len: 512, required: true, doc: Topic. }
+      - { name: name, type: binary, min-len: 1, max-len: 128, required: true, doc: Name of the subscriber. }
+      - { name: oldest, type: flag, doc: "A new subscriber starts with the oldest message, not the next." }
+      - { name: lossy, type: flag, doc: It does not hold messages. }
+
+  - name: sctl-subscriber-list
+    doc: List the named subscribers of a topic. The response is sctl-subscriber items.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: topic, type: binary, min-len: 1, max-len: 512, required: true, doc: Topic. }
+
+  - name: sctl-subscriber
+    doc: A named subscriber.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: name, type: binary, min-len: 1, max-len: 128, required: true, doc: Name of the subscriber. }
+      - { name: waiting, type: u64, required: true, doc: Retained messages that it has not confirmed. }
+      - { name: abandoned, type: flag, doc: It has left messages waiting for topics.abandon-seconds. }
+      - { name: lossy, type: flag, doc: It does not hold messages. }
+
+  - name: sctl-subscriber-delete
+    doc: Remove a named subscriber.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: topic, type: binary, min-len: 1, max-len: 512, required: true, doc: Topic. }
+      - { name: name, type: binary, min-len: 1, max-len: 128, required: true, doc: Name of the subscriber. }

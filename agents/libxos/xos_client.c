@@ -50,6 +50,7 @@ void xos_close(struct xos *x)
 	if (!x)
 		return;
 	client_close(&x->client);
+	free(x->redeliveries);
 	free(x);
 }
 

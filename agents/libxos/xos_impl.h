@@ -20,12 +20,14 @@
  * @reply_fd_known: xos_reply_fd() has been called, so its result must not change
  * @request: the message being built
  * @report: of the last query for machines
+ * @redeliveries: see xos_topic.c; may be NULL
  */
 struct xos {
 	struct client client;
 	bool reply_fd_known;
 	uint8_t request[CLIENT_MSG_MAX];
 	struct xos_select_report report;
+	struct xos_redeliveries *redeliveries;
 };
 
 /**

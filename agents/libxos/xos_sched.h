@@ -148,7 +148,7 @@ typedef int (*xos_message_fn)(void *ctx, const struct xos_message *m);
  *
  * To publish exactly once, use an XOS_PUBLISH step in a transaction with an id.
  *
- * Return: 0; -EMSGSIZE; -EDQUOT if a consumer group has too large a backlog; -ETIMEDOUT if it may
+ * Return: 0; -EMSGSIZE; -EDQUOT if the backlog of the topic is full; -ETIMEDOUT if it may
  * or may not be published.
  */
 int xos_publish(struct xos *x, const char *topic, const void *data, size_t len, uint64_t *number);
@@ -182,6 +182,26 @@ struct xos_subscriber {
  * read returns the same messages.
  */
 int xos_topic_read(struct xos *x, struct xos_subscriber *s, xos_message_fn message, void *ctx);
+
+/**
+ * xos_topic_subscriber_create() - create a named subscriber before its first read, or set its option
+ * @x: handle
+ * @s: subscriber, with a name
+ * @lossy: the topic does not keep messages for it
+ *
+ * Return: 0; -EACCES if it is not @lossy, and the user may not hold messages of the topic.
+ */
+int xos_topic_subscriber_create(struct xos *x, const struct xos_subscriber *s, int lossy);
+
+/**
+ * xos_topic_unsubscribe() - remove a named subscriber, so that the topic keeps no messages for it
+ * @x: handle
+ * @topic: topic
+ * @name: its name
+ *
+ * Return: 0; -ENOENT.
+ */
+int xos_topic_unsubscribe(struct xos *x, const char *topic, const char *name);
 
 /**
  * struct xos_topic - a topic; valid during the callback
@@ -223,7 +243,7 @@ int xos_topic_delete(struct xos *x, const char *topic);
 /**
  * struct xos_consumer - a member of a consumer group
  * @topic: topic
- * @group: the group; the first fetch creates it
+ * @group: the group; xos_group_create() or the first fetch creates it
  * @latest: a new group starts with the next message instead of the oldest
  * @count: most messages of one fetch, up to 256; 0 means 1
  * @wait_ms: how long to wait if there is none; at most half the handle's timeout is used
@@ -239,6 +259,18 @@ struct xos_consumer {
 	unsigned int ack_ms;
 	int lost;
 };
+
+/**
+ * xos_group_create() - create a group before its first fetch, or set its options
+ * @x: handle
+ * @c: its topic, name and start. @c->lost is set if the topic has already removed messages
+ * @lossy: the topic does not keep messages for it
+ * @attempts: failed deliveries after which a message goes to the dead-letter topic, up to 100;
+ *	0 for never; -1 leaves the number as it is, which is 16 at first
+ *
+ * Return: 0; -EACCES if it is not @lossy, and the user may not hold messages of the topic.
+ */
+int xos_group_create(struct xos *x, struct xos_consumer *c, int lossy, int attempts);
 
 /**
  * xos_group_fetch() - take messages that no other consumer of the group holds
@@ -263,17 +295,33 @@ int xos_group_fetch(struct xos *x, struct xos_consumer *c, xos_message_fn messag
 int xos_group_ack(struct xos *x, const struct xos_consumer *c, const uint64_t *numbers, size_t n);
 
 /**
- * xos_group_retry() - give messages back, or keep them longer
+ * xos_group_retry() - give back messages that this handle has fetched, or keep them longer
  * @x: handle
  * @c: consumer
  * @numbers: the messages
  * @n: 1 to 256
  * @after_ms: time from now until they are redelivered
  *
- * Return: as xos_group_ack().
+ * With an @after_ms of 0, the delivery counts as failed.
+ *
+ * Return: as xos_group_ack(); -EALREADY also if one has since been delivered to another consumer.
  */
 int xos_group_retry(struct xos *x, const struct xos_consumer *c, const uint64_t *numbers, size_t n,
 		    unsigned int after_ms);
+
+/**
+ * xos_group_retry_deliveries() - xos_group_retry() for messages that any handle has fetched
+ * @x: handle
+ * @c: consumer
+ * @numbers: the messages
+ * @deliveries: struct xos_message.deliveries of each
+ * @n: 1 to 256
+ * @after_ms: time from now until they are redelivered
+ *
+ * Return: as xos_group_retry().
+ */
+int xos_group_retry_deliveries(struct xos *x, const struct xos_consumer *c, const uint64_t *numbers,
+			       const uint32_t *deliveries, size_t n, unsigned int after_ms);
 
 /**
  * struct xos_group - a consumer group; valid during the callback

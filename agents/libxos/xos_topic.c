@@ -2,10 +2,25 @@
 /* Topics and consumer groups of libxos. */
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 
+#include <common/base/siphash.h>
 #include <common/wire/generated/sctl.h>
 
 #include "xos_impl.h"
+
+/* The latest redeliveries that a handle retains; as many as a group can have pending. */
+constexpr size_t REDELIVERIES_MAX = 16384;
+
+/* A ring of the messages that a handle got with a delivery count above 1. @n counts all so far. */
+struct xos_redeliveries {
+	size_t n;
+	struct redelivery {
+		uint64_t group;
+		uint64_t number;
+		uint32_t delivery;
+	} v[REDELIVERIES_MAX];
+};
 
 /* What a call does with the items of its response; it sets only what applies. */
 struct receiver {
@@ -15,6 +30,8 @@ struct receiver {
 	void *ctx;
 	uint64_t *number;
 	int *lost;
+	struct xos *fetcher;
+	uint64_t group_hash;
 };
 
 /* @stopped: what a callback of the caller has returned. */
@@ -23,6 +40,37 @@ struct topic_op {
 	struct receiver to;
 	int stopped;
 };
+
+static uint64_t group_hash(const struct xos_consumer *c)
+{
+	uint64_t key[2] = { 0 };
+
+	key[0] = siphash(key, c->topic, strlen(c->topic));
+	return siphash(key, c->group, strlen(c->group));
+}
+
+/* Without memory, xos_group_retry() later fails with -EALREADY. */
+static void redelivery_add(struct xos *x, struct redelivery r)
+{
+	if (!x->redeliveries)
+		x->redeliveries = calloc(1, sizeof(*x->redeliveries));
+	if (x->redeliveries)
+		x->redeliveries->v[x->redeliveries->n++ % REDELIVERIES_MAX] = r;
+}
+
+/* Return: the latest delivery of a message to this handle. */
+static uint32_t delivery_of(const struct xos *x, uint64_t group, uint64_t number)
+{
+	const struct xos_redeliveries *all = x->redeliveries;
+
+	for (size_t back = 1; all && back <= all->n && back <= REDELIVERIES_MAX; back++) {
+		const struct redelivery *r = &all->v[(all->n - back) % REDELIVERIES_MAX];
+
+		if (r->number == number && r->group == group)
+			return r->delivery;
+	}
+	return 1;
+}
 
 static int take_message(struct topic_op *t, const struct xos_message *m)
 {
@@ -52,9 +100,14 @@ static int fetch_item(void *ctx, uint16_t type, struct bytes msg)
 	struct wire_sctl_group_message m;
 	struct topic_op *t = ctx;
 
-	if (!wire_sctl_group_message_decode(msg, &m))
+	if (!wire_sctl_group_message_decode(msg, &m)) {
+		if (m.deliveries > 1)
+			redelivery_add(t->to.fetcher,
+				       (struct redelivery){ t->to.group_hash, m.number,
+							    m.deliveries });
 		return take_message(t, &(struct xos_message){ m.number, m.time, m.deliveries,
 							      m.message.data, m.message.len });
+	}
 	if (wire_sctl_group_fetched_decode(msg, &end))
 		return -EPROTO;
 	*t->to.lost = end.lost;
@@ -196,6 +249,44 @@ int xos_topic_delete(struct xos *x, const char *topic)
 	return call(x, &wire_ctl_topic_delete_msg, &m, (struct receiver){ .ctx = NULL });
 }
 
+int xos_topic_unsubscribe(struct xos *x, const char *topic, const char *name)
+{
+	const struct wire_sctl_subscriber_delete m = { .seq = client_next_seq(&x->client),
+						       .topic = bytes_str(topic),
+						       .name = bytes_str(name) };
+
+	return call(x, &wire_sctl_subscriber_delete_msg, &m, (struct receiver){ .ctx = NULL });
+}
+
+int xos_topic_subscriber_create(struct xos *x, const struct xos_subscriber *s, int lossy)
+{
+	const struct wire_sctl_subscriber_create m = { .seq = client_next_seq(&x->client),
+						       .topic = bytes_str(s->topic),
+						       .name = bytes_str(s->name ? s->name : ""),
+						       .oldest = s->oldest,
+						       .lossy = lossy };
+
+	return call(x, &wire_sctl_subscriber_create_msg, &m, (struct receiver){ .ctx = NULL });
+}
+
+int xos_group_create(struct xos *x, struct xos_consumer *c, int lossy, int attempts)
+{
+	const struct wire_sctl_group_create m = { .seq = client_next_seq(&x->client),
+						  .topic = bytes_str(c->topic),
+						  .group = bytes_str(c->group),
+						  .latest = c->latest,
+						  .lossy = lossy,
+						  .attempts = (uint32_t)attempts,
+						  .has_attempts = attempts >= 0 };
+	const struct receiver to = { .lost = &c->lost, .fetcher = x };
+	struct xos_waited w = { 0 };
+
+	c->lost = 0;
+	return xos_wait(
+		x, begin(x, &wire_sctl_group_create_msg, &m, fetch_item, to, xos_waited_done, &w),
+		&w);
+}
+
 static int fetch_begin(struct xos *x, struct xos_consumer *c, xos_message_fn message,
 		       void *message_ctx, xos_done_fn done, void *ctx)
 {
@@ -209,7 +300,11 @@ static int fetch_begin(struct xos *x, struct xos_consumer *c, xos_message_fn mes
 						 .ack_ms = c->ack_ms,
 						 .has_ack_ms = true,
 						 .latest = c->latest };
-	const struct receiver to = { .message = message, .ctx = message_ctx, .lost = &c->lost };
+	const struct receiver to = { .message = message,
+				     .ctx = message_ctx,
+				     .lost = &c->lost,
+				     .fetcher = x,
+				     .group_hash = group_hash(c) };
 
 	c->lost = 0;
 	return begin(x, &wire_sctl_group_fetch_msg, &m, fetch_item, to, done, ctx);
@@ -255,14 +350,28 @@ int xos_group_ack(struct xos *x, const struct xos_consumer *c, const uint64_t *n
 	return xos_wait(x, xos_group_ack_async(x, c, numbers, n, xos_waited_done, &w), &w);
 }
 
-int xos_group_retry(struct xos *x, const struct xos_consumer *c, const uint64_t *numbers, size_t n,
-		    unsigned int after_ms)
+int xos_group_retry_deliveries(struct xos *x, const struct xos_consumer *c, const uint64_t *numbers,
+			       const uint32_t *deliveries, size_t n, unsigned int after_ms)
 {
 	struct wire_sctl_group_ack m = ack_of(x, c, numbers, n);
 
+	m.deliveries = (struct wire_u32_list){ .v = deliveries, .n = m.numbers.n };
 	m.retry_ms = after_ms;
 	m.has_retry_ms = true;
 	return call(x, &wire_sctl_group_ack_msg, &m, (struct receiver){ .ctx = NULL });
+}
+
+int xos_group_retry(struct xos *x, const struct xos_consumer *c, const uint64_t *numbers, size_t n,
+		    unsigned int after_ms)
+{
+	uint32_t deliveries[WIRE_SCTL_FETCH_MAX];
+	uint64_t group = group_hash(c);
+
+	if (n > WIRE_SCTL_FETCH_MAX)
+		return -EMSGSIZE;
+	for (size_t i = 0; i < n; i++)
+		deliveries[i] = delivery_of(x, group, numbers[i]);
+	return xos_group_retry_deliveries(x, c, numbers, deliveries, n, after_ms);
 }
 
 int xos_group_list(struct xos *x, const char *topic, xos_group_fn group, void *ctx)

@@ -20,25 +20,20 @@
 /* From here on, the user may not even publish the result of a job with its acknowledgement. */
 #define BARRED_TIMES	4
 
-/* The topics that any group holds, and those of them that refuse messages at a limit. */
-enum backlog_kind { BACKLOG_ANY, BACKLOG_BLOCKING, BACKLOG_KINDS };
-
 /**
  * struct tally - the sums of a sweep
  * @size: of all topics
  * @empty: of those whose messages are gone
- * @named: of those with HOLD_NAMED
- * @backlog: of those that a group holds
+ * @backlog: of those that a reader holds
  * @backlogs: their number
- * @largest: of those with BACKLOG_BLOCKING
+ * @largest: of those
  * @age_us: of the oldest message
  */
 struct tally {
 	uint64_t size;
 	uint64_t empty;
-	uint64_t named;
-	uint64_t backlog[BACKLOG_KINDS];
-	uint64_t backlogs[BACKLOG_KINDS];
+	uint64_t backlog;
+	uint64_t backlogs;
 	uint64_t largest;
 	uint64_t age_us;
 };
@@ -46,19 +41,17 @@ struct tally {
 /**
  * struct account - the grid, or a user
  * @user: from fair_user(); 0 if the slot is free
- * @evicts_named: evicting the messages that no reader awaits is not enough
  * @share: of a user whose backlogs are too large: the limit of each; or 0
  * @excess: bytes that are still to be evicted
  * @grid_excess: of a user: bytes that the limit of the grid may still evict
  * @large: the size of a large topic while the limit is exceeded; else 0
- * @refusal: the reason for @share[BACKLOG_BLOCKING]
+ * @refusal: the reason for @share
  * @age_us: messages of this age may be evicted; 0 if the limit has not been reached for a while
  * @tally: of the current sweep
  */
 struct account {
 	uint32_t user;
-	bool evicts_named;
-	uint64_t share[BACKLOG_KINDS];
+	uint64_t share;
 	uint64_t excess;
 	uint64_t grid_excess;
 	uint64_t large;
@@ -76,7 +69,7 @@ struct accounts {
 	bool measured;
 	bool exceeded;
 	bool has_users;
-	uint32_t users[BACKLOG_KINDS];
+	uint32_t users;
 	uint64_t part;
 	uint64_t reserved;
 	struct account grid;
@@ -106,27 +99,19 @@ static struct account *user_account(const struct pubsub *p, uint32_t user, bool 
 	return unused;
 }
 
-static bool is_backlog(const struct wire_pubsub_topic *head, enum backlog_kind kind)
-{
-	return head->hold >= HOLD_GROUP && (kind == BACKLOG_ANY || head->hold != HOLD_SOFT);
-}
-
 static void tally_add(struct tally *t, const struct wire_pubsub_topic *head, uint64_t size,
 		      uint64_t now)
 {
 	t->size += size;
-	if (head->first == head->next)
+	if (topic_is_empty(head))
 		t->empty += size;
-	else
+	else if (head->first < head->next)
 		t->age_us = max_u64(t->age_us, now - min_u64(now, head->since));
-	if (head->hold == HOLD_NAMED)
-		t->named += size;
-	if (is_backlog(head, BACKLOG_BLOCKING))
-		t->largest = max_u64(t->largest, size);
-	for (enum backlog_kind k = 0; k < BACKLOG_KINDS && is_backlog(head, k); k++) {
-		t->backlog[k] += size;
-		t->backlogs[k]++;
-	}
+	if (!topic_is_held(head))
+		return;
+	t->largest = max_u64(t->largest, size);
+	t->backlog += size;
+	t->backlogs++;
 }
 
 void accounts_add(struct pubsub *p, const struct wire_pubsub_topic *head, size_t name_len)
@@ -136,11 +121,10 @@ void accounts_add(struct pubsub *p, const struct wire_pubsub_topic *head, size_t
 	struct account *user;
 
 	/* No limit can remove an empty topic that exists for its subscribers or groups. */
-	if (head->first == head->next && (!head->dropped || head->since > now))
+	if (topic_is_empty(head) && (!head->dropped || head->since > now))
 		return;
 	user = user_account(p, head->user, true);
-	for (enum backlog_kind k = 0; k < BACKLOG_KINDS; k++)
-		u->users[k] += is_backlog(head, k) && !user->tally.backlogs[k];
+	u->users += topic_is_held(head) && !user->tally.backlogs;
 	tally_add(&u->grid.tally, head, size, now);
 	tally_add(&user->tally, head, size, now);
 	p->count.users_full += head->user && user == &u->others;
@@ -171,12 +155,9 @@ struct pressure accounts_pressure(const struct pubsub *p, const struct wire_pubs
 			continue;
 		all.examine |= topic_size(head) >= a->large;
 		all.before = max_u64(all.before, now - min_u64(now, a->age_us));
-		all.evicts_named |= a->evicts_named;
 	}
-	if (all.known && both[1]) {
-		all.refuse_at = both[1]->share[BACKLOG_BLOCKING];
-		all.drop_at = both[1]->share[BACKLOG_ANY];
-	}
+	if (all.known && both[1])
+		all.refuse_at = both[1]->share;
 	return all;
 }
 
@@ -193,11 +174,6 @@ bool accounts_watched(const struct pubsub *p)
 {
 	return p->accounts->measured &&
 	       (p->accounts->exceeded || p->limits.total_bytes || p->limits.user_bytes);
-}
-
-bool accounts_exceeded(const struct pubsub *p)
-{
-	return p->accounts->exceeded;
 }
 
 static uint64_t grid_limit(const struct pubsub *p)
@@ -230,8 +206,7 @@ static bool account_plan(struct accounts *u, struct account *a, uint64_t limit)
 	a->large = 1 + limit / LARGE_TOPICS;
 	a->excess = t.size - limit + limit / 8;
 	a->age_us = max_u64(min_u64(age_us / 4 * 3, space_scale(age_us, limit, t.size)), FRESH_US);
-	a->evicts_named = t.named + t.backlog[BACKLOG_ANY] > limit;
-	return age_us > FRESH_US || t.size > t.backlog[BACKLOG_ANY] + t.empty + limit;
+	return age_us > FRESH_US || t.size > t.backlog + t.empty + limit;
 }
 
 /* The same for a user. Users with a backlog get equal parts of what the others leave of @total. */
@@ -239,32 +214,27 @@ static bool user_plan(struct accounts *u, struct account *a, uint64_t quota, uin
 {
 	const struct tally t = a->tally;
 	bool urgent = account_plan(u, a, quota);
-	uint64_t available = total - u->reserved;
+	uint64_t available = total - u->reserved, limit = quota;
 
 	if (t.size > u->part)
 		a->grid_excess = t.size - u->part + u->part / 8;
-	for (enum backlog_kind k = 0; k < BACKLOG_KINDS; k++) {
-		uint64_t limit = quota;
-
-		if (u->grid.tally.backlog[k] > available)
-			limit = min_u64(limit, available / u->users[k]);
-		if (t.backlog[k] <= limit)
-			continue;
-		a->share[k] = 1 + limit / t.backlogs[k];
-		if (k == BACKLOG_BLOCKING)
-			a->refusal = (struct pubsub_refusal){
-				.setting = limit == quota ? "topics.user-mib" : "topics.total-mib",
-				.value = limit == quota ? quota : total,
-				.used = t.backlog[k],
-				.allowed = limit,
-			};
-	}
+	if (u->grid.tally.backlog > available && t.backlogs)
+		limit = min_u64(limit, available / u->users);
+	if (t.backlog <= limit)
+		return urgent;
+	a->share = 1 + limit / t.backlogs;
+	a->refusal = (struct pubsub_refusal){
+		.setting = limit == quota ? "topics.user-mib" : "topics.total-mib",
+		.value = limit == quota ? quota : total,
+		.used = t.backlog,
+		.allowed = limit,
+	};
 	return urgent;
 }
 
 static uint64_t reserved_by(const struct account *a, uint64_t part)
 {
-	return a->tally.backlogs[BACKLOG_ANY] ? 0 : min_u64(a->tally.size, part);
+	return a->tally.backlogs ? 0 : min_u64(a->tally.size, part);
 }
 
 static void parts_plan(struct accounts *u, uint64_t total)
@@ -285,7 +255,7 @@ static void overdrawn_add(struct pubsub *p, struct user_list *list, uint64_t lim
 
 	for (const struct account *a = u->user; u->has_users && a < u->user + TOPIC_USERS_MAX;
 	     a++) {
-		uint64_t size = a->tally.backlog[BACKLOG_BLOCKING] - a->tally.largest;
+		uint64_t size = a->tally.backlog - a->tally.largest;
 
 		if (size / OVERDRAWN_TIMES <= limit || (size / BARRED_TIMES > limit) != barred)
 			continue;
@@ -325,7 +295,7 @@ bool accounts_plan(struct pubsub *p, bool measured)
 			urgent |= user_plan(u, a, quota, total);
 	}
 	user_plan(u, &u->others, UINT64_MAX, total);
-	memset(u->users, 0, sizeof(u->users));
+	u->users = 0;
 	return account_plan(u, &u->grid, total) || urgent;
 }
 

@@ -325,14 +325,15 @@ static void turn_check(void *ctx)
 		read_items(t);
 }
 
-static int action_check(const struct pubsub_action *a)
+static int action_check(const struct pubsub_txn *t, const struct pubsub_action *a)
 {
+	size_t message_max = t->large ? PUBSUB_LARGE_MAX : PUBSUB_MESSAGE_MAX;
 	bool publish = a->verb == PUBSUB_PUBLISH;
 
 	if (!topic_is_valid(a->topic) || (!publish && (!a->data.len || name_is_marked(a->data))))
 		return -EINVAL;
 	if (a->topic.len > PUBSUB_TOPIC_MAX ||
-	    a->data.len > (publish ? PUBSUB_MESSAGE_MAX : GROUP_NAME_MAX))
+	    a->data.len > (publish ? message_max : GROUP_NAME_MAX))
 		return -EMSGSIZE;
 	return 0;
 }
@@ -354,7 +355,7 @@ int pubsub_txn_start(struct pubsub *p, struct pubsub_txn *t)
 	for (struct pubsub_action *a = t->actions; a < t->actions + t->actions_n; a++) {
 		uint8_t *key;
 
-		a->status = action_check(a);
+		a->status = action_check(t, a);
 		if (a->status)
 			return a->status;
 		a->first = first_of(t, a);

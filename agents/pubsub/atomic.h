@@ -50,6 +50,7 @@ struct pubsub_action {
  * @actions: borrowed until @run->done. If one fails, that is the status of @run
  * @actions_n: 1 to PUBSUB_ACTIONS_MAX
  * @user: as in struct pubsub_staged
+ * @large: messages may have up to PUBSUB_LARGE_MAX bytes
  * @mem: pubsub_txn_size() bytes, aligned as by malloc(), until @run->done
  * @priv: private; zero at first
  */
@@ -58,6 +59,7 @@ struct pubsub_txn {
 	struct pubsub_action *actions;
 	uint32_t actions_n;
 	uint32_t user;
+	bool large;
 	void *mem;
 	struct {
 		struct pubsub *p;

@@ -1,83 +1,142 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Messages that consumer groups and named subscribers still await. A trimmer reads their positions,
- * and records in the topic's item what has stopped it. Publishers need only that item.
+ * The backlog of a topic: the messages that its holding readers await. A trimmer reads their positions,
+ * and records in the topic's item whether they have stopped it. Publishers need only that item.
  */
 #include <pubsub/pubsub_priv.h>
 
 #include <pubsub/group.h>
+#include <pubsub/migrate/reader1.h>
 
 /* How often the topic of an alert is examined. */
-#define FULL_RECHECK_NS	     ENV_SEC
-#define ABANDONED_RECHECK_NS (10 * ENV_SEC)
+#define FULL_RECHECK_NS	 ENV_SEC
+#define OTHER_RECHECK_NS (10 * ENV_SEC)
 
-bool pubsub_group_idle(const struct pubsub *p, uint64_t time_us)
+bool pubsub_long_ago(const struct pubsub *p, uint64_t time_us)
 {
 	return !p->keep_all && time_us + p->limits.abandon_ns / 1000 < txn_now(p->home.txns);
 }
 
-bool topic_of_events(struct bytes topic)
+static void slowest_add(struct slowest *s, uint64_t number, struct bytes name)
 {
-	return bytes_has_prefix(topic, bytes_str("__keyspace@")) ||
-	       bytes_has_prefix(topic, bytes_str("__keyevent@"));
+	if (number >= s->number)
+		return;
+	s->number = number;
+	name_set(&s->name, name);
 }
 
-void readers_add(struct trimmer *t, const struct dht_item *item)
+static void pending_mark(struct trimmer *t, uint64_t number)
 {
-	const size_t at = PUBSUB_PREFIX_LEN + 1 + 2 + t->topic.len;
+	if (!t->old_n || number > t->old[t->old_n - 1].last)
+		return;
+	for (struct old *old = t->old; old < t->old + t->old_n; old++)
+		old->pending |= old->first <= number && number <= old->last;
+}
+
+static void holder_add(struct trimmer *t, struct bytes name, const struct wire_pubsub_cursor *c,
+		       uint64_t written_us)
+{
+	uint64_t now = txn_now(t->p->home.txns), oldest = c->next, due = c->next, pending = 0;
+	struct pending_walk walk = { 0 };
 	struct readers *r = &t->readers;
-	uint64_t oldest = group_oldest(item->value);
-	struct wire_pubsub_cursor g;
-	bool blocks;
+	struct group_pending m;
 
-	if (!bytes_has_prefix(bytes_of(item->key.data + at, item->key.len - at),
-			      bytes_of(GROUP_MARK, GROUP_MARK_LEN))) {
-		r->named = min_u64(r->named, oldest);
-		return;
+	while (group_pending_next(c, &walk, &m)) {
+		pending_mark(t, m.number);
+		pending += m.number >= t->head.first;
+		oldest = min_u64(oldest, m.number);
+		if (m.until_us <= now)
+			due = min_u64(due, m.number);
 	}
-	r->has_group = true;
-	if (wire_set_decode(&wire_pubsub_cursor_set, item->value, &g))
-		return;
-	blocks = g.blocks && !topic_of_events(name_bytes(&t->topic));
-	if (!pubsub_group_idle(t->p, item->version.counter)) {
-		r->active[blocks] = min_u64(r->active[blocks], oldest);
-		if (blocks)
-			r->progress =
-				min_u64(r->progress, g.next - (g.packed_count ?: g.pending.n));
-		return;
-	}
-	r->idle = min_u64(r->idle, oldest);
-	if (t->old_n && oldest >= t->old->first)
-		r->intact[blocks] = min_u64(r->intact[blocks], oldest);
+	r->keep_topic = true;
+	r->next = min_u64(r->next, c->next);
+	r->pending = max_u64(r->pending, pending);
+	slowest_add(&r->oldest, oldest, name);
+	if (pubsub_long_ago(t->p, written_us))
+		slowest_add(&r->idle, due, name);
+	if (c->dead_letters)
+		slowest_add(&r->dead_letters, oldest, name);
 }
 
-/* A group is not written while its topic is empty, so an idle one has time for each new message. */
-enum topic_hold readers_hold(const struct trimmer *t, const struct old *old)
+static void reader_add(struct trimmer *t, const struct dht_item *item)
+{
+	struct bytes topic = name_bytes(&t->topic), name = reader_of_key(item->key, topic);
+	struct wire_pubsub_cursor c;
+
+	t->readers.keep_topic |= reader_is_group(name);
+	if (!name.len || name.len > PUBSUB_NAME_MAX ||
+	    reader_decode(item->value, reader_is_group(name), &c)) {
+		t->p->count.strange++;
+		return;
+	}
+	if (!t->all && c.next < t->head.first && reader1_overrun(t->p, topic, name, &c))
+		return;
+	if (reader_holds(topic, &c) && !MUTANT(pubsub_backlog_trimmed))
+		holder_add(t, name, &c, item->version.counter);
+}
+
+static void page_read(struct dht_op *op);
+
+static void page_start(struct trimmer *t, struct bytes from, struct bytes to)
+{
+	struct dht_op op = { .done = page_read, .ctx = t, .kind = DHT_RANGE, .own = true };
+
+	op.key = bytes_of(memmove(t->key, from.data, from.len), from.len);
+	op.to = to;
+	queued_op_start(t->p, &t->get, &op);
+}
+
+static void page_read(struct dht_op *op)
+{
+	struct trimmer *t = op->ctx;
+	struct dht_item item;
+
+	for (size_t pos = 0; !op->status && dht_op_item(op, &pos, &item);)
+		reader_add(t, &item);
+	if (op->status) {
+		trim_over(t, op->status);
+	} else if (op->more) {
+		page_start(t, op->resume, op->to);
+	} else {
+		t->readers.known = true;
+		change_start(&t->change);
+	}
+}
+
+void readers_read(struct trimmer *t)
 {
 	const struct readers *r = &t->readers;
-	bool recent = !pubsub_group_idle(t->p, old->time);
-	/* Most later messages are acknowledged. A job that keeps failing must not block its queue. */
-	bool straggler = r->progress > (old->last + 1 + t->head.next) / 2;
+	struct bytes from;
 
-	if (MUTANT(pubsub_backlog_trimmed))
-		return HOLD_NONE;
-	if (recent && old->last >= r->intact[1])
-		return HOLD_GROUP;
-	if (old->last >= r->active[1])
-		return straggler ? HOLD_SOFT : HOLD_GROUP;
-	if (old->last >= r->active[0] || (recent && old->last >= r->intact[0]))
-		return HOLD_SOFT;
-	return old->last >= r->named ? HOLD_NAMED : HOLD_NONE;
+	/* Readers only advance, so what none of them awaited before is still not awaited. */
+	if (r->known && r->generation == t->head.readers && t->old_n &&
+	    t->old[t->old_n - 1].last < r->oldest.number) {
+		change_start(&t->change);
+		return;
+	}
+	t->readers = (struct readers){ .generation = t->head.readers,
+				       .next = UINT64_MAX,
+				       .oldest.number = UINT64_MAX,
+				       .idle.number = UINT64_MAX,
+				       .dead_letters.number = UINT64_MAX };
+	from = pubsub_key(t->key, TOPIC_CURSOR, name_bytes(&t->topic), bytes_of(NULL, 0));
+	page_start(t, from, key_after(t->end, from));
+}
+
+bool old_is_awaited(const struct trimmer *t, const struct old *old)
+{
+	xassert(t->readers.known);
+	return old->pending || old->last >= t->readers.next;
 }
 
 bool backlog_exceeded(const struct pubsub *p, const struct wire_pubsub_topic *head)
 {
-	return !p->keep_all && !p->limits.fixed_bytes && topic_size(head) > p->limits.backlog_bytes;
+	return !p->keep_all && topic_size(head) > p->limits.backlog_bytes;
 }
 
 static bool refuses(const struct pubsub *p, const struct wire_pubsub_topic *head)
 {
-	return head->hold == HOLD_OVER || (head->hold == HOLD_GROUP && backlog_exceeded(p, head));
+	return head->hold == HOLD_OVER || (head->hold == HOLD_READER && backlog_exceeded(p, head));
 }
 
 static void recheck(void *ctx)
@@ -85,46 +144,70 @@ static void recheck(void *ctx)
 	struct alert *a = ctx;
 
 	env_timer_set(a->p->home.env, &a->timer,
-		      a == &a->p->alert[PUBSUB_ALERT_FULL] ? FULL_RECHECK_NS :
-							     ABANDONED_RECHECK_NS);
+		      a == &a->p->alert[PUBSUB_ALERT_FULL] ? FULL_RECHECK_NS : OTHER_RECHECK_NS);
 	topic_trim(a->p, name_bytes(&a->topic));
 }
 
 static void alert_raise(struct pubsub *p, struct alert *a, struct bytes topic)
 {
-	env_timer_cancel(p->home.env, &a->timer);
+	xassert(!a->topic.len);
 	a->p = p;
 	a->timer = (struct env_timer){ .fire = recheck, .ctx = a };
 	name_set(&a->topic, topic);
 	env_timer_set(p->home.env, &a->timer, 0);
 }
 
-static void alert_update(struct pubsub *p, struct alert *a, struct bytes topic, bool holds)
+/* @cause: the reader, or NULL if the topic does not have this problem. */
+static void alert_update(struct trimmer *t, enum pubsub_alert which, const struct slowest *cause)
 {
-	if (holds && !a->topic.len) {
-		alert_raise(p, a, topic);
-	} else if (!holds && bytes_eq(name_bytes(&a->topic), topic)) {
-		env_timer_cancel(p->home.env, &a->timer);
-		a->topic.len = 0;
+	struct bytes topic = name_bytes(&t->topic);
+	struct alert *a = &t->p->alert[which];
+
+	if (cause && !a->topic.len) {
+		t->p->count.abandoned += which == PUBSUB_ALERT_ABANDONED;
+		alert_raise(t->p, a, topic);
 	}
+	if (!bytes_eq(name_bytes(&a->topic), topic))
+		return;
+	if (cause) {
+		a->reader = cause->name;
+		return;
+	}
+	env_timer_cancel(t->p->home.env, &a->timer);
+	a->topic.len = a->reader.len = 0;
+}
+
+/* A reader is not written while it has nothing to read, so the message must be old too. */
+static bool is_abandoned(const struct trimmer *t)
+{
+	const struct old *oldest = &t->old[t->gone];
+
+	return t->gone < t->old_n && oldest->last >= t->readers.idle.number &&
+	       pubsub_long_ago(t->p, oldest->time);
 }
 
 void alerts_update(struct trimmer *t, bool exists)
 {
-	bool abandoned = exists && t->readers.idle < t->head.first;
-	struct bytes topic = name_bytes(&t->topic);
+	const struct readers *r = &t->readers;
+	bool dead_letters = !topic_is_empty(&t->head) && r->dead_letters.number < t->head.next;
 	struct pubsub *p = t->p;
 
-	p->count.abandoned += abandoned && t->messages;
-	alert_update(p, &p->alert[PUBSUB_ALERT_ABANDONED], topic, abandoned);
-	alert_update(p, &p->alert[PUBSUB_ALERT_FULL], topic, exists && refuses(p, &t->head));
-	if (bytes_eq(pubsub_alert(p, PUBSUB_ALERT_FULL), topic))
+	alert_update(t, PUBSUB_ALERT_ABANDONED, exists && is_abandoned(t) ? &r->idle : NULL);
+	alert_update(t, PUBSUB_ALERT_DEAD_LETTERS,
+		     exists && dead_letters ? &r->dead_letters : NULL);
+	alert_update(t, PUBSUB_ALERT_FULL, exists && refuses(p, &t->head) ? &r->oldest : NULL);
+	if (bytes_eq(pubsub_alert(p, PUBSUB_ALERT_FULL), name_bytes(&t->topic)))
 		p->refusing = t->head;
 }
 
 struct bytes pubsub_alert(const struct pubsub *p, enum pubsub_alert which)
 {
 	return name_bytes(&p->alert[which].topic);
+}
+
+struct bytes pubsub_alert_reader(const struct pubsub *p, enum pubsub_alert which)
+{
+	return name_bytes(&p->alert[which].reader);
 }
 
 struct pubsub_refusal pubsub_refusal(const struct pubsub *p)
@@ -143,7 +226,11 @@ int topic_admit(struct pubsub *p, struct bytes topic, const struct wire_pubsub_t
 	if (!refuses(p, head))
 		return 0;
 	p->count.full++;
-	p->refusing = *head;
-	alert_raise(p, &p->alert[PUBSUB_ALERT_FULL], topic);
+	if (!pubsub_alert(p, PUBSUB_ALERT_FULL).len) {
+		p->refusing = *head;
+		alert_raise(p, &p->alert[PUBSUB_ALERT_FULL], topic);
+	}
+	/* Its readers may have caught up. */
+	topic_trim(p, topic);
 	return PUBSUB_FULL;
 }

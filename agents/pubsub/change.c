@@ -116,10 +116,14 @@ static void read_done(struct txn_step *step)
 	struct change *c = step->ctx;
 
 	xassert(c->txn);
-	if (step->status && step->status != -ENOENT)
+	if (step->status == -EBUSY) {
+		txn_retry_guarded(&c->retry);
+		change_lost(c);
+	} else if (step->status && step->status != -ENOENT) {
 		change_give_up(c, step->status);
-	else
+	} else {
 		c->got(c, step->status, step->result);
+	}
 }
 
 void change_read(struct change *c, char letter, struct bytes topic, struct bytes more)

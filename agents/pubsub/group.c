@@ -2,10 +2,17 @@
 /* The stored form of a consumer group. */
 #include <pubsub/group.h>
 
+#include <stdckdint.h>
+
 #include <pubsub/pubsub_priv.h>
 
+/* In struct wire_pubsub_pending.failures. */
+constexpr uint8_t POSTPONED = 0x80;
+
 _Static_assert(GROUP_LISTED_MAX == WIRE_PUBSUB_CURSOR_PENDING_COUNT_MAX &&
-		       GROUP_PACKED_MAX == WIRE_PUBSUB_CURSOR_PACKED_LEN_MAX,
+		       GROUP_PACKED_MAX == WIRE_PUBSUB_CURSOR_PACKED_LEN_MAX &&
+		       GROUP_PENDING_MAX == WIRE_PUBSUB_CURSOR_PACKED_FAILURES_LEN_MAX &&
+		       GROUP_ATTEMPTS_MAX < POSTPONED,
 	       "limits of a stored group");
 
 struct bytes group_key(uint8_t *mem, struct bytes topic, struct bytes name)
@@ -22,7 +29,8 @@ void group_init(struct group *g, struct bytes owner)
 {
 	xassert(owner.len <= USER_NAME_MAX);
 	g->next = g->losses = g->n = 0;
-	g->new_first = g->blocks = false;
+	g->new_first = g->blocks = g->lossy = g->dead_letters = false;
+	g->attempts = 0;
 	if (owner.len)
 		memcpy(g->owner, owner.data, owner.len);
 	g->owner[owner.len] = 0;
@@ -66,68 +74,105 @@ static struct bytes pack(const struct group *g, struct buf b)
 	return buf_bytes(&b);
 }
 
-static int unpack(struct group *g, struct bytes in, uint32_t n)
+static uint8_t failures_encode(const struct group_pending *p)
 {
-	uint64_t number = g->next, ms = 0, gap, change, deliveries;
+	return p->failures | (p->postponed ? POSTPONED : 0);
+}
 
-	if (n > GROUP_PENDING_MAX)
-		return -EBADMSG;
-	for (uint32_t i = n; i--;) {
-		if (!leb128_take(&in, &gap) || !leb128_take(&in, &change) ||
-		    !leb128_take(&in, &deliveries) || !gap || gap >= number)
-			return -EBADMSG;
-		number -= gap;
-		ms += change >> 1 ^ -(change & 1);
-		g->pending[i] = (struct group_pending){ number, ms * 1000, (uint32_t)deliveries };
-	}
-	g->n = n;
-	return in.len ? -EBADMSG : 0;
+static bool packed_next(const struct wire_pubsub_cursor *cursor, struct pending_walk *walk,
+			struct wire_pubsub_pending *out)
+{
+	struct bytes in = bytes_of(cursor->packed.data + walk->pos, cursor->packed.len - walk->pos);
+	uint64_t gap, change, deliveries;
+
+	if (!leb128_take(&in, &gap) || !leb128_take(&in, &change) ||
+	    !leb128_take(&in, &deliveries) || !gap || ckd_add(&walk->back, walk->back, gap))
+		return false;
+	walk->pos = cursor->packed.len - in.len;
+	walk->ms += change >> 1 ^ -(change & 1);
+	*out = (struct wire_pubsub_pending){ .back = walk->back,
+					     .until = walk->ms * 1000,
+					     .deliveries = (uint32_t)deliveries };
+	if (walk->n < cursor->packed_failures.len)
+		out->failures = cursor->packed_failures.data[walk->n];
+	return true;
+}
+
+bool group_pending_next(const struct wire_pubsub_cursor *cursor, struct pending_walk *walk,
+			struct group_pending *out)
+{
+	struct wire_pubsub_pending p;
+
+	if (cursor->has_packed ? !packed_next(cursor, walk, &p) :
+				 !wire_pubsub_pending_list_next(&cursor->pending, &walk->pos, &p))
+		return false;
+	if (!p.back || p.back >= cursor->next)
+		return false;
+	walk->n++;
+	*out = (struct group_pending){ .number = cursor->next - p.back,
+				       .until_us = p.until,
+				       .deliveries = p.deliveries,
+				       .failures = p.failures & ~POSTPONED,
+				       .postponed = p.failures & POSTPONED };
+	return true;
 }
 
 int group_decode(struct group *g, struct bytes value)
 {
 	struct wire_pubsub_cursor cursor;
-	struct wire_pubsub_pending p;
-	size_t pos = 0;
+	struct pending_walk walk = { 0 };
+	uint32_t n;
 
-	if (wire_set_decode(&wire_pubsub_cursor_set, value, &cursor))
+	if (reader_decode(value, true, &cursor))
 		return -EBADMSG;
 	group_init(g, cursor.owner);
 	g->next = cursor.next;
 	g->losses = cursor.losses;
 	g->new_first = cursor.new_first;
 	g->blocks = cursor.blocks;
-	if (cursor.has_packed)
-		return unpack(g, cursor.packed, cursor.packed_count);
-	while (wire_pubsub_pending_list_next(&cursor.pending, &pos, &p)) {
-		if (!p.back || p.back >= g->next || g->n == GROUP_PENDING_MAX)
+	g->lossy = cursor.lossy;
+	g->dead_letters = cursor.dead_letters;
+	g->attempts = cursor.attempts;
+	n = cursor.has_packed ? cursor.packed_count : cursor.pending.n;
+	if (n > GROUP_PENDING_MAX)
+		return -EBADMSG;
+	for (uint32_t i = 0; i < n; i++) {
+		if (!group_pending_next(&cursor, &walk,
+					&g->pending[cursor.has_packed ? n - 1 - i : i]))
 			return -EBADMSG;
-		g->pending[g->n++] =
-			(struct group_pending){ g->next - p.back, p.until, p.deliveries };
 	}
-	return 0;
+	g->n = n;
+	return cursor.has_packed && walk.pos != cursor.packed.len ? -EBADMSG : 0;
 }
 
-uint64_t group_oldest(struct bytes value)
+uint64_t group_oldest(const struct wire_pubsub_cursor *cursor)
 {
-	struct wire_pubsub_cursor cursor;
-	struct wire_pubsub_pending p;
-	size_t pos = 0;
-	uint64_t n;
+	struct pending_walk walk = { 0 };
+	uint64_t oldest = cursor->next;
+	struct group_pending p;
 
-	if (wire_set_decode(&wire_pubsub_cursor_set, value, &cursor))
-		return UINT64_MAX;
-	if (wire_pubsub_pending_list_next(&cursor.pending, &pos, &p))
-		cursor.next -= p.back;
-	/* Every third number is a distance; see pack(). */
-	for (uint32_t i = 0; leb128_take(&cursor.packed, &n); i++)
-		cursor.next -= i % 3 ? 0 : n;
-	return cursor.next;
+	while (group_pending_next(cursor, &walk, &p))
+		oldest = min_u64(oldest, p.number);
+	return oldest;
+}
+
+/* Return: empty if no message has failed or been postponed. */
+static struct bytes pack_failures(const struct group *g, uint8_t mem[static GROUP_PENDING_MAX])
+{
+	size_t len = 0;
+
+	for (uint32_t i = 0; i < g->n; i++) {
+		mem[i] = failures_encode(&g->pending[g->n - 1 - i]);
+		if (mem[i])
+			len = i + 1;
+	}
+	return bytes_of(mem, len);
 }
 
 struct bytes group_serialize(const struct group *g, struct buf *mem)
 {
 	struct wire_pubsub_pending pending[GROUP_LISTED_MAX];
+	uint8_t failures[GROUP_PENDING_MAX];
 	struct buf b = buf_of(mem->data + mem->len, GROUP_ITEM_MAX);
 	struct wire_pubsub_cursor cursor = { .next = g->next,
 					     .pending = { .v = pending, .n = g->n },
@@ -135,6 +180,12 @@ struct bytes group_serialize(const struct group *g, struct buf *mem)
 					     .has_losses = true,
 					     .new_first = g->new_first,
 					     .blocks = g->blocks,
+					     .format = READER_FORMAT,
+					     .has_format = true,
+					     .lossy = g->lossy,
+					     .attempts = g->attempts,
+					     .has_attempts = true,
+					     .dead_letters = g->dead_letters,
 					     .owner = bytes_str(g->owner),
 					     .has_owner = *g->owner };
 	int err;
@@ -144,15 +195,22 @@ struct bytes group_serialize(const struct group *g, struct buf *mem)
 		cursor.packed = pack(g, buf_of(mem->data + mem->len + b.cap, GROUP_PACKED_MAX));
 		cursor.packed_count = g->n;
 		cursor.has_packed = cursor.has_packed_count = true;
+		cursor.packed_failures = pack_failures(g, failures);
+		cursor.has_packed_failures = cursor.packed_failures.len;
 		/* The packed form has this one entry (Documentation/wire/pubsub.yaml). */
 		pending[0] = (struct wire_pubsub_pending){ .back = 0 };
 		cursor.pending.n = 1;
 	}
 	/* Numbers are relative to @next, because a restore may renumber the topic. */
-	for (uint32_t i = 0; i < g->n && !cursor.has_packed; i++)
-		pending[i] = (struct wire_pubsub_pending){ .back = g->next - g->pending[i].number,
-							   .until = g->pending[i].until_us,
-							   .deliveries = g->pending[i].deliveries };
+	for (uint32_t i = 0; i < g->n && !cursor.has_packed; i++) {
+		const struct group_pending *p = &g->pending[i];
+
+		pending[i] = (struct wire_pubsub_pending){ .back = g->next - p->number,
+							   .until = p->until_us,
+							   .deliveries = p->deliveries,
+							   .failures = failures_encode(p),
+							   .has_failures = failures_encode(p) };
+	}
 	err = wire_set_encode(&wire_pubsub_cursor_set, &cursor, &b);
 	xassert(!err);
 	mem->len += b.len;

@@ -11,11 +11,8 @@
 
 #include <common/base/buf.h>
 #include <kv/runner/forward/forward.h>
-#include <pubsub/pubsub.h>
+#include <pubsub/reader.h>
 
-#define GROUP_MARK	  "\0g"
-#define GROUP_MARK_LEN	  2
-#define GROUP_NAME_MAX	  (PUBSUB_NAME_MAX - GROUP_MARK_LEN)
 /* Unacknowledged messages of a group; at this limit only they are delivered. */
 #define GROUP_PENDING_MAX 16384
 /* A group with more than these is stored in a packed form. */
@@ -23,7 +20,7 @@
 /* Bytes of that form at worst. A message usually takes 3 or 4. */
 #define GROUP_PACKED_MAX  (25 * GROUP_PENDING_MAX)
 /* Bytes of a stored group. */
-#define GROUP_ITEM_MAX	  (GROUP_PACKED_MAX + 256)
+#define GROUP_ITEM_MAX	  (GROUP_PACKED_MAX + GROUP_PENDING_MAX + 256)
 /* Free bytes that group_serialize() needs. */
 #define GROUP_ENCODE_MEM  (GROUP_ITEM_MAX + GROUP_PACKED_MAX)
 /* Messages of one fetch, and their bytes. */
@@ -36,9 +33,13 @@
  * @losses: how often retention removed unacknowledged messages
  * @owner: the user who created it; empty if that was before release 0.3.0
  * @new_first: the last message was delivered for at least the third time, so new ones are next
- * @blocks: its owner has used it with struct pubsub_user.shares, so it may block publishers
+ * @blocks: its owner has used it with struct pubsub_user.shares, so it may hold messages
+ * @lossy: it has chosen not to hold them
+ * @dead_letters: its topic is a dead-letter topic
+ * @attempts: failed deliveries after which a message goes to the dead-letter topic; 0: never
  * @n: entries of @pending
- * @pending: unacknowledged messages in ascending order, with the hybrid time of their redelivery
+ * @pending: unacknowledged messages in ascending order, with the hybrid time of their redelivery.
+ *	Their failures do not include the last delivery, which is no failure if it was postponed
  */
 struct group {
 	uint64_t next;
@@ -46,11 +47,16 @@ struct group {
 	char owner[USER_NAME_MAX + 1];
 	bool new_first;
 	bool blocks;
+	bool lossy;
+	bool dead_letters;
+	uint8_t attempts;
 	uint32_t n;
 	struct group_pending {
 		uint64_t number;
 		uint64_t until_us;
 		uint32_t deliveries;
+		uint8_t failures;
+		bool postponed;
 	} pending[GROUP_PENDING_MAX];
 };
 
@@ -63,8 +69,25 @@ void group_init(struct group *g, struct bytes owner);
 /* Return: 0 or -EBADMSG. */
 [[nodiscard]] int group_decode(struct group *g, struct bytes value);
 
-/* Return: the oldest message that a stored group or named subscriber awaits; UINT64_MAX if damaged. */
-uint64_t group_oldest(struct bytes value);
+/* Where group_pending_next() is; zeroed at first. @n counts the messages so far. */
+struct pending_walk {
+	size_t pos;
+	uint32_t n;
+	uint64_t back;
+	uint64_t ms;
+};
+
+/* The next pending message of a stored group, in any order. Return: false at the end, or at damage. */
+bool group_pending_next(const struct wire_pubsub_cursor *cursor, struct pending_walk *walk,
+			struct group_pending *out);
+
+/* Return: the oldest message that a stored reader awaits. */
+uint64_t group_oldest(const struct wire_pubsub_cursor *cursor);
+
+static inline bool group_holds(const struct group *g, struct bytes topic)
+{
+	return g->blocks && !g->lossy && !topic_of_events(topic);
+}
 
 /* Append at most GROUP_ITEM_MAX bytes to @mem, and return them. */
 struct bytes group_serialize(const struct group *g, struct buf *mem);
@@ -97,7 +120,6 @@ struct group_round {
 	struct cds_list_head calls;
 	struct txn_retry retry;
 	bool paused;
-	bool is_new;
 	bool changed;
 	bool delivers;
 	uint64_t fallback;
@@ -121,13 +143,15 @@ struct group_round {
  * @name: of the group, which a fetch creates if necessary; borrowed until @done
  * @user: the consumer
  * @numbers: the messages to acknowledge, all or none; NULL for a fetch. Borrowed until @done
- * @retry: leave @numbers pending, and set the time of their redelivery
+ * @deliveries: (retry) the delivery of each of @numbers, which must be its latest; NULL: the first
+ * @retry: leave @numbers pending, and set the time of their redelivery. With an @ack_ns, that is no failure
  * @latest: (fetch) a new group starts with the next message instead of the oldest
  * @count: entries of @numbers, or the most messages to take; 1 to GROUP_FETCH_MAX
  * @wait_ns: (fetch) how long to wait if there is none
  * @ack_ns: time until the messages are redelivered
- * @status: result: 0, also without messages; -EALREADY, -ENOMEM, PUBSUB_FOREIGN, or as struct txn_run
- * @missing: result, with -EALREADY: the message that is not pending
+ * @status: result: 0, also without messages; -EALREADY; -ESTALE for a superseded delivery; -ENOMEM;
+ *	PUBSUB_FOREIGN; or as struct txn_run
+ * @missing: result, with -EALREADY and -ESTALE: the message
  * @lost: result: retention removed messages that the group had not acknowledged
  * @n: result: messages in @mem->v, in ascending order
  * @priv: private; zeroed by the caller
@@ -142,6 +166,7 @@ struct group_call {
 	struct bytes name;
 	struct pubsub_user user;
 	const uint64_t *numbers;
+	const uint32_t *deliveries;
 	bool retry;
 	bool latest;
 	uint32_t count;
@@ -172,7 +197,10 @@ void group_call_stop(struct group_call *c);
 
 /* group_apply.c: what the calls do to the decoded group. Each returns whether that has changed. */
 bool group_acknowledge(struct group *g, struct group_call *c, uint64_t now_us);
-bool group_skip_lost(struct group *g, uint64_t first, uint64_t now_us);
+bool group_skip_lost(struct group *g, uint64_t from, uint64_t first, uint64_t now_us);
+
+/* Return: the message if it is due and has used up its attempts, else NULL. */
+struct group_pending *group_exhausted(struct group *g, uint64_t number, uint64_t now_us);
 
 /* Must this fetch leave new messages alone until some are acknowledged? */
 bool group_is_full(const struct group *g);
@@ -182,5 +210,12 @@ bool group_take(struct group_call *c, struct group_message v);
 
 /* Offer a message to a fetch. Return: false if the message is due but @c has no room for it. */
 bool group_offer(struct group *g, struct group_call *c, struct pubsub_message m, uint64_t now_us);
+
+/*
+ * dead_letters.c: start to move an exhausted message of the group of @c to its dead-letter topic.
+ * Return: the time after which to try again if it is still pending; 0 if it must be delivered instead.
+ */
+uint64_t dead_letter_add(struct pubsub *p, const struct group *g, const struct group_call *c,
+			 const struct pubsub_message *m);
 
 #endif

@@ -16,11 +16,23 @@ static bool repeats(const uint64_t *numbers, uint32_t at)
 	return false;
 }
 
+/* Any consumer may finish a message, but only that of its latest delivery may move its redelivery. */
+static int number_check(struct group *g, const struct group_call *c, uint32_t i)
+{
+	const struct group_pending *p = group_lookup(g, c->numbers[i]);
+
+	if (!p || (!c->retry && repeats(c->numbers, i)))
+		return -EALREADY;
+	if (c->retry && p->deliveries != (c->deliveries ? c->deliveries[i] : 1))
+		return -ESTALE;
+	return 0;
+}
+
 bool group_acknowledge(struct group *g, struct group_call *c, uint64_t now_us)
 {
 	for (uint32_t i = 0; i < c->count; i++) {
-		if (!group_lookup(g, c->numbers[i]) || (!c->retry && repeats(c->numbers, i))) {
-			c->status = -EALREADY;
+		c->status = number_check(g, c, i);
+		if (c->status) {
 			c->missing = c->numbers[i];
 			return false;
 		}
@@ -28,16 +40,18 @@ bool group_acknowledge(struct group *g, struct group_call *c, uint64_t now_us)
 	for (uint32_t i = 0; i < c->count; i++) {
 		struct group_pending *p = group_lookup(g, c->numbers[i]);
 
-		if (c->retry)
-			p->until_us = now_us + c->ack_ns / 1000;
-		else
+		if (!c->retry) {
 			group_remove(g, p);
+			continue;
+		}
+		p->until_us = now_us + c->ack_ns / 1000;
+		p->postponed = c->ack_ns > 0;
 	}
 	return true;
 }
 
-/* The log begins at @first. A message that a consumer still holds may yet be acknowledged. */
-bool group_skip_lost(struct group *g, uint64_t first, uint64_t now_us)
+/* The messages from @from to before @first are gone. One that a consumer still has may yet be acknowledged. */
+bool group_skip_lost(struct group *g, uint64_t from, uint64_t first, uint64_t now_us)
 {
 	bool lost = g->next < first;
 	uint32_t kept = 0;
@@ -45,8 +59,10 @@ bool group_skip_lost(struct group *g, uint64_t first, uint64_t now_us)
 	if (lost)
 		g->next = first;
 	for (uint32_t i = 0; i < g->n; i++) {
-		if (g->pending[i].number >= first || g->pending[i].until_us > now_us)
-			g->pending[kept++] = g->pending[i];
+		const struct group_pending *p = &g->pending[i];
+
+		if (p->number < from || p->number >= first || p->until_us > now_us)
+			g->pending[kept++] = *p;
 	}
 	lost |= kept < g->n;
 	g->n = kept;
@@ -95,6 +111,19 @@ bool group_is_full(const struct group *g)
 	return g->n >= GROUP_PENDING_MAX;
 }
 
+/* Of a message that is due again. */
+static uint8_t failures_of(const struct group_pending *p)
+{
+	return (uint8_t)min_u64(p->failures + !p->postponed, GROUP_ATTEMPTS_MAX);
+}
+
+struct group_pending *group_exhausted(struct group *g, uint64_t number, uint64_t now_us)
+{
+	struct group_pending *p = g->attempts && number < g->next ? group_lookup(g, number) : NULL;
+
+	return p && p->until_us <= now_us && failures_of(p) >= g->attempts ? p : NULL;
+}
+
 bool group_offer(struct group *g, struct group_call *c, struct pubsub_message m, uint64_t now_us)
 {
 	struct group_pending *p = m.number < g->next ? group_lookup(g, m.number) : NULL;
@@ -102,7 +131,10 @@ bool group_offer(struct group *g, struct group_call *c, struct pubsub_message m,
 
 	if (!due || !group_take(c, (struct group_message){ m, p ? p->deliveries + 1 : 1 }))
 		return !due;
-	if (!p) {
+	if (p) {
+		p->failures = failures_of(p);
+		p->postponed = false;
+	} else {
 		p = &g->pending[g->n++];
 		*p = (struct group_pending){ .number = g->next++ };
 	}

@@ -220,6 +220,19 @@ static struct group_call *next_fetch(struct group_round *r, const struct cds_lis
 	return NULL;
 }
 
+/* Return: true if the message goes to the dead-letter topic instead of a consumer. */
+static bool divert(struct group_round *r, const struct pubsub_message *m, uint64_t now_us)
+{
+	struct group_pending *p = group_exhausted(group_of(r), m->number, now_us);
+	uint64_t pause_ns = p ? dead_letter_add(r->p, group_of(r), leader_of(r), m) : 0;
+
+	if (!pause_ns)
+		return false;
+	p->until_us = now_us + pause_ns / 1000;
+	r->delivers = true;
+	return true;
+}
+
 /* @c is the first fetch. */
 static void share(struct group_round *r, struct group_call *c)
 {
@@ -229,36 +242,71 @@ static void share(struct group_round *r, struct group_call *c)
 	struct pubsub_message m;
 	bool more = pubsub_read_next(&r->read, &pos, &m);
 	uint64_t first = more ? m.number : r->read.next;
+	/* The pending messages of a holding group before the one that was read may be pinned. */
+	uint64_t from = group_holds(g, c->topic) ? r->read.confirm : 0;
 
-	if (r->is_new)
-		g->next = first;
-	else if (r->read.lost)
-		c->lost = group_skip_lost(g, first, now_us);
+	if (r->read.lost)
+		c->lost = group_skip_lost(g, from, first, now_us);
 	r->delivers = c->lost;
 	while (c && more) {
-		if (!group_offer(g, c, m, now_us)) {
+		if (!divert(r, &m, now_us) && !group_offer(g, c, m, now_us)) {
 			c = next_fetch(r, &c->priv.node);
 			continue;
 		}
 		r->delivers |= c->n > 0;
 		more = pubsub_read_next(&r->read, &pos, &m);
 	}
-	r->changed |= r->is_new || r->delivers;
+	r->changed |= r->delivers;
 }
 
-static void read_from(struct group_round *r, uint64_t from, bool latest, uint64_t wait_ns)
+static void read_start(struct group_round *r, struct pubsub_read read)
 {
 	int err;
 
-	r->read = (struct pubsub_read){ .done = log_read,
-					.ctx = r,
-					.topic = leader_of(r)->topic,
-					.oldest = !latest,
-					.confirm = from,
-					.wait_ns = wait_ns };
+	r->read = read;
+	r->read.ctx = r;
+	r->read.topic = leader_of(r)->topic;
 	err = pubsub_read(r->p, &r->read);
 	if (err)
 		failed(r, err);
+}
+
+static void read_from(struct group_round *r, uint64_t from, uint64_t wait_ns)
+{
+	read_start(r, (struct pubsub_read){ .done = log_read,
+					    .pending = from < group_of(r)->next,
+					    .confirm = from,
+					    .wait_ns = wait_ns });
+}
+
+static bool unless_it_exists(struct pubsub_read *read, struct wire_pubsub_cursor *cursor,
+			     bool is_new)
+{
+	return is_new;
+}
+
+/* If another user has been first, the next round refuses the calls that may not share its group. */
+static void created(struct pubsub_read *read)
+{
+	struct group_round *r = read->ctx;
+
+	if (read->status && read->status != PUBSUB_FOREIGN)
+		failed(r, read->status);
+	else
+		txn_retry_after(&r->retry, 0, round_begin);
+}
+
+/* @c may end meanwhile, so the name of the owner is in the memory of the leader. */
+static void create(struct group_round *r, const struct group_call *c)
+{
+	group_init(group_of(r), c->user.name);
+	read_start(r,
+		   (struct pubsub_read){ .done = created,
+					 .setup = unless_it_exists,
+					 .name = reader_of_key(key_of(r), c->topic),
+					 .user = { bytes_str(group_of(r)->owner), c->user.shares },
+					 .may_hold = c->user.shares,
+					 .oldest = !c->latest });
 }
 
 static void log_read(struct pubsub_read *read)
@@ -281,7 +329,7 @@ static void log_read(struct pubsub_read *read)
 		share(r, c);
 	r->fallback = 0;
 	if (c && fallback && !r->delivers)
-		read_from(r, fallback, false, 0);
+		read_from(r, fallback, 0);
 	else
 		commit(r);
 }
@@ -289,7 +337,7 @@ static void log_read(struct pubsub_read *read)
 /* How long the round may wait for a message. It also has to notice changes by other nodes. */
 static uint64_t patience_ns(struct group_round *r)
 {
-	uint64_t now = env_now(r->p->home.env), until_ns = r->is_new ? now : now + POLL_NS;
+	uint64_t now = env_now(r->p->home.env), until_ns = now + POLL_NS;
 	const struct group_call *c;
 
 	cds_list_for_each_entry(c, &r->calls, priv.node) {
@@ -305,7 +353,7 @@ static uint64_t patience_ns(struct group_round *r)
  * Read from the message that has been overdue longest, or wait at most until one becomes overdue.
  * Messages that keep coming back alternate with new ones, so that neither kind starves.
  */
-static void read_log(struct group_round *r, const struct group_call *c)
+static void read_log(struct group_round *r)
 {
 	uint64_t now_us = txn_now(r->p->home.txns), wait_ns = patience_ns(r);
 	const struct group_pending *due = NULL;
@@ -323,9 +371,9 @@ static void read_log(struct group_round *r, const struct group_call *c)
 	}
 	if (due && g->new_first && !full) {
 		r->fallback = due->number;
-		read_from(r, g->next, false, 0);
+		read_from(r, g->next, 0);
 	} else if (due || !full) {
-		read_from(r, due ? due->number : g->next, c->latest, wait_ns);
+		read_from(r, due ? due->number : g->next, wait_ns);
 	} else if (wait_ns) {
 		r->paused = true;
 		txn_retry_after(&r->retry, wait_ns < FULL_NS ? wait_ns : FULL_NS, round_begin);
@@ -340,16 +388,21 @@ static void group_read(struct txn_run *t)
 	struct group *g = group_of(r);
 	int err = t->status ? t->status : txn_time_status(r->p->home.txns);
 	struct group_call *c = next_fetch(r, &r->calls);
+	bool exists = t->steps->status != -ENOENT, blocks;
 
-	r->is_new = t->steps->status == -ENOENT;
+	if (!err && !exists && c) {
+		create(r, c);
+		return;
+	}
 	r->version = t->steps->version;
-	group_init(g, c ? c->user.name : bytes_of(NULL, 0));
-	if (!err && !r->is_new)
+	group_init(g, bytes_of(NULL, 0));
+	if (!err && exists)
 		err = group_decode(g, t->steps->result);
 	if (err) {
 		failed(r, err);
 		return;
 	}
+	blocks = g->blocks;
 	cds_list_for_each_entry(c, &r->calls, priv.node) {
 		g->blocks |= c->user.shares &&
 			     (!*g->owner || bytes_eq(c->user.name, bytes_str(g->owner)));
@@ -358,9 +411,9 @@ static void group_read(struct txn_run *t)
 		else if (c->priv.in_round && c->numbers && !c->status)
 			r->changed |= group_acknowledge(g, c, txn_now(r->p->home.txns));
 	}
-	c = next_fetch(r, &r->calls);
-	if (c)
-		read_log(r, c);
+	r->changed |= exists && g->blocks != blocks;
+	if (next_fetch(r, &r->calls))
+		read_log(r);
 	else
 		commit(r);
 }

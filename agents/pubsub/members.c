@@ -199,7 +199,11 @@ void members_send(struct pubsub *p, const struct audience *a, const struct wire_
 					 .stamp = stamp,
 					 .has_stamp = true,
 					 .previous = previous,
-					 .has_previous = true };
+					 .has_previous = true,
+					 .origin = pubsub_origin(p),
+					 .has_origin = true,
+					 .serial = ++p->notifications,
+					 .has_serial = true };
 
 	p->count.told += a->nodes;
 	news_send(p, &news, p->told, a->nodes);

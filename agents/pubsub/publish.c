@@ -135,7 +135,9 @@ static void part_encode(struct outbox *o, struct part *t, struct buf *mem)
 	uint32_t remote = outbox_remotes_messages(o, t, v);
 	struct wire_pubsub_batch b = { .first = t->head.next - remote,
 				       .time = t->head.time,
-				       .messages = { .v = v, .n = remote } };
+				       .messages = { .v = v, .n = remote },
+				       .origin = pubsub_origin(o->change.p),
+				       .has_origin = !remote };
 	struct pubsub_post *post;
 
 	cds_list_for_each_entry(post, &o->posts, node) {

@@ -3,6 +3,7 @@
 
 #include <common/base/siphash.h>
 #include <pubsub/forward/forward.h>
+#include <pubsub/migrate/reader1.h>
 
 uint64_t pubsub_hash(const struct pubsub *p, struct bytes name)
 {
@@ -25,7 +26,8 @@ size_t pubsub_arena_size(const struct pubsub_config *cfg)
 	       feeds_arena_size(cfg) + registrar_arena_size() + patterns_arena_size(cfg) +
 	       listing_arena_size() + inbox_arena_size() + poller_arena_size() +
 	       discovery_arena_size() + accounts_arena_size() + overdrawn_arena_size() +
-	       layout1_arena_size() + cfg->cursors_max * (sizeof(struct change) + 16) + 256;
+	       layout1_arena_size() + reader1_arena_size() + origins_arena_size() +
+	       cfg->cursors_max * (sizeof(struct change) + 16) + 320;
 }
 
 struct pubsub *pubsub_init(struct arena *arena, const struct pubsub_home *home,
@@ -51,6 +53,8 @@ struct pubsub *pubsub_init(struct arena *arena, const struct pubsub_home *home,
 	p->discovery = arena_alloc(arena, discovery_arena_size());
 	p->accounts = arena_alloc(arena, accounts_arena_size());
 	p->overdrawn = arena_alloc(arena, overdrawn_arena_size());
+	p->reader1 = arena_alloc(arena, reader1_arena_size());
+	p->origins = arena_alloc(arena, origins_arena_size());
 	p->listed_max = NEWS_FAN;
 	CDS_INIT_LIST_HEAD(&p->parents);
 	CDS_INIT_LIST_HEAD(&p->children);

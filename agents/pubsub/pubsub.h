@@ -31,6 +31,7 @@
 struct pubsub;
 struct reading;
 struct wire_header;
+struct wire_pubsub_cursor;
 
 /* Longest topic, in bytes. */
 #define PUBSUB_TOPIC_MAX   512
@@ -103,12 +104,26 @@ struct pubsub_post {
 };
 
 /**
+ * struct pubsub_order - what the subscriptions of one client have received; zeroed at first, private
+ * @topic: hash of the topic with the latest commit time
+ * @latest: that time
+ * @other: the latest one of any other topic
+ */
+struct pubsub_order {
+	uint64_t topic;
+	uint64_t latest;
+	uint64_t other;
+};
+
+/**
  * struct pubsub_sub - a subscription; in memory of the caller
  * @ready: called once, never from inside pubsub_follow(): with status 0 every message that
  *	is published from now on will come; else it could not begin, and is over
  * @message: a message; nothing of this interface may be called from inside
  * @lost: messages may have been removed before they were delivered; as @message, but may be NULL
  * @ctx: of the caller
+ * @order: if subscriptions share one, @lost is called in place of @message for a message that
+ *	a later one of its sender may have overtaken; may be NULL
  * @topic: topic, or pattern (resp_glob()); borrowed until the end
  * @label: if @topic is an alias, its name; borrowed until the end
  * @pattern: @topic is a pattern
@@ -125,6 +140,7 @@ struct pubsub_sub {
 	void (*message)(struct pubsub_sub *sub, const struct pubsub_message *m);
 	void (*lost)(struct pubsub_sub *sub);
 	void *ctx;
+	struct pubsub_order *order;
 	struct bytes topic;
 	struct bytes label;
 	bool pattern;
@@ -139,7 +155,7 @@ struct pubsub_sub {
 
 /* The status for a named subscriber or a consumer group of another user. */
 #define PUBSUB_FOREIGN (-EKEYREJECTED)
-/* The status of a publication to a topic whose consumer groups have too large a backlog. */
+/* The status of a publication to a topic whose backlog is full. */
 #define PUBSUB_FULL    (-EDQUOT)
 
 /**
@@ -159,11 +175,15 @@ bool pubsub_may_use(const struct pubsub_user *u, struct bytes owner);
  * struct pubsub_read - what is next for a subscriber with a name; in memory of the caller
  * @done: called once, never from inside pubsub_read(); the messages are there as long as it runs
  *	(pubsub_read_next())
+ * @setup: if set, no message is read, and @name may be that of a group (reader.h). It gets the
+ *	stored reader, or a new one, in each attempt. It returns true to store what it has made of it
  * @ctx: of the caller
  * @topic: topic; borrowed until @done
  * @name: at most PUBSUB_NAME_MAX bytes; borrowed until @done. Empty: nothing is remembered on
  *	the grid, and @confirm says where to go on
  * @user: who reads under @name
+ * @may_hold: that user has the permission to hold messages of the topic
+ * @pending: @confirm is a pending message of a group, so it may be in a pinned batch
  * @oldest: a name that is new begins with the oldest message that there is; otherwise with the
  *	next one that is published
  * @confirm: messages with smaller numbers are not wanted again; 0: none are confirmed
@@ -178,10 +198,13 @@ bool pubsub_may_use(const struct pubsub_user *u, struct bytes owner);
  */
 struct pubsub_read {
 	void (*done)(struct pubsub_read *read);
+	bool (*setup)(struct pubsub_read *read, struct wire_pubsub_cursor *cursor, bool is_new);
 	void *ctx;
 	struct bytes topic;
 	struct bytes name;
 	struct pubsub_user user;
+	bool may_hold;
+	bool pending;
 	bool oldest;
 	uint64_t confirm;
 	uint64_t wait_ns;
@@ -256,12 +279,18 @@ struct pubsub_config {
 	X(migrated, "pubsub_migrated", "Batches of messages moved from layout 1 to layout 2.");   \
 	X(removed, "pubsub_removed", "Topics removed because they had become empty.");            \
 	X(full, "pubsub_full",                                                                    \
-	  "Attempts to publish that were refused because of the backlog of a consumer group.");   \
+	  "Attempts to publish that were refused because the backlog of the topic was full.");    \
 	X(evicted, "pubsub_evicted",                                                              \
 	  "Messages removed because of topics.total-mib or topics.user-mib.");                    \
 	X(abandoned, "pubsub_abandoned",                                                          \
-	  "Times that messages were removed which an abandoned consumer group had not "           \
-	  "processed.");                                                                          \
+	  "Times that a group or a named subscriber was reported as abandoned.");                 \
+	X(pinned, "pubsub_pinned",                                                                \
+	  "Batches that were kept for a pending message while later ones were removed.");         \
+	X(dead_letters, "pubsub_dead_letters", "Messages moved to a dead-letter topic.");         \
+	X(dead_letters_delayed, "pubsub_dead_letters_delayed",                                    \
+	  "Times that a failed message could not be moved to its dead-letter topic yet.");        \
+	X(overtaken, "pubsub_overtaken",                                                          \
+	  "Messages withheld from a subscriber because they may have been out of order.");        \
 	X(split, "pubsub_split",                                                                  \
 	  "Publications to several topics that were split because of repeated conflicts.");       \
 	X(overdrawn, "pubsub_overdrawn",                                                          \
@@ -436,6 +465,9 @@ void pubsub_delete_stop(struct pubsub *p, struct pubsub_removal *r);
  * Return: the key, in @mem.
  */
 struct bytes pubsub_key(uint8_t *mem, char letter, struct bytes topic, struct bytes more);
+
+/* The first key after all that start with @prefix, which is from pubsub_key(). */
+struct bytes key_after(uint8_t *mem, struct bytes prefix);
 
 /**
  * pubsub_topic_of() - the topic that a key of the letter t is for

@@ -13,6 +13,7 @@
 #include <pubsub/batches.h>
 #include <pubsub/migrate/layout1.h>
 #include <pubsub/pubsub.h>
+#include <pubsub/reader.h>
 #include <pubsub/retain.h>
 #include <common/wire/generated/pubsub.h>
 #include <kv/runner/retry.h>
@@ -50,7 +51,7 @@
 /* Bytes of a list of nodes. */
 #define MEMBERS_ROOM	    (DHT_INLINE_MAX)
 /* Bytes of the item of a topic. */
-#define TOPIC_ITEM_MAX	    160
+#define TOPIC_ITEM_MAX	    192
 /* What a message counts toward struct pubsub_limits besides its bytes. */
 #define STORED_COST	    64
 /* Subscribers may still have to read a message of this age from the store. */
@@ -58,12 +59,23 @@
 /* The item of an evicted topic stays this long, so that patterns can detect the loss. */
 #define EMPTY_KEEP_NS	    (600 * ENV_SEC)
 
-/* The values of struct wire_pubsub_topic.hold. At a limit, HOLD_SOFT drops where HOLD_GROUP refuses. */
-enum topic_hold { HOLD_NONE, HOLD_NAMED, HOLD_GROUP, HOLD_OVER, HOLD_SOFT };
+/* The values of struct wire_pubsub_topic.hold. HOLD_OVER: it also exceeds its share of a limit. */
+enum topic_hold : uint8_t { HOLD_NONE = 0, HOLD_READER = 2, HOLD_OVER = 3 };
+
+/* Did a holding reader await the oldest message when the topic was last trimmed? */
+static inline bool topic_is_held(const struct wire_pubsub_topic *head)
+{
+	return head->hold == HOLD_READER || head->hold == HOLD_OVER;
+}
+
+static inline bool topic_is_empty(const struct wire_pubsub_topic *head)
+{
+	return head->first == head->next && !head->pinned;
+}
 
 static inline uint64_t topic_size(const struct wire_pubsub_topic *head)
 {
-	return head->bytes + (head->next - head->first) * STORED_COST;
+	return head->bytes + (head->next - head->first) * STORED_COST + head->pinned;
 }
 
 /* What a topic counts toward the limits of the grid and of a user. Each of its keys has the name. */
@@ -189,6 +201,7 @@ static inline void name_set(struct name *n, struct bytes from)
  * @bytes: of its messages
  * @time: when they were published
  * @large: it is stored in chunks
+ * @pending: a holding group has a pending message in it
  */
 struct old {
 	uint64_t first;
@@ -196,38 +209,73 @@ struct old {
 	uint64_t bytes;
 	uint64_t time;
 	bool large;
+	bool pending;
+};
+
+/* What it counts toward topic_size(). */
+static inline uint64_t old_size(const struct old *old)
+{
+	return old->bytes + (old->last + 1 - old->first) * STORED_COST;
+}
+
+/* The holding reader with the lowest @number so far; without a @name if there is none. */
+struct slowest {
+	uint64_t number;
+	struct name name;
 };
 
 /**
- * struct readers - the oldest message that each kind of reader awaits, or UINT64_MAX
- * @named: named subscribers; 0 if they were not read
- * @active: groups that have been written within struct pubsub_limits.abandon_ns; [1] those that
- *	may block publishers, [0] the others
- * @progress: as @active[1], if those groups had acknowledged as many messages in order
- * @idle: the other groups
- * @intact: those of them that have lost no message, indexed like @active
- * @has_group: there is a group
+ * struct readers - what the holding readers of a topic await
+ * @generation: struct wire_pubsub_topic.readers before they were read
+ * @known: they have been read
+ * @next: the first message that one of them has never received, or UINT64_MAX
+ * @pending: the most pending messages of one group, without those in pinned batches
+ * @oldest: by the oldest message that it awaits
+ * @idle: of those that have not been written for long, by the oldest message that is due to it
+ * @dead_letters: as @oldest, of the groups that hold dead letters
+ * @keep_topic: the topic has a group or a holding reader
  */
 struct readers {
-	uint64_t named;
-	uint64_t active[2];
-	uint64_t progress;
-	uint64_t idle;
-	uint64_t intact[2];
-	bool has_group;
+	uint32_t generation;
+	bool known;
+	uint64_t next;
+	uint64_t pending;
+	struct slowest oldest;
+	struct slowest idle;
+	struct slowest dead_letters;
+	bool keep_topic;
 };
 
 /* A topic that is reported (pubsub_alert()), and trimmed periodically until the cause is gone. */
 struct alert {
 	struct pubsub *p;
 	struct name topic;
+	struct name reader;
 	struct env_timer timer;
 };
 
-/* The topic with this hash had nothing to remove, and is not trimmed again before @until_ns. */
+/* The topic with this hash is not examined again before @until_ns. */
 struct trim_pause {
 	uint64_t hash;
 	uint64_t until_ns;
+};
+
+/**
+ * struct pinned_pass - a trimmer's pass over the pinned batches of its topic (pinned.c)
+ * @active: it is in progress
+ * @kept: an earlier page has a batch that stays
+ * @more: the current page is not the last
+ * @from: its first message
+ * @first: struct wire_pubsub_topic.first when it was read
+ * @began_ns: when the pass began
+ */
+struct pinned_pass {
+	bool active;
+	bool kept;
+	bool more;
+	uint64_t from;
+	uint64_t first;
+	uint64_t began_ns;
 };
 
 /**
@@ -246,10 +294,12 @@ struct trim_pause {
  * @old_n: how many
  * @unmoved: see struct layout1_search
  * @gone: ... of them that this attempt removes
- * @messages: messages in them
+ * @pins: those of them that it pins instead
+ * @messages: messages in the others
  * @evicted: those of them that go because of accounts.c
  * @freed: their topic_charge()
- * @readers: read after @old, so that a group which is missing here is newer than those batches
+ * @readers: read after @old and @head
+ * @pinned: see struct pinned_pass
  * @head: topic
  * @text: it, encoded
  * @empty: nothing is left of it: who has subscribers is looked at, then it goes
@@ -269,10 +319,12 @@ struct trimmer {
 	uint32_t old_n;
 	bool unmoved;
 	uint32_t gone;
+	uint32_t pins;
 	uint64_t messages;
 	uint64_t evicted;
 	uint64_t freed;
 	struct readers readers;
+	struct pinned_pass pinned;
 	struct wire_pubsub_topic head;
 	uint8_t text[TOPIC_ITEM_MAX];
 	bool empty;
@@ -311,8 +363,9 @@ struct sweep {
  * @turn: for @change
  * @change: reads, and moves, how far it is; NULL before and after that
  * @found: the cursor was looked for, and there is none
- * @text: the cursor, encoded
- * @head: a topic that there was not yet, encoded
+ * @text: the cursor, encoded; in struct pubsub.memory
+ * @head: the topic, encoded
+ * @later: first message of the batch that the log has in place of @next, or 0
  * @next: number of the next message for it
  * @get: reads messages, or the topic
  * @expects: there should be messages, so the log is read before the topic
@@ -328,8 +381,9 @@ struct reading {
 	struct budget_claim turn;
 	struct change *change;
 	bool found;
-	uint8_t text[40 + USER_NAME_MAX];
-	uint8_t head[128];
+	uint8_t *text;
+	uint8_t head[TOPIC_ITEM_MAX];
+	uint64_t later;
 	uint64_t next;
 	struct queued_op get;
 	bool expects;
@@ -375,9 +429,14 @@ struct item_turns {
  * @accounts: see accounts.c
  * @overdrawn: see overdrawn.c
  * @mover: see migrate/layout1.c
+ * @reader1: see migrate/reader1.c
+ * @dead_letters: see dead_letters.c; NULL while none are being moved
+ * @origins: see feed/arrival.c
+ * @notifications: those that this node has originated
  * @alert: see struct alert
  * @refusing: the item of the topic of PUBSUB_ALERT_FULL
- * @paused: see struct trim_pause
+ * @paused: topics that had nothing to remove
+ * @pinned_paused: topics whose pinned batches have just been examined
  * @trimmer: see struct trimmer
  * @trimmers: turns for them
  * @sweep: see struct sweep
@@ -415,9 +474,14 @@ struct pubsub {
 	struct accounts *accounts;
 	struct overdrawn *overdrawn;
 	struct layout1_mover *mover;
+	struct reader1_writer *reader1;
+	struct dead_letters *dead_letters;
+	struct origins *origins;
+	uint64_t notifications;
 	struct alert alert[PUBSUB_ALERTS];
 	struct wire_pubsub_topic refusing;
 	struct trim_pause paused[BUCKETS];
+	struct trim_pause pinned_paused[BUCKETS];
 	struct trimmer trimmer[TRIMMERS_MAX];
 	struct budget trimmers;
 	struct sweep sweep;
@@ -434,6 +498,12 @@ struct pubsub {
 	struct pubsub_counters count;
 };
 
+/* Identifies this incarnation of the node as the origin of messages; never 0. */
+static inline uint32_t pubsub_origin(const struct pubsub *p)
+{
+	return (uint32_t)p->session ?: 1;
+}
+
 /* Zeroed memory of p->memory, or NULL. A quarter is kept for the delivery of messages. */
 void *subscriber_alloc(struct pubsub *p, size_t len);
 /* Append a value to @mem, which must have the capacity. */
@@ -443,9 +513,6 @@ uint64_t pubsub_hash(const struct pubsub *p, struct bytes name);
 uint32_t pubsub_bucket(const struct pubsub *p, struct bytes name);
 
 /* --- change.c --------------------------------------------------------------------- */
-
-/* The first key after all that start with @prefix, which is from pubsub_key(). */
-struct bytes key_after(uint8_t *mem, struct bytes prefix);
 
 void change_init(struct change *c, struct pubsub *p, void (*begin)(struct change *c),
 		 void (*end)(struct change *c, int status), void *ctx);
@@ -529,12 +596,28 @@ void read_stop_waiting(struct pubsub_read *read);
 bool topic_is_full(const struct pubsub *p, const struct wire_pubsub_topic *head);
 /* Remove what it does not keep. Return: false if all trimmers are busy with other topics. */
 bool topic_trim(struct pubsub *p, struct bytes topic);
+/* The steps of a trimmer that pinned.c shares. */
+void trim_read(struct trimmer *t);
+void trim_over(struct trimmer *t, int status);
+/* Return: false if the batch is malformed. */
+bool old_decode(const struct dht_item *item, struct old *old);
+void old_delete(struct trimmer *t, const struct old *old);
+void trim_commit(struct trimmer *t);
+
+/* --- pinned.c ----------------------------------------------------------------------- */
+/* May the trimmer go on past a batch with a pending message? */
+bool pinning_wanted(const struct trimmer *t);
+/* Return: true if it has started a pass over the pinned batches. That ends with trim_read(). */
+bool pinned_pass_start(struct trimmer *t);
+/* The transaction of a page has read the topic, and has ended. */
+void pinned_release(struct trimmer *t);
+void pinned_page_end(struct trimmer *t);
 
 /* --- backlog.c ---------------------------------------------------------------------- */
-bool topic_of_events(struct bytes topic);
-/* Account for the stored position of a group or a named subscriber. */
-void readers_add(struct trimmer *t, const struct dht_item *item);
-enum topic_hold readers_hold(const struct trimmer *t, const struct old *old);
+/* Find out what the readers await of @t->old, and then start @t->change. */
+void readers_read(struct trimmer *t);
+/* Does a holding reader await a message of this batch? */
+bool old_is_awaited(const struct trimmer *t, const struct old *old);
 bool backlog_exceeded(const struct pubsub *p, const struct wire_pubsub_topic *head);
 /* A trimmer has ended a transaction. */
 void alerts_update(struct trimmer *t, bool exists);
@@ -546,18 +629,14 @@ int topic_admit(struct pubsub *p, struct bytes topic, const struct wire_pubsub_t
 /**
  * struct pressure - what the limits of the grid and of its user demand of a topic
  * @before: evict the messages before this time that no reader awaits
- * @evicts_named: also those that named subscribers await
- * @refuse_at: with HOLD_GROUP, refuse messages from this topic_charge() on; 0: never
- * @drop_at: the same for evicting those with HOLD_SOFT
- * @examine: it is large, so look for its groups even if no message is old enough for eviction
+ * @refuse_at: if it is held, refuse messages from this topic_charge() on; 0: never
+ * @examine: it is large, so look for its readers even if no message is old enough for eviction
  * @recent: a limit was exceeded recently
  * @known: this node applies those limits; otherwise the other members are 0
  */
 struct pressure {
 	uint64_t before;
 	uint64_t refuse_at;
-	uint64_t drop_at;
-	bool evicts_named;
 	bool examine;
 	bool recent;
 	bool known;
@@ -568,7 +647,6 @@ void accounts_add(struct pubsub *p, const struct wire_pubsub_topic *head, size_t
 void accounts_freed(struct pubsub *p, uint32_t user, uint64_t size);
 /* A sweep has ended; if @measured, it has added the topics. Return: true if the next is urgent. */
 bool accounts_plan(struct pubsub *p, bool measured);
-bool accounts_exceeded(const struct pubsub *p);
 /* Does this node apply a limit that is exceeded or was set explicitly? */
 bool accounts_watched(const struct pubsub *p);
 struct pubsub_refusal accounts_refusal(const struct pubsub *p, uint32_t user);

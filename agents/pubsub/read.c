@@ -6,12 +6,13 @@
 #include <pubsub/pubsub_priv.h>
 
 #include <common/base/minmax.h>
-#include <pubsub/group.h>
 
 /* Batches in one answer. */
 #define READ_ITEMS 16
 /* Pause before messages are looked for again that must be there. */
 #define AGAIN_NS   (50 * ENV_MS)
+/* The most that a cursor has besides its pending messages. */
+constexpr size_t CURSOR_COST = 128 + USER_NAME_MAX;
 
 static void read_log(struct reading *g);
 static void read_head(struct reading *g);
@@ -22,6 +23,8 @@ static void cursor_release(struct reading *g)
 		change_stop(g->change);
 	pool_put(&g->p->cursors, g->change);
 	g->change = NULL;
+	slab_free(&g->p->memory, g->text);
+	g->text = NULL;
 	budget_return(&g->turn);
 }
 
@@ -57,111 +60,175 @@ static void read_over(struct reading *g, int status)
 
 /* --- how far it is --------------------------------------------------------------------- */
 
-/* Whoever publishes first goes on from here: its clock may be behind that of this node. */
-static void topic_write(struct reading *g)
-{
-	const struct wire_pubsub_topic head = {
-		.first = g->next, .next = g->next, .time = g->next, .changes = g->next
-	};
-	struct buf text = buf_of(g->head, sizeof(g->head));
-	struct change *c = g->change;
-
-	xassert(!wire_set_encode(&wire_pubsub_topic_set, &head, &text));
-	change_write(c, pubsub_key(change_key(c), 't', g->read->topic, bytes_of(NULL, 0)),
-		     buf_bytes(&text));
-}
-
 bool pubsub_may_use(const struct pubsub_user *u, struct bytes owner)
 {
 	return !owner.len || u->shares || bytes_eq(u->name, owner) || MUTANT(pubsub_any_owner);
 }
 
-static void cursor_write(struct reading *g, struct bytes owner)
+static void topic_write(struct reading *g, const struct wire_pubsub_topic *head)
 {
-	const struct wire_pubsub_cursor cursor = { .next = g->next,
-						   .owner = owner,
-						   .has_owner = owner.len };
-	struct buf text = buf_of(g->text, sizeof(g->text));
+	struct buf text = buf_of(g->head, sizeof(g->head));
 	struct change *c = g->change;
 
-	xassert(!wire_set_encode(&wire_pubsub_cursor_set, &cursor, &text));
-	change_write(c, pubsub_key(change_key(c), 'c', g->read->topic, g->read->name),
-		     buf_bytes(&text));
+	change_write(c, pubsub_key(change_key(c), TOPIC_HEAD, g->read->topic, bytes_of(NULL, 0)),
+		     pubsub_encode(&wire_pubsub_topic_set, head, &text));
 }
 
-/* Where somebody begins who has no cursor. */
-static void begin_at_topic(struct reading *g, int status, struct bytes value)
+/* @stored_len: of its previous form. Return: false if it has ended the change for lack of memory. */
+static bool cursor_write(struct reading *g, struct wire_pubsub_cursor *cursor, size_t stored_len)
 {
+	size_t cap = stored_len + CURSOR_COST;
 	struct change *c = g->change;
-	struct wire_pubsub_topic head = { 0 };
+	struct buf text;
 
-	if (status) {
-		g->next = txn_now(c->p->home.txns);
-		topic_write(g);
-	} else if (wire_set_decode(&wire_pubsub_topic_set, value, &head)) {
+	slab_free(&g->p->memory, g->text);
+	g->text = slab_alloc(&g->p->memory, cap);
+	if (!g->text) {
+		change_give_up(c, -ENOBUFS);
+		return false;
+	}
+	text = buf_of(g->text, cap);
+	cursor->format = READER_FORMAT;
+	cursor->has_format = true;
+	cursor->has_owner = cursor->owner.len;
+	change_write(c, pubsub_key(change_key(c), TOPIC_CURSOR, g->read->topic, g->read->name),
+		     pubsub_encode(&wire_pubsub_cursor_set, cursor, &text));
+	return true;
+}
+
+static struct wire_pubsub_cursor cursor_new(struct reading *g, const struct wire_pubsub_topic *head)
+{
+	struct pubsub_read *r = g->read;
+	bool group = reader_is_group(r->name);
+
+	/* A group that has missed messages starts before them, so that its first fetch reports that. */
+	r->lost = group && r->oldest && head->dropped;
+	return (struct wire_pubsub_cursor){ .next = r->lost ? 1 : g->next,
+					    .owner = r->user.name,
+					    .blocks = r->may_hold,
+					    .attempts = GROUP_ATTEMPTS,
+					    .has_attempts = group };
+}
+
+/* The reader has no stored position, or a setup has changed its options. */
+static void topic_got(struct reading *g, int status, struct bytes value)
+{
+	uint64_t now = txn_now(g->p->home.txns);
+	/* Whoever publishes first goes on from here: its clock may be behind that of this node. */
+	struct wire_pubsub_topic head = { .first = now, .next = now, .time = now, .changes = now };
+	struct pubsub_read *r = g->read;
+	struct wire_pubsub_cursor cursor;
+	struct change *c = g->change;
+
+	if (!status && wire_set_decode(&wire_pubsub_topic_set, value, &head)) {
 		c->p->count.strange++;
 		change_give_up(c, -EBADMSG);
 		return;
-	} else {
-		g->next = g->read->oldest ? topic_oldest(&head) : head.next;
 	}
-	if (g->read->name.len)
-		cursor_write(g, g->read->user.name);
-	else if (g->read->confirm)
-		g->next = g->read->confirm;
+	g->next = r->oldest ? topic_oldest(&head) : head.next;
+	if (r->name.len && !c->n) {
+		cursor = cursor_new(g, &head);
+		if (r->setup && !r->setup(r, &cursor, true)) {
+			change_give_up(c, 0);
+			return;
+		}
+		if (!cursor_write(g, &cursor, 0))
+			return;
+	}
+	if (!r->name.len && r->confirm)
+		g->next = r->confirm;
+	/* A trimmer that has read the readers before must read them again. */
+	if (r->name.len) {
+		head.readers = head.readers + 1 ?: 1;
+		head.has_readers = true;
+	}
+	if (status || r->name.len)
+		topic_write(g, &head);
 	if (c->n)
 		change_commit(c);
 	else
 		change_give_up(c, 0);
 }
 
+static void topic_get(struct reading *g)
+{
+	g->found = true;
+	change_read(g->change, TOPIC_HEAD, g->read->topic, bytes_of(NULL, 0));
+}
+
 static void cursor_begin(struct change *c)
 {
 	struct reading *g = c->ctx;
 
-	g->found = !g->read->name.len;
-	if (g->found)
-		change_read(c, 't', g->read->topic, bytes_of(NULL, 0));
+	g->found = false;
+	if (g->read->name.len)
+		change_read(c, TOPIC_CURSOR, g->read->topic, g->read->name);
 	else
-		change_read(c, 'c', g->read->topic, g->read->name);
+		topic_get(g);
+}
+
+/* Return: true if the cursor has changed. */
+static bool cursor_advance(struct reading *g, struct wire_pubsub_cursor *cursor)
+{
+	struct pubsub_read *r = g->read;
+
+	if (MUTANT(pubsub_confirms_all) && !r->confirm)
+		r->confirm = cursor->next + READ_ITEMS;
+	g->next = max_u64(cursor->next, r->confirm);
+	if (g->next == cursor->next)
+		return false;
+	cursor->next = g->next;
+	/* A position that an older release stored goes to the first user who advances it. */
+	if (!cursor->has_owner && !r->user.shares)
+		cursor->owner = r->user.name;
+	return true;
 }
 
 /* The cursor; or the topic, for one that is new. */
 static void cursor_got(struct change *c, int status, struct bytes value)
 {
 	struct reading *g = c->ctx;
+	struct pubsub_read *r = g->read;
 	struct wire_pubsub_cursor cursor;
 
 	if (g->found) {
-		begin_at_topic(g, status, value);
+		topic_got(g, status, value);
 		return;
 	}
 	if (status) {
-		g->found = true;
-		change_read(c, 't', g->read->topic, bytes_of(NULL, 0));
+		topic_get(g);
 		return;
 	}
-	if (wire_set_decode(&wire_pubsub_cursor_set, value, &cursor)) {
+	if (reader_decode(value, reader_is_group(r->name), &cursor)) {
 		c->p->count.strange++;
 		change_give_up(c, -EBADMSG);
 		return;
 	}
-	if (!pubsub_may_use(&g->read->user, cursor.owner)) {
+	if (!pubsub_may_use(&r->user, cursor.owner)) {
 		change_give_up(c, PUBSUB_FOREIGN);
 		return;
 	}
-	g->next = cursor.next;
-	if (MUTANT(pubsub_confirms_all) && !g->read->confirm && g->next)
-		g->read->confirm = g->next + READ_ITEMS;
-	if (g->read->confirm <= g->next) {
+	if (r->setup ? !r->setup(r, &cursor, false) : !cursor_advance(g, &cursor)) {
 		change_give_up(c, 0);
 		return;
 	}
-	g->next = g->read->confirm;
-	/* A position that an older release stored goes to the first user who advances it. */
-	cursor_write(g,
-		     cursor.has_owner || g->read->user.shares ? cursor.owner : g->read->user.name);
-	change_commit(c);
+	cursor.blocks |= r->may_hold && (!cursor.owner.len || bytes_eq(cursor.owner, r->user.name));
+	if (!cursor_write(g, &cursor, value.len))
+		return;
+	if (r->setup)
+		topic_get(g);
+	else
+		change_commit(c);
+}
+
+/* The publishers of a busy topic would otherwise win every conflict with a new reader. */
+static void topic_guard(void *ctx, struct dht_guard_list *list)
+{
+	const struct reading *g = ctx;
+	uint8_t key[PUBSUB_KEY_MAX];
+
+	if (g->found)
+		dht_guard_key(list, pubsub_key(key, TOPIC_HEAD, g->read->topic, bytes_of(NULL, 0)));
 }
 
 static void cursor_end(struct change *c, int status)
@@ -169,7 +236,7 @@ static void cursor_end(struct change *c, int status)
 	struct reading *g = c->ctx;
 
 	cursor_release(g);
-	if (status)
+	if (status || g->read->setup)
 		read_over(g, status);
 	else
 		read_log(g);
@@ -185,6 +252,7 @@ static void cursor_start(void *ctx)
 	g->change->begin = cursor_begin;
 	g->change->got = cursor_got;
 	g->change->end = cursor_end;
+	g->change->guards = topic_guard;
 	g->change->ctx = g;
 	change_start(g->change);
 }
@@ -278,7 +346,11 @@ static void head_read(struct dht_op *op)
 	if (topic_oldest(&head) > g->next) {
 		g->p->count.lost++;
 		g->read->lost = true;
-		g->next = topic_oldest(&head);
+		/* A later pending message may be pinned. */
+		if (g->read->pending && !head.deleted && g->later > g->next)
+			g->next = min_u64(g->later, head.first);
+		else
+			g->next = topic_oldest(&head);
 	}
 	arm(g, g->expects && !g->woken ? AGAIN_NS : 0);
 	g->expects = true;
@@ -304,12 +376,14 @@ static void log_read(struct dht_op *op)
 		return;
 	}
 	/* The topic says whether what is not there will come, or was removed. */
-	if (!dht_op_item(op, &pos, &item) ||
-	    wire_set_decode(&wire_pubsub_batch_set, item.value, &b) || b.first > g->next) {
+	g->later = 0;
+	if (dht_op_item(op, &pos, &item) &&
+	    !wire_set_decode(&wire_pubsub_batch_set, item.value, &b))
+		g->later = b.first;
+	if (!g->later || g->later > g->next)
 		read_head(g);
-		return;
-	}
-	read_over(g, 0);
+	else
+		read_over(g, 0);
 }
 
 static void read_log(struct reading *g)
@@ -356,8 +430,7 @@ int pubsub_read(struct pubsub *p, struct pubsub_read *read)
 	read->state = NULL;
 	read->found = NULL;
 	read->lost = false;
-	if (!topic_is_valid(read->topic) ||
-	    bytes_has_prefix(read->name, bytes_of(GROUP_MARK, GROUP_MARK_LEN)))
+	if (!topic_is_valid(read->topic) || (reader_is_group(read->name) && !read->setup))
 		return -EINVAL;
 	if (read->topic.len > PUBSUB_TOPIC_MAX || read->name.len > PUBSUB_NAME_MAX)
 		return -EMSGSIZE;

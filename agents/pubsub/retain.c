@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What a topic does not keep. Who publishes removes the oldest messages when
+ * What a topic does not keep. No setting removes a message that a holding reader awaits (backlog.c).
+ * Of the others, a publisher removes the oldest messages when
  * there are too many. Those that are too old are looked for by the nodes that
  * own the topics in the first live class, each its own (sweep.c); a topic without
  * messages and subscribers is removed after the same time.
@@ -9,14 +10,10 @@
 
 #include <stdcountof.h>
 
-#include <pubsub/group.h>
-
 /* See struct trim_pause. */
 #define PAUSE_NS  (ENV_SEC / 2)
 /* No topic reaches this limit, and an eighth can be added to it. */
 #define UNLIMITED (UINT64_MAX / 2)
-
-static void trim_read(struct trimmer *t);
 
 void pubsub_retention_set(struct pubsub *p, const struct pubsub_config *cfg, bool keep_all)
 {
@@ -46,66 +43,42 @@ bool topic_is_full(const struct pubsub *p, const struct wire_pubsub_topic *head)
 		/* See topic_spare(). */
 		return head->since <= now && head->time + old < now;
 	}
+	/* The readers may have caught up. Notice that before the topic refuses a message. */
+	if (topic_is_held(head) && topic_size(head) > p->limits.backlog_bytes / 2)
+		return true;
 	return head->next - head->first > p->cfg.keep + p->cfg.keep / 8 ||
 	       head->bytes > p->cfg.keep_bytes + p->cfg.keep_bytes / 8 || head->since + old < now ||
 	       head->since < pressure.before || backlog_exceeded(p, head);
 }
 
-/* Does the retention of the topic itself remove its oldest batch? */
+/* Do the topic's own limits remove its oldest batch, unless that is awaited? */
 static bool too_much(const struct trimmer *t, const struct old *old)
 {
 	const struct pubsub *p = t->p;
-	enum topic_hold hold = readers_hold(t, old);
-	bool unheld = hold < HOLD_GROUP;
 	uint64_t now = txn_now(p->home.txns);
 
-	if (t->all)
-		return old->last < t->before;
 	/* Its notification does not carry it. */
-	if (old->large && old->time + FRESH_US > now)
+	if (old->large && old->time + FRESH_US > now && !old->pending)
 		return false;
-	if (t->head.next - t->head.first > p->cfg.keep && (unheld || p->limits.fixed_messages))
-		return true;
-	if (t->head.bytes > p->cfg.keep_bytes && (unheld || p->limits.fixed_bytes))
-		return true;
-	if (old->time + p->cfg.keep_ns / 1000 < now && (unheld || p->limits.fixed_age))
-		return true;
-	return t->readers.has_group && backlog_exceeded(p, &t->head) && hold != HOLD_GROUP;
-}
-
-static bool reaches(const struct trimmer *t, uint64_t share)
-{
-	return share && topic_charge(&t->head, t->topic.len) >= share;
-}
-
-/* Does the limit of the grid or of the user remove it? */
-static bool evicts(const struct trimmer *t, const struct old *old)
-{
-	const struct pressure pressure = accounts_pressure(t->p, &t->head);
-	enum topic_hold hold = readers_hold(t, old);
-
-	if (old->time >= pressure.before)
-		return false;
-	if (hold >= HOLD_GROUP)
-		return hold == HOLD_SOFT && reaches(t, pressure.drop_at);
-	return hold == HOLD_NONE || pressure.evicts_named;
+	return t->head.next - t->head.first > p->cfg.keep || t->head.bytes > p->cfg.keep_bytes ||
+	       old->time + p->cfg.keep_ns / 1000 < now ||
+	       (t->readers.oldest.name.len && backlog_exceeded(p, &t->head));
 }
 
 /* The new value of @t->head.hold. A node leaves alone what it cannot judge. */
 static enum topic_hold hold_of(const struct trimmer *t)
 {
 	const struct pressure pressure = accounts_pressure(t->p, &t->head);
-	enum topic_hold hold;
+	bool over = pressure.refuse_at &&
+		    topic_charge(&t->head, t->topic.len) >= pressure.refuse_at;
 
-	if (t->gone == t->old_n)
-		return t->head.first == t->head.next ? HOLD_NONE : t->head.hold;
-	hold = readers_hold(t, &t->old[t->gone]);
-	if (hold == HOLD_NAMED && !t->readers.named && t->head.hold != HOLD_NAMED)
+	if (t->gone == t->old_n && t->head.first < t->head.next)
+		return t->head.hold;
+	if (t->gone < t->old_n ? !old_is_awaited(t, &t->old[t->gone]) : !t->head.pinned)
 		return HOLD_NONE;
-	if (hold == HOLD_GROUP &&
-	    (pressure.known ? reaches(t, pressure.refuse_at) : t->head.hold == HOLD_OVER))
-		return HOLD_OVER;
-	return hold;
+	if (!pressure.known)
+		over = t->head.hold == HOLD_OVER;
+	return over ? HOLD_OVER : HOLD_READER;
 }
 
 static void removal_reply(struct trimmer *t, int status)
@@ -117,7 +90,7 @@ static void removal_reply(struct trimmer *t, int status)
 		r->done(r, status == -ENOENT ? 0 : status);
 }
 
-static void trim_over(struct trimmer *t, int status)
+void trim_over(struct trimmer *t, int status)
 {
 	budget_return(&t->turn);
 	removal_reply(t, status);
@@ -128,12 +101,51 @@ static void trim_begin(struct change *c)
 	struct trimmer *t = c->ctx;
 
 	t->empty = false;
-	t->gone = 0;
+	t->gone = t->pins = 0;
 	t->messages = t->evicted = t->freed = 0;
 	change_read(c, 't', name_bytes(&t->topic), bytes_of(NULL, 0));
 }
 
-/* Take the oldest off the topic; their keys are deleted. */
+void old_delete(struct trimmer *t, const struct old *old)
+{
+	struct bytes topic = name_bytes(&t->topic);
+
+	xassert(t->all || !old_is_awaited(t, old));
+	t->messages += old->last + 1 - old->first;
+	if (t->unmoved)
+		layout1_delete(&t->change, topic, old->last);
+	if (!t->unmoved || !MUTANT(pubsub_trim_misses_move))
+		change_write(&t->change, batch_key(change_key(&t->change), topic, old->last),
+			     bytes_of(NULL, 0));
+}
+
+/* Delete or pin the oldest batch. Return: false if it stays the oldest. */
+static bool take_batch(struct trimmer *t, const struct old *old)
+{
+	bool evicts;
+
+	if (t->all) {
+		if (old->last < t->before)
+			old_delete(t, old);
+		return old->last < t->before;
+	}
+	evicts = !too_much(t, old);
+	if (old->last >= t->readers.next ||
+	    (evicts && old->time >= accounts_pressure(t->p, &t->head).before))
+		return false;
+	if (!old->pending) {
+		t->evicted += evicts ? old->last + 1 - old->first : 0;
+		old_delete(t, old);
+		return true;
+	}
+	if (!pinning_wanted(t))
+		return false;
+	t->head.pinned += old_size(old);
+	t->pins++;
+	return true;
+}
+
+/* Take the oldest batches off the topic. */
 static void take_old(struct trimmer *t)
 {
 	struct wire_pubsub_topic *head = &t->head;
@@ -145,28 +157,17 @@ static void take_old(struct trimmer *t)
 		/* Somebody else has removed it, and this is from before. */
 		if (old->last < head->first)
 			continue;
-		if (!too_much(t, old)) {
-			if (!evicts(t, old))
-				break;
-			t->evicted += old->last + 1 - head->first;
-		}
-		t->messages += old->last + 1 - head->first;
+		if (!take_batch(t, old))
+			break;
 		head->first = old->last + 1;
 		head->bytes -= old->bytes < head->bytes ? old->bytes : head->bytes;
 		head->since = old->time;
 		head->dropped = min_u64(old->time, head->time);
 		head->has_dropped = true;
-		if (t->unmoved)
-			layout1_delete(&t->change, name_bytes(&t->topic), old->last);
-		if (!t->unmoved || !MUTANT(pubsub_trim_misses_move))
-			change_write(&t->change,
-				     batch_key(change_key(&t->change), name_bytes(&t->topic),
-					       old->last),
-				     bytes_of(NULL, 0));
 	}
 	if (t->gone < t->old_n)
 		head->since = t->old[t->gone].time;
-	t->freed = size - topic_charge(head, t->topic.len);
+	t->freed = size - min_u64(size, topic_charge(head, t->topic.len));
 }
 
 static void write_head(struct trimmer *t, bool keep)
@@ -179,6 +180,13 @@ static void write_head(struct trimmer *t, bool keep)
 		     keep ? buf_bytes(&text) : none);
 }
 
+void trim_commit(struct trimmer *t)
+{
+	t->head.has_pinned = t->head.pinned;
+	write_head(t, true);
+	change_commit(&t->change);
+}
+
 /* Keep an empty topic, and keep it out of the sweeps @until then, unless that is 0. */
 static void topic_spare(struct trimmer *t, uint64_t until)
 {
@@ -187,8 +195,7 @@ static void topic_spare(struct trimmer *t, uint64_t until)
 		return;
 	}
 	t->head.since = until;
-	write_head(t, true);
-	change_commit(&t->change);
+	trim_commit(t);
 }
 
 /* Nobody published for long: the topic goes when nobody listens either. */
@@ -208,8 +215,8 @@ static void remove_topic(struct trimmer *t, struct bytes members)
 		topic_spare(t, m.has_session ? m.until : 0);
 		return;
 	}
-	/* A new topic would skip numbers, which a group takes for a loss. */
-	if (t->readers.has_group && !t->all) {
+	/* A new topic would skip numbers, which a reader takes for a loss. */
+	if (t->readers.keep_topic && !t->all) {
 		topic_spare(t, txn_now(t->p->home.txns) +
 				       min_u64(t->p->cfg.keep_ns, LONG_LEASE_NS) / 1000);
 		return;
@@ -253,6 +260,15 @@ static void trim_got(struct change *c, int status, struct bytes value)
 		change_give_up(c, status);
 		return;
 	}
+	/* A reader has been created since the others were read, and may await these batches. */
+	if (t->head.readers != t->readers.generation) {
+		change_give_up(c, -ESTALE);
+		return;
+	}
+	if (t->pinned.active) {
+		pinned_release(t);
+		return;
+	}
 	if (deletion_withdrawn(t)) {
 		change_give_up(c, 0);
 		return;
@@ -260,16 +276,15 @@ static void trim_got(struct change *c, int status, struct bytes value)
 	deletion_adopt(t);
 	take_old(t);
 	deleted = t->head.first < t->before ? t->before : 0;
-	if (c->n || t->head.hold != hold_of(t) || t->head.deleted != deleted) {
+	if (c->n || t->pins || t->head.hold != hold_of(t) || t->head.deleted != deleted) {
 		t->head.deleted = deleted;
 		t->head.has_deleted = deleted;
 		t->head.hold = hold_of(t);
 		t->head.has_hold = t->head.hold;
-		write_head(t, true);
-		change_commit(c);
+		trim_commit(t);
 		return;
 	}
-	t->empty = t->head.first == t->head.next && (t->all || topic_is_full(t->p, &t->head));
+	t->empty = topic_is_empty(&t->head) && (t->all || topic_is_full(t->p, &t->head));
 	if (t->empty)
 		change_read(c, 'm', name_bytes(&t->topic), bytes_of(NULL, 0));
 	else
@@ -282,10 +297,19 @@ static void trim_end(struct change *c, int status)
 	struct pubsub *p = t->p;
 	uint64_t hash = pubsub_hash(p, name_bytes(&t->topic));
 
+	if (status == -ESTALE && t->head.readers != t->readers.generation) {
+		readers_read(t);
+		return;
+	}
 	if (!status) {
+		p->count.pinned += t->pins;
 		p->count.trimmed += t->messages - t->evicted;
 		p->count.evicted += t->evicted;
 		accounts_freed(p, t->head.user, t->freed);
+	}
+	if (!status && t->pinned.active) {
+		pinned_page_end(t);
+		return;
 	}
 	if (!status || status == -ENOENT)
 		alerts_update(t, !status);
@@ -318,59 +342,21 @@ static struct old old_large(const struct dht_item *item)
 			     .large = true };
 }
 
-/* Return: false if the batch is malformed. */
-static bool old_decode(const struct dht_item *item, struct old *old)
+bool old_decode(const struct dht_item *item, struct old *old)
 {
 	struct wire_pubsub_batch b;
 	struct bytes data;
 
+	if (item->len > DHT_INLINE_MAX) {
+		*old = old_large(item);
+		return true;
+	}
 	if (wire_set_decode(&wire_pubsub_batch_set, item->value, &b))
 		return false;
 	*old = (struct old){ .first = b.first, .last = b.first + b.messages.n - 1, .time = b.time };
 	for (size_t at = 0; wire_bytes_list_next(&b.messages, &at, &data);)
 		old->bytes += data.len;
 	return true;
-}
-
-static void readers_read(struct dht_op *op);
-
-static void readers_page(struct trimmer *t, struct bytes from, struct bytes to)
-{
-	struct dht_op op = { .done = readers_read, .ctx = t, .kind = DHT_RANGE, .own = true };
-
-	op.key = bytes_of(memmove(t->key, from.data, from.len), from.len);
-	op.to = to;
-	queued_op_start(t->p, &t->get, &op);
-}
-
-static void readers_read(struct dht_op *op)
-{
-	struct trimmer *t = op->ctx;
-	struct dht_item item;
-
-	for (size_t pos = 0; !op->status && dht_op_item(op, &pos, &item);)
-		readers_add(t, &item);
-	if (op->status)
-		trim_over(t, op->status);
-	else if (op->more)
-		readers_page(t, op->resume, op->to);
-	else
-		change_start(&t->change);
-}
-
-/* Named subscribers matter only for eviction, and there may be many. */
-static void readers_start(struct trimmer *t)
-{
-	bool named = accounts_exceeded(t->p);
-	struct bytes from = pubsub_key(t->key, 'c', name_bytes(&t->topic),
-				       bytes_of(GROUP_MARK, named ? 0 : GROUP_MARK_LEN));
-
-	t->readers = (struct readers){ .named = named ? UINT64_MAX : 0,
-				       .active = { UINT64_MAX, UINT64_MAX },
-				       .progress = UINT64_MAX,
-				       .idle = UINT64_MAX,
-				       .intact = { UINT64_MAX, UINT64_MAX } };
-	readers_page(t, from, key_after(t->end, from));
 }
 
 static void old_read(struct dht_op *op)
@@ -388,9 +374,7 @@ static void old_read(struct dht_op *op)
 	while (t->old_n < countof(t->old) / (1 + t->unmoved) && dht_op_item(op, &pos, &item)) {
 		struct old *old = &t->old[t->old_n];
 
-		if (item.len > DHT_INLINE_MAX) {
-			*old = old_large(&item);
-		} else if (!old_decode(&item, old)) {
+		if (!old_decode(&item, old)) {
 			t->p->count.strange++;
 			break;
 		}
@@ -398,18 +382,18 @@ static void old_read(struct dht_op *op)
 			break;
 		t->old_n++;
 	}
-	readers_start(t);
+	readers_read(t);
 }
 
 /* Read the oldest batches. */
-static void trim_read(struct trimmer *t)
+void trim_read(struct trimmer *t)
 {
 	struct dht_op op = { .done = old_read, .ctx = t, .brief = true };
 
 	op.limit = sizeof(t->old) / sizeof(*t->old);
 	t->old_n = 0;
 	if (t->head.first == t->head.next)
-		readers_start(t);
+		readers_read(t);
 	else
 		queued_search_start(t->p, &t->get, op, name_bytes(&t->topic), t->head.first,
 				    t->key);
@@ -423,7 +407,7 @@ static void head_read(struct dht_op *op)
 		alerts_update(t, false);
 	if (op->status || wire_set_decode(&wire_pubsub_topic_set, op->value, &t->head))
 		trim_over(t, op->status);
-	else
+	else if (!pinned_pass_start(t))
 		trim_read(t);
 }
 

@@ -18,14 +18,11 @@ void pubsub_retention_set(struct pubsub *p, const struct pubsub_config *cfg, boo
 
 /**
  * struct pubsub_limits - the limits beyond the retention of one topic
- * @backlog_bytes: a larger topic refuses messages while a consumer group awaits its oldest one
+ * @backlog_bytes: a larger topic refuses messages while a holding reader awaits its oldest one
  * @total_bytes: of all topics; 0: derived from @maxmemory and the disks
  * @user_bytes: of the topics that are charged to one user; 0: none
  * @maxmemory: the limit on the grid's keys; 0: none
- * @abandon_ns: a group that leaves a message untouched for this time no longer holds any
- * @fixed_messages: struct pubsub_config.keep was set explicitly, and so does not wait for groups
- * @fixed_bytes: the same for keep_bytes, which then replaces @backlog_bytes
- * @fixed_age: the same for keep_ns
+ * @abandon_ns: a holding reader that leaves a message untouched for this time is reported
  */
 struct pubsub_limits {
 	uint64_t backlog_bytes;
@@ -33,21 +30,25 @@ struct pubsub_limits {
 	uint64_t user_bytes;
 	uint64_t maxmemory;
 	uint64_t abandon_ns;
-	bool fixed_messages;
-	bool fixed_bytes;
-	bool fixed_age;
 };
 
 /* A @backlog_bytes or @abandon_ns of 0 means none. */
 void pubsub_limits_set(struct pubsub *p, const struct pubsub_limits *limits);
 
-/* Is a group that was last written at @time_us abandoned if it has lost a message? */
-bool pubsub_group_idle(const struct pubsub *p, uint64_t time_us);
+/* Is the hybrid time @time_us at least struct pubsub_limits.abandon_ns ago? */
+bool pubsub_long_ago(const struct pubsub *p, uint64_t time_us);
 
-enum pubsub_alert { PUBSUB_ALERT_FULL, PUBSUB_ALERT_ABANDONED, PUBSUB_ALERTS };
+enum pubsub_alert {
+	PUBSUB_ALERT_FULL,
+	PUBSUB_ALERT_ABANDONED,
+	PUBSUB_ALERT_DEAD_LETTERS,
+	PUBSUB_ALERTS
+};
 
-/* Return: a topic that refuses messages, or has an abandoned group; empty if this node knows none. */
+/* Return: a topic with this problem; empty if this node knows none. */
 struct bytes pubsub_alert(const struct pubsub *p, enum pubsub_alert which);
+/* Return: the stored name (reader.h) of the reader that causes it; empty if that is not known yet. */
+struct bytes pubsub_alert_reader(const struct pubsub *p, enum pubsub_alert which);
 
 /**
  * struct pubsub_refusal - why the topic of PUBSUB_ALERT_FULL refuses messages; sizes are in bytes

@@ -40,6 +40,15 @@ static void resume_at(struct pubsub *p, struct bytes key, uint64_t pause_ns)
 	env_timer_set(p->home.env, &p->sweep.timer, pause_ns);
 }
 
+static bool needs_trimmer(const struct pubsub *p, const struct wire_pubsub_topic *head)
+{
+	/* One of its readers may be abandoned. */
+	if (head->readers && head->first < head->next && pubsub_long_ago(p, head->since))
+		return true;
+	return topic_is_held(head) || head->pinned || topic_is_full(p, head) ||
+	       accounts_pressure(p, head).examine;
+}
+
 static void page_read(struct dht_op *op)
 {
 	struct pubsub *p = op->ctx;
@@ -57,8 +66,7 @@ static void page_read(struct dht_op *op)
 			continue;
 		if (s->whole)
 			accounts_add(p, &head, topic.len);
-		if (head.hold >= HOLD_GROUP || topic_is_full(p, &head) ||
-		    accounts_pressure(p, &head).examine)
+		if (needs_trimmer(p, &head))
 			name_set(&s->due[s->due_n++], topic);
 	}
 	/* The range of another owner may stay unavailable. The sums so far are a lower bound. */

@@ -61,7 +61,7 @@
  * @topic_backlog_mib: see struct pubsub_limits, also for the next three
  * @topic_total_mib: limit on all topics
  * @topic_user_mib: limit on those of one user
- * @topic_abandon_seconds: time after which an unused group holds no messages
+ * @topic_abandon_seconds: time after which an unused reader is reported
  * @accept: expression over what the job of a query says of itself; empty: everybody is served
  * @attributes_folder: files with attributes of the machine
  * @packages: patterns of packages that are attributes

@@ -13,13 +13,14 @@
 #include <node/tune.h>
 #include <overlay/ring/placement/placement.h>
 #include <overlay/ring/stored.h>
+#include <pubsub/reader.h>
 #include <pubsub/retain.h>
 
 #define POLL_NS	      ENV_SEC
 #define POLL_FIRST_NS (100 * ENV_MS)
 /* A change reaches the machines at different times. */
 #define DIFFER_NS     (5 * ENV_SEC)
-/* Characters of a topic's name in a problem. */
+/* Characters of the name of a topic or a reader in a problem. */
 #define TOPIC_SHOWN   80
 
 void tuning_fill(const struct xosd_config *config, struct node_config *c)
@@ -61,17 +62,13 @@ static uint64_t retention(const struct tuning *t, const uint64_t *field)
 
 static void topics_tune(const struct tuning *t, struct pubsub *p)
 {
-	const struct settings *s = t->agent->settings;
 	const struct xosd_config *c = t->config;
 	const struct pubsub_limits limits = {
 		.backlog_bytes = c->topic_backlog_mib << 20,
 		.total_bytes = c->topic_total_mib << 20,
 		.user_bytes = c->topic_user_mib << 20,
 		.maxmemory = c->maxmemory,
-		.abandon_ns = retention(t, &c->topic_abandon_seconds) * ENV_SEC,
-		.fixed_messages = !settings_is_default(s, &c->topic_messages),
-		.fixed_bytes = !settings_is_default(s, &c->topic_mib),
-		.fixed_age = !settings_is_default(s, &c->topic_seconds),
+		.abandon_ns = c->topic_abandon_seconds * ENV_SEC,
 	};
 
 	pubsub_limits_set(p, &limits);
@@ -99,33 +96,60 @@ static void refusal_describe(const struct tuning *t, struct pubsub_refusal r, ch
 			user);
 }
 
+static void name_show(struct bytes name, char out[static TOPIC_SHOWN + 1])
+{
+	char text[4 * PUBSUB_TOPIC_MAX];
+	struct buf b = buf_of(text, sizeof(text));
+
+	if (escape_put(name, &b))
+		b.len = 0;
+	snprintf(out, TOPIC_SHOWN + 1, "%.*s", (int)b.len, text);
+}
+
+static void topic_report(const struct tuning *t, const struct pubsub *p, enum pubsub_alert which)
+{
+	char topic[TOPIC_SHOWN + 1], name[TOPIC_SHOWN + 1], cause[HEALTH_TEXT_MAX / 2];
+	struct bytes reader = pubsub_alert_reader(p, which);
+	const char *kind = reader_is_group(reader) ? "consumer group" : "subscriber";
+	const char *remove = reader_is_group(reader) ? "ungroup" : "unsubscribe";
+
+	name_show(pubsub_alert(p, which), topic);
+	name_show(reader_name(reader), name);
+	if (which == PUBSUB_ALERT_DEAD_LETTERS) {
+		health_report(
+			HEALTH_dead_letters, HEALTH_WARNING,
+			"the consumer group %s has failed to process some messages; read them with \"xosctl topic fetch %s %s\", and acknowledge them",
+			name, topic, name);
+	} else if (which == PUBSUB_ALERT_ABANDONED) {
+		health_report(
+			HEALTH_group_abandoned, HEALTH_WARNING,
+			"the topic %s keeps its messages for an abandoned %s; start that, or remove it with \"xosctl topic %s %s %s\"",
+			topic, kind, remove, topic, name);
+	} else if (reader.len) {
+		refusal_describe(t, pubsub_refusal(p), cause, sizeof(cause));
+		health_report(
+			HEALTH_topic_full, HEALTH_WARNING,
+			"the topic %s refuses messages because its backlog is full%s; start its slowest %s, or remove that with \"xosctl topic %s %s %s\"",
+			topic, cause, kind, remove, topic, name);
+	}
+}
+
 static void topics_report(const struct tuning *t, const struct pubsub *p)
 {
 	static const struct {
 		enum health_id problem;
-		const char *text;
 		const char *recovery;
 	} alerts[PUBSUB_ALERTS] = {
-		[PUBSUB_ALERT_FULL] = { HEALTH_topic_full,
-					"refuses messages because of the backlog of a consumer group",
-					"the topic accepts messages again" },
+		[PUBSUB_ALERT_FULL] = { HEALTH_topic_full, "the topic accepts messages again" },
 		[PUBSUB_ALERT_ABANDONED] = { HEALTH_group_abandoned,
-					     "no longer retains messages for an abandoned consumer group",
-					     "the abandoned consumer group is in use again, or was removed" },
+					     "the abandoned group or subscriber is in use again, or was removed" },
+		[PUBSUB_ALERT_DEAD_LETTERS] = { HEALTH_dead_letters,
+						"the dead letters have been acknowledged" },
 	};
 
 	for (enum pubsub_alert i = 0; i < PUBSUB_ALERTS; i++) {
-		char name[4 * PUBSUB_TOPIC_MAX], cause[HEALTH_TEXT_MAX / 2] = "";
-		struct buf b = buf_of(name, sizeof(name));
-
-		if (i == PUBSUB_ALERT_FULL && pubsub_alert(p, i).len)
-			refusal_describe(t, pubsub_refusal(p), cause, sizeof(cause));
-		if (!escape_put(pubsub_alert(p, i), &b) && b.len)
-			health_report(
-				alerts[i].problem, HEALTH_WARNING,
-				"the topic %.*s %s%s; start its consumers, or remove it with \"xosctl topic ungroup\"",
-				b.len < TOPIC_SHOWN ? (int)b.len : TOPIC_SHOWN, name,
-				alerts[i].text, cause);
+		if (pubsub_alert(p, i).len)
+			topic_report(t, p, i);
 		else
 			health_clear(alerts[i].problem, alerts[i].recovery);
 	}

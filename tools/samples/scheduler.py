@@ -179,7 +179,7 @@ def main() -> None:
             batch = s.grid.call("groups/fetch", count=32, wait_ms=0 if s.untried else 2000,
                                 ack_ms=args.redeliver * 1000, **INBOX)
             if batch["lost"]:
-                log("the topic has discarded messages before they were read; check its retention")
+                log("the topic has discarded messages; see 'xosctl topic groups jobs'")
             for message in batch["messages"]:
                 s.handle(message)
         except Refused as e:

@@ -31,6 +31,7 @@ static const struct destructive {
 	{ "secret", "delete", NULL, "deletes the value permanently" },
 	{ "topic", "delete", NULL, "deletes the topic's messages permanently" },
 	{ "topic", "ungroup", NULL, "deletes the group with its position in the topic" },
+	{ "topic", "unsubscribe", NULL, "deletes the subscriber with its position in the topic" },
 	{ "user", "del", NULL, "revokes the user's credentials permanently" },
 	{ "vip", "del", NULL, "ends the service at that address or port" },
 	{ "vnode", "delete", NULL, "deletes data of the virtual node" },

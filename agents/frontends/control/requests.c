@@ -44,6 +44,14 @@
 	    .check = permit_subscribe, .name = m->topic)                                           \
 	ROW(sctl_group_list, ALLOW_USERS, QUEUE_RANGE, handle_group_list,                          \
 	    .check = permit_subscribe, .name = m->topic)                                           \
+	ROW(sctl_group_create, ALLOW_USERS, QUEUE_WRITE, handle_group_create, \
+	    .check = permit_subscribe, .name = m->topic) \
+	ROW(sctl_subscriber_create, ALLOW_USERS, QUEUE_WRITE, handle_subscriber_create, \
+	    .check = permit_subscribe, .name = m->topic) \
+	ROW(sctl_subscriber_list, ALLOW_USERS, QUEUE_RANGE, handle_subscriber_list, \
+	    .check = permit_subscribe, .name = m->topic) \
+	ROW(sctl_subscriber_delete, ALLOW_USERS, QUEUE_WRITE, handle_subscriber_delete, \
+	    .check = permit_subscribe, .name = m->topic) \
 	ROW(sctl_group_delete, ALLOW_USERS, QUEUE_WRITE, handle_group_delete,                      \
 	    .check = permit_subscribe, .name = m->topic)                                           \
 	RAW(dctl_provide, ALLOW_USERS, QUEUE_DIRECTORY, handle_dir_provide,                        \

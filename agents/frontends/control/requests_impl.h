@@ -235,6 +235,14 @@ void handle_group_fetch(struct requests *all, struct control_client *client,
 			const struct wire_sctl_group_fetch *m);
 void handle_group_ack(struct requests *all, struct control_client *client,
 		      const struct wire_sctl_group_ack *m);
+void handle_group_create(struct requests *all, struct control_client *client,
+			 const struct wire_sctl_group_create *m);
+void handle_subscriber_create(struct requests *all, struct control_client *client,
+			      const struct wire_sctl_subscriber_create *m);
+void handle_subscriber_list(struct requests *all, struct control_client *client,
+			    const struct wire_sctl_subscriber_list *m);
+void handle_subscriber_delete(struct requests *all, struct control_client *client,
+			      const struct wire_sctl_subscriber_delete *m);
 void handle_group_list(struct requests *all, struct control_client *client,
 		       const struct wire_sctl_group_list *m);
 void handle_group_delete(struct requests *all, struct control_client *client,

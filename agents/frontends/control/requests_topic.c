@@ -147,6 +147,7 @@ void handle_topic_read(struct requests *all, struct control_client *client, stru
 		.topic = bytes_of(t->names, m.topic.len),
 		.name = bytes_of(t->names + m.topic.len, m.name.len),
 		.user = { bytes_str(user->name), user->admin },
+		.may_hold = request_consumer(&t->req, m.topic).shares,
 		.oldest = m.oldest,
 		.confirm = m.confirm,
 		.wait_ns = (m.wait_ms < WAIT_MS ? m.wait_ms : WAIT_MS) * ENV_MS,

@@ -76,9 +76,9 @@ const char *request_txn_text(int status)
 	case -EINVAL:
 		return "invalid step: the key is empty, or the value is not a number or not a list";
 	case -EALREADY:
-		return "the message is not pending in this consumer group: it was acknowledged already, or never delivered; nothing was done";
+		return "the message is not pending in this consumer group: it was acknowledged already, moved to the dead-letter topic, or never delivered; nothing was done";
 	case PUBSUB_FULL:
-		return "a consumer group has too large a backlog of this topic or this user (topics.backlog-mib, user-mib or total-mib); nothing was done; see 'xosctl doctor'";
+		return "the backlog of this topic or this user is full (topics.backlog-mib, user-mib or total-mib); nothing was done; see 'xosctl doctor'";
 	case PUBSUB_FOREIGN:
 		return "another user owns this subscriber or consumer group; choose another name. Joining a group needs 'publish' on its topic or 'write' on group/TOPIC";
 	case -EACCES:

@@ -490,6 +490,7 @@ enum sub_kind { SUB_CHANNEL, SUB_PATTERN, SUB_SHARD, SUB_KINDS };
  * @subs_n: how many
  * @subs_told: ... of which the client knows that they have begun
  * @subs_rules: identifies the permissions that they were last checked against
+ * @subs_order: keeps their messages in order across channels
  * @subs_confirmed: arguments of @subscribing that have been confirmed
  * @subscribing: SUBSCRIBE or PSUBSCRIBE under way
  * @tracker: for CLIENT TRACKING, or NULL
@@ -562,6 +563,7 @@ struct redis_client {
 	uint32_t subs_n;
 	uint32_t subs_told[SUB_KINDS];
 	uint64_t subs_rules;
+	struct pubsub_order subs_order;
 	uint32_t subs_confirmed;
 	struct cmd *subscribing;
 	struct tracker *tracker;

@@ -11,7 +11,7 @@
 #include <frontends/redis/sched/forward.h>
 
 #define FULL_ERROR \
-	"OOM a consumer group has too large a backlog of this channel or this user (topics.backlog-mib, user-mib or total-mib); see 'xosctl doctor'"
+	"OOM the backlog of this channel or this user is full (topics.backlog-mib, user-mib or total-mib); see 'xosctl doctor'"
 
 /**
  * struct redis_post - a PUBLISH that is under way

@@ -391,6 +391,31 @@ static void test_late_call_gets_a_new_round(void **state)
 	assert_int_equal(memory[2].v->deliveries, 2);
 }
 
+static void test_late_consumer_gives_nothing_back(void **state)
+{
+	const uint32_t deliveries[] = { 1, 2 };
+	uint64_t number;
+
+	begin();
+	number = publish(0, 1);
+	CALL(0, 0, .ack_ns = ENV_SEC);
+	await_ended(1);
+	CALL(0, 1, .wait_ns = 5 * ENV_SEC);
+	await_ended(1);
+	assert_int_equal(memory->v->deliveries, 2);
+	CALL(0, 0, .numbers = &number, .deliveries = &deliveries[0], .retry = true);
+	CALL(1, 0, .numbers = &number, .retry = true);
+	CALL(2, 0, .wait_ns = ENV_SEC);
+	await_ended(3);
+	assert_int_equal(call[0].status, -ESTALE);
+	assert_int_equal(call[1].status, -ESTALE);
+	assert_int_equal(call[2].n, 0);
+	CALL(0, 1, .numbers = &number, .deliveries = &deliveries[1], .retry = true);
+	CALL(1, 2, .wait_ns = 5 * ENV_SEC);
+	await_ended(2);
+	assert_int_equal(memory[1].v->deliveries, 3);
+}
+
 static void test_calls_outlive_their_leader(void **state)
 {
 	begin();
@@ -474,7 +499,8 @@ static void test_postponed_messages_starve_none(void **state)
 		assert_int_equal(call->n, 1);
 		number = memory->v->m.number;
 		assert_int_equal(memory->v->deliveries, ++deliveries[number - first]);
-		CALL(0, i % 3, .numbers = &number, .retry = true);
+		CALL(0, i % 3, .numbers = &number, .deliveries = &deliveries[number - first],
+		     .retry = true);
 		await_ended(1);
 		pass(ENV_MS);
 	}
@@ -514,19 +540,24 @@ static void test_largest_group_is_stored_whole(void **state)
 {
 	struct buf item = buf_of(memory->item, sizeof(memory->item));
 	struct group *g = &memory[0].group, *back = &memory[1].group;
+	struct wire_pubsub_cursor cursor;
 
 	group_init(g, name(0));
 	g->next = UINT64_MAX;
 	for (uint64_t i = 1; i <= GROUP_PENDING_MAX; i++)
-		g->pending[g->n++] =
-			(struct group_pending){ i << 49, (i % 2 << 53) * 1000, (uint32_t)-i };
+		g->pending[g->n++] = (struct group_pending){ i << 49, (i % 2 << 53) * 1000,
+							     (uint32_t)-i, i % GROUP_ATTEMPTS_MAX,
+							     i % 3 };
 	assert_int_equal(group_decode(back, group_serialize(g, &item)), 0);
 	assert_int_equal(back->n, g->n);
-	assert_int_equal(group_oldest(buf_bytes(&item)), g->pending->number);
+	assert_int_equal(reader_decode(buf_bytes(&item), true, &cursor), 0);
+	assert_int_equal(group_oldest(&cursor), g->pending->number);
 	for (uint32_t i = 0; i < g->n; i++) {
 		assert_ptr_equal(group_lookup(back, g->pending[i].number), &back->pending[i]);
 		assert_int_equal(back->pending[i].until_us, g->pending[i].until_us);
 		assert_int_equal(back->pending[i].deliveries, g->pending[i].deliveries);
+		assert_int_equal(back->pending[i].failures, g->pending[i].failures);
+		assert_int_equal(back->pending[i].postponed, g->pending[i].postponed);
 	}
 }
 
@@ -572,6 +603,7 @@ int main(void)
 		SCENARIO(test_nodes_share_the_messages),
 		SCENARIO(test_one_acknowledgement_succeeds),
 		SCENARIO(test_late_call_gets_a_new_round),
+		SCENARIO(test_late_consumer_gives_nothing_back),
 		SCENARIO(test_calls_outlive_their_leader),
 		SCENARIO(test_idle_consumers_write_nothing),
 		SCENARIO(test_failed_round_delivers_nothing),

@@ -346,11 +346,8 @@ static void test_loss_before_long_message(void **state)
 	uint64_t sent;
 
 	start_fetching();
-	for (uint32_t i = 0; i < 3; i++) {
+	for (uint32_t i = 0; i < 3; i++)
 		node_tune(node_at(i), &(struct node_config){ .keep_messages = 1 }, false);
-		pubsub_limits_set(node_pubsub(node_at(i)),
-				  &(struct pubsub_limits){ .fixed_messages = true });
-	}
 	for (uint32_t i = 0; i < 3; i++)
 		publish_long();
 	route(origin, FORWARD_GROUP, group_key(key, bytes_str("t"), bytes_str("g")));

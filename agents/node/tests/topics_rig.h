@@ -83,6 +83,7 @@ static inline void read_start(struct pubsub_read *read, uint32_t reader)
 	*read = (struct pubsub_read){ .done = on_read, .oldest = true, .wait_ns = 20 * ENV_SEC };
 	read->topic = name(0);
 	read->name = name(reader);
+	read->may_hold = true;
 	assert_int_equal(pubsub_read(topics(1), read), 0);
 }
 
@@ -108,11 +109,12 @@ static inline void call_start(uint32_t i, uint32_t via, struct group_call c)
 {
 	c.done = on_call;
 	c.mem = &memory[i];
-	c.name = name(0);
+	c.name = c.name.len ? c.name : name(0);
 	c.user.shares = !c.user.name.len;
 	c.topic = c.topic.len ? c.topic : name(0);
 	c.count = c.count ? c.count : 1;
-	c.ack_ns = c.retry ? 0 : 600 * ENV_SEC;
+	if (!c.retry && !c.ack_ns)
+		c.ack_ns = 600 * ENV_SEC;
 	call[i] = c;
 	assert_int_equal(group_call_start(topics(via), &call[i]), 0);
 }

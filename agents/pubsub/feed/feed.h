@@ -241,9 +241,33 @@ void inbox_recv(struct pubsub *p, const struct wire_pubsub_news *news);
 void inbox_expect(struct pubsub *p, struct bytes topic, uint64_t end, uint64_t stamp);
 /* Deliver what no longer has to wait. */
 void inbox_run(struct pubsub *p);
-/* Deliver the messages from @f->next up to before @end. The batch must leave no gap. */
+/* Deliver a stored batch of the commit time @stamp, from @f->next to before @f->want. It must leave no gap. */
 void feed_deliver(struct pubsub *p, struct pubsub_feed *f, const struct wire_pubsub_batch *b,
-		  uint64_t end);
+		  uint64_t stamp);
+
+/* arrival.c */
+
+/**
+ * struct arrival - how a message has reached this node
+ * @announced: it is delivered in the place of its notification
+ * @origin: the node of its publisher; 0 if that is unknown
+ * @serial: of its notification, or 0
+ * @earliest: the commit time in its notification is at least this
+ * @stamp: and at most this
+ */
+struct arrival {
+	bool announced;
+	uint32_t origin;
+	uint64_t serial;
+	uint64_t earliest;
+	uint64_t stamp;
+};
+
+size_t origins_arena_size(void);
+/* Record a message. Return: true if it is late, because a later one of its sender may have come first. */
+bool arrival_record(struct pubsub *p, const struct arrival *a);
+/* Record it for a client; @topic is a hash. Return: false if the client may have got that later one. */
+bool arrival_admit(struct pubsub_order *order, uint64_t topic, const struct arrival *a, bool late);
 
 /* fetch.c */
 size_t poller_arena_size(void);

@@ -243,7 +243,7 @@ static void messages_read(struct dht_op *op)
 		}
 		if (b.first > f->next)
 			break;
-		feed_deliver(r->p, f, &b, f->want);
+		feed_deliver(r->p, f, &b, item.version.counter);
 	}
 	if (op->status || f->next >= f->want)
 		read_end(r, 0);

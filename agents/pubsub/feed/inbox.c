@@ -17,6 +17,8 @@
  * @end: it is complete when the messages before this one have been delivered
  * @stamp: commit time
  * @previous: time of the message before @batch; UINT64_MAX if it is from a poll
+ * @origin: the node that has sent it first, or 0
+ * @serial: its number there
  * @since_ns: when it arrived
  * @size: its memory
  * @fetched: the missing messages have been requested from the store
@@ -29,6 +31,8 @@ struct notice {
 	uint64_t end;
 	uint64_t stamp;
 	uint64_t previous;
+	uint32_t origin;
+	uint64_t serial;
 	uint64_t since_ns;
 	size_t size;
 	bool fetched;
@@ -41,43 +45,87 @@ struct inbox {
 	struct env_timer timer;
 };
 
-static void subs_deliver(struct pubsub *p, struct pubsub_feed *f, const struct pubsub_message *m)
+/* A message on its way to the subscriptions. @topic is a hash, or 0 until one of them needs it. */
+struct delivery {
+	struct pubsub_message m;
+	struct arrival arrival;
+	uint64_t topic;
+	bool late;
+};
+
+static void subs_deliver(struct pubsub *p, struct pubsub_feed *f, struct delivery *d)
 {
 	struct pubsub_sub *sub;
 
 	cds_list_for_each_entry(sub, &f->subs, node) {
+		if (sub->order && !d->topic)
+			d->topic = pubsub_hash(p, d->m.topic);
+		if (sub->order && !arrival_admit(sub->order, d->topic, &d->arrival, d->late)) {
+			p->count.overtaken++;
+			sub->lost(sub);
+			continue;
+		}
 		p->count.delivered++;
-		sub->message(sub, m);
+		sub->message(sub, &d->m);
 	}
 }
 
 /* To the subscribers of @f, which may be NULL, and to those of patterns. */
-static void message_deliver(struct pubsub *p, struct pubsub_feed *f, struct pubsub_message m)
+static void message_deliver(struct pubsub *p, struct pubsub_feed *f, struct pubsub_message m,
+			    struct arrival arrival)
 {
+	struct delivery d = { .m = m, .arrival = arrival, .late = arrival_record(p, &arrival) };
 	bool patterns = pubsub_patterns_apply(m.topic);
 	struct pattern_walk walk = { 0 };
 
-	m.topic = pubsub_alias_unwrap(m.topic, &m.data);
+	d.m.topic = pubsub_alias_unwrap(m.topic, &d.m.data);
 	if (f && m.number >= f->from)
-		subs_deliver(p, f, &m);
-	while (patterns && (f = patterns_next(p, m.topic, &walk)))
-		subs_deliver(p, f, &m);
+		subs_deliver(p, f, &d);
+	while (patterns && (f = patterns_next(p, d.m.topic, &walk)))
+		subs_deliver(p, f, &d);
 }
 
-void feed_deliver(struct pubsub *p, struct pubsub_feed *f, const struct wire_pubsub_batch *b,
-		  uint64_t end)
+static struct arrival arrival_of(const struct notice *n)
 {
+	return (struct arrival){ .announced = true,
+				 .origin = n->origin,
+				 .serial = n->serial,
+				 .earliest = n->stamp,
+				 .stamp = n->stamp };
+}
+
+/* @n: the notification of its topic whose turn it is, or NULL. @stamp: the commit time of the batch. */
+static void batch_deliver(struct pubsub *p, struct pubsub_feed *f,
+			  const struct wire_pubsub_batch *b, uint64_t end, const struct notice *n,
+			  uint64_t stamp)
+{
+	const struct arrival unannounced = { .origin = b->origin,
+					     .earliest = min_u64(b->time, stamp),
+					     .stamp = stamp };
 	struct pubsub_message m = { .topic = feed_name(f), .number = b->first, .time_us = b->time };
 	size_t pos = 0;
 
 	feed_channel_set(p, f, b);
 	for (; m.number < end && wire_bytes_list_next(&b->messages, &pos, &m.data); m.number++) {
+		bool announced = n && n->batch.first <= m.number && m.number < n->end;
+
 		if (m.number < f->next && !MUTANT(pubsub_gives_again))
 			continue;
 		f->next = m.number + 1;
 		f->time = max_u64(f->time, b->time);
-		message_deliver(p, f, m);
+		if (!b->restored)
+			message_deliver(p, f, m, announced ? arrival_of(n) : unannounced);
 	}
+}
+
+void feed_deliver(struct pubsub *p, struct pubsub_feed *f, const struct wire_pubsub_batch *b,
+		  uint64_t stamp)
+{
+	const struct notice *n = cds_list_first_entry(&p->inbox->queue, struct notice, node);
+
+	if (cds_list_empty(&p->inbox->queue) || !bytes_eq(n->topic, feed_name(f)))
+		n = NULL;
+	batch_deliver(p, f, b, f->want, n, stamp);
 }
 
 /* No feed has tracked these messages, so patterns have not received them. */
@@ -91,7 +139,7 @@ static void deliver_untracked(struct pubsub *p, const struct notice *n)
 	if (!n->batch.messages.n && n->end > n->batch.first)
 		patterns_lost(p, n->topic, n->batch.time);
 	for (; wire_bytes_list_next(&n->batch.messages, &pos, &m.data); m.number++)
-		message_deliver(p, NULL, m);
+		message_deliver(p, NULL, m, arrival_of(n));
 }
 
 /* Did the feed start after these messages although they are due? */
@@ -125,7 +173,7 @@ static struct pubsub_feed *notice_deliver(struct pubsub *p, const struct notice 
 	if (MUTANT(pubsub_gap_ignored) && n->batch.first > f->next)
 		f->next = n->batch.first;
 	if (n->batch.first <= f->next)
-		feed_deliver(p, f, &n->batch, n->end);
+		batch_deliver(p, f, &n->batch, n->end, n, n->stamp);
 	if (f->next < n->end)
 		return f;
 	if (f->stamp < n->stamp)
@@ -236,6 +284,8 @@ void inbox_recv(struct pubsub *p, const struct wire_pubsub_news *news)
 	inbox_add(p, &(struct notice){ .topic = news->topic,
 				       .batch = news->batch,
 				       .previous = news->previous,
+				       .origin = news->origin,
+				       .serial = news->serial,
 				       .end = news->batch.first + (news->batch.messages.n ?: 1),
 				       .stamp = news->stamp });
 }

@@ -5,6 +5,7 @@
  */
 #include <pubsub/forward/forward.h>
 
+#include <common/env/level.h>
 #include <common/wire/codec.h>
 
 /* Calls of one job; further ones wait for the next. Bytes of the outcome of one. */
@@ -23,6 +24,7 @@
  * @results: in @results_mem
  * @call: the first has memory only while it leads
  * @numbers: of the acknowledgements
+ * @deliveries: of those
  * @operations: copy of the request
  */
 struct group_remote {
@@ -36,6 +38,7 @@ struct group_remote {
 	struct buf results;
 	struct group_call call[CALLS_MAX];
 	uint64_t numbers[WIRE_FORWARD_LIST_LEN / sizeof(uint64_t)];
+	uint32_t deliveries[WIRE_FORWARD_LIST_LEN / sizeof(uint64_t)];
 	uint8_t results_mem[WIRE_FORWARD_LIST_LEN];
 	uint8_t operations[];
 };
@@ -55,6 +58,7 @@ static bool call_encode(struct buf *list, const struct group_call *c)
 		.count = c->count,
 		.ack_ns = c->ack_ns,
 		.numbers = { .v = c->numbers, .n = c->numbers ? c->count : 0 },
+		.deliveries = { .v = c->deliveries, .n = c->deliveries ? c->count : 0 },
 		.retry = c->retry,
 		.latest = c->latest,
 	};
@@ -77,6 +81,9 @@ bool group_forward(struct group_round *r, struct bytes key, forward_result_fn do
 		c->priv.position = n;
 		if (n == CALLS_MAX)
 			continue;
+		/* A delegate of 0.4.0 would not check the deliveries. */
+		if (c->retry && !feature_level_reached(r->p->home.env, FEATURE_LEVEL_0_5))
+			return false;
 		/* A local round ends the fetch of a consumer that has gone. */
 		if (c->priv.remote || c->priv.stays || (c->wanted && !c->wanted(c)) ||
 		    !call_encode(&list, c))
@@ -149,6 +156,7 @@ static void call_done(struct group_call *c)
 
 static bool calls_decode(struct group_remote *remote, struct bytes list)
 {
+	uint32_t *delivery = remote->deliveries;
 	uint64_t *number = remote->numbers;
 	struct bytes topic, name;
 	size_t at = 0;
@@ -160,7 +168,8 @@ static bool calls_decode(struct group_remote *remote, struct bytes list)
 		size_t pos = 0;
 
 		if (!forward_list_decode(list, &at, &wire_forward_consume_set, &m) ||
-		    (m.numbers.n && m.numbers.n != m.count) || !wire_string_ok(m.user))
+		    (m.numbers.n && m.numbers.n != m.count) ||
+		    (m.deliveries.n && m.deliveries.n != m.numbers.n) || !wire_string_ok(m.user))
 			return false;
 		remote->call[remote->n] = (struct group_call){
 			.done = call_done,
@@ -168,6 +177,7 @@ static bool calls_decode(struct group_remote *remote, struct bytes list)
 			.name = name,
 			.user = { m.user, m.shares },
 			.numbers = m.numbers.n ? number : NULL,
+			.deliveries = m.deliveries.n ? delivery : NULL,
 			.retry = m.retry,
 			.latest = m.latest,
 			.count = m.count,
@@ -176,6 +186,8 @@ static bool calls_decode(struct group_remote *remote, struct bytes list)
 		};
 		while (wire_u64_list_next(&m.numbers, &pos, number))
 			number++;
+		for (pos = 0; wire_u32_list_next(&m.deliveries, &pos, delivery);)
+			delivery++;
 	}
 	return remote->n && at == list.len;
 }

@@ -37,6 +37,7 @@ must "it stores messages" fill 1 2 200
 # A message in chunks.
 ! release_since 0.3.0 || must "and a large one" redis 0 -x publish large < <(seq -s , 50000 | tr -d '\n')
 must "a named subscriber reads some" subscribe 0 long as reader oldest count 40
+! release_since 0.4.0 || must "a group is created" eventually ctl old 0 topic fetch aaa workers latest
 if release_since 0.4.0; then
 	must "the release writes a backup" eventually ctl old 0 backup old.backup
 	must "and restores it, which writes layout 1" ctl old 0 restore old.backup replace
@@ -67,6 +68,9 @@ must "the feature level rises" eventually grid_level_reached
 must "no batch stays in layout 1" eventually stores_none "$layout1"
 is_whole 1 "subscribers still get all messages"
 is "$(subscribe 2 long as reader count 1)" long41 "the named subscriber continues at its position"
+is "$(reply ctl new 0 topic names long)" "reader waiting 159 lossy yes" "and holds no messages, as before"
+! release_since 0.4.0 ||
+	is "$(reply ctl new 0 topic groups aaa)" "workers waiting 2 pending 0 losses 0" "the group still holds them"
 
 if release_since 0.2.0; then
 	if ! release_since 0.4.0; then
@@ -79,6 +83,7 @@ if release_since 0.2.0; then
 	cp saved expected
 	is_whole 1 "with all messages"
 	is "$(subscribe 2 long as reader count 1)" long41 "and the position"
+	is "$(reply ctl new 0 topic names long)" "reader waiting 159 lossy yes" "of a subscriber that holds no messages"
 	run_ok "the later messages are removed" stores_none 'unsaved\|aaa4'
 fi
 must "a topic is deleted" ctl new 0 topic delete long

@@ -189,8 +189,8 @@ run_ok "replace takes topics back" ctl 0 restore "$d/full" replace
 is "$(ctl 0 topic list | grep -c later) $(messages news oldest count 3)" "0 one two three" \
 	"to the messages of the backup"
 ctl 0 topic publish news six >"$d/out"
-is "$(ctl 0 -j topic subscribe news as reader count 3 | jq -rs "[.[].message, .[-1].number - $last] | join(\" \")")" \
-	"two three six 1" "and message numbers do not decrease"
+is "$(ctl 0 -j topic subscribe news as reader count 3 | jq -rs "[.[].message, .[0].number > $last] | join(\" \")")" \
+	"two three six true" "and no message number is used again"
 
 ctl 0 acl add alice read
 ctl 0 key range | cut -f1 | grep -v '^\\xff[eg][^-]' |

@@ -140,11 +140,12 @@ run_ok "another acknowledgement is refused" wait_until 30 refused 'step 2: .*not
 gives a "with its write" ctl 0 key get 'done'
 IFS=$'\t' read -r n again text < <(fetch 2 redeliver 20s)
 is "$n $text $((again > first))" "$b b 1" "what is not acknowledged is redelivered"
-wait_until 30 ctl 0 topic retry jobs workers "$b"
-is "$(fetch 1 redeliver 20s | cut -f 3)" b "also on request"
+wait_until 30 ctl 0 topic retry jobs workers "$b:$again"
+IFS=$'\t' read -r _ again text < <(fetch 1 redeliver 20s)
+is "$text" b "also on request"
 gives "workers waiting 0 pending 1 losses 0" "the group is listed" groups
 
-wait_until 30 ctl 0 topic retry jobs workers "$b"
+wait_until 30 ctl 0 topic retry jobs workers "$b:$again"
 gone() { ctl 0 topic delete jobs; ! ctl 0 topic show jobs >/dev/null 2>&1; }
 wait_until 60 gone 2>/dev/null
 lost() { fetch_once 0 2>&1 | grep -q 'discarded before this group'; }

@@ -9,7 +9,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 
 export XOS_IO_THREADS=${XOS_IO_THREADS:-2}
-plan 41
+plan 55
 
 grid_built
 
@@ -107,7 +107,38 @@ reported() { [[ $(for n in 0 1 2 3; do ctl $n -j status; done) == *"$1"* ]]; }
 run_ok "which is a problem" wait_until 60 reported topic_full
 run_ok "that names the limit" wait_until 60 reported "allowed by topics.backlog-mib = 1)"
 wait_until 60 ctl 0 config set topics.abandon-seconds 1
-run_ok "an abandoned group is reported" wait_until 120 reported group_abandoned
-marked() { [[ $(ctl 1 topic groups jobs) == workers*'losses 1 abandoned yes' ]]; }
-run_ok "and stays" wait_until 60 marked
-run_ok "but the topic accepts messages again" wait_until 60 ctl 1 topic publish jobs x
+run_ok "an abandoned group is reported with its remedy" wait_until 120 reported 'abandoned consumer group; start that, or remove it with \"xosctl topic ungroup jobs workers'
+marked() { [[ $(ctl 1 topic groups jobs) == workers*'losses 0 abandoned yes' ]]; }
+run_ok "and loses nothing" wait_until 60 marked
+wait_until 60 ctl 0 topic create jobs group workers lossy
+matches "$(ctl 1 topic groups jobs)" ' lossy yes$' "it can choose to lose messages"
+run_ok "and then the topic accepts them again" wait_until 60 ctl 1 topic publish jobs x
+
+run_ok "a named subscriber is created" ctl 0 topic create audit subscriber archive
+wait_until 60 ctl 0 topic publish audit entry
+matches "$(ctl 1 topic names audit)" '^archive waiting 1( abandoned yes)?$' "it is listed"
+run_ok "and reported when it is abandoned" wait_until 120 reported 'xosctl topic unsubscribe audit archive'
+run_ok "until it is removed" ctl 2 topic unsubscribe audit archive
+prints_nothing "from the list" ctl 1 topic names audit
+
+run_ok "a group is created before its first fetch" ctl 0 topic create work group w attempts 2
+cli 1 -x publish work <"$XOS_TMP/job" >/dev/null
+take() { ctl "$1" topic fetch "$2" w wait 60s redeliver "$3" | cut -f 1,2 | tr '\t' :; } # node, topic, time
+late=$(take 0 work 1ms)
+held=$(take 1 work 1h)
+run_fail_with 'not its latest delivery' "a late consumer cannot give a job back" ctl 0 topic retry work w "$late"
+run_fail_with 'name your delivery' "nor without naming its delivery" ctl 0 topic retry work w "${late%:*}"
+run_ok "its holder can" ctl 2 topic retry work w "$held"
+dead() { ctl 0 topic fetch work w && reported 'xosctl topic fetch work.dead.w w'; }
+run_ok "after two failures it is a dead letter" wait_until 60 dead
+is "$(ctl 2 topic fetch work.dead.w w | cut -f 3 | tr -d '\n' | cksum)" "$(cksum <"$XOS_TMP/job")" "which is whole"
+
+# The number of the job after the backup must not go to the restored one.
+ctl 0 topic publish work saved >/dev/null
+ctl 0 backup "$XOS_TMP/work" >/dev/null
+ctl 0 topic publish work unsaved >/dev/null
+before=$(ctl 0 topic fetch work w count 2 | cut -f 1 | tail -n 1)
+ctl 0 restore "$XOS_TMP/work" replace >/dev/null
+after=$(take 1 work 1h)
+run_ok "a restored job gets an unused number" test "${after%:*}" -gt "${before:-none}"
+run_fail_with 'not pending' "so an earlier acknowledgement does not remove it" ctl 0 topic ack work w "$before"

@@ -2,13 +2,14 @@
 /*
  * Restore topics, their messages and their named subscribers.
  *
- * Message numbers of a topic never decrease: connected subscribers would drop new messages as
- * duplicates. If the grid's topic has advanced since the backup, the restored messages and
- * cursors are renumbered to end at its current number.
+ * A message number never means two messages, because a consumer may still acknowledge one that it got
+ * before the restore. Unless the topic has not advanced since the backup, the restored messages and
+ * cursors therefore get new numbers. Like those of a new topic, these start at the current time.
  */
 #include "restore.h"
 
 #include <errno.h>
+#include <time.h>
 
 #include <pubsub/batches.h>
 #include <pubsub/group.h>
@@ -86,6 +87,36 @@ static void delete_range(struct restore *r, const struct backup_range *range, bo
 	grid_flush(&r->grid);
 }
 
+/* Batches before the first message are those that the topic has pinned for a group. */
+static bool batch_is_restored(const struct wire_pubsub_topic *head, const struct backup_item *item,
+			      struct wire_pubsub_batch *b)
+{
+	if (wire_set_decode(&wire_pubsub_batch_set, item->value, b) || b->first >= head->next)
+		return false;
+	return b->first >= head->first || (head->pinned && !head->deleted);
+}
+
+/* Return: what to add to the numbers in the backup. @current is zeroed if the grid lacks the topic. */
+static uint64_t shift_of(struct restore *r, struct bytes topic,
+			 const struct wire_pubsub_topic *head,
+			 const struct wire_pubsub_topic *current)
+{
+	uint64_t lowest = head->first, start;
+	struct wire_pubsub_batch b;
+	struct backup_range range;
+	struct backup_item item;
+	struct timespec now;
+
+	if (current->next == head->next && current->time == head->time)
+		return 0;
+	range_of_batches(&range, topic);
+	if (index_first(&r->index, &range, &item) && batch_is_restored(head, &item, &b))
+		lowest = min_u64(lowest, b.first);
+	clock_gettime(CLOCK_REALTIME, &now);
+	start = (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
+	return max_u64(start, max_u64(current->next, head->next)) - lowest;
+}
+
 static void put_batches(struct restore *r, struct bytes topic, const struct wire_pubsub_topic *head,
 			uint64_t shift)
 {
@@ -100,9 +131,9 @@ static void put_batches(struct restore *r, struct bytes topic, const struct wire
 	range_of_batches(&range, topic);
 	delete_range(r, &range, true);
 	index_for_each(&r->index, &range, item) {
-		if (wire_set_decode(&wire_pubsub_batch_set, item.value, &b) ||
-		    b.first < head->first || b.first >= head->next)
+		if (!batch_is_restored(head, &item, &b))
 			continue;
+		b.restored |= shift > 0;
 		b.first += shift;
 		put_set(r, batch_key(key, topic, b.first + b.messages.n - 1),
 			&wire_pubsub_batch_set, &b);
@@ -142,27 +173,29 @@ static void name_replaced(struct restore *r, struct bytes key,
 static bool put_topic(struct restore *r, const struct backup_item *item)
 {
 	struct bytes key = backup_key_of(&item->key), topic = pubsub_topic_of(key);
-	struct wire_pubsub_topic head, current;
+	struct wire_pubsub_topic head, current = { 0 };
 	struct backup_item stored;
-	uint64_t shift = 0;
+	uint64_t shift;
 
 	if (check_topic(&r->index, item, &head) == -EBADMSG)
 		return true;
 	if (grid_get(&r->grid, key, &stored, NULL) &&
 	    !wire_set_decode(&wire_pubsub_topic_set, stored.value, &current)) {
-		if (!r->replace && current.first != current.next)
+		if (!r->replace && (current.first != current.next || current.pinned))
 			return false;
 		name_replaced(r, key, &head, &current);
-		shift = current.next > head.next ? current.next - head.next : 0;
 		/* This counts changes to the list of subscribed nodes, which stays as it is. */
 		head.changes = current.changes;
+		head.readers = current.readers + 1;
+		head.has_readers = true;
 		/* Empty the topic first, so that it never counts messages that are gone. */
 		current.first = current.next;
-		current.bytes = 0;
+		current.bytes = current.pinned = 0;
 		put_set(r, key, &wire_pubsub_topic_set, &current);
 	} else {
 		name_item(r, stored.value.len ? "change" : "add", key);
 	}
+	shift = shift_of(r, topic, &head, &current);
 	put_batches(r, topic, &head, shift);
 	put_cursors(r, topic, &head, shift);
 	head.first += shift;

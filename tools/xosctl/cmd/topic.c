@@ -99,7 +99,7 @@ static void report_loss(struct progress *p)
 {
 	p->lost = true;
 	fail(EXIT_REFUSED,
-	     "messages were discarded before this subscriber read them; unless the topic was deleted, raise the limits (xosctl config show topics), or read sooner");
+	     "messages were discarded before this subscriber read them; only a named subscriber that is not lossy holds them (xosctl topic names TOPIC)");
 	if (!print_options.json)
 		return;
 	print_open_object(NULL);
@@ -186,13 +186,18 @@ static const struct command commands[] = {
 	{ "subscribe", "TOPIC [ as NAME ] [ oldest ] [ count N ]",
 	  "print messages as they arrive; a named subscriber resumes at its last position",
 	  subscribe },
+	{ "create",
+	  "TOPIC { group GROUP [ latest ] [ attempts N ] | subscriber NAME [ oldest ] } [ lossy ]",
+	  "create a group or a named subscriber, or set its options", topic_create },
 	{ "fetch", "TOPIC GROUP [ count N ] [ wait TIME ] [ redeliver TIME ] [ latest ]",
 	  "take messages for a consumer group: number, deliveries, message", topic_fetch },
 	{ "ack", "TOPIC GROUP NUMBER ..", "acknowledge messages that were fetched", topic_ack },
-	{ "retry", "TOPIC GROUP NUMBER .. [ after TIME ]",
+	{ "retry", "TOPIC GROUP NUMBER:DELIVERY .. [ after TIME ]",
 	  "have them redelivered now, or after a time", topic_retry },
 	{ "groups", "TOPIC", "its consumer groups", topic_groups },
 	{ "ungroup", "TOPIC GROUP", "remove a consumer group", topic_ungroup },
+	{ "names", "TOPIC", "its named subscribers", topic_names },
+	{ "unsubscribe", "TOPIC NAME", "remove a named subscriber", topic_unsubscribe },
 	{ "delete", "TOPIC",
 	  "delete a topic's messages, and the topic itself if it has no subscribers", del },
 	{ 0 },

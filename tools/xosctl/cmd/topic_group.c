@@ -3,8 +3,10 @@
 
 #include <errno.h>
 #include <limits.h>
+#include <string.h>
 
 #include <common/wire/generated/sctl.h>
+#include <pubsub/reader.h>
 #include <select/lang/number.h>
 
 #include "agent.h"
@@ -111,34 +113,125 @@ int topic_fetch(struct args *args)
 	if (status == EXIT_OK && f.lost)
 		return fail(
 			EXIT_REFUSED,
-			"messages were discarded before this group acknowledged them; unless the topic was deleted, raise the limits (xosctl config show topics), or consume sooner");
+			"messages were discarded before this group acknowledged them: it was created too late, it is lossy (xosctl topic groups TOPIC), or the topic was deleted");
+	return status;
+}
+
+static int create_group(struct args *args, struct bytes topic)
+{
+	struct bytes group = { 0 };
+	bool latest = false, lossy = false, has_attempts = false;
+	int status = topic_take_bytes(args, "the group", &group);
+	unsigned long attempts = 0;
+	struct fetched f = { 0 };
+
+	while (status == EXIT_OK && args->argc) {
+		if (args_match(args, "latest")) {
+			latest = true;
+		} else if (args_match(args, "lossy")) {
+			lossy = true;
+		} else if (args_match(args, "attempts")) {
+			status = args_uint(args, "attempts", GROUP_ATTEMPTS_MAX, &attempts);
+			has_attempts = true;
+		} else {
+			status = args_end(args);
+		}
+	}
+	if (status != EXIT_OK)
+		return status;
+	status = AGENT_REQUEST(AGENT_XOSD, sctl_group_create, message, &f, .topic = topic,
+			       .group = group, .latest = latest, .lossy = lossy,
+			       .has_attempts = has_attempts, .attempts = (uint32_t)attempts);
+	if (status == EXIT_OK && f.lost)
+		return fail(
+			EXIT_REFUSED,
+			"the group was created, but the topic has already discarded messages; it starts with the oldest one that is left");
+	return status;
+}
+
+static int create_subscriber(struct args *args, struct bytes topic)
+{
+	struct bytes name = { 0 };
+	int status = topic_take_bytes(args, "the name", &name);
+	bool oldest = false, lossy = false;
+
+	while (status == EXIT_OK && args->argc) {
+		if (args_match(args, "oldest"))
+			oldest = true;
+		else if (args_match(args, "lossy"))
+			lossy = true;
+		else
+			status = args_end(args);
+	}
+	if (status != EXIT_OK)
+		return status;
+	return AGENT_REQUEST(AGENT_XOSD, sctl_subscriber_create, NULL, NULL, .topic = topic,
+			     .name = name, .oldest = oldest, .lossy = lossy);
+}
+
+int topic_create(struct args *args)
+{
+	struct bytes topic = { 0 };
+
+	if (topic_take_bytes(args, "the topic", &topic) != EXIT_OK)
+		return EXIT_SYNTAX;
+	if (args_match(args, "group"))
+		return create_group(args, topic);
+	if (args_match(args, "subscriber"))
+		return create_subscriber(args, topic);
+	return fail(EXIT_SYNTAX, "'group GROUP' or 'subscriber NAME' must follow the topic");
+}
+
+/* NUMBER or NUMBER:DELIVERY. Return: EXIT_OK or EXIT_SYNTAX. @delivery is 0 if it is not named. */
+static int take_delivery(struct args *args, uint64_t *number, uint32_t *delivery)
+{
+	char *colon = args->argc ? strchr(args->argv[0], ':') : NULL;
+	unsigned long value = 0;
+	int status;
+
+	if (colon)
+		*colon++ = 0;
+	status = args_uint(args, "the number of a message", LONG_MAX, &value);
+	*number = value;
+	value = 0;
+	if (status == EXIT_OK && colon)
+		status = args_uint(&(struct args){ .argc = 1, .argv = &colon }, "the delivery",
+				   UINT32_MAX, &value);
+	if (status == EXIT_OK && colon && !value)
+		return fail(EXIT_SYNTAX, "the first delivery of a message is 1");
+	*delivery = (uint32_t)value;
 	return status;
 }
 
 static int acknowledge(struct args *args, bool retry)
 {
 	struct bytes topic = { 0 }, group = { 0 };
+	uint32_t deliveries[WIRE_SCTL_FETCH_MAX];
 	uint64_t numbers[WIRE_SCTL_FETCH_MAX];
 	int status = take_group(args, &topic, &group);
 	uint32_t n = 0, ms = 0;
+	bool named = false;
 
 	while (status == EXIT_OK && (args->argc || !n)) {
-		unsigned long number = 0;
-
 		if (retry && n && args_match(args, "after")) {
 			status = take_time(args, "after", &ms);
 			continue;
 		}
 		if (n == WIRE_SCTL_FETCH_MAX)
 			return fail(EXIT_SYNTAX, "at most %u messages can be named", n);
-		status = args_uint(args, "the number of a message", LONG_MAX, &number);
-		numbers[n++] = number;
+		status = take_delivery(args, &numbers[n], &deliveries[n]);
+		if (status != EXIT_OK)
+			return status;
+		named |= deliveries[n] > 0;
+		deliveries[n] = deliveries[n] ?: 1;
+		n++;
 	}
 	if (status != EXIT_OK)
 		return status;
 	return AGENT_REQUEST(AGENT_XOSD, sctl_group_ack, NULL, NULL, .topic = topic, .group = group,
-			     .numbers = { .v = numbers, .n = n }, .has_retry_ms = retry,
-			     .retry_ms = ms);
+			     .numbers = { .v = numbers, .n = n },
+			     .deliveries = { .v = deliveries, .n = named ? n : 0 },
+			     .has_retry_ms = retry, .retry_ms = ms);
 }
 
 int topic_ack(struct args *args)
@@ -149,6 +242,13 @@ int topic_ack(struct args *args)
 int topic_retry(struct args *args)
 {
 	return acknowledge(args, true);
+}
+
+static void print_state(bool lossy, bool abandoned)
+{
+	print_bool(lossy ? PRINT_ANY : PRINT_JSON, "lossy", " lossy %s", lossy);
+	if (abandoned)
+		print_bool(PRINT_ANY, "abandoned", " abandoned %s", true);
 }
 
 static int group_item(void *ctx, uint16_t type, struct bytes msg)
@@ -162,8 +262,9 @@ static int group_item(void *ctx, uint16_t type, struct bytes msg)
 	print_uint(PRINT_ANY, "waiting", " waiting %s", m.waiting);
 	print_uint(PRINT_ANY, "pending", " pending %s", m.pending);
 	print_uint(PRINT_ANY, "losses", " losses %s", m.losses);
-	if (m.abandoned)
-		print_bool(PRINT_ANY, "abandoned", " abandoned %s", true);
+	if (m.has_attempts)
+		print_uint(PRINT_JSON, "attempts", NULL, m.attempts);
+	print_state(m.lossy, m.abandoned);
 	print_close_object();
 	print_nl();
 	return 0;
@@ -190,4 +291,44 @@ int topic_ungroup(struct args *args)
 		return EXIT_SYNTAX;
 	return AGENT_REQUEST(AGENT_XOSD, sctl_group_delete, NULL, NULL, .topic = topic,
 			     .group = group);
+}
+
+static int subscriber_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	struct wire_sctl_subscriber m;
+
+	if (wire_sctl_subscriber_decode(msg, &m))
+		return -EPROTO;
+	print_open_object(NULL);
+	print_bytes(PRINT_ANY, "name", "%s", m.name);
+	print_uint(PRINT_ANY, "waiting", " waiting %s", m.waiting);
+	print_state(m.lossy, m.abandoned);
+	print_close_object();
+	print_nl();
+	return 0;
+}
+
+int topic_names(struct args *args)
+{
+	struct bytes topic = { 0 };
+	int status = topic_take_bytes(args, "the topic", &topic);
+
+	if (status != EXIT_OK || args_end(args) != EXIT_OK)
+		return EXIT_SYNTAX;
+	print_open_array(NULL);
+	status = AGENT_REQUEST(AGENT_XOSD, sctl_subscriber_list, subscriber_item, NULL,
+			       .topic = topic);
+	print_close_array();
+	return status;
+}
+
+int topic_unsubscribe(struct args *args)
+{
+	struct bytes topic = { 0 }, name = { 0 };
+
+	if (topic_take_bytes(args, "the topic", &topic) != EXIT_OK ||
+	    topic_take_bytes(args, "the name", &name) != EXIT_OK || args_end(args) != EXIT_OK)
+		return EXIT_SYNTAX;
+	return AGENT_REQUEST(AGENT_XOSD, sctl_subscriber_delete, NULL, NULL, .topic = topic,
+			     .name = name);
 }

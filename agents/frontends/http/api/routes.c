@@ -30,6 +30,7 @@
 #define KEY	  MUST("key", "The key.")
 #define TOPIC	  MUST("topic", "The topic.")
 #define GROUP	  MUST("group", "The consumer group.")
+#define LOSSY	  MAY("lossy", "The topic does not keep messages for it.")
 #define JOB	  MUST("job", "The job, as after 'claim TIME as'.")
 #define JOB_OWNER MAY("owner", "For administrators: the user whose job it is.")
 #define WAIT	  MAY("wait_ms", "How long to wait if there is no message; at most 30000.")
@@ -210,6 +211,28 @@ const struct api_route api_routes[] = {
 	  .doc = "Remove all messages of a topic, and the topic if it has no subscribers.",
 	  .msg = &wire_ctl_topic_delete_msg,
 	  .fields = FIELDS(TOPIC) },
+	{ .path = "subscribers/create",
+	  .doc = "Create a named subscriber before its first read, or set its option.",
+	  .msg = &wire_sctl_subscriber_create_msg,
+	  .fields = FIELDS(TOPIC, MUST("name", "The subscriber."), OLDEST, LOSSY) },
+	{ .path = "subscribers/list",
+	  .doc = "List the named subscribers of a topic.",
+	  .msg = &wire_sctl_subscriber_list_msg,
+	  .fields = FIELDS(TOPIC),
+	  .items = { LIST(sctl_subscriber, "subscribers") } },
+	{ .path = "subscribers/delete",
+	  .doc = "Remove a named subscriber.",
+	  .msg = &wire_sctl_subscriber_delete_msg,
+	  .fields = FIELDS(TOPIC, MUST("name", "The subscriber.")) },
+	{ .path = "groups/create",
+	  .doc = "Create a consumer group before its first fetch, or set its options. 'lost' is true if the topic has already removed messages.",
+	  .msg = &wire_sctl_group_create_msg,
+	  .fields = FIELDS(
+		  TOPIC, GROUP, LOSSY,
+		  MAY("latest", "A new group starts with the next message instead of the oldest."),
+		  MAY("attempts",
+		      "Failed deliveries after which a message goes to the topic TOPIC.dead.GROUP; 16 at first, 0 for never.")),
+	  .items = { MERGE(sctl_group_fetched) } },
 	{ .path = "groups/fetch",
 	  .doc = "Take messages for a consumer group, which is created if necessary. 'lost' is true if retention has removed unacknowledged messages.",
 	  .msg = &wire_sctl_group_fetch_msg,
@@ -222,9 +245,12 @@ const struct api_route api_routes[] = {
 	{ .path = "groups/ack",
 	  .doc = "Acknowledge messages. Fails with EALREADY, and changes nothing, if one is not pending.",
 	  .msg = &wire_sctl_group_ack_msg,
-	  .fields = FIELDS(TOPIC, GROUP, MUST("numbers", "The messages."),
-			   MAY("retry_ms",
-			       "Do not acknowledge them: redeliver them after this time.")) },
+	  .fields = FIELDS(
+		  TOPIC, GROUP, MUST("numbers", "The messages."),
+		  MAY("retry_ms",
+		      "Do not acknowledge them: redeliver them after this time. With 0, the delivery counts as failed."),
+		  MAY("deliveries",
+		      "With retry_ms: 'deliveries' of each message, as it was fetched; default 1. Fails with EALREADY if one has been delivered again.")) },
 	{ .path = "groups/list",
 	  .doc = "List the consumer groups of a topic.",
 	  .msg = &wire_sctl_group_list_msg,

@@ -154,7 +154,7 @@ static bool is_open(struct bytes name, enum sub_kind kind)
 	       (kind == SUB_CHANNEL && bytes_eq(name, bytes_str(INVALIDATE_CHANNEL)));
 }
 
-/* The protocol has no other way to report a gap. */
+/* The protocol has no other way to report a gap, or a message that is out of order. */
 static void lost(struct pubsub_sub *sub)
 {
 	struct redis_sub *s = sub->ctx;
@@ -162,8 +162,9 @@ static void lost(struct pubsub_sub *sub)
 
 	if (!s->told || c->killed)
 		return;
-	ratelimit_refused(&c->r->denials, c->r->config.env, c->addr,
-			  "a subscriber may have missed messages that are no longer retained");
+	ratelimit_refused(
+		&c->r->denials, c->r->config.env, c->addr,
+		"a subscriber has missed messages, which are no longer retained or would be out of order");
 	client_abort(c);
 }
 
@@ -262,6 +263,7 @@ static int sub_add(struct redis_client *c, struct bytes name, enum sub_kind kind
 				      .message = message,
 				      .lost = lost,
 				      .ctx = s,
+				      .order = &c->subs_order,
 				      .topic = topic,
 				      .label = pubsub_is_alias(topic) ? s->name : bytes_of(NULL, 0),
 				      .pattern = kind == SUB_PATTERN,

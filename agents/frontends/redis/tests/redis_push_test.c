@@ -133,6 +133,42 @@ static void test_order_behind_a_late_message(void **state)
 	expect(sub, "[message a 3]");
 }
 
+/* The node finds the messages by polling, one channel after the other. */
+static void test_order_after_lost_notifications(void **state)
+{
+	struct conn *pub = conn_to(0), *both = conn_to(1), *one = conn_to(1);
+
+	check(both, "SUBSCRIBE a", "[subscribe a 1]");
+	check(both, "SUBSCRIBE b", "[subscribe b 2]");
+	check(one, "SUBSCRIBE b", "[subscribe b 1]");
+	drop(WIRE_PUBSUB_NEWS);
+	check(pub, "PUBLISH a 0", "1");
+	check(pub, "PUBLISH b 1", "2");
+	check(pub, "PUBLISH a 2", "1");
+	check(pub, "PUBLISH b 3", "2");
+	net_run(10 * ENV_SEC);
+	assert_true(redis_client_killed(both->client));
+	expect(one, "[message b 1]");
+	expect(one, "[message b 3]");
+}
+
+static void test_late_message_of_another_node_disconnects_nobody(void **state)
+{
+	struct conn *pub = conn_to(0), *sub = conn_to(1), *other = conn_to(2);
+
+	check(sub, "SUBSCRIBE a", "[subscribe a 1]");
+	check(sub, "SUBSCRIBE b", "[subscribe b 2]");
+	drop(WIRE_PUBSUB_NEWS);
+	check(other, "PUBLISH a 0", "1");
+	net_run(10 * ENV_MS);
+	drop(0);
+	check(pub, "PUBLISH b 1", "1");
+	net_run(10 * ENV_SEC);
+	expect(sub, "[message b 1]");
+	expect(sub, "[message a 0]");
+	assert_false(redis_client_killed(sub->client));
+}
+
 static void test_many_blocked_keys(void **state)
 {
 	struct conn *writer = conn_to(0), *c = conn_to(1);
@@ -323,6 +359,8 @@ int main(void)
 		NET_TEST(test_new_pattern_gets_no_old_message),
 		NET_TEST(test_order_of_a_pipeline),
 		NET_TEST(test_order_behind_a_late_message),
+		NET_TEST(test_order_after_lost_notifications),
+		NET_TEST(test_late_message_of_another_node_disconnects_nobody),
 		NET_TEST(test_many_blocked_keys),
 		NET_TEST(test_reads_are_invalidated_once),
 		NET_TEST(test_opting_in_and_out),

@@ -145,7 +145,20 @@ def topics():
     c.ok("groups/ack", topic=t, group="g", numbers=[number])
     c.fails(409, "EALREADY", "groups/ack", topic=t, group="g", numbers=[number - 1, number])
     assert c.ok("groups/list", topic=t)["groups"][0]["pending"] == 1
+    first = {"topic": t, "group": "g", "numbers": [number - 1], "retry_ms": 0}
+    c.ok("groups/ack", **first)
+    assert c.ok("groups/fetch", topic=t, group="g", wait_ms=9000)["messages"][0]["deliveries"] == 2
+    c.fails(409, "EALREADY", "groups/ack", deliveries=[1], **first)
+    c.fails(400, "EINVAL", "groups/ack", deliveries=[2, 2], **first)
+    c.ok("groups/ack", deliveries=[2], **first)
+    assert not c.ok("groups/create", topic=t, group="g", lossy=True)["lost"]
+    assert c.ok("groups/list", topic=t)["groups"][0]["lossy"]
+    c.fails(400, "EINVAL", "groups/create", topic=t, group="g", attempts=101)
     c.ok("groups/delete", topic=t, group="g")
+    c.ok("subscribers/create", topic=t, name="s", oldest=True)
+    listed, = c.ok("subscribers/list", topic=t)["subscribers"]
+    assert listed["waiting"] == 2 and not listed["lossy"]
+    c.ok("subscribers/delete", topic=t, name="s")
     assert c.ok("topics/list", topic=t)["topics"][0]["next"] == number + 1
 
 
@@ -186,7 +199,9 @@ def permissions():
         ("topics/publish", {"topic": "b", "message": ""}), ("topics/list", {}),
         *[(f"topics/{name}", {"topic": "b"}) for name in ("read", "subscribe", "delete")],
         ("groups/fetch", group), ("groups/delete", group), ("groups/list", {"topic": "b"}),
-        ("groups/ack", {**group, "numbers": [1]}),
+        ("groups/ack", {**group, "numbers": [1]}), ("groups/create", group),
+        *[(f"subscribers/{name}", {"topic": "b", "name": "s"}) for name in ("create", "delete")],
+        ("subscribers/list", {"topic": "b"}),
         ("directory/query", {"space": "closed"}), ("directory/watch", {"space": "closed"}),
         *[(f"directory/{name}", body) for name in ("provide", "withdraw") for body in (
             {"space": "closed", "key": "k"}, {"space": "open", "key": "k", "owner": "bob"})]]

@@ -79,11 +79,14 @@ static void topics(const char *topic)
 	};
 	uint64_t number;
 
+	CHECK(!xos_group_create(x, &c, 0, -1) && !c.lost);
 	CHECK(!xos_publish(x, topic, "a", 1, &number));
 	seen[0] = 0;
 	CHECK(!xos_group_fetch(x, &c, message, NULL) && last == number);
 	CHECK(!xos_group_retry(x, &c, &last, 1, 0));
 	CHECK(!xos_group_fetch(x, &c, message, NULL) && !strcmp(seen, "a1 a2 "));
+	CHECK(xos_group_retry_deliveries(x, &c, &last, &(uint32_t){ 1 }, 1, 0) == -EALREADY);
+	CHECK(!xos_group_retry(x, &c, &last, 1, 60000));
 	steps[0].number = (int64_t)number;
 	CHECK(!xos_txn_run(x, NULL, steps, 2) && (uint64_t)steps[1].number == number + 1);
 	CHECK(xos_group_ack(x, &c, &number, 1) == -EALREADY);
@@ -92,6 +95,8 @@ static void topics(const char *topic)
 	CHECK(!xos_topic_read(x, &s, message, NULL) && !strcmp(seen, "a0 b0 ") &&
 	      s.next == number + 2);
 	CHECK(!xos_group_delete(x, topic, "g"));
+	s.name = "s";
+	CHECK(!xos_topic_subscriber_create(x, &s, 1) && !xos_topic_unsubscribe(x, topic, "s"));
 }
 
 int main(int argc, char **argv)
