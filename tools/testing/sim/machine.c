@@ -323,6 +323,7 @@ void machine_boot(struct machine *m)
 	}
 	identity_take(m);
 	topology_configure(m);
+	pubwork_limit(m);
 	/*
 	 * The first restart upgrades a machine, and the level rises with the last one. In one run of six
 	 * all machines begin with the previous release, and in one of four only the founder does.

@@ -74,6 +74,25 @@ static struct pubwork_session *session_new(struct pubwork *w, struct machine *m,
 	return session;
 }
 
+bool pubwork_is_tight(const struct sim *s)
+{
+	return !s->plan.steady && s->plan.seed % 7 < 3;
+}
+
+void pubwork_limit(struct machine *m)
+{
+	const struct pubsub_config retention = { .keep = 2,
+						 .keep_bytes = PUBSUB_KEEP_BYTES,
+						 .keep_ns = PUBSUB_KEEP_NS };
+	const struct pubsub_limits limits = { .backlog_bytes = 6 * STORED_COST,
+					      .total_bytes = m->sim->plan.seed % 7 ? 0 : 4096 };
+
+	if (!pubwork_is_tight(m->sim))
+		return;
+	pubsub_retention_set(node_pubsub(m->node), &retention, false);
+	pubsub_limits_set(node_pubsub(m->node), &limits);
+}
+
 /* --- publishers --------------------------------------------------------------------------- */
 
 static void publisher_work(void *ctx, uint64_t arg);
@@ -107,7 +126,7 @@ static void publisher_end(struct pubwork_client *c, int status)
 	if (!status)
 		m->outcome = HISTORY_OK;
 	else if (status == -EAGAIN || status == -EHOSTUNREACH || status == -ENOBUFS ||
-		 status == -ECANCELED || status == -ETIME)
+		 status == -ECANCELED || status == -ETIME || status == PUBSUB_FULL)
 		m->outcome = HISTORY_FAILED;
 	sim_fold(c->sim, m->outcome * 31 + m->number);
 	publisher_think(c);
@@ -260,10 +279,9 @@ static void reader_done(struct pubsub_read *read)
 	sim_fold(c->sim, (uint32_t)read->status);
 	if (!read->status && !c->session->begun_ns)
 		c->session->begun_ns = c->sim->now_ns;
-	c->session->lost = c->session->lost || read->lost;
 	while (pubsub_read_next(read, &pos, &m)) {
-		/* It may get again what it has not confirmed; never anything behind that. */
-		if (c->session->n && m.number > c->next && !c->session->lost)
+		/* It may get again what it has not confirmed. It holds, so it never misses a message. */
+		if (c->session->n && m.number > c->next)
 			sim_fail(c->sim, "topics", "reader %u: %llu comes where %llu is next",
 				 c->index, (unsigned long long)m.number,
 				 (unsigned long long)c->next);
@@ -291,6 +309,8 @@ static void reader_work(void *ctx, uint64_t calls)
 					.ctx = c,
 					.topic = topic_name(c->session->topic),
 					.name = bytes_str("reader"),
+					.may_hold = true,
+					.oldest = pubwork_is_tight(c->sim),
 					.wait_ns = WAIT_NS };
 	/* Sometimes it forgets to confirm, as who crashes does. */
 	if (!chance_hit(&c->rng, 20 * PERCENT))
@@ -354,8 +374,11 @@ void pubwork_start(struct sim *s)
 
 	for (uint32_t i = 0; i < PUBWORK_CLIENTS && s->pubwork; i++) {
 		struct pubwork_client *c = &s->pubwork->client[i];
+		/* A late reader is created while its topic is being trimmed. */
+		uint64_t mean_ns =
+			(c->kind == PUBWORK_READER && pubwork_is_tight(s) ? 10 : 2) * ENV_SEC;
 
-		sim_after(s, chance_exp(&c->rng, 2 * ENV_SEC) + 1, work[c->kind], c, c->calls);
+		sim_after(s, chance_exp(&c->rng, mean_ns) + 1, work[c->kind], c, c->calls);
 	}
 }
 

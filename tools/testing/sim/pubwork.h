@@ -45,4 +45,9 @@ void pubwork_machine_died(struct sim *s, uint32_t machine);
  */
 void check_topics(struct sim *s);
 
+/* In these runs topics retain two messages, and have a small backlog. No holding reader may miss any. */
+bool pubwork_is_tight(const struct sim *s);
+/* Set those limits at a node that has just started. */
+void pubwork_limit(struct machine *m);
+
 #endif

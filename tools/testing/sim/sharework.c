@@ -12,11 +12,13 @@
 
 #include "chance.h"
 #include "machine.h"
+#include "pubwork.h"
 
 #define WORKERS	 8
 #define JOBS_MAX 400
 #define JOBS_FEW 48
 #define ACK_NS	 (5 * ENV_SEC)
+#define LATER_NS (30 * ENV_SEC)
 #define DRAIN_NS (120 * ENV_SEC)
 /* The workers are active in this many bursts, which are spread over the faults. */
 #define BURSTS	 8
@@ -31,7 +33,7 @@ struct job {
 	uint64_t acked_ns;
 };
 
-/* Those of even index publish. The others fetch a job, and acknowledge it. */
+/* Those of even index publish. The others fetch a job, and acknowledge or postpone its @delivery. */
 struct worker {
 	struct sim *sim;
 	struct rng rng;
@@ -39,16 +41,18 @@ struct worker {
 	bool busy;
 	uint64_t since_ns;
 	struct job *job;
+	uint32_t delivery;
+	bool superseded;
 	uint8_t data[8];
 	struct pubsub_post post;
 	struct group_call call;
 	struct group_memory mem;
 };
 
-/* @unknown: fetches that have failed. @lost: retention may have removed jobs. */
+/* @unknown: fetches that have failed. @created: the group exists, and so holds all later jobs. */
 struct sharework {
 	bool stopped;
-	bool lost;
+	bool created;
 	uint32_t fetches;
 	uint32_t unknown;
 	uint32_t jobs_n;
@@ -105,7 +109,8 @@ static void published(struct pubsub_post *post)
 	if (!post->status) {
 		u->job->outcome = HISTORY_OK;
 		job_numbered(u->sim, u->job, post->number);
-	} else if (post->status == -ECANCELED || post->status == -EHOSTUNREACH) {
+	} else if (post->status == -ECANCELED || post->status == -EHOSTUNREACH ||
+		   post->status == PUBSUB_FULL) {
 		u->job->outcome = HISTORY_FAILED;
 	}
 	worker_next(u, post->status);
@@ -118,7 +123,9 @@ static void fetched(struct group_call *c)
 	struct sharework *w = u->sim->sharework;
 
 	w->unknown += c->status != 0;
-	w->lost |= c->lost;
+	w->created |= !c->status;
+	if (c->lost)
+		sim_fail(u->sim, "sharing", "a job that the group awaited was dropped");
 	if (!c->status && c->n) {
 		struct job *job = &w->job[be64_load(v->m.data.data) % JOBS_MAX];
 
@@ -129,6 +136,7 @@ static void fetched(struct group_call *c)
 		job_check(u->sim, job, ++job->fetched <= job->deliveries,
 			  "went to two consumers at once");
 		u->job = job;
+		u->delivery = v->deliveries;
 	}
 	worker_next(u, c->status);
 }
@@ -144,6 +152,16 @@ static void acknowledged(struct group_call *c)
 		job_check(u->sim, job, !job->acked_ns, "was acknowledged by two calls");
 		job->acked_ns = u->sim->now_ns;
 	}
+	u->job = NULL;
+	worker_next(u, c->status);
+}
+
+static void postponed(struct group_call *c)
+{
+	struct worker *u = c->ctx;
+
+	job_check(u->sim, u->job, c->status || !u->superseded,
+		  "was postponed by a consumer that no longer had it");
 	u->job = NULL;
 	worker_next(u, c->status);
 }
@@ -170,14 +188,22 @@ static int consume(struct worker *u, struct pubsub *p)
 				       .mem = &u->mem,
 				       .topic = bytes_str("jobs"),
 				       .name = bytes_str("workers"),
+				       .user.shares = true,
 				       .numbers = u->job ? &u->job->number : NULL,
 				       .count = 1,
 				       .wait_ns = 2 * ENV_SEC,
 				       .ack_ns = ACK_NS };
-	if (u->job)
-		u->job->acks_started++;
-	else
+	if (!u->job) {
 		u->sim->sharework->fetches++;
+	} else if (pubwork_is_tight(u->sim) && u->sim->working && !rng_below(&u->rng, 10)) {
+		u->call.done = postponed;
+		u->call.retry = true;
+		u->call.deliveries = &u->delivery;
+		u->call.ack_ns = LATER_NS;
+		u->superseded = u->job->deliveries > u->delivery;
+	} else {
+		u->job->acks_started++;
+	}
 	sharework_contend(u->machine, FORWARD_GROUP,
 			  group_key(u->mem.key, u->call.topic, u->call.name));
 	return group_call_start(p, &u->call);
@@ -202,9 +228,12 @@ static void worker_run(void *ctx, uint64_t unused)
 		return;
 	/* A late fetch does harm only if it finds a job, so the consumers of most seeds lag. */
 	if (!publishes)
-		pause_ns = s->plan.forwarding && s->plan.seed % 3 && s->faults && !u->job ?
+		pause_ns = s->plan.forwarding && s->plan.seed % 3 && s->faults && w->created &&
+					   !u->job ?
 				   sharework_pause_ns(s, w->fetches, JOBS_FEW * 3 / 4) :
 				   0;
+	else if (!w->created)
+		pause_ns = 200 * ENV_MS;
 	if (pause_ns) {
 		sim_after(s, pause_ns, worker_run, u, 0);
 		return;
@@ -224,7 +253,7 @@ static void worker_run(void *ctx, uint64_t unused)
 
 void sharework_start(struct sim *s)
 {
-	if (!s->plan.work.redis_clients)
+	if (!s->plan.work.redis_clients && !(s->pubwork && pubwork_is_tight(s)))
 		return;
 	s->sharework = calloc(1, sizeof(*s->sharework));
 	xassert(s->sharework);
@@ -264,8 +293,7 @@ static uint32_t deliveries_missing(const struct sharework *w)
 	uint32_t n = 0;
 
 	for (const struct job *job = w->job; job < w->job + w->jobs_n; job++)
-		n += job->fetched ? job->deliveries - job->fetched :
-				    job->outcome == HISTORY_OK && !w->lost;
+		n += job->fetched ? job->deliveries - job->fetched : job->outcome == HISTORY_OK;
 	return n;
 }
 
