@@ -34,6 +34,7 @@ for name in m2 m3; do
 		ssh $name tar -cC /var/lib/xos . | tar -xC /srv/rest/$name"
 done
 block_run 'salvage'
+shows sealed 'test -s /var/backups/rest && ! grep -aq marmalade /var/backups/rest && echo sealed'
 shows 'failed...failed' 'xosctl node show'
 block_run 'xosctl recover' 'recover=recover -y'
 shows apple 'xosctl key get fruit'

@@ -38,6 +38,11 @@ for m in 1 2; do wait_until 60 grep -q secret/ "$g/$m/data/system-keys"; done
 
 run_fail_with 'majority responds' "a grid that works is not recovered" recover
 run_fail_with 'no data directory' "a wrong directory is refused" recover from "$XOS_TMP"
+# A machine that has its certificate, but is no member yet.
+machine_files 3
+HOME=$g/3 XOS_RUN_DIR=$g/3/run bash -c \
+	"$(on 1 -j invite config "$g/1/xosd.conf" | jq -r .join) machine m3 listen $(address 3) config $g/3/xosd.conf" >/dev/null
+wait_until 60 cmp -s "$g"/[12]/data/credentials/trust-records
 kill -STOP "${pid[1.xosd]}"
 names_hung() { [[ $(on 2 -w 60000 recover config "$g/2/xosd.conf" 2>&1 </dev/null) == *'m1 is NOT off'* ]]; }
 run_ok "the question names a machine that hangs" wait_until 120 names_hung
@@ -60,6 +65,9 @@ matches "$(<"$XOS_TMP/plan")" "keys outside this machine's range" "and the plan 
 prints_nothing "all files have one owner" find "$g/2/data" ! -uid "$(stat -c %u "$g/2/data")"
 agent_start 2
 run_ok "the survivor has all $before keys" wait_until 90 has_all
+late=$(grep -oE 'revoked: m1 [0-9a-f]{32}' "$XOS_TMP/plan" | cut -d' ' -f3)
+is_revoked() { od -An -v -tx1 "$g/2/data/credentials/trust-records" | tr -d ' \n' | grep "01${late:-none}"; }
+run_ok "a machine that had just joined is listed and revoked" is_revoked
 run_ok "and a client connects as before" wait_until 60 alice_reads
 is "$(on 2 export version "$version")" "$exported" "an earlier version keeps its permissions"
 for m in 1 2; do
