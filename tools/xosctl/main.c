@@ -9,6 +9,7 @@
 #include "lines.h"
 #include "options.h"
 #include "stream.h"
+#include "terminal.h"
 #include "vip/certificates.h"
 #include "xosctl.h"
 
@@ -44,19 +45,6 @@ static int run_batch(const char *path)
 }
 
 /* Terminals use UTF-8 unless the locale says otherwise. */
-static bool terminal_is_utf8(void)
-{
-	static const char *const names[] = { "LC_ALL", "LC_CTYPE", "LANG" };
-
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-		const char *locale = getenv(names[i]);
-
-		if (locale && *locale)
-			return strcasestr(locale, "utf-8") || strcasestr(locale, "utf8");
-	}
-	return true;
-}
-
 int main(int argc, char **argv)
 {
 	struct args args = { .argc = argc - 1, .argv = argv + 1 };
@@ -65,11 +53,12 @@ int main(int argc, char **argv)
 
 	if (status != EXIT_OK)
 		return status;
+	terminal_init();
 	fatal_watch_signals("xosctl");
 	if (run_dir && *run_dir)
 		xosctl.run_dir = run_dir;
 	print_options.color = isatty(STDOUT_FILENO) && !getenv("NO_COLOR");
-	print_options.utf8 = isatty(STDOUT_FILENO) && terminal_is_utf8();
+	print_options.ascii = terminal_needs_ascii();
 	if (getenv(UACME_HOOK_ENV))
 		return uacme_hook(&args);
 	/* For the shell: xosctl --complete WORDS prints what may come next. */

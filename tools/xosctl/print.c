@@ -2,16 +2,22 @@
 #include "print.h"
 
 #include <inttypes.h>
+#include <nettle/base64.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/escape.h>
 #include <common/base/json_writer.h>
 #include <common/base/textfile.h>
 
 #include "failure.h"
 #include "progress.h"
 #include "stream.h"
+#include "terminal.h"
+
+/* Number.MAX_SAFE_INTEGER */
+constexpr int64_t JSON_INTEGER_MAX = (INT64_C(1) << 53) - 1;
 
 struct print_options print_options;
 
@@ -43,6 +49,7 @@ static struct json_writer *json(void)
 
 	w.ctx = stdout;
 	w.pretty = print_options.pretty;
+	w.ascii = print_options.ascii;
 	return &w;
 }
 
@@ -105,6 +112,28 @@ void print_flush_line(void)
 		exit(status);
 }
 
+static char *text_alloc(size_t len)
+{
+	char *text = calloc(1, len + 1);
+
+	if (!text)
+		abort();
+	return text;
+}
+
+static void print_escaped(const char *fmt, struct bytes value, unsigned int flags)
+{
+	char *text = text_alloc(4 * value.len);
+	struct buf b = buf_of(text, 4 * value.len);
+
+	escape_text(value, flags | (print_options.ascii ? ESCAPE_NON_ASCII : 0), &b);
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wformat-nonliteral"
+	printf(fmt, text);
+#pragma GCC diagnostic pop
+	free(text);
+}
+
 void print_color_string(enum print_type type, enum print_color color, const char *key,
 			const char *fmt, const char *value)
 {
@@ -114,13 +143,10 @@ void print_color_string(enum print_type type, enum print_color color, const char
 		bool on = print_options.color && color != COLOR_NONE;
 
 		if (on)
-			fputs(color_on[color], stdout);
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wformat-nonliteral"
-		printf(fmt, value);
-#pragma GCC diagnostic pop
+			terminal_control(stdout, color_on[color]);
+		print_escaped(fmt, bytes_str(value), 0);
 		if (on)
-			fputs("\033[0m", stdout);
+			terminal_control(stdout, "\033[0m");
 	}
 }
 
@@ -129,23 +155,27 @@ void print_string(enum print_type type, const char *key, const char *fmt, const 
 	print_color_string(type, COLOR_NONE, key, fmt, value);
 }
 
-void print_uint(enum print_type type, const char *key, const char *fmt, uint64_t value)
+void print_opaque(enum print_type type, const char *key, const char *fmt, uint64_t value)
 {
 	char text[24];
 
-	if (to_json(type)) {
-		jsonw_uint(json(), key, value);
-		return;
-	}
 	snprintf(text, sizeof(text), "%" PRIu64, value);
 	print_string(type, key, fmt, text);
+}
+
+void print_uint(enum print_type type, const char *key, const char *fmt, uint64_t value)
+{
+	if (to_json(type) && value <= JSON_INTEGER_MAX)
+		jsonw_uint(json(), key, value);
+	else
+		print_opaque(type, key, fmt, value);
 }
 
 void print_int(enum print_type type, const char *key, const char *fmt, int64_t value)
 {
 	char text[24];
 
-	if (to_json(type)) {
+	if (to_json(type) && value >= -JSON_INTEGER_MAX && value <= JSON_INTEGER_MAX) {
 		jsonw_int(json(), key, value);
 		return;
 	}
@@ -181,36 +211,39 @@ void print_addr(enum print_type type, const char *key, const char *fmt, const st
 	print_string(type, key, fmt, xos_addr_format(addr, text));
 }
 
-/* Controls, invisible characters and those that reorder text could disguise a key. */
-static bool is_visible(uint32_t c)
+static bool is_utf8(struct bytes s)
 {
-	return c > 0xa0 && c != 0xad && c != 0x61c && !(c >= 0x200b && c <= 0x200f) &&
-	       !(c >= 0x2028 && c <= 0x202e) && !(c >= 0x2060 && c <= 0x206f) && c != 0xfeff;
+	uint32_t code;
+
+	for (size_t n; (n = utf8_next(s, &code));)
+		s = bytes_of(s.data + n, s.len - n);
+	return !s.len;
+}
+
+static void print_base64(const char *key, struct bytes value)
+{
+	char *text = text_alloc(BASE64_ENCODE_RAW_LENGTH(value.len)), *name;
+
+	base64_encode_raw(text, value.len, value.data);
+	if (asprintf(&name, "%s%sbase64", key ?: "", key ? "_" : "") < 0)
+		abort();
+	if (!key)
+		jsonw_open(json(), NULL, '{');
+	jsonw_string(json(), name, text);
+	if (!key)
+		jsonw_close(json(), '}');
+	free(name);
+	free(text);
 }
 
 void print_bytes(enum print_type type, const char *key, const char *fmt, struct bytes value)
 {
-	char *text = malloc(4 * value.len + 1), *p = text;
-	bool utf8 = print_options.utf8 && !print_options.json;
-
-	if (!text)
-		abort();
-	for (size_t i = 0; i < value.len; i++) {
-		uint32_t c = value.data[i], code = 0;
-		size_t n = utf8 ? utf8_next(bytes_of(value.data + i, value.len - i), &code) : 0;
-
-		if (n && is_visible(code)) {
-			p = mempcpy(p, value.data + i, n);
-			i += n - 1;
-		} else if (c >= 0x20 && c < 0x7f && c != '\\') {
-			*p++ = (char)c;
-		} else {
-			p += sprintf(p, "\\x%02x", c);
-		}
-	}
-	*p = 0;
-	print_string(type, key, fmt, text);
-	free(text);
+	if (to_text(type) && fmt)
+		print_escaped(fmt, value, ESCAPE_BACKSLASH);
+	else if (to_json(type) && is_utf8(value))
+		jsonw_text(json(), key, value);
+	else if (to_json(type))
+		print_base64(key, value);
 }
 
 void print_text(const char *fmt, ...)

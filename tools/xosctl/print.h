@@ -33,7 +33,7 @@ enum print_type { PRINT_ANY, PRINT_JSON, PRINT_TEXT };
  * @oneline: one line an object, inner line ends as '\\' (-o)
  * @timestamp: prefix events with the time (-t)
  * @color: mark states by colour
- * @utf8: in text, print_bytes() shows valid UTF-8 instead of escaping it
+ * @ascii: escape valid UTF-8 too, because the terminal would not show it
  */
 struct print_options {
 	bool json;
@@ -43,7 +43,7 @@ struct print_options {
 	bool oneline;
 	bool timestamp;
 	bool color;
-	bool utf8;
+	bool ascii;
 };
 
 extern struct print_options print_options;
@@ -71,11 +71,15 @@ void print_break(void);
  */
 void print_flush_line(void);
 
+/* In text, control characters of @value are escaped, so that it cannot add a line or a column. */
 void print_string(enum print_type type, const char *key, const char *fmt, const char *value);
 void print_color_string(enum print_type type, enum print_color color, const char *key,
 			const char *fmt, const char *value);
+/* In JSON, an integer that JavaScript would round is a string. */
 void print_uint(enum print_type type, const char *key, const char *fmt, uint64_t value);
 void print_int(enum print_type type, const char *key, const char *fmt, int64_t value);
+/* A number that uses all 64 bits. In JSON it is always a string, as in the HTTP API. */
+void print_opaque(enum print_type type, const char *key, const char *fmt, uint64_t value);
 void print_bool(enum print_type type, const char *key, const char *fmt, bool value);
 void print_id(enum print_type type, const char *key, const char *fmt, const struct xos_id *id);
 void print_addr(enum print_type type, const char *key, const char *fmt,
@@ -86,8 +90,10 @@ void print_addr(enum print_type type, const char *key, const char *fmt,
  * @type: where
  * @key: JSON key
  * @fmt: text format with one %s
- * @value: bytes; those that are not printable ASCII become \xHH (in JSON with
- *	the backslash doubled), so that any key can be shown and told apart
+ * @value: bytes
+ *
+ * Text has the escapes that commands accept as input. JSON has UTF-8 as it is. Other bytes are in base64
+ * under @key with the suffix "_base64", as in the HTTP API, or in an array as { "base64": ... }.
  */
 void print_bytes(enum print_type type, const char *key, const char *fmt, struct bytes value);
 

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "print.h"
+#include "terminal.h"
 
 #define PERIOD_MS  500
 #define ERASE_LINE "\r\033[K"
@@ -30,7 +31,7 @@ void progress_show(const char *fmt, ...)
 	last_ms = now_ms;
 	if (print_options.json || !isatty(STDERR_FILENO))
 		return;
-	fputs(ERASE_LINE, stderr);
+	terminal_control(stderr, ERASE_LINE);
 	va_start(args, fmt);
 	vfprintf(stderr, fmt, args);
 	va_end(args);
@@ -40,6 +41,6 @@ void progress_show(const char *fmt, ...)
 void progress_clear(void)
 {
 	if (shown)
-		fputs(ERASE_LINE, stderr);
+		terminal_control(stderr, ERASE_LINE);
 	shown = false;
 }

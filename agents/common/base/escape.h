@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Bytes as text without blanks: printable characters stand for themselves, \\ and \xHH. */
+/* Bytes as text: visible characters stand for themselves, the others are written \xHH. */
 #ifndef _XOS_BASE_ESCAPE_H
 #define _XOS_BASE_ESCAPE_H
 
@@ -7,12 +7,33 @@
 #include <common/base/bytes.h>
 
 /**
- * escape_put() - append the text of some bytes
+ * enum escape_flags - changes to what escape_text() escapes
+ * @ESCAPE_BACKSLASH: also a backslash, as \\, so that escape_undo() gives the same bytes
+ * @ESCAPE_BLANK: also a blank
+ * @ESCAPE_NON_ASCII: also valid UTF-8
+ * @ESCAPE_KEEP_LAYOUT: not a tab, a newline, or a carriage return before a newline
+ */
+enum escape_flags : unsigned int {
+	ESCAPE_BACKSLASH = 1 << 0,
+	ESCAPE_BLANK = 1 << 1,
+	ESCAPE_NON_ASCII = 1 << 2,
+	ESCAPE_KEEP_LAYOUT = 1 << 3,
+};
+
+/* False for control characters, and for those that hide or reorder text. */
+bool escape_is_visible(uint32_t code);
+
+/**
+ * escape_text() - append the text of some bytes
  * @s: bytes
+ * @flags: enum escape_flags; with 0, only invalid UTF-8 and what is not visible are escaped
  * @out: where to; at most four times as long
  *
  * Return: 0, or -EMSGSIZE when it does not fit; @out is as before then.
  */
+int escape_text(struct bytes s, unsigned int flags, struct buf *out);
+
+/* The same as one word of ASCII, which is the form that files and stored rules have. */
 int escape_put(struct bytes s, struct buf *out);
 
 /**

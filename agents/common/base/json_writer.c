@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include <common/base/assert.h>
+#include <common/base/escape.h>
 #include <common/base/textfile.h>
 
 #define DEL 0x7f
@@ -29,26 +30,41 @@ static size_t plain_prefix(const struct json_writer *w, struct bytes s)
 		uint32_t c = s.data[at];
 
 		if (c > DEL)
-			n = utf8_next(bytes_of(s.data + at, s.len - at), &c);
+			n = w->ascii ? 0 : utf8_next(bytes_of(s.data + at, s.len - at), &c);
 		else
-			n = c >= ' ' && c != '"' && c != '\\' && (c != DEL || !w->terminal);
+			n = c >= ' ' && c != '"' && c != '\\';
+		if (w->terminal && !escape_is_visible(c))
+			n = 0;
 		at += n;
 	}
 	return at;
 }
 
-static void put_escape(struct json_writer *w, uint8_t c)
+static void put_code_unit(struct json_writer *w, uint16_t unit)
+{
+	char text[8];
+
+	snprintf(text, sizeof(text), w->terminal ? "\\u%04x" : "\\u%04X", unit);
+	put(w, text);
+}
+
+/* Escape the first character of @s. Return: its length. */
+static size_t put_escape(struct json_writer *w, struct bytes s)
 {
 	const char *named = w->terminal ? "\"\\\n" : "\"\\\n\b\f\r\t", *names = "\"\\nbfrt";
-	const char *found = c ? strchr(named, c) : NULL;
-	char text[8] = "\\";
+	const char *found = *s.data ? strchr(named, *s.data) : NULL;
+	uint32_t c;
+	size_t n = utf8_next(s, &c);
 
-	if (found)
-		text[1] = names[found - named];
-	else
-		snprintf(text, sizeof(text), w->terminal ? "\\u%04x" : "\\u%04X",
-			 c > DEL ? 0xfffd : c);
-	put(w, text);
+	if (found) {
+		put(w, (char[]){ '\\', names[found - named], 0 });
+	} else if (n && c > UINT16_MAX) {
+		put_code_unit(w, (uint16_t)(0xd800 + ((c - 0x10000) >> 10)));
+		put_code_unit(w, (uint16_t)(0xdc00 + (c & 0x3ff)));
+	} else {
+		put_code_unit(w, n ? (uint16_t)c : 0xfffd);
+	}
+	return n ?: 1;
 }
 
 static void put_quoted(struct json_writer *w, struct bytes s)
@@ -60,7 +76,7 @@ static void put_quoted(struct json_writer *w, struct bytes s)
 		if (n)
 			w->output(w->ctx, bytes_of(s.data, n));
 		else
-			put_escape(w, s.data[n++]);
+			n = put_escape(w, s);
 		s = bytes_of(s.data + n, s.len - n);
 	}
 	put(w, "\"");

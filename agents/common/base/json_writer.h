@@ -6,11 +6,12 @@
 #include <common/base/bytes.h>
 
 /**
- * struct json_writer - the caller sets the first four members and zeroes the others
+ * struct json_writer - the caller sets the first five members and zeroes the others
  * @output: takes the text, and keeps track of its own errors
  * @ctx: its argument
  * @pretty: one indented line for each value
- * @terminal: escape DEL too, and all control characters but the newline in lower-case hexadecimal
+ * @terminal: escape all characters that are not visible, and all but the newline in lower-case hexadecimal
+ * @ascii: escape all characters beyond ASCII
  * @depth: open objects and arrays
  * @comma: the innermost one has a value already
  */
@@ -19,6 +20,7 @@ struct json_writer {
 	void *ctx;
 	bool pretty;
 	bool terminal;
+	bool ascii;
 	unsigned int depth;
 	bool comma;
 };

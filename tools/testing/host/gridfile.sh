@@ -28,7 +28,7 @@ settings:
   grid: {rebuild-seconds: 600}
   tls.name: [a.example, b.example]
 users:
-  shop: {write: ["shop:", "a b", 'star\x2a'], items: {"shop:": 1000}, account: 4321}
+  shop: {write: ["shop:", "a b", café, 'star\x2a'], items: {"shop:": 1000}, account: 4321}
   report:
     <<: *reader
     call: [all]
@@ -46,7 +46,7 @@ EOF
 x export >empty.yaml
 before=$(latest .version)
 matches "$(differs site/grid.yaml)" '\+ setting grid.rebuild-seconds.*\+ vip 192.0.2.80.*status 5$' "diff lists the changes"
-matches "$(differs site/grid.yaml)" ' a\\x20b .*star\\x2a' "with prefixes as they are typed"
+matches "$(differs site/grid.yaml)" ' a\\x20b .*café.*star\\x2a' "with prefixes as they are typed"
 
 good='settings: {grid.rebuild-seconds: 5}\nusers:\n  good: {all: yes}\n'
 refused "yaml:4: .*'wirte'.*'write'" "$good  b: {wirte: x}"

@@ -150,9 +150,8 @@ static void say_machines(int fd, uint32_t seq, struct bytes query)
 		say_conditions(fd, seq);
 		return;
 	}
-	if (bytes_eq(query, bytes_str("has many")) ||
-	    bytes_eq(query, bytes_str("has many show cores"))) {
-		say_many(fd, seq, query.len > 8);
+	if (memmem(query.data, query.len, "has many", strlen("has many"))) {
+		say_many(fd, seq, bytes_eq(query, bytes_str("has many show cores")));
 		return;
 	}
 	if (bytes_eq(query, bytes_str("order by cores limit 1 show rack, gpu"))) {
@@ -403,6 +402,8 @@ GOLDEN(select_error, "select 'cores >='")
 GOLDEN(select_ordered, "select order by cores limit 1 show rack, gpu")
 GOLDEN(select_ordered_json, "-j -p select order by cores limit 1 show rack, gpu")
 GOLDEN(select_hosts, "select as hosts has many")
+GOLDEN(select_partial, "select count has many")
+GOLDEN(select_partial_claim, "select as slurm has many limit 20 min 1 claim 1min as job")
 GOLDEN(select_hostfile, "select as hostfile has many")
 GOLDEN(select_slurm, "select as slurm has many")
 GOLDEN(select_as, "select as list has many")
@@ -494,6 +495,8 @@ int main(void)
 		cmocka_unit_test(select_ordered),
 		cmocka_unit_test(select_ordered_json),
 		cmocka_unit_test(select_hosts),
+		cmocka_unit_test(select_partial),
+		cmocka_unit_test(select_partial_claim),
 		cmocka_unit_test(select_hostfile),
 		cmocka_unit_test(select_slurm),
 		cmocka_unit_test(select_as),

@@ -9,6 +9,7 @@
 
 #include "cmd/cmd.h"
 #include "cmd/problems.h"
+#include "terminal.h"
 
 #define INTERVAL_S   2
 #define INTERVAL_MAX 3600
@@ -76,8 +77,8 @@ static void show_frame(const struct grid_members *now, const struct grid_members
 
 	for (uint32_t i = 0; i < now->n; i++)
 		up += !now->v[i].node.level;
-	if (isatty(STDOUT_FILENO))
-		print_text(CLEAR_SCREEN);
+	if (isatty(STDOUT_FILENO) && !print_options.json)
+		terminal_control(stdout, CLEAR_SCREEN);
 	print_open_object(NULL);
 	if (problems_show(true, false))
 		print_text("\n");

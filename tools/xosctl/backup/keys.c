@@ -25,7 +25,7 @@ const char *key_text(struct bytes key, char text[static KEY_TEXT_MAX])
 {
 	struct buf b = buf_of(text, KEY_TEXT_MAX - 1);
 
-	escape_put(key, &b);
+	escape_text(key, ESCAPE_BACKSLASH | ESCAPE_BLANK, &b);
 	text[b.len] = '\0';
 	return text;
 }

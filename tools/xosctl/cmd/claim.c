@@ -9,6 +9,7 @@
 #include <select/lang/query.h>
 
 #include "agent.h"
+#include "select_where.h"
 #include "text.h"
 
 static int print_claim(struct bytes msg)
@@ -49,7 +50,7 @@ static int item(void *ctx, uint16_t type, struct bytes msg)
 	if (type == WIRE_SCTL_CLAIM)
 		return print_claim(msg);
 	if (!wire_ctl_select_summary_decode(msg, &summary)) {
-		*partial = bytes_eq(summary.outcome, bytes_str("partial"));
+		*partial = select_is_partial(summary.outcome);
 		return 0;
 	}
 	if (wire_ctl_select_item_decode(msg, &machine))
@@ -81,7 +82,8 @@ static int list(struct args *args)
 	print_open_array(NULL);
 	status = AGENT_REQUEST(AGENT_XOSD, sctl_claim_list, item, &partial, .has_job = job,
 			       .job = bytes_str(job ? job : ""));
-	return finish(status, partial);
+	print_close_array();
+	return select_verdict(status, partial);
 }
 
 /* [ owner USER ], at the end of the arguments. */

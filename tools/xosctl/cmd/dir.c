@@ -496,7 +496,7 @@ static int withdraw(struct args *args)
 
 void dir_print_record(const struct wire_dctl_item *m)
 {
-	char name[CLIENT_TEXT_MAX], text[CLIENT_TEXT_MAX];
+	char name[CLIENT_TEXT_MAX];
 	struct wire_ctl_shown a;
 	size_t pos = 0;
 
@@ -519,7 +519,7 @@ void dir_print_record(const struct wire_dctl_item *m)
 	while (wire_ctl_shown_list_next(&m->attrs, &pos, &a)) {
 		text_of(a.name, name, sizeof(name));
 		print_text("  %s=", name);
-		print_string(PRINT_ANY, name, "%s", text_of(a.value, text, sizeof(text)));
+		print_bytes(PRINT_ANY, name, "%s", a.value);
 	}
 	print_close_object();
 }
@@ -569,7 +569,7 @@ static int record(void *ctx, uint16_t type, struct bytes msg)
 	print_close_array();
 	a->ended = true;
 	a->found = s.found;
-	a->partial = bytes_eq(s.outcome, bytes_str("partial"));
+	a->partial = select_is_partial(s.outcome);
 	select_warn(s.warnings);
 	if (a->quiet && !print_options.json)
 		return 0;
@@ -606,7 +606,7 @@ static int ask(struct answer *a, struct wire_dctl_query m)
 	if (!a->ended)
 		print_close_array();
 	print_close_object();
-	return status;
+	return select_verdict(status, a->partial);
 }
 
 static int get(struct args *args)
@@ -617,12 +617,6 @@ static int get(struct args *args)
 
 	status = status == EXIT_OK ? args_end(args) : status;
 	status = status == EXIT_OK ? ask(&a, m) : status;
-	if (status == EXIT_OK && !a.found && a.partial)
-		return fail(EXIT_REFUSED,
-			    "no record was found, but the result is partial; try again");
-	if (status == EXIT_OK && a.partial)
-		return fail(EXIT_REFUSED,
-			    "the result is partial, so records may be missing; try again");
 	if (status == EXIT_OK && !a.found)
 		return fail(EXIT_REFUSED, "there is no such record");
 	return status;

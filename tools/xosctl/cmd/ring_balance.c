@@ -7,6 +7,7 @@
 #include <common/wire/generated/control.h>
 
 #include "agent.h"
+#include "select_where.h"
 #include "text.h"
 
 /* So many per cent of the mean are much: borders move between neighbours before that. */
@@ -14,6 +15,7 @@
 
 /**
  * struct balance - one class, as far as its nodes were seen
+ * @partial: a node of this class or of an earlier one did not respond
  * @class: which
  * @nodes: its nodes
  * @items: items of all of them
@@ -44,6 +46,7 @@ struct balance {
 	uint64_t requests;
 	uint64_t busiest;
 	char busiest_machine[CLIENT_TEXT_MAX];
+	bool partial;
 };
 
 static uint64_t percent_of_mean(uint64_t part, uint64_t sum, uint64_t n)
@@ -97,9 +100,10 @@ static int node_item(void *ctx, uint16_t type, struct bytes msg)
 		return -EPROTO;
 	if (b->nodes && m.class != b->class) {
 		show_class(b);
-		*b = (struct balance){ .class = 0 };
+		*b = (struct balance){ .partial = b->partial };
 	}
 	b->class = m.class;
+	b->partial |= m.level != 0;
 	if (!b->nodes || m.items > b->most) {
 		b->most = m.items;
 		text_of(m.machine, b->most_machine, sizeof(b->most_machine));
@@ -136,5 +140,5 @@ int ring_balance(struct args *args)
 	status = AGENT_REQUEST(AGENT_XOSD, ctl_ring_show, node_item, &b);
 	show_class(&b);
 	print_close_array();
-	return status;
+	return select_verdict(status, b.partial);
 }

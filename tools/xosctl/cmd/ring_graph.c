@@ -5,9 +5,11 @@
 #include <errno.h>
 #include <stdio.h>
 
+#include <common/base/escape.h>
 #include <common/wire/generated/control.h>
 
 #include "agent.h"
+#include "scratch.h"
 
 /**
  * struct graph - what was written so far
@@ -22,16 +24,11 @@ struct graph {
 /* Text inside of quotes. */
 static void quoted(struct bytes text)
 {
-	for (size_t i = 0; i < text.len; i++) {
-		uint8_t c = text.data[i];
+	struct buf b = scratch_buf(4 * text.len + 1);
 
-		if (c == '"' || c == '\\')
-			printf("\\%c", c);
-		else if (c >= ' ' && c < 0x7f)
-			putchar(c);
-		else
-			printf("\\\\x%02x", c);
-	}
+	escape_text(text, ESCAPE_BACKSLASH, &b);
+	for (size_t i = 0; i < b.len; i++)
+		printf(b.data[i] == '"' || b.data[i] == '\\' ? "\\%c" : "%c", b.data[i]);
 }
 
 static const char *color_of(const struct wire_ctl_ring_node *m)

@@ -18,6 +18,7 @@ static const char machines[] = "machines", conditions[] = "conditions";
 struct answer {
 	const char *array;
 	bool ended;
+	bool partial;
 };
 
 /* In JSON machines and conditions are arrays, one after the other. */
@@ -50,7 +51,7 @@ static int say_machine(struct bytes msg)
 	while (wire_ctl_shown_list_next(&m.shown, &pos, &shown)) {
 		text_of(shown.name, name, sizeof(name));
 		print_text("  %s=", name);
-		print_string(PRINT_ANY, name, "%s", text_of(shown.value, text, sizeof(text)));
+		print_bytes(PRINT_ANY, name, "%s", shown.value);
 	}
 	if (m.shown.n)
 		print_close_object();
@@ -88,6 +89,7 @@ static int say_summary(struct answer *a, struct bytes msg)
 		return -EPROTO;
 	in_array(a, NULL);
 	a->ended = true;
+	a->partial = select_is_partial(m.outcome);
 	select_warn(m.warnings);
 	print_string(PRINT_ANY, "outcome", "%s", text_of(m.outcome, text, sizeof(text)));
 	print_uint(PRINT_ANY, "found", ", %s found", m.found);
@@ -132,6 +134,7 @@ static int run(struct args *args)
 	char query[QUERY_MAX];
 	int status = EXIT_OK;
 	size_t len = 0;
+	bool claims;
 
 	if (args_match(args, "as")) {
 		list = select_list_named(args_next(args));
@@ -151,11 +154,12 @@ static int run(struct args *args)
 		return select_list_run(list, query, len);
 	print_open_object(NULL);
 	in_array(&answer, machines);
+	claims = select_changes_claims(bytes_of(query, len));
 	status = select_ask(bytes_of(query, len), select_item, &answer);
 	if (!answer.ended)
 		in_array(&answer, NULL);
 	print_close_object();
-	return status;
+	return select_verdict(status, answer.partial && !claims);
 }
 
 static const struct command commands[] = {
@@ -187,8 +191,7 @@ static int attr_item(void *ctx, uint16_t type, struct bytes msg)
 	print_open_object(NULL);
 	print_color_string(PRINT_ANY, COLOR_KEY, "name", "%-20s",
 			   text_of(m.name, text, sizeof(text)));
-	print_string(PRINT_ANY, "value", " %s",
-		     text_of(m.has_long_value ? m.long_value : m.value, text, sizeof(text)));
+	print_bytes(PRINT_ANY, "value", " %s", m.has_long_value ? m.long_value : m.value);
 	print_string(print_options.details ? PRINT_ANY : PRINT_JSON, "type", "  (%s)",
 		     text_of(m.type, text, sizeof(text)));
 	if (m.has_axis_bits)

@@ -19,6 +19,7 @@ struct list {
 	/* Machines that came, and whether it is a count of machines instead. */
 	size_t n;
 	bool counted;
+	bool partial;
 };
 
 enum select_list select_list_named(const char *name)
@@ -61,9 +62,7 @@ static int say_end(struct list *l, struct bytes msg)
 	hostlist_print_slurm(&l->hosts);
 	fflush(stdout);
 	select_warn(m.warnings);
-	if (bytes_eq(m.outcome, bytes_str("partial")))
-		fprintf(stderr, "Warning: the list is partial, %u regions did not respond.\n",
-			m.missing);
+	l->partial = select_is_partial(m.outcome);
 	return 0;
 }
 
@@ -78,6 +77,7 @@ static int list_item(void *ctx, uint16_t type, struct bytes msg)
 
 int select_list_run(enum select_list kind, char query[QUERY_MAX], size_t len)
 {
+	bool claims = select_changes_claims(bytes_of(query, len));
 	struct list l = { .kind = kind };
 	int status = EXIT_OK;
 
@@ -91,5 +91,7 @@ int select_list_run(enum select_list kind, char query[QUERY_MAX], size_t len)
 	hostlist_free(&l.hosts);
 	if (status == EXIT_OK && l.counted)
 		return fail(EXIT_SYNTAX, "'count' and 'explain' list no machines");
-	return status;
+	if (status == EXIT_OK && l.partial && claims)
+		fputs("Warning: some machines did not respond.\n", stderr);
+	return select_verdict(status, l.partial && !claims);
 }

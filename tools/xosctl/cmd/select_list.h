@@ -31,7 +31,7 @@ enum select_list select_list_named(const char *name);
  * @query: query; is changed
  * @len: its length
  *
- * That the answer is partial is said on standard error.
+ * A partial list is printed, and the command fails.
  * Return: an enum xosctl_exit.
  */
 int select_list_run(enum select_list kind, char query[QUERY_MAX], size_t len);

@@ -71,6 +71,19 @@ struct bytes select_where_text(void)
 	return bytes_of(second.text, second.space ? second.len : 0);
 }
 
+static bool changes_claims(struct bytes text)
+{
+	static struct query query;
+	struct query_error err;
+
+	return !query_parse(text, &query, &err) && query_changes_claims(&query);
+}
+
+bool select_changes_claims(struct bytes query)
+{
+	return changes_claims(query) || changes_claims(select_where_text());
+}
+
 int select_ask(struct bytes query, client_item_fn item, void *ctx)
 {
 	const char *space = second.space;
@@ -81,4 +94,13 @@ int select_ask(struct bytes query, client_item_fn item, void *ctx)
 		return AGENT_REQUEST(AGENT_XOSD, ctl_select, item, ctx, .query = query);
 	return AGENT_REQUEST(AGENT_XOSD, dctl_select, item, ctx, .query = query,
 			     .space = bytes_str(space), .where = bytes_of(second.text, second.len));
+}
+
+int select_verdict(int status, bool partial)
+{
+	if (status != EXIT_OK || !partial)
+		return status;
+	return fail(
+		EXIT_REFUSED,
+		"the result is partial, because some machines did not respond; try again, or see 'xosctl status'");
 }

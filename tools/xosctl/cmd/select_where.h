@@ -36,4 +36,19 @@ int select_check_syntax(const char *option, struct bytes text);
 /* What follows "where" on the command line; empty if there is no second step. */
 struct bytes select_where_text(void);
 
+/* @outcome: of the summary of a selection or of a directory query. */
+static inline bool select_is_partial(struct bytes outcome)
+{
+	return bytes_eq(outcome, bytes_str("partial"));
+}
+
+/*
+ * Does the query, or its second step, claim, renew or release? Its "min" then decides whether it has
+ * succeeded, and a failure would suggest that nothing was claimed. Call this before select_ask().
+ */
+bool select_changes_claims(struct bytes query);
+
+/* Turn the status of a command whose result is @partial into a failure. Return: an enum xosctl_exit. */
+int select_verdict(int status, bool partial);
+
 #endif

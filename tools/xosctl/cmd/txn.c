@@ -216,7 +216,9 @@ static int show_result(struct bytes msg)
 	print_string(PRINT_ANY, "step", "%s", kind_name(m.kind));
 	print_bytes(PRINT_ANY, "key", "\t%s", m.key);
 	if (m.error)
-		print_string(PRINT_ANY, "error", "\t(%s)", strerror((int)m.error));
+		print_string(PRINT_ANY, "error", "\t(%s)",
+			     m.error == ENOSTR ? "The key holds a Redis collection" :
+						 strerror((int)m.error));
 	if (m.has_number)
 		print_int(PRINT_ANY, "number", "\t%s", (int64_t)m.number);
 	if (list && m.has_value)
@@ -229,7 +231,7 @@ static int show_result(struct bytes msg)
 		print_bytes(PRINT_ANY, "resume", ", more from %s", m.resume);
 	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "counter", "\tversion %s",
 		   m.counter);
-	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "writer", " %s", m.writer);
+	print_opaque(print_options.details ? PRINT_ANY : PRINT_JSON, "writer", " %s", m.writer);
 	print_close_object();
 	print_nl();
 	return 0;
@@ -251,7 +253,7 @@ static int txn_item(void *ctx, uint16_t type, struct bytes msg)
 		/* What was written then has a version that is not known any more. */
 		if (!end.repeated) {
 			print_uint(PRINT_ANY, "counter", "\tversion %s", end.counter);
-			print_uint(PRINT_ANY, "writer", " %s", end.writer);
+			print_opaque(PRINT_ANY, "writer", " %s", end.writer);
 		}
 		print_close_object();
 		print_nl();

@@ -15,10 +15,11 @@
 #include "identity/revoke.h"
 #include "vnodes.h"
 
-/* Changes to the present state. Of several for one entry, the first counts. */
+/* Changes to the present state. Of several for one entry, the first counts. @partial: an entry is missing. */
 struct overlay {
 	struct changes changes;
 	struct name_set named;
+	bool partial;
 };
 
 static void put(struct overlay *o, const char *kind, const char *name, struct bytes value,
@@ -61,6 +62,8 @@ static void put_recorded(struct overlay *o, const struct desired_state *s, const
 
 	if (value.len)
 		put(o, kind, name, value, true);
+	else
+		o->partial = true;
 	fprintf(stderr,
 		"Warning: %s does not report its definition, so it is %s; see \"xosctl vnode show %s\".\n",
 		name, value.len ? "taken from the history" : "left out", name);
@@ -122,6 +125,9 @@ static int export_file(struct args *args)
 			"# Version %lu. Apply it with \"prune\" to also remove what was added later.\n",
 			version);
 	doc_print(&root);
+	if (o.partial)
+		return fail(EXIT_REFUSED,
+			    "the export lacks the virtual nodes that are named above");
 	return EXIT_OK;
 }
 

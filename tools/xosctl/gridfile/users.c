@@ -30,7 +30,7 @@ static const char *prefix_text(struct bytes prefix)
 	bool star = prefix.len && prefix.data[prefix.len - 1] == '*';
 	struct buf b = scratch_buf(4 * prefix.len + 1);
 
-	escape_put(bytes_of(prefix.data, prefix.len - star), &b);
+	escape_text(bytes_of(prefix.data, prefix.len - star), ESCAPE_BACKSLASH | ESCAPE_BLANK, &b);
 	if (star)
 		buf_append(&b, "\\x2a", 4);
 	return (const char *)b.data;

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <strings.h>
 
+#include <common/base/escape.h>
 #include <common/base/textfile.h>
 
 #define DIGITS	     "0123456789"
@@ -86,9 +87,9 @@ static void print_scalar(const char *text)
 		}
 		if (code == '"' || code == '\\' || code == '\n')
 			printf("\\%c", code == '\n' ? 'n' : (int)code);
-		else if (code < ' ' || (code > '~' && (len == 1 || code <= 0xa0)) ||
-			 code == 0x2028 || code == 0x2029 || (code >= 0xfeff && code <= 0xffff))
-			printf("\\u%04x", code);
+		else if (!escape_is_visible(code) || (code >= 0xfeff && code <= 0xffff) ||
+			 (code > '~' && (len == 1 || print_options.ascii)))
+			printf(code > 0xffff ? "\\U%08x" : "\\u%04x", code);
 		else
 			fwrite(rest.data, 1, len, stdout);
 		rest = bytes_of(rest.data + len, rest.len - len);
