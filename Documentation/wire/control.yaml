@@ -193,6 +193,7 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: key, type: binary, min-len: 1, max-len: ctl-key-max, required: true, doc: Key. }
+      - { name: stored, type: flag, doc: "Return the stored form, with its Redis header, also if it has expired." }
 
   - name: ctl-key-put
     doc: Write a key.
@@ -217,7 +218,8 @@ messages:
       - { name: at, type: u64, doc: "Read this snapshot (ctl-key-pin); ESTALE when it was not kept." }
       - { name: system, type: flag, doc: "Include the reserved keys of permissions, namespaces and topics." }
       - { name: bytes, type: u32, doc: "End with the item that brings keys and values to this many bytes." }
-      - { name: subkeys, type: flag, doc: "With system - the client accepts batches that are subkeys of their topics." }
+      - { name: subkeys, type: flag, doc: "For backups: return the stored form. With system, the client accepts batches that are subkeys of their topics." }
+      - { name: types, type: flag, doc: "Also return the keys that hold no string." }
 
   - name: ctl-key-item
     doc: An item.
@@ -227,7 +229,8 @@ messages:
       - { name: value, type: binary, max-len: ctl-large-max, required: true, doc: Value. }
       - { name: version, type: u64, required: true, doc: Version counter of the value. }
       - { name: counter, type: u64, doc: "The same, under its name in an expect step." }
-      - { name: writer, type: u64, doc: "The second part of the version. Of ranges, only those of the HTTP API have these two." }
+      - { name: writer, type: u64, doc: "The second part of the version. Collections and the stored form lack these two." }
+      - { name: type, type: string, max-len: 16, doc: "The key holds no string but this Redis type, and the value is empty." }
 
   - name: ctl-select
     doc: Find machines. Answered by ctl-select-item messages and a ctl-select-summary.
@@ -350,7 +353,7 @@ messages:
       - { name: strict, type: flag, doc: A step that fails ends the whole; otherwise it is left out. }
       - { name: steps, type: nest, multi-attr: true, max-count: ctl-large-steps, nested-attributes: ctl-txn-step, required: true, doc: Steps. }
       - { name: system, type: flag, doc: "All keys are reserved keys of topics or outcomes. Only an administrator may write them." }
-      - { name: restore, type: flag, doc: "The values are from a backup, so an operator may write headers of Redis collections." }
+      - { name: restore, type: flag, doc: "The values have the stored form, as in a backup. Replaced collections keep their elements." }
 
   - name: ctl-txn-outcome
     doc: >-
@@ -610,3 +613,9 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: version, type: string, max-len: ctl-name-max, required: true, doc: Its version. }
       - { name: level, type: u8, required: true, doc: Its feature level. }
+
+  - name: ctl-key-resume
+    doc: Ends a range of the HTTP API that has reached its limit.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: resume, type: binary, max-len: ctl-key-max, required: true, doc: There may be more keys from here on. }

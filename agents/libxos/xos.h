@@ -63,7 +63,8 @@ const char *xos_error(const struct xos *x);
  * @value_len: bytes there are; on return the value's length
  *
  * Return: 0, -ENOENT, -EMSGSIZE when the value is larger (@value_len tells how
- * large), -ETIMEDOUT, -EHOSTUNREACH when no majority of replicas answers.
+ * large), -ENOSTR for a Redis collection, -ETIMEDOUT, -EHOSTUNREACH when no majority of
+ * replicas answers.
  */
 int xos_get(struct xos *x, const void *key, size_t key_len, void *value, size_t *value_len);
 
@@ -114,7 +115,7 @@ typedef int (*xos_item_fn)(void *ctx, const void *key, size_t key_len, const voi
  * @ctx: its argument
  *
  * Each item is as a read at some moment of the call would see it; the range as
- * a whole is no snapshot.
+ * a whole is no snapshot. Redis collections are omitted.
  *
  * Return: 0, what @item returned, or an error as xos_get().
  */

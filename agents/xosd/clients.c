@@ -127,10 +127,19 @@ static int create_redis(struct clients *x, char *reason)
 	int err = x->redis ? 0 : redis_server_create(&c, &x->redis, reason);
 
 	x->requests->redis = x->redis;
+	if (!err && !x->orphans && !config->recover_fill)
+		x->orphans = orphans_create(env_uv_env(x->agent->env), x->node);
 	if (!err)
 		redis_cache_set(redis_server_redis(x->redis), config->maxmemory,
 				config->maxmemory_policy);
 	return err;
+}
+
+static void start_redis(void *ctx)
+{
+	char reason[REDIS_REASON_MAX];
+
+	create_redis(ctx, reason);
 }
 
 static int move_redis(void *ctx, bool tls, const struct xos_addr *addr, char *reason)
@@ -293,6 +302,8 @@ void clients_init(struct clients *x, struct agent *agent, struct xosd_config *co
 	/* No client may see a part of the keys, or see them without their permissions. */
 	if (config->recover_fill)
 		return;
+	x->redis_start = (struct env_timer){ .fire = start_redis, .ctx = x };
+	requests->redis_start = &x->redis_start;
 	for (size_t i = 0; i < sizeof(listeners) / sizeof(*listeners); i++)
 		settings_listen(agent->settings, &listeners[i]);
 	settings_listen_http(agent, move_http, x);
@@ -308,6 +319,12 @@ void clients_stop(struct clients *x)
 	if (x->node)
 		node_frontend_set(x->node, NULL, NULL);
 	desired_update_cancel(&x->cache_update);
+	if (x->requests)
+		x->requests->redis_start = NULL;
+	if (env_timer_armed(&x->redis_start))
+		env_timer_cancel(env_uv_env(x->agent->env), &x->redis_start);
+	orphans_destroy(x->orphans);
+	x->orphans = NULL;
 	redis_server_destroy(x->redis);
 	x->redis = NULL;
 }

@@ -7,6 +7,7 @@
 #include <frontends/control/requests.h>
 #include <frontends/discovery/zone.h>
 #include <frontends/http/status.h>
+#include <frontends/redis/migrate/orphans.h>
 
 #include "config.h"
 
@@ -17,6 +18,8 @@ struct clients {
 	struct requests *requests;
 	struct node *node;
 	struct redis_server *redis;
+	struct env_timer redis_start;
+	struct orphans *orphans;
 	bool redis_clients;
 	struct desired_update cache_update;
 	struct pages *pages;

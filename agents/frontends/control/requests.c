@@ -120,6 +120,7 @@ void requests_init(struct requests *r)
 	CDS_INIT_LIST_HEAD(&r->in_flight);
 	dispatcher_init(&r->dispatcher, &requests_table, r->env, NULL, r);
 	admission_init(r);
+	values_init(r);
 	write_order_init(r);
 }
 

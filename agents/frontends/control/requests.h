@@ -69,6 +69,7 @@ struct api_counters {
  * @secure: authentication of peers, for its counters
  * @store: store of the node
  * @redis: server of the Redis protocol; NULL: none
+ * @redis_start: creates that server, which collects the elements of collections; may be NULL
  * @pages: status pages; NULL: none
  * @dns: counters of the DNS server; NULL if there is none
  * @reports: the members' reports on their settings
@@ -90,6 +91,7 @@ struct api_counters {
  * @admitted: private: the claim of the request whose handler is running
  * @key_users: private: steps of the transactions in QUEUE_WRITE, by the hash of their key
  * @sessions: private: the order of the writes of each connection
+ * @codec: private: the format of values
  * @releases_unlogged: releases of claims that missed a machine and could not be logged
  * @denied: requests refused because the caller lacks permission, besides those that
  *	@dispatcher counts
@@ -109,6 +111,7 @@ struct requests {
 	struct store_disk *store;
 	struct control_server *control;
 	struct redis_server *redis;
+	struct env_timer *redis_start;
 	struct pages *pages;
 	const struct dns_counters *dns;
 	struct settings_reports *reports;
@@ -129,6 +132,7 @@ struct requests {
 	struct budget_claim admitted;
 	uint32_t key_users[REQUEST_KEY_HASHES];
 	struct kv_sessions sessions;
+	struct txn_codec codec;
 	REQUESTS_COUNTERS(COUNTER_FIELD);
 	uint64_t releases_unlogged;
 	uint64_t denied;

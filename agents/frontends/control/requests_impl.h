@@ -68,20 +68,24 @@ struct request {
 bool request_admin(struct requests *all, struct control_client *client, uint32_t seq,
 		   const char *what);
 
-/*
- * Only administrators write the keys of the directory, and headers of Redis collections.
- * Return: why the client may not store @value, or NULL.
- */
-const char *request_write_denied(const struct control_client *client, struct bytes key,
-				 struct bytes value);
+/* Only administrators write the keys of the directory. Return: why the client may not write, or NULL. */
+const char *request_write_denied(const struct control_client *client, struct bytes key);
 /* The same, with a response. Return: false if the request was refused. */
 bool request_may_write(struct requests *all, struct control_client *client, uint32_t seq,
-		       struct bytes key, struct bytes value);
+		       struct bytes key);
 
-/* How the value of @key is decoded for this client; NULL if it gets the stored bytes. */
-txn_decode_fn request_decoder(const struct request *req, struct bytes key);
-/* Apply that. Return: as txn_decode(). */
-[[nodiscard]] int request_decode(const struct request *req, struct bytes key, struct bytes *value);
+/* values.c */
+void values_init(struct requests *all);
+/* Return: NULL if the values of @key are stored as they are. */
+const struct txn_codec *values_codec(const struct requests *all, struct bytes key);
+/* Replace a stored value by what clients see. Return: as txn_decode(); -ENOSTR if it is no string. */
+[[nodiscard]] int value_decode(const struct requests *all, struct bytes key, struct bytes *value);
+/* The Redis type of a value for which value_decode() gives -ENOSTR. */
+const char *value_type(struct bytes stored);
+/* Above @value.len if the value needs a header, because it resembles one. */
+size_t value_stored_len(struct bytes key, struct bytes value);
+/* Return: the stored form, in the value_stored_len() bytes at @out. */
+struct bytes value_encode(struct bytes key, struct bytes value, uint8_t *out);
 
 /**
  * request_start() - make a request

@@ -3,6 +3,7 @@
 #include "requests_impl.h"
 
 #include <errno.h>
+#include <stdio.h>
 
 #include <kv/api/dht.h>
 #include <kv/api/snapshot.h>
@@ -15,7 +16,10 @@
 #define ROOM_NS	      (3 * ENV_SEC)
 #define ROOM_AGAIN_NS (5 * ENV_MS)
 
-/* The key, the end of a range and the value are copied into @copies: operations borrow them. */
+/*
+ * The key, the end of a range and the value are copied into @copies: operations borrow them. With @stored
+ * the client gets the stored form. With @types a range also has the keys that hold no string.
+ */
 struct key_request {
 	struct request req;
 	struct dht_op op;
@@ -24,6 +28,8 @@ struct key_request {
 	uint64_t left;
 	bool limited;
 	bool omits;
+	bool stored;
+	bool types;
 	int64_t bytes_left;
 	uint16_t to_len;
 	uint16_t resume_len;
@@ -83,7 +89,7 @@ static void cancel_key(struct request *req)
 static struct key_request *key_start(struct requests *all, struct control_client *client,
 				     uint32_t seq, struct bytes key, struct bytes value, bool range)
 {
-	size_t room = range ? 3 * DHT_KEY_MAX : key.len + value.len;
+	size_t room = range ? 3 * DHT_KEY_MAX : key.len + value_stored_len(key, value);
 	struct key_request *k;
 
 	k = request_start(all, client, seq, sizeof(*k) + room, cancel_key);
@@ -96,11 +102,9 @@ static struct key_request *key_start(struct requests *all, struct control_client
 	}
 	if (key.len)
 		memcpy(k->key, key.data, key.len);
-	if (value.len)
-		memcpy(k->key + key.len, value.data, value.len);
 	k->op.ctx = k;
 	k->op.key = bytes_of(k->key, key.len);
-	k->op.value = bytes_of(k->key + key.len, value.len);
+	k->op.value = value_encode(key, value, k->key + key.len);
 	return k;
 }
 
@@ -127,6 +131,27 @@ static void key_submit(void *ctx)
 	key_try(k);
 }
 
+/* Only a string has a whole version for expect steps; see &txn_step.codec. */
+static void say_item(struct key_request *k, const struct dht_item *item, const char *type)
+{
+	bool expectable = !k->stored && !type;
+
+	REQUEST_SAY(&k->req, ctl_key_item, .key = item->key,
+		    .value = type ? bytes_of(NULL, 0) : item->value,
+		    .version = item->version.counter, .counter = item->version.counter,
+		    .has_counter = expectable, .writer = item->version.writer,
+		    .has_writer = expectable, .type = bytes_str(type ?: ""), .has_type = type);
+}
+
+static void end_no_string(struct key_request *k, const char *type)
+{
+	char text[CONTROL_TEXT_MAX];
+
+	snprintf(text, sizeof(text), "the key holds a Redis %s, not a string; use the Redis port",
+		 type);
+	request_end(&k->req, -ENOSTR, text);
+}
+
 static void op_done(struct dht_op *op)
 {
 	struct key_request *k = op->ctx;
@@ -137,12 +162,20 @@ static void op_done(struct dht_op *op)
 		request_read_long(&k->req, op->len, key_submit);
 		return;
 	}
-	if (!op->status && op->kind == DHT_GET)
-		op->status = request_decode(&k->req, op->key, &op->value);
-	if (!op->status && op->kind == DHT_GET)
-		REQUEST_SAY(&k->req, ctl_key_item, .key = op->key, .value = op->value,
-			    .version = op->version.counter, .counter = op->version.counter,
-			    .has_counter = true, .writer = op->version.writer, .has_writer = true);
+	if (!op->status && op->kind == DHT_GET) {
+		struct dht_item item = { .key = op->key,
+					 .value = op->value,
+					 .version = op->version };
+
+		if (!k->stored)
+			op->status = value_decode(k->req.all, item.key, &item.value);
+		if (op->status == -ENOSTR) {
+			end_no_string(k, value_type(item.value));
+			return;
+		}
+		if (!op->status)
+			say_item(k, &item, NULL);
+	}
 	request_end(&k->req, op->status, request_key_text(op->status));
 }
 
@@ -161,6 +194,7 @@ void handle_key_get(struct requests *all, struct control_client *client, struct 
 	k->op.kind = DHT_GET;
 	/* The length decides which queue the value is read in. */
 	k->op.brief = true;
+	k->stored = m.stored;
 	k->op.done = op_done;
 	key_submit(k);
 }
@@ -174,7 +208,7 @@ void handle_key_put(struct requests *all, struct control_client *client, struct 
 		control_undecoded(client, msg);
 		return;
 	}
-	if (!request_may_write(all, client, m.seq, m.key, m.value))
+	if (!request_may_write(all, client, m.seq, m.key))
 		return;
 	k = key_start(all, client, m.seq, m.key, m.value, false);
 	if (!k)
@@ -194,7 +228,7 @@ void handle_key_del(struct requests *all, struct control_client *client, struct 
 		control_undecoded(client, msg);
 		return;
 	}
-	if (!request_may_write(all, client, m.seq, m.key, bytes_of(NULL, 0)))
+	if (!request_may_write(all, client, m.seq, m.key))
 		return;
 	k = key_start(all, client, m.seq, m.key, bytes_of(NULL, 0), false);
 	if (!k)
@@ -225,6 +259,17 @@ static void range_drained(void *ctx)
 	range_page(k);
 }
 
+/* The HTTP API has a default limit, so its clients need to be told that a range goes on. */
+static void say_resume(struct key_request *k, size_t pos)
+{
+	struct dht_item next;
+
+	if (dht_op_item(&k->op, &pos, &next))
+		REQUEST_SAY(&k->req, ctl_key_resume, .resume = next.key);
+	else if (k->op.more)
+		REQUEST_SAY(&k->req, ctl_key_resume, .resume = k->op.resume);
+}
+
 static void range_done(struct dht_op *op)
 {
 	struct key_request *k = op->ctx;
@@ -237,10 +282,13 @@ static void range_done(struct dht_op *op)
 		return;
 	}
 	while ((!k->limited || k->left) && k->bytes_left > 0 && dht_op_item(op, &pos, &item)) {
-		int err = request_decode(&k->req, item.key, &item.value);
-		/* Backups store the items of other clients verbatim. */
-		bool api = control_client_local(k->req.client);
+		int err = k->stored ? 0 : value_decode(k->req.all, item.key, &item.value);
+		const char *type = NULL;
 
+		if (err == -ENOSTR && k->types) {
+			type = value_type(item.value);
+			err = 0;
+		}
 		k->omits |= err != 0;
 		if (!key_in_backup(item.key, admin) || err == -ENOENT || err == -ENOSTR)
 			continue;
@@ -248,12 +296,12 @@ static void range_done(struct dht_op *op)
 			key_end(k, err);
 			return;
 		}
-		REQUEST_SAY(&k->req, ctl_key_item, .key = item.key, .value = item.value,
-			    .version = item.version.counter, .counter = item.version.counter,
-			    .has_counter = api, .writer = item.version.writer, .has_writer = api);
+		say_item(k, &item, type);
 		k->left -= k->limited;
 		k->bytes_left -= (int64_t)(item.key.len + item.value.len);
 	}
+	if (k->limited && !k->left && control_client_local(k->req.client))
+		say_resume(k, pos);
 	if (!op->more || (k->limited && !k->left) || k->bytes_left <= 0) {
 		request_end(&k->req, 0, NULL);
 		return;
@@ -290,6 +338,8 @@ void handle_key_range(struct requests *all, struct control_client *client, struc
 	k->op.at = m.at;
 	k->op.own = m.system;
 	k->omits = m.system;
+	k->stored = m.subkeys;
+	k->types = m.types;
 	k->op.done = range_done;
 	k->limited = m.limit;
 	k->left = m.limit;

@@ -25,7 +25,8 @@
 /*
  * The request is copied whole: the steps borrow keys and values from it. Steps on topics become
  * the actions of @topics; @action_at has their positions in the request. It is @counted in
- * struct requests.key_users.
+ * struct requests.key_users. With @stored its values have the stored form. Otherwise those that need a
+ * header are in @escaped.
  */
 struct txn_request {
 	struct request req;
@@ -33,7 +34,9 @@ struct txn_request {
 	struct txn_step *steps;
 	struct pubsub_txn topics;
 	uint32_t *action_at;
+	uint8_t *escaped;
 	bool system;
+	bool stored;
 	bool counted;
 	uint8_t msg[];
 };
@@ -128,6 +131,7 @@ static void free_steps(struct txn_request *t)
 	for (uint32_t i = 0; t->counted && i < t->run.steps_n + t->topics.actions_n; i++)
 		--*users_of(t, i);
 	free(t->steps);
+	free(t->escaped);
 	free(t->topics.actions);
 	free(t->topics.mem);
 	free(t->action_at);
@@ -166,16 +170,21 @@ static void say_action(struct txn_request *t, uint32_t i)
 		    .number = a->number, .has_number = true);
 }
 
+static const struct txn_codec *codec_of(const struct txn_request *t, struct bytes key)
+{
+	return t->stored ? NULL : values_codec(t->req.all, key);
+}
+
 /* The next item of a range that the client sees at @now_us. */
 static bool item_next(const struct txn_request *t, const struct txn_step *s, uint64_t now_us,
 		      size_t *pos, struct dht_item *item)
 {
 	while (s->kind == TXN_RANGE && txn_step_item(s, pos, item)) {
-		txn_decode_fn decode = request_decoder(&t->req, item->key);
+		const struct txn_codec *codec = codec_of(t, item->key);
 		uint64_t expires_us;
 
-		if (!decode ||
-		    (!decode(&item->value, &expires_us) && (!expires_us || expires_us > now_us)))
+		if (!codec || (!codec->decode(&item->value, &expires_us) &&
+			       (!expires_us || expires_us > now_us)))
 			return true;
 	}
 	return false;
@@ -297,7 +306,7 @@ static int add_step(struct txn_request *t, const struct wire_ctl_txn_step *in)
 
 	if (!publish && in->kind != WIRE_CTL_TXN_KIND_ACK) {
 		t->steps[t->run.steps_n] = step_of(in);
-		t->steps[t->run.steps_n++].decode = request_decoder(&t->req, in->key);
+		t->steps[t->run.steps_n++].codec = codec_of(t, in->key);
 		return 0;
 	}
 	if (!p->actions_n) {
@@ -316,6 +325,32 @@ static int add_step(struct txn_request *t, const struct wire_ctl_txn_step *in)
 					.user = request_consumer(&t->req, in->key),
 					.number = in->number };
 	return 0;
+}
+
+static bool needs_header(const struct txn_step *s)
+{
+	return s->codec && (s->kind == TXN_WRITE || s->kind == TXN_TEST_SET) &&
+	       value_stored_len(s->key, s->value) != s->value.len;
+}
+
+static int steps_encode(struct txn_request *t)
+{
+	struct txn_step *end = t->steps + t->run.steps_n;
+	size_t size = 0;
+	uint8_t *at;
+
+	for (const struct txn_step *s = t->steps; s < end; s++)
+		size += needs_header(s) ? value_stored_len(s->key, s->value) : 0;
+	if (!size)
+		return 0;
+	at = t->escaped = malloc(size);
+	for (struct txn_step *s = t->steps; at && s < end; s++) {
+		if (!needs_header(s))
+			continue;
+		s->value = value_encode(s->key, s->value, at);
+		at += s->value.len;
+	}
+	return at ? 0 : -ENOBUFS;
 }
 
 static int start_run(struct txn_request *t)
@@ -407,16 +442,12 @@ bool request_txn_writes(struct bytes msg)
 static bool writes_allowed(struct requests *all, struct control_client *client,
 			   const struct wire_ctl_txn *m)
 {
-	/* An operator has access to all data, so a restored header gives it no more. */
-	bool any_value = m->restore && !control_client_local(client);
 	struct wire_ctl_txn_step step;
 	size_t pos = 0;
 
 	while (!control_client_admin(client) &&
 	       wire_ctl_txn_step_list_next(&m->steps, &pos, &step)) {
-		if (writes_key(&step) &&
-		    !request_may_write(all, client, m->seq, step.key,
-				       any_value ? bytes_of(NULL, 0) : step.value))
+		if (writes_key(&step) && !request_may_write(all, client, m->seq, step.key))
 			return false;
 	}
 	return true;
@@ -497,6 +528,7 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 	}
 	t->run = (struct txn_run){ .done = run_done, .ctx = t, .steps = t->steps };
 	t->run.strict = m.strict;
+	t->stored = m.restore;
 	if (m.id.len)
 		t->run.options = (struct txn_options){ .id = m.id,
 						       .id_digest = id_digest(&m),
@@ -506,6 +538,7 @@ void handle_txn(struct requests *all, struct control_client *client, struct byte
 		err = add_step(t, &step);
 		writes |= writes_key(&step);
 	}
+	err = err ?: steps_encode(t);
 	if (writes || t->topics.actions_n)
 		write_order_enter(&t->req, true);
 	t->system = m.system;

@@ -6,8 +6,6 @@
 #include <stdlib.h>
 
 #include <common/base/bounds.h>
-#include <frontends/redis/value.h>
-#include <kv/runner/runner.h>
 
 /* @hold keeps the connection from being read while @session is full. */
 struct write_order {
@@ -119,10 +117,9 @@ void write_order_init(struct requests *all)
 	};
 
 	kv_sessions_init(&all->sessions, env_uv_env(all->env), node_txns(all->node), &ops);
-	runner_decoder_set(node_txns(all->node), redis_string_decode);
 }
 
-/* A write that its handler would refuse runs alone, so that it fails alone. */
+/* A write runs alone if its handler would refuse it, or has to give its value a header. */
 static enum kv_write_kind write_decode(struct queued_write *q, uint16_t type)
 {
 	struct bytes msg = bytes_of(q->msg, q->len);
@@ -139,7 +136,8 @@ static enum kv_write_kind write_decode(struct queued_write *q, uint16_t type)
 		w->key = del.key;
 	}
 	if (!w->key.len || dht_key_reserved(w->key) ||
-	    request_write_denied(q->req.client, w->key, w->value))
+	    request_write_denied(q->req.client, w->key) ||
+	    value_stored_len(w->key, w->value) != w->value.len)
 		return KV_ALONE;
 	return type == WIRE_CTL_KEY_PUT ? KV_PUT : KV_DELETE;
 }

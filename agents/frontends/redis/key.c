@@ -298,8 +298,7 @@ enum call_result key_store(struct call *c, struct bytes key, const struct redis_
 
 enum call_result stored_key_remove(struct call *c, struct bytes stored, const struct redis_value *v)
 {
-	uint8_t hidden[REDIS_ELEM_PREFIX] = { REDIS_HIDDEN, REDIS_GARBAGE },
-		type = (uint8_t)v->type;
+	struct txn_side_write mark;
 	uint8_t buf[NAME_ITEM_LEN];
 	struct bytes name = name_item_key(stored, buf);
 	struct work *w = c->work;
@@ -311,8 +310,8 @@ enum call_result stored_key_remove(struct call *c, struct bytes stored, const st
 		/* The others are found by their marks. */
 		if (w->effects.garbage_n < GARBAGE_ITEMS)
 			w->garbage[w->effects.garbage_n++] = v->id;
-		memcpy(hidden + 2, v->id.b, REDIS_ID_LEN);
-		if (work_put(w, bytes_of(hidden, sizeof(hidden)), bytes_of(&type, 1)))
+		redis_garbage_mark(&v->id, v->type, &mark);
+		if (work_put(w, mark.key, mark.value))
 			return CALL_WAIT;
 	}
 	if (name.len && work_del(w, name))

@@ -149,10 +149,23 @@ int redis_string_decode(struct bytes *value, uint64_t *expires_us)
 
 	redis_value_decode(*value, &v);
 	*expires_us = v.expire_ms < UINT64_MAX / 1000 ? v.expire_ms * 1000 : 0;
+	if (v.type == REDIS_UNKNOWN)
+		return 0;
 	if (v.type != REDIS_STRING)
 		return -ENOSTR;
 	*value = v.str;
 	return 0;
+}
+
+void redis_garbage_mark(const struct redis_id *id, enum redis_type type, struct txn_side_write *out)
+{
+	static_assert(sizeof(out->mem) > REDIS_ELEM_PREFIX);
+	out->mem[0] = REDIS_HIDDEN;
+	out->mem[1] = REDIS_GARBAGE;
+	memcpy(out->mem + 2, id->b, REDIS_ID_LEN);
+	out->mem[REDIS_ELEM_PREFIX] = (uint8_t)type;
+	out->key = bytes_of(out->mem, REDIS_ELEM_PREFIX);
+	out->value = bytes_of(out->mem + REDIS_ELEM_PREFIX, 1);
 }
 
 /* The bytes of a collection's gaps or rules. */

@@ -57,6 +57,9 @@
 #define TREE_DETACHED	  'd'
 /* The flush record (keyspace/flush.h). */
 #define REDIS_FLUSH_KEY	  "\xffo"
+/* Followed by the id of a collection that a restore is still writing. The value is its key. */
+#define UNFINISHED_PREFIX     "\xffrestore/"
+#define UNFINISHED_PREFIX_LEN (sizeof(UNFINISHED_PREFIX) - 1)
 /* Longest field of a hash or member of a set that is stored whole in its key. */
 #define REDIS_FIELD_MAX	  (DHT_KEY_MAX - REDIS_ELEM_PREFIX)
 /* Bytes before a string that is not plain. */
@@ -152,6 +155,10 @@ static inline bool redis_is_element(struct bytes key)
 	       key.data[1] == REDIS_ELEM;
 }
 
+/* The item that hands the elements of a collection to garbage collection. */
+void redis_garbage_mark(const struct redis_id *id, enum redis_type type,
+			struct txn_side_write *out);
+
 /* Can a collection have this length and these indexes? */
 bool redis_collection_valid(const struct redis_value *v);
 
@@ -212,7 +219,10 @@ static inline bool redis_is_key(struct bytes key)
 	return key.len && key.data[0] != REDIS_HIDDEN && !dht_key_reserved(key);
 }
 
-/* A txn_decode_fn for clients that know only strings. Any other type gives -ENOSTR. */
+/*
+ * &txn_codec.decode for clients that know only strings. A collection gives -ENOSTR. A value of an unknown
+ * format is left whole: up to release 0.4.0, libxos stored binary data without a header.
+ */
 [[nodiscard]] int redis_string_decode(struct bytes *value, uint64_t *expires_us);
 
 /* All values that are not strings, and a few plain strings. */

@@ -88,11 +88,30 @@ static inline bool txn_spares(const struct txn_spared *s, struct bytes value)
 	return bytes_has_prefix(value, s->prefix) && !bytes_has_prefix(value, s->except);
 }
 
-/*
- * Splits a stored value into a front end's header and the rest, which it leaves in *@value. *@expires_us: from
- * this txn_now() on the key counts as absent; 0: never. Return: 0, or an error for the client.
+/* A write that goes with that of another key. A @value without data deletes. Both may be in @mem. */
+struct txn_side_write {
+	struct bytes key;
+	struct bytes value;
+	uint8_t mem[40];
+};
+
+/**
+ * struct txn_codec - the format that a front end gives to stored values
+ * @decode: leaves the client's part of a stored value in *@value. *@expires_us: from this txn_now() on
+ *	the key counts as absent; 0: never. Return: 0, or an error for the client
+ * @containers: includes all values that own other keys
+ * @release: if @stored owns other keys, gives the write that hands them to garbage collection
+ * @companion: if another key exists only for as long as @key does, gives its deletion
+ * @ctx: argument of @release
  */
-typedef int (*txn_decode_fn)(struct bytes *value, uint64_t *expires_us);
+struct txn_codec {
+	int (*decode)(struct bytes *value, uint64_t *expires_us);
+	const struct txn_spared *containers;
+	bool (*release)(void *ctx, struct bytes key, struct bytes stored,
+			struct txn_side_write *out);
+	bool (*companion)(struct bytes key, struct txn_side_write *out);
+	void *ctx;
+};
 
 /**
  * struct txn_step - one operation of a transaction, in memory of the caller
@@ -109,8 +128,9 @@ typedef int (*txn_decode_fn)(struct bytes *value, uint64_t *expires_us);
  * @known_len: expect: instead of @known, only its length; or 0
  * @spared: write or delete of a key that the transaction does not read: the commit fails with -ECANCELED
  *	if it would replace such a value. May be NULL; borrowed until the transaction ends
- * @decode: applied to the key's value before the step uses it, or NULL. Add, append and remove keep
- *	the header. Not for ranges
+ * @codec: decodes the key's value before the step uses it, or NULL. Add, append and remove keep the
+ *	header. A step that replaces a container releases it; a write or delete does so only in a run.
+ *	A container has no @version for clients. Not for ranges
  * @absent: test-and-set: instead, the key must not exist
  * @listing: range: see struct dht_op
  * @number: add: what to add; result: the sum
@@ -151,7 +171,7 @@ struct txn_step {
 	struct bytes expect;
 	struct bytes known;
 	const struct txn_spared *spared;
-	txn_decode_fn decode;
+	const struct txn_codec *codec;
 	bool absent;
 	bool listing;
 	uint32_t known_len;
@@ -301,9 +321,9 @@ uint64_t txn_now(const struct txns *txns);
  */
 int txn_time_status(const struct txns *txns);
 
-/* Apply @decode at the present time. Return: 0, -ENOENT if expired, its error, or txn_time_status(). */
-[[nodiscard]] int txn_decode(const struct txns *txns, txn_decode_fn decode, struct bytes *value,
-			     uint64_t *expires_us);
+/* Decode *@value at the present time. Return: 0, -ENOENT if expired, its error, or txn_time_status(). */
+[[nodiscard]] int txn_decode(const struct txns *txns, const struct txn_codec *codec,
+			     struct bytes *value, uint64_t *expires_us);
 
 /**
  * txn_age() - the age of a transaction that begins now

@@ -44,6 +44,9 @@ static bool step_reads(const struct txn *txn, const struct txn_part *p, const st
 	/* A wait for its turn cannot help a write that expects a version. */
 	if (p && p->read)
 		return false;
+	/* The owners refuse a blind write to a container, which may be why the last attempt failed. */
+	if (s->codec && txn->exec.again)
+		return true;
 	/* In a stuck range a read fails at once. A commit would wait, with its other keys locked. */
 	return txn->exec.reads_first || dht_outage_suspects(txn->txns->dht, s->key);
 }
@@ -116,10 +119,10 @@ static int step_test_set(struct txn *txn, struct txn_part *p, struct txn_step *s
 	return -EEXIST;
 }
 
-int txn_decode(const struct txns *txns, txn_decode_fn decode, struct bytes *value,
+int txn_decode(const struct txns *txns, const struct txn_codec *codec, struct bytes *value,
 	       uint64_t *expires_us)
 {
-	int err = decode(value, expires_us);
+	int err = codec->decode(value, expires_us);
 
 	if (!*expires_us)
 		return err;
@@ -130,7 +133,7 @@ int txn_decode(const struct txns *txns, txn_decode_fn decode, struct bytes *valu
 static int step_decode(struct txn *txn, const struct txn_step *s, struct bytes *value)
 {
 	uint64_t expires_us;
-	int err = txn_decode(txn->txns, s->decode, value, &expires_us);
+	int err = txn_decode(txn->txns, s->codec, value, &expires_us);
 
 	if (err == -ENOENT) {
 		*value = bytes_of(NULL, 0);
@@ -160,20 +163,17 @@ static int part_update(struct txn *txn, struct txn_part *p, struct bytes old, st
 	return part_write(txn, p, bytes_of(mem, header + value.len));
 }
 
-/* Do a step on a key whose value is known when it needs to be. Return: its status. */
-static int step_eval(struct txn *txn, struct txn_part *p, struct txn_step *s)
+static int step_apply(struct txn *txn, struct txn_part *p, struct txn_step *s)
 {
 	struct bytes old, out;
 	int err;
 
-	s->version = p->want;
-	p->spared = s->spared ?: p->spared;
 	if (s->kind == TXN_WRITE)
 		return part_set(txn, p, s->value);
 	if (s->kind == TXN_DELETE)
 		return part_write(txn, p, bytes_of(NULL, 0));
 	old = part_value(p);
-	err = s->decode && old.data ? step_decode(txn, s, &old) : 0;
+	err = s->codec && old.data ? step_decode(txn, s, &old) : 0;
 	if (err)
 		return err;
 	switch (s->kind) {
@@ -198,6 +198,50 @@ static int step_eval(struct txn *txn, struct txn_part *p, struct txn_step *s)
 	if (s->kind != TXN_ADD)
 		s->result = out;
 	return part_update(txn, p, old, out);
+}
+
+static int side_write(struct txn *txn, const struct txn_side_write *w)
+{
+	struct txn_part *p = txn_part_get(txn, w->key);
+
+	if (!p)
+		return -E2BIG;
+	return w->value.data ? part_set(txn, p, w->value) : part_write(txn, p, w->value);
+}
+
+/*
+ * Do a step on a key whose value is known when it needs to be. @stored is the start of that value in the
+ * store, at version @p->want; it has no data if it is absent or unknown. Return: the status of the step.
+ */
+static int step_eval_on(struct txn *txn, struct txn_part *p, struct txn_step *s,
+			struct bytes stored)
+{
+	const struct txn_codec *codec = s->codec;
+	struct txn_side_write side;
+	bool container;
+	int err;
+
+	s->version = p->want;
+	p->spared = s->spared ?: p->spared;
+	if (!codec)
+		return step_apply(txn, p, s);
+	container = !p->write && stored.data && codec->release(codec->ctx, p->key, stored, &side);
+	/* A write that expects a version does not read its key, so it would not release a container. */
+	if (container)
+		s->version = (struct dht_version){ 0 };
+	if (!p->write && step_replaces(s))
+		p->spared = codec->containers;
+	err = step_apply(txn, p, s);
+	if (!err && container && p->write)
+		err = side_write(txn, &side);
+	if (!err && s->kind == TXN_DELETE && codec->companion(p->key, &side))
+		err = side_write(txn, &side);
+	return err;
+}
+
+static int step_eval(struct txn *txn, struct txn_part *p, struct txn_step *s)
+{
+	return step_eval_on(txn, p, s, p->seen ? p->old : bytes_of(NULL, 0));
 }
 
 static void op_ready(struct txn_op *op, int status)
@@ -236,9 +280,11 @@ static void op_found(struct txn_op *op, const struct dht_version *version, struc
 	op_ready(op, step_eval(txn, p, op->step));
 }
 
-/* A write has read its key only to wait for its turn, so it does not depend on the old value. */
+/* A write has read its key to wait for its turn. It depends on the old value only if that is a container. */
 static void op_has_turn(struct txn_op *op)
 {
+	const struct txn_codec *codec = op->step->codec;
+	struct bytes stored = bytes_of(NULL, 0);
 	struct txn *txn = op->txn;
 	struct txn_part *p = txn_part_get(txn, op->step->key);
 
@@ -246,7 +292,11 @@ static void op_has_turn(struct txn_op *op)
 		txn->seen = op->get.version.counter;
 	if (p && !op->get.status)
 		part_old_len(p, op->get.len);
-	op_ready(op, p ? step_eval(txn, p, op->step) : -E2BIG);
+	if (p && !op->get.status && codec && txn_spares(codec->containers, op->get.value)) {
+		stored = op->get.value;
+		part_expect(txn, p, &op->get.version);
+	}
+	op_ready(op, p ? step_eval_on(txn, p, op->step, stored) : -E2BIG);
 }
 
 static struct bytes value_found(int status, struct bytes value)

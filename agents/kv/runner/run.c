@@ -365,9 +365,14 @@ struct forwarder *txns_forwarder(struct txns *txns)
 	return txns_runner(txns)->forwarder;
 }
 
-void runner_decoder_set(struct txns *txns, txn_decode_fn decode)
+void runner_codec_set(struct txns *txns, const struct txn_codec *codec)
 {
-	txns_runner(txns)->decode = decode;
+	txns_runner(txns)->codec = codec;
+}
+
+const struct txn_codec *runner_codec(struct txns *txns)
+{
+	return txns_runner(txns)->codec;
 }
 
 size_t runner_arena_size(const struct txn_config *cfg)

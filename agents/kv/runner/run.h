@@ -32,7 +32,7 @@ struct runner {
 	struct forwarder *forwarder;
 	struct id_period period;
 	struct id_shares shares;
-	txn_decode_fn decode;
+	const struct txn_codec *codec;
 	uint8_t operations[WIRE_FORWARD_LIST_LEN];
 };
 

@@ -12,7 +12,11 @@ void runner_init(struct arena *arena, const struct txn_home *home, const struct 
 /* A user may have the outcomes of @share idempotency IDs, each of which counts for @retention_ns. */
 void runner_ids_set(struct txns *txns, uint64_t share, uint64_t retention_ns);
 
-/* Steps with this decoder may be forwarded. It must be the same on all nodes. */
-void runner_decoder_set(struct txns *txns, txn_decode_fn decode);
+/*
+ * The codec of single writes and of sessions. Only steps with this one, or with none, are forwarded.
+ * It must behave the same on all nodes.
+ */
+void runner_codec_set(struct txns *txns, const struct txn_codec *codec);
+const struct txn_codec *runner_codec(struct txns *txns);
 
 #endif

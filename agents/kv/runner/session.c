@@ -6,6 +6,7 @@
 #include <common/base/assert.h>
 #include <common/base/mutant.h>
 #include <kv/runner/contention.h>
+#include <kv/runner/runner.h>
 
 /* What a key adds to its length toward TXN_SMALL_KEY_BYTES. */
 #define KEY_OVERHEAD   16
@@ -207,6 +208,7 @@ static void batch_add(struct write_batch *b, struct kv_write *w)
 	b->steps[i].kind = w->kind == KV_PUT ? TXN_WRITE : TXN_DELETE;
 	b->steps[i].key = w->key;
 	b->steps[i].value = w->value;
+	b->steps[i].codec = runner_codec(b->session->all->txns);
 	b->bytes += w->bytes;
 	cds_list_del(&w->node);
 	cds_list_add_tail(&w->node, &b->writes);

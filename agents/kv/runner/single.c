@@ -41,7 +41,8 @@ int txn_put_start(struct txns *t, struct dht_op *op)
 		return -ENOBUFS;
 	r->step = (struct txn_step){ .kind = op->kind == DHT_PUT ? TXN_WRITE : TXN_DELETE,
 				     .key = op->key,
-				     .value = op->value };
+				     .value = op->value,
+				     .codec = r->runner->codec };
 	r->mine.strict = true;
 	op->state = r;
 	op->count = 0;

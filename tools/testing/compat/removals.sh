@@ -74,7 +74,7 @@ check_elements() { # description
 swept() {
 	local key
 
-	for key in "${keys[@]}"; do [[ $(ctl new 0 key get "$key") == '\xf5xR\x01'* ]] || return 1; done
+	for key in "${keys[@]}"; do [[ $(ctl new 0 key get "$key" stored) == '\xf5xR\x01'* ]] || return 1; done
 }
 
 must "a node of the release starts" grid old up 1 --replicas 1

@@ -114,7 +114,7 @@ matches "$(restore_failing)" 'remove 10 more keys' "a restore that fails counts 
 redis 0 keys 'n:*' | xargs echo del | redis 0 >"$d/out"
 
 # --- a damaged collection ---------------------------------------------------------------------
-ctl 0 key put 'bad' '\xf5xR\x01\x02\x00\x00\x00\x00\x00\x00\x00\x00IIIIIIIIIIIIIIII\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00'
+ctl 0 key put 'bad' '\xf5xR\x01\x02\x00\x00\x00\x00\x00\x00\x00\x00IIIIIIIIIIIIIIII\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00' stored
 ctl 0 key put '\xffeIIIIIIIIIIIIIIIIf' v
 matches "$(redis 0 hgetall bad)" 'ERR the key is damaged' "reading a damaged hash gives an error"
 run_fail_with "the hash 'bad' is incomplete" "a backup names it" ctl 0 backup "$d/bad"
@@ -216,7 +216,8 @@ run_ok "both disks cover all keys" ctl 0 salvage "$d/both" "$d/disk1" "$d/disk0"
 matches "$(ctl 0 backup verify "$d/both")" '3 permission rules' "and the permissions"
 
 run_ok "a third grid comes up" grid up 1 --replicas 1
-gap=$(ctl 0 -j salvage "$d/rest" "$d/disk0" partial 2>"$d/out" | jq -r '.missing[0].from')
+gap=$(ctl 0 -j salvage "$d/rest" "$d/disk0" partial 2>"$d/out" |
+	jq -r '.missing[0] | .from_base64 // (.from | @base64)' | base64 -d | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g')
 ctl 0 dir namespace add rg backend ring
 ctl 0 dir provide rg k role=x permanent >"$d/out"
 ctl 0 backup "$d/rg" >"$d/out" 2>&1

@@ -67,10 +67,10 @@ is "$(records)" saved "root restores them"
 
 redis() { redis-cli -h 127.53.201.1 -p 8400 "$@"; }
 redis hset prices pear 100 >"$d/out"
-header=$(operator key get prices raw | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g')
-run_fail_with "internal header" "an operator cannot copy the header of a hash" \
-	operator key put alias "$header"
-run_fail_with "internal header" "nor in a transaction" operator txn run - <<<"write alias $header"
+header=$(operator key get prices stored raw | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g')
+run_fail_with "root" "an operator cannot copy the header of a hash" operator key put alias "$header" stored
+operator txn run - <<<"write alias $header" >"$d/out"
+is "$(redis type alias)" string "in a transaction it is a string"
 operator backup "$d/files/hash" >"$d/out"
 redis mset k changed prices gone >"$d/out"
 run_ok "but can restore it" operator restore "$d/files/hash" replace keys-only

@@ -11,7 +11,7 @@ block_run 'try-restart'
 retry=. block_run 'ring show'
 
 given 'xosctl acl add default read'
-given "xosctl config set redis.listen 127.0.0.1 && printf '\\xf5xR\\x0fdata' | xosctl key put binary -"
+given "xosctl config set redis.listen 127.0.0.1 && printf '\\xf5xR\\x0fdata' | xosctl key put binary - stored"
 shows 'ERR the value has an unknown format' 'redis-cli get binary'
 block_run 'key get KEY' KEY=binary
 shows '"\xf5xR\x0fdata"' 'redis-cli --no-raw get binary'

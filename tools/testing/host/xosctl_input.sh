@@ -5,7 +5,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 64
+plan 74
 
 bin=$XOS_BIN
 d=$XOS_TMP
@@ -57,7 +57,26 @@ is "$(ctl $'\xff"' -j 2>&1 | jq .status)" 1 "also before the options have been r
 ctl key put text 'Zürich 東京\x1b\xc2\x9b\xe2\x80\xae\xff'
 terminal() { LC_ALL=$1 script -qec "$bin/xosctl key get text" /dev/null </dev/null | tr -d '\r'; }
 is "$(terminal C.UTF-8)" 'Zürich 東京\x1b\xc2\x9b\xe2\x80\xae\xff' "a terminal shows UTF-8, but no controls"
-matches "$(terminal C) $(value text)" '^Z.xc3.xbcrich .* Z.xc3.xbcrich' "other locales and pipes get escapes"
+matches "$(terminal C) $(value text)" '^Z.xc3.xbcrich .* Zürich' "other locales get escapes, and pipes text"
+on_terminal() { LC_ALL=${locale:-C.UTF-8} script -qec "$bin/xosctl $1" /dev/null </dev/null | tr -d '\r'; }
+is "$(on_terminal 'key get text raw')" 'Zürich 東京\x1b\xc2\x9b\xe2\x80\xae\xff' "no command sends it controls"
+matches "$(on_terminal "key \$(printf 'a\\033[2J')")" "'a.x1b.2J' is unknown" "nor does an error"
+printf '東%.0s' {1..9000} | ctl key put long -
+is "$(on_terminal 'key get long raw')" "$(ctl key get long raw)" "a character may span two writes"
+
+# --- JSON ----------------------------------------------------------------------------------
+ctl key put text 'caf\xc3\xa9 \\xff\x0a\xc2\x9b\xf0\x9f\x99\x82'
+is "$(ctl -j key get text | jq -j .value)" "$(ctl key get text raw)" "JSON has text as it is"
+matches "$(ctl -j key get text)" '"café .*.u009b🙂"' "with controls in JSON's own escapes"
+is "$(locale=C on_terminal '-j key get text' | jq -j .value)" "$(ctl key get text raw)" "also in other locales"
+ctl key put text 'caf\xe9'
+is "$(ctl -j key get text | jq -c '[.value, .value_base64]')" '[null,"Y2Fm6Q=="]' "other bytes are in base64"
+version=$(ctl -j key get text | jq -r '"\(.version) \(.writer)"')
+run_ok "a version survives a parser with doubles" ctl txn run - <<<"expect text $version"$'\nwrite text new'
+is "$(printf 'add big 9007199254740991\nadd big 2\nadd small -9007199254740993\n' | ctl -j txn run | jq -c '[.[].number // empty]')" \
+	'[9007199254740991,"9007199254740993","-9007199254740993"]' "and so does a large sum"
+is "$(printf 'append list a\nappend list \\xff\n' | ctl -j txn run | jq -c '.[1].elements')" '["a",{"base64":"/w=="}]' \
+	"a list keeps text and bytes apart"
 
 # --- scripts -------------------------------------------------------------------------------
 save() { # form: standard input as an editor saves it

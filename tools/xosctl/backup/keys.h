@@ -8,10 +8,6 @@
 
 #include "backup/backup.h"
 
-/* Followed by the id of a collection that a restore is still writing. The value is its key. */
-#define UNFINISHED_PREFIX     "\xffrestore/"
-#define UNFINISHED_PREFIX_LEN (sizeof(UNFINISHED_PREFIX) - 1)
-
 /* Longest result of key_text() and of range_text(). */
 #define KEY_TEXT_MAX   (4 * WIRE_CTL_KEY_MAX + 1)
 #define RANGE_TEXT_MAX (2 * KEY_TEXT_MAX + 64)

@@ -59,11 +59,11 @@ static int key_item(void *ctx, uint16_t type, struct bytes msg)
 	}
 	print_open_object(NULL);
 	print_bytes(*shown == SHOWN_VALUE ? PRINT_JSON : PRINT_ANY, "key", "%s\t", m.key);
-	print_bytes(PRINT_ANY, "value", "%s", m.value);
+	key_print_value(&m);
 	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "version", "\tversion %s",
 		   m.version);
 	if (m.has_writer)
-		print_uint(PRINT_JSON, "writer", NULL, m.writer);
+		print_opaque(PRINT_JSON, "writer", NULL, m.writer);
 	print_close_object();
 	print_nl();
 	return 0;
@@ -72,17 +72,23 @@ static int key_item(void *ctx, uint16_t type, struct bytes msg)
 static int get(struct args *args)
 {
 	enum shown shown = SHOWN_VALUE;
+	bool stored = false;
 	struct bytes key;
 	int status;
 
 	status = take_one_key(args, &key);
-	if (status == EXIT_OK && args_match(args, "raw"))
-		shown = SHOWN_RAW;
-	if (status == EXIT_OK)
-		status = args_end(args);
+	while (status == EXIT_OK && args->argc) {
+		if (args_match(args, "raw"))
+			shown = SHOWN_RAW;
+		else if (args_match(args, "stored"))
+			stored = true;
+		else
+			status = args_end(args);
+	}
 	if (status != EXIT_OK)
 		return status;
-	return AGENT_REQUEST(AGENT_XOSD, ctl_key_get, key_item, &shown, .key = key);
+	return AGENT_REQUEST(AGENT_XOSD, ctl_key_get, key_item, &shown, .key = key,
+			     .stored = stored);
 }
 
 #define VALUE_MAX (16 * 1024 * 1024)
@@ -113,6 +119,21 @@ static int take_value(struct args *args, uint8_t *room, struct bytes *out)
 	return EXIT_OK;
 }
 
+static int ignore_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	return 0;
+}
+
+static int put_stored(struct bytes key, struct bytes value)
+{
+	const struct wire_ctl_txn_step step = {
+		.kind = WIRE_CTL_TXN_KIND_WRITE, .key = key, .value = value, .has_value = true
+	};
+
+	return AGENT_REQUEST(AGENT_XOSD, ctl_txn, ignore_item, NULL, .strict = true,
+			     .restore = true, .steps = { .v = &step, .n = 1 });
+}
+
 static int put(struct args *args)
 {
 	uint8_t *room = LARGE_STATIC(VALUE_MAX + 1);
@@ -122,6 +143,8 @@ static int put(struct args *args)
 	status = take_one_key(args, &key);
 	if (status == EXIT_OK)
 		status = take_value(args, room, &value);
+	if (status == EXIT_OK && args_match(args, "stored"))
+		return args_end(args) ?: agent_need_admin() ?: put_stored(key, value);
 	if (status == EXIT_OK)
 		status = args_end(args);
 	if (status != EXIT_OK)
@@ -199,7 +222,7 @@ static int range(struct args *args)
 		return status;
 	print_open_array(NULL);
 	status = AGENT_REQUEST(AGENT_XOSD, ctl_key_range, key_item, &shown, .from = span.from,
-			       .to = span.to, .limit = limit);
+			       .to = span.to, .limit = limit, .types = true);
 	print_close_array();
 	return status;
 }
@@ -260,8 +283,11 @@ static int trace(struct args *args)
 static const struct command commands[] = {
 	{ "range", "[ from KEY ] [ to KEY ] [ prefix KEY ] [ limit N ]",
 	  "list items in key order; 'to' is exclusive", range },
-	{ "get", "KEY [ raw ]", "the value of a key; 'raw' writes its bytes as they are", get },
-	{ "put", "KEY { VALUE | - }", "write a key; '-' reads the value from standard input", put },
+	{ "get", "KEY [ raw ] [ stored ]",
+	  "the value of a key; 'raw' writes its bytes as they are, 'stored' includes its Redis header",
+	  get },
+	{ "put", "KEY { VALUE | - } [ stored ]",
+	  "write a key; '-' reads the value from standard input", put },
 	{ "del", "KEY", "remove a key", del },
 	{ "watch", "[ from KEY ] [ to KEY ] [ prefix KEY ] [ every SECONDS ]",
 	  "print changes until interrupted; polls once a second by default", watch },

@@ -48,13 +48,23 @@ struct watch {
 	bool first;
 };
 
+void key_print_value(const struct wire_ctl_key_item *m)
+{
+	/* No value is printed with a backslash before a parenthesis. */
+	if (m->has_type)
+		print_bytes(PRINT_ANY, "type", "\\(%s)", m->type);
+	else
+		print_bytes(PRINT_ANY, "value", "%s", m->value);
+}
+
 static void say(const char *event, struct bytes key, const struct wire_ctl_key_item *m)
 {
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "event", "%-7s", event);
 	print_bytes(PRINT_ANY, "key", "  %s", key);
 	if (m) {
-		print_bytes(PRINT_ANY, "value", "\t%s", m->value);
+		print_text("\t");
+		key_print_value(m);
 		print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "version",
 			   "\tversion %s", m->version);
 	}
@@ -145,7 +155,7 @@ int key_watch(struct bytes from, struct bytes to, unsigned int seconds)
 
 	for (;;) {
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_key_range, take_item, &w, .from = from,
-				       .to = to, .limit = 0);
+				       .to = to, .limit = 0, .types = true);
 		if (status != EXIT_OK)
 			break;
 		gone_before(&w, NULL);

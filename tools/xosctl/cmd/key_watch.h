@@ -15,4 +15,9 @@
  */
 int key_watch(struct bytes from, struct bytes to, unsigned int seconds);
 
+struct wire_ctl_key_item;
+
+/* Print the value of an item, or the type of a collection. */
+void key_print_value(const struct wire_ctl_key_item *m);
+
 #endif

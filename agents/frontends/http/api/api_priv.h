@@ -127,11 +127,6 @@ int api_body_summary(const struct api_route *route, struct bytes messages, json_
 int api_body_render(struct api_request *r, const struct api_route *route, struct bytes messages,
 		    const json_t *summary, struct bytes *text);
 
-/* --- values.c --------------------------------------------------------------------------- */
-
-/* Convert the values that @r->m writes to their stored form. Return: as api_from_json(). */
-[[nodiscard]] int api_values_encode(struct api_request *r);
-
 /* --- openapi.c --------------------------------------------------------------------------- */
 
 /* The OpenAPI description, made from api_routes and the message tables. */

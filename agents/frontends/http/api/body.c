@@ -10,6 +10,7 @@
 
 #include <common/base/be.h>
 #include <common/net/json_body.h>
+#include <common/wire/generated/control.h>
 
 #define TEXT_MAX (PAGES_OUTPUT_MAX - WEB_REPLY_MAX)
 
@@ -61,6 +62,21 @@ static int size_check(struct api_request *r, const struct wire_set *set, struct 
 		elements, values);
 }
 
+static int expect_steps_check(struct api_request *r)
+{
+	const struct wire_ctl_txn *txn = r->m;
+
+	for (uint32_t i = 0; r->type == &wire_ctl_txn_msg && i < txn->steps.n; i++) {
+		const struct wire_ctl_txn_step *s = &txn->steps.v[i];
+
+		if (s->kind == WIRE_CTL_TXN_KIND_EXPECT && s->counter && !s->has_writer)
+			return api_fail(
+				r, -EINVAL,
+				"'writer' is missing; 'expect' needs both 'counter' and 'writer' of the read");
+	}
+	return 0;
+}
+
 int api_body_parse(struct api_request *r, const struct api_route *route, struct bytes text)
 {
 	int err = text.len > API_VALUES_MAX ? size_check(r, route->msg->set, text) : 0;
@@ -79,7 +95,7 @@ int api_body_parse(struct api_request *r, const struct api_route *route, struct 
 	err = json_is_object(body) ? api_from_json(r, route, body) :
 				     api_fail(r, -EINVAL, "the body must be a JSON object");
 	json_decref(body);
-	return err ?: api_values_encode(r);
+	return err ?: expect_steps_check(r);
 }
 
 /* Move the first of *@messages to *@msg. Return: its item, or NULL at the end. */

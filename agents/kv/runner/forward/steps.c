@@ -83,9 +83,9 @@ static bool steps_encode(struct run_job *j, struct buf *list)
 						     .expect = s->expect,
 						     .number = (uint64_t)s->delta,
 						     .absent = s->absent,
-						     .decode = s->decode };
+						     .decode = s->codec };
 
-		if (r->remote || s->spared || (s->decode && s->decode != j->runner->decode) ||
+		if (r->remote || s->spared || (s->codec && s->codec != j->runner->codec) ||
 		    !forward_list_encode(list, &wire_forward_step_set, &m))
 			return false;
 		r->superseded = ++position;
@@ -137,7 +137,7 @@ static void remote_done(struct txn_run *run)
 
 static bool steps_decode(struct run_remote *remote, struct bytes key, struct bytes list)
 {
-	txn_decode_fn decode = remote->runner->decode;
+	const struct txn_codec *codec = remote->runner->codec;
 	struct txn_run *run = &remote->run;
 
 	for (size_t at = 0; at < list.len;) {
@@ -145,16 +145,15 @@ static bool steps_decode(struct run_remote *remote, struct bytes key, struct byt
 
 		if (run->steps_n == JOB_RUNS_MAX ||
 		    !forward_list_decode(list, &at, &wire_forward_step_set, &m) ||
-		    (m.decode && !decode))
+		    (m.decode && !codec))
 			return false;
-		run->steps[run->steps_n++] =
-			(struct txn_step){ .kind = m.kind,
-					   .key = key,
-					   .value = m.value,
-					   .expect = m.expect,
-					   .number = (int64_t)m.number,
-					   .absent = m.absent,
-					   .decode = m.decode ? decode : NULL };
+		run->steps[run->steps_n++] = (struct txn_step){ .kind = m.kind,
+								.key = key,
+								.value = m.value,
+								.expect = m.expect,
+								.number = (int64_t)m.number,
+								.absent = m.absent,
+								.codec = m.decode ? codec : NULL };
 	}
 	run->steps[run->steps_n++] = (struct txn_step){ .kind = MUTANT(forward_receipt_replaced) ?
 									TXN_DELETE :
