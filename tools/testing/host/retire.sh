@@ -64,7 +64,7 @@ for i in 1 2; do holds "m$i deletes its issuer key" wait_until 60 test ! -e "$g/
 agent_stop 1
 agent_start 1
 holds "a retired machine is refused after a restart" wait_until 90 grep -q 'is revoked (node m1)' "$g"/[345]/xosd.log
-run_ok "and logs that it is retired" grep -q 'retired and does not join' "$g/1/xosd.log"
+holds "and logs that it is retired" wait_until 60 grep -q 'retired and does not join' "$g/1/xosd.log"
 run_ok "and gets no issuer key" test ! -e "$g/1/data/credentials/issuer.key"
 for i in 1 2; do for agent in xosd vnoded; do agent_stop $i $agent KILL; done; done
 holds "the command can be repeated, and names what stays" \
