@@ -87,6 +87,9 @@ run_fail_with 'no data of the virtual node absent' "a wrong name changes nothing
 x restore plain replace vnode db >out 2>&1
 is "$? $(sql db 'SELECT * FROM t')" "0 quince" "it replaces one that is named"
 run_ok "so does 'vnode restore', from the same file" x vnode restore db plain replace
+x vnode delete db >out 2>&1
+x restore plain replace >out 2>&1
+is "$? $(sql db 'SELECT * FROM t')" "0 quince" "a deleted one returns without being named"
 
 # --- incomplete backups -----------------------------------------------------------------------
 agent_stop 1 vnoded

@@ -107,7 +107,7 @@ if [ "$(id -u)" = 0 ]; then
 	clients+=($!)
 fi
 
-run_ok "a backup has the users" wait_until 60 on 1 backup old.backup
+run_ok "a backup has the users" wait_until 60 on 1 backup old.backup no-vnodes
 run_ok "renew makes new credentials" on 3 user renew idle out idle2
 run_ok "and ends the old ones" wait_until 30 locked_out 1 idle
 spawn by_password 2 app blpop app/empty 0 >/dev/null

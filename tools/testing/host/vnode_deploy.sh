@@ -149,7 +149,7 @@ grid up 2 --replicas 1 --vnodes >/dev/null || bail "no second grid"
 ctl 0 -w 60000 restore "$t/keys.backup" >/dev/null || bail "the keys cannot be restored"
 wait_until 60 vnode 0 show all
 is "$(vnode 0 show all | grep -cw sum)" 0 "a restore of the keys registers no virtual node"
-run_ok "the backup alone restores it" vnode 0 restore sum "$t/sum.backup"
+run_ok "the backup alone restores it" vnode 0 restore sum "$t/sum.backup" partial
 grown() { shows 0 sum '.voters == 2 and (.placement | test("no machine"))' && has_sum 1; }
 holds "it grows as far as there are machines" wait_until 120 grown
 

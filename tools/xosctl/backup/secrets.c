@@ -21,10 +21,15 @@ static bool is_kind(const struct desired_entry *e, const char *kind)
 	return !strcmp(e->kind, kind);
 }
 
-/* No restore uses these. Both can quote an upload command's credentials. */
+static bool is_secret(const struct desired_entry *e)
+{
+	return bytes_has_prefix(bytes_str(e->kind), bytes_str(DESIRED_SECRET));
+}
+
+/* No restore uses these. The history and a result can quote an upload command's credentials. */
 static bool is_left_out(const struct desired_entry *e)
 {
-	return is_kind(e, HISTORY_KIND) || is_kind(e, BACKUP_RESULT_KIND);
+	return (is_secret(e) && desired_kind_observed(e->kind)) || is_kind(e, BACKUP_RESULT_KIND);
 }
 
 bool secret_is_withheld(const struct desired_entry *e)
@@ -37,8 +42,7 @@ bool secret_is_withheld(const struct desired_entry *e)
 	if (is_kind(e, ACME_KIND))
 		return true;
 	/* The authority is encrypted already, to the keys of the schedule. */
-	return bytes_has_prefix(bytes_str(e->kind), bytes_str(DESIRED_SECRET)) && !is_left_out(e) &&
-	       !is_kind(e, SEALED_KIND);
+	return is_secret(e) && !is_left_out(e) && !is_kind(e, SEALED_KIND);
 }
 
 /* A grid replaces the other withheld entries by itself. */
