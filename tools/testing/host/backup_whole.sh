@@ -8,19 +8,19 @@
 . "$(dirname "$0")/lib/machines.sh"
 . "$(dirname "$0")/lib/program.sh"
 
-x() { on $m "$@"; }
+x() { on "$m" "$@"; }
 sql() { x vnode call "$1" sql "$2"; }
 state() { x -j vnode status "$1" | jq -r .state; }
 shows_secret() { grep -rlaE "marmalade|upload-token|AGE-SECRET-KEY|PRIVATE KEY" "$@"; }
 advises() { { x doctor || true; } | grep 'warning.*backup key export'; }
 start_vnoded() {
-	printf '%s\n' '[programs]' "runner = $g/runner.sock" "listen = $(address $m)" >>"$g/$m/vnoded.conf"
-	agent_start $m vnoded
-	wait_until 90 vnodeds_found $m 1 >out
+	printf '%s\n' '[programs]' "runner = $g/runner.sock" "listen = $(address "$m")" >>"$g/$m/vnoded.conf"
+	agent_start "$m" vnoded
+	wait_until 90 vnodeds_found "$m" 1 >out
 }
 new_grid() { # machine, options of init
-	agent_stop $m vnoded
-	agent_stop $m
+	agent_stop "$m" vnoded
+	agent_stop "$m"
 	m=$1
 	machine_files "$m"
 	x init machine "m$m" listen "$(address "$m")" config "$g/$m/xosd.conf" replicas 1 "${@:2}" >init.out 2>&1
