@@ -54,7 +54,8 @@ is "$(ctl 0 -j dir query ring 'has n order by n desc limit 2' | jq -r '[.records
 	"j1100 j1099 limit-reached 1100" "nor is an order with a limit"
 
 ctl 0 topic publish t first >/dev/null
-ctl 0 topic subscribe t as reader oldest count 1 >/dev/null
+ctl 0 topic create t subscriber reader oldest lossy
+ctl 0 topic subscribe t as reader count 1 >/dev/null
 seq -f 'topic publish t m%g' 200 | ctl 0 -b - >/dev/null
 trimmed() { ctl 0 -j topic show t | jq_true '.messages < 200' >/dev/null; }
 wait_until 30 trimmed
