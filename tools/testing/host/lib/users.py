@@ -89,7 +89,7 @@ def references():
     bob.hset("shop/h", "pear", 100)
     bob.set("shop/s", "text")
     header = subprocess.check_output([os.environ["XOS_BIN"] + "/xosctl", "-r", RUN_DIR,
-                                      "key", "get", "shop/h", "raw"])
+                                      "key", "get", "shop/h", "raw", "stored"])
     value = {"value_base64": base64.b64encode(header).decode()}
     api("alice", "keys/put", key="a/put", **value)
     api("alice", "txn/run",
