@@ -209,6 +209,11 @@ enum acl_state acl_state(struct acl *a)
 	return ACL_READY;
 }
 
+bool acl_lacks_rules(const struct acl *a, const char *who)
+{
+	return false;
+}
+
 bool acl_allows_range(const struct acl *a, const char *who, struct bytes from, struct bytes to)
 {
 	return true;
