@@ -52,9 +52,9 @@ printf XXXX | dd of="$(find damaged -size +100k)" bs=1 seek=9999 conv=notrunc st
 run_fail_with 'cannot copy the image' "and a damaged layer" try oci:damaged:1
 export GNUPGHOME=$PWD/gpg
 mkdir -pm 700 gpg "$skopeo_conf/registries.d"
-gpg -q --batch --passphrase '' --quick-gen-key signer ed25519 && gpg --export >signer.gpg
+gpg -q --batch --passphrase '' --quick-gen-key signer@example.org rsa2048 && gpg --export >signer.gpg
 echo "default-docker: {sigstore: 'file://$PWD/signatures'}" >"$skopeo_conf/registries.d/test.yaml"
-image_push 1 signed:test --sign-by signer
+image_push 1 signed:test --sign-by signer@example.org
 image_push 1 signed:release
 gpgconf --kill all
 jq -n --arg keyPath "$PWD/signer.gpg" '{default: [{type: "signedBy", keyType: "GPGKeys", $keyPath}]}' >"$skopeo_conf/policy.json"

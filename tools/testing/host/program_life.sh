@@ -56,14 +56,15 @@ ctl 0 vnode restart b secret A=key -- sh -c '[ $A = 1 ] && exec sleep 9999' >/de
 run_fail_with 'has its previous one again' "a secret that stops its program is undone" ctl 0 secret set key <<<2
 holds "and the program runs again" wait_until 60 program_is 0 b '.state == "running"'
 is "$(ctl 0 secret set key <<<1)" 'secret key unchanged' "with the previous value"
-starts=$(program_field 0 b starts) secrets=$(ctl 0 secret list)
+secrets=$(ctl 0 secret list)
 spawn xosctl -r "$g/0/run" secret set key <<<3 &>/dev/null
 setter=$!
 secrets_changed() { [ "$(ctl 0 secret list)" != "$secrets" ]; }
 wait_until 60 secrets_changed
 stop $setter KILL
-wait_until 60 program_is 0 b ".state == \"running\" and .starts > $starts + 1"
-is "$(ctl 0 secret set key <<<1)" 'secret key unchanged' "also if the command is killed"
+undone_twice() { [ "$(ctl 0 history | grep -c '^. secret key')" = 5 ]; }
+holds "also if the command is killed" wait_until 60 undone_twice
+is "$(ctl 0 secret set key <<<1)" 'secret key unchanged' "to the same value"
 for name in idle a b; do ctl 0 vnode delete $name; done
 
 ctl 0 vnode run c -- sleep 9999 >/dev/null
