@@ -174,10 +174,9 @@ static bool needs_full_name(const struct object *object, const struct command *c
 	if (!strcmp(object->name, "vip"))
 		return !strcmp(c->name, "add");
 	return !strcmp(object->name, "vnode") &&
-	       (!strcmp(c->name, "deploy") || !strcmp(c->name, "place") ||
-		!strcmp(c->name, "move") || !strcmp(c->name, "export") ||
-		!strcmp(c->name, "restart") || !strcmp(c->name, "start") ||
-		!strcmp(c->name, "stop") || !strcmp(c->name, "pull") || !strcmp(c->name, "exec"));
+	       usage_has_keyword(
+		       "deleted deploy exec export move place pull purge restart start stop undelete",
+		       c->name);
 }
 
 static const struct command *find_command(const struct object *object, const char *name)

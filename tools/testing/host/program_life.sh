@@ -57,7 +57,8 @@ run_fail_with 'has its previous one again' "a secret that stops its program is u
 holds "and the program runs again" wait_until 60 program_is 0 b '.state == "running"'
 is "$(ctl 0 secret set key <<<1)" 'secret key unchanged' "with the previous value"
 secrets=$(ctl 0 secret list)
-spawn xosctl -r "$g/0/run" secret set key <<<3 &>/dev/null
+set_secret() { exec xosctl -r "$g/0/run" secret set key <<<3; }
+spawn set_secret &>/dev/null
 setter=$!
 secrets_changed() { [ "$(ctl 0 secret list)" != "$secrets" ]; }
 wait_until 60 secrets_changed

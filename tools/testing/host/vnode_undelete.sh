@@ -58,6 +58,7 @@ vnode delete till
 wait_until 60 lists 'till till'
 holds "the latest one of that name comes back" vnode undelete till
 is "$(value till)" 100 "with its data"
+is "$(ctl 3 history last 2 | grep -o '^. service till' | xargs)" '- service till + service till' "the history has both steps"
 holds "purge leaves no way back" vnode delete till purge
 wait_until 60 lists till
 

@@ -18,7 +18,7 @@
 #define OBSERVE_MS 2000
 /* The commands of "vnode" that change a definition. Their first argument is the name. */
 #define VNODE_COMMANDS \
-	"create delete deploy entropy grow place policy pull restart restore run scheduler start stop upgrade"
+	"create delete deploy entropy grow place policy pull restart restore run scheduler start stop undelete upgrade"
 
 static char running[WIRE_HISTORY_RECORD_COMMAND_LEN_MAX + 1];
 static struct {
@@ -107,7 +107,8 @@ static int run_observed(const struct command *command, struct args *args)
 	struct deployed before = { .kind = NULL }, after = { .kind = NULL };
 	bool deletes = !strcmp(command->name, "delete");
 	const char *name = *args->argv;
-	bool recorded = !(deletes && args->argc > 1) && observe(name, &before);
+	bool recorded = !(deletes && args->argc > 1 && !strcmp(args->argv[1], "here")) &&
+			observe(name, &before);
 	int status = command->run(args);
 
 	if (!recorded || status == EXIT_SYNTAX || (deletes ? status : !observe(name, &after)))
