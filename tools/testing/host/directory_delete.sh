@@ -108,4 +108,4 @@ must load 0 kad2 1
 must ctl 0 restore "$XOS_TMP/second" replace
 has "kad: a restore of other indexes discards the records" 0 kad2 0
 has "kad: they stay if only the readers and the quota differ" 0 kad1 2
-matches "$(ctl 0 dir namespace | grep '^kad1 ')" 'index n quota 3$' "kad: which are those of the backup"
+matches "$(ctl 0 dir namespace | grep '^kad1 ')" 'index n quota 3 readers @client writers @readers$' "kad: which are those of the backup"

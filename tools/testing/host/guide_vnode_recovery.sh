@@ -23,4 +23,7 @@ numbers=any block_shows 'diverged:' 'xosctl vnode show'
 given 'xosctl vnode backup sum sum.backup'
 block_run '# xosctl vnode resume'
 retry=. page_step 'xosctl vnode call sum get' b
+given 'xosctl vnode delete sum'
+block_run 'vnode undelete'
+retry=. page_step 'xosctl vnode call sum get' b
 done_testing
