@@ -99,6 +99,7 @@ messages:
       - { name: applied, type: u64, required: true, doc: Version of the vip-spec that the states refer to. }
       - { name: announced, type: flag, doc: The contact node has the address on a working link. }
       - { name: members, type: nest, nested-attributes: vip-member, multi-attr: true, max-count: vip-members-max, doc: The members. }
+      - { name: fronts, type: addr, multi-attr: true, max-count: 2, doc: "If present, only these and members of weight 0 may be in the pair." }
 
   - name: vip-site
     doc: The entry "site HOSTNAME".

@@ -72,6 +72,7 @@ int vip_placement_encode(const struct vip_placement *p, struct buf *out)
 		.applied = p->applied,
 		.announced = p->announced,
 		.members = { .v = p->members, .n = p->n },
+		.fronts = { .v = p->fronts, .n = p->fronts_n },
 	};
 
 	return wire_vip_placement_encode(&m, out);
@@ -89,7 +90,10 @@ int vip_placement_decode(struct bytes value, struct vip_placement *out)
 				       .standby = m.standby,
 				       .applied = m.applied,
 				       .announced = m.announced,
-				       .n = m.members.n };
+				       .n = m.members.n,
+				       .fronts_n = m.fronts.n };
+	for (size_t i = 0, pos = 0; i < out->fronts_n; i++)
+		wire_addr_list_next(&m.fronts, &pos, &out->fronts[i]);
 	for (size_t i = 0, pos = 0; i < out->n; i++)
 		wire_vip_member_list_next(&m.members, &pos, &out->members[i]);
 	return 0;
@@ -102,6 +106,16 @@ struct wire_vip_override vip_spec_override(const struct vip_spec *s, struct byte
 			return s->overrides[i];
 	}
 	return (struct wire_vip_override){ .name = name, .weight = 1 };
+}
+
+bool vip_member_may_front(const struct vip_spec *s, const struct vip_placement *p,
+			  const struct wire_vip_member *m)
+{
+	for (uint32_t i = 0; m && i < p->fronts_n; i++) {
+		if (xos_addr_eq(&p->fronts[i], &m->addr))
+			return true;
+	}
+	return !p->fronts_n || (m && !vip_spec_override(s, m->name).weight);
 }
 
 bool vip_spec_allows(const struct vip_spec *s, struct bytes name, const struct xos_addr *addr)

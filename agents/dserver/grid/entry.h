@@ -46,6 +46,8 @@ struct vip_placement {
 	bool announced;
 	uint32_t n;
 	struct wire_vip_member members[VIP_MEMBERS_MAX];
+	uint32_t fronts_n;
+	struct xos_addr fronts[2];
 };
 
 /* The address without its port. Return: @out. */
@@ -72,6 +74,13 @@ bool vip_spec_available(const struct vip_spec *s, struct bytes owner, uint16_t p
 /* Return: the member whose agent listens at @addr, or NULL. */
 const struct wire_vip_member *vip_placement_find(const struct vip_placement *p,
 						 const struct xos_addr *addr);
+
+/*
+ * May @m be the contact node or the standby? The contact node answers the other ports of the address
+ * itself, so the servers behind a vip of one port must not get that role.
+ */
+bool vip_member_may_front(const struct vip_spec *s, const struct vip_placement *p,
+			  const struct wire_vip_member *m);
 
 static inline struct bytes vip_member_machine(const struct wire_vip_member *m)
 {

@@ -69,7 +69,8 @@ static const struct wire_vip_member *best_other(const struct vip_plan *p)
 	const struct wire_vip_member *best = vip_placement_find(v, &v->standby);
 
 	for (const struct wire_vip_member *m = v->members; m < v->members + v->n; m++) {
-		if (!xos_addr_eq(&m->addr, &v->contact) && rank(p, m) < rank(p, best))
+		if (!xos_addr_eq(&m->addr, &v->contact) && rank(p, m) < rank(p, best) &&
+		    vip_member_may_front(p->spec, v, m))
 			best = m;
 	}
 	return best;

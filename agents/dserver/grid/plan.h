@@ -24,6 +24,7 @@ struct vip_plan_facts {
 
 /**
  * struct vip_plan - input and result
+ * @spec: the weights; needed only if @placement has fronts
  * @placement: the present one with current states, zeroed if there is none; then the next one
  * @facts: for each of its members; zero beyond them
  * @wanted: number of members; 0 for all candidates
@@ -32,6 +33,7 @@ struct vip_plan_facts {
  * @generation: for a new pair; above that of @placement
  */
 struct vip_plan {
+	const struct vip_spec *spec;
 	struct vip_placement placement;
 	struct vip_plan_facts facts[VIP_MEMBERS_MAX];
 	uint32_t wanted;

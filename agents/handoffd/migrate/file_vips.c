@@ -370,6 +370,10 @@ static int add_placement(const struct file_vip *f, const struct group *g, uint64
 
 	if (group_find_addr(g, other))
 		p.standby = *other;
+	if (f->addr.port)
+		p.fronts[p.fronts_n++] = g->contact;
+	if (f->addr.port && other->port)
+		p.fronts[p.fronts_n++] = *other;
 	for (const struct group_member *m = g->member; m < g->member + g->n; m++)
 		p.members[p.n++] =
 			(struct wire_vip_member){ .name = group_member_name(m), .addr = m->addr };

@@ -283,7 +283,8 @@ static void replan(struct planner *p, const struct planner_view *v, uint64_t now
 {
 	const struct desired_state *state = desired_current(p->desired);
 	struct wire_vip_member candidates[VIP_MEMBERS_MAX];
-	struct vip_plan plan = { .placement = *v->placement,
+	struct vip_plan plan = { .spec = v->spec,
+				 .placement = *v->placement,
 				 .wanted = v->spec->members,
 				 .candidates = candidates,
 				 .generation = generation_after(p, v->placement->generation) };
@@ -323,6 +324,8 @@ static void replace_pair(struct planner *p, const struct planner_view *v)
 {
 	struct vip_placement next = *v->placement;
 
+	if (!vip_member_may_front(v->spec, &next, vip_placement_find(&next, &v->self)))
+		return;
 	next.contact = v->self;
 	next.standby = (struct xos_addr){ .port = 0 };
 	next.announced = false;

@@ -169,16 +169,17 @@ static enum health_level judge_import(const struct local_vip *v, char *text)
 	return HEALTH_OK;
 }
 
-/* A member that is down must not hide a failing site. */
+/* A member that is down must not hide a failing site or import. A vip has no sites before its import. */
 static enum health_level judge_all(const struct local_vip *v, char *text)
 {
 	char more[TEXT_MAX];
-	enum health_level level = judge(v, text) ?: judge_import(v, text);
-	enum health_level sites = judge_sites(v, level ? more : text);
+	enum health_level level = judge(v, text);
+	enum health_level other =
+		(v->from_file ? judge_import : judge_sites)(v, level ? more : text);
 
-	if (level && sites)
+	if (level && other)
 		stpcpy(stpcpy(text + strlen(text), "; "), more);
-	return level > sites ? level : sites;
+	return level > other ? level : other;
 }
 
 /* The first vip is described, and the others are named. */

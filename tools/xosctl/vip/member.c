@@ -235,11 +235,12 @@ static int member_write(const struct member_request *r, struct grid_vip *v, uint
 	if (status != EXIT_OK)
 		return status;
 	if (!grid_vip_select(s, &r->vip, v))
-		return fail(EXIT_REFUSED,
-			    "the grid has no vip %s; see \"xosctl vip show\". One of handoffd.conf "
-			    "is imported when all machines are upgraded; until then use "
-			    "\"xosctl node drain\"",
-			    v->name);
+		return fail(
+			EXIT_REFUSED,
+			"the grid has no vip %s; see \"xosctl vip show\", also for a port in its "
+			"name. For one of handoffd.conf that is not imported yet, use "
+			"\"xosctl node drain\", and see \"xosctl status\"",
+			v->name);
 	members = v->placement.n;
 	status = edit_vip(v, r) ?:
 				  grid_vip_change(v, scratch_alloc(WIRE_VIP_SPEC_SIZE_MAX), changes);

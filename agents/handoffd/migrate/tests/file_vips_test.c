@@ -133,6 +133,7 @@ static void test_vip_of_one_port_opens_no_other(void **state)
 	imported("203.0.113.1:443");
 	assert_int_equal(spec.ports_n, 1);
 	assert_int_equal(spec.ports[0].port, 443);
+	assert_int_equal(placement.fronts_n, 2);
 	file.addr.port = 25;
 	member("c", "192.0.2.3", 1);
 	imported("203.0.113.1:25");
