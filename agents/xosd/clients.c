@@ -127,8 +127,6 @@ static int create_redis(struct clients *x, char *reason)
 	int err = x->redis ? 0 : redis_server_create(&c, &x->redis, reason);
 
 	x->requests->redis = x->redis;
-	if (!err && !x->orphans && !config->recover_fill)
-		x->orphans = orphans_create(env_uv_env(x->agent->env), x->node);
 	if (!err)
 		redis_cache_set(redis_server_redis(x->redis), config->maxmemory,
 				config->maxmemory_policy);
@@ -257,6 +255,18 @@ static void add_dns_names(struct clients *x)
 	add_name(x, config->dns_domain);
 }
 
+static void orphans_configure(struct clients *x)
+{
+	if (!x->config->redis_free_orphans || x->config->recover_fill) {
+		orphans_destroy(x->orphans);
+		x->orphans = NULL;
+	} else if (!x->orphans) {
+		x->orphans = orphans_create(env_uv_env(x->agent->env), x->node);
+		/* The Redis server deletes what the search has marked. */
+		x->redis_clients = true;
+	}
+}
+
 void clients_configure(struct clients *x)
 {
 	const struct api_config api = api_config_of(x);
@@ -266,6 +276,7 @@ void clients_configure(struct clients *x)
 
 	x->zone.dns.ttl = (uint32_t)config->dns_ttl;
 	env_uv_client_memory(x->agent->env)->limit = config->client_mib << 20;
+	orphans_configure(x);
 	/* Any node may become the evictor, with or without a listener. */
 	x->redis_clients |= evict_policy_find(bytes_str(config->maxmemory_policy))->order !=
 			    EVICT_NEVER;

@@ -176,6 +176,9 @@ const struct config_option xosd_options[] = {
 	LIVE("redis", "maxmemory-policy", CONFIG_STRING, maxmemory_policy, "noeviction", 0, 0,
 	     check_policy,
 	     "which keys are deleted at maxmemory, as in Redis; noeviction refuses Redis writes instead"),
+	LIVE("redis", "free-orphans", CONFIG_BOOL, redis_free_orphans, "no", 0, 0, NULL,
+	     "free, once, the elements of collections that were overwritten through another interface up to"
+	     " release 0.4.0. This also deletes clients' own keys that begin with the bytes ff 65"),
 	LIVE("redis", "sentinel-name", CONFIG_STRING, redis_sentinel_name, "mymaster", 0, 0, NULL,
 	     "name of the master that Redis Sentinel clients are configured with"),
 	LIVE("redis", "sentinel-peers", CONFIG_BOOL, redis_sentinel_peers, "yes", 0, 0, NULL,

@@ -37,6 +37,7 @@
  * @redis_tls_listen: address for it with TLS; empty: none
  * @redis_tls_port: port for that
  * @redis_sentinel_peers: Sentinel replies name other nodes
+ * @redis_free_orphans: search for the elements that earlier releases have left behind
  * @redis_sentinel_name: the master's name for Sentinel clients
  * @redis_password: file of its password; empty: none is needed
  * @redis_clients: clients of it at once
@@ -118,6 +119,7 @@ struct xosd_config {
 	uint64_t redis_tls_port;
 	char redis_password[CONFIG_TEXT_MAX];
 	bool redis_sentinel_peers;
+	bool redis_free_orphans;
 	char redis_sentinel_name[CONFIG_TEXT_MAX];
 	uint64_t redis_clients;
 	uint64_t maxmemory;

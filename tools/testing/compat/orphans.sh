@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # releases: last
 #
-# The release leaves the elements of a collection that xosctl overwrites or deletes. A new agent frees them,
-# but nothing that may belong to a client or to a restore.
+# The release leaves the elements of a collection that xosctl overwrites or deletes. A new agent frees them
+# only on request, and then nothing that evidently belongs to a client or to a restore.
 
 . "$(dirname "$0")/lib/grid.sh"
 
@@ -35,7 +35,15 @@ leave_orphans() {
 upgrade() { grid_stop TERM 0 && grid_start new 0; }
 
 must "the release leaves elements behind" leave_orphans
+must "a client has a key that looks like one" ctl old 0 key put "\\xffe\\xf0$id" v
 must "a new agent starts on the data" upgrade
+must "and completes the upgrade" eventually grid_level_reached
+# A search would begin 5 seconds after a start.
+must "it starts again" upgrade
+sleep 15
+run_ok "by default it frees nothing" has_elements new $((kept + 3003))
+must "the client's key is removed" ctl new 0 key del "\\xffe\\xf0$id"
+must "the search is requested" ctl new 0 config set redis.free-orphans yes
 run_ok "it finds both collections" eventually logged 'freeing the elements of 2 Redis collections'
 run_ok "and frees only their elements" eventually has_elements new "$kept"
 is "$(redis 0 hget kept:1500 a) $(redis 0 lindex kept:list -1) $(redis 0 -n 5 smembers kept:set) $(redis 0 keys 'nn*')" \
@@ -45,6 +53,7 @@ grid old down
 must "the release leaves elements behind again" leave_orphans
 must "and a client has a key of random bytes" ctl old 0 key put "\\xfa\\x01$id" v
 must "a new agent starts on that data" upgrade
+must "the search is requested there" eventually ctl new 0 config set redis.free-orphans yes
 run_ok "it reports what it cannot tell from such keys" eventually logged '2 groups of keys .* are kept'
 run_ok "and keeps it" has_elements new $((kept + 3002))
 done_testing

@@ -3,8 +3,9 @@
  * A round lists the ids that have elements, and then all other keys to find their headers. Both read one
  * snapshot, because RENAME could otherwise move a header past the listing.
  *
- * Clients of libxos may have keys of their own that look like elements. The search therefore skips ids
- * that look like text, and frees nothing in a grid that has other keys of random bytes.
+ * Clients of libxos may have keys of their own that look like elements, and nothing stored tells them apart.
+ * The search therefore runs only on request. As a precaution it still skips ids that look like text, and
+ * frees nothing in a grid that has other keys of random bytes.
  */
 #include <frontends/redis/migrate/orphans.h>
 
@@ -387,9 +388,7 @@ static void page_read(struct dht_op *op)
 		position_set(&o->from, op->resume);
 	switch (o->phase) {
 	case PHASE_PROBE:
-		if (!op->count && !op->more)
-			break;
-		position_set(&o->round, bytes_str(ELEMENTS));
+		position_set(&o->round, bytes_str(op->count || op->more ? ELEMENTS : ""));
 		round_begin(o);
 		break;
 	case PHASE_IDS:

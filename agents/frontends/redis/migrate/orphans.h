@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Up to release 0.4.0, a write through another interface than Redis replaced a collection's header and
- * left its elements. One node searches for such orphans, once, and marks them as garbage.
+ * left its elements. With redis.free-orphans, one node searches for such orphans, once, and marks them as
+ * garbage.
  */
 #ifndef _XOS_REDIS_MIGRATE_ORPHANS_H
 #define _XOS_REDIS_MIGRATE_ORPHANS_H
