@@ -166,6 +166,24 @@ static void test_stored_decision_wins(void **state)
 	assert_int_equal(decide(), 0);
 }
 
+/* A fenced node still has its vote for "b", which the others have since deleted and collected. */
+static void test_superseded_vote_writes_nothing(void **state)
+{
+	for (uint64_t collected = COUNTER - 1; collected <= COUNTER; collected++) {
+		struct wire_dht_vote vote = { .counter = COUNTER,
+					      .state = WIRE_DHT_VOTE_STATE_PREPARED,
+					      .write = true,
+					      .value = name_of(B) };
+		const struct wire_dht_stored record = { .votes = { .v = &vote, .n = 1 } };
+
+		begin(ALL, false);
+		vote.scope = disks.scope;
+		disks.version[A] = COUNTER;
+		assert_int_equal(votes_add(&disks.votes, 0, name_of(B), &record, collected), 0);
+		assert_int_equal(decide(), collected < COUNTER ? 2 : 1);
+	}
+}
+
 static void test_missing_value_is_reported(void **state)
 {
 	begin(1, false);
@@ -198,6 +216,7 @@ int main(void)
 		cmocka_unit_test(test_two_of_three_directories),
 		cmocka_unit_test(test_single_survivor),
 		cmocka_unit_test(test_stored_decision_wins),
+		cmocka_unit_test(test_superseded_vote_writes_nothing),
 		cmocka_unit_test(test_missing_value_is_reported),
 		cmocka_unit_test(test_anchor_decides),
 	};

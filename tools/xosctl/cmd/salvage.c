@@ -207,16 +207,25 @@ static bool item_select(struct salvage *s, uint8_t class, struct bytes key)
 	return true;
 }
 
-/* Only an old item can have been deleted without a trace. If it was not, every current majority has it. */
-static bool item_counts(struct salvage *s, struct bytes key, uint64_t counter)
+/*
+ * Only an old write can have been deleted without a trace. If it was not, every current majority has it.
+ * Return: the counter up to which the writes of @key in this directory are ignored.
+ */
+static uint64_t superseded_until(const struct salvage *s, struct bytes key)
 {
 	const struct coverage current = { .ranges = s->coverage.ranges, .n = s->current };
 
-	if (!s->source->outdated || counter > s->coverage.removed)
-		return true;
-	if (ring_bits(coverage_classes(&current, key)) >= quorum_majority(s->coverage.replicas))
+	if (!s->source->outdated ||
+	    ring_bits(coverage_classes(&current, key)) < quorum_majority(s->coverage.replicas))
+		return 0;
+	return s->coverage.removed;
+}
+
+static bool item_counts(struct salvage *s, struct bytes key, uint64_t counter)
+{
+	if (counter <= superseded_until(s, key))
 		return false;
-	s->source->doubtful = true;
+	s->source->doubtful |= s->source->outdated && counter <= s->coverage.removed;
 	return true;
 }
 
@@ -237,7 +246,8 @@ static int take_page(struct salvage *s, uint8_t class)
 			break;
 		}
 		err = coverage_owns(&s->source->stored, class, item->key) ?
-			      votes_add(&s->votes, class, item->key, &r) :
+			      votes_add(&s->votes, class, item->key, &r,
+					superseded_until(s, item->key)) :
 			      0;
 		/* Even an item that no backup has can prove a commit. */
 		if (!err && r.counter && item_counts(s, item->key, r.counter))

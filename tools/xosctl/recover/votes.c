@@ -75,14 +75,17 @@ static int vote_add(struct votes *all, uint8_t class, struct bytes key, struct w
 	return 0;
 }
 
-int votes_add(struct votes *all, uint8_t class, struct bytes key, const struct wire_dht_stored *r)
+int votes_add(struct votes *all, uint8_t class, struct bytes key, const struct wire_dht_stored *r,
+	      uint64_t superseded)
 {
 	struct wire_dht_vote v;
 	size_t pos = 0;
 	int err = 0;
 
-	while (!err && wire_dht_vote_list_next(&r->votes, &pos, &v))
+	while (!err && wire_dht_vote_list_next(&r->votes, &pos, &v)) {
+		v.write = v.write && v.counter > superseded;
 		err = vote_add(all, class, key, v);
+	}
 	for (pos = 0; !err && pos + sizeof(struct dht_version) <= r->aborted.len;
 	     pos += sizeof(struct dht_version)) {
 		v = (struct wire_dht_vote){ .counter = be64_load(r->aborted.data + pos),

@@ -35,8 +35,12 @@ struct votes_grid {
 	void *ctx;
 };
 
-/* Copy the votes of a record of the owner in @class. Return: 0 or -ENOMEM. */
-int votes_add(struct votes *all, uint8_t class, struct bytes key, const struct wire_dht_stored *r);
+/*
+ * Copy the votes of a record of the owner in @class. Those with a counter up to @superseded help to decide
+ * their transactions, but their writes are not applied. Return: 0 or -ENOMEM.
+ */
+int votes_add(struct votes *all, uint8_t class, struct bytes key, const struct wire_dht_stored *r,
+	      uint64_t superseded);
 
 /* Apply the transactions that may have been acknowledged, and count the others in *@aborted. */
 int votes_decide(struct votes *all, const struct votes_grid *grid, uint64_t *aborted);
