@@ -65,7 +65,7 @@ run_ok "without any member, it does not advise to remove one" wait_until 120 dou
 agent_stop 2
 cp -a "$g/1/data" "$XOS_TMP/original"
 matches "$(on 1 -y -w 60000 recover from "$g/4/data" config "$g/1/xosd.conf" 2>&1)" \
-	'will be revoked:( m4)? m2.What.*is recovered' "recover lists it"
+	'will be revoked: (m4 m2|m2 m4).What.*is recovered' "recover lists it"
 run_ok "and revokes it" recorded 2
 run_ok "like the member" recorded 4
 

@@ -4,9 +4,11 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <time.h>
 #include <unistd.h>
 
 #include <common/base/hex.h>
+#include <common/secure/pki/credentials.h>
 #include <common/wire/generated/deploy.h>
 #include <common/wire/generated/vctl.h>
 #include <grid/agent/service.h>
@@ -192,6 +194,26 @@ static void show_hung(const struct grid_members *all)
 	}
 }
 
+/* The trust records have only identities. The name is in the machine's certificate. */
+static bool show_source(const struct recovery *r, const struct xos_id *id)
+{
+	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
+	bool found = false;
+
+	for (int i = 0; i < r->from_n && !found; i++) {
+		struct credentials c;
+
+		if (credentials_load_node(secure_path(path, r->from[i], "credentials"), time(NULL),
+					  &c, reason))
+			continue;
+		found = xos_id_eq(&c.who.id, id);
+		if (found)
+			fprintf(stderr, " %s", c.who.name);
+		credentials_exit(&c);
+	}
+	return found;
+}
+
 /* Machines that have got a certificate, but that the survivor has not seen as members. */
 static void show_joined(const struct recovery *r, const struct desired_state *state,
 			const struct grid_members *all)
@@ -208,8 +230,9 @@ static void show_joined(const struct recovery *r, const struct desired_state *st
 
 		client_node_for_each(c, view)
 			shown |= xos_id_eq(&c.id, joined);
-		if (!shown)
-			fprintf(stderr, " %s", hex_format(joined->b, XOS_ID_LEN, id));
+		if (!shown && !show_source(r, joined))
+			fprintf(stderr, " %s (a machine that had just joined)",
+				hex_format(joined->b, XOS_ID_LEN, id));
 	}
 	records_exit(&records);
 }
