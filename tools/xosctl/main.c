@@ -44,7 +44,6 @@ static int run_batch(const char *path)
 	return status;
 }
 
-/* Terminals use UTF-8 unless the locale says otherwise. */
 int main(int argc, char **argv)
 {
 	struct args args = { .argc = argc - 1, .argv = argv + 1 };

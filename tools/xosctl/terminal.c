@@ -22,6 +22,7 @@ struct terminal {
 
 static bool ascii_locale;
 
+/* Terminals use UTF-8 unless the locale says otherwise. */
 static bool locale_is_utf8(void)
 {
 	static const char *const names[] = { "LC_ALL", "LC_CTYPE", "LANG" };
