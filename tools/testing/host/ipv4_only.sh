@@ -58,6 +58,7 @@ ns m1 nft 'add table ip t; add chain ip t c { type filter hook input priority 0;
 holds "init, join, selection and the store work" lan_grid replicas 1
 soon "datagrams come from the advertised address" 'packets [1-9]' ns m1 nft list table ip t
 soon "doctor reaches the other node" '^(ok|OK|PASS).*ports' on m1 doctor config "$d/xosd.conf"
+for right in write publish subscribe call; do wait_until 60 on m1 acl add default $right; done
 soon "Redis serves" '^yes$' ns m2 redis-cli get ready
 matches "$(ns m2 redis-cli client info)" ' addr=127.0.0.1:.* laddr=127.0.0.1:6379' "and knows its client's address"
 launch m2 topic stdbuf -oL redis-cli subscribe news
