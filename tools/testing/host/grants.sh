@@ -62,12 +62,30 @@ is "$(ctl 0 acl show | xargs)" "@client call sum dashboard call other" "an expor
 ctl 0 dir namespace set jobs readers none
 gets dashboard "$nothing" "'readers none' admits no user"
 
+public='NOPERM 403 NOPERM 200 403 403'
+calls() { is "$(http dashboard 11400 12400 sum/get)" "$1" "$2"; }
+ctl 0 acl add dashboard none
+calls 403 "the rule none does not give a name what @client may call"
+ctl 0 export >grid.yaml
+run_ok "its export is up to date" ctl 0 diff grid.yaml
+ctl 0 acl del dashboard none
+gets dashboard "$public" "removing that rule does"
+ctl 0 -y apply grid.yaml >/dev/null
+calls 403 "a grid file has the same rule"
+ctl 0 acl add dashboard call other && ctl 0 acl del dashboard call other
+calls 403 "which outlasts a name's last 'call'"
+ctl 0 backup saved no-vnodes >/dev/null 2>&1
+ctl 0 acl add newcomer call sum
+ctl 0 restore saved replace >/dev/null 2>&1
+prints_nothing "a restore withdraws a later grant" ctl 0 acl show newcomer
+
 grid kill 0
 (umask 077 && echo secret >password)
 sed -i "/^\[redis\]/a password-file = $PWD/password" "$g/0/xosd.conf"
 grid start 0
 by_password() { [ "$(redis default -a secret get card) $(redis default -a secret publish news x)" = '4111 0' ]; }
 run_ok "password-file grants keys and channels" wait_until 60 by_password
+is "$(redis default --user default -a secret get card)" 4111 "also with the name 'default'"
 is "$(redis default get card) $(redis dashboard get card) $(api default keys/get '{"key": "card"}')" \
 	'NOAUTH NOPERM 403' "only to those who know it"
 

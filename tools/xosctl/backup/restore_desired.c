@@ -21,6 +21,7 @@
 #include "gridfile/change.h"
 #include "identity/user.h"
 #include "lack.h"
+#include "migrate/open_access.h"
 #include "program/program.h"
 #include "secrets.h"
 
@@ -160,7 +161,7 @@ static int write_changes(const struct desired_change *changes, uint32_t n, uint6
 	return status;
 }
 
-/* A user that the backup lacks loses "call" whenever it loses its rules. Return: changes added. */
+/* A name that the backup lacks loses "call" whenever it loses its rules. Return: changes added. */
 static uint32_t remove_calls(struct restore *r, const struct desired_state *saved,
 			     const struct desired_state *current, struct desired_change *out)
 {
@@ -170,8 +171,11 @@ static uint32_t remove_calls(struct restore *r, const struct desired_state *save
 
 	if (!r->replace || r->refill || r->secrets_only || !r->report.rules)
 		return 0;
-	desired_for_each(e, current, DESIRED_USER) {
-		if (desired_find(saved, e->kind, e->name) || !has_calls(e))
+	for (const struct desired_entry *e = current->entries; e < current->entries + current->n;
+	     e++) {
+		if ((!is_kind(e, DESIRED_USER) && !is_kind(e, DESIRED_CALL)) ||
+		    desired_find(saved, e->kind, e->name) || !has_calls(e) ||
+		    open_access_implies(r, e))
 			continue;
 		restore_change_text(r, "change", e->kind,
 				    change_text(e->kind, e->name, &e->value, none));

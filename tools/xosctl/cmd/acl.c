@@ -90,6 +90,15 @@ int acl_rules_get(const struct acl_rules **out)
 	return read_text() ?: parse_text(out);
 }
 
+bool acl_has_none(const struct acl_rules *rules, const char *who)
+{
+	for (uint32_t i = 0; i < rules->n; i++) {
+		if (bytes_eq(rules->v[i].who, bytes_str(who)) && acl_is_none(&rules->v[i]))
+			return true;
+	}
+	return false;
+}
+
 static int show(struct args *args)
 {
 	const struct acl_rules *rules;
@@ -393,17 +402,20 @@ int acl_none_remove(const char *who)
 
 static int add_or_del(struct args *args, bool add)
 {
-	bool call, had_calls = false;
+	bool call, clears, has_calls = false;
 	struct acl_rule rule;
 	int status = take_rule(args, add, &rule, &call) ?: agent_need_admin();
+	const char *who;
 
 	if (status != EXIT_OK)
 		return status;
+	who = scratch_text(rule.who);
 	if (call)
-		return acl_call_change(scratch_text(rule.who), rule.prefix, add);
-	if (add ? acl_is_none(&rule) : !rule.right)
-		status = acl_calls_clear(scratch_text(rule.who), &had_calls);
-	return status ?: change(&rule, add, had_calls);
+		return acl_call_change(who, rule.prefix, add);
+	clears = add ? acl_is_none(&rule) : !rule.right;
+	if (clears && !add)
+		status = acl_calls_exist(who, &has_calls);
+	return status ?: change(&rule, add, has_calls) ?: acl_calls_follow_rules(who, clears);
 }
 
 static int add(struct args *args)

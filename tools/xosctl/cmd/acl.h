@@ -17,6 +17,7 @@ int acl_rules_create(const char *who, const struct acl_rule *rules, uint32_t n, 
 
 /* Remove the rule "none" of @who. */
 int acl_none_remove(const char *who);
+bool acl_has_none(const struct acl_rules *rules, const char *who);
 
 /* The text of the rules of @who, in scratch memory. */
 struct bytes acl_lines_of(const struct acl_rules *rules, struct bytes who);

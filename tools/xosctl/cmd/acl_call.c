@@ -8,6 +8,7 @@
 #include <grid/users/entries.h>
 #include <kv/acl/acl.h>
 
+#include "acl.h"
 #include "cmd.h"
 #include "desired.h"
 #include "scratch.h"
@@ -66,7 +67,8 @@ int acl_calls_show(const char *who)
 	if (!s)
 		return status;
 	desired_for_each(e, s, DESIRED_CALL) {
-		if (!who || !strcmp(e->name, who))
+		/* The entry has no effect once a user of that name was made. */
+		if ((!who || !strcmp(e->name, who)) && !desired_find(s, DESIRED_USER, e->name))
 			print_calls(e);
 	}
 	free(s);
@@ -88,13 +90,20 @@ int acl_calls_check(const struct desired_state *s, const char *who)
 }
 
 /* The entry of @client stays when it is empty, so that an upgrade in progress does not fill it. */
+bool acl_calls_need_entry(const struct desired_state *s, const char *who, bool none)
+{
+	if (!strcmp(who, ACL_EVERYBODY))
+		return none || desired_find(s, DESIRED_CALL, who);
+	return none && cert_name_good(who) && !desired_find(s, DESIRED_USER, who);
+}
+
 static int store(const char *who, const struct desired_entry *e, const struct calls *calls,
-		 bool *conflict)
+		 bool keep, bool *conflict)
 {
 	const struct desired_change c = { .kind = DESIRED_CALL,
 					  .name = who,
 					  .value = acl_calls_encode(calls->v, calls->n),
-					  .remove = !calls->n && strcmp(who, ACL_EVERYBODY) != 0,
+					  .remove = !calls->n && !keep,
 					  .conditional = true,
 					  .expected = e ? e->version : 0 };
 	uint64_t version = 0;
@@ -124,46 +133,56 @@ static int edit(struct calls *calls, struct bytes prefix, bool add)
 	return EXIT_OK;
 }
 
-/* Without a @prefix, all rules of @who go. */
-static int change(const char *who, const struct bytes *prefix, bool add, bool *had)
-{
-	bool conflict = true;
+enum operation { CALL_ADD, CALL_REMOVE, CALLS_CLEAR, CALLS_KEEP };
 
-	for (int i = 0; i < TRIES && conflict; i++) {
+/* @prefix is for the first two operations. */
+static int change(const char *who, enum operation op, struct bytes prefix)
+{
+	const struct acl_rules *rules;
+	int status = acl_rules_get(&rules);
+	bool none = status == EXIT_OK && acl_has_none(rules, who), conflict = true;
+
+	for (int i = 0; i < TRIES && conflict && status == EXIT_OK; i++) {
 		const struct desired_entry *e;
 		const struct desired_state *s;
-		int status = desired_read_latest(&s);
 		struct calls calls;
 
+		status = desired_read_latest(&s);
 		if (status != EXIT_OK)
 			return status;
 		e = desired_find(s, DESIRED_CALL, who);
-		calls = calls_of(e);
-		*had = calls.n;
-		if (!prefix)
-			calls.n = 0;
-		else
-			status = (add ? acl_calls_check(s, who) : 0) ?: edit(&calls, *prefix, add);
-		status = status ?: store(who, e, &calls, &conflict);
-		if (status != EXIT_OK)
-			return status;
+		calls = calls_of(op == CALLS_CLEAR ? nullptr : e);
+		if (op == CALL_ADD)
+			status = acl_calls_check(s, who) ?: edit(&calls, prefix, true);
+		else if (op == CALL_REMOVE)
+			status = edit(&calls, prefix, false);
+		if (status == EXIT_OK)
+			status = store(who, e, &calls, acl_calls_need_entry(s, who, none),
+				       &conflict);
 	}
-	return conflict ?
-		       fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again") :
-		       EXIT_OK;
+	if (status == EXIT_OK && conflict)
+		return fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again");
+	return status;
 }
 
 int acl_call_change(const char *who, struct bytes prefix, bool add)
 {
-	bool had;
-
 	if (prefix.len > CALL_PREFIX_MAX)
 		return fail(EXIT_SYNTAX, "call: the prefix is longer than %zu bytes",
 			    CALL_PREFIX_MAX);
-	return change(who, &prefix, add, &had);
+	return change(who, add ? CALL_ADD : CALL_REMOVE, prefix);
 }
 
-int acl_calls_clear(const char *who, bool *had)
+int acl_calls_exist(const char *who, bool *exist)
 {
-	return change(who, nullptr, false, had);
+	const struct desired_state *s;
+	int status = desired_read_latest(&s);
+
+	*exist = status == EXIT_OK && calls_of(desired_find(s, DESIRED_CALL, who)).n;
+	return status;
+}
+
+int acl_calls_follow_rules(const char *who, bool clear)
+{
+	return change(who, clear ? CALLS_CLEAR : CALLS_KEEP, bytes_str(""));
 }

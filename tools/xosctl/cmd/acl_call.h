@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The permission "call" of names that are no users. It is in the desired state, because vnoded does
- * not read the rules. Functions that return int report their error and return an exit status.
+ * not read the rules. A name without an entry may call what @client may, so one with the rule "none"
+ * has an entry even if that is empty.
+ *
+ * Functions that return int report their error and return an exit status.
  */
 #ifndef _XOS_XOSCTL_ACL_CALL_H
 #define _XOS_XOSCTL_ACL_CALL_H
@@ -19,8 +22,13 @@ int acl_calls_check(const struct desired_state *s, const char *who);
 /* Add or remove one rule. */
 int acl_call_change(const char *who, struct bytes prefix, bool add);
 
-/* Remove all rules of @who, and set *@had if there were any. */
-int acl_calls_clear(const char *who, bool *had);
+int acl_calls_exist(const char *who, bool *exist);
+
+/* After a change of the other rules of @who. With @clear, it loses those for "call" too. */
+int acl_calls_follow_rules(const char *who, bool clear);
+
+/* Does @who need an entry when it has no rule for "call"? @none: it has the rule "none". */
+bool acl_calls_need_entry(const struct desired_state *s, const char *who, bool none);
 
 /* The value of an entry of kind DESIRED_CALL, in scratch memory. */
 struct bytes acl_calls_encode(const struct bytes *prefixes, uint32_t n);

@@ -309,12 +309,15 @@ static void export_users(const struct desired_state *s, struct doc *out)
 
 const struct section section_users = { "users", plan_users, export_users };
 
-static int plan_calls(struct plan *p, const struct user_args *u)
+static int plan_calls(struct plan *p, const struct user_args *u, const struct acl_rules *rules)
 {
 	const struct bytes value = acl_calls_encode(u->calls, u->calls_n);
-	bool keeps_entry = u->calls_n || !strcmp(u->name, ACL_EVERYBODY);
+	bool none = !grants(u) && !u->inherit;
+	bool keeps_entry = u->calls_n || acl_calls_need_entry(p->state, u->name, none);
 
-	if (u->calls_n || desired_find(p->state, DESIRED_CALL, u->name))
+	/* A rule "none" of release 0.4.0 has no entry, and an unchanged file changes nothing. */
+	if (u->calls_n || desired_find(p->state, DESIRED_CALL, u->name) ||
+	    (keeps_entry && !acl_has_none(rules, u->name)))
 		plan_store(p, DESIRED_CALL, u->name, keeps_entry ? &value : NULL);
 	return u->calls_n ? acl_calls_check(p->state, u->name) : EXIT_OK;
 }
@@ -329,7 +332,7 @@ static int plan_acl(struct plan *p, const struct doc *t)
 		struct user_args u = { .name = child->key };
 
 		status = status ?: doc_options(child, acl_words, &u) ?: plan_rules(p, &u, rules);
-		status = status ?: plan_calls(p, &u);
+		status = status ?: plan_calls(p, &u, rules);
 	}
 	return status;
 }

@@ -59,3 +59,9 @@ void open_access_calls(struct restore *r)
 	r->grid.changed = true;
 	r->status = acl_call_change(ACL_EVERYBODY, bytes_str(""), true);
 }
+
+bool open_access_implies(const struct restore *r, const struct desired_entry *e)
+{
+	return r->index.header.version <= LAST_OPEN_VERSION && !strcmp(e->kind, DESIRED_CALL) &&
+	       !strcmp(e->name, ACL_EVERYBODY);
+}

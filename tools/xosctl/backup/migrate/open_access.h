@@ -14,4 +14,7 @@ void open_access_rules(struct restore *r, struct bytes *saved, struct bytes curr
 /* When these rules are restored: do the same for "call". Sets @r->status. */
 void open_access_calls(struct restore *r);
 
+/* Is this entry of the grid one that such a backup stands for without having it? */
+bool open_access_implies(const struct restore *r, const struct desired_entry *e);
+
 #endif
