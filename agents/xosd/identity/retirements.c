@@ -4,6 +4,7 @@
 #include <common/base/hex.h>
 #include <common/daemon/log.h>
 #include <grid/desired/kinds.h>
+#include <grid/machines/view.h>
 #include <grid/roster/ranges.h>
 #include <grid/users/retired.h>
 
@@ -39,11 +40,19 @@ static bool has_left(const struct retirements *r, const struct desired_state *s,
 	return true;
 }
 
+/* A machine that fails while it retires leaves the ring when it is replaced, but keeps its replicas. */
+static bool has_replicas(const struct desired_state *s, const char *machine)
+{
+	return view_replica_next(&(struct machine_view){ .state = s }, machine,
+				 &(struct machine_replica){});
+}
+
 static const struct desired_entry *first_unrevoked(const struct retirements *r,
 						   const struct desired_state *s)
 {
 	desired_for_each(mark, s, DESIRED_RETIRE) {
-		if (!retired_is_revoked(s, mark) && has_left(r, s, mark))
+		if (!retired_is_revoked(s, mark) && has_left(r, s, mark) &&
+		    !has_replicas(s, mark->name))
 			return mark;
 	}
 	return nullptr;
