@@ -18,7 +18,6 @@
 /* Joining normally takes less than this. */
 #define JOIN_NS	     (4 * ENV_SEC)
 #define JOIN_BUSY_NS (60 * ENV_SEC)
-/* Bytes of a key that a message quotes. */
 
 /* Seconds until other machines replace one that is missing since @missing_s; 0 if that is not ahead. */
 static uint64_t rebuild_wait_s(const struct roster *r, uint64_t missing_s)

@@ -40,8 +40,7 @@ struct elements_found check_collection(struct backup_index *ix, const struct red
 	struct backup_item item;
 
 	range_of_elements(&elements, &v->id);
-	index_for_each_key(ix, &elements, item)
-	{
+	index_for_each_key(ix, &elements, item) {
 		struct bytes field =
 			bytes_of(item.key.b + REDIS_ELEM_PREFIX, item.key.len - REDIS_ELEM_PREFIX);
 
