@@ -27,6 +27,6 @@ run_ok "and backend kad" oracle kad "${XOS_ORACLE_KAD:-2100}"
 run_ok "and kad with signed records" oracle sealed 10
 is "$(ctl 1 -j dir query kad 'n in 100..110 explain' | jq -r '.plan[]')" "index n: 100..110" "kad uses its index"
 is "$(ctl 1 dir namespace | grep sealed | tr -s ' ')" \
-	"sealed backend kad ttl 86400s availability 0.999 parts 4 read quorum signed yes" "options are shown"
+	"sealed backend kad ttl 86400s availability 0.999 parts 4 read quorum signed yes readers @0 writers @0" "options are shown"
 
 run_ok "all go down" grid down

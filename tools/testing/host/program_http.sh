@@ -35,9 +35,9 @@ ends() { # name, pattern of body, status, curl's result and the program's count 
 }
 
 roles
-is "$(fetch $other 'a/../%2f?b=%00' --path-as-is -X PROPFIND --interface 127.0.0.9 -H 'Host: site.example' \
+is "$(fetch $other 'a/../%2f?b=%00' --path-as-is -X PROPFIND -H 'Host: site.example' \
 	-H 'Origin: https://other.example' -H 'X-Forwarded-For: 192.0.2.1')" \
-	'PROPFIND /a/../%2f?b=%00 site.example https://other.example 192.0.2.1, 127.0.0.9' \
+	'PROPFIND /a/../%2f?b=%00 site.example https://other.example 192.0.2.1, 198.19.255.2' \
 	"method, path and fields pass, and the client's address is appended"
 head -c 3M /dev/urandom >random
 for i in $primary $other; do

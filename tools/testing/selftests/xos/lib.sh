@@ -490,6 +490,8 @@ _end() {
 	local status=$? failures
 
 	trap - EXIT INT TERM HUP
+	# A child that is stopped right after spawn may still have the traps.
+	[ "$BASHPID" = "$_shell" ] || exit $status
 	_clean
 	scan_logs "$XOS_TMP"
 	failures=$(_list_failures)
