@@ -136,13 +136,13 @@ static void patterns_read(struct dht_op *op)
 	}
 }
 
-/* A new pattern is confirmed only after PATTERNS_NS, so the cache may be that old. */
+/* A new pattern expects the messages that are committed PATTERNS_NS after it was listed. */
 static void patterns_await(struct outbox *o)
 {
 	struct pubsub *p = o->change.p;
 	struct pattern_cache *cache = &p->publisher->patterns;
 
-	if (cache->read_ns && o->opened_ns < cache->read_ns + PATTERNS_NS) {
+	if (cache->read_ns && o->stored_ns < cache->read_ns + PATTERNS_NS) {
 		outbox_send(o);
 		return;
 	}
@@ -195,6 +195,7 @@ void outbox_announce(struct outbox *o)
 {
 	struct pubsub *p = o->change.p;
 
+	o->stored_ns = env_now(p->home.env);
 	o->pending = 0;
 	for (struct part *t = o->part; t < o->part + o->parts; t++) {
 		if (t->slot->changes == t->head.changes &&

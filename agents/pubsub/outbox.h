@@ -73,6 +73,7 @@ enum outbox_state {
  * struct outbox - the messages of one transaction
  * @state: where it is
  * @opened_ns: its messages were submitted before this time
+ * @stored_ns: and committed before this one
  * @posts: the messages, in order. A caller may withdraw one at any time
  * @remotes: the jobs of other nodes (forward/publications.c)
  * @remotes_n: how many it has taken
@@ -95,6 +96,7 @@ enum outbox_state {
 struct outbox {
 	enum outbox_state state;
 	uint64_t opened_ns;
+	uint64_t stored_ns;
 	struct cds_list_head posts;
 	struct cds_list_head remotes;
 	uint32_t remotes_n;

@@ -14,6 +14,7 @@
 /* Each message is one character, and a reported loss is '!'. */
 static struct {
 	struct pubsub_sub sub;
+	struct pubsub_order order;
 	bool ready;
 	char text[16];
 } inbox;
@@ -102,6 +103,123 @@ static void publish_unannounced(const char *text)
 	publish(0, text);
 	assert_true(script.caught);
 	heal();
+}
+
+/* As a Redis client, it gets a loss in place of a message that may be out of order. */
+static void subscribe_in_order(void)
+{
+	subscribe("*");
+	inbox.sub.order = &inbox.order;
+}
+
+/* @text: as for publish_start(). */
+static void notify(uint32_t origin, uint64_t serial, uint64_t stamp, const char *text,
+		   uint64_t number)
+{
+	const struct bytes data = bytes_str(text);
+	struct wire_pubsub_news news = {
+		.topic = bytes_str(text + 1), .origin = origin, .serial = serial, .stamp = stamp
+	};
+	const struct wire_pubsub_batch batch = { .first = number,
+						 .time = stamp,
+						 .messages = { .v = &data, .n = 1 } };
+	uint8_t mem[128];
+	struct buf b = buf_of(mem, sizeof(mem));
+
+	assert_int_equal(wire_set_decode(&wire_pubsub_batch_set,
+					 pubsub_encode(&wire_pubsub_batch_set, &batch, &b),
+					 &news.batch),
+			 0);
+	inbox_recv(node_pubsub(node_at(SUBSCRIBER)), &news);
+}
+
+/* The transactions of a node do not end in the order of their commit times. */
+static void test_only_the_network_reorders_notifications(void **state)
+{
+	uint64_t now;
+
+	start(3);
+	subscribe_in_order();
+	WAIT_UNTIL(inbox.ready);
+	now = txn_now(node_txns(node_at(SUBSCRIBER)));
+	notify(2, 1, now + 1, "ax", 1);
+	notify(1, 1, now + 9, "by", 1);
+	/* This one waits for the second message of x, and the next is sorted before it. */
+	notify(1, 2, now + 9, "ex", 3);
+	notify(1, 3, now + 5, "cz", 1);
+	notify(2, 2, now + 7, "dx", 2);
+	assert_string_equal(inbox.text, "abcde");
+	notify(1, 5, now + 20, "gy", 2);
+	notify(1, 4, now + 15, "fz", 2);
+	assert_string_equal(inbox.text, "abcdeg!");
+}
+
+/* Node 1 learns of the pattern before node 0, so only the first message of x is announced. */
+static void subscribe_while_publishing(void)
+{
+	publish(0, "-y");
+	subscribe_in_order();
+	pass(30 * ENV_MS);
+	assert_int_equal(publish(1, "ax"), 1);
+	assert_int_equal(publish(0, "bx"), 0);
+	assert_false(inbox.ready);
+	WAIT_UNTIL(inbox.ready);
+}
+
+static void test_new_pattern_waits_for_no_earlier_message(void **state)
+{
+	start(3);
+	subscribe_while_publishing();
+	publish(0, "cy");
+	publish(1, "dx");
+	assert_string_equal(inbox.text, "cd");
+	assert_received("cd");
+}
+
+static void test_earlier_message_is_not_late_for_a_new_pattern(void **state)
+{
+	start(3);
+	delay(NODE(1), ALL, WIRE_PUBSUB_NEWS);
+	subscribe_while_publishing();
+	heal();
+	deliver_delayed();
+	publish(0, "cy");
+	publish(1, "dx");
+	assert_received("acd");
+}
+
+static void test_slow_publication_reaches_a_new_pattern(void **state)
+{
+	struct post slow;
+
+	start(3);
+	publish(0, "-y");
+	delay(NODE(0), ALL, WIRE_DHT_READ);
+	publish_start(&slow, 0, "ax");
+	subscribe_in_order();
+	WAIT_UNTIL(inbox.ready);
+	assert_false(slow.done);
+	heal();
+	deliver_delayed();
+	WAIT_UNTIL(slow.done);
+	publish(0, "by");
+	assert_received("ab");
+}
+
+/* The first notification of x shows that a message precedes it. */
+static void test_new_topic_waits_for_notifications(void **state)
+{
+	start(3);
+	subscribe_in_order();
+	WAIT_UNTIL(inbox.ready);
+	delay(NODE(0), ALL, WIRE_PUBSUB_NEWS);
+	publish(0, "ay");
+	publish(0, "bx");
+	publish(1, "cx");
+	pass(200 * ENV_MS);
+	heal();
+	deliver_delayed();
+	assert_received("abc");
 }
 
 static void test_gap_is_filled(void **state)
@@ -423,6 +541,11 @@ static void test_marked_names_are_refused(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		SCENARIO(test_only_the_network_reorders_notifications),
+		SCENARIO(test_new_pattern_waits_for_no_earlier_message),
+		SCENARIO(test_earlier_message_is_not_late_for_a_new_pattern),
+		SCENARIO(test_slow_publication_reaches_a_new_pattern),
+		SCENARIO(test_new_topic_waits_for_notifications),
 		SCENARIO(test_gap_is_filled),
 		SCENARIO(test_last_message_is_polled),
 		SCENARIO(test_late_notification_is_no_duplicate),

@@ -18,7 +18,7 @@ constexpr uint32_t ORIGIN_SLOTS = 1021;
 /**
  * struct origin - what has been delivered from a node
  * @id: the node that @serial belongs to
- * @serial: the highest of its notifications
+ * @serial: the highest of its notifications that were received
  * @latest: the highest commit time
  * @unannounced: the same of the messages without a notification
  */
@@ -43,27 +43,36 @@ static void origin_record(struct origin *o, const struct arrival *a)
 		o->unannounced = max_u64(o->unannounced, a->stamp);
 }
 
-static bool has_overtaken(const struct origin *o, const struct arrival *a, bool rerouted)
+static struct origin *origin_of(struct origins *all, uint32_t id)
 {
-	return (a->announced && !rerouted ? o->unannounced : o->latest) >= a->earliest;
+	return id ? &all->slot[id % ORIGIN_SLOTS] : &all->unknown;
+}
+
+/* Not at the delivery, because the inbox sorts by commit time, which keeps each connection's order. */
+bool notification_record(struct pubsub *p, uint32_t origin, uint64_t serial)
+{
+	struct origin *o = origin_of(p->origins, origin);
+
+	if (o->id == origin && serial < o->serial)
+		return true;
+	o->id = origin;
+	o->serial = serial;
+	return false;
 }
 
 bool arrival_record(struct pubsub *p, const struct arrival *a)
 {
 	struct origins *all = p->origins;
-	struct origin *o = a->origin ? &all->slot[a->origin % ORIGIN_SLOTS] : &all->unknown;
-	bool rerouted = a->serial && o->id == a->origin && a->serial < o->serial;
-	bool late = has_overtaken(a->origin ? o : &all->all, a, rerouted) ||
-		    has_overtaken(&all->unknown, a, false);
+	struct origin *o = origin_of(all, a->origin);
+	const struct origin *same = a->origin ? o : &all->all;
+	uint64_t delivered = a->announced ? max_u64(a->rerouted ? same->latest : same->unannounced,
+						    all->unknown.unannounced) :
+					    max_u64(same->latest, all->unknown.latest);
 
 	xassert(a->earliest <= a->stamp);
 	origin_record(o, a);
 	origin_record(&all->all, a);
-	if (a->serial && !rerouted) {
-		o->id = a->origin;
-		o->serial = a->serial;
-	}
-	return late;
+	return delivered >= a->earliest;
 }
 
 bool arrival_admit(struct pubsub_order *order, uint64_t topic, const struct arrival *a, bool late)

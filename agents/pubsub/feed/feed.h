@@ -250,20 +250,22 @@ void feed_deliver(struct pubsub *p, struct pubsub_feed *f, const struct wire_pub
 /**
  * struct arrival - how a message has reached this node
  * @announced: it is delivered in the place of its notification
+ * @rerouted: a later notification of its origin was received before that one
  * @origin: the node of its publisher; 0 if that is unknown
- * @serial: of its notification, or 0
  * @earliest: the commit time in its notification is at least this
  * @stamp: and at most this
  */
 struct arrival {
 	bool announced;
+	bool rerouted;
 	uint32_t origin;
-	uint64_t serial;
 	uint64_t earliest;
 	uint64_t stamp;
 };
 
 size_t origins_arena_size(void);
+/* Record the receipt of a notification. Return: struct arrival.rerouted. */
+bool notification_record(struct pubsub *p, uint32_t origin, uint64_t serial);
 /* Record a message. Return: true if it is late, because a later one of its sender may have come first. */
 bool arrival_record(struct pubsub *p, const struct arrival *a);
 /* Record it for a client; @topic is a hash. Return: false if the client may have got that later one. */

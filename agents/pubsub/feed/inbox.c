@@ -18,9 +18,10 @@
  * @stamp: commit time
  * @previous: time of the message before @batch; UINT64_MAX if it is from a poll
  * @origin: the node that has sent it first, or 0
- * @serial: its number there
+ * @rerouted: see struct arrival
  * @since_ns: when it arrived
  * @size: its memory
+ * @sought: the search for the first message that is due to patterns has been started
  * @fetched: the missing messages have been requested from the store
  * @mem: of @topic and @batch, if it is queued
  */
@@ -32,9 +33,10 @@ struct notice {
 	uint64_t stamp;
 	uint64_t previous;
 	uint32_t origin;
-	uint64_t serial;
+	bool rerouted;
 	uint64_t since_ns;
 	size_t size;
+	bool sought;
 	bool fetched;
 	uint8_t mem[];
 };
@@ -45,26 +47,40 @@ struct inbox {
 	struct env_timer timer;
 };
 
-/* A message on its way to the subscriptions. @topic is a hash, or 0 until one of them needs it. */
+/* A message on its way to the subscriptions. @topic is a hash; it and @late are valid once @recorded. */
 struct delivery {
 	struct pubsub_message m;
 	struct arrival arrival;
 	uint64_t topic;
 	bool late;
+	bool recorded;
 };
+
+/* Return: false if a subscription that needs the order across topics must not get the message. */
+static bool order_admit(struct pubsub *p, struct pubsub_sub *sub, struct delivery *d)
+{
+	/* Its publisher did not know of the pattern yet, and may have announced later messages. */
+	if (sub->pattern && !d->arrival.announced && d->m.time_us <= sub->feed->time)
+		return false;
+	if (!d->recorded) {
+		d->topic = pubsub_hash(p, d->m.topic);
+		d->late = arrival_record(p, &d->arrival);
+		d->recorded = true;
+	}
+	if (arrival_admit(sub->order, d->topic, &d->arrival, d->late))
+		return true;
+	p->count.overtaken++;
+	sub->lost(sub);
+	return false;
+}
 
 static void subs_deliver(struct pubsub *p, struct pubsub_feed *f, struct delivery *d)
 {
 	struct pubsub_sub *sub;
 
 	cds_list_for_each_entry(sub, &f->subs, node) {
-		if (sub->order && !d->topic)
-			d->topic = pubsub_hash(p, d->m.topic);
-		if (sub->order && !arrival_admit(sub->order, d->topic, &d->arrival, d->late)) {
-			p->count.overtaken++;
-			sub->lost(sub);
+		if (sub->order && !order_admit(p, sub, d))
 			continue;
-		}
 		p->count.delivered++;
 		sub->message(sub, &d->m);
 	}
@@ -74,7 +90,7 @@ static void subs_deliver(struct pubsub *p, struct pubsub_feed *f, struct deliver
 static void message_deliver(struct pubsub *p, struct pubsub_feed *f, struct pubsub_message m,
 			    struct arrival arrival)
 {
-	struct delivery d = { .m = m, .arrival = arrival, .late = arrival_record(p, &arrival) };
+	struct delivery d = { .m = m, .arrival = arrival };
 	bool patterns = pubsub_patterns_apply(m.topic);
 	struct pattern_walk walk = { 0 };
 
@@ -88,8 +104,8 @@ static void message_deliver(struct pubsub *p, struct pubsub_feed *f, struct pubs
 static struct arrival arrival_of(const struct notice *n)
 {
 	return (struct arrival){ .announced = true,
+				 .rerouted = n->rerouted,
 				 .origin = n->origin,
-				 .serial = n->serial,
 				 .earliest = n->stamp,
 				 .stamp = n->stamp };
 }
@@ -195,19 +211,21 @@ static void notice_abandon(struct pubsub *p, const struct notice *n, struct pubs
 static bool notice_wait(struct pubsub *p, struct notice *n, struct pubsub_feed *f)
 {
 	uint64_t waited_ns = env_now(p->home.env) - n->since_ns;
+	bool *requested = f->seeking ? &n->sought : &n->fetched;
 	bool gap = n->batch.first > f->next;
 
-	if (waited_ns >= INBOX_HOLD_NS || (n->fetched && !f->read) ||
+	if (waited_ns >= INBOX_HOLD_NS || (*requested && !f->read) ||
 	    p->inbox->bytes > p->cfg.memory / 8 || MUTANT(pubsub_topics_overtake))
 		return false;
 	if (gap && waited_ns < GAP_NS) {
 		env_timer_set(p->home.env, &p->inbox->timer, GAP_NS - waited_ns);
 		return true;
 	}
-	if (f->want < n->end)
+	/* The messages that a search finds are a gap, whose notifications may be in flight. */
+	if (!f->seeking && f->want < n->end)
 		f->want = n->end;
-	if (!n->fetched && feed_read(p, f)) {
-		n->fetched = true;
+	if (!*requested && feed_read(p, f)) {
+		*requested = true;
 		p->count.missed += gap;
 	}
 	env_timer_set(p->home.env, &p->inbox->timer, TICK_NS);
@@ -279,13 +297,27 @@ static void inbox_add(struct pubsub *p, const struct notice *n)
 	inbox_run(p);
 }
 
+/*
+ * Until a new pattern is confirmed, only some publishers know of it. If their notifications started
+ * a feed, the messages of the others would be gaps in it, for which all topics would wait.
+ */
+static bool is_premature(struct pubsub *p, const struct wire_pubsub_news *news)
+{
+	return !feed_find(p, news->topic, false) &&
+	       patterns_since(p, news->topic) >= max_u64(txn_now(p->home.txns), news->batch.time);
+}
+
 void inbox_recv(struct pubsub *p, const struct wire_pubsub_news *news)
 {
+	bool rerouted = notification_record(p, news->origin, news->serial);
+
+	if (is_premature(p, news))
+		return;
 	inbox_add(p, &(struct notice){ .topic = news->topic,
 				       .batch = news->batch,
 				       .previous = news->previous,
 				       .origin = news->origin,
-				       .serial = news->serial,
+				       .rerouted = rerouted,
 				       .end = news->batch.first + (news->batch.messages.n ?: 1),
 				       .stamp = news->stamp });
 }
