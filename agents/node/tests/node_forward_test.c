@@ -389,7 +389,7 @@ static void provided(struct directory_op *op)
 	*(bool *)op->ctx = false;
 }
 
-/* Each update expects the version of the node's last one. */
+/* Each update expects the version of the node's last one. Only one node could expect none. */
 static void provide(uint32_t node)
 {
 	static struct attr_set attrs;
@@ -404,7 +404,7 @@ static void provide(uint32_t node)
 				       .key = bytes_str("k"),
 				       .attrs = &attrs,
 				       .user = bytes_str(author),
-				       .conditional = true,
+				       .conditional = c->op.version,
 				       .if_version = c->op.version };
 	assert_int_equal(directory_start(c->directory, &c->op, NULL), 0);
 }
