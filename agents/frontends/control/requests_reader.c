@@ -68,7 +68,7 @@ static bool options_set(struct pubsub_read *read, struct wire_pubsub_cursor *cur
 {
 	struct create_request *r = read->ctx;
 
-	/* An administrator or a publisher may let the reader of another user hold. */
+	/* An administrator may let the reader of another user hold. */
 	cursor->blocks |= read->may_hold && !r->lossy;
 	cursor->lossy = r->lossy;
 	if (r->has_attempts)
