@@ -429,7 +429,7 @@ static bool apply_one(struct order_group *g)
 	g->applied.term = e->term;
 	g->applied.time = e->time;
 	g->o->stats.applied++;
-	keytab_reap(&g->keytab, e->time);
+	keytab_reap(&g->keytab, &e->keep, e->time);
 	applied_op(g, e, index, status);
 	return true;
 }

@@ -15,6 +15,8 @@
 #include <common/base/siphash.h>
 
 constexpr uint32_t CALLERS = UINT16_MAX + 1;
+/* Keys that one log entry moves from the tail to the head. */
+constexpr uint32_t REQUEUE_MAX = 8;
 /* Slots are numbered from 1. */
 constexpr uint32_t NO_SLOT = 0;
 
@@ -61,11 +63,11 @@ static uint32_t keys_per_page(const struct order_config *cfg)
 	return cfg->keytab.page_bytes / sizeof(struct key);
 }
 
-/* A table without its directories. The ring also has the expired keys that a snapshot needs. */
+/* A table without its directories. The ring also has the former keys that a snapshot needs. */
 static struct keytab layout(const struct order_config *cfg)
 {
 	const struct order_keytab_config *c = &cfg->keytab;
-	uint32_t page = c->page_bytes;
+	uint32_t page = c->page_bytes, slots = c->capacity + cfg->log_entries * (1 + REQUEUE_MAX);
 
 	if (!c->capacity)
 		return (struct keytab){ .cfg = cfg };
@@ -74,8 +76,7 @@ static struct keytab layout(const struct order_config *cfg)
 	xassert(cfg->chunk_bytes >= KEYTAB_SAVED_KEY + KEYTAB_SAVED_LEN + cfg->reply_max);
 	return (struct keytab){
 		.cfg = cfg,
-		.keys = { .n = (c->capacity + cfg->log_entries) / keys_per_page(cfg) + 3,
-			  .bytes = page },
+		.keys = { .n = slots / keys_per_page(cfg) + 3, .bytes = page },
 		.buckets = { .n = c->capacity / (page / sizeof(uint32_t)) + 1, .bytes = page },
 		.replies = { .n = c->reply_bytes / page + 2,
 			     .bytes = page + reply_size(cfg->reply_max) },
@@ -180,6 +181,11 @@ static uint32_t *keys_of(struct keytab *t, uint16_t caller)
 static bool expired(const struct key *k, uint64_t time_ns)
 {
 	return time_ns / ENV_SEC >= k->expires_s;
+}
+
+static uint32_t expiry(const struct order_keep *keep, uint64_t time_ns)
+{
+	return (uint32_t)min_u64(time_ns / ENV_SEC + 1 + keep->seconds, UINT32_MAX);
 }
 
 /* --- the index ------------------------------------------------------------------- */
@@ -389,13 +395,11 @@ static void push(struct keytab *t, struct key new, struct bytes reply)
 void keytab_add(struct keytab *t, uint64_t key, const struct orequest *r,
 		const struct order_keep *keep, uint64_t time_ns)
 {
-	uint64_t expires_s = time_ns / ENV_SEC + 1 + keep->seconds;
-
 	xassert(keep->seconds);
 	push(t,
 	     (struct key){ .key = key,
 			   .print = r->seq,
-			   .expires_s = (uint32_t)min_u64(expires_s, UINT32_MAX),
+			   .expires_s = expiry(keep, time_ns),
 			   .caller = keep->caller,
 			   .state = r->state },
 	     r->reply);
@@ -422,9 +426,27 @@ void keytab_undo(struct keytab *t, uint64_t key)
 	t->head--;
 }
 
-void keytab_reap(struct keytab *t, uint64_t time_ns)
+/* Move the oldest key to the head. A snapshot may still need the old slot, which loses the reply. */
+static void requeue(struct keytab *t)
 {
-	uint32_t per_page = keys_per_page(t->cfg);
+	struct key *old = key_at(t, t->tail), *new;
+	uint32_t slot = slot_of(t, t->head);
+
+	xassert(t->head - t->freed < (uint64_t)t->keys.n * keys_per_page(t->cfg));
+	chain_del(t, old);
+	new = key_in(t, slot);
+	*new = *old;
+	old->state = OSESSION_FORGOTTEN;
+	t->head++;
+	t->tail++;
+	chain_add(t, slot);
+	if (new->state == OSESSION_REPLIED)
+		reply_at(t, new->reply)->slot = slot;
+}
+
+void keytab_reap(struct keytab *t, const struct order_keep *keep, uint64_t time_ns)
+{
+	uint32_t per_page = keys_per_page(t->cfg), moves = keep->seconds ? REQUEUE_MAX : 0;
 	uint64_t needed;
 
 	if (!t->started)
@@ -436,6 +458,9 @@ void keytab_reap(struct keytab *t, uint64_t time_ns)
 		t->tail++;
 		t->stats->keys_expired++;
 	}
+	/* Once the lifetime is lowered, an earlier key would keep all later ones from being removed. */
+	while (moves-- && keytab_count(t) && key_at(t, t->tail)->expires_s > expiry(keep, time_ns))
+		requeue(t);
 	while (t->reply_tail < t->reply_head && reply_oldest(t)->slot == NO_SLOT)
 		reply_pop(t);
 	needed = t->save.owed ? min_u64(t->save.at, t->tail) : t->tail;

@@ -62,7 +62,7 @@ struct keytab_save {
 };
 
 /**
- * struct keytab - a queue of keys in log order, a hash index of it, and a queue of replies
+ * struct keytab - a queue of keys, a hash index of it, and a queue of replies
  * @cfg: limits and the allocator
  * @stats: counters
  * @keys: a ring of keys
@@ -133,8 +133,8 @@ void keytab_undo(struct keytab *t, uint64_t key);
 /* Store a reply if its request waits for one. The oldest replies make space for it. */
 void keytab_reply(struct keytab *t, uint64_t key, uint64_t print, struct bytes reply);
 
-/* Remove expired keys. Call it exactly once for each applied entry. */
-void keytab_reap(struct keytab *t, uint64_t time_ns);
+/* Remove expired keys. Call it exactly once for each applied entry, with that entry's @keep. */
+void keytab_reap(struct keytab *t, const struct order_keep *keep, uint64_t time_ns);
 
 /*
  * Snapshots. keytab_save() writes the next keys that the table had at keytab_save_begin() into the

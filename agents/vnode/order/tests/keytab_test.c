@@ -102,6 +102,32 @@ static void test_shorter_lifetime_applies_to_new_keys(void **state)
 	assert_true(executes(2, for_a_minute));
 }
 
+/* An administrator has lowered the lifetime. The snapshot is written while the first keys move. */
+static void test_lasting_keys_keep_no_expired_ones(void **state)
+{
+	const struct order_keep for_a_minute = { .seconds = 60, .limit = 30 };
+	uint32_t keys;
+
+	start_leading(1);
+	for (uint64_t key = 1; key <= 20; key++)
+		executes(key, for_a_day);
+	assert_int_equal(order_snapshot_begin(rig.g), ORDER_OK);
+	for (uint64_t key = 101; key <= 120; key++) {
+		skip_seconds(61);
+		assert_true(executes(key, for_a_minute));
+		keytab_check(&rig.g->keytab);
+	}
+	assert_int_equal(call_with(20, 1, for_a_minute), ORDER_OK);
+	order_snapshot_end(rig.g);
+	executes(200, (struct order_keep){});
+	pass(SOON_MS);
+	keys = info().keys;
+	reboot();
+	assert_int_equal(info().keys, keys);
+	for (uint64_t key = 1; key <= 20; key++)
+		assert_false(executes(key, for_a_minute));
+}
+
 static void test_only_a_caller_above_its_share_is_refused(void **state)
 {
 	struct order_keep busy = { DAY_S, .limit = 20, .caller = 1 }, other = busy;
@@ -206,7 +232,7 @@ static void test_rings_wrap_and_release_their_pages(void **state)
 		assert_true(keytab_admits(t, &keep, now));
 		keytab_add(t, ORDER_KEY | n, &working, &keep, now);
 		keytab_reply(t, ORDER_KEY | n, 1, reply_for(n));
-		keytab_reap(t, now);
+		keytab_reap(t, &keep, now);
 		assert_true(keytab_find(t, ORDER_KEY | n, now, &r));
 		assert_true(r.state == OSESSION_REPLIED && bytes_eq(r.reply, reply_for(n)));
 		assert_true(n <= 1000 || keytab_find(t, ORDER_KEY | (n - 1000), now, &r));
@@ -216,7 +242,7 @@ static void test_rings_wrap_and_release_their_pages(void **state)
 	}
 	full = t->bytes;
 	while (keytab_count(t))
-		keytab_reap(t, DAY_S * ENV_SEC);
+		keytab_reap(t, &keep, DAY_S * ENV_SEC);
 	keytab_check(t);
 	assert_true(full - t->bytes >= 1000 * 32);
 }
@@ -252,6 +278,7 @@ int main(void)
 		SCENARIO(test_key_outlasts_other_keys_and_restarts),
 		SCENARIO(test_expired_key_is_new),
 		SCENARIO(test_shorter_lifetime_applies_to_new_keys),
+		SCENARIO(test_lasting_keys_keep_no_expired_ones),
 		SCENARIO(test_only_a_caller_above_its_share_is_refused),
 		SCENARIO(test_earlier_keys_get_a_lifetime_once),
 		SCENARIO(test_deferred_entry_is_executed_once),
