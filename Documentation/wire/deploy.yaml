@@ -58,6 +58,7 @@ attribute-sets:
       - { name: name, type: string, min-len: 1, max-len: vn-name-max, required: true, doc: Its name. }
       - { name: time, type: u64, required: true, doc: "When it was deleted, in seconds since the epoch." }
       - { name: entry, type: nest, nested-attributes: deploy-entry, required: true, doc: Its last entry. }
+      - { name: claim, type: binary, max-len: 2048, doc: The last prog-claim of a program. }
 
   - name: deploy-tombstone
     doc: The value of an entry of kind vnode-ended. The entry is named by the group, in 16 hexadecimal digits.

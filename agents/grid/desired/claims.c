@@ -8,6 +8,7 @@
 #include <select/lang/usage.h>
 
 #include "placement.h"
+#include "sites.h"
 #include "vnode_spec.h"
 
 /* In the load of a machine, one CPU weighs about as much as 4 GiB. */
@@ -85,45 +86,93 @@ static bool has_member(const struct wire_deploy_entry *vnode, const struct xos_a
 	return false;
 }
 
-static bool placed_apart(const struct desired_state *s, const char *name, const char *where,
-			 const char *other)
+static bool placed_apart(const struct desired_state *s, const struct wire_deploy_entry *ours,
+			 const char *where, const char *other)
 {
-	struct wire_deploy_entry ours, theirs;
+	struct wire_deploy_entry theirs;
 	struct wire_deploy_member m;
 
 	if (!vnode_entry_find(s, other, &theirs) ||
 	    (where && (!*where || !theirs.where.len || bytes_eq(theirs.where, bytes_str(where)))))
 		return false;
-	if (!vnode_entry_find(s, name, &ours))
-		return true;
-	for (size_t pos = 0; wire_deploy_member_list_next(&ours.members, &pos, &m);) {
+	for (size_t pos = 0; ours && wire_deploy_member_list_next(&ours->members, &pos, &m);) {
 		if (has_member(&theirs, &m.addr))
 			return false;
 	}
 	return true;
 }
 
+/* Return: a program that has reserved @port and cannot share it, or NULL. @ours may be NULL. */
+static const char *port_holder(const struct desired_state *s, const struct wire_deploy_entry *ours,
+			       const char *where, uint16_t port)
+{
+	struct wire_prog_claim c;
+
+	desired_for_each(e, s, CLAIM_KIND) {
+		if (claim_find(s, e->name, &c) && claim_reserves(&c, port) &&
+		    !placed_apart(s, ours, where, e->name))
+			return e->name;
+	}
+	return NULL;
+}
+
 bool claim_conflicts(const struct desired_state *s, const char *name, const char *where,
 		     const struct wire_prog_spec *spec, char why[CLAIM_WHY_SIZE])
 {
 	struct wire_prog_port ports[WIRE_PROG_PORTS_MAX];
+	struct wire_deploy_entry ours;
+	bool placed = vnode_entry_find(s, name, &ours);
 	struct wire_prog_claim c;
 
 	for (uint32_t i = 0, n = spec_ports(spec, ports); i < n; i++) {
 		uint16_t port = ports[i].listen;
+		const char *holder;
 
 		if (!port || (claim_find(s, name, &c) && claim_reserves(&c, port)))
 			continue;
-		desired_for_each(e, s, CLAIM_KIND) {
-			if (!claim_find(s, e->name, &c) || !claim_reserves(&c, port) ||
-			    placed_apart(s, name, where, e->name))
-				continue;
-			snprintf(
-				why, CLAIM_WHY_SIZE,
-				"port %u is already in use by the program %.64s; give another with 'listen PORT', or 'listen off'",
-				port, e->name);
-			return true;
-		}
+		holder = port_holder(s, placed ? &ours : NULL, where, port);
+		if (!holder)
+			continue;
+		snprintf(
+			why, CLAIM_WHY_SIZE,
+			"port %u is already in use by the program %.64s; give another with 'listen PORT', or 'listen off'",
+			port, holder);
+		return true;
+	}
+	return false;
+}
+
+bool claim_taken(const struct desired_state *s, const struct wire_deploy_kept *deleted,
+		 char why[CLAIM_WHY_SIZE])
+{
+	char where[WIRE_DEPLOY_WHERE_MAX + 1];
+	struct site ours, theirs;
+	struct wire_prog_claim c;
+	uint32_t port;
+
+	if (!deleted->has_claim || wire_set_decode(&wire_prog_claim_set, deleted->claim, &c))
+		return false;
+	snprintf(where, sizeof(where), "%.*s", (int)deleted->entry.where.len,
+		 deleted->entry.where.data);
+	for (size_t pos = 0; wire_u32_list_next(&c.reserved, &pos, &port);) {
+		const char *holder = port_holder(s, &deleted->entry, where, (uint16_t)port);
+
+		if (!holder)
+			continue;
+		snprintf(
+			why, CLAIM_WHY_SIZE,
+			"its port %u is now in use by the program %.64s; change 'listen' there first",
+			port, holder);
+		return true;
+	}
+	while (site_of_program(deleted->name, &c.vip, &c.https, &ours)) {
+		if (!site_find(s, ours.name, &theirs) || !theirs.claimed)
+			continue;
+		snprintf(
+			why, CLAIM_WHY_SIZE,
+			"its host name %.100s is now in use by the program %.*s; change 'https' there first",
+			ours.name, (int)theirs.program.len, theirs.program.data);
+		return true;
 	}
 	return false;
 }

@@ -12,6 +12,7 @@
 
 struct placement_machine;
 struct usage;
+struct wire_deploy_kept;
 
 /* Return: false if there is no such program, or it has no claim yet. */
 bool claim_find(const struct desired_state *s, const char *name, struct wire_prog_claim *out);
@@ -29,6 +30,10 @@ bool claim_reserves(const struct wire_prog_claim *c, uint16_t port);
  */
 bool claim_conflicts(const struct desired_state *s, const char *name, const char *where,
 		     const struct wire_prog_spec *spec, char why[CLAIM_WHY_SIZE]);
+
+/* Has another program taken a published port or a host name of a deleted one? */
+bool claim_taken(const struct desired_state *s, const struct wire_deploy_kept *deleted,
+		 char why[CLAIM_WHY_SIZE]);
 
 /* If @c has limits, prefer the machines on which the least is claimed. Follow with placement_spread(). */
 void claims_rank(const struct desired_state *s, const struct wire_prog_claim *c,

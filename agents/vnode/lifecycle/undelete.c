@@ -194,11 +194,15 @@ static void claimed(void *ctx, int err, const char *why)
 static void find_data(void *ctx)
 {
 	struct undeletion *u = ctx;
+	const char *obstacle =
+		listing_undelete_obstacle(u->d->agent.desired, u->claim.listing.group);
 	bool found = false;
 
 	for (uint32_t i = 0; i < u->survey.n; i++)
 		found |= u->survey.peers[i].status.kept || u->survey.peers[i].status.group;
-	if (found) {
+	if (obstacle) {
+		undeletion_end(u, -EADDRINUSE, obstacle);
+	} else if (found) {
 		survey_stop(&u->survey);
 		u->claim.done = claimed;
 		u->claim.ctx = u;

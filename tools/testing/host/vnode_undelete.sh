@@ -82,4 +82,14 @@ holds "purge erases the others" vnode purge till
 holds "at once" wait_until 60 marks 0
 wait_until 60 lists ''
 run_fail_with 'no deleted virtual node' "then it is gone" vnode undelete till
+
+program() { vnode run "$1" stopped replicas 1 port 80 "${@:2}" -- true >/dev/null || bail "no program"; }
+wait_until 60 vnodeds_found 0 4
+program old listen 3000
+vnode delete old
+wait_until 60 lists old
+program new listen 3000
+run_fail_with 'port 3000 .* program new' "a program does not come back to a port that another has taken" vnode undelete old
+vnode delete new
+holds "until that is free" wait_until 60 vnode undelete old
 done_testing

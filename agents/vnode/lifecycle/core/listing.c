@@ -7,6 +7,7 @@
 #include <common/base/assert.h>
 #include <common/base/minmax.h>
 #include <common/base/mutant.h>
+#include <grid/desired/claims.h>
 #include <grid/desired/maintenance.h>
 
 static constexpr size_t ENTRY_SIZE = 2 * WIRE_DEPLOY_WHERE_MAX;
@@ -73,6 +74,16 @@ bool listing_find_deleted(const struct desired *d, uint64_t group, struct listin
 	while (wire_deploy_member_list_next(&m.kept.entry.members, &pos, &member))
 		out->members[out->n++].addr = member.addr;
 	return true;
+}
+
+const char *listing_undelete_obstacle(const struct desired *d, uint64_t group)
+{
+	static char why[CLAIM_WHY_SIZE];
+	struct wire_deploy_tombstone m;
+
+	if (!tombstone_find(d, group, &m) || !m.has_kept)
+		return NULL;
+	return claim_taken(desired_current(d), &m.kept, why) ? why : NULL;
 }
 
 bool listing_find(const struct desired *d, struct bytes name, struct listing *out)
@@ -161,6 +172,15 @@ struct ending {
 	const struct listing *kept;
 };
 
+static struct bytes claim_of(const struct desired_state *s, const struct listing *l)
+{
+	struct wire_prog_claim c;
+
+	if (!claim_find(s, l->name, &c) || c.group != l->group)
+		return bytes_of(NULL, 0);
+	return desired_find(s, CLAIM_KIND, l->name)->value;
+}
+
 static int encode_tombstone(const struct desired *d, struct ending end, struct buf *out)
 {
 	struct wire_deploy_tombstone m = { .origin = desired_current(d)->origin,
@@ -168,10 +188,15 @@ static int encode_tombstone(const struct desired *d, struct ending end, struct b
 					   .has_kept = end.kept };
 	struct wire_deploy_member members[WIRE_VN_MEMBERS_MAX];
 
-	if (end.kept)
+	if (end.kept) {
+		struct bytes claim = claim_of(desired_current(d), end.kept);
+
 		m.kept = (struct wire_deploy_kept){ .name = bytes_str(end.kept->name),
 						    .time = end.kept->deleted_s,
-						    .entry = entry_of(d, end.kept, members) };
+						    .entry = entry_of(d, end.kept, members),
+						    .claim = claim,
+						    .has_claim = claim.len };
+	}
 	return wire_set_encode(&wire_deploy_tombstone_set, &m, out);
 }
 
@@ -218,7 +243,7 @@ static int update(struct desired *d, struct desired_update *u, const struct list
 		  struct ending end, bool undrained)
 {
 	const struct desired_entry *surplus = end.group ? surplus_tombstone(d) : NULL;
-	uint8_t entry_memory[ENTRY_SIZE], tombstone_memory[ENTRY_SIZE + 256];
+	uint8_t entry_memory[ENTRY_SIZE], tombstone_memory[ENTRY_SIZE + CLAIM_SIZE_MAX + 256];
 	struct buf tombstone = buf_of(tombstone_memory, sizeof(tombstone_memory));
 	struct buf entry = buf_of(entry_memory, sizeof(entry_memory));
 	struct desired_change changes[4 + 2 * WIRE_VN_MEMBERS_MAX];
