@@ -32,7 +32,7 @@ programs:
 EOF
 run_fail_with "yaml:4: there is no secret 'db'" "a missing secret is named" ctl 0 apply site/grid.yaml
 ctl 1 secret set db <<<first-value >/dev/null
-for value in '${DB}' 'x://u:${DB:-a}@h' '/bin:$PATH'; do
+for value in '${DB}' 'x://u:${DB:-a}@h' '/bin:$PATH' '$db_password'; do
 	run_fail_with 'MODE refers to a variable.*secret.*\$\$' "the value $value is refused" edited apply "s|022|'$value'|"
 done
 run_fail_with 'absent: No such file' "so is a missing directory" edited apply s/initial/absent/

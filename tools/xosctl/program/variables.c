@@ -13,11 +13,14 @@
 #include "scratch.h"
 #include "xosctl.h"
 
-/* Return: the first "$" of the first reference, or NULL. The fields of a password hash are none. */
+/*
+ * Return: the first "$" of the first reference, or NULL. The fields of a password hash are none, so a
+ * name without braces is one only in capitals, or as the whole value.
+ */
 static const char *find(const char *value, const char *from)
 {
-	static const char pattern[] =
-		"(\\$+\\{[A-Za-z_][^}]*\\})|(^|[^[:alnum:]$])(\\$+[A-Z_][A-Z0-9_]+)($|[^[:alnum:]_$])";
+	static const char pattern[] = "(\\$+\\{[A-Za-z_][^}]*\\}|^\\$+[A-Za-z_][A-Za-z0-9_]*$)|"
+				      "(^|[^[:alnum:]$])(\\$+[A-Z_][A-Z0-9_]+)($|[^[:alnum:]_$])";
 	regmatch_t m[4];
 	regex_t re;
 	int err;
