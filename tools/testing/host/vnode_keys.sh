@@ -69,6 +69,6 @@ is "$(read_all till get)" "1100 29" "each request was executed once"
 
 backup() { ctl "$(await_leader till)" -w 60000 vnode backup till "$d/till.backup"; }
 run_ok "the service is backed up" wait_until 60 backup
-run_ok "and restored" ctl 1 -y -w 60000 vnode restore till "$d/till.backup" replace
+run_ok "and restored" ctl 1 -y -w 60000 vnode restore till "$d/till.backup" replace partial
 is "$(call 1 till refund add 1000)" "1100 2" "a key survives that too"
 done_testing
