@@ -117,7 +117,7 @@ int request_dir_start(struct request *req, struct directory_op *op, char text[CO
 	if (err == -EINVAL)
 		query_error_format(&why, text, CONTROL_TEXT_MAX);
 	else if (err)
-		strcpy(text, "the directory has too many operations in flight");
+		snprintf(text, CONTROL_TEXT_MAX, "the directory has too many operations in flight");
 	return err;
 }
 
@@ -139,9 +139,10 @@ static void changed(struct directory_op *op)
 	const char *text = request_dir_text(op->status);
 
 	if (op->status == -EROFS) {
-		request_end(
-			&r->req, -EACCES,
-			"this user has no permission 'write' (xosctl acl), and the namespace does not list it as a writer");
+		text = "this user has no permission 'write' (xosctl acl), and the namespace does not list it as a writer";
+		if (bytes_eq(op->space, bytes_str(DIR_NODES)))
+			text = "the namespace does not list this user as a writer; an administrator can run 'xosctl dir namespace set nodes writers USER'";
+		request_end(&r->req, -EACCES, text);
 		return;
 	}
 	if (!op->status)
@@ -199,12 +200,21 @@ static bool names_machine(const struct requests *all, const struct wire_dctl_upd
 	return false;
 }
 
-static bool is_read_only(const struct request *req)
+/*
+ * Must the namespace list this user as a writer? No administrator has chosen to open the built-in
+ * namespace, and its records change what every user's queries find, so it takes all keys.
+ */
+static bool must_be_listed(const struct request *req, struct bytes space)
 {
 	const struct xos_user *u = control_client_user(req->client);
+	const struct acl *acl = req->all->acl;
 
-	return !u->admin && !user_is_local(u) &&
-	       (!req->all->acl || acl_read_only(req->all->acl, u->name));
+	if (u->admin || user_is_local(u))
+		return false;
+	if (!acl || acl_read_only(acl, u->name))
+		return true;
+	return bytes_eq(space, bytes_str(DIR_NODES)) &&
+	       !acl_allows(acl, u->name, ACL_WRITE, bytes_str(""));
 }
 
 /* @m borrows from the request's copy of the message. */
@@ -237,7 +247,7 @@ static void update(struct dir_request *r, const struct wire_dctl_update *m)
 		request_end(&r->req, -EPERM, request_dir_text(-EPERM));
 		return;
 	}
-	r->op.read_only = is_read_only(&r->req);
+	r->op.read_only = must_be_listed(&r->req, m->space);
 	r->op.kind = m->withdraw ? DIRECTORY_WITHDRAW : DIRECTORY_PROVIDE;
 	r->op.done = changed;
 	r->op.space = m->space;
