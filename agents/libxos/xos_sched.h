@@ -236,7 +236,7 @@ int xos_topic_list(struct xos *x, xos_topic_fn topic, void *ctx);
  *
  * The removal of a long topic continues after the call. Later messages are kept.
  *
- * Return: 0 or a negative errno.
+ * Return: 0; -EACCES a holding reader of another user awaits a message; or another negative errno.
  */
 int xos_topic_delete(struct xos *x, const char *topic);
 

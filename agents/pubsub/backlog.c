@@ -38,6 +38,7 @@ static void holder_add(struct trimmer *t, struct bytes name, const struct wire_p
 {
 	uint64_t now = txn_now(t->p->home.txns), oldest = c->next, due = c->next, pending = 0;
 	struct pending_walk walk = { 0 };
+	const struct pubsub_user user = { .name = name_bytes(&t->user), .shares = !t->user.len };
 	struct readers *r = &t->readers;
 	struct group_pending m;
 
@@ -52,6 +53,8 @@ static void holder_add(struct trimmer *t, struct bytes name, const struct wire_p
 	r->next = min_u64(r->next, c->next);
 	r->pending = max_u64(r->pending, pending);
 	slowest_add(&r->oldest, oldest, name);
+	if (!pubsub_may_use(&user, c->owner))
+		r->foreign = min_u64(r->foreign, oldest);
 	if (pubsub_long_ago(t->p, written_us))
 		slowest_add(&r->idle, due, name);
 	if (c->dead_letters)
@@ -116,6 +119,7 @@ void readers_read(struct trimmer *t)
 	}
 	t->readers = (struct readers){ .generation = t->head.readers,
 				       .next = UINT64_MAX,
+				       .foreign = UINT64_MAX,
 				       .oldest.number = UINT64_MAX,
 				       .idle.number = UINT64_MAX,
 				       .dead_letters.number = UINT64_MAX };

@@ -229,6 +229,7 @@ struct slowest {
  * @generation: struct wire_pubsub_topic.readers before they were read
  * @known: they have been read
  * @next: the first message that one of them has never received, or UINT64_MAX
+ * @foreign: the oldest message that one awaits whose owner is not the trimmer's user, or UINT64_MAX
  * @pending: the most pending messages of one group, without those in pinned batches
  * @oldest: by the oldest message that it awaits
  * @idle: of those that have not been written for long, by the oldest message that is due to it
@@ -239,6 +240,7 @@ struct readers {
 	uint32_t generation;
 	bool known;
 	uint64_t next;
+	uint64_t foreign;
 	uint64_t pending;
 	struct slowest oldest;
 	struct slowest idle;
@@ -285,6 +287,7 @@ struct pinned_pass {
  * @all: the topic is being deleted
  * @before: (@all) number of the first message that came after that began; 0 until it is known
  * @removal: (@all) who still waits for a reply
+ * @user: (@all) see struct pubsub_user_removal; empty for an administrator
  * @topic: which
  * @get: reads keys
  * @key: first key of @get; of batches, both keys
@@ -310,6 +313,7 @@ struct trimmer {
 	bool all;
 	uint64_t before;
 	struct pubsub_removal *removal;
+	struct name user;
 	struct name topic;
 	struct queued_op get;
 	uint8_t key[DHT_KEY_MAX + PUBSUB_KEY_MAX];

@@ -236,6 +236,12 @@ static bool deletion_withdrawn(const struct trimmer *t)
 	return !t->removal && t->head.first < t->before && !t->head.has_deleted;
 }
 
+/* Would the deletion remove a message that a holding reader of another user awaits? */
+static bool deletion_refused(const struct trimmer *t)
+{
+	return !topic_is_empty(&t->head) && t->readers.foreign < (t->before ?: t->head.next);
+}
+
 /* The item records a deletion until its last message is gone, so that any trimmer continues it. */
 static void deletion_adopt(struct trimmer *t)
 {
@@ -263,6 +269,10 @@ static void trim_got(struct change *c, int status, struct bytes value)
 	/* A reader has been created since the others were read, and may await these batches. */
 	if (t->head.readers != t->readers.generation) {
 		change_give_up(c, -ESTALE);
+		return;
+	}
+	if (deletion_refused(t)) {
+		change_give_up(c, PUBSUB_FOREIGN);
 		return;
 	}
 	if (t->pinned.active) {
@@ -413,7 +423,7 @@ static void head_read(struct dht_op *op)
 
 /* @turn has been granted, so a trimmer is free. */
 static void trim_start(struct pubsub *p, struct budget_claim *turn, struct bytes topic,
-		       struct pubsub_removal *removal)
+		       struct pubsub_removal *removal, struct bytes user)
 {
 	struct dht_op op = { .done = head_read, .kind = DHT_GET };
 	struct trimmer *t = p->trimmer;
@@ -432,6 +442,8 @@ static void trim_start(struct pubsub *p, struct budget_claim *turn, struct bytes
 	};
 	budget_move(&t->turn, turn);
 	name_set(&t->topic, topic);
+	if (user.len)
+		name_set(&t->user, user);
 	op.ctx = t;
 	op.key = pubsub_key(t->key, TOPIC_HEAD, topic, bytes_of(NULL, 0));
 	queued_op_start(p, &t->get, &op);
@@ -452,7 +464,7 @@ bool topic_trim(struct pubsub *p, struct bytes topic)
 	if (!budget_available(&p->trimmers, 1))
 		return false;
 	budget_take(&p->trimmers, &turn, 1);
-	trim_start(p, &turn, topic, NULL);
+	trim_start(p, &turn, topic, NULL, bytes_of(NULL, 0));
 	return true;
 }
 
@@ -460,20 +472,38 @@ static void removal_start(void *ctx)
 {
 	struct pubsub_removal *r = ctx;
 
-	trim_start(r->p, &r->turn, r->topic, r);
+	trim_start(r->p, &r->turn, r->topic, r, bytes_of(NULL, 0));
 }
 
-int pubsub_delete(struct pubsub *p, struct pubsub_removal *r)
+static void user_removal_start(void *ctx)
+{
+	struct pubsub_user_removal *r = ctx;
+
+	trim_start(r->removal.p, &r->removal.turn, r->removal.topic, &r->removal, r->user);
+}
+
+static int removal_queue(struct pubsub *p, struct pubsub_removal *r, void (*start)(void *ctx),
+			 void *ctx)
 {
 	if (!r->topic.len)
 		return -EINVAL;
 	if (r->topic.len > PUBSUB_TOPIC_MAX)
 		return -EMSGSIZE;
 	r->p = p;
-	r->turn = (struct budget_claim){ .granted = removal_start, .ctx = r };
+	r->turn = (struct budget_claim){ .granted = start, .ctx = ctx };
 	if (budget_take(&p->trimmers, &r->turn, 1))
-		removal_start(r);
+		start(ctx);
 	return 0;
+}
+
+int pubsub_delete(struct pubsub *p, struct pubsub_removal *r)
+{
+	return removal_queue(p, r, removal_start, r);
+}
+
+int pubsub_delete_as(struct pubsub *p, struct pubsub_user_removal *r)
+{
+	return removal_queue(p, &r->removal, user_removal_start, r);
 }
 
 void pubsub_delete_stop(struct pubsub *p, struct pubsub_removal *r)

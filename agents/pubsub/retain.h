@@ -13,6 +13,20 @@ static inline uint64_t topic_oldest(const struct wire_pubsub_topic *head)
 	return max_u64(head->first, min_u64(head->deleted, head->next));
 }
 
+/**
+ * struct pubsub_user_removal - the deletion of a topic by a user who is no administrator
+ * @removal: as for pubsub_delete() and pubsub_delete_stop(). It ends with PUBSUB_FOREIGN
+ *	if a holding reader of another owner awaits a message
+ * @user: not empty; borrowed until @removal is done
+ */
+struct pubsub_user_removal {
+	struct pubsub_removal removal;
+	struct bytes user;
+};
+
+/* Return: as pubsub_delete(). */
+int pubsub_delete_as(struct pubsub *p, struct pubsub_user_removal *r);
+
 /* Take the limits of retention from @cfg; with @keep_all there are none. */
 void pubsub_retention_set(struct pubsub *p, const struct pubsub_config *cfg, bool keep_all);
 

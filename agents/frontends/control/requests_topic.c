@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include <pubsub/pubsub.h>
+#include <pubsub/retain.h>
 #include <common/wire/generated/pubsub.h>
 
 /* Topics read at once. */
@@ -17,7 +18,7 @@
  * struct topic_request - one of the requests
  * @req: request
  * @post: publish
- * @removal: delete
+ * @deletion: delete
  * @op: list: reads topics
  * @from: list: key that @op begins with
  * @to: list: and the one behind the last
@@ -26,7 +27,7 @@
 struct topic_request {
 	struct request req;
 	struct pubsub_post post;
-	struct pubsub_removal removal;
+	struct pubsub_user_removal deletion;
 	struct dht_op op;
 	uint8_t from[DHT_KEY_MAX];
 	uint8_t to[PUBSUB_KEY_MAX];
@@ -39,7 +40,7 @@ static void cancel_topic(struct request *req)
 	struct pubsub *p = node_pubsub(req->all->node);
 
 	pubsub_publish_stop(p, &t->post);
-	pubsub_delete_stop(p, &t->removal);
+	pubsub_delete_stop(p, &t->deletion.removal);
 	if (t->op.state)
 		dht_op_stop(node_dht(req->all->node), &t->op);
 }
@@ -232,11 +233,17 @@ void handle_topic_list(struct requests *all, struct control_client *client, stru
 
 static void deleted(struct pubsub_removal *r, int status)
 {
-	request_end(r->ctx, status, request_txn_text(status));
+	const char *text = request_txn_text(status);
+
+	if (status == PUBSUB_FOREIGN)
+		text = "a group or subscriber of another user awaits messages of this topic; wait until it has acknowledged them, or ask its owner or an administrator";
+	request_end(r->ctx, status, text);
 }
 
 void handle_topic_delete(struct requests *all, struct control_client *client, struct bytes msg)
 {
+	const struct xos_user *user = control_client_user(client);
+	struct pubsub *p = node_pubsub(all->node);
 	struct wire_ctl_topic_delete m;
 	struct topic_request *t;
 	int err;
@@ -248,8 +255,12 @@ void handle_topic_delete(struct requests *all, struct control_client *client, st
 	t = topic_start(all, client, m.seq, msg);
 	if (!t || wire_ctl_topic_delete_decode(bytes_of(t->msg, msg.len), &m))
 		return;
-	t->removal = (struct pubsub_removal){ .done = deleted, .ctx = t, .topic = m.topic };
-	err = pubsub_delete(node_pubsub(all->node), &t->removal);
+	t->deletion = (struct pubsub_user_removal){
+		.removal = { .done = deleted, .ctx = t, .topic = m.topic },
+		.user = bytes_str(user->name),
+	};
+	err = user->admin ? pubsub_delete(p, &t->deletion.removal) :
+			    pubsub_delete_as(p, &t->deletion);
 	if (err)
 		refuse(t, err);
 }

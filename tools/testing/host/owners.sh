@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 46
+plan 52
 
 grid_built
 
@@ -70,6 +70,9 @@ done
 replicated() { post 200 alice directory/provide "$(record kad offer)" && grep -q '"holders":2' "$XOS_TMP/reply"; }
 wait_until 60 replicated || bail "node 1 does not hold the record"
 gets "unless the namespace lists it as a writer" 200 eve directory/provide "$(record invited new)"
+run_ok "writing some keys does not admit to the namespace nodes" post 403 bob directory/provide "$(record nodes mine)"
+wait_until 30 ctl 0 dir namespace set nodes writers bob
+gets "being its writer does" 200 bob directory/provide "$(record nodes mine)"
 gets "a machine's record cannot be replaced" 403 bob directory/provide "$(record nodes m0)"
 gets "or withdrawn" 403 bob directory/withdraw "$(record nodes m0)"
 gets "or forged at another node" 403 bob directory/provide "$(record nodes m2)"
@@ -106,6 +109,13 @@ gets "but not remove it" 403 bob groups/delete "{$group}"
 wait_until 30 ctl 0 acl add eve write group/t
 gets "a rule admits other consumers" 200 eve groups/fetch "{$group}"
 gets "the owner removes the group" 200 alice groups/delete "{$group}"
+must alice groups/create '{"topic": "q", "group": "g"}'
+must bob groups/create '{"topic": "q", "group": "glance", "lossy": true}'
+must bob topics/publish '{"topic": "q", "message": "m"}'
+gets "a user cannot delete the messages that another's group awaits" 403 bob topics/delete '{"topic": "q"}'
+is "$(ctl 0 -j topic groups q | jq '.[] | select(.group == "g") | .waiting')" 1 "and they stay"
+gets "the group's owner can, in spite of a lossy group" 200 alice topics/delete '{"topic": "q"}'
+gets "and so can others once nothing is awaited" 200 bob topics/delete '{"topic": "q"}'
 
 # --- rules ------------------------------------------------------------------------------------
 wait_until 30 ctl 0 backup "$XOS_TMP/backup" >/dev/null
