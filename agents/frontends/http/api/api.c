@@ -428,15 +428,23 @@ static int client_open(struct call *c)
 	return c->client ? 0 : -ENOMEM;
 }
 
-/* For a transaction, the header Idempotency-Key is another way to give its "id". */
+/*
+ * For a transaction, the header Idempotency-Key is another way to give its "id".
+ * No other operation recognises a repetition, so a client must not believe that it does.
+ */
 static int take_idempotency_key(struct call *c)
 {
 	const struct web_request *q = page_request(c->page);
 	struct wire_ctl_txn *m = c->request.m;
 	struct bytes key = q->field[WEB_KEY];
 
-	if (!q->has[WEB_KEY] || c->route->msg != &wire_ctl_txn_msg)
+	if (!q->has[WEB_KEY])
 		return 0;
+	if (c->route->msg != &wire_ctl_txn_msg)
+		return api_fail(
+			&c->request, -EINVAL,
+			"%s does not support the header Idempotency-Key; remove it, or use txn/run to write, publish or acknowledge once",
+			c->route->path);
 	key = web_unquoted(key);
 	if (!key.len || key.len > sizeof(c->id))
 		return api_fail(&c->request, -EINVAL,

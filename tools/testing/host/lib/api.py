@@ -97,6 +97,8 @@ def keys():
     assert c.raw("txn/run", json.dumps({"steps": steps}), keyed)[1]["repeated"]
     assert c.raw("txn/run", json.dumps({"steps": steps[1:]}), keyed)[0] == 422
     assert c.raw("txn/run", json.dumps({"steps": steps, "id": "other"}), keyed)[0] == 400
+    status, problem = c.raw("topics/publish", json.dumps({"topic": k, "message": "m"}), keyed)[:2]
+    assert status == 400 and "txn/run" in problem["detail"]
     read = done["results"][2]
     expect = [{"kind": "expect", "key": k + "text", "counter": read["counter"],
                "writer": read["writer"]}, {"kind": "write", "key": k + "text", "value": "new"}]
