@@ -443,8 +443,9 @@ int xos_dir_withdraw(struct xos *x, const char *space, const void *key, size_t k
  * @ctx: its argument
  * @answer: result; NULL for none
  *
- * Return: 0, also for a partial answer; what @record returned; -EINVAL a bad query or cursor;
- * -ENOENT fewer than "min" match; -ENODEV, -EACCES, -ENOBUFS, -EHOSTUNREACH, -ETIMEDOUT.
+ * Return: 0, also for a partial result that @answer reports; what @record returned; -EINVAL a bad
+ * query or cursor; -ENOENT fewer than "min" match; -EHOSTUNREACH, also for a partial result
+ * without @answer; -ENODEV, -EACCES, -ENOBUFS, -ETIMEDOUT.
  */
 int xos_dir_query(struct xos *x, const char *space, const char *query, const char *cursor,
 		  xos_dir_record_fn record, void *ctx, struct xos_dir_answer *answer);

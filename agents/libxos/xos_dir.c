@@ -121,6 +121,7 @@ struct read_op {
 	struct xos *x;
 	struct reader to;
 	bool watch;
+	bool partial;
 	int stopped;
 };
 
@@ -197,9 +198,10 @@ static int read_item(void *ctx, uint16_t type, struct bytes msg)
 		return take_progress(r, msg);
 	if (type != WIRE_DCTL_SUMMARY || wire_dctl_summary_decode(msg, &m))
 		return -EPROTO;
+	r->partial = bytes_eq(m.outcome, bytes_str("partial"));
 	if (!a)
 		return 0;
-	a->partial = bytes_eq(m.outcome, bytes_str("partial"));
+	a->partial = r->partial;
 	a->found = m.found;
 	copy_text(a->cursor, sizeof(a->cursor), m.cursor);
 	copy_text(a->warnings, sizeof(a->warnings), m.warnings);
@@ -228,7 +230,14 @@ static int read_verdict(const struct xos_op *op, int err)
 
 	if (r->watch && r->stopped)
 		unwatch(r->x, op->req.seq);
-	return r->stopped ? r->stopped : err;
+	if (r->stopped || err || !r->partial || r->to.answer)
+		return r->stopped ? r->stopped : err;
+	/* Without an answer, the status is all that the caller has. */
+	copy_text(
+		r->x->client.text, sizeof(r->x->client.text),
+		bytes_str(
+			"the result is partial, because some records could not be read; try again"));
+	return -EHOSTUNREACH;
 }
 
 static int read_begin(struct xos *x, struct reader to, bool watch, int unfit, const struct buf *b)

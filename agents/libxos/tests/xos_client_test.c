@@ -17,6 +17,7 @@
 
 #include <libxos/xos.h>
 #include <common/wire/generated/control.h>
+#include <common/wire/generated/dctl.h>
 #include <common/wire/generated/vctl.h>
 
 #define SHORT_MS 20
@@ -132,6 +133,34 @@ static void test_late_answer(void **state)
 	assert_int_equal(xos_get(a.x, "b", 1, value, &len), 0);
 	assert_int_equal(len, 5);
 	assert_memory_equal(value, "right", 5);
+	teardown(&a);
+}
+
+static void send_dir_result(const struct agent *a, uint32_t seq, const char *outcome)
+{
+	struct wire_dctl_summary m = { .seq = seq, .outcome = bytes_str(outcome) };
+	uint8_t mem[256];
+	struct buf b = buf_of(mem, sizeof(mem));
+
+	assert_int_equal(wire_dctl_summary_encode(&m, &b), 0);
+	assert_int_equal(send(a->fd, b.data, b.len, 0), b.len);
+	say_done(a, seq, 0);
+}
+
+static void test_partial_result_is_reported(void **state)
+{
+	struct xos_dir_answer answer;
+	struct agent a;
+
+	setup(&a, LONG_MS);
+	send_dir_result(&a, 1, "partial");
+	assert_int_equal(xos_dir_query(a.x, "s", "", NULL, NULL, NULL, &answer), 0);
+	assert_true(answer.partial);
+	send_dir_result(&a, 2, "partial");
+	assert_int_equal(xos_dir_get(a.x, "s", "k", 1, NULL, NULL, NULL), -EHOSTUNREACH);
+	assert_non_null(strstr(xos_error(a.x), "partial"));
+	send_dir_result(&a, 3, "limit-reached");
+	assert_int_equal(xos_dir_query(a.x, "s", "limit 1", NULL, NULL, NULL, NULL), 0);
 	teardown(&a);
 }
 
@@ -514,6 +543,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_late_answer),
+		cmocka_unit_test(test_partial_result_is_reported),
 		cmocka_unit_test(test_words),
 		cmocka_unit_test(test_any_order),
 		cmocka_unit_test(test_time_over),
