@@ -23,7 +23,7 @@ shows 'True 1' 'python3 client.py'
 given 'redis-server --bind 127.0.0.1 --port 6390 --requirepass old --daemonize yes'
 shows OK 'redis-cli -p 6390 -a old mset {1..36}'
 block_run 'xosctl import'
-given 'xosctl config set redis.listen 127.0.0.1'
+given 'xosctl acl add default write && xosctl config set redis.listen 127.0.0.1'
 block_run 'maxmemory'
 is "$got" OK "CONFIG SET is accepted"
 done_testing

@@ -121,7 +121,8 @@ report_since_0_2() { # version, node, name
 		SELECT 5
 		GET $n:string
 	EOF
-	reply ctl "$1" "$2" topic groups "$n"
+	# Before 0.4.0 no group held its messages.
+	reply ctl "$1" "$2" topic groups "$n" | if release_since 0.4.0; then cat; else sed 's/ lossy yes$//'; fi
 }
 
 write_set() { # version, node, name
