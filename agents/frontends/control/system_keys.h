@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The reserved keys (DHT_RESERVED) that belong in a backup. The others describe one particular
- * grid and mean nothing in another: which nodes have subscribers, used join tokens, and the
- * outcomes of idempotency ids.
+ * grid and mean nothing in another: which nodes have subscribers, and used join tokens.
  */
 #ifndef _XOS_CONTROL_SYSTEM_KEYS_H
 #define _XOS_CONTROL_SYSTEM_KEYS_H
@@ -10,6 +9,7 @@
 #include <directory/spaces.h>
 #include <grid/hub/sync.h>
 #include <kv/acl/acl.h>
+#include <kv/api/outcome.h>
 #include <kv/api/receipt.h>
 #include <pubsub/migrate/layout1.h>
 
@@ -33,7 +33,7 @@ static inline bool key_in_backup(struct bytes key, bool admin)
 		return admin;
 	return !dht_key_reserved(key) || bytes_eq(key, bytes_of(ACL_KEY, ACL_KEY_LEN)) ||
 	       bytes_eq(key, bytes_of(DIR_SPACES_KEY, DIR_SPACES_KEY_LEN)) ||
-	       system_key_of_topic(key);
+	       system_key_of_topic(key) || dht_key_outcome(key);
 }
 
 #endif

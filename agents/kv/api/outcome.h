@@ -10,7 +10,6 @@
 
 /* Followed by an ID: its outcome. */
 #define TXN_OWN_ID     DHT_RESERVED "txn/"
-#define TXN_OWN_ID_END DHT_RESERVED "txn0"
 /* Followed by struct txn_options.id_user: how many outcomes that user has. */
 #define TXN_ID_USAGE   DHT_RESERVED "txn-use/"
 /* The time after which no outcome has been deleted. */

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 69
+plan 75
 
 grid_built
 d=$XOS_TMP
@@ -53,6 +53,36 @@ run_ok "replace overwrites collections and other types" ctl 0 restore "$d/prefix
 is "$(objects) $(redis 0 exists u:new)" "$before 0" "exactly"
 run_ok "a prefix of a full backup restores" ctl 0 restore "$d/changed" prefix u: replace
 is "$(objects) $(redis 0 hlen other)" "$changed 2" "whole objects too, and nothing else"
+
+# --- databases, flushes and idempotency IDs ---------------------------------------------------
+printf '%s\n' 'select 15' 'set d:k saved' 'hset d:h f v' 'set outside saved' | redis 0 >"$d/out"
+ctl 0 backup "$d/databases" prefix d: >"$d/out"
+redis 0 -n 15 del d:h >"$d/out"
+redis 0 -n 15 mset d:k changed d:new v outside changed >"$d/out"
+run_fail_with 'there are keys already' "a restore of a prefix checks every database" ctl 0 restore "$d/databases"
+ctl 0 restore "$d/databases" replace >"$d/out" 2>&1
+is "$(printf '%s\n' 'select 15' 'mget d:k d:new outside' 'hget d:h f' 'flushdb' | redis 0 | xargs)" "OK saved changed v OK" \
+	"a prefix covers every database"
+
+{
+	echo 'hset f:z a 1 b 2'
+	seq -f 'f:%g v' 20000 | xargs -n 400 echo mset
+	printf '%s\n' 'flushdb async' 'set f:later v'
+} | redis 0 -n 2 >"$d/out"
+ctl 0 backup "$d/unpaid" >"$d/out" 2>&1 &
+is "$(ctl 0 -j backup "$d/flushed" prefix f: | jq .items)" 1 "a backup of a prefix omits the keys of an asynchronous flush"
+wait $!
+pay() { ctl 0 txn run id "$1" - <<<'add account 5' | tail -n 1 | cut -f 1; }
+pay first >"$d/out"
+ctl 0 backup "$d/paid" >"$d/out" 2>&1
+pay second >"$d/out"
+ctl 0 restore "$d/unpaid" replace >"$d/out" 2>&1
+is "$(redis 0 -n 2 dbsize)" 1 "so does a full one"
+is "$(pay second) $(ctl 0 key get account)" "committed 5" "a transaction that a restore has undone runs again"
+ctl 0 restore "$d/paid" replace >"$d/out" 2>&1
+is "$(pay first) $(ctl 0 key get account)" "committed before 5" "one that a restore has brought back does not"
+redis 0 -n 2 flushdb >"$d/out"
+redis 0 del account >"$d/out"
 
 # --- an interrupted restore -------------------------------------------------------------------
 redis 0 rpush u:big extra >"$d/out"

@@ -172,7 +172,13 @@ x dir namespace add jobs backend ring index n
 x dir namespace add books readers audit writers auditor,audit,@7
 x user add cut read a >out
 x dir namespace add drafts readers cut,@7
+x user add reused write old: call old >out
+x dir namespace add former readers reused,@7
+x dir namespace add present readers @7
 x backup rekeyed >out 2>&1
+x user del reused >out
+x user add reused read new: >out
+x dir namespace set present readers @7,reused
 x vo revoke cut >out
 x dir namespace set drafts readers @7
 x user del audit >out
@@ -204,6 +210,9 @@ matches "$(x dir namespace)" "$closed" "also in namespaces"
 matches "$(x dir namespace | grep drafts)" 'readers @7' "even if the deletion was interrupted"
 is "$(x user show late | grep -c call) $(grep -c 'change user late' out)" "0 1" "a later user loses 'call'"
 is "$(x history last 1 | grep -cE 'user audit|permissions late')" 0 "and records only what it changes"
+is "$(x user show reused | grep -c old) $(x acl show reused | xargs) $(grep -c 'user reused keeps' out)" "0 reused read new: 1" \
+	"a new user with the name of a deleted one keeps its own permissions"
+is "$(x dir namespace | grep reused | cut -d' ' -f1)" present "and its own namespaces"
 matches "$(<out)" 'needs the previous key' "it warns if the restored schedule's key does not open the authority"
 latest=$(HOME=$PWD xosctl -r "$g/1/run" -j backup run now 2>out | jq -r .path)
 run_fail_with 'authority needs another key' "so does the verification" x backup verify "$latest" identity key

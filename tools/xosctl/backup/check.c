@@ -144,7 +144,7 @@ static void check_keys(struct backup_index *ix, const struct backup_range *range
 		if (!collection_decode(key, item.value, &v))
 			continue;
 		index_add_id(ix, IDS_IN_BACKUP, &v.id);
-		if (!range_has(range, key))
+		if (!index_selects(ix, range, key))
 			continue;
 		found = check_collection(ix, &v);
 		if (!found.whole && incomplete(report))
@@ -241,12 +241,15 @@ void backup_check(struct backup_index *ix, const struct backup_range *range, boo
 {
 	*report = (struct backup_report){ 0 };
 	for (uint32_t i = 0; !*ix->status && i < ix->header.gaps_n; i++) {
-		struct backup_range gap = ix->header.gaps[i];
+		for (uint8_t db = 0; db < index_databases(ix); db++) {
+			struct backup_range gap;
 
-		if (!range_intersect(&gap, range))
-			continue;
-		report->gaps++;
-		name_gap(ix, &gap);
+			if (!range_in_database(&gap, range, db) ||
+			    !range_intersect(&gap, &ix->header.gaps[i]))
+				continue;
+			report->gaps++;
+			name_gap(ix, &gap);
+		}
 	}
 	check_keys(ix, range, report);
 	if (system && ix->header.system)

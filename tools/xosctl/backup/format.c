@@ -17,6 +17,9 @@
 #define FIXED_LEN    20
 #define FLAG_SYSTEM  0x1U
 #define FLAG_PARTIAL 0x2U
+#define FLAG_DATABASES 0x4U
+#define FLAG_OUTCOMES  0x8U
+#define FLAGS_KNOWN    (FLAG_SYSTEM | FLAG_PARTIAL | FLAG_DATABASES | FLAG_OUTCOMES)
 
 int format_write_range(struct backup_file *f, const struct backup_range *r)
 {
@@ -42,7 +45,8 @@ int format_write_header(struct backup_file *f, const struct backup_header *h)
 
 	be32_store(fixed + AT_VERSION, BACKUP_VERSION);
 	be32_store(fixed + AT_FLAGS,
-		   (h->system ? FLAG_SYSTEM : 0) | (h->partial ? FLAG_PARTIAL : 0));
+		   (h->system ? FLAG_SYSTEM : 0) | (h->partial ? FLAG_PARTIAL : 0) |
+			   (h->databases ? FLAG_DATABASES : 0) | (h->outcomes ? FLAG_OUTCOMES : 0));
 	be32_store(fixed + AT_GAPS, h->gaps_n);
 	err = backup_put(f, bytes_of(fixed, sizeof(fixed)));
 	if (!err)
@@ -85,8 +89,10 @@ static int decode_fixed(struct bytes data, struct backup_header *h)
 	flags = be32_load(fixed + AT_FLAGS);
 	h->system = flags & FLAG_SYSTEM;
 	h->partial = flags & FLAG_PARTIAL;
+	h->databases = flags & FLAG_DATABASES;
+	h->outcomes = flags & FLAG_OUTCOMES;
 	h->gaps_n = be32_load(fixed + AT_GAPS);
-	return flags & ~(FLAG_SYSTEM | FLAG_PARTIAL) || h->gaps_n > BACKUP_GAPS_MAX ? -EBADMSG : 0;
+	return flags & ~FLAGS_KNOWN || h->gaps_n > BACKUP_GAPS_MAX ? -EBADMSG : 0;
 }
 
 bool format_detect(FILE *f)

@@ -38,6 +38,8 @@
  * @version: of the format; set by format_read_header()
  * @system: the file contains permissions, namespaces and topics (system_keys.h)
  * @partial: the administrator accepted that it lacks data
+ * @databases: @range is a prefix, and the file has its keys in every Redis database
+ * @outcomes: the file has the outcomes of all idempotency IDs
  * @omits: why objects in a file of an earlier format are incomplete, or NULL
  * @range: the keys that it is of
  * @gaps_n: number of @gaps
@@ -47,6 +49,8 @@ struct backup_header {
 	uint32_t version;
 	bool system;
 	bool partial;
+	bool databases;
+	bool outcomes;
 	const char *omits;
 	struct backup_range range;
 	uint32_t gaps_n;

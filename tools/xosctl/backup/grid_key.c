@@ -69,7 +69,7 @@ static int take_level(void *upgraded, uint16_t type, struct bytes msg)
 	return 0;
 }
 
-static bool is_upgraded()
+bool grid_is_upgraded()
 {
 	bool upgraded = false;
 
@@ -78,7 +78,7 @@ static bool is_upgraded()
 
 static bool is_usable(const struct desired_entry *key)
 {
-	return key && !(has_flag(key, KEY_PROVISIONAL) && is_upgraded());
+	return key && !(has_flag(key, KEY_PROVISIONAL) && grid_is_upgraded());
 }
 
 /* If two machines do this at once, the grid keeps both keys. */
@@ -94,7 +94,7 @@ static int make_key(const struct desired_state *s)
 		return status;
 	value = scratch_alloc(AT_TEXT + key.len);
 	be64_store(value, max_u64((uint64_t)time(nullptr), made_at(grid_key_current(s)) + 1));
-	value[AT_FLAGS] = is_upgraded() ? 0 : KEY_PROVISIONAL;
+	value[AT_FLAGS] = grid_is_upgraded() ? 0 : KEY_PROVISIONAL;
 	memcpy(value + AT_TEXT, key.data, key.len);
 	c.name = recipient;
 	c.value = bytes_of(value, AT_TEXT + key.len);

@@ -25,6 +25,9 @@
 const struct desired_entry *grid_key_current(const struct desired_state *s);
 bool grid_key_exported(const struct desired_entry *key);
 
+/* Do all agents run release 0.5.0 or later? */
+bool grid_is_upgraded();
+
 /* Make a key, unless the grid's state @s has one that may still be used. */
 int grid_key_ensure(const struct desired_state *s);
 

@@ -5,6 +5,7 @@
 #include <sqlite3.h>
 #include <stdlib.h>
 
+#include <common/base/be.h>
 #include <common/base/crc32c.h>
 
 #include "migrate/format3.h"
@@ -20,13 +21,14 @@ struct large_value {
 
 static const char schema[] =
 	"PRAGMA journal_mode = OFF; PRAGMA cache_size = -32768; BEGIN;"
-	"CREATE TABLE item (key BLOB PRIMARY KEY, at, len, crc) WITHOUT ROWID;"
+	"CREATE TABLE item (key BLOB PRIMARY KEY, at, len, crc, version) WITHOUT ROWID;"
 	"CREATE TABLE id (id BLOB, kind, PRIMARY KEY (id, kind)) WITHOUT ROWID;";
 
 static const char *const queries[QUERIES] = {
-	[QUERY_PUT] = "INSERT OR REPLACE INTO item VALUES (?, ?, ?, ?)",
+	[QUERY_PUT] = "INSERT OR REPLACE INTO item VALUES (?, ?, ?, ?, ?)",
 	[QUERY_CLEAR] = "DELETE FROM item WHERE key >= ? AND key < ?",
-	[QUERY_SEEK] = "SELECT key, at, len, crc FROM item WHERE key >= ? ORDER BY key LIMIT 1",
+	[QUERY_SEEK] =
+		"SELECT key, at, len, crc, version FROM item WHERE key >= ? ORDER BY key LIMIT 1",
 	[QUERY_ADD_ID] = "INSERT OR IGNORE INTO id VALUES (?, ?)",
 	[QUERY_HAS_ID] = "SELECT 1 FROM id WHERE id = ? AND kind = ?",
 };
@@ -63,18 +65,75 @@ static bool run(struct backup_index *ix, sqlite3_stmt *q)
 	return res == SQLITE_ROW;
 }
 
+static void clear_range(struct backup_index *ix, const struct backup_range *r)
+{
+	sqlite3_stmt *q = query(ix, QUERY_CLEAR, backup_key_of(&r->from));
+	uint8_t after_all[WIRE_CTL_KEY_MAX + 1];
+
+	memset(after_all, 0xff, sizeof(after_all));
+	bind_bytes(q, 2,
+		   r->to.len ? backup_key_of(&r->to) : bytes_of(after_all, sizeof(after_all)));
+	run(ix, q);
+}
+
+static void clear_key(struct backup_index *ix, struct bytes key)
+{
+	struct backup_range r;
+
+	range_of_key(&r, key);
+	clear_range(ix, &r);
+}
+
+/* Omit the keys of a database up to the version @cutoff, with their elements and long names. */
+static void omit_flushed_keys(struct backup_index *ix, uint8_t db, uint64_t cutoff)
+{
+	struct backup_range keys, elements;
+	uint8_t buf[NAME_ITEM_LEN];
+	struct backup_item item;
+	struct redis_value v;
+
+	backup_key_set(&keys.from, db_start(db));
+	backup_key_set(&keys.to, db_end(db));
+	index_for_each(ix, &keys, item) {
+		struct bytes key = backup_key_of(&item.key), name = name_item_key(key, buf);
+
+		if (!item.version || item.version > cutoff || dht_key_reserved(key))
+			continue;
+		if (collection_decode(key, item.value, &v)) {
+			range_of_elements(&elements, &v.id);
+			clear_range(ix, &elements);
+		}
+		if (name.len)
+			clear_key(ix, name);
+		clear_key(ix, key);
+	}
+}
+
+/* The flush record has a cutoff for each database, or 0; see frontends/redis/keyspace/flush.h. */
+static void omit_flushed(struct backup_index *ix)
+{
+	struct backup_item record;
+
+	if (!index_get(ix, bytes_str(REDIS_FLUSH_KEY), &record))
+		return;
+	clear_key(ix, bytes_str(REDIS_FLUSH_KEY));
+	if (record.value.len != REDIS_DATABASES * sizeof(uint64_t))
+		return;
+	for (uint8_t db = 0; db < REDIS_DATABASES; db++) {
+		uint64_t cutoff = be64_load(record.value.data + db * sizeof(uint64_t));
+
+		if (cutoff)
+			omit_flushed_keys(ix, db, cutoff);
+	}
+}
+
 static bool load_part(struct backup_index *ix, struct bytes msg)
 {
-	uint8_t after_all[WIRE_CTL_KEY_MAX + 1];
 	struct backup_range r;
-	sqlite3_stmt *q;
 
 	if (!format_decode_range(msg, &r))
 		return false;
-	memset(after_all, 0xff, sizeof(after_all));
-	q = query(ix, QUERY_CLEAR, backup_key_of(&r.from));
-	bind_bytes(q, 2, r.to.len ? backup_key_of(&r.to) : bytes_of(after_all, sizeof(after_all)));
-	run(ix, q);
+	clear_range(ix, &r);
 	return true;
 }
 
@@ -89,6 +148,7 @@ static bool load_item(struct backup_index *ix, struct bytes msg, off_t at)
 	sqlite3_bind_int64(q, 2, m.value.len ? at + (m.value.data - msg.data) : 0);
 	sqlite3_bind_int(q, 3, (int)m.value.len);
 	sqlite3_bind_int64(q, 4, crc32c(0, m.value.data, m.value.len));
+	sqlite3_bind_int64(q, 5, (int64_t)m.version);
 	run(ix, q);
 	return true;
 }
@@ -161,6 +221,7 @@ void index_open(struct backup_index *ix, FILE *f)
 	err = load(ix);
 	if (err)
 		load_failed(ix, err);
+	omit_flushed(ix);
 }
 
 void index_close(struct backup_index *ix)
@@ -218,6 +279,7 @@ static bool seek(struct backup_index *ix, struct bytes from, const struct backup
 	backup_key_set(&item->key, key);
 	len = (size_t)sqlite3_column_int(q, 2);
 	item->value = (struct bytes){ .len = len };
+	item->version = (uint64_t)sqlite3_column_int64(q, 4);
 	if (!with_value)
 		return true;
 	if (value_read(ix, sqlite3_column_int64(q, 1), len, item) &&
@@ -254,6 +316,16 @@ bool index_get(struct backup_index *ix, struct bytes key, struct backup_item *it
 
 	range_of_key(&r, key);
 	return index_first(ix, &r, item);
+}
+
+bool index_selects(const struct backup_index *ix, const struct backup_range *r, struct bytes key)
+{
+	struct backup_range part;
+	struct bytes name;
+	uint8_t db;
+
+	return range_has(r, key) || (db_key_split(key, &db, &name) && db < index_databases(ix) &&
+				     range_in_database(&part, r, db) && range_has(&part, key));
 }
 
 static bool run_id(struct backup_index *ix, enum index_query which, enum id_set set,

@@ -2,7 +2,8 @@
 /*
  * Ordered access to the items of a backup file. Opening it checks every checksum and builds an
  * index of the keys in a temporary SQLite database; the values stay in the file. The index has
- * the items as the current format stores them, whatever the version of the file.
+ * the items as the current format stores them, whatever the version of the file. It omits the
+ * keys that an asynchronous flush had not yet deleted.
  */
 #ifndef _XOS_XOSCTL_BACKUP_INDEX_H
 #define _XOS_XOSCTL_BACKUP_INDEX_H
@@ -43,10 +44,20 @@ static inline bool index_is_inconsistent(const struct backup_index *ix)
 	return !ix->moment && ix->header.version >= 5;
 }
 
+/* The number of Redis databases that the file covers. Earlier releases saved a prefix only in the first. */
+static inline uint8_t index_databases(const struct backup_index *ix)
+{
+	return ix->header.databases || range_is_all(&ix->header.range) ? REDIS_DATABASES : 1;
+}
+
+/* Is @key in @r, in one of those databases? See range_in_database(). */
+bool index_selects(const struct backup_index *ix, const struct backup_range *r, struct bytes key);
+
 /* A copy of an item. @value points into @data, or into memory of the index if it is longer. */
 struct backup_item {
 	struct backup_key key;
 	struct bytes value;
+	uint64_t version;
 	uint8_t data[WIRE_CTL_VALUE_MAX];
 };
 

@@ -452,15 +452,22 @@ static void say_done(const struct job *job)
 static int read_all(struct reading *r, struct job *job)
 {
 	bool prefix = !range_is_all(&job->header.range);
-	struct backup_range rules;
-	int status;
+	struct backup_range range;
+	int status = EXIT_OK;
 
 	r->collect = prefix || !r->at;
-	status = read_range(r, &job->header.range, job->header.system);
-	/* With the rules, a restore of the prefix can warn if its grid has none. */
-	range_of_key(&rules, bytes_of(ACL_KEY, ACL_KEY_LEN));
+	for (uint8_t db = 0; db < REDIS_DATABASES && status == EXIT_OK; db++) {
+		if (range_in_database(&range, &job->header.range, db))
+			status = read_range(r, &range, job->header.system);
+	}
+	/* The index of the file needs the flush record to omit flushed keys. */
+	range_of_key(&range, bytes_str(REDIS_FLUSH_KEY));
 	if (status == EXIT_OK && prefix)
-		status = read_range(r, &rules, true);
+		status = read_range(r, &range, false);
+	/* With the rules, a restore of the prefix can warn if its grid has none. */
+	range_of_key(&range, bytes_of(ACL_KEY, ACL_KEY_LEN));
+	if (status == EXIT_OK && prefix)
+		status = read_range(r, &range, true);
 	job->changed = 1;
 	for (int i = 1; i < PASSES_MAX && status == EXIT_OK && job->changed; i++) {
 		if (prefix)
@@ -630,7 +637,10 @@ static int run_job(struct job *job)
 	bool unexported = false;
 
 	job->header.system = range_is_all(&job->header.range);
+	job->header.databases = !job->header.system;
 	status = status ?: check_restoring(job);
+	/* An agent of release 0.4.0 does not list the outcomes. */
+	job->header.outcomes = status == EXIT_OK && job->header.system && grid_is_upgraded();
 	if (status == EXIT_OK && job->header.system && local_reachable())
 		status = revoke_await_stored()	  ?:
 				 *job->recipients ? EXIT_OK :

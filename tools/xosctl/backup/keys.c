@@ -65,6 +65,21 @@ bool range_intersect(struct backup_range *r, const struct backup_range *other)
 	return range_has(r, backup_key_of(&r->from));
 }
 
+bool range_in_database(struct backup_range *out, const struct backup_range *r, uint8_t db)
+{
+	struct bytes prefix = backup_key_of(&r->from);
+	uint8_t buf[DHT_KEY_MAX];
+
+	*out = *r;
+	if (!db)
+		return true;
+	if (range_has(r, db_start(db)) || prefix.len > DB_KEY_MAX ||
+	    bytes_cmp(prefix, bytes_of(DB_PREFIX, DB_PREFIX_LEN)) >= 0)
+		return false;
+	range_of_prefix(out, db_bound(db, prefix, buf));
+	return true;
+}
+
 const char *range_text(const struct backup_range *r, char text[static RANGE_TEXT_MAX])
 {
 	char from[KEY_TEXT_MAX], to[KEY_TEXT_MAX];

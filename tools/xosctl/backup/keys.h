@@ -22,6 +22,11 @@ bool range_is_all(const struct backup_range *r);
 bool range_has(const struct backup_range *r, struct bytes key);
 /* Reduce @r to its intersection with @other. Return: false if that is empty. */
 bool range_intersect(struct backup_range *r, const struct backup_range *other);
+/*
+ * @r is the range of a prefix, or of all keys. Set @out to the stored keys with that prefix in the
+ * Redis database @db. Return: false if @r includes them already, or its prefix is that of stored keys.
+ */
+bool range_in_database(struct backup_range *out, const struct backup_range *r, uint8_t db);
 const char *range_text(const struct backup_range *r, char text[static RANGE_TEXT_MAX]);
 
 /* Is this the header of a Redis collection? If so, it is decoded into @v. */

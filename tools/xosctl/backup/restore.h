@@ -107,8 +107,19 @@ void restore_vnodes_check(struct restore *r);
 void restore_settings(struct restore *r);
 void restore_desired(struct restore *r);
 
-/* The users that were deleted, or half deleted, after the backup and stay so. */
-void restore_deleted_users(struct restore *r, struct name_list *deleted, struct name_list *half);
+/**
+ * struct changed_users - names that no longer belong to the users of the backup
+ * @deleted: deleted after the backup, and they stay so
+ * @half: the same, but the deletion may be unfinished
+ * @reused: they exist, but none of their credentials in the backup is valid
+ */
+struct changed_users {
+	struct name_list deleted;
+	struct name_list half;
+	struct name_list reused;
+};
+
+struct changed_users restore_changed_users(struct restore *r);
 void restore_keys(struct restore *r);
 void restore_topics(struct restore *r);
 void restore_outcomes(struct restore *r);

@@ -118,6 +118,20 @@ static bool stays_half_deleted(const struct desired_state *saved,
 	       !user_half_deleted(then, e->name) && !regains_credential(saved, current, e->name);
 }
 
+/* Permissions belong to credentials, so a new user with an old name keeps its own. */
+static bool is_reused(const struct desired_state *saved, const struct desired_state *current,
+		      const struct desired_entry *e)
+{
+	const struct user_view now = { current, NULL };
+	const struct desired_entry *then;
+
+	if (!e || !is_kind(e, DESIRED_USER) || user_deleted(e))
+		return false;
+	then = desired_find(saved, e->kind, e->name);
+	return then && !user_deleted(then) && !user_half_deleted(now, e->name) &&
+	       !regains_credential(saved, current, e->name);
+}
+
 static bool has_calls(const struct desired_entry *e)
 {
 	struct wire_identity_user user;
@@ -130,25 +144,29 @@ static bool has_desired(const struct restore *r)
 	return !r->status && r->report.desired && !r->new_grid;
 }
 
-void restore_deleted_users(struct restore *r, struct name_list *deleted, struct name_list *half)
+struct changed_users restore_changed_users(struct restore *r)
 {
 	struct desired_state *saved = has_desired(r) ? check_desired(&r->index) : NULL;
 	struct desired_state *current = NULL;
+	struct changed_users users = { 0 };
 
 	if (!saved)
-		return;
+		return users;
 	r->status = desired_read(&current);
 	if (r->status == EXIT_OK) {
 		desired_for_each(e, current, DESIRED_USER) {
 			if (!user_deleted(desired_find(saved, e->kind, e->name)) &&
 			    stays_deleted(saved, current, e))
-				*SCRATCH_PUSH(deleted) = scratch_printf("%s", e->name);
+				*SCRATCH_PUSH(&users.deleted) = scratch_printf("%s", e->name);
 			else if (stays_half_deleted(saved, current, e))
-				*SCRATCH_PUSH(half) = scratch_printf("%s", e->name);
+				*SCRATCH_PUSH(&users.half) = scratch_printf("%s", e->name);
+			else if (is_reused(saved, current, e))
+				*SCRATCH_PUSH(&users.reused) = scratch_printf("%s", e->name);
 		}
 	}
 	free(saved);
 	free(current);
+	return users;
 }
 
 static int write_changes(const struct desired_change *changes, uint32_t n, uint64_t *version)
@@ -222,6 +240,11 @@ static int merge(struct restore *r, const struct desired_state *saved,
 				r,
 				"user %s has no valid credentials, and does not get back what a deletion has removed; \"xosctl user del %s\" removes its other permissions",
 				e->name, e->name);
+		if (!r->secrets_only && is_reused(saved, current, e))
+			restore_notice(
+				r,
+				"user %s keeps its present permissions, because it has none of the credentials that the name had in the backup; \"xosctl user set\" changes them",
+				e->name);
 	}
 	/* Revocations first, in case the restore takes several updates and is interrupted. */
 	for (int revocations = 1; revocations >= 0; revocations--) {
@@ -231,6 +254,7 @@ static int merge(struct restore *r, const struct desired_state *saved,
 
 			if (is_kind(e, DESIRED_REVOKED) != revocations ||
 			    !is_restorable(saved, e) || is_spent_credential(current, e) ||
+			    is_reused(saved, current, now) ||
 			    !(acme_restores(saved, current, e) || should_merge(r, e, now)) ||
 			    revokes_member(r, members, current, e))
 				continue;

@@ -152,7 +152,7 @@ static bool stands_alone(struct restore *r, const struct backup_item *item)
 
 	switch (collection_part(key, item->value, &id)) {
 	case PART_NONE:
-		return !dht_key_reserved(key) && !bytes_eq(key, bytes_str(REDIS_FLUSH_KEY));
+		return !dht_key_reserved(key);
 	case PART_ELEMENT:
 		return !index_has_id(&r->index, IDS_IN_BACKUP, &id) &&
 		       !index_get(&r->index,
@@ -316,7 +316,7 @@ static void drop_unfinished(struct restore *r)
 	grid_scan_begin(&scan, &r->grid, &range, false);
 	while (grid_scan_next(&scan)) {
 		if (collection_part(scan.key, scan.value, &id) != PART_UNFINISHED ||
-		    !range_has(&r->want, scan.value))
+		    !index_selects(&r->index, &r->want, scan.value))
 			continue;
 		mark_garbage(&r->grid, &id, REDIS_HASH);
 		grid_delete(&r->grid, scan.key);
@@ -362,6 +362,10 @@ void restore_keys(struct restore *r)
 		merge_range(&m, &visible);
 	if (range_intersect(&hidden, &r->want))
 		merge_range(&m, &hidden);
+	for (uint8_t db = 1; db < index_databases(&r->index); db++) {
+		if (range_in_database(&visible, &r->want, db))
+			merge_range(&m, &visible);
+	}
 }
 
 /* Return: NULL if the namespaces of the grid are not known. */
@@ -419,15 +423,13 @@ static int refuse_remains(struct bytes key)
 }
 
 /* The head and the log of a namespace without records are no obstacle: a restore renews both. */
-void restore_keys_check(struct restore *r)
+static void refuse_keys_in(struct restore *r, const struct backup_range *range)
 {
 	struct grid_scan scan;
 	struct redis_id id;
 
-	if (r->system)
-		r->namespaces = current_namespaces(r);
-	grid_scan_begin(&scan, &r->grid, &r->want, false);
-	while (!r->replace && grid_scan_next(&scan)) {
+	grid_scan_begin(&scan, &r->grid, range, false);
+	while (grid_scan_next(&scan)) {
 		if (dir_owns_key(scan.key) && !r->namespaces)
 			r->namespaces = current_namespaces(r);
 		if (restore_dir_is_garbage(r->namespaces, scan.key, scan.value))
@@ -438,4 +440,16 @@ void restore_keys_check(struct restore *r)
 			r->status = refuse_key(r, scan.key, scan.value);
 	}
 	grid_scan_end(&scan);
+}
+
+void restore_keys_check(struct restore *r)
+{
+	struct backup_range range;
+
+	if (r->system)
+		r->namespaces = current_namespaces(r);
+	for (uint8_t db = 0; !r->replace && db < index_databases(&r->index); db++) {
+		if (range_in_database(&range, &r->want, db))
+			refuse_keys_in(r, &range);
+	}
 }

@@ -54,23 +54,102 @@ static bool is_removed(struct bytes key, struct bytes text, const char *name)
 	return n == 1 && acl_is_none(own);
 }
 
+/* Remove the first word or line from @text, with its separator. */
+static struct bytes take_until(struct bytes *text, char separator)
+{
+	const uint8_t *end = memchr(text->data, separator, text->len);
+	struct bytes first = bytes_of(text->data, end ? (size_t)(end - text->data) : text->len);
+	size_t taken = first.len + (end != NULL);
+
+	*text = bytes_of(text->data + taken, text->len - taken);
+	return first;
+}
+
+/* Does the line of a namespace have @user in the list that begins with @option? */
+static bool lists_user(struct bytes line, struct bytes option, const char *user)
+{
+	while (line.len) {
+		struct bytes list = take_until(&line, ' ');
+
+		if (!bytes_eq(take_until(&list, '='), option))
+			continue;
+		while (list.len) {
+			if (bytes_eq(take_until(&list, ','), bytes_str(user)))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Append @word of a saved namespace, with @user among its readers or writers as in the line @now. */
+static int put_word(struct bytes word, struct bytes now, const char *user, struct buf *out)
+{
+	struct bytes list = word, option = take_until(&list, '=');
+	bool had = lists_user(word, option, user), has = lists_user(now, option, user);
+	int err;
+
+	if (had == has || !list.len ||
+	    (!bytes_eq(option, bytes_str("readers")) && !bytes_eq(option, bytes_str("writers"))))
+		return buf_append(out, word.data, word.len);
+	if (has)
+		return buf_append(out, word.data, word.len) ?:
+			       buf_append(out, ",", 1)	    ?:
+							      buf_append(out, user, strlen(user));
+	err = dir_spaces_without_user(word, bytes_str(user), out);
+	/* That has added a newline. */
+	out->len -= !err;
+	return err;
+}
+
+/* List @user in the namespaces of @text exactly where @current does. */
+static int keep_access(struct bytes *text, struct bytes current, const char *user)
+{
+	struct buf out = scratch_buf((size_t)DIR_SPACES_TEXT);
+	struct bytes rest = *text;
+	int err = 0;
+
+	while (rest.len && !err) {
+		struct bytes line = take_until(&rest, '\n'), words = line, now;
+
+		if (!line.len)
+			continue;
+		now = dir_spaces_line(current, take_until(&words, ' '));
+		while (line.len && !err) {
+			err = put_word(take_until(&line, ' '), now, user, &out);
+			err = err ?: buf_append(&out, line.len ? " " : "\n", 1);
+		}
+	}
+	if (err)
+		return fail(EXIT_REFUSED, "there are too many namespaces");
+	*text = buf_bytes(&out);
+	return EXIT_OK;
+}
+
 /*
  * The old permissions of a deleted user would admit every other certificate with its name. A half
  * deleted one may only have been revoked, so it counts as deleted just where its access is gone.
  */
-static void skip_deleted_users(struct restore *r, struct bytes key, struct setting *s)
+static void skip_changed_users(struct restore *r, struct bytes key, struct setting *s)
 {
-	struct name_list deleted = { .n = 0 }, half = { .n = 0 };
+	struct changed_users users = restore_changed_users(r);
+	struct name_list *skip = &users.deleted;
 
-	restore_deleted_users(r, &deleted, &half);
-	for (uint32_t i = 0; i < half.n; i++) {
-		if (is_removed(key, s->current.value, half.v[i]))
-			*SCRATCH_PUSH(&deleted) = half.v[i];
+	for (uint32_t i = 0; i < users.half.n; i++) {
+		if (is_removed(key, s->current.value, users.half.v[i]))
+			*SCRATCH_PUSH(skip) = users.half.v[i];
 	}
-	if (deleted.n && bytes_eq(key, RULES))
-		r->status = acl_lines_take(&s->saved.value, s->current.value, deleted.v, deleted.n);
-	for (uint32_t i = 0; i < deleted.n && !r->status && bytes_eq(key, NAMESPACES); i++)
-		r->status = dir_text_remove_user(&s->saved.value, deleted.v[i]);
+	if (bytes_eq(key, RULES)) {
+		for (uint32_t i = 0; i < users.reused.n; i++)
+			*SCRATCH_PUSH(skip) = users.reused.v[i];
+		if (skip->n)
+			r->status =
+				acl_lines_take(&s->saved.value, s->current.value, skip->v, skip->n);
+		return;
+	}
+	for (uint32_t i = 0; i < skip->n && !r->status; i++)
+		r->status = dir_text_remove_user(&s->saved.value, skip->v[i]);
+	for (uint32_t i = 0; i < users.reused.n && !r->status; i++)
+		r->status = keep_access(&s->saved.value, s->current.value, users.reused.v[i]);
 }
 
 static void setting_read(struct restore *r, struct bytes key, struct setting *s)
@@ -82,7 +161,7 @@ static void setting_read(struct restore *r, struct bytes key, struct setting *s)
 		open_access_rules(r, &s->saved.value, s->current.value);
 	s->in_backup = s->saved.value.len;
 	if (r->system && s->in_backup)
-		skip_deleted_users(r, key, s);
+		skip_changed_users(r, key, s);
 	s->differs = !bytes_eq(s->saved.value, s->current.value);
 }
 
@@ -131,7 +210,7 @@ void restore_settings_check(struct restore *r)
 		warn_without_system(r);
 		return;
 	}
-	if (empty && !has->desired && !r->replace)
+	if (empty && !has->desired && !r->index.header.outcomes && !r->replace)
 		return;
 	err = grid_probe_system(c);
 	if (empty && err == -EPERM)

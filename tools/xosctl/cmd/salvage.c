@@ -421,7 +421,7 @@ static void write_lost(void *ctx, struct bytes key)
 	struct salvage *s = ctx;
 	char text[KEY_TEXT_MAX];
 
-	if (!key_in_backup(key, true))
+	if (!key_in_backup(key, true) || dht_key_outcome(key))
 		return;
 	backup_notice("%s: a committed transaction wrote this key, but no directory has the value",
 		      key_text(key, text));
@@ -629,8 +629,7 @@ static bool put_item(void *ctx, struct bytes key, struct bytes record)
 		s->status = put_value(s, key, buf_bytes(&c->value), c->version.counter);
 		return !s->status;
 	}
-	/* A client that has lost its connection in the crash repeats its transaction with the same ID. */
-	if (record.data[16] || (!key_in_backup(key, true) && !dht_key_outcome(key)))
+	if (record.data[16] || !key_in_backup(key, true))
 		return true;
 	/* The store cannot be read from inside its scan. */
 	if (dht_head_len(value)) {

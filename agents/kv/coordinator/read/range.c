@@ -6,8 +6,6 @@
  */
 #include <kv/coordinator/read/dht_priv.h>
 
-#include <kv/api/outcome.h>
-
 #define ENTRY_TOMBSTONE 0x01
 #define ENTRY_UNSYNCED	0x02
 /* Only DHT_LISTED_LEN bytes of the value follow. */
@@ -93,21 +91,18 @@ static void range_merge(struct dht_range *r);
 static bool range_bound(const struct dht_range *r, struct bytes *bound);
 static bool range_smallest(struct dht_range *r, bool open, struct bytes bound, struct bytes *key);
 
-/* Is the key one of the grid's own, which this range does not show? No backup needs the outcomes. */
+/* Is the key one of the grid's own, which this range does not show? */
 static bool range_hides(const struct dht_range *r, struct bytes key)
 {
 	xassert(r->task);
-	return r->task->op->own ? dht_key_internal(key) || dht_key_outcome(key) :
-				  dht_key_reserved(key);
+	return r->task->op->own ? dht_key_internal(key) : dht_key_reserved(key);
 }
 
-/* The first key after the hidden ones that @key is among. */
-static struct bytes hidden_end(const struct dht_range *r, struct bytes key)
+/* The first key after the hidden ones. */
+static struct bytes hidden_end(const struct dht_range *r)
 {
 	if (!r->task->op->own)
 		return bytes_of(DHT_RESERVED_END, DHT_RESERVED_LEN);
-	if (dht_key_outcome(key))
-		return bytes_of(TXN_OWN_ID_END, sizeof(TXN_OWN_ID_END) - 1);
 	return bytes_of(DHT_INTERNAL_END, DHT_INTERNAL_LEN);
 }
 
@@ -120,7 +115,7 @@ static void range_ask(struct dht_range *r)
 	r->page_n = 0;
 	r->repaired = r->singly = false;
 	if (range_hides(r, ring_key_bytes(&r->cursor)))
-		ring_key_set(&r->cursor, hidden_end(r, ring_key_bytes(&r->cursor)));
+		ring_key_set(&r->cursor, hidden_end(r));
 	task->key = ring_key_bytes(&r->cursor);
 	dht_task_phase(task, PHASE_SCAN, range_step);
 	for (uint32_t i = 0; i < task->replicas; i++) {
