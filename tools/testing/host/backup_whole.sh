@@ -90,6 +90,19 @@ run_ok "so does 'vnode restore', from the same file" x vnode restore db plain re
 x vnode delete db >out 2>&1
 x restore plain replace >out 2>&1
 is "$? $(sql db 'SELECT * FROM t')" "0 quince" "a deleted one returns without being named"
+# The command is killed ever later, until it has created the program but not defined it.
+leave_empty_program() {
+	for n in {1..40}; do
+		ASAN_OPTIONS=detect_leaks=0 strace -o trace -e inject=sendto:signal=KILL:when="$n" \
+			xosctl -r "$g/1/run" vnode restore app plain
+		x vnode status app && break
+	done
+	[ "$(state app)" = empty ]
+}
+x vnode delete app purge >out 2>&1
+leave_empty_program >out 2>&1 || bail "no restore was interrupted: $(tail -n 3 out)"
+x restore plain replace >out 2>&1
+is "$? $(state app)" "0 running" "so does a program whose restore was interrupted"
 
 # --- incomplete backups -----------------------------------------------------------------------
 agent_stop 1 vnoded

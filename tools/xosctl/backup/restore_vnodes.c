@@ -33,7 +33,8 @@ void restore_vnodes_check(struct restore *r)
 	}
 }
 
-static void restore_one(struct restore *r, const struct desired_state *saved, const char *name)
+static void restore_one(struct restore *r, const struct desired_state *saved, const char *name,
+			bool in_place)
 {
 	const char *lacks = nullptr;
 	char path[PATH_MAX];
@@ -43,7 +44,7 @@ static void restore_one(struct restore *r, const struct desired_state *saved, co
 	failure_options.context = scratch_printf("virtual node %s", name);
 	print_mute(true);
 	status = vnodes_open(&r->vnodes, name, &f, path) ?:
-			 vnode_restore_with_keys(saved, name, f, path, is_named(r, name), &lacks);
+			 vnode_restore_with_keys(saved, name, f, path, in_place, &lacks);
 	print_mute(false);
 	failure_options.context = nullptr;
 	stream_close(&f);
@@ -75,7 +76,8 @@ static void restore_all(struct restore *r, const struct desired_state *saved,
 
 		if (v->state == SAVED_UNFINISHED || r->status)
 			continue;
-		if (exists && !is_named(r, v->name)) {
+		/* An interrupted restore leaves a program without a definition. */
+		if (exists && !is_named(r, v->name) && !vnode_is_unfinished(v->name)) {
 			leave(r, v->name);
 			continue;
 		}
@@ -91,7 +93,7 @@ static void restore_all(struct restore *r, const struct desired_state *saved,
 		if (!awaited)
 			desired_await(current->version);
 		awaited = true;
-		restore_one(r, saved, v->name);
+		restore_one(r, saved, v->name, exists || is_named(r, v->name));
 	}
 }
 
