@@ -438,6 +438,8 @@ static int take_idempotency_key(struct call *c)
 	struct wire_ctl_txn *m = c->request.m;
 	struct bytes key = q->field[WEB_KEY];
 
+	if (c->route->msg == &wire_ctl_txn_msg && m->has_id && !m->id.len)
+		return api_fail(&c->request, -EINVAL, "'id' is empty; leave it out, or give one");
 	if (!q->has[WEB_KEY])
 		return 0;
 	if (c->route->msg != &wire_ctl_txn_msg)

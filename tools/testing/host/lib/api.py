@@ -92,6 +92,7 @@ def keys():
     assert done["results"][1]["number"] == -5 and done["items"][0]["step"] == 3
     assert c.ok("txn/run", id=k, steps=steps)["repeated"]
     c.ok("txn/outcome", id=k)
+    c.fails(400, "EINVAL", "txn/run", id="", steps=steps)
     c.fails(422, "ENOTUNIQ", "txn/run", id=k, steps=steps[1:])
     keyed = JSON | {"Idempotency-Key": f'"{k}"'}
     assert c.raw("txn/run", json.dumps({"steps": steps}), keyed)[1]["repeated"]
