@@ -16,8 +16,8 @@ wait_until 60 vnodeds_found 0 4
 # m3 has no replica.
 vnode() { ctl "${at:-3}" -w 60000 vnode "$@"; }
 deploy() { # name, first value
-	vnode deploy "$1" vn-counter.so replicas 3 where 'machine != m3' >/dev/null &&
-		wait_until 60 vnode call "$1" add "$2" || bail "no service"
+	vnode deploy "$1" vn-counter.so replicas 3 where 'machine != m3' >/dev/null || bail "no service"
+	wait_until 60 vnode call "$1" add "$2"
 }
 value() { vnode call "$1" get | cut -d' ' -f1; }
 deleted() { ctl 3 -j vnode deleted | jq -r '[.[].name] | join(" ")'; }
@@ -92,4 +92,9 @@ program new listen 3000
 run_fail_with 'port 3000 .* program new' "a program does not come back to a port that another has taken" vnode undelete old
 vnode delete new
 holds "until that is free" wait_until 60 vnode undelete old
+echo value | ctl 3 secret set needed >/dev/null
+vnode run needy replicas 1 secret A=needed -- sleep 9999 >/dev/null || bail "no program"
+vnode delete needy
+ctl 3 secret delete needed >/dev/null
+run_fail_with "is back.*no secret 'needed'" "a program that comes back but does not start is an error" vnode undelete needy
 done_testing

@@ -11,9 +11,12 @@
 #include <time.h>
 
 #include <grid/desired/vnode_spec.h>
+#include <vnode/container/vnode.h>
 
 #include "confirm.h"
+#include "failure.h"
 #include "machine_names.h"
+#include "program/program_impl.h"
 
 /* A deletion must also work while the store is unavailable. */
 #define IDENTIFY_MS 2000
@@ -181,9 +184,22 @@ static int take_group(struct args *args, uint64_t *out)
 
 int vnode_undelete(struct bytes name, struct args *args)
 {
+	struct remote r = { .name = name };
+	struct vnode_info info;
 	uint64_t group;
+	int status = take_group(args, &group) ?: request_undeletion(name, group, false);
 
-	return take_group(args, &group) ?: request_undeletion(name, group, false);
+	if (status != EXIT_OK)
+		return status;
+	failure_options.context = "it is back";
+	status = vnode_describe(name, &info);
+	print_mute(true);
+	if (status == EXIT_OK)
+		status = vnode_file_is_program(info.m.file) ? program_await(&r, 1) :
+							      vnode_await_start(name);
+	print_mute(false);
+	failure_options.context = NULL;
+	return status;
 }
 
 /* The deleted groups that had @name, as an array in @groups. */
