@@ -18,9 +18,9 @@
 /* By identity: the nodes with "client = yes", which no member list has. Each writes its own entry. */
 #define DESIRED_CLIENT_NODE "client-node"
 /* By address: the vips that have been imported from handoffd.conf, where they no longer count. */
-#define DESIRED_FILE_VIP    "vip-imported"
+#define DESIRED_FILE_VIP     "vip-imported"
 /* By public key: the keys that encrypt the secrets in backups. */
-#define DESIRED_BACKUP_KEY  DESIRED_SECRET "backup-key"
+#define DESIRED_BACKUP_KEY   DESIRED_SECRET "backup-key"
 
 /* No administrator sets these kinds. An old value of one would be a false report. */
 static inline bool desired_kind_observed(const char *kind)

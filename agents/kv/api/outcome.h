@@ -9,11 +9,11 @@
 #include <kv/api/txn.h>
 
 /* Followed by an ID: its outcome. */
-#define TXN_OWN_ID     DHT_RESERVED "txn/"
+#define TXN_OWN_ID    DHT_RESERVED "txn/"
 /* Followed by struct txn_options.id_user: how many outcomes that user has. */
-#define TXN_ID_USAGE   DHT_RESERVED "txn-use/"
+#define TXN_ID_USAGE  DHT_RESERVED "txn-use/"
 /* The time after which no outcome has been deleted. */
-#define TXN_ID_PERIOD  DHT_RESERVED "txn-since"
+#define TXN_ID_PERIOD DHT_RESERVED "txn-since"
 
 /* The two outcomes. From feature level 4 on, the digest of the steps follows TXN_ID_DONE. */
 #define TXN_ID_DONE  "done"

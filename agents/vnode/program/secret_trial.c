@@ -81,12 +81,11 @@ static void judge(struct program *p, const struct desired_entry *e,
 {
 	const struct desired_state *s = desired_current(p->d->agent.desired);
 	uint64_t version = desired_find(s, DESIRED_SECRET_VALUE, e->name)->version;
+	bool concerned = !p->spec.stopped && program_uses_secret(&p->spec, e->name);
 
-	if (p->spec.stopped || !program_uses_secret(&p->spec, e->name))
-		pass(p, e, *t);
-	else if (p->failed_secrets >= version)
+	if (concerned && p->failed_secrets >= version)
 		undo(p, e, t->previous);
-	else if (!instance_outdated(p) && startup_proven(p))
+	else if (!concerned || (!instance_outdated(p) && startup_proven(p)))
 		pass(p, e, *t);
 }
 

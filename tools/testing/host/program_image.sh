@@ -51,7 +51,7 @@ cp -r images damaged
 printf XXXX | dd of="$(find damaged -size +100k)" bs=1 seek=9999 conv=notrunc status=none
 run_fail_with 'cannot copy the image' "and a damaged layer" try oci:damaged:1
 export GNUPGHOME=$PWD/gpg
-mkdir -pm 700 gpg "$skopeo_conf/registries.d"
+mkdir -m 700 gpg "$skopeo_conf/registries.d"
 gpg -q --batch --passphrase '' --quick-gen-key signer@example.org rsa2048 && gpg --export >signer.gpg
 echo "default-docker: {sigstore: 'file://$PWD/signatures'}" >"$skopeo_conf/registries.d/test.yaml"
 image_push 1 signed:test --sign-by signer@example.org

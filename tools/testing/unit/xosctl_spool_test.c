@@ -56,8 +56,8 @@ static void test_file_has_no_clear_data(void **state)
 	assert_null(memmem(got, LEN, word, strlen(word)));
 
 	/* Across two segments that are both in the file. */
-	memcpy(data + SPOOL_SEGMENT - 3, "changed", 7);
-	assert_int_equal(spool_write(s, "changed", 7, SPOOL_SEGMENT - 3), 0);
+	memcpy(data + SPOOL_SEGMENT - 3, "changed", 8);
+	assert_int_equal(spool_write(s, "changed", 8, SPOOL_SEGMENT - 3), 0);
 	assert_int_equal(spool_size(s), LEN);
 	assert_int_equal(spool_read(s, got, LEN, 0), 0);
 	assert_int_equal(memcmp(got, data, LEN), 0);

@@ -34,7 +34,7 @@ FILE *age_memory_file(struct bytes contents)
 /* Close the file in memory @f, and unless @status is an error, return its contents. */
 static int take_contents(FILE *f, int status, struct secure_blob *out)
 {
-	struct stat st;
+	struct stat st = {};
 
 	*out = (struct secure_blob){};
 	if (status == EXIT_OK && !fstat(fileno(f), &st))
@@ -63,7 +63,7 @@ int age_recipient(FILE *identity, char out[static AGE_RECIPIENT_SIZE])
 	struct secure_blob lines;
 	int status = keygen(identity, &lines);
 
-	if (status == EXIT_OK)
+	if (status == EXIT_OK && lines.data)
 		snprintf(out, AGE_RECIPIENT_SIZE, "%.*s", (int)strcspn((char *)lines.data, "\n"),
 			 lines.data);
 	free(lines.data);

@@ -216,7 +216,7 @@ static int transfer(struct spool *s, uint8_t *to, const uint8_t *from, size_t le
 			memcpy(s->segments[number].data + offset, from + done, step);
 			s->segments[number].dirty = true;
 			s->size = max_u64(s->size, at + done + step);
-		} else {
+		} else if (to) {
 			memcpy(to + done, s->segments[number].data + offset, step);
 		}
 	}

@@ -789,7 +789,8 @@ static int salvage_to(struct salvage *s, struct args *args, const char *path)
 		warn_unsaved_revocations(s);
 	if (status == EXIT_OK && !s->recovery)
 		say_done(s);
-	return status ?: lack_report(scratch_printf("%s is written", path), lacks, s->header.partial);
+	return status ?:
+			lack_report(scratch_printf("%s is written", path), lacks, s->header.partial);
 }
 
 /* The merged store is kept in the file @scratch.merge. */

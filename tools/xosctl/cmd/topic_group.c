@@ -189,6 +189,7 @@ static int take_delivery(struct args *args, uint64_t *number, uint32_t *delivery
 	unsigned long value = 0;
 	int status;
 
+	*delivery = 0;
 	if (colon)
 		*colon++ = 0;
 	status = args_uint(args, "the number of a message", LONG_MAX, &value);

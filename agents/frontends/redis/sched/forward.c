@@ -352,10 +352,12 @@ static enum call_result call_as_user(struct call *c, struct cmd *sub)
 				       .authenticated = true,
 				       .share = sub->share };
 	enum call_result res;
+	const char *user;
 
 	xassert(!c->work->slices);
 	caller.by_password = !strcmp(sub->gone_user, password_user);
-	strcpy(caller.known_as, caller.by_password ? ACL_DEFAULT_USER : sub->gone_user);
+	user = caller.by_password ? ACL_DEFAULT_USER : sub->gone_user;
+	memcpy(caller.known_as, user, strnlen(user, sizeof(caller.known_as) - 1));
 	memcpy(c->cmd->gone_user, caller.known_as, sizeof(caller.known_as));
 	if (rights_pending(&caller, sub))
 		return CALL_WAIT;
