@@ -16,11 +16,14 @@
 #pragma weak index_first_key
 #pragma weak index_get
 #pragma weak index_next_key
+#pragma weak index_selects
 #pragma weak key_text
 #pragma weak print_options
 #pragma weak progress_clear
 #pragma weak range_has
+#pragma weak range_in_database
 #pragma weak range_intersect
+#pragma weak range_is_all
 #pragma weak range_of_elements
 #pragma weak range_of_prefix
 #pragma weak range_of_topics
