@@ -97,7 +97,8 @@ static void put_agent(FILE *f, struct hctl *h)
 	X(mss_clamped, "kernel_handoff_mss_clamped",                                            \
 	  "SYN-ACKs whose MSS was lowered to fit the tunnel.");                                 \
 	X(conntrack_failed, "kernel_handoff_conntrack_failed",                                  \
-	  "Connections that moved here, and guests' segments, that could not be tracked.")
+	  "Connections that moved here, and guests' segments, that could not be tracked.");     \
+	X(refused, "kernel_handoff_refused", "Packets for a closed port or protocol of a vip.")
 
 static int add_vip(void *arg, const struct xos_handoff_vip *vip)
 {

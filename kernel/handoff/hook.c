@@ -194,6 +194,31 @@ static unsigned int hook_direct(struct xosh_net *xn, struct xosh_vip *vip, struc
 	return NF_STOLEN;
 }
 
+/*
+ * Consume a packet for a port or a protocol that its address does not offer. @vip is the vip of
+ * the packet's port, or NULL if there is none. Return: whether the packet was consumed.
+ */
+static bool hook_refuse(struct xosh_net *xn, const struct xosh_vip *vip, struct sk_buff *skb,
+			const struct xosh_packet *p)
+{
+	vip = vip ?: xosh_vip_find_addr(xn, &p->tuple.addr);
+	if (!vip || xosh_vip_is_open(vip, ntohs(p->tuple.port)))
+		return false;
+	switch (p->proto) {
+	case IPPROTO_ICMP:
+	case IPPROTO_ICMPV6:
+	case IPPROTO_MH:
+	/* The decapsulated packet passes this hook again. */
+	case IPPROTO_AH:
+	case IPPROTO_ESP:
+		return false;
+	}
+	xosh_count(vip->counters, XOSH_VIP_REFUSED, 1);
+	xosh_ip_send_port_unreachable(xn->net, skb);
+	kfree_skb_reason(skb, SKB_DROP_REASON_NETFILTER_DROP);
+	return true;
+}
+
 /* A packet whose destination is the address of a vip. */
 static unsigned int hook_vip(struct xosh_net *xn, struct sk_buff *skb, struct xosh_packet *p,
 			     enum hook_way way, const struct nf_hook_state *state)
@@ -202,7 +227,9 @@ static unsigned int hook_vip(struct xosh_net *xn, struct sk_buff *skb, struct xo
 	u32 roles;
 
 	vip = xosh_vip_find(xn, &p->tuple.addr, ntohs(p->tuple.port));
-	if (!vip)
+	if (hook_refuse(xn, vip, skb, p))
+		return NF_STOLEN;
+	if (!vip || p->kind == XOSH_KIND_OTHER)
 		return NF_ACCEPT;
 	roles = READ_ONCE(vip->flags) & HOOK_ROLES;
 	if (!roles && way == HOOK_PLAIN)
@@ -334,8 +361,13 @@ static unsigned int hook_loopback(struct xosh_net *xn, const struct xosh_vip *vi
 	int ret;
 
 	/* Errors about packets that the contact node forwards for a member are for that member. */
-	if (p->kind == XOSH_KIND_ICMP && READ_ONCE(vip->flags) & XOS_HANDOFF_VIP_FLAGS_CONTACT)
+	if (p->kind == XOSH_KIND_ICMP && READ_ONCE(vip->flags) & XOS_HANDOFF_VIP_FLAGS_CONTACT &&
+	    !ipv6_addr_equal(&p->tuple.client, &p->tuple.addr))
 		return hook_vip(xn, skb, p, HOOK_PLAIN, state);
+	/* After the translation of its source, the error would not match the client's socket. */
+	if (p->tcp & XOSH_TCP_SYN && !xosh_local_stays(skb) &&
+	    hook_refuse(xn, xosh_vip_find(xn, &p->tuple.addr, ntohs(p->tuple.port)), skb, p))
+		return NF_STOLEN;
 	ret = xosh_local_request(xn, skb, p);
 	if (ret < 0) {
 		xosh_drop(xn, skb, XOSH_DROP_MEMORY);
@@ -371,8 +403,6 @@ static unsigned int hook_bare(struct xosh_net *xn, struct sk_buff *skb, enum hoo
 		return NF_ACCEPT;
 	}
 	xosh_packet_parse(skb, 0, &p);
-	if (p.kind == XOSH_KIND_OTHER)
-		return NF_ACCEPT;
 	if (way == HOOK_LOOPBACK)
 		return hook_loopback(xn, vip, skb, &p, state);
 	return hook_vip(xn, skb, &p, way, state);
@@ -387,7 +417,7 @@ static unsigned int hook_tunnel(struct xosh_net *xn, struct sk_buff *skb,
 
 	switch (xosh_tunnel_recv(xn, skb, &p)) {
 	case XOSH_TUNNEL_FOREIGN:
-		return NF_ACCEPT;
+		return hook_bare(xn, skb, HOOK_PLAIN, state);
 	case XOSH_TUNNEL_REQUEST:
 		return hook_rewritten(xn, skb, &p, HOOK_TUNNELLED, detached, state);
 	case XOSH_TUNNEL_REPLY:

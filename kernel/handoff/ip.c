@@ -229,6 +229,19 @@ void xosh_ip_send_time_exceeded(struct net *net, struct sk_buff *skb)
 }
 
 /**
+ * xosh_ip_send_port_unreachable() - report a closed port to a sender
+ * @net: network namespace
+ * @skb: packet that the caller is about to drop
+ */
+void xosh_ip_send_port_unreachable(struct net *net, struct sk_buff *skb)
+{
+	if (xosh_ip_is_v4(skb))
+		send_error_v4(net, skb, ICMP_DEST_UNREACH, ICMP_PORT_UNREACH, 0);
+	else
+		icmpv6_send(skb, ICMPV6_DEST_UNREACH, ICMPV6_PORT_UNREACH, 0);
+}
+
+/**
  * xosh_ip_validate() - do the work of ip_rcv_core() or ip6_rcv_core() after decapsulation
  * @skb: packet whose data start with the inner header, which need not be linear
  *

@@ -120,6 +120,7 @@ bool xosh_ip_fits(const struct sk_buff *skb, unsigned int mtu);
 bool xosh_ip_too_big(const struct sk_buff *skb, unsigned int mtu);
 void xosh_ip_send_too_big(struct net *net, struct sk_buff *skb, unsigned int mtu);
 void xosh_ip_send_time_exceeded(struct net *net, struct sk_buff *skb);
+void xosh_ip_send_port_unreachable(struct net *net, struct sk_buff *skb);
 
 int xosh_ip_validate(struct sk_buff *skb);
 bool xosh_ip_has_own_source(struct net *net, const struct sk_buff *skb);

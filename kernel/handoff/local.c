@@ -50,13 +50,18 @@ const struct in6_addr *xosh_local_source(const struct xosh_net *xn, const struct
 	return ipv6_addr_any(&set->source) ? NULL : &set->source;
 }
 
+/* A health check uses a hop limit of 1 to reach the server of its own machine. */
+bool xosh_local_stays(const struct sk_buff *skb)
+{
+	return xosh_ip_ttl(skb) <= 1 || xosh_conntrack_skb_is_dnat(skb);
+}
+
 /**
  * xosh_local_request() - prepare a segment of a client on this machine for steering
  * @xn: network namespace
  * @skb: packet to a vip on the loopback device
  * @p: the parsed packet; its client address is updated
  *
- * A program such as a health check reaches the server of its own machine with a hop limit of 1.
  * Under RCU.
  *
  * Return: 1 to steer the packet, 0 to leave it alone, or -ENOMEM.
@@ -66,7 +71,7 @@ int xosh_local_request(struct xosh_net *xn, struct sk_buff *skb, struct xosh_pac
 	const struct in6_addr *source = xosh_local_source(xn, p);
 	struct xosh_tuple *t = &p->tuple;
 
-	if (!source || xosh_ip_ttl(skb) <= 1 || xosh_conntrack_skb_is_dnat(skb))
+	if (!source || xosh_local_stays(skb))
 		return 0;
 	if (!ipv6_addr_equal(&t->client, &t->addr))
 		return xosh_ip_is_routable(&t->client) && !xosh_vip_find_addr(xn, &t->client) &&

@@ -15,6 +15,7 @@ struct xosh_net;
 struct xosh_packet;
 
 const struct in6_addr *xosh_local_source(const struct xosh_net *xn, const struct xosh_packet *p);
+bool xosh_local_stays(const struct sk_buff *skb);
 int xosh_local_request(struct xosh_net *xn, struct sk_buff *skb, struct xosh_packet *p);
 int xosh_local_reply(struct xosh_net *xn, struct sk_buff *skb);
 

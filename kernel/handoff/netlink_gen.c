@@ -32,7 +32,7 @@ static const struct nla_policy xosh_nl_writer_claim_policy[XOS_HANDOFF_A_WRITER_
 	[XOS_HANDOFF_A_WRITER_FORCE] = { .type = NLA_FLAG },
 };
 
-static const struct nla_policy xosh_nl_vip_new_policy[XOS_HANDOFF_A_VIP_INGRESS_LABEL + 1] = {
+static const struct nla_policy xosh_nl_vip_new_policy[XOS_HANDOFF_A_VIP_OPEN_PORTS + 1] = {
 	[XOS_HANDOFF_A_VIP_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_PORT] = { .type = NLA_U16 },
@@ -46,9 +46,10 @@ static const struct nla_policy xosh_nl_vip_new_policy[XOS_HANDOFF_A_VIP_INGRESS_
 	[XOS_HANDOFF_A_VIP_SOURCE] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_IFINDEX] = { .type = NLA_U32 },
 	[XOS_HANDOFF_A_VIP_INGRESS_LABEL] = NLA_POLICY_MAX(NLA_U32, 1),
+	[XOS_HANDOFF_A_VIP_OPEN_PORTS] = { .type = NLA_BINARY, .len = 128 },
 };
 
-static const struct nla_policy xosh_nl_vip_set_policy[XOS_HANDOFF_A_VIP_INGRESS_LABEL + 1] = {
+static const struct nla_policy xosh_nl_vip_set_policy[XOS_HANDOFF_A_VIP_OPEN_PORTS + 1] = {
 	[XOS_HANDOFF_A_VIP_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_PORT] = { .type = NLA_U16 },
@@ -62,6 +63,7 @@ static const struct nla_policy xosh_nl_vip_set_policy[XOS_HANDOFF_A_VIP_INGRESS_
 	[XOS_HANDOFF_A_VIP_SOURCE] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_IFINDEX] = { .type = NLA_U32 },
 	[XOS_HANDOFF_A_VIP_INGRESS_LABEL] = NLA_POLICY_MAX(NLA_U32, 1),
+	[XOS_HANDOFF_A_VIP_OPEN_PORTS] = { .type = NLA_BINARY, .len = 128 },
 };
 
 static const struct nla_policy xosh_nl_vip_del_policy[XOS_HANDOFF_A_VIP_PORT + 1] = {
@@ -292,6 +294,7 @@ const struct genl_ops xosh_nl_ops[22] = {
 		.done = xosh_nl_client_get_done,
 		.policy = xosh_nl_client_get_policy,
 		.maxattr = ARRAY_SIZE(xosh_nl_client_get_policy) - 1,
+		.flags = GENL_ADMIN_PERM,
 	},
 	{
 		.cmd = XOS_HANDOFF_CMD_GATE_SET,
@@ -313,6 +316,7 @@ const struct genl_ops xosh_nl_ops[22] = {
 		.dumpit = xosh_nl_gate_get_dumpit,
 		.policy = xosh_nl_gate_get_policy,
 		.maxattr = ARRAY_SIZE(xosh_nl_gate_get_policy) - 1,
+		.flags = GENL_ADMIN_PERM,
 	},
 	{
 		.cmd = XOS_HANDOFF_CMD_SOCK_TUNE,
@@ -345,17 +349,20 @@ const struct genl_ops xosh_nl_ops[22] = {
 		.dumpit = xosh_nl_binding_get_dumpit,
 		.policy = xosh_nl_binding_get_policy,
 		.maxattr = ARRAY_SIZE(xosh_nl_binding_get_policy) - 1,
+		.flags = GENL_ADMIN_PERM,
 	},
 	{
 		.cmd = XOS_HANDOFF_CMD_SOCK_GET,
 		.doit = xosh_nl_sock_get_doit,
 		.policy = xosh_nl_sock_get_policy,
 		.maxattr = ARRAY_SIZE(xosh_nl_sock_get_policy) - 1,
+		.flags = GENL_ADMIN_PERM,
 	},
 };
 
 const struct genl_multicast_group xosh_nl_mcgrps[3] = {
 	[XOSH_NLGRP_CHANGES] = { .name = XOS_HANDOFF_MCGRP_CHANGES },
-	[XOSH_NLGRP_CLIENTS] = { .name = XOS_HANDOFF_MCGRP_CLIENTS },
-	[XOSH_NLGRP_GATES] = { .name = XOS_HANDOFF_MCGRP_GATES },
+	[XOSH_NLGRP_CLIENTS] = { .name = XOS_HANDOFF_MCGRP_CLIENTS,
+				 .flags = GENL_MCAST_CAP_NET_ADMIN },
+	[XOSH_NLGRP_GATES] = { .name = XOS_HANDOFF_MCGRP_GATES, .flags = GENL_MCAST_CAP_NET_ADMIN },
 };

@@ -14,8 +14,9 @@
 /**
  * enum xosh_nlgrp - multicast groups, for genlmsg_multicast()
  * @XOSH_NLGRP_CHANGES: Vips and members that were made, changed or removed.
- * @XOSH_NLGRP_CLIENTS: Entries of the client table that got a member.
- * @XOSH_NLGRP_GATES: Gates whose queue was full.
+ * @XOSH_NLGRP_CLIENTS: Entries of the client table that got a member. Needs
+ *   CAP_NET_ADMIN.
+ * @XOSH_NLGRP_GATES: Gates whose queue was full. Needs CAP_NET_ADMIN.
  */
 enum xosh_nlgrp {
 	XOSH_NLGRP_CHANGES,

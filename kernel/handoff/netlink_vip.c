@@ -27,6 +27,15 @@ static int vip_put_served(struct sk_buff *skb, const struct xosh_vip *vip)
 	return nla_put(skb, XOS_HANDOFF_A_VIP_SERVED_PORTS, n * sizeof(*ports), ports);
 }
 
+static int vip_put_open(struct sk_buff *skb, const struct xosh_vip *vip)
+{
+	__be16 ports[XOS_HANDOFF_OPEN_PORTS_LEN / sizeof(__be16)];
+	unsigned int port, n = 0;
+
+	for_each_set_bit(port, vip->open, XOSH_PORTS) ports[n++] = htons(port);
+	return nla_put(skb, XOS_HANDOFF_A_VIP_OPEN_PORTS, n * sizeof(*ports), ports);
+}
+
 /**
  * xosh_nl_fill_vip() - put the attributes of a vip
  * @skb: message
@@ -51,7 +60,8 @@ int xosh_nl_fill_vip(struct sk_buff *skb, const void *arg)
 	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_MOVED_TIMEOUT, vip->moved_timeout_s) ||
 	    nla_put_in6_addr(skb, XOS_HANDOFF_A_VIP_SOURCE, &vip->source) ||
 	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_INGRESS_LABEL, vip->ingress_label) ||
-	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_IFINDEX, vip->ifindex) || vip_put_served(skb, vip))
+	    nla_put_u32(skb, XOS_HANDOFF_A_VIP_IFINDEX, vip->ifindex) || vip_put_served(skb, vip) ||
+	    vip_put_open(skb, vip))
 		return -EMSGSIZE;
 	return xosh_nl_put_counters(skb, XOS_HANDOFF_A_VIP_STATS, XOS_HANDOFF_A_VIP_STATS_PAD,
 				    vip->counters, XOSH_VIP_STATS_N);
@@ -98,15 +108,40 @@ static void vip_set_flags(struct xosh_vip *vip, u32 flags)
 		dst_cache_reset(&m->dst_cache);
 }
 
+/* A port that is in both the old and the new list stays open throughout. */
+static void vip_set_open(struct xosh_vip *vip, const struct nlattr *list)
+{
+	unsigned int i, port, n = nla_len(list) / sizeof(__be16);
+	const __be16 *ports = nla_data(list);
+
+	for (i = 0; i < n; i++)
+		set_bit(ntohs(ports[i]), vip->open);
+	for_each_set_bit(port, vip->open, XOSH_PORTS)
+	{
+		bool listed = false;
+
+		for (i = 0; i < n; i++)
+			listed |= ntohs(ports[i]) == port;
+		if (!listed)
+			clear_bit(port, vip->open);
+	}
+}
+
 /* Take over what a request changes: all of it, or nothing. */
 static int vip_apply(struct xosh_vip *vip, const struct genl_info *info)
 {
+	const struct nlattr *open = info->attrs[XOS_HANDOFF_A_VIP_OPEN_PORTS];
 	struct nlattr **a = info->attrs;
 	int err;
 
+	if (open && nla_len(open) % sizeof(__be16))
+		return xosh_nl_refuse(info, XOS_HANDOFF_A_VIP_OPEN_PORTS, -EINVAL,
+				      "each port needs two bytes");
 	err = vip_apply_snapshot(vip, info);
 	if (err)
 		return err;
+	if (open)
+		vip_set_open(vip, open);
 	if (a[XOS_HANDOFF_A_VIP_MOVED_TIMEOUT])
 		WRITE_ONCE(vip->moved_timeout_s, nla_get_u32(a[XOS_HANDOFF_A_VIP_MOVED_TIMEOUT]));
 	if (a[XOS_HANDOFF_A_VIP_CLIENT_TIMEOUT])

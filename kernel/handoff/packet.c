@@ -174,6 +174,7 @@ static enum xosh_kind packet_kind(const struct sk_buff *skb, unsigned int start,
 	if (proto < 0)
 		return XOSH_KIND_MALFORMED;
 	p->thoff = offset - start;
+	p->proto = proto;
 	if (proto == IPPROTO_TCP)
 		return packet_tcp(skb, offset, false, p) ? XOSH_KIND_TCP : XOSH_KIND_MALFORMED;
 	if (proto != (ip.v4 ? IPPROTO_ICMP : IPPROTO_ICMPV6))

@@ -40,6 +40,7 @@ enum xosh_kind {
  * @tuple: the connection, seen from the vip, whichever way the packet goes
  * @kind: what it is
  * @tcp: XOSH_TCP_* of a segment
+ * @proto: the protocol after any extension headers; only from xosh_packet_parse()
  * @thoff: offset of the TCP header of a segment from its IP header
  * @label: of the tunnel that it came by, see xosh_tunnel_xmit(); 0 without one
  */
@@ -47,6 +48,7 @@ struct xosh_packet {
 	struct xosh_tuple tuple;
 	enum xosh_kind kind;
 	u8 tcp;
+	u8 proto;
 	unsigned int thoff;
 	u32 label;
 };

@@ -167,6 +167,7 @@ struct xosh_vip *xosh_vip_add(struct xosh_net *xn, const struct in6_addr *addr, 
 		goto err_free_vip;
 	vip->addr = *addr;
 	vip->port = port;
+	__set_bit(0, vip->open);
 	vip->client_timeout_s = XOSH_CLIENT_TIMEOUT_DEFAULT_S;
 	INIT_LIST_HEAD(&vip->members);
 	err = xosh_set_rebuild(vip);

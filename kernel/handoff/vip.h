@@ -3,6 +3,7 @@
 #ifndef _XOS_HANDOFF_VIP_H
 #define _XOS_HANDOFF_VIP_H
 
+#include <linux/bitops.h>
 #include <linux/in6.h>
 #include <linux/list.h>
 #include <linux/siphash.h>
@@ -17,6 +18,7 @@ struct xosh_set;
 
 #define XOSH_CLIENT_TIMEOUT_DEFAULT_S 7440
 #define XOSH_SERVED_BITS	      4
+#define XOSH_PORTS		      65536
 
 /**
  * struct xosh_vip - a distributed server's address, seen from this namespace
@@ -39,6 +41,7 @@ struct xosh_set;
  * @ingress_label: the members use XOSH_TUNNEL_INSIDE; like @flags
  * @served: ports on which a SYN has reached a listener, by hash; written without a lock
  * @counters: enum xosh_vip_stat
+ * @open: the TCP ports that are open; port 0 opens all ports and protocols; like @flags
  *
  * Made and freed under xosh_net.lock; freed after a grace period and when
  * nothing in the client table, no gate and no binding points here any more.
@@ -63,7 +66,13 @@ struct xosh_vip {
 	bool ingress_label;
 	__be16 served[1 << XOSH_SERVED_BITS];
 	struct xosh_counters __percpu *counters;
+	DECLARE_BITMAP(open, XOSH_PORTS);
 };
+
+static inline bool xosh_vip_is_open(const struct xosh_vip *vip, u16 port)
+{
+	return test_bit(port, vip->open) || test_bit(0, vip->open);
+}
 
 struct xosh_vip *xosh_vip_find(const struct xosh_net *xn, const struct in6_addr *addr, u16 port);
 struct xosh_vip *xosh_vip_find_exact(const struct xosh_net *xn, const struct in6_addr *addr,

@@ -27,6 +27,10 @@ RULES: dict[str, Callable[[Any, Any], bool]] = {
     "version": lambda old, new: bool(new >= old),
     "flags-mask": lambda old, new: bool(new & old == old),
 }
+# These reveal clients' addresses, and need privileges since 0.5.0. CHANGELOG.md announces that.
+RESTRICTED = {f"xos_handoff {name}" for name in (
+    "operation client-get", "operation gate-get", "operation binding-get", "operation sock-get",
+    "multicast group clients", "multicast group gates")}
 NETLINK_LISTS = ("do", "do_reply", "dump", "dump_reply", "event")
 
 
@@ -189,6 +193,8 @@ def breaks(old: Description, new: Description) -> Iterator[str]:
             elif was.get("required"):
                 yield f"{name}: deleted, but it is required"
             was = {key: was[key] for key in ("number", "value") if key in was}
+        if name in RESTRICTED:
+            was = was | {"flags": ["admin-perm"]}
         for key, before in was.items():
             if key == "value" and "limit" in was:
                 continue

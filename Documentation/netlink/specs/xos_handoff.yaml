@@ -40,6 +40,11 @@ definitions:
     value: 128
     doc: Largest number of members of a vip.
   -
+    name: open-ports-len
+    type: const
+    value: 128
+    doc: Largest size of a vip's list of open ports, in bytes.
+  -
     name: weight-max
     type: const
     value: 1000
@@ -281,6 +286,15 @@ attribute-sets:
         doc: |
           With 1, the tunnel's label shows whether a packet has arrived on the uplink.
           All members need the same value. The default is 0.
+      -
+        name: open-ports
+        type: binary
+        checks:
+          max-len: open-ports-len
+        doc: |
+          The TCP ports at which the address accepts packets, two bytes each in network
+          order. Other ports and protocols are refused, except ICMP, IPsec and Mobile IPv6.
+          Port 0, the default, opens all ports and protocols.
   -
     name: vip-stats
     attributes:
@@ -341,6 +355,10 @@ attribute-sets:
         name: conntrack-failed
         type: u64
         doc: Connections that moved here, and guests' segments, that could not be tracked.
+      -
+        name: refused
+        type: u64
+        doc: Packets for a port or a protocol that is not open.
   -
     name: member
     attributes:
@@ -899,6 +917,7 @@ operations:
             - source
             - ifindex
             - ingress-label
+            - open-ports
     -
       name: vip-set
       doc: Change a vip. What is missing stays as it is.
@@ -918,6 +937,7 @@ operations:
             - source
             - ifindex
             - ingress-label
+            - open-ports
     -
       name: vip-del
       doc: |
@@ -952,6 +972,7 @@ operations:
             - source
             - ifindex
             - ingress-label
+            - open-ports
       dump:
         reply: *vip-reply
     -
@@ -1048,6 +1069,7 @@ operations:
       name: client-get
       doc: Get one entry of the client table, all of a vip, or all.
       attribute-set: client
+      flags: [admin-perm]
       do:
         request:
           attributes: [vip-addr, vip-port, addr, port, server-port]
@@ -1100,6 +1122,7 @@ operations:
       name: gate-get
       doc: Get one gate, or all.
       attribute-set: gate
+      flags: [admin-perm]
       do:
         request:
           attributes: [addr, port, client-addr, client-port]
@@ -1205,6 +1228,7 @@ operations:
       name: binding-get
       doc: Get one binding, or all.
       attribute-set: binding
+      flags: [admin-perm]
       do:
         request:
           attributes: [vip-addr, vip-port, addr]
@@ -1221,6 +1245,7 @@ operations:
       name: sock-get
       doc: Check whether a connection can move to another member.
       attribute-set: sock
+      flags: [admin-perm]
       do:
         request:
           attributes: [addr, port, client-addr, client-port]
@@ -1234,7 +1259,9 @@ mcast-groups:
       doc: Vips and members that were made, changed or removed.
     -
       name: clients
-      doc: Entries of the client table that got a member.
+      doc: Entries of the client table that got a member. Needs CAP_NET_ADMIN.
+      flags: [admin-perm]
     -
       name: gates
-      doc: Gates whose queue was full.
+      doc: Gates whose queue was full. Needs CAP_NET_ADMIN.
+      flags: [admin-perm]

@@ -33,6 +33,9 @@
 /* Largest number of members of a vip. */
 #define XOS_HANDOFF_MEMBER_MAX 128
 
+/* Largest size of a vip's list of open ports, in bytes. */
+#define XOS_HANDOFF_OPEN_PORTS_LEN 128
+
 /* Largest weight of a member. */
 #define XOS_HANDOFF_WEIGHT_MAX 1000
 
@@ -178,6 +181,10 @@ enum xos_handoff_writer_attr {
  *   decide.
  * @XOS_HANDOFF_A_VIP_INGRESS_LABEL: (u32) With 1, the tunnel's label shows whether a
  *   packet has arrived on the uplink. All members need the same value. The default is 0.
+ * @XOS_HANDOFF_A_VIP_OPEN_PORTS: (binary) The TCP ports at which the address accepts
+ *   packets, two bytes each in network order. Other ports and protocols are refused,
+ *   except ICMP, IPsec and Mobile IPv6. Port 0, the default, opens all ports and
+ *   protocols.
  * @__XOS_HANDOFF_A_VIP_MAX: One more than the last.
  * @XOS_HANDOFF_A_VIP_MAX: The last.
  */
@@ -199,6 +206,7 @@ enum xos_handoff_vip_attr {
 	XOS_HANDOFF_A_VIP_SOURCE = 15,
 	XOS_HANDOFF_A_VIP_IFINDEX = 16,
 	XOS_HANDOFF_A_VIP_INGRESS_LABEL = 17,
+	XOS_HANDOFF_A_VIP_OPEN_PORTS = 18,
 	__XOS_HANDOFF_A_VIP_MAX,
 	XOS_HANDOFF_A_VIP_MAX = (__XOS_HANDOFF_A_VIP_MAX - 1)
 };
@@ -230,6 +238,8 @@ enum xos_handoff_vip_attr {
  *   tunnel.
  * @XOS_HANDOFF_A_VIP_STATS_CONNTRACK_FAILED: (u64) Connections that moved here, and
  *   guests' segments, that could not be tracked.
+ * @XOS_HANDOFF_A_VIP_STATS_REFUSED: (u64) Packets for a port or a protocol that is not
+ *   open.
  * @__XOS_HANDOFF_A_VIP_STATS_MAX: One more than the last.
  * @XOS_HANDOFF_A_VIP_STATS_MAX: The last.
  */
@@ -248,6 +258,7 @@ enum xos_handoff_vip_stats_attr {
 	XOS_HANDOFF_A_VIP_STATS_RETURNED = 12,
 	XOS_HANDOFF_A_VIP_STATS_MSS_CLAMPED = 13,
 	XOS_HANDOFF_A_VIP_STATS_CONNTRACK_FAILED = 14,
+	XOS_HANDOFF_A_VIP_STATS_REFUSED = 15,
 	__XOS_HANDOFF_A_VIP_STATS_MAX,
 	XOS_HANDOFF_A_VIP_STATS_MAX = (__XOS_HANDOFF_A_VIP_STATS_MAX - 1)
 };

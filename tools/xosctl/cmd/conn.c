@@ -93,6 +93,13 @@ static int open_module(struct xnl_sock **s)
 		     EXIT_OK;
 }
 
+static int dump_result(struct xnl_sock *s, int err)
+{
+	if (err == -EPERM)
+		return fail(EXIT_REFUSED, "listing clients needs CAP_NET_ADMIN; run this as root");
+	return err ? fail(EXIT_REFUSED, "%s", xnl_error_text(s)) : EXIT_OK;
+}
+
 static int show(struct args *args)
 {
 	int status = args_end(args);
@@ -104,16 +111,13 @@ static int show(struct args *args)
 		return status;
 	print_open_object(NULL);
 	print_open_array("clients");
-	if (xos_handoff_client_get_dump(s, NULL, client_item, NULL))
-		status = fail(EXIT_REFUSED, "%s", xnl_error_text(s));
+	status = dump_result(s, xos_handoff_client_get_dump(s, NULL, client_item, NULL));
 	print_close_array();
 	print_open_array("gates");
-	if (status == EXIT_OK && xos_handoff_gate_get_dump(s, gate_item, NULL))
-		status = fail(EXIT_REFUSED, "%s", xnl_error_text(s));
+	status = status ?: dump_result(s, xos_handoff_gate_get_dump(s, gate_item, NULL));
 	print_close_array();
 	print_open_array("bindings");
-	if (status == EXIT_OK && xos_handoff_binding_get_dump(s, binding_item, NULL))
-		status = fail(EXIT_REFUSED, "%s", xnl_error_text(s));
+	status = status ?: dump_result(s, xos_handoff_binding_get_dump(s, binding_item, NULL));
 	print_close_array();
 	print_close_object();
 	xnl_close(s);

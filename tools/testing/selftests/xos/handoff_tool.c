@@ -5,6 +5,7 @@
  *	claim [GENERATION] [force]
  *	vip ADDRESS PORT ROLES			roles: contact, member, and other flags of the vip
  *	vip-set ADDRESS CONTACT-ID SOURCE [IFINDEX [INGRESS-LABEL]]
+ *	vip-ports ADDRESS PORT [OPEN-PORT...]
  *	vip-del ADDRESS PORT
  *	member VIP ID CARE-OF WEIGHT STATE [local]
  *	member-set VIP ID WEIGHT STATE
@@ -16,6 +17,7 @@
  *	drops					drop-source drop-gate drop-overflow gate-full
  *						drop-martian
  *	paths					optioned routed relayed translated passed-on
+ *	join GROUP				subscribe to its events
  *	fail N WORDS...				obey, with the N-th allocation failing
  *
  * Answers are "ok", "ok NUMBER", or what the kernel says. After fail, "failed: " goes
@@ -24,12 +26,14 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdbool.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include <common/base/addr.h>
+#include <common/base/be.h>
 #include <common/nl/generated/xos_handoff_user.h>
 
 static struct xnl_sock *nl;
@@ -107,6 +111,21 @@ static int vip_set(void)
 		xos_handoff_vip_put_ifindex(&m, number(4));
 	if (count > 5)
 		xos_handoff_vip_put_ingress_label(&m, number(5));
+	return xos_handoff_vip_set(nl, &m);
+}
+
+static int vip_ports(void)
+{
+	struct xos_handoff_vip m = { .generation = 0 };
+	uint8_t ports[2 * countof(words)];
+	size_t len = 0;
+
+	xos_handoff_vip_put_generation(&m, generation);
+	xos_handoff_vip_put_addr(&m, ip(1));
+	xos_handoff_vip_put_port(&m, (uint16_t)number(2));
+	for (int i = 3; i < count; i++, len += 2)
+		be16_store(ports + len, (uint16_t)number(i));
+	xos_handoff_vip_put_open_ports(&m, bytes_of(ports, len));
 	return xos_handoff_vip_set(nl, &m);
 }
 
@@ -205,6 +224,10 @@ static int obey(void)
 		return vip(false);
 	if (!strcmp(words[0], "vip-set"))
 		return vip_set();
+	if (!strcmp(words[0], "vip-ports"))
+		return vip_ports();
+	if (!strcmp(words[0], "join") && count > 1)
+		return xnl_join(nl, words[1]);
 	if (!strcmp(words[0], "vip-del"))
 		return vip(true);
 	if (!strcmp(words[0], "member"))
