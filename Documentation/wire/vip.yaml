@@ -89,6 +89,7 @@ messages:
       - { name: deadline-s, type: u32, required: true, doc: "Time after which a drain closes the connections that cannot move; 0 for never." }
       - { name: owner, type: string, max-len: 255, required: true, doc: "The virtual node that maintains this entry, or empty." }
       - { name: overrides, type: nest, nested-attributes: vip-override, multi-attr: true, max-count: vip-members-max, doc: Settings of single members. }
+      - { name: all-ports, type: flag, doc: Ports that are not listed are open too. }
 
   - name: vip-placement
     doc: The entry "vip-placement ADDRESS", which handoffd maintains.
@@ -99,7 +100,8 @@ messages:
       - { name: applied, type: u64, required: true, doc: Version of the vip-spec that the states refer to. }
       - { name: announced, type: flag, doc: The contact node has the address on a working link. }
       - { name: members, type: nest, nested-attributes: vip-member, multi-attr: true, max-count: vip-members-max, doc: The members. }
-      - { name: fronts, type: addr, multi-attr: true, max-count: 2, doc: "If present, only these and members of weight 0 may be in the pair." }
+      - { name: fronts, unused-since: 0.4.0 }
+      - { name: had-ports, type: flag, doc: "The vip has had ports, so it stays closed when it loses the last one." }
 
   - name: vip-site
     doc: The entry "site HOSTNAME".

@@ -38,7 +38,9 @@ static void echo_ready(void *ctx, int events)
 		/* Answers to others' requests come here, too. */
 		if (n == sizeof(p) && p.head.icmp6_type == ICMP6_ECHO_REPLY &&
 		    !memcmp(p.cookie, e->cookie, sizeof(p.cookie)))
-			e->answered(e->ctx, p.head.icmp6_id ? NULL : from.sin6_addr.s6_addr);
+			e->answered(e->ctx, p.head.icmp6_id && !e->route6.left ?
+						    NULL :
+						    from.sin6_addr.s6_addr);
 	}
 }
 
@@ -60,7 +62,7 @@ static void echo_ready4(void *ctx, int events)
 		    memcmp(p.echo.cookie, e->cookie, sizeof(e->cookie)))
 			continue;
 		memcpy(from + RAW_V4_AT, &p.ip.saddr, sizeof(p.ip.saddr));
-		e->answered(e->ctx, p.echo.head.icmp6_id ? NULL : from);
+		e->answered(e->ctx, p.echo.head.icmp6_id && !e->route4.left ? NULL : from);
 	}
 }
 
@@ -127,17 +129,38 @@ static void echo_send(struct echo *e, const struct xos_addr *to, bool router)
 			strerror(-err));
 }
 
+static void route_follow(struct echo *e, struct echo_route *r, bool v4)
+{
+	struct xos_addr gateway;
+	bool routed = link_gateway(e->interface, v4, &gateway);
+	bool changed;
+
+	/* A link that fails may lose its routes; that is the fault which the probes have to find. */
+	if (!routed &&
+	    (xos_addr_is_zero(&r->gateway) || r->left || !link_is_running(e->interface, e->fd4)))
+		return;
+	/* Linux alternates between IPv6 routers that fail, and the probe goes to all of them. */
+	changed = !routed ||
+		  (v4 && !xos_addr_is_zero(&r->gateway) && !xos_addr_eq(&gateway, &r->gateway));
+	r->left = !routed;
+	if (routed)
+		r->gateway = gateway;
+	if (changed)
+		e->routers_changed(e->ctx);
+}
+
 void echo_ask(struct echo *e, const struct xos_addr *host)
 {
 	static const struct xos_addr all_routers = { .ip = { 0xff, 0x02, [15] = 2 } };
-	struct xos_addr gateway;
 
 	if (host) {
 		echo_send(e, host, false);
 	} else if (e->interface) {
+		route_follow(e, &e->route4, true);
+		route_follow(e, &e->route6, false);
 		if (e->fd >= 0)
 			echo_send(e, &all_routers, true);
-		if (link_gateway(e->interface, &gateway))
-			echo_send(e, &gateway, true);
+		if (!xos_addr_is_zero(&e->route4.gateway))
+			echo_send(e, &e->route4.gateway, true);
 	}
 }

@@ -12,10 +12,22 @@
 #define ECHO_COOKIE_LEN 16
 
 /**
+ * struct echo_route - the link's default route in one family
+ * @gateway: the last one; zero if the link has never had such a route
+ * @left: the route has left the link. Its routers then count as hosts: an answer still shows that
+ *	the link works, but they may be switched off at any time
+ */
+struct echo_route {
+	struct xos_addr gateway;
+	bool left;
+};
+
+/**
  * struct echo - requests and answers
  * @env: environment
  * @answered: called with the address of a host that answered, 16 bytes; NULL for a router
- * @ctx: first argument of @answered
+ * @routers_changed: called when the routers that have answered need no longer do so
+ * @ctx: first argument of both
  * @fd: raw socket, -1 when closed
  * @poll: watches @fd
  * @fd4: raw socket for IPv4
@@ -23,10 +35,13 @@
  * @cookie: in each request, so that only who saw one can answer
  * @seq: of the last request
  * @interface: of the link whose routers are probed; 0 if it is not known
+ * @route4: its default route for IPv4
+ * @route6: and for IPv6
  */
 struct echo {
 	struct env_uv *env;
 	void (*answered)(void *ctx, const uint8_t *ip);
+	void (*routers_changed)(void *ctx);
 	void *ctx;
 	int fd;
 	struct env_uv_poll *poll;
@@ -35,11 +50,13 @@ struct echo {
 	uint8_t cookie[ECHO_COOKIE_LEN];
 	uint16_t seq;
 	unsigned int interface;
+	struct echo_route route4;
+	struct echo_route route6;
 };
 
 /**
  * echo_open() - begin
- * @e: @env, @answered and @ctx are set, the rest is zero; needs CAP_NET_RAW
+ * @e: @env, both functions and @ctx are set, the rest is zero; needs CAP_NET_RAW
  *
  * Return: 0 or a negative errno.
  */

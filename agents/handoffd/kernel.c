@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <netinet/tcp.h>
 
+#include <common/base/assert.h>
 #include <common/base/be.h>
 #include <common/net/resolve.h>
 #include <common/nl/generated/xos_handoff_user.h>
@@ -473,6 +474,45 @@ bool kernel_source(struct kernel *k, const struct xos_addr *vip, struct xos_addr
 	if (!xos_handoff_vip_get(k->sock, &req, &rep))
 		memcpy(out->ip, rep.source, sizeof(out->ip));
 	return !xos_addr_is_zero(out);
+}
+
+/* The module lists each open port once, in its own order. */
+static bool same_ports(struct bytes open, const uint16_t *ports, uint32_t n)
+{
+	uint32_t found = 0;
+
+	for (size_t at = 0; at + 1 < open.len; at += 2) {
+		for (uint32_t i = 0; i < n; i++)
+			found += be16_load(open.data + at) == ports[i];
+	}
+	return found == n && open.len == 2 * (size_t)n;
+}
+
+int kernel_ports(struct kernel *k, const struct xos_addr *vip, const uint16_t *ports, uint32_t n)
+{
+	struct xos_handoff_vip get = {}, set, rep;
+	uint8_t mem[XOS_HANDOFF_OPEN_PORTS_LEN];
+	int err;
+
+	xassert(n <= sizeof(mem) / 2);
+	xos_handoff_vip_put_addr(&get, vip->ip);
+	xos_handoff_vip_put_port(&get, vip->port);
+	set = get;
+	xos_handoff_vip_put_generation(&set, k->generation);
+	err = xos_handoff_vip_get(k->sock, &get, &rep);
+	if (err == -ENOENT)
+		err = xos_handoff_vip_new(k->sock, &set) ?:
+							   xos_handoff_vip_get(k->sock, &get, &rep);
+	if (err)
+		return said(k, err, "ports");
+	if (!rep.has_open_ports)
+		return -EOPNOTSUPP;
+	if (same_ports(rep.open_ports, ports, n))
+		return 0;
+	for (size_t i = 0; i < n; i++)
+		be16_store(mem + 2 * i, ports[i]);
+	xos_handoff_vip_put_open_ports(&set, bytes_of(mem, 2 * (size_t)n));
+	return said(k, xos_handoff_vip_set(k->sock, &set), "ports");
 }
 
 void kernel_uplink(struct kernel *k, const struct xos_addr *vip, uint32_t ifindex,

@@ -180,6 +180,17 @@ void kernel_bindings_forget(struct kernel *k);
 /* The address from which this machine's own connections to @vip are steered; false if none. */
 bool kernel_source(struct kernel *k, const struct xos_addr *vip, struct xos_addr *out);
 
+/**
+ * kernel_ports() - close all ports of a vip except some
+ * @k: kernel
+ * @vip: the vip, which is added to the module if necessary
+ * @ports: the TCP ports that stay open; port 0 opens all ports and protocols
+ * @n: their number
+ *
+ * Return: 0; -EOPNOTSUPP with the module of release 0.4.0; another negative errno.
+ */
+int kernel_ports(struct kernel *k, const struct xos_addr *vip, const uint16_t *ports, uint32_t n);
+
 /* Set the uplink of @vip, or 0. @source is this machine's address there, or all zero. */
 void kernel_uplink(struct kernel *k, const struct xos_addr *vip, uint32_t ifindex,
 		   const struct xos_addr *source, bool ingress_label);

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "link.h"
 
+#include <net/if.h>
 #include <netinet/in.h>
 #include <netlink/msg.h>
 #include <netlink/route/addr.h>
+#include <sys/ioctl.h>
 
 #include <common/net/resolve.h>
 
@@ -173,8 +175,16 @@ unsigned int link_default(bool v4)
 	return (unsigned int)default_route(v4, 0).index;
 }
 
-bool link_gateway(unsigned int index, struct xos_addr *out)
+bool link_gateway(unsigned int index, bool v4, struct xos_addr *out)
 {
-	*out = default_route(true, index).gateway;
+	*out = default_route(v4, index).gateway;
 	return !xos_addr_is_zero(out);
+}
+
+bool link_is_running(unsigned int index, int fd)
+{
+	struct ifreq ifr = {};
+
+	return if_indextoname(index, ifr.ifr_name) && !ioctl(fd, SIOCGIFFLAGS, &ifr) &&
+	       ifr.ifr_flags & IFF_RUNNING;
 }

@@ -25,7 +25,10 @@ void link_source(const struct xos_addr *self, const struct xos_addr *vip, struct
 /* Return: the interface of the default route, or 0. */
 unsigned int link_default(bool v4);
 
-/* Find the IPv4 default gateway of an interface. Return: whether it has one. */
-bool link_gateway(unsigned int index, struct xos_addr *out);
+/* Find the default gateway of an interface. Return: whether it has one. */
+bool link_gateway(unsigned int index, bool v4, struct xos_addr *out);
+
+/* Is the interface up, with a carrier? @fd is any socket. */
+bool link_is_running(unsigned int index, int fd);
 
 #endif

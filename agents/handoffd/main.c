@@ -334,12 +334,18 @@ static void host_answers(void *ctx, const uint8_t *ip)
 	dserver_host_answers(((struct handoffd *)ctx)->core, ip);
 }
 
+static void routers_changed(void *ctx)
+{
+	dserver_routers_changed(((struct handoffd *)ctx)->core);
+}
+
 static int setup_echo(struct handoffd *h)
 {
 	int err;
 
 	h->echo.env = h->agent.env;
 	h->echo.answered = host_answers;
+	h->echo.routers_changed = routers_changed;
 	h->echo.ctx = h;
 	err = echo_open(&h->echo);
 	return err ? agent_fail_errno("echo requests", err) : 0;

@@ -506,6 +506,9 @@ const struct group *dserver_vip_next(const struct dserver *d, uint32_t *pos);
  */
 void dserver_host_answers(struct dserver *d, const uint8_t *ip);
 
+/* The routers that have answered may no longer be in use, so their silence proves nothing. */
+void dserver_routers_changed(struct dserver *d);
+
 /* Another machine has the address of @vip on the clients' network. */
 void dserver_address_answers(struct dserver *d, const struct xos_addr *vip);
 

@@ -36,6 +36,11 @@ void reach_look(struct dserver *d)
 	probe_routers(d);
 }
 
+void dserver_routers_changed(struct dserver *d)
+{
+	d->router_known = false;
+}
+
 /* The number of others that this node should hear. */
 uint32_t reach_witnesses(const struct vip *v)
 {

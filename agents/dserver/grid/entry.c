@@ -33,6 +33,7 @@ int vip_spec_encode(const struct vip_spec *s, struct buf *out)
 		.deadline_s = s->deadline_s,
 		.owner = s->owner,
 		.overrides = { .v = s->overrides, .n = s->overrides_n },
+		.all_ports = s->all_ports,
 	};
 
 	return wire_vip_spec_encode(&m, out);
@@ -54,7 +55,8 @@ int vip_spec_decode(struct bytes value, struct vip_spec *out)
 				  .check = m.check,
 				  .deadline_s = m.deadline_s,
 				  .owner = m.owner,
-				  .overrides_n = m.overrides.n };
+				  .overrides_n = m.overrides.n,
+				  .all_ports = m.all_ports };
 	for (size_t i = 0, pos = 0; i < out->ports_n; i++)
 		wire_vip_port_list_next(&m.ports, &pos, &out->ports[i]);
 	for (size_t i = 0, pos = 0; i < out->overrides_n; i++)
@@ -72,7 +74,7 @@ int vip_placement_encode(const struct vip_placement *p, struct buf *out)
 		.applied = p->applied,
 		.announced = p->announced,
 		.members = { .v = p->members, .n = p->n },
-		.fronts = { .v = p->fronts, .n = p->fronts_n },
+		.had_ports = p->had_ports,
 	};
 
 	return wire_vip_placement_encode(&m, out);
@@ -91,9 +93,7 @@ int vip_placement_decode(struct bytes value, struct vip_placement *out)
 				       .applied = m.applied,
 				       .announced = m.announced,
 				       .n = m.members.n,
-				       .fronts_n = m.fronts.n };
-	for (size_t i = 0, pos = 0; i < out->fronts_n; i++)
-		wire_addr_list_next(&m.fronts, &pos, &out->fronts[i]);
+				       .had_ports = m.had_ports };
 	for (size_t i = 0, pos = 0; i < out->n; i++)
 		wire_vip_member_list_next(&m.members, &pos, &out->members[i]);
 	return 0;
@@ -108,14 +108,9 @@ struct wire_vip_override vip_spec_override(const struct vip_spec *s, struct byte
 	return (struct wire_vip_override){ .name = name, .weight = 1 };
 }
 
-bool vip_member_may_front(const struct vip_spec *s, const struct vip_placement *p,
-			  const struct wire_vip_member *m)
+bool vip_opens_all_ports(const struct vip_spec *s, const struct vip_placement *p)
 {
-	for (uint32_t i = 0; m && i < p->fronts_n; i++) {
-		if (xos_addr_eq(&p->fronts[i], &m->addr))
-			return true;
-	}
-	return !p->fronts_n || (m && !vip_spec_override(s, m->name).weight);
+	return s->all_ports || (!s->ports_n && !p->had_ports);
 }
 
 bool vip_spec_allows(const struct vip_spec *s, struct bytes name, const struct xos_addr *addr)

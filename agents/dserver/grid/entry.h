@@ -35,6 +35,7 @@ struct vip_spec {
 	struct bytes owner;
 	uint32_t overrides_n;
 	struct wire_vip_override overrides[VIP_MEMBERS_MAX];
+	bool all_ports;
 };
 
 /* @standby is zero if there is none. */
@@ -46,8 +47,7 @@ struct vip_placement {
 	bool announced;
 	uint32_t n;
 	struct wire_vip_member members[VIP_MEMBERS_MAX];
-	uint32_t fronts_n;
-	struct xos_addr fronts[2];
+	bool had_ports;
 };
 
 /* The address without its port. Return: @out. */
@@ -65,6 +65,9 @@ bool vip_address_usable(const struct xos_addr *vip);
 /* The settings of a member, or the defaults. */
 struct wire_vip_override vip_spec_override(const struct vip_spec *s, struct bytes name);
 
+/* Are ports open that @s does not list? @s includes the ports of the vip's sites. */
+bool vip_opens_all_ports(const struct vip_spec *s, const struct vip_placement *p);
+
 /* Does the list of machines allow this one? */
 bool vip_spec_allows(const struct vip_spec *s, struct bytes name, const struct xos_addr *addr);
 
@@ -74,13 +77,6 @@ bool vip_spec_available(const struct vip_spec *s, struct bytes owner, uint16_t p
 /* Return: the member whose agent listens at @addr, or NULL. */
 const struct wire_vip_member *vip_placement_find(const struct vip_placement *p,
 						 const struct xos_addr *addr);
-
-/*
- * May @m be the contact node or the standby? The contact node answers the other ports of the address
- * itself, so the servers behind a vip of one port must not get that role.
- */
-bool vip_member_may_front(const struct vip_spec *s, const struct vip_placement *p,
-			  const struct wire_vip_member *m);
 
 static inline struct bytes vip_member_machine(const struct wire_vip_member *m)
 {

@@ -2,6 +2,7 @@
 #include "plan.h"
 
 /* Ranks for the pair, after those of enum wire_ds_fitness. */
+#define RANK_PARTIAL 7
 #define RANK_SILENT 8
 #define RANK_LOST   9
 
@@ -57,6 +58,9 @@ static uint32_t rank(const struct vip_plan *p, const struct wire_vip_member *m)
 	if ((m->state == WIRE_VIP_STATE_STARTING || m->state == WIRE_VIP_STATE_DOWN) &&
 	    !xos_addr_eq(&m->addr, &p->placement.standby))
 		return RANK_SILENT;
+	/* With the address, it would refuse the other vip's clients. */
+	if (f->partial)
+		return RANK_PARTIAL;
 	if (!f->fitness && (m->leaving || f->drained))
 		return WIRE_DS_FITNESS_LEAVING;
 	return f->fitness;
@@ -69,8 +73,7 @@ static const struct wire_vip_member *best_other(const struct vip_plan *p)
 	const struct wire_vip_member *best = vip_placement_find(v, &v->standby);
 
 	for (const struct wire_vip_member *m = v->members; m < v->members + v->n; m++) {
-		if (!xos_addr_eq(&m->addr, &v->contact) && rank(p, m) < rank(p, best) &&
-		    vip_member_may_front(p->spec, v, m))
+		if (!xos_addr_eq(&m->addr, &v->contact) && rank(p, m) < rank(p, best))
 			best = m;
 	}
 	return best;

@@ -12,6 +12,7 @@
  * @expired: and to be removed
  * @drained: its machine is in maintenance
  * @rejected: it runs, but is no longer eligible
+ * @partial: another vip has the same address, and this machine is not among its members
  * @fitness: enum wire_ds_fitness
  */
 struct vip_plan_facts {
@@ -19,12 +20,12 @@ struct vip_plan_facts {
 	bool expired;
 	bool drained;
 	bool rejected;
+	bool partial;
 	uint32_t fitness;
 };
 
 /**
  * struct vip_plan - input and result
- * @spec: the weights; needed only if @placement has fronts
  * @placement: the present one with current states, zeroed if there is none; then the next one
  * @facts: for each of its members; zero beyond them
  * @wanted: number of members; 0 for all candidates
@@ -33,7 +34,6 @@ struct vip_plan_facts {
  * @generation: for a new pair; above that of @placement
  */
 struct vip_plan {
-	const struct vip_spec *spec;
 	struct vip_placement placement;
 	struct vip_plan_facts facts[VIP_MEMBERS_MAX];
 	uint32_t wanted;

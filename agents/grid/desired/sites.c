@@ -218,6 +218,9 @@ uint16_t site_add_ports(const struct site *s, const struct xos_addr *vip, struct
 
 void sites_add_ports(const struct sites *all, const struct xos_addr *vip, struct vip_spec *spec)
 {
+	/* Also before its first site, port 443 has HTTPS. */
+	for (struct wire_vip_port *p = spec->ports; p < spec->ports + spec->ports_n; p++)
+		p->tls |= p->sites && p->port == SITE_HTTPS_PORT;
 	sites_for_each(s, all)
 		site_add_ports(s, vip, spec);
 }

@@ -223,6 +223,7 @@ static struct vip_spec spec_of(const struct file_vip *f)
 {
 	return (struct vip_spec){ .ports_n = f->addr.port != 0,
 				  .ports = { { .port = f->addr.port } },
+				  .all_ports = !f->addr.port,
 				  .via = f->via,
 				  .dev = bytes_str(f->dev) };
 }
@@ -306,7 +307,7 @@ static bool all_listen(const struct group *g, uint16_t port)
 	return true;
 }
 
-/* The option may name no port. The list selects only the ports whose health is checked. */
+/* For a vip of all ports, the list selects the ports whose health is checked. */
 static void add_served_ports(struct vip_spec *spec, const struct group *g)
 {
 	for (const struct group_member *m = g->member; m < g->member + g->n; m++) {
@@ -370,10 +371,6 @@ static int add_placement(const struct file_vip *f, const struct group *g, uint64
 
 	if (group_find_addr(g, other))
 		p.standby = *other;
-	if (f->addr.port)
-		p.fronts[p.fronts_n++] = g->contact;
-	if (f->addr.port && other->port)
-		p.fronts[p.fronts_n++] = *other;
 	for (const struct group_member *m = g->member; m < g->member + g->n; m++)
 		p.members[p.n++] =
 			(struct wire_vip_member){ .name = group_member_name(m), .addr = m->addr };

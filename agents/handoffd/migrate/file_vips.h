@@ -86,8 +86,8 @@ void file_vip_follow(struct local_vip *v, const struct desired_state *s);
  * @generation: for a new placement
  * @out: result
  *
- * A vip of one port keeps the port in its name. It thus stays the same group, and the address leads
- * to no other port of the members. If the grid has the vip already, its settings stay.
+ * A vip of one port keeps the port in its name. It thus stays the same group, and can have other
+ * members than the address's other ports. If the grid has the vip already, its settings stay.
  *
  * Return: 0; -EAGAIN if it needs the contact node, or the members' reports; another negative errno.
  */

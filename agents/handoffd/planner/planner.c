@@ -279,12 +279,28 @@ static uint64_t generation_after(const struct planner *p, uint64_t generation)
 	return ms > generation ? ms : generation + 1;
 }
 
+/* Imported vips of one port may share their address. Does one of the others lack this member? */
+static bool is_partial(const struct planner *p, const struct desired_state *state,
+		       const struct xos_addr *member)
+{
+	struct vip_placement other;
+	struct xos_addr vip, addr;
+
+	xos_addr_parse(p->name, 0, &vip);
+	desired_for_each(e, state, VIP_PLACEMENT_KIND) {
+		if (!xos_addr_parse(e->name, 0, &addr) && addr.port != vip.port &&
+		    !memcmp(addr.ip, vip.ip, sizeof(vip.ip)) &&
+		    !vip_placement_decode(e->value, &other) && !vip_placement_find(&other, member))
+			return true;
+	}
+	return false;
+}
+
 static void replan(struct planner *p, const struct planner_view *v, uint64_t now)
 {
 	const struct desired_state *state = desired_current(p->desired);
 	struct wire_vip_member candidates[VIP_MEMBERS_MAX];
-	struct vip_plan plan = { .spec = v->spec,
-				 .placement = *v->placement,
+	struct vip_plan plan = { .placement = *v->placement,
 				 .wanted = v->spec->members,
 				 .candidates = candidates,
 				 .generation = generation_after(p, v->placement->generation) };
@@ -304,12 +320,14 @@ static void replan(struct planner *p, const struct planner_view *v, uint64_t now
 		}
 		memcpy(name, vip_member_machine(m).data, vip_member_machine(m).len);
 		plan.facts[i].drained = machine_drained(state, name);
+		plan.facts[i].partial = is_partial(p, state, &m->addr);
 		plan.facts[i].rejected =
 			(machine_retiring(state, name) && !MUTANT(retire_keeps_vip)) ||
 			p->tracked[i].rejections == REJECTIONS ||
 			(!vip_spec_allows(v->spec, m->name, &m->addr) &&
 			 !vip_spec_allows(v->spec, bytes_str(name), &m->addr));
 	}
+	plan.placement.had_ports |= v->spec->ports_n > 0;
 	if (v->contact)
 		observe_group(p, v, &plan, now);
 	else if (!observe_searches(p, v, &plan))
@@ -324,8 +342,6 @@ static void replace_pair(struct planner *p, const struct planner_view *v)
 {
 	struct vip_placement next = *v->placement;
 
-	if (!vip_member_may_front(v->spec, &next, vip_placement_find(&next, &v->self)))
-		return;
 	next.contact = v->self;
 	next.standby = (struct xos_addr){ .port = 0 };
 	next.announced = false;

@@ -6,6 +6,7 @@
  */
 #include "local.h"
 
+#include <errno.h>
 #include <net/if.h>
 #include <stdio.h>
 
@@ -30,14 +31,36 @@ static struct host_address single(const struct xos_addr *addr, int index)
 	return a;
 }
 
+/* Return: why the module has not taken the list of ports, or NULL. */
+static const char *close_other_ports(struct local_vip *v)
+{
+	bool all = vip_opens_all_ports(&v->spec, &v->placement);
+	uint16_t ports[VIP_PORTS_MAX] = {};
+	int err;
+
+	for (uint32_t i = 0; !all && i < v->spec.ports_n; i++)
+		ports[i] = v->spec.ports[i].port;
+	err = kernel_ports(v->all->kernel, &v->addr, ports, all ? 1 : v->spec.ports_n);
+	if (err != -EOPNOTSUPP)
+		return err ? "xos_handoff has not accepted its ports" : NULL;
+	if (!all && !v->exposed)
+		log_say(ENV_WARN,
+			"the loaded xos_handoff is too old to close the unlisted ports of vip %s; "
+			"upgrade xos-dkms, then drain and reboot this machine",
+			v->name);
+	v->exposed = !all;
+	return NULL;
+}
+
+/* The machine gets the address only when the other ports are closed. */
 static const char *ensure_loopback(struct local_vip *v)
 {
 	const struct host_address a = single(&v->addr, HOST_LOOPBACK);
 	struct vips *all = v->all;
 	bool present = host_find(&all->host, &a);
-	const char *why = NULL;
+	const char *why = close_other_ports(v);
 
-	if (resolve_is_v4(&a.addr) && (!present || env_now(all->env) >= all->arp_ns)) {
+	if (!why && resolve_is_v4(&a.addr) && (!present || env_now(all->env) >= all->arp_ns)) {
 		all->arp_ns = env_now(all->env) + ARP_NS;
 		why = host_hide_loopback(&all->host, all->agent->config->run_dir, true);
 	}
@@ -108,9 +131,19 @@ static void router_answers(void *ctx, const uint8_t *ip)
 	struct uplink *u = &v->uplink;
 
 	/* The grid's own network may have no router. */
-	dserver_host_answers(v->all->core, NULL);
+	dserver_host_answers(v->all->core, ip);
+	if (ip)
+		return;
 	u->router_known = true;
 	u->unanswered = 0;
+}
+
+static void routers_changed(void *ctx)
+{
+	struct local_vip *v = ctx;
+
+	v->uplink.router_known = false;
+	dserver_routers_changed(v->all->core);
 }
 
 /* Probes are counted, not timed, so an agent that did not run suspects nothing. */
@@ -124,8 +157,10 @@ static void uplink_check(struct local_vip *v)
 		echo_close(&u->routers);
 		u->routers = (struct echo){ .env = v->all->agent->env,
 					    .answered = router_answers,
+					    .routers_changed = routers_changed,
 					    .ctx = v };
-		u->router_known = false;
+		if (u->router_known)
+			routers_changed(v);
 		u->routers.interface = echo_open(&u->routers) ? 0 : (unsigned int)u->address.index;
 	}
 	if_indextoname((unsigned int)u->address.index, dev);

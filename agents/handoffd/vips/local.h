@@ -94,6 +94,7 @@ struct site_status {
  * @placement: as @spec
  * @uplink: see there
  * @address_error: why the loopback device does not have the address, or NULL
+ * @exposed: it should have closed ports, but the module is that of release 0.4.0
  * @failing_ns: since when it has had a problem; 0 if it has none
  * @broken: the problem is reported
  * @planner: NULL before the first local_plan()
@@ -121,6 +122,7 @@ struct local_vip {
 	struct vip_placement placement;
 	struct uplink uplink;
 	const char *address_error;
+	bool exposed;
 	uint64_t failing_ns;
 	bool broken;
 	struct planner *planner;

@@ -158,8 +158,7 @@ static enum health_level judge_import(const struct local_vip *v, char *text)
 	if (v->from_file && v->group && file_vip_obstacle(&v->addr, v->group))
 		return FOUND(HEALTH_WARNING,
 			     "it cannot be imported from handoffd.conf, because %s; to replace it, "
-			     "remove the option on all machines and run \"xosctl vip add\", "
-			     "which also opens the members' other ports",
+			     "remove the option on all machines and run \"xosctl vip add\"",
 			     file_vip_obstacle(&v->addr, v->group));
 	if (v->from_file && !desired_fresh(v->all->agent->desired))
 		return FOUND(

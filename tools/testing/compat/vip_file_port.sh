@@ -67,6 +67,7 @@ run_ok "the exported grid file is changed and applied" on m1 apply grid.yaml
 is "$(shown '.["drain-deadline"]') $(groups m1)" "40 $vip" "which changes the vip and opens nothing"
 run_ok "it is deleted too" on m1 vip del $vip
 run_ok "and its group ends" eventually has_groups m1 ''
-run_fail_with 'only an import' "the grid file does not bring it back as a vip of all ports" on m1 apply grid.yaml
+run_ok "the grid file brings it back" on m1 apply grid.yaml
+is "$(vip=$ip shown '[.ports[].port, .["all-ports"]] | tojson')" "[8080,false]" "as an ordinary vip with that port"
 [ "$_failed" -eq 0 ] || lan_logs
 done_testing

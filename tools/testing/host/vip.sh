@@ -32,6 +32,8 @@ refused 'no machine matches' add $vip port 80 where cores '>' 99999
 refused 'check the names' add $vip port 80 machines m1,m9
 refused 'needs "server' add $vip port 443 "${site[@]}"
 refused 'cannot use the certificate' add $vip port 443 server localhost:8080 "${site[@]:0:3}" "$XOS_TMP/other.key"
+refused 'would serve plain HTTP' add $vip port 443 server localhost:8080
+refused 'plain-http needs' add $vip port 443 server localhost:8080 "${site[@]}" plain-http
 refused 'timeuot' add $vip port 80 server localhost:8080 option timeuot=5
 refused 'port 8080 of all addresses' add $vip port 8080 server localhost:81
 refused 'has no vip' del $vip
@@ -55,6 +57,7 @@ run_ok "which serves HTTPS, although it cannot open its log" wait_until 60 fetch
 run_ok "none removes settings" on m3 vip change $vip where none members none port 443 option timeout=90
 options_are() { [ "$(grep -hE '^(timeout|access-log)' "$XOS_TMP"/m?/run/sites/*/frontd.conf | sort -u | xargs)" = "$1" ]; }
 run_ok "a changed option leaves the others" wait_until 60 options_are "access-log=/absent/log timeout=90"
+refused 'would serve plain HTTP' change $vip port 443 certificate none
 refused 'same members' add $vip port 81 machines m1
 on m1 vip change $vip port 443 "${site[@]}" certificate "$XOS_TMP/other.pem" key "$XOS_TMP/other.key" nowait
 run_ok "a further certificate is selected by name" wait_until 60 \
@@ -144,6 +147,20 @@ is "$(ns rt curl -sg --noproxy '*' -m 30 http://{192.0.2.101,'[2001:db8::101]'}:
 is "$(on m1 export | on m2 apply - prune nowait)" "No changes." "an export describes these vips"
 holds "a file adds a vip" on m1 apply - <<<'vips: {192.0.2.102: {port: 8080, machines: [m3]}}'
 run_ok "which serves when the command returns" only m3 192.0.2.102 192.0.2.102
+
+closed() { ! fetch http://192.0.2.102:8080/who; }
+on m1 apply - nowait <<<'vips: {192.0.2.102: {port: 443, server: "127.0.0.1:8080", plain-http: yes, machines: [m3]}}' >/dev/null
+run_ok "port 443 serves plain HTTP on request" wait_until 60 fetch http://192.0.2.102:443/who
+holds "a port that is no longer listed is closed" closed
+on m1 vip change 192.0.2.102 all-ports nowait
+run_ok "until an option opens all ports" wait_until 60 fetch http://192.0.2.102:8080/who
+matches "$(on m1 export)" 'plain-http: .*all-ports: ' "an export has both options"
+is "$(on m1 export | on m2 apply - prune nowait)" "No changes." "in a form that can be applied"
+on m1 apply - nowait <<<'vips: {192.0.2.102: {machines: [m3]}}' >/dev/null
+run_ok "a vip that loses its last port is closed" wait_until 60 closed
+on m1 vip add 192.0.2.102 port 443 server sites nowait
+listens() { ns m3 ss -Htln src 192.0.2.102:443 | grep . && grep -x 'tls-port = 443' "$XOS_TMP/m3/run/sites/192.0.2.102:443/frontd.conf"; }
+run_ok "port 443 of sites has HTTPS before the first site" wait_until 60 listens
 
 holds "handoffd exits with status 0" unit_stop "$heir" handoffd
 on m1 vip del $vip nowait

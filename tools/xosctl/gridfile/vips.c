@@ -28,6 +28,8 @@ static void describe_port(const struct wire_vip_port *p, struct fields *out)
 	if (p->tls)
 		fields_add(out, scratch_printf("%s" FIELD_NEST "certificate", path),
 			   CERTIFICATE_STORED);
+	if (port_is_plain_443(p))
+		fields_add(out, scratch_printf("%s" FIELD_NEST "plain-http", path), "yes");
 	for (char *rest = scratch_text(p->options); rest && *rest;)
 		fields_add(out, scratch_printf("%s" FIELD_NEST "option" FIELD_LIST, path),
 			   strsep(&rest, "\n"));
@@ -223,14 +225,6 @@ static struct edit *edit_new(const struct plan *p, const struct xos_addr *addr, 
 	return e;
 }
 
-/* As an export names it: in the key of the vip, and again under "port". */
-static bool is_one_port(const struct doc *t, uint16_t port)
-{
-	const struct doc *ports = doc_find(t, "port");
-
-	return ports && ports->type == DOC_MAP && doc_find(ports, scratch_printf("%u", port));
-}
-
 static int plan_vip(struct plan *p, const struct doc *t)
 {
 	char *name = scratch_text(bytes_str(t->key));
@@ -243,15 +237,13 @@ static int plan_vip(struct plan *p, const struct doc *t)
 		return status;
 	e = edit_new(p, &addr, EDIT_ADD);
 	status = plan_name(p, VIP_KIND, e->vip.name);
-	if (status == EXIT_OK && !e->vip.addr.port && is_one_port(t, addr.port))
-		return fail(
-			EXIT_REFUSED,
-			"only an import from handoffd.conf creates a vip of one port; write %s for a vip of the "
-			"whole address, which also opens the members' other ports",
-			e->vip.name);
-	if (status == EXIT_OK && addr.port && !(e->vip.addr.port && doc_find(t, "port")))
+	if (status == EXIT_OK && addr.port)
 		status = take_port(p, e, scratch_printf("%u", addr.port));
-	return status ?: take_spec(p, e, t) ?: check_vip(p, e) ?: add_steps(p, e);
+	return status			   ?:
+		       take_spec(p, e, t)  ?:
+		       edit_check_plain(e) ?:
+		       check_vip(p, e)	   ?:
+					     add_steps(p, e);
 }
 
 static int plan_vips(struct plan *p, const struct doc *t)
@@ -280,9 +272,14 @@ static void export_vips(const struct desired_state *s, struct doc *out)
 {
 	desired_for_each(e, s, VIP_KIND) {
 		struct fields f = { .n = 0 };
+		struct xos_addr addr;
 
-		if (describe_options(e->value, &f)->owner.len ? f.n > 1 : f.n > 0)
-			doc_add_fields(doc_add(out, e->name), &f);
+		if (describe_options(e->value, &f)->owner.len ? f.n <= 1 : !f.n)
+			continue;
+		/* A name with a port takes the place of the first field. */
+		if (!xos_addr_parse(e->name, 0, &addr) && addr.port)
+			f = (struct fields){ .v = f.v + 1, .n = f.n - 1 };
+		doc_add_fields(doc_add(out, e->name), &f);
 	}
 }
 

@@ -181,6 +181,10 @@ static int take_port_setting(struct edit *e, struct args *args, const char *keyw
 	if (!e->port)
 		return fail(EXIT_SYNTAX, "%s: give \"port N\" before it", keyword);
 	given = &e->ports[e->port - e->vip.spec.ports];
+	if (!strcmp(keyword, "plain-http")) {
+		given->plain_http = true;
+		return EXIT_OK;
+	}
 	if (take_text(args, keyword, &value))
 		return EXIT_SYNTAX;
 	if (!strcmp(keyword, "server"))
@@ -193,6 +197,34 @@ static int take_port_setting(struct edit *e, struct args *args, const char *keyw
 	if (args_match(args, "key") && take_text(args, "key", &key))
 		return EXIT_SYNTAX;
 	return edit_certificate(e, (const char *)value.data, (const char *)key.data);
+}
+
+bool port_is_plain_443(const struct wire_vip_port *p)
+{
+	return p && p->port == SITE_HTTPS_PORT && p->has_server && !p->tls;
+}
+
+int edit_check_plain(struct edit *e)
+{
+	struct vip_spec *s = &e->vip.spec;
+
+	for (uint32_t i = 0; i < s->ports_n; i++) {
+		const struct wire_vip_port *p = &s->ports[i];
+
+		if (e->ports[i].plain_http && (p->tls || !p->has_server))
+			return fail(
+				EXIT_SYNTAX,
+				"port %u: plain-http needs \"server HOST:PORT\" and no certificate",
+				p->port);
+		if (port_is_plain_443(p) && !e->ports[i].plain_http &&
+		    !port_is_plain_443(find_port(&e->old.spec, p->port)))
+			return fail(
+				EXIT_SYNTAX,
+				"port %u would serve plain HTTP; add \"certificate FILE\", omit "
+				"\"server\" if the members do TLS themselves, or add \"plain-http\"",
+				p->port);
+	}
+	return EXIT_OK;
 }
 
 static int take_port_word(struct args *args, const struct word *w, void *member)
@@ -210,6 +242,17 @@ static int take_number_word(struct args *args, const struct word *w, void *membe
 	return take_number(args, w->name, w->type->max, member);
 }
 
+static int take_flag_word(struct args *args, const struct word *w, void *member)
+{
+	*(bool *)member = !args_match(args, "none") && !args_match(args, "off");
+	return EXIT_OK;
+}
+
+static void show_flag_word(const void *member, const struct word *w, struct fields *out)
+{
+	word_flag.show(member, w, out);
+}
+
 static int take_via(struct args *args, const struct word *w, void *member)
 {
 	*(struct xos_addr *)member = (struct xos_addr){ .port = 0 };
@@ -225,6 +268,7 @@ static void show_via(const void *member, const struct word *w, struct fields *ou
 static const struct word_type port_type = { .take = take_port_word };
 static const struct word_type query_type = { .take = take_query, .show = word_show_text };
 static const struct word_type text_type = { .take = take_text_word, .show = word_show_text };
+static const struct word_type flag_type = { .take = take_flag_word, .show = show_flag_word };
 static const struct word_type via_type = { .take = take_via, .show = show_via };
 static const struct word_type members_type = { .take = take_number_word,
 					       .show = word_show_number,
@@ -243,7 +287,7 @@ const struct word vip_port_words[] = {
 
 const struct word vip_words[] = {
 	WORD_ROW(MANY, "port", "N", word_custom, port,
-		 "required; as a mapping, it gives each port its own next four options")
+		 "required; as a mapping, it gives each port its own next five options")
 	VIP_PORT_WORDS(WORD_ROW)
 	VIP_WORDS(WORD_ROW)
 	{ 0 },
@@ -304,7 +348,7 @@ static int edit_parse(struct edit *e, char *address, struct args args,
 		e->vip.spec.ports_n = e->port ? is->ports_n : 0;
 		return EXIT_OK;
 	}
-	if (e->kind == EDIT_ADD && !e->port)
+	if (e->kind == EDIT_ADD && !e->port && (!is->all_ports || e->old.version))
 		return fail(EXIT_SYNTAX, "\"port N\" is missing");
 	if (e->kind == EDIT_ADD && e->old.version &&
 	    (!bytes_eq(was->query, is->query) || !bytes_eq(was->machines, is->machines) ||
@@ -313,7 +357,7 @@ static int edit_parse(struct edit *e, char *address, struct args args,
 			    "vip %s exists, and all its ports have the same members; use another "
 			    "address, or \"xosctl vip change\"",
 			    e->old.name);
-	status = vip_validate(&e->vip, s) ?: sites_check_vip(sites, &e->vip);
+	status = vip_validate(&e->vip, s) ?: edit_check_plain(e) ?: sites_check_vip(sites, &e->vip);
 	return status ?: vip_preflight(&e->vip, &e->old, e->force);
 }
 

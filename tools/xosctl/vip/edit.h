@@ -12,12 +12,13 @@ enum edit_kind { EDIT_ADD, EDIT_CHANGE, EDIT_DEL };
 
 /*
  * What the command line gives for a port. The first @kept bytes of @options are from earlier commands.
- * @chains.data is NULL unless it names certificates.
+ * @chains.data is NULL unless it names certificates. @plain_http is the word "plain-http".
  */
 struct port_edit {
 	char secret_name[XOS_ADDR_STR_MAX];
 	char options[WIRE_VIP_PORT_OPTIONS_LEN_MAX + 1];
 	size_t kept;
+	bool plain_http;
 	struct buf chains;
 	uint8_t chains_mem[DESIRED_VALUE_MAX];
 };
@@ -59,6 +60,10 @@ int edit_port(struct edit *e, unsigned long port);
 int edit_server(struct wire_vip_port *p, const char *word);
 /* Add a chain to the current port. @key may be NULL. */
 int edit_certificate(struct edit *e, const char *certificate, const char *key);
+/* Does frontd serve plain HTTP at the port of HTTPS? */
+bool port_is_plain_443(const struct wire_vip_port *p);
+/* Refuse to create such a port without the word "plain-http". */
+int edit_check_plain(struct edit *e);
 /* Append at most EDIT_CHANGES_MAX changes, that of the spec first. */
 int edit_changes(struct edit *e, const struct desired_state *state, struct desired_change *out,
 		 uint32_t *n);

@@ -135,9 +135,18 @@ static void print_member(const struct grid_vip *v, const struct wire_vip_member 
 	print_close_object();
 }
 
+static bool opens_all_ports(const struct grid_vip *v)
+{
+	struct vip_spec spec = v->spec;
+
+	sites_add_ports(scratch_adopt(sites_read(v->state)), &v->addr, &spec);
+	return vip_opens_all_ports(&spec, &v->placement);
+}
+
 void grid_vip_print(const struct grid_vip *v)
 {
 	const struct vip_spec *s = &v->spec;
+	bool all_ports = opens_all_ports(v);
 
 	print_bool(PRINT_JSON, "announced", NULL, v->placement.announced);
 	print_text("%s", v->placement.announced ? "" : "  not announced");
@@ -147,6 +156,8 @@ void grid_vip_print(const struct grid_vip *v)
 		print_uint(PRINT_ANY, "wanted", "  wanted %s", s->members);
 	if (s->deadline_s)
 		print_uint(PRINT_ANY, "drain-deadline", "  drain-deadline %s", s->deadline_s);
+	print_bool(PRINT_JSON, "all-ports", NULL, all_ports);
+	print_text("%s", all_ports ? "  all-ports" : "");
 	print_open_array("ports");
 	for (uint32_t i = 0; i < s->ports_n; i++)
 		print_port(v, &s->ports[i]);

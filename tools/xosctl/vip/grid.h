@@ -15,7 +15,8 @@
 	  "PEM chain for HTTPS, or a list; 'stored' keeps the present ones")     \
 	X(PATH, "key", "FILE", word_custom, port,                                \
 	  "the key of each chain, unless the chain's file has it")               \
-	X(PAIRS, "option", "NAME=VALUE", port_type, port, "options of frontd")
+	X(PAIRS, "option", "NAME=VALUE", port_type, port, "options of frontd")   \
+	X(FLAG, "plain-http", "", port_type, port, "confirms that port 443 has no certificate")
 #define VIP_WORDS(X)                                                                               \
 	X(ONE, "where", "QUERY", query_type, vip.spec.query, "selects the members")                \
 	X(COMMAS, "machines", "NAMES", text_type, vip.spec.machines, "the only eligible machines") \
@@ -26,6 +27,8 @@
 	X(ONE, "check", "URL", text_type, vip.spec.check, "health check of each member")           \
 	X(ONE, "drain-deadline", "SECONDS", deadline_type, vip.spec.deadline_s,                    \
 	  "when a drain closes the connections that cannot move")                                  \
+	X(FLAG, "all-ports", "", flag_type, vip.spec.all_ports,                                    \
+	  "also open the TCP ports that are not listed, and UDP")                                  \
 	X(FLAG, "force", "", word_custom, force, "skip the checks of machines and network")
 #define VIP_PORT_USAGE             \
 	VIP_PORT_WORDS(WORD_USAGE) \

@@ -65,24 +65,31 @@ static void test_lost_standby_is_replaced(void **state)
 	assert_string_equal(next("acd"), "acd ac 2");
 }
 
-static void test_server_of_one_port_stays_out_of_the_pair(void **state)
+static void test_standby_serves_the_whole_address(void **state)
+{
+	serve("abc", 0);
+	p.facts[2].partial = true;
+	p.facts[1].drained = true;
+	assert_string_equal(next("ac"), "abc ab 1");
+	p.facts[1].lost = true;
+	assert_string_equal(next("ac"), "abc ac 2");
+	p.facts[1].lost = p.facts[1].drained = false;
+	assert_string_equal(next("abc"), "abc ab 3");
+}
+
+static void test_vip_stays_closed_without_its_last_port(void **state)
 {
 	static struct vip_spec spec;
+	static struct vip_placement placement;
 
-	serve("abc", 0);
-	next("abc");
-	p.spec = &spec;
-	p.placement.fronts[0].port = 'a';
-	p.placement.fronts[1].port = 'b';
-	p.placement.fronts_n = 2;
-	p.facts[0].lost = true;
-	assert_non_null(strstr(next("bc"), "abc b_"));
-	p.facts[1].lost = true;
-	assert_string_equal(next("c"), "none");
-	p.facts[0].lost = false;
-	assert_non_null(strstr(next("ac"), "abc a_"));
-	spec.overrides[spec.overrides_n++].name = bytes_str("c");
-	assert_non_null(strstr(next("ac"), "abc ac"));
+	assert_true(vip_opens_all_ports(&spec, &placement));
+	spec.ports_n = 1;
+	assert_false(vip_opens_all_ports(&spec, &placement));
+	spec.ports_n = 0;
+	placement.had_ports = true;
+	assert_false(vip_opens_all_ports(&spec, &placement));
+	spec.all_ports = true;
+	assert_true(vip_opens_all_ports(&spec, &placement));
 }
 
 static void test_lost_pair_is_replaced(void **state)
@@ -134,7 +141,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_placement_is_stable),
 		cmocka_unit_test(test_lost_standby_is_replaced),
-		cmocka_unit_test(test_server_of_one_port_stays_out_of_the_pair),
+		cmocka_unit_test(test_standby_serves_the_whole_address),
+		cmocka_unit_test(test_vip_stays_closed_without_its_last_port),
 		cmocka_unit_test(test_lost_pair_is_replaced),
 		cmocka_unit_test(test_standby_needs_an_uplink),
 		cmocka_unit_test(test_members_leave_when_others_serve),

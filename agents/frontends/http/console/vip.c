@@ -93,13 +93,15 @@ static void put_ports(FILE *f, const struct vip_spec *s)
 static void put_spec(FILE *f, const struct status_view *v, const struct vip_spec *s)
 {
 	const struct desired_entry *e = desired_find(v->desired, VIP_PLACEMENT_KIND, v->name);
-	struct vip_placement placement;
+	struct vip_placement placement = {};
 	bool announced = e && !vip_placement_decode(e->value, &placement) && placement.announced;
 	char addr[XOS_ADDR_STR_MAX];
 
 	html_facts_begin(f, "facts", "Address");
 	html_fact(f, "Last report", announced ? "" : "bad", "%sannounced", announced ? "" : "not ");
 	html_link_fact(f, "Virtual node", LINK_TO_VNODE, s->owner);
+	html_fact(f, "Unlisted ports", "", "%s",
+		  vip_opens_all_ports(s, &placement) ? "open" : "closed");
 	if (s->members)
 		html_fact(f, "Members wanted", "", "%u", s->members);
 	if (!xos_addr_is_zero(&s->via))

@@ -93,6 +93,7 @@ static void test_members_and_roles_stay(void **state)
 	assert_true(bytes_eq(spec.machines, bytes_str("192.0.2.1,192.0.2.2,192.0.2.3,192.0.2.4")));
 	assert_int_equal(spec.ports_n, 1);
 	assert_int_equal(spec.ports[0].port, 80);
+	assert_true(spec.all_ports);
 	assert_int_equal(vip_spec_override(&spec, bytes_str("a")).weight, 0);
 	assert_int_equal(vip_spec_override(&spec, bytes_str("c")).weight, 5);
 	assert_true(vip_spec_override(&spec, bytes_str("c")).drain);
@@ -126,14 +127,13 @@ static void test_deleted_vip_stays_deleted(void **state)
 	assert_int_equal(apply(import.changes, import.n), -EEXIST);
 }
 
-/* An entry without a port would lead to all ports of the members. */
 static void test_vip_of_one_port_opens_no_other(void **state)
 {
 	file.addr.port = 443;
 	imported("203.0.113.1:443");
 	assert_int_equal(spec.ports_n, 1);
 	assert_int_equal(spec.ports[0].port, 443);
-	assert_int_equal(placement.fronts_n, 2);
+	assert_false(spec.all_ports);
 	file.addr.port = 25;
 	member("c", "192.0.2.3", 1);
 	imported("203.0.113.1:25");

@@ -5,9 +5,12 @@
  * steers each connection separately, and a member must listen on that port to be healthy.
  */
 #include <arpa/inet.h>
+#include <stdcountof.h>
 #include <sys/eventfd.h>
 
+#include <common/base/crc32c.h>
 #include <common/daemon/sandbox.h>
+#include <common/net/resolve.h>
 
 #include "handoffd_fixed.c"
 
@@ -194,6 +197,36 @@ void kernel_bindings_forget(struct kernel *k)
 bool kernel_source(struct kernel *k, const struct xos_addr *vip, struct xos_addr *out)
 {
 	return false;
+}
+
+/* Closes only TCP ports. Each vip has a table, which is written when its ports change. */
+int kernel_ports(struct kernel *k, const struct xos_addr *vip, const uint16_t *ports, uint32_t n)
+{
+	static struct {
+		struct xos_addr vip;
+		char open[VIP_PORTS_MAX * sizeof(",65535") + 2];
+	} known[DSERVER_VIP_MAX];
+	char open[sizeof(known->open)] = "0", ip[INET6_ADDRSTRLEN];
+	bool v4 = resolve_is_v4(vip), all = n && !ports[0];
+	uint32_t table = crc32c(0, vip->ip, sizeof(vip->ip));
+	size_t slot = 0;
+
+	while (slot < countof(known) - 1 && *known[slot].open &&
+	       !xos_addr_eq(&known[slot].vip, vip))
+		slot++;
+	for (uint32_t i = 0; i < n; i++)
+		sprintf(open + strlen(open), ",%u", ports[i]);
+	/* Vips of one port may share their address, which separate chains cannot express. */
+	if (vip->port || getenv("XOS_FIXED_VIP") || !strcmp(known[slot].open, open))
+		return 0;
+	known[slot].vip = *vip;
+	strcpy(known[slot].open, open);
+	inet_ntop(v4 ? AF_INET : AF_INET6, vip->ip + (v4 ? 12 : 0), ip, sizeof(ip));
+	return run(
+		"nft -f - <<'E'\ntable inet ports%u\nflush table inet ports%u\ntable inet ports%u {\n"
+		"chain c { type filter hook input priority -300; iifname != lo %s daddr %s"
+		" tcp dport != { %s } %s; }\n}\nE",
+		table, table, table, v4 ? "ip" : "ip6", ip, open, all ? "accept" : "reject");
 }
 
 void kernel_uplink(struct kernel *k, const struct xos_addr *vip, uint32_t ifindex,

@@ -10,7 +10,7 @@
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
 [ -x "$nginx" ] || skip_all "no nginx"
-plan 18
+plan 19
 
 mod_load xos_handoff || bail "xos_handoff does not load"
 lan_make m1 m2
@@ -22,6 +22,7 @@ run_ok "one command creates the vip" on m2 vip add $vip port 80 where 'cores >= 
 answers() { fetch --http1.1 -H 'Connection: close' "http://$vip/who?[1-8]" --no-globoff 2>&1 | sort -u | xargs; }
 both_serve() { [ "$(answers)" = "m1 m2" ]; }
 run_ok "both machines serve it" wait_until 60 both_serve
+run_fail_with connect "a port that it does not list is closed" fetch http://$vip:8080/who
 guest_answers() { ns "$1-c" curl -sS --noproxy '*' -m "$(slowed 30)" -H 'Connection: close' "http://$vip/who?[1-8]" 2>&1; }
 is "$({ guest_answers m1 && guest_answers m2; } | grep -cx 'm[12]')" 16 "also for their containers"
 
