@@ -52,6 +52,8 @@ done <<-'SQL'
 	temporary|CREATE VIRTUAL TABLE temp.x USING fts5(v)
 SQL
 is "$(rows)" 1,2,3 "none of them left or removed a row"
+run_fail_with '"error":"UNIQUE' "a statement of 'execute' that fails is an error of the call" \
+	ctl 1 vnode call db execute '["SELECT 1", "INSERT INTO t VALUES(1)"]'
 run_ok "the requests take few enough locks for advice" ctl 1 vnode advise db
 
 follower=$(($(await_leader db) % 3 + 1))

@@ -26,6 +26,7 @@
  * @result: that of the statement that runs
  * @associative: rows are objects instead of arrays
  * @blob_array: blobs are arrays of bytes instead of base64
+ * @error: that of the first statement that has failed, or 0
  */
 struct batch {
 	json_t *list;
@@ -34,6 +35,7 @@ struct batch {
 	sqlite3_str *result;
 	bool associative;
 	bool blob_array;
+	int error;
 };
 
 /* --- the query string ------------------------------------------------------------------- */
@@ -345,6 +347,7 @@ static int step_as_json(sqlite3_stmt *stmt, void *ctx)
 
 static void put_result(struct batch *b, int err)
 {
+	b->error = b->error ?: err;
 	sqlite3_str_appendall(b->out, sqlite3_str_length(b->out) ? ",{" : "{");
 	if (err) {
 		sqlite3_str_appendall(b->out, "\"error\":");
@@ -453,6 +456,9 @@ int json_request(const struct xos_vnode_request *r, const char *text)
 		b.result = sqlite3_str_new(NULL);
 		run(&b, option(r, "transaction"), query);
 		err = reply(&b);
+		/* Over HTTP the status is 200, as with rqlite. The reply has the texts of the errors. */
+		if (!err && b.error && !r->http && xos_vnode_revision() >= 5)
+			err = refuse(b.error, "");
 		sqlite3_free(sqlite3_str_finish(b.out));
 		sqlite3_free(sqlite3_str_finish(b.result));
 	}
