@@ -225,21 +225,27 @@ int stream_temp_failed(int err)
 		    stream_temp_dir(), strerror(err));
 }
 
-int stream_temp_file(FILE **out)
+FILE *stream_unnamed_file(const char *dir)
 {
 	char path[PATH_MAX];
+	FILE *f;
 	int fd;
 
-	snprintf(path, sizeof(path), "%s/xosctl.XXXXXX", stream_temp_dir());
+	snprintf(path, sizeof(path), "%s/xosctl.XXXXXX", dir);
 	fd = mkostemp(path, O_CLOEXEC);
 	if (fd < 0)
-		return stream_temp_failed(errno);
+		return NULL;
 	unlink(path);
-	*out = fdopen(fd, "w+");
-	if (*out)
-		return EXIT_OK;
-	close(fd);
-	return stream_temp_failed(ENOMEM);
+	f = fdopen(fd, "w+");
+	if (!f)
+		close(fd);
+	return f;
+}
+
+int stream_temp_file(FILE **out)
+{
+	*out = stream_unnamed_file(stream_temp_dir());
+	return *out ? EXIT_OK : stream_temp_failed(errno);
 }
 
 static int spool(FILE *from, const char *name, FILE **out)

@@ -63,4 +63,7 @@ int stream_temp_file(FILE **out);
 /* Report the errno @err of such a file. */
 int stream_temp_failed(int err);
 
+/* A temporary file on the file system of @dir. Return: NULL with errno after an error. */
+FILE *stream_unnamed_file(const char *dir);
+
 #endif

@@ -259,17 +259,6 @@ void store_sqlite_close(struct store_sqlite *s)
 	db_close(s);
 }
 
-void store_sqlite_remove(const char *path)
-{
-	static const char *const ends[] = { STORE_SQLITE_DURABLE, "-wal", "" };
-	char name[PATH_MAX];
-
-	for (size_t i = 0; i < sizeof(ends) / sizeof(*ends); i++) {
-		snprintf(name, sizeof(name), "%s%s", path, ends[i]);
-		unlink(name);
-	}
-}
-
 bool store_sqlite_had_journal(const struct store_sqlite *s)
 {
 	return engines_had_journal(s->engines);

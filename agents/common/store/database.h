@@ -63,9 +63,6 @@ int store_sqlite_open(const struct store_sqlite_config *config, struct store_sql
  */
 void store_sqlite_close(struct store_sqlite *s);
 
-/* Delete the files of a closed store that has no journal. */
-void store_sqlite_remove(const char *path);
-
 /* Did a journal belong to the database before it was opened? */
 bool store_sqlite_had_journal(const struct store_sqlite *s);
 

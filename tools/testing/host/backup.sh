@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/remote.sh"
 
-plan 34
+plan 35
 
 grid_built
 d=$XOS_TMP
@@ -107,6 +107,8 @@ grid down
 run_fail_with 'no majority' "one disk of three is not whole" ctl 0 salvage "$d/one" "$d/left1"
 run_fail_with 'not consistent' "nor is its file" ctl 0 backup verify "$d/one"
 matches "$(ctl 0 salvage "$d/rest" "$d/left1" "$d/left2")" '^402 items' "what is left goes into a backup"
+ASAN_OPTIONS=detect_leaks=0 strace -fyo "$d/trace" -s 1000000 -e trace=write,pwrite64 "$XOS_BIN/xosctl" salvage "$d/again" "$d"/left[12] &>"$d/out"
+is "$(grep -aF user/1/7 "$d/trace" | grep -aoP "<\K$d/(?!left)[^>]*" | sort -u)" "$d/again.part" "the keys are in no temporary file"
 run_ok "a new grid comes up" grid up 3
 run_ok "and takes it" ctl 0 restore "$d/rest"
 is "$(ctl 1 txn run id last "$d/last")" "committed before" "with the outcomes of transactions"

@@ -56,6 +56,7 @@ mkdir export.tmp
 TMPDIR=$PWD/export.tmp spawn unshare --mount sh -c 'mount --bind slow-cp /bin/cp && exec "$@"' - \
 	"${command[@]}" export app exported >export.out 2>&1
 wait_until 60 eval '! flock -n copying true' || bail "the copy does not begin: $(cat export.out)"
+matches "$(ls -l /proc/$!/fd)" "$PWD/exported/xosctl" "an export keeps its image beside the files"
 stop $! KILL
 holds "a killed export stops copying" wait_until 30 flock -n copying true
 holds "and leaves no temporary directory" wait_until 30 rmdir export.tmp

@@ -11,7 +11,6 @@
 #include <fcntl.h>
 #include <ftw.h>
 #include <inttypes.h>
-#include <semaphore.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -26,7 +25,6 @@
 #include <overlay/ring/quorum.h>
 #include <overlay/ring/transfer/page.h>
 #include <common/store/store_disk.h>
-#include <common/store/database.h>
 #include <common/wire/generated/control.h>
 #include <common/wire/generated/dht.h>
 #include <grid/agent/copy_file.h>
@@ -41,6 +39,7 @@
 #include "backup/lack.h"
 #include "backup/secrets.h"
 #include "identity/revoke.h"
+#include "recover/merged.h"
 #include "recover/votes.h"
 #include "salvage.h"
 #include "scratch.h"
@@ -51,8 +50,6 @@
 #define HEAD_LEN 17
 
 constexpr int OPEN_DIRECTORIES = 8;
-/* Writes of decided transactions that share a sync of the merged store. */
-constexpr uint32_t DECIDED_MAX = 64;
 
 /**
  * struct source - a data directory
@@ -82,21 +79,14 @@ struct cached {
 
 /**
  * struct salvage - keys found so far
- * @merged: the newest record of each, in a store of its own
- * @store: its interface
- * @woken: it has synced something
- * @busy: a batch is not synced yet
- * @status: how it went
+ * @merged: the newest record of each
+ * @status: of writing them to @file
  * @source: the directory that is being read
  * @page: items that are being read
  * @votes: of the transactions that were in flight
  * @aborted: those of them that are left out
  * @writes_lost: writes of the others whose value no directory has
- * @decided: their writes that are not in @merged yet
- * @decided_n: how many
- * @large: key of a value in chunks at which the scan of @merged has stopped; empty: none
- * @large_head: its merged record
- * @large_lost: such values that could not be put together
+ * @large_lost: values in chunks that could not be put together
  * @unreadable: the store of the current data directory could not be read to its end
  * @coverage: ranges that the data directories have a copy of
  * @current: how many of them are from directories that are not outdated; these come first
@@ -111,20 +101,13 @@ struct cached {
  * @recovery: for "xosctl recover", the version of the desired state that it has; otherwise NULL
  */
 struct salvage {
-	struct store_sqlite *merged;
-	struct store *store;
-	sem_t woken;
-	bool busy;
+	struct merged *merged;
 	int status;
 	struct source *source;
 	struct page page;
 	struct votes votes;
 	uint64_t aborted;
 	uint64_t writes_lost;
-	struct store_op decided[DECIDED_MAX];
-	uint32_t decided_n;
-	struct backup_key large;
-	uint8_t large_head[HEAD_LEN + DHT_HEAD_LEN];
 	uint64_t large_lost;
 	bool unreadable;
 	struct coverage coverage;
@@ -140,57 +123,31 @@ struct salvage {
 	const uint64_t *recovery;
 };
 
+/* Nothing is written to the stores that are read. */
 static void wakeup(void *ctx)
 {
-	sem_post(&((struct salvage *)ctx)->woken);
 }
 
-static void synced(void *ctx, int status)
+/* Keep the record if it is the newest of its key so far. */
+static int merge(void *ctx, struct bytes key, const struct wire_dht_stored *r)
 {
+	static uint8_t memory[HEAD_LEN + DHT_INLINE_MAX];
+	struct buf record = buf_of(memory, sizeof(memory));
 	struct salvage *s = ctx;
+	int err = merged_get(s->merged, key, &record);
+	uint8_t head[HEAD_LEN];
 
-	s->busy = false;
-	s->status = status;
-}
-
-/* Is it newer than what there is? Then @op is to store it; its value is from the heap. */
-static int newest(struct salvage *s, struct bytes key, const struct wire_dht_stored *r,
-		  struct store_op *op)
-{
-	static uint8_t have[HEAD_LEN + DHT_INLINE_MAX];
-	struct buf old = buf_of(have, sizeof(have));
-	int err = store_get(s->store, key, &old);
-	uint8_t version[16], *fresh;
-
-	be64_store(version, r->counter);
-	be64_store(version + 8, r->writer);
+	be64_store(head, r->counter);
+	be64_store(head + 8, r->writer);
+	head[16] = r->tombstone;
 	if (err && err != -ENOENT)
 		return err;
-	if (!err && memcmp(version, have, sizeof(version)) <= 0)
+	if (!err && memcmp(head, memory, sizeof(struct dht_version)) <= 0)
 		return 0;
-	fresh = malloc(HEAD_LEN + r->value.len);
-	if (!fresh)
-		return -ENOMEM;
-	memcpy(fresh, version, sizeof(version));
-	fresh[16] = r->tombstone;
-	if (r->value.len)
-		memcpy(fresh + HEAD_LEN, r->value.data, r->value.len);
-	*op = (struct store_op){ .key = key, .value = bytes_of(fresh, HEAD_LEN + r->value.len) };
-	return 1;
-}
-
-static int store_page(struct salvage *s, const struct store_op *ops, uint32_t n)
-{
-	struct store_ticket ticket = { .done = synced, .ctx = s };
-	int err = n ? store_submit(s->store, ops, n, &ticket) : 0;
-
-	if (err || !n)
-		return err;
-	for (s->busy = true; s->busy;) {
-		sem_wait(&s->woken);
-		store_sqlite_poll(s->merged);
-	}
-	return s->status;
+	record.len = 0;
+	err = buf_append(&record, head, sizeof(head)) ?:
+		      buf_append(&record, r->value.data, r->value.len);
+	return err ?: merged_put(s->merged, key, buf_bytes(&record));
 }
 
 /* A basis may have deleted keys whose tombstones are gone, so it is the last resort. */
@@ -231,11 +188,9 @@ static bool item_counts(struct salvage *s, struct bytes key, uint64_t counter)
 
 static int take_page(struct salvage *s, uint8_t class)
 {
-	static struct store_op ops[PAGE_ITEMS_MAX];
-	uint32_t n = 0;
 	int err = 0;
 
-	for (uint32_t i = 0; i < s->page.n && err >= 0; i++) {
+	for (uint32_t i = 0; i < s->page.n && !err; i++) {
 		const struct page_item *item = &s->page.item[i];
 		struct wire_dht_stored r = { 0 };
 
@@ -251,12 +206,8 @@ static int take_page(struct salvage *s, uint8_t class)
 			      0;
 		/* Even an item that no backup has can prove a commit. */
 		if (!err && r.counter && item_counts(s, item->key, r.counter))
-			err = newest(s, item->key, &r, &ops[n]);
-		n += err > 0;
+			err = merge(s, item->key, &r);
 	}
-	err = err < 0 ? err : store_page(s, ops, n);
-	while (n)
-		free((void *)ops[--n].value.data);
 	return err;
 }
 
@@ -374,46 +325,17 @@ static uint32_t classes_of(void *ctx, struct bytes key, uint32_t *all)
 	return coverage_classes(&s->coverage, key);
 }
 
-static int decided_store(struct salvage *s)
-{
-	int err = store_page(s, s->decided, s->decided_n);
-
-	while (s->decided_n)
-		free((void *)s->decided[--s->decided_n].value.data);
-	return err;
-}
-
-/* Make the merged store current for @key. */
-static int decided_sync(struct salvage *s, struct bytes key)
-{
-	for (uint32_t i = 0; i < s->decided_n; i++) {
-		if (bytes_eq(s->decided[i].key, key))
-			return decided_store(s);
-	}
-	return 0;
-}
-
 static int version_of(void *ctx, struct bytes key, struct dht_version *out)
 {
 	static uint8_t record[HEAD_LEN + DHT_INLINE_MAX];
 	struct buf b = buf_of(record, sizeof(record));
 	struct salvage *s = ctx;
-	int err = decided_sync(s, key) ?: store_get(s->store, key, &b);
+	int err = merged_get(s->merged, key, &b);
 
 	*out = (struct dht_version){ 0 };
 	if (!err)
 		*out = (struct dht_version){ be64_load(record), be64_load(record + 8) };
 	return err == -ENOENT ? 0 : err;
-}
-
-static int decided_add(void *ctx, struct bytes key, const struct wire_dht_stored *item)
-{
-	struct salvage *s = ctx;
-	int err = s->decided_n == DECIDED_MAX ? decided_store(s) : decided_sync(s, key);
-
-	err = err ?: newest(s, key, item, &s->decided[s->decided_n]);
-	s->decided_n += err > 0;
-	return err < 0 ? err : 0;
 }
 
 static void write_lost(void *ctx, struct bytes key)
@@ -433,15 +355,14 @@ static int take_votes(struct salvage *s)
 	const struct votes_grid grid = { .majority = quorum_majority(s->coverage.replicas ?: 1),
 					 .classes = classes_of,
 					 .version = version_of,
-					 .apply = decided_add,
+					 .apply = merge,
 					 .lost = write_lost,
 					 .ctx = s };
 	int err = votes_decide(&s->votes, &grid, &s->aborted);
-	int stored = decided_store(s);
 
-	if (err || stored)
+	if (err)
 		return fail(EXIT_REFUSED, "cannot decide the transactions in flight: %s",
-			    strerror(-(err ?: stored)));
+			    strerror(-err));
 	return EXIT_OK;
 }
 
@@ -504,13 +425,8 @@ static int cached_mark(struct salvage *s)
 	int err = 0;
 
 	for (enum syskey i = 0; i < SYSKEYS && !err; i++) {
-		struct store_op op = { .value.data = NULL };
-
 		if (cached_keys[i].len)
-			err = newest(s, cached_keys[i], &oldest, &op);
-		if (err > 0)
-			err = store_page(s, &op, 1);
-		free((void *)op.value.data);
+			err = merge(s, cached_keys[i], &oldest);
 	}
 	return err;
 }
@@ -588,18 +504,19 @@ static int large_lost(struct salvage *s, struct bytes key)
 }
 
 /* Put a value together from its chunks, which must be of one write or match the checksum in its head. */
-static int put_large(struct salvage *s, struct bytes key)
+static int put_large(struct salvage *s, struct bytes key, struct bytes merged)
 {
 	static uint8_t record[HEAD_LEN + DHT_INLINE_MAX];
-	struct bytes head = bytes_of(s->large_head + HEAD_LEN, DHT_HEAD_LEN), data;
-	uint8_t *value = LARGE_STATIC(DHT_VALUE_MAX), *version = s->large_head;
+	struct bytes head = bytes_of(merged.data + HEAD_LEN, DHT_HEAD_LEN), data;
+	uint8_t *value = LARGE_STATIC(DHT_VALUE_MAX), version[sizeof(struct dht_version)];
 	uint32_t len = dht_head_len(head), sum;
 	bool partial = dht_head_partial(head, &sum);
 
+	memcpy(version, merged.data, sizeof(version));
 	for (uint16_t i = 0; i < dht_chunks(len); i++) {
 		struct buf b = buf_of(record, sizeof(record));
 		uint8_t name[DHT_CHUNK_KEY_LEN];
-		int err = store_get(s->store, dht_chunk_key(key, i, name), &b);
+		int err = merged_get(s->merged, dht_chunk_key(key, i, name), &b);
 		uint32_t written;
 
 		if (err)
@@ -631,30 +548,9 @@ static bool put_item(void *ctx, struct bytes key, struct bytes record)
 	}
 	if (record.data[16] || !key_in_backup(key, true))
 		return true;
-	/* The store cannot be read from inside its scan. */
-	if (dht_head_len(value)) {
-		backup_key_set(&s->large, key);
-		memcpy(s->large_head, record.data, sizeof(s->large_head));
-		return false;
-	}
-	s->status = put_value(s, key, value, be64_load(record.data));
+	s->status = dht_head_len(value) ? put_large(s, key, record) :
+					  put_value(s, key, value, be64_load(record.data));
 	return !s->status;
-}
-
-static int put_items(struct salvage *s)
-{
-	struct backup_key from = { .len = 0 };
-	int err;
-
-	do {
-		s->large.len = 0;
-		err = store_scan(s->store, backup_key_of(&from), bytes_of(NULL, 0), put_item, s);
-		err = err ? err : s->status;
-		from = s->large;
-		if (!err && from.len)
-			err = put_large(s, backup_key_of(&from));
-	} while (!err && from.len && key_advance(&from));
-	return err;
 }
 
 /* One part with everything in it. */
@@ -665,7 +561,7 @@ static int put_all(struct salvage *s)
 	err = err ? err : format_write_header(&s->file, &s->header);
 	err = err ? err : format_write_range(&s->file, &s->header.range);
 	err = err ? err : cached_mark(s);
-	err = err ? err : put_items(s);
+	err = err ? err : merged_scan(s->merged, put_item, s) ?: s->status;
 	err = err ? err : format_write_end(&s->file, !s->minority);
 	return s->sealing ?: backup_write_status(&s->file, err);
 }
@@ -793,13 +689,9 @@ static int salvage_to(struct salvage *s, struct args *args, const char *path)
 			lack_report(scratch_printf("%s is written", path), lacks, s->header.partial);
 }
 
-/* The merged store is kept in the file @scratch.merge. */
-static int salvage_with(struct args *args, const char *path, const char *scratch,
-			const uint64_t *recovery)
+static int salvage_with(struct args *args, const char *path, const uint64_t *recovery)
 {
 	static struct salvage s;
-	char merged[PATH_LEN], reason[STORE_REASON_MAX];
-	struct store_sqlite_config config = { .path = merged, .wakeup = wakeup, .wakeup_ctx = &s };
 	struct arena arena;
 	void *memory;
 	mode_t mask;
@@ -815,24 +707,16 @@ static int salvage_with(struct args *args, const char *path, const char *scratch
 		return fail(EXIT_REFUSED, "out of memory");
 	arena_init(&arena, memory, PAGE_ARENA_SIZE);
 	page_init(&s.page, &arena);
-	sem_init(&s.woken, 0, 0);
-	snprintf(merged, sizeof(merged), "%s.merge", scratch);
-	store_sqlite_remove(merged);
-	/* The merged store has all keys, so only its owner may read it. */
+	/* The backup has all keys, so only its owner may read it. */
 	mask = umask(0077);
-	if (store_sqlite_open(&config, &s.merged, reason)) {
-		status = fail(EXIT_REFUSED, "%s", reason);
-	} else {
-		s.store = store_sqlite_store(s.merged);
-		status = salvage_to(&s, args, path);
-		store_sqlite_close(s.merged);
-	}
+	s.merged = merged_new();
+	status = s.merged ? salvage_to(&s, args, path) : EXIT_REFUSED;
+	merged_free(s.merged);
 	umask(mask);
 	votes_free(&s.votes);
 	free(s.coverage.ranges);
 	free(s.header.gaps);
 	records_exit(&s.records);
-	store_sqlite_remove(merged);
 	free(memory);
 	for (enum syskey i = 0; i < SYSKEYS; i++)
 		free(s.cached[i].value.data);
@@ -841,26 +725,17 @@ static int salvage_with(struct args *args, const char *path, const char *scratch
 
 int salvage_for_recovery(const char *path, struct args *args, uint64_t desired_version)
 {
-	return salvage_with(args, path, path, &desired_version);
+	return salvage_with(args, path, &desired_version);
 }
 
 static int salvage(struct args *args)
 {
-	char dir[PATH_LEN / 2], scratch[sizeof(dir) + sizeof("/keys")];
 	const char *path = args_next(args);
-	int status;
 
 	if (path && stream_check_name(path))
 		return EXIT_SYNTAX;
-	if (!path || !stream_is_output(path))
-		return salvage_with(args, path, path, NULL);
-	snprintf(dir, sizeof(dir), "%s/xosctl.XXXXXX", stream_temp_dir());
-	if (!mkdtemp(dir))
-		return stream_temp_failed(errno);
-	snprintf(scratch, sizeof(scratch), "%s/keys", dir);
-	status = stream_check_binary(path) ?: salvage_with(args, path, scratch, NULL);
-	rmdir(dir);
-	return status;
+	return (path && stream_is_output(path) ? stream_check_binary(path) : EXIT_OK) ?:
+		       salvage_with(args, path, NULL);
 }
 
 static const struct command commands[] = {

@@ -94,9 +94,8 @@ static int copy_mounted(FILE *image, const char *point, const char *dir, enum di
 	/* Files of any owner then get the program's account when it first starts. */
 	if ((into_image && !owned && chown(data, 0, 0)) ||
 	    syncfs(open(into_image ? data : dir, O_RDONLY)))
-		return fail(EXIT_REFUSED,
-			    "cannot write the copy: %m; check the free space, also in %s",
-			    stream_temp_dir());
+		return fail(EXIT_REFUSED, "cannot write the copy: %m; check the free space in %s",
+			    into_image ? stream_temp_dir() : dir);
 	return EXIT_OK;
 }
 
@@ -315,6 +314,14 @@ int image_contents(FILE *image, change_fn take, void *ctx)
 	return status;
 }
 
+static int export_failed(int err)
+{
+	return fail(
+		EXIT_REFUSED,
+		"cannot write the image of the volume: %s; export to a file system that has sparse files, and space for twice the data",
+		strerror(err));
+}
+
 static int write_change(void *image, struct bytes change)
 {
 	struct wire_vol_change c;
@@ -329,7 +336,7 @@ static int write_change(void *image, struct bytes change)
 	else if (written)
 		written = !fallocate(fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE,
 				     (off_t)c.offset, c.length);
-	return written ? EXIT_OK : stream_temp_failed(errno);
+	return written ? EXIT_OK : export_failed(errno);
 }
 
 static void name_damaged_files(FILE *image, const char *blocks)
@@ -350,7 +357,7 @@ static int export_to(struct remote *r, FILE *image, const char *dir)
 	if (status == EXIT_OK && !wire_prog_spec_decode(r->status.spec, &spec) && !spec.data.len)
 		return fail(EXIT_REFUSED, "%.*s has no volume", TEXT(r->name));
 	if (status == EXIT_OK && ftruncate(fileno(image), (off_t)r->status.size))
-		return stream_temp_failed(errno);
+		return export_failed(errno);
 	/* Mounting replays the journal, which has to precede the check. */
 	status = status ?: copy(image, dir, EXPORT);
 	if (damage.extents) {
@@ -385,10 +392,14 @@ int program_export_cmd(struct args *args)
 		closedir(dir);
 	if (entries > 2)
 		return fail(EXIT_REFUSED, "%s is not empty", path);
-	status = args_end(args) ?: need_root() ?: stream_temp_file(&image);
+	status = args_end(args) ?: need_root();
 	if (status != EXIT_OK)
 		return status;
-	status = export_to(&r, image, path);
-	fclose(image);
+	/* A loop device needs the image in clear, so it is on the disk that gets the files anyway. */
+	image = entries || !mkdir(path, 0700) ? stream_unnamed_file(path) : NULL;
+	status = image ? export_to(&r, image, path) : fail(EXIT_REFUSED, "%s: %m", path);
+	stream_close(&image);
+	if (status != EXIT_OK && !entries)
+		rmdir(path);
 	return status;
 }

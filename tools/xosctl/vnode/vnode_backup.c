@@ -432,7 +432,10 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	if (!whole(f, &m, its_name))
 		return not_whole(&m, r->path);
 	if (!bytes_eq(name, m.name))
-		return fail(EXIT_REFUSED, "%s is a backup of %s", r->path, its_name);
+		return fail(
+			EXIT_REFUSED,
+			"%s is a backup of %s, and a service cannot be renamed; restore it as %s, or name another file",
+			r->path, its_name, its_name);
 	if (needs_match(r, step, place.where))
 		status = vnode_restore_check_machines(r, place.where, 1);
 	if (status != EXIT_OK || step == RESTORE_CHECK)
