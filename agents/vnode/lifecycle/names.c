@@ -135,6 +135,8 @@ static void claim_poll(void *ctx)
 	c->outdated &= desired_current(c->d->agent.desired)->version == c->basis;
 	if (holder.group == c->listing.group) {
 		claim_done(c, 0, "");
+	} else if (c->listing.deleted_s && listing_purged(c->d->agent.desired, c->listing.group)) {
+		claim_done(c, -ENOENT, "another command has purged it meanwhile");
 	} else if (!may_register_later(c) && listing_drained(c->d->agent.desired, &c->listing)) {
 		c->drained = true;
 		claim_done(c, -EAGAIN, "a selected machine has been drained");

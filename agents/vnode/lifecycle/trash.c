@@ -175,16 +175,13 @@ void trash_reopen(struct vnoded *d, struct trashed *k)
 void trash_poll(struct vnoded *d)
 {
 	struct trashed *k, *next;
-	struct listing l;
 
 	cds_list_for_each_entry_safe(k, next, &d->lifecycle->trash, node) {
-		bool purged = registry_fate(d, k->group) == REGISTRY_DELETED &&
-			      !listing_find_deleted(d->agent.desired, k->group, &l);
-
 		/* Damaged storage has been set aside with it. */
 		if (d->store && !replica_is_closed(d, k->group))
 			trash_forget(d, k);
-		else if (purged || trash_expired(d, k->deleted_s))
+		else if (listing_purged(d->agent.desired, k->group) ||
+			 trash_expired(d, k->deleted_s))
 			trash_erase(d, k->group);
 		else if (!k->durable)
 			mark_write(d, k);

@@ -5,9 +5,11 @@
  * have the replicas opened. The leader later repairs a replica that has missed this.
  */
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <grid/desired/machines.h>
 #include <vnode/order/backup.h>
 
 #include "trash.h"
@@ -160,12 +162,49 @@ bool undelete_recv(struct vnoded *d, const struct wire_header *h)
 	return true;
 }
 
+/* Release 0.4.0 erases a deleted replica at once. Return: true if those that are left are no majority. */
+static bool majority_erased(const struct undeletion *u)
+{
+	const struct listing *l = &u->claim.listing;
+	uint32_t erased = 0;
+
+	for (uint32_t i = 0; i < l->n; i++) {
+		const struct survey_peer *p = survey_find(&u->survey, &l->members[i].addr);
+
+		erased += p && p->heard_ns && !p->status.kept && !p->status.group;
+	}
+	return erased && 2 * erased >= l->n;
+}
+
+static void report_no_leader(struct undeletion *u)
+{
+	const char *name = u->claim.listing.name;
+	char text[2 * CONTROL_TEXT_MAX], place[PLACE_TEXT_MAX] = "";
+
+	if (!majority_erased(u)) {
+		undeletion_end(
+			u, -ETIMEDOUT,
+			"it is back, but without a majority; start its other machines, and repeat the command on one of them");
+		return;
+	}
+	for (uint32_t i = 0; i < u->survey.n; i++) {
+		if (u->survey.peers[i].status.group)
+			desired_place(desired_current(u->d->agent.desired),
+				      &u->survey.peers[i].addr, place);
+	}
+	snprintf(
+		text, sizeof(text),
+		"too many replicas were erased, so it cannot serve; on %s, run 'xosctl vnode backup %s FILE partial', then 'vnode delete' with 'here', and 'vnode restore'",
+		place, name);
+	undeletion_end(u, -ENODATA, text);
+}
+
 static void await_leader(void *ctx)
 {
 	struct undeletion *u = ctx;
 	const struct wire_deploy_reopen m = { .group = u->claim.listing.group,
 					      .version = u->claim.update.version };
-	bool leads = false, closed = false;
+	bool leads = false, closed = false, expired;
 
 	take_reopen(u->d, &m);
 	for (const struct survey_peer *p = u->survey.peers; p < u->survey.peers + u->survey.n;
@@ -175,12 +214,11 @@ static void await_leader(void *ctx)
 		if (p->status.kept && !xos_addr_eq(&p->addr, vnoded_addr(u->d)))
 			vnoded_send(u->d, &p->addr, &wire_deploy_reopen_msg, &m);
 	}
-	if (leads && !closed && survey_complete(&u->survey))
+	expired = retry_expired(&u->survey.retry, NULL, 0, LEADER_NS);
+	if (leads && (expired || (!closed && survey_complete(&u->survey))))
 		undeletion_end(u, 0, NULL);
-	else if (retry_expired(&u->survey.retry, NULL, 0, LEADER_NS))
-		undeletion_end(
-			u, leads ? 0 : -ETIMEDOUT,
-			"it is back, but without a majority; start its other machines, and repeat the command on one of them");
+	else if (expired)
+		report_no_leader(u);
 }
 
 static void claimed(void *ctx, int err, const char *why)

@@ -83,6 +83,22 @@ holds "at once" wait_until 60 marks 0
 wait_until 60 lists ''
 run_fail_with 'no deleted virtual node' "then it is gone" vnode undelete till
 
+deploy lone 5
+vnode delete lone
+wait_until 60 marks 3
+for i in 1 2; do
+	stop_vnoded $i
+	sed -i "s/^1 [0-9]*/1 $((EPOCHSECONDS - 3 * 86400))/" "$g/$i"/vnode/*.out
+	start_vnoded $i
+done
+wait_until 60 marks 1
+run_fail_with "erased.*backup lone FILE partial" "one replica of three cannot serve" vnode undelete lone
+recover() { vnode backup lone lone.backup partial && vnode delete lone here && vnode restore lone lone.backup; }
+at=0 holds "the advice works" recover
+holds "and brings the service back" wait_until 60 vnode call lone get
+vnode delete lone purge
+vnode purge lone 2>/dev/null
+
 program() { vnode run "$1" stopped replicas 1 port 80 "${@:2}" -- true >/dev/null || bail "no program"; }
 wait_until 60 vnodeds_found 0 4
 program old listen 3000

@@ -286,6 +286,28 @@ static void test_old_listing_does_not_overwrite_spec(void **state)
 	assert_int_equal(err, -EEXIST);
 }
 
+static void test_undeletion_loses_to_a_purge(void **state)
+{
+	struct rig_agent *stale = &machines[1].agent[VNODED], *other = &machines[0].agent[VNODED];
+	struct listing l = { .name = "gone", .group = 77, .deleted_s = 1, .replicas = 1 };
+	int err = 1;
+	struct desired_update u = { .done = record_error, .ctx = &err };
+
+	begin(3);
+	assert_int_equal(listing_delete(other->desired, &u, NULL, &l), 0);
+	pass_time(5);
+	assert_true(listing_find_deleted(stale->desired, l.group, &l));
+	desired_unfollow(stale->follower);
+	stale->follower = NULL;
+	assert_int_equal(listing_purge(other->desired, &u, &l), 0);
+	pass_time(5);
+	assert_true(!err && listing_purged(other->desired, l.group));
+	l.version = 0;
+	assert_int_equal(listing_deploy(stale->desired, &u, &l), 0);
+	pass_time(5);
+	assert_int_equal(err, -EEXIST);
+}
+
 /* Register a group with one replica on each of @first and @second. Return: the store's reply. */
 static int deploy_from(struct rig_agent *creator, uint32_t first, uint32_t second)
 {
@@ -708,6 +730,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_leave_waits_for_hung_vnoded, teardown),
 		cmocka_unit_test_teardown(test_removed_spec_stays_removed, teardown),
 		cmocka_unit_test_teardown(test_old_listing_does_not_overwrite_spec, teardown),
+		cmocka_unit_test_teardown(test_undeletion_loses_to_a_purge, teardown),
 		cmocka_unit_test_teardown(test_retirement_waits_for_the_last_transfer, teardown),
 		cmocka_unit_test_teardown(test_retirement_names_a_silent_node, teardown),
 		cmocka_unit_test_teardown(test_drain_ignores_reports_on_an_earlier_drain, teardown),

@@ -76,6 +76,13 @@ bool listing_find_deleted(const struct desired *d, uint64_t group, struct listin
 	return true;
 }
 
+bool listing_purged(const struct desired *d, uint64_t group)
+{
+	struct wire_deploy_tombstone m;
+
+	return tombstone_find(d, group, &m) && !m.superseded && !m.has_kept;
+}
+
 const char *listing_undelete_obstacle(const struct desired *d, uint64_t group)
 {
 	static char why[CLAIM_WHY_SIZE];
@@ -221,6 +228,16 @@ static struct desired_change expect_absent(const char *kind, const char *name)
 	};
 }
 
+/* It fails the update if a purge has changed the tombstone that this agent knows. */
+static struct desired_change tombstone_removal(const struct desired *d, const char *name)
+{
+	const struct desired_entry *e = desired_find(desired_current(d), TOMBSTONE_KIND, name);
+	struct desired_change c = expect_absent(TOMBSTONE_KIND, name);
+
+	c.expected = e ? e->version : 0;
+	return c;
+}
+
 static uint32_t expect_undrained(const struct listing *l, struct desired_change *out)
 {
 	uint32_t n = 0;
@@ -271,9 +288,7 @@ static int update(struct desired *d, struct desired_update *u, const struct list
 							.name = tombstone_name(end.group, group),
 							.value = buf_bytes(&tombstone) };
 	else if (l && l->deleted_s)
-		changes[n++] = (struct desired_change){ .kind = TOMBSTONE_KIND,
-							.name = tombstone_name(l->group, group),
-							.remove = true };
+		changes[n++] = tombstone_removal(d, tombstone_name(l->group, group));
 	if (surplus && strcmp(surplus->name, group))
 		changes[n++] = (struct desired_change){ .kind = TOMBSTONE_KIND,
 							.name = surplus->name,

@@ -54,6 +54,8 @@ bool listing_foreign(const struct desired *d, uint64_t origin);
 enum registry_fate listing_fate(const struct desired *d, uint64_t group);
 /* Return: true if the tombstone of @group keeps its replicas. @out->version is the tombstone's. */
 bool listing_find_deleted(const struct desired *d, uint64_t group, struct listing *out);
+/* Has @group been deleted for good? */
+bool listing_purged(const struct desired *d, uint64_t group);
 /* Return: why bringing @group back would take clients from another program, or NULL. */
 const char *listing_undelete_obstacle(const struct desired *d, uint64_t group);
 
