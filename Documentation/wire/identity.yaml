@@ -16,7 +16,7 @@ attribute-sets:
   - name: identity-user
     doc: Value of the kind "user". The permissions on keys and topics are in the access rules.
     attributes:
-      - { name: call, type: binary, max-len: 128, multi-attr: true, max-count: identity-calls-max, doc: Prefixes of the virtual nodes that the user may call. }
+      - { name: call, type: binary, max-len: 128, multi-attr: true, max-count: identity-calls-max, doc: "Prefixes of the virtual nodes that the user may call; with a final $, a whole name." }
       - { name: deleted, type: flag, doc: "The user was deleted. Without rules of its own, the name has no permissions." }
   - name: identity-credential
     doc: >-

@@ -13,6 +13,7 @@
 #include <common/daemon/recovery.h>
 #include <common/daemon/upgrade/releases.h>
 #include <grid/agent/service.h>
+#include <grid/users/migrate/open_calls.h>
 #include <grid/users/users.h>
 
 #include <vnode/lifecycle/trash.h>
@@ -162,9 +163,10 @@ static void teardown(struct vnoded *d)
 static int run(struct vnoded *d)
 {
 	if (agent_begin(&d->agent, &d->config.agent, VNODED_PROGRAM) ||
-	    releases_check(&d->agent, NULL, 0) || files_make_directory(d) || setup_keeper(d) ||
-	    setup_identity(d) || recovery_check(&d->agent, d->config.recover) ||
-	    agent_network(&d->agent, 0, 0) || setup_keeper_watch(d) || storage_begin(d))
+	    releases_check(&d->agent, NULL, 0) || migrate_open_calls(&d->agent) ||
+	    files_make_directory(d) || setup_keeper(d) || setup_identity(d) ||
+	    recovery_check(&d->agent, d->config.recover) || agent_network(&d->agent, 0, 0) ||
+	    setup_keeper_watch(d) || storage_begin(d))
 		return 1;
 	if (d->config.recover)
 		return recover_groups(d);

@@ -114,7 +114,11 @@ bool calls_allow(const struct desired_entry *e, struct bytes vnode)
 	if (wire_set_decode(&wire_identity_user_set, e->value, &value))
 		return false;
 	while (wire_bytes_list_next(&value.call, &pos, &prefix)) {
-		if (bytes_has_prefix(vnode, prefix))
+		bool named = prefix.len == vnode.len + 1 &&
+			     prefix.data[vnode.len] == CALL_NAME_END &&
+			     bytes_has_prefix(prefix, vnode);
+
+		if (named || bytes_has_prefix(vnode, prefix))
 			return true;
 	}
 	return false;

@@ -77,6 +77,9 @@ bool user_deleted(const struct desired_entry *e);
 /* The entry that says what this name may call: its own, or else that of "@client"; or NULL. */
 const struct desired_entry *user_calls(const struct desired_state *s, const char *user);
 
+/* A rule for "call" that ends with this is a whole name. Any other is a prefix. */
+#define CALL_NAME_END '$'
+
 /* Does such an entry cover this virtual node? */
 bool calls_allow(const struct desired_entry *e, struct bytes vnode);
 

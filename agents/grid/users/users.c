@@ -5,6 +5,7 @@
 
 #include <common/daemon/agent.h>
 #include <common/daemon/control_accounts.h>
+#include <common/daemon/datadir.h>
 #include <common/env/level.h>
 #include <common/secure/grid/grid.h>
 #include <common/secure/pki/authority.h>
@@ -15,6 +16,7 @@ struct users {
 	struct env_timer revoked;
 	struct cds_list_head watches;
 	struct control_accounts accounts;
+	bool open_calls;
 };
 
 struct user_view users_view(const struct users *u)
@@ -96,13 +98,18 @@ bool users_insecure(const struct users *u)
 bool users_may_call(void *users, const char *user, struct bytes vnode)
 {
 	const struct users *u = users;
+	const struct env *env = env_uv_env(u->agent->env);
 	const struct desired_entry *e = user_calls(desired_current(u->agent->desired), user);
 
 	if (e)
 		return calls_allow(e, vnode);
+	if (users_insecure(u))
+		return true;
+	/* No xosd has reported a level yet. */
+	if (!env->feature_level)
+		return u->open_calls;
 	/* A grid of 0.4.0 gets an entry for @client before its level rises. */
-	return users_insecure(u) ||
-	       !feature_level_reached(env_uv_env(u->agent->env), FEATURE_LEVEL_0_5);
+	return !feature_level_reached(env, FEATURE_LEVEL_0_5);
 }
 
 struct control_accounts *users_accounts(struct users *u)
@@ -120,6 +127,7 @@ struct users *users_create(struct agent *a)
 			     .accounts = { account_find, account_any, users_may_call, u, NULL },
 			     .desired = { .changed = desired_changed, .ctx = u },
 			     .revoked = { .fire = notify, .ctx = u } };
+	u->open_calls = datadir_has(a->config->data_dir, USERS_OPEN_CALLS);
 	CDS_INIT_LIST_HEAD(&u->watches);
 	desired_watch(a->desired, &u->desired);
 	desired_changed(u);

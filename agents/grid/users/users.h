@@ -12,6 +12,9 @@
 struct agent;
 struct users;
 
+/* With this file in its data directory, a vnoded without an xosd lets every client call its services. */
+#define USERS_OPEN_CALLS "open-calls"
+
 /* After the agent's guard was created. Return: NULL without memory. */
 struct users *users_create(struct agent *a);
 /* Before the event loop is destroyed. NULL is ignored. */

@@ -155,7 +155,7 @@ x user set revoked write a >out
 x vo revoke revoked >out
 x user del q >out 2>&1
 matches "$? $(<out)" '^2 .*may still have access to directory namespaces' "'user del' names the step that fails"
-is "$(x acl show q) $(x history last 1 | grep -c 'call: db -> ')" "q none 1" "and removes the other permissions"
+is "$(x acl show q) $(x history last 1 | grep -c 'call: db\$ -> ')" "q none 1" "and removes the other permissions"
 x restore whole replace >out 2>&1
 is "$(x acl show q) $(grep -c 'change user q' out)" "q none 0" "a restore does not give them back"
 matches "$(<out)" 'user q has no valid credentials' "and names the user"

@@ -53,12 +53,14 @@ ctl 0 acl add @client call sum
 ctl 0 dir namespace set jobs readers dashboard
 gets dashboard 'NOPERM 403 NOPERM 403 200 403' "a name has exactly what is granted to it"
 gets default 'NOPERM 403 NOPERM 200 403 403' "a grant to @client makes a service public"
-is "$(ctl 0 acl show | xargs)" "@client call sum dashboard call other" "acl show lists both"
+is "$(ctl 0 acl show | xargs)" '@client call sum$ dashboard call other' "acl show lists both"
+is "$(http default 11400 12400 sum-payroll/get) $(http dashboard 11400 12400 other-1/get)" '403 404' \
+	"the name of a service grants only that, and another word is a prefix"
 ctl 0 export >grid.yaml
 ctl 0 acl add @client none
 gets default "$nothing" "the rule none withdraws it"
 ctl 0 -y apply grid.yaml >/dev/null
-is "$(ctl 0 acl show | xargs)" "@client call sum dashboard call other" "an exported file brings it back"
+is "$(ctl 0 acl show | xargs)" '@client call sum$ dashboard call other' "an exported file brings it back"
 ctl 0 dir namespace set jobs readers none
 gets dashboard "$nothing" "'readers none' admits no user"
 
@@ -78,6 +80,9 @@ ctl 0 backup saved no-vnodes >/dev/null 2>&1
 ctl 0 acl add newcomer call sum
 ctl 0 restore saved replace >/dev/null 2>&1
 prints_nothing "a restore withdraws a later grant" ctl 0 acl show newcomer
+
+printf 'acl: {newcomer: {call: [db, web-]}}\nservices: {db: {service: vn-counter.so}}\n' >new.yaml
+matches "$(ctl 0 diff new.yaml)" 'db\$' "a grid file knows its own services"
 
 grid kill 0
 (umask 077 && echo secret >password)

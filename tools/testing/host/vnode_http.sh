@@ -6,7 +6,7 @@
 
 . "$(dirname "$0")/../selftests/xos/lib.sh"
 
-plan 67
+plan 68
 
 NODES=3 NET=33
 adds=${XOS_VNODE_ADDS:-40}
@@ -222,6 +222,13 @@ refused() { as alice 1 >"$d/out"; more 1 quota_connections 0; }
 run_ok "one connection more than its share is closed" wait_until 10 refused
 run_ok "which the log says" grep -q 'alice refused: it has as many connections as its quota allows' "$d/1/log"
 kill "${held[@]}"
+
+kill -TERM "${pids[1]}"
+wait "${pids[1]}"
+rm "$d/1/data/open-calls"
+start 1
+is "$(status 1 /sum/get) $(tls 1 /sum/get --cert "$d/alice/certificate.pem" --key "$d/alice/key.pem" -o "$d/body" -w '%{http_code}')" \
+	'403 403' "without an xosd and without that file, no client may call"
 
 for i in 1 2 3; do
 	kill -TERM "${pids[$i]}"

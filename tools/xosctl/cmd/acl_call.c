@@ -5,10 +5,12 @@
 
 #include <common/base/assert.h>
 #include <common/secure/pki/cert.h>
+#include <grid/desired/vnode_spec.h>
 #include <grid/users/entries.h>
 #include <kv/acl/acl.h>
 
 #include "acl.h"
+#include "backup/grid_key.h"
 #include "cmd.h"
 #include "desired.h"
 #include "scratch.h"
@@ -32,6 +34,30 @@ static struct calls calls_of(const struct desired_entry *e)
 	       wire_bytes_list_next(&value.call, &pos, &calls.v[calls.n]))
 		calls.n++;
 	return calls;
+}
+
+static uint32_t position_of(const struct calls *calls, struct bytes rule)
+{
+	uint32_t at = 0;
+
+	while (at < calls->n && !bytes_eq(calls->v[at], rule))
+		at++;
+	return at;
+}
+
+struct bytes acl_call_rule(const struct desired_state *s, const struct desired_entry *present,
+			   struct bytes word, bool planned)
+{
+	const struct calls calls = calls_of(present);
+	const char *text = scratch_text(word);
+	const struct bytes name = bytes_str(scratch_printf("%s%c", text, CALL_NAME_END));
+
+	if (!word.len || position_of(&calls, word) < calls.n)
+		return word;
+	if (position_of(&calls, name) < calls.n)
+		return name;
+	/* To a vnoded of 0.4.0 the name would be a prefix that matches nothing. */
+	return (planned || desired_find(s, VNODE_KIND, text)) && grid_is_upgraded() ? name : word;
 }
 
 struct bytes acl_calls_encode(const struct bytes *prefixes, uint32_t n)
@@ -118,10 +144,8 @@ static int store(const char *who, const struct desired_entry *e, const struct ca
 
 static int edit(struct calls *calls, struct bytes prefix, bool add)
 {
-	uint32_t at = 0;
+	uint32_t at = position_of(calls, prefix);
 
-	while (at < calls->n && !bytes_eq(calls->v[at], prefix))
-		at++;
 	if (!add && at == calls->n)
 		return fail(EXIT_REFUSED, "there is no such rule");
 	if (at == WIRE_IDENTITY_CALLS_MAX)
@@ -153,9 +177,10 @@ static int change(const char *who, enum operation op, struct bytes prefix)
 		e = desired_find(s, DESIRED_CALL, who);
 		calls = calls_of(op == CALLS_CLEAR ? nullptr : e);
 		if (op == CALL_ADD)
-			status = acl_calls_check(s, who) ?: edit(&calls, prefix, true);
+			status = acl_calls_check(s, who) ?:
+					 edit(&calls, acl_call_rule(s, e, prefix, false), true);
 		else if (op == CALL_REMOVE)
-			status = edit(&calls, prefix, false);
+			status = edit(&calls, acl_call_rule(s, e, prefix, false), false);
 		if (status == EXIT_OK)
 			status = store(who, e, &calls, acl_calls_need_entry(s, who, none),
 				       &conflict);

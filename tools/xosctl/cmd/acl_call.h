@@ -19,6 +19,14 @@ int acl_calls_show(const char *who);
 /* Fail if @who cannot have such rules. */
 int acl_calls_check(const struct desired_state *s, const char *who);
 
+/*
+ * Return: the rule that the word after "call" stands for. The name of a virtual node in @s, or one that is
+ * @planned, means only that node. Any other word is a prefix.
+ * A rule that the entry @present has keeps its meaning. @present may be NULL.
+ */
+struct bytes acl_call_rule(const struct desired_state *s, const struct desired_entry *present,
+			   struct bytes word, bool planned);
+
 /* Add or remove one rule. */
 int acl_call_change(const char *who, struct bytes prefix, bool add);
 

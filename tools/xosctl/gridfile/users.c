@@ -215,6 +215,21 @@ static int leave_namespaces(const struct step *s)
 	return dir_remove_user(s->name);
 }
 
+static bool file_has(const struct plan *p, const struct section *section, struct bytes name)
+{
+	const struct doc *t = doc_find(p->file, section->name);
+
+	return t && doc_find(t, scratch_text(name));
+}
+
+/* Replace the words after "call" by their rules, for an entry of @kind. */
+static void resolve_calls(const struct plan *p, const char *kind, struct user_args *u)
+{
+	for (struct bytes *word = u->calls; word < u->calls + u->calls_n; word++)
+		*word = acl_call_rule(p->state, desired_find(p->state, kind, u->name), *word,
+				      file_has(p, &section_services, *word));
+}
+
 static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules *rules,
 		     const struct valid_credentials *valid)
 {
@@ -226,6 +241,7 @@ static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules
 
 	if (status != EXIT_OK)
 		return status;
+	resolve_calls(p, DESIRED_USER, &u);
 	s = store_encoded(p, DESIRED_USER, u.name, &wire_identity_user_set, &value);
 	if (!user_exists(valid, u.name)) {
 		s->changes = true;
@@ -254,9 +270,7 @@ static int run_delete(const struct step *s)
 
 static bool keeps_rules(const struct plan *p, const char *name)
 {
-	const struct doc *acl = doc_find(p->file, section_acl.name);
-
-	return acl && doc_find(acl, name);
+	return file_has(p, &section_acl, bytes_str(name));
 }
 
 static int plan_users(struct plan *p, const struct doc *t)
@@ -332,6 +346,7 @@ static int plan_acl(struct plan *p, const struct doc *t)
 		struct user_args u = { .name = child->key };
 
 		status = status ?: doc_options(child, acl_words, &u) ?: plan_rules(p, &u, rules);
+		resolve_calls(p, DESIRED_CALL, &u);
 		status = status ?: plan_calls(p, &u, rules);
 	}
 	return status;

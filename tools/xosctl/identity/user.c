@@ -8,6 +8,7 @@
 #include <common/base/hex.h>
 #include <grid/hub/backups.h>
 
+#include "cmd/acl_call.h"
 #include "cmd/cmd.h"
 #include "desired.h"
 #include "revoke.h"
@@ -92,11 +93,13 @@ static int put_accounts(struct job *j)
 /* A change of credentials touches the user's entry, so that of two concurrent commands one fails. */
 static int store_entry(struct job *j, uint64_t *version)
 {
-	const struct wire_identity_user value = {
-		.call = { .v = j->args.calls, .n = j->args.calls_n }, .deleted = j->deleted
-	};
+	struct bytes calls[WIRE_IDENTITY_CALLS_MAX];
+	const struct wire_identity_user value = { .call = { .v = calls, .n = j->args.calls_n },
+						  .deleted = j->deleted };
 	bool credentials = j->n;
 
+	for (uint32_t i = 0; i < j->args.calls_n; i++)
+		calls[i] = acl_call_rule(j->view.state, j->entry, j->args.calls[i], false);
 	j->changes[j->n++] = (struct desired_change){
 		.kind = DESIRED_USER,
 		.name = j->args.name,

@@ -334,6 +334,12 @@ static int check_run(struct check *c)
 	return check_verdict(c);
 }
 
+bool releases_older_data(const struct agent *a)
+{
+	return datadir_has(a->config->data_dir, "identity") &&
+	       !datadir_has(a->config->data_dir, MARKER);
+}
+
 /* A child process does it, because it drops the privileges that the agent still needs. */
 int releases_check(struct agent *a, const struct xos_addr *seeds, uint32_t n)
 {
@@ -341,8 +347,7 @@ int releases_check(struct agent *a, const struct xos_addr *seeds, uint32_t n)
 	int status = 0;
 	pid_t pid;
 
-	if (!datadir_has(a->config->data_dir, "identity") ||
-	    datadir_has(a->config->data_dir, MARKER))
+	if (!releases_older_data(a))
 		return 0;
 	pid = fork();
 	if (!pid)

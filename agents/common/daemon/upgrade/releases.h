@@ -24,4 +24,7 @@ void releases_checked(const struct agent *a);
 /* Update the problem old_release. */
 void releases_report(const struct agent *a);
 
+/* Until releases_checked(): was the data directory last used by an earlier release? */
+bool releases_older_data(const struct agent *a);
+
 #endif

@@ -17,6 +17,8 @@ vo init vnode-test >"$d/out" 2>&1 || bail "$(cat "$d/out")"
 
 for i in $(seq "$NODES"); do
 	mkdir -p "$d/$i/run" "$d/$i/data"
+	# There is no xosd to grant clients anything.
+	touch "$d/$i/data/open-calls"
 	vo issue node "n$i" out "$d/$i/credentials" >"$d/out" 2>&1 || bail "$(cat "$d/out")"
 	cat >"$d/$i/conf" <<-CONF
 		[grid]

@@ -34,6 +34,7 @@ vnode_security() { # namespace
 
 vnode_start() { # namespace
 	mkdir -p "$XOS_DATA/handoff-$$/$1-vnode"
+	touch "$XOS_DATA/handoff-$$/$1-vnode/open-calls"
 	cat >"$XOS_TMP/$1.vnoded" <<-CONF
 		[grid]
 		name = test
