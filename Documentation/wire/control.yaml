@@ -237,6 +237,8 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: query, type: string, max-len: 4096, required: true, doc: "Expression and clauses." }
+      - { name: strict, type: flag, doc: "A partial result fails with EHOSTUNREACH, and an ambiguous one with EDOM." }
+      - { name: partial, type: flag, doc: "With strict: a partial result succeeds." }
 
   - name: ctl-select-item
     doc: A machine that answered for itself.
@@ -386,6 +388,7 @@ messages:
       - { name: step, type: u32, required: true, doc: Number of the step. }
       - { name: key, type: binary, max-len: ctl-key-max, required: true, doc: Key. }
       - { name: value, type: binary, max-len: ctl-large-max, required: true, doc: Value. }
+      - { name: type, type: string, max-len: 16, doc: "The key holds no string but this Redis type, and the value is empty." }
 
   - name: ctl-txn-end
     doc: Last item of the answer to a transaction that was committed.
@@ -481,6 +484,7 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: next, type: u64, required: true, doc: What to confirm when all of this was received. }
       - { name: lost, type: flag, doc: "There were messages that the topic does not keep any more." }
+      - { name: lossy, type: flag, doc: "The topic keeps no messages for this reader, because its owner lacks the permission." }
 
   - name: ctl-topic-delete
     doc: Remove all messages of a topic, and the topic when it has no subscribers.

@@ -81,6 +81,7 @@ attribute-sets:
       - { name: data, type: binary, max-len: forward-list-len, doc: The message. }
       - { name: lost, type: flag, doc: Retention has removed unacknowledged messages. }
       - { name: more, type: flag, doc: The topic may have further messages. }
+      - { name: unheld, type: flag, doc: The owner of the group lacks the permission to hold messages. }
 
   - name: forward-space
     doc: The first element of kind 4, which is a namespace of the directory as the origin knows it.

@@ -45,6 +45,8 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: job, type: string, max-len: sctl-job-max, doc: Only those of this job. }
+      - { name: strict, type: flag, doc: "A partial result fails with EHOSTUNREACH." }
+      - { name: partial, type: flag, doc: "With strict: a partial result succeeds." }
 
   - name: sctl-claim
     doc: A claim on one machine.
@@ -88,6 +90,7 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: lost, type: flag, doc: Retention removed messages that the group had not acknowledged. }
+      - { name: lossy, type: flag, doc: "The topic keeps no messages for this reader, because its owner lacks the permission." }
 
   - name: sctl-group-ack
     doc: >-

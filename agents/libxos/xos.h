@@ -95,7 +95,7 @@ int xos_del(struct xos *x, const void *key, size_t key_len);
  * @ctx: argument of the call
  * @key: key, valid during the call
  * @key_len: its bytes
- * @value: value, valid during the call
+ * @value: value, valid during the call; NULL if the key holds a Redis collection
  * @value_len: its bytes
  *
  * Return: 0 to go on, anything else to stop with it.
@@ -115,7 +115,7 @@ typedef int (*xos_item_fn)(void *ctx, const void *key, size_t key_len, const voi
  * @ctx: its argument
  *
  * Each item is as a read at some moment of the call would see it; the range as
- * a whole is no snapshot. Redis collections are omitted.
+ * a whole is no snapshot.
  *
  * Return: 0, what @item returned, or an error as xos_get().
  */
@@ -303,10 +303,21 @@ struct xos_answer {
  * @answer: result; NULL for none
  *
  * Return: 0, what @machine returned, -EINVAL for a query that is none (xos_error() names the column),
- * -ENOENT when fewer than "min" match, -ETIMEDOUT.
+ * -ENOENT when fewer than "min" match, -EHOSTUNREACH for a partial result of a query that claims
+ * nothing, -EDOM if the result depends on whether values are decimals or versions, -ETIMEDOUT.
  */
 int xos_select(struct xos *x, const char *query, xos_machine_fn machine, void *ctx,
 	       struct xos_answer *answer);
+
+/**
+ * xos_accept_partial() - let later queries succeed although some machines did not respond
+ * @x: handle
+ * @accept: 0 at first
+ *
+ * This applies to selections, lists of claims and directory queries. xos_select_report() and
+ * struct xos_dir_answer show whether a result is partial.
+ */
+void xos_accept_partial(struct xos *x, int accept);
 
 /* Attributes of a record in the directory; bytes of a cursor and of a text for people. */
 #define XOS_DIR_ATTRS_MAX  64
@@ -443,9 +454,8 @@ int xos_dir_withdraw(struct xos *x, const char *space, const void *key, size_t k
  * @ctx: its argument
  * @answer: result; NULL for none
  *
- * Return: 0, also for a partial result that @answer reports; what @record returned; -EINVAL a bad
- * query or cursor; -ENOENT fewer than "min" match; -EHOSTUNREACH, also for a partial result
- * without @answer; -ENODEV, -EACCES, -ENOBUFS, -ETIMEDOUT.
+ * Return: 0; what @record returned; -EINVAL a bad query or cursor; -ENOENT fewer than "min" match;
+ * -EHOSTUNREACH, also for a partial result; -EDOM as xos_select(); -ENODEV, -EACCES, -ENOBUFS, -ETIMEDOUT.
  */
 int xos_dir_query(struct xos *x, const char *space, const char *query, const char *cursor,
 		  xos_dir_record_fn record, void *ctx, struct xos_dir_answer *answer);

@@ -121,7 +121,6 @@ struct read_op {
 	struct xos *x;
 	struct reader to;
 	bool watch;
-	bool partial;
 	int stopped;
 };
 
@@ -198,10 +197,9 @@ static int read_item(void *ctx, uint16_t type, struct bytes msg)
 		return take_progress(r, msg);
 	if (type != WIRE_DCTL_SUMMARY || wire_dctl_summary_decode(msg, &m))
 		return -EPROTO;
-	r->partial = bytes_eq(m.outcome, bytes_str("partial"));
 	if (!a)
 		return 0;
-	a->partial = r->partial;
+	a->partial = bytes_eq(m.outcome, bytes_str("partial"));
 	a->found = m.found;
 	copy_text(a->cursor, sizeof(a->cursor), m.cursor);
 	copy_text(a->warnings, sizeof(a->warnings), m.warnings);
@@ -230,14 +228,7 @@ static int read_verdict(const struct xos_op *op, int err)
 
 	if (r->watch && r->stopped)
 		unwatch(r->x, op->req.seq);
-	if (r->stopped || err || !r->partial || r->to.answer)
-		return r->stopped ? r->stopped : err;
-	/* Without an answer, the status is all that the caller has. */
-	copy_text(
-		r->x->client.text, sizeof(r->x->client.text),
-		bytes_str(
-			"the result is partial, because some records could not be read; try again"));
-	return -EHOSTUNREACH;
+	return r->stopped ? r->stopped : err;
 }
 
 static int read_begin(struct xos *x, struct reader to, bool watch, int unfit, const struct buf *b)
@@ -265,7 +256,9 @@ static int query_begin(struct xos *x, const char *space, const char *query, cons
 					   .has_query = *query != 0,
 					   .after = bytes_str(cursor ? cursor : ""),
 					   .has_after = cursor && *cursor,
-					   .progress = true };
+					   .progress = true,
+					   .strict = true,
+					   .partial = x->partial };
 
 	/* The cursor may be that of the answer, which is cleared after this. */
 	return read_begin(x, to, false, wire_dctl_query_encode(&m, &b), &b);
@@ -277,7 +270,9 @@ static int get_begin(struct xos *x, const char *space, struct bytes key, struct 
 	const struct wire_dctl_query m = { .seq = client_next_seq(&x->client),
 					   .space = bytes_str(space),
 					   .key = key,
-					   .has_key = true };
+					   .has_key = true,
+					   .strict = true,
+					   .partial = x->partial };
 
 	return read_begin(x, to, false, wire_dctl_query_encode(&m, &b), &b);
 }

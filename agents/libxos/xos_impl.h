@@ -18,6 +18,7 @@
  * struct xos - a handle
  * @client: connection to the agent
  * @reply_fd_known: xos_reply_fd() has been called, so its result must not change
+ * @partial: see xos_accept_partial()
  * @request: the message being built
  * @report: of the last query for machines
  * @redeliveries: see xos_topic.c; may be NULL
@@ -25,6 +26,7 @@
 struct xos {
 	struct client client;
 	bool reply_fd_known;
+	bool partial;
 	uint8_t request[CLIENT_MSG_MAX];
 	struct xos_select_report report;
 	struct xos_redeliveries *redeliveries;

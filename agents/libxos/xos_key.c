@@ -120,7 +120,8 @@ static int range_item(void *ctx, uint16_t type, struct bytes msg)
 
 	if (type != WIRE_CTL_KEY_ITEM || wire_ctl_key_item_decode(msg, &item))
 		return -EPROTO;
-	r->stopped = r->item(r->ctx, item.key.data, item.key.len, item.value.data, item.value.len);
+	r->stopped = r->item(r->ctx, item.key.data, item.key.len,
+			     item.has_type ? NULL : item.value.data, item.value.len);
 	return r->stopped ? -ECANCELED : 0;
 }
 
@@ -141,6 +142,7 @@ static int range_begin(struct xos *x, struct bytes from, struct bytes to, uint64
 		.from = from,
 		.to = to,
 		.limit = limit,
+		.types = true,
 	};
 
 	if (!r)

@@ -249,6 +249,9 @@ int xos_topic_delete(struct xos *x, const char *topic);
  * @wait_ms: how long to wait if there is none; at most half the handle's timeout is used
  * @ack_ms: time until an unacknowledged message is redelivered; 0 means 30 seconds
  * @lost: result: retention removed messages that the group had not acknowledged
+ *
+ * If the group can lose messages because its owner lacks a permission, xos_error() says so after each
+ * fetch that succeeds. The same applies to a named subscriber.
  */
 struct xos_consumer {
 	const char *topic;

@@ -116,6 +116,11 @@ static int select_verdict(const struct xos_op *op, int err)
 	return s->stopped ? s->stopped : err;
 }
 
+void xos_accept_partial(struct xos *x, int accept)
+{
+	x->partial = accept;
+}
+
 const struct xos_select_report *xos_select_report(const struct xos *x)
 {
 	return &x->report;
@@ -144,7 +149,9 @@ static int select_begin(struct xos *x, const char *query, xos_machine_fn machine
 {
 	const struct select_op how = { .machine = machine, .ctx = machine_ctx, .answer = answer };
 	const struct wire_ctl_select m = { .seq = client_next_seq(&x->client),
-					   .query = bytes_str(query) };
+					   .query = bytes_str(query),
+					   .strict = true,
+					   .partial = x->partial };
 
 	return begin(x, &wire_ctl_select_msg, &m, how, done, ctx);
 }
@@ -170,7 +177,9 @@ int xos_select_from(struct xos *x, const char *query, const char *space, const c
 	const struct wire_dctl_select m = { .seq = client_next_seq(&x->client),
 					    .query = bytes_str(query),
 					    .space = bytes_str(space),
-					    .where = bytes_str(where) };
+					    .where = bytes_str(where),
+					    .strict = true,
+					    .partial = x->partial };
 	struct xos_waited w = { 0 };
 
 	return xos_wait(x, begin(x, &wire_dctl_select_msg, &m, how, xos_waited_done, &w), &w);
@@ -231,7 +240,9 @@ int xos_claim_list(struct xos *x, const char *job, xos_claim_fn claim, void *ctx
 	const struct select_op how = { .claim = claim, .ctx = ctx, .answer = answer };
 	const struct wire_sctl_claim_list m = { .seq = client_next_seq(&x->client),
 						.job = bytes_str(job ? job : ""),
-						.has_job = job };
+						.has_job = job,
+						.strict = true,
+						.partial = x->partial };
 	struct xos_waited w = { 0 };
 
 	return xos_wait(x, begin(x, &wire_sctl_claim_list_msg, &m, how, xos_waited_done, &w), &w);

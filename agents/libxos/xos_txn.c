@@ -104,8 +104,8 @@ static int txn_item(void *ctx, uint16_t type, struct bytes msg)
 	if (type != WIRE_CTL_TXN_ITEM || wire_ctl_txn_item_decode(msg, &item))
 		return -EPROTO;
 	if (c->txn->item && !c->stopped)
-		c->stopped = c->txn->item(c->txn->ctx, item.key.data, item.key.len, item.value.data,
-					  item.value.len);
+		c->stopped = c->txn->item(c->txn->ctx, item.key.data, item.key.len,
+					  item.has_type ? NULL : item.value.data, item.value.len);
 	return 0;
 }
 

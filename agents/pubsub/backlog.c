@@ -74,6 +74,8 @@ static void reader_add(struct trimmer *t, const struct dht_item *item)
 	}
 	if (!t->all && c.next < t->head.first && reader1_overrun(t->p, topic, name, &c))
 		return;
+	if (reader_unheld(topic, &c))
+		slowest_add(&t->readers.unheld, c.losses ? 0 : group_oldest(&c), name);
 	if (reader_holds(topic, &c) && !MUTANT(pubsub_backlog_trimmed))
 		holder_add(t, name, &c, item->version.counter);
 }
@@ -122,7 +124,8 @@ void readers_read(struct trimmer *t)
 				       .foreign = UINT64_MAX,
 				       .oldest.number = UINT64_MAX,
 				       .idle.number = UINT64_MAX,
-				       .dead_letters.number = UINT64_MAX };
+				       .dead_letters.number = UINT64_MAX,
+				       .unheld.number = UINT64_MAX };
 	from = pubsub_key(t->key, TOPIC_CURSOR, name_bytes(&t->topic), bytes_of(NULL, 0));
 	page_start(t, from, key_after(t->end, from));
 }
@@ -147,31 +150,51 @@ static void recheck(void *ctx)
 {
 	struct alert *a = ctx;
 
-	env_timer_set(a->p->home.env, &a->timer,
-		      a == &a->p->alert[PUBSUB_ALERT_FULL] ? FULL_RECHECK_NS : OTHER_RECHECK_NS);
+	env_timer_set(a->p->home.env, &a->timer, a->recheck_ns);
 	topic_trim(a->p, name_bytes(&a->topic));
 }
 
-static void alert_raise(struct pubsub *p, struct alert *a, struct bytes topic)
+/* Return: the alert of @topic, or NULL. The empty topic finds a free one. */
+static struct alert *alert_find(struct pubsub *p, enum pubsub_alert which, struct bytes topic)
 {
-	xassert(!a->topic.len);
+	for (struct alert *a = p->alert[which]; a < p->alert[which] + PUBSUB_ALERT_TOPICS; a++) {
+		if (bytes_eq(name_bytes(&a->topic), topic))
+			return a;
+	}
+	return NULL;
+}
+
+/* Report @topic, whose item is @head. Return: its alert, or NULL if too many topics are reported. */
+static struct alert *alert_raise(struct pubsub *p, enum pubsub_alert which, struct bytes topic,
+				 const struct wire_pubsub_topic *head)
+{
+	struct alert *a = alert_find(p, which, topic) ?: alert_find(p, which, bytes_str(""));
+
+	if (!a) {
+		p->count.alerts_full++;
+		return NULL;
+	}
+	if (which == PUBSUB_ALERT_FULL)
+		p->refusing[a - p->alert[which]] = *head;
+	if (a->topic.len)
+		return a;
+	p->count.abandoned += which == PUBSUB_ALERT_ABANDONED;
 	a->p = p;
 	a->timer = (struct env_timer){ .fire = recheck, .ctx = a };
+	a->recheck_ns = which == PUBSUB_ALERT_FULL ? FULL_RECHECK_NS : OTHER_RECHECK_NS;
 	name_set(&a->topic, topic);
 	env_timer_set(p->home.env, &a->timer, 0);
+	return a;
 }
 
 /* @cause: the reader, or NULL if the topic does not have this problem. */
 static void alert_update(struct trimmer *t, enum pubsub_alert which, const struct slowest *cause)
 {
 	struct bytes topic = name_bytes(&t->topic);
-	struct alert *a = &t->p->alert[which];
+	struct alert *a = cause ? alert_raise(t->p, which, topic, &t->head) :
+				  alert_find(t->p, which, topic);
 
-	if (cause && !a->topic.len) {
-		t->p->count.abandoned += which == PUBSUB_ALERT_ABANDONED;
-		alert_raise(t->p, a, topic);
-	}
-	if (!bytes_eq(name_bytes(&a->topic), topic))
+	if (!a)
 		return;
 	if (cause) {
 		a->reader = cause->name;
@@ -200,29 +223,31 @@ void alerts_update(struct trimmer *t, bool exists)
 	alert_update(t, PUBSUB_ALERT_DEAD_LETTERS,
 		     exists && dead_letters ? &r->dead_letters : NULL);
 	alert_update(t, PUBSUB_ALERT_FULL, exists && refuses(p, &t->head) ? &r->oldest : NULL);
-	if (bytes_eq(pubsub_alert(p, PUBSUB_ALERT_FULL), name_bytes(&t->topic)))
-		p->refusing = t->head;
+	alert_update(t, PUBSUB_ALERT_LOSING,
+		     exists && r->known && r->unheld.number < t->head.first ? &r->unheld : NULL);
 }
 
-struct bytes pubsub_alert(const struct pubsub *p, enum pubsub_alert which)
+struct bytes pubsub_alert(const struct pubsub *p, enum pubsub_alert which, uint32_t slot)
 {
-	return name_bytes(&p->alert[which].topic);
+	return name_bytes(&p->alert[which][slot].topic);
 }
 
-struct bytes pubsub_alert_reader(const struct pubsub *p, enum pubsub_alert which)
+struct bytes pubsub_alert_reader(const struct pubsub *p, enum pubsub_alert which, uint32_t slot)
 {
-	return name_bytes(&p->alert[which].reader);
+	return name_bytes(&p->alert[which][slot].reader);
 }
 
-struct pubsub_refusal pubsub_refusal(const struct pubsub *p)
+struct pubsub_refusal pubsub_refusal(const struct pubsub *p, uint32_t slot)
 {
-	if (p->refusing.hold == HOLD_OVER)
-		return accounts_refusal(p, p->refusing.user);
+	const struct wire_pubsub_topic *head = &p->refusing[slot];
+
+	if (head->hold == HOLD_OVER)
+		return accounts_refusal(p, head->user);
 	return (struct pubsub_refusal){ .setting = "topics.backlog-mib",
 					.value = p->limits.backlog_bytes,
-					.used = topic_size(&p->refusing),
+					.used = topic_size(head),
 					.allowed = p->limits.backlog_bytes,
-					.user = p->refusing.user };
+					.user = head->user };
 }
 
 int topic_admit(struct pubsub *p, struct bytes topic, const struct wire_pubsub_topic *head)
@@ -230,10 +255,7 @@ int topic_admit(struct pubsub *p, struct bytes topic, const struct wire_pubsub_t
 	if (!refuses(p, head))
 		return 0;
 	p->count.full++;
-	if (!pubsub_alert(p, PUBSUB_ALERT_FULL).len) {
-		p->refusing = *head;
-		alert_raise(p, &p->alert[PUBSUB_ALERT_FULL], topic);
-	}
+	alert_raise(p, PUBSUB_ALERT_FULL, topic, head);
 	/* Its readers may have caught up. */
 	topic_trim(p, topic);
 	return PUBSUB_FULL;

@@ -153,6 +153,7 @@ struct group_round {
  *	PUBSUB_FOREIGN; or as struct txn_run
  * @missing: result, with -EALREADY and -ESTALE: the message
  * @lost: result: retention removed messages that the group had not acknowledged
+ * @unheld: result: see reader_unheld()
  * @n: result: messages in @mem->v, in ascending order
  * @priv: private; zeroed by the caller
  */
@@ -175,6 +176,7 @@ struct group_call {
 	int status;
 	uint64_t missing;
 	bool lost;
+	bool unheld;
 	uint32_t n;
 	struct {
 		struct cds_list_head node;

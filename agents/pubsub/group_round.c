@@ -411,6 +411,10 @@ static void group_read(struct txn_run *t)
 		else if (c->priv.in_round && c->numbers && !c->status)
 			r->changed |= group_acknowledge(g, c, txn_now(r->p->home.txns));
 	}
+	cds_list_for_each_entry(c, &r->calls, priv.node)
+		c->unheld =
+			reader_unheld(c->topic, &(struct wire_pubsub_cursor){ .blocks = g->blocks,
+									      .lossy = g->lossy });
 	r->changed |= exists && g->blocks != blocks;
 	if (next_fetch(r, &r->calls))
 		read_log(r);

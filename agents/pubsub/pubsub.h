@@ -191,6 +191,7 @@ bool pubsub_may_use(const struct pubsub_user *u, struct bytes owner);
  * @status: result: 0, also when there is none; PUBSUB_FOREIGN; as struct dht_op and struct txn_commit
  * @next: result: what to confirm when all was received
  * @lost: result: the topic has not kept all until now
+ * @unheld: result: see reader_unheld()
  * @state: private
  * @found: private
  *
@@ -211,6 +212,7 @@ struct pubsub_read {
 	int status;
 	uint64_t next;
 	bool lost;
+	bool unheld;
 	struct reading *state;
 	const struct reading *found;
 };
@@ -284,6 +286,8 @@ struct pubsub_config {
 	  "Messages removed because of topics.total-mib or topics.user-mib.");                    \
 	X(abandoned, "pubsub_abandoned",                                                          \
 	  "Times that a group or a named subscriber was reported as abandoned.");                 \
+	X(alerts_full, "pubsub_alerts_full",                                                      \
+	  "Times that a topic's problem was not reported because too many topics have it.");      \
 	X(pinned, "pubsub_pinned",                                                                \
 	  "Batches that were kept for a pending message while later ones were removed.");         \
 	X(dead_letters, "pubsub_dead_letters", "Messages moved to a dead-letter topic.");         \

@@ -234,6 +234,7 @@ struct slowest {
  * @oldest: by the oldest message that it awaits
  * @idle: of those that have not been written for long, by the oldest message that is due to it
  * @dead_letters: as @oldest, of the groups that hold dead letters
+ * @unheld: as @oldest, of the readers that lack the permission to hold; 0 for a group that has had losses
  * @keep_topic: the topic has a group or a holding reader
  */
 struct readers {
@@ -245,6 +246,7 @@ struct readers {
 	struct slowest oldest;
 	struct slowest idle;
 	struct slowest dead_letters;
+	struct slowest unheld;
 	bool keep_topic;
 };
 
@@ -254,6 +256,7 @@ struct alert {
 	struct name topic;
 	struct name reader;
 	struct env_timer timer;
+	uint64_t recheck_ns;
 };
 
 /* The topic with this hash is not examined again before @until_ns. */
@@ -438,7 +441,7 @@ struct item_turns {
  * @origins: see feed/arrival.c
  * @notifications: those that this node has originated
  * @alert: see struct alert
- * @refusing: the item of the topic of PUBSUB_ALERT_FULL
+ * @refusing: the items of the topics of PUBSUB_ALERT_FULL
  * @paused: topics that had nothing to remove
  * @pinned_paused: topics whose pinned batches have just been examined
  * @trimmer: see struct trimmer
@@ -482,8 +485,8 @@ struct pubsub {
 	struct dead_letters *dead_letters;
 	struct origins *origins;
 	uint64_t notifications;
-	struct alert alert[PUBSUB_ALERTS];
-	struct wire_pubsub_topic refusing;
+	struct alert alert[PUBSUB_ALERTS][PUBSUB_ALERT_TOPICS];
+	struct wire_pubsub_topic refusing[PUBSUB_ALERT_TOPICS];
 	struct trim_pause paused[BUCKETS];
 	struct trim_pause pinned_paused[BUCKETS];
 	struct trimmer trimmer[TRIMMERS_MAX];

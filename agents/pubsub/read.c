@@ -132,6 +132,7 @@ static void topic_got(struct reading *g, int status, struct bytes value)
 			change_give_up(c, 0);
 			return;
 		}
+		r->unheld = reader_unheld(r->topic, &cursor);
 		if (!cursor_write(g, &cursor, 0))
 			return;
 	}
@@ -208,6 +209,7 @@ static void cursor_got(struct change *c, int status, struct bytes value)
 		change_give_up(c, PUBSUB_FOREIGN);
 		return;
 	}
+	r->unheld = !r->may_hold && reader_unheld(r->topic, &cursor);
 	if (r->setup ? !r->setup(r, &cursor, false) : !cursor_advance(g, &cursor)) {
 		change_give_up(c, 0);
 		return;

@@ -51,4 +51,10 @@ static inline bool reader_holds(struct bytes topic, const struct wire_pubsub_cur
 	return cursor->blocks && !cursor->lossy && !topic_of_events(topic);
 }
 
+/* May this reader lose messages although it has not chosen to, because its owner lacks a permission? */
+static inline bool reader_unheld(struct bytes topic, const struct wire_pubsub_cursor *cursor)
+{
+	return !cursor->blocks && !cursor->lossy && !topic_of_events(topic);
+}
+
 #endif

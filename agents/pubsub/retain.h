@@ -56,16 +56,20 @@ enum pubsub_alert {
 	PUBSUB_ALERT_FULL,
 	PUBSUB_ALERT_ABANDONED,
 	PUBSUB_ALERT_DEAD_LETTERS,
+	PUBSUB_ALERT_LOSING,
 	PUBSUB_ALERTS
 };
 
-/* Return: a topic with this problem; empty if this node knows none. */
-struct bytes pubsub_alert(const struct pubsub *p, enum pubsub_alert which);
+/* The topics that a node reports with one problem. Further ones are found when these are resolved. */
+constexpr uint32_t PUBSUB_ALERT_TOPICS = 8;
+
+/* Return: a topic with this problem, or nothing. Any @slot below PUBSUB_ALERT_TOPICS may have one. */
+struct bytes pubsub_alert(const struct pubsub *p, enum pubsub_alert which, uint32_t slot);
 /* Return: the stored name (reader.h) of the reader that causes it; empty if that is not known yet. */
-struct bytes pubsub_alert_reader(const struct pubsub *p, enum pubsub_alert which);
+struct bytes pubsub_alert_reader(const struct pubsub *p, enum pubsub_alert which, uint32_t slot);
 
 /**
- * struct pubsub_refusal - why the topic of PUBSUB_ALERT_FULL refuses messages; sizes are in bytes
+ * struct pubsub_refusal - why a topic of PUBSUB_ALERT_FULL refuses messages; sizes are in bytes
  * @setting: the limit; NULL if only the node that adds up all topics knows it and the sizes
  * @value: of @setting
  * @used: the backlog of the topic, or all backlogs of @user
@@ -80,6 +84,6 @@ struct pubsub_refusal {
 	uint32_t user;
 };
 
-struct pubsub_refusal pubsub_refusal(const struct pubsub *p);
+struct pubsub_refusal pubsub_refusal(const struct pubsub *p, uint32_t slot);
 
 #endif

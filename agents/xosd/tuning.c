@@ -106,32 +106,64 @@ static void name_show(struct bytes name, char out[static TOPIC_SHOWN + 1])
 	snprintf(out, TOPIC_SHOWN + 1, "%.*s", (int)b.len, text);
 }
 
-static void topic_report(const struct tuning *t, const struct pubsub *p, enum pubsub_alert which)
+/* Describe the topic in @slot, with the remedy. @others names the further topics. */
+static void topic_report(const struct tuning *t, const struct pubsub *p, enum pubsub_alert which,
+			 uint32_t slot, const char *others)
 {
 	char topic[TOPIC_SHOWN + 1], name[TOPIC_SHOWN + 1], cause[HEALTH_TEXT_MAX / 2];
-	struct bytes reader = pubsub_alert_reader(p, which);
-	const char *kind = reader_is_group(reader) ? "consumer group" : "subscriber";
-	const char *remove = reader_is_group(reader) ? "ungroup" : "unsubscribe";
+	struct bytes reader = pubsub_alert_reader(p, which, slot);
+	bool group = reader_is_group(reader);
+	const char *kind = group ? "consumer group" : "subscriber";
+	const char *remove = group ? "ungroup" : "unsubscribe";
+	const char *also = *others ? "; other topics with this problem: " : "";
 
-	name_show(pubsub_alert(p, which), topic);
+	name_show(pubsub_alert(p, which, slot), topic);
 	name_show(reader_name(reader), name);
 	if (which == PUBSUB_ALERT_DEAD_LETTERS) {
 		health_report(
 			HEALTH_dead_letters, HEALTH_WARNING,
-			"the consumer group %s has failed to process some messages; read them with \"xosctl topic fetch %s %s\", and acknowledge them",
-			name, topic, name);
+			"the consumer group %s has failed to process some messages; read them with \"xosctl topic fetch %s %s\", and acknowledge them%s%s",
+			name, topic, name, also, others);
 	} else if (which == PUBSUB_ALERT_ABANDONED) {
 		health_report(
 			HEALTH_group_abandoned, HEALTH_WARNING,
-			"the topic %s keeps its messages for an abandoned %s; start that, or remove it with \"xosctl topic %s %s %s\"",
-			topic, kind, remove, topic, name);
-	} else if (reader.len) {
-		refusal_describe(t, pubsub_refusal(p), cause, sizeof(cause));
+			"the topic %s keeps its messages for an abandoned %s; start that, or remove it with \"xosctl topic %s %s %s\"%s%s",
+			topic, kind, remove, topic, name, also, others);
+	} else if (which == PUBSUB_ALERT_LOSING) {
+		health_report(
+			HEALTH_reader_losing, HEALTH_WARNING,
+			"the %s %s has lost messages, because its owner may not hold them; let it with \"xosctl topic create %s %s %s\", or add 'lossy' to accept losses%s%s",
+			kind, name, topic, group ? "group" : "subscriber", name, also, others);
+	} else {
+		refusal_describe(t, pubsub_refusal(p, slot), cause, sizeof(cause));
 		health_report(
 			HEALTH_topic_full, HEALTH_WARNING,
-			"the topic %s refuses messages because its backlog is full%s; start its slowest %s, or remove that with \"xosctl topic %s %s %s\"",
-			topic, cause, kind, remove, topic, name);
+			"the topic %s refuses messages because its backlog is full%s; start its slowest %s, or remove that with \"xosctl topic %s %s %s\"%s%s",
+			topic, cause, kind, remove, topic, name, also, others);
 	}
+}
+
+/* Return: false if no topic has the problem. */
+static bool alert_report(const struct tuning *t, const struct pubsub *p, enum pubsub_alert which)
+{
+	char others[HEALTH_TEXT_MAX / 2] = "", topic[TOPIC_SHOWN + 1];
+	uint32_t first = PUBSUB_ALERT_TOPICS, n = 0;
+
+	for (uint32_t i = 0; i < PUBSUB_ALERT_TOPICS; i++) {
+		if (!pubsub_alert(p, which, i).len)
+			continue;
+		n++;
+		name_show(pubsub_alert(p, which, i), topic);
+		if (first > i && pubsub_alert_reader(p, which, i).len)
+			first = i;
+		else
+			health_list_add(others, sizeof(others), topic);
+	}
+	if (n == PUBSUB_ALERT_TOPICS)
+		health_list_add(others, sizeof(others), "and perhaps more");
+	if (first < PUBSUB_ALERT_TOPICS)
+		topic_report(t, p, which, first, others);
+	return n;
 }
 
 static void topics_report(const struct tuning *t, const struct pubsub *p)
@@ -145,12 +177,12 @@ static void topics_report(const struct tuning *t, const struct pubsub *p)
 					     "the abandoned group or subscriber is in use again, or was removed" },
 		[PUBSUB_ALERT_DEAD_LETTERS] = { HEALTH_dead_letters,
 						"the dead letters have been acknowledged" },
+		[PUBSUB_ALERT_LOSING] = { HEALTH_reader_losing,
+					  "the group or subscriber now holds its messages, is lossy, or was removed" },
 	};
 
 	for (enum pubsub_alert i = 0; i < PUBSUB_ALERTS; i++) {
-		if (pubsub_alert(p, i).len)
-			topic_report(t, p, i);
-		else
+		if (!alert_report(t, p, i))
 			health_clear(alerts[i].problem, alerts[i].recovery);
 	}
 }

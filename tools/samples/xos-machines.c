@@ -47,6 +47,8 @@ int main(int argc, char **argv)
 	}
 	/* Whoever reads this through a pipe does not want to wait either. */
 	setvbuf(stdout, NULL, _IOLBF, 0);
+	/* The last line says whether machines may be missing. */
+	xos_accept_partial(x, 1);
 	start = now_ms();
 	err = xos_select(x, argv[1], print, &start, &answer);
 	if (err)

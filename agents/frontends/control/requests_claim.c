@@ -18,6 +18,7 @@ struct list_request {
 	struct select_op op;
 	uint32_t found;
 	bool partial;
+	uint8_t refused;
 	char job[CLAIM_QUOTED_MAX];
 };
 
@@ -128,7 +129,7 @@ static void page_done(struct select_op *op)
 	}
 	REQUEST_SAY(&r->req, ctl_select_summary, .found = r->found,
 		    .outcome = bytes_str(r->partial ? "partial" : "complete"));
-	request_end(&r->req, 0, NULL);
+	request_end_query(&r->req, r->refused & query_faults(r->partial, false), 0, NULL);
 }
 
 void handle_claim_list(struct requests *all, struct control_client *client,
@@ -139,6 +140,7 @@ void handle_claim_list(struct requests *all, struct control_client *client,
 	r = request_start(all, client, m->seq, sizeof(*r), cancel_list);
 	if (!r)
 		return;
+	r->refused = FAULTS_REFUSED(m);
 	if (m->job.len)
 		claim_quote(m->job, r->job);
 	r->op = (struct select_op){

@@ -30,7 +30,8 @@ struct dir_request {
 	char warnings[NOTES_TEXT_MAX];
 	struct env_timer retry;
 	bool progress;
-	bool partial;
+	uint8_t faults;
+	uint8_t refused;
 	uint8_t msg[];
 };
 
@@ -401,8 +402,8 @@ static void say_summary(struct dir_request *r)
 	const struct directory_op *op = &r->op;
 
 	REQUEST_SAY(&r->req, dctl_summary,
-		    .outcome = bytes_str(
-			    request_dir_outcome(r->partial ? DIRECTORY_PARTIAL : op->outcome)),
+		    .outcome = bytes_str(request_dir_outcome(
+			    r->faults & FAULT_PARTIAL ? DIRECTORY_PARTIAL : op->outcome)),
 		    .found = op->given + op->count, .matched = op->given + op->matched,
 		    .asked = op->asked, .hops = op->hops, .warnings = bytes_str(r->warnings),
 		    .has_warnings = r->warnings[0] != 0, .cursor = bytes_str(op->cursor),
@@ -416,7 +417,7 @@ static void query_done(struct directory_op *op)
 {
 	struct dir_request *r = op->ctx;
 
-	r->partial |= op->outcome == DIRECTORY_PARTIAL;
+	r->faults |= query_faults(op->outcome == DIRECTORY_PARTIAL, op->ambiguous);
 	if (!op->given)
 		memcpy(r->warnings, op->warnings, sizeof(r->warnings));
 	if (!op->status && op->more) {
@@ -429,7 +430,8 @@ static void query_done(struct directory_op *op)
 	}
 	if (!op->status || op->status == -ENOENT)
 		say_summary(r);
-	request_end(&r->req, op->status, request_dir_text(op->status));
+	request_end_query(&r->req, r->faults & r->refused, op->status,
+			  request_dir_text(op->status));
 }
 
 void handle_dir_query(struct requests *all, struct control_client *client, struct bytes msg)
@@ -455,6 +457,7 @@ void handle_dir_query(struct requests *all, struct control_client *client, struc
 	r->op.after = m.after;
 	r->op.progress = query_progress;
 	r->progress = m.progress;
+	r->refused = FAULTS_REFUSED(&m);
 	r->retry = (struct env_timer){ .fire = query_page, .ctx = r };
 	if (request_dir_user(&r->req, m.user, r->user, &r->op))
 		query_page(r);

@@ -109,8 +109,9 @@ static void fetched(struct group_call *c)
 		REQUEST_SAY(req, sctl_group_message, .number = v->m.number, .time = v->m.time_us,
 			    .deliveries = v->deliveries, .message = v->m.data);
 	if (!c->status)
-		REQUEST_SAY(req, sctl_group_fetched, .lost = c->lost);
-	call_end(c->ctx, c->status, request_txn_text(c->status));
+		REQUEST_SAY(req, sctl_group_fetched, .lost = c->lost, .lossy = c->unheld);
+	call_end(c->ctx, c->status,
+		 !c->status && c->unheld ? REQUEST_UNHELD : request_txn_text(c->status));
 }
 
 void handle_group_fetch(struct requests *all, struct control_client *client,

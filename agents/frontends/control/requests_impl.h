@@ -207,18 +207,34 @@ void handle_attr_show(struct requests *all, struct control_client *client,
 void request_select_warnings(struct requests *all, const struct select_op *op, struct bytes text,
 			     char out[NOTES_TEXT_MAX]);
 
+/* The faults of a query's result: those that it has, or those for which its client wants an error. */
+enum query_fault : uint8_t { FAULT_PARTIAL = 1, FAULT_AMBIGUOUS = 2 };
+
+static inline uint8_t query_faults(bool partial, bool ambiguous)
+{
+	return (partial ? FAULT_PARTIAL : 0) | (ambiguous ? FAULT_AMBIGUOUS : 0);
+}
+
+/* The faults that fail the request @m. */
+#define FAULTS_REFUSED(m) query_faults((m)->strict && !(m)->partial, (m)->strict)
+
+/* As request_end(), but a result with one of @faults is an error. */
+void request_end_query(struct request *req, uint8_t faults, int status, const char *text);
+
 /**
  * struct select_args - a select query of a client
  * @text: the query
  * @where_at: characters before the text of "where", if that came separately
  * @owner: the user of the job, if the request names one
  * @one_machine: a release that names its machine
+ * @refused: from FAULTS_REFUSED()
  */
 struct select_args {
 	struct bytes text;
 	uint32_t where_at;
 	struct bytes owner;
 	bool one_machine;
+	uint8_t refused;
 };
 
 void request_select(struct requests *all, struct control_client *client, uint32_t seq,
@@ -233,6 +249,9 @@ void handle_claim_release(struct requests *all, struct control_client *client,
 			  const struct wire_sctl_claim_release *m);
 void handle_claim_list(struct requests *all, struct control_client *client,
 		       const struct wire_sctl_claim_list *m);
+/* The text of a read or fetch that has succeeded, if reader_unheld() applies. */
+#define REQUEST_UNHELD \
+	"this reader can lose messages, because its owner has neither 'publish' on the topic nor 'write' on group/TOPIC; grant one of them, or choose 'lossy' with 'xosctl topic create'"
 /* The client as a consumer in the groups of a topic. */
 struct pubsub_user request_consumer(const struct request *req, struct bytes topic);
 void handle_group_fetch(struct requests *all, struct control_client *client,

@@ -20,6 +20,7 @@ struct select_request {
 	uint32_t where_at;
 	size_t len;
 	char text[QUERY_TEXT_MAX];
+	uint8_t refused;
 	bool claims;
 	struct claim_query claim[];
 };
@@ -63,11 +64,37 @@ static void claim_found(struct select_op *op, const struct found *f,
 	request_say_claim(op->ctx, f, claim);
 }
 
-static bool client_there(const struct select_op *op)
+/* "min" decides on a partial claim. A renewal or a release has taken effect. */
+static uint8_t faults_of(const struct select_request *r)
+{
+	const struct select_op *op = &r->op;
+
+	if (r->claims && op->claims != QUERY_CLAIM_TAKE)
+		return 0;
+	return r->refused & query_faults(op->outcome == SELECT_PARTIAL && !r->claims,
+					 notes_ambiguous(&op->notes));
+}
+
+/* A query that will fail keeps no claims. */
+static bool result_wanted(const struct select_op *op)
 {
 	const struct select_request *r = op->ctx;
 
-	return control_client_open(r->req.client);
+	return control_client_open(r->req.client) && !(faults_of(r) & FAULT_AMBIGUOUS);
+}
+
+void request_end_query(struct request *req, uint8_t faults, int status, const char *text)
+{
+	if (faults & FAULT_AMBIGUOUS && (!status || status == -ENOENT))
+		request_end(
+			req, -EDOM,
+			"the result depends on whether values such as 3.10 are decimals or versions; write version(NAME) or number(NAME) in the query");
+	else if (faults & FAULT_PARTIAL && !status)
+		request_end(
+			req, -EHOSTUNREACH,
+			"the result is partial, so matches may be missing; try again, or accept that with 'partial' or xos_accept_partial()");
+	else
+		request_end(req, status, text);
 }
 
 static void say_conditions(struct select_request *r)
@@ -149,7 +176,7 @@ static void select_done(struct select_op *op)
 		    .has_cursor = op->cursor[0] != 0, .refused = op->refused,
 		    .has_refused = op->refused != 0, .warnings = bytes_str(warnings),
 		    .has_warnings = warnings[0] != 0);
-	request_end(&r->req, op->status, op->status ? error : NULL);
+	request_end_query(&r->req, faults_of(r), op->status, op->status ? error : NULL);
 }
 
 static void claim_ran(struct select_op *op)
@@ -171,11 +198,12 @@ void request_select(struct requests *all, struct control_client *client, uint32_
 	if (!r)
 		return;
 	r->claims = claims;
+	r->refused = args->refused;
 	r->where_at = args->where_at;
 	r->op = (struct select_op){ .found = machine_found,
 				    .listed = claim_found,
 				    .done = claims ? claim_ran : select_done,
-				    .wanted = client_there,
+				    .wanted = result_wanted,
 				    .ctx = r };
 	r->len = args->text.len < sizeof(r->text) ? args->text.len : sizeof(r->text);
 	memcpy(r->text, args->text.data, r->len);
@@ -199,7 +227,8 @@ void request_select(struct requests *all, struct control_client *client, uint32_
 void handle_select(struct requests *all, struct control_client *client,
 		   const struct wire_ctl_select *m)
 {
-	request_select(all, client, m->seq, &(struct select_args){ .text = m->query });
+	request_select(all, client, m->seq,
+		       &(struct select_args){ .text = m->query, .refused = FAULTS_REFUSED(m) });
 }
 
 /* How many of the first bits of a key are of this attribute? */

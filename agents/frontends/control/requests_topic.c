@@ -119,8 +119,11 @@ static void has_read(struct pubsub_read *read)
 		REQUEST_SAY(&t->req, ctl_topic_message, .number = m.number, .time = m.time_us,
 			    .message = m.data);
 	if (!read->status)
-		REQUEST_SAY(&t->req, ctl_topic_next, .next = read->next, .lost = read->lost);
-	request_end(&t->req, read->status, request_txn_text(read->status));
+		REQUEST_SAY(&t->req, ctl_topic_next, .next = read->next, .lost = read->lost,
+			    .lossy = read->unheld);
+	request_end(&t->req, read->status,
+		    !read->status && read->unheld ? REQUEST_UNHELD :
+						    request_txn_text(read->status));
 }
 
 void handle_topic_read(struct requests *all, struct control_client *client, struct bytes msg)

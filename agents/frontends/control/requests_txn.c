@@ -47,6 +47,8 @@ struct outcome_request {
 	uint8_t id[TXN_ID_MAX];
 };
 
+static_assert(PUBSUB_ACTIONS_MAX == 256, "the text of E2BIG names it");
+
 const char *request_txn_text(int status)
 {
 	switch (status) {
@@ -69,7 +71,7 @@ const char *request_txn_text(int status)
 		return "this user has too many idempotency IDs, so a new one is refused; wait until older ones expire, or raise grid.idempotency-ids";
 	case -E2BIG:
 		return "the transaction is too large: the limits are 100000 keys, 32 MiB written, 32 MiB read, "
-		       "and 512 ranges if it writes; nothing was done";
+		       "256 publish and ack steps, and 512 ranges if it writes; nothing was done";
 	case -EIO:
 		return "a part of a large value is missing; write or delete the key, or restore it";
 	case -ENOSTR:
@@ -175,16 +177,20 @@ static const struct txn_codec *codec_of(const struct txn_request *t, struct byte
 	return t->stored ? NULL : values_codec(t->req.all, key);
 }
 
-/* The next item of a range that the client sees at @now_us. */
+/* The next item of a range that the client sees at @now_us. A collection has a @type and no value. */
 static bool item_next(const struct txn_request *t, const struct txn_step *s, uint64_t now_us,
-		      size_t *pos, struct dht_item *item)
+		      size_t *pos, struct dht_item *item, const char **type)
 {
 	while (s->kind == TXN_RANGE && txn_step_item(s, pos, item)) {
 		const struct txn_codec *codec = codec_of(t, item->key);
-		uint64_t expires_us;
+		uint64_t expires_us = 0;
 
-		if (!codec || (!codec->decode(&item->value, &expires_us) &&
-			       (!expires_us || expires_us > now_us)))
+		*type = codec && codec->decode(&item->value, &expires_us) ?
+				value_type(item->value) :
+				NULL;
+		if (*type)
+			item->value.len = 0;
+		if (!expires_us || expires_us > now_us)
 			return true;
 	}
 	return false;
@@ -197,8 +203,9 @@ static void say_step(struct txn_request *t, uint32_t i)
 	uint64_t now_us = t->run.version.counter ?: txn_now(node_txns(t->req.all->node));
 	uint32_t at = position_of(t, i), count = 0;
 	struct dht_item item;
+	const char *type;
 
-	for (size_t pos = 0; item_next(t, s, now_us, &pos, &item);)
+	for (size_t pos = 0; item_next(t, s, now_us, &pos, &item, &type);)
 		count++;
 	REQUEST_SAY(&t->req, ctl_txn_result, .step = at, .kind = (uint8_t)s->kind,
 		    .error = (uint32_t)-s->status, .key = s->key, .value = s->result,
@@ -206,9 +213,9 @@ static void say_step(struct txn_request *t, uint32_t i)
 		    .has_number = s->kind == TXN_ADD && !s->status, .counter = s->version.counter,
 		    .writer = s->version.writer, .count = count, .resume = s->resume,
 		    .has_resume = s->more);
-	for (size_t pos = 0; item_next(t, s, now_us, &pos, &item);)
-		REQUEST_SAY(&t->req, ctl_txn_item, .step = at, .key = item.key,
-			    .value = item.value);
+	for (size_t pos = 0; item_next(t, s, now_us, &pos, &item, &type);)
+		REQUEST_SAY(&t->req, ctl_txn_item, .step = at, .key = item.key, .value = item.value,
+			    .type = bytes_str(type ?: ""), .has_type = type);
 }
 
 /* The step that a run has failed at, from 1; 0 when it is not one, or the only one. */

@@ -26,6 +26,8 @@ struct where_request {
 	struct where_join join;
 	struct bytes query;
 	bool looking;
+	uint8_t faults;
+	uint8_t refused;
 	uint32_t where_at;
 	struct bytes joined;
 	uint8_t joined_text[WHERE_TEXT_MAX];
@@ -55,7 +57,7 @@ static void where_end(struct where_request *w, int status, const char *text)
 {
 	free(w->v);
 	w->v = NULL;
-	request_end(&w->req, status, text);
+	request_end_query(&w->req, w->faults & w->refused, status, text);
 }
 
 static int by_identity(const void *a, const void *b)
@@ -152,6 +154,7 @@ static void records_done(struct directory_op *op)
 	char text[2 * NOTES_TEXT_MAX];
 	struct bytes warnings = warnings_of(w, text);
 
+	w->faults = query_faults(partial, notes_ambiguous(&w->select.notes) || op->ambiguous);
 	/* "count" gives no machines. */
 	if (!w->given && !op->status)
 		w->given = op->count;
@@ -172,7 +175,8 @@ static void run_joined(struct where_request *w)
 {
 	budget_move(&w->req.all->admitted, &w->req.claim);
 	request_select(w->req.all, w->req.client, w->req.seq,
-		       &(struct select_args){ .text = w->joined, .where_at = w->where_at });
+		       &(struct select_args){
+			       .text = w->joined, .where_at = w->where_at, .refused = w->refused });
 	budget_return(&w->req.all->admitted);
 	request_free(&w->req);
 }
@@ -268,6 +272,7 @@ void handle_dir_select(struct requests *all, struct control_client *client, stru
 		return;
 	memcpy(w->msg, msg.data, msg.len);
 	xassert(!wire_dctl_select_decode(bytes_of(w->msg, msg.len), &m));
+	w->refused = FAULTS_REFUSED(&m);
 	w->op = (struct directory_op){ .found = record_found,
 				       .wanted = wanted,
 				       .done = records_done,

@@ -147,20 +147,35 @@ static void send_dir_result(const struct agent *a, uint32_t seq, const char *out
 	say_done(a, seq, 0);
 }
 
+static struct wire_dctl_query receive_query(const struct agent *a)
+{
+	static uint8_t mem[256];
+	ssize_t len = recv(a->fd, mem, sizeof(mem), MSG_DONTWAIT);
+	struct wire_dctl_query m;
+
+	assert_true(len > 0);
+	assert_int_equal(wire_dctl_query_decode(bytes_of(mem, (size_t)len), &m), 0);
+	return m;
+}
+
 static void test_partial_result_is_reported(void **state)
 {
 	struct xos_dir_answer answer;
+	struct wire_dctl_query m;
 	struct agent a;
 
 	setup(&a, LONG_MS);
 	send_dir_result(&a, 1, "partial");
+	xos_accept_partial(a.x, 1);
 	assert_int_equal(xos_dir_query(a.x, "s", "", NULL, NULL, NULL, &answer), 0);
+	assert_true(receive_query(&a).partial);
 	assert_true(answer.partial);
-	send_dir_result(&a, 2, "partial");
-	assert_int_equal(xos_dir_get(a.x, "s", "k", 1, NULL, NULL, NULL), -EHOSTUNREACH);
-	assert_non_null(strstr(xos_error(a.x), "partial"));
-	send_dir_result(&a, 3, "limit-reached");
-	assert_int_equal(xos_dir_query(a.x, "s", "limit 1", NULL, NULL, NULL, NULL), 0);
+	send_dir_result(&a, 2, "limit-reached");
+	xos_accept_partial(a.x, 0);
+	assert_int_equal(xos_dir_query(a.x, "s", "limit 1", NULL, NULL, NULL, &answer), 0);
+	assert_false(answer.partial);
+	m = receive_query(&a);
+	assert_true(m.strict && !m.partial);
 	teardown(&a);
 }
 

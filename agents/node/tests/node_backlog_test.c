@@ -59,10 +59,21 @@ static uint32_t consume(struct bytes topic, bool expect_loss)
 	}
 }
 
+/* Does any node report @topic? The empty one stands for all. */
+static bool reports(enum pubsub_alert which, struct bytes topic)
+{
+	for (uint32_t i = 0; i < 3 * PUBSUB_ALERT_TOPICS; i++) {
+		struct bytes reported = pubsub_alert(topics(i % 3), which, i / 3);
+
+		if (reported.len && (!topic.len || bytes_eq(reported, topic)))
+			return true;
+	}
+	return false;
+}
+
 static bool alerted(enum pubsub_alert which)
 {
-	return pubsub_alert(topics(0), which).len || pubsub_alert(topics(1), which).len ||
-	       pubsub_alert(topics(2), which).len;
+	return reports(which, bytes_str(""));
 }
 
 static void test_backlog_waits_up_to_its_limit(void **state)
@@ -136,9 +147,9 @@ static void test_abandoned_reader_is_reported(void **state)
 	assert_false(alerted(PUBSUB_ALERT_ABANDONED));
 	WAIT_UNTIL(alerted(PUBSUB_ALERT_ABANDONED));
 	for (uint32_t i = 0; i < 3; i++) {
-		struct bytes reader = pubsub_alert_reader(topics(i), PUBSUB_ALERT_ABANDONED);
+		struct bytes reader = pubsub_alert_reader(topics(i), PUBSUB_ALERT_ABANDONED, 0);
 
-		if (pubsub_alert(topics(i), PUBSUB_ALERT_ABANDONED).len)
+		if (pubsub_alert(topics(i), PUBSUB_ALERT_ABANDONED, 0).len)
 			assert_true(reader_is_group(reader) &&
 				    bytes_eq(reader_name(reader), name(0)));
 		topics(i)->cfg.keep = 7;
@@ -288,11 +299,15 @@ static void test_group_of_a_reader_blocks_no_publisher(void **state)
 	for (uint32_t i = 0; i < 2; i++) {
 		CALL(0, 0, .topic = name(i), .user.name = bytes_str("reader"));
 		await_ended(1);
+		assert_true(call->unheld);
 		assert_int_equal(offer(name(i), i, 60), 60);
 	}
 	consume(name(2), false);
+	assert_false(call->unheld);
 	offer(name(2), 1, 12);
 	pass(90 * ENV_SEC);
+	assert_true(reports(PUBSUB_ALERT_LOSING, name(0)) && reports(PUBSUB_ALERT_LOSING, name(1)));
+	assert_false(reports(PUBSUB_ALERT_LOSING, name(2)));
 	assert_int_equal(offer(name(2), 1, 1), 1);
 	assert_in_range(consume(name(0), true), 8, 9);
 	assert_in_range(consume(name(1), true), 0, 9);
@@ -416,8 +431,8 @@ static void test_backlog_leaves_others_their_part(void **state)
 	offer(name(1), 2, 80);
 	pass(90 * ENV_SEC);
 	assert_int_equal(offer(name(1), 2, 1), 0);
-	assert_string_equal(pubsub_refusal(topics(0)).setting, "topics.total-mib");
-	assert_int_equal(pubsub_refusal(topics(0)).value, 90 * UNIT);
+	assert_string_equal(pubsub_refusal(topics(0), 0).setting, "topics.total-mib");
+	assert_int_equal(pubsub_refusal(topics(0), 0).value, 90 * UNIT);
 	assert_int_equal(consume(name(0), false), 5);
 	assert_in_range(consume(name(2), true), 10, 30);
 }
@@ -434,7 +449,7 @@ static void test_quota_applies_within_seconds(void **state)
 		pass((i ? 2 : 5) * ENV_SEC);
 		assert_int_equal(offer(name(i), 2, 1), 0);
 	}
-	r = pubsub_refusal(topics(0));
+	r = pubsub_refusal(topics(0), 0);
 	assert_string_equal(r.setting, "topics.user-mib");
 	assert_true(r.user == 2 && r.allowed == 20 * UNIT && r.used > r.allowed);
 }

@@ -128,6 +128,7 @@ int group_results_decode(struct group_round *r, struct bytes results)
 			c->status = m.error == EFBIG ? 0 : -m.error;
 			c->missing = m.number;
 			c->lost = m.lost;
+			c->unheld = m.unheld;
 			r->delivers = m.more;
 			c->priv.idle = !m.more;
 		}
@@ -287,6 +288,7 @@ uint32_t group_receipts(struct group_round *r, struct txn_step *step)
 								 .error = (uint8_t)-c->status,
 								 .number = c->missing,
 								 .lost = c->lost,
+								 .unheld = c->unheld,
 								 .more = r->delivers };
 			bool fits = forward_list_encode(&remote->results,
 							&wire_forward_consumed_set, &m);

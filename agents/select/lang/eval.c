@@ -340,6 +340,25 @@ static bool is_within(const struct test *t)
 	return has_word(text, value);
 }
 
+/* 3.9 and 3.10 may be versions, whereas 0.25, 1.05 and 47.125 are almost always decimals. */
+static bool resembles_version(struct bytes text)
+{
+	size_t point = compare_point(text), digits = text.len - point - 1;
+
+	return point < text.len && text.data[0] != '0' &&
+	       (digits == 1 || (digits == 2 && text.data[point + 1] != '0'));
+}
+
+static bool orders_versions(const struct test *t)
+{
+	const struct query_node *n = t->n;
+
+	return is_ordered(n) && resembles_version(t->a.text) &&
+	       ((n->a && resembles_version(query_text(t->q, &t->q->node[n->a]))) ||
+		(n->kind == QUERY_RANGE && n->b &&
+		 resembles_version(query_text(t->q, &t->q->node[n->b]))));
+}
+
 uint16_t query_eval_notes(const struct query *q, uint16_t node, const struct attr_set *set)
 {
 	uint8_t room[ATTR_STR_MAX], folded[QUERY_VALUE_MAX];
@@ -354,7 +373,7 @@ uint16_t query_eval_notes(const struct query *q, uint16_t node, const struct att
 		return NOTE_PRESENT | NOTE_MISMATCH;
 	notes = NOTE_PRESENT | t.notes;
 	if (t.n->kind <= QUERY_LIST && eval_read(&t, READ_VERSIONS) != truth)
-		notes |= NOTE_AMBIGUOUS;
+		notes |= NOTE_AMBIGUOUS | (orders_versions(&t) ? NOTE_VERSIONS : 0);
 	if ((truth == TRI_TRUE) != (t.n->kind == QUERY_CMP && t.n->op == QUERY_NE))
 		return notes | NOTE_HIT;
 	if (is_ordered(t.n) || !t.a.text.len)

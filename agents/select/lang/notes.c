@@ -89,6 +89,15 @@ void notes_join(struct query_notes *notes, const struct query_notes *more)
 		notes->v[i] |= more->v[i];
 }
 
+bool notes_ambiguous(const struct query_notes *notes)
+{
+	for (uint32_t i = 0; i < NOTES_MAX; i++) {
+		if (notes->v[i] & NOTE_VERSIONS)
+			return true;
+	}
+	return false;
+}
+
 struct bytes notes_encode(const struct query_notes *notes, uint8_t out[NOTES_WIRE_MAX])
 {
 	size_t n = NOTES_MAX;

@@ -30,6 +30,7 @@
  * @NOTE_LONG: a sort key is an untyped decimal or version with more
  * @NOTE_BARE: the attribute has a unit, and the value is a small number without one
  * @NOTE_WITHIN: the value of "==" is one word of the attribute, or the start of its version
+ * @NOTE_VERSIONS: NOTE_AMBIGUOUS in an order of values that may well be versions, such as 3.9 and 3.10
  */
 enum note {
 	NOTE_CHECKED = 1 << 0,
@@ -45,6 +46,7 @@ enum note {
 	NOTE_LONG = 1 << 11,
 	NOTE_BARE = 1 << 12,
 	NOTE_WITHIN = 1 << 13,
+	NOTE_VERSIONS = 1 << 14,
 };
 
 /**
@@ -75,6 +77,9 @@ void notes_take(struct query_notes *notes, const struct query *q, const struct a
 
 /* Add the flags of @more. */
 void notes_join(struct query_notes *notes, const struct query_notes *more);
+
+/* Does the result depend on a guess whether values are decimals or versions? */
+bool notes_ambiguous(const struct query_notes *notes);
 
 /* Encode the flags into @out. The result is never empty. */
 struct bytes notes_encode(const struct query_notes *notes, uint8_t out[NOTES_WIRE_MAX]);

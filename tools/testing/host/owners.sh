@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 52
+plan 54
 
 grid_built
 
@@ -104,6 +104,9 @@ gets "or acknowledge them" 403 eve groups/ack "{$group, \"numbers\": [$n]}"
 gets "or do so in a transaction" 403 eve txn/run "{\"steps\": [{\"kind\": \"ack\", $group, \"number\": $n}]}"
 gets "or delete the topic" 403 eve topics/delete '{"topic": "t"}'
 gets "but can have a group of its own" 200 eve groups/fetch '{"topic": "t", "group": "mine"}'
+run_ok "and is told that it holds nothing" jq -e .lossy "$XOS_TMP/reply"
+must eve topics/read '{"topic": "t", "name": "mine"}'
+run_ok "also as a subscriber" jq -e .lossy "$XOS_TMP/reply"
 gets "a user who may publish can join a group" 200 bob groups/ack "{$group, \"numbers\": [$n]}"
 gets "but not remove it" 403 bob groups/delete "{$group}"
 wait_until 30 ctl 0 acl add eve write group/t

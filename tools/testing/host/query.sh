@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 24
+plan 32
 
 grid_built
 
@@ -28,7 +28,13 @@ is "$(hosts 'cuda >= 11.0')" m1 "decimals compare as numbers"
 is "$(hosts 'memory >= 1mb order by cuda desc')" "m1 m0" "and sort as numbers"
 is "$(hosts 'features contains feature300')" m1 "a long value is searched to its end"
 matches "$(ctl 1 attr show | grep '^features')" 'feature300$' "and is shown whole"
-matches "$(hosts 'python >= 3.9')" 'Warning: column 1: .*version\(python\)' "a remote machine causes a warning"
+run_fail_with 'version\(python\).*decimals or versions' "a value that may be a version fails the query" ctl 0 select 'python >= 3.9'
+is "$(hosts 'version(python) >= 3.9')" m1 "unless that names the type"
+run_fail_with 'decimals or versions' "so does a claim" ctl 0 select 'python < 3.9 limit 1 claim 1h as job'
+prints_nothing "which takes no machine" ctl 0 claim list
+run_fail_with 'where: .*decimals or versions' "and a placement" ctl 0 vnode deploy sum vn-counter.so where 'python < 3.9'
+api() { curl -s -m 60 --noproxy '*' --json "$2" "http://$(<"$g/address"):9400/v1/$1"; }
+is "$(api select '{"query": "python >= 3.9"}' | jq -r '"\(.status) \(.error)"')" '400 EDOM' "and a query over HTTP"
 matches "$(ctl 0 -j select 'memroy > 1' 2>/dev/null | jq -r '.warnings[]')" "did you mean 'memory'" "JSON has the warnings"
 run_ok "'where' sees the number of cores" wait_until 60 where_cores
 matches "$(hosts true where 'laod1 > 0')" "where: column 1: no machine .* 'laod1'; did you mean 'load1'" "and reports a misspelt name"
@@ -40,6 +46,7 @@ for ns in ring kad; do
 	wait_until 30 ctl 0 dir get $ns a >/dev/null
 	is "$(ctl 0 dir get $ns a | tr -s ' ')" "a commit=1234d cores=8 country=NO id=007 python=3.10" "$ns: values keep their spelling"
 	is "$(last $ns 'cores in 4..16 and version(python) > 3.9 and country != SE')" "complete, 1 found" "$ns: and are found"
+	run_fail_with 'decimals or versions' "$ns: but not by a guess" ctl 0 dir query $ns 'python > 3.9'
 	matches "$(ctl 0 dir query $ns 'pyhton > 3' 2>&1)" "no record .* 'pyhton'" "$ns: a misspelled attribute is reported"
 	run_fail "$ns: another node cannot withdraw the record" ctl 0 dir withdraw $ns a
 done
@@ -62,8 +69,12 @@ wait_until 30 trimmed
 ctl 0 -j topic subscribe t as reader count 1 >"$XOS_TMP/read" 2>/dev/null
 is "$? $(jq -s 'any(.lost)' "$XOS_TMP/read")" "2 true" "a subscriber that lost messages fails"
 
+grid kill 1 >/dev/null
+is "$(for more in '' ', "partial": true'; do api select "{\"query\": \"count deadline 1s\"$more}"; done | jq -c '[.status, .outcome]' | xargs)" \
+	'[503,partial] [null,partial]' "over HTTP a partial result fails unless it is accepted"
+
 # After a restart only the holders know the node's records.
-grid kill 1 >/dev/null && grid start 1 >/dev/null
+grid start 1 >/dev/null
 run_ok "a provider withdraws its record after a restart" wait_until 60 ctl 1 dir withdraw kad a
 run_fail "but only once" ctl 1 dir withdraw kad a
 

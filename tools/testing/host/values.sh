@@ -64,8 +64,11 @@ for step in 'read c/hash' 'add c/hash 1' 'append c/hash x' 'create c/hash x'; do
 	run_fail_with 'Redis collection' "'$step' fails" txn "$step"
 done
 is "$(ctl 0 key range prefix c/)" $'c/hash\t\\(hash)' "a listing shows the type"
-is "$(api keys/range '{"from": "c/", "to": "c0", "types": true}' | jq -c '.items[] | [.type, .writer]')" '["hash",null]' \
+is "$(api keys/range '{"from": "c/", "to": "c0"}' | jq -c '.items[] | [.type, .writer]')" '["hash",null]' \
 	"without a version that a write could expect"
+matches "$(txn 'range c/ c0')" $'1 items\n  c/hash\t.\\(hash\\)' "so does a range in a transaction"
+is "$(lib range c/ c0)" 'c/hash NULL c/hash NULL ' "libxos lists it in both"
+run_fail_with '256 publish' "too many messages in a transaction are explained" eval "seq -f 'publish b m%g' 257 | ctl 0 txn run"
 
 ctl 0 backup "$XOS_TMP/backup" >/dev/null 2>&1
 redis del session like/lib >/dev/null

@@ -602,7 +602,7 @@ static int ask(struct answer *a, struct wire_dctl_query m)
 	print_open_array("records");
 	status = AGENT_REQUEST(AGENT_XOSD, dctl_query, record, a, .space = m.space, .key = m.key,
 			       .has_key = m.has_key, .query = m.query, .has_query = m.has_query,
-			       .progress = true);
+			       .progress = true, .strict = true, .partial = true);
 	if (!a->ended)
 		print_close_array();
 	print_close_object();

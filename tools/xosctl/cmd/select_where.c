@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "select_where.h"
 
+#include <errno.h>
 #include <string.h>
 
 #include <directory/spaces.h>
@@ -84,6 +85,35 @@ bool select_changes_claims(struct bytes query)
 	return changes_claims(query) || changes_claims(select_where_text());
 }
 
+static int ignore_item(void *ctx, uint16_t type, struct bytes msg)
+{
+	return 0;
+}
+
+int select_check_placement(struct bytes text)
+{
+	constexpr unsigned int CHECK_MS = 5000;
+	struct agent_probe before;
+	struct client *c;
+	int err = 0;
+
+	if (!text.len || !memchr(text.data, '.', text.len) || changes_claims(text))
+		return EXIT_OK;
+	/* Whatever else is wrong with the query or with xosd is reported by the placement. */
+	before = agent_probe_begin(CHECK_MS);
+	if (agent_open(AGENT_XOSD, &c) == EXIT_OK) {
+		const struct wire_ctl_select m = { .seq = client_next_seq(c),
+						   .query = text,
+						   .strict = true };
+		struct buf b = agent_buffer();
+
+		err = wire_ctl_select_encode(&m, &b) ?:
+			      client_call(c, buf_bytes(&b), ignore_item, NULL);
+	}
+	agent_probe_end(before);
+	return err == -EDOM ? fail(EXIT_REFUSED, "where: %s", c->text) : EXIT_OK;
+}
+
 int select_ask(struct bytes query, client_item_fn item, void *ctx)
 {
 	const char *space = second.space;
@@ -91,9 +121,11 @@ int select_ask(struct bytes query, client_item_fn item, void *ctx)
 	/* The next command of a batch may have no words that would reset it. */
 	second.space = NULL;
 	if (!space)
-		return AGENT_REQUEST(AGENT_XOSD, ctl_select, item, ctx, .query = query);
+		return AGENT_REQUEST(AGENT_XOSD, ctl_select, item, ctx, .query = query,
+				     .strict = true, .partial = true);
 	return AGENT_REQUEST(AGENT_XOSD, dctl_select, item, ctx, .query = query,
-			     .space = bytes_str(space), .where = bytes_of(second.text, second.len));
+			     .space = bytes_str(space), .where = bytes_of(second.text, second.len),
+			     .strict = true, .partial = true);
 }
 
 int select_verdict(int status, bool partial)

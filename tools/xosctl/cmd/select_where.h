@@ -33,6 +33,12 @@ void select_warn(struct bytes warnings);
 /* Report a malformed query as the value of @option. Return: an enum xosctl_exit. */
 int select_check_syntax(const char *option, struct bytes text);
 
+/*
+ * Fail if the machines that the placement query @text finds now depend on a guess between decimals and
+ * versions. The grid cannot refuse such a query later, when it has to replace a replica.
+ */
+int select_check_placement(struct bytes text);
+
 /* What follows "where" on the command line; empty if there is no second step. */
 struct bytes select_where_text(void);
 

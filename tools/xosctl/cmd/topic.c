@@ -142,7 +142,7 @@ static int subscribe(struct args *args)
 	unsigned int wait = xosctl.timeout_ms / 2 < WAIT_MAX ? xosctl.timeout_ms / 2 : WAIT_MAX;
 	struct bytes topic, name = { 0 };
 	struct progress p = { 0 };
-	bool oldest = false;
+	bool oldest = false, warned = false;
 	int status = topic_take_bytes(args, "the topic", &topic);
 
 	while (status == EXIT_OK && args->argc) {
@@ -158,10 +158,13 @@ static int subscribe(struct args *args)
 		}
 	}
 	/* The last request of who wants so many only confirms them. */
-	while (status == EXIT_OK && (!p.counted || p.left))
+	while (status == EXIT_OK && (!p.counted || p.left)) {
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_topic_read, message, &p, .topic = topic,
 				       .has_name = name.len, .name = name, .has_confirm = p.next,
 				       .confirm = p.next, .oldest = oldest, .wait_ms = wait);
+		if (status == EXIT_OK)
+			topic_warn(&warned);
+	}
 	if (status == EXIT_OK && name.len)
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_topic_read, message, &p, .topic = topic,
 				       .has_name = true, .name = name, .has_confirm = true,

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <limits.h>
+#include <stdio.h>
 #include <string.h>
 
 #include <common/wire/generated/sctl.h>
@@ -31,6 +32,16 @@ int topic_take_bytes(struct args *args, const char *what, struct bytes *out)
 	if (text_unescape(word, out))
 		return fail(EXIT_SYNTAX, "%s: a backslash starts \\\\ or \\xHH", what);
 	return EXIT_OK;
+}
+
+void topic_warn(bool *warned)
+{
+	struct client *c;
+
+	if (*warned || agent_open(AGENT_XOSD, &c) || !c->text[0])
+		return;
+	fprintf(stderr, "Warning: %s.\n", c->text);
+	*warned = true;
 }
 
 static int take_group(struct args *args, struct bytes *topic, struct bytes *group)
@@ -83,7 +94,7 @@ int topic_fetch(struct args *args)
 	struct bytes topic = { 0 }, group = { 0 };
 	struct fetched f = { 0 };
 	unsigned long count = 1;
-	bool latest = false;
+	bool latest = false, warned = false;
 	int status = take_group(args, &topic, &group);
 
 	while (status == EXIT_OK && args->argc) {
@@ -108,6 +119,8 @@ int topic_fetch(struct args *args)
 				       .group = group, .has_count = true, .count = (uint32_t)count,
 				       .has_wait_ms = true, .wait_ms = now, .has_ack_ms = true,
 				       .ack_ms = ack, .latest = latest);
+		if (status == EXIT_OK)
+			topic_warn(&warned);
 	} while (status == EXIT_OK && wait && !f.n && !f.lost);
 	print_close_array();
 	if (status == EXIT_OK && f.lost)

@@ -17,4 +17,7 @@ int topic_ungroup(struct args *args);
 int topic_names(struct args *args);
 int topic_unsubscribe(struct args *args);
 
+/* After a read or a fetch that has succeeded: print the warning of xosd, unless *@warned. */
+void topic_warn(bool *warned);
+
 #endif

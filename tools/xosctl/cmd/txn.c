@@ -13,6 +13,7 @@
 #include <common/base/suggest.h>
 
 #include "agent.h"
+#include "key_watch.h"
 #include "lines.h"
 #include "text.h"
 
@@ -263,7 +264,9 @@ static int txn_item(void *ctx, uint16_t type, struct bytes msg)
 		return -EPROTO;
 	print_open_object(NULL);
 	print_bytes(PRINT_ANY, "key", "  %s", item.key);
-	print_bytes(PRINT_ANY, "value", "\t%s", item.value);
+	print_text("\t");
+	key_print_value(&(struct wire_ctl_key_item){
+		.value = item.value, .type = item.type, .has_type = item.has_type });
 	print_close_object();
 	print_nl();
 	return 0;

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <time.h>
 
+#include "cmd/select_where.h"
 #include "deploy.h"
 
 #define POLL_MS	    100
@@ -101,10 +102,12 @@ bool vnode_take_placement(struct args *args, struct wire_deploy_place *out, int 
 	if (!args_match(args, "where"))
 		return false;
 	out->has_where = true;
-	if (args->argc)
+	if (args->argc) {
 		out->where = bytes_str(args_next(args));
-	else
+		*status = select_check_placement(out->where);
+	} else {
 		*status = fail(EXIT_SYNTAX, "where: a query is expected, as one argument");
+	}
 	return true;
 }
 

@@ -3,6 +3,8 @@
 
 #include <vnode/container/vnode.h>
 
+#include "cmd/select_where.h"
+
 #define TIME_MAX_DEFAULT 5000
 #define MEMORY_MIB	 1024
 #define MEMORY_MIB_MAX	 1048576
@@ -94,6 +96,13 @@ static const struct word_type replicas_type = WORD_NUMBER(.min = 1, .max = WIRE_
 static const struct word_type time_type =
 	WORD_NUMBER(.max = TIME_MAX_MAX, .usual = TIME_MAX_DEFAULT);
 static const struct word_type memory_type = WORD_NUMBER(.max = MEMORY_MIB_MAX, .usual = MEMORY_MIB);
+
+static int take_where(struct args *args, const struct word *w, void *member)
+{
+	return word_take_text(args, w, member) ?: select_check_placement(*(struct bytes *)member);
+}
+
+static const struct word_type where_type = { .take = take_where, .show = word_show_text };
 
 #define WORD_TARGET struct service_options
 

@@ -9,7 +9,7 @@
 #define SERVICE_PLACEMENT_WORDS(X)                       \
 	X(ONE, "replicas", "N", replicas_type, replicas, \
 	  "number of replicas; 3 for a new service")     \
-	X(ONE, "where", "QUERY", word_text, where, "selects their machines")
+	X(ONE, "where", "QUERY", where_type, where, "selects their machines")
 #define SERVICE_WORDS(X)                                                                         \
 	X(ONE, "config", "TEXT", config_type, about.config,                                      \
 	  "passed to the service at its start; fixed")                                           \

@@ -87,6 +87,8 @@ static struct api_counters *counters(const struct api *api)
 static int http_status(int error)
 {
 	switch (error) {
+	case EDOM:
+		return 400;
 	case ENODEV:
 	case ENXIO:
 	case ESRCH:

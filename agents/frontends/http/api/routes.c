@@ -43,6 +43,8 @@
 	MAY("if_version", \
 	    "Fail with EEXIST unless the record has this version; 0: unless nobody provides the key.")
 #define OWNER	 MAY("owner", "For administrators: the record belongs to this user.")
+#define PARTIAL	 MAY("partial", "Accept a partial result, which otherwise fails with EHOSTUNREACH.")
+#define STRICT	 "{\"strict\": true}"
 #define MACHINES LIST(ctl_select_item, "machines"), MERGE(ctl_select_summary)
 
 static const struct api_field step_fields[] = {
@@ -90,12 +92,12 @@ const struct api_route api_routes[] = {
 	{ .path = "keys/range",
 	  .doc = "Read keys in order. If the response has 'resume', pass it as 'from' to continue.",
 	  .msg = &wire_ctl_key_range_msg,
-	  .fields =
-		  FIELDS(MAY("from", "The first key."), MAY("to", "The first key after the range."),
-			 MAY("limit", "The most items to return; 0 for all."),
-			 MAY("types",
-			     "Also list Redis collections, with their 'type' and an empty value.")),
-	  .defaults = "{\"limit\": 1000}",
+	  .fields = FIELDS(
+		  MAY("from", "The first key."), MAY("to", "The first key after the range."),
+		  MAY("limit", "The most items to return; 0 for all."),
+		  MAY("types",
+		      "List Redis collections, with their 'type' and an empty value. If false, they are omitted.")),
+	  .defaults = "{\"limit\": 1000, \"types\": true}",
 	  .items = { LIST(ctl_key_item, "items"), MERGE(ctl_key_resume) } },
 	{ .path = "txn/run",
 	  .doc = "Run steps on keys and topics as one transaction.",
@@ -110,7 +112,7 @@ const struct api_route api_routes[] = {
 		  MAY("timeout_ms", "Time limit."),
 		  MAY("strict",
 		      "A step that fails aborts the transaction. If false, it is skipped.")),
-	  .defaults = "{\"strict\": true}",
+	  .defaults = STRICT,
 	  .items = { LIST(ctl_txn_result, "results"), LIST(ctl_txn_item, "items"),
 		     MERGE(ctl_txn_end) } },
 	{ .path = "txn/outcome",
@@ -120,20 +122,23 @@ const struct api_route api_routes[] = {
 	{ .path = "select",
 	  .doc = "Find machines, and claim them if the query has 'claim'. Fails with ENOENT if there are fewer than 'min'.",
 	  .msg = &wire_ctl_select_msg,
-	  .fields =
-		  FIELDS(MUST("query", "A query; after 'where' it also sees dynamic attributes.")),
+	  .fields = FIELDS(MUST("query", "A query; after 'where' it also sees dynamic attributes."),
+			   PARTIAL),
+	  .defaults = STRICT,
 	  .items = { MACHINES, LIST(ctl_select_clause, "conditions"),
 		     LIST(sctl_claim, "claims") } },
 	{ .path = "select/from",
 	  .doc = "Find machines by their attributes and their records in a namespace.",
 	  .msg = &wire_dctl_select_msg,
 	  .fields = FIELDS(MAY("query", "An expression over static attributes."), SPACE,
-			   MUST("where", "An expression and clauses over the records.")),
+			   MUST("where", "An expression and clauses over the records."), PARTIAL),
+	  .defaults = STRICT,
 	  .items = { MACHINES, LIST(ctl_select_clause, "conditions") } },
 	{ .path = "claims/list",
-	  .doc = "List claims. If the outcome is 'partial', some machines did not respond.",
+	  .doc = "List claims.",
 	  .msg = &wire_sctl_claim_list_msg,
-	  .fields = FIELDS(MAY("job", "Only the claims of this job.")),
+	  .fields = FIELDS(MAY("job", "Only the claims of this job."), PARTIAL),
+	  .defaults = STRICT,
 	  .items = { LIST(sctl_claim, "claims"), MERGE(ctl_select_summary) } },
 	{ .path = "claims/renew",
 	  .doc = "Extend the claims of a job. It never takes another machine.",
@@ -169,7 +174,8 @@ const struct api_route api_routes[] = {
 	  .msg = &wire_dctl_query_msg,
 	  .fields = FIELDS(SPACE, MAY("key", "Only records with this key."),
 			   MAY("query", "An expression and clauses."),
-			   MAY("after", "The cursor of the previous response.")),
+			   MAY("after", "The cursor of the previous response."), PARTIAL),
+	  .defaults = STRICT,
 	  .items = { LIST(dctl_item, "records"), MERGE(dctl_summary) } },
 	{ .path = "directory/watch",
 	  .doc = "Stream the matching records, a 'progress' line with 'synced', and then every change.",
@@ -236,7 +242,7 @@ const struct api_route api_routes[] = {
 		      "Failed deliveries after which a message goes to the topic TOPIC.dead.GROUP; 16 at first, 0 for never.")),
 	  .items = { MERGE(sctl_group_fetched) } },
 	{ .path = "groups/fetch",
-	  .doc = "Take messages for a consumer group, which is created if necessary. 'lost' is true if retention has removed unacknowledged messages.",
+	  .doc = "Take messages for a consumer group, which is created if necessary. 'lost' is true if retention has removed unacknowledged messages, and 'lossy' if it may because the group's owner lacks a permission.",
 	  .msg = &wire_sctl_group_fetch_msg,
 	  .fields = FIELDS(
 		  TOPIC, GROUP, MAY("count", "The most messages to take, up to 256."), WAIT,

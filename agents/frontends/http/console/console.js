@@ -184,7 +184,7 @@ async function topicList() {
 }
 
 async function claimList() {
-	const { claims = [], outcome } = await api('claims/list', {});
+	const { claims = [], outcome } = await api('claims/list', { partial: true });
 	const amounts = c => Object.entries(c.parts ?? {}).map(part => part.join(' ')).join(', ');
 	const rows = claims.map(c => [
 		nameOf(c, 'job'), c.owner ?? '', c.machine, amounts(c) || 'whole machine', duration(c.left_ms),
@@ -224,7 +224,9 @@ async function runQuery(event) {
 	event.preventDefault();
 	byId('machines').replaceChildren(note('Running...'));
 	try {
-		byId('machines').replaceChildren(...selection(await api('select', { query: byId('query').value })));
+		byId('machines')
+			.replaceChildren(...selection(await api(
+				'select', { query: byId('query').value, partial: true })));
 	} catch (error) {
 		byId('machines').replaceChildren(note(error.message, 'bad'));
 	}

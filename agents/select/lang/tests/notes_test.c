@@ -134,12 +134,42 @@ static void test_one_text_among_numbers(void **state)
 	assert_non_null(strstr(out, "different types"));
 }
 
+static bool is_ambiguous(const char *value, const char *text)
+{
+	struct query_notes notes = { .v = { 0 } };
+	static struct attr_set one;
+	struct query_error err;
+	struct attr a;
+
+	attr_set_init(&one);
+	assert_int_equal(attr_parse(bytes_str("a"), bytes_str(value), &a), 0);
+	assert_int_equal(attr_set_put(&one, &a), 0);
+	assert_int_equal(query_parse(bytes_str(text), &query, &err), 0);
+	notes_take(&notes, &query, &one);
+	return notes_ambiguous(&notes);
+}
+
+static void test_decimal_or_version(void **state)
+{
+	assert_true(is_ambiguous("3.10", "a >= 3.9"));
+	assert_true(is_ambiguous("3.9", "not a < 3.12"));
+	assert_true(is_ambiguous("3.11", "a in 3..3.9"));
+	assert_false(is_ambiguous("3.10", "version(a) >= 3.9 or number(a) >= 3.9 or a > 2.7"));
+	assert_false(is_ambiguous("version:3.10", "a >= 3.9"));
+	assert_false(is_ambiguous("int:3.25", "a < 3.5"));
+	assert_false(is_ambiguous("0.25", "a < 0.5"));
+	assert_false(is_ambiguous("1.05", "a < 1.1"));
+	assert_false(is_ambiguous("47.125", "a < 47.2"));
+	assert_false(is_ambiguous("47.2", "a > 47.125"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_understood),
 		cmocka_unit_test(test_complaints),
 		cmocka_unit_test(test_one_text_among_numbers),
+		cmocka_unit_test(test_decimal_or_version),
 	};
 
 	return cmocka_run_group_tests_name("query warnings", tests, machine, NULL);

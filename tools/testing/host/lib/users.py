@@ -113,9 +113,10 @@ def references():
     assert api("alice", "keys/get", 409, key="shop/h")["error"] == "ENOSTR"
     api("alice", "txn/run", 409, steps=[{"kind": "read", "key": "shop/h"}])
     in_txn = api("alice", "txn/run", steps=[{"kind": "range", "key": "shop/", "to": "shop/z"}])
-    for found in in_txn, api("alice", "keys/range", **{"from": "shop/"}, to="shop/z", limit=1):
-        assert [item["key"] for item in found["items"]] == ["shop/s"]
-    assert in_txn["results"][0]["count"] == 1
+    for found in in_txn, api("alice", "keys/range", **{"from": "shop/"}, to="shop/z"):
+        assert [(item["key"], item.get("type")) for item in found["items"]] == [
+            ("shop/h", "hash"), ("shop/s", None)]
+    assert in_txn["results"][0]["count"] == 2
 
 
 def expiry():

@@ -3,6 +3,7 @@
  * Reads a key through libxos, or pipelines writes, so that the agent commits them in batches.
  *
  *	values-client RUN-DIR get KEY
+ *	values-client RUN-DIR range FROM TO
  *	values-client RUN-DIR write { KEY VALUE | KEY - }...
  */
 #include <err.h>
@@ -31,6 +32,27 @@ static void get(struct xos *x, const char *key)
 	fwrite(value, 1, len, stdout);
 }
 
+static int print_item(void *ctx, const void *key, size_t key_len, const void *value, size_t len)
+{
+	printf("%.*s %s ", (int)key_len, (const char *)key, value ? "string" : "NULL");
+	return 0;
+}
+
+/* Alone, and in a transaction. */
+static void range(struct xos *x, const char *from, const char *to)
+{
+	struct xos_step step = { .kind = XOS_RANGE,
+				 .key = from,
+				 .key_len = strlen(from),
+				 .to = to,
+				 .to_len = strlen(to) };
+	struct xos_txn txn = { .item = print_item };
+
+	if (xos_range(x, from, strlen(from), to, strlen(to), 0, print_item, NULL) ||
+	    xos_txn_run(x, &txn, &step, 1))
+		errx(1, "%s", xos_error(x));
+}
+
 static void write_all(struct xos *x, char **words)
 {
 	for (; words[0] && words[1]; words += 2, pending++) {
@@ -56,6 +78,8 @@ int main(int argc, char **argv)
 		errx(2, "no arguments, or no agent");
 	if (!strcmp(argv[2], "get"))
 		get(x, argv[3]);
+	else if (!strcmp(argv[2], "range"))
+		range(x, argv[3], argv[4]);
 	else
 		write_all(x, argv + 3);
 	xos_close(x);
