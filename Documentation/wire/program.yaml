@@ -148,9 +148,10 @@ messages:
       - { name: shared-parents, type: flag, doc: "It gets the machine's directories above its volume. Implied if there is no hostname." }
       - { name: shares-ports, type: flag, doc: "In version 1 - it had these ports before its restore, so it gets them even if they are reserved." }
       - { name: https, type: string, max-len: prog-text-max, doc: "Host names, separated by commas. Each is a site at the vip, which the program then shares." }
-      - { name: format, type: u32, doc: "2 since release 0.5.0. Without it, nosync, shared-tmp and local-ports follow from the other attributes." }
+      - { name: format, type: u32, doc: "2 since release 0.5.0. Without it, nosync, shared-tmp, local-ports and volatile-files follow from the other attributes." }
       - { name: shared-tmp, type: flag, doc: It gets the machine's temporary directories. }
       - { name: local-ports, type: string, max-len: prog-text-max, doc: "Ports that it reaches on the machine's loopback: numbers with commas, or all." }
+      - { name: volatile-files, type: flag, doc: "It may create files in the private copies of the machine's directories, and in a HOME without a volume." }
 
   - name: prog-request
     doc: Control request, answered by vctl-reply. With an error, the reply's data is a text. With here, the body may be a prog-spec; the reply is the address at which this machine would listen for it.

@@ -169,7 +169,9 @@ static void publish(const struct program *p)
 				   bytes_str(""));
 	if (!p->spec.has_undone)
 		return;
-	snprintf(undo, sizeof(undo), "definition %llu was undone: %.*s",
+	snprintf(undo, sizeof(undo),
+		 p->spec.has_tried ? "definition %llu was undone: %.*s" :
+				     "definition %llu has failed %.*s",
 		 (unsigned long long)p->version - 1, (int)p->spec.undone.len, p->spec.undone.data);
 	publish_entry(p, DESIRED_UNDO, bytes_str(undo));
 }

@@ -153,6 +153,9 @@ struct program {
 	struct startup startup;
 	/* &instance.secrets of the latest start that has failed during the trial of a secret. */
 	uint64_t failed_secrets;
+	/* Why it has failed, and the version that records this, or 0. */
+	char secret_failure[PROGRAM_TEXT_MAX];
+	uint64_t secret_recorded;
 	/* Until then its claim may have the ports of a change that is not applied yet. */
 	uint64_t requested_until_ns;
 	struct readiness readiness;

@@ -5,6 +5,8 @@
  */
 #include "program_impl.h"
 
+#include <stdio.h>
+
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
 #include <grid/desired/kinds.h>
@@ -63,6 +65,35 @@ static void pass(struct program *p, const struct desired_entry *e,
 	store(p->d, &change, 1);
 }
 
+/*
+ * The status and the history take the reason of an undone change from the program's definition.
+ * Return: false until that has it. The trial of a definition records its own outcome.
+ */
+static bool record_failure(struct program *p, const char *secret)
+{
+	struct wire_vol_config next = { .version = p->version + 1,
+					.size = volume_state(p->volume)->config.size };
+	uint8_t memory[WIRE_VOL_META_MAX];
+	struct buf b = buf_of(memory, sizeof(memory));
+	struct wire_prog_spec spec = p->spec;
+	char why[WIRE_PROG_TEXT_MAX];
+
+	if (spec.has_fallback || (p->secret_recorded && p->version >= p->secret_recorded))
+		return true;
+	snprintf(why, sizeof(why), SECRET_UNDONE "%s", secret, p->secret_failure);
+	spec.undone = bytes_str(why);
+	spec.confirms = spec.confirms ?: p->version;
+	spec.has_undone = spec.has_confirms = true;
+	spec.has_tried = false;
+	if (wire_prog_spec_encode(&spec, &b))
+		return true;
+	next.meta = buf_bytes(&b);
+	if (!volume_configure(p->volume, &next))
+		p->secret_recorded = next.version;
+	p->d->programs.secret_next_ns = vnoded_now(p->d) + PAUSE_NS;
+	return false;
+}
+
 static void undo(struct program *p, const struct desired_entry *e, struct bytes previous)
 {
 	const struct desired_state *s = desired_current(p->d->agent.desired);
@@ -83,10 +114,12 @@ static void judge(struct program *p, const struct desired_entry *e,
 	uint64_t version = desired_find(s, DESIRED_SECRET_VALUE, e->name)->version;
 	bool concerned = !p->spec.stopped && program_uses_secret(&p->spec, e->name);
 
-	if (concerned && p->failed_secrets >= version)
-		undo(p, e, t->previous);
-	else if (!concerned || (!instance_outdated(p) && startup_proven(p)))
+	if (concerned && p->failed_secrets >= version) {
+		if (record_failure(p, e->name))
+			undo(p, e, t->previous);
+	} else if (!concerned || (!instance_outdated(p) && startup_proven(p))) {
 		pass(p, e, *t);
+	}
 }
 
 bool secret_on_trial(const struct program *p)

@@ -34,4 +34,7 @@ const char *program_secrets_resolve(const struct wire_prog_spec *spec,
 const char *program_secret_files(const struct wire_prog_spec *spec, const struct desired_state *s,
 				 struct wire_run_start *m);
 
+/* How "undone" in a prog-spec begins if the program has failed with a new value of a secret. */
+#define SECRET_UNDONE "with the new value of the secret %s, "
+
 #endif

@@ -104,8 +104,12 @@ void startup_step(struct program *p)
 
 	if (s->state == WIRE_PROG_STATE_STARTING && program_active(p))
 		check_deadline(p, now);
-	if (s->state == WIRE_PROG_STATE_FAILED && secret_on_trial(p))
+	if (s->state == WIRE_PROG_STATE_FAILED && p->failed_secrets != p->instance.secrets &&
+	    secret_on_trial(p)) {
 		p->failed_secrets = p->instance.secrets;
+		program_text_set(p->secret_failure, bytes_str(s->failure));
+		p->secret_recorded = 0;
+	}
 	if (!p->spec.has_fallback || instance_outdated(p) || now < p->startup.propose_ns)
 		return;
 	if (startup_undoing(p))

@@ -251,15 +251,32 @@ static void update_entries(const struct job *j, struct node *n, int listed)
 	free(names);
 }
 
+/*
+ * A new file in the tmpfs would be lost at the next start, so the program may not create one. It gets
+ * an owner's other permissions through its group, because an owner could change the mode back. The
+ * group bits also limit the entries of an ACL.
+ */
+static void deny_writing(const struct job *j, struct stat *st)
+{
+	if (st->st_uid == j->uid) {
+		st->st_uid = 0;
+		st->st_gid = j->gid;
+		st->st_mode = (st->st_mode & ~(mode_t)S_IRWXG) | (st->st_mode & S_IRWXU) >> 3;
+	}
+	st->st_mode &= ~(mode_t)(S_IWGRP | S_IWOTH);
+}
+
 static void copy_permissions(const struct job *j, const struct node *n)
 {
+	struct stat st = n->seen;
 	char acl[4096];
 	ssize_t len = fgetxattr(n->source, ACL, acl, sizeof(acl));
 
-	if (len <= 0 || fsetxattr(n->dir, ACL, acl, (size_t)len, 0))
+	if (!j->spec.volatile_files && !root_is_temporary(&st))
+		deny_writing(j, &st);
+	if (len <= 0 || st.st_uid != n->seen.st_uid || fsetxattr(n->dir, ACL, acl, (size_t)len, 0))
 		fremovexattr(n->dir, ACL);
-	if (fchown(n->dir, n->seen.st_uid, n->seen.st_gid) ||
-	    fchmod(n->dir, n->seen.st_mode & 07777))
+	if (fchown(n->dir, st.st_uid, st.st_gid) || fchmod(n->dir, st.st_mode & 07777))
 		job_die(j, "cannot set the permissions of '%s' in the program's root: %m", n->name);
 }
 

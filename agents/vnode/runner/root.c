@@ -74,11 +74,12 @@ int root_add_file(const struct job *j, const char *path, uid_t owner, mode_t mod
 	return fd;
 }
 
-static void add_directory(const struct job *j, const char *path, gid_t group, mode_t mode)
+static void add_directory(const struct job *j, const char *path, uid_t owner, gid_t group,
+			  mode_t mode)
 {
 	char name[] = "directory.XXXXXX";
 
-	if (!mkdtemp(name) || chown(name, j->uid, group) || chmod(name, mode))
+	if (!mkdtemp(name) || chown(name, owner, group) || chmod(name, mode))
 		job_die(j, "cannot create the program's %s: %m", path);
 	root_bind(j, name, path);
 }
@@ -130,16 +131,47 @@ static void image_devices(const struct job *j)
 }
 
 /* Every account can write to these, so programs would find each other's files there. */
+static const char *const temporary[] = { "/tmp", "/var/tmp", "/run/lock", "/var/crash",
+					 "/var/lib/php/sessions" };
+
 static void add_temporary_directories(const struct job *j)
 {
-	static const char *const paths[] = { "/tmp", "/var/tmp", "/run/lock", "/var/crash",
-					     "/var/lib/php/sessions" };
 	struct stat st;
 
-	for (size_t i = 0; i < countof(paths); i++) {
-		if (!stat(paths[i], &st) && S_ISDIR(st.st_mode))
-			mirror_empty(j, paths[i]);
+	for (size_t i = 0; i < countof(temporary); i++) {
+		if (!stat(temporary[i], &st) && S_ISDIR(st.st_mode))
+			mirror_empty(j, temporary[i]);
 	}
+}
+
+static bool is_at(const struct stat *dir, const char *path)
+{
+	struct stat st;
+
+	return !stat(path, &st) && st.st_dev == dir->st_dev && st.st_ino == dir->st_ino;
+}
+
+bool root_is_temporary(const struct stat *dir)
+{
+	for (size_t i = 0; i < countof(temporary); i++) {
+		if (is_at(dir, temporary[i]))
+			return true;
+	}
+	return is_at(dir, "/dev/shm");
+}
+
+/* Files in memory would be lost at the next start, which only a cache can afford. */
+static void add_home(const struct job *j)
+{
+	char cache[PATH_MAX];
+
+	if (j->spec.volatile_files) {
+		add_directory(j, j->home, j->uid, j->gid, 0700);
+		return;
+	}
+	snprintf(cache, sizeof(cache), "%s/.cache", j->home);
+	add_directory(j, j->home, 0, j->gid, 0750);
+	add_directory(j, cache, j->uid, j->gid, 0700);
 }
 
 /* The machine's mount shows the message queues of the machine's IPC namespace. */
@@ -175,11 +207,11 @@ static void machine_tree(const struct job *j)
 	glob("/run/*", 0, NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		if (!lstat(found.gl_pathv[i], &st) && S_ISDIR(st.st_mode) && st.st_uid == j->uid)
-			add_directory(j, found.gl_pathv[i], st.st_gid, st.st_mode & 07777);
+			add_directory(j, found.gl_pathv[i], j->uid, st.st_gid, st.st_mode & 07777);
 	}
 	globfree(&found);
 	if (!*j->data)
-		add_directory(j, j->home, j->gid, 0700);
+		add_home(j);
 }
 
 static void add_secret(const struct job *j, const char *path, const char *value)

@@ -6,6 +6,7 @@
 #include <dirent.h>
 #include <limits.h>
 #include <stdio.h>
+#include <sys/stat.h>
 #include <sys/types.h>
 
 #include <common/wire/generated/program.h>
@@ -141,6 +142,8 @@ void root_build(struct job *j);
 bool root_lost_volume(const struct job *j);
 /* Keep it up to date with the machine's files. */
 _Noreturn void root_follow(const struct job *j);
+/* Is this one of the machine's directories for temporary files? */
+bool root_is_temporary(const struct stat *dir);
 /* Return: a detached bind mount, or -1. */
 int root_clone(int at, const char *path);
 /* Mount the runner's @source at the program's @path. */

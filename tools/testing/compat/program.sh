@@ -90,7 +90,7 @@ check_state() { # node, description
 
 has_old_options() {
 	ctl new 0 -j vnode status "$1" |
-		jq -en 'input | .nosync and .["shared-tmp"] and .["local-ports"] == "all" and .source == "client"'
+		jq -en 'input | .nosync and .["shared-tmp"] and .["volatile-files"] and .["local-ports"] == "all" and .source == "client"'
 }
 check_options() { # name, description
 	run_ok "$2 has the release's behaviour as options, but sees its clients" eventually has_old_options "$1"

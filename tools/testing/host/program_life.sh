@@ -40,6 +40,9 @@ holds "half a CPU claims a core" wait_until 60 machines 1 'cores - cores-unclaim
 run_fail_with 'lower .memory' "memory is counted on every replica" ctl 0 vnode run c memory "$most" -- sleep 9999
 run_fail_with 'lower .memory' "also in a change" ctl 0 vnode restart idle memory "$most"
 run_fail_with 'in use by the program idle' "a stopped program keeps its ports" ctl 0 vnode run c port 80 listen 3000 -- true
+ctl 0 vnode restart idle stopped listen off >/dev/null
+holds "until it gives them up" wait_until 30 ctl 0 vnode run c stopped replicas 1 port 80 listen 3000 -- true
+ctl 0 vnode delete c purge
 run_fail_with 'without a volume' "a volume cannot be added" ctl 0 vnode restart a data /srv/a
 refusals() { for i in 0 1 2; do vnode_counter $i program_claims_refused; done | jq -s add; }
 run_ok "refusals are counted" test "$(refusals)" -gt 0
@@ -53,8 +56,9 @@ run_fail_with 'uses this secret' "the secret of a file cannot be deleted" ctl 0 
 run_fail_with 'status 1' "a new program must run as long as a changed one" ctl 0 vnode run c -- sh -c 'sleep 1; false'
 holds "a stopped one needs no secrets" ctl 0 vnode restart a stopped secret A=absent
 ctl 0 vnode restart b secret A=key -- sh -c '[ $A = 1 ] && exec sleep 9999' >/dev/null
-run_fail_with 'has its previous one again' "a secret that stops its program is undone" ctl 0 secret set key <<<2
+run_fail_with 'program b does not start.*status 1.*has its previous one again' "a secret that stops its program is undone" ctl 0 secret set key <<<2
 holds "and the program runs again" wait_until 60 program_is 0 b '.state == "running"'
+matches "$(program_field 0 b undone)" 'secret key.*status 1' "its status has the reason"
 is "$(ctl 0 secret set key <<<1)" 'secret key unchanged' "with the previous value"
 secrets=$(ctl 0 secret list)
 set_secret() { exec xosctl -r "$g/0/run" secret set key <<<3; }

@@ -79,8 +79,12 @@ ctl 0 vnode export app exported >/dev/null
 is "$(stat -c %s exported/.key)" 0 "the volume holds no secret"
 
 chown nobody srv
+ctl 0 vnode restart app >/dev/null
+run_fail_with 'denied' "no file can be created above the volume, where a restart would lose it" inside 'chmod 777 ..; touch ../stray'
+run_ok "the machine's directories there are writable" inside 'touch ../code/log'
+ctl 0 vnode restart app volatile-files >/dev/null
 inside 'touch ../stray'
-holds "a file in memory beside the volume is reported" wait_until 60 program_is 0 app '.problem | test("srv/stray")'
+holds "with volatile-files such a file is reported" wait_until 60 program_is 0 app '.problem | test("srv/stray")'
 inside 'rm /dev/shm/ready'
 holds "a failed check is in its log" wait_until 60 eval '[[ $(ctl 0 vnode logs app) = *"check has failed"* ]]'
 
@@ -100,16 +104,17 @@ ctl 0 export >grid.yaml
 run_ok "export shows the option" grep 'shared-parents: .yes' grid.yaml
 run_ok "a grid file without it changes nothing" eval 'grep -v shared-parents grid.yaml | ctl 0 diff -'
 holds "a grid file can remove it" eval 'sed "s/shared-parents: .*/shared-parents: no/" grid.yaml | ctl 0 apply -'
-inside 'touch ../private' old
-is "$(inside 'ls ../private' old) $(ls home/lib/private 2>/dev/null)" "../private " "the directories are then private"
+run_fail_with 'denied' "the directories are then private" inside 'touch ../private' old
 ctl 0 vnode delete old >/dev/null
 holds "a program with only a volume and a port runs" ctl 0 vnode run plain data "$XOS_TMP/home/lib/data" size 32M replicas 1 \
 	port 8001 -- /usr/bin/python3 -ISm http.server -b 127.0.0.1 8001
-inside 'touch ../plain' plain
-is "$(inside 'ls ../plain' plain) $(ls home/lib/plain 2>/dev/null)" "../plain " "and gets private directories too"
+chmod 1777 home
+run_fail_with 'denied' "and gets private directories too" inside 'touch ../plain || touch ../../plain' plain
 
 holds "a program needs no volume" ctl 0 vnode run worker replicas 1 memory 64M cpu 0.5 -- sleep infinity
-run_ok "and has a home" inside 'touch file && test -e ~/file' worker
+run_ok "its home takes only a cache" inside '! touch file && touch ~/.cache/file' worker
+run_fail_with 'volatile-files' "which is explained" ctl 0 vnode run writer replicas 1 -- sh -c 'touch file && exec sleep infinity'
+holds "unless it has that option" ctl 0 vnode run writer replicas 1 volatile-files -- sh -c 'touch file && exec sleep infinity'
 name=xos-test-$$
 temporary=$(printf "%s/$name " /tmp /var/tmp /dev/shm)
 [ ! -d /run/lock ] || temporary+=/run/lock/$name

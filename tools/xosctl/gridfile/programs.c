@@ -97,6 +97,7 @@ static void keep_options(struct definition *d, const struct deployed *present, c
 	d->spec.listen = old->spec.listen;
 	d->spec.shared_parents = old->spec.shared_parents && !doc_find(t, "shared-parents");
 	d->spec.shared_tmp = old->spec.shared_tmp && !doc_find(t, "shared-tmp");
+	d->spec.volatile_files = old->spec.volatile_files && !doc_find(t, "volatile-files");
 	if (bytes_eq(old->spec.local_ports, bytes_str(SPEC_ALL_LOCAL_PORTS)))
 		d->spec.local_ports = old->spec.local_ports;
 	d->spec.nosync = old->spec.nosync && !old->spec.http && !doc_find(t, "nosync") &&

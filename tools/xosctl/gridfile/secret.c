@@ -70,11 +70,16 @@ static int read_value(struct bytes *out)
 /**
  * struct users - the programs that a new value restarts
  * @all: those that are not stopped
+ * @versions: of their definitions, or 0 if that is unknown
  * @working: of these, the ones that run now, or are trying an earlier change; as in a trial
  * @seconds: how long any of them may take to start
  */
 struct users {
 	struct fields all;
+	struct {
+		uint64_t *v;
+		uint32_t n;
+	} versions;
 	struct buf working;
 	uint64_t seconds;
 };
@@ -83,12 +88,13 @@ static void add_user(struct users *u, const char *name, const struct wire_prog_s
 		     const struct wire_deploy_secret_trial *earlier)
 {
 	struct remote r = { .name = bytes_str(name) };
+	bool known = remote_status(&r) == EXIT_OK;
 
 	fields_add(&u->all, PROGRAM_KIND, name);
+	*SCRATCH_PUSH(&u->versions) = r.status.version;
 	/* A program that fails already must not keep the secret from being replaced. */
 	if (!secret_trial_awaits(earlier, name) &&
-	    (remote_status(&r) != EXIT_OK ||
-	     (r.status.failures && r.status.state != WIRE_PROG_STATE_RUNNING)))
+	    (!known || (r.status.failures && r.status.state != WIRE_PROG_STATE_RUNNING)))
 		return;
 	buf_append(&u->working, name, strlen(name) + 1);
 	u->seconds = max_u64(u->seconds, spec_stop_timeout(spec) +
@@ -175,19 +181,38 @@ static int await_programs(const struct fields *programs)
 	return status;
 }
 
-static int await_change(const struct desired_change *c, bool tried, const struct fields *programs)
+/* The program that has failed runs again by now, but its definition has the reason. */
+static int report_undone(const struct desired_change *c, const struct users *users)
+{
+	const char *start = scratch_printf(SECRET_UNDONE, c->name), *who = "a program", *why = "";
+
+	for (uint32_t i = 0; i < users->all.n; i++) {
+		struct remote r = { .name = bytes_str(users->all.v[i].value) };
+		struct wire_prog_spec spec;
+
+		if (remote_status(&r) || r.status.version <= users->versions.v[i] ||
+		    wire_prog_spec_decode(r.status.spec, &spec) ||
+		    !bytes_has_prefix(spec.undone, bytes_str(start)))
+			continue;
+		who = scratch_printf("the program %s", users->all.v[i].value);
+		why = scratch_printf(" (%s)", scratch_text(spec.undone) + strlen(start));
+		break;
+	}
+	return fail(
+		EXIT_REFUSED,
+		"%s does not start with the new value%s, so the secret has its previous one again; "
+		"to replace it anyway, stop that program first",
+		who, why);
+}
+
+static int await_change(const struct desired_change *c, bool tried, const struct users *users)
 {
 	int status;
 
 	failure_options.context = tried ? "with the new value" : "the secret is stored";
-	status = await_programs(programs);
+	status = await_programs(&users->all);
 	failure_options.context = NULL;
-	if (!tried || await_verdict(c))
-		return status;
-	return fail(
-		EXIT_REFUSED,
-		"a program does not start with the new value, so the secret has its previous one again; "
-		"to replace it anyway, stop that program first");
+	return !tried || await_verdict(c) ? status : report_undone(c, users);
 }
 
 static int change(struct args *args, bool remove)
@@ -218,7 +243,7 @@ static int change(struct args *args, bool remove)
 	all[0] = c;
 	all[1] = trial_change(&c, earlier.previous, &users);
 	status = status ?: desired_write(all, 2, &version);
-	status = status ?: desired_await(version) ?: await_change(&c, !all[1].remove, programs);
+	status = status ?: desired_await(version) ?: await_change(&c, !all[1].remove, &users);
 	if (status != EXIT_OK)
 		return status;
 	print_open_object(NULL);

@@ -320,8 +320,9 @@ static const char *option_text(const struct definition *d, const char *name)
 /* The definition is that of the backup. Clients, free space and safety depend on these options. */
 static void warn_of_changes(struct bytes name, const struct definition *d)
 {
-	static const char *const options[] = { "listen",     "size",	    "source", "nosync",
-					       "shared-tmp", "local-ports", NULL };
+	static const char *const options[] = { "listen",	 "size",       "source",
+					       "nosync",	 "shared-tmp", "local-ports",
+					       "volatile-files", NULL };
 	struct definition *present = scratch_alloc(sizeof(*present));
 	struct remote r = { .name = name };
 	bool known;

@@ -10,6 +10,7 @@
 #include <common/daemon/conf/units.h>
 #include <vnode/runner/loop.h>
 
+#include "cmd/select_where.h"
 #include "oci/oci.h"
 #include "variables.h"
 #include "vip/site.h"
@@ -210,6 +211,12 @@ static int take_command(struct args *args, const struct word *w, void *member)
 	return set_command(word_target(w, member), args_next(args), args);
 }
 
+static int take_where(struct args *args, const struct word *w, void *member)
+{
+	return take_string(args, w, member) ?:
+		       select_check_placement(bytes_str(*(const char **)member));
+}
+
 static void show_command(const void *member, const struct word *w, struct fields *out)
 {
 	const struct bytes *words = member;
@@ -224,7 +231,7 @@ static const struct word_type check_type = { .take = take_check, .show = word_sh
 static const struct word_type data_type = { .take = take_data, .show = word_show_text };
 static const struct word_type replicas_type = WORD_NUMBER(.min = 1, .max = WIRE_VN_MEMBERS_MAX);
 static const struct word_type source_type = { .take = take_string };
-static const struct word_type string_type = { .take = take_string, .show = show_string };
+static const struct word_type where_type = { .take = take_where, .show = show_string };
 static const struct word_type size_type = { .take = take_size, .show = show_size };
 static const struct word_type env_type = { .take = take_variable, .show = show_variables };
 static const struct word_type vip_type = { .take = take_vip, .show = show_vip };

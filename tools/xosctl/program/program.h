@@ -18,7 +18,7 @@
 	X(PATH, "from", "DIRECTORY", source_type, from, "first contents of a new volume") \
 	X(ONE, "replicas", "N", replicas_type, replicas,                                  \
 	  "number of replicas; 3 for a new program")                                      \
-	X(ONE, "where", "QUERY", string_type, where, "selects their machines")
+	X(ONE, "where", "QUERY", where_type, where, "selects their machines")
 #define PROGRAM_WORDS(X)                                                                       \
 	X(ONE, "user", "USER", word_text, spec.user,                                           \
 	  "the account that runs it; by default nobody, or that of the image")                 \
@@ -39,6 +39,8 @@
 	  "it gets the machine's directories above its volume, not private copies")            \
 	X(FLAG, "shared-tmp", "", word_flag, spec.shared_tmp,                                  \
 	  "it gets the machine's temporary directories, not private ones")                     \
+	X(FLAG, "volatile-files", "", word_flag, spec.volatile_files,                          \
+	  "it may create files that a restart loses: above its volume, or in HOME")            \
 	X(COMMAS, "local-ports", "PORTS", local_ports_type, spec.local_ports,                  \
 	  "ports that it reaches on the machine's loopback, or all; by default none")          \
 	X(ONE, "memory", "SIZE", memory_type, spec.memory, "memory limit")                     \

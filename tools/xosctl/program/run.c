@@ -30,6 +30,20 @@
 #define ABANDONED_MS   10000
 #define RETURNING      "xosctl: returning to the previous command and options\n"
 
+/* The permissions that the program was denied are not those that the machine shows. */
+static void explain_denied_write(const struct remote *r, const char *output)
+{
+	struct wire_prog_spec spec;
+
+	if (strcasestr(output, strerror(EACCES)) && !spec_load(r->status.spec, &spec) &&
+	    !spec.image.len && !spec.volatile_files)
+		fprintf(stderr,
+			"xosctl: a program cannot create files %s, where a restart would lose them; "
+			"keep them in 'data', or add 'volatile-files'\n",
+			spec.data.len ? "in the directories above its volume" :
+					"in a HOME without a volume");
+}
+
 static void print_last_output(struct remote *r)
 {
 	struct wire_prog_logs cursor = { .source = 0 };
@@ -46,6 +60,7 @@ static void print_last_output(struct remote *r)
 		at--;
 	progress_clear();
 	fwrite(text + at, 1, len - at, stderr);
+	explain_denied_write(r, text + at);
 	free(text);
 }
 
@@ -225,11 +240,12 @@ static int check_stored(const struct remote *r, const struct wire_prog_spec *sen
 		return EXIT_OK;
 	spec_migrate(&now);
 	if (now.nosync == sent->nosync && now.shared_tmp == sent->shared_tmp &&
+	    now.volatile_files == sent->volatile_files &&
 	    bytes_eq(now.local_ports, sent->local_ports))
 		return EXIT_OK;
 	return fail(
 		EXIT_REFUSED,
-		"the primary of %.*s runs release 0.4.0, which has reset 'nosync', 'shared-tmp' and 'local-ports'; set them after its upgrade",
+		"the primary of %.*s runs release 0.4.0, which has reset 'nosync', 'shared-tmp', 'local-ports' and 'volatile-files'; set them after its upgrade",
 		TEXT(r->name));
 }
 
@@ -443,6 +459,24 @@ static bool runs_the_same(struct wire_prog_spec spec, struct bytes other)
 	return !wire_prog_spec_encode(&spec, &b) && bytes_eq(buf_bytes(&b), other);
 }
 
+/* A fallback reserves its ports until the trial ends, which for a stopped program may be never. */
+static bool releases_port(const struct wire_prog_spec *spec, struct bytes before)
+{
+	struct wire_prog_port ports[WIRE_PROG_PORTS_MAX];
+	uint8_t memory[CLAIM_SIZE_MAX];
+	struct wire_prog_claim kept;
+	struct wire_prog_spec old;
+
+	if (wire_prog_spec_decode(before, &old) ||
+	    wire_set_decode(&wire_prog_claim_set, claim_encode(0, spec, NULL, memory), &kept))
+		return false;
+	for (uint32_t n = spec_ports(&old, ports); n--;) {
+		if (ports[n].listen && !claim_reserves(&kept, ports[n].listen))
+			return true;
+	}
+	return false;
+}
+
 /* A definition that does not start is replaced by the previous one, unless that was failing too. */
 int program_change(struct remote *r, struct definition *d)
 {
@@ -467,7 +501,8 @@ int program_change(struct remote *r, struct definition *d)
 	status = status ?: oci_store(r, d, &config);
 	if (status != EXIT_OK)
 		return status;
-	undoable = before.len && !runs_the_same(d->spec, before);
+	undoable = before.len && !runs_the_same(d->spec, before) &&
+		   !(d->spec.stopped && releases_port(&d->spec, before));
 	trial = undoable && add_fallback(d->spec, before, &config.meta);
 	status = remote_call(r, &wire_vol_config_msg, &config);
 	if (status != EXIT_OK)

@@ -13,7 +13,7 @@ static inline void spec_migrate_format_1(struct wire_prog_spec *s)
 {
 	s->nosync |= s->data.len && !s->http;
 	if (!s->image.len) {
-		s->shared_tmp = true;
+		s->shared_tmp = s->volatile_files = true;
 		s->local_ports = bytes_str(SPEC_ALL_LOCAL_PORTS);
 		s->has_local_ports = true;
 	}
