@@ -84,6 +84,17 @@ prints_nothing "a restore withdraws a later grant" ctl 0 acl show newcomer
 printf 'acl: {newcomer: {call: [db, web-]}}\nservices: {db: {service: vn-counter.so}}\n' >new.yaml
 matches "$(ctl 0 diff new.yaml)" 'db\$' "a grid file knows its own services"
 
+ctl 0 config set topics.messages 5 >/dev/null
+ctl 0 acl add dashboard subscribe ''
+for topic in a b c; do
+	wait_until 60 eval "[ \$(api dashboard groups/fetch '{\"topic\": \"$topic\", \"group\": \"w\"}') = 200 ]"
+	seq -f "topic publish $topic %g" 50 | ctl 0 -b - >/dev/null
+done
+losing() { [[ $(ctl 0 status 2>&1) == *"xosctl topic create "?" group w"*"this problem: "?", "?* ]]; }
+run_ok "status names each topic whose group loses messages for lack of a permission" wait_until 60 losing
+matches "$(ctl 0 topic fetch a w 2>&1)" "Warning: this reader can lose messages" "and a fetch warns"
+ctl 0 acl add dashboard none
+
 grid kill 0
 (umask 077 && echo secret >password)
 sed -i "/^\[redis\]/a password-file = $PWD/password" "$g/0/xosd.conf"

@@ -7,6 +7,7 @@
 
 #include <common/net/resolve.h>
 
+#include "cmd/select_where.h"
 #include "cmd/text.h"
 #include "desired.h"
 #include "site.h"
@@ -95,7 +96,7 @@ static int take_query(struct args *args, const struct word *w, void *member)
 	if (!len)
 		return fail(EXIT_SYNTAX, "where: a query is missing");
 	e->vip.spec.query = bytes_of(e->query, strcmp(e->query, "none ") ? len - 1 : 0);
-	return EXIT_OK;
+	return select_check_placement(e->vip.spec.query);
 }
 
 /* Of the addresses of a name such as localhost, servers are more likely to have the IPv4 one. */
