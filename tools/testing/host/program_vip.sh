@@ -26,6 +26,7 @@ only_on() { [ "$(holders)" = "$1" ] && placement m1 "map(.name) == [\"$1\"]"; }
 vips() { [ "$(on m1 -j vip show | jq -r '.[].vip')" = "$1" ]; }
 
 run_fail_with 'grid has that address' "a machine's address is refused" run site 192.0.2.11
+run_fail_with 'plain HTTP' "so is HTTP at port 443" run site $vip:443
 run_ok "one command starts a program and its vip" run site $vip
 holds "which serves" serves $vip:8000
 run_fail_with 'has another server' "a second program cannot take it" run other $vip

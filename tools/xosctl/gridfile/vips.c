@@ -267,14 +267,16 @@ static int plan_vips(struct plan *p, const struct doc *t)
 	return status;
 }
 
-/* The vip of a program is listed only if it has more options than its port. */
+/* The vip of a program is listed only if it has more options than its port, or to confirm port 443. */
 static void export_vips(const struct desired_state *s, struct doc *out)
 {
 	desired_for_each(e, s, VIP_KIND) {
 		struct fields f = { .n = 0 };
+		const struct vip_spec *spec = describe_options(e->value, &f);
+		bool implied = spec->owner.len && spec->ports->port != SITE_HTTPS_PORT;
 		struct xos_addr addr;
 
-		if (describe_options(e->value, &f)->owner.len ? f.n <= 1 : !f.n)
+		if (implied ? f.n <= 1 : !f.n)
 			continue;
 		/* A name with a port takes the place of the first field. */
 		if (!xos_addr_parse(e->name, 0, &addr) && addr.port)

@@ -52,6 +52,13 @@ int program_vip_check(const struct desired_state *s, struct bytes name, const st
 	if (d->spec.https.len)
 		return check_sites(s, name, &d->spec, d->takes_names);
 	if (!grid_vip_find(s, &d->spec.vip, &old)) {
+		/* A rollback or the restore of a grid keeps the ports that the program had. */
+		if (d->spec.http && port == SITE_HTTPS_PORT && !d->shares_ports)
+			return fail(
+				EXIT_REFUSED,
+				"vip: port %u would serve plain HTTP; add 'https NAME', or confirm "
+				"it by first running 'xosctl vip add %s port %u'",
+				port, old.name, port);
 		v = old;
 		v.spec.ports[v.spec.ports_n++].port = port;
 		v.spec.query = bytes_str(d->where ?: "");
