@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "config.h"
 
+#include <linux/xos_handoff.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -89,6 +90,23 @@ const struct config_option handoffd_options[] = {
 	LIVE("check", "path-ms", CONFIG_UINT, check_path_ms, "2000", 0, 3600000, NULL,
 	     "interval and timeout of the contact node's test connections through the vip to each"
 	     " member, in milliseconds; 0 disables them"),
+	LIVE("kernel", "clients-max", CONFIG_UINT, kernel.clients_max, "262144", 0,
+	     XOS_HANDOFF_SETTING_MAX, NULL,
+	     "entries in the module's table of clients and connections"),
+	LIVE("kernel", "gates-max", CONFIG_UINT, kernel.gates_max, "65536", 0,
+	     XOS_HANDOFF_SETTING_MAX, NULL,
+	     "connections that are moving, or have just moved, to or from this machine"),
+	LIVE("kernel", "bindings-max", CONFIG_UINT, kernel.bindings_max, "65536", 0,
+	     XOS_HANDOFF_SETTING_MAX, NULL, "clients with route optimisation"),
+	LIVE("kernel", "hold-packets-max", CONFIG_UINT, kernel.hold_packets_max, "1024", 0,
+	     XOS_HANDOFF_SETTING_MAX, NULL,
+	     "packets that are queued for one connection while it moves"),
+	LIVE("kernel", "hold-bytes-max", CONFIG_BYTES, kernel.hold_bytes_max, "4194304", 0,
+	     XOS_HANDOFF_SETTING_MAX, NULL,
+	     "memory of the packets that are queued for one connection"),
+	LIVE("kernel", "hold-bytes-all-max", CONFIG_BYTES, kernel.hold_bytes_all_max, "67108864", 0,
+	     XOS_HANDOFF_SETTING_MAX, NULL,
+	     "memory of the packets that are queued for all connections"),
 	CONF_LOG_OPTION,
 	{ 0 },
 };

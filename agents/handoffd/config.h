@@ -5,6 +5,7 @@
 
 #include <common/base/addr.h>
 #include <common/daemon/agent.h>
+#include <handoffd/kernel.h>
 
 #define HANDOFFD_CONFIG_PATH "/etc/xos/handoffd.conf"
 #define HANDOFFD_PORT	     7410
@@ -19,6 +20,7 @@
  * @udp_tunnel: use the UDP tunnel between IPv6 members too
  * @client_affinity: balance client addresses instead of connections
  * @probe_ms: interval of the fast failure detector; 0: off
+ * @kernel: limits of the module
  * @vip: only for migrate/file_vips.c
  */
 struct handoffd_config {
@@ -30,6 +32,7 @@ struct handoffd_config {
 	bool udp_tunnel;
 	bool client_affinity;
 	uint64_t probe_ms;
+	struct kernel_settings kernel;
 	struct config_list vip;
 	struct config_list check;
 	uint64_t check_interval_ms;

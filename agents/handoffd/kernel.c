@@ -55,6 +55,35 @@ int kernel_open(struct kernel *k)
 	return -EPROTONOSUPPORT;
 }
 
+void kernel_configure(struct kernel *k, const struct kernel_settings *s)
+{
+	static const struct kernel_settings defaults = {
+		.clients_max = XOS_HANDOFF_CLIENTS_DEFAULT,
+		.gates_max = XOS_HANDOFF_GATES_DEFAULT,
+		.bindings_max = XOS_HANDOFF_BINDINGS_DEFAULT,
+		.hold_packets_max = XOS_HANDOFF_HOLD_PACKETS_DEFAULT,
+		.hold_bytes_max = XOS_HANDOFF_HOLD_BYTES_DEFAULT,
+		.hold_bytes_all_max = XOS_HANDOFF_HOLD_BYTES_ALL_DEFAULT,
+	};
+	struct xos_handoff_settings m = {};
+	int err;
+
+	xos_handoff_settings_put_generation(&m, k->generation);
+	xos_handoff_settings_put_clients_max(&m, (uint32_t)s->clients_max);
+	xos_handoff_settings_put_gates_max(&m, (uint32_t)s->gates_max);
+	xos_handoff_settings_put_bindings_max(&m, (uint32_t)s->bindings_max);
+	xos_handoff_settings_put_hold_packets_max(&m, (uint32_t)s->hold_packets_max);
+	xos_handoff_settings_put_hold_bytes_max(&m, (uint32_t)s->hold_bytes_max);
+	xos_handoff_settings_put_hold_bytes_all_max(&m, (uint32_t)s->hold_bytes_all_max);
+	err = xos_handoff_settings_set(k->sock, &m);
+	if (err != -EOPNOTSUPP)
+		said(k, err, "settings");
+	else if (memcmp(s, &defaults, sizeof(defaults)))
+		env_log(k->env, ENV_WARN, ENV_SUB_KERNEL,
+			"the options of [kernel] have no effect, because the loaded xos_handoff is that of "
+			"release 0.4.0; its module parameters apply until you load the new module");
+}
+
 void kernel_close(struct kernel *k)
 {
 	xnl_close(k->events);

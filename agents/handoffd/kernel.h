@@ -44,6 +44,19 @@ struct kernel {
  */
 int kernel_open(struct kernel *k);
 
+/* Limits of the module's tables; the netlink specification describes them. */
+struct kernel_settings {
+	uint64_t clients_max;
+	uint64_t gates_max;
+	uint64_t bindings_max;
+	uint64_t hold_packets_max;
+	uint64_t hold_bytes_max;
+	uint64_t hold_bytes_all_max;
+};
+
+/* Apply @s to this network namespace. A failure is logged. */
+void kernel_configure(struct kernel *k, const struct kernel_settings *s);
+
 /**
  * kernel_close() - the tables stay as they are
  * @k: kernel

@@ -516,10 +516,18 @@ static int setup_health(struct handoffd *h)
 	return 0;
 }
 
+static void apply_settings(void *ctx)
+{
+	struct handoffd *h = ctx;
+
+	configure_checks(h);
+	kernel_configure(&h->kernel, &h->config.kernel);
+}
+
 static int setup_settings(struct handoffd *h)
 {
 	monitor_init(&h->monitor);
-	return settings_start(h->agent.settings, configure_checks, h);
+	return settings_start(h->agent.settings, apply_settings, h);
 }
 
 static void teardown(struct handoffd *h)

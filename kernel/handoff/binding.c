@@ -9,24 +9,17 @@
 #include "binding.h"
 
 #include <linux/hash.h>
-#include <linux/moduleparam.h>
 #include <linux/rculist.h>
 #include <linux/slab.h>
 #include <net/dst.h>
 #include <net/ipv6.h>
 
 #include "header.h"
-#include "ip.h"
 #include "member.h"
+#include "mss.h"
 #include "net.h"
 #include "packet.h"
-#include "pin.h"
-#include "sock.h"
 #include "vip.h"
-
-static unsigned int bindings_max = 65536;
-module_param(bindings_max, uint, 0644);
-MODULE_PARM_DESC(bindings_max, "Bindings in a network namespace");
 
 static struct hlist_head *binding_bucket(const struct xosh_net *xn,
 					 const struct xosh_binding_key *key)
@@ -121,7 +114,7 @@ void xosh_binding_expire(struct xosh_net *xn)
  * @lifetime_ms: for so long from now
  * @extack: told why not
  *
- * Return: 0, -ENOSPC, -ENOMEM, -ENODEV when the module is being removed.
+ * Return: 0, -ENOSPC, -ENOMEM.
  */
 int xosh_binding_set(struct xosh_net *xn, struct xosh_vip *vip, const struct in6_addr *client,
 		     u32 lifetime_ms, struct netlink_ext_ack *extack)
@@ -135,9 +128,9 @@ int xosh_binding_set(struct xosh_net *xn, struct xosh_vip *vip, const struct in6
 		WRITE_ONCE(b->expires, expires);
 		return 0;
 	}
-	if (xn->bindings_n >= READ_ONCE(bindings_max))
+	if (xn->bindings_n >= xosh_setting(xn, XOSH_BINDINGS_MAX))
 		xosh_binding_expire(xn);
-	if (xn->bindings_n >= READ_ONCE(bindings_max)) {
+	if (xn->bindings_n >= xosh_setting(xn, XOSH_BINDINGS_MAX)) {
 		xosh_count(xn->counters, XOSH_STAT_BINDING_FULL, 1);
 		NL_SET_ERR_MSG_MOD(extack, "too many bindings");
 		return -ENOSPC;
@@ -146,11 +139,6 @@ int xosh_binding_set(struct xosh_net *xn, struct xosh_vip *vip, const struct in6
 	if (!b) {
 		NL_SET_ERR_MSG_MOD(extack, "out of memory");
 		return -ENOMEM;
-	}
-	if (xosh_pin()) {
-		kfree(b);
-		NL_SET_ERR_MSG_MOD(extack, "the module is being removed");
-		return -ENODEV;
 	}
 	b->key = key;
 	b->vip = vip;
@@ -173,7 +161,6 @@ void xosh_binding_del(struct xosh_net *xn, struct xosh_binding *b)
 	WRITE_ONCE(xn->bindings_n, xn->bindings_n - 1);
 	b->vip->bindings_n--;
 	kfree_rcu(b, rcu);
-	xosh_unpin();
 }
 
 /**
@@ -230,31 +217,29 @@ void xosh_binding_in(struct xosh_net *xn, const struct xosh_tuple *tuple, bool r
 	}
 }
 
-/* With the option, is the packet (or each segment of it) small enough for the path? */
-static bool binding_fits(const struct sk_buff *skb)
+/* Make the packet, or each of its segments, small enough for the path with the option. */
+static bool binding_fit(struct sk_buff *skb, const struct xosh_packet *p)
 {
-	unsigned int mtu = dst_mtu(skb_dst(skb));
-
 	if (skb->len + XOSH_OPTION_LEN - sizeof(struct ipv6hdr) > IPV6_MAXPLEN)
 		return false;
-	return xosh_ip_fits(skb, mtu - XOSH_OPTION_LEN);
+	return xosh_mss_fit(skb, p, dst_mtu(skb_dst(skb)) - XOSH_OPTION_LEN);
 }
 
 /**
  * xosh_binding_out() - give a segment that leaves its home address option
  * @xn: network namespace
  * @skb: the segment, from the vip; may be GSO
- * @tuple: its connection
+ * @p: the parsed segment
  *
  * Leaves the segment as it is when there is no binding, when the client has not used
  * the new path in this connection, or when the option does not fit. Under RCU.
  *
  * Return: whether it got one.
  */
-bool xosh_binding_out(struct xosh_net *xn, struct sk_buff *skb, const struct xosh_tuple *tuple)
+bool xosh_binding_out(struct xosh_net *xn, struct sk_buff *skb, const struct xosh_packet *p)
 {
-	struct xosh_binding *b = binding_of(xn, tuple);
-	u32 flow = binding_flow(tuple);
+	struct xosh_binding *b = binding_of(xn, &p->tuple);
+	u32 flow = binding_flow(&p->tuple);
 	const struct xosh_set *set;
 
 	if (!b)
@@ -264,8 +249,7 @@ bool xosh_binding_out(struct xosh_net *xn, struct sk_buff *skb, const struct xos
 		binding_count(b, XOSH_BINDING_PLAIN);
 		return false;
 	}
-	if (!binding_fits(skb)) {
-		xosh_sock_make_room(skb, XOSH_OPTION_LEN);
+	if (!binding_fit(skb, p)) {
 		binding_count(b, XOSH_BINDING_PLAIN_SIZE);
 		return false;
 	}

@@ -11,6 +11,7 @@
 struct netlink_ext_ack;
 struct sk_buff;
 struct xosh_net;
+struct xosh_packet;
 struct xosh_tuple;
 struct xosh_vip;
 
@@ -71,6 +72,6 @@ int xosh_binding_set(struct xosh_net *xn, struct xosh_vip *vip, const struct in6
 void xosh_binding_del(struct xosh_net *xn, struct xosh_binding *b);
 
 void xosh_binding_in(struct xosh_net *xn, const struct xosh_tuple *tuple, bool routed);
-bool xosh_binding_out(struct xosh_net *xn, struct sk_buff *skb, const struct xosh_tuple *tuple);
+bool xosh_binding_out(struct xosh_net *xn, struct sk_buff *skb, const struct xosh_packet *p);
 
 #endif /* _XOS_HANDOFF_BINDING_H */

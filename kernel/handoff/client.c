@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "client.h"
 
-#include <linux/moduleparam.h>
 #include <linux/rhashtable.h>
 #include <linux/sched.h>
 #include <linux/slab.h>
+#include <net/ipv6.h>
 
 #include "event.h"
 #include "net.h"
@@ -17,14 +17,20 @@
 /* A standby sees no packets, so its copy of an entry has to be refreshed. */
 #define CLIENT_REFRESH_S 3600
 
-static unsigned int clients_max = 262144;
-module_param(clients_max, uint, 0644);
-MODULE_PARM_DESC(clients_max, "Entries in the client table of a network namespace");
+/* The default, memcmp(), goes byte by byte. */
+static int client_compare(struct rhashtable_compare_arg *arg, const void *obj)
+{
+	const struct xosh_client_key *a = arg->key, *b = &((const struct xosh_client *)obj)->key;
+
+	return a->vip_id != b->vip_id || !ipv6_addr_equal(&a->addr, &b->addr) ||
+	       a->client_port != b->client_port || a->port != b->port;
+}
 
 static const struct rhashtable_params client_params = {
 	.head_offset = offsetof(struct xosh_client, node),
 	.key_offset = offsetof(struct xosh_client, key),
 	.key_len = sizeof(struct xosh_client_key),
+	.obj_cmpfn = client_compare,
 	.automatic_shrinking = true,
 };
 
@@ -69,7 +75,7 @@ static bool client_evictable(const struct xosh_net *xn, const struct xosh_client
 	unsigned long idle_s = c->value.implicit ? CLIENT_GC_S : XOSH_CLIENT_CLOSING_S;
 
 	return READ_ONCE(c->value.state) == XOS_HANDOFF_CLIENT_STATE_CLOSING &&
-	       atomic_read(&xn->clients_n) > READ_ONCE(clients_max) / 4 * 3 &&
+	       atomic_read(&xn->clients_n) > xosh_setting(xn, XOSH_CLIENTS_MAX) / 4 * 3 &&
 	       time_after(jiffies, READ_ONCE(c->seen) + idle_s * HZ);
 }
 
@@ -258,7 +264,7 @@ bool xosh_client_waning(const struct xosh_client *c)
  */
 static bool client_reserve(struct xosh_net *xn, bool by_agent)
 {
-	unsigned int max = READ_ONCE(clients_max);
+	unsigned int max = xosh_setting(xn, XOSH_CLIENTS_MAX);
 
 	if (by_agent)
 		max += max / 8;

@@ -121,9 +121,8 @@ static void set_and_find(struct kunit *test)
 static void limit(struct kunit *test)
 {
 	struct client_fixture *f = test->priv;
-	unsigned int before = clients_max;
 
-	clients_max = 2;
+	f->net.settings[XOSH_CLIENTS_MAX] = 2;
 	KUNIT_EXPECT_EQ(test, set(f, &f->vip, 1, 1), 0);
 	KUNIT_EXPECT_EQ(test, set(f, &f->vip, 2, 1), 0);
 	KUNIT_EXPECT_EQ(test, set(f, &f->vip, 3, 1), -ENOSPC);
@@ -131,7 +130,6 @@ static void limit(struct kunit *test)
 	KUNIT_EXPECT_EQ(test, set(f, &f->vip, 2, 7), 0);
 	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 2), 7);
 	KUNIT_EXPECT_EQ(test, atomic_read(&f->net.clients_n), 2);
-	clients_max = before;
 }
 
 static void expiry(struct kunit *test)
@@ -180,7 +178,6 @@ static void only_exceptions_are_announced(struct kunit *test)
 static void closed_give_way(struct kunit *test)
 {
 	struct client_fixture *f = test->priv;
-	unsigned int before = clients_max;
 
 	KUNIT_EXPECT_EQ(test, learn(f, 1, 1, XOS_HANDOFF_CLIENT_STATE_LIVE), 0);
 	KUNIT_EXPECT_EQ(test, learn(f, 2, 1, XOS_HANDOFF_CLIENT_STATE_CLOSING), 0);
@@ -188,9 +185,8 @@ static void closed_give_way(struct kunit *test)
 	idle_for(f, 2, 2 * CLIENT_GC_S);
 	client_sweep(&f->net, NULL);
 	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 2), 1);
-	clients_max = 2;
+	f->net.settings[XOSH_CLIENTS_MAX] = 2;
 	client_sweep(&f->net, NULL);
-	clients_max = before;
 	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 1), 1);
 	KUNIT_EXPECT_EQ(test, member_of(f, &f->vip, 2), 0);
 }
@@ -283,6 +279,7 @@ static int fixture_init(struct kunit *test)
 
 	if (!f)
 		return -ENOMEM;
+	f->net.settings[XOSH_CLIENTS_MAX] = XOS_HANDOFF_CLIENTS_DEFAULT;
 	f->vip.id = 1;
 	f->other.id = 2;
 	f->vip.client_timeout_s = XOSH_CLIENT_TIMEOUT_DEFAULT_S;

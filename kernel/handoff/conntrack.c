@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "conntrack.h"
 
-#include <linux/netfilter_ipv4.h>
 #include <net/netfilter/nf_conntrack.h>
 #include <net/netfilter/nf_conntrack_core.h>
 #include <net/netfilter/nf_conntrack_l4proto.h>
 #include <net/netfilter/nf_conntrack_zones.h>
 #include <net/tcp.h>
 
-#include "hook.h"
+#include "net.h"
 #include "packet.h"
+#include "sock.h"
+#include "vip.h"
+
+/* Seconds from a move to the first sweep, and between sweeps. */
+#define CONNTRACK_SWEEP_FIRST_S 5
+#define CONNTRACK_SWEEP_S	60
 
 /* The original direction is from the client to the vip. */
 static void conntrack_tuple(struct nf_conntrack_tuple *out, const struct xosh_tuple *t,
@@ -62,22 +67,70 @@ bool xosh_conntrack_exists(struct net *net, const struct nf_conntrack_zone *zone
 	return true;
 }
 
-/*
- * Conntrack registers its hooks only while a rule needs it. Without them no entry is closed.
- * Its count of users is in nf_ct_pernet(), which other modules cannot call.
- */
-static bool conntrack_is_active(struct net *net, u8 family)
+static void conntrack_connection(struct xosh_tuple *t, const struct nf_conn *ct)
 {
-	const struct nf_hook_entries *e;
-	bool active = false;
-	unsigned int i;
+	const struct nf_conntrack_tuple *orig = &ct->tuplehash[IP_CT_DIR_ORIGINAL].tuple;
 
+	if (nf_ct_l3num(ct) == NFPROTO_IPV4) {
+		ipv6_addr_set_v4mapped(orig->src.u3.ip, &t->client);
+		ipv6_addr_set_v4mapped(orig->dst.u3.ip, &t->addr);
+	} else {
+		t->client = orig->src.u3.in6;
+		t->addr = orig->dst.u3.in6;
+	}
+	t->client_port = orig->src.u.tcp.port;
+	t->port = orig->dst.u.tcp.port;
+}
+
+/* Is the entry still as xosh_conntrack_add() left it? Any segment would have set a window. */
+static bool conntrack_is_unused(const struct nf_conn *ct)
+{
+	const struct ip_ct_tcp *tcp = &ct->proto.tcp;
+
+	return nf_ct_protonum(ct) == IPPROTO_TCP && nf_ct_zone(ct)->id == NF_CT_DEFAULT_ZONE_ID &&
+	       READ_ONCE(tcp->state) == TCP_CONNTRACK_ESTABLISHED &&
+	       !READ_ONCE(tcp->seen[IP_CT_DIR_ORIGINAL].td_maxwin) &&
+	       !READ_ONCE(tcp->seen[IP_CT_DIR_REPLY].td_maxwin);
+}
+
+static int conntrack_is_orphan(struct nf_conn *ct, void *data)
+{
+	struct xosh_net *xn = data;
+	struct xosh_tuple t;
+	bool ours;
+
+	if (!conntrack_is_unused(ct))
+		return false;
+	conntrack_connection(&t, ct);
 	rcu_read_lock();
-	e = xosh_hook_prerouting(net, family);
-	for (i = 0; e && i < e->num_hook_entries; i++)
-		active |= nf_hook_entries_get_hook_ops(e)[i]->priority == NF_IP_PRI_CONNTRACK;
+	ours = xosh_vip_find(xn, &t.addr, ntohs(t.port));
 	rcu_read_unlock();
-	return active;
+	if (!ours || !xosh_sock_exists(xn->net, &t))
+		return ours;
+	queue_delayed_work(system_power_efficient_wq, &xn->conntrack_gc, CONNTRACK_SWEEP_S * HZ);
+	return false;
+}
+
+/*
+ * Conntrack sees packets only while a rule needs it, and has no interface that tells whether it
+ * does. On a host that tracks nothing, an added entry would thus outlive its connection by days.
+ */
+static void conntrack_sweep(struct work_struct *work)
+{
+	struct xosh_net *xn = container_of(work, struct xosh_net, conntrack_gc.work);
+	const struct nf_ct_iter_data iter = { .net = xn->net, .data = xn };
+
+	nf_ct_iterate_cleanup_net(conntrack_is_orphan, &iter);
+}
+
+void xosh_conntrack_setup(struct xosh_net *xn)
+{
+	INIT_DELAYED_WORK(&xn->conntrack_gc, conntrack_sweep);
+}
+
+void xosh_conntrack_teardown(struct xosh_net *xn)
+{
+	cancel_delayed_work_sync(&xn->conntrack_gc);
 }
 
 /**
@@ -97,7 +150,7 @@ void xosh_conntrack_del(struct net *net, const struct xosh_tuple *t)
 
 /**
  * xosh_conntrack_add() - track a connection that has moved here as established
- * @net: network namespace
+ * @xn: network namespace
  * @t: connection; its gate passes no packets yet
  *
  * Otherwise a firewall would see a new connection without a SYN or, if the connection has been
@@ -105,16 +158,15 @@ void xosh_conntrack_del(struct net *net, const struct xosh_tuple *t)
  *
  * Return: 0 or a negative error.
  */
-int xosh_conntrack_add(struct net *net, const struct xosh_tuple *t)
+int xosh_conntrack_add(struct xosh_net *xn, const struct xosh_tuple *t)
 {
 	struct nf_conntrack_tuple orig, reply;
+	struct net *net = xn->net;
 	struct nf_conn *ct;
 	int dir, err;
 
 	conntrack_tuple(&orig, t, IP_CT_DIR_ORIGINAL);
 	conntrack_tuple(&reply, t, IP_CT_DIR_REPLY);
-	if (!conntrack_is_active(net, orig.src.l3num))
-		return 0;
 	xosh_conntrack_del(net, t);
 	ct = nf_conntrack_alloc(net, &nf_ct_zone_dflt, &orig, &reply, GFP_KERNEL);
 	if (IS_ERR(ct))
@@ -132,11 +184,14 @@ int xosh_conntrack_add(struct net *net, const struct xosh_tuple *t)
 	rcu_read_lock();
 	err = nf_conntrack_hash_check_insert(ct);
 	rcu_read_unlock();
-	if (err)
+	if (err) {
 		nf_conntrack_free(ct);
-	else
-		nf_ct_put(ct);
-	return err;
+		return err;
+	}
+	nf_ct_put(ct);
+	queue_delayed_work(system_power_efficient_wq, &xn->conntrack_gc,
+			   CONNTRACK_SWEEP_FIRST_S * HZ);
+	return 0;
 }
 
 /**

@@ -8,10 +8,14 @@
 struct net;
 struct nf_conntrack_zone;
 struct sk_buff;
+struct xosh_net;
 struct xosh_packet;
 struct xosh_tuple;
 
-int xosh_conntrack_add(struct net *net, const struct xosh_tuple *t);
+void xosh_conntrack_setup(struct xosh_net *xn);
+void xosh_conntrack_teardown(struct xosh_net *xn);
+
+int xosh_conntrack_add(struct xosh_net *xn, const struct xosh_tuple *t);
 void xosh_conntrack_del(struct net *net, const struct xosh_tuple *t);
 
 bool xosh_conntrack_exists(struct net *net, const struct nf_conntrack_zone *zone,

@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "encap.h"
 
-#include <linux/delay.h>
 #include <linux/jhash.h>
 #include <net/gre.h>
 #include <net/inet_ecn.h>
 #include <net/ip6_checksum.h>
+#include <net/ip6_route.h>
 #include <net/ip_tunnels.h>
 #include <net/route.h>
 #include <net/udp.h>
 
 #include <linux/xos_handoff.h>
 
-#include "../compat/udp_tunnel.h"
 #include "ip.h"
 #include "packet.h"
 
@@ -28,40 +27,6 @@ struct encap_udp {
 	struct udphdr udp;
 	struct encap_gre gre;
 };
-
-/*
- * iptunnel_xmit() counts a packet in the tunnel statistics of skb->dev, and xfrm and nfqueue cannot
- * segment one without a device. Like blackhole_netdev, this device is never registered.
- */
-static struct net_device *encap_dev __read_mostly;
-
-static void encap_dev_setup(struct net_device *dev)
-{
-	dev->type = ARPHRD_NONE;
-	xos_netdev_use_tstats(dev);
-}
-
-int xosh_encap_setup(void)
-{
-	encap_dev = alloc_netdev(0, "xos_handoff", NET_NAME_UNKNOWN, encap_dev_setup);
-	if (!encap_dev)
-		return -ENOMEM;
-	encap_dev->tstats = netdev_alloc_pcpu_stats(struct pcpu_sw_netstats);
-	if (encap_dev->tstats)
-		return 0;
-	free_netdev(encap_dev);
-	return -ENOMEM;
-}
-
-void xosh_encap_teardown(void)
-{
-	/* Removing the hooks has flushed nfqueue, except for packets that were then in a hook. */
-	while (netdev_refcnt_read(encap_dev) > 1)
-		msleep(20);
-	free_percpu(encap_dev->tstats);
-	encap_dev->tstats = NULL;
-	free_netdev(encap_dev);
-}
 
 /**
  * xosh_encap_init() - choose the headers for a tunnel
@@ -106,46 +71,59 @@ int xosh_encap_prepare(const struct xosh_encap *e, struct sk_buff *skb, const st
 	return 0;
 }
 
-static void encap_send_udp(struct xosh_encap *e, struct sk_buff *skb, struct dst_entry *dst,
-			   const struct xosh_tuple *flow, u8 dsfield, bool fits)
+static void encap_push_udp(const struct xosh_encap *e, struct sk_buff *skb,
+			   const struct xosh_tuple *flow)
 {
 	u32 hash = jhash_3words(ipv6_addr_hash(&flow->client), (__force u32)flow->client_port,
 				(__force u32)flow->port, 0);
-	__be16 sport = htons((u16)hash | ENCAP_PORT_BASE);
-	struct encap_gre *gre = __skb_push(skb, sizeof(*gre));
+	struct encap_udp *h = __skb_push(skb, sizeof(*h));
 
+	skb_reset_transport_header(skb);
 	skb_set_inner_protocol(skb, skb->protocol);
-	gre->base.flags = GRE_KEY;
-	gre->base.protocol = skb->protocol;
-	gre->key = htonl(e->label);
-	if (ipv6_addr_v4mapped(&e->daddr))
-		XOS_NO_CB_FLAGS(udp_tunnel_xmit_skb, container_of(dst, struct rtable, dst), NULL,
-				skb, e->saddr.s6_addr32[3], e->daddr.s6_addr32[3], dsfield,
-				ip4_dst_hoplimit(dst), fits ? htons(IP_DF) : 0, sport,
-				htons(XOS_HANDOFF_UDP_PORT), false, true);
-	else
-		XOS_NO_CB_FLAGS(udp_tunnel6_xmit_skb, dst, NULL, skb, NULL, &e->saddr, &e->daddr,
-				dsfield, ip6_dst_hoplimit(dst), 0, sport,
-				htons(XOS_HANDOFF_UDP_PORT), false);
+	h->gre.base.flags = GRE_KEY;
+	h->gre.base.protocol = skb->protocol;
+	h->gre.key = htonl(e->label);
+	h->udp.source = htons((u16)hash | ENCAP_PORT_BASE);
+	h->udp.dest = htons(XOS_HANDOFF_UDP_PORT);
+	h->udp.len = htons(skb->len);
+	h->udp.check = 0;
+	if (!ipv6_addr_v4mapped(&e->daddr))
+		udp6_set_csum(false, skb, &e->saddr, &e->daddr, skb->len);
 }
 
-/* ip6_tnl_xmit() would build this header, but needs a tunnel device. */
-static void encap_send_ip6(const struct xosh_encap *e, struct sk_buff *skb, struct dst_entry *dst,
-			   u8 dsfield)
+static void encap_send_ip4(const struct xosh_encap *e, struct sk_buff *skb, u8 dsfield, bool fits)
 {
-	struct ipv6hdr *ip6;
+	struct iphdr *iph = __skb_push(skb, sizeof(*iph));
+	const struct dst_entry *dst = skb_dst(skb);
+	struct net *net = dev_net(skb->dev);
 
-	skb_set_inner_ipproto(skb, xosh_ip_is_v4(skb) ? IPPROTO_IPIP : IPPROTO_IPV6);
-	skb_reset_transport_header(skb);
-	ip6 = __skb_push(skb, sizeof(*ip6));
 	skb_reset_network_header(skb);
-	ip6_flow_hdr(ip6, dsfield, htonl(e->label));
-	ip6->nexthdr = skb->inner_ipproto;
-	ip6->hop_limit = ip6_dst_hoplimit(dst);
+	memset(IPCB(skb), 0, sizeof(*IPCB(skb)));
+	iph->version = 4;
+	iph->ihl = sizeof(*iph) / 4;
+	iph->tos = dsfield;
+	iph->frag_off = fits && !ip_mtu_locked(dst) ? htons(IP_DF) : 0;
+	iph->ttl = ip4_dst_hoplimit(dst);
+	iph->protocol = IPPROTO_UDP;
+	iph->saddr = e->saddr.s6_addr32[3];
+	iph->daddr = e->daddr.s6_addr32[3];
+	ip_select_ident_segs(net, skb, NULL, skb_shinfo(skb)->gso_segs ?: 1);
+	ip_local_out(net, NULL, skb);
+}
+
+static void encap_send_ip6(const struct xosh_encap *e, struct sk_buff *skb, u8 dsfield)
+{
+	struct ipv6hdr *ip6 = __skb_push(skb, sizeof(*ip6));
+
+	skb_reset_network_header(skb);
+	memset(IP6CB(skb), 0, sizeof(*IP6CB(skb)));
+	ip6_flow_hdr(ip6, dsfield, e->udp ? 0 : htonl(e->label));
+	ip6->nexthdr = e->udp ? IPPROTO_UDP : skb->inner_ipproto;
+	ip6->hop_limit = ip6_dst_hoplimit(skb_dst(skb));
 	ip6->saddr = e->saddr;
 	ip6->daddr = e->daddr;
-	skb_dst_set(skb, dst);
-	XOS_NO_CB_FLAGS(ip6tunnel_xmit, NULL, skb, NULL);
+	skb->ignore_df = 1;
+	ip6_local_out(dev_net(skb->dev), NULL, skb);
 }
 
 /**
@@ -155,25 +133,29 @@ static void encap_send_ip6(const struct xosh_encap *e, struct sk_buff *skb, stru
  * @dst: route to the receiver; the reference is consumed
  * @flow: connection of the packet, which determines the UDP source port
  * @fits: the outer packet needs no fragmentation
+ *
+ * The kernel's helpers for tunnels need a tunnel device, so this builds the headers as IPVS does.
  */
-void xosh_encap_send(struct xosh_encap *e, struct sk_buff *skb, struct dst_entry *dst,
+void xosh_encap_send(const struct xosh_encap *e, struct sk_buff *skb, struct dst_entry *dst,
 		     const struct xosh_tuple *flow, bool fits)
 {
 	u8 dsfield = xosh_ip_dsfield(skb);
 
 	dsfield = INET_ECN_encapsulate(dsfield, dsfield);
-	if (ipv6_addr_v4mapped(&e->daddr)) {
-		skb->dev = encap_dev;
+	skb_scrub_packet(skb, false);
+	skb_clear_hash_if_not_l4(skb);
+	skb_dst_set(skb, dst);
+	skb->dev = dst->dev;
+	if (e->udp) {
+		encap_push_udp(e, skb, flow);
 	} else {
-		/* Only the IPv4 helper scrubs the packet itself. */
-		skb_scrub_packet(skb, false);
-		skb->dev = dst->dev;
-		skb->ignore_df = 1;
+		skb_set_inner_ipproto(skb, xosh_ip_is_v4(skb) ? IPPROTO_IPIP : IPPROTO_IPV6);
+		skb_reset_transport_header(skb);
 	}
-	if (e->udp)
-		encap_send_udp(e, skb, dst, flow, dsfield, fits);
+	if (ipv6_addr_v4mapped(&e->daddr))
+		encap_send_ip4(e, skb, dsfield, fits);
 	else
-		encap_send_ip6(e, skb, dst, dsfield);
+		encap_send_ip6(e, skb, dsfield);
 }
 
 static bool encap_parse_udp(struct xosh_encap *e, const struct sk_buff *skb, unsigned int offset)

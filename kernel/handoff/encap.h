@@ -32,14 +32,11 @@ struct xosh_encap {
 	bool udp;
 };
 
-int xosh_encap_setup(void);
-void xosh_encap_teardown(void);
-
 void xosh_encap_init(struct xosh_encap *e, const struct in6_addr *saddr,
 		     const struct in6_addr *daddr, bool udp);
 int xosh_encap_prepare(const struct xosh_encap *e, struct sk_buff *skb,
 		       const struct dst_entry *dst);
-void xosh_encap_send(struct xosh_encap *e, struct sk_buff *skb, struct dst_entry *dst,
+void xosh_encap_send(const struct xosh_encap *e, struct sk_buff *skb, struct dst_entry *dst,
 		     const struct xosh_tuple *flow, bool fits);
 
 bool xosh_encap_parse(struct xosh_encap *e, const struct sk_buff *skb, unsigned int offset);

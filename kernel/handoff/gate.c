@@ -2,7 +2,6 @@
 #include "gate.h"
 
 #include <linux/log2.h>
-#include <linux/moduleparam.h>
 #include <linux/netfilter.h>
 #include <linux/rculist.h>
 #include <linux/slab.h>
@@ -16,7 +15,6 @@
 #include "ip.h"
 #include "member.h"
 #include "net.h"
-#include "pin.h"
 #include "sock.h"
 #include "trace.h"
 #include "tunnel.h"
@@ -24,22 +22,6 @@
 
 /* Times that a queue is emptied and found filled again before newcomers are dropped. */
 #define GATE_FLUSH_ROUNDS_MAX 4096
-
-static unsigned int gates_max = 65536;
-module_param(gates_max, uint, 0644);
-MODULE_PARM_DESC(gates_max, "Gates in a network namespace");
-
-static unsigned int hold_packets_max = 1024;
-module_param(hold_packets_max, uint, 0644);
-MODULE_PARM_DESC(hold_packets_max, "Packets in the queue of a gate");
-
-static unsigned int hold_bytes_max = 4 << 20;
-module_param(hold_bytes_max, uint, 0644);
-MODULE_PARM_DESC(hold_bytes_max, "Bytes of memory that the queue of a gate takes");
-
-static unsigned int hold_bytes_all_max = 64 << 20;
-module_param(hold_bytes_all_max, uint, 0644);
-MODULE_PARM_DESC(hold_bytes_all_max, "Bytes of memory that all queues of a namespace take");
 
 static struct hlist_head *gate_bucket(const struct xosh_net *xn, const struct xosh_tuple *tuple)
 {
@@ -114,10 +96,10 @@ static void gate_purge_queue(struct xosh_net *xn, struct xosh_gate *g, enum xosh
 
 static bool gate_has_room(struct xosh_net *xn, const struct xosh_gate *g, const struct sk_buff *skb)
 {
-	return skb_queue_len(&g->queue) < READ_ONCE(hold_packets_max) &&
-	       g->held_bytes + skb->truesize <= READ_ONCE(hold_bytes_max) &&
+	return skb_queue_len(&g->queue) < xosh_setting(xn, XOSH_HOLD_PACKETS_MAX) &&
+	       g->held_bytes + skb->truesize <= xosh_setting(xn, XOSH_HOLD_BYTES_MAX) &&
 	       (unsigned int)atomic_read(&xn->held_bytes) + skb->truesize <=
-		       READ_ONCE(hold_bytes_all_max);
+		       xosh_setting(xn, XOSH_HOLD_BYTES_ALL_MAX);
 }
 
 /* Queue a packet if the gate still holds. */
@@ -319,7 +301,7 @@ static struct xosh_gate *gate_add(struct xosh_net *xn, struct xosh_vip *vip,
 {
 	struct xosh_gate *g;
 
-	if (xn->gates_n >= READ_ONCE(gates_max)) {
+	if (xn->gates_n >= xosh_setting(xn, XOSH_GATES_MAX)) {
 		xosh_count(xn->counters, XOSH_STAT_GATE_FULL, 1);
 		NL_SET_ERR_MSG_MOD(extack, "too many gates");
 		return ERR_PTR(-ENOSPC);
@@ -328,11 +310,6 @@ static struct xosh_gate *gate_add(struct xosh_net *xn, struct xosh_vip *vip,
 	if (!g) {
 		NL_SET_ERR_MSG_MOD(extack, "out of memory");
 		return ERR_PTR(-ENOMEM);
-	}
-	if (xosh_pin()) {
-		kfree(g);
-		NL_SET_ERR_MSG_MOD(extack, "the module is being removed");
-		return ERR_PTR(-ENODEV);
 	}
 	g->tuple = *tuple;
 	g->vip = vip;
@@ -387,8 +364,7 @@ static struct xosh_member *gate_member(const struct xosh_vip *vip, const struct 
  * after the agent has dumped it. The dump takes the socket lock, so the acknowledgement then meets
  * the closed gate, and the client retransmits the segment as if the network had lost it.
  *
- * Return: 0, -ENOENT without such a vip or member, -EINVAL, -ENOSPC, -ENOMEM,
- * -ENODEV when the module is being removed.
+ * Return: 0, -ENOENT without such a vip or member, -EINVAL, -ENOSPC, -ENOMEM.
  */
 int xosh_gate_set(struct xosh_net *xn, const struct xosh_tuple *tuple,
 		  const struct xosh_gate_change *to, struct netlink_ext_ack *extack)
@@ -416,7 +392,7 @@ int xosh_gate_set(struct xosh_net *xn, const struct xosh_tuple *tuple,
 		return PTR_ERR(g);
 	if (g->in == XOS_HANDOFF_GATE_IN_HOLD && to->has_in &&
 	    to->in == XOS_HANDOFF_GATE_IN_LOCAL && xosh_sock_exists(xn->net, tuple) &&
-	    xosh_conntrack_add(xn->net, tuple))
+	    xosh_conntrack_add(xn, tuple))
 		xosh_count(vip->counters, XOSH_VIP_CONNTRACK_FAILED, 1);
 	if (to->has_out)
 		WRITE_ONCE(g->out, to->out);
@@ -433,7 +409,6 @@ static void gate_unlink(struct xosh_net *xn, struct xosh_gate *g)
 	g->vip->gates_n--;
 	if (g->in == XOS_HANDOFF_GATE_IN_DIVERT)
 		g->member->gates_n--;
-	xosh_unpin();
 }
 
 /**

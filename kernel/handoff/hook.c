@@ -261,35 +261,20 @@ static unsigned int hook_vip(struct xosh_net *xn, struct sk_buff *skb, struct xo
 	return hook_direct(xn, vip, skb, p, way, state);
 }
 
-/**
- * xosh_hook_prerouting() - the PRE_ROUTING hooks of a family
- * @net: network namespace
- * @family: NFPROTO_IPV4 or NFPROTO_IPV6
- *
- * Return: the hooks, valid under RCU, or NULL.
+/*
+ * Send a packet through PRE_ROUTING again, as a VRF does. @own selects xosh_ip_input_own().
+ * Unlike netif_rx(), this lets no later packet overtake it.
  */
-const struct nf_hook_entries *xosh_hook_prerouting(const struct net *net, u8 family)
+static void hook_reinject(struct net *net, struct sk_buff *skb, bool own)
 {
-	if (family == NFPROTO_IPV4)
-		return rcu_dereference(net->nf.hooks_ipv4[NF_INET_PRE_ROUTING]);
-	return rcu_dereference(net->nf.hooks_ipv6[NF_INET_PRE_ROUTING]);
+	NF_HOOK(xosh_ip_family(skb), NF_INET_PRE_ROUTING, net, NULL, skb, skb->dev, NULL,
+		own ? xosh_ip_input_own : xosh_ip_input);
 }
 
-static nf_hookfn hook_pre;
-
-/* Run the hooks that follow ours, as br_nf_hook_thresh() does, and deliver the packet. */
-static void hook_continue(struct sk_buff *skb, struct nf_hook_state *state)
+/* The state identifies such a packet, even after an earlier hook has queued it to userspace. */
+static bool hook_is_reinjected(const struct nf_hook_state *state)
 {
-	const struct nf_hook_entries *e = xosh_hook_prerouting(state->net, state->pf);
-	unsigned int i = 0;
-
-	while (e && i < e->num_hook_entries && e->hooks[i].hook != hook_pre)
-		i++;
-	/* Our hook is being removed, so the position of the firewall is unknown. */
-	if (!e || i == e->num_hook_entries)
-		kfree_skb(skb);
-	else if (nf_hook_slow(skb, state, e, i + 1) == 1)
-		state->okfn(state->net, NULL, skb);
+	return state->okfn == xosh_ip_input || state->okfn == xosh_ip_input_own;
 }
 
 /*
@@ -325,16 +310,15 @@ static unsigned int hook_rewritten(struct xosh_net *xn, struct sk_buff *skb, str
 				   enum hook_way way, bool detached,
 				   const struct nf_hook_state *state)
 {
-	struct nf_hook_state inner = *state;
+	bool own = hook_has_own_source(xn->net, skb, p, way);
+	struct nf_hook_state inner;
 
-	inner.pf = xosh_ip_family(skb);
-	inner.in = skb->dev;
-	if (hook_has_own_source(xn->net, skb, p, way) || detached || inner.pf != state->pf)
-		inner.okfn = xosh_ip_input;
-	else if (inner.in == state->in)
+	if (!own && !detached && xosh_ip_family(skb) == state->pf && skb->dev == state->in)
 		return p ? hook_vip(xn, skb, p, way, state) : NF_ACCEPT;
+	nf_hook_state_init(&inner, NF_INET_PRE_ROUTING, xosh_ip_family(skb), skb->dev, NULL, NULL,
+			   xn->net, own ? xosh_ip_input_own : xosh_ip_input);
 	if (!p || hook_vip(xn, skb, p, way, &inner) == NF_ACCEPT)
-		hook_continue(skb, &inner);
+		hook_reinject(xn->net, skb, own);
 	return NF_STOLEN;
 }
 
@@ -433,6 +417,8 @@ static unsigned int hook_pre(void *priv, struct sk_buff *skb, const struct nf_ho
 	u8 proto = xosh_ip_proto(skb);
 	int routed = 0;
 
+	if (hook_is_reinjected(state))
+		return NF_ACCEPT;
 	if (state->in->flags & IFF_LOOPBACK)
 		return hook_bare(xn, skb, HOOK_LOOPBACK, state);
 	/* A VRF has addresses of its own. */
@@ -476,11 +462,10 @@ static unsigned int hook_post(void *priv, struct sk_buff *skb, const struct nf_h
 	/* A packet that IPsec is about to transform passes this hook again afterwards. */
 	if (state->out->flags & IFF_LOOPBACK || (skb_dst(skb) && dst_xfrm(skb_dst(skb))))
 		return NF_ACCEPT;
-	if (p.kind == XOSH_KIND_TCP && xosh_binding_out(xn, skb, &p.tuple))
+	if (p.kind == XOSH_KIND_TCP && xosh_binding_out(xn, skb, &p))
 		return NF_ACCEPT;
 	if (vip && READ_ONCE(vip->flags) & XOS_HANDOFF_VIP_FLAGS_REVERSE &&
-	    !xosh_guest_match(xn, vip, &p, state->out) &&
-	    xosh_tunnel_reverse(xn, vip, skb, &p.tuple))
+	    !xosh_guest_match(xn, vip, &p, state->out) && xosh_tunnel_reverse(xn, vip, skb, &p))
 		return NF_STOLEN;
 	return NF_ACCEPT;
 }
@@ -586,7 +571,7 @@ void xosh_hook_teardown(struct xosh_net *xn)
  * @ip4: control block of IPv4
  * @ip6: control block of IPv6
  * @ifindex: the device on which the packet arrived
- * @okfn: what follows when all hooks have accepted the packet
+ * @own: its source may be an address of this host
  */
 struct hook_cb {
 	union {
@@ -594,7 +579,7 @@ struct hook_cb {
 		struct inet6_skb_parm ip6;
 	};
 	int ifindex;
-	int (*okfn)(struct net *net, struct sock *sk, struct sk_buff *skb);
+	bool own;
 };
 
 static struct hook_cb *hook_cb(struct sk_buff *skb)
@@ -613,8 +598,8 @@ static struct hook_cb *hook_cb(struct sk_buff *skb)
 void xosh_hook_suspend(struct sk_buff *skb, const struct nf_hook_state *state)
 {
 	skb_orphan(skb);
-	skb_dst_force(skb);
-	hook_cb(skb)->okfn = state->okfn;
+	skb_dst_drop(skb);
+	hook_cb(skb)->own = state->okfn == xosh_ip_input_own || skb->dev->flags & IFF_LOOPBACK;
 	hook_cb(skb)->ifindex = skb->dev->ifindex;
 	skb->dev = NULL;
 }
@@ -636,7 +621,7 @@ bool xosh_hook_restore(struct net *net, struct sk_buff *skb)
 }
 
 /**
- * xosh_hook_resume() - let a packet go on behind the hook that took it
+ * xosh_hook_resume() - deliver a packet that was held
  * @net: network namespace
  * @skb: a packet from xosh_hook_restore(), consumed
  *
@@ -644,9 +629,5 @@ bool xosh_hook_restore(struct net *net, struct sk_buff *skb)
  */
 void xosh_hook_resume(struct net *net, struct sk_buff *skb)
 {
-	struct nf_hook_state state;
-
-	nf_hook_state_init(&state, NF_INET_PRE_ROUTING, xosh_ip_family(skb), skb->dev, NULL, NULL,
-			   net, hook_cb(skb)->okfn);
-	hook_continue(skb, &state);
+	hook_reinject(net, skb, hook_cb(skb)->own);
 }

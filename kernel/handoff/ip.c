@@ -2,9 +2,11 @@
 #include "ip.h"
 
 #include <linux/icmpv6.h>
+#include <linux/netfilter_ipv4.h>
 #include <net/addrconf.h>
 #include <net/dst_cache.h>
 #include <net/icmp.h>
+#include <net/inet_dscp.h>
 #include <net/ip6_route.h>
 #include <net/route.h>
 #include <net/xfrm.h>
@@ -288,28 +290,29 @@ bool xosh_ip_has_own_source(struct net *net, const struct sk_buff *skb)
 	return xosh_ip_is_v4(skb) && inet_addr_type(net, ip_hdr(skb)->saddr) == RTN_LOCAL;
 }
 
-static int input_v4(struct net *net, struct sk_buff *skb)
+/* The packet may come from br_netfilter or xfrm, which leave some of this to their callbacks. */
+static void input_prepare(struct sk_buff *skb)
+{
+	skb->pkt_type = PACKET_HOST;
+	skb_dst_drop(skb);
+	skb_set_transport_header(skb, xosh_ip_hlen(skb));
+	xosh_ip_set_dev(skb, skb->dev);
+}
+
+static int input_drop(struct sk_buff *skb)
+{
+	kfree_skb_reason(skb, SKB_DROP_REASON_IP_INNOROUTES);
+	return NET_RX_DROP;
+}
+
+static int input_v4(struct sk_buff *skb)
 {
 	const struct iphdr *iph = ip_hdr(skb);
 
-	if (!xosh_ip_has_own_source(net, skb)) {
-		if (ip_route_input_noref(skb, iph->daddr, iph->saddr, 0, skb->dev))
-			goto drop;
-		return dst_input(skb);
-	}
-	skb_dst_set(skb, route_v4(net, iph->daddr, iph->protocol));
-	if (!skb_dst(skb))
-		goto drop;
-	if (skb_rtable(skb)->rt_flags & RTCF_LOCAL)
-		return dst_input(skb);
-	/* DNAT has redirected it, to a container for example. */
-	skb_forward_csum(skb);
-	skb_clear_tstamp(skb);
-	return dst_output(net, NULL, skb);
-
-drop:
-	kfree_skb_reason(skb, SKB_DROP_REASON_IP_INNOROUTES);
-	return NET_RX_DROP;
+	if (ip_route_input_noref(skb, iph->daddr, iph->saddr, inet_dsfield_to_dscp(iph->tos),
+				 skb->dev))
+		return input_drop(skb);
+	return dst_input(skb);
 }
 
 static int input_v6(struct net *net, struct sk_buff *skb)
@@ -324,6 +327,7 @@ static int input_v6(struct net *net, struct sk_buff *skb)
 		.saddr = ip6->saddr,
 	};
 
+	IP6CB(skb)->nhoff = offsetof(struct ipv6hdr, nexthdr);
 	skb_dst_set(skb, ip6_route_input_lookup(net, skb->dev, &fl6, skb, RT6_LOOKUP_F_HAS_SADDR));
 	return dst_input(skb);
 }
@@ -334,14 +338,40 @@ static int input_v6(struct net *net, struct sk_buff *skb)
  * @sk: unused
  * @skb: packet, consumed
  *
- * Takes the place of ip_rcv_finish() and ip6_rcv_finish() for a packet that came in a tunnel of
- * the other family. An IPv4 packet from a local address is routed as if this host had sent it.
+ * Takes the place of ip_rcv_finish() and ip6_rcv_finish(), which modules cannot call.
  *
  * Return: the result of the delivery.
  */
 int xosh_ip_input(struct net *net, struct sock *sk, struct sk_buff *skb)
 {
-	skb->pkt_type = PACKET_HOST;
-	skb_dst_drop(skb);
-	return xosh_ip_is_v4(skb) ? input_v4(net, skb) : input_v6(net, skb);
+	input_prepare(skb);
+	return xosh_ip_is_v4(skb) ? input_v4(skb) : input_v6(net, skb);
+}
+
+/**
+ * xosh_ip_input_own() - xosh_ip_input() for a packet from an address of this host
+ * @net: network namespace
+ * @sk: unused
+ * @skb: packet, consumed
+ *
+ * IPv4 input routing would reject that source, so the packet is routed as if this host had sent it.
+ *
+ * Return: the result of the delivery.
+ */
+int xosh_ip_input_own(struct net *net, struct sock *sk, struct sk_buff *skb)
+{
+	input_prepare(skb);
+	if (!xosh_ip_is_v4(skb))
+		return input_v6(net, skb);
+	skb_dst_set(skb, route_v4(net, ip_hdr(skb)->daddr, ip_hdr(skb)->protocol));
+	if (!skb_dst(skb))
+		return input_drop(skb);
+	if (skb_rtable(skb)->rt_flags & RTCF_LOCAL)
+		return dst_input(skb);
+	/* DNAT has redirected it, to a container for example. IPsec policies apply to that flow. */
+	if (ip_route_me_harder(net, NULL, skb, RTN_LOCAL))
+		return input_drop(skb);
+	skb_forward_csum(skb);
+	skb_clear_tstamp(skb);
+	return dst_output(net, NULL, skb);
 }

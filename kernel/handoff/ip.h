@@ -125,5 +125,6 @@ void xosh_ip_send_port_unreachable(struct net *net, struct sk_buff *skb);
 int xosh_ip_validate(struct sk_buff *skb);
 bool xosh_ip_has_own_source(struct net *net, const struct sk_buff *skb);
 int xosh_ip_input(struct net *net, struct sock *sk, struct sk_buff *skb);
+int xosh_ip_input_own(struct net *net, struct sock *sk, struct sk_buff *skb);
 
 #endif /* _XOS_HANDOFF_IP_H */

@@ -10,7 +10,7 @@
 #include <net/netns/generic.h>
 
 #include "client.h"
-#include "encap.h"
+#include "conntrack.h"
 #include "net.h"
 #include "netlink.h"
 #include "vip.h"
@@ -41,6 +41,8 @@ static int __net_init xosh_net_init(struct net *net)
 		free_percpu(xn->counters);
 		return err;
 	}
+	xosh_conntrack_setup(xn);
+	xosh_settings_init(xn);
 	xn->net = net;
 	xn->seq = 1;
 	mutex_init(&xn->lock);
@@ -55,6 +57,7 @@ static void __net_exit xosh_net_exit(struct net *net)
 	mutex_lock(&xn->lock);
 	xosh_vip_purge(xn);
 	mutex_unlock(&xn->lock);
+	xosh_conntrack_teardown(xn);
 	xosh_client_teardown(xn);
 	free_percpu(xn->counters);
 	mutex_destroy(&xn->lock);
@@ -71,21 +74,12 @@ static int __init xosh_init(void)
 {
 	int err;
 
-	err = xosh_encap_setup();
-	if (err)
-		return err;
 	err = register_pernet_subsys(&xosh_net_ops);
 	if (err)
-		goto err_encap_teardown;
+		return err;
 	err = xosh_nl_init();
 	if (err)
-		goto err_unregister_pernet;
-	return 0;
-
-err_unregister_pernet:
-	unregister_pernet_subsys(&xosh_net_ops);
-err_encap_teardown:
-	xosh_encap_teardown();
+		unregister_pernet_subsys(&xosh_net_ops);
 	return err;
 }
 
@@ -95,7 +89,6 @@ static void __exit xosh_exit(void)
 	unregister_pernet_subsys(&xosh_net_ops);
 	/* Entries of the client table may still be on their way to be freed. */
 	rcu_barrier();
-	xosh_encap_teardown();
 }
 
 module_init(xosh_init);

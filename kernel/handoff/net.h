@@ -10,6 +10,8 @@
 #include <linux/types.h>
 #include <linux/workqueue.h>
 
+#include "lro.h"
+#include "settings.h"
 #include "stats.h"
 
 struct net;
@@ -38,6 +40,8 @@ struct xosh_writer {
  * @lock: serialises all changes that come by netlink
  * @writer: who may make them
  * @seq: number of changes, so that a dump in several parts knows of them
+ * @settings: enum xosh_setting; changed under @lock, read by xosh_setting()
+ * @lro: in use while there are vips
  * @hooked: the hooks are registered; under @lock
  * @vips: by address; changed under @lock, read under RCU
  * @vips_n: their number; under @lock
@@ -45,6 +49,7 @@ struct xosh_writer {
  * @clients: the client table
  * @clients_n: entries in it
  * @gc: forgets idle clients; runs while there are vips
+ * @conntrack_gc: removes the conntrack entries of moved connections that have ended unseen
  * @gates: buckets of the gate table, made with the first vip
  * @gates_n: gates; changed under @lock, read anywhere
  * @bindings: buckets of the bindings, made with the first vip
@@ -61,6 +66,8 @@ struct xosh_net {
 	struct mutex lock;
 	struct xosh_writer writer;
 	unsigned int seq;
+	u32 settings[XOSH_SETTINGS_N];
+	struct xosh_lro lro;
 	bool hooked;
 	struct hlist_head vips[XOSH_VIP_BUCKETS];
 	unsigned int vips_n;
@@ -68,6 +75,7 @@ struct xosh_net {
 	struct rhashtable clients;
 	atomic_t clients_n;
 	struct delayed_work gc;
+	struct delayed_work conntrack_gc;
 	struct hlist_head *gates;
 	unsigned int gates_n;
 	struct hlist_head *bindings;
@@ -81,5 +89,10 @@ struct xosh_net {
 };
 
 struct xosh_net *xosh_net_get(const struct net *net);
+
+static inline u32 xosh_setting(const struct xosh_net *xn, enum xosh_setting which)
+{
+	return READ_ONCE(xn->settings[which]);
+}
 
 #endif /* _XOS_HANDOFF_NET_H */

@@ -27,6 +27,36 @@ static struct netlink_range_validation xosh_binding_lifetime_ms_range = {
 	.max = 262140000ULL,
 };
 
+static struct netlink_range_validation xosh_settings_clients_max_range = {
+	.min = 0ULL,
+	.max = 1073741824ULL,
+};
+
+static struct netlink_range_validation xosh_settings_gates_max_range = {
+	.min = 0ULL,
+	.max = 1073741824ULL,
+};
+
+static struct netlink_range_validation xosh_settings_bindings_max_range = {
+	.min = 0ULL,
+	.max = 1073741824ULL,
+};
+
+static struct netlink_range_validation xosh_settings_hold_packets_max_range = {
+	.min = 0ULL,
+	.max = 1073741824ULL,
+};
+
+static struct netlink_range_validation xosh_settings_hold_bytes_max_range = {
+	.min = 0ULL,
+	.max = 1073741824ULL,
+};
+
+static struct netlink_range_validation xosh_settings_hold_bytes_all_max_range = {
+	.min = 0ULL,
+	.max = 1073741824ULL,
+};
+
 static const struct nla_policy xosh_nl_writer_claim_policy[XOS_HANDOFF_A_WRITER_FORCE + 1] = {
 	[XOS_HANDOFF_A_WRITER_GENERATION] = NLA_POLICY_MIN(NLA_U64, 1),
 	[XOS_HANDOFF_A_WRITER_FORCE] = { .type = NLA_FLAG },
@@ -204,7 +234,27 @@ static const struct nla_policy xosh_nl_sock_get_policy[XOS_HANDOFF_A_SOCK_CLIENT
 	[XOS_HANDOFF_A_SOCK_CLIENT_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 };
 
-const struct genl_ops xosh_nl_ops[22] = {
+static const struct nla_policy xosh_nl_settings_set_policy[XOS_HANDOFF_A_SETTINGS_HOLD_BYTES_ALL_MAX + 1] = {
+	[XOS_HANDOFF_A_SETTINGS_GENERATION] = { .type = NLA_U64 },
+	[XOS_HANDOFF_A_SETTINGS_CLIENTS_MAX] =
+		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_settings_clients_max_range),
+	[XOS_HANDOFF_A_SETTINGS_GATES_MAX] =
+		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_settings_gates_max_range),
+	[XOS_HANDOFF_A_SETTINGS_BINDINGS_MAX] =
+		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_settings_bindings_max_range),
+	[XOS_HANDOFF_A_SETTINGS_HOLD_PACKETS_MAX] =
+		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_settings_hold_packets_max_range),
+	[XOS_HANDOFF_A_SETTINGS_HOLD_BYTES_MAX] =
+		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_settings_hold_bytes_max_range),
+	[XOS_HANDOFF_A_SETTINGS_HOLD_BYTES_ALL_MAX] =
+		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_settings_hold_bytes_all_max_range),
+};
+
+static const struct nla_policy xosh_nl_vip_flush_policy[XOS_HANDOFF_A_VIP_GENERATION + 1] = {
+	[XOS_HANDOFF_A_VIP_GENERATION] = { .type = NLA_U64 },
+};
+
+const struct genl_ops xosh_nl_ops[25] = {
 	{
 		.cmd = XOS_HANDOFF_CMD_WRITER_CLAIM,
 		.doit = xosh_nl_writer_claim_doit,
@@ -358,11 +408,28 @@ const struct genl_ops xosh_nl_ops[22] = {
 		.maxattr = ARRAY_SIZE(xosh_nl_sock_get_policy) - 1,
 		.flags = GENL_ADMIN_PERM,
 	},
+	{
+		.cmd = XOS_HANDOFF_CMD_SETTINGS_SET,
+		.doit = xosh_nl_settings_set_doit,
+		.policy = xosh_nl_settings_set_policy,
+		.maxattr = ARRAY_SIZE(xosh_nl_settings_set_policy) - 1,
+		.flags = GENL_ADMIN_PERM,
+	},
+	{
+		.cmd = XOS_HANDOFF_CMD_SETTINGS_GET,
+		.doit = xosh_nl_settings_get_doit,
+	},
+	{
+		.cmd = XOS_HANDOFF_CMD_VIP_FLUSH,
+		.doit = xosh_nl_vip_flush_doit,
+		.policy = xosh_nl_vip_flush_policy,
+		.maxattr = ARRAY_SIZE(xosh_nl_vip_flush_policy) - 1,
+		.flags = GENL_ADMIN_PERM,
+	},
 };
 
 const struct genl_multicast_group xosh_nl_mcgrps[3] = {
 	[XOSH_NLGRP_CHANGES] = { .name = XOS_HANDOFF_MCGRP_CHANGES },
-	[XOSH_NLGRP_CLIENTS] = { .name = XOS_HANDOFF_MCGRP_CLIENTS,
-				 .flags = GENL_MCAST_CAP_NET_ADMIN },
+	[XOSH_NLGRP_CLIENTS] = { .name = XOS_HANDOFF_MCGRP_CLIENTS, .flags = GENL_MCAST_CAP_NET_ADMIN },
 	[XOSH_NLGRP_GATES] = { .name = XOS_HANDOFF_MCGRP_GATES, .flags = GENL_MCAST_CAP_NET_ADMIN },
 };

@@ -24,7 +24,7 @@ enum xosh_nlgrp {
 	XOSH_NLGRP_GATES,
 };
 
-extern const struct genl_ops xosh_nl_ops[22];
+extern const struct genl_ops xosh_nl_ops[25];
 extern const struct genl_multicast_group xosh_nl_mcgrps[3];
 
 /*
@@ -73,5 +73,8 @@ int xosh_nl_binding_del_doit(struct sk_buff *skb, struct genl_info *info);
 int xosh_nl_binding_get_doit(struct sk_buff *skb, struct genl_info *info);
 int xosh_nl_binding_get_dumpit(struct sk_buff *skb, struct netlink_callback *cb);
 int xosh_nl_sock_get_doit(struct sk_buff *skb, struct genl_info *info);
+int xosh_nl_settings_set_doit(struct sk_buff *skb, struct genl_info *info);
+int xosh_nl_settings_get_doit(struct sk_buff *skb, struct genl_info *info);
+int xosh_nl_vip_flush_doit(struct sk_buff *skb, struct genl_info *info);
 
 #endif

@@ -236,6 +236,19 @@ int xosh_nl_vip_del_doit(struct sk_buff *skb, struct genl_info *info)
 	return xosh_vip_del(xosh_nl_net(info), vip, info->extack);
 }
 
+int xosh_nl_vip_flush_doit(struct sk_buff *skb, struct genl_info *info)
+{
+	struct xosh_net *xn = xosh_nl_net(info);
+	struct xosh_vip *vip;
+	unsigned int i;
+
+	for (i = 0; i < XOSH_VIP_BUCKETS; i++)
+		hlist_for_each_entry(vip, &xn->vips[i], node)
+			xosh_event_vip(xn, vip, XOS_HANDOFF_CMD_VIP_DEL_NTF);
+	xosh_vip_purge(xn);
+	return 0;
+}
+
 int xosh_nl_vip_get_doit(struct sk_buff *skb, struct genl_info *info)
 {
 	struct xosh_vip *vip = xosh_nl_vip(info, vip_attrs);

@@ -139,24 +139,3 @@ void xosh_sock_assign(struct net *net, struct sk_buff *skb, const struct xosh_tu
 	skb->sk = sk;
 	skb->destructor = sock_edemux;
 }
-
-/**
- * xosh_sock_make_room() - have TCP leave room for headers that follow
- * @skb: segment that leaves, from tcp_transmit_skb(), whose caller holds the socket
- * @len: bytes
- *
- * TCP computes its segment size anew before the next one.
- */
-void xosh_sock_make_room(const struct sk_buff *skb, u16 len)
-{
-	struct inet_connection_sock *icsk;
-	struct sock *sk = skb->sk;
-
-	if (!sk || !sk_fullsock(sk) || sk->sk_type != SOCK_STREAM || sk->sk_protocol != IPPROTO_TCP)
-		return;
-	icsk = inet_csk(sk);
-	if (READ_ONCE(icsk->icsk_ext_hdr_len) >= len)
-		return;
-	WRITE_ONCE(icsk->icsk_ext_hdr_len, icsk->icsk_ext_hdr_len + len);
-	WRITE_ONCE(icsk->icsk_pmtu_cookie, 0);
-}

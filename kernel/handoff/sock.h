@@ -16,6 +16,5 @@ bool xosh_sock_exists(struct net *net, const struct xosh_tuple *t);
 bool xosh_sock_listens(struct net *net, const struct sk_buff *skb, const struct xosh_tuple *t);
 bool xosh_sock_expects(struct net *net, const struct sk_buff *skb, const struct xosh_packet *p);
 void xosh_sock_assign(struct net *net, struct sk_buff *skb, const struct xosh_tuple *t);
-void xosh_sock_make_room(const struct sk_buff *skb, u16 len);
 
 #endif /* _XOS_HANDOFF_SOCK_H */

@@ -13,9 +13,9 @@
 #include "ingress.h"
 #include "ip.h"
 #include "member.h"
+#include "mss.h"
 #include "net.h"
 #include "packet.h"
-#include "sock.h"
 #include "vip.h"
 
 /* Set up @e and return a reference to the route to a member, or NULL. Softirqs are off. */
@@ -60,6 +60,9 @@ void xosh_tunnel_xmit(struct xosh_net *xn, const struct xosh_vip *vip, struct xo
 	bool fits;
 
 	if (!set->local)
+		goto drop;
+	reason = XOSH_DROP_MALFORMED;
+	if (skb_warn_if_lro(skb))
 		goto drop;
 	reason = xosh_ingress_check(xn, vip, skb, &label);
 	if (reason != XOSH_STATS_N)
@@ -136,16 +139,16 @@ struct dst_entry *xosh_tunnel_path(struct xosh_net *xn, const struct xosh_vip *v
  * @vip: the vip
  * @skb: packet in POST_ROUTING, from this node, its data begin with the IP header; may be GSO.
  *	Consumed, unless false is returned
- * @tuple: its addresses and, for TCP, its ports
+ * @p: the parsed packet
  *
  * Under RCU. The reverse tunnel of RFC 6275, section 11.3.1, with the contact node as the home
- * agent. A segment that is too large with the outer header is cut up; TCP makes the next ones smaller.
+ * agent. The outer packet is fragmented only if the inner one cannot be segmented to fit.
  *
  * Return: false when there is no other contact node, or no route to it: the packet is
  * unchanged.
  */
 bool xosh_tunnel_reverse(struct xosh_net *xn, const struct xosh_vip *vip, struct sk_buff *skb,
-			 const struct xosh_tuple *tuple)
+			 const struct xosh_packet *p)
 {
 	const struct xosh_set *set = rcu_dereference(vip->set);
 	struct xosh_member *to = xosh_set_find(set, READ_ONCE(vip->contact_id));
@@ -160,9 +163,7 @@ bool xosh_tunnel_reverse(struct xosh_net *xn, const struct xosh_vip *vip, struct
 	local_bh_enable();
 	if (!dst)
 		return false;
-	fits = xosh_ip_fits(skb, dst_mtu(dst) - e.hlen);
-	if (!fits)
-		xosh_sock_make_room(skb, e.hlen);
+	fits = xosh_mss_fit(skb, p, dst_mtu(dst) - e.hlen);
 	if (xosh_encap_prepare(&e, skb, dst)) {
 		dst_release(dst);
 		xosh_drop(xn, skb, XOSH_DROP_MEMORY);
@@ -170,7 +171,7 @@ bool xosh_tunnel_reverse(struct xosh_net *xn, const struct xosh_vip *vip, struct
 	}
 	xosh_count(vip->counters, XOSH_VIP_REVERSED, 1);
 	local_bh_disable();
-	xosh_encap_send(&e, skb, dst, tuple, fits);
+	xosh_encap_send(&e, skb, dst, &p->tuple, fits);
 	local_bh_enable();
 	return true;
 }

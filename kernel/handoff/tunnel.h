@@ -41,7 +41,7 @@ void xosh_tunnel_xmit(struct xosh_net *xn, const struct xosh_vip *vip, struct xo
 struct dst_entry *xosh_tunnel_path(struct xosh_net *xn, const struct xosh_vip *vip,
 				   unsigned int *mtu);
 bool xosh_tunnel_reverse(struct xosh_net *xn, const struct xosh_vip *vip, struct sk_buff *skb,
-			 const struct xosh_tuple *tuple);
+			 const struct xosh_packet *p);
 enum xosh_tunnel_result xosh_tunnel_recv(struct xosh_net *xn, struct sk_buff *skb,
 					 struct xosh_packet *p);
 void xosh_tunnel_pmtu(struct xosh_net *xn, struct sk_buff *skb);

@@ -2,6 +2,7 @@
 #include "vip.h"
 
 #include <linux/hash.h>
+#include <linux/module.h>
 #include <linux/rculist.h>
 #include <linux/slab.h>
 #include <net/ipv6.h>
@@ -100,36 +101,51 @@ struct net_device *xosh_vip_uplink(const struct xosh_net *xn, const struct xosh_
 	return netif_running(dev) && !l3mdev_master_ifindex_rcu(dev) ? dev : NULL;
 }
 
-/* What only a namespace with a vip has: tables, hooks, the collector of clients. */
+/*
+ * What only a namespace with a vip has: tables, hooks, the collector of clients, and a reference to
+ * the module. LRO is turned off on members too, because that may reset a NIC, and any of them may
+ * have to take over as the contact node.
+ */
 static int vip_first(struct xosh_net *xn)
 {
 	int err;
 
+	if (!try_module_get(THIS_MODULE))
+		return -ENODEV;
 	err = xosh_gate_setup(xn);
 	if (err)
-		return err;
+		goto err_module_put;
 	err = xosh_binding_setup(xn);
 	if (err)
 		goto err_gate_teardown;
-	err = xosh_hook_setup(xn);
+	err = xosh_lro_setup(&xn->lro, xn->net);
 	if (err)
 		goto err_binding_teardown;
+	err = xosh_hook_setup(xn);
+	if (err)
+		goto err_lro_teardown;
 	xosh_client_sweep_soon(xn);
 	return 0;
 
+err_lro_teardown:
+	xosh_lro_teardown(&xn->lro);
 err_binding_teardown:
 	xosh_binding_teardown(xn);
 err_gate_teardown:
 	xosh_gate_teardown(xn);
+err_module_put:
+	module_put(THIS_MODULE);
 	return err;
 }
 
 static void vip_last(struct xosh_net *xn)
 {
 	xosh_hook_teardown(xn);
+	xosh_lro_teardown(&xn->lro);
 	xosh_binding_teardown(xn);
 	xosh_gate_teardown(xn);
 	cancel_delayed_work_sync(&xn->gc);
+	module_put(THIS_MODULE);
 }
 
 /**
@@ -141,8 +157,8 @@ static void vip_last(struct xosh_net *xn)
  *
  * The vip has no role yet, so packets pass it as if it were not there.
  *
- * Return: the vip, or ERR_PTR: -EEXIST, -ENOSPC, -ENOMEM, or what registering
- * the hooks gave.
+ * Return: the vip, or ERR_PTR: -EEXIST, -ENOSPC, -ENOMEM, -ENODEV when the module is being
+ * removed, or what registering the hooks gave.
  */
 struct xosh_vip *xosh_vip_add(struct xosh_net *xn, const struct in6_addr *addr, u16 port,
 			      struct netlink_ext_ack *extack)
@@ -238,7 +254,7 @@ int xosh_vip_del(struct xosh_net *xn, struct xosh_vip *vip, struct netlink_ext_a
  * xosh_vip_purge() - remove everything
  * @xn: network namespace; its lock is held
  *
- * For the end of the namespace or of the module. The hooks go first, so no
+ * For vip-flush and the end of the namespace. The hooks go first, so no
  * packet is looked at any more; what gates hold is freed.
  */
 void xosh_vip_purge(struct xosh_net *xn)

@@ -60,6 +60,41 @@ definitions:
     value: 311558144
     doc: A local client with this SO_PRIORITY reaches its own machine through the uplink.
   -
+    name: clients-default
+    type: const
+    value: 262144
+    doc: Initial value of the setting clients-max.
+  -
+    name: gates-default
+    type: const
+    value: 65536
+    doc: Initial value of the setting gates-max.
+  -
+    name: bindings-default
+    type: const
+    value: 65536
+    doc: Initial value of the setting bindings-max.
+  -
+    name: hold-packets-default
+    type: const
+    value: 1024
+    doc: Initial value of the setting hold-packets-max.
+  -
+    name: hold-bytes-default
+    type: const
+    value: 4194304
+    doc: Initial value of the setting hold-bytes-max.
+  -
+    name: hold-bytes-all-default
+    type: const
+    value: 67108864
+    doc: Initial value of the setting hold-bytes-all-max.
+  -
+    name: setting-max
+    type: const
+    value: 1073741824
+    doc: Largest value of a setting.
+  -
     name: vip-flags
     type: flags
     doc: What this network namespace does for a vip.
@@ -872,6 +907,51 @@ attribute-sets:
         name: received
         type: u64
         doc: Segments that came with a type 2 routing header.
+  -
+    name: settings
+    attributes:
+      -
+        name: generation
+        type: u64
+        doc: Generation of the writer; goes with each change.
+      -
+        name: clients-max
+        type: u32
+        checks:
+          max: setting-max
+        doc: |
+          Entries in the client table. The writer may exceed this by one eighth, so
+          that it can move clients when packets have filled the table.
+      -
+        name: gates-max
+        type: u32
+        checks:
+          max: setting-max
+        doc: Gates.
+      -
+        name: bindings-max
+        type: u32
+        checks:
+          max: setting-max
+        doc: Bindings.
+      -
+        name: hold-packets-max
+        type: u32
+        checks:
+          max: setting-max
+        doc: Packets in the queue of one gate.
+      -
+        name: hold-bytes-max
+        type: u32
+        checks:
+          max: setting-max
+        doc: Bytes of memory in the queue of one gate.
+      -
+        name: hold-bytes-all-max
+        type: u32
+        checks:
+          max: setting-max
+        doc: Bytes of memory in the queues of all gates.
 
 operations:
   enum-model: unified
@@ -1251,6 +1331,47 @@ operations:
           attributes: [addr, port, client-addr, client-port]
         reply:
           attributes: [tied]
+    -
+      name: settings-set
+      doc: |
+        Change the limits of this network namespace. What is missing stays as it is.
+        A lower limit removes nothing, but admits nothing new.
+      attribute-set: settings
+      flags: [admin-perm]
+      do:
+        request:
+          attributes:
+            - generation
+            - clients-max
+            - gates-max
+            - bindings-max
+            - hold-packets-max
+            - hold-bytes-max
+            - hold-bytes-all-max
+    -
+      name: settings-get
+      doc: Get the limits of this network namespace.
+      attribute-set: settings
+      do:
+        request: {}
+        reply:
+          attributes:
+            - clients-max
+            - gates-max
+            - bindings-max
+            - hold-packets-max
+            - hold-bytes-max
+            - hold-bytes-all-max
+    -
+      name: vip-flush
+      doc: |
+        Remove all vips, with their gates and bindings. The module cannot be unloaded
+        while any network namespace has a vip.
+      attribute-set: vip
+      flags: [admin-perm]
+      do:
+        request:
+          attributes: [generation]
 
 mcast-groups:
   list:

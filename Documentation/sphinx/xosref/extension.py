@@ -20,7 +20,6 @@ GENERATORS: dict[str, Callable[[str, list[str]], str]] = {
     "gridfile": lambda *_: commands.file_keys(),
     "limits": lambda *_: limits.table(),
     "man": lambda path, _: manpage.html(path),
-    "module-parameters": lambda *_: options.module_parameters(),
     "mutants": lambda *_: mutants.table(),
     "options": lambda agent, _: options.agent_options(agent),
 }

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The agents' configuration options and the kernel modules' parameters."""
-import re
-
+"""The agents' configuration options."""
 from . import csource, rst
 
 KINDS = {"CONFIG_STRING": "text", "CONFIG_BOOL": "yes or no", "CONFIG_LIST": "text, repeatable",
@@ -31,16 +29,3 @@ def agent_options(agent: str) -> str:
     return "".join(rst.heading(f"[{section}]")
                    + rst.table(["Option", "Default", "Values", "Scope", "Description"], rows)
                    for section, rows in sections.items())
-
-
-def module_parameters() -> str:
-    """Return a table of the parameters that have a MODULE_PARM_DESC."""
-    rows = []
-    for path in csource.files("kernel/*/*.c", "MODULE_PARM_DESC"):
-        text = csource.read(path)
-        for name, doc in csource.calls(text, "MODULE_PARM_DESC"):
-            default = re.search(rf"^static [\w ]+ {name} = (.*);", text, re.M)
-            rows.append([rst.literal("xos_" + path.split("/")[1]), rst.literal(name),
-                         f"{csource.integer(default[1]):,}" if default else "0",
-                         rst.sentence(csource.string(doc))])
-    return rst.table(["Module", "Parameter", "Default", "Description"], rows)

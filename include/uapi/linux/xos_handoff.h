@@ -45,6 +45,27 @@
 /* A local client with this SO_PRIORITY reaches its own machine through the uplink. */
 #define XOS_HANDOFF_PROBE_PRIORITY 0x12920000
 
+/* Initial value of the setting clients-max. */
+#define XOS_HANDOFF_CLIENTS_DEFAULT 262144
+
+/* Initial value of the setting gates-max. */
+#define XOS_HANDOFF_GATES_DEFAULT 65536
+
+/* Initial value of the setting bindings-max. */
+#define XOS_HANDOFF_BINDINGS_DEFAULT 65536
+
+/* Initial value of the setting hold-packets-max. */
+#define XOS_HANDOFF_HOLD_PACKETS_DEFAULT 1024
+
+/* Initial value of the setting hold-bytes-max. */
+#define XOS_HANDOFF_HOLD_BYTES_DEFAULT 0x400000
+
+/* Initial value of the setting hold-bytes-all-max. */
+#define XOS_HANDOFF_HOLD_BYTES_ALL_DEFAULT 0x4000000
+
+/* Largest value of a setting. */
+#define XOS_HANDOFF_SETTING_MAX 0x40000000
+
 /**
  * enum xos_handoff_vip_flags - What this network namespace does for a vip
  * @XOS_HANDOFF_VIP_FLAGS_CONTACT: Steer what clients send to the vip to its members.
@@ -597,6 +618,34 @@ enum xos_handoff_binding_stats_attr {
 };
 
 /**
+ * enum xos_handoff_settings_attr - settings attributes
+ * @XOS_HANDOFF_A_SETTINGS_GENERATION: (u64) Generation of the writer; goes with each
+ *   change.
+ * @XOS_HANDOFF_A_SETTINGS_CLIENTS_MAX: (u32) Entries in the client table. The writer may
+ *   exceed this by one eighth, so that it can move clients when packets have filled the
+ *   table.
+ * @XOS_HANDOFF_A_SETTINGS_GATES_MAX: (u32) Gates.
+ * @XOS_HANDOFF_A_SETTINGS_BINDINGS_MAX: (u32) Bindings.
+ * @XOS_HANDOFF_A_SETTINGS_HOLD_PACKETS_MAX: (u32) Packets in the queue of one gate.
+ * @XOS_HANDOFF_A_SETTINGS_HOLD_BYTES_MAX: (u32) Bytes of memory in the queue of one gate.
+ * @XOS_HANDOFF_A_SETTINGS_HOLD_BYTES_ALL_MAX: (u32) Bytes of memory in the queues of all
+ *   gates.
+ * @__XOS_HANDOFF_A_SETTINGS_MAX: One more than the last.
+ * @XOS_HANDOFF_A_SETTINGS_MAX: The last.
+ */
+enum xos_handoff_settings_attr {
+	XOS_HANDOFF_A_SETTINGS_GENERATION = 1,
+	XOS_HANDOFF_A_SETTINGS_CLIENTS_MAX = 2,
+	XOS_HANDOFF_A_SETTINGS_GATES_MAX = 3,
+	XOS_HANDOFF_A_SETTINGS_BINDINGS_MAX = 4,
+	XOS_HANDOFF_A_SETTINGS_HOLD_PACKETS_MAX = 5,
+	XOS_HANDOFF_A_SETTINGS_HOLD_BYTES_MAX = 6,
+	XOS_HANDOFF_A_SETTINGS_HOLD_BYTES_ALL_MAX = 7,
+	__XOS_HANDOFF_A_SETTINGS_MAX,
+	XOS_HANDOFF_A_SETTINGS_MAX = (__XOS_HANDOFF_A_SETTINGS_MAX - 1)
+};
+
+/**
  * enum xos_handoff_cmd - operations
  * @XOS_HANDOFF_CMD_WRITER_CLAIM: Become the writer of this network namespace. Refused
  *   when the generation is not greater than the present one, or (without force) when the
@@ -647,6 +696,11 @@ enum xos_handoff_binding_stats_attr {
  * @XOS_HANDOFF_CMD_CLIENT_DEL_NTF: An entry that client-ntf announced has expired or
  *   become implicit.
  * @XOS_HANDOFF_CMD_SOCK_GET: Check whether a connection can move to another member.
+ * @XOS_HANDOFF_CMD_SETTINGS_SET: Change the limits of this network namespace. What is
+ *   missing stays as it is. A lower limit removes nothing, but admits nothing new.
+ * @XOS_HANDOFF_CMD_SETTINGS_GET: Get the limits of this network namespace.
+ * @XOS_HANDOFF_CMD_VIP_FLUSH: Remove all vips, with their gates and bindings. The module
+ *   cannot be unloaded while any network namespace has a vip.
  * @__XOS_HANDOFF_CMD_MAX: One more than the last.
  * @XOS_HANDOFF_CMD_MAX: The last.
  */
@@ -680,6 +734,9 @@ enum xos_handoff_cmd {
 	XOS_HANDOFF_CMD_BINDING_GET = 27,
 	XOS_HANDOFF_CMD_CLIENT_DEL_NTF = 28,
 	XOS_HANDOFF_CMD_SOCK_GET = 29,
+	XOS_HANDOFF_CMD_SETTINGS_SET = 30,
+	XOS_HANDOFF_CMD_SETTINGS_GET = 31,
+	XOS_HANDOFF_CMD_VIP_FLUSH = 32,
 	__XOS_HANDOFF_CMD_MAX,
 	XOS_HANDOFF_CMD_MAX = (__XOS_HANDOFF_CMD_MAX - 1)
 };

@@ -178,7 +178,9 @@ static const struct command vip_commands[] = {
 	{ "del", "ADDRESS [ port N ] [ nowait ] [ force ]", "delete it, or one of its ports",
 	  vip_del },
 	{ "agent", "", "show the state and the counters of handoffd", vip_agent },
-	{ "kernel", "", "show the tables of xos_handoff; -s adds counters", vip_kernel },
+	{ "kernel", "[ flush [ force ] ]",
+	  "show the tables of xos_handoff, with -s its counters; or empty them before rmmod",
+	  vip_kernel },
 	{ 0 },
 };
 

@@ -87,18 +87,32 @@ static int member_item(void *arg, const struct xos_handoff_member *m)
 	return 0;
 }
 
-int vip_kernel(struct args *args)
+static void print_settings(struct xnl_sock *s)
 {
-	int status = args_end(args), err;
-	struct xos_handoff_stats stats;
-	struct xnl_sock *s;
+	struct xos_handoff_settings m;
 
-	if (status != EXIT_OK)
-		return status;
-	err = xnl_open(&xos_handoff_family, NULL, &s);
-	if (err)
-		return fail(EXIT_UNREACHABLE, "xos_handoff: %s",
-			    err == -ENOENT ? "the module is not loaded" : strerror(-err));
+	/* The module of release 0.4.0 has parameters instead. */
+	if (xos_handoff_settings_get(s, &m))
+		return;
+	print_open_object("settings");
+	print_text("settings");
+	print_uint(PRINT_ANY, "clients-max", "  clients-max %s", m.clients_max);
+	print_uint(PRINT_ANY, "gates-max", "  gates-max %s", m.gates_max);
+	print_uint(PRINT_ANY, "bindings-max", "  bindings-max %s", m.bindings_max);
+	print_break();
+	print_uint(PRINT_ANY, "hold-packets-max", "  hold-packets-max %s", m.hold_packets_max);
+	print_uint(PRINT_ANY, "hold-bytes-max", "  hold-bytes-max %s", m.hold_bytes_max);
+	print_uint(PRINT_ANY, "hold-bytes-all-max", "  hold-bytes-all-max %s",
+		   m.hold_bytes_all_max);
+	print_close_object();
+	print_nl();
+}
+
+static int show(struct xnl_sock *s)
+{
+	struct xos_handoff_stats stats;
+	int err;
+
 	print_open_object(NULL);
 	print_open_array("vips");
 	err = xos_handoff_vip_get_dump(s, vip_item, NULL);
@@ -113,10 +127,59 @@ int vip_kernel(struct args *args)
 		print_uint(PRINT_ANY, "held-bytes", ", %s bytes", stats.held_bytes);
 		print_stats(&xos_handoff_stats_attrs, &stats);
 		print_nl();
+		print_settings(s);
 	}
 	print_close_object();
+	return err ? fail(EXIT_REFUSED, "%s", xnl_error_text(s)) : EXIT_OK;
+}
+
+static int find_contact(void *arg, const struct xos_handoff_vip *v)
+{
+	bool *contact = arg;
+
+	*contact = v && (*contact || v->flags & XOS_HANDOFF_VIP_FLAGS_CONTACT);
+	return 0;
+}
+
+static int flush(struct xnl_sock *s, bool force)
+{
+	struct xos_handoff_writer claim = {}, writer;
+	struct xos_handoff_vip m = {};
+	bool contact = false;
+	int err = xos_handoff_writer_claim(s, &claim, &writer);
+
+	if (err == -EBUSY)
+		return fail(EXIT_REFUSED, "handoffd is using the module; stop it first");
+	if (err == -EPERM)
+		return fail(EXIT_REFUSED, "removing the module's vips needs root");
+	err = err ?: xos_handoff_vip_get_dump(s, find_contact, &contact);
 	if (err)
-		status = fail(EXIT_REFUSED, "%s", xnl_error_text(s));
+		return fail(EXIT_REFUSED, "%s", xnl_error_text(s));
+	if (contact && !force)
+		return fail(EXIT_REFUSED, "this machine is still the contact node of a vip; "
+					  "start handoffd and drain the machine, or add force");
+	xos_handoff_vip_put_generation(&m, writer.generation);
+	err = xos_handoff_vip_flush(s, &m);
+	if (err == -EOPNOTSUPP)
+		return fail(EXIT_REFUSED, "the loaded module is older than release 0.5.0; "
+					  "rmmod removes it with its vips");
+	return err ? fail(EXIT_REFUSED, "%s", xnl_error_text(s)) : EXIT_OK;
+}
+
+int vip_kernel(struct args *args)
+{
+	bool flushes = args_match(args, "flush");
+	bool force = flushes && args_match(args, "force");
+	int status = args_end(args), err;
+	struct xnl_sock *s;
+
+	if (status != EXIT_OK)
+		return status;
+	err = xnl_open(&xos_handoff_family, NULL, &s);
+	if (err)
+		return fail(EXIT_UNREACHABLE, "xos_handoff: %s",
+			    err == -ENOENT ? "the module is not loaded" : strerror(-err));
+	status = flushes ? flush(s, force) : show(s);
 	xnl_close(s);
 	return status;
 }

@@ -56,7 +56,8 @@ done
 ns rt nft 'table inet icmp_filter { chain forward { type filter hook forward priority 0;
 	icmp type destination-unreachable drop; icmpv6 type packet-too-big drop; }; }'
 run_ok "xos_handoff loads" mod_load xos_handoff
-more_conf="udp-tunnel = yes" holds "the agents form a group" grid_start
+more_conf=$'udp-tunnel = yes\n[kernel]\ngates-max = 1234' holds "the agents form a group" grid_start
+is "$(ctl s1 -j vip kernel | jq -c '[.settings[]]')" '[262144,1234,65536,1024,4194304,67108864]' "and set the module's limits"
 for s in s1 s2; do grid_serve $s "$XOS_HELPERS/handoff_load" server $vip $port; done
 wait_until 60 grid_serving s1 s2
 wait_until 60 all_healthy

@@ -10,6 +10,7 @@ import itertools
 import os
 import select
 import socket
+import struct
 import subprocess
 import sys
 import time
@@ -34,6 +35,8 @@ libc = ctypes.CDLL(None)
 
 
 class Host:
+    writers = []
+
     def __init__(self):
         assert libc.unshare(CLONE_NEWNET) == 0
         self.fd = os.open("/proc/self/ns/net", os.O_RDONLY)
@@ -44,6 +47,11 @@ class Host:
                             ("4/ip_forward", 1), ("4/conf/all/arp_announce", 2),
                             ("4/conf/all/rp_filter", 1)):
             self.sysctl("ipv" + name, value)
+
+    def read(self, name):
+        self.enter()
+        with open("/proc/" + name) as f:
+            return f.read()
 
     def enter(self):
         assert libc.setns(self.fd, CLONE_NEWNET) == 0
@@ -62,6 +70,7 @@ class Host:
             self.enter()
             self.tool = subprocess.Popen("handoff_tool", stdin=subprocess.PIPE,
                                          stdout=subprocess.PIPE, text=True)
+            self.writers.append(self)
             self.module("claim")
         print(line, file=self.tool.stdin, flush=True)
         return self.tool.stdout.readline()
@@ -178,6 +187,72 @@ def run_cases(setting, esp=range(1)):
             print("not ok", *name.split(), f"(client: {where}): {error}")
 
 
+def fragments(host):
+    lines = host.run("nstat -asz IpFragCreates Ip6FragCreates").splitlines()[1:]
+    return sum(int(line.split()[1]) for line in lines)
+
+
+def run_segments(setting):
+    """Replies through the reverse tunnel: one segment of full size, and then many."""
+    before = fragments(member)
+    for vip in (case[0] for case in CASES if case[3]):
+        client.enter()
+        with socket.create_connection((vip, PORT)) as c, listener.accept()[0] as s:
+            mss = s.getsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG)
+            s.sendall(DATA[:mss])
+            select.select([c], [], [], int(sys.argv[1]))
+            s.sendall(DATA[mss:])
+            receive(c)
+    print("ok" if fragments(member) == before else "not ok",
+          f"with {setting}, the reverse tunnel needs no fragments")
+
+
+def run_bridge():
+    """br_netfilter calls the hook before IP has seen the packets that the gate holds."""
+    host, peer = Host(), Host()
+    host.run("ip -batch -", "link add br0 type bridge mcast_snooping 0 nf_call_iptables 1"
+             " nf_call_ip6tables 1",
+             f"link add p up master br0 type veth peer name eth0 netns {peer.path}",
+             *link("br0", SIDE, 1), *(f"addr add {net % 97} dev lo" for net in VIP.values()))
+    peer.run("ip -batch -", *link("eth0", SIDE, 2, 1))
+    host.enter()
+    with socket.create_server(("::", PORT), family=socket.AF_INET6, dualstack_ipv6=True) as server:
+        for family, net in VIP.items():
+            host.module(f"vip {net % 97} 0 member")
+            peer.enter()
+            with socket.create_connection((net % 97, PORT)) as c, server.accept()[0] as s:
+                gate = "gate %s %d %s %d" % (net % 97, PORT, *c.getsockname()[:2])
+                host.module(f"{gate} hold pass")
+                c.sendall(b"x")
+                host.module(f"{gate} local pass")
+                # Do not wait for a retransmission.
+                print("ok" if select.select([s], [], [], 0)[0] else "not ok",
+                      f"a held IPv{family} packet from a bridge is delivered")
+
+
+def move_to_untracked_host():
+    """Two connections move to a host without a firewall, and one of them is reset."""
+    host, vip, source = Host(), VIP[4] % 98, OUTSIDE[4] % 98
+    host.run("ip -batch -", "link set lo up", *(f"addr add {a} dev lo" for a in (vip, source)))
+    host.module(f"vip {vip} 0 member")
+    with socket.create_server((vip, PORT)) as server:
+        pairs = [(socket.create_connection((vip, PORT), source_address=(source, port)),
+                  server.accept()[0]) for port in (4000, 4001)]
+    for port, state in itertools.product((4000, 4001), ("hold drop", "local pass")):
+        host.module(f"gate {vip} {PORT} {source} {port} {state}")
+    pairs[0][0].setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+    pairs[0][0].close()
+    host.sockets = pairs
+    return host
+
+
+def run_sweep(host):
+    deadline = time.monotonic() + 60 + int(sys.argv[1])
+    while (n := int(host.read("sys/net/netfilter/nf_conntrack_count"))) > 1 and time.monotonic() < deadline:
+        time.sleep(0.2)
+    print("ok" if n == 1 else "not ok", "a conntrack entry lasts as long as its moved connection:", n)
+
+
 def send_syn(host, vip, port, source="", priority=0):
     host.enter()
     c = socket.socket(socket.AF_INET6 if ":" in vip else socket.AF_INET)
@@ -251,6 +326,27 @@ def run_probe():
     member.module(f"vip-set {vip} 2 {LAN[4] % 2} {UPLINK} 1")
     arrives("a local client with TTL 255", "lo", member, [vip])
     arrives("a path probe", "out", member, [vip], priority=PROBE_PRIORITY)
+    run_redirect(vip)
+
+
+def run_redirect(vip):
+    """DNAT sends the SYN of a local client to a container, unless an IPsec policy forbids it."""
+    target = GUEST[4] % 2
+    member.run("nft -f -", "table ip n { chain c { type nat hook prerouting priority dstnat",
+               f"tcp dport 80 dnat to {target}; }}; }}")
+
+    def reaches(seconds):
+        member.guest.enter()
+        with socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_TCP) as raw, \
+                send_syn(member, vip, 80):
+            return bool(select.select([raw], [], [], seconds)[0])
+
+    member.run(f"ip xfrm policy add dst {target} dir out action block")
+    blocked = not reaches(0.5)
+    member.run("ip xfrm policy flush")
+    print("ok" if blocked and reaches(int(sys.argv[1])) else "not ok",
+          "IPsec policies apply to a local client's redirected packets")
+    member.run("nft delete table ip n")
 
 
 def run_client_ipsec(vip, family, mode):
@@ -288,6 +384,7 @@ try:
     listener = socket.create_server(("::", PORT), family=socket.AF_INET6, dualstack_ipv6=True)
     MACHINES = ((1, contact), (2, member))
     set_up()
+    untracked = move_to_untracked_host()
     set_uplink(0, 0)
     run_cases("no uplink set")
     set_uplink(UPLINK, 0)
@@ -299,6 +396,8 @@ try:
     run_marks(CASES[0][0])
     run_probe()
     run_cases("offloads on")
+    run_segments("offloads on")
+    run_sweep(untracked)
     run_client_ipsec(*CASES[0][:2], "tunnel")
     run_client_ipsec(*CASES[-1][:2], "transport")
     client.run("ip xfrm policy flush")
@@ -309,11 +408,18 @@ try:
         machine.run("ethtool -K lan tx off rx off")
         machine.guest.run("ethtool -K eth0 tx off rx off")
     run_cases("offloads off")
+    run_segments("offloads off")
     set_ipsec("tunnel")
     run_cases("ESP in tunnel mode", range(54, 78))
     contact.run("ip -batch -", *(f"route add {net % 2} dev lan mtu 1450" for net in LAN.values()))
     run_cases("ESP and a smaller MTU towards the member", range(54, 130))
     run_cleartext("replies", member, contact)
     run_cleartext("requests", contact, member)
+    subprocess.call(["modprobe", "-q", "br_netfilter"])
+    run_bridge()
 except Exception as error:
     print("not ok the test is set up:", repr(error))
+finally:
+    # Closed sockets may keep a namespace, whose vips keep the module.
+    for machine in Host.writers:
+        machine.ask("flush")

@@ -9,7 +9,7 @@
 . "$(dirname "$0")/handoff_lib.sh"
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 52
+plan 56
 
 tool=$XOS_HELPERS/handoff_tool
 
@@ -193,43 +193,49 @@ printf '%s\n' claim "vip-del $vip 0" | ns rt "$tool" >/dev/null
 run_ok "a tunnel from a stranger is dropped and counted" test "$(drops)" -gt "$first"
 
 # Limits.
-n=$(($(cat /sys/module/xos_handoff/parameters/gates_max)))
-echo 4 >/sys/module/xos_handoff/parameters/gates_max
+gates_max() { ns "$1" "$XOS_BIN/xosctl" -j vip kernel | jq '.settings["gates-max"]'; }
+printf '%s\n' claim "gates-max 4" | ns s2 "$tool" >/dev/null
+is "$(gates_max s2) $(gates_max s1)" "4 65536" "a setting belongs to its namespace"
+matches "$(printf '%s\n' claim "gates-max 2000000000" | ns s2 "$tool" | tail -n 1)" 'attribute gates-max' "and has a range"
 for i in 1 2 3 4 5; do
 	echo "gate $vip $port $client $i drop drop"
 done >"$XOS_TMP/words"
 is "$(sed '1i claim' "$XOS_TMP/words" | ns s2 "$tool" | sort | uniq -c | tr -s ' ' | tr '\n' ';')" \
 	" 5 ok; 1 xos_handoff: too many gates (attribute addr);" "a fifth gate is too many"
-echo "$n" >/sys/module/xos_handoff/parameters/gates_max
 is "$(ns s2 "$tool" <<<drops | cut -d' ' -f4)" 1 "and that is counted"
 for i in 1 2 3 4; do
 	echo "gate-del $vip $port $client $i"
 done | sed '1i claim' | ns s2 "$tool" >/dev/null
 is "$(ns s2 "$tool" <<<gates)" 0 "gates are gone when they are removed"
 
-# Who removes the module takes the connections with it that gates lead.
-if mod_builtin xos_handoff; then
-	for _ in 1 2 3 4; do skip "a gate pins the module" "xos_handoff is built in"; done
+# A bond has LRO, unless its namespace forwards. The client's namespace has had no vip so far.
+lro() { ns cl ethtool -k "$1" | sed -n 's/^large-receive-offload: //p'; }
+lro_is_off() { [ "$(lro "$1")" = off ]; }
+if ns cl ip link add bond1 type bond 2>/dev/null && [ "$(lro bond1)" = on ]; then
+	printf '%s\n' claim "vip $home 0 member" | ns cl "$tool" >/dev/null
+	is "$(lro bond1)" off "a vip turns LRO off"
+	ns cl ip link add bond2 type bond
+	run_ok "also on a device that comes later" wait_until 10 lro_is_off bond2
+	printf '%s\n' claim "vip-del $home 0" | ns cl "$tool" >/dev/null
 else
-	printf 'claim\ngate %s %s %s 1 drop drop\n' $vip $port $client | ns s2 "$tool" >/dev/null
-	if rmmod xos_handoff 2>"$XOS_TMP/refused"; then
-		not_ok "the module stays while there is a gate"
-	else
-		ok "the module stays while there is a gate: $(tr '\n' ' ' <"$XOS_TMP/refused")"
-	fi
-	echo 1 >/sys/module/xos_handoff/parameters/unload_always
-	is "$(cat /sys/module/xos_handoff/refcnt)" 0 "but for who insists"
-	echo 0 >/sys/module/xos_handoff/parameters/unload_always
-	is "$(cat /sys/module/xos_handoff/refcnt)" 1 "and changes his mind"
-	printf 'claim\ngate-del %s %s %s 1\n' $vip $port $client | ns s2 "$tool" >/dev/null
-	is "$(cat /sys/module/xos_handoff/refcnt)" 0 "it may go when the gate is gone"
+	for _ in 1 2; do skip "a vip turns LRO off" "this kernel has no device with LRO"; done
 fi
 is "$(ns cl "$XOS_BIN/xosctl" -j conn show | jq -c .)" '{"clients":[],"gates":[],"bindings":[]}' "another namespace sees nothing of it"
 
 # The end.
+run_fail_with "stop it first" "a writer's vips cannot be flushed" ns n "$XOS_BIN/xosctl" vip kernel flush force
+writer_stop
+run_fail_with "contact node" "nor by mistake those of a contact node" ns n "$XOS_BIN/xosctl" vip kernel flush
+printf 'claim\ngate %s %s %s 1 hold drop\n' $vip $port $client | ns s2 "$tool" >/dev/null
+run_ok "a member's can, with their gates" ns s2 "$XOS_BIN/xosctl" vip kernel flush
+ns s1 "$XOS_BIN/xosctl" vip kernel flush
 # shellcheck disable=SC2046,SC2016
 spawn ip netns exec "$(ns_name cl)" bash -c 'while :; do (exec 3<>"/dev/tcp/$0/$1") 2>/dev/null; done' $vip $port
-writer_stop
+if mod_builtin xos_handoff; then
+	skip "a vip keeps the module loaded" "xos_handoff is built in"
+else
+	run_fail_with "in use" "a vip keeps the module loaded" rmmod xos_handoff
+fi
 run_unload "the module can be removed under traffic" xos_handoff
 run_ok "and loaded again" mod_load xos_handoff
 run_unload "and removed" xos_handoff

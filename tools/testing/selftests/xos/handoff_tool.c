@@ -7,12 +7,14 @@
  *	vip-set ADDRESS CONTACT-ID SOURCE [IFINDEX [INGRESS-LABEL]]
  *	vip-ports ADDRESS PORT [OPEN-PORT...]
  *	vip-del ADDRESS PORT
+ *	flush					remove all vips
  *	member VIP ID CARE-OF WEIGHT STATE [local]
  *	member-set VIP ID WEIGHT STATE
  *	gate ADDRESS PORT CLIENT CPORT IN OUT [MEMBER]
  *	gate-del ADDRESS PORT CLIENT CPORT
  *	binding VIP CLIENT MILLISECONDS
  *	binding-del VIP CLIENT
+ *	gates-max N
  *	gates					how many there are
  *	drops					drop-source drop-gate drop-overflow gate-full
  *						drop-martian
@@ -129,6 +131,23 @@ static int vip_ports(void)
 	return xos_handoff_vip_set(nl, &m);
 }
 
+static int flush(void)
+{
+	struct xos_handoff_vip m = {};
+
+	xos_handoff_vip_put_generation(&m, generation);
+	return xos_handoff_vip_flush(nl, &m);
+}
+
+static int gates_max(void)
+{
+	struct xos_handoff_settings m = {};
+
+	xos_handoff_settings_put_generation(&m, generation);
+	xos_handoff_settings_put_gates_max(&m, number(1));
+	return xos_handoff_settings_set(nl, &m);
+}
+
 static int member(bool set)
 {
 	static const char *const states[] = { "active", "draining", "down", NULL };
@@ -230,6 +249,10 @@ static int obey(void)
 		return xnl_join(nl, words[1]);
 	if (!strcmp(words[0], "vip-del"))
 		return vip(true);
+	if (!strcmp(words[0], "flush"))
+		return flush();
+	if (!strcmp(words[0], "gates-max"))
+		return gates_max();
 	if (!strcmp(words[0], "member"))
 		return member(false);
 	if (!strcmp(words[0], "member-set"))

@@ -190,6 +190,10 @@ void kernel_binding(struct kernel *k, const struct xos_addr *vip, const uint8_t 
 {
 }
 
+void kernel_configure(struct kernel *k, const struct kernel_settings *s)
+{
+}
+
 void kernel_bindings_forget(struct kernel *k)
 {
 }

@@ -331,6 +331,7 @@ ns_del() {
 	local name i
 
 	name=$(ns_name "$1")
+	ns_flush "$name"
 	ip netns del "$name"
 	for i in "${!_namespaces[@]}"; do
 		[ "${_namespaces[$i]}" != "$name" ] || unset "_namespaces[$i]"
@@ -425,17 +426,23 @@ mod_load() {
 	_modules=("$name" "${_modules[@]}")
 }
 
-# mod_unpin NAME: what the module still leads somewhere does not keep it.
-mod_unpin() {
-	[ ! -e "/sys/module/$1/parameters/unload_always" ] ||
-		echo 1 >"/sys/module/$1/parameters/unload_always"
+# ns_flush FULL-NAME...: remove the vips of these namespaces, which keep xos_handoff loaded. Deleting a
+# namespace is not enough, because its closed sockets may keep it for minutes.
+ns_flush() {
+	local name
+
+	[ -e /sys/module/xos_handoff/initstate ] || return 0
+	for name in "$@"; do
+		nsenter --net="/run/netns/$name" "$XOS_HELPERS/handoff_tool" <<<$'claim force\nflush' >/dev/null 2>&1
+	done
+	return 0
 }
 
-# mod_unload NAME: rmmod, also while gates live; the test is over.
+# mod_unload NAME: rmmod, also while there are vips; the test is over.
 mod_unload() {
 	local i
 
-	mod_unpin "$1"
+	[ "$1" != xos_handoff ] || ns_flush "${_namespaces[@]}"
 	rmmod "$1" || return 1
 	for i in "${!_modules[@]}"; do
 		[ "${_modules[$i]}" != "$1" ] || unset "_modules[$i]"
@@ -477,11 +484,12 @@ _clean() {
 	done
 	for item in "${_namespaces[@]}"; do
 		ip netns pids "$item" 2>/dev/null | xargs -r kill -KILL 2>/dev/null
+		ns_flush "$item"
 		ip netns del "$item" 2>/dev/null
 	done
 	for item in "${_modules[@]}"; do
 		[ -e "/sys/module/$item/initstate" ] || continue
-		mod_unpin "$item"
+		[ "$item" != xos_handoff ] || "$XOS_HELPERS/handoff_tool" <<<$'claim force\nflush' >/dev/null
 		wait_until 10 rmmod "$item" || diag "cannot unload $item"
 	done
 }

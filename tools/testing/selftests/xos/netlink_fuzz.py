@@ -187,7 +187,7 @@ class Fuzz:
         """One random request."""
         num, op = self.rng.choice(list(self.spec.served.items()))
         # Whoever removes things as often as he makes them gets nowhere.
-        chance = {"vip-del": 0.15, "member-del": 0.3, "detach": 0.15}
+        chance = {"vip-del": 0.15, "vip-flush": 0.03, "member-del": 0.3, "detach": 0.15}
         if self.rng.random() > chance.get(op["name"], 1):
             return
         modes = [m for m in ("do", "dump") if m in op]
