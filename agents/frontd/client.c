@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include <common/daemon/conf/prefixes.h>
+
 #define TOO_MANY "too many connections; raise [front] clients"
 
 void front_log(struct client *c, const char *what)
@@ -21,6 +23,8 @@ static void response_begins(struct exchange *x)
 
 	if (x->continued)
 		move_continued(x, download_matches(x) ? NULL : differs);
+	else
+		front_responds(x);
 }
 
 static void request_ended(struct exchange *x)
@@ -35,7 +39,7 @@ static void request_ended(struct exchange *x)
 	if (!f->log.env || c->move.arriving)
 		return;
 	if (c->http.forwarded == PROXY_FORWARDED_APPEND)
-		front_origin(&f->trusted, &x->request, &origin);
+		front_origin(&f->config.trusted, &x->request, &origin);
 	access_log_add(&f->log, x, origin);
 }
 
@@ -101,7 +105,7 @@ struct client *front_new(struct front_port *port, int fd, const struct xos_addr 
 	c->from = *from;
 	c->since_ns = env_now(client_env(c));
 	proxy_client_init(&c->http, &f->proxy, from);
-	if (front_trusts(&f->trusted, from))
+	if (conf_prefixes_contain(&f->config.trusted, from))
 		c->http.forwarded = PROXY_FORWARDED_APPEND;
 	CDS_INIT_LIST_HEAD(&c->move.parked);
 	cds_list_add_tail(&c->node, &f->clients);
@@ -159,15 +163,11 @@ void frontd_configure(struct frontd *f)
 {
 	const struct frontd_config *c = &f->config;
 
-	if (xos_addr_parse(c->server, 0, &f->server))
-		f->server = (struct xos_addr){ .port = 0 };
+	f->configured.has_server = !xos_addr_parse(c->server, 0, &f->configured.server);
 	f->proxy.idle_ns = f->proxy.stall_ns = c->timeout_s * ENV_SEC;
 	f->proxy.http2 = c->http2;
 	f->upstreams.idle_max = (uint32_t)c->server_keep_alive;
 	f->slots.limit = (uint32_t)c->clients;
-	f->trusted.n = 0;
-	for (uint32_t i = 0; i < c->trusted.n; i++)
-		front_trusted_add(&f->trusted, c->trusted.v[i]);
 }
 
 void frontd_init(struct frontd *f)

@@ -3,15 +3,9 @@
 
 #include <common/daemon/args.h>
 #include <common/daemon/conf/addresses.h>
+#include <common/daemon/conf/prefixes.h>
 #include <common/daemon/conf/rows.h>
 #include <common/secure/file.h>
-
-static const char *check_trusted(const char *value)
-{
-	struct front_trusted t = { .n = 0 };
-
-	return front_trusted_add(&t, value) ? NULL : "not a list of 'ADDRESS' or 'ADDRESS/LENGTH'";
-}
 
 static const char *check_server(const char *value)
 {
@@ -46,9 +40,8 @@ const struct config_option frontd_options[] = {
 	  "time after SIGTERM at which connections that have neither moved nor ended are reset"),
 	O("front", "http2", CONFIG_BOOL, http2, "yes", 0, 0, NULL,
 	  "accept HTTP/2; its connections do not move, but end gracefully in a drain"),
-	O("front", "trusted-proxy", CONFIG_LIST, trusted, NULL, 0, 0, check_trusted,
-	  "addresses or prefixes of proxies whose X-Forwarded-For, X-Forwarded-Proto and"
-	  " Forwarded are kept"),
+	O("front", "trusted-proxy", CONFIG_LIST, trusted, NULL, 0, 0, conf_check_prefixes,
+	  "addresses or prefixes of proxies whose X-Forwarded-For and similar fields are kept"),
 	O("front", "access-log", CONFIG_STRING, access_log, NULL, 0, 0, NULL,
 	  "file that gets a line per request, or - for standard output; SIGHUP reopens it"),
 	O("tls", "certificate", CONFIG_STRING, certificate, NULL, 0, 0, NULL,

@@ -45,10 +45,13 @@ static bool names_two_hosts(const struct head *h)
 
 static const struct wire_vip_route *route_of(const struct exchange *x)
 {
-	struct routes *all = client_of(x->client)->port->f->routes;
+	struct frontd *f = client_of(x->client)->port->f;
+	const struct wire_vip_route *r = NULL;
 	const char *path;
 
-	return all ? routes_find(all, host_of(&x->request, &path)) : NULL;
+	if (f->routes)
+		r = routes_find(f->routes, host_of(&x->request, &path));
+	return r || !f->configured.has_server ? r : &f->configured;
 }
 
 static void redirect(struct exchange *x, uint16_t port)
@@ -102,29 +105,41 @@ void front_forward(struct exchange *x)
 {
 	struct frontd *f = client_of(x->client)->port->f;
 	const struct wire_vip_route *r = route_of(x);
-	const struct xos_addr *to = r ? &r->server : &f->server;
-	bool served = r ? !r->redirect : f->server.port;
+	bool served = r && !r->redirect;
 	struct upstream *u;
 
 	if (!x->attempts && !x->continued && front_challenge(x))
 		return;
 	if (!served && (x->continued || x->attempts)) {
 		exchange_send(x, NULL);
-	} else if (f->routes && !x->continued && names_two_hosts(&x->request)) {
+	} else if (routes_have_sites(f->routes) && !x->continued && names_two_hosts(&x->request)) {
 		exchange_fail(x, 400, "the target and the Host header name different hosts");
 	} else if (!served && r && !site_route_excluded(r)) {
 		redirect(x, r->redirect);
 	} else if (!served) {
 		exchange_fail(x, x->client->conn.guest ? 421 : 404,
 			      r ? "this site has another port" : "no site has this host name");
-	} else if (r && r->down && !r->has_server && !x->continued && !x->attempts) {
+	} else if (r->down && !r->has_server && !x->continued && !x->attempts) {
 		exchange_fail(x, 503, "the program of this site does not exist");
-	} else if (r && is_relayed(x, r)) {
+	} else if (is_relayed(x, r)) {
 		exchange_send(x, relay(x, r));
 	} else {
-		u = x->attempts ? NULL : upstream_idle(&f->upstreams, to, x->out.grpc);
-		exchange_send(x, u ?: upstream_connect(&f->upstreams, to));
+		u = x->attempts ? NULL : exchange_idle(x, &f->upstreams, &r->server);
+		exchange_send(x, u ?: upstream_connect(&f->upstreams, &r->server));
 	}
+}
+
+/* Another member may reach a server where the relay of this one does not. */
+void front_responds(struct exchange *x)
+{
+	const struct wire_vip_route *r;
+
+	if (x->upstream->pool != &client_of(x->client)->port->f->relays ||
+	    (x->response.status != 502 && x->response.status != 503))
+		return;
+	r = route_of(x);
+	if (r && r->has_server)
+		proxy_client_drain(x->client);
 }
 
 void front_failed(struct exchange *x)
@@ -134,10 +149,15 @@ void front_failed(struct exchange *x)
 	const struct wire_vip_route *r = route_of(x);
 
 	/* The server may have closed an idle connection just as it was used. */
-	if (exchange_may_retry(x) && x->attempts < ATTEMPTS_MAX && (x->reused || (r && r->others)))
+	if (exchange_may_retry(x) && x->attempts < ATTEMPTS_MAX &&
+	    (x->reused || (r && r->others))) {
 		front_forward(x);
-	else if (x->continued)
+	} else if (x->continued) {
 		move_continued(x, why);
-	else
+	} else {
+		/* The client's next connection goes to a member whose server passes its check. */
+		if (!x->delivered || (r && r->down))
+			proxy_client_drain(x->client);
 		exchange_fail(x, 502, why);
+	}
 }

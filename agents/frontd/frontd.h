@@ -69,11 +69,10 @@ struct front_port {
  * @config: configuration
  * @env: event loop
  * @routes: the sites, or NULL
- * @server: the server for all other host names, or zero
+ * @configured: the route of [front] server, for requests that match none of @routes
  * @upstreams: the connections to servers
  * @relays: those to vnoded, which each carry one request
  * @keys: the current certificates; NULL without TLS
- * @trusted: proxies in front of this one
  * @proxy: forwards the requests
  * @log: access log
  * @port: without and with TLS
@@ -89,11 +88,10 @@ struct frontd {
 	struct frontd_config config;
 	struct env_uv *env;
 	struct routes *routes;
-	struct xos_addr server;
+	struct wire_vip_route configured;
 	struct upstream_pool upstreams;
 	struct upstream_pool relays;
 	struct front_keys *keys;
-	struct front_trusted trusted;
 	struct proxy proxy;
 	struct access_log log;
 	struct front_port port[2];
@@ -170,6 +168,8 @@ void front_keys_put(struct front_keys *k);
 /* routes.c. What they find is valid until routes_load(), which changes nothing if it returns false. */
 bool routes_load(struct routes **current, const char *dir);
 const struct wire_vip_route *routes_find(struct routes *all, struct bytes host);
+/* Is there a route other than that of the port's own server? */
+bool routes_have_sites(const struct routes *all);
 struct front_keys *routes_keys(struct routes *all, const char *host);
 void routes_free(struct routes *all);
 
@@ -178,6 +178,7 @@ bool front_challenge(struct exchange *x);
 
 /* forward.c */
 void front_forward(struct exchange *x);
+void front_responds(struct exchange *x);
 void front_failed(struct exchange *x);
 
 /* client.c */

@@ -153,7 +153,7 @@ static int setup(struct frontd *f, struct agent *a)
 		return agent_fail_errno("event loop", err);
 	f->env = a->env;
 	frontd_init(f);
-	if (socket_unusable(&f->server))
+	if (f->configured.has_server && socket_unusable(&f->configured.server))
 		return agent_fail(f->config.server, SOCKET_NO_IPV6);
 	if (load_sites(f) || load_keys(f) || port_open(f, false) || port_open(f, true) ||
 	    agent_become(a, no_caps))

@@ -19,9 +19,10 @@ struct route {
 	bool loaded;
 };
 
-/* Sorted by host name. */
+/* Sorted by host name. @of_port is NULL, or the one for all other names. */
 struct routes {
 	struct bytes file;
+	const struct route *of_port;
 	uint32_t n;
 	struct route v[];
 };
@@ -63,7 +64,13 @@ const struct wire_vip_route *routes_find(struct routes *all, struct bytes host)
 {
 	const struct route *r = find(all, host, false) ?: find(all, host, true);
 
+	r = r ?: all->of_port;
 	return r ? &r->m : NULL;
+}
+
+bool routes_have_sites(const struct routes *all)
+{
+	return all && all->n > (all->of_port != NULL);
 }
 
 struct front_keys *routes_keys(struct routes *all, const char *host)
@@ -123,6 +130,8 @@ bool routes_load(struct routes **current, const char *dir)
 			return false;
 		}
 		rest = bytes_of(rest.data + len, rest.len - len);
+		if (site_names_port(r->m.host))
+			all->of_port = r;
 		old = find_exact(*current, r->m.host);
 		r->loaded = old && old->keys && bytes_eq(old->m.chains, r->m.chains);
 		r->keys = r->loaded ? old->keys : NULL;

@@ -9,6 +9,7 @@
 #include <common/daemon/args.h>
 #include <common/daemon/conf/addresses.h>
 #include <common/daemon/conf/http.h>
+#include <common/daemon/conf/prefixes.h>
 #include <common/daemon/conf/preflight.h>
 #include <common/daemon/conf/rows.h>
 #include <common/daemon/log.h>
@@ -101,6 +102,10 @@ const struct config_option vnoded_options[] = {
 	  "address at which the clients of programs connect"),
 	O("programs", "port-offset", CONFIG_UINT, program_port_offset, "0", 0, 65535, NULL,
 	  "number that is added to their listen ports, for nodes that share an address"),
+	LIVE("programs", "trusted-proxy", CONFIG_LIST, trusted_proxies, NULL, 0, 0,
+	     conf_check_prefixes,
+	     "addresses or prefixes of proxies in front of programs with http, whose"
+	     " X-Forwarded-For and similar fields are kept"),
 	CONF_LOG_OPTION,
 	{ 0 },
 };

@@ -33,6 +33,7 @@
  * @runner: socket of xos-runner
  * @program_listen: address of their gateways
  * @program_port_offset: added to their listen ports
+ * @trusted_proxies: clients of the gateways whose X-Forwarded-For and similar fields are kept
  * @http_vip: address of a distributed server where HTTP is spoken; empty for none
  * @http_vip_port: port there
  * @http_vip_tls: clients speak TLS there
@@ -61,6 +62,7 @@ struct vnoded_config {
 	char runner[CONFIG_TEXT_MAX];
 	char program_listen[CONFIG_TEXT_MAX];
 	uint64_t program_port_offset;
+	struct config_list trusted_proxies;
 	char http_vip[CONFIG_TEXT_MAX];
 	uint64_t http_vip_port;
 	bool http_vip_tls;

@@ -121,6 +121,38 @@ struct sites *sites_read(const struct desired_state *state)
 	return all;
 }
 
+uint32_t sites_of_ports(const struct desired_entry *vip, struct site out[VIP_PORTS_MAX])
+{
+	struct vip_spec spec;
+	struct xos_addr at;
+	uint32_t n = 0;
+
+	if (xos_addr_parse(vip->name, 0, &at) || vip_spec_decode(vip->value, &spec))
+		return 0;
+	for (const struct wire_vip_port *p = spec.ports; p < spec.ports + spec.ports_n; p++) {
+		if (!p->has_server)
+			continue;
+		at.port = p->port;
+		out[n] = (struct site){
+			.vips_n = 1, .vips = { at }, .server = p->server, .of_port = true
+		};
+		xos_addr_format(&at, out[n++].name);
+	}
+	return n;
+}
+
+struct sites *sites_read_served(const struct desired_state *state)
+{
+	struct sites *all = sites_read(state);
+	struct site ports[VIP_PORTS_MAX];
+
+	desired_for_each(e, state, VIP_KIND) {
+		for (uint32_t i = sites_of_ports(e, ports); i--;)
+			all = insert(all, &ports[i]);
+	}
+	return all;
+}
+
 uint16_t site_port(const struct site *s, const struct xos_addr *vip)
 {
 	uint16_t usual = s->acme || s->certificates ? SITE_HTTPS_PORT : SITE_HTTP_PORT;
@@ -221,8 +253,10 @@ void sites_add_ports(const struct sites *all, const struct xos_addr *vip, struct
 	/* Also before its first site, port 443 has HTTPS. */
 	for (struct wire_vip_port *p = spec->ports; p < spec->ports + spec->ports_n; p++)
 		p->tls |= p->sites && p->port == SITE_HTTPS_PORT;
-	sites_for_each(s, all)
-		site_add_ports(s, vip, spec);
+	sites_for_each(s, all) {
+		if (!s->of_port)
+			site_add_ports(s, vip, spec);
+	}
 }
 
 struct bytes site_bare_vip(void)

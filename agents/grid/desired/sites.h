@@ -3,6 +3,9 @@
  * Sites: host names that a vip maps to a server or a program. Each is an entry of SITE_KIND, or a
  * name in the option "https" of a program's claim. Their ports are derived, so that a change of a
  * site is a change of one entry.
+ *
+ * The agents also treat the server of a vip's port as a site. It is named ADDRESS:PORT, and gets the
+ * requests for all other host names.
  */
 #ifndef _XOS_DESIRED_SITES_H
 #define _XOS_DESIRED_SITES_H
@@ -23,7 +26,10 @@
 #define SITE_HTTP_PORT	80
 #define SITE_HTTPS_PORT 443
 
-/* As vip-site in Documentation/wire/vip.yaml, and borrows the state. @claimed: it has no entry. */
+/*
+ * As vip-site in Documentation/wire/vip.yaml, and borrows the state. @claimed: it has no entry, but
+ * belongs to a program. @of_port: it is the server of a port.
+ */
 struct site {
 	char name[SITE_NAME_SIZE];
 	uint32_t vips_n;
@@ -34,6 +40,7 @@ struct site {
 	bool acme;
 	bool certificates;
 	bool claimed;
+	bool of_port;
 };
 
 /* Sorted by name. */
@@ -59,6 +66,15 @@ bool site_find(const struct desired_state *state, const char *name, struct site 
 bool site_wildcard(const struct desired_state *state, const struct site *s, struct site *out);
 /* Return: all sites, for free(). */
 struct sites *sites_read(const struct desired_state *state);
+/* The same with the servers of ports. */
+struct sites *sites_read_served(const struct desired_state *state);
+/* The servers of the ports of @vip, an entry of VIP_KIND. Return: their number. */
+uint32_t sites_of_ports(const struct desired_entry *vip, struct site out[VIP_PORTS_MAX]);
+
+static inline bool site_names_port(struct bytes name)
+{
+	return memchr(name.data, ':', name.len) && !memchr(name.data, '/', name.len);
+}
 
 /* Its port at @vip, whose own port is ignored; 0 if it is not there. */
 uint16_t site_port(const struct site *s, const struct xos_addr *vip);

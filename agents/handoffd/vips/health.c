@@ -14,59 +14,48 @@
 /* A contact node that cannot follow the desired state for this long yields to one that can. */
 #define STALE_NS (15 * ENV_SEC)
 
-/* The checks of a vip: its own, and one for each server behind frontd. */
-struct backends {
-	char urls[CONFIG_LIST_MAX][CONFIG_TEXT_MAX];
+struct vip_check {
+	char url[CONFIG_TEXT_MAX];
 	struct checks checks;
 };
 
 void local_health_close(struct local_vip *v)
 {
-	if (v->backends)
-		checks_close(&v->backends->checks);
-	free(v->backends);
-	v->backends = NULL;
+	if (v->check)
+		checks_close(&v->check->checks);
+	free(v->check);
+	v->check = NULL;
 }
 
-/* The vip's own check counts for all ports. */
-static void backends_report(struct local_vip *v, struct group_health *health)
+static bool own_check_fails(struct local_vip *v)
 {
-	uint16_t ports[CONFIG_LIST_MAX] = { 0 }, *down = health->down;
-	char urls[CONFIG_LIST_MAX][CONFIG_TEXT_MAX] = { "" }, server[XOS_ADDR_STR_MAX];
 	const struct checks *model = v->all->checks;
-	struct backends *b = v->backends;
-	uint32_t n = 0;
+	struct vip_check *c = v->check;
 
-	if (v->spec.check.len)
-		memcpy(urls[n++], v->spec.check.data, v->spec.check.len);
-	for (uint32_t i = 0; i < v->spec.ports_n && n < CONFIG_LIST_MAX; i++) {
-		ports[n] = v->spec.ports[i].port;
-		if (v->spec.ports[i].has_server)
-			snprintf(urls[n++], CONFIG_TEXT_MAX, "tcp://%s",
-				 xos_addr_format(&v->spec.ports[i].server, server));
-	}
-	if (!b || memcmp(b->urls, urls, sizeof(urls))) {
+	if (!c || !bytes_eq(bytes_str(c->url), v->spec.check)) {
 		local_health_close(v);
-		b = v->backends = n ? calloc(1, sizeof(*b)) : NULL;
-		if (!b)
-			return;
-		memcpy(b->urls, urls, sizeof(urls));
-		b->checks.env = model->env;
-		for (uint32_t i = 0; i < n; i++)
-			checks_add(&b->checks, b->urls[i]);
+		c = v->check = v->spec.check.len ? calloc(1, sizeof(*c)) : NULL;
+		if (!c)
+			return false;
+		memcpy(c->url, v->spec.check.data, v->spec.check.len);
+		c->checks.env = model->env;
+		checks_add(&c->checks, c->url);
 	}
-	b->checks.interval_ns = model->interval_ns;
-	b->checks.timeout_ns = model->timeout_ns;
-	b->checks.fall = model->fall;
-	health->failing |= b->checks.n < n;
-	for (uint32_t i = 0; i < b->checks.n; i++) {
-		if (b->checks.v[i].failures < model->fall)
-			continue;
-		if (ports[i])
-			*down++ = ports[i];
-		else
-			health->failing = true;
-	}
+	c->checks.interval_ns = model->interval_ns;
+	c->checks.timeout_ns = model->timeout_ns;
+	c->checks.fall = model->fall;
+	return !c->checks.n || checks_failing(&c->checks);
+}
+
+/* These checks count for all ports. */
+static void checks_report(struct local_vip *v, struct group_health *health)
+{
+	bool fails = own_check_fails(v) || checks_failing(v->all->checks);
+
+	if (fails != v->check_fails)
+		v->all->sites_ns = 0;
+	v->check_fails = fails;
+	health->failing |= fails;
 }
 
 static uint32_t fitness(const struct local_vip *v)
@@ -154,13 +143,12 @@ void local_health_update(struct local_vip *v)
 	struct vips *all = v->all;
 	const struct group_member *self = group_find_addr(v->group, &all->kernel->self);
 	struct group_health health = {
-		.failing = checks_failing(all->checks) || v->address_error ||
-			   (v->uplink.address.index && *v->uplink.fault),
+		.failing = v->address_error || (v->uplink.address.index && *v->uplink.fault),
 		.drain = desired_drained(all->agent->desired) || apps_draining(all->apps, &v->addr),
 		.fitness = fitness(v),
 	};
 
-	backends_report(v, &health);
+	checks_report(v, &health);
 	site_health_report(v, &health);
 	programs_report(v, &health);
 	if (!self || self->weight) {

@@ -52,7 +52,7 @@ struct uplink {
 
 /**
  * struct site_status - the sites of a vip on this machine; a mask has a bit for each port of the spec
- * @working: mask: there is a healthy server, a program, a redirect or a server for other names
+ * @working: mask: there is a healthy server, a program or a redirect
  * @failing: mask: a site's server fails
  * @relayed: mask: a site depends on vnoded
  * @no_relay: which does not run, or hangs
@@ -60,6 +60,7 @@ struct uplink {
  * @worst: one of them
  * @lost: no other member can serve that one
  * @no_program: the program of that one does not exist
+ * @of_port: unless 0, that one is the server of this port
  */
 struct site_status {
 	uint32_t working;
@@ -70,6 +71,7 @@ struct site_status {
 	char worst[SITE_NAME_SIZE];
 	bool lost;
 	bool no_program;
+	uint16_t of_port;
 };
 
 /**
@@ -99,7 +101,8 @@ struct site_status {
  * @broken: the problem is reported
  * @planner: NULL before the first local_plan()
  * @paths: owned by paths.c
- * @backends: owned by health.c
+ * @check: its own health check; owned by health.c
+ * @check_fails: that one fails, or one of the configuration file
  */
 struct local_vip {
 	struct cds_list_head node;
@@ -127,7 +130,8 @@ struct local_vip {
 	bool broken;
 	struct planner *planner;
 	struct paths *paths;
-	struct backends *backends;
+	struct vip_check *check;
+	bool check_fails;
 };
 
 static inline bool local_serves(const struct local_vip *v)
@@ -174,6 +178,8 @@ void sites_sync(struct vips *all);
 
 /* site_health.c. The first call for a site starts its check. */
 bool site_failing(struct vips *all, const struct site *s);
+/* Do the members exchange the health of @s, and relay its requests? */
+bool site_shared(const struct vips *all, const struct site *s);
 /* End the checks that site_failing() has not used since the last sweep. */
 void site_checks_sweep(struct vips *all);
 /* Return: whether a result has changed. */

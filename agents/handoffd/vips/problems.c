@@ -140,6 +140,11 @@ static enum health_level judge_sites(const struct local_vip *v, char *text)
 			HEALTH_WARNING,
 			"the program of site %.160s does not exist%s; start it, or delete the site",
 			s->worst, s->failing_n > 1 ? ", and other sites fail too" : "");
+	if (s->of_port)
+		return FOUND(s->lost ? HEALTH_CRITICAL : HEALTH_WARNING,
+			     "the server of port %u fails its check on %s%s; start or repair it",
+			     s->of_port, s->lost ? "all members" : "this member",
+			     s->failing_n > 1 ? ", and other servers fail too" : "");
 	if (s->failing_n)
 		return FOUND(
 			s->lost ? HEALTH_CRITICAL : HEALTH_WARNING,

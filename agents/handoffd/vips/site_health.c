@@ -7,6 +7,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/minmax.h>
+#include <common/env/level.h>
 #include <grid/desired/site_files.h>
 #include <grid/desired/vnode_spec.h>
 
@@ -24,6 +25,24 @@ struct site_check {
 	bool used;
 	bool failing;
 };
+
+/* Release 0.4.0 relays nothing to the server of a port, and deletes the entries that name one. */
+bool site_shared(const struct vips *all, const struct site *s)
+{
+	return !s->of_port || feature_level_reached(all->env, FEATURE_LEVEL_0_5);
+}
+
+/* The checks of a vip are to the servers of its ports what "check" is to a site. */
+static bool vip_check_fails(const struct vips *all, const struct site *s)
+{
+	const struct local_vip *v;
+
+	cds_list_for_each_entry(v, &all->list, node) {
+		if (v->check_fails && site_port(s, &v->addr))
+			return true;
+	}
+	return false;
+}
 
 /* Sites are looked up in the same order each time, so the next one is at the head of the list. */
 bool site_failing(struct vips *all, const struct site *s)
@@ -46,7 +65,7 @@ bool site_failing(struct vips *all, const struct site *s)
 		cds_list_del(&c->node);
 		cds_list_add_tail(&c->node, &all->site_checks);
 		c->used = true;
-		return c->failing;
+		return c->failing || (s->of_port && vip_check_fails(all, s));
 	}
 	c = calloc(1, sizeof(*c));
 	xassert(c);
@@ -132,7 +151,7 @@ void site_health_publish(struct vips *all)
 
 	/* If a name does not fit, the other members try this one in vain. */
 	sites_for_each(s, all->sites) {
-		if (fails_here(all, s))
+		if (site_shared(all, s) && fails_here(all, s))
 			buf_append(&names, item, (size_t)sprintf(item, ",%s,", s->name));
 	}
 	vips_store(all, SITE_HEALTH_KIND, xos_addr_format(&all->kernel->self, self),

@@ -80,6 +80,7 @@ static void add_status(struct site_status *status, uint32_t port_bit, const stru
 	if (!status->lost) {
 		memcpy(status->worst, s->name, sizeof(s->name));
 		status->no_program = !r->has_server;
+		status->of_port = s->of_port ? s->vips->port : 0;
 	}
 	status->lost |= r->has_server && !r->others;
 }
@@ -94,7 +95,9 @@ static bool route_of(struct local_vip *v, const struct wire_vip_port *p, const s
 	struct site wildcard;
 
 	*r = (struct wire_vip_route){ .host = bytes_str(s->name) };
-	if (port != p->port || tls != p->tls) {
+	if (s->of_port && port != p->port)
+		return false;
+	if (!s->of_port && (port != p->port || tls != p->tls)) {
 		r->redirect = port;
 		if (port && tls && !p->tls && p->port == SITE_HTTP_PORT)
 			return true;
@@ -132,13 +135,16 @@ static void write_routes(struct local_vip *v, const struct wire_vip_port *p, con
 
 	xassert(b.data);
 	b.len = sizeof(n);
-	v->sites.working |= (uint32_t)p->has_server << (p - v->spec.ports);
 	sites_for_each(s, v->all->sites) {
 		struct buf one = buf_of(b.data + b.len + sizeof(n), size - b.len - sizeof(n));
 
-		if (!route_of(v, p, s, &r) || wire_set_encode(&wire_vip_route_set, &r, &one))
+		if (!route_of(v, p, s, &r))
 			continue;
 		add_status(&v->sites, 1U << (p - v->spec.ports), s, &r);
+		if (!site_shared(v->all, s))
+			r.others = 0;
+		if (wire_set_encode(&wire_vip_route_set, &r, &one))
+			continue;
 		be32_store(b.data + b.len, (uint32_t)one.len);
 		b.len += sizeof(n) + one.len;
 		n++;

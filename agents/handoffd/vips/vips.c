@@ -92,7 +92,7 @@ static void follow_desired(struct vips *all)
 	struct xos_addr addr;
 
 	free(all->sites);
-	all->sites = sites_read(s);
+	all->sites = sites_read_served(s);
 	desired_for_each(e, s, VIP_KIND) {
 		if (!xos_addr_parse(e->name, 0, &addr) && vip_address_usable(&addr))
 			ensure(all, &addr);

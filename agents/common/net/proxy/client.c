@@ -258,6 +258,8 @@ static void end_requests(struct proxy_client *c)
 {
 	h1_exit(c);
 	h2_exit(c);
+	if (c->login)
+		upstream_put(c->login, false);
 	env_timer_cancel(proxy_env(c), &c->timer);
 }
 

@@ -8,6 +8,17 @@
  */
 #define HALF_CLOSED_NS ENV_SEC
 
+/*
+ * A gRPC stream or a WebSocket may be quiet for as long as both ends agree, unless bytes wait for
+ * one of them. TCP keepalives end the connection of a client that is gone.
+ */
+static bool may_be_quiet(struct exchange *x)
+{
+	if (!x->upstream || x->down->queued(x))
+		return false;
+	return x->out.grpc || (x->tunnel && !x->out.eof && !conn_sending(&x->upstream->conn));
+}
+
 static void expired(void *ctx)
 {
 	struct exchange *x = ctx;
@@ -22,8 +33,7 @@ static void expired(void *ctx)
 	/* An HTTP/2 stream may have to wait for streams of higher priority. */
 	if (x->down->queued(x))
 		x->progress_ns = MAX(x->progress_ns, c->h2 ? c->data_ns : c->active_ns);
-	/* A gRPC stream may be quiet for as long as both ends agree. */
-	if (c->paused || (x->out.grpc && x->upstream && !x->down->queued(x)))
+	if (c->paused || may_be_quiet(x))
 		x->progress_ns = now;
 	if (now - x->progress_ns >= limit) {
 		c->proxy->totals.timeouts++;

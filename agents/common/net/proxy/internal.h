@@ -48,6 +48,14 @@ bool exchange_step(struct exchange *x);
 void exchange_watch(struct exchange *x);
 void exchange_exit(struct exchange *x);
 
+/* forwarded.c. Drop what only a proxy may state, unless the sender is @trusted to be one. */
+void forwarded_filter(struct head *h, bool trusted);
+/* Write the fields of @h, with the address and the scheme of @c. */
+void forwarded_put_fields(struct buf *out, const struct proxy_client *c, const struct head *h);
+
+/* login.c. After a response: reserve its connection if need be. Return: false to close that. */
+bool login_reserve(struct exchange *x);
+
 /* request.c */
 int proxy_request_head(struct exchange *x);
 size_t proxy_request_space(const struct exchange *x);

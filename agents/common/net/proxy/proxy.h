@@ -102,10 +102,10 @@ struct proxy {
 };
 
 /**
- * enum proxy_forwarded - what happens to X-Forwarded-For, X-Forwarded-Proto and Forwarded
- * @PROXY_FORWARDED_REPLACE: the client's are removed, and the first two are set
+ * enum proxy_forwarded - what happens to X-Forwarded-For and similar fields (forwarded.c)
+ * @PROXY_FORWARDED_REPLACE: the client's are removed; X-Forwarded-For and -Proto are set
  * @PROXY_FORWARDED_APPEND: the client is a trusted proxy; its address is appended
- * @PROXY_FORWARDED_KEEP: they pass unchanged
+ * @PROXY_FORWARDED_KEEP: the client is a proxy of the grid that has set them
  */
 enum proxy_forwarded { PROXY_FORWARDED_REPLACE, PROXY_FORWARDED_APPEND, PROXY_FORWARDED_KEEP };
 
@@ -118,6 +118,7 @@ enum proxy_forwarded { PROXY_FORWARDED_REPLACE, PROXY_FORWARDED_APPEND, PROXY_FO
  * @whole: the owner's memory for a request with its body; NULL: requests are forwarded
  * @h1: the current HTTP/1 request, from its first byte; or NULL
  * @h2: the HTTP/2 session, or NULL
+ * @login: an idle server connection that only this client may use (login.c), or NULL
  * @exchanges: requests in progress
  * @timer: enforces the time limits outside exchanges
  * @phase: see there
@@ -141,6 +142,7 @@ struct proxy_client {
 	struct web_request *whole;
 	struct h1_request *h1;
 	struct h2_session *h2;
+	struct upstream *login;
 	uint32_t exchanges;
 	struct env_timer timer;
 	enum proxy_phase phase;
@@ -305,6 +307,10 @@ void proxy_client_refuse(struct proxy_client *c, int status, const char *why);
 
 /* Read the body without a server. After x->out.done, exchange_fail() keeps the connection open. */
 void exchange_skip_body(struct exchange *x);
+
+/* Return: an idle connection to @to for exchange_send(), at best the client's own; or NULL. */
+struct upstream *exchange_idle(struct exchange *x, struct upstream_pool *p,
+			       const struct xos_addr *to);
 
 /* Send the request on @u, which is taken over. NULL counts as a connection that was refused. */
 void exchange_send(struct exchange *x, struct upstream *u);

@@ -25,57 +25,6 @@ static void emit(void *exchange, struct bytes data)
 		queue_drop(&out->replay, spares);
 }
 
-/* CGI and WSGI servers read an underscore in a name as a hyphen. */
-static bool is_forwarded(struct bytes name)
-{
-	uint8_t plain[sizeof("x-forwarded-proto")];
-
-	if (!name.len || name.len > sizeof(plain) || (name.data[0] | ' ') != 'x')
-		return head_is(name, "forwarded");
-	for (size_t i = 0; i < name.len; i++)
-		plain[i] = name.data[i] == '_' ? '-' : name.data[i];
-	name.data = plain;
-	return head_is(name, "x-forwarded-for") || head_is(name, "x-forwarded-proto");
-}
-
-static void drop_fields(const struct proxy_client *c, struct head *h)
-{
-	head_drop_hop_fields(h);
-	for (uint32_t i = 0; c->forwarded == PROXY_FORWARDED_REPLACE && i < h->n; i++)
-		h->field[i].dropped |= is_forwarded(head_get(h, h->field[i].name));
-}
-
-/* All X-Forwarded-For fields become one, because many servers read only the first. */
-static void put_fields_forwarded(struct buf *out, const struct proxy_client *c,
-				 const struct head *h)
-{
-	bool has_scheme = false;
-
-	for (uint32_t i = 0; i < h->n; i++) {
-		struct bytes name = head_get(h, h->field[i].name);
-
-		if (h->field[i].dropped || head_is(name, "x-forwarded-for"))
-			continue;
-		has_scheme |= head_is(name, "x-forwarded-proto");
-		http1_put_field(out, name, head_get(h, h->field[i].value));
-	}
-	http1_put(out, bytes_str("X-Forwarded-For: "));
-	for (uint32_t i = 0; i < h->n; i++) {
-		const struct head_field *f = &h->field[i];
-
-		if (f->dropped || !f->value.len ||
-		    !head_is(head_get(h, f->name), "x-forwarded-for"))
-			continue;
-		http1_put(out, head_get(h, f->value));
-		http1_put(out, bytes_str(", "));
-	}
-	http1_put(out, bytes_str(c->address));
-	http1_put(out, bytes_str("\r\n"));
-	if (!has_scheme)
-		http1_put_field(out, bytes_str("X-Forwarded-Proto"),
-				bytes_str(c->conn.guest ? "https" : "http"));
-}
-
 int proxy_request_head(struct exchange *x)
 {
 	uint8_t text[HTTP1_TEXT_MAX];
@@ -83,12 +32,13 @@ int proxy_request_head(struct exchange *x)
 	struct head *h = &x->request;
 
 	x->out.grpc = grpc_is_call(h);
-	drop_fields(x->client, h);
+	head_drop_hop_fields(h);
+	forwarded_filter(h, x->client->forwarded != PROXY_FORWARDED_REPLACE);
 	http1_put_start(&out, h);
 	if (x->client->forwarded == PROXY_FORWARDED_KEEP)
 		http1_put_fields(&out, h);
 	else
-		put_fields_forwarded(&out, x->client, h);
+		forwarded_put_fields(&out, x->client, h);
 	http1_put_framing(&out, h, x->out.chunked);
 	if (x->out.upgrade)
 		http1_put_upgrade(&out, h);
@@ -125,7 +75,9 @@ void proxy_request_end(struct exchange *x, struct head *trailer)
 	x->out.done = true;
 	if (!x->out.chunked)
 		return;
-	drop_fields(x->client, trailer);
+	head_drop_hop_fields(trailer);
+	/* No proxy makes its statements in a trailer. */
+	forwarded_filter(trailer, false);
 	http1_write_last_chunk((struct http1_sink){ emit, x }, trailer);
 }
 

@@ -48,8 +48,9 @@ void proxy_response_ready(void *exchange, int events)
 
 static void complete(struct exchange *x)
 {
-	upstream_put(x->upstream,
-		     x->in.parser.keep_alive && x->out.done && !x->out.eof && !x->tunnel);
+	bool reusable = x->in.parser.keep_alive && x->out.done && !x->out.eof && !x->tunnel;
+
+	upstream_put(x->upstream, reusable && login_reserve(x));
 	x->upstream = NULL;
 	x->delivered = true;
 	x->state = EXCHANGE_DONE;

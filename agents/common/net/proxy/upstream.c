@@ -29,6 +29,8 @@ static void leave_pool(struct upstream *u)
 
 static void upstream_close(struct upstream *u)
 {
+	if (u->reserved && *u->reserved == u)
+		*u->reserved = NULL;
 	leave_pool(u);
 	grpc_free(u->grpc);
 	conn_exit(&u->conn);
@@ -156,9 +158,10 @@ bool upstream_delivered(const struct upstream *u)
 void upstream_put(struct upstream *u, bool reusable)
 {
 	struct upstream_pool *p = u->pool;
+	bool full = u->reserved ? !p->idle_max : p->idle_n >= p->idle_max;
 
 	if (!reusable || u->write_closed || u->conn.eof || u->conn.dead ||
-	    conn_buffered(&u->conn) || u->generation != p->generation || p->idle_n >= p->idle_max) {
+	    conn_buffered(&u->conn) || u->generation != p->generation || full) {
 		upstream_close(u);
 		return;
 	}
@@ -167,6 +170,12 @@ void upstream_put(struct upstream *u, bool reusable)
 	u->sent = 0;
 	u->idle_ns = env_now(env_of(p));
 	conn_watch(&u->conn, true, false);
+	if (u->reserved) {
+		if (*u->reserved)
+			upstream_close(*u->reserved);
+		*u->reserved = u;
+		return;
+	}
 	cds_list_add(&u->node, &p->idle);
 	p->idle_n++;
 	if (!env_timer_armed(&p->timer))

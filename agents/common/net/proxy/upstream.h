@@ -34,6 +34,7 @@ struct upstream_pool {
  * @to: the address given to upstream_connect(), or zero
  * @grpc: its HTTP/2 session; NULL with HTTP/1
  * @node: in the pool, while it is idle
+ * @reserved: unless NULL, where it is kept while it is idle, instead of the pool
  * @idle_ns: since when
  * @generation: of the pool when it was made
  * @reused: it has carried an earlier request
@@ -48,6 +49,7 @@ struct upstream {
 	struct xos_addr to;
 	struct grpc *grpc;
 	struct cds_list_head node;
+	struct upstream **reserved;
 	uint64_t idle_ns;
 	uint64_t generation;
 	bool reused;

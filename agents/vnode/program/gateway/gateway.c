@@ -226,8 +226,11 @@ void gateway_accept(struct gateway *g, int fd, const struct xos_addr *from,
 		if (c) {
 			c->to = *server;
 			c->destination = *to;
+			/* The client is frontd, or a program of the grid, which may be a proxy. */
 			if (!g->program->replica)
 				c->http.forwarded = PROXY_FORWARDED_KEEP;
+			else if (to->target)
+				c->http.forwarded = PROXY_FORWARDED_APPEND;
 		}
 		return;
 	}

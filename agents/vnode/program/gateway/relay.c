@@ -48,16 +48,33 @@ static const struct desired_state *state_of(const struct relay *r)
 	return desired_current(r->program.d->agent.desired);
 }
 
+static bool has_server(const struct site *s, const struct xos_addr *server)
+{
+	return s->server.port && (!server || xos_addr_eq(&s->server, server));
+}
+
+static bool is_destination(const char *site, const struct destination *to)
+{
+	return !to || to->site == crc32c(0, site, strlen(site));
+}
+
 /* Without @to, any site of that server. Without @server, the site of @to if it has one. */
 static bool site_of_server(const struct relay *r, const struct xos_addr *server,
 			   const struct destination *to, struct site *out)
 {
+	struct site ports[VIP_PORTS_MAX];
+
 	desired_for_each(e, state_of(r), SITE_KIND) {
-		if (to && to->site != crc32c(0, e->name, strlen(e->name)))
-			continue;
-		if (!site_decode(e->name, e->value, out) && out->server.port &&
-		    (!server || xos_addr_eq(&out->server, server)))
+		if (is_destination(e->name, to) && !site_decode(e->name, e->value, out) &&
+		    has_server(out, server))
 			return true;
+	}
+	desired_for_each(e, state_of(r), VIP_KIND) {
+		for (uint32_t i = sites_of_ports(e, ports); i--;) {
+			*out = ports[i];
+			if (is_destination(out->name, to) && has_server(out, server))
+				return true;
+		}
 	}
 	return false;
 }
@@ -114,12 +131,12 @@ static void restart(struct stream *s)
 /* Does the site of @to still exist, with a server or with the same program? */
 static bool site_remains(struct relay *r, const struct destination *to)
 {
-	struct sites *all = sites_read(state_of(r));
+	struct sites *all = sites_read_served(state_of(r));
 	char name[DESIRED_NAME_MAX + 1];
 	bool found = false;
 
 	sites_for_each(s, all) {
-		if (to->site != crc32c(0, s->name, strlen(s->name)))
+		if (!is_destination(s->name, to))
 			continue;
 		snprintf(name, sizeof(name), "%.*s", (int)s->program.len, s->program.data);
 		found |= !*name ||
@@ -203,7 +220,9 @@ static bool forward(struct relay *r, int fd)
 	if (n <= 0 || wire_vip_relay_decode(bytes_of(memory, (size_t)n), &m))
 		return false;
 	snprintf(name, sizeof(name), "%.*s", (int)m.host.len, m.host.data);
-	if (!site_find(state_of(r), name, &s))
+	to.site = crc32c(0, name, strlen(name));
+	if (site_names_port(m.host) ? !site_of_server(r, NULL, &to, &s) :
+				      !site_find(state_of(r), name, &s))
 		return false;
 	snprintf(name, sizeof(name), "%.*s", (int)s.program.len, s.program.data);
 	to.vip = s.vips_n > 1 && socket_is_v4(&m.vip) != socket_is_v4(s.vips);
@@ -213,7 +232,6 @@ static bool forward(struct relay *r, int fd)
 		r->turn = to.cursor;
 	if (!to.target)
 		return false;
-	to.site = crc32c(0, s.name, strlen(s.name));
 	gateway_accept(g, fd, &m.client, *name ? &m.vip : &s.server, &to, !m.http2);
 	keep_ticking(&r->program);
 	return true;

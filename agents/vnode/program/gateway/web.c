@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
+#include <common/daemon/conf/prefixes.h>
 
 #include "relay.h"
 
@@ -195,7 +196,8 @@ struct web_client *web_accept(struct web *w, int fd, const struct xos_addr *from
 	c->slot.ctx = &c->http;
 	cds_list_add_tail(&c->node, &w->clients);
 	proxy_client_init(&c->http, &w->proxy, &shown);
-	c->http.forwarded = PROXY_FORWARDED_APPEND;
+	if (conf_prefixes_contain(&w->gateway->program->d->config.trusted_proxies, from))
+		c->http.forwarded = PROXY_FORWARDED_APPEND;
 	if (proxy_client_start(&c->http, fd) ||
 	    !slots_take(&w->slots, &c->slot, bytes_of(from->ip, sizeof(from->ip)))) {
 		stats_of(c)->connections_full++;

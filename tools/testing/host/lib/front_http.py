@@ -59,6 +59,14 @@ class Site(http.server.BaseHTTPRequestHandler):
         self.reply(json.dumps(dict(fields, method=self.command, crc=zlib.crc32(body),
                                    port=self.client_address[1], trailer=trailer)).encode())
 
+    def page_private(self):
+        credentials = self.headers["Authorization"] or ""
+        self.known = "known" in vars(self) and self.known or credentials.endswith(" proof")
+        if self.known:
+            self.reply(b"private")
+        else:
+            self.wfile.write(b"HTTP/1.1 401 No\r\nContent-Length: 0\r\n\r\n")
+
     def page_bulk(self):
         self.reply(BULK)
 
@@ -256,6 +264,36 @@ def test_server_connections_are_reused_safely():
         assert connections() > 5
 
 
+def test_a_connection_that_has_logged_in_is_not_shared():
+    def get(client, page="/private", **fields):
+        client.request("GET", page, headers=fields)
+        response = client.getresponse()
+        return response.status, response.read()
+
+    def port(client, **fields):
+        return json.loads(get(client, "/echo", **fields)[1])["port"]
+
+    with frontd():
+        for scheme in "NTLM", "negotiate":
+            first, second, proxy = (http.client.HTTPConnection("::1", PORT) for _ in range(3))
+            challenged = port(first, Authorization=scheme + " hello")
+            assert port(second) != challenged == port(first)
+            assert get(first, Authorization=scheme + " proof") == (200, b"private")
+            assert [get(client)[0] for client in (second, first, second)] == [401, 200, 401]
+            first.close()
+            assert get(second)[0] == 401
+            assert get(proxy, Authorization=scheme + " proof", Via="1.1 cdn")[0] == 200
+            assert get(proxy, Via="1.1 cdn")[0] == 401
+            second.close()
+            proxy.close()
+
+
+def test_a_client_without_a_server_is_made_to_reconnect():
+    with frontd(port=1), connect() as client:
+        client.sendall(b"GET / HTTP/1.1\r\nHost: h\r\n\r\n")
+        assert re.match(b"(?s)HTTP/1.1 502 .*Connection: close", client.recv(999))
+
+
 def test_an_early_response_arrives():
     with frontd():
         for version in VERSIONS * 2:
@@ -302,25 +340,44 @@ def test_the_server_sees_a_client_leave():
 
 
 def test_silence_times_out():
-    with frontd("timeout = 3"), connect() as head, connect() as body, connect() as response:
+    with (frontd("timeout = 3"), connect() as head, connect() as body, connect() as response,
+          connect() as tunnel):
+        tunnel.sendall(b"GET /socket HTTP/1.1\r\nHost: h\r\n"
+                       b"Connection: Upgrade\r\nUpgrade: websocket\r\n\r\n")
+        assert b" 101 " in tunnel.recv(999)
         head.sendall(b"GET / HT")
         body.sendall(b"PUT /echo HTTP/1.1\r\nHost: h\r\nContent-Length: 1\r\n\r\n")
         response.sendall(b"GET /quiet HTTP/1.1\r\nHost: h\r\n\r\n")
         assert [s.recv(999)[9:12] for s in (head, body, response)] == [b"", b"408", b"504"]
         assert [events.get(timeout=60) for _ in range(2)] == ["asked", "gone"]
+        tunnel.sendall(b"still open")
+        assert tunnel.recv(999) == b"still open"
 
 
 def test_only_trusted_proxies_name_the_client():
     claims = ("-HX-Forwarded-For: 192.0.2.1, 192.0.2.2", "-HX-Forwarded-For: 198.51.100.9",
               "-HX-Forwarded-Proto: http")
+    stated = {"x-forwarded-host", "x-forwarded-port", "x-forwarded-prefix", "x-real-ip",
+              "forwarded", "true-client-ip", "x-original-url"}
+    never = {"proxy", "x_forwarded_for", "x-forwarded_host", "x.real.ip", "script_name"}
+    ordinary = {"x-hostname", "x_token", "proxy-status"}
+    claims += tuple(f"-H{name.title()}: own" for name in stated | never | ordinary)
+
+    def own(seen):
+        return {name for name, value in seen.items() if value == "own"}
+
     with frontd("trusted-proxy = ::2/127"):
-        seen = echo(*claims, "-HX_Forwarded_For: 192.0.2.1")
-        assert (seen["x-forwarded-for"], seen["x-forwarded-proto"]) == ("::1", "https")
-        assert "x_forwarded_for" not in seen
+        for version in VERSIONS:
+            seen = echo(version, *claims)
+            assert (seen["x-forwarded-for"], seen["x-forwarded-proto"]) == ("::1", "https")
+            assert own(seen) == ordinary
     with frontd("trusted-proxy = 198.51.100.0/28, ::/127", "access-log = trusted.log"):
         seen = echo(*claims)
         assert seen["x-forwarded-for"] == "192.0.2.1, 192.0.2.2, 198.51.100.9, ::1"
         assert seen["x-forwarded-proto"] == "http"
+        assert own(seen) == stated | ordinary
+        assert b'"trailer": {}' in raw(b"PUT /echo HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: "
+                                       b"chunked\r\n\r\n0\r\nX-Real-IP: ::2\r\n\r\n")
     assert Path("trusted.log").read_text().startswith("192.0.2.2 ")
 
 
