@@ -276,6 +276,7 @@ messages:
       - { name: origin, type: u64, doc: "Group of the sending end, if that is another one." }
       - { name: sequence, type: u64, doc: Counts the segments of all connections between these two ends. }
       - { name: probe, type: flag, doc: Requests a segment in response. }
+      - { name: vip, type: addr, doc: "With client, between relays - the vip whose drain waits for the connection." }
 
   - name: gw-http
     doc: State of an HTTP connection at a vip, for a copy or a move.

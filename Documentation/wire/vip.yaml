@@ -120,3 +120,17 @@ messages:
       - { name: client, type: addr, required: true, doc: The client. }
       - { name: vip, type: addr, required: true, doc: Address to which it has connected. }
       - { name: http2, type: flag, doc: The request is sent in HTTP/2. }
+
+  - name: vip-relay-drain
+    doc: >-
+      From handoffd to the same socket, framed in the same way. Until this connection ends, vnoded refuses the
+      requests that other members relay for the vip. It responds to each such message with vip-relay-left.
+    attributes:
+      - { name: vip, type: addr, required: true, doc: The vip that this member drains. }
+      - { name: close, type: flag, doc: Reset the relayed connections. }
+
+  - name: vip-relay-left
+    doc: The connections that other members have relayed to the servers of this one.
+    attributes:
+      - { name: left, type: u32, required: true, doc: Those that are open. }
+      - { name: closed, type: u32, required: true, doc: Those that the request has reset. }

@@ -4,7 +4,6 @@
 
 #include <stdlib.h>
 
-#include <common/base/be.h>
 #include <common/env/socket.h>
 #include <grid/desired/site_files.h>
 #include <grid/desired/sites.h>
@@ -76,15 +75,14 @@ static struct upstream *relay(struct exchange *x, const struct wire_vip_route *r
 {
 	struct client *c = client_of(x->client);
 	struct wire_vip_relay m = { .host = r->host, .client = c->from, .http2 = x->out.grpc };
-	uint8_t memory[2 + WIRE_VIP_RELAY_SIZE_MAX];
-	struct buf b = buf_of(memory + 2, sizeof(memory) - 2);
+	uint8_t memory[WIRE_VIP_RELAY_SIZE_MAX];
+	struct buf b = buf_of(memory, sizeof(memory));
 	struct frontd *f = c->port->f;
 	int fd;
 
 	socket_local(c->fd, &m.vip);
 	fd = wire_vip_relay_encode(&m, &b) ? -1 : site_relay_connect(f->config.run_dir);
-	be16_store(memory, (uint16_t)b.len);
-	if (fd >= 0 && send(fd, memory, 2 + b.len, MSG_NOSIGNAL) > 0)
+	if (fd >= 0 && site_relay_send(fd, buf_bytes(&b)))
 		return upstream_adopt(&f->relays, fd);
 	if (fd >= 0)
 		close(fd);

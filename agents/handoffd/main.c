@@ -118,6 +118,12 @@ static int op_conns(void *ctx, const struct xos_addr *vip, dserver_conn_fn fn, v
 	return conns_list(vip, fn, arg);
 }
 
+static void op_relayed(void *ctx, const struct xos_addr *vip, bool close,
+		       struct dserver_drain *drain)
+{
+	vips_relayed(&((struct handoffd *)ctx)->vips, vip, close, drain);
+}
+
 static bool op_serves(void *ctx, const struct xos_addr *server)
 {
 	return apps_serves(&((struct handoffd *)ctx)->apps, server);
@@ -260,6 +266,7 @@ static const struct dserver_ops core_ops = {
 	.beacon = op_beacon,
 	.locate = op_locate,
 	.conns = op_conns,
+	.relayed = op_relayed,
 	.serves = op_serves,
 	.release = op_release,
 	.dump = op_dump,

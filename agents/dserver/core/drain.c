@@ -75,6 +75,8 @@ static void drain_list(struct vip *v)
 	if (OPS(v->d, conns, &v->group.vip, drain_see, v)) {
 		r->n = 0;
 		r->info.left = before;
+	} else if (v->d->c.ops->relayed) {
+		OPS(v->d, relayed, &v->group.vip, r->overdue, &r->info);
 	}
 	/* A contact node sends itself no heartbeat. */
 	if (self && v->group.self_contact) {

@@ -175,6 +175,8 @@ typedef void (*dserver_gate_fn)(void *arg, const struct dserver_conn *conn, enum
  */
 typedef void (*dserver_client_fn)(void *arg, const struct dserver_conn *conn, uint32_t member);
 
+struct dserver_drain;
+
 /**
  * struct dserver_ops - kernel and applications of this node
  * @gate_set: make or change the gate of a connection; @pass: may packets leave?
@@ -193,6 +195,8 @@ typedef void (*dserver_client_fn)(void *arg, const struct dserver_conn *conn, ui
  * @locate: probe the address and the routers on the clients' network; dserver_address_answers()
  *	and dserver_host_answers() may follow. Only vips of the grid use this and @beacon
  * @conns: tell all connections of a vip that have a socket here, by any program
+ * @relayed: optional; add to @drain the connections that other members relay to the servers here.
+ *	They cannot move. With @close, they are reset
  * @serves: is there an application that can take over this connection?
  * @release: ask the application for the socket of a connection; when 0,
  *	dserver_released() follows
@@ -236,6 +240,8 @@ struct dserver_ops {
 	void (*beacon)(void *ctx, const struct xos_addr *vip, struct bytes msg);
 	void (*locate)(void *ctx, const struct xos_addr *vip);
 	int (*conns)(void *ctx, const struct xos_addr *vip, dserver_conn_fn fn, void *arg);
+	void (*relayed)(void *ctx, const struct xos_addr *vip, bool close,
+			struct dserver_drain *drain);
 	bool (*serves)(void *ctx, const struct xos_addr *server);
 	int (*release)(void *ctx, const struct xos_id *tx, const struct dserver_conn *conn,
 		       const struct xos_addr *peer);

@@ -3,6 +3,7 @@
 #ifndef _XOS_DESIRED_SITE_FILES_H
 #define _XOS_DESIRED_SITE_FILES_H
 
+#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <sys/mman.h>
@@ -10,7 +11,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include <common/base/bytes.h>
+#include <common/base/be.h>
+#include <common/base/buf.h>
 
 /* In the run directory: where vnoded accepts the requests that frontd relays. */
 #define SITE_RELAY_SOCKET "site-relay"
@@ -58,6 +60,31 @@ static inline int site_relay_connect(const char *run_dir)
 		return fd;
 	close(fd);
 	return -1;
+}
+
+/* A message on that socket follows its length. Return: whether all of it was sent. */
+static inline bool site_relay_send(int fd, struct bytes message)
+{
+	uint8_t length[2];
+	struct iovec v[] = { { length, sizeof(length) }, { (void *)message.data, message.len } };
+
+	be16_store(length, (uint16_t)message.len);
+	return sendmsg(fd, &(struct msghdr){ .msg_iov = v, .msg_iovlen = 2 }, MSG_NOSIGNAL) ==
+	       (ssize_t)(sizeof(length) + message.len);
+}
+
+/* It was sent at once. Return: 0, -EAGAIN if none has arrived, or -EPIPE. */
+static inline int site_relay_recv(int fd, struct buf *out)
+{
+	uint8_t length[2];
+	ssize_t n = recv(fd, length, sizeof(length), 0);
+
+	if (n < 0 && errno == EAGAIN)
+		return -EAGAIN;
+	if (n != sizeof(length) || be16_load(length) > out->cap)
+		return -EPIPE;
+	out->len = be16_load(length);
+	return recv(fd, out->data, out->len, 0) == (ssize_t)out->len ? 0 : -EPIPE;
 }
 
 #endif

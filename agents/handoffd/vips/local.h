@@ -89,6 +89,7 @@ struct site_status {
  * @relay_fd: a connection that vnoded has yet to close, if @relay_waits is not 0
  * @relay_waits: intervals that have begun since it was opened
  * @relay_ns: the end of the last one
+ * @relayed: NULL except in a drain; owned by relayed.c
  * @hung: a port whose frontd does not respond, or 0
  * @taken: ports on which another program listens in place of frontd
  * @spec: borrows the desired state, so it is valid only during a pass
@@ -118,6 +119,7 @@ struct local_vip {
 	int relay_fd;
 	uint32_t relay_waits;
 	uint64_t relay_ns;
+	struct relayed *relayed;
 	uint16_t hung;
 	uint16_t taken[GROUP_SERVED_MAX];
 	struct vip_spec spec;
@@ -172,6 +174,10 @@ void probes_close(struct vips *all);
 /* problems.c */
 void problems_report(struct vips *all);
 bool problems_busy(void *ctx, char why[DESIRED_BUSY_MAX]);
+
+/* relayed.c: the operation "relayed" of struct dserver_ops, and the end of a drain */
+void relayed_count(struct local_vip *v, bool close, struct dserver_drain *drain);
+void relayed_close(struct local_vip *v);
 
 /* sites.c */
 void sites_sync(struct vips *all);

@@ -39,6 +39,7 @@ static void stop_checks(struct local_vip *v)
 	paths_close(v);
 	local_health_close(v);
 	site_relay_check_close(v);
+	relayed_close(v);
 	echo_close(&v->uplink.routers);
 	lan_close(&v->uplink.lan);
 	v->uplink = (struct uplink){ .hold = UPLINK_RELEASE };
@@ -211,6 +212,8 @@ static void pass(void *ctx)
 		if (local_serves(v)) {
 			local_health_update(v);
 			paths_probe(v);
+			if (!dserver_drain(all->core, &v->addr)->on)
+				relayed_close(v);
 		}
 		if (v->spec_version)
 			local_plan(v);
@@ -259,6 +262,16 @@ void vips_locate(struct vips *all, const struct xos_addr *vip)
 
 	lan_probe(&u->lan);
 	echo_ask(&u->routers, NULL);
+}
+
+void vips_relayed(struct vips *all, const struct xos_addr *vip, bool close,
+		  struct dserver_drain *drain)
+{
+	struct local_vip *v = find(all, vip);
+
+	/* A vip of one port has no proxy. */
+	if (v && !vip->port)
+		relayed_count(v, close, drain);
 }
 
 bool vips_broken(struct vips *all, const struct xos_addr *vip)

@@ -84,10 +84,12 @@ void vips_hand_over(struct vips *all);
 /* Addresses and tables stay, so that the kernel keeps serving. */
 void vips_close(struct vips *all);
 
-/* The operations "front", "beacon" and "locate" of struct dserver_ops. */
+/* The operations "front", "beacon", "locate" and "relayed" of struct dserver_ops. */
 void vips_front(struct vips *all, const struct xos_addr *vip, bool on);
 void vips_beacon(struct vips *all, const struct xos_addr *vip, struct bytes msg);
 void vips_locate(struct vips *all, const struct xos_addr *vip);
+void vips_relayed(struct vips *all, const struct xos_addr *vip, bool close,
+		  struct dserver_drain *drain);
 
 void vips_probe(struct vips *all, struct control_client *client,
 		const struct wire_hctl_address_probe *request);

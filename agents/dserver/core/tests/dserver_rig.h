@@ -42,6 +42,7 @@ static struct rig {
 	struct message sent[SENT_MAX];
 	uint32_t sent_n;
 	uint32_t conns;
+	uint32_t relayed;
 	struct xos_id released;
 	struct dserver_kept kept;
 	uint32_t go_term;
@@ -189,6 +190,13 @@ static inline int op_conns(void *ctx, const struct xos_addr *v, dserver_conn_fn 
 	return 0;
 }
 
+static inline void op_relayed(void *ctx, const struct xos_addr *v, bool close,
+			      struct dserver_drain *drain)
+{
+	rig.relayed = close ? 0 : rig.relayed;
+	drain->left += rig.relayed;
+}
+
 static inline bool op_serves(void *ctx, const struct xos_addr *server)
 {
 	return !rig.no_program;
@@ -327,6 +335,7 @@ static const struct dserver_ops ops = {
 	.beacon = op_beacon,
 	.locate = op_locate,
 	.conns = op_conns,
+	.relayed = op_relayed,
 	.serves = op_serves,
 	.release = op_release,
 	.dump = op_dump,

@@ -241,11 +241,12 @@ static void test_request_does_not_undo_an_administrators_drain(void **state)
 static void test_deadline_closes_what_cannot_move(void **state)
 {
 	rig.conns = 1;
+	rig.relayed = 2;
 	rig.no_program = true;
 	rig.deadline_s = 10;
 	boot(2);
 	pass(9 * ENV_SEC);
-	assert_int_equal(dserver_drain(rig.d, &address)->left, 1);
+	assert_int_equal(dserver_drain(rig.d, &address)->left, 3);
 	pass(3 * ENV_SEC);
 	assert_int_equal(dserver_drain(rig.d, &address)->left, 0);
 	assert_int_equal(dserver_stats(rig.d)->closed, 1);

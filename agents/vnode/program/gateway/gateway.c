@@ -114,6 +114,7 @@ static void connect_server(struct gateway *g, const struct env_peer *from,
 		return;
 	s->peer = *from;
 	s->group = RELAY_GROUP;
+	s->to.vip = m->vip;
 	/* The response waits for the server, so that any request can still go to another member. */
 	stream_flush(s, false);
 }
@@ -146,9 +147,9 @@ void gateway_recv(struct gateway *g, const struct env_peer *from, const struct w
 	if (s && xos_id_eq(&s->peer.id, &from->id)) {
 		if (!m->has_client)
 			stream_recv(s, m);
-	} else if (!s && m->has_client && !g->program->replica) {
+	} else if (!s && m->has_client && !g->program->replica && !relay_draining(g, &m->vip)) {
 		connect_server(g, from, m);
-	} else if (!s && m->has_client && !refuses(g, m->port)) {
+	} else if (!s && m->has_client && g->program->replica && !refuses(g, m->port)) {
 		connect_program(g, from, m);
 	} else if (!m->reset) {
 		gateway_send(g, from, &reset);
@@ -198,6 +199,8 @@ void gateway_connect(struct stream *s)
 	m.port = s->to.port;
 	m.has_port = m.port;
 	m.server = s->server;
+	m.vip = s->to.vip;
+	m.has_vip = m.group == RELAY_GROUP;
 	m.request = s->request;
 	m.stream = s->id | 1;
 	gateway_send(s->gateway, &s->peer, &m);

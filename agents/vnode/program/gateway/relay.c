@@ -5,7 +5,6 @@
 #include <sys/stat.h>
 
 #include <common/base/assert.h>
-#include <common/base/be.h>
 #include <common/base/crc32c.h>
 #include <common/env/socket.h>
 #include <grid/desired/site_files.h>
@@ -26,12 +25,14 @@ struct relay {
 	uint32_t turn;
 };
 
-/* A connection of frontd before its vip-relay message. */
+/* A connection of frontd before its vip-relay message, or of handoffd while it @drains a @vip. */
 struct caller {
 	struct cds_list_head node;
 	struct relay *relay;
 	struct env_uv_poll *poll;
 	int fd;
+	bool drains;
+	struct xos_addr vip;
 };
 
 struct program *gateway_owner(struct vnoded *d, uint64_t group)
@@ -84,8 +85,8 @@ static bool next_member(struct relay *r, const struct site *s, struct destinatio
 {
 	const struct xos_addr *self = vnoded_addr(r->program.d);
 	char name[XOS_ADDR_STR_MAX];
-	const struct desired_entry *e = desired_find(state_of(r), VIP_PLACEMENT_KIND,
-						     vip_entry_name(&s->vips[to->vip], name));
+	const struct desired_entry *e =
+		desired_find(state_of(r), VIP_PLACEMENT_KIND, vip_entry_name(&to->vip, name));
 	struct vip_placement p;
 
 	if (!e || vip_placement_decode(e->value, &p) || to->refusals >= p.n)
@@ -203,21 +204,16 @@ int relay_connect(struct gateway *g, const struct xos_addr *server)
 	return -1;
 }
 
-/* frontd sends the length and the message at once. Return: whether the gateway has taken @fd. */
-static bool forward(struct relay *r, int fd)
+/* Return: whether the gateway has taken @fd. */
+static bool forward(struct relay *r, int fd, struct bytes message)
 {
-	uint8_t length[2], memory[WIRE_VIP_RELAY_SIZE_MAX];
 	struct gateway *g = r->program.gateway;
 	struct destination to = { .cursor = r->turn, .version = state_of(r)->version };
 	char name[DESIRED_NAME_MAX + 1];
 	struct wire_vip_relay m;
 	struct site s;
-	ssize_t n;
 
-	if (recv(fd, length, 2, 0) != 2 || be16_load(length) > sizeof(memory))
-		return false;
-	n = recv(fd, memory, be16_load(length), 0);
-	if (n <= 0 || wire_vip_relay_decode(bytes_of(memory, (size_t)n), &m))
+	if (wire_vip_relay_decode(message, &m))
 		return false;
 	snprintf(name, sizeof(name), "%.*s", (int)m.host.len, m.host.data);
 	to.site = crc32c(0, name, strlen(name));
@@ -225,7 +221,7 @@ static bool forward(struct relay *r, int fd)
 				      !site_find(state_of(r), name, &s))
 		return false;
 	snprintf(name, sizeof(name), "%.*s", (int)s.program.len, s.program.data);
-	to.vip = s.vips_n > 1 && socket_is_v4(&m.vip) != socket_is_v4(s.vips);
+	to.vip = s.vips[s.vips_n > 1 && socket_is_v4(&m.vip) != socket_is_v4(s.vips)];
 	if (*name)
 		to.target = names_target(g->names, name, NULL);
 	else if (next_member(r, &s, &to))
@@ -237,12 +233,59 @@ static bool forward(struct relay *r, int fd)
 	return true;
 }
 
+static bool same_vip(const struct xos_addr *a, const struct xos_addr *b)
+{
+	return !memcmp(a->ip, b->ip, sizeof(a->ip));
+}
+
+bool relay_draining(struct gateway *g, const struct xos_addr *vip)
+{
+	const struct caller *c;
+
+	cds_list_for_each_entry(c, &g->program->d->programs.relay->callers, node) {
+		if (c->drains && same_vip(&c->vip, vip))
+			return true;
+	}
+	return false;
+}
+
+/* Return: false unless @message is vip-relay-drain, and has got its response. */
+static bool drain(struct caller *c, struct bytes message)
+{
+	static const struct xos_addr unknown;
+	uint8_t memory[WIRE_VIP_RELAY_LEFT_SIZE_MAX];
+	struct buf b = buf_of(memory, sizeof(memory));
+	struct wire_vip_relay_left reply = {};
+	struct wire_vip_relay_drain m;
+	struct stream *s;
+
+	if (wire_vip_relay_drain_decode(message, &m))
+		return false;
+	c->drains = true;
+	c->vip = m.vip;
+	cds_list_for_each_entry(s, &c->relay->program.gateway->streams, node) {
+		if (!stream_of_program(s) || s->fd < 0 ||
+		    !(same_vip(&s->to.vip, &m.vip) || same_vip(&s->to.vip, &unknown)))
+			continue;
+		if (m.close)
+			stream_reset(s);
+		reply.closed += m.close;
+		reply.left += !m.close;
+	}
+	return !wire_vip_relay_left_encode(&reply, &b) && site_relay_send(c->fd, buf_bytes(&b));
+}
+
 static void caller_ready(void *ctx, int events)
 {
+	uint8_t memory[WIRE_VIP_RELAY_SIZE_MAX];
+	struct buf b = buf_of(memory, sizeof(memory));
 	struct caller *c = ctx;
+	int err = events ? site_relay_recv(c->fd, &b) : -EPIPE;
 
+	if (err == -EAGAIN || (!err && drain(c, buf_bytes(&b))))
+		return;
 	env_uv_poll_del(c->poll);
-	if (!events || !forward(c->relay, c->fd))
+	if (err || !forward(c->relay, c->fd, buf_bytes(&b)))
 		close(c->fd);
 	cds_list_del(&c->node);
 	free(c);

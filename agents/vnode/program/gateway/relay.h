@@ -24,6 +24,8 @@ void relay_close(struct vnoded *d);
 struct program *gateway_owner(struct vnoded *d, uint64_t group);
 /* Return: a socket that is connecting to @server; -1 if that is the server of no site. */
 int relay_connect(struct gateway *g, const struct xos_addr *server);
+/* Does this member drain @vip, and so refuse its requests? */
+bool relay_draining(struct gateway *g, const struct xos_addr *vip);
 /* Choose the next member for @to. Return: false if all have refused, or it is no site's server. */
 bool relay_retarget(struct gateway *g, struct xos_addr *server, struct destination *to);
 /* Called on the ticks of a client's stream that is not connected yet. Return: false to end it. */

@@ -24,8 +24,10 @@ struct primary {
 struct destination {
 	struct target *target;
 	uint16_t port;
-	/* In the relay: the checksum of the site's name, which of its vips, and the next member. */
-	uint32_t site, vip, cursor;
+	/* In the relay: the checksum of the site's name, and the next member. */
+	uint32_t site, cursor;
+	/* At both ends in the relay: the vip, or zero if release 0.4.0 has sent the request. */
+	struct xos_addr vip;
 	/* Times that a member could not connect to its server. */
 	uint32_t refusals;
 	/* The last version of the desired state that is known to have the site. */
