@@ -65,9 +65,9 @@ static void publish_challenges(void *ctx)
 	publish(sc->config, ACME_CHALLENGES_FILE, buf_bytes(&b));
 }
 
-/* Return: whether an order for @c is due here. */
+/* Return: whether an order for @c is due here; with @survey, whether its window is queried here. */
 static bool offer_job(const struct xosd_config *config, const struct desired_state *s,
-		      const struct certificate *c, uint64_t now_s)
+		      const struct certificate *c, uint64_t now_s, bool survey)
 {
 	uint8_t mem[WIRE_ACME_JOB_SIZE_MAX];
 	struct buf b = buf_of(mem, sizeof(mem));
@@ -76,15 +76,28 @@ static bool offer_job(const struct xosd_config *config, const struct desired_sta
 					   .version = acme_record(s, c->name, &r),
 					   .settings = acme_settings(s),
 					   .directory = bytes_str(config->acme_directory),
-					   .email = bytes_str(config->acme_email) };
+					   .email = bytes_str(config->acme_email),
+					   .survey = survey };
 	bool due = false;
 
 	for (uint32_t i = 0; i < c->vips_n && acme_due(s, &r, now_s) <= now_s; i++)
 		due |= acme_due_on(s, &r, &c->vips[i], config->machine, now_s) <= now_s;
+	for (uint32_t i = 0; survey && i < c->vips_n; i++)
+		due |= acme_surveyed_on(s, &r, &c->vips[i], config->machine);
 	if (!due || wire_acme_job_encode(&job, &b))
 		return false;
 	publish(config, ACME_JOB_FILE, buf_bytes(&b));
 	return true;
+}
+
+static bool offer_any(const struct site_certificates *sc, const struct desired_state *s,
+		      uint64_t now_s, bool survey)
+{
+	certificates_for_each(c, sc->requests->certificates) {
+		if (c->acme && offer_job(sc->config, s, c, now_s, survey))
+			return true;
+	}
+	return false;
 }
 
 static void cleaned(void *ctx, int err, struct bytes why)
@@ -144,10 +157,10 @@ static void check(void *ctx)
 	if (!desired_fresh(sc->desired) || llabs(clock.ahead_us) > ACME_SKEW_S * 1000000LL)
 		return;
 	clean_up(sc, s, now_s);
-	certificates_for_each(c, all) {
-		if (c->acme && *sc->config->acme_directory && offer_job(sc->config, s, c, now_s))
-			break;
-	}
+	if (!*sc->config->acme_directory || offer_any(sc, s, now_s, false))
+		return;
+	if (env_now(env) >= sc->survey_ns && offer_any(sc, s, now_s, true))
+		sc->survey_ns = env_now(env) + ACME_SURVEY_S * ENV_SEC;
 }
 
 void site_certificates_start(struct site_certificates *sc)

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Reports the problem site_certificate, and starts the orders that are due on this machine. xosd
- * cannot run programs, so it writes ACME_JOB_FILE, for which "frontd --sites" runs xosctl.
+ * Reports the problem site_certificate, and starts the orders that are due on this machine, and
+ * its queries of renewal windows. xosd cannot run programs, so it writes ACME_JOB_FILE, for which
+ * "frontd --sites" runs xosctl.
  */
 #ifndef _XOS_XOSD_SITE_CERTIFICATES_H
 #define _XOS_XOSD_SITE_CERTIFICATES_H
@@ -17,6 +18,7 @@ struct site_certificates {
 	struct desired_watch watch;
 	struct desired_update cleanup;
 	bool cleaning;
+	uint64_t survey_ns;
 };
 
 void site_certificates_start(struct site_certificates *sc);

@@ -17,7 +17,7 @@
 #define FALLBACK_S    20
 #define RSA_BITS_MIN  2048
 
-/* ACME clients renew when a third of the lifetime is left, so the warning begins at a quarter. */
+/* ACME clients renew when at least a third of the lifetime is left, so the warning begins at a quarter. */
 static void add_validity(struct certificate *c, uint64_t from_s, uint64_t until_s)
 {
 	uint64_t warn_s = until_s - min_u64((until_s - from_s) / 4, WARN_MAX_S);

@@ -51,29 +51,51 @@ bool acme_leased(const struct wire_acme_record *r, uint64_t now_s)
 	return r->running && now_s < attempted(r, now_s) + ACME_LEASE_S;
 }
 
+/* An authority may delay a renewal, but not until its expiry is reported as a problem. */
+static uint64_t renewal(const struct wire_acme_record *r)
+{
+	uint64_t lifetime_s = r->expires - r->obtained;
+
+	if (r->has_advised)
+		return min_u64(r->advised, r->expires - lifetime_s * 3 / 10);
+	return r->expires - lifetime_s / (lifetime_s <= ACME_SHORT_S ? 2 : 3);
+}
+
+/* Has the current directory issued the certificate, and has no order been needed since? */
+static bool is_current(const struct desired_state *s, const struct wire_acme_record *r)
+{
+	return !r->attempts && !r->requested && r->expires && r->directory == directory(s);
+}
+
 uint64_t acme_due(const struct desired_state *s, const struct wire_acme_record *r, uint64_t now_s)
 {
 	uint64_t wait_s = r->running ? ACME_LEASE_S : 0;
 
-	if (!r->attempts && !r->requested && r->expires && r->directory == directory(s))
-		return max_u64(r->expires - (r->expires - r->obtained) / 3,
-			       wait_s ? attempted(r, now_s) + wait_s : 0);
+	if (is_current(s, r))
+		return max_u64(renewal(r), wait_s ? attempted(r, now_s) + wait_s : 0);
 	if (r->attempts && !r->requested && r->settings == acme_settings(s))
 		wait_s = max_u64(wait_s, ACME_BACKOFF_S << min_u64(r->attempts - 1, 16));
 	return wait_s ? attempted(r, now_s) + min_u64(wait_s, ACME_BACKOFF_MAX_S) : 0;
 }
 
-uint64_t acme_due_on(const struct desired_state *s, const struct wire_acme_record *r,
-		     const struct xos_addr *vip, const char *machine, uint64_t now_s)
+static bool placement_of(const struct desired_state *s, const struct xos_addr *vip,
+			 struct vip_placement *out)
 {
 	char name[XOS_ADDR_STR_MAX];
 	const struct desired_entry *e =
 		desired_find(s, VIP_PLACEMENT_KIND, vip_entry_name(vip, name));
+
+	return e && !vip_placement_decode(e->value, out);
+}
+
+uint64_t acme_due_on(const struct desired_state *s, const struct wire_acme_record *r,
+		     const struct xos_addr *vip, const char *machine, uint64_t now_s)
+{
 	uint32_t self = UINT32_MAX, first = 0;
 	struct vip_placement p;
 
 	/* The challenge would fail, and count against the authority's rate limit. */
-	if (!e || vip_placement_decode(e->value, &p) || !p.announced)
+	if (!placement_of(s, vip, &p) || !p.announced)
 		return ACME_NEVER;
 	for (uint32_t i = 0; i < p.n; i++) {
 		if (bytes_eq(vip_member_machine(&p.members[i]), bytes_str(machine)))
@@ -86,6 +108,20 @@ uint64_t acme_due_on(const struct desired_state *s, const struct wire_acme_recor
 	    p.members[self].state == WIRE_VIP_STATE_DRAINED)
 		return ACME_NEVER;
 	return acme_due(s, r, now_s) + (self + p.n - first) % p.n * ACME_STAGGER_S;
+}
+
+bool acme_surveyed_on(const struct desired_state *s, const struct wire_acme_record *r,
+		      const struct xos_addr *vip, const char *machine)
+{
+	struct vip_placement p;
+
+	if (!is_current(s, r) || r->running || !placement_of(s, vip, &p))
+		return false;
+	for (const struct wire_vip_member *m = p.members; m < p.members + p.n; m++) {
+		if (m->state == WIRE_VIP_STATE_SERVING || m->state == WIRE_VIP_STATE_UNHEALTHY)
+			return bytes_eq(vip_member_machine(m), bytes_str(machine));
+	}
+	return false;
 }
 
 uint64_t acme_request_due(const struct desired_state *s, const struct wire_acme_record *r,
@@ -112,6 +148,12 @@ void acme_begin(const struct desired_state *s, struct wire_acme_record *r, const
 	r->requested = false;
 }
 
+void acme_extend(struct wire_acme_record *r, uint64_t now_s)
+{
+	xassert(r->running);
+	r->attempted = now_s;
+}
+
 void acme_succeed(const struct desired_state *s, struct wire_acme_record *r, uint64_t expires_s,
 		  uint64_t now_s)
 {
@@ -120,7 +162,7 @@ void acme_succeed(const struct desired_state *s, struct wire_acme_record *r, uin
 	r->expires = expires_s;
 	r->directory = directory(s);
 	r->attempts = 0;
-	r->running = r->switching = false;
+	r->running = r->switching = r->has_advised = false;
 	r->error = bytes_str("");
 }
 
@@ -137,6 +179,17 @@ void acme_release(struct wire_acme_record *r)
 	r->attempts--;
 	r->running = false;
 	r->requested = true;
+}
+
+/* The name spreads the renewals over the window. The same window always gives the same time. */
+bool acme_advise(struct wire_acme_record *r, const char *name, uint64_t start_s, uint64_t end_s)
+{
+	uint64_t before = r->has_advised ? r->advised : ACME_NEVER;
+
+	xassert(!r->running && start_s < end_s);
+	r->advised = start_s + crc32c(0, name, strlen(name)) % (end_s - start_s);
+	r->has_advised = true;
+	return r->advised != before;
 }
 
 bool acme_restores(const struct desired_state *saved, const struct desired_state *current,

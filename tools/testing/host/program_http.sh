@@ -35,10 +35,14 @@ ends() { # name, pattern of body, status, curl's result and the program's count 
 }
 
 roles
+claims=(-H 'X-Forwarded-For: 192.0.2.1' -H 'X-Forwarded-Host: public.example')
 is "$(fetch $other 'a/../%2f?b=%00' --path-as-is -X PROPFIND -H 'Host: site.example' \
-	-H 'Origin: https://other.example' -H 'X-Forwarded-For: 192.0.2.1')" \
-	'PROPFIND /a/../%2f?b=%00 site.example https://other.example 192.0.2.1, 198.19.255.2' \
-	"method, path and fields pass, and the client's address is appended"
+	-H 'Origin: https://other.example' "${claims[@]}")" \
+	'PROPFIND /a/../%2f?b=%00 site.example https://other.example 198.19.255.2' \
+	"method, path and fields pass, but not the client's claims about itself"
+ctl 0 config set vnoded.programs.trusted-proxy 2001:db8::/32,198.19.255.0/30 >/dev/null
+trusted() { fetch $other a -H 'Origin: o' "${claims[@]}" | grep -F ' o 192.0.2.1, 198.19.255.2 public.example'; }
+holds "those of a trusted proxy do" wait_until 60 trusted
 head -c 3M /dev/urandom >random
 for i in $primary $other; do
 	is "$(fetch "$i" file/big -T random | cksum)" "$(cksum <random)" "a file passes both ways through gateway $i"

@@ -19,6 +19,16 @@
 
 /* Time for a member to begin a requested order. */
 #define BEGIN_S 60
+/* Orders on this machine wait for a survey of the renewal windows, so it ends after this time. */
+#define SURVEY_MAX_S 300
+
+/* The lease of this process's order. @version is that of its record, or 0 once it is taken over. */
+static struct {
+	const char *name;
+	struct wire_acme_record *record;
+	uint64_t version;
+	bool lost;
+} lease;
 
 static uint64_t now_s(void)
 {
@@ -127,23 +137,24 @@ static int store(const char *name, const struct wire_acme_record *r, struct byte
 static int create_account_key(void)
 {
 	struct desired_change c = { .kind = ACME_ACCOUNT_KIND, .name = "key", .conditional = true };
-	gnutls_x509_privkey_t key = NULL;
 	bool conflict = false;
-	uint8_t pem[1024];
-	size_t len = sizeof(pem);
-	int err = gnutls_x509_privkey_init(&key);
 
-	err = err   ?:
-		      gnutls_x509_privkey_generate(key, GNUTLS_PK_ECDSA,
-						   GNUTLS_CURVE_TO_BITS(GNUTLS_ECC_CURVE_SECP256R1),
-						   0);
-	err = err ?: gnutls_x509_privkey_export(key, GNUTLS_X509_FMT_PEM, pem, &len);
-	gnutls_x509_privkey_deinit(key);
-	if (err)
-		return fail(EXIT_REFUSED, "cannot create an ACME account key: %s",
-			    gnutls_strerror(err));
-	c.value = bytes_of(pem, len);
-	return desired_try_write(&c, 1, NULL, &conflict, NULL);
+	c.value = uacme_new_key();
+	return c.value.len ? desired_try_write(&c, 1, NULL, &conflict, NULL) : EXIT_REFUSED;
+}
+
+/* Renew the lease when that is due. Other machines' clocks may end it ACME_SKEW_S early or late. */
+static bool lease_held(void)
+{
+	uint64_t renewed_s = lease.record->attempted;
+
+	if (!lease.lost && now_s() >= renewed_s + ACME_EXTEND_S) {
+		acme_extend(lease.record, now_s());
+		lease.lost = store(lease.name, lease.record, bytes_str(""), &lease.version,
+				   renewed_s + ACME_LEASE_S - 2ULL * ACME_SKEW_S) ||
+			     !lease.version;
+	}
+	return !lease.lost;
 }
 
 static int order(const struct wire_acme_job *job, const struct desired_state *s,
@@ -152,10 +163,12 @@ static int order(const struct wire_acme_job *job, const struct desired_state *s,
 	struct buf chain = scratch_buf(DESIRED_VALUE_MAX);
 	const char *name = scratch_text(job->name), *why;
 	struct certificate c = { .expires_s = 0 };
+	int status = EXIT_OK;
 	uint64_t ended_s;
-	int status;
 
-	why = uacme_order(job, s, &chain);
+	lease = (typeof(lease)){ name, r, version, false };
+	why = uacme_order(job, s, lease_held, &chain);
+	version = lease.version;
 	ended_s = now_s();
 	certificate_parse(&c, buf_bytes(&chain));
 	if (!why && c.expires_s <= ended_s)
@@ -168,14 +181,46 @@ static int order(const struct wire_acme_job *job, const struct desired_state *s,
 	} else {
 		acme_fail(r, scratch_printf("on %s: %s", scratch_text(r->machine), why));
 	}
-	status = store(name, r, why ? bytes_str("") : buf_bytes(&chain), &version,
-		       ended_s + ACME_LEASE_S);
+	if (version)
+		status = store(name, r, why ? bytes_str("") : buf_bytes(&chain), &version,
+			       ended_s + ACME_LEASE_S);
 	if (why || (status == EXIT_OK && !version))
 		return fail(EXIT_REFUSED, "cannot obtain a certificate for %s: %s", name,
 			    why ?: "another machine has taken over the order");
 	if (status == EXIT_OK)
 		print_text("Obtained a certificate for %s.\n", name);
 	return status;
+}
+
+static void survey_site(const struct wire_acme_job *job, const struct desired_state *s,
+			const struct site *site, const char *machine)
+{
+	const struct desired_entry *chain = desired_find(s, SITE_ACME_KIND, site->name);
+	struct wire_acme_record r;
+	uint64_t version = acme_record(s, site->name, &r), start_s, end_s;
+	bool ours = false;
+
+	for (uint32_t i = 0; site->acme && chain && i < site->vips_n; i++)
+		ours |= acme_surveyed_on(s, &r, &site->vips[i], machine);
+	if (ours && uacme_window(job->directory, site->name, chain->value, &start_s, &end_s) &&
+	    acme_advise(&r, site->name, start_s, end_s))
+		store(site->name, &r, bytes_str(""), &version, now_s() + ACME_SKEW_S);
+}
+
+/* Each survey begins at another site, so that a slow authority is queried for all in the end. */
+static int survey(const struct wire_acme_job *job, const struct desired_state *s)
+{
+	const struct sites *all = scratch_adopt(sites_read(s));
+	const char *machine = scratch_printf("%s", desired_local_machine());
+	uint64_t begun_s = now_s(), first = (uint64_t)getpid();
+
+	uacme_catch_stop();
+	if (job->settings != acme_settings(s) || !uacme_has_windows())
+		return EXIT_OK;
+	for (uint32_t i = 0; i < all->n && !uacme_stopped() && now_s() < begun_s + SURVEY_MAX_S;
+	     i++)
+		survey_site(job, s, &all->v[(first + i) % all->n], machine);
+	return EXIT_OK;
 }
 
 /* A job that is out of date is no error: xosd writes it again for as long as an order is due. */
@@ -197,6 +242,8 @@ static int run_job(void)
 	status = desired_read_latest(&s);
 	if (status != EXIT_OK)
 		return status;
+	if (job.survey)
+		return survey(&job, s);
 	begun_s = now_s();
 	version = acme_record(s, scratch_text(job.name), &r);
 	if (version != job.version || job.settings != acme_settings(s) ||

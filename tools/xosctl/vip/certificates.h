@@ -19,9 +19,19 @@ int site_renew(struct args *args);
 
 /* uacme.c */
 
-/* Run one order. Return: NULL with the chain and its key in @out, or why it failed. */
+/*
+ * Run one order. It is abandoned when @leased, which is called several times a second, returns false.
+ * Return: NULL with the chain and its key in @out, or why it failed.
+ */
 const char *uacme_order(const struct wire_acme_job *job, const struct desired_state *s,
-			struct buf *out);
+			bool (*leased)(void), struct buf *out);
+/* Can the installed uacme query renewal windows (RFC 9773)? It can from version 1.7.6 on. */
+bool uacme_has_windows(void);
+/* Query the window of the certificate @chain of @name. Return: false if the authority gives none. */
+bool uacme_window(struct bytes directory, const char *name, struct bytes chain, uint64_t *start_s,
+		  uint64_t *end_s);
+/* Return: a new key for an account, in PEM; empty after an error, which is reported. */
+struct bytes uacme_new_key(void);
 int uacme_hook(const struct args *args);
 
 /* Catch the SIGTERM that ends uacme too. This process stays to remove the keys and the lease. */

@@ -11,6 +11,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <gnutls/x509.h>
+
 #include <common/secure/file.h>
 
 #include "backup/child.h"
@@ -18,22 +20,29 @@
 #include "grid.h"
 #include "scratch.h"
 
-/* The rest of the lease is for storing the result. */
-#define ORDER_S	   (ACME_LEASE_S - 2ULL * ACME_SKEW_S)
 /* Time for the proxies of a new site to start. */
 #define SETTLE_S   3
 #define OUTPUT_MAX 8192
 #define HOOK_TRIES 5
 /* After SIGTERM, the time to store the result. frontd waits for it. */
 #define STOP_S	   30
+/* For commands that order nothing. */
+#define QUERY_S	    30
+/* An order ends this long after the loss of its lease. */
+#define UNLEASED_MS 500
 
+/* @output is the start of what the last command has printed. */
 struct uacme {
 	const char *dir;
 	const char *directory;
 	const char *hook;
 	time_t deadline;
 	const char *const *words;
+	char output[OUTPUT_MAX];
 };
+
+/* Of the order in progress, or NULL. */
+static bool (*lease_held)(void);
 
 static volatile sig_atomic_t stopped;
 
@@ -112,11 +121,19 @@ static const char *explain(char *output)
 	return text;
 }
 
+static uint64_t lease_progress(void)
+{
+	static uint64_t polls;
+
+	return polls += lease_held();
+}
+
 /* Return: NULL, or why it failed. Without --verbose, uacme prints no key. */
 static const char *run(struct uacme *u, const char *const *words)
 {
-	struct child c = { .out = tmpfile() };
-	char *output = scratch_alloc(OUTPUT_MAX);
+	struct child c = { .out = tmpfile(),
+			   .progress = lease_held ? lease_progress : NULL,
+			   .stall_ms = UNLEASED_MS };
 	ssize_t len;
 	int status;
 
@@ -124,13 +141,31 @@ static const char *run(struct uacme *u, const char *const *words)
 		return scratch_printf("cannot create a temporary file: %m");
 	u->words = words;
 	status = child_call(&c, execute, u);
-	len = pread(fileno(c.out), output, OUTPUT_MAX - 1, 0);
+	len = pread(fileno(c.out), u->output, OUTPUT_MAX - 1, 0);
+	u->output[len > 0 ? len : 0] = '\0';
 	fclose(c.out);
 	if (!status)
 		return NULL;
 	if (time(NULL) >= u->deadline)
-		return scratch_printf("%s has not completed it in %llu s", u->directory, ORDER_S);
-	return len > 0 && status > 0 ? explain(output) : scratch_printf("uacme: %s", c.error);
+		return scratch_printf("%s has not completed it in %llu s", u->directory,
+				      ACME_ORDER_MAX_S);
+	if (lease_held && !lease_held())
+		return "its lease could not be renewed";
+	return len > 0 && status > 0 ? explain(scratch_printf("%s", u->output)) :
+				       scratch_printf("uacme: %s", c.error);
+}
+
+/* Write @text to @file in the directory @sub, which is created. Return: NULL, or why it failed. */
+static const char *put_file(const struct uacme *u, const char *sub, const char *file,
+			    struct bytes text)
+{
+	char reason[SECURE_REASON_MAX];
+
+	mkdir(scratch_printf("%s/%s", u->dir, sub), 0700);
+	if (secure_file_write(scratch_printf("%s/%s/%s", u->dir, sub, file), 0600, text.data,
+			      text.len, reason))
+		return scratch_printf("%s", reason);
+	return NULL;
 }
 
 static const char *open_account(struct uacme *u, const struct desired_state *s,
@@ -139,13 +174,12 @@ static const char *open_account(struct uacme *u, const struct desired_state *s,
 	const struct desired_entry *key = desired_next(s, ACME_ACCOUNT_KIND, NULL);
 	const struct desired_entry *eab = desired_find(s, DESIRED_SECRET_VALUE, "acme-eab");
 	const char *email = contact.len ? scratch_text(contact) : NULL, *why;
-	char reason[SECURE_REASON_MAX], *binding = scratch_text(eab ? eab->value : bytes_str(""));
+	char *binding = scratch_text(eab ? eab->value : bytes_str(""));
 	const char *const create[] = { "--eab", strsep(&binding, "\r\n"), "--", "new", email, NULL };
 
-	mkdir(scratch_printf("%s/private", u->dir), 0700);
-	if (secure_file_write(scratch_printf("%s/private/key.pem", u->dir), 0600, key->value.data,
-			      key->value.len, reason))
-		return scratch_printf("%s", reason);
+	why = put_file(u, "private", "key.pem", key->value);
+	if (why)
+		return why;
 	why = run(u, (const char *const[]){ "--", "update", email, NULL });
 	if (why && strstr(why, "no account"))
 		why = run(u, eab ? create : create + 2);
@@ -158,22 +192,105 @@ static int remove_one(const char *path, const struct stat *st, int type, struct 
 	return remove(path);
 }
 
+/* Return: false without a temporary directory. Otherwise session_end() must follow. */
+static bool session_begin(struct uacme *u, struct bytes directory, uint64_t limit_s)
+{
+	*u = (struct uacme){ .directory = scratch_text(directory),
+			     .hook = scratch_adopt(realpath("/proc/self/exe", NULL)),
+			     .deadline = time(NULL) + (time_t)limit_s };
+	u->dir = mkdtemp(scratch_printf("%s/xos-acme.XXXXXX", getenv("TMPDIR") ?: "/tmp"));
+	return u->dir;
+}
+
+static void session_end(const struct uacme *u)
+{
+	nftw(u->dir, remove_one, 4, FTW_DEPTH | FTW_PHYS);
+}
+
 const char *uacme_order(const struct wire_acme_job *job, const struct desired_state *s,
-			struct buf *out)
+			bool (*leased)(void), struct buf *out)
 {
 	const char *name = scratch_text(job->name), *why;
-	struct uacme u = { .directory = scratch_text(job->directory),
-			   .hook = scratch_adopt(realpath("/proc/self/exe", NULL)),
-			   .deadline = time(NULL) + (time_t)ORDER_S };
+	struct uacme u;
 
-	u.dir = mkdtemp(scratch_printf("%s/xos-acme.XXXXXX", getenv("TMPDIR") ?: "/tmp"));
-	if (!u.dir)
+	if (!session_begin(&u, job->directory, ACME_ORDER_MAX_S))
 		return scratch_printf("cannot create a temporary directory: %m");
+	lease_held = leased;
 	why = open_account(&u, s, job->email) ?:
 		      run(&u, (const char *const[]){ "--", "issue", name, NULL });
+	lease_held = NULL;
 	if (!why && vip_load_certificate(scratch_printf("%s/%s/cert.pem", u.dir, name),
 					 scratch_printf("%s/private/%s/key.pem", u.dir, name), out))
 		why = "the authority has sent an unusable certificate";
-	nftw(u.dir, remove_one, 4, FTW_DEPTH | FTW_PHYS);
+	session_end(&u);
 	return why;
+}
+
+struct bytes uacme_new_key(void)
+{
+	const unsigned int p256 = GNUTLS_CURVE_TO_BITS(GNUTLS_ECC_CURVE_SECP256R1);
+	struct buf pem = scratch_buf(1024);
+	gnutls_x509_privkey_t key = NULL;
+	int err = gnutls_x509_privkey_init(&key);
+
+	pem.len = pem.cap;
+	if (!err)
+		err = gnutls_x509_privkey_generate(key, GNUTLS_PK_ECDSA, p256, 0);
+	if (!err)
+		err = gnutls_x509_privkey_export(key, GNUTLS_X509_FMT_PEM, pem.data, &pem.len);
+	gnutls_x509_privkey_deinit(key);
+	if (!err)
+		return buf_bytes(&pem);
+	fail(EXIT_REFUSED, "cannot create an ACME account key: %s", gnutls_strerror(err));
+	return bytes_str("");
+}
+
+bool uacme_has_windows(void)
+{
+	struct uacme u;
+
+	if (!session_begin(&u, bytes_str(""), QUERY_S))
+		return false;
+	run(&u, (const char *const[]){ "--help", NULL });
+	session_end(&u);
+	return strstr(u.output, "--no-ari");
+}
+
+/* The time of RFC 3339 that follows @label in @text. Return: 0 if there is none. */
+static uint64_t time_after(const char *text, const char *label)
+{
+	const char *at = text ? strstr(text, label) : NULL;
+	struct tm tm = {};
+	long offset_s;
+
+	at = at ? strptime(at + strlen(label), "%Y-%m-%dT%H:%M:%S", &tm) : NULL;
+	if (!at || !strptime(at + strspn(at, ".0123456789"), "%z", &tm) || tm.tm_year <= 70)
+		return 0;
+	offset_s = tm.tm_gmtoff;
+	return (uint64_t)(timegm(&tm) - offset_s);
+}
+
+/*
+ * uacme logs the window while it decides whether to renew. It gets a key that has no account, so it
+ * cannot begin an order without the lease.
+ */
+bool uacme_window(struct bytes directory, const char *name, struct bytes chain, uint64_t *start_s,
+		  uint64_t *end_s)
+{
+	const char *const words[] = { "--verbose", "--no-ocsp", "--days=1", "--",
+				      "issue",	   name,	NULL };
+	const char *line;
+	struct uacme u;
+
+	if (!session_begin(&u, directory, QUERY_S))
+		return false;
+	chain.len = strnlen((const char *)chain.data, chain.len);
+	if (!put_file(&u, "private", "key.pem", uacme_new_key()) &&
+	    !put_file(&u, name, "cert.pem", chain))
+		run(&u, words);
+	session_end(&u);
+	line = strstr(u.output, "certificate renewal window:");
+	*start_s = time_after(line, "start=");
+	*end_s = time_after(line, "end=");
+	return *start_s && *start_s < *end_s;
 }

@@ -80,10 +80,37 @@ static void test_a_member_renews(void **state)
 	acme_succeed(s, &r, now + 6 * DAY_S, now);
 	assert_false(acme_obsolete(&r, now + 6 * DAY_S));
 	assert_true(acme_obsolete(&r, now + 7 * DAY_S));
-	assert_int_equal(next_order("c"), 4 * DAY_S + 2 * ACME_STAGGER_S);
+	assert_int_equal(next_order("c"), 3 * DAY_S + 2 * ACME_STAGGER_S);
 	assert_int_equal(acme_due_on(s, &r, &vip, "d", now), ACME_NEVER);
 	place(false);
 	assert_int_equal(acme_due_on(s, &r, &vip, "a", now), ACME_NEVER);
+}
+
+static void test_the_authority_moves_a_renewal(void **state)
+{
+	assert_true(acme_surveyed_on(s, &r, &vip, "a"));
+	assert_false(acme_surveyed_on(s, &r, &vip, "b"));
+	assert_true(acme_advise(&r, "site.test", now + 61 * DAY_S, now + 62 * DAY_S));
+	assert_false(acme_advise(&r, "site.test", now + 61 * DAY_S, now + 62 * DAY_S));
+	assert_in_range(acme_due(s, &r, now), now + 61 * DAY_S, now + 62 * DAY_S);
+	assert_true(acme_advise(&r, "site.test", now + 100 * DAY_S, now + 101 * DAY_S));
+	assert_int_equal(acme_due(s, &r, now), now + 63 * DAY_S);
+	assert_true(acme_advise(&r, "site.test", now - DAY_S, now));
+	assert_int_equal(next_order("abc"), 0);
+	assert_false(acme_surveyed_on(s, &r, &vip, "a"));
+	acme_succeed(s, &r, now + 90 * DAY_S, now);
+	assert_int_equal(next_order("abc"), 60 * DAY_S);
+}
+
+static void test_a_slow_order_keeps_its_lease(void **state)
+{
+	next_order("abc");
+	for (uint64_t end = now + ACME_ORDER_MAX_S; now < end; now += ACME_EXTEND_S) {
+		assert_true(acme_due(s, &r, now) > now);
+		acme_extend(&r, now);
+	}
+	assert_int_equal(r.attempts, 1);
+	assert_int_equal(next_order("bc"), ACME_LEASE_S - ACME_EXTEND_S);
 }
 
 static void test_failures_back_off_and_rotate(void **state)
@@ -183,6 +210,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(test_a_member_renews, setup),
+		cmocka_unit_test_setup(test_the_authority_moves_a_renewal, setup),
+		cmocka_unit_test_setup(test_a_slow_order_keeps_its_lease, setup),
 		cmocka_unit_test_setup(test_failures_back_off_and_rotate, setup),
 		cmocka_unit_test_setup(test_changes_skip_the_backoff_but_not_the_lease, setup),
 		cmocka_unit_test_setup(test_an_undone_change_keeps_a_requested_renewal, setup),

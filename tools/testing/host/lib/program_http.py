@@ -45,6 +45,7 @@ async def handle(request):
             digest.update(data)
         return web.Response(text=digest.hexdigest())
     fields = [request.headers[field] for field in ("Host", "Origin", "X-Forwarded-For")]
+    fields += request.headers.getall("X-Forwarded-Host", [])
     return web.Response(text=" ".join([request.method, request.raw_path, *fields]))
 
 
