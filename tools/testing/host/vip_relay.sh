@@ -53,7 +53,7 @@ slow() { # name, address
 	wait_until 60 test -s "$1.out"
 }
 state() { placement m1 ".[] | select(.name == \"$far\").state == \"$1\""; }
-waits_for() { on "$far" -j member show vip $vip | jq_true ".[] | select(.name == \"$far\").left == $1"; }
+waits_for() { on "$far" -j vip show | jq_true ".[0].left == $1"; }
 slow slow1 $vip
 slow slow2 $vip
 on m1 member drain "$far" vip $vip >/dev/null
