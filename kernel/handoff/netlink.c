@@ -97,6 +97,21 @@ static int nl_check_writer(const struct xosh_writer *w, const struct genl_info *
 	return 0;
 }
 
+/* Queries that name clients need privileges too, but are not reserved for the writer. */
+static bool nl_needs_writer(const struct genl_split_ops *ops)
+{
+	switch (ops->cmd) {
+	case XOS_HANDOFF_CMD_WRITER_CLAIM:
+	case XOS_HANDOFF_CMD_CLIENT_GET:
+	case XOS_HANDOFF_CMD_GATE_GET:
+	case XOS_HANDOFF_CMD_BINDING_GET:
+	case XOS_HANDOFF_CMD_SOCK_GET:
+		return false;
+	default:
+		return ops->flags & GENL_ADMIN_PERM;
+	}
+}
+
 /* Requests of a network namespace are handled one at a time. */
 static int nl_pre_doit(const struct genl_split_ops *ops, struct sk_buff *skb,
 		       struct genl_info *info)
@@ -105,7 +120,7 @@ static int nl_pre_doit(const struct genl_split_ops *ops, struct sk_buff *skb,
 	int err = 0;
 
 	mutex_lock(&xn->lock);
-	if (ops->flags & GENL_ADMIN_PERM && ops->cmd != XOS_HANDOFF_CMD_WRITER_CLAIM) {
+	if (nl_needs_writer(ops)) {
 		err = nl_check_writer(&xn->writer, info);
 		xn->seq++;
 	}
