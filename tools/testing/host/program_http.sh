@@ -40,7 +40,7 @@ is "$(fetch $other 'a/../%2f?b=%00' --path-as-is -X PROPFIND -H 'Host: site.exam
 	-H 'Origin: https://other.example' "${claims[@]}")" \
 	'PROPFIND /a/../%2f?b=%00 site.example https://other.example 198.19.255.2' \
 	"method, path and fields pass, but not the client's claims about itself"
-ctl 0 config set vnoded.programs.trusted-proxy 2001:db8::/32,198.19.255.0/30 >/dev/null
+ctl 0 config set vnoded.programs.trusted-proxy 2001:db8::/32,127.0.0.0/8 >/dev/null
 trusted() { fetch $other a -H 'Origin: o' "${claims[@]}" | grep -F ' o 192.0.2.1, 198.19.255.2 public.example'; }
 holds "those of a trusted proxy do" wait_until 60 trusted
 head -c 3M /dev/urandom >random
