@@ -20,6 +20,8 @@ definitions:
     value: 63
     doc: Longest name of a machine, in bytes.
   - { name: vip-host-max, type: const, value: 253, doc: "Longest host name of a site, in bytes." }
+  - { name: vip-servers-max, type: const, value: 16, doc: Servers of one site. }
+  - { name: vip-list-max, type: const, value: 8192, doc: "Bytes of a site's allow list, and of its response headers." }
   - name: vip-state
     type: enum
     doc: The state of a member, as its contact node sees it.
@@ -74,6 +76,19 @@ attribute-sets:
       - { name: others, type: u32, required: true, doc: Number of other members whose server passes it. }
       - { name: redirect, type: u16, required: true, doc: "Unless 0, clients are redirected to HTTPS at this port." }
       - { name: chains, type: binary, max-len: 98304, required: true, doc: As in the entry secret-site. }
+      - { name: site, type: binary, max-len: 20480, doc: "A vip-site that replaces server and down, if it has rules or its host name has paths." }
+      - { name: failing, type: u32, doc: "With site: a bit for each server that fails its check." }
+
+  - name: vip-rules
+    doc: The options of a site that need feature level 4.
+    attributes:
+      - { name: servers, type: addr, multi-attr: true, max-count: vip-servers-max, doc: The servers on each member. }
+      - { name: program, type: string, max-len: 255, required: true, doc: "The program that serves it instead, or empty." }
+      - { name: redirect, type: string, max-len: 267, required: true, doc: "The host to which clients are sent instead, perhaps with a scheme and a port; or empty." }
+      - { name: allow, type: string, max-len: vip-list-max, required: true, doc: "If not empty, the addresses and prefixes of its clients, separated by commas." }
+      - { name: headers, type: string, max-len: vip-list-max, required: true, doc: "Fields of its responses, each as NAME=VALUE and a line feed." }
+      - { name: timeout-s, type: u32, required: true, doc: "Unless 0, a request fails after this time without progress." }
+      - { name: connect-timeout-s, type: u32, required: true, doc: "Unless 0, the time in which a server must accept a connection." }
 
 messages:
   - name: vip-spec
@@ -104,7 +119,7 @@ messages:
       - { name: had-ports, type: flag, doc: "The vip has had ports, so it stays closed when it loses the last one." }
 
   - name: vip-site
-    doc: The entry "site HOSTNAME".
+    doc: The entry "site HOSTNAME" or "site HOSTNAME/PATH". The latter has the addresses and certificates of the former.
     attributes:
       - { name: vips, type: addr, multi-attr: true, max-count: 2, doc: "Its addresses. Port 0 stands for 443 with acme or certificates, and for 80 otherwise." }
       - { name: server, type: addr, doc: The server on each member. }
@@ -112,6 +127,7 @@ messages:
       - { name: check, type: string, max-len: 180, required: true, doc: "Path of the server's health check; if empty, the check only connects." }
       - { name: acme, type: flag, doc: The grid obtains its certificate. }
       - { name: certificates, type: flag, doc: It has certificates in the entry secret-site HOSTNAME. }
+      - { name: rules, type: nest, nested-attributes: vip-rules, doc: "Replaces server and program, so release 0.4.0 cannot serve the site without its rules." }
 
   - name: vip-relay
     doc: From frontd to the vnoded of its machine, after two bytes with its length. The bytes of one request follow.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "access_log.h"
 
-#include <fcntl.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -13,38 +12,45 @@
 #define DELAY_NS    (100 * ENV_MS)
 /* Each of the four strings of a line is cut here. Escapes make it up to four times as long. */
 #define STRING_MAX  4096UL
-#define ENTRY_MAX   (16 * STRING_MAX + 256)
+#define ENTRY_MAX   (16 * STRING_MAX + 2048)
 /* As in nginx: the client left before there was a response. */
 #define STATUS_LEFT 499
+
+static void warn(struct access_log *l, int err, const char *what)
+{
+	uint32_t suppressed;
+
+	if (err && ratelimit_ok(&l->limit, env_now(l->env), &suppressed))
+		log_say(ENV_WARN, "%s: %s: %s", l->file.path, what, strerror(-err));
+}
 
 static void flush(void *ctx)
 {
 	struct access_log *l = ctx;
-	uint32_t suppressed;
-	ssize_t n = 1;
 
-	for (size_t at = 0; at < l->len && n > 0; at += (size_t)n)
-		n = TEMP_FAILURE_RETRY(write(l->fd, l->lines + at, l->len - at));
-	if (n < 0 && ratelimit_ok(&l->limit, env_now(l->env), &suppressed))
-		log_say(ENV_WARN, "cannot write the access log, so lines are lost: %s",
-			strerror(errno));
+	if (!l->len)
+		return;
+	warn(l, rotated_file_prepare(&l->file, l->len),
+	     "cannot rotate the access log; make its directory writable");
+	warn(l, rotated_file_write(&l->file, bytes_of(l->lines, l->len)),
+	     "cannot write the access log, so lines are lost");
 	l->len = 0;
 }
 
-int access_log_open(struct access_log *l, struct env *env, const char *path)
+int access_log_open(struct access_log *l, struct env *env, struct rotated_file file)
 {
-	int fd;
+	int err;
 
-	if (!*path)
+	if (!*file.path)
 		return 0;
-	fd = strcmp(path, "-") ?
-		     open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | O_NONBLOCK, 0640) :
-		     fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0);
-	if (fd < 0)
-		return -errno;
+	/* Pending lines belong to the old file, and may cause a rotation. */
+	flush(l);
+	err = rotated_file_open(&file);
+	if (err)
+		return err;
 	access_log_close(l);
 	l->env = env;
-	l->fd = fd;
+	l->file = file;
 	l->timer = (struct env_timer){ .fire = flush, .ctx = l };
 	return 0;
 }
@@ -55,7 +61,7 @@ void access_log_close(struct access_log *l)
 		return;
 	flush(l);
 	env_timer_cancel(l->env, &l->timer);
-	close(l->fd);
+	close(l->file.fd);
 	l->env = NULL;
 }
 
@@ -84,7 +90,8 @@ static void put_escaped(struct access_log *l, struct bytes text)
 	}
 }
 
-void access_log_add(struct access_log *l, const struct exchange *x, struct xos_addr client)
+void access_log_add(struct access_log *l, const struct exchange *x, struct xos_addr client,
+		    const char *site)
 {
 	uint64_t ms = (env_now(l->env) - x->begun_ns) / ENV_MS;
 	struct bytes referer = { NULL, 0 }, agent = referer;
@@ -111,5 +118,7 @@ void access_log_add(struct access_log *l, const struct exchange *x, struct xos_a
 	put_escaped(l, referer);
 	put(l, "\" \"");
 	put_escaped(l, agent);
-	put(l, "\" %" PRIu64 ".%03" PRIu64 "\n", ms / 1000, ms % 1000);
+	put(l, "\" %" PRIu64 ".%03" PRIu64 " ", ms / 1000, ms % 1000);
+	put_escaped(l, bytes_str(site));
+	put(l, "\n");
 }

@@ -30,17 +30,13 @@ static void response_begins(struct exchange *x)
 static void request_ended(struct exchange *x)
 {
 	struct client *c = client_of(x->client);
-	struct xos_addr origin = c->from;
 	struct frontd *f = c->port->f;
 
 	if (x->error && (x->state == EXCHANGE_BROKEN || x->response.status > 501))
 		front_log(c, x->error);
-	free(x->data);
-	if (!f->log.env || c->move.arriving)
-		return;
-	if (c->http.forwarded == PROXY_FORWARDED_APPEND)
-		front_origin(&f->config.trusted, &x->request, &origin);
-	access_log_add(&f->log, x, origin);
+	if (f->log.env && !c->move.arriving)
+		access_log_add(&f->log, x, request_origin(x), request_of(x)->site);
+	request_free(x);
 }
 
 /* --- connections --------------------------------------------------------------------- */
@@ -163,7 +159,8 @@ void frontd_configure(struct frontd *f)
 {
 	const struct frontd_config *c = &f->config;
 
-	f->configured.has_server = !xos_addr_parse(c->server, 0, &f->configured.server);
+	f->configured.servers_n = !xos_addr_parse(c->server, 0, f->configured.servers);
+	f->configured_route.site = &f->configured;
 	f->proxy.idle_ns = f->proxy.stall_ns = c->timeout_s * ENV_SEC;
 	f->proxy.http2 = c->http2;
 	f->upstreams.idle_max = (uint32_t)c->server_keep_alive;
@@ -175,6 +172,7 @@ void frontd_init(struct frontd *f)
 	static const struct proxy_ops ops = { .request = front_forward,
 					      .failed = front_failed,
 					      .response = response_begins,
+					      .head = request_add_headers,
 					      .ended = request_ended,
 					      .before_io = move_if_wanted,
 					      .closed = front_close };

@@ -3,13 +3,6 @@
 #include "frontd.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
-
-/* The bytes of a resource that a response carries. */
-struct range {
-	uint64_t first;
-	uint64_t len;
-};
 
 /* Return: whether a range request can fetch parts of this very response. */
 static bool range_of(const struct head *response, struct range *r, struct bytes *etag)
@@ -72,13 +65,11 @@ int download_continue(struct client *c, const struct wire_svc_front *m)
 	struct head request = { .n = 0 };
 	int err = range_request(m, &request);
 	struct exchange *x = err ? NULL : proxy_client_continue(&c->http, &request);
-	struct range *wanted = x ? malloc(sizeof(*wanted)) : NULL;
 
 	head_clear(&request);
-	if (!wanted)
+	if (!x)
 		return err ? err : -ENOMEM;
-	*wanted = (struct range){ m->offset, m->left };
-	x->data = wanted;
+	request_of(x)->wanted = (struct range){ m->offset, m->left };
 	front_forward(x);
 	return 0;
 }
@@ -87,7 +78,7 @@ int download_continue(struct client *c, const struct wire_svc_front *m)
 bool download_matches(const struct exchange *x)
 {
 	struct bytes etag = { NULL, 0 }, wanted_etag = etag;
-	const struct range *wanted = x->data;
+	const struct range *wanted = &((const struct front_request *)x->data)->wanted;
 	struct range r;
 
 	return range_of(&x->response, &r, &etag) && r.first == wanted->first &&

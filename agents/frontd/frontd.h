@@ -14,9 +14,11 @@
 #include <common/net/proxy/proxy.h>
 #include <common/wire/generated/service.h>
 #include <common/wire/generated/vip.h>
+#include <grid/desired/site_route.h>
 #include <libxos/xos_service.h>
 
 #include "access_log.h"
+#include "request.h"
 #include "trusted.h"
 
 /* What the configuration file says; see frontd_options. */
@@ -33,6 +35,8 @@ struct frontd_config {
 	bool http2;
 	struct config_list trusted;
 	char access_log[CONFIG_TEXT_MAX];
+	uint64_t access_log_size;
+	uint64_t access_log_keep;
 	char certificate[CONFIG_TEXT_MAX];
 	char key[CONFIG_TEXT_MAX];
 	char certificate_dir[CONFIG_TEXT_MAX];
@@ -65,11 +69,28 @@ struct front_port {
 };
 
 /**
+ * struct route - a site at this port
+ * @site: its options
+ * @m: its state at this member
+ * @turn: the number of the server that is next
+ * @keys: its certificates from its first handshake on, so a reload parses none
+ * @loaded: they have been parsed
+ */
+struct route {
+	const struct site *site;
+	struct site_route m;
+	uint32_t turn;
+	struct front_keys *keys;
+	bool loaded;
+};
+
+/**
  * struct frontd - the daemon
  * @config: configuration
  * @env: event loop
  * @routes: the sites, or NULL
- * @configured: the route of [front] server, for requests that match none of @routes
+ * @configured: the site of [front] server, for requests that match none of @routes
+ * @configured_route: its route
  * @upstreams: the connections to servers
  * @relays: those to vnoded, which each carry one request
  * @keys: the current certificates; NULL without TLS
@@ -88,7 +109,8 @@ struct frontd {
 	struct frontd_config config;
 	struct env_uv *env;
 	struct routes *routes;
-	struct wire_vip_route configured;
+	struct site configured;
+	struct route configured_route;
 	struct upstream_pool upstreams;
 	struct upstream_pool relays;
 	struct front_keys *keys;
@@ -167,7 +189,9 @@ void front_keys_put(struct front_keys *k);
 
 /* routes.c. What they find is valid until routes_load(), which changes nothing if it returns false. */
 bool routes_load(struct routes **current, const char *dir);
-const struct wire_vip_route *routes_find(struct routes *all, struct bytes host);
+/* As site_match(). @route becomes that of @m->backend, or NULL. */
+bool routes_match(struct frontd *f, struct bytes host, struct bytes path, struct site_match *m,
+		  struct route **route);
 /* Is there a route other than that of the port's own server? */
 bool routes_have_sites(const struct routes *all);
 struct front_keys *routes_keys(struct routes *all, const char *host);

@@ -33,8 +33,12 @@ static int load_keys(struct frontd *f)
 /* All members have the same options, so a wrong path must not stop the proxy. */
 static void open_log(struct frontd *f)
 {
-	int err = access_log_open(&f->log, env_uv_env(f->env), f->config.access_log);
+	struct rotated_file file = { .size_max = f->config.access_log_size,
+				     .keep = f->config.access_log_keep };
+	int err;
 
+	memcpy(file.path, f->config.access_log, sizeof(file.path));
+	err = access_log_open(&f->log, env_uv_env(f->env), file);
 	if (err)
 		log_say(ENV_ERR,
 			"cannot open the access log %s: %s; under systemd, only /var/log/xos is writable",
@@ -153,7 +157,7 @@ static int setup(struct frontd *f, struct agent *a)
 		return agent_fail_errno("event loop", err);
 	f->env = a->env;
 	frontd_init(f);
-	if (f->configured.has_server && socket_unusable(&f->configured.server))
+	if (f->configured.servers_n && socket_unusable(f->configured.servers))
 		return agent_fail(f->config.server, SOCKET_NO_IPV6);
 	if (load_sites(f) || load_keys(f) || port_open(f, false) || port_open(f, true) ||
 	    agent_become(a, no_caps))

@@ -31,7 +31,7 @@
 #define PARENT_ENV    "FRONTD_SUPERVISOR"
 
 /**
- * struct site - one proxy
+ * struct port_proxy - one proxy
  * @node: in the list
  * @dir: its directory
  * @config: its configuration file
@@ -42,7 +42,7 @@
  * @stopping: it has been sent SIGTERM; a second one would cut its drain short
  * @backoff: scans until it may be started again
  */
-struct site {
+struct port_proxy {
 	struct cds_list_head node;
 	char dir[SECURE_PATH_MAX];
 	char config[SECURE_PATH_MAX];
@@ -76,7 +76,7 @@ const char *sites_check_options(struct bytes lines, char reason[CONFIG_REASON_MA
 
 static void site_add(struct cds_list_head *sites, const char *dir)
 {
-	struct site *s;
+	struct port_proxy *s;
 
 	cds_list_for_each_entry(s, sites, node) {
 		if (!s->retired && !strcmp(s->dir, dir))
@@ -105,7 +105,7 @@ static void scan(struct cds_list_head *sites, const char *top)
 	closedir(d);
 }
 
-static void site_start(struct site *s, char *program)
+static void site_start(struct port_proxy *s, char *program)
 {
 	char *const argv[] = { program, "--config", s->config, NULL };
 	posix_spawnattr_t attr;
@@ -137,7 +137,7 @@ int sites_tls_port(const char *dir)
 }
 
 /* Two changes may give the directory the same time. */
-static bool modified(struct site *s)
+static bool modified(struct port_proxy *s)
 {
 	char path[SECURE_PATH_MAX];
 	uint64_t last = s->stamp;
@@ -148,7 +148,7 @@ static bool modified(struct site *s)
 }
 
 /* Return: false if the site has ended. */
-static bool site_tend(struct site *s, char *program, bool exiting, bool reload)
+static bool site_tend(struct port_proxy *s, char *program, bool exiting, bool reload)
 {
 	bool wanted = !exiting && !s->retired && !access(s->config, R_OK);
 
@@ -185,7 +185,7 @@ int sites_supervise(const char *dir)
 {
 	static const int caught[] = { SIGTERM, SIGINT, SIGHUP, SIGCHLD };
 	char program[PATH_MAX] = "", self[16];
-	struct site *s, *next;
+	struct port_proxy *s, *next;
 	struct orders orders = { .pid = 0 };
 	bool exiting = false;
 	CDS_LIST_HEAD(sites);

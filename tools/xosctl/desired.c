@@ -11,6 +11,7 @@
 #include "admin/members.h"
 #include "agent.h"
 #include "gridfile/record.h"
+#include "vip/site.h"
 
 #define AWAIT_NS     (5 * 1000000000ULL)
 #define POLL_US	     100000
@@ -109,9 +110,9 @@ int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t
 		      bool *conflict, bool *timed_out)
 {
 	struct desired_response r = { .len = 0 };
-	struct buf b = agent_buffer();
 	struct client *c;
-	int err, status = agent_open(AGENT_XOSD, &c);
+	int err, status = sites_check_level(changes, n) ?: agent_open(AGENT_XOSD, &c);
+	struct buf b = agent_buffer();
 
 	if (status != EXIT_OK)
 		return status;

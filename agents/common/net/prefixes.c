@@ -4,6 +4,10 @@
 #include <ctype.h>
 #include <stdlib.h>
 
+#include <common/env/socket.h>
+
+constexpr unsigned int MAPPED_BITS = 96;
+
 /* IPv4 prefixes are IPv4-mapped. */
 struct prefix {
 	struct xos_addr addr;
@@ -39,7 +43,7 @@ static bool prefix_parse(struct bytes entry, struct prefix *out)
 	bits = max = strchr(text, ':') ? 128 : 32;
 	if (length) {
 		bits = strtoul(length, &end, 10);
-		if (*end || end == length || bits > max)
+		if (*end || !isdigit((unsigned char)*length) || bits > max)
 			return false;
 	}
 	out->bits = (unsigned int)(128 - max + bits);
@@ -61,6 +65,9 @@ static bool prefix_contains(const struct prefix *p, const struct xos_addr *addr)
 {
 	unsigned int whole = p->bits / 8, rest = p->bits % 8;
 
+	/* "::/0" has the IPv4-mapped addresses too, but does not mean them. */
+	if (socket_is_v4(addr) && p->bits < MAPPED_BITS)
+		return false;
 	return !memcmp(p->addr.ip, addr->ip, whole) &&
 	       (!rest || !((p->addr.ip[whole] ^ addr->ip[whole]) >> (8 - rest)));
 }

@@ -116,6 +116,8 @@ bool certificate_of_site(const struct desired_state *s, const struct site *site,
 	const struct desired_entry *own = desired_find(s, SITE_SECRET_KIND, site->name);
 	struct wire_acme_record r;
 
+	if (*site_path(site))
+		return false;
 	*c = (struct certificate){ .site = true, .acme = site->acme, .vips_n = site->vips_n };
 	snprintf(c->name, sizeof(c->name), "%s", site->name);
 	memcpy(c->vips, site->vips, sizeof(c->vips));

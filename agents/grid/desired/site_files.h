@@ -20,9 +20,6 @@
 /* Beside frontd.conf: the number of routes, then each vip-route after its length; all 32 bits, big-endian. */
 #define SITE_ROUTES_FILE "routes"
 
-/* A redirect that is down only keeps the name of a site at another port from matching a wildcard. */
-#define site_route_excluded(r) ((r)->redirect && (r)->down)
-
 /* The file is only ever replaced. Return: its contents, for site_file_unmap(); empty after an error. */
 static inline struct bytes site_file_map(const char *path)
 {

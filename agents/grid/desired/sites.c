@@ -5,20 +5,73 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
+#include <common/net/http/head.h>
 
 #include "claims.h"
 
+/* The commas, the space and the terminator. */
+constexpr size_t HEALTH_ITEM_SIZE = SITE_NAME_SIZE + XOS_ADDR_STR_MAX + 3;
+
+static_assert(WIRE_VIP_SITE_SIZE_MAX <= WIRE_VIP_ROUTE_SITE_LEN_MAX);
+
+char *site_host(const struct site *s, char out[SITE_NAME_SIZE])
+{
+	snprintf(out, SITE_NAME_SIZE, "%.*s", (int)(site_path(s) - s->name), s->name);
+	return out;
+}
+
+bool site_has_rules(const struct site *s)
+{
+	return *site_path(s) || s->servers_n + (s->program.len > 0) != 1 || s->allow.len ||
+	       s->headers.len || s->timeout_s || s->connect_timeout_s;
+}
+
+bool site_next_header(struct bytes *headers, struct bytes *name, struct bytes *value)
+{
+	struct bytes line = head_next_part(headers, '\n');
+
+	*name = head_next_part(&line, '=');
+	*value = line;
+	return name->len;
+}
+
 int site_encode(const struct site *s, struct buf *out)
 {
-	const struct wire_vip_site m = { .vips = { .v = s->vips, .n = s->vips_n },
-					 .server = s->server,
-					 .has_server = s->server.port,
-					 .program = s->program,
-					 .check = s->check,
-					 .acme = s->acme,
-					 .certificates = s->certificates };
+	struct wire_vip_site m = { .check = s->check, .has_rules = site_has_rules(s) };
 
+	if (!*site_path(s)) {
+		m.vips = (struct wire_addr_list){ .v = s->vips, .n = s->vips_n };
+		m.acme = s->acme;
+		m.certificates = s->certificates;
+	}
+	if (m.has_rules) {
+		m.rules =
+			(struct wire_vip_rules){ .servers = { .v = s->servers, .n = s->servers_n },
+						 .program = s->program,
+						 .redirect = s->redirect,
+						 .allow = s->allow,
+						 .headers = s->headers,
+						 .timeout_s = s->timeout_s,
+						 .connect_timeout_s = s->connect_timeout_s };
+	} else {
+		m.server = s->servers[0];
+		m.has_server = s->servers_n;
+		m.program = s->program;
+	}
 	return wire_vip_site_encode(&m, out);
+}
+
+static void take_rules(struct site *s, const struct wire_vip_rules *m)
+{
+	s->servers_n = m->servers.n;
+	for (size_t i = 0, pos = 0; i < s->servers_n; i++)
+		wire_addr_list_next(&m->servers, &pos, &s->servers[i]);
+	s->program = m->program;
+	s->redirect = m->redirect;
+	s->allow = m->allow;
+	s->headers = m->headers;
+	s->timeout_s = m->timeout_s;
+	s->connect_timeout_s = m->connect_timeout_s;
 }
 
 int site_decode(const char *name, struct bytes value, struct site *out)
@@ -29,7 +82,8 @@ int site_decode(const char *name, struct bytes value, struct site *out)
 	if (err)
 		return err;
 	*out = (struct site){ .vips_n = m.vips.n,
-			      .server = m.server,
+			      .servers_n = m.has_server,
+			      .servers = { m.server },
 			      .program = m.program,
 			      .check = m.check,
 			      .acme = m.acme,
@@ -37,7 +91,17 @@ int site_decode(const char *name, struct bytes value, struct site *out)
 	snprintf(out->name, sizeof(out->name), "%s", name);
 	for (size_t i = 0, pos = 0; i < out->vips_n; i++)
 		wire_addr_list_next(&m.vips, &pos, &out->vips[i]);
+	if (m.has_rules)
+		take_rules(out, &m.rules);
 	return 0;
+}
+
+static void follow_host(struct site *path, const struct site *host)
+{
+	path->vips_n = host->vips_n;
+	memcpy(path->vips, host->vips, sizeof(path->vips));
+	path->acme = host->acme;
+	path->certificates = host->certificates;
 }
 
 bool site_of_program(struct bytes program, const struct xos_addr *vip, struct bytes *names,
@@ -57,7 +121,7 @@ bool site_of_program(struct bytes program, const struct xos_addr *vip, struct by
 	return true;
 }
 
-bool site_find(const struct desired_state *state, const char *name, struct site *out)
+static bool find_own(const struct desired_state *state, const char *name, struct site *out)
 {
 	const struct desired_entry *own = desired_find(state, SITE_KIND, name);
 	struct wire_prog_claim c;
@@ -76,12 +140,60 @@ bool site_find(const struct desired_state *state, const char *name, struct site 
 	return false;
 }
 
+bool site_find(const struct desired_state *state, const char *name, struct site *out)
+{
+	char host_name[SITE_NAME_SIZE];
+	struct site host;
+
+	if (!find_own(state, name, out))
+		return false;
+	if (*site_path(out) && find_own(state, site_host(out, host_name), &host))
+		follow_host(out, &host);
+	return true;
+}
+
 bool site_wildcard(const struct desired_state *state, const struct site *s, struct site *out)
 {
-	char name[SITE_NAME_SIZE + 1];
+	char name[SITE_NAME_SIZE + 1], host[SITE_NAME_SIZE];
 
-	snprintf(name, sizeof(name), "*%s", strchr(s->name, '.') ?: "");
+	snprintf(name, sizeof(name), "*%s", strchr(site_host(s, host), '.') ?: "");
 	return *s->name != '*' && site_find(state, name, out);
+}
+
+/* The first site whose name is not below @name; may be the end. */
+static const struct site *lower_bound(const struct sites *all, const char *name)
+{
+	uint32_t low = 0, high = all->n;
+
+	while (low < high) {
+		uint32_t middle = low + (high - low) / 2;
+
+		if (strcmp(all->v[middle].name, name) < 0)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return all->v + low;
+}
+
+const struct site *sites_find(const struct sites *all, const char *name)
+{
+	const struct site *s = lower_bound(all, name);
+
+	return s < all->v + all->n && !strcmp(s->name, name) ? s : NULL;
+}
+
+struct site_range sites_paths(const struct sites *all, const char *host)
+{
+	char name[SITE_NAME_SIZE + 1], *end = name + strlen(host);
+	struct site_range r;
+
+	memcpy(name, host, (size_t)(end - name));
+	memcpy(end, "/", sizeof("/"));
+	r.first = lower_bound(all, name);
+	++*end;
+	r.end = lower_bound(all, name);
+	return r;
 }
 
 /* The entries arrive in order, so the search begins at the end. */
@@ -118,6 +230,13 @@ struct sites *sites_read(const struct desired_state *state)
 		while (site_of_program(bytes_str(e->name), &c.vip, &c.https, &s))
 			all = insert(all, &s);
 	}
+	for (struct site *path = all->v; path < all->v + all->n; path++) {
+		const struct site *host =
+			*site_path(path) ? sites_find(all, site_host(path, s.name)) : NULL;
+
+		if (host)
+			follow_host(path, host);
+	}
 	return all;
 }
 
@@ -133,9 +252,11 @@ uint32_t sites_of_ports(const struct desired_entry *vip, struct site out[VIP_POR
 		if (!p->has_server)
 			continue;
 		at.port = p->port;
-		out[n] = (struct site){
-			.vips_n = 1, .vips = { at }, .server = p->server, .of_port = true
-		};
+		out[n] = (struct site){ .vips_n = 1,
+					.vips = { at },
+					.servers_n = 1,
+					.servers = { p->server },
+					.of_port = true };
 		xos_addr_format(&at, out[n++].name);
 	}
 	return n;
@@ -199,16 +320,54 @@ bool site_lacks_certificate(const struct desired_state *state, const struct site
 	return false;
 }
 
-bool site_healthy_at(const struct desired_state *state, const struct site *s,
-		     const struct wire_vip_member *m)
+/* Without @server, the item stands for all of them. */
+static struct bytes health_item(const struct site *s, const struct xos_addr *server,
+				char out[HEALTH_ITEM_SIZE])
 {
-	char member[XOS_ADDR_STR_MAX], item[SITE_NAME_SIZE + 2];
+	char address[XOS_ADDR_STR_MAX];
+
+	snprintf(out, HEALTH_ITEM_SIZE, ",%s%s%s,", s->name, server ? " " : "",
+		 server ? xos_addr_format(server, address) : "");
+	return bytes_str(out);
+}
+
+void site_health_append(struct buf *value, const struct site *s, uint32_t failing)
+{
+	bool all = failing == site_all_servers(s);
+	char memory[HEALTH_ITEM_SIZE];
+
+	for (uint32_t i = 0; i < (all ? 1 : s->servers_n); i++) {
+		struct bytes item = health_item(s, all ? NULL : &s->servers[i], memory);
+
+		if (failing >> i & 1)
+			buf_append(value, item.data, item.len);
+	}
+}
+
+static bool is_listed(const struct desired_entry *health, const struct site *s,
+		      const struct xos_addr *server)
+{
+	char memory[HEALTH_ITEM_SIZE];
+	struct bytes item = health_item(s, server, memory);
+
+	return memmem(health->value.data, health->value.len, item.data, item.len);
+}
+
+uint32_t site_healthy_at(const struct desired_state *state, const struct site *s,
+			 const struct wire_vip_member *m)
+{
+	char member[XOS_ADDR_STR_MAX];
 	const struct desired_entry *e =
 		desired_find(state, SITE_HEALTH_KIND, xos_addr_format(&m->addr, member));
-	size_t len = (size_t)snprintf(item, sizeof(item), ",%s,", s->name);
+	uint32_t healthy = site_all_servers(s);
 
-	return m->state != WIRE_VIP_STATE_STARTING && m->state < WIRE_VIP_STATE_DOWN &&
-	       !(e && memmem(e->value.data, e->value.len, item, len));
+	if (!site_member_reports(m) || (e && is_listed(e, s, NULL)))
+		return 0;
+	for (uint32_t i = 0; e && i < s->servers_n; i++) {
+		if (is_listed(e, s, &s->servers[i]))
+			healthy &= ~(1U << i);
+	}
+	return healthy;
 }
 
 const struct site *sites_at(const struct sites *all, const struct xos_addr *vip)
@@ -238,7 +397,7 @@ static bool add_port(struct vip_spec *spec, uint16_t port, bool tls)
 
 uint16_t site_add_ports(const struct site *s, const struct xos_addr *vip, struct vip_spec *spec)
 {
-	uint16_t port = site_port(s, vip);
+	uint16_t port = *site_path(s) ? 0 : site_port(s, vip);
 
 	if (!port || !add_port(spec, port, site_tls(s, vip)))
 		return port;

@@ -56,7 +56,7 @@ struct uplink {
  * @failing: mask: a site's server fails
  * @relayed: mask: a site depends on vnoded
  * @no_relay: which does not run, or hangs
- * @failing_n: sites whose server fails
+ * @failing_n: sites of which a server fails
  * @worst: one of them
  * @lost: no other member can serve that one
  * @no_program: the program of that one does not exist
@@ -182,8 +182,8 @@ void relayed_close(struct local_vip *v);
 /* sites.c */
 void sites_sync(struct vips *all);
 
-/* site_health.c. The first call for a site starts its check. */
-bool site_failing(struct vips *all, const struct site *s);
+/* site_health.c. The first call for a site starts its checks. Return: as site_route.failing. */
+uint32_t site_failing(struct vips *all, const struct site *s);
 /* Do the members exchange the health of @s, and relay its requests? */
 bool site_shared(const struct vips *all, const struct site *s);
 /* End the checks that site_failing() has not used since the last sweep. */

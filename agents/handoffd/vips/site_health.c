@@ -45,20 +45,15 @@ static bool vip_check_fails(const struct vips *all, const struct site *s)
 }
 
 /* Sites are looked up in the same order each time, so the next one is at the head of the list. */
-bool site_failing(struct vips *all, const struct site *s)
+static bool server_failing(struct vips *all, const struct site *s, const struct xos_addr *addr)
 {
-	char url[CONFIG_TEXT_MAX], server[XOS_ADDR_STR_MAX];
-	const char *host = s->check.len ? s->name : "";
+	char url[CONFIG_TEXT_MAX], server[XOS_ADDR_STR_MAX], host[SITE_NAME_SIZE] = "";
 	struct site_check *c;
 
-	if (!s->server.port) {
-		char name[DESIRED_NAME_MAX + 1];
-
-		snprintf(name, sizeof(name), "%.*s", (int)s->program.len, s->program.data);
-		return !desired_find(desired_current(all->agent->desired), VNODE_KIND, name);
-	}
+	if (s->check.len)
+		site_host(s, host);
 	snprintf(url, sizeof(url), "%s://%s%.*s", s->check.len ? "http" : "tcp",
-		 xos_addr_format(&s->server, server), (int)s->check.len, s->check.data);
+		 xos_addr_format(addr, server), (int)s->check.len, s->check.data);
 	cds_list_for_each_entry(c, &all->site_checks, node) {
 		if (strcmp(c->host, host) || strcmp(c->url, url))
 			continue;
@@ -77,6 +72,20 @@ bool site_failing(struct vips *all, const struct site *s)
 	checks_add(&c->checks, c->url);
 	cds_list_add_tail(&c->node, &all->site_checks);
 	return false;
+}
+
+uint32_t site_failing(struct vips *all, const struct site *s)
+{
+	char name[DESIRED_NAME_MAX + 1];
+	uint32_t failing = 0;
+
+	if (s->program.len) {
+		snprintf(name, sizeof(name), "%.*s", (int)s->program.len, s->program.data);
+		return !desired_find(desired_current(all->agent->desired), VNODE_KIND, name);
+	}
+	for (uint32_t i = 0; i < s->servers_n; i++)
+		failing |= (uint32_t)server_failing(all, s, &s->servers[i]) << i;
+	return failing;
 }
 
 void site_checks_sweep(struct vips *all)
@@ -112,17 +121,19 @@ bool site_checks_poll(struct vips *all)
 	return changed;
 }
 
-static bool fails_here(struct vips *all, const struct site *s)
+static uint32_t failing_here(struct vips *all, const struct site *s)
 {
 	const struct local_vip *v;
+	bool served = false;
 
 	cds_list_for_each_entry(v, &all->list, node) {
 		uint16_t port = local_serves(v) ? site_port(s, &v->addr) : 0;
 
-		if (port && (site_failing(all, s) || group_ports_have(v->taken, port)))
-			return true;
+		if (port && group_ports_have(v->taken, port))
+			return site_all_servers(s);
+		served |= port != 0;
 	}
-	return false;
+	return served ? site_failing(all, s) : 0;
 }
 
 /* Does @e name an existing site, at a vip of which its machine is a member? */
@@ -136,7 +147,8 @@ static bool entry_applies(struct vips *all, const struct desired_entry *e)
 	cds_list_for_each_entry(v, &all->list, node) {
 		sites_for_each(s, all->sites) {
 			if (site_port(s, &v->addr) && vip_placement_find(&v->placement, &m.addr) &&
-			    !site_healthy_at(desired_current(all->agent->desired), s, &m))
+			    site_healthy_at(desired_current(all->agent->desired), s, &m) !=
+				    site_all_servers(s))
 				return true;
 		}
 	}
@@ -147,12 +159,12 @@ void site_health_publish(struct vips *all)
 {
 	static uint8_t memory[DESIRED_VALUE_MAX / 2];
 	struct buf names = buf_of(memory, sizeof(memory));
-	char self[XOS_ADDR_STR_MAX], item[SITE_NAME_SIZE + 2];
+	char self[XOS_ADDR_STR_MAX];
 
 	/* If a name does not fit, the other members try this one in vain. */
 	sites_for_each(s, all->sites) {
-		if (site_shared(all, s) && fails_here(all, s))
-			buf_append(&names, item, (size_t)sprintf(item, ",%s,", s->name));
+		if (site_shared(all, s))
+			site_health_append(&names, s, failing_here(all, s));
 	}
 	vips_store(all, SITE_HEALTH_KIND, xos_addr_format(&all->kernel->self, self),
 		   buf_bytes(&names));

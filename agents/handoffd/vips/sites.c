@@ -19,6 +19,7 @@
 #include <common/secure/file.h>
 #include <grid/certificates/expiry.h>
 #include <grid/desired/site_files.h>
+#include <grid/desired/site_route.h>
 
 /* The run directory does not outlast a boot, so nothing is synced. */
 static void file_ensure(const char *path, struct bytes text)
@@ -64,58 +65,58 @@ static void write_chains(const char *dir, struct bytes all)
 }
 
 static void add_status(struct site_status *status, uint32_t port_bit, const struct site *s,
-		       const struct wire_vip_route *r)
+		       const struct site_route *r)
 {
-	if (site_route_excluded(r))
+	bool down = r->failing == site_all_servers(s);
+
+	if (r->excluded || (!r->elsewhere && !site_has_backend(s)))
 		return;
-	if (r->has_server ? r->down && r->others : !r->redirect)
+	if (s->servers_n ? down && r->others : s->program.len && !r->elsewhere)
 		status->relayed |= port_bit;
 	/* A missing program is no reason to prefer another member. */
-	if (!r->down || !r->has_server)
+	if (!down || !s->servers_n)
 		status->working |= port_bit;
-	if (!r->down)
+	if (!r->failing)
 		return;
 	status->failing |= port_bit;
 	status->failing_n++;
 	if (!status->lost) {
 		memcpy(status->worst, s->name, sizeof(s->name));
-		status->no_program = !r->has_server;
+		status->no_program = !s->servers_n;
 		status->of_port = s->of_port ? s->vips->port : 0;
 	}
-	status->lost |= r->has_server && !r->others;
+	status->lost |= s->servers_n && down && !r->others;
 }
 
 /* Return: false if the site needs no route at this port. */
 static bool route_of(struct local_vip *v, const struct wire_vip_port *p, const struct site *s,
-		     struct wire_vip_route *r)
+		     struct site_route *r)
 {
 	const struct desired_state *state = desired_current(v->all->agent->desired);
 	uint16_t port = site_port(s, &v->addr);
 	bool tls = site_tls(s, &v->addr);
 	struct site wildcard;
 
-	*r = (struct wire_vip_route){ .host = bytes_str(s->name) };
+	*r = (struct site_route){};
 	if (s->of_port && port != p->port)
 		return false;
 	if (!s->of_port && (port != p->port || tls != p->tls)) {
-		r->redirect = port;
+		r->elsewhere = port;
 		if (port && tls && !p->tls && p->port == SITE_HTTP_PORT)
 			return true;
 		if (!port || !site_wildcard(state, s, &wildcard) ||
 		    site_port(&wildcard, &v->addr) != p->port)
 			return false;
 		/* With the wildcard's certificates, a site at port 80 also has HTTPS. */
-		r->down = port != SITE_HTTP_PORT || p->port != SITE_HTTPS_PORT;
-		if (r->down)
+		r->excluded = port != SITE_HTTP_PORT || p->port != SITE_HTTPS_PORT;
+		if (r->excluded)
 			return true;
-		r->redirect = 0;
+		r->elsewhere = 0;
 	}
 	r->chains =
 		certificate_chains(state, s, env_wall(env_uv_env(v->all->agent->env)) / ENV_SEC);
-	r->server = s->server;
-	r->has_server = s->server.port;
-	r->down = site_failing(v->all, s);
-	for (uint32_t i = 0; r->has_server && i < v->placement.n; i++) {
+	r->failing = site_failing(v->all, s);
+	for (uint32_t i = 0; s->servers_n && i < v->placement.n; i++) {
 		const struct wire_vip_member *m = &v->placement.members[i];
 
 		r->others += !xos_addr_eq(&m->addr, &v->all->kernel->self) &&
@@ -126,24 +127,25 @@ static bool route_of(struct local_vip *v, const struct wire_vip_port *p, const s
 
 static void write_routes(struct local_vip *v, const struct wire_vip_port *p, const char *path)
 {
-	/* The state has all certificates, and the rest of a route is smaller than its struct site. */
+	/* The state has all certificates and rules, and the rest of a route is smaller than its struct site. */
 	size_t size = desired_current(v->all->agent->desired)->encoded.len +
 		      (v->all->sites->n + 1) * sizeof(struct site);
 	struct buf b = buf_of(malloc(size), size);
-	struct wire_vip_route r;
+	struct site_route r;
 	uint32_t n = 0;
 
 	xassert(b.data);
 	b.len = sizeof(n);
 	sites_for_each(s, v->all->sites) {
 		struct buf one = buf_of(b.data + b.len + sizeof(n), size - b.len - sizeof(n));
+		const struct site_range paths = sites_paths(v->all->sites, s->name);
 
-		if (!route_of(v, p, s, &r))
+		if (!route_of(v, p, s, &r) || (r.elsewhere && *site_path(s)))
 			continue;
 		add_status(&v->sites, 1U << (p - v->spec.ports), s, &r);
 		if (!site_shared(v->all, s))
 			r.others = 0;
-		if (wire_set_encode(&wire_vip_route_set, &r, &one))
+		if (site_route_encode(s, &r, paths.first < paths.end, &one))
 			continue;
 		be32_store(b.data + b.len, (uint32_t)one.len);
 		b.len += sizeof(n) + one.len;

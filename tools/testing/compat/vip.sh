@@ -70,6 +70,16 @@ if release_is_last; then
 	for m in m1 m2 m3; do must "$m starts as the release again" machine_start old $m; done
 	must "the vip serves" eventually serves m1
 	for m in m1 m2 m3; do
+		if [ $m = m3 ]; then
+			for options in 'a.test/api server localhost:8080' 'a.test server localhost:8080 allow ::1'; do
+				read -ra words <<<"$options"
+				run_fail_with 'need feature level 4' "site $options waits for m3" on m1 site add "${words[@]}" vip $vip
+			done
+			run_fail_with 'need feature level 4' "so does a grid file" \
+				on m1 apply - <<<"sites: {a.test: {vip: $vip, redirect: b.test}}"
+			run_fail_with 'need feature level 4' "and an option that its frontd lacks" \
+				on m1 vip change $vip port 443 option access-log-keep=2
+		fi
 		machine_stop $m
 		must "it serves without $m" eventually answers
 		must "$m is upgraded" machine_start new $m
@@ -77,5 +87,15 @@ if release_is_last; then
 	done
 	reply definition >actual
 	same_file expected actual "the settings are the same after the rolling upgrade"
+	must "sites then have all options" eventually on m1 site add a.test/api vip $vip server localhost:8080 allow ::1 nowait
+	must "beside a plain host name" on m1 site change a.test server localhost:8080 nowait
+	statuses() { [ "$(fetch --no-fail -H 'Host: a.test' -o /dev/null -o /dev/null -w '%{http_code} ' "http://$vip/"{who,api})" = "$1 " ]; }
+	must "and they apply" eventually statuses '200 403'
+	use old
+	for m in m1 m2 m3; do
+		unit_stop $m sites
+		unit_start $m sites
+	done
+	must "a frontd of the release does not ignore them" eventually statuses '503 503'
 fi
 done_testing

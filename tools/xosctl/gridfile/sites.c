@@ -7,6 +7,7 @@
 #include <grid/desired/vnode_spec.h>
 
 #include "desired.h"
+#include "failure.h"
 #include "vip/site.h"
 
 void describe_site(struct bytes value, struct fields *out)
@@ -27,8 +28,10 @@ static int take_certificates(const struct plan *p, struct site_edit *e, const st
 	int status = doc_certificates(t, &chains, &keys);
 
 	if (status == EXIT_OK && chains.argc == 1 && !strcmp(*chains.argv, CERTIFICATE_STORED)) {
+		char host[SITE_NAME_SIZE];
+
 		e->site.certificates = true;
-		if (desired_find(p->state, SITE_SECRET_KIND, e->site.name))
+		if (desired_find(p->state, SITE_SECRET_KIND, site_host(&e->site, host)))
 			return EXIT_OK;
 		return fail(EXIT_REFUSED, "certificate: the grid has none for %s; name its file",
 			    e->site.name);
@@ -64,36 +67,176 @@ static int check_host_name(struct plan *p, const char *name)
 	return plan_name(p, "the host name", name);
 }
 
-static int plan_site(struct plan *p, const struct doc *t, struct site_edit *e, bool *changed)
+/* A site of the file, or one that its paths imply. @t is where it is described. */
+struct listed {
+	const struct doc *t;
+	struct site_edit e;
+	bool changed;
+};
+
+/* @program_hosts: the names in the option "https" of the file's programs, each with its program. */
+struct listing {
+	struct listed **v;
+	uint32_t n;
+	struct fields program_hosts;
+};
+
+static struct listed *list_site(struct listing *all, const struct doc *t)
 {
+	struct listed *l = scratch_alloc(sizeof(*l));
+
+	l->t = t;
+	*SCRATCH_PUSH(all) = l;
+	return l;
+}
+
+static int read_site(const struct plan *p, struct listed *l)
+{
+	struct site_edit *e = &l->e;
+	int status = doc_need_map(l->t) ?: site_take_prefix(l->t->key, e->site.name);
+
+	status = status ?: doc_options(l->t, site_words, e) ?: take_certificates(p, e, l->t);
+	if (status == EXIT_OK && doc_find(l->t, "allow") && !e->site.allow.len)
+		return fail(EXIT_SYNTAX,
+			    "allow: the list is empty; to allow all clients, remove the key");
+	return status;
+}
+
+/* The section "programs" is planned later, and reports its own errors. */
+static void read_program_hosts(const struct plan *p, struct listing *all)
+{
+	const struct doc *programs = doc_find(p->file, "programs");
+
+	failure_options.quiet = true;
+	for (uint32_t i = 0; programs && i < programs->n; i++) {
+		const struct doc *https = doc_find(&programs->v[i], "https");
+		char *rest = NULL, *host;
+
+		if (!https || doc_joined(https, &rest))
+			continue;
+		while (rest) {
+			host = scratch_alloc(SITE_NAME_SIZE);
+			if (!site_take_name(strsep(&rest, ","), host))
+				fields_add(&all->program_hosts, host, programs->v[i].key ?: "?");
+		}
+	}
+	failure_options.quiet = false;
+}
+
+/* Will the host name of @path have a site after the file is applied? */
+static bool has_host(const struct plan *p, const struct listing *all, const struct site *path)
+{
+	char host[SITE_NAME_SIZE];
+	struct site old;
+
+	site_host(path, host);
+	for (uint32_t i = 0; i < all->n; i++) {
+		if (!strcmp(all->v[i]->e.site.name, host))
+			return true;
+	}
+	for (uint32_t i = 0; i < all->program_hosts.n; i++) {
+		if (!strcmp(all->program_hosts.v[i].key, host))
+			return true;
+	}
+	return site_find(p->state, host, &old) && (old.claimed || !p->prune);
+}
+
+/* A path with "vip" describes the site of its host name too, if nothing else does. */
+static int imply_hosts(const struct plan *p, struct listing *all)
+{
+	for (uint32_t i = 0; i < all->n; i++) {
+		const struct listed *l = all->v[i];
+
+		if (*site_path(&l->e.site) && l->e.site.vips_n && !has_host(p, all, &l->e.site))
+			list_site(all, l->t)->e = site_host_of(&l->e);
+	}
+	for (uint32_t i = 0; i < all->n; i++) {
+		const struct site *s = &all->v[i]->e.site;
+		struct site old;
+
+		/* An export lists a path whose program has been deleted. */
+		if (!*site_path(s) || has_host(p, all, s) ||
+		    (site_find(p->state, s->name, &old) && !old.vips_n))
+			continue;
+		doc_blame(all->v[i]->t);
+		return fail(EXIT_SYNTAX, "site %s needs \"vip\", or a site for its host name",
+			    s->name);
+	}
+	return EXIT_OK;
+}
+
+static int plan_site(struct plan *p, struct listed *l)
+{
+	const struct site_edit *e = &l->e;
 	const char *name = e->site.name;
 	struct bytes value = { NULL, 0 };
-	int status = doc_need_map(t) ?: site_take_name(t->key, e->site.name);
 	bool reloads = false;
+	int status;
 	struct step *s;
 
-	status = status ?: plan_name(p, SITE_KIND, name);
-	status = status ?: doc_options(t, site_words, e) ?: take_certificates(p, e, t);
-	status = status ?: site_value(&e->site, &value);
+	doc_blame(l->t);
+	status = plan_name(p, SITE_KIND, name) ?: site_value(&e->site, &value);
 	if (status != EXIT_OK)
 		return status;
-	if (e->chains.len || !e->site.certificates)
+	if (!*site_path(&e->site) && (e->chains.len || !e->site.certificates))
 		reloads = plan_store(p, SITE_SECRET_KIND, name, e->chains.len ? &e->chains : NULL)
 				  ->changes;
 	if (reloads && site_check_certificates(e))
 		return EXIT_REFUSED;
 	s = plan_store(p, SITE_KIND, name, &value);
-	*changed = s->changes;
+	l->changed = s->changes;
 	s->changes |= reloads;
-	/* The proxies load all sites of an address together, so it is enough to wait for one. */
-	if (name_set_add(&p->named,
-			 scratch_printf("await %d %s", s->changes,
-					xos_addr_format(e->site.vips,
-							scratch_alloc(XOS_ADDR_STR_MAX))))) {
-		s->site = name;
-		s->vip = e->site.vips;
+	return l->changed ? check_host_name(p, name) ?: check_program(p, e) : EXIT_OK;
+}
+
+/* The proxies load all sites of an address together, so it is enough to wait for one. */
+static void await_sites(struct plan *p, const struct sites *all)
+{
+	char vip[XOS_ADDR_STR_MAX];
+
+	for (struct step *s = p->v; s < p->v + p->n; s++) {
+		const struct site *site =
+			strcmp(s->kind, SITE_KIND) || !s->after ? NULL : sites_find(all, s->name);
+
+		if (!site || !site->vips_n ||
+		    !name_set_add(&p->named, scratch_printf("await %d %s", s->changes,
+							    xos_addr_format(site->vips, vip))))
+			continue;
+		s->site = site->name;
+		s->vip = site->vips;
 	}
-	return *changed ? check_host_name(p, name) ?: check_program(p, e) : EXIT_OK;
+}
+
+/* A redirect may lead to a program that the file has yet to create. */
+static int check_redirects(const struct desired_state *planned, const struct fields *program_hosts)
+{
+	struct changes added = { .n = 0 };
+	struct name_set seen = { 0 };
+
+	for (uint32_t i = 0; i < program_hosts->n; i++) {
+		const struct field *f = &program_hosts->v[i];
+		struct buf b = scratch_buf(WIRE_VIP_SITE_SIZE_MAX);
+
+		if (name_set_add(&seen, f->key) &&
+		    !site_encode(&(struct site){ .program = bytes_str(f->value) }, &b))
+			*SCRATCH_PUSH(&added) = (struct desired_change){ SITE_KIND, f->key,
+									 .value = buf_bytes(&b) };
+	}
+	return changes_preview(planned, added, &planned) ?:
+		       sites_check_redirects(scratch_adopt(sites_read(planned)));
+}
+
+static int check_site(const struct desired_state *planned, const struct sites *all,
+		      const struct listed *l)
+{
+	const struct site *s = sites_find(all, l->e.site.name);
+	char name[SITE_NAME_SIZE];
+	const struct site *host = *site_path(s) ? sites_find(all, site_host(s, name)) : NULL;
+	int status;
+
+	doc_blame(l->t);
+	status = host ? site_check_host(planned, &l->e, host) : EXIT_OK;
+	return status || !l->changed ? status : site_check(planned, all, s, l->e.force);
 }
 
 /* A vip that the file changes must suit its sites. One that it prunes loses only its ports and options. */
@@ -121,14 +264,18 @@ static int check_vips(struct plan *p, const struct desired_state *planned, const
 
 static int plan_sites(struct plan *p, const struct doc *t)
 {
-	struct site_edit *edits = scratch_alloc(t->n * sizeof(*edits));
-	bool *changed = scratch_alloc(t->n);
+	struct listing listed = { .n = 0 };
 	const struct desired_state *planned = NULL;
 	const struct sites *all;
+	struct changes changes;
 	int status = EXIT_OK;
 
-	for (uint32_t i = 0; i < t->n && status == EXIT_OK; i++)
-		status = plan_site(p, &t->v[i], &edits[i], &changed[i]);
+	read_program_hosts(p, &listed);
+	doc_for_each(site, t)
+		status = status ?: read_site(p, list_site(&listed, site));
+	status = status ?: imply_hosts(p, &listed);
+	for (uint32_t i = 0; i < listed.n && status == EXIT_OK; i++)
+		status = plan_site(p, listed.v[i]);
 	desired_for_each(e, p->state, SITE_KIND) {
 		if (!plan_prunes(p, SITE_KIND, e->name))
 			continue;
@@ -140,14 +287,18 @@ static int plan_sites(struct plan *p, const struct doc *t)
 		return status;
 	all = scratch_adopt(sites_read(planned));
 	doc_blame(t);
-	status = changes_preview(p->state, plan_changes(p, VIP_KIND), &planned) ?:
+	status = check_redirects(planned, &listed.program_hosts);
+	status = status									?:
+			 changes_preview(p->state, plan_changes(p, VIP_KIND), &planned) ?:
 			 check_vips(p, planned, all);
-	status = status ?: changes_preview(p->state, plan_changes(p, VIP_KIND), &planned);
-	for (uint32_t i = 0; i < t->n && status == EXIT_OK; i++) {
-		doc_blame(&t->v[i]);
-		if (changed[i])
-			status = site_check(planned, all, &edits[i].site, edits[i].force);
-	}
+	changes = plan_changes(p, NULL);
+	status = status ?: sites_check_level(changes.v, changes.n);
+	status = status									?:
+			 changes_preview(p->state, plan_changes(p, VIP_KIND), &planned) ?:
+			 changes_preview(planned, plan_changes(p, SITE_SECRET_KIND), &planned);
+	for (uint32_t i = 0; i < listed.n && status == EXIT_OK; i++)
+		status = check_site(planned, all, listed.v[i]);
+	await_sites(p, all);
 	return status;
 }
 

@@ -19,17 +19,46 @@ static bool may_be_quiet(struct exchange *x)
 	return x->out.grpc || (x->tunnel && !x->out.eof && !conn_sending(&x->upstream->conn));
 }
 
+static uint64_t stall_limit(const struct exchange *x)
+{
+	return x->stall_ns ?: x->client->proxy->stall_ns;
+}
+
+/* Set the timer to the earliest limit. */
+static void arm(struct exchange *x, uint64_t now)
+{
+	uint64_t due = x->progress_ns + stall_limit(x);
+
+	if (x->connect_by_ns)
+		due = MIN(due, x->connect_by_ns);
+	env_timer_set(proxy_env(x->client), &x->timer, due - MIN(due, now));
+}
+
+/* A socket takes no output before it is connected. */
+static void check_connect(struct exchange *x, uint64_t now)
+{
+	if (!x->connect_by_ns || now < x->connect_by_ns)
+		return;
+	x->connect_by_ns = 0;
+	if (x->state != EXCHANGE_WAITING || !x->upstream || x->upstream->sent)
+		return;
+	exchange_detach(x);
+	x->unreachable = true;
+	x->progress_ns = now;
+}
+
 static void expired(void *ctx)
 {
 	struct exchange *x = ctx;
 	struct proxy_client *c = x->client;
-	uint64_t now = env_now(proxy_env(c)), limit = c->proxy->stall_ns;
+	uint64_t now = env_now(proxy_env(c)), limit = stall_limit(x);
 
 	proxy_client_wake(c);
 	if (x->out.eof)
 		x->out.shutdown = true;
 	if (!limit)
 		return;
+	check_connect(x, now);
 	/* An HTTP/2 stream may have to wait for streams of higher priority. */
 	if (x->down->queued(x))
 		x->progress_ns = MAX(x->progress_ns, c->h2 ? c->data_ns : c->active_ns);
@@ -47,7 +76,22 @@ static void expired(void *ctx)
 		else
 			exchange_fail(x, 504, "the server did not respond in time");
 	}
-	env_timer_set(proxy_env(c), &x->timer, x->progress_ns + limit - now);
+	arm(x, now);
+}
+
+void exchange_limit(struct exchange *x, uint64_t stall_ns, uint64_t connect_ns)
+{
+	uint64_t now;
+
+	if (!stall_ns && !connect_ns)
+		return;
+	now = env_now(proxy_env(x->client));
+	x->stall_ns = stall_ns;
+	x->connect_by_ns = connect_ns ? now + connect_ns : 0;
+	if (x->out.eof)
+		env_timer_set(proxy_env(x->client), &x->timer, HALF_CLOSED_NS);
+	else
+		arm(x, now);
 }
 
 void exchange_open(struct exchange *x)
@@ -58,6 +102,7 @@ void exchange_open(struct exchange *x)
 	c->proxy->totals.requests++;
 	x->state = EXCHANGE_WAITING;
 	x->begun_ns = x->progress_ns = env_now(proxy_env(c));
+	x->stall_ns = 0;
 	x->timer = (struct env_timer){ .fire = expired, .ctx = x };
 	if (c->proxy->stall_ns)
 		env_timer_set(proxy_env(c), &x->timer, c->proxy->stall_ns);
@@ -87,6 +132,7 @@ void exchange_refuse(struct exchange *x, int status, const char *why)
 void exchange_detach(struct exchange *x)
 {
 	x->unreachable = false;
+	x->connect_by_ns = 0;
 	if (!x->upstream)
 		return;
 	x->delivered = x->delivered || upstream_delivered(x->upstream);

@@ -26,6 +26,8 @@ static void begin(struct exchange *x, int status, uint64_t length)
 	h->status = (unsigned int)status;
 	h->has_length = !bodiless && length != LENGTH_UNKNOWN;
 	h->length = h->has_length ? length : 0;
+	if (x->client->proxy->ops->head)
+		x->client->proxy->ops->head(x);
 	if (head_extend(h, &h->reason, bytes_str(head_reason(status))) ||
 	    x->down->head(x, has_body))
 		x->state = EXCHANGE_BROKEN;

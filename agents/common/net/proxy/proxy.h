@@ -36,6 +36,7 @@ enum proxy_phase { PROXY_BUSY, PROXY_HANDSHAKE, PROXY_IDLE, PROXY_REQUEST, PROXY
  * @failed: the server connection ended before the final response began. Continue as for @request;
  *	see exchange_may_retry(). NULL: the client gets 502
  * @response: the head of the final response is about to be forwarded; exchange_fail() prevents that
+ * @head: the head of any final response, also of a local one, is about to be sent; it may be changed
  * @ended: the exchange is about to be freed. A malformed request ends without a call of @request
  * @before_io: called after each read and before each write of the client's socket, and between two
  *	HTTP/1 requests. proxy_client_pause() prevents the write, and the next request
@@ -52,6 +53,7 @@ struct proxy_ops {
 	void (*request)(struct exchange *x);
 	void (*failed)(struct exchange *x);
 	void (*response)(struct exchange *x);
+	void (*head)(struct exchange *x);
 	void (*ended)(struct exchange *x);
 	void (*before_io)(struct proxy_client *c);
 	void (*consumed)(struct proxy_client *c, struct bytes data);
@@ -230,6 +232,8 @@ struct exchange_in {
  * @unreachable: exchange_send() got no connection, and ops->failed is due
  * @down: the client's protocol
  * @timer: enforces the time limits
+ * @stall_ns: see exchange_limit()
+ * @connect_by_ns: unless 0, the server must have accepted the connection by then
  * @progress_ns: when bytes were last forwarded
  * @out: see there
  * @in: see there
@@ -252,6 +256,8 @@ struct exchange {
 	bool unreachable;
 	const struct downstream *down;
 	struct env_timer timer;
+	uint64_t stall_ns;
+	uint64_t connect_by_ns;
 	uint64_t progress_ns;
 	struct exchange_out out;
 	struct exchange_in in;
@@ -314,6 +320,12 @@ struct upstream *exchange_idle(struct exchange *x, struct upstream_pool *p,
 
 /* Send the request on @u, which is taken over. NULL counts as a connection that was refused. */
 void exchange_send(struct exchange *x, struct upstream *u);
+
+/*
+ * After exchange_send(): unless 0, @stall_ns replaces that of the proxy for this exchange, and the
+ * connection counts as refused if the server has not accepted it within @connect_ns.
+ */
+void exchange_limit(struct exchange *x, uint64_t stall_ns, uint64_t connect_ns);
 
 /* Close the server connection, and discard its input. Continue as in ops->failed. */
 void exchange_detach(struct exchange *x);

@@ -80,6 +80,8 @@ static void forward_head(struct exchange *x)
 		x->state = EXCHANGE_RESPONDING;
 		queue_drop(&x->out.replay, &x->client->proxy->spares);
 	}
+	if (final && ops->head)
+		ops->head(x);
 	if (!x->continued && x->down->head(x, has_body))
 		exchange_fail(x, 502, MALFORMED);
 	else if (!final)

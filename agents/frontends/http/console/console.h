@@ -70,6 +70,8 @@ bool console_has_machine(const struct status_view *v);
 void console_machine(FILE *f, const struct status_view *v);
 void console_vnode(FILE *f, const struct status_view *v);
 void console_logs(FILE *f, const struct status_view *v);
+struct sites;
+void console_sites(FILE *f, const struct status_view *v, const struct sites *all);
 void console_vip(FILE *f, const struct status_view *v);
 void console_backups(FILE *f, const struct status_view *v);
 /* With a name in @v, only the latest events that mention it. */

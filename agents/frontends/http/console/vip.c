@@ -126,9 +126,10 @@ void console_vip(FILE *f, const struct status_view *v)
 
 		if (!xos_addr_parse(v->name, 0, &addr) && !addr.port)
 			sites_add_ports(sites, &addr, &spec);
-		free(sites);
 		put_spec(f, v, &spec);
 		put_ports(f, &spec);
+		console_sites(f, v, sites);
+		free(sites);
 		put_certificates(f, v);
 	}
 	console_instances(f, v, LINK_TO_VIP);

@@ -51,7 +51,11 @@ static const struct desired_state *state_of(const struct relay *r)
 
 static bool has_server(const struct site *s, const struct xos_addr *server)
 {
-	return s->server.port && (!server || xos_addr_eq(&s->server, server));
+	for (uint32_t i = 0; i < s->servers_n; i++) {
+		if (!server || xos_addr_eq(&s->servers[i], server))
+			return true;
+	}
+	return false;
 }
 
 static bool is_destination(const char *site, const struct destination *to)
@@ -68,7 +72,7 @@ static bool site_of_server(const struct relay *r, const struct xos_addr *server,
 	desired_for_each(e, state_of(r), SITE_KIND) {
 		if (is_destination(e->name, to) && !site_decode(e->name, e->value, out) &&
 		    has_server(out, server))
-			return true;
+			return site_find(state_of(r), e->name, out);
 	}
 	desired_for_each(e, state_of(r), VIP_KIND) {
 		for (uint32_t i = sites_of_ports(e, ports); i--;) {
@@ -80,8 +84,20 @@ static bool site_of_server(const struct relay *r, const struct xos_addr *server,
 	return false;
 }
 
-/* Advance @to to a healthy member. Its vnoded has the address of its handoffd, and our port. */
-static bool next_member(struct relay *r, const struct site *s, struct destination *to)
+/* The first of the @healthy servers from number @turn on. */
+static struct xos_addr pick_server(const struct site *s, uint32_t healthy, uint32_t turn)
+{
+	while (!(healthy >> turn % s->servers_n & 1))
+		turn++;
+	return s->servers[turn % s->servers_n];
+}
+
+/*
+ * Advance @to to a healthy member, and set @server to one of its servers; each pass over the members
+ * takes the next one. The member's vnoded has the address of its handoffd, and our port.
+ */
+static bool next_member(struct relay *r, const struct site *s, struct destination *to,
+			struct xos_addr *server)
 {
 	const struct xos_addr *self = vnoded_addr(r->program.d);
 	char name[XOS_ADDR_STR_MAX];
@@ -89,19 +105,21 @@ static bool next_member(struct relay *r, const struct site *s, struct destinatio
 		desired_find(state_of(r), VIP_PLACEMENT_KIND, vip_entry_name(&to->vip, name));
 	struct vip_placement p;
 
-	if (!e || vip_placement_decode(e->value, &p) || to->refusals >= p.n)
+	if (!e || vip_placement_decode(e->value, &p) || to->refusals >= p.n * s->servers_n)
 		return false;
 	for (uint32_t i = 0; i < p.n; i++) {
 		const struct wire_vip_member *m = &p.members[to->cursor++ % p.n];
+		uint32_t healthy = site_healthy_at(state_of(r), s, m);
 		struct xos_addr at = m->addr;
 		struct target *t;
 
 		at.port = self->port;
-		if (xos_addr_eq(&at, self) || !site_healthy_at(state_of(r), s, m))
+		if (xos_addr_eq(&at, self) || !healthy)
 			continue;
 		t = names_target(r->program.gateway->names, xos_addr_format(&at, name), &at);
 		if (t) {
 			to->target = t;
+			*server = pick_server(s, healthy, (to->cursor - 1) / p.n);
 			return true;
 		}
 	}
@@ -117,8 +135,9 @@ bool relay_retarget(struct gateway *g, struct xos_addr *server, struct destinati
 	    !(site_of_server(r, server, to, &site) || site_of_server(r, NULL, to, &site)))
 		return false;
 	/* After a change of the site, no member connects to its former server. */
-	*server = site.server;
-	return next_member(r, &site, to);
+	if (!has_server(&site, server))
+		*server = site.servers[0];
+	return next_member(r, &site, to, server);
 }
 
 /* A late response of the previous member must not match. */
@@ -150,12 +169,14 @@ static bool site_remains(struct relay *r, const struct destination *to)
 bool relay_waiting(struct stream *s, uint64_t now)
 {
 	const struct target *previous = s->to.target;
+	const struct xos_addr server = s->server;
 	struct relay *r = s->gateway->program->d->programs.relay;
 
 	if (now < (s->sent_ns ?: s->created_ns) + NEXT_MEMBER_NS)
 		return true;
 	s->sent_ns = now;
-	if (relay_retarget(s->gateway, &s->server, &s->to) && s->to.target != previous)
+	if (relay_retarget(s->gateway, &s->server, &s->to) &&
+	    (s->to.target != previous || !xos_addr_eq(&s->server, &server)))
 		restart(s);
 	if (s->gateway->program->replica || s->to.version == state_of(r)->version)
 		return true;
@@ -211,6 +232,7 @@ static bool forward(struct relay *r, int fd, struct bytes message)
 	struct destination to = { .cursor = r->turn, .version = state_of(r)->version };
 	char name[DESIRED_NAME_MAX + 1];
 	struct wire_vip_relay m;
+	struct xos_addr server;
 	struct site s;
 
 	if (wire_vip_relay_decode(message, &m))
@@ -222,13 +244,14 @@ static bool forward(struct relay *r, int fd, struct bytes message)
 		return false;
 	snprintf(name, sizeof(name), "%.*s", (int)s.program.len, s.program.data);
 	to.vip = s.vips[s.vips_n > 1 && socket_is_v4(&m.vip) != socket_is_v4(s.vips)];
+	server = m.vip;
 	if (*name)
 		to.target = names_target(g->names, name, NULL);
-	else if (next_member(r, &s, &to))
+	else if (next_member(r, &s, &to, &server))
 		r->turn = to.cursor;
 	if (!to.target)
 		return false;
-	gateway_accept(g, fd, &m.client, *name ? &m.vip : &s.server, &to, !m.http2);
+	gateway_accept(g, fd, &m.client, &server, &to, !m.http2);
 	keep_ticking(&r->program);
 	return true;
 }

@@ -390,8 +390,24 @@ def test_the_access_log_is_escaped_and_reopened():
         until(Path("access.log").exists)
         raw(b"\x01\n")
     assert re.fullmatch(r'::1 - - \[\d\d/\w+/[\d:]+ \+0000\] "GET /bulk\?q HTTP/2.0" 200 3000000 '
-                        r'"/from" "a \\x22b\\x22" [\d.]+\n', Path("old.log").read_text())
+                        r'"/from" "a \\x22b\\x22" [\d.]+ -\n', Path("old.log").read_text())
     assert '"- - HTTP/1.1" 400 ' in Path("access.log").read_text()
+
+
+def test_the_access_log_is_rotated():
+    def logged(mark):
+        curl(f"{PLAIN}/version?{mark}")
+        until(lambda: Path("turn.log").exists() and f"?{mark} " in Path("turn.log").read_text())
+
+    with frontd("access-log = turn.log", "access-log-size = 100", "access-log-keep = 2"):
+        for mark in "abcd":
+            logged(mark)
+        assert {p.name: re.findall(r"\?(.) ", p.read_text()) for p in Path().glob("turn.log*")} == {
+            "turn.log": ["d"], "turn.log.1": ["c"], "turn.log.2": ["b"]}
+        # As the proxy of another port would.
+        os.rename("turn.log", "turn.log.1")
+        Path("turn.log").touch()
+        logged("e")
 
 
 def test_the_server_name_selects_the_certificate():
