@@ -89,6 +89,8 @@ refused 'whole segments' site add shop.example.org/a/../b server localhost:8081
 refused 'only in case' site add shop.example.org/API server localhost:8081
 refused 'needs an option' site add shop.example.org/b
 refused 'vip: a path has the value of the site shop' site add shop.example.org/b vip $vip:81 server localhost:8081
+refused 'certificate: a path has the value' site change shop.example.org/api certificate none
+refused 'https: a path has the value' site change shop.example.org/api https yes
 refused 'has paths' site del shop.example.org
 for list in 192.0.2.0/33 2001:db8::/129 192.0.2.0/ 192.0.2.1:80 example.org ''; do
 	refused 'not an address or a prefix' site change shop.example.org allow "$list"

@@ -258,6 +258,7 @@ static int take_certificate(struct args *args, struct site_edit *e)
 	if (!chain || (key && !*key))
 		return fail(EXIT_SYNTAX, "certificate: a file is missing");
 	e->site.certificates = false;
+	e->given |= SITE_CERTIFICATE;
 	return strcmp(chain, "none") ? site_add_certificate(e, chain, key) : EXIT_OK;
 }
 

@@ -34,8 +34,15 @@
 	X(FLAG, "force", "", word_flag, force,                                                        \
 	  "skip the checks of certificates, machines and network")
 
-/* The options of which a first mention replaces the stored value. */
-enum site_option : uint8_t { SITE_SERVER = 1, SITE_PROGRAM = 2, SITE_REDIRECT = 4, SITE_ALLOW = 8 };
+/* The options for which it matters whether they were given. */
+enum site_option : uint8_t {
+	SITE_SERVER = 1 << 0,
+	SITE_PROGRAM = 1 << 1,
+	SITE_REDIRECT = 1 << 2,
+	SITE_ALLOW = 1 << 3,
+	SITE_HTTPS = 1 << 4,
+	SITE_CERTIFICATE = 1 << 5,
+};
 
 /**
  * struct site_edit - a site with the options that were read so far

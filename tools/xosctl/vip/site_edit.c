@@ -175,6 +175,7 @@ static int take_https(struct args *args, const struct word *w, void *member)
 	char host[SITE_NAME_SIZE];
 	struct site *s = member;
 
+	((struct site_edit *)word_target(w, member))->given |= SITE_HTTPS;
 	s->acme = !args_match(args, "off") && !args_match(args, "none") &&
 		  !args_match(args, "no") && !args_match(args, "false");
 	if (!s->acme || args_match(args, "yes") || args_match(args, "true") || !args->argc ||
@@ -318,10 +319,11 @@ int site_check_host(const struct desired_state *state, const struct site_edit *p
 
 	if (!has_vips(host, &path->site))
 		option = "vip";
-	else if (path->site.acme && !host->acme)
+	else if (path->given & SITE_HTTPS && path->site.acme != host->acme)
 		option = "https";
-	else if (path->site.certificates &&
-		 (!chains || (path->chains.len && !bytes_eq(path->chains, chains->value))))
+	else if (path->site.certificates ?
+			 !chains || (path->chains.len && !bytes_eq(path->chains, chains->value)) :
+			 path->given & SITE_CERTIFICATE && chains)
 		option = "certificate";
 	else
 		return EXIT_OK;
