@@ -7,3 +7,6 @@ export CONFIG_XOS_HANDOFF CONFIG_XOS_LOOKUP
 subdir-ccflags-y := -I$(src)/include/uapi -DXOS_VERSION=\"$(shell cat $(src)/VERSION)\"
 
 obj-m += kernel/
+
+compat := kernel/compat
+include $(src)/$(compat)/Makefile

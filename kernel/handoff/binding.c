@@ -41,7 +41,7 @@ static void binding_count(struct xosh_binding *b, enum xosh_binding_stat i)
 int xosh_binding_setup(struct xosh_net *xn)
 {
 	BUILD_BUG_ON(sizeof(struct xosh_binding_key) != 32);
-	xn->bindings = kvcalloc(XOSH_BINDING_BUCKETS, sizeof(*xn->bindings), GFP_KERNEL);
+	xn->bindings = kvzalloc_objs(*xn->bindings, XOSH_BINDING_BUCKETS);
 	return xn->bindings ? 0 : -ENOMEM;
 }
 
@@ -135,7 +135,7 @@ int xosh_binding_set(struct xosh_net *xn, struct xosh_vip *vip, const struct in6
 		NL_SET_ERR_MSG_MOD(extack, "too many bindings");
 		return -ENOSPC;
 	}
-	b = kzalloc(sizeof(*b), GFP_KERNEL);
+	b = kzalloc_obj(*b);
 	if (!b) {
 		NL_SET_ERR_MSG_MOD(extack, "out of memory");
 		return -ENOMEM;

@@ -283,7 +283,7 @@ static int client_insert(struct xosh_net *xn, struct xosh_vip *vip,
 
 	if (!client_reserve(xn, value->by_agent))
 		return -ENOSPC;
-	c = kzalloc(sizeof(*c), GFP_ATOMIC | __GFP_NOWARN);
+	c = kzalloc_obj(*c, GFP_ATOMIC | __GFP_NOWARN);
 	if (!c)
 		goto err_unreserve;
 	c->key = *key;

@@ -70,7 +70,7 @@ struct xosh_client {
 	struct xosh_vip *vip;
 	unsigned long seen;
 	struct xosh_client_value value;
-	spinlock_t lock;
+	spinlock_t lock; /* guards value, removed and announced */
 	bool removed;
 	unsigned long announced;
 	struct rcu_head rcu;

@@ -42,7 +42,7 @@ static void gate_count(struct xosh_gate *g, enum xosh_gate_stat i)
 int xosh_gate_setup(struct xosh_net *xn)
 {
 	BUILD_BUG_ON(sizeof(struct xosh_tuple) != 36);
-	xn->gates = kvcalloc(XOSH_GATE_BUCKETS, sizeof(*xn->gates), GFP_KERNEL);
+	xn->gates = kvzalloc_objs(*xn->gates, XOSH_GATE_BUCKETS);
 	return xn->gates ? 0 : -ENOMEM;
 }
 
@@ -306,7 +306,7 @@ static struct xosh_gate *gate_add(struct xosh_net *xn, struct xosh_vip *vip,
 		NL_SET_ERR_MSG_MOD(extack, "too many gates");
 		return ERR_PTR(-ENOSPC);
 	}
-	g = kzalloc(sizeof(*g), GFP_KERNEL);
+	g = kzalloc_obj(*g);
 	if (!g) {
 		NL_SET_ERR_MSG_MOD(extack, "out of memory");
 		return ERR_PTR(-ENOMEM);
@@ -361,7 +361,7 @@ static struct xosh_member *gate_member(const struct xosh_vip *vip, const struct 
  * @extack: told why not
  *
  * Does not wait for packets that have already passed the gate. Such a segment may reach the socket
- * after the agent has dumped it. The dump takes the socket lock, so the acknowledgement then meets
+ * after the agent has dumped it. The dump takes the socket lock, so the acknowledgment then meets
  * the closed gate, and the client retransmits the segment as if the network had lost it.
  *
  * Return: 0, -ENOENT without such a vip or member, -EINVAL, -ENOSPC, -ENOMEM.
@@ -428,7 +428,7 @@ int xosh_gate_del(struct xosh_net *xn, struct xosh_gate *g, struct netlink_ext_a
 		NL_SET_ERR_MSG_MOD(extack, "the gate holds packets back; change it first");
 		return -EBUSY;
 	}
-	/* Conntrack will not see the end of a connection that has left, unless its client is here. */
+	/* Conntrack sees the end of a connection that has left only if its client is here. */
 	if (g->in != XOS_HANDOFF_GATE_IN_LOCAL && !xosh_sock_exists(xn->net, &g->tuple) &&
 	    !xosh_ip_is_local(xn->net, &g->tuple.client, NULL))
 		xosh_conntrack_del(xn->net, &g->tuple);

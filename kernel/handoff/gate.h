@@ -51,7 +51,7 @@ struct xosh_gate {
 	struct hlist_node node;
 	struct xosh_tuple tuple;
 	struct xosh_vip *vip;
-	spinlock_t lock;
+	spinlock_t lock; /* guards the gate's state and queue */
 	u32 in;
 	u32 out;
 	struct xosh_member *member;

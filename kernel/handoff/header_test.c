@@ -209,9 +209,8 @@ static void expect_pulled(struct kunit *test, struct sk_buff *skb)
 	KUNIT_EXPECT_TRUE(test, ipv6_addr_equal(&ip6->saddr, &client));
 	KUNIT_EXPECT_EQ(test, skb_network_offset(skb), 0);
 	KUNIT_EXPECT_EQ(test, skb_transport_offset(skb), (int)HEADER_IP6);
-	KUNIT_EXPECT_EQ(
-		test, memcmp(got + HEADER_IP6, f->packet + HEADER_IP6 + XOSH_ROUTING_LEN, DATA_LEN),
-		0);
+	KUNIT_EXPECT_FALSE(test, memcmp(got + HEADER_IP6, f->packet + HEADER_IP6 + XOSH_ROUTING_LEN,
+					DATA_LEN));
 }
 
 static void routing_is_taken_off(struct kunit *test)
@@ -329,9 +328,8 @@ static void option_is_put_in(struct kunit *test)
 	KUNIT_EXPECT_TRUE(test, ipv6_addr_equal(&out->daddr, &client));
 	KUNIT_EXPECT_EQ(test, memcmp(got + HEADER_IP6, head, sizeof(head)), 0);
 	KUNIT_EXPECT_EQ(test, memcmp(got + HEADER_IP6 + 8, &home, sizeof(home)), 0);
-	KUNIT_EXPECT_EQ(
-		test, memcmp(got + HEADER_IP6 + XOSH_OPTION_LEN, f->packet + HEADER_IP6, DATA_LEN),
-		0);
+	KUNIT_EXPECT_FALSE(test, memcmp(got + HEADER_IP6 + XOSH_OPTION_LEN, f->packet + HEADER_IP6,
+					DATA_LEN));
 	skb_bytes(test, twin, got);
 	KUNIT_EXPECT_EQ(test, memcmp(got, f->packet, f->len), 0);
 	kfree_skb(skb);
@@ -477,7 +475,7 @@ static int header_init(struct kunit *test)
 		return -ENOMEM;
 	test->priv = f;
 	f->net.counters = alloc_percpu(struct xosh_counters);
-	f->set = kvzalloc(sizeof(*f->set), GFP_KERNEL);
+	f->set = kvzalloc_obj(*f->set);
 	if (!f->net.counters || !f->set)
 		return -ENOMEM;
 	f->dst.dev = init_net.loopback_dev;
@@ -520,4 +518,5 @@ static struct kunit_suite header_suite = {
 	.exit = header_exit,
 	.test_cases = header_cases,
 };
+
 kunit_test_suite(header_suite);

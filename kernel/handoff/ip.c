@@ -5,13 +5,13 @@
 #include <linux/netfilter_ipv4.h>
 #include <net/addrconf.h>
 #include <net/dst_cache.h>
+#include <net/gso.h>
 #include <net/icmp.h>
 #include <net/inet_dscp.h>
 #include <net/ip6_route.h>
 #include <net/route.h>
 #include <net/xfrm.h>
 
-#include "../compat/compat.h"
 #include "packet.h"
 
 /**

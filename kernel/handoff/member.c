@@ -245,7 +245,7 @@ int xosh_set_rebuild(struct xosh_vip *vip)
 	set = kvzalloc(struct_size(set, member, n), GFP_KERNEL);
 	if (!set)
 		return -ENOMEM;
-	e = kvcalloc(n + 1, sizeof(*e), GFP_KERNEL);
+	e = kvzalloc_objs(*e, n + 1);
 	if (!e) {
 		kvfree(set);
 		return -ENOMEM;
@@ -333,7 +333,7 @@ static struct xosh_member *member_alloc(const struct xosh_member *init)
 {
 	struct xosh_member *m;
 
-	m = kzalloc(sizeof(*m), GFP_KERNEL);
+	m = kzalloc_obj(*m);
 	if (!m)
 		return NULL;
 	m->counters = alloc_percpu(struct xosh_counters);

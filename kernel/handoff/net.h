@@ -63,7 +63,7 @@ struct xosh_writer {
  */
 struct xosh_net {
 	struct net *net;
-	struct mutex lock;
+	struct mutex lock; /* held by every change of the tables */
 	struct xosh_writer writer;
 	unsigned int seq;
 	u32 settings[XOSH_SETTINGS_N];

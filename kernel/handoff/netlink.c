@@ -4,9 +4,9 @@
 #include <linux/ipv6.h>
 #include <linux/netlink.h>
 #include <linux/notifier.h>
+#include <net/ipv6.h>
 #include <net/sock.h>
 
-#include "../compat/compat.h"
 #include "net.h"
 #include "vip.h"
 
@@ -327,7 +327,7 @@ int xosh_nl_dump_one(struct sk_buff *skb, struct netlink_callback *cb, u8 cmd,
 bool xosh_nl_dump_wants(struct netlink_callback *cb, struct xosh_nl_vip_attrs attrs,
 			const struct xosh_vip *vip)
 {
-	struct nlattr **a = xos_genl_dump_attrs(cb);
+	struct nlattr **a = genl_info_dump(cb)->attrs;
 
 	if (a[attrs.addr] && memcmp(nla_data(a[attrs.addr]), &vip->addr, sizeof(vip->addr)))
 		return false;

@@ -154,7 +154,7 @@ static int client_dump_one(const struct xosh_client *c, void *arg)
 
 int xosh_nl_client_get_start(struct netlink_callback *cb)
 {
-	struct rhashtable_iter *iter = kmalloc(sizeof(*iter), GFP_KERNEL);
+	struct rhashtable_iter *iter = kmalloc_obj(*iter);
 
 	if (!iter)
 		return -ENOMEM;

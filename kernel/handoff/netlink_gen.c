@@ -57,12 +57,12 @@ static struct netlink_range_validation xosh_settings_hold_bytes_all_max_range = 
 	.max = 1073741824ULL,
 };
 
-static const struct nla_policy xosh_nl_writer_claim_policy[XOS_HANDOFF_A_WRITER_FORCE + 1] = {
+static const struct nla_policy xosh_nl_writer_claim_policy[] = {
 	[XOS_HANDOFF_A_WRITER_GENERATION] = NLA_POLICY_MIN(NLA_U64, 1),
 	[XOS_HANDOFF_A_WRITER_FORCE] = { .type = NLA_FLAG },
 };
 
-static const struct nla_policy xosh_nl_vip_new_policy[XOS_HANDOFF_A_VIP_OPEN_PORTS + 1] = {
+static const struct nla_policy xosh_nl_vip_new_policy[] = {
 	[XOS_HANDOFF_A_VIP_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_PORT] = { .type = NLA_U16 },
@@ -79,7 +79,7 @@ static const struct nla_policy xosh_nl_vip_new_policy[XOS_HANDOFF_A_VIP_OPEN_POR
 	[XOS_HANDOFF_A_VIP_OPEN_PORTS] = { .type = NLA_BINARY, .len = 128 },
 };
 
-static const struct nla_policy xosh_nl_vip_set_policy[XOS_HANDOFF_A_VIP_OPEN_PORTS + 1] = {
+static const struct nla_policy xosh_nl_vip_set_policy[] = {
 	[XOS_HANDOFF_A_VIP_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_PORT] = { .type = NLA_U16 },
@@ -96,18 +96,18 @@ static const struct nla_policy xosh_nl_vip_set_policy[XOS_HANDOFF_A_VIP_OPEN_POR
 	[XOS_HANDOFF_A_VIP_OPEN_PORTS] = { .type = NLA_BINARY, .len = 128 },
 };
 
-static const struct nla_policy xosh_nl_vip_del_policy[XOS_HANDOFF_A_VIP_PORT + 1] = {
+static const struct nla_policy xosh_nl_vip_del_policy[] = {
 	[XOS_HANDOFF_A_VIP_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_PORT] = { .type = NLA_U16 },
 };
 
-static const struct nla_policy xosh_nl_vip_get_policy[XOS_HANDOFF_A_VIP_PORT + 1] = {
+static const struct nla_policy xosh_nl_vip_get_policy[] = {
 	[XOS_HANDOFF_A_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_VIP_PORT] = { .type = NLA_U16 },
 };
 
-static const struct nla_policy xosh_nl_member_new_policy[XOS_HANDOFF_A_MEMBER_FLAGS + 1] = {
+static const struct nla_policy xosh_nl_member_new_policy[] = {
 	[XOS_HANDOFF_A_MEMBER_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_MEMBER_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_MEMBER_VIP_PORT] = { .type = NLA_U16 },
@@ -118,7 +118,7 @@ static const struct nla_policy xosh_nl_member_new_policy[XOS_HANDOFF_A_MEMBER_FL
 	[XOS_HANDOFF_A_MEMBER_FLAGS] = NLA_POLICY_MASK(NLA_U32, 0x1),
 };
 
-static const struct nla_policy xosh_nl_member_set_policy[XOS_HANDOFF_A_MEMBER_CLOSED_PORTS + 1] = {
+static const struct nla_policy xosh_nl_member_set_policy[] = {
 	[XOS_HANDOFF_A_MEMBER_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_MEMBER_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_MEMBER_VIP_PORT] = { .type = NLA_U16 },
@@ -128,20 +128,20 @@ static const struct nla_policy xosh_nl_member_set_policy[XOS_HANDOFF_A_MEMBER_CL
 	[XOS_HANDOFF_A_MEMBER_CLOSED_PORTS] = { .type = NLA_BINARY, .len = 32 },
 };
 
-static const struct nla_policy xosh_nl_member_del_policy[XOS_HANDOFF_A_MEMBER_ID + 1] = {
+static const struct nla_policy xosh_nl_member_del_policy[] = {
 	[XOS_HANDOFF_A_MEMBER_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_MEMBER_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_MEMBER_VIP_PORT] = { .type = NLA_U16 },
 	[XOS_HANDOFF_A_MEMBER_ID] = NLA_POLICY_MIN(NLA_U32, 1),
 };
 
-static const struct nla_policy xosh_nl_member_get_policy[XOS_HANDOFF_A_MEMBER_ID + 1] = {
+static const struct nla_policy xosh_nl_member_get_policy[] = {
 	[XOS_HANDOFF_A_MEMBER_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_MEMBER_VIP_PORT] = { .type = NLA_U16 },
 	[XOS_HANDOFF_A_MEMBER_ID] = NLA_POLICY_MIN(NLA_U32, 1),
 };
 
-static const struct nla_policy xosh_nl_client_set_policy[XOS_HANDOFF_A_CLIENT_MEMBER_ID + 1] = {
+static const struct nla_policy xosh_nl_client_set_policy[] = {
 	[XOS_HANDOFF_A_CLIENT_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_CLIENT_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_CLIENT_VIP_PORT] = { .type = NLA_U16 },
@@ -151,7 +151,7 @@ static const struct nla_policy xosh_nl_client_set_policy[XOS_HANDOFF_A_CLIENT_ME
 	[XOS_HANDOFF_A_CLIENT_MEMBER_ID] = { .type = NLA_U32 },
 };
 
-static const struct nla_policy xosh_nl_client_del_policy[XOS_HANDOFF_A_CLIENT_SERVER_PORT + 1] = {
+static const struct nla_policy xosh_nl_client_del_policy[] = {
 	[XOS_HANDOFF_A_CLIENT_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_CLIENT_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_CLIENT_VIP_PORT] = { .type = NLA_U16 },
@@ -160,7 +160,7 @@ static const struct nla_policy xosh_nl_client_del_policy[XOS_HANDOFF_A_CLIENT_SE
 	[XOS_HANDOFF_A_CLIENT_SERVER_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 };
 
-static const struct nla_policy xosh_nl_client_get_policy[XOS_HANDOFF_A_CLIENT_SERVER_PORT + 1] = {
+static const struct nla_policy xosh_nl_client_get_policy[] = {
 	[XOS_HANDOFF_A_CLIENT_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_CLIENT_VIP_PORT] = { .type = NLA_U16 },
 	[XOS_HANDOFF_A_CLIENT_ADDR] = NLA_POLICY_EXACT_LEN(16),
@@ -168,7 +168,7 @@ static const struct nla_policy xosh_nl_client_get_policy[XOS_HANDOFF_A_CLIENT_SE
 	[XOS_HANDOFF_A_CLIENT_SERVER_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 };
 
-static const struct nla_policy xosh_nl_gate_set_policy[XOS_HANDOFF_A_GATE_MEMBER_ID + 1] = {
+static const struct nla_policy xosh_nl_gate_set_policy[] = {
 	[XOS_HANDOFF_A_GATE_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_GATE_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_GATE_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
@@ -179,7 +179,7 @@ static const struct nla_policy xosh_nl_gate_set_policy[XOS_HANDOFF_A_GATE_MEMBER
 	[XOS_HANDOFF_A_GATE_MEMBER_ID] = { .type = NLA_U32 },
 };
 
-static const struct nla_policy xosh_nl_gate_del_policy[XOS_HANDOFF_A_GATE_CLIENT_PORT + 1] = {
+static const struct nla_policy xosh_nl_gate_del_policy[] = {
 	[XOS_HANDOFF_A_GATE_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_GATE_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_GATE_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
@@ -187,14 +187,14 @@ static const struct nla_policy xosh_nl_gate_del_policy[XOS_HANDOFF_A_GATE_CLIENT
 	[XOS_HANDOFF_A_GATE_CLIENT_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 };
 
-static const struct nla_policy xosh_nl_gate_get_policy[XOS_HANDOFF_A_GATE_CLIENT_PORT + 1] = {
+static const struct nla_policy xosh_nl_gate_get_policy[] = {
 	[XOS_HANDOFF_A_GATE_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_GATE_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 	[XOS_HANDOFF_A_GATE_CLIENT_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_GATE_CLIENT_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 };
 
-static const struct nla_policy xosh_nl_sock_tune_policy[XOS_HANDOFF_A_SOCK_ECN + 1] = {
+static const struct nla_policy xosh_nl_sock_tune_policy[] = {
 	[XOS_HANDOFF_A_SOCK_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_SOCK_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_SOCK_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
@@ -205,7 +205,7 @@ static const struct nla_policy xosh_nl_sock_tune_policy[XOS_HANDOFF_A_SOCK_ECN +
 	[XOS_HANDOFF_A_SOCK_ECN] = { .type = NLA_FLAG },
 };
 
-static const struct nla_policy xosh_nl_binding_set_policy[XOS_HANDOFF_A_BINDING_LIFETIME_MS + 1] = {
+static const struct nla_policy xosh_nl_binding_set_policy[] = {
 	[XOS_HANDOFF_A_BINDING_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_BINDING_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_BINDING_VIP_PORT] = { .type = NLA_U16 },
@@ -214,27 +214,27 @@ static const struct nla_policy xosh_nl_binding_set_policy[XOS_HANDOFF_A_BINDING_
 		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_binding_lifetime_ms_range),
 };
 
-static const struct nla_policy xosh_nl_binding_del_policy[XOS_HANDOFF_A_BINDING_ADDR + 1] = {
+static const struct nla_policy xosh_nl_binding_del_policy[] = {
 	[XOS_HANDOFF_A_BINDING_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_BINDING_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_BINDING_VIP_PORT] = { .type = NLA_U16 },
 	[XOS_HANDOFF_A_BINDING_ADDR] = NLA_POLICY_EXACT_LEN(16),
 };
 
-static const struct nla_policy xosh_nl_binding_get_policy[XOS_HANDOFF_A_BINDING_ADDR + 1] = {
+static const struct nla_policy xosh_nl_binding_get_policy[] = {
 	[XOS_HANDOFF_A_BINDING_VIP_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_BINDING_VIP_PORT] = { .type = NLA_U16 },
 	[XOS_HANDOFF_A_BINDING_ADDR] = NLA_POLICY_EXACT_LEN(16),
 };
 
-static const struct nla_policy xosh_nl_sock_get_policy[XOS_HANDOFF_A_SOCK_CLIENT_PORT + 1] = {
+static const struct nla_policy xosh_nl_sock_get_policy[] = {
 	[XOS_HANDOFF_A_SOCK_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_SOCK_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 	[XOS_HANDOFF_A_SOCK_CLIENT_ADDR] = NLA_POLICY_EXACT_LEN(16),
 	[XOS_HANDOFF_A_SOCK_CLIENT_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 };
 
-static const struct nla_policy xosh_nl_settings_set_policy[XOS_HANDOFF_A_SETTINGS_HOLD_BYTES_ALL_MAX + 1] = {
+static const struct nla_policy xosh_nl_settings_set_policy[] = {
 	[XOS_HANDOFF_A_SETTINGS_GENERATION] = { .type = NLA_U64 },
 	[XOS_HANDOFF_A_SETTINGS_CLIENTS_MAX] =
 		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_settings_clients_max_range),
@@ -250,7 +250,7 @@ static const struct nla_policy xosh_nl_settings_set_policy[XOS_HANDOFF_A_SETTING
 		NLA_POLICY_FULL_RANGE(NLA_U32, &xosh_settings_hold_bytes_all_max_range),
 };
 
-static const struct nla_policy xosh_nl_vip_flush_policy[XOS_HANDOFF_A_VIP_GENERATION + 1] = {
+static const struct nla_policy xosh_nl_vip_flush_policy[] = {
 	[XOS_HANDOFF_A_VIP_GENERATION] = { .type = NLA_U64 },
 };
 
@@ -429,7 +429,15 @@ const struct genl_ops xosh_nl_ops[25] = {
 };
 
 const struct genl_multicast_group xosh_nl_mcgrps[3] = {
-	[XOSH_NLGRP_CHANGES] = { .name = XOS_HANDOFF_MCGRP_CHANGES },
-	[XOSH_NLGRP_CLIENTS] = { .name = XOS_HANDOFF_MCGRP_CLIENTS, .flags = GENL_MCAST_CAP_NET_ADMIN },
-	[XOSH_NLGRP_GATES] = { .name = XOS_HANDOFF_MCGRP_GATES, .flags = GENL_MCAST_CAP_NET_ADMIN },
+	[XOSH_NLGRP_CHANGES] = {
+		.name = XOS_HANDOFF_MCGRP_CHANGES,
+	},
+	[XOSH_NLGRP_CLIENTS] = {
+		.name = XOS_HANDOFF_MCGRP_CLIENTS,
+		.flags = GENL_MCAST_CAP_NET_ADMIN,
+	},
+	[XOSH_NLGRP_GATES] = {
+		.name = XOS_HANDOFF_MCGRP_GATES,
+		.flags = GENL_MCAST_CAP_NET_ADMIN,
+	},
 };

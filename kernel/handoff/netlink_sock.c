@@ -5,7 +5,6 @@
 #include <net/dst.h>
 #include <net/tcp.h>
 
-#include "../compat/compat.h"
 #include "conntrack.h"
 #include "guest.h"
 #include "ip.h"

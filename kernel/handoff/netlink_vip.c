@@ -116,8 +116,7 @@ static void vip_set_open(struct xosh_vip *vip, const struct nlattr *list)
 
 	for (i = 0; i < n; i++)
 		set_bit(ntohs(ports[i]), vip->open);
-	for_each_set_bit(port, vip->open, XOSH_PORTS)
-	{
+	for_each_set_bit(port, vip->open, XOSH_PORTS) {
 		bool listed = false;
 
 		for (i = 0; i < n; i++)

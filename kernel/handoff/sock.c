@@ -4,7 +4,6 @@
 #include <net/inet6_hashtables.h>
 #include <net/tcp.h>
 
-#include "../compat/compat.h"
 #include "ip.h"
 #include "packet.h"
 

@@ -23,9 +23,6 @@ static struct hlist_head *vip_bucket(const struct xosh_net *xn, const struct in6
 		->vips[hash_32(ipv6_addr_hash(addr), ilog2(XOSH_VIP_BUCKETS))];
 }
 
-#define vip_for_each(vip, xn, addr) \
-	hlist_for_each_entry_rcu(vip, vip_bucket(xn, addr), node, lockdep_is_held(&(xn)->lock))
-
 /**
  * xosh_vip_find() - the vip that a packet belongs to
  * @xn: network namespace
@@ -42,8 +39,7 @@ struct xosh_vip *xosh_vip_find(const struct xosh_net *xn, const struct in6_addr 
 	struct xosh_vip *found = NULL;
 	struct xosh_vip *vip;
 
-	vip_for_each(vip, xn, addr)
-	{
+	hlist_for_each_entry_rcu(vip, vip_bucket(xn, addr), node, lockdep_is_held(&xn->lock)) {
 		if (!ipv6_addr_equal(&vip->addr, addr))
 			continue;
 		if (vip->port == port)
@@ -69,8 +65,10 @@ struct xosh_vip *xosh_vip_find_exact(const struct xosh_net *xn, const struct in6
 {
 	struct xosh_vip *vip;
 
-	vip_for_each(vip, xn,
-		     addr) if (vip->port == port && ipv6_addr_equal(&vip->addr, addr)) return vip;
+	hlist_for_each_entry_rcu(vip, vip_bucket(xn, addr), node, lockdep_is_held(&xn->lock)) {
+		if (vip->port == port && ipv6_addr_equal(&vip->addr, addr))
+			return vip;
+	}
 	return NULL;
 }
 
@@ -87,7 +85,10 @@ struct xosh_vip *xosh_vip_find_addr(const struct xosh_net *xn, const struct in6_
 {
 	struct xosh_vip *vip;
 
-	vip_for_each(vip, xn, addr) if (ipv6_addr_equal(&vip->addr, addr)) return vip;
+	hlist_for_each_entry_rcu(vip, vip_bucket(xn, addr), node, lockdep_is_held(&xn->lock)) {
+		if (ipv6_addr_equal(&vip->addr, addr))
+			return vip;
+	}
 	return NULL;
 }
 
@@ -175,7 +176,7 @@ struct xosh_vip *xosh_vip_add(struct xosh_net *xn, const struct in6_addr *addr, 
 		NL_SET_ERR_MSG_MOD(extack, "too many vips");
 		return ERR_PTR(-ENOSPC);
 	}
-	vip = kzalloc(sizeof(*vip), GFP_KERNEL);
+	vip = kzalloc_obj(*vip);
 	if (!vip)
 		goto err_extack;
 	vip->counters = alloc_percpu(struct xosh_counters);

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 /* The path of a query through softirq: recognise, authenticate, find, answer in place. */
-#include <crypto/algapi.h>
 #include <crypto/hash.h>
+#include <crypto/utils.h>
 #include <linux/skbuff.h>
 #include <linux/ktime.h>
 #include <linux/udp.h>
+#include <linux/unaligned.h>
 #include <net/sock.h>
 
-#include "../compat/bytes.h"
 #include "message.h"
 #include "reply.h"
 #include "responder.h"
@@ -71,7 +71,7 @@ static bool find_owners(const struct xosl_table *table, const struct xosl_query 
 {
 	u32 class;
 
-	for (class = 0; class < table->classes; class ++) {
+	for (class = 0; class < table->classes; class++) {
 		owners[class] = xosl_table_find(table, class, query->key, query->key_len);
 		if (owners[class]->vacant)
 			return false;
@@ -111,7 +111,7 @@ static int answer(struct xosl_responder *r, struct sk_buff *skb, const struct xo
 	if (compute_mac(key, data, out_len - XOS_WIRE_DGRAM_MAC_LEN, mac))
 		goto drop_route;
 	memcpy(data + out_len - XOS_WIRE_DGRAM_MAC_LEN, mac, XOS_WIRE_DGRAM_MAC_LEN);
-	if (xosl_reply_send(r->net, skb, out_len)) {
+	if (xosl_reply_send(r->sk, &r->routes, skb, out_len)) {
 		xosl_count(r, XOSL_DROP_ROUTE);
 		return 0;
 	}
@@ -145,7 +145,7 @@ static void answer_read(struct xosl_responder *r, struct sk_buff *skb)
 	xosl_count(r, XOSL_READS + result);
 	if (!share || !len)
 		kfree_skb(skb);
-	else if (xosl_reply_send(r->net, skb, len))
+	else if (xosl_reply_send(r->sk, &r->routes, skb, len))
 		xosl_count(r, XOSL_DROP_ROUTE);
 }
 

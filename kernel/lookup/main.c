@@ -18,6 +18,7 @@ static int __net_init net_init(struct net *net)
 
 	mutex_init(&xn->lock);
 	INIT_LIST_HEAD(&xn->responders);
+	xn->group = INVALID_GID;
 	return 0;
 }
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "message.h"
 
+#include <linux/crc32.h>
 #include <linux/errno.h>
 #include <linux/minmax.h>
 #include <linux/string.h>
-
-#include "../compat/bytes.h"
+#include <linux/unaligned.h>
 
 #define MSG_OFF	   XOS_WIRE_DGRAM_OFF_MSG
 #define BODY_OFF   (MSG_OFF + XOS_WIRE_HEADER_LEN)
@@ -17,7 +17,7 @@
 /* CRC-32C as RFC 3720 has it: all ones before, inverted after. */
 static u32 crc32c_of(u32 crc, const u8 *data, u32 len)
 {
-	return ~xos_crc32c(~crc, data, len);
+	return ~crc32c(~crc, data, len);
 }
 
 /* The checksum of a message counts its own field as zero. */

@@ -13,15 +13,11 @@
 
 static struct genl_family family = { XOSL_NL_FAMILY_INIT };
 
-static int group = -1;
-module_param(group, int, 0644);
-MODULE_PARM_DESC(group, "number of the group that may attach without CAP_NET_ADMIN (-1: none)");
-
 /* Who opened the socket must be as good as who writes to it: it may have been handed on. */
-static bool may_attach(const struct sk_buff *skb)
+static bool may_attach(const struct xosl_net *xn, const struct sk_buff *skb)
 {
 	const struct cred *opener = NETLINK_CB(skb).sk->sk_socket->file->f_cred;
-	kgid_t gid = make_kgid(&init_user_ns, READ_ONCE(group));
+	kgid_t gid = READ_ONCE(xn->group);
 
 	return netlink_capable(skb, CAP_NET_ADMIN) ||
 	       (gid_valid(gid) && gid_eq(current_egid(), gid) && gid_eq(opener->egid, gid));
@@ -53,8 +49,9 @@ int xosl_nl_attach_doit(struct sk_buff *skb, struct genl_info *info)
 	struct xosl_net *xn = xosl_net(net);
 	int err;
 
-	if (!may_attach(skb)) {
-		NL_SET_ERR_MSG_MOD(info->extack, "neither CAP_NET_ADMIN nor the group");
+	if (!may_attach(xn, skb)) {
+		NL_SET_ERR_MSG_MOD(info->extack,
+				   "attaching needs CAP_NET_ADMIN or the allowed group");
 		return -EPERM;
 	}
 	if (GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_RESPONDER_SOCKET_FD) ||
@@ -68,6 +65,44 @@ int xosl_nl_attach_doit(struct sk_buff *skb, struct genl_info *info)
 				    info->snd_portid, info->extack);
 	mutex_unlock(&xn->lock);
 	return err;
+}
+
+int xosl_nl_settings_set_doit(struct sk_buff *skb, struct genl_info *info)
+{
+	struct nlattr *attr = info->attrs[XOS_LOOKUP_A_SETTINGS_GROUP];
+	kgid_t gid;
+
+	if (!attr)
+		return 0;
+	gid = make_kgid(current_user_ns(), nla_get_u32(attr));
+	if (!gid_valid(gid) && nla_get_u32(attr) != XOS_LOOKUP_GROUP_NONE) {
+		NL_SET_ERR_MSG_ATTR(info->extack, attr,
+				    "group is not mapped in this user namespace");
+		return -EINVAL;
+	}
+	WRITE_ONCE(xosl_net(genl_info_net(info))->group, gid);
+	return 0;
+}
+
+int xosl_nl_settings_get_doit(struct sk_buff *skb, struct genl_info *info)
+{
+	kgid_t gid = READ_ONCE(xosl_net(genl_info_net(info))->group);
+	u32 group = XOS_LOOKUP_GROUP_NONE;
+	struct sk_buff *msg;
+	void *head;
+
+	if (gid_valid(gid))
+		group = from_kgid_munged(current_user_ns(), gid);
+	msg = genlmsg_new(nla_total_size(sizeof(group)), GFP_KERNEL);
+	if (!msg)
+		return -ENOMEM;
+	head = genlmsg_put_reply(msg, info, &family, 0, XOS_LOOKUP_CMD_SETTINGS_GET);
+	if (!head || nla_put_u32(msg, XOS_LOOKUP_A_SETTINGS_GROUP, group)) {
+		nlmsg_free(msg);
+		return -EMSGSIZE;
+	}
+	genlmsg_end(msg, head);
+	return genlmsg_reply(msg, info);
 }
 
 int xosl_nl_detach_doit(struct sk_buff *skb, struct genl_info *info)
@@ -141,9 +176,8 @@ static int add_arc(struct xosl_table *table, struct nlattr *attr, struct netlink
 	err = xosl_table_add(table, nla_get_u32(tb[XOS_LOOKUP_A_ARC_CLASS]), nla_data(start),
 			     nla_len(start), &owner);
 	if (err == -EINVAL)
-		NL_SET_ERR_MSG_ATTR(
-			extack, attr,
-			"arcs must ascend by class and start, and be of a class there is");
+		NL_SET_ERR_MSG_ATTR(extack, attr,
+				    "arcs must ascend by a valid class, then by start");
 	else if (err == -ENOSPC)
 		NL_SET_ERR_MSG_ATTR(extack, attr, "the table has too many arcs");
 	return err;
@@ -177,8 +211,7 @@ static int add_arcs(struct xosl_responder *r, struct genl_info *info)
 	struct nlattr *attr;
 	int rem, err;
 
-	nlmsg_for_each_attr(attr, info->nlhdr, GENL_HDRLEN, rem)
-	{
+	nlmsg_for_each_attr(attr, info->nlhdr, GENL_HDRLEN, rem) {
 		if (nla_type(attr) != XOS_LOOKUP_A_TABLE_ARC)
 			continue;
 		err = add_arc(r->next, attr, info->extack);
@@ -206,9 +239,8 @@ static int set_table(struct xosl_responder *r, struct genl_info *info)
 	if (!err) {
 		err = xosl_table_finish(r->next);
 		if (err)
-			NL_SET_ERR_MSG_MOD(
-				info->extack,
-				"a class has no arc that starts at the first of all keys");
+			NL_SET_ERR_MSG_MOD(info->extack,
+					   "a class has no arc that starts at the first key");
 	}
 	/* Complete or wrong, the building ends here. */
 	table = r->next;
@@ -284,6 +316,7 @@ int xosl_nl_session_set_doit(struct sk_buff *skb, struct genl_info *info)
 	struct nlattr **attrs = info->attrs;
 	struct xosl_responder *r;
 	struct xosl_share *share;
+	u32 number;
 
 	if (GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_NUMBER) ||
 	    GENL_REQ_ATTR_CHECK(info, XOS_LOOKUP_A_SESSION_AEAD_KEY) ||
@@ -295,11 +328,11 @@ int xosl_nl_session_set_doit(struct sk_buff *skb, struct genl_info *info)
 	if (!r)
 		return -ENOENT;
 	share = xosl_responder_shared(r);
+	number = nla_get_u32(attrs[XOS_LOOKUP_A_SESSION_NUMBER]);
 	if (share)
-		xosl_session_set(
-			&share->reads.session[nla_get_u32(attrs[XOS_LOOKUP_A_SESSION_NUMBER])],
-			nla_data(attrs[XOS_LOOKUP_A_SESSION_AEAD_KEY]),
-			nla_get_u32(attrs[XOS_LOOKUP_A_SESSION_LIFETIME_MS]));
+		xosl_session_set(&share->reads.session[number],
+				 nla_data(attrs[XOS_LOOKUP_A_SESSION_AEAD_KEY]),
+				 nla_get_u32(attrs[XOS_LOOKUP_A_SESSION_LIFETIME_MS]));
 	else
 		NL_SET_ERR_MSG_MOD(info->extack, "the responder has no item table");
 	put_responder(r);

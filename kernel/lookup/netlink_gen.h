@@ -12,7 +12,7 @@
 #include <linux/xos_lookup.h>
 
 extern const struct nla_policy xosl_arc_nl_policy[XOS_LOOKUP_A_ARC_MAX + 1];
-extern const struct genl_ops xosl_nl_ops[8];
+extern const struct genl_ops xosl_nl_ops[10];
 
 /*
  * What the YAML knows of struct genl_family. Callbacks of the module (pre_doit and
@@ -37,5 +37,7 @@ int xosl_nl_lease_renew_doit(struct sk_buff *skb, struct genl_info *info);
 int xosl_nl_responder_get_dumpit(struct sk_buff *skb, struct netlink_callback *cb);
 int xosl_nl_items_set_doit(struct sk_buff *skb, struct genl_info *info);
 int xosl_nl_session_set_doit(struct sk_buff *skb, struct genl_info *info);
+int xosl_nl_settings_get_doit(struct sk_buff *skb, struct genl_info *info);
+int xosl_nl_settings_set_doit(struct sk_buff *skb, struct genl_info *info);
 
 #endif

@@ -6,8 +6,7 @@
 #include <linux/minmax.h>
 #include <linux/nospec.h>
 #include <linux/string.h>
-
-#include "../compat/bytes.h"
+#include <linux/unaligned.h>
 
 void xosl_reads_init(struct xosl_reads *reads, const struct xosl_items *items)
 {

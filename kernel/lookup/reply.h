@@ -5,8 +5,9 @@
 
 #include <linux/types.h>
 
-struct net;
 struct sk_buff;
+struct sock;
+struct xosl_routes;
 
 /**
  * xosl_reply_possible() - can a packet be turned into its reply?
@@ -18,12 +19,13 @@ bool xosl_reply_possible(const struct sk_buff *skb);
 
 /**
  * xosl_reply_send() - rewrite the headers and transmit; consumes the packet in any case
- * @net: network namespace
+ * @sk: the UDP socket that received it; its mark, device and IPsec policies apply to the reply
+ * @routes: its route cache
  * @skb: linear, writable packet with the new payload, its data at the UDP header
- * @payload_len: bytes of that payload, at most those of the old one
+ * @len: bytes of that payload, at most those of the old one
  *
  * Return: 0, or nonzero when the reply was dropped.
  */
-int xosl_reply_send(struct net *net, struct sk_buff *skb, u32 payload_len);
+int xosl_reply_send(struct sock *sk, struct xosl_routes *routes, struct sk_buff *skb, u32 len);
 
 #endif

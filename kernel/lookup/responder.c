@@ -9,8 +9,7 @@
 #include <linux/udp.h>
 #include <net/netns/generic.h>
 #include <net/udp.h>
-
-#include "../compat/udp_tunnel.h"
+#include <net/udp_tunnel.h>
 
 /* Any value that no protocol of the kernel gives a meaning; 1 is what WireGuard and others use. */
 #define ENCAP_TYPE 1
@@ -86,15 +85,16 @@ static void return_sock(struct xosl_responder *r)
 
 static struct xosl_responder *responder_alloc(struct net *net, const u8 *node_id, u32 port_id)
 {
-	struct xosl_responder *r = kzalloc(sizeof(*r), GFP_KERNEL);
+	struct xosl_responder *r = kvzalloc_obj(*r);
 
 	if (!r)
 		return NULL;
 	r->stats = alloc_percpu(struct xosl_stats);
 	if (!r->stats) {
-		kfree(r);
+		kvfree(r);
 		return NULL;
 	}
+	xosl_routes_init(&r->routes);
 	r->net = net;
 	r->port_id = port_id;
 	memcpy(r->node_id, node_id, sizeof(r->node_id));
@@ -103,8 +103,9 @@ static struct xosl_responder *responder_alloc(struct net *net, const u8 *node_id
 
 static void responder_free(struct xosl_responder *r)
 {
+	xosl_routes_destroy(&r->routes);
 	free_percpu(r->stats);
-	kfree(r);
+	kvfree(r);
 }
 
 int xosl_responder_attach(struct net *net, u32 fd, const u8 *node_id, u32 port_id,
@@ -181,7 +182,7 @@ void xosl_responder_detach(struct xosl_net *xn, struct xosl_responder *r)
 
 static struct xosl_key *mac_key_alloc(u16 id, const u8 *secret)
 {
-	struct xosl_key *key = kzalloc(sizeof(*key), GFP_KERNEL);
+	struct xosl_key *key = kzalloc_obj(*key);
 	int err;
 
 	if (!key)

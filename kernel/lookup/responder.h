@@ -15,8 +15,10 @@
 #include <linux/list.h>
 #include <linux/mutex.h>
 #include <linux/types.h>
+#include <linux/uidgid.h>
 #include <net/net_namespace.h>
 
+#include "route.h"
 #include "share.h"
 #include "table.h"
 
@@ -73,8 +75,8 @@ struct xosl_key {
  * @lease_end_ns: CLOCK_BOOTTIME at which the table must no longer be used
  * @counter: last counter of an envelope
  * @next: table being built from several messages, or NULL; under the mutex
- * @next_lease_ms: its lease
  * @stats: counters, per CPU
+ * @routes: routes of recent replies
  */
 struct xosl_responder {
 	struct list_head list;
@@ -89,6 +91,7 @@ struct xosl_responder {
 	atomic64_t counter;
 	struct xosl_table *next;
 	struct xosl_stats __percpu *stats;
+	struct xosl_routes routes;
 };
 
 /**
@@ -97,12 +100,14 @@ struct xosl_responder {
  * @responders: list of struct xosl_responder
  * @count: its length
  * @items: capacity of their item tables together
+ * @group: may attach without CAP_NET_ADMIN, or INVALID_GID; not guarded by @lock
  */
 struct xosl_net {
-	struct mutex lock;
+	struct mutex lock; /* held by every change of a responder */
 	struct list_head responders;
 	u32 count;
 	u32 items;
+	kgid_t group;
 };
 
 extern unsigned int xosl_net_id;

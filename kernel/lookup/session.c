@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "session.h"
 
+#include <linux/bits.h>
 #include <linux/errno.h>
 #include <linux/ktime.h>
 #include <linux/string.h>
+#include <linux/unaligned.h>
 
-#include "../compat/bytes.h"
+#include "aead.h"
 
 #define WINDOW	    64
 /* Separates the nonce of a reply from that of its request. */
-#define NONCE_REPLY (1ULL << 32)
-
-_Static_assert(XOS_LOOKUP_AEAD_KEY_LEN == CHACHA20POLY1305_KEY_SIZE, "wrong key length");
-_Static_assert(XOS_READ_TAG_LEN == CHACHA20POLY1305_AUTHTAG_SIZE, "wrong tag length");
+#define NONCE_REPLY BIT_ULL(32)
 
 void xosl_session_set(struct xosl_session *s, const u8 *key, u32 lifetime_ms)
 {
@@ -40,13 +39,11 @@ static bool counter_accept(struct xosl_session *s, u32 counter)
 int xosl_session_open(struct xosl_session *s, u8 *data, u32 body_len, struct xosl_exchange *x)
 {
 	u32 counter = get_unaligned_be32(data + XOS_READ_OFF_COUNTER);
-	u8 *body = data + XOS_READ_OFF_BODY;
 	int err = 0;
 
 	spin_lock_bh(&s->lock);
 	if (ktime_get_boottime_ns() >= s->end_ns ||
-	    !chacha20poly1305_decrypt(body, body, body_len + XOS_READ_TAG_LEN, data,
-				      XOS_READ_OFF_BODY, counter, s->key))
+	    !xosl_aead_open(data, body_len, counter, s->key))
 		err = -EACCES;
 	else if (!counter_accept(s, counter))
 		err = -EALREADY;
@@ -60,11 +57,10 @@ u32 xosl_session_seal(struct xosl_exchange *x, u8 *data, u32 body_len)
 {
 	u64 nonce = NONCE_REPLY | get_unaligned_be32(data + XOS_READ_OFF_COUNTER);
 	u16 kind = get_unaligned_be16(data + XOS_READ_OFF_KIND);
-	u8 *body = data + XOS_READ_OFF_BODY;
 
 	put_unaligned_be16(kind | XOS_READ_REPLY, data + XOS_READ_OFF_KIND);
 	put_unaligned_be16(body_len, data + XOS_READ_OFF_LEN);
-	chacha20poly1305_encrypt(body, body, body_len, data, XOS_READ_OFF_BODY, nonce, x->key);
+	xosl_aead_seal(data, body_len, nonce, x->key);
 	memzero_explicit(x, sizeof(*x));
 	return XOS_READ_OVERHEAD + body_len;
 }

@@ -6,7 +6,6 @@
 #ifndef _XOS_LOOKUP_SESSION_H
 #define _XOS_LOOKUP_SESSION_H
 
-#include <crypto/chacha20poly1305.h>
 #include <linux/spinlock.h>
 #include <linux/types.h>
 
@@ -22,11 +21,11 @@
  * @key: ChaCha20-Poly1305 key
  */
 struct xosl_session {
-	spinlock_t lock;
+	spinlock_t lock; /* also taken in softirq */
 	u32 top;
 	u64 seen;
 	u64 end_ns;
-	u8 key[CHACHA20POLY1305_KEY_SIZE];
+	u8 key[XOS_LOOKUP_AEAD_KEY_LEN];
 };
 
 /**
@@ -34,7 +33,7 @@ struct xosl_session {
  * @key: copy of the session's key, because the session may be replaced in between
  */
 struct xosl_exchange {
-	u8 key[CHACHA20POLY1305_KEY_SIZE];
+	u8 key[XOS_LOOKUP_AEAD_KEY_LEN];
 };
 
 /**

@@ -20,7 +20,7 @@ static s64 caller_clock_offset_ns(void)
 struct xosl_share *xosl_share_create(unsigned long addr, u32 sets, struct netlink_ext_ack *extack)
 {
 	struct xosl_items items = { .sets = sets, .clock_offset_ns = caller_clock_offset_ns() };
-	struct xosl_share *share = kvzalloc(sizeof(*share), GFP_KERNEL_ACCOUNT);
+	struct xosl_share *share = kvzalloc_obj(*share, GFP_KERNEL_ACCOUNT);
 	size_t size = struct_size(items.table, set, sets);
 	int wanted = DIV_ROUND_UP(size, PAGE_SIZE);
 	int pinned, err = -ENOMEM;
@@ -33,7 +33,7 @@ struct xosl_share *xosl_share_create(unsigned long addr, u32 sets, struct netlin
 		NL_SET_ERR_MSG_MOD(extack, "the item table exceeds RLIMIT_MEMLOCK");
 		goto err_destroy;
 	}
-	share->pages = kvmalloc_array(wanted, sizeof(*share->pages), GFP_KERNEL_ACCOUNT);
+	share->pages = kvmalloc_objs(*share->pages, wanted, GFP_KERNEL_ACCOUNT);
 	if (!share->pages)
 		goto err_destroy;
 	pinned = pin_user_pages_fast(addr, wanted, FOLL_WRITE | FOLL_LONGTERM, share->pages);

@@ -6,15 +6,14 @@
 #include <linux/mm.h>
 #include <linux/slab.h>
 #include <linux/string.h>
-
-#include "../compat/bytes.h"
+#include <linux/unaligned.h>
 
 #define ARC_ROOM_MIN   64
 #define BYTES_ROOM_MIN 1024
 
 struct xosl_table *xosl_table_alloc(u64 epoch, u32 classes)
 {
-	struct xosl_table *table = kzalloc(sizeof(*table), GFP_KERNEL);
+	struct xosl_table *table = kzalloc_obj(*table);
 
 	if (table) {
 		table->epoch = epoch;
@@ -110,9 +109,9 @@ int xosl_table_finish(struct xosl_table *table)
 {
 	u32 class;
 
-	for (class = table->last_class; class < table->classes; class ++)
+	for (class = table->last_class; class < table->classes; ++class)
 		table->first[class + 1] = table->arcs;
-	for (class = 0; class < table->classes; class ++) {
+	for (class = 0; class < table->classes; ++class) {
 		u32 first = table->first[class];
 
 		if (first == table->first[class + 1] || table->arc[first].start_len)

@@ -26,7 +26,7 @@ static struct xosl_table *table_make(u64 epoch)
 
 	if (!t)
 		return NULL;
-	for (class = 0; class < CLASSES; class ++) {
+	for (class = 0; class < CLASSES; ++class) {
 		for (i = 0; i < epoch; i++) {
 			struct xosl_owner owner = { .port = i, .epoch = epoch };
 			__be32 start = htonl(i);
@@ -123,6 +123,7 @@ static struct kunit_suite table_suite = {
 	.name = "xos_lookup_table",
 	.test_cases = table_cases,
 };
+
 kunit_test_suite(table_suite);
 
 MODULE_LICENSE("GPL");

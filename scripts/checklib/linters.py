@@ -157,9 +157,7 @@ def checkpatch(root: Path, paths: list[str]) -> str:
     command = [str(checkpatch_script()), "--no-tree", "--terse", "--no-summary", "--show-types"]
     found = ""
     for path in paths:
-        # Version tests are the purpose of kernel/compat, and are refused everywhere else.
-        allowed = ["--ignore=LINUX_VERSION_CODE"] if path.startswith("kernel/compat/") else []
-        found += findings([*command, *allowed, "--file", path], root)
+        found += findings([*command, "--file", path], root)
     return found
 
 

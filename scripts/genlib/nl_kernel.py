@@ -225,8 +225,7 @@ def kernel_source(fam):
         attrs = sorted((s.attr(n) for n in requested(op)), key=lambda a: a.number)
         if not attrs:
             continue
-        out.add(f"static const struct nla_policy {nl_name(fam, op)}_policy"
-                f"[{fam.attr_macro(s, attrs[-1])} + 1] = {{")
+        out.add(f"static const struct nla_policy {nl_name(fam, op)}_policy[] = {{")
         policy_rows(out, fam, s, attrs)
         out.add("};", "")
     out.add(f"const struct genl_ops {fam.prefix}_nl_ops[{len(served(fam))}] = {{")
@@ -237,10 +236,11 @@ def kernel_source(fam):
         out.add("", f"const struct genl_multicast_group {fam.prefix}_nl_mcgrps[{len(fam.groups)}]"
                 " = {")
         for g in fam.groups:
-            flags = {"admin-perm": ", .flags = GENL_MCAST_CAP_NET_ADMIN"}
-            extra = "".join(flags.get(f, "") for f in g["flags"])
-            out.add(f"\t[{fam.prefix.upper()}_NLGRP_{c_upper(g['name'])}] = {{ "
-                    f".name = {fam.upper}_MCGRP_{c_upper(g['name'])}{extra} }},")
+            out.add(f"\t[{fam.prefix.upper()}_NLGRP_{c_upper(g['name'])}] = {{",
+                    f"\t\t.name = {fam.upper}_MCGRP_{c_upper(g['name'])},")
+            if "admin-perm" in g["flags"]:
+                out.add("\t\t.flags = GENL_MCAST_CAP_NET_ADMIN,")
+            out.add("\t},")
         out.add("};")
     return str(out)
 

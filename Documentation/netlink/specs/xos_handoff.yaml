@@ -16,7 +16,7 @@ doc: |
   that filled them. Changes are fenced by a generation number: a writer claims
   a generation, each change carries it, and a change that carries any other
   than the claimed one is refused. Every refusal carries an extended
-  acknowledgement that names the attribute.
+  acknowledgment that names the attribute.
 
 definitions:
   -

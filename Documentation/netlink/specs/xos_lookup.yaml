@@ -11,11 +11,12 @@ doc: |
   socket as if the module were not there. With an item table and sessions it also
   answers reads.
 
-  Only attaching needs a right: CAP_NET_ADMIN, or to run with the group that the
-  module's parameter "group" names. The netlink socket that attached is from then on the only one that may change the table, and when it closes the module
+  Attaching needs CAP_NET_ADMIN, or the group that the settings of the network
+  namespace allow. The netlink socket that attached is from then on the only one
+  that may change the table, and when it closes the module
   lets go of the UDP socket and forgets table and keys: a table never outlives
   the agent that vouches for it. Every refusal carries an extended
-  acknowledgement that names the attribute.
+  acknowledgment that names the attribute.
 
 definitions:
   -
@@ -78,6 +79,11 @@ definitions:
     type: const
     value: 32
     doc: Bytes of a session's key.
+  -
+    name: group-none
+    type: const
+    value: 0xffffffff
+    doc: Value of the setting group that allows no group.
 
 attribute-sets:
   -
@@ -343,6 +349,15 @@ attribute-sets:
         checks:
           exact-len: aead-key-len
         doc: ChaCha20-Poly1305 key. Must not have been used before.
+  -
+    name: settings
+    attributes:
+      -
+        name: group
+        type: u32
+        doc: |
+          Processes with this effective group ID may attach without
+          CAP_NET_ADMIN. The default is group-none.
 
 operations:
   enum-model: unified
@@ -414,3 +429,21 @@ operations:
       do:
         request:
           attributes: [number, lifetime-ms, aead-key]
+    -
+      name: settings-get
+      doc: Show the settings of the network namespace.
+      attribute-set: settings
+      do:
+        request: {}
+        reply:
+          attributes: [group]
+    -
+      name: settings-set
+      doc: |
+        Change the given settings of the network namespace. Responders that are
+        already attached stay attached.
+      attribute-set: settings
+      flags: [admin-perm]
+      do:
+        request:
+          attributes: [group]

@@ -13,7 +13,7 @@
  * Everything belongs to one network namespace. The tables survive the process that filled
  * them. Changes are fenced by a generation number: a writer claims a generation, each
  * change carries it, and a change that carries any other than the claimed one is refused.
- * Every refusal carries an extended acknowledgement that names the attribute.
+ * Every refusal carries an extended acknowledgment that names the attribute.
  */
 #ifndef _UAPI_LINUX_XOS_HANDOFF_H
 #define _UAPI_LINUX_XOS_HANDOFF_H

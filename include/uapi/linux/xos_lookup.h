@@ -8,11 +8,11 @@
  * socket in softirq. What it cannot answer goes up to the socket as if the module were
  * not there. With an item table and sessions it also answers reads.
  *
- * Only attaching needs a right: CAP_NET_ADMIN, or to run with the group that the module's
- * parameter "group" names. The netlink socket that attached is from then on the only one
- * that may change the table, and when it closes the module lets go of the UDP socket and
- * forgets table and keys: a table never outlives the agent that vouches for it. Every
- * refusal carries an extended acknowledgement that names the attribute.
+ * Attaching needs CAP_NET_ADMIN, or the group that the settings of the network namespace
+ * allow. The netlink socket that attached is from then on the only one that may change
+ * the table, and when it closes the module lets go of the UDP socket and forgets table
+ * and keys: a table never outlives the agent that vouches for it. Every refusal carries
+ * an extended acknowledgment that names the attribute.
  */
 #ifndef _UAPI_LINUX_XOS_LOOKUP_H
 #define _UAPI_LINUX_XOS_LOOKUP_H
@@ -55,6 +55,9 @@
 
 /* Bytes of a session's key. */
 #define XOS_LOOKUP_AEAD_KEY_LEN 32
+
+/* Value of the setting group that allows no group. */
+#define XOS_LOOKUP_GROUP_NONE 0xffffffff
 
 /**
  * enum xos_lookup_responder_attr - responder attributes
@@ -255,6 +258,19 @@ enum xos_lookup_session_attr {
 };
 
 /**
+ * enum xos_lookup_settings_attr - settings attributes
+ * @XOS_LOOKUP_A_SETTINGS_GROUP: (u32) Processes with this effective group ID may attach
+ *   without CAP_NET_ADMIN. The default is group-none.
+ * @__XOS_LOOKUP_A_SETTINGS_MAX: One more than the last.
+ * @XOS_LOOKUP_A_SETTINGS_MAX: The last.
+ */
+enum xos_lookup_settings_attr {
+	XOS_LOOKUP_A_SETTINGS_GROUP = 1,
+	__XOS_LOOKUP_A_SETTINGS_MAX,
+	XOS_LOOKUP_A_SETTINGS_MAX = (__XOS_LOOKUP_A_SETTINGS_MAX - 1)
+};
+
+/**
  * enum xos_lookup_cmd - operations
  * @XOS_LOOKUP_CMD_ATTACH: Answer queries on a UDP socket. The netlink socket that asks
  *   owns the responder until it closes; it may own one.
@@ -275,6 +291,9 @@ enum xos_lookup_session_attr {
  *   memory of the user; above that the request fails with ENOMEM.
  * @XOS_LOOKUP_CMD_SESSION_SET: Start a session in which a requester may read the item
  *   table.
+ * @XOS_LOOKUP_CMD_SETTINGS_GET: Show the settings of the network namespace.
+ * @XOS_LOOKUP_CMD_SETTINGS_SET: Change the given settings of the network namespace.
+ *   Responders that are already attached stay attached.
  * @__XOS_LOOKUP_CMD_MAX: One more than the last.
  * @XOS_LOOKUP_CMD_MAX: The last.
  */
@@ -287,6 +306,8 @@ enum xos_lookup_cmd {
 	XOS_LOOKUP_CMD_RESPONDER_GET = 6,
 	XOS_LOOKUP_CMD_ITEMS_SET = 7,
 	XOS_LOOKUP_CMD_SESSION_SET = 8,
+	XOS_LOOKUP_CMD_SETTINGS_GET = 9,
+	XOS_LOOKUP_CMD_SETTINGS_SET = 10,
 	__XOS_LOOKUP_CMD_MAX,
 	XOS_LOOKUP_CMD_MAX = (__XOS_LOOKUP_CMD_MAX - 1)
 };

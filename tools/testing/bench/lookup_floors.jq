@@ -3,7 +3,7 @@
 (map({(.name): .ratio}) | add) as $ratio
 | {
 	lookup_kernel_vs_agent: 2.3,
-	read_vs_memcached: 1.1,
+	read_vs_memcached: 1.5,
 	get_latency_off_vs_on: 1.3,
 	get_p99_busy_off_vs_on: 5,
 	write_throughput_on_vs_off: 0.9

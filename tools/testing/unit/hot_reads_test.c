@@ -699,6 +699,39 @@ static void test_each_direction_has_its_nonce(void **state)
 	assert_rfc8439(kernels.reply, 1);
 }
 
+static void test_cipher_at_every_length(void **state)
+{
+	uint8_t secret[XOS_LOOKUP_AEAD_KEY_LEN], plain[HOT_DGRAM_MAX], ours[HOT_DGRAM_MAX];
+	const uint8_t nonce[12] = { [4] = 1, 2, 3, 4, 5, 6, 7, 8 };
+	const uint64_t number = 0x0807060504030201;
+	gnutls_datum_t key = { secret, sizeof(secret) };
+	gnutls_aead_cipher_hd_t cipher;
+
+	for (size_t i = 0; i < sizeof(plain); i++)
+		plain[i] = secret[i % sizeof(secret)] = (uint8_t)(i * i + i / 7);
+	assert_int_equal(gnutls_aead_cipher_init(&cipher, GNUTLS_CIPHER_CHACHA20_POLY1305, &key),
+			 0);
+	for (uint32_t len = 0; len <= XOS_READ_BODY_MAX; len++) {
+		uint8_t theirs[HOT_DGRAM_MAX];
+		size_t sealed = sizeof(theirs), flipped = len * 13 % (XOS_READ_OVERHEAD + len);
+
+		assert_int_equal(gnutls_aead_cipher_encrypt(cipher, nonce, sizeof(nonce), plain,
+							    XOS_READ_OFF_BODY, XOS_READ_TAG_LEN,
+							    plain + XOS_READ_OFF_BODY, len, theirs,
+							    &sealed),
+				 0);
+		memcpy(ours, plain, sizeof(ours));
+		xosl_aead_seal(ours, len, number, secret);
+		assert_memory_equal(ours + XOS_READ_OFF_BODY, theirs, sealed);
+		ours[flipped] ^= 1;
+		assert_false(xosl_aead_open(ours, len, number, secret));
+		ours[flipped] ^= 1;
+		assert_true(xosl_aead_open(ours, len, number, secret));
+		assert_memory_equal(ours, plain, XOS_READ_OFF_BODY + len);
+	}
+	gnutls_aead_cipher_deinit(cipher);
+}
+
 #define TEST(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
 
 int main(void)
@@ -727,6 +760,7 @@ int main(void)
 		TEST(test_altered_reply),
 		TEST(test_requests_are_checked),
 		TEST(test_each_direction_has_its_nonce),
+		cmocka_unit_test(test_cipher_at_every_length),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

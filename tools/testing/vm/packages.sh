@@ -39,7 +39,7 @@ for m in alpha beta; do
 	on $m 'journalctl -o export; cat /var/log/*.log /etc/xos/*.conf /proc/[0-9]*/cmdline'
 done >"$XOS_TMP/traces" 2>&1
 run_ok "the journal records the join" grep -aq 'audit: .*beta' "$XOS_TMP/traces"
-run_fail "and no error of the unit" grep -aE 'xos_lookup/parameters|Unknown (key|section)' "$XOS_TMP/traces"
+run_fail "and no error of the unit" grep -aE 'xosctl: .*(xos_lookup|unknown group)|Unknown (key|section)' "$XOS_TMP/traces"
 run_fail "no secret is in a log, a configuration file or an argument list" \
 	grep -aqF -e "${line:40:60}" -e "$passphrase" "$XOS_TMP/traces"
 

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd.h"
 
+#include <ctype.h>
 #include <errno.h>
+#include <grp.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <common/nl/nl_sock.h>
@@ -125,22 +128,84 @@ static int responder_item(void *arg, const struct xos_lookup_responder *r)
 	return 0;
 }
 
+static int open_module(struct xnl_sock **s)
+{
+	int err = xnl_open(&xos_lookup_family, NULL, s);
+
+	if (err)
+		return fail(EXIT_UNREACHABLE, "xos_lookup: %s",
+			    err == -ENOENT ? "the module is not loaded" : strerror(-err));
+	return EXIT_OK;
+}
+
 static int show(struct args *args)
 {
 	int status = args_end(args), err;
 	struct xnl_sock *s;
 
+	if (status == EXIT_OK)
+		status = open_module(&s);
 	if (status != EXIT_OK)
 		return status;
-	err = xnl_open(&xos_lookup_family, NULL, &s);
-	if (err)
-		return fail(EXIT_UNREACHABLE, "xos_lookup: %s",
-			    err == -ENOENT ? "the module is not loaded" : strerror(-err));
 	print_open_array(NULL);
 	err = xos_lookup_responder_get_dump(s, responder_item, NULL);
 	print_close_array();
 	if (err)
 		status = fail(EXIT_REFUSED, "%s", xnl_error_text(s));
+	xnl_close(s);
+	return status;
+}
+
+static int parse_group(const char *word, uint32_t *gid)
+{
+	const struct group *group = getgrnam(word);
+	char *end;
+	unsigned long long number = strtoull(word, &end, 10);
+
+	if (!strcmp(word, "none"))
+		*gid = XOS_LOOKUP_GROUP_NONE;
+	else if (group)
+		*gid = group->gr_gid;
+	else if (isdigit((unsigned char)*word) && !*end && number < XOS_LOOKUP_GROUP_NONE)
+		*gid = (uint32_t)number;
+	else
+		return fail(EXIT_SYNTAX, "unknown group \"%s\": give its name, its ID or 'none'",
+			    word);
+	return EXIT_OK;
+}
+
+static void print_group(uint32_t gid)
+{
+	print_open_object(NULL);
+	if (gid == XOS_LOOKUP_GROUP_NONE)
+		print_string(PRINT_TEXT, NULL, "group %s", "none");
+	else
+		print_uint(PRINT_ANY, "group", "group %s", gid);
+	print_close_object();
+	print_nl();
+}
+
+static int allow(struct args *args)
+{
+	const char *word = args_next(args);
+	struct xos_lookup_settings settings = { .has_group = true };
+	int status = args_end(args), err;
+	struct xnl_sock *s;
+
+	if (status == EXIT_OK && word)
+		status = parse_group(word, &settings.group);
+	if (status == EXIT_OK)
+		status = open_module(&s);
+	if (status != EXIT_OK)
+		return status;
+	err = word ? xos_lookup_settings_set(s, &settings) : xos_lookup_settings_get(s, &settings);
+	if (err == -EOPNOTSUPP)
+		status = fail(EXIT_REFUSED,
+			      "the loaded xos_lookup is older than xosctl: reload the module");
+	else if (err)
+		status = fail(EXIT_REFUSED, "%s", xnl_error_text(s));
+	else if (!word)
+		print_group(settings.group);
 	xnl_close(s);
 	return status;
 }
@@ -196,6 +261,8 @@ static int reads(struct args *args)
 
 static const struct command commands[] = {
 	{ "show", "", "list the sockets attached to xos_lookup; -s adds counters", show },
+	{ "allow", "[ GROUP | none ]",
+	  "show or set the group that may use xos_lookup without CAP_NET_ADMIN", allow },
 	{ "reads", "", "show how many reads kernels and agents have answered", reads },
 	{ "get", "KEY [ via NODE ]",
 	  "show the owners of a key; 'via' queries that node over the network", get },

@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib.sh"
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 45
+plan 54
 
 tool=$XOS_HELPERS/lookup_tool
 key=$XOS_TMP/group.key
@@ -49,6 +49,33 @@ responders() { # namespace
 	ns "$1" "$XOS_BIN/xosctl" -j lookup show | jq length
 }
 
+# Both hosts drop UDP packets between them that ESP does not protect.
+check_ipsec() { # family, address of a, address of b
+	local host ends dir secret=0x000102030405060708090a0b0c0d0e0f10111213 dropped
+
+	for host in a b; do
+		dir=out
+		[ $host = a ] || dir=in
+		for ends in "src $2 dst $3" "src $3 dst $2"; do
+			echo "xfrm state add $ends proto esp spi 1 aead rfc4106(gcm(aes)) $secret 128"
+			echo "xfrm policy add $ends proto udp dir $dir tmpl proto esp"
+			if [ $dir = in ]; then dir=out; else dir=in; fi
+		done | ns $host ip -batch -
+	done
+	# Loading the cipher's modules can take most of a lease.
+	tell renew >/dev/null
+	is "$(ask apple)" "$answer_a" "$1 replies use IPsec"
+	ns b ip xfrm policy deleteall dir in
+	ns a ip xfrm policy update src "$2" dst "$3" proto udp dir out action block
+	dropped=$(count_of drop-route)
+	is "$(ask apple),$(count_of drop-route)" "no answer,$((dropped + 1))" \
+		"an IPsec policy can block $1 replies"
+	for host in a b; do
+		printf 'xfrm %s flush\n' policy state | ns $host ip -batch -
+	done
+	tell renew >/dev/null
+}
+
 answer_m='from 5e epoch 42 class 0 node 02 port 7401 class 1 node 03 port 7402'
 answer_a='from 5e epoch 42 class 0 node 01 port 7400 class 1 node 03 port 7402'
 
@@ -57,6 +84,8 @@ ns_add a b
 veth a eth0 b eth0
 ns a ip -6 addr add 2001:db8::1/64 dev eth0 nodad
 ns b ip -6 addr add 2001:db8::2/64 dev eth0 nodad
+# With one source port, replies use a cached route, which a new IPsec policy has to invalidate.
+ns b sysctl -qw net.ipv4.ip_local_port_range='40000 40000'
 wait_until 20 ns b ping -6 -c 1 -W 2 2001:db8::1 >/dev/null
 
 run_ok "xos_lookup loads" mod_load xos_lookup
@@ -73,17 +102,25 @@ matches "$(tell table-disorder)" 'must ascend' "arcs in disorder are refused"
 matches "$(tell table-gap)" 'no arc that starts at the first' "a gap at the beginning is refused"
 matches "$(tell renew)" 'another epoch' "there is no lease without a table"
 matches "$(tell key-remove)" 'no key of this number' "there is no key to forget"
-matches "$(echo attach | setpriv --inh-caps=-all --bounding-set=-all "$tool" serve '[::1]:7499' "$key")" \
-	'neither CAP_NET_ADMIN nor the group' "who has no capability cannot attach"
-group=/sys/module/xos_lookup/parameters/group
-attach_as() { # group
-	echo attach | setpriv --regid "$1" --clear-groups --inh-caps=-all --bounding-set=-all \
-		"$tool" serve '[::1]:7499' "$key"
+
+# The group that may attach is a setting of each network namespace.
+unprivileged=(setpriv --clear-groups --inh-caps=-all --bounding-set=-all)
+refused='needs CAP_NET_ADMIN or the allowed group'
+attach_as() { # namespace, group
+	echo attach | ns "$1" "${unprivileged[@]}" --regid "$2" "$tool" serve '[::1]:7499' "$key"
 }
-echo 7400 >$group
-is "$(attach_as 7400)" ok "but with the group that is named"
-matches "$(attach_as 7401)" 'neither CAP_NET_ADMIN nor the group' "and with no other"
-echo -1 >$group
+matches "$(attach_as a 0)" "$refused" "by default no group may attach"
+ns a xosctl lookup allow 7400
+is "$(attach_as a 7400)" ok "the allowed group may"
+matches "$(attach_as a 7401)" "$refused" "another group may not"
+matches "$(attach_as b 7400)" "$refused" "nor the same group in another namespace"
+is "$(ns a xosctl lookup allow),$(ns b xosctl lookup allow)" "group 7400,group none" \
+	"each namespace shows its setting"
+matches "$(unshare --user --map-root-user --net xosctl lookup allow 0 2>&1)" 'not permitted' \
+	"the root of a user namespace cannot allow a group"
+matches "$(ns a xosctl lookup allow 7400x 2>&1)" 'unknown group' "an unknown group is refused"
+ns a xosctl lookup allow none
+matches "$(attach_as a 7400)" "$refused" "the permission can be withdrawn"
 
 # Without a key nothing is authentic, without a table the agent answers.
 is "$(tell table)" ok "a table is taken"
@@ -103,6 +140,7 @@ is "$(ask m)" "$answer_m" "the split belongs to the upper arc"
 n=$(scaled 1000)
 is "$(ask apple good "$n")" "$n answers" "$n queries are answered"
 is "$(tell passed)" 0 "none of them reached the socket"
+check_ipsec IPv6 2001:db8::1 2001:db8::2
 
 # What goes up, what is dropped.
 ask apple nopad >/dev/null
@@ -144,6 +182,7 @@ tell attach >/dev/null
 tell key >/dev/null
 tell table >/dev/null
 is "$(ask apple),$(tell passed)" "$answer_a,0" "the module answers over IPv4 too"
+check_ipsec IPv4 192.0.2.1 192.0.2.2
 spawn ip netns exec "$(ns_name b)" "$tool" ask "$addr" "$key" apple good 100000
 run_unload "the module can be removed under load" xos_lookup
 server_stop || true

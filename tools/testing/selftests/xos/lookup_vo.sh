@@ -61,7 +61,7 @@ kernel_answers() {
 chown $id:$id "$g"
 (umask 077 && od -An -tx1 -N32 /dev/urandom | tr -d ' \n' >"$g/passphrase")
 run_ok "xos_lookup loads" mod_load xos_lookup
-echo $id >/sys/module/xos_lookup/parameters/group
+xosctl lookup allow $id
 holds "three agents make a grid" grid_start
 is "$("$XOS_BIN/xosctl" -j lookup show | jq length)" 3 "each has lent its socket to the module"
 holds "the module comes to answer by itself" wait_until 60 kernel_answers

@@ -4,6 +4,7 @@
 #define _XOS_SHIM_LOOKUP_READS_H
 
 /* NOLINTBEGIN(bugprone-suspicious-include) */
+#include "kernel/lookup/aead.c"
 #include "kernel/lookup/items.c"
 #include "kernel/lookup/read.c"
 #include "kernel/lookup/session.c"

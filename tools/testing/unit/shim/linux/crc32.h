@@ -7,9 +7,6 @@
 #include <linux/types.h>
 
 /* The kernel neither inverts before nor after. */
-static inline u32 __crc32c_le(u32 crc, const u8 *data, size_t len)
-{
-	return ~crc32c(~crc, data, len);
-}
+#define crc32c(crc, data, len) (~crc32c(~(crc), data, len))
 
 #endif

@@ -5,8 +5,8 @@
 
 #include <stdlib.h>
 
-#define GFP_KERNEL	     0
-#define kzalloc(size, flags) calloc(1, size)
-#define kfree(p)	     free(p)
+#define GFP_KERNEL	 0
+#define kzalloc_obj(obj) calloc(1, sizeof(obj))
+#define kfree(p)	 free(p)
 
 #endif

@@ -11,5 +11,7 @@
 #define put_unaligned_be16(v, p) be16_store(p, v)
 #define put_unaligned_be32(v, p) be32_store(p, v)
 #define put_unaligned_be64(v, p) be64_store(p, v)
+#define get_unaligned_le32(p)	 __builtin_bswap32(be32_load(p))
+#define put_unaligned_le64(v, p) be64_store(p, __builtin_bswap64(v))
 
 #endif
