@@ -9,6 +9,7 @@
 #:                         XOS_FAMILIES=46: only an IPv4 vip on an IPv6 grid)
 #: make vm-no-ipv6         both modules on a kernel that boots with ipv6.disable=1 (KERNEL=...)
 #: make vm-kselftest       install the selftests in a patched Linux tree, run some with its runner (TESTS=...)
+#: make check-series       the patches of scripts/kernel-patch: checkpatch, compiler and sparse on the newest kernel
 #: make vm-packages        install, upgrade and remove the Debian packages under systemd in the VM
 #: make debug-kernel       build the debug kernel into its cache outside the tree
 #: make vm-shell           a shell in the VM        (KERNEL=...)
@@ -25,7 +26,7 @@ LAST_RELEASE = $(shell tail -n 1 tools/testing/compat/releases)
 HAVE_LAST_RELEASE = $(shell git cat-file -e $(firstword $(LAST_RELEASE)) 2>/dev/null && echo yes)
 VM_OR_SKIP = [ "$$(uname -m)" = x86_64 ] || { echo "1..0 \# SKIP the VM needs an x86-64 host"; exit; }
 
-.PHONY: vm-no-ipv6 vm-no-ipv6-tap
+.PHONY: vm-no-ipv6 vm-no-ipv6-tap check-series
 .PHONY: vm-test vm-tap vm-kselftest vm-packages vm-build vm-shell debug-kernel last-release
 debug-kernel:
 	@scripts/setup debug
@@ -71,6 +72,10 @@ vm-kselftest: vm-build
 	@tools/testing/vm/kselftest.sh install
 	@tools/testing/vm/run --time-limit $(VM_TIME_LIMIT) --log build/vm/console-kselftest.log \
 		--env XOS_SCALE --env TESTS='$(TESTS)' -- tools/testing/vm/kselftest.sh
+
+check-series:
+	@tools/testing/vm/install-kernel backports >&2
+	@tools/testing/vm/check-series
 
 vm-packages:
 	@scripts/setup debug

@@ -15,12 +15,12 @@ selftests=tools/testing/selftests
 
 unpack() {
 	local package tarball
-	local parts=(net/{Kconfig,Makefile} scripts/subarch.include
+	local parts=(MAINTAINERS Makefile net/{Kconfig,Makefile} scripts/subarch.include
 		"$selftests"/{Makefile,lib.mk,run_kselftest.sh,kselftest})
 
 	package=$(vm_source_package) || exit
 	tarball=/usr/src/$package.tar.xz
-	[ "$tarball" -nt "$work/unpacked" ] || return 0
+	[ "$tarball" -nt "$work/unpacked" ] || [ "$0" -nt "$work/unpacked" ] || return 0
 	mkdir -p "$work/pristine"
 	tar -C "$work/pristine" --strip-components=1 -xJf "$tarball" "${parts[@]/#/$package/}"
 	touch "$work/unpacked"
@@ -68,8 +68,8 @@ run_ok "xos is a default target" grep -qx 'TARGETS += xos' "$work/linux/$selftes
 is "$(cd "$work/full" && ./run_kselftest.sh -l | tr : / | sort)" \
 	"$(cd "$work/full" && find xos -maxdepth 1 -name '*.sh' -perm -100 | sort)" \
 	"the list has the executable scripts"
-matches "$(run_installed bare lookup_items)" "XOS_SRC$skipped" "a test is skipped without the agents"
-matches "$(run_installed full lookup_items)" "has no xos_$skipped" "and without the modules"
+is "$(cd "$work/bare" && ./run_kselftest.sh -l)" xos:netlink_policy.sh "without XOS_SRC, one test is installed"
+matches "$(run_installed full lookup_items)" "has no xos_$skipped" "a test is skipped without the modules"
 
 cp -r "$work/root/lib/modules/$(uname -r)" /lib/modules
 for dir in scripts Documentation build/release build/modules-stock $selftests; do

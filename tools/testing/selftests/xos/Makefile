@@ -1,13 +1,23 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# For kselftest, in a Linux tree with the XOS patch. Most tests run the agents: set XOS_SRC to the
-# absolute path of an XOS tree after "make agents helpers chaos". Without it they are skipped.
+# For kselftest, in a Linux tree. XOS_SRC adds the tests that run the XOS agents: set it to the
+# absolute path of an XOS tree after "make agents helpers chaos".
 
-TEST_FILES := $(wildcard *lib.sh *.py)
-TEST_PROGS := $(filter-out $(TEST_FILES),$(sort $(wildcard *.sh)))
-TEST_GEN_FILES := userspace
+TEST_PROGS := netlink_policy.sh
+TEST_FILES := failures_lib.sh kselftest_lib.sh lib.sh netlink_policy.py
+
+xos_dir := $(XOS_SRC)/tools/testing/selftests/xos
+xos_files := $(if $(XOS_SRC),$(notdir $(wildcard $(xos_dir)/*.sh $(xos_dir)/*.py)))
+# The last three test XOS's own virtual machine, installation and releases.
+xos_files := $(filter-out $(TEST_PROGS) $(TEST_FILES) vm_sanity.sh units.sh %_upgrade.sh,$(xos_files))
+
+TEST_GEN_FILES := userspace $(filter %lib.sh %.py,$(xos_files))
+TEST_GEN_PROGS := $(sort $(filter-out $(TEST_GEN_FILES),$(xos_files)))
 
 include ../lib.mk
+
+$(addprefix $(OUTPUT)/,$(xos_files)): $(OUTPUT)/%: $(xos_dir)/%
+	cp $< $@
 
 # What the tests use of the XOS tree, in the same layout.
 .PHONY: $(OUTPUT)/userspace

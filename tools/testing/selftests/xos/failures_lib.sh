@@ -21,7 +21,8 @@ export ASAN_OPTIONS=abort_on_error=1:${ASAN_OPTIONS:-}
 export UBSAN_OPTIONS=abort_on_error=1:${UBSAN_OPTIONS:-}
 export TSAN_OPTIONS=abort_on_error=1:halt_on_error=1:${TSAN_OPTIONS:-}
 
-_reports='(ERROR|WARNING): [A-Za-z]+Sanitizer|: runtime error: |: assertion failed: |\]: fatal signal SIG'
+_reports='(ERROR|WARNING): [A-Za-z]+Sanitizer|: runtime error: '
+_reports+='|: assertion failed: |\]: fatal signal SIG'
 _service_crash='| received SIG(SEGV|BUS|FPE|ILL|ABRT|TRAP|SYS)'
 
 _record_failure() {
@@ -53,7 +54,8 @@ allow_service_crashes() {
 
 # Search the logs in a directory. Those with numbers as names belong to the store.
 _logs() { # arguments of grep
-	grep -rsa -D skip --include=log --include='*.log' --exclude='[0-9][0-9][0-9]*.log' "$@" || true
+	grep -rsa -D skip --include=log --include='*.log' \
+		--exclude='[0-9][0-9][0-9]*.log' "$@" || true
 }
 
 # scan_logs DIRECTORY: record the reports in its logs. Call it before deleting logs.

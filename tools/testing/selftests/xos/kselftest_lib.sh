@@ -30,8 +30,6 @@ _kselftest_begin() {
 	local name pairs blacklist=/run/modprobe.d/xos-selftest-$$.conf
 
 	[ "$EUID" -eq 0 ] || skip_all "needs root"
-	[ -x "$XOS_BIN/xosctl" ] || grep -qx '# agents: no' "$0" ||
-		skip_all "needs the agents: build the selftests with XOS_SRC"
 	for name in xos_handoff xos_lookup; do
 		! mod_builtin $name || continue
 		mod_path $name >/dev/null || skip_all "this kernel has no $name"

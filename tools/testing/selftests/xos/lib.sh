@@ -122,7 +122,8 @@ bail() {
 # failed commands have in common. See prints_nothing.
 is() {
 	if [ $# -ne 3 ] || [[ $2 =~ ^([[:space:]]|null)*$ ]]; then
-		not_ok "${3:-is}" "got:    $1" "'is' needs three arguments, and a wanted value other than '${2:-}'"
+		not_ok "${3:-is}" "got:    $1" \
+			"'is' needs three arguments, and a wanted value other than '${2:-}'"
 	elif [ "$1" = "$2" ]; then
 		ok "$3"
 	else
@@ -152,7 +153,7 @@ run_ok() {
 	fi
 }
 
-# holds DESCRIPTION COMMAND...: the same for one that changes variables, or leaves something running.
+# holds DESCRIPTION COMMAND...: the same for one that changes variables or leaves a process.
 holds() {
 	local desc=$1
 	shift
@@ -185,14 +186,16 @@ run_fail() {
 # Is this the failure that a test can have meant? Statuses from 124 on come from timeout(1), the
 # shell or a signal. A test that expects a missing file or agent gives the message as its pattern.
 _failed_properly() { # program, status, output, pattern
-	[ "$2" -gt 0 ] && [ "$2" -lt 124 ] && [[ $3 != *'Traceback (most recent call last)'* ]] || return 1
+	[ "$2" -gt 0 ] && [ "$2" -lt 124 ] || return 1
+	[[ $3 != *'Traceback (most recent call last)'* ]] || return 1
 	case ${1##*/} in
 	grep | cmp | diff | test | '[') [ "$2" -eq 1 ] || return 1 ;;
 	esac
 	if [ -n "$4" ]; then
 		[[ $3 =~ $4 ]]
 	else
-		! [[ $3 =~ 'No such file or directory'|'is not reachable at'|'jq: error'|'Usage: ' ]]
+		! [[ $3 =~ 'No such file or directory'|'is not reachable at' ||
+			$3 =~ 'jq: error'|'Usage: ' ]]
 	fi
 }
 
@@ -426,14 +429,15 @@ mod_load() {
 	_modules=("$name" "${_modules[@]}")
 }
 
-# ns_flush FULL-NAME...: remove the vips of these namespaces, which keep xos_handoff loaded. Deleting a
-# namespace is not enough, because its closed sockets may keep it for minutes.
+# ns_flush FULL-NAME...: remove the vips of these namespaces, which keep xos_handoff loaded.
+# Deleting a namespace is not enough, because its closed sockets may keep it for minutes.
 ns_flush() {
 	local name
 
 	[ -e /sys/module/xos_handoff/initstate ] || return 0
 	for name in "$@"; do
-		nsenter --net="/run/netns/$name" "$XOS_HELPERS/handoff_tool" <<<$'claim force\nflush' >/dev/null 2>&1
+		nsenter --net="/run/netns/$name" "$XOS_HELPERS/handoff_tool" \
+			<<<$'claim force\nflush' >/dev/null 2>&1
 	done
 	return 0
 }
@@ -489,7 +493,8 @@ _clean() {
 	done
 	for item in "${_modules[@]}"; do
 		[ -e "/sys/module/$item/initstate" ] || continue
-		[ "$item" != xos_handoff ] || "$XOS_HELPERS/handoff_tool" <<<$'claim force\nflush' >/dev/null
+		[ "$item" != xos_handoff ] ||
+			"$XOS_HELPERS/handoff_tool" <<<$'claim force\nflush' >/dev/null 2>&1
 		wait_until 10 rmmod "$item" || diag "cannot unload $item"
 	done
 }

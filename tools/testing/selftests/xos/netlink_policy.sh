@@ -5,7 +5,6 @@
 # YAML files say: operations, permissions, multicast groups, and of each attribute of
 # a request its type and limits, nested ones included.
 # time-limit: 240
-# agents: no
 
 . "$(dirname "$0")/lib.sh"
 
