@@ -41,15 +41,8 @@ static const char *close_other_ports(struct local_vip *v)
 	for (uint32_t i = 0; !all && i < v->spec.ports_n; i++)
 		ports[i] = v->spec.ports[i].port;
 	err = kernel_ports(v->all->kernel, &v->addr, ports, all ? 1 : v->spec.ports_n);
-	if (err != -EOPNOTSUPP)
-		return err ? "xos_handoff has not accepted its ports" : NULL;
-	if (!all && !v->exposed)
-		log_say(ENV_WARN,
-			"the loaded xos_handoff is too old to close the unlisted ports of vip %s; "
-			"upgrade xos-dkms, then drain and reboot this machine",
-			v->name);
-	v->exposed = !all;
-	return NULL;
+	v->exposed = err == -EOPNOTSUPP && !all;
+	return err && err != -EOPNOTSUPP ? "xos_handoff has not accepted its ports" : NULL;
 }
 
 /* The machine gets the address only when the other ports are closed. */

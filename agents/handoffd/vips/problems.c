@@ -79,6 +79,10 @@ static enum health_level judge_self(const struct local_vip *v, bool in_pair, cha
 				     "listens there, and see \"journalctl -u frontd-sites\"",
 				     at.port);
 	}
+	if (v->exposed)
+		return FOUND(HEALTH_WARNING,
+			     "this machine's xos_handoff is too old to close the unlisted ports; "
+			     "upgrade xos-dkms, then drain and reboot the machine");
 	return HEALTH_OK;
 }
 
