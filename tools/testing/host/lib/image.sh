@@ -36,10 +36,13 @@ registry_stop() { stop "$registry_pid" || :; }
 image_tree() { # directory, [absolute path...]
 	local busybox
 	busybox=$(command -v busybox)
-	mkdir -p "$1"/{bin,etc}
+	mkdir -p "$1"/{bin,etc,usr/lib}
 	install -d -m 1777 "$1/tmp"
 	{ printf '%s\n' "$busybox" "${@:2}" && ldd "$busybox" "${@:2}" 2>/dev/null | grep -o '/[^ :]*'; } |
 		sort -u | xargs cp -rL --parents -t "$1"
+	# The image has no ld.so.cache, so its loader searches only the standard directories.
+	ldd "$busybox" "${@:2}" 2>/dev/null | awk '$2 == "=>" && $3 ~ /^\// && $3 !~ /^(\/usr)?\/lib/ { print $3 }' |
+		xargs -r ln -sf -t "$1/usr/lib"
 	busybox --install -s "$1/bin"
 	printf '%s\n' root:x:0:0::/root:/bin/sh app:x:999:999::/tmp:/bin/sh >"$1/etc/passwd"
 	printf '%s\n' root:x:0: app:x:999: >"$1/etc/group"
