@@ -112,7 +112,7 @@ class Scheduler:
                 machines = ",".join(sorted(m["machine"] for m in found["machines"]))
                 self.write(name, {**record, "state": "running", "machines": machines}, version)
             except Refused as e:
-                if e.name not in ("EINVAL", "EMSGSIZE"):
+                if e.name not in ("EINVAL", "EMSGSIZE", "EDOM"):
                     raise
                 record.update(state="rejected", machines="", reason=ascii(e)[:200])
                 self.write(name, record, version)

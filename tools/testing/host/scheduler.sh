@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 12
+plan 13
 
 grid_built
 
@@ -81,6 +81,9 @@ prints_nothing "none has more jobs than slots" awk "++jobs[\$1] > 8 || !NF" <<<"
 
 # A job that does not fit waits until others end. One that cannot be read stops no scheduler.
 for n in 1 2; do wait_until 90 publish_once "huge$n" '{"name":"huge","machines":1e999}'; done
+ctl 2 attr set python 3.10
+wait_until 90 publish_once vague '{"name":"vague","needs":"python >= 3.9"}'
+is "$(events 18 'select(.name == "vague") | .state')" rejected "a job with an ambiguous query is rejected"
 wait_until 90 publish_once big '{"name":"big","machines":3,"take":"slots = 8"}'
 for n in $(seq 14); do wait_until 90 publish_once "done$n" "{\"name\":\"j$n\",\"done\":true}"; done
 only_big() { test "$(ctl 2 -j claim list | jq -r '.[].job' | xargs)" = "big big big"; }
