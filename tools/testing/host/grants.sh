@@ -81,8 +81,19 @@ ctl 0 acl add newcomer call sum
 ctl 0 restore saved replace >/dev/null 2>&1
 prints_nothing "a restore withdraws a later grant" ctl 0 acl show newcomer
 
-printf 'acl: {newcomer: {call: [db, web-]}}\nservices: {db: {service: vn-counter.so}}\n' >new.yaml
-matches "$(ctl 0 diff new.yaml)" 'db\$' "a grid file knows its own services"
+printf '%s\n' 'acl: {newcomer: {call: [db, web, web-]}}' 'services: {db: {service: vn-counter.so}}' \
+	'programs: {web: {command: [sleep, infinity]}}' >new.yaml
+matches "$(ctl 0 diff new.yaml)" 'db\$.*web\$' "a grid file knows its own services and programs"
+ctl 0 acl add newcomer call 'sum*'
+ctl 0 user add caller call 'sum*' call 'a\x2a' >/dev/null
+prefixes() { ctl 0 acl show newcomer && ctl 0 user show caller | grep -o 'call .*'; }
+granted=$(prefixes)
+is "$(xargs <<<"$granted")" 'newcomer call sum call sum call a*' "a final * makes the name of a service a prefix"
+ctl 0 export >grid.yaml
+ctl 0 acl del newcomer 2>/dev/null
+ctl 0 user set caller read x >/dev/null
+ctl 0 -y apply grid.yaml >/dev/null
+is "$(prefixes | xargs -n1 | sort)" "$(xargs -n1 <<<"$granted" | sort)" "which it remains in an exported file"
 
 ctl 0 config set topics.messages 5 >/dev/null
 ctl 0 acl add dashboard subscribe ''

@@ -142,6 +142,8 @@ static int take_rule(struct args *args, bool whole, struct acl_rule *rule, bool 
 			EXIT_SYNTAX,
 			"the permission must be none, read, write, publish, subscribe, call or items=N; for an "
 			"operator, place or handoff");
+	if (prefix && *call)
+		return acl_call_parse(prefix, &rule->prefix) ?: args_end(args);
 	if (prefix && text_unescape(prefix, &rule->prefix))
 		return fail(EXIT_SYNTAX, "the prefix: a backslash starts \\\\ or \\xHH");
 	return args_end(args);

@@ -14,6 +14,7 @@
 #include "cmd.h"
 #include "desired.h"
 #include "scratch.h"
+#include "text.h"
 
 constexpr int TRIES = 50;
 
@@ -45,6 +46,26 @@ static uint32_t position_of(const struct calls *calls, struct bytes rule)
 	return at;
 }
 
+static bool is_marked(struct bytes word)
+{
+	return word.len && word.data[word.len - 1] == CALL_PREFIX_END;
+}
+
+int acl_call_parse(char *text, struct bytes *word)
+{
+	bool marked = is_marked(bytes_str(text));
+
+	if (text_unescape(text, word))
+		return fail(EXIT_SYNTAX, "call: a backslash starts \\\\ or \\xHH");
+	if (word->len - marked > CALL_PREFIX_MAX)
+		return fail(EXIT_SYNTAX, "call: the prefix is longer than %zu bytes",
+			    CALL_PREFIX_MAX);
+	/* An escaped asterisk is a part of the prefix. Unescaping has left space for the mark. */
+	if (!marked && is_marked(*word))
+		text[word->len++] = CALL_PREFIX_END;
+	return EXIT_OK;
+}
+
 struct bytes acl_call_rule(const struct desired_state *s, const struct desired_entry *present,
 			   struct bytes word, bool planned)
 {
@@ -52,6 +73,8 @@ struct bytes acl_call_rule(const struct desired_state *s, const struct desired_e
 	const char *text = scratch_text(word);
 	const struct bytes name = bytes_str(scratch_printf("%s%c", text, CALL_NAME_END));
 
+	if (is_marked(word))
+		return bytes_of(word.data, word.len - 1);
 	if (!word.len || position_of(&calls, word) < calls.n)
 		return word;
 	if (position_of(&calls, name) < calls.n)
@@ -192,9 +215,6 @@ static int change(const char *who, enum operation op, struct bytes prefix)
 
 int acl_call_change(const char *who, struct bytes prefix, bool add)
 {
-	if (prefix.len > CALL_PREFIX_MAX)
-		return fail(EXIT_SYNTAX, "call: the prefix is longer than %zu bytes",
-			    CALL_PREFIX_MAX);
 	return change(who, add ? CALL_ADD : CALL_REMOVE, prefix);
 }
 

@@ -19,6 +19,12 @@ int acl_calls_show(const char *who);
 /* Fail if @who cannot have such rules. */
 int acl_calls_check(const struct desired_state *s, const char *who);
 
+/* A word after "call" that ends with this is a prefix, even if a virtual node has that name. */
+constexpr char CALL_PREFIX_END = '*';
+
+/* Unescape the word after "call", in place, for acl_call_rule() and acl_call_change(). */
+int acl_call_parse(char *text, struct bytes *word);
+
 /*
  * Return: the rule that the word after "call" stands for. The name of a virtual node in @s, or one that is
  * @planned, means only that node. Any other word is a prefix.

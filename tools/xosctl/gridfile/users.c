@@ -11,6 +11,7 @@
 #include <common/base/escape.h>
 #include <common/base/hex.h>
 #include <common/secure/pki/authority.h>
+#include <grid/desired/vnode_spec.h>
 
 #include "cmd/acl_call.h"
 #include "cmd/cmd.h"
@@ -63,7 +64,8 @@ void describe_rules(struct bytes value, struct fields *out)
 	fields_sort(out, first);
 }
 
-void describe_user(struct bytes value, struct fields *out)
+/* With @s, a prefix that is also the name of a virtual node is marked, so that it stays one in another grid. */
+static void describe_calls(const struct desired_state *s, struct bytes value, struct fields *out)
 {
 	struct wire_identity_user user;
 	uint32_t first = out->n;
@@ -72,11 +74,21 @@ void describe_user(struct bytes value, struct fields *out)
 
 	if (wire_set_decode(&wire_identity_user_set, value, &user))
 		return;
-	while (wire_bytes_list_next(&user.call, &pos, &prefix))
-		fields_add(out, "call" FIELD_LIST, prefix_text(prefix));
+	while (wire_bytes_list_next(&user.call, &pos, &prefix)) {
+		const char *text = prefix_text(prefix);
+
+		if (s && desired_find(s, VNODE_KIND, scratch_text(prefix)))
+			text = scratch_printf("%s%c", text, CALL_PREFIX_END);
+		fields_add(out, "call" FIELD_LIST, text);
+	}
 	if (user.deleted)
 		fields_add(out, "deleted", "yes");
 	fields_sort(out, first);
+}
+
+void describe_user(struct bytes value, struct fields *out)
+{
+	describe_calls(NULL, value, out);
 }
 
 void describe_credential(struct bytes value, struct fields *out)
@@ -227,7 +239,8 @@ static void resolve_calls(const struct plan *p, const char *kind, struct user_ar
 {
 	for (struct bytes *word = u->calls; word < u->calls + u->calls_n; word++)
 		*word = acl_call_rule(p->state, desired_find(p->state, kind, u->name), *word,
-				      file_has(p, &section_services, *word));
+				      file_has(p, &section_services, *word) ||
+					      file_has(p, &section_programs, *word));
 }
 
 static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules *rules,
@@ -310,7 +323,7 @@ static void export_users(const struct desired_state *s, struct doc *out)
 			describe_rules(rules->value, &f);
 		else
 			fields_add(&f, "inherit", "yes");
-		describe_user(e->value, &f);
+		describe_calls(s, e->value, &f);
 		for (uint32_t i = 0; i < valid.n; i++) {
 			if (valid.v[i].value.has_uid && !strcmp(valid.v[i].user, e->name))
 				fields_add(&f, "account" FIELD_LIST,
@@ -370,7 +383,7 @@ static void export_acl(const struct desired_state *s, struct doc *out)
 			continue;
 		describe_rules(e->value, &f);
 		if (calls)
-			describe_user(calls->value, &f);
+			describe_calls(s, calls->value, &f);
 		doc_add_fields(doc_add(out, e->name), &f);
 	}
 	desired_for_each(e, s, DESIRED_CALL) {
@@ -378,7 +391,7 @@ static void export_acl(const struct desired_state *s, struct doc *out)
 
 		if (desired_find(s, RULES_KIND, e->name) || !own_calls(s, e->name) || !e->value.len)
 			continue;
-		describe_user(e->value, &f);
+		describe_calls(s, e->value, &f);
 		fields_add(&f, "inherit", "yes");
 		doc_add_fields(doc_add(out, e->name), &f);
 	}

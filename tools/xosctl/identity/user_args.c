@@ -20,7 +20,7 @@ static bool is_keyword(const char *word)
 	return acl_right_parse(bytes_str(word), &rule);
 }
 
-static int parse_prefix(const char *right, char *word, size_t max, struct bytes *out)
+static int parse_prefix(const char *right, char *word, struct bytes *out)
 {
 	if (*word && word[strlen(word) - 1] == '*')
 		return fail(
@@ -29,8 +29,9 @@ static int parse_prefix(const char *right, char *word, size_t max, struct bytes 
 			right, word);
 	if (text_unescape(word, out))
 		return fail(EXIT_SYNTAX, "%s: a backslash starts \\\\ or \\xHH", right);
-	if (out->len > max)
-		return fail(EXIT_SYNTAX, "%s: the prefix is longer than %zu bytes", right, max);
+	if (out->len > DHT_KEY_MAX)
+		return fail(EXIT_SYNTAX, "%s: the prefix is longer than %zu bytes", right,
+			    (size_t)DHT_KEY_MAX);
 	return EXIT_OK;
 }
 
@@ -50,7 +51,7 @@ static int add_right(struct user_args *u, const char *right, char *prefix)
 
 	if (!acl_right_parse(bytes_str(right), &rule))
 		return fail(EXIT_SYNTAX, "%s: a number is expected", right);
-	return parse_prefix(right, prefix, DHT_KEY_MAX, &rule.prefix) ?: add_rule(u, rule);
+	return parse_prefix(right, prefix, &rule.prefix) ?: add_rule(u, rule);
 }
 
 static int take_right(struct args *args, const struct word *w, void *member)
@@ -83,7 +84,7 @@ static int take_call(struct args *args, const struct word *w, void *member)
 
 	if (u->calls_n == WIRE_IDENTITY_CALLS_MAX)
 		return fail(EXIT_SYNTAX, "call: more than %u prefixes", u->calls_n);
-	return parse_prefix(w->name, args_next(args), CALL_PREFIX_MAX, &u->calls[u->calls_n++]);
+	return acl_call_parse(args_next(args), &u->calls[u->calls_n++]);
 }
 
 static int add_account(struct args *args, struct user_args *u)
