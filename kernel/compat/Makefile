@@ -40,4 +40,7 @@ quiet_cmd_have = GEN     $@
 $(obj)/$(compat)/have.inc: $(addprefix $(obj)/,$(compat-results)) FORCE
 	$(call if_changed,have)
 
+# "make clean" visits the same subdirectories, but without the configuration.
+ifdef CONFIG_NET
 $(addprefix $(obj)/,$(patsubst %/,%,$(filter %/,$(obj-y) $(obj-m)))): $(obj)/$(compat)/have.inc
+endif

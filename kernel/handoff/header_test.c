@@ -360,10 +360,8 @@ static void expect_translated(struct kunit *test, struct sk_buff *skb)
 	KUNIT_EXPECT_EQ(test, quoted->nexthdr, IPPROTO_TCP);
 	KUNIT_EXPECT_EQ(test, ntohs(quoted->payload_len), 1000);
 	KUNIT_EXPECT_EQ(test, memcmp(quoted + 1, quoted_option(f) + 1, len - 8 - HEADER_IP6), 0);
-	KUNIT_EXPECT_EQ(test,
-			csum_ipv6_magic(&ip6->saddr, &ip6->daddr, len, IPPROTO_ICMPV6,
-					csum_partial(ip6 + 1, len, 0)),
-			0);
+	KUNIT_EXPECT_TRUE(test, !csum_ipv6_magic(&ip6->saddr, &ip6->daddr, len, IPPROTO_ICMPV6,
+						 csum_partial(ip6 + 1, len, 0)));
 }
 
 static void errors_are_translated(struct kunit *test)
