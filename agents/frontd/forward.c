@@ -60,7 +60,8 @@ static const char *match(const struct exchange *x, struct site_match *m, struct 
 		return "the target of the request is malformed";
 	if (names_two_hosts(h))
 		return "the target and the Host header name different hosts";
-	return clear ? NULL : "the path is ambiguous; send it without \"..\" and repeated slashes";
+	return clear ? NULL :
+		       "the path is ambiguous; send it in UTF-8, without \"..\" and repeated slashes";
 }
 
 static struct route *route_of(const struct exchange *x)

@@ -14,6 +14,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/hex.h>
+#include <common/base/textfile.h>
 #include <common/net/http/head.h>
 
 static_assert(SITE_MATCH_MAX <= 64, "guards has a bit for each site");
@@ -101,6 +102,16 @@ static bool add_segments(struct reading *r, struct bytes text)
 	return true;
 }
 
+/* Some servers read unescaped bytes as Latin-1, and strip 0x85 and 0xa0 as white space. */
+static bool is_utf8(struct bytes path)
+{
+	uint32_t code;
+
+	for (size_t len; (len = utf8_next(path, &code));)
+		path = after(path, len);
+	return !path.len;
+}
+
 static bool read_path(struct bytes path, struct reading *r)
 {
 	uint8_t decoded[HEAD_MAX];
@@ -139,7 +150,7 @@ static bool add_paths(struct site_range paths, struct bytes path, struct site_ma
 	const uint32_t first = m->n;
 	struct reading r;
 
-	if (!read_path(path, &r))
+	if (!is_utf8(path) || !read_path(path, &r))
 		return false;
 	for (const struct site *s = paths.first; s < paths.end; s++) {
 		uint32_t at = m->n;

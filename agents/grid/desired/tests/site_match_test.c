@@ -115,7 +115,7 @@ static void test_no_spelling_avoids_a_prefix(void **unused)
 		"/x/../admin",	   "/admin/..",	    "/x/%2e%2E/admin", "/x/..;/admin",
 		"/x%2f..%2fadmin", "/x\\..\\admin", "/x/%252e./admin", "/admin%00",
 		"/;x%2fy/admin",   "//x/admin",	    "/\\x/admin",      "/x#/../admin",
-		"/x/..%20/admin",
+		"/x/..%20/admin",  "/admin\xa0",    "/admin\x85",
 	};
 
 	LOAD({ "a.org", "p" }, { "a.org/admin", nullptr, "10.0.0.0/8" }, { "b.org", "p" });
@@ -128,6 +128,7 @@ static void test_no_spelling_avoids_a_prefix(void **unused)
 		assert_string_equal(request("::1", "b.org", ambiguous[i]), "b.org");
 	}
 	expect("//x/y", "a.org");
+	expect("/caf%E9%A0", "a.org");
 	expect("/a..b/.well-known", "a.org");
 }
 
@@ -139,7 +140,8 @@ static void test_a_long_path(void **unused)
 	memset(path, '/', sizeof(path) - 1);
 	memcpy(path + sizeof(path) - sizeof("admin"), "admin", sizeof("admin"));
 	expect(path, "a.org/admin");
-	memset(stpcpy(path, "/admin/"), 0xc3, 50000);
+	for (char *at = stpcpy(path, "/admin/"); at < path + 50000; at += 2)
+		memcpy(at, "\xc3\xa0", 2);
 	expect(path, "a.org/admin");
 	memcpy(path + sizeof(path) - sizeof("/.."), "/..", sizeof("/.."));
 	expect(path, "400");
