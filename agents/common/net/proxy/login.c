@@ -18,7 +18,14 @@ static bool names_scheme(struct bytes text)
 	return false;
 }
 
-static bool has_scheme(const struct head *h, const char *field, const char *proxy_field)
+/* The scheme alone only invites a login. With a token, it is a step of one. */
+static bool names_step(struct bytes text)
+{
+	return names_scheme(text) && memchr(text.data, ' ', text.len);
+}
+
+static bool has_part(const struct head *h, const char *field, const char *proxy_field,
+		     bool (*matches)(struct bytes text))
 {
 	for (uint32_t i = 0; i < h->n; i++) {
 		struct bytes name = head_get(h, h->field[i].name);
@@ -27,7 +34,7 @@ static bool has_scheme(const struct head *h, const char *field, const char *prox
 		if (!head_is(name, field) && !head_is(name, proxy_field))
 			continue;
 		while (rest.len) {
-			if (names_scheme(head_next_part(&rest, ',')))
+			if (matches(head_next_part(&rest, ',')))
 				return true;
 		}
 	}
@@ -36,18 +43,23 @@ static bool has_scheme(const struct head *h, const char *field, const char *prox
 
 static bool has_credentials(const struct exchange *x)
 {
-	return has_scheme(&x->request, "authorization", "proxy-authorization");
+	return has_part(&x->request, "authorization", "proxy-authorization", names_scheme);
+}
+
+static bool has_challenge(const struct exchange *x, bool (*matches)(struct bytes text))
+{
+	return has_part(&x->response, "www-authenticate", "proxy-authenticate", matches);
 }
 
 static bool logs_in(const struct exchange *x)
 {
 	return has_credentials(x) || head_find(&x->response, "persistent-auth", NULL) ||
-	       has_scheme(&x->response, "www-authenticate", "proxy-authenticate");
+	       has_challenge(x, names_scheme);
 }
 
 /*
  * A proxy in front may send the requests of many users on one connection. It keeps a server
- * connection only from a challenge to the next credentials, so each of its requests logs in.
+ * connection only between two steps of a login, so each of its requests logs in.
  */
 static bool from_proxy(const struct exchange *x)
 {
@@ -62,7 +74,10 @@ bool login_reserve(struct exchange *x)
 	if (!x->upstream->reserved && !logs_in(x))
 		return true;
 	x->upstream->reserved = &x->client->login;
-	return !from_proxy(x) || x->response.status == 401 || x->response.status == 407;
+	if (!from_proxy(x))
+		return true;
+	return (x->response.status == 401 || x->response.status == 407) &&
+	       has_challenge(x, names_step);
 }
 
 struct upstream *exchange_idle(struct exchange *x, struct upstream_pool *p,

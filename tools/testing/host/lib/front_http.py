@@ -67,6 +67,12 @@ class Site(http.server.BaseHTTPRequestHandler):
         else:
             self.wfile.write(b"HTTP/1.1 401 No\r\nContent-Length: 0\r\n\r\n")
 
+    def page_denied(self):
+        self.server.challenged = self.client_address[1]
+        self.known = self.headers["Authorization"].endswith(" proof")
+        self.wfile.write(b"HTTP/1.1 401 No\r\nWWW-Authenticate: NTLM%s\r\nContent-Length: 0\r\n\r\n"
+                         % (b"" if self.known else b" challenge"))
+
     def page_bulk(self):
         self.reply(BULK)
 
@@ -284,6 +290,13 @@ def test_a_connection_that_has_logged_in_is_not_shared():
             assert get(second)[0] == 401
             assert get(proxy, Authorization=scheme + " proof", Via="1.1 cdn")[0] == 200
             assert get(proxy, Via="1.1 cdn")[0] == 401
+            hello, proof = ({"Authorization": f"{scheme} {step}", "Via": "1.1 cdn"}
+                            for step in ("hello", "proof"))
+            get(proxy, "/denied", **hello)
+            assert port(proxy, **proof) == server.challenged
+            # A user who has logged in may still be refused a page.
+            get(proxy, "/denied", **proof)
+            assert get(proxy, **hello)[0] == 401
             second.close()
             proxy.close()
 
