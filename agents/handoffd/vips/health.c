@@ -95,7 +95,7 @@ static void programs_report(const struct local_vip *v, struct group_health *heal
 			return;
 	}
 	sites_for_each(s, v->all->sites) {
-		if (!site_port(s, &v->addr) || !site_has_backend(s))
+		if (!site_port(s, &v->addr) || !site_forwards(s))
 			continue;
 		if (!s->program.len)
 			return;

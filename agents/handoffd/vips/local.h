@@ -191,6 +191,13 @@ void site_checks_sweep(struct vips *all);
 /* Return: whether a result has changed. */
 bool site_checks_poll(struct vips *all);
 void site_health_publish(struct vips *all);
+
+/* A redirect works on every member, so it says nothing about the health of one. */
+static inline bool site_forwards(const struct site *s)
+{
+	return s->servers_n || s->program.len;
+}
+
 /* A port is down if all its sites fail here, or if one cannot be relayed. */
 void site_health_report(struct local_vip *v, struct group_health *health);
 void site_relay_check_close(struct local_vip *v);

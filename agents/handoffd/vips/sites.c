@@ -69,7 +69,7 @@ static void add_status(struct site_status *status, uint32_t port_bit, const stru
 {
 	bool down = r->failing == site_all_servers(s);
 
-	if (r->excluded || (!r->elsewhere && !site_has_backend(s)))
+	if (r->excluded || (!r->elsewhere && !site_forwards(s)))
 		return;
 	if (s->servers_n ? down && r->others : s->program.len && !r->elsewhere)
 		status->relayed |= port_bit;
@@ -131,6 +131,8 @@ static void write_routes(struct local_vip *v, const struct wire_vip_port *p, con
 	size_t size = desired_current(v->all->agent->desired)->encoded.len +
 		      (v->all->sites->n + 1) * sizeof(struct site);
 	struct buf b = buf_of(malloc(size), size);
+	const uint32_t port_bit = 1U << (p - v->spec.ports);
+	bool unserved = false;
 	struct site_route r;
 	uint32_t n = 0;
 
@@ -142,15 +144,20 @@ static void write_routes(struct local_vip *v, const struct wire_vip_port *p, con
 
 		if (!route_of(v, p, s, &r) || (r.elsewhere && *site_path(s)))
 			continue;
-		add_status(&v->sites, 1U << (p - v->spec.ports), s, &r);
-		if (!site_shared(v->all, s))
+		add_status(&v->sites, port_bit, s, &r);
+		if (!site_shared(v->all, s)) {
 			r.others = 0;
+			unserved = r.failing;
+		}
 		if (site_route_encode(s, &r, paths.first < paths.end, &one))
 			continue;
 		be32_store(b.data + b.len, (uint32_t)one.len);
 		b.len += sizeof(n) + one.len;
 		n++;
 	}
+	/* Requests that cannot be relayed need another member, even if the port's sites work here. */
+	if (unserved)
+		v->sites.working &= ~port_bit;
 	be32_store(b.data, n);
 	file_ensure(path, buf_bytes(&b));
 	explicit_bzero(b.data, b.len);

@@ -27,6 +27,10 @@ machine_start() { # version, machine
 	unit_start "$2" xosd handoffd sites
 	eventually runs "$1" "${pid[$2.xosd]}" && eventually runs "$1" "${pid[$2.sites]}"
 }
+vnodes_on() { # machines
+	local machines=("$@")
+	lan_vnodes
+}
 # The client trusts only the certificate that the release stored.
 answers() {
 	ns rt ip neigh flush dev br0
@@ -79,6 +83,17 @@ if release_is_last; then
 				on m1 apply - <<<"sites: {a.test: {vip: $vip, redirect: b.test}}"
 			run_fail_with 'need feature level 4' "and an option that its frontd lacks" \
 				on m1 vip change $vip port 443 option access-log-keep=2
+			must "m1 runs vnoded" vnodes_on m1
+			launch m2 app python3 -ISm http.server 8089
+			must "a site has another port" on m1 site add b.test vip $vip:81 server localhost:8080
+			must "on all members" eventually serves m1
+			must "that gets a server which m1 lacks" on m1 vip add $vip port 81 server localhost:8089 nowait
+			must "m1 notices" eventually grep -q '8089 fails' m1/handoffd.log
+			must "it cannot relay yet, so it gets no clients there" eventually \
+				placement m1 'map(select(.name < "m3").state) | sort == ["serving", "unhealthy"]'
+			on m1 site del b.test && on m1 vip del $vip port 81
+			unit_stop m2 app KILL
+			for unit in vnoded runner; do unit_stop m1 $unit; done
 		fi
 		machine_stop $m
 		must "it serves without $m" eventually answers
