@@ -32,7 +32,8 @@ static int vip_put_open(struct sk_buff *skb, const struct xosh_vip *vip)
 	__be16 ports[XOS_HANDOFF_OPEN_PORTS_LEN / sizeof(__be16)];
 	unsigned int port, n = 0;
 
-	for_each_set_bit(port, vip->open, XOSH_PORTS) ports[n++] = htons(port);
+	for_each_set_bit(port, vip->open, XOSH_PORTS)
+		ports[n++] = htons(port);
 	return nla_put(skb, XOS_HANDOFF_A_VIP_OPEN_PORTS, n * sizeof(*ports), ports);
 }
 
