@@ -77,8 +77,11 @@ struct dst_entry *xosl_route_get(struct xosl_routes *routes, struct sock *sk,
 		return dst;
 
 	dst = route_lookup(sk, flow, v4);
-	/* An idle slot must not keep a security association alive. */
-	if (!dst || dst_xfrm(dst))
+	/*
+	 * An idle slot must not keep a security association alive. The queue of a policy that
+	 * awaits its keys would pass dst_check() for ever.
+	 */
+	if (!dst || dst_xfrm(dst) || dst->flags & DST_XFRM_QUEUE)
 		return dst;
 
 	spin_lock(&route->lock);

@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib.sh"
 
 [ -n "${XOS_VM:-}" ] || skip_all "not in the VM"
-plan 54
+plan 55
 
 tool=$XOS_HELPERS/lookup_tool
 key=$XOS_TMP/group.key
@@ -74,6 +74,14 @@ check_ipsec() { # family, address of a, address of b
 		printf 'xfrm %s flush\n' policy state | ns $host ip -batch -
 	done
 	tell renew >/dev/null
+}
+
+# The queue of a policy that awaits its keys delays each reply by at least 100 ms.
+replies_are_prompt() {
+	local start=${EPOCHREALTIME/./}
+
+	tell renew >/dev/null
+	[ "$(ask apple good 30)" = "30 answers" ] && ((${EPOCHREALTIME/./} - start < 3000000))
 }
 
 answer_m='from 5e epoch 42 class 0 node 02 port 7401 class 1 node 03 port 7402'
@@ -183,6 +191,11 @@ tell key >/dev/null
 tell table >/dev/null
 is "$(ask apple),$(tell passed)" "$answer_a,0" "the module answers over IPv4 too"
 check_ipsec IPv4 192.0.2.1 192.0.2.2
+ns a sysctl -qw net.core.xfrm_larval_drop=0
+ns a ip xfrm policy add src 192.0.2.1 dst 192.0.2.2 proto udp dir out tmpl proto esp
+ask apple >/dev/null
+ns a ip xfrm policy flush
+run_ok "replies leave the queue of a policy that was waiting for keys" wait_until 20 replies_are_prompt
 spawn ip netns exec "$(ns_name b)" "$tool" ask "$addr" "$key" apple good 100000
 run_unload "the module can be removed under load" xos_lookup
 server_stop || true
