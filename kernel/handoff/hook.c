@@ -201,8 +201,10 @@ static unsigned int hook_direct(struct xosh_net *xn, struct xosh_vip *vip, struc
 static bool hook_refuse(struct xosh_net *xn, const struct xosh_vip *vip, struct sk_buff *skb,
 			const struct xosh_packet *p)
 {
-	vip = vip ?: xosh_vip_find_addr(xn, &p->tuple.addr);
-	if (!vip || xosh_vip_is_open(vip, ntohs(p->tuple.port)))
+	u16 port = ntohs(p->tuple.port);
+
+	vip = vip ?: xosh_vip_find_opening(xn, &p->tuple.addr, port);
+	if (!vip || xosh_vip_is_open(vip, port))
 		return false;
 	switch (p->proto) {
 	case IPPROTO_ICMP:
@@ -376,8 +378,13 @@ static unsigned int hook_bare(struct xosh_net *xn, struct sk_buff *skb, enum hoo
 	const struct xosh_vip *vip;
 	struct xosh_packet p;
 
-	if (!xosh_ip_addrs(skb, &saddr, &daddr))
-		return NF_ACCEPT;
+	if (!xosh_ip_addrs(skb, &saddr, &daddr)) {
+		/* IPv6 delivers UDP from an IPv4-mapped source, which would bypass closed ports. */
+		if (ipv6_addr_v4mapped(&daddr) || !xosh_vip_find_addr(xn, &daddr))
+			return NF_ACCEPT;
+		xosh_drop(xn, skb, XOSH_DROP_MARTIAN);
+		return NF_STOLEN;
+	}
 	vip = xosh_vip_find_addr(xn, &daddr);
 	if (!vip) {
 		if (xosh_ip_is_icmp(skb))

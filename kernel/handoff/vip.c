@@ -92,6 +92,31 @@ struct xosh_vip *xosh_vip_find_addr(const struct xosh_net *xn, const struct in6_
 	return NULL;
 }
 
+/**
+ * xosh_vip_find_opening() - the vip that decides whether a port without a vip of its own is open
+ * @xn: network namespace
+ * @addr: address
+ * @port: TCP port, or 0 for another protocol
+ *
+ * Under RCU.
+ *
+ * Return: a vip of @addr that opens @port, else any vip of @addr, else NULL.
+ */
+const struct xosh_vip *xosh_vip_find_opening(const struct xosh_net *xn, const struct in6_addr *addr,
+					     u16 port)
+{
+	const struct xosh_vip *vip, *found = NULL;
+
+	hlist_for_each_entry_rcu(vip, vip_bucket(xn, addr), node) {
+		if (!ipv6_addr_equal(&vip->addr, addr))
+			continue;
+		if (xosh_vip_is_open(vip, port))
+			return vip;
+		found = vip;
+	}
+	return found;
+}
+
 /* The uplink of a vip, valid under RCU; NULL if it is unknown or cannot receive. */
 struct net_device *xosh_vip_uplink(const struct xosh_net *xn, const struct xosh_vip *vip)
 {

@@ -78,6 +78,8 @@ struct xosh_vip *xosh_vip_find(const struct xosh_net *xn, const struct in6_addr 
 struct xosh_vip *xosh_vip_find_exact(const struct xosh_net *xn, const struct in6_addr *addr,
 				     u16 port);
 struct xosh_vip *xosh_vip_find_addr(const struct xosh_net *xn, const struct in6_addr *addr);
+const struct xosh_vip *xosh_vip_find_opening(const struct xosh_net *xn, const struct in6_addr *addr,
+					     u16 port);
 struct net_device *xosh_vip_uplink(const struct xosh_net *xn, const struct xosh_vip *vip);
 struct xosh_vip *xosh_vip_add(struct xosh_net *xn, const struct in6_addr *addr, u16 port,
 			      struct netlink_ext_ack *extack);

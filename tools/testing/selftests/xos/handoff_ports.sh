@@ -72,6 +72,17 @@ is "$(reached n)" "s1 refused n" "a local client's connection is refused too"
 is "$(reached n 1)" "n n n" "but not that of a health check"
 run_ok "the address responds to echo requests" ns cl ping -c 1 -W "$(slowed 10)" $vip
 is "$(ns n "$XOS_BIN/xosctl" -j vip kernel | jq '.vips[0].stats.refused >= 5')" true "refused packets are counted"
+if [ "$vip_family" = 6 ]; then
+	ns cl python3 -ISc '
+import socket as S, struct, sys
+addrs = b"".join(S.inet_pton(S.AF_INET6, a) for a in ("::ffff:198.51.100.2", sys.argv[1]))
+check = 0xffff - int.from_bytes(addrs + struct.pack("!5H", 8, 17, 81, 81, 8), "big") % 0xffff
+packet = struct.pack("!IHBB32s4H", 6 << 28, 8, 17, 64, addrs, 81, 81, 8, check)
+S.socket(S.AF_INET6, S.SOCK_RAW, S.IPPROTO_RAW).sendto(packet, (sys.argv[1], 0))' $vip
+	reached cl >/dev/null
+	is "$(ns n grep Udp6NoPorts /proc/net/snmp6 | xargs)" "Udp6NoPorts 0" "UDP from an IPv4-mapped source is not delivered"
+	is "$(ns n "$XOS_BIN/xosctl" -j vip kernel | jq '.stats["drop-martian"]')" 1 "but counted"
+fi
 tell n "vip-ports $vip 0 22" >/dev/null
 is "$(reached cl)" "refused s1 refused" "a new list replaces the old one"
 tell n "vip-ports $vip 0" >/dev/null
@@ -85,7 +96,11 @@ is "$(printf 'join %s\n' changes clients gates | unprivileged "$XOS_HELPERS/hand
 
 is "$(tell n "vip-del $vip 0" "vip $vip 80 contact" "vip-ports $vip 80 80")" ok "a vip of one port"
 is "$(reached cl | cut -d' ' -f2-)" "refused refused" "closes the other ports of its contact node"
-tell n "vip-del $vip 80" >/dev/null
+tell n "vip $vip 443 contact" "vip-ports $vip 443 443" "vip-ports $vip 80 0" >/dev/null
+is "$(reached cl | cut -d' ' -f2-)" "n n" "the older of two such vips can open them"
+tell n "vip-ports $vip 443 0" "vip-ports $vip 80 80" >/dev/null
+is "$(reached cl | cut -d' ' -f2-)" "n n" "and so can the newer one"
+tell n "vip-del $vip 80" "vip-del $vip 443" >/dev/null
 tell s1 "vip-del $vip 0" >/dev/null
 run_unload "the module can be removed" xos_handoff
 done_testing
