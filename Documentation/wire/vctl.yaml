@@ -102,6 +102,7 @@ messages:
       - { name: args, type: binary, max-len: vh-args-max, required: true, doc: Arguments. }
       - { name: session, type: u64, doc: "Session, or a key of the log (bit 63 is set); without one the request is done at most once." }
       - { name: number, type: u64, doc: "Number of the request in its session: 1, 2, 3 and so on; with a key a print of the request." }
+      - { name: key, type: binary, max-len: 256, doc: "The idempotency key that session was derived from, if HTTP could carry it." }
 
   - name: vctl-reply
     doc: What became of a call.

@@ -105,6 +105,8 @@ int xos_call_async(struct xos *x, const char *name, const char *operation, const
 	if (key) {
 		m.session = order_key(bytes_str(""), bytes_str(key));
 		m.number = order_print(m.operation, m.args);
+		m.key = bytes_str(key);
+		m.has_key = m.key.len <= WIRE_VCTL_CALL_KEY_LEN_MAX;
 	}
 	return xos_op_begin(x, &c->op, unfit ? unfit : wire_vctl_call_encode(&m, &b), &b);
 }

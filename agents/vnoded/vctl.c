@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <common/base/be.h>
 #include <common/base/assert.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log_ctl.h>
@@ -125,6 +126,18 @@ void vctl_call_named(struct vnoded *d, struct control_client *client, uint32_t s
 	call_from_client(d, client, seq, q);
 }
 
+/*
+ * The key of @user, as HTTP derives it. Without its text, which is too long or was left out by an
+ * older client, the key is still separate from those of other users.
+ */
+static uint64_t key_of_user(struct bytes user, const struct wire_vctl_call *m)
+{
+	uint8_t hash[sizeof(m->session)];
+
+	be64_store(hash, m->session);
+	return order_key(user, m->has_key ? m->key : bytes_of(hash, sizeof(hash)));
+}
+
 static void call(struct vnoded *d, struct control_client *client, const struct wire_vctl_call *m)
 {
 	struct call_request q = { .kind = CALL_REQUEST,
@@ -133,8 +146,13 @@ static void call(struct vnoded *d, struct control_client *client, const struct w
 				  .operation = m->operation,
 				  .args = m->args };
 
-	if (q.session & ORDER_KEY)
-		q.caller = order_caller(bytes_str(control_client_user(client)->name));
+	if (q.session & ORDER_KEY) {
+		const struct bytes user = bytes_str(control_client_user(client)->name);
+
+		q.caller = order_caller(user);
+		if (control_client_mapped(client))
+			q.session = key_of_user(user, m);
+	}
 	vctl_call_named(d, client, m->seq, m->name, &q);
 }
 

@@ -92,6 +92,11 @@ if [ "$(id -u)" = 0 ]; then
 	run_ok "sees the status" account 40001 status
 	run_ok "queries the directory" account 40001 dir query nodes
 	run_ok "and calls its virtual node" account 40001 vnode call mine add 1
+	once=$(https 2:8443/mine/add app -d 1 -H 'Idempotency-Key: order-1')
+	is "$(account 40001 vnode call mine idempotency-key order-1 add 1)" "$once" \
+		"a user has the same idempotency keys on every route"
+	first=$(account 40001 vnode call mine idempotency-key order-2 add 1)
+	holds "and does not share them" test "$(on 2 vnode call mine idempotency-key order-2 add 1)" != "$first"
 	for words in 'key get secret' 'key range' 'key trace secret' 'txn run' \
 		'topic publish news/x 1' 'acl show' 'user add x all' 'vnode call other add 1' 'vnode del mine'; do
 		# shellcheck disable=SC2086

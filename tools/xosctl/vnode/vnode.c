@@ -347,7 +347,8 @@ static int call_cmd(struct args *args)
 	status = AGENT_REQUEST(AGENT_VNODED, vctl_call, reply_item, &m, .name = name,
 			       .operation = bytes_str(operation), .args = bytes_str(text),
 			       .session = session, .has_session = session != 0, .number = number,
-			       .has_number = session != 0);
+			       .has_number = session != 0, .key = bytes_str(key ?: ""),
+			       .has_key = key && strlen(key) <= WIRE_VCTL_CALL_KEY_LEN_MAX);
 	if (status == EXIT_OK && key && m.result == WIRE_VN_RESULT_BAD)
 		return fail(EXIT_REFUSED,
 			    "the idempotency key was used for another request; not executed");
