@@ -193,9 +193,9 @@ page_step 'xosctl vnode call sum increment' $(($(acknowledged service) + 2))
 page_step "curl -fsS http://$program_vip:81/ | sort -nu" "$(seq "$(acknowledged program)")"
 run_clients
 
-# The grid file names the installed vn-sqlite.so, which the upgrade has replaced.
+# The grid file names the installed vn-sqlite.so, which the upgrade has replaced. Its 'call' is no longer a prefix.
 page_step "xosctl diff grid.yaml | sed 's/@[0-9a-f]*//g' || [ \$? = 5 ]" \
-	'~ service orders (restarts with the new file) service: vn-sqlite.so -> vn-sqlite.so'
+	'~ user shop call: orders* -> orders$ ~ service orders (restarts with the new file) service: vn-sqlite.so -> vn-sqlite.so'
 given 'xosctl apply grid.yaml'
 check_grid_file
 shows ordered "xosctl vnode call orders query 'select * from t'"

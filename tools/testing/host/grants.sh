@@ -48,24 +48,34 @@ gets default '4111 200 0 200 403 403' "scripts/grid grants the local ports keys,
 ctl 0 acl del default 2>/dev/null && ctl 0 acl del default none
 gets default "$nothing" "without that they have no permission"
 
-ctl 0 acl add dashboard call other
+ctl 0 acl add dashboard call other && ctl 0 acl add dashboard call other-
 ctl 0 acl add @client call sum
 ctl 0 dir namespace set jobs readers dashboard
 gets dashboard 'NOPERM 403 NOPERM 403 200 403' "a name has exactly what is granted to it"
 gets default 'NOPERM 403 NOPERM 200 403 403' "a grant to @client makes a service public"
-is "$(ctl 0 acl show | xargs)" '@client call sum$ dashboard call other' "acl show lists both"
-is "$(http default 11400 12400 sum-payroll/get) $(http dashboard 11400 12400 other-1/get)" '403 404' \
-	"the name of a service grants only that, and another word is a prefix"
+is "$(ctl 0 acl show | xargs)" '@client call sum$ dashboard call other$ dashboard call other-' "acl show lists both"
+is "$(http default 11400 12400 sum-payroll/get) $(http dashboard 11400 12400 other-1/get) $(http dashboard 11400 12400 other1/get)" \
+	'403 404 403' "a name grants only that service, whether or not it exists; a final '-' makes a prefix"
 ctl 0 export >grid.yaml
 ctl 0 acl add @client none
 gets default "$nothing" "the rule none withdraws it"
 ctl 0 -y apply grid.yaml >/dev/null
-is "$(ctl 0 acl show | xargs)" '@client call sum$ dashboard call other' "an exported file brings it back"
+is "$(ctl 0 acl show | xargs)" '@client call sum$ dashboard call other$ dashboard call other-' "an exported file brings it back"
 ctl 0 dir namespace set jobs readers none
 gets dashboard "$nothing" "'readers none' admits no user"
 
 public='NOPERM 403 NOPERM 200 403 403'
 calls() { is "$(http dashboard 11400 12400 sum/get)" "$1" "$2"; }
+ctl 0 acl del dashboard call other && ctl 0 acl del dashboard call other-
+calls 403 "deleting its last 'call' does not give a name what @client may call"
+ctl 0 acl add dashboard call other && ctl 0 acl del dashboard
+calls 403 "nor does deleting all its rules"
+ctl 0 acl add dashboard call other && ctl 0 -y apply <(echo 'acl: {dashboard: {read: [x]}}') >/dev/null
+calls 403 "or a grid file that drops it"
+ctl 0 export >grid.yaml
+run_ok "the export has that state" ctl 0 diff grid.yaml
+ctl 0 acl del dashboard call none
+calls 200 "removing 'call none' does"
 ctl 0 acl add dashboard none
 calls 403 "the rule none does not give a name what @client may call"
 ctl 0 export >grid.yaml
@@ -81,14 +91,13 @@ ctl 0 acl add newcomer call sum
 ctl 0 restore saved replace >/dev/null 2>&1
 prints_nothing "a restore withdraws a later grant" ctl 0 acl show newcomer
 
-printf '%s\n' 'acl: {newcomer: {call: [db, web, web-]}}' 'services: {db: {service: vn-counter.so}}' \
-	'programs: {web: {command: [sleep, infinity]}}' >new.yaml
-matches "$(ctl 0 diff new.yaml)" 'db\$.*web\$' "a grid file knows its own services and programs"
+echo 'acl: {newcomer: {call: [db]}}' >new.yaml
+matches "$(ctl 0 diff new.yaml)" 'db\$' "in a grid file too, a name is no prefix"
 ctl 0 acl add newcomer call 'sum*'
 ctl 0 user add caller call 'sum*' call 'a\x2a' >/dev/null
 prefixes() { ctl 0 acl show newcomer && ctl 0 user show caller | grep -o 'call .*'; }
 granted=$(prefixes)
-is "$(xargs <<<"$granted")" 'newcomer call sum call sum call a*' "a final * makes the name of a service a prefix"
+is "$(xargs <<<"$granted")" 'newcomer call sum* call sum* call a*' "a final * makes the name of a service a prefix"
 ctl 0 export >grid.yaml
 ctl 0 acl del newcomer 2>/dev/null
 ctl 0 user set caller read x >/dev/null

@@ -404,7 +404,8 @@ int acl_none_remove(const char *who)
 
 static int add_or_del(struct args *args, bool add)
 {
-	bool call, clears, has_calls = false;
+	enum call_change calls = CALLS_KEEP;
+	bool call, has_calls = false;
 	struct acl_rule rule;
 	int status = take_rule(args, add, &rule, &call) ?: agent_need_admin();
 	const char *who;
@@ -414,10 +415,13 @@ static int add_or_del(struct args *args, bool add)
 	who = scratch_text(rule.who);
 	if (call)
 		return acl_call_change(who, rule.prefix, add);
-	clears = add ? acl_is_none(&rule) : !rule.right;
-	if (clears && !add)
+	if (add ? acl_is_none(&rule) : !rule.right)
+		calls = CALLS_CLEAR;
+	else if (add || acl_is_none(&rule))
+		calls = CALLS_MAY_INHERIT;
+	if (calls == CALLS_CLEAR && !add)
 		status = acl_calls_exist(who, &has_calls);
-	return status ?: change(&rule, add, has_calls) ?: acl_calls_follow_rules(who, clears);
+	return status ?: change(&rule, add, has_calls) ?: acl_calls_follow_rules(who, calls);
 }
 
 static int add(struct args *args)

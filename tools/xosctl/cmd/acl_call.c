@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "acl_call.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 
 #include <common/base/assert.h>
@@ -17,6 +18,8 @@
 #include "text.h"
 
 constexpr int TRIES = 50;
+/* The rule "call none" is stored as the empty name, which no virtual node has. */
+static const char none_rule[] = { CALL_NAME_END, '\0' };
 
 struct calls {
 	struct bytes v[WIRE_IDENTITY_CALLS_MAX];
@@ -66,21 +69,41 @@ int acl_call_parse(char *text, struct bytes *word)
 	return EXIT_OK;
 }
 
-struct bytes acl_call_rule(const struct desired_state *s, const struct desired_entry *present,
-			   struct bytes word, bool planned)
+static bool is_name(struct bytes word)
 {
-	const struct calls calls = calls_of(present);
-	const char *text = scratch_text(word);
-	const struct bytes name = bytes_str(scratch_printf("%s%c", text, CALL_NAME_END));
+	return word.len && word.len < CALL_PREFIX_MAX && !ispunct(word.data[word.len - 1]);
+}
 
+static struct bytes with_end(struct bytes word, char end)
+{
+	struct buf b = scratch_buf(word.len + 1);
+
+	buf_append(&b, word.data, word.len);
+	buf_append(&b, &end, 1);
+	return buf_bytes(&b);
+}
+
+struct bytes acl_call_rule(struct bytes word)
+{
 	if (is_marked(word))
 		return bytes_of(word.data, word.len - 1);
-	if (!word.len || position_of(&calls, word) < calls.n)
-		return word;
-	if (position_of(&calls, name) < calls.n)
-		return name;
+	if (bytes_eq(word, bytes_str(CALL_NONE)))
+		return bytes_str(none_rule);
 	/* To a vnoded of 0.4.0 the name would be a prefix that matches nothing. */
-	return (planned || desired_find(s, VNODE_KIND, text)) && grid_is_upgraded() ? name : word;
+	return is_name(word) && grid_is_upgraded() ? with_end(word, CALL_NAME_END) : word;
+}
+
+struct bytes acl_call_word(struct bytes rule)
+{
+	if (bytes_eq(rule, bytes_str(none_rule)))
+		return bytes_str(CALL_NONE);
+	return is_name(rule) ? with_end(rule, CALL_PREFIX_END) : rule;
+}
+
+void acl_call_print(struct bytes rule, const char *format)
+{
+	print_bytes(PRINT_JSON, "prefix", nullptr, rule);
+	print_bytes(PRINT_TEXT, nullptr, format, acl_call_word(rule));
 }
 
 struct bytes acl_calls_encode(const struct bytes *prefixes, uint32_t n)
@@ -102,7 +125,7 @@ static void print_calls(const struct desired_entry *e)
 		print_string(PRINT_ANY, "user", "%s", e->name);
 		print_string(PRINT_ANY, "right", " %s", "call");
 		if (calls.v[i].len)
-			print_bytes(PRINT_ANY, "prefix", " %s", calls.v[i]);
+			acl_call_print(calls.v[i], " %s");
 		print_close_object();
 		print_nl();
 	}
@@ -146,6 +169,12 @@ bool acl_calls_need_entry(const struct desired_state *s, const char *who, bool n
 	return none && cert_name_good(who) && !desired_find(s, DESIRED_USER, who);
 }
 
+bool acl_calls_need_none(const struct desired_state *s, const char *who, bool none)
+{
+	return desired_find(s, DESIRED_CALL, who) && !acl_calls_need_entry(s, who, none) &&
+	       !desired_find(s, DESIRED_USER, who);
+}
+
 static int store(const char *who, const struct desired_entry *e, const struct calls *calls,
 		 bool keep, bool *conflict)
 {
@@ -167,8 +196,12 @@ static int store(const char *who, const struct desired_entry *e, const struct ca
 
 static int edit(struct calls *calls, struct bytes prefix, bool add)
 {
-	uint32_t at = position_of(calls, prefix);
+	const struct bytes none = bytes_str(none_rule);
+	uint32_t at;
 
+	if (add && (bytes_eq(prefix, none) || (calls->n == 1 && bytes_eq(calls->v[0], none))))
+		calls->n = 0;
+	at = position_of(calls, prefix);
 	if (!add && at == calls->n)
 		return fail(EXIT_REFUSED, "there is no such rule");
 	if (at == WIRE_IDENTITY_CALLS_MAX)
@@ -180,14 +213,15 @@ static int edit(struct calls *calls, struct bytes prefix, bool add)
 	return EXIT_OK;
 }
 
-enum operation { CALL_ADD, CALL_REMOVE, CALLS_CLEAR, CALLS_KEEP };
-
-/* @prefix is for the first two operations. */
-static int change(const char *who, enum operation op, struct bytes prefix)
+/* @prefix is for CALL_ADD and CALL_REMOVE. */
+static int change(const char *who, enum call_change op, struct bytes prefix)
 {
 	const struct acl_rules *rules;
 	int status = acl_rules_get(&rules);
 	bool none = status == EXIT_OK && acl_has_none(rules, who), conflict = true;
+	const struct bytes rule = acl_call_rule(prefix);
+	bool widens = op == CALLS_MAY_INHERIT ||
+		      (op == CALL_REMOVE && bytes_eq(rule, bytes_str(none_rule)));
 
 	for (int i = 0; i < TRIES && conflict && status == EXIT_OK; i++) {
 		const struct desired_entry *e;
@@ -200,10 +234,11 @@ static int change(const char *who, enum operation op, struct bytes prefix)
 		e = desired_find(s, DESIRED_CALL, who);
 		calls = calls_of(op == CALLS_CLEAR ? nullptr : e);
 		if (op == CALL_ADD)
-			status = acl_calls_check(s, who) ?:
-					 edit(&calls, acl_call_rule(s, e, prefix, false), true);
+			status = acl_calls_check(s, who) ?: edit(&calls, rule, true);
 		else if (op == CALL_REMOVE)
-			status = edit(&calls, acl_call_rule(s, e, prefix, false), false);
+			status = edit(&calls, rule, false);
+		if (!calls.n && !widens && acl_calls_need_none(s, who, none))
+			calls.v[calls.n++] = bytes_str(none_rule);
 		if (status == EXIT_OK)
 			status = store(who, e, &calls, acl_calls_need_entry(s, who, none),
 				       &conflict);
@@ -227,7 +262,7 @@ int acl_calls_exist(const char *who, bool *exist)
 	return status;
 }
 
-int acl_calls_follow_rules(const char *who, bool clear)
+int acl_calls_follow_rules(const char *who, enum call_change op)
 {
-	return change(who, clear ? CALLS_CLEAR : CALLS_KEEP, bytes_str(""));
+	return change(who, op, bytes_str(""));
 }

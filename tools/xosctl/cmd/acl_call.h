@@ -2,7 +2,7 @@
 /*
  * The permission "call" of names that are no users. It is in the desired state, because vnoded does
  * not read the rules. A name without an entry may call what @client may, so one with the rule "none"
- * has an entry even if that is empty.
+ * has an entry even if that is empty, and any other one keeps "call none" after its last "call".
  *
  * Functions that return int report their error and return an exit status.
  */
@@ -19,30 +19,36 @@ int acl_calls_show(const char *who);
 /* Fail if @who cannot have such rules. */
 int acl_calls_check(const struct desired_state *s, const char *who);
 
-/* A word after "call" that ends with this is a prefix, even if a virtual node has that name. */
+/* A word after "call" that ends with this is a prefix. */
 constexpr char CALL_PREFIX_END = '*';
+#define CALL_NONE "none"
 
 /* Unescape the word after "call", in place, for acl_call_rule() and acl_call_change(). */
 int acl_call_parse(char *text, struct bytes *word);
 
-/*
- * Return: the rule that the word after "call" stands for. The name of a virtual node in @s, or one that is
- * @planned, means only that node. Any other word is a prefix.
- * A rule that the entry @present has keeps its meaning. @present may be NULL.
- */
-struct bytes acl_call_rule(const struct desired_state *s, const struct desired_entry *present,
-			   struct bytes word, bool planned);
+/* Return: the rule for the word after "call". It is a prefix only if it is empty or ends in punctuation. */
+struct bytes acl_call_rule(struct bytes word);
+/* The reverse. A final asterisk of @rule itself is not escaped. */
+struct bytes acl_call_word(struct bytes rule);
+/* Print @rule as "prefix" in JSON, and as its word in text. */
+void acl_call_print(struct bytes rule, const char *format);
 
 /* Add or remove one rule. */
 int acl_call_change(const char *who, struct bytes prefix, bool add);
 
 int acl_calls_exist(const char *who, bool *exist);
 
-/* After a change of the other rules of @who. With @clear, it loses those for "call" too. */
-int acl_calls_follow_rules(const char *who, bool clear);
+/* CALLS_MAY_INHERIT is as CALLS_KEEP, but a name without "call" gets that of @client. */
+enum call_change { CALL_ADD, CALL_REMOVE, CALLS_CLEAR, CALLS_KEEP, CALLS_MAY_INHERIT };
+
+/* After a change of the other rules of @who. @op is one of CALLS_*. */
+int acl_calls_follow_rules(const char *who, enum call_change op);
 
 /* Does @who need an entry when it has no rule for "call"? @none: it has the rule "none". */
 bool acl_calls_need_entry(const struct desired_state *s, const char *who, bool none);
+
+/* Would @who get the "call" of @client by losing its own? */
+bool acl_calls_need_none(const struct desired_state *s, const char *who, bool none);
 
 /* The value of an entry of kind DESIRED_CALL, in scratch memory. */
 struct bytes acl_calls_encode(const struct bytes *prefixes, uint32_t n);

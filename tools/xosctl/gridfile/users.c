@@ -64,8 +64,7 @@ void describe_rules(struct bytes value, struct fields *out)
 	fields_sort(out, first);
 }
 
-/* With @s, a prefix that is also the name of a virtual node is marked, so that it stays one in another grid. */
-static void describe_calls(const struct desired_state *s, struct bytes value, struct fields *out)
+void describe_user(struct bytes value, struct fields *out)
 {
 	struct wire_identity_user user;
 	uint32_t first = out->n;
@@ -75,20 +74,16 @@ static void describe_calls(const struct desired_state *s, struct bytes value, st
 	if (wire_set_decode(&wire_identity_user_set, value, &user))
 		return;
 	while (wire_bytes_list_next(&user.call, &pos, &prefix)) {
-		const char *text = prefix_text(prefix);
+		const struct bytes word = acl_call_word(prefix);
 
-		if (s && desired_find(s, VNODE_KIND, scratch_text(prefix)))
-			text = scratch_printf("%s%c", text, CALL_PREFIX_END);
-		fields_add(out, "call" FIELD_LIST, text);
+		fields_add(out, "call" FIELD_LIST,
+			   word.len == prefix.len + 1 ?
+				   scratch_printf("%s%c", prefix_text(prefix), CALL_PREFIX_END) :
+				   prefix_text(word));
 	}
 	if (user.deleted)
 		fields_add(out, "deleted", "yes");
 	fields_sort(out, first);
-}
-
-void describe_user(struct bytes value, struct fields *out)
-{
-	describe_calls(NULL, value, out);
 }
 
 void describe_credential(struct bytes value, struct fields *out)
@@ -234,13 +229,11 @@ static bool file_has(const struct plan *p, const struct section *section, struct
 	return t && doc_find(t, scratch_text(name));
 }
 
-/* Replace the words after "call" by their rules, for an entry of @kind. */
-static void resolve_calls(const struct plan *p, const char *kind, struct user_args *u)
+/* Replace the words after "call" by their rules. */
+static void resolve_calls(struct user_args *u)
 {
 	for (struct bytes *word = u->calls; word < u->calls + u->calls_n; word++)
-		*word = acl_call_rule(p->state, desired_find(p->state, kind, u->name), *word,
-				      file_has(p, &section_services, *word) ||
-					      file_has(p, &section_programs, *word));
+		*word = acl_call_rule(*word);
 }
 
 static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules *rules,
@@ -254,7 +247,7 @@ static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules
 
 	if (status != EXIT_OK)
 		return status;
-	resolve_calls(p, DESIRED_USER, &u);
+	resolve_calls(&u);
 	s = store_encoded(p, DESIRED_USER, u.name, &wire_identity_user_set, &value);
 	if (!user_exists(valid, u.name)) {
 		s->changes = true;
@@ -323,7 +316,7 @@ static void export_users(const struct desired_state *s, struct doc *out)
 			describe_rules(rules->value, &f);
 		else
 			fields_add(&f, "inherit", "yes");
-		describe_calls(s, e->value, &f);
+		describe_user(e->value, &f);
 		for (uint32_t i = 0; i < valid.n; i++) {
 			if (valid.v[i].value.has_uid && !strcmp(valid.v[i].user, e->name))
 				fields_add(&f, "account" FIELD_LIST,
@@ -359,7 +352,10 @@ static int plan_acl(struct plan *p, const struct doc *t)
 		struct user_args u = { .name = child->key };
 
 		status = status ?: doc_options(child, acl_words, &u) ?: plan_rules(p, &u, rules);
-		resolve_calls(p, DESIRED_CALL, &u);
+		if (!u.calls_n && grants(&u) && !u.inherit &&
+		    acl_calls_need_none(p->state, u.name, false))
+			u.calls[u.calls_n++] = bytes_str(CALL_NONE);
+		resolve_calls(&u);
 		status = status ?: plan_calls(p, &u, rules);
 	}
 	return status;
@@ -383,7 +379,7 @@ static void export_acl(const struct desired_state *s, struct doc *out)
 			continue;
 		describe_rules(e->value, &f);
 		if (calls)
-			describe_calls(s, calls->value, &f);
+			describe_user(calls->value, &f);
 		doc_add_fields(doc_add(out, e->name), &f);
 	}
 	desired_for_each(e, s, DESIRED_CALL) {
@@ -391,7 +387,7 @@ static void export_acl(const struct desired_state *s, struct doc *out)
 
 		if (desired_find(s, RULES_KIND, e->name) || !own_calls(s, e->name) || !e->value.len)
 			continue;
-		describe_calls(s, e->value, &f);
+		describe_user(e->value, &f);
 		fields_add(&f, "inherit", "yes");
 		doc_add_fields(doc_add(out, e->name), &f);
 	}

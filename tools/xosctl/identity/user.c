@@ -99,7 +99,7 @@ static int store_entry(struct job *j, uint64_t *version)
 	bool credentials = j->n;
 
 	for (uint32_t i = 0; i < j->args.calls_n; i++)
-		calls[i] = acl_call_rule(j->view.state, j->entry, j->args.calls[i], false);
+		calls[i] = acl_call_rule(j->args.calls[i]);
 	j->changes[j->n++] = (struct desired_change){
 		.kind = DESIRED_USER,
 		.name = j->args.name,

@@ -5,13 +5,17 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "cmd/acl_call.h"
 #include "desired.h"
 
 static void print_permission(const char *right, struct bytes prefix)
 {
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "right", "  %s", right);
-	print_bytes(PRINT_ANY, "prefix", prefix.len ? " %s" : " '%s'", prefix);
+	if (prefix.len && !strcmp(right, "call"))
+		acl_call_print(prefix, " %s");
+	else
+		print_bytes(PRINT_ANY, "prefix", prefix.len ? " %s" : " '%s'", prefix);
 	print_close_object();
 }
 
