@@ -74,5 +74,5 @@ differences:
     subcommands, and omits the commands of scripts.
   function: Only ``LIST`` and ``FLUSH``. No library can be loaded.
   client: No ``PAUSE``.
-  flushdb flushall: Atomic only inside ``MULTI``.
+  flushdb flushall: Atomic only inside ``MULTI``. ``ASYNC`` is as ``SYNC``.
   swapdb: Limited to the size of a transaction.

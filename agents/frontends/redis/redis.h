@@ -243,11 +243,6 @@ struct redis_config {
 	  "Transactions that waited because background deletion was falling behind.");             \
 	X(swept, "redis_swept",                                                                    \
 	  "Items deleted in the background after a large removal from a collection.");             \
-	X(flushes_async, "redis_flushes_async",                                                    \
-	  "Flushes that left the deletion of their keys to the background.");                      \
-	X(flushes_unannounced, "redis_flushes_unannounced",                                        \
-	  "Steps of FLUSHDB ASYNC that ran synchronously because an owner could not be "           \
-	  "notified.");                                                                            \
 	X(scripts_stopped, "redis_scripts_stopped",                                                \
 	  "Scripts stopped at the limit of CPU time or memory, or by SCRIPT KILL.");               \
 	X(read_waits, "redis_read_waits",                                                          \

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Numbered databases, and the commands on whole databases. */
 #include <frontends/redis/call.h>
-#include <kv/api/outage.h>
-#include <overlay/ring/notice.h>
 
 /* Keys that FLUSHDB deletes in one transaction, which every release takes. A collection takes two items. */
 #define FLUSH_KEYS (TXN_SMALL_KEYS / 4)
@@ -40,29 +38,6 @@ static enum call_result flush_key(struct call *c, struct bytes stored)
 	return stored_key_stat(c, stored, &v) ?: stored_key_remove(c, stored, &v);
 }
 
-/* ASYNC takes a fixed time, which is worth it for more than one page of keys. */
-static enum call_result flush_defers(struct call *c, bool *defer)
-{
-	int err;
-
-	*defer = false;
-	if (c->argc < 2 || !arg_is(c->argv[1], "async") || !c->r->config.gc ||
-	    !c->work->position.len)
-		return CALL_DONE;
-	/* The notice would only make the nodes refuse their copies of the record. */
-	if (dht_key_lost(c->r->config.dht, bytes_str(REDIS_FLUSH_KEY)))
-		err = -EHOSTUNREACH;
-	else
-		err = ring_notice_give(c->r->config.ring);
-	*defer = !err;
-	/* The page needs the rest of the time. */
-	if (err == -EINPROGRESS &&
-	    env_now(c->r->config.env) + WORK_NS / 2 < c->work->job.retry.deadline_ns)
-		return CALL_WAIT;
-	c->r->counters.flushes_unannounced += err != 0;
-	return CALL_DONE;
-}
-
 /* Inside a transaction all keys at once; otherwise one page, and the command runs again. */
 static enum call_result flush_range(struct call *c, struct bytes from, struct bytes to)
 {
@@ -95,22 +70,15 @@ static enum call_result flush_range(struct call *c, struct bytes from, struct by
 	return CALL_DONE;
 }
 
+/* ASYNC is as SYNC: the other interfaces would see, and update, the keys that are not yet deleted. */
 static enum call_result flush(struct call *c, uint8_t first, uint8_t last)
 {
 	enum call_result res;
-	bool defer = false;
 
 	if (c->argc > 2 ||
 	    (c->argc == 2 && !arg_is(c->argv[1], "async") && !arg_is(c->argv[1], "sync")))
 		return call_syntax(c);
-	if (bytes_eq(c->work->position, bytes_str(REDIS_FLUSH_KEY))) {
-		res = flush_await(c);
-	} else {
-		res = may_write_all(c) ?: flush_defers(c, &defer);
-		if (!res)
-			res = defer ? flush_begin(c, first, last) :
-				      flush_range(c, db_start(first), db_end(last));
-	}
+	res = may_write_all(c) ?: flush_range(c, db_start(first), db_end(last));
 	if (!res)
 		resp_simple(c->reply, "OK");
 	return res;

@@ -11,8 +11,6 @@
 #include <kv/api/fallback.h>
 
 #define LEASE_MS  100UL
-/* Time from the last pass of a transaction to its version, and for the commit of the record. */
-#define MARGIN_MS 100UL
 #define RETRY_NS  ENV_SEC
 /* Keys in a step of the deletion after a conflict. */
 #define STEP_FEW  32
@@ -138,35 +136,6 @@ enum call_result flush_cutoff(struct work *w, uint8_t db, uint64_t *us)
 	if (work_get_advisory(w, bytes_str(REDIS_FLUSH_KEY), &record))
 		return CALL_WAIT;
 	*us = record_cutoff(record, db);
-	return CALL_DONE;
-}
-
-enum call_result flush_begin(struct call *c, uint8_t first, uint8_t last)
-{
-	uint64_t until_ms = txn_now(c->r->config.txns) / US_IN_MS + MARGIN_MS / 2;
-	struct work *w = c->work;
-	struct item *record;
-
-	if (record_read(w, true, &record))
-		return CALL_WAIT;
-	w->exec.until_ms = until_ms;
-	work_continue(w, record->key);
-	return record_write(record, first, last, (until_ms + LEASE_MS + MARGIN_MS) * US_IN_MS);
-}
-
-enum call_result flush_await(struct call *c)
-{
-	struct redis *r = c->r;
-	struct item *record;
-
-	/* A slow commit may have outlasted its notice. */
-	if (ring_notice_give(r->config.ring) || record_read(c->work, false, &record) ||
-	    record_copied(record) ||
-	    env_now(r->config.env) < c->work->attempt.started_ns + LEASE_MS * ENV_MS ||
-	    txn_now(r->config.txns) <= record_cutoff(record, c->db))
-		return CALL_WAIT;
-	r->counters.flushes_async++;
-	flush_resume(r);
 	return CALL_DONE;
 }
 

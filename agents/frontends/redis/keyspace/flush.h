@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * FLUSHDB ASYNC. The flush record has a cutoff time for each database that is being emptied. A key whose
+ * Completes a FLUSHDB ASYNC that release 0.4.0 has begun, before or during an upgrade.
+ * The flush record has a cutoff time for each database that is being emptied. A key whose
  * version is not later counts as absent, and is deleted in the background.
  */
 #ifndef _XOS_REDIS_KEYSPACE_FLUSH_H
@@ -41,11 +42,6 @@ enum call_result flush_refresh(struct call *c);
 bool flush_hides(const struct redis *r, uint8_t db, const struct dht_version *version);
 /* The cutoff in the record as the transaction reads it, or 0; for a snapshot. */
 enum call_result flush_cutoff(struct work *w, uint8_t db, uint64_t *us);
-
-/* Set the cutoff of some databases. The loose command then continues at the key of the record. */
-enum call_result flush_begin(struct call *c, uint8_t first, uint8_t last);
-/* That second step: wait until every node applies the cutoff. */
-enum call_result flush_await(struct call *c);
 
 /* Delete the flushed keys, unless this node is doing so. */
 void flush_resume(struct redis *r);

@@ -12,6 +12,8 @@
 #include <overlay/ring/placement/placement.h>
 #include <overlay/ring/repair/repair.h>
 
+#include "old_flush.h"
+
 /* Prefixes of keys in the first and in the last range. */
 #define LOW  "\001"
 #define HIGH "\375"
@@ -432,8 +434,7 @@ static void test_notice_reaches_distant_nodes(void **state)
 		net.g.peer[i].distance_ns = 50 * ENV_MS;
 	net_run(10 * ENV_SEC);
 	net.redis[high[0]]->flush.deleting = true;
-	check(c, "FLUSHDB ASYNC", "OK");
-	assert_int_equal(net.redis[high[0]]->counters.flushes_async, 1);
+	old_flush(net.redis[high[0]]);
 	check(client_of(low[1]), "GET k1199", "nil");
 }
 
@@ -512,7 +513,7 @@ static void test_notice_invalidates_copy(void **state)
 		copies[i]->poll_ns = UINT64_MAX;
 	net.g.lost = is_gossip;
 	net.redis[high[0]]->flush.deleting = true;
-	check(client_of(high[0]), "FLUSHDB ASYNC", "OK");
+	old_flush(net.redis[high[0]]);
 	assert_true(copies[high[0]]->copy[SYSKEY_FLUSH].notice_ns);
 	for (int i = 0; i < 3; i++)
 		stop(high[i]);
@@ -538,12 +539,12 @@ static void test_copy_is_confirmed_after_flush(void **state)
 	r = net.redis[low[0]];
 	copy = &copies[low[0]]->copy[SYSKEY_FLUSH];
 	keys_fill(high[0]);
-	check(client_of(high[0]), "FLUSHDB ASYNC", "OK");
+	old_flush(net.redis[high[0]]);
 	net_run(10 * ENV_SEC);
 	stop(high[0]);
 	stop(high[1]);
 	net_run(20 * ENV_SEC);
-	/* A flush that cannot begin gives no notice. */
+	/* A flush does not need the lost record. */
 	keys_fill(low[0]);
 	call(client_of(low[0]), "FLUSHDB ASYNC");
 	check(client_of(low[0]), "GET " LOW, "nil");
@@ -575,8 +576,7 @@ static void test_flush_record_is_unreachable(void **state)
 	check(client_of(low[0]), "SET " LOW "1199 w", "OK");
 	net.g.lost = is_news;
 	net.redis[high[0]]->flush.deleting = true;
-	check(client_of(high[0]), "FLUSHDB ASYNC", "OK");
-	assert_int_equal(net.redis[high[0]]->counters.flushes_async, 1);
+	old_flush(net.redis[high[0]]);
 	check_error(client_of(low[0]), "GET " LOW "1199", "CLUSTERDOWN");
 }
 

@@ -6,6 +6,8 @@
 #include <kv/gc/gc.h>
 #include <overlay/ring/notice.h>
 
+#include "old_flush.h"
+
 #define ELEMENTS 1500
 
 static void removals_defer(void)
@@ -189,7 +191,7 @@ static void test_flush_async(void **state)
 	check(watcher, "WATCH k999", "OK");
 	/* The node dies before it deletes the keys. */
 	net.redis[0]->flush.deleting = true;
-	check(c, "FLUSHDB ASYNC", "OK");
+	old_flush(net.redis[0]);
 	node_kill(0);
 	check(other, "INCR n", "1");
 	check(other, "SET k998 new", "OK");
@@ -246,18 +248,24 @@ static bool lose_notices(const struct letter *l)
 	return l->to == 2 && be16_load(l->data + WIRE_OFF_TYPE) == WIRE_RING_DESCRIBE;
 }
 
-/* The node serves clients but gets no notice, so the keys are deleted before the reply. */
+/* The node serves clients, so no flush may rely on a notice that it has not got. */
 static void test_flush_without_notice(void **state)
 {
-	struct conn *c = conn_to(0), *other = conn_to(2);
+	flush_record_cache(conn_to(2));
+	net.g.lost = lose_notices;
+	assert_int_equal(old_flush_notice(net.redis[0]), -EHOSTUNREACH);
+}
+
+/* Other interfaces read the store, so a flushed key must not remain there. */
+static void test_flush_async_deletes_before_reply(void **state)
+{
+	struct conn *c = conn_to(0);
 
 	repeat(c, ELEMENTS, "SET k# v");
-	flush_record_cache(other);
-	net.g.lost = lose_notices;
 	net.redis[0]->flush.deleting = true;
-	check(c, "FLUSHDB ASYNC", "OK");
-	check(other, "EXISTS k999", "0");
-	assert_true(net.redis[0]->counters.flushes_unannounced);
+	check(c, "FLUSHALL ASYNC", "OK");
+	net_run(100 * ENV_MS);
+	assert_int_equal(stored(), 0);
 }
 
 static bool lose_all(const struct letter *l)
@@ -294,7 +302,6 @@ static void test_flush_resets_busy_counter(void **state)
 		last = n;
 	}
 	assert_int_equal(resets, 1);
-	assert_int_equal(net.redis[0]->counters.flushes_async, 1);
 	stored_becomes(1);
 }
 
@@ -308,6 +315,7 @@ int main(void)
 		NET_TEST(test_stream),
 		NET_TEST(test_last_element_takes_stale_ones),
 		NET_TEST(test_flush_async),
+		NET_TEST(test_flush_async_deletes_before_reply),
 		NET_TEST(test_busy_node_keeps_flush_lease),
 		NET_TEST(test_busy_node_keeps_notify_setting),
 		NET_TEST(test_owner_keeps_empty_flush_record),
