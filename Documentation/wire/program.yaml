@@ -87,6 +87,8 @@ attribute-sets:
       - { name: https, type: string, max-len: prog-text-max, doc: As in prog-spec. }
       - { name: vip, type: addr, doc: With https - as in prog-spec. }
       - { name: stopped, type: flag, doc: As in prog-spec. }
+      - { name: secrets, type: u32, multi-attr: true, max-count: 24, doc: "CRC-32C of the name of each secret, also of a fallback and of a requested change." }
+      - { name: more-secrets, type: flag, doc: That list is incomplete. }
 
   - name: prog-image
     doc: The configuration of a container image. Each element of a list ends with NUL.

@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include <common/base/assert.h>
+#include <common/base/crc32c.h>
 #include <common/wire/program_spec.h>
 #include <select/lang/usage.h>
 
@@ -34,13 +35,59 @@ bool claim_reserves(const struct wire_prog_claim *c, uint16_t port)
 	return false;
 }
 
-static void reserve(struct wire_prog_claim *c, uint32_t *v, const struct wire_prog_spec *spec)
+bool secret_use_next(struct bytes *rest, struct secret_use *out)
 {
+	const char *pair = (const char *)rest->data;
+	size_t len = rest->len ? strnlen(pair, rest->len) : 0;
+	const char *equals = len < rest->len ? strchr(pair, '=') : NULL;
+
+	if (!equals)
+		return false;
+	*out = (struct secret_use){ bytes_of(pair, (size_t)(equals - pair)), equals + 1 };
+	*rest = bytes_of(pair + len + 1, rest->len - len - 1);
+	return true;
+}
+
+static uint32_t secret_hash(const char *secret)
+{
+	return crc32c(0, secret, strlen(secret));
+}
+
+bool claim_needs_secret(const struct wire_prog_claim *c, const char *secret)
+{
+	uint32_t hash;
+
+	for (size_t pos = 0; wire_u32_list_next(&c->secrets, &pos, &hash);) {
+		if (hash == secret_hash(secret))
+			return true;
+	}
+	return c->more_secrets;
+}
+
+/* The arrays of a claim that is being built. */
+struct claim_lists {
+	uint32_t reserved[3 * WIRE_PROG_PORTS_MAX];
+	uint32_t secrets[WIRE_PROG_CLAIM_SECRETS_COUNT_MAX];
+};
+
+static void reserve(struct wire_prog_claim *c, struct claim_lists *v,
+		    const struct wire_prog_spec *spec)
+{
+	struct bytes variables = spec->secrets, files = spec->secret_files;
 	struct wire_prog_port ports[WIRE_PROG_PORTS_MAX];
+	struct secret_use use;
 
 	for (uint32_t i = 0, n = spec_ports(spec, ports); i < n; i++) {
 		if (ports[i].listen && !claim_reserves(c, ports[i].listen))
-			v[c->reserved.n++] = ports[i].listen;
+			v->reserved[c->reserved.n++] = ports[i].listen;
+	}
+	while (secret_use_next(&variables, &use) || secret_use_next(&files, &use)) {
+		if (claim_needs_secret(c, use.secret))
+			continue;
+		if (c->secrets.n < WIRE_PROG_CLAIM_SECRETS_COUNT_MAX)
+			v->secrets[c->secrets.n++] = secret_hash(use.secret);
+		else
+			c->more_secrets = true;
 	}
 }
 
@@ -48,10 +95,11 @@ struct bytes claim_encode(uint64_t group, const struct wire_prog_spec *spec,
 			  const struct wire_prog_spec *next, uint8_t memory[CLAIM_SIZE_MAX])
 {
 	struct wire_prog_port ports[WIRE_PROG_PORTS_MAX];
-	uint32_t reserved[3 * WIRE_PROG_PORTS_MAX] = { 0 };
+	struct claim_lists lists = {};
 	struct wire_prog_claim c = { .group = group,
 				     .ports = { .v = ports, .n = spec_ports(spec, ports) },
-				     .reserved.v = reserved,
+				     .reserved.v = lists.reserved,
+				     .secrets.v = lists.secrets,
 				     .memory = spec_claimed_memory(spec),
 				     .cpu = spec->stopped ? 0 : spec->cpu,
 				     .stopped = spec->stopped,
@@ -65,11 +113,11 @@ struct bytes claim_encode(uint64_t group, const struct wire_prog_spec *spec,
 	struct wire_prog_spec fallback;
 	int err;
 
-	reserve(&c, reserved, spec);
+	reserve(&c, &lists, spec);
 	if (spec->fallback.len && !wire_prog_spec_decode(spec->fallback, &fallback))
-		reserve(&c, reserved, &fallback);
+		reserve(&c, &lists, &fallback);
 	if (next)
-		reserve(&c, reserved, next);
+		reserve(&c, &lists, next);
 	err = wire_set_encode(&wire_prog_claim_set, &c, &b);
 	xassert(!err);
 	return buf_bytes(&b);

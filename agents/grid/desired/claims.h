@@ -21,6 +21,17 @@ bool claim_find(const struct desired_state *s, const char *name, struct wire_pro
 struct bytes claim_encode(uint64_t group, const struct wire_prog_spec *spec,
 			  const struct wire_prog_spec *next, uint8_t memory[CLAIM_SIZE_MAX]);
 
+struct secret_use {
+	struct bytes variable;
+	const char *secret;
+};
+
+/* Take the first pair from the rest of &wire_prog_spec.secrets. Return: false at the end. */
+bool secret_use_next(struct bytes *rest, struct secret_use *out);
+
+/* True for every secret if the program has more of them than a claim can list. */
+bool claim_needs_secret(const struct wire_prog_claim *c, const char *secret);
+
 bool claim_reserves(const struct wire_prog_claim *c, uint16_t port);
 
 /*

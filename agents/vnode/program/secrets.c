@@ -7,19 +7,6 @@
 #include <common/env/env.h>
 #include <grid/desired/kinds.h>
 
-bool secret_use_next(struct bytes *rest, struct secret_use *out)
-{
-	const char *pair = (const char *)rest->data;
-	size_t len = rest->len ? strnlen(pair, rest->len) : 0;
-	const char *equals = len < rest->len ? strchr(pair, '=') : NULL;
-
-	if (!equals)
-		return false;
-	*out = (struct secret_use){ bytes_of(pair, (size_t)(equals - pair)), equals + 1 };
-	*rest = bytes_of(pair + len + 1, rest->len - len - 1);
-	return true;
-}
-
 bool program_uses_secret(const struct wire_prog_spec *spec, const char *secret)
 {
 	struct bytes variables = spec->secrets, files = spec->secret_files;

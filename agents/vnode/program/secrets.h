@@ -5,15 +5,7 @@
 
 #include <common/wire/generated/deploy.h>
 #include <common/wire/generated/program.h>
-#include <grid/desired/state.h>
-
-struct secret_use {
-	struct bytes variable;
-	const char *secret;
-};
-
-/* Take the first pair from the rest of &wire_prog_spec.secrets. Return: false at the end. */
-bool secret_use_next(struct bytes *rest, struct secret_use *out);
+#include <grid/desired/claims.h>
 
 bool program_uses_secret(const struct wire_prog_spec *spec, const char *secret);
 

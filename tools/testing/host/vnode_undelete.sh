@@ -111,6 +111,13 @@ holds "until that is free" wait_until 60 vnode undelete old
 echo value | ctl 3 secret set needed >/dev/null
 vnode run needy replicas 1 secret A=needed -- sleep 9999 >/dev/null || bail "no program"
 vnode delete needy
-ctl 3 secret delete needed >/dev/null
-run_fail_with "is back.*no secret 'needed'" "a program that comes back but does not start is an error" vnode undelete needy
+wait_until 60 eval 'deleted | grep -q needy'
+run_fail_with 'vnode purge needy' "a deleted program keeps its secret" ctl 3 secret delete needed
+echo value | ctl 3 secret set unused >/dev/null
+run_ok "but no other" ctl 3 secret delete unused
+vnode purge needy
+run_ok "until it is purged" ctl 3 secret delete needed
+vnode run once replicas 1 data /srv size 32M -- sh -c 'mkdir ran && sync . && exec sleep 9999' >/dev/null || bail "no program"
+vnode delete once
+run_fail_with "is back" "a program that comes back but does not start is an error" vnode undelete once
 done_testing

@@ -9,6 +9,7 @@
 #include <common/secure/pki/authority.h>
 #include <grid/desired/history.h>
 #include <grid/desired/kinds.h>
+#include <vnode/lifecycle/core/listing.h>
 #include <vnode/program/secrets.h>
 
 #include "cmd/cmd.h"
@@ -135,6 +136,30 @@ static int find_programs(const struct desired_state *s, const struct desired_cha
 	return EXIT_OK;
 }
 
+/* A deleted program needs its secrets for as long as it can be brought back. */
+static int check_deleted_programs(const struct desired_state *s, const char *secret)
+{
+	struct wire_deploy_tombstone m;
+	struct wire_prog_claim claim;
+
+	desired_for_each(e, s, TOMBSTONE_KIND) {
+		const char *name;
+
+		if (wire_set_decode(&wire_deploy_tombstone_set, e->value, &m) || !m.has_kept ||
+		    (m.origin && m.origin != s->origin) ||
+		    m.kept.time + WIRE_DEPLOY_KEPT_SECONDS < (uint64_t)time(NULL) ||
+		    wire_set_decode(&wire_prog_claim_set, m.kept.claim, &claim) ||
+		    !claim_needs_secret(&claim, secret))
+			continue;
+		name = scratch_text(m.kept.name);
+		return fail(
+			EXIT_REFUSED,
+			"the deleted program %s %s this secret and can still be undeleted; erase it first with 'xosctl vnode purge %s'",
+			name, claim.more_secrets ? "may use" : "uses", name);
+	}
+	return EXIT_OK;
+}
+
 /* An earlier trial ends, but its previous value is the last that is known to work. */
 static struct desired_change trial_change(const struct desired_change *c, struct bytes previous,
 					  const struct users *users)
@@ -240,6 +265,8 @@ static int change(struct args *args, bool remove)
 	if (e)
 		status = changes_preview(state, (struct changes){ &c, 1 }, &state) ?:
 				 find_programs(state, &c, &earlier, &users);
+	if (status == EXIT_OK && remove)
+		status = check_deleted_programs(state, c.name);
 	all[0] = c;
 	all[1] = trial_change(&c, earlier.previous, &users);
 	status = status ?: desired_write(all, 2, &version);
