@@ -48,6 +48,9 @@ own=$(at 8381 dbsize)
 matches "$(import 8381 one-shard)" "^copied $own existing 0" "'one-shard' copies one primary"
 matches "$(import 8380)" "^copied $((60 - own)) existing $own" "otherwise all shards are copied"
 is "$(seq -f 'GET k%g' 60 | target)" "$(seq 60)" "with their values"
+at 8380 -c set k7 changed keepttl >out
+run_fail_with "'k7'.*differs.*'replace'" "a repetition names a value that differs" import 8380
+is "$(target get k7)" 7 "and keeps it"
 matches "$(import 8383 replace)" '^copied 60 ' "also when a replica is named"
 at 8381 cluster setslot 5000 migrating "$(at 8382 cluster myid)" >out
 for port in 8380 8381; do
@@ -104,6 +107,26 @@ matches "$(over_tls "${trust[@]}" cert cert.pem key key.pem)" '^copied 2 ' "keys
 is "$(target lrange list 0 -1 | cksum)" "$(at 8386 lrange list 0 -1 | cksum)" "a list of long elements is whole"
 is "$(target hvals hash | sort | cksum)" "$(at 8386 hvals hash | sort | cksum)" "and so is a hash"
 matches "$(target info commandstats)" 'cmdstat_rpush:calls=([5-9]|[1-9][0-9])' "the pieces are cut by their size"
+at 8386 >out <<EOF
+SADD s a b
+ZADD z 0.1 a inf b
+XADD x 1-1 a b
+XGROUP CREATE x g 0
+SET t v
+EOF
+again() { over_tls "${trust[@]}" cert cert.pem key key.pem; }
+again >out
+run_ok "equal keys of every type are accepted" again
+at 8386 >out <<EOF
+LSET list 599 y
+HSET hash 600 y
+SREM s a
+SADD s c
+ZADD z 0.2 a
+XGROUP SETID x g 1-1
+EXPIRE t 1000
+EOF
+run_fail_with 'existing 6 .* different 6' "and changed ones are not" again
 
 restore() { python3 -c 'import sys; sys.stdout.buffer.write(bytes.fromhex(sys.argv[1]))' "$2" | target -x restore "$1" 0; }
 restore set 140d0d0000000200816102816202ff0e0011686fb8e70f2bac >out

@@ -40,9 +40,9 @@ run_ok "with it, all keys are copied" \
 redis --no-auth-warning -a secret config set requirepass '' >/dev/null
 run_ok "with their types, expiry times and consumer groups" same_data
 
+run_ok "a second import finds the keys equal" wait_until 120 import to "$host:8400"
 redis set string changed >/dev/null
-wait_until 120 import to "$host:8400"
-matches "$(import to "$host:8400")" '^copied 0 existing [1-9]' "a second import keeps existing keys"
+run_fail_with "differs.*'replace'" "it keeps one that differs, and fails" import to "$host:8400"
 wait_until 240 import to "$host:8400" replace
 run_ok "unless it replaces them" same_data
 

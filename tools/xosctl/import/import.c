@@ -111,7 +111,12 @@ static void copy_page(struct job *job, const redisReply *names)
 
 		if (key->result == KEY_FAILED)
 			key->result = copy_slowly(im, key->name);
+		if (key->result == KEY_EXISTS)
+			key->result = key_compare(im, key->name);
 		job->keys[key->result]++;
+		if (key->result == KEY_DIFFERS)
+			fprintf(stderr, "key '%s' of database %ld differs from the source's\n",
+				key_text(bytes_of(key->name->str, len), text), job->db);
 		if (key->result == KEY_FAILED && import_connected(im))
 			fprintf(stderr, "key '%s' of database %ld was not copied: %s\n",
 				key_text(bytes_of(key->name->str, len), text), job->db, im->error);
@@ -218,11 +223,18 @@ static int copy_all(struct job *job)
 
 	print_open_object(NULL);
 	print_uint(PRINT_ANY, "copied", "copied %s", job->keys[KEY_COPIED]);
-	print_uint(PRINT_ANY, "existing", " existing %s", job->keys[KEY_EXISTS]);
+	print_uint(PRINT_ANY, "existing", " existing %s",
+		   job->keys[KEY_EXISTS] + job->keys[KEY_DIFFERS]);
 	print_uint(PRINT_ANY, "vanished", " vanished %s", job->keys[KEY_GONE]);
 	print_uint(PRINT_ANY, "failed", " failed %s", job->keys[KEY_FAILED]);
+	print_uint(job->keys[KEY_DIFFERS] ? PRINT_ANY : PRINT_JSON, "different", " different %s",
+		   job->keys[KEY_DIFFERS]);
 	print_close_object();
 	print_nl();
+	if (!status && job->keys[KEY_DIFFERS])
+		return fail(
+			EXIT_REFUSED,
+			"the grid has kept its own values of the keys that differ; add 'replace' to overwrite them");
 	if (!status && job->keys[KEY_FAILED])
 		return fail(EXIT_REFUSED, "some keys were not copied; all others were");
 	return status;

@@ -10,6 +10,7 @@
 
 #define IMPORT_ERROR_MAX    256
 #define IMPORT_PASSWORD_MAX 1024
+#define ID_TEXT_MAX	    48
 #define SHARD_HINT	    "import from each primary with 'one-shard'"
 /* Seconds that a server may take for one reply. */
 #define REPLY_TIMEOUT_S	    120
@@ -74,7 +75,8 @@ struct import {
 	char error[IMPORT_ERROR_MAX];
 };
 
-enum key_result { KEY_COPIED, KEY_EXISTS, KEY_GONE, KEY_FAILED, KEY_RESULTS };
+/* Only key_compare() tells KEY_DIFFERS from KEY_EXISTS. */
+enum key_result { KEY_COPIED, KEY_EXISTS, KEY_DIFFERS, KEY_GONE, KEY_FAILED, KEY_RESULTS };
 
 /* The arguments of hiredis's "%b" for a string reply. */
 #define REPLY_BYTES(reply) (reply)->str, (size_t)(reply)->len
@@ -121,5 +123,13 @@ void cluster_free(struct cluster *c);
 /* pieces.c */
 /* Copy a key with the commands of its type, under another name until it is complete. */
 enum key_result key_copy_in_pieces(struct import *im, const redisReply *key, const char *type);
+/* A value of an XINFO reply; a nil reply if the server's version does not have it. */
+const redisReply *info_field(const redisReply *info, const char *name);
+/* Set @next to the ID after @id. Servers before 6.2 have no exclusive ranges. */
+void stream_id_after(const char *id, char next[static ID_TEXT_MAX]);
+
+/* compare.c */
+/* For a key that the target has. Return: KEY_EXISTS if its value and expiry time match the source's. */
+enum key_result key_compare(struct import *im, const redisReply *key);
 
 #endif

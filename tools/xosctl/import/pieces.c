@@ -13,7 +13,6 @@
 #define PIECE_BYTES (2UL * 1024 * 1024)
 /* Ends the name of a key until it is complete. Its prefix, and so its permissions, stay. */
 #define SUFFIX	    ":xos-import"
-#define ID_TEXT_MAX 48
 
 struct copy {
 	struct import *im;
@@ -176,8 +175,7 @@ static bool copy_string(struct copy *c)
 	return ok;
 }
 
-/* A value of an XINFO reply; a nil reply if the server's version does not have it. */
-static const redisReply *field(const redisReply *info, const char *name)
+const redisReply *info_field(const redisReply *info, const char *name)
 {
 	static const redisReply nil = { .type = REDIS_REPLY_NIL };
 
@@ -188,8 +186,7 @@ static const redisReply *field(const redisReply *info, const char *name)
 	return &nil;
 }
 
-/* Set @next to the ID after @id. Servers before 6.2 have no exclusive ranges. */
-static void id_after(const char *id, char next[static ID_TEXT_MAX])
+void stream_id_after(const char *id, char next[static ID_TEXT_MAX])
 {
 	char *end;
 	uint64_t ms = strtoull(id, &end, 10), seq = *end ? strtoull(end + 1, NULL, 10) + 1 : 1;
@@ -224,7 +221,7 @@ static bool copy_entries(struct copy *c, const redisReply *group)
 					e[2]->integer, e[3]->integer);
 			else
 				queue_items(c, "XADD", e[0]->str, e[1], false);
-			id_after(e[0]->str, next);
+			stream_id_after(e[0]->str, next);
 		}
 		ok = page && queued_ok(c, n) && n == page->elements;
 		more = n == (size_t)c->piece;
@@ -236,7 +233,7 @@ static bool copy_entries(struct copy *c, const redisReply *group)
 
 static bool copy_group(struct copy *c, const redisReply *info)
 {
-	const redisReply *name = field(info, "name"), *read = field(info, "entries-read");
+	const redisReply *name = info_field(info, "name"), *read = info_field(info, "entries-read");
 	struct import *im = c->im;
 	redisReply *consumers =
 		server_call(im, &im->from, "XINFO CONSUMERS %b %b", KEY(c), REPLY_BYTES(name));
@@ -245,12 +242,12 @@ static bool copy_group(struct copy *c, const redisReply *info)
 	if (!consumers)
 		return false;
 	redisAppendCommand(im->to.context, "XGROUP CREATE %b %b %b ENTRIESREAD %lld", NAME(c),
-			   REPLY_BYTES(name), REPLY_BYTES(field(info, "last-delivered-id")),
+			   REPLY_BYTES(name), REPLY_BYTES(info_field(info, "last-delivered-id")),
 			   read->type == REDIS_REPLY_INTEGER ? read->integer : -1);
 	for (size_t i = 0; i < consumers->elements; i++)
 		redisAppendCommand(im->to.context, "XGROUP CREATECONSUMER %b %b %b", NAME(c),
 				   REPLY_BYTES(name),
-				   REPLY_BYTES(field(consumers->element[i], "name")));
+				   REPLY_BYTES(info_field(consumers->element[i], "name")));
 	ok = queued_ok(c, 1 + consumers->elements);
 	freeReplyObject(consumers);
 	return ok && copy_entries(c, name);
@@ -264,12 +261,12 @@ static bool copy_stream_state(struct copy *c)
 
 	if (!info)
 		return false;
-	last = field(info, "last-generated-id");
-	deleted = field(info, "max-deleted-entry-id");
+	last = info_field(info, "last-generated-id");
+	deleted = info_field(info, "max-deleted-entry-id");
 	if (deleted->str)
 		redisAppendCommand(im->to.context, "XSETID %b %b ENTRIESADDED %lld MAXDELETEDID %s",
 				   NAME(c), REPLY_BYTES(last),
-				   field(info, "entries-added")->integer, deleted->str);
+				   info_field(info, "entries-added")->integer, deleted->str);
 	else
 		redisAppendCommand(im->to.context, "XSETID %b %b", NAME(c), REPLY_BYTES(last));
 	freeReplyObject(info);

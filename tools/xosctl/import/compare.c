@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Compares a key that both servers have. Equal values can have different dumps, so it reads the elements. */
+#include "import/import.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+/* Elements in one read. */
+constexpr int PAGE = 100;
+/* The two times to live are not set or read at the same moment. */
+constexpr long long TTL_SLACK_MS = 60'000;
+
+/* @failed: a request has failed, so nothing is known. @from, @to: the latest replies. */
+struct comparison {
+	struct import *im;
+	const redisReply *key;
+	redisReply *from;
+	redisReply *to;
+	bool failed;
+};
+
+#define KEY(c) REPLY_BYTES((c)->key)
+
+static bool replies_equal(const redisReply *a, const redisReply *b)
+{
+	bool equal = a->type == b->type && a->integer == b->integer && a->elements == b->elements &&
+		     bytes_eq(bytes_of(a->str, a->len), bytes_of(b->str, b->len));
+
+	for (size_t i = 0; equal && i < a->elements; i++)
+		equal = replies_equal(a->element[i], b->element[i]);
+	return equal;
+}
+
+/* Send a command to both servers. Return: whether both have replied. */
+static bool query(struct comparison *c, const char *format, ...)
+{
+	struct server *servers[] = { &c->im->from, &c->im->to };
+
+	for (size_t i = 0; i < 2; i++) {
+		va_list ap;
+
+		va_start(ap, format);
+		redisvAppendCommand(servers[i]->context, format, ap);
+		va_end(ap);
+	}
+	freeReplyObject(c->from);
+	freeReplyObject(c->to);
+	c->from = server_reply(c->im, servers[0]);
+	c->to = server_reply(c->im, servers[1]);
+	c->failed |= !c->from || !c->to;
+	return !c->failed;
+}
+
+#define SAME(c, ...) (query(c, __VA_ARGS__) && replies_equal((c)->from, (c)->to))
+
+static bool same_list(struct comparison *c)
+{
+	for (long long at = 0; SAME(c, "LRANGE %b %lld %lld", KEY(c), at, at + PAGE - 1);
+	     at += PAGE) {
+		if (c->from->elements < PAGE)
+			return true;
+	}
+	return false;
+}
+
+static bool same_member(const redisReply *, const redisReply *ours)
+{
+	return ours->integer;
+}
+
+/* Servers differ in how they print a number. */
+static bool same_score(const redisReply *theirs, const redisReply *ours)
+{
+	return theirs->str && ours->str &&
+	       strtod(theirs->str, nullptr) == strtod(ours->str, nullptr);
+}
+
+/* The commands for a type whose elements have no order. A scan returns @width strings for each. */
+static const struct unordered {
+	const char *type, *count, *scan, *lookup;
+	size_t width;
+	bool (*same)(const redisReply *theirs, const redisReply *ours);
+} unordered[] = {
+	{ "hash", "HLEN", "HSCAN", "HGET", 2, replies_equal },
+	{ "set", "SCARD", "SSCAN", "SISMEMBER", 1, same_member },
+	{ "zset", "ZCARD", "ZSCAN", "ZSCORE", 2, same_score },
+};
+
+static bool target_has(struct comparison *c, const struct unordered *u, const redisReply *items)
+{
+	bool same = true;
+
+	for (size_t i = 0; i + u->width <= items->elements; i += u->width)
+		redisAppendCommand(c->im->to.context, "%s %b %b", u->lookup, KEY(c),
+				   REPLY_BYTES(items->element[i]));
+	for (size_t i = u->width - 1; i < items->elements; i += u->width) {
+		redisReply *ours = server_reply(c->im, &c->im->to);
+
+		c->failed |= !ours;
+		same = same && ours && u->same(items->element[i], ours);
+		freeReplyObject(ours);
+	}
+	return same;
+}
+
+static bool same_elements(struct comparison *c, const struct unordered *u)
+{
+	bool same = SAME(c, "%s %b", u->count, KEY(c));
+	char cursor[ID_TEXT_MAX] = "0";
+
+	while (same) {
+		redisReply *page = server_call(c->im, &c->im->from, "%s %b %s COUNT %d", u->scan,
+					       KEY(c), cursor, PAGE);
+
+		c->failed |= !page || page->elements != 2 || !page->element[0]->str;
+		same = !c->failed && target_has(c, u, page->element[1]);
+		if (same)
+			snprintf(cursor, sizeof(cursor), "%s", page->element[0]->str);
+		freeReplyObject(page);
+		if (!strcmp(cursor, "0"))
+			break;
+	}
+	return same;
+}
+
+/* The pending entries are not compared, because a copy drops those that were deleted. */
+static bool same_groups(struct comparison *c)
+{
+	static const char *const fields[] = { "name", "last-delivered-id" };
+	bool same = query(c, "XINFO GROUPS %b", KEY(c)) && c->from->elements == c->to->elements;
+
+	for (size_t i = 0; same && i < c->from->elements; i++) {
+		for (size_t f = 0; same && f < 2; f++)
+			same = replies_equal(info_field(c->from->element[i], fields[f]),
+					     info_field(c->to->element[i], fields[f]));
+	}
+	return same;
+}
+
+static bool same_stream(struct comparison *c)
+{
+	char next[ID_TEXT_MAX] = "-";
+
+	while (SAME(c, "XRANGE %b %s + COUNT %d", KEY(c), next, PAGE)) {
+		const redisReply *last;
+
+		if (c->from->elements < PAGE)
+			return same_groups(c);
+		last = c->from->element[PAGE - 1];
+		if (!last->elements || !last->element[0]->str)
+			break;
+		stream_id_after(last->element[0]->str, next);
+	}
+	return false;
+}
+
+static bool same_value(struct comparison *c)
+{
+	if (!SAME(c, "TYPE %b", KEY(c)) || !c->from->str)
+		return false;
+	if (!strcmp(c->from->str, "list"))
+		return same_list(c);
+	if (!strcmp(c->from->str, "stream"))
+		return same_stream(c);
+	for (size_t i = 0; i < sizeof(unordered) / sizeof(*unordered); i++) {
+		if (!strcmp(c->from->str, unordered[i].type))
+			return same_elements(c, &unordered[i]);
+	}
+	return SAME(c, "GET %b", KEY(c));
+}
+
+enum key_result key_compare(struct import *im, const redisReply *key)
+{
+	struct comparison c = { .im = im, .key = key };
+	bool same = same_value(&c);
+	enum key_result result;
+
+	if (!query(&c, "PTTL %b", KEY(&c)))
+		result = KEY_FAILED;
+	else if (c.from->integer == -2)
+		result = KEY_GONE;
+	else if (same && (c.from->integer < 0) == (c.to->integer < 0) &&
+		 llabs(c.from->integer - c.to->integer) <= TTL_SLACK_MS)
+		result = KEY_EXISTS;
+	else
+		result = KEY_DIFFERS;
+	freeReplyObject(c.from);
+	freeReplyObject(c.to);
+	return result;
+}
