@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "checkers/check.h"
 
+#include <errno.h>
+
 #include "chance.h"
 #include "client.h"
 #include "machine.h"
@@ -9,7 +11,7 @@
 #define ALIVE_SCANS   2
 /* Virtual time in which a healed grid has to answer. */
 #define ALIVE_TIME_NS (120 * ENV_SEC)
-/* Attempts of a range read that gets no slot. */
+/* Attempts of a range read that gets no slot, or of a request that is too slow. */
 #define SLOT_TRIES    4
 
 static uint64_t slots_refused(const struct machine *m)
@@ -38,6 +40,10 @@ static uint64_t call(struct sim *s, enum history_kind kind, uint32_t key)
 		client_call(c, &what);
 		while (c->busy && s->now_ns < until && sim_step(s))
 			;
+		/* Between distant sites, a large value can take longer than the shortest timeouts. */
+		if (!c->busy && c->status == -ETIMEDOUT && s->plan.net.wan.sites > 1 &&
+		    s->plan.work.large_every)
+			continue;
 		if (c->busy || !c->status || kind != HISTORY_RANGE ||
 		    slots_refused(&s->machines[what.machine]) == refused)
 			break;

@@ -5,6 +5,7 @@
 
 #include <common/wire/generated/dht.h>
 #include <common/wire/generated/txn.h>
+#include <kv/api/chunk.h>
 #include <overlay/ring/reconfigure/reconfigure.h>
 #include <overlay/ring/ring_priv.h>
 
@@ -248,6 +249,16 @@ static bool awaits_whole_arc(const struct machine *m, struct bytes name)
 	       owns_lost_key(m->sim, ring);
 }
 
+/* The chunks of a large value are in the first key range (Documentation/design/outage.rst). */
+static bool awaits_chunks(const struct machine *m, struct bytes name)
+{
+	uint8_t chunk[DHT_CHUNK_KEY_LEN];
+	struct wire_dht_stored r;
+
+	return record_read(m, name, &r) && dht_head_len(r.value) &&
+	       !has_majority(m->sim, dht_chunk_key(name, 0, chunk));
+}
+
 static bool succeeds(struct sim *s, enum history_kind kind, uint32_t key)
 {
 	struct history_op what = { .kind = kind, .key = key, .key_end = s->history.key_count };
@@ -313,7 +324,8 @@ static void check_key(struct sim *s, uint32_t key, uint64_t until_ns)
 		}
 		if (s->now_ns >= until_ns && tries >= 20) {
 			if (majorities_wait(s, key, has_undecidable_vote) ||
-			    majorities_wait(s, key, awaits_whole_arc))
+			    majorities_wait(s, key, awaits_whole_arc) ||
+			    majorities_wait(s, key, awaits_chunks))
 				return;
 			describe_owners(s, key);
 			sim_fail(
