@@ -8,7 +8,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 13
+plan 14
 
 grid_built
 export PYTHONDONTWRITEBYTECODE=1

@@ -54,6 +54,24 @@ static bool query(struct comparison *c, const char *format, ...)
 
 #define SAME(c, ...) (query(c, __VA_ARGS__) && replies_equal((c)->from, (c)->to))
 
+/* PFCOUNT caches its result in the header of a HyperLogLog, which changes no data. */
+static void drop_cached_count(redisReply *value)
+{
+	constexpr size_t CACHE_AT = 8, CACHE_LEN = 8;
+
+	if (value->len >= CACHE_AT + CACHE_LEN && !memcmp(value->str, "HYLL", strlen("HYLL")))
+		memset(value->str + CACHE_AT, 0, CACHE_LEN);
+}
+
+static bool same_string(struct comparison *c)
+{
+	if (!query(c, "GET %b", KEY(c)))
+		return false;
+	drop_cached_count(c->from);
+	drop_cached_count(c->to);
+	return replies_equal(c->from, c->to);
+}
+
 static bool same_list(struct comparison *c)
 {
 	for (long long at = 0; SAME(c, "LRANGE %b %lld %lld", KEY(c), at, at + PAGE - 1);
@@ -167,7 +185,7 @@ static bool same_value(struct comparison *c)
 		if (!strcmp(c->from->str, unordered[i].type))
 			return same_elements(c, &unordered[i]);
 	}
-	return SAME(c, "GET %b", KEY(c));
+	return same_string(c);
 }
 
 enum key_result key_compare(struct import *im, const redisReply *key)
