@@ -57,7 +57,8 @@ static bool query(struct comparison *c, const char *format, ...)
 /* PFCOUNT caches its result in the header of a HyperLogLog, which changes no data. */
 static void drop_cached_count(redisReply *value)
 {
-	constexpr size_t CACHE_AT = 8, CACHE_LEN = 8;
+	constexpr size_t CACHE_AT = 8;
+	constexpr size_t CACHE_LEN = 8;
 
 	if (value->len >= CACHE_AT + CACHE_LEN && !memcmp(value->str, "HYLL", strlen("HYLL")))
 		memset(value->str + CACHE_AT, 0, CACHE_LEN);
