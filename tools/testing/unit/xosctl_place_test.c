@@ -19,6 +19,7 @@ struct xosctl xosctl;
 #pragma weak args_match
 #pragma weak args_next
 #pragma weak args_positive
+#pragma weak select_check_placement
 #pragma weak vnode_open_patient
 
 /* One letter per second: 'e' is an error, 'p' a problem, '.' neither. Then the placement is done. */
