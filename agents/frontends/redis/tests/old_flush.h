@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* FLUSHDB ASYNC as a node of release 0.4.0 begins it. Include this after the test's network. */
+/* FLUSHDB ASYNC as a node of release 0.4.0 begins it. */
 #ifndef _XOS_REDIS_TESTS_OLD_FLUSH_H
 #define _XOS_REDIS_TESTS_OLD_FLUSH_H
+
+#include "test_nodes.h"
 
 #include <common/base/be.h>
 #include <kv/api/txn.h>
