@@ -34,7 +34,8 @@ backup_chaos_loop() {
 # The last backup that succeeded restores a whole list.
 backup_chaos_check() {
 	local list
-	! grep -E '^wrong|is incomplete: ' "$d/backup.log" || return 1
+	# A fault can end a snapshot. Such a backup fails, and leaves the previous file.
+	! grep -E '^wrong|is incomplete: ' "$d/backup.log" | grep -v 'is incomplete: it is not consistent[^;]*$' || return 1
 	backup_redis 1 del backup:list
 	ctl 2 restore "$d/backup.all" prefix backup: || return 1
 	list=$(backup_redis 3 lrange backup:list 0 -1)
