@@ -20,7 +20,7 @@ struct routes {
 
 static struct route *route_of(struct routes *all, const struct site *s)
 {
-	return s ? &all->v[s - all->sites->v] : NULL;
+	return all && s ? &all->v[s - all->sites->v] : NULL;
 }
 
 bool routes_match(struct frontd *f, struct bytes host, struct bytes path, struct site_match *m,

@@ -248,9 +248,11 @@ def move_to_untracked_host():
 
 def run_sweep(host):
     deadline = time.monotonic() + 60 + int(sys.argv[1])
-    while (n := int(host.read("sys/net/netfilter/nf_conntrack_count"))) > 1 and time.monotonic() < deadline:
+    count = "sys/net/netfilter/nf_conntrack_count"
+    while (n := int(host.read(count))) > 1 and time.monotonic() < deadline:
         time.sleep(0.2)
-    print("ok" if n == 1 else "not ok", "a conntrack entry lasts as long as its moved connection:", n)
+    print("ok" if n == 1 else "not ok",
+          "a conntrack entry lasts as long as its moved connection:", n)
 
 
 def send_syn(host, vip, port, source="", priority=0):
