@@ -211,15 +211,6 @@ void print_addr(enum print_type type, const char *key, const char *fmt, const st
 	print_string(type, key, fmt, xos_addr_format(addr, text));
 }
 
-static bool is_utf8(struct bytes s)
-{
-	uint32_t code;
-
-	for (size_t n; (n = utf8_next(s, &code));)
-		s = bytes_of(s.data + n, s.len - n);
-	return !s.len;
-}
-
 static void print_base64(const char *key, struct bytes value)
 {
 	char *text = text_alloc(BASE64_ENCODE_RAW_LENGTH(value.len)), *name;
@@ -240,7 +231,7 @@ void print_bytes(enum print_type type, const char *key, const char *fmt, struct 
 {
 	if (to_text(type) && fmt)
 		print_escaped(fmt, value, ESCAPE_BACKSLASH);
-	else if (to_json(type) && is_utf8(value))
+	else if (to_json(type) && utf8_valid(value))
 		jsonw_text(json(), key, value);
 	else if (to_json(type))
 		print_base64(key, value);

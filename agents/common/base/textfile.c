@@ -34,6 +34,15 @@ size_t utf8_next(struct bytes s, uint32_t *code)
 	return *code < least[len] || *code > 0x10ffff || is_surrogate(*code) ? 0 : len;
 }
 
+bool utf8_valid(struct bytes s)
+{
+	uint32_t code;
+
+	for (size_t n; (n = utf8_next(s, &code));)
+		s = bytes_of(s.data + n, s.len - n);
+	return !s.len;
+}
+
 static size_t utf8_put(uint32_t code, char *out)
 {
 	size_t len = 1 + (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);

@@ -40,4 +40,6 @@ const char *textfile_decode(struct bytes in, char *out, unsigned int *line);
  */
 size_t utf8_next(struct bytes s, uint32_t *code);
 
+bool utf8_valid(struct bytes s);
+
 #endif

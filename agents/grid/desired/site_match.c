@@ -102,16 +102,6 @@ static bool add_segments(struct reading *r, struct bytes text)
 	return true;
 }
 
-/* Some servers read unescaped bytes as Latin-1, and strip 0x85 and 0xa0 as white space. */
-static bool is_utf8(struct bytes path)
-{
-	uint32_t code;
-
-	for (size_t len; (len = utf8_next(path, &code));)
-		path = after(path, len);
-	return !path.len;
-}
-
 static bool read_path(struct bytes path, struct reading *r)
 {
 	uint8_t decoded[HEAD_MAX];
@@ -150,7 +140,8 @@ static bool add_paths(struct site_range paths, struct bytes path, struct site_ma
 	const uint32_t first = m->n;
 	struct reading r;
 
-	if (!is_utf8(path) || !read_path(path, &r))
+	/* Some servers read unescaped bytes as Latin-1, and strip 0x85 and 0xa0 as white space. */
+	if (!utf8_valid(path) || !read_path(path, &r))
 		return false;
 	for (const struct site *s = paths.first; s < paths.end; s++) {
 		uint32_t at = m->n;
