@@ -58,6 +58,18 @@ static inline bool bytes_has_prefix(struct bytes s, struct bytes prefix)
 	return s.len >= prefix.len && (!prefix.len || !memcmp(s.data, prefix.data, prefix.len));
 }
 
+/* Take the first of the NUL-terminated strings in @rest. Return: NULL if there is none. */
+static inline const char *bytes_next_string(struct bytes *rest)
+{
+	const char *first = (const char *)rest->data;
+	const uint8_t *end = rest->len ? memchr(first, '\0', rest->len) : NULL;
+
+	if (!end)
+		return NULL;
+	*rest = bytes_of(end + 1, rest->len - (size_t)(end + 1 - rest->data));
+	return first;
+}
+
 /* Is @key in [@from, @to)? An empty @to is no bound. */
 static inline bool bytes_in_range(struct bytes key, struct bytes from, struct bytes to)
 {

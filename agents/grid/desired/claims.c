@@ -37,14 +37,14 @@ bool claim_reserves(const struct wire_prog_claim *c, uint16_t port)
 
 bool secret_use_next(struct bytes *rest, struct secret_use *out)
 {
-	const char *pair = (const char *)rest->data;
-	size_t len = rest->len ? strnlen(pair, rest->len) : 0;
-	const char *equals = len < rest->len ? strchr(pair, '=') : NULL;
+	struct bytes next = *rest;
+	const char *pair = bytes_next_string(&next);
+	const char *equals = pair ? strchr(pair, '=') : NULL;
 
 	if (!equals)
 		return false;
 	*out = (struct secret_use){ bytes_of(pair, (size_t)(equals - pair)), equals + 1 };
-	*rest = bytes_of(pair + len + 1, rest->len - len - 1);
+	*rest = next;
 	return true;
 }
 

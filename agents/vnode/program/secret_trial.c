@@ -55,7 +55,7 @@ static void pass(struct program *p, const struct desired_entry *e,
 	struct desired_change change;
 	const char *name;
 
-	while ((name = secret_trial_next(&t.programs))) {
+	while ((name = bytes_next_string(&t.programs))) {
 		if (strcmp(name, replica_name(p->replica)))
 			buf_append(&rest, name, strlen(name) + 1);
 	}
@@ -151,7 +151,7 @@ void programs_poll_secrets(struct vnoded *d)
 			store(d, &end, 1);
 			return;
 		}
-		for (struct bytes rest = t.programs; (name = secret_trial_next(&rest));) {
+		for (struct bytes rest = t.programs; (name = bytes_next_string(&rest));) {
 			const struct replica *r = replica_by_name(d, bytes_str(name));
 
 			if (r && r->program && r->program->version &&

@@ -30,22 +30,11 @@ bool secret_trial_find(const struct desired_state *s, const char *secret, uint64
 	       wall_ns / ENV_SEC < out->until;
 }
 
-const char *secret_trial_next(struct bytes *rest)
-{
-	const char *name = (const char *)rest->data;
-	size_t len = rest->len ? strnlen(name, rest->len) : 0;
-
-	if (len == rest->len)
-		return NULL;
-	*rest = bytes_of(name + len + 1, rest->len - len - 1);
-	return name;
-}
-
 bool secret_trial_awaits(const struct wire_deploy_secret_trial *t, const char *program)
 {
 	struct bytes rest = t->programs;
 
-	for (const char *name; (name = secret_trial_next(&rest));) {
+	for (const char *name; (name = bytes_next_string(&rest));) {
 		if (!strcmp(name, program))
 			return true;
 	}

@@ -12,8 +12,6 @@ bool program_uses_secret(const struct wire_prog_spec *spec, const char *secret);
 /* Return: false if the secret has no valid trial at the time @wall_ns. */
 bool secret_trial_find(const struct desired_state *s, const char *secret, uint64_t wall_ns,
 		       struct wire_deploy_secret_trial *out);
-/* Take the first name from the rest of &wire_deploy_secret_trial.programs. Return: NULL at the end. */
-const char *secret_trial_next(struct bytes *rest);
 bool secret_trial_awaits(const struct wire_deploy_secret_trial *t, const char *program);
 
 /* The version in which one of its secrets last changed; 0 if it has none, or one is missing. */
