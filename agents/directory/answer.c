@@ -351,6 +351,7 @@ static void warn(struct dir_task *t)
 	if (t->record_len && !wire_dir_record_decode(bytes_of(t->record, t->record_len), &m))
 		dir_record_attrs(&m, &t->d->set);
 	notes_format(&t->notes, &t->query, &c, t->op->warnings);
+	t->op->ambiguous = notes_ambiguous(&t->notes);
 }
 
 /* More records follow @last, the end of the page. */

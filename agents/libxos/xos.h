@@ -455,7 +455,7 @@ int xos_dir_withdraw(struct xos *x, const char *space, const void *key, size_t k
  * @answer: result; NULL for none
  *
  * Return: 0; what @record returned; -EINVAL a bad query or cursor; -ENOENT fewer than "min" match;
- * -EHOSTUNREACH, also for a partial result; -ENODEV, -EACCES, -ENOBUFS, -ETIMEDOUT.
+ * -EHOSTUNREACH, also for a partial result; -EDOM as xos_select(); -ENODEV, -EACCES, -ENOBUFS, -ETIMEDOUT.
  */
 int xos_dir_query(struct xos *x, const char *space, const char *query, const char *cursor,
 		  xos_dir_record_fn record, void *ctx, struct xos_dir_answer *answer);

@@ -417,7 +417,7 @@ static void query_done(struct directory_op *op)
 {
 	struct dir_request *r = op->ctx;
 
-	r->faults |= query_faults(op->outcome == DIRECTORY_PARTIAL, false);
+	r->faults |= query_faults(op->outcome == DIRECTORY_PARTIAL, op->ambiguous);
 	if (!op->given)
 		memcpy(r->warnings, op->warnings, sizeof(r->warnings));
 	if (!op->status && op->more) {

@@ -154,7 +154,7 @@ static void records_done(struct directory_op *op)
 	char text[2 * NOTES_TEXT_MAX];
 	struct bytes warnings = warnings_of(w, text);
 
-	w->faults = query_faults(partial, notes_ambiguous(&w->select.notes));
+	w->faults = query_faults(partial, notes_ambiguous(&w->select.notes) || op->ambiguous);
 	/* "count" gives no machines. */
 	if (!w->given && !op->status)
 		w->given = op->count;

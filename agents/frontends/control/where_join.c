@@ -235,6 +235,7 @@ static void page_read(struct directory_op *op)
 	} else {
 		c.exhaustive = !j->partial;
 		notes_format(&j->notes, &j->q, &c, j->w->op->warnings);
+		j->w->op->ambiguous = notes_ambiguous(&j->notes);
 		join_end(j, choose(j));
 	}
 }

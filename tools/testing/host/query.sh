@@ -46,7 +46,7 @@ for ns in ring kad; do
 	wait_until 30 ctl 0 dir get $ns a >/dev/null
 	is "$(ctl 0 dir get $ns a | tr -s ' ')" "a commit=1234d cores=8 country=NO id=007 python=3.10" "$ns: values keep their spelling"
 	is "$(last $ns 'cores in 4..16 and version(python) > 3.9 and country != SE')" "complete, 1 found" "$ns: and are found"
-	matches "$(ctl 0 dir query $ns 'python < 3.9' 2>&1; echo "status $?")" 'version\(python\).*status 0' "$ns: a record's decimal is a number, with a warning"
+	run_fail_with 'decimals or versions' "$ns: but not by a guess" ctl 0 dir query $ns 'python > 3.9'
 	matches "$(ctl 0 dir query $ns 'pyhton > 3' 2>&1)" "no record .* 'pyhton'" "$ns: a misspelled attribute is reported"
 	run_fail "$ns: another node cannot withdraw the record" ctl 0 dir withdraw $ns a
 done
