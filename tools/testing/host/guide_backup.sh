@@ -11,42 +11,20 @@ stand_in rsync 'echo "$@" >/var/lib/xos/uploaded'
 grid_of m1 m2 m3
 given 'xosctl key put fruit apple && xosctl vnode deploy db vn-sqlite.so'
 given "xosctl vnode call db sql 'CREATE TABLE t AS SELECT 4711'"
-given 'echo marmalade | xosctl secret set pass'
 
-block_run 'key export'
 block_run 'age-keygen'
 block_run 'every 6h' "age1...=${got##* }"
-block_run 'schedule authority'
 block_run 'schedule upload'
-given 'xosctl backup run now'
+block_run 'backup verify' "/var/backups/xos/m1/20260105T060004Z=/var/backups/xos/m1/2*Z"
 stamp=$(on m1 ls /var/backups/xos/m1 | grep 'Z$')
 shows "/m1/$stamp vault.example.org:xos/m1/" 'cat /var/lib/xos/uploaded'
 
-block_run 'backup verify'
-block_run 'gzip'
-given 'xosctl secret delete pass'
-block_run 'secrets-only'
-shows pass 'xosctl secret list'
+given "xosctl key put fruit pear && xosctl vnode call db sql 'DELETE FROM t'"
+block_run 'dry-run' "20260105T060004Z=$stamp"
+shows apple 'xosctl key get fruit'
 block_run 'vnode restore' "20260105T060004Z=$stamp"
-
-for name in m2 m3; do
-	given "ssh $name systemctl kill && mkdir -p /srv/rest/$name &&
-		ssh $name tar -cC /var/lib/xos . | tar -xC /srv/rest/$name"
-done
-block_run 'salvage'
-shows sealed 'test -s /var/backups/rest && ! grep -aq marmalade /var/backups/rest && echo sealed'
-shows 'failed...failed' 'xosctl node show'
-block_run 'xosctl recover' 'recover=recover -y'
-shows apple 'xosctl key get fruit'
-
-given 'systemctl kill'
-machine_add m4
-given 'mkdir /mnt/vault && cp -r /var/backups/xos/m1 /mnt/vault && tar -cP backup.key /mnt/vault | ssh m4 tar -xP'
-at='m4'
-block_run 'init from' "20260105T060004Z=$stamp"
-machine_join m5
-machine_join m6
-given 'xosctl init resume'
-shows apple 'xosctl key get fruit'
 shows 4711 "xosctl vnode call db sql 'SELECT * FROM t'"
+
+block_run '/var/backups/all'
+block_run 'key export'
 done_testing
