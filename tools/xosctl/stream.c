@@ -4,9 +4,11 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <ftw.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -16,6 +18,9 @@
 #include "confirm.h"
 
 #define COPY_BYTES (64 * 1024)
+
+/* A pipe cannot shrink while it holds more than a page; this is the time until the next attempt. */
+static constexpr unsigned int PIPE_BUSY_US = 1000;
 
 static bool stdin_used;
 
@@ -39,6 +44,35 @@ int stream_flush_stdout(void)
 		status = fail(EXIT_REFUSED, "writing the output: %s", strerror(errno));
 	clearerr(stdout);
 	return status;
+}
+
+/* A pipe of one page has space only while it is empty, so poll() waits for exactly that. */
+static bool pipe_drains(int fd)
+{
+	struct pollfd p = { .fd = fd, .events = POLLOUT };
+	struct stat st;
+	int queued;
+
+	if (fstat(fd, &st) || !S_ISFIFO(st.st_mode))
+		return true;
+	while (!ioctl(fd, FIONREAD, &queued) && queued) {
+		if (p.revents & POLLERR)
+			return false;
+		if (fcntl(fd, F_SETPIPE_SZ, getpagesize()) < 0)
+			usleep(PIPE_BUSY_US);
+		poll(&p, 1, -1);
+	}
+	return true;
+}
+
+int stream_drain_stdout(bool *unread)
+{
+	bool failed = fflush(stdout) || ferror(stdout);
+
+	*unread = failed ? errno == EPIPE : !pipe_drains(STDOUT_FILENO);
+	if (*unread)
+		clearerr(stdout);
+	return stream_flush_stdout();
 }
 
 void stream_note_stdin(void)

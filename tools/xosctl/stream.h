@@ -19,6 +19,12 @@ int stream_reserve_standard(void);
 /* Fail if any output so far could not be written. */
 int stream_flush_stdout(void);
 
+/*
+ * As stream_flush_stdout(), but a pipe's reader must also have taken all output. @unread is set,
+ * without an error, if that reader has gone first.
+ */
+int stream_drain_stdout(bool *unread);
+
 /* Record that lines are read from standard input. */
 void stream_note_stdin(void);
 

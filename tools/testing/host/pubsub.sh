@@ -9,7 +9,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 
 export XOS_IO_THREADS=${XOS_IO_THREADS:-2}
-plan 55
+plan 58
 
 grid_built
 
@@ -91,7 +91,13 @@ is "$(sub 1 oldest count 1)" "one " "and read by a subscriber with a name"
 for i in two three four; do ctl 2 topic publish log $i >/dev/null; done
 is "$(sub 3 count 2)" "two three " "which was away, and goes on at another node"
 is "$(sub 0 count 1)" "four " "and again"
-is "$(ctl 1 -j topic show log | jq .messages)" 4 "the topic keeps all"
+for i in five six seven eight nine; do ctl 2 topic publish log $i >/dev/null; done
+piped() { ctl 1 topic subscribe log as reader count "$1" | "${@:2}" | tr '\n' ' '; }
+late_head() { sleep 1 && head -n "$1"; }
+is "$(piped 5 late_head 2)" "five six " "a pipeline takes two messages of five"
+prints_nothing "another one takes none" piped 3 sleep 1
+is "$(ctl 1 topic names log)" "reader waiting 3" "only what was read is acknowledged"
+is "$(ctl 1 -j topic show log | jq .messages)" 9 "the topic keeps all"
 run_ok "until it is removed" ctl 1 topic delete log
 gone() { ! ctl 0 topic show log >/dev/null 2>&1; }
 run_ok "and is gone" wait_until 60 gone

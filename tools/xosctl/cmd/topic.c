@@ -2,11 +2,13 @@
 #include "cmd.h"
 
 #include <errno.h>
+#include <signal.h>
 #include <stdio.h>
 
 #include <common/wire/generated/control.h>
 
 #include "agent.h"
+#include "stream.h"
 #include "text.h"
 #include "topic_group.h"
 
@@ -87,13 +89,30 @@ static int publish(struct args *args)
 			     .message = message);
 }
 
-/* What a subscriber has had. */
+/**
+ * struct progress - what a subscriber has had
+ * @next: the first message that it has not had
+ * @left: how many more it wants, if @counted
+ * @counted: it wants a number of messages
+ * @named: it acknowledges its messages, but only those that were read from its output
+ * @lost: it has missed messages
+ * @unread: the reader of its output has gone
+ * @output: the status of its last write
+ */
 struct progress {
 	uint64_t next;
 	unsigned long left;
 	bool counted;
+	bool named;
 	bool lost;
+	bool unread;
+	int output;
 };
+
+static bool wants_more(const struct progress *p)
+{
+	return (!p->counted || p->left) && !p->unread && p->output == EXIT_OK;
+}
 
 static void report_loss(struct progress *p)
 {
@@ -117,13 +136,13 @@ static int message(void *ctx, uint16_t type, struct bytes msg)
 	if (type == WIRE_CTL_TOPIC_NEXT && !wire_ctl_topic_next_decode(msg, &end)) {
 		if (end.lost)
 			report_loss(p);
-		if (end.next > p->next && (!p->counted || p->left))
+		if (end.next > p->next && wants_more(p))
 			p->next = end.next;
 		return 0;
 	}
 	if (type != WIRE_CTL_TOPIC_MESSAGE || wire_ctl_topic_message_decode(msg, &m))
 		return -EPROTO;
-	if (p->counted && !p->left)
+	if (!wants_more(p))
 		return 0;
 	print_open_object(NULL);
 	print_uint(PRINT_JSON, "number", NULL, m.number);
@@ -131,7 +150,9 @@ static int message(void *ctx, uint16_t type, struct bytes msg)
 	print_bytes(PRINT_ANY, "message", "%s", m.message);
 	print_close_object();
 	print_nl();
-	print_flush_line();
+	p->output = p->named ? stream_drain_stdout(&p->unread) : stream_flush_stdout();
+	if (!wants_more(p))
+		return 0;
 	p->next = m.number + 1;
 	p->left -= p->counted;
 	return 0;
@@ -143,6 +164,7 @@ static int subscribe(struct args *args)
 	struct bytes topic, name = { 0 };
 	struct progress p = { 0 };
 	bool oldest = false, warned = false;
+	sigset_t broken_pipe, mask;
 	int status = topic_take_bytes(args, "the topic", &topic);
 
 	while (status == EXIT_OK && args->argc) {
@@ -157,19 +179,26 @@ static int subscribe(struct args *args)
 			status = args_end(args);
 		}
 	}
-	/* The last request of who wants so many only confirms them. */
-	while (status == EXIT_OK && (!p.counted || p.left)) {
+	p.named = name.len;
+	/* SIGPIPE takes effect once the last request has acknowledged what was read. */
+	sigemptyset(&broken_pipe);
+	sigaddset(&broken_pipe, SIGPIPE);
+	sigprocmask(SIG_BLOCK, p.named ? &broken_pipe : NULL, &mask);
+	while (status == EXIT_OK && wants_more(&p)) {
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_topic_read, message, &p, .topic = topic,
 				       .has_name = name.len, .name = name, .has_confirm = p.next,
 				       .confirm = p.next, .oldest = oldest, .wait_ms = wait);
 		if (status == EXIT_OK)
 			topic_warn(&warned);
 	}
-	if (status == EXIT_OK && name.len)
+	if (status == EXIT_OK && p.named)
 		status = AGENT_REQUEST(AGENT_XOSD, ctl_topic_read, message, &p, .topic = topic,
 				       .has_name = true, .name = name, .has_confirm = true,
 				       .confirm = p.next, .wait_ms = 0);
-	return status == EXIT_OK && p.lost ? EXIT_REFUSED : status;
+	sigprocmask(SIG_SETMASK, &mask, NULL);
+	if (p.unread)
+		raise(SIGPIPE);
+	return status ?: p.output ?: (p.lost || p.unread ? EXIT_REFUSED : EXIT_OK);
 }
 
 static int del(struct args *args)
