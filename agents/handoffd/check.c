@@ -52,12 +52,15 @@ static void attempt_close(struct check *c)
 static void attempt_end(struct check *c, const char *why)
 {
 	struct env *env = env_uv_env(c->all->env);
+	const char *host = c->all->host ?: "", *of = *host ? " of " : "";
 	uint32_t fall = c->all->fall;
 
 	if (why && c->failures + 1 == fall)
-		env_log(env, ENV_WARN, ENV_SUB_DSERVER, "health check %s fails: %s", c->text, why);
+		env_log(env, ENV_WARN, ENV_SUB_DSERVER, "health check %s%s%s fails: %s", c->text,
+			of, host, why);
 	else if (!why && c->failures >= fall)
-		env_log(env, ENV_INFO, ENV_SUB_DSERVER, "health check %s passes again", c->text);
+		env_log(env, ENV_INFO, ENV_SUB_DSERVER, "health check %s%s%s passes again", c->text,
+			of, host);
 	c->failures = why ? c->failures + (c->failures < fall) : 0;
 	attempt_close(c);
 	env_timer_set(env, &c->timer, c->all->interval_ns);
