@@ -13,11 +13,11 @@
 #include <strings.h>
 
 #include <common/base/assert.h>
+#include <common/base/http_token.h>
 
 #define FIELDS_MAX   64
 /* Bytes of a vh-response besides its header lines. */
 #define RESPONSE_LEN 64
-#define TOKEN_SIGNS  "!#$%&'*+-.^_`|~"
 #define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
 /**
@@ -215,7 +215,7 @@ static int check_field(const char *name, const char *value)
 	static const char *const reserved[] = { "Content-Length", "Transfer-Encoding", "Connection",
 						"Keep-Alive",	  "Upgrade",	       "Trailer" };
 
-	if (!*name || name[strspn(name, ALPHANUMERIC TOKEN_SIGNS)])
+	if (!http_is_token(name))
 		return -EINVAL;
 	for (const unsigned char *c = (const unsigned char *)value; *c; c++) {
 		if ((*c < ' ' && *c != '\t') || *c == 0x7f)

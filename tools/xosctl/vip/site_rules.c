@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <strings.h>
 
+#include <common/base/http_token.h>
 #include <common/net/http/head.h>
 #include <common/net/prefixes.h>
 
@@ -16,14 +17,8 @@
 
 constexpr uint32_t SITE_HEADERS_MAX = 32;
 
-/* What a segment of a prefix and the name of a header may contain besides letters and digits. */
+/* What a segment of a prefix may contain besides letters and digits. */
 static const char segment_marks[] = "-._~!$&'()+=:@";
-static const char token_marks[] = "!#$%&'*+-.^_`|~";
-
-static bool is_made_of(char c, const char *marks)
-{
-	return isalnum((unsigned char)c) || (c && strchr(marks, c));
-}
 
 /* Clients send other characters than ASCII percent-encoded. Return: NULL if @text is no segment. */
 static const char *encode_segment(const char *text)
@@ -33,7 +28,7 @@ static const char *encode_segment(const char *text)
 	for (const unsigned char *c = (const unsigned char *)text; *c; c++) {
 		if (*c > 0x7f)
 			end += sprintf(end, "%%%02X", *c);
-		else if (is_made_of((char)*c, segment_marks) ||
+		else if (isalnum(*c) || strchr(segment_marks, *c) ||
 			 (*c == '%' && c[1] > '7' && isxdigit(c[1]) && isxdigit(c[2])))
 			*end++ = (char)*c;
 		else
@@ -168,11 +163,8 @@ static int check_header(const char *name, struct bytes value)
 		"keep-alive", "proxy-connection",  "te",
 		"trailer",    "transfer-encoding", "upgrade",
 	};
-	const char *c = name;
 
-	while (is_made_of(*c, token_marks))
-		c++;
-	if (*c || c == name)
+	if (!http_is_token(name))
 		return fail(EXIT_SYNTAX, "header: '%s' is not the name of a header", shown(name));
 	for (size_t i = 0; i < countof(reserved); i++) {
 		if (!strcasecmp(name, reserved[i]))

@@ -7,6 +7,8 @@
 
 #include <sys/param.h>
 
+#include <common/base/http_token.h>
+
 #define TOO_LONG   "the request header is too long"
 #define BAD_LENGTH "Content-Length or Transfer-Encoding is invalid, or there is more than one"
 #define BAD_HEAD   "a header line is malformed"
@@ -199,11 +201,6 @@ void http1_init(struct http1 *p, enum http1_kind kind, struct head *head, struct
 	p->parser.data = p;
 }
 
-static bool is_token(uint8_t c)
-{
-	return (c >= 'A' && c <= 'Z') || (c > ' ' && c < 127 && !strchr("\"(),/:;<=>?@[\\]{}", c));
-}
-
 /* llhttp has a fixed list of methods. It is given GET: the framing is the same for all. */
 static size_t parse_method(struct http1 *p, struct bytes in)
 {
@@ -212,7 +209,7 @@ static size_t parse_method(struct http1 *p, struct bytes in)
 
 	while (!h->method.len && from < in.len && (in.data[from] == '\r' || in.data[from] == '\n'))
 		from++;
-	for (to = from; to < in.len && is_token(in.data[to]);)
+	for (to = from; to < in.len && http_is_token_char(in.data[to]);)
 		to++;
 	if (extend(p, h, &h->method, bytes_of(in.data + from, to - from)) || to == in.len)
 		return to;
@@ -299,11 +296,11 @@ static enum http1_part extension_next(enum http1_part part, uint8_t c)
 	if (part == HTTP1_EXT_BEGIN && (c == ' ' || c == '\t'))
 		return part;
 	if (part == HTTP1_EXT_BEGIN)
-		return is_token(c) ? HTTP1_EXT_NAME : HTTP1_EXT_BAD;
+		return http_is_token_char(c) ? HTTP1_EXT_NAME : HTTP1_EXT_BAD;
 	if (part == HTTP1_EXT_EQUALS && c == '"')
 		return HTTP1_EXT_QUOTED;
 	if (part == HTTP1_EXT_EQUALS)
-		return is_token(c) ? HTTP1_EXT_TOKEN : HTTP1_EXT_BAD;
+		return http_is_token_char(c) ? HTTP1_EXT_TOKEN : HTTP1_EXT_BAD;
 	if (part == HTTP1_EXT_QUOTED && (c == '"' || c == '\\'))
 		return c == '"' ? HTTP1_EXT_END : HTTP1_EXT_ESCAPED;
 	if (part == HTTP1_EXT_QUOTED || part == HTTP1_EXT_ESCAPED)
@@ -314,7 +311,7 @@ static enum http1_part extension_next(enum http1_part part, uint8_t c)
 		return c == ';' ? HTTP1_EXT_BEGIN : HTTP1_CHUNKS;
 	if (part == HTTP1_PADDING)
 		return c == ' ' ? part : HTTP1_EXT_BAD;
-	return part != HTTP1_EXT_END && is_token(c) ? part : HTTP1_EXT_BAD;
+	return part != HTTP1_EXT_END && http_is_token_char(c) ? part : HTTP1_EXT_BAD;
 }
 
 /* Extensions are checked and dropped here: llhttp 8 misreads lists of them, and backslashes. */
