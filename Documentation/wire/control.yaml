@@ -237,7 +237,7 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: query, type: string, max-len: 4096, required: true, doc: "Expression and clauses." }
-      - { name: strict, type: flag, doc: "A partial result fails with EHOSTUNREACH, and an ambiguous one with EDOM." }
+      - { name: strict, type: flag, doc: "A partial result fails with EHOSTUNREACH." }
       - { name: partial, type: flag, doc: "With strict: a partial result succeeds." }
 
   - name: ctl-select-item

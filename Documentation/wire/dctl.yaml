@@ -93,7 +93,7 @@ messages:
       - { name: user, type: string, max-len: 63, doc: "Check permissions for this user instead of the client; only administrators may set it." }
       - { name: after, type: string, max-len: dctl-cursor-max, doc: "Continue after this cursor, from the summary of the same query." }
       - { name: progress, type: flag, doc: "Send a dctl-progress every second during a long query." }
-      - { name: strict, type: flag, doc: "A partial result fails with EHOSTUNREACH, and an ambiguous one with EDOM." }
+      - { name: strict, type: flag, doc: "A partial result fails with EHOSTUNREACH." }
       - { name: partial, type: flag, doc: "With strict: a partial result succeeds." }
 
   - name: dctl-item
@@ -140,7 +140,7 @@ messages:
       - { name: space, type: string, max-len: dctl-space-max, required: true, doc: Namespace. }
       - { name: where, type: string, max-len: 4096, required: true, doc: "Expression and clauses over their records." }
       - { name: user, type: string, max-len: 63, doc: "Check permissions for this user instead of the client; only administrators may set it." }
-      - { name: strict, type: flag, doc: "A partial result fails with EHOSTUNREACH, and an ambiguous one with EDOM." }
+      - { name: strict, type: flag, doc: "A partial result fails with EHOSTUNREACH." }
       - { name: partial, type: flag, doc: "With strict: a partial result succeeds." }
 
   - name: dctl-update

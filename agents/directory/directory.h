@@ -138,7 +138,7 @@ struct directory_item {
  * @hops: result: longest way of a lookup, in questions
  * @holders: result: provide, withdraw: nodes that know of it; 0 with backend ring
  * @warnings: result of a query: see notes_format()
- * @ambiguous: result of a query: see notes_ambiguous()
+ * @ambiguous: result of a query or of reading changes: see notes_ambiguous()
  * @cursor: result of a query: where to continue; empty if no more records match
  * @plan: result of a query with "explain": one step per line
  * @state: private

@@ -269,10 +269,12 @@ void dir_range_lower(struct dir_range *r, struct bytes to)
 
 /**
  * struct bounds - values that a condition allows, ends included
+ * @name: the attribute
  * @low: the least, NULL: any
  * @high: the greatest, NULL: any
  */
 struct bounds {
+	struct bytes name;
 	const struct query_node *low;
 	const struct query_node *high;
 };
@@ -341,10 +343,15 @@ static bool admits_numbers(const struct query *q, const struct query_node *bound
 	return !bound || !compare_is_plain(query_text(q, bound));
 }
 
-/* A bound with decimals narrows a range to about a thousandth; one with a unit is rounded. */
-static bool has_thousandths(const struct query_node *bound)
+/*
+ * A bound with decimals narrows a range to about a thousandth; one with a unit is rounded. So is
+ * one that may be a version: "above 3.9" must read 3.10 to find that it is undecided.
+ */
+static bool has_thousandths(const struct query *q, const struct bounds *b,
+			    const struct query_node *bound)
 {
-	return bound->num.unit == ATTR_COUNT && bound->num.value >= 0 && bound->num.milli > 0;
+	return bound->num.unit == ATTR_COUNT && bound->num.value >= 0 && bound->num.milli > 0 &&
+	       (b->low == b->high || !compare_is_ambiguous(b->name, query_text(q, bound)));
 }
 
 /*
@@ -358,11 +365,11 @@ static bool number_range(const struct query *q, const struct bounds *b, struct b
 		return false;
 	if (b->low && b->low->numeric)
 		put_number(from, b->low->num.value,
-			   has_thousandths(b->low) ? b->low->num.milli : 0);
+			   has_thousandths(q, b, b->low) ? b->low->num.milli : 0);
 	if (b->high && b->high->numeric) {
 		put_number(to, b->high->num.value,
-			   has_thousandths(b->high) ? (uint16_t)(b->high->num.milli + 1) :
-						      UINT16_MAX);
+			   has_thousandths(q, b, b->high) ? (uint16_t)(b->high->num.milli + 1) :
+							    UINT16_MAX);
 		return true;
 	}
 	to->data[to->len - 1]++;
@@ -408,13 +415,14 @@ static bool key_range(const struct dir_space *s, struct bytes key, uint32_t kind
 bool dir_index_range(const struct dir_space *s, const struct query *q, const struct dir_term *term,
 		     uint32_t kind, struct dir_range *out)
 {
-	const struct bounds b = { .low = term->low ? &q->node[term->low] : NULL,
-				  .high = term->high ? &q->node[term->high] : NULL };
+	struct bounds b = { .low = term->low ? &q->node[term->low] : NULL,
+			    .high = term->high ? &q->node[term->high] : NULL };
 	uint8_t what = (uint8_t)(VALUE_NUMBER + kind);
 	struct buf from, to;
 
 	if (term->index == DIR_INDEX_KEY)
 		return key_range(s, query_text(q, &q->node[term->low]), kind, out);
+	b.name = bytes_str(s->index[term->index]);
 	from = begin_index(s, term->index, out->from);
 	to = begin_index(s, term->index, out->to);
 	put_byte(&from, what);

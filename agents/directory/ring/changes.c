@@ -6,6 +6,7 @@
 #include <directory/dir_priv.h>
 
 #include <common/base/assert.h>
+#include <select/lang/eval.h>
 
 #define PAGE_ITEMS 256
 /* A sweep repeats this much of the one before, for records whose commit took long. */
@@ -15,8 +16,12 @@ static void read_head(struct dir_task *t);
 
 static bool matches(struct dir_task *t, struct bytes record, struct wire_dir_record *m)
 {
-	return record.len && !wire_dir_record_decode(record, m) &&
-	       record_matches(&t->query, m, &t->d->set);
+	if (!record.len || wire_dir_record_decode(record, m))
+		return false;
+	if (record_matches(&t->query, m, &t->d->set))
+		return true;
+	t->op->ambiguous |= query_undecided(&t->query, t->query.root, &t->d->set);
+	return false;
 }
 
 static void report(struct dir_task *t, const struct wire_dir_change *c)
@@ -25,7 +30,7 @@ static void report(struct dir_task *t, const struct wire_dir_change *c)
 	struct wire_dir_record before, after;
 	bool was = matches(t, c->before, &before), is = matches(t, c->after, &after);
 
-	if (!was && !is)
+	if ((!was && !is) || t->op->ambiguous)
 		return;
 	item.event = !is ? DIRECTORY_DESTROY : was ? DIRECTORY_CHANGE : DIRECTORY_CREATE;
 	item.left_ms = is ? ring_dir_left(t->d, &after) : 0;
@@ -53,6 +58,12 @@ static void log_read(struct dht_op *op)
 		}
 		t->op->position++;
 		report(t, &c);
+		/* A corrected watch can resume before this change. */
+		if (t->op->ambiguous) {
+			t->op->position--;
+			task_end(t, 0);
+			return;
+		}
 	}
 	t->op->more = t->op->position < t->ring.last;
 	task_end(t, t->op->more && !op->more ? -ESTALE : 0);

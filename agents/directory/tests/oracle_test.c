@@ -218,6 +218,12 @@ static bool in_index(enum field f)
 	return true;
 }
 
+/* A query must reach what matches, and what makes it fail. */
+static bool matters(const struct attr_set *set)
+{
+	return query_eval(&query, set) == TRI_TRUE || query_undecided(&query, query.root, set);
+}
+
 /* Return the number of axes and indexes that exclude the row. */
 static uint32_t check_pruning(void)
 {
@@ -231,9 +237,9 @@ static uint32_t check_pruning(void)
 						 .mixed = true };
 		(void)snprintf(s.axis[0].name, sizeof(s.axis[0].name), "%s", names[f]);
 		routed = in_boxes(&s);
-		if (!routed && query_eval(&query, &machine) == TRI_TRUE)
+		if (!routed && matters(&machine))
 			fail_msg("'%s' is not routed to %s = %s", text, names[f], row[f].text);
-		if (!read && query_eval(&query, &record) == TRI_TRUE)
+		if (!read && matters(&record))
 			fail_msg("'%s' does not read %s = %s", text, names[f], row[f].text);
 		pruned += !routed + !read;
 	}

@@ -279,5 +279,7 @@ void handle_desired_select(struct requests *all, struct control_client *client,
 		CONTROL_SAY(client, m->seq, desired_ranked);
 	snprintf(text, sizeof(text), "%.*s show agent.%.*s, rack, dc", (int)m->query.len,
 		 m->query.data, (int)m->agent.len, m->agent.data);
-	request_select(all, client, m->seq, &(struct select_args){ .text = bytes_str(text) });
+	request_select(all, client, m->seq,
+		       &(struct select_args){ .text = bytes_str(text),
+					      .refused = FAULT_AMBIGUOUS });
 }

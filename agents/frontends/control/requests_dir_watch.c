@@ -280,7 +280,10 @@ static void read_done(struct directory_op *op)
 	struct watch *w = op->ctx;
 
 	w->running = false;
-	if (op->status == -EOPNOTSUPP && !op->resume) {
+	if (op->ambiguous) {
+		cancel_watch(&w->req);
+		request_end_query(&w->req, FAULT_AMBIGUOUS, 0, NULL);
+	} else if (op->status == -EOPNOTSUPP && !op->resume) {
 		w->phase = PHASE_POLL;
 		read_now(w);
 	} else if (is_transient(op->status) && w->phase != PHASE_START) {

@@ -216,7 +216,7 @@ static inline uint8_t query_faults(bool partial, bool ambiguous)
 }
 
 /* The faults that fail the request @m. */
-#define FAULTS_REFUSED(m) query_faults((m)->strict && !(m)->partial, (m)->strict)
+#define FAULTS_REFUSED(m) query_faults((m)->strict && !(m)->partial, true)
 
 /* As request_end(), but a result with one of @faults is an error. */
 void request_end_query(struct request *req, uint8_t faults, int status, const char *text);

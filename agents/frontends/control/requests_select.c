@@ -88,7 +88,7 @@ void request_end_query(struct request *req, uint8_t faults, int status, const ch
 	if (faults & FAULT_AMBIGUOUS && (!status || status == -ENOENT))
 		request_end(
 			req, -EDOM,
-			"the result depends on whether values such as 3.10 are decimals or versions; write version(NAME) or number(NAME) in the query");
+			"the result depends on whether values such as 3.10 are decimals or versions; write version(NAME) or number(NAME) in the query, or in the option accept if the query has 'with'");
 	else if (faults & FAULT_PARTIAL && !status)
 		request_end(
 			req, -EHOSTUNREACH,

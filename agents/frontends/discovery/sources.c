@@ -79,8 +79,12 @@ static void selected(struct select_op *op)
 {
 	struct selection *e = op->ctx;
 
+	if (notes_ambiguous(&op->notes) && !e->partial)
+		env_log(e->env, ENV_WARN, ENV_SUB_MAIN,
+			"the DNS selection '%s' depends on whether values such as 3.10 are decimals or versions; write version(NAME) or number(NAME)",
+			e->query);
 	e->shown = !e->shown;
-	e->partial = op->outcome == SELECT_PARTIAL;
+	e->partial = op->outcome == SELECT_PARTIAL || notes_ambiguous(&op->notes);
 	if (op->status)
 		e->n[e->shown] = 0;
 	qsort(e->ids[e->shown], e->n[e->shown], sizeof(struct xos_id), compare_ids);

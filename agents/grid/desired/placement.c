@@ -92,6 +92,7 @@ static void response_done(void *ctx, int err, struct bytes text)
 {
 	struct placement *p = ctx;
 
+	p->ambiguous = err == -EDOM;
 	placement_spread(p->machines, p->n);
 	p->done(p->ctx, err, text);
 }

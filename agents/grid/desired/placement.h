@@ -23,6 +23,8 @@ struct placement_machine {
 	uint64_t rank;
 };
 
+#define PLACEMENT_AMBIGUOUS "'where' meets values such as 3.10; write version(NAME) or number(NAME)"
+
 /**
  * struct placement - one search
  * @agent: "vnoded" or "handoffd"
@@ -34,6 +36,7 @@ struct placement_machine {
  * @machines: result. Those that are used come first. Each further one is from a site with the
  *	fewest machines before it, and among those from such a rack
  * @n: their number
+ * @ambiguous: the error is -EDOM. @machines match, but others may too, and their order is uncertain
  * @ranked: private
  * @desired: private
  * @ask: private
@@ -47,6 +50,7 @@ struct placement {
 	void *ctx;
 	struct placement_machine machines[PLACEMENT_MAX];
 	uint32_t n;
+	bool ambiguous;
 	bool ranked;
 	struct desired *desired;
 	struct ask ask;

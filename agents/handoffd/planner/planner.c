@@ -48,7 +48,7 @@ static void search_done(void *ctx, int err, struct bytes why)
 	struct planner *p = ctx;
 
 	p->in_flight = false;
-	p->err = err;
+	p->err = err == -EDOM ? 0 : err;
 }
 
 static void search_start(struct planner *p, const struct planner_view *v, enum search_step step,
@@ -117,6 +117,7 @@ static void take_matching(struct planner *p, const struct planner_view *v, uint6
 {
 	bool doubt = false;
 
+	p->ambiguous = p->search.ambiguous;
 	p->candidates_n = 0;
 	for (uint32_t i = 0; i < p->search.n && p->candidates_n < VIP_MEMBERS_MAX; i++) {
 		const struct placement_machine *m = &p->search.machines[i];
@@ -131,7 +132,8 @@ static void take_matching(struct planner *p, const struct planner_view *v, uint6
 	for (uint32_t i = 0; i < v->placement->n; i++) {
 		struct tracked *t = &p->tracked[i];
 
-		if (search_found(p, &t->addr))
+		/* An ambiguous result has usable machines, but does not show that a member is misplaced. */
+		if (p->ambiguous || search_found(p, &t->addr))
 			t->rejections = 0;
 		else if (!t->missing_ns && t->rejections < REJECTIONS)
 			doubt |= ++t->rejections < REJECTIONS;
@@ -207,6 +209,11 @@ static void observe_group(struct planner *p, const struct planner_view *v, struc
 bool planner_found_none(const struct planner *p)
 {
 	return p && p->searched && !p->candidates_n;
+}
+
+bool planner_ambiguous(const struct planner *p)
+{
+	return p && p->searched && p->ambiguous;
 }
 
 bool planner_abandoned(const struct planner *p, const struct vip_placement *placement)

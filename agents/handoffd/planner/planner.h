@@ -60,6 +60,8 @@ void planner_step(struct planner *p, const struct planner_view *v);
 void planner_destroy(struct planner *p);
 /* Did the last search find no eligible machine? */
 bool planner_found_none(const struct planner *p);
+/* Did its result depend on whether values are decimals or versions? */
+bool planner_ambiguous(const struct planner *p);
 /* Does no member of @placement run? */
 bool planner_abandoned(const struct planner *p, const struct vip_placement *placement);
 

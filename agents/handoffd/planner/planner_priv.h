@@ -35,6 +35,7 @@ enum search_step { SEARCH_IDLE, SEARCH_RUNNING, SEARCH_MATCHING };
  * @searched: the same for the last complete search
  * @searched_ns: when that ended
  * @search_ns: when the next one may start
+ * @ambiguous: its result was, see &placement.ambiguous
  * @machines: that run handoffd
  * @writing: @update has not ended
  * @write_ns: when the next one may start
@@ -57,6 +58,7 @@ struct planner {
 	uint64_t searched;
 	uint64_t searched_ns;
 	uint64_t search_ns;
+	bool ambiguous;
 	uint32_t machines;
 	bool writing;
 	uint64_t write_ns;

@@ -7,6 +7,7 @@
 #include <common/daemon/health.h>
 #include <common/daemon/place.h>
 #include <grid/desired/maintenance.h>
+#include <grid/desired/placement.h>
 
 /* Shorter faults are part of a start or a handover. */
 #define REPORT_AFTER_NS (4 * ENV_SEC)
@@ -46,6 +47,8 @@ static enum health_level judge_members(const struct local_vip *v, char *text)
 		return FOUND(
 			HEALTH_CRITICAL,
 			"all members are drained or have weight 0; see \"xosctl member show\"");
+	if (planner_ambiguous(v->planner))
+		return FOUND(HEALTH_WARNING, "%s with \"xosctl vip change\"", PLACEMENT_AMBIGUOUS);
 	if (planner_found_none(v->planner))
 		return FOUND(HEALTH_WARNING, "no machine matches, so the previous members stay; "
 					     "correct it with \"xosctl vip change\"");

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <select/lang/compare.h>
 
+#include <stdcountof.h>
+
 #include <common/base/assert.h>
 
 static size_t skip_digits(struct bytes t, size_t i)
@@ -43,6 +45,34 @@ bool compare_is_version(struct bytes text)
 	size_t i = skip_digits(text, 0);
 
 	return i && (i == text.len || (text.data[i] == '.' && skip_digits(text, i + 1) > i + 1));
+}
+
+bool compare_is_quantity(struct bytes name)
+{
+	static const char *const words[] = {
+		"amount", "cost",      "lat",	      "latency", "latitude", "load",
+		"lon",	  "longitude", "price",	      "rate",	 "rating",   "ratio",
+		"score",  "speed",     "temperature", "weight",
+	};
+	size_t end = name.len, start;
+
+	while (end && name.data[end - 1] >= '0' && name.data[end - 1] <= '9')
+		end--;
+	for (start = end; start && name.data[start - 1] >= 'a' && name.data[start - 1] <= 'z';)
+		start--;
+	for (size_t i = 0; start < end && i < countof(words); i++) {
+		if (bytes_eq(bytes_of(name.data + start, end - start), bytes_str(words[i])))
+			return true;
+	}
+	return false;
+}
+
+bool compare_is_ambiguous(struct bytes name, struct bytes text)
+{
+	size_t point = compare_point(text), digits = text.len - point - 1;
+
+	return (digits == 1 || (digits == 2 && text.data[point + 1] != '0')) &&
+	       text.data[0] >= '1' && compare_is_decimal(text) && !compare_is_quantity(name);
 }
 
 bool compare_is_plain(struct bytes text)

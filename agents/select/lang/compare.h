@@ -61,6 +61,15 @@ bool compare_is_decimal(struct bytes text);
 /* Is the text only digits, or does it start with digits, a point and a digit? */
 bool compare_is_version(struct bytes text);
 
+/* Does the name of an attribute say that it is a quantity, as "price" and "cpu-load5" do? */
+bool compare_is_quantity(struct bytes name);
+
+/*
+ * May this untyped value of the attribute @name be a version as well as a decimal? 3.9 and 3.10
+ * may; 0.25, 1.05, 47.125 and all values of a quantity are decimals.
+ */
+bool compare_is_ambiguous(struct bytes name, struct bytes text);
+
 /* Is every string ordered against this value by its bytes? */
 bool compare_is_plain(struct bytes text);
 

@@ -79,8 +79,11 @@ bool glob_match(struct bytes p, struct bytes t)
 	return i == p.len;
 }
 
-/* How a test is read. All but the first are used only to find likely mistakes in a query. */
-enum reading { READ_EXACT, READ_VERSIONS, READ_CASELESS, READ_PARTS };
+/*
+ * How a test is read. READ_AMBIGUOUS takes two ambiguous values for versions, and READ_VERSIONS any
+ * two decimals. All but the first two are used only to find likely mistakes in a query.
+ */
+enum reading { READ_EXACT, READ_AMBIGUOUS, READ_VERSIONS, READ_CASELESS, READ_PARTS };
 
 /**
  * struct test - a test being evaluated
@@ -134,10 +137,13 @@ static bool lacks_unit(const struct attr *a, const struct query_node *v)
 /* Compare the left side with a value; false when they do not fit each other. */
 static bool value_cmp(struct test *t, uint16_t value, int *out)
 {
+	struct bytes text = value_text(t, value);
 	const struct compare_value v = { .node = &t->q->node[value],
-					 .text = value_text(t, value),
+					 .text = text,
 					 .ordered = is_ordered(t->n),
-					 .versions = t->reading == READ_VERSIONS };
+					 .versions = t->reading == READ_VERSIONS ||
+						     (t->reading == READ_AMBIGUOUS &&
+						      compare_is_ambiguous(t->a.name, text)) };
 	enum compare_result result;
 
 	xassert(v.node->kind == QUERY_VALUE);
@@ -306,16 +312,24 @@ static bool left_side(struct test *t, const struct attr_set *set, uint8_t *room)
 			  attr_set_get(set, query_text(t->q, t->n), &t->a);
 }
 
+/* The result is @undecided if it depends on whether values are decimals or versions. */
 static enum tri eval_test(const struct query *q, const struct query_node *n,
-			  const struct attr_set *set)
+			  const struct attr_set *set, enum tri undecided)
 {
 	struct test t = { .q = q, .n = n };
 	uint8_t room[ATTR_STR_MAX];
 	bool there = left_side(&t, set, room);
+	enum tri truth;
 
 	if (n->kind == QUERY_HAS)
 		return tri_of(there);
-	return there ? eval_read(&t, READ_EXACT) : TRI_UNKNOWN;
+	if (!there)
+		return TRI_UNKNOWN;
+	truth = eval_read(&t, READ_EXACT);
+	if (n->kind <= QUERY_LIST && compare_is_ambiguous(t.a.name, t.a.text) &&
+	    eval_read(&t, READ_AMBIGUOUS) != truth)
+		return undecided;
+	return truth;
 }
 
 /* Does the set have every attribute of a scalar? The parser bounds the recursion. */
@@ -340,25 +354,6 @@ static bool is_within(const struct test *t)
 	return has_word(text, value);
 }
 
-/* 3.9 and 3.10 may be versions, whereas 0.25, 1.05 and 47.125 are almost always decimals. */
-static bool resembles_version(struct bytes text)
-{
-	size_t point = compare_point(text), digits = text.len - point - 1;
-
-	return point < text.len && text.data[0] != '0' &&
-	       (digits == 1 || (digits == 2 && text.data[point + 1] != '0'));
-}
-
-static bool orders_versions(const struct test *t)
-{
-	const struct query_node *n = t->n;
-
-	return is_ordered(n) && resembles_version(t->a.text) &&
-	       ((n->a && resembles_version(query_text(t->q, &t->q->node[n->a]))) ||
-		(n->kind == QUERY_RANGE && n->b &&
-		 resembles_version(query_text(t->q, &t->q->node[n->b]))));
-}
-
 uint16_t query_eval_notes(const struct query *q, uint16_t node, const struct attr_set *set)
 {
 	uint8_t room[ATTR_STR_MAX], folded[QUERY_VALUE_MAX];
@@ -372,8 +367,9 @@ uint16_t query_eval_notes(const struct query *q, uint16_t node, const struct att
 	if (truth == TRI_UNKNOWN)
 		return NOTE_PRESENT | NOTE_MISMATCH;
 	notes = NOTE_PRESENT | t.notes;
-	if (t.n->kind <= QUERY_LIST && eval_read(&t, READ_VERSIONS) != truth)
-		notes |= NOTE_AMBIGUOUS | (orders_versions(&t) ? NOTE_VERSIONS : 0);
+	if (t.n->kind <= QUERY_LIST && eval_read(&t, READ_VERSIONS) != truth &&
+	    !compare_is_quantity(t.a.name))
+		notes |= NOTE_AMBIGUOUS;
 	if ((truth == TRI_TRUE) != (t.n->kind == QUERY_CMP && t.n->op == QUERY_NE))
 		return notes | NOTE_HIT;
 	if (is_ordered(t.n) || !t.a.text.len)
@@ -388,7 +384,8 @@ uint16_t query_eval_notes(const struct query *q, uint16_t node, const struct att
 }
 
 /* Recursion is bounded: the parser nests at most QUERY_DEPTH_MAX factors. */
-enum tri query_eval_node(const struct query *q, uint16_t node, const struct attr_set *set)
+static enum tri eval_node(const struct query *q, uint16_t node, const struct attr_set *set,
+			  enum tri undecided)
 {
 	const struct query_node *n = &q->node[node];
 	enum tri t;
@@ -397,11 +394,11 @@ enum tri query_eval_node(const struct query *q, uint16_t node, const struct attr
 	case QUERY_CONST:
 		return tri_of(n->op);
 	case QUERY_NOT:
-		return TRI_TRUE - query_eval_node(q, n->a, set);
+		return TRI_TRUE - eval_node(q, n->a, set, TRI_TRUE - undecided);
 	case QUERY_AND:
 		t = TRI_TRUE;
 		for (uint16_t c = n->a; c && t != TRI_FALSE; c = q->node[c].next) {
-			enum tri child = query_eval_node(q, c, set);
+			enum tri child = eval_node(q, c, set, undecided);
 
 			t = child < t ? child : t;
 		}
@@ -409,14 +406,25 @@ enum tri query_eval_node(const struct query *q, uint16_t node, const struct attr
 	case QUERY_OR:
 		t = TRI_FALSE;
 		for (uint16_t c = n->a; c && t != TRI_TRUE; c = q->node[c].next) {
-			enum tri child = query_eval_node(q, c, set);
+			enum tri child = eval_node(q, c, set, undecided);
 
 			t = child > t ? child : t;
 		}
 		return t;
 	default:
-		return eval_test(q, n, set);
+		return eval_test(q, n, set, undecided);
 	}
+}
+
+enum tri query_eval_node(const struct query *q, uint16_t node, const struct attr_set *set)
+{
+	return eval_node(q, node, set, TRI_UNKNOWN);
+}
+
+bool query_undecided(const struct query *q, uint16_t node, const struct attr_set *set)
+{
+	return query_eval_node(q, node, set) == TRI_UNKNOWN &&
+	       eval_node(q, node, set, TRI_TRUE) == TRI_TRUE;
 }
 
 enum tri query_eval(const struct query *q, const struct attr_set *set)

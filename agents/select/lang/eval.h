@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Evaluation in three-valued logic (Kleene): a test of an attribute that is
- * missing, or whose type the value does not fit, is unknown. Only true is a
- * match; "not unknown" is unknown.
+ * missing, or whose type the value does not fit, is unknown. So is one that depends
+ * on whether 3.9 and 3.10 are decimals or versions (compare_is_ambiguous()). Only
+ * true is a match; "not unknown" is unknown.
  */
 #ifndef _XOS_SELECT_EVAL_H
 #define _XOS_SELECT_EVAL_H
@@ -35,6 +36,9 @@ enum tri query_eval(const struct query *q, const struct attr_set *set);
  * Return: truth.
  */
 enum tri query_eval_node(const struct query *q, uint16_t node, const struct attr_set *set);
+
+/* Is the condition @node unknown, but could be true if its ambiguous values had a type? */
+bool query_undecided(const struct query *q, uint16_t node, const struct attr_set *set);
 
 /**
  * query_eval_notes() - look for signs that a test does not say what its author meant

@@ -5,6 +5,7 @@
 #include <select/lang/compare.h>
 #include <select/lang/eval.h>
 #include <select/lang/parse_priv.h>
+#include <select/lang/scalar.h>
 
 /**
  * struct subject - a part of a query that has flags
@@ -57,7 +58,8 @@ static uint16_t sort_flags(const struct attr *a)
 {
 	size_t point = compare_point(a->text);
 
-	if (a->type == ATTR_VERSION || point == a->text.len || !compare_is_version(a->text))
+	if (a->type == ATTR_VERSION || point == a->text.len || !compare_is_version(a->text) ||
+	    compare_is_quantity(a->name))
 		return 0;
 	return a->text.len == point + 2 ? NOTE_SHORT : NOTE_LONG;
 }
@@ -74,6 +76,58 @@ static uint16_t flags_of(const struct query *q, const struct subject *s, const s
 	return NOTE_PRESENT | (is_sort_key(q, s->node) ? sort_flags(&a) : 0);
 }
 
+/**
+ * enum form - what a sort key with a point looks like; part of the wire format
+ * @FORM_SHORT: ambiguous, with one digit after the point
+ * @FORM_LONG: ambiguous, with two
+ * @FORM_DECIMAL: such as 1.05 or 47.125, which shows that the ambiguous ones are decimals too
+ * @FORM_VERSION: a version, which sorts apart from the others
+ * @FORMS: their number, or none of them
+ */
+enum form { FORM_SHORT, FORM_LONG, FORM_DECIMAL, FORM_VERSION, FORMS };
+
+static_assert(QUERY_ORDERS_MAX * FORMS <= NOTES_MAX);
+
+static enum form form_of(const struct attr *a)
+{
+	size_t point = compare_point(a->text);
+
+	if (a->type == ATTR_VERSION)
+		return FORM_VERSION;
+	if (point == a->text.len || !compare_is_version(a->text) || compare_is_quantity(a->name))
+		return FORMS;
+	if (compare_is_ambiguous(a->name, a->text))
+		return a->text.len == point + 2 ? FORM_SHORT : FORM_LONG;
+	if (!compare_is_decimal(a->text))
+		return a->type == ATTR_STRING ? FORM_VERSION : FORMS;
+	/* 0.9 may be the version before 1.0. */
+	return a->text.data[0] == '0' ? FORMS : FORM_DECIMAL;
+}
+
+static void take_ranking(struct query_notes *notes, const struct query *q,
+			 const struct attr_set *set)
+{
+	uint8_t room[ATTR_STR_MAX];
+	struct attr a;
+
+	for (uint32_t i = 0; i < q->prefers_n; i++)
+		notes_take_condition(notes, q, q->prefer[i].node, set);
+	for (uint32_t i = 0; i < q->orders_n; i++) {
+		enum form form = scalar_eval(q, q->order[i].scalar, set, room, &a) ? form_of(&a) :
+										     FORMS;
+
+		if (form != FORMS)
+			notes->v[i * FORMS + form] |= NOTE_FORM;
+	}
+}
+
+void notes_take_condition(struct query_notes *notes, const struct query *q, uint16_t node,
+			  const struct attr_set *set)
+{
+	if (query_undecided(q, node, set))
+		notes->v[0] |= NOTE_UNDECIDED;
+}
+
 void notes_take(struct query_notes *notes, const struct query *q, const struct attr_set *set)
 {
 	struct subject subjects[NOTES_MAX];
@@ -81,6 +135,10 @@ void notes_take(struct query_notes *notes, const struct query *q, const struct a
 
 	for (uint32_t i = 0; i < n; i++)
 		notes->v[i] |= NOTE_CHECKED | flags_of(q, &subjects[i], set);
+	notes_take_condition(notes, q, q->root, set);
+	if (q->mode == QUERY_FIND && (q->orders_n || q->prefers_n) &&
+	    query_eval(q, set) == TRI_TRUE)
+		take_ranking(notes, q, set);
 }
 
 void notes_join(struct query_notes *notes, const struct query_notes *more)
@@ -89,13 +147,34 @@ void notes_join(struct query_notes *notes, const struct query_notes *more)
 		notes->v[i] |= more->v[i];
 }
 
+bool notes_undecided(const struct query_notes *notes)
+{
+	return notes->v[0] & NOTE_UNDECIDED;
+}
+
+static bool has_form(const struct query_notes *notes, uint32_t key, enum form form)
+{
+	return notes->v[key * FORMS + form] & NOTE_FORM;
+}
+
 bool notes_ambiguous(const struct query_notes *notes)
 {
-	for (uint32_t i = 0; i < NOTES_MAX; i++) {
-		if (notes->v[i] & NOTE_VERSIONS)
+	for (uint32_t i = 0; i < QUERY_ORDERS_MAX; i++) {
+		bool one = has_form(notes, i, FORM_SHORT), two = has_form(notes, i, FORM_LONG);
+		bool decimal = has_form(notes, i, FORM_DECIMAL);
+
+		if (has_form(notes, i, FORM_VERSION) ? one || two || decimal :
+						       one && two && !decimal)
 			return true;
 	}
-	return false;
+	return notes_undecided(notes);
+}
+
+bool notes_order_open(const struct query_notes *notes)
+{
+	return !has_form(notes, 0, FORM_DECIMAL) &&
+	       (has_form(notes, 0, FORM_SHORT) || has_form(notes, 0, FORM_LONG) ||
+		has_form(notes, 0, FORM_VERSION));
 }
 
 struct bytes notes_encode(const struct query_notes *notes, uint8_t out[NOTES_WIRE_MAX])

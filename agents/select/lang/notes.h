@@ -30,7 +30,8 @@
  * @NOTE_LONG: a sort key is an untyped decimal or version with more
  * @NOTE_BARE: the attribute has a unit, and the value is a small number without one
  * @NOTE_WITHIN: the value of "==" is one word of the attribute, or the start of its version
- * @NOTE_VERSIONS: NOTE_AMBIGUOUS in an order of values that may well be versions, such as 3.9 and 3.10
+ * @NOTE_UNDECIDED: only in the first element, for the whole query: see query_undecided()
+ * @NOTE_FORM: in element 4 * K + F: sort key K of a match has the form F (enum form in notes.c)
  */
 enum note {
 	NOTE_CHECKED = 1 << 0,
@@ -46,7 +47,8 @@ enum note {
 	NOTE_LONG = 1 << 11,
 	NOTE_BARE = 1 << 12,
 	NOTE_WITHIN = 1 << 13,
-	NOTE_VERSIONS = 1 << 14,
+	NOTE_UNDECIDED = 1 << 14,
+	NOTE_FORM = 1 << 15,
 };
 
 /**
@@ -78,8 +80,18 @@ void notes_take(struct query_notes *notes, const struct query *q, const struct a
 /* Add the flags of @more. */
 void notes_join(struct query_notes *notes, const struct query_notes *more);
 
-/* Does the result depend on a guess whether values are decimals or versions? */
+/* Add the flag that the condition @node of @q is undecided, if it is. */
+void notes_take_condition(struct query_notes *notes, const struct query *q, uint16_t node,
+			  const struct attr_set *set);
+
+/* Does a condition depend on whether values are decimals or versions? */
+bool notes_undecided(const struct query_notes *notes);
+
+/* Does a condition or the order depend on that? */
 bool notes_ambiguous(const struct query_notes *notes);
+
+/* Could a further match show that the first sort key is ambiguous? */
+bool notes_order_open(const struct query_notes *notes);
 
 /* Encode the flags into @out. The result is never empty. */
 struct bytes notes_encode(const struct query_notes *notes, uint8_t out[NOTES_WIRE_MAX]);

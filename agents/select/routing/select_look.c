@@ -78,11 +78,9 @@ const struct attr_set *select_view(struct select *s, const struct query *q, stru
 	return &s->view;
 }
 
-/* Does this machine serve the job of a query? One that says nothing of a job only looks. */
-static bool accepts(struct select *s, const struct query *q)
+/* Put what a query says of its job into @s->job. */
+static void read_job(struct select *s, const struct query *q)
 {
-	if (!q->with_n || MUTANT(select_serves_all))
-		return true;
 	attr_set_init(&s->job);
 	for (uint32_t i = 0; i < q->with_n; i++) {
 		const struct query_node *v = &q->node[q->with[i].value];
@@ -98,6 +96,14 @@ static bool accepts(struct select *s, const struct query *q)
 		/* There are fewer of them than a set has room for. */
 		xassert(!attr_set_put(&s->job, &a));
 	}
+}
+
+/* Does this machine serve the job of a query? One that says nothing of a job only looks. */
+static bool accepts(struct select *s, const struct query *q)
+{
+	if (!q->with_n || MUTANT(select_serves_all))
+		return true;
+	read_job(s, q);
 	if (query_eval(&s->accept, &s->job) == TRI_TRUE)
 		return true;
 	s->count.unwanted++;
@@ -243,6 +249,10 @@ bool select_look(void *ctx, const struct forward_plan *plan, struct found_list *
 	xassert(!query_parse(bytes_of(p->text, p->len), q, &err));
 	set = select_view(s, q, owner_of(plan));
 	notes_take(&out->notes, q, set);
+	if (q->with_n && query_eval(q, set) == TRI_TRUE) {
+		read_job(s, q);
+		notes_take_condition(&out->notes, &s->accept, s->accept.root, &s->job);
+	}
 	if (q->mode == QUERY_EXPLAIN)
 		return explain(s, q, set, out);
 	if (!matches(s, q, owner_of(plan), set))

@@ -105,7 +105,7 @@ static void placed(void *ctx, int err, struct bytes why)
 	struct selection *s = ctx;
 	char text[CONTROL_TEXT_MAX];
 
-	if (err != -EINVAL && (err || s->placement.n < s->listing.replicas) &&
+	if (err != -EINVAL && err != -EDOM && (err || s->placement.n < s->listing.replicas) &&
 	    vnoded_now(s->d) - s->since_ns < APPEAR_NS) {
 		env_timer_set(vnoded_env(s->d), &s->retry, RETRY_NS);
 	} else if (err) {

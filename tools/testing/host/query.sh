@@ -7,16 +7,18 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 32
+plan 50
 
 grid_built
 
 whole() { test "$(ctl 0 select count)" = "complete, 2 found"; }
 hosts() { ctl 0 select as hosts "$@" 2>&1 | paste -sd ' '; }
 last() { ctl 0 dir query "$@" 2>&1 | tail -n 1; }
+keys() { ctl 0 -j dir query "$@" 2>&1 | jq -r '[.records[].key] | join(" ")' 2>&1; }
+watch() { timeout 60 "$XOS_BIN/xosctl" -r "$g/0/run" dir watch "$@"; }
 where_cores() { test "$(hosts true where 'load1 / cores < 9999 order by machine')" = "m0 m1"; }
 
-export XOS_GRID_CONF=$'[topics]\nmessages = 100\n[grid]'
+export XOS_GRID_CONF=$'[topics]\nmessages = 100\n[select]\naccept = go >= 1.9\n[grid]'
 grid up 2 --replicas 1 >/dev/null || bail "no grid"
 wait_until 60 whole || bail "the machines do not find each other"
 
@@ -33,20 +35,37 @@ is "$(hosts 'version(python) >= 3.9')" m1 "unless that names the type"
 run_fail_with 'decimals or versions' "so does a claim" ctl 0 select 'python < 3.9 limit 1 claim 1h as job'
 prints_nothing "which takes no machine" ctl 0 claim list
 run_fail_with 'where: .*decimals or versions' "and a placement" ctl 0 vnode deploy sum vn-counter.so where 'python < 3.9'
+ctl 0 attr set python 3.9
+run_fail_with 'decimals or versions' "and an order" ctl 0 select 'order by python desc limit 1'
+is "$(hosts 'order by version(python) desc limit 1')" m1 "unless that names the type"
+run_fail_with 'decimals or versions.*accept' "and a job that 'accept' cannot judge" ctl 0 select 'true with go = 1.21'
+is "$(hosts 'order by machine with go = 2.21')" "m0 m1" "but no other job"
 api() { curl -s -m 60 --noproxy '*' --json "$2" "http://$(<"$g/address"):9400/v1/$1"; }
 is "$(api select '{"query": "python >= 3.9"}' | jq -r '"\(.status) \(.error)"')" '400 EDOM' "and a query over HTTP"
 matches "$(ctl 0 -j select 'memroy > 1' 2>/dev/null | jq -r '.warnings[]')" "did you mean 'memory'" "JSON has the warnings"
 run_ok "'where' sees the number of cores" wait_until 60 where_cores
 matches "$(hosts true where 'laod1 > 0')" "where: column 1: no machine .* 'laod1'; did you mean 'load1'" "and reports a misspelt name"
 
-ctl 0 dir namespace add ring backend ring index cores ttl 1h
-ctl 0 dir namespace add kad ttl 1h replicas 2
+ctl 0 dir namespace add ring backend ring index cores,python ttl 1h
+ctl 0 dir namespace add kad index python ttl 1h replicas 2
 for ns in ring kad; do
 	wait_until 30 ctl 1 dir provide $ns a commit=1234d cores=8 country=NO id=007 python=3.10
 	wait_until 30 ctl 0 dir get $ns a >/dev/null
 	is "$(ctl 0 dir get $ns a | tr -s ' ')" "a commit=1234d cores=8 country=NO id=007 python=3.10" "$ns: values keep their spelling"
 	is "$(last $ns 'cores in 4..16 and version(python) > 3.9 and country != SE')" "complete, 1 found" "$ns: and are found"
 	run_fail_with 'decimals or versions' "$ns: but not by a guess" ctl 0 dir query $ns 'python > 3.9'
+	run_fail_with 'decimals or versions' "$ns: nor taken for 3.1" ctl 0 dir query $ns 'python == 3.1'
+	run_fail_with 'decimals or versions' "$ns: nor watched" watch $ns 'python > 3.9'
+	watch $ns 'go > 1.9' >"$XOS_TMP/watch" 2>&1 &
+	watcher=$!
+	ctl 0 dir provide $ns b python=3.9 go=2.1 price=9.5 >/dev/null
+	wait_until 30 grep -q go= "$XOS_TMP/watch"
+	ctl 0 dir provide $ns c go=1.21 price=9.25 >/dev/null
+	wait $watcher
+	matches "$? $(tail -n 1 "$XOS_TMP/watch")" '^2 .*decimals or versions' "$ns: a watch ends at such a record"
+	run_fail_with 'decimals or versions' "$ns: an order fails" ctl 0 dir query $ns 'order by python desc limit 1'
+	is "$(keys $ns 'price < 9.5'), $(keys $ns 'has price order by price')" "c, c b" "$ns: prices are decimals"
+	run_ok "$ns: a record that cannot match does no harm" ctl 0 dir query $ns 'has price and python > 3.9'
 	matches "$(ctl 0 dir query $ns 'pyhton > 3' 2>&1)" "no record .* 'pyhton'" "$ns: a misspelled attribute is reported"
 	run_fail "$ns: another node cannot withdraw the record" ctl 0 dir withdraw $ns a
 done
@@ -54,11 +73,13 @@ done
 # A node provides 128 kad records, and a result has 1024.
 churn() { for i in $(seq 140); do printf 'dir provide kad j%s n=1\ndir withdraw kad j%s\n' "$i" "$i"; done | ctl 1 -b -; }
 run_ok "withdrawn records free their slots" churn
-for i in $(seq 1100); do echo "dir provide ring j$i n=$i"; done | ctl 0 -b - >/dev/null
+for i in $(seq 1100); do echo "dir provide ring j$i n=$i python=3.9"; done | ctl 0 -b - >/dev/null
 is "$(last ring 'n > 1090')" "complete, 10 found" "only matching records fill a result"
 is "$(last ring 'has n count')" "complete, 1100 found" "a count is not limited by it"
 is "$(ctl 0 -j dir query ring 'has n order by n desc limit 2' | jq -r '[.records[].key, .outcome, .matched] | join(" ")')" \
 	"j1100 j1099 limit-reached 1100" "nor is an order with a limit"
+run_fail_with 'decimals or versions' "an order by an index sees 3.10 behind a full page of 3.9" ctl 0 dir query ring 'order by python desc limit 1'
+is "$(keys ring 'order by version(python) desc limit 1')" a "and finds it as a version"
 
 ctl 0 topic publish t first >/dev/null
 ctl 0 topic create t subscriber reader oldest lossy

@@ -80,6 +80,8 @@ static struct grid *net;
 static struct machine machines[NODES_MAX];
 /* A bit for each machine on the other side of a partition. */
 static uint32_t cut_off;
+/* A bit for each machine on which the "where" of a service is undecided. */
+static uint32_t undecided;
 static bool founded;
 
 #define for_each_machine(m) for (struct machine * (m) = machines; (m) < machines + NODES_MAX; (m)++)
@@ -272,18 +274,20 @@ static inline void respond_selection(struct call *c)
 	struct wire_desired_select q;
 	char name[ATTR_NAME_MAX];
 	struct attr addr;
+	uint32_t skipped;
 
 	assert_int_equal(wire_desired_select_decode(c->request, &q), 0);
+	skipped = q.query.len && !bytes_has_prefix(q.query, bytes_str("machine")) ? undecided : 0;
 	snprintf(name, sizeof(name), "agent.%.*s", (int)q.agent.len, q.agent.data);
 	for_each_machine(m) {
-		if (!selected(c->machine, m, q.query) ||
+		if (skipped >> m->index & 1 || !selected(c->machine, m, q.query) ||
 		    !attr_set_get(select_attributes(m->hub.select), bytes_str(name), &addr))
 			continue;
 		shown[0].value = addr.text;
 		CALL_ITEM(c, ctl_select_item, .machine = bytes_str(m->name),
 			  .shown = { .v = shown, .n = 3 });
 	}
-	call_end(c, cut_off ? -EHOSTUNREACH : 0);
+	call_end(c, cut_off ? -EHOSTUNREACH : skipped ? -EDOM : 0);
 }
 
 static inline void call_run(void *ctx)

@@ -96,6 +96,20 @@ static void test_drained_machine_has_time_to_reboot(void **state)
 	WITHIN(90, db->voters == 0xe);
 }
 
+static void test_undecided_where_replaces_with_a_certain_match(void **state)
+{
+	begin(5);
+	deploy(db, 0x7, false);
+	undecided = 0x1a;
+	must(place(0, db, 3, "01234"));
+	pass_time(30);
+	assert_int_equal(db->voters, 0x7);
+	power_off(&machines[2]);
+	WITHIN(120, db->leader != NO_ONE && strstr(db->grid[db->leader].problem, "version(NAME)"));
+	undecided = 0x0a;
+	WITHIN(120, db->voters == 0x13);
+}
+
 static void test_drain_sees_a_shrink_in_progress(void **state)
 {
 	begin(3);
@@ -393,6 +407,20 @@ static void test_retiring_member_does_not_return_to_vip(void **state)
 	WITHIN(30, !vip_lists(member));
 	for (int i = 0; i < 40; i++, tick())
 		assert_false(vip_lists(member));
+}
+
+static void test_undecided_where_keeps_members_of_vip(void **state)
+{
+	begin(4);
+	must(vip_set_on(0, 0, "", "01"));
+	WITHIN(30, vip_settled(0x3));
+	undecided = 0x6;
+	must(vip_set_on(0, 0, "", "0123"));
+	WITHIN(30, vip_lists(3));
+	pass_time(60);
+	assert_true(vip_lists(1) && !vip_lists(2) && planner_ambiguous(planners[vip_contact].vip));
+	undecided = 0;
+	WITHIN(90, vip_settled(0xf) && !planner_ambiguous(planners[vip_contact].vip));
 }
 
 static void test_member_keeps_its_own_name(void **state)
@@ -707,6 +735,8 @@ int main(void)
 		cmocka_unit_test_teardown(test_drain_names_every_virtual_node, teardown),
 		cmocka_unit_test_teardown(test_only_unconfirmed_drain_is_withdrawn, teardown),
 		cmocka_unit_test_teardown(test_drained_machine_has_time_to_reboot, teardown),
+		cmocka_unit_test_teardown(test_undecided_where_replaces_with_a_certain_match,
+					  teardown),
 		cmocka_unit_test_teardown(test_group_does_not_shrink_onto_drained_machine,
 					  teardown),
 		cmocka_unit_test_teardown(test_drain_sees_a_shrink_in_progress, teardown),
@@ -721,6 +751,7 @@ int main(void)
 		cmocka_unit_test_teardown(test_place_by_previous_release_is_adopted, teardown),
 		cmocka_unit_test_teardown(test_all_machines_are_replaced_at_once, teardown),
 		cmocka_unit_test_teardown(test_retiring_member_does_not_return_to_vip, teardown),
+		cmocka_unit_test_teardown(test_undecided_where_keeps_members_of_vip, teardown),
 		cmocka_unit_test_teardown(test_member_keeps_its_own_name, teardown),
 		cmocka_unit_test_teardown(test_retirement_needs_enough_machines, teardown),
 		cmocka_unit_test_teardown(test_keys_move_last_and_name_is_reused, teardown),

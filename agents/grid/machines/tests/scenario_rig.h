@@ -151,7 +151,7 @@ static inline void begin_seed(uint32_t n, uint64_t seed)
 {
 	net = grid_new(seed);
 	founded = false;
-	cut_off = vip_generation = 0;
+	cut_off = undecided = vip_generation = 0;
 	vip_contact = NO_ONE;
 	replace_after_s = 20;
 	replace_drained_after_s = 40;

@@ -196,7 +196,7 @@ static const struct {
 	{ "number(rack) * 2 == 4", TRI_TRUE },
 	{ "number(arch) > 0", TRI_UNKNOWN },
 	{ "version(os-version) > 12.10", TRI_FALSE },
-	{ "os-version > 12.10", TRI_TRUE },
+	{ "os-version > 12.10", TRI_UNKNOWN },
 	{ "lower(tape) == a", TRI_UNKNOWN },
 	{ "memory / cores >= 512MiB", TRI_TRUE },
 	{ "memory / cores > 512MiB", TRI_FALSE },

@@ -134,19 +134,28 @@ static void test_one_text_among_numbers(void **state)
 	assert_non_null(strstr(out, "different types"));
 }
 
-static bool is_ambiguous(const char *value, const char *text)
+/* One machine has each of the values, which are separated by spaces. */
+static bool fails_for(const char *name, const char *values, const char *text)
 {
 	struct query_notes notes = { .v = { 0 } };
 	static struct attr_set one;
 	struct query_error err;
 	struct attr a;
 
-	attr_set_init(&one);
-	assert_int_equal(attr_parse(bytes_str("a"), bytes_str(value), &a), 0);
-	assert_int_equal(attr_set_put(&one, &a), 0);
 	assert_int_equal(query_parse(bytes_str(text), &query, &err), 0);
-	notes_take(&notes, &query, &one);
+	for (size_t len; *values; values += len + (values[len] == ' ')) {
+		len = strcspn(values, " ");
+		attr_set_init(&one);
+		assert_int_equal(attr_parse(bytes_str(name), bytes_of(values, len), &a), 0);
+		assert_int_equal(attr_set_put(&one, &a), 0);
+		notes_take(&notes, &query, &one);
+	}
 	return notes_ambiguous(&notes);
+}
+
+static bool is_ambiguous(const char *values, const char *text)
+{
+	return fails_for("a", values, text);
 }
 
 static void test_decimal_or_version(void **state)
@@ -161,6 +170,47 @@ static void test_decimal_or_version(void **state)
 	assert_false(is_ambiguous("1.05", "a < 1.1"));
 	assert_false(is_ambiguous("47.125", "a < 47.2"));
 	assert_false(is_ambiguous("47.2", "a > 47.125"));
+	assert_true(is_ambiguous("1.21", "a < 1.9"));
+	assert_false(is_ambiguous("22.04 24.04 24.10", "a > 22.04 and a <= 24.10"));
+}
+
+static void test_only_what_decides(void **state)
+{
+	char many[QUERY_TEXT_MAX] = "";
+
+	assert_false(is_ambiguous("3.10", "a > 3.9 and a > 4"));
+	assert_false(is_ambiguous("3.10", "a > 3.9 or a > 3"));
+	assert_false(is_ambiguous("3.10", "a > 3.9 and b == 1"));
+	assert_true(is_ambiguous("3.10", "not (a > 3.9 and b == 1)"));
+	assert_true(is_ambiguous("3.10", "prefer a > 3.9"));
+	assert_false(is_ambiguous("3.10", "a > 4 prefer a > 3.9"));
+	for (int i = 0; i < NOTES_MAX; i++)
+		strcat(many, "has b or ");
+	assert_true(is_ambiguous("3.10", strcat(many, "a > 3.9")));
+}
+
+static void test_ambiguous_order(void **state)
+{
+	assert_true(is_ambiguous("3.9 3.10 3.12", "order by a desc limit 1"));
+	assert_true(is_ambiguous("0.9 1.9 1.21", "order by b, lower(a)"));
+	assert_true(is_ambiguous("3.9.1 3.12", "order by a"));
+	assert_true(is_ambiguous("version:3.10 3.9", "order by a"));
+	assert_true(is_ambiguous("22.04 20.04.6", "order by a"));
+	assert_false(is_ambiguous("3.9 3.10 3.9.1", "order by version(a)"));
+	assert_false(is_ambiguous("9.5 9.25", "order by number(a)"));
+	assert_false(is_ambiguous("3.9 3.10 3.12", "a != 3.9 order by a"));
+	assert_false(is_ambiguous("22.04 24.04 24.10", "order by a"));
+	assert_false(is_ambiguous("9.2 12.4 13", "order by a"));
+	assert_false(is_ambiguous("0.5 0.25", "order by a"));
+	assert_false(is_ambiguous("9.5 9.25 9.05", "order by a"));
+}
+
+static void test_quantities(void **state)
+{
+	assert_false(fails_for("price", "9.25 9.5 9.1", "price < 9.5 order by price"));
+	assert_false(fails_for("cpu-load15", "1.25", "cpu-load15 < 1.5"));
+	assert_true(fails_for("load-balancer", "1.25", "load-balancer < 1.5"));
+	assert_true(fails_for("crate", "1.25", "crate < 1.5"));
 }
 
 int main(void)
@@ -170,6 +220,9 @@ int main(void)
 		cmocka_unit_test(test_complaints),
 		cmocka_unit_test(test_one_text_among_numbers),
 		cmocka_unit_test(test_decimal_or_version),
+		cmocka_unit_test(test_only_what_decides),
+		cmocka_unit_test(test_ambiguous_order),
+		cmocka_unit_test(test_quantities),
 	};
 
 	return cmocka_run_group_tests_name("query warnings", tests, machine, NULL);

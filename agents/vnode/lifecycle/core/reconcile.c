@@ -175,12 +175,18 @@ static bool carry_out(struct reconciler *c, const struct reconcile_group *r, str
 		return false;
 	}
 	if (plan.add == PLAN_NEW && !choose(c, plan.remove, r->grid->attempts++, &m.add)) {
-		SET_PROBLEM(r, "no machine can take %s%s; add one, or see 'xosctl vnode place'",
+		SET_PROBLEM(r, "no machine can take %s%.100s; %s 'xosctl vnode place'",
 			    m.has_remove ? "the replica of " : "a further replica",
-			    m.has_remove ? old : "");
+			    m.has_remove ? old : "",
+			    c->placement.ambiguous ? PLACEMENT_AMBIGUOUS " with" :
+						     "add one, or see");
 		r->grid->attempts = 0;
 		return false;
 	}
+	if (plan.add == PLAN_NEW && c->placement.ambiguous)
+		env_log(c->host->env, ENV_WARN, ENV_SUB_MAIN,
+			"%s: the new replica may not be on the best machine: %s", c->listing.name,
+			PLACEMENT_AMBIGUOUS);
 	added = machine_at(&c->placement, &m.add);
 	place_text(added ? added->name : "", &m.add, new);
 	if (lost && m.has_add)
