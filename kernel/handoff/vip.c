@@ -63,13 +63,9 @@ struct xosh_vip *xosh_vip_find(const struct xosh_net *xn, const struct in6_addr 
 struct xosh_vip *xosh_vip_find_exact(const struct xosh_net *xn, const struct in6_addr *addr,
 				     u16 port)
 {
-	struct xosh_vip *vip;
+	struct xosh_vip *vip = xosh_vip_find(xn, addr, port);
 
-	hlist_for_each_entry_rcu(vip, vip_bucket(xn, addr), node, lockdep_is_held(&xn->lock)) {
-		if (vip->port == port && ipv6_addr_equal(&vip->addr, addr))
-			return vip;
-	}
-	return NULL;
+	return vip && vip->port == port ? vip : NULL;
 }
 
 /**
