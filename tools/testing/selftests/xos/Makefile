@@ -8,8 +8,9 @@ TEST_FILES := failures_lib.sh kselftest_lib.sh lib.sh netlink_policy.py
 
 xos_dir := $(XOS_SRC)/tools/testing/selftests/xos
 xos_files := $(if $(XOS_SRC),$(notdir $(wildcard $(xos_dir)/*.sh $(xos_dir)/*.py)))
-# The last three test XOS's own virtual machine, installation and releases.
-xos_files := $(filter-out $(TEST_PROGS) $(TEST_FILES) vm_sanity.sh units.sh %_upgrade.sh,$(xos_files))
+# These test XOS's own virtual machine, installation and releases.
+xos_only := vm_sanity.sh units.sh handoff_upgrade% lookup_upgrade%
+xos_files := $(filter-out $(TEST_PROGS) $(TEST_FILES) $(xos_only),$(xos_files))
 
 TEST_GEN_FILES := userspace $(filter %lib.sh %.py,$(xos_files))
 TEST_GEN_PROGS := $(sort $(filter-out $(TEST_GEN_FILES),$(xos_files)))
