@@ -21,6 +21,10 @@ fake_linux old 6 1
 matches "$(<warning)" 'no author and no sign-off' "without an identity the series has none"
 run_ok "patch applies the whole series" patch -s -p1 -d old -i ../old.patch
 run_ok "an older tree gets the compatibility layer" grep -q compat/Makefile old/net/xos/Makefile
+run_ok "whose results git ignores" test -s old/net/xos/compat/.gitignore
+run_fail "such a series is not addressed to net-next" grep net-next old.patch
+run_fail "the sources name no file that only XOS has" \
+	grep -rP "(?<!XOS's )(scripts/gen|Documentation/(?!net))" old/net/xos old/include
 matches "$("$patch_tool" old 2>&1)" 'already has net/xos' "a patched tree is refused"
 
 git config --global user.name 'A Tester'
