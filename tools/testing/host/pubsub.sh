@@ -95,9 +95,10 @@ for i in five six seven eight nine; do ctl 2 topic publish log $i >/dev/null; do
 piped() { ctl 1 topic subscribe log as reader count "$1" | "${@:2}" | tr '\n' ' '; }
 late_head() { sleep 1 && head -n "$1"; }
 is "$(piped 5 late_head 2)" "five six " "a pipeline takes two messages of five"
-prints_nothing "another one takes none" piped 3 sleep 1
-is "$(ctl 1 topic names log)" "reader waiting 3" "only what was read is acknowledged"
-is "$(ctl 1 -j topic show log | jq .messages)" 9 "the topic keeps all"
+ctl 2 topic publish log ten >/dev/null
+prints_nothing "another one takes none" piped 1 sleep 1
+is "$(ctl 1 topic names log)" "reader waiting 4" "only what was read is acknowledged"
+is "$(ctl 1 -j topic show log | jq .messages)" 10 "the topic keeps all"
 run_ok "until it is removed" ctl 1 topic delete log
 gone() { ! ctl 0 topic show log >/dev/null 2>&1; }
 run_ok "and is gone" wait_until 60 gone
