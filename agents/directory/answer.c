@@ -275,8 +275,8 @@ struct bytes answer_last_key(struct dir_task *t, uint32_t read)
 {
 	uint32_t page = page_size(t);
 
-	/* Small results are counted to their end. The first page finds out if the order is ambiguous. */
-	if (read <= t->d->cfg.page_max || (!t->after.len && notes_order_open(&t->notes)) ||
+	/* Small results are counted to their end, and so is one whose order may be ambiguous. */
+	if (read <= t->d->cfg.page_max || (!t->after.checked && notes_order_open(&t->notes)) ||
 	    (!t->op->given && t->found.n + t->uncollected < t->query.min))
 		return bytes_of(NULL, 0);
 	if (t->found.n > page + (t->worst.key_len ? page / 8 : 0))
@@ -351,7 +351,8 @@ static void warn(struct dir_task *t)
 	if (t->record_len && !wire_dir_record_decode(bytes_of(t->record, t->record_len), &m))
 		dir_record_attrs(&m, &t->d->set);
 	notes_format(&t->notes, &t->query, &c, t->op->warnings);
-	t->op->ambiguous = t->after.len ? notes_undecided(&t->notes) : notes_ambiguous(&t->notes);
+	t->op->ambiguous = t->after.checked ? notes_undecided(&t->notes) :
+					      notes_ambiguous(&t->notes);
 }
 
 /* More records follow @last, the end of the page. */
@@ -364,6 +365,7 @@ static void give_cursor(struct dir_task *t, const struct found *last)
 		return;
 	t->last.ranked = t->ranked;
 	t->last.keyed = t->keyed;
+	t->last.checked = t->after.checked || notes_order_seen(&t->notes);
 	if (t->ranked) {
 		be64_store(t->last.pos, t->seed);
 		memcpy(t->last.pos + 8, last->peer.id.b, 8);

@@ -10,6 +10,7 @@
 /* Flags in the byte after the checksum. */
 #define RANKED	  1
 #define KEYED	  2
+#define CHECKED	  4
 
 _Static_assert(2 * (CHECK_LEN + 1 + CURSOR_POS_MAX) < DIRECTORY_CURSOR_MAX, "a cursor fits");
 
@@ -84,6 +85,7 @@ bool cursor_decode(struct dir_task *t, struct bytes text)
 	}
 	t->after.ranked = raw[CHECK_LEN] & RANKED;
 	t->after.keyed = raw[CHECK_LEN] & KEYED;
+	t->after.checked = raw[CHECK_LEN] & CHECKED;
 	t->after.len = (uint16_t)(len - CHECK_LEN - 1);
 	memcpy(t->after.pos, raw + CHECK_LEN + 1, t->after.len);
 	return be32_load(raw) == checksum(t, raw + CHECK_LEN, len - CHECK_LEN);
@@ -95,7 +97,8 @@ void cursor_encode(struct dir_task *t)
 	uint8_t raw[CHECK_LEN + 1 + CURSOR_POS_MAX];
 	size_t len = CHECK_LEN + 1u + t->last.len;
 
-	raw[CHECK_LEN] = (t->last.ranked ? RANKED : 0) | (t->last.keyed ? KEYED : 0);
+	raw[CHECK_LEN] = (t->last.ranked ? RANKED : 0) | (t->last.keyed ? KEYED : 0) |
+			 (t->last.checked ? CHECKED : 0);
 	memcpy(raw + CHECK_LEN + 1, t->last.pos, t->last.len);
 	be32_store(raw, checksum(t, raw + CHECK_LEN, len - CHECK_LEN));
 	for (size_t i = 0; i < len; i++) {

@@ -394,12 +394,14 @@ void changes_recv(struct directory *d, struct bytes msg);
  * struct dir_cursor - the last record of a page
  * @ranked: @pos is a place in the order of the query; otherwise in the order of reading
  * @keyed: records with equal values are ordered by their keys, as in an index
+ * @checked: this page or an earlier one has shown that the order is not ambiguous
  * @len: bytes of @pos; 0: there is no cursor
  * @pos: meaning depends on @ranked and on the backend
  */
 struct dir_cursor {
 	bool ranked;
 	bool keyed;
+	bool checked;
 	uint16_t len;
 	uint8_t pos[CURSOR_POS_MAX];
 };

@@ -58,9 +58,7 @@ static void log_read(struct dht_op *op)
 		}
 		t->op->position++;
 		report(t, &c);
-		/* A corrected watch can resume before this change. */
 		if (t->op->ambiguous) {
-			t->op->position--;
 			task_end(t, 0);
 			return;
 		}

@@ -170,11 +170,18 @@ bool notes_ambiguous(const struct query_notes *notes)
 	return notes_undecided(notes);
 }
 
+bool notes_order_seen(const struct query_notes *notes)
+{
+	for (enum form form = 0; form < FORMS; form++) {
+		if (has_form(notes, 0, form))
+			return true;
+	}
+	return false;
+}
+
 bool notes_order_open(const struct query_notes *notes)
 {
-	return !has_form(notes, 0, FORM_DECIMAL) &&
-	       (has_form(notes, 0, FORM_SHORT) || has_form(notes, 0, FORM_LONG) ||
-		has_form(notes, 0, FORM_VERSION));
+	return notes_order_seen(notes) && !has_form(notes, 0, FORM_DECIMAL);
 }
 
 struct bytes notes_encode(const struct query_notes *notes, uint8_t out[NOTES_WIRE_MAX])

@@ -90,6 +90,9 @@ bool notes_undecided(const struct query_notes *notes);
 /* Does a condition or the order depend on that? */
 bool notes_ambiguous(const struct query_notes *notes);
 
+/* Has a match had a first sort key that may be a decimal or a version? */
+bool notes_order_seen(const struct query_notes *notes);
+
 /* Could a further match show that the first sort key is ambiguous? */
 bool notes_order_open(const struct query_notes *notes);
 

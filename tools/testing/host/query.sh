@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 50
+plan 51
 
 grid_built
 
@@ -80,6 +80,9 @@ is "$(ctl 0 -j dir query ring 'has n order by n desc limit 2' | jq -r '[.records
 	"j1100 j1099 limit-reached 1100" "nor is an order with a limit"
 run_fail_with 'decimals or versions' "an order by an index sees 3.10 behind a full page of 3.9" ctl 0 dir query ring 'order by python desc limit 1'
 is "$(keys ring 'order by version(python) desc limit 1')" a "and finds it as a version"
+ctl 0 dir namespace add pages backend ring index python ttl 1h
+{ seq -f 'j%g python=2' 2100 && printf '%s\n' 'new python=3.10' 'old python=3.9'; } | sed 's/^/dir provide pages /' | ctl 0 -b - >/dev/null
+run_fail_with 'decimals or versions' "and on a later page, behind whole numbers" ctl 0 dir query pages 'order by python'
 
 ctl 0 topic publish t first >/dev/null
 ctl 0 topic create t subscriber reader oldest lossy
