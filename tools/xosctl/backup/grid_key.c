@@ -69,11 +69,17 @@ static int take_level(void *upgraded, uint16_t type, struct bytes msg)
 	return 0;
 }
 
+int grid_read_upgraded(bool *out)
+{
+	*out = false;
+	return AGENT_REQUEST(AGENT_XOSD, ctl_status, take_level, out);
+}
+
 bool grid_is_upgraded()
 {
-	bool upgraded = false;
+	bool upgraded;
 
-	return !AGENT_REQUEST(AGENT_XOSD, ctl_status, take_level, &upgraded) && upgraded;
+	return !grid_read_upgraded(&upgraded) && upgraded;
 }
 
 static bool is_usable(const struct desired_entry *key)

@@ -26,6 +26,8 @@ const struct desired_entry *grid_key_current(const struct desired_state *s);
 bool grid_key_exported(const struct desired_entry *key);
 
 /* Do all agents run release 0.5.0 or later? */
+int grid_read_upgraded(bool *out);
+/* The same, for callers to whom "no" is the safe answer after an error. */
 bool grid_is_upgraded();
 
 /* Make a key, unless the grid's state @s has one that may still be used. */

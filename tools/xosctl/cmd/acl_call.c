@@ -83,14 +83,24 @@ static struct bytes with_end(struct bytes word, char end)
 	return buf_bytes(&b);
 }
 
-struct bytes acl_call_rule(struct bytes word)
+static struct bytes rule_of(struct bytes word, bool upgraded)
 {
 	if (is_marked(word))
 		return bytes_of(word.data, word.len - 1);
 	if (bytes_eq(word, bytes_str(CALL_NONE)))
 		return bytes_str(none_rule);
 	/* To a vnoded of 0.4.0 the name would be a prefix that matches nothing. */
-	return is_name(word) && grid_is_upgraded() ? with_end(word, CALL_NAME_END) : word;
+	return is_name(word) && upgraded ? with_end(word, CALL_NAME_END) : word;
+}
+
+int acl_calls_resolve(struct bytes *words, uint32_t n)
+{
+	bool upgraded = false;
+	int status = n ? grid_read_upgraded(&upgraded) : EXIT_OK;
+
+	for (uint32_t i = 0; i < n && status == EXIT_OK; i++)
+		words[i] = rule_of(words[i], upgraded);
+	return status;
 }
 
 struct bytes acl_call_word(struct bytes rule)
@@ -217,9 +227,9 @@ static int edit(struct calls *calls, struct bytes prefix, bool add)
 static int change(const char *who, enum call_change op, struct bytes prefix)
 {
 	const struct acl_rules *rules;
-	int status = acl_rules_get(&rules);
+	struct bytes rule = prefix;
+	int status = acl_calls_resolve(&rule, prefix.len > 0) ?: acl_rules_get(&rules);
 	bool none = status == EXIT_OK && acl_has_none(rules, who), conflict = true;
-	const struct bytes rule = acl_call_rule(prefix);
 	bool widens = op == CALLS_MAY_INHERIT ||
 		      (op == CALL_REMOVE && bytes_eq(rule, bytes_str(none_rule)));
 

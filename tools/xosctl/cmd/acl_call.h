@@ -23,11 +23,11 @@ int acl_calls_check(const struct desired_state *s, const char *who);
 constexpr char CALL_PREFIX_END = '*';
 #define CALL_NONE "none"
 
-/* Unescape the word after "call", in place, for acl_call_rule() and acl_call_change(). */
+/* Unescape the word after "call", in place, for acl_calls_resolve() and acl_call_change(). */
 int acl_call_parse(char *text, struct bytes *word);
 
-/* Return: the rule for the word after "call". It is a prefix only if it is empty or ends in punctuation. */
-struct bytes acl_call_rule(struct bytes word);
+/* Replace @n words after "call" by their rules. One is a prefix only if it is empty or ends in punctuation. */
+int acl_calls_resolve(struct bytes *words, uint32_t n);
 /* The reverse. A final asterisk of @rule itself is not escaped. */
 struct bytes acl_call_word(struct bytes rule);
 /* Print @rule as "prefix" in JSON, and as its word in text. */

@@ -229,13 +229,6 @@ static bool file_has(const struct plan *p, const struct section *section, struct
 	return t && doc_find(t, scratch_text(name));
 }
 
-/* Replace the words after "call" by their rules. */
-static void resolve_calls(struct user_args *u)
-{
-	for (struct bytes *word = u->calls; word < u->calls + u->calls_n; word++)
-		*word = acl_call_rule(*word);
-}
-
 static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules *rules,
 		     const struct valid_credentials *valid)
 {
@@ -245,9 +238,9 @@ static int plan_user(struct plan *p, const struct doc *t, const struct acl_rules
 	const struct wire_identity_user value = { .call = { .v = u.calls, .n = u.calls_n } };
 	struct step *s;
 
+	status = status ?: acl_calls_resolve(u.calls, u.calls_n);
 	if (status != EXIT_OK)
 		return status;
-	resolve_calls(&u);
 	s = store_encoded(p, DESIRED_USER, u.name, &wire_identity_user_set, &value);
 	if (!user_exists(valid, u.name)) {
 		s->changes = true;
@@ -355,8 +348,9 @@ static int plan_acl(struct plan *p, const struct doc *t)
 		if (!u.calls_n && grants(&u) && !u.inherit &&
 		    acl_calls_need_none(p->state, u.name, false))
 			u.calls[u.calls_n++] = bytes_str(CALL_NONE);
-		resolve_calls(&u);
-		status = status ?: plan_calls(p, &u, rules);
+		status = status					       ?:
+				 acl_calls_resolve(u.calls, u.calls_n) ?:
+									 plan_calls(p, &u, rules);
 	}
 	return status;
 }

@@ -97,9 +97,12 @@ static int store_entry(struct job *j, uint64_t *version)
 	const struct wire_identity_user value = { .call = { .v = calls, .n = j->args.calls_n },
 						  .deleted = j->deleted };
 	bool credentials = j->n;
+	int status;
 
-	for (uint32_t i = 0; i < j->args.calls_n; i++)
-		calls[i] = acl_call_rule(j->args.calls[i]);
+	memcpy(calls, j->args.calls, j->args.calls_n * sizeof(*calls));
+	status = acl_calls_resolve(calls, j->args.calls_n);
+	if (status != EXIT_OK)
+		return status;
 	j->changes[j->n++] = (struct desired_change){
 		.kind = DESIRED_USER,
 		.name = j->args.name,
