@@ -112,6 +112,7 @@ SADD s a b
 ZADD z 0.1 a inf b
 XADD x 1-1 a b
 XGROUP CREATE x g 0
+XADD y 1-1 a b
 SET t v
 EOF
 again() { over_tls "${trust[@]}" cert cert.pem key key.pem; }
@@ -124,9 +125,11 @@ SREM s a
 SADD s c
 ZADD z 0.2 a
 XGROUP SETID x g 1-1
+XADD y 2-1 a b
+XDEL y 2-1
 EXPIRE t 1000
 EOF
-run_fail_with 'existing 6 .* different 6' "and changed ones are not" again
+run_fail_with 'existing 7 .* different 7' "and changed ones are not" again
 
 restore() { python3 -c 'import sys; sys.stdout.buffer.write(bytes.fromhex(sys.argv[1]))' "$2" | target -x restore "$1" 0; }
 restore set 140d0d0000000200816102816202ff0e0011686fb8e70f2bac >out

@@ -6,8 +6,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Elements in one read. */
-constexpr int PAGE = 100;
 /* The two times to live are not set or read at the same moment. */
 constexpr long long TTL_SLACK_MS = 60'000;
 
@@ -75,10 +73,13 @@ static bool same_string(struct comparison *c)
 
 static bool same_list(struct comparison *c)
 {
-	for (long long at = 0; SAME(c, "LRANGE %b %lld %lld", KEY(c), at, at + PAGE - 1);
-	     at += PAGE) {
-		if (c->from->elements < PAGE)
+	long long at = 0;
+
+	for (int n = PIECE_FIRST; SAME(c, "LRANGE %b %lld %lld", KEY(c), at, at + n - 1);
+	     n = piece_next(n, c->from)) {
+		if (c->from->elements < (size_t)n)
 			return true;
+		at += n;
 	}
 	return false;
 }
@@ -127,15 +128,17 @@ static bool same_elements(struct comparison *c, const struct unordered *u)
 {
 	bool same = SAME(c, "%s %b", u->count, KEY(c));
 	char cursor[ID_TEXT_MAX] = "0";
+	int n = PIECE_FIRST;
 
 	while (same) {
 		redisReply *page = server_call(c->im, &c->im->from, "%s %b %s COUNT %d", u->scan,
-					       KEY(c), cursor, PAGE);
+					       KEY(c), cursor, n);
 
 		c->failed |= !page || page->elements != 2 || !page->element[0]->str;
 		same = !c->failed && target_has(c, u, page->element[1]);
 		if (same)
 			snprintf(cursor, sizeof(cursor), "%s", page->element[0]->str);
+		n = piece_next(n, page);
 		freeReplyObject(page);
 		if (!strcmp(cursor, "0"))
 			break;
@@ -157,16 +160,25 @@ static bool same_groups(struct comparison *c)
 	return same;
 }
 
+/* The entry may be deleted, but its ID is not used again. */
+static bool same_last_id(struct comparison *c)
+{
+	return query(c, "XINFO STREAM %b", KEY(c)) &&
+	       replies_equal(info_field(c->from, "last-generated-id"),
+			     info_field(c->to, "last-generated-id"));
+}
+
 static bool same_stream(struct comparison *c)
 {
 	char next[ID_TEXT_MAX] = "-";
 
-	while (SAME(c, "XRANGE %b %s + COUNT %d", KEY(c), next, PAGE)) {
+	for (int n = PIECE_FIRST; SAME(c, "XRANGE %b %s + COUNT %d", KEY(c), next, n);
+	     n = piece_next(n, c->from)) {
 		const redisReply *last;
 
-		if (c->from->elements < PAGE)
-			return same_groups(c);
-		last = c->from->element[PAGE - 1];
+		if (c->from->elements < (size_t)n)
+			return same_last_id(c) && same_groups(c);
+		last = c->from->element[n - 1];
 		if (!last->elements || !last->element[0]->str)
 			break;
 		stream_id_after(last->element[0]->str, next);

@@ -121,6 +121,10 @@ int cluster_check(struct import *im, const struct cluster *c);
 void cluster_free(struct cluster *c);
 
 /* pieces.c */
+/* Elements in the first read of a key. */
+constexpr int PIECE_FIRST = 16;
+/* Return: the number of elements for the next read, after one of @piece has returned @page. */
+int piece_next(int piece, const redisReply *page);
 /* Copy a key with the commands of its type, under another name until it is complete. */
 enum key_result key_copy_in_pieces(struct import *im, const redisReply *key, const char *type);
 /* A value of an XINFO reply; a nil reply if the server's version does not have it. */

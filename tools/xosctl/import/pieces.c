@@ -7,8 +7,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-/* Elements in the first read of a key and in any read, and the bytes to aim at. */
-#define PIECE_FIRST 16
+/* Elements in any read, and the bytes to aim at. */
 #define PIECE	    500
 #define PIECE_BYTES (2UL * 1024 * 1024)
 /* Ends the name of a key until it is complete. Its prefix, and so its permissions, stay. */
@@ -72,12 +71,11 @@ static size_t reply_size(const redisReply *reply)
 	return size;
 }
 
-/* Choose the number of elements in the next read by the size of the last one. */
-static void piece_adapt(struct copy *c, const redisReply *page)
+int piece_next(int piece, const redisReply *page)
 {
-	size_t fitting = c->piece * PIECE_BYTES / (page ? reply_size(page) + 1 : 1);
+	size_t fitting = piece * PIECE_BYTES / (page ? reply_size(page) + 1 : 1);
 
-	c->piece = (int)MAX(MIN(fitting, PIECE), 1);
+	return (int)MAX(MIN(fitting, PIECE), 1);
 }
 
 /* Write @items, of which @width make one element, in commands of about PIECE_BYTES. */
@@ -140,7 +138,7 @@ static bool copy_scanned(struct copy *c, const char *scan, const char *add)
 		ok = page && page->elements == 2 && page->element[0]->str &&
 		     (strcmp(scan, "HSCAN") != 0 || fields_are_permanent(c, page->element[1])) &&
 		     write_items(c, add, page->element[1], strcmp(add, "SADD") != 0 ? 2 : 1);
-		piece_adapt(c, page);
+		c->piece = piece_next(c->piece, page);
 		if (ok)
 			snprintf(cursor, sizeof(cursor), "%s", page->element[0]->str);
 		freeReplyObject(page);
@@ -159,7 +157,7 @@ static bool copy_list(struct copy *c)
 		ok = page && write_items(c, "RPUSH", page, 1);
 		more = ok && page->elements == (size_t)c->piece;
 		at += c->piece;
-		piece_adapt(c, page);
+		c->piece = piece_next(c->piece, page);
 		freeReplyObject(page);
 	}
 	return ok;
@@ -225,7 +223,7 @@ static bool copy_entries(struct copy *c, const redisReply *group)
 		}
 		ok = page && queued_ok(c, n) && n == page->elements;
 		more = n == (size_t)c->piece;
-		piece_adapt(c, page);
+		c->piece = piece_next(c->piece, page);
 		freeReplyObject(page);
 	}
 	return ok;
