@@ -10,6 +10,8 @@
 #include <common/daemon/datadir.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
+#include <common/secure/other_grid.h>
+#include <common/secure/pki/lifetime.h>
 #include <overlay/ring/reconfigure/reconfigure.h>
 
 #define POLL_NS	      (250 * ENV_MS)
@@ -113,8 +115,33 @@ static void peer_clocks_report(const struct witness_view *v)
 		      "%.450scheck the time synchronization there", text);
 }
 
+static void rebuild_report(const struct membership *m, const struct other_grid *o)
+{
+	const struct rebuild_exchange *ids = &o->rebuild;
+	char addr[XOS_ADDR_STR_MAX], date[LIFETIME_DATE_MAX];
+
+	xos_addr_format(&o->addr, addr);
+	if (ids->own.time_s >= ids->peer.time_s)
+		health_report(
+			HEALTH_second_grid, HEALTH_WARNING,
+			"node %s at %s is refused, because it is from before this grid was rebuilt "
+			"from a backup on %s; nothing needs to be done here. Unless this grid is a "
+			"restore drill, stop the agents there, erase their data directories and join "
+			"that machine again",
+			o->name, addr, lifetime_date((int64_t)ids->own.time_s, date));
+	else
+		health_report(
+			HEALTH_second_grid, node_leased(m->node) ? HEALTH_WARNING : HEALTH_CRITICAL,
+			"node %s at %s is refused, because its grid was rebuilt from a backup on %s "
+			"and this machine is from before that; if that grid has replaced this one, "
+			"stop the agents here, erase their data directories and join it (\"xosctl "
+			"salvage\" saves the old keys first). A restore drill does not affect this grid",
+			o->name, addr, lifetime_date((int64_t)ids->peer.time_s, date));
+}
+
 static void grids_report(const struct membership *m, const struct witness_view *v, uint64_t now)
 {
+	const struct other_grid *other = secure_other_grid(m->agent->secure);
 	const char *name = m->config->agent.grid;
 	char place[PLACE_TEXT_MAX];
 
@@ -132,6 +159,8 @@ static void grids_report(const struct membership *m, const struct witness_view *
 			"%s belongs to a second grid that is also named %s and shares no data "
 			"with this one; stop the nodes of the grid that should not exist",
 			text_of(&v->foreign, place), name);
+	else if (other->seen_ns && now - other->seen_ns < FOREIGN_NS)
+		rebuild_report(m, other);
 	else
 		health_clear(HEALTH_second_grid, "the second grid no longer responds");
 }

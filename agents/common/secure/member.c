@@ -85,6 +85,7 @@ int member_create(struct secure *s, const struct secure_config *config)
 	struct credentials *credentials = config->credentials;
 	const char *peers = config->peers;
 	struct member *m = calloc(1, sizeof(*m));
+	char reason[SECURE_REASON_MAX];
 
 	if (!m) {
 		credentials_exit(credentials);
@@ -103,6 +104,10 @@ int member_create(struct secure *s, const struct secure_config *config)
 	if (!config->renewal.node_days) {
 		m->renewal.config.node_days = LIFETIME_NODE_DAYS;
 		m->renewal.config.grace_days = GRACE_DAYS_DEFAULT;
+	}
+	if (*m->credentials.dir && rebuild_id_load(m->credentials.dir, &m->rebuild, reason)) {
+		env_log(s->env, ENV_ERR, ENV_SUB_NET, "%s", reason);
+		return -EIO;
 	}
 	grid_start(s);
 	grace_load(&m->renewal.grace, m->credentials.dir);
@@ -251,8 +256,10 @@ int member_session_init(struct env_session *session)
 	bool joins = !session->client && m->credentials.issuer;
 
 	session->keys = member_keys_get(m);
+	session->rebuild.own = m->rebuild;
 	cds_list_add(&session->node, &m->sessions);
-	if (gnutls_credentials_set(session->io.tls, GNUTLS_CRD_CERTIFICATE, m->keys->tls) ||
+	if (rebuild_id_exchange(session->io.tls, &session->rebuild) ||
+	    gnutls_credentials_set(session->io.tls, GNUTLS_CRD_CERTIFICATE, m->keys->tls) ||
 	    gnutls_alpn_set_protocols(session->io.tls, alpn, joins ? 2 : 1, GNUTLS_ALPN_MANDATORY))
 		return -EIO;
 	if (session->client) {
@@ -426,6 +433,7 @@ static bool awaits_grant(const struct env_session *session, enum trust_verdict v
 
 int member_session_check(struct env_session *session)
 {
+	bool other_grid = !rebuild_id_eq(&session->rebuild.own, &session->rebuild.peer);
 	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];
 	enum trust_verdict v;
 	uint32_t n;
@@ -436,6 +444,12 @@ int member_session_check(struct env_session *session)
 	}
 	n = cert_peer_chain(session->io.tls, chain);
 	v = check_chain(session, chain, n);
+	/* This comes first, because the other refusals pass certificates, authorities or a revocation. */
+	if (other_grid) {
+		while (n)
+			gnutls_x509_crt_deinit(chain[--n]);
+		return other_grid_refuse(session, v);
+	}
 	if (awaits_grant(session, v))
 		session->step = STEP_LAPSED;
 	else if (v == TRUST_EXPIRED && grant_lapsed(session, chain, n))

@@ -139,6 +139,8 @@ struct secure_config {
 	  "Peer certificates refused because they were revoked.");                                \
 	X(stream_vo, "secure_stream_vo",                                                          \
 	  "Peer certificates refused because they belong to another virtual organisation.");      \
+	X(stream_rebuild, "secure_stream_rebuild",                                                \
+	  "Streams refused because one of the two grids was rebuilt from a backup.");             \
 	X(stream_role, "secure_stream_role",                                                      \
 	  "Peer certificates refused because the role was not node, or their issuer may not "     \
 	  "grant it.");                                                                           \

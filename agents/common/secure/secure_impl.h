@@ -12,6 +12,7 @@
 #include <common/secure/pki/sign.h>
 #include <common/secure/grid/grid_impl.h>
 #include <common/secure/keyring.h>
+#include <common/secure/other_grid.h>
 #include <common/secure/pair.h>
 #include <common/secure/release.h>
 #include <common/secure/renewal/renewal.h>
@@ -67,6 +68,7 @@ struct signer {
  * struct member - the part of the guard that has certificates
  * @signers: cache of proof.c
  * @credentials: of this agent; their trust is what counts
+ * @rebuild: the rebuild ID of its grid
  * @peers: see struct secure_config; NULL: all
  * @keys: the same for TLS
  * @ticket_key: seals the tickets that this agent gives out
@@ -94,6 +96,7 @@ struct signer {
 struct member {
 	struct signer signers[SIGNERS_MAX];
 	struct credentials credentials;
+	struct rebuild_id rebuild;
 	char *peers;
 	struct member_keys *keys;
 	gnutls_datum_t ticket_key;
@@ -141,6 +144,7 @@ struct member {
  * @opened: the datagram that was opened last, when it was encrypted
  * @spare: memory for sessions to read into
  * @releases: of the peers
+ * @other_grid: see secure_other_grid()
  * @limit: for log lines that peers can provoke
  * @counters: counters
  */
@@ -168,6 +172,7 @@ struct secure {
 	uint8_t opened[ENV_DGRAM_MSG_MAX];
 	struct queue_spares spare;
 	struct peer_releases releases;
+	struct other_grid other_grid;
 	struct ratelimit limit;
 	struct secure_counters counters;
 };
@@ -212,6 +217,7 @@ enum session_step {
  * @link: if set, its I/O thread owns @io and @record_err
  * @record_err: the error of GnuTLS that has ended the input there, or 0
  * @keys: what it authenticates with; NULL in insecure mode
+ * @rebuild: the rebuild IDs of both ends
  * @pair: keys of datagrams with the other end
  * @dgrams: counters of @pair when secure_session_needed() was called last
  * @leaf: certificate of the other end, between handshake and greeting
@@ -241,6 +247,7 @@ struct env_session {
 	struct io_link *link;
 	int record_err;
 	struct member_keys *keys;
+	struct rebuild_exchange rebuild;
 	struct pair pair;
 	uint64_t dgrams;
 	gnutls_x509_crt_t leaf;

@@ -65,6 +65,9 @@ static void save_level(struct grid_host *h)
 
 static const char *refusal_of(const struct secure_counters *s)
 {
+	if (s->stream_rebuild)
+		return "a node of another grid was refused, because one of the two was rebuilt from a "
+		       "backup (see the problem second_grid)";
 	if (s->stream_authority || s->stream_vo || s->stream_revoked)
 		return "a certificate was refused, so check that both nodes have credentials of "
 		       "the same virtual organisation (see the log)";

@@ -40,8 +40,9 @@ static const struct rule {
 	enum link link;
 	bool advice;
 } rules[] = {
-	{ "certificate", "node_down under_replicated requests_failing replica_fenced cannot_join",
-	  LINK_CRITICAL, false },
+	{ "certificate second_grid",
+	  "node_down under_replicated requests_failing replica_fenced cannot_join", LINK_CRITICAL,
+	  false },
 	{ "node_down", "requests_failing " REQUESTS, LINK_MAJORITY, false },
 	{ "requests_failing", REQUESTS, LINK_MACHINE, false },
 	{ "disk_full disk_stalled", "writes_failing", LINK_GRID, false },

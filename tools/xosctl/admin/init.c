@@ -11,6 +11,7 @@
 
 #include <common/base/hex.h>
 #include <common/secure/grid/grid.h>
+#include <common/secure/pki/rebuild_id.h>
 #include <common/secure/pki/token.h>
 
 #include "backup/lack.h"
@@ -227,6 +228,19 @@ static int keep_retirements(const struct setup *s, struct authority *a)
 	return failed ? fail(EXIT_REFUSED, "%s", reason) : EXIT_OK;
 }
 
+/* The authority keeps the ID too, for the credentials that it issues to further nodes. */
+static int set_rebuild_id(const struct setup *s, const struct authority *a)
+{
+	struct rebuild_id id = { .time_s = (uint64_t)time(NULL) };
+	char reason[SECURE_REASON_MAX];
+
+	arc4random_buf(&id.random, sizeof(id.random));
+	if ((s->from && rebuild_id_store(a->dir, &id, reason)) ||
+	    rebuild_id_copy(a->dir, s->config.agent.credentials, reason))
+		return fail(EXIT_REFUSED, "%s", reason);
+	return EXIT_OK;
+}
+
 static int found_grid(struct setup *s, const struct signing *g, struct authority *a)
 {
 	int status = s->from ? keep_retirements(s, a) : EXIT_OK;
@@ -236,6 +250,8 @@ static int found_grid(struct setup *s, const struct signing *g, struct authority
 		status = issue(s, a, SECURE_ROLE_NODE, "");
 	if (status == EXIT_OK)
 		status = issue(s, a, SECURE_ROLE_ISSUER, ISSUER_SHARED_SUFFIX);
+	if (status == EXIT_OK)
+		status = set_rebuild_id(s, a);
 	if (status == EXIT_OK)
 		status = machine_give(s->config.agent.credentials, &s->user);
 	if (status == EXIT_OK)

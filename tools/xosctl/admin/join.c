@@ -73,6 +73,13 @@ static int join_with(struct setup *s, const struct secure_blob *token, const cha
 			    "%s belongs to another grid, or the token is damaged; to discard that "
 			    "data, stop xosd and move the directory away",
 			    s->config.agent.data_dir);
+	if (member && join_is_other_grid(s->config.agent.credentials, &r->v[0]))
+		return fail(
+			EXIT_REFUSED,
+			"this machine and %s are of different grids, because one was rebuilt from a "
+			"backup; to discard the data here, stop the agents and move %s and their "
+			"other data directories away",
+			seed, s->config.agent.data_dir);
 	status = rebuild_discard(s) ?: setup_configure(s, &r->v[0], settings);
 	if (status == EXIT_OK && !member)
 		status = get_credentials(s, token, seed, r);

@@ -8,11 +8,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <common/base/assert.h>
 #include <common/secure/migrate/issued1.h>
 #include <common/secure/pki/authority_impl.h>
 #include <common/secure/pki/bundle.h>
+#include <common/secure/pki/rebuild_id.h>
 #include <common/secure/pki/roots.h>
 
 /* A line of the file "issued" names its format after five fields. */
@@ -249,6 +251,13 @@ static int write_member(struct authority *a, enum secure_role role, gnutls_x509_
 	gnutls_datum_t pem;
 	int err;
 
+	/* Existing credentials stay with their grid, whichever copy of the authority signs. */
+	if (role == SECURE_ROLE_NODE &&
+	    access(secure_path(path, out, CREDENTIALS_CERTIFICATE), F_OK)) {
+		err = rebuild_id_copy(a->dir, out, reason);
+		if (err)
+			return err;
+	}
 	/* The key first: a certificate without its key would be of no use. */
 	if (gnutls_x509_privkey_export2_pkcs8(key, GNUTLS_X509_FMT_PEM, NULL, GNUTLS_PKCS_PLAIN,
 					      &pem))

@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <common/secure/pki/rebuild_id.h>
+
 static int damaged(char *reason, const char *path, const char *what)
 {
 	snprintf(reason, SECURE_REASON_MAX, "%.160s: %.80s", path, what);
@@ -183,6 +185,8 @@ static int load(const char *dir, enum secure_role role, int64_t now_s, int64_t c
 		err = check(c, role, check_s, reason);
 	if (!err && role == SECURE_ROLE_NODE)
 		err = secure_key_load(secure_path(path, dir, CREDENTIALS_SEED), &c->seed, reason);
+	if (!err && role == SECURE_ROLE_NODE)
+		err = rebuild_id_load(dir, &(struct rebuild_id){}, reason);
 	if (!err)
 		err = load_issuer(c, reason);
 	if (err)

@@ -44,6 +44,7 @@ int dial_open(struct dial *d, const struct xos_addr *addr, const char *protocol,
 	    gnutls_init(&d->tls, GNUTLS_CLIENT | GNUTLS_NO_SIGNAL) ||
 	    gnutls_priority_set_direct(d->tls, priority_text, NULL) ||
 	    gnutls_credentials_set(d->tls, GNUTLS_CRD_CERTIFICATE, d->none) ||
+	    rebuild_id_exchange(d->tls, &d->rebuild) ||
 	    gnutls_alpn_set_protocols(d->tls, &alpn, 1, GNUTLS_ALPN_MANDATORY))
 		return authority_complain(reason, "TLS cannot be set up", -EIO);
 	gnutls_transport_set_int(d->tls, d->fd);

@@ -4,6 +4,7 @@
 #define _XOS_SECURE_DIAL_H
 
 #include <common/secure/pki/cert.h>
+#include <common/secure/pki/rebuild_id.h>
 
 /* @chain: the agent's certificates, not verified yet; @chain_n is 0 if they are malformed. */
 struct dial {
@@ -12,6 +13,7 @@ struct dial {
 	gnutls_session_t tls;
 	gnutls_x509_crt_t chain[CERT_CHAIN_MAX];
 	uint32_t chain_n;
+	struct rebuild_exchange rebuild;
 };
 
 /*

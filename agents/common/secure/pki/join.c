@@ -25,6 +25,7 @@
  * @name: wanted name
  * @dir: folder of the credentials
  * @now_s: seconds since 1970
+ * @rebuild: the issuer's rebuild ID
  * @reason: what is wrong
  */
 struct join {
@@ -34,6 +35,7 @@ struct join {
 	const char *name;
 	const char *dir;
 	int64_t now_s;
+	struct rebuild_id rebuild;
 	char *reason;
 };
 
@@ -135,6 +137,8 @@ static int write_all(struct join *j, const struct wire_peer_issued *m)
 				       j->reason);
 		secure_key_wipe(&seed);
 	}
+	if (!err && j->token.role == SECURE_ROLE_NODE)
+		err = rebuild_id_store(j->dir, &j->rebuild, j->reason);
 	if (!err)
 		err = credentials_write_trust(&j->trust, j->dir, j->reason);
 	if (!err)
@@ -180,6 +184,7 @@ static int ask(struct join *j, const struct xos_addr *addr)
 	if (err == -EACCES)
 		complain(j, err, "the node is not an issuer; use the address of one");
 	if (!err) {
+		j->rebuild = d.rebuild.peer;
 		v = dial_check(&d, &j->trust, j->now_s, &who);
 		if (v != TRUST_GOOD)
 			err = complain(j, -EACCES, trust_verdict_text(v));
@@ -211,6 +216,17 @@ int join_grid(const struct secure_blob *token_text, const struct xos_addr *addrs
 	trust_exit(&j.trust);
 	explicit_bzero(&j.token, sizeof(j.token));
 	return err;
+}
+
+bool join_is_other_grid(const char *dir, const struct xos_addr *addr)
+{
+	char reason[SECURE_REASON_MAX];
+	struct rebuild_id own;
+	struct dial d;
+	int err = dial_open(&d, addr, ALPN_PEER, PROBE_TIMEOUT_S, reason);
+
+	dial_close(&d, !err);
+	return !err && !rebuild_id_load(dir, &own, reason) && !rebuild_id_eq(&own, &d.rebuild.peer);
 }
 
 bool join_probe(const struct trust *trust, const struct xos_id *id, const struct xos_addr *addr,

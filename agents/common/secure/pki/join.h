@@ -23,6 +23,9 @@
 int join_grid(const struct secure_blob *token_text, const struct xos_addr *addrs, uint32_t n,
 	      const char *name, const char *dir, int64_t now_s, char *reason);
 
+/* Does a node respond at @addr with another rebuild ID than that of the credentials in @dir? */
+bool join_is_other_grid(const char *dir, const struct xos_addr *addr);
+
 /*
  * Does the node @id complete a TLS handshake at @addr? A hung one does not. Blocks for a few seconds
  * at most. If it does, @verdict is that of @trust on its certificate.

@@ -166,6 +166,41 @@ static void test_peers_only(void **state)
 	destroy(c);
 }
 
+static struct secure *make_rebuilt(const char *name, uint64_t random)
+{
+	issue(&vo, SECURE_ROLE_NODE, name, 10, NULL);
+	assert_int_equal(rebuild_id_store(dir(name), &(struct rebuild_id){ NOW, random }, reason),
+			 0);
+	return make(name);
+}
+
+static void test_rebuilt_grid_is_apart(void **state)
+{
+	struct secure *c = make_rebuilt("r1", 1), *same = make_rebuilt("r2", 1);
+	struct secure *others[] = { a, make_rebuilt("r3", 2) };
+
+	/* The second session is resumed. */
+	for (int i = 0; i < 2; i++) {
+		open_between(c, same);
+		assert_true(opened());
+		close_both();
+	}
+	assert_int_equal(secure_counters(c)->stream_resumed, 1);
+	for (int i = 0; i < 4; i++) {
+		open_between(i % 2 ? others[i / 2] : c, i % 2 ? c : others[i / 2]);
+		assert_int_equal(client.opened + server.opened, 0);
+		assert_int_equal(client.err, -EACCES);
+		assert_int_equal(secure_counters(c)->stream_rebuild, i + 1);
+		close_both();
+	}
+	assert_string_equal(secure_other_grid(c)->name, "a");
+	assert_string_equal(secure_other_grid(a)->name, "r1");
+	assert_int_equal(secure_other_grid(a)->rebuild.peer.time_s, NOW);
+	destroy(c);
+	destroy(same);
+	destroy(others[1]);
+}
+
 /* Another's identity in the greeting. */
 static void test_wrong_name(void **state)
 {
@@ -636,6 +671,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_wrong_role, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_wrong_time, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_peers_only, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_rebuilt_grid_is_apart, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_wrong_name, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_wrong_address, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_downgrade, setup, teardown),
