@@ -494,6 +494,8 @@ struct wire_dir_record task_record(struct dir_task *t, uint64_t version);
 bool dir_may_replace(struct directory *d, struct bytes user, const struct wire_dir_record *m);
 /* Microseconds since 1970, but for each call a later one. */
 uint64_t task_stamp(struct directory *d);
+/* The time of the grid. */
+uint64_t task_now_us(const struct directory *d);
 struct dir_task *task_new(struct directory *d, struct directory_op *op);
 
 /* --- answer.c: from what was found to what is given ----------------------------------------- */

@@ -125,9 +125,14 @@ bool task_progress(struct dir_task *t)
 
 /* --- records of this node ---------------------------------------------------------------- */
 
+uint64_t task_now_us(const struct directory *d)
+{
+	return d->cfg.txns ? txn_now(d->cfg.txns) : env_wall(d->env) / 1000;
+}
+
 uint64_t task_stamp(struct directory *d)
 {
-	uint64_t now = d->cfg.txns ? txn_now(d->cfg.txns) : env_wall(d->env) / 1000;
+	uint64_t now = task_now_us(d);
 
 	/* A stamp from before the clock was corrected must not hold later ones in the future. */
 	if (d->last_stamp > now + DHT_AHEAD_US)

@@ -86,6 +86,15 @@ static void clock_report(const struct membership *m, const struct witness_view *
 		health_clear(HEALTH_clock, "the clock agrees with the other nodes again");
 		return;
 	}
+	if (v->held) {
+		health_report(
+			HEALTH_clock, HEALTH_WARNING,
+			"the clocks of most machines have jumped ahead; the grid keeps its previous time "
+			"for %lld minutes and then follows them, which expires keys accordingly. If the "
+			"new time is wrong, correct the time synchronization now",
+			RING_CLOCK_HOLD_US / 60000000);
+		return;
+	}
 	health_report(HEALTH_clock, wrong ? HEALTH_CRITICAL : HEALTH_WARNING,
 		      "the clock of this machine (%s) is %lld s %s the other nodes: this node %s "
 		      "until the clock is corrected; check the time synchronization",

@@ -26,14 +26,12 @@ static bool before(const struct keyring_key *a, const struct keyring_key *b)
 	return a->created != b->created ? a->created > b->created : a->id > b->id;
 }
 
-int keyring_add(struct keyring *r, const struct keyring_key *key, int64_t now_s)
+int keyring_add(struct keyring *r, const struct keyring_key *key)
 {
 	struct keyring_key copy = *key;
 	uint32_t at = 0;
 	int err;
 
-	if (key->created > now_s + KEYRING_SKEW_S)
-		return -EINVAL;
 	if (keyring_find(r, key->id))
 		return 0;
 	while (at < r->n && before(&r->keys[at], key))
@@ -73,7 +71,7 @@ int keyring_make(struct keyring *r, uint16_t id, int64_t now_s, int64_t up_s)
 		key.id++;
 	if (gnutls_rnd(GNUTLS_RND_KEY, key.secret.b, SECURE_KEY_LEN))
 		return -EIO;
-	ret = keyring_add(r, &key, key.created);
+	ret = keyring_add(r, &key);
 	explicit_bzero(&key, sizeof(key));
 	return ret;
 }

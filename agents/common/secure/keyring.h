@@ -27,7 +27,7 @@
 #define KEYRING_SPREAD_S  10
 /* From the use of a key to the end of those before it. */
 #define KEYRING_OVERLAP_S 30
-/* A key from a clock that is further ahead is not taken. */
+/* Release 0.4.0 takes no key from a clock that is further ahead. */
 #define KEYRING_SKEW_S	  300
 
 /**
@@ -70,12 +70,10 @@ struct keyring {
  * keyring_add() - take a key
  * @r: ring
  * @key: key, its hmac, senders, replay and use_from are not used
- * @now_s: seconds since 1970
  *
- * Return: 1 when it was taken, 0 when it is known or older than a full ring's, -EINVAL when
- * it is from the future, -ENOMEM, -EIO.
+ * Return: 1 when it was taken, 0 when it is known or older than a full ring's, -ENOMEM, -EIO.
  */
-int keyring_add(struct keyring *r, const struct keyring_key *key, int64_t now_s);
+int keyring_add(struct keyring *r, const struct keyring_key *key);
 
 /**
  * keyring_make() - make a new key

@@ -9,9 +9,14 @@
 #include <errno.h>
 #include <string.h>
 
+#include <common/base/mutant.h>
+#include <common/env/level.h>
+
 /* So that not all members make a new key at the same moment. */
 #define ROTATE_JITTER_S	 600
 #define REPLACE_JITTER_S 8
+/* Far beyond any clock. It only keeps a member from creating a key that can have no successor. */
+#define AHEAD_MAX_S	 (INT64_C(1) << 40)
 
 static int send_keys(struct env_session *session)
 {
@@ -44,7 +49,7 @@ static void changed(struct secure *s, const struct env_session *but)
 	struct member *m = s->member;
 	struct env_session *session, *next;
 
-	m->rotate_at = m->keyring.keys[0].created + KEYRING_PERIOD_S +
+	m->rotate_at = m->keyring.keys[0].made + KEYRING_PERIOD_S +
 		       (int64_t)env_random_below(s->env, ROTATE_JITTER_S);
 	cds_list_for_each_entry_safe(session, next, &m->sessions, node) {
 		if (session == but || session->step != STEP_OPEN || session->ended)
@@ -82,9 +87,22 @@ int keys_meet(struct env_session *session, uint64_t digest)
 	return 0;
 }
 
+/*
+ * The creation time only orders the keys, so a key from a clock that was ahead is as good as any.
+ * During an upgrade, a member must not switch to a key that release 0.4.0 refuses.
+ */
+static int64_t created_max(const struct secure *s)
+{
+	bool any = !s->member->keyring.n || feature_level_reached(s->env, FEATURE_LEVEL_0_5);
+
+	return secure_wall_s(s) +
+	       (any && !MUTANT(secure_future_key_refused) ? AHEAD_MAX_S : KEYRING_SKEW_S);
+}
+
 int keys_recv(struct env_session *session, struct bytes msg)
 {
 	struct secure *s = session->secure;
+	int64_t latest = created_max(s);
 	struct wire_peer_keys m;
 	struct wire_peer_key item;
 	bool fresh = false;
@@ -99,7 +117,7 @@ int keys_recv(struct env_session *session, struct bytes msg)
 		int ret;
 
 		memcpy(key.secret.b, item.secret.data, SECURE_KEY_LEN);
-		ret = keyring_add(&s->member->keyring, &key, secure_wall_s(s));
+		ret = key.created > latest ? -EINVAL : keyring_add(&s->member->keyring, &key);
 		explicit_bzero(&key, sizeof(key));
 		if (ret < 0)
 			secure_refuse(s, &s->counters.keys_refused, "datagram key",
@@ -116,7 +134,7 @@ int keys_recv(struct env_session *session, struct bytes msg)
 
 void keys_replace(struct secure *s)
 {
-	int64_t soon = secure_wall_s(s) + (int64_t)env_random_below(s->env, REPLACE_JITTER_S);
+	int64_t soon = secure_up_s(s) + (int64_t)env_random_below(s->env, REPLACE_JITTER_S);
 
 	if (s->member->keyring.n && s->member->rotate_at > soon)
 		s->member->rotate_at = soon;
@@ -125,11 +143,11 @@ void keys_replace(struct secure *s)
 void keys_tick(struct secure *s)
 {
 	struct member *m = s->member;
-	int64_t now_s = secure_wall_s(s);
+	int64_t up_s = secure_up_s(s);
 
-	if (keyring_expire(&m->keyring, secure_up_s(s)) && m->keys_changed)
+	if (keyring_expire(&m->keyring, up_s) && m->keys_changed)
 		m->keys_changed(m->keys_ctx);
-	if (m->keyring.n && now_s >= m->rotate_at)
+	if (m->keyring.n && up_s >= m->rotate_at)
 		make(s);
 }
 

@@ -84,7 +84,7 @@ struct signer {
  * @list_reported: the log has said that the revocation list is old
  * @fast_cipher: see sender_fast_cipher()
  * @keyring: keys of datagrams that prove membership
- * @rotate_at: when the newest of them is to be replaced, seconds since 1970
+ * @rotate_at: when the newest of them is to be replaced, in seconds of uptime
  * @keys_changed: tells somebody that they have changed, or NULL
  * @keys_ctx: argument of @keys_changed
  * @claim: uses a token up in the whole grid, or NULL

@@ -297,7 +297,7 @@ static int authority_check(const struct trust *t, gnutls_x509_crt_t crt, bool on
 		return 0;
 	at = signer_of(t, crt);
 	if (at < 0 || cert_read(t->authorities[at], &signer) || signer.seq >= who.seq ||
-	    now_s >= who.not_after || now_s + CERT_SKEW_S < who.not_before)
+	    now_s >= who.not_after || now_s + CERT_EARLY_S < who.not_before)
 		return -EACCES;
 	return 0;
 }
@@ -639,7 +639,7 @@ static enum trust_verdict check_one(const struct trust *t, const struct cert_who
 		return TRUST_REVOKED;
 	if (now_s == TRUST_ANY_TIME)
 		return TRUST_GOOD;
-	if (now_s + CERT_SKEW_S < who->not_before)
+	if (now_s + CERT_EARLY_S < who->not_before)
 		return TRUST_NOT_YET;
 	return now_s < who->not_after ? TRUST_GOOD : TRUST_EXPIRED;
 }
@@ -680,6 +680,9 @@ enum trust_verdict trust_check(const struct trust *t, const gnutls_x509_crt_t *c
 	if (n == 2)
 		who->fingerprint = cert_fingerprint(chain[0]);
 	v = n == 2 && trust_unenrolled(t, who) ? TRUST_REVOKED : check_one(t, who, now_s);
+	/* Clocks that are far ahead cause a renewal. The node must be able to connect for the next one. */
+	if (v == TRUST_NOT_YET && n == 2 && who->role == SECURE_ROLE_NODE)
+		v = TRUST_GOOD;
 	if (v == TRUST_GOOD && n == 2) {
 		v = check_one(t, &issuer, now_s);
 		if (v == TRUST_GOOD && who->role != SECURE_ROLE_NODE &&

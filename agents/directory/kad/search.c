@@ -42,7 +42,7 @@ static bool is_authentic(struct dir_task *t, const struct wire_dir_record *m,
 
 	return d->cfg.verify &&
 	       !d->cfg.verify(d->cfg.ctx, &m->provider, held->record, held->proof) &&
-	       dir_record_end_ms(m) + DHT_AHEAD_US / 1000 > env_wall(d->env) / ENV_MS;
+	       dir_record_end_ms(m) + DHT_AHEAD_US / 1000 > task_now_us(d) / 1000;
 }
 
 static void shorten(struct dir_search *s, uint64_t end)

@@ -79,7 +79,7 @@ static bool is_leaderless(const struct vips *all, struct bytes program)
 
 	snprintf(path, sizeof(path), LEADERLESS_PATH, all->agent->config->run_dir,
 		 crc32c(0, program.data, program.len));
-	return !stat(path, &st) && time(NULL) - st.st_mtime <= LEADERLESS_VALID_S;
+	return !stat(path, &st) && labs(time(NULL) - st.st_mtime) <= LEADERLESS_VALID_S;
 }
 
 /* One plain server or one program with a leader is a reason to keep the address. */

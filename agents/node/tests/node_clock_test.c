@@ -189,6 +189,36 @@ static void test_all_clocks_step(void **state)
 	}
 }
 
+static void clocks_set(struct grid *g, int64_t ahead_s)
+{
+	for (uint32_t i = 0; i < 3; i++) {
+		clock_set(g, i, ahead_s);
+		run_checked(g, NOTICE_NS);
+	}
+}
+
+static void test_jump_ahead_is_held(void **state)
+{
+	struct grid *g = grid_of(3, 3);
+
+	clocks_set(g, 2 * HOUR_S);
+	crash(g, 1, 0);
+	boot(g, 1);
+	run_checked(g, 2 * NOTICE_NS);
+	assert_true(view_of(g, 1).held);
+	assert_int_equal(put(g, 1), 0);
+	clocks_set(g, 0);
+	assert_false(view_of(g, 1).held);
+	/* A jump that lasts is a correction. */
+	clocks_set(g, HOUR_S);
+	run(g, RING_CLOCK_HOLD_US * 1000);
+	for (uint32_t i = 0; i < 3; i++) {
+		assert_int_equal(error_s(g, i), HOUR_S);
+		assert_int_equal(view_of(g, i).clock, RING_CLOCK_OK);
+	}
+	grid_free(g);
+}
+
 static void clients_from_one(struct node_config *cfg, uint32_t i)
 {
 	cfg->client = i > 0;
@@ -264,6 +294,7 @@ int main(void)
 		cmocka_unit_test(test_small_skew_uses_majority),
 		cmocka_unit_test(test_scattered_clocks_converge),
 		cmocka_unit_test(test_all_clocks_step),
+		cmocka_unit_test(test_jump_ahead_is_held),
 		cmocka_unit_test(test_clients_have_no_vote),
 		cmocka_unit_test(test_client_takes_corrected_time),
 		cmocka_unit_test(test_one_vote_a_machine),

@@ -217,7 +217,7 @@ static void test_clock_ahead(void **state)
 
 	for (uint32_t i = 0; i < 3; i++)
 		g->peer[i].ahead_ns = 10 * 365 * 86400 * ENV_SEC;
-	run(g, 2 * ENV_SEC);
+	run(g, RING_CLOCK_HOLD_US * 1000 + 10 * ENV_SEC);
 	assert_true(ask(g, 2, DHT_PUT, "k", "1").op.version.counter > g->peer[2].ahead_ns / 1000);
 	for (uint32_t i = 0; i < 3; i++)
 		g->peer[i].ahead_ns = 0;

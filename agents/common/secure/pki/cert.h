@@ -35,6 +35,8 @@
 #define CERT_DER_MAX	      2048
 /* Clocks may differ by so much when a certificate is new. */
 #define CERT_SKEW_S	      300
+/* A certificate is accepted this long before it begins, because its signer's clock may have been ahead. */
+#define CERT_EARLY_S	      86400
 /* All of an identity's certificates. */
 #define CERT_SEQ_ALL	      UINT32_MAX
 /* When the table is full, a new authority replaces the oldest retired one. */

@@ -207,10 +207,6 @@ int credentials_load_node(const char *dir, int64_t now_s, struct credentials *c,
 
 	if (err || trust_check(&c->trust, c->chain, c->chain_n, now_s, &who) != TRUST_NOT_YET)
 		return err;
-	/* An issuer that renewed its own node while its clock was ahead signs it again. */
-	if (c->chain_n == CERT_CHAIN_MAX && c->issuer &&
-	    trust_check(&c->trust, &c->issuer, 1, now_s, &who) == TRUST_GOOD)
-		return 0;
 	err = check(c, SECURE_ROLE_NODE, now_s, reason);
 	credentials_exit(c);
 	return err;
@@ -298,6 +294,8 @@ int credentials_accept(const struct trust *trust, gnutls_x509_privkey_t key,
 	err = import_chain(issued, chain, &n);
 	if (!err && n == CERT_CHAIN_MAX)
 		v = trust_check(trust, chain, n, now_s, &who);
+	if (v == TRUST_GOOD && now_s + CERT_SKEW_S < who.not_before)
+		v = TRUST_NOT_YET;
 	if (v == TRUST_GOOD && (who.role != role || !credentials_key_fits(key, chain[0]) ||
 				(id && !xos_id_eq(id, &who.id))))
 		v = TRUST_ROLE;

@@ -79,6 +79,8 @@ static bool gains_nothing(const struct env_session *session)
 	if (session->granted_at && session->granted_by == holder_announcement(s).rank &&
 	    now_s >= session->granted_at && now_s < session->granted_at + RENEWAL_AGAIN_S)
 		return true;
+	if (now_s + CERT_SKEW_S < who->not_before)
+		return false;
 	return xos_id_eq(&session->issuer.id, &r->held.id) && session->issuer.seq == r->held.seq &&
 	       lifetime_end(&who->id, r->config.node_days * LIFETIME_DAY_S, &r->held, now_s) <=
 		       who->not_after;

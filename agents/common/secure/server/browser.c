@@ -52,7 +52,7 @@ static int root_create(const struct secure *s, const char *path, char *reason)
 
 	if (err)
 		return err;
-	who.not_before = secure_wall_s(s) - CERT_SKEW_S;
+	who.not_before = secure_wall_s(s) - CERT_EARLY_S;
 	who.not_after = secure_wall_s(s) + (int64_t)AUTHORITY_DAYS * LIFETIME_DAY_S;
 	err = sign_browser_root(&who, s->member->server.config.names, key, &crt) ?:
 		      root_write(path, key, crt, reason);

@@ -13,6 +13,8 @@
 
 #include "test_members.h"
 
+#include <common/env/level.h>
+
 static uint8_t mem[2048];
 static struct xos_id from;
 static struct bytes got;
@@ -392,6 +394,31 @@ static void test_dgram_skew(void **state)
 	}
 }
 
+static void test_key_from_the_future(void **state)
+{
+	const uint64_t step_ns = 7200 * ENV_SEC;
+	struct secure *restarted = make("b");
+	struct bytes d;
+
+	fake.time.test.wall_ns += step_ns;
+	open_between(a, b);
+	close_both();
+	fake.time.test.wall_ns -= step_ns;
+	open_between(a, restarted);
+	assert_int_equal(secure_counters(restarted)->keys_refused, 0);
+	assert_int_equal(sealed(a, "127.0.0.2", WIRE_RING_FIND, &d), 0);
+	assert_int_equal(open_by(restarted, d), 0);
+	/* It is replaced at the usual age, and the other member takes its successor. */
+	fake.env.feature_level = FEATURE_LEVEL_0_5;
+	fake.now_s += KEYRING_PERIOD_S * 3 / 2;
+	tick(restarted);
+	pump(1000);
+	assert_int_equal(secure_counters(restarted)->keys_made, 1);
+	assert_int_equal(a->member->keyring.keys[0].id, restarted->member->keyring.keys[0].id);
+	close_both();
+	destroy(restarted);
+}
+
 /* Members that never met have other keys: the refusal says that a stream would help. */
 static void test_dgram_strangers(void **state)
 {
@@ -431,11 +458,11 @@ static void test_keyring(void **state)
 		key.id = i;
 		key.created = NOW + i % 3;
 		key.made = 100 + i % 3;
-		assert_int_equal(keyring_add(&r, &key, NOW), i <= 5);
+		assert_int_equal(keyring_add(&r, &key), i <= 5);
 		/* In another order the ring is the same. */
 		key.id = (uint16_t)(7 - i);
 		key.created = NOW + key.id % 3;
-		keyring_add(&q, &key, NOW);
+		keyring_add(&q, &key);
 	}
 	assert_int_equal(r.n, KEYRING_MAX);
 	assert_int_equal(keyring_digest(&r), keyring_digest(&q));
@@ -443,8 +470,6 @@ static void test_keyring(void **state)
 	assert_int_equal(keyring_active(&r, 102 + KEYRING_SPREAD_S)->id, 5);
 	assert_int_equal(keyring_active(&r, 101 + KEYRING_SPREAD_S)->id, 4);
 	assert_int_equal(keyring_active(&r, 100)->id, 1);
-	key.created = NOW + KEYRING_SKEW_S + 1;
-	assert_int_equal(keyring_add(&r, &key, NOW), -EINVAL);
 	assert_false(keyring_expire(&r, 100));
 	assert_true(keyring_expire(&r, 102 + KEYRING_SPREAD_S + KEYRING_OVERLAP_S));
 	assert_int_equal(r.n, 1);
@@ -467,6 +492,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_dgram_revoked, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_dgram_silenced, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_dgram_skew, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_key_from_the_future, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_dgram_strangers, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_dgram_ciphers, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_dgram_kept, setup, teardown),

@@ -120,16 +120,16 @@ static void test_wrong_time(void **state)
 	/* Its own clock does not count: it is the other end that looks. */
 	REFUSED(s, stream_expired, "has expired");
 	destroy(s);
-	fake.now_s = NOW + DAY;
+	fake.now_s = NOW + 2 * DAY;
 	issue(&vo, SECURE_ROLE_NODE, "d", 5, NULL);
-	fake.now_s = NOW + DAY - CERT_SKEW_S - 1;
+	fake.now_s = NOW + 2 * DAY - CERT_EARLY_S - 1;
 	s = NULL;
 	{
 		struct secure_config config = { .grid = "grid", .program = "test 1" };
 		struct credentials c;
 
 		assert_int_equal(
-			credentials_load(dir("d"), SECURE_ROLE_NODE, NOW + DAY, &c, reason), 0);
+			credentials_load(dir("d"), SECURE_ROLE_NODE, NOW + 2 * DAY, &c, reason), 0);
 		config.id = c.who.id;
 		config.credentials = &c;
 		assert_int_equal(secure_create(&fake.env, &config, &s), 0);

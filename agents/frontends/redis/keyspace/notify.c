@@ -113,6 +113,9 @@ static bool setting_due(const struct work *w)
 {
 	struct redis *r = w->r;
 
+	/* The clocks may have been set back. */
+	if (r->notify_since_us > txn_now(r->config.txns))
+		notify_setting_expire(r);
 	if (w->now_us + SETTING_FRESH_US / 2 < r->notify_until_us)
 		return false;
 	if (!r->notify_renewer)

@@ -50,6 +50,39 @@ static inline void random_command(uint32_t at, uint32_t target)
 	}
 }
 
+static inline void clocks_set(uint64_t ahead_s)
+{
+	trace("all clocks are %llu s ahead", (unsigned long long)ahead_s);
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		net->peer[i].ahead_ns = ahead_s * ENV_SEC;
+}
+
+static inline bool times_are_right(void)
+{
+	for_each_machine(m) {
+		if (m->up && (ring_time_status(node_ring(m->node)) ||
+			      ring_time_us(node_ring(m->node)) > (net->now_ns + ENV_SEC) / 1000))
+			return false;
+	}
+	return true;
+}
+
+/* A brief jump of all clocks does not move the time of the grid. Some jumps last, and then do. */
+static inline void clock_step(void)
+{
+	bool checked = !cut_off && !net->peer[0].ahead_ns && times_are_right();
+
+	if (checked) {
+		clocks_set(7200);
+		pass_time(1 + draw(10));
+		assert_true(times_are_right());
+	}
+	if (!checked || draw(4))
+		clocks_set(0);
+	else
+		pass_time(RING_CLOCK_HOLD_US / 1000000);
+}
+
 static inline void random_action(void)
 {
 	uint32_t target = one_of(running()), kind = draw(12);
@@ -65,6 +98,8 @@ static inline void random_action(void)
 		power_on(&machines[one_of(off)]);
 	else if (kind == 5 && off)
 		command(target, remove_step, one_of(off), 0);
+	else if (!draw(12))
+		clock_step();
 	else
 		random_command(one_of(running()), target);
 	for (uint32_t ticks = draw(2) * draw(40); ticks; ticks--) {
@@ -77,6 +112,7 @@ static inline void random_action(void)
 static inline void converge(void)
 {
 	partition(0);
+	clocks_set(0);
 	for (int i = 0; i < ADMINS; i++)
 		admin_end(&admins[i]);
 	for_each_machine(m) {

@@ -96,14 +96,42 @@ static const struct ring_clock_vote *reference_of(const struct ring_clock_vote *
 	return best[best_n ? (best_n - 1) / 2 : 0];
 }
 
+static bool is_jump(int64_t from_us, int64_t to_us)
+{
+	return to_us - from_us > RING_CLOCK_WRONG_US;
+}
+
+/*
+ * A wrong time server moves all clocks. Following them would expire keys early, and leave versions
+ * from the future. @base_us is the previous reference, or the new one after a start; the node then
+ * takes the previous one from its peers. Return: true if it stays in use.
+ */
+static bool holds(struct ring_clock *c, const struct ring_clock_vote *peers, uint32_t n,
+		  int64_t *base_us)
+{
+	for (const struct ring_clock_vote *p = peers; p < peers + n; p++) {
+		int64_t used_us = p->base_us + p->correction_us;
+
+		if (!is_jump(used_us, c->reference_us))
+			return false;
+		if (!is_jump(*base_us, c->reference_us) && !is_jump(p->base_us, c->reference_us))
+			*base_us = used_us;
+	}
+	c->held_us = c->held_us ?: now_us(c);
+	return n && is_jump(*base_us, c->reference_us) &&
+	       now_us(c) - c->held_us < RING_CLOCK_HOLD_US && !MUTANT(clock_jump_followed);
+}
+
 void ring_clock_decide(struct ring_clock *c, const struct ring_clock_vote *peers, uint32_t n,
 		       bool votes)
 {
 	const struct ring_clock_vote own = { .base_us = c->own_us, .rank = ring_clock_rank(c) };
 	/* Hysteresis: a clock at the limit does not change its state with every sample. */
 	int64_t within = RING_CLOCK_AGREE_US / (c->state > RING_CLOCK_OK ? 2 : 1);
+	bool started = c->state == RING_CLOCK_UNCHECKED;
 	struct ring_clock_vote all[RING_CLOCK_VOTES];
 	const struct ring_clock_vote *reference;
+	int64_t before_us = c->reference_us;
 	bool majority;
 
 	xassert(n < RING_CLOCK_VOTES && (n || votes));
@@ -122,6 +150,17 @@ void ring_clock_decide(struct ring_clock *c, const struct ring_clock_vote *peers
 									 RING_CLOCK_WRONG;
 		c->confirmed = false;
 		c->reference_us = reference->base_us;
+	}
+	if (started)
+		before_us = c->reference_us;
+	if (votes && (started || is_jump(before_us, c->reference_us)) &&
+	    holds(c, peers, n - 1, &before_us)) {
+		c->reference_us = before_us;
+		c->state = distance(own.base_us, before_us) <= RING_CLOCK_AGREE_US ?
+				   RING_CLOCK_OK :
+				   RING_CLOCK_SKEWED;
+	} else {
+		c->held_us = 0;
 	}
 	c->latest_us = ring_clock_time(c);
 }

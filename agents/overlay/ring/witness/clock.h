@@ -14,6 +14,8 @@
 #define RING_CLOCK_AGREE_US (2 * 1000000LL)
 /* A clock that differs from the reference by more than this is wrong. */
 #define RING_CLOCK_WRONG_US (300 * 1000000LL)
+/* After the reference has jumped ahead by more than that, the previous time runs on for this long. */
+#define RING_CLOCK_HOLD_US  (300 * 1000000LL)
 /* Samples in one decision, the node's own included. */
 #define RING_CLOCK_VOTES    16
 
@@ -38,11 +40,13 @@ enum ring_clock_rank { RING_CLOCK_SET_BACK, RING_CLOCK_PLAIN, RING_CLOCK_CONFIRM
  * struct ring_clock_vote - a sample of one machine's clock
  * @base_us: its base
  * @error_us: uncertainty of @base_us: half the round-trip time
+ * @correction_us: the time that its node uses, minus this clock
  * @rank: enum ring_clock_rank
  */
 struct ring_clock_vote {
 	int64_t base_us;
 	int64_t error_us;
+	int64_t correction_us;
 	uint8_t rank;
 };
 
@@ -53,6 +57,7 @@ struct ring_clock_vote {
  * @confirmed: see RING_CLOCK_CONFIRMED
  * @own_us: base of the wall clock at the last poll
  * @reference_us: base of the reference clock at the last decision
+ * @held_us: monotonic time since which @reference_us has ignored a jump ahead; 0 if it does not
  * @latest_us: time at the last decision, also one before the start; 0 for none
  */
 struct ring_clock {
@@ -61,6 +66,7 @@ struct ring_clock {
 	bool confirmed;
 	int64_t own_us;
 	int64_t reference_us;
+	int64_t held_us;
 	uint64_t latest_us;
 };
 
@@ -106,6 +112,8 @@ enum ring_clock_rank ring_clock_rank(const struct ring_clock *c);
  *
  * The reference is a clock that agrees with more than half of the votes. Without one it is the
  * median of the clocks of the highest rank, and of two the earlier, which expires nothing early.
+ *
+ * If it has jumped ahead, a node with a vote follows after RING_CLOCK_HOLD_US, or once a peer has.
  */
 void ring_clock_decide(struct ring_clock *c, const struct ring_clock_vote *peers, uint32_t n,
 		       bool votes);

@@ -127,10 +127,10 @@ static void sample_take(struct witness *w, struct witness_peer *p, uint64_t sent
 	if (wall_us > WALL_MAX_US || time_us > WALL_MAX_US || sent_ns < p->sample_ns)
 		return;
 	p->sample_ns = sent_ns;
-	p->correction_us = (int64_t)time_us - (int64_t)wall_us;
 	p->sample = (struct ring_clock_vote){
 		.base_us = (int64_t)wall_us - (int64_t)(sent_ns / 1000) - half_us,
 		.error_us = half_us,
+		.correction_us = (int64_t)time_us - (int64_t)wall_us,
 		.rank = rank,
 	};
 }

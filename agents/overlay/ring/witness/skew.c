@@ -75,7 +75,7 @@ void witness_clock_judge(struct witness *w)
 			continue;
 		votes[n] = p->sample;
 		/* A client cannot outvote a member's wrong clock, so it takes the corrected time. */
-		votes[n++].base_us += own_vote ? 0 : p->correction_us;
+		votes[n++].base_us += own_vote ? 0 : p->sample.correction_us;
 	}
 	/* Without samples the last decision stands, and an accepted clock stays accepted. */
 	if (!n &&
@@ -109,6 +109,7 @@ void witness_clock_view(const struct witness *w, struct witness_view *out)
 	const struct ring_clock *c = &w->clock;
 
 	out->clock = c->state;
+	out->held = c->held_us;
 	out->ahead_us = c->state > RING_CLOCK_OK ? c->own_us - c->reference_us : 0;
 	if (c->state == RING_CLOCK_UNCHECKED || w->stepped_ns)
 		return;

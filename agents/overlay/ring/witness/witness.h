@@ -100,6 +100,7 @@ struct witness_offset {
  * @generation: durable generation of the data directory
  * @clock: state of the wall clock
  * @ahead_us: how far it is ahead of the time that the node uses
+ * @held: most clocks have jumped ahead, and the node does not follow yet
  * @clocks_n: entries in @clocks
  * @clocks: other nodes whose clocks are off
  * @copy_ns: env_now() when this node last saw a copy start; 0 for never
@@ -114,6 +115,7 @@ struct witness_view {
 	uint64_t generation;
 	enum ring_clock_state clock;
 	int64_t ahead_us;
+	bool held;
 	uint32_t clocks_n;
 	struct witness_offset clocks[WITNESS_CLOCKS_MAX];
 	uint64_t copy_ns;

@@ -44,7 +44,6 @@ struct witness_incarnation {
  * @verdict: its last verdict
  * @sample_ns: when the request of @sample was sent; 0: there is no sample
  * @sample: its clock
- * @correction_us: what it adds to its own clock
  */
 struct witness_peer {
 	struct witness_place place;
@@ -55,7 +54,6 @@ struct witness_peer {
 	uint8_t verdict;
 	uint64_t sample_ns;
 	struct ring_clock_vote sample;
-	int64_t correction_us;
 };
 
 /**

@@ -110,10 +110,10 @@ static void test_issue(void **state)
 	assert_int_equal(again.who.seq, 2);
 	credentials_exit(&c);
 	credentials_exit(&again);
-	/* In time only; clocks may differ by some minutes at the start. */
-	assert_int_equal(load("n1", NOW - CERT_SKEW_S, &c), 0);
+	/* In time only; the signer's clock may have been ahead. */
+	assert_int_equal(load("n1", NOW - CERT_EARLY_S, &c), 0);
 	credentials_exit(&c);
-	assert_int_equal(load("n1", NOW - CERT_SKEW_S - 1, &c), -EACCES);
+	assert_int_equal(load("n1", NOW - CERT_EARLY_S - 1, &c), -EACCES);
 	assert_int_equal(load("n1", NOW + 10 * DAY - 1, &c), 0);
 	credentials_exit(&c);
 	assert_int_equal(load("n1", NOW + 10 * DAY, &c), -EACCES);

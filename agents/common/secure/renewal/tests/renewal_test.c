@@ -213,6 +213,18 @@ static void test_expired_node_returns(void **state)
 	}
 }
 
+static void test_renewed_while_ahead(void **state)
+{
+	fake.now_s = NOW + YEAR / 2;
+	assert_true(meet(node, issuer));
+	assert_int_equal(secure_who(node)->not_before, fake.now_s);
+	fake.now_s = NOW + 1;
+	restart(&issuer, ISSUER);
+	restart(&node, NODE);
+	assert_true(meet(node, issuer));
+	assert_int_equal(secure_who(node)->not_before, fake.now_s);
+}
+
 static void test_grace_ends(void **state)
 {
 	fake.now_s = secure_who(node)->not_after;
@@ -759,6 +771,7 @@ int main(void)
 		TEST(test_years_unattended),
 		TEST(test_staggered),
 		TEST(test_expired_node_returns),
+		TEST(test_renewed_while_ahead),
 		TEST(test_grace_ends),
 		TEST(test_grace_of_other_issuer),
 		TEST(test_revoked_node_stays_out),
