@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 name: desired
 protocol: xos-wire
-stored: [history-record, backup-schedule, backup-result]
+stored: [history-record, history-archive, history-summary, backup-schedule, backup-result]
 type-base: 0x2000
 doc: >-
   Requests to xosd about the grid's desired state. A request carries a number; the
@@ -30,7 +30,22 @@ attribute-sets:
       - { name: machine, type: string, max-len: 63, required: true, doc: Where the command ran. }
       - { name: person, type: binary, max-len: 64, required: true, doc: The account that ran it; empty for an agent. }
       - { name: command, type: binary, max-len: 64, required: true, doc: Its first words. }
-      - { name: changes, type: nest, nested-attributes: history-change, multi-attr: true, max-count: 8192, doc: What it changed. }
+      - { name: changes, type: nest, nested-attributes: history-change, multi-attr: true, max-count: 16384, doc: What it changed. }
+  - name: history-item
+    doc: One record of an archive.
+    attributes:
+      - { name: version, type: u64, required: true, doc: The version that its changes made. }
+      - { name: record, type: binary, max-len: 16777216, required: true, doc: A history-record. }
+  - name: history-archive
+    doc: Consecutive records of the history, under a key of their own.
+    attributes:
+      - { name: items, type: nest, nested-attributes: history-item, multi-attr: true, max-count: 1024, doc: The oldest first. }
+  - name: history-summary
+    doc: The value of an entry of the kind "secret-history-archive". The entry is named as the archive's latest record.
+    attributes:
+      - { name: time, type: u64, required: true, doc: "When the archive was made, in seconds since 1970; 0 if unknown." }
+      - { name: records, type: u32, required: true, doc: Its number of records. }
+      - { name: size, type: u32, required: true, doc: Its bytes. }
   - name: backup-schedule
     doc: The value of the entry "schedule" of the kind "backup".
     attributes:
@@ -55,6 +70,7 @@ messages:
     doc: Compare xosd's copy with the store. The response is a desired-head and desired-part items.
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: archive, type: string, max-len: 20, doc: "For administrators: send only the parts of the history-archive of this name." }
 
   - name: desired-follow
     doc: >-

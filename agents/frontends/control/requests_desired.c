@@ -9,6 +9,7 @@
 #include <common/env/level.h>
 
 #define FOLLOW_NS ENV_SEC
+#define ADMINS_ONLY "only root and the agent's own user may do this"
 
 /* A desired-read or a desired-update. What @changes and @author point to follows them, up to @end. */
 struct job_request {
@@ -26,6 +27,12 @@ struct follow_request {
 	struct env_timer timer;
 	uint64_t origin;
 	uint64_t version;
+};
+
+struct archive_request {
+	struct request req;
+	struct dht_op op;
+	uint8_t key[DESIRED_ARCHIVE_KEY_MAX];
 };
 
 static void send_parts(struct request *req, struct bytes rest)
@@ -79,11 +86,56 @@ static void read_done(void *ctx, int err)
 	respond(ctx, !err, true);
 }
 
+static void cancel_archive_read(struct request *req)
+{
+	dht_op_stop(node_dht(req->all->node), &((struct archive_request *)req)->op);
+}
+
+static void archive_read(struct dht_op *op)
+{
+	if (!op->status)
+		send_parts(op->ctx, op->value);
+	request_end(op->ctx, op->status, op->status ? request_txn_text(op->status) : NULL);
+}
+
+static void read_archive(struct requests *all, struct control_client *client,
+			 const struct wire_desired_read *m)
+{
+	struct archive_request *r;
+	int err;
+
+	if (!control_client_admin(client)) {
+		all->denied++;
+		control_done(client, m->seq, -EPERM, ADMINS_ONLY);
+		return;
+	}
+	r = request_start(all, client, m->seq, sizeof(*r), cancel_archive_read);
+	if (!r)
+		return;
+	r->op = (struct dht_op){ .done = archive_read,
+				 .ctx = r,
+				 .kind = DHT_GET,
+				 .key = desired_archive_key(m->archive, r->key),
+				 .own = true };
+	err = dht_op_start(node_dht(all->node), &r->op);
+	if (err)
+		request_end(&r->req, err, request_txn_text(err));
+}
+
 void handle_desired_read(struct requests *all, struct control_client *client, struct bytes msg)
 {
-	struct job_request *r =
-		request_start(all, client, control_number(msg), sizeof(*r), cancel_job);
+	struct wire_desired_read m;
+	struct job_request *r;
 
+	if (wire_desired_read_decode(msg, &m)) {
+		control_undecoded(client, msg);
+		return;
+	}
+	if (m.has_archive) {
+		read_archive(all, client, &m);
+		return;
+	}
+	r = request_start(all, client, m.seq, sizeof(*r), cancel_job);
 	if (!r)
 		return;
 	r->job = (struct desired_job){ .done = read_done, .ctx = r };
@@ -98,6 +150,8 @@ static const char *update_error(int err)
 		return "another command changed the grid at the same time; nothing was done, try again";
 	case -E2BIG:
 		return "the grid's desired state would exceed 8 MiB; delete unused users or services";
+	case -EFBIG:
+		return "the old and new values exceed 16 MiB, so the history could not undo this; make the change in parts";
 	case -EINVAL:
 		return "a name is empty, or is given twice";
 	case -EPROTO:
@@ -173,7 +227,7 @@ static void refuse_update(struct requests *all, struct control_client *client,
 	control_audit(env_uv_env(all->env), client, c.has_value ? "set entry" : "remove entry",
 		      c.name, false);
 	all->denied++;
-	control_done(client, m->seq, -EPERM, "only root and the agent's own user may do this");
+	control_done(client, m->seq, -EPERM, ADMINS_ONLY);
 }
 
 void handle_desired_update(struct requests *all, struct control_client *client, struct bytes msg)

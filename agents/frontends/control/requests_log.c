@@ -6,7 +6,7 @@
 #include <errno.h>
 
 #include <common/daemon/log_ctl.h>
-#include <grid/desired/history.h>
+#include <grid/desired/retention.h>
 #include <grid/hub/hub.h>
 #include <common/net/dns/answer.h>
 

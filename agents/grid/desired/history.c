@@ -7,38 +7,52 @@
 
 #include "kinds.h"
 
-#define NAME_SIZE	21
 #define SUMMARY_CHANGES 3
 /* More than the encoding adds to the values of a change, and to the changes of a record. */
 #define OVERHEAD_BYTES	512
 
-static const char *name_of(uint64_t version, char out[NAME_SIZE])
+const char *history_name(uint64_t version, char out[HISTORY_NAME_SIZE])
 {
-	snprintf(out, NAME_SIZE, "%020" PRIu64, version);
+	snprintf(out, HISTORY_NAME_SIZE, "%020" PRIu64, version);
 	return out;
+}
+
+bool history_is_record(const struct desired_entry *e)
+{
+	char name[HISTORY_NAME_SIZE];
+
+	return !strcmp(e->name, history_name(e->version, name));
 }
 
 bool history_decode(const struct desired_entry *e, struct wire_history_record *out)
 {
-	char name[NAME_SIZE];
+	return history_is_record(e) && !wire_set_decode(&wire_history_record_set, e->value, out);
+}
 
-	return !strcmp(e->name, name_of(e->version, name)) &&
-	       !wire_set_decode(&wire_history_record_set, e->value, out);
+bool history_find(const struct wire_history_record *r, const char *kind, const char *name,
+		  struct wire_history_change *out)
+{
+	struct wire_history_change c;
+	bool found = false;
+
+	for (size_t pos = 0; wire_history_change_list_next(&r->changes, &pos, &c);) {
+		if (bytes_eq(c.kind, bytes_str(kind)) && bytes_eq(c.name, bytes_str(name))) {
+			*out = c;
+			found = true;
+		}
+	}
+	return found;
 }
 
 struct wire_history_change history_latest(const struct desired_state *s, const char *kind,
 					  const char *name)
 {
-	struct wire_history_change c, latest = { .has_after = false };
+	struct wire_history_change latest = { .has_after = false };
 	struct wire_history_record r;
 
 	desired_for_each(e, s, HISTORY_KIND) {
-		if (!history_decode(e, &r))
-			continue;
-		for (size_t pos = 0; wire_history_change_list_next(&r.changes, &pos, &c);) {
-			if (bytes_eq(c.kind, bytes_str(kind)) && bytes_eq(c.name, bytes_str(name)))
-				latest = c;
-		}
+		if (history_decode(e, &r))
+			history_find(&r, kind, name, &latest);
 	}
 	return latest;
 }
@@ -69,9 +83,8 @@ static struct wire_history_change change_of(const struct desired_change *c,
 	return h;
 }
 
-/* @out is for free(). It stays empty if there is nothing to record. */
-static int encode(const struct desired_state *s, const struct desired_change *changes, uint32_t n,
-		  struct wire_history_record r, struct buf *out)
+int history_encode(const struct desired_state *s, const struct desired_change *changes, uint32_t n,
+		   struct wire_history_record r, struct buf *out)
 {
 	struct wire_history_change *v = calloc(n + r.changes.n + 1, sizeof(*v));
 	size_t size = OVERHEAD_BYTES, pos = 0;
@@ -95,87 +108,10 @@ static int encode(const struct desired_state *s, const struct desired_change *ch
 	if (count) {
 		*out = buf_of(malloc(size), size);
 		if (!out->data || wire_set_encode(&wire_history_record_set, &r, out))
-			err = out->data ? -E2BIG : -ENOMEM;
+			err = out->data ? -EFBIG : -ENOMEM;
 	}
 	free(v);
 	return err;
-}
-
-/* Remove the oldest records until one of @len bytes fits. Return: the number of changes in @out. */
-static uint32_t evict(const struct desired_state *s, size_t len, struct desired_change *out)
-{
-	uint32_t records = 1, n = 0;
-
-	for (const struct desired_entry *e = s->entries + s->n; e-- > s->entries;) {
-		if (strcmp(e->kind, HISTORY_KIND))
-			continue;
-		len += e->value.len;
-		if (++records > HISTORY_RECORDS_MAX || len > HISTORY_BYTES_MAX)
-			out[n++] = (struct desired_change){ .kind = e->kind,
-							    .name = e->name,
-							    .remove = true };
-	}
-	return n;
-}
-
-/* @all has space for one more change for each entry of @s, and for the record. */
-static int apply_recorded(const struct desired_state *s, struct desired_change *all, uint32_t n,
-			  uint64_t origin, const struct wire_history_record *author,
-			  struct desired_state **out)
-{
-	struct buf record = { .data = NULL };
-	int err = author ? encode(s, all, n, *author, &record) : 0;
-	char name[NAME_SIZE];
-	uint32_t total = n;
-
-	if (!err && record.len) {
-		all[total++] = (struct desired_change){ .kind = HISTORY_KIND,
-							.name = name_of(s->version + 1, name),
-							.value = buf_bytes(&record) };
-		total += evict(s, record.len, all + total);
-	}
-	err = err ?: desired_state_apply(s, all, total, origin, out);
-	free(record.data);
-	/* The history must not block a change, and a history with a gap would give wrong exports. */
-	if (err == -E2BIG)
-		err = desired_state_apply(s, all, n + evict(s, HISTORY_BYTES_MAX, all + n), origin,
-					  out);
-	return err;
-}
-
-int history_apply(const struct desired_state *s, const struct desired_change *changes, uint32_t n,
-		  uint64_t origin, const struct wire_history_record *author,
-		  struct desired_state **out)
-{
-	struct desired_change *all = calloc(n + s->n + 1, sizeof(*all));
-	struct desired_state *next = NULL;
-	uint32_t accepted = 0;
-	int err;
-
-	*out = NULL;
-	if (!all)
-		return -ENOMEM;
-	/* No client may write the history. */
-	for (uint32_t i = 0; i < n; i++) {
-		if (strcmp(changes[i].kind, HISTORY_KIND))
-			all[accepted++] = changes[i];
-	}
-	err = apply_recorded(s, all, accepted, origin, author, &next);
-	free(all);
-	if (next && next->version == s->version)
-		free(next);
-	else
-		*out = next;
-	return err;
-}
-
-uint32_t history_dropped(const struct desired_state *s, const struct desired_state *next)
-{
-	uint32_t n = 0;
-
-	desired_for_each(e, s, HISTORY_KIND)
-		n += !desired_find(next, e->kind, e->name);
-	return n;
 }
 
 const char *history_label(const char *kind)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Who changed what. A record is an entry of the desired state, and commits with its changes. */
+/* Who changed what. A record commits with its changes, as an entry of the desired state (retention.h). */
 #ifndef _XOS_DESIRED_HISTORY_H
 #define _XOS_DESIRED_HISTORY_H
 
@@ -7,37 +7,32 @@
 #include <common/wire/generated/desired.h>
 #include <grid/desired/state.h>
 
-#define HISTORY_KIND	    DESIRED_SECRET "history"
-/* Records in the history of the grid; the oldest ones are removed. */
-#define HISTORY_RECORDS_MAX 256
-/* Their total size. The latest record is kept even if it is larger. */
-#define HISTORY_BYTES_MAX   (512 * 1024)
+/* By version: a history-record. */
+#define HISTORY_KIND DESIRED_SECRET "history"
+
+constexpr size_t HISTORY_NAME_SIZE = 21;
+
+/* The name of the record of @version. Return: @out. */
+const char *history_name(uint64_t version, char out[HISTORY_NAME_SIZE]);
 
 /*
- * As desired_state_apply(), and record the changes together with those in @author, unless that is
- * NULL. *@out is NULL if there is nothing to commit.
+ * Make the record @r, with @changes to @s ahead of its own. @out is zeroed at first, and its data
+ * is for free(). It stays empty if there is nothing to record. Return: 0, -EFBIG or -ENOMEM.
  */
-int history_apply(const struct desired_state *s, const struct desired_change *changes, uint32_t n,
-		  uint64_t origin, const struct wire_history_record *author,
-		  struct desired_state **out);
+int history_encode(const struct desired_state *s, const struct desired_change *changes, uint32_t n,
+		   struct wire_history_record r, struct buf *out);
 
-#define HISTORY_COUNTERS(X)           \
-	X(dropped, "history_dropped", \
-	  "Records of the history that updates through this node removed because of its limits.")
+/* False if a restore has copied @e from another version. */
+bool history_is_record(const struct desired_entry *e);
+/* Return: false if @e is malformed, or is no record. */
+[[nodiscard]] bool history_decode(const struct desired_entry *e, struct wire_history_record *out);
 
-struct history_counters {
-	HISTORY_COUNTERS(COUNTER_FIELD);
-};
-
-/* The number of records of @s that @next lacks. */
-uint32_t history_dropped(const struct desired_state *s, const struct desired_state *next);
-
-/* The latest recorded change of an entry; all zero if there is none. */
+/* Find the last change of an entry in @r. *@out is unchanged if there is none. */
+bool history_find(const struct wire_history_record *r, const char *kind, const char *name,
+		  struct wire_history_change *out);
+/* The same in the recent records; all zero if there is none. */
 struct wire_history_change history_latest(const struct desired_state *s, const char *kind,
 					  const char *name);
-
-/* Return: false if @e is malformed, or was copied from another version by a restore. */
-[[nodiscard]] bool history_decode(const struct desired_entry *e, struct wire_history_record *out);
 
 /* The word for a kind of entry in messages. */
 const char *history_label(const char *kind);

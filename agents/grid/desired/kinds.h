@@ -26,10 +26,21 @@
 static inline bool desired_kind_observed(const char *kind)
 {
 	static const char *const kinds[] = {
-		"backup-restore",    "backup-result",	     "lock",	    DESIRED_MAINTENANCE,
-		"secret-history",    "vip-placement",	     "vnode",	    "vnode-ended",
-		"program-claim",     "acme-challenge",	     "site-health", DESIRED_UNDO,
-		DESIRED_CLIENT_NODE, (DESIRED_SECRET_TRIAL),
+		"backup-restore",
+		"backup-result",
+		"lock",
+		DESIRED_MAINTENANCE,
+		"secret-history",
+		"vip-placement",
+		"vnode",
+		"vnode-ended",
+		"program-claim",
+		"acme-challenge",
+		"site-health",
+		DESIRED_UNDO,
+		DESIRED_CLIENT_NODE,
+		(DESIRED_SECRET_TRIAL),
+		"secret-history-archive",
 	};
 
 	for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++) {

@@ -6,6 +6,8 @@
 
 #include <common/base/size.h>
 
+#include "retention.h"
+
 int desired_response_add(void *ctx, uint16_t type, struct bytes msg)
 {
 	struct desired_response *r = ctx;
@@ -23,7 +25,7 @@ int desired_response_add(void *ctx, uint16_t type, struct bytes msg)
 	if (type != WIRE_DESIRED_PART)
 		return 0;
 	if (wire_desired_part_decode(msg, &part) || !part.data.len ||
-	    r->len + part.data.len > DESIRED_STATE_MAX)
+	    r->len + part.data.len > HISTORY_ARCHIVE_MAX)
 		return -EPROTO;
 	data = realloc(r->data, size_add(r->len, part.data.len));
 	if (!data)

@@ -6,7 +6,7 @@
 #include <grid/desired/state.h>
 #include <common/wire/generated/desired.h>
 
-/* A response of xosd. Zeroed at first; @data is the encoded state, for free(). */
+/* A response of xosd. Zeroed at first; @data is the encoded state or archive, for free(). */
 struct desired_response {
 	struct wire_desired_head head;
 	char machine[WIRE_DESIRED_HEAD_MACHINE_LEN_MAX + 1];

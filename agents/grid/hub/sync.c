@@ -9,7 +9,8 @@
 #include <stdlib.h>
 
 #include <common/base/assert.h>
-#include <grid/desired/history.h>
+#include <common/env/level.h>
+#include <grid/desired/retention.h>
 #include <kv/api/txn.h>
 
 #define READ_NS	   (3 * ENV_SEC)
@@ -32,13 +33,13 @@
  * @poked: the next one starts at once
  * @jobs: in the order of arrival
  * @committing: the job whose update is in @run, or NULL
- * @next: the version that it makes; NULL while @run writes the copy back
+ * @next: what it writes; zeroed while @run writes the copy back
  * @stored: the digest in the store; empty if there is none
  * @digests: memory of @stored, and of the digest that @run writes
  * @digest_read: reads the digest
  * @state_read: reads the state
  * @run: the commit
- * @steps: its steps
+ * @steps: its steps, followed by the keys of the archives among them
  * @history: counters
  */
 struct desired_sync {
@@ -52,13 +53,13 @@ struct desired_sync {
 	bool poked;
 	struct cds_list_head jobs;
 	struct desired_job *committing;
-	struct desired_state *next;
+	struct history_update next;
 	struct buf stored;
 	uint8_t digests[2][DESIRED_DIGEST_LEN];
 	struct dht_op digest_read;
 	struct dht_op state_read;
 	struct txn_run run;
-	struct txn_step steps[2];
+	struct txn_step *steps;
 	struct history_counters history;
 };
 
@@ -81,7 +82,7 @@ static struct desired_job *due_job(struct desired_sync *s)
 
 static void round_end(struct desired_sync *s)
 {
-	xassert(s->running && !s->next);
+	xassert(s->running && !s->next.state);
 	s->running = false;
 	if (s->poked || !cds_list_empty(&s->jobs))
 		env_timer_set(s->env, &s->timer, 0);
@@ -123,17 +124,23 @@ static void committed(struct txn_run *run)
 {
 	struct desired_sync *s = run->ctx;
 	bool conflict = run->status == -EEXIST || run->status == -ECANCELED;
-	struct desired_state *next = s->next;
+	struct desired_state *next = s->next.state;
 
 	/* The copy has not changed since the update was derived from it. */
 	xassert(!next || next->version == desired_current(s->desired)->version + 1);
-	s->next = NULL;
-	if (next && !run->status) {
-		s->history.dropped += history_dropped(desired_current(s->desired), next);
+	if (run->status) {
+		next = NULL;
+	} else {
+		s->history.archived += s->next.archived;
+		s->history.dropped += s->next.dropped;
+		s->next.state = NULL;
+	}
+	history_update_free(&s->next);
+	free(s->steps);
+	s->steps = NULL;
+	if (next) {
 		syskeys_written(s->syskeys, SYSKEY_DESIRED, &run->version, next->encoded);
 		desired_adopt(s->desired, next, true);
-	} else {
-		free(next);
 	}
 	if (conflict) {
 		s->running = false;
@@ -149,10 +156,44 @@ static void committed(struct txn_run *run)
 	s->committing = NULL;
 }
 
-static void commit(struct desired_sync *s, const struct desired_state *state)
+struct bytes desired_archive_key(struct bytes name, uint8_t out[DESIRED_ARCHIVE_KEY_MAX])
 {
-	int err;
+	struct buf key = buf_of(out, DESIRED_ARCHIVE_KEY_MAX);
 
+	buf_append(&key, DESIRED_ARCHIVE_PREFIX, sizeof(DESIRED_ARCHIVE_PREFIX) - 1);
+	buf_append(&key, name.data, name.len);
+	return buf_bytes(&key);
+}
+
+/* @keys has DESIRED_ARCHIVE_KEY_MAX bytes for each step. */
+static void add_archive_steps(struct desired_sync *s, struct txn_step *step, uint8_t *keys)
+{
+	const struct desired_entry *e =
+		desired_next(desired_current(s->desired), HISTORY_ARCHIVE_KIND, NULL);
+
+	for (uint32_t i = 0; i < s->next.added_n; i++, keys += DESIRED_ARCHIVE_KEY_MAX) {
+		const struct history_archive *a = &s->next.added[i];
+
+		*step++ = (struct txn_step){ .kind = TXN_WRITE,
+					     .key = desired_archive_key(bytes_str(a->name), keys),
+					     .value = buf_bytes(&a->records) };
+	}
+	for (uint32_t i = 0; i < s->next.expired; i++, keys += DESIRED_ARCHIVE_KEY_MAX)
+		*step++ =
+			(struct txn_step){ .kind = TXN_DELETE,
+					   .key = desired_archive_key(bytes_str(e[i].name), keys) };
+}
+
+static int commit_start(struct desired_sync *s, const struct desired_state *state)
+{
+	const uint32_t n = 2 + s->next.added_n + s->next.expired;
+
+	s->steps = calloc(n, sizeof(*s->steps) + DESIRED_ARCHIVE_KEY_MAX);
+	s->run = (struct txn_run){
+		.done = committed, .ctx = s, .steps = s->steps, .steps_n = n, .strict = true
+	};
+	if (!s->steps)
+		return -ENOMEM;
 	s->steps[0] = (struct txn_step){ .kind = TXN_TEST_SET,
 					 .key = DIGEST_KEY,
 					 .absent = !s->stored.len,
@@ -160,10 +201,14 @@ static void commit(struct desired_sync *s, const struct desired_state *state)
 					 .value = desired_state_digest(state, s->digests[1]) };
 	s->steps[1] =
 		(struct txn_step){ .kind = TXN_WRITE, .key = STATE_KEY, .value = state->encoded };
-	s->run = (struct txn_run){
-		.done = committed, .ctx = s, .steps = s->steps, .steps_n = 2, .strict = true
-	};
-	err = txn_own_start(node_txns(s->node), &s->run);
+	add_archive_steps(s, s->steps + 2, (uint8_t *)(s->steps + n));
+	return txn_own_start(node_txns(s->node), &s->run);
+}
+
+static void commit(struct desired_sync *s, const struct desired_state *state)
+{
+	int err = commit_start(s, state);
+
 	if (err) {
 		s->run.status = err;
 		committed(&s->run);
@@ -177,7 +222,8 @@ static int prepare(struct desired_sync *s, const struct desired_job *job)
 	if (env_now(s->env) > job->deadline_ns)
 		return -ECANCELED;
 	err = history_apply(desired_current(s->desired), job->changes, job->n,
-			    env_random(s->env) | 1, job->author, &s->next);
+			    env_random(s->env) | 1, job->author,
+			    feature_level_reached(s->env, FEATURE_LEVEL_0_5), &s->next);
 	desired_counters(s->desired)->too_large += err == -E2BIG;
 	return err;
 }
@@ -191,9 +237,9 @@ static void run_jobs(struct desired_sync *s)
 	while ((job = due_job(s))) {
 		int err = job->n || job->author ? prepare(s, job) : 0;
 
-		if (s->next) {
+		if (s->next.state) {
 			s->committing = job;
-			commit(s, s->next);
+			commit(s, s->next.state);
 			return;
 		}
 		job_end(job, err);
@@ -267,7 +313,7 @@ static void round_start(void *ctx)
 {
 	struct desired_sync *s = ctx;
 
-	xassert(!s->running && !s->next && !s->committing);
+	xassert(!s->running && !s->next.state && !s->committing);
 	s->running = true;
 	s->poked = false;
 	s->round++;
@@ -348,6 +394,7 @@ void desired_sync_destroy(struct desired_sync *s)
 	dht_op_stop(node_dht(s->node), &s->state_read);
 	txn_run_stop(node_txns(s->node), &s->run);
 	env_timer_cancel(s->env, &s->timer);
-	free(s->next);
+	history_update_free(&s->next);
+	free(s->steps);
 	free(s);
 }

@@ -10,6 +10,11 @@
 #define DESIRED_KEY	   DHT_RESERVED "desired"
 #define DESIRED_KEY_LEN	   (sizeof(DESIRED_KEY) - 1)
 #define DESIRED_DIGEST_KEY DHT_RESERVED "desired-digest"
+/* With the name of its entry: an archive of the history. */
+#define DESIRED_ARCHIVE_PREFIX	DHT_RESERVED "desired-history/"
+#define DESIRED_ARCHIVE_KEY_MAX 48
+
+struct bytes desired_archive_key(struct bytes name, uint8_t out[DESIRED_ARCHIVE_KEY_MAX]);
 
 /**
  * struct desired_job - a read or an update

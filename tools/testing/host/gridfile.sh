@@ -173,7 +173,9 @@ run_ok "a second command waits for the first" wait_until 60 grep -q "Waiting.*pr
 stop $holder KILL
 holds "and continues when that is killed" wait $waiter
 is "$(many 444 | differs -)" "status 0" "with all of its file"
-run_ok "records that no longer fit are counted" test "$(x -j -s status | jq .counters.history_dropped)" -gt 0
+is "$(x -j -s status | jq -c '.counters | [.history_archived > 0, .history_dropped]')" '[true,0]' "large changes move records to archives"
+is "$(x export version "$first" | grep -v '^#')" "$(cat first.yaml)" "and an early version is still exported"
+is "$(x -j history | jq "[.[].version] | . == unique and any(. == $first)")" true "and listed"
 
 hold_lock 777
 kill -KILL "$renewer"

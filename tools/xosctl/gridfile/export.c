@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* export and history. An earlier version is the present one with the later records undone. */
+/* An earlier version is the present one with the later records undone. */
 #include <inttypes.h>
 #include <limits.h>
-#include <time.h>
-
-#include <grid/desired/history.h>
 
 #include "agent.h"
 #include "cmd/acl.h"
@@ -12,6 +9,7 @@
 #include "config/replicas.h"
 #include "desired.h"
 #include "failure.h"
+#include "history.h"
 #include "identity/revoke.h"
 #include "vnodes.h"
 
@@ -20,6 +18,7 @@ struct overlay {
 	struct changes changes;
 	struct name_set named;
 	bool partial;
+	struct history history;
 };
 
 static void put(struct overlay *o, const char *kind, const char *name, struct bytes value,
@@ -33,16 +32,18 @@ static void put(struct overlay *o, const char *kind, const char *name, struct by
 
 static int put_earlier(struct overlay *o, const struct desired_state *s, uint64_t version)
 {
-	uint64_t oldest = s->version;
-	struct wire_history_record r;
 	struct wire_history_change c;
+	struct history h;
+	/* The message about an unknown version names the oldest one. */
+	int status = history_read(s, version <= s->version ? version : 0, UINT32_MAX, &h);
+	uint64_t oldest = h.n ? h.v[h.n - 1].version - 1 : s->version;
 
-	desired_for_each(e, s, HISTORY_KIND) {
-		if (!history_decode(e, &r))
-			continue;
-		oldest = e->version <= oldest ? e->version - 1 : oldest;
+	if (status != EXIT_OK)
+		return status;
+	for (uint32_t i = h.n; i--;) {
 		for (size_t pos = 0;
-		     e->version > version && wire_history_change_list_next(&r.changes, &pos, &c);)
+		     h.v[i].version > version &&
+		     wire_history_change_list_next(&h.v[i].record.changes, &pos, &c);)
 			put(o, scratch_text(c.kind), scratch_text(c.name), c.before, c.has_before);
 	}
 	if (version >= oldest && version <= s->version)
@@ -53,13 +54,26 @@ static int put_earlier(struct overlay *o, const struct desired_state *s, uint64_
 		    oldest, s->version);
 }
 
+/* Return: the latest recorded value of an entry; empty if there is none. */
+static struct bytes recorded(const struct history *h, const char *kind, const char *name)
+{
+	struct wire_history_change c = {};
+
+	for (uint32_t i = 0; i < h->n && !history_find(&h->v[i].record, kind, name, &c);)
+		i++;
+	return c.after;
+}
+
 /* Leaving a virtual node out is safe, because "prune" never removes one. */
 static void put_recorded(struct overlay *o, const struct desired_state *s, const char *name)
 {
-	const char *kind = history_latest(s, PROGRAM_KIND, name).has_after ? PROGRAM_KIND :
-									     SERVICE_KIND;
-	struct bytes value = history_latest(s, kind, name).after;
+	const char *kind;
+	struct bytes value;
 
+	if (!o->history.n)
+		history_read(s, 0, UINT32_MAX, &o->history);
+	kind = recorded(&o->history, PROGRAM_KIND, name).len ? PROGRAM_KIND : SERVICE_KIND;
+	value = recorded(&o->history, kind, name);
 	if (value.len)
 		put(o, kind, name, value, true);
 	else
@@ -131,58 +145,6 @@ static int export_file(struct args *args)
 	return EXIT_OK;
 }
 
-static void print_record(uint64_t version, const struct wire_history_record *r)
-{
-	const time_t when = (time_t)r->time;
-	struct wire_history_change c;
-	char date[64] = "";
-	struct tm tm;
-
-	if (localtime_r(&when, &tm))
-		strftime(date, sizeof(date), "%F %T %Z", &tm);
-	print_open_object(NULL);
-	print_uint(PRINT_ANY, "version", "version %s", version);
-	print_uint(PRINT_JSON, "time", NULL, r->time);
-	print_text("  %s  %s", date, r->person.len ? "" : "an agent");
-	print_bytes(PRINT_ANY, "person", "%s", r->person);
-	print_bytes(PRINT_ANY, "machine", " on %s", r->machine);
-	print_bytes(PRINT_ANY, "command", r->command.len ? ": %s\n" : "%s\n", r->command);
-	print_open_array("changes");
-	for (size_t pos = 0; wire_history_change_list_next(&r->changes, &pos, &c);)
-		change_print(scratch_text(c.kind), scratch_text(c.name),
-			     c.has_before ? &c.before : NULL, c.has_after ? &c.after : NULL);
-	print_close_array();
-	print_close_object();
-}
-
-/* The history is most wanted during an outage, so this machine's copy will do. */
-static int history(struct args *args)
-{
-	unsigned long last = HISTORY_RECORDS_MAX, left = 0;
-	int status = args_match(args, "last") ? args_uint(args, "last", UINT32_MAX, &last) :
-						EXIT_OK;
-	struct wire_history_record r;
-	struct desired_state *state;
-
-	status = status ?: args_end(args) ?: agent_need_admin() ?: desired_read(&state);
-	if (status != EXIT_OK)
-		return status;
-	scratch_adopt(state);
-	desired_for_each(e, state, HISTORY_KIND)
-		left += history_decode(e, &r);
-	if (!left)
-		print_text("No changes are recorded.\n");
-	print_open_array(NULL);
-	desired_for_each(e, state, HISTORY_KIND) {
-		if (!history_decode(e, &r) || left-- > last)
-			continue;
-		print_record(e->version, &r);
-		print_text("%s", left ? "\n" : "");
-	}
-	print_close_array();
-	return EXIT_OK;
-}
-
 static const struct command export_commands[] = {
 	{ "", "[ version N ]",
 	  "print the grid as a file for apply; an earlier version is the rollback", export_file },
@@ -193,20 +155,6 @@ const struct object object_export = {
 	.name = "export",
 	.help = "print the grid's configuration as a file",
 	.commands = export_commands,
-	.direct = true,
-	.exact = true,
-};
-
-static const struct command history_commands[] = {
-	{ "", "[ last N ]", "list the changes of the grid's configuration, the oldest first",
-	  history },
-	{ 0 },
-};
-
-const struct object object_history = {
-	.name = "history",
-	.help = "who changed what, and when",
-	.commands = history_commands,
 	.direct = true,
 	.exact = true,
 };

@@ -8,8 +8,8 @@
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
-#include <grid/desired/history.h>
 #include <grid/desired/placement.h>
+#include <grid/desired/retention.h>
 #include <grid/desired/vnode_spec.h>
 #include <grid/hub/backups.h>
 
@@ -81,20 +81,55 @@ static void test_unchanged_entry_keeps_its_version(void **state)
 	assert_int_equal(desired_find(s, "user", "b")->version, 5);
 }
 
-/* Return: the number of records afterwards; the latest is in @last. */
+/* What put_recorded() passes on, and the sums of its results. */
+static struct recording {
+	bool may_archive;
+	uint64_t now;
+	uint32_t archives, archived, dropped;
+	uint64_t last_archived;
+} recording;
+
+/* Every record that leaves the state is in an archive, in order. */
+static void check_archive(const struct history_archive *a)
+{
+	struct wire_history_archive archive;
+	struct wire_history_item item;
+
+	assert_non_null(desired_find(s, HISTORY_ARCHIVE_KIND, a->name));
+	assert_int_equal(
+		wire_set_decode(&wire_history_archive_set, buf_bytes(&a->records), &archive), 0);
+	for (size_t pos = 0; wire_history_item_list_next(&archive.items, &pos, &item);) {
+		assert_true(item.version > recording.last_archived);
+		recording.last_archived = item.version;
+		recording.archived++;
+	}
+}
+
+/* Return: the number of recent records afterwards; the latest is in @last. */
 static int put_recorded(const char *kind, struct bytes value, struct wire_history_record *last)
 {
 	const struct desired_change c = { .kind = kind, .name = "b", .value = value };
-	const struct wire_history_record author = { .person = bytes_str("admin") };
-	struct desired_state *next;
+	const struct wire_history_record author = { .time = recording.now,
+						    .person = bytes_str("admin") };
+	struct history_update u;
+	uint32_t listed = 0;
 	int n = 0;
 
-	assert_int_equal(history_apply(s, &c, 1, ORIGIN, &author, &next), 0);
-	if (next) {
-		assert_int_equal(next->version, s->version + 1);
+	assert_int_equal(history_apply(s, &c, 1, ORIGIN, &author, recording.may_archive, &u), 0);
+	if (u.state) {
+		assert_int_equal(u.state->version, s->version + 1);
 		free(s);
-		s = next;
+		s = u.state;
+		u.state = NULL;
 	}
+	for (uint32_t i = 0; i < u.added_n; i++)
+		check_archive(&u.added[i]);
+	recording.archives += u.added_n - u.expired;
+	recording.dropped += u.dropped;
+	history_update_free(&u);
+	desired_for_each(e, s, HISTORY_ARCHIVE_KIND)
+		listed++;
+	assert_int_equal(listed, recording.archives);
 	desired_for_each(e, s, HISTORY_KIND)
 		n += history_decode(e, last);
 	return n;
@@ -134,6 +169,52 @@ static void test_history_is_bounded_and_blocks_no_change(void **state)
 			 0);
 	assert_int_equal(put_recorded(DESIRED_REVOKED, bytes_str(""), &r), 0);
 	assert_non_null(desired_find(s, DESIRED_REVOKED, "b"));
+	test_free(large);
+}
+
+static void test_old_records_are_archived(void **state)
+{
+	static uint8_t large[DESIRED_VALUE_MAX];
+	struct wire_history_record r;
+	uint32_t n = 0;
+
+	recording = (struct recording){ .may_archive = true, .now = 1 };
+	for (int i = 0; i < 1000; i++) {
+		n = put_recorded("user", bytes_of(large, i % 100 ? i : DESIRED_VALUE_MAX), &r);
+		assert_in_range(n, 1, HISTORY_RECORDS_MAX);
+		/* A node that learns of the level late must leave no gap. */
+		recording.may_archive &= !recording.archives;
+	}
+	assert_int_equal(recording.archived + n, 1000);
+	assert_int_equal(recording.dropped, 0);
+
+	recording.now += HISTORY_DAYS * 86400 + 1;
+	for (int i = 0; !recording.dropped; i++) {
+		assert_true(i < 1000);
+		n = put_recorded("user", bytes_of(large, i), &r);
+	}
+	assert_in_range(recording.archived + n - recording.dropped, HISTORY_RECORDS_MAX,
+			2 * HISTORY_RECORDS_MAX);
+
+	for (int i = 0; i < 400; i++)
+		put_recorded("user", bytes_of(large, sizeof(large) - i % 2), &r);
+	assert_in_range(recording.archives, 1, HISTORY_ARCHIVED_MAX / (4 * sizeof(large) - 8));
+	recording = (struct recording){};
+}
+
+static void test_full_state_archives_all_records(void **state)
+{
+	uint8_t *large = test_calloc(1, DESIRED_STATE_MAX);
+	struct wire_history_record r;
+
+	recording = (struct recording){ .may_archive = true };
+	put_recorded("user", bytes_of(large, 1000), &r);
+	assert_int_equal(put("user", "c", bytes_of(large, DESIRED_STATE_MAX - s->encoded.len - 32)),
+			 0);
+	assert_int_equal(put_recorded(DESIRED_REVOKED, bytes_str(""), &r), 0);
+	assert_int_equal(recording.archived, 2);
+	assert_int_equal(recording.dropped, 0);
+	recording = (struct recording){};
 	test_free(large);
 }
 
@@ -309,6 +390,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(test_conditional_update_is_atomic),
+		TEST(test_old_records_are_archived),
+		TEST(test_full_state_archives_all_records),
 		TEST(test_secrets_are_filtered),
 		TEST(test_unchanged_entry_keeps_its_version),
 		TEST(test_history_has_changes_but_no_secrets),
