@@ -11,6 +11,7 @@
 #include "admin/members.h"
 #include "agent.h"
 #include "gridfile/record.h"
+#include "retry.h"
 #include "vip/site.h"
 
 #define AWAIT_NS     (5 * 1000000000ULL)
@@ -106,8 +107,20 @@ int desired_write(const struct desired_change *changes, uint32_t n, uint64_t *ve
 	return desired_try_write(changes, n, version, NULL, NULL);
 }
 
+int desired_replace(const struct desired_state *seen, struct desired_change *changes, uint32_t n,
+		    uint64_t *version)
+{
+	for (struct desired_change *c = changes; c < changes + n; c++) {
+		const struct desired_entry *e = desired_find(seen, c->kind, c->name);
+
+		c->conditional = true;
+		c->expected = e ? e->version : 0;
+	}
+	return desired_write(changes, n, version);
+}
+
 int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t *version,
-		      bool *conflict, bool *timed_out)
+		      bool *lost, bool *timed_out)
 {
 	struct desired_response r = { .len = 0 };
 	struct client *c;
@@ -119,8 +132,11 @@ int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t
 	if (desired_update_encode_as(record_author(), client_next_seq(c), changes, n, &b))
 		return fail(EXIT_SYNTAX, "a name or a value is too long, or there are too many");
 	err = client_call(c, buf_bytes(&b), desired_response_add, &r);
-	if (conflict && (err == -EEXIST || err == -ECANCELED)) {
-		*conflict = true;
+	if (err == -EEXIST || err == -ECANCELED) {
+		if (lost)
+			*lost = true;
+		else
+			status = conflict(c->text);
 	} else if (timed_out && err == -ETIMEDOUT) {
 		*timed_out = true;
 		agent_disconnect_all();
@@ -128,7 +144,7 @@ int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t
 		status = agent_verdict(c, err);
 	}
 	free(r.data);
-	if (status == EXIT_OK)
+	if (status == EXIT_OK && err != -EEXIST && err != -ECANCELED)
 		record_clear();
 	if (version)
 		*version = r.head.version;

@@ -22,15 +22,18 @@ int desired_check_store(void);
 /* The name of this machine, after desired_read(). */
 const char *desired_local_machine(void);
 
-/* Apply all @changes or none; for administrators. @version may be NULL. */
+/* Apply all @changes or none; for administrators. @version may be NULL. May return conflict(). */
 [[nodiscard]] int desired_write(const struct desired_change *changes, uint32_t n,
 				uint64_t *version);
+/* The same for @changes that were derived from @seen: each entry must still be as it is there. */
+[[nodiscard]] int desired_replace(const struct desired_state *seen, struct desired_change *changes,
+				  uint32_t n, uint64_t *version);
 /*
- * The same, but losing against another update sets @conflict, and an unknown outcome sets
+ * As desired_write(), but losing against another update sets @lost, and an unknown outcome sets
  * @timed_out. Each is an error only if its pointer is NULL.
  */
 [[nodiscard]] int desired_try_write(const struct desired_change *changes, uint32_t n,
-				    uint64_t *version, bool *conflict, bool *timed_out);
+				    uint64_t *version, bool *lost, bool *timed_out);
 
 /*
  * Wait a few seconds until every reachable agent has applied @version. A warning on standard error

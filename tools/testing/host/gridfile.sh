@@ -111,6 +111,26 @@ is "$(x export)" "$(cat first.yaml)" "which completes the rollback"
 run_fail_with 'has the versions' "an unknown version is refused" x export version 999999
 run_fail_with "did you mean 'history'" "an abbreviation gets the full word" x hist
 
+at_once() { # commands
+	local command racers=() failed=0
+	for command; do
+		eval "x $command" >/dev/null 2>>racers.err &
+		racers+=($!)
+	done
+	for command in "${racers[@]}"; do wait "$command" || failed=1; done
+	[ $failed = 0 ] || cat racers.err
+	return $failed
+}
+x site add race.example vip 192.0.2.83 server 127.0.0.1:8080 force nowait
+x user add racer read a out racer >/dev/null
+x backup schedule dir "$XOS_TMP/backups" >/dev/null 2>&1
+holds "concurrent commands all succeed" at_once 'vip add 192.0.2.82 port '{81..86}' force nowait' \
+	'backup schedule '{'keep 11','copies 1','every 5h'} 'user map racer '{4331..4333} \
+	'site change race.example '{'timeout 77','connect-timeout 7','allow 192.0.2.9'}' force nowait'
+is "$(x export | grep -cE '^ +(8[1-6]:|keep: 11|copies: 1|every: 5h|timeout: 77|connect-timeout: 7)')" 11 "and lose no change"
+matches "$(x export)" '4331.*4332.*4333.*192.0.2.9' "of a list either"
+apply earlier.yaml prune >/dev/null
+
 is "$(x secret set db <<<first-value)" "secret db added" "a secret is set"
 is "$(printf 'first-value\r\n' | x secret set db)" "secret db unchanged" "without its line end"
 run_fail_with 'is empty' "an empty one is refused" x secret set db </dev/null

@@ -96,6 +96,12 @@ options() { ctl 0 -j vnode status "$1" | jq -cS 'del(.name, .hostname, .node, .s
 is "$(options plain)" "$(options twin)" "and has the defaults of a grid file"
 run_ok "which are the safe ones" program_is 0 plain '.source == "client" and .listen == 0 and
 	([.nosync, .["shared-tmp"], .["local-ports"]] | all(. == null))'
+for i in 0 1 2; do
+	spawn ctl $i vnode restart twin stopped env "RACER$i=yes" >"racer$i.out" 2>&1
+	racers[i]=$!
+done
+wait "${racers[@]}"
+is "$(ctl 0 export | grep -c 'RACER[012]')" 3 "concurrent changes of a program's options all take effect"
 for name in plain twin; do ctl 0 vnode delete $name; done
 
 holds "a program with nosync starts" ctl 0 vnode run app data "$XOS_TMP/app" size 32M port 80 listen 2000 nosync -- \

@@ -15,6 +15,7 @@
 #include "cmd/text.h"
 #include "confirm.h"
 #include "desired.h"
+#include "retry.h"
 
 #define KEEP_MAX  10000
 #define WHERE_MAX WIRE_BACKUP_SCHEDULE_WHERE_LEN_MAX
@@ -339,7 +340,7 @@ static int set(struct args *args, const struct desired_state *state, struct desi
 	struct wire_backup_schedule s;
 
 	c.value = buf_bytes(&b);
-	status = status ?: desired_write(&c, 1, NULL);
+	status = status ?: desired_replace(state, &c, 1, NULL);
 	if (status != EXIT_OK)
 		return status;
 	if (access("/run/systemd/system", F_OK))
@@ -371,7 +372,7 @@ static int add_authority(struct args *args, const struct desired_state *state)
 	return status ?: authority_seal(dir);
 }
 
-int backup_schedule(struct args *args)
+static int try_backup_schedule(struct args *args)
 {
 	struct desired_change c = { .kind = BACKUP_SCHEDULE_KIND, .name = BACKUP_SCHEDULE_NAME };
 	struct desired_state *state = NULL;
@@ -388,4 +389,9 @@ int backup_schedule(struct args *args)
 		status = desired_read(&state) ?: set(args, state, c);
 	free(state);
 	return status ?: show(false);
+}
+
+int backup_schedule(struct args *args)
+{
+	return retry_command(try_backup_schedule, args);
 }

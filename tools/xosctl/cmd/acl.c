@@ -4,8 +4,6 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
-#include <uv.h>
 
 #include <kv/acl/acl.h>
 #include <common/wire/generated/control.h>
@@ -14,11 +12,8 @@
 #include "acl_call.h"
 #include "agent.h"
 #include "gridfile/record.h"
+#include "retry.h"
 #include "text.h"
-
-/* How often a change is tried again when somebody else changes something. */
-#define TRIES	   50
-#define BACKOFF_US 20000
 
 /**
  * struct text - the rules as the grid has them
@@ -210,16 +205,8 @@ void acl_note_changes(struct bytes before, struct bytes after)
 	}
 }
 
-/* Pause for a random time that grows with each conflict. */
-static int read_for_attempt(int attempt)
-{
-	if (attempt)
-		usleep((useconds_t)(uv_hrtime() % BACKOFF_US * attempt));
-	return read_text();
-}
-
-/* Replace what was read by @text, unless it has changed: then *again. */
-static int write_text(struct bytes text, bool widen, bool *again)
+/* Replace what was read by @text. May return conflict(). */
+static int write_text(struct bytes text, bool widen)
 {
 	struct buf b = agent_buffer();
 	struct wire_ctl_acl_set m = {
@@ -228,7 +215,6 @@ static int write_text(struct bytes text, bool widen, bool *again)
 	struct client *c = NULL;
 	int status = agent_open(AGENT_XOSD, &c), err;
 
-	*again = false;
 	if (status != EXIT_OK)
 		return status;
 	m.seq = client_next_seq(c);
@@ -239,45 +225,51 @@ static int write_text(struct bytes text, bool widen, bool *again)
 		fprintf(stderr, "Warning: %s.\n", c->text);
 	if (!err)
 		acl_note_changes(have_text(), text);
-	*again = err == -EEXIST;
-	return *again ? EXIT_REFUSED : agent_verdict(c, err);
+	return err == -EEXIST ? conflict("the rules keep being changed concurrently; try again") :
+				agent_verdict(c, err);
 }
 
-/* Only "del WHO none" gives a user the default permissions. With @optional, no rule need match. */
+/* With @optional, no rule need match. */
+struct rule_edit {
+	const struct acl_rule *rule;
+	bool add;
+	bool optional;
+};
+
+/* Only "del WHO none" gives a user the default permissions. */
+static int try_change(void *ctx)
+{
+	const struct rule_edit *e = ctx;
+	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
+	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
+	bool widen = !e->add && acl_is_none(e->rule);
+	int err, locked, status = read_text();
+	uint32_t line;
+
+	if (status != EXIT_OK)
+		return status;
+	err = (e->add ? acl_add : acl_del)(have_text(), e->rule, &out);
+	if (err == -EINVAL)
+		return invalid_rule();
+	/* The agent does this too; here it decides whether to warn. */
+	locked = err < 0 || widen ? 0 : acl_keep_restricted(have_text(), &out, rules, &line);
+	if (err < 0 || locked == -E2BIG)
+		return too_many();
+	if (!e->add && !err && e->optional)
+		return EXIT_OK;
+	if (!e->add && !err)
+		return fail(EXIT_REFUSED, "there is no such rule%s",
+			    e->rule->right ? "" : "; to lift a quota, name it");
+	status = write_text(buf_bytes(&out), widen);
+	if (status == EXIT_OK && locked)
+		fprintf(stderr, "%s now has the rule none, which grants nothing\n",
+			scratch_text(e->rule->who));
+	return status;
+}
+
 static int change(const struct acl_rule *rule, bool add, bool optional)
 {
-	struct acl_rules *rules = LARGE_STATIC(sizeof(*rules));
-	bool again = true, widen = !add && acl_is_none(rule);
-	int status = EXIT_OK, locked = 0, len = (int)rule->who.len;
-
-	for (int i = 0; i < TRIES && again; i++) {
-		struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
-		uint32_t line;
-		int err;
-
-		status = read_for_attempt(i);
-		if (status != EXIT_OK)
-			return status;
-		err = add ? acl_add(have_text(), rule, &out) : acl_del(have_text(), rule, &out);
-		if (err == -EINVAL)
-			return invalid_rule();
-		/* The agent does this too; here it decides whether to warn. */
-		locked = err < 0 || widen ? 0 :
-					    acl_keep_restricted(have_text(), &out, rules, &line);
-		if (err < 0 || locked == -E2BIG)
-			return too_many();
-		if (!add && !err && optional)
-			return EXIT_OK;
-		if (!add && !err)
-			return fail(EXIT_REFUSED, "there is no such rule%s",
-				    rule->right ? "" : "; to lift a quota, name it");
-		status = write_text(buf_bytes(&out), widen, &again);
-	}
-	if (status == EXIT_OK && locked)
-		fprintf(stderr, "%.*s now has the rule none, which grants nothing\n", len,
-			rule->who.data);
-	return again ? fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again") :
-		       status;
+	return retry(try_change, &(struct rule_edit){ rule, add, optional });
 }
 
 int acl_lines_make(const char *who, const struct acl_rule *rules, uint32_t n, bool inherit,
@@ -349,30 +341,36 @@ int acl_lines_take(struct bytes *text, struct bytes from, const char *const *nam
  * @others is NULL to replace the rules of the names in @changes. Otherwise @n is 1, and if that name
  * has different rules already, they stay and *@others is set.
  */
+struct lines_edit {
+	const struct desired_change *changes;
+	uint32_t n;
+	bool *others;
+};
+
+static int try_store_lines(void *ctx)
+{
+	const struct lines_edit *e = ctx;
+	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
+	const struct acl_rules *rules;
+	int status = acl_rules_get(&rules);
+
+	if (status != EXIT_OK)
+		return status;
+	if (merge(rules, e->changes, e->n, &out))
+		return too_many();
+	if (bytes_eq(buf_bytes(&out), have_text()))
+		return EXIT_OK;
+	if (e->others && (*e->others = acl_rules_restrict(rules, bytes_str(e->changes->name))))
+		return EXIT_OK;
+	return write_text(buf_bytes(&out), true);
+}
+
 static int store_lines(struct desired_change *changes, uint32_t n, bool *others)
 {
-	int status = EXIT_OK;
-	bool again = n;
-
-	if (n)
-		qsort(changes, n, sizeof(*changes), name_order);
-	for (int i = 0; i < TRIES && again; i++) {
-		struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
-		const struct acl_rules *rules;
-
-		status = read_for_attempt(i) ?: parse_text(&rules);
-		if (status != EXIT_OK)
-			return status;
-		if (merge(rules, changes, n, &out))
-			return too_many();
-		if (bytes_eq(buf_bytes(&out), have_text()))
-			return EXIT_OK;
-		if (others && (*others = acl_rules_restrict(rules, bytes_str(changes->name))))
-			return EXIT_OK;
-		status = write_text(buf_bytes(&out), true, &again);
-	}
-	return again ? fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again") :
-		       status;
+	if (!n)
+		return EXIT_OK;
+	qsort(changes, n, sizeof(*changes), name_order);
+	return retry(try_store_lines, &(struct lines_edit){ changes, n, others });
 }
 
 int acl_lines_store(struct desired_change *changes, uint32_t n)

@@ -14,10 +14,10 @@
 #include "backup/grid_key.h"
 #include "cmd.h"
 #include "desired.h"
+#include "retry.h"
 #include "scratch.h"
 #include "text.h"
 
-constexpr int TRIES = 50;
 /* The rule "call none" is stored as the empty name, which no virtual node has. */
 static const char none_rule[] = { CALL_NAME_END, '\0' };
 
@@ -185,23 +185,18 @@ bool acl_calls_need_none(const struct desired_state *s, const char *who, bool no
 	       !desired_find(s, DESIRED_USER, who);
 }
 
-static int store(const char *who, const struct desired_entry *e, const struct calls *calls,
-		 bool keep, bool *conflict)
+static int store(const struct desired_state *s, const char *who, const struct calls *calls,
+		 bool keep)
 {
-	const struct desired_change c = { .kind = DESIRED_CALL,
-					  .name = who,
-					  .value = acl_calls_encode(calls->v, calls->n),
-					  .remove = !calls->n && !keep,
-					  .conditional = true,
-					  .expected = e ? e->version : 0 };
+	struct desired_change c = { .kind = DESIRED_CALL,
+				    .name = who,
+				    .value = acl_calls_encode(calls->v, calls->n),
+				    .remove = !calls->n && !keep };
 	uint64_t version = 0;
-	int status;
 
-	*conflict = false;
-	if (!desired_change_alters(&c, e))
+	if (!desired_change_alters(&c, desired_find(s, c.kind, who)))
 		return EXIT_OK;
-	status = desired_try_write(&c, 1, &version, conflict, nullptr);
-	return status != EXIT_OK || *conflict ? status : desired_await(version);
+	return desired_replace(s, &c, 1, &version) ?: desired_await(version);
 }
 
 static int edit(struct calls *calls, struct bytes prefix, bool add)
@@ -223,39 +218,42 @@ static int edit(struct calls *calls, struct bytes prefix, bool add)
 	return EXIT_OK;
 }
 
-/* @prefix is for CALL_ADD and CALL_REMOVE. */
+/* @rule is for CALL_ADD and CALL_REMOVE. */
+struct call_edit {
+	const char *who;
+	enum call_change op;
+	struct bytes rule;
+};
+
+static int try_change(void *ctx)
+{
+	const struct call_edit *c = ctx;
+	const bool widens = c->op == CALLS_MAY_INHERIT ||
+			    (c->op == CALL_REMOVE && bytes_eq(c->rule, bytes_str(none_rule)));
+	const struct acl_rules *rules;
+	const struct desired_state *s;
+	int status = acl_rules_get(&rules) ?: desired_read_latest(&s);
+	struct calls calls;
+	bool none;
+
+	if (status != EXIT_OK)
+		return status;
+	none = acl_has_none(rules, c->who);
+	calls = calls_of(c->op == CALLS_CLEAR ? nullptr : desired_find(s, DESIRED_CALL, c->who));
+	if (c->op == CALL_ADD)
+		status = acl_calls_check(s, c->who) ?: edit(&calls, c->rule, true);
+	else if (c->op == CALL_REMOVE)
+		status = edit(&calls, c->rule, false);
+	if (!calls.n && !widens && acl_calls_need_none(s, c->who, none))
+		calls.v[calls.n++] = bytes_str(none_rule);
+	return status ?: store(s, c->who, &calls, acl_calls_need_entry(s, c->who, none));
+}
+
 static int change(const char *who, enum call_change op, struct bytes prefix)
 {
-	const struct acl_rules *rules;
-	struct bytes rule = prefix;
-	int status = acl_calls_resolve(&rule, prefix.len > 0) ?: acl_rules_get(&rules);
-	bool none = status == EXIT_OK && acl_has_none(rules, who), conflict = true;
-	bool widens = op == CALLS_MAY_INHERIT ||
-		      (op == CALL_REMOVE && bytes_eq(rule, bytes_str(none_rule)));
+	struct call_edit c = { who, op, prefix };
 
-	for (int i = 0; i < TRIES && conflict && status == EXIT_OK; i++) {
-		const struct desired_entry *e;
-		const struct desired_state *s;
-		struct calls calls;
-
-		status = desired_read_latest(&s);
-		if (status != EXIT_OK)
-			return status;
-		e = desired_find(s, DESIRED_CALL, who);
-		calls = calls_of(op == CALLS_CLEAR ? nullptr : e);
-		if (op == CALL_ADD)
-			status = acl_calls_check(s, who) ?: edit(&calls, rule, true);
-		else if (op == CALL_REMOVE)
-			status = edit(&calls, rule, false);
-		if (!calls.n && !widens && acl_calls_need_none(s, who, none))
-			calls.v[calls.n++] = bytes_str(none_rule);
-		if (status == EXIT_OK)
-			status = store(who, e, &calls, acl_calls_need_entry(s, who, none),
-				       &conflict);
-	}
-	if (status == EXIT_OK && conflict)
-		return fail(EXIT_REFUSED, "the rules keep being changed concurrently; try again");
-	return status;
+	return acl_calls_resolve(&c.rule, prefix.len > 0) ?: retry(try_change, &c);
 }
 
 int acl_call_change(const char *who, struct bytes prefix, bool add)

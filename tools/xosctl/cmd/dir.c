@@ -12,12 +12,10 @@
 #include "agent.h"
 #include "dir_watch.h"
 #include "identity/local.h"
+#include "retry.h"
 #include "scratch.h"
 #include "select_where.h"
 #include "text.h"
-
-/* How often a change of the namespaces is tried again when somebody else changes them. */
-#define TRIES 10
 
 /* A namespace that has no list of readers or writers admits these users. */
 #define ALL_USERS   "@client"
@@ -121,23 +119,23 @@ static int space_list(struct args *args)
 	return EXIT_OK;
 }
 
-/* Replace what was read by @text, unless it has changed: then *again. */
-static int write_text(struct bytes text, bool *again)
+/* Replace what was read by @text. May return conflict(). */
+static int write_text(struct bytes text)
 {
 	struct buf b = agent_buffer();
 	struct wire_dctl_spaces_set m = { .has_old = have.there, .old = have_text(), .new = text };
 	struct client *c;
 	int status = agent_open(AGENT_XOSD, &c), err;
 
-	*again = false;
 	if (status != EXIT_OK)
 		return status;
 	m.seq = client_next_seq(c);
 	if (wire_dctl_spaces_set_encode(&m, &b))
 		return fail(EXIT_REFUSED, "there are too many namespaces");
 	err = client_call(c, buf_bytes(&b), NULL, NULL);
-	*again = err == -EEXIST;
-	return *again ? EXIT_REFUSED : agent_verdict(c, err);
+	return err == -EEXIST ?
+		       conflict("the namespaces keep being changed concurrently; try again") :
+		       agent_verdict(c, err);
 }
 
 #define SPACE_LINE_MAX 1536
@@ -275,24 +273,24 @@ static int edit_users(struct bytes *text, const void *user)
 }
 
 /* Nothing is written if @edit leaves its text in place. */
+struct spaces_edit {
+	int (*edit)(struct bytes *text, const void *ctx);
+	const void *ctx;
+};
+
+static int try_change_spaces(void *ctx)
+{
+	const struct spaces_edit *e = ctx;
+	int status = read_text();
+	struct bytes text = have_text();
+
+	status = status ?: e->edit(&text, e->ctx);
+	return status != EXIT_OK || text.data == have.data ? status : write_text(text);
+}
+
 static int change_spaces(int (*edit)(struct bytes *text, const void *ctx), const void *ctx)
 {
-	bool again = true;
-	int status = EXIT_OK;
-
-	for (int i = 0; i < TRIES && again; i++) {
-		struct bytes text;
-
-		status = read_text();
-		text = have_text();
-		status = status ?: edit(&text, ctx);
-		if (status != EXIT_OK || text.data == have.data)
-			return status;
-		status = write_text(text, &again);
-	}
-	return again ? fail(EXIT_REFUSED,
-			    "the namespaces keep being changed concurrently; try again") :
-		       status;
+	return retry(try_change_spaces, &(struct spaces_edit){ edit, ctx });
 }
 
 int dir_remove_user(const char *user)

@@ -73,6 +73,11 @@ struct bytes record_author(void)
 	return wire_set_encode(&wire_history_record_set, &r, &b) ? bytes_str("") : buf_bytes(&b);
 }
 
+bool record_has_notes(void)
+{
+	return notes.n;
+}
+
 void record_clear(void)
 {
 	notes.n = 0;

@@ -15,6 +15,7 @@
 #include "cmd/cmd.h"
 #include "desired.h"
 #include "failure.h"
+#include "retry.h"
 #include "stream.h"
 #include "vnodes.h"
 
@@ -240,19 +241,19 @@ static int await_change(const struct desired_change *c, bool tried, const struct
 	return !tried || await_verdict(c) ? status : report_undone(c, users);
 }
 
-static int change(struct args *args, bool remove)
+static int try_change(void *ctx)
 {
-	struct desired_change c = { .kind = DESIRED_SECRET_VALUE, .remove = remove }, all[2];
-	int status = take_name(args, &c.name) ?: (remove ? EXIT_OK : read_value(&c.value));
+	struct desired_change c = *(const struct desired_change *)ctx, all[2];
+	const bool remove = c.remove;
 	struct users users = { .working = scratch_buf(WIRE_DEPLOY_SECRET_TRIAL_PROGRAMS_LEN_MAX) };
 	const struct fields *programs = &users.all;
 	struct wire_deploy_secret_trial earlier;
-	const struct desired_state *state;
+	const struct desired_state *state, *next = NULL;
 	const struct desired_entry *e;
 	uint64_t version;
 	bool changes;
+	int status = desired_read_latest(&state);
 
-	status = status ?: desired_read_latest(&state);
 	if (status != EXIT_OK)
 		return status;
 	e = desired_find(state, c.kind, c.name);
@@ -263,13 +264,13 @@ static int change(struct args *args, bool remove)
 	if (!secret_trial_find(state, c.name, (uint64_t)time(NULL) * ENV_SEC, &earlier))
 		earlier = (struct wire_deploy_secret_trial){ .previous = e ? e->value : c.value };
 	if (e)
-		status = changes_preview(state, (struct changes){ &c, 1 }, &state) ?:
-				 find_programs(state, &c, &earlier, &users);
+		status = changes_preview(state, (struct changes){ &c, 1 }, &next) ?:
+				 find_programs(next, &c, &earlier, &users);
 	if (status == EXIT_OK && remove)
-		status = check_deleted_programs(state, c.name);
+		status = check_deleted_programs(next, c.name);
 	all[0] = c;
 	all[1] = trial_change(&c, earlier.previous, &users);
-	status = status ?: desired_write(all, 2, &version);
+	status = status ?: desired_replace(state, all, 2, &version);
 	status = status ?: desired_await(version) ?: await_change(&c, !all[1].remove, &users);
 	if (status != EXIT_OK)
 		return status;
@@ -283,6 +284,14 @@ static int change(struct args *args, bool remove)
 	print_close_array();
 	print_close_object();
 	return EXIT_OK;
+}
+
+static int change(struct args *args, bool remove)
+{
+	struct desired_change c = { .kind = DESIRED_SECRET_VALUE, .remove = remove };
+	int status = take_name(args, &c.name) ?: (remove ? EXIT_OK : read_value(&c.value));
+
+	return status ?: retry(try_change, &c);
 }
 
 static int set(struct args *args)

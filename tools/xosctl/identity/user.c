@@ -11,6 +11,8 @@
 #include "cmd/acl_call.h"
 #include "cmd/cmd.h"
 #include "desired.h"
+#include "gridfile/record.h"
+#include "retry.h"
 #include "revoke.h"
 #include "secrets.h"
 
@@ -22,6 +24,7 @@
  * @entry: the user's entry, or NULL
  * @entry_version: its version, or 0
  * @deleted: the command deletes the user
+ * @rules_changed: it has written other access rules
  * @secrets: new credentials
  * @changes: the next update of the desired state
  * @n: their number
@@ -36,6 +39,7 @@ struct job {
 	const struct desired_entry *entry;
 	uint64_t entry_version;
 	bool deleted;
+	bool rules_changed;
 	struct secrets secrets;
 	struct desired_change changes[DESIRED_CHANGES_MAX];
 	uint32_t n;
@@ -90,7 +94,7 @@ static int put_accounts(struct job *j)
 	return EXIT_OK;
 }
 
-/* A change of credentials touches the user's entry, so that of two concurrent commands one fails. */
+/* A change of credentials or rules touches the user's entry, so that concurrent commands conflict. */
 static int store_entry(struct job *j, uint64_t *version)
 {
 	struct bytes calls[WIRE_IDENTITY_CALLS_MAX];
@@ -109,7 +113,7 @@ static int store_entry(struct job *j, uint64_t *version)
 		.value = j->args.permissions || !j->entry ?
 				 encode(j, &wire_identity_user_set, &value) :
 				 j->entry->value,
-		.touch = credentials,
+		.touch = credentials || j->rules_changed,
 		.conditional = true,
 		.expected = j->entry_version,
 	};
@@ -123,6 +127,7 @@ static int commit(struct job *j, uint64_t *version)
 	/* First, so that a credential never works with the permissions of @client. */
 	if (j->args.permissions)
 		status = acl_rules_replace(j->args.name, j->args.rules, j->args.rules_n);
+	j->rules_changed = record_has_notes();
 	return status ?: store_entry(j, version);
 }
 
@@ -360,29 +365,50 @@ static int run(struct args *args, unsigned int words, int (*action)(struct job *
 	return status;
 }
 
+/* Not retried: the loser of two could overwrite the rules of the winner. The same holds for del(). */
 static int add(struct args *args)
 {
 	return run(args, WORDS_PERMISSIONS | WORDS_ACCOUNTS | WORDS_FILES, add_user);
 }
 
-static int set(struct args *args)
+static int try_set(struct args *args)
 {
 	return run(args, WORDS_PERMISSIONS, change_user);
 }
 
-static int renew(struct args *args)
+static int set(struct args *args)
+{
+	return retry_command(try_set, args);
+}
+
+static int try_renew(struct args *args)
 {
 	return run(args, WORDS_FILES | WORDS_KEEP, renew_user);
 }
 
-static int map(struct args *args)
+static int renew(struct args *args)
+{
+	return retry_command(try_renew, args);
+}
+
+static int try_map(struct args *args)
 {
 	return run(args, WORDS_ACCOUNTS, change_user);
 }
 
-static int unmap(struct args *args)
+static int map(struct args *args)
+{
+	return retry_command(try_map, args);
+}
+
+static int try_unmap(struct args *args)
 {
 	return run(args, WORDS_ACCOUNTS, unmap_user);
+}
+
+static int unmap(struct args *args)
+{
+	return retry_command(try_unmap, args);
 }
 
 static int del(struct args *args)

@@ -18,6 +18,7 @@
 #include "failure.h"
 #include "oci/oci.h"
 #include "progress.h"
+#include "retry.h"
 #include "stream.h"
 #include "vnode/deploy.h"
 #include "machine_names.h"
@@ -477,6 +478,19 @@ static bool releases_port(const struct wire_prog_spec *spec, struct bytes before
 	return false;
 }
 
+/* The primary accepts only the version that follows its own. May return conflict(). */
+static int send_change(struct remote *r, const struct wire_vol_config *config)
+{
+	int status;
+
+	r->tolerated = EBUSY;
+	status = remote_call(r, &wire_vol_config_msg, config);
+	r->tolerated = 0;
+	if (status != EXIT_OK || !r->error)
+		return status;
+	return conflict(scratch_printf("%.*s: %.*s", TEXT(r->name), TEXT(r->reply)));
+}
+
 /* A definition that does not start is replaced by the previous one, unless that was failing too. */
 int program_change(struct remote *r, struct definition *d)
 {
@@ -504,7 +518,7 @@ int program_change(struct remote *r, struct definition *d)
 	undoable = before.len && !runs_the_same(d->spec, before) &&
 		   !(d->spec.stopped && releases_port(&d->spec, before));
 	trial = undoable && add_fallback(d->spec, before, &config.meta);
-	status = remote_call(r, &wire_vol_config_msg, &config);
+	status = send_change(r, &config);
 	if (status != EXIT_OK)
 		return status;
 	status = await_version(r, config.version, trial, false);
@@ -521,7 +535,7 @@ int program_change(struct remote *r, struct definition *d)
 	return status ?: program_await(r, config.version) ?: EXIT_REFUSED;
 }
 
-int program_restart_cmd(struct args *args)
+static int try_program_restart(struct args *args)
 {
 	struct definition d = { .size = 0 };
 	struct remote r = { .here = false };
@@ -531,7 +545,12 @@ int program_restart_cmd(struct args *args)
 	return status ?: definition_parse(args, &d) ?: program_change(&r, &d);
 }
 
-int program_pull_cmd(struct args *args)
+int program_restart_cmd(struct args *args)
+{
+	return retry_command(try_program_restart, args);
+}
+
+static int try_program_pull(struct args *args)
 {
 	struct definition d = { .size = 0 };
 	struct remote r = { .here = false };
@@ -552,6 +571,11 @@ int program_pull_cmd(struct args *args)
 	return EXIT_OK;
 }
 
+int program_pull_cmd(struct args *args)
+{
+	return retry_command(try_program_pull, args);
+}
+
 static int set_stopped(struct args *args, bool stopped)
 {
 	struct definition d = { .size = 0 };
@@ -564,17 +588,27 @@ static int set_stopped(struct args *args, bool stopped)
 	return program_change(&r, &d);
 }
 
-int program_stop_cmd(struct args *args)
+static int try_program_stop(struct args *args)
 {
 	return set_stopped(args, true);
 }
 
-int program_start_cmd(struct args *args)
+int program_stop_cmd(struct args *args)
+{
+	return retry_command(try_program_stop, args);
+}
+
+static int try_program_start(struct args *args)
 {
 	return set_stopped(args, false);
 }
 
-int program_grow_cmd(struct args *args)
+int program_start_cmd(struct args *args)
+{
+	return retry_command(try_program_start, args);
+}
+
+static int try_program_grow(struct args *args)
 {
 	struct definition d = { .size = 0 };
 	struct remote r = { .here = false };
@@ -582,6 +616,11 @@ int program_grow_cmd(struct args *args)
 
 	status = status ?: definition_size(args, &d.size) ?: args_end(args);
 	return status != EXIT_OK || d.size == r.status.size ? status : program_change(&r, &d);
+}
+
+int program_grow_cmd(struct args *args)
+{
+	return retry_command(try_program_grow, args);
 }
 
 int program_move_cmd(struct args *args)

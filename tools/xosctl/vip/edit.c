@@ -10,6 +10,7 @@
 #include "cmd/select_where.h"
 #include "cmd/text.h"
 #include "desired.h"
+#include "retry.h"
 #include "site.h"
 #include "usage.h"
 
@@ -455,17 +456,32 @@ static int edit_run(struct args *args, enum edit_kind kind)
 	return status;
 }
 
-int vip_add(struct args *args)
+static int try_vip_add(struct args *args)
 {
 	return edit_run(args, EDIT_ADD);
 }
 
-int vip_change(struct args *args)
+int vip_add(struct args *args)
+{
+	return retry_command(try_vip_add, args);
+}
+
+static int try_vip_change(struct args *args)
 {
 	return edit_run(args, EDIT_CHANGE);
 }
 
-int vip_del(struct args *args)
+int vip_change(struct args *args)
+{
+	return retry_command(try_vip_change, args);
+}
+
+static int try_vip_del(struct args *args)
 {
 	return edit_run(args, EDIT_DEL);
+}
+
+int vip_del(struct args *args)
+{
+	return retry_command(try_vip_del, args);
 }

@@ -9,10 +9,9 @@
 
 #include "cmd/text.h"
 #include "desired.h"
+#include "retry.h"
 
 /* The contact node rewrites the placement whenever the state of a member changes. */
-constexpr int WRITE_ATTEMPTS = 10;
-
 enum member_verb : uint8_t { MEMBER_ADD, MEMBER_SET, MEMBER_DRAIN, MEMBER_UNDRAIN, MEMBER_DEL };
 
 /* The command line. @addr, where the member's agent listens, is zero unless it is given. */
@@ -223,10 +222,18 @@ static int placement_change(const struct grid_vip *v, struct desired_change *out
 	return EXIT_OK;
 }
 
-/* @conflict: as for desired_try_write(). */
-static int member_write(const struct member_request *r, struct grid_vip *v, uint64_t *version,
-			bool *conflict)
+/* The request is done since @version, in which the vip is @vip. */
+struct member_job {
+	struct member_request request;
+	struct grid_vip vip;
+	uint64_t version;
+};
+
+static int member_write(void *ctx)
 {
+	struct member_job *job = ctx;
+	const struct member_request *r = &job->request;
+	struct grid_vip *v = &job->vip;
 	struct desired_change changes[2];
 	const struct desired_state *s;
 	uint32_t members, n = 1;
@@ -253,27 +260,20 @@ static int member_write(const struct member_request *r, struct grid_vip *v, uint
 		return status;
 	if (!changes->touch &&
 	    !desired_change_alters(changes, desired_find(s, VIP_KIND, v->name))) {
-		*version = v->version;
+		job->version = v->version;
 		return EXIT_OK;
 	}
-	return desired_try_write(changes, n, version, conflict, NULL);
+	return desired_write(changes, n, &job->version);
 }
 
 static int member_run(struct args *args, enum member_verb verb)
 {
-	struct member_request r = { .verb = verb };
-	int status = request_parse(args, &r);
-	uint64_t version = 0;
-	struct grid_vip v;
+	struct member_job job = { .request.verb = verb };
+	int status = request_parse(args, &job.request) ?: retry(member_write, &job);
 
-	for (int left = WRITE_ATTEMPTS; status == EXIT_OK; usleep(VIP_POLL_US)) {
-		bool conflict = false;
-
-		status = member_write(&r, &v, &version, --left ? &conflict : NULL);
-		if (!conflict)
-			break;
-	}
-	return status ?: grid_vip_await_member(&v, bytes_str(r.name), version, r.wait);
+	return status ?:
+			grid_vip_await_member(&job.vip, bytes_str(job.request.name), job.version,
+					      job.request.wait);
 }
 
 int member_add(struct args *args)

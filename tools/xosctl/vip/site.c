@@ -13,6 +13,7 @@
 #include "desired.h"
 #include "gridfile/plan.h"
 #include "progress.h"
+#include "retry.h"
 
 #define POLLS_IN_S     (1000000 / VIP_POLL_US)
 /* Time for the vip to be announced, then for its proxies to start, and for running ones to reload. */
@@ -402,14 +403,24 @@ static int edit(struct args *args, bool add)
 	return status || nowait ? status : await_site(s->name, version, absent);
 }
 
-static int site_add(struct args *args)
+static int try_site_add(struct args *args)
 {
 	return edit(args, true);
 }
 
-static int site_change(struct args *args)
+static int site_add(struct args *args)
+{
+	return retry_command(try_site_add, args);
+}
+
+static int try_site_change(struct args *args)
 {
 	return edit(args, false);
+}
+
+static int site_change(struct args *args)
+{
+	return retry_command(try_site_change, args);
 }
 
 /* The last path takes a bare site of its host name with it. */
@@ -434,7 +445,7 @@ static int del(const struct desired_state *state, const struct site *s,
 	return store(state, changes, 4, false, version);
 }
 
-static int site_del(struct args *args)
+static int try_site_del(struct args *args)
 {
 	struct desired_change changes[4] = { 0 };
 	const struct desired_state *state;
@@ -448,6 +459,11 @@ static int site_del(struct args *args)
 		return status ?: no_site(changes->name);
 	status = del(state, &s, changes, &version);
 	return status || nowait ? status : desired_await(version);
+}
+
+static int site_del(struct args *args)
+{
+	return retry_command(try_site_del, args);
 }
 
 #define EDIT_USAGE "HOSTNAME" SITE_WORDS(WORD_USAGE) " [ certificate FILE ... ] [ nowait ]"
