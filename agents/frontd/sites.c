@@ -12,7 +12,6 @@
 #include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -53,26 +52,6 @@ struct port_proxy {
 	bool stopping;
 	unsigned int backoff;
 };
-
-const char *sites_check_options(struct bytes lines, char reason[CONFIG_REASON_MAX])
-{
-	int fd = memfd_create("options", MFD_CLOEXEC), err;
-	struct frontd_config c = { .port = 0 };
-	char path[32];
-
-	if (fd < 0)
-		return strerror(errno);
-	dprintf(fd, "[front]\n%.*s", (int)lines.len, lines.data);
-	snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
-	err = config_load(frontd_options, path, &c, NULL, reason);
-	close(fd);
-	/* The reason begins with the file and the line. */
-	if (err)
-		return strchr(reason, ' ') + 1;
-	return *c.vip || *c.server || c.port || c.tls_port ?
-		       "the vip, its ports and the server cannot be set in this way" :
-		       NULL;
-}
 
 static void site_add(struct cds_list_head *sites, const char *dir)
 {

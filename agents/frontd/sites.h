@@ -5,9 +5,6 @@
 #include <common/base/bytes.h>
 #include <common/daemon/config.h>
 
-/* Check a user's lines for the section [front]. Return: NULL, or what is wrong, perhaps in @reason. */
-const char *sites_check_options(struct bytes lines, char reason[CONFIG_REASON_MAX]);
-
 /* Return: tls-port in @dir/frontd.conf; -1 if that file is gone. */
 int sites_tls_port(const char *dir);
 

@@ -12,6 +12,7 @@
 #include <common/base/suggest.h>
 #include <common/base/textfile.h>
 #include <common/daemon/conf/syntax.h>
+#include <common/daemon/conf/text.h>
 #include <common/daemon/conf/units.h>
 #include <common/env/socket.h>
 #include <common/net/resolve.h>
@@ -296,12 +297,37 @@ static int read_file(const char *path, uint8_t *out, size_t *len)
 	return *len > CONFIG_FILE_MAX ? -EFBIG : err;
 }
 
+/* Not malloc(3): freeing a block this large would raise its M_MMAP_THRESHOLD. */
+static struct load *load_map(void)
+{
+	return mmap(NULL, sizeof(struct load), PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS,
+		    -1, 0);
+}
+
+int config_load_section(const struct config_option *table, const char *section, struct bytes lines,
+			void *out, char reason[CONFIG_REASON_MAX])
+{
+	struct load *l = lines.len > CONFIG_FILE_MAX ? MAP_FAILED : load_map();
+	int err;
+
+	if (l == MAP_FAILED) {
+		snprintf(reason, CONFIG_REASON_MAX, "%s", strerror(ENOMEM));
+		return -ENOMEM;
+	}
+	memcpy(l->raw, lines.data, lines.len);
+	l->table = table;
+	l->section = section;
+	l->out = out;
+	err = load_text(l, lines.len);
+	snprintf(reason, CONFIG_REASON_MAX, "%.295s", l->reason);
+	munmap(l, sizeof(*l));
+	return err;
+}
+
 int config_load(const struct config_option *table, const char *path, void *out,
 		struct config_source *sources, char *reason)
 {
-	/* Not malloc(3): freeing a block this large would raise its M_MMAP_THRESHOLD. */
-	struct load *l =
-		mmap(NULL, sizeof(*l), PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+	struct load *l = load_map();
 	size_t len = 0;
 	int err = l == MAP_FAILED ? -ENOMEM : read_file(path, l->raw, &len);
 

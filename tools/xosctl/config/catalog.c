@@ -2,7 +2,6 @@
 #include "catalog.h"
 
 #include <ctype.h>
-#include <stdlib.h>
 
 #include <common/base/suggest.h>
 #include <common/daemon/log.h>
@@ -11,9 +10,6 @@
 #include <vnoded/config.h>
 #include <xosd/config.h>
 #include <xosd/tls_names.h>
-
-#include "replicas.h"
-#include "xosctl.h"
 
 #define AGENTS 3
 
@@ -85,23 +81,23 @@ bool catalog_is_listener(const char *name)
 		(c.option != agents[c.agent].options && is_client_address(c.option - 1)));
 }
 
-static int check_scope(const struct catalog_entry *e)
+static int check_scope(const struct catalog_entry *e, struct refusal *why)
 {
 	const struct config_option *o = e->option;
 
 	if (o->scope & CONFIG_GRID || !strcmp(e->name, REPLICAS_SETTING))
-		return EXIT_OK;
+		return 0;
 	if (o->scope & CONFIG_REMOVED)
-		return fail(EXIT_REFUSED, "%s was removed: %s", e->name, o->doc);
+		return refuse(why, -EDOM, "%s was removed: %s", e->name, o->doc);
 	if (o->scope & CONFIG_FIXED)
-		return fail(
-			EXIT_REFUSED,
+		return refuse(
+			why, -EDOM,
 			"%s is no grid setting, because it is unsafe for machines to have different "
 			"values even during a restart; stop %s everywhere and set it in each %s.conf",
 			e->name, catalog_agent(e), catalog_agent(e));
-	return fail(EXIT_REFUSED,
-		    "%s belongs to one machine (%s); set it under [%s] in /etc/xos/%s.conf there",
-		    e->name, o->doc, o->section, catalog_agent(e));
+	return refuse(why, -EDOM,
+		      "%s belongs to one machine (%s); set it under [%s] in /etc/xos/%s.conf there",
+		      e->name, o->doc, o->section, catalog_agent(e));
 }
 
 /* Return: whether there is such a row; otherwise @similar may have a suggestion. */
@@ -137,50 +133,51 @@ bool catalog_removed(const char *typed, struct catalog_entry *out)
 	return find_row(typed, name, &similar, out) && out->option->scope & CONFIG_REMOVED;
 }
 
-int catalog_find(const char *typed, struct catalog_entry *out)
+int catalog_find(const char *typed, struct catalog_entry *out, struct refusal *why)
 {
 	char name[SETTING_NAME_MAX];
 	struct suggestion similar;
 
 	if (find_row(typed, name, &similar, out))
-		return check_scope(out);
+		return check_scope(out, why);
 	if (*similar.best)
-		return fail(EXIT_SYNTAX, "there is no setting '%s'; did you mean '%s'?", typed,
-			    similar.best);
-	return fail(EXIT_SYNTAX, "there is no setting '%s'; \"xosctl config show all\" lists them",
-		    typed);
+		return refuse(why, -EINVAL, "there is no setting '%s'; did you mean '%s'?", typed,
+			      similar.best);
+	return refuse(why, -EINVAL,
+		      "there is no setting '%s'; \"xosctl config show all\" lists them", typed);
 }
 
-static int load_value(const struct catalog_entry *c, const char *name, struct bytes value)
+static int load_value(const struct catalog_entry *c, const char *name, struct bytes value,
+		      struct refusal *why)
 {
 	const char *key = setting_key(catalog_agent(c), c->option, name);
 	char reason[CONFIG_REASON_MAX];
 
 	/* The reason begins with the key. */
 	if (key && setting_parse(c->option, key, value, agents[c->agent].config, reason))
-		return fail(EXIT_SYNTAX, "%.*s%s", (int)(key - name), name, reason);
-	return EXIT_OK;
+		return refuse(why, -EINVAL, "%.*s%s", (int)(key - name), name, reason);
+	return 0;
 }
 
-int catalog_check_value(const struct catalog_entry *e, struct bytes value)
+int catalog_check_value(const struct catalog_entry *e, struct bytes value, struct refusal *why)
 {
 	memset(&model, 0, sizeof(model));
-	return load_value(e, e->name, value);
+	return load_value(e, e->name, value, why);
 }
 
 /* Settings that a later release has stored are skipped. */
-static int load_model(const struct desired_state *s)
+static int load_model(const struct desired_state *s, struct refusal *why)
 {
 	memset(&model, 0, sizeof(model));
 	for (int i = 0; i < AGENTS; i++)
 		config_defaults(agents[i].options, agents[i].config);
 	for (struct catalog_entry c = { 0 }; catalog_next(&c);) {
 		desired_for_each(e, s, SETTING_KIND) {
-			if (load_value(&c, e->name, e->value))
-				return EXIT_SYNTAX;
+			if (load_value(&c, e->name, e->value, why))
+				return -EINVAL;
 		}
 	}
-	return EXIT_OK;
+	return 0;
 }
 
 /* The port that @c opens, or 0. In each table, a client listener's port follows its address. */
@@ -197,58 +194,59 @@ static uint64_t port_of(const struct desired_state *s, const struct catalog_entr
 	return *(const uint64_t *)(config + o->offset);
 }
 
-static int check_ports(const struct desired_state *s)
+static int check_ports(const struct desired_state *s, struct refusal *why)
 {
 	for (struct catalog_entry a = { 0 }; catalog_next(&a);) {
 		uint64_t port = port_of(s, &a);
 
 		for (struct catalog_entry b = a; port && catalog_next(&b);) {
 			if (port_of(s, &b) == port)
-				return fail(EXIT_SYNTAX, "%s and %s would both use port %u", a.name,
-					    b.name, (unsigned int)port);
+				return refuse(why, -EINVAL, "%s and %s would both use port %u",
+					      a.name, b.name, (unsigned int)port);
 		}
 	}
-	return EXIT_OK;
+	return 0;
 }
 
-static int check_agents(void)
+static int check_agents(struct refusal *why)
 {
 	for (int i = 0; i < AGENTS; i++) {
 		const struct agent_config *c = agents[i].config;
 		struct xos_addr addr;
 
 		if (log_pairs_bad(&c->log))
-			return fail(EXIT_SYNTAX,
-				    "log: there is no subsystem '%s'; see \"xosctl log show\"",
-				    log_pairs_bad(&c->log));
+			return refuse(why, -EINVAL,
+				      "log: there is no subsystem '%s'; see \"xosctl log show\"",
+				      log_pairs_bad(&c->log));
 		if (xos_addr_parse(c->http.listen, 0, &addr) || !xos_addr_is_loopback(&addr))
-			return fail(EXIT_SYNTAX,
-				    "http.listen: a loopback address is expected; clients on "
-				    "other machines need TLS (http.tls-port)");
+			return refuse(why, -EINVAL,
+				      "http.listen: a loopback address is expected; clients on "
+				      "other machines need TLS (http.tls-port)");
 	}
-	return EXIT_OK;
+	return 0;
 }
 
-static int check_services(void)
+static int check_services(struct refusal *why)
 {
 	for (uint32_t i = 0; i < model.xosd.tls_names.n; i++) {
 		if (!tls_names_add(&model.xosd, model.xosd.tls_names.v[i]))
-			return fail(EXIT_SYNTAX,
-				    "tls.name: all names together may have %d characters",
-				    SECURE_NAMES_MAX - 1);
+			return refuse(why, -EINVAL,
+				      "tls.name: all names together may have %d characters",
+				      SECURE_NAMES_MAX - 1);
 	}
 	if (selections_bad(&model.xosd.selections))
-		return fail(EXIT_SYNTAX, "selections: '%s' is not valid in a domain name",
-			    selections_bad(&model.xosd.selections));
+		return refuse(why, -EINVAL, "selections: '%s' is not valid in a domain name",
+			      selections_bad(&model.xosd.selections));
 	if (model.vnoded.http_vip_certificates && !model.vnoded.http_vip_tls)
-		return fail(EXIT_SYNTAX, "vnoded.http.vip-certificates needs vnoded.http.vip-tls");
-	return EXIT_OK;
+		return refuse(why, -EINVAL,
+			      "vnoded.http.vip-certificates needs vnoded.http.vip-tls");
+	return 0;
 }
 
 #define GROUPS_MIN 16
 
 /* vnoded does not start with more replicas than this limit, and so would never see a correction. */
-static int check_groups(const struct desired_state *before)
+static int check_groups(const struct desired_state *before, struct refusal *why)
 {
 	const struct config_option *o =
 		setting_at(vnoded_options, offsetof(struct vnoded_config, groups_max));
@@ -263,29 +261,19 @@ static int check_groups(const struct desired_state *before)
 	desired_for_each(e, before, "vnode")
 		deployed++;
 	if (wanted < GROUPS_MIN || (lowered && wanted < deployed))
-		return fail(EXIT_REFUSED,
-			    "%s cannot be lowered below %d or the number of deployed virtual "
-			    "nodes, because a machine with more replicas would not start",
-			    name, GROUPS_MIN);
-	return EXIT_OK;
+		return refuse(why, -EDOM,
+			      "%s cannot be lowered below %d or the number of deployed virtual "
+			      "nodes, because a machine with more replicas would not start",
+			      name, GROUPS_MIN);
+	return 0;
 }
 
-int catalog_check(const struct desired_state *state, const struct desired_change *changes,
-		  uint32_t n)
+int catalog_check(const struct desired_state *before, const struct desired_state *after,
+		  struct refusal *why)
 {
-	struct desired_state *next;
-	int status, err = desired_state_apply(state, changes, n, 1, &next);
+	int err = load_model(after, why) ?: check_ports(after, why);
 
-	if (err)
-		return fail(EXIT_SYNTAX, "these names and values cannot be stored: %s",
-			    strerror(-err));
-	status = load_model(next);
-	if (status == EXIT_OK)
-		status = check_ports(next);
-	if (status == EXIT_OK)
-		status = check_agents();
-	if (status == EXIT_OK)
-		status = check_groups(state);
-	free(next);
-	return status == EXIT_OK ? check_services() : status;
+	err = err ?: check_agents(why);
+	err = err ?: check_groups(before, why);
+	return err ?: check_services(why);
 }

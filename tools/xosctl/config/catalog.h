@@ -5,6 +5,9 @@
 
 #include <grid/desired/state.h>
 #include <common/daemon/conf/names.h>
+#include <validate/refusal.h>
+
+#define REPLICAS_SETTING "grid.replicas"
 
 /* @name is the full name; in a section of pairs, catalog_next() puts NAME for the key. */
 struct catalog_entry {
@@ -25,14 +28,12 @@ bool catalog_removed(const char *typed, struct catalog_entry *out);
 /* Is this setting the address or the port of a listener for clients? */
 bool catalog_is_listener(const char *name);
 
-/* The functions below report their error and return an exit status. */
-
 /* The agent's name may be left out if no earlier agent has the option. Only grid settings pass. */
-int catalog_find(const char *typed, struct catalog_entry *out);
+int catalog_find(const char *typed, struct catalog_entry *out, struct refusal *why);
 
-int catalog_check_value(const struct catalog_entry *e, struct bytes value);
-/* Check each change, and the settings that result from all of them. */
-int catalog_check(const struct desired_state *state, const struct desired_change *changes,
-		  uint32_t n);
+int catalog_check_value(const struct catalog_entry *e, struct bytes value, struct refusal *why);
+/* Check all settings of @after, each by itself and together. */
+int catalog_check(const struct desired_state *before, const struct desired_state *after,
+		  struct refusal *why);
 
 #endif

@@ -7,10 +7,12 @@
 #include "cmd/cmd.h"
 #include "confirm.h"
 #include "desired.h"
+#include "gridfile/plan.h"
 #include "gridfile/record.h"
 #include "catalog.h"
 #include "machines.h"
 #include "replicas.h"
+#include "validated.h"
 
 struct update {
 	uint32_t n;
@@ -115,7 +117,7 @@ static int show(struct args *args)
 	int status = args_end(args);
 
 	if (status == EXIT_OK && !is_prefix(prefix)) {
-		status = catalog_find(prefix, &setting);
+		status = VALIDATED(catalog_find, prefix, &setting);
 		prefix = setting.name;
 	}
 	if (status == EXIT_OK)
@@ -161,7 +163,7 @@ static int get(struct args *args)
 		return fail(EXIT_SYNTAX, "the name of a setting is missing");
 	status = args_end(args);
 	if (status == EXIT_OK)
-		status = catalog_find(name, &setting);
+		status = VALIDATED(catalog_find, name, &setting);
 	if (status == EXIT_OK && is_replicas(&setting))
 		return get_replicas(&setting);
 	if (status == EXIT_OK)
@@ -190,7 +192,8 @@ static int read_change(struct args *args, struct update *u, bool remove)
 		args_match(args, "=");
 		value = args_next(args);
 	}
-	status = remove && catalog_removed(name, setting) ? EXIT_OK : catalog_find(name, setting);
+	status = remove && catalog_removed(name, setting) ? EXIT_OK :
+							    VALIDATED(catalog_find, name, setting);
 	if (status != EXIT_OK)
 		return status;
 	if (!remove && !value)
@@ -235,6 +238,7 @@ static int change(struct args *args, bool remove)
 {
 	int status = args->argc ? EXIT_OK : fail(EXIT_SYNTAX, "the name of a setting is missing");
 	struct desired_state *state = NULL;
+	const struct desired_state *next = NULL;
 	struct update u = { .n = 0 };
 	uint64_t version;
 
@@ -247,7 +251,8 @@ static int change(struct args *args, bool remove)
 	if (status == EXIT_OK)
 		status = desired_read(&state);
 	if (status == EXIT_OK)
-		status = catalog_check(state, u.changes, u.n);
+		status = changes_preview(state, (struct changes){ u.changes, u.n }, &next);
+	status = status ?: VALIDATED(catalog_check, state, next);
 	free(state);
 	if (status == EXIT_OK)
 		status = desired_write(u.changes, u.n, &version);

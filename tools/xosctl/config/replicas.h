@@ -8,7 +8,7 @@
 
 #include <common/base/bytes.h>
 
-#define REPLICAS_SETTING "grid.replicas"
+#include "catalog.h"
 
 /* See reconfigure-state. */
 struct replicas_state {

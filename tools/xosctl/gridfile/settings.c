@@ -8,6 +8,7 @@
 #include "config/machines.h"
 #include "config/replicas.h"
 #include "usage.h"
+#include "validated.h"
 
 #define NEEDS_RESTART "takes effect when you restart the agents"
 
@@ -58,7 +59,7 @@ static int plan_setting(struct plan *p, const struct doc *t, const char *name)
 			setting.option->doc);
 		return EXIT_OK;
 	}
-	status = doc_joined(t, &text) ?: catalog_find(name, &setting);
+	status = doc_joined(t, &text) ?: VALIDATED(catalog_find, name, &setting);
 	status = status ?: plan_name(p, SETTING_KIND, setting.name);
 	if (status != EXIT_OK)
 		return status;
@@ -68,7 +69,7 @@ static int plan_setting(struct plan *p, const struct doc *t, const char *name)
 	plan_store(p, SETTING_KIND, setting.name, &value)->effect =
 		setting.option->scope & CONFIG_RESTART ? NEEDS_RESTART : NULL;
 	p->v[p->n - 1].await = catalog_is_listener(setting.name) ? await_listener : NULL;
-	return catalog_check_value(&setting, value);
+	return VALIDATED(catalog_check_value, &setting, value);
 }
 
 static bool needs_restart(const char *name)
@@ -80,6 +81,7 @@ static bool needs_restart(const char *name)
 
 static int plan_settings(struct plan *p, const struct doc *t)
 {
+	const struct desired_state *next;
 	int status = EXIT_OK;
 	struct changes c;
 
@@ -92,7 +94,9 @@ static int plan_settings(struct plan *p, const struct doc *t)
 	}
 	c = plan_changes(p, SETTING_KIND);
 	doc_blame(t);
-	return status || !c.n ? status : catalog_check(p->state, c.v, c.n);
+	if (status != EXIT_OK || !c.n)
+		return status;
+	return changes_preview(p->state, c, &next) ?: VALIDATED(catalog_check, p->state, next);
 }
 
 static void export_settings(const struct desired_state *s, struct doc *out)

@@ -94,7 +94,7 @@ int member_drain(struct args *args);
 int member_undrain(struct args *args);
 int member_del(struct args *args);
 
-/* validate.c */
+/* preflight.c */
 
 /* Append a chain and its key to @out, if they belong together. */
 int vip_load_certificate(const char *certificate, const char *key, struct buf *out);

@@ -15,6 +15,8 @@
 #include "edit.h"
 #include "large.h"
 #include "program/program_impl.h"
+#include "validate.h"
+#include "validated.h"
 
 #define LABEL_MAX 63
 
@@ -334,33 +336,12 @@ int site_check_host(const struct desired_state *state, const struct site_edit *p
 
 int sites_check_redirects(const struct sites *all)
 {
-	const struct site *s = sites_redirect_loop(all);
-
-	if (!s)
-		return EXIT_OK;
-	return fail(EXIT_REFUSED,
-		    "redirect: site %s would send clients in a loop, through %s and back", s->name,
-		    scratch_text(s->redirect));
+	return VALIDATED(sites_check_loops, all);
 }
 
 static int add_ports(const struct site *s, struct grid_vip *v)
 {
-	uint16_t port = site_add_ports(s, &v->addr, &v->spec);
-	const char *why = "the vip has too many ports";
-
-	if (!port)
-		return EXIT_OK;
-	for (const struct wire_vip_port *p = v->spec.ports; p < v->spec.ports + v->spec.ports_n;
-	     p++) {
-		if (p->port == port && !p->sites && !p->has_server)
-			why = "the port has no proxy";
-		else if (p->port == port)
-			why = p->tls ? "the port has HTTPS, not HTTP" :
-				       "the port has HTTP, not HTTPS";
-	}
-	return fail(EXIT_REFUSED,
-		    "site %s cannot have port %u of vip %s: %s; see \"xosctl vip show\"", s->name,
-		    port, v->name, why);
+	return VALIDATED(site_claim_ports, s, &v->addr, &v->spec);
 }
 
 int sites_check_vip(const struct sites *all, const struct grid_vip *v)
