@@ -93,7 +93,7 @@ LDFLAGS_ALL = -Wl,--as-needed,-z,relro,-z,now $(LDFLAGS) $(LDFLAGS_$(VARIANT)) -
 PROGRAMS   := xosd handoffd vnoded frontd
 AGENT_DIRS := $(sort $(patsubst agents/%/,%,$(dir $(wildcard agents/*/*.c agents/*/*/*.c agents/*/*/*/*.c agents/*/*/*/*/*.c))))
 LIB_DIRS   := $(filter-out %/tests %/generated vnode/host vnode/runner/uplink,$(AGENT_DIRS))
-LAYERS     := $(filter-out libxos vnode/runner vnode/lifecycle% vnode/program% $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
+LAYERS     := $(filter-out libxos validate vnode/runner vnode/lifecycle% vnode/program% $(PROGRAMS) $(PROGRAMS:=/%),$(LIB_DIRS))
 
 lib_src  = $(wildcard agents/$(1)/*.c agents/$(1)/generated/*.c)
 obj      = $(patsubst %.c,$(O)/%.o,$(1))

@@ -13,10 +13,10 @@
 #include <grid/desired/vnode_spec.h>
 #include <grid/hub/backups.h>
 #include <grid/users/entries.h>
+#include <validate/catalog.h>
 
 #include "admin/members.h"
 #include "authority.h"
-#include "config/catalog.h"
 #include "desired.h"
 #include "gridfile/change.h"
 #include "identity/user.h"

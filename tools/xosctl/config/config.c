@@ -3,13 +3,13 @@
 #include <stdlib.h>
 
 #include <common/daemon/conf/units.h>
+#include <validate/catalog.h>
 
 #include "cmd/cmd.h"
 #include "confirm.h"
 #include "desired.h"
 #include "gridfile/plan.h"
 #include "gridfile/record.h"
-#include "catalog.h"
 #include "machines.h"
 #include "replicas.h"
 #include "validated.h"

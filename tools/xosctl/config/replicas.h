@@ -7,8 +7,7 @@
 #include <stdint.h>
 
 #include <common/base/bytes.h>
-
-#include "catalog.h"
+#include <validate/catalog.h>
 
 /* See reconfigure-state. */
 struct replicas_state {

@@ -5,10 +5,10 @@
 #include <unistd.h>
 
 #include <grid/desired/history.h>
+#include <validate/catalog.h>
 
 #include "cmd/acl.h"
 #include "cmd/cmd.h"
-#include "config/catalog.h"
 #include "config/machines.h"
 #include "confirm.h"
 #include "desired.h"

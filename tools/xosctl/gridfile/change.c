@@ -4,9 +4,9 @@
 #include <grid/desired/history.h>
 #include <grid/desired/kinds.h>
 #include <grid/users/entries.h>
+#include <validate/catalog.h>
 
 #include "backup/scheduled.h"
-#include "config/catalog.h"
 #include "plan.h"
 #include "vip/site.h"
 

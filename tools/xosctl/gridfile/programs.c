@@ -6,8 +6,8 @@
 
 #include <common/env/socket.h>
 #include <grid/desired/claims.h>
+#include <validate/catalog.h>
 
-#include "config/catalog.h"
 #include "failure.h"
 #include "oci/oci.h"
 #include "vip/site.h"

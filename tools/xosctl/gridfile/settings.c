@@ -4,7 +4,8 @@
 
 #include "backup/authority.h"
 #include "backup/scheduled.h"
-#include "config/catalog.h"
+#include <validate/catalog.h>
+
 #include "config/machines.h"
 #include "config/replicas.h"
 #include "usage.h"

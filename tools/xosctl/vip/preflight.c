@@ -15,11 +15,11 @@
 #include <common/wire/generated/desired.h>
 #include <common/wire/generated/hctl.h>
 #include <handoffd/vips/host.h>
+#include <validate/vip.h>
 
 #include "agent.h"
 #include "cmd/text.h"
 #include "desired.h"
-#include "validate.h"
 #include "validated.h"
 
 #define IN_USE_US   300000

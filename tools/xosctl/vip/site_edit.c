@@ -10,12 +10,12 @@
 #include <common/net/resolve.h>
 #include <common/wire/generated/program.h>
 #include <grid/desired/site_match.h>
+#include <validate/vip.h>
 
 #include "certificates.h"
 #include "edit.h"
 #include "large.h"
 #include "program/program_impl.h"
-#include "validate.h"
 #include "validated.h"
 
 #define LABEL_MAX 63

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Checks of vips and sites that need only the desired state. */
-#ifndef _XOS_XOSCTL_VIP_VALIDATE_H
-#define _XOS_XOSCTL_VIP_VALIDATE_H
+#ifndef _XOS_VALIDATE_VIP_H
+#define _XOS_VALIDATE_VIP_H
 
 #include <grid/desired/sites.h>
 #include <validate/refusal.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The settings of all agents: finding one by its name, and checking a set of values. */
-#ifndef _XOS_XOSCTL_CONFIG_CATALOG_H
-#define _XOS_XOSCTL_CONFIG_CATALOG_H
+#ifndef _XOS_VALIDATE_CATALOG_H
+#define _XOS_VALIDATE_CATALOG_H
 
 #include <grid/desired/state.h>
 #include <common/daemon/conf/names.h>

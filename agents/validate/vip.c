@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "validate.h"
+#include "vip.h"
 
 #include <net/if.h>
 
