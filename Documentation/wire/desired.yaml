@@ -110,6 +110,7 @@ messages:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: changes, type: nest, nested-attributes: desired-change, multi-attr: true, max-count: 8192, doc: The changes. }
       - { name: author, type: binary, max-len: 8388608, doc: "A history-record with the person, the command, and the changes that it made outside the desired state." }
+      - { name: restored, type: flag, doc: "The values come from a backup, which any release may have written, and are not validated." }
 
   - name: desired-select
     doc: Find machines for a service. The response is that of ctl-select, with the agent's address, the rack and the site shown.

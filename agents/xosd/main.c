@@ -59,6 +59,7 @@
 #include <frontends/redis/server/redis_server.h>
 #include <frontends/control/requests.h>
 #include <grid/hub/hub.h>
+#include <validate/update.h>
 #include <grid/machines/departure.h>
 #include <grid/health/node_health.h>
 
@@ -477,6 +478,7 @@ static int setup_hub(struct xosd *x)
 				       .select = x->select,
 				       .attributes_changed = attributes_changed,
 				       .restore = restore_state,
+				       .validate = validate_update,
 				       .ctx = x };
 	x->requests.hub = &x->hub;
 	err = syskeys_file_open(&x->syskeys, &x->agent, &x->requests, x->node);

@@ -119,8 +119,8 @@ int desired_replace(const struct desired_state *seen, struct desired_change *cha
 	return desired_write(changes, n, version);
 }
 
-int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t *version,
-		      bool *lost, bool *timed_out)
+static int write_update(const struct desired_change *changes, uint32_t n, bool restored,
+			uint64_t *version, bool *lost, bool *timed_out)
 {
 	struct desired_response r = { .len = 0 };
 	struct client *c;
@@ -129,7 +129,7 @@ int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t
 
 	if (status != EXIT_OK)
 		return status;
-	if (desired_update_encode_as(record_author(), client_next_seq(c), changes, n, &b))
+	if (desired_update_encode_as(record_author(), restored, client_next_seq(c), changes, n, &b))
 		return fail(EXIT_SYNTAX, "a name or a value is too long, or there are too many");
 	err = client_call(c, buf_bytes(&b), desired_response_add, &r);
 	if (err == -EEXIST || err == -ECANCELED) {
@@ -149,6 +149,17 @@ int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t
 	if (version)
 		*version = r.head.version;
 	return status;
+}
+
+int desired_try_write(const struct desired_change *changes, uint32_t n, uint64_t *version,
+		      bool *lost, bool *timed_out)
+{
+	return write_update(changes, n, false, version, lost, timed_out);
+}
+
+int desired_write_restored(const struct desired_change *changes, uint32_t n, uint64_t *version)
+{
+	return write_update(changes, n, true, version, NULL, NULL);
 }
 
 /* With @warn, name what lacks @version. Return: whether it is worth waiting for this member. */

@@ -25,7 +25,10 @@ const char *desired_local_machine(void);
 /* Apply all @changes or none; for administrators. @version may be NULL. May return conflict(). */
 [[nodiscard]] int desired_write(const struct desired_change *changes, uint32_t n,
 				uint64_t *version);
-/* The same for @changes that were derived from @seen: each entry must still be as it is there. */
+/* The same for values from a backup, which xosd does not validate. */
+[[nodiscard]] int desired_write_restored(const struct desired_change *changes, uint32_t n,
+					 uint64_t *version);
+/* As desired_write(), for @changes that were derived from @seen: each entry must still be as it is there. */
 [[nodiscard]] int desired_replace(const struct desired_state *seen, struct desired_change *changes,
 				  uint32_t n, uint64_t *version);
 /*

@@ -179,9 +179,11 @@ static uint64_t holds_since(const struct job_request *r)
 
 static void update_done(void *ctx, int err)
 {
+	struct job_request *r = ctx;
+
 	if (!err)
-		send_head(ctx, holds_since(ctx), true);
-	request_end(ctx, err, err ? update_error(err) : NULL);
+		send_head(ctx, holds_since(r), true);
+	request_end(ctx, err, *r->job.why ? r->job.why : err ? update_error(err) : NULL);
 }
 
 /* Copy an attribute and terminate it. That takes less space than it has in the message. */
@@ -258,9 +260,11 @@ void handle_desired_update(struct requests *all, struct control_client *client, 
 	}
 	r->author.time = env_wall(env_uv_env(all->env)) / ENV_SEC;
 	r->author.machine = bytes_str(desired_machine(all->hub->desired));
-	r->job = (struct desired_job){
-		.changes = r->changes, .author = &r->author, .done = update_done, .ctx = r
-	};
+	r->job = (struct desired_job){ .changes = r->changes,
+				       .author = &r->author,
+				       .validate = m.restored ? NULL : all->hub->validate,
+				       .done = update_done,
+				       .ctx = r };
 	while (wire_desired_change_list_next(&m.changes, &pos, &c))
 		add_change(r, &c);
 	desired_sync_submit(all->hub->sync, &r->job);

@@ -57,14 +57,12 @@ struct wire_history_change history_latest(const struct desired_state *s, const c
 	return latest;
 }
 
-/* Agents derive some wanted entries from changes that are recorded already. */
 static bool is_recorded(const char *kind, const struct wire_history_record *author)
 {
-	bool derived = !strcmp(kind, "vip") || !strcmp(kind, "vnode-spec") ||
-		       !strcmp(kind, "issuer");
+	const struct desired_kind *k = desired_kind_find(kind);
 
-	return !desired_kind_observed(kind) && !desired_kind_renewed(kind) &&
-	       (author->person.len || !derived);
+	return (k->class == KIND_WANTED || k->class == KIND_MAINTENANCE) &&
+	       (author->person.len || !k->derived);
 }
 
 static struct wire_history_change change_of(const struct desired_change *c,
@@ -116,17 +114,8 @@ int history_encode(const struct desired_state *s, const struct desired_change *c
 
 const char *history_label(const char *kind)
 {
-	static const char *const labels[][2] = {
-		{ DESIRED_REVOKED, "revocation" }, { DESIRED_SECRET_VALUE, "secret" },
-		{ "secret-vip", "certificate" },   { "vnode-spec", "placement" },
-		{ "replicas", "setting" },	   { "secret-site", "certificate" },
-	};
-
-	for (size_t i = 0; i < sizeof(labels) / sizeof(*labels); i++) {
-		if (!strcmp(kind, labels[i][0]))
-			return labels[i][1];
-	}
-	return kind;
+	/* The replica count is no entry, but occurs in records. */
+	return strcmp(kind, "replicas") ? desired_kind_find(kind)->label ?: kind : "setting";
 }
 
 const char *history_verb(bool before, bool after)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which entries of the desired state are wanted by the administrator, and which are observed. */
+/* The kinds of entries in the desired state. xosd stores no others. */
 #ifndef _XOS_DESIRED_KINDS_H
 #define _XOS_DESIRED_KINDS_H
 
@@ -22,47 +22,77 @@
 /* By public key: the keys that encrypt the secrets in backups. */
 #define DESIRED_BACKUP_KEY   DESIRED_SECRET "backup-key"
 
-/* No administrator sets these kinds. An old value of one would be a false report. */
+/**
+ * enum kind_class - who writes the entries of a kind, and what becomes of them
+ * @KIND_UNKNOWN: no kind of this release
+ * @KIND_WANTED: configuration, which is recorded in the history, exported and restored
+ * @KIND_RENEWED: the grid maintains it by itself. It has no history, and a restore only adds missing entries
+ * @KIND_MAINTENANCE: the state of a machine, which is recorded but is no configuration
+ * @KIND_OBSERVED: a report or a lock. An old value would be false
+ * @KIND_HISTORY: xosd writes it with the changes that it describes
+ */
+enum kind_class {
+	KIND_UNKNOWN,
+	KIND_WANTED,
+	KIND_RENEWED,
+	KIND_MAINTENANCE,
+	KIND_OBSERVED,
+	KIND_HISTORY,
+};
+
+/* The checks in agents/validate, which depend on the options of every agent. */
+enum kind_validator {
+	VALIDATOR_NONE,
+	VALIDATOR_CREDENTIAL,
+	VALIDATOR_SETTING,
+	VALIDATOR_SITE,
+	VALIDATOR_VIP,
+	VALIDATORS,
+};
+
+/**
+ * struct desired_kind - one kind
+ * @name: begins with DESIRED_SECRET if the kind is secret, so that every release can tell
+ * @class: its class
+ * @set: the schema of its values, if they are attributes
+ * @msg: the same if they are messages. Without either, they are text or opaque
+ * @validator: further checks
+ * @label: the word for it in messages, if that is not @name
+ * @derived: agents derive such entries from changes that are recorded already
+ */
+struct desired_kind {
+	const char *name;
+	enum kind_class class;
+	const struct wire_set *set;
+	const struct wire_msg *msg;
+	enum kind_validator validator;
+	const char *label;
+	bool derived;
+};
+
+/* Sorted by name, and ended by one without a name. */
+extern const struct desired_kind desired_kinds[];
+
+/* Never NULL. */
+const struct desired_kind *desired_kind_find(const char *name);
+
+/* No administrator sets these kinds. */
 static inline bool desired_kind_observed(const char *kind)
 {
-	static const char *const kinds[] = {
-		"backup-restore",
-		"backup-result",
-		"lock",
-		DESIRED_MAINTENANCE,
-		"secret-history",
-		"vip-placement",
-		"vnode",
-		"vnode-ended",
-		"program-claim",
-		"acme-challenge",
-		"site-health",
-		DESIRED_UNDO,
-		DESIRED_CLIENT_NODE,
-		(DESIRED_SECRET_TRIAL),
-		"secret-history-archive",
-	};
+	enum kind_class class = desired_kind_find(kind)->class;
 
-	for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++) {
-		if (!strcmp(kind, kinds[i]))
-			return true;
-	}
-	return false;
+	return class == KIND_OBSERVED || class == KIND_HISTORY;
 }
 
-/* The grid maintains these by itself. They have no history, and a restore only adds missing ones. */
 static inline bool desired_kind_renewed(const char *kind)
 {
-	return !strcmp(kind, "acme") || !strcmp(kind, "secret-acme") ||
-	       !strcmp(kind, "secret-acme-account") || !strcmp(kind, DESIRED_FILE_VIP) ||
-	       !strcmp(kind, DESIRED_BACKUP_KEY);
+	return desired_kind_find(kind)->class == KIND_RENEWED;
 }
 
-/* May the kind be exported and restored? The maintenance of a machine is not configuration. */
+/* May the kind be exported and restored? */
 static inline bool desired_kind_wanted(const char *kind)
 {
-	return !desired_kind_observed(kind) && strcmp(kind, DESIRED_DRAIN) &&
-	       strcmp(kind, DESIRED_RETIRE);
+	return desired_kind_find(kind)->class == KIND_WANTED || desired_kind_renewed(kind);
 }
 
 #endif

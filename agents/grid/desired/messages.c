@@ -36,14 +36,15 @@ int desired_response_add(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
-int desired_update_encode_as(struct bytes author, uint32_t seq,
+int desired_update_encode_as(struct bytes author, bool restored, uint32_t seq,
 			     const struct desired_change *changes, uint32_t n, struct buf *out)
 {
 	struct wire_desired_change *v = calloc(n + 1, sizeof(*v));
 	const struct wire_desired_update m = { .seq = seq,
 					       .changes = { .v = v, .n = n },
 					       .author = author,
-					       .has_author = author.len };
+					       .has_author = author.len,
+					       .restored = restored };
 	int err;
 
 	if (!v)
@@ -64,5 +65,5 @@ int desired_update_encode_as(struct bytes author, uint32_t seq,
 int desired_update_encode(uint32_t seq, const struct desired_change *changes, uint32_t n,
 			  struct buf *out)
 {
-	return desired_update_encode_as(bytes_of(NULL, 0), seq, changes, n, out);
+	return desired_update_encode_as(bytes_of(NULL, 0), false, seq, changes, n, out);
 }

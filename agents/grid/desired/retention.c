@@ -6,6 +6,8 @@
 #include <common/base/assert.h>
 #include <common/base/minmax.h>
 
+#include "kinds.h"
+
 constexpr uint64_t KEEP_S = HISTORY_DAYS * 86400ULL;
 /* More than an archive adds to a record. */
 constexpr size_t OVERHEAD_BYTES = 64;
@@ -198,8 +200,7 @@ int history_apply(const struct desired_state *s, const struct desired_change *ch
 	*out = (struct history_update){};
 	/* No client may write the history. */
 	for (uint32_t i = 0; i < n && !err; i++) {
-		if (strcmp(changes[i].kind, HISTORY_KIND) &&
-		    strcmp(changes[i].kind, HISTORY_ARCHIVE_KIND))
+		if (desired_kind_find(changes[i].kind)->class != KIND_HISTORY)
 			d.changes[d.n++] = changes[i];
 	}
 	if (!err && author)

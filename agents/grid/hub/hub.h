@@ -29,7 +29,8 @@ struct hub_follower {
  * @select: takes no new claims while the machine is drained
  * @attributes_changed: hub_attributes() has a new result
  * @restore: the state of a restore from the data directory; may be NULL
- * @ctx: their argument
+ * @validate: checks the updates of clients; may be NULL
+ * @ctx: argument of @attributes_changed and @restore
  * @sync: connects the copy to the store
  * @watch: follows drains
  * @timer: checks the age of the scheduled backups
@@ -51,6 +52,7 @@ struct desired_hub {
 	struct select *select;
 	void (*attributes_changed)(void *ctx);
 	enum local_restore (*restore)(void *ctx);
+	desired_validate_fn *validate;
 	void *ctx;
 	struct desired_sync *sync;
 	struct desired_watch watch;

@@ -215,7 +215,7 @@ static void commit(struct desired_sync *s, const struct desired_state *state)
 	}
 }
 
-static int prepare(struct desired_sync *s, const struct desired_job *job)
+static int prepare(struct desired_sync *s, struct desired_job *job)
 {
 	int err;
 
@@ -225,6 +225,11 @@ static int prepare(struct desired_sync *s, const struct desired_job *job)
 			    env_random(s->env) | 1, job->author,
 			    feature_level_reached(s->env, FEATURE_LEVEL_0_5), &s->next);
 	desired_counters(s->desired)->too_large += err == -E2BIG;
+	if (s->next.state && job->validate)
+		err = job->validate(desired_current(s->desired), s->next.state, job->changes,
+				    job->n, job->why, sizeof(job->why));
+	if (err)
+		history_update_free(&s->next);
 	return err;
 }
 

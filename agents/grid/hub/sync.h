@@ -16,11 +16,19 @@
 
 struct bytes desired_archive_key(struct bytes name, uint8_t out[DESIRED_ARCHIVE_KEY_MAX]);
 
+/* Return: 0, or an error with its message in @why. See validate/update.h. */
+typedef int desired_validate_fn(const struct desired_state *before,
+				const struct desired_state *after,
+				const struct desired_change *changes, uint32_t n, char *why,
+				size_t size);
+
 /**
  * struct desired_job - a read or an update
  * @changes: borrowed until @done
  * @n: their number; with 0 and no @author, the job only brings the copy up to date
  * @author: see history_apply(); borrowed until @done
+ * @validate: checks the update against the version that it changes; may be NULL
+ * @why: the message of @validate, if that has refused the update; otherwise empty
  * @done: called once, later; desired_current() then has the result. @err is an error of
  *	desired_state_apply() or of a transaction
  * @ctx: its argument
@@ -32,6 +40,8 @@ struct desired_job {
 	const struct desired_change *changes;
 	uint32_t n;
 	const struct wire_history_record *author;
+	desired_validate_fn *validate;
+	char why[512];
 	void (*done)(void *ctx, int err);
 	void *ctx;
 	struct cds_list_head node;

@@ -6,6 +6,7 @@
 #include <common/base/crc32c.h>
 
 #include "gateway/gateway.h"
+#include "spec_rules.h"
 
 static const struct wire_vn_answer done = { .result = WIRE_VN_RESULT_OK };
 static const struct wire_vn_answer busy = { .result = WIRE_VN_RESULT_BUSY };
@@ -101,6 +102,13 @@ static struct wire_vn_answer store_image(struct program *p, struct wire_prog_sto
 	return reply(&wire_prog_store_msg, m);
 }
 
+/* An xosctl of the previous release sends a definition in its format. */
+static const char *fault_of(const struct program *p, struct wire_prog_spec spec)
+{
+	spec_migrate(&spec);
+	return spec_fault(&spec, p->spec.command.len || p->spec.image.len ? &p->spec : NULL);
+}
+
 /* The call is repeated until the entry is applied. */
 static struct wire_vn_answer configure(struct program *p, const struct wire_vol_config *m)
 {
@@ -123,6 +131,9 @@ static struct wire_vn_answer configure(struct program *p, const struct wire_vol_
 			      "another command has changed the program meanwhile; try again");
 	if (wire_prog_spec_decode(m->meta, &spec))
 		return refuse(EINVAL, why);
+	obstacle = fault_of(p, spec);
+	if (obstacle)
+		return refuse(EINVAL, obstacle);
 	err = claim_acquire(p, &spec, &obstacle);
 	p->d->programs.stats.claims_refused += err && err != -EAGAIN;
 	if (err)

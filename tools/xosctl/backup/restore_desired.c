@@ -174,8 +174,8 @@ static int write_changes(const struct desired_change *changes, uint32_t n, uint6
 	int status = EXIT_OK;
 
 	for (uint32_t i = 0; i < n && !status; i += DESIRED_UPDATE_MAX)
-		status = desired_write(changes + i, (uint32_t)min_u64(n - i, DESIRED_UPDATE_MAX),
-				       version);
+		status = desired_write_restored(
+			changes + i, (uint32_t)min_u64(n - i, DESIRED_UPDATE_MAX), version);
 	return status;
 }
 

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <common/daemon/conf/units.h>
+#include <vnode/program/spec_rules.h>
 #include <vnode/runner/loop.h>
 
 #include "cmd/select_where.h"
@@ -272,13 +273,9 @@ void definition_init(struct definition *d, struct bytes name)
 
 int definition_check_change(const struct definition *d, const struct wire_prog_spec *old)
 {
-	if (old->data.len && !d->spec.data.len)
-		return fail(EXIT_REFUSED, "the program has a volume, so 'data' is required");
-	if (!old->data.len && d->spec.data.len)
-		return fail(
-			EXIT_REFUSED,
-			"the program was created without a volume; to add one, delete it and create it again");
-	return EXIT_OK;
+	const char *why = spec_incompatible(&d->spec, old);
+
+	return why ? fail(EXIT_REFUSED, "%s", why) : EXIT_OK;
 }
 
 static int take_option(struct args *args, struct definition *d)
@@ -307,21 +304,14 @@ int definition_parse(struct args *args, struct definition *d)
 
 static int check_options(const struct definition *d)
 {
-	const struct wire_prog_spec *s = &d->spec;
+	const char *why = spec_malformed(&d->spec);
 
-	if (!s->command.len && !s->image.len)
-		return fail(EXIT_SYNTAX, "a name and a command or an image are required");
-	if (!s->data.len && (d->from || d->size > SIZE_MIN))
+	if (why)
+		return fail(EXIT_SYNTAX, "%s", why);
+	if (!d->spec.data.len && (d->from || d->size > SIZE_MIN))
 		return fail(EXIT_SYNTAX, "'from' and 'size' need a volume, which 'data' creates");
-	if (!s->port && (s->http || s->proxy || s->has_vip))
-		return fail(EXIT_SYNTAX, "'http', 'proxy' and 'vip' need a 'port'");
-	if (s->https.len && !s->has_vip)
-		return fail(EXIT_SYNTAX, "'https' needs a 'vip'");
-	if (!s->hostname.len && !s->shared_parents)
-		return fail(EXIT_SYNTAX, "'shared-parents off' needs a 'hostname'");
-	if (!s->image.len && bytes_eq(s->user, bytes_str("root")))
-		return fail(EXIT_REFUSED, "a program cannot run as root; choose another user");
-	return EXIT_OK;
+	why = spec_forbidden(&d->spec);
+	return why ? fail(EXIT_REFUSED, "%s", why) : EXIT_OK;
 }
 
 static void mark_present(struct wire_prog_spec *s)
