@@ -9,7 +9,7 @@ attribute-sets:
   - name: syskeys-version
     doc: The version of a copy.
     attributes:
-      - { name: key, type: u8, required: true, doc: "0: permissions; 1: desired state; 2: namespaces; 3: keyspace events; 4: flush record." }
+      - { name: key, type: u8, required: true, doc: "0: permissions; 1: desired state; 2: namespaces; 3: keyspace events; 4: flush record; 5: observed entries." }
       - { name: counter, type: u64, required: true, doc: Of the version in the store. }
       - { name: writer, type: u64, required: true, doc: Likewise. }
       - { name: order, type: u64, required: true, doc: "Higher for a later copy, even if the key has been collected." }

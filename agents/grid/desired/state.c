@@ -15,6 +15,7 @@
 #include <common/base/crc32c.h>
 #include <common/base/size.h>
 
+#include "encoding.h"
 #include "migrate/vnode_spec.h"
 
 #define MAGIC	   "XOSGRID\n"
@@ -136,8 +137,7 @@ int desired_state_decode(struct bytes encoded, struct desired_state **out)
 	return err;
 }
 
-/* Make a state from the entries of @draft, which may point anywhere, and free @draft. */
-static int finish(struct desired_state *draft, struct desired_state **out)
+int desired_draft_finish(struct desired_state *draft, struct desired_state **out)
 {
 	const struct desired_entry *e, *end = draft->entries + draft->n;
 	size_t len = HEADER_LEN + CRC_LEN;
@@ -174,7 +174,7 @@ static int finish(struct desired_state *draft, struct desired_state **out)
 	return err == -EBADMSG ? -EINVAL : err;
 }
 
-static struct desired_state *draft_new(uint64_t origin, uint64_t version, uint32_t capacity)
+struct desired_state *desired_draft_new(uint64_t origin, uint64_t version, uint32_t capacity)
 {
 	struct desired_state *s = malloc(struct_size(s, entries, capacity));
 
@@ -220,7 +220,7 @@ int desired_state_apply(const struct desired_state *s, const struct desired_chan
 			uint32_t n, uint64_t origin, struct desired_state **out)
 {
 	struct desired_state *draft =
-		draft_new(s->version ? s->origin : origin, s->version + 1, s->n + n);
+		desired_draft_new(s->version ? s->origin : origin, s->version + 1, s->n + n);
 	int effective = draft ? draft_changes(draft, s, changes, n) : -ENOMEM;
 
 	if (effective <= 0) {
@@ -235,12 +235,12 @@ int desired_state_apply(const struct desired_state *s, const struct desired_chan
 		if (!draft->entries[n].version)
 			draft->entries[n] = draft->entries[--draft->n];
 	}
-	return finish(draft, out);
+	return desired_draft_finish(draft, out);
 }
 
 int desired_state_public(const struct desired_state *s, struct desired_state **out)
 {
-	struct desired_state *draft = draft_new(s->origin, s->version, s->n);
+	struct desired_state *draft = desired_draft_new(s->origin, s->version, s->n);
 
 	if (!draft)
 		return -ENOMEM;
@@ -248,7 +248,7 @@ int desired_state_public(const struct desired_state *s, struct desired_state **o
 		if (!bytes_has_prefix(bytes_str(s->entries[i].kind), bytes_str(DESIRED_SECRET)))
 			draft->entries[draft->n++] = s->entries[i];
 	}
-	return finish(draft, out);
+	return desired_draft_finish(draft, out);
 }
 
 struct bytes desired_state_digest(const struct desired_state *s, uint8_t out[DESIRED_DIGEST_LEN])
@@ -258,6 +258,11 @@ struct bytes desired_state_digest(const struct desired_state *s, uint8_t out[DES
 	memcpy(out, s->encoded.data, HEADER_LEN);
 	memcpy(out + HEADER_LEN, s->encoded.data + s->encoded.len - CRC_LEN, CRC_LEN);
 	return bytes_of(out, DESIRED_DIGEST_LEN);
+}
+
+uint64_t desired_encoded_version(struct bytes encoded)
+{
+	return encoded.len < HEADER_LEN ? 0 : be64_load(encoded.data + AT_VERSION);
 }
 
 bool desired_state_supersedes(const struct desired_state *s, bool fresh, uint64_t origin,

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * One round reads the digest, reads the state if the digest differs from that of the copy, and
- * then commits at most one update, on the condition that the digest is unchanged. A round runs
- * only for a job, or when there is a sign that the store differs from the copy.
+ * One round reads the digest. If that differs from the copy's, it reads the supplement, and the
+ * whole state unless the supplement fits the copy. It then commits at most one update, on the
+ * condition that the digest is unchanged. A round runs only for a job, or when there is a sign that
+ * the store differs from the copy.
  */
 #include "sync.h"
 
@@ -10,6 +11,7 @@
 
 #include <common/base/assert.h>
 #include <common/env/level.h>
+#include <grid/desired/observed.h>
 #include <grid/desired/retention.h>
 #include <kv/api/txn.h>
 
@@ -19,6 +21,7 @@
 #define BACKOFF_NS (50 * ENV_MS)
 
 #define STATE_KEY  bytes_of(DESIRED_KEY, DESIRED_KEY_LEN)
+#define OBSERVED_KEY bytes_of(DESIRED_OBSERVED_KEY, sizeof(DESIRED_OBSERVED_KEY) - 1)
 #define DIGEST_KEY bytes_of(DESIRED_DIGEST_KEY, sizeof(DESIRED_DIGEST_KEY) - 1)
 
 /**
@@ -37,7 +40,10 @@
  * @stored: the digest in the store; empty if there is none
  * @digests: memory of @stored, and of the digest that @run writes
  * @digest_read: reads the digest
+ * @supplement: the one that this round has read, or that @run writes; otherwise without data
+ * @supplement_read: reads the supplement
  * @state_read: reads the state
+ * @confirmed: a bit for each of the two system keys that was read since the copy was last found fresh
  * @run: the commit
  * @steps: its steps, followed by the keys of the archives among them
  * @history: counters
@@ -57,7 +63,10 @@ struct desired_sync {
 	struct buf stored;
 	uint8_t digests[2][DESIRED_DIGEST_LEN];
 	struct dht_op digest_read;
+	struct buf supplement;
+	struct dht_op supplement_read;
 	struct dht_op state_read;
+	uint32_t confirmed;
 	struct txn_run run;
 	struct txn_step *steps;
 	struct history_counters history;
@@ -80,8 +89,15 @@ static struct desired_job *due_job(struct desired_sync *s)
 	return job->round <= s->round ? job : NULL;
 }
 
+static void supplement_set(struct desired_sync *s, struct buf supplement)
+{
+	free(s->supplement.data);
+	s->supplement = supplement;
+}
+
 static void round_end(struct desired_sync *s)
 {
+	supplement_set(s, (struct buf){});
 	xassert(s->running && !s->next.state);
 	s->running = false;
 	if (s->poked || !cds_list_empty(&s->jobs))
@@ -90,23 +106,33 @@ static void round_end(struct desired_sync *s)
 
 static bool equals_gossip(const struct desired_sync *s)
 {
-	return bytes_eq(syskeys_value(s->syskeys, SYSKEY_DESIRED),
-			desired_current(s->desired)->encoded);
+	return supplement_agrees(desired_current(s->desired),
+				 syskeys_value(s->syskeys, SYSKEY_DESIRED),
+				 syskeys_value(s->syskeys, SYSKEY_OBSERVED));
+}
+
+static void adopt_if_later(struct desired_sync *s, struct desired_state *state)
+{
+	const struct desired_state *own = desired_current(s->desired);
+
+	if (desired_state_supersedes(state, false, own->origin, own->version))
+		desired_adopt(s->desired, state, false);
+	else
+		free(state);
 }
 
 /* The store does not respond, but another node may have passed on a later version. */
 static void adopt_gossip(struct desired_sync *s)
 {
-	const struct desired_state *own = desired_current(s->desired);
 	struct desired_state *state;
 
-	if (equals_gossip(s) ||
-	    desired_state_decode(syskeys_value(s->syskeys, SYSKEY_DESIRED), &state))
+	if (equals_gossip(s))
 		return;
-	if (desired_state_supersedes(state, false, own->origin, own->version))
-		desired_adopt(s->desired, state, false);
-	else
-		free(state);
+	if (!desired_state_decode(syskeys_value(s->syskeys, SYSKEY_DESIRED), &state))
+		adopt_if_later(s, state);
+	if (!supplement_apply(desired_current(s->desired),
+			      syskeys_value(s->syskeys, SYSKEY_OBSERVED), &state))
+		adopt_if_later(s, state);
 }
 
 /* No job has been attempted, so none has an unknown outcome. */
@@ -138,10 +164,13 @@ static void committed(struct txn_run *run)
 	history_update_free(&s->next);
 	free(s->steps);
 	s->steps = NULL;
-	if (next) {
+	if (next && s->supplement.data)
+		syskeys_written(s->syskeys, SYSKEY_OBSERVED, &run->version,
+				buf_bytes(&s->supplement));
+	else if (next)
 		syskeys_written(s->syskeys, SYSKEY_DESIRED, &run->version, next->encoded);
+	if (next)
 		desired_adopt(s->desired, next, true);
-	}
 	if (conflict) {
 		s->running = false;
 		env_timer_set(s->env, &s->timer, env_random_below(s->env, BACKOFF_NS));
@@ -186,29 +215,40 @@ static void add_archive_steps(struct desired_sync *s, struct txn_step *step, uin
 
 static int commit_start(struct desired_sync *s, const struct desired_state *state)
 {
-	const uint32_t n = 2 + s->next.added_n + s->next.expired;
+	const uint32_t n = 3 + s->next.added_n + s->next.expired;
+	struct txn_step *step = calloc(n, sizeof(*step) + DESIRED_ARCHIVE_KEY_MAX);
 
-	s->steps = calloc(n, sizeof(*s->steps) + DESIRED_ARCHIVE_KEY_MAX);
-	s->run = (struct txn_run){
-		.done = committed, .ctx = s, .steps = s->steps, .steps_n = n, .strict = true
-	};
-	if (!s->steps)
+	s->steps = step;
+	s->run = (struct txn_run){ .done = committed, .ctx = s, .steps = step, .strict = true };
+	if (!step)
 		return -ENOMEM;
-	s->steps[0] = (struct txn_step){ .kind = TXN_TEST_SET,
-					 .key = DIGEST_KEY,
-					 .absent = !s->stored.len,
-					 .expect = buf_bytes(&s->stored),
-					 .value = desired_state_digest(state, s->digests[1]) };
-	s->steps[1] =
-		(struct txn_step){ .kind = TXN_WRITE, .key = STATE_KEY, .value = state->encoded };
-	add_archive_steps(s, s->steps + 2, (uint8_t *)(s->steps + n));
+	*step++ = (struct txn_step){ .kind = TXN_TEST_SET,
+				     .key = DIGEST_KEY,
+				     .absent = !s->stored.len,
+				     .expect = buf_bytes(&s->stored),
+				     .value = desired_state_digest(state, s->digests[1]) };
+	*step++ = (struct txn_step){ .kind = s->supplement.data ? TXN_WRITE : TXN_DELETE,
+				     .key = OBSERVED_KEY,
+				     .value = buf_bytes(&s->supplement) };
+	if (!s->supplement.data) {
+		*step++ = (struct txn_step){ .kind = TXN_WRITE,
+					     .key = STATE_KEY,
+					     .value = state->encoded };
+		add_archive_steps(s, step, (uint8_t *)(s->steps + n));
+	}
+	s->run.steps_n = s->supplement.data ? 2 : n;
 	return txn_own_start(node_txns(s->node), &s->run);
 }
 
+/* Release 0.4.0 reads only the whole state. */
 static void commit(struct desired_sync *s, const struct desired_state *state)
 {
-	int err = commit_start(s, state);
+	bool partial = s->next.state && feature_level_reached(s->env, FEATURE_LEVEL_0_5);
+	int err;
 
+	supplement_set(s, partial ? supplement_make(desired_current(s->desired), state) :
+				    (struct buf){});
+	err = commit_start(s, state);
 	if (err) {
 		s->run.status = err;
 		committed(&s->run);
@@ -252,6 +292,27 @@ static void run_jobs(struct desired_sync *s)
 	round_end(s);
 }
 
+/* The state was read after the supplement, so it is either the base of that, or later. */
+static int decode_stored(const struct desired_sync *s, struct bytes whole,
+			 struct desired_state **out)
+{
+	struct desired_state *later;
+	int err = desired_state_decode(whole, out);
+
+	if (err)
+		return err;
+	err = supplement_apply(*out, buf_bytes(&s->supplement), &later);
+	if (err == -ESTALE)
+		return 0;
+	if (!err && later->version <= (*out)->version) {
+		free(later);
+		return 0;
+	}
+	free(*out);
+	*out = err ? NULL : later;
+	return err;
+}
+
 static void state_read(struct dht_op *op)
 {
 	struct desired_sync *s = op->ctx;
@@ -260,7 +321,7 @@ static void state_read(struct dht_op *op)
 	int err = op->status;
 
 	if (!err || err == -ENOENT)
-		err = desired_state_decode(err ? bytes_of(NULL, 0) : op->value, &state);
+		err = decode_stored(s, err ? bytes_of(NULL, 0) : op->value, &state);
 	if (err) {
 		desired_counters(s->desired)->malformed += !op->status;
 		round_failed(s, err);
@@ -298,6 +359,30 @@ static void read_key(struct desired_sync *s, struct dht_op *op, struct bytes key
 		round_failed(s, err);
 }
 
+static void supplement_read(struct dht_op *op)
+{
+	struct desired_sync *s = op->ctx;
+	const struct desired_state *copy = desired_current(s->desired);
+	struct bytes value = op->status ? bytes_of(NULL, 0) : op->value;
+	struct desired_state *state = NULL;
+
+	if (op->status && op->status != -ENOENT) {
+		round_failed(s, op->status);
+		return;
+	}
+	if (!supplement_apply(copy, value, &state) && state->version > copy->version) {
+		desired_adopt(s->desired, state, true);
+		run_jobs(s);
+		return;
+	}
+	free(state);
+	supplement_set(s, buf_of(malloc(value.len + 1), value.len));
+	if (!s->supplement.data || buf_append(&s->supplement, value.data, value.len))
+		round_failed(s, -ENOMEM);
+	else
+		read_key(s, &s->state_read, STATE_KEY, state_read);
+}
+
 static void digest_read(struct dht_op *op)
 {
 	struct desired_sync *s = op->ctx;
@@ -311,7 +396,7 @@ static void digest_read(struct dht_op *op)
 	else if (bytes_eq(buf_bytes(&s->stored), own))
 		run_jobs(s);
 	else
-		read_key(s, &s->state_read, STATE_KEY, state_read);
+		read_key(s, &s->supplement_read, OBSERVED_KEY, supplement_read);
 }
 
 static void round_start(void *ctx)
@@ -337,19 +422,32 @@ void desired_sync_poke(struct desired_sync *s)
 		env_timer_set(s->env, &s->timer, 0);
 }
 
-static void record_event(void *ctx, enum syskey_event event, const struct dht_version *version)
+static void record_event(struct desired_sync *s, enum syskey key, enum syskey_event event)
 {
-	struct desired_sync *s = ctx;
-
 	if (equals_gossip(s)) {
 		if (event == SYSKEY_READ || event == SYSKEY_VOUCHED)
+			s->confirmed |= 1U << key;
+		if (s->confirmed == (1U << SYSKEY_DESIRED | 1U << SYSKEY_OBSERVED)) {
+			s->confirmed = 0;
 			desired_confirm(s->desired);
+		}
 		return;
 	}
+	s->confirmed = 0;
 	/* The later steps of a round depend on the current version. */
 	if (event == SYSKEY_PULLED && (!s->running || s->digest_read.state))
 		adopt_gossip(s);
 	desired_sync_poke(s);
+}
+
+static void state_event(void *ctx, enum syskey_event event, const struct dht_version *version)
+{
+	record_event(ctx, SYSKEY_DESIRED, event);
+}
+
+static void supplement_event(void *ctx, enum syskey_event event, const struct dht_version *version)
+{
+	record_event(ctx, SYSKEY_OBSERVED, event);
 }
 
 void desired_sync_submit(struct desired_sync *s, struct desired_job *job)
@@ -386,7 +484,9 @@ struct desired_sync *desired_sync_create(struct desired *d, struct node *node,
 	s->timer = (struct env_timer){ .fire = round_start, .ctx = s };
 	CDS_INIT_LIST_HEAD(&s->jobs);
 	syskeys_subscribe(syskeys, SYSKEY_DESIRED,
-			  (struct syskey_subscriber){ record_event, s, true });
+			  (struct syskey_subscriber){ state_event, s, true });
+	syskeys_subscribe(syskeys, SYSKEY_OBSERVED,
+			  (struct syskey_subscriber){ supplement_event, s, true });
 	return s;
 }
 
@@ -395,11 +495,14 @@ void desired_sync_destroy(struct desired_sync *s)
 	if (!s)
 		return;
 	syskeys_subscribe(s->syskeys, SYSKEY_DESIRED, (struct syskey_subscriber){ 0 });
+	syskeys_subscribe(s->syskeys, SYSKEY_OBSERVED, (struct syskey_subscriber){ 0 });
 	dht_op_stop(node_dht(s->node), &s->digest_read);
+	dht_op_stop(node_dht(s->node), &s->supplement_read);
 	dht_op_stop(node_dht(s->node), &s->state_read);
 	txn_run_stop(node_txns(s->node), &s->run);
 	env_timer_cancel(s->env, &s->timer);
 	history_update_free(&s->next);
 	free(s->steps);
+	free(s->supplement.data);
 	free(s);
 }

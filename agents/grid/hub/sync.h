@@ -10,6 +10,8 @@
 #define DESIRED_KEY	   DHT_RESERVED "desired"
 #define DESIRED_KEY_LEN	   (sizeof(DESIRED_KEY) - 1)
 #define DESIRED_DIGEST_KEY DHT_RESERVED "desired-digest"
+/* The supplement of a later version (grid/desired/observed.h), if there is one. */
+#define DESIRED_OBSERVED_KEY	DHT_RESERVED "desired-observed"
 /* With the name of its entry: an archive of the history. */
 #define DESIRED_ARCHIVE_PREFIX	DHT_RESERVED "desired-history/"
 #define DESIRED_ARCHIVE_KEY_MAX 48

@@ -10,7 +10,15 @@
 #include <node/node.h>
 
 /* The numbers are those on the wire and in the file. */
-enum syskey { SYSKEY_ACL, SYSKEY_DESIRED, SYSKEY_SPACES, SYSKEY_EVENTS, SYSKEY_FLUSH, SYSKEYS };
+enum syskey {
+	SYSKEY_ACL,
+	SYSKEY_DESIRED,
+	SYSKEY_SPACES,
+	SYSKEY_EVENTS,
+	SYSKEY_FLUSH,
+	SYSKEY_OBSERVED,
+	SYSKEYS
+};
 
 /**
  * struct syskeys_config - what the copies depend on

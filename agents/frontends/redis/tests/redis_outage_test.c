@@ -82,6 +82,7 @@ static void start(uint32_t polled)
 {
 	keys[SYSKEY_ACL] = bytes_of(ACL_KEY, ACL_KEY_LEN);
 	keys[SYSKEY_DESIRED] = bytes_str(LOW "desired");
+	keys[SYSKEY_OBSERVED] = bytes_str(LOW "observed");
 	keys[SYSKEY_SPACES] = bytes_str(LOW "spaces");
 	keys[SYSKEY_EVENTS] = bytes_str(REDIS_EVENTS_KEY);
 	keys[SYSKEY_FLUSH] = bytes_str(REDIS_FLUSH_KEY);

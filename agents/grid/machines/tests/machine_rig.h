@@ -428,6 +428,7 @@ static inline void hub_boot(struct machine *m)
 	for (int i = 0; i < SYSKEYS; i++)
 		keys[i] =
 			bytes_of(DESIRED_KEY, DESIRED_KEY_LEN - (i == SYSKEY_DESIRED ? 0 : i + 1));
+	keys[SYSKEY_OBSERVED] = bytes_of(DESIRED_OBSERVED_KEY, sizeof(DESIRED_OBSERVED_KEY) - 1);
 	m->select_memory = calloc(1, select_arena_size(&select));
 	arena_init(&arena, m->select_memory, select_arena_size(&select));
 	m->hub = (struct desired_hub){ .desired = m->agent[XOSD].desired,

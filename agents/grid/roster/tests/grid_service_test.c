@@ -3,6 +3,7 @@
 #define NODES_MAX 16
 #include <common/tests/node_rig.h>
 
+#include <common/env/level.h>
 #include <common/wire/generated/settings.h>
 #include <common/wire/generated/syskeys.h>
 #include <grid/hub/hub.h>
@@ -154,6 +155,7 @@ static int setup(void **state)
 	for (int i = 0; i < SYSKEYS; i++)
 		keys[i] = bytes_of("unused", i + 1);
 	keys[SYSKEY_DESIRED] = bytes_of(DESIRED_KEY, DESIRED_KEY_LEN);
+	keys[SYSKEY_OBSERVED] = bytes_of(DESIRED_OBSERVED_KEY, sizeof(DESIRED_OBSERVED_KEY) - 1);
 	g = grid_new(1);
 	g->configure = keep_config;
 	for (uint32_t i = 0; i < 3; i++)
@@ -253,6 +255,68 @@ static void test_lost_state_is_written_back(void **state)
 	run(g, 30 * ENV_SEC);
 	assert_true(has_entry(2, 0));
 	assert_int_equal(desired_counters(machines[0].hub.desired)->restored, 1);
+}
+
+static void observe(uint32_t at, const char *value)
+{
+	const struct desired_change c = { "site-health", "a", .value = bytes_str(value) };
+	uint32_t n = 1;
+	struct desired_job job = { .changes = &c, .n = 1, .done = job_done, .ctx = &n };
+
+	desired_sync_submit(machines[at].hub.sync, &job);
+	while (n)
+		step(g);
+}
+
+static bool has_observed(uint32_t at, const char *value)
+{
+	const struct desired_entry *e =
+		desired_find(desired_current(machines[at].hub.desired), "site-health", "a");
+
+	return e && bytes_eq(e->value, bytes_str(value));
+}
+
+static bool stored_state_has(const char *value)
+{
+	const struct bytes whole = syskeys_value(machines[0].hub.syskeys, SYSKEY_DESIRED);
+
+	return memmem(whole.data, whole.len, value, strlen(value));
+}
+
+static void set_level(uint8_t level)
+{
+	for (uint32_t i = 0; i < 3; i++)
+		g->peer[i].env.feature_level = level;
+}
+
+static void test_observed_change_leaves_the_state_alone(void **state)
+{
+	update(1);
+	set_level(FEATURE_LEVEL_0_4);
+	observe(0, "first");
+	assert_true(stored_state_has("first"));
+
+	set_level(FEATURE_LEVEL_0_5);
+	g->lost = is_news;
+	observe(1, "second");
+	observe(2, "third");
+	run(g, 1100 * ENV_MS);
+	assert_true(stored_state_has("first") && has_observed(0, "third") &&
+		    has_observed(1, "third"));
+	run(g, 20 * ENV_SEC);
+	assert_true(desired_fresh(machines[0].hub.desired));
+
+	/* This node misses a wanted change, and needs both keys. */
+	g->lost = NULL;
+	stop(2);
+	run(g, 10 * ENV_SEC);
+	update(2);
+	observe(0, "fourth");
+	start(2);
+	run(g, 20 * ENV_SEC);
+	assert_true(stored_state_has("third") && has_observed(2, "fourth") && has_entry(2, 1));
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(desired_counters(machines[i].hub.desired)->restored, 0);
 }
 
 static void assert_lists(uint32_t at, uint32_t who, enum roster_state state)
@@ -479,6 +543,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_copy_is_fresh_only_with_a_quorum, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_lost_state_is_written_back, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_observed_change_leaves_the_state_alone, setup,
+						teardown),
 		cmocka_unit_test_setup_teardown(test_members_need_no_quorum, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_new_member_learns_of_dead_one, setup,
 						teardown),
