@@ -24,6 +24,7 @@ enum keep { KEEP_RECENT, KEEP_ARCHIVES, KEEP_NOTHING };
  * @records_n: their number
  * @now: seconds since 1970; 0 if unknown
  * @archiving: old records move to archives; otherwise they are dropped
+ * @postponing: they stay as long as the state has space
  * @name: of the new record
  * @out: result
  */
@@ -35,6 +36,7 @@ struct draft {
 	uint32_t records_n;
 	uint64_t now;
 	bool archiving;
+	bool postponing;
 	char name[HISTORY_NAME_SIZE];
 	struct history_update *out;
 };
@@ -73,9 +75,10 @@ static uint32_t leaving(const struct draft *d, enum keep keep)
 {
 	if (keep != KEEP_RECENT)
 		return d->records_n;
-	if (!has_new_record(d) || !first_within(d, 1))
+	if (d->postponing || !has_new_record(d) || !first_within(d, 1))
 		return 0;
-	return first_within(d, d->archiving ? 2 : 1);
+	return (uint32_t)min_u64(first_within(d, d->archiving ? 2 : 1),
+				 WIRE_HISTORY_ARCHIVE_ITEMS_COUNT_MAX);
 }
 
 /* Put as many of the @n records at @v as fit into a new archive. Return: their number, or an error. */
@@ -91,7 +94,7 @@ static int archive(struct draft *d, const struct wire_history_item *v, uint32_t 
 	       size + OVERHEAD_BYTES + v[all.items.n].record.len <= HISTORY_ARCHIVE_MAX)
 		size += OVERHEAD_BYTES + v[all.items.n++].record.len;
 	if (!all.items.n || d->out->added_n == 2)
-		return -EFBIG;
+		return all.items.n ? -E2BIG : -EFBIG;
 	a->records = buf_of(malloc(size), size);
 	if (!a->records.data)
 		return -ENOMEM;
@@ -182,7 +185,7 @@ static int apply(struct draft *d, uint64_t origin, struct bytes record)
 }
 
 int history_apply(const struct desired_state *s, const struct desired_change *changes, uint32_t n,
-		  uint64_t origin, const struct wire_history_record *author, bool may_archive,
+		  uint64_t origin, const struct wire_history_record *author, enum history_mode mode,
 		  struct history_update *out)
 {
 	struct draft d = {
@@ -191,7 +194,8 @@ int history_apply(const struct desired_state *s, const struct desired_change *ch
 		.records = calloc(s->n + 1, sizeof(*d.records)),
 		.now = author ? author->time : 0,
 		/* Another node may have learnt of the feature level earlier. */
-		.archiving = may_archive || desired_next(s, HISTORY_ARCHIVE_KIND, nullptr),
+		.archiving = mode != HISTORY_DROP || desired_next(s, HISTORY_ARCHIVE_KIND, nullptr),
+		.postponing = mode == HISTORY_POSTPONE,
 		.out = out,
 	};
 	int err = d.changes && d.records ? 0 : -ENOMEM;

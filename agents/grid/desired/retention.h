@@ -23,6 +23,14 @@
 /* One archive. A record can have the old and the new values of the whole state. */
 #define HISTORY_ARCHIVE_MAX  (2 * DESIRED_STATE_MAX)
 
+/**
+ * enum history_mode - what becomes of the records beyond the limits
+ * @HISTORY_DROP: a node of release 0.4.0 may write the state. It would drop records, and leave a gap
+ * @HISTORY_ARCHIVE: they move to an archive
+ * @HISTORY_POSTPONE: they stay for now, because the disks have no space for an archive
+ */
+enum history_mode { HISTORY_DROP, HISTORY_ARCHIVE, HISTORY_POSTPONE };
+
 struct history_archive {
 	char name[HISTORY_NAME_SIZE];
 	struct buf records;
@@ -54,13 +62,13 @@ struct history_update {
  * @n: their number
  * @origin: used if @s is the empty state
  * @author: as for history_encode(); NULL to record nothing
- * @may_archive: no node of release 0.4.0 writes the state. It would drop records, and leave a gap
+ * @mode: for old records
  * @out: result, for history_update_free(); zeroed after an error
  *
  * Return: as desired_state_apply(); -EFBIG if the record exceeds HISTORY_ARCHIVE_MAX.
  */
 int history_apply(const struct desired_state *s, const struct desired_change *changes, uint32_t n,
-		  uint64_t origin, const struct wire_history_record *author, bool may_archive,
+		  uint64_t origin, const struct wire_history_record *author, enum history_mode mode,
 		  struct history_update *out);
 void history_update_free(struct history_update *u);
 

@@ -34,6 +34,7 @@
  * @round: number of rounds started
  * @running: a round is in progress
  * @poked: the next one starts at once
+ * @no_space: the last commit was refused for disk space. Only the keys of every release are sure to get some
  * @jobs: in the order of arrival
  * @committing: the job whose update is in @run, or NULL
  * @next: what it writes; zeroed while @run writes the copy back
@@ -57,6 +58,7 @@ struct desired_sync {
 	uint64_t round;
 	bool running;
 	bool poked;
+	bool no_space;
 	struct cds_list_head jobs;
 	struct desired_job *committing;
 	struct history_update next;
@@ -154,6 +156,8 @@ static void committed(struct txn_run *run)
 
 	/* The copy has not changed since the update was derived from it. */
 	xassert(!next || next->version == desired_current(s->desired)->version + 1);
+	s->no_space = run->status == -ENOSPC && !s->no_space &&
+		      (s->next.added_n || s->supplement.data);
 	if (run->status) {
 		next = NULL;
 	} else {
@@ -171,7 +175,7 @@ static void committed(struct txn_run *run)
 		syskeys_written(s->syskeys, SYSKEY_DESIRED, &run->version, next->encoded);
 	if (next)
 		desired_adopt(s->desired, next, true);
-	if (conflict) {
+	if (conflict || s->no_space) {
 		s->running = false;
 		env_timer_set(s->env, &s->timer, env_random_below(s->env, BACKOFF_NS));
 	} else if (s->committing) {
@@ -243,7 +247,8 @@ static int commit_start(struct desired_sync *s, const struct desired_state *stat
 /* Release 0.4.0 reads only the whole state. */
 static void commit(struct desired_sync *s, const struct desired_state *state)
 {
-	bool partial = s->next.state && feature_level_reached(s->env, FEATURE_LEVEL_0_5);
+	bool partial = s->next.state && !s->no_space &&
+		       feature_level_reached(s->env, FEATURE_LEVEL_0_5);
 	int err;
 
 	supplement_set(s, partial ? supplement_make(desired_current(s->desired), state) :
@@ -255,6 +260,13 @@ static void commit(struct desired_sync *s, const struct desired_state *state)
 	}
 }
 
+static enum history_mode history_mode(const struct desired_sync *s)
+{
+	if (s->no_space)
+		return HISTORY_POSTPONE;
+	return feature_level_reached(s->env, FEATURE_LEVEL_0_5) ? HISTORY_ARCHIVE : HISTORY_DROP;
+}
+
 static int prepare(struct desired_sync *s, struct desired_job *job)
 {
 	int err;
@@ -262,8 +274,7 @@ static int prepare(struct desired_sync *s, struct desired_job *job)
 	if (env_now(s->env) > job->deadline_ns)
 		return -ECANCELED;
 	err = history_apply(desired_current(s->desired), job->changes, job->n,
-			    env_random(s->env) | 1, job->author,
-			    feature_level_reached(s->env, FEATURE_LEVEL_0_5), &s->next);
+			    env_random(s->env) | 1, job->author, history_mode(s), &s->next);
 	desired_counters(s->desired)->too_large += err == -E2BIG;
 	if (s->next.state && job->validate)
 		err = job->validate(desired_current(s->desired), s->next.state, job->changes,

@@ -83,7 +83,7 @@ static void test_unchanged_entry_keeps_its_version(void **state)
 
 /* What put_recorded() passes on, and the sums of its results. */
 static struct recording {
-	bool may_archive;
+	enum history_mode mode;
 	uint64_t now;
 	uint32_t archives, archived, dropped;
 	uint64_t last_archived;
@@ -115,7 +115,7 @@ static int put_recorded(const char *kind, struct bytes value, struct wire_histor
 	uint32_t listed = 0;
 	int n = 0;
 
-	assert_int_equal(history_apply(s, &c, 1, ORIGIN, &author, recording.may_archive, &u), 0);
+	assert_int_equal(history_apply(s, &c, 1, ORIGIN, &author, recording.mode, &u), 0);
 	if (u.state) {
 		assert_int_equal(u.state->version, s->version + 1);
 		free(s);
@@ -178,15 +178,21 @@ static void test_old_records_are_archived(void **state)
 	struct wire_history_record r;
 	uint32_t n = 0;
 
-	recording = (struct recording){ .may_archive = true, .now = 1 };
+	recording = (struct recording){ .mode = HISTORY_ARCHIVE, .now = 1 };
 	for (int i = 0; i < 1000; i++) {
 		n = put_recorded("user", bytes_of(large, i % 100 ? i : DESIRED_VALUE_MAX), &r);
 		assert_in_range(n, 1, HISTORY_RECORDS_MAX);
 		/* A node that learns of the level late must leave no gap. */
-		recording.may_archive &= !recording.archives;
+		if (recording.archives)
+			recording.mode = HISTORY_DROP;
 	}
 	assert_int_equal(recording.archived + n, 1000);
 	assert_int_equal(recording.dropped, 0);
+
+	recording.mode = HISTORY_POSTPONE;
+	for (uint32_t i = 0; i < HISTORY_RECORDS_MAX; i++)
+		assert_int_equal(put_recorded("user", bytes_of(large, i), &r), ++n);
+	recording.mode = HISTORY_ARCHIVE;
 
 	recording.now += HISTORY_DAYS * 86400 + 1;
 	for (int i = 0; !recording.dropped; i++) {
@@ -194,7 +200,7 @@ static void test_old_records_are_archived(void **state)
 		n = put_recorded("user", bytes_of(large, i), &r);
 	}
 	assert_in_range(recording.archived + n - recording.dropped, HISTORY_RECORDS_MAX,
-			2 * HISTORY_RECORDS_MAX);
+			3 * HISTORY_RECORDS_MAX);
 
 	for (int i = 0; i < 400; i++)
 		put_recorded("user", bytes_of(large, sizeof(large) - i % 2), &r);
@@ -207,7 +213,7 @@ static void test_full_state_archives_all_records(void **state)
 	uint8_t *large = test_calloc(1, DESIRED_STATE_MAX);
 	struct wire_history_record r;
 
-	recording = (struct recording){ .may_archive = true };
+	recording = (struct recording){ .mode = HISTORY_ARCHIVE };
 	put_recorded("user", bytes_of(large, 1000), &r);
 	assert_int_equal(put("user", "c", bytes_of(large, DESIRED_STATE_MAX - s->encoded.len - 32)),
 			 0);
