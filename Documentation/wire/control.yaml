@@ -179,6 +179,7 @@ messages:
       - { name: site, type: string, max-len: ctl-name-max, doc: "Its site, may be empty." }
       - { name: capacity, type: u64, doc: "Bytes that its store may use; absent: unknown." }
       - { name: used, type: u64, doc: Bytes of that which are in use. }
+      - { name: current, type: u64, doc: "When it last held a lease and had caught up, in seconds since 1970." }
 
   - name: ctl-ring-summary
     doc: Last item of the answer to ctl-ring-show.
@@ -623,3 +624,13 @@ messages:
     attributes:
       - { name: seq, type: u32, required: true, doc: Number of the request. }
       - { name: resume, type: binary, max-len: ctl-key-max, required: true, doc: There may be more keys from here on. }
+
+  - name: ctl-ring-adopt
+    doc: Send a ring-adopt. The response does not tell whether the node has complied.
+    attributes:
+      - { name: seq, type: u32, required: true, doc: Number of the request. }
+      - { name: id, type: id, required: true, doc: The node. }
+      - { name: addr, type: addr, required: true, doc: Its address. }
+      - { name: class, type: u8, checks: {max: 6}, required: true, doc: Its replica class. }
+      - { name: start, type: binary, max-len: ctl-key-max, required: true, doc: The first key. }
+      - { name: end, type: binary, max-len: ctl-key-max, doc: "The key after the last; absent: no end." }

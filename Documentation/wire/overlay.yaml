@@ -158,6 +158,7 @@ attribute-sets:
       - { name: used, type: u64, doc: "Bytes of that which are in use." }
       - { name: full, type: flag, doc: "Its disk refuses new data." }
       - { name: stalled, type: flag, doc: "Its disk does not complete writes." }
+      - { name: current, type: u64, doc: "When it last held a lease and had caught up, in seconds since 1970." }
   - name: ring-epoch
     doc: >-
       Epoch of a replica class from a key on, up to the next such entry of the
@@ -359,6 +360,7 @@ attribute-sets:
         max-count: 64
         nested-attributes: ring-witnessed
         doc: The nodes that report to it.
+      - { name: current, type: u64, doc: "As in ring-member." }
 
   - name: roster-entry
     doc: A present or former member of the grid.
@@ -1026,3 +1028,10 @@ messages:
       whose messages of the last second had the header flag 1.
     attributes:
       - { name: messages, type: binary, max-len: 32768, required: true, doc: "For each message an attribute whose number is its type and whose value is its attributes." }
+  - name: ring-adopt
+    doc: >-
+      An administrator has accepted the loss of the majority of these keys. The receiver, whose arc adjoins
+      them, becomes their owner and copies what is left. There is no response.
+    attributes:
+      - { name: grid, type: u64, required: true, doc: "Identity of the grid." }
+      - { name: arc, type: nest, nested-attributes: ring-arc, required: true, doc: "The keys; the epoch is unused." }

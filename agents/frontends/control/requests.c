@@ -85,6 +85,8 @@
 	ROW(desired_select, ALLOW_OPERATORS, QUEUE_SELECT, handle_desired_select)                  \
 	ROW(ctl_attr_set, ALLOW_BY_HANDLER, QUEUE_NONE, handle_attr_set)                           \
 	ROW(ctl_ring_leave, ALLOW_BY_HANDLER, QUEUE_NONE, handle_ring_leave)                       \
+	ROW(ctl_ring_adopt, ALLOW_ADMINS_AUDITED, QUEUE_NONE, handle_ring_adopt,                   \
+	    .audit = "ring-adopt")                                                                 \
 	RAW(desired_leave_cancel, ALLOW_BY_HANDLER, QUEUE_NONE, handle_leave_cancel)               \
 	RAW(reconfigure_command, ALLOW_BY_HANDLER, QUEUE_NONE, handle_replicas)                    \
 	RAW(desired_update, ALLOW_BY_HANDLER, QUEUE_NONE, handle_desired_update)                   \

@@ -190,6 +190,8 @@ void handle_replicas(struct requests *all, struct control_client *client, struct
 void handle_leave_cancel(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_ring_leave(struct requests *all, struct control_client *client,
 		       const struct wire_ctl_ring_leave *m);
+void handle_ring_adopt(struct requests *all, struct control_client *client,
+		       const struct wire_ctl_ring_adopt *m);
 void handle_monitor(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_get(struct requests *all, struct control_client *client, struct bytes msg);
 void handle_key_put(struct requests *all, struct control_client *client, struct bytes msg);

@@ -9,6 +9,7 @@
 #include <overlay/ring/members/members.h>
 #include <overlay/ring/placement/placement.h>
 #include <overlay/ring/space/classes.h>
+#include <overlay/ring/takeover/adopt.h>
 #include <grid/machines/departure.h>
 
 /* Walks that requests leave to the node's own tasks, and how often a waiting request tries. */
@@ -155,7 +156,8 @@ void request_say_node(struct request *req, const struct ring_member *m,
 		    .joining = joining && !m->reachable, .detail = m->detail,
 		    .has_detail = m->detail.len, .capacity = m->disk.capacity,
 		    .has_capacity = m->disk.capacity, .used = m->disk.used,
-		    .has_used = m->disk.capacity);
+		    .has_used = m->disk.capacity, .current = m->current_s,
+		    .has_current = m->current_s);
 }
 
 static void member_shown(struct ring_walk *walk, const struct ring_member *m)
@@ -284,6 +286,17 @@ void handle_ring_leave(struct requests *all, struct control_client *client,
 		REQUEST_SAY(req, ctl_ring_leaving, .items = node_items(all->node),
 			    .sent = view.sent, .left = departure_complete(all->departure));
 	request_end(req, err, err ? all->departure->text : NULL);
+}
+
+void handle_ring_adopt(struct requests *all, struct control_client *client,
+		       const struct wire_ctl_ring_adopt *m)
+{
+	const struct wire_ring_arc keys = {
+		.class = m->class, .start = m->start, .end = m->end, .has_end = m->has_end
+	};
+
+	ring_adopt_request(node_ring(all->node), &(struct env_peer){ m->id, m->addr }, &keys);
+	control_done(client, m->seq, 0, NULL);
 }
 
 void handle_leave_cancel(struct requests *all, struct control_client *client, struct bytes msg)

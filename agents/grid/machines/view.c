@@ -109,7 +109,28 @@ static const char *absence(const struct machine_view *v, const struct grid_membe
 	return has_bad_disk(m) ? "unable to write to its disk" : NULL;
 }
 
-/* The fewest replicas of any key; with @stopping, only those that can be counted on without it. */
+struct ring_arc view_arc(const struct grid_member *m)
+{
+	struct ring_arc arc = { .class = m->node.class, .open = !m->node.has_end };
+
+	ring_key_set(&arc.start, m->node.start);
+	ring_key_set(&arc.end, m->node.end);
+	return arc;
+}
+
+void view_ranges(const struct machine_view *v, const char *stopping, struct ranges *out)
+{
+	view_for_each(m, v) {
+		const struct ring_arc arc = view_arc(m);
+
+		if (!m->node.level &&
+		    !(stopping && (!strcmp(m->machine, stopping) || absence(v, m))))
+			ranges_add(out, &arc);
+	}
+	ranges_end(out, v->replicas);
+}
+
+/* The fewest replicas of any key; @stopping is as for view_ranges(). */
 static uint8_t fewest_replicas(const struct machine_view *v, const char *stopping, bool *truncated)
 {
 	struct ranges *ranges = calloc(1, sizeof(*ranges));
@@ -118,16 +139,7 @@ static uint8_t fewest_replicas(const struct machine_view *v, const char *stoppin
 	*truncated = !ranges;
 	if (!ranges)
 		return 0;
-	view_for_each(m, v) {
-		struct ring_arc arc = { .class = m->node.class, .open = !m->node.has_end };
-
-		if (m->node.level || (stopping && (!strcmp(m->machine, stopping) || absence(v, m))))
-			continue;
-		ring_key_set(&arc.start, m->node.start);
-		ring_key_set(&arc.end, m->node.end);
-		ranges_add(ranges, &arc);
-	}
-	ranges_end(ranges, v->replicas);
+	view_ranges(v, stopping, ranges);
 	left = ranges->n ? ranges_worst(ranges)->up : v->replicas;
 	*truncated = ranges->truncated;
 	free(ranges);

@@ -6,6 +6,7 @@
 #include <common/wire/generated/control.h>
 #include <grid/desired/maintenance.h>
 #include <grid/roster/detail.h>
+#include <grid/roster/ranges.h>
 
 #define MACHINE_REASONS_MAX 2048
 
@@ -97,6 +98,15 @@ uint32_t view_unretired(const struct machine_view *v, const char *machine,
 
 /* As view_check_agents(), for a drained machine that is no member. */
 bool view_client_idle(const struct machine_view *v, const char *machine, uint64_t version);
+
+/* The arc of a member that responds. */
+struct ring_arc view_arc(const struct grid_member *m);
+
+/*
+ * The keys that lack a replica on members that respond; with @stopping, on those that can be counted
+ * on without that machine. @out must be zeroed.
+ */
+void view_ranges(const struct machine_view *v, const char *stopping, struct ranges *out);
 
 /* The fewest replicas of any key on members that respond. */
 uint8_t view_keys_up(const struct machine_view *v);

@@ -79,6 +79,8 @@ struct wire_ring_member ring_describe_self(const struct ring *ring)
 		.leased = ring_leased(ring) && !ring->repair.status.lost.n,
 		.claiming = ring->claim.phase != CLAIM_NONE,
 		.behind = ring->behind,
+		.current = ring->current_s,
+		.has_current = ring->current_s,
 	};
 
 	ring_disk_wire(&ring->disk, &self);

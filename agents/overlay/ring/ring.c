@@ -200,7 +200,8 @@ bool ring_recv(struct ring *ring, const struct env_peer *from, const struct wire
 	      ring_join_recv(ring, from, h) || ring_copy_recv(ring, from, h) ||
 	      ring_lease_recv(ring, from, h) || ring_pass_recv(ring, from, h) ||
 	      ring_fetch_recv(ring, from, h) || ring_shift_recv(ring, from, h) ||
-	      placement_recv(ring, from, h) || reconfigure_recv(ring, from, h)))
+	      ring_adopt_recv(ring, h) || placement_recv(ring, from, h) ||
+	      reconfigure_recv(ring, from, h)))
 		ring->count.strange++;
 	/* These may come from clients: see find.c. */
 	if (h->type != WIRE_RING_FIND && h->type != WIRE_RING_DESCRIBE &&

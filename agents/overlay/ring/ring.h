@@ -143,6 +143,7 @@ struct ring_view {
  * @size: each item counts 1, and 1 more for each KiB; @items if the node does not say
  * @requests: that the arc gets in a second
  * @clock_us: its wall clock, 0 when it does not say
+ * @current_s: when it last held a lease and had caught up; 0 if that is unknown
  * @custody: bit of each class that it holds until somebody joins it
  * @moving: part of the arc is being handed to a joiner
  * @leased: it holds a lease for all of its arc
@@ -165,6 +166,7 @@ struct ring_member {
 	uint64_t size;
 	uint64_t requests;
 	uint64_t clock_us;
+	uint64_t current_s;
 	uint8_t custody;
 	bool moving;
 	bool leased;
@@ -275,51 +277,52 @@ struct ring_config {
 	uint32_t balance_load;
 };
 
-#define RING_COUNTERS(X)                                                                         \
-	X(calls_expired, "ring_calls_expired", "Ring requests that timed out.");                 \
-	X(answers_late, "ring_answers_late",                                                     \
-	  "Ring responses that arrived after their request had ended.");                         \
-	X(strange, "ring_strange", "Ring messages that could not be decoded.");                  \
-	X(wrong_grid, "ring_wrong_grid", "Ring messages from a different grid.");                \
-	X(finds, "ring_finds", "Ring lookup requests served.");                                  \
-	X(move_waits, "ring_move_waits",                                                         \
-	  "Pauses of an incoming transfer because of its rate limit.");                          \
-	X(routes, "ring_routes", "Ring lookups started.");                                       \
-	X(route_hops, "ring_route_hops", "Requests sent by ring lookups.");                      \
-	X(routes_failed, "ring_routes_failed", "Ring lookups that found no owner.");             \
-	X(transfers_given, "ring_transfers_given", "Arcs transferred to another node.");         \
-	X(transfers_aborted, "ring_transfers_aborted", "Transfers aborted by their source.");    \
-	X(transfers_refused, "ring_transfers_refused",                                           \
-	  "Joins refused because the transfer source was busy or full.");                        \
-	X(items_sent, "ring_items_sent", "Items sent to joining nodes.");                        \
-	X(items_taken, "ring_items_taken", "Items received in transfers.");                      \
-	X(items_purged, "ring_items_purged",                                                     \
-	  "Items removed because they were outside this node's arc.");                           \
-	X(merges, "ring_merges", "Times that a disconnected part of the ring was found again."); \
-	X(failures, "ring_failures", "Neighbours declared failed.");                             \
-	X(saves_refused, "ring_saves_refused",                                                   \
-	  "Writes of the ring's persistent state that the store refused for lack of capacity."); \
-	X(leases_given, "ring_leases_given", "Leases granted to or renewed for other nodes.");   \
-	X(leases_refused, "ring_leases_refused",                                                 \
-	  "Lease requests of other nodes that were refused.");                                   \
-	X(lease_room, "ring_lease_room",                                                         \
-	  "Leases and takeover promises not recorded because their table was full.");            \
-	X(clock_drifts, "ring_clock_drifts",                                                     \
-	  "Times that the clocks of a lease grantor and this node drifted apart by more than "   \
-	  "the limit.");                                                                         \
-	X(claims, "ring_claims", "Attempts to take over the keys of a failed node.");            \
-	X(claims_done, "ring_claims_done", "Completed takeovers of the keys of a failed node."); \
-	X(claims_withdrawn, "ring_claims_withdrawn",                                             \
-	  "Takeovers that were withdrawn because too few replicas confirmed them.");             \
-	X(withdrawals_abandoned, "ring_withdrawals_abandoned",                                   \
-	  "Withdrawals of takeovers that ended before all replicas had responded.");             \
-	X(resumed, "ring_resumed",                                                               \
-	  "Times that this node has continued as an owner after an unfinished takeover or a "    \
-	  "fence.");                                                                             \
-	X(claim_items, "ring_claim_items",                                                       \
-	  "Items copied while taking over the keys of a failed node.");                          \
-	X(passed, "ring_passed", "Arcs lost because another node had taken them over.");         \
-	X(borders_moved, "ring_borders_moved",                                                   \
+#define RING_COUNTERS(X)                                                                           \
+	X(calls_expired, "ring_calls_expired", "Ring requests that timed out.");                   \
+	X(answers_late, "ring_answers_late",                                                       \
+	  "Ring responses that arrived after their request had ended.");                           \
+	X(strange, "ring_strange", "Ring messages that could not be decoded.");                    \
+	X(wrong_grid, "ring_wrong_grid", "Ring messages from a different grid.");                  \
+	X(finds, "ring_finds", "Ring lookup requests served.");                                    \
+	X(move_waits, "ring_move_waits",                                                           \
+	  "Pauses of an incoming transfer because of its rate limit.");                            \
+	X(routes, "ring_routes", "Ring lookups started.");                                         \
+	X(route_hops, "ring_route_hops", "Requests sent by ring lookups.");                        \
+	X(routes_failed, "ring_routes_failed", "Ring lookups that found no owner.");               \
+	X(transfers_given, "ring_transfers_given", "Arcs transferred to another node.");           \
+	X(transfers_aborted, "ring_transfers_aborted", "Transfers aborted by their source.");      \
+	X(transfers_refused, "ring_transfers_refused",                                             \
+	  "Joins refused because the transfer source was busy or full.");                          \
+	X(items_sent, "ring_items_sent", "Items sent to joining nodes.");                          \
+	X(items_taken, "ring_items_taken", "Items received in transfers.");                        \
+	X(items_purged, "ring_items_purged",                                                       \
+	  "Items removed because they were outside this node's arc.");                             \
+	X(merges, "ring_merges", "Times that a disconnected part of the ring was found again.");   \
+	X(failures, "ring_failures", "Neighbours declared failed.");                               \
+	X(saves_refused, "ring_saves_refused",                                                     \
+	  "Writes of the ring's persistent state that the store refused for lack of capacity.");   \
+	X(leases_given, "ring_leases_given", "Leases granted to or renewed for other nodes.");     \
+	X(leases_refused, "ring_leases_refused",                                                   \
+	  "Lease requests of other nodes that were refused.");                                     \
+	X(lease_room, "ring_lease_room",                                                           \
+	  "Leases and takeover promises not recorded because their table was full.");              \
+	X(clock_drifts, "ring_clock_drifts",                                                       \
+	  "Times that the clocks of a lease grantor and this node drifted apart by more than "     \
+	  "the limit.");                                                                           \
+	X(claims, "ring_claims", "Attempts to take over the keys of a failed node.");              \
+	X(claims_done, "ring_claims_done", "Completed takeovers of the keys of a failed node.");   \
+	X(adoptions, "ring_adoptions", "Takeovers without a majority, by xosctl recover ranges."); \
+	X(claims_withdrawn, "ring_claims_withdrawn",                                               \
+	  "Takeovers that were withdrawn because too few replicas confirmed them.");               \
+	X(withdrawals_abandoned, "ring_withdrawals_abandoned",                                     \
+	  "Withdrawals of takeovers that ended before all replicas had responded.");               \
+	X(resumed, "ring_resumed",                                                                 \
+	  "Times that this node has continued as an owner after an unfinished takeover or a "      \
+	  "fence.");                                                                               \
+	X(claim_items, "ring_claim_items",                                                         \
+	  "Items copied while taking over the keys of a failed node.");                            \
+	X(passed, "ring_passed", "Arcs lost because another node had taken them over.");           \
+	X(borders_moved, "ring_borders_moved",                                                     \
 	  "Parts of the arc offered to a less loaded neighbour.")
 
 struct ring_counters {

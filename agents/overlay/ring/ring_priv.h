@@ -362,6 +362,8 @@ struct ring {
 	struct ring_hard hard;
 	uint64_t items;
 	bool behind;
+	/* As in struct ring_member. The witness sets and stores it. */
+	uint64_t current_s;
 	struct ring_disk disk;
 	/* NULL: the wall clock is not compared with others. */
 	const struct ring_clock *clock;

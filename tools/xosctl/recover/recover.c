@@ -357,6 +357,8 @@ static int recover(struct args *args)
 	static struct recovery r;
 	int status;
 
+	if (args_match(args, "ranges"))
+		return recover_ranges(args);
 	r = (struct recovery){ .lock = -1 };
 	status = begin(&r, args);
 	if (status == EXIT_OK && !*r.kept)
@@ -373,6 +375,10 @@ static const struct command commands[] = {
 	{ "run", USAGE,
 	  "revoke all other machines, and serve the keys and virtual nodes that are left; 'from' adds "
 	  "the keys in another machine's data directory; 'partial' accepts that keys are missing",
+	  recover },
+	{ "run", "ranges [ partial ]",
+	  "revoke the machines that are down, and let the others serve what is left of the key ranges "
+	  "without a majority; 'partial' accepts ranges without any replica",
 	  recover },
 	{ 0 },
 };

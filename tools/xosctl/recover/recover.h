@@ -9,6 +9,7 @@
 #include <common/daemon/recovery.h>
 #include <vnoded/config.h>
 
+#include "admin/members.h"
 #include "admin/setup.h"
 
 #define RECOVER_FROM_MAX 64
@@ -64,6 +65,14 @@ int agents_stop(struct recovery *r, int locks[2]);
 
 /* survey.c: refuse unless this machine is alone, show what may be lost, and get the confirmation. */
 int recover_survey(struct recovery *r);
+/* List the members as soon as each is either up or down. @members is for members_free(). */
+int survey_members(struct grid_members *members, uint8_t *replicas);
+/* These two print a part of the question. */
+void survey_show_age(const struct grid_member *survivor);
+void survey_show_hung(const struct grid_members *all);
+
+/* ranges.c */
+int recover_ranges(struct args *args);
 
 /* originals.c */
 /* Set @r->kept if an earlier run has committed a recovery. */

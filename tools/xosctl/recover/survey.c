@@ -9,6 +9,7 @@
 
 #include <common/base/hex.h>
 #include <common/secure/pki/credentials.h>
+#include <common/secure/pki/lifetime.h>
 #include <common/wire/generated/deploy.h>
 #include <common/wire/generated/vctl.h>
 #include <grid/agent/service.h>
@@ -33,18 +34,13 @@ static int status_item(void *ctx, uint16_t type, struct bytes msg)
 	return type == WIRE_CTL_STATUS_ITEM && wire_ctl_status_item_decode(msg, ctx) ? -EPROTO : 0;
 }
 
-/* @decided: no member is merely suspected. */
-static int check_members(const struct grid_members *all, uint8_t replicas, bool *decided)
+static int check_members(const struct grid_members *all, uint8_t replicas)
 {
 	const struct grid_member *other = NULL;
 	uint32_t up = 1;
 
-	*decided = true;
 	for (const struct grid_member *m = all->v; m < all->v + all->n; m++) {
-		if (m->node.self)
-			continue;
-		*decided &= m->node.level != LEVEL_SUSPECT;
-		if (m->node.level && !m->node.joining)
+		if (m->node.self || (m->node.level && !m->node.joining))
 			continue;
 		other = m;
 		up++;
@@ -53,13 +49,14 @@ static int check_members(const struct grid_members *all, uint8_t replicas, bool 
 		return fail(
 			EXIT_REFUSED,
 			"a majority responds (%u of %u machines), so nothing was changed. Replace dead "
-			"machines with \"xosctl node remove\". Only if keys stay unavailable, stop the "
-			"agents on all other machines and give their data with \"from DIRECTORY\"",
+			"machines with \"xosctl node remove\". If some keys have lost most of "
+			"their replicas, run \"xosctl recover ranges\"",
 			up, all->n);
 	if (other)
 		return fail(
 			EXIT_REFUSED,
-			"machine %s still responds. Back up the virtual nodes that have no replica here, "
+			"machine %s still responds. To keep it, try \"xosctl recover ranges\". Otherwise back up "
+			"the virtual nodes that have no replica here, "
 			"stop its agents, and give a copy of its data directory with \"from DIRECTORY\"",
 			other->machine);
 	if (all->n == 1 && replicas == 1 && !all->v->node.has_start && !all->v->node.has_end)
@@ -132,24 +129,62 @@ static void check_certificate(void *ctx, const struct problem *p)
 			       p->text.data);
 }
 
-static int check_alone(struct recovery *r, struct grid_members *members)
+static bool any_suspect(const struct grid_members *all)
+{
+	for (const struct grid_member *m = all->v; m < all->v + all->n; m++) {
+		if (!m->node.self && m->node.level == LEVEL_SUSPECT && !m->node.joining)
+			return true;
+	}
+	return false;
+}
+
+int survey_members(struct grid_members *members, uint8_t *replicas)
 {
 	for (int i = 0; i < SURVEYS_MAX; i++) {
 		struct wire_ctl_status_item self = { .uptime_ms = 0 };
 		int status = AGENT_REQUEST(AGENT_XOSD, ctl_status, status_item, &self);
-		bool decided = false;
 
-		r->replicas = self.replicas;
+		*replicas = self.replicas;
 		problems_visit(true, check_certificate, &status);
 		members_free(members);
 		status = status ?: members_get(members);
-		status = status ?: check_members(members, self.replicas, &decided);
-		if (status != EXIT_OK || (decided && self.uptime_ms >= UPTIME_MIN_MS))
-			return status ?: check_none_runs(members) ?: check_groups();
+		if (status != EXIT_OK || (!any_suspect(members) && self.uptime_ms >= UPTIME_MIN_MS))
+			return status;
 		sleep(1);
 	}
 	return fail(EXIT_TIMEOUT,
 		    "some machines are neither up nor down; see \"xosctl node show\"");
+}
+
+static int check_alone(struct recovery *r, struct grid_members *members)
+{
+	int status = survey_members(members, &r->replicas) ?: check_members(members, r->replicas);
+
+	return status ?: check_none_runs(members) ?: check_groups();
+}
+
+void survey_show_age(const struct grid_member *survivor)
+{
+	int64_t at_s = (int64_t)survivor->node.current, age_s = time(NULL) - at_s;
+	int64_t unit_s = age_s >= 2 * LIFETIME_DAY_S ? LIFETIME_DAY_S :
+			 age_s >= 7200		     ? 3600 :
+			 age_s >= 120		     ? 60 :
+						       1;
+	char date[LIFETIME_DATE_MAX];
+
+	if (!at_s) {
+		fprintf(stderr,
+			"    the age of the data on %s is unknown; its log shows whether it was down\n",
+			survivor->machine);
+		return;
+	}
+	fprintf(stderr, "    the data on %s is from %s, %lld %s ago; later changes are lost\n",
+		survivor->machine, lifetime_date(at_s, date),
+		(long long)(age_s > 0 ? age_s / unit_s : 0),
+		unit_s == 1    ? "s" :
+		unit_s == 60   ? "minutes" :
+		unit_s == 3600 ? "hours" :
+				 "days");
 }
 
 /* A member without a machine name may be this one. */
@@ -181,7 +216,7 @@ static void show_clients(const struct desired_state *state, const struct grid_me
 }
 
 /* The kernel accepts connections for an xosd that is stopped or blocked. */
-static void show_hung(const struct grid_members *all)
+void survey_show_hung(const struct grid_members *all)
 {
 	char addr[XOS_ADDR_STR_MAX];
 
@@ -258,6 +293,9 @@ static void show_losses(const struct recovery *r, const struct grid_members *all
 	      " transactions may be partial\n",
 	      stderr);
 	for (const struct grid_member *m = all->v; m < all->v + all->n; m++) {
+		/* With fewer replicas, every write needs all of them. */
+		if (m->node.self && r->replicas >= 3)
+			survey_show_age(m);
 		if (m->node.self && (m->node.has_start || m->node.has_end))
 			fputs("  keys outside this machine's range: EVERYTHING that no \"from\" directory "
 			      "has; the command accepts such a loss only with \"partial\"\n",
@@ -287,7 +325,7 @@ int recover_survey(struct recovery *r)
 	status = status ?: check_alone(r, &members);
 	if (status == EXIT_OK) {
 		show_losses(r, &members);
-		show_hung(&members);
+		survey_show_hung(&members);
 		status =
 			confirm_required("All other machines must be off, and stay off until their "
 					 "data is erased.");

@@ -89,6 +89,7 @@ static void visit_owner(struct walk *w, struct ring_member *m, const struct wire
 	m->leased = in->leased;
 	m->claiming = in->claiming;
 	m->behind = in->behind;
+	m->current_s = in->current;
 	m->disk = ring_disk_of(in);
 	m->level = in->level;
 	m->reachable = true;

@@ -25,7 +25,7 @@
 
 /* The phases that may follow each phase, besides CLAIM_NONE. */
 static const uint32_t next_phases[] = {
-	[CLAIM_NONE] = TO(CHECK),
+	[CLAIM_NONE] = TO(CHECK) | TO(COPY),
 	[CLAIM_CHECK] = TO(MEASURE) | TO(BASIS) | TO(PROBE) | TO(NOTE),
 	[CLAIM_MEASURE] = TO(MEASURE) | TO(BASIS),
 	[CLAIM_BASIS] = TO(PROBE),
@@ -545,6 +545,19 @@ static bool claim_start(struct ring *ring, const struct ring_arc *arc, bool own,
 bool ring_claim_start(struct ring *ring, const struct ring_arc *arc)
 {
 	return claim_budget(ring) && claim_start(ring, arc, false, false);
+}
+
+/* Add @arc, which has its new epoch, to the node's arc without any grantor's consent. */
+void ring_claim_impose(struct ring *ring, const struct ring_arc *arc)
+{
+	struct ring_claim *c = &ring->claim;
+
+	ring_claim_stop(ring);
+	c->own = false;
+	c->partial = false;
+	claim_range_set(c, arc, arc->epoch);
+	claim_enter(ring, CLAIM_COPY);
+	claim_save(ring);
 }
 
 /* Begin to take this node's own arc back. */

@@ -126,6 +126,25 @@ static bool gap_due(const struct ring *ring, struct ring_arc *gap, bool below, u
 	return true;
 }
 
+static bool arc_rests(const struct ring *ring)
+{
+	return !ring->give.active && !ring->purge.active && ring->take.phase == TAKE_NONE &&
+	       !ring->hard.has_taken;
+}
+
+/* Can the node's arc be extended over @keys now, and do they seem to have no owner? */
+bool ring_gap_adjoins(const struct ring *ring, const struct ring_arc *keys)
+{
+	const struct ring_arc *a = &ring->hard.arc;
+	bool above = !a->open && same_key(ring_key_bytes(&keys->start), &a->end);
+	bool below = !keys->open && same_key(ring_key_bytes(&keys->end), &a->start);
+	struct ring_arc gap, both;
+
+	return keys->class == a->class && arc_rests(ring) &&
+	       (above ? gap_above(ring, &gap) : below && gap_below(ring, &gap)) &&
+	       ring_arc_cut(keys, &gap, &both) && ring_arc_same(&both, keys);
+}
+
 /* Return: true if @gap has been the same for a lease period, and the node's arc is not changing. */
 static bool gap_lasts(struct ring *ring, const struct ring_arc *gap)
 {
@@ -136,8 +155,7 @@ static bool gap_lasts(struct ring *ring, const struct ring_arc *gap)
 		c->gap = *gap;
 		c->gap_ns = now;
 	}
-	return now - c->gap_ns >= ring->cfg.lease_ns && !ring->give.active && !ring->purge.active &&
-	       ring->take.phase == TAKE_NONE && !ring->hard.has_taken;
+	return now - c->gap_ns >= ring->cfg.lease_ns && arc_rests(ring);
 }
 
 static bool is_due(const struct ring *ring, struct ring_arc gap, bool below)

@@ -137,6 +137,7 @@ struct ring_resume {
 /* claim.c */
 void ring_claim_init(struct ring *ring);
 bool ring_claim_start(struct ring *ring, const struct ring_arc *arc);
+void ring_claim_impose(struct ring *ring, const struct ring_arc *arc);
 void ring_claim_back(struct ring *ring);
 void ring_claim_stop(struct ring *ring);
 void ring_claim_stalled(struct ring *ring);
@@ -149,6 +150,10 @@ uint64_t claim_epoch_above(struct ring *ring, uint64_t epoch);
 
 /* gap.c */
 void ring_takeover_tick(struct ring *ring);
+bool ring_gap_adjoins(const struct ring *ring, const struct ring_arc *keys);
+
+/* adopt.c */
+bool ring_adopt_recv(struct ring *ring, const struct wire_header *h);
 
 /* prepare.c */
 uint64_t claim_budget(struct ring *ring);

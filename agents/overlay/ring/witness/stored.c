@@ -29,6 +29,7 @@ void witness_load(struct witness *w)
 	w->self.generation = w->base;
 	w->founded = r.founded;
 	w->clock.latest_us = r.time;
+	w->ring->current_s = r.current;
 	while (wire_node_list_next(&r.witnesses, &pos, &node)) {
 		struct witness_peer *p = witness_peer_add(w, &node.addr);
 
@@ -50,6 +51,8 @@ static void record_encode(const struct witness *w, uint64_t generation, struct b
 	struct wire_ring_witness_record r = { .self = witness_incarnation_wire(&w->self),
 					      .time = w->clock.latest_us,
 					      .founded = w->founded,
+					      .current = w->ring->current_s,
+					      .has_current = true,
 					      .witnesses = { .v = witnesses },
 					      .witnessed = { .v = witnessed } };
 

@@ -88,6 +88,21 @@ static bool round_due_within(const struct witness *w, uint64_t ns)
 	return is_urgent(w) || env_now(w->env) - w->round_ns + ns >= witness_round_ns(w);
 }
 
+/* It is stored with each write for a client, and on an idle node once in this period. */
+#define CURRENT_SAVE_S 3600
+
+static void current_update(struct witness *w)
+{
+	struct ring *ring = w->ring;
+	uint64_t now_s = ring_time_us(ring) / 1000000;
+
+	if (!ring_complete(ring) || !ring_leased(ring) || ring->behind ||
+	    ring->repair.status.lost.n || ring_time_status(ring))
+		return;
+	w->dirty |= now_s / CURRENT_SAVE_S != ring->current_s / CURRENT_SAVE_S;
+	ring->current_s = now_s;
+}
+
 static void tick(void *ctx)
 {
 	struct witness *w = ctx;
@@ -103,6 +118,7 @@ static void tick(void *ctx)
 	if (w->round_open && !in_flight)
 		round_close(w);
 	start_if_admitted(w);
+	current_update(w);
 	/* The members heard of while two grids responded are not all members of this one. */
 	if (ring->grids.mixed && ring->state == RING_OWNER) {
 		ring->grids.mixed = false;
