@@ -303,8 +303,16 @@ static void inbox_add(struct pubsub *p, const struct notice *n)
  */
 static bool is_premature(struct pubsub *p, const struct wire_pubsub_news *news)
 {
-	return !feed_find(p, news->topic, false) &&
-	       patterns_since(p, news->topic) >= max_u64(txn_now(p->home.txns), news->batch.time);
+	uint64_t now, since;
+
+	if (feed_find(p, news->topic, false))
+		return false;
+	now = txn_now(p->home.txns);
+	since = patterns_since(p, news->topic);
+	/* The pattern began before the clocks were set back. */
+	if (since != UINT64_MAX && since > now + DHT_AHEAD_US)
+		return false;
+	return since >= max_u64(now, news->batch.time);
 }
 
 void inbox_recv(struct pubsub *p, const struct wire_pubsub_news *news)
