@@ -57,6 +57,11 @@ attribute-sets:
       - { name: since, type: u64, required: true, doc: "Last change of the directory, the recipients or the command, in seconds since 1970." }
       - { name: recipients, type: string, max-len: 4096, doc: "Public keys for age, separated by commas." }
       - { name: upload, type: string, max-len: 2048, doc: Shell command that copies a backup off the grid. }
+  - name: backup-chosen
+    doc: A machine that is to make scheduled backups.
+    attributes:
+      - { name: machine, type: string, max-len: 63, required: true, doc: Its name. }
+      - { name: since, type: u64, required: true, doc: "When it was first found to be chosen, in seconds since 1970." }
   - name: backup-result
     doc: The value of a machine's entry of the kind "backup-result". Times are seconds since 1970.
     attributes:
@@ -64,6 +69,13 @@ attribute-sets:
       - { name: error, type: binary, max-len: 300, required: true, doc: Why it failed; empty if it did not. }
       - { name: complete, type: u64, required: true, doc: Start of the last complete backup; 0 for none. }
       - { name: path, type: binary, max-len: 2048, required: true, doc: Its directory. }
+      - { name: retained, type: u32, doc: Complete backups on its disk. }
+      - { name: pruned, type: u32, doc: Backups that it has deleted for space since its last attempt began. }
+      - { name: uploaded, type: u64, doc: Start of the newest backup with keys that it has copied off the grid. }
+      - { name: uploads-due, type: u32, doc: Backups that it has yet to copy. }
+      - { name: upload-ended, type: u64, doc: End of its last attempt to copy them. }
+      - { name: upload-error, type: binary, max-len: 300, doc: "Why that failed. Release 0.4.0 puts this into error." }
+      - { name: chosen, type: nest, nested-attributes: backup-chosen, multi-attr: true, max-count: 16, doc: The machines that the schedule chose when this was written. }
 
 messages:
   - name: desired-read

@@ -14,6 +14,7 @@
 
 #include <common/base/suggest.h>
 
+#include "backup/reserve.h"
 #include "backup/spool.h"
 #include "confirm.h"
 
@@ -254,9 +255,9 @@ const char *stream_temp_dir(void)
 int stream_temp_failed(int err)
 {
 	return fail(EXIT_REFUSED,
-		    "cannot write a temporary file in %s: %s; set TMPDIR to a directory with space "
-		    "for all of the data",
-		    stream_temp_dir(), strerror(err));
+		    STREAM_TEMP_UNWRITABLE " in %s: %s; set TMPDIR to a directory with space "
+					   "for all of the data",
+		    stream_temp_dir(), reserve_strerror(err));
 }
 
 FILE *stream_unnamed_file(const char *dir)

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
 #include <time.h>
@@ -17,6 +18,7 @@
 #include <common/daemon/migrate/syntax1.h>
 #include <common/daemon/notify.h>
 #include <common/daemon/sandbox.h>
+#include <common/secure/file.h>
 #include <common/daemon/upgrade/releases.h>
 #include <common/env/socket.h>
 #include <common/net/listener_probe.h>
@@ -90,6 +92,17 @@ static int load_credentials(struct agent *a)
 	return 0;
 }
 
+/* xosctl reads it, so that its backups leave space on that file system. */
+static void publish_data_dir(const struct agent_config *c)
+{
+	char dir[PATH_MAX], path[PATH_MAX], reason[SECURE_REASON_MAX] = "its path is unknown";
+
+	snprintf(path, sizeof(path), "%s/%s" DATADIR_HINT_SUFFIX, c->run_dir,
+		 program_invocation_short_name);
+	if (!realpath(c->data_dir, dir) || secure_file_write(path, 0644, dir, strlen(dir), reason))
+		log_say(ENV_WARN, "backups can fill the disk of the data directory: %s", reason);
+}
+
 int agent_identify(struct agent *a, const struct agent_service *service)
 {
 	const struct agent_config *c = a->config;
@@ -99,6 +112,7 @@ int agent_identify(struct agent *a, const struct agent_service *service)
 		return -1;
 	if (datadir_open(c->data_dir, c->grid, &a->id, &a->lock_fd, reason))
 		return agent_fail("data-dir", reason);
+	publish_data_dir(c);
 	migrate_syntax1_end(c->data_dir);
 	releases_checked(a);
 	a->service = service;

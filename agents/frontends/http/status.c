@@ -8,7 +8,7 @@
 #include <common/daemon/health.h>
 #include <common/daemon/metrics.h>
 #include <grid/certificates/expiry.h>
-#include <grid/hub/backups.h>
+#include <grid/hub/backup_status.h>
 #include <grid/hub/hub.h>
 #include <common/nl/generated/xos_lookup_user.h>
 #include <frontends/discovery/targets.h>
@@ -232,6 +232,10 @@ static void put_desired(FILE *f, const struct requests *all)
 	metrics_gauge(f, "backup_max_age_seconds", "seconds",
 		      "Age above which the scheduled backups are overdue.",
 		      (double)backups.max_age_s);
+	metrics_gauge(
+		f, "backup_faulty_machines", NULL,
+		"Machines whose scheduled backups or uploads fail, are overdue or lack space.",
+		backups.faulty);
 }
 
 static void put_site_certificates(FILE *f, const struct certificates *all)

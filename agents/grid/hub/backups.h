@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Scheduled backups in the desired state. "xosctl backup run" makes them; xosd reports their age. */
+/* Scheduled backups in the desired state. "xosctl backup run" makes them; xosd reports their state. */
 #ifndef _XOS_DESIRED_BACKUPS_H
 #define _XOS_DESIRED_BACKUPS_H
 
@@ -19,9 +19,7 @@
 #define REBUILD_STATE		 "state"
 /* Created there when all is restored, before the entry is removed. */
 #define REBUILD_DONE		 "done"
-/* A failed backup is repeated after this time, or after the interval if that is shorter. */
-#define BACKUP_RETRY_S		 600
-/* Begins the error of a run in which only the upload has failed. */
+/* Begins the error of an upload. */
 #define SET_UPLOAD_FAILED	 "the upload command"
 
 /* Return: false if backups are not scheduled. */
@@ -32,24 +30,6 @@ const char *backups_interval(uint32_t s, char *out, size_t size);
 
 /* All zero if the machine has no result. */
 struct wire_backup_result backups_result(const struct desired_state *s, const char *machine);
-
-/* The @error of a result for all users. The output of the upload command can hold credentials. */
-struct bytes backups_public_error(struct bytes error);
-
-/**
- * struct backups_summary - the state of all scheduled backups
- * @age_s: of the newest complete backup; without one, of the schedule
- * @max_age_s: above this, backups are overdue
- * @failed: a machine whose last attempt failed recently, or NULL
- */
-struct backups_summary {
-	uint64_t age_s;
-	uint64_t max_age_s;
-	const char *failed;
-};
-
-/* Return: false if backups are not scheduled. */
-bool backups_summarize(const struct desired_state *s, uint64_t now_s, struct backups_summary *out);
 
 struct health_table;
 

@@ -25,6 +25,9 @@ run_ok "any machine sets the schedule" on 3 backup schedule every 300d dir "$dir
 on 2 backup schedule keep 2 >/dev/null 2>&1
 is "$(schedule 1 '"\(.keep) \(.dir)"')" "2 $dir" "a change keeps the other options"
 for i in 1 2 3; do wait_until 60 chosen $i 'm1 m2'; done
+wait_until 60 tick 1
+is "$(schedule 3 '[.results[] | select(.chosen) | "\(.machine) \(has("time"))"] | join(" ")')" "m1 true m2 false" \
+	"a chosen machine is listed before it has made a backup"
 run_ok "the timers run" wait_until 60 tick 1 2 3
 is "$(names .)" "m1 m2" "two machines have made a backup"
 prints_nothing "and no further one is due" tick 1 2 3

@@ -58,6 +58,7 @@ wait_until 60 says token=hidden 0 backup schedule show
 ctl 0 backup run now >/dev/null 2>&1
 soon "an administrator sees why an upload failed" shows carol /backups 'Problems.*upload.*token=hidden'
 run_fail "a user does not" shows bob /backups hidden
+soon "the backups do not count as copied" shows bob /backups 'Copied off the grid no'
 ctl 0 backup schedule off >/dev/null
 
 kill -STOP "$(cat "$g/2/pid")"

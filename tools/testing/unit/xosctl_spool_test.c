@@ -15,6 +15,7 @@
 /* NOLINTBEGIN(bugprone-suspicious-include) */
 #include "tools/xosctl/backup/age.c"
 #include "tools/xosctl/backup/child.c"
+#include "tools/xosctl/backup/reserve.c"
 #include "tools/xosctl/backup/spool.c"
 #include "tools/xosctl/backup/spool_vfs.c"
 #include "tools/xosctl/stream.c"

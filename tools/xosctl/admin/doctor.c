@@ -21,6 +21,7 @@
 #include "backup/authority.h"
 #include "backup/grid_key.h"
 #include "backup/keys.h"
+#include "backup/scheduled.h"
 #include "cmd/cmd.h"
 #include "cmd/problems.h"
 #include "cmd/text.h"
@@ -479,6 +480,22 @@ static void check_programs(struct doctor *d)
 	}
 }
 
+/* The problem "backup" covers a schedule that fails. */
+static void check_backup_schedule(struct doctor *d)
+{
+	const struct desired_state *s = d->members.n ? desired_peek(true) : NULL;
+	struct wire_backup_schedule schedule;
+
+	if (!s || backups_pending_restore(s))
+		return;
+	if (!backups_schedule(s, &schedule))
+		report(d, WARN, "backups",
+		       "no backups are scheduled; run 'xosctl backup schedule every 1d encrypt PUBLIC-KEY'");
+	else if (!schedule.upload.len)
+		report(d, NOTE, "backups",
+		       "the schedule has no 'upload' command; unless its directory is on other storage, the backups are lost with the machines");
+}
+
 static void check_backup_key(struct doctor *d)
 {
 	/* Only an administrator sees the keys. */
@@ -562,6 +579,7 @@ static int doctor(struct args *args)
 	check_programs(&d);
 	check_clock(&d);
 	check_certificates(&d);
+	check_backup_schedule(&d);
 	check_backup_key(&d);
 	check_members(&d, "disks", "all nodes have enough free space", check_disk);
 	if (d.members.n)

@@ -11,6 +11,8 @@
 #include "xosctl.h"
 
 #define BACKUP_ASIDE ".incomplete"
+/* Begins the error of a write to the file itself. */
+#define BACKUP_UNWRITABLE "the file cannot be written"
 
 /* A key with its memory; as an end, the empty one stands for "there is none". */
 struct backup_key {
@@ -31,6 +33,7 @@ struct backup_range {
  * @spooled: @f is a spool, which backup_close() copies to a stream or encrypts
  * @recipients: the keys to encrypt it to, or NULL
  * @target: otherwise, the file that it replaces
+ * @checked: bytes that may be put before the free space is checked again
  * @aside: add BACKUP_ASIDE to that name, so that an incomplete backup replaces no earlier one
  */
 struct backup_file {
@@ -39,6 +42,7 @@ struct backup_file {
 	bool spooled;
 	const char *recipients;
 	char target[PATH_MAX];
+	uint64_t checked;
 	bool aside;
 };
 
@@ -64,7 +68,10 @@ bool backup_take_prefix(struct args *args, struct backup_range *range, int *stat
  * @f->f can be read back. Return: an enum xosctl_exit.
  */
 int backup_create(struct backup_file *f, const char *path);
-/* The same. Unless @recipients is empty, only encrypted data reaches the directory of @path. */
+/*
+ * The same, and until backup_close(), leave the space that the store needs (reserve.h). Unless
+ * @recipients is empty, only encrypted data reaches the directory of @path.
+ */
 int backup_create_for(struct backup_file *f, const char *path, const char *recipients);
 int backup_put(struct backup_file *f, struct bytes data);
 /* Discard what was put. Return: 0 or -errno. */

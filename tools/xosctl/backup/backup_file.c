@@ -12,10 +12,12 @@
 
 #include <common/base/be.h>
 #include <common/base/crc32c.h>
+#include <common/base/minmax.h>
 
 #include "agent.h"
 #include "backup/age.h"
 #include "backup/keys.h"
+#include "backup/reserve.h"
 #include "backup/spool.h"
 #include "scratch.h"
 #include "stream.h"
@@ -23,6 +25,8 @@
 
 #define HEADER	16
 #define SUM_LEN 4
+/* The free space is checked once for this many bytes. */
+#define CHECK_BYTES (256 * 1024)
 
 void backup_key_set(struct backup_key *k, struct bytes from)
 {
@@ -102,23 +106,47 @@ int backup_create(struct backup_file *f, const char *path)
 
 int backup_create_for(struct backup_file *f, const char *path, const char *recipients)
 {
-	if (!*recipients)
-		return backup_create(f, path);
+	int status;
+
 	*f = (struct backup_file){ .spooled = true, .recipients = recipients };
-	return stream_check_binary(path) ?: spool_open(&f->f);
+	status = *recipients ? stream_check_binary(path) ?: spool_open(&f->f) :
+			       backup_create(f, path);
+	reserve_guard(status == EXIT_OK);
+	return status;
 }
 
 int backup_write_status(const struct backup_file *f, int err)
 {
 	if (err && f->spooled)
 		return stream_temp_failed(-err);
-	return err ? fail(EXIT_REFUSED, "the file cannot be written: %s", strerror(-err)) : EXIT_OK;
+	if (!err)
+		return EXIT_OK;
+	return fail(EXIT_REFUSED, BACKUP_UNWRITABLE ": %s%s", reserve_strerror(-err),
+		    err == -ENOSPC ? "; free space, or use another file system" : "");
+}
+
+/* A spool checks the space itself. */
+static int take_space(struct backup_file *f, size_t len)
+{
+	if (f->spooled)
+		return 0;
+	if (f->checked < len) {
+		int err = reserve_check(fileno(f->f), max_u64(len, CHECK_BYTES));
+
+		if (err)
+			return err;
+		f->checked = max_u64(len, CHECK_BYTES);
+	}
+	f->checked -= len;
+	return 0;
 }
 
 int backup_put(struct backup_file *f, struct bytes data)
 {
+	int err = take_space(f, data.len);
+
 	f->sum = crc32c(f->sum, data.data, data.len);
-	return !data.len || fwrite(data.data, 1, data.len, f->f) == data.len ? 0 : -errno;
+	return err ?: !data.len || fwrite(data.data, 1, data.len, f->f) == data.len ? 0 : -errno;
 }
 
 int backup_restart(struct backup_file *f)
@@ -180,8 +208,13 @@ static int rename_into_place(struct backup_file *f, const char *path)
 
 static int copy_to_stream(struct backup_file *f, const char *path)
 {
-	int status = stream_deliver(f->f, path);
+	int status;
 
+	/* The shell may have redirected it to a file. */
+	if (stream_is_stdout(path) && !fseeko(f->f, 0, SEEK_END) &&
+	    reserve_check(STDOUT_FILENO, (uint64_t)ftello(f->f)))
+		return backup_write_status(&(struct backup_file){}, -ENOSPC);
+	status = stream_deliver(f->f, path);
 	if (status == EXIT_OK && stream_is_stdout(path) && dup2(STDERR_FILENO, STDOUT_FILENO) < 0)
 		return fail(EXIT_REFUSED, "cannot close standard output: %s", strerror(errno));
 	return status;
@@ -197,20 +230,49 @@ static int deliver(struct backup_file *f, const char *path, int status)
 	return status;
 }
 
-int backup_close(struct backup_file *f, const char *path, int status)
+/* The output of age passes through backup_put(). After an error, the rest is discarded. */
+struct sink {
+	struct backup_file *to;
+	int err;
+};
+
+static ssize_t sink_write(void *sink, const char *data, size_t len)
+{
+	struct sink *s = sink;
+
+	s->err = s->err ?: backup_put(s->to, bytes_of(data, len));
+	return (ssize_t)len;
+}
+
+static int encrypt_to(const struct backup_file *f, struct backup_file *out)
+{
+	struct sink sink = { .to = out };
+	FILE *stream = fopencookie(&sink, "w", (cookie_io_functions_t){ .write = sink_write });
+	int status;
+
+	if (!stream)
+		return fail(EXIT_REFUSED, "out of memory");
+	status = age_encrypt(f->f, stream, f->recipients);
+	fclose(stream);
+	return status ?: backup_write_status(out, sink.err ?: backup_sync(out));
+}
+
+static int deliver_encrypted(struct backup_file *f, const char *path)
 {
 	struct backup_file out;
+	int status = backup_create(&out, path);
 
-	if (status != EXIT_OK || !f->recipients)
-		return deliver(f, path, status);
-	status = backup_create(&out, path);
-	if (status == EXIT_OK) {
-		out.aside = f->aside;
-		status = age_encrypt(f->f, out.f, f->recipients) ?:
-				 backup_write_status(&out, backup_sync(&out));
-		status = deliver(&out, path, status);
-	}
+	out.aside = f->aside;
+	status = status ?: deliver(&out, path, encrypt_to(f, &out));
 	fclose(f->f);
+	return status;
+}
+
+int backup_close(struct backup_file *f, const char *path, int status)
+{
+	status = status == EXIT_OK && f->recipients ? deliver_encrypted(f, path) :
+						      deliver(f, path, status);
+	reserve_guard(false);
 	return status;
 }
 

@@ -12,13 +12,14 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <common/base/minmax.h>
+#include <grid/hub/backup_status.h>
 
 #include "agent.h"
 #include "authority.h"
 #include "cmd/problems.h"
 #include "cmd/text.h"
 #include "desired.h"
+#include "failure.h"
 #include "scratch.h"
 
 /* The upload command must neither see nor depend on the credentials in root's environment. */
@@ -57,37 +58,62 @@ static int become_agent_user(void)
 	return EXIT_OK;
 }
 
-/* Intervals are counted from 1970, so the time of day does not drift. */
-static bool interval_has_backup(const struct wire_backup_schedule *s,
-				const struct wire_backup_result *last)
+/* Each machine keeps the time at which it was first recorded. If the query fails, the list stays. */
+static struct wire_backup_chosen_list find_chosen(const struct desired_state *state,
+						  const struct wire_backup_schedule *s)
 {
-	return (uint64_t)time(NULL) / s->every_s == last->complete / s->every_s;
+	struct backup_machines *found = scratch_alloc(sizeof(*found));
+	struct wire_backup_chosen *v = scratch_alloc(BACKUP_COPIES_MAX * sizeof(*v));
+	const struct wire_backup_chosen_list recorded = backup_chosen(state);
+	uint64_t now = (uint64_t)time(NULL);
+	int status;
+
+	failure_options.quiet = true;
+	status = backup_machines_find(s, found);
+	failure_options.quiet = false;
+	if (status != EXIT_OK)
+		return recorded;
+	for (uint32_t i = 0; i < found->n; i++) {
+		v[i].machine = bytes_str(found->names[i]);
+		v[i].since = backup_chosen_since(&recorded, v[i].machine);
+		if (!v[i].since || v[i].since > now)
+			v[i].since = now;
+	}
+	return (struct wire_backup_chosen_list){ .v = v, .n = found->n };
 }
 
-static bool upload_failed(const struct wire_backup_result *r)
+static bool same_machines(const struct wire_backup_chosen_list *a,
+			  const struct wire_backup_chosen_list *b)
 {
-	return bytes_has_prefix(r->error, bytes_str(SET_UPLOAD_FAILED));
+	struct wire_backup_chosen m;
+
+	for (size_t pos = 0; wire_backup_chosen_list_next(a, &pos, &m);) {
+		if (!backup_chosen_since(b, m.machine))
+			return false;
+	}
+	return a->n == b->n;
 }
 
-static bool is_due(const struct wire_backup_schedule *s, const struct wire_backup_result *last)
+/* With @unless_changed, the result of a run that has ended since @state was read stays. */
+static int record(const struct desired_state *state, struct wire_backup_result r,
+		  bool unless_changed)
 {
-	if (last->ended < s->since)
-		return true;
-	if (last->error.len)
-		return (uint64_t)time(NULL) - last->ended >= min_u64(s->every_s, BACKUP_RETRY_S);
-	return !interval_has_backup(s, last) || last->complete < s->since;
-}
+	const char *machine = desired_local_machine();
+	const struct desired_entry *e = desired_find(state, BACKUP_RESULT_KIND, machine);
+	struct desired_change c = { .kind = BACKUP_RESULT_KIND,
+				    .name = machine,
+				    .touch = true,
+				    .conditional = unless_changed,
+				    .expected = e ? e->version : 0 };
+	struct buf b = scratch_buf(2UL * PATH_MAX);
+	bool conflict;
 
-static int record(const char *machine, const struct wire_backup_result *r)
-{
-	uint8_t mem[2 * PATH_MAX];
-	struct buf b = buf_of(mem, sizeof(mem));
-	struct desired_change c = { .kind = BACKUP_RESULT_KIND, .name = machine };
-
-	if (wire_set_encode(&wire_backup_result_set, r, &b))
+	r.has_retained = r.has_pruned = r.has_uploaded = r.has_uploads_due = true;
+	r.has_upload_ended = r.has_upload_error = true;
+	if (wire_set_encode(&wire_backup_result_set, &r, &b))
 		return fail(EXIT_REFUSED, "cannot encode the result of the backup");
 	c.value = buf_bytes(&b);
-	return desired_write(&c, 1, NULL);
+	return desired_try_write(&c, 1, NULL, unless_changed ? &conflict : NULL, NULL);
 }
 
 /* The grid continues without a revoked machine, whose stale data would pass for the latest backup. */
@@ -101,72 +127,99 @@ static void refuse_revoked(void *ctx, const struct problem *p)
 		*status = fail(EXIT_REFUSED, "no scheduled backup is made here: %s", text);
 }
 
-/* The timer deletes old backups once in an interval, however often the schedule changes. */
-static int make_backup(const struct desired_state *state, const struct wire_backup_schedule *s,
-		       const char *machine, bool timer)
-{
-	struct wire_backup_result result = backups_result(state, machine);
-	bool repeated = timer && interval_has_backup(s, &result);
-	bool only_upload = repeated && upload_failed(&result) && result.complete >= s->since;
-	struct backup_set set = { .schedule = s, .lock = -1 };
-	uint64_t began = (uint64_t)time(NULL);
-	char path[PATH_MAX];
-	int status = EXIT_OK;
+/* RUN_UPKEEP makes no new backup. */
+enum run_kind { RUN_NOW, RUN_DUE, RUN_UPKEEP };
 
-	problems_visit(true, refuse_revoked, &status);
-	if (status != EXIT_OK)
-		return status;
-	snprintf(set.parent, sizeof(set.parent), "%.*s/%s", (int)s->directory.len,
-		 s->directory.data, machine);
-	if (!backup_set_begin(&set))
-		return fail(EXIT_REFUSED, "another backup is being written to %s", set.parent);
-	if (!only_upload) {
-		backup_set_add(&set, NULL);
-		desired_for_each(e, state, "vnode")
-			backup_set_add(&set, e->name);
-	}
-	backup_set_end(&set, began);
-	if (!*set.error && !only_upload) {
-		result.complete = began;
-		result.path = bytes_str(set.path);
-	}
-	if (!*set.error && !repeated)
-		retention_apply(&set, began);
-	backup_set_upload(&set);
-	result.ended = (uint64_t)time(NULL);
-	result.error = bytes_str(set.error);
-	status = record(machine, &result);
-	if (set.lock >= 0)
-		close(set.lock);
-	if (*set.error)
-		return fail(EXIT_REFUSED, "the backup is %s: %s",
-			    upload_failed(&result) ? "written, but not copied off the grid" :
-						     "incomplete",
-			    set.error);
-	if (s->recipients.len)
+static int report(const struct backup_run *run, enum run_kind kind)
+{
+	if (*run->error)
+		return fail(EXIT_REFUSED, "%s: %s",
+			    kind == RUN_UPKEEP ? "cannot maintain the backups" :
+						 "the backup is incomplete",
+			    run->error);
+	if (*run->upload_error)
+		return fail(EXIT_REFUSED, "the backup is written, but not copied off the grid: %s",
+			    run->upload_error);
+	if (kind == RUN_UPKEEP)
+		return EXIT_OK;
+	if (run->schedule->recipients.len)
 		authority_check_sealed();
 	else
 		backup_warn_unencrypted();
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "path", "%s is written and verified",
-		     text_of(result.path, path, sizeof(path)));
+		     scratch_text(run->result.path));
 	print_close_object();
 	print_nl();
-	return status;
+	return EXIT_OK;
 }
 
-static int make_if_due(const struct desired_state *state, const struct wire_backup_schedule *s,
-		       const char *machine)
+static int perform(const struct desired_state *state, struct backup_run *run, enum run_kind kind)
 {
-	const struct wire_backup_result last = backups_result(state, machine);
-	struct backup_machines chosen = { .n = 0 };
-	int status = is_due(s, &last) ? backup_machines_find(s, &chosen) : EXIT_OK;
+	const struct wire_backup_schedule *s = run->schedule;
+	struct wire_backup_result *r = &run->result;
+	int status = EXIT_OK;
 
-	for (uint32_t i = 0; i < chosen.n; i++) {
-		if (!strcmp(chosen.names[i], machine))
-			return make_backup(state, s, machine, true);
+	if (kind != RUN_UPKEEP)
+		problems_visit(true, refuse_revoked, &status);
+	if (status != EXIT_OK)
+		return status;
+	if (!backup_sets_open(run))
+		return kind == RUN_UPKEEP ?
+			       EXIT_OK :
+			       fail(EXIT_REFUSED, "another backup is being written to %s",
+				    run->parent);
+	if (kind == RUN_UPKEEP) {
+		backup_sets_shrink(run);
+	} else {
+		backup_sets_add(run, state, kind == RUN_DUE);
+		r->ended = (uint64_t)time(NULL);
+		r->error = bytes_str(run->error);
 	}
-	return status;
+	r->chosen = find_chosen(state, s);
+	if (kind == RUN_UPKEEP ? backup_upload_is_due(s, r, (uint64_t)time(NULL)) : s->upload.len) {
+		/* An upload can take hours. It matters most when the grid cannot record anything. */
+		if (kind != RUN_UPKEEP && r->uploads_due)
+			record(state, *r, false);
+		backup_sets_upload(run);
+	}
+	status = record(state, *r, false);
+	if (run->lock >= 0)
+		close(run->lock);
+	return report(run, kind) ?: status;
+}
+
+static int run_if_due(const struct desired_state *state, struct backup_run *run)
+{
+	const struct wire_backup_chosen_list recorded = backup_chosen(state);
+	const struct bytes machine = bytes_str(desired_local_machine());
+	const struct wire_backup_schedule *s = run->schedule;
+	struct wire_backup_result *r = &run->result;
+	uint64_t now = (uint64_t)time(NULL);
+	bool due = backup_is_due(s, r, now);
+
+	/* The recorded machines keep the list current, also between their backups. */
+	r->chosen = due || backup_chosen_since(&recorded, machine) ? find_chosen(state, s) :
+								     recorded;
+	if (due && backup_chosen_since(&r->chosen, machine))
+		return perform(state, run, RUN_DUE);
+	if (backup_upload_is_due(s, r, now) || backup_sets_must_shrink(run))
+		return perform(state, run, RUN_UPKEEP);
+	if (r->chosen.n && backup_chosen_since(&recorded, machine) &&
+	    !same_machines(&recorded, &r->chosen))
+		return record(state, *r, true);
+	return EXIT_OK;
+}
+
+static int run_schedule(const struct desired_state *state, const struct wire_backup_schedule *s,
+			bool now)
+{
+	const char *machine = desired_local_machine();
+	struct backup_run run = { .schedule = s,
+				  .parent = stored_parent(s, machine),
+				  .result = backups_result(state, machine) };
+
+	return now ? perform(state, &run, RUN_NOW) : run_if_due(state, &run);
 }
 
 int backup_check_restored(const struct desired_state *s)
@@ -203,8 +256,7 @@ int backup_run(struct args *args)
 	if (state && backups_pending_restore(state))
 		status = now ? backup_check_restored(state) : EXIT_OK;
 	else if (status == EXIT_OK && backups_schedule(state, &s))
-		status = now ? make_backup(state, &s, desired_local_machine(), false) :
-			       make_if_due(state, &s, desired_local_machine());
+		status = run_schedule(state, &s, now);
 	else if (status == EXIT_OK && now)
 		status = fail(EXIT_REFUSED, "no backups are scheduled; see \"xosctl backup help\"");
 	free(state);

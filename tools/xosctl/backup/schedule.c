@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <common/daemon/conf/units.h>
+#include <grid/hub/backup_status.h>
 
 #include "age.h"
 #include "agent.h"
@@ -16,6 +17,7 @@
 #include "confirm.h"
 #include "desired.h"
 #include "retry.h"
+#include "scratch.h"
 
 #define KEEP_MAX  10000
 #define WHERE_MAX WIRE_BACKUP_SCHEDULE_WHERE_LEN_MAX
@@ -102,50 +104,81 @@ static void print_schedule(const struct wire_backup_schedule *s, const struct ba
 	print_close_array();
 }
 
-static void print_results(const struct desired_state *state)
+static void print_upload(const struct wire_backup_result *r)
 {
-	char text[PATH_MAX];
+	char text[SET_NAME_LEN + 1] = "";
+	time_t t = (time_t)r->uploaded;
+	struct tm tm;
 
-	print_open_array("results");
-	desired_for_each(e, state, BACKUP_RESULT_KIND) {
-		const struct wire_backup_result r = backups_result(state, e->name);
-
-		print_break();
-		print_open_object(NULL);
-		print_string(PRINT_ANY, "machine", "%-12s", e->name);
-		if (r.complete) {
-			print_uint(PRINT_JSON, "time", NULL, r.complete);
-			print_string(PRINT_ANY, "path", "  %s",
-				     text_of(r.path, text, sizeof(text)));
-		}
-		if (r.error.len)
-			print_color_string(PRINT_ANY, COLOR_BAD, "error",
-					   "  the last attempt failed: %s",
-					   text_of(r.error, text, sizeof(text)));
-		print_close_object();
+	if (r->uploaded) {
+		strftime(text, sizeof(text), SET_NAME_FORMAT, gmtime_r(&t, &tm));
+		print_uint(PRINT_JSON, "uploaded", NULL, r->uploaded);
+		print_text("  uploaded %s", text);
 	}
-	print_close_array();
+	if (r->uploads_due)
+		print_uint(PRINT_ANY, "uploads-due", "  uploads due %s", r->uploads_due);
+	if (r->upload_error.len)
+		print_color_string(PRINT_ANY, COLOR_BAD, "upload-error", "  %s",
+				   scratch_text(r->upload_error));
 }
 
-static void print_set(void *ctx, const char *path, uint32_t newer)
+static void print_copy(void *ctx, const struct backup_copy *c)
 {
+	const struct wire_backup_result *r = &c->result;
+
 	print_break();
-	print_string(PRINT_ANY, NULL, "  %s", path);
+	print_open_object(NULL);
+	print_string(PRINT_ANY, "machine", "%-12s", c->machine);
+	if (r->complete) {
+		print_uint(PRINT_JSON, "time", NULL, r->complete);
+		print_string(PRINT_ANY, "path", "  %s", scratch_text(r->path));
+	} else {
+		print_text("  no complete backup");
+	}
+	print_bool(PRINT_JSON, "chosen", NULL, c->chosen);
+	if (c->state != BACKUP_GOOD)
+		print_color_string(PRINT_ANY, COLOR_BAD, "state", "  %s",
+				   backup_state_name(c->state));
+	if (r->has_retained)
+		print_uint(PRINT_ANY, "retained", "  retains %s", r->retained);
+	if (r->pruned)
+		print_uint(PRINT_ANY, "pruned", "  deleted %s for space", r->pruned);
+	print_upload(r);
+	if (r->error.len)
+		print_color_string(PRINT_ANY, COLOR_BAD, "error", "  the last attempt failed: %s",
+				   scratch_text(r->error));
+	else if (r->upload_error.len)
+		print_string(PRINT_JSON, "error", NULL, scratch_text(r->upload_error));
+	print_close_object();
+}
+
+static void print_results(const struct desired_state *state)
+{
+	print_open_array("results");
+	backup_copies_visit(state, (uint64_t)time(NULL), print_copy, NULL);
+	print_close_array();
 }
 
 static void print_local_sets(const struct wire_backup_schedule *s)
 {
-	char parent[PATH_MAX / 4];
+	const char *parent = stored_parent(s, desired_local_machine());
+	const struct backup_sets all = stored_list(parent, s);
 
-	snprintf(parent, sizeof(parent), "%.*s/%s", (int)s->directory.len, s->directory.data,
-		 desired_local_machine());
 	print_break();
 	print_text("on this machine:");
 	if (access(parent, R_OK))
 		print_text(" %s", errno == ENOENT ? "none" : strerror(errno));
-	print_open_array("local");
-	backup_sets_visit(parent, print_set, NULL);
-	print_close_array();
+	/* Scripts take the last of "local" for the newest complete backup. */
+	for (int complete = 1; complete >= 0; complete--) {
+		print_open_array(complete ? "local" : "local-incomplete");
+		for (const struct backup_stored *set = all.v; set < all.v + all.n; set++) {
+			if (set->complete != complete)
+				continue;
+			print_break();
+			print_string(PRINT_ANY, NULL, "  %s", stored_path(parent, set));
+		}
+		print_close_array();
+	}
 }
 
 static int show(bool local)

@@ -6,8 +6,10 @@
 #include <limits.h>
 
 #include <common/wire/generated/control.h>
+#include <grid/hub/backup_plan.h>
 #include <grid/hub/backups.h>
 
+#include "backup.h"
 #include "xosctl.h"
 
 #define BACKUP_COPIES_MAX   16
@@ -21,6 +23,11 @@
 #define SET_KEYS	"keys"
 /* Added to the name of a virtual node's file: the program was still being created, and has no data. */
 #define SET_UNFINISHED	"+unfinished"
+/* In a set: its schedule's interval in seconds and "keep", as text. */
+#define SET_POLICY	".retention"
+/* An empty file in each set that has to be uploaded. */
+#define SET_UPLOAD_DUE	".upload"
+#define SET_ERROR_SIZE	(WIRE_BACKUP_RESULT_ERROR_LEN_MAX + 1)
 #define SET_FILE_SIZE	(sizeof("vnode-") + 3UL * DESIRED_NAME_MAX)
 
 /* The machines that make backups now. */
@@ -53,33 +60,34 @@ int backup_authority_seal(void);
 int backup_run(struct args *args);
 
 /**
- * struct backup_set - a directory with the backups of keys and virtual nodes from one run
+ * struct backup_run - this machine's work on its sets, each a directory with one backup
  * @schedule: set by the caller
- * @parent: the machine's directory of such sets; set by the caller
- * @lock: its descriptor, locked; -1 if that failed
- * @path: the set
- * @error: the first thing that failed; empty if nothing did
+ * @parent: the directory of the sets; set by the caller
+ * @result: the machine's entry; set by the caller, and updated here
+ * @lock: the descriptor of @parent, locked; -1 if that failed
+ * @path: the set that is being written
+ * @error: the first thing that failed, except an upload; empty if nothing did
+ * @upload_error: the same for uploads
  */
-struct backup_set {
+struct backup_run {
 	const struct wire_backup_schedule *schedule;
-	char parent[PATH_MAX / 4];
+	const char *parent;
+	struct wire_backup_result result;
 	int lock;
-	char path[PATH_MAX / 2];
-	char error[WIRE_BACKUP_RESULT_ERROR_LEN_MAX + 1];
+	const char *path;
+	char error[SET_ERROR_SIZE];
+	char upload_error[SET_ERROR_SIZE];
 };
 
-/* set.c: create an empty set. Return: false if another run is in progress. */
-bool backup_set_begin(struct backup_set *set);
-/* Write and verify the backup of a virtual node, or with NULL that of the keys. */
-void backup_set_add(struct backup_set *set, const char *vnode);
-/* Unless something failed, name the set after @time_s. An empty set is removed. */
-void backup_set_end(struct backup_set *set, uint64_t time_s);
-/* Run the schedule's command for each complete set that has not been uploaded. */
-void backup_set_upload(struct backup_set *set);
-/* Write a small file into the set. */
-void backup_set_write(struct backup_set *set, const char *name, const char *text);
-/* Delete the set @name in @set->parent. */
-void backup_set_remove(struct backup_set *set, const char *name);
+/* set.c: lock the sets. Return: false if another run is in progress. */
+bool backup_sets_open(struct backup_run *run);
+/* Write a set with the keys and the virtual nodes of @state, and delete the obsolete ones. */
+void backup_sets_add(struct backup_run *run, const struct desired_state *state, bool timer);
+/* Do they take space that the store needs, and can one be deleted? This needs no lock. */
+bool backup_sets_must_shrink(const struct backup_run *run);
+void backup_sets_shrink(struct backup_run *run);
+/* Run the schedule's command for each set that has not been uploaded. */
+void backup_sets_upload(struct backup_run *run);
 /* The name of a virtual node's file, without the suffix of encryption. Return: @out. */
 const char *backup_set_file(const char *vnode, char out[SET_FILE_SIZE]);
 bool backup_is_set(const char *path);
@@ -88,12 +96,12 @@ bool backup_set_find(const char *dir, const char *name, char path[PATH_MAX]);
 /* The file that the user means: @given, or if that is a set, its file of @vnode (NULL: the keys). */
 int backup_set_select(const char *given, const char *vnode, char path[PATH_MAX]);
 
-/* retention.c: visit the complete sets, the oldest first. @newer sets follow. */
-void backup_sets_visit(const char *parent,
-		       void (*visit)(void *ctx, const char *path, uint32_t newer), void *ctx);
-void retention_record(struct backup_set *set);
-/* Delete the sets that the complete @set makes obsolete. */
-void retention_apply(struct backup_set *set, uint64_t now_s);
+/* stored.c; the results are in scratch memory. */
+const char *stored_parent(const struct wire_backup_schedule *s, const char *machine);
+struct backup_sets stored_list(const char *parent, const struct wire_backup_schedule *s);
+const char *stored_path(const char *parent, const struct backup_stored *set);
+/* Add the files in @dir to the counts of @set. */
+void stored_measure(const char *dir, struct backup_stored *set);
 
 /* Fail while a machine has not finished "init from". Return: an enum xosctl_exit. */
 int backup_check_restored(const struct desired_state *s);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The files of scheduled backups. A set is written as "running" and then renamed: to its time if
- * it is complete, otherwise to "incomplete". Only a complete set displaces other complete sets.
+ * The files of scheduled backups. A set is written as "running" and then renamed to its time, with
+ * BACKUP_ASIDE if a part has failed.
  */
 #include "scheduled.h"
 
@@ -14,75 +14,55 @@
 #include <unistd.h>
 
 #include <common/base/minmax.h>
+#include <grid/desired/vnode_spec.h>
 
 #include "age.h"
 #include "child.h"
+#include "check.h"
 #include "cmd/text.h"
 #include "scratch.h"
+#include "reserve.h"
 #include "stream.h"
 #include "vnode/vnode_backup.h"
 
 #define RUNNING		     "running"
-#define INCOMPLETE	     "incomplete"
-/* An empty file in each set that has to be uploaded. */
-#define UPLOAD_DUE	     ".upload"
+/* The one incomplete set of release 0.4.0. */
+#define OLD_INCOMPLETE	     "incomplete"
 /* An upload delays the next backup, so it is ended after one interval, but not before this time. */
 #define UPLOAD_TIMEOUT_MIN_S 3600
 /* The exit status of timeout(1). */
 #define TIMED_OUT	     124
 
-static void failed(struct backup_set *set, const char *what, const char *why)
+static void note_error(char error[static SET_ERROR_SIZE], const char *what, const char *why)
 {
-	if (!*set->error)
-		snprintf(set->error, sizeof(set->error), "%.100s: %.190s", what, why);
+	if (!*error)
+		snprintf(error, SET_ERROR_SIZE, "%.100s: %.190s", what, why);
 }
 
-void backup_set_remove(struct backup_set *set, const char *name)
+static void failed_at(struct backup_run *run, const char *path)
 {
-	char path[PATH_MAX];
+	note_error(run->error, path, strerror(errno));
+}
 
-	snprintf(path, sizeof(path), "%s/%s", set->parent, name);
+static void remove_tree(struct backup_run *run, const char *path)
+{
 	if (stream_remove_tree(path))
-		failed(set, path, strerror(errno));
+		failed_at(run, path);
 }
 
-static void make_directory(struct backup_set *set, const char *path)
+static void make_directory(struct backup_run *run, const char *path)
 {
 	if (mkdir(path, 0700) && errno != EEXIST)
-		failed(set, path, strerror(errno));
+		failed_at(run, path);
 }
 
-bool backup_set_begin(struct backup_set *set)
+static void write_text(struct backup_run *run, const char *name, const char *text)
 {
-	/* No further parent is created: a missing one may be a file system that is not mounted. */
-	snprintf(set->path, sizeof(set->path), "%.*s",
-		 (int)(strrchr(set->parent, '/') - set->parent), set->parent);
-	make_directory(set, set->path);
-	make_directory(set, set->parent);
-	set->lock = open(set->parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (set->lock < 0) {
-		failed(set, set->parent, strerror(errno));
-		return true;
-	}
-	if (flock(set->lock, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
-		close(set->lock);
-		return false;
-	}
-	snprintf(set->path, sizeof(set->path), "%s/" RUNNING, set->parent);
-	backup_set_remove(set, RUNNING);
-	make_directory(set, set->path);
-	return true;
-}
+	const char *path = scratch_printf("%s/%s", run->path, name);
+	FILE *f = fopen(path, "we");
 
-void backup_set_write(struct backup_set *set, const char *name, const char *text)
-{
-	char path[PATH_MAX];
-	FILE *f;
-
-	snprintf(path, sizeof(path), "%s/%s", set->path, name);
-	f = fopen(path, "we");
 	if (!f || fputs(text, f) < 0 || fflush(f) || fsync(fileno(f)))
-		failed(set, path, strerror(errno));
+		failed_at(run, path);
 	stream_close(&f);
 }
 
@@ -130,11 +110,123 @@ int backup_set_select(const char *given, const char *vnode, char path[PATH_MAX])
 		    given, name);
 }
 
-/* In a process of its own, so that the failure of one backup cannot end the others. */
-void backup_set_add(struct backup_set *set, const char *vnode)
+bool backup_sets_open(struct backup_run *run)
 {
-	char path[PATH_MAX], name[SET_FILE_SIZE] = SET_KEYS, keys[AGE_RECIPIENTS_SIZE], timeout[16];
-	const char *encrypt = set->schedule->recipients.len ? "encrypt" : NULL;
+	/* No further parent is created: a missing one may be a file system that is not mounted. */
+	make_directory(run, scratch_text(run->schedule->directory));
+	make_directory(run, run->parent);
+	run->lock = open(run->parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (run->lock < 0) {
+		failed_at(run, run->parent);
+		return true;
+	}
+	if (flock(run->lock, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
+		close(run->lock);
+		return false;
+	}
+	run->path = scratch_printf("%s/" RUNNING, run->parent);
+	remove_tree(run, run->path);
+	return true;
+}
+
+static struct backup_sets list_sets(const struct backup_run *run)
+{
+	struct backup_sets all = stored_list(run->parent, run->schedule);
+
+	all.latest_s = run->result.complete;
+	return all;
+}
+
+/* Also count those that stay. Return: false if one cannot be deleted. */
+static bool remove_marked(struct backup_run *run, const struct backup_sets *all, bool for_space)
+{
+	bool removed = true;
+
+	run->result.retained = run->result.uploads_due = 0;
+	for (const struct backup_stored *set = all->v; set < all->v + all->n; set++) {
+		const char *path = stored_path(run->parent, set);
+
+		if (!set->remove) {
+			run->result.retained += set->complete;
+			run->result.uploads_due += set->upload_due;
+		} else if (stream_remove_tree(path)) {
+			failed_at(run, path);
+			removed = false;
+		} else if (for_space) {
+			backup_notice("deleted %s for lack of disk space", path);
+			run->result.pruned++;
+		}
+	}
+	/* Some file systems report the space as free only after a commit. */
+	if (for_space)
+		fsync(run->lock);
+	return removed;
+}
+
+bool backup_sets_must_shrink(const struct backup_run *run)
+{
+	int fd = open(run->parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	struct backup_sets all;
+	struct backup_disk disk;
+
+	if (fd < 0)
+		return false;
+	disk = reserve_disk_of(fd);
+	close(fd);
+	if (disk.free >= disk.reserve)
+		return false;
+	all = list_sets(run);
+	return backup_plan_space(&all, disk, 0) ||
+	       !access(scratch_printf("%s/" RUNNING, run->parent), F_OK);
+}
+
+/* Return: the bytes that the next set will probably take. */
+static uint64_t make_space(struct backup_run *run, bool for_next)
+{
+	struct backup_sets all = list_sets(run);
+	uint64_t estimate = backup_plan_estimate(&all);
+
+	backup_plan_space(&all, reserve_disk_of(run->lock), for_next ? estimate : 0);
+	remove_marked(run, &all, true);
+	return estimate;
+}
+
+void backup_sets_shrink(struct backup_run *run)
+{
+	if (run->lock >= 0)
+		make_space(run, false);
+}
+
+/* A file has failed with @error. Return: whether sets were deleted, so that it may fit now. */
+static bool make_more_space(struct backup_run *run, const char *error, uint64_t estimate)
+{
+	struct backup_stored written = {};
+	struct backup_sets all;
+
+	if (!strstr(error, strerror(ENOSPC)) ||
+	    !(strstr(error, STREAM_TEMP_UNWRITABLE) ?
+		      reserve_is_shared(run->lock, stream_temp_dir()) :
+		      strstr(error, BACKUP_UNWRITABLE) != nullptr))
+		return false;
+	all = list_sets(run);
+	stored_measure(run->path, &written);
+	return backup_plan_more_space(&all, reserve_disk_of(run->lock),
+				      estimate - min_u64(estimate, written.bytes)) &&
+	       remove_marked(run, &all, true);
+}
+
+/*
+ * Write and verify the backup of a virtual node, or with NULL that of the keys. It runs in a
+ * process of its own, so that the failure of one cannot end the others.
+ */
+static void add_part(struct backup_run *run, const char *vnode, uint64_t estimate)
+{
+	char file[SET_FILE_SIZE];
+	const char *name = vnode ? backup_set_file(vnode, file) : SET_KEYS;
+	const char *keys = scratch_text(run->schedule->recipients);
+	const char *encrypt = *keys ? "encrypt" : NULL;
+	const char *path = scratch_printf("%s/%s%s", run->path, name, encrypt ? AGE_SUFFIX : "");
+	const char *timeout = scratch_printf("%u", xosctl.timeout_ms);
 	const char *const of_keys[] = { "xosctl",    "-r",     xosctl.run_dir, "-w",
 					timeout,     "backup", path,	       "strict",
 					"no-vnodes", encrypt,  keys,	       NULL };
@@ -143,78 +235,103 @@ void backup_set_add(struct backup_set *set, const char *vnode)
 					 NULL };
 	struct child c = { .in = NULL };
 
-	if (set->lock < 0)
-		return;
-	if (vnode)
-		backup_set_file(vnode, name);
-	if (encrypt)
-		text_of(set->schedule->recipients, keys, sizeof(keys));
-	snprintf(timeout, sizeof(timeout), "%u", xosctl.timeout_ms);
-	snprintf(path, sizeof(path), "%s/%s%s", set->path, name, encrypt ? AGE_SUFFIX : "");
-	if (!child_run(&c, vnode ? of_vnode : of_keys))
-		return;
+	do {
+		if (!child_run(&c, vnode ? of_vnode : of_keys))
+			return;
+	} while (make_more_space(run, c.error, estimate));
 	if (vnode && vnode_is_unfinished(vnode))
-		backup_set_write(set, scratch_printf("%s" SET_UNFINISHED, name), "");
+		write_text(run, scratch_printf("%s" SET_UNFINISHED, name), "");
 	else
-		failed(set, name, c.error);
+		note_error(run->error, name, c.error);
 }
 
-void backup_set_end(struct backup_set *set, uint64_t time_s)
+/* Give the set its name. Return: false if it is not stored. */
+static bool store_set(struct backup_run *run, struct backup_stored *made)
 {
-	char name[SET_NAME_LEN + 1] = INCOMPLETE;
-	time_t t = (time_t)time_s;
-	struct tm tm;
+	const struct wire_backup_schedule *s = run->schedule;
+	const char *path;
 
-	/* A run that saved nothing leaves the previous incomplete set. */
-	if (set->lock < 0 || !rmdir(set->path))
+	if (!rmdir(run->path) || errno == ENOENT)
+		return false;
+	write_text(run, SET_POLICY, scratch_printf("%u %u\n", s->every_s, s->keep));
+	if (s->upload.len)
+		write_text(run, SET_UPLOAD_DUE, "");
+	made->complete = !*run->error;
+	path = stored_path(run->parent, made);
+	if (stream_remove_tree(path) || rename(run->path, path) || fsync(run->lock)) {
+		failed_at(run, path);
+		return false;
+	}
+	if (made->complete) {
+		run->result.complete = made->time_s;
+		run->result.path = bytes_str(path);
+	}
+	remove_tree(run, scratch_printf("%s/" OLD_INCOMPLETE, run->parent));
+	return true;
+}
+
+void backup_sets_add(struct backup_run *run, const struct desired_state *state, bool timer)
+{
+	struct backup_stored made = { .time_s = (uint64_t)time(NULL) };
+	bool repeated = backup_interval_is_done(run->schedule, &run->result, made.time_s);
+	struct backup_sets all;
+	uint64_t estimate;
+
+	if (run->lock < 0)
 		return;
-	retention_record(set);
-	if (set->schedule->upload.len)
-		backup_set_write(set, UPLOAD_DUE, "");
-	if (!*set->error)
-		strftime(name, sizeof(name), SET_NAME_FORMAT, gmtime_r(&t, &tm));
-	backup_set_remove(set, name);
-	if (renameat(set->lock, RUNNING, set->lock, name) || fsync(set->lock))
-		failed(set, set->path, strerror(errno));
-	snprintf(set->path, sizeof(set->path), "%s/%s", set->parent, name);
-	if (!*set->error)
-		backup_set_remove(set, INCOMPLETE);
+	run->result.pruned = 0;
+	estimate = make_space(run, true);
+	make_directory(run, run->path);
+	add_part(run, NULL, estimate);
+	desired_for_each(e, state, VNODE_KIND)
+		add_part(run, e->name, estimate);
+	if (!store_set(run, &made))
+		return;
+	all = list_sets(run);
+	for (struct backup_stored *set = all.v; set < all.v + all.n; set++) {
+		if (set->time_s == made.time_s && set->complete == made.complete)
+			backup_plan_retention(run->schedule, &all, set, timer, repeated);
+	}
+	remove_marked(run, &all, false);
 }
 
-/* All sets share the time limit @until. A set that fails does not hold back the newer ones. */
-struct upload {
-	struct backup_set *set;
-	time_t until;
-};
-
-static void upload_one(void *ctx, const char *path, uint32_t newer)
+/* Return: false if the set at @path was not copied within @seconds. */
+static bool upload(struct backup_run *run, const char *path, long seconds)
 {
-	char mark[PATH_MAX], seconds[24], command[WIRE_BACKUP_SCHEDULE_UPLOAD_LEN_MAX + 1];
+	const char *limit = scratch_printf("%ld", seconds);
+	const char *command = scratch_text(run->schedule->upload);
 	/* In a new session, the command cannot use the terminal of root, or wait for a password. */
 	const char *const argv[] = { "setsid", "env",	  "-C", "/",	 "timeout", "-k", "10",
-				     seconds,  "/bin/sh", "-c", command, "sh",	    path, NULL };
+				     limit,    "/bin/sh", "-c", command, "sh",	    path, NULL };
 	struct child c = { .in = NULL };
-	struct upload *u = ctx;
-	long left = (long)(u->until - time(NULL));
-	int status;
+	int status = seconds > 0 ? child_run(&c, argv) : TIMED_OUT;
 
-	snprintf(mark, sizeof(mark), "%s/" UPLOAD_DUE, path);
-	if (access(mark, F_OK))
-		return;
-	snprintf(seconds, sizeof(seconds), "%ld", left);
-	text_of(u->set->schedule->upload, command, sizeof(command));
-	status = left > 0 ? child_run(&c, argv) : TIMED_OUT;
 	if (status)
-		failed(u->set, SET_UPLOAD_FAILED, status == TIMED_OUT ? "timed out" : c.error);
+		note_error(run->upload_error, SET_UPLOAD_FAILED,
+			   status == TIMED_OUT ? "timed out" : c.error);
 	else
-		unlink(mark);
+		unlink(scratch_printf("%s/" SET_UPLOAD_DUE, path));
+	return !status;
 }
 
-void backup_set_upload(struct backup_set *set)
+/* All sets share one time limit. A set that fails does not hold back the newer ones. */
+void backup_sets_upload(struct backup_run *run)
 {
-	struct upload u = { set, time(NULL) + (time_t)max_u64(set->schedule->every_s,
-							      UPLOAD_TIMEOUT_MIN_S) };
+	time_t until = time(NULL) + (time_t)max_u64(run->schedule->every_s, UPLOAD_TIMEOUT_MIN_S);
+	const struct backup_sets all = list_sets(run);
+	struct wire_backup_result *r = &run->result;
 
-	if (set->lock >= 0 && set->schedule->upload.len)
-		backup_sets_visit(set->parent, upload_one, &u);
+	if (run->lock < 0)
+		return;
+	r->uploads_due = 0;
+	for (const struct backup_stored *set = all.v; set < all.v + all.n; set++) {
+		if (!set->upload_due)
+			continue;
+		if (!upload(run, stored_path(run->parent, set), (long)(until - time(NULL))))
+			r->uploads_due++;
+		else if (set->has_keys && (set->time_s > r->uploaded || set->time_s == r->complete))
+			r->uploaded = set->time_s;
+	}
+	r->upload_ended = (uint64_t)time(NULL);
+	r->upload_error = bytes_str(run->upload_error);
 }

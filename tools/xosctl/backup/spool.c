@@ -10,6 +10,7 @@
 #include <common/base/minmax.h>
 
 #include "age.h"
+#include "reserve.h"
 #include "stream.h"
 
 /* The place of a segment in the file. age adds a header, and 16 bytes for each 64 KiB. */
@@ -109,7 +110,7 @@ static int make_key(struct spool *s)
 static int store(struct spool *s, struct segment *g)
 {
 	struct secure_blob sealed = {};
-	int err = s->identity ? 0 : make_key(s);
+	int err = reserve_check(fileno(s->file), SLOT) ?: s->identity ? 0 : make_key(s);
 
 	if (!err && (age_encrypt_bytes(bytes_of(g->data, SPOOL_SEGMENT), s->recipient, &sealed) ||
 		     sealed.len > SLOT))

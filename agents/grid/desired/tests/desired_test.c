@@ -11,7 +11,6 @@
 #include <grid/desired/placement.h>
 #include <grid/desired/retention.h>
 #include <grid/desired/vnode_spec.h>
-#include <grid/hub/backups.h>
 
 #define ORIGIN 7
 
@@ -301,36 +300,6 @@ static void test_placement_spreads_over_sites(void **state)
 		assert_int_equal(v[i].name[0], "adfceb"[i]);
 }
 
-static void put_set(const char *kind, const char *name, const struct wire_set *set, const void *v)
-{
-	uint8_t mem[256];
-	struct buf b = buf_of(mem, sizeof(mem));
-
-	assert_int_equal(wire_set_encode(set, v, &b), 0);
-	assert_int_equal(put(kind, name, buf_bytes(&b)), 0);
-}
-
-static void test_age_of_backups(void **state)
-{
-	struct backups_summary sum;
-
-	assert_false(backups_summarize(s, 1000, &sum));
-	put_set(BACKUP_SCHEDULE_KIND, BACKUP_SCHEDULE_NAME, &wire_backup_schedule_set,
-		&(struct wire_backup_schedule){ .every_s = 60, .since = 1000 });
-	assert_true(backups_summarize(s, 2000, &sum));
-	assert_true(sum.age_s == 1000 && sum.age_s > sum.max_age_s);
-	put_set(BACKUP_RESULT_KIND, "m1", &wire_backup_result_set,
-		&(struct wire_backup_result){
-			.complete = 1900, .ended = 1990, .error = bytes_str("full") });
-	put_set(BACKUP_RESULT_KIND, "wrong-clock", &wire_backup_result_set,
-		&(struct wire_backup_result){ .complete = 900000 });
-	backups_summarize(s, 2000, &sum);
-	assert_int_equal(sum.age_s, 100);
-	assert_string_equal(sum.failed, "m1");
-	backups_summarize(s, 9000, &sum);
-	assert_null(sum.failed);
-}
-
 /* Store an entry as release 0.3.0 writes it, with one member. */
 static void put_old_vnode(const char *name, uint32_t replicas, const char *where)
 {
@@ -406,7 +375,6 @@ int main(void)
 		TEST(test_every_changed_bit),
 		TEST(test_placement_spreads_over_racks),
 		TEST(test_placement_spreads_over_sites),
-		TEST(test_age_of_backups),
 		TEST(test_old_placement_is_migrated),
 		TEST(test_migrated_spec_can_be_changed),
 	};
