@@ -47,8 +47,8 @@ run_fail_with 'too few machines.*1 of 2; nothing was changed' "nor a program's r
 	vnode restore app app.backup replace
 wait_until 60 ctl 0 node undrain m1
 vnode restart app stopped listen 2100 size 64M >/dev/null
-matches "$(vnode restore app app.backup replace dry-run 2>&1)" "listen' from 2100 to 2000.*size' from 64M to 32M" \
-	"a restore warns of another port and size"
+matches "$(vnode restore app app.backup replace definition dry-run)" "listen: 2100 -> 2000.*size: 64M -> 32M" \
+	"a restore of the definition names another port and size"
 
 printf '#!/bin/sh\nexec flock -F copying sleep 999\n' >slow-cp
 chmod +x slow-cp

@@ -7,7 +7,6 @@
 
 #include <vnode/container/vnode.h>
 
-#include "cmd/cmd.h"
 #include "failure.h"
 
 /* @source is the file as the commands take it, and @file its name with the hash. */
@@ -78,9 +77,7 @@ static int check_options(const struct service_step *x)
 
 	if (is->about.fresh_entropy && is->about.policy != WIRE_VN_POLICY_HOT)
 		return fail(EXIT_SYNTAX, "entropy fresh needs the policy hot");
-	if (x->old.kind &&
-	    (!bytes_eq(was->about.config, is->about.config) ||
-	     was->about.time_max_ms != is->about.time_max_ms || was->memory_mib != is->memory_mib))
+	if (x->old.kind && !service_can_become(was, is))
 		return fail(
 			EXIT_REFUSED,
 			"config, time-max and memory-max are fixed when a service is created; give the values that \"xosctl export\" shows, or use a new name");
@@ -90,40 +87,15 @@ static int check_options(const struct service_step *x)
 	return deployed_check_placement(&x->old, is->replicas, scratch_text(is->where));
 }
 
-static int run_if(bool needed, const char *command, const struct step *s, const char *value)
-{
-	return needed ? step_command(&object_vnode, command, s->name, value, NULL) : EXIT_OK;
-}
-
-static int run_upgrade(const struct step *s)
-{
-	const struct service_step *x = s->ctx;
-
-	if (!upgrades(x))
-		return EXIT_OK;
-	return step_command(&object_vnode, "upgrade", s->name, x->source,
-			    x->wanted.untried ? "untried" : NULL, NULL);
-}
-
-/* The policy hot allows no trial of a new file, and only it allows fresh entropy. */
 static int run_service(const struct step *s)
 {
 	const struct service_step *x = s->ctx;
-	const struct wire_vn_about *was = &x->old.service.about, *is = &x->wanted.about;
-	const char *policy = vnode_policy_name(is->policy), *scheduler = vsched_name(is->scheduler);
-	const char *where = scratch_text(x->wanted.where);
-	bool entropy_changes = was->fresh_entropy != is->fresh_entropy ||
-			       was->entropy_undecided != is->entropy_undecided;
-	int status;
 
 	if (!x->old.kind)
 		return service_deploy(&x->wanted, x->source, true);
-	status = run_if(entropy_changes && !is->fresh_entropy, "entropy", s, "fixed");
-	status = status ?: run_upgrade(s);
-	status = status ?: run_if(was->policy != is->policy, "policy", s, policy);
-	status = status ?: run_if(was->scheduler != is->scheduler, "scheduler", s, scheduler);
-	status = status ?: run_if(entropy_changes && is->fresh_entropy, "entropy", s, "fresh");
-	return status ?: deployed_place(s->name, &x->old, x->wanted.replicas, where);
+	return service_redefine(&x->old.service, &x->wanted, x->source) ?:
+		       deployed_place(s->name, &x->old, x->wanted.replicas,
+				      scratch_text(x->wanted.where));
 }
 
 static int serving_item(void *serves, uint16_t type, struct bytes msg)

@@ -64,17 +64,6 @@ static int read_program(const char *name, struct deployed *out)
 	return EXIT_OK;
 }
 
-static int describe(struct client *c, const char *name, struct vnode_info *out)
-{
-	const struct wire_deploy_describe m = { .seq = client_next_seq(c),
-						.name = bytes_str(name),
-						.about = true };
-	struct buf b = agent_buffer();
-
-	return wire_deploy_describe_encode(&m, &b) ?:
-		       client_call(c, buf_bytes(&b), vnode_info_item, out);
-}
-
 int deployed_read(const struct desired_state *state, const char *name, struct deployed *out)
 {
 	struct vnode_info *info = scratch_alloc(sizeof(*info));
@@ -89,7 +78,7 @@ int deployed_read(const struct desired_state *state, const char *name, struct de
 	if (agent_open(AGENT_VNODED, &c))
 		return EXIT_UNREACHABLE;
 	do
-		err = describe(c, name, info);
+		err = vnode_describe_call(c, bytes_str(name), vnode_info_item, info);
 	while (!err && !info->m.file.len && retry_until(deadline));
 	if (err == -ENOENT)
 		out->kind = NULL;
@@ -102,12 +91,9 @@ int deployed_read(const struct desired_state *state, const char *name, struct de
 		return fail(EXIT_REFUSED,
 			    "%s has no leader to report its definition; see 'xosctl vnode show %s'",
 			    name, name);
-	out->service =
-		(struct service_options){ .about = info->m.about,
-					  .memory_mib = info->m.about.memory_max >> 20,
-					  .replicas = out->placement.replicas,
-					  .where = scratch_copy(bytes_str(out->placement.where)) };
-	out->service.about.path = info->m.file;
+	out->service = service_options_of(&info->m);
+	out->service.replicas = out->placement.replicas;
+	out->service.where = scratch_copy(bytes_str(out->placement.where));
 	out->value = deployed_encode(service_words, &out->service);
 	return EXIT_OK;
 }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <zstd.h>
 
+#include <common/base/minmax.h>
 #include <common/wire/generated/deploy.h>
 #include <dserver/grid/entry.h>
 #include <grid/desired/claims.h>
@@ -15,13 +16,13 @@
 #include "cmd/text.h"
 #include "desired.h"
 #include "failure.h"
-#include "gridfile/plan.h"
+#include "gridfile/change.h"
+#include "gridfile/vnodes.h"
 #include "migrate/program_backup.h"
 #include "oci/oci.h"
 
 #define VERSION		  2
 #define COMPRESSION_LEVEL 1
-#define REPLICAS_DEFAULT  3
 
 struct summary {
 	uint32_t version;
@@ -163,7 +164,7 @@ static int read_whole(FILE *file, const char *path, struct summary *s)
 	text_of(head.name, s->name, sizeof(s->name));
 	d->where = text_of(head.where, s->where, sizeof(s->where));
 	/* The default lets it start on fewer machines. */
-	d->replicas = head.replicas == REPLICAS_DEFAULT ? 0 : head.replicas;
+	d->replicas = head.replicas == PROGRAM_REPLICAS ? 0 : head.replicas;
 	s->version = head.version;
 	read_changes(&f, head.version, NULL, NULL, &msg);
 	if (wire_vol_config_decode(msg, &config) || !backup_sum_ok(&f) ||
@@ -211,6 +212,40 @@ static int backup_contents(FILE *file, change_fn take, void *ctx)
 	if (status == EXIT_OK && (!next.len || !backup_sum_ok(&f)))
 		return fail(EXIT_REFUSED, "the backup has changed or cannot be read");
 	return status;
+}
+
+/* The files from which a volume is filled. The annex has the container images. */
+struct sources {
+	FILE *data;
+	FILE *annex;
+};
+
+struct filter {
+	bool annex;
+	change_fn take;
+	void *ctx;
+};
+
+static int filter_change(void *filter, struct bytes change)
+{
+	const struct filter *f = filter;
+	struct wire_vol_change m;
+	struct bytes rest = change;
+
+	if (!volume_change_next(&rest, &m) || (m.offset >= VOLUME_ANNEX) != f->annex)
+		return EXIT_OK;
+	return f->take(f->ctx, change);
+}
+
+static int restored_contents(void *sources, change_fn take, void *ctx)
+{
+	const struct sources *s = sources;
+
+	if (!s->annex)
+		return backup_contents(s->data, take, ctx);
+	return backup_contents(s->data, filter_change, &(struct filter){ false, take, ctx }) ?:
+		       backup_contents(s->annex, filter_change,
+				       &(struct filter){ true, take, ctx });
 }
 
 int program_is_defined(struct bytes name, bool *defined)
@@ -305,41 +340,6 @@ static void keep_fallback(const struct vnode_restore *from, struct bytes saved,
 	failure_options.quiet = false;
 }
 
-static const char *option_text(const struct definition *d, const char *name)
-{
-	const struct word table[] = { *words_find(program_words, name), { 0 } };
-	struct fields f = { .n = 0 };
-	const char *text = "off";
-
-	words_show(table, d, &f);
-	for (uint32_t i = 0; i < f.n; i++)
-		text = i ? scratch_printf("%s,%s", text, f.v[i].value) : f.v[i].value;
-	return text;
-}
-
-/* The definition is that of the backup. Clients, free space and safety depend on these options. */
-static void warn_of_changes(struct bytes name, const struct definition *d)
-{
-	static const char *const options[] = { "listen",	 "size",       "source",
-					       "nosync",	 "shared-tmp", "local-ports",
-					       "volatile-files", NULL };
-	struct definition *present = scratch_alloc(sizeof(*present));
-	struct remote r = { .name = name };
-	bool known;
-
-	failure_options.quiet = true;
-	known = !remote_status(&r) && !spec_load(r.status.spec, &present->spec);
-	failure_options.quiet = false;
-	present->size = r.status.size;
-	for (const char *const *o = options; known && *o; o++) {
-		const char *before = option_text(present, *o), *after = option_text(d, *o);
-
-		if (strcmp(before, after) != 0)
-			fprintf(stderr, "xosctl: warning: the restore changes '%s' from %s to %s\n",
-				*o, before, after);
-	}
-}
-
 static const char *missing_secret(const struct wire_prog_spec *spec, const struct desired_state *s)
 {
 	struct bytes variables = spec->secrets, files = spec->secret_files;
@@ -375,44 +375,170 @@ static int stop_without_secret(struct definition *d, const char **secret)
 	return status;
 }
 
+/* The definition of the program that a restore replaces. @own_images: the backup may lack its images. */
+struct present {
+	struct summary summary;
+	bool own_images;
+};
+
+static bool needs_own_images(const struct wire_prog_spec *present,
+			     const struct wire_prog_spec *of_backup)
+{
+	return present->has_fallback ||
+	       (present->image.len && !bytes_eq(present->image_digest, of_backup->image_digest));
+}
+
+/*
+ * Set @from->present. It is read from the saved state if the program is gone, or if its images will
+ * be: only that state's definition is sure to name the images in it.
+ */
+static int find_present(struct vnode_restore *from, const struct definition *of_backup,
+			enum vnode_restore_step step)
+{
+	struct present *p = scratch_alloc(sizeof(*p));
+	struct definition *d = &p->summary.definition;
+	struct remote r = { .name = from->name };
+	int status = from->exists ? remote_status_anyway(&r) : EXIT_OK;
+	bool runs = status == EXIT_OK && r.status.spec.len;
+
+	from->present = NULL;
+	if (runs && spec_load(scratch_copy(r.status.spec), &d->spec))
+		return fail(EXIT_REFUSED,
+			    "cannot decode the definition; check that the versions match");
+	d->size = r.status.size;
+	if (status != EXIT_OK || (!runs && (!from->saved || from->definition)))
+		return status;
+	if (!runs || (step == RESTORE_DELETE && needs_own_images(&d->spec, &of_backup->spec)))
+		status = vnode_restore_open_saved(from) ?:
+				 read_whole(from->saved_file, from->saved, &p->summary);
+	p->own_images = needs_own_images(&d->spec, &of_backup->spec);
+	d->replicas = of_backup->replicas;
+	d->where = of_backup->where;
+	from->present = p;
+	return status;
+}
+
+/* Give @d, which is from the backup, the present definition. Its volume must hold the backup's. */
+static int keep_definition(const struct present *p, struct definition *d)
+{
+	const struct definition *present = &p->summary.definition;
+	const struct wire_prog_place image_place = d->spec.image_place;
+
+	if (!present->spec.data.len != !d->spec.data.len)
+		return fail(
+			EXIT_REFUSED,
+			"only one of the program and its backup has a volume; add 'definition' to restore the backup's definition too");
+	d->spec = present->spec;
+	if (!p->own_images)
+		d->spec.image_place = image_place;
+	d->size = max_u64(d->size, present->size);
+	return EXIT_OK;
+}
+
+/* Make @d, which is from the backup, the definition to restore. *@fallback is that of a running trial. */
+static int choose_definition(struct vnode_restore *from, enum vnode_restore_step step,
+			     struct definition *d, struct bytes *fallback)
+{
+	const struct bytes of_backup = deployed_encode(program_words, d);
+	const unsigned long replicas = d->replicas;
+	const char *where = d->where;
+	struct wire_vol_config checked;
+	const struct present *p;
+	int status = EXIT_OK;
+
+	if (step == RESTORE_CHECK ||
+	    (step == RESTORE_DELETE && from->purpose == RESTORE_REPLACE && !from->definition))
+		status = find_present(from, d, step);
+	p = from->present;
+	if (status == EXIT_OK && p && !from->definition)
+		status = keep_definition(p, d);
+	*fallback = d->spec.fallback;
+	status = status ?: take_options(from->options, d, &checked);
+	/* The machines of an earlier placement may be lost. One from the command line must fit. */
+	d->takes_fewer = d->replicas == replicas && d->where == where;
+	if (status == EXIT_OK && p && step == RESTORE_CHECK)
+		vnode_restore_compare(from, PROGRAM_KIND,
+				      deployed_encode(program_words, &p->summary.definition),
+				      of_backup, deployed_encode(program_words, d));
+	return status;
+}
+
+/* A restore in place does not reduce the replicas that the program has now. */
+static int check_machines(const struct vnode_restore *from, const struct definition *d)
+{
+	uint32_t needed = (uint32_t)d->replicas ?: 1;
+
+	if (d->takes_fewer && !from->exists)
+		return EXIT_OK;
+	if (d->takes_fewer && from->hosts_n)
+		needed = (uint32_t)min_u64(needed, from->hosts_n);
+	return vnode_restore_check_machines(NULL, bytes_str(d->where ?: ""), needed);
+}
+
+static void report_fit(struct vnode_restore *from, const struct definition *d, bool was_stopped)
+{
+	const char *name = scratch_text(from->name);
+
+	if (d->spec.stopped && !was_stopped)
+		lack_add(
+			&from->lacks,
+			"program %s is stopped, because no machine has its memory or CPUs (add machines, and run \"xosctl vnode start %s\")",
+			name, name);
+	/* As for a service, a rebuild leaves this to the problems of the grid. */
+	if (d->unmatched && from->purpose != RESTORE_GRID)
+		lack_add(
+			&from->lacks,
+			"the query '%s' finds no machine, so %s is on others for now; add machines, or change it with \"xosctl vnode place\"",
+			d->where, name);
+}
+
+static int create(struct vnode_restore *from, struct remote *r, struct definition *d)
+{
+	const struct present *p = from->definition ? NULL : from->present;
+	struct sources sources = { from->file, p && p->own_images ? from->saved_file : NULL };
+	bool was_stopped = d->spec.stopped;
+	int status;
+
+	d->unmatched = d->takes_fewer && d->where && *d->where &&
+		       !vnode_restore_count_machines(bytes_str(d->where), 1);
+	status = program_create(r, d, restored_contents, &sources);
+	from->group = r->group;
+	if (status == EXIT_OK)
+		report_fit(from, d, was_stopped);
+	return status;
+}
+
 int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step step)
 {
 	struct summary s = { .name = "" };
 	struct definition *d = &s.definition;
 	struct remote r = { .name = from->name };
 	int status = read_whole(from->file, from->path, &s);
-	const struct bytes fallback = d->spec.fallback;
-	struct wire_vol_config checked;
 	const char *secret = NULL;
+	struct bytes fallback = {};
 
 	if (from->placement.replicas) {
 		d->replicas =
-			from->placement.replicas == REPLICAS_DEFAULT ? 0 : from->placement.replicas;
+			from->placement.replicas == PROGRAM_REPLICAS ? 0 : from->placement.replicas;
 		d->where = from->placement.where;
 	}
 	d->prefer = (struct wire_addr_list){ .v = from->hosts, .n = from->hosts_n };
 	d->shares_ports = from->purpose == RESTORE_ROLLBACK || from->purpose == RESTORE_GRID;
-	status = status ?: take_options(from->options, d, &checked);
+	status = status ?: choose_definition(from, step, d, &fallback);
 	/* A running program is not replaced by one that cannot run. */
 	if (status == EXIT_OK && !from->exists)
 		status = stop_without_secret(d, &secret);
 	if (status == EXIT_OK && step != RESTORE_CREATE)
 		status = check_replacement(r.name, d) ?: oci_prepare(d);
-	if (status == EXIT_OK && step == RESTORE_CHECK)
-		status = vnode_restore_check_machines(NULL, bytes_str(d->where ?: ""),
-						      (uint32_t)d->replicas ?: 1);
-	if (status == EXIT_OK && step == RESTORE_CHECK && from->hosts_n)
-		warn_of_changes(r.name, d);
 	if (status != EXIT_OK || step == RESTORE_CHECK)
-		return status;
+		return status ?: check_machines(from, d);
 	if (step == RESTORE_DELETE)
 		return delete_keeping_vip(from, &d->spec);
 	if (from->purpose == RESTORE_REPLACE)
 		d->shares_ports = port_is_reserved(r.name, d->where, &d->spec);
 	if (fallback.len && !d->new_image && !secret)
 		keep_fallback(from, fallback, d);
-	status = program_create(&r, d, backup_contents, from->file);
-	from->group = r.group;
+	status = create(from, &r, d);
 	if (secret)
 		lack_add(
 			&from->lacks,

@@ -290,7 +290,7 @@ int image_create(FILE *image, uint64_t size, const char *from, const struct wire
 			      spec->image.len && runs_as_root(spec) ? IMPORT_WITH_OWNERS : IMPORT);
 }
 
-int image_contents(FILE *image, change_fn take, void *ctx)
+int image_contents(void *image, change_fn take, void *ctx)
 {
 	static uint8_t data[VOLUME_EXTENT], memory[WIRE_VOL_CHANGE_SIZE_MAX];
 	struct wire_vol_change c = { .length = VOLUME_EXTENT,

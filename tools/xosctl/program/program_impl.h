@@ -12,6 +12,8 @@
 #define POLL_US	     50000
 #define POLLS_IN_S   (1000000 / POLL_US)
 #define START_POLLS  (60 * POLLS_IN_S)
+/* What vnoded makes of 0 replicas. */
+#define PROGRAM_REPLICAS 3
 #define TOLERATE_ALL UINT32_MAX
 /* For printf("%.*s"). */
 #define TEXT(b)	     (int)(b).len, (const char *)(b).data
@@ -58,6 +60,10 @@ struct definition {
 	bool data_given;
 	/* For a restore; as in prog-spec. */
 	bool shares_ports;
+	/* For a restore: it starts with the replicas that fit, and stopped if it fits nowhere. */
+	bool takes_fewer;
+	/* For a restore: no machine matches @where, so it starts on others. */
+	bool unmatched;
 	/* For a grid file: programs that have one of its host names are about to give it up. */
 	bool takes_names;
 	struct bytes fallback;
@@ -82,7 +88,7 @@ struct damage {
 /* Takes one encoded vol-change. */
 typedef int (*change_fn)(void *ctx, struct bytes change);
 /* Passes all contents of a volume to @take. */
-typedef int (*contents_fn)(FILE *from, change_fn take, void *ctx);
+typedef int (*contents_fn)(void *from, change_fn take, void *ctx);
 
 /* remote.c */
 int remote_name(struct args *args, struct remote *r);
@@ -113,7 +119,7 @@ int definition_parse(struct args *args, struct definition *d);
 [[nodiscard]] int definition_encode(struct definition *d, struct wire_vol_config *out);
 
 /* run.c: create the virtual node, fill its volume, and start the program. */
-int program_create(struct remote *r, struct definition *d, contents_fn contents, FILE *from);
+int program_create(struct remote *r, struct definition *d, contents_fn contents, void *from);
 /* The same with a new file system, and wait. A program that does not start is deleted. */
 int program_run(struct remote *r, struct definition *d);
 /* Delete the program if it has the group of @r. */
@@ -138,7 +144,7 @@ int program_vip_check(const struct desired_state *s, struct bytes name, const st
 void program_vip_await(const struct remote *r);
 
 /* transfer.c */
-int transfer_upload(struct remote *r, contents_fn contents, FILE *from);
+int transfer_upload(struct remote *r, contents_fn contents, void *from);
 /*
  * Changes that, applied in order, give the volume at one moment. Updates @r->status. A block that
  * cannot be repaired is a failure, unless @damage is given.
@@ -156,6 +162,6 @@ bool pipeline_store(const struct remote *r, struct wire_prog_store *m, int fd);
 /* Could image_create() copy @from, which may be NULL, for a program that sees it at @data? */
 int image_check(const char *from, struct bytes data);
 int image_create(FILE *image, uint64_t size, const char *from, const struct wire_prog_spec *spec);
-int image_contents(FILE *image, change_fn take, void *ctx);
+int image_contents(void *image, change_fn take, void *ctx);
 
 #endif

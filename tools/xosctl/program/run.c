@@ -282,13 +282,71 @@ static int create_group(struct remote *r, const struct definition *d,
 static int create_sharing(struct remote *r, const struct definition *d)
 {
 	struct wire_prog_spec portless = d->spec;
+	bool quiet = failure_options.quiet;
 	int status;
 
 	failure_options.quiet = true;
 	status = create_group(r, d, &d->spec);
-	failure_options.quiet = false;
+	failure_options.quiet = quiet;
 	portless.port = 0;
 	return status == EXIT_OK ? status : create_group(r, d, &portless);
+}
+
+static int create_on_machines(struct remote *r, const struct definition *d)
+{
+	return d->shares_ports ? create_sharing(r, d) : create_group(r, d, &d->spec);
+}
+
+/* Return: false if the machines have refused it. That is not reported. */
+static bool try_to_create(struct remote *r, const struct definition *d, int *status)
+{
+	bool quiet = failure_options.quiet;
+
+	failure_options.quiet = true;
+	*status = create_on_machines(r, d);
+	failure_options.quiet = quiet;
+	if (*status != EXIT_OK && *status != EXIT_REFUSED)
+		fail(*status, "vnoded has not confirmed the creation of %.*s", TEXT(r->name));
+	return *status != EXIT_REFUSED;
+}
+
+/* *@replaced: the group has another placement than @d. This may stop @d. */
+static int create_fitting(struct remote *r, struct definition *d, bool *replaced)
+{
+	struct definition *fewer = memcpy(scratch_alloc(sizeof(*d)), d, sizeof(*d));
+	int status;
+
+	if (!d->unmatched && d->replicas > 1 && try_to_create(r, d, &status))
+		return status;
+	*replaced = d->unmatched || d->replicas > 1;
+	/* The default is up to three. */
+	fewer->replicas = d->replicas && d->replicas < PROGRAM_REPLICAS;
+	if (d->unmatched)
+		fewer->where = NULL;
+	if (d->spec.stopped || (!d->spec.memory && !d->spec.cpu))
+		return create_on_machines(r, fewer);
+	if (try_to_create(r, fewer, &status))
+		return status;
+	/* A stopped program claims neither memory nor CPUs. */
+	d->spec.stopped = fewer->spec.stopped = true;
+	d->fallback.len = 0;
+	return create_on_machines(r, fewer);
+}
+
+/* The grid adds and moves the replicas when there are machines for them. */
+static int store_placement(const struct remote *r, const struct definition *d)
+{
+	struct vnode_spec spec = { .replicas = (uint32_t)d->replicas ?: PROGRAM_REPLICAS };
+	uint8_t memory[VNODE_SPEC_SIZE_MAX];
+	const struct desired_state *s;
+	struct desired_change c;
+	int status = desired_read_latest(&s);
+
+	if (status != EXIT_OK)
+		return status;
+	snprintf(spec.where, sizeof(spec.where), "%s", d->where ?: "");
+	c = vnode_spec_change(s, scratch_text(r->name), &spec, memory);
+	return desired_write(&c, 1, NULL);
 }
 
 /* With @empty, it is known to have no definition. The caller has reported the error. */
@@ -303,18 +361,23 @@ static void undo_creation(struct remote *r, bool empty)
 	failure_options.quiet = quiet;
 }
 
-int program_create(struct remote *r, struct definition *d, contents_fn contents, FILE *from)
+int program_create(struct remote *r, struct definition *d, contents_fn contents, void *from)
 {
 	struct wire_vol_config config = { .version = 1 };
 	int status = definition_encode(d, &config) ?: program_check(r, d) ?: oci_prepare(d);
-	bool uploaded;
+	bool uploaded, replaced = false;
 
 	r->group = 0;
 	if (status == EXIT_OK)
-		status = d->shares_ports ? create_sharing(r, d) : create_group(r, d, &d->spec);
+		status = d->takes_fewer ? create_fitting(r, d, &replaced) :
+					  create_on_machines(r, d);
 	if (status != EXIT_OK)
 		return status;
-	status = transfer_upload(r, contents, from) ?: oci_store(r, d, &config);
+	status = definition_encode(d, &config) ?: transfer_upload(r, contents, from);
+	status = status ?: oci_store(r, d, &config);
+	/* Before the definition, so that an interruption leaves an unfinished program. */
+	if (status == EXIT_OK && replaced)
+		status = store_placement(r, d);
 	if (d->fallback.len)
 		add_fallback(d->spec, d->fallback, &config.meta);
 	uploaded = status == EXIT_OK;

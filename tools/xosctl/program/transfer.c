@@ -51,7 +51,7 @@ static int upload_change(void *ctx, struct bytes change)
 }
 
 /* A new leader may lack the last writes of its predecessor, so the upload starts again. */
-int transfer_upload(struct remote *r, contents_fn contents, FILE *from)
+int transfer_upload(struct remote *r, contents_fn contents, void *from)
 {
 	static uint8_t memory[WIRE_PROG_PIECE_MAX];
 

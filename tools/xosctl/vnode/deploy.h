@@ -71,6 +71,9 @@ int vnode_stage(struct bytes name, const char *path, char file[FILE_NAME_SIZE]);
 /* The same, and point *@path to @file, unless the virtual node stays with installed files. */
 int vnode_stage_upgrade(struct bytes name, const char **path, char file[FILE_NAME_SIZE]);
 
+/* Switch to a @file that vnoded has. */
+int vnode_upgrade(struct bytes name, struct bytes file, bool untried);
+
 /* @with_log: the backup begins with an older snapshot, which may need an older file. */
 int vnode_prologue_read(struct vnode_source *from, bool with_log);
 /* Fails if the service was upgraded during the backup. */

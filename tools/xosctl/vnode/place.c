@@ -35,6 +35,7 @@ int vnode_describe_call(struct client *c, struct bytes name, client_item_fn item
 {
 	const struct wire_deploy_describe m = { .seq = client_next_seq(c),
 						.name = name,
+						.about = true,
 						.item = item != vnode_info_item };
 	struct buf b = agent_buffer();
 

@@ -2,6 +2,8 @@
 #include "saved_placement.h"
 
 #include <glob.h>
+#include <libgen.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <common/secure/file.h>
@@ -75,6 +77,26 @@ static bool read_file(struct vnode_restore *r, const char *path)
 	}
 	secure_blob_wipe(&file);
 	return true;
+}
+
+const char *saved_state_find(const struct vnode_restore *r)
+{
+	const char *state = NULL;
+	glob_t found;
+
+	if (!find_files(r, &found))
+		return NULL;
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		const char *path = scratch_printf("%s/" SAVED_STATE, dirname(found.gl_pathv[i]));
+		struct stat st;
+
+		/* Other users can write to the temporary directory, so the owner is checked. */
+		if (!lstat(dirname(scratch_printf("%s", path)), &st) && S_ISDIR(st.st_mode) &&
+		    st.st_uid == geteuid() && !access(path, F_OK))
+			state = path;
+	}
+	globfree(&found);
+	return state;
 }
 
 bool saved_placement_read(struct vnode_restore *r)

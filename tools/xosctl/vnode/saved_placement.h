@@ -8,10 +8,15 @@
 
 #include "vnode_backup.h"
 
+/* The name of the saved state in its directory. */
+#define SAVED_STATE "previous"
+
 /* Replace any earlier file with one in @dir. Return: an exit status. */
 [[nodiscard]] int saved_placement_write(const struct vnode_restore *r, const char *dir);
 /* Set the placement and the hosts of @r. Return: false if there is no file for its grid and name. */
 bool saved_placement_read(struct vnode_restore *r);
+/* Return: the path of the state beside that file, or NULL. */
+const char *saved_state_find(const struct vnode_restore *r);
 void saved_placement_remove(const struct vnode_restore *r);
 
 #endif

@@ -3,7 +3,9 @@
 
 #include <vnode/container/vnode.h>
 
+#include "cmd/cmd.h"
 #include "cmd/select_where.h"
+#include "gridfile/plan.h"
 
 #define TIME_MAX_DEFAULT 5000
 #define MEMORY_MIB	 1024
@@ -135,4 +137,54 @@ struct wire_vn_about service_about(const struct service_options *o)
 
 	about.memory_max = o->memory_mib << 20;
 	return about;
+}
+
+struct service_options service_options_of(const struct wire_deploy_info *info)
+{
+	struct service_options o = { .about = info->about,
+				     .memory_mib = info->about.memory_max >> 20 };
+
+	o.about.path = info->file;
+	return o;
+}
+
+bool service_can_become(const struct service_options *was, const struct service_options *is)
+{
+	return bytes_eq(was->about.config, is->about.config) &&
+	       was->about.time_max_ms == is->about.time_max_ms && was->memory_mib == is->memory_mib;
+}
+
+static int run_if(bool needed, const char *command, const char *name, const char *value)
+{
+	return needed ? step_command(&object_vnode, command, name, value, NULL) : EXIT_OK;
+}
+
+static int upgrade(const struct service_options *is, const char *source)
+{
+	const char *file = source ?: scratch_text(is->about.path);
+	char staged[FILE_NAME_SIZE];
+	int status = source ? vnode_stage_upgrade(is->about.name, &file, staged) : EXIT_OK;
+
+	return status ?: vnode_upgrade(is->about.name, bytes_str(file), is->untried);
+}
+
+/* The policy hot allows no trial of a new file, and only it allows fresh entropy. */
+int service_redefine(const struct service_options *was, const struct service_options *is,
+		     const char *source)
+{
+	const struct wire_vn_about *a = &was->about, *b = &is->about;
+	const char *name = scratch_text(b->name);
+	bool entropy = a->fresh_entropy != b->fresh_entropy ||
+		       (a->entropy_undecided && !b->entropy_undecided);
+	int status = run_if(entropy && !b->fresh_entropy, "entropy", name, "fixed");
+
+	if (status == EXIT_OK && !bytes_eq(a->path, b->path))
+		status = upgrade(is, source);
+	status = status ?:
+			  run_if(a->policy != b->policy, "policy", name,
+				 vnode_policy_name(b->policy));
+	status = status ?:
+			  run_if(a->scheduler != b->scheduler, "scheduler", name,
+				 vsched_name(b->scheduler));
+	return status ?: run_if(entropy && b->fresh_entropy, "entropy", name, "fresh");
 }

@@ -36,10 +36,18 @@ struct service_options {
 extern const struct word service_words[];
 
 struct service_options service_defaults(struct bytes name);
+/* Without the placement. Borrows from @info. */
+struct service_options service_options_of(const struct wire_deploy_info *info);
 struct wire_vn_about service_about(const struct service_options *o);
 int service_take_policy(struct args *args, uint32_t *out);
 int service_take_scheduler(struct args *args, uint32_t *out);
 int service_take_entropy(struct args *args, bool *fresh);
+
+/* Do they agree in the options that are fixed when a service is created? */
+bool service_can_become(const struct service_options *was, const struct service_options *is);
+/* Give a running service the file and the options of @is. @source is NULL if vnoded has the file. */
+int service_redefine(const struct service_options *was, const struct service_options *is,
+		     const char *source);
 
 /* vnode.c: create the virtual node from the file at @path. */
 int service_deploy(const struct service_options *o, const char *path, bool wait);

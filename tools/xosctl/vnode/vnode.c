@@ -485,9 +485,17 @@ static int upgrade_item(void *ctx, uint16_t type, struct bytes msg)
 	return 0;
 }
 
-static int upgrade_cmd(struct args *args)
+int vnode_upgrade(struct bytes name, struct bytes file, bool untried)
 {
 	struct wire_vctl_reply m = { .result = WIRE_VN_RESULT_UNKNOWN };
+	int status = AGENT_REQUEST(AGENT_VNODED, vctl_upgrade, upgrade_item, &m, .name = name,
+				   .path = file, .untried = untried);
+
+	return judge(status, &m);
+}
+
+static int upgrade_cmd(struct args *args)
+{
 	char staged[FILE_NAME_SIZE];
 	const char *file = NULL;
 	bool untried = false;
@@ -501,11 +509,7 @@ static int upgrade_cmd(struct args *args)
 		untried = args_match(args, "untried");
 		status = args_end(args) ?: vnode_stage_upgrade(name, &file, staged);
 	}
-	if (status != EXIT_OK)
-		return status;
-	status = AGENT_REQUEST(AGENT_VNODED, vctl_upgrade, upgrade_item, &m, .name = name,
-			       .path = bytes_str(file), .untried = untried);
-	return judge(status, &m);
+	return status ?: vnode_upgrade(name, bytes_str(file), untried);
 }
 
 static int skip_cmd(struct args *args)
@@ -660,9 +664,9 @@ static const struct command vnode_commands[] = {
 	{ "backup", "NAME FILE [ partial ] [ encrypt RECIPIENT ]...",
 	  "write its state and sessions into a file, while it serves", backup_cmd },
 	{ "restore",
-	  "NAME FILE [ listen PORT ] [ replicas N ] [ where QUERY ] [ replace ] [ dry-run ]"
-	  " [ partial ] [ identity FILE ] [ -- COMMAND... ]",
-	  "recreate it from such a file, with 'replace' in place; a program takes the options of run",
+	  "NAME FILE [ listen PORT ] [ replicas N ] [ where QUERY ] [ replace ] [ definition ]"
+	  " [ dry-run ] [ partial ] [ identity FILE ] [ -- COMMAND... ]",
+	  "recreate it from such a file, with 'replace' only its data unless 'definition' is given; a program takes the options of run",
 	  restore_cmd },
 	{ "monitor", "", "the replicas here, then every change, until interrupted; -t for times",
 	  monitor_cmd },

@@ -18,6 +18,8 @@
 #include "backup/check.h"
 #include "backup/lack.h"
 #include "failure.h"
+#include "gridfile/change.h"
+#include "gridfile/vnodes.h"
 #include "program/program_impl.h"
 #include "stream.h"
 #include "vnode/deploy.h"
@@ -413,6 +415,99 @@ static bool needs_match(const struct vnode_restore *r, enum vnode_restore_step s
 	return where.len && !bytes_eq(where, bytes_str(r->placement.where));
 }
 
+/* Get the description in a backup. With @upload, also give its service files to vnoded. */
+static int read_prologue(FILE *f, struct vnode_info *info, bool upload)
+{
+	struct wire_deploy_data data;
+	struct wire_vctl_file m;
+	int status = EXIT_OK;
+
+	rewind(f);
+	if (wire_vctl_file_decode(next(f), &m))
+		return fail(EXIT_REFUSED, "the file is not the backup of a service");
+	for (uint32_t i = 0; i < m.prologue && status == EXIT_OK; i++) {
+		struct bytes record = next(f);
+
+		if (upload || wire_deploy_data_decode(record, &data))
+			status = vnode_prologue_apply(record, info);
+	}
+	return status;
+}
+
+/* Set @r->present to the description of the service that is replaced, if it has one. */
+static int find_present(struct vnode_restore *r)
+{
+	struct vnode_info *info = scratch_alloc(sizeof(*info));
+	int status = EXIT_OK;
+
+	if (r->exists)
+		status = vnode_describe(r->name, info);
+	else if (r->saved && !r->definition)
+		status = vnode_restore_open_saved(r) ?: read_prologue(r->saved_file, info, false);
+	r->present = status == EXIT_OK && info->m.file.len ? info : NULL;
+	return status;
+}
+
+/* What @info lacks is taken from @other: a backup from before release 0.5.0 names only the file. */
+static struct service_options options_of(const struct vnode_info *info,
+					 const struct vnode_info *other)
+{
+	struct service_options o = service_options_of(info->m.has_about ? &info->m : &other->m);
+
+	o.about.path = info->m.file.len ? info->m.file : other->m.file;
+	return o;
+}
+
+static int check_keepable(const struct service_options *of_backup,
+			  const struct service_options *present)
+{
+	if (service_can_become(of_backup, present))
+		return EXIT_OK;
+	return fail(
+		EXIT_REFUSED,
+		"the backup has another config, time-max or memory-max, which are part of its state; add 'definition' to restore them too");
+}
+
+static int compare_definitions(struct vnode_restore *r)
+{
+	struct vnode_info *saved = scratch_alloc(sizeof(*saved));
+	int status = find_present(r) ?: read_prologue(r->file, saved, false);
+	struct service_options present, of_backup;
+	struct bytes before, after;
+
+	if (status != EXIT_OK || !r->present)
+		return status;
+	present = options_of(r->present, saved);
+	of_backup = options_of(saved, r->present);
+	before = deployed_encode(service_words, &present);
+	after = deployed_encode(service_words, &of_backup);
+	vnode_restore_compare(r, SERVICE_KIND, before, after, r->definition ? after : before);
+	return r->definition ? EXIT_OK : check_keepable(&of_backup, &present);
+}
+
+/* A snapshot has the definition of its time, so the service starts with that and is then changed. */
+static int keep_definition(struct vnode_restore *r)
+{
+	struct vnode_info now, saved;
+	struct service_options was, is;
+	int status = vnode_describe(r->name, &now);
+
+	if (status != EXIT_OK)
+		return status;
+	was = service_options_of(&now.m);
+	is = options_of(r->present, &now);
+	is.untried = true;
+	status = check_keepable(&was, &is);
+	/* vnoded may have discarded the file of the deleted service. */
+	if (status == EXIT_OK && !bytes_eq(was.about.path, is.about.path) &&
+	    file_is_hashed(is.about.path))
+		status = vnode_restore_open_saved(r) ?: read_prologue(r->saved_file, &saved, true);
+	status = status ?: service_redefine(&was, &is, NULL);
+	if (status == EXIT_REFUSED)
+		vnode_restore_delete(r);
+	return status;
+}
+
 int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 {
 	struct wire_vctl_restored made = { .group = 0 };
@@ -428,7 +523,8 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	if (status != EXIT_OK)
 		return status;
 	if (step == RESTORE_DELETE)
-		return vnode_restore_delete(r);
+		return (r->purpose == RESTORE_REPLACE ? find_present(r) : EXIT_OK) ?:
+			       vnode_restore_delete(r);
 	if (!whole(f, &m, its_name))
 		return not_whole(&m, r->path);
 	if (!bytes_eq(name, m.name))
@@ -439,11 +535,8 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 	if (needs_match(r, step, place.where))
 		status = vnode_restore_check_machines(r, place.where, 1);
 	if (status != EXIT_OK || step == RESTORE_CHECK)
-		return status;
-	rewind(f);
-	next(f);
-	for (uint32_t i = 0; i < m.prologue && status == EXIT_OK; i++)
-		status = vnode_prologue_apply(next(f), &info);
+		return status ?: compare_definitions(r);
+	status = read_prologue(f, &info, true);
 	place.replicas = place.replicas ?: info.m.replicas;
 	place.where = place.has_where ? place.where : info.m.where;
 	if (status == EXIT_OK)
@@ -460,6 +553,8 @@ int vnode_service_restore(struct vnode_restore *r, enum vnode_restore_step step)
 		vnode_restore_delete(r);
 	else if (m.backed.entries)
 		status = resume(name, &differs);
+	if (status == EXIT_OK && r->present && !r->definition)
+		status = keep_definition(r);
 	if (differs)
 		lack_add(&r->lacks, "%s: " REPLAY_DIFFERS, its_name);
 	r->replicas = place.replicas;

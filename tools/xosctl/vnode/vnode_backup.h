@@ -76,6 +76,12 @@ enum vnode_restore_purpose {
  * @replicated: it has more than one replica
  * @origin: of the grid's desired state, or 0 if that was not read
  * @purpose: why it is restored
+ * @definition: it gets the definition of the backup, although it replaces a virtual node
+ * @saved: the file with the state that it replaces, once there is one
+ * @saved_file: see vnode_restore_open_saved()
+ * @present: the definition that stays, in the form of the service or the program; or NULL
+ * @changes: the options that the restore changes, as text; or NULL
+ * @kept: the same for those that only @definition would change
  * @group: the group that it has saved or, later, created; it deletes no other. 0 if unknown
  * @replicas: of a restored service, as the grid is to place them; 0 if it does not
  * @where: their query
@@ -93,6 +99,12 @@ struct vnode_restore {
 	bool replicated;
 	uint64_t origin;
 	enum vnode_restore_purpose purpose;
+	bool definition;
+	const char *saved;
+	FILE *saved_file;
+	void *present;
+	const char *changes;
+	const char *kept;
 	uint64_t group;
 	uint32_t replicas;
 	const char *where;
@@ -114,6 +126,16 @@ enum vnode_restore_step { RESTORE_CHECK, RESTORE_DELETE, RESTORE_CREATE };
  */
 int vnode_restore_check_machines(const struct vnode_restore *service, struct bytes where,
 				 uint32_t needed);
+
+/* How many such machines are there for a program? Waits briefly for @wanted. Without xosd, @wanted. */
+uint32_t vnode_restore_count_machines(struct bytes where, uint32_t wanted);
+
+/* Decrypt @r->saved into @r->saved_file, or rewind that. Return: an enum xosctl_exit. */
+int vnode_restore_open_saved(struct vnode_restore *r);
+
+/* Set @r->changes and @r->kept from three definitions, each as encoded fields of this @kind. */
+void vnode_restore_compare(struct vnode_restore *r, const char *kind, struct bytes present,
+			   struct bytes of_backup, struct bytes result);
 
 /* Delete @r->group; by name if that is unknown outside a rollback. */
 int vnode_restore_delete(const struct vnode_restore *r);

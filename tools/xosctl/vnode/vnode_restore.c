@@ -30,6 +30,7 @@
 #include "deploy.h"
 #include "desired.h"
 #include "failure.h"
+#include "gridfile/change.h"
 #include "machine_names.h"
 #include "program/program_impl.h"
 #include "saved_placement.h"
@@ -96,8 +97,12 @@ static int roll_back(const struct vnode_restore *failed, const char *path)
 	r.path = path;
 	r.purpose = RESTORE_ROLLBACK;
 	r.options.argc = 0;
+	r.definition = true;
+	r.present = NULL;
 	r.lacks = NULL;
 	backup_notice("returning to the previous state");
+	if (failed->kept)
+		backup_notice("if the data needs the definition of the backup, add 'definition'");
 	if (status == EXIT_OK)
 		status = responds(r.name, &info) ? delete_and_restore(&r) : run(&r, RESTORE_CREATE);
 	if (status == EXIT_OK)
@@ -123,8 +128,8 @@ static void name_leftovers(void)
 {
 	glob_t found;
 
-	if (glob(scratch_printf("%s/xosctl.*/previous{,.part}", stream_temp_dir()), GLOB_BRACE,
-		 NULL, &found))
+	if (glob(scratch_printf("%s/xosctl.*/" SAVED_STATE "{,.part}", stream_temp_dir()),
+		 GLOB_BRACE, NULL, &found))
 		return;
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		const char *path = found.gl_pathv[i], *name;
@@ -135,7 +140,7 @@ static void name_leftovers(void)
 		    st.st_uid != geteuid())
 			continue;
 		name = name_in(path);
-		if (strcmp(strrchr(path, '/'), "/previous") != 0)
+		if (strcmp(strrchr(path, '/'), "/" SAVED_STATE) != 0)
 			backup_notice(
 				"%s is incomplete; if no restore is running, delete its directory",
 				path);
@@ -167,25 +172,62 @@ static uint32_t count_machines(const struct vnode_restore *service,
 	return n;
 }
 
-int vnode_restore_check_machines(const struct vnode_restore *service, struct bytes where,
-				 uint32_t needed)
+static uint32_t await_machines(const struct vnode_restore *service, struct bytes where,
+			       uint32_t needed)
 {
 	const struct desired_state *state = desired_peek(true);
 	time_t until = time(NULL) + APPEAR_S;
-	int status = select_check_syntax("where", where);
-	uint32_t n;
+	uint32_t n = needed;
 
-	if (status != EXIT_OK || !state)
-		return status;
-	while ((n = count_machines(service, state, where)) < needed && time(NULL) < until)
+	while (state && (n = count_machines(service, state, where)) < needed && time(NULL) < until)
 		pause_ms(POLL_MS);
+	return n;
+}
+
+uint32_t vnode_restore_count_machines(struct bytes where, uint32_t wanted)
+{
+	return await_machines(NULL, where, wanted);
+}
+
+int vnode_restore_check_machines(const struct vnode_restore *service, struct bytes where,
+				 uint32_t needed)
+{
+	int status = select_check_syntax("where", where);
+	uint32_t n = status ? needed : await_machines(service, where, needed);
+
 	if (n >= needed)
-		return EXIT_OK;
+		return status;
 	return fail(
 		EXIT_REFUSED,
 		"too few machines can take a replica: %u of %u; nothing was changed. Check the query "
 		"'%s' with 'xosctl select', undrain machines, or give another 'where' or 'replicas'",
 		n, needed, where.len ? scratch_text(where) : "true");
+}
+
+int vnode_restore_open_saved(struct vnode_restore *r)
+{
+	if (r->saved_file)
+		rewind(r->saved_file);
+	else if (age_open_input(r->saved, NULL, &r->saved_file))
+		return fail(
+			EXIT_REFUSED,
+			"cannot read the definition of %s from its saved state; add 'definition' to use that of the backup",
+			scratch_text(r->name));
+	return EXIT_OK;
+}
+
+static const char *differences(const char *kind, struct bytes before, struct bytes after)
+{
+	const char *text = change_text(kind, "", &before, after);
+
+	return *text ? text + strlen(", ") : NULL;
+}
+
+void vnode_restore_compare(struct vnode_restore *r, const char *kind, struct bytes present,
+			   struct bytes of_backup, struct bytes result)
+{
+	r->changes = differences(kind, present, result);
+	r->kept = r->definition ? NULL : differences(kind, present, of_backup);
 }
 
 /* A machine that is cut off could delete the virtual node, but not create it again. */
@@ -227,7 +269,7 @@ static bool exchange(struct vnode_restore *r, const char *saved, int *status)
 				      name);
 	}
 	backup_notice(
-		"when \"xosctl status\" shows that the grid serves, repeat the command to finish the restore, or return to the previous state with \"xosctl vnode restore %s %s replace\"",
+		"when \"xosctl status\" shows that the grid serves, repeat the command to finish the restore, or return to the previous state with \"xosctl vnode restore %s %s replace definition\"",
 		name, saved);
 	return true;
 }
@@ -261,7 +303,7 @@ static int replace(struct vnode_restore *r)
 	snprintf(dir, sizeof(dir), "%s/xosctl.XXXXXX", stream_temp_dir());
 	if (!mkdtemp(dir))
 		return stream_temp_failed(errno);
-	snprintf(path, sizeof(path), "%s/previous", dir);
+	snprintf(path, sizeof(path), "%s/" SAVED_STATE, dir);
 	r->group = group_of(r->name);
 	status = save_present(r, path, recipient) ?: saved_placement_write(r, dir);
 	if (status != EXIT_OK) {
@@ -284,6 +326,8 @@ static int replace(struct vnode_restore *r)
 		return status;
 	}
 	backup_notice("the present state is in %s until the restore has succeeded", path);
+	stream_close(&r->saved_file);
+	r->saved = scratch_printf("%s", path);
 	if (!exchange(r, path, &status))
 		stream_remove_tree(dir);
 	return status;
@@ -493,6 +537,30 @@ static void finish(struct vnode_restore *r, const char *name)
 	await_replicas(r, name);
 }
 
+static void announce(const struct vnode_restore *r, const char *name)
+{
+	if (r->changes)
+		backup_notice("the restore changes the definition of %s: %s", name, r->changes);
+	if (r->kept)
+		backup_notice(
+			"%s keeps its present definition; 'definition' would restore that of the backup",
+			name);
+}
+
+static void print_definition(const struct vnode_restore *r)
+{
+	if (r->changes) {
+		print_break();
+		print_bytes(PRINT_ANY, "changes", "the definition changes: %s",
+			    bytes_str(r->changes));
+	}
+	if (r->kept) {
+		print_break();
+		print_bytes(PRINT_ANY, "kept", "only 'definition' would change: %s",
+			    bytes_str(r->kept));
+	}
+}
+
 static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 {
 	bool confirmed = r->purpose == RESTORE_WITH_KEYS;
@@ -506,12 +574,16 @@ static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 	/* After an incomplete deletion, a majority may still serve beyond a partition. */
 	if (status == EXIT_OK && in_place && (r->exists || saved_placement_read(r)))
 		status = check_connected(r);
+	if (status == EXIT_OK && in_place)
+		r->saved = saved_state_find(r);
 	status = status ?: run(r, RESTORE_CHECK);
 	if (status != EXIT_OK)
 		return status;
 	if (r->exists && !in_place)
 		return fail(EXIT_REFUSED, "%s exists already; add 'replace' to restore it in place",
 			    name);
+	if (!dry_run)
+		announce(r, name);
 	/* Its placement can change while the question is open. */
 	if (!dry_run && r->exists && !confirmed && confirm_asks())
 		status = confirm("%s loses all changes since the backup.", name) ?:
@@ -530,6 +602,8 @@ static int restore(struct vnode_restore *r, bool in_place, bool dry_run)
 	print_string(PRINT_ANY, "action", "%s", r->exists ? "replace" : "add");
 	print_string(PRINT_ANY, "name", " virtual node %s", name);
 	print_text(dry_run ? "; dry run, nothing was changed" : ": done");
+	if (dry_run)
+		print_definition(r);
 	print_close_object();
 	print_nl();
 	return EXIT_OK;
@@ -558,6 +632,8 @@ int vnode_restore(struct bytes name, const char *path, struct args *rest)
 	while (status == EXIT_OK && rest->argc) {
 		if (args_match(rest, "replace"))
 			in_place = true;
+		else if (args_match(rest, "definition"))
+			r.definition = true;
 		else if (args_match(rest, "dry-run"))
 			dry_run = true;
 		else if (args_match(rest, "partial"))
@@ -574,6 +650,7 @@ int vnode_restore(struct bytes name, const char *path, struct args *rest)
 	status = status ?: restore(&r, in_place, dry_run);
 	stream_close(&identity);
 	stream_close(&r.file);
+	stream_close(&r.saved_file);
 	return status ?: lack_report("the restore has ended", r.lacks, partial);
 }
 
@@ -588,6 +665,7 @@ int vnode_restore_with_keys(const struct desired_state *saved, const char *name,
 	if (saved)
 		find_placement(saved, name, &r.placement);
 	status = in_place ? restore(&r, true, false) : create(&r);
+	stream_close(&r.saved_file);
 	*lacks = r.lacks;
 	return status;
 }
