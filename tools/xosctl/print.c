@@ -230,7 +230,9 @@ static void print_base64(const char *key, struct bytes value)
 void print_bytes(enum print_type type, const char *key, const char *fmt, struct bytes value)
 {
 	if (to_text(type) && fmt)
-		print_escaped(fmt, value, ESCAPE_BACKSLASH);
+		print_escaped(fmt, value,
+			      ESCAPE_BACKSLASH |
+				      (escape_resembles_json(value) ? ESCAPE_BACKSLASH_HEX : 0));
 	else if (to_json(type) && utf8_valid(value))
 		jsonw_text(json(), key, value);
 	else if (to_json(type))

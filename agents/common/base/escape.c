@@ -43,7 +43,7 @@ int escape_text(struct bytes s, unsigned int flags, struct buf *out)
 		n = plain_len(bytes_of(s.data + i, s.len - i), flags);
 		if (n)
 			err = buf_append(out, s.data + i, n);
-		else if (c == '\\')
+		else if (c == '\\' && !(flags & ESCAPE_BACKSLASH_HEX))
 			err = buf_append(out, "\\\\", 2);
 		else
 			err = buf_append(out, code, sizeof(code));

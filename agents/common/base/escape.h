@@ -9,6 +9,7 @@
 /**
  * enum escape_flags - changes to what escape_text() escapes
  * @ESCAPE_BACKSLASH: also a backslash, as \\, so that escape_undo() gives the same bytes
+ * @ESCAPE_BACKSLASH_HEX: with that, as \x5c
  * @ESCAPE_BLANK: also a blank
  * @ESCAPE_NON_ASCII: also valid UTF-8
  * @ESCAPE_KEEP_LAYOUT: not a tab, a newline, or a carriage return before a newline
@@ -18,7 +19,14 @@ enum escape_flags : unsigned int {
 	ESCAPE_BLANK = 1 << 1,
 	ESCAPE_NON_ASCII = 1 << 2,
 	ESCAPE_KEEP_LAYOUT = 1 << 3,
+	ESCAPE_BACKSLASH_HEX = 1 << 4,
 };
+
+/* JSON has \\ too, but not \x5c. Only with that can nobody take its escaped form for the JSON itself. */
+static inline bool escape_resembles_json(struct bytes s)
+{
+	return s.len && (*s.data == '{' || *s.data == '[' || *s.data == '"');
+}
 
 /* False for control characters, and for those that hide or reorder text. */
 bool escape_is_visible(uint32_t code);

@@ -93,6 +93,18 @@ printf 'key put %s -\n' other k >puts
 run_fail_with 'puts:2' "nor input that was read before" x -b puts <<<new
 is "$(x key get k)" saved "the key is untouched"
 
+# --- JSON with backslashes ------------------------------------------------------------------------
+json='{"path":"C:\\new"}'
+run_fail_with 'x5c' "'key put' does not take JSON's escapes for its own" x key put j "$json"
+run_fail_with 'x5c' "nor does 'topic publish'" x topic publish json "$json"
+run_fail_with 'x5c' "nor a transaction" x txn run <<<"write j '$json'"
+printf %s "$json" | x topic publish json - >out
+is "$(x -j topic subscribe json oldest count 1 | jq -r .message)" "$json" "standard input is published as it is"
+redis set j "$json" >out
+is "$(x key get j)" '{"path":"C:\x5c\x5cnew"}' "escaped JSON is no other JSON"
+x key put j2 "$(x key get j)"
+is "$(x key get j2 raw)" "$json" "and is stored as the original"
+
 # --- commands without an agent --------------------------------------------------------------------
 grid kill 0
 run_ok "salvage writes to a pipe" wait_until 60 piped salvaged salvage - "$g/0/data"

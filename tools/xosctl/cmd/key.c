@@ -5,13 +5,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include <common/wire/generated/control.h>
 
 #include "agent.h"
 #include "key_watch.h"
-#include "stream.h"
 #include "text.h"
 
 /* What is printed of an item: all, its value, or nothing but the bytes of that. */
@@ -91,34 +89,6 @@ static int get(struct args *args)
 			     .stored = stored);
 }
 
-#define VALUE_MAX (16 * 1024 * 1024)
-
-/* The value is a word, or with '-' all of standard input. */
-static int take_value(struct args *args, uint8_t *room, struct bytes *out)
-{
-	char *word = args_next(args);
-	size_t len = 0;
-	ssize_t n;
-
-	if (!word)
-		return fail(EXIT_SYNTAX, "the value is missing");
-	if (strcmp(word, "-")) {
-		if (text_unescape(word, out))
-			return fail(EXIT_SYNTAX, "the value: a backslash starts \\\\ or \\xHH");
-	} else {
-		if (stream_claim_stdin())
-			return EXIT_SYNTAX;
-		while ((n = read(STDIN_FILENO, room + len, VALUE_MAX + 1 - len)) > 0)
-			len += (size_t)n;
-		if (n < 0)
-			return fail(EXIT_SYNTAX, "standard input: %s", strerror(errno));
-		*out = bytes_of(room, len);
-	}
-	if (out->len > VALUE_MAX)
-		return fail(EXIT_SYNTAX, "the value is longer than %d bytes", VALUE_MAX);
-	return EXIT_OK;
-}
-
 static int ignore_item(void *ctx, uint16_t type, struct bytes msg)
 {
 	return 0;
@@ -136,13 +106,12 @@ static int put_stored(struct bytes key, struct bytes value)
 
 static int put(struct args *args)
 {
-	uint8_t *room = LARGE_STATIC(VALUE_MAX + 1);
 	struct bytes key, value;
 	int status;
 
 	status = take_one_key(args, &key);
 	if (status == EXIT_OK)
-		status = take_value(args, room, &value);
+		status = text_take_value(args, "the value", TEXT_VALUE_MAX, &value);
 	if (status == EXIT_OK && args_match(args, "stored"))
 		return args_end(args) ?: agent_need_admin() ?: put_stored(key, value);
 	if (status == EXIT_OK)

@@ -40,4 +40,14 @@ int counter_item(void *ctx, uint16_t type, struct bytes msg);
  */
 int text_unescape(char *s, struct bytes *out);
 
+/* The same for a value or a message. Return: NULL, or what is wrong with it. */
+const char *text_unescape_value(char *s, struct bytes *out);
+
+constexpr size_t TEXT_VALUE_MAX = 16UL * 1024 * 1024;
+
+struct args;
+
+/* The next word, or with '-' all of standard input. Return: EXIT_OK, or EXIT_SYNTAX after an error that names @what. */
+int text_take_value(struct args *args, const char *what, size_t max, struct bytes *out);
+
 #endif

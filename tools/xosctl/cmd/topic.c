@@ -82,7 +82,8 @@ static int publish(struct args *args)
 	int status = topic_take_bytes(args, "the topic", &topic);
 
 	if (status == EXIT_OK)
-		status = topic_take_bytes(args, "the message", &message);
+		status = text_take_value(args, "the message",
+					 WIRE_CTL_TOPIC_PUBLISH_MESSAGE_LEN_MAX, &message);
 	if (status != EXIT_OK || args_end(args) != EXIT_OK)
 		return EXIT_SYNTAX;
 	return AGENT_REQUEST(AGENT_XOSD, ctl_topic_publish, published, NULL, .topic = topic,
@@ -214,7 +215,7 @@ static int del(struct args *args)
 static const struct command commands[] = {
 	{ "list", "", "list the topics and their retained messages", list },
 	{ "show", "TOPIC", "one topic", show },
-	{ "publish", "TOPIC MESSAGE", "publish a message", publish },
+	{ "publish", "TOPIC { MESSAGE | - }", "publish a message, or standard input", publish },
 	{ "subscribe", "TOPIC [ as NAME ] [ oldest ] [ count N ]",
 	  "print messages as they arrive; a named subscriber resumes at its last position",
 	  subscribe },

@@ -71,12 +71,14 @@ static const char *step_fill(struct wire_ctl_txn_step *s, const struct verb *v, 
 {
 	struct bytes arg[WORDS_MAX] = { 0 };
 	uint64_t limit = 0;
-	bool ok = true;
+	bool ok;
 
-	for (int i = 0; i < n; i++)
-		ok &= !text_unescape(word[i], &arg[i]);
-	if (!ok)
-		return "a backslash starts \\\\ or \\xHH";
+	for (int i = 0; i < n; i++) {
+		const char *wrong = text_unescape_value(word[i], &arg[i]);
+
+		if (wrong)
+			return wrong;
+	}
 	*s = (struct wire_ctl_txn_step){ .kind = v->kind, .key = arg[0] };
 	switch (v->kind) {
 	case WIRE_CTL_TXN_KIND_ADD:
