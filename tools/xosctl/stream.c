@@ -4,14 +4,17 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <ftw.h>
+#include <linux/sockios.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <common/base/minmax.h>
 #include <common/base/suggest.h>
 
 #include "backup/reserve.h"
@@ -20,8 +23,8 @@
 
 #define COPY_BYTES (64 * 1024)
 
-/* A pipe cannot shrink while it holds more than a page; this is the time until the next attempt. */
-static constexpr unsigned int PIPE_BUSY_US = 1000;
+/* No event says that a socket, or a pipe that holds more than a page, has become empty. */
+static constexpr unsigned int DRAIN_POLL_US_MAX = 20'000;
 
 static bool stdin_used;
 
@@ -47,30 +50,42 @@ int stream_flush_stdout(void)
 	return status;
 }
 
-/* A pipe of one page has space only while it is empty, so poll() waits for exactly that. */
-static bool pipe_drains(int fd)
+/* Return: the ioctl that counts what the reader of @fd has not taken, or 0. */
+static unsigned long unread_request(int fd)
+{
+	socklen_t len = sizeof(int);
+	struct stat st;
+	int domain;
+
+	if (!getsockopt(fd, SOL_SOCKET, SO_DOMAIN, &domain, &len))
+		return domain == AF_UNIX ? SIOCOUTQ : 0;
+	return !fstat(fd, &st) && S_ISFIFO(st.st_mode) ? FIONREAD : 0;
+}
+
+static bool output_drains(int fd)
 {
 	struct pollfd p = { .fd = fd, .events = POLLOUT };
-	struct stat st;
-	int queued;
+	unsigned long request = unread_request(fd);
+	int queued = 0;
 
-	if (fstat(fd, &st) || !S_ISFIFO(st.st_mode))
-		return true;
-	while (!ioctl(fd, FIONREAD, &queued) && queued) {
+	for (unsigned int us = 1; request && !ioctl(fd, request, &queued) && queued;
+	     us = min_u64(2UL * us, DRAIN_POLL_US_MAX)) {
 		if (p.revents & POLLERR)
 			return false;
+		/* A pipe of one page has space only while it is empty, so poll() waits for exactly that. */
 		if (fcntl(fd, F_SETPIPE_SZ, getpagesize()) < 0)
-			usleep(PIPE_BUSY_US);
+			usleep(us);
 		poll(&p, 1, -1);
 	}
-	return true;
+	/* A socket that is closed with unread data drops it, and gives its peer an error. */
+	return request != SIOCOUTQ || poll(&p, 1, 0) < 1 || !(p.revents & POLLERR);
 }
 
 int stream_drain_stdout(bool *unread)
 {
 	bool failed = fflush(stdout) || ferror(stdout);
 
-	*unread = failed ? errno == EPIPE : !pipe_drains(STDOUT_FILENO);
+	*unread = failed ? errno == EPIPE || errno == ECONNRESET : !output_drains(STDOUT_FILENO);
 	if (*unread)
 		clearerr(stdout);
 	return stream_flush_stdout();

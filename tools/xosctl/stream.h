@@ -20,7 +20,7 @@ int stream_reserve_standard(void);
 int stream_flush_stdout(void);
 
 /*
- * As stream_flush_stdout(), but a pipe's reader must also have taken all output. @unread is set,
+ * As stream_flush_stdout(), but the reader of a pipe or Unix socket must also have taken all output. @unread is set,
  * without an error, if that reader has gone first.
  */
 int stream_drain_stdout(bool *unread);

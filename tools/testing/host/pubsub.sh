@@ -9,7 +9,7 @@
 . "$(dirname "$0")/lib/grid.sh"
 
 export XOS_IO_THREADS=${XOS_IO_THREADS:-2}
-plan 58
+plan 59
 
 grid_built
 
@@ -97,6 +97,15 @@ late_head() { sleep 1 && head -n "$1"; }
 is "$(piped 5 late_head 2)" "five six " "a pipeline takes two messages of five"
 ctl 2 topic publish log ten >/dev/null
 prints_nothing "another one takes none" piped 1 sleep 1
+run_ok "nor does a parent that closes a socket unread" python3 - "$XOS_BIN/xosctl" -r "$g/1/run" topic subscribe log as reader count 1 <<'EOF'
+import select, socket, subprocess, sys, time
+ours, theirs = socket.socketpair()
+child = subprocess.Popen(sys.argv[1:], stdout=theirs)
+select.select([ours], [], [], 120)
+time.sleep(0.5)
+ours.close()
+assert child.wait(120)
+EOF
 is "$(ctl 1 topic names log)" "reader waiting 4" "only what was read is acknowledged"
 is "$(ctl 1 -j topic show log | jq .messages)" 10 "the topic keeps all"
 run_ok "until it is removed" ctl 1 topic delete log
