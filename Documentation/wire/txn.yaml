@@ -272,6 +272,7 @@ messages:
       - { name: superseded, type: flag, doc: It has a later version of the key. }
       - { name: latest, type: u64, doc: Counter of the latest write that it knows of. }
       - { name: spares, type: flag, doc: The transaction must not replace the value of that write. }
+      - { name: disk-full, type: flag, doc: "Busy - the sender has not voted, because its disk is full." }
   - name: txn-probe
     doc: An owner asks the manager of an anchored transaction whether it is still working on it.
     attributes:

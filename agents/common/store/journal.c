@@ -464,7 +464,8 @@ static const struct bytes *batch_replaced(struct store_journal *j, const struct 
 	return j->replaced;
 }
 
-static int batch_check(struct store_journal *j, const struct store_op *ops, uint32_t n, bool grows)
+static int batch_check(struct store_journal *j, const struct store_op *ops, uint32_t n,
+		       struct store_ticket *ticket)
 {
 	uint64_t bytes;
 	int err = j->failed ? -EIO : store_batch_check(ops, n, &bytes);
@@ -473,7 +474,9 @@ static int batch_check(struct store_journal *j, const struct store_op *ops, uint
 		return err;
 	if (bytes + (uint64_t)n * STORE_BATCH_OP_HDR > STORE_JOURNAL_BATCH_MAX)
 		return -EINVAL;
-	if (grows && j->config.may_grow && !j->config.may_grow(j->config.ctx, bytes))
+	ticket->disk_full = ticket->grows && j->config.may_grow &&
+			    !j->config.may_grow(j->config.ctx, bytes);
+	if (ticket->disk_full)
 		return -ENOSPC;
 	if (map_bytes(&j->table) + bytes <= j->config.table_max)
 		return j->stats.shut && !(n == 1 && bytes_eq(ops->key, j->exempt)) ? -ENOSPC : 0;
@@ -520,7 +523,7 @@ static int journal_submit(struct store *store, const struct store_op *ops, uint3
 			  struct store_ticket *ticket)
 {
 	struct store_journal *j = journal_of(store);
-	int err = batch_check(j, ops, n, ticket->grows);
+	int err = batch_check(j, ops, n, ticket);
 
 	if (!err)
 		err = batch_prepare(j, ops, n);
@@ -531,6 +534,8 @@ static int journal_submit(struct store *store, const struct store_op *ops, uint3
 		err = batch_append(j, ticket);
 	if (!err)
 		batch_apply(j, ops, n);
+	else if (err == -ENOSPC && j->config.is_full)
+		ticket->disk_full |= j->config.is_full(j->config.ctx);
 	j->stats.batches += !err;
 	j->stats.items += err ? 0 : n;
 	j->stats.refused += err != 0;

@@ -36,8 +36,9 @@ struct store_journal;
  * @table_max: bytes that are not in the base, more is refused; the largest batch must fit; 0: eight
  *	times @move_bytes and two of these
  * @may_grow: is there disk space for a batch that adds data (struct store_ticket)? NULL: always
+ * @is_full: does the disk lack the space for any batch? Called after a refusal. NULL: never
  * @may_patch: does the format of the store allow patches (patch.h) in the log? NULL: never
- * @ctx: argument of both
+ * @ctx: argument of these functions
  */
 struct store_journal_config {
 	struct store *base;
@@ -45,6 +46,7 @@ struct store_journal_config {
 	uint64_t move_bytes;
 	uint64_t table_max;
 	bool (*may_grow)(void *ctx, uint64_t bytes);
+	bool (*is_full)(void *ctx);
 	bool (*may_patch)(void *ctx);
 	void *ctx;
 };

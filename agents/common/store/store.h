@@ -88,6 +88,7 @@ struct store_op {
  * @lazy: of the caller: nobody waits for it, so that it may become durable a few
  *	milliseconds later, together with others
  * @grows: of the caller: the batch adds data, so that a store with little space left refuses it
+ * @disk_full: result of a refused submission: it lacked disk space, so a retry will not help soon
  * @node: of the implementation
  * @seq: of the implementation
  */
@@ -96,6 +97,7 @@ struct store_ticket {
 	void *ctx;
 	bool lazy;
 	bool grows;
+	bool disk_full;
 	struct cds_list_head node;
 	uint64_t seq;
 };

@@ -173,6 +173,11 @@ static bool may_grow(void *ctx, uint64_t bytes)
 	return true;
 }
 
+static bool is_full(void *ctx)
+{
+	return store_disk_refuses_all(ctx) == -ENOSPC;
+}
+
 static bool may_patch(void *ctx)
 {
 	struct store_disk *d = ctx;
@@ -231,6 +236,7 @@ static int open_journal(struct store_disk *d, const struct store_disk_config *co
 								   MOVE_BYTES_MAX / 2,
 		.table_max = table_max,
 		.may_grow = may_grow,
+		.is_full = is_full,
 		.may_patch = may_patch,
 		.ctx = d,
 	};

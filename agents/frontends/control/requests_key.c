@@ -56,6 +56,7 @@ const char *request_key_text(int status)
 		return "the key is empty or starts with a reserved prefix";
 	case -EMSGSIZE:
 		return "the key or the value is too long: the limits are 1024 bytes and 16 MiB";
+	case -ENOSPC:
 	case -ENOSTR:
 	case -EIO:
 		return request_txn_text(status);

@@ -63,6 +63,8 @@ const char *request_txn_text(int status)
 		return "the clock of this node is wrong; nothing was done; correct it or use another node";
 	case -ETIMEDOUT:
 		return "timed out; the writes may or may not take effect";
+	case -ENOSPC:
+		return "the disk of a replica is full; nothing was done; delete data, free disk space or add machines; see 'xosctl status'";
 	case -EPERM:
 		return "this ID was aborted by an earlier query for its outcome; use a new ID";
 	case -ENOTUNIQ:

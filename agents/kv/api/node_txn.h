@@ -12,6 +12,7 @@
 	X(committed, "txn_committed", "Transactions committed.");                                  \
 	X(conflicts, "txn_conflicts", "Transactions aborted because of a conflict.");              \
 	X(unknown, "txn_unknown", "Transactions whose outcome could not be determined.");          \
+	X(disk_full, "txn_disk_full", "Transactions refused because disks were full.");            \
 	X(refused, "txn_refused", "Transactions refused because too many were in flight.");        \
 	X(reruns, "txn_reruns", "Transaction attempts that were retries.");                        \
 	X(combined, "txn_combined",                                                                \

@@ -222,6 +222,7 @@ struct txn_options {
  *	-EAGAIN: the grid does not serve. Nothing was done;
  *	-ETIME: the wall clock of this node is wrong. Nothing was done;
  *	-EHOSTUNREACH: a majority of the owners of a key did not answer. Nothing was done;
+ *	-ENOSPC: too few owners of a key have the disk space. Nothing was done;
  *	-E2BIG, -ENOBUFS: as for a step. Nothing was done;
  *	-EPERM: a query for its outcome has aborted the id. Nothing was done;
  *	-ENOTUNIQ: another transaction was committed with the id. Nothing was done;

@@ -237,6 +237,7 @@ void txn_tell(struct txn *txn, int status)
 		txn_progressed(txn);
 	n->committed += !status;
 	n->conflicts += status == -ECANCELED;
+	n->disk_full += status == -ENOSPC;
 	n->unknown += status == -ETIMEDOUT;
 	commit->status = status;
 	commit->version = txn->id;

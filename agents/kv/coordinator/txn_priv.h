@@ -102,6 +102,8 @@ struct txn_op {
  * @what: the question, enum wire_txn_what
  * @part: number of the key
  * @sent: it was asked something that it may have stored
+ * @disk_full: its latest response was a refusal to vote because the disk is full
+ * @open_votes: requests to vote that it has not refused; it may have voted, or may do so later
  * @locked: times that it was found locked
  * @answer: RPC_DONE: enum wire_txn_state
  * @vote: answer of the first round, or of the promise
@@ -126,6 +128,8 @@ struct txn_leg {
 	uint8_t what;
 	uint16_t part;
 	bool sent;
+	bool disk_full;
+	uint32_t open_votes;
 	uint32_t locked;
 	uint8_t answer;
 	uint8_t vote;
@@ -351,6 +355,8 @@ struct txn_admission {
  * @recheck: an owner has said that it has given up a write, since all were asked
  * @regrow: an owner has reported more chunks than a part clears
  * @conflict: an owner has reported a lock of another transaction
+ * @disk_full: an owner has refused a vote because its disk is full
+ * @no_space: that is why the transaction aborts
  * @lazy: no client waits for the owners' responses
  * @batching: &txn.part holds a batch of the keys of a large transaction
  * @in_wave: its requests wait for the next wave (rpc_wave_join())
@@ -370,6 +376,8 @@ struct txn_voting {
 	bool recheck;
 	bool regrow;
 	bool conflict;
+	bool disk_full;
+	bool no_space;
 	bool lazy;
 	bool batching;
 	bool in_wave;
@@ -592,6 +600,11 @@ uint32_t txn_agreed_count(const struct txn *txn, uint32_t part, int answer);
 struct txn_tally txn_tally(const struct txn *txn, uint32_t part);
 uint32_t txn_answered(const struct txn *txn, uint32_t part);
 bool txn_disagreed(struct txn_leg *leg);
+
+/* space.c */
+bool txn_space_refused(struct txn *txn, uint32_t *bad);
+bool txn_space_final(const struct txn *txn, uint32_t part);
+void txn_space_blame(struct txn *txn, uint32_t part);
 
 /* absent.c */
 bool txn_grace_over(struct txn *txn);

@@ -288,6 +288,9 @@ uint64_t gc_sweep(struct gc *gc, struct zone_sweep *s);
 /* owner.c */
 void gc_owner_serve(struct gc *gc, const struct env_peer *from, const struct wire_gc_collect *q);
 
+/* essential.c */
+bool gc_key_essential(struct bytes key);
+
 /* record.c */
 bool gc_record_parse(struct bytes in, struct gc_record *r);
 void gc_classify(void *ctx, struct bytes key, struct bytes record, struct zone_facts *out);

@@ -203,7 +203,9 @@ static void item_classify(struct bytes key, const struct gc_record *r, struct zo
 	if (bytes_has_prefix(gc_item_key(key), bytes_of(DHT_ANCHOR, sizeof(DHT_ANCHOR) - 1)))
 		out->size = 0;
 	/* Its client may have the result before this owner has the decision, so a vote counts. */
-	if (r->live != r->doubt && is_data(gc_item_key(key)))
+	if (!is_data(gc_item_key(key)))
+		out->essential = gc_key_essential(gc_item_key(key));
+	else if (r->live != r->doubt)
 		out->data = dht_head_len(r->value) ? 1 + dht_head_len(r->value) : r->size;
 }
 

@@ -56,6 +56,8 @@ struct change {
  * @read: the records of the requests
  * @op: the changed ones; &replica.staged is their number
  * @change: one for each of @op, and then that of the current request
+ * @alone: requests whose shared write a full disk has refused; each gets a round of its own
+ * @alone_n: their number
  * @keys: memory of the keys of @read
  * @copies: memory of the records that the store cannot lend
  * @records: memory of @out
@@ -69,6 +71,8 @@ struct txn_round {
 	struct store_read read[REPLICA_ROUND_MAX];
 	struct store_op op[REPLICA_ROUND_MAX];
 	struct change change[REPLICA_ROUND_MAX];
+	const struct wire_txn_ask *alone[REPLICA_ROUND_MAX];
+	uint32_t alone_n;
 	uint8_t keys[REPLICA_ROUND_MAX * PAGE_KEY_MAX];
 	uint8_t copies[ROUND_BYTES];
 	uint8_t records[ROUND_BYTES];
@@ -314,13 +318,21 @@ static void change_accepted(struct replica *rp, const struct change *c, const st
 	queue_notify(rp->dht, c->q->key, votes, c->vote_n);
 }
 
-static void change_refused(struct replica *rp, const struct change *c)
+static void change_refused(struct replica *rp, const struct change *c, bool disk_full)
 {
-	struct wire_txn_answer a = { .status = WIRE_DHT_STATUS_BUSY };
+	struct wire_txn_answer a = { .status = WIRE_DHT_STATUS_BUSY,
+				     .disk_full = disk_full && c->effects & TXN_VOTE_CAST };
+	struct txn_round *round = rp->round;
 
+	/* The disk may have refused only another request's change. A deletion must not fail with it. */
+	if (disk_full && rp->staged > 1) {
+		pool_put(&round->results, c->result);
+		round->alone[round->alone_n++] = c->q;
+		return;
+	}
 	rp->count->writes_refused++;
 	answer_address(&a, c->q);
-	answer_now(rp->round, c, &a);
+	answer_now(round, c, &a);
 }
 
 static void round_submit(struct replica *rp, bool lazy)
@@ -335,9 +347,11 @@ static void round_submit(struct replica *rp, bool lazy)
 					 .rp = rp,
 					 .to = *round->from };
 	if (!w || store_submit(rp->store, round->op, rp->staged, &w->ticket)) {
+		bool disk_full = w && w->ticket.disk_full;
+
 		pool_put(&round->writes, w);
 		for (const struct change *c = round->change; c < end; c++)
-			change_refused(rp, c);
+			change_refused(rp, c, disk_full);
 		return;
 	}
 	tail = &w->results;
@@ -430,8 +444,12 @@ void replica_serve(struct replica *rp, const struct replica_origin *from,
 	for (uint32_t i = 0; i < n; i++)
 		replica_span_add(&round->span, q[i].key);
 	replica_span_check(&round->span, rp->ring, q->class);
-	for (uint32_t done = 0; done < n;)
+	for (uint32_t done = 0; done < n;) {
 		done += round_serve(rp, q + done, n - done);
+		for (uint32_t i = 0; i < round->alone_n; i++)
+			round_serve(rp, round->alone[i], 1);
+		round->alone_n = 0;
+	}
 	round->from = NULL;
 }
 

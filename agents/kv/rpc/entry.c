@@ -68,6 +68,7 @@ enum detail_flag {
 	DETAIL_NONCE = 1 << 4,
 	DETAIL_SUPERSEDED = 1 << 5,
 	DETAIL_SPARES = 1 << 6,
+	DETAIL_DISK_FULL = 1 << 7,
 };
 
 static inline uint8_t *put16(uint8_t *at, uint32_t v)
@@ -315,7 +316,8 @@ static uint8_t *details_put(uint8_t *at, const struct wire_txn_answer *a)
 {
 	*at++ = DETAIL_ABORT * a->abort | DETAIL_SHUT * a->shut | DETAIL_UNVOTED * a->unvoted |
 		DETAIL_CROWDED * a->crowded | DETAIL_NONCE * a->has_nonce |
-		DETAIL_SUPERSEDED * a->superseded | DETAIL_SPARES * a->spares;
+		DETAIL_SUPERSEDED * a->superseded | DETAIL_SPARES * a->spares |
+		DETAIL_DISK_FULL * a->disk_full;
 	at = put16(at, a->has_chunks ? a->chunks : 0);
 	at = put64(put64(put64(at, a->holder_age), a->holder_writer), a->round);
 	at = put64(put64(at, a->has_accepted_round ? a->accepted_round : 0), a->accepted_proposer);
@@ -333,6 +335,7 @@ static void details_take(struct entry_reader *in, struct wire_txn_answer *a)
 	a->has_nonce = flags & DETAIL_NONCE;
 	a->superseded = flags & DETAIL_SUPERSEDED;
 	a->spares = flags & DETAIL_SPARES;
+	a->disk_full = flags & DETAIL_DISK_FULL;
 	a->chunks = be16_load(take(in, 2));
 	a->holder_age = take64(in);
 	a->holder_writer = take64(in);

@@ -7,18 +7,13 @@
 # Every other machine reports that, and all services continue.
 
 . "$(dirname "$0")/lib/grid.sh"
-
-# The sanitizers' interceptors would come before those of the preloaded library.
-export XOS_BIN=$top/build/release/bin XOS_BAD_DISK=$XOS_TMP/faults
-mkdir "$XOS_BAD_DISK"
-cc -D_GNU_SOURCE -shared -fPIC -o "$XOS_TMP/bad-disk.so" "$top/tools/testing/host/lib/bad-disk.c" ||
-	bail "bad-disk.c does not compile"
+. "$(dirname "$0")/lib/bad-disk.sh"
 
 grid up 6 >/dev/null || bail "no grid"
 wait_until 60 ctl 1 config set grid.rebuild-seconds 3600 >/dev/null || bail "no setting"
 addr=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 grid kill 0
-LD_PRELOAD=$XOS_TMP/bad-disk.so grid start 0 >/dev/null
+LD_PRELOAD=$bad_disk grid start 0 >/dev/null
 
 redis() { timeout 60 redis-cli -h "$addr" -p $((8400 + $1)) "${@:2}"; }
 replies() { [ "$(redis 1 "${@:2}")" = "$1" ]; } # reply, command

@@ -5,14 +5,9 @@
 # the problem, keeps serving reads, loses nothing and recovers without a restart.
 
 . "$(dirname "$0")/lib/grid.sh"
+. "$(dirname "$0")/lib/bad-disk.sh"
 
-# The sanitizers' interceptors would come before those of the preloaded library.
-export XOS_BIN=$top/build/release/bin XOS_BAD_DISK=$XOS_TMP/faults
-mkdir "$XOS_BAD_DISK"
-cc -D_GNU_SOURCE -shared -fPIC -o "$XOS_TMP/bad-disk.so" "$top/tools/testing/host/lib/bad-disk.c" ||
-	bail "bad-disk.c does not compile"
-
-bad_grid() { LD_PRELOAD=$XOS_TMP/bad-disk.so grid "$@" >/dev/null; }
+bad_grid() { LD_PRELOAD=$bad_disk grid "$@" >/dev/null; }
 XOS_GRID_CONF=$'[limits]\npending-mib = 4\n[grid]' bad_grid up 1 --replicas 1 || bail "no grid"
 addr=$(sed -n 's/^listen = //p' "$g/0/xosd.conf" | head -n 1)
 

@@ -289,6 +289,10 @@ void txn_large_refused(struct txn *txn, uint32_t bad)
 		txn_large_resume(txn);
 		return;
 	}
+	if (txn->vote.no_space) {
+		lock_failed(txn, -ENOSPC);
+		return;
+	}
 	if (!txn->vote.regrow) {
 		/* One refusal ends the wait early, when the other owners may only be slow. */
 		bool early = !txn_votes_overdue(txn);

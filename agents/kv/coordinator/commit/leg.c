@@ -168,6 +168,7 @@ static int leg_send(struct txn_leg *leg, bool final)
 		m.has_scope = true;
 		leg->sent = true;
 	}
+	leg->open_votes += leg->what == WIRE_TXN_WHAT_PREPARE;
 	return rpc_ask(txn->txns->dht->rpc, &leg->rpc.owner, &m, leg_when(leg, final));
 }
 
@@ -338,6 +339,16 @@ static inline __attribute__((always_inline)) void next_keys_prefetch(const struc
 		prefetch_range(txn->part[part + 2].leg, sizeof(txn->part->leg));
 }
 
+/* A request that the owner has declined, or has found locked, has left no vote. */
+static void vote_response_note(struct txn_leg *leg, const struct wire_txn_answer *a)
+{
+	leg->disk_full = a->disk_full;
+	leg->txn->vote.disk_full |= a->disk_full;
+	if (leg->open_votes &&
+	    (a->status != WIRE_DHT_STATUS_OK || a->state == WIRE_TXN_STATE_LOCKED))
+		leg->open_votes--;
+}
+
 void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wire_txn_answer *a)
 {
 	struct txn_leg *leg = leg_find(t, from, a);
@@ -358,12 +369,16 @@ void txn_leg_answer(struct txns *t, const struct env_peer *from, const struct wi
 		txn_clock_learn(t, a->seen);
 	if (a->crowded)
 		txn_admit_crowded(txn, txn->part[a->part].key);
+	if (leg->what == WIRE_TXN_WHAT_PREPARE)
+		vote_response_note(leg, a);
 	/* One without room for a ballot may still have said enough. */
 	full = a->status == WIRE_DHT_STATUS_BUSY && a->unvoted;
 	if (a->status != WIRE_DHT_STATUS_OK && !full) {
 		txn_leave_wave(txn, false);
 		dht_rpc_refused(&leg->rpc, a->status, a->has_hint ? &a->hint : NULL);
 		txn_arm(txn);
+		if (a->disk_full)
+			txn_replied(txn, false);
 		return;
 	}
 	if (a->state == WIRE_TXN_STATE_BEHIND && leg_behind(leg, a)) {

@@ -258,8 +258,10 @@ static void txn_decision_set(struct txn *txn, bool abort)
 {
 	struct txns *t = txn->txns;
 	uint64_t now = env_now(t->env);
-	int status = abort ? -ECANCELED : 0;
+	int status = 0;
 
+	if (abort)
+		status = txn->vote.no_space ? -ENOSPC : -ECANCELED;
 	if (abort && !txn_recovers(txn) && now - txn->vote.prepare_ns > TXN_CLAIM_NS)
 		status = -ETIMEDOUT;
 	txn->vote.abort = abort;
@@ -333,6 +335,8 @@ static bool prepare_short(struct txn *txn, uint32_t *bad)
 	bool split = false;
 	uint32_t least = UINT32_MAX;
 
+	if (txn_space_refused(txn, bad))
+		return true;
 	for (uint32_t i = 0; i < txn->part_n; i++) {
 		struct txn_tally n = txn_tally(txn, i);
 
@@ -356,6 +360,8 @@ static bool prepare_short(struct txn *txn, uint32_t *bad)
 	if (!enough && !split) {
 		/* Some may be asked again: what was waited for then is over. */
 		txn->vote.grace_ns = 0;
+		if (late)
+			txn_space_blame(txn, *bad);
 		return late;
 	}
 	if (!txn->vote.grace_ns)
@@ -435,10 +441,12 @@ static void prepare_step(struct txn *txn)
 		prepared_all(txn);
 	else if (overtaken)
 		txn_promise(txn, txn->recovery.round + 1);
-	else if (prepare_short(txn, &bad))
-		txn_accept(txn, bad != UINT32_MAX, bad);
-	else
+	else if (!prepare_short(txn, &bad))
 		txn_arm(txn);
+	else if (txn->vote.no_space && txn_space_final(txn, bad))
+		txn_decide(txn, true);
+	else
+		txn_accept(txn, bad != UINT32_MAX, bad);
 }
 
 /* A run that only reads does not wait long for a key that writers pass to each other: it gets a guard. */

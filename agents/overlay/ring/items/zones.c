@@ -217,7 +217,7 @@ static bool batch_examine(struct zones *z, const struct store_op *ops, uint32_t 
 			zone_classify(z, ops[i].key, ops[i].value, &c->new);
 		if (ops[i].read)
 			ops[i].read->next_memo = memo_of(&c->new);
-		grows |= c->new.size > c->old.size;
+		grows |= c->new.size > c->old.size && !c->new.essential;
 	}
 	return grows;
 }

@@ -49,12 +49,14 @@ enum zone_job { ZONE_COLLECT, ZONE_FORGET, ZONE_EXPIRE, ZONE_JOBS };
  * @kinds: a bit for each enum zone_kind
  * @size: a write that increases this needs more disk space; see struct store_ticket
  * @data: 1 + the length of its value if that is a client's data, else 0; usually @size
+ * @essential: a full disk accepts it even if @size increases
  * @due_us: when each job is due, or ZONE_NEVER
  */
 struct zone_facts {
 	uint32_t kinds;
 	uint32_t size;
 	uint32_t data;
+	bool essential;
 	uint64_t due_us[ZONE_JOBS];
 };
 

@@ -9,8 +9,10 @@
  *   full-sync   syncs fail with ENOSPC, as with delayed allocation
  *   quota       writes fail with EDQUOT
  *
- * statvfs(3) keeps reporting free space, as it may in all these cases.
+ * statvfs(3) keeps reporting free space, as it may in all these cases. It reports a nearly full disk for a
+ * directory that has a file "low-space".
  */
+#include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -18,11 +20,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/statvfs.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #define HANG_POLL_US   50000
 #define HANG_POLLS_MAX 6000
+#define LOW_SPACE_BYTES (10 << 20)
 
 static bool fault(const char *name)
 {
@@ -80,4 +84,16 @@ ssize_t pwrite(int fd, const void *data, size_t len, off_t at)
 ssize_t pwrite64(int fd, const void *data, size_t len, off64_t at)
 {
 	return pwrite(fd, data, len, at);
+}
+
+int statvfs(const char *dir, struct statvfs *fs)
+{
+	int (*real)(const char *, struct statvfs *) = dlsym(RTLD_NEXT, "statvfs");
+	char path[PATH_MAX];
+	int err = real(dir, fs);
+
+	snprintf(path, sizeof(path), "%s/low-space", dir);
+	if (!err && !access(path, F_OK))
+		fs->f_bavail = LOW_SPACE_BYTES / fs->f_frsize;
+	return err;
 }
