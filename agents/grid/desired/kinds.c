@@ -8,26 +8,26 @@
 #include <common/wire/generated/program.h>
 #include <common/wire/generated/vip.h>
 
-#define SET(name) .set = &wire_##name##_set
-#define MSG(name) .msg = &wire_##name##_msg
+#define SET(name) (&wire_##name##_set)
+#define MSG(name) (&wire_##name##_msg)
 
 /* clang-format off */
 const struct desired_kind desired_kinds[] = {
-	{ "acme",			.class = KIND_RENEWED,	  MSG(acme_record) },
+	{ "acme",			.class = KIND_RENEWED,	  .msg = MSG(acme_record) },
 	{ "acme-challenge",		.class = KIND_OBSERVED },
 	{ "authority",			.class = KIND_WANTED },
-	{ "backup",			.class = KIND_WANTED,	  SET(backup_schedule) },
+	{ "backup",			.class = KIND_WANTED,	  .set = SET(backup_schedule) },
 	{ "backup-restore",		.class = KIND_OBSERVED },
-	{ "backup-result",		.class = KIND_OBSERVED,	  SET(backup_result) },
-	{ "call",			.class = KIND_WANTED,	  SET(identity_user) },
-	{ "client-node",		.class = KIND_OBSERVED,	  SET(identity_client_node) },
-	{ "credential",			.class = KIND_WANTED,	  SET(identity_credential), .validator = VALIDATOR_CREDENTIAL },
+	{ "backup-result",		.class = KIND_OBSERVED,	  .set = SET(backup_result) },
+	{ "call",			.class = KIND_WANTED,	  .set = SET(identity_user) },
+	{ "client-node",		.class = KIND_OBSERVED,	  .set = SET(identity_client_node) },
+	{ "credential",			.class = KIND_WANTED,	  .set = SET(identity_credential), .validator = VALIDATOR_CREDENTIAL },
 	{ "drain",			.class = KIND_MAINTENANCE },
 	{ "issuer",			.class = KIND_WANTED,	  .derived = true },
 	{ "issuers",			.class = KIND_WANTED },
 	{ "lock",			.class = KIND_OBSERVED },
 	{ "maintenance",		.class = KIND_OBSERVED },
-	{ "program-claim",		.class = KIND_OBSERVED,	  SET(prog_claim) },
+	{ "program-claim",		.class = KIND_OBSERVED,	  .set = SET(prog_claim) },
 	{ "program-undo",		.class = KIND_OBSERVED },
 	{ "retire",			.class = KIND_MAINTENANCE },
 	{ "revoked",			.class = KIND_WANTED,	  .label = "revocation" },
@@ -35,22 +35,22 @@ const struct desired_kind desired_kinds[] = {
 	{ "secret-acme-account",	.class = KIND_RENEWED },
 	{ "secret-authority",		.class = KIND_WANTED },
 	{ "secret-backup-key",		.class = KIND_RENEWED },
-	{ "secret-history",		.class = KIND_HISTORY,	  SET(history_record) },
-	{ "secret-history-archive",	.class = KIND_HISTORY,	  SET(history_summary) },
+	{ "secret-history",		.class = KIND_HISTORY,	  .set = SET(history_record) },
+	{ "secret-history-archive",	.class = KIND_HISTORY,	  .set = SET(history_summary) },
 	{ "secret-site",		.class = KIND_WANTED,	  .label = "certificate" },
-	{ "secret-trial",		.class = KIND_OBSERVED,	  SET(deploy_secret_trial) },
+	{ "secret-trial",		.class = KIND_OBSERVED,	  .set = SET(deploy_secret_trial) },
 	{ "secret-value",		.class = KIND_WANTED,	  .label = "secret" },
 	{ "secret-vip",			.class = KIND_WANTED,	  .label = "certificate" },
 	{ "setting",			.class = KIND_WANTED,	  .validator = VALIDATOR_SETTING },
-	{ "site",			.class = KIND_WANTED,	  MSG(vip_site), .validator = VALIDATOR_SITE },
+	{ "site",			.class = KIND_WANTED,	  .msg = MSG(vip_site), .validator = VALIDATOR_SITE },
 	{ "site-health",		.class = KIND_OBSERVED },
-	{ "user",			.class = KIND_WANTED,	  SET(identity_user) },
-	{ "vip",			.class = KIND_WANTED,	  MSG(vip_spec), .validator = VALIDATOR_VIP, .derived = true },
+	{ "user",			.class = KIND_WANTED,	  .set = SET(identity_user) },
+	{ "vip",			.class = KIND_WANTED,	  .msg = MSG(vip_spec), .validator = VALIDATOR_VIP, .derived = true },
 	{ "vip-imported",		.class = KIND_RENEWED },
-	{ "vip-placement",		.class = KIND_OBSERVED,	  MSG(vip_placement) },
-	{ "vnode",			.class = KIND_OBSERVED,	  SET(deploy_entry) },
-	{ "vnode-ended",		.class = KIND_OBSERVED,	  SET(deploy_tombstone) },
-	{ "vnode-spec",			.class = KIND_WANTED,	  SET(deploy_spec), .label = "placement", .derived = true },
+	{ "vip-placement",		.class = KIND_OBSERVED,	  .msg = MSG(vip_placement) },
+	{ "vnode",			.class = KIND_OBSERVED,	  .set = SET(deploy_entry) },
+	{ "vnode-ended",		.class = KIND_OBSERVED,	  .set = SET(deploy_tombstone) },
+	{ "vnode-spec",			.class = KIND_WANTED,	  .set = SET(deploy_spec), .label = "placement", .derived = true },
 	{},
 };
 /* clang-format on */
