@@ -12,12 +12,10 @@
 #include <common/base/textfile.h>
 
 #include "failure.h"
+#include "print_json.h"
 #include "progress.h"
 #include "stream.h"
 #include "terminal.h"
-
-/* Number.MAX_SAFE_INTEGER */
-constexpr int64_t JSON_INTEGER_MAX = (INT64_C(1) << 53) - 1;
 
 struct print_options print_options;
 
@@ -51,6 +49,11 @@ static struct json_writer *json(void)
 	w.pretty = print_options.pretty;
 	w.ascii = print_options.ascii;
 	return &w;
+}
+
+struct json_writer *print_json(void)
+{
+	return to_json(PRINT_ANY) ? json() : NULL;
 }
 
 void print_json_error(const char *message, int status, const char *file, unsigned int line)
@@ -165,8 +168,8 @@ void print_opaque(enum print_type type, const char *key, const char *fmt, uint64
 
 void print_uint(enum print_type type, const char *key, const char *fmt, uint64_t value)
 {
-	if (to_json(type) && value <= JSON_INTEGER_MAX)
-		jsonw_uint(json(), key, value);
+	if (to_json(type))
+		status_json_number(json(), key, value);
 	else
 		print_opaque(type, key, fmt, value);
 }

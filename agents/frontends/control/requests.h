@@ -159,6 +159,11 @@ void requests_counters(const struct requests *r, const struct counter_sink *to);
 void requests_status(const struct requests *r, const struct ring_walk *walk,
 		     struct wire_ctl_status_item *out);
 
+/* Describe a node; @listed is its entry in the roster, or NULL. The result borrows from both. */
+struct wire_ctl_ring_node requests_ring_node(const struct requests *all,
+					     const struct ring_member *m,
+					     const struct roster_member *listed);
+
 /* Return: true if too many walks are in flight for another request. @retry has then been set. */
 bool requests_walk_waits(const struct requests *all, struct env_timer *retry);
 

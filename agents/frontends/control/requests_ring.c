@@ -130,8 +130,9 @@ void requests_status(const struct requests *all, const struct ring_walk *walk,
 					 class_space_needed(&space));
 }
 
-void request_say_node(struct request *req, const struct ring_member *m,
-		      const struct roster_member *listed)
+struct wire_ctl_ring_node requests_ring_node(const struct requests *all,
+					     const struct ring_member *m,
+					     const struct roster_member *listed)
 {
 	const struct ring_member *names = listed ? &listed->ring : m;
 	bool joining = listed && listed->state == ROSTER_JOINING;
@@ -139,25 +140,53 @@ void request_say_node(struct request *req, const struct ring_member *m,
 
 	if (m->reachable)
 		names = m;
-	REQUEST_SAY(req, ctl_ring_node, .id = m->id, .addr = m->addr,
-		    .machine = bytes_str(names->machine), .rack = bytes_str(names->rack),
-		    .site = bytes_str(names->site), .has_site = true, .class = m->arc.class,
-		    .level = m->reachable ? 0 :
-			     suspect	  ? 1 :
-					    2,
-		    .self = xos_id_eq(&m->id, node_id(req->all->node)),
-		    .start = ring_key_bytes(&m->arc.start), .has_start = m->arc.start.len,
-		    .end = ring_key_bytes(&m->arc.end), .has_end = m->reachable && !m->arc.open,
-		    .epoch = m->arc.epoch, .items = m->items, .requests = m->requests,
-		    .has_requests = m->reachable, .size = m->size, .has_size = m->reachable,
-		    .no_lease = m->reachable && !m->leased, .claiming = m->reachable && m->claiming,
-		    .behind = m->reachable && m->behind, .missing = listed ? listed->missing_s : 0,
-		    .has_missing = !m->reachable && listed && listed->missing_s,
-		    .joining = joining && !m->reachable, .detail = m->detail,
-		    .has_detail = m->detail.len, .capacity = m->disk.capacity,
-		    .has_capacity = m->disk.capacity, .used = m->disk.used,
-		    .has_used = m->disk.capacity, .current = m->current_s,
-		    .has_current = m->current_s);
+	return (struct wire_ctl_ring_node){ .id = m->id,
+					    .addr = m->addr,
+					    .machine = bytes_str(names->machine),
+					    .rack = bytes_str(names->rack),
+					    .site = bytes_str(names->site),
+					    .has_site = true,
+					    .class = m->arc.class,
+					    .level = m->reachable ? 0 :
+						     suspect	  ? 1 :
+								    2,
+					    .self = xos_id_eq(&m->id, node_id(all->node)),
+					    .start = ring_key_bytes(&m->arc.start),
+					    .has_start = m->arc.start.len,
+					    .end = ring_key_bytes(&m->arc.end),
+					    .has_end = m->reachable && !m->arc.open,
+					    .epoch = m->arc.epoch,
+					    .items = m->items,
+					    .requests = m->requests,
+					    .has_requests = m->reachable,
+					    .size = m->size,
+					    .has_size = m->reachable,
+					    .no_lease = m->reachable && !m->leased,
+					    .claiming = m->reachable && m->claiming,
+					    .behind = m->reachable && m->behind,
+					    .missing = listed ? listed->missing_s : 0,
+					    .has_missing = !m->reachable && listed &&
+							   listed->missing_s,
+					    .joining = joining && !m->reachable,
+					    .detail = m->detail,
+					    .has_detail = m->detail.len,
+					    .capacity = m->disk.capacity,
+					    .has_capacity = m->disk.capacity,
+					    .used = m->disk.used,
+					    .has_used = m->disk.capacity,
+					    .current = m->current_s,
+					    .has_current = m->current_s };
+}
+
+void request_say_node(struct request *req, const struct ring_member *m,
+		      const struct roster_member *listed)
+{
+	struct wire_ctl_ring_node node = requests_ring_node(req->all, m, listed);
+	struct buf b = control_room();
+
+	node.seq = req->seq;
+	if (!wire_ctl_ring_node_encode(&node, &b))
+		control_send(req->client, buf_bytes(&b));
 }
 
 static void member_shown(struct ring_walk *walk, const struct ring_member *m)

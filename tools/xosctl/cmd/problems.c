@@ -10,6 +10,7 @@
 #include "admin/members.h"
 #include "agent.h"
 #include "cmd.h"
+#include "print_json.h"
 #include "text.h"
 #include "vip/grid.h"
 
@@ -31,7 +32,6 @@ static void print_severity(const struct problem *p)
 void problem_print(struct problem_list *list, const struct problem *p)
 {
 	char text[CLIENT_TEXT_MAX + 1];
-	struct bytes value;
 
 	if (list->after_line || list->count)
 		print_break();
@@ -41,12 +41,8 @@ void problem_print(struct problem_list *list, const struct problem *p)
 	print_string(PRINT_TEXT, NULL, " %s", text_of(p->agent, text, sizeof(text)));
 	print_string(PRINT_TEXT, NULL, ": %s", text_of(p->text, text, sizeof(text)));
 	print_open_object(NULL);
-	for (int i = 0; i < PROBLEM_FIELDS; i++) {
-		const char *key = problem_field(p, i, &value);
-
-		print_string(PRINT_JSON, key, NULL, text_of(value, text, sizeof(text)));
-	}
-	print_bool(PRINT_JSON, PROBLEM_KEY_CRITICAL, NULL, p->critical);
+	if (print_json())
+		status_json_problem(print_json(), p);
 	print_close_object();
 }
 

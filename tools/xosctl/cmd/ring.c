@@ -12,6 +12,7 @@
 #include "agent.h"
 #include "ring_balance.h"
 #include "ring_graph.h"
+#include "print_json.h"
 #include "space.h"
 #include "text.h"
 
@@ -30,7 +31,6 @@ struct ring_ctx {
 	bool has_summary;
 };
 
-static const char *const level_names[] = { "up", "suspect", "failed" };
 static const enum print_color level_colors[] = { COLOR_GOOD, COLOR_WARN, COLOR_BAD };
 
 static void show_node(const struct wire_ctl_ring_node *m)
@@ -39,12 +39,14 @@ static void show_node(const struct wire_ctl_ring_node *m)
 	char text[CLIENT_TEXT_MAX];
 
 	print_open_object(NULL);
-	print_uint(PRINT_ANY, "class", "class %s", m->class);
-	print_string(PRINT_ANY, "machine", "  %-10s", text_of(m->machine, text, sizeof(text)));
-	print_id(PRINT_ANY, "id", "  %s", &m->id);
-	print_addr(PRINT_ANY, "addr", "  %-26s", &m->addr);
-	print_color_string(PRINT_ANY, level_colors[level], "level", "  %-7s", level_names[level]);
-	print_uint(PRINT_ANY, "items", "  items %-7s", m->items);
+	if (print_json())
+		status_json_member(print_json(), m);
+	print_uint(PRINT_TEXT, NULL, "class %s", m->class);
+	print_string(PRINT_TEXT, NULL, "  %-10s", text_of(m->machine, text, sizeof(text)));
+	print_id(PRINT_TEXT, NULL, "  %s", &m->id);
+	print_addr(PRINT_TEXT, NULL, "  %-26s", &m->addr);
+	print_color_string(PRINT_TEXT, level_colors[level], NULL, "  %-7s", status_level_name(m));
+	print_uint(PRINT_TEXT, NULL, "  items %-7s", m->items);
 	print_text("  arc [");
 	if (m->has_start)
 		print_bytes(PRINT_ANY, "start", "%s", m->start);
@@ -55,19 +57,16 @@ static void show_node(const struct wire_ctl_ring_node *m)
 	print_text("%s", m->self ? "  self" : "");
 	print_text("%s%s%s", m->no_lease ? "  no lease" : "", m->claiming ? "  taking over" : "",
 		   m->behind ? "  repairing" : "");
-	print_bool(PRINT_JSON, "self", NULL, m->self);
-	print_bool(PRINT_JSON, "leased", NULL, !m->no_lease);
-	print_bool(PRINT_JSON, "claiming", NULL, m->claiming);
-	print_bool(PRINT_JSON, "repairing", NULL, m->behind);
-	if (m->rack.len || print_options.json)
-		print_string(print_options.details ? PRINT_ANY : PRINT_JSON, "rack", "  rack %s",
-			     text_of(m->rack, text, sizeof(text)));
-	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "requests", "  requests %s/s",
-		   m->requests);
-	print_uint(print_options.details ? PRINT_ANY : PRINT_JSON, "epoch", "  epoch %s", m->epoch);
-	if (m->site.len || (m->has_site && print_options.json))
-		print_string(print_options.details ? PRINT_ANY : PRINT_JSON, "site", "  site %s",
-			     text_of(m->site, text, sizeof(text)));
+	if (print_options.details) {
+		if (m->rack.len)
+			print_string(PRINT_TEXT, NULL, "  rack %s",
+				     text_of(m->rack, text, sizeof(text)));
+		print_uint(PRINT_TEXT, NULL, "  requests %s/s", m->requests);
+		print_uint(PRINT_TEXT, NULL, "  epoch %s", m->epoch);
+		if (m->site.len)
+			print_string(PRINT_TEXT, NULL, "  site %s",
+				     text_of(m->site, text, sizeof(text)));
+	}
 	space_show_node(m);
 	print_close_object();
 	print_nl();
@@ -99,12 +98,13 @@ static int show(struct args *args)
 	print_open_array("nodes");
 	status = AGENT_REQUEST(AGENT_XOSD, ctl_ring_show, ring_item, &ctx);
 	print_close_array();
-	if (ctx.has_summary) {
-		print_uint(PRINT_ANY, "count", "ring: %s nodes", ctx.summary.nodes);
-		print_uint(PRINT_ANY, "replicas", ", %s replica classes, ", ctx.summary.replicas);
+	if (ctx.has_summary && print_json()) {
+		status_json_ring(print_json(), &ctx.summary);
+	} else if (ctx.has_summary) {
+		print_uint(PRINT_TEXT, NULL, "ring: %s nodes", ctx.summary.nodes);
+		print_uint(PRINT_TEXT, NULL, ", %s replica classes, ", ctx.summary.replicas);
 		print_color_string(PRINT_TEXT, ctx.summary.complete ? COLOR_GOOD : COLOR_WARN, NULL,
 				   "%s", ctx.summary.complete ? "complete" : "incomplete");
-		print_bool(PRINT_JSON, "complete", NULL, ctx.summary.complete);
 		print_nl();
 	}
 	print_close_object();

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Disk space in the output of "status" and "ring show". */
+/* Disk space in the text output of "status" and "ring show". */
 #ifndef _XOS_XOSCTL_CMD_SPACE_H
 #define _XOS_XOSCTL_CMD_SPACE_H
 

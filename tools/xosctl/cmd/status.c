@@ -13,6 +13,7 @@
 #include "agent.h"
 #include "config/replicas.h"
 #include "machine_names.h"
+#include "print_json.h"
 #include "problems.h"
 #include "space.h"
 #include "text.h"
@@ -23,10 +24,6 @@ static void show_tolerance(const struct wire_ctl_tolerance *t)
 
 	print_break();
 	print_text("the grid survives %s", tolerance_text(t, text));
-	print_string(PRINT_JSON, "survives", NULL, tolerance_name(t));
-	print_uint(PRINT_JSON, "survives-sites", NULL, t->sites);
-	print_uint(PRINT_JSON, "survives-racks", NULL, t->racks);
-	print_uint(PRINT_JSON, "survives-machines", NULL, t->machines);
 }
 
 static void show_level(const struct wire_ctl_status_item *m)
@@ -38,20 +35,15 @@ static void show_level(const struct wire_ctl_status_item *m)
 	size_t pos = 0;
 
 	print_break();
-	print_uint(PRINT_ANY, "feature-level", "feature level %s", m->feature_level);
-	print_uint(PRINT_ANY, "feature-level-supported", " of %s", m->feature_level_supported);
-	print_uint(PRINT_JSON, "feature-level-holders", NULL, m->level_holders);
-	print_open_array("feature-level-held-by");
+	print_uint(PRINT_TEXT, NULL, "feature level %s", m->feature_level);
+	print_uint(PRINT_TEXT, NULL, " of %s", m->feature_level_supported);
 	for (; wire_ctl_level_holder_list_next(&m->level_holder, &pos, &h); lead = ", ") {
 		print_text("%s", lead);
-		print_open_object(NULL);
-		print_string(PRINT_ANY, "machine", "%s", text_of(h.machine, text, sizeof(text)));
-		print_addr(h.machine.len ? PRINT_JSON : PRINT_ANY, "addr", "%s", &h.addr);
-		print_bool(PRINT_JSON, "down", NULL, h.down);
+		print_string(PRINT_TEXT, NULL, "%s", text_of(h.machine, text, sizeof(text)));
+		if (!h.machine.len)
+			print_addr(PRINT_TEXT, NULL, "%s", &h.addr);
 		print_text("%s", h.down ? " (down)" : "");
-		print_close_object();
 	}
-	print_close_array();
 	if (m->level_holders > m->level_holder.n)
 		print_text(" and %u more", m->level_holders - m->level_holder.n);
 }
@@ -61,36 +53,31 @@ static void show_node(const struct wire_ctl_status_item *m)
 	enum print_color color = COLOR_WARN;
 	char text[CLIENT_TEXT_MAX];
 
-	print_string(PRINT_ANY, "program", "%s ", text_of(m->program, text, sizeof(text)));
-	print_string(PRINT_ANY, "version", "%s", text_of(m->version, text, sizeof(text)));
-	print_string(PRINT_ANY, "grid", "  grid %s", text_of(m->grid, text, sizeof(text)));
+	print_string(PRINT_TEXT, NULL, "%s ", text_of(m->program, text, sizeof(text)));
+	print_string(PRINT_TEXT, NULL, "%s", text_of(m->version, text, sizeof(text)));
+	print_string(PRINT_TEXT, NULL, "  grid %s", text_of(m->grid, text, sizeof(text)));
 	text_of(m->state, text, sizeof(text));
 	if (!strcmp(text, "serving"))
 		color = COLOR_GOOD;
-	print_color_string(PRINT_ANY, color, "state", "  %s", text);
+	print_color_string(PRINT_TEXT, color, NULL, "  %s", text);
 	print_break();
-	print_string(PRINT_ANY, "machine", "machine %s", text_of(m->machine, text, sizeof(text)));
-	print_id(PRINT_ANY, "id", "  id %s", &m->id);
-	print_addr(PRINT_ANY, "addr", "  addr %s", &m->addr);
+	print_string(PRINT_TEXT, NULL, "machine %s", text_of(m->machine, text, sizeof(text)));
+	print_id(PRINT_TEXT, NULL, "  id %s", &m->id);
+	print_addr(PRINT_TEXT, NULL, "  addr %s", &m->addr);
 	print_break();
-	print_uint(PRINT_ANY, "nodes-up", "nodes %s", m->nodes_up);
-	print_uint(PRINT_ANY, "nodes-known", "/%s up", m->nodes_known);
-	print_uint(PRINT_ANY, "class", "  class %s", m->class);
-	print_uint(PRINT_ANY, "replicas", " of %s", m->replicas);
-	print_uint(PRINT_ANY, "items", "  items %s", m->items);
-	print_string(PRINT_ANY, "kernel-lookup", "  lookup by %s",
-		     m->kernel_lookup ? "kernel" : "agent");
+	print_uint(PRINT_TEXT, NULL, "nodes %s", m->nodes_up);
+	print_uint(PRINT_TEXT, NULL, "/%s up", m->nodes_known);
+	print_uint(PRINT_TEXT, NULL, "  class %s", m->class);
+	print_uint(PRINT_TEXT, NULL, " of %s", m->replicas);
+	print_uint(PRINT_TEXT, NULL, "  items %s", m->items);
+	print_string(PRINT_TEXT, NULL, "  lookup by %s", m->kernel_lookup ? "kernel" : "agent");
 	if (m->insecure) {
-		print_bool(PRINT_JSON, "insecure", NULL, true);
 		print_break();
 		print_color_string(
 			PRINT_TEXT, COLOR_BAD, NULL, "%s",
 			"INSECURE: anyone who has the group key is a member of this grid");
 		print_break();
 	}
-	if (m->has_credentials_until)
-		print_uint(PRINT_JSON, "credentials-until", NULL, m->credentials_until);
-	print_uint(PRINT_JSON, "uptime-ms", NULL, m->uptime_ms);
 	print_uint(PRINT_TEXT, NULL, m->insecure ? "up %s s" : "  up %s s", m->uptime_ms / 1000);
 	if (m->has_survives)
 		show_tolerance(&m->survives);
@@ -149,6 +136,8 @@ static int show(struct args *args)
 		if (shown)
 			print_text("%s", print_options.oneline ? "\\" : "\n");
 		shown = true;
+		if (print_json())
+			status_json_node(print_json(), &m);
 		show_node(&m);
 		replicas_show_pending();
 		show_drain(&m);
