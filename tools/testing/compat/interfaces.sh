@@ -143,7 +143,9 @@ agent_surface() {
 
 # Each operation of the HTTP API with its members and their types.
 api_description() {
-	reply curl -sf "http://$(grid_address):9400/v1/openapi.json" | jq -r 'paths(scalars) as $path |
+	reply curl -sf "http://$(grid_address):9400/v1/openapi.json" | jq -r '.components.schemas as $schemas |
+		def inline: walk(if (objects."$ref" // "") | test("/schemas/") then $schemas[."$ref" | split("/")[-1]] | inline else . end);
+		inline | paths(scalars) as $path |
 		select($path[-1] == "type" or $path[-2] == "enum") | "\($path | map(strings) | join(" ")) \(getpath($path))"'
 }
 

@@ -36,10 +36,12 @@ struct api_field {
  * @msg: which
  * @name: the array that collects them; NULL: its attributes are members of the response.
  *	In a stream: the member "type" of its line
+ * @optional: without a @name: a successful response may lack it
  */
 struct api_item {
 	const struct wire_msg *msg;
 	const char *name;
+	bool optional;
 };
 
 /* A request as it is being translated and checked. @error is for the client. */

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The OpenAPI 3.0 description. Without memory, jansson leaves parts out or returns NULL. */
+/* The OpenAPI 3.1 description. Without memory, jansson leaves parts out or returns NULL. */
 #include "api_priv.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
 #define PATH_MAX_LEN 64
+#define SECURITY_SCHEME "clientCertificate"
 
-static json_t *object_of(const struct wire_set *set, const struct api_field *fields,
-			 const json_t *defaults);
+static json_t *request_of(json_t *schemas, const struct wire_set *set,
+			  const struct api_field *fields, const json_t *defaults);
 
 static json_t *typed(const char *type)
 {
@@ -36,20 +38,49 @@ static json_t *scalar_of(const struct wire_field *f)
 	return json_pack("{ss so}", "type", "string", "enum", names);
 }
 
-static json_t *schema_of(const struct wire_field *f, const struct api_field *members)
+/* Add @schema to @schemas under @words, in CamelCase, and @suffix. Return: a reference to it. */
+static json_t *named(json_t *schemas, const char *words, const char *suffix, json_t *schema)
+{
+	char name[2 * PATH_MAX_LEN];
+	size_t n = 0;
+
+	for (const char *c = words; *c && n < PATH_MAX_LEN; c++) {
+		if (isalnum(*c))
+			name[n++] = (char)(c == words || !isalnum(c[-1]) ? toupper(*c) : *c);
+	}
+	snprintf(name + n, sizeof(name) - n, "%s", suffix);
+	json_object_set_new(schemas, name, schema);
+	return json_pack("{so}", "$ref", json_sprintf("#/components/schemas/%s", name));
+}
+
+/* The name of a set without its protocol: "ctl-key-item" becomes KeyItem, and "dctl-item" DirectoryItem. */
+static json_t *named_after(json_t *schemas, const struct wire_set *set, json_t *schema)
+{
+	char words[PATH_MAX_LEN];
+
+	snprintf(words, sizeof(words), "%s%s", strncmp(set->name, "dctl-", 5) ? "" : "directory",
+		 set->name + strcspn(set->name, "-"));
+	return named(schemas, words, "", schema);
+}
+
+static json_t *schema_of(json_t *schemas, const struct wire_field *f,
+			 const struct api_field *members)
 {
 	json_t *one;
 
 	if (api_form(f) == API_PAIRS)
 		return json_pack("{ss so}", "type", "object", "additionalProperties",
 				 typed("string"));
-	one = f->kind == WIRE_K_NEST ? object_of(f->set, members, NULL) : scalar_of(f);
+	one = f->kind == WIRE_K_NEST ?
+		      named_after(schemas, f->set, request_of(schemas, f->set, members, NULL)) :
+		      scalar_of(f);
 	return f->flags & WIRE_F_LIST ? array_of(one) : one;
 }
 
-static void add_property(json_t *properties, const struct wire_field *f, const char *name,
+static void add_property(json_t *object, const struct wire_field *f, const char *name,
 			 json_t *schema)
 {
+	json_t *properties = json_object_get(object, "properties");
 	char other[API_NAME_MAX + sizeof(API_BASE64)];
 
 	json_object_set_new(properties, name, schema);
@@ -69,18 +100,40 @@ static json_t *request_pairs(void)
 			 typed("string"), typed("number"), typed("boolean"));
 }
 
-/* The schema of a request, or of an element in it. */
-static json_t *object_of(const struct wire_set *set, const struct api_field *fields,
-			 const json_t *defaults)
+static json_t *empty_object(void)
 {
-	json_t *properties = json_object(), *required = json_array();
+	return json_pack("{ss s{}}", "type", "object", "properties");
+}
+
+/* Append @value to the array @key of @schema, which must not have an empty one. */
+static void append(json_t *schema, const char *key, json_t *value)
+{
+	if (!json_object_get(schema, key))
+		json_object_set_new(schema, key, json_array());
+	json_array_append_new(json_object_get(schema, key), value);
+}
+
+/* Bytes have two forms, of which one is required. */
+static void require(json_t *schema, const struct wire_field *f, const char *name)
+{
+	if (f->kind == WIRE_K_BYTES)
+		append(schema, "allOf",
+		       json_pack("{s[{s[s]}{s[s+]}]}", "oneOf", "required", name, "required", name,
+				 API_BASE64));
+	else
+		append(schema, "required", json_string(name));
+}
+
+/* The schema of a request, or of an element in it. */
+static json_t *request_of(json_t *schemas, const struct wire_set *set,
+			  const struct api_field *fields, const json_t *defaults)
+{
+	json_t *object = empty_object();
 
 	for (; fields->name; fields++) {
-		const struct wire_field *f =
-			api_attr(set, fields->attr ? fields->attr : fields->name);
+		const struct wire_field *f = api_attr(set, fields->attr ?: fields->name);
 		json_t *schema = api_form(f) == API_PAIRS ? request_pairs() :
-							    schema_of(f, fields->members);
-		/* A schema would reject the base64 form of a required member. */
+							    schema_of(schemas, f, fields->members);
 		bool either = fields->required && f->kind == WIRE_K_BYTES;
 
 		json_object_set_new(schema, "description",
@@ -88,53 +141,72 @@ static json_t *object_of(const struct wire_set *set, const struct api_field *fie
 						 either ? " Required, in this form or in base64." :
 							  ""));
 		json_object_set(schema, "default", json_object_get(defaults, fields->name));
-		add_property(properties, f, fields->name, schema);
-		if (fields->required && !either)
-			json_array_append_new(required, json_string(fields->name));
+		add_property(object, f, fields->name, schema);
+		if (fields->required)
+			require(object, f, fields->name);
 	}
-	if (!json_array_size(required)) {
-		json_decref(required);
-		required = NULL;
-	}
-	return json_pack("{ss so so* sb}", "type", "object", "properties", properties, "required",
-			 required, "additionalProperties", false);
+	json_object_set_new(object, "additionalProperties", json_false());
+	return object;
 }
 
-static void add_attributes(json_t *properties, const struct wire_set *set)
+/* @present: @object always includes the message. An errno of 0 is left out, and bytes have two forms. */
+static json_t *add_attributes(json_t *object, const struct wire_set *set, bool present)
 {
 	char name[API_NAME_MAX];
 
 	for (const struct wire_field *f = set->fields + 1; f < set->fields + set->n; f++) {
-		if (f->kind != WIRE_K_NONE)
-			add_property(properties, f, api_name(f, name), schema_of(f, NULL));
+		if (f->kind == WIRE_K_NONE)
+			continue;
+		add_property(object, f, api_name(f, name), schema_of(NULL, f, NULL));
+		if (present && f->has == WIRE_HAS_NONE && api_form(f) != API_ERRNO &&
+		    f->kind != WIRE_K_BYTES)
+			append(object, "required", json_string(name));
 	}
+	return object;
 }
 
-static json_t *with_properties(json_t *properties)
+static json_t *problem_members(void)
 {
-	return json_pack("{ss so}", "type", "object", "properties", properties);
+	return json_pack("{so so so so so}", "status", typed("integer"), "error", typed("string"),
+			 "detail", typed("string"), "outcome", typed("string"), "warnings",
+			 typed("string"));
 }
 
-/* The schema of a response; of a stream, that of one line. */
-static json_t *response_of(const struct api_route *route)
+static json_t *response_of(json_t *schemas, const struct api_route *route)
 {
-	json_t *properties = json_object(), *types = json_pack("[s]", "error");
+	json_t *object = empty_object();
 
 	for (const struct api_item *i = route->items; i < route->items + API_ITEMS_MAX && i->msg;
 	     i++) {
-		json_t *own = i->name && !route->stream ? json_object() : NULL;
+		const struct wire_set *set = i->msg->set;
 
-		add_attributes(own ? own : properties, i->msg->set);
-		if (own)
-			json_object_set_new(properties, i->name, array_of(with_properties(own)));
-		if (route->stream)
-			json_array_append_new(types, json_string(i->name));
+		if (!i->name) {
+			add_attributes(object, set, !i->optional);
+			continue;
+		}
+		json_object_set_new(
+			json_object_get(object, "properties"), i->name,
+			array_of(named_after(schemas, set,
+					     add_attributes(empty_object(), set, true))));
+		append(object, "required", json_string(i->name));
 	}
-	if (route->stream)
-		json_object_set_new(properties, "type",
-				    json_pack("{ss sO}", "type", "string", "enum", types));
-	json_decref(types);
-	return with_properties(properties);
+	return object;
+}
+
+/* One line of a stream has the members of the message that its "type" names, or those of a problem. */
+static json_t *line_of(const struct api_route *route)
+{
+	json_t *type = json_pack("{ss s[s]}", "type", "string", "enum", "error");
+	json_t *object = json_pack("{ss so s[s]}", "type", "object", "properties",
+				   problem_members(), "required", "type");
+
+	for (const struct api_item *i = route->items; i < route->items + API_ITEMS_MAX && i->msg;
+	     i++) {
+		add_attributes(object, i->msg->set, false);
+		append(type, "enum", json_string(i->name));
+	}
+	json_object_set_new(json_object_get(object, "properties"), "type", type);
+	return object;
 }
 
 static json_t *content_of(const char *type, json_t *schema)
@@ -142,10 +214,14 @@ static json_t *content_of(const char *type, json_t *schema)
 	return json_pack("{s{so}}", type, "schema", schema);
 }
 
-static json_t *operation_of(const struct api_route *route)
+static json_t *operation_of(json_t *schemas, const struct api_route *route)
 {
 	json_t *defaults = route->defaults ? json_loads(route->defaults, 0, NULL) : NULL;
-	json_t *request = object_of(route->msg->set, route->fields, defaults);
+	json_t *request = named(schemas, route->path, "Request",
+				request_of(schemas, route->msg->set, route->fields, defaults));
+	json_t *response = route->stream ? named(schemas, route->path, "Line", line_of(route)) :
+					   named(schemas, route->path, "Response",
+						 response_of(schemas, route));
 	char id[PATH_MAX_LEN];
 
 	json_decref(defaults);
@@ -158,35 +234,37 @@ static json_t *operation_of(const struct api_route *route)
 			 "responses", "200", "description",
 			 route->stream ? "One JSON object per line, until a line of type 'error'." :
 					 "Success.",
-			 "content",
-			 content_of(route->stream ? PAGE_NDJSON : PAGE_JSON, response_of(route)),
+			 "content", content_of(route->stream ? PAGE_NDJSON : PAGE_JSON, response),
 			 "default", "$ref", "#/components/responses/Problem");
 }
 
-static json_t *problem(void)
+static json_t *problem(json_t *schemas)
 {
-	json_t *members = json_pack("{so so so so so}", "status", typed("integer"), "error",
-				    typed("string"), "detail", typed("string"), "outcome",
-				    typed("string"), "warnings", typed("string"));
+	json_t *schema = json_pack("{ss so s[ss]}", "type", "object", "properties",
+				   problem_members(), "required", "status", "detail");
 
 	return json_pack(
 		"{ss so}", "description",
 		"RFC 9457; 'error' is an errno name. After status 429 or 503 the request can be repeated. After 504 it may have taken effect.",
-		"content", content_of(PAGE_PROBLEM, with_properties(members)));
+		"content", content_of(PAGE_PROBLEM, named(schemas, "problem", "", schema)));
 }
 
 json_t *api_describe(void)
 {
-	json_t *paths = json_object();
+	json_t *paths = json_object(), *schemas = json_object(), *failure = problem(schemas);
 	char path[PATH_MAX_LEN];
 
 	for (const struct api_route *route = api_routes; route->path; route++) {
 		snprintf(path, sizeof(path), PAGES_API "%s", route->path);
-		json_object_set_new(paths, path, operation_of(route));
+		json_object_set_new(paths, path, operation_of(schemas, route));
 	}
+	/* The empty requirement stands for the port without TLS. */
 	return json_pack(
-		"{ss s{ss ss ss} so s{s{so}}}", "openapi", "3.0.3", "info", "title", "XOS HTTP API",
-		"version", XOS_VERSION, "description",
-		"Keys, transactions, machine selection, claims, the directory and topics. Over TLS, a client certificate identifies the user.",
-		"paths", paths, "components", "responses", "Problem", problem());
+		"{ss s{ss ss ss} s[{s[]}{}] so s{so s{so} s{s{ss ss}}}}", "openapi", "3.1.0",
+		"info", "title", "XOS HTTP API", "version", XOS_VERSION, "description",
+		"Keys, transactions, machine selection, claims, the directory and topics.",
+		"security", SECURITY_SCHEME, "paths", paths, "components", "schemas", schemas,
+		"responses", "Problem", failure, "securitySchemes", SECURITY_SCHEME, "type",
+		"mutualTLS", "description",
+		"A certificate from 'xosctl user add' identifies the user. On the loopback port without TLS, the user is 'default'.");
 }

@@ -46,6 +46,7 @@ class Client:
     def fails(self, status, text, operation, **body):
         got, problem = self.raw(operation, json.dumps(body))
         assert got == status and text in json.dumps(problem), (operation, body, problem)
+        conforms(problem, SPEC["components"]["schemas"]["Problem"])
 
     def stream(self, operation, **body):
         for line in self.send(operation, json.dumps(body)):
@@ -58,13 +59,23 @@ def schema_of(operation):
     return next(iter(content.values()))["schema"]
 
 
+def resolved(schema):
+    if "$ref" not in schema:
+        return schema
+    return SPEC["components"]["schemas"][schema["$ref"].removeprefix("#/components/schemas/")]
+
+
 def conforms(value, schema):
+    schema = resolved(schema)
     if "oneOf" in schema:
         name = {str: "string", int: "number", float: "number", bool: "boolean"}[type(value)]
         assert {"type": name} in schema["oneOf"], (value, schema)
         return
     assert type(value) is TYPES[schema["type"]], (value, schema)
     assert value in schema.get("enum", [value])
+    assert all(name in value for name in schema.get("required", [])), (value, schema["required"])
+    for forms in schema.get("allOf", []):
+        assert sum(form["required"][0] in value for form in forms["oneOf"]) == 1, (value, forms)
     for element in value if isinstance(value, list) else []:
         conforms(element, schema["items"])
     for name, member in value.items() if isinstance(value, dict) else []:
@@ -208,8 +219,7 @@ def permissions():
         ("directory/query", {"space": "closed"}), ("directory/watch", {"space": "closed"}),
         *[(f"directory/{name}", body) for name in ("provide", "withdraw") for body in (
             {"space": "closed", "key": "k"}, {"space": "open", "key": "k", "owner": "bob"})]]
-    step = SPEC["paths"]["/v1/txn/run"]["post"]["requestBody"]["content"]["application/json"]
-    for kind in step["schema"]["properties"]["steps"]["items"]["properties"]["kind"]["enum"]:
+    for kind in SPEC["components"]["schemas"]["TxnStep"]["properties"]["kind"]["enum"]:
         steps = [{"kind": "read", "key": "a/1"}, {"kind": kind, "key": "b"}]
         denied.append(("txn/run", {"steps": steps}))
     for operation, body in denied:
@@ -288,9 +298,15 @@ def description():
     """Every member of every operation rejects a value of the wrong type, by its name."""
     c = Client()
     assert SPEC["openapi"].startswith("3.") and len(SPEC["paths"]) > 20
+    schemas, (scheme,) = SPEC["components"]["schemas"], SPEC["security"][0]
+    assert SPEC["components"]["securitySchemes"][scheme]["type"] == "mutualTLS"
+    assert len(schemas["KeysPutRequest"]["allOf"]) == 2
+    assert {"first", "next"} < set(schemas["TopicItem"]["required"])
+    assert "resume" not in str(schemas["KeysRangeResponse"]["required"])
     for path, item in SPEC["paths"].items():
         schema = item["post"]["requestBody"]["content"]["application/json"]["schema"]
-        for name in schema["properties"]:
+        assert "$ref" in schema and "$ref" in schema_of(path.removeprefix("/v1/")), path
+        for name in resolved(schema)["properties"]:
             c.fails(400, f"'{name}' must be", path.removeprefix("/v1/"), **{name: 0.5})
 
 
