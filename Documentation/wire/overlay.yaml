@@ -432,6 +432,14 @@ attribute-sets:
       - { name: vnodes, type: binary, max-len: 512, doc: "For each virtual node with a replica there, the low 16 bits of the CRC-32C of its name." }
       - { name: load, type: nest, nested-attributes: roster-load, doc: "If the query asks for services." }
       - { name: settings, type: binary, max-len: 2048, doc: "Only in the member table: the text of its settings-report, if it fits." }
+      - name: replica-states
+        type: binary
+        max-len: 2560
+        doc: >-
+          With services, which names only 16 virtual nodes. Each replica has 10 bytes: the CRC-32C of its name (4), the starts
+          of its process (2), its role (0 leader, 1 follower, 2 no leader, 3 down), an index into process-states,
+          the replicas that vote and respond, and all replicas.
+      - { name: process-states, type: binary, max-len: 256, doc: "Words such as running, each padded to 16 bytes with zeros." }
 messages:
   - name: ring-find
     doc: Who owns a position, or who is the last before it?

@@ -10,6 +10,7 @@
 #include <grid/desired/desired.h>
 #include <common/daemon/health.h>
 #include <grid/roster/detail.h>
+#include <grid/roster/replicas.h>
 #include <overlay/ring/members/ability.h>
 #include <grid/roster/roster_priv.h>
 
@@ -187,16 +188,19 @@ static bool serves_vnode(struct search *s, const struct roster_member *member, c
 {
 	struct wire_roster_service service;
 	struct wire_roster_detail detail;
+	char state[REPLICA_TEXT_SIZE];
+	bool found = false;
 	size_t pos = 0;
 
 	if (!member || !roster_detail_of(member, &detail))
 		return false;
-	while (wire_roster_service_list_next(&detail.services, &pos, &service)) {
-		if (service.vnode && matches(s, service.name))
-			return !bytes_has_prefix(service.state, bytes_str("down")) &&
-			       !bytes_has_prefix(service.state, bytes_str("no leader"));
-	}
-	/* Replicas that did not fit the list are known by hashes. After a collision, vnoded forwards. */
+	while (!found && wire_roster_service_list_next(&detail.services, &pos, &service))
+		found = service.vnode && matches(s, service.name);
+	if (found ||
+	    (deployed && detail_replica_find(&detail, bytes_str(deployed), &service, state)))
+		return !bytes_has_prefix(service.state, bytes_str("down")) &&
+		       !bytes_has_prefix(service.state, bytes_str("no leader"));
+	/* Replicas without a state are known by hashes. After a collision, vnoded forwards. */
 	for (pos = 0; deployed && detail.omitted && pos + 2 <= detail.vnodes.len; pos += 2) {
 		if (be16_load(detail.vnodes.data + pos) == roster_vnode_bit(bytes_str(deployed)))
 			return true;

@@ -13,6 +13,8 @@
 #include <common/wire/generated/vctl.h>
 #include <grid/hub/hub.h>
 
+#include "replicas.h"
+
 #define PERIOD_NS   (3 * ENV_SEC)
 /* Polls that may fail while an agent restarts. */
 #define MISSES_MAX  2
@@ -30,6 +32,7 @@ struct findings {
 	char strings[ITEMS_MAX][2][STRING_SIZE];
 	size_t vnodes_len;
 	uint8_t vnodes[WIRE_ROSTER_DETAIL_VNODES_LEN_MAX];
+	struct replica_reports replicas;
 	uint32_t problems_n;
 	struct problem problems[PROBLEMS];
 	char names[PROBLEMS][WIRE_ROSTER_PROBLEM_NAME_LEN_MAX + 1];
@@ -77,21 +80,10 @@ static void add_service(struct findings *f, bool vnode, struct bytes name, const
 
 static void add_vnode(struct findings *f, const struct wire_vctl_item *v)
 {
-	const char *role = v->leader ? "leader" : v->has_leader_addr ? "follower" : "no leader";
-	uint32_t up = v->has_responding ? v->responding : v->voters;
-	char state[STRING_SIZE];
+	char state[REPLICA_TEXT_SIZE];
+	bool good = replica_report(&f->replicas, v, state).good;
 
-	if (v->has_outage)
-		snprintf(state, sizeof(state), "down: %.*s", (int)v->outage.len,
-			 (const char *)v->outage.data);
-	else
-		snprintf(state, sizeof(state), "%s, %.*s, %u of %u replicas vote", role,
-			 (int)v->host.len, (const char *)v->host.data, up, v->replicas);
-	if (v->restarts > 1)
-		snprintf(state + strlen(state), sizeof(state) - strlen(state),
-			 ", started %llu times", (unsigned long long)v->restarts);
-	add_service(f, true, v->name, state,
-		    (v->leader || v->has_leader_addr) && !v->has_outage && up == v->replicas);
+	add_service(f, true, v->name, state, good);
 	if (f->vnodes_len < sizeof(f->vnodes)) {
 		be16_store(f->vnodes + f->vnodes_len, roster_vnode_bit(v->name));
 		f->vnodes_len += 2;
@@ -210,7 +202,7 @@ static void poll_agent(void *ctx)
 	int err;
 
 	f->services_n = f->problems_n = f->omitted = 0;
-	f->vnodes_len = 0;
+	f->vnodes_len = f->replicas.states_len = f->replicas.processes_len = 0;
 	f->requested_ns = env_now(roster_env(a->roster));
 	a->asking_problems = false;
 	err = send_request(a);
@@ -257,6 +249,11 @@ void roster_agents_list(const struct roster *r, struct wire_roster_detail *d,
 		for (uint32_t j = 0; j < f->services_n; j++)
 			services[d->services.n++] = f->services[j];
 		d->omitted += f->omitted;
+		if (!f->replicas.states_len)
+			continue;
+		d->replica_states = bytes_of(f->replicas.states, f->replicas.states_len);
+		d->process_states = bytes_of(f->replicas.processes, f->replicas.processes_len);
+		d->has_replica_states = d->has_process_states = true;
 	}
 	d->has_omitted = d->omitted != 0;
 }

@@ -173,6 +173,7 @@ static void fit_datagram(struct wire_roster_detail *d)
 	d->problems.n = 1;
 	d->more_problems.n = d->absent.n = d->services.n = d->agents.n = 0;
 	d->has_reads = d->has_commits = d->has_vnodes = d->has_load = false;
+	d->has_replica_states = d->has_process_states = false;
 }
 
 static struct bytes encode_to_fit(struct wire_roster_detail *d, uint8_t *mem, size_t size)
@@ -185,6 +186,10 @@ static struct bytes encode_to_fit(struct wire_roster_detail *d, uint8_t *mem, si
 	d->omitted += d->services.n;
 	d->has_omitted = true;
 	d->services.n = 0;
+	b = buf_of(mem, size);
+	if (!wire_set_encode(&wire_roster_detail_set, d, &b))
+		return buf_bytes(&b);
+	d->has_replica_states = d->has_process_states = false;
 	b = buf_of(mem, size);
 	return wire_set_encode(&wire_roster_detail_set, d, &b) ? bytes_of(NULL, 0) : buf_bytes(&b);
 }

@@ -6,7 +6,9 @@
 #include <common/env/level.h>
 #include <common/wire/generated/settings.h>
 #include <common/wire/generated/syskeys.h>
+#include <common/wire/generated/vctl.h>
 #include <grid/hub/hub.h>
+#include <grid/roster/replicas.h>
 #include <grid/roster/roster_priv.h>
 #include <grid/roster/settings_reports.h>
 #include <overlay/ring/placement/placement.h>
@@ -30,9 +32,49 @@ static struct bytes keys[SYSKEYS];
 /* What each machine reports of its settings. */
 static const char *settings[NODES_MAX];
 
-static int no_agent(struct grid_host *h, struct ask *ask, struct bytes request)
+/* The vnoded of machine 0 has this many replicas, and leads every third. */
+static uint32_t replicas;
+static struct env_timer vnoded_timer;
+
+static struct bytes replica_name(uint32_t i, char name[WIRE_VN_NAME_MAX + 1])
 {
-	return -ENOENT;
+	snprintf(name, WIRE_VN_NAME_MAX + 1, "%0*u", WIRE_VN_NAME_MAX, i);
+	return bytes_str(name);
+}
+
+static void vnoded_respond(void *ctx)
+{
+	((struct ask *)ctx)->done(((struct ask *)ctx)->ctx, 0, bytes_str(""));
+}
+
+static int ask_vnoded(struct grid_host *h, struct ask *ask, struct bytes request)
+{
+	bool show = be16_load(request.data + WIRE_OFF_TYPE) == WIRE_VCTL_SHOW;
+	char name[WIRE_VN_NAME_MAX + 1];
+	uint8_t memory[1024];
+
+	if (!replicas || h != &machines[0].host || strcmp(ask->agent, "vnoded"))
+		return -ENOENT;
+	for (uint32_t i = 0; show && i < replicas; i++) {
+		const struct wire_vctl_item item = {
+			.name = replica_name(i, name),
+			.policy = WIRE_VN_POLICY_ACTIVE,
+			.leader = i % 3 == 0,
+			.has_leader_addr = true,
+			.leader_addr = addr_of(0),
+			.host = bytes_str(i % 3 ? "standby" : "running"),
+			.voters = 2 + i % 2,
+			.replicas = 3,
+			.restarts = 2 + i,
+		};
+		struct buf b = buf_of(memory, sizeof(memory));
+
+		assert_int_equal(wire_vctl_item_encode(&item, &b), 0);
+		ask->item(ask->ctx, WIRE_VCTL_ITEM, buf_bytes(&b));
+	}
+	vnoded_timer = (struct env_timer){ .fire = vnoded_respond, .ctx = ask };
+	env_timer_set(h->env, &vnoded_timer, 0);
+	return 0;
 }
 
 static void no_request(struct grid_host *h, struct ask *ask)
@@ -92,7 +134,7 @@ static void keep_config(struct node_config *cfg, uint32_t i)
 
 static void start(uint32_t i)
 {
-	static const struct grid_host_ops ops = { .ask_begin = no_agent,
+	static const struct grid_host_ops ops = { .ask_begin = ask_vnoded,
 						  .ask_end = no_request,
 						  .save = save,
 						  .status = status,
@@ -389,6 +431,40 @@ static void test_no_member_is_evicted(void **state)
 	assert_int_equal(roster_count(machines[0].roster, ROSTER_RETIRED), MEMBERS_RETIRED_MAX);
 }
 
+static void assert_has_replicas(struct bytes encoded)
+{
+	char name[WIRE_VN_NAME_MAX + 1], text[REPLICA_TEXT_SIZE], wanted[REPLICA_TEXT_SIZE];
+	struct wire_roster_service s;
+	struct wire_roster_detail d;
+
+	assert_int_equal(wire_set_decode(&wire_roster_detail_set, encoded, &d), 0);
+	for (uint32_t i = 0; i < replicas; i++) {
+		assert_true(detail_replica_find(&d, replica_name(i, name), &s, text));
+		snprintf(wanted, sizeof(wanted), "%s, %u of 3 replicas vote, started %u times",
+			 i % 3 ? "follower, standby" : "leader, running", 2 + i % 2, 2 + i);
+		assert_true(bytes_eq(s.state, bytes_str(wanted)));
+		assert_int_equal(s.good, i % 2);
+	}
+	assert_false(detail_replica_find(&d, replica_name(replicas, name), &s, text));
+}
+
+static void test_every_replica_has_a_state(void **state)
+{
+	struct roster_walk walk = { .services = true };
+	const struct member *entry;
+
+	replicas = 256;
+	run(g, 10 * ENV_SEC);
+	assert_int_equal(roster_walk_start(machines[1].roster, &walk), 0);
+	while (walk.ring.state)
+		step(g);
+	assert_has_replicas(roster_find(machines[1].roster, &machines[0].id)->ring.detail);
+	entry = members_by_id(node_ring(g->peer[1].node), &machines[0].id);
+	assert_has_replicas(member_bytes(entry, MEMBER_SUMMARY));
+	replicas = 0;
+	run(g, ENV_SEC);
+}
+
 static uint32_t reports_sent;
 static bool gossip_lost;
 
@@ -549,6 +625,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(test_new_member_learns_of_dead_one, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_no_member_is_evicted, setup, teardown),
+		cmocka_unit_test_setup_teardown(test_every_replica_has_a_state, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_returning_member_gets_few_requests, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_member_that_returns_without_arc_is_asked,
