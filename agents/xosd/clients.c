@@ -200,7 +200,7 @@ static int move_http(void *ctx, bool tls, const struct xos_addr *addr, char *rea
 		x->pages = pages_create(&(struct pages_config){ .env = x->agent->env,
 								.secure = x->agent->secure,
 								.show = status_show,
-								.welcome = console_welcome,
+								.explain = console_refusal,
 								.ctx = &x->site,
 								.api = api_serve,
 								.api_ctx = x->api });

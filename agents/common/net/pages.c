@@ -16,6 +16,7 @@
 #define POLICY                                                                          \
 	"default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; " \
 	"frame-ancestors 'none'"
+#define ALLOWED	 "GET, HEAD"
 #define API_FULL "the API has too many connections; use another node"
 
 static const struct conn_limits limits = { .buffer_min = 4096,
@@ -214,11 +215,42 @@ void page_show(struct page *page, int status, const char *type, struct bytes dat
 		page_reply(page, reply, NULL);
 }
 
+/* Return: false if the client is no browser, or without memory. */
+static bool explain(struct page *p, int status, const char *why)
+{
+	struct web_reply reply = {
+		.status = status, .type = PAGE_HTML, .policy = POLICY, .allow = ALLOWED
+	};
+	char *text = NULL;
+	size_t len = 0;
+	bool written;
+	FILE *f;
+
+	if (!p->s->config.explain || !web_prefers(&p->request, PAGE_HTML, PAGE_JSON))
+		return false;
+	f = open_memstream(&text, &len);
+	if (!f)
+		return false;
+	p->s->config.explain(f, status, why);
+	written = !fclose(f);
+	reply.data = bytes_of(text, len);
+	if (written)
+		page_reply(p, reply, NULL);
+	free(text);
+	return written;
+}
+
+static void refuse_as_json(struct page *p, int status, const char *why)
+{
+	page_reply(p, (struct web_reply){ .allow = ALLOWED },
+		   &(struct web_fault){ status, why, "no" });
+}
+
 void page_refuse(struct page *page, int status, const char *why)
 {
 	page->s->counters.refused++;
-	page_reply(page, (struct web_reply){ .allow = "GET, HEAD" },
-		   &(struct web_fault){ status, why, "no" });
+	if (!explain(page, status, why))
+		refuse_as_json(page, status, why);
 }
 
 static void page_flushed(struct proxy_client *http, bool sent)
@@ -249,17 +281,11 @@ static bool api_enter(struct page *p)
 	return p->api;
 }
 
-static void refuse_anonymous(struct page *p, struct bytes path)
+static void refuse_anonymous(struct page *p)
 {
-	const char *welcome = p->s->config.welcome;
-
-	if (!welcome || !bytes_eq(path, bytes_str("/")) ||
-	    !web_prefers(&p->request, PAGE_HTML, PAGE_JSON)) {
-		page_refuse(p, 403, "a client certificate is required");
-		return;
-	}
 	p->s->counters.refused++;
-	page_show(p, 403, PAGE_HTML, bytes_str(welcome));
+	if (!explain(p, 403, NULL))
+		refuse_as_json(p, 403, "a client certificate is required");
 }
 
 static void page_asked(struct exchange *x)
@@ -277,7 +303,7 @@ static void page_asked(struct exchange *x)
 	if (api ? !web_api_of(q, tls, &path, &f) : !web_page_of(q, !tls, &path, &f))
 		page_refuse(p, f.status, f.why);
 	else if (tls && !page_who(p) && !bytes_eq(path, bytes_str(PAGES_HEALTH)))
-		refuse_anonymous(p, path);
+		refuse_anonymous(p);
 	else if (!api)
 		c->show(c->ctx, p, path);
 	else if (api_enter(p))

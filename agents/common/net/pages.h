@@ -13,6 +13,8 @@
 #ifndef _XOS_DAEMON_PAGES_H
 #define _XOS_DAEMON_PAGES_H
 
+#include <stdio.h>
+
 #include <common/base/addr.h>
 #include <common/base/bytes.h>
 #include <common/base/counter.h>
@@ -58,7 +60,8 @@ struct page;
  * @ctx: its argument
  * @api: as @show, for paths below PAGES_API; it has no time limit. NULL: there is no API
  * @api_ctx: its argument
- * @welcome: HTML for a browser that requests "/" without a certificate; may be NULL
+ * @explain: writes the HTML of a refusal for a browser; @why is NULL if the client has presented
+ *	no certificate. NULL: browsers get JSON, like other clients
  */
 struct pages_config {
 	struct env_uv *env;
@@ -67,7 +70,7 @@ struct pages_config {
 	void *ctx;
 	void (*api)(void *ctx, struct page *page, struct bytes path);
 	void *api_ctx;
-	const char *welcome;
+	void (*explain)(FILE *f, int status, const char *why);
 };
 
 #define PAGES_COUNTERS(X)                                                                        \

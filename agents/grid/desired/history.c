@@ -7,9 +7,8 @@
 
 #include "kinds.h"
 
-#define SUMMARY_CHANGES 3
 /* More than the encoding adds to the values of a change, and to the changes of a record. */
-#define OVERHEAD_BYTES	512
+#define OVERHEAD_BYTES 512
 
 const char *history_name(uint64_t version, char out[HISTORY_NAME_SIZE])
 {
@@ -123,25 +122,4 @@ const char *history_verb(bool before, bool after)
 	if (before && after)
 		return "changed";
 	return after ? "added" : "removed";
-}
-
-const char *history_summary(const struct wire_history_record *r, char *out, size_t size)
-{
-	char kind[DESIRED_KIND_MAX + 1];
-	struct wire_history_change c;
-	size_t len = 0, pos = 0;
-	uint32_t n = 0;
-
-	*out = '\0';
-	for (; n < SUMMARY_CHANGES && len < size &&
-	       wire_history_change_list_next(&r->changes, &pos, &c);
-	     n++) {
-		snprintf(kind, sizeof(kind), "%.*s", (int)c.kind.len, c.kind.data);
-		len += (size_t)snprintf(out + len, size - len, "%s%s %s %.*s", n ? ", " : "",
-					history_verb(c.has_before, c.has_after),
-					history_label(kind), (int)c.name.len, c.name.data);
-	}
-	if (n < r->changes.n && len < size)
-		snprintf(out + len, size - len, " and %u more", r->changes.n - n);
-	return out;
 }

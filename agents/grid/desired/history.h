@@ -38,7 +38,5 @@ struct wire_history_change history_latest(const struct desired_state *s, const c
 const char *history_label(const char *kind);
 /* "added", "changed" or "removed". */
 const char *history_verb(bool before, bool after);
-/* Name the first changes, without their values. Return: @out. */
-const char *history_summary(const struct wire_history_record *r, char *out, size_t size);
 
 #endif

@@ -48,6 +48,10 @@ run_ok "the browser imports the root and a client certificate" import_certificat
 holds "vnoded starts" start_vnoded 0
 run_ok "with a virtual node" wait_until 60 ctl 0 vnode create counter service vn-counter.so members "$host:7430"
 wait_until 60 ctl 0 vnode call counter add 1
+# A machine names only 16 of its virtual nodes in its report.
+for i in {10..26}; do
+	ctl 0 vnode create "$(printf 'long%.0s' {1..14})$i" service vn-counter.so members "$host:7430" >/dev/null
+done
 run_ok "whose calls are in its metrics" test "$(curl -s -H 'Accept: application/openmetrics-text' \
 	"http://$host:8080/metrics" | "$top/tools/testing/openmetrics" xos_vnode_call_duration_seconds_count)" -ge 1
 relay /usr/bin/python3 "$top/tools/testing/host/lib/console.py" "$host" "$g" "$top/scripts/grid"

@@ -16,16 +16,17 @@ wait_until 120 vnodeds_found 3 4
 ctl 0 vo issue admin carol ecdsa dir "$g/vo" passphrase-fd 3 3<"$g/vo.passphrase"
 wait_until 60 ctl 0 user add bob all out bob
 
-page() { # user, path
+markup() { # user, path
 	curl -s -m 60 -w ' status %{http_code}' --cacert bob/authorities.pem --cert "$1/certificate.pem" \
-		--key "$1/key.pem" "https://$host:9503$2" | sed 's/<[^>]*>/ /g' | tr -s ' \n' ' '
+		--key "$1/key.pem" "https://$host:9503$2"
 }
+page() { markup "$@" | sed 's/<[^>]*>/ /g' | tr -s ' \n' ' '; }
 shows() { page "$1" "$2" | grep -E "$3"; }
 says() { [[ $(ctl "${@:2}" | tr '\n' '|') =~ $1 ]]; } # pattern, node, command
 soon() { run_ok "$1" wait_until 90 "${@:2}"; }
 
 holds "a program starts" ctl 3 vnode run app data "$XOS_TMP/srv" size 32M port 80 listen 900 env KEY=hidden \
-	where 'machine != m3' -- sh -c 'seq 40000; echo "<b>bold"; exec /usr/bin/python3 -IS -m http.server 80'
+	where 'machine != m3' -- sh -c 'seq 40000; printf "\033[1;31m<b>\033]0;title\007bold\033(B\033[m.\n"; exec /usr/bin/python3 -IS -m http.server 80'
 wait_until 90 program_whole 0 app
 soon "it moves to a machine given by name" ctl 3 vnode move app to m1
 soon "and its status names that" says 'machines.* m1 \(leader\)' 3 vnode status app
@@ -35,7 +36,7 @@ soon "its page has restarts, ports and volume" shows bob /vnode/app \
 run_fail "a user does not see the command" shows bob /vnode/app http.server
 soon "an administrator does" shows carol /vnode/app http.server
 run_fail "but not the environment" shows carol /vnode/app hidden
-soon "an administrator reads the end of the logs, as text" shows carol /logs/app '40000 &#60;b&#62;bold'
+soon "an administrator reads the end of the logs, as text without colour codes" shows carol /logs/app '40000 &#60;b&#62;bold\.'
 matches "$(page bob /logs/app)" 'status 403$' "a user does not"
 matches "$(curl -s "http://$host:9403/logs/app")" "logs need an admin" "nor does the unencrypted port"
 matches "$(page bob /vnode/%3Ci%3E)" '&#60;i&#62; The grid has none.*status 404' "an unknown name stays text"
@@ -52,6 +53,9 @@ ctl 0 backup schedule every 1d copies 4 dir "$XOS_TMP/backups" >/dev/null
 ctl 0 backup run now >/dev/null
 soon "backups are listed" shows bob /backups 'Every 1d.* m0 .*succeeded'
 soon "an administrator sees the history" shows carol /events 'Changes.*added backup'
+ctl 0 config set topics.messages 701 topics.abandon-seconds 70200 grid.rebuild-seconds 703 \
+	grid.idempotency-minutes 7040 >/dev/null
+soon "with all changes of a command" shows carol /events 'Changes.*(added setting [^ ]*, ){3}added setting'
 run_fail "a user does not" shows bob /events 'added backup'
 ctl 0 backup schedule upload "echo \$1 token=hidden | cut -d' ' -f2 >&2; false" >/dev/null
 wait_until 60 says token=hidden 0 backup schedule show
@@ -74,6 +78,8 @@ is "$(ctl 3 -j doctor | jq -r '.[] | select(.name == "vnode_degraded" or .check 
 soon "the placement is not blamed" says 'with all machines up could' 3 doctor
 soon "where local problems are those of this machine" says 'xosd on this machine: machine m2' 3 -j doctor
 soon "the console counts one problem" shows bob / ' 1 problem .*app lacks a replica'
+matches "$(markup carol /events | grep 'lacks a replica.*</li>')" 'href="/vnode/app".*href="/logs/app"' \
+	"which links to the program and its log"
 soon "the dead machine's page has what ran there" shows bob /machine/m2 'app its machine does not respond'
 soon "and the events have its failure" shows bob /events 'Recent events.*machine m2 is down'
 holds "its replica is replaced by name" ctl 0 -w 120000 vnode replica replace app m2 m3

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 56
+plan 58
 
 grid_built
 web() { # node, path, curl's arguments...
@@ -85,6 +85,9 @@ wait_until 60 repaired
 steady='.nodes[] |= (del(.start, .end) | (.requests, ."space-used", ."space-usable") |= type)'
 wait_until 30 agree ".ring | $steady" "$steady" ring show
 is "$page" "$shown" "and ring show"
+matches "$(web 0 /nothing -H 'Accept: text/html' -w '%{http_code}')" '<h1[^>]*>Not Found.*no such page.*404' \
+	"a browser gets a refusal as a page"
+is "$(web 0 /nothing | jq .status)" 404 "and a program as JSON"
 web 3 / -D "$XOS_TMP/head" >"$XOS_TMP/page"
 matches "$(cat "$XOS_TMP/head")" "text/html.*default-src 'none'" "the console may load nothing from elsewhere"
 is "$(grep -c '<tr><th scope="row">' "$XOS_TMP/page")" 4 "it has a row a node"
@@ -123,7 +126,7 @@ run_ok "an administrator sees where a node's keys begin" wait_until 60 boundary
 is "$(as alice 0 /status.json | jq '[.. | objects | select(has("start") or has("end"))] | length') $(as alice 0 / | grep -c '(hidden)')" \
 	"0 1" "other users do not"
 is "$(tls 0 /metrics -o "$XOS_TMP/body" -w '%{http_code}')" 403 "without one it does not"
-matches "$(tls 0 / -H 'Accept: text/html' -w '%{http_code}')" 'xosctl user add.*403' "a browser is told how to get one"
+matches "$(tls 0 /events -H 'Accept: text/html' -w '%{http_code}')" 'xosctl user add.*403' "a browser is told how to get one"
 is "$(tls 0 /healthz)" serving "but for the health"
 run_fail "a node's certificate makes no client" as n7 0 /healthz -f
 

@@ -33,8 +33,8 @@ struct console_route {
 	enum console_inspect inspect;
 };
 
-/* The page for a browser that has presented no certificate. */
-extern const char console_welcome[];
+/* pages_config.explain of xosd. */
+void console_refusal(FILE *f, int status, const char *why);
 
 /* Return: the page at @path and its @name, or NULL. */
 const struct console_route *console_route(struct bytes path, char name[STATUS_NAME_SIZE]);
@@ -51,9 +51,9 @@ const char *console_member_state(const struct status_view *v, const struct roste
 void console_ranges(FILE *f, const struct status_view *v);
 void console_nodes(FILE *f, const struct status_view *v);
 
-/* problems.c: with a @name, only the causes that concern it are shown. */
+/* problems.c: with a name in @v, only the causes that concern it are shown. */
 void console_diagnose(const struct status_view *v, struct diagnosis *d);
-void console_problems(FILE *f, const struct diagnosis *d, const char *name);
+void console_problems(FILE *f, const struct status_view *v, const struct diagnosis *d);
 
 /* services.c */
 void console_services(FILE *f, const struct status_view *v);
@@ -63,7 +63,7 @@ bool console_has_vnode(const struct status_view *v);
 bool console_has_vip(const struct status_view *v);
 
 /* machine.c: the member on a machine, preferably one that is up; or NULL. */
-const struct roster_member *console_member(const struct status_view *v, struct bytes machine);
+const struct roster_member *console_member(const struct roster *r, struct bytes machine);
 bool console_has_machine(const struct status_view *v);
 
 /* The other pages. */

@@ -6,8 +6,12 @@
 const REFRESH_MS = 2000;
 const HISTORY_MS = 5 * 60 * 1000;
 const LISTS_MS = 5000;
-// Each costs a request for its backlog.
-const TOPICS_MAX = 50;
+// The page counts as out of date after this time without a refresh.
+const STALE_MS = 10000;
+// Topics that are listed if fewer than these have a backlog.
+const TOPICS_SHOWN = 50;
+// Requests for backlogs in flight.
+const BACKLOG_REQUESTS = 4;
 const ROWS_MAX = 200;
 const TIMEOUT_MS = 15000;
 const KINDS = ['reads', 'commits'];
@@ -18,6 +22,8 @@ const numbers = text => text.split(',').map(Number);
 const boundsMs = numbers(document.body.dataset.bounds).map(us => us / 1000);
 const points = [];
 let previous = new Map();
+let refreshedAt = Date.now();
+let failure = '';
 
 function element(tag, text) {
 	const e = document.createElement(tag);
@@ -40,8 +46,12 @@ function table(heads, rows) {
 	const body = t.createTBody();
 
 	t.createTHead().insertRow().append(...heads.map(head => element('th', head)));
-	for (const row of rows)
-		body.insertRow().append(...row.map(cell => element('td', cell)));
+	for (const row of rows) {
+		const cells = body.insertRow();
+
+		for (const cell of row)
+			cells.insertCell().append(element('span', cell));
+	}
 	return t;
 }
 
@@ -147,20 +157,28 @@ function scaled(value, units) {
 
 const bytes = n => scaled(n, ['B', 'KiB', 'MiB', 'GiB', 'TiB'].map((name, i) => [1024 ** i, name]));
 const duration = ms => scaled(Math.max(0, Math.round(ms / 1000)), [[1, 's'], [60, 'min'], [3600, 'h'], [86400, 'd']]);
+// The API has the value of a size as text, such as 1073741824B.
+const quantity = text => /^\d+B$/.test(text) ? bytes(parseInt(text, 10)) : text;
 const count = n => n.toLocaleString('en');
 const nameOf = (item, field) => item[field] ?? `base64:${item[`${field}_base64`]}`;
 
-// The messages that the slowest consumer group has not acknowledged.
+// The messages that the slowest consumer group or subscriber has not acknowledged.
 async function backlog({ topic, topic_base64 }) {
-	const size = group => group.waiting + group.pending;
-
 	try {
-		const groups = (await api('groups/list', { topic, topic_base64 })).groups ?? [];
-		const [slowest] = groups.sort((a, b) => size(b) - size(a));
+		const { groups } = await api('groups/list', { topic, topic_base64 });
+		const { subscribers } = await api('subscribers/list', { topic, topic_base64 });
+		const [slowest] = [
+			...groups.map(
+				g => ({ size: g.waiting + g.pending, name: nameOf(g, 'group') })),
+			...subscribers.map(s => ({ size: s.waiting, name: nameOf(s, 'name') })),
+		].sort((a, b) => b.size - a.size);
 
-		return slowest ? `${count(size(slowest))} in ${nameOf(slowest, 'group')}` : 'no groups';
+		if (!slowest)
+			return { size: 0, text: 'no readers' };
+		return { size: slowest.size, text: `${count(slowest.size)} in ${slowest.name}` };
 	} catch {
-		return 'unknown';
+		// It may have a backlog, so it is listed after those that are known to have one.
+		return { size: 0.5, text: 'unknown' };
 	}
 }
 
@@ -173,19 +191,30 @@ function listing(heads, rows, total, what) {
 }
 
 async function topicList() {
-	const topics = (await api('topics/list', {})).topics ?? [];
+	const { topics } = await api('topics/list', {});
 	const messages = t => t.next - t.first;
-	const rows = [];
+	const unchecked = topics.values();
 
-	for (const t of topics.sort((a, b) => messages(b) - messages(a)).slice(0, TOPICS_MAX))
-		rows.push([nameOf(t, 'topic'), count(messages(t)), bytes(t.bytes), await backlog(t),
-			   t.time ? `${duration(Date.now() - t.time / 1000)} ago` : '']);
-	return listing(['Topic', 'Messages', 'Size', 'Backlog', 'Last published'], rows, topics.length, 'topics');
+	await Promise.all(Array.from({ length: BACKLOG_REQUESTS }, async () => {
+		for (const t of unchecked)
+			t.backlog = await backlog(t);
+	}));
+	const rows =
+		topics.sort((a, b) => b.backlog.size - a.backlog.size || messages(b) - messages(a))
+			.filter((t, i) => t.backlog.size || i < TOPICS_SHOWN)
+			.map(t => [nameOf(t, 'topic'), t.backlog.text, count(messages(t)),
+				   bytes(t.bytes),
+				   t.time ? `${duration(Date.now() - t.time / 1000)} ago` : '']);
+
+	return listing(['Topic', 'Backlog', 'Messages', 'Size', 'Last published'], rows,
+		       topics.length, 'topics');
 }
 
 async function claimList() {
 	const { claims = [], outcome } = await api('claims/list', { partial: true });
-	const amounts = c => Object.entries(c.parts ?? {}).map(part => part.join(' ')).join(', ');
+	const amounts = c => Object.entries(c.parts ?? {})
+				     .map(([name, v]) => `${name} ${quantity(v)}`)
+				     .join(', ');
 	const rows = claims.map(c => [
 		nameOf(c, 'job'), c.owner ?? '', c.machine, amounts(c) || 'whole machine', duration(c.left_ms),
 	]).sort().slice(0, ROWS_MAX);
@@ -195,13 +224,16 @@ async function claimList() {
 }
 
 async function refreshList(id, what, list) {
+	const start = performance.now();
+
 	try {
 		if (!document.hidden)
-			byId(id).replaceChildren(...await list());
+			updateChildren(byId(id), await list());
 	} catch (error) {
-		byId(id).replaceChildren(note(`${what} cannot be listed: ${error.message}`));
+		updateChildren(byId(id), [note(`${what} cannot be listed: ${error.message}`)]);
 	}
-	setTimeout(refreshList, LISTS_MS, id, what, list);
+	// Each topic costs two requests, so a long list is refreshed less often.
+	setTimeout(refreshList, Math.max(LISTS_MS, performance.now() - start), id, what, list);
 }
 
 function selection(result) {
@@ -212,8 +244,10 @@ function selection(result) {
 	if (result.warnings)
 		parts.push(note(result.warnings, 'warn'));
 	if (machines.length)
-		parts.push(table(['Machine', 'Address', ...shown(machines[0]).map(([name]) => name)],
-				 machines.map(m => [m.machine, m.addr, ...shown(m).map(([, v]) => v)])));
+		parts.push(table(
+			['Machine', 'Address', ...shown(machines[0]).map(([name]) => name)],
+			machines.map(
+				m => [m.machine, m.addr, ...shown(m).map(([, v]) => quantity(v))])));
 	if (result.conditions?.length)
 		parts.push(table(['Condition', 'Machines removed'],
 				 result.conditions.map(c => [c.text, c.removed])));
@@ -232,50 +266,108 @@ async function runQuery(event) {
 	}
 }
 
-// Change only what differs, so that scroll positions, the focus and a click in progress survive.
+// A log loses text at its start and gains text at its end. The rest may be selected.
+function updateText(shown, text) {
+	const at = shown.data.indexOf(text.slice(0, Math.min(shown.length, 256)));
+
+	if (at < 0 || !text.startsWith(shown.data.slice(at))) {
+		shown.data = text;
+		return;
+	}
+	shown.deleteData(0, at);
+	shown.appendData(text.slice(shown.length));
+}
+
+// What a node is about: a row or a fact by its first cell, a problem by its text.
+function identity(node) {
+	if (node.nodeType === Node.TEXT_NODE)
+		return `text ${
+			node.previousElementSibling ? identity(node.previousElementSibling) : ''}`;
+	if (node.id)
+		return node.id;
+	if (node.matches('tr, dl > div'))
+		return `${node.nodeName} ${node.firstChild?.textContent}`;
+	return node.matches('#problems p, li') ? `${node.nodeName} ${node.textContent}` :
+						 node.nodeName;
+}
+
+// Change only what differs, so that scroll positions, the focus, a selection and a click in progress survive.
+function updateChildren(parent, children) {
+	const candidates = Map.groupBy(parent.childNodes, identity);
+	const pairs = children.map(fresh => [candidates.get(identity(fresh))?.shift(), fresh]);
+
+	for (const unused of [...candidates.values()].flat())
+		unused.remove();
+	let next = parent.firstChild;
+
+	for (const [shown, fresh] of pairs) {
+		if (shown && shown === next)
+			next = next.nextSibling;
+		else
+			parent.insertBefore(shown ?? fresh, next);
+		if (shown)
+			update(shown, fresh);
+	}
+}
+
 function update(shown, fresh) {
 	if (shown.isEqualNode(fresh))
 		return;
-	if (shown.childNodes.length !== fresh.childNodes.length || !shown.cloneNode().isEqualNode(fresh.cloneNode()))
-		shown.replaceWith(fresh);
-	else
-		[...fresh.childNodes].forEach((child, i) => update(shown.childNodes[i], child));
+	if (shown.nodeType === Node.TEXT_NODE) {
+		updateText(shown, fresh.data);
+		return;
+	}
+	for (const name of shown.getAttributeNames().filter(name => !fresh.hasAttribute(name)))
+		shown.removeAttribute(name);
+	for (const { name, value } of fresh.attributes)
+		shown.setAttribute(name, value);
+	updateChildren(shown, [...fresh.childNodes]);
 }
 
 async function refreshPage() {
 	const response = await request(location.pathname);
 
-	// The page of a deleted object says so itself.
-	if (!response.ok && response.status !== 404)
-		throw new Error((await response.text()).trim());
+	// The page of a deleted object is HTML with status 404, and says so itself.
+	if (!response.headers.get('Content-Type')?.startsWith('text/html'))
+		throw new Error((await response.json()).detail);
 	const page = new DOMParser().parseFromString(await response.text(), 'text/html');
 
 	document.title = page.title;
-	for (const part of page.querySelectorAll('.live')) {
-		const shown = byId(part.id);
+	for (const part of page.querySelectorAll('.live'))
+		update(byId(part.id), part);
+}
 
-		// Replacing a part would drop the user's selection in it.
-		if (getSelection().isCollapsed || !getSelection().containsNode(shown, true))
-			update(shown, part);
-	}
+// A request to a node that hangs fails only after TIMEOUT_MS, so the age of the page counts too.
+function showAge() {
+	const stale = failure || Date.now() - refreshedAt > STALE_MS;
+	const text = `This page is out of date: it shows the grid at ${
+			     new Date(refreshedAt).toLocaleTimeString()}. ` +
+		     (failure ? `The refresh failed (${failure}).` :
+				'It is waiting for this node to respond.');
+
+	if (stale && byId('stale').textContent !== text)
+		byId('stale').textContent = text;
+	if (stale && !document.title.startsWith('(?)'))
+		document.title = `(?) ${document.title.replace(/^\(\d+\) /, '')}`;
+	byId('stale').hidden = !stale;
 }
 
 async function refresh() {
 	try {
 		if (!document.hidden) {
 			await refreshPage();
+			refreshedAt = Date.now();
+			failure = '';
 			sample();
 			if (points.length) {
 				draw('rate', '/s');
 				draw('p99', ' ms');
 			}
-			byId('stale').hidden = true;
 		}
 	} catch (error) {
-		byId('stale').textContent =
-			`This node does not respond (${error.message}). The page below is out of date.`;
-		byId('stale').hidden = false;
+		failure = error.message;
 	}
+	showAge();
 	setTimeout(refresh, REFRESH_MS);
 }
 
@@ -288,3 +380,4 @@ if (byId('select')) {
 	refreshList('claim-list', 'Claims', claimList);
 }
 setTimeout(refresh, REFRESH_MS / 2);
+setInterval(showAge, REFRESH_MS);

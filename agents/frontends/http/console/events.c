@@ -13,6 +13,7 @@
 #include <grid/hub/backups.h>
 #include <grid/hub/hub.h>
 #include <grid/roster/detail.h>
+#include <grid/roster/replicas.h>
 #include <overlay/ring/members/members.h>
 
 #include "console.h"
@@ -117,9 +118,25 @@ static void observe_problem(struct events *e, const char *machine, const struct 
 	record(e, problem_is_outage(p) ? "bad" : "warn", "", text);
 }
 
-static void observe_member(struct events *e, const struct roster_member *m)
+static bool summary_of(const struct events *e, const struct roster_member *m,
+		       struct wire_roster_detail *out)
 {
 	const struct member *entry = members_by_id(node_ring(e->all->node), &m->ring.id);
+
+	return entry && m->state != ROSTER_RETIRED &&
+	       !wire_set_decode(&wire_roster_detail_set, member_bytes(entry, MEMBER_SUMMARY), out);
+}
+
+static void observe_leader(struct events *e, const char *machine,
+			   const struct wire_roster_service *s)
+{
+	if (s->vnode && bytes_has_prefix(s->state, bytes_str("leader")))
+		observe(e, "", "virtual node %.*s on %s: %.*s", BYTES_ARG(s->name), machine,
+			BYTES_ARG(s->state));
+}
+
+static void observe_member(struct events *e, const struct roster_member *m)
+{
 	enum roster_state state = m->state == ROSTER_SUSPECT ? ROSTER_UP : m->state;
 	struct wire_roster_service s;
 	struct wire_roster_detail d;
@@ -129,17 +146,29 @@ static void observe_member(struct events *e, const struct roster_member *m)
 		return;
 	observe(e, state == ROSTER_DOWN ? "bad" : "", "machine %s is %s", m->ring.machine,
 		roster_state_name(state));
-	if (!entry || state == ROSTER_RETIRED ||
-	    wire_set_decode(&wire_roster_detail_set, member_bytes(entry, MEMBER_SUMMARY), &d))
+	if (!summary_of(e, m, &d))
 		return;
-	for (size_t pos = 0; wire_roster_service_list_next(&d.services, &pos, &s);) {
-		if (s.vnode && bytes_has_prefix(s.state, bytes_str("leader")))
-			observe(e, "", "virtual node %.*s on %s: %.*s", BYTES_ARG(s.name),
-				m->ring.machine, BYTES_ARG(s.state));
-	}
+	for (size_t pos = 0; wire_roster_service_list_next(&d.services, &pos, &s);)
+		observe_leader(e, m->ring.machine, &s);
 	for (size_t pos = 0;
 	     !xos_id_eq(&m->ring.id, node_id(e->all->node)) && detail_problem_next(&d, &pos, &p);)
 		observe_problem(e, m->ring.machine, &p);
+}
+
+static void observe_replica(struct events *e, const char *name, struct bytes machine)
+{
+	const struct roster_member *m = console_member(e->all->roster, machine);
+	char state[REPLICA_TEXT_SIZE];
+	struct wire_roster_service s;
+	struct wire_roster_detail d;
+
+	observe(e, "", "virtual node %s has a replica on %.*s", name, BYTES_ARG(machine));
+	if (!m || !summary_of(e, m, &d) || !d.omitted)
+		return;
+	/* observe_member() has seen those that the summary names. */
+	if (!detail_replica_named(&d, bytes_str(name), &s) &&
+	    detail_replica_find(&d, bytes_str(name), &s, state))
+		observe_leader(e, m->ring.machine, &s);
 }
 
 static void observe_desired(struct events *e, const struct desired_state *s)
@@ -150,8 +179,7 @@ static void observe_desired(struct events *e, const struct desired_state *s)
 	desired_for_each(entry, s, VNODE_KIND) {
 		for (size_t pos = 0; desired_replica_next(entry, &pos, &replica);) {
 			if (replica.machine.len)
-				observe(e, "", "virtual node %s has a replica on %.*s", entry->name,
-					BYTES_ARG(replica.machine));
+				observe_replica(e, entry->name, replica.machine);
 		}
 	}
 	desired_for_each(entry, s, VIP_PLACEMENT_KIND) {
@@ -231,10 +259,31 @@ void events_destroy(struct events *e)
 	free(e);
 }
 
+/* The values are left out, because some are secret. */
+static void put_changes(FILE *f, const struct wire_history_record *r)
+{
+	char kind[DESIRED_KIND_MAX + 1];
+	struct wire_history_change c;
+	const char *separator = " ";
+
+	fputs("<td>", f);
+	console_text(f, r->person.len ? r->person : bytes_str("a client"));
+	fputs(" on ", f);
+	console_text(f, r->machine);
+	for (size_t pos = 0; wire_history_change_list_next(&r->changes, &pos, &c);
+	     separator = ", ") {
+		snprintf(kind, sizeof(kind), "%.*s", BYTES_ARG(c.kind));
+		fprintf(f, "%s%s ", separator, history_verb(c.has_before, c.has_after));
+		console_text(f, bytes_str(history_label(kind)));
+		fputc(' ', f);
+		console_text(f, c.name);
+	}
+	fputs("</td>", f);
+}
+
 static void put_history(FILE *f, const struct desired_state *s)
 {
 	static const char *const heads[] = { "Time", "Change", NULL };
-	char summary[EVENT_TEXT_SIZE];
 	struct wire_history_record r;
 
 	html_table_begin(f, "history", "Changes", heads);
@@ -243,9 +292,7 @@ static void put_history(FILE *f, const struct desired_state *s)
 			continue;
 		fputs("<tr>", f);
 		html_cell(f, "time", "%s", html_time(r.time).text);
-		html_cell(f, "", "%.*s on %.*s %s",
-			  BYTES_ARG(r.person.len ? r.person : bytes_str("a client")),
-			  BYTES_ARG(r.machine), history_summary(&r, summary, sizeof(summary)));
+		put_changes(f, &r);
 		fputs("</tr>\n", f);
 	}
 	html_table_end(f, "\"xosctl history\" shows the values.");

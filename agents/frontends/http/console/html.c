@@ -60,6 +60,36 @@ void console_text(FILE *f, struct bytes text)
 	}
 }
 
+/* Return: the length of the sequence (ECMA-48) that the ESC at the start of @text begins. */
+static size_t sequence_length(struct bytes text)
+{
+	const uint8_t kind = text.len > 1 ? text.data[1] : 0;
+	size_t n = kind == '[' || kind == ']' ? 2 : 1;
+
+	/* A title or a hyperlink ends with BEL, or before ESC and a backslash. */
+	if (kind == ']') {
+		while (n < text.len && text.data[n] >= ' ')
+			n++;
+		return n + (n < text.len && text.data[n] == '\a');
+	}
+	while (n < text.len && text.data[n] >= ' ' && text.data[n] < (kind == '[' ? '@' : '0'))
+		n++;
+	return n + (n < text.len && text.data[n] >= '0' && text.data[n] <= '~');
+}
+
+void html_output(FILE *f, struct bytes text)
+{
+	while (text.len) {
+		const uint8_t *escape = memchr(text.data, '\033', text.len);
+		size_t n = escape ? (size_t)(escape - text.data) : text.len;
+
+		console_text(f, bytes_of(text.data, n));
+		if (escape)
+			n += sequence_length(bytes_of(escape, text.len - n));
+		text = bytes_of(text.data + n, text.len - n);
+	}
+}
+
 void html_link(FILE *f, const char *kind, struct bytes name, const char *class, const char *label)
 {
 	fprintf(f, "<a class=\"%s\" href=\"%s", class, kind);

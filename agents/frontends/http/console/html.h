@@ -27,6 +27,9 @@ struct html_word html_time(uint64_t since_1970_s);
 /* Text from the grid, escaped. */
 void console_text(FILE *f, struct bytes text);
 
+/* The output of a program, without the control sequences that are meant for a terminal. */
+void html_output(FILE *f, struct bytes text);
+
 /* A link to the page of @name. @label is NULL to show the name. */
 void html_link(FILE *f, const char *kind, struct bytes name, const char *class, const char *label);
 void html_link_cell(FILE *f, const char *kind, struct bytes name);

@@ -8,12 +8,12 @@
 #include <grid/roster/settings_reports.h>
 #include <grid/settings/report.h>
 
-const struct roster_member *console_member(const struct status_view *v, struct bytes machine)
+const struct roster_member *console_member(const struct roster *r, struct bytes machine)
 {
 	const struct roster_member *best = NULL;
 
-	for (uint32_t i = 0; i < v->roster->n; i++) {
-		const struct roster_member *m = v->roster->members[i];
+	for (uint32_t i = 0; i < r->n; i++) {
+		const struct roster_member *m = r->members[i];
 
 		if (bytes_eq(bytes_str(m->ring.machine), machine) &&
 		    (!best || m->state < best->state))
@@ -36,7 +36,7 @@ static const struct machine_report *report_of(const struct status_view *v)
 
 bool console_has_machine(const struct status_view *v)
 {
-	return console_member(v, bytes_str(v->name)) || report_of(v);
+	return console_member(v->roster, bytes_str(v->name)) || report_of(v);
 }
 
 static void put_detail(FILE *f, const struct status_view *v, const struct wire_roster_detail *d)
@@ -98,7 +98,7 @@ static void put_ports(FILE *f, struct bytes report, const char *keyword, const c
 void console_machine(FILE *f, const struct status_view *v)
 {
 	static const char *const heads[] = { "Setting", "Address", "State", NULL };
-	const struct roster_member *m = console_member(v, bytes_str(v->name));
+	const struct roster_member *m = console_member(v->roster, bytes_str(v->name));
 	const struct machine_report *report = report_of(v);
 
 	if (m)

@@ -4,6 +4,7 @@
 
 #include <inttypes.h>
 
+#include <common/net/http/head.h>
 #include <grid/roster/tolerance.h>
 
 #define CHART(id, title)                                                          \
@@ -24,9 +25,13 @@ static const char api_parts[] =
 	"<button>Run</button></form><div id=\"machines\" aria-live=\"polite\"></div></section>"
 	"</div>\n";
 
-const char console_welcome[] =
-	"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
+#define DOCUMENT_START                                                      \
+	"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">" \
 	"<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">"
+#define STYLE_LINK "<link rel=\"stylesheet\" href=\"" CONSOLE_STYLE "\">"
+
+/* Without a certificate, the browser cannot fetch the style sheet. */
+static const char welcome[] = DOCUMENT_START
 	"<meta name=\"color-scheme\" content=\"light dark\"><title>XOS console</title></head><body>"
 	"<h1>The XOS console needs a client certificate</h1>"
 	"<p>Your browser has not presented one. To sign in:</p><ol>"
@@ -132,12 +137,25 @@ const struct console_route *console_route(struct bytes path, char name[STATUS_NA
 	return NULL;
 }
 
+void console_refusal(FILE *f, int status, const char *why)
+{
+	if (!why) {
+		fputs(welcome, f);
+		return;
+	}
+	fputs(DOCUMENT_START, f);
+	fprintf(f, "<title>%s - XOS</title>" STYLE_LINK "</head><body><main>", head_reason(status));
+	html_element(f, "h1", "", "%s", head_reason(status));
+	fputs("<section>", f);
+	html_element(f, "p", "sentence", "%s.", why);
+	fputs("<p><a href=\"/\">Go to the overview of the grid</a></p></section></main></body></html>\n",
+	      f);
+}
+
 static void put_head(FILE *f, const struct console_route *route, const struct status_view *v,
 		     unsigned int problems)
 {
-	fputs("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
-	      "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>",
-	      f);
+	fputs(DOCUMENT_START "<title>", f);
 	if (problems)
 		fprintf(f, "(%u) ", problems);
 	if (route != routes) {
@@ -145,9 +163,7 @@ static void put_head(FILE *f, const struct console_route *route, const struct st
 		fputs(" - ", f);
 	}
 	console_text(f, v->node.grid);
-	fputs(" - XOS</title><link rel=\"stylesheet\" href=\"" CONSOLE_STYLE
-	      "\"></head><body data-bounds=\"",
-	      f);
+	fputs(" - XOS</title>" STYLE_LINK "</head><body data-bounds=\"", f);
 	for (int i = 0; i < HISTOGRAM_BUCKETS - 1; i++)
 		fprintf(f, "%s%" PRIu64, i ? "," : "", histogram_bound_ns(i) / 1000);
 	fputs("\"><main><section id=\"stale\" role=\"alert\" hidden></section>\n", f);
@@ -190,7 +206,7 @@ int console_page(FILE *f, const struct console_route *route, const struct status
 	console_diagnose(v, &d);
 	put_header(f, route, v, &d);
 	if (exists) {
-		console_problems(f, &d, v->name);
+		console_problems(f, v, &d);
 		route->write(f, v);
 	} else {
 		fputs("<section><p>The grid has none of this name.</p></section>", f);

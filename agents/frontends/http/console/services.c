@@ -6,6 +6,7 @@
 
 #include <dserver/grid/entry.h>
 #include <grid/desired/machines.h>
+#include <grid/roster/replicas.h>
 
 /* Machines that the overview lists for one service. */
 #define LISTED_MAX 8
@@ -19,7 +20,7 @@ struct instance {
 	struct bytes name;
 	struct bytes machine;
 	enum source source;
-	struct bytes state;
+	char state[REPLICA_TEXT_SIZE];
 	const char *role;
 	const char *class;
 };
@@ -28,13 +29,15 @@ struct instances {
 	size_t n;
 	size_t capacity;
 	struct instance *v;
+	/* Replicas that the machines report to have. */
+	size_t replicas;
 	bool incomplete;
 };
 
-static void add(struct instances *all, const struct instance *x)
+static void add(struct instances *all, struct instance x, struct bytes state)
 {
 	if (all->n == all->capacity) {
-		struct instance *larger = reallocarray(all->v, 2 * all->n + 16, sizeof(*x));
+		struct instance *larger = reallocarray(all->v, 2 * all->n + 16, sizeof(x));
 
 		all->incomplete |= !larger;
 		if (!larger)
@@ -42,18 +45,28 @@ static void add(struct instances *all, const struct instance *x)
 		all->v = larger;
 		all->capacity = 2 * all->n + 16;
 	}
-	all->v[all->n++] = *x;
+	snprintf(x.state, sizeof(x.state), "%.*s", BYTES_ARG(state));
+	all->v[all->n++] = x;
 }
 
-static void add_recorded(struct instances *all, const struct status_view *v, struct instance x)
+static void add_recorded(struct instances *all, const struct status_view *v, struct instance x,
+			 struct bytes state)
 {
-	const struct roster_member *m = console_member(v, x.machine);
+	const struct roster_member *m = x.machine.len ? console_member(v->roster, x.machine) : NULL;
+	struct wire_roster_service s;
+	char text[REPLICA_TEXT_SIZE];
+	struct wire_roster_detail d;
 
-	if (x.machine.len && m && m->state >= ROSTER_SUSPECT) {
-		x.state = bytes_str("its machine does not respond");
+	if (m && m->state >= ROSTER_SUSPECT) {
+		state = bytes_str("its machine does not respond");
 		x.class = "state bad";
+	} else if (m && x.vnode && roster_detail_of(m, &d) &&
+		   detail_replica_find(&d, x.name, &s, text)) {
+		state = s.state;
+		x.source = FROM_REPORT;
+		x.class = s.good ? "" : "warn";
 	}
-	add(all, &x);
+	add(all, x, state);
 }
 
 static void add_reported(struct instances *all, const struct roster_member *m)
@@ -63,10 +76,16 @@ static void add_reported(struct instances *all, const struct roster_member *m)
 
 	if (!roster_detail_of(m, &d))
 		return;
-	all->incomplete |= d.omitted != 0;
+	all->replicas += d.vnodes.len / sizeof(uint16_t);
 	for (size_t pos = 0; wire_roster_service_list_next(&d.services, &pos, &s);)
-		add(all, &(struct instance){ s.vnode, s.name, bytes_str(m->ring.machine),
-					     FROM_REPORT, s.state, "", s.good ? "" : "warn" });
+		add(all,
+		    (struct instance){ .vnode = s.vnode,
+				       .name = s.name,
+				       .machine = bytes_str(m->ring.machine),
+				       .source = FROM_REPORT,
+				       .role = "",
+				       .class = s.good ? "" : "warn" },
+		    s.state);
 }
 
 static void add_vip(struct instances *all, const struct status_view *v, const char *name)
@@ -74,23 +93,21 @@ static void add_vip(struct instances *all, const struct status_view *v, const ch
 	const struct desired_entry *e = desired_find(v->desired, VIP_PLACEMENT_KIND, name);
 	struct instance x = { .name = bytes_str(name),
 			      .source = FROM_VIP_PLACEMENT,
-			      .state = bytes_str("no machine serves it"),
 			      .role = "",
 			      .class = "state bad" };
 	struct vip_placement p;
 
 	if (!e || vip_placement_decode(e->value, &p) || !p.n) {
-		add(all, &x);
+		add(all, x, bytes_str("no machine serves it"));
 		return;
 	}
 	for (const struct wire_vip_member *m = p.members; m < p.members + p.n; m++) {
 		x.machine = m->name;
-		x.state = bytes_str(wire_vip_state_name(m->state) ?: "unknown");
 		x.class = m->state == WIRE_VIP_STATE_SERVING ? "" : "warn";
 		x.role = xos_addr_eq(&m->addr, &p.contact) ? "contact node, " :
 			 xos_addr_eq(&m->addr, &p.standby) ? "standby, " :
 							     "";
-		add_recorded(all, v, x);
+		add_recorded(all, v, x, bytes_str(wire_vip_state_name(m->state) ?: "unknown"));
 	}
 }
 
@@ -112,16 +129,20 @@ static struct instances collect(const struct status_view *v)
 {
 	struct instances all = { 0 };
 	struct wire_deploy_member m;
-	size_t n = 1;
+	size_t n = 1, reported = 0;
 
 	for (uint32_t i = 0; i < v->roster->n; i++)
 		add_reported(&all, v->roster->members[i]);
 	desired_for_each(e, v->desired, VNODE_KIND) {
 		for (size_t pos = 0; desired_replica_next(e, &pos, &m);)
 			add_recorded(&all, v,
-				     (struct instance){ true, bytes_str(e->name), m.machine,
-							FROM_REGISTRY, bytes_str("not reported"),
-							"", "dim" });
+				     (struct instance){ .vnode = true,
+							.name = bytes_str(e->name),
+							.machine = m.machine,
+							.source = FROM_REGISTRY,
+							.role = "",
+							.class = "dim" },
+				     bytes_str("not reported"));
 	}
 	desired_for_each(e, v->desired, VIP_KIND)
 		add_vip(&all, v, e->name);
@@ -134,6 +155,9 @@ static struct instances collect(const struct status_view *v)
 			all.v[n++] = all.v[i];
 	}
 	all.n = n;
+	for (size_t i = 0; i < all.n; i++)
+		reported += all.v[i].vnode && all.v[i].source == FROM_REPORT;
+	all.incomplete |= reported < all.replicas;
 	return all;
 }
 
@@ -150,14 +174,30 @@ static const char *note_for(const struct instances *all, bool any)
 }
 
 /* The instance with the highest rank describes its service in the overview. */
-static int rank(const struct instance *x)
+enum rank { RANK_FOLLOWER, RANK_UNREPORTED, RANK_OTHER, RANK_LEADER };
+
+static enum rank rank(const struct instance *x)
 {
-	struct bytes state = *x->role ? bytes_str(x->role) : x->state;
+	struct bytes state = bytes_str(*x->role ? x->role : x->state);
 
 	if (bytes_has_prefix(state, bytes_str("leader")) ||
 	    bytes_has_prefix(state, bytes_str("contact")))
-		return 2;
-	return x->source != FROM_REGISTRY;
+		return RANK_LEADER;
+	if (x->source == FROM_REGISTRY)
+		return RANK_UNREPORTED;
+	return bytes_has_prefix(state, bytes_str("follower")) ? RANK_FOLLOWER : RANK_OTHER;
+}
+
+/* A reader takes the machine in this cell for the one that serves, so no other is named. */
+static void put_state(FILE *f, const struct instance *best)
+{
+	if (rank(best) == RANK_LEADER)
+		html_cell(f, best->class, "%.*s: %s%s", BYTES_ARG(best->machine), best->role,
+			  best->state);
+	else if (rank(best) == RANK_OTHER)
+		html_cell(f, best->class, "%s%s", best->role, best->state);
+	else
+		html_cell(f, "warn", "no machine reports that it is the leader");
 }
 
 static void put_service(FILE *f, const struct instance *v, size_t n)
@@ -178,8 +218,7 @@ static void put_service(FILE *f, const struct instance *v, size_t n)
 	if (n > LISTED_MAX)
 		fprintf(f, "and %zu more", n - LISTED_MAX);
 	fputs("</td>", f);
-	html_cell(f, best->class, "%.*s%s%s%.*s", BYTES_ARG(best->machine),
-		  best->machine.len ? ": " : "", best->role, BYTES_ARG(best->state));
+	put_state(f, best);
 	fputs("</tr>\n", f);
 }
 
@@ -227,7 +266,7 @@ void console_instances(FILE *f, const struct status_view *v, const char *kind)
 		fputs("<tr>", f);
 		html_link_cell(f, machine ? kind_of(x) : LINK_TO_MACHINE,
 			       machine ? x->name : x->machine);
-		html_cell(f, x->class, "%s%.*s", x->role, BYTES_ARG(x->state));
+		html_cell(f, x->class, "%s%s", x->role, x->state);
 		fputs("</tr>\n", f);
 		any = true;
 	}

@@ -100,6 +100,6 @@ void console_logs(FILE *f, const struct status_view *v)
 	if (*x->error || !x->log_len)
 		html_element(f, "p", "dim", "%s", *x->error ? x->error : "There is none.");
 	fputs("<div class=\"tail\"><pre>", f);
-	console_text(f, bytes_of(x->log, x->log_len));
+	html_output(f, bytes_of(x->log, x->log_len));
 	fputs("</pre></div></section>\n", f);
 }

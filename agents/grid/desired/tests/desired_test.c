@@ -139,7 +139,6 @@ static void test_history_has_changes_but_no_secrets(void **state)
 	struct wire_history_record r;
 	struct wire_history_change c;
 	size_t pos = 0;
-	char text[64];
 
 	assert_int_equal(put_recorded("user", bytes_str("1"), &r), 0);
 	assert_int_equal(put_recorded("vip-placement", bytes_str("1"), &r), 0);
@@ -148,7 +147,9 @@ static void test_history_has_changes_but_no_secrets(void **state)
 	assert_true(bytes_eq(c.before, bytes_str("1")) && bytes_eq(c.after, bytes_str("2")));
 	put_recorded(DESIRED_SECRET_VALUE, bytes_str("first"), &r);
 	put_recorded(DESIRED_SECRET_VALUE, bytes_str("second"), &r);
-	assert_string_equal(history_summary(&r, text, sizeof(text)), "changed secret b");
+	pos = 0;
+	assert_true(wire_history_change_list_next(&r.changes, &pos, &c));
+	assert_true(c.has_before && c.has_after && bytes_eq(c.name, bytes_str("b")));
 	assert_null(memmem(s->encoded.data, s->encoded.len, "first", 5));
 }
 

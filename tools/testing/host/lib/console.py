@@ -91,6 +91,22 @@ def screenshot(path):
     browser.save_screenshot(path)
 
 
+def in_view(selector):
+    """Is each of these elements wholly inside the window's width and its own section?"""
+    return browser.execute_script(
+        "const all = [...document.querySelectorAll(arguments[0])];"
+        "return all.length && all.every(e => e.getBoundingClientRect().right <="
+        " Math.min(innerWidth, e.closest('section').getBoundingClientRect().right))", selector)
+
+
+def layout():
+    for width in (360, 1240):
+        browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {
+            "width": width, "height": 700, "deviceScaleFactor": 1, "mobile": False})
+        check(f"long names leave the states in view at a width of {width}",
+              in_view("#vnodes td, #nodes th + td, #topic-list td:nth-child(2)"))
+
+
 def main():
     if not shows("Chromium verifies a joined node", "h1", "^Grid ", lambda: browser.get(URL)):
         return
@@ -98,21 +114,31 @@ def main():
     shows("all nodes are listed with load, disk and certificate", "#nodes",
           r"(m\d\s+serving.*?on \d+ core.*?[GT]iB\s+\d+ days.*?){3}")
     shows("a virtual node of another machine is listed", "#vnodes", r"counter\s+m0\s+m0: leader")
+    shows("each of 18 has its state", "#vnodes", r"(m0: leader.*){18}")
     shows("the throughput graph follows the load", "#rate-commits", r"[1-9].*/s", load)
     shows("so does the latency graph", "#p99-commits", r"\d ms", load)
-    shows("topics are listed", "#topic-list", r"news\s+\d+\s+\d+",
+    shows("topics are listed", "#topic-list", r"news\s+no readers\s+\d+",
           lambda: xosctl("topic", "publish", "news", "hello"))
-    xosctl("topic", "fetch", "news", "mailer")
-    shows("with their backlog", "#topic-list", r"\d B\s+[1-9]\d* in mailer")
-    claim = "rack == r0 limit 1 claim 2h as render take cores = 1"
-    shows("claims are listed", "#claim-list", r"render\s+\S+\s+m0\s+cores 1\s+[\d.]+ h",
+    small = "small" * 30
+    xosctl("-b", "-", stdin="".join(f"topic publish t{i // 2} m\n" for i in range(104)))
+    xosctl("topic", "publish", small, "hello")
+    xosctl("topic", "fetch", small, "mailer")
+    shows("the smallest comes first if it has a backlog", "#topic-list tbody tr",
+          small + r"\s+1 in mailer")
+    layout()
+    claim = "rack == r0 limit 1 claim 2h as render take cores = 1, memory = 2MiB"
+    shows("claims are listed", "#claim-list", r"render\s+\S+\s+m0\s+cores 1, memory 2 MiB\s+[\d.]+ h",
           lambda: xosctl("select", claim))
     shows("a wrong query is explained", "#machines", "column", lambda: query("cores >"))
-    shows("a query finds machines", "#machines", r"1 found.*m1\s+\S+\s+r1",
-          lambda: query("rack == r1 show rack"))
+    shows("a query finds machines", "#machines", r"1 found.*m1\s+\S+\s+r1\s+[\d.]+ [GT]iB",
+          lambda: query("rack == r1 show rack, memory"))
 
+    browser.execute_script("getSelection().selectAllChildren(document.querySelector('#vnodes th a'))")
     grid("kill", "2")
-    shows("a dead node appears under problems", "#problems", r"machine m2 .* is down")
+    shows("a dead node appears under problems, although text is selected", "#problems",
+          r"machine m2 .* is down")
+    check("the selection remains", browser.execute_script("return `${getSelection()}`") == "counter")
+    shows("the problem links to the machine", "#problems a[href='/machine/m2']", "m2")
     shows("with its consequence below it", "#problems li", "2 of 3 replicas")
     shows("with the range that lacks a replica", "#ranges", r"2 of 3\s+available")
     if os.environ.get("XOS_SCREENSHOT"):
@@ -138,6 +164,10 @@ def main():
     check("no script or policy error", not errors, errors)
     grid("kill", "1")
     shows("the page says when its node is gone", "#stale", "out of date")
+    check("also when it is scrolled", browser.execute_script(
+        "document.querySelector('footer').style.height = '200vh'; scrollTo(0, 1000);"
+        "return scrollY && document.getElementById('stale').getBoundingClientRect().top >= 0"))
+    check("and no longer claims to know the state", not text("header .state"))
 
 
 browser = start_browser()
