@@ -384,9 +384,28 @@ static bool narrows_text(const struct query *q, const struct bounds *b,
 	       (b->low == b->high || compare_is_plain(query_text(q, bound)));
 }
 
+/* The spellings of a decimal with any number of trailing zeros. */
+static void zeros_range(struct bytes decimal, struct buf *from, struct buf *to)
+{
+	struct bytes stem = compare_trim_zeros(decimal);
+
+	put_text(from, stem);
+	from->len--;
+	put_text(to, stem);
+	to->len--;
+	if (compare_point(stem) == stem.len)
+		put_byte(to, '.');
+	put_byte(to, '1');
+}
+
 static void text_range(const struct query *q, const struct bounds *b, struct buf *from,
 		       struct buf *to)
 {
+	if (b->low && b->low == b->high && !b->low->quoted &&
+	    compare_is_decimal(query_text(q, b->low))) {
+		zeros_range(query_text(q, b->low), from, to);
+		return;
+	}
 	if (narrows_text(q, b, b->low)) {
 		put_text(from, query_text(q, b->low));
 		from->len--;

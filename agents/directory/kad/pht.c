@@ -166,7 +166,8 @@ static bool codes_of(const struct dir_space *s, const struct query *q, const str
 		out[1] = to.len == NUMBER_LEN ? number_code(to.data) : kind(KIND_TEXT) - 1;
 	} else if (i % DIR_RANGE_KINDS == DIR_RANGE_OTHER) {
 		out[0] = out[1] = kind(KIND_OTHER);
-	} else if (term->low == term->high && to.len) {
+	} else if (term->low == term->high && memchr(to.data, 0, to.len)) {
+		/* The range has one whole string. */
 		out[0] = out[1] = text_code(to);
 	} else {
 		out[0] = text_code(from) & ~HASH_MASK;
@@ -215,9 +216,10 @@ static uint64_t sort_code(struct bytes key, bool descending, uint64_t fill)
 bool pht_in_page(struct bytes first, struct bytes last, bool descending, struct pht_key prefix,
 		 uint32_t depth)
 {
-	/* Codes do not have the order of versions, booleans, and strings such as 3.9.1 or -0.12345. */
+	/* Codes do not have the order of versions, booleans, and strings such as v3.9 or -0.12345. */
 	return has_codes(prefix, depth, kind(KIND_OTHER), kind(KIND_OTHER)) ||
 	       has_codes(prefix, depth, text_code(bytes_str("-")), text_code(bytes_str(":"))) ||
+	       has_codes(prefix, depth, text_code(bytes_str("v/")), text_code(bytes_str("v:"))) ||
 	       has_codes(prefix, depth, sort_code(descending ? last : first, descending, 0),
 			 sort_code(descending ? first : last, descending, ~0ULL));
 }

@@ -20,7 +20,7 @@ _Static_assert(ATTR_INT == DIR_RANGE_NUMBER + 1 && ATTR_STRING == DIR_RANGE_TEXT
  * @NUMBERS: those with a number
  * @STRINGS: those with a string that sorts by its bytes
  * @OTHERS: booleans and versions, which the index does not order
- * @DOTTED: strings such as 3.9.1 or 0.12345, which sort as versions or numbers
+ * @DOTTED: strings such as 3.9.1, v1.9 or 0.12345, which sort as versions or numbers
  * @MISSING: records without the attribute, which are not in the index
  */
 enum stage {
@@ -103,6 +103,7 @@ static void stage_begin(struct dir_task *t)
 	if (stage == DOTTED) {
 		memcpy(r->to, r->from, r->from_len);
 		r->from[r->from_len++] = '-';
+		r->to[r->to_len++] = 'v';
 		r->to[r->to_len++] = '9' + 1;
 	}
 	for (uint16_t c = 0; dir_plan_next(&t->space, &t->query, c, &t->plan);
@@ -196,6 +197,10 @@ static void skip_undotted(struct dir_task *t, struct bytes key)
 		return;
 	memcpy(next, key.data, at);
 	next[at] = key.data[at] <= '.' ? '.' : key.data[at] < '0' ? '0' : 0xff;
+	if (key.data[start] > '9' && key.data[start] < 'v') {
+		at = start;
+		next[at] = 'v';
+	}
 	dir_range_raise(&t->ordered.range, bytes_of(next, at + 1));
 }
 

@@ -40,11 +40,23 @@ bool compare_is_decimal(struct bytes text)
 	return text.data[i] == '.' && i + 1 < text.len && skip_digits(text, i + 1) == text.len;
 }
 
+/* Do digits, a point and a digit begin at @start? */
+static bool is_dotted(struct bytes t, size_t start)
+{
+	size_t i = skip_digits(t, start);
+
+	return i > start && i < t.len && t.data[i] == '.' && skip_digits(t, i + 1) > i + 1;
+}
+
+bool compare_has_v(struct bytes text)
+{
+	return text.len && text.data[0] == 'v' && is_dotted(text, 1);
+}
+
 bool compare_is_version(struct bytes text)
 {
-	size_t i = skip_digits(text, 0);
-
-	return i && (i == text.len || (text.data[i] == '.' && skip_digits(text, i + 1) > i + 1));
+	return (text.len && skip_digits(text, 0) == text.len) || is_dotted(text, 0) ||
+	       compare_has_v(text);
 }
 
 bool compare_is_quantity(struct bytes name)
@@ -73,6 +85,23 @@ bool compare_is_ambiguous(struct bytes name, struct bytes text)
 
 	return (digits == 1 || (digits == 2 && text.data[point + 1] != '0')) &&
 	       text.data[0] >= '1' && compare_is_decimal(text) && !compare_is_quantity(name);
+}
+
+bool compare_ignores_zeros(const struct attr *a)
+{
+	return a->type == ATTR_STRING && compare_is_decimal(a->text) && has_point(a->text) &&
+	       (a->text.len > compare_point(a->text) + 1 + NUMBER_FRACTION_MAX ||
+		compare_is_quantity(a->name));
+}
+
+struct bytes compare_trim_zeros(struct bytes decimal)
+{
+	size_t point = compare_point(decimal);
+
+	while (decimal.len > point &&
+	       (decimal.len == point + 1 || decimal.data[decimal.len - 1] == '0'))
+		decimal.len--;
+	return decimal;
 }
 
 bool compare_is_plain(struct bytes text)
@@ -131,7 +160,8 @@ static bool digits_cmp(const struct attr *a, const struct compare_value *v, int 
 {
 	struct bytes text = a->text;
 	bool decimals = compare_is_decimal(text) && compare_is_decimal(v->text);
-	bool versions = compare_is_version(text) && compare_is_version(v->text);
+	bool versions = compare_is_version(text) && compare_is_version(v->text) &&
+			compare_has_v(text) == compare_has_v(v->text);
 
 	if (versions && (!decimals || (v->versions && has_point(text) && has_point(v->text))))
 		*out = compare_versions(a, v->text);
@@ -146,6 +176,9 @@ static enum compare_result string_cmp(const struct attr *a, const struct compare
 	struct number n;
 
 	*out = bytes_cmp(text, v->text);
+	if (!v->ordered && !v->node->quoted && compare_is_decimal(v->text) &&
+	    compare_ignores_zeros(a))
+		*out = bytes_cmp(compare_trim_zeros(text), compare_trim_zeros(v->text));
 	/* Quotes select byte order for keys and other strings that only happen to be digits. */
 	if (v->ordered && (!v->node->quoted || has_point(text))) {
 		bool quantity = !number_parse(text, &n) && n.unit != ATTR_COUNT;

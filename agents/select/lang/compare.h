@@ -2,10 +2,10 @@
 /*
  * Comparison of an attribute with a value of a query.
  *
- * Two strings are equal only if their bytes are equal; routing by hash (space/boxes.c) and the
- * directory's indexes (directory/index.c) depend on that. Strings that look like numbers or
- * versions are ordered as such, so an index may narrow a range of strings only by a bound for
- * which compare_is_plain() is true.
+ * Two strings are equal only if their bytes are equal, or by compare_ignores_zeros(); routing by
+ * hash (space/) and the directory's indexes (directory/index.c) depend on that. Strings that look
+ * like numbers or versions are ordered as such, so an index may narrow a range of strings only by
+ * a bound for which compare_is_plain() is true.
  */
 #ifndef _XOS_SELECT_COMPARE_H
 #define _XOS_SELECT_COMPARE_H
@@ -58,7 +58,10 @@ int compare_versions(const struct attr *a, struct bytes value);
 /* Is the text an optional '-', digits, and optionally a point and any number of digits? */
 bool compare_is_decimal(struct bytes text);
 
-/* Is the text only digits, or does it start with digits, a point and a digit? */
+/* Does the text start with 'v', digits, a point and a digit? */
+bool compare_has_v(struct bytes text);
+
+/* Is the text only digits, or does it start with an optional 'v', digits, a point and a digit? */
 bool compare_is_version(struct bytes text);
 
 /* Does the name of an attribute say that it is a quantity, as "price" and "cpu-load5" do? */
@@ -69,6 +72,15 @@ bool compare_is_quantity(struct bytes name);
  * may; 0.25, 1.05, 47.125 and all values of a quantity are decimals.
  */
 bool compare_is_ambiguous(struct bytes name, struct bytes text);
+
+/*
+ * Is this string certainly a decimal, as 12.2400 and a price of 0.50 are? It then equals the
+ * unquoted values with the same compare_trim_zeros().
+ */
+bool compare_ignores_zeros(const struct attr *a);
+
+/* A decimal without the zeros that end its fraction, and without a point that is then last. */
+struct bytes compare_trim_zeros(struct bytes decimal);
 
 /* Is every string ordered against this value by its bytes? */
 bool compare_is_plain(struct bytes text);

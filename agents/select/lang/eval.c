@@ -90,6 +90,7 @@ enum reading { READ_EXACT, READ_AMBIGUOUS, READ_VERSIONS, READ_CASELESS, READ_PA
  * @q: query
  * @n: its node
  * @a: its left side
+ * @fraction: see struct scalar
  * @reading: how it is read
  * @notes: enum note, added to by comparisons
  * @folded: the current value in lower case, for READ_CASELESS
@@ -98,6 +99,7 @@ struct test {
 	const struct query *q;
 	const struct query_node *n;
 	struct attr a;
+	struct ratio fraction;
 	enum reading reading;
 	uint16_t notes;
 	uint8_t *folded;
@@ -134,6 +136,19 @@ static bool lacks_unit(const struct attr *a, const struct query_node *v)
 	return n.unit != ATTR_COUNT && n.unit != ATTR_MILLI;
 }
 
+static enum compare_result fraction_cmp(const struct ratio *left, struct bytes value, int *out)
+{
+	struct ratio right;
+	__int128 difference;
+
+	*out = 1;
+	if (!ratio_parse(value, &right) || (right.unit != ATTR_COUNT && right.unit != left->unit))
+		return COMPARE_UNKNOWN;
+	difference = ratio_scaled(left) - ratio_scaled(&right);
+	*out = (difference > 0) - (difference < 0);
+	return COMPARE_OK;
+}
+
 /* Compare the left side with a value; false when they do not fit each other. */
 static bool value_cmp(struct test *t, uint16_t value, int *out)
 {
@@ -147,7 +162,8 @@ static bool value_cmp(struct test *t, uint16_t value, int *out)
 	enum compare_result result;
 
 	xassert(v.node->kind == QUERY_VALUE);
-	result = compare_attr(&t->a, &v, out);
+	result = t->fraction.den ? fraction_cmp(&t->fraction, text, out) :
+				   compare_attr(&t->a, &v, out);
 	if (t->reading == READ_PARTS && glob_match(v.text, t->a.text))
 		*out = 0;
 	t->notes |= result == COMPARE_OK ? NOTE_TYPED : NOTE_AS_TEXT;
@@ -168,7 +184,8 @@ static enum tri eval_about(const struct test *t)
 	uint8_t padded[COMPARE_VERSION_MAX];
 	int order;
 
-	if (t->a.type != ATTR_VERSION && !compare_is_version(t->a.text))
+	if (t->a.type != ATTR_VERSION &&
+	    (!compare_is_version(t->a.text) || compare_has_v(t->a.text) != compare_has_v(text)))
 		return TRI_UNKNOWN;
 	order = compare_versions(&t->a, text);
 	return tri_of(!order || (order > 0 &&
@@ -308,8 +325,15 @@ static enum tri eval_read(struct test *t, enum reading reading)
 
 static bool left_side(struct test *t, const struct attr_set *set, uint8_t *room)
 {
-	return t->n->of ? scalar_eval(t->q, t->n->of, set, room, &t->a) :
-			  attr_set_get(set, query_text(t->q, t->n), &t->a);
+	struct scalar s;
+
+	if (!t->n->of)
+		return attr_set_get(set, query_text(t->q, t->n), &t->a);
+	if (!scalar_eval(t->q, t->n->of, set, room, &s))
+		return false;
+	t->a = s.attr;
+	t->fraction = s.fraction;
+	return true;
 }
 
 /* The result is @undecided if it depends on whether values are decimals or versions. */
@@ -332,17 +356,6 @@ static enum tri eval_test(const struct query *q, const struct query_node *n,
 	return truth;
 }
 
-/* Does the set have every attribute of a scalar? The parser bounds the recursion. */
-static bool has_all(const struct query *q, uint16_t node, const struct attr_set *set)
-{
-	const struct query_node *n = &q->node[node];
-	struct attr a;
-
-	if (n->kind == QUERY_ATTR)
-		return attr_set_get(set, query_text(q, n), &a);
-	return (!n->a || has_all(q, n->a, set)) && (!n->b || has_all(q, n->b, set));
-}
-
 /* As in "cpu-flags == avx2", and in "cuda == 11.8" where it is 11.8.0. */
 static bool is_within(const struct test *t)
 {
@@ -362,7 +375,7 @@ uint16_t query_eval_notes(const struct query *q, uint16_t node, const struct att
 	uint16_t notes;
 
 	if (!left_side(&t, set, room))
-		return t.n->of && has_all(q, t.n->of, set) ? NOTE_MISMATCH : 0;
+		return t.n->of && scalar_has_all(q, t.n->of, set) ? NOTE_MISMATCH : 0;
 	truth = eval_read(&t, READ_EXACT);
 	if (truth == TRI_UNKNOWN)
 		return NOTE_PRESENT | NOTE_MISMATCH;

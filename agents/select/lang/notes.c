@@ -53,15 +53,50 @@ static bool is_sort_key(const struct query *q, uint16_t node)
 	return false;
 }
 
+/* In a sort key, the flags of tests are free to say that it has two or three decimals. */
+enum { SORT_TWO = NOTE_TYPED, SORT_THREE = NOTE_HIT };
+
 /* Decimal and version order can differ only if the fractions differ in length. */
 static uint16_t sort_flags(const struct attr *a)
 {
 	size_t point = compare_point(a->text);
 
 	if (a->type == ATTR_VERSION || point == a->text.len || !compare_is_version(a->text) ||
-	    compare_is_quantity(a->name))
+	    compare_has_v(a->text) || compare_is_quantity(a->name))
 		return 0;
-	return a->text.len == point + 2 ? NOTE_SHORT : NOTE_LONG;
+	if (a->text.len == point + 2)
+		return NOTE_SHORT;
+	if (!compare_is_decimal(a->text) || a->text.data[0] == '0' ||
+	    a->text.data[point + 1] == '0')
+		return NOTE_LONG;
+	return NOTE_LONG | (a->text.len == point + 3 ? SORT_TWO : 0) |
+	       (a->text.len == point + 4 ? SORT_THREE : 0);
+}
+
+/* The first attribute of a scalar; 0 if it has none. The parser bounds the recursion. */
+static uint16_t first_attr(const struct query *q, uint16_t node)
+{
+	const struct query_node *n = &q->node[node];
+
+	if (!node || n->kind == QUERY_ATTR)
+		return node;
+	return first_attr(q, n->a) ?: first_attr(q, n->b);
+}
+
+/* Does @node begin a sort key that cannot be computed although its attributes exist? */
+static bool begins_failed_key(const struct query *q, uint16_t node, const struct attr_set *set)
+{
+	uint8_t room[ATTR_STR_MAX];
+	struct scalar s;
+
+	for (uint32_t i = 0; node && i < q->orders_n; i++) {
+		uint16_t key = q->order[i].scalar;
+
+		if (first_attr(q, key) == node)
+			return !scalar_eval(q, key, set, room, &s) && scalar_has_all(q, key, set) &&
+			       query_eval(q, set) == TRI_TRUE;
+	}
+	return false;
 }
 
 static uint16_t flags_of(const struct query *q, const struct subject *s, const struct attr_set *set)
@@ -73,13 +108,15 @@ static uint16_t flags_of(const struct query *q, const struct subject *s, const s
 		return query_eval_notes(q, s->node, set);
 	if (!attr_set_get(set, s->name, &a))
 		return 0;
-	return NOTE_PRESENT | (is_sort_key(q, s->node) ? sort_flags(&a) : 0);
+	if (is_sort_key(q, s->node))
+		return NOTE_PRESENT | sort_flags(&a);
+	return NOTE_PRESENT | (begins_failed_key(q, s->node, set) ? NOTE_MISMATCH : 0);
 }
 
 /**
  * enum form - what a sort key with a point looks like; part of the wire format
  * @FORM_SHORT: ambiguous, with one digit after the point
- * @FORM_LONG: ambiguous, with two
+ * @FORM_LONG: ambiguous, with two; or with three that end in 0, such as 3.100
  * @FORM_DECIMAL: such as 1.05 or 47.125, which shows that the ambiguous ones are decimals too
  * @FORM_VERSION: a version, which sorts apart from the others
  * @FORMS: their number, or none of them
@@ -101,20 +138,27 @@ static enum form form_of(const struct attr *a)
 	if (!compare_is_decimal(a->text))
 		return a->type == ATTR_STRING ? FORM_VERSION : FORMS;
 	/* 0.9 may be the version before 1.0. */
-	return a->text.data[0] == '0' ? FORMS : FORM_DECIMAL;
+	if (a->text.data[0] == '0')
+		return FORMS;
+	/* Decimals are padded with zeros only if all have that length. */
+	if (a->text.len == point + 4 && a->text.data[point + 1] != '0' &&
+	    a->text.data[point + 3] == '0')
+		return FORM_LONG;
+	return FORM_DECIMAL;
 }
 
 static void take_ranking(struct query_notes *notes, const struct query *q,
 			 const struct attr_set *set)
 {
 	uint8_t room[ATTR_STR_MAX];
-	struct attr a;
+	struct scalar s;
 
 	for (uint32_t i = 0; i < q->prefers_n; i++)
 		notes_take_condition(notes, q, q->prefer[i].node, set);
 	for (uint32_t i = 0; i < q->orders_n; i++) {
-		enum form form = scalar_eval(q, q->order[i].scalar, set, room, &a) ? form_of(&a) :
-										     FORMS;
+		enum form form = scalar_eval(q, q->order[i].scalar, set, room, &s) ?
+					 form_of(&s.attr) :
+					 FORMS;
 
 		if (form != FORMS)
 			notes->v[i * FORMS + form] |= NOTE_FORM;
@@ -323,6 +367,10 @@ static const char *doubt_of(const struct query *q, const struct query_node *n, u
 		return "'$' was compared as a decimal (3.10 < 3.9), and as a version the result differs; write number($) or version($)";
 	if ((flags & NOTE_SHORT) && (flags & NOTE_LONG))
 		return "'$' was sorted as a decimal (3.10 < 3.9), and as a version the order may differ; write number($) or version($)";
+	if (n->kind == QUERY_ATTR && (flags & SORT_TWO) && (flags & SORT_THREE))
+		return "'$' was sorted as a decimal (3.100 < 3.99), and as a version the order may differ; write number($) or version($)";
+	if (n->kind == QUERY_ATTR && (flags & NOTE_MISMATCH))
+		return "the sort key cannot be computed for some #s, which come last; check the types and units of its attributes, and that no divisor is 0";
 	if (flags & NOTE_MISMATCH)
 		return "the test does not fit the type or unit of '$', so some #s match neither it nor its negation; check the value and its unit";
 	if (!hit && (flags & NOTE_CASE))

@@ -112,7 +112,8 @@ static int parse_operand(struct parser *p, uint16_t *out)
 		return parse_call(p, out);
 	if (p->tok.kind == LEX_WORD && !number_parse(p->tok.text, &n)) {
 		if (n.fraction)
-			return parse_fail_at(p, p->tok.pos, "arithmetic is of whole numbers, not",
+			return parse_fail_at(p, p->tok.pos,
+					     "write a quotient such as 3 / 2 instead of",
 					     p->tok.text);
 		return parse_value(p, "a number", out);
 	}

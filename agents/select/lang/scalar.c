@@ -31,31 +31,29 @@ static void cut(const struct query *q, const struct query_node *args, struct att
 	a->type = ATTR_STRING;
 }
 
-static bool to_number(struct attr *a)
+static void put_ratio(const struct ratio *r, struct scalar *out)
 {
-	struct number n;
-
-	if (a->type == ATTR_INT) {
-		a->text.len = 0;
-		return true;
-	}
-	if (!attr_has_text(a) || number_parse(a->text, &n) || (n.fraction && n.unit != ATTR_COUNT))
-		return false;
-	*a = (struct attr){ .type = ATTR_INT, .num = n.value, .unit = n.unit };
-	if (!n.fraction)
-		return true;
-	a->unit = ATTR_MILLI;
-	return !__builtin_mul_overflow(n.value, 1000, &a->num) &&
-	       !__builtin_add_overflow(a->num, n.milli, &a->num);
+	*out = (struct scalar){
+		.attr = { .type = ATTR_INT, .num = (int64_t)(r->num / r->den), .unit = r->unit }
+	};
+	if (r->den > 1)
+		out->fraction = *r;
 }
 
-static bool call(const struct query *q, const struct query_node *n, const struct attr_set *set,
-		 uint8_t *room, struct attr *out)
+static bool eval_number(const struct query *q, uint16_t node, const struct attr_set *set,
+			uint8_t *room, struct ratio *out)
 {
-	if (!scalar_eval(q, n->a, set, room, out))
+	struct scalar s;
+
+	if (!scalar_eval(q, node, set, room, &s))
 		return false;
-	if (n->op == QUERY_NUMBER)
-		return to_number(out);
+	*out = s.fraction;
+	return out->den || ratio_of(&s.attr, out);
+}
+
+/* A function of a text. */
+static bool call(const struct query *q, const struct query_node *n, uint8_t *room, struct attr *out)
+{
 	if (n->op == QUERY_VERSION && out->type == ATTR_INT && !out->text.len &&
 	    (out->unit == ATTR_COUNT || out->unit == ATTR_MILLI))
 		out->text = bytes_of(room, attr_format(out, (char *)room, ATTR_STR_MAX));
@@ -81,73 +79,43 @@ static bool call(const struct query *q, const struct query_node *n, const struct
 	return true;
 }
 
-/* Sums are of one unit, or of a unit and a number without. */
-static bool sum_unit(const struct attr *a, const struct attr *b, enum attr_unit *out)
-{
-	*out = a->unit == ATTR_COUNT ? b->unit : a->unit;
-	return a->unit == b->unit || a->unit == ATTR_COUNT || b->unit == ATTR_COUNT;
-}
-
-/* A whole number beside thousandths becomes such. */
-static bool to_milli(const struct attr *other, struct attr *a)
-{
-	if (other->unit != ATTR_MILLI || a->unit != ATTR_COUNT)
-		return true;
-	a->unit = ATTR_MILLI;
-	return !__builtin_mul_overflow(a->num, 1000, &a->num);
-}
-
-static bool arith(uint8_t sign, struct attr *a, struct attr *b, struct attr *out)
-{
-	struct attr r = { .type = ATTR_INT };
-	bool fits;
-
-	if ((sign == '+' || sign == '-') && !(to_milli(a, b) && to_milli(b, a)))
-		return false;
-
-	switch (sign) {
-	case '+':
-		fits = sum_unit(a, b, &r.unit) && !__builtin_add_overflow(a->num, b->num, &r.num);
-		break;
-	case '-':
-		fits = sum_unit(a, b, &r.unit) && !__builtin_sub_overflow(a->num, b->num, &r.num);
-		break;
-	case '*':
-		fits = (a->unit == ATTR_COUNT || b->unit == ATTR_COUNT) &&
-		       !__builtin_mul_overflow(a->num, b->num, &r.num);
-		r.unit = a->unit == ATTR_COUNT ? b->unit : a->unit;
-		break;
-	default:
-		xassert(sign == '/');
-		fits = (b->unit == ATTR_COUNT || b->unit == a->unit) && b->num &&
-		       !(b->num == -1 && a->num == INT64_MIN);
-		r.num = fits ? a->num / b->num : 0;
-		r.unit = b->unit == ATTR_COUNT ? a->unit : ATTR_COUNT;
-	}
-	*out = r;
-	return fits;
-}
-
 /* Recursion is bounded: the parser nests at most QUERY_DEPTH_MAX scalars. */
 bool scalar_eval(const struct query *q, uint16_t node, const struct attr_set *set, uint8_t *room,
-		 struct attr *out)
+		 struct scalar *out)
 {
 	const struct query_node *n = &q->node[node];
-	struct attr a, b;
+	struct ratio a, b;
 
+	out->fraction.den = 0;
 	switch (n->kind) {
 	case QUERY_ATTR:
-		return attr_set_get(set, query_text(q, n), out);
+		return attr_set_get(set, query_text(q, n), &out->attr);
 	case QUERY_VALUE:
-		*out = (struct attr){ .type = ATTR_INT, .num = n->num.value, .unit = n->num.unit };
-		return true;
+		a = (struct ratio){ n->num.value, 1, n->num.unit };
+		break;
 	case QUERY_CALL:
-		return call(q, n, set, room, out);
+		if (n->op != QUERY_NUMBER)
+			return scalar_eval(q, n->a, set, room, out) && !out->fraction.den &&
+			       call(q, n, room, &out->attr);
+		if (!eval_number(q, n->a, set, room, &a))
+			return false;
+		break;
 	default:
 		xassert(n->kind == QUERY_ARITH);
-		/* Numbers alone: no text lives in @room when the second one is made. */
-		return scalar_eval(q, n->a, set, room, &a) && a.type == ATTR_INT &&
-		       scalar_eval(q, n->b, set, room, &b) && b.type == ATTR_INT &&
-		       arith(n->op, &a, &b, out);
+		if (!eval_number(q, n->a, set, room, &a) || !eval_number(q, n->b, set, room, &b) ||
+		    !ratio_apply(n->op, a, b, &a))
+			return false;
 	}
+	put_ratio(&a, out);
+	return true;
+}
+
+bool scalar_has_all(const struct query *q, uint16_t node, const struct attr_set *set)
+{
+	const struct query_node *n = &q->node[node];
+	struct attr a;
+
+	if (n->kind == QUERY_ATTR)
+		return attr_set_get(set, query_text(q, n), &a);
+	return (!n->a || scalar_has_all(q, n->a, set)) && (!n->b || scalar_has_all(q, n->b, set));
 }

@@ -56,42 +56,31 @@ static void put_text(struct buf *b, struct bytes text)
 	put(b, 0);
 }
 
-/* The whole part, and the thousandths behind it: so 0.5 lies below 12. */
-static void put_number(struct buf *b, const struct attr *a)
+static void put_bytes(struct buf *b, uint64_t value, uint32_t n)
 {
-	int64_t rest = a->unit == ATTR_MILLI ? (a->num % 1000 + 1000) % 1000 : 0;
-	int64_t whole = a->unit == ATTR_MILLI ? (a->num - rest) / 1000 : a->num;
-	uint8_t number[10];
-
-	be64_store(number, (uint64_t)whole ^ 1ULL << 63);
-	be16_store(number + 8, (uint16_t)rest);
-	for (uint32_t i = 0; i < sizeof(number); i++)
-		put(b, number[i]);
+	while (n--)
+		put(b, (uint8_t)(value >> 8 * n));
 }
 
-/* A string such as 9.2 sorts among the numbers; false if it is too large for that. */
-static bool put_decimal(struct buf *b, struct bytes text)
+/*
+ * The whole part and the thousandths, as in the directory's indexes: so 0.5 lies below 12. A number
+ * between two thousandths extends the one that sorts before it, with bytes that sort after whatever
+ * may follow that one in a key.
+ */
+static void put_number(struct buf *b, const struct ratio *r, bool descending)
 {
-	size_t len = compare_point(text) + 1 + NUMBER_FRACTION_MAX, end = text.len;
-	struct attr a = { .unit = ATTR_MILLI };
-	bool negative = text.data[0] == '-';
-	struct number n;
+	const int64_t step = RATIO_SCALE / 1000;
+	__int128 scaled = r->den == 1 ? r->num * RATIO_SCALE : ratio_scaled(r);
+	uint64_t rest = (uint64_t)((scaled % step + step) % step);
+	__int128 milli = (scaled - rest) / step + (rest && descending);
+	uint64_t thousandths = (uint64_t)((milli % 1000 + 1000) % 1000);
 
-	if (number_parse(bytes_of(text.data, len < end ? len : end), &n) ||
-	    __builtin_mul_overflow(n.value, 1000, &a.num) ||
-	    __builtin_add_overflow(a.num, n.milli, &a.num))
-		return false;
-	while (end > len && text.data[end - 1] == '0')
-		end--;
-	/* Further decimals follow the thousandths, which are rounded down. */
-	a.num -= negative && end > len;
-	put(b, ATTR_INT);
-	put_number(b, &a);
-	for (size_t i = len; i < end; i++)
-		put(b, negative ? (uint8_t)('0' + '9' - text.data[i]) : text.data[i]);
-	if (end > len)
-		put(b, negative ? '9' + 1 : '0' - 1);
-	return true;
+	put_bytes(b, (uint64_t)((milli - thousandths) / 1000) ^ 1ULL << 63, 8);
+	put_bytes(b, thousandths, 2);
+	if (rest) {
+		put_bytes(b, descending ? 0 : UINT64_MAX, QUERY_ORDERS_MAX);
+		put_bytes(b, rest, 7);
+	}
 }
 
 static void put_version(struct buf *b, const struct attr *a)
@@ -101,24 +90,26 @@ static void put_version(struct buf *b, const struct attr *a)
 	version_key(compare_spelling(a, a->text, padded), b);
 }
 
-static void put_value(struct buf *b, const struct attr *a)
+static void put_value(struct buf *b, const struct scalar *s, bool descending)
 {
-	if (a->type == ATTR_STRING && compare_point(a->text) < a->text.len) {
-		if (compare_is_decimal(a->text) && put_decimal(b, a->text))
-			return;
-		if (compare_is_version(a->text)) {
-			put(b, ATTR_VERSION);
-			put_version(b, a);
-			return;
-		}
-	}
-	put(b, (uint8_t)a->type);
-	if (a->type == ATTR_STRING) {
-		put_text(b, a->text);
-	} else if (a->type == ATTR_VERSION) {
+	const struct attr *a = &s->attr;
+	bool dotted = a->type == ATTR_STRING && compare_point(a->text) < a->text.len;
+	struct ratio r = s->fraction;
+
+	/* A string such as 9.2 sorts among the numbers. */
+	if (r.den ||
+	    ((a->type == ATTR_INT || (dotted && compare_is_decimal(a->text))) && ratio_of(a, &r))) {
+		put(b, ATTR_INT);
+		put_number(b, &r, descending);
+	} else if (a->type == ATTR_VERSION || (dotted && compare_is_version(a->text))) {
+		put(b, ATTR_VERSION);
 		put_version(b, a);
+	} else if (a->type == ATTR_STRING) {
+		put(b, ATTR_STRING);
+		put_text(b, a->text);
 	} else {
-		put_number(b, a);
+		put(b, (uint8_t)a->type);
+		put_number(b, &(struct ratio){ .num = a->num, .den = 1 }, descending);
 	}
 }
 
@@ -127,7 +118,7 @@ uint32_t rank_key(const struct query *q, const struct attr_set *set, uint64_t ch
 {
 	struct buf b = buf_of(out, QUERY_KEY_MAX);
 	uint8_t room[ATTR_STR_MAX], first[8];
-	struct attr a;
+	struct scalar s;
 
 	if (q->prefers_n) {
 		be32_store(first, UINT32_MAX - score_of(q, set));
@@ -137,11 +128,11 @@ uint32_t rank_key(const struct query *q, const struct attr_set *set, uint64_t ch
 	for (uint32_t i = 0; i < q->orders_n; i++) {
 		size_t start = b.len;
 
-		if (!scalar_eval(q, q->order[i].scalar, set, room, &a)) {
+		if (!scalar_eval(q, q->order[i].scalar, set, room, &s)) {
 			put(&b, RANK_MISSING);
 			continue;
 		}
-		put_value(&b, &a);
+		put_value(&b, &s, q->order[i].descending);
 		for (size_t k = start; q->order[i].descending && k < b.len; k++)
 			b.data[k] = (uint8_t)~b.data[k];
 	}

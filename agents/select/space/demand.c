@@ -3,6 +3,7 @@
 
 #include <common/base/assert.h>
 #include <common/env/env.h>
+#include <select/lang/compare.h>
 #include <select/space/boxes.h>
 
 /* After this time a count is worth half of a new one. */
@@ -120,7 +121,8 @@ static bool kind_of(const struct demand *d, const struct query *q, const struct 
 		return true;
 	}
 	*kind = a.type == ATTR_STRING ? SPACE_NAME : SPACE_LOG;
-	return a.type == ATTR_STRING || (a.type == ATTR_INT && a.unit != ATTR_MILLI);
+	return (a.type == ATTR_STRING && !compare_ignores_zeros(&a)) ||
+	       (a.type == ATTR_INT && a.unit != ATTR_MILLI);
 }
 
 static void one_test(struct demand *d, const struct space *s, const struct query *q, uint16_t at)

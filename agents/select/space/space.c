@@ -3,6 +3,7 @@
 
 #include <common/base/assert.h>
 #include <common/base/siphash.h>
+#include <select/lang/compare.h>
 
 /* Of a logarithmic code: bits below the exponent. */
 #define LOG_FRACTION_BITS 10
@@ -137,7 +138,8 @@ uint16_t space_code_name(struct bytes name)
 
 uint16_t space_code_of(const struct space_axis *axis, const struct attr *a)
 {
-	if (axis->kind == SPACE_NAME && a->type == ATTR_STRING)
+	if (axis->kind == SPACE_NAME && a->type == ATTR_STRING &&
+	    !(axis->mixed && compare_ignores_zeros(a)))
 		return space_code_name(a->text);
 	if (axis->kind != SPACE_NAME && a->type == ATTR_INT &&
 	    !(axis->mixed && a->unit == ATTR_MILLI))

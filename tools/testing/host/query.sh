@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 51
+plan 60
 
 grid_built
 
@@ -40,14 +40,17 @@ run_fail_with 'decimals or versions' "and an order" ctl 0 select 'order by pytho
 is "$(hosts 'order by version(python) desc limit 1')" m1 "unless that names the type"
 run_fail_with 'decimals or versions.*accept' "and a job that 'accept' cannot judge" ctl 0 select 'true with go = 1.21'
 is "$(hosts 'order by machine with go = 2.21')" "m0 m1" "but no other job"
+ctl 0 attr set price 1.25
+ctl 1 attr set price 0.75
+is "$(hosts 'order by price / cores limit 1')" m1 "arithmetic reads untyped decimals"
 api() { curl -s -m 60 --noproxy '*' --json "$2" "http://$(<"$g/address"):9400/v1/$1"; }
 is "$(api select '{"query": "python >= 3.9"}' | jq -r '"\(.status) \(.error)"')" '400 EDOM' "and a query over HTTP"
 matches "$(ctl 0 -j select 'memroy > 1' 2>/dev/null | jq -r '.warnings[]')" "did you mean 'memory'" "JSON has the warnings"
 run_ok "'where' sees the number of cores" wait_until 60 where_cores
 matches "$(hosts true where 'laod1 > 0')" "where: column 1: no machine .* 'laod1'; did you mean 'load1'" "and reports a misspelt name"
 
-ctl 0 dir namespace add ring backend ring index cores,python ttl 1h
-ctl 0 dir namespace add kad index python ttl 1h replicas 2
+ctl 0 dir namespace add ring backend ring index cores,python,cost,ver ttl 1h
+ctl 0 dir namespace add kad index python,cost,ver ttl 1h replicas 2
 for ns in ring kad; do
 	wait_until 30 ctl 1 dir provide $ns a commit=1234d cores=8 country=NO id=007 python=3.10
 	wait_until 30 ctl 0 dir get $ns a >/dev/null
@@ -65,6 +68,15 @@ for ns in ring kad; do
 	matches "$? $(tail -n 1 "$XOS_TMP/watch")" '^2 .*decimals or versions' "$ns: a watch ends at such a record"
 	run_fail_with 'decimals or versions' "$ns: an order fails" ctl 0 dir query $ns 'order by python desc limit 1'
 	is "$(keys $ns 'price < 9.5'), $(keys $ns 'has price order by price')" "c, c b" "$ns: prices are decimals"
+	for r in 'd cost=0.0116 ver=v1.9' 'e cost=0.011 ver=v1.10' 'f cost=12.2400 ver=v1.28' 'g cost=3.06 ver=none'; do
+		read -ra words <<<"$r"
+		ctl 0 dir provide $ns "${words[@]}" >/dev/null
+	done
+	is "$(keys $ns 'has cost order by number(cost)')" "e d g f" "$ns: number() reads any number of decimals"
+	is "$(keys $ns 'has cost order by cost desc')" "f g d e" "$ns: so does an order by an index"
+	is "$(keys $ns 'cost == 12.24')" f "$ns: trailing zeros do not matter"
+	is "$(keys $ns 'has ver order by ver desc limit 2'), $(ctl 0 dir query $ns 'ver >= v1.9 count' 2>/dev/null)" \
+		"f e, complete, 3 found" "$ns: v1.10 is a version"
 	run_ok "$ns: a record that cannot match does no harm" ctl 0 dir query $ns 'has price and python > 3.9'
 	matches "$(ctl 0 dir query $ns 'pyhton > 3' 2>&1)" "no record .* 'pyhton'" "$ns: a misspelled attribute is reported"
 	run_fail "$ns: another node cannot withdraw the record" ctl 0 dir withdraw $ns a

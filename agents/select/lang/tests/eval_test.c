@@ -50,6 +50,11 @@ static void machine(void)
 	put("cuda", "11.8.0");
 	put("kubelet", "v1.28");
 	put("package.zlib", "version:1.2");
+	put("price", "0.750");
+	put("spot", "0.0116");
+	put("east", "-13.4050");
+	put("seen", "1799511370.000001");
+	put("ping", "0.25ms");
 }
 
 static const struct {
@@ -209,6 +214,38 @@ static const struct {
 	{ "2 * cores - load / 100 == 22", TRI_TRUE },
 	{ "2 * (cores - 6) == 20", TRI_TRUE },
 	{ "cores + arch > 0", TRI_UNKNOWN },
+	{ "price / cores < 0.3", TRI_TRUE },
+	{ "price / cores == 0.046875", TRI_TRUE },
+	{ "price / cores > 0.046", TRI_TRUE },
+	{ "price / cores < 1ms", TRI_UNKNOWN },
+	{ "price / (memory / 1GiB) == 0.09375", TRI_TRUE },
+	{ "price * memory == 6GiB", TRI_TRUE },
+	{ "os-version * 1 > 12.10", TRI_TRUE },
+	{ "number(spot) < 1", TRI_TRUE },
+	{ "spot * 730 == 8.468", TRI_TRUE },
+	{ "spot / east in -0.00087..-0.00086", TRI_TRUE },
+	{ "east * east == 179.694025", TRI_TRUE },
+	{ "seen - 1799511370 == 0.000001", TRI_TRUE },
+	{ "seen * seen * seen > 0", TRI_UNKNOWN },
+	{ "ping * 2 == 0.5ms", TRI_TRUE },
+	{ "number(ping) < 0.2ms", TRI_FALSE },
+	{ "1 / cores < 0.01", TRI_FALSE },
+	{ "cores / 3 * 3 == 16", TRI_TRUE },
+	{ "cores / 3 <= 5", TRI_FALSE },
+	{ "cores / 3 in 5..<6", TRI_TRUE },
+	{ "load1 / cores == 0.0325", TRI_TRUE },
+	{ "cuda * 1 > 0", TRI_UNKNOWN },
+	{ "price == 0.75", TRI_TRUE },
+	{ "price == \"0.75\"", TRI_FALSE },
+	{ "east in (1, -13.405)", TRI_TRUE },
+	{ "spot != 0.011600", TRI_FALSE },
+	{ "spot == 0.011", TRI_FALSE },
+	{ "os-version == 12.50", TRI_FALSE },
+	{ "kubelet >= v1.9", TRI_TRUE },
+	{ "kubelet in v1.3..v1.100", TRI_TRUE },
+	{ "kubelet ~> v1.9", TRI_TRUE },
+	{ "kubelet ~> 1.9", TRI_UNKNOWN },
+	{ "kubelet < v2", TRI_TRUE },
 	{ "link >= 1Gbit/s", TRI_TRUE },
 	{ "link >= 1GiB", TRI_UNKNOWN },
 };

@@ -93,6 +93,7 @@ static void test_complaints(void **state)
 		{ "memory > 4GHz", "column 1: ", "type or unit of 'memory'" },
 		{ "cores == many", "column 1: ", "type or unit of 'cores'" },
 		{ "cores + os > 1", "column 1: ", "type or unit" },
+		{ "order by 2 * cores / os", "column 14: ", "cannot be computed" },
 		{ "os > 5", "column 1: ", "different types" },
 		{ "os == Debian", "column 1: ", "letter case" },
 		{ "os == deb*", "column 1: ", "do not expand patterns" },
@@ -135,7 +136,7 @@ static void test_one_text_among_numbers(void **state)
 }
 
 /* One machine has each of the values, which are separated by spaces. */
-static bool fails_for(const char *name, const char *values, const char *text)
+static struct query_notes notes_for(const char *name, const char *values, const char *text)
 {
 	struct query_notes notes = { .v = { 0 } };
 	static struct attr_set one;
@@ -150,7 +151,24 @@ static bool fails_for(const char *name, const char *values, const char *text)
 		assert_int_equal(attr_set_put(&one, &a), 0);
 		notes_take(&notes, &query, &one);
 	}
+	return notes;
+}
+
+static bool fails_for(const char *name, const char *values, const char *text)
+{
+	struct query_notes notes = notes_for(name, values, text);
+
 	return notes_ambiguous(&notes);
+}
+
+static bool warns(const char *values, const char *text)
+{
+	const struct notes_context c = { bytes_str(text), "machine", &set, true };
+	struct query_notes notes = notes_for("a", values, text);
+	char out[NOTES_TEXT_MAX];
+
+	notes_format(&notes, &query, &c, out);
+	return out[0];
 }
 
 static bool is_ambiguous(const char *values, const char *text)
@@ -203,6 +221,14 @@ static void test_ambiguous_order(void **state)
 	assert_false(is_ambiguous("9.2 12.4 13", "order by a"));
 	assert_false(is_ambiguous("0.5 0.25", "order by a"));
 	assert_false(is_ambiguous("9.5 9.25 9.05", "order by a"));
+	assert_true(is_ambiguous("3.9 3.12 3.100", "order by a"));
+	assert_false(is_ambiguous("47.120 47.125 47.500", "order by a"));
+	assert_false(is_ambiguous("v1.9 v1.10 v1.28.1", "order by a"));
+	assert_false(is_ambiguous("9.5 9.25", "order by a / 1"));
+	assert_true(warns("535.54 535.86 535.104", "order by a desc limit 1"));
+	assert_false(warns("0.25 0.125", "order by a"));
+	assert_false(warns("v1.9 v1.10", "a >= v1.9 order by a"));
+	assert_true(warns("v1.2", "a >= 1.9"));
 }
 
 static void test_quantities(void **state)

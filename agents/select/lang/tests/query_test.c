@@ -284,7 +284,7 @@ static const struct {
 	{ "substr(a) == b", "column 9: expected ',' after 'a'" },
 	{ "substr(a, b) == c", "column 11: expected a whole number, not 'b'" },
 	{ "substr(a, 1GiB) == c", "column 11: expected a whole number, not '1GiB'" },
-	{ "a * 1.5 > 3", "column 5: arithmetic is of whole numbers, not '1.5'" },
+	{ "a * 1.5 > 3", "column 5: write a quotient such as 3 / 2 instead of '1.5'" },
 	{ "a + > 3", "column 5: expected the name of an attribute after '+'" },
 	{ "a + (b > 3", "column 8: expected ')' after 'b'" },
 	{ "a + (b", "column 5: this '(' is never closed" },

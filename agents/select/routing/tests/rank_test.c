@@ -76,8 +76,16 @@ static void test_keys(void **state)
 	static const char *const values[] = {
 		"-9223372036854775807",
 		"-3",
+		"-0.0116",
+		"-0.011",
+		"-0.0001",
 		"0",
+		"0.011",
+		"0.0116",
+		"0.01161",
+		"0.012",
 		"int:0.25",
+		"1.9999",
 		"2",
 		"int:2.5",
 		"10",
@@ -95,6 +103,8 @@ static void test_keys(void **state)
 		"version:9.1",
 		"version:10",
 		"version:10a",
+		"v1.9",
+		"v1.10",
 	};
 	const int n = sizeof(values) / sizeof(*values);
 	uint8_t a[QUERY_KEY_MAX], b[QUERY_KEY_MAX];
@@ -137,6 +147,30 @@ static void test_second_key(void **state)
 		k = bytes_of(key[i % 2], rank_key(&query, &set, 0, key[i % 2]));
 		assert_true(!i || bytes_cmp(last, k) < 0);
 		last = k;
+	}
+}
+
+/* Whatever follows the first value in a key, it does not outweigh a further decimal. */
+static void test_computed_keys(void **state)
+{
+	static const char *const values[] = { "-1",   "0.011", "0.0116", "0.096", "0.5",
+					      "0.75", "1",     "2",	 "3.06",  "12.2400" };
+	static const char *const orders[] = { "a / 3", "number(a)", "a * 730" };
+	static const char *const rests[] = { "", ", a", ", a desc", ", b, b, b" };
+	uint8_t a[QUERY_KEY_MAX], b[QUERY_KEY_MAX];
+	char text[64];
+
+	for (int k = 0; k < 24; k++) {
+		bool down = k % 2;
+
+		snprintf(text, sizeof(text), "order by %s%s%s", orders[k / 8], down ? " desc" : "",
+			 rests[k / 2 % 4]);
+		parse(text);
+		for (size_t i = 1; i < sizeof(values) / sizeof(*values); i++) {
+			if (bytes_cmp(key_of(values[i - !down], a), key_of(values[i - down], b)) >=
+			    0)
+				fail_msg("%s: %s and %s", text, values[i - 1], values[i]);
+		}
 	}
 }
 
@@ -320,8 +354,9 @@ static void test_of_query(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(test_keys),  TEST(test_second_key), TEST(test_scores),   TEST(test_long_keys),
-		TEST(test_parts), TEST(test_twice),	 TEST(test_of_query),
+		TEST(test_keys),      TEST(test_second_key),	TEST(test_scores),
+		TEST(test_long_keys), TEST(test_parts),		TEST(test_twice),
+		TEST(test_of_query),  TEST(test_computed_keys),
 	};
 
 	return cmocka_run_group_tests_name("rank", tests, NULL, NULL);
