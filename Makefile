@@ -211,8 +211,10 @@ define prog_rule
 $(O)/bin/$(1): $(O)/agents/$(1)/main.o $(PRODUCT_LIBS)
 	@mkdir -p $$(@D)
 	$$(call say,LD,$$@)
-	$$(call link,$$<)
+	$$(call link,$$< $$(LOOP_SYNCS))
 endef
+# See agents/common/daemon/loop_syncs.c.
+LOOP_SYNCS := -Wl,--wrap=fsync,--wrap=fdatasync,--wrap=syncfs
 $(foreach p,$(PROGRAMS),$(eval $(call prog_rule,$(p))))
 
 # The host of services exports what it replaces, and links no library with state or locks.

@@ -8,6 +8,7 @@
 #include <common/daemon/fatal.h>
 #include <common/daemon/log.h>
 #include <common/daemon/notify.h>
+#include <common/env/file_work.h>
 #include <common/env/socket.h>
 
 #include "frontd.h"
@@ -187,7 +188,7 @@ int main(int argc, char **argv)
 		log_say(ENV_INFO, PROGRAM ", forwarding from %s to %s", f.config.vip,
 			f.config.server);
 		notify_send("READY=1");
-		status = env_uv_run(f.env);
+		status = file_work_run(f.env);
 		if (!status)
 			status = frontd_stop(&f);
 		log_totals(&f);

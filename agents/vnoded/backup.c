@@ -81,50 +81,61 @@ struct restore {
 	struct name_claim claim;
 };
 
-/* After a failure, the replica is deleted. */
-static int keep_placement(struct replica *r, const struct listing *l)
+static void restore_end(struct restore *x, int err, const char *why)
 {
+	if (err)
+		control_done(x->client, x->seq, err, "%s", why);
+	name_claim_end(&x->claim, err != 0);
+	control_client_put(x->client);
+	free(x);
+}
+
+static int restore_create(struct restore *x)
+{
+	const struct listing *l = &x->claim.listing;
+	struct replica *r;
 	int err;
 
+	if (!control_client_open(x->client))
+		return -ECONNRESET;
+	err = storage_renew(x->d) ? replica_restore(x->d, l->group, bytes_str(l->name), &x->from) :
+				    -EIO;
+	if (err)
+		return err;
+	r = replica_by_id(x->d, l->group);
 	r->grid.unregistered = true;
 	r->grid.restored.replicas = l->replicas;
 	memcpy(r->grid.restored.where, l->where, sizeof(l->where));
-	err = restored_placement_save(r);
+	r->backup_client = x->client;
+	r->backup_chunks = x->from.chunks + x->from.entries;
+	CONTROL_SAY(x->client, x->seq, vctl_restored, .group = l->group);
+	control_done(x->client, x->seq, 0, NULL);
+	return 0;
+}
+
+static void placement_saved(void *ctx, int err, const char *reason)
+{
+	struct restore *x = ctx;
+
+	if (err) {
+		restore_end(x, err, "cannot write to the data directory of vnoded");
+		return;
+	}
+	err = restore_create(x);
 	if (err)
-		replica_close(r, true);
-	return err;
+		restored_placement_remove(x->d, x->claim.listing.group);
+	restore_end(x, err,
+		    "cannot create the replica: groups-max is reached, or the backup is invalid");
 }
 
 static void restore_claimed(void *ctx, int err, const char *why)
 {
 	struct restore *x = ctx;
-	const struct listing *l = &x->claim.listing;
 
-	if (!err && !control_client_open(x->client))
-		err = -ECONNRESET;
-	if (!err) {
-		why = "cannot create the replica: groups-max is reached, or the backup is invalid";
-		err = storage_renew(x->d) ?
-			      replica_restore(x->d, l->group, bytes_str(l->name), &x->from) :
-			      -EIO;
-	}
-	if (!err) {
-		why = "cannot write to the data directory of vnoded";
-		err = keep_placement(replica_by_id(x->d, l->group), l);
-	}
-	if (err) {
-		control_done(x->client, x->seq, err, "%s", why);
-	} else {
-		struct replica *r = replica_by_id(x->d, l->group);
-
-		r->backup_client = x->client;
-		r->backup_chunks = x->from.chunks + x->from.entries;
-		CONTROL_SAY(x->client, x->seq, vctl_restored, .group = l->group);
-		control_done(x->client, x->seq, 0, NULL);
-	}
-	name_claim_end(&x->claim, err != 0);
-	control_client_put(x->client);
-	free(x);
+	if (err)
+		restore_end(x, err, why);
+	else
+		restored_placement_save(x->d, &x->claim.listing, placement_saved, x);
 }
 
 void restore_from_client(struct vnoded *d, struct control_client *client,

@@ -15,6 +15,7 @@
 
 #include <common/base/assert.h>
 #include <common/daemon/log.h>
+#include <common/secure/file_batch.h>
 #include <vnode/lifecycle/core/plan.h>
 #include <vnode/lifecycle/trash.h>
 #include <vnode/lifecycle/names.h>
@@ -26,7 +27,8 @@
 
 /**
  * struct removal - a virtual node that is being deleted
- * @r: its replica here
+ * @d: the agent
+ * @r: its replica here, until that is deleted
  * @client: who asked
  * @seq: number of its request
  * @tag: identity of @r
@@ -36,6 +38,7 @@
  * @retry: repeats the delete request
  */
 struct removal {
+	struct vnoded *d;
 	struct replica *r;
 	struct control_client *client;
 	uint32_t seq;
@@ -86,14 +89,14 @@ bool delete_replica(struct vnoded *d, uint64_t group, struct bytes keep)
 	return true;
 }
 
-static void removal_end(struct removal *x)
+static void removal_report(void *ctx, int err, const char *reason)
 {
+	struct removal *x = ctx;
 	char text[CONTROL_TEXT_MAX + ORDER_MEMBERS_MAX * PLACE_TEXT_MAX] =
 		"deleted, except for the replicas that do not respond; if the virtual node remains when they return, repeat the command at:";
 	char addr[PLACE_TEXT_MAX];
-	struct replica *r = x->r;
 	size_t len = strlen(text);
-	struct vnoded *d = r->d;
+	struct vnoded *d = x->d;
 	uint32_t silent = 0;
 
 	for (uint32_t i = 0; i < x->others.n; i++) {
@@ -102,11 +105,19 @@ static void removal_end(struct removal *x)
 						      &x->others.v[i].addr, addr));
 		silent += listing_member(&x->gone, &x->others.v[i].addr) != NULL;
 	}
-	r->removal = NULL;
-	delete_replica(d, r->id, kept_name(x));
 	name_release(d, &x->gone, x->client, x->seq, x->others.n ? text : NULL,
 		     2 * silent > x->gone.n);
 	removal_free(x);
+}
+
+/* The client gets its reply when the deletion here is durable. */
+static void removal_end(struct removal *x)
+{
+	survey_stop(&x->survey);
+	retry_stop(&x->retry);
+	x->r->removal = NULL;
+	delete_replica(x->d, x->r->id, kept_name(x));
+	file_batch_submit(file_batch_new(), removal_report, x);
 }
 
 static void ask(void *ctx)
@@ -172,6 +183,7 @@ void delete_from_client(struct replica *r, struct control_client *client,
 	order_group_info(r->group, &info);
 	x = calloc(1, sizeof(*x));
 	xassert(x);
+	x->d = r->d;
 	x->r = r;
 	x->client = control_client_get(client);
 	x->seq = m->seq;
@@ -203,6 +215,33 @@ static bool may_ask(const struct replica *r, uint64_t tag)
 	return member;
 }
 
+/* A request whose response waits until the replica is durably marked as deleted. */
+struct confirmation {
+	struct vnoded *d;
+	struct xos_addr to;
+	uint64_t group;
+};
+
+/* After a failure, the requester asks again. */
+static void confirm(void *ctx, int err, const char *reason)
+{
+	struct confirmation *c = ctx;
+	const struct trashed *k = trash_find(c->d, c->group);
+
+	if (k && k->durable)
+		VNODED_SEND(c->d, &c->to, vn_deleted, .group = c->group);
+	free(c);
+}
+
+static void confirm_later(struct vnoded *d, const struct env_peer *to, uint64_t group)
+{
+	struct confirmation *c = malloc(sizeof(*c));
+
+	xassert(c);
+	*c = (struct confirmation){ d, to->addr, group };
+	file_batch_submit(file_batch_new(), confirm, c);
+}
+
 static void take_delete(struct vnoded *d, const struct env_peer *from,
 			const struct wire_vn_delete *m)
 {
@@ -212,6 +251,8 @@ static void take_delete(struct vnoded *d, const struct env_peer *from,
 		VNODED_SEND(d, &from->addr, vn_deleted, .group = m->group, .error = EPERM);
 	else if (delete_replica(d, m->group, m->keep))
 		VNODED_SEND(d, &from->addr, vn_deleted, .group = m->group);
+	else if (r)
+		confirm_later(d, from, m->group);
 }
 
 static void take_deleted(struct vnoded *d, const struct env_peer *from,

@@ -3,12 +3,13 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <pthread.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include <common/env/file_work.h>
 #include <common/store/writer.h>
 #include <common/wire/wire.h>
 
@@ -16,21 +17,29 @@
 /* To close a file without a name frees it, which takes longer than heartbeats may when it is large. */
 #define CLOSE_HERE_MAX (8 * 1024 * 1024)
 
-static void *closer(void *fd)
+struct closer {
+	struct file_job job;
+	int fd;
+};
+
+static void close_file(struct file_job *job)
 {
-	close((int)(intptr_t)fd);
-	return NULL;
+	struct closer *c = caa_container_of(job, struct closer, job);
+
+	close(c->fd);
+	free(c);
 }
 
 static void discard(int fd)
 {
-	pthread_t thread;
+	struct closer *c = lseek(fd, 0, SEEK_END) > CLOSE_HERE_MAX ? malloc(sizeof(*c)) : NULL;
 
-	if (lseek(fd, 0, SEEK_END) > CLOSE_HERE_MAX &&
-	    !pthread_create(&thread, NULL, closer, (void *)(intptr_t)fd))
-		pthread_detach(thread);
-	else
+	if (!c) {
 		close(fd);
+		return;
+	}
+	*c = (struct closer){ .job.work = close_file, .fd = fd };
+	file_work_submit(&c->job);
 }
 
 void image_init(struct image *i, const char *folder, uint64_t group)

@@ -17,6 +17,7 @@
 #include <common/daemon/datadir.h>
 #include <common/daemon/health_summary.h>
 #include <common/daemon/log.h>
+#include <common/secure/file_batch.h>
 #include <vnode/lifecycle/trash.h>
 #include <vnode/lifecycle/registry.h>
 #include <vnode/order/replay.h>
@@ -160,20 +161,37 @@ static const char *tombstone_path(const struct vnoded *d, uint64_t group, char *
 	return out;
 }
 
+/* Tombstones that are being written, and may not be visible yet. */
+static uint32_t forbidding;
+
+static void forbidden(void *ctx, int err, const char *reason)
+{
+	forbidding--;
+	if (err)
+		log_say(ENV_WARN, "the leader may recreate the deleted replica: %s", reason);
+}
+
 void repair_forbid(struct vnoded *d, uint64_t group)
 {
-	char name[32], reason[DATADIR_REASON_MAX];
+	char path[AGENT_PATH_MAX];
 
-	snprintf(name, sizeof(name), TOMBSTONE, (unsigned long long)group);
-	if (datadir_write(d->config.agent.data_dir, name, "", reason))
-		log_say(ENV_WARN, "the leader may recreate the deleted replica: %s", reason);
+	forbidding++;
+	file_write_later(tombstone_path(d, group, path), 0600, bytes_str(""), forbidden, NULL);
+}
+
+static bool is_forbidden(const struct vnoded *d, uint64_t group)
+{
+	char path[AGENT_PATH_MAX];
+
+	return forbidding || !access(tombstone_path(d, group, path), F_OK);
 }
 
 void repair_allow(struct vnoded *d, uint64_t group)
 {
 	char path[AGENT_PATH_MAX];
 
-	unlink(tombstone_path(d, group, path));
+	if (is_forbidden(d, group))
+		file_remove_later(tombstone_path(d, group, path), NULL, NULL);
 }
 
 static bool has_lost_data(const struct order_info *info)
@@ -213,7 +231,6 @@ static void take_inspect(struct vnoded *d, const struct env_peer *from,
 {
 	struct wire_vn_lost lost = { .group = m->group, .tag = m->tag };
 	struct replica *r = replica_by_id(d, m->group);
-	char path[AGENT_PATH_MAX];
 	struct order_info info;
 
 	if (r) {
@@ -221,7 +238,7 @@ static void take_inspect(struct vnoded *d, const struct env_peer *from,
 		if ((info.tag == m->tag && !has_lost_data(&info)) || info.fence == ORDER_CONFLICT)
 			return;
 	} else if (replica_by_name(d, m->name) || registry_fate(d, m->group) == REGISTRY_DELETED ||
-		   !access(tombstone_path(d, m->group, path), F_OK)) {
+		   is_forbidden(d, m->group)) {
 		return;
 	}
 	if (m->has_demoted)

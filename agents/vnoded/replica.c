@@ -742,8 +742,8 @@ void replica_close(struct replica *r, bool forget)
 	vnode_stop(r->core);
 	calls_end(r->d, r->id);
 	program_close(r, forget);
-	if (forget || !r->grid.unregistered)
-		restored_placement_remove(r);
+	if (r->grid.restored.replicas && (forget || !r->grid.unregistered))
+		restored_placement_remove(r->d, r->id);
 	if (forget) {
 		monitor_deleted(r);
 		replied_delete(r->d->config.agent.run_dir, r->id);

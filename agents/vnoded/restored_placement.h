@@ -6,11 +6,15 @@
 #ifndef _XOS_VNODED_RESTORED_PLACEMENT_H
 #define _XOS_VNODED_RESTORED_PLACEMENT_H
 
+#include <common/secure/file_batch.h>
+#include <vnode/lifecycle/core/listing.h>
+
 #include "vnoded.h"
 
-/* Write @r->grid.restored. Return: 0 or a negative errno. */
-[[nodiscard]] int restored_placement_save(const struct replica *r);
+/* Write the placement of @l, before its replica exists. */
+void restored_placement_save(const struct vnoded *d, const struct listing *l, file_batch_fn done,
+			     void *ctx);
 void restored_placement_load(struct replica *r);
-void restored_placement_remove(const struct replica *r);
+void restored_placement_remove(const struct vnoded *d, uint64_t group);
 
 #endif

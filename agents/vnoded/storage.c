@@ -18,6 +18,7 @@
 
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
+#include <common/env/file_work.h>
 
 /* How long a restarted replica waits for members that may know that it was rolled back. */
 #define CHECK_NS      (3 * ENV_SEC)
@@ -282,13 +283,19 @@ static int set_aside(const struct vnoded *d)
 
 bool storage_renew(struct vnoded *d)
 {
+	bool failed;
+
 	if (d->disk_failed)
 		return false;
 	/* A store with a bad page stays in use for the replicas that it does not affect. */
 	if (d->store && (!store_sqlite_damaged(d->store) || !cds_list_empty(&d->replicas)))
 		return true;
+	/* No replica is open, so this is like a start of the agent. */
+	file_work_allow_blocking(true);
 	storage_close(d);
-	if (create_order(d) || set_aside(d) || storage_open(d) || !d->store) {
+	failed = create_order(d) || set_aside(d) || storage_open(d) || !d->store;
+	file_work_allow_blocking(false);
+	if (failed) {
 		storage_close(d);
 		vnoded_disk_failed(d);
 		return false;

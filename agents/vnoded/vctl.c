@@ -15,6 +15,7 @@
 #include <common/wire/generated/hctl.h>
 #include <vnode/lifecycle/registry.h>
 #include <vnoded/service/service.h>
+#include "reply_later.h"
 
 /* The limit of vctl-item. */
 #define FAILURE_MAX 256
@@ -375,7 +376,7 @@ static void forget(struct vnoded *d, struct control_client *client,
 		repair_forbid(d, r ? r->id : group);
 	if (r)
 		replica_close(r, true);
-	control_done(client, m->seq, 0, NULL);
+	reply_later(d, client, m->seq, m->name, NULL);
 }
 
 static void backup(struct vnoded *d, struct control_client *client,

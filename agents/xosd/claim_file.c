@@ -13,6 +13,7 @@
 #include <common/base/crc32c.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
+#include <common/secure/file_batch.h>
 #include <common/wire/generated/select.h>
 
 #define FILE_MAX (WIRE_SELECT_RESERVED_BYTES + 256)
@@ -62,12 +63,13 @@ static uint32_t checksum_of(const struct wire_select_claim_file *m)
 static int load(struct claim_file *f)
 {
 	struct wire_select_claim_file m;
+	char reason[SECURE_REASON_MAX];
 	struct secure_blob blob;
 
-	if (access(f->file.path, F_OK) && errno == ENOENT)
+	if (access(f->path, F_OK) && errno == ENOENT)
 		return 0;
-	if (secure_file_read(f->file.path, false, &blob, f->file.reason)) {
-		log_say(ENV_ERR, "cannot read the claims on this machine: %s", f->file.reason);
+	if (secure_file_read(f->path, false, &blob, reason)) {
+		log_say(ENV_ERR, "cannot read the claims on this machine: %s", reason);
 		return -1;
 	}
 	f->damaged = wire_select_claim_file_decode(bytes_of(blob.data, blob.len), &m) ||
@@ -80,26 +82,26 @@ static int load(struct claim_file *f)
 
 void claim_file_check(struct claim_file *f)
 {
-	f->damaged = f->damaged && !access(f->file.path, F_OK);
+	f->damaged = f->damaged && !access(f->path, F_OK);
 	if (f->damaged)
 		health_report(
 			HEALTH_claims_damaged, HEALTH_WARNING,
 			"%.300s is damaged, so this machine accepts no claims; remove the file when "
 			"the jobs that hold claims here have ended",
-			f->file.path);
+			f->path);
 	else
 		health_clear(HEALTH_claims_damaged, "this machine accepts claims again");
 }
 
-static void written(void *ctx)
+static void written(void *ctx, int err, const char *reason)
 {
 	struct claim_file *f = ctx;
 
-	if (f->file.err)
+	if (err)
 		log_say(ENV_WARN,
 			"a claim on this machine is refused because it cannot be saved: %s",
-			f->file.reason);
-	select_claims_saved(f->select, f->file.err);
+			reason);
+	select_claims_saved(f->select, err);
 }
 
 void claim_file_save(struct claim_file *f, struct bytes claims)
@@ -108,27 +110,25 @@ void claim_file_save(struct claim_file *f, struct bytes claims)
 					    .uptime_ns = uptime_ns(),
 					    .claims = claims };
 	struct buf b = buf_of(f->data, FILE_MAX);
+	struct file_batch *batch = file_batch_new();
 
 	claim_file_check(f);
-	if (f->damaged) {
-		file_writer_fail(&f->file, -EBADMSG, "the file of claims is damaged");
-		return;
-	}
+	if (f->damaged)
+		file_batch_fail(batch, -EBADMSG, "the file of claims is damaged");
 	m.has_checksum = true;
 	m.checksum = checksum_of(&m);
 	xassert(!wire_select_claim_file_encode(&m, &b));
-	file_writer_start(&f->file, buf_bytes(&b));
+	file_batch_write(batch, f->path, 0600, buf_bytes(&b));
+	file_batch_submit(batch, written, f);
 }
 
-int claim_file_open(struct claim_file *f, struct env_uv *env, const char *data_dir,
-		    struct select *select)
+int claim_file_open(struct claim_file *f, const char *data_dir, struct select *select)
 {
 	f->select = select;
-	f->file = (struct file_writer){ .done = written, .ctx = f };
-	secure_path(f->file.path, data_dir, "claims");
+	secure_path(f->path, data_dir, "claims");
 	read_boot_id(f);
 	f->data = malloc(FILE_MAX);
-	if (!f->data || file_writer_open(&f->file, env)) {
+	if (!f->data) {
 		log_say(ENV_ERR, "cannot load the claims on this machine: out of memory");
 		return -1;
 	}
@@ -137,6 +137,5 @@ int claim_file_open(struct claim_file *f, struct env_uv *env, const char *data_d
 
 void claim_file_close(struct claim_file *f)
 {
-	file_writer_close(&f->file);
 	free(f->data);
 }

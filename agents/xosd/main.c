@@ -719,7 +719,7 @@ static int run(struct xosd *x)
 	    damage_open(&x->damage, &x->agent, x->config.pending_mib * 1024 * 1024,
 			x->config.sqlite_mib * 1024 * 1024) ||
 	    setup_node(x) || setup_hub(x) || setup_roster(x) ||
-	    claim_file_open(&x->claim_file, x->agent.env, x->config.agent.data_dir, x->select))
+	    claim_file_open(&x->claim_file, x->config.agent.data_dir, x->select))
 		return 1;
 	if (x->config.recover_revoke)
 		return identity_revoke_others(&x->agent, x->roster) ? 1 : 0;

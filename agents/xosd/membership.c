@@ -10,6 +10,8 @@
 #include <common/daemon/datadir.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
+#include <common/env/file_work.h>
+#include <common/secure/file.h>
 #include <common/secure/other_grid.h>
 #include <common/secure/pki/lifetime.h>
 #include <overlay/ring/reconfigure/reconfigure.h>
@@ -48,13 +50,14 @@ static bool was_member(const struct membership *m)
 
 static void member_remember(struct membership *m, const struct ring_view *ring)
 {
-	char text[CONFIG_TEXT_MAX + 1], reason[DATADIR_REASON_MAX];
+	char text[CONFIG_TEXT_MAX + 1], path[AGENT_PATH_MAX], reason[SECURE_REASON_MAX];
 
 	if (m->remembered || !ring->complete || !ring->known_n)
 		return;
 	m->remembered = true;
 	snprintf(text, sizeof(text), "%s\n", m->config->agent.grid);
-	if (datadir_write(m->config->agent.run_dir, MEMBER, text, reason))
+	if (secure_file_write(member_path(m, path), 0600 | SECURE_FILE_VOLATILE, text, strlen(text),
+			      reason))
 		log_say(ENV_WARN, "%s", reason);
 }
 
@@ -289,7 +292,7 @@ int membership_wait(struct membership *m)
 	m->wait_until_ns = env_now(env) + WAIT_NS;
 	m->timer = (struct env_timer){ .fire = poll_node, .ctx = m };
 	env_timer_set(env, &m->timer, 0);
-	status = env_uv_run(m->agent->env);
+	status = file_work_run(m->agent->env);
 	/* A refusal, a failed store or a signal has ended the loop. */
 	if (status != GO_ON)
 		return status;

@@ -47,7 +47,7 @@ static void publish(const struct xosd_config *config, const char *file, struct b
 	secure_path(path, config->agent.run_dir, file);
 	if (!text.len)
 		unlink(path);
-	else if (secure_file_write(path, 0600, text.data, text.len, reason))
+	else if (secure_file_write(path, 0600 | SECURE_FILE_VOLATILE, text.data, text.len, reason))
 		log_say(ENV_WARN, "cannot take part in the order of a certificate: %s", reason);
 }
 

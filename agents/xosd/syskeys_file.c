@@ -101,7 +101,8 @@ int syskeys_file_open(struct syskeys_file *f, const struct agent *agent, struct 
 			  (struct syskey_subscriber){ spaces_event, requests, false });
 	syskeys_subscribe(hub->syskeys, SYSKEY_EVENTS,
 			  (struct syskey_subscriber){ keyspace_event, requests, false });
-	return copy_file_open(&f->file, agent->env);
+	copy_file_open(&f->file, agent->env);
+	return 0;
 }
 
 void syskeys_file_close(struct syskeys_file *f)

@@ -20,6 +20,7 @@
 #include <common/daemon/sandbox.h>
 #include <common/secure/file.h>
 #include <common/daemon/upgrade/releases.h>
+#include <common/env/file_work.h>
 #include <common/env/socket.h>
 #include <common/net/listener_probe.h>
 #include <common/secure/pki/lifetime.h>
@@ -300,7 +301,7 @@ int agent_run(struct agent *a)
 	if (notify_watchdog_ns())
 		feed_watchdog(a);
 	notify_send("READY=1");
-	return env_uv_run(a->env);
+	return file_work_run(a->env);
 }
 
 void agent_end(struct agent *a)

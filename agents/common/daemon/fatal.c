@@ -34,18 +34,32 @@ static void record(const char *line)
 	close(fd);
 }
 
+static void report(const char *line)
+{
+	void *frames[FRAMES];
+
+	record(line);
+	if (write_text(STDERR_FILENO, line) && agent_pid)
+		backtrace_symbols_fd(frames, backtrace(frames, FRAMES), STDERR_FILENO);
+}
+
 /* With these conversions, snprintf() takes no lock and allocates nothing. */
 static void crashed(int signo)
 {
 	char line[REPORT_BYTES];
-	void *frames[FRAMES];
 
 	snprintf(line, sizeof(line), "%s[%d]: fatal signal SIG%s\n", name, (int)getpid(),
 		 sigabbrev_np(signo));
-	record(line);
-	if (write_text(STDERR_FILENO, line) && agent_pid)
-		backtrace_symbols_fd(frames, backtrace(frames, FRAMES), STDERR_FILENO);
+	report(line);
 	raise(signo);
+}
+
+void fatal_report_bug(const char *what)
+{
+	char line[REPORT_BYTES];
+
+	snprintf(line, sizeof(line), "%s[%d]: %s\n", name, (int)getpid(), what);
+	report(line);
 }
 
 static void exited(int status, void *arg)

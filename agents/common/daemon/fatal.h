@@ -15,6 +15,9 @@ void fatal_watch_signals(const char *program);
 /* For an agent: also log the call stack, and record an exit status other than 0. */
 void fatal_watch_agent(const char *program);
 
+/* Log a broken rule that the agent survives, with the call stack, and record "PROGRAM[PID]: @what". */
+void fatal_report_bug(const char *what);
+
 /* The agent only checks its configuration, so its exit status is a result and is not recorded. */
 void fatal_ignore_exit(void);
 

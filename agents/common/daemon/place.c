@@ -14,6 +14,7 @@
 #include <common/daemon/datadir.h>
 #include <common/daemon/health.h>
 #include <common/daemon/log.h>
+#include <common/secure/file_batch.h>
 #include <common/wire/generated/suspect.h>
 
 #define PLACE	 "place"
@@ -58,30 +59,37 @@ static int refusal_log(const struct agent *a, const char *why)
 	return -1;
 }
 
+/* @ctx names the event. The agent waits for the write before it exits. */
+static void recorded(void *ctx, int err, const char *reason)
+{
+	if (err)
+		log_say(ENV_ERR, "the %s is not recorded: %s", (const char *)ctx, reason);
+}
+
 int place_refuse(struct agent *a, const char *why)
 {
-	char text[HEALTH_TEXT_MAX], self[PLACE_TEXT_MAX], reason[DATADIR_REASON_MAX];
+	char text[HEALTH_TEXT_MAX], self[PLACE_TEXT_MAX], path[AGENT_PATH_MAX];
 	int n = snprintf(text, sizeof(text) - 1,
 			 "duplicate node identity: the data directory of %s is a copy: %.300s",
 			 place_text(a->place.machine, &env_uv_self(a->env)->addr, self), why);
 
 	refusal_log(a, text);
 	memcpy(text + n, "\n", 2);
-	if (datadir_write(a->config->data_dir, REFUSED, text, reason))
-		log_say(ENV_ERR, "the refusal is not recorded: %s", reason);
+	file_write_later(path_of(a, REFUSED, path), 0600, bytes_str(text), recorded,
+			 (void *)"refusal");
 	return -1;
 }
 
 void place_rolled_back(struct agent *a)
 {
-	char reason[DATADIR_REASON_MAX];
+	char path[AGENT_PATH_MAX];
 
 	log_say(ENV_ERR,
 		"this machine has gone back in time, as after a restored snapshot: another node has seen "
 		"a later state of %s. The next start replaces the data with copies from the other replicas",
 		a->config->data_dir);
-	if (datadir_write(a->config->data_dir, ACCEPTED, "", reason))
-		log_say(ENV_ERR, "the rollback is not recorded: %s", reason);
+	file_write_later(path_of(a, ACCEPTED, path), 0600, bytes_str(""), recorded,
+			 (void *)"rollback");
 }
 
 void place_accepted(struct agent *a)
@@ -194,26 +202,35 @@ static void original_find(struct agent *a)
 	env_uv_run(a->env);
 }
 
-static void place_write(struct agent *a)
+/* A full disk must not keep the agent from starting; the timer tries again. */
+static void place_written(void *ctx, int err, const char *reason)
 {
-	char text[XOS_ADDR_STR_MAX + 64], addr[XOS_ADDR_STR_MAX], reason[DATADIR_REASON_MAX];
-	uint64_t limit = secure_counter(a->secure) + COUNTER_STEP;
+	struct agent_place *p = ctx;
 
-	snprintf(text, sizeof(text), "address %s\ncounter %" PRIu64 "\n",
-		 xos_addr_format(&env_uv_self(a->env)->addr, addr), limit);
-	datadir_checksum_add(text, sizeof(text));
-	/* A full disk must not keep the agent from starting; the timer tries again. */
-	if (datadir_write(a->config->data_dir, PLACE, text, reason))
+	if (err)
 		log_say(ENV_DEBUG, "%s", reason);
 	else
-		a->place.counter_limit = limit;
+		p->counter_limit = p->next_limit;
+	p->next_limit = 0;
+}
+
+static void place_write(struct agent *a)
+{
+	char text[XOS_ADDR_STR_MAX + 64], addr[XOS_ADDR_STR_MAX], path[AGENT_PATH_MAX];
+
+	a->place.next_limit = secure_counter(a->secure) + COUNTER_STEP;
+	snprintf(text, sizeof(text), "address %s\ncounter %" PRIu64 "\n",
+		 xos_addr_format(&env_uv_self(a->env)->addr, addr), a->place.next_limit);
+	datadir_checksum_add(text, sizeof(text));
+	file_write_later(path_of(a, PLACE, path), 0600, bytes_str(text), place_written, &a->place);
 }
 
 static void counter_renew(void *ctx)
 {
 	struct agent *a = ctx;
 
-	if (secure_counter(a->secure) + COUNTER_STEP / 2 > a->place.counter_limit)
+	if (!a->place.next_limit &&
+	    secure_counter(a->secure) + COUNTER_STEP / 2 > a->place.counter_limit)
 		place_write(a);
 	env_timer_set(env_uv_env(a->env), &a->place.timer, COUNTER_NS);
 }

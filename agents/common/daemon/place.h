@@ -22,6 +22,7 @@ struct agent;
  * @machine: name of this machine; the host name unless the agent sets it before place_open()
  * @was: address at the previous start; port 0 if unknown
  * @counter_limit: no datagram has a counter as high as this
+ * @next_limit: the @counter_limit that is being written, or 0
  * @accepted: the operator has declared this data directory valid
  * @original: description of the original, once it has responded; else empty
  * @timer: polls the check at start, then renews @counter_limit
@@ -32,6 +33,7 @@ struct agent_place {
 	char machine[PLACE_MACHINE_MAX];
 	struct xos_addr was;
 	uint64_t counter_limit;
+	uint64_t next_limit;
 	bool accepted;
 	char original[PLACE_TEXT_MAX];
 	struct env_timer timer;

@@ -132,7 +132,7 @@ static int write_all(int fd, const uint8_t *data, size_t len)
 		data += n;
 		len -= (size_t)n;
 	}
-	return fsync(fd) ? -errno : 0;
+	return 0;
 }
 
 /* Locked, because the agents of a machine share one credentials directory. */
@@ -169,6 +169,7 @@ static int give_to_owner(int dir, int fd)
 static int replace(int dir, const char *path, unsigned int mode, const void *data, size_t len,
 		   char *reason)
 {
+	bool durable = !(mode & SECURE_FILE_VOLATILE);
 	char aside[SECURE_PATH_MAX];
 	int fd, err;
 
@@ -180,6 +181,8 @@ static int replace(int dir, const char *path, unsigned int mode, const void *dat
 	if (fd < 0)
 		return complain(reason, aside, -errno);
 	err = write_all(fd, data, len);
+	if (!err && durable && fsync(fd))
+		err = -errno;
 	if (!err && fchmod(fd, mode & 07777))
 		err = -errno;
 	if (!err && mode & SECURE_FILE_GIVE)
@@ -189,7 +192,7 @@ static int replace(int dir, const char *path, unsigned int mode, const void *dat
 		err = -errno;
 	if (err)
 		unlink(aside);
-	else if (fsync(dir))
+	else if (durable && fsync(dir))
 		err = -errno;
 	return err ? complain(reason, path, err) : 0;
 }
@@ -202,6 +205,20 @@ int secure_file_write(const char *path, unsigned int mode, const void *data, siz
 	if (dir < 0)
 		return complain(reason, path, dir);
 	err = replace(dir, path, mode, data, len, reason);
+	close(dir);
+	return err;
+}
+
+int secure_file_remove(const char *path, char *reason)
+{
+	int dir, err;
+
+	if (unlink(path))
+		return errno == ENOENT ? 0 : complain(reason, path, -errno);
+	dir = open_folder(path);
+	if (dir < 0)
+		return complain(reason, path, dir);
+	err = fsync(dir) ? complain(reason, path, -errno) : 0;
 	close(dir);
 	return err;
 }

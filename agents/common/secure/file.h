@@ -17,6 +17,8 @@
 #define SECURE_PATH_MAX	  512
 /* In the mode of secure_file_write(): root gives the file to the owner of its directory. */
 #define SECURE_FILE_GIVE  0x10000U
+/* Likewise: the file need not outlast a boot, as in the run directory, so nothing is synced. */
+#define SECURE_FILE_VOLATILE 0x20000U
 
 /**
  * struct secure_blob - contents of a file
@@ -63,6 +65,9 @@ int secure_text_read(const char *path, bool secret, struct secure_blob *out, cha
  */
 [[nodiscard]] int secure_file_write(const char *path, unsigned int mode, const void *data,
 				    size_t len, char *reason);
+
+/* Remove a file durably. A missing one is no error. Return: 0, or a negative errno and @reason. */
+[[nodiscard]] int secure_file_remove(const char *path, char *reason);
 
 /* Changes when the file is replaced, rewritten or given other permissions; 0 if it is missing. */
 uint64_t secure_file_stamp(const char *path);

@@ -92,6 +92,7 @@ struct signer {
  * @claims: tokens that are being used up
  * @timer: looks at files and times
  * @stamp: of the files when they were read
+ * @writes: batches of writes to them in progress; a reload would see half of one
  */
 struct member {
 	struct signer signers[SIGNERS_MAX];
@@ -120,6 +121,7 @@ struct member {
 	struct cds_list_head claims;
 	struct env_timer timer;
 	uint64_t stamp;
+	uint32_t writes;
 };
 
 /**

@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 
 #include <common/base/be.h>
+#include <common/secure/file_batch.h>
 #include <common/wire/generated/peer.h>
 
 #define TICK_NS	      (2 * ENV_SEC)
@@ -119,18 +120,30 @@ static uint64_t files_stamp(const struct credentials *c)
 	return stamp;
 }
 
+static void trust_saved(void *ctx, int err, const char *reason)
+{
+	struct secure *s = ctx;
+
+	s->member->writes--;
+	if (err)
+		env_log(s->env, ENV_WARN, ENV_SUB_NET,
+			"cannot store the authorities and revocation lists received from peers: %s",
+			reason);
+}
+
 /* Something new is known: it must not be forgotten, and open streams must obey it. */
 void trust_changed(struct secure *s, const struct env_session *from)
 {
 	struct member *m = s->member;
-	char reason[SECURE_REASON_MAX];
 
 	renewal_survey(s);
-	if (*m->credentials.dir &&
-	    credentials_write_trust(&m->credentials.trust, m->credentials.dir, reason))
-		env_log(s->env, ENV_WARN, ENV_SUB_NET,
-			"cannot store the authorities and revocation lists received from peers: %s",
-			reason);
+	if (*m->credentials.dir) {
+		struct file_batch *b = file_batch_new();
+
+		credentials_batch_trust(b, &m->credentials.trust, m->credentials.dir);
+		m->writes++;
+		file_batch_submit(b, trust_saved, s);
+	}
 	/* The stamp stays old: another file may have changed meanwhile, and a reload finds it. */
 	member_forget_tickets(s);
 	member_recheck(s);
@@ -275,7 +288,8 @@ static void tick(void *ctx)
 	struct secure *s = ctx;
 
 	env_timer_set(s->env, &s->member->timer, TICK_NS);
-	if (*s->member->credentials.dir && files_stamp(&s->member->credentials) != s->member->stamp)
+	if (*s->member->credentials.dir && !s->member->writes &&
+	    files_stamp(&s->member->credentials) != s->member->stamp)
 		secure_reload(s);
 	secure_records_changed(s);
 	member_recheck(s);

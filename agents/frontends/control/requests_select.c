@@ -11,6 +11,9 @@
 
 #include "claim_query.h"
 
+#include <common/base/assert.h>
+#include <common/env/file_work.h>
+
 /* Of a key, so many first bits are looked at: a grid of half a million machines is cut by them. */
 #define AXIS_BITS 16
 
@@ -275,20 +278,56 @@ void handle_attr_show(struct requests *all, struct control_client *client,
 	control_done(client, m->seq, 0, NULL);
 }
 
+/* "attr set" in the background. @text has the name, and then the value. */
+struct attr_job {
+	struct file_job job;
+	struct requests *all;
+	struct control_client *client;
+	struct wire_ctl_attr_set m;
+	int err;
+	char reason[SECURE_REASON_MAX];
+	uint8_t text[];
+};
+
+static void attr_write(struct file_job *job)
+{
+	struct attr_job *j = caa_container_of(job, struct attr_job, job);
+
+	j->err = attr_files_keep(j->all->attributes, j->m.name, j->m.has_value ? &j->m.value : NULL,
+				 j->reason);
+}
+
+static void attr_written(struct file_job *job)
+{
+	struct attr_job *j = caa_container_of(job, struct attr_job, job);
+
+	if (j->err) {
+		control_done(j->client, j->m.seq, j->err, "%s", j->reason);
+	} else {
+		j->all->attributes_changed(j->all->ctx);
+		control_done(j->client, j->m.seq, 0, NULL);
+	}
+	control_client_put(j->client);
+	free(j);
+}
+
 void handle_attr_set(struct requests *all, struct control_client *client,
 		     const struct wire_ctl_attr_set *m)
 {
-	char reason[SECURE_REASON_MAX], what[WIRE_CTL_NAME_MAX + 16];
-	int err;
+	char what[WIRE_CTL_NAME_MAX + 16];
+	struct attr_job *j;
 
 	snprintf(what, sizeof(what), "attr set %.*s", (int)m->name.len, (const char *)m->name.data);
 	if (!request_admin(all, client, m->seq, what))
 		return;
-	err = attr_files_keep(all->attributes, m->name, m->has_value ? &m->value : NULL, reason);
-	if (err) {
-		control_done(client, m->seq, err, "%s", reason);
-		return;
-	}
-	all->attributes_changed(all->ctx);
-	control_done(client, m->seq, 0, NULL);
+	j = malloc(sizeof(*j) + m->name.len + m->value.len);
+	xassert(j);
+	*j = (struct attr_job){ .job = { .work = attr_write, .done = attr_written },
+				.all = all,
+				.client = control_client_get(client),
+				.m = *m };
+	j->m.name.data = memcpy(j->text, m->name.data, m->name.len);
+	if (m->value.len)
+		j->m.value.data = memcpy(j->text + m->name.len, m->value.data, m->value.len);
+	file_work_submit(&j->job);
 }

@@ -234,7 +234,8 @@ void work_error(struct resp_reply *reply, int status)
 			   "TRYAGAIN the replicas no longer have the snapshot that was read");
 		break;
 	case -ENOSPC:
-		resp_error(reply, "OOM the disk of a replica is full; delete keys or free disk space");
+		resp_error(reply,
+			   "OOM the disk of a replica is full; delete keys or free disk space");
 		break;
 	default:
 		resp_error(reply, "ERR the grid failed: %s", strerror(-status));

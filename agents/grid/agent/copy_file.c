@@ -6,6 +6,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <common/secure/file_batch.h>
+
 #define FILE_MAX (64L * 1024 * 1024)
 
 static int read_all(int fd, struct buf *out)
@@ -27,7 +29,7 @@ static int read_all(int fd, struct buf *out)
 
 int copy_file_read(struct copy_file *f, const char *dir, const char *name, struct buf *out)
 {
-	int err, fd = open(secure_path(f->writer.path, dir, name), O_RDONLY | O_CLOEXEC);
+	int err, fd = open(secure_path(f->path, dir, name), O_RDONLY | O_CLOEXEC);
 
 	*out = (struct buf){ 0 };
 	if (fd < 0)
@@ -37,38 +39,37 @@ int copy_file_read(struct copy_file *f, const char *dir, const char *name, struc
 	return err;
 }
 
+static void written(void *ctx, int err, const char *reason)
+{
+	struct copy_file *f = ctx;
+
+	f->writing = false;
+	f->dirty |= err != 0;
+	env_timer_set(f->env, &f->timer, err ? f->retry_ns : 0);
+	f->saved(f->ctx, err ? reason : NULL);
+}
+
 static void write_next(void *ctx)
 {
 	struct copy_file *f = ctx;
+	struct buf image;
 
-	if (!f->dirty || f->writer.busy)
+	if (!f->dirty || f->writing)
 		return;
 	f->dirty = false;
-	f->writing = f->image(f->ctx);
-	if (f->writing.data)
-		file_writer_start(&f->writer, buf_bytes(&f->writing));
+	f->writing = true;
+	image = f->image(f->ctx);
+	if (image.data)
+		file_write_later(f->path, 0600, buf_bytes(&image), written, f);
 	else
-		file_writer_fail(&f->writer, -ENOMEM, "out of memory");
+		written(f, -ENOMEM, "out of memory");
+	free(image.data);
 }
 
-static void written(void *ctx)
-{
-	struct copy_file *f = ctx;
-
-	free(f->writing.data);
-	f->writing.data = NULL;
-	f->dirty |= f->writer.err != 0;
-	env_timer_set(f->env, &f->timer, f->writer.err ? f->retry_ns : 0);
-	f->saved(f->ctx, f->writer.err ? f->writer.reason : NULL);
-}
-
-int copy_file_open(struct copy_file *f, struct env_uv *env)
+void copy_file_open(struct copy_file *f, struct env_uv *env)
 {
 	f->env = env_uv_env(env);
 	f->timer = (struct env_timer){ .fire = write_next, .ctx = f };
-	f->writer.done = written;
-	f->writer.ctx = f;
-	return file_writer_open(&f->writer, env);
 }
 
 void copy_file_changed(struct copy_file *f)
@@ -79,9 +80,6 @@ void copy_file_changed(struct copy_file *f)
 
 void copy_file_close(struct copy_file *f)
 {
-	if (!f->env)
-		return;
-	file_writer_close(&f->writer);
-	env_timer_cancel(f->env, &f->timer);
-	free(f->writing.data);
+	if (f->env)
+		env_timer_cancel(f->env, &f->timer);
 }

@@ -4,7 +4,8 @@
 #define _XOS_GRID_COPY_FILE_H
 
 #include <common/base/buf.h>
-#include <common/daemon/file_writer.h>
+#include <common/env/env_uv.h>
+#include <common/secure/file.h>
 
 /**
  * struct copy_file - the caller sets the fields up to @retry_ns
@@ -14,8 +15,8 @@
  * @delay_ns: changes within this time share a write
  * @retry_ns: the pause after a failure
  * @env: from copy_file_open() on
- * @writer: writes @writing
- * @writing: the last image, until it is written
+ * @path: from copy_file_read() on
+ * @writing: an image is being written
  * @dirty: there are later changes
  * @timer: starts the next write
  */
@@ -26,18 +27,18 @@ struct copy_file {
 	uint64_t delay_ns;
 	uint64_t retry_ns;
 	struct env *env;
-	struct file_writer writer;
-	struct buf writing;
+	char path[SECURE_PATH_MAX];
+	bool writing;
 	bool dirty;
 	struct env_timer timer;
 };
 
 /* @out->data is for free(). @out is empty after an error, and without a file. Return: 0 or a negative errno. */
 int copy_file_read(struct copy_file *f, const char *dir, const char *name, struct buf *out);
-/* After copy_file_read(). Return: 0 or a negative errno. */
-int copy_file_open(struct copy_file *f, struct env_uv *env);
+/* After copy_file_read(). */
+void copy_file_open(struct copy_file *f, struct env_uv *env);
 void copy_file_changed(struct copy_file *f);
-/* Waits for a write in progress. Harmless if @f is not open. */
+/* Harmless if @f is not open. */
 void copy_file_close(struct copy_file *f);
 
 #endif

@@ -148,7 +148,7 @@ static int load(struct daemon_host *d, struct desired **out)
 	health_report(HEALTH_desired_state, HEALTH_WARNING,
 		      "%.300s is damaged; the agent runs without the grid's settings until "
 		      "it has read them from the store",
-		      d->file.writer.path);
+		      d->file.path);
 	err = desired_create(&d->host, bytes_of(NULL, 0), out);
 	if (!err)
 		desired_counters(*out)->malformed++;
@@ -186,7 +186,7 @@ static int service_open(struct agent *a)
 	a->host = &d->host;
 	err = load(d, &a->desired);
 	if (err)
-		return agent_fail(d->file.writer.path,
+		return agent_fail(d->file.path,
 				  err == -EPROTO ? "written by a later release" : strerror(-err));
 	d->file.ctx = a->desired;
 	return settings_open(a);
@@ -229,7 +229,7 @@ static int level_open(struct daemon_host *d)
 	free(image.data);
 	if (err || (image.len && datadir_checksum_remove(text))) {
 		log_say(ENV_WARN, "%s is damaged or unreadable; xosd will report the level again",
-			d->level_file.writer.path);
+			d->level_file.path);
 		return 0;
 	}
 	level = strtoul(text, NULL, 10);
@@ -250,10 +250,7 @@ static int follower_open(struct agent *a)
 
 static int service_attach(struct agent *a)
 {
-	int err = copy_file_open(&daemon_of(a->host)->file, a->env);
-
-	if (err)
-		return agent_fail_errno("event loop", err);
+	copy_file_open(&daemon_of(a->host)->file, a->env);
 	a->host->env = env_uv_env(a->env);
 	a->users = users_create(a);
 	return a->users ? 0 : agent_fail_errno("users", -ENOMEM);
@@ -262,10 +259,10 @@ static int service_attach(struct agent *a)
 static int follower_attach(struct agent *a)
 {
 	struct daemon_host *d = daemon_of(a->host);
-	int err = copy_file_open(&d->level_file, a->env);
 
+	copy_file_open(&d->level_file, a->env);
 	env_uv_env(a->env)->feature_level = d->level;
-	return err ? agent_fail_errno("event loop", err) : service_attach(a);
+	return service_attach(a);
 }
 
 static int service_follow(struct agent *a)

@@ -128,7 +128,7 @@ void settings_publish(struct settings *s, bool stopped)
 	snprintf(path, sizeof(path), REPORT_FILE, s->agent->config->run_dir, s->origin->agent);
 	if (!report.len)
 		remove(path);
-	else if (secure_file_write(path, 0644, text, report.len, reason))
+	else if (secure_file_write(path, 0644 | SECURE_FILE_VOLATILE, text, report.len, reason))
 		log_say(ENV_WARN, "\"xosctl config show\" will miss this agent: %s", reason);
 }
 

@@ -128,7 +128,7 @@ static int hide(struct host *h, struct nl_cache *links, FILE *saved, const char 
 	}
 	if (fclose(out))
 		changes = -NLE_NOMEM;
-	else if (changes && secure_file_write(path, 0600, text, len, reason))
+	else if (changes && secure_file_write(path, 0600 | SECURE_FILE_VOLATILE, text, len, reason))
 		log_say(ENV_WARN,
 			"cannot save the ARP settings, so the new ones stay until a reboot: %s",
 			reason);

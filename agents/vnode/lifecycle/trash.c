@@ -14,8 +14,8 @@
 #include <unistd.h>
 
 #include <common/base/assert.h>
-#include <common/daemon/datadir.h>
 #include <common/daemon/log.h>
+#include <common/secure/file_batch.h>
 
 #include "registry.h"
 
@@ -29,15 +29,6 @@ static const char *mark_path(const struct vnoded *d, uint64_t group, char out[AG
 {
 	snprintf(out, AGENT_PATH_MAX, "%s/" MARK_FILE, d->config.agent.data_dir, group);
 	return out;
-}
-
-static void mark_write(struct vnoded *d, struct trashed *k)
-{
-	char file[32], text[MARK_SIZE], reason[DATADIR_REASON_MAX];
-
-	snprintf(file, sizeof(file), MARK_FILE, k->group);
-	snprintf(text, sizeof(text), "%u %" PRIu64 " %s", MARK_FORMAT, k->deleted_s, k->name);
-	k->durable = !datadir_write(d->config.agent.data_dir, file, text, reason);
 }
 
 static bool is_stored(struct vnoded *d, uint64_t group)
@@ -55,6 +46,7 @@ static struct trashed *trash_new(struct vnoded *d, uint64_t group, struct bytes 
 	struct trashed *k = calloc(1, sizeof(*k));
 
 	xassert(k);
+	k->d = d;
 	k->group = group;
 	k->deleted_s = env_wall(vnoded_env(d)) / ENV_SEC;
 	string_set(k->name, sizeof(k->name), name);
@@ -62,18 +54,74 @@ static struct trashed *trash_new(struct vnoded *d, uint64_t group, struct bytes 
 	return k;
 }
 
-/* A mark that returned after a crash would close a live replica. */
+static void mark_update(struct trashed *k);
+
+static void mark_written(void *ctx, int err, const char *reason)
+{
+	struct trashed *k = ctx;
+
+	k->writing = false;
+	k->durable = !err;
+	if (k->fate == TRASH_FREE)
+		free(k);
+	else if (k->fate == TRASH_REOPEN)
+		mark_update(k);
+}
+
+static void removal_log(void *ctx, int err, const char *reason)
+{
+	if (err)
+		log_say(ENV_WARN, "cannot remove %s", reason);
+}
+
+/* A mark that returned after a crash would close a live replica, so that is opened only now. */
+static void mark_removed(void *ctx, int err, const char *reason)
+{
+	struct trashed *k = ctx;
+	struct vnoded *d = k->d;
+
+	removal_log(NULL, err, reason);
+	k->writing = false;
+	if (k->fate == TRASH_KEEP ||
+	    (k->fate == TRASH_REOPEN && replica_by_name(d, bytes_str(k->name)))) {
+		k->fate = TRASH_KEEP;
+		mark_update(k);
+		return;
+	}
+	if (k->fate == TRASH_REOPEN) {
+		cds_list_del(&k->node);
+		if (replica_is_closed(d, k->group))
+			replica_open(d, k->group);
+	}
+	free(k);
+}
+
+/* Make the file agree with the fate of @k. */
+static void mark_update(struct trashed *k)
+{
+	char path[AGENT_PATH_MAX], text[MARK_SIZE];
+
+	if (k->writing || (k->durable && k->fate == TRASH_KEEP))
+		return;
+	k->writing = true;
+	k->durable = false;
+	mark_path(k->d, k->group, path);
+	snprintf(text, sizeof(text), "%u %" PRIu64 " %s", MARK_FORMAT, k->deleted_s, k->name);
+	if (k->fate == TRASH_KEEP)
+		file_write_later(path, 0600, bytes_str(text), mark_written, k);
+	else
+		file_remove_later(path, mark_removed, k);
+}
+
 static void trash_forget(struct vnoded *d, struct trashed *k)
 {
-	int dir = open(d->config.agent.data_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	char path[AGENT_PATH_MAX];
 
-	if ((unlink(mark_path(d, k->group, path)) && errno != ENOENT) || dir < 0 || fsync(dir))
-		log_say(ENV_WARN, "cannot remove %s: %s", path, strerror(errno));
-	if (dir >= 0)
-		close(dir);
+	file_remove_later(mark_path(d, k->group, path), removal_log, NULL);
 	cds_list_del(&k->node);
-	free(k);
+	k->fate = TRASH_FREE;
+	if (!k->writing)
+		free(k);
 }
 
 static int mark_read(struct vnoded *d, uint64_t group)
@@ -146,8 +194,8 @@ bool trash_add(struct vnoded *d, uint64_t group, struct bytes name)
 		monitor_deleted(r);
 		replica_close(r, false);
 	}
-	if (!k->durable)
-		mark_write(d, k);
+	k->fate = TRASH_KEEP;
+	mark_update(k);
 	return k->durable;
 }
 
@@ -165,11 +213,11 @@ void trash_erase(struct vnoded *d, uint64_t group)
 
 void trash_reopen(struct vnoded *d, struct trashed *k)
 {
-	uint64_t group = k->group;
-
+	if (k->fate == TRASH_REOPEN)
+		return;
 	log_say(ENV_INFO, "%s: the virtual node is brought back", k->name);
-	trash_forget(d, k);
-	replica_open(d, group);
+	k->fate = TRASH_REOPEN;
+	mark_update(k);
 }
 
 void trash_poll(struct vnoded *d)
@@ -183,7 +231,7 @@ void trash_poll(struct vnoded *d)
 		else if (listing_purged(d->agent.desired, k->group) ||
 			 trash_expired(d, k->deleted_s))
 			trash_erase(d, k->group);
-		else if (!k->durable)
-			mark_write(d, k);
+		else
+			mark_update(k);
 	}
 }

@@ -11,6 +11,9 @@
  * @group: its group
  * @deleted_s: when it was closed, in seconds since the epoch
  * @durable: it stays closed after a restart
+ * @d: the agent
+ * @writing: its mark is being written or removed
+ * @fate: what happens to it after that
  * @name: of the virtual node
  */
 struct trashed {
@@ -18,6 +21,9 @@ struct trashed {
 	uint64_t group;
 	uint64_t deleted_s;
 	bool durable;
+	struct vnoded *d;
+	bool writing;
+	enum { TRASH_KEEP, TRASH_REOPEN, TRASH_FREE } fate;
 	char name[WIRE_VN_NAME_MAX + 1];
 };
 
@@ -37,6 +43,7 @@ bool trash_expired(const struct vnoded *d, uint64_t deleted_s);
 bool trash_add(struct vnoded *d, uint64_t group, struct bytes name);
 /* Erase the replica of @group if it is closed, which a damaged one is too. */
 void trash_erase(struct vnoded *d, uint64_t group);
+/* Open the replica again, as soon as that survives a restart. */
 void trash_reopen(struct vnoded *d, struct trashed *k);
 
 #endif

@@ -31,6 +31,9 @@ struct header {
 struct volume_disk {
 	struct volume_disk_config config;
 	int fd[DISK_FILES];
+	/* For the thread, which may outlast the agent's configuration. */
+	char data_dir[PATH_MAX];
+	bool names_synced;
 	pthread_mutex_t lock;
 	pthread_cond_t work;
 	/* These are protected by the lock. Without @wake the files are to be closed. */
@@ -139,8 +142,36 @@ static int write_header(struct volume_disk *f, uint64_t base)
 	return write_at(f->fd[VOLUME_TABLE], 0, bytes_of(&h, sizeof(h)));
 }
 
+static int sync_directory(const char *path)
+{
+	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int err = fd < 0 || fsync(fd) ? -errno : 0;
+
+	if (fd >= 0)
+		close(fd);
+	return err;
+}
+
+/* The files may be new. */
+static int names_sync(struct volume_disk *f)
+{
+	char dir[PATH_MAX];
+	int err;
+
+	if (f->names_synced)
+		return 0;
+	snprintf(dir, sizeof(dir), "%.4000s/volumes", f->data_dir);
+	err = sync_directory(dir) ?: sync_directory(f->data_dir);
+	f->names_synced = !err;
+	return err;
+}
+
 static int store_base(struct volume_disk *f, uint64_t base)
 {
+	int err = names_sync(f);
+
+	if (err)
+		return err;
 	for (int i = 0; i < DISK_FILES; i++) {
 		if (lseek(f->fd[i], 0, SEEK_END) && fdatasync(f->fd[i]))
 			return -errno;
@@ -161,6 +192,8 @@ static void *sync_thread(void *ctx)
 {
 	struct volume_disk *f = ctx;
 
+	/* After a failure, store_base() tries again. */
+	names_sync(f);
 	pthread_mutex_lock(&f->lock);
 	while (f->wake) {
 		uint64_t base = f->base;
@@ -212,16 +245,6 @@ void volume_disk_close(struct volume_disk *f)
 	pthread_mutex_unlock(&f->lock);
 }
 
-static int sync_directory(const char *path)
-{
-	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	int err = fd < 0 || fsync(fd) ? -errno : 0;
-
-	if (fd >= 0)
-		close(fd);
-	return err;
-}
-
 /* A truncated table must not hide data. Its missing records read as zeros, and are repaired. */
 static uint64_t table_bytes(off_t stored, off_t data)
 {
@@ -236,7 +259,6 @@ static int load(struct volume_disk *f, struct volume_setup *setup)
 	const struct volume_disk_config *c = &f->config;
 	char dir[PATH_MAX], path[PATH_MAX];
 	bool has_data = !access(path_of(c->data_dir, c->group, VOLUME_DATA, path), F_OK);
-	bool has_annex = !access(path_of(c->data_dir, c->group, ANNEX_TABLE, path), F_OK);
 	struct header h = { 0 };
 	off_t len[DISK_FILES];
 
@@ -250,13 +272,12 @@ static int load(struct volume_disk *f, struct volume_setup *setup)
 		if (len[i] < 0)
 			return -errno;
 	}
-	if (pread(f->fd[VOLUME_TABLE], &h, sizeof(h), 0) < 0 ||
-	    (has_data && !has_annex && sync_directory(dir)))
+	if (pread(f->fd[VOLUME_TABLE], &h, sizeof(h), 0) < 0)
 		return -errno;
 	setup->table_bytes = table_bytes(len[VOLUME_TABLE] - HEADER_BYTES, len[VOLUME_DATA]);
 	setup->annex_table_bytes = table_bytes(len[ANNEX_TABLE], len[ANNEX_DATA]);
 	if (!has_data || be32_load(h.crc) != crc32c(0, &h, offsetof(struct header, crc)))
-		return write_header(f, 0) ?: sync_directory(dir) ?: sync_directory(c->data_dir);
+		return write_header(f, 0);
 	setup->base = be64_load(h.base);
 	return be32_load(h.format) == FORMAT ? 0 : -EPROTO;
 }
@@ -274,6 +295,7 @@ int volume_disk_open(const struct volume_disk_config *config, struct volume_setu
 				   .fd = { -1, -1, -1, -1 },
 				   .lock = PTHREAD_MUTEX_INITIALIZER,
 				   .work = PTHREAD_COND_INITIALIZER };
+	snprintf(f->data_dir, sizeof(f->data_dir), "%s", config->data_dir);
 	err = load(f, setup) ?: env_uv_async_add(config->env, report_sync, f, &f->wake);
 	if (!err)
 		err = -pthread_create(&thread, NULL, sync_thread, f);

@@ -5,6 +5,7 @@
 
 #include <common/base/assert.h>
 #include <vnode/lifecycle/selection.h>
+#include <vnoded/reply_later.h>
 
 #include "files.h"
 #include "service.h"
@@ -109,6 +110,12 @@ void service_deploy(struct vnoded *d, struct control_client *client,
 	selection_start(d, &x->selection);
 }
 
+static void uploaded(struct vnoded *d, struct control_client *client, uint32_t seq,
+		     struct bytes file)
+{
+	file_done(d, client, seq, file, files_result(d, file));
+}
+
 /* A service runs as the agents' user on other machines, so operators cannot bring their own. */
 void service_upload(struct vnoded *d, struct control_client *client,
 		    const struct wire_deploy_data *m)
@@ -116,6 +123,10 @@ void service_upload(struct vnoded *d, struct control_client *client,
 	bool admin = control_client_admin(client);
 	int err = files_prepare(d, m->part.file, NULL);
 
+	if (err == -EINPROGRESS) {
+		reply_later(d, client, m->seq, m->part.file, uploaded);
+		return;
+	}
 	if (err && (!admin || !m->part.offset))
 		control_audit(vnoded_env(d), client, "upload service", m->part.file, admin);
 	if (err && !admin) {
@@ -127,7 +138,20 @@ void service_upload(struct vnoded *d, struct control_client *client,
 	}
 	if (err)
 		err = files_write(d, &m->part);
-	file_done(d, client, m->seq, m->part.file, err == -EINPROGRESS ? 0 : err);
+	if (files_committing(d, m->part.file))
+		reply_later(d, client, m->seq, m->part.file, uploaded);
+	else
+		file_done(d, client, m->seq, m->part.file, err == -EINPROGRESS ? 0 : err);
+}
+
+static void imported(struct vnoded *d, struct control_client *client, uint32_t seq,
+		     struct bytes file)
+{
+	int err = files_result(d, file);
+
+	if (!err)
+		CONTROL_SAY(client, seq, deploy_data, .part = { .file = file });
+	file_done(d, client, seq, file, err);
 }
 
 void service_import(struct vnoded *d, struct control_client *client,
@@ -136,9 +160,12 @@ void service_import(struct vnoded *d, struct control_client *client,
 	char name[FILE_NAME_SIZE];
 	int err = files_import(d, m->file, name);
 
-	if (!err)
-		CONTROL_SAY(client, m->seq, deploy_data, .part = { .file = bytes_str(name) });
-	file_done(d, client, m->seq, m->file, err);
+	if (err == -EINPROGRESS)
+		reply_later(d, client, m->seq, bytes_str(name), imported);
+	else if (!err)
+		imported(d, client, m->seq, bytes_str(name));
+	else
+		file_done(d, client, m->seq, m->file, err);
 }
 
 void service_download(struct vnoded *d, struct control_client *client,

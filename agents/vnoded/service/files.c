@@ -13,6 +13,7 @@
 
 #include <common/daemon/datadir.h>
 #include <common/daemon/log.h>
+#include <common/env/file_work.h>
 
 #include "service.h"
 
@@ -30,6 +31,10 @@
  * @fd: the partial file
  * @have: bytes in it
  * @hash: of these
+ * @job: makes the complete file durable
+ * @dir: the directory, for @job
+ * @committing: @job is in progress, and owns @fd
+ * @commit_err: its result
  * @err: why it has failed
  * @progress_ns: when a part last arrived
  * @asked_ns: when one was last requested; 0 for an upload
@@ -39,6 +44,10 @@ struct transfer {
 	int fd;
 	uint32_t have;
 	struct sha256_ctx hash;
+	struct file_job job;
+	const char *dir;
+	bool committing;
+	int commit_err;
 	int err;
 	uint64_t progress_ns;
 	uint64_t asked_ns;
@@ -89,7 +98,7 @@ static struct transfer *transfer_get(struct vnoded *d, struct bytes file)
 	d->transfers_full += !t;
 	if (!t || *t->name)
 		return t;
-	*t = (struct transfer){ .progress_ns = vnoded_now(d) };
+	*t = (struct transfer){ .dir = d->files_dir, .progress_ns = vnoded_now(d) };
 	string_set(t->name, sizeof(t->name), file);
 	sha256_init(&t->hash);
 	t->fd = open(path_of(d, file, PARTIAL, path), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC,
@@ -108,26 +117,57 @@ static void transfer_end(struct vnoded *d, struct transfer *t)
 	t->name[0] = '\0';
 }
 
-/* The file must be durable before a log entry names it. */
-static int commit(struct vnoded *d, struct transfer *t)
+static void commit_work(struct file_job *job)
 {
-	char from[PATH_MAX], to[PATH_MAX];
-	struct bytes name = bytes_str(t->name);
-	int dir, err = 0;
+	struct transfer *t = caa_container_of(job, struct transfer, job);
+	int dir = open(t->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	char partial[FILE_NAME_SIZE + sizeof(PARTIAL)];
 
-	if (!file_name_matches(t->name, &t->hash))
-		return -EBADMSG;
-	dir = open(d->files_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (dir < 0)
-		return -errno;
-	if (fsync(t->fd) || rename(path_of(d, name, PARTIAL, from), path_of(d, name, "", to)) ||
-	    fsync(dir))
-		err = -errno;
-	close(dir);
-	return err;
+	snprintf(partial, sizeof(partial), "%s" PARTIAL, t->name);
+	if (dir < 0 || fsync(t->fd) || renameat(dir, partial, dir, t->name) || fsync(dir))
+		t->commit_err = -errno;
+	if (dir >= 0)
+		close(dir);
 }
 
-static int append(struct vnoded *d, struct transfer *t, const struct wire_deploy_part *part)
+static void commit_done(struct file_job *job)
+{
+	struct transfer *t = caa_container_of(job, struct transfer, job);
+
+	t->committing = false;
+	t->err = t->commit_err;
+	if (t->err)
+		return;
+	close(t->fd);
+	t->name[0] = '\0';
+}
+
+/* The file must be durable before a log entry names it. Return: -EINPROGRESS or -EBADMSG. */
+static int commit(struct transfer *t)
+{
+	if (!file_name_matches(t->name, &t->hash))
+		return -EBADMSG;
+	t->committing = true;
+	t->job = (struct file_job){ .work = commit_work, .done = commit_done };
+	file_work_submit(&t->job);
+	return -EINPROGRESS;
+}
+
+bool files_committing(struct vnoded *d, struct bytes file)
+{
+	const struct transfer *t = transfer_find(d, file);
+
+	return t && t->committing;
+}
+
+int files_result(struct vnoded *d, struct bytes file)
+{
+	const struct transfer *t = transfer_find(d, file);
+
+	return t && t->err ? t->err : files_prepare(d, file, NULL);
+}
+
+static int append(struct transfer *t, const struct wire_deploy_part *part)
 {
 	ssize_t n;
 
@@ -136,11 +176,9 @@ static int append(struct vnoded *d, struct transfer *t, const struct wire_deploy
 	n = write(t->fd, part->data.data, part->data.len);
 	if (n != (ssize_t)part->data.len)
 		return n < 0 ? -errno : -ENOSPC;
-	/* Start the writeback now, so that the final sync does not stall the event loop. */
-	sync_file_range(t->fd, t->have, n, SYNC_FILE_RANGE_WRITE);
 	sha256_update(&t->hash, part->data.len, part->data.data);
 	t->have += (uint32_t)n;
-	return t->have == part->size ? commit(d, t) : -EINPROGRESS;
+	return t->have == part->size ? commit(t) : -EINPROGRESS;
 }
 
 int files_write(struct vnoded *d, const struct wire_deploy_part *part)
@@ -154,13 +192,11 @@ int files_write(struct vnoded *d, const struct wire_deploy_part *part)
 	if (!t || t->err)
 		return t ? t->err : -EBUSY;
 	/* Two clients may be sending the same file. */
-	if (part->offset != t->have)
-		return part->offset < t->have ? -EINPROGRESS : -ETIMEDOUT;
+	if (part->offset != t->have || t->committing)
+		return part->offset <= t->have ? -EINPROGRESS : -ETIMEDOUT;
 	t->progress_ns = vnoded_now(d);
-	err = append(d, t, part);
-	if (!err)
-		transfer_end(d, t);
-	else if (err != -EINPROGRESS)
+	err = append(t, part);
+	if (err != -EINPROGRESS)
 		t->err = err;
 	return err;
 }
@@ -193,7 +229,9 @@ int files_import(struct vnoded *d, struct bytes file, char name[FILE_NAME_SIZE])
 		return err;
 	all.file = bytes_str(name);
 	all.size = (uint32_t)all.data.len;
-	if (check_present(d, all.file))
+	if (files_committing(d, all.file))
+		err = -EINPROGRESS;
+	else if (check_present(d, all.file))
 		err = files_write(d, &all);
 	free((void *)all.data.data);
 	return err;
@@ -219,14 +257,14 @@ uint64_t files_digest(struct vnoded *d, struct bytes file)
 	return strtoull(digits, NULL, 16);
 }
 
-/* Use the installed file of the same name, if it has the right content. */
+/* Use the installed file of the same name, if it has the right content. Return: true if it is being copied. */
 static bool adopt_installed(struct vnoded *d, struct bytes file)
 {
 	struct bytes label = bytes_of(file.data, file.len - FILE_HASH_DIGITS - 1);
 	char name[FILE_NAME_SIZE];
 
 	return !hash_file(d, label, name) && bytes_eq(bytes_str(name), file) &&
-	       !files_import(d, label, name);
+	       files_import(d, label, name) == -EINPROGRESS;
 }
 
 int files_prepare(struct vnoded *d, struct bytes file, const struct xos_addr *source)
@@ -236,10 +274,13 @@ int files_prepare(struct vnoded *d, struct bytes file, const struct xos_addr *so
 
 	if (vnode_file_is_program(file))
 		return 0;
+	/* It has its name before it is durable. */
+	if (files_committing(d, file))
+		return -EINPROGRESS;
 	if (!err || !file_is_hashed(file))
 		return err;
 	if (!transfer_find(d, file) && adopt_installed(d, file))
-		return 0;
+		return -EINPROGRESS;
 	if (!source)
 		return -ENOENT;
 	if (!d->config.accept_code)
@@ -303,7 +344,8 @@ bool files_recv(struct vnoded *d, const struct env_peer *from, const struct wire
 	if (h->type != WIRE_DEPLOY_DATA || wire_deploy_data_body_decode(h, &m))
 		return false;
 	t = transfer_find(d, m.part.file);
-	if (t && t->asked_ns && t->have == m.part.offset && files_write(d, &m.part) == -EINPROGRESS)
+	if (t && t->asked_ns && t->have == m.part.offset &&
+	    files_write(d, &m.part) == -EINPROGRESS && !t->committing)
 		fetch(d, t, &from->addr);
 	return true;
 }
@@ -315,6 +357,8 @@ const char *files_explain(const struct vnoded *d, struct bytes file, int err)
 
 	if (err == -EINVAL)
 		return "a service must be a file name without a directory; see [vnode] services";
+	if (err == -EINPROGRESS)
+		return "the service is still being written to the disk; try again";
 	if (err == -EPERM)
 		return "it runs only installed services; see [vnode] accept-code";
 	string_set(name, sizeof(name), file);
@@ -381,7 +425,8 @@ void files_poll(struct vnoded *d)
 	for (uint32_t i = 0; i < FILES_TRANSFERS_MAX; i++) {
 		struct transfer *t = &d->files->transfers[i];
 
-		if (*t->name && now - t->progress_ns > (t->err ? FAILED_NS : STALL_NS))
+		if (*t->name && !t->committing &&
+		    now - t->progress_ns > (t->err ? FAILED_NS : STALL_NS))
 			transfer_end(d, t);
 	}
 	cds_list_for_each_entry(r, &d->replicas, node) {

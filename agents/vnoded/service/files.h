@@ -33,12 +33,16 @@ int files_prepare(struct vnoded *d, struct bytes file, const struct xos_addr *so
 /* The same, from another member of the group. */
 void files_request(struct replica *r, const char *file);
 
-/* Store the next part of a file. Return: as files_prepare(). */
+/* Store the next part of a file. Return: -EINPROGRESS, or an error for files_explain(). */
 [[nodiscard]] int files_write(struct vnoded *d, const struct wire_deploy_part *part);
+/* Is @file complete, and being made durable in the background? */
+bool files_committing(struct vnoded *d, struct bytes file);
+/* How that has ended. Return: as files_prepare(). */
+int files_result(struct vnoded *d, struct bytes file);
 /* Fill in the size and the data of @part, which is valid until the next call. */
 int files_read(struct vnoded *d, struct wire_deploy_part *part);
 
-/* Copy an installed file to the distributed ones. */
+/* Copy an installed file to the distributed ones. Return: as files_prepare(). */
 int files_import(struct vnoded *d, struct bytes file, char name[FILE_NAME_SIZE]);
 /* The start of the hash of an installed file; 0 for any other. */
 uint64_t files_digest(struct vnoded *d, struct bytes file);

@@ -3,7 +3,9 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 
+#include <common/base/assert.h>
 #include <common/base/hex.h>
 #include <common/daemon/datadir.h>
 #include <common/daemon/log.h>
@@ -35,7 +37,7 @@ static int add_records(struct identity *x, struct control_client *client,
 		audit(x, client, "make a join line", "");
 		records_add(records, RECORD_INVITED, &m->invite);
 	}
-	/* A full disk must not prevent a revocation. The client then waits for the store. */
+	/* A full or slow disk must not prevent a revocation. The client polls, and waits for the store. */
 	status->save_error = (uint32_t)-secure_records_commit(x->agent->secure);
 	status->has_save_error = status->save_error;
 	snprintf(reason, SECURE_REASON_MAX, "the grid's table of trust records is full");
@@ -46,15 +48,11 @@ static int apply(struct identity *x, struct control_client *client,
 		 const struct wire_identity_update *m, struct wire_identity_status *status,
 		 char *reason)
 {
-	int err = 0;
+	int err;
 
 	if (m->reload)
 		secure_reload(x->agent->secure);
-	if (m->has_share) {
-		audit(x, client, m->share ? "share the issuer key" : "keep the issuer key", "");
-		err = secure_share_issuer(x->agent->secure, m->share, reason);
-	}
-	err = err ?: add_records(x, client, m, status, reason);
+	err = add_records(x, client, m, status, reason);
 	if (m->reload || m->revoke.n || desired_fresh(x->agent->desired))
 		mirror_flush(&x->mirror);
 	return err;
@@ -93,8 +91,8 @@ static void find_node(const struct identity *x, struct bytes machine,
 	}
 }
 
-static void update(struct identity *x, struct control_client *client,
-		   const struct wire_identity_update *m)
+static void respond(struct identity *x, struct control_client *client,
+		    const struct wire_identity_update *m)
 {
 	struct wire_identity_status s = { .seq = m->seq,
 					  .address = env_uv_self(x->agent->env)->addr };
@@ -121,6 +119,47 @@ static void update(struct identity *x, struct control_client *client,
 	}
 	err = wire_identity_status_encode(&s, &b) ?: control_send(client, buf_bytes(&b));
 	control_done(client, m->seq, err, NULL);
+}
+
+/* An update whose response waits until the issuer's sharing is durable. */
+struct sharing {
+	struct identity *x;
+	struct control_client *client;
+	struct wire_identity_update m;
+};
+
+static void sharing_saved(void *ctx, int err, const char *reason)
+{
+	struct sharing *s = ctx;
+
+	if (err)
+		control_done(s->client, s->m.seq, err, "%s", reason);
+	else
+		respond(s->x, s->client, &s->m);
+	control_client_put(s->client);
+	free(s);
+}
+
+static void update(struct identity *x, struct control_client *client,
+		   const struct wire_identity_update *m)
+{
+	struct sharing *s;
+
+	if (!m->has_share || x->config->agent.insecure) {
+		respond(x, client, m);
+		return;
+	}
+	if (m->revoke.n || m->has_invite || m->machine.len) {
+		control_done(client, m->seq, -EINVAL, "change the sharing in a request of its own");
+		return;
+	}
+	audit(x, client, m->share ? "share the issuer key" : "keep the issuer key", "");
+	s = malloc(sizeof(*s));
+	xassert(s);
+	*s = (struct sharing){ x,
+			       control_client_get(client),
+			       { .seq = m->seq, .reload = m->reload } };
+	secure_share_issuer(x->agent->secure, m->share, sharing_saved, s);
 }
 
 static void sign(struct identity *x, struct control_client *client,

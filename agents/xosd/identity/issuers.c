@@ -207,24 +207,30 @@ static void find_successor(void *ctx, const struct secure_peer *peer)
 	v->successor |= peer->issuer && m && m->state == ROSTER_UP && !is_retiring(v->issuers, m);
 }
 
+static void key_dropped(void *ctx, int err, const char *reason)
+{
+	struct issuers *i = ctx;
+
+	i->dropping = false;
+	if (err)
+		log_say(ENV_WARN, "cannot delete the issuer key: %s; erase this machine's disk",
+			reason);
+	else
+		log_say(ENV_INFO, "audit: deleted the issuer key of this retired machine");
+}
+
 /* A key that is not shared has no copy, so it stays. */
 static void drop_key(struct survey *v)
 {
 	struct issuers *i = v->issuers;
-	int err;
 
 	if (i->dropped || !secure_shares_issuer(i->agent->secure) || !is_marked(i->agent))
 		return;
 	secure_peers_visit(i->agent->secure, find_successor, v);
 	if (!v->successor || !desired_fresh(i->agent->desired))
 		return;
-	i->dropped = true;
-	err = secure_drop_issuer(i->agent->secure);
-	if (err)
-		log_say(ENV_WARN, "cannot delete the issuer key: %s; erase this machine's disk",
-			strerror(-err));
-	else
-		log_say(ENV_INFO, "audit: deleted the issuer key of this retired machine");
+	i->dropped = i->dropping = true;
+	secure_drop_issuer(i->agent->secure, key_dropped, i);
 }
 
 static bool handover_busy(void *ctx, char why[DESIRED_BUSY_MAX])
@@ -233,7 +239,7 @@ static bool handover_busy(void *ctx, char why[DESIRED_BUSY_MAX])
 	bool unchecked = !i->left && node_has_left(i->roster->config.node);
 
 	snprintf(why, DESIRED_BUSY_MAX, "%s", i->obstacle ?: "the issuer key is being deleted");
-	return (i->obstacle || unchecked) && desired_retiring(i->agent->desired);
+	return (i->obstacle || unchecked || i->dropping) && desired_retiring(i->agent->desired);
 }
 
 static void poll_issuers(void *ctx)

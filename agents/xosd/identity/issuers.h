@@ -19,6 +19,7 @@
  * @obstacle: why that would cost the grid a holder, or NULL
  * @left: the last poll saw that this node has left the ring
  * @dropped: it has tried to delete its key
+ * @dropping: that has not ended yet
  */
 struct issuers {
 	struct agent *agent;
@@ -31,6 +32,7 @@ struct issuers {
 	const char *obstacle;
 	bool left;
 	bool dropped;
+	bool dropping;
 };
 
 /* @accepts: this machine may be given the key. */

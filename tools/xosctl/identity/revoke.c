@@ -97,7 +97,9 @@ static int await_grid(struct local_node *l)
 			"the revocation is in force but may not survive a restart: the store is "
 			"unavailable, and xosd cannot write to %s: %s. Correct that, and repeat "
 			"the command",
-			l->dir, strerror((int)l->status.save_error));
+			l->dir,
+			l->status.save_error == EINPROGRESS ? "the disk does not respond" :
+							      strerror((int)l->status.save_error));
 	if (!l->status.has_stored)
 		fputs("Warning: the store is unavailable. The revocation is in force on this machine "
 		      "and was sent to the reachable ones, which cannot confirm it.\n",

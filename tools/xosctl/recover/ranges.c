@@ -5,6 +5,7 @@
  */
 #include "recover.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -273,6 +274,12 @@ static int exclude(struct repair *r)
 	const struct wire_identity_update m = { .revoke = { .v = r->lost.v, .n = r->lost.n } };
 	int status = local_update(&r->local, m);
 
+	for (int i = 0; i < IDLE_ROUNDS && status == EXIT_OK; i++) {
+		if (r->local.status.save_error != EINPROGRESS)
+			break;
+		usleep(ROUND_US);
+		status = local_update(&r->local, (struct wire_identity_update){});
+	}
 	if (status == EXIT_OK && r->local.status.has_save_error)
 		return fail(
 			EXIT_REFUSED,

@@ -7,6 +7,7 @@
 #ifndef _XOS_SECURE_GRID_H
 #define _XOS_SECURE_GRID_H
 
+#include <common/secure/file_batch.h>
 #include <common/secure/grid/records.h>
 #include <common/secure/secure.h>
 
@@ -16,7 +17,10 @@
 /* NULL in insecure mode. One of the next two functions must follow any addition. */
 struct records *secure_records(struct secure *s);
 
-/* Enforce, save and send the added records. Return: 0, or a negative errno if a revocation is not saved. */
+/*
+ * Enforce, save and send the added records. Return: 0 if all revocations are durable, -EINPROGRESS while
+ * they are being saved, or the negative errno of the last attempt.
+ */
 [[nodiscard]] int secure_records_commit(struct secure *s);
 
 /* The same for a caller that reports success to no one. A failed save is logged and repeated. */
@@ -42,11 +46,11 @@ void secure_hold_issuer(struct secure *s, const struct secure_holding *config);
 bool secure_is_issuer(const struct secure *s);
 bool secure_shares_issuer(const struct secure *s);
 
-/* Durably allow or forbid copies. Return: 0, or a negative errno and @reason. */
-[[nodiscard]] int secure_share_issuer(struct secure *s, bool share, char *reason);
+/* Durably allow or forbid copies. @done may be NULL. */
+void secure_share_issuer(struct secure *s, bool share, file_batch_fn done, void *ctx);
 
-/* Delete the key, and accept none until the next start. Return: 0 or a negative errno. */
-[[nodiscard]] int secure_drop_issuer(struct secure *s);
+/* Delete the key, and accept none until the next start. */
+void secure_drop_issuer(struct secure *s, file_batch_fn done, void *ctx);
 
 /* A peer with an open stream. @issuer: it has an issuer key. @accepts: it would take one. */
 struct secure_peer {

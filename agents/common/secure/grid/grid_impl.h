@@ -11,6 +11,8 @@
  * @sent: their number when they were last sent
  * @saved: their number in the file
  * @reserved: revocations that are in the file or in the reserved space
+ * @attempted: revocations in the last save that has ended
+ * @saving: a save is in progress
  * @has_reserve: that space exists
  * @enforced: revocations when connections were last checked
  * @save_error: of the last attempt to save
@@ -22,6 +24,8 @@ struct records_state {
 	uint32_t sent;
 	uint32_t saved;
 	uint32_t reserved;
+	uint32_t attempted;
+	bool saving;
 	bool has_reserve;
 	uint32_t enforced;
 	int save_error;
@@ -29,11 +33,16 @@ struct records_state {
 	struct env_timer *revoked;
 };
 
-/* Owned by holder.c. */
+/*
+ * Owned by holder.c. @changes: of the issuer's files, in progress. @send_at: earliest time to send the key
+ * after a failure, in seconds of uptime.
+ */
 struct holder_state {
 	bool enabled;
 	struct secure_holding config;
 	enum issuer_sharing sharing;
+	uint32_t changes;
+	int64_t send_at;
 };
 
 /* Owned by user.c. @key is a digest; @chain is on the heap, or NULL until the response. */

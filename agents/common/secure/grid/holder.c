@@ -8,7 +8,9 @@
 
 #include <errno.h>
 #include <stdio.h>
-#include <unistd.h>
+#include <stdlib.h>
+
+#include <common/base/assert.h>
 
 #define OFFER_AGAIN_S 10
 #define FILES	      3
@@ -52,19 +54,68 @@ struct wire_peer_issuer holder_announcement(const struct secure *s)
 	};
 }
 
-int secure_share_issuer(struct secure *s, bool share, char *reason)
-{
-	const char *text = share ? "yes\n" : "no\n";
-	struct member *m = s->member;
-	char path[SECURE_PATH_MAX];
-	int err = secure_file_write(secure_path(path, m->credentials.dir, ISSUER_SHARED_FILE), 0644,
-				    text, strlen(text), reason);
+/**
+ * struct issuer_change - a change of the issuer's files that is being written
+ * @secure: whose files
+ * @sharing: in force afterwards
+ * @reloads: the key changes
+ * @done: as for file_batch_submit()
+ * @ctx: its argument
+ */
+struct issuer_change {
+	struct secure *secure;
+	enum issuer_sharing sharing;
+	bool reloads;
+	file_batch_fn done;
+	void *ctx;
+};
 
-	if (err)
-		return err;
-	m->holder.sharing = share ? ISSUER_SHARED : ISSUER_KEPT;
+static void change_written(void *ctx, int err, const char *reason)
+{
+	struct issuer_change *c = ctx;
+	struct secure *s = c->secure;
+	struct member *m = s->member;
+
+	m->writes--;
+	m->holder.changes--;
+	if (!err)
+		m->holder.sharing = c->sharing;
 	m->credentials.trust.invitations = secure_shares_issuer(s);
-	return 0;
+	if (c->reloads) {
+		secure_reload(s);
+		secure_records_changed(s);
+	}
+	if (c->done)
+		c->done(c->ctx, err, reason);
+	free(c);
+}
+
+static void change_submit(struct file_batch *b, struct issuer_change change)
+{
+	struct issuer_change *c = malloc(sizeof(*c));
+
+	xassert(c);
+	*c = change;
+	c->secure->member->writes++;
+	c->secure->member->holder.changes++;
+	file_batch_submit(b, change_written, c);
+}
+
+static struct file_batch *sharing_batch(const struct secure *s, bool share)
+{
+	struct file_batch *b = file_batch_new();
+	char path[SECURE_PATH_MAX];
+
+	file_batch_write(b, secure_path(path, s->member->credentials.dir, ISSUER_SHARED_FILE), 0644,
+			 bytes_str(share ? "yes\n" : "no\n"));
+	return b;
+}
+
+void secure_share_issuer(struct secure *s, bool share, file_batch_fn done, void *ctx)
+{
+	change_submit(sharing_batch(s, share),
+		      (struct issuer_change){ s, share ? ISSUER_SHARED : ISSUER_KEPT, false, done,
+					      ctx });
 }
 
 void secure_hold_issuer(struct secure *s, const struct secure_holding *config)
@@ -77,21 +128,17 @@ void secure_hold_issuer(struct secure *s, const struct secure_holding *config)
 	secure_records_changed(s);
 }
 
-int secure_drop_issuer(struct secure *s)
+void secure_drop_issuer(struct secure *s, file_batch_fn done, void *ctx)
 {
+	struct file_batch *b = file_batch_new();
 	char path[SECURE_PATH_MAX];
-	int err = 0;
 
 	s->member->holder.config.accepts = false;
+	secure_blob_wipe(&s->member->server.new_root);
 	/* Credentials with the certificate but without its key would not load. */
-	for (int i = FILES; i-- && !err;) {
-		if (unlink(secure_path(path, s->member->credentials.dir, files[i])) &&
-		    errno != ENOENT)
-			err = -errno;
-	}
-	secure_reload(s);
-	secure_records_changed(s);
-	return err;
+	for (int i = FILES; i--;)
+		file_batch_remove(b, secure_path(path, s->member->credentials.dir, files[i]));
+	change_submit(b, (struct issuer_change){ s, s->member->holder.sharing, true, done, ctx });
 }
 
 void secure_peers_visit(const struct secure *s,
@@ -137,20 +184,45 @@ int holder_announcement_recv(struct env_session *session, struct bytes msg)
 	return 0;
 }
 
+static void send_prepared(void *ctx, int err, const char *reason)
+{
+	struct secure *s = ctx;
+
+	if (!err)
+		return;
+	s->member->holder.send_at = secure_up_s(s) + OFFER_AGAIN_S;
+	env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot copy the issuer key: %s", reason);
+}
+
+/* Write what must be durable before the key is sent. Return: false if a later tick has to check again. */
+static bool send_prepare(struct secure *s)
+{
+	struct holder_state *h = &s->member->holder;
+	char reason[SECURE_REASON_MAX];
+	int err;
+
+	if (h->changes || s->member->server.root_writes || secure_up_s(s) < h->send_at)
+		return false;
+	/* A successor of this issuer is shared too, whatever its name. */
+	if (h->sharing == ISSUER_BY_NAME)
+		secure_share_issuer(s, true, send_prepared, s);
+	/* Otherwise each holder would create a root of its own. */
+	err = browser_root_ensure(s, reason);
+	if (err != -EINPROGRESS)
+		send_prepared(s, err, reason);
+	return !err && h->sharing == ISSUER_SHARED;
+}
+
 static int key_send(struct env_session *session)
 {
 	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX];
 	struct secure_blob text[FILES] = { { NULL, 0 } };
 	struct secure *s = session->secure;
-	int unread, err = 0;
+	int unread = 0, err = 0;
 
+	if (!send_prepare(s))
+		return 0;
 	session->grid.offer_at = secure_up_s(s) + OFFER_AGAIN_S;
-	/* A successor of this issuer is shared too, whatever its name. */
-	unread = s->member->holder.sharing == ISSUER_BY_NAME ?
-			 secure_share_issuer(s, true, reason) :
-			 0;
-	/* Otherwise each holder would create a root of its own. */
-	unread = unread ?: browser_root_ensure(s, reason);
 	for (int i = 0; i < FILES && !unread; i++)
 		unread = secure_file_read(secure_path(path, s->member->credentials.dir, files[i]),
 					  false, &text[i], reason);
@@ -225,39 +297,43 @@ static uint64_t offer_rank(const struct secure *s, const struct wire_peer_issuer
 	return rank;
 }
 
-static int key_store(struct secure *s, const struct wire_peer_issuer_key *m, char *reason)
+static void key_stored(void *ctx, int err, const char *reason)
+{
+	struct secure *s = ctx;
+
+	if (err)
+		env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot store the issuer key: %s", reason);
+}
+
+static void key_store(struct secure *s, const struct wire_peer_issuer_key *m)
 {
 	const struct bytes text[FILES] = { m->browser, m->key, m->certificate };
-	int err = secure_share_issuer(s, true, reason);
+	struct file_batch *b = sharing_batch(s, true);
 	char path[SECURE_PATH_MAX];
 
-	for (int i = 0; i < FILES && !err; i++) {
+	if (m->browser.len)
+		secure_blob_wipe(&s->member->server.new_root);
+	for (int i = 0; i < FILES; i++) {
 		if (text[i].len)
-			err = secure_file_write(secure_path(path, s->member->credentials.dir,
-							    files[i]),
-						0600, text[i].data, text[i].len, reason);
+			file_batch_write(b, secure_path(path, s->member->credentials.dir, files[i]),
+					 0600, text[i]);
 	}
-	return err;
+	change_submit(b, (struct issuer_change){ s, ISSUER_SHARED, true, key_stored, s });
 }
 
 int holder_key_recv(struct env_session *session, struct bytes msg)
 {
 	struct secure *s = session->secure;
 	const struct wire_peer_issuer ours = holder_announcement(s);
-	char reason[SECURE_REASON_MAX];
 	struct wire_peer_issuer_key m;
 
 	if (wire_peer_issuer_key_decode(msg, &m))
 		return -EBADMSG;
-	if (!ours.has_rank || offer_rank(s, &m) <= ours.rank)
+	/* A change in progress may alter what this node accepts. The sender repeats its offer. */
+	if (!ours.has_rank || s->member->holder.changes || offer_rank(s, &m) <= ours.rank)
 		return 0;
-	if (key_store(s, &m, reason)) {
-		env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot store the issuer key: %s", reason);
-		return 0;
-	}
 	env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: received the issuer key from node %s",
 		session->who.name);
-	secure_reload(s);
-	secure_records_changed(s);
+	key_store(s, &m);
 	return 0;
 }

@@ -3,8 +3,11 @@
 #include <common/secure/secure_impl.h>
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 
+#include <common/base/assert.h>
+#include <common/env/file_work.h>
 #include <common/secure/grid/reserve.h>
 
 struct records *secure_records(struct secure *s)
@@ -42,7 +45,8 @@ static void file_read(struct secure *s)
 	uint64_t stamp;
 	int n;
 
-	if (!*dir)
+	/* A file that is being written is visible before it is durable. */
+	if (!*dir || r->saving)
 		return;
 	stamp = secure_file_stamp(secure_path(path, dir, RECORDS_FILE));
 	stamp += secure_file_stamp(secure_path(path, dir, RESERVE_FILE));
@@ -56,41 +60,121 @@ static void file_read(struct secure *s)
 	r->saved = n < 0 ? 0 : (uint32_t)n;
 }
 
-static int file_write(struct secure *s)
+static uint32_t revocations(const struct records *set)
 {
-	struct records_state *r = &s->member->records;
-	const char *dir = s->member->credentials.dir;
-	char reason[SECURE_REASON_MAX];
-	int err = *dir && r->saved != r->set.n ? records_save(&r->set, dir, reason) : 0;
-
-	/* Under systemd only xosd can write there. */
-	if (err && err != r->save_error && (err != -EROFS || s->member->holder.enabled))
-		env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot save the trust records: %s", reason);
-	if (!err)
-		r->saved = r->set.n;
-	r->save_error = err;
-	return err;
+	return records_first(set, RECORD_REVOKED + 1);
 }
 
-/* Only xosd writes there. Return: @err of file_write(), or 0 if all revocations are durable. */
-static int reserve_write(struct secure *s, int err)
+/**
+ * struct records_job - a save of the records in the background
+ * @job: the job
+ * @secure: whose records
+ * @dir: the credentials directory
+ * @set: a copy of the records
+ * @writes: the file lacks some of them
+ * @reserves: this agent maintains the reserved space, which only xosd does
+ * @has_reserve: that space exists; also a result
+ * @reserved: all revocations are durable; also a result
+ * @err: result of writing the file
+ * @reason: why that failed
+ */
+struct records_job {
+	struct file_job job;
+	struct secure *secure;
+	char dir[SECURE_PATH_MAX];
+	struct records set;
+	bool writes;
+	bool reserves;
+	bool has_reserve;
+	bool reserved;
+	int err;
+	char reason[SECURE_REASON_MAX];
+};
+
+static void save_work(struct file_job *job)
+{
+	struct records_job *j = caa_container_of(job, struct records_job, job);
+
+	j->err = j->writes ? records_save(&j->set, j->dir, j->reason) : 0;
+	j->reserved |= !j->err;
+	if (!j->reserves)
+		return;
+	j->has_reserve = j->has_reserve || !reserve_create(j->dir);
+	j->reserved = j->reserved || !records_save_revocations(&j->set, j->dir);
+}
+
+static void save_done(struct file_job *job)
+{
+	struct records_job *j = caa_container_of(job, struct records_job, job);
+	struct secure *s = j->secure;
+	struct records_state *r = &s->member->records;
+	bool outdated = j->set.n != r->set.n;
+
+	/* Under systemd only xosd can write there. */
+	if (j->err && j->err != r->save_error && (j->err != -EROFS || j->reserves))
+		env_log(s->env, ENV_WARN, ENV_SUB_NET, "cannot save the trust records: %s",
+			j->reason);
+	r->saving = false;
+	r->save_error = j->err;
+	r->has_reserve = j->has_reserve;
+	r->attempted = revocations(&j->set);
+	if (!j->err)
+		r->saved = j->set.n;
+	if (j->reserved)
+		r->reserved = r->attempted;
+	records_exit(&j->set);
+	free(j);
+	if (outdated)
+		secure_records_changed(s);
+	else
+		holder_sync(s);
+}
+
+static void save_start(struct secure *s)
 {
 	struct records_state *r = &s->member->records;
-	uint32_t revoked = records_first(&r->set, RECORD_REVOKED + 1);
 	const char *dir = s->member->credentials.dir;
+	bool reserves = s->member->holder.enabled;
+	struct records_job *j;
 
-	if (!*dir || !s->member->holder.enabled)
-		return err;
-	r->has_reserve = r->has_reserve || !reserve_create(dir);
-	if (err && r->reserved != revoked && records_save_revocations(&r->set, dir))
-		return err;
-	r->reserved = revoked;
-	return 0;
+	if (!*dir)
+		r->saved = r->set.n;
+	if (r->saved == r->set.n)
+		r->reserved = revocations(&r->set);
+	if (!*dir || r->saving || (r->saved == r->set.n && (!reserves || r->has_reserve)))
+		return;
+	j = malloc(sizeof(*j));
+	xassert(j);
+	*j = (struct records_job){ .job = { .work = save_work, .done = save_done },
+				   .secure = s,
+				   .set = r->set,
+				   .writes = r->saved != r->set.n,
+				   .reserves = reserves,
+				   .has_reserve = r->has_reserve,
+				   .reserved = r->reserved == revocations(&r->set) };
+	snprintf(j->dir, sizeof(j->dir), "%s", dir);
+	j->set.capacity = r->set.n + 1;
+	j->set.v = calloc(j->set.capacity, sizeof(*j->set.v));
+	xassert(j->set.v);
+	if (r->set.n)
+		memcpy(j->set.v, r->set.v, r->set.n * sizeof(*j->set.v));
+	r->saving = true;
+	file_work_submit(&j->job);
+}
+
+/* Return: 0 if all revocations are durable, else why not. */
+static int save_status(const struct records_state *r)
+{
+	uint32_t revoked = revocations(&r->set);
+
+	if (r->reserved == revoked)
+		return 0;
+	return r->attempted == revoked && r->save_error ? r->save_error : -EINPROGRESS;
 }
 
 static uint32_t restrictions(const struct records *set)
 {
-	return records_first(set, RECORD_REVOKED + 1) + set->enrolled_only;
+	return revocations(set) + set->enrolled_only;
 }
 
 static void enforce(struct secure *s)
@@ -101,7 +185,7 @@ static void enforce(struct secure *s)
 		return;
 	r->enforced = restrictions(&r->set);
 	env_log(s->env, ENV_INFO, ENV_SUB_NET, "audit: revocations in force: %u",
-		records_first(&r->set, RECORD_REVOKED + 1));
+		revocations(&r->set));
 	renewal_survey(s);
 	member_forget_tickets(s);
 	member_recheck(s);
@@ -132,17 +216,16 @@ static void send_new(struct secure *s)
 int secure_records_commit(struct secure *s)
 {
 	struct records *set = &s->member->records.set;
-	int err;
 
 	file_read(s);
 	if (s->member->holder.enabled && secure_is_issuer(s))
 		records_add(set, RECORD_HOLDER, &s->id);
 	s->counters.records_full = set->refused;
 	enforce(s);
-	err = reserve_write(s, file_write(s));
 	send_new(s);
+	save_start(s);
 	holder_sync(s);
-	return err;
+	return save_status(&s->member->records);
 }
 
 void secure_records_changed(struct secure *s)

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <common/secure/file_batch.h>
 #include <common/secure/pki/rebuild_id.h>
 
 static int damaged(char *reason, const char *path, const char *what)
@@ -227,22 +228,28 @@ void credentials_exit(struct credentials *c)
 	memset(c, 0, sizeof(*c));
 }
 
-int credentials_write_trust(const struct trust *t, const char *dir, char *reason)
+void credentials_batch_trust(struct file_batch *b, const struct trust *t, const char *dir)
 {
 	char path[SECURE_PATH_MAX];
 	gnutls_datum_t pem;
-	int err = 0;
 
-	for (int lists = 0; lists < 2 && !err; lists++) {
+	for (int lists = 0; lists < 2; lists++) {
 		if (trust_print(t, lists, &pem)) {
-			snprintf(reason, SECURE_REASON_MAX, "no memory");
-			return -ENOMEM;
+			file_batch_fail(b, -ENOMEM, "no memory");
+			return;
 		}
 		secure_path(path, dir, lists ? CREDENTIALS_REVOKED : CREDENTIALS_AUTHORITIES);
-		err = secure_file_write(path, 0644, pem.data, pem.size, reason);
+		file_batch_write(b, path, 0644, bytes_of(pem.data, pem.size));
 		gnutls_free(pem.data);
 	}
-	return err;
+}
+
+int credentials_write_trust(const struct trust *t, const char *dir, char *reason)
+{
+	struct file_batch *b = file_batch_new();
+
+	credentials_batch_trust(b, t, dir);
+	return file_batch_apply(b, reason);
 }
 
 static int import_chain(const struct wire_peer_issued *issued, gnutls_x509_crt_t *chain,
@@ -264,8 +271,8 @@ static int import_chain(const struct wire_peer_issued *issued, gnutls_x509_crt_t
 	return 0;
 }
 
-int credentials_write_chain(const char *dir, const gnutls_x509_crt_t *chain, uint32_t n,
-			    char *reason)
+void credentials_batch_chain(struct file_batch *b, const char *dir, const gnutls_x509_crt_t *chain,
+			     uint32_t n)
 {
 	char path[SECURE_PATH_MAX], text[CERT_CHAIN_MAX * 2 * CERT_DER_MAX];
 	size_t len = 0;
@@ -273,12 +280,24 @@ int credentials_write_chain(const char *dir, const gnutls_x509_crt_t *chain, uin
 	for (uint32_t i = 0; i < n; i++) {
 		size_t room = sizeof(text) - len;
 
-		if (gnutls_x509_crt_export(chain[i], GNUTLS_X509_FMT_PEM, text + len, &room))
-			return damaged(reason, dir, "the certificate cannot be written");
+		if (gnutls_x509_crt_export(chain[i], GNUTLS_X509_FMT_PEM, text + len, &room)) {
+			file_batch_fail(b, damaged(text, dir, "the certificate cannot be written"),
+					text);
+			return;
+		}
 		len += room;
 	}
-	return secure_file_write(secure_path(path, dir, CREDENTIALS_CERTIFICATE), 0644, text, len,
-				 reason);
+	file_batch_write(b, secure_path(path, dir, CREDENTIALS_CERTIFICATE), 0644,
+			 bytes_of(text, len));
+}
+
+int credentials_write_chain(const char *dir, const gnutls_x509_crt_t *chain, uint32_t n,
+			    char *reason)
+{
+	struct file_batch *b = file_batch_new();
+
+	credentials_batch_chain(b, dir, chain, n);
+	return file_batch_apply(b, reason);
 }
 
 int credentials_accept(const struct trust *trust, gnutls_x509_privkey_t key,

@@ -122,6 +122,13 @@ int credentials_read_trust(const char *dir, const char *vo, int64_t now_s, struc
  */
 [[nodiscard]] int credentials_write_trust(const struct trust *t, const char *dir, char *reason);
 
+struct file_batch;
+
+/* Add the writes of credentials_write_chain(), or of credentials_write_trust(), to @b. */
+void credentials_batch_chain(struct file_batch *b, const char *dir, const gnutls_x509_crt_t *chain,
+			     uint32_t n);
+void credentials_batch_trust(struct file_batch *b, const struct trust *t, const char *dir);
+
 /* An issuer whose name ends with this comes from "xosctl init", and is shared by default. */
 #define ISSUER_SHARED_SUFFIX "-issuer"
 /* In the credentials directory: "yes" or "no" overrides that default. */

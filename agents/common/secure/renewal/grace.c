@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <common/secure/file.h>
+#include <common/secure/file_batch.h>
 #include <common/secure/pki/lifetime.h>
 
 #define LINE_LEN 24
@@ -41,7 +41,7 @@ void grace_load(struct grace *g, const char *dir)
 
 void grace_record(struct grace *g, const char *dir, int64_t now_s)
 {
-	char path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX], text[GRACE_DAYS_MAX * LINE_LEN];
+	char path[SECURE_PATH_MAX], text[GRACE_DAYS_MAX * LINE_LEN];
 	int64_t day = now_s / LIFETIME_DAY_S;
 	size_t len = 0;
 
@@ -53,8 +53,8 @@ void grace_record(struct grace *g, const char *dir, int64_t now_s)
 					g->days[i]);
 	/* Only xosd may be able to write here. A failed write is repeated the next day. */
 	if (*dir)
-		(void)secure_file_write(secure_path(path, dir, GRACE_FILE), 0644, text, len,
-					reason);
+		file_write_later(secure_path(path, dir, GRACE_FILE), 0644, bytes_of(text, len),
+				 NULL, NULL);
 }
 
 uint32_t grace_used(const struct grace *g, int64_t expired_s, int64_t now_s)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Renewal, the side of the node whose certificate an issuer signed. */
+#include <common/secure/file_batch.h>
 #include <common/secure/pki/issuer.h>
 #include <common/secure/secure_impl.h>
 
@@ -31,26 +32,33 @@ bool renew_is_ahead(const struct secure *s, const struct credentials *fresh)
 	       secure_wall_s(s) >= lifetime_renew_at(&fresh->who);
 }
 
+static void saved(void *ctx, int err, const char *reason)
+{
+	struct secure *s = ctx;
+	struct renewal *r = &s->member->renewal;
+
+	s->member->writes--;
+	if (err && !*r->unsaved)
+		r->unsaved_since = secure_up_s(s);
+	snprintf(r->unsaved, sizeof(r->unsaved), "%s", err ? reason : "");
+}
+
 static void save(struct secure *s)
 {
 	const struct credentials *c = &s->member->credentials;
 	struct renewal *r = &s->member->renewal;
-	char reason[SECURE_REASON_MAX];
-	int err = 0;
+	struct file_batch *b;
 
-	r->save_at = secure_up_s(s) + SAVE_AGAIN_S;
-	/* After a failure the authorities that came with the certificate may be missing, too. */
-	if (*c->dir && *r->unsaved)
-		err = credentials_write_trust(&c->trust, c->dir, reason);
-	if (*c->dir && !err)
-		err = credentials_write_chain(c->dir, c->chain, c->chain_n, reason);
-	if (!err) {
-		*r->unsaved = 0;
+	if (!*c->dir)
 		return;
-	}
-	if (!*r->unsaved)
-		r->unsaved_since = secure_up_s(s);
-	memcpy(r->unsaved, reason, sizeof(reason));
+	r->save_at = secure_up_s(s) + SAVE_AGAIN_S;
+	b = file_batch_new();
+	/* After a failure the authorities that came with the certificate may be missing, too. */
+	if (*r->unsaved)
+		credentials_batch_trust(b, &c->trust, c->dir);
+	credentials_batch_chain(b, c->dir, c->chain, c->chain_n);
+	s->member->writes++;
+	file_batch_submit(b, saved, s);
 }
 
 static void set_refusal(struct secure *s, const char *why)
@@ -233,7 +241,7 @@ void renew_tick(struct secure *s)
 	int64_t pause_s = left_s <= 0 ? ASK_LAPSED_S : urgent ? ASK_URGENT_S : ASK_AGAIN_S;
 	uint8_t public[SIGN_PUBLIC_LEN];
 
-	if (*r->unsaved && secure_up_s(s) >= r->save_at)
+	if (*r->unsaved && !s->member->writes && secure_up_s(s) >= r->save_at)
 		save(s);
 	if (!is_due(s) || (r->tried && secure_up_s(s) < r->tried_at + pause_s) ||
 	    sign_key_public(c->key, public))

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* How a server certificate gets from an issuer to a node. */
+#include <common/secure/file_batch.h>
 #include <common/secure/pki/lifetime.h>
 #include <common/secure/pki/sign.h>
 #include <common/secure/secure_impl.h>
@@ -129,10 +130,35 @@ static bool is_outdated(const struct secure *s)
 	return seq < r->anchor.seq || seq < r->held_anchor.seq || lacks_constraints(s);
 }
 
+static void saved(void *ctx, int err, const char *reason)
+{
+	struct secure *s = ctx;
+
+	s->member->writes--;
+	if (err)
+		env_log(s->env, ENV_WARN, ENV_SUB_NET,
+			"the new server certificate is in memory only: %s", reason);
+}
+
+/* @pem ends with @root_len bytes of the root for browsers. */
+static void save(struct secure *s, struct bytes pem, size_t root_len)
+{
+	const char *dir = s->member->credentials.dir;
+	struct file_batch *b = file_batch_new();
+	char path[SECURE_PATH_MAX];
+
+	file_batch_write(b, secure_path(path, dir, SERVER_FILE), 0600, pem);
+	if (root_len)
+		file_batch_write(b, secure_path(path, dir, SERVER_BROWSER_FILE), 0644,
+				 bytes_of(pem.data + pem.len - root_len, root_len));
+	s->member->writes++;
+	file_batch_submit(b, saved, s);
+}
+
 /* As with a node certificate, a disk that cannot be written is no reason not to use it. */
 static void take(struct secure *s, const gnutls_datum_t *chain, uint32_t n)
 {
-	char text[PEM_MAX], path[SECURE_PATH_MAX], reason[SECURE_REASON_MAX] = "it is too long";
+	char text[PEM_MAX], reason[SECURE_REASON_MAX] = "it is too long";
 	struct server *server = &s->member->server;
 	gnutls_datum_t pem = { (unsigned char *)text, 0 };
 	size_t len = sizeof(text), last = 0;
@@ -155,14 +181,7 @@ static void take(struct secure *s, const gnutls_datum_t *chain, uint32_t n)
 			server->ask_at = secure_up_s(s) + RENEWAL_AGAIN_S;
 		gnutls_x509_privkey_deinit(server->key);
 		server->key = NULL;
-		secure_path(path, s->member->credentials.dir, SERVER_FILE);
-		if (secure_file_write(path, 0600, text, len, reason) ||
-		    (n == SERVER_CHAINS_MAX &&
-		     secure_file_write(secure_path(path, s->member->credentials.dir,
-						   SERVER_BROWSER_FILE),
-				       0644, text + last, len - last, reason)))
-			env_log(s->env, ENV_WARN, ENV_SUB_NET,
-				"the new server certificate is in memory only: %s", reason);
+		save(s, bytes_of(text, len), n == SERVER_CHAINS_MAX ? len - last : 0);
 	}
 	explicit_bzero(text, sizeof(text));
 }

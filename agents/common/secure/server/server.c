@@ -37,6 +37,7 @@ void server_exit(struct server *server)
 	cert_exit(&server->own);
 	cert_exit(&server->issued);
 	cert_exit(&server->browser);
+	secure_blob_wipe(&server->new_root);
 	if (server->key)
 		gnutls_x509_privkey_deinit(server->key);
 	if (server->priority)

@@ -14,6 +14,7 @@
 #ifndef _XOS_SECURE_SERVER_H
 #define _XOS_SECURE_SERVER_H
 
+#include <common/secure/file.h>
 #include <common/secure/secure.h>
 
 /* In the credentials: private key, certificate, issuer and the chain for browsers; mode 0600. */
@@ -48,6 +49,8 @@ struct server_cert {
  * @issued: the certificate from an issuer
  * @browser: the same key under that issuer's ECDSA root; may be absent
  * @unconstrained: that root is valid for any host name
+ * @new_root: on an issuer, the contents of SERVER_ROOT_FILE until they are durable
+ * @root_writes: writes of @new_root in progress
  * @signer: that issuer
  * @anchor: its authority
  * @key: key of the certificate that is being requested
@@ -63,6 +66,8 @@ struct server {
 	struct server_cert issued;
 	struct server_cert browser;
 	bool unconstrained;
+	struct secure_blob new_root;
+	uint32_t root_writes;
 	struct cert_who signer;
 	struct cert_who anchor;
 	gnutls_x509_privkey_t key;
@@ -91,8 +96,8 @@ struct server_order {
 /* On an issuer: sign for browsers. The caller frees certificate and root in @der in any case. */
 bool browser_sign(struct secure *s, const struct server_order *order, gnutls_datum_t der[2]);
 
-/* On an issuer: create the root unless it exists. Return: 0, or a negative errno and @reason. */
-int browser_root_ensure(const struct secure *s, char *reason);
+/* On an issuer: create the root unless it exists. Return: 0, -EINPROGRESS, or an error and @reason. */
+int browser_root_ensure(struct secure *s, char *reason);
 
 /* Is this ClientHello from a client that cannot verify Ed25519 signatures? */
 bool browser_hello(const gnutls_datum_t *hello);

@@ -6,6 +6,7 @@
 #
 #   - an agent or xosctl that crashes or has a sanitizer report, and an agent that exits with an
 #     error, however it was started (agents/common/daemon/fatal.h);
+#   - an agent that syncs a file on its event loop (agents/common/daemon/loop_syncs.c);
 #   - reports in the logs, for confined services and the agents of earlier releases;
 #   - a command that does not exist, or a failed assertion in a subshell.
 

@@ -120,7 +120,7 @@ static void test_key_kept(void **state)
 	assert_true(meet(from, to));
 	assert_false(secure_is_issuer(to));
 	assert_false(from->member->credentials.trust.invitations);
-	assert_int_equal(secure_share_issuer(from, true, reason), 0);
+	secure_share_issuer(from, true, NULL, NULL);
 	assert_true(meet(from, to));
 	assert_true(secure_is_issuer(to));
 	destroy(from);

@@ -578,7 +578,7 @@ static void issue_newer_issuer(const char *name)
 
 static void test_replaced_issuer_ends_with_its_authority(void **state)
 {
-	assert_int_equal(secure_share_issuer(issuer, true, reason), 0);
+	secure_share_issuer(issuer, true, NULL, NULL);
 	rotate();
 	issue_newer_issuer("second");
 	assert_false(issuer_is_renewed());
@@ -586,7 +586,7 @@ static void test_replaced_issuer_ends_with_its_authority(void **state)
 	assert_int_equal(issuer->member->renewal.held_anchor.seq, 1);
 
 	/* An issuer that stays on its machine exists beside the others. */
-	assert_int_equal(secure_share_issuer(issuer, false, reason), 0);
+	secure_share_issuer(issuer, false, NULL, NULL);
 	assert_true(issuer_is_renewed());
 	assert_int_equal(issuer->member->renewal.held_anchor.seq, 2);
 }
@@ -594,7 +594,7 @@ static void test_replaced_issuer_ends_with_its_authority(void **state)
 /* The new key has the same name and identity, and is older than the rotation. */
 static void test_replaced_key_ends_with_its_authority(void **state)
 {
-	assert_int_equal(secure_share_issuer(issuer, true, reason), 0);
+	secure_share_issuer(issuer, true, NULL, NULL);
 	issue_newer_issuer("signer");
 	assert_true(issuer_is_renewed());
 	assert_true(holder_announcement(issuer).rank < holder_announcement(node).rank);
@@ -604,7 +604,7 @@ static void test_replaced_key_ends_with_its_authority(void **state)
 
 static void test_replacement_by_earlier_release(void **state)
 {
-	assert_int_equal(secure_share_issuer(issuer, true, reason), 0);
+	secure_share_issuer(issuer, true, NULL, NULL);
 	rotate();
 	issue_newer_issuer("second");
 	for (uint32_t i = 0; i < vo.issued_n; i++)
@@ -614,7 +614,7 @@ static void test_replacement_by_earlier_release(void **state)
 
 static void test_revoked_issuer_replaces_none(void **state)
 {
-	assert_int_equal(secure_share_issuer(issuer, true, reason), 0);
+	secure_share_issuer(issuer, true, NULL, NULL);
 	rotate();
 	issue_newer_issuer("mistake");
 	assert_int_equal(authority_revoke(&vo, "mistake", fake.now_s, reason), 0);
