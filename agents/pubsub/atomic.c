@@ -234,7 +234,7 @@ static int stage_group(struct pubsub_txn *t, struct pubsub_action *first,
 			continue;
 		p = group_lookup(g, a->number);
 		a->status = p ? 0 : -EALREADY;
-		if (!pubsub_may_use(&a->user, bytes_str(g->owner)))
+		if (!group_admits(g, a->topic, &a->user))
 			a->status = PUBSUB_FOREIGN;
 		if (a->status)
 			return a->status;

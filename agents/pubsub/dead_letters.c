@@ -73,11 +73,18 @@ static void moved(struct txn_run *run)
 	move_end(run->ctx, run->status);
 }
 
-/* A consumer may have created the group already. A failure there must not lead to a further topic. */
+/*
+ * Any subscriber may have created the group already. It passes to the owner of the messages, and only
+ * that user's choice of lossy counts. A failure there must not lead to a further topic.
+ */
 static bool holder_setup(struct pubsub_read *read, struct wire_pubsub_cursor *cursor, bool is_new)
 {
-	if (cursor->dead_letters)
+	bool own = bytes_eq(cursor->owner, read->user.name);
+
+	if (own && cursor->dead_letters)
 		return false;
+	cursor->owner = read->user.name;
+	cursor->lossy &= own;
 	cursor->dead_letters = cursor->blocks = true;
 	cursor->attempts = 0;
 	return true;

@@ -89,6 +89,13 @@ static inline bool group_holds(const struct group *g, struct bytes topic)
 	return g->blocks && !g->lossy && !topic_of_events(topic);
 }
 
+/* Consumers who may share the groups of a topic are those who may hold its messages. */
+static inline bool group_admits(const struct group *g, struct bytes topic,
+				const struct pubsub_user *u)
+{
+	return reader_admits(u, u->shares, bytes_str(g->owner), group_holds(g, topic));
+}
+
 /* Append at most GROUP_ITEM_MAX bytes to @mem, and return them. */
 struct bytes group_serialize(const struct group *g, struct buf *mem);
 

@@ -406,7 +406,7 @@ static void group_read(struct txn_run *t)
 	cds_list_for_each_entry(c, &r->calls, priv.node) {
 		g->blocks |= c->user.shares &&
 			     (!*g->owner || bytes_eq(c->user.name, bytes_str(g->owner)));
-		if (!pubsub_may_use(&c->user, bytes_str(g->owner)))
+		if (!group_admits(g, c->topic, &c->user))
 			c->status = PUBSUB_FOREIGN;
 		else if (c->priv.in_round && c->numbers && !c->status)
 			r->changed |= group_acknowledge(g, c, txn_now(r->p->home.txns));

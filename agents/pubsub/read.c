@@ -205,7 +205,7 @@ static void cursor_got(struct change *c, int status, struct bytes value)
 		change_give_up(c, -EBADMSG);
 		return;
 	}
-	if (!pubsub_may_use(&r->user, cursor.owner)) {
+	if (!reader_admits(&r->user, r->may_hold, cursor.owner, reader_holds(r->topic, &cursor))) {
 		change_give_up(c, PUBSUB_FOREIGN);
 		return;
 	}

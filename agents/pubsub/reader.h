@@ -51,6 +51,16 @@ static inline bool reader_holds(struct bytes topic, const struct wire_pubsub_cur
 	return cursor->blocks && !cursor->lossy && !topic_of_events(topic);
 }
 
+/*
+ * May @u use a reader of @owner? Ownership is by name and outlasts permissions, so the owner of one
+ * that @holds must still have the permission for that (@may_hold).
+ */
+static inline bool reader_admits(const struct pubsub_user *u, bool may_hold, struct bytes owner,
+				 bool holds)
+{
+	return pubsub_may_use(u, owner) && (!holds || !owner.len || may_hold || u->shares);
+}
+
 /* May this reader lose messages although it has not chosen to, because its owner lacks a permission? */
 static inline bool reader_unheld(struct bytes topic, const struct wire_pubsub_cursor *cursor)
 {

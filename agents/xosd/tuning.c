@@ -132,7 +132,7 @@ static void topic_report(const struct tuning *t, const struct pubsub *p, enum pu
 	} else if (which == PUBSUB_ALERT_LOSING) {
 		health_report(
 			HEALTH_reader_losing, HEALTH_WARNING,
-			"the %s %s has lost messages, because its owner may not hold them; let it with \"xosctl topic create %s %s %s\", or add 'lossy' to accept losses%s%s",
+			"the %s %s has lost messages, because its owner may not hold them; grant that user 'publish' on the topic or 'write' on group/TOPIC and run \"xosctl topic create %s %s %s\", or add 'lossy' to accept losses%s%s",
 			kind, name, topic, group ? "group" : "subscriber", name, also, others);
 	} else {
 		refusal_describe(t, pubsub_refusal(p, slot), cause, sizeof(cause));

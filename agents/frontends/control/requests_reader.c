@@ -14,7 +14,7 @@
 /* Attempts to remove a reader that its users keep changing. */
 #define DELETE_TRIES 100
 
-/* @denied: the reader would have to hold messages, and its owner may not. */
+/* @denied: the reader would have to hold messages, and the client may not. */
 struct create_request {
 	struct request req;
 	struct pubsub_read read;
@@ -44,9 +44,11 @@ struct delete_request {
 	struct request req;
 	struct txn_run run;
 	struct txn_step step[2];
-	bool shares;
+	bool may_hold;
 	bool group;
 	uint32_t tries;
+	struct bytes topic;
+	uint8_t topic_mem[PUBSUB_TOPIC_MAX];
 	uint8_t key[PUBSUB_KEY_MAX];
 };
 
@@ -68,12 +70,12 @@ static bool options_set(struct pubsub_read *read, struct wire_pubsub_cursor *cur
 {
 	struct create_request *r = read->ctx;
 
+	r->denied = !r->lossy && !read->may_hold;
 	/* An administrator may let the reader of another user hold. */
-	cursor->blocks |= read->may_hold && !r->lossy;
+	cursor->blocks |= !r->lossy;
 	cursor->lossy = r->lossy;
 	if (r->has_attempts)
 		cursor->attempts = r->attempts;
-	r->denied = !r->lossy && !cursor->blocks;
 	return !r->denied;
 }
 
@@ -305,11 +307,12 @@ static void deleted(struct txn_run *run)
 static bool may_delete(const struct delete_request *r, struct bytes stored)
 {
 	const struct xos_user *u = control_client_user(r->req.client);
-	struct wire_pubsub_cursor g;
+	const struct pubsub_user user = { bytes_str(u->name), u->admin };
+	struct wire_pubsub_cursor c;
 
-	if (u->admin || wire_set_decode(&wire_pubsub_cursor_set, stored, &g) || !g.has_owner)
-		return r->shares;
-	return bytes_eq(g.owner, bytes_str(u->name));
+	if (reader_decode(stored, r->group, &c) || !c.has_owner)
+		return r->may_hold;
+	return reader_admits(&user, r->may_hold, c.owner, reader_holds(r->topic, &c));
 }
 
 static void owner_read(struct txn_run *run)
@@ -326,7 +329,7 @@ static void owner_read(struct txn_run *run)
 	} else if (!may_delete(r, read.result)) {
 		request_end(
 			&r->req, PUBSUB_FOREIGN,
-			"only its owner or an administrator may remove this group or subscriber");
+			"only its owner or an administrator may remove this group or subscriber; if it holds messages, the owner needs 'publish' on the topic or 'write' on group/TOPIC");
 	} else {
 		r->step[0] = (struct txn_step){ .kind = TXN_EXPECT,
 						.key = read.key,
@@ -345,7 +348,8 @@ static void delete_start(struct requests *all, struct control_client *client, ui
 		return;
 	r->step[0] = (struct txn_step){ .kind = TXN_READ,
 					.key = reader_key(r->key, topic, name, group) };
-	r->shares = request_consumer(&r->req, topic).shares;
+	r->topic = bytes_of(memcpy(r->topic_mem, topic.data, topic.len), topic.len);
+	r->may_hold = request_consumer(&r->req, topic).shares;
 	r->group = group;
 	if (r->step->key.len)
 		delete_run(r, 1, owner_read);

@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 54
+plan 71
 
 grid_built
 
@@ -119,6 +119,53 @@ gets "a user cannot delete the messages that another's group awaits" 403 bob top
 is "$(ctl 0 -j topic groups q | jq '.[] | select(.group == "g") | .waiting')" 1 "and they stay"
 gets "the group's owner can, in spite of a lossy group" 200 alice topics/delete '{"topic": "q"}'
 gets "and so can others once nothing is awaited" 200 bob topics/delete '{"topic": "q"}'
+
+# --- dead letters: eve has their group before any job fails ---------------------------------------
+holder() { ctl 0 -j topic groups "$1" | jq -e ".[] | select(.group == \"g\") | $2" >/dev/null; }
+fails() { post 200 alice groups/fetch "{\"topic\": \"$1\", \"group\": \"g\"}" && holder "$1.dead.g" '.waiting == 1'; }
+for way in fetch create; do
+	dead="\"topic\": \"$way.dead.g\", \"group\": \"g\""
+	must eve groups/$way "{$dead$([ $way = fetch ] || echo ', "lossy": true')}"
+	must alice groups/create "{\"topic\": \"$way\", \"group\": \"g\", \"attempts\": 1}"
+	must alice topics/publish "{\"topic\": \"$way\", \"message\": \"m\"}"
+	ctl 0 topic fetch $way g redeliver 1ms >/dev/null
+	wait_until 60 fails $way || bail "no dead letter"
+	run_ok "$way: the dead letter is held" holder $way.dead.g '.lossy | not'
+	run_ok "$way: the group's first user cannot take it" post 403 eve groups/fetch "{$dead}"
+	run_ok "$way: or remove the group" post 403 eve groups/delete "{$dead}"
+	gets "$way: the owner of the job can" 200 alice groups/delete "{$dead}"
+done
+
+# --- a new user with the name of a deleted one ---------------------------------------------------
+shop() { rm -rf "$XOS_TMP/shop" && ctl 0 user add shop "$@" subscribe s out "$XOS_TMP/shop" >/dev/null; }
+group='"topic": "s", "group": "g"'
+named='"topic": "s", "name": "log"'
+payment='{"id": "1", "steps": [{"kind": "publish", "topic": "sale", "message": "m"}]}'
+shop publish s
+must shop groups/create "{$group}"
+must shop groups/create '{"topic": "s", "group": "glance"}'
+must shop groups/create '{"topic": "s", "group": "glance", "lossy": true}'
+must shop subscribers/create "{$named}"
+must shop txn/run "$payment"
+must shop topics/publish '{"topic": "s", "message": "m"}'
+n=$(grep -o '"number":[0-9]*' "$XOS_TMP/reply" | cut -d: -f2)
+ctl 0 topic fetch s g redeliver 1ms >/dev/null
+wait_until 60 ctl 0 user del shop >/dev/null
+shop
+wait_until 60 post 403 shop topics/publish '{"topic": "sale", "message": "m"}'
+must shop groups/fetch '{"topic": "s", "group": "glance"}'
+refused() { run_ok "$1" post 403 shop "${@:2}"; }
+refused "one who may only subscribe cannot fetch from a holding group of that name" groups/fetch "{$group}"
+refused "or acknowledge in a transaction" txn/run "{\"steps\": [{\"kind\": \"ack\", $group, \"number\": $n}]}"
+refused "or make it lossy" groups/create "{$group, \"lossy\": true}"
+refused "or remove it" groups/delete "{$group}"
+refused "or advance a holding subscriber" topics/read "{$named, \"confirm\": $((n + 1))}"
+refused "or remove that" subscribers/delete "{$named}"
+refused "or let a lossy group hold" groups/create '{"topic": "s", "group": "glance"}'
+wait_until 60 ctl 0 user set shop publish s subscribe s >/dev/null
+gets "with the permission, it finds the job again" 200 shop groups/ack "{$group, \"numbers\": [$n]}"
+must shop txn/run "$payment"
+run_ok "and repeats no transaction" jq -e .repeated "$XOS_TMP/reply"
 
 # --- rules ------------------------------------------------------------------------------------
 wait_until 30 ctl 0 backup "$XOS_TMP/backup" >/dev/null
