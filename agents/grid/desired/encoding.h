@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What observed.c needs of the encoding in state.c. */
+/* What supplements need of the encoding in state.c. */
 #ifndef _XOS_DESIRED_ENCODING_H
 #define _XOS_DESIRED_ENCODING_H
 

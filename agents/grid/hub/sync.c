@@ -4,6 +4,9 @@
  * whole state unless the supplement fits the copy. It then commits at most one update, on the
  * condition that the digest is unchanged. A round runs only for a job, or when there is a sign that
  * the store differs from the copy.
+ *
+ * The three keys have different replicas, so an accepted loss of data can leave the state behind the
+ * digest. A node that has the digest's version then writes it back, and the others wait for that.
  */
 #include "sync.h"
 
@@ -11,6 +14,7 @@
 
 #include <common/base/assert.h>
 #include <common/env/level.h>
+#include <grid/desired/encoding.h>
 #include <grid/desired/observed.h>
 #include <grid/desired/retention.h>
 #include <kv/api/txn.h>
@@ -19,6 +23,10 @@
 /* An update starts no new attempt after this time. */
 #define UPDATE_NS  (6 * ENV_SEC)
 #define BACKOFF_NS (50 * ENV_MS)
+/* A version that the store has lost is given up if no node writes it back within this time. */
+#define RESTORE_NS (30 * ENV_SEC)
+
+#define BOTH_KEYS (1U << SYSKEY_DESIRED | 1U << SYSKEY_OBSERVED)
 
 #define STATE_KEY  bytes_of(DESIRED_KEY, DESIRED_KEY_LEN)
 #define OBSERVED_KEY bytes_of(DESIRED_OBSERVED_KEY, sizeof(DESIRED_OBSERVED_KEY) - 1)
@@ -45,6 +53,10 @@
  * @supplement_read: reads the supplement
  * @state_read: reads the state
  * @confirmed: a bit for each of the two system keys that was read since the copy was last found fresh
+ * @behind: likewise, since the two were first found to yield an earlier version than the copy
+ * @gossip_version: the version that they yield; 0 if it has to be computed
+ * @lost_version: the last version that only the digest had
+ * @lost_ns: when that was first seen
  * @run: the commit
  * @steps: its steps, followed by the keys of the archives among them
  * @history: counters
@@ -69,6 +81,10 @@ struct desired_sync {
 	struct dht_op supplement_read;
 	struct dht_op state_read;
 	uint32_t confirmed;
+	uint32_t behind;
+	uint64_t gossip_version;
+	uint64_t lost_version;
+	uint64_t lost_ns;
 	struct txn_run run;
 	struct txn_step *steps;
 	struct history_counters history;
@@ -303,16 +319,15 @@ static void run_jobs(struct desired_sync *s)
 	round_end(s);
 }
 
-/* The state was read after the supplement, so it is either the base of that, or later. */
-static int decode_stored(const struct desired_sync *s, struct bytes whole,
-			 struct desired_state **out)
+/* The latest version that these values of the two keys yield. */
+static int decode_stored(struct bytes whole, struct bytes supplement, struct desired_state **out)
 {
 	struct desired_state *later;
 	int err = desired_state_decode(whole, out);
 
 	if (err)
 		return err;
-	err = supplement_apply(*out, buf_bytes(&s->supplement), &later);
+	err = supplement_apply(*out, supplement, &later);
 	if (err == -ESTALE)
 		return 0;
 	if (!err && later->version <= (*out)->version) {
@@ -324,6 +339,24 @@ static int decode_stored(const struct desired_sync *s, struct bytes whole,
 	return err;
 }
 
+/* Is the digest's version later than @available, and may another node still write it back? */
+static bool awaits_restore(struct desired_sync *s, uint64_t available)
+{
+	uint64_t version = desired_encoded_version(buf_bytes(&s->stored));
+
+	if (version <= available)
+		return false;
+	if (version != s->lost_version) {
+		s->lost_version = version;
+		s->lost_ns = env_now(s->env);
+		env_log(s->env, ENV_WARN, ENV_SUB_MAIN,
+			"the store has lost the latest desired state; waiting up to %u s for a node that has it",
+			(unsigned int)(RESTORE_NS / ENV_SEC));
+	}
+	return env_now(s->env) - s->lost_ns < RESTORE_NS;
+}
+
+/* The state was read after the supplement, so it is either the base of that, or later. */
 static void state_read(struct dht_op *op)
 {
 	struct desired_sync *s = op->ctx;
@@ -332,10 +365,16 @@ static void state_read(struct dht_op *op)
 	int err = op->status;
 
 	if (!err || err == -ENOENT)
-		err = decode_stored(s, err ? bytes_of(NULL, 0) : op->value, &state);
+		err = decode_stored(err ? bytes_of(NULL, 0) : op->value, buf_bytes(&s->supplement),
+				    &state);
 	if (err) {
 		desired_counters(s->desired)->malformed += !op->status;
 		round_failed(s, err);
+		return;
+	}
+	if (awaits_restore(s, max_u64(state->version, copy->version))) {
+		free(state);
+		round_failed(s, -EHOSTUNREACH);
 		return;
 	}
 	/* Reads are linearisable, so this happens only after an accepted loss of data. */
@@ -398,13 +437,16 @@ static void digest_read(struct dht_op *op)
 {
 	struct desired_sync *s = op->ctx;
 	struct bytes own = desired_state_digest(desired_current(s->desired), s->digests[1]);
+	bool suspect = s->behind == BOTH_KEYS;
 	int err;
 
+	if (suspect)
+		s->behind = 0;
 	s->stored = buf_of(s->digests[0], DESIRED_DIGEST_LEN);
 	err = op->status ?: buf_append(&s->stored, op->value.data, op->value.len);
 	if (err && err != -ENOENT)
 		round_failed(s, err);
-	else if (bytes_eq(buf_bytes(&s->stored), own))
+	else if (!suspect && bytes_eq(buf_bytes(&s->stored), own))
 		run_jobs(s);
 	else
 		read_key(s, &s->supplement_read, OBSERVED_KEY, supplement_read);
@@ -433,12 +475,47 @@ void desired_sync_poke(struct desired_sync *s)
 		env_timer_set(s->env, &s->timer, 0);
 }
 
+/* Return: UINT64_MAX if the state cannot be decoded, because a read would not help then. */
+static uint64_t gossip_version(const struct desired_sync *s)
+{
+	struct bytes whole = syskeys_value(s->syskeys, SYSKEY_DESIRED);
+	struct bytes supplement = syskeys_value(s->syskeys, SYSKEY_OBSERVED);
+	uint64_t version = desired_encoded_version(whole);
+	struct desired_state *state;
+
+	if (desired_encoded_version(supplement) <= version)
+		return version;
+	if (decode_stored(whole, supplement, &state))
+		return UINT64_MAX;
+	version = state->version;
+	free(state);
+	return version;
+}
+
+/* One key may just not have been polled yet, so only both together are worth a read of the state. */
+static void check_behind(struct desired_sync *s, enum syskey key)
+{
+	s->gossip_version = s->gossip_version ?: gossip_version(s);
+	if (s->gossip_version < desired_current(s->desired)->version)
+		s->behind |= 1U << key;
+	else
+		s->behind = 0;
+	if (s->behind == BOTH_KEYS)
+		desired_sync_poke(s);
+}
+
 static void record_event(struct desired_sync *s, enum syskey key, enum syskey_event event)
 {
+	bool current = event == SYSKEY_READ || event == SYSKEY_VOUCHED;
+
+	if (syskey_event_is_change(event))
+		s->gossip_version = 0;
+	if (current)
+		check_behind(s, key);
 	if (equals_gossip(s)) {
-		if (event == SYSKEY_READ || event == SYSKEY_VOUCHED)
+		if (current)
 			s->confirmed |= 1U << key;
-		if (s->confirmed == (1U << SYSKEY_DESIRED | 1U << SYSKEY_OBSERVED)) {
+		if (s->confirmed == BOTH_KEYS) {
 			s->confirmed = 0;
 			desired_confirm(s->desired);
 		}

@@ -8,6 +8,7 @@
 #include <common/wire/generated/syskeys.h>
 #include <common/wire/generated/vctl.h>
 #include <grid/hub/hub.h>
+#include <kv/api/txn.h>
 #include <grid/roster/replicas.h>
 #include <grid/roster/roster_priv.h>
 #include <grid/roster/settings_reports.h>
@@ -361,6 +362,77 @@ static void test_observed_change_leaves_the_state_alone(void **state)
 		assert_int_equal(desired_counters(machines[i].hub.desired)->restored, 0);
 }
 
+static void written(struct txn_run *txn)
+{
+	job_done(txn->ctx, txn->status);
+}
+
+/* Leave the store with the latest digest and supplement, and the document of version 1. */
+static void lose_document(void)
+{
+	uint8_t old[4096];
+	struct buf b = buf_of(old, sizeof(old));
+	struct txn_step write = { .kind = TXN_WRITE, .key = keys[SYSKEY_DESIRED] };
+	uint32_t n = 1;
+	struct txn_run txn = { .done = written, .ctx = &n, .steps = &write, .steps_n = 1 };
+	struct bytes first;
+
+	set_level(FEATURE_LEVEL_0_5);
+	update(1);
+	first = desired_current(machines[0].hub.desired)->encoded;
+	assert_int_equal(buf_append(&b, first.data, first.len), 0);
+	update(3);
+	observe(0, "latest");
+	run(g, 3 * ENV_SEC);
+	assert_false(stored_state_has("latest"));
+	write.value = buf_bytes(&b);
+	assert_int_equal(txn_own_start(node_txns(g->peer[0].node), &txn), 0);
+	while (n)
+		step(g);
+}
+
+static void test_stale_document_is_written_back(void **state)
+{
+	lose_document();
+	run(g, 5 * ENV_SEC);
+	assert_true(stored_state_has("latest"));
+}
+
+static void keep_status(void *ctx, int err)
+{
+	*(int *)ctx = err;
+}
+
+static int try_update(uint32_t at)
+{
+	const struct desired_change c = { .kind = DESIRED_REVOKED, .name = "other" };
+	int err = 1;
+	struct desired_job job = { .changes = &c, .n = 1, .done = keep_status, .ctx = &err };
+
+	desired_sync_submit(machines[at].hub.sync, &job);
+	while (err > 0)
+		step(g);
+	return err;
+}
+
+static void test_update_waits_for_lost_version(void **state)
+{
+	lose_document();
+	stop_all();
+	for (uint32_t i = 0; i < 3; i++) {
+		machines[i].file.len = 0;
+		start(i);
+	}
+	settle(g, 3);
+	run(g, 3 * ENV_SEC);
+	assert_int_equal(try_update(0), -EHOSTUNREACH);
+	assert_false(desired_fresh(machines[0].hub.desired));
+	/* No node has that version any more. */
+	run(g, 30 * ENV_SEC);
+	assert_int_equal(try_update(0), 0);
+	assert_true(has_entry(0, 0));
+}
+
 static void assert_lists(uint32_t at, uint32_t who, enum roster_state state)
 {
 	const struct roster_member *m = roster_find(machines[at].roster, &machines[who].id);
@@ -620,6 +692,10 @@ int main(void)
 						teardown),
 		cmocka_unit_test_setup_teardown(test_lost_state_is_written_back, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_observed_change_leaves_the_state_alone, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_stale_document_is_written_back, setup,
+						teardown),
+		cmocka_unit_test_setup_teardown(test_update_waits_for_lost_version, setup,
 						teardown),
 		cmocka_unit_test_setup_teardown(test_members_need_no_quorum, setup, teardown),
 		cmocka_unit_test_setup_teardown(test_new_member_learns_of_dead_one, setup,
