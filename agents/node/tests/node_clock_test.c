@@ -219,6 +219,27 @@ static void test_jump_ahead_is_held(void **state)
 	grid_free(g);
 }
 
+/* A node whose witness is down stays unchecked for longer, and responds to reports meanwhile. */
+static void test_restart_keeps_the_hold(void **state)
+{
+	for (uint64_t offset_ms = 0; offset_ms < 2000; offset_ms += 125) {
+		for (int both = 0; both < 2; both++) {
+			struct grid *g = grid_of(3, 3);
+
+			clocks_set(g, 2 * HOUR_S);
+			crash(g, 2, 0);
+			run_checked(g, offset_ms * ENV_MS);
+			crash(g, 1, 0);
+			boot(g, 1);
+			if (both)
+				boot(g, 2);
+			run_checked(g, 2 * NOTICE_NS);
+			assert_true(view_of(g, 0).held && view_of(g, 1).held);
+			grid_free(g);
+		}
+	}
+}
+
 static void clients_from_one(struct node_config *cfg, uint32_t i)
 {
 	cfg->client = i > 0;
@@ -295,6 +316,7 @@ int main(void)
 		cmocka_unit_test(test_scattered_clocks_converge),
 		cmocka_unit_test(test_all_clocks_step),
 		cmocka_unit_test(test_jump_ahead_is_held),
+		cmocka_unit_test(test_restart_keeps_the_hold),
 		cmocka_unit_test(test_clients_have_no_vote),
 		cmocka_unit_test(test_client_takes_corrected_time),
 		cmocka_unit_test(test_one_vote_a_machine),

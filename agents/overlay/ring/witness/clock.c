@@ -101,6 +101,13 @@ static bool is_jump(int64_t from_us, int64_t to_us)
 	return to_us - from_us > RING_CLOCK_WRONG_US;
 }
 
+/* A node that has just started reports its wall clock as its time, but cannot be confirmed yet. */
+static bool has_decided(const struct ring_clock_vote *v)
+{
+	return v->rank == RING_CLOCK_CONFIRMED ||
+	       distance(v->correction_us, 0) > RING_CLOCK_AGREE_US;
+}
+
 /*
  * A wrong time server moves all clocks. Following them would expire keys early, and leave versions
  * from the future. @base_us is the previous reference, or the new one after a start; the node then
@@ -112,6 +119,8 @@ static bool holds(struct ring_clock *c, const struct ring_clock_vote *peers, uin
 	for (const struct ring_clock_vote *p = peers; p < peers + n; p++) {
 		int64_t used_us = p->base_us + p->correction_us;
 
+		if (!has_decided(p))
+			continue;
 		if (!is_jump(used_us, c->reference_us))
 			return false;
 		if (!is_jump(*base_us, c->reference_us) && !is_jump(p->base_us, c->reference_us))
