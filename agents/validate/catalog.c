@@ -166,18 +166,15 @@ int catalog_check_value(const struct catalog_entry *e, struct bytes value, struc
 }
 
 /* Settings that a later release has stored are skipped. */
-static int load_model(const struct desired_state *s, struct refusal *why)
+static void load_model(const struct desired_state *s, struct refusal *why)
 {
 	memset(&model, 0, sizeof(model));
 	for (int i = 0; i < AGENTS; i++)
 		config_defaults(agents[i].options, agents[i].config);
 	for (struct catalog_entry c = { 0 }; catalog_next(&c);) {
-		desired_for_each(e, s, SETTING_KIND) {
-			if (load_value(&c, e->name, e->value, why))
-				return -EINVAL;
-		}
+		desired_for_each(e, s, SETTING_KIND)
+			load_value(&c, e->name, e->value, why);
 	}
-	return 0;
 }
 
 /* The port that @c opens, or 0. In each table, a client listener's port follows its address. */
@@ -194,86 +191,100 @@ static uint64_t port_of(const struct desired_state *s, const struct catalog_entr
 	return *(const uint64_t *)(config + o->offset);
 }
 
-static int check_ports(const struct desired_state *s, struct refusal *why)
+static void check_ports(const struct desired_state *s, struct refusal *why)
 {
 	for (struct catalog_entry a = { 0 }; catalog_next(&a);) {
 		uint64_t port = port_of(s, &a);
 
 		for (struct catalog_entry b = a; port && catalog_next(&b);) {
 			if (port_of(s, &b) == port)
-				return refuse(why, -EINVAL, "%s and %s would both use port %u",
-					      a.name, b.name, (unsigned int)port);
+				refuse(why, -EINVAL, "%s and %s would both use port %u", a.name,
+				       b.name, (unsigned int)port);
 		}
 	}
-	return 0;
 }
 
-static int check_agents(struct refusal *why)
+/* The agents' checks of a section name only its first bad pair. */
+static const struct config_pairs *only_pair(const struct config_pairs *pairs, uint32_t i)
 {
-	for (int i = 0; i < AGENTS; i++) {
-		const struct agent_config *c = agents[i].config;
-		struct xos_addr addr;
+	static struct config_pairs one;
 
-		if (log_pairs_bad(&c->log))
-			return refuse(why, -EINVAL,
-				      "log: there is no subsystem '%s'; see \"xosctl log show\"",
-				      log_pairs_bad(&c->log));
-		if (xos_addr_parse(c->http.listen, 0, &addr) || !xos_addr_is_loopback(&addr))
-			return refuse(why, -EINVAL,
-				      "http.listen: a loopback address is expected; clients on "
-				      "other machines need TLS (http.tls-port)");
-	}
-	return 0;
+	one.n = 1;
+	one.v[0] = pairs->v[i];
+	return &one;
 }
 
-static int check_services(struct refusal *why)
+static void check_agent(const struct agent_config *c, struct refusal *why)
+{
+	struct xos_addr addr;
+
+	for (uint32_t i = 0; i < c->log.n; i++) {
+		if (log_pairs_bad(only_pair(&c->log, i)))
+			refuse(why, -EINVAL,
+			       "log: there is no subsystem '%s'; see \"xosctl log show\"",
+			       c->log.v[i].name);
+	}
+	if (xos_addr_parse(c->http.listen, 0, &addr) || !xos_addr_is_loopback(&addr))
+		refuse(why, -EINVAL,
+		       "http.listen: a loopback address is expected; clients on "
+		       "other machines need TLS (http.tls-port)");
+}
+
+static void check_services(struct refusal *why)
 {
 	for (uint32_t i = 0; i < model.xosd.tls_names.n; i++) {
 		if (!tls_names_add(&model.xosd, model.xosd.tls_names.v[i]))
-			return refuse(why, -EINVAL,
-				      "tls.name: all names together may have %d characters",
-				      SECURE_NAMES_MAX - 1);
+			refuse(why, -EINVAL, "tls.name: all names together may have %d characters",
+			       SECURE_NAMES_MAX - 1);
 	}
-	if (selections_bad(&model.xosd.selections))
-		return refuse(why, -EINVAL, "selections: '%s' is not valid in a domain name",
-			      selections_bad(&model.xosd.selections));
+	for (uint32_t i = 0; i < model.xosd.selections.n; i++) {
+		if (selections_bad(only_pair(&model.xosd.selections, i)))
+			refuse(why, -EINVAL, "selections: '%s' is not valid in a domain name",
+			       model.xosd.selections.v[i].name);
+	}
 	if (model.vnoded.http_vip_certificates && !model.vnoded.http_vip_tls)
-		return refuse(why, -EINVAL,
-			      "vnoded.http.vip-certificates needs vnoded.http.vip-tls");
-	return 0;
+		refuse(why, -EINVAL, "vnoded.http.vip-certificates needs vnoded.http.vip-tls");
 }
 
 #define GROUPS_MIN 16
 
 /* vnoded does not start with more replicas than this limit, and so would never see a correction. */
-static int check_groups(const struct desired_state *before, struct refusal *why)
+static int check_groups(const struct desired_state *before, uint64_t wanted, struct refusal *why)
 {
 	const struct config_option *o =
 		setting_at(vnoded_options, offsetof(struct vnoded_config, groups_max));
 	char name[SETTING_NAME_MAX], reason[CONFIG_REASON_MAX];
 	const struct desired_entry *old =
 		desired_find(before, SETTING_KIND, setting_name("vnoded", o, o->name, name));
-	uint64_t wanted = model.vnoded.groups_max, deployed = 0;
+	uint64_t deployed = 0;
 	bool lowered = !setting_parse(o, o->name, old ? old->value : bytes_str(o->def),
 				      &model.vnoded, reason) &&
 		       wanted < model.vnoded.groups_max;
 
 	desired_for_each(e, before, "vnode")
 		deployed++;
-	if (wanted < GROUPS_MIN || (lowered && wanted < deployed))
-		return refuse(why, -EDOM,
-			      "%s cannot be lowered below %d or the number of deployed virtual "
-			      "nodes, because a machine with more replicas would not start",
-			      name, GROUPS_MIN);
-	return 0;
+	if (lowered && wanted < max_u64(GROUPS_MIN, deployed))
+		refuse(why, -EDOM,
+		       "%s cannot be lowered below %d or the number of deployed virtual "
+		       "nodes, because a machine with more replicas would not start",
+		       name, GROUPS_MIN);
+	return why->err;
+}
+
+/* Leaves the settings of @state in the model. */
+static int check_state(const void *state, struct refusal *why)
+{
+	load_model(state, why);
+	check_ports(state, why);
+	for (int i = 0; i < AGENTS; i++)
+		check_agent(agents[i].config, why);
+	check_services(why);
+	return why->err;
 }
 
 int catalog_check(const struct desired_state *before, const struct desired_state *after,
 		  struct refusal *why)
 {
-	int err = load_model(after, why) ?: check_ports(after, why);
-
-	err = err ?: check_agents(why);
-	err = err ?: check_groups(before, why);
-	return err ?: check_services(why);
+	return new_faults(check_state, before, after, why) ?:
+		       check_groups(before, model.vnoded.groups_max, why);
 }

@@ -32,7 +32,7 @@ bool catalog_is_listener(const char *name);
 int catalog_find(const char *typed, struct catalog_entry *out, struct refusal *why);
 
 int catalog_check_value(const struct catalog_entry *e, struct bytes value, struct refusal *why);
-/* Check all settings of @after, each by itself and together. */
+/* Check all settings of @after, each by itself and together. The faults of @before are accepted. */
 int catalog_check(const struct desired_state *before, const struct desired_state *after,
 		  struct refusal *why);
 

@@ -4,24 +4,26 @@
 #define _XOS_VALIDATE_REFUSAL_H
 
 #include <errno.h>
-#include <stdarg.h>
 #include <stdio.h>
 
-/* The message for the administrator. */
+/**
+ * struct refusal - the first fault that counts; zeroed before a check
+ * @err: its error, or 0
+ * @text: its message for the administrator
+ * @stored: the faults that do not count, during new_faults()
+ */
 struct refusal {
+	int err;
 	char text[512];
+	struct stored_faults *stored;
 };
 
-/* Return: @err. */
-__attribute__((format(printf, 3, 4))) static inline int refuse(struct refusal *why, int err,
-							       const char *fmt, ...)
-{
-	va_list args;
+/* Report a fault. It may not count, so a check goes on to find the others. Return: @why->err. */
+[[gnu::format(printf, 3, 4)]] int refuse(struct refusal *why, int err, const char *fmt, ...);
 
-	va_start(args, fmt);
-	vsnprintf(why->text, sizeof(why->text), fmt, args);
-	va_end(args);
-	return err;
-}
+typedef int fault_check_fn(const void *subject, struct refusal *why);
+
+/* Check @after, but accept the faults that @before has too. @before may be NULL. Return: @why->err. */
+int new_faults(fault_check_fn *check, const void *before, const void *after, struct refusal *why);
 
 #endif

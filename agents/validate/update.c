@@ -10,16 +10,15 @@
 #include "catalog.h"
 #include "vip.h"
 
-/* Check @entry of @after, or the entries of a kind together. @after may be @before. */
+/* Check @entry of @after, which may be @before. */
 struct subject {
 	const struct desired_state *before, *after;
 	const struct desired_entry *entry;
 };
 
-typedef int check_fn(const struct subject *s, struct refusal *why);
-
-static int check_schema(const struct subject *s, struct refusal *why)
+static int check_schema(const void *subject, struct refusal *why)
 {
+	const struct subject *s = subject;
 	const struct desired_entry *e = s->entry;
 	const struct desired_kind *k = desired_kind_find(e->kind);
 	const struct wire_set *set = k->msg ? k->msg->set : k->set;
@@ -34,8 +33,9 @@ static int check_schema(const struct subject *s, struct refusal *why)
 	return err ? refuse(why, -EINVAL, "the value of %s %s is malformed", e->kind, e->name) : 0;
 }
 
-static int check_setting(const struct subject *s, struct refusal *why)
+static int check_setting(const void *subject, struct refusal *why)
 {
+	const struct subject *s = subject;
 	const char *name = s->entry->name;
 	struct catalog_entry c;
 
@@ -48,14 +48,10 @@ static int check_setting(const struct subject *s, struct refusal *why)
 	return catalog_check_value(&c, s->entry->value, why);
 }
 
-static int check_settings(const struct subject *s, struct refusal *why)
-{
-	return catalog_check(s->before, s->after, why);
-}
-
 /* A grid file may bring back the vips of single ports that share an address. */
-static int check_vip(const struct subject *s, struct refusal *why)
+static int check_vip(const void *subject, struct refusal *why)
 {
+	const struct subject *s = subject;
 	const struct desired_entry *e = s->entry;
 	struct vip_spec spec;
 	struct xos_addr addr;
@@ -67,33 +63,41 @@ static int check_vip(const struct subject *s, struct refusal *why)
 }
 
 /* A program changes its sites and its vip in separate updates, so its sites do not count. */
-static int check_ports(const struct sites *all, const struct desired_entry *vip,
-		       struct refusal *why)
+static void check_ports(const struct sites *all, const struct desired_entry *vip,
+			struct refusal *why)
 {
 	struct vip_spec spec;
 	struct xos_addr addr;
-	int err = 0;
 
 	if (xos_addr_parse(vip->name, 0, &addr) || addr.port || vip_spec_decode(vip->value, &spec))
-		return 0;
-	sites_for_each(site, all)
-		err = err || site->claimed ? err : site_claim_ports(site, &addr, &spec, why);
-	return err;
+		return;
+	sites_for_each(site, all) {
+		if (!site->claimed)
+			site_claim_ports(site, &addr, &spec, why);
+	}
 }
 
-static int check_sites(const struct subject *s, struct refusal *why)
+static int check_all_sites(const void *state, struct refusal *why)
 {
-	struct sites *all = sites_read(s->after);
-	int err = sites_check_loops(all, why);
+	const struct desired_state *s = state;
+	struct sites *all = sites_read(s);
 
-	desired_for_each(e, s->after, VIP_KIND)
-		err = err ?: check_ports(all, e, why);
+	sites_check_loops(all, why);
+	desired_for_each(e, s, VIP_KIND)
+		check_ports(all, e, why);
 	free(all);
-	return err;
+	return why->err;
 }
 
-static int check_account(const struct subject *s, struct refusal *why)
+static int check_sites(const struct desired_state *before, const struct desired_state *after,
+		       struct refusal *why)
 {
+	return new_faults(check_all_sites, before, after, why);
+}
+
+static int check_account(const void *subject, struct refusal *why)
+{
+	const struct subject *s = subject;
 	const struct user_view view = { s->after, nullptr };
 	struct wire_identity_credential own;
 
@@ -102,36 +106,31 @@ static int check_account(const struct subject *s, struct refusal *why)
 	credential_for_each(c, view) {
 		if (!c.revoked && c.value.has_uid && c.value.uid == own.uid &&
 		    !bytes_eq(c.value.user, own.user))
-			return refuse(
-				why, -EDOM,
-				"account %u is mapped to user %s; run 'xosctl user unmap %s %u'",
-				own.uid, c.user, c.user, own.uid);
+			refuse(why, -EDOM,
+			       "account %u is mapped to user %s; run 'xosctl user unmap %s %u'",
+			       own.uid, c.user, c.user, own.uid);
 	}
-	return 0;
+	return why->err;
 }
 
 /* @each checks an entry that is set. @all runs once if any is set or removed. */
 static const struct {
-	check_fn *each, *all;
+	fault_check_fn *each;
+	int (*all)(const struct desired_state *before, const struct desired_state *after,
+		   struct refusal *why);
 } validators[VALIDATORS] = {
 	[VALIDATOR_CREDENTIAL] = { check_account, nullptr },
-	[VALIDATOR_SETTING] = { check_setting, check_settings },
+	[VALIDATOR_SETTING] = { check_setting, catalog_check },
 	[VALIDATOR_SITE] = { nullptr, check_sites },
 	[VALIDATOR_VIP] = { check_vip, check_sites },
 };
 
-/* Return: the error of @check, unless the previous version has the same one. */
-static int new_fault(check_fn *check, struct subject s, struct refusal *why)
+static int check_entry(fault_check_fn *check, const struct subject *s, struct refusal *why)
 {
-	struct subject old = { .before = s.before, .after = s.before };
-	int err = check ? check(&s, why) : 0;
-	struct refusal earlier;
+	const struct desired_entry *e = desired_find(s->before, s->entry->kind, s->entry->name);
+	const struct subject old = { .before = s->before, .after = s->before, .entry = e };
 
-	if (err && s.entry)
-		old.entry = desired_find(s.before, s.entry->kind, s.entry->name);
-	if (!err || err == -ENOMEM || (s.entry && !old.entry))
-		return err;
-	return check(&old, &earlier) && !strcmp(earlier.text, why->text) ? 0 : err;
+	return check ? new_faults(check, e ? &old : nullptr, s, why) : 0;
 }
 
 static int check_change(struct subject s, const struct desired_change *c, bool due[VALIDATORS],
@@ -150,7 +149,8 @@ static int check_change(struct subject s, const struct desired_change *c, bool d
 	s.entry = desired_find(s.after, c->kind, c->name);
 	if (!s.entry || k->class == KIND_HISTORY)
 		return 0;
-	return new_fault(check_schema, s, why) ?: new_fault(validators[k->validator].each, s, why);
+	return check_entry(check_schema, &s, why) ?:
+		       check_entry(validators[k->validator].each, &s, why);
 }
 
 int validate_update(const struct desired_state *before, const struct desired_state *after,
@@ -158,7 +158,7 @@ int validate_update(const struct desired_state *before, const struct desired_sta
 {
 	const struct subject s = { .before = before, .after = after };
 	bool due[VALIDATORS] = {};
-	struct refusal refusal;
+	struct refusal refusal = {};
 	int err = 0;
 
 	/* A vip from handoffd.conf is in service already, and that file had other rules. */
@@ -168,8 +168,10 @@ int validate_update(const struct desired_state *before, const struct desired_sta
 	}
 	for (uint32_t i = 0; i < n; i++)
 		err = err ?: check_change(s, &changes[i], due, &refusal);
-	for (int i = 0; i < VALIDATORS; i++)
-		err = err || !due[i] ? err : new_fault(validators[i].all, s, &refusal);
+	for (int i = 0; i < VALIDATORS && !err; i++) {
+		if (due[i] && validators[i].all)
+			err = validators[i].all(before, after, &refusal);
+	}
 	if (err)
 		snprintf(why, size, "%s", refusal.text);
 	return err;

@@ -21,27 +21,24 @@ static const char *check_options(struct bytes lines, char reason[CONFIG_REASON_M
 		       NULL;
 }
 
-static int validate_port(const struct xos_addr *addr, const struct wire_vip_port *p,
-			 struct refusal *why)
+static void validate_port(const struct xos_addr *addr, const struct wire_vip_port *p,
+			  struct refusal *why)
 {
 	char reason[CONFIG_REASON_MAX];
 	const char *wrong = p->options.len ? check_options(p->options, reason) : NULL;
 
 	if (!p->has_server && !p->sites && (p->tls || p->options.len))
-		return refuse(why, -EINVAL,
-			      "port %u: a certificate or an option needs \"server HOST:PORT\"",
-			      p->port);
+		refuse(why, -EINVAL,
+		       "port %u: a certificate or an option needs \"server HOST:PORT\"", p->port);
 	if (p->has_server && (!p->server.port || !memcmp(p->server.ip, addr->ip, 16)))
-		return refuse(why, -EINVAL,
-			      "server: give each member's own server with its port, such "
-			      "as 127.0.0.1:8080");
+		refuse(why, -EINVAL,
+		       "server: give each member's own server with its port, such as 127.0.0.1:8080");
 	if (wrong)
-		return refuse(why, -EINVAL, "option: %s", wrong);
-	return 0;
+		refuse(why, -EINVAL, "option: %s", wrong);
 }
 
 /* The agents cannot wait for DNS. */
-static int validate_check(struct bytes check, struct refusal *why)
+static void validate_check(struct bytes check, struct refusal *why)
 {
 	char text[CONFIG_TEXT_MAX];
 	struct check_url url;
@@ -52,7 +49,8 @@ static int validate_check(struct bytes check, struct refusal *why)
 	wrong = check_url_parse(text, &url);
 	if (!wrong && xos_addr_parse(url.host, 0, &addr))
 		wrong = "needs a numeric address, such as 127.0.0.1";
-	return wrong ? refuse(why, -EINVAL, "check: the URL %s", wrong) : 0;
+	if (wrong)
+		refuse(why, -EINVAL, "check: the URL %s", wrong);
 }
 
 static bool same_ip(const struct xos_addr *a, const struct xos_addr *b)
@@ -78,38 +76,34 @@ static bool collide(const struct xos_addr *addr, const struct vip_spec *spec, bo
 int vip_check(const struct xos_addr *addr, const struct vip_spec *spec,
 	      const struct desired_state *s, bool is_new, struct refusal *why)
 {
-	int err = spec->check.len ? validate_check(spec->check, why) : 0;
 	const struct xos_addr *announced = vip_announced(addr, spec);
 	char name[XOS_ADDR_STR_MAX];
 
-	for (uint32_t i = 0; i < spec->ports_n && !err; i++)
-		err = validate_port(addr, &spec->ports[i], why);
-	if (err)
-		return err;
+	if (spec->check.len)
+		validate_check(spec->check, why);
+	for (uint32_t i = 0; i < spec->ports_n; i++)
+		validate_port(addr, &spec->ports[i], why);
 	xos_addr_format(addr, name);
 	if (addr->port && (spec->ports_n != 1 || spec->ports->port != addr->port ||
 			   spec->ports->has_server || spec->ports->sites))
-		return refuse(
-			why, -EDOM,
-			"vip %s has only port %u, without \"server\"; for more, delete it and "
-			"add a new vip",
-			name, addr->port);
+		refuse(why, -EDOM,
+		       "vip %s has only port %u, without \"server\"; for more, delete it and "
+		       "add a new vip",
+		       name, addr->port);
 	if (!vip_address_usable(addr))
-		return refuse(why, -EINVAL,
-			      "%s cannot be a vip; give a unicast address of your network", name);
+		refuse(why, -EINVAL, "%s cannot be a vip; give a unicast address of your network",
+		       name);
 	if (!vip_address_usable(announced) || spec->via.port ||
 	    resolve_is_v4(announced) != resolve_is_v4(addr))
-		return refuse(why, -EINVAL, "via: give a unicast address of the same family as %s",
-			      name);
+		refuse(why, -EINVAL, "via: give a unicast address of the same family as %s", name);
 	if (spec->dev.len >= IF_NAMESIZE || bytes_eq(spec->dev, bytes_str("lo")))
-		return refuse(why, -EINVAL, "dev: give the name of a network interface");
+		refuse(why, -EINVAL, "dev: give the name of a network interface");
 	desired_for_each(e, s, VIP_KIND) {
 		if (collide(addr, spec, is_new, e))
-			return refuse(why, -EDOM,
-				      "vip %s uses that address already; each vip needs its own",
-				      e->name);
+			refuse(why, -EDOM,
+			       "vip %s uses that address already; each vip needs its own", e->name);
 	}
-	return 0;
+	return why->err;
 }
 
 int site_claim_ports(const struct site *s, const struct xos_addr *vip, struct vip_spec *spec,
@@ -135,11 +129,9 @@ int site_claim_ports(const struct site *s, const struct xos_addr *vip, struct vi
 
 int sites_check_loops(const struct sites *all, struct refusal *why)
 {
-	const struct site *s = sites_redirect_loop(all);
-
-	if (!s)
-		return 0;
-	return refuse(why, -EDOM,
-		      "redirect: site %s would send clients in a loop, through %.*s and back",
-		      s->name, (int)s->redirect.len, s->redirect.data);
+	for (const struct site *s = nullptr; !why->err && (s = sites_redirect_loop(all, s));)
+		refuse(why, -EDOM,
+		       "redirect: site %s would send clients in a loop, through %.*s and back",
+		       s->name, (int)s->redirect.len, s->redirect.data);
+	return why->err;
 }

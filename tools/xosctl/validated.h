@@ -15,7 +15,7 @@ static inline int validated(int err, const struct refusal *why)
 /* Call @check with these arguments and a struct refusal, and report that. Return: an exit status. */
 #define VALIDATED(check, ...)                                \
 	({                                                   \
-		struct refusal _why;                         \
+		struct refusal _why = {};                    \
                                                              \
 		validated(check(__VA_ARGS__, &_why), &_why); \
 	})

@@ -261,9 +261,11 @@ static const struct site *redirect_target(const struct sites *all, const struct 
 }
 
 /* A redirect keeps the path, so each loop occurs for the longest prefix among its sites. */
-const struct site *sites_redirect_loop(const struct sites *all)
+const struct site *sites_redirect_loop(const struct sites *all, const struct site *last)
 {
-	sites_for_each(start, all) {
+	const struct site *end = all->v + all->n;
+
+	for (const struct site *start = last ? last + 1 : all->v; start < end; start++) {
 		const struct site *s = start;
 
 		for (uint32_t hops = 0; s && s->redirect.len && hops < all->n; hops++) {

@@ -48,7 +48,7 @@ static inline bool site_match_allows(const struct site_match *m, const struct xo
 	return true;
 }
 
-/* Return: a site whose redirect leads back to it, or NULL. */
-const struct site *sites_redirect_loop(const struct sites *all);
+/* Return: the next site whose redirect leads back to it, or NULL. @last is NULL at first. */
+const struct site *sites_redirect_loop(const struct sites *all, const struct site *last);
 
 #endif

@@ -85,6 +85,35 @@ static void test_stored_fault_blocks_no_other_change(void **state)
 	assert_int_equal(set("redis.port", "7000"), -EINVAL);
 }
 
+/* As an earlier release or a restore does. */
+static void store(const char *kind, const char *name, struct bytes value)
+{
+	const struct desired_change c = { kind, name, .value = value };
+	struct desired_state *old = s;
+
+	assert_int_equal(desired_state_apply(old, &c, 1, 1, &s), 0);
+	free(old);
+}
+
+static void test_only_new_setting_faults_count(void **state)
+{
+	store("setting", "redis.port", bytes_str("7000"));
+	store("setting", "redis.tls-port", bytes_str("7000"));
+	assert_int_equal(set("http.port", "7001"), 0);
+	assert_int_equal(set("http.tls-port", "7001"), -EINVAL);
+	assert_non_null(strstr(why, "port 7001"));
+	store("setting", "http.tls-port", bytes_str("7001"));
+	assert_int_equal(set("redis.port", "7002"), 0);
+	assert_int_equal(set("redis.port", "7000"), -EINVAL);
+	store("setting", "redis.port", bytes_str("7000"));
+	assert_int_equal(set("http.port", "7002"), 0);
+	assert_int_equal(set("http.port", "7001"), -EINVAL);
+
+	store("setting", "redis.maxmemory", bytes_str("much"));
+	assert_int_equal(set("http.port", "7001"), -EINVAL);
+	assert_int_equal(set("redis.maxmemory", "10M"), 0);
+}
+
 static int put_vip(const char *name, const char *via, const char *options)
 {
 	static struct vip_spec spec;
@@ -118,6 +147,44 @@ static void test_vips_and_sites(void **state)
 	assert_int_equal(put_vip("192.0.2.1", "192.0.2.9", ""), 0);
 	assert_int_equal(put(SITE_KIND, site.name, buf_bytes(&b)), 0);
 	assert_int_equal(put_vip("192.0.2.1", "192.0.2.9", nullptr), -EDOM);
+}
+
+static struct bytes site_on(const char *vip)
+{
+	struct site site = { .vips_n = 1, .program = bytes_str("app") };
+	struct buf b = buf_of(memory, sizeof(memory));
+
+	assert_int_equal(xos_addr_parse(vip, 0, site.vips) ?: site_encode(&site, &b), 0);
+	return buf_bytes(&b);
+}
+
+static void test_only_new_site_faults_count(void **state)
+{
+	assert_int_equal(put_vip("192.0.2.1", "192.0.2.9", nullptr), 0);
+	store(SITE_KIND, "a.example", site_on("192.0.2.1"));
+	store(SITE_KIND, "b.example", site_on("192.0.2.1"));
+	assert_int_equal(put(SITE_KIND, "c.example", site_on("192.0.2.1")), -EDOM);
+	assert_non_null(strstr(why, "site c.example"));
+	assert_int_equal(update((struct desired_change){ SITE_KIND, "a.example", .remove = true }),
+			 0);
+}
+
+static struct bytes redirect_to(const char *url)
+{
+	struct buf b = buf_of(memory, sizeof(memory));
+
+	assert_int_equal(site_encode(&(struct site){ .redirect = bytes_str(url) }, &b), 0);
+	return buf_bytes(&b);
+}
+
+static void test_only_new_loops_count(void **state)
+{
+	store(SITE_KIND, "a.example", redirect_to("http://b.example"));
+	store(SITE_KIND, "b.example", redirect_to("http://a.example"));
+	assert_int_equal(put(SITE_KIND, "c.example", redirect_to("http://d.example")), 0);
+	assert_int_equal(put(SITE_KIND, "d.example", redirect_to("http://c.example")), -EDOM);
+	store(SITE_KIND, "d.example", redirect_to("http://c.example"));
+	assert_int_equal(put(SITE_KIND, "a.example", redirect_to("http://e.example")), 0);
 }
 
 static int map(const char *user, char digit)
@@ -165,7 +232,10 @@ int main(void)
 		TEST(test_kind_and_schema),
 		TEST(test_settings_are_checked_together),
 		TEST(test_stored_fault_blocks_no_other_change),
+		TEST(test_only_new_setting_faults_count),
 		TEST(test_vips_and_sites),
+		TEST(test_only_new_site_faults_count),
+		TEST(test_only_new_loops_count),
 		TEST(test_account_has_one_user),
 		TEST(test_program_definition),
 	};

@@ -208,7 +208,8 @@ static void await_sites(struct plan *p, const struct sites *all)
 }
 
 /* A redirect may lead to a program that the file has yet to create. */
-static int check_redirects(const struct desired_state *planned, const struct fields *program_hosts)
+static int check_redirects(const struct desired_state *state, const struct desired_state *planned,
+			   const struct fields *program_hosts)
 {
 	struct changes added = { .n = 0 };
 	struct name_set seen = { 0 };
@@ -223,7 +224,7 @@ static int check_redirects(const struct desired_state *planned, const struct fie
 									 .value = buf_bytes(&b) };
 	}
 	return changes_preview(planned, added, &planned) ?:
-		       sites_check_redirects(scratch_adopt(sites_read(planned)));
+		       sites_check_redirects(state, scratch_adopt(sites_read(planned)));
 }
 
 static int check_site(const struct desired_state *planned, const struct sites *all,
@@ -287,7 +288,7 @@ static int plan_sites(struct plan *p, const struct doc *t)
 		return status;
 	all = scratch_adopt(sites_read(planned));
 	doc_blame(t);
-	status = check_redirects(planned, &listed.program_hosts);
+	status = check_redirects(p->state, planned, &listed.program_hosts);
 	status = status									?:
 			 changes_preview(p->state, plan_changes(p, VIP_KIND), &planned) ?:
 			 check_vips(p, planned, all);

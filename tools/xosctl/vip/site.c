@@ -342,7 +342,7 @@ static int store(const struct desired_state *state, struct desired_change *chang
 		if (!c->remove && !strcmp(c->kind, SITE_KIND))
 			status = status ?: site_check(state, all, sites_find(all, c->name), force);
 	}
-	return status ?: sites_check_redirects(all) ?: desired_write(changes, n, version);
+	return status ?: sites_check_redirects(state, all) ?: desired_write(changes, n, version);
 }
 
 /* Wait until the members serve @name, and show it. */

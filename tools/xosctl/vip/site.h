@@ -90,7 +90,8 @@ struct site_edit site_host_of(const struct site_edit *path);
 /* Check that the addresses and certificates of @path, if it has any, are those of @host. */
 int site_check_host(const struct desired_state *state, const struct site_edit *path,
 		    const struct site *host);
-int sites_check_redirects(const struct sites *all);
+/* Refuse the loops that @state does not have yet. */
+int sites_check_redirects(const struct desired_state *state, const struct sites *all);
 /* Check that @v leaves its sites their ports. */
 int sites_check_vip(const struct sites *all, const struct grid_vip *v);
 

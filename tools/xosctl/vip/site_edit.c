@@ -334,9 +334,14 @@ int site_check_host(const struct desired_state *state, const struct site_edit *p
 		    option, host->name);
 }
 
-int sites_check_redirects(const struct sites *all)
+static int check_loops(const void *all, struct refusal *why)
 {
-	return VALIDATED(sites_check_loops, all);
+	return sites_check_loops(all, why);
+}
+
+int sites_check_redirects(const struct desired_state *state, const struct sites *all)
+{
+	return VALIDATED(new_faults, check_loops, scratch_adopt(sites_read(state)), all);
 }
 
 static int add_ports(const struct site *s, struct grid_vip *v)

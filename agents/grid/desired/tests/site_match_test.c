@@ -189,17 +189,17 @@ static void test_other_paths_go_to_the_wildcard(void **unused)
 static void test_redirect_loops(void **unused)
 {
 	LOAD({ "a.org", ">b.org" }, { "b.org", ">https://c.org" }, { "d.org", ">d.org:8443" });
-	assert_null(sites_redirect_loop(all));
+	assert_null(sites_redirect_loop(all, nullptr));
 	LOAD({ "a.org", ">https://a.org" });
-	assert_non_null(sites_redirect_loop(all));
+	assert_non_null(sites_redirect_loop(all, nullptr));
 	LOAD({ "*.org", ">www.org" });
-	assert_non_null(sites_redirect_loop(all));
+	assert_non_null(sites_redirect_loop(all, nullptr));
 	LOAD({ "*.org", ">www.org" }, { "www.org", "p" });
-	assert_null(sites_redirect_loop(all));
+	assert_null(sites_redirect_loop(all, nullptr));
 	LOAD({ "a.org", ">b.org" }, { "b.org", "p" }, { "b.org/x", ">http://a.org:80" });
-	assert_string_equal(sites_redirect_loop(all)->name, "b.org/x");
+	assert_string_equal(sites_redirect_loop(all, nullptr)->name, "b.org/x");
 	LOAD({ "a.org", ">b.org" }, { "a.org/x", "p" }, { "b.org", "p" }, { "b.org/x", ">a.org" });
-	assert_null(sites_redirect_loop(all));
+	assert_null(sites_redirect_loop(all, nullptr));
 }
 
 /* Release 0.4.0 reads only the attributes that are checked here. */
