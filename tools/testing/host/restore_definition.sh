@@ -48,6 +48,11 @@ matches "$(vnode restore shop shop.backup replace dry-run memory 1G)" \
 holds "a program is restored in place" vnode restore shop shop.backup replace
 is "$(state)" "v2 live monday" "with its old data and its present image and environment"
 
+inside 'echo wednesday >/srv/orders'
+run_fail_with 'returning to the previous state' "a replacement that fits on no machine is refused" \
+	vnode restore shop shop.backup replace memory 999G
+is "$(state)" "v2 live wednesday" "and the program runs with the data that it had"
+
 # The command dies at its second message, after it has saved the state; the test deletes the program instead.
 # shellcheck disable=SC2094
 strace -o trace -P "$PWD/messages" -e inject=write:signal=KILL:when=4 \

@@ -464,15 +464,24 @@ static int choose_definition(struct vnode_restore *from, enum vnode_restore_step
 }
 
 /* A restore in place does not reduce the replicas that the program has now. */
+static uint32_t replicas_needed(const struct vnode_restore *from, const struct definition *d)
+{
+	uint32_t needed = (uint32_t)d->replicas;
+
+	/* The default is one on each machine, up to three. */
+	if (!needed)
+		needed = (uint32_t)min_u64(
+			PROGRAM_REPLICAS,
+			vnode_restore_count_machines(bytes_str(d->where ?: ""), 0) ?: 1);
+	return d->takes_fewer && from->hosts_n ? (uint32_t)min_u64(needed, from->hosts_n) : needed;
+}
+
 static int check_machines(const struct vnode_restore *from, const struct definition *d)
 {
-	uint32_t needed = (uint32_t)d->replicas ?: 1;
-
 	if (d->takes_fewer && !from->exists)
 		return EXIT_OK;
-	if (d->takes_fewer && from->hosts_n)
-		needed = (uint32_t)min_u64(needed, from->hosts_n);
-	return vnode_restore_check_machines(NULL, bytes_str(d->where ?: ""), needed);
+	return vnode_restore_check_machines(NULL, bytes_str(d->where ?: ""),
+					    d->replicas ? replicas_needed(from, d) : 1);
 }
 
 static void report_fit(struct vnode_restore *from, const struct definition *d, bool was_stopped)
@@ -499,7 +508,10 @@ static int create(struct vnode_restore *from, struct remote *r, struct definitio
 	bool was_stopped = d->spec.stopped;
 	int status;
 
-	d->unmatched = d->takes_fewer && d->where && *d->where &&
+	/* If it does not fit, the previous state returns. */
+	if (from->purpose == RESTORE_REPLACE && d->takes_fewer)
+		d->replicas_min = replicas_needed(from, d);
+	d->unmatched = d->takes_fewer && !d->replicas_min && d->where && *d->where &&
 		       !vnode_restore_count_machines(bytes_str(d->where), 1);
 	status = program_create(r, d, restored_contents, &sources);
 	from->group = r->group;

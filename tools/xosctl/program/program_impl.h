@@ -62,6 +62,8 @@ struct definition {
 	bool shares_ports;
 	/* For a restore: it starts with the replicas that fit, and stopped if it fits nowhere. */
 	bool takes_fewer;
+	/* For a restore in place: unless it is 0, it gets at least so many, and is never stopped. */
+	uint32_t replicas_min;
 	/* For a restore: no machine matches @where, so it starts on others. */
 	bool unmatched;
 	/* For a grid file: programs that have one of its host names are about to give it up. */

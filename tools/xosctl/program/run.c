@@ -316,14 +316,16 @@ static int create_fitting(struct remote *r, struct definition *d, bool *replaced
 	struct definition *fewer = memcpy(scratch_alloc(sizeof(*d)), d, sizeof(*d));
 	int status;
 
-	if (!d->unmatched && d->replicas > 1 && try_to_create(r, d, &status))
-		return status;
-	*replaced = d->unmatched || d->replicas > 1;
 	/* The default is up to three. */
-	fewer->replicas = d->replicas && d->replicas < PROGRAM_REPLICAS;
+	fewer->replicas = d->replicas_min > 1 ? d->replicas_min :
+						d->replicas && d->replicas < PROGRAM_REPLICAS;
+	if (!d->unmatched && d->replicas > fewer->replicas && try_to_create(r, d, &status))
+		return status;
+	*replaced = d->unmatched ||
+		    (fewer->replicas ?: PROGRAM_REPLICAS) != (d->replicas ?: PROGRAM_REPLICAS);
 	if (d->unmatched)
 		fewer->where = NULL;
-	if (d->spec.stopped || (!d->spec.memory && !d->spec.cpu))
+	if (d->replicas_min || d->spec.stopped || (!d->spec.memory && !d->spec.cpu))
 		return create_on_machines(r, fewer);
 	if (try_to_create(r, fewer, &status))
 		return status;
