@@ -32,6 +32,15 @@ matches "$(vnode call sum get) $(definition)" '^5 .*new.so warm$' "with its old 
 holds "it is restored with its definition" vnode restore sum sum.backup replace definition
 is "$(definition)" "old.so active" "which is that of the backup"
 
+{ ctl 0 backup all && ctl 0 key put probe 2 && vnode delete sum &&
+	vnode deploy sum ./old.so replicas 1 time-max 7000; } >out 2>&1 || bail "no other service: $(<out)"
+restore_all() { ctl 0 -w 120000 restore all replace vnode sum "$@"; }
+run_fail_with "add 'definition'" "a dry run of the grid's restore checks the named service" restore_all dry-run
+run_fail_with "add 'definition'" "so does the restore" restore_all
+is "$(ctl 0 key get probe)" 2 "before it changes a key"
+holds "it accepts that word" restore_all definition
+matches "$(ctl 0 key get probe) $(vnode call sum get)" '^1 5 ' "and restores the keys and the service"
+
 image_tree tree
 mkdir tree/srv
 for version in 1 2; do

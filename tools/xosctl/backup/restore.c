@@ -230,6 +230,8 @@ static int take_options(struct args *args, struct restore *r, FILE **identity)
 	while (args->argc && status == EXIT_OK) {
 		if (args_match(args, "replace"))
 			r->replace = true;
+		else if (args_match(args, "definition"))
+			r->definition = true;
 		else if (args_match(args, "partial"))
 			r->partial = true;
 		else if (args_match(args, "keys-only"))
@@ -253,6 +255,8 @@ static int take_options(struct args *args, struct restore *r, FILE **identity)
 		     (r->named.n > 0);
 	if (r->named.n && (!r->replace || !r->named.v[r->named.n - 1]))
 		return fail(EXIT_SYNTAX, "'vnode' needs a name, and the option 'replace'");
+	if (r->definition && !r->named.n)
+		return fail(EXIT_SYNTAX, "'definition' needs \"replace vnode NAME\"");
 	if (selections > 1)
 		return fail(
 			EXIT_SYNTAX,
@@ -303,11 +307,12 @@ static int restore(struct args *args)
 
 static const struct command commands[] = {
 	{ "",
-	  "FILE [ prefix KEY ] [ replace ] [ vnode NAME ]... [ no-vnodes ] [ keys-only ]"
-	  " [ secrets-only ] [ partial ] [ dry-run ] [ identity FILE ]",
+	  "FILE [ prefix KEY ] [ replace ] [ vnode NAME ]... [ definition ] [ no-vnodes ]"
+	  " [ keys-only ] [ secrets-only ] [ partial ] [ dry-run ] [ identity FILE ]",
 	  "restore keys, topics, users, settings and missing virtual nodes; 'replace' overwrites "
 	  "existing data and removes the keys that the backup lacks, but replaces only the named "
-	  "virtual nodes; 'partial' accepts an incomplete result; 'dry-run' only lists the changes",
+	  "virtual nodes: their data, and with 'definition' also their code and options; "
+	  "'partial' accepts an incomplete result; 'dry-run' only lists the changes",
 	  restore },
 	{ 0 },
 };

@@ -48,6 +48,7 @@ enum restore_naming { NAMING_OFF, NAMING_NOTICES, NAMING_RESULT };
  * @no_vnodes: it leaves out the virtual nodes
  * @secrets_only: it leaves out all but the entries of secret_is_withheld()
  * @named: the virtual nodes to replace
+ * @definition: they get the definitions of the backup too
  * @system: restore permissions, namespaces and topics too
  * @new_grid: for "init from": remove nothing, and leave the desired state to restore_entries()
  * @refill: the store is new, and gets back what the grid had; that is no change for the history
@@ -74,6 +75,7 @@ struct restore {
 	bool no_vnodes;
 	bool secrets_only;
 	struct name_list named;
+	bool definition;
 	bool system;
 	bool new_grid;
 	bool refill;

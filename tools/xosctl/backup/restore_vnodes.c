@@ -20,6 +20,20 @@ static bool is_named(const struct restore *r, const char *name)
 	return false;
 }
 
+static int check_named(struct restore *r, const char *name)
+{
+	char path[PATH_MAX];
+	FILE *f;
+	int status;
+
+	failure_options.context = scratch_printf("virtual node %s", name);
+	status = vnodes_open(&r->vnodes, name, &f, path) ?:
+			 vnode_restore_check_early(name, f, path, r->definition);
+	failure_options.context = nullptr;
+	stream_close(&f);
+	return status;
+}
+
 void restore_vnodes_check(struct restore *r)
 {
 	for (uint32_t i = 0; i < r->named.n && !r->status; i++) {
@@ -30,6 +44,8 @@ void restore_vnodes_check(struct restore *r)
 				fail(EXIT_REFUSED,
 				     "%s has no data of the virtual node %s; nothing was restored",
 				     r->vnodes.given, r->named.v[i]);
+		else
+			r->status = check_named(r, v->name);
 	}
 }
 
@@ -44,7 +60,8 @@ static void restore_one(struct restore *r, const struct desired_state *saved, co
 	failure_options.context = scratch_printf("virtual node %s", name);
 	print_mute(true);
 	status = vnodes_open(&r->vnodes, name, &f, path) ?:
-			 vnode_restore_with_keys(saved, name, f, path, in_place, &lacks);
+			 vnode_restore_with_keys(saved, name, f, path, in_place, r->definition,
+						 &lacks);
 	print_mute(false);
 	failure_options.context = nullptr;
 	stream_close(&f);

@@ -540,7 +540,7 @@ int program_backup_restore(struct vnode_restore *from, enum vnode_restore_step s
 	/* A running program is not replaced by one that cannot run. */
 	if (status == EXIT_OK && !from->exists)
 		status = stop_without_secret(d, &secret);
-	if (status == EXIT_OK && step != RESTORE_CREATE)
+	if (status == EXIT_OK && step != RESTORE_CREATE && !(from->early && from->definition))
 		status = check_replacement(r.name, d) ?: oci_prepare(d);
 	if (status != EXIT_OK || step == RESTORE_CHECK)
 		return status ?: check_machines(from, d);

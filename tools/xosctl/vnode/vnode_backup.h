@@ -53,7 +53,10 @@ int vnode_rebuild(const struct desired_state *saved, const char *name, const cha
 
 /* For "xosctl restore", which has asked the user. @saved may be NULL. */
 int vnode_restore_with_keys(const struct desired_state *saved, const char *name, FILE *file,
-			    const char *path, bool in_place, const char **lacks);
+			    const char *path, bool in_place, bool definition, const char **lacks);
+
+/* The checks of such a restore in place, before "xosctl restore" has changed anything. */
+int vnode_restore_check_early(const char *name, FILE *file, const char *path, bool definition);
 
 enum vnode_restore_purpose {
 	RESTORE_COPY,
@@ -77,6 +80,7 @@ enum vnode_restore_purpose {
  * @origin: of the grid's desired state, or 0 if that was not read
  * @purpose: why it is restored
  * @definition: it gets the definition of the backup, although it replaces a virtual node
+ * @early: it is only checked, and the secrets and vips of the backup are not restored yet
  * @saved: the file with the state that it replaces, once there is one
  * @saved_file: see vnode_restore_open_saved()
  * @present: the definition that stays, in the form of the service or the program; or NULL
@@ -100,6 +104,7 @@ struct vnode_restore {
 	uint64_t origin;
 	enum vnode_restore_purpose purpose;
 	bool definition;
+	bool early;
 	const char *saved;
 	FILE *saved_file;
 	void *present;

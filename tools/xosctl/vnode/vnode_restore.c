@@ -655,11 +655,13 @@ int vnode_restore(struct bytes name, const char *path, struct args *rest)
 }
 
 int vnode_restore_with_keys(const struct desired_state *saved, const char *name, FILE *file,
-			    const char *path, bool in_place, const char **lacks)
+			    const char *path, bool in_place, bool definition, const char **lacks)
 {
-	struct vnode_restore r = {
-		.name = bytes_str(name), .path = path, .file = file, .purpose = RESTORE_WITH_KEYS
-	};
+	struct vnode_restore r = { .name = bytes_str(name),
+				   .path = path,
+				   .file = file,
+				   .purpose = RESTORE_WITH_KEYS,
+				   .definition = definition };
 	int status;
 
 	if (saved)
@@ -667,6 +669,24 @@ int vnode_restore_with_keys(const struct desired_state *saved, const char *name,
 	status = in_place ? restore(&r, true, false) : create(&r);
 	stream_close(&r.saved_file);
 	*lacks = r.lacks;
+	return status;
+}
+
+int vnode_restore_check_early(const char *name, FILE *file, const char *path, bool definition)
+{
+	struct vnode_restore r = { .name = bytes_str(name),
+				   .path = path,
+				   .file = file,
+				   .purpose = RESTORE_WITH_KEYS,
+				   .definition = definition,
+				   .early = true };
+	int status = find_existing(&r, name);
+
+	if (status == EXIT_OK)
+		r.saved = saved_state_find(&r);
+	if (status == EXIT_OK && (r.exists || (r.saved && !definition)))
+		status = run(&r, RESTORE_CHECK);
+	stream_close(&r.saved_file);
 	return status;
 }
 
