@@ -17,6 +17,7 @@ bool backups_schedule(const struct desired_state *s, struct wire_backup_schedule
 struct wire_backup_result backups_result(const struct desired_state *s, const char *machine)
 {
 	const struct desired_entry *e = desired_find(s, BACKUP_RESULT_KIND, machine);
+	struct wire_backup_schedule schedule;
 	struct wire_backup_result r;
 
 	if (!e || wire_set_decode(&wire_backup_result_set, e->value, &r))
@@ -26,6 +27,11 @@ struct wire_backup_result backups_result(const struct desired_state *s, const ch
 		r.upload_error = r.error;
 		r.upload_ended = r.ended;
 		r.error.len = 0;
+	}
+	/* Without a command, no later upload would clear these. */
+	if (!backups_schedule(s, &schedule) || !schedule.upload.len) {
+		r.upload_error.len = 0;
+		r.uploads_due = 0;
 	}
 	return r;
 }

@@ -77,4 +77,12 @@ agent_start 1 vnoded
 run_ok "a later backup is complete" wait_until 90 back_up
 prints_nothing "and replaces the incomplete one" sets '*.incomplete'
 
+# --- an upload that is given up --------------------------------------------------------------
+upload_problems() { x -j backup list | jq -c '.results[0] | [has("upload-error"), has("uploads-due"), has("error")]'; }
+x backup schedule upload 'false "$1"' >out 2>&1
+back_up >out 2>&1
+is "$(upload_problems)" '[true,true,true]' "a failed upload is listed"
+x backup schedule upload off >out 2>&1
+is "$(upload_problems)" '[false,false,false]' "until the upload is turned off"
+
 done_testing
