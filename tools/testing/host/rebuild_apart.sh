@@ -25,7 +25,14 @@ fill >out 2>&1 || bail "cannot fill the grid: $(tail -n 3 out)"
 agent_stop 1 xosd KILL
 rm -r "$g/1/data" "$g/1/run"
 
-machine_init 1 from saved 2>out
+authority=$g/1/.xos/vo
+HOME=$g/1 run_fail_with 'xosd --check-config failed' "a rebuild fails if xosd cannot run" \
+	strace -f -o trace -P "$(realpath "$XOS_BIN/xosd")" -e inject=execve:error=EACCES \
+	xosctl init machine m1 listen "$(address 1)" config "$g/1/xosd.conf" from saved dir "$authority"
+run_ok "and leaves the authority to the old grid" test -s "$authority/authority.pem" -a ! -e "$authority/rebuild-id"
+
+machine_init 1 from saved dir "$authority" 2>out
+matches "$(<out)" 'Warning: the authority in .* only the rebuilt grid accepts' "one that succeeds says that it has changed the authority"
 on 1 init resume config "$g/1/xosd.conf" >out 2>&1 || bail "no restore: $(cat out)"
 run_ok "the old machine is told that the grid was rebuilt" wait_until 90 reports 2 'node m1 .* its grid was rebuilt'
 run_ok "and the new grid which machine is old" wait_until 90 reports 1 'node m2 .* is from before this grid'

@@ -32,11 +32,12 @@
 	"[ name NAME ] [ replicas N ] " INVITE_USAGE "\n           " SETUP_USAGE \
 	"\n           " REBUILD_USAGE
 
-/* The words about the authority. */
+/* The words about the authority. @existed: they name a directory that already has one. */
 struct signing {
 	char dir[SECURE_PATH_MAX];
 	int fd;
 	unsigned long minutes;
+	bool existed;
 };
 
 static int number(const char *word, const char *what, unsigned long min, unsigned long max,
@@ -52,8 +53,10 @@ static int number(const char *word, const char *what, unsigned long min, unsigne
 
 static int read_signing(const struct setup *s, struct signing *g)
 {
+	char path[SECURE_PATH_MAX];
 	unsigned long fd = 0;
 
+	g->existed = false;
 	g->minutes = MINUTES;
 	if (number(s->minutes, "minutes", 1, MINUTES_MAX, &g->minutes) ||
 	    number(s->passphrase_fd, "passphrase-fd", 0, 1023, &fd))
@@ -62,6 +65,7 @@ static int read_signing(const struct setup *s, struct signing *g)
 	if (!s->dir)
 		return vo_default_dir(g->dir);
 	snprintf(g->dir, sizeof(g->dir), "%.400s", s->dir);
+	g->existed = !access(secure_path(path, g->dir, "authority.pem"), F_OK);
 	return EXIT_OK;
 }
 
@@ -228,17 +232,37 @@ static int keep_retirements(const struct setup *s, struct authority *a)
 	return failed ? fail(EXIT_REFUSED, "%s", reason) : EXIT_OK;
 }
 
-/* The authority keeps the ID too, for the credentials that it issues to further nodes. */
 static int set_rebuild_id(const struct setup *s, const struct authority *a)
 {
 	struct rebuild_id id = { .time_s = (uint64_t)time(NULL) };
+	const char *credentials = s->config.agent.credentials;
 	char reason[SECURE_REASON_MAX];
 
 	arc4random_buf(&id.random, sizeof(id.random));
-	if ((s->from && rebuild_id_store(a->dir, &id, reason)) ||
-	    rebuild_id_copy(a->dir, s->config.agent.credentials, reason))
+	if (s->from ? rebuild_id_store(credentials, &id, reason) :
+		      rebuild_id_copy(a->dir, credentials, reason))
 		return fail(EXIT_REFUSED, "%s", reason);
 	return EXIT_OK;
+}
+
+/* The authority keeps the ID too, for the credentials that it issues to further nodes. */
+static void give_rebuild_id(struct setup *s, const struct signing *g)
+{
+	const char *credentials = s->config.agent.credentials;
+	char reason[SECURE_REASON_MAX];
+
+	if (rebuild_id_copy(credentials, g->dir, reason))
+		lack_add(
+			&s->lacks,
+			"the authority lacks the ID of the rebuilt grid (%s); copy %s/" REBUILD_ID_FILE
+			" to %s",
+			reason, credentials, g->dir);
+	else if (g->existed)
+		fprintf(stderr,
+			"Warning: the authority in %s now issues node credentials that only the rebuilt grid accepts. "
+			"To use it for the old grid again, replace its file " REBUILD_ID_FILE
+			" with that of an old member, or delete it if they have none.\n",
+			g->dir);
 }
 
 static int found_grid(struct setup *s, const struct signing *g, struct authority *a)
@@ -260,6 +284,8 @@ static int found_grid(struct setup *s, const struct signing *g, struct authority
 		status = setup_xosd(s, "--init");
 	if (status != EXIT_OK)
 		return status;
+	if (s->from)
+		give_rebuild_id(s, g);
 	print_open_object(NULL);
 	print_string(PRINT_ANY, "grid", "Founded grid %s", a->self.vo);
 	print_uint(PRINT_ANY, "replicas", " with replicas = %s.", s->config.replicas);
