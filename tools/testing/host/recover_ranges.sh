@@ -35,8 +35,14 @@ run_ok "the question has the age of the surviving replica" \
 run_fail_with 'recover ranges' "a plain recover names the repair" on "$via" -y recover config "$g/$via/xosd.conf"
 run_fail "some keys are unavailable" has_all "$via"
 
-run_ok "the ranges are repaired" recover -y
-run_ok "every key is back" wait_until 60 has_all "${left[1]}"
+# The command dies when it first waits: for the revocations, or for the new owners.
+for _ in 1 2 3 4; do
+	HOME=$g/$via XOS_RUN_DIR=$g/$via/run strace -o trace -e inject=clock_nanosleep:signal=KILL \
+		xosctl -y recover ranges </dev/null >out 2>&1
+	wait_until 20 has_all "${left[1]}" >/dev/null && break
+done 2>/dev/null
+run_ok "an interrupted repair brings every key back" wait_until 60 has_all "${left[1]}"
+matches "$(recover -y 2>&1)" '2 machines were removed' "and its repetition removes the lost machines"
 run_ok "and can be written" on "${left[2]}" key put z new
 run_ok "three machines remain" wait_until 180 machines_serve "$via" 3
 for m in "${lost[@]}"; do agent_start "$m"; done

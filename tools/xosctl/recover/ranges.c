@@ -54,12 +54,24 @@ static bool is_down(const struct grid_member *m)
 	return m->node.level && !m->node.joining;
 }
 
+/* An interrupted repair has revoked the lost machines, but has not removed them. */
+static bool is_begun(const struct repair *r)
+{
+	for (uint32_t i = 0; i < r->lost.n; i++) {
+		if (!trust_revoked(&r->local.trust, &r->lost.v[i], CERT_SEQ_ALL))
+			return false;
+	}
+	return r->lost.n;
+}
+
 static int check_repairable(const struct repair *r, bool partial)
 {
 	uint32_t classes = 0;
 
 	view_for_each(m, &r->view)
 		classes |= (uint32_t)!m->node.level << m->node.class;
+	if (!any_lacks_majority(r) && is_begun(r))
+		return EXIT_OK;
 	if (!any_lacks_majority(r))
 		return fail(
 			EXIT_REFUSED,
@@ -261,7 +273,7 @@ static int adopt_all(struct repair *r)
 		return fail(
 			EXIT_TIMEOUT,
 			"all keys have their new owners, but %s does not serve yet; see \"xosctl "
-			"doctor\", and then remove the lost machines with \"xosctl node remove\"",
+			"doctor\", and repeat the command",
 			waiting->machine);
 	return fail(EXIT_TIMEOUT,
 		    "some keys have no new owner yet; check that all remaining machines run this "
