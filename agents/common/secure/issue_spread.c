@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <common/env/file_work.h>
 #include <common/wire/generated/peer.h>
 
 #define ISSUED_MSG_MAX WIRE_PEER_ISSUED_SIZE_MAX
@@ -88,6 +89,12 @@ int issued_send_refusal(struct env_session *session, int err, const char *why)
  * @token: token
  * @name: name that the holder would like
  * @public: its public key
+ * @crt: its certificate, which is sent once the token's use is durable
+ * @job: records that use; the remaining members belong to it
+ * @dir: of the issuer's credentials
+ * @now_s: seconds since 1970
+ * @err: result
+ * @why: its reason
  */
 struct secure_claim {
 	struct cds_list_head node;
@@ -96,6 +103,12 @@ struct secure_claim {
 	struct token token;
 	char name[CERT_NAME_MAX];
 	uint8_t public[SIGN_PUBLIC_LEN];
+	gnutls_x509_crt_t crt;
+	struct file_job job;
+	char dir[SECURE_PATH_MAX];
+	int64_t now_s;
+	int err;
+	char why[SECURE_REASON_MAX];
 };
 
 static void claim_free(struct secure_claim *claim)
@@ -103,6 +116,8 @@ static void claim_free(struct secure_claim *claim)
 	if (claim->session)
 		claim->session->claim = NULL;
 	cds_list_del(&claim->node);
+	if (claim->crt)
+		gnutls_x509_crt_deinit(claim->crt);
 	explicit_bzero(claim, sizeof(*claim));
 	free(claim);
 }
@@ -130,29 +145,56 @@ static int refuse_join(struct env_session *session, int err, const char *why)
 	return err;
 }
 
-static int redeem(struct secure_claim *claim)
+static void grant(const struct secure_claim *claim)
 {
-	struct env_session *session = claim->session;
 	struct secure *s = claim->secure;
-	char why[SECURE_REASON_MAX];
 	struct cert_who who;
-	gnutls_x509_crt_t crt;
-	int err;
 
-	err = issuer_redeem(&s->member->credentials, &claim->token, claim->name, claim->public,
-			    s->member->renewal.config.node_days, secure_wall_s(s), &crt, why);
-	if (err)
-		return refuse_join(session, err, why);
 	s->counters.joins++;
-	if (!cert_read(crt, &who))
+	if (!cert_read(claim->crt, &who))
 		env_log(s->env, ENV_INFO, ENV_SUB_NET,
 			"audit: %s %s joins with a token, identity %02x%02x%02x%02x",
 			secure_role_name(who.role), who.name, who.id.b[0], who.id.b[1], who.id.b[2],
 			who.id.b[3]);
-	grid_enrol(s, crt);
-	err = issued_send(session, crt, ISSUED_JOIN);
-	gnutls_x509_crt_deinit(crt);
-	return err;
+	grid_enrol(s, claim->crt);
+	issued_send(claim->session, claim->crt, ISSUED_JOIN);
+}
+
+static void use_up(struct file_job *job)
+{
+	struct secure_claim *claim = caa_container_of(job, struct secure_claim, job);
+
+	claim->err = issuer_use_up(claim->dir, &claim->token, claim->now_s, claim->why);
+}
+
+static void reply(struct file_job *job)
+{
+	struct secure_claim *claim = caa_container_of(job, struct secure_claim, job);
+
+	if (claim->session && claim->err)
+		refuse_join(claim->session, claim->err, claim->why);
+	else if (claim->session)
+		grant(claim);
+	claim_free(claim);
+}
+
+/* Consumes @claim. The token is used up first, so a crash costs a token, never a second certificate. */
+static void redeem(struct secure_claim *claim)
+{
+	const struct member *m = claim->secure->member;
+	gnutls_x509_crt_t crt;
+
+	claim->job = (struct file_job){ .work = use_up, .done = reply };
+	claim->now_s = secure_wall_s(claim->secure);
+	snprintf(claim->dir, sizeof(claim->dir), "%s", m->credentials.dir);
+	claim->err = issuer_redeem(&m->credentials, &claim->token, claim->name, claim->public,
+				   m->renewal.config.node_days, claim->now_s, &crt, claim->why);
+	if (!claim->err)
+		claim->crt = crt;
+	if (claim->err || claim->token.reusable)
+		reply(&claim->job);
+	else
+		file_work_submit(&claim->job);
 }
 
 void secure_claimed(struct secure_claim *claim, int status)
@@ -160,9 +202,11 @@ void secure_claimed(struct secure_claim *claim, int status)
 	struct env_session *session = claim->session;
 
 	/* Who has gone has lost the token: it may come again with another one. */
-	if (session && (!status || status == -EAGAIN))
+	if (session && (!status || status == -EAGAIN)) {
 		redeem(claim);
-	else if (session && status == -EEXIST)
+		return;
+	}
+	if (session && status == -EEXIST)
 		refuse_join(session, status, "the token was used before");
 	else if (session)
 		refuse_join(session, status,
@@ -213,11 +257,9 @@ int join_recv(struct env_session *session, struct bytes msg)
 	claim = claim_new(session, msg, &err, why);
 	if (!claim)
 		return refuse_join(session, err, why);
-	if (m->claim && !claim->token.reusable) {
+	if (m->claim && !claim->token.reusable)
 		m->claim(m->claim_ctx, claim, &claim->token.id);
-		return 0;
-	}
-	err = redeem(claim);
-	claim_free(claim);
-	return err;
+	else
+		redeem(claim);
+	return 0;
 }

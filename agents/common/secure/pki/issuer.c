@@ -41,8 +41,7 @@ static int read_redeemed(const char *path, const char *number, int64_t now_s, ch
 	return err;
 }
 
-/* Note, durably, that a token is used up. */
-static int use_up(const struct credentials *c, const struct token *token, int64_t now_s, char *why)
+int issuer_use_up(const char *dir, const struct token *token, int64_t now_s, char *why)
 {
 	char path[SECURE_PATH_MAX], number[2 * XOS_ID_LEN + 1];
 	char *text = malloc((ISSUER_REDEEMED_MAX + 1) * LINE_LEN);
@@ -53,7 +52,7 @@ static int use_up(const struct credentials *c, const struct token *token, int64_
 		return -ENOMEM;
 	for (int i = 0; i < XOS_ID_LEN; i++)
 		sprintf(number + 2 * i, "%02x", token->id.b[i]);
-	secure_path(path, c->dir, REDEEMED_FILE);
+	secure_path(path, dir, REDEEMED_FILE);
 	err = read_redeemed(path, number, now_s, text, &len, why);
 	if (!err) {
 		len += (size_t)sprintf(text + len, "%s %" PRId64 "\n", number, token->expires);
@@ -152,10 +151,6 @@ int issuer_redeem(const struct credentials *c, const struct token *token, const 
 			 "the issuer's own certificate is about to expire; run 'xosctl vo renew'");
 		return -EACCES;
 	}
-	/* Used up first: a crash costs a token, never a second certificate. */
-	err = token->reusable ? 0 : use_up(c, token, now_s, why);
-	if (err)
-		return err;
 	if (token->role == SECURE_ROLE_CLIENT && !*token->name)
 		name_client(&request.who, name);
 	else

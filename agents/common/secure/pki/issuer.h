@@ -39,11 +39,16 @@ int issuer_check(const struct credentials *c, const struct token *token, const c
  * @out: certificate
  * @why: SECURE_REASON_MAX bytes for why not
  *
- * Return: 0; as issuer_check(); -EEXIST redeemed before; -ENOSPC; -EIO.
+ * Unless the token is reusable, its holder may get the certificate only after issuer_use_up().
+ *
+ * Return: 0; as issuer_check(); -EIO.
  */
 int issuer_redeem(const struct credentials *c, const struct token *token, const char *name,
 		  const uint8_t public[SIGN_PUBLIC_LEN], uint32_t days, int64_t now_s,
 		  gnutls_x509_crt_t *out, char *why);
+
+/* Record durably, in the credentials' @dir, that a token is used. Return: 0; -EEXIST if it was; -ENOSPC; -EIO. */
+int issuer_use_up(const char *dir, const struct token *token, int64_t now_s, char *why);
 
 /**
  * issuer_renew() - a new certificate for a member

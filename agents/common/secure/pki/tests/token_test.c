@@ -43,6 +43,11 @@ static int redeem(const struct credentials *c, const struct token *t, const char
 	assert_int_equal(sign_key_new(&key), 0);
 	assert_int_equal(sign_key_public(key, public), 0);
 	err = issuer_redeem(c, t, name, public, 30, fake.now_s, &crt, why);
+	if (!err && !t->reusable) {
+		err = issuer_use_up(c->dir, t, fake.now_s, why);
+		if (err)
+			gnutls_x509_crt_deinit(crt);
+	}
 	if (!err) {
 		gnutls_x509_crt_t chain[2] = { crt, c->issuer };
 
