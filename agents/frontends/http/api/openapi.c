@@ -167,7 +167,8 @@ static json_t *add_attributes(json_t *object, const struct wire_set *set, bool p
 
 static json_t *problem_members(void)
 {
-	return json_pack("{so so so so so}", "status", typed("integer"), "error", typed("string"),
+	return json_pack("{so so so so so so so}", "title", typed("string"), "executed",
+			 typed("string"), "status", typed("integer"), "error", typed("string"),
 			 "detail", typed("string"), "outcome", typed("string"), "warnings",
 			 typed("string"));
 }
