@@ -49,7 +49,8 @@ matches "$(back_up 2>&1)" 'deleted .*written and verified' "a backup that is lar
 last=$(sets | tail -n 1)
 rm "$disk/other"
 cp -r "$last" "$disk/sets/m1/20200101T000000Z"
-leave_free 50
+# So little that the reserve is not reached before all older sets are gone.
+leave_free 36
 x backup run due 2>out
 is "$(sets)" "$last" "when the disk fills, the timer deletes all but the last backup"
 run_fail_with 'No space left on device .backups leave 64 MiB' "a backup that does not fit fails" back_up
