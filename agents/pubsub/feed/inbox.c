@@ -134,14 +134,36 @@ static void batch_deliver(struct pubsub *p, struct pubsub_feed *f,
 	}
 }
 
+/* Could a notification that is queued before @n be from the same connection? */
+static bool follows_own_origin(const struct inbox *inbox, const struct notice *n)
+{
+	const struct notice *earlier;
+
+	cds_list_for_each_entry(earlier, &inbox->queue, node) {
+		if (earlier == n)
+			break;
+		if (!earlier->origin || !n->origin || earlier->origin == n->origin)
+			return true;
+	}
+	return false;
+}
+
+/* While the messages of @f were read, notifications of other nodes may have been sorted in ahead. */
+static const struct notice *notice_in_turn(const struct inbox *inbox, struct pubsub_feed *f)
+{
+	const struct notice *n;
+
+	cds_list_for_each_entry(n, &inbox->queue, node) {
+		if (bytes_eq(n->topic, feed_name(f)))
+			return follows_own_origin(inbox, n) ? NULL : n;
+	}
+	return NULL;
+}
+
 void feed_deliver(struct pubsub *p, struct pubsub_feed *f, const struct wire_pubsub_batch *b,
 		  uint64_t stamp)
 {
-	const struct notice *n = cds_list_first_entry(&p->inbox->queue, struct notice, node);
-
-	if (cds_list_empty(&p->inbox->queue) || !bytes_eq(n->topic, feed_name(f)))
-		n = NULL;
-	batch_deliver(p, f, b, f->want, n, stamp);
+	batch_deliver(p, f, b, f->want, notice_in_turn(p->inbox, f), stamp);
 }
 
 /* No feed has tracked these messages, so patterns have not received them. */
