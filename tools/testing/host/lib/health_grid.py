@@ -117,6 +117,10 @@ def shows(description, look, pattern, end=None):
     check(description, good, good or look())
 
 
+def page_text(page):
+    return html.unescape(re.sub("<[^>]*>", "", page))
+
+
 def named(problem, text, at, seen_from, since):
     """Machine `at` reports the problem, and another machine shows its text."""
     end = since + REPORT_S
@@ -128,7 +132,7 @@ def named(problem, text, at, seen_from, since):
     shows(f"status on m{seen_from} names it", lambda: ctl(seen_from, "status").stdout,
           f"CRITICAL .*{text}", end)
     shows("doctor fails with it", lambda: ctl(seen_from, "doctor").stdout, f"failed .*{text}", end)
-    shows("the console shows it", lambda: html.unescape(get(HTTP + seen_from, "/")), text, end)
+    shows("the console shows it", lambda: page_text(get(HTTP + seen_from, "/")), text, end)
 
 
 class Waiters:
