@@ -96,7 +96,7 @@ for m in m1 m2 m3; do unit_stop $m nginx; done
 run_ok "status names a vip without servers" wait_until 60 says "$contact" status "CRITICAL.*vip $vip: 0 of 3"
 run_ok "so does doctor on another machine" wait_until 60 says "$(role m1 standby)" doctor "vip $vip: 0 of 3"
 page() { ns "$contact" curl -s --noproxy '*' "http://[::1]:9400/$1" | grep -E "$2"; }
-run_ok "and the console" wait_until 60 page '' "vip $vip: 0 of 3"
+run_ok "and the console" wait_until 60 page '' "vip <a [^>]*>$vip</a>: 0 of 3"
 run_ok "the vip's page has its members" wait_until 60 page vip/$vip ">$contact</a>.*contact node, unhealthy"
 run_ok "and the metric of the alert rule" wait_until 60 page metrics '^xos_failure.*vip_down.* 1$'
 for m in m1 m2 m3; do unit_start $m nginx; done
