@@ -26,7 +26,8 @@ done
 block_run 'salvage'
 shows sealed 'test -s /var/backups/rest && ! grep -aq marmalade /var/backups/rest && echo sealed'
 shows 'failed...failed' 'xosctl node show'
-block_run 'xosctl recover' 'recover=recover -y'
+shows 'most replica classes' "! $(block_text 'recover ranges' | sed 's/^# //') 2>&1"
+block_run 'node show' 'recover=recover -y'
 shows apple 'xosctl key get fruit'
 
 given 'systemctl kill'
