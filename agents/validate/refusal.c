@@ -23,7 +23,7 @@ static void remember(struct stored_faults *stored, const char *text)
 
 	if (!f)
 		return;
-	strcpy(f->text, text);
+	memcpy(f->text, text, strlen(text) + 1);
 	f->next = stored->first;
 	stored->first = f;
 }

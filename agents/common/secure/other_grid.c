@@ -23,7 +23,7 @@ int other_grid_refuse(struct env_session *session, enum trust_verdict verdict)
 	    (!o->seen_ns || now - o->seen_ns >= KEEP_NS || !strcmp(o->name, session->who.name))) {
 		*o = (struct other_grid){ now, "", session->addr, session->rebuild };
 		o->addr.port = 0;
-		strcpy(o->name, session->who.name);
+		memcpy(o->name, session->who.name, sizeof(o->name));
 	}
 	secure_refuse(
 		s, &s->counters.stream_rebuild, "stream",

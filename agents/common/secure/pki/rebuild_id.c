@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -20,13 +21,18 @@ int rebuild_id_load(const char *dir, struct rebuild_id *out, char *reason)
 {
 	char path[SECURE_PATH_MAX];
 	struct secure_blob file;
+	char *text;
 	int err = secure_file_read(secure_path(path, dir, REBUILD_ID_FILE), false, &file, reason);
 
 	*out = (struct rebuild_id){};
 	if (err)
 		return err == -ENOENT ? 0 : err;
-	if (strspn((char *)file.data, "0123456789abcdef") != TEXT_LEN ||
-	    sscanf((char *)file.data, "%16" SCNx64 "%16" SCNx64, &out->time_s, &out->random) != 2) {
+	text = (char *)file.data;
+	if (strspn(text, "0123456789abcdef") == TEXT_LEN) {
+		out->random = strtoull(text + TEXT_LEN / 2, nullptr, 16);
+		text[TEXT_LEN / 2] = '\0';
+		out->time_s = strtoull(text, nullptr, 16);
+	} else {
 		snprintf(reason, SECURE_REASON_MAX,
 			 "%.160s is damaged; copy it from the credentials of another member", path);
 		err = -EBADMSG;

@@ -203,8 +203,9 @@ static void test_only_what_decides(void **state)
 	assert_true(is_ambiguous("3.10", "prefer a > 3.9"));
 	assert_false(is_ambiguous("3.10", "a > 4 prefer a > 3.9"));
 	for (int i = 0; i < NOTES_MAX; i++)
-		strcat(many, "has b or ");
-	assert_true(is_ambiguous("3.10", strcat(many, "a > 3.9")));
+		snprintf(many + strlen(many), sizeof(many) - strlen(many), "has b or ");
+	snprintf(many + strlen(many), sizeof(many) - strlen(many), "a > 3.9");
+	assert_true(is_ambiguous("3.10", many));
 }
 
 static void test_ambiguous_order(void **state)

@@ -127,17 +127,20 @@ def main():
           small + r"\s+1 in mailer")
     layout()
     claim = "rack == r0 limit 1 claim 2h as render take cores = 1, memory = 2MiB"
-    shows("claims are listed", "#claim-list", r"render\s+\S+\s+m0\s+cores 1, memory 2 MiB\s+[\d.]+ h",
+    shows("claims are listed", "#claim-list",
+          r"render\s+\S+\s+m0\s+cores 1, memory 2 MiB\s+[\d.]+ h",
           lambda: xosctl("select", claim))
     shows("a wrong query is explained", "#machines", "column", lambda: query("cores >"))
     shows("a query finds machines", "#machines", r"1 found.*m1\s+\S+\s+r1\s+[\d.]+ [GT]iB",
           lambda: query("rack == r1 show rack, memory"))
 
-    browser.execute_script("getSelection().selectAllChildren(document.querySelector('#vnodes th a'))")
+    browser.execute_script(
+        "getSelection().selectAllChildren(document.querySelector('#vnodes th a'))")
     grid("kill", "2")
     shows("a dead node appears under problems, although text is selected", "#problems",
           r"machine m2 .* is down")
-    check("the selection remains", browser.execute_script("return `${getSelection()}`") == "counter")
+    check("the selection remains",
+          browser.execute_script("return `${getSelection()}`") == "counter")
     shows("the problem links to the machine", "#problems a[href='/machine/m2']", "m2")
     shows("with its consequence below it", "#problems li", "2 of 3 replicas")
     shows("with the range that lacks a replica", "#ranges", r"2 of 3\s+available")
