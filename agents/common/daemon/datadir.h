@@ -14,7 +14,7 @@
 #define DATADIR_REASON_MAX 256
 #define DATADIR_FORMAT	   1
 /* The copy of the desired state. Only an agent that has had an xosd has this file. */
-#define DATADIR_DESIRED	   "desired-state"
+#define DATADIR_DESIRED	    "desired-state"
 /* Ends the name of each agent's file in the run directory that has the path of its data directory. */
 #define DATADIR_HINT_SUFFIX ".data-dir"
 

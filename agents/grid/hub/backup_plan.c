@@ -138,7 +138,8 @@ static bool is_last_good(const struct backup_sets *all, const struct backup_stor
 {
 	if (set->complete && set->time_s == all->latest_s)
 		return true;
-	for_each_set(other, all) {
+	for_each_set(other, all)
+	{
 		if (set->complete ? other > set && other->complete :
 				    other->complete || (other > set && other->has_keys))
 			return false;

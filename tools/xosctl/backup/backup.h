@@ -10,7 +10,7 @@
 
 #include "xosctl.h"
 
-#define BACKUP_ASIDE ".incomplete"
+#define BACKUP_ASIDE	  ".incomplete"
 /* Begins the error of a write to the file itself. */
 #define BACKUP_UNWRITABLE "the file cannot be written"
 
