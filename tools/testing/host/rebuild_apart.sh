@@ -51,6 +51,6 @@ is "$(revocations 2) $((refusals > 0))" '0 1' "a revocation does not reach the o
 
 HOME=$g/2 run_fail_with 'are of different grids' "which cannot join with its old data" \
 	bash -c "$join_line machine m2 listen $(address 2) config $g/2/xosd.conf"
-on 1 vo issue node m4 out m4 >out
+on 1 vo issue node m4 out m4 >issued
 run_ok "the authority issues credentials for the new grid" cmp m4/rebuild-id "$g/3/data/credentials/rebuild-id"
 done_testing
