@@ -122,6 +122,9 @@ run_ok "also in a transaction" wait_until 60 in_txn
 reported() { [[ $(for n in 0 1 2 3; do ctl $n -j status; done) == *"$1"* ]]; }
 run_ok "which is a problem" wait_until 60 reported topic_full
 run_ok "that names the limit" wait_until 60 reported "allowed by topics.backlog-mib = 1)"
+# A node gives the remedy for one abandoned reader only, so the earlier ones must go.
+wait_until 60 ctl 0 topic ungroup big workers
+wait_until 60 ctl 0 topic unsubscribe log reader
 wait_until 60 ctl 0 config set topics.abandon-seconds 1
 run_ok "an abandoned group is reported with its remedy" wait_until 120 reported 'abandoned consumer group; start that, or remove it with \"xosctl topic ungroup jobs workers'
 marked() { [[ $(ctl 1 topic groups jobs) == workers*'losses 0 abandoned yes' ]]; }
