@@ -159,6 +159,7 @@ void order_group_close(struct order_group *g)
 {
 	if (!g->open)
 		return;
+	rollback_close(g);
 	order_snapshot_cancel(g);
 	env_timer_cancel(g->o->env, &g->batch.gather);
 	ops_abort(g, true, ORDER_UNKNOWN);
@@ -185,8 +186,8 @@ void order_group_forget(struct order_group *g)
 
 void order_group_delete(struct order_group *g)
 {
-	order_group_close(g);
 	g->slot.gone = true;
+	order_group_close(g);
 	order_group_forget(g);
 }
 

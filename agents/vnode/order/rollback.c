@@ -235,6 +235,13 @@ void rollback_open(struct order_group *g)
 	send_to_members(g, r->check.pending);
 }
 
+/* A replica that is opened without its majority knows only this commit index. */
+void rollback_close(struct order_group *g)
+{
+	if (!g->o->failed && !g->slot.dead && !g->slot.gone)
+		flush(g);
+}
+
 void rollback_tick(struct order_group *g, uint64_t now)
 {
 	struct orollback *r = &g->rollback;

@@ -66,6 +66,7 @@ void rollback_leader_forked(struct order_group *g);
 void rollback_fence(struct order_group *g, enum order_fence why);
 
 void rollback_open(struct order_group *g);
+void rollback_close(struct order_group *g);
 void rollback_tick(struct order_group *g, uint64_t now);
 
 /* Records of the append log: one is durable, is being written, or is replayed. */

@@ -210,6 +210,22 @@ static void test_forced_replica_commits_its_whole_log(void **state)
 	assert_true(info().applied > last);
 }
 
+static void test_closed_replica_keeps_its_commit_index(void **state)
+{
+	uint64_t last;
+
+	start(3);
+	append(2, 0, 0, "x");
+	pass(SOON_MS);
+	last = info().last;
+	heartbeat(2, last);
+	assert_int_equal(info().commit, last);
+	order_group_close(rig.g);
+	pass(SOON_MS);
+	restart_unchecked();
+	assert_int_equal(info().commit, last);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -223,6 +239,7 @@ int main(void)
 		SCENARIO(test_restart_prefers_longest_log),
 		SCENARIO(test_marks_survive_restart),
 		SCENARIO(test_followers_exchange_marks),
+		SCENARIO(test_closed_replica_keeps_its_commit_index),
 		SCENARIO(test_forked_leader_is_refused),
 		SCENARIO(test_committed_entry_is_kept),
 		SCENARIO(test_diverged_group_keeps_its_leader),
