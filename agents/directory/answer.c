@@ -365,7 +365,8 @@ static void give_cursor(struct dir_task *t, const struct found *last)
 		return;
 	t->last.ranked = t->ranked;
 	t->last.keyed = t->keyed;
-	t->last.checked = t->after.checked || notes_order_seen(&t->notes);
+	t->last.checked = t->after.checked || (notes_order_seen(&t->notes) &&
+					       !(t->ordered.skips && notes_order_open(&t->notes)));
 	if (t->ranked) {
 		be64_store(t->last.pos, t->seed);
 		memcpy(t->last.pos + 8, last->peer.id.b, 8);

@@ -8,6 +8,7 @@
 #include <directory/dir_priv.h>
 
 #include <common/base/minmax.h>
+#include <select/lang/compare.h>
 
 /* Bytes of a number in a key, with its type. */
 #define NUMBER_LEN 11
@@ -172,6 +173,7 @@ static bool keep_to_page(struct dir_task *t)
 
 	if (dir_range_empty(&t->ordered.range))
 		return false;
+	t->ordered.skips |= last.len != 0;
 	if (stage == OTHERS || stage == DOTTED)
 		return admits(first, last, ATTR_VERSION ^ mask) ||
 		       admits(first, last, (stage == OTHERS ? ATTR_BOOL : ATTR_INT) ^ mask);
@@ -194,6 +196,9 @@ static void skip_undotted(struct dir_task *t, struct bytes key)
 		at++;
 	/* The index has only the start of a long string. */
 	if (at >= key.len || at - start > FOUND_KEY_MAX)
+		return;
+	/* Further records can have the value v12, which is a version. */
+	if (!key.data[at] && compare_has_v(bytes_of(key.data + start, at - start)))
 		return;
 	memcpy(next, key.data, at);
 	next[at] = key.data[at] <= '.' ? '.' : key.data[at] < '0' ? '0' : 0xff;
@@ -268,7 +273,7 @@ static void read_next(struct dir_task *t)
 		if (backward_next(&o->backward, &o->range))
 			continue;
 		if (++o->stage == STAGES) {
-			t->stopped = answer_last_key(t, o->items).len;
+			t->stopped = o->skips || answer_last_key(t, o->items).len;
 			task_end(t, 0);
 			return;
 		}

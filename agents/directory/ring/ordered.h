@@ -11,6 +11,7 @@ struct dir_task;
 /**
  * struct dir_ordered - the state of the read
  * @active: the query can be answered in this way
+ * @skips: records behind the page may have been left unread
  * @index: number of the index
  * @stage: position in the list of stages
  * @items: items read so far
@@ -22,6 +23,7 @@ struct dir_task;
  */
 struct dir_ordered {
 	bool active;
+	bool skips;
 	uint16_t index;
 	uint32_t stage;
 	uint32_t items;

@@ -290,7 +290,7 @@ static void test_mixed_types(void **state)
 					      "4gb",   "1234d", "1.001KiB", "NO",	"false",
 					      "DE",    "1x",	"amd64",    "x86_64",	"4.0.0",
 					      "3.9.0", "4.0",	"4.0000",   "-0.50000", "0.00010",
-					      "v1.9",  "v1.10" };
+					      "v1.9",  "v1.10", "v2",	    "v10" };
 	static const char *const ops[] = { "==", "!=", "<", "<=", ">", ">=" };
 	const size_t n = sizeof(values) / sizeof(*values);
 

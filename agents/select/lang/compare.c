@@ -50,7 +50,8 @@ static bool is_dotted(struct bytes t, size_t start)
 
 bool compare_has_v(struct bytes text)
 {
-	return text.len && text.data[0] == 'v' && is_dotted(text, 1);
+	return text.len > 1 && text.data[0] == 'v' &&
+	       (skip_digits(text, 1) == text.len || is_dotted(text, 1));
 }
 
 bool compare_is_version(struct bytes text)
@@ -83,8 +84,9 @@ bool compare_is_ambiguous(struct bytes name, struct bytes text)
 {
 	size_t point = compare_point(text), digits = text.len - point - 1;
 
-	return (digits == 1 || (digits == 2 && text.data[point + 1] != '0')) &&
-	       text.data[0] >= '1' && compare_is_decimal(text) && !compare_is_quantity(name);
+	return digits && digits <= NUMBER_FRACTION_MAX &&
+	       (digits == 1 || text.data[point + 1] != '0') && text.data[0] >= '1' &&
+	       compare_is_decimal(text) && !compare_is_quantity(name);
 }
 
 bool compare_ignores_zeros(const struct attr *a)

@@ -58,18 +58,18 @@ int compare_versions(const struct attr *a, struct bytes value);
 /* Is the text an optional '-', digits, and optionally a point and any number of digits? */
 bool compare_is_decimal(struct bytes text);
 
-/* Does the text start with 'v', digits, a point and a digit? */
+/* Does the text start with 'v' and digits, followed by its end or by a point and a digit? */
 bool compare_has_v(struct bytes text);
 
-/* Is the text only digits, or does it start with an optional 'v', digits, a point and a digit? */
+/* The same, but the 'v' is optional. */
 bool compare_is_version(struct bytes text);
 
 /* Does the name of an attribute say that it is a quantity, as "price" and "cpu-load5" do? */
 bool compare_is_quantity(struct bytes name);
 
 /*
- * May this untyped value of the attribute @name be a version as well as a decimal? 3.9 and 3.10
- * may; 0.25, 1.05, 47.125 and all values of a quantity are decimals.
+ * May this untyped value of the attribute @name be a version as well as a decimal? 3.9 and 535.104
+ * may; 0.25, 1.05, 47.3769 and all values of a quantity are decimals.
  */
 bool compare_is_ambiguous(struct bytes name, struct bytes text);
 

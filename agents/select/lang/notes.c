@@ -53,9 +53,6 @@ static bool is_sort_key(const struct query *q, uint16_t node)
 	return false;
 }
 
-/* In a sort key, the flags of tests are free to say that it has two or three decimals. */
-enum { SORT_TWO = NOTE_TYPED, SORT_THREE = NOTE_HIT };
-
 /* Decimal and version order can differ only if the fractions differ in length. */
 static uint16_t sort_flags(const struct attr *a)
 {
@@ -64,13 +61,7 @@ static uint16_t sort_flags(const struct attr *a)
 	if (a->type == ATTR_VERSION || point == a->text.len || !compare_is_version(a->text) ||
 	    compare_has_v(a->text) || compare_is_quantity(a->name))
 		return 0;
-	if (a->text.len == point + 2)
-		return NOTE_SHORT;
-	if (!compare_is_decimal(a->text) || a->text.data[0] == '0' ||
-	    a->text.data[point + 1] == '0')
-		return NOTE_LONG;
-	return NOTE_LONG | (a->text.len == point + 3 ? SORT_TWO : 0) |
-	       (a->text.len == point + 4 ? SORT_THREE : 0);
+	return a->text.len == point + 2 ? NOTE_SHORT : NOTE_LONG;
 }
 
 /* The first attribute of a scalar; 0 if it has none. The parser bounds the recursion. */
@@ -115,13 +106,14 @@ static uint16_t flags_of(const struct query *q, const struct subject *s, const s
 
 /**
  * enum form - what a sort key with a point looks like; part of the wire format
- * @FORM_SHORT: ambiguous, with one digit after the point
- * @FORM_LONG: ambiguous, with two; or with three that end in 0, such as 3.100
- * @FORM_DECIMAL: such as 1.05 or 47.125, which shows that the ambiguous ones are decimals too
+ * @FORM_ONE: ambiguous, with one digit after the point
+ * @FORM_TWO: with two
+ * @FORM_THREE: with three
+ * @FORM_DECIMAL: such as 1.05 or 47.3769, which shows that the ambiguous ones are decimals too
  * @FORM_VERSION: a version, which sorts apart from the others
  * @FORMS: their number, or none of them
  */
-enum form { FORM_SHORT, FORM_LONG, FORM_DECIMAL, FORM_VERSION, FORMS };
+enum form { FORM_ONE, FORM_TWO, FORM_THREE, FORM_DECIMAL, FORM_VERSION, FORMS };
 
 static_assert(QUERY_ORDERS_MAX * FORMS <= NOTES_MAX);
 
@@ -134,17 +126,11 @@ static enum form form_of(const struct attr *a)
 	if (point == a->text.len || !compare_is_version(a->text) || compare_is_quantity(a->name))
 		return FORMS;
 	if (compare_is_ambiguous(a->name, a->text))
-		return a->text.len == point + 2 ? FORM_SHORT : FORM_LONG;
+		return FORM_ONE + (a->text.len - point - 2);
 	if (!compare_is_decimal(a->text))
 		return a->type == ATTR_STRING ? FORM_VERSION : FORMS;
 	/* 0.9 may be the version before 1.0. */
-	if (a->text.data[0] == '0')
-		return FORMS;
-	/* Decimals are padded with zeros only if all have that length. */
-	if (a->text.len == point + 4 && a->text.data[point + 1] != '0' &&
-	    a->text.data[point + 3] == '0')
-		return FORM_LONG;
-	return FORM_DECIMAL;
+	return a->text.data[0] == '0' ? FORMS : FORM_DECIMAL;
 }
 
 static void take_ranking(struct query_notes *notes, const struct query *q,
@@ -204,11 +190,11 @@ static bool has_form(const struct query_notes *notes, uint32_t key, enum form fo
 bool notes_ambiguous(const struct query_notes *notes)
 {
 	for (uint32_t i = 0; i < QUERY_ORDERS_MAX; i++) {
-		bool one = has_form(notes, i, FORM_SHORT), two = has_form(notes, i, FORM_LONG);
+		int lengths = has_form(notes, i, FORM_ONE) + has_form(notes, i, FORM_TWO) +
+			      has_form(notes, i, FORM_THREE);
 		bool decimal = has_form(notes, i, FORM_DECIMAL);
 
-		if (has_form(notes, i, FORM_VERSION) ? one || two || decimal :
-						       one && two && !decimal)
+		if (has_form(notes, i, FORM_VERSION) ? lengths || decimal : lengths > 1 && !decimal)
 			return true;
 	}
 	return notes_undecided(notes);
@@ -367,8 +353,6 @@ static const char *doubt_of(const struct query *q, const struct query_node *n, u
 		return "'$' was compared as a decimal (3.10 < 3.9), and as a version the result differs; write number($) or version($)";
 	if ((flags & NOTE_SHORT) && (flags & NOTE_LONG))
 		return "'$' was sorted as a decimal (3.10 < 3.9), and as a version the order may differ; write number($) or version($)";
-	if (n->kind == QUERY_ATTR && (flags & SORT_TWO) && (flags & SORT_THREE))
-		return "'$' was sorted as a decimal (3.100 < 3.99), and as a version the order may differ; write number($) or version($)";
 	if (n->kind == QUERY_ATTR && (flags & NOTE_MISMATCH))
 		return "the sort key cannot be computed for some #s, which come last; check the types and units of its attributes, and that no divisor is 0";
 	if (flags & NOTE_MISMATCH)

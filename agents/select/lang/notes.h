@@ -31,7 +31,7 @@
  * @NOTE_BARE: the attribute has a unit, and the value is a small number without one
  * @NOTE_WITHIN: the value of "==" is one word of the attribute, or the start of its version
  * @NOTE_UNDECIDED: only in the first element, for the whole query: see query_undecided()
- * @NOTE_FORM: in element 4 * K + F: sort key K of a match has the form F (enum form in notes.c)
+ * @NOTE_FORM: in element 5 * K + F: sort key K of a match has the form F (enum form in notes.c)
  */
 enum note {
 	NOTE_CHECKED = 1 << 0,

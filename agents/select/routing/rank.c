@@ -11,6 +11,9 @@
 #include <select/lang/scalar.h>
 #include <select/lang/version.h>
 
+/* A key has ten decimals beyond the thousandths. */
+static constexpr int64_t RANK_REST_SCALE = 10000000000;
+
 static const uint64_t group_key[2] = { 0x78732d73656c6563ULL, 0x742d67726f757000ULL };
 
 void rank_of_query(const struct query *q, struct rank *out)
@@ -62,15 +65,27 @@ static void put_bytes(struct buf *b, uint64_t value, uint32_t n)
 		put(b, (uint8_t)(value >> 8 * n));
 }
 
+/* Pairs of digits, without the zeros at the end. The lowest bit says that more follow. */
+static void put_decimals(struct buf *b, uint64_t rest)
+{
+	for (uint64_t unit = RANK_REST_SCALE / 100; rest; unit /= 100) {
+		uint64_t pair = rest / unit;
+
+		rest %= unit;
+		put(b, (uint8_t)(2 * pair + (rest != 0)));
+	}
+}
+
 /*
  * The whole part and the thousandths, as in the directory's indexes: so 0.5 lies below 12. A number
- * between two thousandths extends the one that sorts before it, with bytes that sort after whatever
- * may follow that one in a key.
+ * between two thousandths extends the one that sorts before it, with @gap bytes that sort after
+ * whatever may follow that one in a key.
  */
-static void put_number(struct buf *b, const struct ratio *r, bool descending)
+static void put_number(struct buf *b, const struct ratio *r, bool descending, uint32_t gap)
 {
-	const int64_t step = RATIO_SCALE / 1000;
-	__int128 scaled = r->den == 1 ? r->num * RATIO_SCALE : ratio_scaled(r);
+	const int64_t step = RANK_REST_SCALE;
+	__int128 scaled = (r->den == 1 ? r->num * RATIO_SCALE : ratio_scaled(r)) /
+			  (RATIO_SCALE / 1000 / step);
 	uint64_t rest = (uint64_t)((scaled % step + step) % step);
 	__int128 milli = (scaled - rest) / step + (rest && descending);
 	uint64_t thousandths = (uint64_t)((milli % 1000 + 1000) % 1000);
@@ -78,8 +93,8 @@ static void put_number(struct buf *b, const struct ratio *r, bool descending)
 	put_bytes(b, (uint64_t)((milli - thousandths) / 1000) ^ 1ULL << 63, 8);
 	put_bytes(b, thousandths, 2);
 	if (rest) {
-		put_bytes(b, descending ? 0 : UINT64_MAX, QUERY_ORDERS_MAX);
-		put_bytes(b, rest, 7);
+		put_bytes(b, descending ? 0 : UINT64_MAX, gap);
+		put_decimals(b, rest);
 	}
 }
 
@@ -90,7 +105,7 @@ static void put_version(struct buf *b, const struct attr *a)
 	version_key(compare_spelling(a, a->text, padded), b);
 }
 
-static void put_value(struct buf *b, const struct scalar *s, bool descending)
+static void put_value(struct buf *b, const struct scalar *s, bool descending, uint32_t gap)
 {
 	const struct attr *a = &s->attr;
 	bool dotted = a->type == ATTR_STRING && compare_point(a->text) < a->text.len;
@@ -100,8 +115,9 @@ static void put_value(struct buf *b, const struct scalar *s, bool descending)
 	if (r.den ||
 	    ((a->type == ATTR_INT || (dotted && compare_is_decimal(a->text))) && ratio_of(a, &r))) {
 		put(b, ATTR_INT);
-		put_number(b, &r, descending);
-	} else if (a->type == ATTR_VERSION || (dotted && compare_is_version(a->text))) {
+		put_number(b, &r, descending, gap);
+	} else if (a->type == ATTR_VERSION || (dotted && compare_is_version(a->text)) ||
+		   (a->type == ATTR_STRING && compare_has_v(a->text))) {
 		put(b, ATTR_VERSION);
 		put_version(b, a);
 	} else if (a->type == ATTR_STRING) {
@@ -109,7 +125,7 @@ static void put_value(struct buf *b, const struct scalar *s, bool descending)
 		put_text(b, a->text);
 	} else {
 		put(b, (uint8_t)a->type);
-		put_number(b, &(struct ratio){ .num = a->num, .den = 1 }, descending);
+		put_number(b, &(struct ratio){ .num = a->num, .den = 1 }, descending, gap);
 	}
 }
 
@@ -132,7 +148,9 @@ uint32_t rank_key(const struct query *q, const struct attr_set *set, uint64_t ch
 			put(&b, RANK_MISSING);
 			continue;
 		}
-		put_value(&b, &s, q->order[i].descending);
+		/* The directory ends a single key with that of the record. */
+		put_value(&b, &s, q->order[i].descending,
+			  q->orders_n == 1 ? QUERY_ORDERS_MAX : q->orders_n - 1 - i);
 		for (size_t k = start; q->order[i].descending && k < b.len; k++)
 			b.data[k] = (uint8_t)~b.data[k];
 	}

@@ -95,6 +95,10 @@ is "$(keys ring 'order by version(python) desc limit 1')" a "and finds it as a v
 ctl 0 dir namespace add pages backend ring index python ttl 1h
 { seq -f 'j%g python=2' 2100 && printf '%s\n' 'new python=3.10' 'old python=3.9'; } | sed 's/^/dir provide pages /' | ctl 0 -b - >/dev/null
 run_fail_with 'decimals or versions' "and on a later page, behind whole numbers" ctl 0 dir query pages 'order by python'
+ctl 0 dir provide pages dotted python=3.9.1 >/dev/null
+run_fail_with 'decimals or versions' "also if the first page has seen a version" ctl 0 dir query pages 'order by python'
+printf 'dir provide pages %s\n' 'a python=v2' 'b python=v2' 'c python=v10' 'd python=v1.9' 'e python=v2x' | ctl 0 -b - >/dev/null
+is "$(ctl 0 -j dir query pages 'python ~ v* order by python' | jq -r '[.records[].key] | join(" ")')" "e d a b c" "v2 is a version between v1.9 and v10"
 
 ctl 0 topic publish t first >/dev/null
 ctl 0 topic create t subscriber reader oldest lossy

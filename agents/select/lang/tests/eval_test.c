@@ -242,6 +242,7 @@ static const struct {
 	{ "spot == 0.011", TRI_FALSE },
 	{ "os-version == 12.50", TRI_FALSE },
 	{ "kubelet >= v1.9", TRI_TRUE },
+	{ "kubelet in v1..v10", TRI_TRUE },
 	{ "kubelet in v1.3..v1.100", TRI_TRUE },
 	{ "kubelet ~> v1.9", TRI_TRUE },
 	{ "kubelet ~> 1.9", TRI_UNKNOWN },

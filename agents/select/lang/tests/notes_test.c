@@ -187,8 +187,10 @@ static void test_decimal_or_version(void **state)
 	assert_false(is_ambiguous("int:3.25", "a < 3.5"));
 	assert_false(is_ambiguous("0.25", "a < 0.5"));
 	assert_false(is_ambiguous("1.05", "a < 1.1"));
-	assert_false(is_ambiguous("47.125", "a < 47.2"));
-	assert_false(is_ambiguous("47.2", "a > 47.125"));
+	assert_false(is_ambiguous("47.3769", "a < 47.4"));
+	assert_false(is_ambiguous("47.4", "a > 47.3769"));
+	assert_true(is_ambiguous("535.104", "a >= 535.86"));
+	assert_true(is_ambiguous("535.86", "a < 535.104"));
 	assert_true(is_ambiguous("1.21", "a < 1.9"));
 	assert_false(is_ambiguous("22.04 24.04 24.10", "a > 22.04 and a <= 24.10"));
 }
@@ -227,7 +229,7 @@ static void test_ambiguous_order(void **state)
 	assert_false(is_ambiguous("47.120 47.125 47.500", "order by a"));
 	assert_false(is_ambiguous("v1.9 v1.10 v1.28.1", "order by a"));
 	assert_false(is_ambiguous("9.5 9.25", "order by a / 1"));
-	assert_true(warns("535.54 535.86 535.104", "order by a desc limit 1"));
+	assert_true(is_ambiguous("535.54 535.86 535.104", "order by a desc limit 1"));
 	assert_false(warns("0.25 0.125", "order by a"));
 	assert_false(warns("v1.9 v1.10", "a >= v1.9 order by a"));
 	assert_true(warns("v1.2", "a >= 1.9"));

@@ -105,6 +105,10 @@ static void test_keys(void **state)
 		"version:10a",
 		"v1.9",
 		"v1.10",
+		"v2",
+		"v9",
+		"v10",
+		"v10.1",
 	};
 	const int n = sizeof(values) / sizeof(*values);
 	uint8_t a[QUERY_KEY_MAX], b[QUERY_KEY_MAX];
@@ -171,6 +175,18 @@ static void test_computed_keys(void **state)
 			    0)
 				fail_msg("%s: %s and %s", text, values[i - 1], values[i]);
 		}
+	}
+}
+
+static void test_fractions_leave_room(void **state)
+{
+	static const char *const orders[] = { "order by a, a, a * 1000",
+					      "order by a / 3, a / 7 desc, a * 1000000" };
+	uint8_t key[QUERY_KEY_MAX];
+
+	for (size_t i = 0; i < 2; i++) {
+		parse(orders[i]);
+		assert_true(key_of("52.516312", key).len < QUERY_KEY_MAX);
 	}
 }
 
@@ -354,9 +370,11 @@ static void test_of_query(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(test_keys),      TEST(test_second_key),	TEST(test_scores),
-		TEST(test_long_keys), TEST(test_parts),		TEST(test_twice),
-		TEST(test_of_query),  TEST(test_computed_keys),
+		TEST(test_keys),	  TEST(test_second_key),
+		TEST(test_scores),	  TEST(test_fractions_leave_room),
+		TEST(test_long_keys),	  TEST(test_parts),
+		TEST(test_twice),	  TEST(test_of_query),
+		TEST(test_computed_keys),
 	};
 
 	return cmocka_run_group_tests_name("rank", tests, NULL, NULL);
