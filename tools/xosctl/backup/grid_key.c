@@ -82,11 +82,6 @@ bool grid_is_upgraded()
 	return !grid_read_upgraded(&upgraded) && upgraded;
 }
 
-static bool is_usable(const struct desired_entry *key)
-{
-	return key && !(has_flag(key, KEY_PROVISIONAL) && grid_is_upgraded());
-}
-
 /* If two machines do this at once, the grid keeps both keys. */
 static int make_key(const struct desired_state *s)
 {
@@ -110,7 +105,14 @@ static int make_key(const struct desired_state *s)
 
 int grid_key_ensure(const struct desired_state *s)
 {
-	return is_usable(grid_key_current(s)) ? EXIT_OK : make_key(s);
+	const struct desired_entry *key = grid_key_current(s);
+	bool upgraded;
+	int status;
+
+	if (key && !has_flag(key, KEY_PROVISIONAL))
+		return EXIT_OK;
+	status = grid_read_upgraded(&upgraded);
+	return status || (key && !upgraded) ? status : make_key(s);
 }
 
 bool grid_key_needs_export(const struct desired_state *s)
@@ -124,7 +126,7 @@ bool grid_key_needs_export(const struct desired_state *s)
 		if (!grid_key_exported(e))
 			return true;
 	}
-	return !is_usable(current);
+	return has_flag(current, KEY_PROVISIONAL) && grid_is_upgraded();
 }
 
 /* All keys as an identity file. */
