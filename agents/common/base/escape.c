@@ -6,6 +6,15 @@
 #include <common/base/hex.h>
 #include <common/base/textfile.h>
 
+bool escape_resembles_json(struct bytes s)
+{
+	size_t i = 0;
+
+	while (i < s.len && (s.data[i] == ' ' || (s.data[i] >= '\t' && s.data[i] <= '\r')))
+		i++;
+	return i < s.len && (s.data[i] == '{' || s.data[i] == '[' || s.data[i] == '"');
+}
+
 bool escape_is_visible(uint32_t c)
 {
 	if (c <= 0xa0)

@@ -23,10 +23,7 @@ enum escape_flags : unsigned int {
 };
 
 /* JSON has \\ too, but not \x5c. Only with that can nobody take its escaped form for the JSON itself. */
-static inline bool escape_resembles_json(struct bytes s)
-{
-	return s.len && (*s.data == '{' || *s.data == '[' || *s.data == '"');
-}
+bool escape_resembles_json(struct bytes s);
 
 /* False for control characters, and for those that hide or reorder text. */
 bool escape_is_visible(uint32_t code);

@@ -98,13 +98,14 @@ is "$(piped 5 late_head 2)" "five six " "a pipeline takes two messages of five"
 ctl 2 topic publish log ten >/dev/null
 prints_nothing "another one takes none" piped 1 sleep 1
 run_ok "nor does a parent that closes a socket unread" python3 - "$XOS_BIN/xosctl" -r "$g/1/run" topic subscribe log as reader count 1 <<'EOF'
-import select, socket, subprocess, sys, time
+import select, signal, socket, subprocess, sys, time
 ours, theirs = socket.socketpair()
 child = subprocess.Popen(sys.argv[1:], stdout=theirs)
 select.select([ours], [], [], 120)
 time.sleep(0.5)
+assert ours.recv(64, socket.MSG_PEEK).startswith(b"seven")
 ours.close()
-assert child.wait(120)
+assert child.wait(120) == -signal.SIGPIPE
 EOF
 is "$(ctl 1 topic names log)" "reader waiting 4" "only what was read is acknowledged"
 is "$(ctl 1 -j topic show log | jq .messages)" 10 "the topic keeps all"

@@ -98,6 +98,8 @@ json='{"path":"C:\\new"}'
 run_fail_with 'x5c' "'key put' does not take JSON's escapes for its own" x key put j "$json"
 run_fail_with 'x5c' "nor does 'topic publish'" x topic publish json "$json"
 run_fail_with 'x5c' "nor a transaction" x txn run <<<"write j '$json'"
+run_fail_with 'x5c' "nor after white space" x key put j " $json"
+run_ok "a key with a hash tag is no JSON" x txn run <<<"write '{u1}a\\\\b' 1"
 printf %s "$json" | x topic publish json - >out
 is "$(x -j topic subscribe json oldest count 1 | jq -r .message)" "$json" "standard input is published as it is"
 redis set j "$json" >out

@@ -139,8 +139,8 @@ static int take_rule(struct args *args, bool whole, struct acl_rule *rule, bool 
 			"operator, place or handoff");
 	if (prefix && *call)
 		return acl_call_parse(prefix, &rule->prefix) ?: args_end(args);
-	if (prefix && text_unescape(prefix, &rule->prefix))
-		return fail(EXIT_SYNTAX, "the prefix: a backslash starts \\\\ or \\xHH");
+	if (prefix && text_parse("the prefix", prefix, &rule->prefix))
+		return EXIT_SYNTAX;
 	return args_end(args);
 }
 

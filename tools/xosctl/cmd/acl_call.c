@@ -58,8 +58,8 @@ int acl_call_parse(char *text, struct bytes *word)
 {
 	bool marked = is_marked(bytes_str(text));
 
-	if (text_unescape(text, word))
-		return fail(EXIT_SYNTAX, "call: a backslash starts \\\\ or \\xHH");
+	if (text_parse("call", text, word))
+		return EXIT_SYNTAX;
 	if (word->len - marked > CALL_PREFIX_MAX)
 		return fail(EXIT_SYNTAX, "call: the prefix is longer than %zu bytes",
 			    CALL_PREFIX_MAX);

@@ -387,9 +387,7 @@ static int take_place(struct args *args, struct bytes *space, struct bytes *key)
 	if (!name || !word)
 		return fail(EXIT_SYNTAX, "a namespace and a key are expected");
 	*space = bytes_str(name);
-	if (text_unescape(word, key))
-		return fail(EXIT_SYNTAX, "the key: a backslash starts \\\\ or \\xHH");
-	return EXIT_OK;
+	return text_parse("the key", word, key);
 }
 
 static int take_ttl(struct args *args, uint32_t *out)

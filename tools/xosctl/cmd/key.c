@@ -21,8 +21,8 @@ static int take_key(struct args *args, const char *what, struct bytes *out)
 
 	if (!word)
 		return fail(EXIT_SYNTAX, "%s is missing", what);
-	if (text_unescape(word, out))
-		return fail(EXIT_SYNTAX, "%s: a backslash starts \\\\ or \\xHH", what);
+	if (text_parse(what, word, out))
+		return EXIT_SYNTAX;
 	if (out->len > WIRE_CTL_KEY_MAX)
 		return fail(EXIT_SYNTAX, "%s is longer than %d bytes", what, WIRE_CTL_KEY_MAX);
 	return EXIT_OK;

@@ -39,9 +39,10 @@ static int get(struct args *args)
 	char *word = args_next(args);
 	int status;
 
-	if (!word || text_unescape(word, &key))
-		return fail(EXIT_SYNTAX, word ? "the key: a backslash starts \\\\ or \\xHH" :
-						"the key is missing");
+	if (!word)
+		return fail(EXIT_SYNTAX, "the key is missing");
+	if (text_parse("the key", word, &key))
+		return EXIT_SYNTAX;
 	if (args_match(args, "via")) {
 		if (args_xosd(args, "via", &via))
 			return EXIT_SYNTAX;
@@ -200,8 +201,9 @@ static int allow(struct args *args)
 		return status;
 	err = word ? xos_lookup_settings_set(s, &settings) : xos_lookup_settings_get(s, &settings);
 	if (err == -EOPNOTSUPP)
-		status = fail(EXIT_REFUSED,
-			      "the loaded xos_lookup is older than xosctl: reload the module");
+		status = fail(
+			EXIT_REFUSED,
+			"the loaded xos_lookup is older than xosctl: upgrade xos-dkms, and reload the module");
 	else if (err)
 		status = fail(EXIT_REFUSED, "%s", xnl_error_text(s));
 	else if (!word)

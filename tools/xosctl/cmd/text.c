@@ -20,13 +20,20 @@ int text_unescape(char *s, struct bytes *out)
 	return 0;
 }
 
-const char *text_unescape_value(char *s, struct bytes *out)
+const char *text_unescape_word(char *s, bool is_value, struct bytes *out)
 {
-	bool json = escape_resembles_json(bytes_str(s));
+	bool json = is_value && escape_resembles_json(bytes_str(s));
 
 	if (!(json && strstr(s, "\\\\")) && !text_unescape(s, out))
 		return nullptr;
 	return json ? "write each backslash of JSON as \\x5c" : "a backslash starts \\\\ or \\xHH";
+}
+
+int text_parse(const char *what, char *s, struct bytes *out)
+{
+	const char *wrong = text_unescape_word(s, false, out);
+
+	return wrong ? fail(EXIT_SYNTAX, "%s: %s", what, wrong) : EXIT_OK;
 }
 
 int text_take_value(struct args *args, const char *what, size_t max, struct bytes *out)
@@ -36,7 +43,7 @@ int text_take_value(struct args *args, const char *what, size_t max, struct byte
 	if (!word)
 		return fail(EXIT_SYNTAX, "%s is missing", what);
 	if (strcmp(word, "-") != 0) {
-		const char *wrong = text_unescape_value(word, out);
+		const char *wrong = text_unescape_word(word, true, out);
 
 		if (wrong)
 			return fail(EXIT_SYNTAX,

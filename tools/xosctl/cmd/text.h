@@ -40,8 +40,11 @@ int counter_item(void *ctx, uint16_t type, struct bytes msg);
  */
 int text_unescape(char *s, struct bytes *out);
 
-/* The same for a value or a message. Return: NULL, or what is wrong with it. */
-const char *text_unescape_value(char *s, struct bytes *out);
+/* The same for a word that a user typed; a value may be JSON. Return: NULL, or what is wrong with it. */
+const char *text_unescape_word(char *s, bool is_value, struct bytes *out);
+
+/* The same for a key or a name. Return: EXIT_OK, or EXIT_SYNTAX after an error that names @what. */
+int text_parse(const char *what, char *s, struct bytes *out);
 
 constexpr size_t TEXT_VALUE_MAX = 16UL * 1024 * 1024;
 

@@ -29,9 +29,7 @@ int topic_take_bytes(struct args *args, const char *what, struct bytes *out)
 
 	if (!word || !*word)
 		return fail(EXIT_SYNTAX, "%s is missing", what);
-	if (text_unescape(word, out))
-		return fail(EXIT_SYNTAX, "%s: a backslash starts \\\\ or \\xHH", what);
-	return EXIT_OK;
+	return text_parse(what, word, out);
 }
 
 void topic_warn(bool *warned)

@@ -74,7 +74,9 @@ static const char *step_fill(struct wire_ctl_txn_step *s, const struct verb *v, 
 	bool ok;
 
 	for (int i = 0; i < n; i++) {
-		const char *wrong = text_unescape_value(word[i], &arg[i]);
+		bool value = i && v->kind != WIRE_CTL_TXN_KIND_RANGE &&
+			     v->kind != WIRE_CTL_TXN_KIND_ACK;
+		const char *wrong = text_unescape_word(word[i], value, &arg[i]);
 
 		if (wrong)
 			return wrong;

@@ -27,8 +27,8 @@ static int parse_prefix(const char *right, char *word, struct bytes *out)
 			EXIT_SYNTAX,
 			"%s: '%s' is a pattern; give the prefix without '*', or write \\x2a for it",
 			right, word);
-	if (text_unescape(word, out))
-		return fail(EXIT_SYNTAX, "%s: a backslash starts \\\\ or \\xHH", right);
+	if (text_parse(right, word, out))
+		return EXIT_SYNTAX;
 	if (out->len > DHT_KEY_MAX)
 		return fail(EXIT_SYNTAX, "%s: the prefix is longer than %zu bytes", right,
 			    (size_t)DHT_KEY_MAX);
