@@ -117,7 +117,8 @@ static void respond(struct exchange *x, const struct site_match *m, const struct
 		exchange_fail(x, 404, "no site has this path");
 	else
 		exchange_fail(x, x->client->conn.guest ? 421 : 404,
-			      r ? "this site has another port" : "no site has this host name");
+			      r ? "this site has another port or address" :
+				  "no site has this host name");
 }
 
 /* vnoded carries the request to a program, or to the server of another member. */

@@ -83,7 +83,7 @@ int rotated_file_prepare(struct rotated_file *f, size_t len)
 	int err;
 
 	if (!is_regular(f, &named))
-		return 0;
+		return !is_stdout(f) && access(f->path, F_OK) && errno == ENOENT ? reopen(f) : 0;
 	err = is_open(f, &named) ? 0 : reopen(f);
 	if (err || !f->size_max || !named.st_size || (uint64_t)named.st_size + len <= f->size_max)
 		return err;

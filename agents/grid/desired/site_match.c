@@ -219,6 +219,16 @@ const struct site *sites_host(const struct sites *all, struct bytes host, bool w
 	return sites_find(all, name);
 }
 
+/* Does every reading of @path end at a backend of @m? */
+static bool is_settled(const struct site_match *m, struct bytes path)
+{
+	for (uint32_t i = 0; i < m->n; i++) {
+		if (site_has_backend(m->v[i]) && is_spelt(path, site_path(m->v[i])))
+			return true;
+	}
+	return false;
+}
+
 bool site_match(const struct sites *all, struct bytes host, struct bytes path,
 		const struct site *fallback, struct site_match *out)
 {
@@ -228,7 +238,7 @@ bool site_match(const struct sites *all, struct bytes host, struct bytes path,
 	out->guards = out->n = 0;
 	if (exact && !add_host(all, exact, path, out))
 		return false;
-	wildcard = out->backend ? nullptr : sites_host(all, host, true);
+	wildcard = is_settled(out, path) ? nullptr : sites_host(all, host, true);
 	if (wildcard && wildcard != exact && !add_host(all, wildcard, path, out))
 		return false;
 	if (!out->backend && fallback)

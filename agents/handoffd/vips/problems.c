@@ -82,10 +82,6 @@ static enum health_level judge_self(const struct local_vip *v, bool in_pair, cha
 				     "listens there, and see \"journalctl -u frontd-sites\"",
 				     at.port);
 	}
-	if (v->exposed)
-		return FOUND(HEALTH_WARNING,
-			     "this machine's xos_handoff is too old to close the unlisted ports; "
-			     "upgrade xos-dkms, then drain and reboot the machine");
 	return HEALTH_OK;
 }
 
@@ -184,10 +180,13 @@ static enum health_level judge_import(const struct local_vip *v, char *text)
 static enum health_level judge_all(const struct local_vip *v, char *text)
 {
 	char more[TEXT_MAX];
-	enum health_level level = judge(v, text);
-	enum health_level other =
-		(v->from_file ? judge_import : judge_sites)(v, level ? more : text);
+	enum health_level level = judge(v, text), other;
 
+	if (level != HEALTH_CRITICAL && local_serves(v) && v->exposed)
+		level = FOUND(HEALTH_WARNING,
+			      "this machine's xos_handoff is too old to close the unlisted ports; "
+			      "upgrade xos-dkms, then drain and reboot the machine");
+	other = (v->from_file ? judge_import : judge_sites)(v, level ? more : text);
 	if (level && other)
 		stpcpy(stpcpy(text + strlen(text), "; "), more);
 	return level > other ? level : other;

@@ -88,6 +88,17 @@ static void add_status(struct site_status *status, uint32_t port_bit, const stru
 	status->lost |= s->servers_n && down && !r->others;
 }
 
+static bool has_allow_list(const struct sites *all, const struct site *host)
+{
+	const struct site_range paths = sites_paths(all, host->name);
+
+	for (const struct site *s = paths.first; s < paths.end; s++) {
+		if (s->allow.len)
+			return true;
+	}
+	return host->allow.len;
+}
+
 /* Return: false if the site needs no route at this port. */
 static bool route_of(struct local_vip *v, const struct wire_vip_port *p, const struct site *s,
 		     struct site_route *r)
@@ -104,14 +115,16 @@ static bool route_of(struct local_vip *v, const struct wire_vip_port *p, const s
 		r->elsewhere = port;
 		if (port && tls && !p->tls && p->port == SITE_HTTP_PORT)
 			return true;
-		if (!port || !site_wildcard(state, s, &wildcard) ||
+		/* At an address that the site lacks, the wildcard must not bypass its allow list. */
+		if ((!port && !has_allow_list(v->all->sites, s)) ||
+		    !site_wildcard(state, s, &wildcard) ||
 		    site_port(&wildcard, &v->addr) != p->port)
 			return false;
 		/* With the wildcard's certificates, a site at port 80 also has HTTPS. */
 		r->excluded = port != SITE_HTTP_PORT || p->port != SITE_HTTPS_PORT;
+		r->elsewhere = r->excluded ? port ?: p->port : 0;
 		if (r->excluded)
 			return true;
-		r->elsewhere = 0;
 	}
 	r->chains =
 		certificate_chains(state, s, env_wall(env_uv_env(v->all->agent->env)) / ENV_SEC);

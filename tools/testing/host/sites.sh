@@ -107,6 +107,11 @@ holds "also by HTTPS, beside the wildcard" wait_until 60 gives https://a.example
 on m2 site add far.example.org vip $vip:82 server localhost:8081 nowait
 misdirected() { [ "$(code https://far.example.org/who)" = "421 " ]; }
 holds "which does not get a site of another port" wait_until 60 misdirected
+on m2 site add apart.example.org/admin vip 192.0.2.77 allow 10.0.0.0/8 nowait force
+guarded() { [ "$(code https://apart.example.org/admin)" = "421 " ]; }
+holds "nor one of another address that has an allow list" wait_until 60 guarded
+on m2 site del apart.example.org/admin nowait
+on m2 vip del 192.0.2.77 >/dev/null 2>&1
 run_ok "site del takes nowait" on m2 site del far.example.org nowait
 run_ok "a port that sites have created takes options" on m2 vip change $vip port 443 option timeout=600
 holds "which reach its proxy" wait_until 60 grep -x timeout=600 "$here/run/sites/$vip:443/frontd.conf"

@@ -184,6 +184,12 @@ static void test_other_paths_go_to_the_wildcard(void **unused)
 	expect("/x", "*.org");
 	expect("/admin", "403");
 	assert_string_equal(request("::1", "c.net", "/x"), "404");
+
+	LOAD({ "*.org", "p", "10.0.0.0/8" }, { "a.org" }, { "a.org/hook", "p" });
+	expect("/hook/x", "a.org/hook");
+	expect("/HOOK/x", "403");
+	expect("/hook%2Fx", "403");
+	assert_string_equal(request("10.0.0.1", "a.org", "/HOOK/x"), "a.org/hook");
 }
 
 static void test_redirect_loops(void **unused)

@@ -421,6 +421,8 @@ def test_the_access_log_is_rotated():
         os.rename("turn.log", "turn.log.1")
         Path("turn.log").touch()
         logged("e")
+        os.unlink("turn.log")
+        logged("f")
 
 
 def test_the_server_name_selects_the_certificate():
