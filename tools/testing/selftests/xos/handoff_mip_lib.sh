@@ -12,6 +12,8 @@ mip_grid() {
 	run_ok "xos_handoff loads" mod_load xos_handoff
 	holds "the agents form a group" grid_start
 	for s in s1 s2; do
+		# A router with Linux 7.3 takes the extension header of a GSO packet for TCP's, and may drop it.
+		ns $s ethtool -K eth0 tso off >/dev/null || bail "cannot turn TSO off"
 		grid_serve $s "$XOS_HELPERS/handoff_load" server "$vip" "$port"
 	done
 	holds "with a service on each" wait_until 60 grid_serving s1 s2
