@@ -148,7 +148,7 @@ is "$(x -j backup schedule show 2>&1 | jq -r .encrypt 2>&1)" "$public" "a key in
 
 # The list of namespaces is too full for '@0' to replace the name.
 x user add q read a call db >out
-seq -f "dir namespace add n%g readers q writers $(printf "w%049d," 1 2 3 4)$(printf w%045d 5)" 10 69 | x -b -
+seq -f "dir namespace add n%g backend kad readers q writers $(printf "w%049d," 1 2 3 4)$(printf w%033d 5)" 10 69 | x -b -
 x user add revoked read a >out
 x backup whole >out 2>&1
 x user set revoked write a >out
@@ -169,12 +169,12 @@ seq -f 'dir namespace delete n%g' 11 69 | x -b -
 x apply - <<<'users: {audit: {read: a}}' >out
 x user renew audit out audit >renewed
 x dir namespace add jobs backend ring index n
-x dir namespace add books readers audit writers auditor,audit,@7
+x dir namespace add books backend kad readers audit writers auditor,audit,@7
 x user add cut read a >out
-x dir namespace add drafts readers cut,@7
+x dir namespace add drafts backend kad readers cut,@7
 x user add reused write old: call old >out
-x dir namespace add former readers reused,@7
-x dir namespace add present readers @7
+x dir namespace add former backend kad readers reused,@7
+x dir namespace add present backend kad readers @7
 x backup rekeyed >out 2>&1
 x user del reused >out
 x user add reused read new: >out
@@ -189,7 +189,7 @@ closed='readers @0 writers auditor,@7'
 matches "$(x dir namespace)" "$closed" "a deleted user leaves the namespaces, which stay restricted"
 x user add late call db >out
 id=$(x -j user add half read a | jq -r .id)
-x dir namespace add notes readers half,@7
+x dir namespace add notes backend kad readers half,@7
 x vo revoke "$id" >out
 x user add half read b >out
 matches "$(x dir namespace)" 'notes .*readers @7' "a new user inherits nothing from an interrupted deletion"

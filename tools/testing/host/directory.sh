@@ -28,7 +28,7 @@ is "$(result 2 dir query nodes 'load1 >= 0 and disk-free > 1MiB and memory-free 
 
 # Namespaces.
 run_ok "a namespace in the key store" ctl 0 dir namespace add jobs backend ring index price,state
-run_ok "and one in memory" ctl 1 dir namespace add soft ttl 1h parts 2 replicas 2
+run_ok "and one in memory" ctl 1 dir namespace add soft backend kad ttl 1h parts 2 replicas 2
 is "$(ctl 4 -j dir namespace | jq -r '[.[].name] | join(" ")')" "jobs soft nodes" "are there at every node"
 run_fail "a name is taken once" ctl 2 dir namespace add soft
 matches "$(ctl 2 dir namespace add slow backend tape 2>&1)" "invalid namespace" "there is no backend 'tape'"

@@ -100,9 +100,9 @@ must ctl 0 restore "$XOS_TMP/second" prefix '\xffd\x05ring2h' replace
 run_fail_with 'is full' "a restore counts the records that it leaves" ctl 0 dir provide ring2 k3 n=1
 
 must delete kad1
-must add kad1 index n readers bob
+must add kad1 backend kad index n readers bob
 must delete kad2
-must add kad2 index n
+must add kad2 backend kad index n
 must load 0 kad1 2
 must load 0 kad2 1
 must ctl 0 restore "$XOS_TMP/second" replace

@@ -21,7 +21,7 @@ has_event() { grep -q "\"event\":\"$2\".*\"key\":\"$3\"" "$1"; }
 run_ok "a grid comes up" grid up 3
 wait_until 60 ctl 0 dir namespace add small backend ring quota 2 writers alice,@7
 wait_until 60 ctl 0 dir namespace add jobs backend ring index state,n ttl 1h
-wait_until 60 ctl 0 dir namespace add soft
+wait_until 60 ctl 0 dir namespace add soft backend kad
 is "$(ctl 1 -j dir namespace | jq -r '[.[].name] | join(" ")')" "small jobs soft nodes" \
 	"namespaces are listed in the order of their addition"
 

@@ -18,8 +18,8 @@ both_machines() { [ "$(ctl 0 select count)" = "complete, 2 found" ]; }
 run_ok "a grid comes up" grid up 2 --replicas 1 --secure
 wait_until 60 both_machines
 wait_until 60 ctl 0 dir namespace add ring backend ring index n ttl 1d
-wait_until 60 ctl 0 dir namespace add kad index n,state replicas 1 ttl 1d
-wait_until 60 ctl 0 dir namespace add sealed signed yes availability 99.9% ttl 1d
+wait_until 60 ctl 0 dir namespace add kad backend kad index n,state replicas 1 ttl 1d
+wait_until 60 ctl 0 dir namespace add sealed backend kad signed yes availability 99.9% ttl 1d
 
 run_ok "select agrees with the oracle" oracle select
 run_ok "so does backend ring" oracle ring "${XOS_ORACLE_RING:-2100}"

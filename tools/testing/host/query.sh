@@ -50,7 +50,7 @@ run_ok "'where' sees the number of cores" wait_until 60 where_cores
 matches "$(hosts true where 'laod1 > 0')" "where: column 1: no machine .* 'laod1'; did you mean 'load1'" "and reports a misspelt name"
 
 ctl 0 dir namespace add ring backend ring index cores,python,cost,ver ttl 1h
-ctl 0 dir namespace add kad index python,cost,ver ttl 1h replicas 2
+ctl 0 dir namespace add kad backend kad index python,cost,ver ttl 1h replicas 2
 for ns in ring kad; do
 	wait_until 30 ctl 1 dir provide $ns a commit=1234d cores=8 country=NO id=007 python=3.10
 	wait_until 30 ctl 0 dir get $ns a >/dev/null

@@ -167,14 +167,20 @@ static bool lifts(const char *word, bool exists)
 	       (exists && value && !strcmp(value, "=none"));
 }
 
+static bool is_valid(const char *line)
+{
+	static struct dir_spaces all;
+	uint32_t at;
+
+	return !dir_spaces_parse(bytes_str(line), &all, &at);
+}
+
 /* The line of a namespace: the options of @old that stay, and the new ones. */
 static int make_line(const char *name, struct bytes old, const char *options,
 		     char line[SPACE_LINE_MAX])
 {
-	static struct dir_spaces all;
 	char words[2 * SPACE_LINE_MAX], *rest = words, *word;
 	size_t len = (size_t)snprintf(line, SPACE_LINE_MAX, "%s", name);
-	uint32_t at;
 
 	(void)snprintf(words, sizeof(words), "%.*s%s", (int)old.len,
 		       old.len ? (const char *)old.data : "", options);
@@ -185,8 +191,7 @@ static int make_line(const char *name, struct bytes old, const char *options,
 		if (is_old ? !is_replaced(word, options) : !lifts(word, old.len))
 			len += (size_t)snprintf(line + len, SPACE_LINE_MAX - len, " %s", word);
 	}
-	if (len >= SPACE_LINE_MAX || strpbrk(name, " \n") ||
-	    dir_spaces_parse(bytes_of(line, len), &all, &at))
+	if (len >= SPACE_LINE_MAX || strpbrk(name, " \n") || !is_valid(line))
 		return fail(
 			EXIT_SYNTAX,
 			"invalid namespace: a name or value is wrong, or an option needs backend kad; see xosctl(8)");
@@ -298,12 +303,36 @@ int dir_remove_user(const char *user)
 	return change_spaces(edit_users, user);
 }
 
+/*
+ * The default backend is ring, which is durable, unless an option needs kad. A stored line without
+ * a backend means kad, so ring has to be named.
+ */
+static int space_add(const char *name, const char *options)
+{
+	bool chosen = is_replaced("backend", options) || !strcmp(name, DIR_NODES);
+	char line[SPACE_LINE_MAX];
+	int status = make_line(name, bytes_of(NULL, 0), options, line);
+
+	if (status != EXIT_OK)
+		return status;
+	if (!chosen && is_valid(scratch_printf("%s backend=ring", line))) {
+		options = scratch_printf(" backend=ring%s", options);
+		chosen = true;
+	}
+	status = change_spaces(edit_space, &(struct edit){ SPACE_ADD, name, options });
+	if (status == EXIT_OK && !chosen)
+		(void)fprintf(
+			stderr,
+			"Warning: these options select backend kad, which loses records when nodes restart; provide them periodically, or use backend ring.\n");
+	return status;
+}
+
 /* NAME [ OPTION VALUE ]... Options that decide where records are stored cannot be set later. */
 static int space_options(struct args *args, enum action action)
 {
 	static const char fixed[] = " backend parts index signed ";
 	static const char others[] = " ttl replicas availability read quota readers writers ";
-	char options[SPACE_LINE_MAX] = "", line[SPACE_LINE_MAX], word[32];
+	char options[SPACE_LINE_MAX] = "", word[32];
 	const char *name = args_next(args), *option, *value;
 	size_t len = 0;
 
@@ -332,8 +361,8 @@ static int space_options(struct args *args, enum action action)
 		if (len >= sizeof(options))
 			return fail(EXIT_SYNTAX, "%s: the value is too long", option);
 	}
-	if (action == SPACE_ADD && make_line(name, bytes_of(NULL, 0), options, line) != EXIT_OK)
-		return EXIT_SYNTAX;
+	if (action == SPACE_ADD)
+		return space_add(name, options);
 	return change_spaces(edit_space, &(struct edit){ action, name, options });
 }
 
@@ -655,7 +684,7 @@ static const struct command commands[] = {
 	  "           [ readers USER,.. ] [ writers USER,.. ] [ index ATTRIBUTE,.. ]\n"
 	  "           [ backend ring | backend kad [ replicas N | availability P ] [ parts N ]\n"
 	  "           [ read one | quorum ] [ signed yes ] ] ]",
-	  "list, add, change or remove namespaces; the default backend, kad, refuses permanent, owned, owner, if-version and if-absent",
+	  "list, add, change or remove namespaces; the default backend, ring, is durable; kad is in memory, for records that are refreshed periodically",
 	  namespace },
 	{ "provide",
 	  "NAMESPACE KEY [ ATTRIBUTE=VALUE ].. [ ttl TIME | permanent ]\n"
