@@ -12,8 +12,8 @@
  *	takes one lock; empty requests that pass a switch also keep their place after it;
  *	nanosleep() leaves its second argument alone
  * @REVISION_KEYS: release 0.5.0; the idempotency keys of clients have a lifetime; the SQLite
- *	service binds every string as text, escapes the values in its rows, and checks the pages of
- *	a file that it loads
+ *	service binds every string as text, escapes values and keeps reals exact in its rows, checks
+ *	a file that it loads, runs a list with BEGIN as one transaction, and refuses open savepoints
  */
 enum vnode_revision {
 	REVISION_FIRST = 1,

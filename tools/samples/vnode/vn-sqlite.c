@@ -40,6 +40,7 @@
  * @strict: revision 4 applies; earlier requests must replay with the same results and locks
  * @reload: it may have changed the schema or the statistics
  * @verb: "BEGIN", "COMMIT" or "ROLLBACK" if the statement is one of these
+ * @savepoints: the names of the client's savepoints, each ended by NUL; NULL before revision 5
  * @refusal: why the statement is not allowed
  * @settings: what the statement sets them to
  * @error: why the transaction failed
@@ -53,6 +54,7 @@ struct request {
 	bool strict;
 	bool reload;
 	const char *verb;
+	sqlite3_str *savepoints;
 	const char *refusal;
 	unsigned int settings;
 	char error[512];
@@ -187,6 +189,8 @@ static int authorize(void *ctx, int action, const char *a, const char *b, const 
 		current.refusal = refusal;
 		return SQLITE_DENY;
 	}
+	if (current.savepoints && action == SQLITE_SAVEPOINT && current.checked && *a == 'B')
+		sqlite3_str_append(current.savepoints, b, (int)strlen(b) + 1);
 	if (!current.checked || action != SQLITE_TRANSACTION)
 		return SQLITE_OK;
 	current.verb = a;
@@ -307,17 +311,52 @@ static int transaction(char verb)
 				 "ROLLBACK TO xos_client; RELEASE xos_client");
 }
 
+/* SQLite does not list the open savepoints, but it can release only those. */
+static int check_released(void)
+{
+	const char *names = sqlite3_str_value(current.savepoints);
+	size_t len = (size_t)sqlite3_str_length(current.savepoints);
+	int code = sqlite3_str_errcode(current.savepoints) ?: SQLITE_ERROR;
+
+	for (size_t at = 0; at < len && code == SQLITE_ERROR; at += strlen(names + at) + 1) {
+		char *release = sqlite3_mprintf("RELEASE \"%w\"", names + at);
+
+		code = release ? sqlite3_exec(db, release, NULL, NULL, NULL) : SQLITE_NOMEM;
+		sqlite3_free(release);
+	}
+	if (code == SQLITE_ERROR)
+		return 0;
+	if (code)
+		return refuse(ENOMEM, sqlite3_errstr(code));
+	return refuse(EINVAL,
+		      "SAVEPOINT without RELEASE: send the whole transaction in one request");
+}
+
+static int real_column(sqlite3_stmt *stmt, int i, bool last)
+{
+	char text[REAL_TEXT_MAX];
+
+	return column(real_text(sqlite3_column_double(stmt, i), text), last);
+}
+
+/* Before revision 5 nothing was escaped, and reals were rounded to 15 digits. */
+static int text_column(sqlite3_stmt *stmt, int i, bool last)
+{
+	if (xos_vnode_revision() < 5)
+		return column((const char *)sqlite3_column_text(stmt, i), last);
+	if (sqlite3_column_type(stmt, i) == SQLITE_FLOAT)
+		return real_column(stmt, i, last);
+	return escaped_column(stmt, i, last);
+}
+
 static int step_as_text(sqlite3_stmt *stmt, void *ctx)
 {
-	bool escapes = xos_vnode_revision() >= 5;
 	int code, n;
 
 	while ((code = sqlite3_step(stmt)) == SQLITE_ROW) {
 		n = sqlite3_column_count(stmt);
 		for (int i = 0; i < n; i++) {
-			if (escapes ?
-				    escaped_column(stmt, i, i + 1 == n) :
-				    column((const char *)sqlite3_column_text(stmt, i), i + 1 == n))
+			if (text_column(stmt, i, i + 1 == n))
 				return refuse(EINVAL, "the result is too long");
 		}
 	}
@@ -362,12 +401,18 @@ int in_transaction(int (*fn)(void *ctx), void *ctx)
 		return err;
 	current.checked = true;
 	current.begun = false;
+	current.savepoints = xos_vnode_revision() >= 5 ? sqlite3_str_new(NULL) : NULL;
 	err = fn(ctx);
 	if (!err && current.begun)
 		err = refuse(EINVAL,
 			     "BEGIN without COMMIT: send the whole transaction in one request");
 	current.checked = false;
 	current.refusal = NULL;
+	if (current.savepoints) {
+		err = err ?: check_released();
+		sqlite3_free(sqlite3_str_finish(current.savepoints));
+		current.savepoints = NULL;
+	}
 	/* No snapshot could be written of a schema that a dump has damaged. */
 	if (!err && current.loading && current.strict)
 		err = own(RELOAD_SCHEMA);

@@ -24,7 +24,7 @@ holds "an empty database is restored from its snapshot" restart_from_snapshots
 run_ok "and can be written" sql 'CREATE TABLE t(v UNIQUE); CREATE TABLE child(v REFERENCES t(v))'
 run_ok "a request may contain a transaction" sql 'BEGIN; INSERT INTO t VALUES(1); COMMIT'
 run_ok "or roll one back" sql 'INSERT INTO t VALUES(2); BEGIN; INSERT INTO t VALUES(9); ROLLBACK'
-run_ok "a savepoint ends with its request" sql 'SAVEPOINT s; INSERT INTO t VALUES(3)'
+run_ok "or a savepoint" sql 'SAVEPOINT s; SAVEPOINT inner_s; INSERT INTO t VALUES(3); RELEASE s'
 
 while IFS='|' read -r why statement; do
 	run_fail_with "$why" "refused as a whole: $statement" sql "INSERT INTO t VALUES(9); $statement"
@@ -34,6 +34,8 @@ done <<-'SQL'
 	UNIQUE|INSERT OR ROLLBACK INTO t VALUES(1)
 	syntax error|BEGIN; INSERT INTO t VALUES(8); COMMIT; SELEC 1
 	BEGIN without COMMIT|BEGIN IMMEDIATE
+	SAVEPOINT without RELEASE|SAVEPOINT s
+	SAVEPOINT without RELEASE|SAVEPOINT s; RELEASE s; SAVEPOINT 'a"b'; ROLLBACK TO 'a"b'
 	no transaction is active|COMMIT
 	no transaction is active|ROLLBACK
 	no such savepoint|ROLLBACK TO s
@@ -96,6 +98,31 @@ is "$(web query -d "[[\"SELECT typeof(?1), ?1\", \"x'41'\"]]" | jq -c '.results[
 	"[[\"text\",\"x'41'\"]]" "a string that resembles a blob literal is text"
 is "$(web query -d "SELECT 'a' || char(9, 10, 13, 92, 0, 27) || 'é', NULL, 'NULL', '', x'41ff', x'', 1.5")" \
 	"$(printf '%s\t' 'a\t\n\r\\\x00\x1bé' NULL '\x4eULL' '' 'A\xff' '')1.5" "no value poses as a column, a row or NULL"
+is "$(sql 'SELECT 1799519141.801408, 0.1 + 0.2, 0.1, 2.0, -9e999')" \
+	$'1799519141.801408\t0.30000000000000004\t0.1\t2.0\t-9e999' "reals in plain rows are exact"
+
+sql 'CREATE TABLE a(v CHECK(v > 0))' >"$d/out"
+add='"INSERT INTO a VALUES(1)"' bad='"INSERT INTO a VALUES(0)"'
+while IFS='|' read -r expected list; do
+	for operation in execute request; do
+		errors=$(web $operation -d "[$list]" | jq '[.results[].error | values] | length')
+		is "$errors $(sql 'SELECT count(*) FROM a; DELETE FROM a')" "$expected" "$operation: errors and rows of $list"
+	done
+done <<-SQL
+	0 2|"BEGIN", $add, $add, "COMMIT"
+	1 0|"BEGIN", $add, $bad, $add, "COMMIT"
+	1 0|"BEGIN", $add, $bad, "ROLLBACK"
+	0 0|"BEGIN", $add, "ROLLBACK"
+	1 0|$add, ["/* ; */ -- ;\\n begin immediate"], $add
+	1 0|"START TRANSACTION", $add, "END"
+	1 0|"SELECT ';'; BEGIN", $add, $bad
+	1 0|"SAVEPOINT s", $add, $bad, "RELEASE s"
+	0 1|"SAVEPOINT s", $add, "ROLLBACK TO s", $add, "RELEASE s"
+	1 0|"SAVEPOINT s", $add
+	1 2|$add, $bad, "BEGIN; SAVEPOINT s; ROLLBACK TO s; INSERT INTO a VALUES(1); COMMIT"
+	1 1|$add, $bad, "SELECT '; BEGIN' AS [; END]; SAVEPOINT s; RELEASE s -- ; BEGIN"
+	1 1|$add, $bad, "CREATE TRIGGER x AFTER INSERT ON a BEGIN SELECT 1; END; DROP TRIGGER x"
+SQL
 is "$(web request -H 'Content-Type: text/plain' -d 'SELECT 7' | jq -c '.results[0].values')" '[[7]]' \
 	"a plain text body is one statement"
 for operation in query request; do

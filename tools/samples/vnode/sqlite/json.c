@@ -232,17 +232,19 @@ static void put_string(sqlite3_str *out, const char *text)
 	put_text(out, text, text ? strlen(text) : 0);
 }
 
-/* The fewest digits that read back as the same number. JSON has no infinity. */
-static void put_real(sqlite3_str *out, double value)
+const char *real_text(double value, char text[static REAL_TEXT_MAX])
 {
-	char text[40] = "";
+	int digits = 15, len;
 
-	for (int digits = 15; digits <= 17 && (!*text || strtod(text, NULL) != value); digits++)
-		snprintf(text, sizeof(text), "%.*g", digits, value);
+	/* Neither JSON nor SQL has a word for infinity. */
 	if (isinf(value))
-		sqlite3_str_appendall(out, value < 0 ? "-9e999" : "9e999");
-	else
-		sqlite3_str_appendf(out, "%s%s", text, strpbrk(text, ".e") ? "" : ".0");
+		return value < 0 ? "-9e999" : "9e999";
+	do
+		len = snprintf(text, REAL_TEXT_MAX, "%.*g", digits, value);
+	while (digits++ < 17 && strtod(text, NULL) != value);
+	if (!strpbrk(text, ".e"))
+		memcpy(text + len, ".0", sizeof(".0"));
+	return text;
 }
 
 static void put_value(struct batch *b, sqlite3_stmt *stmt, int i)
@@ -251,13 +253,14 @@ static void put_value(struct batch *b, sqlite3_stmt *stmt, int i)
 	bool bytes = type == SQLITE_TEXT || type == SQLITE_BLOB;
 	const unsigned char *data = bytes ? sqlite3_column_blob(stmt, i) : NULL;
 	size_t len = bytes ? (size_t)sqlite3_column_bytes(stmt, i) : 0;
+	char real[REAL_TEXT_MAX];
 
 	if (type == SQLITE_NULL) {
 		sqlite3_str_appendall(b->result, "null");
 	} else if (type == SQLITE_INTEGER) {
 		sqlite3_str_appendf(b->result, "%lld", sqlite3_column_int64(stmt, i));
 	} else if (type == SQLITE_FLOAT) {
-		put_real(b->result, sqlite3_column_double(stmt, i));
+		sqlite3_str_appendall(b->result, real_text(sqlite3_column_double(stmt, i), real));
 	} else if (type == SQLITE_TEXT) {
 		put_text(b->result, (const char *)data, len);
 	} else if (!b->blob_array) {
@@ -392,6 +395,16 @@ static int run_all(void *ctx)
 	return 0;
 }
 
+/* Before revision 5 the statements after a BEGIN of its own were committed one by one. */
+static bool is_transaction(const json_t *list)
+{
+	for (size_t i = 0; i < json_array_size(list) && xos_vnode_revision() >= 5; i++) {
+		if (spans_transaction(text_of(json_array_get(list, i))))
+			return true;
+	}
+	return false;
+}
+
 static void run(struct batch *b, bool atomic, bool query)
 {
 	int err = atomic ? in_transaction(run_all, b) : 0;
@@ -454,7 +467,7 @@ int json_request(const struct xos_vnode_request *r, const char *text)
 	if (!err) {
 		b.out = sqlite3_str_new(NULL);
 		b.result = sqlite3_str_new(NULL);
-		run(&b, option(r, "transaction"), query);
+		run(&b, option(r, "transaction") || (!query && is_transaction(b.list)), query);
 		err = reply(&b);
 		/* Over HTTP the status is 200, as with rqlite. The reply has the texts of the errors. */
 		if (!err && b.error && !r->http && xos_vnode_revision() >= 5)

@@ -42,6 +42,15 @@ const char *last_error(void);
 bool json_wanted(const struct xos_vnode_request *r, const char *text);
 int json_request(const struct xos_vnode_request *r, const char *text);
 
+/* The fewest digits that read back as the same number. Return: @text, or a constant. */
+constexpr size_t REAL_TEXT_MAX = 40;
+const char *real_text(double value, char text[static REAL_TEXT_MAX]);
+
+/* --- scan.c ----------------------------------------------------------------------------- */
+
+/* Does @text leave a transaction or savepoint open, or refer to one that it has not begun? */
+bool spans_transaction(const char *text);
+
 /* --- locks.c ---------------------------------------------------------------------------- */
 
 /* Before any other use of SQLite. Return: an SQLite result code. */
