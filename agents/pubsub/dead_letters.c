@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Moves the messages that a group has failed to process to its dead-letter topic, TOPIC.dead.GROUP.
+ * Moves the messages that a group has failed to process to its dead-letter topic, TOPIC@dead:GROUP.
  * A group of the same name and owner holds them there. It is created first. Then one transaction
  * acknowledges the messages and publishes them again, so each is always in exactly one backlog.
  * After any failure they stay pending, and a later fetch starts over.
@@ -8,9 +8,8 @@
 #include <pubsub/atomic.h>
 
 #include <common/env/level.h>
+#include <kv/acl/topic.h>
 #include <pubsub/pubsub_priv.h>
-
-#define DEAD_INFIX ".dead."
 
 /* Messages of one transaction, and the bytes from which it takes no further one. */
 constexpr uint32_t DEAD_LETTERS_MAX = 64;

@@ -10,6 +10,7 @@
 #include <common/base/assert.h>
 #include <common/wire/generated/sctl.h>
 #include <kv/acl/acl.h>
+#include <kv/acl/topic.h>
 #include <pubsub/group.h>
 
 #define WAIT_MAX_MS    30000
@@ -41,6 +42,7 @@ struct pubsub_user request_consumer(const struct request *req, struct bytes topi
 	const struct acl *acl = req->all->acl;
 
 	if (!shares && acl) {
+		topic = acl_topic(topic);
 		buf_append(&b, SHARE_PREFIX, strlen(SHARE_PREFIX));
 		buf_append(&b, topic.data, topic.len);
 		shares = acl_allows(acl, u->name, ACL_PUBLISH, topic) ||

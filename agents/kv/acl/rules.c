@@ -6,6 +6,7 @@
 
 #include <common/base/escape.h>
 #include <common/base/mutant.h>
+#include <kv/acl/topic.h>
 
 static const char none_prefix[] = DHT_RESERVED "none";
 static const char items_word[] = "items=";
@@ -318,6 +319,8 @@ static bool allow(const struct acl_rules *rules, const char *who, const struct q
 bool acl_rules_allow(const struct acl_rules *rules, const char *who, enum acl_right right,
 		     struct bytes key)
 {
+	if (right == ACL_PUBLISH || right == ACL_SUBSCRIBE)
+		key = acl_topic(key);
 	return allow(rules, who, &(struct question){ .right = right, .from = key });
 }
 

@@ -370,7 +370,7 @@ static uint32_t give_back(uint64_t number, uint64_t after_ns, uint32_t n)
 
 static void test_failing_job_is_a_dead_letter(void **state)
 {
-	const struct bytes dead = bytes_str("n0.dead.n0");
+	const struct bytes dead = bytes_str("n0@dead:n0");
 	uint64_t number;
 
 	begin_limited(1, (struct pubsub_limits){ 0 });
@@ -395,7 +395,7 @@ static void test_failing_job_is_a_dead_letter(void **state)
 
 static void test_full_dead_letter_topic_loses_nothing(void **state)
 {
-	const struct bytes dead = bytes_str("n0.dead.n0");
+	const struct bytes dead = bytes_str("n0@dead:n0");
 
 	begin_limited(0, (struct pubsub_limits){ .backlog_bytes = UNIT });
 	for (uint32_t i = 0; i < 2; i++) {

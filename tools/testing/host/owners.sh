@@ -7,7 +7,7 @@
 
 . "$(dirname "$0")/lib/grid.sh"
 
-plan 71
+plan 80
 
 grid_built
 
@@ -122,19 +122,48 @@ gets "and so can others once nothing is awaited" 200 bob topics/delete '{"topic"
 
 # --- dead letters: eve has their group before any job fails ---------------------------------------
 holder() { ctl 0 -j topic groups "$1" | jq -e ".[] | select(.group == \"g\") | $2" >/dev/null; }
-fails() { post 200 alice groups/fetch "{\"topic\": \"$1\", \"group\": \"g\"}" && holder "$1.dead.g" '.waiting == 1'; }
+fails() { post 200 alice groups/fetch "{\"topic\": \"$1\", \"group\": \"g\"}" && holder "$1@dead:g" '.waiting == 1'; }
 for way in fetch create; do
-	dead="\"topic\": \"$way.dead.g\", \"group\": \"g\""
+	dead="\"topic\": \"$way@dead:g\", \"group\": \"g\""
 	must eve groups/$way "{$dead$([ $way = fetch ] || echo ', "lossy": true')}"
 	must alice groups/create "{\"topic\": \"$way\", \"group\": \"g\", \"attempts\": 1}"
 	must alice topics/publish "{\"topic\": \"$way\", \"message\": \"m\"}"
 	ctl 0 topic fetch $way g redeliver 1ms >/dev/null
 	wait_until 60 fails $way || bail "no dead letter"
-	run_ok "$way: the dead letter is held" holder $way.dead.g '.lossy | not'
+	run_ok "$way: the dead letter is held" holder $way@dead:g '.lossy | not'
 	run_ok "$way: the group's first user cannot take it" post 403 eve groups/fetch "{$dead}"
 	run_ok "$way: or remove the group" post 403 eve groups/delete "{$dead}"
 	gets "$way: the owner of the job can" 200 alice groups/delete "{$dead}"
 done
+
+# --- dead letters: the rules of dash cover their name, but not the topic --------------------------
+"$XOS_BIN/xosctl" vo issue client dash out "$XOS_TMP/dash" dir "$g/vo" passphrase-fd 3 3<"$g/vo.passphrase" >/dev/null
+for rule in {publish,subscribe}\ orders@ {publish,subscribe}\ mine 'subscribe jobs' 'write group/jobs@'; do
+	read -ra words <<<"$rule"
+	wait_until 30 ctl 0 acl add dash "${words[@]}"
+done
+redis=(redis-cli -h "$host" -p 8500 --tls --cacert "$XOS_TMP/dash/authorities.pem"
+	--cert "$XOS_TMP/dash/certificate.pem" --key "$XOS_TMP/dash/key.pem")
+must dash topics/read '{"topic": "jobs"}'
+spawn stdbuf -oL "${redis[@]}" psubscribe 'orders@*' 'mine*' >"$XOS_TMP/heard"
+wait_until 60 grep -qF 'mine*' "$XOS_TMP/heard" || bail "dash does not subscribe"
+for topic in orders jobs mine; do
+	must alice groups/create "{\"topic\": \"$topic\", \"group\": \"g\", \"attempts\": 1}"
+	must alice topics/publish "{\"topic\": \"$topic\", \"message\": \"m\"}"
+	ctl 0 topic fetch $topic g redeliver 1ms >/dev/null
+	wait_until 60 fails $topic || bail "no dead letter"
+done
+run_ok "a pattern delivers the dead letters of a permitted topic" wait_until 60 grep -q mine@dead:g "$XOS_TMP/heard"
+must alice topics/publish '{"topic": "orders@last", "message": "m"}'
+wait_until 60 grep -q orders@last "$XOS_TMP/heard"
+is "$(grep '^orders@[a-z]' "$XOS_TMP/heard")" orders@last "and no others"
+matches "$(timeout 5 stdbuf -oL "${redis[@]}" subscribe orders@dead:g 2>&1)" NOPERM "nor does a subscription"
+run_ok "or a read" post 403 dash topics/read '{"topic": "orders@dead:g", "oldest": true}'
+run_ok "the refusal names the original topic" grep -qF "for 'orders';" "$XOS_TMP/reply"
+run_ok "they cannot be fetched" post 403 dash groups/fetch '{"topic": "orders@dead:g", "group": "g"}'
+run_ok "or forged" post 403 dash topics/publish '{"topic": "orders@dead:g", "message": "m"}'
+run_ok "a rule that admits consumers must cover the topic too" post 403 dash groups/fetch '{"topic": "jobs@dead:g", "group": "g"}'
+gets "a user of the topic can fetch its dead letters" 200 dash groups/fetch '{"topic": "mine@dead:g", "group": "g"}'
 
 # --- a new user with the name of a deleted one ---------------------------------------------------
 shop() { rm -rf "$XOS_TMP/shop" && ctl 0 user add shop "$@" subscribe s out "$XOS_TMP/shop" >/dev/null; }

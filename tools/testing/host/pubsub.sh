@@ -149,9 +149,9 @@ held=$(take 1 work 1h)
 run_fail_with 'not its latest delivery' "a late consumer cannot give a job back" ctl 0 topic retry work w "$late"
 run_fail_with 'name your delivery' "nor without naming its delivery" ctl 0 topic retry work w "${late%:*}"
 run_ok "its holder can" ctl 2 topic retry work w "$held"
-dead() { ctl 0 topic fetch work w && reported 'xosctl topic fetch work.dead.w w'; }
+dead() { ctl 0 topic fetch work w && reported 'xosctl topic fetch work@dead:w w'; }
 run_ok "after two failures it is a dead letter" wait_until 60 dead
-is "$(ctl 2 topic fetch work.dead.w w | cut -f 3 | tr -d '\n' | cksum)" "$(cksum <"$XOS_TMP/job")" "which is whole"
+is "$(ctl 2 topic fetch work@dead:w w | cut -f 3 | tr -d '\n' | cksum)" "$(cksum <"$XOS_TMP/job")" "which is whole"
 
 # The number of the job after the backup must not go to the restored one.
 ctl 0 topic publish work saved >/dev/null

@@ -9,6 +9,7 @@
 #include <common/wire/generated/dctl.h>
 #include <frontends/control/requests.h>
 #include <frontends/redis/keyspace/keyspace.h>
+#include <kv/acl/topic.h>
 
 /* The claims of a job need the permission to write this prefix followed by its name. */
 #define CLAIM_PREFIX "claim/"
@@ -38,6 +39,12 @@ static int need(struct permit *r, enum acl_right right, struct bytes name)
 		r->user, acl_right_text(&rule, text),
 		(int)(name.len < SHOWN_MAX ? name.len : SHOWN_MAX),
 		name.len ? (const char *)name.data : "");
+}
+
+/* A refusal names the topic for which the permission must be granted. */
+static int need_topic(struct permit *r, enum acl_right right, struct bytes topic)
+{
+	return need(r, right, acl_topic(topic));
 }
 
 /* From here on are the Redis databases other than 0, elements of collections, and the directory. */
@@ -153,9 +160,9 @@ static int permit_step(struct permit *r, struct wire_ctl_txn_step *s)
 	case WIRE_CTL_TXN_KIND_APPEND:
 		return need_add(r, s->key);
 	case WIRE_CTL_TXN_KIND_PUBLISH:
-		return need(r, ACL_PUBLISH, s->key);
+		return need_topic(r, ACL_PUBLISH, s->key);
 	case WIRE_CTL_TXN_KIND_ACK:
-		return need(r, ACL_SUBSCRIBE, s->key);
+		return need_topic(r, ACL_SUBSCRIBE, s->key);
 	default:
 		return deny(r, "only administrators may use this kind of step");
 	}
@@ -242,24 +249,25 @@ int permit_topic_list(struct permit *r)
 {
 	const struct wire_ctl_topic_list *m = r->m;
 
-	return need(r, ACL_PUBLISH, m->topic) ? need(r, ACL_SUBSCRIBE, m->topic) : 0;
+	return need_topic(r, ACL_PUBLISH, m->topic) ? need_topic(r, ACL_SUBSCRIBE, m->topic) : 0;
 }
 
 int permit_topic_publish(struct permit *r)
 {
-	return need(r, ACL_PUBLISH, ((const struct wire_ctl_topic_publish *)r->m)->topic);
+	return need_topic(r, ACL_PUBLISH, ((const struct wire_ctl_topic_publish *)r->m)->topic);
 }
 
 int permit_subscribe(struct permit *r)
 {
-	return need(r, ACL_SUBSCRIBE, r->name);
+	return need_topic(r, ACL_SUBSCRIBE, r->name);
 }
 
 int permit_topic_delete(struct permit *r)
 {
 	const struct wire_ctl_topic_delete *m = r->m;
 
-	return need(r, ACL_PUBLISH, m->topic) ? -EACCES : need(r, ACL_SUBSCRIBE, m->topic);
+	return need_topic(r, ACL_PUBLISH, m->topic) ? -EACCES :
+						      need_topic(r, ACL_SUBSCRIBE, m->topic);
 }
 
 int permit_check(struct permit *r)

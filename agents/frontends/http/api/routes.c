@@ -240,7 +240,7 @@ const struct api_route api_routes[] = {
 		  TOPIC, GROUP, LOSSY,
 		  MAY("latest", "A new group starts with the next message instead of the oldest."),
 		  MAY("attempts",
-		      "Failed deliveries after which a message goes to the topic TOPIC.dead.GROUP; 16 at first, 0 for never.")),
+		      "Failed deliveries after which a message goes to the topic TOPIC@dead:GROUP; 16 at first, 0 for never.")),
 	  .items = { MERGE(sctl_group_fetched) } },
 	{ .path = "groups/fetch",
 	  .doc = "Take messages for a consumer group, which is created if necessary. 'lost' is true if retention has removed unacknowledged messages, and 'lossy' if it may because the group's owner lacks a permission.",

@@ -7,6 +7,7 @@
 
 #include <common/base/glob.h>
 #include <frontends/redis/sched/admission.h>
+#include <kv/acl/topic.h>
 #include <pubsub/alias.h>
 
 /**
@@ -108,6 +109,10 @@ static void message(struct pubsub_sub *sub, const struct pubsub_message *m)
 
 	/* It was published before the confirmation. */
 	if (!s->told)
+		return;
+	/* The permitted prefix of a pattern may cover a dead-letter topic without its origin. */
+	if (sub->pattern && acl_topic(m->topic).len < m->topic.len &&
+	    !client_may(s->client, ACL_SUBSCRIBE, m->topic))
 		return;
 	push = push_begin(s->client, sub->pattern ? 4 : 3, kinds[s->kind].message);
 	resp_bulk(push, s->name);
