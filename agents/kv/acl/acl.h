@@ -137,8 +137,8 @@ int acl_add(struct bytes text, const struct acl_rule *rule, struct buf *out);
 /**
  * acl_del() - the text without some rules
  * @text: text that acl_parse() takes
- * @rule: what they are like; @right ACL_NONE: all permissions of its user, and the quotas that
- *	then limit no user
+ * @rule: what they are like; @right ACL_NONE: all permissions of its user. A quota is removed
+ *	only if @rule names it
  * @out: result, at least as large as @text
  *
  * Return: how many there were.

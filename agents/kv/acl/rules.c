@@ -388,19 +388,6 @@ static bool replaces(const struct acl_rule *rule, const struct acl_rule *have)
 	return bytes_eq(have->who, rule->who);
 }
 
-/* Does @who have a rule other than a quota? */
-static bool is_restricted(struct bytes text, struct bytes who)
-{
-	struct bytes line;
-
-	while (next_line(&text, &line)) {
-		if (bytes_eq(next_word(&line), who) &&
-		    !bytes_has_prefix(line, bytes_str(items_word)))
-			return true;
-	}
-	return false;
-}
-
 static int put_line(struct buf *out, struct bytes line)
 {
 	if (buf_append(out, line.data, line.len))
@@ -442,26 +429,23 @@ int acl_add(struct bytes text, const struct acl_rule *rule, struct buf *out)
 	return added ? 0 : put_rule(out, rule);
 }
 
-static bool removes(struct bytes text, const struct acl_rule *rule, const struct acl_rule *have)
+static bool removes(const struct acl_rule *rule, const struct acl_rule *have)
 {
 	if (rule->right || !bytes_eq(have->who, rule->who))
 		return alike(have, rule);
-	if (have->right != ACL_ITEMS || MUTANT(acl_del_lifts_quota))
-		return true;
-	/* The quotas of @client also limit the users who have permissions of their own. */
-	return is_restricted(text, rule->who) && !bytes_eq(rule->who, bytes_str(ACL_EVERYBODY));
+	return have->right != ACL_ITEMS || MUTANT(acl_del_lifts_quota);
 }
 
 int acl_del(struct bytes text, const struct acl_rule *rule, struct buf *out)
 {
 	uint8_t room[PREFIX_TEXT_MAX];
-	struct bytes rest = text, line;
+	struct bytes line;
 	struct acl_rule have;
 	int n = 0;
 
-	while (next_line(&rest, &line)) {
+	while (next_line(&text, &line)) {
 		if (bytes_has_prefix(line, rule->who) && !read_rule(line, &have, room) &&
-		    removes(text, rule, &have))
+		    removes(rule, &have))
 			n++;
 		else
 			put_line(out, line);

@@ -111,6 +111,24 @@ is "$(x export)" "$(cat first.yaml)" "which completes the rollback"
 run_fail_with 'has the versions' "an unknown version is refused" x export version 999999
 run_fail_with "did you mean 'history'" "an abbreviation gets the full word" x hist
 
+quotas() { x acl show q1 | grep -o 'items=.*' | sort | xargs; }
+x acl add q1 items=2 q:
+x user add q1 write q: items=9 r: out q1 >/dev/null
+is "$(quotas)" "items=2 q: items=9 r:" "a new user keeps the quota of its name"
+x user set q1 write q: read pub:
+is "$(quotas)" "items=2 q: items=9 r:" "new permissions lift no quota"
+x user set q1 write q: items=3 q:
+is "$(quotas)" "items=3 q: items=9 r:" "a new quota replaces that of its prefix"
+x acl del q1 2>/dev/null
+is "$(quotas)" "items=3 q: items=9 r:" "the removal of all permissions lifts none"
+echo 'users: {q1: {write: "q:", items: {"r:": 8}}}' >quota.yaml
+apply quota.yaml >/dev/null
+is "$(quotas)" "items=3 q: items=8 r:" "nor does a file that lacks one"
+is "$(differs quota.yaml)" "status 0" "which then equals the grid"
+matches "$(x diff quota.yaml prune)" 'q:=3' "unless it is pruned"
+x user del q1 >/dev/null
+prints_nothing "the quotas end with the user" x acl show q1
+
 at_once() { # commands
 	local command racers=() failed=0
 	for command; do

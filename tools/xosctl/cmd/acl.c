@@ -291,6 +291,32 @@ int acl_lines_make(const char *who, const struct acl_rule *rules, uint32_t n, bo
 	return EXIT_OK;
 }
 
+static bool has_quota(const struct acl_rules *rules, struct bytes prefix)
+{
+	for (const struct acl_rule *r = rules->v; r < rules->v + rules->n; r++) {
+		if (r->right == ACL_ITEMS && bytes_eq(r->prefix, prefix))
+			return true;
+	}
+	return false;
+}
+
+int acl_lines_keep_quotas(const struct acl_rules *old, const char *who, struct bytes *lines)
+{
+	struct acl_rules *given = LARGE_STATIC(sizeof(*given));
+	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
+	uint32_t line, n;
+	int err = acl_parse(given, *lines, &line) ?: buf_append(&out, lines->data, lines->len);
+
+	for (const struct acl_rule *r = acl_rules_of(old, bytes_str(who), &n); n-- && !err; r++) {
+		if (r->right == ACL_ITEMS && !has_quota(given, r->prefix))
+			err = acl_add(bytes_str(""), r, &out);
+	}
+	if (err)
+		return too_many();
+	*lines = scratch_copy(buf_bytes(&out));
+	return EXIT_OK;
+}
+
 static int name_order(const void *a, const void *b)
 {
 	return strcmp(((const struct desired_change *)a)->name,
@@ -337,60 +363,77 @@ int acl_lines_take(struct bytes *text, struct bytes from, const char *const *nam
 	return EXIT_OK;
 }
 
-/*
- * @others is NULL to replace the rules of the names in @changes. Otherwise @n is 1, and if that name
- * has different rules already, they stay and *@others is set.
- */
+/* @rules were parsed from the text that was read last. */
+static int store_lines(const struct acl_rules *rules, const struct desired_change *changes,
+		       uint32_t n, bool *others)
+{
+	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
+
+	if (merge(rules, changes, n, &out))
+		return too_many();
+	if (bytes_eq(buf_bytes(&out), have_text()))
+		return EXIT_OK;
+	if (others && (*others = acl_rules_restrict(rules, bytes_str(changes->name))))
+		return EXIT_OK;
+	return write_text(buf_bytes(&out), true);
+}
+
 struct lines_edit {
 	const struct desired_change *changes;
 	uint32_t n;
-	bool *others;
 };
 
 static int try_store_lines(void *ctx)
 {
 	const struct lines_edit *e = ctx;
-	struct buf out = buf_of(LARGE_STATIC(ACL_TEXT_MAX), ACL_TEXT_MAX);
 	const struct acl_rules *rules;
-	int status = acl_rules_get(&rules);
 
-	if (status != EXIT_OK)
-		return status;
-	if (merge(rules, e->changes, e->n, &out))
-		return too_many();
-	if (bytes_eq(buf_bytes(&out), have_text()))
-		return EXIT_OK;
-	if (e->others && (*e->others = acl_rules_restrict(rules, bytes_str(e->changes->name))))
-		return EXIT_OK;
-	return write_text(buf_bytes(&out), true);
-}
-
-static int store_lines(struct desired_change *changes, uint32_t n, bool *others)
-{
-	if (!n)
-		return EXIT_OK;
-	qsort(changes, n, sizeof(*changes), name_order);
-	return retry(try_store_lines, &(struct lines_edit){ changes, n, others });
+	return acl_rules_get(&rules) ?: store_lines(rules, e->changes, e->n, nullptr);
 }
 
 int acl_lines_store(struct desired_change *changes, uint32_t n)
 {
-	return store_lines(changes, n, NULL);
+	if (!n)
+		return EXIT_OK;
+	qsort(changes, n, sizeof(*changes), name_order);
+	return retry(try_store_lines, &(struct lines_edit){ changes, n });
+}
+
+struct user_edit {
+	const char *who;
+	const struct acl_rule *rules;
+	uint32_t n;
+	bool *others;
+};
+
+static int try_replace(void *ctx)
+{
+	const struct user_edit *e = ctx;
+	struct desired_change c = { .name = e->who };
+	const struct acl_rules *old = nullptr;
+	int status = acl_lines_make(e->who, e->rules, e->n, false, &c.value) ?: acl_rules_get(&old);
+
+	if (status != EXIT_OK)
+		return status;
+	return acl_lines_keep_quotas(old, e->who, &c.value) ?: store_lines(old, &c, 1, e->others);
 }
 
 int acl_rules_create(const char *who, const struct acl_rule *rules, uint32_t n, bool *others)
 {
-	struct desired_change c = { .name = who };
-
 	*others = false;
-	return acl_lines_make(who, rules, n, false, &c.value) ?: store_lines(&c, 1, others);
+	return retry(try_replace, &(struct user_edit){ who, rules, n, others });
 }
 
 int acl_rules_replace(const char *who, const struct acl_rule *rules, uint32_t n)
 {
+	return retry(try_replace, &(struct user_edit){ who, rules, n, nullptr });
+}
+
+int acl_rules_delete(const char *who)
+{
 	struct desired_change c = { .name = who };
 
-	return acl_lines_make(who, rules, n, false, &c.value) ?: acl_lines_store(&c, 1);
+	return acl_lines_make(who, nullptr, 0, false, &c.value) ?: acl_lines_store(&c, 1);
 }
 
 int acl_none_remove(const char *who)

@@ -207,6 +207,8 @@ static int plan_rules(struct plan *p, const struct user_args *u, const struct ac
 			EXIT_SYNTAX,
 			"%s: 'none' contradicts its permissions or 'inherit'; remove one of them",
 			u->name);
+	if (status == EXIT_OK && !p->prune)
+		status = acl_lines_keep_quotas(rules, u->name, &after);
 	if (status != EXIT_OK)
 		return status;
 	s = plan_add(p, STEP_NOTED, RULES_KIND, u->name, before.len ? &before : NULL,

@@ -307,7 +307,7 @@ static int delete_user(struct job *j)
 			    "the store is unavailable; repeat 'xosctl user del %s' later",
 			    name, name);
 	/* Nodes of earlier releases do not know the revocation, but they enforce the rules. */
-	status = deletion_step(j, status, acl_rules_replace(name, NULL, 0), "permission rules");
+	status = deletion_step(j, status, acl_rules_delete(name), "permission rules");
 	status = deletion_step(j, status, dir_remove_user(name), "access to directory namespaces");
 	/* Without this mark, "user del", "user add" and "apply" finish the deletion later. */
 	j->deleted = status == EXIT_OK;

@@ -350,6 +350,8 @@ static void test_quota_outlives_permissions(void **state)
 {
 	without("bob items=1", (struct acl_rule){ .who = B("bob") });
 	assert_non_null(acl_rules_quota(&rules, "bob", B("a"), &(uint32_t){ 0 }));
+	without("bob write\nbob items=1", (struct acl_rule){ .who = B("bob") });
+	assert_non_null(acl_rules_quota(&rules, "bob", B("a"), &(uint32_t){ 0 }));
 	without("bob write\n@client read\n@client items=1",
 		(struct acl_rule){ .who = B("@client") });
 	assert_non_null(acl_rules_quota(&rules, "bob", B("a"), &(uint32_t){ 0 }));
